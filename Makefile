@@ -3,12 +3,15 @@
 # make demo       the console on a simulated cluster
 # make bench      what it costs and how fast it is, against others
 # make lab-up lab-down lab-ssh lab-check     real Xen in emulation: tests/lab
-# make lint       clang-format and clang-tidy
+# make lint       clang-format, clang-tidy and shellcheck on new files
 # make install    DESTDIR= PREFIX=
 
 include config.mk
 
 VERSION = 0.1.0
+
+# For the targets that build by a sub-make: all cores, unless -j was given.
+ALL_CORES = $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell nproc))
 
 WARN = -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion \
        -Wstrict-prototypes -Wmissing-prototypes -Wold-style-definition -Wvla \
@@ -64,16 +67,17 @@ ALL_CFLAGS = -std=c11 -D_POSIX_C_SOURCE=200809L -D_XOPEN_SOURCE=700 -I. \
              $(WARN) $(HARDEN) $(SAN) $(CFLAGS)
 ALL_LDFLAGS = $(HARDEN_LD) $(SAN) $(LDFLAGS)
 
-CORE     = $(sort $(wildcard core/*.c))
-BACKENDS = $(sort $(wildcard backends/*.c))
-TUI      = $(sort $(filter-out tui/main.c tui/mkman.c tui/watch_main.c,$(wildcard tui/*.c)))
+MAINS    = tui/cli/main.c tui/cli/mkman.c tui/wall/watch_main.c
+CORE     = $(sort $(wildcard core/*/*.c core/*/*.sh))
+BACKENDS = $(sort $(filter-out $(AGENT),$(wildcard backends/*/*.c backends/*/*.sh)))
+TUI      = $(sort $(filter-out $(MAINS),$(wildcard tui/*/*.c)))
 AGENT    = $(sort $(wildcard backends/agent/*.c))
 # What the agent shares with the console: the wire format, where processors are, and
 # how to tell that no VM is missing because it reboots.
-AGENT_SHARED = backends/hostcpus.c backends/monitors.c backends/wire.c backends/wire_defs.c \
-               backends/wire_enc.c backends/wire_fields.c
+AGENT_SHARED = backends/os/hostcpus.c backends/os/monitors.c backends/wire/wire.c backends/wire/wire_defs.c \
+               backends/wire/wire_enc.c backends/wire/wire_fields.c
 
-objs = $(patsubst %.c,$(B)/%.o,$(1))
+objs = $(patsubst %.sh,$(B)/%_sh.o,$(patsubst %.c,$(B)/%.o,$(1)))
 
 ifeq ($(XEN),auto)
 HAVE_XEN := $(shell $(PKG_CONFIG) --exists $(PKGS_AGENT) && echo yes)
@@ -99,18 +103,18 @@ $(B)/%.a:
 
 ARCHIVES = $(B)/tui.a $(B)/backends.a $(B)/core.a
 
-$(B)/xendeck: $(B)/tui/main.o $(ARCHIVES)
+$(B)/xendeck: $(B)/tui/cli/main.o $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 
 # What is linked into it is what its few files ask for; the map tells what that
 # was, and tests/layers/check-watch.sh reads it.
-$(B)/xendeck-watch: $(B)/tui/watch_main.o $(ARCHIVES)
+$(B)/xendeck-watch: $(B)/tui/wall/watch_main.o $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(filter-out -fuse-ld=gold,$(ALL_LDFLAGS)) -Wl,-Map=$@.map -o $@ $^ $(LIBS)
 
 # The manual tells what is in the program's own tables.
-$(B)/mkman: $(B)/tui/mkman.o $(ARCHIVES)
+$(B)/mkman: $(B)/tui/cli/mkman.o $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 
@@ -143,12 +147,21 @@ $(B)/%.o: %.c | $$(@D)/
 	@$(info $()  CC    $<)
 	@$(CC) $(ALL_CFLAGS) $(EXTRA) -MMD -MP -c -o $@ $<
 
+# Shell that runs on hosts: DIR/NAME.sh becomes `const char NAME_sh[]`, without
+# its comment lines and blank lines.
+$(B)/%_sh.o: %.sh | $$(@D)/
+	@$(info $()  EMBED $<)
+	@{ echo 'const char $(*F)_sh[] = ""'; sed '/^[[:space:]]*#/d; /^$$/d' $< | \
+	    od -An -v -tx1 | sed 's/ /\\x/g; s/.*/"&"/'; echo ';'; } | \
+	    $(CC) $(ALL_CFLAGS) -Wno-overlength-strings -xc -c -o $@ -
+
 %/:
 	@mkdir -p $@
 
 -include $(shell find $(B) -name '*.d' 2>/dev/null)
 
-demo: all
+demo:
+	@$(MAKE) --no-print-directory $(ALL_CORES) all
 	@$(B)/xendeck --demo
 
 install: all
@@ -182,7 +195,7 @@ uninstall:
 # Every tests/*/test_*.c is a cmocka program of its own; every tests/*/*.sh
 # that is executable is a check that gets the build directory as $B.
 
-TEST_SRC   = $(sort $(wildcard tests/unit/test_*.c tests/prop/test_*.c \
+TEST_SRC   = $(sort $(wildcard tests/unit/*/*/test_*.c tests/prop/test_*.c \
              tests/screen/test_*.c tests/ssh/test_*.c))
 TEST_PROGS = $(patsubst %.c,$(B)/%,$(TEST_SRC))
 # Those of the agent's files that need no Xen library are tested as well.
@@ -220,7 +233,7 @@ bench: all $(BENCH_PROGS)
 
 # make check ONLY='test_jobs ssh/': those whose names have one of these words.
 check:
-	@$(MAKE) --no-print-directory B=build/check SANITIZE=yes WERROR=yes \
+	@$(MAKE) --no-print-directory $(ALL_CORES) B=build/check SANITIZE=yes WERROR=yes \
 	    CFLAGS='-O1 -g1' check-build
 	@tests/run build/check $(ONLY)
 
@@ -232,7 +245,7 @@ fuzz:
 	@tests/fuzz/run-libfuzzer '$(FUZZ)'
 
 lint:
-	@tests/lint
+	@tests/lint $(filter -std=% -D% -I%,$(ALL_CFLAGS)) -O1 $(CFLAGS_BACKENDS) $(CFLAGS_TUI)
 
 lab-up: all
 	@tests/lab/lab up

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "backends/wire.h"
+#include "backends/wire/wire.h"
 
 enum {
 	GAP_MS = 1000,   /* between two answers */

@@ -4,8 +4,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "core/event.h"
-#include "core/mono.h"
+#include "core/model/event.h"
+#include "core/base/mono.h"
 
 /* What is asked for on standard input: a word a line. Zeroed at first. */
 struct ask {

@@ -4,7 +4,7 @@
 #include <stdint.h>
 #include <time.h>
 
-#include "core/mono.h"
+#include "core/base/mono.h"
 
 static inline int64_t
 clock_ns(clockid_t id)

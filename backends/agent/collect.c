@@ -13,7 +13,7 @@
 #include "backends/agent/sysfs.h"
 #include "backends/agent/watch.h"
 #include "backends/agent/xl.h"
-#include "core/mem.h"
+#include "core/base/mem.h"
 
 enum {
 	HOST_MS = 10000,   /* CPUs on- and offline show this late */

@@ -1,10 +1,10 @@
 #ifndef BACKENDS_AGENT_COLLECT_H
 #define BACKENDS_AGENT_COLLECT_H
 
-#include "core/buf.h"
-#include "core/err.h"
-#include "core/event.h"
-#include "core/obs.h"
+#include "core/base/buf.h"
+#include "core/base/err.h"
+#include "core/model/event.h"
+#include "core/xen/obs.h"
 
 /* Observations of the machine that this runs on. Everything may block for as
  * long as xenstored does. */

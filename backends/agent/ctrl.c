@@ -24,7 +24,7 @@
 #include <xentoollog.h>
 
 #include "backends/agent/clock.h"
-#include "core/mem.h"
+#include "core/base/mem.h"
 
 enum {
 	SLACK = 16,    /* domains that may come between two ticks */

@@ -1,9 +1,9 @@
 #ifndef BACKENDS_AGENT_CTRL_H
 #define BACKENDS_AGENT_CTRL_H
 
-#include "core/buf.h"
-#include "core/err.h"
-#include "core/obs.h"
+#include "core/base/buf.h"
+#include "core/base/err.h"
+#include "core/xen/obs.h"
 
 /* libxenctrl: what the hypervisor knows, for two hypercalls. */
 

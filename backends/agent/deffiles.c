@@ -11,10 +11,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "backends/wire.h"
-#include "core/arena.h"
-#include "core/defs.h"
-#include "core/mem.h"
+#include "backends/wire/wire.h"
+#include "core/base/arena.h"
+#include "core/xen/defs.h"
+#include "core/base/mem.h"
 
 struct seen {
 	char *path;

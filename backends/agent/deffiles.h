@@ -3,8 +3,8 @@
 
 #include <stdbool.h>
 
-#include "core/buf.h"
-#include "core/mono.h"
+#include "core/base/buf.h"
+#include "core/base/mono.h"
 
 /* The files of the VMs that this host could start: *.cfg in some directories,
  * links followed, no subdirectories. Nothing in them is read here but bytes. */

@@ -17,8 +17,8 @@
 #include <string.h>
 #include <xenstore.h>
 
-#include "core/mem.h"
-#include "core/utf8.h"
+#include "core/base/mem.h"
+#include "core/base/utf8.h"
 
 struct dev {
 	struct xs_handle *xs;

@@ -4,9 +4,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "core/arena.h"
-#include "core/err.h"
-#include "core/obs.h"
+#include "core/base/arena.h"
+#include "core/base/err.h"
+#include "core/xen/obs.h"
 
 /* What xenstore knows of one domain. */
 

@@ -17,7 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "core/utf8.h"
+#include "core/base/utf8.h"
 
 /* The file's first bytes without white space at the end; -1: not readable. */
 static int

@@ -3,9 +3,9 @@
 
 #include <stddef.h>
 
-#include "backends/monitors.h"
-#include "core/arena.h"
-#include "core/obs.h"
+#include "backends/os/monitors.h"
+#include "core/base/arena.h"
+#include "core/xen/obs.h"
 
 /* What this machine's kernel says without any Xen library. root is "" but in
  * tests. */

@@ -27,9 +27,9 @@
 #include "backends/agent/out.h"
 #include "backends/agent/watch.h"
 #include "backends/agent/xl.h"
-#include "backends/wire.h"
-#include "core/answer.h"
-#include "core/mem.h"
+#include "backends/wire/wire.h"
+#include "core/base/answer.h"
+#include "core/base/mem.h"
 
 enum {
 	STATUS_OK = 0,

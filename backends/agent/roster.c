@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 
 enum { SOONEST_MS = 1000, LATEST_MS = 300000 };
 

@@ -6,9 +6,9 @@
 #include <stdint.h>
 
 #include "backends/agent/sysfs.h"
-#include "core/arena.h"
-#include "core/mono.h"
-#include "core/obs.h"
+#include "core/base/arena.h"
+#include "core/base/mono.h"
+#include "core/xen/obs.h"
 
 /* The domains as last known. */
 

@@ -16,7 +16,7 @@
 #include <string.h>
 #include <xenstore.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 
 static const char *const watched[] = { "@introduceDomain", "@releaseDomain" };
 

@@ -1,8 +1,8 @@
 #ifndef BACKENDS_AGENT_WATCH_H
 #define BACKENDS_AGENT_WATCH_H
 
-#include "core/err.h"
-#include "core/obs.h"
+#include "core/base/err.h"
+#include "core/xen/obs.h"
 
 /* xenstore's word that a domain came or went, or got another name. */
 

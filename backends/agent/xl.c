@@ -19,11 +19,11 @@
 #include <xentoollog.h>
 
 #include "backends/agent/clock.h"
-#include "backends/hostcpus.h"
-#include "core/buf.h"
-#include "core/cpuset.h"
-#include "core/mem.h"
-#include "core/utf8.h"
+#include "backends/os/hostcpus.h"
+#include "core/base/buf.h"
+#include "core/base/cpuset.h"
+#include "core/base/mem.h"
+#include "core/base/utf8.h"
 
 /* Warnings on stderr, at most so many in a minute: a broken host repeats the
  * same one at every tick, and the console shows them all. */

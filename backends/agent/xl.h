@@ -3,9 +3,9 @@
 
 #include <stdbool.h>
 
-#include "core/arena.h"
-#include "core/err.h"
-#include "core/obs.h"
+#include "core/base/arena.h"
+#include "core/base/err.h"
+#include "core/xen/obs.h"
 
 /* libxenlight: what the host is. */
 

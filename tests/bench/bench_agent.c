@@ -12,10 +12,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "backends/wire.h"
-#include "core/mem.h"
-#include "core/obs.h"
-#include "core/prng.h"
+#include "backends/wire/wire.h"
+#include "core/base/mem.h"
+#include "core/xen/obs.h"
+#include "core/base/prng.h"
 
 enum { VMS = 100, MEM_KB = 1 << 20 };
 

@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "core/mem.h"
-#include "core/prng.h"
-#include "core/reorg.h"
+#include "core/base/mem.h"
+#include "core/base/prng.h"
+#include "core/planner/reorg.h"
 
 enum { HOSTS = 6, VMS = 30, GIB = 1 << 20, HOST_GIB = 64, FIRST = 10000,
 	OTHERS = 100 };

@@ -15,11 +15,11 @@
 #include <string.h>
 #include <time.h>
 
-#include "core/mem.h"
-#include "core/outlook.h"
-#include "core/prng.h"
-#include "core/reorg.h"
-#include "core/survive.h"
+#include "core/base/mem.h"
+#include "core/planner/outlook.h"
+#include "core/base/prng.h"
+#include "core/planner/reorg.h"
+#include "core/planner/survive.h"
 
 enum {
 	GIB = 1 << 20,

@@ -26,9 +26,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "core/buf.h"
-#include "core/mem.h"
-#include "core/prng.h"
+#include "core/base/buf.h"
+#include "core/base/mem.h"
+#include "core/base/prng.h"
 #include "tests/lib/vt.h"
 
 enum {

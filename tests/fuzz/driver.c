@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/mem.h"
-#include "core/prng.h"
+#include "core/base/mem.h"
+#include "core/base/prng.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

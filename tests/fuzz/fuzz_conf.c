@@ -3,8 +3,8 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "backends/confread.h"
-#include "core/conf_print.h"
+#include "backends/config/confread.h"
+#include "core/config/conf_print.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

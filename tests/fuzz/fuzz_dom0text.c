@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/scan.h"
-#include "backends/sysparse.h"
-#include "backends/xsparse.h"
+#include "backends/os/scan.h"
+#include "backends/observe/sysparse.h"
+#include "backends/observe/xsparse.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

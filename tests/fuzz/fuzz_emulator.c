@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tui/emulator.h"
+#include "tui/term/emulator.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

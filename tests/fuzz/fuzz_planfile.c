@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/planfile.h"
+#include "core/planner/planfile.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

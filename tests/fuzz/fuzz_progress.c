@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/progress.h"
-#include "core/utf8.h"
-#include "core/xlwords.h"
+#include "core/xen/progress.h"
+#include "core/base/utf8.h"
+#include "core/xen/xlwords.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

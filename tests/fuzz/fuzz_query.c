@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/query.h"
+#include "core/query/query.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/runnews.h"
+#include "backends/run/runnews.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/opensshfault.h"
-#include "backends/sshhost.h"
-#include "backends/sshkey.h"
-#include "backends/sshoptions.h"
-#include "core/mem.h"
+#include "backends/ssh/opensshfault.h"
+#include "backends/ssh/sshhost.h"
+#include "backends/ssh/sshkey.h"
+#include "backends/ssh/sshoptions.h"
+#include "core/base/mem.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

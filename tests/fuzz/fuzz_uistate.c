@@ -4,10 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/mem.h"
-#include "tui/app.h"
-#include "tui/table.h"
-#include "tui/uistate.h"
+#include "core/base/mem.h"
+#include "tui/cli/verb.h"
+#include "tui/console/app.h"
+#include "tui/console/uistate.h"
+#include "tui/table/table.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
@@ -35,7 +36,7 @@ open_world(struct world *w)
 		conf_add_host(&w->conf)->name = x_strdup(names[i]);
 	conf_add_cluster(&w->conf)->name = x_strdup("lab");
 	w->model = model_new(&w->conf);
-	app_init(&w->app, w->model);
+	app_init(&w->app, w->model, verbs);
 }
 
 static void

@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/simrfb.h"
-#include "backends/tcpowner.h"
-#include "core/mem.h"
-#include "core/vncplace.h"
-#include "core/vncway.h"
+#include "backends/sim/simrfb.h"
+#include "backends/os/tcpowner.h"
+#include "core/base/mem.h"
+#include "core/xen/vncplace.h"
+#include "core/xen/vncway.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

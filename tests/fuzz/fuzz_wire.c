@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/wire.h"
-#include "core/answer.h"
-#include "core/mem.h"
-#include "core/utf8.h"
+#include "backends/wire/wire.h"
+#include "core/base/answer.h"
+#include "core/base/mem.h"
+#include "core/base/utf8.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -2,9 +2,9 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "backends/scan.h"
-#include "backends/xentop.h"
-#include "core/obs.h"
+#include "backends/os/scan.h"
+#include "backends/observe/xentop.h"
+#include "core/xen/obs.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

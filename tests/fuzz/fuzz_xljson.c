@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/xljson.h"
+#include "backends/observe/xljson.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/xlparse.h"
-#include "backends/xltopo.h"
-#include "core/utf8.h"
+#include "backends/observe/xlparse.h"
+#include "backends/observe/xltopo.h"
+#include "core/base/utf8.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

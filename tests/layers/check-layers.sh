@@ -20,26 +20,26 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 {
 	inc 'backends/|tui/' core | complain "core includes another layer"
 	inc 'tui/' backends | complain "backends includes tui"
-	inc 'backends/' tui | grep -vE '^tui/(wiring|wiring_observe|work|memory)\.c:' |
+	inc 'backends/' tui | grep -vE '^tui/session/(wiring|wiring_observe|work|memory)\.c:' |
 	    complain "only tui/wiring*.c, work.c and its memory.c may include backends"
 	inc 'curses|ncurses|term\.h|libxl|xen|libssh2|libconfig|json|sqlite|sys/socket|netinet|netdb|sys/wait|sys/time|signal\.h|unistd\.h|fcntl\.h' core |
 	    complain "core is not pure"
-	grep -HnE '\b(time|gettimeofday|clock_gettime|rand|random|srand|getenv|fopen|printf)\(' core/*.c |
+	grep -HnE '\b(time|gettimeofday|clock_gettime|rand|random|srand|getenv|fopen|printf)\(' core/*/*.c |
 	    complain "core reads a clock, randomness, the environment or a file"
-	inc 'curses|ncurses|term\.h' core backends tui | grep -v '^tui/term\.c:' |
-	    complain "curses outside tui/term.c"
+	inc 'curses|ncurses|term\.h' core backends tui | grep -v '^tui/term/term\.c:' |
+	    complain "curses outside tui/term/term.c"
 	inc 'libxl|xen' core backends tui | grep -v '^backends/agent/' |
 	    complain "Xen's headers outside the agent"
-	inc 'libssh2' core backends tui | grep -v '^backends/ssh[a-z]*\.[ch]:' |
+	inc 'libssh2' core backends tui | grep -v '^backends/ssh/ssh[a-z]*\.[ch]:' |
 	    complain "libssh2 outside backends/ssh*"
-	inc 'openssl' core backends tui | grep -v '^backends/sshkey\.c:' |
-	    complain "libcrypto outside backends/sshkey.c"
-	inc 'libconfig' core backends tui | grep -v '^backends/confread\.c:' |
-	    complain "libconfig outside backends/confread.c"
-	inc 'sqlite' core backends tui | grep -vE '^backends/journal[a-z_]*\.[ch]:' |
+	inc 'openssl' core backends tui | grep -v '^backends/ssh/sshkey\.c:' |
+	    complain "libcrypto outside backends/ssh/sshkey.c"
+	inc 'libconfig' core backends tui | grep -v '^backends/config/confread\.c:' |
+	    complain "libconfig outside backends/config/confread.c"
+	inc 'sqlite' core backends tui | grep -vE '^backends/journal/journal[a-z_]*\.[ch]:' |
 	    complain "SQLite outside backends/journal*"
-	inc 'vterm' core backends tui | grep -v '^tui/emulator\.c:' |
-	    complain "libvterm outside tui/emulator.c"
-	inc 'json' core backends tui | grep -vE '^backends/(wire|xljson|journal)[a-z_]*\.[ch]:' |
+	inc 'vterm' core backends tui | grep -v '^tui/term/emulator\.c:' |
+	    complain "libvterm outside tui/term/emulator.c"
+	inc 'json' core backends tui | grep -vE '^backends/[a-z]+/(wire|xljson|journal)[a-z_]*\.[ch]:' |
 	    complain "json-c outside backends/wire*, xljson and journal*"
 } | { ! grep .; }

@@ -12,7 +12,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "backends/tcp.h"
+#include "backends/os/tcp.h"
 
 enum { PIECE = 64 * 1024 };
 

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "core/mem.h"
-#include "core/migrate.h"
+#include "core/base/mem.h"
+#include "core/actions/migrate.h"
 
 static const char *
 text_of(const char *line, bool id)

@@ -3,8 +3,8 @@
 
 #include <stdbool.h>
 
-#include "core/action.h"
-#include "core/probe.h"
+#include "core/actions/action.h"
+#include "core/commands/probe.h"
 
 /* What hosts answer when they are asked whether the VM of a migration or move
  * can go elsewhere: yes to everything. id: they can tell which disk one is and

@@ -4,8 +4,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "backends/simworld.h"
-#include "core/prng.h"
+#include "backends/sim/simworld.h"
+#include "core/base/prng.h"
 
 /* Somebody logs in to a simulated host and does one thing with plain xl, to any VM.
  * He knows what he does: what is anywhere he does not start. What he did is in `did`;

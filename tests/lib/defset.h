@@ -3,7 +3,7 @@
 
 #include <stddef.h>
 
-#include "core/defs.h"
+#include "core/xen/defs.h"
 
 /* The definitions of one host, for tests that change them one by one. Begin
  * with all zeros. */

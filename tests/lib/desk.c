@@ -4,9 +4,9 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "backends/sim.h"
-#include "backends/simrun.h"
-#include "core/mem.h"
+#include "backends/sim/sim.h"
+#include "backends/sim/simrun.h"
+#include "core/base/mem.h"
 
 static const int64_t wall0 = INT64_C(1700000000000);
 

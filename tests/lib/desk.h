@@ -3,11 +3,11 @@
 
 #include <stdbool.h>
 
-#include "backends/siminside.h"
-#include "backends/simproc.h"
-#include "core/jobs.h"
-#include "core/model.h"
-#include "core/prng.h"
+#include "backends/sim/siminside.h"
+#include "backends/sim/simproc.h"
+#include "core/jobs/jobs.h"
+#include "core/model/model.h"
+#include "core/base/prng.h"
 #include "tests/lib/deskjournal.h"
 
 /* A console at simulated hosts: model, jobs, runner and journal, as the program

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/goal.h"
-#include "core/mem.h"
+#include "core/planner/goal.h"
+#include "core/base/mem.h"
 
 struct note {
 	bool intent, outcome;

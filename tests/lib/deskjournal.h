@@ -1,7 +1,7 @@
 #ifndef TESTS_LIB_DESKJOURNAL_H
 #define TESTS_LIB_DESKJOURNAL_H
 
-#include "core/jobs.h"
+#include "core/jobs/jobs.h"
 
 /* A journal for tests, in memory: what it has acknowledged survives its console.
  * It takes its time, and whatever is on its way when a console dies may be in

@@ -4,8 +4,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "backends/transport.h"
-#include "core/buf.h"
+#include "backends/os/transport.h"
+#include "core/base/buf.h"
 
 /* Drives one transport by a poll loop of its own and remembers what it said. */
 

@@ -8,7 +8,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 
 enum { H = EXHAUST_HOSTS, V = EXHAUST_VMS, FAR = 255 };
 

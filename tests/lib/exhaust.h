@@ -1,8 +1,8 @@
 #ifndef TESTS_LIB_EXHAUST_H
 #define TESTS_LIB_EXHAUST_H
 
-#include "core/fleet.h"
-#include "core/reorg.h"
+#include "core/planner/fleet.h"
+#include "core/planner/reorg.h"
 
 enum { EXHAUST_HOSTS = 4, EXHAUST_VMS = 6 };
 

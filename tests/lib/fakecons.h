@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "tui/vmcon.h"
+#include "tui/session/vmcon.h"
 
 /* Consoles of VMs that no host has: each tells some lines as soon as it is
  * open, and takes what is typed. */

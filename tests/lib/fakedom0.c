@@ -12,7 +12,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 #include "tests/lib/fixture.h"
 
 enum { PATIENCE_S = 20 };

@@ -3,8 +3,8 @@
 
 #include <stdbool.h>
 
-#include "backends/observer.h"
-#include "core/obs.h"
+#include "backends/observe/observer.h"
+#include "core/xen/obs.h"
 
 /* A dom0 made of scripts (tests/fixtures/bin/fake), observed through the local
  * transport by observer_shell. */

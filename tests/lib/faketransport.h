@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "backends/transport.h"
+#include "backends/os/transport.h"
 
 /* A transport of one channel whose other end is the test. */
 struct faketransport {

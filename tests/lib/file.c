@@ -2,8 +2,8 @@
 
 #include <stdio.h>
 
-#include "core/buf.h"
-#include "core/mem.h"
+#include "core/base/buf.h"
+#include "core/base/mem.h"
 
 char *
 file_text(const char *path)

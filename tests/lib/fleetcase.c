@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/mem.h"
-#include "core/ready.h"
-#include "core/units.h"
+#include "core/base/mem.h"
+#include "core/config/ready.h"
+#include "core/base/units.h"
 
 enum { WORDS = 64 };
 

@@ -3,11 +3,11 @@
 
 #include <stdbool.h>
 
-#include "core/buf.h"
-#include "core/err.h"
-#include "core/fleet.h"
-#include "core/prng.h"
-#include "core/reorg.h"
+#include "core/base/buf.h"
+#include "core/base/err.h"
+#include "core/planner/fleet.h"
+#include "core/base/prng.h"
+#include "core/planner/reorg.h"
 
 /* A fleet and what is wanted of it, as text that people read and write:
  *
@@ -21,7 +21,7 @@
  *	refused cs2 no bridge: db (cs2 did; refused-live: but not cold)
  *	cold: db                  (also live+cold, stays; else live)
  *	expendable: backup        (also unwanted, order N, load N)
- *	ready tcp:5432 120: db    (core/ready.h, seconds; also with must behind)
+ *	ready tcp:5432 120: db    (core/config/ready.h, seconds; also with must behind)
  *	away: db                  (it left its home for that one's maintenance)
  *	gave-way cs1: backup      (it was stopped for the maintenance of cs1)
  *	later 22:00: db           (also later Sat 22:00: only moved then)

@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 
 enum { GIB = 1 << 20 };
 

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 
 static int
 write_bytes(struct vmconsole *c, const char *p, size_t n)

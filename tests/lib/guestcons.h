@@ -1,8 +1,8 @@
 #ifndef TESTS_LIB_GUESTCONS_H
 #define TESTS_LIB_GUESTCONS_H
 
-#include "core/buf.h"
-#include "core/vmconsole.h"
+#include "core/base/buf.h"
+#include "core/xen/vmconsole.h"
 #include "tests/lib/scene.h"
 
 /* A console of a scene's VM that does what the test says. One at a time. */

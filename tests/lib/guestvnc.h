@@ -1,9 +1,9 @@
 #ifndef TESTS_LIB_GUESTVNC_H
 #define TESTS_LIB_GUESTVNC_H
 
-#include "core/vnc.h"
+#include "core/xen/vnc.h"
 #include "tests/lib/scene.h"
-#include "tui/vncview.h"
+#include "tui/session/vncview.h"
 
 /* Screens of a scene's VMs that do what the test says. */
 

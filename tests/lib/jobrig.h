@@ -3,7 +3,7 @@
 
 #include <stdbool.h>
 
-#include "core/jobs.h"
+#include "core/jobs/jobs.h"
 #include "tests/lib/world.h"
 
 /* Jobs with everything around them played by the test: a world whose hosts say

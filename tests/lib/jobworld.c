@@ -9,10 +9,10 @@
 
 #include <cmocka.h>
 
-#include "backends/sim.h"
-#include "backends/simgen.h"
-#include "core/conf_check.h"
-#include "core/mem.h"
+#include "backends/sim/sim.h"
+#include "backends/config/simgen.h"
+#include "core/validate/conf_check.h"
+#include "core/base/mem.h"
 
 enum {
 	PLAY_MS = 8 * 60 * 1000,     /* in which things go wrong */

@@ -5,8 +5,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/action.h"
-#include "core/prng.h"
+#include "core/actions/action.h"
+#include "core/base/prng.h"
 #include "tests/lib/desk.h"
 
 /* Simulated hosts, and consoles (desk.h) that act on them while things go wrong: all by

@@ -3,9 +3,9 @@
  * a VM runs nowhere, and repair. */
 #include "tests/lib/jobworld.h"
 
-#include "core/mem.h"
-#include "core/repair.h"
-#include "core/safety.h"
+#include "core/base/mem.h"
+#include "core/actions/repair.h"
+#include "core/safety/safety.h"
 #include "tests/lib/answers.h"
 
 static const struct vm *

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 
 enum {
 	HEARD_MS = 45000, /* after its boot: consoles try each half a minute */

@@ -2,7 +2,7 @@
  * no action makes them. */
 #include "tests/lib/jobworld.h"
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 
 static void
 about(struct jobworld *w, struct request *r, enum request_op op, uint32_t host,

@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 #include "tests/lib/drive.h"
 
 void

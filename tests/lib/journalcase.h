@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "backends/journal.h"
+#include "backends/journal/journal.h"
 
 /* A journal in a directory of its own, and what it said. */
 

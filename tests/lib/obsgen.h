@@ -3,8 +3,8 @@
 
 #include <stdint.h>
 
-#include "core/obs.h"
-#include "core/prng.h"
+#include "core/xen/obs.h"
+#include "core/base/prng.h"
 
 /* Random observations that follow one from the other like a host's: domains
  * come, change a little and go, names hold odd (but clean) text, any figure may

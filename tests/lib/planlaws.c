@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/mem.h"
-#include "core/outlook.h"
-#include "core/reorg_check.h"
+#include "core/base/mem.h"
+#include "core/planner/outlook.h"
+#include "core/planner/reorg_check.h"
 #include "tests/lib/exhaust.h"
 
 enum { TEXT_MAX = 1 << 22 };

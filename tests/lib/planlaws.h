@@ -17,7 +17,7 @@ fleetcase_fails planlaws_suffers_from_more;
 /* Steps fail, and the plans after that come to no end. */
 fleetcase_fails planlaws_gets_lost;
 /* For the death of some host, whatever the goal is, it comes to something else than
- * core/outlook.h says. */
+ * core/planner/outlook.h says. */
 fleetcase_fails planlaws_was_unforeseen;
 /* There is a better one by tests/lib/exhaust.h, for as few hosts and VMs as that takes.
  * That one judges by where VMs are in the end whether one of them was stopped for a more

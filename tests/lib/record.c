@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "backends/sim.h"
-#include "backends/simgen.h"
-#include "backends/wire.h"
-#include "core/conf_check.h"
-#include "core/prng.h"
+#include "backends/sim/sim.h"
+#include "backends/config/simgen.h"
+#include "backends/wire/wire.h"
+#include "core/validate/conf_check.h"
+#include "core/base/prng.h"
 
 enum { WALL_S = 1790000000 };
 

@@ -3,9 +3,9 @@
 
 #include <stdint.h>
 
-#include "core/buf.h"
-#include "core/conf.h"
-#include "core/mono.h"
+#include "core/base/buf.h"
+#include "core/config/conf.h"
+#include "core/base/mono.h"
 
 /* Recordings of a simulated world with faults, made in no time. */
 

@@ -13,13 +13,14 @@
 
 #include <cmocka.h>
 
-#include "core/jobs.h"
-#include "core/maintenance.h"
-#include "core/mem.h"
-#include "core/reorg_plan.h"
-#include "core/utf8.h"
+#include "core/base/mem.h"
+#include "core/base/utf8.h"
+#include "core/jobs/jobs.h"
+#include "core/jobs/maintenance.h"
+#include "core/planner/reorg_plan.h"
 #include "tests/lib/answers.h"
-#include "tui/input.h"
+#include "tui/cli/verb.h"
+#include "tui/term/input.h"
 
 static const struct {
 	int host;
@@ -392,7 +393,7 @@ scene_init_empty(struct scene *s)
 	s->model = model_new(&s->conf);
 	s->now = (struct mono){ 1000000000000 };
 	s->wall_ms = 1790000000000; /* 2026-09-21 14:13:20 UTC */
-	app_init(&s->app, s->model);
+	app_init(&s->app, s->model, verbs);
 	s->alarms = alarms_new(&s->conf);
 	s->app.alarms = s->alarms;
 	s->app.probes = &s->probes;

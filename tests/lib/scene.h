@@ -1,15 +1,15 @@
 #ifndef TESTS_LIB_SCENE_H
 #define TESTS_LIB_SCENE_H
 
-#include "core/alarm.h"
-#include "core/conf.h"
-#include "core/model.h"
-#include "core/mono.h"
-#include "core/obs.h"
-#include "core/probe.h"
-#include "core/prospect.h"
+#include "core/alarms/alarm.h"
+#include "core/config/conf.h"
+#include "core/model/model.h"
+#include "core/base/mono.h"
+#include "core/xen/obs.h"
+#include "core/commands/probe.h"
+#include "core/planner/prospect.h"
 #include "tests/lib/defset.h"
-#include "tui/app.h"
+#include "tui/console/app.h"
 
 /* A small believable cluster to draw screens of: prod with alpha, beta, gamma,
  * lab with delta. Everything is fixed, the clock too. */
@@ -82,7 +82,7 @@ void scene_serve(struct scene *s);
 void scene_keys(struct scene *s, const uint32_t *keys);
 void scene_type(struct scene *s, const char *text);
 /* Keys as people write them: "jj/web<Enter><Esc>G", with <Tab>, <S-Tab>, <Up>,
- * <PgDn>, <End>, <F5>, <^L> (tui/input.h's names) and <lt> for "<". */
+ * <PgDn>, <End>, <F5>, <^L> (tui/term/input.h's names) and <lt> for "<". */
 void scene_press(struct scene *s, const char *keys);
 
 #endif

@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/jobs.h"
-#include "core/mem.h"
+#include "core/jobs/jobs.h"
+#include "core/base/mem.h"
 #include "tests/lib/scene.h"
 
 /* How far the host comes with it. */

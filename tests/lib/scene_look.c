@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "core/buf.h"
-#include "tui/app_cmd.h"
-#include "tui/canvas.h"
+#include "core/base/buf.h"
+#include "tui/console/app_cmd.h"
+#include "tui/term/canvas.h"
 
 bool
 canvas_shows(const struct canvas *c, const char *text)

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "tui/canvas.h"
+#include "tui/term/canvas.h"
 
 size_t
 shot_sizes(const struct shot *shot, int size[SHOT_SIZES][2])

@@ -1,7 +1,7 @@
 #ifndef TESTS_LIB_SHOT_H
 #define TESTS_LIB_SHOT_H
 
-#include "core/buf.h"
+#include "core/base/buf.h"
 #include "tests/lib/scene.h"
 
 /* A screen that is kept as golden files: how it comes about, as one line of a

@@ -10,12 +10,12 @@
 
 #include <cmocka.h>
 
-#include "backends/confread.h"
-#include "backends/sim.h"
-#include "backends/siminside.h"
-#include "backends/simrun.h"
-#include "core/mem.h"
-#include "core/request.h"
+#include "backends/config/confread.h"
+#include "backends/sim/sim.h"
+#include "backends/sim/siminside.h"
+#include "backends/sim/simrun.h"
+#include "core/base/mem.h"
+#include "core/commands/request.h"
 
 enum { TURN_MS = 50, ARGS_MAX = 16 };
 

@@ -1,11 +1,11 @@
 #ifndef TESTS_LIB_SIMRIG_H
 #define TESTS_LIB_SIMRIG_H
 
-#include "backends/simworld.h"
-#include "core/backend.h"
-#include "core/buf.h"
-#include "core/obs.h"
-#include "core/runner.h"
+#include "backends/sim/simworld.h"
+#include "core/model/backend.h"
+#include "core/base/buf.h"
+#include "core/xen/obs.h"
+#include "core/commands/runner.h"
 
 /* A simulator, its runner, and all that both say, for tests in virtual time. */
 

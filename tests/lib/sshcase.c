@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 
 const struct transport_ops *const sshcase_both[2] = { &transport_libssh2,
 	&transport_openssh };

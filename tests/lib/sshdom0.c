@@ -12,8 +12,8 @@
 
 #include <cmocka.h>
 
-#include "backends/remote.h"
-#include "core/mem.h"
+#include "backends/observe/remote.h"
+#include "core/base/mem.h"
 
 /* A test may have a sleep of its own in PATH. */
 static const char agent[] = "#!/bin/sh\n"

@@ -1,7 +1,7 @@
 #ifndef TESTS_LIB_SSHDOM0_H
 #define TESTS_LIB_SSHDOM0_H
 
-#include "core/backend.h"
+#include "core/model/backend.h"
 #include "tests/lib/sshcase.h"
 
 /* This machine as a dom0 behind a real connection, for the whole console's ends

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/utf8.h"
+#include "core/base/utf8.h"
 
 enum { TEXT, ESCAPE, CHARSET, CSI, STRING };
 

@@ -1,10 +1,10 @@
 #ifndef TESTS_LIB_WORLD_H
 #define TESTS_LIB_WORLD_H
 
-#include "core/conf.h"
-#include "core/model.h"
-#include "core/mono.h"
-#include "core/obs.h"
+#include "core/config/conf.h"
+#include "core/model/model.h"
+#include "core/base/mono.h"
+#include "core/xen/obs.h"
 #include "tests/lib/defset.h"
 
 /* A world for tests of the model: hosts h0, h1, ... whose next observation is

@@ -10,9 +10,9 @@
 
 #include <cmocka.h>
 
-#include "core/alarm.h"
-#include "core/mem.h"
-#include "core/prng.h"
+#include "core/alarms/alarm.h"
+#include "core/base/mem.h"
+#include "core/base/prng.h"
 #include "tests/lib/world.h"
 
 enum { HOSTS = 4, STEPS = 400, SEEDS = 60, LIST = 4000 };

@@ -12,11 +12,11 @@
 
 #include <cmocka.h>
 
-#include "core/mem.h"
-#include "core/prng.h"
+#include "core/base/mem.h"
+#include "core/base/prng.h"
 #include "tests/lib/scene.h"
-#include "tui/input.h"
-#include "tui/table.h"
+#include "tui/term/input.h"
+#include "tui/table/table.h"
 
 enum { ROUNDS = 6, STEPS = 700, IDS = 4096 };
 

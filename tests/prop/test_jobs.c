@@ -12,9 +12,9 @@
 
 #include <cmocka.h>
 
-#include "core/jobs.h"
-#include "core/mem.h"
-#include "core/prng.h"
+#include "core/jobs/jobs.h"
+#include "core/base/mem.h"
+#include "core/base/prng.h"
 #include "tests/lib/deskjournal.h"
 #include "tests/lib/world.h"
 

@@ -11,9 +11,9 @@
 
 #include <cmocka.h>
 
-#include "core/mem.h"
-#include "core/model.h"
-#include "core/prng.h"
+#include "core/base/mem.h"
+#include "core/model/model.h"
+#include "core/base/prng.h"
 #include "tests/lib/world.h"
 
 enum { HOSTS = 6, UUIDS = 10, STEPS = 150, SEEDS = 400 };

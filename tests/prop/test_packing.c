@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "core/packing.h"
+#include "core/planner/packing.h"
 #include "tests/lib/fleets.h"
 
 enum { FLEETS = 3000, VICTIMS_MAX = 7, TEXT_MAX = 1 << 20 };

@@ -12,8 +12,8 @@
 
 #include <cmocka.h>
 
-#include "core/prng.h"
-#include "core/query.h"
+#include "core/base/prng.h"
+#include "core/query/query.h"
 
 enum { QUERIES = 3000, FACTS = 12, TEXT = 120 };
 

@@ -11,10 +11,10 @@
 
 #include <cmocka.h>
 
-#include "core/mem.h"
-#include "core/migrate.h"
-#include "core/prng.h"
-#include "core/safety.h"
+#include "core/base/mem.h"
+#include "core/actions/migrate.h"
+#include "core/base/prng.h"
+#include "core/safety/safety.h"
 #include "tests/lib/world.h"
 
 enum { HOSTS = 3, WORLDS = 3000 };

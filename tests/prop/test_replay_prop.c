@@ -11,11 +11,11 @@
 
 #include <cmocka.h>
 
-#include "backends/recording.h"
-#include "core/mem.h"
-#include "core/player.h"
-#include "core/prng.h"
-#include "core/reading.h"
+#include "backends/replay/recording.h"
+#include "core/base/mem.h"
+#include "core/replay/player.h"
+#include "core/base/prng.h"
+#include "core/replay/reading.h"
 #include "tests/lib/record.h"
 
 enum { SECONDS = 600, SEEDS = 3, SEEKS = 25 };

@@ -12,9 +12,9 @@
 
 #include <cmocka.h>
 
-#include "core/prng.h"
-#include "core/mem.h"
-#include "core/safety.h"
+#include "core/base/prng.h"
+#include "core/base/mem.h"
+#include "core/safety/safety.h"
 #include "tests/lib/world.h"
 
 enum { HOSTS = 4, VMS = 5, STEPS = 300, SEEDS = 120 };

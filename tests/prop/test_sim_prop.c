@@ -10,12 +10,12 @@
 
 #include <cmocka.h>
 
-#include "backends/sim.h"
-#include "backends/simgen.h"
-#include "backends/simworld.h"
-#include "core/conf_check.h"
-#include "core/mem.h"
-#include "core/prng.h"
+#include "backends/sim/sim.h"
+#include "backends/config/simgen.h"
+#include "backends/sim/simworld.h"
+#include "core/validate/conf_check.h"
+#include "core/base/mem.h"
+#include "core/base/prng.h"
 
 enum { SEEDS = 60, ACTIONS = 400 };
 

@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "core/prng.h"
-#include "tui/table.h"
+#include "core/base/prng.h"
+#include "tui/table/table.h"
 
 enum { SEEDS = 1500, MIN_W = 40, MAX_W = 400 };
 

@@ -10,9 +10,9 @@
 
 #include <cmocka.h>
 
-#include "backends/observer.h"
-#include "backends/wire.h"
-#include "core/mem.h"
+#include "backends/observe/observer.h"
+#include "backends/wire/wire.h"
+#include "core/base/mem.h"
 #include "tests/lib/faketransport.h"
 #include "tests/lib/obsgen.h"
 

@@ -9,10 +9,10 @@
 
 #include <cmocka.h>
 
-#include "core/jobs.h"
-#include "core/mem.h"
+#include "core/jobs/jobs.h"
+#include "core/base/mem.h"
 #include "tests/lib/scene.h"
-#include "tui/app_action.h"
+#include "tui/console/app_action.h"
 #include "tests/lib/scene_look.h"
 
 #define ENTER "\r"

@@ -7,11 +7,11 @@
 
 #include <cmocka.h>
 
-#include "core/advice.h"
-#include "core/mem.h"
+#include "core/planner/advice.h"
+#include "core/base/mem.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
-#include "tui/menu.h"
+#include "tui/views/menu.h"
 
 static struct scene s;
 static struct advice a;

@@ -7,11 +7,11 @@
 
 #include <cmocka.h>
 
-#include "core/alarm.h"
+#include "core/alarms/alarm.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
-#include "tui/input.h"
-#include "tui/view.h"
+#include "tui/term/input.h"
+#include "tui/views/view.h"
 
 static struct scene s;
 

@@ -11,11 +11,11 @@
 
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
-#include "tui/columns.h"
-#include "tui/input.h"
-#include "tui/keymap.h"
-#include "tui/table.h"
-#include "tui/view.h"
+#include "tui/table/columns.h"
+#include "tui/term/input.h"
+#include "tui/views/keymap.h"
+#include "tui/table/table.h"
+#include "tui/views/view.h"
 
 static struct scene s;
 

@@ -9,14 +9,14 @@
 
 #include <cmocka.h>
 
-#include "core/ledger.h"
+#include "core/jobs/ledger.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
-#include "tui/app_cmd.h"
-#include "tui/command.h"
-#include "tui/setting.h"
-#include "tui/table.h"
-#include "tui/view.h"
+#include "tui/console/app_cmd.h"
+#include "tui/console/command.h"
+#include "tui/console/setting.h"
+#include "tui/table/table.h"
+#include "tui/views/view.h"
 
 static struct scene s;
 

@@ -10,8 +10,9 @@
 
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
-#include "tui/input.h"
-#include "tui/uistate.h"
+#include "tui/cli/verb.h"
+#include "tui/console/uistate.h"
+#include "tui/term/input.h"
 
 static struct scene s;
 
@@ -305,7 +306,7 @@ saved_filters_last(void **state)
 	buf_init(&others, 1 << 16);
 	uistate_put(&s.app.ui, s.model, &others, &out);
 	assert_non_null(strstr(out.p, "filter = my own: web or host:beta\n"));
-	app_init(&other, s.model);
+	app_init(&other, s.model, verbs);
 	assert_int_equal(uistate_take(&other.ui, s.model, out.p, out.len,
 	    &others, note, sizeof note), 0);
 	at = saved_find(&other.ui.saved, "my own");

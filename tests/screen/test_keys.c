@@ -13,21 +13,21 @@
 
 #include <cmocka.h>
 
-#include "core/alarm.h"
-#include "core/jobs.h"
-#include "core/prng.h"
-#include "core/utf8.h"
+#include "core/alarms/alarm.h"
+#include "core/jobs/jobs.h"
+#include "core/base/prng.h"
+#include "core/base/utf8.h"
 #include "tests/lib/fakecons.h"
 #include "tests/lib/guestvnc.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
 #include "tests/lib/shot.h"
-#include "tui/app_cmd.h"
-#include "tui/input.h"
-#include "tui/alarms.h"
-#include "tui/menu.h"
-#include "tui/table.h"
-#include "tui/view.h"
+#include "tui/console/app_cmd.h"
+#include "tui/term/input.h"
+#include "tui/views/alarms.h"
+#include "tui/views/menu.h"
+#include "tui/table/table.h"
+#include "tui/views/view.h"
 
 static struct scene s;
 static struct jobs *jobs;

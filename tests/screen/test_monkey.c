@@ -20,19 +20,19 @@
 
 #include <cmocka.h>
 
-#include "backends/tape.h"
-#include "core/jobs.h"
-#include "core/mem.h"
-#include "core/prng.h"
-#include "core/utf8.h"
+#include "backends/replay/tape.h"
+#include "core/jobs/jobs.h"
+#include "core/base/mem.h"
+#include "core/base/prng.h"
+#include "core/base/utf8.h"
 #include "tests/lib/fakecons.h"
 #include "tests/lib/obsgen.h"
 #include "tests/lib/scene.h"
-#include "tui/input.h"
-#include "tui/keymap.h"
-#include "tui/layout.h"
-#include "tui/travel.h"
-#include "tui/view.h"
+#include "tui/term/input.h"
+#include "tui/views/keymap.h"
+#include "tui/widgets/layout.h"
+#include "tui/console/travel.h"
+#include "tui/views/view.h"
 
 enum {
 	STEPS = 20000,   /* MONKEY=100000 in CI */

@@ -8,18 +8,18 @@
 
 #include <cmocka.h>
 
-#include "core/mem.h"
-#include "core/prng.h"
-#include "core/utf8.h"
+#include "core/base/mem.h"
+#include "core/base/prng.h"
+#include "core/base/utf8.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
 #include "tests/lib/shot.h"
-#include "tui/app_cmd.h"
-#include "tui/menu.h"
-#include "tui/planning.h"
-#include "tui/setup.h"
-#include "tui/table.h"
-#include "tui/view.h"
+#include "tui/console/app_cmd.h"
+#include "tui/views/menu.h"
+#include "tui/session/planning.h"
+#include "tui/views/setup.h"
+#include "tui/table/table.h"
+#include "tui/views/view.h"
 
 static struct scene s;
 

@@ -8,14 +8,14 @@
 
 #include <cmocka.h>
 
-#include "core/goal.h"
-#include "core/jobs.h"
-#include "core/maintenance.h"
-#include "core/mem.h"
-#include "core/probe.h"
+#include "core/planner/goal.h"
+#include "core/jobs/jobs.h"
+#include "core/jobs/maintenance.h"
+#include "core/base/mem.h"
+#include "core/commands/probe.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
-#include "tui/view.h"
+#include "tui/views/view.h"
 
 static struct scene s;
 

@@ -18,10 +18,10 @@
 
 #include <cmocka.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 #include "tests/lib/scene.h"
-#include "tui/input.h"
-#include "tui/term.h"
+#include "tui/term/input.h"
+#include "tui/term/term.h"
 
 static struct scene s;
 static struct canvas c;

@@ -15,15 +15,15 @@
 
 #include <cmocka.h>
 
-#include "core/buf.h"
+#include "core/base/buf.h"
 #include "tests/lib/golden.h"
 #include "tests/lib/guestcons.h"
 #include "tests/lib/guestvnc.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
 #include "tests/lib/shot.h"
-#include "tui/canvas.h"
-#include "tui/view.h"
+#include "tui/term/canvas.h"
+#include "tui/views/view.h"
 
 #define GOLDEN "tests/screen/golden/"
 

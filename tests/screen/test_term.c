@@ -18,9 +18,9 @@
 #include <cmocka.h>
 #include <curses.h>
 
-#include "tui/canvas.h"
-#include "tui/input.h"
-#include "tui/term.h"
+#include "tui/term/canvas.h"
+#include "tui/term/input.h"
+#include "tui/term/term.h"
 
 static int master, slave;
 static struct terminal *t;

@@ -8,11 +8,11 @@
 
 #include <cmocka.h>
 
-#include "backends/tape.h"
-#include "core/err.h"
+#include "backends/replay/tape.h"
+#include "core/base/err.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
-#include "tui/travel.h"
+#include "tui/console/travel.h"
 
 static void
 keep(void *arg, const struct event *e)

@@ -13,16 +13,16 @@
 
 #include <cmocka.h>
 
-#include "backends/confread.h"
-#include "backends/sim.h"
-#include "backends/simcons.h"
-#include "core/mem.h"
+#include "backends/config/confread.h"
+#include "backends/sim/sim.h"
+#include "backends/sim/simcons.h"
+#include "core/base/mem.h"
 #include "tests/lib/guestcons.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
-#include "tui/input.h"
-#include "tui/keymap.h"
-#include "tui/view.h"
+#include "tui/term/input.h"
+#include "tui/views/keymap.h"
+#include "tui/views/view.h"
 
 static struct scene s;
 static struct guestcons f;

@@ -14,7 +14,7 @@
 
 #include "tests/lib/guestvnc.h"
 #include "tests/lib/scene_look.h"
-#include "tui/view.h"
+#include "tui/views/view.h"
 
 static struct scene s;
 static struct guestvnc f;

@@ -14,14 +14,14 @@
 
 #include <cmocka.h>
 
-#include "core/prng.h"
+#include "core/base/prng.h"
 #include "tests/lib/golden.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
 #include "tests/lib/shot.h"
 #include "tests/lib/world.h"
-#include "tui/wall.h"
-#include "tui/wall_journal.h"
+#include "tui/wall/wall.h"
+#include "tui/wall/wall_journal.h"
 
 #define GOLDEN "tests/screen/wall/"
 

@@ -14,7 +14,7 @@
 
 #include <cmocka.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 #include "tests/lib/file.h"
 #include "tests/lib/sshcase.h"
 

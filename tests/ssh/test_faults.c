@@ -15,8 +15,8 @@
 
 #include <cmocka.h>
 
-#include "backends/spawn.h"
-#include "core/mem.h"
+#include "backends/os/spawn.h"
+#include "core/base/mem.h"
 #include "tests/lib/sshcase.h"
 
 static struct sshcase the;

@@ -11,8 +11,8 @@
 
 #include <cmocka.h>
 
-#include "backends/trust.h"
-#include "core/mem.h"
+#include "backends/ssh/trust.h"
+#include "core/base/mem.h"
 #include "tests/lib/file.h"
 #include "tests/lib/sshcase.h"
 

@@ -14,10 +14,10 @@
 
 #include <cmocka.h>
 
-#include "backends/runrelay.h"
-#include "core/buf.h"
-#include "core/command.h"
-#include "core/mem.h"
+#include "backends/run/runrelay.h"
+#include "core/base/buf.h"
+#include "core/commands/command.h"
+#include "core/base/mem.h"
 #include "tests/lib/sshdom0.h"
 
 /* Shells and a stream on a machine that others use as well. */

@@ -15,10 +15,10 @@
 
 #include <cmocka.h>
 
-#include "backends/runremote.h"
-#include "core/buf.h"
-#include "core/mem.h"
-#include "core/request.h"
+#include "backends/run/runremote.h"
+#include "core/base/buf.h"
+#include "core/base/mem.h"
+#include "core/commands/request.h"
 #include "tests/lib/sshdom0.h"
 
 enum { OUT_MAX = 4 * 1024 * 1024 };

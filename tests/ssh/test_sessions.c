@@ -15,9 +15,9 @@
 
 #include <cmocka.h>
 
-#include "backends/spawn.h"
-#include "backends/sshlink.h"
-#include "core/mem.h"
+#include "backends/os/spawn.h"
+#include "backends/ssh/sshlink.h"
+#include "core/base/mem.h"
 #include "tests/lib/sshcase.h"
 
 static struct sshcase the;

@@ -1,4 +1,4 @@
-/* The contract of backends/transport.h, kept by every transport alike: the
+/* The contract of backends/os/transport.h, kept by every transport alike: the
  * same tests over this machine, libssh2 and OpenSSH's ssh, the latter two
  * against a real sshd. */
 #include <setjmp.h>
@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "core/mem.h"
+#include "core/base/mem.h"
 #include "tests/lib/answerer.h"
 #include "tests/lib/drive.h"
 #include "tests/lib/sshd.h"

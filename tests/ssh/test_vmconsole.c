@@ -15,9 +15,9 @@
 
 #include <cmocka.h>
 
-#include "backends/consremote.h"
-#include "core/buf.h"
-#include "core/mem.h"
+#include "backends/guest/consremote.h"
+#include "core/base/buf.h"
+#include "core/base/mem.h"
 #include "tests/lib/sshdom0.h"
 
 struct rig {

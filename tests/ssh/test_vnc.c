@@ -16,11 +16,11 @@
 
 #include <cmocka.h>
 
-#include "backends/tcp.h"
-#include "backends/vnctunnel.h"
-#include "core/mem.h"
-#include "core/prng.h"
-#include "core/vmcommand.h"
+#include "backends/os/tcp.h"
+#include "backends/guest/vnctunnel.h"
+#include "core/base/mem.h"
+#include "core/base/prng.h"
+#include "core/model/vmcommand.h"
 #include "tests/lib/answerer.h"
 #include "tests/lib/sshdom0.h"
 

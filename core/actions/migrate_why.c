@@ -1,0 +1,409 @@
+/* Why a VM cannot go somewhere, or cannot go at all: each rule says its own
+ * sentence, and all of them are asked, so that nobody mends one thing only to
+ * be told of the next. What no host has said is not known, which is a reason of
+ * its own and never taken for a yes. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/model/defdiff.h"
+#include "core/xen/defs.h"
+#include "core/actions/migrate_priv.h"
+#include "core/actions/repair.h"
+#include "core/safety/safety.h"
+
+#define SAY(weight, code, ...) \
+	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
+
+/* --- Wherever it goes ------------------------------------------------------- */
+
+static void
+judge_state(struct migrate_target *t, const struct passage *p)
+{
+	const char *name = p->vm->name;
+	unsigned flags = p->copy->flags;
+	char left[512];
+
+	if (p->vm->state == VM_MIGRATING) {
+		if (repair_needed(left, sizeof left, p->vm, p->m))
+			SAY(BLOCKS, "left", "%s Repair it first.", left);
+		else
+			SAY(BLOCKS, "moving", "%s is being migrated already.",
+			    name);
+	} else if (p->vm->conflict != CONFLICT_NONE) {
+		SAY(BLOCKS, "conflict", "%s %s: end one of the two first.",
+		    name, p->vm->conflict == CONFLICT_NAME ?
+		    "shares its name with another VM that runs" :
+		    "runs, or may run, twice");
+	}
+	if ((flags & (DOM_SHUTDOWN | DOM_DYING)) != 0)
+		SAY(BLOCKS, "ended", "%s %s: there is nothing left to move.",
+		    name, (flags & DOM_DYING) != 0 ? "is being torn down" :
+		    p->copy->reason == REASON_CRASH ? "has crashed" :
+		    "is shutting down");
+	else if ((flags & DOM_PAUSED) != 0)
+		SAY(BLOCKS, "paused", "%s is paused, and a paused guest cannot "
+		    "be asked to %s: unpause it first.", name, p->live ?
+		    "suspend" : "shut down");
+}
+
+static void
+judge_pv(struct migrate_target *t, const struct passage *p,
+    const struct host *h)
+{
+	if (!p->live || p->copy->type != VM_TYPE_PV)
+		return;
+	if (h->facts.virt_caps == NULL)
+		SAY(WARNS, "pv-live", "Whether the Xen of %s has the shadow "
+		    "paging that a live PV guest needs is not known.", h->name);
+	else if (!host_has_cap(h, "shadow"))
+		SAY(BLOCKS, "pv-live", "%s is a PV guest and the Xen of %s is "
+		    "built without shadow paging: it can only be moved cold "
+		    "(shut down, started there).", p->vm->name, h->name);
+}
+
+/* What is shut down has to be started again. */
+static void
+judge_restart(struct migrate_target *t, const struct passage *p, uint32_t to)
+{
+	struct err err;
+
+	if (!p->live && !p->a->sworn && safety_could_restart(p->m, p->vm,
+	    p->from->id, to, &err) != 0)
+		SAY(BLOCKS, "proof", "%s.", err.msg);
+}
+
+void
+migrate_judge_here(struct migrate_target *t, const struct passage *p)
+{
+	const struct def *d = migrate_def_known(p);
+	struct err err;
+
+	if (safety_writable(model_conf(p->m), p->vm->cluster, &err) != 0)
+		SAY(BLOCKS, "read-only", "%s.", err.msg);
+	if (p->copy == NULL) {
+		SAY(BLOCKS, "not-running", "%s does not run: start it where it "
+		    "is wanted.", p->vm->name);
+		return;
+	}
+	if (p->from->health != HOST_LIVE)
+		SAY(BLOCKS, "source", "%s gives no current figures (%s): what "
+		    "%s does there is not known.", p->from->name,
+		    host_health_name(p->from->health), p->vm->name);
+	judge_state(t, p);
+	judge_restart(t, p, MODEL_NONE);
+	judge_pv(t, p, p->from);
+	if (d != NULL && d->pinned)
+		SAY(BLOCKS, "pinned", "%s has a PCI or USB device of its host.",
+		    p->vm->name);
+}
+
+/* --- That host -------------------------------------------------------------- */
+
+static void
+judge_taken(struct migrate_target *t, const struct passage *p)
+{
+	for (size_t i = 0; i < model_nvms(p->m); i++) {
+		const struct vm *vm = model_vm_at(p->m, i);
+
+		if (vm->cluster != p->vm->cluster ||
+		    (vm != p->vm && strcmp(vm->name, p->vm->name) != 0))
+			continue;
+		for (size_t k = 0; k < vm->ncopies; k++)
+			if (vm->copies[k].host == p->to->id)
+				SAY(BLOCKS, vm == p->vm ? "uuid" : "name",
+				    "%s has a domain %u of that %s already.",
+				    p->to->name, vm->copies[k].domid,
+				    vm == p->vm ? "VM" : "name");
+	}
+}
+
+static void
+judge_taken_path(struct migrate_target *t, const struct passage *p,
+    const struct def *d)
+{
+	migrate_say(t, p->live ? MIGRATE_WARNS : MIGRATE_BLOCKS, "definition",
+	    "%s on %s is the definition of %s: %s%s cannot be started there "
+	    "until that file has another name.", d->path, p->to->name, d->name,
+	    p->live ? "once shut down, " : "", p->vm->name);
+}
+
+static void
+judge_absent(struct migrate_target *t, const struct passage *p)
+{
+	const struct def *taken = migrate_def_taken(p);
+
+	if (taken != NULL)
+		judge_taken_path(t, p, taken);
+	else if (migrate_def_known(p) != NULL)
+		SAY(MENDED, "definition", "%s has no definition of %s: it is "
+		    "written there.", p->to->name, p->vm->name);
+	else if (p->live)
+		SAY(WARNS, "definition", "No host has a definition of %s: once "
+		    "shut down it cannot be started.", p->vm->name);
+	else
+		SAY(BLOCKS, "definition", "No host has a definition of %s to "
+		    "start it from.", p->vm->name);
+}
+
+static void
+judge_definition(struct migrate_target *t, const struct passage *p)
+{
+	const struct def *there = migrate_def_on(p, p->to->id);
+	const struct def *known = migrate_def_known(p);
+
+	if (!p->live && there != NULL && known != there &&
+	    def_is_another(there, p->vm)) {
+		SAY(BLOCKS, "definition", "%s on %s has another UUID than %s: "
+		    "copy its definition there (def --copy), or rename one if "
+		    "they are two VMs.", there->path, p->to->name,
+		    p->vm->name);
+	} else if (there != NULL) {
+		if (known != there && (known == NULL ||
+		    known->len != there->len ||
+		    memcmp(known->text, there->text, known->len) != 0))
+			SAY(WARNS, "definition", "The definition on %s is not "
+			    "the same as %s's.", p->to->name, p->from->name);
+	} else if (model_defs(p->m, p->to->id) == NULL) {
+		SAY(WARNS, "definition", "Which definitions %s has is not "
+		    "known.", p->to->name);
+		if (!p->live)
+			SAY(BLOCKS, "definition", "%s cannot be started from a "
+			    "definition that nobody has seen there.",
+			    p->vm->name);
+	} else {
+		judge_absent(t, p);
+	}
+}
+
+static void
+judge_volume(struct migrate_target *t, const struct passage *p,
+    const char *path, const struct probe_answer *here,
+    const struct probe_answer *there)
+{
+	const char *a = probe_disk_id(here), *b = probe_disk_id(there);
+	char lv[256];
+
+	if (strncmp(a, "local:", 6) == 0 || strncmp(b, "local:", 6) == 0)
+		SAY(BLOCKS, "not-shared", "%s is a file on a disk that the "
+		    "hosts do not share.", path);
+	else if (a[0] != '\0' && b[0] != '\0' && strcmp(a, b) != 0)
+		SAY(BLOCKS, "not-shared", "%s on %s is another volume than on "
+		    "%s: the storage is not shared.", path, p->to->name,
+		    p->from->name);
+	else if (there->said == PROBE_NO &&
+	    migrate_volume(lv, sizeof lv, path) && a[0] != '\0')
+		SAY(MENDED, "inactive", "The volume %s is not active on %s: it "
+		    "is activated there.", lv, p->to->name);
+	else if (a[0] == '\0' || b[0] == '\0')
+		SAY(WARNS, "not-shared", "Nothing tells whether %s is the same "
+		    "volume on %s and %s.", path, p->from->name, p->to->name);
+}
+
+static void
+judge_disk(struct migrate_target *t, const struct passage *p,
+    const struct obs_disk *d)
+{
+	const struct probe_answer *here, *there;
+	char arg[OBS_TEXT_MAX + 3];
+
+	if (!migrate_asks_disk(d))
+		return;
+	snprintf(arg, sizeof arg, "- %s", d->target);
+	here = probes_find(p->a->probes, p->from->id, PROBE_DISK, arg);
+	there = probes_find(p->a->probes, p->to->id, PROBE_DISK, arg);
+	if (here == NULL || there == NULL)
+		SAY(UNASKED, "disk", "%s has not said which disk %s is.",
+		    here == NULL ? p->from->name : p->to->name, d->target);
+	else if (there->said == PROBE_NO && probe_disk_id(there)[0] == '\0')
+		SAY(BLOCKS, "disk", "%s: %s %s.", p->to->name, d->target,
+		    there->text[0] != '\0' ? there->text : "is not there");
+	else
+		judge_volume(t, p, d->target, here, there);
+}
+
+static void
+judge_bridge(struct migrate_target *t, const struct passage *p,
+    const char *bridge)
+{
+	const struct probe_answer *a = probes_find(p->a->probes, p->to->id,
+	    PROBE_BRIDGE, bridge);
+
+	if (a == NULL)
+		SAY(UNASKED, "bridge", "%s has not said whether it has the "
+		    "bridge %s.", p->to->name, bridge);
+	else if (a->said != PROBE_YES)
+		SAY(BLOCKS, "bridge", "%s has no bridge %s.", p->to->name,
+		    bridge);
+}
+
+static void
+judge_devices(struct migrate_target *t, const struct passage *p)
+{
+	const struct obs_dom *d = passage_devices(p);
+	const struct def *known = migrate_def_known(p);
+
+	/* Through xl a VM is seen before its devices are, as if it had none. */
+	if (d == NULL || (d->ndisks == 0 && known != NULL &&
+	    known->ndisks > 0)) {
+		SAY(UNASKED, "devices", "%s has not said which disks and "
+		    "bridges %s uses.", p->from->name, p->vm->name);
+		return;
+	}
+	for (size_t i = 0; i < d->ndisks; i++)
+		judge_disk(t, p, &d->disks[i]);
+	for (size_t i = 0; i < d->nnics; i++) {
+		bool again = false;
+
+		for (size_t k = 0; k < i; k++)
+			again = again || (d->nics[i].bridge != NULL &&
+			    d->nics[k].bridge != NULL && strcmp(
+			    d->nics[k].bridge, d->nics[i].bridge) == 0);
+		if (d->nics[i].bridge != NULL && !again)
+			judge_bridge(t, p, d->nics[i].bridge);
+	}
+}
+
+/* Of "4.17.7" and "4.9": by number, as far as both have one. */
+static int
+version_cmp(const char *a, const char *b)
+{
+	for (;;) {
+		long x = 0, y = 0;
+
+		for (; *a >= '0' && *a <= '9' && x < 100000; a++)
+			x = x * 10 + (*a - '0');
+		for (; *b >= '0' && *b <= '9' && y < 100000; b++)
+			y = y * 10 + (*b - '0');
+		if (x != y)
+			return x < y ? -1 : 1;
+		if (*a != '.' || *b != '.')
+			return 0;
+		a++;
+		b++;
+	}
+}
+
+/* A bit that is in `have` and not in `want`'s words of hexadecimal digits. */
+static bool
+lacks_bits(const char *want, const char *have)
+{
+	unsigned long w, h;
+
+	for (;;) {
+		int n = 0, k = 0;
+
+		w = h = 0;
+		if (sscanf(want, "%8lx%n", &w, &n) < 1)
+			return false;
+		if (sscanf(have, "%8lx%n", &h, &k) < 1)
+			return w != 0;
+		if ((w & ~h) != 0)
+			return true;
+		want += n;
+		have += k;
+		if (*want != ':')
+			return false;
+		want++;
+		have += *have == ':';
+	}
+}
+
+static void
+judge_cpu(struct migrate_target *t, const struct passage *p)
+{
+	const struct probe_answer *a = probes_find(p->a->probes, p->from->id,
+	    PROBE_CPU, "-");
+	const struct probe_answer *b = probes_find(p->a->probes, p->to->id,
+	    PROBE_CPU, "-");
+
+	if (a == NULL || b == NULL)
+		SAY(UNASKED, "cpu", "%s has not said what its processors can "
+		    "do.", a == NULL ? p->from->name : p->to->name);
+	else if (a->said != PROBE_YES || b->said != PROBE_YES)
+		SAY(WARNS, "cpu", "Whether the processors of %s can do what "
+		    "%s's can is not known.", p->to->name, p->from->name);
+	else if (lacks_bits(a->text, b->text))
+		SAY(BLOCKS, "cpu", "The processors of %s lack features that "
+		    "%s has been started with on %s: only cold.", p->to->name,
+		    p->vm->name, p->from->name);
+}
+
+static void
+judge_xen(struct migrate_target *t, const struct passage *p)
+{
+	const char *a = p->from->facts.xen_version;
+	const char *b = p->to->facts.xen_version;
+	enum vm_type type = p->copy->type;
+
+	if ((type == VM_TYPE_PVH || type == VM_TYPE_HVM) &&
+	    p->to->facts.virt_caps != NULL && !host_has_cap(p->to, "hvm"))
+		SAY(BLOCKS, "hvm", "%s cannot run %s guests: its processors, "
+		    "or its firmware's settings, have no virtualisation.",
+		    p->to->name, vm_type_name(type));
+	judge_pv(t, p, p->to);
+	if (!p->live)
+		return;
+	if (a == NULL || b == NULL)
+		SAY(WARNS, "version", "Whether the Xen of %s is as new as %s's "
+		    "is not known.", p->to->name, p->from->name);
+	else if (version_cmp(b, a) < 0)
+		SAY(BLOCKS, "version", "%s has Xen %s, older than %s's %s: a "
+		    "running guest only goes to the same or a newer one.",
+		    p->to->name, b, p->from->name, a);
+	judge_cpu(t, p);
+}
+
+static void
+judge_ssh(struct migrate_target *t, const struct passage *p)
+{
+	static const char otherwise[] = "Or let this console carry it, which "
+	    "is slower: --via-console, or c where the host is chosen.";
+	const struct probe_answer *a;
+	char login[PASSAGE_LOGIN], fix[300];
+
+	if (!p->live)
+		return;
+	if (p->carried) {
+		SAY(WARNS, "carried", "All its memory goes through this "
+		    "console, which has to stay until it has arrived.");
+		return;
+	}
+	a = probes_find(p->a->probes, p->from->id, PROBE_SSH,
+	    passage_login(login, p));
+	if (a == NULL)
+		SAY(UNASKED, "ssh", "%s has not said whether root may log in "
+		    "on %s.", p->from->name, p->to->name);
+	else if (a->said == PROBE_CANNOT)
+		SAY(UNASKED, "ssh", "%s could not find out whether root may log "
+		    "in on %s: %s.", p->from->name, p->to->name, a->text);
+	else if (a->said != PROBE_YES && migrate_explain(fix, sizeof fix,
+	    a->text, p->from->name, passage_address(p)))
+		SAY(BLOCKS, "ssh", "%s %s", fix, otherwise);
+	else if (a->said != PROBE_YES)
+		SAY(BLOCKS, "ssh", "%s cannot log in on %s by ssh: %s. %s",
+		    p->from->name, passage_address(p), a->text, otherwise);
+}
+
+void
+migrate_judge_there(struct migrate_target *t, const struct passage *p)
+{
+	if (p->to->health != HOST_LIVE) {
+		SAY(BLOCKS, "target", "%s gives no current figures (%s)%s%s.",
+		    p->to->name, host_health_name(p->to->health),
+		    p->to->reason != NULL ? ": " : "",
+		    p->to->reason != NULL ? p->to->reason : "");
+		return;
+	}
+	if (host_kept_empty(p->to))
+		SAY(WARNS, "maintenance", "%s is kept empty for maintenance, by "
+		    "%s%s%s.", p->to->name, p->to->kept_by,
+		    p->to->kept_why != NULL ? ": " : "",
+		    p->to->kept_why != NULL ? p->to->kept_why : "");
+	judge_taken(t, p);
+	judge_restart(t, p, p->to->id);
+	migrate_judge_memory(t, p);
+	judge_xen(t, p);
+	judge_definition(t, p);
+	judge_devices(t, p);
+	judge_ssh(t, p);
+}

@@ -1,0 +1,39 @@
+/* Errors for the operator: a kind, which becomes the exit code, and one
+ * sentence. They are values that the caller owns; nothing is logged here. */
+#include "core/base/err.h"
+
+#include <stdio.h>
+#include <string.h>
+
+int
+err_set(struct err *e, enum err_kind kind, const char *fmt, ...)
+{
+	va_list ap;
+
+	if (e == NULL)
+		return -1;
+	e->kind = kind;
+	va_start(ap, fmt);
+	vsnprintf(e->msg, sizeof e->msg, fmt, ap);
+	va_end(ap);
+	return -1;
+}
+
+int
+err_prefix(struct err *e, const char *fmt, ...)
+{
+	char old[sizeof e->msg];
+	va_list ap;
+	size_t n;
+
+	if (e == NULL)
+		return -1;
+	memcpy(old, e->msg, sizeof old);
+	va_start(ap, fmt);
+	vsnprintf(e->msg, sizeof e->msg, fmt, ap);
+	va_end(ap);
+	n = strlen(e->msg);
+	snprintf(e->msg + n, sizeof e->msg - n, ": %.*s",
+	    (int)(sizeof e->msg - n), old);
+	return -1;
+}

@@ -1,0 +1,109 @@
+/* Names and patterns. Names are sorted, so a pattern only looks at those that
+ * begin as it does: rules are matched once for 20,000 VMs, whenever something is
+ * planned. */
+#include "core/base/globs.h"
+
+#include <fnmatch.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const char special[] = "*?[\\";
+
+static int
+by_name(const void *x, const void *y)
+{
+	const struct globs_name *a = x, *b = y;
+	int c = strcmp(a->name, b->name);
+
+	return c != 0 ? c : (a->id > b->id) - (a->id < b->id);
+}
+
+void
+globs_sort(struct globs *g)
+{
+	if (g->n > 1)
+		qsort(g->v, g->n, sizeof *g->v, by_name);
+}
+
+bool
+globs_is_pattern(const char *word)
+{
+	return word[strcspn(word, special)] != '\0';
+}
+
+static void
+begin(struct globs_scan *s, const struct globs *g, const char *word,
+    const char *wild)
+{
+	size_t low = 0, high = g->n;
+
+	s->in = g;
+	snprintf(s->word, sizeof s->word, "%s", word);
+	s->prefix = strcspn(s->word, wild);
+	s->plain = s->word[s->prefix] == '\0';
+	s->any = strcmp(s->word + s->prefix, "*") == 0;
+	while (low < high) {
+		size_t mid = low + (high - low) / 2;
+
+		if (strncmp(g->v[mid].name, s->word, s->prefix) < 0)
+			low = mid + 1;
+		else
+			high = mid;
+	}
+	s->at = low;
+}
+
+void
+globs_begin(struct globs_scan *s, const struct globs *g, const char *word)
+{
+	begin(s, g, word, special);
+}
+
+void
+globs_begin_name(struct globs_scan *s, const struct globs *g,
+    const char *name)
+{
+	begin(s, g, name, "");
+}
+
+const struct globs_name *
+globs_next(struct globs_scan *s)
+{
+	while (s->at < s->in->n) {
+		const struct globs_name *x = &s->in->v[s->at++];
+
+		/* A plain name is the first of those that begin with it. */
+		if (strncmp(x->name, s->word, s->prefix) != 0 ||
+		    (s->plain && x->name[s->prefix] != '\0'))
+			break;
+		if (s->plain || s->any || fnmatch(s->word, x->name, 0) == 0)
+			return x;
+	}
+	s->at = s->in->n;
+	return NULL;
+}
+
+bool
+globs_word(const char **list, char word[GLOBS_WORD])
+{
+	const char *s = *list != NULL ? *list + strspn(*list, " ") : "";
+	size_t n = strcspn(s, " ");
+
+	snprintf(word, GLOBS_WORD, "%.*s", (int)n, s);
+	if (*list != NULL)
+		*list = s + n;
+	return n > 0;
+}
+
+bool
+globs_begin_next(struct globs_scan *s, const struct globs *g,
+    const char **list)
+{
+	char word[GLOBS_WORD];
+
+	if (!globs_word(list, word))
+		return false;
+	globs_begin(s, g, word);
+	return true;
+}

@@ -1,0 +1,77 @@
+#ifndef CORE_PLAN_H
+#define CORE_PLAN_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/base/buf.h"
+#include "core/config/conf.h"
+#include "core/commands/request.h"
+
+/* A plan: steps in an order, each a request with why it is there and which
+ * steps must be done before it. It is data; core/jobs/jobs.h carries it out, and a
+ * dialog or --dry-run shows it. */
+
+struct step {
+	struct request req;
+	char *why;        /* "to make room for db1"; or NULL */
+	uint32_t *after;  /* indexes of earlier steps; all must be done */
+	size_t nafter;
+	uint32_t *behind; /* the same; all must be over, whatever came of them */
+	size_t nbehind;
+	int64_t ms;       /* about how long it takes; 0: nobody has said */
+};
+
+/* What is done to a host's maintenance mark before the first step; {0}: nothing. */
+struct plan_mark {
+	bool set, empty; /* empty: it is kept empty from then on; else not any more */
+	uint32_t host;
+};
+
+struct goal;
+
+struct plan {
+	char *title;      /* "move web1 to beta" */
+	struct goal *goal; /* that it is to reach; NULL: it is an action */
+	struct step *steps;
+	size_t n, cap;
+	int64_t ms;       /* that it takes, an estimate; 0: none */
+	bool partly;      /* its goal is not reached with that: the title says so */
+	struct plan_mark mark;
+};
+
+void plan_init(struct plan *p);
+void plan_free(struct plan *p);
+/* Takes back all steps but the first n. */
+void plan_cut(struct plan *p, size_t n);
+void plan_copy(struct plan *to, const struct plan *from);
+
+/* Adds a step that takes the request over; returns its index. It waits for
+ * nothing yet. The pointer to it holds until the next is added. */
+uint32_t plan_add(struct plan *p, struct request *r, const char *why);
+void plan_after(struct plan *p, uint32_t step, uint32_t before);
+void plan_behind(struct plan *p, uint32_t step, uint32_t before);
+
+/* Behind a start or restore that is to run: where another host could have the
+ * VM, too, it is made paused, and let run by a step of its own when none has.
+ * Returns the step after which it runs. */
+uint32_t plan_release(struct plan *p, uint32_t start, const struct conf *conf);
+
+/* One step's command: "alpha: xl shutdown 12". */
+int step_text(struct buf *out, const struct step *s, const struct conf *conf);
+
+/* What would run, where, and after what: one line per command, as
+ * command_text has it, but for scripts: "sh -c {script} NAME ...". -1 when out
+ * is full. */
+int plan_text(struct buf *out, const struct plan *p, const struct conf *conf);
+
+/* The same for who has little room: a step that only looks is told by what it looks
+ * for, "alpha: its disks and bridges must be there", not by its script's words. */
+int step_brief(struct buf *out, const struct step *s, const struct conf *conf);
+int plan_brief(struct buf *out, const struct plan *p, const struct conf *conf);
+
+/* Those scripts, each once, by their names. */
+int plan_scripts(struct buf *out, const struct plan *p,
+    const struct conf *conf);
+
+#endif

@@ -1,0 +1,194 @@
+/* What came of a job about many VMs, in numbers: each VM counts once, by the
+ * worst that happened to it, else by what was done with it. And, by name, those that
+ * are off because of it. */
+#include <stdio.h>
+
+#include "core/planner/goal.h"
+#include "core/jobs/jobs_priv.h"
+#include "core/planner/reorg.h"
+#include "core/base/words.h"
+
+enum fate { MIGRATED, RESTARTED, STARTED, STOPPED, FAILED, UNKNOWN, GIVEN_UP,
+	FATES };
+
+/* FATES: an earlier step was about it already, or nothing was done with any. */
+static enum fate
+fate_of(const struct job *job, size_t step)
+{
+	const struct request *vm = &job->steps[step].plan.req;
+	bool did[REQ_OPS] = { false }, failed = false, unknown = false;
+	bool skipped = false;
+
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct job_step *s = &job->steps[i];
+
+		if (!jobs_same_vm(&s->plan.req, vm))
+			continue;
+		if (i < step)
+			return FATES;
+		failed |= s->state == STEP_FAILED;
+		unknown |= s->state == STEP_UNKNOWN;
+		skipped |= s->state == STEP_SKIPPED;
+		did[s->plan.req.op] |= s->state == STEP_DONE;
+	}
+	return unknown ? UNKNOWN : failed ? FAILED : skipped ? GIVEN_UP :
+	    did[REQ_MIGRATE] ? MIGRATED : did[REQ_START] ?
+	    did[REQ_SHUTDOWN] ? RESTARTED : STARTED :
+	    did[REQ_SHUTDOWN] ? STOPPED : FATES;
+}
+
+/* The first names of as many VMs. */
+struct named {
+	const char *v[4];
+	size_t n;
+};
+
+static void
+name(struct named *l, const char *vm)
+{
+	if (l->n < sizeof l->v / sizeof l->v[0])
+		l->v[l->n] = vm;
+	l->n++;
+}
+
+static void
+put_names(char *out, size_t size, const struct named *l)
+{
+	size_t named = words_named(l->n), n = 0;
+
+	out[0] = '\0';
+	for (size_t i = 0; i < named && n < size; i++)
+		n += (size_t)snprintf(out + n, size - n, "%s%.60s",
+		    words_between(i, l->n), l->v[i]);
+	if (l->n > named && n < size)
+		snprintf(out + n, size - n, " and %zu more", l->n - named);
+}
+
+/* "2 failed (db1 and web1)": the outcome tells of one alone what went wrong. */
+static size_t
+put_fate(char *out, size_t size, enum fate fate, const struct named *vms,
+    bool first)
+{
+	static const char *const words[FATES] = { "migrated", "restarted",
+		"started", "stopped", "failed", "unknown", "given up" };
+	size_t n = (size_t)snprintf(out, size, "%zu %s%s", vms->n, !first ? "" :
+	    vms->n == 1 ? "VM " : "VMs ", words[fate]);
+	char names[200];
+
+	if (vms->n > 1 && (fate == FAILED || fate == UNKNOWN) && n < size) {
+		put_names(names, sizeof names, vms);
+		n += (size_t)snprintf(out + n, size - n, " (%s)", names);
+	}
+	return n;
+}
+
+void
+job_sum(char *out, size_t size, const struct job *job)
+{
+	char took[REORG_TIME], expected[REORG_TIME];
+	struct named vms[FATES + 1] = { { .n = 0 } };
+	size_t kinds = 0, told = 0, n = 0;
+
+	out[0] = '\0';
+	if (job->expected_ms <= 0)
+		return;
+	for (size_t i = 0; i < job->nsteps; i++) /* a wait is for several VMs */
+		if (job->steps[i].plan.req.name != NULL)
+			name(&vms[fate_of(job, i)],
+			    job->steps[i].plan.req.name);
+	for (size_t i = 0; i < FATES; i++)
+		kinds += vms[i].n > 0;
+	for (enum fate i = 0; i < FATES && n < size; i++)
+		if (vms[i].n > 0) {
+			n += (size_t)snprintf(out + n, size - n, "%s",
+			    words_between(told, kinds));
+			if (n < size)
+				n += put_fate(out + n, size - n, i, &vms[i],
+				    told == 0);
+			told++;
+		}
+	if (kinds > 0 && n < size)
+		snprintf(out + n, size - n, " in %s, about %s expected",
+		    reorg_time_text(took, job->ended_ms - job->made_ms),
+		    reorg_time_text(expected, job->expected_ms));
+}
+
+void
+job_emptied(char *out, size_t size, const struct job *job,
+    const struct model *m)
+{
+	const struct goal *g = job->goal;
+	char names[400];
+
+	out[0] = '\0';
+	if (job->state != JOB_DONE || job->partly || g == NULL ||
+	    g->kind != REORG_EVACUATE)
+		return;
+	for (size_t i = 0; i < g->n; i++) {
+		uint32_t host = conf_find_host(model_conf(m), g->names[i]);
+
+		if (host == CONF_NO_HOST || model_host(m, host)->ncopies > 0)
+			return;
+	}
+	goal_names(names, sizeof names, g);
+	snprintf(out, size, "%s %s empty", names, g->n == 1 ? "is" : "are");
+}
+
+static bool
+is_off(const struct model *m, const struct request *r)
+{
+	const struct vm *vm = model_vm_alike(m, r->cluster, &r->uuid, r->name);
+
+	return vm == NULL || vm->ncopies == 0 || vm->state == VM_SHUTDOWN;
+}
+
+static bool
+is_left_off(const struct job *job, size_t step, const struct model *m)
+{
+	const struct job_step *s = &job->steps[step];
+	bool over = job_over(job);
+
+	return s->plan.req.op == REQ_START &&
+	    s->state == (over ? STEP_SKIPPED : STEP_WAITING) &&
+	    jobs_has_shut_down(job, step, !over) &&
+	    (!over || is_off(m, &s->plan.req));
+}
+
+size_t
+job_left_off(char *names, size_t size, const struct job *job,
+    const struct model *m)
+{
+	struct named off = { .n = 0 };
+
+	for (size_t i = 0; i < job->nsteps; i++)
+		if (is_left_off(job, i, m))
+			name(&off, job->steps[i].plan.req.name);
+	put_names(names, size, &off);
+	return off.n;
+}
+
+/* A plan is about one. */
+static bool
+is_in_cluster(const struct job *job, uint32_t cluster)
+{
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct request *r = &job->steps[i].plan.req;
+
+		if (r->name != NULL)
+			return r->cluster == cluster;
+	}
+	return false;
+}
+
+const struct job *
+goal_job(const struct jobs *j, const struct goal *g, uint32_t cluster)
+{
+	for (size_t i = 0; j != NULL && i < jobs_count(j); i++) {
+		const struct job *job = jobs_at(j, i);
+
+		if (!job_over(job) && job->goal != NULL &&
+		    goal_meets(job->goal, g) && is_in_cluster(job, cluster))
+			return job;
+	}
+	return NULL;
+}

@@ -1,0 +1,171 @@
+/* Whether a step finds room: nothing else is under way about its VM, and not too
+ * much of its kind, on its hosts and in their cluster. */
+#include "core/jobs/jobs_priv.h"
+
+static bool
+uses_place(const struct job_step *s)
+{
+	return s->state == STEP_NOTING || s->state == STEP_RUNNING ||
+	    s->state == STEP_UNHEARD;
+}
+
+/* Whether its command is over and only the guest is waited for, be it that nobody
+ * knows whether it still listens. Where the command says that it failed, the hosts'
+ * next word settles it: a kill before that would make it untrue that nothing has
+ * happened. */
+static bool
+is_up_to_guest(const struct job_step *s, const struct jobs_run *r)
+{
+	enum request_op op = s->plan.req.op;
+
+	return (s->state == STEP_SETTLING || (s->state == STEP_UNKNOWN &&
+	    r->looking)) && r->ended &&
+	    (op == REQ_SHUTDOWN || op == REQ_REBOOT) &&
+	    (s->status == 0 || s->status >= 128);
+}
+
+/* Whether all that is under way there about that VM is to wait for a guest that
+ * was asked to end. */
+static bool
+only_waits_for(const struct jobs_node *n, const struct request *vm)
+{
+	bool waits = false;
+
+	for (size_t i = 0; i < n->job->nsteps; i++) {
+		const struct job_step *s = &n->job->steps[i];
+
+		if (!jobs_same_vm(&s->plan.req, vm))
+			continue;
+		if (is_up_to_guest(s, &n->runs[i]))
+			waits = true;
+		else if (jobs_step_active(s))
+			return false;
+	}
+	return waits;
+}
+
+/* Whoever wants an end of it need not wait for a guest that may never listen. */
+static bool
+forces(const struct request *r)
+{
+	return r->op == REQ_DESTROY || (r->op == REQ_SHUTDOWN &&
+	    (r->flags & REQUEST_HARD) != 0);
+}
+
+bool
+jobs_helps(const struct jobs_at *a, const struct jobs_at *b)
+{
+	size_t later;
+
+	return forces(&a->s->plan.req) && is_up_to_guest(b->s, b->r) &&
+	    jobs_was_needed_by(b, &later) &&
+	    !step_over(&b->n->job->steps[later]);
+}
+
+/* Whether what b does must be over before a may begin. */
+static bool
+is_in_the_way(const struct jobs_at *a, const struct jobs_at *b)
+{
+	const struct request *q = &a->s->plan.req, *r = &b->s->plan.req;
+
+	if (b->n != a->n && forces(q) && only_waits_for(b->n, q))
+		return false;
+	if (jobs_step_active(b->s) && jobs_same_vm(q, r))
+		return true;
+	/* An older job has its VMs until it is over. While it is paused, somebody
+	 * may want to do by hand what it was paused for. */
+	return b->n->job->id < a->n->job->id && !job_over(b->n->job) &&
+	    !step_over(b->s) && !jobs_rests(b) && jobs_same_vm(q, r);
+}
+
+/* --- How many at once -------------------------------------------------------- */
+
+enum kind { KIND_OTHER, KIND_START, KIND_MIGRATION, KIND_WAIT };
+
+static enum kind
+kind_of(const struct job_step *s)
+{
+	if (jobs_only_waits(s))
+		return KIND_WAIT;
+	return s->plan.req.op == REQ_START ? KIND_START :
+	    s->plan.req.op == REQ_MIGRATE ? KIND_MIGRATION : KIND_OTHER;
+}
+
+/* 0: any number. */
+struct most {
+	int host, cluster;
+};
+
+static struct most
+most_of(const struct jobs_at *a, enum kind kind)
+{
+	const struct conf *conf = a->j->conf;
+	uint32_t cluster = a->s->plan.req.cluster;
+	const struct conf_cluster *c = cluster < conf->nclusters ?
+	    &conf->clusters[cluster] : NULL;
+
+	if (c != NULL && kind == KIND_START)
+		return (struct most){ c->max_starts_per_host, c->max_starts };
+	if (c != NULL && kind == KIND_MIGRATION)
+		return (struct most){ c->max_migrations_per_host,
+			c->max_migrations };
+	return (struct most){ JOBS_PER_HOST, 0 };
+}
+
+static bool
+is_under_way(const struct job_step *s)
+{
+	/* The source has its copy until the end is seen. */
+	return uses_place(s) || (s->state == STEP_SETTLING &&
+	    s->plan.req.op == REQ_MIGRATE);
+}
+
+struct used {
+	int from, to, cluster;
+};
+
+/* Of a host that is lost nobody knows for long what it still does: that holds up
+ * nothing elsewhere, least of all what its VMs need now. */
+static bool
+is_on(const struct job_step *s, uint32_t host)
+{
+	const struct request *r = &s->plan.req;
+
+	return r->host == host || (r->op == REQ_MIGRATE && r->to == host &&
+	    s->state != STEP_UNHEARD);
+}
+
+static void
+count(struct used *u, const struct request *r, const struct job_step *other)
+{
+	u->cluster += other->plan.req.cluster == r->cluster &&
+	    other->state != STEP_UNHEARD;
+	u->from += is_on(other, r->host);
+	u->to += r->op == REQ_MIGRATE && is_on(other, r->to);
+}
+
+bool
+jobs_has_room(const struct jobs_at *a)
+{
+	const struct request *r = &a->s->plan.req;
+	enum kind kind = kind_of(a->s);
+	struct most most = most_of(a, kind);
+	struct used u = { 0 };
+
+	for (size_t k = 0; k < a->j->n; k++) {
+		struct jobs_node *n = a->j->v[k];
+
+		for (size_t i = 0; i < n->job->nsteps; i++) {
+			const struct jobs_at b = jobs_step_at(a->j, n, i);
+
+			if (b.s == a->s)
+				continue;
+			if (is_in_the_way(a, &b))
+				return false;
+			if (is_under_way(b.s) && kind_of(b.s) == kind)
+				count(&u, r, b.s);
+		}
+	}
+	return (most.cluster == 0 || u.cluster < most.cluster) &&
+	    (most.host == 0 || (u.from < most.host && u.to < most.host));
+}

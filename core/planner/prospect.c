@@ -1,0 +1,146 @@
+/* All clusters of a model, one after the other, as planners see them. */
+#include "core/planner/prospect.h"
+
+#include <stdio.h>
+
+#include "core/planner/fleet_model.h"
+#include "core/base/mem.h"
+#include "core/base/words.h"
+
+void
+prospects_init(struct prospects *p, const struct conf *conf)
+{
+	*p = (struct prospects){
+		.hosts = x_calloc(conf->nhosts + 1, sizeof *p->hosts),
+		.clusters = x_calloc(conf->nclusters + 1, sizeof *p->clusters),
+		.nhosts = conf->nhosts,
+		.nclusters = conf->nclusters,
+	};
+}
+
+void
+prospects_free(struct prospects *p)
+{
+	x_free(p->hosts);
+	x_free(p->clusters);
+	*p = (struct prospects){ .hosts = NULL };
+}
+
+static void
+look_at(struct prospects *p, const struct model *m, uint32_t cluster,
+    const struct supposed *s, bool quick)
+{
+	struct prospect_cluster *c = &p->clusters[cluster];
+	struct outlook *v;
+	struct fleet f;
+	uint32_t worst;
+
+	fleet_of_model(&f, m, cluster);
+	supposed_apply(s, &f, cluster, NULL);
+	v = x_calloc(f.nhosts + 1, sizeof *v);
+	worst = outlook_each(&f, v, quick);
+	for (size_t i = 0; i < f.nhosts; i++) {
+		if (v[i].first != FLEET_NONE)
+			v[i].first = f.vms[v[i].first].id;
+		if (f.hosts[i].id < p->nhosts)
+			p->hosts[f.hosts[i].id] = (struct prospect){
+				f.hosts[i].use != FLEET_DOWN &&
+				model_host(m, f.hosts[i].id)->seen, v[i] };
+	}
+	*c = (struct prospect_cluster){ .known = true,
+		.failures = f.failures,
+		.worst = worst != FLEET_NONE ? f.hosts[worst].id : MODEL_NONE };
+	survive_any(&c->can, &f, c->failures);
+	for (unsigned i = 0; c->can.verdict != SURVIVE_YES && i < c->failures;
+	    i++)
+		c->can.hosts[i] = f.hosts[c->can.hosts[i]].id;
+	x_free(v);
+	fleet_free(&f);
+}
+
+void
+prospects_look(struct prospects *p, const struct model *m,
+    const struct supposed *s, bool quick)
+{
+	for (uint32_t i = 0; i < p->nclusters; i++)
+		look_at(p, m, i, s, quick);
+}
+
+/* --- In words ---------------------------------------------------------------- */
+
+static size_t
+add(char *out, size_t size, size_t n, uint32_t count, const char *one,
+    const char *many)
+{
+	if (count == 0 || n >= size)
+		return n;
+	return n + (size_t)snprintf(out + n, size - n, "%s%u %s%s",
+	    n > 0 ? ", " : "", count, n > 0 ? "" : count == 1 ? "VM " :
+	    "VMs ", count == 1 ? one : many);
+}
+
+void
+prospect_text(char *out, size_t size, const struct prospect *p,
+    const struct model *m)
+{
+	const struct outlook *o = &p->out;
+	const struct vm *first = model_vm(m, o->first);
+	size_t n = 0;
+
+	out[0] = '\0';
+	if (!p->known)
+		return;
+	n = add(out, size, n, o->restart, "restarts elsewhere",
+	    "restart elsewhere");
+	n = add(out, size, n, o->wait, "waits until room is made",
+	    "wait until room is made");
+	n = add(out, size, n, o->lost, o->rough ? "perhaps has no place" :
+	    "has no place", o->rough ? "perhaps have no place" :
+	    "have no place");
+	if (n == 0)
+		n = (size_t)snprintf(out, size, "no VM runs there");
+	if (o->lost > 0 && first != NULL && n < size)
+		n += (size_t)snprintf(out + n, size - n, ", first of all "
+		    "%.100s", first->name);
+	if (o->stopped > 0 && n < size)
+		n += (size_t)snprintf(out + n, size - n, "; %u less important "
+		    "VM%s stopped for them", o->stopped, o->stopped == 1 ?
+		    " is" : "s are");
+	if (n < size)
+		snprintf(out + n, size - n, ".");
+}
+
+void
+prospect_cluster_word(char *out, size_t size,
+    const struct prospect_cluster *p)
+{
+	out[0] = '\0';
+	if (p->known && p->failures > 0)
+		snprintf(out, size, p->can.verdict == SURVIVE_YES ? "N+%u" :
+		    p->can.verdict == SURVIVE_NO ? "no N+%u" : "N+%u?",
+		    p->failures);
+}
+
+void
+prospect_cluster_text(char *out, size_t size,
+    const struct prospect_cluster *p, const struct model *m)
+{
+	char hosts[300] = "";
+	size_t n = 0;
+
+	out[0] = '\0';
+	if (!p->known || p->failures == 0)
+		return;
+	if (p->can.verdict == SURVIVE_YES) {
+		survive_text(out, size, &p->can, p->failures);
+		return;
+	}
+	for (unsigned i = 0; i < p->failures && n < sizeof hosts; i++)
+		n += (size_t)snprintf(hosts + n, sizeof hosts - n, "%s%.64s",
+		    words_between(i, p->failures),
+		    p->can.hosts[i] < model_nhosts(m) ?
+		    model_host(m, p->can.hosts[i])->name : "another");
+	snprintf(out, size, "If %s %s now, %s VMs have room elsewhere.", hosts,
+	    p->failures == 1 ? "dies" : "die", p->can.verdict == SURVIVE_NO ?
+	    "not all" : "perhaps not all");
+}

@@ -1,0 +1,224 @@
+/* The rules of migration, and of starts, against a plan's moves. The planner
+ * knows memory, rules and kinds of processors; of disks, bridges, logins,
+ * definitions and what else hosts have to be asked about it only learns from
+ * here. */
+#include "core/planner/refusal.h"
+
+#include <string.h>
+
+#include "core/model/defdiff.h"
+#include "core/base/mem.h"
+#include "core/actions/migrate.h"
+#include "core/planner/reorg_plan.h"
+#include "core/safety/safety.h"
+
+void
+refusals_free(struct refusals *v)
+{
+	for (size_t i = 0; i < v->n; i++)
+		x_free(v->v[i].why);
+	x_free(v->v);
+	*v = (struct refusals){ .v = NULL };
+}
+
+static struct refusal *
+find(const struct refusals *v, uint32_t vm, uint32_t host)
+{
+	for (size_t i = 0; i < v->n; i++)
+		if (v->v[i].vm == vm && v->v[i].host == host)
+			return &v->v[i];
+	return NULL;
+}
+
+/* A later one that is graver says why. False: that was known. */
+static bool
+add(struct refusals *to, uint32_t vm, uint32_t host, bool cold,
+    const char *why)
+{
+	struct refusal *r = find(to, vm, host);
+
+	if (r != NULL && (r->cold || !cold))
+		return false;
+	if (r == NULL) {
+		to->v = x_grow(to->v, to->n, &to->cap, sizeof *to->v);
+		r = &to->v[to->n++];
+		*r = (struct refusal){ .vm = vm, .host = host };
+	}
+	r->cold = cold;
+	x_replace(&r->why, why);
+	if (r->why[0] != '\0' && r->why[strlen(r->why) - 1] == '.')
+		r->why[strlen(r->why) - 1] = '\0';
+	return true;
+}
+
+/* --- What is in the way --------------------------------------------------- */
+
+/* What the planner sees by itself, and what depends on who has gone by then. */
+static bool
+is_planned_for(const char *code)
+{
+	static const char *const codes[] = { "memory", "target", "name",
+		"uuid" };
+
+	for (size_t i = 0; i < sizeof codes / sizeof codes[0]; i++)
+		if (strcmp(code, codes[i]) == 0)
+			return true;
+	return false;
+}
+
+/* NULL: nothing. That nothing may be done at all is no host's word. */
+static const char *
+blocks(const struct migrate_target *t, bool meant)
+{
+	for (size_t i = 0; i < t->n && t->v[i].weight == MIGRATE_BLOCKS; i++)
+		if (strcmp(t->v[i].code, "read-only") != 0 &&
+		    (meant || !is_planned_for(t->v[i].code)))
+			return t->v[i].text;
+	return NULL;
+}
+
+/* The same of wherever it goes, and of that host. */
+static const char *
+blocks_way(const struct migrate_targets *t, uint32_t host, bool meant)
+{
+	const char *why = blocks(&t->here, true);
+
+	for (size_t i = 0; why == NULL && i < t->n; i++)
+		if (t->v[i].host == host)
+			why = blocks(&t->v[i], meant);
+	return why;
+}
+
+/* live: the same as cold when it is to be shut down for it. */
+static bool
+learn(struct refusals *to, const struct action *a,
+    const struct migrate_targets *live, const struct migrate_targets *cold)
+{
+	bool any = false;
+
+	for (size_t i = 0; i < cold->n; i++) {
+		uint32_t host = cold->v[i].host;
+		const char *no = blocks_way(cold, host, host == a->to);
+		const char *no_live = blocks_way(live, host, host == a->to);
+
+		if (no_live != NULL)
+			any |= add(to, a->vm, host, no != NULL, no != NULL ?
+			    no : no_live);
+	}
+	return any;
+}
+
+/* Whether the move cannot be made, and that is new. */
+static bool
+look_at(struct refusals *to, const struct action *a, const struct model *m)
+{
+	struct migrate_targets t, cold;
+	struct action down = *a;
+	bool news = false;
+
+	migrate_targets(&t, a, m);
+	if (blocks_way(&t, a->to, true) != NULL) {
+		down.kind = ACTION_MOVE;
+		migrate_targets(&cold, &down, m);
+		news = learn(to, a, &t, &cold);
+		migrate_targets_free(&cold);
+	}
+	migrate_targets_free(&t);
+	return news;
+}
+
+/* A plan for the death of a host that lives is for looking at. */
+static bool
+is_for_looking(const struct action *a, const struct model *m)
+{
+	const struct vm *vm = model_vm(m, a->vm);
+	struct err err;
+
+	return vm == NULL || (vm->ncopies > 0 && !model_vm_stale(m, vm) &&
+	    !a->later) ||
+	    safety_writable(model_conf(m), vm->cluster, &err) != 0;
+}
+
+/* Whether it can be started there, were all sworn to be dead that are silent:
+ * about that whoever carries it out is asked. What time cures is no reason to look
+ * for another place. p: the starts before it, which take memory, too; it is added
+ * when it can be made. */
+static bool
+look_at_start(struct refusals *to, struct plan *p, const struct action *a,
+    const struct fleet *f, const struct model *m)
+{
+	const struct vm *vm = model_vm(m, a->vm);
+	struct action sworn = *a;
+	struct err err = { .msg = "" };
+	size_t n = p->n;
+	bool news;
+
+	sworn.sworn = true;
+	if (is_for_looking(a, m) || action_plan(p, &sworn, m, &err) == 0)
+		return false;
+	plan_cut(p, n);
+	if (err.kind != ERR_FAILED)
+		return false;
+	news = add(to, a->vm, a->host, true, err.msg);
+	if (def_of_vm(m, vm, a->host) != NULL)
+		return news;
+	for (size_t i = 0; i < f->nhosts; i++)
+		if (f->hosts[i].use == FLEET_OPEN && f->hosts[i].id != a->host &&
+		    def_of_vm(m, vm, f->hosts[i].id) == NULL)
+			news |= add(to, a->vm, f->hosts[i].id, true,
+			    "it has no definition of the VM");
+	return news;
+}
+
+size_t
+refusals_find(struct refusals *to, const struct reorg *r,
+    const struct fleet *f, const struct model *m, const struct probes *probes)
+{
+	struct plan starts;
+	size_t n = 0;
+
+	plan_init(&starts);
+	for (size_t i = 0; i < r->n; i++) {
+		struct action a;
+
+		if (r->v[i].kind == MOVE_STOP)
+			continue;
+		/* Who plans for the death of hosts is asked to swear it. */
+		reorg_action(&a, r, i, f, r->goal == REORG_DOWN);
+		a.probes = probes;
+		n += r->v[i].kind == MOVE_START ? look_at_start(to,
+		    &starts, &a, f, m) : look_at(to, &a, m);
+	}
+	plan_free(&starts);
+	return n;
+}
+
+/* --- What the planner makes of it ----------------------------------------- */
+
+static void
+tell(struct fleet *f, struct fleet_vm *vm, uint32_t host,
+    const struct refusal *r)
+{
+	struct fleet_refusal *v = arena_array(&f->mem, vm->nrefused + 1,
+	    sizeof *v);
+
+	if (vm->nrefused > 0)
+		memcpy(v, vm->refused, vm->nrefused * sizeof *v);
+	/* Where it is it may stay. */
+	v[vm->nrefused++] = (struct fleet_refusal){ host,
+		r->cold && vm->at != host, arena_strdup(&f->mem, r->why) };
+	vm->refused = v;
+}
+
+void
+refusals_apply(const struct refusals *v, struct fleet *f)
+{
+	for (size_t i = 0; i < f->nvms; i++) {
+		f->vms[i].nrefused = 0;
+		for (size_t k = 0; k < v->n; k++)
+			for (uint32_t h = 0; f->vms[i].id == v->v[k].vm &&
+			     h < f->nhosts; h++)
+				if (f->hosts[h].id == v->v[k].host)
+					tell(f, &f->vms[i], h, &v->v[k]);
+	}
+}

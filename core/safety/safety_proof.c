@@ -1,0 +1,305 @@
+/* Where a VM is, as far as anybody can tell. There are three answers: a domain
+ * of it is seen, it is not there, nobody knows.
+ *
+ * A host can tell while it is live and has spoken after the moment in question.
+ * What a silent host said last is no proof of anything but that a domain may
+ * still be there: it leaves a gap, unless others know better: the VM was seen
+ * elsewhere after that host's last word and was not sent away from there. Even
+ * then the host may have been rebooted since and have started by itself what it
+ * defines (xendomains): only one that had no definition of the VM is known not
+ * to have it. And somebody else, who reaches that host, may have moved the VM
+ * there: only who has ended it himself, to start it now, knows that nobody has. So
+ * a host that is down makes the operator give his word for nearly each start;
+ * silence is no proof. */
+#include "core/safety/safety_priv.h"
+
+#include <stdio.h>
+
+/* --- Where a VM is -------------------------------------------------------- */
+
+static bool
+is_current(const struct host *h, struct mono since)
+{
+	return h->health == HOST_LIVE && h->last.ns > since.ns;
+}
+
+static bool
+same_uuid(const struct uuid *a, const struct uuid *b)
+{
+	return !uuid_is_nil(a) && uuid_cmp(a, b) == 0;
+}
+
+bool
+safety_is_meant(const struct question *q, const struct vm *vm)
+{
+	return vm->cluster == q->cluster &&
+	    (same_uuid(q->uuid, &vm->uuid) || safety_same_name(q->name, vm->name));
+}
+
+static bool
+is_copy_meant(const struct question *q, const struct vm *vm,
+    const struct vm_copy *c)
+{
+	return safety_is_meant(q, vm) ||
+	    (vm->cluster == q->cluster && safety_same_name(q->name, c->name));
+}
+
+/* A domain that is being made has no name for a moment: it may be anybody's. */
+static bool
+is_nameless(const struct question *q, const struct vm *vm,
+    const struct vm_copy *c)
+{
+	return vm->cluster == q->cluster && c->name == NULL &&
+	    (c->flags & DOM_DYING) == 0;
+}
+
+/* silent: also what hosts showed last that do not answer. */
+static struct sighting
+find_copy(const struct question *q, bool silent)
+{
+	for (size_t i = 0; i < model_nvms(q->m); i++) {
+		const struct vm *vm = model_vm_at(q->m, i);
+
+		for (size_t k = 0; k < vm->ncopies; k++) {
+			const struct vm_copy *c = &vm->copies[k];
+
+			if (c != q->but && is_copy_meant(q, vm, c) && (silent ||
+			    model_host(q->m, c->host)->health == HOST_LIVE))
+				return (struct sighting){ vm, c };
+		}
+	}
+	return (struct sighting){ NULL, NULL };
+}
+
+struct sighting
+safety_find(const struct question *q)
+{
+	return find_copy(q, false);
+}
+
+bool
+safety_is_alone(const struct question *q)
+{
+	return find_copy(q, true).copy == NULL;
+}
+
+/* That somebody has sworn it to be no more was good for one start. */
+bool
+safety_was_on(const struct question *q, uint32_t host)
+{
+	const struct host *h = model_host(q->m, host);
+
+	for (size_t i = 0; i < h->nsworn; i++)
+		if (h->cluster == q->cluster && (same_uuid(q->uuid,
+		    &h->sworn[i].uuid) || safety_same_name(q->name, h->sworn[i].name)))
+			return true;
+	for (size_t i = 0; i < model_nvms(q->m); i++) {
+		const struct vm *vm = model_vm_at(q->m, i);
+
+		for (size_t k = 0; k < vm->ncopies; k++) {
+			const struct vm_copy *c = &vm->copies[k];
+
+			if (c != q->but && c->host == host &&
+			    (is_copy_meant(q, vm, c) || is_nameless(q, vm, c)))
+				return true;
+		}
+	}
+	return false;
+}
+
+const struct vm_end *
+safety_find_end(const struct question *q)
+{
+	const struct vm_end *end = NULL;
+
+	for (size_t i = 0; i < model_nvms(q->m); i++) {
+		const struct vm *vm = model_vm_at(q->m, i);
+
+		if (!safety_is_meant(q, vm))
+			continue;
+		for (size_t k = 0; k < vm->ncopies; k++)
+			if (&vm->copies[k] != q->but)
+				return NULL;
+		if (vm->end.host != MODEL_NONE &&
+		    (end == NULL || mono_before(end->seen, vm->end.seen)))
+			end = &vm->end;
+	}
+	return end;
+}
+
+/* Whether it is known by what others say that it is not on that silent host: it
+ * was seen elsewhere after that host's last word, and there it was seen to end.
+ * One that merely is not there any more may have left for the silent host. */
+static bool
+is_elsewhere_over(const struct question *q, const struct host *silent,
+    const struct vm_end *end)
+{
+	return silent->seen && !silent->recalled && end != NULL && !end->left &&
+	    end->host != silent->id && mono_before(silent->last, end->seen) &&
+	    is_current(model_host(q->m, end->host), q->since) &&
+	    !safety_starts_at_boot(q, silent);
+}
+
+static bool
+is_gap(const struct question *q, const struct host *h,
+    const struct vm_end *end)
+{
+	if (is_current(h, q->since)) /* was_on: without a name */
+		return safety_was_on(q, h->id) || safety_may_yet_start(q, h);
+	return safety_was_on(q, h->id) || !is_elsewhere_over(q, h, end);
+}
+
+/* One that vanished may have turned up where was asked before that. */
+static struct question
+since_it_went(const struct question *q, const struct vm_end *end)
+{
+	struct question k = *q;
+
+	if (end != NULL && !end->shut_down && k.since.ns < end->gone.ns - 1)
+		k.since.ns = end->gone.ns - 1;
+	return k;
+}
+
+/* --- Sentences ------------------------------------------------------------ */
+
+const char *
+safety_copy_state(const struct vm_copy *c)
+{
+	if ((c->flags & DOM_DYING) != 0)
+		return ", which is being torn down";
+	if ((c->flags & DOM_SHUTDOWN) != 0 && c->reason == REASON_SUSPEND)
+		return ", which is suspended";
+	if ((c->flags & DOM_SHUTDOWN) != 0)
+		return ", which has shut down but was not cleared away";
+	if ((c->flags & DOM_PAUSED) != 0)
+		return ", which is paused";
+	return "";
+}
+
+static const char *
+copy_suffix(enum copy_role role)
+{
+	return role == COPY_INCOMING ? "--incoming" :
+	    role == COPY_MIGRATEDAWAY ? "--migratedaway" : "";
+}
+
+int
+safety_refuse_seen(const struct question *q, struct sighting s, struct err *err)
+{
+	const char *host = model_host(q->m, s.copy->host)->name;
+	char uuid[UUID_STR];
+
+	uuid_format(uuid, &s.vm->uuid);
+	if (!uuid_is_nil(q->uuid) && uuid_cmp(q->uuid, &s.vm->uuid) != 0)
+		return err_set(err, ERR_REFUSED, "another VM by the name of "
+		    "%.100s has domain %u on %.100s%s (UUID %s)", q->name,
+		    s.copy->domid, host, safety_copy_state(s.copy), uuid);
+	if (s.copy->role == COPY_PLAIN && *safety_copy_state(s.copy) == '\0')
+		return err_set(err, ERR_REFUSED, "%.100s already runs on "
+		    "%.100s, as domain %u", s.copy->name != NULL ?
+		    s.copy->name : s.vm->name, host, s.copy->domid);
+	return err_set(err, ERR_REFUSED, "%.100s%s has domain %u on %.100s%s",
+	    s.copy->name != NULL ? s.copy->name : s.vm->name,
+	    copy_suffix(s.copy->role), s.copy->domid, host,
+	    safety_copy_state(s.copy));
+}
+
+static const char *
+gap_reason(const struct question *q, const struct host *h)
+{
+	if (is_current(h, q->since))
+		return safety_was_on(q, h->id) ? "has a domain without a name "
+		    "yet" : safety_boot_reason(h);
+	if (safety_was_on(q, h->id))
+		return "had it when it last answered";
+	switch (h->health) {
+	case HOST_LIVE:
+		return "has not answered since";
+	case HOST_WAITING:
+		return "has not answered yet";
+	case HOST_STALE:
+		return "does not answer";
+	case HOST_DOWN:
+		return "cannot be reached";
+	case HOST_REFUSED:
+		return "waits for its key";
+	}
+	return "";
+}
+
+/* ", gamma cannot be reached, and may have got it from alpha" */
+static size_t
+put_gap(char *out, size_t size, const struct question *q, const struct host *h,
+    const struct vm_end *end)
+{
+	bool left = end != NULL && end->left && end->host != h->id &&
+	    h->seen && mono_before(h->last, end->seen);
+
+	return (size_t)snprintf(out, size, ", %.60s %s%s%.60s", h->name,
+	    gap_reason(q, h), left ? ", and may have got it from " : "",
+	    left ? model_host(q->m, end->host)->name : "");
+}
+
+/* The first few by name, the rest by their number. */
+int
+safety_refuse_gaps(const struct question *q, struct err *err)
+{
+	enum { NAMED = 3 };
+	const struct vm_end *end = safety_find_end(q);
+	/* What went before was its end, on the way to this start. */
+	const struct vm_end *own = q->since.ns != 0 ? end : NULL;
+	const struct question k = since_it_went(q, end);
+	char list[480] = "";
+	size_t n = 0, len = 0;
+
+	for (uint32_t i = 0; i < model_nhosts(q->m); i++) {
+		const struct host *h = model_host(q->m, i);
+
+		if (h->cluster != q->cluster || !is_gap(&k, h, own))
+			continue;
+		if (n < NAMED && len < sizeof list)
+			len += put_gap(list + len, sizeof list - len, &k, h,
+			    end);
+		n++;
+	}
+	if (n == 0)
+		return 0;
+	if (n > NAMED && len < sizeof list)
+		snprintf(list + len, sizeof list - len, ", and %zu more",
+		    n - NAMED);
+	return err_set(err, ERR_REFUSED, "nobody can tell that %.80s runs "
+	    "nowhere else: %s", q->name, list + 2);
+}
+
+/* What would be a gap then. */
+static const char *
+restart_gap(const struct question *q, const struct host *h, uint32_t from)
+{
+	if (h->health == HOST_LIVE)
+		return q->on != MODEL_NONE && safety_may_yet_start(q, h) ?
+		    safety_boot_reason(h) : NULL;
+	return q->on == MODEL_NONE && h->id != from && (!h->seen ||
+	    h->recalled || safety_starts_at_boot(q, h)) ? gap_reason(q, h) :
+	    NULL;
+}
+
+int
+safety_could_restart(const struct model *m, const struct vm *vm,
+    uint32_t from, uint32_t to, struct err *err)
+{
+	const struct question q = { m, vm->cluster, &vm->uuid, vm->name,
+		MONO_ZERO, NULL, to };
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+		const char *gap = h->cluster == vm->cluster ?
+		    restart_gap(&q, h, from) : NULL;
+
+		if (gap != NULL)
+			return err_set(err, ERR_REFUSED, "%.100s %s: once "
+			    "%.100s is shut down, nobody could tell that it "
+			    "runs nowhere else, and it would stay off",
+			    h->name, gap, vm->name);
+	}
+	return 0;
+}

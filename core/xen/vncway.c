@@ -1,0 +1,81 @@
+/* See vncway.h. */
+#include "core/xen/vncway.h"
+
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { IP_TEXT = 46, IP_RAW = 16, SSH_PORT = 22 };
+
+/* Without -shared some of them send everybody else away who is looking (RFC 6143,
+ * 7.3.1). */
+const char *const vncway_viewers[] = {
+	"vncviewer -shared 127.0.0.1::{port}",
+	"remote-viewer vnc://127.0.0.1:{port}",
+	"krdc vnc://127.0.0.1:{port}",
+	"remmina -c vnc://127.0.0.1:{port}",
+	NULL,
+};
+
+/* "CLIENT PORT SERVER PORT": by what he reached this machine, he reaches it
+ * again. */
+bool
+vncway_from_afar(char *out, size_t size, const struct vncway *w)
+{
+	char server[IP_TEXT], option[16] = "";
+	const char *user = w->user;
+	unsigned char raw[IP_RAW];
+	int port, end = 0;
+
+	if (w->ssh == NULL || sscanf(w->ssh, "%*45s %*5d %45s %5d%n", server,
+	    &port, &end) != 2 || w->ssh[end] != '\0' || port < 1 ||
+	    port > UINT16_MAX || (inet_pton(AF_INET, server, raw) != 1 &&
+	    inet_pton(AF_INET6, server, raw) != 1))
+		return false;
+	/* What a shell would take apart is no part of a command to be copied. */
+	if (user != NULL && (user[0] == '-' || user[0] == '\0' ||
+	    user[strspn(user, "abcdefghijklmnopqrstuvwxyz"
+	    "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-")] != '\0'))
+		user = NULL;
+	if (port != SSH_PORT)
+		snprintf(option, sizeof option, "-p %d ", port);
+	return snprintf(out, size, "ssh %s-L %d:127.0.0.1:%d %s%s%s", option,
+	    w->port, w->port, user != NULL ? user : "",
+	    user != NULL ? "@" : "", server) < (int)size;
+}
+
+/* Why none shows it, and what to do. */
+static void
+put_why_not(struct buf *out, const struct vncway *w)
+{
+	char line[300];
+
+	if (w->display)
+		buf_puts(out, "No VNC viewer was started: install one, such as "
+		    "tigervnc-viewer, or name yours as vnc_viewer in the "
+		    "configuration.\n");
+	else if (vncway_from_afar(line, sizeof line, w))
+		buf_printf(out, "There is no display here. On the machine that "
+		    "you sit at, run\n    %s\nand point a VNC viewer at "
+		    "127.0.0.1:%d there.\n", line, w->port);
+	else
+		buf_puts(out, "There is no display here: point a VNC viewer "
+		    "at it.\n");
+}
+
+void
+vncway_put(struct buf *out, const struct vncway *w)
+{
+	if (w->viewer != NULL)
+		buf_printf(out, "%s shows the screen of %s, by 127.0.0.1:%d "
+		    "here.\n", w->viewer, w->vm, w->port);
+	else
+		buf_printf(out, "The screen of %s is at 127.0.0.1:%d here.\n",
+		    w->vm, w->port);
+	if (w->viewer == NULL && !w->unwanted)
+		put_why_not(out, w);
+	if (w->password)
+		buf_printf(out, "It wants a password; on %s this tells it:\n"
+		    "    xenstore-read /local/domain/%u/console/vnc-pass\n",
+		    w->host, (unsigned)w->domid);
+}

@@ -1,0 +1,156 @@
+/* The xendeck program: options, then a verb. */
+#include <errno.h>
+#include <locale.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/suggest.h"
+#include "tui/cli/options.h"
+#include "tui/term/output.h"
+#include "tui/cli/verb.h"
+
+static void
+print_verb(FILE *out, const struct verb *v)
+{
+	char usage[VERB_USAGE_MAX];
+
+	fprintf(out, "  %s %s\n      %s\n", v->name, verb_synopsis(usage, v),
+	    v->help);
+}
+
+/* Returns whether it has any. */
+static bool
+print_subcommands(FILE *out, const char *parent)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; verbs[i] != NULL; i++) {
+		if (verb_subcommand(verbs[i], parent) == NULL)
+			continue;
+		if (n++ == 0)
+			fprintf(out, "usage: xendeck %s SUBCOMMAND\n\n", parent);
+		print_verb(out, verbs[i]);
+	}
+	return n > 0;
+}
+
+static const struct verb *
+find_verb(int argc, char **argv, size_t *used)
+{
+	return verb_match_words(verbs, (const char *const *)argv, (size_t)argc,
+	    used);
+}
+
+static void
+print_help(void)
+{
+	printf("usage: xendeck [OPTIONS] [VERB ...]\n\n"
+	    "A console for clusters of plain Xen hosts.\n\n");
+	options_print(stdout);
+	for (unsigned group = 0; group < GROUP_COUNT; group++) {
+		printf("\n%s:\n", verb_group_titles[group]);
+		for (size_t i = 0; verbs[i] != NULL; i++)
+			if (verbs[i]->help != NULL && verbs[i]->group == group)
+				print_verb(stdout, verbs[i]);
+	}
+	printf("\nExit codes: 0 ok, 1 failed, 2 usage, 3 configuration, "
+	    "4 refused by a safety\nrule, 5 some host could not be reached, 6 there are alarms, "
+	    "7 nobody can tell\nwhether it was done.\n");
+}
+
+static int
+unknown_verb(const char *name)
+{
+	struct suggest s;
+	char text[128];
+
+	if (print_subcommands(stderr, name))
+		return ERR_USAGE;
+	suggest_start(&s, name);
+	for (size_t i = 0; verbs[i] != NULL; i++)
+		if (verbs[i]->help != NULL)
+			suggest_offer(&s, verbs[i]->name);
+	if (verb_meant(name) != NULL)
+		s.best = verb_meant(name);
+	fprintf(stderr, "xendeck: there is no verb '%s'%s (xendeck --help)\n",
+	    name, suggest_text(&s, text, sizeof text));
+	return ERR_USAGE;
+}
+
+/* Names hold UTF-8 whatever the locale says; without one that can show it,
+ * the screen falls back to ASCII by itself. */
+static void
+set_locale(void)
+{
+	if (setlocale(LC_CTYPE, "") == NULL)
+		setlocale(LC_CTYPE, "C");
+}
+
+/* Output that was lost is a failure, whatever the verb thinks. */
+static int
+finish(int rc)
+{
+	if (fflush(stdout) == 0 && !ferror(stdout))
+		return rc;
+	fprintf(stderr, "xendeck: the output could not be written: %s\n",
+	    strerror(errno));
+	return rc != 0 ? rc : ERR_FAILED;
+}
+
+/* xendeck help VERB, VERB --help, --help VERB. */
+static int
+help_about(int argc, char **argv)
+{
+	size_t used;
+	const struct verb *v = find_verb(argc, argv, &used);
+
+	if (argc > 0 && v == NULL)
+		return print_subcommands(stdout, argv[0]) ? finish(0) :
+		    unknown_verb(argv[0]);
+	if (v != NULL && v->help != NULL)
+		verb_print_help(v);
+	else
+		print_help();
+	return finish(0);
+}
+
+int
+main(int argc, char **argv)
+{
+	static char console[] = "console";
+	static struct output streams[2];
+	char *no_verb[] = { console, NULL };
+	struct verb_ctx ctx = { 0 };
+	const struct verb *v;
+	size_t used = 1;
+	int first, n = 0;
+
+	set_locale();
+	signal(SIGPIPE, SIG_IGN);
+	signal(SIGXFSZ, SIG_IGN); /* a write tells, too */
+	first = options_parse(&ctx, argc, argv);
+	v = first >= 0 ? find_verb(argc - first, argv + first, &used) : NULL;
+	output_start(streams, v != NULL && v->exact);
+	if (first >= 0)
+		n = argc - first;
+	if (v != NULL && !v->raw)
+		n = options_take(&ctx, n, argv + first);
+	if (first < 0 || n < 0)
+		return ERR_USAGE;
+	if (ctx.show != SHOW_NOTHING) {
+		if (ctx.show == SHOW_HELP)
+			return help_about(n, argv + first);
+		printf("xendeck " XENDECK_VERSION "\n");
+		return finish(0);
+	}
+	if (n == 0)
+		return verb_console.run(&ctx, 1, no_verb);
+	if (strcmp(argv[first], "help") == 0)
+		return help_about(n - 1, argv + first + 1);
+	if (v == NULL)
+		return unknown_verb(argv[first]);
+	return finish(verb_dispatch(v, &ctx, n + 1 - (int)used,
+	    argv + first + used - 1));
+}

@@ -1,0 +1,430 @@
+/* The verbs that act on VMs: one table, one way. Who is meant is found out from
+ * all hosts that answer, the plan is made and refused or shown, the operator is
+ * asked, and then it is seen through: a verb ends when the hosts show what
+ * became of it, or says that nobody can tell.
+ *
+ * It is all or nothing: when one of several VMs is refused, nothing is done. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/actions/mass.h"
+#include "core/base/mem.h"
+#include "core/actions/repair.h"
+#include "tui/cli/verb_act.h"
+#include "tui/session/known.h"
+#include "tui/term/loop.h"
+#include "tui/session/target.h"
+#include "tui/cli/verb.h"
+#include "tui/session/work.h"
+
+static enum action_kind
+kind_of(const char *verb)
+{
+	int k = 0;
+
+	while (k < ACTION_COUNT - 1 &&
+	    strcmp(action_infos[k].verb, verb) != 0)
+		k++;
+	return (enum action_kind)k;
+}
+
+/* --- Who is meant --------------------------------------------------------------- */
+
+static void
+tell_left_out(struct buf *left)
+{
+	char *next = left->p, *line;
+
+	while (left->len > 0 && (line = strtok_r(next, "\n", &next)) != NULL)
+		fprintf(stderr, "xendeck: %s\n", line);
+	buf_free(left);
+}
+
+/* xl migrate takes the host behind the VM. */
+static void
+hint_to(const struct verb_act_args *a, const struct session *s)
+{
+	const char *last = a->nnames > 1 ? a->names[a->nnames - 1] : "";
+
+	if (action_infos[a->kind].arg == ARG_HOST && a->to == NULL &&
+	    conf_find_host(&s->conf, last) != CONF_NO_HOST)
+		fprintf(stderr, "xendeck: where it goes is said with --to %s\n",
+		    last);
+}
+
+static int
+find_targets(struct targets *t, const struct verb_act_args *a,
+    const struct session *s)
+{
+	enum { LEFT_MAX = 1 << 20 };
+	struct err err = { 0 };
+	struct buf left;
+	size_t missing;
+	int rc;
+
+	buf_init(&left, LEFT_MAX);
+	rc = verb_act_whom(t, a, s->model, &left, &err);
+	tell_left_out(&left);
+	if (rc == 0)
+		return 0;
+	missing = session_complain(s);
+	fprintf(stderr, "xendeck: %s%s\n", err.msg, missing != 0 ?
+	    " on the hosts that answered" : "");
+	hint_to(a, s);
+	return missing != 0 && err.kind == ERR_FAILED ? ERR_UNREACHABLE :
+	    (int)err.kind;
+}
+
+/* --- The plan -------------------------------------------------------------------- */
+
+static int
+find_host(uint32_t *host, const struct verb *v, const struct session *s,
+    const char *name)
+{
+	char hint[128];
+
+	*host = MODEL_NONE;
+	if (name == NULL)
+		return 0;
+	*host = conf_find_host(&s->conf, name);
+	if (*host != CONF_NO_HOST)
+		return 0;
+	return verb_usage(v, "there is no host '%s'%s", name,
+	    conf_suggest_host(&s->conf, name, hint, sizeof hint));
+}
+
+static int
+check_oath(const struct verb_act_args *a, const struct verb *v,
+    const struct targets *t, const struct session *s)
+{
+	struct err err = { 0 };
+
+	return verb_act_check_oath(a, t, s->model, &err) == 0 ? 0 :
+	    verb_usage(v, "%s", err.msg);
+}
+
+/* saved: see verb_act_saved. */
+static int
+fill(struct action *action, char **saved, const struct verb_act_args *a,
+    const struct verb *v, const struct session *s, uint32_t vm)
+{
+	struct err err = { 0 };
+	int rc = 0;
+
+	action_init(action, a->kind, vm);
+	if (find_host(&action->host, v, s, a->on) != 0)
+		return ERR_USAGE;
+	if (a->kind == ACTION_RESTORE)
+		rc = verb_act_saved(action, saved, a, s);
+	if (rc != 0)
+		return rc;
+	if (action_set_arg(action, s->model, *saved != NULL ? *saved : a->text,
+	    &err) != 0)
+		return verb_fail(&err);
+	if (find_host(&action->to, v, s, a->to) != 0)
+		return ERR_USAGE;
+	verb_act_options(action, a);
+	return 0;
+}
+
+/* Where only the operator's word is missing; whether it is. */
+static bool
+hint_oath(const struct verb *v, struct action a, const struct session *s)
+{
+	struct plan p;
+	bool missing;
+
+	if (a.sworn || strstr(v->args, "--sworn") == NULL)
+		return false;
+	a.sworn = true;
+	plan_init(&p);
+	missing = action_plan(&p, &a, s->model, NULL) == 0;
+	if (missing)
+		fprintf(stderr, "xendeck: if you know that it runs nowhere%s, "
+		    "say --sworn %s\n", a.kind == ACTION_MOVE ? " else" : "",
+		    model_vm(s->model, a.vm)->name);
+	plan_free(&p);
+	return missing;
+}
+
+static int
+fill_all(struct verb_act_plan *p, const struct verb_act_args *a,
+    const struct verb *v, const struct targets *t, const struct session *s)
+{
+	p->saved = x_calloc(t->n, sizeof *p->saved);
+	p->nsaved = t->n;
+	for (size_t i = 0; i < t->n; i++) {
+		int rc;
+
+		p->v = x_grow(p->v, p->n, &p->cap, sizeof *p->v);
+		rc = fill(&p->v[p->n], &p->saved[i], a, v, s, t->v[i]);
+		if (rc != 0)
+			return rc;
+		p->n++;
+	}
+	return 0;
+}
+
+/* All that is wrong is told at once. */
+static int
+plan_all(struct verb_act_plan *p, const struct verb *v,
+    const struct session *s)
+{
+	bool *silent = x_calloc(s->conf.nclusters, sizeof *silent);
+	struct err *errs = x_calloc(p->n, sizeof *errs);
+	int worst = 0;
+
+	mass_plan(&p->plan, p->v, p->n, s->model, errs);
+	for (size_t i = 0; i < p->n; i++) {
+		int rc;
+
+		if (errs[i].kind == ERR_NONE)
+			continue;
+		rc = verb_fail(&errs[i]);
+		if (hint_oath(v, p->v[i], s) || rc == ERR_UNREACHABLE)
+			silent[model_vm(s->model, p->v[i].vm)->cluster] = true;
+		worst = worst == 0 ? rc : worst;
+	}
+	/* That a host is silent is half of it: what could be done about it? */
+	for (uint32_t i = 0; i < s->conf.nclusters; i++)
+		if (silent[i])
+			session_complain_of(s, i);
+	x_free(silent);
+	x_free(errs);
+	if (worst != 0 && p->n > 1)
+		fprintf(stderr, "xendeck: nothing was done\n");
+	return worst;
+}
+
+static int
+make_plan(struct verb_act_plan *p, const struct verb_act_args *a,
+    const struct verb *v, const struct targets *t, struct session *s)
+{
+	struct work *asked = NULL;
+	int rc = fill_all(p, a, v, t, s);
+
+	if (rc == 0 && (a->kind == ACTION_MIGRATE || a->kind == ACTION_MOVE))
+		rc = verb_act_look(&asked, p, s);
+	if (rc == 0)
+		rc = plan_all(p, v, s);
+	for (size_t i = 0; i < p->n; i++)
+		p->v[i].probes = NULL;
+	work_close(asked);
+	return rc;
+}
+
+static void
+free_plan(struct verb_act_plan *p)
+{
+	x_free(p->v);
+	for (size_t i = 0; i < p->nsaved; i++)
+		x_free(p->saved[i]);
+	x_free(p->saved);
+	plan_free(&p->plan);
+}
+
+enum { TEXT_MAX = 1 << 26 };
+
+void
+verb_act_print_scripts(const struct plan *p, const struct conf *conf)
+{
+	struct buf out;
+
+	buf_init(&out, TEXT_MAX);
+	plan_scripts(&out, p, conf);
+	if (out.len > 0) /* each has a blank line in front */
+		printf("%s\n", out.p + 1);
+	buf_free(&out);
+}
+
+void
+verb_act_print_steps(const struct plan *p, const struct conf *conf)
+{
+	struct buf out;
+
+	buf_init(&out, TEXT_MAX);
+	plan_text(&out, p, conf);
+	verb_print(&out);
+}
+
+void
+verb_act_print(const struct plan *p, const struct conf *conf)
+{
+	verb_act_print_scripts(p, conf);
+	verb_act_print_steps(p, conf);
+}
+
+/* --- The verb ---------------------------------------------------------------------- */
+
+static bool
+is_asked(const struct verb_act_plan *p, const struct model *m)
+{
+	return p->n > 1 || p->v[0].sworn ||
+	    action_danger_now(&p->v[0], m) != DANGER_NONE;
+}
+
+/* Whoever has just come cannot tell whether a migration still goes on. */
+static void
+watch(struct session *s, const struct targets *t)
+{
+	struct mono end = mono_add_ms(loop_now(), REPAIR_WATCH_MS + 1000);
+	bool broken = false;
+
+	for (size_t i = 0; i < t->n; i++) {
+		const struct vm *vm = model_vm(s->model, t->v[i]);
+
+		broken |= vm->ncopies > 1 || (vm->ncopies == 1 &&
+		    (vm->copies[0].role != COPY_PLAIN ||
+		    (vm->copies[0].flags & DOM_SHUTDOWN) != 0));
+	}
+	if (!broken)
+		return;
+	fprintf(stderr, "xendeck: watching for %d s whether it goes on by "
+	    "itself\n", REPAIR_WATCH_MS / 1000);
+	while (mono_before(loop_now(), end))
+		session_turn(s, end);
+}
+
+static bool
+wants_defs(enum action_kind kind)
+{
+	return kind == ACTION_START || kind == ACTION_RESTORE ||
+	    kind == ACTION_MIGRATE || kind == ACTION_MOVE ||
+	    kind == ACTION_RENAME;
+}
+
+static int
+act(const struct verb_ctx *ctx, struct session *s, const struct verb_act_args *a,
+    const struct verb *v)
+{
+	struct targets t = { 0 };
+	struct verb_act_plan p = { 0 };
+	int rc;
+
+	session_await(s, wants_defs(a->kind) ? NEED_DEFS : NEED_WORD);
+	if (a->kind == ACTION_START && !ctx->demo)
+		known_recall(s, (const char *const *)a->names, a->nnames, NULL);
+	plan_init(&p.plan);
+	rc = find_targets(&t, a, s);
+	if (rc == 0 && t.n == 0) {
+		fprintf(stderr, "xendeck: there is nothing to do\n");
+		goto out;
+	}
+	if (rc == 0 && a->kind == ACTION_REPAIR)
+		watch(s, &t);
+	if (rc == 0)
+		rc = check_oath(a, v, &t, s);
+	if (rc == 0)
+		rc = make_plan(&p, a, v, &t, s);
+	if (rc != 0)
+		goto out;
+	if (a->dry_run) {
+		verb_act_print(&p.plan, &s->conf);
+		goto out;
+	}
+	if (a->kind == ACTION_RENAME && p.plan.steps[0].why != NULL)
+		fprintf(stderr, "xendeck: %s\n", p.plan.steps[0].why);
+	rc = verb_act_admit(&p.plan, s, a->yes);
+	if (rc == 0 && !a->yes && is_asked(&p, s->model)) {
+		rc = verb_act_confirm(&p, s);
+		if (rc == 0)
+			session_refresh(s);
+	}
+	if (rc == 0)
+		rc = verb_act_carry_out(s, &p.plan, !ctx->demo,
+		    a->hard ? 0 : a->timeout_ms, NULL);
+out:
+	targets_free(&t);
+	free_plan(&p);
+	return rc;
+}
+
+int
+verb_act_parse(struct verb_act_args *a, const struct verb *v, enum action_kind kind,
+    int argc, char **argv)
+{
+	struct err err = { 0 };
+
+	if (verb_act_read(a, v, kind, argc, argv, &err) != 0)
+		return verb_usage(v, "%s", err.msg);
+	if (a->nnames == 0)
+		return verb_usage(v, "which VM is not said");
+	return 0;
+}
+
+static int
+run(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	enum action_kind kind = kind_of(argv[0]);
+	const struct verb *v = &verb_acts[kind];
+	struct verb_act_args a;
+	struct session s;
+	int rc = verb_act_parse(&a, v, kind, argc, argv);
+
+	if (rc == 0)
+		rc = verb_session(ctx, &s, true);
+	if (rc != 0)
+		return rc;
+	rc = act(ctx, &s, &a, v);
+	session_close(&s);
+	return rc;
+}
+
+#define COMMON " [--on HOST] [--yes] [--dry-run] [--timeout TIME]"
+#define NAMES "NAME..."
+
+#define ROW(kind, verb, words, line) \
+	[kind] = { .name = verb, .args = words COMMON, .help = line, \
+		.group = GROUP_VM, .run = run }
+
+const struct verb verb_acts[ACTION_COUNT] = {
+	ROW(ACTION_START, "start", NAMES " [--paused] [--sworn NAME]",
+	    "start VMs where they belong, or on that host"),
+	ROW(ACTION_SHUTDOWN, "shutdown", NAMES " [--hard]", "shut VMs down; "
+	    "with --hard, destroy what has not ended in that time"),
+	ROW(ACTION_REBOOT, "reboot", NAMES, "reboot VMs"),
+	ROW(ACTION_KILL, "kill", NAMES, "destroy VMs at once, as if their "
+	    "power was cut"),
+	ROW(ACTION_PAUSE, "pause", NAMES, "halt VMs until they are unpaused"),
+	ROW(ACTION_UNPAUSE, "unpause", NAMES " [--sworn NAME]",
+	    "let paused VMs run again"),
+	ROW(ACTION_SAVE, "save", "NAME [PATH]", "write a VM's memory to a file "
+	    "on its host and end it"),
+	ROW(ACTION_RESTORE, "restore", "NAME [PATH] [--paused] [--sworn NAME]",
+	    "let a VM go on from the file that it was saved to last, or another"),
+	ROW(ACTION_RENAME, "rename", "NAME NEW-NAME", "rename a VM while it "
+	    "runs"),
+	ROW(ACTION_MEMORY, "mem-set", "NAME SIZE", "set a VM's memory: 2GiB"),
+	ROW(ACTION_VCPUS, "vcpu-set", "NAME NUMBER", "set how many vCPUs a VM "
+	    "uses"),
+	ROW(ACTION_PIN, "vcpu-pin", "NAME [VCPU] CPUS", "set on which "
+	    "processors a VM's vCPUs may run: 0-3, or 1 0-3, or all"),
+	ROW(ACTION_SCHED, "sched", "NAME [weight=N] [cap=PERCENT]",
+	    "set a VM's share of the processors"),
+	ROW(ACTION_DISK_ATTACH, "disk-attach", "NAME SPEC", "attach a disk, as "
+	    "xl-disk-configuration(5) has it: phy:/dev/vg/lv,xvdb,w"),
+	ROW(ACTION_DISK_DETACH, "disk-detach", "NAME DEVICE", "detach a disk: "
+	    "xvdb"),
+	ROW(ACTION_NIC_ATTACH, "nic-attach", "NAME SPEC", "attach a network "
+	    "interface, as xl-network-configuration(5) has it: bridge=xenbr0"),
+	ROW(ACTION_NIC_DETACH, "nic-detach", "NAME MAC|NUMBER", "detach a "
+	    "network interface"),
+	ROW(ACTION_CD_INSERT, "cd-insert", "NAME DEVICE PATH", "insert an "
+	    "image into a CD drive: hdc /srv/debian.iso"),
+	ROW(ACTION_CD_EJECT, "cd-eject", "NAME DEVICE", "empty a CD drive"),
+	ROW(ACTION_TRIGGER, "trigger",
+	    "NAME nmi|reset|init|power|sleep|s3resume", "send a VM an "
+	    "NMI, a reset or the power button"),
+	ROW(ACTION_SYSRQ, "sysrq", "NAME LETTER", "send a SysRq key to a "
+	    "VM's Linux"),
+	ROW(ACTION_DUMP_CORE, "dump-core", "NAME [PATH]", "write a VM's memory "
+	    "to a file on its host"),
+	ROW(ACTION_MIGRATE, "migrate", NAMES " [--to HOST] [--paused] "
+	    "[--via-console]", "take VMs to another host while they run; "
+	    "through this console where the hosts do not trust each other"),
+	ROW(ACTION_MOVE, "move", NAMES " [--to HOST] [--sworn NAME]",
+	    "shut VMs down and start them on another host"),
+	ROW(ACTION_REPAIR, "repair", NAMES, "clear up what a broken migration "
+	    "left of VMs"),
+};

@@ -1,0 +1,102 @@
+#ifndef TUI_VERB_ACT_H
+#define TUI_VERB_ACT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/actions/action.h"
+#include "core/commands/plan.h"
+#include "core/jobs/jobs.h"
+#include "tui/commands/verb_act_parse.h"
+#include "tui/session/session.h"
+#include "tui/session/target.h"
+
+/* What the verbs that act share. */
+
+/* What --dry-run shows: the text of the scripts, which is long and nearly always the
+ * same, and the commands, host by host, which so stay on the screen. */
+void verb_act_print(const struct plan *p, const struct conf *conf);
+void verb_act_print_scripts(const struct plan *p, const struct conf *conf);
+void verb_act_print_steps(const struct plan *p, const struct conf *conf);
+
+/* Reads a verb's words. 0, or the exit code after having said what is wrong. */
+struct verb;
+int verb_act_parse(struct verb_act_args *a, const struct verb *v, enum action_kind kind,
+    int argc, char **argv);
+
+/* --- Asking (verb_act_ask.c) ------------------------------------------------------ */
+
+/* What the plan is about: one action per VM, in the order of the plan. */
+struct verb_act_plan {
+	struct action *v;
+	size_t n, cap;
+	char **saved; /* restore: the file of each */
+	size_t nsaved;
+	struct plan plan;
+};
+
+/* Shows what is lost and wants it typed: yes, or the word of core/actions/consent.h. 0,
+ * or the exit code after having said why not. */
+int verb_act_confirm(const struct verb_act_plan *p, const struct session *s);
+
+/* Says what the plan would take from the cluster, if anything, and notes that in its
+ * title; where the configuration is strict a word has to be typed. */
+int verb_act_admit(struct plan *p, const struct session *s, bool yes);
+/* Whether there is anybody to be asked: 0, else ERR_REFUSED, and says what that verb
+ * wants instead. */
+int verb_act_check_asked(const char *verb);
+/* Reads a line: 0 when it is that word, else ERR_REFUSED, and says so. */
+int verb_act_read_word(const char *word);
+
+/* --- Looking first (verb_act_look.c) ---------------------------------------------- */
+
+/* For actions that take VMs to another host: asks the hosts, gives the answers
+ * to the actions, and to those that do not say where to the best host, told with
+ * the reason. The answers belong to *asked, for the caller to close; only one
+ * may be open at a time. 0, or the exit code after having said why. */
+struct work;
+int verb_act_look(struct work **asked, struct verb_act_plan *p,
+    struct session *s);
+
+/* --- What is restored (verb_act_saved.c) ------------------------------------------ */
+
+/* The file that is named, else what the VM was saved to last: *path, to be freed. Its
+ * host, too, as far as the journal knows it. 0, or the exit code after having said why
+ * the VM does not go on from there. */
+int verb_act_saved(struct action *action, char **path,
+    const struct verb_act_args *a, const struct session *s);
+
+/* --- Telling (verb_act_tell.c) ---------------------------------------------------- */
+
+/* A job as it goes on, one line per change. */
+struct verb_act_tell {
+	enum step_state *told; /* per step */
+	size_t n;
+	int64_t progress_s;    /* when it was last shown */
+	bool shown;            /* on the terminal's last line */
+	const struct conf *conf;
+};
+
+void verb_act_tell_start(struct verb_act_tell *t, const struct conf *conf, size_t steps);
+void verb_act_tell_end(struct verb_act_tell *t);
+void verb_act_tell_turn(struct verb_act_tell *t, const struct job *job,
+    struct mono now);
+/* The exit code of a job that is over; says what is left to say. */
+int verb_act_outcome(const struct job *job);
+
+/* --- Seeing it through (verb_act_run.c) -------------------------------------------- */
+
+/* What went wrong, for those who do more about it than tell. */
+struct verb_act_end {
+	enum request_op failed; /* REQ_NONE: nothing */
+	char words[2048];       /* of the host, about that */
+};
+
+/* Carries the plan out and tells how it goes on; timeout_ms 0: as long as it
+ * takes. keep: as work_open; end: initialised, or NULL. Returns the exit
+ * code. */
+int verb_act_carry_out(struct session *s, const struct plan *plan, bool keep,
+    int64_t timeout_ms, struct verb_act_end *end);
+
+#endif

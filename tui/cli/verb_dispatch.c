@@ -1,0 +1,85 @@
+/* Runs a command from the shell. For a plan builder: poll the hosts, build the
+ * plan, show or confirm it, and follow its job. */
+#include <stdio.h>
+
+#include "tui/cli/verb.h"
+#include "tui/cli/verb_act.h"
+#include "tui/commands/verb_call.h"
+#include "tui/session/known.h"
+
+static int
+confirm(const struct verb_result *r, const struct verb *v, struct session *s)
+{
+	const char *word = r->word[0] != '\0' ? r->word : "yes";
+	int rc = verb_act_check_asked(v->name);
+
+	if (rc != 0)
+		return rc;
+	fprintf(stderr, "Type \"%s\" to %s: ", word, r->plan.title);
+	rc = verb_act_read_word(word);
+	if (rc == 0)
+		session_refresh(s);
+	return rc;
+}
+
+static int
+apply(struct verb_result *r, const struct verb_call *call, struct session *s,
+    bool demo)
+{
+	bool yes = verb_call_option(call, "--yes") != NULL;
+	int rc;
+
+	if (r->warning[0] != '\0')
+		fprintf(stderr, "%s\n", r->warning);
+	if (r->plan.n == 0)
+		return 0;
+	if (verb_call_option(call, "--dry-run") != NULL) {
+		verb_act_print(&r->plan, &s->conf);
+		return 0;
+	}
+	rc = verb_act_admit(&r->plan, s, yes);
+	if (rc == 0 && !yes)
+		rc = confirm(r, call->verb, s);
+	return rc != 0 ? rc : verb_act_carry_out(s, &r->plan, !demo, 0, NULL);
+}
+
+static int
+plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	struct verb_result result;
+	struct err err = { 0 };
+	struct session s;
+	int rc = verb_session(ctx, &s, true);
+
+	if (rc != 0)
+		return rc;
+	session_await(&s, NEED_DEFS);
+	if (verb_call_plan(&result, call, s.model, &err) == 0) {
+		rc = apply(&result, call, &s, ctx->demo);
+		plan_free(&result.plan);
+	} else if (err.kind == ERR_USAGE) {
+		rc = verb_usage(call->verb, "%s", err.msg);
+	} else {
+		rc = verb_fail(&err);
+	}
+	session_close(&s);
+	return rc;
+}
+
+int
+verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
+    char **argv)
+{
+	struct verb_call call;
+	struct err err = { 0 };
+	int rc;
+
+	if (v->run != NULL)
+		return v->run(ctx, argc, argv);
+	if (verb_call_read(&call, v, argc - 1, argv + 1, &err) == 0)
+		rc = plan_and_apply(ctx, &call);
+	else
+		rc = verb_usage(v, "%s", err.msg);
+	verb_call_free(&call);
+	return rc;
+}

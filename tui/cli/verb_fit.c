@@ -1,0 +1,311 @@
+/* The verbs that ask how much a cluster can take: fit, how many more VMs; outlook,
+ * what becomes of whom when a host dies. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/planner/fit.h"
+#include "core/planner/fleet_model.h"
+#include "core/planner/goal.h"
+#include "core/base/mem.h"
+#include "core/planner/prospect.h"
+#include "core/planner/suppose.h"
+#include "core/base/units.h"
+#include "core/base/words.h"
+#include "tui/term/jsonout.h"
+#include "tui/session/known.h"
+#include "tui/session/session.h"
+#include "tui/cli/verb.h"
+
+struct args {
+	const char *words[2];
+	size_t nwords;
+	const char *cluster;
+	const char *ifs[SUPPOSED_MAX];
+	size_t nifs;
+	bool json;
+};
+
+static int
+parse(struct args *a, const struct verb *v, size_t most, int argc,
+    char **argv)
+{
+	*a = (struct args){ .nwords = 0 };
+	for (int i = 1; i < argc; i++) {
+		bool cluster = strcmp(argv[i], "--cluster") == 0;
+
+		if (strcmp(argv[i], "--json") == 0) {
+			a->json = true;
+		} else if (cluster || strcmp(argv[i], "--if") == 0) {
+			if (i + 1 == argc)
+				return verb_usage(v, "%s needs a value",
+				    argv[i]);
+			if (!cluster && a->nifs == SUPPOSED_MAX)
+				return verb_usage(v, "that is too much at "
+				    "once");
+			*(cluster ? &a->cluster : &a->ifs[a->nifs++]) =
+			    argv[++i];
+		} else if (argv[i][0] == '-' || a->nwords == most) {
+			return verb_usage(v, "'%s' is not understood", argv[i]);
+		} else {
+			a->words[a->nwords++] = argv[i];
+		}
+	}
+	return 0;
+}
+
+/* The cluster as it is, or would be. */
+static int
+make_fleet(struct fleet *f, uint32_t *cluster, const struct args *a,
+    const struct session *s)
+{
+	struct goal any = { .kind = REORG_BALANCE };
+	struct err err = { 0 };
+
+	*f = (struct fleet){ .hosts = NULL };
+	if (goal_cluster(cluster, &any, a->cluster, s->model, &err) != 0)
+		return verb_fail(&err);
+	session_complain_of(s, *cluster);
+	fleet_of_model(f, s->model, *cluster);
+	for (size_t i = 0; i < a->nifs; i++)
+		if (suppose(f, a->ifs[i], &err) != 0)
+			return verb_fail(&err);
+	return 0;
+}
+
+/* It has not answered since this xendeck began, and the journal has not heard of it:
+ * what it runs would need room as well. */
+static bool
+is_unknown(const struct fleet *f, uint32_t i, const struct model *m)
+{
+	uint32_t id = f->hosts[i].id;
+
+	return id < model_nhosts(m) && !model_host(m, id)->seen;
+}
+
+static int
+complain_of_unknown(const struct fleet *f, const struct model *m)
+{
+	int rc = 0;
+
+	for (uint32_t i = 0; i < f->nhosts; i++) {
+		if (!is_unknown(f, i, m))
+			continue;
+		fprintf(stderr, "xendeck: %s does not answer, and nobody here "
+		    "knows what it ran: whether that has room elsewhere is not "
+		    "known either\n", f->hosts[i].name);
+		rc = ERR_UNREACHABLE;
+	}
+	return rc;
+}
+
+/* --- fit -------------------------------------------------------------------------- */
+
+static const char *const limits[] = {
+	[FIT_MEMORY] = "memory", [FIT_VCPUS] = "vcpus", [FIT_HOSTS] = "hosts",
+};
+
+static void
+tell_fit(const struct fit *f, const char *size, int32_t vcpus,
+    const char *cluster, unsigned failures)
+{
+	static const char *const lacks[] = {
+		[FIT_MEMORY] = "no host has the memory",
+		[FIT_VCPUS] = "the hosts with memory may have no more vCPUs",
+		[FIT_HOSTS] = "no host takes VMs",
+	};
+
+	printf("%u more VM%s of %s and %d vCPU%s ha%s room in %s; for another "
+	    "one %s.\n", f->n, f->n == 1 ? "" : "s", size, (int)vcpus,
+	    vcpus == 1 ? "" : "s", f->n == 1 ? "s" : "ve", cluster,
+	    lacks[f->limit]);
+	if (failures == 0)
+		return;
+	if (!f->safe_now)
+		printf("Already now not every %s may die.\n", failures == 1 ?
+		    "host" : "set of so many hosts");
+	else
+		printf("With %u of them any %s may still die.\n", f->safe,
+		    failures == 1 ? "host" : "set of so many hosts");
+}
+
+static int
+fit_body(struct session *s, int argc, char **argv)
+{
+	struct args a;
+	struct fleet f;
+	struct fit fit;
+	int64_t kb;
+	uint32_t cluster;
+	unsigned failures;
+	long vcpus = 1;
+	char *end = NULL;
+	int rc = parse(&a, &verb_fit, 2, argc, argv);
+
+	if (rc != 0)
+		return rc;
+	if (a.nwords == 0 || units_parse_kb(&kb, a.words[0]) != 0 || kb <= 0)
+		return verb_usage(&verb_fit, "the memory of one VM is wanted, "
+		    "such as 4GiB");
+	if (a.nwords == 2)
+		vcpus = strtol(a.words[1], &end, 10);
+	if (vcpus < 1 || vcpus > 4096 || (end != NULL && *end != '\0'))
+		return verb_usage(&verb_fit, "'%s' is no number of vCPUs",
+		    a.words[1]);
+	session_await(s, NEED_DEFS);
+	known_recall_hosts(s);
+	rc = make_fleet(&f, &cluster, &a, s);
+	if (rc == 0) {
+		failures = f.failures;
+		fit_count(&fit, &f, kb, (int32_t)vcpus, failures);
+		if (a.json)
+			printf("{ \"n\": %u, \"safe\": %u, \"safe_now\": %s, "
+			    "\"failures\": %u, \"limit\": \"%s\" }\n", fit.n,
+			    fit.safe, fit.safe_now ? "true" : "false",
+			    failures, limits[fit.limit]);
+		else
+			tell_fit(&fit, a.words[0], (int32_t)vcpus,
+			    s->conf.clusters[cluster].name, failures);
+		rc = complain_of_unknown(&f, s->model);
+	}
+	fleet_free(&f);
+	return rc;
+}
+
+static int
+run_fit(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	return session_verb(ctx, argc, argv, fit_body);
+}
+
+const struct verb verb_fit = {
+	.name = "fit",
+	.args = "SIZE [VCPUS] [--cluster NAME] [--if WHAT] [--json]",
+	.help = "how many more VMs of that size a cluster takes",
+	.group = GROUP_CLUSTER,
+	.run = run_fit,
+};
+
+/* --- outlook ---------------------------------------------------------------------- */
+
+static void
+tell_host(const struct fleet *f, uint32_t i, const struct outlook *o,
+    bool json, bool unknown)
+{
+	const char *first = o->first != FLEET_NONE ? f->vms[o->first].name :
+	    NULL;
+
+	if (!json && survive_is_lost(&f->hosts[i])) {
+		printf("%-16s %7s %5s %5s %7s  %s\n", f->hosts[i].name,
+		    "-", "-", "-", "-", unknown ? "it does not answer, and "
+		    "what it ran is not known" : "it is down");
+		return;
+	}
+	if (!json) {
+		printf("%-16s %7u %5u %5u %7u  %s%s\n", f->hosts[i].name,
+		    o->restart, o->wait, o->lost, o->stopped, first != NULL ?
+		    first : "-", o->rough && o->lost > 0 ? " (a guess)" : "");
+		return;
+	}
+	printf("%s{ \"host\": ", i > 0 ? ",\n  " : "\n  ");
+	jsonout_string(f->hosts[i].name);
+	if (survive_is_lost(&f->hosts[i])) {
+		printf(", \"down\": true%s }", unknown ?
+		    ", \"unknown\": true" : "");
+		return;
+	}
+	jsonout_number("restart", o->restart);
+	jsonout_number("wait", o->wait);
+	jsonout_number("lost", o->lost);
+	jsonout_number("stopped", o->stopped);
+	jsonout_member("first", first);
+	printf(", \"rough\": %s }", o->rough ? "true" : "false");
+}
+
+static void
+tell_verdict(const struct fleet *f, const struct survival *s,
+    unsigned failures, bool unknown)
+{
+	char text[200];
+
+	if (s->verdict == SURVIVE_YES && unknown)
+		return;
+	if (s->verdict == SURVIVE_YES) {
+		survive_text(text, sizeof text, s, failures);
+		puts(text);
+		return;
+	}
+	printf("Not all VMs have room elsewhere when ");
+	for (unsigned i = 0; i < failures; i++)
+		printf("%s%s", words_between(i, failures),
+		    f->hosts[s->hosts[i]].name);
+	printf(" die%s%s.\n", failures == 1 ? "s" : "", s->verdict ==
+	    SURVIVE_UNKNOWN ? ", as far as could be found out" : "");
+}
+
+static int
+outlook(const struct fleet *f, const struct args *a, unsigned failures,
+    const struct model *m)
+{
+	struct outlook *v = x_calloc(f->nhosts + 1, sizeof *v);
+	struct survival s;
+	bool unknown = false;
+	uint32_t worst;
+	int rc;
+
+	worst = outlook_each(f, v, false);
+	survive_any(&s, f, failures);
+	printf(a->json ? "{ \"hosts\": [" : "IF IT DIES       RESTART  WAIT  "
+	    "LOST STOPPED  FIRST LOST\n");
+	for (uint32_t i = 0; i < f->nhosts; i++) {
+		tell_host(f, i, &v[i], a->json, is_unknown(f, i, m));
+		unknown |= is_unknown(f, i, m);
+	}
+	if (a->json)
+		printf("], \"failures\": %u, \"survivable\": %s }\n", failures,
+		    s.verdict != SURVIVE_YES ? "false" : unknown ? "null" :
+		    "true");
+	else if (worst != FLEET_NONE)
+		printf("The death of %s would hurt most.\n",
+		    f->hosts[worst].name);
+	if (!a->json && failures > 0)
+		tell_verdict(f, &s, failures, unknown);
+	x_free(v);
+	rc = complain_of_unknown(f, m);
+	return s.verdict != SURVIVE_YES ? ERR_ALARM : rc;
+}
+
+static int
+outlook_body(struct session *s, int argc, char **argv)
+{
+	struct args a;
+	struct fleet f;
+	uint32_t cluster;
+	int rc = parse(&a, &verb_outlook, 0, argc, argv);
+
+	if (rc != 0)
+		return rc;
+	session_await(s, NEED_DEFS);
+	known_recall_hosts(s);
+	rc = make_fleet(&f, &cluster, &a, s);
+	if (rc == 0)
+		rc = outlook(&f, &a, f.failures, s->model);
+	fleet_free(&f);
+	return rc;
+}
+
+static int
+run_outlook(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	return session_verb(ctx, argc, argv, outlook_body);
+}
+
+const struct verb verb_outlook = {
+	.name = "outlook",
+	.args = "[--cluster NAME] [--if WHAT] [--json]",
+	.help = "what becomes of the VMs when a host dies, for each host; exit "
+	    "code 6 when some that are not expendable would not run again, 5 when "
+	    "nobody knows what a silent host ran",
+	.group = GROUP_CLUSTER,
+	.run = run_outlook,
+};

@@ -1,0 +1,48 @@
+/* info: all that is known of one host or VM. */
+#include <stdio.h>
+
+#include "tui/console/command.h"
+#include "tui/session/known.h"
+#include "tui/views/report.h"
+#include "tui/session/session.h"
+#include "tui/cli/verb.h"
+
+enum { TIMEOUT_MS = 15000 };
+
+int
+info_session(struct session *s, int argc, char **argv)
+{
+	size_t found, missing;
+	char hint[128];
+	struct buf out;
+
+	if (argc != 2 || argv[1][0] == '-')
+		return verb_usage(&verb_info, "one name is wanted");
+	if (session_gather(s, TIMEOUT_MS) != 0)
+		return ERR_USAGE;
+	known_recall_hosts(s);
+	buf_init(&out, REPORT_MAX);
+	found = report_info(&out, s->model, argv[1]);
+	verb_print(&out);
+	missing = session_complain(s);
+	if (found == 0) {
+		fprintf(stderr, "xendeck: no host or VM is called '%s'%s%s\n",
+		    argv[1], missing != 0 ? " on the hosts that answered" : "",
+		    name_suggest(s->model, argv[1], hint, sizeof hint));
+		return missing != 0 ? ERR_UNREACHABLE : ERR_FAILED;
+	}
+	return missing != 0 ? ERR_UNREACHABLE : ERR_NONE;
+}
+
+static int
+run(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	return session_verb(ctx, argc, argv, info_session);
+}
+
+const struct verb verb_info = {
+	.name = "info",
+	.args = "NAME",
+	.help = "all that is known of one host or VM (name or UUID)",
+	.run = run,
+};

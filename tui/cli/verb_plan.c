@@ -1,0 +1,284 @@
+/* The verbs that reorganise a cluster: plan only tells what would be done,
+ * evacuate, return and balance do it, apply does what a file says. */
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/planner/planfile.h"
+#include "core/base/quote.h"
+#include "core/model/stray.h"
+#include "tui/session/known.h"
+#include "tui/session/preflight.h"
+#include "tui/session/target.h"
+#include "tui/cli/verb.h"
+#include "tui/cli/verb_plan.h"
+
+/* --- Goals ------------------------------------------------------------------------------ */
+
+/* VMs that are left are no success, though all that could be done was. */
+static int
+tell_and_do(const struct verb_plan_args *a, const struct replan *r, struct session *s,
+    bool only_tell)
+{
+	int rc = verb_plan_tell(&a->how, r, s);
+
+	if (rc == 0 && !only_tell)
+		rc = verb_plan_carry_out(&a->how, r, s);
+	return rc == 0 && reorg_cost_misses(&r->reorg.cost) ? ERR_FAILED : rc;
+}
+
+/* What ran on a host that died before this xendeck began is only known as of its last
+ * word, or not at all: what may have run there is in the journal, too. */
+static void
+tell_known(const struct replan *r, const struct session *s)
+{
+	for (size_t i = 0; r->goal.kind == REORG_DOWN && i < r->want.nhosts;
+	    i++) {
+		uint32_t host = r->want.hosts[i] != FLEET_NONE ?
+		    r->fleet.hosts[r->want.hosts[i]].id : CONF_NO_HOST;
+
+		if (host < s->conf.nhosts)
+			known_tell(s, host);
+	}
+}
+
+/* No verb fails a host over at once: somebody swears that it is dead, to a plan that he
+ * has seen. */
+static void
+tell_apply(const struct verb_plan_args *a, const struct replan *r)
+{
+	const struct goal *g = &r->goal;
+	const char **words = x_calloc(2 * g->n + 4, sizeof *words);
+	char names[400];
+	struct buf line;
+	size_t n = 0;
+
+	words[n++] = "xendeck";
+	words[n++] = "apply";
+	words[n++] = a->how.out != NULL ? a->how.out : "FILE";
+	for (size_t i = 0; i < g->n; i++) {
+		words[n++] = "--sworn";
+		words[n++] = g->names[i];
+	}
+	buf_init(&line, 1 << 14);
+	quote_argv(&line, words);
+	goal_names(names, sizeof names, g);
+	fprintf(stderr, "xendeck: nothing was done; if %s %s dead%s: %s\n", names,
+	    g->n == 1 ? "is" : "are", a->how.out != NULL ? "" :
+	    ", add -o FILE, then", line.p);
+	buf_free(&line);
+	x_free(words);
+}
+
+static bool
+is_about_dead(const struct replan *r, const struct model *m)
+{
+	bool dead = r->goal.kind == REORG_DOWN && r->supposed.n == 0;
+
+	for (size_t i = 0; dead && i < r->want.nhosts; i++)
+		dead = model_host(m, r->fleet.hosts[r->want.hosts[i]].id)
+		    ->health != HOST_LIVE;
+	return dead;
+}
+
+static void
+tell_stray(const struct session *s, uint32_t cluster)
+{
+	char text[600];
+	size_t n = stray_rules(text, sizeof text, s->model, cluster);
+
+	if (n == 1)
+		fprintf(stderr, "xendeck: %s\n", text);
+	else if (n > 1)
+		fprintf(stderr, "xendeck: %s (and %zu more such)\n", text, n - 1);
+}
+
+static int
+reach_goal(const struct verb_plan_args *a, struct session *s, bool only_tell)
+{
+	struct replan r = { .cluster = 0 };
+	struct goal g;
+	struct err err = { 0 };
+	int rc = 0;
+
+	if (goal_parse(&g, a->words, a->nwords, &err) != 0) {
+		goal_free(&g);
+		return verb_usage(a->how.verb, "%s", err.msg);
+	}
+	session_await(s, NEED_DEFS);
+	known_recall_hosts(s);
+	for (size_t i = 0; rc == 0 && i < a->nifs; i++)
+		rc = supposed_add(&r.supposed, FLEET_NONE, a->ifs[i], &err);
+	if (rc != 0 || verb_plan_leave_out(&r, a, s->model, &err) != 0 ||
+	    replan_begin(&r, &g, a->cluster, s->model, &err) != 0) {
+		rc = verb_fail(&err);
+		if (rc == ERR_UNREACHABLE && !a->how.demo)
+			tell_known(&r, s);
+		/* One that does not answer may have the VM. */
+		if (rc == ERR_FAILED && session_complain(s) > 0)
+			rc = ERR_UNREACHABLE;
+		replan_free(&r);
+		return rc;
+	}
+	preflight_solve(&r, s);
+	session_complain_of(s, r.cluster);
+	tell_stray(s, r.cluster);
+	tell_known(&r, s);
+	rc = tell_and_do(a, &r, s, only_tell);
+	if (r.reorg.n > 0 && !a->how.json && is_about_dead(&r, s->model))
+		tell_apply(a, &r);
+	replan_free(&r);
+	return rc;
+}
+
+/* --- Files ---------------------------------------------------------------------------------- */
+
+static int
+read_text(struct buf *out, const char *path)
+{
+	FILE *f = fopen(path, "r");
+	char part[4096];
+	size_t n;
+	bool bad = f == NULL;
+
+	while (!bad && (n = fread(part, 1, sizeof part, f)) > 0)
+		bad = buf_add(out, part, n) != 0;
+	if (bad || ferror(f))
+		fprintf(stderr, "xendeck: the plan %s cannot be read: %s\n",
+		    path, f != NULL && !ferror(f) ? "it is too large" :
+		    strerror(errno));
+	bad = bad || ferror(f);
+	if (f != NULL)
+		fclose(f);
+	return bad ? ERR_FAILED : 0;
+}
+
+/* A host that died before this xendeck began: what it ran is what the file starts
+ * elsewhere, and how those VMs are defined is in the journal. */
+static void
+recall(const struct planfile *file, struct session *s)
+{
+	const char **names = x_calloc(file->n + 1, sizeof *names);
+
+	known_recall(s, names, planfile_starts(file, names), NULL);
+	x_free(names);
+}
+
+static void
+recall_dead(struct replan *r, const struct planfile *file,
+    const struct session *s)
+{
+	for (size_t i = 0; r->told && i < r->want.nhosts; i++) {
+		uint32_t host = r->want.hosts[i];
+
+		if (!model_host(s->model, r->fleet.hosts[host].id)->seen)
+			planfile_recall(file, &r->fleet, host);
+	}
+}
+
+/* The fleet of now, the moves of then. */
+static int
+replan_file(struct replan *r, struct planfile *file, const struct session *s,
+    struct err *err)
+{
+	struct goal g = file->goal;
+
+	r->told = g.kind == REORG_DOWN;
+	file->goal = (struct goal){ .names = NULL };
+	if (replan_begin(r, &g, file->cluster, s->model, err) != 0)
+		return -1;
+	if (strcmp(s->conf.clusters[r->cluster].name, file->cluster) != 0)
+		return err_set(err, ERR_REFUSED, "the plan is for the cluster "
+		    "%.64s, and its hosts are in %.64s now", file->cluster,
+		    s->conf.clusters[r->cluster].name);
+	recall_dead(r, file, s);
+	for (size_t i = 0; i < r->fleet.nvms; i++)
+		if (replan_edit_of(r, r->fleet.vms[i].id) != NULL)
+			planfile_without(file, r->fleet.vms[i].name);
+	return planfile_plan(&r->reorg, file, &r->fleet, &r->want, err);
+}
+
+static int
+apply(const struct verb_plan_args *a, struct session *s)
+{
+	struct replan r = { .cluster = 0 };
+	struct planfile file = { .cluster = NULL };
+	struct err err = { 0 };
+	struct buf text;
+	int rc;
+
+	if (a->nwords != 1)
+		return verb_usage(a->how.verb, "one file is wanted");
+	buf_init(&text, PLANFILE_MAX);
+	rc = read_text(&text, a->words[0]);
+	if (rc == 0 && planfile_read(&file, text.len > 0 ? text.p : "",
+	    text.len, &err) != 0)
+		rc = verb_fail(&err);
+	buf_free(&text);
+	if (rc == 0) {
+		session_await(s, NEED_DEFS);
+		known_recall_hosts(s);
+		if (file.goal.kind == REORG_DOWN && !a->how.demo)
+			recall(&file, s);
+		if (verb_plan_leave_out(&r, a, s->model, &err) != 0 ||
+		    replan_file(&r, &file, s, &err) != 0)
+			rc = verb_fail(&err);
+	}
+	if (rc == 0)
+		rc = tell_and_do(a, &r, s, false);
+	planfile_free(&file);
+	replan_free(&r);
+	return rc;
+}
+
+/* --- The verbs -------------------------------------------------------------------------------- */
+
+static int
+run(const struct verb_ctx *ctx, int argc, char **argv,
+    const struct verb *verb)
+{
+	struct verb_plan_args a;
+	struct session s;
+	struct err err = { 0 };
+	bool only_tell = verb == &verb_plan;
+	int rc;
+
+	rc = verb_plan_read(&a, verb, argc, argv, &err) == 0 ? 0 :
+	    verb_usage(verb, "%s", err.msg);
+	a.how.demo = ctx->demo;
+	if (rc == 0)
+		rc = verb_session(ctx, &s, !only_tell && !a.how.dry_run);
+	if (rc == 0) {
+		rc = verb == &verb_apply ? apply(&a, &s) :
+		    reach_goal(&a, &s, only_tell);
+		session_close(&s);
+	}
+	verb_plan_args_free(&a);
+	return rc;
+}
+
+#define VERB(id, word, usage, text) \
+	static int run_##id(const struct verb_ctx *ctx, int argc, char **argv) \
+	{ \
+		return run(ctx, argc, argv, &verb_##id); \
+	} \
+	const struct verb verb_##id = { .name = word, .args = usage, \
+		.help = text, .group = GROUP_CLUSTER, .run = run_##id }
+
+VERB(plan, "plan", "GOAL [NAME...] [--cluster NAME] [--if WHAT] "
+    "[--without NAME...] [--json] [-o FILE]",
+    "what would be done to reach a goal: down HOST, evacuate HOST, return "
+    "HOST, balance, start-all, place VM");
+VERB(apply, "apply", "FILE [--yes] [--dry-run] [--sworn HOST...] "
+    "[--without NAME...]",
+    "carry out a plan that was written with plan -o");
+VERB(evacuate, "evacuate", "HOST... [--yes [--cold]] [--dry-run] "
+    "[--without NAME...]",
+    "take all VMs off hosts");
+VERB(return, "return", "HOST... [--yes [--cold]] [--dry-run] "
+    "[--without NAME...]",
+    "bring back to hosts what has its home there");
+VERB(balance, "balance", "[--cluster NAME] [--yes] [--dry-run] "
+    "[--without NAME...]",
+    "even hosts out by live migrations");

@@ -1,0 +1,185 @@
+/* vnc: a VM's screen on this machine, for as long as this runs. The address goes
+ * to standard output, for scripts; what people want to know besides to stderr. */
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/safety/safety.h"
+#include "core/base/units.h"
+#include "tui/cli/onevm.h"
+#include "tui/session/session.h"
+#include "tui/term/signals.h"
+#include "tui/cli/verb.h"
+#include "tui/session/vncview.h"
+
+enum { TIMEOUT_MS = 30000, PORT_MAX = 65535, TEXT_MAX_BYTES = 4096 };
+
+struct args {
+	const char *vm;
+	int port;
+	bool no_viewer;
+	int64_t timeout_ms;
+};
+
+static int
+parse(struct args *a, int argc, char **argv)
+{
+	char more;
+
+	*a = (struct args){ .timeout_ms = TIMEOUT_MS };
+	for (int i = 1; i < argc; i++) {
+		const char *next = i + 1 < argc ? argv[i + 1] : "";
+
+		if (strcmp(argv[i], "--on-port") == 0) {
+			if (sscanf(next, "%5d%c", &a->port, &more) != 1 ||
+			    a->port < 1 || a->port > PORT_MAX)
+				return verb_usage(&verb_vnc, "--on-port needs "
+				    "a port such as 5901");
+			i++;
+		} else if (strcmp(argv[i], "--timeout") == 0) {
+			if (units_parse_ms(&a->timeout_ms, next) != 0 ||
+			    a->timeout_ms <= 0)
+				return verb_usage(&verb_vnc, "--timeout needs "
+				    "a time such as 90s");
+			i++;
+		} else if (strcmp(argv[i], "--no-viewer") == 0) {
+			a->no_viewer = true;
+		} else if (argv[i][0] == '-' || a->vm != NULL) {
+			return verb_usage(&verb_vnc, "'%s' is not understood",
+			    argv[i]);
+		} else {
+			a->vm = argv[i];
+		}
+	}
+	return a->vm != NULL ? 0 : verb_usage(&verb_vnc, "a VM is wanted");
+}
+
+/* Each line as one of ours; those that are to be copied stay as they are. */
+static void
+tell(const struct buf *text)
+{
+	const char *p = text->p != NULL ? text->p : "";
+
+	while (*p != '\0') {
+		size_t n = strcspn(p, "\n");
+
+		fprintf(stderr, "%s%.*s\n", *p == ' ' ? "" : "xendeck: ",
+		    (int)n, p);
+		p += n + (p[n] == '\n');
+	}
+}
+
+static void
+show(struct session *s, struct vncview *v, const struct args *a)
+{
+	struct buf text;
+
+	printf("127.0.0.1:%d\n", v->vnc->port);
+	fflush(stdout);
+	buf_init(&text, TEXT_MAX_BYTES);
+	vncview_show(v, s->model, !a->no_viewer, &text);
+	buf_puts(&text, "It is open until ^C.\n");
+	tell(&text);
+	buf_free(&text);
+}
+
+static int
+tell_end(const struct vncview *v, enum vncview_end end, const char *name)
+{
+	if (end == VNCVIEW_FAILED) {
+		fprintf(stderr, "xendeck: %s\n", v->vnc->why);
+		return ERR_FAILED;
+	}
+	if (end == VNCVIEW_VM_ENDED)
+		fprintf(stderr, "xendeck: %s does not run any more\n", name);
+	if (end == VNCVIEW_CLOSED && v->vnc->viewer_end[0] != '\0') {
+		fprintf(stderr, "xendeck: %s\n", v->vnc->viewer_end);
+		return ERR_FAILED;
+	}
+	return 0;
+}
+
+/* Until somebody or something ends it. */
+static int
+see_through(struct session *s, struct vncview *v, struct signals *signals,
+    const struct args *a)
+{
+	enum { TURN_MS = 1000 };
+	enum vncview_end end = VNCVIEW_GOES_ON;
+	const char *why;
+
+	while (signals_took_end(signals) == 0) {
+		session_turn(s, mono_add_ms(loop_now(), TURN_MS));
+		end = vncview_follow(v, s->model);
+		if (end != VNCVIEW_GOES_ON)
+			return tell_end(v, end, a->vm);
+		if (!v->shown && v->vnc->state == VNC_OPEN)
+			show(s, v, a);
+		why = vncview_complaint(v);
+		if (why != NULL)
+			fprintf(stderr, "xendeck: %s\n", why);
+	}
+	return v->shown ? 0 : 128 + SIGINT;
+}
+
+static int
+open_screen(struct session *s, const struct vm *vm, const struct args *a)
+{
+	const struct vnc_source source = { wiring_vnc,
+		wiring_vncs(&s->wiring) };
+	struct signals signals;
+	struct vncview view;
+	struct err err = { 0 };
+	int rc;
+
+	if (signals_open(&signals, &err) != 0)
+		return verb_fail(&err);
+	wiring_add(&s->wiring, &signals.base);
+	if (vncview_open(&view, &source, vm, a->port, &err) != 0) {
+		rc = verb_fail(&err);
+	} else {
+		rc = see_through(s, &view, &signals, a);
+		vncview_close(&view);
+	}
+	wiring_drop(&s->wiring, &signals.base);
+	signals_close(&signals);
+	return rc;
+}
+
+static int
+run(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	const struct vm *vm = NULL;
+	struct err err = { 0 };
+	struct session s;
+	struct conf conf;
+	struct args a;
+	int rc = parse(&a, argc, argv);
+
+	if (rc != 0)
+		return rc;
+	conf_init(&conf);
+	rc = verb_conf(ctx, &conf);
+	if (rc != 0) {
+		conf_free(&conf);
+		return rc;
+	}
+	session_open(&s, &conf);
+	rc = onevm_find(&s, a.vm, a.timeout_ms, &vm);
+	/* A screen has a keyboard. */
+	if (rc == 0 && safety_writable(&s.conf, vm->cluster, &err) != 0)
+		rc = verb_fail(&err);
+	if (rc == 0)
+		rc = open_screen(&s, vm, &a);
+	session_close(&s);
+	return rc;
+}
+
+const struct verb verb_vnc = {
+	.name = "vnc",
+	.args = "VM [--on-port PORT] [--no-viewer] [--timeout TIME]",
+	.help = "a VM's screen in a VNC viewer, or at a port of this machine, "
+	    "until ^C",
+	.group = GROUP_VM,
+	.run = run,
+};

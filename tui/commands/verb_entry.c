@@ -1,0 +1,124 @@
+/* Finds commands in a table and describes them. */
+#include "tui/commands/verb_entry.h"
+
+#include <stdio.h>
+#include <string.h>
+
+const char *const verb_group_titles[GROUP_COUNT] = {
+	[GROUP_VIEW] = "Viewing",
+	[GROUP_VM] = "Virtual machines",
+	[GROUP_CLUSTER] = "Hosts and clusters",
+	[GROUP_SETUP] = "Set-up",
+};
+
+static const struct verb_option plan_options[] = {
+	{ "--yes", NULL, NULL, "do not ask for confirmation" },
+	{ "--dry-run", NULL, NULL, "only print the commands that would run" },
+};
+
+/* The length of name if the line starts with its whole words, else 0. */
+static size_t
+leads(const char *name, const char *line)
+{
+	size_t n = strlen(name);
+
+	if (strncmp(name, line, n) != 0)
+		return 0;
+	return line[n] == '\0' || line[n] == ' ' ? n : 0;
+}
+
+const struct verb *
+verb_match(const struct verb *const *table, const char *line, size_t *length)
+{
+	const struct verb *best = NULL;
+	size_t longest = 0;
+
+	for (; *table != NULL; table++) {
+		const char *const *alias = (*table)->aliases;
+		size_t n = leads((*table)->name, line);
+
+		while (n == 0 && alias != NULL && *alias != NULL)
+			n = leads(*alias++, line);
+		if (n > longest) {
+			longest = n;
+			best = *table;
+		}
+	}
+	if (length != NULL)
+		*length = longest;
+	return best;
+}
+
+const struct verb *
+verb_match_words(const struct verb *const *table, const char *const *words,
+    size_t n, size_t *used)
+{
+	const struct verb *v;
+	char line[128];
+	size_t length;
+
+	*used = 1;
+	if (n == 0 || strchr(words[0], ' ') != NULL)
+		return NULL;
+	snprintf(line, sizeof line, "%s %s", words[0],
+	    n > 1 && strchr(words[1], ' ') == NULL ? words[1] : "");
+	v = verb_match(table, line, &length);
+	if (length > strlen(words[0]))
+		*used = 2;
+	return v;
+}
+
+const char *
+verb_subcommand(const struct verb *v, const char *parent)
+{
+	size_t n = leads(parent, v->name);
+
+	return n > 0 && v->name[n] == ' ' ? v->name + n + 1 : NULL;
+}
+
+const struct verb_option *
+verb_option_at(const struct verb *v, size_t i)
+{
+	for (const struct verb_option *o = v->options;
+	     o != NULL && o->name != NULL; o++, i--)
+		if (i == 0)
+			return o;
+	if (v->plan != NULL && i < sizeof plan_options / sizeof plan_options[0])
+		return &plan_options[i];
+	return NULL;
+}
+
+const char *
+verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
+{
+	const struct verb_option *o;
+
+	snprintf(out, VERB_USAGE_MAX, "%s", v->args);
+	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++) {
+		size_t n = strlen(out);
+
+		snprintf(out + n, VERB_USAGE_MAX - n, "%s[%s%s%s]",
+		    n > 0 ? " " : "", o->name, o->value != NULL ? " " : "",
+		    o->value != NULL ? o->value : "");
+	}
+	return out;
+}
+
+const char *
+verb_meant(const char *name)
+{
+	static const struct {
+		const char *name, *here;
+	} others[] = {
+		{ "create", "start" },
+		{ "destroy", "kill" },
+		{ "stop", "shutdown" },
+		{ "ls", "list" },
+		{ "failover", "plan down" },
+	};
+
+	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+		if (strcmp(others[i].name, name) == 0)
+			return others[i].here;
+	return NULL;
+}

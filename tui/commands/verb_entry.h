@@ -1,0 +1,79 @@
+#ifndef TUI_VERB_ENTRY_H
+#define TUI_VERB_ENTRY_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "core/base/err.h"
+#include "core/commands/plan.h"
+#include "core/model/model.h"
+
+/* A command's table entry. The CLI, the `:` line, the VM menu, completion and
+ * the manual all read it: see share/doc/architecture.md. */
+
+enum verb_group {
+	GROUP_VIEW,
+	GROUP_VM,
+	GROUP_CLUSTER,
+	GROUP_SETUP,
+	GROUP_COUNT,
+};
+
+extern const char *const verb_group_titles[GROUP_COUNT];
+
+struct verb_option {
+	const char *name;  /* "--on"; NULL ends the table */
+	const char *alias; /* "-o", or NULL */
+	const char *value; /* "HOST"; NULL for a flag */
+	const char *help;
+};
+
+/* What a plan builder returns. */
+struct verb_result {
+	struct plan plan;            /* without steps: nothing to do */
+	char warning[1024];          /* shown before the confirmation */
+	char word[OBS_NAME_MAX + 1]; /* to be typed; "": yes is enough */
+};
+
+struct verb_call;
+struct verb_ctx;
+
+struct verb {
+	const char *name; /* "list", or with a subcommand "backup list" */
+	const char *const *aliases; /* ends with NULL; or NULL */
+	enum verb_group group;
+	const char *args; /* usage, without the options below */
+	const struct verb_option *options; /* or NULL */
+	const char *help; /* one line; NULL hides the command */
+	/* Builds the steps from the model, without side effects. Such a command
+	 * also works in the console, and takes --yes and --dry-run. */
+	int (*plan)(struct verb_result *out, const struct verb_call *call,
+	    const struct model *m, struct err *err);
+	/* With plan: whether the VM menu offers the command. NULL: never. */
+	bool (*fits)(const struct vm *vm, const struct model *m);
+	/* Instead of plan: a shell command that returns its exit code. */
+	int (*run)(const struct verb_ctx *ctx, int argc, char **argv);
+	bool raw;   /* its arguments are passed on as they are */
+	bool exact; /* it prints UTF-8 in any locale */
+};
+
+enum { VERB_USAGE_MAX = 400 };
+
+/* Tables end with NULL. Returns the command with the longest name or alias
+ * that the line starts with, or NULL; *length, if asked for, is in bytes. */
+const struct verb *
+verb_match(const struct verb *const *table, const char *line, size_t *length);
+/* The same for separate words; *used is 1, or 2 for a subcommand. */
+const struct verb *verb_match_words(const struct verb *const *table,
+    const char *const *words, size_t n, size_t *used);
+/* "list" if v is "backup list" and parent is "backup"; else NULL. */
+const char *verb_subcommand(const struct verb *v, const char *parent);
+/* Our name for another tool's command, or NULL. */
+const char *verb_meant(const char *name);
+
+/* Its own options, then those of every plan builder; NULL after the last. */
+const struct verb_option *verb_option_at(const struct verb *v, size_t i);
+/* Arguments and options, without the name. Returns out. */
+const char *verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v);
+
+#endif

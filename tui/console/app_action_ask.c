@@ -1,0 +1,191 @@
+/* From the plan of an action to the yes of the operator. What is agreed to is what the
+ * box shows: the commands, what they take from the cluster, and the word for them, since
+ * another host that has fallen silent would have to be sworn to as well. When any of it
+ * has changed under the question, it is asked again. */
+#include "tui/console/app_action_ask.h"
+
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "tui/console/app_action_run.h"
+#include "tui/console/app_cmd.h"
+
+#define CHANGED "Things have changed meanwhile: look again."
+
+/* --- Whether it is asked ---------------------------------------------------------- */
+
+/* Neither to a VM nor to the others: that needs no question. Who has a host marked
+ * that VMs stay on has to know of them. */
+static bool
+is_harmless(const struct act *x, const struct model *m)
+{
+	const struct replan *r = x->planning != NULL ? &x->planning->r : NULL;
+	struct action one;
+	char rest[80];
+
+	if (r != NULL)
+		return x->n == 0 && x->admission.verdict == ADMISSION_FINE &&
+		    !reorg_rest(rest, sizeof rest, &r->reorg, &r->fleet,
+		    &r->want);
+	if (x->n != 1)
+		return false;
+	one = act_action(x, 0, NULL);
+	return action_danger_now(&one, m) == DANGER_NONE;
+}
+
+/* Who has said yes beforehand meant all of it, as with a verb. */
+static bool
+is_question(const struct act *x, const struct model *m)
+{
+	if (x->insist)
+		return true;
+	if (x->yes && x->refusals == NULL)
+		return false;
+	return x->word[0] != '\0' || !is_harmless(x, m);
+}
+
+/* --- The question ----------------------------------------------------------------- */
+
+static void
+put_question(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	x->insist = false;
+	if (x->word[0] == '\0') {
+		x->stage = ACT_ASK;
+		return;
+	}
+	x->stage = ACT_CONFIRM;
+	x->error[0] = '\0';
+	lineedit_start(&a->ui.line, "", sizeof a->ui.line.text);
+}
+
+/* What the plan takes, and the word for it, go into the question; whether they are
+ * still what they were in the last one. */
+static bool
+set_terms(struct act *x, const struct model *m)
+{
+	enum admission_verdict shown = x->shown;
+	char word[sizeof x->word];
+
+	memcpy(word, x->word, sizeof word);
+	act_word(x->word, sizeof x->word, x, m);
+	x->shown = x->admission.verdict;
+	return x->shown == shown && strcmp(x->word, word) == 0;
+}
+
+/* It is known what the plan takes from the cluster. */
+static void
+admitted(struct app *a)
+{
+	struct act *x = &a->ui.act;
+	bool again = x->agreed, same;
+
+	admission_mark(&x->plan, &x->admission, a->model);
+	same = set_terms(x, a->model);
+	x->agreed = false;
+	if ((again && same) || !is_question(x, a->model)) {
+		if (x->admission.why[0] != '\0' && !again)
+			app_say(a, STYLE_WARN, "%s", x->admission.why);
+		app_action_run(a);
+		return;
+	}
+	put_question(a);
+	if (again)
+		app_say(a, STYLE_WARN, CHANGED);
+}
+
+/* What takes long to find out, others do. What they could not is not waited for
+ * again. */
+static void
+look(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	admission_begin(&x->admission, &x->plan, a->model);
+	if (x->admission.verdict == ADMISSION_OPEN && x->agreed &&
+	    x->shown == ADMISSION_UNKNOWN)
+		admission_give_up(&x->admission);
+	if (x->admission.verdict != ADMISSION_OPEN) {
+		admitted(a);
+		return;
+	}
+	x->stage = ACT_LOOK;
+	a->looks++;
+}
+
+void
+app_admission_came(struct app *a, const struct admission *found)
+{
+	if (a->ui.act.stage != ACT_LOOK)
+		return;
+	a->ui.act.admission = *found;
+	admitted(a);
+}
+
+void
+app_action_ask(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	x->top = 0;
+	x->agreed = false;
+	x->action.asked_ms = a->wall_ms;
+	if (!act_plan(x, a->model, a->probes))
+		x->stage = ACT_REFUSED;
+	else if (x->dry)
+		app_action_dry(a);
+	else
+		look(a);
+}
+
+/* --- The answer ------------------------------------------------------------------- */
+
+static bool
+is_as_shown(struct app *a)
+{
+	struct act *x = &a->ui.act;
+	char *shown = x->commands;
+	bool same;
+
+	x->commands = NULL;
+	same = act_plan(x, a->model, a->probes) &&
+	    (shown == NULL || x->commands == NULL ? shown == x->commands :
+	    strcmp(shown, x->commands) == 0);
+	x_free(shown);
+	return same;
+}
+
+void
+app_action_agreed(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	if (is_as_shown(a)) {
+		x->agreed = true;
+		look(a);
+		return;
+	}
+	x->insist = true;
+	app_action_ask(a);
+	app_say(a, STYLE_WARN, CHANGED);
+}
+
+void
+cmd_act_yes(struct app *a)
+{
+	if (a->ui.act.stage == ACT_ASK)
+		app_action_agreed(a);
+}
+
+void
+cmd_act_swear(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	if (x->stage != ACT_REFUSED || !x->may_swear)
+		return;
+	x->action.sworn = true;
+	app_action_ask(a);
+}

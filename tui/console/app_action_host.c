@@ -1,0 +1,138 @@
+/* Where VMs go that are migrated or moved: one is chosen among the hosts of the
+ * cluster, and until the hosts have answered what that depends on, nothing is asked of
+ * the operator. Which of them can take the VM is worked out in act_host.c. */
+#include "tui/console/app_action_host.h"
+
+#include "tui/console/app_action_ask.h"
+#include "tui/console/app_cmd.h"
+
+/* The best one, until the operator selects another. */
+static void
+select_best(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	x->to = MODEL_NONE;
+	act_host_move(x, a->model, a->probes, 0);
+	a->fx.probe = true;
+}
+
+/* Neither live nor cold: then no host is to be chosen, and another key is for what is
+ * wanted. */
+static bool
+cannot_leave(struct app *a, const struct vm *vm)
+{
+	const struct vm_copy *c = vm_main(vm);
+	const struct host *h = c != NULL ? model_host(a->model, c->host) : NULL;
+	char start[KEYMAP_NAME], plan[KEYMAP_NAME];
+
+	keymap_first(start, &a->keys, "start");
+	keymap_first(plan, &a->keys, "plan");
+	if (h == NULL)
+		app_say(a, STYLE_WARN, "%.100s does not run. %s starts it, "
+		    ":start --on HOST where it is wanted.", vm->name, start);
+	else if (h->health != HOST_LIVE)
+		app_say(a, STYLE_WARN, "Nothing is heard of %.64s: %.100s "
+		    "cannot leave it. If it is dead, %s starts %.100s "
+		    "elsewhere, %s there all VMs.", h->name, vm->name, start,
+		    vm->name, plan);
+	else
+		return false;
+	return true;
+}
+
+/* Each VM has its own hosts to go to: several go where their plans find best. */
+void
+app_action_host(struct app *a)
+{
+	struct act *x = &a->ui.act;
+	const struct vm *vm = x->n == 1 ? model_vm(a->model, x->v[0].vm) : NULL;
+
+	if (vm != NULL && x->action.to == MODEL_NONE && !x->yes && !x->dry) {
+		if (cannot_leave(a, vm)) {
+			act_close(x);
+			return;
+		}
+		x->stage = ACT_HOST;
+		select_best(a);
+		return;
+	}
+	act_unplan(x);
+	x->stage = ACT_ASKING;
+	a->fx.probe = true;
+}
+
+bool
+app_action_follow(struct app *a)
+{
+	if (a->ui.act.stage != ACT_ASKING || a->probing > 0)
+		return false;
+	app_action_ask(a);
+	return true;
+}
+
+/* False: the VM cannot go to the selected one, and why is said. */
+static bool
+take_selected(struct app *a)
+{
+	struct act *x = &a->ui.act;
+	char why[600];
+
+	if (!act_host_can(x, a->model, a->probes, why, sizeof why)) {
+		app_say(a, STYLE_WARN, "%s", why);
+		return false;
+	}
+	x->action.to = x->to;
+	return true;
+}
+
+bool
+app_action_host_plan(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	if (!take_selected(a))
+		return false;
+	if (act_plan(x, a->model, a->probes))
+		return true;
+	app_say(a, STYLE_WARN, "%s", x->refusals);
+	x->action.to = MODEL_NONE;
+	act_unplan(x);
+	return false;
+}
+
+/* --- Keys ------------------------------------------------------------------------- */
+
+void
+cmd_act_choose(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	if (x->stage == ACT_HOST && take_selected(a))
+		x->stage = ACT_ASKING; /* what it depends on may still be on its way */
+}
+
+void
+cmd_act_carry(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	if (x->stage != ACT_HOST || x->action.kind != ACTION_MIGRATE)
+		return;
+	x->action.carried = !x->action.carried;
+	a->fx.probe = true;
+}
+
+/* What cannot go live can be moved cold, to the same hosts or to others. */
+void
+cmd_act_cold(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	if (x->stage != ACT_HOST)
+		return;
+	x->action.kind = x->action.kind == ACTION_MIGRATE ? ACTION_MOVE :
+	    ACTION_MIGRATE;
+	x->action.carried = false;
+	select_best(a); /* others may be better */
+}

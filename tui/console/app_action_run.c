@@ -1,0 +1,67 @@
+/* The end of an action's box: a job begins, or its commands are only shown, or nothing
+ * is done. The app itself runs nothing: what it leaves in fx.plan, the console gives to
+ * the jobs (tui/console/console_work.c). */
+#include "tui/console/app_action_run.h"
+
+#include "tui/console/app_cmd.h"
+
+static void
+close_box(struct app *a)
+{
+	lineedit_free(&a->ui.line);
+	act_close(&a->ui.act);
+}
+
+void
+app_carry_out(struct app *a, struct plan *p)
+{
+	plan_free(&a->acted);
+	a->acted = *p;
+	plan_init(p);
+	a->fx.plan = &a->acted;
+}
+
+void
+app_action_run(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	if (x->plan.mark.set)
+		app_maintain_agreed(a, &x->plan);
+	else
+		app_carry_out(a, &x->plan);
+	if (x->planning != NULL)
+		app_home(a);
+	if (x->planning != NULL && x->n > 0)
+		cmd_jobs(a);
+	close_box(a);
+}
+
+/* Of several VMs also which it cannot be done to. */
+void
+app_action_dry(struct app *a)
+{
+	const struct act *x = &a->ui.act;
+	struct buf text;
+	char title[300];
+
+	buf_init(&text, APP_OUTPUT_MAX);
+	if (x->refusals != NULL)
+		buf_printf(&text, "%s\n\n", x->refusals);
+	buf_puts(&text, x->commands);
+	plan_scripts(&text, &x->plan, model_conf(a->model));
+	act_title(title, sizeof title, x, a->model);
+	close_box(a);
+	app_output(a, title, &text, true);
+	buf_free(&text);
+}
+
+bool
+app_action_leave(struct app *a)
+{
+	if (a->ui.act.stage == ACT_NONE)
+		return false;
+	close_box(a);
+	app_say(a, STYLE_STATUS, "Nothing was done.");
+	return true;
+}

@@ -1,0 +1,115 @@
+/* What VMs were saved to matters to who starts one, which may be meant to go on from
+ * there, and to who restores one and does not know the file by heart. */
+#include "tui/console/app_action_saves.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "tui/console/app_cmd.h"
+#include "tui/session/vmsaves.h"
+
+/* --- Started afresh --------------------------------------------------------------- */
+
+void
+app_action_saves_tell(struct app *a)
+{
+	struct act *x = &a->ui.act;
+	size_t len = strlen(x->apart), n = 0;
+	const char *name = "", *gap = len > 0 ? " " : "";
+	struct vmsave save = { .path = NULL };
+	struct vmsaves saves;
+
+	for (size_t i = x->n; i-- > 0;) {
+		vmsaves_find(&saves, a->jobs, &a->past, a->model, x->v[i].vm);
+		if (vmsaves_fresh(&saves) == NULL)
+			continue;
+		save = *vmsaves_fresh(&saves);
+		name = model_vm(a->model, x->v[i].vm)->name;
+		n++;
+	}
+	if (n == 0)
+		return;
+	if (n == 1)
+		snprintf(x->apart + len, sizeof x->apart - len, "%s%.100s was "
+		    "saved to %.120s on %.60s: started afresh it does not go "
+		    "on from there, as :restore lets it.", gap, name, save.path,
+		    model_host(a->model, save.host)->name);
+	else
+		snprintf(x->apart + len, sizeof x->apart - len, "%s%zu of them, "
+		    "such as %.100s, were saved: started afresh they do not go "
+		    "on from there, as :restore lets them.", gap, n, name);
+	x->afresh = len == 0;
+	x->insist |= !x->yes;
+}
+
+/* --- Restored --------------------------------------------------------------------- */
+
+/* Of several VMs each has its own. */
+static bool
+is_for_one(const struct act *x)
+{
+	return x->action.kind == ACTION_RESTORE && x->n == 1;
+}
+
+void
+app_action_saves_offer(struct app *a, char *out, size_t size)
+{
+	struct act *x = &a->ui.act;
+	struct vmsaves saves;
+
+	if (!is_for_one(x))
+		return;
+	x->row_host = x->v[0].host;
+	vmsaves_find(&saves, a->jobs, &a->past, a->model, x->v[0].vm);
+	if (vmsaves_fresh(&saves) != NULL)
+		snprintf(out, size, "%s", vmsaves_fresh(&saves)->path);
+}
+
+/* A file is on the host that the VM was on then. */
+void
+app_action_saves_look_up(struct app *a)
+{
+	struct act *x = &a->ui.act;
+	struct vmsaves saves;
+
+	x->save_hint[0] = '\0';
+	if (!is_for_one(x))
+		return;
+	x->v[0].host = x->row_host;
+	vmsaves_find(&saves, a->jobs, &a->past, a->model, x->v[0].vm);
+	for (size_t i = 0; i < saves.n; i++) {
+		const struct vmsave *v = &saves.v[i];
+
+		if (strcmp(v->path, a->ui.line.text) != 0)
+			continue;
+		x->v[0].host = v->host;
+		snprintf(x->save_hint, sizeof x->save_hint, "Saved on %.60s."
+		    "%s%s", model_host(a->model, v->host)->name, v->stale ?
+		    " It has run since: its disks are not as they were then." :
+		    "", saves.n > 1 ? " Up and Down show the others." : "");
+		return;
+	}
+}
+
+/* Around; from a file of somebody else's to the newest one. */
+bool
+app_action_saves_choose(struct app *a, long by)
+{
+	struct act *x = &a->ui.act;
+	struct vmsaves saves;
+	size_t at = 0;
+
+	if (x->stage != ACT_TYPE || !is_for_one(x))
+		return false;
+	vmsaves_find(&saves, a->jobs, &a->past, a->model, x->v[0].vm);
+	if (saves.n == 0)
+		return false;
+	while (at < saves.n && strcmp(saves.v[at].path, a->ui.line.text) != 0)
+		at++;
+	if (at == saves.n)
+		at = 0;
+	else
+		at = (at + (by < 0 ? 1 : saves.n - 1)) % saves.n;
+	lineedit_set(&a->ui.line, saves.v[at].path);
+	return true;
+}

@@ -1,0 +1,172 @@
+/* Which VMs an action is done to. On the home screen marks are meant wherever they
+ * are, and what the cursor is on only where there are none. Who has forgotten his
+ * marks, or does not see them, would take the cursor's VM for what is meant: so that is
+ * said. */
+#include "tui/console/app_action_whom.h"
+
+#include <stdio.h>
+
+#include "core/actions/mass.h"
+#include "core/base/mem.h"
+#include "tui/console/app_cmd.h"
+
+static void
+add(struct act *x, uint32_t vm, uint32_t host)
+{
+	x->v = x_reallocarray(x->v, x->n + 1, sizeof *x->v);
+	x->v[x->n++] = (struct act_target){ .vm = vm, .host = host };
+}
+
+/* A row says where the VM is. Where it starts is another matter when that host does not
+ * answer. */
+static void
+add_row(struct app *a, struct act *x, uint32_t vm, uint32_t host)
+{
+	bool gone = x->action.kind == ACTION_START &&
+	    host < model_nhosts(a->model) &&
+	    model_host(a->model, host)->health != HOST_LIVE;
+
+	add(x, vm, gone ? MODEL_NONE : host);
+}
+
+void
+app_action_whom_named(struct app *a, const uint32_t *vms, size_t n)
+{
+	struct act *x = &a->ui.act;
+	const struct vm *vm = n == 1 ? model_vm(a->model, vms[0]) : NULL;
+
+	if (vm != NULL)
+		add_row(a, x, vm->id, vm->host);
+	for (size_t i = 0; n > 1 && i < n; i++)
+		add(x, vms[i], MODEL_NONE);
+}
+
+void
+app_action_whom_planned(struct app *a)
+{
+	const struct replan *r = &a->ui.act.planning->r;
+
+	for (size_t i = 0; i < r->reorg.n; i++)
+		add(&a->ui.act, r->fleet.vms[r->reorg.v[i].vm].id, MODEL_NONE);
+}
+
+/* --- The cursor ------------------------------------------------------------------- */
+
+/* What it is on, or the open view is about. */
+static struct row_id
+at_hand(struct app *a)
+{
+	const struct layer *l = app_layer(a);
+	const struct row *row = app_selected(a);
+
+	if (l->view == VIEW_DETAIL)
+		return l->about;
+	return row != NULL ? row->id :
+	    (struct row_id){ ROW_CLUSTER, 0, MODEL_NONE };
+}
+
+static void
+add_selected(struct app *a, struct act *x)
+{
+	struct row_id id = at_hand(a);
+
+	if (id.kind == ROW_VM)
+		add_row(a, x, id.id, id.host);
+}
+
+/* --- Marks ------------------------------------------------------------------------ */
+
+/* Of VMs that run twice, those in whose rows the marks were set. */
+static void
+add_marked(struct app *a, struct act *x)
+{
+	uint32_t *vms = x_calloc(a->ui.marks.n, sizeof *vms);
+	size_t n = 0;
+
+	for (size_t i = 0; i < model_nvms(a->model); i++) {
+		const struct vm *vm = model_vm_at(a->model, i);
+
+		if (marks_has(&a->ui.marks, vm->id))
+			vms[n++] = vm->id;
+	}
+	mass_sort(vms, n, x->action.kind, a->model);
+	for (size_t i = 0; i < n; i++)
+		add(x, vms[i], marks_host(&a->ui.marks,
+		    model_vm(a->model, vms[i])));
+	x_free(vms);
+}
+
+/* under: what the cursor is on, if it is another VM; else NULL. */
+static void
+tell_one_apart(struct act *x, const char *name, const struct vm *under,
+    bool hidden)
+{
+	if (under != NULL)
+		snprintf(x->apart, sizeof x->apart, "%.100s is marked and is "
+		    "meant, not %.100s under the cursor.", name, under->name);
+	else if (hidden)
+		snprintf(x->apart, sizeof x->apart, "%.100s is marked and is "
+		    "meant; it is not shown now.", name);
+}
+
+static void
+tell_many_apart(struct act *x, const struct vm *under, size_t hidden)
+{
+	size_t n = 0;
+
+	if (under != NULL)
+		n = (size_t)snprintf(x->apart, sizeof x->apart, "The %zu "
+		    "marked VMs are meant, not %.100s under the cursor. ",
+		    x->n, under->name);
+	if (hidden > 0)
+		snprintf(x->apart + n, sizeof x->apart - n, "%zu of the %zu "
+		    "marked VMs %s not shown now.", hidden, x->n,
+		    hidden == 1 ? "is" : "are");
+}
+
+static void
+tell_apart(struct app *a, struct act *x)
+{
+	struct row_id id = at_hand(a);
+	size_t shown = rows_marked(&a->rows, &a->ui.marks);
+	size_t hidden = x->n > shown ? x->n - shown : 0;
+	const struct vm *under = id.kind == ROW_VM &&
+	    !marks_has(&a->ui.marks, id.id) ? model_vm(a->model, id.id) : NULL;
+
+	if (x->n == 1)
+		tell_one_apart(x, model_vm(a->model, x->v[0].vm)->name, under,
+		    hidden > 0);
+	else
+		tell_many_apart(x, under, hidden);
+}
+
+/* --- Either ----------------------------------------------------------------------- */
+
+static bool
+are_marks_meant(struct app *a)
+{
+	return app_home_top(a) && a->ui.marks.n > 0;
+}
+
+bool
+app_action_whom_any(struct app *a)
+{
+	return are_marks_meant(a) || at_hand(a).kind == ROW_VM;
+}
+
+bool
+app_action_whom(struct app *a)
+{
+	struct act *x = &a->ui.act;
+
+	if (are_marks_meant(a))
+		add_marked(a, x);
+	else
+		add_selected(a, x);
+	if (x->n == 0)
+		app_say(a, STYLE_WARN, "Select the VM that is meant, or mark "
+		    "several with Space.");
+	else if (are_marks_meant(a))
+		tell_apart(a, x);
+	return x->n > 0;
+}

@@ -1,0 +1,55 @@
+/* The operator's own commands for a VM, with the terminal to themselves. */
+#include <stdio.h>
+#include <string.h>
+
+#include "tui/console/app_action.h"
+#include "tui/console/app_cmd.h"
+#include "tui/console/command.h"
+
+static void
+run_for(struct app *a, const struct conf_command *c, uint32_t id)
+{
+	const struct vm *vm;
+	struct err err = { 0 };
+
+	/* What it does to a VM nobody here knows. */
+	if (!app_can_act(a))
+		return;
+	vm = app_vm_at_hand(a, id, "address", true);
+	if (vm == NULL)
+		return;
+	if (vmcommand_of(&a->lent, c, vm, model_conf(a->model), &err) != 0)
+		app_say(a, STYLE_WARN, "%s.", err.msg);
+	else
+		a->fx.lend = &a->lent;
+}
+
+void
+app_lend_choose(struct app *a, size_t i)
+{
+	run_for(a, &model_conf(a->model)->commands[i], app_vm_meant(a));
+}
+
+void
+app_lend(struct app *a, const char *args)
+{
+	size_t n = strcspn(args, " ");
+	const char *name = args + n + strspn(args + n, " ");
+	const struct conf_command *c;
+	char word[100], hint[400];
+	struct row_id id = { .kind = ROW_VM, .id = app_vm_meant(a) };
+
+	snprintf(word, sizeof word, "%.*s", (int)n, args);
+	c = vmcommand_find(model_conf(a->model), word);
+	if (n == 0)
+		app_say(a, STYLE_WARN, "Which command, and for which VM?");
+	else if (c == NULL)
+		app_say(a, STYLE_WARN, "\"commands\" in the configuration has "
+		    "no \"%s\".", word);
+	else if (name[0] != '\0' && (!name_find(a->model, name, &id) ||
+	    id.kind != ROW_VM))
+		app_say(a, STYLE_WARN, "No VM is called \"%.100s\"%s", name,
+		    name_suggest(a->model, name, hint, sizeof hint));
+	else
+		run_for(a, c, id.id);
+}

@@ -1,0 +1,230 @@
+/* The verbs that act, on the command line: ":shutdown web*", ":migrate web1 --to
+ * beta", ":mem-set 2GiB". Their words are read as in the shell; from there they go
+ * the same way as the keys, through the box in which it is agreed to. Without a
+ * name they are about what is selected. */
+#include "tui/console/command_act.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "tui/console/app_action.h"
+#include "tui/console/app_cmd.h"
+#include "tui/console/command_words.h"
+#include "tui/session/target.h"
+#include "tui/commands/verb_act_parse.h"
+
+/* --- What is meant ------------------------------------------------------------ */
+
+/* *name: as it is spelt, from then on. */
+static int
+find_host(struct app *a, const char **name, uint32_t *host)
+{
+	struct row_id id;
+	char hint[128];
+
+	*host = MODEL_NONE;
+	if (*name == NULL)
+		return 0;
+	if (!name_find(a->model, *name, &id) || id.kind != ROW_HOST) {
+		app_say(a, STYLE_WARN, "No host is called \"%.80s\"%s", *name,
+		    conf_suggest_host(model_conf(a->model), *name, hint,
+		    sizeof hint));
+		return -1;
+	}
+	*host = id.id;
+	*name = model_host(a->model, id.id)->name;
+	return 0;
+}
+
+static size_t
+count_words(const char *s)
+{
+	size_t n = 0;
+
+	for (; *s != '\0'; s += strcspn(s, " "), s += strspn(s, " "))
+		n++;
+	return n;
+}
+
+/* ":mem-set 1GiB": no VM is named, and it is what the verb wants. More words
+ * than that are a name that was mistyped. */
+static bool
+is_argument(const struct app *a, const struct verb_act_args *w,
+    const char *text)
+{
+	const struct action_info *info = &action_infos[w->kind];
+	struct action action;
+	struct err err;
+	char hint[400];
+
+	if (!verb_act_takes_one(w->kind) || w->nnames == 0 ||
+	    target_count(a->model, w->names[0], hint, sizeof hint) > 0)
+		return false;
+	if (info->arg == ARG_PATH)
+		return text[0] == '/';
+	action_init(&action, w->kind, MODEL_NONE);
+	return count_words(text) <= count_words(info->args) &&
+	    action_set_arg(&action, a->model, text, &err) == 0;
+}
+
+static void
+take_argument(const struct app *a, struct verb_act_args *w)
+{
+	char text[sizeof w->text];
+
+	if (w->nnames == 0 || (size_t)snprintf(text, sizeof text, "%s%s%s",
+	    w->names[0], w->text[0] != '\0' ? " " : "", w->text) >=
+	    sizeof text || !is_argument(a, w, text))
+		return;
+	memcpy(w->text, text, sizeof text);
+	w->nnames = 0;
+}
+
+/* ":migrate web1 beta": here the host may stand alone. */
+static void
+take_host(const struct app *a, struct verb_act_args *w)
+{
+	struct row_id id;
+
+	if (action_infos[w->kind].arg == ARG_HOST && w->to == NULL &&
+	    w->nnames > 0 && name_find(a->model, w->names[w->nnames - 1],
+	    &id) && id.kind == ROW_HOST)
+		w->to = w->names[--w->nnames];
+}
+
+/* --- Doing it ------------------------------------------------------------------- */
+
+static int
+find_vms(struct app *a, const struct verb_act_args *w, struct targets *t)
+{
+	enum { LEFT_MAX = 1 << 16 };
+	struct err err = { 0 };
+	struct buf left;
+	int rc;
+
+	buf_init(&left, LEFT_MAX);
+	rc = verb_act_whom(t, w, a->model, &left, &err);
+	if (rc == 0 && w->nnames > 0)
+		rc = verb_act_check_oath(w, t, a->model, &err);
+	if (rc != 0)
+		command_say(a, &err);
+	else if (left.len > 0)
+		app_say(a, STYLE_WARN, "%.*s%s", (int)strcspn(left.p, "\n"),
+		    left.p, strchr(left.p, '\n')[1] != '\0' ?
+		    "; and so are others." : ".");
+	buf_free(&left);
+	return rc;
+}
+
+static void
+act(struct app *a, struct verb_act_args *w)
+{
+	struct act_said said = { .arg = w->text, .yes = w->yes,
+		.dry = w->dry_run };
+	struct targets t = { .v = NULL };
+
+	take_argument(a, w);
+	take_host(a, w);
+	action_init(&said.action, w->kind, MODEL_NONE);
+	verb_act_options(&said.action, w);
+	if (w->timeout_ms > 0 && !w->hard)
+		app_say(a, STYLE_WARN, "--timeout is for the shell: the "
+		    "console waits for nothing, and J shows how it goes on.");
+	else if (find_host(a, &w->on, &said.host) == 0 &&
+	    find_host(a, &w->to, &said.action.to) == 0 &&
+	    find_vms(a, w, &t) == 0 && (t.n > 0 || w->nnames == 0)) {
+		said.vms = t.v;
+		said.n = t.n;
+		app_action_said(a, &said);
+	}
+	targets_free(&t);
+}
+
+bool
+command_act(struct app *a, const char *name, const char *args)
+{
+	const struct action_info *i = command_act_find(name, strlen(name));
+	struct command_words c;
+	struct verb_act_args w;
+	struct err err = { 0 };
+
+	if (i == NULL)
+		return false;
+	command_cut(&c, a->model, name, args);
+	if (verb_act_read(&w, verb_match(a->verbs, name, NULL),
+	    (enum action_kind)(i - action_infos), c.argc, c.argv, &err) == 0)
+		act(a, &w);
+	else
+		command_say(a, &err);
+	command_words_free(&c);
+	return true;
+}
+
+/* --- Completion ------------------------------------------------------------------- */
+
+/* The options that the verb's usage shows. */
+static void
+offer_options(const struct verb *v, const char *prefix, size_t n,
+    struct words *out)
+{
+	char word[32];
+
+	for (const char *s = v->args; (s = strstr(s, "--")) != NULL;) {
+		size_t len = strcspn(s, " ]");
+
+		snprintf(word, sizeof word, "%.*s", (int)len, s);
+		words_offer(out, prefix, n, word);
+		s += len;
+	}
+}
+
+/* An option, or the host behind one; false: it is neither. */
+static bool
+complete_option(const struct app *a, const struct action_info *i,
+    const char *args, size_t from, size_t n, struct words *out)
+{
+	size_t before = from;
+
+	while (before > 0 && args[before - 1] == ' ')
+		before--;
+	if (args[from] == '-' && from < n)
+		offer_options(verb_match(a->verbs, i->verb, NULL), args + from,
+		    n - from, out);
+	else if ((before >= 4 && strncmp(args + before - 4, "--to", 4) == 0) ||
+	    (before >= 4 && strncmp(args + before - 4, "--on", 4) == 0))
+		name_offer(a->model, args + from, n - from, false, out);
+	else
+		return false;
+	return true;
+}
+
+static void
+offer_vms(const struct app *a, const char *prefix, size_t n,
+    struct words *out)
+{
+	for (size_t i = 0; i < model_nvms(a->model); i++)
+		words_offer(out, prefix, n, model_vm_at(a->model, i)->name);
+}
+
+size_t
+command_act_complete(const struct app *a, const struct action_info *i,
+    const char *args, size_t n, struct words *out)
+{
+	char before[OBS_NAME_MAX + 1];
+	size_t from = n, rest;
+
+	while (from > 0 && args[from - 1] != ' ')
+		from--;
+	if (complete_option(a, i, args, from, n, out))
+		return from;
+	snprintf(before, sizeof before, "%.*s", (int)n, args);
+	rest = command_vm_length(a->model, before);
+	if (rest == 0 || before[rest] == '\0') {
+		offer_vms(a, args, n, out);
+		return 0;
+	}
+	rest += strspn(before + rest, " ");
+	if (i->arg == ARG_HOST)
+		name_offer(a->model, args + rest, n - rest, false, out);
+	return rest;
+}

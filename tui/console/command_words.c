@@ -1,0 +1,81 @@
+/* See command_words.h. Names of VMs are found before blanks and quotes count:
+ * guests are called as they like. */
+#include "tui/console/command_words.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "tui/console/app.h"
+#include "tui/console/command.h"
+
+size_t
+command_vm_length(const struct model *m, const char *s)
+{
+	char name[OBS_NAME_MAX + 1];
+	struct row_id id;
+
+	for (size_t n = strlen(s); n > 0; n--) {
+		if (n >= sizeof name || (s[n] != '\0' && s[n] != ' '))
+			continue;
+		snprintf(name, sizeof name, "%.*s", (int)n, s);
+		if (name_find(m, name, &id) && id.kind == ROW_VM)
+			return n;
+	}
+	return 0;
+}
+
+/* Quotes count around a whole word only: a name may have one in it. */
+static size_t
+quoted_length(const char *s)
+{
+	const char *end = *s == '\'' || *s == '"' ? strchr(s + 1, *s) : NULL;
+
+	return end != NULL && (end[1] == ' ' || end[1] == '\0') ?
+	    (size_t)(end + 1 - s) : 0;
+}
+
+void
+command_cut(struct command_words *c, const struct model *m, const char *verb,
+    const char *s)
+{
+	char word[LINEEDIT_MAX];
+
+	*c = (struct command_words){ .argc = 0 };
+	words_add(&c->held, verb);
+	for (s += strspn(s, " "); *s != '\0'; s += strspn(s, " ")) {
+		size_t n = command_vm_length(m, s), quotes = 0;
+
+		if (n == 0) {
+			n = quoted_length(s);
+			quotes = n > 0;
+		}
+		if (n == 0)
+			n = strcspn(s, " ");
+		snprintf(word, sizeof word, "%.*s", (int)(n - 2 * quotes),
+		    s + quotes);
+		words_add(&c->held, word);
+		s += n;
+	}
+	c->argc = (int)c->held.n;
+	c->argv = x_calloc(c->held.n + 1, sizeof *c->argv);
+	memcpy(c->argv, c->held.v, c->held.n * sizeof *c->argv);
+}
+
+void
+command_words_free(struct command_words *c)
+{
+	x_free(c->argv);
+	words_free(&c->held);
+}
+
+void
+command_say(struct app *a, const struct err *err)
+{
+	size_t n = strlen(err->msg);
+
+	app_say(a, STYLE_WARN, "%c%s%s", toupper((unsigned char)err->msg[0]),
+	    n > 0 ? err->msg + 1 : "", n > 0 && err->msg[n - 1] == '?' ? "" :
+	    ".");
+}

@@ -1,0 +1,186 @@
+/* What keys ask the outside for, done: app.fx has it after each of them. */
+#include <stdio.h>
+
+#include "core/base/quote.h"
+#include "tui/console/console_int.h"
+#include "tui/term/lend.h"
+
+void
+console_resize(struct console *c)
+{
+	int w, h;
+
+	term_measure(c->term, &w, &h);
+	canvas_resize(&c->canvas, w, h);
+	app_resize(&c->app, c->canvas.w, c->canvas.h);
+	c->dirty = true;
+}
+
+static void
+control(struct console *c, struct mono now)
+{
+	const struct effects *fx = &c->app.fx;
+	const char *name = model_host(c->app.model, fx->host)->name;
+
+	if (c->app.ui.time.mode == TIME_REPLAY)
+		app_say(&c->app, STYLE_WARN, "This is a recording: nothing "
+		    "here reaches %s.", name);
+	else if (c->app.ui.time.mode == TIME_PAST)
+		app_say(&c->app, STYLE_WARN, "This is the past: nothing here "
+		    "reaches %s. z goes back to now.", name);
+	else if (c->o->control == NULL || c->o->control(c->o->control_arg,
+	    fx->host, fx->what, now) != 0)
+		app_say(&c->app, STYLE_WARN, "%s: that cannot be done here.",
+		    name);
+	else if (fx->what == CONTROL_RECONNECT)
+		app_say(&c->app, STYLE_STATUS, "%s: connecting anew.", name);
+	else
+		app_say(&c->app, STYLE_STATUS, "%s: so be it.", name);
+}
+
+static void
+ask(struct console *c, struct mono now)
+{
+	const struct effects *fx = &c->app.fx;
+
+	if (c->app.ui.time.mode != TIME_NOW || c->o->ask == NULL ||
+	    c->o->ask(c->o->control_arg, fx->host, fx->ask_what, now) != 0)
+		app_ask_refused(&c->app);
+}
+
+static void
+save(struct console *c)
+{
+	struct err e = { 0 };
+
+	if (keep_save(&c->keep, &c->app, true, &e) != 0)
+		app_say(&c->app, STYLE_WARN, "%s", e.msg);
+	else
+		app_say(&c->app, STYLE_STATUS, "Kept in %s.", c->keep.path);
+}
+
+/* --- The terminal is another program's ------------------------------------------- */
+
+void
+console_suspend(struct console *c)
+{
+	term_leave(c->term);
+	signals_stop();
+	term_enter(c->term);
+	console_resize(c);
+}
+
+/* One turn without the terminal. */
+static void
+behind(void *arg)
+{
+	enum { TURN_MS = 100 };
+	struct console *c = arg;
+	struct mono now = loop_now(), deadline = mono_add_ms(now, TURN_MS);
+
+	travel_turn(&c->travel, now, loop_wall_ms(), &deadline);
+	console_work_turn(c, &deadline);
+	console_work_alarms(c, now, loop_wall_ms(), &deadline);
+	app_vnc_turn(&c->app, c->o->model);
+	loop_turn(&c->loop, -1, 0, deadline);
+}
+
+/* The terminal is the editor's, everything else goes on behind it. */
+static void
+edit(struct console *c)
+{
+	struct err say = { 0 };
+	struct buf told;
+	uint32_t vm = c->app.fx.vm;
+	int rc;
+
+	buf_init(&told, 2 * DEFS_FILE_MAX);
+	term_leave(c->term);
+	rc = editing_run(&c->editing, &told, c->o->model, vm, behind, c, &say);
+	term_enter(c->term);
+	console_resize(c);
+	if (rc == 0)
+		app_edited(&c->app, vm, &told, c->editing.plan.n > 0);
+	else
+		app_say(&c->app, rc < 0 ? STYLE_WARN : STYLE_STATUS, "%s",
+		    say.msg);
+	buf_free(&told);
+}
+
+static void
+write_edited(struct console *c)
+{
+	if (c->editing.open && c->editing.plan.n > 0)
+		c->editing.job = work_add(c->o->work, &c->editing.plan);
+}
+
+/* What it said last can be read before the screen comes back, unless all went
+ * well. The address in it is what the guest tells: so it is shown. */
+static void
+lend(struct console *c, const struct vmcommand *words)
+{
+	static const char script[] = "\"$@\"; s=$?\n"
+	    "[ $s -eq 0 ] || {\n"
+	    "	printf '\\nxendeck: %s ended with %s: Enter goes back ' \"$1\" $s\n"
+	    "	read -r s\n"
+	    "}\n";
+	const char *argv[VMCOMMAND_WORDS + 5] = { "/bin/sh", "-c", script,
+		"xendeck" };
+	struct buf line;
+
+	for (size_t i = 0; i < words->n; i++)
+		argv[i + 4] = words->argv[i];
+	buf_init(&line, QUOTE_MAX);
+	quote_argv(&line, words->argv);
+	term_leave(c->term);
+	printf("xendeck: %s\n", line.p != NULL ? line.p : "");
+	fflush(stdout);
+	if (lend_terminal(argv, behind, c) < 0)
+		app_say(&c->app, STYLE_WARN, "There is no process for %s.",
+		    words->argv[0]);
+	term_enter(c->term);
+	console_resize(c);
+	buf_free(&line);
+}
+
+/* --- All of it ------------------------------------------------------------------- */
+
+void
+console_do(struct console *c, struct mono now, int64_t wall_ms)
+{
+	const struct effects *fx = &c->app.fx;
+
+	if (c->o->work != NULL)
+		console_work_do(c);
+	if (fx->quit)
+		c->end = 1;
+	if (fx->supposed && c->app.prospects != NULL)
+		foresight_suppose(&c->foresight, &c->app.ui.supposed);
+	console_work_plan(c);
+	if (fx->control)
+		control(c, now);
+	if (fx->ask)
+		ask(c, now);
+	if (fx->theme[0] != '\0' && term_theme(c->term, fx->theme) != 0)
+		app_say(&c->app, STYLE_WARN, "There is no theme \"%s\".",
+		    fx->theme);
+	if (fx->save)
+		save(c);
+	if (fx->time != WISH_NONE)
+		travel_do(&c->travel, now, wall_ms);
+	if (fx->repaint)
+		console_resize(c);
+	if (fx->copy != NULL)
+		term_copy(c->term, fx->copy);
+	term_set_mouse(c->term, c->app.mouse);
+	if (fx->suspend)
+		console_suspend(c);
+	if (fx->write && c->o->work != NULL)
+		write_edited(c);
+	if (fx->discard)
+		editing_drop(&c->editing);
+	if (fx->edit && c->o->work != NULL && c->o->model != NULL)
+		edit(c);
+	if (fx->lend != NULL)
+		lend(c, fx->lend);
+}

@@ -1,0 +1,239 @@
+/* Between the console and its jobs, plans and alarms. They go on whatever is shown, and
+ * while another program has the terminal. */
+#include "core/base/mem.h"
+#include "core/planner/reorg_pack.h"
+#include "tui/console/console_int.h"
+#include "tui/term/output.h"
+#include "tui/session/preflight.h"
+
+enum { HISTORY_JOBS = 500, PLAN_BYTES = 256 * 1024 * 1024 };
+
+/* --- What jobs and the journal say ----------------------------------------------- */
+
+static void
+take_rows(void *arg, uint32_t query, const struct ledger_job *v, size_t n,
+    const char *error)
+{
+	struct console *c = arg;
+
+	if (query == c->past)
+		vmpast_add(&c->app.past, v, n, model_conf(c->app.model));
+	if (query != c->query)
+		return;
+	app_history_came(&c->app, v, n, error);
+	c->dirty = true;
+}
+
+static void
+take_word(void *arg, enum note_level level, const struct job *job,
+    size_t step, const char *text)
+{
+	struct console *c = arg;
+
+	(void)job;
+	(void)step;
+	app_job_told(&c->app, level, text);
+	c->dirty = true;
+	if (level >= NOTE_WARNING && model_conf(c->app.model)->alarms.bell)
+		term_bell(c->term);
+}
+
+static void
+take_alarm(void *arg, const struct alarm_record *r)
+{
+	struct console *c = arg;
+
+	alarms_heard(c->alarms, r, loop_now(), loop_wall_ms());
+	c->dirty = true;
+}
+
+void
+console_work_listen(struct console *c)
+{
+	work_listen(c->o->work, &(struct work_sink){ .tell = take_word,
+	    .rows = take_rows, .alarm = take_alarm, .arg = c });
+	c->past = work_query(c->o->work, &(struct ledger_filter){ .limit =
+	    HISTORY_JOBS });
+}
+
+/* --- What keys want of them ------------------------------------------------------ */
+
+/* What must be known of the hosts that the VMs might go to. */
+static void
+probe(struct console *c)
+{
+	const struct act *x = &c->app.ui.act;
+	struct action *v = x_calloc(x->n, sizeof *v);
+
+	for (size_t i = 0; i < x->n; i++)
+		v[i] = act_action(x, i, c->app.probes);
+	preflight_ask(c->o->work, v, x->n, c->app.model);
+	x_free(v);
+}
+
+static void
+ask_journal(struct console *c)
+{
+	struct app *a = &c->app;
+	const struct ledger_filter f = {
+		.word = a->history_word[0] != '\0' ? a->history_word : NULL,
+		.key = a->history_key[0] != '\0' ? a->history_key : NULL,
+		.limit = HISTORY_JOBS,
+	};
+
+	c->query = work_query(c->o->work, &f);
+}
+
+static void
+begin(struct console *c, const struct plan *p)
+{
+	char key[KEYMAP_NAME];
+
+	work_add(c->o->work, p);
+	app_say(&c->app, STYLE_STATUS, "%s: begun; %s shows how far it is.",
+	    p->title, keymap_first(key, &c->app.keys, "jobs"));
+}
+
+void
+console_work_do(struct console *c)
+{
+	const struct effects *fx = &c->app.fx;
+	const struct jobs *jobs = work_jobs(c->o->work);
+
+	if (fx->plan != NULL)
+		begin(c, fx->plan);
+	if (fx->maintain)
+		work_maintain(c->o->work, fx->host, fx->empty, fx->why);
+	if (fx->probe)
+		probe(c);
+	if (fx->history)
+		ask_journal(c);
+	if (fx->cancel != 0)
+		work_cancel(c->o->work, fx->cancel);
+	if (fx->pause != 0)
+		work_pause(c->o->work, fx->pause, fx->paused);
+	if (fx->go_on != 0)
+		app_say(&c->app, STYLE_STATUS, work_go_on(c->o->work,
+		    fx->go_on) > 0 ? "It goes on as if they were ready." :
+		    "No VM's readiness is waited for.");
+	for (size_t i = 0; fx->cancel_all && i < jobs_count(jobs); i++)
+		work_cancel(c->o->work, jobs_at(jobs, i)->id);
+}
+
+/* --- Plans, worked out beside the loop ------------------------------------------- */
+
+/* In a child: the plan of a large cluster takes a while. */
+static void
+work_out(void *arg, int fd)
+{
+	struct console *c = arg;
+	struct replan *r = &c->app.ui.planning.r;
+	struct buf out;
+
+	replan_solve(r);
+	buf_init(&out, PLAN_BYTES);
+	if (reorg_pack(&out, &r->reorg) == 0)
+		output_write_all(fd, out.p, out.len);
+}
+
+static void
+worked_out(void *arg, const void *data, size_t n, bool ok)
+{
+	struct console *c = arg;
+	struct reorg r;
+
+	ok = ok && reorg_unpack(&r, data, n);
+	app_plan_came(&c->app, ok ? &r : NULL);
+	console_work_plan(c);
+	c->dirty = true;
+}
+
+static void
+solve(struct console *c)
+{
+	if (c->planner == NULL || wiring_beside_start(c->planner, work_out, c,
+	    worked_out, c, NULL) != 0)
+		app_plan_came(&c->app, NULL);
+}
+
+/* What the plan on the screen needs, of a key or not. */
+void
+console_work_plan(struct console *c)
+{
+	struct effects *fx = &c->app.fx;
+	const struct replan *r = &c->app.ui.planning.r;
+
+	if (fx->solve)
+		solve(c);
+	if (fx->ask_moves && c->o->work != NULL)
+		preflight_ask_moves(c->o->work, &r->reorg, &r->fleet,
+		    c->app.model);
+	fx->solve = fx->ask_moves = false;
+}
+
+/* --- Each turn ------------------------------------------------------------------- */
+
+/* The journal has it, or cannot; the steps that follow are no key's effect. */
+static void
+maintained(struct console *c)
+{
+	c->app.fx.plan = NULL;
+	app_maintained(&c->app, c->app.no_work);
+	if (c->app.fx.plan != NULL)
+		begin(c, c->app.fx.plan);
+	c->dirty = true;
+}
+
+/* Jobs go on whatever is shown. */
+void
+console_work_turn(struct console *c, struct mono *deadline)
+{
+	enum err_kind kind;
+	char text[400];
+
+	if (c->o->work == NULL)
+		return;
+	work_turn(c->o->work, deadline);
+	c->app.no_work = work_failure(c->o->work);
+	c->app.probing = work_probing(c->o->work);
+	if (c->app.maintaining.waits && (work_noted(c->o->work) ||
+	    c->app.no_work != NULL))
+		maintained(c);
+	if (app_plan_follow(&c->app)) {
+		console_work_plan(c);
+		c->dirty = true;
+	}
+	c->dirty |= app_action_follow(&c->app);
+	if (editing_turn(&c->editing, c->app.jobs, c->o->model, &kind, text,
+	    sizeof text)) {
+		app_say(&c->app, kind == ERR_NONE ? STYLE_STATUS : STYLE_WARN,
+		    "%s", text);
+		c->dirty = true;
+	}
+	if (c->app.ui.leaving && jobs_running(c->app.jobs) == 0)
+		c->end = 1;
+}
+
+void
+console_work_alarms(struct console *c, struct mono now, int64_t wall_ms,
+    struct mono *deadline)
+{
+	struct alarms *shown = c->app.alarms;
+	struct alarm_record r;
+	bool news;
+
+	while (alarms_take_record(c->alarms, &r))
+		if (c->o->work != NULL)
+			work_keep_alarm(c->o->work, &r);
+	/* A recording's are its player's. */
+	if (c->o->model == NULL || !alarms_update(c->alarms, c->o->model, now,
+	    wall_ms, deadline))
+		return;
+	c->dirty = true;
+	c->app.now = now;
+	c->app.alarms = c->alarms; /* also while the past is shown */
+	news = app_alarm_news(&c->app);
+	c->app.alarms = shown;
+	if (news && model_conf(c->o->model)->alarms.bell)
+		term_bell(c->term);
+}

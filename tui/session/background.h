@@ -1,0 +1,15 @@
+#ifndef TUI_BACKGROUND_H
+#define TUI_BACKGROUND_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "core/config/conf.h"
+
+/* Starts a process without a terminal that takes over the jobs that this one has
+ * left in the journal, and ends with the last of them (the verb carry-on). To be
+ * called when this one's journal is closed. strays: they are all another one's that
+ * is gone. Says so on stderr, or that the next xendeck has to take them over. */
+void background_carry_on(const struct conf *conf, size_t njobs, bool strays);
+
+#endif

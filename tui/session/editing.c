@@ -1,0 +1,256 @@
+/* See editing.h. What was typed is the operator's work: until it is written on
+ * the host, the file stays, and the same key comes back to it. */
+#include "tui/session/editing.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/model/defdiff.h"
+#include "core/model/defedit.h"
+#include "core/actions/defplan.h"
+#include "core/base/mem.h"
+#include "core/safety/safety.h"
+
+char *
+editing_close(struct editing *e)
+{
+	char *path = NULL;
+
+	if (!e->open)
+		return NULL;
+	path = x_strdup(e->editor.path);
+	plan_free(&e->plan);
+	editor_close(&e->editor, true);
+	defs_unref(e->defs);
+	*e = (struct editing){ .open = false };
+	return path;
+}
+
+void
+editing_drop(struct editing *e)
+{
+	if (!e->open)
+		return;
+	plan_free(&e->plan);
+	editor_close(&e->editor, false);
+	defs_unref(e->defs);
+	*e = (struct editing){ .open = false };
+}
+
+static bool
+is_of(const struct editing *e, const struct vm *vm)
+{
+	return e->open && e->cluster == vm->cluster &&
+	    uuid_cmp(&e->uuid, &vm->uuid) == 0 &&
+	    strcmp(e->name, vm->name) == 0;
+}
+
+static int
+start(struct editing *e, const struct model *m, const struct vm *vm,
+    struct err *say)
+{
+	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+	const struct host *h;
+
+	if (safety_writable(model_conf(m), vm->cluster, say) != 0)
+		return -1;
+	if (d == NULL)
+		return err_set(say, ERR_FAILED, "No host that has answered "
+		    "defines %.100s.", vm->name);
+	h = model_host(m, vm->def_host);
+	if (h->health != HOST_LIVE)
+		return err_set(say, ERR_UNREACHABLE, "%s does not answer: "
+		    "nothing can be written there.", h->name);
+	*e = (struct editing){ .cluster = vm->cluster, .host = vm->def_host,
+		.uuid = vm->uuid, .defs = defs_ref(model_defs(m,
+		vm->def_host)) };
+	snprintf(e->name, sizeof e->name, "%s", vm->name);
+	e->was = defs_find(e->defs, &vm->uuid, vm->name);
+	e->open = editor_open(&e->editor, strrchr(e->was->path, '/') + 1,
+	    e->was->text, e->was->len, say) == 0;
+	if (!e->open) {
+		defs_unref(e->defs);
+		e->defs = NULL;
+	}
+	return e->open ? 0 : -1;
+}
+
+/* What a slip of a finger would do is seen here. */
+static void
+tell_changes(struct buf *told, const struct editing *e, const struct def *d,
+    const struct vm *vm)
+{
+	struct def_changes c;
+
+	def_diff(&c, e->was, d);
+	for (size_t i = 0; i < c.n; i++)
+		if (strcmp(c.v[i].key, "(text)") == 0 && c.v[i].b != NULL)
+			buf_printf(told, "NOT UNDERSTOOD, %s; xl is asked "
+			    "before it is written\n", c.v[i].b);
+		else
+			buf_printf(told, "%s: %s becomes %s\n", c.v[i].key,
+			    c.v[i].a != NULL ? c.v[i].a : "not set",
+			    c.v[i].b != NULL ? c.v[i].b : "not set");
+	if (c.n == 0)
+		buf_puts(told, "Only comments, blanks or the order of lines "
+		    "change.\n");
+	else if (vm->ncopies > 0)
+		buf_printf(told, "\nThat counts from the next start of %s; a "
+		    "reboot is not enough.\n", vm->name);
+	def_changes_free(&c);
+}
+
+/* As it came out of the editor, into a plan. */
+static void
+take(struct editing *e, struct buf *told, const struct buf *text,
+    const struct model *m, const struct vm *vm)
+{
+	struct arena mem = { NULL };
+	struct err err = { 0 };
+	struct def d;
+	int rc = defedit_take(&d, &mem, m, vm, text->p != NULL ? text->p : "",
+	    text->len, &err);
+
+	if (rc == 0)
+		rc = defplan_write(&e->plan, m, vm, e->host, e->was->path,
+		    e->was, text->p, &err);
+	if (rc == 0) {
+		x_free(e->plan.title);
+		e->plan.title = x_asprintf("write the definition of %s on %s",
+		    vm->name, model_host(m, e->host)->name);
+		tell_changes(told, e, &d, vm);
+	} else {
+		plan_free(&e->plan);
+		buf_printf(told, "It cannot be written: %s.\n", err.msg);
+	}
+	arena_free(&mem);
+}
+
+static bool
+is_as_it_was(const struct editing *e, const struct buf *text)
+{
+	return text->len == e->was->len &&
+	    memcmp(text->p, e->was->text, text->len) == 0;
+}
+
+/* The sentence, and where the text is. */
+static void
+add_place(const struct editing *e, struct err *say)
+{
+	struct err was = *say;
+
+	err_set(say, was.kind, "%.300s; your text is in %.150s", was.msg,
+	    e->editor.path);
+}
+
+int
+editing_run(struct editing *e, struct buf *told, const struct model *m,
+    uint32_t id, void (*turn)(void *arg), void *arg, struct err *say)
+{
+	const struct vm *vm = model_vm(m, id);
+	struct buf text;
+	int rc, ran;
+
+	if (vm == NULL)
+		return err_set(say, ERR_FAILED, "The VM is not there any more.");
+	if (e->open && e->job != 0)
+		return err_set(say, ERR_FAILED, "The definition of %.100s is "
+		    "still being written.", e->name);
+	if (e->open && !is_of(e, vm))
+		x_free(editing_close(e));
+	if (!e->open && start(e, m, vm, say) != 0)
+		return -1;
+	plan_free(&e->plan);
+	plan_init(&e->plan);
+	buf_init(&text, 2 * DEFS_FILE_MAX);
+	ran = editor_run(&e->editor, turn, arg, say);
+	vm = model_vm(m, id); /* time has passed */
+	rc = vm == NULL ? err_set(say, ERR_FAILED, "The VM is not there any "
+	    "more") : editor_read(&e->editor, &text, ran == 0 ? say : NULL);
+	if (rc < 0) {
+		add_place(e, say);
+	} else if (is_as_it_was(e, &text)) {
+		if (ran == 0)
+			err_set(say, ERR_NONE, "The definition of %.100s is as "
+			    "it was.", vm->name);
+		editing_drop(e);
+		rc = ran == 0 ? 1 : -1;
+	} else if (ran != 0) { /* as with :cq, which means no */
+		buf_printf(told, "It is not written: %s.\n", say->msg);
+	} else {
+		take(e, told, &text, m, vm);
+	}
+	buf_free(&text);
+	return rc;
+}
+
+/* --- Afterwards ------------------------------------------------------------------ */
+
+/* Hosts of the cluster whose definition is not what was written. */
+static size_t
+others(const struct editing *e, const struct job *job, const struct model *m)
+{
+	const char *body = job->steps[0].plan.req.body;
+	struct vm vm = { .cluster = e->cluster, .uuid = e->uuid };
+	const struct def now = { .text = body, .len = strlen(body) };
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct defs *defs = model_defs(m, i);
+		const struct def *d;
+		struct def_changes c;
+
+		if (i == e->host || defs == NULL ||
+		    model_host(m, i)->cluster != vm.cluster)
+			continue;
+		d = defs_find(defs, &vm.uuid, e->name);
+		if (d == NULL)
+			continue;
+		def_diff(&c, &now, d);
+		n += c.n > 0;
+		def_changes_free(&c);
+	}
+	return n;
+}
+
+static const char *
+why(const struct job *job)
+{
+	for (size_t i = 0; job != NULL && i < job->nsteps; i++)
+		if (job->steps[i].state != STEP_DONE &&
+		    job->steps[i].outcome != NULL)
+			return job->steps[i].outcome;
+	return "It was not written";
+}
+
+bool
+editing_turn(struct editing *e, const struct jobs *jobs,
+    const struct model *m, enum err_kind *kind, char *text, size_t size)
+{
+	const struct job *job;
+	size_t n;
+
+	if (e->job == 0)
+		return false;
+	job = jobs_find(jobs, e->job);
+	if (job != NULL && !job_over(job))
+		return false;
+	e->job = 0;
+	*kind = job != NULL && job->state == JOB_DONE ? ERR_NONE : ERR_FAILED;
+	if (*kind != ERR_NONE) {
+		snprintf(text, size, "%.80s: not written; E goes on with your "
+		    "text. %.200s", e->name, why(job));
+		return true;
+	}
+	n = others(e, job, m);
+	if (n > 0)
+		snprintf(text, size, "%.100s on %s: written, the old one is "
+		    "kept. %zu other host%s another one: v shows it.", e->name,
+		    model_host(m, e->host)->name, n, n == 1 ? " has" :
+		    "s have");
+	else
+		snprintf(text, size, "%.100s on %s: written, the old one is "
+		    "kept.", e->name, model_host(m, e->host)->name);
+	editing_drop(e);
+	return true;
+}

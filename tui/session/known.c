@@ -1,0 +1,161 @@
+/* See known.h. It comes as the host's own word, which it once was: all that
+ * judges hosts by their silence goes on to do so. */
+#include "tui/session/known.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/xen/defs.h"
+#include "core/base/mem.h"
+#include "core/base/utf8.h"
+#include "core/base/words.h"
+#include "tui/term/loop.h"
+#include "tui/term/text.h"
+
+static bool
+is_silent(const struct session *s, uint32_t host)
+{
+	const struct host *h = model_host(s->model, host);
+
+	return h->health != HOST_LIVE && !h->seen &&
+	    model_defs(s->model, host) == NULL;
+}
+
+static void
+tell_model(struct session *s, uint32_t host, const struct def_file *files,
+    size_t n)
+{
+	const struct defs *defs = defs_read(NULL, files, n, NULL);
+	struct mono next = MONO_NEVER;
+	const struct event e = {
+		.type = EVENT_DEFS,
+		.host = host,
+		.at = loop_now(),
+		.wall_ms = loop_wall_ms(),
+		.u.defs = defs,
+	};
+
+	/* Not by the session's sinks: nobody has heard it now. */
+	model_apply(s->model, &e);
+	model_tick(s->model, loop_now(), loop_wall_ms(), &next);
+	defs_unref(defs);
+}
+
+/* All at once: what a host has said once is not asked for again. */
+static size_t
+recall_host(struct session *s, uint32_t host, const char *const *names, size_t n,
+    int64_t *seen_ms)
+{
+	struct known_def *known = x_calloc(n + 1, sizeof *known);
+	struct def_file *files = x_calloc(n + 1, sizeof *files);
+	size_t found = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		const char *slash = strchr(names[i], '/');
+		struct known_def *k = &known[found];
+
+		/* A journal that cannot be read knows nothing. */
+		if (wiring_known(&s->conf, host, slash != NULL ? slash + 1 :
+		    names[i], k) != 0)
+			continue;
+		files[found++] = (struct def_file){ k->path, k->text,
+			strlen(k->text), -1 };
+		if (seen_ms != NULL && k->seen_ms > *seen_ms)
+			*seen_ms = k->seen_ms;
+	}
+	if (found > 0)
+		tell_model(s, host, files, found);
+	for (size_t i = 0; i < found; i++)
+		wiring_known_free(&known[i]);
+	x_free(known);
+	x_free(files);
+	return found;
+}
+
+/* Of all that a VM had on silent hosts, each is told: who has the newest is for the
+ * model to say. */
+bool
+known_recall(struct session *s, const char *const *names, size_t n, int64_t *seen_ms)
+{
+	size_t found = 0;
+
+	if (seen_ms != NULL)
+		*seen_ms = 0;
+	for (uint32_t h = 0; s->reel == NULL && h < s->conf.nhosts; h++)
+		if (is_silent(s, h))
+			found += recall_host(s, h, names, n, seen_ms);
+	return found > 0;
+}
+
+void
+known_recall_hosts(struct session *s)
+{
+	struct mono next = MONO_NEVER;
+
+	if (s->reel != NULL) /* it has its own time, and what is known in it */
+		return;
+	for (uint32_t h = 0; h < s->conf.nhosts; h++)
+		if (model_host(s->model, h)->health != HOST_LIVE &&
+		    !model_host(s->model, h)->seen &&
+		    s->conf.hosts[h].transport != TRANSPORT_SIM)
+			wiring_recall(&s->conf, h, s->model);
+	model_tick(s->model, loop_now(), loop_wall_ms(), &next);
+}
+
+/* --- What it may have run ---------------------------------------------------------- */
+
+struct idle {
+	const struct session *s;
+	uint32_t cluster;
+	char **names;
+	size_t n, cap;
+};
+
+static void
+add_idle(void *arg, const char *name)
+{
+	struct idle *x = arg;
+	const struct uuid any = { { 0 } };
+	const struct vm *vm = model_find_vm(x->s->model, x->cluster, &any, name);
+	char clean[OBS_NAME_MAX + 1];
+
+	if (vm != NULL && vm->ncopies > 0)
+		return;
+	x->names = x_grow(x->names, x->n, &x->cap, sizeof *x->names);
+	utf8_clean(clean, sizeof clean, name, strlen(name));
+	x->names[x->n++] = x_strdup(clean);
+}
+
+static void
+tell_idle(const struct session *s, uint32_t host)
+{
+	struct idle x = { .s = s, .cluster = s->conf.hosts[host].cluster };
+
+	wiring_defined(&s->conf, host, add_idle, &x);
+	if (x.n > 0)
+		fprintf(stderr, "xendeck: %s defined ", s->conf.hosts[host].name);
+	for (size_t i = 0; i < x.n; i++)
+		fprintf(stderr, "%s%s", words_between(i, x.n), x.names[i]);
+	if (x.n > 0)
+		fprintf(stderr, ", which run%s nowhere now: start each that ran "
+		    "there, xendeck start %s --sworn %s\n", x.n > 1 ? "" : "s",
+		    x.names[0], x.names[0]);
+	while (x.n > 0)
+		x_free(x.names[--x.n]);
+	x_free(x.names);
+}
+
+void
+known_tell(const struct session *s, uint32_t host)
+{
+	const struct host *h = model_host(s->model, host);
+	char age[TEXT_MAX];
+
+	if (!h->seen) {
+		tell_idle(s, host);
+	} else if (h->recalled) {
+		text_age(age, mono_diff_ms(model_now(s->model), h->last));
+		fprintf(stderr, "xendeck: %s was heard last %s ago: what was started "
+		    "or moved there since is not known\n", h->name, age);
+	}
+}

@@ -1,0 +1,31 @@
+#ifndef TUI_MEMORY_H
+#define TUI_MEMORY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "tui/session/session.h"
+
+/* What a session that acts keeps of hosts in the journal: their definitions and what
+ * they run. A dead host can be asked for neither; what it said last is asked of the
+ * journal when this session has never heard it. */
+
+struct journal;
+
+struct memory {
+	struct session *s;
+	struct journal *journal;
+	bool hosts;       /* what they run, too: the journal is a file */
+	uint64_t looked;  /* generation of the model in which dead ones were looked for */
+	bool *asked;      /* by host: for what it said last */
+};
+
+void memory_begin(struct memory *m, struct session *s, struct journal *journal,
+    bool hosts);
+void memory_end(struct memory *m);
+
+/* Of each event before the model has it, and once per turn. */
+void memory_take(struct memory *m, const struct event *e);
+void memory_turn(struct memory *m);
+
+#endif

@@ -1,0 +1,265 @@
+/* Goal, fleet and plan together. An edit is a rule for this plan alone: the planner
+ * works with it as with all others, so that an edited plan is as right as any. */
+#include "tui/session/replan.h"
+
+#include <string.h>
+
+#include "core/planner/fleet_model.h"
+#include "core/base/mem.h"
+#include "core/planner/reorg_check.h"
+
+int
+replan_begin(struct replan *r, struct goal *g, const char *cluster,
+    const struct model *m, struct err *err)
+{
+	r->goal = *g;
+	*g = (struct goal){ .names = NULL };
+	if (goal_cluster(&r->cluster, &r->goal, cluster, m, err) != 0)
+		return -1;
+	return replan_look(r, m, err);
+}
+
+static void
+forget(struct replan *r)
+{
+	reorg_free(&r->reorg);
+	fleet_free(&r->fleet);
+	x_free(r->hosts);
+	r->hosts = NULL;
+}
+
+void
+replan_free(struct replan *r)
+{
+	forget(r);
+	goal_free(&r->goal);
+	x_free(r->edits);
+	refusals_free(&r->refused);
+	*r = (struct replan){ .cluster = 0 };
+}
+
+/* --- Edits ------------------------------------------------------------------- */
+
+const struct replan_edit *
+replan_edit_of(const struct replan *r, uint32_t vm)
+{
+	for (size_t i = 0; i < r->nedits; i++)
+		if (r->edits[i].vm == vm)
+			return &r->edits[i];
+	return NULL;
+}
+
+void
+replan_drop_edit(struct replan *r, uint32_t vm)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < r->nedits; i++)
+		if (r->edits[i].vm != vm)
+			r->edits[n++] = r->edits[i];
+	r->nedits = n;
+}
+
+void
+replan_set_edit(struct replan *r, uint32_t vm, uint32_t host)
+{
+	replan_drop_edit(r, vm);
+	r->edits = x_reallocarray(r->edits, r->nedits + 1, sizeof *r->edits);
+	r->edits[r->nedits++] = (struct replan_edit){ vm, host };
+}
+
+static void
+only_on(struct fleet *f, struct fleet_vm *vm, uint32_t host)
+{
+	uint64_t *bits = arena_array(&f->mem, f->nhosts / 64 + 1,
+	    sizeof *bits);
+
+	for (uint32_t i = 0; i < f->nhosts; i++)
+		if (f->hosts[i].id == host)
+			bits[i / 64] |= UINT64_C(1) << (i % 64);
+	vm->allowed = bits;
+}
+
+static void
+leave_alone(struct fleet_vm *vm)
+{
+	vm->live = vm->cold = vm->expendable = vm->wanted = false;
+	vm->stuck = "you have left it out";
+}
+
+/* Who is given a host by name goes there, whatever its move_window says. */
+static void
+apply_edits(const struct replan *r, struct fleet *f)
+{
+	for (size_t i = 0; r->nedits > 0 && i < f->nvms; i++) {
+		struct fleet_vm *vm = &f->vms[i];
+		const struct replan_edit *e = replan_edit_of(r, vm->id);
+
+		if (e == NULL)
+			continue;
+		vm->not_before = NULL;
+		vm->asked = e->host != MODEL_NONE;
+		if (vm->asked)
+			only_on(f, vm, e->host);
+		else
+			leave_alone(vm);
+	}
+}
+
+/* Those that never left have no home for this plan. */
+static void
+only_away(struct replan *r)
+{
+	for (size_t i = 0; r->only_away && i < r->fleet.nvms; i++) {
+		struct fleet_vm *vm = &r->fleet.vms[i];
+		uint32_t home = fleet_home(vm);
+
+		if (vm->away || home == FLEET_NONE ||
+		    !reorg_names_host(&r->want, home))
+			continue;
+		vm->prefer++;
+		vm->nprefer--;
+		if (vm->rank != NULL)
+			vm->rank++;
+	}
+}
+
+/* --- The plan ------------------------------------------------------------------- */
+
+/* Nothing to be done and nobody knows what is to be done are two answers. */
+static int
+check_seen(const struct replan *r, const struct model *m, struct err *err)
+{
+	for (size_t i = 0; i < r->want.nhosts; i++) {
+		uint32_t id = r->fleet.hosts[r->want.hosts[i]].id;
+		const struct host *h = id < model_nhosts(m) ?
+		    model_host(m, id) : NULL;
+
+		if (!r->told && h != NULL && (!h->seen ||
+		    (h->recalled && r->goal.kind != REORG_DOWN)))
+			return err_set(err, ERR_UNREACHABLE, "%.64s has not "
+			    "answered since this xendeck began, so that nobody "
+			    "here knows what %s", model_host(m, id)->name,
+			    r->goal.kind == REORG_DOWN ? "ran there: plan in a "
+			    "console that saw it, or start its VMs by name" :
+			    "runs there: try again when it answers, or, if it "
+			    "is dead, plan \"down\" in a console that saw it");
+	}
+	return 0;
+}
+
+int
+replan_look(struct replan *r, const struct model *m, struct err *err)
+{
+	forget(r);
+	r->heeded = 0;
+	fleet_of_model(&r->fleet, m, r->cluster);
+	fleet_mark(&r->fleet, &r->mark, m);
+	if (supposed_apply(&r->supposed, &r->fleet, r->cluster, err) != 0)
+		return -1;
+	apply_edits(r, &r->fleet);
+	refusals_apply(&r->refused, &r->fleet);
+	if (goal_aim(&r->want, &r->hosts, &r->goal, &r->fleet, err) != 0)
+		return -1;
+	only_away(r);
+	return check_seen(r, m, err);
+}
+
+static int
+compare_hosts(const struct fleet *now, const struct fleet *was,
+    struct err *err)
+{
+	if (now->nhosts != was->nhosts)
+		return err_set(err, ERR_REFUSED, "the cluster has %zu hosts "
+		    "now", now->nhosts);
+	for (size_t i = 0; i < now->nhosts; i++) {
+		const struct fleet_host *h = &now->hosts[i];
+
+		if (h->id != was->hosts[i].id || h->use != was->hosts[i].use)
+			return err_set(err, ERR_REFUSED, "%.64s takes %s",
+			    h->name, h->use == FLEET_OPEN ? "VMs now" :
+			    "no VMs any more");
+	}
+	return 0;
+}
+
+/* Both have them by name. */
+static int
+compare_vms(const struct fleet *now, const struct fleet *was, struct err *err)
+{
+	for (size_t i = 0; i < now->nvms && i < was->nvms; i++) {
+		const struct fleet_vm *a = &now->vms[i], *b = &was->vms[i];
+
+		if (a->id != b->id)
+			return strcmp(a->name, b->name) > 0 ?
+			    err_set(err, ERR_REFUSED, "%.100s is gone",
+			    b->name) : err_set(err, ERR_REFUSED, "%.100s is "
+			    "new", a->name);
+		if (a->at != b->at)
+			return a->at == FLEET_NONE ? err_set(err, ERR_REFUSED,
+			    "%.100s does not run any more", a->name) :
+			    err_set(err, ERR_REFUSED, "%.100s runs on %.64s "
+			    "now", a->name, now->hosts[a->at].name);
+	}
+	return now->nvms == was->nvms ? 0 : now->nvms > was->nvms ?
+	    err_set(err, ERR_REFUSED, "%.100s is new",
+	    now->vms[was->nvms].name) : err_set(err, ERR_REFUSED, "%.100s is "
+	    "gone", was->vms[now->nvms].name);
+}
+
+int
+replan_holds(const struct replan *r, const struct model *m, struct err *err)
+{
+	struct fleet now;
+	int rc;
+
+	fleet_of_model(&now, m, r->cluster);
+	fleet_mark(&now, &r->mark, m);
+	apply_edits(r, &now);
+	refusals_apply(&r->refused, &now);
+	rc = compare_hosts(&now, &r->fleet, err) == 0 &&
+	    compare_vms(&now, &r->fleet, err) == 0 &&
+	    reorg_check_moves(&now, &r->want, &r->reorg, err) == 0 ? 0 : -1;
+	fleet_free(&now);
+	return rc;
+}
+
+void
+replan_solve(struct replan *r)
+{
+	reorg_free(&r->reorg);
+	reorg_solve(&r->reorg, &r->fleet, &r->want);
+}
+
+/* --- What hosts have against it ------------------------------------------- */
+
+bool
+replan_heed(struct replan *r, const struct model *m,
+    const struct probes *probes)
+{
+	enum { OFTEN = 5 };
+
+	if (r->heeded == OFTEN || refusals_find(&r->refused, &r->reorg,
+	    &r->fleet, m, probes) == 0)
+		return false;
+	r->heeded++;
+	refusals_apply(&r->refused, &r->fleet);
+	return true;
+}
+
+void
+replan_forget_refusals(struct replan *r)
+{
+	refusals_free(&r->refused);
+	r->heeded = 0;
+}
+
+bool
+replan_cuts_off(const struct replan *r)
+{
+	for (size_t i = 0; i < r->reorg.n; i++)
+		if (r->reorg.v[i].kind == MOVE_COLD ||
+		    r->reorg.v[i].kind == MOVE_STOP)
+			return true;
+	return false;
+}

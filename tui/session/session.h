@@ -1,0 +1,96 @@
+#ifndef TUI_SESSION_H
+#define TUI_SESSION_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/config/conf.h"
+#include "core/base/err.h"
+#include "core/model/model.h"
+#include "core/jobs/oath.h"
+#include "core/replay/player.h"
+#include "core/replay/reading.h"
+#include "tui/session/wiring.h"
+
+/* A configuration at work: its backends, the model they feed, and what listens
+ * in between. The console and every verb that looks at hosts use one. */
+
+struct session {
+	struct conf conf;
+	struct model *model;
+	struct wiring wiring;
+	struct tape *tape;          /* NULL: nothing is kept, */
+	struct err tape_err;        /* because, if it was asked for */
+	struct reel *reel;          /* a recording in place of hosts, or NULL */
+	struct reading reading;     /* of it, for verbs; its model is ours */
+	const char *at;             /* of it: the moment to list, or NULL */
+	struct recorder *recorder;  /* borrowed; NULL: nothing is recorded */
+	struct err recorder_err;    /* kind is set when it failed */
+	/* Is told of every event, before the model is; emit NULL: nobody. */
+	struct event_sink also;
+	unsigned *nobs;             /* observations, per host */
+	struct obs *last;           /* per host; NULL: not kept */
+	struct oaths oaths;         /* of others */
+};
+
+/* Takes conf over, whatever it returns. */
+void session_open(struct session *s, struct conf *conf);
+int session_open_replay(struct session *s, const char *path,
+    struct err *err);
+void session_close(struct session *s);
+
+/* From now on keeps what is seen, to go back in time. */
+void session_keep_tape(struct session *s);
+
+/* Something that happened to a host, into the log; and wherever else its events
+ * go. */
+void session_note(struct session *s, uint32_t host, enum note_level level,
+    const char *text);
+
+/* What the journal says of maintenance: to the model, and of hosts wherever else its
+ * events go. */
+void session_maintain(struct session *s, const struct maintenance_record *r);
+
+/* As model_swear, and wherever else events go: the past is to be as it was
+ * seen. */
+bool session_swear(struct session *s, const struct oath *o);
+/* The same of another console's word, as soon as the host is silent here too. */
+void session_hear_oath(struct session *s, const struct oath *o);
+/* Each turn; session_turn and work_turn do it. */
+void session_settle_oaths(struct session *s);
+
+/* From now on keeps each host's last observation in s->last. */
+void session_keep_last(struct session *s);
+
+/* One turn of the loop, at the longest until the deadline. */
+void session_turn(struct session *s, struct mono deadline);
+
+/* What is wanted of every host before anything is made of it. Of one that has failed
+ * nothing is. */
+enum session_need {
+	NEED_WORD,  /* an observation */
+	NEED_RATES, /* one with rates; nobody acts on those */
+	NEED_DEFS,  /* one, and its definitions */
+};
+bool session_knows(const struct session *s, enum session_need need);
+/* Turns until then, half a minute at the longest. */
+void session_await(struct session *s, enum session_need need);
+
+/* While somebody thinks about an answer, figures grow old: waits a moment for
+ * what the hosts that are live say after that. */
+void session_refresh(struct session *s);
+
+/* Turns until all hosts have said enough to be listed with their rates, and whether a VM
+ * runs twice is known, or the time is over. A recording is played to its end, or to
+ * s->at; -1 when that cannot be, told on stderr. */
+int session_gather(struct session *s, int64_t timeout_ms);
+
+/* What the wall clock showed at a moment of the model: a recording's own. */
+int64_t session_wall_ms(const struct session *s, struct mono at);
+
+/* How many hosts did not answer that should have; a sentence about each on stderr. */
+size_t session_complain(const struct session *s);
+/* The same of one cluster. */
+size_t session_complain_of(const struct session *s, uint32_t cluster);
+
+#endif

@@ -1,0 +1,183 @@
+/* See vmsaves.h. A host is not asked what lies there: a file says nothing of
+ * whether its VM has run since, and that is what matters. */
+#include "tui/session/vmsaves.h"
+
+#include <string.h>
+
+#include "core/base/mem.h"
+
+static bool
+is_kept(enum request_op op, enum step_state state, uint32_t flags,
+    const char *path)
+{
+	return op == REQ_SAVE && state == STEP_DONE &&
+	    (flags & REQUEST_LEAVE) == 0 && path != NULL;
+}
+
+/* Whether the VM had a domain then: xl made one, or the host saw to it that there was
+ * one before it did anything to it. What xl could not make it has taken away. */
+static bool
+had_domain(enum request_op op, enum step_state state, int status,
+    int64_t began_ms)
+{
+	bool failed = state == STEP_FAILED;
+
+	if (began_ms == 0 || state == STEP_SKIPPED)
+		return false;
+	if (op == REQ_START || op == REQ_RESTORE)
+		return !failed || status <= 0 || status >= 128;
+	return request_op_on_domain(op) && (!failed || status >= 0);
+}
+
+/* --- The journal's ---------------------------------------------------------------- */
+
+static void
+add_step(struct vmpast *p, const struct ledger_step *l, const char *job,
+    const struct conf *conf)
+{
+	enum request_op op = request_op_find(l->op != NULL ? l->op : "");
+	bool kept = is_kept(op, l->state, l->flags, l->arg);
+	struct vmpast_step *s;
+
+	if ((!kept && !had_domain(op, l->state, l->status, l->began_ms)) ||
+	    l->vm == NULL || l->cluster == NULL || (kept && l->host == NULL))
+		return;
+	p->v = x_grow(p->v, p->n, &p->cap, sizeof *p->v);
+	s = &p->v[p->n++];
+	request_init(&s->req, op);
+	s->req.name = x_strdup(l->vm);
+	s->req.uuid = l->uuid;
+	s->req.cluster = conf_find_cluster(conf, l->cluster);
+	s->req.host = kept ? conf_find_host(conf, l->host) : CONF_NO_HOST;
+	s->req.arg = kept ? x_strdup(l->arg) : NULL;
+	s->job = x_strdup(job);
+	s->began_ms = l->began_ms;
+}
+
+void
+vmpast_add(struct vmpast *p, const struct ledger_job *v, size_t n,
+    const struct conf *conf)
+{
+	for (size_t i = 0; i < n; i++)
+		for (size_t k = v[i].nsteps; k-- > 0;)
+			add_step(p, &v[i].steps[k], v[i].key, conf);
+}
+
+void
+vmpast_free(struct vmpast *p)
+{
+	for (size_t i = 0; i < p->n; i++) {
+		request_free(&p->v[i].req);
+		x_free(p->v[i].job);
+	}
+	x_free(p->v);
+	*p = (struct vmpast){ .n = 0 };
+}
+
+/* --- Both ------------------------------------------------------------------------- */
+
+static void
+add(struct vmsaves *s, const struct request *save, int64_t began_ms, bool stale)
+{
+	if (s->n < VMSAVES_MAX)
+		s->v[s->n++] = (struct vmsave){ save->arg, save->host,
+			s->ran || began_ms < s->ran_ms || stale };
+}
+
+static bool
+step_had_domain(const struct job_step *s)
+{
+	return had_domain(s->plan.req.op, s->state, s->status, s->began_ms);
+}
+
+/* Whether it has had a domain since that step was over. */
+static bool
+has_run(const struct job_step *s, const struct vm *vm)
+{
+	return vm->ncopies > 0 || (vm->end.host != MODEL_NONE &&
+	    mono_before(s->since, vm->end.seen));
+}
+
+static void
+add_job(struct vmsaves *s, const struct job *job, const struct model *m,
+    const struct vm *vm)
+{
+	for (size_t i = job->nsteps; i-- > 0;) {
+		const struct job_step *step = &job->steps[i];
+		const struct request *r = &step->plan.req;
+
+		if (!job_is_about(r, vm, m))
+			continue;
+		if (is_kept(r->op, step->state, r->flags, r->arg))
+			add(s, r, step->began_ms, has_run(step, vm));
+		s->ran |= step_had_domain(step);
+	}
+}
+
+static bool
+is_known(const struct jobs *jobs, const char *key)
+{
+	for (size_t i = 0; jobs != NULL && i < jobs_count(jobs); i++)
+		if (strcmp(jobs_at(jobs, i)->key, key) == 0)
+			return true;
+	return false;
+}
+
+/* One that ends in this session had run before. To be saved it had to run, too. */
+static void
+add_past(struct vmsaves *s, const struct vmpast_step *p, const struct vm *vm)
+{
+	if (p->req.arg != NULL && p->req.host != CONF_NO_HOST)
+		add(s, &p->req, p->began_ms, vm->ncopies > 0 ||
+		    vm->end.host != MODEL_NONE);
+	s->ran = true;
+}
+
+static void
+take_run(struct vmsaves *s, const struct request *r, int64_t began_ms,
+    const struct model *m, const struct vm *vm)
+{
+	if (began_ms > s->ran_ms && job_is_about(r, vm, m))
+		s->ran_ms = began_ms;
+}
+
+/* A job that was paused may have started the VM after a younger one had saved it. */
+static void
+find_last_run(struct vmsaves *s, const struct jobs *jobs,
+    const struct vmpast *past, const struct model *m, const struct vm *vm)
+{
+	for (size_t i = 0; jobs != NULL && i < jobs_count(jobs); i++) {
+		const struct job *job = jobs_at(jobs, i);
+
+		for (size_t k = 0; k < job->nsteps; k++)
+			if (step_had_domain(&job->steps[k]))
+				take_run(s, &job->steps[k].plan.req,
+				    job->steps[k].began_ms, m, vm);
+	}
+	for (size_t i = 0; i < past->n; i++)
+		take_run(s, &past->v[i].req, past->v[i].began_ms, m, vm);
+}
+
+void
+vmsaves_find(struct vmsaves *s, const struct jobs *jobs,
+    const struct vmpast *past, const struct model *m, uint32_t id)
+{
+	const struct vm *vm = model_vm(m, id);
+
+	*s = (struct vmsaves){ .n = 0 };
+	if (vm != NULL)
+		find_last_run(s, jobs, past, m, vm);
+	for (size_t i = jobs != NULL && vm != NULL ? jobs_count(jobs) : 0;
+	     i-- > 0;)
+		add_job(s, jobs_at(jobs, i), m, vm);
+	for (size_t i = 0; vm != NULL && i < past->n; i++)
+		if (job_is_about(&past->v[i].req, vm, m) &&
+		    !is_known(jobs, past->v[i].job))
+			add_past(s, &past->v[i], vm);
+}
+
+const struct vmsave *
+vmsaves_fresh(const struct vmsaves *s)
+{
+	return s->n > 0 && !s->v[0].stale ? &s->v[0] : NULL;
+}

@@ -1,0 +1,501 @@
+/* See work.h. The other half of the wiring: what acts is put together here, and
+ * the wall screen is linked without it. Effects are carried out in the order in
+ * which the jobs want them, and nothing is decided: what cannot be begun is said
+ * back to the jobs, which know what that means. */
+#include "tui/session/work.h"
+
+#include <pwd.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backends/journal/journal.h"
+#include "backends/run/runrelay.h"
+#include "backends/sim/simrun.h"
+#include "core/jobs/maintenance.h"
+#include "core/base/mem.h"
+#include "core/jobs/oath.h"
+#include "core/base/utf8.h"
+#include "tui/session/asking.h"
+#include "tui/session/background.h"
+#include "tui/session/memory.h"
+
+struct work {
+	struct session *s;
+	bool keep;        /* its journal is a file, and its hosts are not simulated */
+	struct jobs *jobs;
+	struct runners runners;
+	struct journal *journal;
+	struct work_sink sink;
+	struct asking asking;
+	struct memory memory;
+	uint64_t settled; /* generation of the model that maintenance was settled by */
+	char operator[128];
+};
+
+/* --- Who ------------------------------------------------------------------------ */
+
+/* SUDO_USER is sudo's word, and only believed of root: who is root may write
+ * what he likes into the journal anyway. */
+static void
+find_operator(char *out, size_t size)
+{
+	const struct passwd *pw = getpwuid(getuid());
+	const char *sudo = getuid() == 0 ? getenv("SUDO_USER") : NULL;
+	char me[40], clean[64];
+
+	if (pw != NULL)
+		snprintf(me, sizeof me, "%s", pw->pw_name);
+	else
+		snprintf(me, sizeof me, "uid %lu", (unsigned long)getuid());
+	if (sudo == NULL || *sudo == '\0' || strcmp(sudo, me) == 0) {
+		snprintf(out, size, "%s", me);
+		return;
+	}
+	utf8_clean(clean, sizeof clean, sudo, strlen(sudo));
+	snprintf(out, size, "%s (%s)", clean, me);
+}
+
+/* --- What comes ------------------------------------------------------------------- */
+
+static void
+take_news(void *arg, const struct run_news *n)
+{
+	struct work *w = arg;
+
+	if (!asking_news(&w->asking, n, loop_now()))
+		jobs_news(w->jobs, n, loop_now(), loop_wall_ms());
+}
+
+static void
+take_written(void *arg, uint64_t seq, const char *error)
+{
+	struct work *w = arg;
+
+	jobs_written(w->jobs, seq, error, loop_now());
+}
+
+static void
+take_job(void *arg, struct job *job)
+{
+	struct work *w = arg;
+
+	jobs_adopt(w->jobs, job, loop_now(), loop_wall_ms());
+}
+
+static void
+tell(struct work *w, enum note_level level, const struct job *job, size_t step,
+    const char *text)
+{
+	uint32_t host = job != NULL && step < job->nsteps ?
+	    job->steps[step].plan.req.host : EVENT_NO_HOST;
+
+	session_note(w->s, host, level, text);
+	if (w->sink.tell != NULL)
+		w->sink.tell(w->sink.arg, level, job, step, text);
+}
+
+static void
+take_word(void *arg, enum note_level level, const char *text)
+{
+	tell(arg, level, NULL, 0, text);
+}
+
+static void
+take_rows(void *arg, uint32_t query, const struct ledger_job *v, size_t n,
+    const char *error)
+{
+	struct work *w = arg;
+
+	if (w->sink.rows != NULL)
+		w->sink.rows(w->sink.arg, query, v, n, error);
+}
+
+static void
+take_alarm(void *arg, const char *alarm, int64_t until_ms, const char *by)
+{
+	struct work *w = arg;
+	struct alarm_record r;
+	struct oath o;
+
+	if (oath_read(&o, &w->s->conf, alarm, until_ms)) {
+		if (o.host != CONF_NO_HOST)
+			session_hear_oath(w->s, &o);
+		return;
+	}
+	alarm_record_read(&r, alarm, until_ms, by);
+	if (w->sink.alarm != NULL)
+		w->sink.alarm(w->sink.arg, &r);
+}
+
+static void
+take_event(void *arg, const struct event *e)
+{
+	struct work *w = arg;
+
+	memory_take(&w->memory, e);
+}
+
+static void
+take_heard(void *arg, uint32_t host, const struct last_word *last)
+{
+	struct work *w = arg;
+
+	model_recall(w->s->model, host, last);
+}
+
+/* --- Maintenance ------------------------------------------------------------------ */
+
+static void
+take_maintained(void *arg, const struct maintenance_record *r)
+{
+	struct work *w = arg;
+
+	session_maintain(w->s, r);
+}
+
+static void
+put_maintained(void *arg, const struct maintenance_record *r)
+{
+	struct work *w = arg;
+
+	journal_maintain(w->journal, r);
+}
+
+/* What is on its way to the journal is not known yet. */
+static void
+settle_maintenance(struct work *w)
+{
+	const struct model *m = w->s->model;
+
+	if (model_naway(m) == 0 || model_generation(m) == w->settled ||
+	    !work_noted(w))
+		return;
+	w->settled = model_generation(m);
+	maintenance_settle(m, &(struct maintenance_sink){ put_maintained, w });
+}
+
+void
+work_maintain(struct work *w, uint32_t host, bool empty, const char *why)
+{
+	const struct maintenance_sink to = { put_maintained, w };
+
+	if (empty)
+		maintenance_begin(w->s->model, host, loop_wall_ms(),
+		    w->operator, why, &to);
+	else
+		maintenance_end(w->s->model, host, &to);
+}
+
+bool
+work_noted(const struct work *w)
+{
+	return journal_pending(w->journal) == 0;
+}
+
+/* --- What is no alarm --------------------------------------------------------------- */
+
+static void
+excuse(struct work *w, enum alarm_kind kind, uint32_t cluster,
+    const struct uuid *uuid, const char *name)
+{
+	struct alarm_record r;
+
+	alarm_record_meant(&r, kind, w->s->conf.clusters[cluster].name, uuid,
+	    name, loop_wall_ms());
+	work_keep_alarm(w, &r);
+	snprintf(r.by, sizeof r.by, "%.63s", w->operator);
+	if (w->sink.alarm != NULL)
+		w->sink.alarm(w->sink.arg, &r);
+}
+
+/* Before the VM can be seen on two hosts. The oath is as old as the job. */
+static void
+keep_oath(struct work *w, const struct job *job, const struct request *q)
+{
+	struct oath o = { .vm = q->name, .sworn_ms = job->made_ms };
+	struct alarm_record r;
+
+	if ((q->flags & REQUEST_SWORN) == 0 || q->name == NULL)
+		return;
+	for (o.host = 0; o.host < w->s->conf.nhosts; o.host++) {
+		if (w->s->conf.hosts[o.host].cluster != q->cluster ||
+		    !session_swear(w->s, &o))
+			continue;
+		oath_record(&r, &o, &w->s->conf);
+		work_keep_alarm(w, &r);
+	}
+}
+
+/* What was done on purpose alarms nobody, here or at another console. */
+static void
+excuse_step(struct work *w, const struct job_step *s)
+{
+	const struct request *q = &s->plan.req;
+
+	if (s->result != STEP_DONE || q->name == NULL)
+		return;
+	if (q->op == REQ_SHUTDOWN || q->op == REQ_DESTROY || q->op == REQ_SAVE)
+		excuse(w, ALARM_VM_MISSING, w->s->conf.hosts[q->host].cluster,
+		    &q->uuid, q->name);
+}
+
+/* --- Effects ------------------------------------------------------------------------ */
+
+static void
+begin(struct work *w, const struct job_effect *e,
+    int (*how)(const struct runners *rs, const struct run *run,
+    struct mono now))
+{
+	struct mono now = loop_now();
+	char why[200];
+
+	if (how(&w->runners, &e->run, now) == 0)
+		return;
+	snprintf(why, sizeof why, "%s is not connected",
+	    w->s->conf.hosts[e->run.host].name);
+	jobs_not_started(w->jobs, e, why, now);
+}
+
+static void
+carry_out(struct work *w, const struct job_effect *e)
+{
+	switch (e->type) {
+	case JOB_WRITE:
+		journal_write(w->journal, e);
+		if (e->record == RECORD_INTENT)
+			keep_oath(w, e->job, &e->job->steps[e->step].plan.req);
+		else if (e->record == RECORD_OUTCOME)
+			excuse_step(w, &e->job->steps[e->step]);
+		break;
+	case JOB_START:
+		begin(w, e, runners_start);
+		break;
+	case JOB_ATTACH:
+		begin(w, e, runners_attach);
+		break;
+	case JOB_CANCEL:
+		if (runners_cancel(&w->runners, &e->run) != 0)
+			jobs_not_started(w->jobs, e, NULL, loop_now());
+		break;
+	case JOB_FORGET:
+		runners_forget(&w->runners, &e->run);
+		break;
+	case JOB_LOOK:
+		wiring_control(&w->s->wiring, e->host, CONTROL_LOOK,
+		    loop_now());
+		break;
+	case JOB_TELL:
+		tell(w, e->level, e->job, e->step, e->text);
+		break;
+	}
+}
+
+void
+work_turn(struct work *w, struct mono *deadline)
+{
+	struct job_effect e;
+
+	runners_tick(&w->runners, loop_now(), deadline);
+	asking_turn(&w->asking, loop_now(), deadline);
+	session_settle_oaths(w->s);
+	settle_maintenance(w);
+	memory_turn(&w->memory);
+	jobs_turn(w->jobs, w->s->model, loop_now(), loop_wall_ms(), deadline);
+	while (jobs_take(w->jobs, &e)) {
+		carry_out(w, &e);
+		mono_lower(deadline, loop_now()); /* the runners' next turn */
+	}
+}
+
+/* --- Opening and closing ------------------------------------------------------------ */
+
+static void
+make_runners(struct work *w)
+{
+	const struct run_sink sink = { .news = take_news, .arg = w };
+	struct wiring *wiring = &w->s->wiring;
+
+	for (size_t i = 0; i < wiring->loop.nbackends; i++) {
+		struct backend *b = wiring->backends[i];
+
+		/* The loop has some without hosts, too: a verb's signals. */
+		if (strcmp(b->ops->name, "sim") == 0)
+			w->runners.v[w->runners.n++] = simrun_new(b, &sink);
+		else if (strcmp(b->ops->name, "remote") == 0)
+			w->runners.v[w->runners.n++] = runrelay_new(b,
+			    &w->s->conf, &sink);
+	}
+}
+
+struct work *
+work_open(struct session *s, bool keep, const struct work_sink *sink,
+    struct err *err)
+{
+	struct work *w = x_calloc(1, sizeof *w);
+	const struct journal_sink js = {
+		.written = take_written,
+		.adopt = take_job,
+		.tell = take_word,
+		.rows = take_rows,
+		.ready = take_alarm,
+		.maintain = take_maintained,
+		.heard = take_heard,
+		.arg = w,
+	};
+
+	w->s = s;
+	w->keep = keep;
+	if (sink != NULL)
+		w->sink = *sink;
+	find_operator(w->operator, sizeof w->operator);
+	w->journal = journal_open(&s->conf, keep ? NULL : ":memory:",
+	    w->operator, &js, err);
+	if (w->journal == NULL) {
+		x_free(w);
+		return NULL;
+	}
+	w->jobs = jobs_new(&s->conf, journal_key(w->journal));
+	asking_init(&w->asking, &w->runners, journal_key(w->journal));
+	make_runners(w);
+	wiring_add(&s->wiring, journal_backend(w->journal));
+	memory_begin(&w->memory, s, w->journal, keep);
+	s->also = (struct event_sink){ take_event, w };
+	return w;
+}
+
+void
+work_listen(struct work *w, const struct work_sink *sink)
+{
+	w->sink = sink != NULL ? *sink : (struct work_sink){ 0 };
+}
+
+/* Of the jobs under way; strays: all of them were taken over. */
+static size_t
+count_left(const struct work *w, bool *strays)
+{
+	*strays = true;
+	for (size_t i = 0; i < jobs_count(w->jobs); i++)
+		*strays &= !jobs_is_running(w->jobs, i) ||
+		    jobs_at(w->jobs, i)->adopted;
+	return w->keep ? jobs_running(w->jobs) : 0;
+}
+
+void
+work_close(struct work *w)
+{
+	enum { LAST_WORDS_MS = 3000 };
+	const struct conf *conf;
+	bool strays;
+	size_t left;
+
+	if (w == NULL)
+		return;
+	conf = &w->s->conf;
+	left = count_left(w, &strays);
+	w->s->also = (struct event_sink){ 0 };
+	wiring_drop(&w->s->wiring, journal_backend(w->journal));
+	runners_free(&w->runners);
+	asking_free(&w->asking);
+	journal_close(w->journal, LAST_WORDS_MS);
+	jobs_free(w->jobs);
+	memory_end(&w->memory);
+	x_free(w);
+	if (left > 0)
+		background_carry_on(conf, left, strays);
+}
+
+/* --- For those who have it ------------------------------------------------------------ */
+
+/* Who leaves a host for its maintenance is in the journal before it goes. */
+uint64_t
+work_add(struct work *w, const struct plan *p)
+{
+	maintenance_leave(p, w->s->model, loop_wall_ms(),
+	    &(struct maintenance_sink){ put_maintained, w });
+	return jobs_add(w->jobs, p, w->operator, loop_now(), loop_wall_ms());
+}
+
+void
+work_cancel(struct work *w, uint64_t job)
+{
+	jobs_cancel(w->jobs, job);
+}
+
+void
+work_pause(struct work *w, uint64_t job, bool paused)
+{
+	jobs_pause(w->jobs, job, paused);
+}
+
+size_t
+work_go_on(struct work *w, uint64_t job)
+{
+	return jobs_go_on(w->jobs, job, loop_now(), loop_wall_ms());
+}
+
+void
+work_probe(struct work *w, uint32_t host, const char *lines)
+{
+	asking_ask(&w->asking, host, lines, loop_now());
+}
+
+const struct probes *
+work_probes(const struct work *w)
+{
+	return &w->asking.probes;
+}
+
+size_t
+work_probing(const struct work *w)
+{
+	return asking_count(&w->asking);
+}
+
+const struct jobs *
+work_jobs(const struct work *w)
+{
+	return w->jobs;
+}
+
+const char *
+work_failure(const struct work *w)
+{
+	return journal_failure(w->journal);
+}
+
+const char *
+work_operator(const struct work *w)
+{
+	return w->operator;
+}
+
+void
+work_keep_alarm(struct work *w, const struct alarm_record *r)
+{
+	journal_acknowledge(w->journal, r->what, r->until_ms, w->operator);
+}
+
+uint32_t
+work_query(struct work *w, const struct ledger_filter *f)
+{
+	return journal_query(w->journal, f);
+}
+
+void
+work_tidy(struct work *w)
+{
+	enum { TIDY_MS = 2000 };
+	const struct mono until = mono_add_ms(loop_now(), TIDY_MS);
+
+	for (;;) {
+		struct mono next = until;
+
+		work_turn(w, &next);
+		if (!runners_busy(&w->runners) ||
+		    mono_reached(until, loop_now()))
+			return;
+		session_turn(w->s, next);
+	}
+}

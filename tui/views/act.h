@@ -1,0 +1,135 @@
+#ifndef TUI_ACT_H
+#define TUI_ACT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/actions/action.h"
+#include "core/base/err.h"
+#include "core/commands/plan.h"
+#include "core/planner/admission.h"
+#include "tui/commands/verb_call.h"
+#include "tui/term/canvas.h"
+#include "tui/widgets/lineedit.h"
+
+/* An action on its way from a key to a job: what it is to be done to, its
+ * argument while it is typed, the plan that is agreed to. The box shows all of
+ * it, and nothing happens that was not shown in it first. */
+
+enum act_stage {
+	ACT_NONE,
+	ACT_TYPE,    /* its argument is typed */
+	ACT_HOST,    /* the host is chosen */
+	ACT_ASKING,  /* hosts are asked what its plan depends on */
+	ACT_LOOK,    /* what it takes from the cluster is looked at */
+	ACT_ASK,     /* y does it */
+	ACT_CONFIRM, /* a word must be typed */
+	ACT_REFUSED, /* nothing can be done: why */
+};
+
+struct act_target {
+	uint32_t vm, host; /* host: of the row, or MODEL_NONE */
+	bool planned;
+};
+
+struct act {
+	enum act_stage stage;
+	struct action action;       /* vm and host are each target's */
+	/* A whole plan instead, whose steps are the targets; or NULL. */
+	const struct planning *planning;
+	/* Or a command with a plan builder, if call.verb is set. */
+	struct verb_call call;
+	struct verb_result built;   /* its steps move to plan */
+	struct act_target *v;
+	size_t n;
+	char apart[400];            /* that these are not what the cursor is on,
+	                             * a sentence; or "" */
+	bool afresh;                /* or that a saved state is left behind */
+	char save_hint[200];        /* restore: about the file that is typed */
+	uint32_t row_host;          /* and where any other one is looked for */
+	char arg[LINEEDIT_MAX];
+	struct plan plan;           /* of all targets that it can be done to */
+	size_t nplanned;            /* so many */
+	char *commands;             /* what would run, as text */
+	char *brief;                /* the same for the box */
+	char *refusals;             /* a sentence a line; or NULL */
+	struct admission admission; /* what it would take from the cluster, */
+	enum admission_verdict shown; /* and what that was in the question */
+	bool agreed;                /* ACT_LOOK: if nothing has changed */
+	bool insist;                /* something has: it is asked in any case */
+	bool yes;                   /* it was said beforehand */
+	bool dry;                   /* what would run is all that is wanted */
+	char error[512];            /* what is wrong with what was typed */
+	bool may_swear;             /* a typed name is all that is missing */
+	uint32_t stuck;             /* of a plan: the VM because of which nothing
+	                             * of it can be done; or MODEL_NONE */
+	char word[OBS_NAME_MAX + 1]; /* ACT_CONFIRM: that must be typed */
+	int top;                    /* first line shown */
+	uint32_t to;                /* ACT_HOST: the selected one */
+};
+
+struct frame;
+struct planning;
+struct ui;
+
+/* Frees what it holds and closes the box. */
+void act_close(struct act *x);
+
+/* "Shut down web1", "Shut down 3 VMs". */
+void act_title(char *out, size_t size, const struct act *x,
+    const struct model *m);
+
+/* What is to be done to that target. */
+struct action act_action(const struct act *x, size_t i,
+    const struct probes *probes);
+
+/* Makes the plan anew from the model as it is; whether it can do anything. */
+bool act_plan(struct act *x, const struct model *m,
+    const struct probes *probes);
+
+/* Whether the plan that it has can do anything. */
+bool act_can(const struct act *x);
+
+/* Forgets it again. */
+void act_unplan(struct act *x);
+
+/* The word that has to be typed before it is done; "": y is enough. */
+void act_word(char *out, size_t size, const struct act *x,
+    const struct model *m);
+
+/* The production cluster of which it interrupts VMs; or NULL. Not for a whole
+ * plan. */
+const char *act_production(const struct act *x, const struct model *m);
+
+/* ACT_TYPE: what the argument is now, to begin with; what it may be, a
+ * sentence. Empty where nothing is known. */
+void act_present(char *out, size_t size, const struct act *x,
+    const struct model *m);
+void act_hint(char *out, size_t size, const struct act *x,
+    const struct model *m);
+
+/* ACT_HOST: up and down among the hosts where it can go, what is known of the
+ * probes' answers included; false: there is none. */
+bool act_host_move(struct act *x, const struct model *m,
+    const struct probes *probes, long by);
+/* Whether the selected one can; why not. */
+bool act_host_can(const struct act *x, const struct model *m,
+    const struct probes *probes, char *why, size_t size);
+/* Whether any could take it, were it shut down for that. */
+bool act_host_can_cold(const struct act *x, const struct model *m,
+    const struct probes *probes);
+/* As text; returns the line of the selected one. */
+struct doc;
+int act_host_build(struct doc *d, const struct frame *f);
+
+/* What an oath is about that hosts are dead. */
+struct replan;
+void act_oath_build(struct doc *d, const struct replan *r,
+    const struct model *m);
+
+void act_draw(struct canvas *c, struct rect r, const struct frame *f);
+/* How many lines there are, and are seen, of what it shows there. */
+int act_height(const struct frame *f, struct rect r, bool ascii, int *seen);
+
+#endif

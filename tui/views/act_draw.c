@@ -1,0 +1,367 @@
+/* The box of an action: what is lost by it, what cannot be done and why, the
+ * commands that would run, and what is wanted of the operator. It is text in a
+ * box that scrolls, with the question in its last line. */
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/utf8.h"
+#include "tui/views/act.h"
+#include "tui/widgets/doc.h"
+#include "tui/views/keymap.h"
+#include "tui/session/planning.h"
+#include "tui/views/ui.h"
+
+enum { WIDEST = 100, QUESTION_H = 2, INPUT_LEAST = 12 };
+
+static enum style
+loss_style(const struct action *a, const struct model *m)
+{
+	switch (action_danger_now(a, m)) {
+	case DANGER_LOSS:
+		return STYLE_ALARM;
+	case DANGER_ASK:
+		return STYLE_WARN;
+	case DANGER_NONE:
+		break;
+	}
+	return STYLE_NORMAL;
+}
+
+/* What the plan does in short, and whom it interrupts. */
+static void
+put_plan(struct doc *d, const struct act *x, const struct model *m)
+{
+	const struct replan *r = &x->planning->r;
+	char text[500], rest[480], why[160];
+	bool stays = reorg_rest(rest, sizeof rest, &r->reorg, &r->fleet,
+	    &r->want);
+
+	reorg_summary(text, sizeof text, &r->reorg);
+	text[0] = (char)toupper((unsigned char)text[0]);
+	doc_text(d, 0, STYLE_WARN, text);
+	if (stays) {
+		snprintf(text, sizeof text, "%s%.480s.", r->reorg.n > 0 ?
+		    "All the same " : "", rest);
+		doc_text(d, 0, STYLE_ALARM, text);
+	}
+	if (r->mark.set) {
+		snprintf(text, sizeof text, !r->mark.empty ? "VMs may "
+		    "come to %s again." : stays ? "Nothing more comes to %s "
+		    "from then on." : "%s is kept empty from then on.",
+		    model_host(m, r->mark.host)->name);
+		doc_text(d, 0, STYLE_NORMAL, text);
+	}
+	if (x->action.sworn)
+		act_oath_build(d, r, m);
+	for (size_t i = 0; i < r->reorg.n; i++) {
+		const struct move *v = &r->reorg.v[i];
+
+		if (v->kind != MOVE_STOP && v->kind != MOVE_COLD)
+			continue;
+		reorg_cold_why(why, sizeof why, v, &r->fleet);
+		snprintf(text, sizeof text, "%s is shut down%s: its users are "
+		    "cut off.%s%s%s", r->fleet.vms[v->vm].name, v->kind ==
+		    MOVE_COLD ? " and started elsewhere" : "", why[0] != '\0' ?
+		    " It cannot go live: " : "", why,
+		    why[0] != '\0' ? "." : "");
+		doc_text(d, 0, STYLE_ALARM, text);
+	}
+}
+
+/* Where the plan takes that VM when nobody has said where; or MODEL_NONE. */
+static uint32_t
+sent_to(const struct plan *p, const struct vm *vm)
+{
+	for (size_t i = 0; vm != NULL && i < p->n; i++) {
+		const struct request *r = &p->steps[i].req;
+
+		if (r->name != NULL && strcmp(r->name, vm->name) == 0 &&
+		    uuid_cmp(&r->uuid, &vm->uuid) == 0 &&
+		    (r->op == REQ_MIGRATE || r->op == REQ_START))
+			return r->op == REQ_MIGRATE ? r->to : r->host;
+	}
+	return MODEL_NONE;
+}
+
+/* One sentence each, as long as they are few; what becomes of the rest is what
+ * the commands below tell. */
+static void
+put_losses(struct doc *d, const struct act *x, const struct model *m)
+{
+	enum { MOST = 12 };
+	const char *production;
+	size_t told = 0;
+	char text[400];
+
+	for (size_t i = 0; i < x->n && told < MOST; i++) {
+		struct action a = x->action;
+
+		if (!x->v[i].planned)
+			continue;
+		a.vm = x->v[i].vm;
+		a.host = x->v[i].host;
+		if (a.to == MODEL_NONE)
+			a.to = sent_to(&x->plan, model_vm(m, a.vm));
+		action_loss(text, sizeof text, &a, m);
+		doc_text(d, 0, loss_style(&a, m), text);
+		told++;
+	}
+	if (x->nplanned > told) {
+		snprintf(text, sizeof text, "... and so for %zu more.",
+		    x->nplanned - told);
+		doc_text(d, 0, loss_style(&x->action, m), text);
+	}
+	production = act_production(x, m);
+	if (production != NULL) {
+		snprintf(text, sizeof text, "%s is a production cluster.",
+		    production);
+		doc_text(d, 0, STYLE_ALARM, text);
+	}
+}
+
+static void
+put_commands(struct doc *d, const struct act *x)
+{
+	if (x->nplanned == 0)
+		return;
+	doc_blank(d);
+	doc_lines(d, 0, STYLE_FAINT, x->brief);
+}
+
+static void
+put_refusals(struct doc *d, const struct act *x)
+{
+	char text[80];
+
+	if (x->refusals == NULL)
+		return;
+	if (x->nplanned > 0) {
+		snprintf(text, sizeof text, "%zu of %zu cannot be done:",
+		    x->n - x->nplanned, x->n);
+		doc_blank(d);
+		doc_text(d, 0, STYLE_WARN, text);
+	}
+	doc_lines(d, x->nplanned > 0 ? 1 : 0, STYLE_WARN, x->refusals);
+}
+
+/* What it is about, what may be typed, and what that would do. */
+static void
+build_type(struct doc *d, const struct act *x, const struct frame *f)
+{
+	const struct action_info *i = &action_infos[x->action.kind];
+	char text[400];
+
+	snprintf(text, sizeof text, "%s: %s.", i->args, i->help);
+	doc_text(d, 0, STYLE_FAINT, text);
+	act_hint(text, sizeof text, x, f->model);
+	if (text[0] != '\0')
+		doc_text(d, 0, STYLE_NORMAL, text);
+	if (x->error[0] != '\0') {
+		doc_blank(d);
+		doc_text(d, 0, STYLE_WARN, x->error);
+		return;
+	}
+	put_commands(d, x);
+	if (x->nplanned < x->n && x->refusals != NULL) {
+		doc_blank(d);
+		put_refusals(d, x);
+	}
+}
+
+/* Returns a line that must be seen. */
+static int
+build(struct doc *d, const struct act *x, const struct frame *f)
+{
+	if (x->apart[0] != '\0')
+		doc_text(d, 0, STYLE_ALARM, x->apart);
+	if (x->stage == ACT_HOST)
+		return act_host_build(d, f);
+	if (x->stage == ACT_TYPE) {
+		build_type(d, x, f);
+		return x->top;
+	}
+	if (x->stage == ACT_ASKING)
+		doc_text(d, 0, STYLE_FAINT, "The hosts are asked what it "
+		    "depends on ...");
+	if (x->call.verb != NULL)
+		doc_lines(d, 0, STYLE_WARN, x->built.warning);
+	else if (x->planning != NULL && act_can(x))
+		put_plan(d, x, f->model);
+	else if (x->nplanned > 0)
+		put_losses(d, x, f->model);
+	if (x->stage == ACT_LOOK) {
+		doc_blank(d);
+		doc_text(d, 0, STYLE_FAINT, "It is being worked out whether all "
+		    "VMs still have room elsewhere when a host dies.");
+	}
+	if (x->admission.why[0] != '\0') {
+		doc_blank(d);
+		doc_text(d, 0, STYLE_WARN, x->admission.why);
+	}
+	put_refusals(d, x);
+	/* A plan's steps are what the box is over. */
+	if (x->planning == NULL)
+		put_commands(d, x);
+	return x->top;
+}
+
+static struct rect
+box_of(const struct frame *f, struct rect r, bool ascii, struct doc *d,
+    int *line)
+{
+	struct rect box = { r.x, r.y, r.w - 4 < WIDEST ? r.w - 4 : WIDEST, 0 };
+
+	doc_init(d, box.w - 4, ascii);
+	*line = build(d, &f->ui->act, f);
+	box.h = d->y + QUESTION_H + 2;
+	if (box.h > r.h)
+		box.h = r.h;
+	box.x += (r.w - box.w) / 2;
+	box.y += (r.h - box.h) / 2;
+	return box;
+}
+
+int
+act_height(const struct frame *f, struct rect r, bool ascii, int *seen)
+{
+	struct doc d;
+	int line;
+	struct rect box = box_of(f, r, ascii, &d, &line);
+	int h = d.y;
+
+	*seen = box.h - 2 - QUESTION_H;
+	doc_free(&d);
+	return h;
+}
+
+/* Joins what can be pressed: "y does it   Esc leaves it". */
+static void
+add_key(char *out, size_t size, const struct frame *f, const char *name,
+    const char *what)
+{
+	size_t n = strlen(out);
+	char key[KEYMAP_NAME];
+
+	snprintf(out + n, size - n, "%s%s %s", n > 0 ? "   " : "",
+	    keymap_first(key, f->keys, name), what);
+}
+
+static void
+question(char *out, size_t size, const struct frame *f)
+{
+	const struct act *x = &f->ui->act;
+	const struct action_info *i = &action_infos[x->action.kind];
+	char why[600];
+	bool can;
+
+	out[0] = '\0';
+	switch (x->stage) {
+	case ACT_TYPE:
+		snprintf(out, size, "%s: ", i->arg_label != NULL ?
+		    i->arg_label : i->args);
+		return;
+	case ACT_CONFIRM:
+		snprintf(out, size, x->planning != NULL && x->action.sworn ?
+		    strchr(x->word, ' ') != NULL ?
+		    "Type %s to swear that they are dead: " :
+		    "Type %s to swear that it is dead and runs nothing: " :
+		    x->action.sworn ?
+		    "Type %s to swear that it runs nowhere else: " :
+		    "Type %s to do it: ", x->word);
+		return;
+	case ACT_ASK:
+		add_key(out, size, f, "do-it", "does it");
+		break;
+	case ACT_REFUSED:
+		if (x->may_swear)
+			add_key(out, size, f, "swear", x->planning != NULL ?
+			    x->planning->r.goal.n > 1 ?
+			    "swears that the hosts are dead" :
+			    "swears that the host is dead" :
+			    "swears that it runs nowhere else");
+		if (x->stuck != MODEL_NONE)
+			add_key(out, size, f, "plan-without", "plans without "
+			    "that VM");
+		break;
+	case ACT_HOST:
+		can = act_host_can(x, f->model, f->probes, why, sizeof why);
+		if (can)
+			add_key(out, size, f, "there", "goes there");
+		if (x->action.kind == ACTION_MOVE)
+			add_key(out, size, f, "cold", "live instead");
+		else if (!can && act_host_can_cold(x, f->model, f->probes))
+			add_key(out, size, f, "cold", "moves it cold");
+		else if (can)
+			add_key(out, size, f, "via-console", x->action.carried ?
+			    "by ssh" : "via console");
+		break;
+	case ACT_ASKING:
+	case ACT_LOOK:
+		break;
+	case ACT_NONE:
+		return;
+	}
+	add_key(out, size, f, "leave-it", "leaves it");
+}
+
+/* The word that is wanted is wide at times: then what is typed has a line of
+ * its own below, and that it was another word is told instead of the question. */
+static void
+draw_question(struct canvas *c, struct rect r, const struct frame *f)
+{
+	const struct act *x = &f->ui->act;
+	bool typed = x->stage == ACT_TYPE || x->stage == ACT_CONFIRM;
+	bool wrong = x->stage == ACT_CONFIRM && x->error[0] != '\0';
+	struct rect line = { r.x, r.y + r.h - 1, r.w, 1 };
+	char text[400];
+	int w;
+
+	question(text, sizeof text, f);
+	w = utf8_columns(text);
+	if (typed && w > r.w - INPUT_LEAST && r.h > 1) {
+		canvas_text(c, r.x, r.y, r.w, wrong ? STYLE_WARN : STYLE_TITLE,
+		    wrong ? x->error : text);
+		w = 0;
+	} else {
+		w = canvas_text(c, line.x, line.y, r.w, STYLE_TITLE, text);
+		if (wrong)
+			canvas_text(c, r.x, r.y, r.w, STYLE_WARN, x->error);
+	}
+	if (typed)
+		lineedit_draw(&f->ui->line, c, (struct rect){ line.x + w,
+		    line.y, r.w - w, 1 }, STYLE_INPUT);
+}
+
+void
+act_draw(struct canvas *c, struct rect r, const struct frame *f)
+{
+	const struct act *x = &f->ui->act;
+	struct doc d;
+	struct rect box, inner;
+	char title[300];
+	int top, line;
+
+	if (x->stage == ACT_NONE)
+		return;
+	box = box_of(f, r, c->ascii, &d, &line);
+	inner = (struct rect){ box.x + 2, box.y + 1, box.w - 4,
+		box.h - 2 - QUESTION_H };
+	act_title(title, sizeof title, x, f->model);
+	canvas_box(c, box, x->stage == ACT_REFUSED ? STYLE_WARN : STYLE_BOX,
+	    title);
+	top = x->stage == ACT_HOST ? line - inner.h / 2 : x->top;
+	top = top < d.y - inner.h ? top : d.y - inner.h;
+	top = top > 0 ? top : 0;
+	canvas_blit(c, inner, &d.c, top);
+	if (d.y > inner.h) {
+		char where[32];
+
+		snprintf(where, sizeof where, " %d-%d/%d ", top + 1,
+		    top + inner.h, d.y);
+		canvas_right(c, box.x, box.y, box.w - 2, STYLE_BOX, where);
+	}
+	draw_question(c, (struct rect){ inner.x, box.y + box.h - 1 -
+		QUESTION_H, inner.w, QUESTION_H }, f);
+	doc_free(&d);
+}

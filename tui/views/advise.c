@@ -1,0 +1,67 @@
+/* What is suggested for hosts that have died, are back, or have too much to do: where
+ * it is said, and that the menu of plans begins with it. */
+#include <stdio.h>
+
+#include "core/alarms/alarm.h"
+#include "core/planner/goal.h"
+#include "tui/views/keymap.h"
+#include "tui/views/view.h"
+
+/* Who has seen that a host is dead wants to know what to do; but that it is busy may
+ * be all right. */
+static bool
+is_alarmed(const struct alarms *alarms, uint32_t host)
+{
+	const struct alarm *x = alarms != NULL ?
+	    alarms_about(alarms, host, MODEL_NONE) : NULL;
+
+	return x != NULL && (x->kind == ALARM_HOST_DOWN ||
+	    (alarm_is_loud(x) && (x->kind == ALARM_HOST_MEMORY ||
+	    x->kind == ALARM_HOST_CPU)));
+}
+
+static bool
+is_under_way(const struct advice *a, const struct jobs *jobs,
+    const struct host *h)
+{
+	const struct goal_info *info = &goal_infos[a->goal];
+	const char *words[] = { info->word, h->name };
+	struct goal g;
+	bool is = goal_parse(&g, words, info->args[0] != '\0' ? 2 : 1,
+	    NULL) == 0 && goal_job(jobs, &g, h->cluster) != NULL;
+
+	goal_free(&g);
+	return is;
+}
+
+bool
+advise(struct advice *a, const struct model *m, const struct alarms *alarms,
+    const struct jobs *jobs, uint32_t host)
+{
+	return advice_about(a, m, host, is_alarmed(alarms, host)) &&
+	    !is_under_way(a, jobs, model_host(m, host));
+}
+
+bool
+advise_sentence(const struct frame *f, uint32_t host, char *out, size_t size)
+{
+	struct advice a;
+	char key[KEYMAP_NAME], text[300];
+
+	if (f->ui->time.mode != TIME_NOW || host >= model_nhosts(f->model) ||
+	    !advise(&a, f->model, f->alarms, f->jobs, host))
+		return false;
+	advice_text(text, sizeof text, &a, f->model);
+	snprintf(out, size, "%s; %s there shows how", text,
+	    keymap_first(key, f->keys, "plan"));
+	return true;
+}
+
+bool
+advise_any(const struct frame *f, char *out, size_t size)
+{
+	for (uint32_t i = 0; i < model_nhosts(f->model); i++)
+		if (advise_sentence(f, i, out, size))
+			return true;
+	return false;
+}

@@ -1,0 +1,107 @@
+/* An alarm in full: what is wrong, since when, who takes care of it, and what to do
+ * about it, for whoever is woken by it. */
+#include <stdio.h>
+
+#include "core/base/buf.h"
+#include "tui/views/alarms.h"
+#include "tui/views/keymap.h"
+#include "tui/term/text.h"
+
+/* %N: the name of the host or VM. */
+static const char *const advice[ALARM_NKINDS] = {
+	[ALARM_VM_TWICE] = "Two domains write to the same disks, and each second "
+	    "makes it worse. Stop one at once with :pause %N --on HOST. Then look "
+	    "which of them has the right data, and end the other with :kill %N "
+	    "--on HOST. Check its file systems before it is used again.",
+	[ALARM_VM_MAYBE] = "Look by other means, such as its management board, "
+	    "whether the host that does not answer still runs. If it does, cut "
+	    "its power, or end the domain that can be reached with :kill %N --on "
+	    "HOST.",
+	[ALARM_VM_CRASHED] = "Its console may tell why it crashed. What is left of "
+	    "it holds its memory: :kill %N clears it away, then :start %N "
+	    "starts it.",
+	[ALARM_VM_MISSING] = "If it was shut down on purpose, acknowledge this. "
+	    "Otherwise :start %N starts it; that is refused for as long as it may "
+	    "run on a host that does not answer.",
+	[ALARM_HOST_DOWN] = "Its VMs may still run. Look by other means, such as "
+	    "its management board, whether it does. :reconnect %N tries it again "
+	    "at once. If it is dead, :plan down %N starts its VMs elsewhere.",
+	[ALARM_HOST_REFUSED] = "It is not tried again by itself. Settle what it "
+	    "waits for, then try it again with :reconnect %N.",
+	[ALARM_HOST_MEMORY] = "No VM may have room there any more. :plan balance "
+	    "shows which ones could go to other hosts.",
+	[ALARM_HOST_CPU] = "Its VMs wait for each other. :plan balance shows which "
+	    "ones could go to other hosts.",
+	[ALARM_VM_CPU] = "It may have work to do, or a program in it runs wild: "
+	    "look on its console. :vcpu-set %N gives it more vCPUs.",
+	[ALARM_VM_NAME] = "What goes by names may take one for the other. :rename "
+	    "gives the selected one another name.",
+};
+
+static const char failed_over[] = "Its VMs run elsewhere, since it was sworn to be "
+    "dead. Should it still run, they run twice: if in doubt, cut its power. "
+    ":reconnect %N tries it again at once.";
+
+static const char *
+advice_for(const struct alarm *x, const struct model *m)
+{
+	const struct host *h = x->kind == ALARM_HOST_DOWN ?
+	    model_host(m, x->host) : NULL;
+
+	return h != NULL && h->nsworn > 0 && h->ncopies == 0 ? failed_over :
+	    advice[x->kind];
+}
+
+static void
+put_advice(struct buf *out, const struct alarm *x, const struct model *m)
+{
+	for (const char *s = advice_for(x, m); *s != '\0'; s++)
+		if (s[0] == '%' && s[1] == 'N') {
+			buf_puts(out, x->name);
+			s++;
+		} else {
+			buf_printf(out, "%c", *s);
+		}
+	buf_puts(out, "\n");
+}
+
+static void
+put_times(struct buf *out, const struct alarm *x, const struct frame *f)
+{
+	struct mono until = x->state == ALARM_ENDED ? x->ended : f->now;
+	char since[TEXT_MAX], lasted[TEXT_MAX];
+
+	text_when(since, x->since_wall_ms, f->wall_ms);
+	text_uptime(lasted, mono_diff_ms(until, x->since) / 1000);
+	if (x->state == ALARM_ENDED)
+		buf_printf(out, "It began %s and ended after %s.\n", since,
+		    lasted);
+	else
+		buf_printf(out, "It began %s and goes on, for %s now.\n", since,
+		    lasted);
+	if (x->place != NULL && x->kind != ALARM_VM_TWICE)
+		buf_printf(out, "The VM is or was on %s.\n", x->place);
+}
+
+void
+alarm_explain(struct buf *out, const struct alarm *x, const struct frame *f)
+{
+	char text[700], key[KEYMAP_NAME];
+
+	alarm_sentence(x, text, sizeof text);
+	buf_printf(out, "%s.\n\n", text);
+	put_times(out, x, f);
+	if (x->acked) {
+		text_when(text, x->acked_wall_ms, f->wall_ms);
+		buf_printf(out, "%s takes care of it since %s.\n", x->acked_by,
+		    text);
+	} else if (x->state != ALARM_ENDED) {
+		buf_printf(out, "Nobody takes care of it yet: %s in the list of "
+		    "alarms says that you do.\n", keymap_first(key, f->keys,
+		    "acknowledge"));
+	}
+	if (x->state == ALARM_ENDED)
+		return;
+	buf_puts(out, "\n");
+	put_advice(out, x, f->model);
+}

@@ -1,0 +1,40 @@
+#ifndef TUI_JOBSVIEW_H
+#define TUI_JOBSVIEW_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "core/jobs/jobs.h"
+#include "tui/term/style.h"
+#include "tui/views/ui.h"
+
+/* What those files share that show jobs. */
+
+/* Index of the selected one as the view lists them, the newest first; where it
+ * would be when it is gone. */
+size_t jobs_row(const struct frame *f);
+/* The job of a line; NULL: there is none. */
+const struct job *jobs_line(const struct frame *f, size_t line);
+/* The first line shown so that the selected one is seen. */
+size_t jobs_top(const struct frame *f, int lines);
+
+/* How long a job waits already, at most how long, and until which VMs are ready:
+ * "45 of 120 s for db1 (tcp:5432)"; or why its next step cannot begin: "because
+ * nobody can tell ..."; "": it does not wait. */
+void job_awaits(char *out, size_t size, const struct job *job,
+    int64_t wall_ms);
+/* "under way 35 %", "done", "partly done", "cancelling". */
+void job_words(char *out, size_t size, const struct job *job);
+/* "running 35 %, round 2". */
+void step_words(char *out, size_t size, const struct job_step *s);
+/* What an outcome tells besides the job's title: "could not TITLE: WHY" or "TITLE: WHY". */
+const char *job_why(const char *title, const char *outcome);
+enum style job_style(const struct job *job);
+enum style step_style(enum step_state s);
+
+/* What a VM's row says instead of its state while a job is about it; false:
+ * none is. */
+bool jobs_vm_words(const struct frame *f, const struct vm *vm, char *out,
+    size_t size);
+
+#endif

@@ -1,0 +1,379 @@
+/* A plan before it is carried out: what becomes of each host's memory, then every
+ * step with its reason, and what is left. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/base/utf8.h"
+#include "tui/widgets/doc.h"
+#include "tui/views/planview.h"
+#include "tui/term/text.h"
+#include "tui/views/view.h"
+
+/* --- Hosts ------------------------------------------------------------------- */
+
+static void
+draw_bar(struct canvas *c, int x, int y, int w, int64_t kb, int64_t all_kb)
+{
+	int full = all_kb > 0 ? (int)((kb * w + all_kb / 2) / all_kb) : 0;
+
+	for (int i = 0; i < w; i++)
+		canvas_put(c, x + i, y, i >= full ? STYLE_FAINT :
+		    full * 10 > w * 9 ? STYLE_HIGH : STYLE_LOW, i < full ?
+		    0x2588 : 0xb7);
+}
+
+enum { NAME_W = 12 };
+
+static void
+draw_host(struct canvas *c, struct rect r, const struct fleet_host *h,
+    struct reorg_level l, const struct plan_mark *mark)
+{
+	int bar = (r.w - NAME_W - 28) / 2;
+	char a[TEXT_MAX], b[TEXT_MAX], all[TEXT_MAX], stay[REORG_STAY];
+	int x = r.x + 2 + NAME_W;
+
+	if (bar > 24)
+		bar = 24;
+	canvas_text(c, r.x + 2, r.y, NAME_W - 1, STYLE_HOST, h->name);
+	if (h->use == FLEET_EMPTY && l.before_kb == l.after_kb) {
+		reorg_stay_text(stay, &l);
+		canvas_text(c, x, r.y, r.w - NAME_W - 2, l.vms > 0 ?
+		    STYLE_WARN : STYLE_FAINT, l.vms > 0 ? stay :
+		    mark->set && mark->host == h->id ?
+		    "is empty, and then kept so for maintenance" :
+		    "kept empty for maintenance");
+		return;
+	}
+	if (bar > 3) {
+		draw_bar(c, x, r.y, bar, l.before_kb, h->mem_kb);
+		canvas_text(c, x + bar + 1, r.y, 2, STYLE_FAINT, "->");
+		draw_bar(c, x + bar + 4, r.y, bar, l.after_kb, h->mem_kb);
+		x += 2 * bar + 5;
+	}
+	text_kib(a, l.before_kb);
+	text_kib(b, l.after_kb);
+	text_kib(all, h->mem_kb);
+	canvas_printf(c, x, r.y, r.x + r.w - x, STYLE_NORMAL,
+	    "%s -> %s of %s", a + strspn(a, " "),
+	    b + strspn(b, " "), all + strspn(all, " "));
+}
+
+/* What changes there, or why nothing does. */
+static bool
+is_shown(const struct fleet_host *h, struct reorg_level l)
+{
+	return l.before_kb != l.after_kb || h->use == FLEET_EMPTY;
+}
+
+/* So many lines of it at most: a third, or what steps and reasons leave. */
+static int
+hosts_most(const struct planning *p, struct rect r)
+{
+	enum { OTHERS = 4 }; /* two blank ones, and two of reasons */
+	size_t n = planning_count(p);
+	int left = n < (size_t)r.h ? r.h - (int)n - OTHERS : 0;
+
+	return left > r.h / 3 ? left : r.h / 3;
+}
+
+static void
+draw_more_hosts(struct canvas *c, struct rect r, int n)
+{
+	canvas_printf(c, r.x + 2, r.y, r.w - 2, STYLE_FAINT, "and %d more "
+	    "host%s", n, n == 1 ? "" : "s");
+}
+
+/* c NULL: they are only counted. Returns the lines used. */
+static int
+draw_hosts(struct canvas *c, struct rect r, const struct planning *p)
+{
+	const struct fleet *f = &p->r.fleet;
+	struct reorg_level *v = reorg_levels(&p->r.reorg, f);
+	int all = 0, n = 0, most = hosts_most(p, r), named;
+
+	for (size_t i = 0; i < f->nhosts; i++)
+		all += is_shown(&f->hosts[i], v[i]);
+	named = all > most && most > 1 ? most - 1 : most;
+	for (size_t i = 0; i < f->nhosts && n < named; i++) {
+		if (!is_shown(&f->hosts[i], v[i]))
+			continue;
+		if (c != NULL)
+			draw_host(c, (struct rect){ r.x, r.y + n, r.w, 1 },
+			    &f->hosts[i], v[i], &p->r.mark);
+		n++;
+	}
+	if (named < most && all > named) {
+		if (c != NULL)
+			draw_more_hosts(c, (struct rect){ r.x, r.y + n, r.w,
+			    1 }, all - named);
+		n++;
+	}
+	x_free(v);
+	return n > 0 ? n + 1 : 0;
+}
+
+/* --- Steps ---------------------------------------------------------------------- */
+
+static const char *const words[] = {
+	[MOVE_START] = "start", [MOVE_STOP] = "shut down",
+	[MOVE_LIVE] = "migrate", [MOVE_COLD] = "move cold",
+};
+
+enum { TIMES_W = 70 }; /* columns; on fewer only the selected one's are told */
+
+/* How long it takes, and what it waits for; returns the columns used. */
+static int
+draw_when(struct canvas *c, int x, int y, int w, const struct move *m)
+{
+	char time[REORG_TIME], after[REORG_AFTER];
+
+	reorg_time_text(time, m->end_ms - m->begin_ms);
+	reorg_after_text(after, m);
+	return canvas_printf(c, x, y, w, STYLE_NORMAL, "%6s %s%s", time, after,
+	    after[0] != '\0' ? "; " : " ");
+}
+
+static const char *
+host_name(const struct fleet *f, uint32_t host)
+{
+	return host != FLEET_NONE ? f->hosts[host].name : "";
+}
+
+/* Columns for "alpha -> beta": where a VM goes is worth more than half a reason,
+ * which is below in full. */
+static int
+where_width(const struct replan *p, int w)
+{
+	enum { ARROW = 4 };
+	int n = w < TIMES_W ? 14 : 22, most = w < TIMES_W ? 24 : 40;
+
+	for (size_t i = 0; i < p->reorg.n && n < most; i++) {
+		const struct move *m = &p->reorg.v[i];
+		int need = utf8_columns(host_name(&p->fleet, m->from)) + ARROW +
+		    utf8_columns(host_name(&p->fleet, m->to));
+
+		if (need > n)
+			n = need < most ? need : most;
+	}
+	return n;
+}
+
+static void
+draw_move(struct canvas *c, struct rect r, const struct replan *p, size_t i,
+    int host)
+{
+	const struct fleet *f = &p->fleet;
+	const struct move *m = &p->reorg.v[i];
+	char why[400], where[160];
+	int x = r.x + 1, vm = r.w < TIMES_W ? 12 : 16;
+	const char *from = host_name(f, m->from), *to = host_name(f, m->to);
+
+	snprintf(where, sizeof where, "%.60s%s%.60s", from, from[0] != '\0' &&
+	    to[0] != '\0' ? " -> " : to[0] != '\0' ? "on " : "", to);
+	canvas_printf(c, x, r.y, 4, STYLE_FAINT, "%3zu", i + 1);
+	canvas_text(c, x + 4, r.y, 9, m->kind == MOVE_LIVE ||
+	    m->kind == MOVE_START ? STYLE_NORMAL : STYLE_WARN,
+	    words[m->kind]);
+	canvas_text(c, x + 14, r.y, vm, STYLE_NORMAL, f->vms[m->vm].name);
+	canvas_text(c, x + 15 + vm, r.y, host, STYLE_HOST, where);
+	x += 16 + vm + host;
+	if (r.w >= TIMES_W)
+		x += draw_when(c, x, r.y, r.x + r.w - x, m);
+	reorg_gate_text(why, sizeof why, m, f);
+	if (why[0] != '\0' && x < r.x + r.w)
+		x += canvas_printf(c, x, r.y, r.x + r.w - x, STYLE_NORMAL,
+		    "then %s; ", why);
+	reorg_move_why(why, sizeof why, m, f);
+	if (x < r.x + r.w)
+		canvas_text(c, x, r.y, r.x + r.w - x, STYLE_FAINT, why);
+}
+
+static void
+draw_line(struct canvas *c, struct rect r, const struct frame *f, size_t i,
+    int host)
+{
+	const struct planning *p = &f->ui->planning;
+	struct planning_line l = planning_line(p, i);
+	const struct vm *vm = model_vm(f->model, l.vm);
+	char why[400];
+	int x = r.x + 5;
+
+	if (l.kind == PLANNING_MOVE) {
+		draw_move(c, r, &p->r, i, host);
+		return;
+	}
+	if (l.kind == PLANNING_STAY) {
+		canvas_printf(c, x, r.y, r.w - 6, STYLE_FAINT, "%s %s",
+		    vm != NULL ? vm->name : "?", l.stay->why);
+		return;
+	}
+	if (l.kind == PLANNING_LEFT)
+		reorg_left_why(why, sizeof why, l.left, &p->r.fleet);
+	else
+		snprintf(why, sizeof why, "you have left it out");
+	x += canvas_text(c, x, r.y, r.w - 6, STYLE_WARN, l.kind ==
+	    PLANNING_OUT ? "not " : "left ");
+	x += canvas_text(c, x, r.y, r.x + r.w - x, STYLE_NORMAL, vm != NULL ?
+	    vm->name : "?");
+	if (x + 2 < r.x + r.w)
+		canvas_printf(c, x, r.y, r.x + r.w - x, STYLE_FAINT, ": %s",
+		    why);
+}
+
+static void
+draw_titles(struct canvas *c, struct rect r, const struct planning *p)
+{
+	char goal[300], sum[300];
+	int used;
+
+	goal_title(goal, sizeof goal, &p->r.goal);
+	canvas_fill(c, r, STYLE_COLUMNS, ' ');
+	used = canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_COLUMNS,
+	    "Plan: %s%s", goal, !p->r.mark.set ? "" : p->r.mark.empty ?
+	    " for maintenance" : ", maintenance over");
+	if (p->wants_run)
+		snprintf(sum, sizeof sum, "asking the hosts ... Esc leaves it");
+	else if (p->state == PLANNING_READY)
+		reorg_brief(sum, sizeof sum, &p->r.reorg);
+	else
+		snprintf(sum, sizeof sum, "%s", p->state == PLANNING_WAITS ?
+		    "being worked out" : "");
+	if (used + 4 < r.w)
+		canvas_right(c, r.x + used + 3, r.y, r.w - used - 4,
+		    STYLE_COLUMNS, sum);
+}
+
+/* Lines that the selected step's reason has in any case, below so many. */
+static int
+detail_least(int h)
+{
+	return h >= 18 ? 3 : h >= 8 ? 1 : 0;
+}
+
+/* Below what has changed. */
+static struct rect
+below_changes(const struct planning *p, struct rect body)
+{
+	int n = p->changed[0] != '\0';
+
+	return (struct rect){ body.x, body.y + n, body.w, body.h - n };
+}
+
+struct rect
+plan_steps(const struct planning *p, struct rect body)
+{
+	struct rect r = below_changes(p, body);
+	int used = draw_hosts(NULL, r, p);
+
+	r.y += used;
+	r.h -= used + detail_least(body.h);
+	return r;
+}
+
+/* All that is known of it, which may be cut off in its own line. */
+static void
+detail_text(char *out, size_t size, const struct planning *p,
+    struct planning_line l)
+{
+	const struct fleet *f = &p->r.fleet;
+	const struct fleet_refusal *no;
+	char why[400], time[REORG_TIME], after[REORG_AFTER];
+
+	out[0] = '\0';
+	if (l.kind == PLANNING_LEFT) {
+		reorg_left_why(why, sizeof why, l.left, f);
+		snprintf(out, size, "%s: %s", f->vms[l.left->vm].name, why);
+	}
+	if (l.kind != PLANNING_MOVE)
+		return;
+	reorg_move_why(why, sizeof why, l.move, f);
+	reorg_after_text(after, l.move);
+	reorg_time_text(time, l.move->end_ms - l.move->begin_ms);
+	no = fleet_refusal(&f->vms[l.move->vm], l.move->to);
+	snprintf(out, size, "%s: %s%s%s; %s%s%s", f->vms[l.move->vm].name, time,
+	    after[0] != '\0' ? " " : "", after, why, no != NULL ?
+	    "; not live, since " : "", no != NULL ? no->why : "");
+}
+
+/* At the bottom of r, in as many lines as it takes and there are. */
+static void
+draw_detail(struct canvas *c, struct rect r, const struct planning *p,
+    struct planning_line l)
+{
+	char text[1200];
+	struct doc d;
+	int h;
+
+	detail_text(text, sizeof text, p, l);
+	doc_init(&d, r.w - 2, c->ascii);
+	doc_text(&d, 0, STYLE_NORMAL, text);
+	h = d.y < r.h ? d.y : r.h;
+	if (h > 1)
+		canvas_blit(c, (struct rect){ r.x + 1, r.y + r.h - h, r.w - 2,
+			h }, &d.c, 0);
+	else
+		canvas_text(c, r.x + 1, r.y + r.h - 1, r.w - 2, STYLE_NORMAL,
+		    text);
+	if (h > 1 && d.y > h) /* as any text that is too long ends */
+		canvas_text(c, r.x + r.w - 2, r.y + r.h - 1, 1, STYLE_NORMAL,
+		    "...");
+	doc_free(&d);
+}
+
+/* What the steps leave. */
+static struct rect
+below_steps(struct rect body, struct rect steps, size_t shown)
+{
+	int least = detail_least(body.h);
+	int end = body.y + body.h, h;
+
+	h = end - steps.y - (shown < (size_t)steps.h ? (int)shown : steps.h);
+	h = h > least ? h : least;
+	return (struct rect){ body.x, end - h, body.w, h };
+}
+
+static void
+draw(struct canvas *c, const struct layout *l, const struct frame *f)
+{
+	const struct planning *p = &f->ui->planning;
+	struct rect r = l->body, steps;
+	size_t n = planning_count(p), at = planning_row(p);
+	size_t top = p->top > 0 ? (size_t)p->top : 0;
+	int host;
+
+	draw_titles(c, l->titles, p);
+	if (p->state != PLANNING_READY) {
+		canvas_text(c, r.x + 2, r.y + 1, r.w - 4, p->state ==
+		    PLANNING_FAILED ? STYLE_WARN : STYLE_FAINT, p->state ==
+		    PLANNING_FAILED ? p->error : "...");
+		return;
+	}
+	if (n == p->nstays)
+		canvas_text(c, r.x + 2, r.y + 1, r.w - 4, STYLE_GOOD,
+		    p->r.mark.set ? "No VM has to be moved for it." :
+		    p->r.goal.kind == REORG_DOWN ?
+		    "No VM would have to start elsewhere." :
+		    "Nothing is to be done: it is so already.");
+	if (p->changed[0] != '\0')
+		canvas_text(c, r.x + 1, r.y, r.w - 2, STYLE_WARN, p->changed);
+	draw_hosts(c, below_changes(p, r), p);
+	steps = plan_steps(p, r);
+	host = where_width(&p->r, r.w);
+	if (n > 0 && detail_least(r.h) > 0)
+		draw_detail(c, below_steps(r, steps, n - top), p,
+		    planning_line(p, at));
+	for (int i = 0; i < steps.h && top + (size_t)i < n; i++) {
+		struct rect line = { r.x, steps.y + i, r.w, 1 };
+
+		draw_line(c, line, f, top + (size_t)i, host);
+		if (top + (size_t)i == at)
+			canvas_select(c, line);
+	}
+}
+
+const struct view view_plan = {
+	.name = "plan",
+	.ctx = CTX_PLAN,
+	.draw = draw,
+};
