@@ -1,12 +1,22 @@
 #!/bin/sh
 # Installs what building and testing xendeck needs, on Debian 12 or later.
 # Nothing is fetched when all of it is here already.
+# Optional arguments add more: "lint" for make lint, "lab" for tests/lab and
+# tests/bare.
 set -eu
 
 build="make gcc libc6-dev pkg-config libncurses-dev libconfig-dev libssh2-1-dev
 libssl-dev libjson-c-dev libsqlite3-dev libvterm-dev libcmocka-dev libxen-dev"
 tests="openssh-server openssh-client tmux procps iproute2
-groff-base"
+groff-base python3 tcsh"
+for extra; do
+	case $extra in
+	lint) tests="$tests git clang-format clang-tidy shellcheck" ;;
+	lab) tests="$tests git qemu-system-x86 mmdebstrap cpio e2fsprogs xz-utils
+	    lz4 zstd util-linux socat" ;;
+	*) echo "usage: deps.sh [lint] [lab]" >&2; exit 2 ;;
+	esac
+done
 
 missing=
 for p in $build $tests; do
