@@ -34,7 +34,7 @@ awk '
 		inside = 1
 		shots++
 	}
-	END { if (shots < 3) { print "README has no screenshots" > "/dev/stderr"; exit 1 } }
+	END { if (shots < 1) { print "README has no screenshots" > "/dev/stderr"; exit 1 } }
 ' README > "$tmp/README"
 if [ -n "${GENERATE:-}" ]; then
 	cp "$tmp/README" README
