@@ -49,7 +49,7 @@ endif
 
 PKGS_BACKENDS = libconfig libssh2 libcrypto json-c sqlite3
 PKGS_TUI      = ncursesw vterm
-PKGS_AGENT    = xenlight xencontrol xenstore xentoollog
+PKGS_AGENT    = xenlight xenstat xencontrol xenstore xentoollog
 PKGS_TESTS    = cmocka
 
 # ncurses asks for feature macros of its own; ours are above and wide enough.
@@ -200,7 +200,7 @@ TEST_SRC   = $(sort $(wildcard tests/unit/*/*/test_*.c tests/prop/test_*.c \
 TEST_PROGS = $(patsubst %.c,$(B)/%,$(TEST_SRC))
 # Those of the agent's files that need no Xen library are tested as well.
 TEST_AGENT = $(addprefix backends/agent/,ask.c deffiles.c dom0.c \
-                  out.c roster.c sysfs.c)
+                  out.c roster.c setupfacts.c sysfs.c)
 TEST_LIB   = $(B)/tests/lib.a
 FUZZ_SRC   = $(sort $(wildcard tests/fuzz/fuzz_*.c))
 FUZZ_PROGS = $(patsubst %.c,$(B)/%,$(FUZZ_SRC))
@@ -211,6 +211,9 @@ $(TEST_LIB): $(call objs,$(sort $(wildcard tests/lib/*.c)) $(TEST_AGENT))
 $(TEST_PROGS): $(B)/%: $(B)/%.o $(TEST_LIB) $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
+
+# Compares our parsers with Xen's own.
+$(B)/tests/prop/test_xlutil: PKGS_TESTS += xlutil xenlight
 
 # The same fuzz target is driven by a seeded mutator (here, in make check) or
 # by libFuzzer (make fuzz FUZZ=name).

@@ -10,6 +10,7 @@
 #include "backends/agent/dev.h"
 #include "backends/agent/dom0.h"
 #include "backends/agent/roster.h"
+#include "backends/agent/stats.h"
 #include "backends/agent/sysfs.h"
 #include "backends/agent/watch.h"
 #include "backends/agent/xl.h"
@@ -26,6 +27,9 @@ enum {
 struct collect {
 	struct xl *xl;
 	struct ctrl *ctrl;
+	bool xenstat;           /* is wanted for the metrics */
+	struct stats *stats;
+	char unmonitored[OBS_TEXT_MAX + 1];
 	struct dev *dev;
 	struct sysfs *sysfs;
 	struct roster roster;
@@ -46,7 +50,7 @@ struct collect {
 };
 
 struct collect *
-collect_open(struct err *err)
+collect_open(bool xenstat, struct err *err)
 {
 	struct collect *c = x_calloc(1, sizeof *c);
 
@@ -61,6 +65,8 @@ collect_open(struct err *err)
 		collect_close(c);
 		return NULL;
 	}
+	c->xenstat = xenstat;
+	c->stats = xenstat ? stats_open() : NULL;
 	return c;
 }
 
@@ -76,6 +82,7 @@ collect_close(struct collect *c)
 	obs_free(&c->obs);
 	sysfs_close(c->sysfs);
 	dev_close(c->dev);
+	stats_close(c->stats);
 	ctrl_close(c->ctrl);
 	xl_close(c->xl);
 	x_free(c);
@@ -106,6 +113,8 @@ read_doms(struct collect *c, unsigned news, struct mono now, struct err *err)
 	arena_reset(&c->listed.mem);
 	if (ctrl_read(c->ctrl, &c->listed, err) != 0)
 		return -1;
+	c->host.stats = c->xenstat ? stats_read(c->stats, &c->listed) :
+	    "libxenctrl";
 	obs_normalise(&c->listed);
 	roster_inventory(&c->roster, &c->listed, now);
 	read_names(c, all);
@@ -179,6 +188,7 @@ read_devices(struct collect *c, struct mono now)
 			break;
 		arena_reset(&rd->mem);
 		dev_read(c->dev, &rd->d, &rd->mem, rd->read);
+		rd->static_max_kb = dev_static_max_kb(c->dev, rd->d.domid);
 		roster_done(rd, now, wall_s);
 	}
 }
@@ -192,6 +202,9 @@ make_dom(const struct roster_dom *rd)
 {
 	struct obs_dom d = rd->d;
 
+	/* Xen's own limit falls with mem-set. */
+	if (d.maxmem_kb < rd->static_max_kb)
+		d.maxmem_kb = rd->static_max_kb;
 	if (d.domid != 0 && (rd->io.vifs > 0 || d.nnics == 0)) {
 		d.net_rx = rd->io.net_rx;
 		d.net_tx = rd->io.net_tx;
@@ -234,6 +247,7 @@ find_expected(struct collect *c, struct obs *o, struct mono now)
 	monitors_settle(&m, o->host.uptime_s);
 	o->host.rebooting = monitors_rebooting(&m, o->doms, o->ndoms, &o->mem);
 	o->host.whole = first && monitors_none(o->host.rebooting);
+	monitors_lacking(c->unmonitored, &m, o->doms, o->ndoms);
 	c->tells = o->host.rebooting != NULL;
 	c->rebooting = c->tells && !monitors_none(o->host.rebooting);
 	o->host.starting = c->starting = m.starting;
@@ -257,6 +271,7 @@ make_obs(struct collect *c, struct mono now)
 		o->doms[i] = make_dom(&c->roster.v[i]);
 	obs_normalise(o);
 	find_expected(c, o, now);
+	o->host.unmonitored = c->unmonitored[0] != '\0' ? c->unmonitored : NULL;
 	return o;
 }
 

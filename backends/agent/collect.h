@@ -11,7 +11,7 @@
 
 struct collect;
 
-struct collect *collect_open(struct err *err); /* NULL and why */
+struct collect *collect_open(bool xenstat, struct err *err); /* NULL and why */
 void collect_close(struct collect *c);
 
 /* The newest one, borrowed until the next call. news: enum watch_news of what

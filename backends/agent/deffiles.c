@@ -11,10 +11,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backends/agent/setupfacts.h"
 #include "backends/wire/wire.h"
 #include "core/base/arena.h"
-#include "core/xen/defs.h"
 #include "core/base/mem.h"
+#include "core/xen/defname.h"
+#include "core/xen/defread.h"
+#include "core/xen/defs.h"
 
 struct seen {
 	char *path;
@@ -29,6 +32,9 @@ struct deffiles {
 	struct seen *v; /* as of the last look, in order */
 	size_t n, cap;
 	struct mono due;
+	const struct obs *obs; /* NULL: no set-up is sent */
+	struct buf paths;      /* of the disks in the files */
+	char *setup;           /* as last sent */
 };
 
 struct deffiles *
@@ -38,6 +44,7 @@ deffiles_new(const char *dirs)
 
 	d->dirs = x_strdup(dirs);
 	d->due = MONO_ZERO;
+	buf_init(&d->paths, HOSTSETUP_MAX / 4);
 	return d;
 }
 
@@ -56,6 +63,8 @@ deffiles_free(struct deffiles *d)
 		return;
 	forget(d->v, d->n);
 	x_free(d->dirs);
+	x_free(d->setup);
+	buf_free(&d->paths);
 	x_free(d);
 }
 
@@ -65,6 +74,12 @@ deffiles_blank(struct deffiles *d)
 	d->blank = true;
 }
 
+void
+deffiles_with_setup(struct deffiles *d, const struct obs *o)
+{
+	d->obs = o;
+}
+
 struct mono
 deffiles_due(const struct deffiles *d)
 {
@@ -72,14 +87,6 @@ deffiles_due(const struct deffiles *d)
 }
 
 /* --- Looking -------------------------------------------------------------- */
-
-static bool
-is_candidate(const char *name)
-{
-	size_t n = strlen(name);
-
-	return name[0] != '.' && n > 4 && strcmp(name + n - 4, ".cfg") == 0;
-}
 
 static struct seen *
 add(struct deffiles *d, char *path, int error)
@@ -100,7 +107,8 @@ look_at(struct deffiles *d, const char *dir, const char *name)
 			x_free(path);
 		else
 			add(d, path, errno);
-	} else if (S_ISREG(st.st_mode)) {
+	} else if (S_ISREG(st.st_mode) &&
+	    (defname_is_cfg(name) || st.st_size <= DEFS_FILE_MAX)) {
 		add(d, path, 0)->st = st;
 	} else {
 		x_free(path);
@@ -114,12 +122,11 @@ look_in(struct deffiles *d, const char *dir)
 	struct dirent *e;
 
 	if (dp == NULL) {
-		if (errno != ENOENT)
-			add(d, x_strdup(dir), errno);
+		add(d, x_strdup(dir), errno);
 		return;
 	}
 	while (d->n < DEFS_FILES_MAX && (e = readdir(dp)) != NULL)
-		if (is_candidate(e->d_name))
+		if (defname_is_candidate(e->d_name))
 			look_at(d, dir, e->d_name);
 	closedir(dp);
 }
@@ -221,6 +228,40 @@ note(struct buf *b, const char *path, int error)
 		    strerror(error));
 }
 
+/* Returns whether it changed. */
+static bool
+read_setup(struct deffiles *d)
+{
+	struct buf paths, text;
+	bool changed;
+
+	if (d->obs == NULL)
+		return false;
+	buf_init(&paths, HOSTSETUP_MAX / 2);
+	buf_init(&text, HOSTSETUP_MAX);
+	buf_puts(&paths, d->paths.len > 0 ? d->paths.p : "");
+	for (size_t i = 0; i < d->obs->ndoms; i++)
+		hostsetup_add_paths(&paths, d->obs->doms[i].disks,
+		    d->obs->doms[i].ndisks);
+	setupfacts_put(&text, "", paths.len > 0 ? paths.p : "");
+	changed = x_replace(&d->setup, text.len > 0 ? text.p : "") != 0;
+	buf_free(&paths);
+	buf_free(&text);
+	return changed;
+}
+
+/* Notes its disks. False: it must not leave the host, as it is no guest's. */
+static bool
+take_guest(struct deffiles *d, struct arena *a, const struct def_file *f)
+{
+	struct def def;
+
+	if (!def_read(&def, a, f->text, f->len))
+		return defname_is_cfg(f->path);
+	hostsetup_add_paths(&d->paths, def.disks, def.ndisks);
+	return defname_is_guest(f->path, &def);
+}
+
 static void
 put_all(struct deffiles *d, struct buf *out)
 {
@@ -230,6 +271,7 @@ put_all(struct deffiles *d, struct buf *out)
 	struct buf why;
 
 	buf_init(&why, 16 * 1024);
+	buf_clear(&d->paths);
 	for (size_t i = 0; i < d->n; i++) {
 		const struct seen *s = &d->v[i];
 		int error = s->error;
@@ -241,10 +283,16 @@ put_all(struct deffiles *d, struct buf *out)
 			note(&why, s->path, error);
 			continue;
 		}
+		if (!take_guest(d, &a, &files[n]))
+			continue;
 		if (d->blank)
 			blank_out(&a, &files[n]);
 		bytes += files[n++].len;
 	}
+	read_setup(d);
+	if (d->setup != NULL)
+		files[n++] = (struct def_file){ HOSTSETUP_PATH, d->setup,
+			strlen(d->setup), -1 };
 	if (wire_put_defs(out, files, n, why.len != 0 ? why.p : NULL) != 0)
 		d->looked = false; /* no room: another time */
 	buf_free(&why);
@@ -256,7 +304,7 @@ bool
 deffiles_look(struct deffiles *d, struct buf *out, struct mono now)
 {
 	d->due = mono_add_ms(now, DEFFILES_EVERY_MS);
-	if (!look(d))
+	if (!look(d) && !read_setup(d))
 		return false;
 	put_all(d, out);
 	return true;

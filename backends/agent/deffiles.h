@@ -5,6 +5,7 @@
 
 #include "core/base/buf.h"
 #include "core/base/mono.h"
+#include "core/xen/obs.h"
 
 /* The files of the VMs that this host could start: *.cfg in some directories,
  * links followed, no subdirectories. Nothing in them is read here but bytes. */
@@ -24,5 +25,9 @@ struct mono deffiles_due(const struct deffiles *d);
 /* Looks whether any file has changed, come or gone since the last time, by
  * stat(2); then adds a line with all of them. Returns whether it did. */
 bool deffiles_look(struct deffiles *d, struct buf *out, struct mono now);
+
+/* From now on the host's set-up goes with the files. o has the running domains,
+ * whose disks are resolved too; it is borrowed. */
+void deffiles_with_setup(struct deffiles *d, const struct obs *o);
 
 #endif

@@ -91,6 +91,15 @@ dev_name(struct dev *d, uint32_t domid, char out[OBS_NAME_MAX + 1])
 	    domid);
 }
 
+int64_t
+dev_static_max_kb(struct dev *d, uint32_t domid)
+{
+	char v[32];
+
+	get(d, v, sizeof v, "/local/domain/%" PRIu32 "/memory/static-max", domid);
+	return number(v, OBS_MEM_MAX_KB);
+}
+
 static enum vm_type
 type_of(struct dev *d, uint32_t domid, enum vm_type otherwise)
 {
@@ -159,6 +168,9 @@ read_nic(struct dev *d, struct arena *a, uint32_t domid, const char *id,
 	if (get(d, v, sizeof v, "/libxl/%" PRIu32 "/device/vif/%s/bridge",
 	    domid, id) == 0)
 		nic->bridge = arena_strdup(a, v);
+	if (get(d, v, sizeof v, "/libxl/%" PRIu32 "/device/vif/%s/script",
+	    domid, id) == 0)
+		nic->script = arena_strdup(a, v);
 	nic->ip = address_of(d, a, domid, id, talks);
 }
 
@@ -172,6 +184,10 @@ read_disk(struct dev *d, struct arena *a, uint32_t domid, const char *id,
 	if (get(d, v, sizeof v, "/libxl/%" PRIu32 "/device/vbd/%s/dev", domid,
 	    id) == 0)
 		disk->vdev = arena_strdup(a, v);
+	/* libxl fills in its default, "block". */
+	if (get(d, v, sizeof v, "/libxl/%" PRIu32 "/device/vbd/%s/script", domid,
+	    id) == 0 && strcmp(v, "/etc/xen/scripts/block") != 0)
+		disk->script = arena_strdup(a, v);
 	disk->readonly = get(d, v, sizeof v, "/libxl/%" PRIu32
 	    "/device/vbd/%s/mode", domid, id) == 0 && v[0] == 'r';
 	get(d, type, sizeof type, "/libxl/%" PRIu32 "/device/vbd/%s/type",
@@ -242,6 +258,9 @@ dev_read(struct dev *d, struct obs_dom *o, struct arena *a, bool again)
 		o->type = type_of(d, o->domid, o->type);
 	get(d, v, sizeof v, "/local/domain/%" PRIu32 "/target", o->domid);
 	o->stubdom_of = (int32_t)number(v, INT32_MAX);
+	if (o->domid != 0 && get(d, v, sizeof v, "/tool/xenstored/domid") == 0 &&
+	    number(v, INT32_MAX) == o->domid)
+		o->stubdom_of = 0;
 	uuid_format(uuid, &o->uuid);
 	get(d, v, sizeof v, "/vm/%s/start_time", uuid);
 	o->start_s = number(v, INT64_MAX);

@@ -23,4 +23,7 @@ int dev_name(struct dev *d, uint32_t domid, char out[OBS_NAME_MAX + 1]);
  * left alone. again: o was filled before; what never changes is not read. */
 void dev_read(struct dev *d, struct obs_dom *o, struct arena *a, bool again);
 
+/* The most memory that mem-set can give it; OBS_UNKNOWN. */
+int64_t dev_static_max_kb(struct dev *d, uint32_t domid);
+
 #endif

@@ -17,6 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/agent/setupfacts.h"
 #include "core/base/utf8.h"
 
 /* The file's first bytes without white space at the end; -1: not readable. */
@@ -141,10 +142,12 @@ add_saved(const char *root, struct monitors *m)
 	struct stat st;
 	char path[512];
 	struct dirent *e;
+	char folder[PATH_MAX];
 	DIR *d;
 
-	snprintf(path, sizeof path, "%s" MONITORS_SAVED, root);
-	d = opendir(path);
+	setupfacts_folder(folder, root, "XENDOMAINS_SAVE", MONITORS_SAVED);
+	snprintf(path, sizeof path, "%s%.400s", root, folder);
+	d = folder[0] != '\0' ? opendir(path) : NULL;
 	if (d == NULL)
 		return;
 	while ((e = readdir(d)) != NULL) {

@@ -49,14 +49,15 @@ enum {
 
 static const char help[] =
     "usage: xendeck-agent [--once] [--interval MS] [--definitions DIR]...\n"
-    "                     [--no-passwords]\n"
+    "                     [--no-passwords] [--stats xenstat|xenctrl]\n"
     "Writes what happens on this Xen host to standard output, as JSON Lines.\n"
     "  --once         one observation, then end\n"
     "  --interval MS  how often figures are written (default 1000, at least\n"
     "                 200); domains that come or go are told at once\n"
-    "  --definitions DIR  where the VMs' files are, *.cfg; may be given again\n"
+    "  --definitions DIR  where the VMs' files are; may be given again\n"
     "                 (default /etc/xen)\n"
     "  --no-passwords blank out VNC's and SPICE's in them\n"
+    "  --stats SOURCE of CPU and memory metrics (default xenstat)\n"
     "  --version      of the agent, and of the Xen it was built for\n"
     "Exit status: 0 nobody listens any more, 1 Xen fails, 2 usage, 3 not root\n"
     "or not dom0, 4 built for another Xen.\n";
@@ -70,6 +71,7 @@ struct agent {
 	struct watch *watch;
 	struct buf dirs;         /* of definitions, blanks between them */
 	bool no_passwords;
+	bool xenctrl;            /* instead of libxenstat */
 	struct deffiles *defs;
 	bool stdin_counts;       /* its end is ours */
 	struct ask ask;
@@ -215,7 +217,7 @@ open_sources(struct agent *a, struct err *err)
 	/* First: what happens from here on will be noticed. */
 	if (!a->once && (a->watch = watch_open(err)) == NULL)
 		return -1;
-	a->collect = collect_open(err);
+	a->collect = collect_open(!a->xenctrl, err);
 	return a->collect != NULL ? 0 : -1;
 }
 
@@ -235,6 +237,7 @@ add_frame(struct agent *a, struct err *err)
 	if (o == NULL)
 		return -1;
 	a->news = 0;
+	deffiles_with_setup(a->defs, o);
 	if (a->watch != NULL)
 		watch_names(a->watch, o);
 	if (wire_put_obs(&a->out.buf, a->encoder, o) == 0)
@@ -471,6 +474,7 @@ main(int argc, char **argv)
 		{ "interval", required_argument, NULL, 'i' },
 		{ "definitions", required_argument, NULL, 'd' },
 		{ "no-passwords", no_argument, NULL, 'p' },
+		{ "stats", required_argument, NULL, 's' },
 		{ "version", no_argument, NULL, 'v' },
 		{ "help", no_argument, NULL, 'h' },
 		{ NULL, 0, NULL, 0 },
@@ -495,6 +499,12 @@ main(int argc, char **argv)
 		case 'p':
 			a.no_passwords = true;
 			break;
+		case 's':
+			a.xenctrl = strcmp(optarg, "xenctrl") == 0;
+			if (a.xenctrl || strcmp(optarg, "xenstat") == 0)
+				break;
+			fputs(help, stderr);
+			return STATUS_USAGE;
 		case 'v':
 			printf("xendeck-agent %s, built for Xen %s\n",
 			    XENDECK_VERSION, xl_built_for());

@@ -48,6 +48,7 @@ take_listed(struct roster_dom *rd, const struct obs_dom *o)
 	rd->d.mem_kb = o->mem_kb;
 	rd->d.maxmem_kb = o->maxmem_kb;
 	rd->d.cpu_ns = o->cpu_ns;
+	rd->d.vcpu_s = o->vcpu_s; /* valid until the next inventory */
 }
 
 void

@@ -13,6 +13,7 @@
 /* The domains as last known. */
 
 struct roster_dom {
+	int64_t static_max_kb;
 	struct obs_dom d;    /* name in `name`, device strings in mem */
 	char *name;
 	struct arena mem;

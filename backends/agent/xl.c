@@ -231,6 +231,7 @@ xl_host(struct xl *x, struct obs_host *h, struct arena *a, struct err *err)
 	    v->xen_version_minor,
 	    v->xen_version_extra != NULL ? v->xen_version_extra : "");
 	h->xen_version = arena_strdup(a, text);
+	h->xen_commandline = arena_strdup(a, v->commandline);
 	sched = libxl_get_scheduler(x->ctx);
 	if (sched >= 0)
 		h->scheduler = arena_strdup(a, libxl_scheduler_to_string(

@@ -29,6 +29,7 @@ struct scan {
 	const char *p;
 	size_t n, i;
 	int line;
+	int sign_line; /* of the last "=" */
 };
 
 static int
@@ -291,6 +292,29 @@ after_value_sign(const struct scan *s)
 	return s->l->last == '=' || s->l->last == ':';
 }
 
+/* Reports a "=" that the next setting, or a ";", follows at once. */
+static bool
+lacks_value(struct scan *s)
+{
+	const char *text = s->l->t->text.p;
+	size_t k = 0, end = s->l->last_at, from;
+
+	while (is_name(peek(s, k)))
+		k++;
+	while (k > 0 && (peek(s, k) == ' ' || peek(s, k) == '\t'))
+		k++;
+	if (peek(s, k) != (k > 0 ? '=' : ';'))
+		return false;
+	while (end > 0 && text[end - 1] == ' ')
+		end--;
+	for (from = end; from > 0 && is_name(text[from - 1]) && end - from < 64;)
+		from--;
+	conf_errors_add(s->l->errs, s->file, s->sign_line, "\"%.*s\" has no value",
+	    (int)(end - from), text + from);
+	bad_value(s);
+	return true;
+}
+
 /* A name, a boolean, or a text that lacks its quotes. */
 static void
 scan_word(struct scan *s)
@@ -318,6 +342,12 @@ scan_word(struct scan *s)
 	    strchr("./:@", peek(s, 0)) != NULL && peek(s, 0) != '\0'))
 		s->i++;
 	quote(s, from, word, sizeof word);
+	if (strcasecmp(word, "yes") == 0 || strcasecmp(word, "no") == 0) {
+		const char *truth = (word[0] | 0x20) == 'y' ? "true" : "false";
+
+		put(s, truth, strlen(truth));
+		return;
+	}
 	conf_errors_add(s->l->errs, s->file, s->line, "%s: a text needs "
 	    "quotes, and a boolean is true or false", word);
 	bad_value(s);
@@ -440,6 +470,8 @@ scan_token(struct scan *s)
 {
 	int c = peek(s, 0);
 
+	if (after_value_sign(s) && lacks_value(s))
+		return;
 	if (c == '\n') {
 		s->i++;
 		end_line(s);
@@ -462,6 +494,7 @@ scan_token(struct scan *s)
 	} else if (is_name_start(c)) {
 		scan_word(s);
 	} else if (c == '=' || c == ':' || c == ';' || c == ',') {
+		s->sign_line = s->line;
 		put(s, s->p + s->i++, 1);
 	} else {
 		scan_other(s);
@@ -496,4 +529,3 @@ confscan_finish(struct confscan *l)
 			l->fatal = true;
 	}
 }
-

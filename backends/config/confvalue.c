@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "core/base/buf.h"
 #include "core/base/mem.h"
@@ -34,8 +35,25 @@ wrong_type(const struct confvalue *v, const struct conf_setting *s,
 		[CONF_LIST] = "a list of words in quotes: [ \"a\", \"b\" ]",
 	};
 
-	conf_errors_add(errs, v->at.file, v->at.line, "\"%s\" must be %s",
-	    s->name, wants[s->type]);
+	conf_errors_add(errs, v->at.file, v->at.line, "\"%s\" must be %s%s",
+	    s->name, wants[s->type], (s->type == CONF_MS || s->type == CONF_KB) &&
+	    v->text != NULL && strchr(v->text, ',') != NULL ?
+	    "; a comma is ambiguous, write 1.5 or 1500" : "");
+}
+
+/* 1, 0, or -1 for what is neither. */
+static int
+truth_of(const struct confvalue *v)
+{
+	static const char *const words[] = { "no", "yes", "false", "true", "off",
+		"on" };
+
+	if (v->kind == CONFVALUE_BOOL)
+		return v->number != 0;
+	for (size_t i = 0; v->text != NULL && i < sizeof words / sizeof *words; i++)
+		if (strcasecmp(v->text, words[i]) == 0)
+			return (int)(i % 2);
+	return -1;
 }
 
 static void
@@ -101,7 +119,8 @@ set_word(const struct confvalue *v, const struct conf_setting *s, void *at,
 	suggest_start(&guess, text);
 	buf_init(&all, 512);
 	for (w = s->words; w->word != NULL; w++) {
-		if (strcmp(w->word, text) == 0) {
+		if (strcasecmp(w->word, text) == 0 || (truth_of(v) >= 0 &&
+		    strcmp(w->word, truth_of(v) ? "yes" : "no") == 0)) {
 			conf_set(s, at, w->value);
 			break;
 		}
@@ -208,10 +227,10 @@ confvalue_set(const struct confvalue *v, const struct conf_setting *s,
 	}
 	switch (s->type) {
 	case CONF_BOOL:
-		if (v->kind != CONFVALUE_BOOL)
+		if (truth_of(v) < 0)
 			wrong_type(v, s, errs);
 		else
-			conf_set(s, at, v->number);
+			conf_set(s, at, truth_of(v));
 		break;
 	case CONF_INT:
 	case CONF_MS:

@@ -322,7 +322,7 @@ on_closed(void *arg, int status, const char *why)
 
 /* --- The observer --------------------------------------------------------- */
 
-enum { DIRS_MAX = 16, ARGS = 6 + 2 * DIRS_MAX };
+enum { DIRS_MAX = 16, ARGS = 8 + 2 * DIRS_MAX };
 
 static struct observer *
 agent_open(struct transport *t, const struct conf_host *host, int refresh_ms,
@@ -357,6 +357,10 @@ agent_open(struct transport *t, const struct conf_host *host, int refresh_ms,
 	argv[n++] = host->agent;
 	argv[n++] = "--interval";
 	argv[n++] = interval;
+	if (host->stats == STATS_XENCTRL) {
+		argv[n++] = "--stats";
+		argv[n++] = "xenctrl";
+	}
 	dirs = x_strdup(host->definitions);
 	for (char *rest = dirs, *dir; rest != NULL && n < ARGS - 2 &&
 	    (dir = strtok_r(rest, " ", &rest)) != NULL;) {

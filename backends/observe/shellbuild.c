@@ -37,7 +37,9 @@ add_top(const struct shellobs *o, struct obs_dom *d)
 	/* The same amount, not cut to MiB. */
 	if (r->mem_kb >= 0 && r->mem_kb / 1024 == d->mem_kb / 1024)
 		d->mem_kb = r->mem_kb;
-	d->maxmem_kb = r->maxmem_kb;
+	/* xentop's limit falls with mem-set; the configured one stays. */
+	if (d->maxmem_kb < r->maxmem_kb)
+		d->maxmem_kb = r->maxmem_kb;
 	d->vcpus_max = r->vcpus;
 	if (!o->stats.sysfs && d->domid != 0) {
 		d->net_rx = r->net_rx;
@@ -125,12 +127,16 @@ shellbuild_emit(struct shellobs *o, const char *p, size_t n)
 		    obs.ndoms, &obs.mem);
 		obs.host.whole = !o->emitted &&
 		    monitors_none(obs.host.rebooting);
+		monitors_lacking(o->unmonitored, &o->monitors, obs.doms,
+		    obs.ndoms);
 		o->tells = obs.host.rebooting != NULL;
 		o->missing = o->tells && !monitors_none(obs.host.rebooting);
 	} else if (o->tells && !o->missing) {
 		obs.host.rebooting = "";
 	}
 	obs.host.starting = o->monitors.starting;
+	obs.host.unmonitored = o->unmonitored[0] != '\0' ? o->unmonitored : NULL;
+	obs.host.stats = top_works(o) ? "xentop" : "xl list";
 	o->emitted = true;
 	o->cb.obs(o->arg, &obs, o->list.at);
 	obs_free(&obs);

@@ -6,11 +6,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/os/scan.h"
 #include "backends/observe/shellobs.h"
+#include "backends/os/scan.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
+#include "core/xen/defread.h"
 
 enum {
 	DEFS_MS = 10000,       /* two small processes over there */
@@ -101,6 +102,8 @@ take_heads(struct arena *a, const char **p, size_t *n, struct def_file *files,
 			return true;
 		if (starts(line, len, "denied "))
 			note(why, line + 7, len - 7, "Permission denied");
+		else if (starts(line, len, "missing "))
+			note(why, line + 8, len - 8, "No such file or directory");
 		else if (starts(line, len, "large "))
 			note(why, line + 6, len - 6,
 			    "too large for a definition");
@@ -126,22 +129,51 @@ take_texts(const char *p, size_t n, struct def_file *files, size_t nfiles)
 	return n == 0;
 }
 
+static char *
+disk_paths(const struct def_file *files, size_t n)
+{
+	struct arena a = { NULL };
+	struct buf paths;
+	struct def d;
+
+	buf_init(&paths, HOSTSETUP_MAX / 4);
+	for (size_t i = 0; i < n; i++) {
+		if (def_read(&d, &a, files[i].text, files[i].len))
+			hostsetup_add_paths(&paths, d.disks, d.ndisks);
+		arena_reset(&a);
+	}
+	arena_free(&a);
+	return paths.p;
+}
+
 static bool
 take(struct shellobs *o, const char *p, size_t n)
 {
-	struct def_file *files = x_calloc(DEFS_FILES_MAX, sizeof *files);
+	struct def_file *files = x_calloc(DEFS_FILES_MAX + 1, sizeof *files);
+	struct shell_defs *d = &o->defs;
 	struct arena a = { NULL };
 	size_t nfiles = 0;
 	struct buf why;
 	bool good;
 
+	p = memcpy(arena_alloc(&a, n + 1), p, n);
 	buf_init(&why, 64 * 1024);
 	good = take_heads(&a, &p, &n, files, &nfiles, &why) &&
 	    take_texts(p, n, files, nfiles);
-	if (good && o->cb.defs != NULL)
-		o->cb.defs(o->arg, files, nfiles, why.len != 0 ? why.p : NULL);
+	if (good) {
+		arena_free(&d->mem);
+		d->mem = a;
+		d->files = arena_array(&d->mem, nfiles + 1, sizeof *files);
+		memcpy(d->files, files, nfiles * sizeof *files);
+		d->nfiles = nfiles;
+		d->note = arena_strdup(&d->mem, why.len != 0 ? why.p : NULL);
+		x_free(d->paths);
+		d->paths = disk_paths(files, nfiles);
+		d->changed = true;
+	} else {
+		arena_free(&a);
+	}
 	buf_free(&why);
-	arena_free(&a);
 	x_free(files);
 	return good;
 }
@@ -169,6 +201,7 @@ shelldefs_answer(struct shellobs *o, const struct shell_answer *a)
 		return;
 	}
 	shellobs_trouble(o, TROUBLE_DEFS, NULL);
+	o->defs.wants_setup = true;
 	if (len - 4 == strlen(o->defs.sum) &&
 	    memcmp(line + 4, o->defs.sum, len - 4) == 0)
 		return;
@@ -177,4 +210,61 @@ shelldefs_answer(struct shellobs *o, const struct shell_answer *a)
 		return; /* asked again from the beginning */
 	memcpy(o->defs.sum, line + 4, len - 4);
 	o->defs.sum[len - 4] = '\0';
+}
+
+char *
+shelldefs_setup_command(struct shellobs *o)
+{
+	struct arena a = { NULL };
+	struct buf paths, line;
+	char *rest, *path;
+
+	buf_init(&paths, HOSTSETUP_MAX / 2);
+	buf_init(&line, 4 * HOSTSETUP_MAX);
+	buf_puts(&paths, o->defs.paths != NULL ? o->defs.paths : "");
+	for (size_t i = 0; i < o->list.n; i++) {
+		struct obs_dom d = o->list.doms[i];
+
+		facts_fill(o->facts, &d, &a);
+		hostsetup_add_paths(&paths, d.disks, d.ndisks);
+	}
+	buf_puts(&line, "setup");
+	rest = paths.p;
+	while (paths.len > 0 && (path = strtok_r(rest, "\n", &rest)) != NULL) {
+		buf_puts(&line, " ");
+		quote_argv(&line, (const char *const[]){ path, NULL });
+	}
+	buf_free(&paths);
+	arena_free(&a);
+	return line.p;
+}
+
+/* After a failure the last set-up stays in force. */
+void
+shelldefs_setup_answer(struct shellobs *o, const struct shell_answer *a)
+{
+	struct shell_defs *d = &o->defs;
+	size_t n = d->nfiles;
+
+	if (a->status == 0 && !a->cut && starts(a->out, a->n, "setup\n")) {
+		char *text = x_strndup(a->out + 6, a->n - 6);
+
+		d->changed |= x_replace(&d->setup, text) != 0;
+		x_free(text);
+	}
+	if (!d->changed || d->files == NULL || o->cb.defs == NULL)
+		return;
+	d->changed = false;
+	if (d->setup != NULL)
+		d->files[n++] = (struct def_file){ HOSTSETUP_PATH, d->setup,
+			strlen(d->setup), -1 };
+	o->cb.defs(o->arg, d->files, n, d->note);
+}
+
+void
+shelldefs_free(struct shellobs *o)
+{
+	arena_free(&o->defs.mem);
+	x_free(o->defs.paths);
+	x_free(o->defs.setup);
 }

@@ -73,6 +73,14 @@ struct shell_slow {
 struct shell_defs {
 	char sum[64];    /* what cksum said of the last ones; "": none yet */
 	struct mono due;
+	/* The files wait here for the host's set-up, which is asked next. */
+	struct arena mem;
+	struct def_file *files; /* with room for one more */
+	size_t nfiles;
+	const char *note;
+	char *paths;            /* of their disks; or NULL */
+	char *setup;            /* as last reported; or NULL */
+	bool wants_setup, changed;
 };
 
 struct shellobs {
@@ -121,6 +129,7 @@ struct shellobs {
 	bool monitored;      /* they are of after the list */
 	bool missing;        /* a domain went, and may be made again */
 	bool tells;          /* which, if any, was known by the last ones */
+	char unmonitored[OBS_TEXT_MAX + 1];
 	bool emitted;
 	uint64_t seq;
 	char *trouble[TROUBLES];
@@ -159,6 +168,9 @@ void shellslow_free(struct shellobs *o);
 /* shelldefs.c: the command that asks for them, to be freed, and its answer. */
 char *shelldefs_command(struct shellobs *o);
 bool shelldefs_due(const struct shellobs *o);
+char *shelldefs_setup_command(struct shellobs *o);
+void shelldefs_setup_answer(struct shellobs *o, const struct shell_answer *a);
+void shelldefs_free(struct shellobs *o);
 void shelldefs_answer(struct shellobs *o, const struct shell_answer *a);
 
 /* shellbuild.c: makes the observation of list, stats (its counters are the
@@ -170,7 +182,7 @@ void shellbuild_emit(struct shellobs *o, const char *p, size_t n);
 enum {
 	ASK_HELLO, ASK_LIST, ASK_MONITORS, ASK_STATS,
 	ASK_SLOW, ASK_INFO = ASK_SLOW, ASK_ALL, ASK_CONFIG, ASK_STORE,
-	ASK_DEFS, ASK_LAZY, ASK_TOPOLOGY = ASK_LAZY, ASK_XL_DMESG,
+	ASK_DEFS, ASK_SETUP, ASK_LAZY, ASK_TOPOLOGY = ASK_LAZY, ASK_XL_DMESG,
 };
 
 enum {

@@ -113,9 +113,11 @@ static const char functions[] =
 	"		xendomains) echo xendomains ;;\n"
 	"		esac\n"
 	"	done 2>/dev/null\n"
-	"	[ -z \"$(find " MONITORS_SAVED " -type f -mmin -" MONITORS_SAVING_MIN
+	"	boot_folders\n"
+	"	saved=${saved:-/nonexistent}\n"
+	"	[ -z \"$(find \"$saved\" -type f -mmin -" MONITORS_SAVING_MIN
 	" 2>/dev/null)\" ] || echo saving\n"
-	"	for p in " MONITORS_SAVED "/*; do\n"
+	"	for p in \"$saved\"/*; do\n"
 	"		[ ! -f \"$p\" ] || printf 'saved %s\\n' \"${p##*/}\"\n"
 	"	done\n"
 	"	[ -O /proc/1 ] && [ ! -e /run/libvirt ] || return 0\n"
@@ -164,12 +166,14 @@ static const char functions[] =
 	"		d=$1\n"
 	"		n=$((n - 1))\n"
 	"		shift\n"
-	"		[ -e \"$d\" ] || continue\n"
+	"		[ -e \"$d\" ] || { m=$m\"missing $d$N\"; continue; }\n"
 	"		[ -r \"$d\" ] && [ -x \"$d\" ] || {\n"
 	"			m=$m\"denied $d$N\"\n"
 	"			continue\n"
 	"		}\n"
-	"		for f in \"$d\"/*.cfg; do\n"
+	"		find_others \"$d\"\n"
+	"		for f in \"$d\"/*; do\n"
+	"			is_definition \"$f\" || continue\n"
 	"			case $f in *\"$N\"*) continue ;; esac\n"
 	"			[ -f \"$f\" ] || continue\n"
 	"			if [ -r \"$f\" ]; then\n"
@@ -215,13 +219,20 @@ static const char functions[] =
 	"	s=$?\n"
 	"	case $s in 12[4-7]|137) return $s ;; esac\n"
 	"	x xenstore-read -p \"/local/domain/$1/target\"\n"
+	/* The xenstore domain has no UUID. */
+	"	case $2 in *[1-9a-f]*) ;; *)\n"
+	"		[ \"$(x xenstore-read /tool/xenstored/domid)\" != \"$1\" ] ||\n"
+	"		    echo \"/local/domain/$1/target: 0\"\n"
+	"	esac\n"
 	"	attrs \"$1\"\n"
 	"	return 0\n"
 	"}\n";
 
+extern const char hostsetup_sh[];
+
 int
 script_prelude(struct buf *out, const char *token, int limit_s)
 {
-	return buf_printf(out, ENVIRONMENT "K=%s\nL=%d\n%s", token, limit_s,
-	    functions);
+	return buf_printf(out, ENVIRONMENT "K=%s\nL=%d\n%s%s", token, limit_s,
+	    hostsetup_sh, functions);
 }

@@ -243,6 +243,12 @@ ask_next(struct shellobs *o)
 	} else if (mono_reached(o->slow.all_due, o->now)) {
 		o->slow.all_due = mono_add_ms(o->now, ALL_MS);
 		ask(o, ASK_ALL, "x xl list -l");
+	} else if (o->defs.wants_setup) {
+		char *command = shelldefs_setup_command(o);
+
+		o->defs.wants_setup = false;
+		ask(o, ASK_SETUP, command);
+		x_free(command);
 	} else if (shelldefs_due(o)) {
 		char *command = shelldefs_command(o);
 
@@ -284,6 +290,7 @@ command_of(int id)
 	case ASK_TOPOLOGY:
 		return "xl info -n";
 	case ASK_DEFS:
+	case ASK_SETUP:
 		return "cat /etc/xen/*.cfg";
 	case ASK_XL_DMESG:
 		return "xl dmesg";
@@ -316,6 +323,8 @@ shellslow_answer(struct shellobs *o, const struct shell_answer *a)
 		take_topology(o, a);
 	else if (a->id == ASK_DEFS)
 		shelldefs_answer(o, a);
+	else if (a->id == ASK_SETUP)
+		shelldefs_setup_answer(o, a);
 	else if (a->id == ASK_XL_DMESG)
 		take_dmesg(o, a);
 	else
@@ -415,7 +424,8 @@ shellslow_settled(const struct shellobs *o)
 	struct facts_want w = facts_next(o->facts, o->now);
 
 	return o->info.asked.ns != 0 && o->slow.all_done &&
-	    o->defs.due.ns != 0 && (!o->slow.busy || o->slow.asking >= ASK_LAZY) &&
+	    o->defs.due.ns != 0 && !o->defs.wants_setup &&
+	    (!o->slow.busy || o->slow.asking >= ASK_LAZY) &&
 	    (w.kind == FACTS_NOTHING || !mono_reached(o->slow.retry, o->now));
 }
 
@@ -434,7 +444,7 @@ shellslow_deadline(const struct shellobs *o, struct mono *deadline)
 		return;
 	facts_deadline(o->facts, &want);
 	mono_lower(&want, o->slow.all_due);
-	mono_lower(&want, o->defs.due);
+	mono_lower(&want, o->defs.wants_setup ? o->now : o->defs.due);
 	mono_lower(&want, o->info.again);
 	mono_lower(&want, o->slow.dmesg ? o->now : o->topology.due);
 	if (want.ns < o->slow.retry.ns)
@@ -447,5 +457,6 @@ shellslow_free(struct shellobs *o)
 {
 	close_slow(o);
 	arena_free(&o->info.mem);
+	shelldefs_free(o);
 	arena_free(&o->topology.mem);
 }

@@ -95,6 +95,7 @@ read_nics(struct arena *a, struct json_object *config, struct obs_dom *d)
 		d->nics[i].mac = text(a, o, "mac", OBS_TEXT_MAX);
 		d->nics[i].bridge = text(a, o, "bridge", OBS_TEXT_MAX);
 		d->nics[i].ip = address(a, o, "ip");
+		d->nics[i].script = text(a, o, "script", OBS_TEXT_MAX);
 	}
 }
 
@@ -110,6 +111,7 @@ read_disks(struct arena *a, struct json_object *config, struct obs_dom *d)
 
 		d->disks[i].vdev = text(a, o, "vdev", OBS_TEXT_MAX);
 		d->disks[i].target = text(a, o, "pdev_path", OBS_TEXT_MAX);
+		d->disks[i].script = text(a, o, "script", OBS_TEXT_MAX);
 		d->disks[i].readonly = number(o, "readwrite", INT_MAX) <= 0;
 	}
 }

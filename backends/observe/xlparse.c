@@ -197,6 +197,8 @@ static const struct info_key {
 	    offsetof(struct obs_host, xen_version), false },
 	{ "xen_scheduler", INFO_TEXT,
 	    offsetof(struct obs_host, scheduler), false },
+	{ "xen_commandline", INFO_TEXT,
+	    offsetof(struct obs_host, xen_commandline), false },
 };
 enum { INFO_KEYS = sizeof info_keys / sizeof info_keys[0] };
 

@@ -1,6 +1,7 @@
 /* See monitors.h. Whatever is not understood counts as a VM that may be missing. */
 #include "backends/os/monitors.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/utf8.h"
@@ -208,4 +209,21 @@ monitors_due(const struct monitors *m, int64_t uptime_s, struct mono now)
 		mono_lower(&next, mono_add_ms(now,
 		    (OBS_BOOT_S - 1 - uptime_s) * 1000));
 	return m->starting || uptime_s < LATE_S ? next : MONO_NEVER;
+}
+
+void
+monitors_lacking(char out[OBS_TEXT_MAX + 1], const struct monitors *m,
+    const struct obs_dom *doms, size_t ndoms)
+{
+	struct buf list;
+	bool certain;
+
+	buf_init(&list, OBS_TEXT_MAX);
+	/* A monitor without a domain may be that of a renamed guest. */
+	certain = m->all && !m->other && add_missing(&list, m, doms, ndoms) == 0;
+	for (size_t i = 0; certain && i < ndoms; i++)
+		if (doms[i].cpu_ns > 0 && count_strangers(m, &doms[i], 1) == 1)
+			buf_printf(&list, "%s/", doms[i].name);
+	snprintf(out, OBS_TEXT_MAX + 1, "%s", certain && list.len > 0 ? list.p : "");
+	buf_free(&list);
 }

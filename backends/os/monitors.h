@@ -50,4 +50,8 @@ bool monitors_none(const char *rebooting);
 struct mono monitors_due(const struct monitors *m, int64_t uptime_s,
     struct mono now);
 
+/* As obs_host.unmonitored; "" where that is not certain. */
+void monitors_lacking(char out[OBS_TEXT_MAX + 1], const struct monitors *m,
+    const struct obs_dom *doms, size_t ndoms);
+
 #endif

@@ -69,6 +69,25 @@ put_devices(const struct simworld *w, const struct simdom *d,
 	}
 }
 
+/* The receiver's memory grows during the first round, 85 % of the copying. */
+static int64_t
+uncopied_kb(const struct simworld *w, const struct simhost *h,
+    const struct simdom *d)
+{
+	for (size_t i = 0; i < w->nops; i++) {
+		const struct simop *o = &w->ops[i];
+		int64_t pm;
+
+		if (o->busy != SIM_COPYING || &w->hosts[o->to] != h ||
+		    o->to_domid != d->domid || o->ends <= o->began)
+			continue;
+		pm = (w->now - o->began) * (o->end == SIMMIG_EMPTY ? o->end_pm :
+		    1000) / (o->ends - o->began);
+		return pm < 850 ? d->mem_kb * (850 - pm) / 850 : 0;
+	}
+	return 0;
+}
+
 static void
 put_dom(const struct simworld *w, const struct simdom *d, struct obs_dom *o,
     struct arena *a, int64_t wall_ms)
@@ -162,6 +181,11 @@ simworld_observe(const struct simworld *w, uint32_t host, int64_t wall_ms,
 	o->host.whole = o->host.rebooting[0] == '\0';
 	o->ndoms = h->ndoms < OBS_DOMS_MAX ? h->ndoms : OBS_DOMS_MAX;
 	o->doms = arena_array(a, o->ndoms, sizeof *o->doms);
-	for (size_t i = 0; i < o->ndoms; i++)
+	for (size_t i = 0; i < o->ndoms; i++) {
+		int64_t kb = uncopied_kb(w, h, &h->doms[i]);
+
 		put_dom(w, &h->doms[i], &o->doms[i], a, wall_ms);
+		o->doms[i].mem_kb -= kb;
+		o->host.free_kb += kb;
+	}
 }

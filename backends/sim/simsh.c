@@ -186,6 +186,12 @@ simsh_begin(struct simworld *w, struct simproc *p)
 		send_by_console(p);
 		return true;
 	}
+	if (strcmp(p->args[3], "xendeck-sched") == 0) {
+		p->args += 2;
+		x_replace(&p->args[0], "xl");
+		x_replace(&p->args[1], "sched-credit2");
+		return true;
+	}
 	if (has(p, "exec \"$@\""))
 		return become(w, p);
 	if (has(p, "\"$@\" xl -N create -q \"$f\"")) {

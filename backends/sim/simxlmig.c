@@ -234,31 +234,6 @@ connect_to(struct simworld *w, struct simproc *p)
 	simproc_wait(w, p, MIG_COPY, PROGRESS_MS);
 }
 
-/* One round copies it all, a second one what changed meanwhile. */
-static void
-progress(struct simworld *w, struct simproc *p)
-{
-	const struct simop *o = &w->ops[p->op];
-	const struct simdom *d = simxl_dom(w, p);
-	int64_t all = d != NULL ? d->mem_kb / PAGE_KB : 0;
-	int64_t pm = o->ends > o->began ?
-	    (w->now - o->began) * 1000 / (o->ends - o->began) : 1000;
-	int round = 0;
-
-	if (o->end == SIMMIG_EMPTY)
-		pm = pm * o->end_pm / 1000;
-	if (pm > 850) {
-		round = 1;
-		pm = (pm - 850) * 1000 / 150;
-		all /= 8;
-	} else {
-		pm = pm * 1000 / 850;
-	}
-	simproc_print(p, "xc: progress: Frames iteration %d: %lld/%lld  "
-	    "%3lld%%\n", round, (long long)(all * pm / 1000), (long long)all,
-	    (long long)(pm / 10));
-}
-
 static void
 ended(struct simproc *p, enum simmig how)
 {
@@ -300,7 +275,6 @@ watch(struct simworld *w, struct simproc *p)
 	if (p->peer != SIM_NONE && !is_carried(p))
 		simmig_abort(w, p->op);
 	if (o->busy == SIM_COPYING) {
-		progress(w, p);
 		simproc_wait(w, p, MIG_COPY, o->ends - w->now < PROGRESS_MS &&
 		    o->ends > w->now ? o->ends - w->now : PROGRESS_MS);
 		return;

@@ -217,7 +217,7 @@ openssh_exec(struct transport *t, const char *const argv[],
 	struct buf line;
 
 	buf_init(&line, QUOTE_MAX);
-	if (quote_argv(&line, argv) != 0)
+	if (quote_for_login(&line, argv) != 0)
 		c = proc_refuse(&o->procs,
 		    "the command is longer than 32 KiB", cb, arg);
 	else

@@ -174,7 +174,8 @@ handshake_failed(struct ssh *s, int rc)
 	else
 		err_set(&err, ERR_UNREACHABLE,
 		    "%s (port %d) hung up in SSH's handshake: %s; is that "
-		    "sshd, and does its MaxStartups allow us?",
+		    "sshd, and do its MaxStartups and PerSourcePenalties "
+		    "(after failed logins) allow us?",
 		    s->name, s->r->port, sshlink_why(&s->link));
 	return go_down(s, FAULT_UNREACHABLE, &err);
 }

@@ -81,7 +81,7 @@ sshchan_exec(struct transport *t, const char *const argv[],
 {
 	struct sshchan *c = add_channel(t, cb, arg);
 
-	c->refused = quote_argv(&c->command, argv) != 0;
+	c->refused = quote_for_login(&c->command, argv) != 0;
 	return &c->chan;
 }
 

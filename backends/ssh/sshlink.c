@@ -261,7 +261,12 @@ sshlink_attach(struct sshlink *l, LIBSSH2_SESSION *session)
 	LIBSSH2_SEND_FUNC((*send_func)) = take_packet;
 	LIBSSH2_RECV_FUNC((*recv_func)) = give_bytes;
 	LIBSSH2_DISCONNECT_FUNC((*bye_func)) = take_goodbye;
+#if LIBSSH2_VERSION_NUM >= 0x010b01
+#define libssh2_session_callback_set libssh2_session_callback_set2
+	libssh2_cb_generic *p;
+#else
 	void *p;
+#endif
 
 	/* Its interface takes functions as void *, which ISO C cannot say. */
 	memcpy(&p, &send_func, sizeof p);

@@ -82,6 +82,9 @@ const struct wire_field wire_host_fields[] = {
 	{ .key = "starting", .kind = WIRE_BOOL,
 	    .offset = offsetof(struct obs_host, starting) },
 	STR(struct obs_host, rebooting, OBS_TEXT_MAX),
+	STR(struct obs_host, xen_commandline, OBS_TEXT_MAX),
+	STR(struct obs_host, stats, OBS_NAME_MAX),
+	STR(struct obs_host, unmonitored, OBS_TEXT_MAX),
 	END
 };
 
@@ -121,6 +124,7 @@ const struct wire_field wire_dom_fields[] = {
 	I64(struct obs_dom, start_s),
 	I32(struct obs_dom, vnc_port),
 	I32(struct obs_dom, stubdom_of),
+	STR(struct obs_dom, vcpu_s, OBS_TEXT_MAX),
 	END
 };
 
@@ -129,6 +133,7 @@ const struct wire_field wire_nic_fields[] = {
 	STR(struct obs_nic, mac, OBS_TEXT_MAX),
 	STR(struct obs_nic, bridge, OBS_TEXT_MAX),
 	STR(struct obs_nic, ip, OBS_TEXT_MAX),
+	STR(struct obs_nic, script, OBS_TEXT_MAX),
 	END
 };
 
@@ -137,6 +142,7 @@ const struct wire_field wire_disk_fields[] = {
 	STR(struct obs_disk, target, OBS_TEXT_MAX),
 	{ .key = "readonly", .kind = WIRE_BOOL,
 	    .offset = offsetof(struct obs_disk, readonly) },
+	STR(struct obs_disk, script, OBS_TEXT_MAX),
 	END
 };
 

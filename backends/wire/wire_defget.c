@@ -40,7 +40,8 @@ get_file(struct def_file *f, struct arena *a, struct json_object *o)
 	f->len = n;
 	f->text = wire_get_bool(o, "latin1") ?
 	    from_latin1(a, s, n, &f->len) : arena_strndup(a, s, n);
-	return f->path != NULL && f->text != NULL && f->len <= DEFS_FILE_MAX;
+	return f->path != NULL && f->text != NULL && (f->len <= DEFS_FILE_MAX ||
+	    strcmp(f->path, HOSTSETUP_PATH) == 0);
 }
 
 void

@@ -16,8 +16,20 @@ wire_tokener(void)
 
 	if (tok == NULL)
 		x_reallocarray(NULL, SIZE_MAX, 2); /* out of memory */
-	json_tokener_set_flags(tok, JSON_TOKENER_STRICT);
 	return tok;
+}
+
+/* In strict mode json-c 0.18 takes every byte above 0x7f for a control
+ * character. */
+static int
+flags_for(const char *line, size_t n)
+{
+	bool faulty = json_c_version_num() >> 8 == 18;
+
+	for (size_t i = 0; faulty && i < n; i++)
+		if ((unsigned char)line[i] > 0x7f)
+			return 0;
+	return JSON_TOKENER_STRICT;
 }
 
 enum { BUSY_LINE = 100000 }; /* bytes; shorter ones are harmless */
@@ -56,6 +68,7 @@ wire_parse(struct json_tokener *tok, const char *line, size_t n,
 		return NULL;
 	}
 	json_tokener_reset(tok);
+	json_tokener_set_flags(tok, flags_for(line, n));
 	o = json_tokener_parse_ex(tok, line, (int)n);
 	e = json_tokener_get_error(tok);
 	if (o != NULL && json_object_is_type(o, json_type_object) &&

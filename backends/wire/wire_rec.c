@@ -3,6 +3,7 @@
  * own, so that the observations are deltas here as on the wire. What would
  * help an intruder (addresses, users, keys) is not recorded. */
 #include <assert.h>
+#include <string.h>
 
 #include "backends/wire/wire.h"
 #include "backends/wire/wire_int.h"
@@ -163,6 +164,9 @@ defs_members(struct wire_out *w, const struct defs *d)
 		f.len = text.len;
 		left += !wire_defs_file(w, &f);
 	}
+	if (d->setup.text != NULL)
+		left += !wire_defs_file(w, &(struct def_file){ HOSTSETUP_PATH,
+		    d->setup.text, strlen(d->setup.text), -1 });
 	wire_defs_end(w, d->note, left);
 	buf_free(&text);
 }

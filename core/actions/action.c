@@ -62,9 +62,8 @@ const struct action_info action_infos[ACTION_COUNT] = {
 	[ACTION_CD_EJECT] = { "cd-eject", "eject the CD from", "DEVICE",
 	    "empty a CD drive", DANGER_NONE, ARG_TEXT, "Device" },
 	[ACTION_TRIGGER] = { "trigger", "send a trigger to",
-	    "nmi|reset|init|power|sleep|s3resume", "send it an NMI, a "
-	    "reset or the power button",
-	    DANGER_LOSS, ARG_TEXT, "nmi, reset, init, power, ..." },
+	    "nmi|power|sleep|s3resume", "send it an NMI or the power button",
+	    DANGER_LOSS, ARG_TEXT, "nmi, power, sleep, ..." },
 	[ACTION_SYSRQ] = { "sysrq", "send SysRq to", "LETTER", "send a SysRq "
 	    "key to its Linux", DANGER_LOSS, ARG_TEXT, "Letter" },
 	[ACTION_DUMP_CORE] = { "dump-core", "dump the memory of", "[PATH]",
@@ -127,6 +126,8 @@ action_fits(enum action_kind kind, const struct vm *vm)
 		break;
 	case VM_DYING:
 		fits = BIT(ACTION_KILL);
+		if (vm_main(vm)->name == NULL)
+			fits |= BIT(ACTION_START);
 		break;
 	case VM_MIGRATING:
 		fits = moving;
@@ -325,6 +326,15 @@ action_oath(const struct action *a)
 	    REQUEST_SWORN;
 }
 
+static const char *
+scheduler_of(const struct vm *vm, const struct host *h, const struct model *m)
+{
+	const struct def *d = defs_find(model_defs(m, h->id), &vm->uuid, vm->name);
+
+	return h->facts.npools > 1 || (d != NULL && d->pooled) ? "pool" :
+	    h->facts.scheduler;
+}
+
 static void
 fill(struct request *r, const struct action *a, const struct vm *vm,
     const struct vm_copy *c, const struct model *m)
@@ -344,7 +354,7 @@ fill(struct request *r, const struct action *a, const struct vm *vm,
 			r->value = HARD_AFTER_S;
 	}
 	if (r->op == REQ_SCHED)
-		x_replace(&r->arg, model_host(m, c->host)->facts.scheduler);
+		x_replace(&r->arg, scheduler_of(vm, model_host(m, c->host), m));
 	if (r->op == REQ_SAVE && r->arg == NULL)
 		r->arg = default_path("/var/lib/xen", "save", vm, c,
 		    a->asked_ms, m);

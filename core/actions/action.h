@@ -47,6 +47,7 @@ struct action {
 	 * bring it to `host`, or end it when it is to be started: the jobs ask
 	 * again when it is its turn. */
 	bool later;
+	bool choosing;      /* the operator picks the host: rules only warn */
 	bool sworn;         /* typed: it runs nowhere else, */
 	bool dead;          /* or rather that hosts are dead which are silent */
 	bool hard;          /* shutdown: destroys what does not end in time */
@@ -107,6 +108,11 @@ bool action_interrupts(const struct action *a, const struct model *m);
 /* What is lost or interrupted by it, one sentence naming VM and host: "Shuts
  * down web1 on alpha; its users are cut off." */
 void action_loss(char *out, size_t size, const struct action *a,
+    const struct model *m);
+
+/* What the operator should know although it is allowed, such as a placement
+ * rule that the named host breaks. False: nothing. */
+bool action_warning(char *out, size_t size, const struct action *a,
     const struct model *m);
 
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/actions/action.h"
+#include "core/actions/placement.h"
 
 static const char *
 where(const struct action *a, const struct vm *vm, const struct model *m)
@@ -160,4 +161,34 @@ action_loss(char *out, size_t size, const struct action *a,
 	}
 	fill(out, size, s != NULL ? s : sentences[a->kind],
 	    (const char *const[]){ vm->name, where(a, vm, m), target(a, m) });
+}
+
+static bool
+is_unmonitored(const struct vm *vm, const struct model *m)
+{
+	const char *s = model_host(m, vm->host)->facts.unmonitored, *end;
+
+	for (; s != NULL && (end = strchr(s, '/')) != NULL; s = end + 1)
+		if ((size_t)(end - s) == strlen(vm->name) &&
+		    strncmp(s, vm->name, strlen(vm->name)) == 0)
+			return true;
+	return false;
+}
+
+bool
+action_warning(char *out, size_t size, const struct action *a,
+    const struct model *m)
+{
+	const struct vm *vm = model_vm(m, a->vm);
+	uint32_t to = a->kind == ACTION_START || a->kind == ACTION_RESTORE ?
+	    a->host : a->to;
+
+	if (vm == NULL)
+		return false;
+	if (a->kind == ACTION_REBOOT && vm->ncopies > 0 && is_unmonitored(vm, m)) {
+		snprintf(out, size, "%s has no xl monitor process, so it will stay "
+		    "down; then kill it and start it.", vm->name);
+		return true;
+	}
+	return to != MODEL_NONE && placement_objects(out, size, m, vm, to, NULL);
 }

@@ -6,9 +6,14 @@
 #include <string.h>
 
 #include "core/actions/action_priv.h"
-#include "core/xen/defs.h"
+#include "core/actions/autostart.h"
+#include "core/actions/placement.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/model/room.h"
+#include "core/safety/safety.h"
+#include "core/xen/defname.h"
+#include "core/xen/defs.h"
 
 /* --- Memory --------------------------------------------------------------- */
 
@@ -46,12 +51,11 @@ promised_kb(const struct plan *p, uint32_t host)
 static int64_t
 room_kb(const struct plan *p, uint32_t host, const struct model *m)
 {
-	int64_t free_kb = model_host(m, host)->facts.free_kb;
+	int64_t free_kb;
 
-	if (free_kb < 0)
+	if (!room_left_kb(&free_kb, m, model_host(m, host)))
 		return OBS_UNKNOWN;
-	free_kb -= model_conf(m)->hosts[host].reserve_kb +
-	    promised_kb(p, host);
+	free_kb -= promised_kb(p, host);
 	return free_kb > 0 ? free_kb : 0;
 }
 
@@ -78,6 +82,13 @@ struct place {
 	const struct def *known; /* to be written there first; or NULL */
 };
 
+static int64_t
+needed_kb(const struct def *d)
+{
+	return d == NULL || d->mem_kb < 0 ? OBS_UNKNOWN :
+	    room_needed_kb(d->type, d->mem_kb, d->maxmem_kb, d->vcpus_max);
+}
+
 static struct place
 look_at(uint32_t host, const struct vm *vm, const struct model *m)
 {
@@ -86,7 +97,7 @@ look_at(uint32_t host, const struct vm *vm, const struct model *m)
 	    defs_find(defs, &vm->uuid, vm->name) : NULL;
 
 	return (struct place){ host, d != NULL ? d->path : NULL,
-		d != NULL ? d->mem_kb : OBS_UNKNOWN, NULL };
+		needed_kb(d), NULL };
 }
 
 static bool
@@ -117,6 +128,7 @@ find_other(uint32_t but, const struct plan *p, const struct vm *vm,
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (i != but && model_host(m, i)->cluster == vm->cluster &&
 		    could_take(look_at(i, vm, m), p, m) &&
+		    !placement_objects(NULL, 0, m, vm, i, p) &&
 		    (best == MODEL_NONE ||
 		    room_kb(p, i, m) > room_kb(p, best, m)))
 			best = i;
@@ -131,6 +143,7 @@ find_roomy(const struct plan *p, const struct vm *vm, const struct model *m)
 
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == vm->cluster && is_live(i, m) &&
+		    !placement_objects(NULL, 0, m, vm, i, p) &&
 		    !host_kept_empty(model_host(m, i)) && (best == MODEL_NONE ||
 		    room_kb(p, i, m) > room_kb(p, best, m)))
 			best = i;
@@ -183,8 +196,11 @@ preferred(const struct plan *p, const struct vm *vm, const struct model *m)
 {
 	uint32_t h = where_it_belongs(vm, m, false);
 
-	if (h == MODEL_NONE)
-		h = find_other(MODEL_NONE, p, vm, m);
+	if (h == MODEL_NONE || placement_objects(NULL, 0, m, vm, h, p)) {
+		uint32_t other = find_other(MODEL_NONE, p, vm, m);
+
+		h = other != MODEL_NONE ? other : h;
+	}
 	return h != MODEL_NONE ? h : where_it_belongs(vm, m, true);
 }
 
@@ -221,10 +237,15 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 		    "than %.100s", model_host(m, host)->name, vm->name);
 	if (!is_live(host, m))
 		return unreachable(vm, host, m, err);
+	if (a->host == MODEL_NONE &&
+	    placement_objects(more, sizeof more, m, vm, host, p))
+		return err_set(err, ERR_REFUSED, "no host that the rules allow "
+		    "can start %.100s. %s Override them with --on HOST",
+		    vm->name, more);
 	*at = look_at(host, vm, m);
 	if (at->path == NULL && known != NULL) {
 		at->known = known;
-		at->kb = known->mem_kb;
+		at->kb = needed_kb(known);
 	}
 	if (a->kind == ACTION_START && at->path == NULL && known == NULL)
 		return no_definition(host, vm, m, err);
@@ -253,13 +274,35 @@ restore_host(const struct action *a, const struct vm *vm,
 	    vm->home < model_nhosts(m) ? vm->home : MODEL_NONE;
 }
 
+/* Its file must be the only candidate, and no earlier start may use its disks. */
+static int
+check_start(const struct plan *p, const struct request *r, const struct model *m,
+    struct err *err)
+{
+	const struct defs *defs = model_defs(m, r->host);
+	const struct def *d = r->op == REQ_START && r->arg != NULL ?
+	    defs_at_path(defs, r->arg) : NULL;
+	const struct def *rival = d != NULL ? defname_rival(defs, d) : NULL;
+
+	if (rival != NULL)
+		return err_set(err, ERR_REFUSED, "%.150s and %.150s on %.64s both "
+		    "define %.64s; remove one or add .disabled to its name",
+		    d->path, rival->path, model_host(m, r->host)->name, d->name);
+	for (size_t i = 0; i < p->n; i++)
+		if (safety_check_pair(m, r, &p->steps[i].req, err) != 0)
+			return -1;
+	return 0;
+}
+
 int
 action_plan_start(struct plan *p, const struct action *a, const struct vm *vm,
     const struct model *m, struct err *err)
 {
 	struct action where = *a;
 	struct place at = { MODEL_NONE, NULL, OBS_UNKNOWN, NULL };
-	bool runs = vm->ncopies > 0 && !model_vm_stale(m, vm);
+	bool runs = vm->ncopies > 0 && !model_vm_stale(m, vm) &&
+	    (vm->state != VM_DYING || !a->sworn);
+	uint32_t first = (uint32_t)p->n, last;
 	struct request r;
 
 	/* With a domain that answers, the rules say what is there. */
@@ -284,12 +327,22 @@ action_plan_start(struct plan *p, const struct action *a, const struct vm *vm,
 	if (a->paused)
 		r.flags |= REQUEST_PAUSED;
 	r.flags |= action_oath(a);
+	if (check_start(p, &r, m, err) != 0) {
+		request_free(&r);
+		return -1;
+	}
+	autostart_disable_others(p, m, vm, at.host);
+	last = (uint32_t)p->n;
 	if (runs && a->later)
 		plan_add(p, &r, NULL);
 	else if ((at.known != NULL ?
 	    action_add_known(p, &r, at.known, vm, m, err) :
-	    action_add(p, &r, NULL, m, err)) != 0)
+	    action_add(p, &r, NULL, m, err)) != 0) {
+		plan_cut(p, first);
 		return -1;
+	}
+	for (uint32_t i = first; i < last; i++)
+		plan_after(p, (uint32_t)p->n - 1, i);
 	plan_release(p, (uint32_t)p->n - 1, model_conf(m));
 	return 0;
 }

@@ -10,11 +10,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/autostart.h"
 #include "core/actions/defplan.h"
-#include "core/xen/defs.h"
-#include "core/base/mem.h"
 #include "core/actions/migrate_priv.h"
 #include "core/actions/repair.h"
+#include "core/base/mem.h"
+#include "core/xen/defs.h"
 
 enum { ARG_MAX_BYTES = 64 * 1024, LVS_MAX = OBS_DEVICES_MAX };
 
@@ -167,7 +168,7 @@ choose(uint32_t *to, const struct action *a, const struct model *m,
 /* --- What both begin with ------------------------------------------------------ */
 
 struct opening {
-	uint32_t steps[LVS_MAX + 3]; /* that what follows waits for */
+	uint32_t steps[LVS_MAX + 4]; /* that what follows waits for */
 	size_t n;
 	char *lvs[LVS_MAX];          /* that are activated there */
 	size_t nlvs;
@@ -185,15 +186,15 @@ wait_for(struct plan *p, uint32_t step, const struct opening *o)
 /* What is known of the disk here is wanted there. */
 static int
 want_disk(struct buf *out, const struct passage *g, const char *path,
-    struct err *err)
+    bool readonly, struct err *err)
 {
-	char arg[OBS_TEXT_MAX + 3], want[PROBE_ARG_MAX + 1];
+	char arg[PROBE_ARG_MAX], want[2 * PROBE_ARG_MAX];
 	const struct probe_answer *here;
 	const char *id = "";
 
 	snprintf(arg, sizeof arg, "- %s", path);
 	here = probes_find(g->a->probes, g->from->id, PROBE_DISK, arg);
-	if (here != NULL && here->said == PROBE_YES)
+	if (here != NULL && here->said == PROBE_YES && !readonly)
 		id = probe_disk_id(here);
 	if (id[0] == '\0' || strchr(id, ' ') != NULL ||
 	    strlen(id) + strlen(path) + 1 > PROBE_ARG_MAX)
@@ -208,14 +209,15 @@ want_there(struct buf *out, const struct passage *g, struct err *err)
 	const struct obs_dom *d = passage_devices(g);
 	const struct probe_answer *cpu = probes_find(g->a->probes, g->from->id,
 	    PROBE_CPU, "-");
+	char name[DISK_PATH_MAX];
 
 	for (size_t i = 0; d != NULL && i < d->ndisks; i++)
-		if (migrate_asks_disk(&d->disks[i]) &&
-		    want_disk(out, g, d->disks[i].target, err) != 0)
+		if (diskspec_path(name, &d->disks[i]) &&
+		    want_disk(out, g, name, d->disks[i].readonly, err) != 0)
 			return -1;
 	for (size_t i = 0; d != NULL && i < d->nnics; i++)
-		if (d->nics[i].bridge != NULL && probe_line(out, PROBE_BRIDGE,
-		    d->nics[i].bridge, err) != 0)
+		if (migrate_bridge(name, g, &d->nics[i]) &&
+		    probe_line(out, PROBE_BRIDGE, name, err) != 0)
 			return -1;
 	return g->live && cpu != NULL && cpu->said == PROBE_YES ?
 	    probe_line(out, PROBE_CPU, cpu->text, err) : 0;
@@ -240,7 +242,7 @@ wake_volumes(struct opening *o, struct plan *p, const struct passage *g)
 
 	for (size_t i = 0; d != NULL && i < d->ndisks && o->nlvs < LVS_MAX;
 	     i++) {
-		if (!migrate_asks_disk(&d->disks[i]) ||
+		if (d->disks[i].target == NULL ||
 		    !is_asleep(g, d->disks[i].target) ||
 		    !migrate_volume(lv, sizeof lv, d->disks[i].target))
 			continue;
@@ -308,6 +310,20 @@ bring_definition(struct opening *o, struct plan *p, const struct passage *g,
 	x_replace(&p->steps[o->written].why, "to be started from there");
 	wait_for(p, o->written - 1, o);
 	return 0;
+}
+
+/* One after the other, once the target has passed its checks. */
+static void
+disable_autostart(struct opening *o, struct plan *p, const struct passage *g)
+{
+	uint32_t first = (uint32_t)p->n;
+
+	autostart_disable_others(p, g->m, g->vm, g->to->id);
+	if (p->n == first)
+		return;
+	wait_for(p, first, o);
+	plan_chain(p, first);
+	o->steps[o->n++] = (uint32_t)p->n - 1;
 }
 
 static void
@@ -411,12 +427,18 @@ migrate_plan(struct plan *p, const struct action *a, const struct model *m,
 	rc = open_plan(&o, p, &g, err);
 	if (rc == 0)
 		rc = bring_definition(&o, p, &g, err);
-	if (rc != 0)
+	if (rc != 0) {
 		plan_cut(p, n);
-	else if (g.live)
-		plan_live(p, &g, &o);
-	else
-		plan_cold(p, &g, &o);
+	} else {
+		disable_autostart(&o, p, &g);
+		if (g.live)
+			plan_live(p, &g, &o);
+		else
+			plan_cold(p, &g, &o);
+		n = p->n - 1;
+		autostart_enable(p, m, vm, to);
+		plan_chain(p, n);
+	}
 	close_opening(&o);
 	if (rc == 0 && p->title == NULL)
 		p->title = x_asprintf("%s %s from %s to %s", g.live ?

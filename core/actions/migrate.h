@@ -27,6 +27,7 @@ struct migrate_reason {
 struct migrate_target {
 	uint32_t host;
 	bool can;         /* nothing blocks */
+	bool unruly;      /* a placement rule is against it */
 	bool sure;        /* and nothing is unasked */
 	struct migrate_reason *v; /* the weightiest first */
 	size_t n, cap;

@@ -4,6 +4,7 @@
 /* What migrate's own files share; nobody else includes this. */
 
 #include "core/actions/migrate.h"
+#include "core/xen/diskspec.h"
 
 /* One VM on its way from here to there. */
 struct passage {
@@ -25,7 +26,6 @@ enum { PASSAGE_LOGIN = 520 };
 const char *passage_login(char out[PASSAGE_LOGIN], const struct passage *p);
 /* The VM's devices, or NULL while those of that domain are not known. */
 const struct obs_dom *passage_devices(const struct passage *p);
-bool migrate_asks_disk(const struct obs_disk *d);
 /* Its definition on that host, or NULL; and anywhere in the cluster. */
 const struct def *migrate_def_on(const struct passage *p, uint32_t host);
 const struct def *migrate_def_known(const struct passage *p);
@@ -51,5 +51,15 @@ void migrate_judge_memory(struct migrate_target *t, const struct passage *p);
 void migrate_say(struct migrate_target *t, enum migrate_weight weight,
     const char *code, const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
+
+/* --- Devices (migrate_devices.c) --- */
+
+/* The bridge that the interface needs on the target; false: none is known. */
+bool migrate_bridge(char out[DISK_PATH_MAX], const struct passage *p,
+    const struct obs_nic *nic);
+/* The questions for the source, or (there) for the target. */
+int migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
+    struct err *err);
+void migrate_judge_devices(struct migrate_target *t, const struct passage *p);
 
 #endif

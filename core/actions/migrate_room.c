@@ -27,7 +27,8 @@ step_kb(const struct model *m, const struct request *r, uint32_t host)
 	const struct vm_copy *c = vm != NULL ? vm_main(vm) : NULL;
 
 	return c == NULL || c->mem_kb < 0 ? 0 : room_needed_kb(c->type,
-	    memory_kb(def_of_vm(m, vm, c->host), c, live), c->vcpus_max);
+	    memory_kb(def_of_vm(m, vm, c->host), c, live), c->maxmem_kb,
+	    c->vcpus_max);
 }
 
 static int64_t
@@ -56,7 +57,8 @@ migrate_judge_memory(struct migrate_target *t, const struct passage *p)
 		return;
 	}
 	need = room_needed_kb(p->copy->type, memory_kb(d != NULL ? d :
-	    migrate_def_known(p), p->copy, p->live), p->copy->vcpus_max);
+	    migrate_def_known(p), p->copy, p->live), p->copy->maxmem_kb,
+	    p->copy->vcpus_max);
 	t->score += (left - taken - need) / 1024;
 	if (left - taken >= need || p->a->later)
 		return;

@@ -62,12 +62,6 @@ passage_devices(const struct passage *p)
 	    &p->vm->detail : NULL;
 }
 
-bool
-migrate_asks_disk(const struct obs_disk *d)
-{
-	return d->target != NULL && d->target[0] == '/';
-}
-
 const struct def *
 migrate_def_on(const struct passage *p, uint32_t host)
 {
@@ -116,8 +110,11 @@ migrate_volume(char *out, size_t size, const char *path)
 	/* Directories of /dev that are no volume group. */
 	static const char *const others[] = { "block", "cciss", "char", "disk",
 		"drbd", "mapper", "md", "rbd", "shm", "zvol" };
+	char canonical[DISK_PATH_MAX];
 	const char *slash;
 
+	diskspec_canonical(canonical, path);
+	path = canonical;
 	if (strncmp(path, "/dev/", 5) != 0)
 		return false;
 	path += 5;
@@ -220,7 +217,7 @@ praise(struct migrate_target *t, const struct passage *p)
 	    migrate_size(size, t->score * 1024));
 	t->merit = x_strdup(text);
 	t->score += (home ? HOME_SCORE : 0) - alike * LIKE_SCORE -
-	    (kept ? KEPT_SCORE : 0);
+	    (kept || t->unruly ? KEPT_SCORE : 0);
 }
 
 static int
@@ -290,27 +287,6 @@ migrate_targets_free(struct migrate_targets *t)
 
 /* --- What wants to be asked --------------------------------------------------- */
 
-static int
-ask_devices(struct buf *out, const struct passage *p, bool there,
-    struct err *err)
-{
-	const struct obs_dom *d = passage_devices(p);
-	char arg[OBS_TEXT_MAX + 3];
-
-	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
-		if (!migrate_asks_disk(&d->disks[i]))
-			continue;
-		snprintf(arg, sizeof arg, "- %s", d->disks[i].target);
-		if (probe_line(out, PROBE_DISK, arg, err) != 0)
-			return -1;
-	}
-	for (size_t i = 0; there && d != NULL && i < d->nnics; i++)
-		if (d->nics[i].bridge != NULL && probe_line(out, PROBE_BRIDGE,
-		    d->nics[i].bridge, err) != 0)
-			return -1;
-	return 0;
-}
-
 int
 migrate_questions(struct buf *out, const struct action *a, uint32_t to,
     uint32_t host, const struct model *m, struct err *err)
@@ -321,7 +297,7 @@ migrate_questions(struct buf *out, const struct action *a, uint32_t to,
 	if (p.copy == NULL || p.to == NULL ||
 	    (host != p.from->id && host != to))
 		return 0;
-	if (ask_devices(out, &p, host == to, err) != 0)
+	if (migrate_ask_devices(out, &p, host == to, err) != 0)
 		return -1;
 	if (!p.live)
 		return 0;

@@ -5,11 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/model/defdiff.h"
-#include "core/xen/defs.h"
 #include "core/actions/migrate_priv.h"
+#include "core/actions/placement.h"
 #include "core/actions/repair.h"
+#include "core/model/defdiff.h"
 #include "core/safety/safety.h"
+#include "core/xen/defs.h"
 
 #define SAY(weight, code, ...) \
 	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
@@ -52,7 +53,7 @@ judge_pv(struct migrate_target *t, const struct passage *p,
 {
 	if (!p->live || p->copy->type != VM_TYPE_PV)
 		return;
-	if (h->facts.virt_caps == NULL)
+	if (!host_has_cap(h, "shadow") && !host_lacks_shadow(h))
 		SAY(WARNS, "pv-live", "Whether the Xen of %s has the shadow "
 		    "paging that a live PV guest needs is not known.", h->name);
 	else if (!host_has_cap(h, "shadow"))
@@ -175,94 +176,6 @@ judge_definition(struct migrate_target *t, const struct passage *p)
 	}
 }
 
-static void
-judge_volume(struct migrate_target *t, const struct passage *p,
-    const char *path, const struct probe_answer *here,
-    const struct probe_answer *there)
-{
-	const char *a = probe_disk_id(here), *b = probe_disk_id(there);
-	char lv[256];
-
-	if (strncmp(a, "local:", 6) == 0 || strncmp(b, "local:", 6) == 0)
-		SAY(BLOCKS, "not-shared", "%s is a file on a disk that the "
-		    "hosts do not share.", path);
-	else if (a[0] != '\0' && b[0] != '\0' && strcmp(a, b) != 0)
-		SAY(BLOCKS, "not-shared", "%s on %s is another volume than on "
-		    "%s: the storage is not shared.", path, p->to->name,
-		    p->from->name);
-	else if (there->said == PROBE_NO &&
-	    migrate_volume(lv, sizeof lv, path) && a[0] != '\0')
-		SAY(MENDED, "inactive", "The volume %s is not active on %s: it "
-		    "is activated there.", lv, p->to->name);
-	else if (a[0] == '\0' || b[0] == '\0')
-		SAY(WARNS, "not-shared", "Nothing tells whether %s is the same "
-		    "volume on %s and %s.", path, p->from->name, p->to->name);
-}
-
-static void
-judge_disk(struct migrate_target *t, const struct passage *p,
-    const struct obs_disk *d)
-{
-	const struct probe_answer *here, *there;
-	char arg[OBS_TEXT_MAX + 3];
-
-	if (!migrate_asks_disk(d))
-		return;
-	snprintf(arg, sizeof arg, "- %s", d->target);
-	here = probes_find(p->a->probes, p->from->id, PROBE_DISK, arg);
-	there = probes_find(p->a->probes, p->to->id, PROBE_DISK, arg);
-	if (here == NULL || there == NULL)
-		SAY(UNASKED, "disk", "%s has not said which disk %s is.",
-		    here == NULL ? p->from->name : p->to->name, d->target);
-	else if (there->said == PROBE_NO && probe_disk_id(there)[0] == '\0')
-		SAY(BLOCKS, "disk", "%s: %s %s.", p->to->name, d->target,
-		    there->text[0] != '\0' ? there->text : "is not there");
-	else
-		judge_volume(t, p, d->target, here, there);
-}
-
-static void
-judge_bridge(struct migrate_target *t, const struct passage *p,
-    const char *bridge)
-{
-	const struct probe_answer *a = probes_find(p->a->probes, p->to->id,
-	    PROBE_BRIDGE, bridge);
-
-	if (a == NULL)
-		SAY(UNASKED, "bridge", "%s has not said whether it has the "
-		    "bridge %s.", p->to->name, bridge);
-	else if (a->said != PROBE_YES)
-		SAY(BLOCKS, "bridge", "%s has no bridge %s.", p->to->name,
-		    bridge);
-}
-
-static void
-judge_devices(struct migrate_target *t, const struct passage *p)
-{
-	const struct obs_dom *d = passage_devices(p);
-	const struct def *known = migrate_def_known(p);
-
-	/* Through xl a VM is seen before its devices are, as if it had none. */
-	if (d == NULL || (d->ndisks == 0 && known != NULL &&
-	    known->ndisks > 0)) {
-		SAY(UNASKED, "devices", "%s has not said which disks and "
-		    "bridges %s uses.", p->from->name, p->vm->name);
-		return;
-	}
-	for (size_t i = 0; i < d->ndisks; i++)
-		judge_disk(t, p, &d->disks[i]);
-	for (size_t i = 0; i < d->nnics; i++) {
-		bool again = false;
-
-		for (size_t k = 0; k < i; k++)
-			again = again || (d->nics[i].bridge != NULL &&
-			    d->nics[k].bridge != NULL && strcmp(
-			    d->nics[k].bridge, d->nics[i].bridge) == 0);
-		if (d->nics[i].bridge != NULL && !again)
-			judge_bridge(t, p, d->nics[i].bridge);
-	}
-}
-
 /* Of "4.17.7" and "4.9": by number, as far as both have one. */
 static int
 version_cmp(const char *a, const char *b)
@@ -346,6 +259,10 @@ judge_xen(struct migrate_target *t, const struct passage *p)
 	if (a == NULL || b == NULL)
 		SAY(WARNS, "version", "Whether the Xen of %s is as new as %s's "
 		    "is not known.", p->to->name, p->from->name);
+	else if (version_cmp(b, a) < 0 &&
+	    host_xen_release(p->to) == host_xen_release(p->from))
+		SAY(WARNS, "version", "%s has Xen %s, an older patch level than "
+		    "%s's %s.", p->to->name, b, p->from->name, a);
 	else if (version_cmp(b, a) < 0)
 		SAY(BLOCKS, "version", "%s has Xen %s, older than %s's %s: a "
 		    "running guest only goes to the same or a newer one.",
@@ -384,6 +301,20 @@ judge_ssh(struct migrate_target *t, const struct passage *p)
 		    p->from->name, passage_address(p), a->text, otherwise);
 }
 
+/* An automatic choice obeys the rules; the operator may override them. */
+static void
+judge_rules(struct migrate_target *t, const struct passage *p)
+{
+	char why[400];
+
+	if (!placement_objects(why, sizeof why, p->m, p->vm, p->to->id,
+	    p->a->before))
+		return;
+	t->unruly = true;
+	migrate_say(t, p->a->choosing || p->a->to == p->to->id ? MIGRATE_WARNS :
+	    MIGRATE_BLOCKS, "rule", "%s", why);
+}
+
 void
 migrate_judge_there(struct migrate_target *t, const struct passage *p)
 {
@@ -404,6 +335,7 @@ migrate_judge_there(struct migrate_target *t, const struct passage *p)
 	migrate_judge_memory(t, p);
 	judge_xen(t, p);
 	judge_definition(t, p);
-	judge_devices(t, p);
+	migrate_judge_devices(t, p);
+	judge_rules(t, p);
 	judge_ssh(t, p);
 }

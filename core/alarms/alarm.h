@@ -23,6 +23,7 @@ enum alarm_kind {
 	ALARM_HOST_CPU,
 	ALARM_VM_CPU,       /* of its vCPUs */
 	ALARM_VM_NAME,      /* another VM of the cluster runs by its name */
+	ALARM_VM_AUTOSTART, /* another host starts it at boot */
 	ALARM_NKINDS,
 };
 

@@ -2,6 +2,7 @@
  * that is live says now begins or ends an alarm about figures; old figures
  * prove nothing either way. */
 #include "core/alarms/alarm_priv.h"
+#include "core/model/room.h"
 
 /* --- Limits ------------------------------------------------------------------ */
 
@@ -62,14 +63,15 @@ note_figure(struct alarms *a, enum alarm_kind kind, const struct host *h,
 }
 
 static int64_t
-memory_pm(const struct host *h)
+memory_pm(const struct model *m, const struct host *h)
 {
 	const struct obs_host *o = &h->facts;
 
 	if (h->health != HOST_LIVE || o->mem_kb <= 0 || o->free_kb < 0 ||
 	    o->free_kb > o->mem_kb)
 		return OBS_UNKNOWN;
-	return (o->mem_kb - o->free_kb) * 1000 / o->mem_kb;
+	return (o->mem_kb - o->free_kb - room_reclaimable_kb(m, h)) * 1000 /
+	    o->mem_kb;
 }
 
 static int64_t
@@ -81,7 +83,7 @@ cpu_pm(const struct host *h)
 }
 
 static void
-judge_host(struct alarms *a, const struct host *h)
+judge_host(struct alarms *a, const struct model *m, const struct host *h)
 {
 	const struct conf_alarms *c = &a->conf->alarms;
 	const struct conf_host *own = &a->conf->hosts[h->id];
@@ -97,7 +99,7 @@ judge_host(struct alarms *a, const struct host *h)
 	    h->health == HOST_REFUSED);
 	note_figure(a, ALARM_HOST_MEMORY, h, NULL,
 	    choose_limit(own->memory_alarm, c->host_memory,
-	    c->host_memory_clear), memory_pm(h));
+	    c->host_memory_clear), memory_pm(m, h));
 	note_figure(a, ALARM_HOST_CPU, h, NULL, choose_limit(own->cpu_alarm,
 	    c->host_cpu, c->host_cpu_clear), cpu_pm(h));
 }
@@ -182,6 +184,25 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 	judge_vm_cpu(a, h, vm);
 }
 
+/* By the hosts' entries, which are few, and not by all VMs. */
+static void
+judge_boot(struct alarms *a, const struct model *m, const struct host *h,
+    const char *kind)
+{
+	const struct uuid any = { { 0 } };
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(model_setup(m, h->id), kind, NULL, f)) != NULL) {
+		const struct vm *vm = model_vm_alike(m, h->cluster, &any, f->key);
+
+		if (vm != NULL && vm->ncopies > 0 && vm_copy_on(vm, h->id) == NULL)
+			alarms_note(a, &(struct finding){ .kind = ALARM_VM_AUTOSTART,
+			    .level = NOTE_ALARM, .host = model_host(m, vm->host),
+			    .vm = vm, .why = h->name, .since = a->now, .value = -1,
+			    .limit = -1, .truth = TRUTH_YES });
+	}
+}
+
 /* --- Those that are missing ----------------------------------------------------- */
 
 static bool
@@ -214,8 +235,11 @@ judge_missing(const struct model *m, struct alarm *x)
 void
 alarms_judge(struct alarms *a, const struct model *m)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		judge_host(a, model_host(m, i));
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		judge_host(a, m, model_host(m, i));
+		judge_boot(a, m, model_host(m, i), "boot");
+		judge_boot(a, m, model_host(m, i), "saved");
+	}
 	for (size_t i = 0; i < model_nvms(m); i++)
 		judge_vm(a, m, model_vm_at(m, i));
 	for (size_t i = 0; i < a->nlive; i++)
@@ -246,6 +270,10 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 		break;
 	case ALARM_VM_CPU:
 		hold = c->vm_cpu_for_ms;
+		break;
+	case ALARM_VM_AUTOSTART:
+		/* Entries are polled only every 10 s. */
+		hold = c->min_duration_ms > 0 ? 15000 : 0;
 		break;
 	case ALARM_VM_MAYBE:
 	case ALARM_VM_NAME:

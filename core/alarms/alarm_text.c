@@ -17,6 +17,7 @@ static const struct {
 	[ALARM_HOST_CPU] = { "host-cpu", "CPU" },
 	[ALARM_VM_CPU] = { "vm-cpu", "VM CPU" },
 	[ALARM_VM_NAME] = { "vm-same-name", "SAME NAME" },
+	[ALARM_VM_AUTOSTART] = { "vm-autostart", "AUTOSTART" },
 };
 
 const char *
@@ -82,6 +83,10 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_VM_NAME:
 		snprintf(out, size, "%s: another VM of the cluster runs by "
 		    "this name", x->name);
+		return;
+	case ALARM_VM_AUTOSTART:
+		snprintf(out, size, "%s runs on %s, and %s starts a second copy "
+		    "at boot", x->name, place, why);
 		return;
 	case ALARM_VM_CRASHED:
 		snprintf(out, size, "%s crashed on %s", x->name, place);

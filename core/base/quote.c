@@ -61,3 +61,25 @@ quote_argv(struct buf *out, const char *const argv[])
 	}
 	return 0;
 }
+
+int
+quote_for_login(struct buf *out, const char *const argv[])
+{
+	struct buf line;
+	int rc;
+
+	buf_init(&line, out->max);
+	rc = quote_argv(&line, argv);
+	if (rc != 0 || line.len == 0 || strpbrk(line.p, "\n!") == NULL) {
+		buf_free(&line);
+		return quote_argv(out, argv);
+	}
+	rc = buf_puts(out, "exec sh -c 'eval \"exec $(printf %b \"$1\")\"' sh '");
+	for (const char *s = line.p; rc == 0 && *s != '\0'; s++)
+		if (strchr("\n!'\\", *s) != NULL)
+			rc = buf_printf(out, "\\0%03o", (unsigned)*s);
+		else
+			rc = buf_add(out, s, 1);
+	buf_free(&line);
+	return rc != 0 ? rc : buf_puts(out, "'");
+}

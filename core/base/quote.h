@@ -12,4 +12,8 @@ enum { QUOTE_MAX = 32 * 1024 };
  * reserved word. -1 when out is full. */
 int quote_argv(struct buf *out, const char *const argv[]);
 
+/* The same for a login shell, which may be csh: there a newline or '!' does not
+ * survive single quotes. */
+int quote_for_login(struct buf *out, const char *const argv[]);
+
 #endif

@@ -1,11 +1,12 @@
 /* Durations and amounts of memory with their units. A bare number is refused,
  * so that nobody has to remember whether a setting counts seconds or
- * milliseconds; GB is refused, since nobody agrees what it means. */
+ * milliseconds. GB means GiB, as it does for xl and LVM. */
 #include "core/base/units.h"
 
 #include <inttypes.h>
 #include <stddef.h>
 #include <string.h>
+#include <strings.h>
 
 struct unit {
 	const char *name;
@@ -19,6 +20,16 @@ static const struct unit durations[] = {
 	{ "min", 60 * 1000 },
 	{ "s", 1000 },
 	{ "ms", 1 },
+	{ "sec", 1000 },
+	{ "second", 1000 },
+	{ "seconds", 1000 },
+	{ "m", 60 * 1000 },
+	{ "minute", 60 * 1000 },
+	{ "minutes", 60 * 1000 },
+	{ "hour", 60 * 60 * 1000 },
+	{ "hours", 60 * 60 * 1000 },
+	{ "day", 24 * 60 * 60 * 1000 },
+	{ "days", 24 * 60 * 60 * 1000 },
 	{ NULL, 0 },
 };
 
@@ -31,13 +42,17 @@ static const struct unit memory[] = {
 	{ "M", 1 << 10 },
 	{ "KiB", 1 },
 	{ "K", 1 },
+	{ "KB", 1 },
+	{ "MB", 1 << 10 },
+	{ "GB", 1 << 20 },
+	{ "TB", INT64_C(1) << 30 },
 	{ NULL, 0 },
 };
 
 static int
 parse(int64_t *value, const char *s, const struct unit *u)
 {
-	int64_t n = 0;
+	int64_t n = 0, fraction = 0, scale = 1;
 
 	if (*s < '0' || *s > '9')
 		return -1;
@@ -46,13 +61,17 @@ parse(int64_t *value, const char *s, const struct unit *u)
 			return -1;
 		n = n * 10 + (*s - '0');
 	}
-	if (*s == ' ')
-		s++;
-	while (u->name != NULL && strcmp(u->name, s) != 0)
+	if (s[0] == '.' && s[1] >= '0' && s[1] <= '9')
+		for (s++; *s >= '0' && *s <= '9' && scale < 1000000; s++) {
+			fraction = fraction * 10 + (*s - '0');
+			scale *= 10;
+		}
+	s += strspn(s, " ");
+	while (u->name != NULL && strcasecmp(u->name, s) != 0)
 		u++;
-	if (u->name == NULL || n > INT64_MAX / u->factor)
+	if (u->name == NULL || n >= INT64_MAX / u->factor)
 		return -1;
-	*value = n * u->factor;
+	*value = n * u->factor + fraction * u->factor / scale;
 	return 0;
 }
 
@@ -67,6 +86,8 @@ put(struct buf *out, int64_t value, const struct unit *u)
 int
 units_parse_ms(int64_t *ms, const char *s)
 {
+	if (s[0] != '\0' && s[strlen(s) - 1] == 'M')
+		return -1; /* megabytes or months */
 	return parse(ms, s, durations);
 }
 

@@ -50,6 +50,8 @@ static const struct op_row {
 	[REQ_LV_ACTIVATE] = { command_volume, 0, NEEDS_HOST },
 	[REQ_LV_DEACTIVATE] = { command_volume, 0, NEEDS_HOST },
 	[REQ_READY] = { command_ready, 2 * MIN, NEEDS_BODY },
+	[REQ_AUTOSTART_OFF] = { command_autostart, 0, NEEDS_HOST },
+	[REQ_AUTOSTART_ON] = { command_autostart, 0, NEEDS_HOST },
 };
 
 static int

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/commands/probe.h"
+#include "core/xen/defname.h"
 
 /* $1 the file's own name, so that xl's complaints name it; the rest what is put
  * in front of xl. The text comes on standard input. */
@@ -70,16 +71,14 @@ static int
 check_def_path(const struct argv *w)
 {
 	const char *path = w->r->arg;
-	const char *name, *dot;
 
 	if (argv_check_path(w, "definition", path) != 0)
 		return -1;
-	name = strrchr(path, '/') + 1;
-	dot = strrchr(name, '.');
-	if (!conf_has_definition(w->conf, w->r->host, path) || name[0] == '.' ||
-	    dot == NULL || strcmp(dot, ".cfg") != 0)
+	if (!conf_has_definition(w->conf, w->r->host, path) ||
+	    !defname_is_candidate(path) || (!defname_is_cfg(path) &&
+	    strstr(path, "/scripts/") != NULL))
 		return err_set(w->err, ERR_USAGE, "definition: '%.200s' is not "
-		    "NAME.cfg in a directory of definitions", path);
+		    "a guest's file in a directory of definitions", path);
 	return 0;
 }
 
@@ -127,6 +126,20 @@ command_volume(struct argv *w)
 	argv_add_sudo(w);
 	argv_add(w, "lvchange");
 	argv_add(w, w->r->op == REQ_LV_ACTIVATE ? "-ay" : "-an");
+	argv_add(w, w->r->arg);
+	return 0;
+}
+
+extern const char autostart_sh[];
+
+int
+command_autostart(struct argv *w)
+{
+	if (argv_check_path(w, "autostart entry", w->r->arg) != 0)
+		return -1;
+	argv_add_sudo(w);
+	argv_add_script_as(w, autostart_sh, "xendeck-autostart");
+	argv_add(w, w->r->op == REQ_AUTOSTART_ON ? "enable" : "disable");
 	argv_add(w, w->r->arg);
 	return 0;
 }

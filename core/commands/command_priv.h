@@ -32,4 +32,6 @@ command_put command_def_check, command_def_write, command_probe,
 /* command_ready.c */
 command_put command_ready;
 
+command_put command_autostart;
+
 #endif

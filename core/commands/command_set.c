@@ -52,14 +52,17 @@ command_pin(struct argv *w)
 	return 0;
 }
 
+extern const char sched_sh[];
+
 /* A cap may be more than 100 per cent: it is of one processor. */
 int
 command_sched(struct argv *w)
 {
 	const char *scheduler = w->r->arg != NULL ? w->r->arg : "credit2";
 	bool old = strcmp(scheduler, "credit") == 0;
+	bool pool = strcmp(scheduler, "pool") == 0;
 
-	if (!old && strcmp(scheduler, "credit2") != 0)
+	if (!old && !pool && strcmp(scheduler, "credit2") != 0)
 		return err_set(w->err, ERR_USAGE, "the scheduler %.40s has no "
 		    "weight and no cap", scheduler);
 	if (w->r->value < 0 && w->r->cap < 0)
@@ -70,7 +73,12 @@ command_sched(struct argv *w)
 	    (w->r->cap >= 0 &&
 	    argv_check_range(w, "cap in per cent", w->r->cap, 0, 65535) != 0))
 		return -1;
-	argv_add_xl(w, old ? "sched-credit" : "sched-credit2");
+	if (pool) {
+		argv_add_sudo(w);
+		argv_add_script_as(w, sched_sh, "xendeck-sched");
+	} else {
+		argv_add_xl(w, old ? "sched-credit" : "sched-credit2");
+	}
 	argv_add(w, "-d");
 	argv_add_domid(w);
 	if (w->r->value >= 0) {

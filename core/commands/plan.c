@@ -124,3 +124,10 @@ plan_release(struct plan *p, uint32_t start, const struct conf *conf)
 	plan_after(p, step, start);
 	return step;
 }
+
+void
+plan_chain(struct plan *p, size_t first)
+{
+	for (size_t i = first + 1; i < p->n; i++)
+		plan_after(p, (uint32_t)i, (uint32_t)i - 1);
+}

@@ -8,8 +8,9 @@
 
 #include "core/config/conf.h"
 #include "core/base/mem.h"
-#include "core/commands/probe_script.h"
 #include "core/base/utf8.h"
+
+extern const char probe_sh[];
 
 static const char mark[] = "xendeck-probe:";
 
@@ -164,7 +165,7 @@ int
 probe_argv(char **argv, size_t n, bool need, const char *arg,
     struct err *err)
 {
-	const char *const head[] = { "sh", "-c", probe_script, "xendeck-probe",
+	const char *const head[] = { "sh", "-c", probe_sh, "xendeck-probe",
 		need ? "need" : "tell" };
 	size_t k = 0, lines = 0;
 

@@ -58,6 +58,10 @@ static const struct op {
 	[REQ_LV_DEACTIVATE] = { "lv-deactivate", "deactivate the volume", "",
 	    TAIL_ARG },
 	[REQ_READY] = { "ready", "wait for", "", TAIL_ARG },
+	[REQ_AUTOSTART_OFF] = { "autostart-off", "disable the autostart entry",
+	    "", TAIL_ARG },
+	[REQ_AUTOSTART_ON] = { "autostart-on", "enable the autostart entry", "",
+	    TAIL_ARG },
 };
 
 void

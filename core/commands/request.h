@@ -36,7 +36,8 @@ enum request_op {
 	REQ_VCPU_SET,    /* value: how many are online */
 	REQ_VCPU_PIN,    /* value: vCPU, -1: all; arg: processors, "all" */
 	REQ_SCHED,       /* value: weight, cap: per cent; -1: as it is; arg: the
-	                  * host's scheduler, NULL: credit2 */
+	                  * host's scheduler, NULL: credit2, "pool": that of its
+	                  * CPU pool */
 	REQ_DISK_ATTACH, /* arg: xl-disk-configuration(5) */
 	REQ_DISK_DETACH, /* arg: virtual device */
 	REQ_NIC_ATTACH,  /* arg: xl-network-configuration(5) */
@@ -62,6 +63,8 @@ enum request_op {
 	                  * these VMs are ready, and fails when one is not in
 	                  * its time; for people, arg: which, value: seconds
 	                  * that it may take */
+	REQ_AUTOSTART_OFF, /* arg: the entry's path while it is enabled */
+	REQ_AUTOSTART_ON,
 	REQ_OPS,
 };
 

@@ -19,6 +19,8 @@ enum transport_kind {
 
 enum observer_kind { OBSERVER_AUTO, OBSERVER_AGENT, OBSERVER_SHELL };
 
+enum conf_stats { STATS_XENSTAT, STATS_XENCTRL };
+
 #define CONF_DEFINITIONS "/etc/xen"
 
 /* Who lets a VM run that has been migrated: the console, when the source is
@@ -61,6 +63,8 @@ struct conf_host {
 	                    * CONF_DEFINITIONS */
 	enum tristate sudo; /* auto: when user is not root */
 	int64_t reserve_kb; /* memory never planned for VMs */
+	int64_t dom0_min_kb; /* that autoballooning must leave to dom0 */
+	enum conf_stats stats;
 	int cpu_reserve;   /* processors never planned for them */
 	char *cpu_kind;    /* live migration stays within one; NULL: the one of
 	                    * all that have none */
@@ -74,6 +78,8 @@ struct conf_host {
 struct conf_cluster {
 	char *name;
 	char *definitions; /* of its hosts that have none, or NULL */
+	char *shared_disks; /* patterns of disks with several writers, or NULL */
+	char *storage_group; /* clusters of one group share disk paths; or NULL */
 	bool production;   /* stricter confirmations */
 	bool read_only;
 	int handover;      /* enum handover */

@@ -41,6 +41,12 @@ static const struct conf_word observers[] = {
 	{ NULL, 0 },
 };
 
+static const struct conf_word stats_sources[] = {
+	{ "xenstat", STATS_XENSTAT },
+	{ "xenctrl", STATS_XENCTRL },
+	{ NULL, 0 },
+};
+
 static const struct conf_word handovers[] = {
 	{ "explicit", HANDOVER_EXPLICIT },
 	{ "xl", HANDOVER_XL },
@@ -210,8 +216,15 @@ static const struct conf_setting cluster[] = {
 	{ "read_only", CONF_BOOL, AT(conf_cluster, read_only),
 	    .doc = "Refuse every action on this cluster." },
 	{ "definitions", CONF_LIST, AT(conf_cluster, definitions), TEXT(1023),
-	    .doc = "Directories on its hosts where the VMs' files are, *.cfg, "
+	    .doc = "Directories on its hosts where the VMs' files are, "
 	    "unless a host has its own; else /etc/xen." },
+	{ "shared_disks", CONF_LIST, AT(conf_cluster, shared_disks), TEXT(4000),
+	    .doc = "Disks that several VMs may write to at once, as with OCFS2: "
+	    "paths or patterns." },
+	{ "storage_group", CONF_NAME, AT(conf_cluster, storage_group), TEXT(64),
+	    .doc = "In clusters with the same storage_group, equal disk paths "
+	    "mean the same disk. LVM, SAN and NFS disks are recognised without "
+	    "it." },
 	{ "handover", CONF_WORD, AT(conf_cluster, handover),
 	    .words = handovers, .def = HANDOVER_EXPLICIT,
 	    .doc = "Who lets a migrated VM go on: explicit, the console once "
@@ -289,13 +302,20 @@ static const struct conf_setting host[] = {
 	{ "agent", CONF_TEXT, AT(conf_host, agent), TEXT(1023),
 	    .text = "xendeck-agent", .doc = "The agent's command on the host." },
 	{ "definitions", CONF_LIST, AT(conf_host, definitions), TEXT(1023),
-	    .doc = "Directories there where its VMs' files are, *.cfg; else "
+	    .doc = "Directories there where its VMs' files are; else "
 	    "the cluster's." },
 	{ "sudo", CONF_WORD, AT(conf_host, sudo), .words = tristates,
 	    .def = TRI_AUTO,
 	    .doc = "Whether to use sudo; auto: when the user is not root." },
 	{ "reserve", CONF_KB, AT(conf_host, reserve_kb), .max = 1024 * TIB,
 	    .doc = "Memory that is never planned for VMs." },
+	{ "dom0_min_memory", CONF_KB, AT(conf_host, dom0_min_kb),
+	    .min = 128 * MIB, .max = 1024 * TIB, .def = 2 * GIB,
+	    .doc = "With autoballooning, dom0's memory above this counts as "
+	    "free." },
+	{ "stats", CONF_WORD, AT(conf_host, stats), .words = stats_sources,
+	    .doc = "The agent's source of CPU and memory metrics; xenctrl is "
+	    "cheaper and has no per-vCPU times." },
 	{ "cpu_reserve", CONF_INT, AT(conf_host, cpu_reserve), .max = 4096,
 	    .doc = "CPUs that are never planned for VMs." },
 	{ "cpu_kind", CONF_NAME, AT(conf_host, cpu_kind), TEXT(64),

@@ -139,6 +139,22 @@ show(struct jobs_at *a, const char *why)
 	a->j->generation++;
 }
 
+/* An earlier job may have paused it since this was planned. */
+static int
+check_awake(const struct model *m, const struct request *r, struct err *err)
+{
+	const struct vm_copy *c;
+	struct uuid uuid;
+
+	if ((r->op != REQ_SHUTDOWN && r->op != REQ_REBOOT) ||
+	    (r->flags & REQUEST_HARD) != 0)
+		return 0;
+	c = jobs_copy_on(m, r, r->host, &uuid);
+	return c == NULL || (c->flags & DOM_PAUSED) == 0 ? 0 :
+	    err_set(err, ERR_REFUSED, "%.100s is paused: unpause or kill it",
+	    r->name);
+}
+
 static int
 may_begin(struct jobs_at *a, const struct jobs_turn *t, struct mono since,
     struct err *err)
@@ -158,6 +174,7 @@ may_begin(struct jobs_at *a, const struct jobs_turn *t, struct mono since,
 		return -1;
 	}
 	if (safety_check(t->m, r, since, err) != 0 ||
+	    check_awake(t->m, r, err) != 0 ||
 	    safety_check_oath(t->m, r, made, err) != 0)
 		return -1;
 	if (safety_outlives_oath(t->m, r, made, err) ||
@@ -315,6 +332,7 @@ begin(struct jobs_at *a, const struct jobs_turn *t)
 	s->began_ms = t->wall_ms;
 	s->progress_pm = s->round = -1;
 	s->kb_s = 0;
+	r->copying = (struct jobs_copying){ .rated = false };
 	r->rated_at = (struct mono){ 0 };
 	x_replace(&s->words, NULL);
 	x_replace(&s->awaits, NULL);

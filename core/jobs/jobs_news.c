@@ -30,7 +30,8 @@ find(struct jobs *j, const struct run_news *n, struct jobs_at *a)
 static void
 show(struct jobs_at *a)
 {
-	a->s->progress_pm = a->r->said.pm;
+	if (a->r->said.pm >= 0 || a->r->copying.at.ns == 0)
+		a->s->progress_pm = a->r->said.pm;
 	if (a->s->progress_pm > a->s->reached_pm)
 		a->s->reached_pm = a->s->progress_pm;
 	a->s->round = a->r->said.round;
@@ -120,7 +121,8 @@ take_output(struct jobs_at *a, const struct run_news *n, struct mono now)
 	int was_pm = a->r->said.pm, was_round = a->r->said.round;
 
 	progress_feed(&a->r->said, n->text, n->n);
-	rate(a, now);
+	if (a->r->copying.at.ns == 0)
+		rate(a, now);
 	if (a->s->state == STEP_RUNNING && !a->r->asked &&
 	    (a->r->said.pm != was_pm || a->r->said.round != was_round))
 		a->s->deadline = mono_add_ms(now, jobs_limit_ms(a));

@@ -32,8 +32,18 @@ enum {
 	JOBS_LIMIT_MS = 60 * 60 * 1000,
 };
 
+/* What the hosts show of a migration. */
+struct jobs_copying {
+	struct mono at;   /* of the last sample */
+	int64_t kb, top_kb_s;
+	bool rated;       /* there were two samples */
+	bool early;       /* a cancel would arrive within the first round */
+	bool suspended;
+};
+
 /* What is known of a step beside what everybody may see. */
 struct jobs_run {
+	struct jobs_copying copying;
 	struct command cmd;      /* when has_cmd */
 	bool has_cmd;
 	bool acked;              /* NOTING: its intent is safe */
@@ -287,5 +297,8 @@ void jobs_text_done(char *out, const struct jobs_at *a,
 void jobs_text_failed(char *out, const struct jobs_at *a);
 void jobs_text_unknown(char *out, const struct jobs_at *a,
     const struct model *m);
+
+/* Each turn while a migration runs. */
+void jobs_watch_copying(struct jobs_at *a, const struct jobs_turn *t);
 
 #endif

@@ -109,6 +109,8 @@ overdue(struct jobs_at *a, const struct jobs_turn *t)
 void
 jobs_turn_running(struct jobs_at *a, const struct jobs_turn *t)
 {
+	if (a->s->plan.req.op == REQ_MIGRATE)
+		jobs_watch_copying(a, t);
 	if (a->n->job->cancelling)
 		try_cancel(a, t);
 	if (mono_reached(a->s->deadline, t->now))

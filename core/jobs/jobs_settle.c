@@ -22,6 +22,7 @@ enum rule {
 	                         * killed */
 	HARMLESS = 1 << 3,      /* changes nothing; may be killed */
 	MAY_CANCEL = 1 << 4,
+	ALWAYS_ZERO = 1 << 5,   /* xl ignores libxl's result */
 };
 
 static const struct row {
@@ -41,6 +42,8 @@ static const struct row {
 	[REQ_RENAME] = { 20000, 0 },
 	[REQ_MEM_SET] = { 20000, ZERO_SUFFICES },
 	[REQ_VCPU_SET] = { 20000, ZERO_SUFFICES },
+	[REQ_TRIGGER] = { 0, ALWAYS_ZERO },
+	[REQ_SYSRQ] = { 0, ALWAYS_ZERO },
 	[REQ_MIGRATE] = { 60000, 0 },
 	[REQ_DEF_CHECK] = { 0, HARMLESS | MAY_CANCEL },
 	[REQ_PROBE] = { 0, HARMLESS | MAY_CANCEL },
@@ -59,8 +62,9 @@ jobs_may_cancel(const struct jobs_at *a)
 	const struct progress *p = &a->r->said;
 
 	if (a->s->plan.req.op == REQ_MIGRATE)
-		return p->round <= CANCEL_ROUND && p->pm < CANCEL_PM &&
-		    !p->handing && !a->r->replay;
+		return (p->pm < 0 ? a->r->copying.early :
+		    p->round <= CANCEL_ROUND && p->pm < CANCEL_PM) &&
+		    !a->r->copying.suspended && !p->handing && !a->r->replay;
 	return (rows[a->s->plan.req.op].rules & MAY_CANCEL) != 0;
 }
 
@@ -94,7 +98,8 @@ judge_status(const struct jobs_at *a, unsigned rules)
 	int status = a->s->status;
 
 	if (a->r->ended && status == 0)
-		return VERDICT_DONE;
+		return (rules & ALWAYS_ZERO) != 0 && strstr(a->r->said.words,
+		    "libxl: error") != NULL ? VERDICT_FAILED : VERDICT_DONE;
 	if ((rules & HARMLESS) != 0 && (a->r->ended || a->r->gone))
 		return VERDICT_FAILED;
 	if (a->r->ended && status < 128)

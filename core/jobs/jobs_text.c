@@ -171,6 +171,8 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 		add_what(out, a);
 		add(out, ": done");
 	}
+	if (r->op == REQ_RESUME && host_xen_release(model_host(m, r->host)) < 420)
+		add(out, "; before Xen 4.20 its next reboot leaves it down");
 	if (r->op == REQ_SHUTDOWN && jobs_sight_left(m, r))
 		add(out, "; its stopped domain is left there, kill it to "
 		    "clear it away");

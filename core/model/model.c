@@ -5,6 +5,7 @@
  * they were last seen, marked as old. Silence never makes a VM disappear. */
 #include "core/model/model.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/mem.h"
@@ -412,6 +413,24 @@ host_makes_again(const struct host *h, const char *name)
 		s += len + (s[len] != '\0');
 	}
 	return false;
+}
+
+int
+host_xen_release(const struct host *h)
+{
+	int major, minor;
+
+	return h->facts.xen_version != NULL && sscanf(h->facts.xen_version,
+	    "%2d.%2d", &major, &minor) == 2 ? major * 100 + minor : 0;
+}
+
+bool
+host_lacks_shadow(const struct host *h)
+{
+	int release = host_xen_release(h);
+
+	return h->facts.virt_caps != NULL && !host_has_cap(h, "shadow") &&
+	    (release == 0 || release >= 413);
 }
 
 bool

@@ -177,7 +177,7 @@ struct vm {
 	bool new_uuid;          /* with each start: some definition names none */
 	bool pinned;            /* its definition gives it a PCI or USB device
 	                         * of the host */
-	int64_t def_mem_kb;
+	int64_t def_mem_kb, def_maxmem_kb;
 	int32_t def_vcpus;
 	enum vm_type def_type;
 	char *def_path;         /* on def_host; NULL: unknown */
@@ -371,6 +371,12 @@ bool host_makes_again(const struct host *h, const char *name);
 /* Whether the host's virt_caps, as `xl info` says them, have that word. */
 bool host_has_cap(const struct host *h, const char *cap);
 
+/* Its Xen release, 417 for 4.17.7; 0: unknown. */
+int host_xen_release(const struct host *h);
+/* Whether its Xen lacks shadow paging for certain: `xl info` lists that only
+ * from 4.13 on. */
+bool host_lacks_shadow(const struct host *h);
+
 /* Changes with every change of anything above: redraw when it did. */
 uint64_t model_generation(const struct model *m);
 /* Changes when VMs or hosts come, go, move or are renamed. */
@@ -400,5 +406,8 @@ void model_dump(const struct model *m, struct buf *out);
 
 /* The copy of the VM on that host that stands for it there, or NULL. */
 const struct vm_copy *vm_copy_on(const struct vm *vm, uint32_t host);
+
+/* The host's set-up as last reported; empty if it has reported none. */
+const struct hostsetup *model_setup(const struct model *m, uint32_t host);
 
 #endif

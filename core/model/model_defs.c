@@ -56,6 +56,7 @@ define(struct vm *vm, const struct def *d, uint32_t host)
 	vm->defined = true;
 	vm->pinned = d->pinned;
 	vm->def_mem_kb = d->mem_kb;
+	vm->def_maxmem_kb = d->maxmem_kb;
 	vm->def_vcpus = d->vcpus;
 	vm->def_type = d->type;
 	vm->def_host = host;
@@ -124,4 +125,13 @@ model_settle_defs(struct model *m)
 		changed = true;
 	}
 	return changed;
+}
+
+const struct hostsetup *
+model_setup(const struct model *m, uint32_t host)
+{
+	static const struct hostsetup none;
+	const struct defs *d = model_defs(m, host);
+
+	return d != NULL ? &d->setup : &none;
 }

@@ -236,6 +236,8 @@ take_detail(struct vm *vm, const struct obs_dom *d)
 	const struct obs_dom *old = &vm->detail;
 
 	if (old->domid == d->domid && obs_devices_equal(old, d) &&
+	    strcmp(old->vcpu_s != NULL ? old->vcpu_s : "",
+	    d->vcpu_s != NULL ? d->vcpu_s : "") == 0 &&
 	    old->name != NULL && d->name != NULL &&
 	    strcmp(old->name, d->name) == 0)
 		return;

@@ -2,15 +2,45 @@
  * dom0 and all domains taken off already. */
 #include "core/model/room.h"
 
-/* Besides its own memory: libxl_get_required_shadow_memory. */
-int64_t
-room_needed_kb(enum vm_type type, int64_t mem_kb, int32_t vcpus_max)
-{
-	int64_t vcpus = vcpus_max > 0 ? vcpus_max : 1;
+#include <string.h>
 
-	if (type == VM_TYPE_PV)
-		return mem_kb + 1024;
-	return mem_kb + 4 * (256 * vcpus + 2 * (mem_kb / 1024));
+/* As libxl_domain_need_memory, with hardware-assisted paging and without a stub
+ * domain or IOMMU tables: 1 MiB per vCPU and a page per MiB of maxmem. */
+int64_t
+room_needed_kb(enum vm_type type, int64_t mem_kb, int64_t maxmem_kb,
+    int32_t vcpus_max)
+{
+	enum { MIB = 1024, UNIT = 2 * MIB };
+	int64_t vcpus = vcpus_max > 0 ? vcpus_max : 1, kb;
+
+	/* Xen's limit for a running domain is 1 MiB above its memory. */
+	if (maxmem_kb <= mem_kb + MIB || maxmem_kb > OBS_MEM_MAX_KB)
+		maxmem_kb = mem_kb;
+	kb = mem_kb + vcpus * MIB + 4 * (maxmem_kb / MIB) +
+	    (type == VM_TYPE_PV ? MIB : 2 * MIB);
+	return (kb + UNIT - 1) / UNIT * UNIT;
+}
+
+/* tools/xl/xl.c: xl.conf decides; by default it is on without dom0_mem. */
+static bool
+autoballoons(const struct model *m, const struct host *h)
+{
+	const struct hostsetup *setup = model_setup(m, h->id);
+	const char *set = hostsetup_get(setup, "xl.conf", "autoballoon");
+	const char *line = h->facts.xen_commandline;
+
+	if (set != NULL && strcmp(set, "auto") != 0)
+		return strcmp(set, "on") == 0 || strcmp(set, "1") == 0;
+	return line != NULL ? strstr(line, "dom0_mem=") == NULL :
+	    setup->text != NULL;
+}
+
+int64_t
+room_reclaimable_kb(const struct model *m, const struct host *h)
+{
+	int64_t kb = h->dom0.mem_kb - model_conf(m)->hosts[h->id].dom0_min_kb;
+
+	return kb > 0 && autoballoons(m, h) ? kb : 0;
 }
 
 bool
@@ -18,6 +48,7 @@ room_left_kb(int64_t *kb, const struct model *m, const struct host *h)
 {
 	if (!h->seen || h->facts.free_kb < 0)
 		return false;
-	*kb = h->facts.free_kb - model_conf(m)->hosts[h->id].reserve_kb;
+	*kb = h->facts.free_kb + room_reclaimable_kb(m, h) -
+	    model_conf(m)->hosts[h->id].reserve_kb;
 	return true;
 }

@@ -101,7 +101,7 @@ void
 fit_count(struct fit *out, const struct fleet *f, int64_t mem_kb,
     int32_t vcpus, unsigned failures)
 {
-	int64_t kb = room_needed_kb(VM_TYPE_UNKNOWN, mem_kb, vcpus);
+	int64_t kb = room_needed_kb(VM_TYPE_UNKNOWN, mem_kb, mem_kb, vcpus);
 	struct room *v = find_room(f);
 	uint32_t *hosts = NULL, host, lo = 0, hi;
 	size_t cap = 0;

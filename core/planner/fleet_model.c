@@ -111,7 +111,7 @@ add_host(struct maker *k, const struct host *h)
 		k->hvm[at / 64] |= UINT64_C(1) << (at % 64);
 	else
 		k->all_hvm = false;
-	if (h->facts.virt_caps != NULL && !host_has_cap(h, "shadow"))
+	if (host_lacks_shadow(h))
 		k->shadow = false;
 }
 
@@ -181,9 +181,9 @@ measure_memory(struct fleet_vm *x, const struct vm *vm)
 	int32_t vcpus = c != NULL && c->vcpus_max > 0 ? c->vcpus_max : x->vcpus;
 
 	x->start_kb = room_needed_kb(type, vm->def_mem_kb >= 0 ?
-	    vm->def_mem_kb : DEFAULT_KB, vcpus);
+	    vm->def_mem_kb : DEFAULT_KB, vm->def_maxmem_kb, vcpus);
 	x->mem_kb = c != NULL && c->mem_kb >= 0 ?
-	    room_needed_kb(type, c->mem_kb, vcpus) : x->start_kb;
+	    room_needed_kb(type, c->mem_kb, c->maxmem_kb, vcpus) : x->start_kb;
 }
 
 static void

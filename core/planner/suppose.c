@@ -149,7 +149,7 @@ suppose_memory(struct fleet *f, const struct words *w, struct err *err)
 		return -1;
 	if (vm != FLEET_NONE)
 		f->vms[vm].mem_kb = f->vms[vm].start_kb = room_needed_kb(
-		    VM_TYPE_UNKNOWN, kb, f->vms[vm].vcpus);
+		    VM_TYPE_UNKNOWN, kb, kb, f->vms[vm].vcpus);
 	else
 		f->hosts[host].mem_kb = for_vms(kb, f->hosts[host].own_kb);
 	return 0;

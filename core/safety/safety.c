@@ -34,8 +34,7 @@ check_proof(const struct question *q, const struct request *r, struct err *err)
 {
 	unsigned oath = r->flags & (REQUEST_SWORN | REQUEST_DEAD);
 
-	/* A path may be another disk there: who knows the VM may know that. */
-	if (oath != REQUEST_SWORN && safety_refuse_disks(q, r, err) != 0)
+	if (safety_refuse_disks(q, r, err) != 0)
 		return -1;
 	return oath != 0 ? 0 : safety_refuse_gaps(q, err);
 }
@@ -62,7 +61,7 @@ check_new(const struct model *m, const struct request *r, struct mono since,
 {
 	const struct question q = { m, r->cluster, &r->uuid, r->name, since,
 		NULL, r->host };
-	struct sighting s = safety_find(&q);
+	struct sighting s = safety_find_for(&q, r);
 
 	if (s.copy != NULL)
 		return safety_refuse_seen(&q, s, err);
@@ -283,7 +282,7 @@ check_release(const struct model *m, const struct request *r,
 {
 	const struct question q = { m, r->cluster, &s->vm->uuid, r->name,
 		since, s->copy, r->host };
-	struct sighting other = safety_find(&q);
+	struct sighting other = safety_find_for(&q, r);
 
 	if ((r->flags & REQUEST_UNDO) != 0)
 		return (s->copy->flags & DOM_PAUSED) != 0 ? 0 : err_set(err,
@@ -315,7 +314,7 @@ safety_yields(const struct model *m, const struct request *r)
 	const struct sighting s = find_domain(m, r->host, r->domid);
 	const struct question q = { m, r->cluster, &r->uuid, r->name,
 		MONO_ZERO, s.copy, r->host };
-	const struct sighting other = safety_find(&q);
+	const struct sighting other = safety_find_for(&q, r);
 
 	return s.copy != NULL && other.copy != NULL &&
 	    (other.copy->role != COPY_PLAIN ||
@@ -382,6 +381,8 @@ check_domain(const struct model *m, const struct request *r,
 		return check_unpause(m, r, since, &s, err);
 	if (r->op == REQ_RELEASE)
 		return check_release(m, r, since, &s, err);
+	if (r->op == REQ_DISK_ATTACH)
+		return safety_refuse_attach(m, r, err);
 	if (r->op == REQ_RENAME)
 		return check_rename(m, r, s.vm, err);
 	if (r->op == REQ_MIGRATE)

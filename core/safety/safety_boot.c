@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "core/model/bootentry.h"
 #include "core/xen/defs.h"
 
 /* --- After the host's own boot --------------------------------------------- */
@@ -13,7 +14,8 @@ safety_starts_at_boot(const struct question *q, const struct host *h)
 {
 	const struct defs *d = model_defs(q->m, h->id);
 
-	return d == NULL || defs_find(d, q->uuid, q->name) != NULL;
+	return d == NULL || defs_find(d, q->uuid, q->name) != NULL ||
+	    bootentry_find(q->m, h->id, q->name) != NULL;
 }
 
 /* xendomains begins a while after a host answers again, and takes its time. Of a silent
@@ -36,7 +38,8 @@ is_at_home(const struct question *q, const struct host *h)
 	const struct conf_vm *v = conf_find_vm(model_conf(q->m),
 	    q->cluster, q->name);
 
-	return v == NULL || v->home == NULL || strcmp(v->home, h->name) == 0;
+	return v == NULL || v->home == NULL || strcmp(v->home, h->name) == 0 ||
+	    bootentry_find(q->m, h->id, q->name) != NULL;
 }
 
 static bool

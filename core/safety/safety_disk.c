@@ -1,34 +1,65 @@
-/* Two VMs that write to one disk destroy it, whatever they are called: one that
- * was renamed while it ran, or a copy of its definition under another name. Where
- * clusters have one device, its path is the same on all hosts.
- *
- * Disks that are meant to be shared (a cluster's file system, a quorum disk) are
- * in both definitions, beside a first disk that each has for itself. */
+/* A disk has one writer, whatever the VMs are called and whichever cluster they
+ * are in. The exception is a disk listed in the cluster's shared_disks. */
+#include <fnmatch.h>
 #include <string.h>
 
-#include "core/xen/defs.h"
+#include "core/base/globs.h"
+#include "core/model/diskid.h"
+#include "core/safety/safety.h"
 #include "core/safety/safety_priv.h"
 
-static const struct obs_disk *
-find_disk(const struct obs_disk *v, size_t n, const char *target)
+static bool
+is_declared_shared(const struct conf *conf, const struct diskid *id,
+    const char *target)
 {
-	for (size_t i = 0; i < n; i++)
-		if (!v[i].readonly && v[i].target != NULL &&
-		    strcmp(v[i].target, target) == 0)
-			return &v[i];
-	return NULL;
+	const char *list = conf->clusters[id->host->cluster].shared_disks;
+	char word[GLOBS_WORD], pattern[DISK_PATH_MAX];
+
+	while (globs_word(&list, word)) {
+		diskspec_canonical(pattern, word);
+		if (fnmatch(word, target, 0) == 0 ||
+		    fnmatch(pattern, id->name, 0) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* False: the rule does not apply to this disk. */
+static bool
+identify(struct diskid *id, const struct model *m, uint32_t host,
+    const struct obs_disk *d)
+{
+	if (d->readonly || d->target == NULL)
+		return false;
+	diskid_of(id, m, host, d);
+	return !is_declared_shared(model_conf(m), id, d->target);
 }
 
 static bool
-is_shared(const struct model *m, const struct def *mine, const struct vm *vm,
-    const struct obs_disk *disk)
+writes_to(const struct model *m, uint32_t host, const struct def *d,
+    const struct diskid *disk, enum disk_match least)
 {
-	const struct def *its = defs_find(model_defs(m, vm->host),
-	    &vm->uuid, vm->name);
-	const struct obs_disk *there = its == NULL ? NULL :
-	    find_disk(its->disks, its->ndisks, disk->target);
+	struct diskid id;
 
-	return there != NULL && there != its->disks && disk != mine->disks;
+	for (size_t i = 0; i < d->ndisks; i++)
+		if (identify(&id, m, host, &d->disks[i]) &&
+		    diskid_match(model_conf(m), &id, disk) >= least)
+			return true;
+	return false;
+}
+
+/* A domain is listed before its devices are: then its definition counts. */
+static struct def
+disks_of(const struct model *m, const struct vm *vm)
+{
+	const struct def *d = NULL;
+
+	if (vm->detail.ndisks == 0 && vm->ncopies > 0)
+		d = defs_find(model_defs(m, vm->host), &vm->uuid, vm->name);
+	if (d != NULL)
+		return *d;
+	return (struct def){ .disks = vm->detail.disks,
+		.ndisks = vm->detail.ndisks };
 }
 
 /* What silent hosts showed last counts, unless they were sworn to be dead. */
@@ -36,25 +67,10 @@ static bool
 has_domain(const struct model *m, const struct vm *vm, bool dead)
 {
 	for (size_t i = 0; i < vm->ncopies; i++)
-		if (!dead || model_host(m, vm->copies[i].host)->health ==
-		    HOST_LIVE)
+		if (!dead ||
+		    model_host(m, vm->copies[i].host)->health == HOST_LIVE)
 			return true;
 	return false;
-}
-
-static const struct obs_disk *
-find_common(const struct question *q, const struct def *mine,
-    const struct vm *vm)
-{
-	for (size_t i = 0; i < mine->ndisks; i++) {
-		const struct obs_disk *d = &mine->disks[i];
-
-		if (!d->readonly && d->target != NULL &&
-		    find_disk(vm->detail.disks, vm->detail.ndisks,
-		    d->target) != NULL && !is_shared(q->m, mine, vm, d))
-			return d;
-	}
-	return NULL;
 }
 
 /* Those of a domain that is there, or was a moment ago. */
@@ -65,8 +81,7 @@ disks_seen(const struct question *q)
 		const struct vm *vm = model_vm_at(q->m, i);
 
 		if (safety_is_meant(q, vm) && vm->detail.ndisks > 0)
-			return (struct def){ .disks = vm->detail.disks,
-				.ndisks = vm->detail.ndisks };
+			return disks_of(q->m, vm);
 	}
 	return (struct def){ .ndisks = 0 };
 }
@@ -74,45 +89,119 @@ disks_seen(const struct question *q)
 static bool
 may_return(const struct question *q, const struct vm *vm)
 {
-	const struct question its = { q->m, q->cluster, &vm->uuid, vm->name,
+	const struct question its = { q->m, vm->cluster, &vm->uuid, vm->name,
 		q->since, NULL, MODEL_NONE };
 	struct err err;
 
 	return safety_refuse_return(&its, &err) != 0;
 }
 
+static int
+refuse(struct err *err, const char *target, const char *name, const char *other,
+    const char *host)
+{
+	return err_set(err, ERR_REFUSED,
+	    "%.160s, which %.64s writes to, is in use by %.64s on %.64s: two "
+	    "writers destroy a disk; for a cluster file system, list it in "
+	    "shared_disks",
+	    target, name, other, host);
+}
+
+static int
+check_disk(const struct question *q, const struct request *r,
+    const struct obs_disk *d, struct err *err)
+{
+	unsigned oath = r->flags & (REQUEST_SWORN | REQUEST_DEAD);
+	/* The operator may know that an equal path is another disk there. */
+	enum disk_match least =
+	    oath == REQUEST_SWORN ? DISK_SAME : DISK_SAME_PATH;
+	struct diskid id;
+
+	if (!identify(&id, q->m, r->host, d))
+		return 0;
+	for (size_t i = 0; i < model_nvms(q->m); i++) {
+		const struct vm *vm = model_vm_at(q->m, i);
+		const char *host;
+		struct def its;
+
+		if (vm->host == MODEL_NONE || safety_is_meant(q, vm) ||
+		    (id.id[0] == '\0' &&
+			!diskid_shares_paths(model_conf(q->m), vm->cluster,
+			    q->cluster)))
+			continue;
+		its = disks_of(q->m, vm);
+		if (!writes_to(q->m, vm->host, &its, &id, least))
+			continue;
+		host = model_host(q->m, vm->host)->name;
+		if (has_domain(q->m, vm,
+			oath != 0 && vm->cluster == q->cluster))
+			return refuse(err, d->target, q->name, vm->name, host);
+		if (vm->ncopies == 0 && may_return(q, vm))
+			return err_set(err, ERR_REFUSED,
+			    "%.200s, which %.80s writes to, was in use by "
+			    "%.80s on %.80s a moment ago, and is again if that "
+			    "reboots: wait some seconds",
+			    d->target, q->name, vm->name, host);
+	}
+	return 0;
+}
+
+static const struct def *
+definition(const struct model *m, const struct request *r)
+{
+	const struct defs *defs = model_defs(m, r->host);
+
+	return r->op == REQ_START && r->arg != NULL ?
+	    defs_at_path(defs, r->arg) :
+	    defs_find(defs, &r->uuid, r->name);
+}
+
 int
 safety_refuse_disks(const struct question *q, const struct request *r,
     struct err *err)
 {
-	const struct defs *defs = model_defs(q->m, r->host);
-	const struct def *mine = r->op == REQ_START && r->arg != NULL ?
-	    defs_at_path(defs, r->arg) : defs_find(defs, q->uuid, q->name);
-	struct def seen;
+	const struct def *d = definition(q->m, r);
+	/* Without one it was renamed, or its definition is gone. */
+	const struct def mine = d != NULL ? *d : disks_seen(q);
 
-	/* One that was renamed, or whose definition is gone. */
-	if (mine == NULL) {
-		seen = disks_seen(q);
-		mine = &seen;
-	}
-	for (size_t i = 0; i < model_nvms(q->m); i++) {
-		const struct vm *vm = model_vm_at(q->m, i);
-		const struct obs_disk *d = vm->cluster != q->cluster ||
-		    safety_is_meant(q, vm) ? NULL : find_common(q, mine, vm);
+	for (size_t i = 0; i < mine.ndisks; i++)
+		if (check_disk(q, r, &mine.disks[i], err) != 0)
+			return -1;
+	return 0;
+}
 
-		if (d == NULL)
-			continue;
-		if (has_domain(q->m, vm, (r->flags & REQUEST_DEAD) != 0))
-			return err_set(err, ERR_REFUSED, "%.200s, which %.80s "
-			    "writes to, is in use by %.80s on %.80s: two that "
-			    "write to one disk destroy it", d->target, q->name,
-			    vm->name, model_host(q->m, vm->host)->name);
-		if (vm->ncopies == 0 && may_return(q, vm))
-			return err_set(err, ERR_REFUSED, "%.200s, which %.80s "
-			    "writes to, was in use by %.80s on %.80s a moment "
-			    "ago, and is again if that reboots: wait some "
-			    "seconds", d->target, q->name, vm->name,
-			    model_host(q->m, vm->host)->name);
-	}
+int
+safety_refuse_attach(const struct model *m, const struct request *r,
+    struct err *err)
+{
+	const struct question q = { m, r->cluster, &r->uuid, r->name, MONO_ZERO,
+		NULL, r->host };
+	struct arena a = { NULL };
+	struct obs_disk d;
+	int rc = 0;
+
+	if (r->arg != NULL && diskspec_read(&d, &a, r->arg))
+		rc = check_disk(&q, r, &d, err);
+	arena_free(&a);
+	return rc;
+}
+
+int
+safety_check_pair(const struct model *m, const struct request *r,
+    const struct request *other, struct err *err)
+{
+	const struct def *mine, *its;
+	struct diskid id;
+
+	if ((other->op != REQ_START && other->op != REQ_RESTORE) ||
+	    safety_same_name(r->name, other->name))
+		return 0;
+	mine = definition(m, r);
+	its = definition(m, other);
+	for (size_t i = 0; mine != NULL && its != NULL && i < mine->ndisks; i++)
+		if (identify(&id, m, r->host, &mine->disks[i]) &&
+		    writes_to(m, other->host, its, &id, DISK_SAME_PATH))
+			return refuse(err, mine->disks[i].target, r->name,
+			    other->name, model_host(m, other->host)->name);
 	return 0;
 }

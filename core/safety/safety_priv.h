@@ -70,4 +70,12 @@ int safety_refuse_names(const struct model *m, const struct host *h,
 /* ", which is paused", or "". */
 const char *safety_copy_state(const struct vm_copy *c);
 
+/* 0, or -1 when the disk to be attached has a writer. */
+int safety_refuse_attach(const struct model *m, const struct request *r,
+    struct err *err);
+
+/* As safety_find; a confirmed request passes a nameless dying domain, which
+ * never runs again and can stay until its host reboots. */
+struct sighting safety_find_for(const struct question *q, const struct request *r);
+
 #endif

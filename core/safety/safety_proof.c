@@ -55,7 +55,7 @@ is_nameless(const struct question *q, const struct vm *vm,
 
 /* silent: also what hosts showed last that do not answer. */
 static struct sighting
-find_copy(const struct question *q, bool silent)
+find_copy(const struct question *q, bool silent, bool remnants)
 {
 	for (size_t i = 0; i < model_nvms(q->m); i++) {
 		const struct vm *vm = model_vm_at(q->m, i);
@@ -63,6 +63,9 @@ find_copy(const struct question *q, bool silent)
 		for (size_t k = 0; k < vm->ncopies; k++) {
 			const struct vm_copy *c = &vm->copies[k];
 
+			if (!remnants && c->name == NULL &&
+			    (c->flags & DOM_DYING) != 0)
+				continue;
 			if (c != q->but && is_copy_meant(q, vm, c) && (silent ||
 			    model_host(q->m, c->host)->health == HOST_LIVE))
 				return (struct sighting){ vm, c };
@@ -74,13 +77,19 @@ find_copy(const struct question *q, bool silent)
 struct sighting
 safety_find(const struct question *q)
 {
-	return find_copy(q, false);
+	return find_copy(q, false, true);
+}
+
+struct sighting
+safety_find_for(const struct question *q, const struct request *r)
+{
+	return find_copy(q, false, (r->flags & REQUEST_SWORN) == 0);
 }
 
 bool
 safety_is_alone(const struct question *q)
 {
-	return find_copy(q, true).copy == NULL;
+	return find_copy(q, true, true).copy == NULL;
 }
 
 /* That somebody has sworn it to be no more was good for one start. */

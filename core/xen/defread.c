@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/xen/diskspec.h"
 #include "core/xen/xlcfg.h"
 
 enum { SPEC_MAX = OBS_TEXT_MAX + 1 };
@@ -31,121 +32,6 @@ trim(char *s)
 
 /* --- Disks ---------------------------------------------------------------- */
 
-enum disk_part { PART_TARGET, PART_FORMAT, PART_VDEV, PART_ACCESS, PARTS };
-
-struct disk_spec {
-	char *part[PARTS];
-	bool cdrom;
-};
-
-static const char *const part_keys[PARTS] = {
-	[PART_TARGET] = "target=",
-	[PART_FORMAT] = "format=",
-	[PART_VDEV] = "vdev=",
-	[PART_ACCESS] = "access=",
-};
-
-/* Of these a word is taken for a flag or a key, not for the next part. */
-static const char *const disk_words[] = { "cdrom", "discard", "no-discard",
-	"direct-io-safe", "colo", "no-colo", "specification=", "grant_usage=" };
-static const char *const disk_keys[] = { "backendtype=", "backend=",
-	"devtype=", "script=", "trusted=", "discard=", "colo-host=",
-	"colo-port=", "colo-export=", "active-disk=", "hidden-disk=",
-	"transport=" };
-
-static bool
-is_disk_word(const char *s)
-{
-	for (size_t i = 0; i < sizeof disk_words / sizeof disk_words[0]; i++)
-		if (strcasecmp(s, disk_words[i]) == 0)
-			return true;
-	for (size_t i = 0; i < sizeof disk_keys / sizeof disk_keys[0]; i++)
-		if (starts(s, disk_keys[i]))
-			return true;
-	return false;
-}
-
-/* "phy:/dev/vg/web1": prefixes that say how it is reached. Returns whether
- * there was one that stands for a format, so that none follows. */
-static bool
-skip_prefixes(char **target)
-{
-	static const char *const prefixes[] = { "phy:", "file:", "raw:",
-		"qcow:", "qcow2:", "vhd:", "qed:", "tap:", "tap2:", "tapdisk:",
-		"aio:", "ioemu:" };
-	/* These name a script; without them the rest would look like a path. */
-	static const char *const scripts[] = { "drbd:", "iscsi:", "nbd:",
-		"enbd:" };
-	bool any = false, more = true;
-
-	while (more) {
-		more = false;
-		for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0];
-		     i++)
-			if (starts(*target, prefixes[i])) {
-				*target += strlen(prefixes[i]);
-				any = more = true;
-			}
-	}
-	for (size_t i = 0; i < sizeof scripts / sizeof scripts[0]; i++)
-		any |= starts(*target, scripts[i]);
-	return any;
-}
-
-static void
-take_word(struct disk_spec *d, char *s, size_t *next)
-{
-	for (size_t i = 0; i < PARTS; i++)
-		if (starts(s, part_keys[i])) {
-			d->part[i] = s + strlen(part_keys[i]);
-			return;
-		}
-	if (strcasecmp(s, "cdrom") == 0 || strcasecmp(s, "devtype=cdrom") == 0)
-		d->cdrom = true;
-	if (is_disk_word(s) || *next == PARTS)
-		return;
-	d->part[*next] = s;
-	if (*next == PART_TARGET && skip_prefixes(&d->part[PART_TARGET]))
-		++*next;
-	++*next;
-}
-
-static bool
-read_disk(struct obs_disk *out, struct arena *a, const char *spec)
-{
-	struct disk_spec d = { .cdrom = false };
-	char text[SPEC_MAX], *rest = text, *colon;
-	size_t next = 0;
-
-	snprintf(text, sizeof text, "%s", spec);
-	while (rest != NULL) {
-		char *s = rest + strspn(rest, " \t");
-
-		/* The rest of it, commas and all. */
-		rest = starts(s, part_keys[PART_TARGET]) ? NULL :
-		    strchr(s, ',');
-		if (rest != NULL)
-			*rest++ = '\0';
-		take_word(&d, trim(s), &next);
-	}
-	if (d.part[PART_TARGET] != NULL)
-		skip_prefixes(&d.part[PART_TARGET]);
-	if (d.part[PART_VDEV] == NULL || d.part[PART_VDEV][0] == '\0')
-		return false;
-	colon = strchr(d.part[PART_VDEV], ':');
-	if (colon != NULL) {
-		d.cdrom |= starts(colon, ":cdrom");
-		*colon = '\0';
-	}
-	out->vdev = arena_strdup(a, d.part[PART_VDEV]);
-	if (d.part[PART_TARGET] != NULL && d.part[PART_TARGET][0] != '\0')
-		out->target = arena_strdup(a, d.part[PART_TARGET]);
-	out->readonly = d.cdrom || (d.part[PART_ACCESS] != NULL &&
-	    (strcmp(d.part[PART_ACCESS], "r") == 0 ||
-	    strcmp(d.part[PART_ACCESS], "ro") == 0));
-	return true;
-}
-
 static void
 read_disks(struct def *d, struct arena *a, const struct xlcfg_setting *s)
 {
@@ -153,7 +39,8 @@ read_disks(struct def *d, struct arena *a, const struct xlcfg_setting *s)
 		return;
 	d->disks = arena_array(a, s->n, sizeof *d->disks);
 	for (size_t i = 0; i < s->n && d->ndisks < OBS_DEVICES_MAX; i++)
-		if (read_disk(&d->disks[d->ndisks], a, s->v[i]))
+		if (diskspec_read(&d->disks[d->ndisks], a, s->v[i]) &&
+		    d->disks[d->ndisks].vdev[0] != '\0')
 			d->ndisks++;
 		else if (d->error == NULL)
 			d->error = "a disk without virtual device";
@@ -185,6 +72,8 @@ read_nic(struct obs_nic *nic, struct arena *a, const char *spec)
 			nic->bridge = arena_strdup(a, value);
 		else if (strcmp(key, "ip") == 0)
 			nic->ip = arena_strdup(a, value);
+		else if (strcmp(key, "script") == 0)
+			nic->script = arena_strdup(a, value);
 	}
 }
 
@@ -255,7 +144,8 @@ is_pinned(const struct xlcfg *c)
 		usb |= starts(s->v[i], "host:");
 	return usb || has_any(c, "pci") || has_any(c, "usbdev") ||
 	    has_any(c, "dtdev") || has_any(c, "iomem") ||
-	    has_any(c, "ioports") || has_any(c, "irqs");
+	    has_any(c, "ioports") || has_any(c, "irqs") ||
+	    xlcfg_number(c, "driver_domain") > 0;
 }
 
 /* Without the blanks at its end, which `xl list` does not show. */
@@ -280,6 +170,7 @@ def_read(struct def *d, struct arena *a, const char *text, size_t len)
 
 	*d = (struct def){ .text = text, .len = len };
 	xlcfg_read(&c, a, text, len);
+	d->error = c.error;
 	d->name = read_name(&c, a);
 	if (d->name == NULL || d->name[0] == '\0')
 		return false;
@@ -292,7 +183,7 @@ def_read(struct def *d, struct arena *a, const char *text, size_t len)
 	d->vcpus = read_count(&c, "vcpus");
 	d->vcpus_max = read_count(&c, "maxvcpus");
 	if (d->vcpus < 0)
-		d->vcpus = d->vcpus_max > 0 ? d->vcpus_max : 1;
+		d->vcpus = 1;
 	if (d->vcpus_max < d->vcpus)
 		d->vcpus_max = d->vcpus;
 	d->mem_kb = read_mib(&c, "memory");
@@ -306,7 +197,12 @@ def_read(struct def *d, struct arena *a, const char *text, size_t len)
 	d->pinned = is_pinned(&c);
 	s = xlcfg_string(&c, "on_poweroff");
 	d->returns = s != NULL && strstr(s, "restart") != NULL;
-	if (c.error != NULL)
-		d->error = c.error;
+	/* With a boot loader, kernel and ramdisk are inside the guest. */
+	d->loader = xlcfg_string(&c, "bootloader");
+	if (d->loader == NULL) {
+		d->loader = xlcfg_string(&c, "kernel");
+		d->ramdisk = xlcfg_string(&c, "ramdisk");
+	}
+	d->pooled = xlcfg_string(&c, "pool") != NULL;
 	return true;
 }

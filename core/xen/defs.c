@@ -6,10 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/xen/defread.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
+#include "core/xen/defname.h"
+#include "core/xen/defread.h"
 
 /* A definition and, behind it, all that it points to. */
 struct def_own {
@@ -30,6 +31,7 @@ struct defs_own {
 	struct defs pub;
 	size_t refs;
 	char *note;
+	struct arena setup_mem;
 };
 
 /* --- One block ------------------------------------------------------------ */
@@ -71,6 +73,7 @@ put_def(struct place *k, const struct def *d)
 		nic.mac = put_str(k, nic.mac);
 		nic.bridge = put_str(k, nic.bridge);
 		nic.ip = put_str(k, nic.ip);
+		nic.script = put_str(k, nic.script);
 		if (k->p != NULL)
 			c.nics[i] = nic;
 	}
@@ -79,12 +82,15 @@ put_def(struct place *k, const struct def *d)
 
 		disk.vdev = put_str(k, disk.vdev);
 		disk.target = put_str(k, disk.target);
+		disk.script = put_str(k, disk.script);
 		if (k->p != NULL)
 			c.disks[i] = disk;
 	}
 	c.path = put_str(k, d->path);
 	c.name = put_str(k, d->name);
 	c.error = put_str(k, d->error);
+	c.loader = put_str(k, d->loader);
+	c.ramdisk = put_str(k, d->ramdisk);
 	c.text = put(k, d->text, d->len);
 	put(k, "", 1);
 	return c;
@@ -202,7 +208,8 @@ unref(const struct def *d)
 
 /* Returns a reference, or NULL: no definition. */
 static struct def_own *
-take(struct defpool *pool, struct arena *a, const struct def_file *f)
+take(struct defpool *pool, struct arena *a, const struct def_file *f,
+    struct buf *notes)
 {
 	char path[OBS_TEXT_MAX + 1];
 	uint64_t hash;
@@ -219,7 +226,13 @@ take(struct defpool *pool, struct arena *a, const struct def_file *f)
 		o = pool_find(pool, hash, path, f);
 	if (o == NULL) {
 		arena_reset(a);
-		if (!def_read(&d, a, f->text, f->len))
+		if (!def_read(&d, a, f->text, f->len)) {
+			if (d.error != NULL && defname_is_cfg(path))
+				buf_printf(notes, "%s%s: cannot parse %s",
+				    notes->len > 0 ? "; " : "", path, d.error);
+			return NULL;
+		}
+		if (!defname_is_guest(path, &d))
 			return NULL;
 		d.path = path;
 		o = pack(&d);
@@ -243,6 +256,8 @@ by_name(const void *a, const void *b)
 	const struct def *y = ((const struct taken *)b)->def;
 	int c = strcmp(x->name, y->name);
 
+	if (c == 0)
+		c = (int)defname_rank(x) - (int)defname_rank(y);
 	return c != 0 ? c : strcmp(x->path, y->path);
 }
 
@@ -275,14 +290,24 @@ defs_read(struct defpool *pool, const struct def_file *files, size_t n,
 	struct arena a = { NULL };
 	struct taken *v = x_calloc(n + 1, sizeof *v);
 	size_t got = 0, bytes = 0;
-	const struct defs *d;
+	const struct def_file *setup = NULL;
+	struct defs_own *d;
+	struct buf notes;
 
-	for (size_t i = 0; i < n && got < DEFS_FILES_MAX; i++) {
+	buf_init(&notes, DEFS_FILE_MAX);
+	buf_puts(&notes, note != NULL ? note : "");
+	for (size_t i = 0; i < n; i++) {
 		const struct def_own *o;
 
-		if (files[i].len > DEFS_BYTES_MAX - bytes)
+		if (files[i].path != NULL &&
+		    strcmp(files[i].path, HOSTSETUP_PATH) == 0) {
+			setup = &files[i];
 			continue;
-		o = take(pool, &a, &files[i]);
+		}
+		if (got == DEFS_FILES_MAX ||
+		    files[i].len > DEFS_BYTES_MAX - bytes)
+			continue;
+		o = take(pool, &a, &files[i], &notes);
 		if (o == NULL)
 			continue;
 		bytes += files[i].len;
@@ -290,10 +315,14 @@ defs_read(struct defpool *pool, const struct def_file *files, size_t n,
 	}
 	if (got > 1)
 		qsort(v, got, sizeof *v, by_name);
-	d = &make(v, got, note)->pub;
+	d = make(v, got, notes.len > 0 ? notes.p : NULL);
+	if (setup != NULL)
+		hostsetup_read(&d->pub.setup, &d->setup_mem, setup->text,
+		    setup->len);
+	buf_free(&notes);
 	x_free(v);
 	arena_free(&a);
-	return d;
+	return &d->pub;
 }
 
 const struct defs *
@@ -333,6 +362,7 @@ defs_unref(const struct defs *d)
 	x_free(o->pub.v);
 	x_free(o->pub.mtime_s);
 	x_free(o->note);
+	arena_free(&o->setup_mem);
 	x_free(o);
 }
 
@@ -354,6 +384,10 @@ defs_equal(const struct defs *a, const struct defs *b)
 	if (a == b)
 		return true;
 	if (a->n != b->n || strcmp(x, y) != 0)
+		return false;
+	x = a->setup.text;
+	y = b->setup.text;
+	if (x == NULL || y == NULL ? x != y : strcmp(x, y) != 0)
 		return false;
 	for (size_t i = 0; i < a->n; i++)
 		if (!def_same(a->v[i], b->v[i]))

@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include "core/base/buf.h"
+#include "core/xen/hostsetup.h"
 #include "core/xen/obs.h"
 
 /* The definitions of one host: xl's configuration files (xl.cfg(5)) of the VMs
@@ -47,15 +48,19 @@ struct def {
 	size_t ndisks;
 	bool pinned;          /* has a PCI or USB device of the host */
 	bool returns;         /* xl starts it again when it has shut down */
+	bool pooled;          /* names a CPU pool */
+	const char *loader;   /* boot loader or kernel on the host; or NULL */
+	const char *ramdisk;  /* on the host; or NULL */
 	const char *error;    /* what in it was not understood; NULL */
 	struct def_own *own;  /* defs.c's */
 };
 
 struct defs {
-	const struct def **v; /* by name, then path */
+	const struct def **v; /* by name, then defname_rank and path */
 	int64_t *mtime_s;     /* of each; -1: unknown */
 	size_t n;
 	const char *note;     /* what could not be read, clean; NULL */
+	struct hostsetup setup;
 	struct defs_own *own; /* defs.c's */
 };
 

@@ -64,17 +64,20 @@ obs_dom_dup(struct arena *a, const struct obs_dom *d)
 	struct obs_dom c = *d;
 
 	c.name = arena_strdup(a, d->name);
+	c.vcpu_s = arena_strdup(a, d->vcpu_s);
 	c.nics = arena_array(a, d->nnics, sizeof *c.nics);
 	for (size_t i = 0; i < d->nnics; i++) {
 		c.nics[i].devid = d->nics[i].devid;
 		c.nics[i].mac = arena_strdup(a, d->nics[i].mac);
 		c.nics[i].bridge = arena_strdup(a, d->nics[i].bridge);
 		c.nics[i].ip = arena_strdup(a, d->nics[i].ip);
+		c.nics[i].script = arena_strdup(a, d->nics[i].script);
 	}
 	c.disks = arena_array(a, d->ndisks, sizeof *c.disks);
 	for (size_t i = 0; i < d->ndisks; i++) {
 		c.disks[i].vdev = arena_strdup(a, d->disks[i].vdev);
 		c.disks[i].target = arena_strdup(a, d->disks[i].target);
+		c.disks[i].script = arena_strdup(a, d->disks[i].script);
 		c.disks[i].readonly = d->disks[i].readonly;
 	}
 	return c;
@@ -91,6 +94,9 @@ obs_host_dup(struct arena *a, const struct obs_host *h)
 	c.kernel = arena_strdup(a, h->kernel);
 	c.virt_caps = arena_strdup(a, h->virt_caps);
 	c.scheduler = arena_strdup(a, h->scheduler);
+	c.xen_commandline = arena_strdup(a, h->xen_commandline);
+	c.stats = arena_strdup(a, h->stats);
+	c.unmonitored = arena_strdup(a, h->unmonitored);
 	c.rebooting = arena_strdup(a, h->rebooting);
 	c.numa = arena_array(a, h->nnuma, sizeof *c.numa);
 	for (size_t i = 0; i < h->nnuma; i++) {
@@ -215,11 +221,13 @@ obs_devices_equal(const struct obs_dom *a, const struct obs_dom *b)
 		if (a->nics[i].devid != b->nics[i].devid ||
 		    !same(a->nics[i].mac, b->nics[i].mac) ||
 		    !same(a->nics[i].bridge, b->nics[i].bridge) ||
+		    !same(a->nics[i].script, b->nics[i].script) ||
 		    !same(a->nics[i].ip, b->nics[i].ip))
 			return false;
 	for (size_t i = 0; i < a->ndisks; i++)
 		if (!same(a->disks[i].vdev, b->disks[i].vdev) ||
 		    !same(a->disks[i].target, b->disks[i].target) ||
+		    !same(a->disks[i].script, b->disks[i].script) ||
 		    a->disks[i].readonly != b->disks[i].readonly)
 			return false;
 	return true;
@@ -237,6 +245,7 @@ obs_dom_equal(const struct obs_dom *a, const struct obs_dom *b)
 	    a->net_rx == b->net_rx && a->net_tx == b->net_tx &&
 	    a->disk_rd == b->disk_rd && a->disk_wr == b->disk_wr &&
 	    a->start_s == b->start_s && a->vnc_port == b->vnc_port &&
+	    same(a->vcpu_s, b->vcpu_s) &&
 	    a->stubdom_of == b->stubdom_of && obs_devices_equal(a, b);
 }
 
@@ -268,6 +277,8 @@ host_equal(const struct obs_host *a, const struct obs_host *b)
 	    same(a->kernel, b->kernel) && same(a->virt_caps, b->virt_caps) &&
 	    same(a->scheduler, b->scheduler) &&
 	    same(a->rebooting, b->rebooting) &&
+	    same(a->xen_commandline, b->xen_commandline) &&
+	    same(a->stats, b->stats) && same(a->unmonitored, b->unmonitored) &&
 	    a->starting == b->starting && a->cpus == b->cpus &&
 	    a->cpu_mhz == b->cpu_mhz && a->nodes == b->nodes &&
 	    a->mem_kb == b->mem_kb && a->free_kb == b->free_kb &&

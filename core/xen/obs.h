@@ -58,12 +58,14 @@ struct obs_nic {
 	const char *mac;    /* "00:16:3e:..." */
 	const char *bridge;
 	const char *ip;     /* what the guest says; never decide on it */
+	const char *script; /* hotplug script; NULL: the host's default */
 };
 
 struct obs_disk {
 	const char *vdev;   /* "xvda" */
 	const char *target; /* "/dev/vgs/web1" */
 	bool readonly;
+	const char *script; /* hotplug script; NULL: none */
 };
 
 struct obs_dom {
@@ -84,7 +86,8 @@ struct obs_dom {
 	int64_t net_rx, net_tx, disk_rd, disk_wr;
 	int64_t start_s;    /* wall clock of the host, s since 1970 */
 	int32_t vnc_port;
-	int32_t stubdom_of; /* domid that this one serves */
+	int32_t stubdom_of; /* domid that this one serves; 0: the host */
+	const char *vcpu_s; /* seconds that each vCPU has run: "120 87" */
 	struct obs_nic *nics;
 	size_t nnics;
 	struct obs_disk *disks;
@@ -113,6 +116,10 @@ struct obs_host {
 	const char *kernel;      /* dom0's */
 	const char *virt_caps;   /* "pv hvm hap": xl info's words */
 	const char *scheduler;
+	const char *xen_commandline;
+	const char *stats;       /* source of the CPU and memory metrics */
+	const char *unmonitored; /* guests that no xl restarts when they reboot,
+	                          * each with a '/' after it */
 	int32_t cpus;            /* physical, online */
 	int32_t cpu_mhz;
 	int32_t nodes;           /* NUMA */

@@ -99,7 +99,8 @@ put_host(struct obspack *k, const struct obs_host *h)
 {
 	struct packed *s = &k->steady, *f = &k->figures;
 	const char *const texts[] = { h->hostname, h->boot_id, h->xen_version,
-		h->kernel, h->virt_caps, h->scheduler, h->rebooting };
+		h->kernel, h->virt_caps, h->scheduler, h->rebooting,
+		h->xen_commandline, h->stats, h->unmonitored };
 	const int64_t numbers[] = { h->cpus, h->nodes, h->sockets,
 		h->cores_per_socket, h->threads_per_core, h->mem_kb };
 	const int64_t figures[] = { h->cpu_mhz, h->free_kb, h->claimed_kb,
@@ -136,11 +137,13 @@ put_devices(struct packed *s, const struct obs_dom *d)
 		put_str(s, d->nics[i].mac);
 		put_str(s, d->nics[i].bridge);
 		put_str(s, d->nics[i].ip);
+		put_str(s, d->nics[i].script);
 	}
 	put(s, (int64_t)d->ndisks);
 	for (size_t i = 0; i < d->ndisks; i++) {
 		put_str(s, d->disks[i].vdev);
 		put_str(s, d->disks[i].target);
+		put_str(s, d->disks[i].script);
 		put(s, d->disks[i].readonly);
 	}
 }
@@ -159,6 +162,7 @@ put_dom(struct obspack *k, const struct obs_dom *d)
 		put(&k->steady, steady[i]);
 	for (size_t i = 0; i < sizeof figures / sizeof figures[0]; i++)
 		put(&k->figures, figures[i]);
+	put_str(&k->figures, d->vcpu_s);
 	put_bytes(&k->steady, &d->uuid, sizeof d->uuid);
 	put_str(&k->steady, d->name);
 	put_devices(&k->steady, d);
@@ -257,6 +261,9 @@ get_host(struct obs_host *h, struct arena *a, struct place *s,
 	h->virt_caps = get_str(s);
 	h->scheduler = get_str(s);
 	h->rebooting = get_str(s);
+	h->xen_commandline = get_str(s);
+	h->stats = get_str(s);
+	h->unmonitored = get_str(s);
 	h->cpus = get32(s);
 	h->nodes = get32(s);
 	h->sockets = get32(s);
@@ -283,12 +290,14 @@ get_devices(struct obs_dom *d, struct arena *a, struct place *s)
 		d->nics[i].mac = get_str(s);
 		d->nics[i].bridge = get_str(s);
 		d->nics[i].ip = get_str(s);
+		d->nics[i].script = get_str(s);
 	}
 	d->ndisks = (size_t)get(s);
 	d->disks = arena_array(a, d->ndisks, sizeof *d->disks);
 	for (size_t i = 0; i < d->ndisks; i++) {
 		d->disks[i].vdev = get_str(s);
 		d->disks[i].target = get_str(s);
+		d->disks[i].script = get_str(s);
 		d->disks[i].readonly = get(s) != 0;
 	}
 }
@@ -314,6 +323,7 @@ get_dom(struct obs_dom *d, struct arena *a, struct place *s, struct place *f)
 	d->disk_rd = get(f);
 	d->disk_wr = get(f);
 	d->start_s = get(f);
+	d->vcpu_s = get_str(f);
 	d->uuid = get_uuid(s);
 	d->name = get_str(s);
 	get_devices(d, a, s);

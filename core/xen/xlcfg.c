@@ -312,7 +312,7 @@ read_key(struct reader *r)
 {
 	const char *start = r->p;
 
-	while (!at_end(r) && is_word(*r->p) && *r->p != '-' && *r->p != '.')
+	while (!at_end(r) && is_word(*r->p) && *r->p != '-')
 		r->p++;
 	if (r->p == start || r->p - start > OBS_NAME_MAX)
 		return NULL;

@@ -54,7 +54,7 @@ check_def(const struct def *d)
 static void
 check_composed(const struct def *d)
 {
-	struct def_file f = { .path = "/b" };
+	struct def_file f = { .path = "/b.cfg" };
 	const struct defs *again;
 	struct buf text;
 

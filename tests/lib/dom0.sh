@@ -92,8 +92,9 @@ serve_again() { # on the same port
 hang_up() {
 	local sessions
 	sessions=$(pgrep -P "$sshd") || return 0
-	# shellcheck disable=SC2086
-	kill -9 $sessions || true
+	# From OpenSSH 9.8 on, a child of each holds the connection.
+	# shellcheck disable=SC2086,SC2046
+	kill -9 $(pgrep -P "${sessions//$'\n'/,}" sshd) $sessions || true
 }
 
 # unserve: nor will be.

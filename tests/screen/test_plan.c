@@ -256,7 +256,7 @@ reason_is_told_to_its_end(void **state)
 {
 	(void)state;
 	scene_press(&s, ":plan evacuate alpha<Enter>");
-	assert_true(scene_shows(&s, "shadow paging; 26.7 GiB stay free there"));
+	assert_true(scene_shows(&s, "shadow paging; 26.6 GiB stay free there"));
 }
 
 /* Where there is room for few hosts, it says that there are more. */

@@ -257,16 +257,16 @@ devices(struct scene *s)
 	d->nnics = 2;
 	d->nics = arena_array(a, 2, sizeof *d->nics);
 	d->nics[0] = (struct obs_nic){ 0, "00:16:3e:12:34:56", "xenbr0",
-		"2001:db8::15" };
+		"2001:db8::15", NULL };
 	d->nics[1] = (struct obs_nic){ 1, "00:16:3e:aa:bb:cc",
-		"br-storage", NULL };
+		"br-storage", NULL, NULL };
 	d->ndisks = 3;
 	d->disks = arena_array(a, 3, sizeof *d->disks);
-	d->disks[0] = (struct obs_disk){ "hda", "/dev/vgs/win2022", false };
+	d->disks[0] = (struct obs_disk){ "hda", "/dev/vgs/win2022", false, NULL };
 	d->disks[1] = (struct obs_disk){ "hdb", "/dev/disk/by-path/"
 		"ip-192.0.2.9:3260-iscsi-iqn.2026-01.net.example:storage."
-		"win2022-data-lun-1", false };
-	d->disks[2] = (struct obs_disk){ "hdc", NULL, true };
+		"win2022-data-lun-1", false, NULL };
+	d->disks[2] = (struct obs_disk){ "hdc", NULL, true, NULL };
 	s->clock_ahead_ms = 3600000;
 	scene_pass(s, 5, 0xf);
 	scene_pass(s, 30, 0xf & ~(1u << BETA));

@@ -142,8 +142,12 @@ because noagent 'noagent.*xendeck-agent'
 is wrongagent live shell/libssh2
 because wrongagent '4\.17.*4\.20'
 is openssh live agent/openssh
-is rsa live agent/openssh
-because rsa 'RSA'
+if pkg-config --atleast-version=1.11 libssh2; then
+	is rsa live agent/libssh2
+else
+	is rsa live agent/openssh
+	because rsa 'RSA'
+fi
 # These two are tried again and again, and may just be at it.
 is garbage '(down|stale|waiting)' agent/libssh2
 because garbage 'garbage'

@@ -136,7 +136,7 @@ main(int argc, char **argv)
 	if (first >= 0)
 		n = argc - first;
 	if (v != NULL && !v->raw)
-		n = options_take(&ctx, n, argv + first);
+		n = options_take(&ctx, v, n, argv + first);
 	if (first < 0 || n < 0)
 		return ERR_USAGE;
 	if (ctx.show != SHOW_NOTHING) {

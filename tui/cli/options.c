@@ -5,6 +5,8 @@
 #include <getopt.h>
 #include <string.h>
 
+#include "core/base/units.h"
+
 static int
 set_conf(struct verb_ctx *ctx, const char *value)
 {
@@ -68,6 +70,15 @@ set_theme(struct verb_ctx *ctx, const char *value)
 }
 
 static int
+set_timeout(struct verb_ctx *ctx, const char *value)
+{
+	if (units_parse_ms(&ctx->timeout_ms, value) == 0 && ctx->timeout_ms > 0)
+		return 0;
+	fprintf(stderr, "xendeck: --timeout: expected a time such as 90s\n");
+	return -1;
+}
+
+static int
 set_version(struct verb_ctx *ctx, const char *value)
 {
 	(void)value;
@@ -90,6 +101,8 @@ const struct option_entry option_entries[] = {
 	{ "demo", 0, NULL, "a simulated cluster instead of a configuration",
 	    set_demo },
 	{ "read-only", 0, NULL, "refuse every action", set_read_only },
+	{ "timeout", 0, "TIME", "wait longer than 30 s for slow hosts",
+	    set_timeout },
 	{ "ascii", 0, NULL, "draw with ASCII characters only", set_ascii },
 	{ "theme", 0, "NAME", "auto, dark, light, colour-blind, mono or one of "
 	    "the\nconfiguration's", set_theme },
@@ -161,7 +174,7 @@ entry_of(const char *arg, const char **value)
 }
 
 int
-options_take(struct verb_ctx *ctx, int argc, char **argv)
+options_take(struct verb_ctx *ctx, const struct verb *v, int argc, char **argv)
 {
 	int n = 1;
 
@@ -169,6 +182,13 @@ options_take(struct verb_ctx *ctx, int argc, char **argv)
 		const char *value;
 		const struct option_entry *e = entry_of(argv[i], &value);
 
+		/* A verb with its own --timeout checks the value itself. */
+		if (e != NULL && e->set == set_timeout &&
+		    strstr(v->args, "--timeout") != NULL) {
+			if (i + 1 < argc)
+				units_parse_ms(&ctx->timeout_ms, argv[i + 1]);
+			e = NULL;
+		}
 		if (e == NULL) {
 			argv[n++] = argv[i];
 			continue;

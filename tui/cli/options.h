@@ -24,7 +24,8 @@ int options_parse(struct verb_ctx *ctx, int argc, char **argv);
 
 /* The same options behind a verb, where many people write them: takes them out
  * of its arguments. How many are left, or -1 as above. */
-int options_take(struct verb_ctx *ctx, int argc, char **argv);
+int options_take(struct verb_ctx *ctx, const struct verb *v, int argc,
+    char **argv);
 
 void options_print(FILE *out);
 

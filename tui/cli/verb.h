@@ -19,6 +19,7 @@ struct verb_ctx {
 	const char *conf_path; /* -c, or NULL */
 	bool demo;
 	bool read_only;
+	int64_t timeout_ms;    /* for slow hosts; 0: not given */
 	bool ascii, reader, no_mouse;
 	const char *theme; /* or NULL */
 	enum show show;        /* instead of doing anything */
@@ -28,6 +29,7 @@ struct verb_ctx {
 extern const struct verb verb_acts[];
 extern const struct verb verb_alarms;
 extern const struct verb verb_apply;
+extern const struct verb verb_autostart_disable, verb_autostart_enable;
 extern const struct verb verb_balance;
 extern const struct verb verb_carry_on;
 extern const struct verb verb_check_config;

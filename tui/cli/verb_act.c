@@ -69,6 +69,7 @@ find_targets(struct targets *t, const struct verb_act_args *a,
 	if (rc == 0)
 		return 0;
 	missing = session_complain(s);
+	session_report_files(s);
 	fprintf(stderr, "xendeck: %s%s\n", err.msg, missing != 0 ?
 	    " on the hosts that answered" : "");
 	hint_to(a, s);
@@ -291,7 +292,8 @@ wants_defs(enum action_kind kind)
 {
 	return kind == ACTION_START || kind == ACTION_RESTORE ||
 	    kind == ACTION_MIGRATE || kind == ACTION_MOVE ||
-	    kind == ACTION_RENAME;
+	    kind == ACTION_RENAME || kind == ACTION_UNPAUSE ||
+	    kind == ACTION_DISK_ATTACH || kind == ACTION_SCHED;
 }
 
 static int
@@ -319,6 +321,12 @@ act(const struct verb_ctx *ctx, struct session *s, const struct verb_act_args *a
 		rc = make_plan(&p, a, v, &t, s);
 	if (rc != 0)
 		goto out;
+	for (size_t i = 0; i < p.n; i++) {
+		char text[400];
+
+		if (action_warning(text, sizeof text, &p.v[i], s->model))
+			fprintf(stderr, "xendeck: warning: %s\n", text);
+	}
 	if (a->dry_run) {
 		verb_act_print(&p.plan, &s->conf);
 		goto out;
@@ -414,8 +422,8 @@ const struct verb verb_acts[ACTION_COUNT] = {
 	    "image into a CD drive: hdc /srv/debian.iso"),
 	ROW(ACTION_CD_EJECT, "cd-eject", "NAME DEVICE", "empty a CD drive"),
 	ROW(ACTION_TRIGGER, "trigger",
-	    "NAME nmi|reset|init|power|sleep|s3resume", "send a VM an "
-	    "NMI, a reset or the power button"),
+	    "NAME nmi|power|sleep|s3resume", "send a VM an "
+	    "NMI or the power button"),
 	ROW(ACTION_SYSRQ, "sysrq", "NAME LETTER", "send a SysRq key to a "
 	    "VM's Linux"),
 	ROW(ACTION_DUMP_CORE, "dump-core", "NAME [PATH]", "write a VM's memory "

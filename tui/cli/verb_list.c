@@ -252,6 +252,7 @@ list_session(struct session *s, int argc, char **argv)
 		session_keep_last(s);
 	if (rc == 0 && session_gather(s, a.timeout_ms) != 0)
 		rc = ERR_USAGE;
+	session_report_files(s);
 	if (rc != 0) {
 		query_free(a.query);
 		return rc;

@@ -6,16 +6,38 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/bootentry.h"
 #include "core/planner/planfile.h"
 #include "core/planner/reorg_plan.h"
-#include "tui/term/jsonout.h"
-#include "tui/session/preflight.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
+#include "tui/session/preflight.h"
+#include "tui/term/jsonout.h"
 
 enum { TEXT_MAX = 1 << 26 };
 
 /* --- Telling ---------------------------------------------------------------------- */
+
+static void
+put_autostart(struct buf *out, const struct replan *r, const struct model *m)
+{
+	char text[500];
+
+	for (size_t i = 0; i < r->reorg.n; i++) {
+		const struct move *v = &r->reorg.v[i];
+		const char *entry = v->kind != MOVE_LIVE && v->kind != MOVE_COLD ?
+		    NULL : bootentry_find(m, r->fleet.hosts[v->from].id,
+		    r->fleet.vms[v->vm].name);
+
+		if (entry != NULL)
+			buf_printf(out, "  %s: step %zu disables the autostart "
+			    "entry %s\n", r->fleet.hosts[v->from].name, i + 1, entry);
+	}
+	for (size_t i = 0; r->goal.kind == REORG_DOWN && i < r->want.nhosts; i++)
+		if (bootentry_warning(text, sizeof text, m,
+		    r->fleet.hosts[r->want.hosts[i]].id, true))
+			buf_printf(out, "Warning: %s\n", text);
+}
 
 static void
 print_text(const struct replan *r, const struct session *s)
@@ -31,6 +53,8 @@ print_text(const struct replan *r, const struct session *s)
 	if (r->reorg.n + r->reorg.nleft > 0)
 		reorg_text(&out, &r->reorg, &r->fleet);
 	reorg_hosts_text(&out, &r->reorg, &r->fleet);
+	if (r->supposed.n == 0)
+		put_autostart(&out, r, s->model);
 	verb_print(&out);
 }
 

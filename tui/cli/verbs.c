@@ -51,6 +51,8 @@ const struct verb *const verbs[] = {
 	&verb_acts[ACTION_MOVE],
 	&verb_acts[ACTION_REPAIR],
 	&verb_preflight,
+	&verb_autostart_disable,
+	&verb_autostart_enable,
 	&verb_plan,
 	&verb_apply,
 	&verb_evacuate,
@@ -160,6 +162,10 @@ read_conf(const struct verb_ctx *ctx, struct conf *conf, bool optional)
 
 	if (rc == 0 && ctx->read_only)
 		conf->read_only = true;
+	if (rc == 0 && !ctx->demo && wiring_journal_is_remote(conf))
+		fprintf(stderr, "xendeck: warning: the journal is on a network "
+		    "file system, where SQLite can corrupt it; set \"journal\" "
+		    "to a local path\n");
 	return rc;
 }
 
@@ -267,6 +273,7 @@ verb_session(const struct verb_ctx *ctx, struct session *s, bool acts)
 	if (conf.refresh_ms > REFRESH_MS)
 		conf.refresh_ms = REFRESH_MS;
 	session_open(s, &conf);
+	s->timeout_ms = ctx->timeout_ms;
 	/* The simulator's hosts are as new as it is. Who acts is told of a bad journal
 	 * by not being let. */
 	if (!ctx->demo && wiring_maintenance(&s->conf, s->model, &err) != 0 &&

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/safety/safety.h"
+#include "tui/session/target.h"
 
 static const struct verb_option *
 find_option(const struct verb *v, const char *word)
@@ -99,4 +100,37 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 	if (rc != 0)
 		plan_free(&out->plan);
 	return rc;
+}
+
+const struct vm *
+verb_call_vm(const struct verb_call *call, const struct model *m,
+    struct err *err)
+{
+	struct targets t = { 0 };
+	const struct vm *vm = NULL;
+	bool many;
+
+	if (call->args.n != 1 ||
+	    targets_add(&t, m, call->args.v[0], &many, err) == 0) {
+		if (t.n == 1)
+			vm = model_vm(m, t.v[0]);
+		else
+			err_set(err, ERR_USAGE, "expected one VM");
+	}
+	targets_free(&t);
+	return vm;
+}
+
+int
+verb_call_host(uint32_t *host, const char *name, const struct model *m,
+    struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+	char hint[128];
+
+	*host = name != NULL ? conf_find_host(conf, name) : MODEL_NONE;
+	if (name == NULL || *host != CONF_NO_HOST)
+		return 0;
+	return err_set(err, ERR_USAGE, "there is no host '%.100s'%s", name,
+	    conf_suggest_host(conf, name, hint, sizeof hint));
 }

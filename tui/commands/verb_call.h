@@ -24,4 +24,11 @@ const char *verb_call_option(const struct verb_call *call, const char *name);
 int verb_call_plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err);
 
+/* The VM that the only argument names; or NULL and why. */
+const struct vm *verb_call_vm(const struct verb_call *call,
+    const struct model *m, struct err *err);
+/* The host of that name; MODEL_NONE for NULL. */
+int verb_call_host(uint32_t *host, const char *name, const struct model *m,
+    struct err *err);
+
 #endif

@@ -30,7 +30,8 @@ is_harmless(const struct act *x, const struct model *m)
 	if (x->n != 1)
 		return false;
 	one = act_action(x, 0, NULL);
-	return action_danger_now(&one, m) == DANGER_NONE;
+	return action_danger_now(&one, m) == DANGER_NONE &&
+	    !action_warning(rest, sizeof rest, &one, m);
 }
 
 /* Who has said yes beforehand meant all of it, as with a verb. */

@@ -74,7 +74,7 @@ ask(struct asking *q, uint32_t host, const char *lines, struct mono now)
 	q->v = x_grow(q->v, q->n, &q->cap, sizeof *q->v);
 	a = &q->v[q->n];
 	*a = (struct asked){ .host = host,
-		.until = mono_add_ms(now, PATIENCE_MS) };
+		.until = mono_add_ms(now, PATIENCE_MS + q->extra_ms) };
 	snprintf(a->id, sizeof a->id, "%s-p%" PRIu64, q->key, ++q->last);
 	buf_init(&a->output, RUN_OUTPUT_MAX);
 	if (!start(q, a, lines, now))

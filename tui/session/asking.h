@@ -15,6 +15,7 @@
 struct asked;
 
 struct asking {
+	int64_t extra_ms; /* of patience, for slow hosts */
 	const struct runners *runners; /* borrowed */
 	const char *key;               /* of their ids; borrowed */
 	struct probes probes;

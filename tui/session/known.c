@@ -119,7 +119,7 @@ add_idle(void *arg, const char *name)
 	const struct vm *vm = model_find_vm(x->s->model, x->cluster, &any, name);
 	char clean[OBS_NAME_MAX + 1];
 
-	if (vm != NULL && vm->ncopies > 0)
+	if (name[0] == '\0' || (vm != NULL && vm->ncopies > 0))
 		return;
 	x->names = x_grow(x->names, x->n, &x->cap, sizeof *x->names);
 	utf8_clean(clean, sizeof clean, name, strlen(name));

@@ -30,6 +30,14 @@ note_defs(struct memory *m, uint32_t host, const struct defs *defs)
 		d.mtime_s = defs->mtime_s[i];
 		journal_note_definition(m->journal, &d);
 	}
+	if (defs == NULL || defs->setup.text == NULL)
+		return;
+	d.path = HOSTSETUP_PATH;
+	d.name = "";
+	d.uuid = NULL;
+	d.text = defs->setup.text;
+	d.mtime_s = -1;
+	journal_note_definition(m->journal, &d);
 }
 
 /* Files that are not there any more; of a host that could not read all of them

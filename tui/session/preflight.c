@@ -7,7 +7,7 @@
 #include "core/planner/reorg_plan.h"
 #include "tui/term/loop.h"
 
-enum { LINES_MAX = 1024 * 1024, WAIT_MS = 20 * 1000 };
+enum { LINES_MAX = 1024 * 1024 };
 
 /* By host. What cannot be asked, nor where nobody answers, stays unknown. Who only lacks
  * somebody's word may get it. */
@@ -87,16 +87,28 @@ preflight_ask_moves(struct work *w, const struct reorg *r,
 	x_free(v);
 }
 
+/* The probes themselves can make a slow host miss its polls. */
+static bool
+lags(const struct session *s)
+{
+	for (uint32_t i = 0; s->timeout_ms > 0 && i < s->conf.nhosts; i++)
+		if (model_host(s->model, i)->health == HOST_STALE &&
+		    model_host(s->model, i)->link == LINK_LIVE)
+			return true;
+	return false;
+}
+
 void
 preflight_wait(struct work *w, struct session *s)
 {
-	struct mono end = mono_add_ms(loop_now(), WAIT_MS);
+	struct mono end = mono_add_ms(loop_now(), session_patience_ms(s));
 
 	for (;;) {
 		struct mono next = end;
 
 		work_turn(w, &next);
-		if (work_probing(w) == 0 || mono_reached(end, loop_now()))
+		if ((work_probing(w) == 0 && !lags(s)) ||
+		    mono_reached(end, loop_now()))
 			return;
 		session_turn(s, next);
 	}

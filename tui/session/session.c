@@ -197,12 +197,35 @@ await(struct session *s, enum session_need need, struct mono end)
 		session_turn(s, end);
 }
 
-void
-session_await(struct session *s, enum session_need need)
+int64_t
+session_patience_ms(const struct session *s)
 {
 	enum { AWAIT_MS = 30000 };
 
-	await(s, need, mono_add_ms(loop_now(), AWAIT_MS));
+	return s->timeout_ms > AWAIT_MS ? s->timeout_ms : AWAIT_MS;
+}
+
+void
+session_await(struct session *s, enum session_need need)
+{
+	await(s, need, mono_add_ms(loop_now(), session_patience_ms(s)));
+	for (uint32_t i = 0; i < s->conf.nhosts; i++)
+		if (s->nobs[i] > 0 && !has_told(s, i, need))
+			fprintf(stderr, "xendeck: %s has not sent its guest files "
+			    "yet; wait longer with --timeout 5m\n",
+			    s->conf.hosts[i].name);
+}
+
+void
+session_report_files(const struct session *s)
+{
+	for (uint32_t i = 0; i < s->conf.nhosts; i++) {
+		const struct defs *d = model_defs(s->model, i);
+
+		if (d != NULL && d->note != NULL)
+			fprintf(stderr, "xendeck: %s: %s\n", s->conf.hosts[i].name,
+			    d->note);
+	}
 }
 
 /* A host that has just grown silent is not waited for beyond that. */

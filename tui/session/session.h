@@ -28,6 +28,7 @@ struct session {
 	struct err recorder_err;    /* kind is set when it failed */
 	/* Is told of every event, before the model is; emit NULL: nobody. */
 	struct event_sink also;
+	int64_t timeout_ms;         /* the operator's for slow hosts; or 0 */
 	unsigned *nobs;             /* observations, per host */
 	struct obs *last;           /* per host; NULL: not kept */
 	struct oaths oaths;         /* of others */
@@ -73,7 +74,9 @@ enum session_need {
 	NEED_DEFS,  /* one, and its definitions */
 };
 bool session_knows(const struct session *s, enum session_need need);
-/* Turns until then, half a minute at the longest. */
+/* How long hosts are waited for: half a minute, or a longer timeout_ms. */
+int64_t session_patience_ms(const struct session *s);
+/* Turns until then, that long at most. */
 void session_await(struct session *s, enum session_need need);
 
 /* While somebody thinks about an answer, figures grow old: waits a moment for
@@ -90,7 +93,9 @@ int64_t session_wall_ms(const struct session *s, struct mono at);
 
 /* How many hosts did not answer that should have; a sentence about each on stderr. */
 size_t session_complain(const struct session *s);
-/* The same of one cluster. */
+/* Guest files and folders that hosts could not read, on stderr. */
+void session_report_files(const struct session *s);
+/* As session_complain, of one cluster. */
 size_t session_complain_of(const struct session *s, uint32_t cluster);
 
 #endif

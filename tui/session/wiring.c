@@ -4,8 +4,10 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <linux/magic.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "backends/guest/consremote.h"
@@ -393,4 +395,18 @@ void
 key_free(struct key_offer *k)
 {
 	trust_free(k->trust);
+}
+
+bool
+wiring_journal_is_remote(const struct conf *conf)
+{
+	char *path = journal_path(conf, NULL), *slash;
+	struct statfs fs = { 0 };
+
+	while (path != NULL && statfs(path, &fs) != 0 &&
+	    (slash = strrchr(path, '/')) != NULL)
+		*slash = '\0';
+	x_free(path);
+	return fs.f_type == NFS_SUPER_MAGIC || fs.f_type == CIFS_SUPER_MAGIC ||
+	    fs.f_type == SMB2_SUPER_MAGIC;
 }

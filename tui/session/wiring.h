@@ -178,4 +178,7 @@ enum key_result key_fetch(struct key_offer *k, const struct conf_host *host,
 int key_store(const struct key_offer *k, struct err *err);
 void key_free(struct key_offer *k); /* whatever key_fetch returned */
 
+/* Whether the journal is, or would be created, on NFS or SMB. */
+bool wiring_journal_is_remote(const struct conf *conf);
+
 #endif

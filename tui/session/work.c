@@ -358,6 +358,7 @@ work_open(struct session *s, bool keep, const struct work_sink *sink,
 	}
 	w->jobs = jobs_new(&s->conf, journal_key(w->journal));
 	asking_init(&w->asking, &w->runners, journal_key(w->journal));
+	w->asking.extra_ms = s->timeout_ms;
 	make_runners(w);
 	wiring_add(&s->wiring, journal_backend(w->journal));
 	memory_begin(&w->memory, s, w->journal, keep);

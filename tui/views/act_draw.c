@@ -105,6 +105,8 @@ put_losses(struct doc *d, const struct act *x, const struct model *m)
 			a.to = sent_to(&x->plan, model_vm(m, a.vm));
 		action_loss(text, sizeof text, &a, m);
 		doc_text(d, 0, loss_style(&a, m), text);
+		if (action_warning(text, sizeof text, &a, m))
+			doc_text(d, 0, STYLE_ALARM, text);
 		told++;
 	}
 	if (x->nplanned > told) {

@@ -15,6 +15,7 @@ find_targets(struct migrate_targets *t, const struct act *x,
 {
 	struct action a = act_action(x, 0, probes);
 
+	a.choosing = true;
 	migrate_targets(t, &a, m);
 }
 

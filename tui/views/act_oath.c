@@ -2,11 +2,12 @@
  * and what is known of each of them. At night that is all there is to go by. */
 #include <stdio.h>
 
+#include "core/model/bootentry.h"
 #include "core/planner/reorg_plan.h"
-#include "tui/views/act.h"
-#include "tui/widgets/doc.h"
 #include "tui/session/planning.h"
 #include "tui/term/text.h"
+#include "tui/views/act.h"
+#include "tui/widgets/doc.h"
 
 static void
 put_price(struct doc *d, const char *host, size_t dead)
@@ -77,6 +78,7 @@ act_oath_build(struct doc *d, const struct replan *r, const struct model *m)
 	put_price(d, name, dead);
 	for (uint32_t i = 0; i < r->fleet.nhosts; i++) {
 		const struct host *h = model_host(m, r->fleet.hosts[i].id);
+		char text[500];
 		bool rests = host_rests_empty(h);
 		bool sworn = reorg_wants_oath(&r->want, i, &r->fleet, m);
 
@@ -84,5 +86,7 @@ act_oath_build(struct doc *d, const struct replan *r, const struct model *m)
 			put_other(d, h, rests);
 		if (sworn)
 			put_last_word(d, h, m);
+		if (sworn && bootentry_warning(text, sizeof text, m, h->id, true))
+			doc_text(d, 0, STYLE_ALARM, text);
 	}
 }

@@ -34,6 +34,9 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "ones could go to other hosts.",
 	[ALARM_VM_CPU] = "It may have work to do, or a program in it runs wild: "
 	    "look on its console. :vcpu-set %N gives it more vCPUs.",
+	[ALARM_VM_AUTOSTART] = "Two copies destroy its disks. Run :autostart "
+	    "disable %N before that host reboots. If the host is off, boot it "
+	    "without Xen and remove the entry from /etc/xen/auto.",
 	[ALARM_VM_NAME] = "What goes by names may take one for the other. :rename "
 	    "gives the selected one another name.",
 };

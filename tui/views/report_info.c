@@ -5,8 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tui/views/report.h"
+#include "core/model/room.h"
 #include "tui/term/text.h"
+#include "tui/views/report.h"
 
 static void
 line(struct buf *out, const char *key, const char *fmt, ...)
@@ -118,7 +119,10 @@ show_host(struct buf *out, const struct model *m, const struct host *h)
 	text_line(out, "reason", h->reason);
 	text_line(out, "transport", h->transport);
 	text_line(out, "observer", h->observer);
+	text_line(out, "stats", f->stats);
 	text_line(out, "note", h->note);
+	if (model_defs(m, h->id) != NULL)
+		text_line(out, "unreadable", model_defs(m, h->id)->note);
 	text_line(out, "hostname", f->hostname);
 	text_line(out, "xen", f->xen_version);
 	text_line(out, "kernel", f->kernel);
@@ -135,6 +139,8 @@ show_host(struct buf *out, const struct model *m, const struct host *h)
 	number_line(out, "free", f->free_kb, " KiB");
 	number_line(out, "claimed", f->claimed_kb, " KiB");
 	number_line(out, "dom0-memory", h->dom0.mem_kb, " KiB");
+	if (room_reclaimable_kb(m, h) > 0)
+		number_line(out, "reclaimable", room_reclaimable_kb(m, h), " KiB");
 	if (f->load_pm >= 0)
 		line(out, "load", "%d.%02d", f->load_pm / 1000,
 		    f->load_pm % 1000 / 10);
@@ -178,6 +184,7 @@ show_figures(struct buf *out, const struct model *m, const struct vm_copy *c)
 static void
 show_devices(struct buf *out, const struct obs_dom *d)
 {
+	text_line(out, "vcpu-seconds", d->vcpu_s);
 	for (size_t i = 0; i < d->nnics; i++) {
 		const struct obs_nic *n = &d->nics[i];
 

@@ -8,11 +8,12 @@
 
 #include "core/alarms/alarm.h"
 #include "core/jobs/maintenance.h"
+#include "core/model/room.h"
 #include "core/planner/prospect.h"
-#include "tui/views/detail_list.h"
 #include "tui/table/graph.h"
 #include "tui/table/rows.h"
 #include "tui/term/text.h"
+#include "tui/views/detail_list.h"
 
 enum { MAINTENANCE_BYTES = 1 << 16 };
 
@@ -179,6 +180,7 @@ host_machine(struct doc *d, const struct host *h)
 		doc_factf(d, "Xen", "%s%s%s", o->xen_version,
 		    o->scheduler != NULL ? ", scheduler " : "",
 		    o->scheduler != NULL ? o->scheduler : "");
+	doc_fact(d, "Statistics", STYLE_NORMAL, o->stats);
 	doc_fact(d, "Can run", STYLE_NORMAL, o->virt_caps);
 	doc_fact(d, "dom0's kernel", STYLE_NORMAL, o->kernel);
 	if (o->cpus > 0 && o->cpu_mhz > 0)
@@ -214,6 +216,13 @@ host_use(struct doc *d, const struct frame *f, const struct host *h)
 		text_mib(all, o->mem_kb);
 		doc_factf(d, "Memory", "%s, free %s", all, left);
 	}
+	if (room_reclaimable_kb(f->model, h) > 0) {
+		text_mib(left, room_reclaimable_kb(f->model, h));
+		doc_factf(d, "Autoballoon", "%s more can come from dom0", left);
+	}
+	if (model_defs(f->model, h->id) != NULL)
+		doc_fact(d, "Unreadable", STYLE_WARN,
+		    model_defs(f->model, h->id)->note);
 	if (o->claimed_kb > 0) {
 		text_mib(claimed, o->claimed_kb);
 		doc_factf(d, "Claimed", "%s by VMs being built", claimed);

@@ -151,6 +151,8 @@ copies(struct doc *d, const struct frame *f, const struct vm *vm)
 		doc_factf(d, "State", "%s, %s", flags_text(c),
 		    vm_type_name(c->type));
 		copy_figures(d, c);
+		if (c == vm_main(vm))
+			doc_fact(d, "vCPU seconds", STYLE_NORMAL, vm->detail.vcpu_s);
 		if (c->start_s >= 0) {
 			int64_t s = model_uptime_s(f->model, c, f->now);
 

@@ -58,6 +58,7 @@ by_agent(struct fixture *f)
 	struct buf line;
 
 	buf_init(&line, WIRE_LINE_MAX);
+	deffiles_with_setup(f->files, &(struct obs){ .ndoms = 0 });
 	if (deffiles_look(f->files, &line, f->now)) {
 		assert_int_equal(wire_get(dec, line.p, line.len - 1, &type,
 		    &err), 0);
@@ -109,6 +110,7 @@ test_both_say_the_same(void **state)
 	fakedom0_file(&f->d, "etc/no newline.cfg", "name = 'a' # \xe9\\n");
 	fakedom0_file(&f->d, "etc/xl.conf", "name = 'x'\n");
 	fakedom0_file(&f->d, "etc/empty.cfg", "");
+	fakedom0_file(&f->d, "etc/b.cfg.1", "name = 'b'\nmemory = 1\n");
 	fakedom0_file(&f->d, "etc/.hidden.cfg", "name = 'h'\n");
 	fakedom0_file(&f->d, "elsewhere", "name = 'linked'\n");
 	snprintf(target, sizeof target, "%s/elsewhere", f->d.dir);
@@ -127,11 +129,16 @@ test_both_say_the_same(void **state)
 	none = by_agent(f); /* nothing has changed */
 	assert_null(none);
 
-	fakedom0_file(&f->d, "etc/b.cfg", "name = 'b'\nmemory = 77\n");
+	fakedom0_file(&f->d, "etc/b.cfg", "name = 'b'\nmemory = 77\n"
+	    "disk = ['/dev/../dev/null,,xvda']\n");
 	same(f, 3);
 	assert_int_equal(f->d.defs->v[1]->mem_kb, 77 * 1024);
 	assert_int_equal(unlink(target), 0);
 	same(f, 2);
+	assert_string_equal(hostsetup_get(&f->d.defs->setup, "real",
+	    "/dev/../dev/null"), "/dev/null");
+	fakedom0_file(&f->d, "etc/plain", "name = 'p'\nmemory = 1\n");
+	same(f, 3);
 }
 
 static void
@@ -161,7 +168,7 @@ test_nothing_there(void **state)
 	rmdir(f->d.host.definitions);
 	fakedom0_observe(&f->d, 1000);
 	same(f, 0);
-	assert_null(f->d.defs->note);
+	assert_non_null(strstr(f->d.defs->note, f->d.host.definitions));
 }
 
 static bool

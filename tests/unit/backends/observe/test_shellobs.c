@@ -99,7 +99,7 @@ a_real_host(void **state)
 	assert_int_equal(v->vcpus, 2);
 	assert_int_equal(v->vcpus_max, 4);
 	assert_int_equal(v->mem_kb, 131072);
-	assert_int_equal(v->maxmem_kb, 132096); /* Xen's limit, not maxmem= */
+	assert_int_equal(v->maxmem_kb, 196608); /* maxmem=, not Xen's limit */
 	assert_int_equal(v->nnics, 2);
 	assert_string_equal(v->nics[0].mac, "00:16:3e:01:02:03");
 	assert_int_equal(v->ndisks, 2);

@@ -511,7 +511,7 @@ a_vm_migrates(void **state)
 	run_to(f, 15000, 50);
 	u = dom(f, 0, "web")->uuid;
 	assert_int_equal(dom(f, 1, "web--incoming")->flags, DOM_PAUSED);
-	assert_int_equal(dom(f, 1, "web--incoming")->mem_kb, 2 << 20);
+	assert_in_range(dom(f, 1, "web--incoming")->mem_kb, 1, (2 << 20) - 1);
 	assert_memory_equal(&dom(f, 1, "web--incoming")->uuid, &u, sizeof u);
 	for (int64_t t = 15000; t < 30000; t += 100) {
 		run_to(f, t, 100);

@@ -413,8 +413,7 @@ it_moves(void **state)
 	const char *text = migrate(g, "web", REQUEST_PAUSED);
 
 	assert_has(text, "0: migration target: Ready to receive domain.\n");
-	assert_has(text, "xc: progress: Frames iteration 0: ");
-	assert_has(text, "xc: progress: Frames iteration 1: ");
+	assert_null(strstr(text, "progress"));
 	assert_has(text, "Migration successful.\n");
 	assert_null(simrig_dom(g, 0, "web"));
 	assert_true(simrig_dom(g, 1, "web")->paused);

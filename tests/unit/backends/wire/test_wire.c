@@ -185,7 +185,7 @@ test_answer(void **state)
 static void
 test_full_then_deltas(void **state)
 {
-	static struct obs_nic nic = { 0, "00:16:3e:00:00:01", "xenbr0", NULL };
+	static struct obs_nic nic = { 0, "00:16:3e:00:00:01", "xenbr0", NULL, NULL };
 	struct fixture *f = *state;
 	struct obs *o = &f->obs;
 
@@ -337,7 +337,7 @@ test_writer_scrubs(void **state)
 	memset(name, 'x', sizeof name);
 	name[sizeof name - 1] = '\0';
 	for (size_t i = 0; i < 70; i++)
-		nics[i] = (struct obs_nic){ (int32_t)i, NULL, "br\n0", NULL };
+		nics[i] = (struct obs_nic){ (int32_t)i, NULL, "br\n0", NULL, NULL };
 	add_dom(f, 7, name);
 	add_dom(f, 2, "\x1b]0;evil\a\xff");
 	f->obs.doms[0].nics = nics;
@@ -409,7 +409,7 @@ test_endless_line(void **state)
 	memset(target, 't', sizeof target);
 	target[sizeof target - 1] = '\0';
 	for (size_t i = 0; i < DEVICES; i++)
-		disks[i] = (struct obs_disk){ "xvda", target, false };
+		disks[i] = (struct obs_disk){ "xvda", target, false, NULL };
 	for (uint32_t i = 0; i < DOMS; i++) {
 		add_dom(f, i, "a");
 		f->obs.doms[i].disks = disks;

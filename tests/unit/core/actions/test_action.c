@@ -283,7 +283,7 @@ test_start(void **state)
 	w.conf.hosts[1].reserve_kb = 512 * 1024;
 	world_send(&w, 1);
 	a = make(&w, ACTION_START, "db1", NULL);
-	check_bad(&w, &a, ERR_FAILED, "db1 needs 1.0 GiB more on h1, where "
+	check_bad(&w, &a, ERR_FAILED, "db1 needs 1032 MiB more on h1, where "
 	    "512 MiB can be given away; h2 has room (--on h2)");
 	world_link(&w, 2, LINK_DOWN, "no route");
 	check_bad(&w, &a, ERR_FAILED, "on h1, where 512 MiB can be given");
@@ -424,7 +424,7 @@ test_room_together(void **state)
 	assert_int_equal(action_plan(&p, &a, w.model, &err), 0);
 	a = make(&w, ACTION_START, "db2", NULL);
 	assert_int_equal(action_plan(&p, &a, w.model, &err), -1);
-	assert_non_null(strstr(err.msg, "where 512 MiB can be given away"));
+	assert_non_null(strstr(err.msg, "where 504 MiB can be given away"));
 	assert_int_equal(p.n, 2);
 	assert_string_equal(p.title, "start db1 on h1");
 	plan_free(&p);

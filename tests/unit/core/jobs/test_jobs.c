@@ -1792,6 +1792,42 @@ test_cancel_migration(void **state)
 	    "from h0 to h1; it is on h0 as before"); /* no word of a signal */
 }
 
+/* Real xl prints no progress, and the guest may be suspended already. */
+static void
+test_cancel_silent_migration(void **state)
+{
+	struct jobrig *g = *state;
+	uint64_t id;
+
+	migrate(g, &id);
+	jobs_cancel(g->jobs, id);
+	jobrig_pass(g, 3000);
+	assert_null(strstr(jobrig_said(g), "cancel"));
+}
+
+static void
+test_progress_from_target(void **state)
+{
+	struct jobrig *g = *state;
+	struct obs_dom *in;
+	int64_t total;
+	uint64_t id;
+
+	migrate(g, &id);
+	in = world_dom(&g->w, 1, 3, 1, "web1--incoming");
+	in->flags = DOM_PAUSED;
+	total = in->mem_kb;
+	for (int i = 1; i <= 8; i++) { /* two hours, twice the limit */
+		in->mem_kb = total * i / 16;
+		jobrig_pass(g, 900000);
+	}
+	assert_int_equal(step(g, id, 0)->progress_pm, 500);
+	assert_null(strstr(jobrig_said(g), "cancel"));
+	jobs_cancel(g->jobs, id);
+	jobrig_turn(g);
+	assert_non_null(strstr(jobrig_said(g), "cancel"));
+}
+
 /* It may have been lost with the link. How far the migration is by then has to be
  * heard first. */
 static void
@@ -1807,6 +1843,7 @@ test_cancel_lost(void **state)
 	jobrig_pass(g, 3000);
 	jobrig_said(g);
 	jobrig_news(g, RUN_STARTED, 0, NULL);
+	jobrig_news(g, RUN_OUTPUT, 0, "xc: progress: Frames iteration 0: 1/9\n");
 	jobrig_pass(g, 2000);
 	assert_null(strstr(jobrig_said(g), "cancel"));
 	jobrig_pass(g, 10000);
@@ -2537,7 +2574,8 @@ main(void)
 		TEST(test_pause_frees),
 		TEST(test_rate), TEST(test_cancel_migration),
 		TEST(test_cancel_lost),
-		TEST(test_cancel_migration_late),
+		TEST(test_cancel_migration_late), TEST(test_cancel_silent_migration),
+		TEST(test_progress_from_target),
 		TEST(test_cancel_handover),
 		TEST(test_window_shut),
 		TEST(test_late_look),

@@ -164,7 +164,7 @@ sizes_are_those_that_people_know(void **state)
 	assert_true(host(&c, "c")->mem_kb == 7 * GIB);
 	assert_int_equal(host(&c, "c")->vcpus_max, 8);
 	assert_true(vm(&c, "x")->mem_kb ==
-	    room_needed_kb(VM_TYPE_UNKNOWN, 4 * GIB, 1));
+	    room_needed_kb(VM_TYPE_UNKNOWN, 4 * GIB, 0, 1));
 	assert_true(vm(&c, "x")->start_kb == vm(&c, "x")->mem_kb);
 	fleetcase_free(&c);
 }

@@ -114,7 +114,7 @@ static void
 room_is_what_xen_leaves(void **state)
 {
 	struct fixture *f = *state;
-	int64_t need = room_needed_kb(VM_TYPE_PVH, 1024 * 1024, 2), left;
+	int64_t need = room_needed_kb(VM_TYPE_PVH, 1024 * 1024, 0, 2), left;
 
 	f->w.conf.hosts[0].reserve_kb = 2 * 1024 * 1024;
 	f->w.conf.hosts[0].cpu_reserve = 2;
@@ -144,7 +144,8 @@ static void
 reduced_memory_comes_back_with_a_start(void **state)
 {
 	struct fixture *f = *state;
-	int64_t less = room_needed_kb(VM_TYPE_PVH, 512 * 1024, 2), left;
+	int64_t less = room_needed_kb(VM_TYPE_PVH, 512 * 1024, 1024 * 1024, 2),
+	    left;
 
 	run(f, 0, 1, "web1")->mem_kb = 512 * 1024;
 	run(f, 0, 2, "web2")->mem_kb = 2048 * 1024;
@@ -153,7 +154,7 @@ reduced_memory_comes_back_with_a_start(void **state)
 	make(f);
 	assert_true(vm(f, "web1")->mem_kb == less);
 	assert_true(vm(f, "web1")->start_kb ==
-	    room_needed_kb(VM_TYPE_PVH, 1024 * 1024, 2));
+	    room_needed_kb(VM_TYPE_PVH, 1024 * 1024, 0, 2));
 	assert_true(vm(f, "web2")->start_kb == vm(f, "web2")->mem_kb);
 	assert_true(vm(f, "undefined")->start_kb ==
 	    vm(f, "undefined")->mem_kb);

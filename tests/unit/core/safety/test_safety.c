@@ -587,8 +587,10 @@ test_disks(void **state)
 		static const char *const names[] = { "new", "own", "reads",
 			"both", "both" };
 
-		/* Both definitions have it: it is meant so. */
+		/* That both definitions have it is not enough. */
 		if (i == 4)
+			w.conf.clusters[0].shared_disks = x_strdup("/dev/vg/d*");
+		if (i == 3)
 			define(&w, 2, "renamed", "/dev/vg/a", "/dev/vg/data",
 			    false);
 		send_all(&w);

@@ -132,7 +132,7 @@ test_disks(void **state)
 		    true },
 		{ "/dev/vg/a,qcow2,xvda,w,backendtype=qdisk,discard", "xvda",
 		    "/dev/vg/a", false },
-		{ "drbd:web1,xvda,w", "xvda", "drbd:web1", false },
+		{ "drbd:web1,xvda,w", "xvda", "web1", false },
 		{ "/dev/vg/a", NULL, NULL, false },
 		{ "script=block-drbd,vdev=xvda,target=web1", "xvda", "web1",
 		    false },
@@ -318,7 +318,7 @@ test_limits(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < DEFS_FILES_MAX + 9; i++)
-		files[i] = (struct def_file){ "/a", "name='a'\n", 9, 1 };
+		files[i] = (struct def_file){ "/a.cfg", "name='a'\n", 9, 1 };
 	d = defs_read(NULL, files, DEFS_FILES_MAX + 9, NULL);
 	assert_int_equal(d->n, DEFS_FILES_MAX);
 	defs_unref(d);
@@ -326,7 +326,7 @@ test_limits(void **state)
 	memset(big, '\n', DEFS_FILE_MAX + 1);
 	memcpy(big, "name='a'", 8);
 	for (size_t i = 0; i < 40; i++)
-		files[i] = (struct def_file){ "/a", big, DEFS_FILE_MAX +
+		files[i] = (struct def_file){ "/a.cfg", big, DEFS_FILE_MAX +
 			(i == 0), 1 };
 	d = defs_read(NULL, files, 40, NULL);
 	assert_int_equal(d->n, DEFS_BYTES_MAX / DEFS_FILE_MAX);
@@ -349,9 +349,9 @@ test_limits(void **state)
 static void
 test_compose(void **state)
 {
-	struct obs_disk disk = { "xvda", "/dev/vg/a", true };
-	struct obs_nic nics[2] = { { 0, "00:16:3e:00:00:01", "br0", NULL },
-		{ 1, NULL, "br1", "192.0.2.1" } };
+	struct obs_disk disk = { "xvda", "/dev/vg/a", true, NULL };
+	struct obs_nic nics[2] = { { 0, "00:16:3e:00:00:01", "br0", NULL, NULL },
+		{ 1, NULL, "br1", "192.0.2.1", NULL } };
 	struct def from = { .name = "a\"b\\", .uuid.b = { 1, 2 },
 		.type = VM_TYPE_HVM, .vcpus = 2, .vcpus_max = 4,
 		.mem_kb = 512 * 1024, .maxmem_kb = 1024 * 1024, .nics = nics,

@@ -1,0 +1,212 @@
+/* Collects the host's set-up by reading files, as the agent executes nothing.
+ * backends/observe/hostsetup.sh is the agentless twin. */
+#include "backends/agent/setupfacts.h"
+
+#include <glob.h>
+#include <mntent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+
+#include "backends/os/monitors.h"
+#include "core/base/mem.h"
+
+static void
+fact(struct buf *out, const char *kind, const char *key, const char *value)
+{
+	if (value[0] != '\0')
+		buf_printf(out, "%s\t%s\t%s\n", kind, key, value);
+}
+
+static FILE *
+open_in(const char *dir, const char *file)
+{
+	char *path = x_asprintf("%s%s", dir, file);
+	FILE *f = fopen(path, "re");
+
+	x_free(path);
+	return f;
+}
+
+/* The last KEY = "VALUE" of a shell or xl file. False: no such file. */
+static bool
+setting(char out[PATH_MAX], const char *root, const char *file, const char *key)
+{
+	enum { LINES_MAX = 10000 };
+	FILE *f = open_in(root, file);
+	char line[PATH_MAX];
+
+	out[0] = '\0';
+	if (f == NULL)
+		return false;
+	for (int i = 0; i < LINES_MAX && fgets(line, sizeof line, f) != NULL;
+	     i++) {
+		const char *s = line + strspn(line, " \t"), *end = " \t#;\r\n";
+		size_t n = strcspn(s, "= \t");
+
+		if (n != strlen(key) || strncmp(s, key, n) != 0)
+			continue;
+		s += n + strspn(s + n, "= \t");
+		if (*s == '"' || *s == '\'')
+			end = *s++ == '"' ? "\"\n" : "'\n";
+		snprintf(out, PATH_MAX, "%.*s", (int)strcspn(s, end), s);
+	}
+	fclose(f);
+	return true;
+}
+
+static void
+cut_suffix(char *s, const char *suffix)
+{
+	size_t n = strlen(s), k = strlen(suffix);
+
+	if (n >= k && strcmp(s + n - k, suffix) == 0)
+		s[n - k] = '\0';
+}
+
+void
+setupfacts_folder(char out[PATH_MAX], const char *root, const char *key,
+    const char *otherwise)
+{
+	if (!setting(out, root, "/etc/default/xendomains", key) &&
+	    !setting(out, root, "/etc/sysconfig/xendomains", key))
+		snprintf(out, PATH_MAX, "%s", otherwise);
+	cut_suffix(out, "/");
+}
+
+static void
+put_entries(struct buf *out, const char *kind, const char *root,
+    const char *folder, const char *suffix)
+{
+	char *pattern = x_asprintf("%s%s%s/*", root, folder, suffix);
+	glob_t files = { 0 };
+
+	if (folder[0] != '\0')
+		glob(pattern, 0, NULL, &files);
+	for (size_t i = 0; i < files.gl_pathc; i++) {
+		const char *path = files.gl_pathv[i];
+		char name[PATH_MAX] = "";
+		struct stat st;
+
+		if (stat(path, &st) != 0 || !S_ISREG(st.st_mode))
+			continue;
+		if (strcmp(kind, "saved") != 0)
+			setting(name, "", path, "name");
+		if (name[0] == '\0') {
+			snprintf(name, sizeof name, "%s",
+			    strrchr(path, '/') + 1);
+			cut_suffix(name, ".cfg");
+		}
+		fact(out, kind, name, path + strlen(root));
+	}
+	globfree(&files);
+	x_free(pattern);
+}
+
+/* Also lists the mount points in folders, each ended by "/\n". */
+static void
+put_mounts(struct buf *out, struct buf *folders, const char *root)
+{
+	FILE *f = open_in(root, "/proc/mounts");
+	const struct mntent *e;
+
+	if (f == NULL)
+		return;
+	while ((e = getmntent(f)) != NULL)
+		if (strcmp(e->mnt_type, "nfs") == 0 ||
+		    strcmp(e->mnt_type, "nfs4") == 0) {
+			fact(out, "nfs", e->mnt_dir, e->mnt_fsname);
+			buf_printf(folders, "%s/\n", e->mnt_dir);
+		}
+	fclose(f);
+}
+
+static bool
+is_below(const struct buf *folders, const char *path)
+{
+	for (size_t i = 0, n; i < folders->len; i += n + 1) {
+		n = strcspn(folders->p + i, "\n");
+		if (strncmp(path, folders->p + i, n) == 0)
+			return true;
+	}
+	return false;
+}
+
+static bool
+first_line(char *out, int size, const char *dir, const char *file)
+{
+	FILE *f = open_in(dir, file);
+	size_t n;
+
+	if (f == NULL || fgets(out, size, f) == NULL)
+		out[0] = '\0';
+	if (f != NULL)
+		fclose(f);
+	for (n = strlen(out); n > 0 && strchr(" \n", out[n - 1]) != NULL; n--)
+		out[n - 1] = '\0';
+	return n > 0;
+}
+
+static void
+put_id(struct buf *out, const char *path, dev_t device)
+{
+	char dir[64], part[16], id[256];
+	int n = snprintf(dir, sizeof dir, "/sys/dev/block/%u:%u/",
+	    major(device), minor(device));
+
+	if (first_line(part, sizeof part, dir, "partition"))
+		snprintf(dir + n, sizeof dir - (size_t)n, "../");
+	if (first_line(id, sizeof id, dir, "dm/uuid") ||
+	    first_line(id, sizeof id, dir, "wwid") ||
+	    first_line(id, sizeof id, dir, "device/wwid"))
+		buf_printf(out, "id\t%s\t%s%s%s\n", path, id,
+		    part[0] != '\0' ? "-part" : "", part);
+}
+
+static void
+put_disk(struct buf *out, const char *path)
+{
+	char real[PATH_MAX], *device;
+	struct stat st;
+
+	if (stat(path, &st) != 0)
+		return;
+	/* A DRBD resource is a folder of its volumes. */
+	device = x_asprintf("%s%s", path, S_ISDIR(st.st_mode) ? "/0" : "");
+	if (realpath(device, real) != NULL && strcmp(real, path) != 0)
+		fact(out, "real", path, real);
+	if (S_ISBLK(st.st_mode))
+		put_id(out, path, st.st_rdev);
+	x_free(device);
+}
+
+void
+setupfacts_put(struct buf *out, const char *root, const char *paths)
+{
+	static const char *const keys[] = { "autoballoon", "vif.default.script",
+		"vif.default.bridge" };
+	char value[PATH_MAX];
+	struct buf nfs;
+
+	setupfacts_folder(value, root, "XENDOMAINS_AUTO", "/etc/xen/auto");
+	put_entries(out, "boot", root, value, "");
+	put_entries(out, "boot-off", root, value, ".disabled");
+	setupfacts_folder(value, root, "XENDOMAINS_SAVE", MONITORS_SAVED);
+	put_entries(out, "saved", root, value, "");
+	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+		setting(value, root, "/etc/xen/xl.conf", keys[i]);
+		fact(out, "xl.conf", keys[i], value);
+	}
+	buf_init(&nfs, out->max);
+	put_mounts(out, &nfs, root);
+	for (size_t n; *paths != '\0'; paths += n + 1) {
+		n = strcspn(paths, "\n");
+		snprintf(value, sizeof value, "%.*s", (int)n, paths);
+		/* A file server that hangs must not hang the agent. */
+		if (!is_below(&nfs, value))
+			put_disk(out, value);
+	}
+	buf_free(&nfs);
+}

@@ -1,0 +1,17 @@
+#ifndef BACKENDS_SETUPFACTS_H
+#define BACKENDS_SETUPFACTS_H
+
+#include <limits.h>
+
+#include "core/base/buf.h"
+
+/* The facts of core/xen/hostsetup.h. root is "" except in tests. */
+
+/* paths: the disks to resolve, each ended by '\n'. */
+void setupfacts_put(struct buf *out, const char *root, const char *paths);
+
+/* A folder setting of xendomains; "" if it is switched off. */
+void setupfacts_folder(char out[PATH_MAX], const char *root, const char *key,
+    const char *otherwise);
+
+#endif

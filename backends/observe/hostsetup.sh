@@ -1,0 +1,99 @@
+# shellcheck shell=sh disable=SC2154
+# Functions of the agentless observer that print the facts of
+# core/xen/hostsetup.h. backends/agent/setupfacts.c is the agent's twin.
+
+# setting FILE KEY: sets $v to the last KEY = "VALUE" there, without a fork.
+setting() {
+	v=
+	[ -f "$1" ] && [ -r "$1" ] || return
+	while IFS='= 	' read -r k l || [ -n "$k" ]; do
+		[ "$k" = "$2" ] || continue
+		case $l in
+		\"*) l=${l#?} v=${l%%\"*} ;;
+		\'*) l=${l#?} v=${l%%\'*} ;;
+		*) v=${l%%[ 	\#\;]*} ;;
+		esac
+	done <"$1"
+}
+
+# Sets $auto and $saved to the folders of xendomains; empty means switched off.
+boot_folders() {
+	auto=/etc/xen/auto saved=/var/lib/xen/save
+	for f in "${XENDOM_CONFIG:-}" /etc/default/xendomains /etc/sysconfig/xendomains; do
+		setting "$f" XENDOMAINS_AUTO || continue
+		auto=${v%/}
+		setting "$f" XENDOMAINS_SAVE
+		saved=${v%/}
+		return
+	done
+}
+
+fact() { [ -z "$3" ] || printf '%s\t%s\t%s\n' "$@"; }
+
+# boot_entries KIND FOLDER
+boot_entries() {
+	for f in "$2"/*; do
+		[ -f "$f" ] || continue
+		v='' b=${f##*/}
+		[ "$1" = saved ] || setting "$f" name
+		fact "$1" "${v:-${b%.cfg}}" "$f"
+	done
+}
+
+# device_id PATH SYSFS-FOLDER
+device_id() {
+	v='' part=''
+	read -r part <"$2/partition"
+	for f in dm/uuid wwid device/wwid; do
+		[ -n "$v" ] || read -r v <"$2/${part:+../}$f"
+	done
+	fact id "$1" "${v:+$v${part:+-part$part}}"
+}
+
+# setup PATH...: the paths of the guests' writable disks
+setup() {
+	echo setup
+	boot_folders
+	[ -z "$auto" ] || boot_entries boot "$auto"
+	[ -z "$auto" ] || boot_entries boot-off "$auto.disabled"
+	[ -z "$saved" ] || boot_entries saved "$saved"
+	for key in autoballoon vif.default.script vif.default.bridge; do
+		setting /etc/xen/xl.conf $key
+		fact xl.conf $key "$v"
+	done
+	while read -r source folder type _; do
+		case $type in nfs | nfs4) fact nfs "$folder" "$source" ;; esac
+	done </proc/mounts
+	[ $# -gt 0 ] || return 0
+	# The limit is for a file server that hangs.
+	${T:+timeout -s KILL 5} readlink -m -- "$@" | for path; do
+		IFS= read -r real || break
+		case $path in
+		/dev/drbd/by-res/*) [ ! -b "$path/0" ] || real=$(readlink -f "$path/0") ;;
+		esac
+		[ "$real" = "$path" ] || fact real "$path" "$real"
+	done
+	${T:+timeout -s KILL 5} stat -Lc '%t %T %n' -- "$@" | while read -r major minor path; do
+		[ "$major" = 0 ] || device_id "$path" "/sys/dev/block/$((0x$major)):$((0x$minor))"
+	done
+	return 0
+} 2>/dev/null
+
+# Whether file $1 may define a guest. Core checks the name and the contents.
+is_definition() {
+	case $1 in *.cfg) return 0 ;; esac
+	case $N$others$N in *"$N$1$N"*) return 0 ;; esac
+	return 1
+}
+
+# Sets $others to the small files in folder $1 that set a name, except *.cfg.
+find_others() {
+	others=
+	for f in "$1"/*; do
+		case $f in *.cfg | *~ | */x[lm]example* | */xl.conf | */oxenstored.conf) continue ;; esac
+		[ -f "$f" ] || continue
+		others=$(find -L "$1"/* -prune -type f -size -129 ! -name '*.cfg' \
+		    -exec grep -lE '(^|;)[[:space:]]*name[[:space:]]*=' {} + 2>/dev/null)
+		return
+	done
+}

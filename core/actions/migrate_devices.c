@@ -1,0 +1,242 @@
+/* Preflight for a guest's disks, networks and boot files: what to ask the two
+ * hosts, and what their answers mean. Whatever cannot be checked is listed. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/actions/migrate_priv.h"
+#include "core/commands/probe.h"
+
+#define SAY(weight, code, ...)                                                 \
+	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
+
+static const char *
+xl_default(const struct passage *p, const char *key, const char *otherwise)
+{
+	const struct hostsetup *setup = model_setup(p->m, p->from->id);
+	const char *value = hostsetup_get(setup, "xl.conf", key);
+
+	return value != NULL ? value : otherwise;
+}
+
+static const char *
+nic_script(const struct passage *p, const struct obs_nic *nic)
+{
+	return nic->script != NULL ?
+	    nic->script :
+	    xl_default(p, "vif.default.script", "vif-bridge");
+}
+
+bool
+migrate_bridge(char out[DISK_PATH_MAX], const struct passage *p,
+    const struct obs_nic *nic)
+{
+	const char *script = nic_script(p, nic);
+	bool ovs = strstr(script, "vif-openvswitch") != NULL;
+
+	if (!ovs && strstr(script, "vif-bridge") == NULL)
+		return false;
+	snprintf(out, DISK_PATH_MAX, "%s",
+	    nic->bridge != NULL ?
+		nic->bridge :
+		xl_default(p, "vif.default.bridge", "xenbr0"));
+	if (ovs) /* BRIDGE.TAG or BRIDGE:TRUNK */
+		out[strcspn(out, ".:")] = '\0';
+	return true;
+}
+
+static bool
+script_path(char out[DISK_PATH_MAX], const struct obs_disk *d)
+{
+	if (d->script == NULL || d->script[0] == '\0')
+		return false;
+	snprintf(out, DISK_PATH_MAX, "%s%s",
+	    d->script[0] == '/' ? "" : "/etc/xen/scripts/", d->script);
+	return true;
+}
+
+enum { BOOT_FILES = 2 };
+
+/* A live guest keeps its configuration; a cold one takes the target's. */
+static const char *
+boot_file(const struct passage *p, int i)
+{
+	const struct def *d = p->live ? NULL : migrate_def_on(p, p->to->id);
+
+	if (d == NULL)
+		d = migrate_def_known(p);
+	if (d == NULL)
+		return NULL;
+	return i == 0 ? d->loader : d->ramdisk;
+}
+
+int
+migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
+    struct err *err)
+{
+	const struct obs_dom *d = passage_devices(p);
+	char name[DISK_PATH_MAX], arg[PROBE_ARG_MAX];
+	int rc = 0;
+
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
+		if (diskspec_path(name, &d->disks[i])) {
+			snprintf(arg, sizeof arg, "- %s", name);
+			rc |= probe_line(out, PROBE_DISK, arg, err);
+		}
+		if (there && script_path(name, &d->disks[i]))
+			rc |= probe_line(out, PROBE_FILE, name, err);
+	}
+	for (size_t i = 0; there && d != NULL && i < d->nnics; i++)
+		if (migrate_bridge(name, p, &d->nics[i]))
+			rc |= probe_line(out, PROBE_BRIDGE, name, err);
+	for (int i = 0; there && i < BOOT_FILES; i++) {
+		const char *file = boot_file(p, i);
+
+		if (file != NULL && file[0] == '/')
+			rc |= probe_line(out, PROBE_FILE, file, err);
+	}
+	return rc;
+}
+
+static void
+judge_file(struct migrate_target *t, const struct passage *p, const char *path,
+    bool needed_now)
+{
+	const struct probe_answer *a =
+	    probes_find(p->a->probes, p->to->id, PROBE_FILE, path);
+
+	if (path[0] != '/')
+		SAY(WARNS, "unchecked", "Not checked: whether %s has %s.",
+		    p->to->name, path);
+	else if (a == NULL)
+		SAY(UNASKED, "file", "%s has not reported whether it has %s.",
+		    p->to->name, path);
+	else if (a->said != PROBE_YES && needed_now)
+		SAY(BLOCKS, "file", "%s is missing on %s.", path, p->to->name);
+	else if (a->said != PROBE_YES)
+		SAY(WARNS, "file",
+		    "%s is missing on %s, so %s cannot reboot there.", path,
+		    p->to->name, p->vm->name);
+}
+
+static void
+judge_volume(struct migrate_target *t, const struct passage *p,
+    const char *path, bool readonly, const struct probe_answer *here,
+    const struct probe_answer *there)
+{
+	const char *a = probe_disk_id(here), *b = probe_disk_id(there);
+	bool local =
+	    strncmp(a, "local:", 6) == 0 || strncmp(b, "local:", 6) == 0;
+	char lv[256];
+
+	if (local && readonly)
+		SAY(WARNS, "not-shared",
+		    "Each host has its own copy of the read-only %s; they must "
+		    "be identical.",
+		    path);
+	else if (local)
+		SAY(BLOCKS, "not-shared",
+		    "%s is a file on a disk that the hosts do not share.",
+		    path);
+	else if (a[0] != '\0' && b[0] != '\0' && strcmp(a, b) != 0)
+		SAY(BLOCKS, "not-shared",
+		    "%s on %s is another volume than on %s: the storage is not "
+		    "shared.",
+		    path, p->to->name, p->from->name);
+	else if (there->said == PROBE_NO &&
+	    migrate_volume(lv, sizeof lv, path) && a[0] != '\0')
+		SAY(MENDED, "inactive",
+		    "The volume %s is not active on %s: it is activated there.",
+		    lv, p->to->name);
+	else if (a[0] == '\0' || b[0] == '\0')
+		SAY(WARNS, "not-shared",
+		    "Not checked: whether %s is the same volume on %s and %s.",
+		    path, p->from->name, p->to->name);
+}
+
+static void
+judge_disk(struct migrate_target *t, const struct passage *p,
+    const struct obs_disk *d)
+{
+	const struct probe_answer *here, *there;
+	char path[DISK_PATH_MAX], arg[PROBE_ARG_MAX];
+
+	if (script_path(path, d))
+		judge_file(t, p, path, true);
+	if (!diskspec_path(path, d)) {
+		if (d->target != NULL)
+			SAY(WARNS, "unchecked",
+			    "Not checked: whether %s can use the disk %s.",
+			    p->to->name, d->target);
+		return;
+	}
+	snprintf(arg, sizeof arg, "- %s", path);
+	here = probes_find(p->a->probes, p->from->id, PROBE_DISK, arg);
+	there = probes_find(p->a->probes, p->to->id, PROBE_DISK, arg);
+	if (here == NULL || there == NULL)
+		SAY(UNASKED, "disk", "%s has not said which disk %s is.",
+		    here == NULL ? p->from->name : p->to->name, path);
+	else if (there->said == PROBE_NO && probe_disk_id(there)[0] == '\0')
+		SAY(BLOCKS, "disk", "%s: %s %s.", p->to->name, path,
+		    there->text[0] != '\0' ? there->text : "is not there");
+	else if (here->said == PROBE_NO && strstr(here->text, "DRBD") != NULL)
+		SAY(BLOCKS, "disk", "%s: %s %s.", p->from->name, path,
+		    here->text);
+	else
+		judge_volume(t, p, path, d->readonly, here, there);
+}
+
+static void
+judge_nic(struct migrate_target *t, const struct passage *p,
+    const struct obs_nic *nics, size_t i)
+{
+	char bridge[DISK_PATH_MAX], other[DISK_PATH_MAX];
+	const struct probe_answer *a;
+
+	if (!migrate_bridge(bridge, p, &nics[i])) {
+		SAY(WARNS, "unchecked",
+		    "Not checked: whether the network reaches %s through %s on "
+		    "%s.",
+		    p->vm->name, nic_script(p, &nics[i]), p->to->name);
+		return;
+	}
+	while (i-- > 0)
+		if (migrate_bridge(other, p, &nics[i]) &&
+		    strcmp(other, bridge) == 0)
+			return;
+	a = probes_find(p->a->probes, p->to->id, PROBE_BRIDGE, bridge);
+	if (a == NULL)
+		SAY(UNASKED, "bridge",
+		    "%s has not said whether it has the bridge %s.",
+		    p->to->name, bridge);
+	else if (a->said != PROBE_YES)
+		SAY(BLOCKS, "bridge", "%s has no bridge %s.", p->to->name,
+		    bridge);
+}
+
+void
+migrate_judge_devices(struct migrate_target *t, const struct passage *p)
+{
+	const struct obs_dom *d = passage_devices(p);
+	const struct def *known = migrate_def_known(p);
+
+	/* xl lists a domain before its devices. */
+	if (d == NULL ||
+	    (d->ndisks == 0 && known != NULL && known->ndisks > 0)) {
+		SAY(UNASKED, "devices",
+		    "%s has not said which disks and bridges %s uses.",
+		    p->from->name, p->vm->name);
+		return;
+	}
+	for (size_t i = 0; i < d->ndisks; i++)
+		judge_disk(t, p, &d->disks[i]);
+	for (size_t i = 0; i < d->nnics; i++)
+		judge_nic(t, p, d->nics, i);
+	/* QEMU opens an HVM guest's kernel even when it receives the guest. */
+	for (int i = 0; i < BOOT_FILES; i++) {
+		const char *file = boot_file(p, i);
+
+		if (file != NULL)
+			judge_file(t, p, file,
+			    !p->live || p->copy->type == VM_TYPE_HVM);
+	}
+}

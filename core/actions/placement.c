@@ -1,0 +1,98 @@
+/* The hard placement rules, for actions that choose a host without the planner.
+ */
+#include "core/actions/placement.h"
+
+#include <fnmatch.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/globs.h"
+
+static bool
+lists(const char *list, const char *name)
+{
+	char word[GLOBS_WORD];
+
+	while (globs_word(&list, word))
+		if (fnmatch(word, name, 0) == 0)
+			return true;
+	return false;
+}
+
+/* MODEL_NONE: it runs on no reachable host. */
+static uint32_t
+host_after(const struct plan *p, const struct model *m, const struct vm *vm)
+{
+	for (size_t i = p != NULL ? p->n : 0; i-- > 0;) {
+		const struct request *r = &p->steps[i].req;
+
+		if ((r->op == REQ_START || r->op == REQ_MIGRATE) &&
+		    r->cluster == vm->cluster && strcmp(r->name, vm->name) == 0)
+			return r->op == REQ_START ? r->host : r->to;
+	}
+	return vm_runs(vm) && !model_vm_stale(m, vm) ? vm->host : MODEL_NONE;
+}
+
+/* The member because of which the group objects; or NULL. */
+static const struct vm *
+find_member(const struct conf_group *g, const struct model *m,
+    const struct vm *vm, uint32_t host, const struct plan *before)
+{
+	const struct vm *here = NULL, *elsewhere = NULL;
+
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *other = model_vm_at(m, i);
+		uint32_t at;
+
+		if (other == vm || other->cluster != vm->cluster ||
+		    !lists(g->vms, other->name))
+			continue;
+		at = host_after(before, m, other);
+		if (at == host)
+			here = other;
+		else if (at != MODEL_NONE)
+			elsewhere = other;
+	}
+	if (g->keep == KEEP_APART)
+		return here;
+	return here == NULL ? elsewhere : NULL;
+}
+
+bool
+placement_objects(char *why, size_t size, const struct model *m,
+    const struct vm *vm, uint32_t host, const struct plan *before)
+{
+	const struct conf *conf = model_conf(m);
+	const char *name = conf->hosts[host].name;
+	const struct conf_vm *c = vm->conf;
+
+	if (c != NULL && lists(c->forbidden_hosts, name)) {
+		snprintf(why, size, "%s is in the forbidden_hosts of %s.", name,
+		    vm->name);
+		return true;
+	}
+	if (c != NULL && c->allowed_hosts != NULL &&
+	    !lists(c->allowed_hosts, name)) {
+		snprintf(why, size, "%s is not in the allowed_hosts of %s.",
+		    name, vm->name);
+		return true;
+	}
+	for (size_t i = 0; i < conf->ngroups; i++) {
+		const struct conf_group *g = &conf->groups[i];
+		bool apart = g->keep == KEEP_APART;
+		const struct vm *other;
+
+		if (!g->hard || !conf_about(conf, g->cluster, vm->cluster) ||
+		    !lists(g->vms, vm->name))
+			continue;
+		other = find_member(g, m, vm, host, before);
+		if (other == NULL)
+			continue;
+		snprintf(why, size,
+		    "Group \"%s\" keeps %s %s %s, which %s on %s.", g->name,
+		    vm->name, apart ? "apart from" : "with", other->name,
+		    apart ? "runs" : "does not run", name);
+		return true;
+	}
+	return false;
+}

@@ -1,0 +1,189 @@
+# shellcheck shell=sh
+# Answers the questions of probe.h. It only reads. $1 is "tell" or "need"; each
+# further argument is one question. "tell" prints a line per question, with tabs
+# between xendeck-probe:ASK:SAID, the argument and the text. "need" reports each
+# answer other than yes on stderr and exits with 1.
+#
+# A block device is identified by its LVM UUIDs or its WWID, because two hosts
+# may have different volumes of one name.
+#
+# The xl that received a guest stays as its monitor with the same arguments, but
+# its input is then /dev/null (tools/xl/xl_utils.c, do_daemonize).
+LC_ALL=C; export LC_ALL
+PATH=$PATH:/usr/sbin:/sbin
+mode=$1; shift; bad=0
+say() {
+	t=$(printf %s "$2" | tr '\000-\037\177' ' ' | cut -c 1-400)
+	if [ "$mode" = tell ]; then
+		printf 'xendeck-probe:%s:%s\t%s\t%s\n' "$ask" "$1" "$arg" "$t"
+	elif [ "$1" != yes ]; then
+		printf '%s: %s\n' "$arg" "$t" >&2
+		bad=1
+	fi
+}
+volume() {
+	u=$(dmsetup info -c --noheadings -o uuid "$1" 2>/dev/null)
+	case $u in
+	LVM-*) u=${u#LVM-}; echo "lvm:${u%%-*}"; return ;;
+	mpath-*) wwid "${u#mpath-}"; return ;;
+	esac
+	d=$(readlink -f "$1")
+	case $d in /dev/drbd*) echo "drbd:${d#/dev/}"; return ;; esac
+	s=$(sysfs "$1") part=
+	[ ! -e "$s/partition" ] || part=-part$(cat "$s/partition") s=$s/..
+	u=$(cat "$s/wwid" "$s/device/wwid" 2>/dev/null | head -n 1)
+	[ -n "$u" ] || u=$(lsblk -dnro WWN "$1" 2>/dev/null)
+	[ -z "$u" ] || wwid "$u$part"
+}
+# sysfs, lsblk and multipath write one WWID in three ways.
+wwid() {
+	printf 'wwn:%s\n' "$1" | sed 's/:naa\./:3/; s/:0x/:3/; s/:eui\./:2/; s/ /_/g'
+}
+sysfs() {
+	n=$(stat -Lc %t:%T "$1")
+	echo "/sys/dev/block/$((0x${n%:*})):$((0x${n#*:}))"
+}
+# Prints each DRBD device at or below sysfs folder $1 that is not in sync. A
+# disconnected node still calls its own disk UpToDate, so the peers count too.
+drbd_faults() {
+	n=$(cat "$1/dev" 2>/dev/null)
+	if [ "${n%:*}" = 147 ]; then
+		state=$(drbdsetup dstate "${n#*:}" 2>/dev/null)
+		case $state in
+		UpToDate/*) [ -n "$(echo "$state" | sed 's,UpToDate/*,,g')" ] || return 0 ;;
+		esac
+		echo "drbd${n#*:} is ${state:-not up}"
+	fi
+	for below in "$1"/slaves/*; do
+		[ ! -e "$below" ] || drbd_faults "$below"
+	done
+}
+asleep() {
+	l=${1#/dev/}
+	case $l in
+	mapper/*) l=$(printf %s "${l#mapper/}" | sed 's/--/ /g; s,-,/,; s/ /-/g') ;;
+	esac
+	case $l in */*/*|"$1") return ;; */*) ;; *) return ;; esac
+	lvs --noheadings -o vg_uuid,lv_uuid "$l" 2>/dev/null | tr -d ' \n-'
+}
+disk() {
+	want=$1 p=$2
+	case $p in
+	/dev/drbd/by-res/*)
+		[ -b "$p" ] || p=$(drbdadm sh-dev "${p#/dev/drbd/by-res/}" 2>/dev/null | head -n 1) ;;
+	esac
+	device=$p
+	[ ! -f "$p" ] || device=$(findmnt -nro SOURCE -T "$p" 2>/dev/null | head -n 1)
+	if [ -b "$device" ]; then
+		fault=$(drbd_faults "$(sysfs "$device")")
+		if [ -n "$fault" ]; then
+			say no "needs DRBD connected and UpToDate on both hosts, but $fault"
+			return
+		fi
+	fi
+	if [ -b "$p" ]; then
+		id=$(volume "$p")
+		size=$(blockdev --getsize64 "$p" 2>/dev/null)
+		kind=block
+	elif [ -f "$p" ]; then
+		id=$(findmnt -nro FSTYPE,SOURCE -T "$p" 2>/dev/null | head -n 1)
+		size=$(stat -Lc %s "$p" 2>/dev/null)
+		kind='file'
+		case $id in
+		nfs*|ceph*|glusterfs*|fuse.gluster*|gfs2*|ocfs2*)
+			id=net:${id#* } ;;
+		*) id=local: ;;
+		esac
+	elif [ -e "$p" ]; then
+		say no 'is neither a block device nor a file'; return
+	else
+		id=$(asleep "$p")
+		if [ -n "$id" ]; then
+			say no "inactive lvm:$id"
+		else
+			say no 'is not there'
+		fi
+		return
+	fi
+	if [ "$want" != - ] && [ "$want" != "$id" ]; then
+		say no "is another volume: ${id:-not known which}, not $want"
+	else
+		say yes "$kind ${size:-0} $id"
+	fi
+}
+bridge() {
+	if [ -d "/sys/class/net/$1/bridge" ] ||
+	    ovs-vsctl --timeout=5 br-exists "$1" 2>/dev/null; then
+		say yes ''
+	else
+		say no 'there is no such bridge'
+	fi
+}
+login() {
+	if e=$(set -f; ssh -n -o BatchMode=yes -o ConnectTimeout=8 $1 'command -v xl' 2>&1 >/dev/null); then
+		say yes ''
+	else
+		e=$(printf '%s\n' "$e" | grep -v '^Warning:' | tail -n 1)
+		case $e in
+		*'timed out'*|*'closed by'*|*'reset by'*) say cannot "$e" ;;
+		*) say no "${e:-there is no xl for root there}" ;;
+		esac
+	fi
+}
+cpu() {
+	h=$(xl info 2>/dev/null | sed -n 's/^hw_caps *: *//p')
+	case $h in
+	''|*[!0-9a-f:]*) say cannot 'xl info tells no hw_caps'; return ;;
+	esac
+	[ "$1" != - ] || { say yes "$h"; return; }
+	rest=$h: want=$1:
+	while [ -n "$want" ]; do
+		w=${want%%:*} g=${rest%%:*}
+		if [ $((0x${w:-0} & ~0x${g:-0})) -ne 0 ]; then
+			say no "lacks processor features: $h"; return
+		fi
+		want=${want#*:} rest=${rest#*:}
+	done
+	say yes "$h"
+}
+is_xl() {
+	{ tr '\000' '\n' <"$1"; } 2>/dev/null | {
+		read -r w && [ "${w##*/}" = xl ] || exit 1
+		a=no b=no
+		[ -n "$3" ] || b=yes
+		while read -r w; do
+			case " $2 " in *" $w "*) a=yes ;; esac
+			if [ "$w" = "$3" ] || [ "$w" = "$4" ]; then
+				b=yes
+			fi
+		done
+		[ $a = yes ] && [ $b = yes ]
+	}
+}
+idle() {
+	for f in $(grep -las -e migrate -e save /proc/[0-9]*/cmdline); do
+		is_xl "$f" "$1" "$2" "$3" || continue
+		[ "$1" != migrate-receive ] || [ /dev/null != "$(readlink "${f%cmdline}fd/0")" ] || continue
+		f=${f#/proc/}
+		say no "xl is still at it: process ${f%%/*}"
+		return
+	done
+	if [ -r /proc/1/cmdline ]; then say yes ''; else
+		say cannot '/proc cannot be read'
+	fi
+}
+for q; do
+	ask=${q%% *} arg=${q#* }
+	case $ask in
+	disk) disk "${arg%% *}" "${arg#* }" ;;
+	bridge) bridge "$arg" ;;
+	file) if [ -f "$arg" ] && [ -r "$arg" ]; then say yes ''
+	    else say no 'is no file that can be read'; fi ;;
+	ssh) login "$arg" ;;
+	cpu) cpu "$arg" ;;
+	sender) idle 'migrate save' "${arg%% *}" "${arg#* }" ;;
+	receiver) idle migrate-receive ;;
+	*) say cannot 'is not understood' ;;
+	esac
+done
+exit $bad

@@ -1,0 +1,58 @@
+/* Finds the boot entries that would start a second copy of a VM. */
+#include "core/model/bootentry.h"
+
+#include <stdio.h>
+
+const char *
+bootentry_find(const struct model *m, uint32_t host, const char *name)
+{
+	const struct hostsetup *setup = model_setup(m, host);
+	const char *path = hostsetup_get(setup, "boot", name);
+
+	return path != NULL ? path : hostsetup_get(setup, "saved", name);
+}
+
+const struct host *
+bootentry_threat(const struct model *m, const struct vm *vm)
+{
+	for (uint32_t i = 0; vm->ncopies > 0 && i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (h->cluster == vm->cluster &&
+		    bootentry_find(m, i, vm->name) != NULL &&
+		    vm_copy_on(vm, i) == NULL)
+			return h;
+	}
+	return NULL;
+}
+
+bool
+bootentry_warning(char *out, size_t size, const struct model *m, uint32_t host,
+    bool moving)
+{
+	enum { NAMES_MAX = 200 };
+	const struct host *h = model_host(m, host);
+	bool any = false, cut = false;
+	struct buf names;
+
+	buf_init(&names, NAMES_MAX);
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (vm->cluster != h->cluster || vm->ncopies == 0 ||
+		    (!moving && vm->host == host) ||
+		    bootentry_find(m, host, vm->name) == NULL)
+			continue;
+		cut |= buf_printf(&names, "%s%.64s", any ? ", " : "",
+			   vm->name) != 0;
+		any = true;
+	}
+	if (any)
+		snprintf(out, size,
+		    "When %s boots, xendomains starts a second copy of %s%s. "
+		    "Boot it without Xen first and remove these autostart "
+		    "entries.",
+		    h->name, names.p, cut ? " and more" : "");
+	buf_free(&names);
+	return any;
+}

@@ -1,0 +1,31 @@
+#ifndef CORE_DISKID_H
+#define CORE_DISKID_H
+
+#include "core/model/model.h"
+#include "core/xen/diskspec.h"
+
+/* Which storage a disk is, however its target is spelled. */
+struct diskid {
+	const struct host *host;
+	char name[DISK_PATH_MAX];   /* the canonical target */
+	char real[DISK_PATH_MAX];   /* the same after symbolic links */
+	char id[2 * DISK_PATH_MAX]; /* equal on every host; "": unknown */
+};
+
+enum disk_match {
+	DISK_DIFFERENT,
+	DISK_SAME_PATH, /* on two hosts that cannot identify it */
+	DISK_SAME,
+};
+
+/* d must have a target. */
+void diskid_of(struct diskid *out, const struct model *m, uint32_t host,
+    const struct obs_disk *d);
+/* A disk and one of its partitions count as the same. */
+enum disk_match diskid_match(const struct conf *conf, const struct diskid *a,
+    const struct diskid *b);
+
+/* Whether equal paths in these two clusters mean one disk. */
+bool diskid_shares_paths(const struct conf *conf, uint32_t a, uint32_t b);
+
+#endif

@@ -1,0 +1,110 @@
+/* Parses and searches a host's set-up facts. The text is untrusted. */
+#include "core/xen/hostsetup.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/utf8.h"
+#include "core/xen/diskspec.h"
+
+static int
+compare(const struct setup_fact *f, const char *kind, const char *key)
+{
+	int order = strcmp(f->kind, kind);
+
+	return order != 0 || key == NULL ? order : strcmp(f->key, key);
+}
+
+static int
+by_fields(const void *x, const void *y)
+{
+	const struct setup_fact *a = x, *b = y;
+	int order = compare(a, b->kind, b->key);
+
+	return order != 0 ? order : strcmp(a->value, b->value);
+}
+
+static const char *
+take_field(struct arena *a, const char **s)
+{
+	char clean[DISK_PATH_MAX];
+	size_t n = strcspn(*s, "\t\n");
+
+	utf8_clean(clean, sizeof clean, *s, n);
+	*s += n + ((*s)[n] == '\t');
+	return arena_strdup(a, clean);
+}
+
+void
+hostsetup_read(struct hostsetup *s, struct arena *a, const char *text,
+    size_t len)
+{
+	size_t lines = 1;
+
+	*s = (struct hostsetup){ .text = NULL };
+	if (len > HOSTSETUP_MAX)
+		return;
+	s->text = arena_strndup(a, text, len);
+	for (const char *p = s->text; *p != '\0'; p++)
+		lines += *p == '\n';
+	s->v = arena_array(a, lines, sizeof *s->v);
+	for (const char *p = s->text; *p != '\0'; p += *p == '\n') {
+		struct setup_fact *f = &s->v[s->n];
+
+		f->kind = take_field(a, &p);
+		f->key = take_field(a, &p);
+		f->value = take_field(a, &p);
+		s->n += f->value[0] != '\0';
+		p += strcspn(p, "\n");
+	}
+	qsort(s->v, s->n, sizeof *s->v, by_fields);
+}
+
+const struct setup_fact *
+hostsetup_next(const struct hostsetup *s, const char *kind, const char *key,
+    const struct setup_fact *prev)
+{
+	size_t low = prev != NULL ? (size_t)(prev - s->v) + 1 : 0;
+
+	for (size_t high = s->n; prev == NULL && low < high;) {
+		size_t mid = low + (high - low) / 2;
+
+		if (compare(&s->v[mid], kind, key) < 0)
+			low = mid + 1;
+		else
+			high = mid;
+	}
+	return low < s->n && compare(&s->v[low], kind, key) == 0 ? &s->v[low] :
+								   NULL;
+}
+
+const char *
+hostsetup_get(const struct hostsetup *s, const char *kind, const char *key)
+{
+	const struct setup_fact *f = hostsetup_next(s, kind, key, NULL);
+
+	return f != NULL ? f->value : NULL;
+}
+
+static bool
+has_line(const struct buf *b, const char *line)
+{
+	size_t n = strlen(line);
+
+	for (const char *s = b->p; b->len > 0 && (s = strstr(s, line)) != NULL;
+	     s++)
+		if (s[n] == '\n' && (s == b->p || s[-1] == '\n'))
+			return true;
+	return false;
+}
+
+void
+hostsetup_add_paths(struct buf *paths, const struct obs_disk *v, size_t n)
+{
+	char path[DISK_PATH_MAX];
+
+	for (size_t i = 0; i < n; i++)
+		if (!v[i].readonly && diskspec_path(path, &v[i]) &&
+		    !has_line(paths, path))
+			buf_printf(paths, "%s\n", path);
+}

@@ -1,0 +1,99 @@
+/* Disks are compared by what their hosts say they are. */
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/model/diskid.h"
+#include "core/model/room.h"
+#include "tests/lib/scene.h"
+#include "tests/lib/unit.h"
+
+static struct scene s;
+
+static void
+report(uint32_t host, const char *text)
+{
+	const struct def_file f = { HOSTSETUP_PATH, text, strlen(text), -1 };
+	const struct defs *d = defs_read(NULL, &f, 1, NULL);
+
+	model_apply(s.model,
+	    &(struct event){
+		.type = EVENT_DEFS, .host = host, .at = s.now, .u.defs = d });
+	defs_unref(d);
+}
+
+static enum disk_match
+match(const char *on_alpha, uint32_t host, const char *there)
+{
+	struct diskid a, b;
+
+	diskid_of(&a, s.model, ALPHA, &(struct obs_disk){ .target = on_alpha });
+	diskid_of(&b, s.model, host, &(struct obs_disk){ .target = there });
+	return diskid_match(&s.conf, &a, &b);
+}
+
+static void
+across_clusters(void **state)
+{
+	(void)state;
+	report(ALPHA,
+	    "id\t/dev/sda\tnaa.6001\nid\t/dev/sda2\tnaa.6001-part2\nnfs\t/"
+	    "a\tnas:/vm/\n");
+	report(DELTA,
+	    "id\t/dev/m\tmpath-36001\nid\t/dev/m1\tpart1-mpath-36001\nnfs\t/"
+	    "b\tnas:/\n");
+	assert_int_equal(match("/dev/sda", DELTA, "/dev/m"), DISK_SAME);
+	assert_int_equal(match("/dev/sda", DELTA, "/dev/m1"), DISK_SAME);
+	assert_int_equal(match("/dev/sda2", DELTA, "/dev/m1"), DISK_DIFFERENT);
+	assert_int_equal(match("/a/x", DELTA, "/b/vm/x"), DISK_SAME);
+	assert_int_equal(match("iqn=a,portal=1", DELTA, "portal=2,iqn=a"),
+	    DISK_SAME);
+	assert_int_equal(match("r0", DELTA, "r0"), DISK_DIFFERENT);
+	s.conf.clusters[0].storage_group = x_strdup("san");
+	s.conf.clusters[1].storage_group = x_strdup("san");
+	assert_int_equal(match("r0", DELTA, "/dev/drbd/by-res/r0/0"),
+	    DISK_SAME);
+}
+
+static void
+within_a_cluster(void **state)
+{
+	(void)state;
+	report(ALPHA,
+	    "id\t/dev/v/a\tLVM-1\nreal\t/dev/v/b\t/dev/dm-1\nreal\t/dev/drbd/"
+	    "by-res/r0\t/dev/drbd3\n");
+	report(BETA, "id\t/dev/v/a\tLVM-2\nreal\t/dev/v/c\t/dev/dm-1\n");
+	assert_int_equal(match("/dev/v/a", BETA, "/dev/v/a"), DISK_DIFFERENT);
+	assert_int_equal(match("/dev/v/b", BETA, "/dev/v/c"), DISK_DIFFERENT);
+	assert_int_equal(match("/dev/v/b", ALPHA, "/dev/dm-1"), DISK_SAME);
+	assert_int_equal(match("r0", BETA, "/dev/drbd3"), DISK_SAME);
+	assert_int_equal(match("/dev/a-b/c-d", BETA, "/dev/mapper/a--b-c--d"),
+	    DISK_SAME_PATH);
+}
+
+static void
+memory_as_xl_counts_it(void **state)
+{
+	const int64_t gib = 1 << 20;
+	const struct host *h = model_host(s.model, ALPHA);
+
+	(void)state;
+	assert_int_equal(room_needed_kb(VM_TYPE_HVM, 4 * gib, 64 * gib, 4),
+	    4 * gib + 262 * 1024);
+	s.conf.hosts[ALPHA].dom0_min_kb = 2 * gib;
+	report(ALPHA, "xl.conf\tautoballoon\ton\n");
+	assert_int_equal(room_reclaimable_kb(s.model, h), 2 * gib);
+	report(ALPHA, "xl.conf\tautoballoon\t0\n");
+	assert_int_equal(room_reclaimable_kb(s.model, h), 0);
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENE_TEST(across_clusters, &s),
+		SCENE_TEST(within_a_cluster, &s),
+		SCENE_TEST(memory_as_xl_counts_it, &s),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

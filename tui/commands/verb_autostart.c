@@ -1,0 +1,104 @@
+/* autostart disable, autostart enable: the entries of xendomains. */
+#include "core/actions/autostart.h"
+#include "core/base/mem.h"
+#include "core/model/bootentry.h"
+#include "tui/commands/verb_call.h"
+
+/* *host: the one given with --on, or MODEL_NONE. */
+static const struct vm *
+read_call(uint32_t *host, const struct verb_call *call, const struct model *m,
+    struct err *err)
+{
+	const struct vm *vm = verb_call_vm(call, m, err);
+
+	if (vm == NULL ||
+	    verb_call_host(host, verb_call_option(call, "--on"), m, err) != 0)
+		return NULL;
+	if (*host == MODEL_NONE || model_host(m, *host)->cluster == vm->cluster)
+		return vm;
+	err_set(err, ERR_USAGE, "%s is in another cluster", vm->name);
+	return NULL;
+}
+
+static int
+plan_disable(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	uint32_t host;
+	const struct vm *vm = read_call(&host, call, m, err);
+	const struct host *threat;
+
+	if (vm == NULL)
+		return -1;
+	out->plan.title = x_asprintf("disable the autostart of %s", vm->name);
+	if (host != MODEL_NONE) {
+		autostart_disable(&out->plan, m, vm, host);
+		return 0;
+	}
+	autostart_disable_others(&out->plan, m, vm,
+	    vm->ncopies > 0 ? vm->host : MODEL_NONE);
+	threat = bootentry_threat(m, vm);
+	if (out->plan.n == 0 && threat != NULL)
+		return err_set(err, ERR_UNREACHABLE,
+		    "%s has an entry but is unreachable", threat->name);
+	return 0;
+}
+
+static int
+plan_enable(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	uint32_t host;
+	const struct vm *vm = read_call(&host, call, m, err);
+	uint32_t first;
+
+	if (vm == NULL)
+		return -1;
+	if (host == MODEL_NONE)
+		host = vm->host;
+	if (vm->ncopies > 0 && host != vm->host)
+		return err_set(err, ERR_REFUSED,
+		    "%s runs on %s, so %s would start a second copy at boot",
+		    vm->name, model_host(m, vm->host)->name,
+		    model_host(m, host)->name);
+	out->plan.title = x_asprintf("enable the autostart of %s", vm->name);
+	autostart_disable_others(&out->plan, m, vm, host);
+	first = (uint32_t)out->plan.n;
+	autostart_enable(&out->plan, m, vm, host);
+	if (out->plan.n == first)
+		return err_set(err, ERR_FAILED,
+		    "%s has no disabled entry for %s",
+		    model_host(m, host)->name, vm->name);
+	plan_chain(&out->plan, 0);
+	return 0;
+}
+
+static bool
+is_threatened(const struct vm *vm, const struct model *m)
+{
+	return bootentry_threat(m, vm) != NULL;
+}
+
+static const struct verb_option options[] = {
+	{ "--on", NULL, "HOST", "change the entry on this host" },
+	{ .name = NULL },
+};
+
+const struct verb verb_autostart_disable = {
+	.name = "autostart disable",
+	.group = GROUP_VM,
+	.args = "VM",
+	.options = options,
+	.help = "keep other hosts from starting a VM at boot",
+	.plan = plan_disable,
+	.fits = is_threatened,
+};
+
+const struct verb verb_autostart_enable = {
+	.name = "autostart enable",
+	.group = GROUP_VM,
+	.args = "VM",
+	.options = options,
+	.help = "put a VM's disabled autostart entry back",
+	.plan = plan_enable,
+};
