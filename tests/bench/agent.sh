@@ -61,13 +61,14 @@ echo "$((guests)) guests, ${seconds} s each: nothing, xentop, xendeck-agent" >&2
 idle=$(on "$measure run nothing")
 theirs=$(on "$measure run Domain-0 xentop -b -d 1")
 ours=$(on "$measure run '\"type\":\"obs\"' /run/bench-agent")
+cheap=$(on "$measure run '\"type\":\"obs\"' /run/bench-agent --stats xenctrl")
 idle2=$(on "$measure run nothing")
-printf '%s\n' "$idle" "$idle2" "$theirs" "$ours" | awk -v s="$seconds" '
+printf '%s\n' "$idle" "$idle2" "$theirs" "$ours" "$cheap" | awk -v s="$seconds" '
 	{ n[NR] = $1; own[NR] = $2; xs[NR] = $3; d0[NR] = $4 }
 	function per(v, i) { return v / n[i] / 1000 }
 	END {
 		ix = (xs[1] + xs[2]) / 2; id = (d0[1] + d0[2]) / 2
-		for (i = 3; i <= 4; i++) {
+		for (i = 3; i <= 5; i++) {
 			a[i] = per(own[i], i)
 			b[i] = per(xs[i] - ix, i); if (b[i] < 0) b[i] = 0
 			c[i] = per(d0[i] - id, i); if (c[i] < 0) c[i] = 0
@@ -76,11 +77,13 @@ printf '%s\n' "$idle" "$idle2" "$theirs" "$ours" | awk -v s="$seconds" '
 			"xenstored", "dom0"
 		printf "%-28s %10.2f %10.2f %10.2f  (%d refreshes)\n",
 			"xentop -b -d 1", a[3], b[3], c[3], n[3]
-		printf "%-28s %10.2f %10.2f %10.2f  (%d refreshes)\n",
-			"xendeck-agent", a[4], b[4], c[4], n[4]
-		printf "%-28s %10.3f %10s %10.3f  (aim: 0.2 or less)\n",
-			"ratio", a[4] / a[3], (b[3] > 0 ? sprintf("%.3f", b[4] / b[3]) : "-"),
-			c[4] / c[3]
+		for (i = 4; i <= 5; i++) {
+			printf "%-28s %10.2f %10.2f %10.2f  (%d refreshes)\n",
+				i == 4 ? "agent, libxenstat" : "agent, libxenctrl", a[i], b[i], c[i], n[i]
+			printf "%-28s %10.3f %10s %10.3f  (target: 0.25)\n",
+				"  ratio", a[i] / a[3], (b[3] > 0 ? sprintf("%.3f", b[i] / b[3]) : "-"),
+				c[i] / c[3]
+		}
 		printf "idle dom0: %.1f and %.1f ms each second, what the figures may be off by\n",
 			d0[1] / s / 1000, d0[2] / s / 1000
 	}'
