@@ -180,6 +180,9 @@ endif
 	install -d $(DESTDIR)$(DATADIR)/bash-completion/completions
 	install -m 644 share/completion/xendeck.bash \
 	    $(DESTDIR)$(DATADIR)/bash-completion/completions/xendeck
+	install -d $(DESTDIR)$(PREFIX)/lib/systemd/system
+	sed 's|@BINDIR@|$(BINDIR)|' share/systemd/xendeck-guard.service.in \
+	    > $(DESTDIR)$(PREFIX)/lib/systemd/system/xendeck-guard.service
 	install -d $(DESTDIR)$(DATADIR)/xendeck/examples
 	install -m 644 share/examples/* $(DESTDIR)$(DATADIR)/xendeck/examples/
 
@@ -189,6 +192,7 @@ uninstall:
 	for page in $(notdir $(MAN)); do \
 	    rm -f $(DESTDIR)$(MANDIR)/man$${page##*.}/$$page; done
 	rm -f $(DESTDIR)$(DATADIR)/bash-completion/completions/xendeck
+	rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/xendeck-guard.service
 	rm -rf $(DESTDIR)$(DATADIR)/xendeck
 
 # --- Tests -----------------------------------------------------------------

@@ -9,11 +9,16 @@ build="make gcc libc6-dev pkg-config libncurses-dev libconfig-dev libssh2-1-dev
 libssl-dev libjson-c-dev libsqlite3-dev libvterm-dev libcmocka-dev libxen-dev"
 tests="openssh-server openssh-client tmux procps iproute2
 groff-base python3 tcsh"
+# Debian 13 has one package per fence agent.
+case $(cat /etc/debian_version) in
+12*) tests="$tests fence-agents" ;;
+*) tests="$tests fence-agents-dummy fence-agents-ipmilan" ;;
+esac
 for extra; do
 	case $extra in
 	lint) tests="$tests git clang-format clang-tidy shellcheck" ;;
 	lab) tests="$tests git qemu-system-x86 mmdebstrap cpio e2fsprogs xz-utils
-	    lz4 zstd util-linux socat" ;;
+	    lz4 zstd util-linux socat openipmi ipmitool" ;;
 	*) echo "usage: deps.sh [lint] [lab]" >&2; exit 2 ;;
 	esac
 done

@@ -159,6 +159,7 @@ add_item(struct reader *r, enum conf_section_id id, struct conftext_place p)
 	switch (id) {
 	case CONF_CLUSTER: ITEM(conf_cluster, conf_add_cluster)
 	case CONF_HOST: ITEM(conf_host, conf_add_host)
+	case CONF_FENCE: ITEM(conf_fence, conf_add_fence)
 	case CONF_VM: ITEM(conf_vm, conf_add_vm)
 	case CONF_GROUP: ITEM(conf_group, conf_add_group)
 	case CONF_FILTER: ITEM(conf_filter, conf_add_filter)

@@ -150,5 +150,9 @@ int journal_read_heard(const char *path, const char *cluster, const char *host,
 int journal_read_maintenance(const char *path,
     void (*fn)(void *arg, const struct maintenance_record *r), void *arg,
     struct err *err);
+/* The same for the rows of journal_acknowledge. */
+int journal_read_ready(const char *path,
+    void (*fn)(void *arg, const char *key, int64_t until_ms, const char *by),
+    void *arg, struct err *err);
 
 #endif

@@ -224,8 +224,12 @@ tell_ready(const struct onlook *o, const char *alarm, int64_t until_ms,
 {
 	struct alarm_record r;
 	struct oath sworn;
+	struct notice n;
 
-	if (oath_read(&sworn, o->conf, alarm, until_ms)) {
+	if (notice_read(&n, o->conf, alarm, until_ms, by)) {
+		if (o->who.notice != NULL)
+			o->who.notice(o->who.arg, &n);
+	} else if (oath_read(&sworn, o->conf, alarm, until_ms)) {
 		if (sworn.host != CONF_NO_HOST && o->who.oath != NULL)
 			o->who.oath(o->who.arg, &sworn);
 	} else if (o->who.alarm != NULL) {

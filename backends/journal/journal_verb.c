@@ -129,3 +129,18 @@ journal_known_free(struct journal_known *k)
 	x_free(k->path);
 	*k = (struct journal_known){ NULL, NULL, NULL, 0 };
 }
+
+int
+journal_read_ready(const char *path,
+    void (*fn)(void *arg, const char *key, int64_t until_ms, const char *by),
+    void *arg, struct err *err)
+{
+	struct journal_db d;
+	int64_t change = 0;
+	int rc = journal_db_open_read(&d, path, err);
+
+	if (rc == 0 && d.version >= JOURNAL_DB_MAINTENANCE)
+		rc = journal_db_get_ready(&d, &change, fn, arg, err);
+	journal_db_close(&d);
+	return rc < 0 ? -1 : 0;
+}

@@ -17,6 +17,7 @@
 enum {
 	FIRST_PAUSE_MS = 1000,
 	LONGEST_PAUSE_MS = 60000,
+	UNREACHABLE_PAUSE_MS = 3000, /* so that a host's return is noticed soon */
 	REFUSED_PAUSE_MS = 300000,
 	UNTRUSTED_PAUSE_MS = 60000, /* `xendeck trust` may come any moment */
 	STEADY_MS = 30000,          /* working so long forgives failures */
@@ -231,7 +232,7 @@ close_all(struct link *l)
 }
 
 static int64_t
-next_pause_ms(struct link *l)
+next_pause_ms(struct link *l, bool unreachable)
 {
 	int64_t ms = FIRST_PAUSE_MS;
 
@@ -239,6 +240,8 @@ next_pause_ms(struct link *l)
 		ms *= 2;
 	if (ms > LONGEST_PAUSE_MS)
 		ms = LONGEST_PAUSE_MS;
+	if (unreachable && ms > UNREACHABLE_PAUSE_MS)
+		ms = UNREACHABLE_PAUSE_MS;
 	/* Three quarters to five quarters of it, so that hundred links that
 	 * broke together do not come back together. */
 	return ms * 3 / 4 +
@@ -250,13 +253,15 @@ try_again(struct link *l, const char *why)
 {
 	bool was_steady = l->phase == LINK_PHASE_WORKING &&
 	    mono_diff_ms(l->now, l->working_since) >= STEADY_MS;
+	bool unreachable = l->phase == LINK_PHASE_CONNECTING &&
+	    l->down_fault == FAULT_UNREACHABLE;
 
 	if (was_steady)
 		l->failures = 0;
 	l->failures++;
 	give_up_asking(l, true, why);
 	close_all(l);
-	l->retry = mono_add_ms(l->now, next_pause_ms(l));
+	l->retry = mono_add_ms(l->now, next_pause_ms(l, unreachable));
 	tell(l, LINK_DOWN, why);
 	/* An agent may have been installed since, or sshd updated. */
 	if (was_steady)

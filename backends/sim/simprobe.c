@@ -222,6 +222,15 @@ xl_at_work(struct question *q, bool receives)
 }
 
 static void
+ping(struct question *q)
+{
+	uint32_t host = simworld_host(q->w, q->arg);
+
+	say(q, host != SIM_NONE && q->w->hosts[host].power == SIM_POWER_ON &&
+	    !q->w->hosts[host].isolated ? "yes" : "no", "");
+}
+
+static void
 answer(struct question *q)
 {
 	if (strcmp(q->ask, "disk") == 0)
@@ -232,6 +241,8 @@ answer(struct question *q)
 		    "there is no such bridge");
 	else if (strcmp(q->ask, "file") == 0)
 		file(q);
+	else if (strcmp(q->ask, "ping") == 0)
+		ping(q);
 	else if (strcmp(q->ask, "ssh") == 0)
 		ssh(q);
 	else if (strcmp(q->ask, "cpu") == 0)

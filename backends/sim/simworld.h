@@ -122,6 +122,8 @@ struct simhost {
 	enum simmig next_mig; /* how the next migration from here ends */
 	int next_mig_pm;      /* how far it gets before */
 	bool disk_full;       /* nothing can be saved */
+	bool fence_fails;     /* its fence device does not answer */
+	bool isolated;        /* it runs, but answers no ping */
 	bool ssh_refused;     /* no other host's root may log in */
 	struct simfile *files;
 	size_t nfiles, files_cap;

@@ -24,6 +24,8 @@ enum alarm_kind {
 	ALARM_VM_CPU,       /* of its vCPUs */
 	ALARM_VM_NAME,      /* another VM of the cluster runs by its name */
 	ALARM_VM_AUTOSTART, /* another host starts it at boot */
+	ALARM_HA_UNARMED,   /* raised on the cluster's first host */
+	ALARM_HA_TROUBLE,   /* guard cannot resolve something on the host */
 	ALARM_NKINDS,
 };
 

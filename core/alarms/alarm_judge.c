@@ -2,6 +2,7 @@
  * that is live says now begins or ends an alarm about figures; old figures
  * prove nothing either way. */
 #include "core/alarms/alarm_priv.h"
+#include "core/model/notice.h"
 #include "core/model/room.h"
 
 /* --- Limits ------------------------------------------------------------------ */
@@ -203,6 +204,26 @@ judge_boot(struct alarms *a, const struct model *m, const struct host *h,
 	}
 }
 
+static void
+judge_ha(struct alarms *a, const struct model *m, const struct host *h)
+{
+	const struct notice *n = notice_find(m, NOTICE_TROUBLE, h->cluster, h->name);
+	char why[NOTICE_TEXT];
+	struct finding f = { .kind = ALARM_HA_UNARMED, .level = NOTE_WARNING,
+		.host = h, .why = why, .since = a->now, .value = -1, .limit = -1,
+		.truth = TRUTH_YES };
+
+	if ((h->id == 0 || model_host(m, h->id - 1)->cluster != h->cluster) &&
+	    notice_ha(why, m, h->cluster) == HA_UNARMED)
+		alarms_note(a, &f);
+	if (n == NULL)
+		return;
+	f.kind = ALARM_HA_TROUBLE;
+	f.level = NOTE_ALARM;
+	f.why = n->text;
+	alarms_note(a, &f);
+}
+
 /* --- Those that are missing ----------------------------------------------------- */
 
 static bool
@@ -237,6 +258,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 {
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		judge_host(a, m, model_host(m, i));
+		judge_ha(a, m, model_host(m, i));
 		judge_boot(a, m, model_host(m, i), "boot");
 		judge_boot(a, m, model_host(m, i), "saved");
 	}
@@ -275,6 +297,8 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 		/* Entries are polled only every 10 s. */
 		hold = c->min_duration_ms > 0 ? 15000 : 0;
 		break;
+	case ALARM_HA_UNARMED:
+	case ALARM_HA_TROUBLE:
 	case ALARM_VM_MAYBE:
 	case ALARM_VM_NAME:
 		break;

@@ -18,6 +18,8 @@ static const struct {
 	[ALARM_VM_CPU] = { "vm-cpu", "VM CPU" },
 	[ALARM_VM_NAME] = { "vm-same-name", "SAME NAME" },
 	[ALARM_VM_AUTOSTART] = { "vm-autostart", "AUTOSTART" },
+	[ALARM_HA_UNARMED] = { "ha-not-armed", "NO HA" },
+	[ALARM_HA_TROUBLE] = { "ha-blocked", "HA BLOCKED" },
 };
 
 const char *
@@ -87,6 +89,10 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_VM_AUTOSTART:
 		snprintf(out, size, "%s runs on %s, and %s starts a second copy "
 		    "at boot", x->name, place, why);
+		return;
+	case ALARM_HA_UNARMED:
+	case ALARM_HA_TROUBLE:
+		snprintf(out, size, "%s", why);
 		return;
 	case ALARM_VM_CRASHED:
 		snprintf(out, size, "%s crashed on %s", x->name, place);

@@ -52,6 +52,9 @@ static const struct op_row {
 	[REQ_READY] = { command_ready, 2 * MIN, NEEDS_BODY },
 	[REQ_AUTOSTART_OFF] = { command_autostart, 0, NEEDS_HOST },
 	[REQ_AUTOSTART_ON] = { command_autostart, 0, NEEDS_HOST },
+	[REQ_FENCE] = { command_fence, 0, NEEDS_HOST },
+	[REQ_HOLD] = { command_hold, 0, NEEDS_HOST },
+	[REQ_UNHOLD] = { command_hold, 0, NEEDS_HOST },
 };
 
 static int

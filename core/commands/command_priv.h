@@ -34,4 +34,7 @@ command_put command_ready;
 
 command_put command_autostart;
 
+/* command_ha.c */
+command_put command_fence, command_hold;
+
 #endif

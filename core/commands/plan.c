@@ -131,3 +131,14 @@ plan_chain(struct plan *p, size_t first)
 	for (size_t i = first + 1; i < p->n; i++)
 		plan_after(p, (uint32_t)i, (uint32_t)i - 1);
 }
+
+void
+plan_require(struct plan *p, size_t n)
+{
+	for (size_t i = n; i < p->n; i++) {
+		if (p->steps[i].nafter > 0) /* it inherits the condition */
+			continue;
+		for (size_t k = 0; k < n; k++)
+			plan_after(p, (uint32_t)i, (uint32_t)k);
+	}
+}

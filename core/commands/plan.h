@@ -51,6 +51,8 @@ void plan_copy(struct plan *to, const struct plan *from);
 uint32_t plan_add(struct plan *p, struct request *r, const char *why);
 void plan_after(struct plan *p, uint32_t step, uint32_t before);
 void plan_behind(struct plan *p, uint32_t step, uint32_t before);
+/* No later step begins unless the first n are all done. */
+void plan_require(struct plan *p, size_t n);
 /* Each step after first waits for the one before it. */
 void plan_chain(struct plan *p, size_t first);
 

@@ -83,7 +83,8 @@ put_command(struct buf *out, const struct conf *conf, const struct request *r)
 int
 step_text(struct buf *out, const struct step *s, const struct conf *conf)
 {
-	if (buf_printf(out, "%s: ", host_name(conf, s->req.host)) != 0)
+	if (buf_printf(out, request_is_local(&s->req) ? "here, for %s: " : "%s: ",
+	    host_name(conf, s->req.host)) != 0)
 		return -1;
 	return put_command(out, conf, &s->req);
 }
@@ -91,7 +92,8 @@ step_text(struct buf *out, const struct step *s, const struct conf *conf)
 static bool
 only_looks(const struct step *s)
 {
-	return s->req.op == REQ_PROBE && s->why != NULL;
+	return (s->req.op == REQ_PROBE || request_is_local(&s->req)) &&
+	    s->why != NULL;
 }
 
 int

@@ -25,6 +25,9 @@ static const struct {
 	[PROBE_CPU] = { "cpu", true },
 	[PROBE_SENDER] = { "sender", false },
 	[PROBE_RECEIVER] = { "receiver", true },
+	[PROBE_PING] = { "ping", true },
+	[PROBE_CRASHED] = { "crashed", false },
+	[PROBE_POWER] = { "power", true },
 };
 
 static const char *const saids[] = {

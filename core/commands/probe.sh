@@ -172,6 +172,21 @@ idle() {
 		say cannot '/proc cannot be read'
 	fi
 }
+reaches() {
+	if e=$(ping -c 1 -w 3 "$1" 2>&1); then
+		say yes ''
+	else
+		case $e in *'100% packet loss'*) say no 'no reply' ;; *) say cannot "$e" ;; esac
+	fi
+}
+# Reason 3 is a crash and 4 the watchdog (xen/include/public/sched.h).
+crashed() {
+	if grep -qs "Domain $1 has shut down, reason code [34] " "/var/log/xen/xl-$2.log" "/var/log/xen/xl-$2--incoming.log"; then
+		say yes ''
+	else
+		say no 'did not crash'
+	fi
+}
 for q; do
 	ask=${q%% *} arg=${q#* }
 	case $ask in
@@ -181,9 +196,12 @@ for q; do
 	    else say no 'is no file that can be read'; fi ;;
 	ssh) login "$arg" ;;
 	cpu) cpu "$arg" ;;
+	ping) reaches "$arg" & ;;
+	crashed) crashed "${arg%% *}" "${arg#* }" ;;
 	sender) idle 'migrate save' "${arg%% *}" "${arg#* }" ;;
 	receiver) idle migrate-receive ;;
 	*) say cannot 'is not understood' ;;
 	esac
 done
+wait
 exit $bad

@@ -62,6 +62,9 @@ static const struct op {
 	    "", TAIL_ARG },
 	[REQ_AUTOSTART_ON] = { "autostart-on", "enable the autostart entry", "",
 	    TAIL_ARG },
+	[REQ_FENCE] = { "fence", "run fence", "", TAIL_ARG },
+	[REQ_HOLD] = { "hold", "put HA on hold", "", TAIL_NONE },
+	[REQ_UNHOLD] = { "unhold", "resume HA", "", TAIL_NONE },
 };
 
 void
@@ -136,6 +139,18 @@ bool
 request_op_on_domain(enum request_op op)
 {
 	return op >= REQ_SHUTDOWN && op <= REQ_MIGRATE;
+}
+
+bool
+request_is_local(const struct request *r)
+{
+	return r->op >= REQ_FENCE;
+}
+
+bool
+request_proves_off(const struct request *r)
+{
+	return r->op == REQ_FENCE && (same(r->arg, "off") || same(r->arg, "verify"));
 }
 
 static void

@@ -65,6 +65,11 @@ enum request_op {
 	                  * that it may take */
 	REQ_AUTOSTART_OFF, /* arg: the entry's path while it is enabled */
 	REQ_AUTOSTART_ON,
+	/* About the host, but run on the admin machine. */
+	REQ_FENCE,       /* arg: off, on, status, or verify, which fails unless
+	                  * it is off; DEAD: only while it is unreachable */
+	REQ_HOLD,        /* puts HA on hold in the host's cluster */
+	REQ_UNHOLD,
 	REQ_OPS,
 };
 
@@ -82,6 +87,7 @@ enum request_flag {
 	                            * while its move_window is open */
 	REQUEST_DEAD = 1 << 8,     /* SWORN: not of the VM, but of hosts that
 	                            * are silent: what live ones show counts */
+	REQUEST_RETRY = 1 << 9,    /* start: if it fails, try another host */
 };
 
 #define REQUEST_NO_DOMID UINT32_MAX
@@ -120,6 +126,11 @@ enum request_op request_op_find(const char *name);
 
 /* Whether it is done to the VM's domain there: REQ_SHUTDOWN to REQ_MIGRATE. */
 bool request_op_on_domain(enum request_op op);
+
+/* Whether its command runs on the admin machine. */
+bool request_is_local(const struct request *r);
+/* Whether its success proves that the host is off. */
+bool request_proves_off(const struct request *r);
 
 /* What it does, for people, without the host: "shut web1 down". */
 void request_text(char *out, size_t size, const struct request *r);

@@ -32,7 +32,8 @@ runners_start(const struct runners *rs, const struct run *run,
     struct mono now)
 {
 	for (size_t i = 0; i < rs->n; i++)
-		if (rs->v[i]->ops->start(rs->v[i], run, now) == 0)
+		if (rs->v[i]->ops->local == run->local &&
+		    rs->v[i]->ops->start(rs->v[i], run, now) == 0)
 			return 0;
 	return -1;
 }
@@ -42,7 +43,8 @@ runners_attach(const struct runners *rs, const struct run *run,
     struct mono now)
 {
 	for (size_t i = 0; i < rs->n; i++)
-		if (rs->v[i]->ops->attach(rs->v[i], run->host, run->id,
+		if (rs->v[i]->ops->local == run->local &&
+		    rs->v[i]->ops->attach(rs->v[i], run->host, run->id,
 		    run->boot_id, now) == 0)
 			return 0;
 	return -1;
@@ -52,7 +54,8 @@ int
 runners_cancel(const struct runners *rs, const struct run *run)
 {
 	for (size_t i = 0; i < rs->n; i++)
-		if (rs->v[i]->ops->cancel(rs->v[i], run->host, run->id) == 0)
+		if (rs->v[i]->ops->local == run->local &&
+		    rs->v[i]->ops->cancel(rs->v[i], run->host, run->id) == 0)
 			return 0;
 	return -1;
 }
@@ -62,7 +65,8 @@ void
 runners_forget(const struct runners *rs, const struct run *run)
 {
 	for (size_t i = 0; i < rs->n; i++)
-		rs->v[i]->ops->forget(rs->v[i], run->host, run->id);
+		if (rs->v[i]->ops->local == run->local)
+			rs->v[i]->ops->forget(rs->v[i], run->host, run->id);
 }
 
 void
@@ -77,7 +81,7 @@ bool
 runners_busy(const struct runners *rs)
 {
 	for (size_t i = 0; i < rs->n; i++)
-		if (rs->v[i]->ops->busy(rs->v[i]))
+		if (!rs->v[i]->ops->local && rs->v[i]->ops->busy(rs->v[i]))
 			return true;
 	return false;
 }

@@ -39,6 +39,7 @@ struct run {
 	struct uuid uuid;        /* of the VM; nil: of none. No two runs about
 	                          * the same VM at once on one host. */
 	const char *boot_id;     /* NULL: any */
+	bool local;              /* on the admin machine; no guards, no input */
 };
 
 enum run_what {
@@ -73,6 +74,7 @@ struct runner;
 
 struct runner_ops {
 	const char *name; /* "remote", "sim" */
+	bool local;       /* it takes the local runs, and only those */
 	/* 0: accepted, news will come: STARTED or GUARDED, or UNHEARD, after
 	 * which it may have run. -1: that host is not connected, or not of
 	 * this runner; nothing has happened there. */
@@ -91,7 +93,8 @@ struct runner_ops {
 	 * when it wants to be called at the latest. The sink is called from
 	 * here and from the backends' postpoll, never from start or attach. */
 	void (*tick)(struct runner *r, struct mono now, struct mono *deadline);
-	/* Whether a host has still to be told something, or to answer. */
+	/* Whether a host has still to be told something, or to answer; NULL
+	 * in a local runner. */
 	bool (*busy)(struct runner *r);
 	void (*free)(struct runner *r); /* leaves what runs running */
 };
@@ -105,7 +108,7 @@ const char *run_what_name(enum run_what w);
 bool run_is_id(const char *id);
 
 /* Several runners as one: whichever has the host is asked. As runner_ops. */
-enum { RUNNERS_MAX = 2 };
+enum { RUNNERS_MAX = 4 };
 struct runners {
 	struct runner *v[RUNNERS_MAX];
 	size_t n;

@@ -69,6 +69,11 @@ conf_free(struct conf *c)
 		x_free(c->clusters[i].file);
 	}
 	for (size_t i = 0; i < c->nhosts; i++) {
+		for (size_t k = 0; k < c->hosts[i].nfences; k++) {
+			conf_section_free(CONF_FENCE, &c->hosts[i].fences[k]);
+			x_free(c->hosts[i].fences[k].file);
+		}
+		x_free(c->hosts[i].fences);
 		conf_section_free(CONF_HOST, &c->hosts[i]);
 		x_free(c->hosts[i].file);
 	}
@@ -170,6 +175,19 @@ conf_add_host(struct conf *c)
 	conf_section_defaults(CONF_HOST, x);
 	if (c->nclusters > 0)
 		x->cluster = (uint32_t)c->nclusters - 1;
+	return x;
+}
+
+struct conf_fence *
+conf_add_fence(struct conf *c)
+{
+	struct conf_host *h = &c->hosts[c->nhosts - 1];
+	struct conf_fence *x;
+
+	h->fences = grow(h->fences, h->nfences, sizeof *x);
+	x = &h->fences[h->nfences++];
+	*x = (struct conf_fence){ 0 };
+	conf_section_defaults(CONF_FENCE, x);
 	return x;
 }
 

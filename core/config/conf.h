@@ -27,7 +27,7 @@ enum conf_stats { STATS_XENSTAT, STATS_XENCTRL };
  * seen to have nothing left of it, or xl on both hosts among themselves. */
 enum handover { HANDOVER_EXPLICIT, HANDOVER_XL };
 /* What a console does about a host that needs it. */
-enum conf_on { ON_SUGGEST, ON_NOTHING };
+enum conf_on { ON_SUGGEST, ON_NOTHING, ON_AUTO };
 enum migration_by { MIGRATION_BY_SSH, MIGRATION_BY_CONSOLE };
 
 enum tristate { TRI_AUTO = -1, TRI_NO = 0, TRI_YES = 1 };
@@ -44,6 +44,18 @@ enum conf_move {
 enum conf_ready_else { READY_ELSE_CONTINUE, READY_ELSE_STOP };
 
 enum conf_keep { KEEP_APART, KEEP_TOGETHER };
+
+enum { CONF_FENCES_MAX = 8 };
+
+struct conf_fence {
+	char *agent;
+	char *options;     /* "KEY=VALUE ...", or NULL */
+	char *password_file, *secrets_file; /* or NULL */
+	int level;         /* 0: a level of its own */
+	int timeout_ms;
+	char *file;
+	int line;
+};
 
 struct conf_host {
 	char *name;        /* what the operator calls it; unique */
@@ -71,6 +83,8 @@ struct conf_host {
 	int memory_alarm;  /* per cent; 0: none, -1: conf_alarms' */
 	int cpu_alarm;
 	uint32_t cluster;
+	struct conf_fence *fences;
+	size_t nfences;
 	char *file;        /* where it was defined, for messages */
 	int line;
 };
@@ -90,6 +104,9 @@ struct conf_cluster {
 	int max_starts, max_starts_per_host;
 	int migration;     /* enum migration_by */
 	int on_host_down, on_host_back, on_host_joined, on_overload; /* conf_on */
+	int fence_delay_ms, boot_grace_ms, fence_check_ms, fence_interval_ms;
+	int max_fences, restart_limit;
+	bool power_on_after_fence;
 	char *migration_ssh; /* options of ssh between its hosts, or NULL */
 	char *move_window; /* of its VMs that have none; as theirs */
 	char *file;
@@ -309,6 +326,7 @@ struct conf {
 	int tape_interval_ms;    /* between a host's figures on it */
 	int connects;            /* handshakes at once */
 	bool read_only;
+	bool rehearsal;          /* a simulated copy of real clusters */
 	char *journal;           /* the database; NULL: the default place */
 	char *columns;           /* of the home screen; NULL: as many as fit */
 	char *columns_file;      /* where they were chosen, for messages */
@@ -331,6 +349,7 @@ void conf_free(struct conf *c); /* leaves it as conf_init does */
  * was added last. */
 struct conf_cluster *conf_add_cluster(struct conf *c);
 struct conf_host *conf_add_host(struct conf *c);
+struct conf_fence *conf_add_fence(struct conf *c); /* to the last host */
 struct conf_vm *conf_add_vm(struct conf *c);
 struct conf_group *conf_add_group(struct conf *c);
 struct conf_filter *conf_add_filter(struct conf *c);

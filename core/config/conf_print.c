@@ -121,6 +121,16 @@ put_settings(struct buf *out, enum conf_section_id id, const void *at,
 	}
 }
 
+static void
+put_fences(struct buf *out, const struct conf_host *h)
+{
+	for (size_t i = 0; i < h->nfences; i++) {
+		buf_puts(out, i == 0 ? " fence = ( { " : ", { ");
+		put_settings(out, CONF_FENCE, &h->fences[i], -1, false);
+		buf_puts(out, i + 1 == h->nfences ? " } );" : " }");
+	}
+}
+
 /* A list of groups, each on a line of its own. */
 static void
 put_list(struct buf *out, enum conf_section_id id, const void *v, size_t n,
@@ -136,6 +146,8 @@ put_list(struct buf *out, enum conf_section_id id, const void *v, size_t n,
 		put_indent(out, depth + 1);
 		buf_puts(out, "{ ");
 		put_settings(out, id, at + i * size, -1, false);
+		if (id == CONF_HOST)
+			put_fences(out, (const struct conf_host *)v + i);
 		buf_puts(out, i + 1 < n ? " },\n" : " }\n");
 	}
 	put_indent(out, depth);
@@ -288,7 +300,10 @@ bool
 conf_equal(const struct conf *a, const struct conf *b)
 {
 	for (size_t i = 0; i < a->nhosts && i < b->nhosts; i++)
-		if (a->hosts[i].cluster != b->hosts[i].cluster)
+		if (a->hosts[i].cluster != b->hosts[i].cluster ||
+		    !lists_equal(CONF_FENCE, a->hosts[i].fences,
+		    a->hosts[i].nfences, b->hosts[i].fences, b->hosts[i].nfences,
+		    sizeof(struct conf_fence)))
 			return false;
 	return conf_section_equal(CONF_TOP, a, b) &&
 	    conf_section_equal(CONF_SIM, a, b) &&

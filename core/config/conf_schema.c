@@ -56,6 +56,7 @@ static const struct conf_word handovers[] = {
 static const struct conf_word reactions[] = {
 	{ "suggest", ON_SUGGEST },
 	{ "nothing", ON_NOTHING },
+	{ "auto", ON_AUTO },
 	{ NULL, 0 },
 };
 
@@ -248,7 +249,8 @@ static const struct conf_setting cluster[] = {
 	    .doc = "Those on one host; 0: no limit." },
 	{ "on_host_down", CONF_WORD, AT(conf_cluster, on_host_down),
 	    .words = reactions, .doc = "When a host is dead: suggest a plan that "
-	    "starts its VMs elsewhere, or nothing." },
+	    "starts its VMs elsewhere, or nothing. With auto, here and below, "
+	    "xendeck guard applies the plan." },
 	{ "on_host_back", CONF_WORD, AT(conf_cluster, on_host_back),
 	    .words = reactions, .doc = "When it was booted: suggest to bring "
 	    "home what belongs there." },
@@ -258,6 +260,25 @@ static const struct conf_setting cluster[] = {
 	{ "on_overload", CONF_WORD, AT(conf_cluster, on_overload),
 	    .words = reactions, .doc = "When a host's memory or processors are "
 	    "over their limits: the same." },
+	{ "fence_delay", CONF_MS, AT(conf_cluster, fence_delay_ms),
+	    .min = SECOND, .max = DAY, .def = 12 * SECOND, .doc = "How long a "
+	    "host must be unreachable before guard fences it." },
+	{ "boot_grace", CONF_MS, AT(conf_cluster, boot_grace_ms), .max = DAY,
+	    .def = 5 * MINUTE, .doc = "The same for a host that may be booting." },
+	{ "fence_check", CONF_MS, AT(conf_cluster, fence_check_ms),
+	    .min = 10 * SECOND, .max = DAY, .def = 10 * MINUTE,
+	    .doc = "How often guard tests each host's fence devices." },
+	{ "max_fences", CONF_INT, AT(conf_cluster, max_fences), .min = 1,
+	    .max = 1000, .def = 2, .doc = "How many hosts guard may power off "
+	    "within fence_interval, each once." },
+	{ "fence_interval", CONF_MS, AT(conf_cluster, fence_interval_ms),
+	    .max = DAY, .def = 10 * MINUTE, .doc = "The period of max_fences." },
+	{ "power_on_after_fence", CONF_BOOL, AT(conf_cluster,
+	    power_on_after_fence), .doc = "Guard powers a fenced host on again "
+	    "after the failover." },
+	{ "restart_limit", CONF_INT, AT(conf_cluster, restart_limit), .min = 1,
+	    .max = 100, .def = 3,
+	    .doc = "How often guard starts one VM within an hour." },
 	{ "migration", CONF_WORD, AT(conf_cluster, migration),
 	    .words = migrations, .def = MIGRATION_BY_SSH,
 	    .doc = "How a running VM gets to another host: ssh from one to the "
@@ -325,6 +346,24 @@ static const struct conf_setting host[] = {
 	    .def = -1, .doc = "Its own limit in place of alarms.host_memory." },
 	{ "cpu_alarm", CONF_INT, AT(conf_host, cpu_alarm), .max = 100,
 	    .def = -1, .doc = "Its own limit in place of alarms.host_cpu." },
+	{ .name = NULL },
+};
+
+static const struct conf_setting fence[] = {
+	{ "agent", CONF_NAME, true, AT(conf_fence, agent), TEXT(1023),
+	    .doc = "A fence agent on this machine, such as fence_ipmilan." },
+	{ "options", CONF_LIST, AT(conf_fence, options), TEXT(4000),
+	    .doc = "The agent's options, each as \"KEY=VALUE\"." },
+	{ "password_file", CONF_PATH, AT(conf_fence, password_file), TEXT(1023),
+	    .doc = "File whose first line is the device's password." },
+	{ "secrets_file", CONF_PATH, AT(conf_fence, secrets_file), TEXT(1023),
+	    .doc = "File of further KEY=VALUE lines, which are never shown." },
+	{ "level", CONF_INT, AT(conf_fence, level), .min = 1, .max = 9,
+	    .doc = "Devices of one level must all be off, as with two power "
+	    "supplies. Without a level, this device alone is enough." },
+	{ "timeout", CONF_MS, AT(conf_fence, timeout_ms), .min = SECOND,
+	    .max = 10 * MINUTE, .def = MINUTE,
+	    .doc = "Limit for one call of the agent." },
 	{ .name = NULL },
 };
 
@@ -569,6 +608,8 @@ const struct conf_section conf_sections[CONF_NSECTIONS] = {
 	    "Hosts that can run each other's VMs." },
 	[CONF_HOST] = { "hosts", "a host", CONF_CLUSTER, FORM_LIST, host,
 	    "A Xen machine, reached through its dom0." },
+	[CONF_FENCE] = { "fence", "a fence device", CONF_HOST, FORM_LIST, fence,
+	    "Devices that cut the host's power, tried in order." },
 	[CONF_VM] = { "vms", "an entry of vms", CONF_TOP, FORM_LIST, vm,
 	    "What there is to know of VMs, by name." },
 	[CONF_GROUP] = { "groups", "a group", CONF_TOP, FORM_LIST, group,

@@ -44,6 +44,7 @@ enum conf_section_id {
 	CONF_TOP,
 	CONF_CLUSTER,
 	CONF_HOST,
+	CONF_FENCE,
 	CONF_VM,
 	CONF_GROUP,
 	CONF_FILTER,

@@ -164,6 +164,8 @@ may_begin(struct jobs_at *a, const struct jobs_turn *t, struct mono since,
 	struct err unheard;
 	int heard;
 
+	if (request_is_local(r))
+		return safety_check(t->m, r, since, err);
 	heard = needs_looks(a, since) ?
 	    jobs_hear_hosts(a, t, since, &unheard) : 0;
 	if (check_host(a, t->m, r->host, err) != 0 ||

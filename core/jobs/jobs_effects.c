@@ -100,6 +100,7 @@ fill_run(struct run *run, const struct jobs_item *item, struct jobs_at *a)
 		.domid = req->domid,
 		.uuid = req->uuid,
 		.boot_id = req->boot_id,
+		.local = request_is_local(req),
 	};
 	if (item->type != JOB_START)
 		return;

@@ -80,13 +80,15 @@ is_in_the_way(const struct jobs_at *a, const struct jobs_at *b)
 
 /* --- How many at once -------------------------------------------------------- */
 
-enum kind { KIND_OTHER, KIND_START, KIND_MIGRATION, KIND_WAIT };
+enum kind { KIND_OTHER, KIND_START, KIND_MIGRATION, KIND_WAIT, KIND_FENCE };
 
 static enum kind
 kind_of(const struct job_step *s)
 {
 	if (jobs_only_waits(s))
 		return KIND_WAIT;
+	if (s->plan.req.op == REQ_FENCE)
+		return KIND_FENCE;
 	return s->plan.req.op == REQ_START ? KIND_START :
 	    s->plan.req.op == REQ_MIGRATE ? KIND_MIGRATION : KIND_OTHER;
 }
@@ -109,7 +111,7 @@ most_of(const struct jobs_at *a, enum kind kind)
 	if (c != NULL && kind == KIND_MIGRATION)
 		return (struct most){ c->max_migrations_per_host,
 			c->max_migrations };
-	return (struct most){ JOBS_PER_HOST, 0 };
+	return (struct most){ kind == KIND_FENCE ? 1 : JOBS_PER_HOST, 0 };
 }
 
 static bool

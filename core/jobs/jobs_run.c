@@ -126,7 +126,7 @@ jobs_keep_asking(struct jobs_at *a, const struct jobs_turn *t)
 {
 	uint32_t host = a->s->plan.req.host;
 
-	if (!jobs_host_live(t->m, host))
+	if (!request_is_local(&a->s->plan.req) && !jobs_host_live(t->m, host))
 		return;
 	if (was_rebooted(a, t->m)) {
 		a->r->gone = true;

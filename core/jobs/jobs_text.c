@@ -156,6 +156,13 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 	}
 	if (jobs_text_ready(out, a))
 		return;
+	if (request_is_local(r)) {
+		add(out, "%s", r->op == REQ_HOLD ? "HA is on hold" :
+		    r->op == REQ_UNHOLD ? "HA is resumed" :
+		    jobs_host_name(a->j, r->host));
+		add_words(out, a);
+		return;
+	}
 	if ((r->op == REQ_START || r->op == REQ_RESTORE) &&
 	    (r->flags & REQUEST_PAUSED) != 0)
 		done = r->op == REQ_START ? "is on %, paused" :

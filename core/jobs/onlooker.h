@@ -2,8 +2,9 @@
 #define CORE_ONLOOKER_H
 
 #include "core/alarms/alarm.h"
-#include "core/model/model.h"
 #include "core/jobs/oath.h"
+#include "core/model/model.h"
+#include "core/model/notice.h"
 
 /* Who never acts, and hears of those who do by their journal. */
 
@@ -24,6 +25,7 @@ struct onlooker {
 	/* When that is news; why: of ONLOOK_BLIND, one sentence. */
 	void (*state)(void *arg, enum onlook_state s, const char *why);
 	void *arg;
+	void (*notice)(void *arg, const struct notice *n);
 };
 
 #endif

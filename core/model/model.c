@@ -67,6 +67,7 @@ model_free(struct model *m)
 	x_free(m->stale_defs);
 	vmindex_free(&m->vms);
 	model_free_away(m);
+	model_free_notices(m);
 	x_free(m);
 }
 

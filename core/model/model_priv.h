@@ -34,6 +34,9 @@ struct model {
 	                   * speak of, changed since they were settled */
 	struct away *away;
 	size_t naway, away_cap;
+	struct notice_node *notices;
+	size_t nnotices, notices_cap;
+	bool follows_notices;
 	bool sworn; /* some VM has a copy that is sworn to be no more */
 	uint64_t generation, shape;
 	struct log_entry log[MODEL_LOG_LEN];
@@ -121,6 +124,9 @@ void model_apply_defs(struct model *m, struct host_node *h,
 bool model_settle_defs(struct model *m);
 /* Whether a VM without a domain is still worth a row. */
 bool model_keeps_dormant(const struct model *m, const struct vm_node *v);
+
+/* notice.c */
+void model_free_notices(struct model *m);
 
 /* model_away.c */
 void model_free_away(struct model *m);

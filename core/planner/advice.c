@@ -153,8 +153,10 @@ has_neighbour(const struct model *m, const struct host *h)
 }
 
 static bool
-advise(struct advice *a, enum reorg_goal goal, uint32_t vms, const char *why)
+advise(struct advice *a, int reaction, enum reorg_goal goal, uint32_t vms,
+    const char *why)
 {
+	a->reaction = reaction;
 	a->goal = goal;
 	a->vms = vms;
 	a->why = why;
@@ -174,27 +176,28 @@ advice_about(struct advice *a, const struct model *m, uint32_t host,
 	if (!has_neighbour(m, h))
 		return false;
 	if (h->health == HOST_DOWN)
-		return alarmed && h->seen && c->on_host_down == ON_SUGGEST &&
+		return alarmed && h->seen && c->on_host_down != ON_NOTHING &&
 		    (n = count_lost(m, h)) > 0 &&
-		    advise(a, REORG_DOWN, n, "is down");
+		    advise(a, c->on_host_down, REORG_DOWN, n, "is down");
 	/* Nothing may come to one that is kept empty, nor is it in need of help. */
 	if (h->health != HOST_LIVE || host_kept_empty(h))
 		return false;
 	if (h->facts.uptime_s >= 0 && h->facts.uptime_s < BACK_S) {
 		n = count_astray(a, m, h);
 		if (n > 0)
-			return c->on_host_back == ON_SUGGEST &&
-			    advise(a, REORG_RETURN, n, "is back");
-		if (h->ncopies == 0 && c->on_host_joined == ON_SUGGEST &&
+			return c->on_host_back != ON_NOTHING &&
+			    advise(a, c->on_host_back, REORG_RETURN, n, "is back");
+		if (h->ncopies == 0 && c->on_host_joined != ON_NOTHING &&
 		    others_run(m, h)) {
 			count_movable(a, m, h, is_elsewhere);
-			return advise(a, REORG_BALANCE, 0, "is there and empty");
+			return advise(a, c->on_host_joined, REORG_BALANCE, 0,
+			    "is there and empty");
 		}
 	}
-	if (!alarmed || c->on_overload != ON_SUGGEST)
+	if (!alarmed || c->on_overload == ON_NOTHING)
 		return false;
 	count_movable(a, m, h, is_there);
-	return advise(a, REORG_BALANCE, 0, "has too much to do");
+	return advise(a, c->on_overload, REORG_BALANCE, 0, "has too much to do");
 }
 
 void

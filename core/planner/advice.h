@@ -15,6 +15,7 @@
 
 struct advice {
 	enum reorg_goal goal;
+	int reaction;    /* enum conf_on: the rule behind it */
 	uint32_t host;   /* of the model */
 	uint32_t vms;    /* that it is about; 0: the whole cluster */
 	const char *why; /* "is down" */

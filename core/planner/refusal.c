@@ -51,6 +51,12 @@ add(struct refusals *to, uint32_t vm, uint32_t host, bool cold,
 	return true;
 }
 
+bool
+refusals_add(struct refusals *to, uint32_t vm, uint32_t host, const char *why)
+{
+	return add(to, vm, host, true, why);
+}
+
 /* --- What is in the way --------------------------------------------------- */
 
 /* What the planner sees by itself, and what depends on who has gone by then. */

@@ -30,6 +30,9 @@ struct probes;
  * noted as well, but for what the planner sees by itself. */
 size_t refusals_find(struct refusals *to, const struct reorg *r,
     const struct fleet *f, const struct model *m, const struct probes *probes);
+/* The VM cannot go to that host at all. False: that was known. */
+bool refusals_add(struct refusals *to, uint32_t vm, uint32_t host,
+    const char *why);
 /* The sealed fleet knows of these then, and of no others; it has its own
  * copies. */
 void refusals_apply(const struct refusals *v, struct fleet *f);

@@ -398,6 +398,19 @@ is_of_vm(enum request_op op)
 	return op >= REQ_START && op <= REQ_MIGRATE;
 }
 
+/* The host may be back by now, or this machine may be the one that is cut off. */
+static int
+check_fence(const struct model *m, const struct host *h, struct err *err)
+{
+	if (h->health == HOST_LIVE || h->health == HOST_REFUSED)
+		return err_set(err, ERR_FAILED, "%.100s answers again", h->name);
+	for (uint32_t i = 0; h->health != HOST_WAITING && i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster == h->cluster &&
+		    model_host(m, i)->health == HOST_LIVE)
+			return 0;
+	return err_set(err, ERR_UNREACHABLE, "the state of its cluster is unknown");
+}
+
 int
 safety_check(const struct model *m, const struct request *r,
     struct mono since, struct err *err)
@@ -409,6 +422,8 @@ safety_check(const struct model *m, const struct request *r,
 	h = model_host(m, r->host);
 	if (safety_writable(model_conf(m), h->cluster, err) != 0)
 		return -1;
+	if (request_is_local(r))
+		return (r->flags & REQUEST_DEAD) != 0 ? check_fence(m, h, err) : 0;
 	if (h->health != HOST_LIVE)
 		return err_set(err, ERR_UNREACHABLE, "%.100s gives no current "
 		    "figures (%s): nothing can be done there", h->name,

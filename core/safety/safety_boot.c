@@ -86,6 +86,12 @@ may_be_saved(const struct question *q, const struct host *h)
 bool
 safety_may_yet_start(const struct question *q, const struct host *h)
 {
+	/* A host that lists its autostart entries needs no guess. */
+	if (h->health == HOST_LIVE && !h->facts.starting &&
+	    model_setup(q->m, h->id)->text != NULL &&
+	    bootentry_find(q->m, h->id, q->name) == NULL &&
+	    mono_reached(h->sure_at, h->last))
+		return false;
 	return h->id != q->on && safety_is_booting(q->m, h) &&
 	    ((safety_starts_at_boot(q, h) && is_at_home(q, h)) ||
 	    may_be_saved(q, h));

@@ -5,6 +5,8 @@
 static bool
 relies_on_oath(const struct request *r)
 {
+	if ((r->flags & REQUEST_UNDO) != 0) /* it only removes a domain */
+		return false;
 	return (r->flags & REQUEST_SWORN) != 0 && (r->op == REQ_START ||
 	    r->op == REQ_RESTORE || r->op == REQ_RELEASE);
 }

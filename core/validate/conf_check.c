@@ -7,13 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/validate/conf_names.h"
-#include "core/validate/conf_rules.h"
-#include "core/config/conf_schema.h"
 #include "core/base/mem.h"
-#include "core/query/query.h"
 #include "core/base/suggest.h"
 #include "core/base/window.h"
+#include "core/config/conf_schema.h"
+#include "core/query/query.h"
+#include "core/validate/conf_fence.h"
+#include "core/validate/conf_names.h"
+#include "core/validate/conf_rules.h"
 
 struct check {
 	const struct conf *conf;
@@ -126,6 +127,7 @@ check_host(const struct check *k, const struct conf_host *h)
 {
 	bool simulated = conf_names_find(&k->sim_hosts, h->name) != NULL;
 
+	conf_fence_check(h, k->errs);
 	if (h->transport == TRANSPORT_LOCAL && h->jump != NULL)
 		conf_errors_add(k->errs, h->file, h->line, "host \"%s\" has "
 		    "both jump and transport = \"local\": this machine is not "

@@ -9,7 +9,7 @@ for template in share/man/*.in; do
 	page=$build/man/$name
 	[ -s "$page" ] || fail "$name was not made"
 	grep -n '^@.*@$' "$page" && fail "$name has parts left to fill in"
-	groff -mandoc -ww -Tutf8 "$page" 2>"$tmp/said" |
+	GROFF_NO_SGR=1 groff -mandoc -ww -Tutf8 "$page" 2>"$tmp/said" |
 	    sed 's/.\x08//g' >"$tmp/$name"
 	[ -s "$tmp/said" ] && fail "groff on $name: $(head -5 "$tmp/said")"
 	[ -s "$tmp/$name" ] || fail "$name is empty"

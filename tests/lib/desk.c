@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "backends/sim/sim.h"
+#include "backends/sim/simlocal.h"
 #include "backends/sim/simrun.h"
 #include "core/base/mem.h"
 
@@ -49,7 +50,8 @@ on_news(void *arg, const struct run_news *n)
 	if (n->what != RUN_OUTPUT)
 		desk_say(d, "  news %s %s %d %s", n->id, run_what_name(n->what),
 		    n->status, n->why != NULL ? n->why : "");
-	jobs_news(d->jobs, n, d->now, desk_wall(d->now));
+	if (!asking_news(&d->asking, n, d->now))
+		jobs_news(d->jobs, n, d->now, desk_wall(d->now));
 }
 
 /* --- Links of its own ----------------------------------------------------------- */
@@ -92,11 +94,12 @@ static void
 open_console(struct desk *d)
 {
 	struct run_sink sink = { on_news, d };
-	char key[24];
-
-	snprintf(key, sizeof key, "%s%d", d->name, ++d->consoles);
-	d->jobs = jobs_new(d->conf, key);
-	d->r = simrun_beside(d->b, d->links, &sink);
+	
+	snprintf(d->key, sizeof d->key, "%s%d", d->name, ++d->consoles);
+	d->jobs = jobs_new(d->conf, d->key);
+	d->runners = (struct runners){ { simrun_beside(d->b, d->links, &sink),
+		simlocal_new(d->b, &sink) }, 2 };
+	asking_init(&d->asking, &d->runners, d->key);
 }
 
 void
@@ -135,7 +138,8 @@ desk_open(struct desk *d, struct backend *b, bool beside, struct mono start)
 void
 desk_free(struct desk *d)
 {
-	d->r->ops->free(d->r);
+	runners_free(&d->runners);
+	asking_free(&d->asking);
 	jobs_free(d->jobs);
 	model_free(d->m);
 	if (d->own_links) {
@@ -151,7 +155,8 @@ desk_crash(struct desk *d)
 	desk_say(d, "CONSOLE %d dies", d->consoles);
 	deskjournal_crash(d->journal, prng_below(d->rng,
 	    1 + (uint32_t)deskjournal_pending(d->journal)));
-	d->r->ops->free(d->r);
+	runners_free(&d->runners);
+	asking_free(&d->asking);
 	jobs_free(d->jobs);
 	model_free(d->m);
 	d->m = model_new(d->conf);
@@ -171,6 +176,8 @@ desk_turn(struct desk *d, struct mono now)
 
 	d->now = now;
 	model_tick(d->m, now, wall_ms, &next);
+	runners_tick(&d->runners, now, &next);
+	asking_turn(&d->asking, now, &next);
 	deskjournal_turn(d->journal, d->jobs, now,
 	    mono_before(now, d->full_until) ? "disk full" : NULL);
 	jobs_turn(d->jobs, d->m, now, wall_ms, &next);
@@ -179,18 +186,16 @@ desk_turn(struct desk *d, struct mono now)
 static const char *
 try_effect(struct desk *d, const struct job_effect *f)
 {
-	struct runner *r = d->r;
 	int rc = 0;
 
 	if (f->type == JOB_START)
-		rc = r->ops->start(r, &f->run, d->now);
+		rc = runners_start(&d->runners, &f->run, d->now);
 	else if (f->type == JOB_ATTACH)
-		rc = r->ops->attach(r, f->run.host, f->run.id,
-		    f->run.boot_id, d->now);
+		rc = runners_attach(&d->runners, &f->run, d->now);
 	else if (f->type == JOB_CANCEL)
-		rc = r->ops->cancel(r, f->run.host, f->run.id);
+		rc = runners_cancel(&d->runners, &f->run);
 	else if (f->type == JOB_FORGET)
-		r->ops->forget(r, f->run.host, f->run.id);
+		runners_forget(&d->runners, &f->run);
 	return rc == 0 ? NULL : "not connected";
 }
 
@@ -209,6 +214,8 @@ desk_effects(struct desk *d)
 			deskjournal_take(d->journal, &f, mono_add_ms(d->now,
 			    prng_below(d->rng, 4) == 0 ?
 			    prng_below(d->rng, 3000) : 0));
+			if (d->on_write != NULL)
+				d->on_write(d->arg, &f);
 			continue;
 		}
 		if (f.type == JOB_TELL) {

@@ -5,10 +5,11 @@
 
 #include "backends/sim/siminside.h"
 #include "backends/sim/simproc.h"
+#include "core/base/prng.h"
 #include "core/jobs/jobs.h"
 #include "core/model/model.h"
-#include "core/base/prng.h"
 #include "tests/lib/deskjournal.h"
+#include "tui/session/asking.h"
 
 /* A console at simulated hosts: model, jobs, runner and journal, as the program
  * has them, in virtual time. Several may sit at the same hosts and know nothing
@@ -23,7 +24,12 @@ struct desk {
 	struct simproc_ear ear; /* for their turns */
 	struct event_sink sink;
 	struct model *m;
-	struct runner *r;
+	struct runners runners;
+	struct asking asking;
+	char key[24];
+	/* Sees each record that goes to the journal; or NULL. */
+	void (*on_write)(void *arg, const struct job_effect *e);
+	void *arg;
 	struct jobs *jobs;
 	struct deskjournal *journal;
 	struct prng *rng;    /* borrowed */

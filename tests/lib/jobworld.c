@@ -99,6 +99,8 @@ open_world(struct jobworld *w, uint64_t seed)
 		x_replace(&v->home,
 		    w->conf.hosts[jobworld_any_host(w, 0)].name);
 	}
+	if (w->guarded)
+		jobworld_guard_configure(w);
 	w->ndesks = w->ndesks > 1 ? w->ndesks : 1;
 	for (size_t i = 0; i < w->ndesks; i++) {
 		desk_init(&w->desks[i], i == 0 ? "c" : "d", &w->conf, &w->rng);
@@ -188,6 +190,11 @@ void
 jobworld_play(struct jobworld *w, uint64_t seed)
 {
 	open_world(w, seed);
+	if (w->guarded) {
+		jobworld_guard_play(w);
+		close_world(w);
+		return;
+	}
 	while (w->now.ns / 1000000 < PLAY_MS) {
 		let_happen(w);
 		jobworld_turn(w, 50 + below(w, 700));

@@ -27,11 +27,15 @@ struct jobworld {
 	bool tidy;         /* hosts are rebooted in order */
 	bool odd;          /* others use plain xl, and more: see jobworld_oddity */
 	bool dark;         /* hosts lose power, and operators swear to it */
+	bool guarded;      /* no operator acts, but guard does */
+	bool unfenced;     /* guard's starts do not wait for the fence */
 	bool verbose;
 
 	/* What came of it. */
 	size_t ends[STEP_STATES], actions[ACTION_COUNT];
 	size_t mended;     /* rounds of repair at the end */
+	size_t fences, twice; /* twice: only counted when unfenced */
+	struct jobworld_guard *guard;
 	size_t races, oaths, reboots, restored;
 
 	uint64_t seed;
@@ -93,6 +97,10 @@ void jobworld_reboot_guest(struct jobworld *w);
 void jobworld_control(struct jobworld *w, uint32_t host,
     enum backend_control what);
 void jobworld_heal(struct jobworld *w); /* of all faults, for good */
+
+/* jobworld_guard.c */
+void jobworld_guard_configure(struct jobworld *w);
+void jobworld_guard_play(struct jobworld *w);
 
 /* jobworld_hosts.c */
 void jobworld_reboot_host(struct jobworld *w);

@@ -29,7 +29,8 @@ jobworld_check_single(struct jobworld *w)
 
 				running += d->vm == vm && simdom_runs(d);
 			}
-		jobworld_expect(w, running <= 1, "%s runs %zu times",
+		w->twice += running > 1;
+		jobworld_expect(w, running <= 1 || w->unfenced, "%s runs %zu times",
 		    w->sim->vms[vm].conf->name, running);
 	}
 }
@@ -175,7 +176,7 @@ check_outcome(struct jobworld *w, const struct job *job, size_t i,
 	    s->outcome != NULL ? s->outcome : "",
 	    !can_tell ? "cannot tell" : yes ? "it did" : "it did not");
 	if (!can_tell || s->run_id[0] == '\0' || w->ndesks > 1 || w->restless ||
-	    w->odd || w->dark || is_saved(w, r))
+	    w->odd || w->dark || w->guarded || is_saved(w, r))
 		return; /* of two, one undoes what the other has done */
 	if (state == STEP_DONE)
 		jobworld_expect(w, yes, "%s step %zu, %s on %s, is said to be "

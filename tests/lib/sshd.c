@@ -131,6 +131,9 @@ write_config(const struct sshd *s, const struct sshd_options *o)
 		die(path);
 	/* The first value of a keyword counts, but of this one the last. */
 	fprintf(f, "MaxStartups 100\n");
+	/* OpenSSH 9.8, which added that program, bans clients whose logins fail. */
+	if (access("/usr/lib/openssh/sshd-session", F_OK) == 0)
+		fprintf(f, "PerSourcePenalties no\n");
 	if (o->config != NULL)
 		fprintf(f, "%s\n", o->config);
 	/* bash reads .bashrc for sshd's commands unless it is nested. */

@@ -215,6 +215,42 @@ test_two_consoles(void **state)
 	assert_true(ends[STEP_DONE] > ends[STEP_UNKNOWN]);
 }
 
+/* Never two copies, and in the end every VM runs. */
+static void
+test_guard_fails_over(void **state)
+{
+	uint64_t first = first_seed(), n = setting("JOBS_WORLD", SCHEDULES);
+	size_t fences = 0;
+
+	(void)state;
+	for (uint64_t seed = first; seed < first + n; seed++) {
+		struct jobworld w = { .guarded = true };
+
+		play(&w, seed);
+		fences += w.fences;
+	}
+	/* A start that must be undone after the fenced host has answered again. */
+	play(&(struct jobworld){ .guarded = true }, 655);
+	print_message("%zu fences\n", fences);
+	assert_true(fences >= n / 4);
+}
+
+/* The same schedules catch a guard that does not wait for the fence. */
+static void
+test_guard_needs_the_fence(void **state)
+{
+	size_t twice = 0;
+
+	(void)state;
+	for (uint64_t seed = 1; seed <= SCHEDULES && twice == 0; seed++) {
+		struct jobworld w = { .guarded = true, .unfenced = true };
+
+		play(&w, seed);
+		twice += w.twice;
+	}
+	assert_true(twice > 0);
+}
+
 int
 main(void)
 {
@@ -227,6 +263,8 @@ main(void)
 		cmocka_unit_test(test_odd_things_happen),
 		cmocka_unit_test(test_all_goes_wrong),
 		cmocka_unit_test(test_two_consoles),
+		cmocka_unit_test(test_guard_fails_over),
+		cmocka_unit_test(test_guard_needs_the_fence),
 	};
 
 	if (getenv("JOBS_WORLD_TEST") != NULL)

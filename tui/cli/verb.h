@@ -39,7 +39,10 @@ extern const struct verb verb_def;
 extern const struct verb verb_dmesg;
 extern const struct verb verb_edit;
 extern const struct verb verb_evacuate;
+extern const struct verb verb_failover, verb_fence, verb_rehearse;
 extern const struct verb verb_fit;
+extern const struct verb verb_guard, verb_guard_hold, verb_guard_resume,
+    verb_guard_status;
 extern const struct verb verb_history;
 extern const struct verb verb_info;
 extern const struct verb verb_list;

@@ -99,4 +99,8 @@ struct verb_act_end {
 int verb_act_carry_out(struct session *s, const struct plan *plan, bool keep,
     int64_t timeout_ms, struct verb_act_end *end);
 
+/* As verb_act_carry_out, but it prints only the JSON member "jobs". With dry it
+ * applies nothing. */
+int verb_act_json(struct session *s, const struct plan *plan, bool keep, bool dry);
+
 #endif

@@ -3,11 +3,12 @@
 #include <signal.h>
 #include <stdio.h>
 
-#include "tui/term/loop.h"
-#include "tui/term/signals.h"
+#include "tui/cli/jobjson.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
 #include "tui/session/work.h"
+#include "tui/term/loop.h"
+#include "tui/term/signals.h"
 
 struct running {
 	struct session *s;
@@ -17,6 +18,7 @@ struct running {
 	struct mono until;
 	bool cancelled;
 	bool left;
+	bool json;
 };
 
 /* The first ^C cancels, the second leaves; ^\ skips waiting until VMs are ready,
@@ -50,9 +52,11 @@ see_through(struct running *r, struct verb_act_tell *tell)
 		job = jobs_find(work_jobs(r->work), r->job);
 		if (job == NULL)
 			return ERR_UNKNOWN;
-		verb_act_tell_turn(tell, job, loop_now());
+		if (!r->json)
+			verb_act_tell_turn(tell, job, loop_now());
 		if (job_over(job))
-			return verb_act_outcome(job);
+			return r->json && job->state == JOB_DONE ? ERR_NONE :
+			    verb_act_outcome(job);
 		if (is_left(r)) {
 			r->left = true;
 			fprintf(stderr, "xendeck: %s is still under way\n",
@@ -79,17 +83,37 @@ note_end(struct verb_act_end *end, const struct job *job)
 	}
 }
 
-int
-verb_act_carry_out(struct session *s, const struct plan *plan, bool keep,
+/* The job, then those that retry its failed starts. */
+static int
+follow(struct running *r)
+{
+	for (;;) {
+		const struct job *job = jobs_find(work_jobs(r->work), r->job);
+		struct verb_act_tell tell;
+		int rc;
+
+		verb_act_tell_start(&tell, &r->s->conf, job->nsteps);
+		rc = see_through(r, &tell);
+		verb_act_tell_end(&tell);
+		job = jobs_find(work_jobs(r->work), r->job);
+		if (r->json && job != NULL)
+			jobjson_print(job, &r->s->conf, false);
+		if (work_retry_of(r->work, r->job) == 0)
+			return rc;
+		r->job = work_retry_of(r->work, r->job);
+		printf(r->json ? ",\n" : "Retrying on other hosts.\n");
+	}
+}
+
+static int
+carry_out(struct running r, const struct plan *plan, bool keep,
     int64_t timeout_ms, struct verb_act_end *end)
 {
-	struct running r = { .s = s, .until = MONO_NEVER };
+	struct session *s = r.s;
 	struct err err = { 0 };
-	struct verb_act_tell tell;
 	int rc;
 
-	if (timeout_ms > 0)
-		r.until = mono_add_ms(loop_now(), timeout_ms);
+	r.until = timeout_ms > 0 ? mono_add_ms(loop_now(), timeout_ms) : MONO_NEVER;
 	if (signals_open(&r.signals, &err) != 0)
 		return verb_fail(&err);
 	wiring_add(&s->wiring, &r.signals.base);
@@ -98,9 +122,7 @@ verb_act_carry_out(struct session *s, const struct plan *plan, bool keep,
 		rc = verb_fail(&err);
 	} else {
 		r.job = work_add(r.work, plan);
-		verb_act_tell_start(&tell, &s->conf, plan->n);
-		rc = see_through(&r, &tell);
-		verb_act_tell_end(&tell);
+		rc = follow(&r);
 		if (end != NULL)
 			note_end(end, jobs_find(work_jobs(r.work), r.job));
 		if (!r.left)
@@ -109,5 +131,32 @@ verb_act_carry_out(struct session *s, const struct plan *plan, bool keep,
 	}
 	wiring_drop(&s->wiring, &r.signals.base);
 	signals_close(&r.signals);
+	return rc;
+}
+
+int
+verb_act_carry_out(struct session *s, const struct plan *plan, bool keep,
+    int64_t timeout_ms, struct verb_act_end *end)
+{
+	return carry_out((struct running){ .s = s }, plan, keep, timeout_ms, end);
+}
+
+int
+verb_act_json(struct session *s, const struct plan *plan, bool keep, bool dry)
+{
+	int rc = 0;
+
+	printf("\"jobs\": [");
+	fflush(stdout);
+	if (plan->n > 0 && dry) {
+		struct job *job = job_new("", plan, "", 0);
+
+		jobjson_print(job, &s->conf, true);
+		job_free(job);
+	} else if (plan->n > 0) {
+		rc = carry_out((struct running){ .s = s, .json = true }, plan, keep,
+		    0, NULL);
+	}
+	printf("]");
 	return rc;
 }

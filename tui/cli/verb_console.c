@@ -5,16 +5,18 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
-#include "core/safety/safety.h"
 #include "core/base/units.h"
-#include "tui/console/console.h"
+#include "core/ha/rehearsal.h"
+#include "core/safety/safety.h"
 #include "tui/cli/onevm.h"
-#include "tui/session/session.h"
-#include "tui/term/statefile.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/vmlines.h"
-#include "tui/term/whoami.h"
+#include "tui/console/console.h"
+#include "tui/session/known.h"
+#include "tui/session/session.h"
 #include "tui/session/work.h"
+#include "tui/term/statefile.h"
+#include "tui/term/whoami.h"
 
 enum { TIMEOUT_MS = 30000 };
 
@@ -54,7 +56,7 @@ run_screen(const struct verb_ctx *ctx, struct session *s, const struct vm *vm,
 		.vm = vm != NULL ? vm->id : MODEL_NONE,
 		.vm_alone = vm != NULL,
 		.vm_log = log,
-		.title = ctx->demo ? "demo" : NULL,
+		.title = s->conf.rehearsal ? "REHEARSAL" : ctx->demo ? "demo" : NULL,
 		.demo = ctx->demo,
 		.read_only = s->conf.read_only,
 		.state_path = path,
@@ -174,4 +176,51 @@ const struct verb verb_console = {
 	.help = "the full screen (also without any verb); or the console of a "
 	    "VM, as lines where there is no terminal",
 	.run = run,
+};
+
+/* --- The same on a simulated copy -------------------------------------------- */
+
+static int
+rehearse(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	struct verb_ctx simulated = *ctx;
+	struct session s;
+	struct conf copy;
+	size_t omitted;
+	int rc;
+
+	(void)argv;
+	if (argc > 1 || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO))
+		return verb_usage(&verb_rehearse, "needs a terminal, and takes "
+		    "no arguments");
+	conf_init(&copy);
+	rc = verb_conf(ctx, &copy);
+	if (rc == 0)
+		rc = verb_session(ctx, &s, false);
+	if (rc != 0) {
+		conf_free(&copy);
+		return rc;
+	}
+	session_await(&s, NEED_RATES);
+	session_await(&s, NEED_DEFS);
+	known_recall_hosts(&s);
+	omitted = rehearsal_make(&copy, s.model);
+	session_close(&s);
+	session_open(&s, &copy);
+	session_keep_tape(&s);
+	if (omitted > 0)
+		session_note(&s, EVENT_NO_HOST, NOTE_WARNING, "of VMs that share a "
+		    "name, only one is simulated");
+	simulated.demo = true;
+	rc = run_screen(&simulated, &s, NULL, false);
+	session_close(&s);
+	return rc;
+}
+
+const struct verb verb_rehearse = {
+	.name = "rehearse",
+	.group = GROUP_CLUSTER,
+	.args = "",
+	.help = "the console on a simulated copy of your clusters",
+	.run = rehearse,
 };

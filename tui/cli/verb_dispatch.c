@@ -26,21 +26,29 @@ static int
 apply(struct verb_result *r, const struct verb_call *call, struct session *s,
     bool demo)
 {
-	bool yes = verb_call_option(call, "--yes") != NULL;
-	int rc;
+	bool yes = r->harmless || verb_call_option(call, "--yes") != NULL;
+	bool dry =
+	    r->plan.n == 0 || verb_call_option(call, "--dry-run") != NULL;
+	int rc = 0;
 
 	if (r->warning[0] != '\0')
 		fprintf(stderr, "%s\n", r->warning);
-	if (r->plan.n == 0)
-		return 0;
-	if (verb_call_option(call, "--dry-run") != NULL) {
-		verb_act_print(&r->plan, &s->conf);
-		return 0;
-	}
-	rc = verb_act_admit(&r->plan, s, yes);
-	if (rc == 0 && !yes)
+	if (!dry)
+		rc = verb_act_admit(&r->plan, s, yes);
+	if (rc == 0 && !dry && !yes)
 		rc = confirm(r, call->verb, s);
-	return rc != 0 ? rc : verb_act_carry_out(s, &r->plan, !demo, 0, NULL);
+	if (rc != 0)
+		return rc;
+	if (verb_call_option(call, "--json") != NULL) {
+		printf("{ ");
+		rc = verb_act_json(s, &r->plan, !demo, dry);
+		printf(" }\n");
+	} else if (!dry) {
+		rc = verb_act_carry_out(s, &r->plan, !demo, 0, NULL);
+	} else if (r->plan.n > 0) {
+		verb_act_print(&r->plan, &s->conf);
+	}
+	return rc;
 }
 
 static int
@@ -54,6 +62,7 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 	if (rc != 0)
 		return rc;
 	session_await(&s, NEED_DEFS);
+	known_recall_hosts(&s);
 	if (verb_call_plan(&result, call, s.model, &err) == 0) {
 		rc = apply(&result, call, &s, ctx->demo);
 		plan_free(&result.plan);

@@ -5,7 +5,7 @@
 
 #include "core/commands/plan.h"
 #include "tui/commands/verb_plan_parse.h"
-#include "tui/session/replan.h"
+#include "core/planner/replan.h"
 #include "tui/session/session.h"
 
 /* What the verbs that reorganise share: a plan is told, then carried out. */

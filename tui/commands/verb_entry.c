@@ -14,6 +14,7 @@ const char *const verb_group_titles[GROUP_COUNT] = {
 static const struct verb_option plan_options[] = {
 	{ "--yes", NULL, NULL, "do not ask for confirmation" },
 	{ "--dry-run", NULL, NULL, "only print the commands that would run" },
+	{ "--json", NULL, NULL, "print the steps and their results as JSON" },
 };
 
 /* The length of name if the line starts with its whole words, else 0. */
@@ -114,7 +115,6 @@ verb_meant(const char *name)
 		{ "destroy", "kill" },
 		{ "stop", "shutdown" },
 		{ "ls", "list" },
-		{ "failover", "plan down" },
 	};
 
 	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)

@@ -33,6 +33,7 @@ struct verb_result {
 	struct plan plan;            /* without steps: nothing to do */
 	char warning[1024];          /* shown before the confirmation */
 	char word[OBS_NAME_MAX + 1]; /* to be typed; "": yes is enough */
+	bool harmless;               /* it needs no confirmation */
 };
 
 struct verb_call;

@@ -10,7 +10,8 @@ option_word(struct verb_plan_args *a, const char *name)
 {
 	if (strcmp(name, "--if") == 0 && a->nifs < SUPPOSED_MAX)
 		return &a->ifs[a->nifs++];
-	if (strcmp(name, "--sworn") == 0 && a->how.nsworn < VERB_PLAN_SWORN)
+	if ((strcmp(name, "--sworn") == 0 || strcmp(name, "--confirm-down") == 0) &&
+	    a->how.nsworn < VERB_PLAN_SWORN)
 		return &a->how.sworn[a->how.nsworn++];
 	if (strcmp(name, "--without") == 0)
 		return &a->without[a->nwithout++];
@@ -35,7 +36,10 @@ verb_plan_read(struct verb_plan_args *a, const struct verb *v, int argc,
 	*a = (struct verb_plan_args){ .how = { .verb = v } };
 	a->words = x_calloc((size_t)argc + 2, sizeof *a->words);
 	a->without = x_calloc((size_t)argc + 1, sizeof *a->without);
-	if (strcmp(v->name, "plan") != 0 && strcmp(v->name, "apply") != 0)
+	a->failover = strcmp(v->name, "failover") == 0;
+	if (a->failover)
+		a->words[a->nwords++] = "down";
+	else if (strcmp(v->name, "plan") != 0 && strcmp(v->name, "apply") != 0)
 		a->words[a->nwords++] = v->name;
 	for (int i = 1; i < argc; i++) {
 		const char **word = option_word(a, argv[i]);

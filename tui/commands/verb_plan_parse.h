@@ -1,8 +1,8 @@
 #ifndef TUI_VERB_PLAN_PARSE_H
 #define TUI_VERB_PLAN_PARSE_H
 
+#include "core/planner/replan.h"
 #include "tui/commands/verb_entry.h"
-#include "tui/session/replan.h"
 
 enum { VERB_PLAN_SWORN = 64 };
 
@@ -28,6 +28,7 @@ struct verb_plan_args {
 	size_t nifs;
 	const char **without; /* VMs that are left out */
 	size_t nwithout;
+	bool failover;
 };
 
 /* Reads a verb's words, which are borrowed. -1 and what is wrong. To be freed

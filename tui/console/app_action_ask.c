@@ -27,6 +27,8 @@ is_harmless(const struct act *x, const struct model *m)
 		return x->n == 0 && x->admission.verdict == ADMISSION_FINE &&
 		    !reorg_rest(rest, sizeof rest, &r->reorg, &r->fleet,
 		    &r->want);
+	if (x->call.verb != NULL)
+		return x->built.harmless;
 	if (x->n != 1)
 		return false;
 	one = act_action(x, 0, NULL);

@@ -123,6 +123,7 @@ size_t app_history_complete(const struct app *a, const char *args, size_t n,
 void cmd_history(struct app *a);
 void cmd_jobs(struct app *a);
 void cmd_plan(struct app *a);
+void cmd_failover(struct app *a);
 void cmd_plan_anew(struct app *a);
 void cmd_suppose(struct app *a);
 void cmd_plan_earlier(struct app *a);

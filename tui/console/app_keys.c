@@ -292,6 +292,7 @@ static void (*const commands[CMD_COUNT])(struct app *a) = {
 	[CMD_ACT_COLD] = cmd_act_cold,
 	[CMD_ACT_SWEAR] = cmd_act_swear,
 	[CMD_PLAN] = cmd_plan,
+	[CMD_FAILOVER] = cmd_failover,
 	[CMD_PLAN_LEAVE_OUT] = cmd_plan_leave_out,
 	[CMD_PLAN_WITHOUT] = cmd_plan_without,
 	[CMD_PLAN_ELSEWHERE] = cmd_plan_elsewhere,

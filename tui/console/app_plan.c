@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/ha/failover.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
@@ -141,6 +142,28 @@ app_plan_host(struct app *a, enum reorg_goal kind, uint32_t host,
 
 	if (goal_parse(&g, words, 2, &err) == 0)
 		open_plan(a, &g, NULL, mark);
+	goal_free(&g);
+}
+
+void
+cmd_failover(struct app *a)
+{
+	struct replan r = { .supposed = a->ui.supposed, .failover = true };
+	struct goal g = { .kind = REORG_BALANCE };
+	struct advice x;
+	uint32_t cluster;
+
+	if (!advise_offer(&x, a->model, a->jobs)) {
+		app_say(a, STYLE_STATUS, "No host needs a failover or a failback.");
+		return;
+	}
+	cluster = model_host(a->model, x.host)->cluster;
+	if (x.goal == REORG_RETURN)
+		app_plan_host(a, REORG_RETURN, x.host, NULL);
+	else if (x.goal == REORG_BALANCE)
+		open_plan(a, &g, model_conf(a->model)->clusters[cluster].name, NULL);
+	else if (failover_goal(&g, cluster, a->model))
+		app_plan_with(a, &r, &g, NULL);
 	goal_free(&g);
 }
 

@@ -45,6 +45,7 @@ make(struct app *a, struct verb_plan_args *w, struct err *err)
 		return err_set(err, ERR_USAGE, "%s is for the shell", w->how.json
 		    ? "--json" : "-o");
 	add_selected(a, w);
+	r.failover = w->failover;
 	for (size_t i = 0; rc == 0 && i < w->nifs; i++)
 		rc = supposed_add(&r.supposed, FLEET_NONE, w->ifs[i], err);
 	if (rc == 0)
@@ -54,7 +55,8 @@ make(struct app *a, struct verb_plan_args *w, struct err *err)
 	if (rc != 0)
 		replan_free(&r);
 	else if (app_plan_with(a, &r, &g, w->cluster)) {
-		a->ui.planning.yes = w->how.yes && !w->how.dry_run;
+		a->ui.planning.yes = w->how.yes && !w->how.dry_run && !w->failover;
+		a->ui.planning.unfenced = w->how.nsworn > 0;
 		a->ui.planning.cold = w->how.cold;
 	}
 	goal_free(&g);
@@ -87,6 +89,12 @@ void
 command_evacuate(struct app *a, const char *args)
 {
 	run(a, "evacuate", args);
+}
+
+void
+command_failover(struct app *a, const char *args)
+{
+	run(a, "failover", args);
 }
 
 void

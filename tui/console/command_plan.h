@@ -6,6 +6,7 @@ struct app;
 /* As struct console_command's run. */
 void command_plan(struct app *a, const char *args);
 void command_evacuate(struct app *a, const char *args);
+void command_failover(struct app *a, const char *args);
 void command_return(struct app *a, const char *args);
 void command_balance(struct app *a, const char *args);
 

@@ -407,6 +407,9 @@ const struct console_command command_table[] = {
 	{ "evacuate", "[HOST...] [--without VM] [--yes [--cold]]", "the plan "
 	    "that takes all VMs off it; Enter there does it",
 	    command_evacuate, complete_host },
+	{ "failover", "[HOST...] [--confirm-down HOST]", "the plan that fences "
+	    "hosts and starts their VMs elsewhere", command_failover,
+	    complete_host },
 	{ "return", "[HOST...] [--without VM] [--yes [--cold]]", "the plan that "
 	    "brings back what has its home there", command_return,
 	    complete_host },

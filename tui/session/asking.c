@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/commands/command.h"
 #include "core/commands/request.h"
 
 enum {
@@ -19,6 +20,7 @@ enum {
 struct asked {
 	char id[RUN_ID_MAX + 1];
 	uint32_t host;
+	bool local;
 	bool late; /* nobody waits for it any more; it was told to end */
 	struct mono until;
 	struct buf output;
@@ -53,34 +55,53 @@ find(struct asking *q, const char *id)
 /* --- Asking ----------------------------------------------------------------- */
 
 static bool
-start(struct asking *q, struct asked *a, const char *lines, struct mono now)
+start(struct asking *q, struct run run, int64_t patience_ms, struct mono now)
+{
+	struct asked *a;
+
+	q->v = x_grow(q->v, q->n, &q->cap, sizeof *q->v);
+	a = &q->v[q->n];
+	*a = (struct asked){ .host = run.host, .local = run.local,
+		.until = mono_add_ms(now, patience_ms) };
+	snprintf(a->id, sizeof a->id, "%s-p%" PRIu64, q->key, ++q->last);
+	buf_init(&a->output, RUN_OUTPUT_MAX);
+	run.id = a->id;
+	run.domid = REQUEST_NO_DOMID;
+	if (runners_start(q->runners, &run, now) != 0)
+		return false;
+	q->n++;
+	return true;
+}
+
+static bool
+ask(struct asking *q, uint32_t host, const char *lines, struct mono now)
 {
 	char *argv[ARGV] = { NULL };
-	bool valid = probe_argv(argv, ARGV, false, lines, NULL) > 0;
-	const struct run run = { .id = a->id, .host = a->host,
-		.argv = (const char *const *)argv, .domid = REQUEST_NO_DOMID };
-	bool began = valid && runners_start(q->runners, &run, now) == 0;
+	const struct run run = { .host = host, .argv = (const char *const *)argv };
+	bool began = probe_argv(argv, ARGV, false, lines, NULL) > 0 &&
+	    start(q, run, PATIENCE_MS + q->extra_ms, now);
 
 	for (size_t i = 0; argv[i] != NULL; i++)
 		x_free(argv[i]);
 	return began;
 }
 
-static bool
-ask(struct asking *q, uint32_t host, const char *lines, struct mono now)
+void
+asking_power(struct asking *q, const struct conf *conf, uint32_t host,
+    struct mono now)
 {
-	struct asked *a;
+	char action[] = "tell";
+	const struct request r = { .op = REQ_FENCE, .host = host, .arg = action };
+	struct command c;
 
-	q->v = x_grow(q->v, q->n, &q->cap, sizeof *q->v);
-	a = &q->v[q->n];
-	*a = (struct asked){ .host = host,
-		.until = mono_add_ms(now, PATIENCE_MS + q->extra_ms) };
-	snprintf(a->id, sizeof a->id, "%s-p%" PRIu64, q->key, ++q->last);
-	buf_init(&a->output, RUN_OUTPUT_MAX);
-	if (!start(q, a, lines, now))
-		return false;
-	q->n++;
-	return true;
+	for (size_t i = 0; i < q->n; i++)
+		if (q->v[i].local && q->v[i].host == host)
+			return;
+	if (command_build(&c, conf, &r, NULL) != 0)
+		return;
+	start(q, (struct run){ .host = host, .local = true,
+	    .argv = (const char *const *)c.argv }, c.limit_ms, now);
+	command_free(&c);
 }
 
 static size_t
@@ -126,7 +147,7 @@ take_answers(struct asking *q, struct asked *a, struct mono now)
 static void
 end(struct asking *q, struct asked *a, struct mono now)
 {
-	const struct run run = { .id = a->id, .host = a->host };
+	const struct run run = { .id = a->id, .host = a->host, .local = a->local };
 
 	take_answers(q, a, now);
 	runners_forget(q->runners, &run);
@@ -151,7 +172,7 @@ asking_news(struct asking *q, const struct run_news *n, struct mono now)
 static void
 give_up(struct asking *q, struct asked *a, struct mono now)
 {
-	const struct run run = { .id = a->id, .host = a->host };
+	const struct run run = { .id = a->id, .host = a->host, .local = a->local };
 
 	take_answers(q, a, now);
 	runners_cancel(q->runners, &run);
@@ -182,6 +203,6 @@ asking_count(const struct asking *q)
 	size_t n = 0;
 
 	for (size_t i = 0; i < q->n; i++)
-		n += !q->v[i].late;
+		n += !q->v[i].late && !q->v[i].local;
 	return n;
 }

@@ -8,6 +8,7 @@
 #include "core/base/mono.h"
 #include "core/commands/probe.h"
 #include "core/commands/runner.h"
+#include "core/config/conf.h"
 
 /* Questions that are on their way to hosts, and all that was answered. They are
  * runs that only look: no job's, and in no journal. */
@@ -33,6 +34,10 @@ void asking_free(struct asking *q);
 void asking_ask(struct asking *q, uint32_t host, const char *lines,
     struct mono now);
 
+/* Asks the host's fence devices for PROBE_POWER, unless that is under way. */
+void asking_power(struct asking *q, const struct conf *conf, uint32_t host,
+    struct mono now);
+
 /* Whether that was about one of these. */
 bool asking_news(struct asking *q, const struct run_news *n, struct mono now);
 
@@ -40,7 +45,7 @@ bool asking_news(struct asking *q, const struct run_news *n, struct mono now);
  * called. */
 void asking_turn(struct asking *q, struct mono now, struct mono *deadline);
 
-/* How many runs have not been answered yet. */
+/* How many runs on hosts have not been answered yet. */
 size_t asking_count(const struct asking *q);
 
 #endif

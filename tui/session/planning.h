@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "tui/session/replan.h"
+#include "core/planner/replan.h"
 
 /* A reorganisation while it is looked at, changed and agreed to. */
 
@@ -30,6 +30,7 @@ struct planning {
 	int top;
 	bool asked;       /* hosts were asked what the steps depend on, */
 	bool heard;       /* and what they have against them is known */
+	bool unfenced;    /* of a failover: the operator confirms instead */
 	bool wants_run;   /* as soon as they have answered */
 	bool yes;         /* it was said beforehand that it is wanted; */
 	bool cold;        /* even when VMs are shut down for it */

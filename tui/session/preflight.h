@@ -3,7 +3,7 @@
 
 #include "core/actions/action.h"
 #include "core/planner/reorg.h"
-#include "tui/session/replan.h"
+#include "core/planner/replan.h"
 #include "tui/session/session.h"
 #include "tui/session/work.h"
 

@@ -11,14 +11,15 @@
 #include <unistd.h>
 
 #include "backends/guest/consremote.h"
+#include "backends/guest/vnctunnel.h"
 #include "backends/journal/journal.h"
 #include "backends/replay/recording.h"
-#include "backends/sim/simcons.h"
 #include "backends/replay/tape.h"
+#include "backends/sim/simcons.h"
 #include "backends/ssh/trust.h"
-#include "backends/guest/vnctunnel.h"
 #include "backends/wire/wire.h"
 #include "core/base/mem.h"
+#include "core/model/notice.h"
 
 int
 wiring_control(void *arg, uint32_t host, enum backend_control what,
@@ -252,8 +253,8 @@ wiring_tape_failure(const struct tape *t)
 
 /* --- The journal ----------------------------------------------------------- */
 
-static char *
-journal_path(const struct conf *conf, struct err *err)
+char *
+wiring_journal_path(const struct conf *conf, struct err *err)
 {
 	return conf->journal != NULL ? x_strdup(conf->journal) :
 	    journal_default_path(err);
@@ -263,7 +264,7 @@ int
 wiring_history(const struct conf *conf, const struct ledger_filter *f,
     struct ledger_job **v, size_t *n, struct err *err)
 {
-	char *path = journal_path(conf, err);
+	char *path = wiring_journal_path(conf, err);
 	int rc = path != NULL ? journal_read(path, f, v, n, err) : -1;
 
 	x_free(path);
@@ -280,7 +281,7 @@ int
 wiring_known(const struct conf *conf, uint32_t host, const char *name,
     struct known_def *k)
 {
-	char *path = journal_path(conf, NULL);
+	char *path = wiring_journal_path(conf, NULL);
 	struct journal_known j = { NULL, NULL, NULL, 0 };
 	int rc = path != NULL ? journal_read_definition(path,
 	    conf->clusters[conf->hosts[host].cluster].name,
@@ -316,7 +317,7 @@ take_last(void *arg, const struct last_word *last)
 void
 wiring_recall(const struct conf *conf, uint32_t host, struct model *m)
 {
-	char *path = journal_path(conf, NULL);
+	char *path = wiring_journal_path(conf, NULL);
 
 	if (path != NULL)
 		journal_read_heard(path, conf->clusters[conf->hosts[host].
@@ -329,7 +330,7 @@ void
 wiring_defined(const struct conf *conf, uint32_t host,
     void (*fn)(void *arg, const char *name), void *arg)
 {
-	char *path = journal_path(conf, NULL);
+	char *path = wiring_journal_path(conf, NULL);
 
 	if (path != NULL)
 		journal_read_defined(path, conf->clusters[conf->hosts[host].
@@ -343,12 +344,25 @@ take_maintained(void *arg, const struct maintenance_record *r)
 	model_maintain(arg, r);
 }
 
+static void
+take_notice(void *arg, const char *key, int64_t until_ms, const char *text)
+{
+	struct notice n;
+
+	if (notice_read(&n, model_conf(arg), key, until_ms, text))
+		notice_apply(arg, &n);
+}
+
 int
 wiring_maintenance(const struct conf *conf, struct model *m, struct err *err)
 {
-	char *path = journal_path(conf, NULL);
+	char *path = wiring_journal_path(conf, NULL);
 	int rc = path != NULL ? journal_read_maintenance(path, take_maintained,
 	    m, err) : 0;
+
+	notice_follow(m);
+	if (path != NULL && rc == 0)
+		rc = journal_read_ready(path, take_notice, m, err);
 
 	x_free(path);
 	return rc;
@@ -400,7 +414,7 @@ key_free(struct key_offer *k)
 bool
 wiring_journal_is_remote(const struct conf *conf)
 {
-	char *path = journal_path(conf, NULL), *slash;
+	char *path = wiring_journal_path(conf, NULL), *slash;
 	struct statfs fs = { 0 };
 
 	while (path != NULL && statfs(path, &fs) != 0 &&

@@ -181,4 +181,7 @@ void key_free(struct key_offer *k); /* whatever key_fetch returned */
 /* Whether the journal is, or would be created, on NFS or SMB. */
 bool wiring_journal_is_remote(const struct conf *conf);
 
+/* To be freed; NULL and why. */
+char *wiring_journal_path(const struct conf *conf, struct err *err);
+
 #endif

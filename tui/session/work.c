@@ -11,12 +11,15 @@
 #include <unistd.h>
 
 #include "backends/journal/journal.h"
+#include "backends/run/runlocal.h"
 #include "backends/run/runrelay.h"
+#include "backends/sim/simlocal.h"
 #include "backends/sim/simrun.h"
-#include "core/jobs/maintenance.h"
 #include "core/base/mem.h"
-#include "core/jobs/oath.h"
 #include "core/base/utf8.h"
+#include "core/ha/failover.h"
+#include "core/jobs/maintenance.h"
+#include "core/jobs/oath.h"
 #include "tui/session/asking.h"
 #include "tui/session/background.h"
 #include "tui/session/memory.h"
@@ -32,6 +35,7 @@ struct work {
 	struct memory memory;
 	uint64_t settled; /* generation of the model that maintenance was settled by */
 	char operator[128];
+	uint64_t retried, retry; /* the last job that was retried, and by which */
 };
 
 /* --- Who ------------------------------------------------------------------------ */
@@ -113,11 +117,40 @@ take_rows(void *arg, uint32_t query, const struct ledger_job *v, size_t n,
 }
 
 static void
+take_notice(struct work *w, const struct notice *n)
+{
+	notice_apply(w->s->model, n);
+	jobs_notice(w->jobs, n, loop_now(), loop_wall_ms());
+}
+
+void
+work_notice(struct work *w, const struct notice *n)
+{
+	char key[NOTICE_KEY];
+
+	notice_key(key, &w->s->conf, n);
+	journal_acknowledge(w->journal, key, n->until_ms, n->text);
+	take_notice(w, n);
+}
+
+static void
+put_notice(void *arg, const struct notice *n)
+{
+	work_notice(arg, n);
+}
+
+static void
 take_alarm(void *arg, const char *alarm, int64_t until_ms, const char *by)
 {
 	struct work *w = arg;
 	struct alarm_record r;
 	struct oath o;
+	struct notice n;
+
+	if (notice_read(&n, &w->s->conf, alarm, until_ms, by)) {
+		take_notice(w, &n);
+		return;
+	}
 
 	if (oath_read(&o, &w->s->conf, alarm, until_ms)) {
 		if (o.host != CONF_NO_HOST)
@@ -259,6 +292,25 @@ begin(struct work *w, const struct job_effect *e,
 }
 
 static void
+retry(struct work *w, const struct job *job)
+{
+	struct plan p;
+
+	plan_init(&p);
+	if (job->id > w->retried && failover_retry(&p, job, w->jobs, w->s->model)) {
+		w->retried = job->id;
+		w->retry = work_add(w, &p);
+	}
+	plan_free(&p);
+}
+
+uint64_t
+work_retry_of(const struct work *w, uint64_t job)
+{
+	return job == w->retried ? w->retry : 0;
+}
+
+static void
 carry_out(struct work *w, const struct job_effect *e)
 {
 	switch (e->type) {
@@ -268,6 +320,9 @@ carry_out(struct work *w, const struct job_effect *e)
 			keep_oath(w, e->job, &e->job->steps[e->step].plan.req);
 		else if (e->record == RECORD_OUTCOME)
 			excuse_step(w, &e->job->steps[e->step]);
+		else if (e->record == RECORD_END)
+			retry(w, e->job);
+		jobs_notices_of(e, w->s->model, &(struct notice_sink){ put_notice, w });
 		break;
 	case JOB_START:
 		begin(w, e, runners_start);
@@ -316,16 +371,23 @@ make_runners(struct work *w)
 {
 	const struct run_sink sink = { .news = take_news, .arg = w };
 	struct wiring *wiring = &w->s->wiring;
+	char *path = w->keep ? wiring_journal_path(&w->s->conf, NULL) : NULL;
+
+	if (path != NULL)
+		w->runners.v[w->runners.n++] = runlocal_new(&w->s->conf, path, &sink);
+	x_free(path);
 
 	for (size_t i = 0; i < wiring->loop.nbackends; i++) {
 		struct backend *b = wiring->backends[i];
 
 		/* The loop has some without hosts, too: a verb's signals. */
-		if (strcmp(b->ops->name, "sim") == 0)
+		if (strcmp(b->ops->name, "sim") == 0) {
 			w->runners.v[w->runners.n++] = simrun_new(b, &sink);
-		else if (strcmp(b->ops->name, "remote") == 0)
+			w->runners.v[w->runners.n++] = simlocal_new(b, &sink);
+		} else if (strcmp(b->ops->name, "remote") == 0) {
 			w->runners.v[w->runners.n++] = runrelay_new(b,
 			    &w->s->conf, &sink);
+		}
 	}
 }
 
@@ -360,6 +422,7 @@ work_open(struct session *s, bool keep, const struct work_sink *sink,
 	asking_init(&w->asking, &w->runners, journal_key(w->journal));
 	w->asking.extra_ms = s->timeout_ms;
 	make_runners(w);
+	notice_follow(s->model);
 	wiring_add(&s->wiring, journal_backend(w->journal));
 	memory_begin(&w->memory, s, w->journal, keep);
 	s->also = (struct event_sink){ take_event, w };
@@ -440,6 +503,12 @@ void
 work_probe(struct work *w, uint32_t host, const char *lines)
 {
 	asking_ask(&w->asking, host, lines, loop_now());
+}
+
+void
+work_probe_power(struct work *w, uint32_t host)
+{
+	asking_power(&w->asking, &w->s->conf, host, loop_now());
 }
 
 const struct probes *

@@ -7,10 +7,11 @@
 
 #include "core/alarms/alarm.h"
 #include "core/base/err.h"
-#include "core/jobs/jobs.h"
-#include "core/jobs/ledger.h"
 #include "core/commands/plan.h"
 #include "core/commands/probe.h"
+#include "core/jobs/jobs.h"
+#include "core/jobs/ledger.h"
+#include "core/model/notice.h"
 #include "tui/session/session.h"
 
 /* A session that acts: its jobs, the runners that carry their commands to
@@ -69,12 +70,18 @@ const char *work_failure(const struct work *w);
 /* Asks a host what observations do not tell: lines of core/commands/probe.h. Answers
  * are added to work_probes as they come; nothing is changed by it. */
 void work_probe(struct work *w, uint32_t host, const char *lines);
+void work_probe_power(struct work *w, uint32_t host);
 const struct probes *work_probes(const struct work *w);
 /* How many have not been answered yet. */
 size_t work_probing(const struct work *w);
 
 /* Asks the journal; the answer is rows() by this number. */
 uint32_t work_query(struct work *w, const struct ledger_filter *f);
+
+/* Into the model and the journal. */
+void work_notice(struct work *w, const struct notice *n);
+/* The job that retries this one's failed starts; 0: there is none. */
+uint64_t work_retry_of(const struct work *w, uint64_t job);
 
 /* Keeps what was done about an alarm, by this operator. */
 void work_keep_alarm(struct work *w, const struct alarm_record *r);

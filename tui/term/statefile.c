@@ -70,8 +70,8 @@ statefile_read(const char *path, struct buf *out, struct err *e)
 
 /* --- Writing --------------------------------------------------------------------- */
 
-static int
-make_dirs(const char *path, struct err *e)
+int
+statefile_make_dirs(const char *path, struct err *e)
 {
 	char *dir = x_strdup(path), *slash;
 	int rc = 0;
@@ -94,7 +94,7 @@ statefile_write(const char *path, const struct buf *text, struct err *e)
 	char *tmp;
 	int fd, rc = -1;
 
-	if (make_dirs(path, e) != 0)
+	if (statefile_make_dirs(path, e) != 0)
 		return -1;
 	tmp = x_asprintf("%s.XXXXXX", path);
 	fd = mkstemp(tmp); /* 0600 */

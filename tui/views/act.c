@@ -11,6 +11,7 @@
 #include "core/actions/consent.h"
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
+#include "core/ha/failover.h"
 #include "core/planner/reorg_plan.h"
 #include "tui/session/planning.h"
 
@@ -174,6 +175,31 @@ plan_steps(struct act *x, struct buf *why, const struct model *m,
 		    "is part of it.", vm_name(m, x->stuck));
 }
 
+/* Typing the hosts' names stands in for a missing fence device. */
+static void
+plan_failover(struct act *x, struct buf *why, const struct model *m,
+    const struct probes *probes)
+{
+	const struct replan *r = &x->planning->r;
+	enum proof *proofs = failover_proofs(r->cluster, &r->goal, m);
+	struct err err = { 0 };
+
+	x->action.sworn = false;
+	for (size_t i = 0; i < model_nhosts(m); i++)
+		if (proofs[i] == PROOF_MISSING ||
+		    (proofs[i] != PROOF_NEEDLESS && x->planning->unfenced)) {
+			proofs[i] = PROOF_CONFIRMED;
+			x->action.sworn = true;
+		}
+	if (failover_plan(&x->plan, r, proofs, m, probes, &err) == 0) {
+		x->nplanned = x->n;
+	} else {
+		plan_free(&x->plan);
+		buf_puts(why, err.msg);
+	}
+	x_free(proofs);
+}
+
 /* As many as can be done. */
 static void
 plan_vms(struct act *x, struct buf *why, const struct model *m,
@@ -218,6 +244,8 @@ act_plan(struct act *x, const struct model *m, const struct probes *probes)
 	buf_init(&text, TEXT_BYTES);
 	if (x->call.verb != NULL)
 		plan_call(x, &why, m);
+	else if (x->planning != NULL && x->planning->r.failover)
+		plan_failover(x, &why, m, probes);
 	else if (x->planning != NULL)
 		plan_steps(x, &why, m, probes);
 	else
@@ -269,12 +297,12 @@ plan_word(char *out, size_t size, const struct act *x, const struct model *m)
 {
 	const struct replan *r = &x->planning->r;
 
-	if (x->action.sworn)
+	if (x->action.sworn || (r->failover && is_production(x, m)))
 		oath_word(out, size, r, m);
 	else if (is_production(x, m))
 		snprintf(out, size, "%s",
 		    model_conf(m)->clusters[r->cluster].name);
-	else if (x->n > 0)
+	else if (x->n > 0 && !r->failover)
 		snprintf(out, size, "%zu", x->n);
 }
 

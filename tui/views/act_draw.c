@@ -52,6 +52,12 @@ put_plan(struct doc *d, const struct act *x, const struct model *m)
 		    model_host(m, r->mark.host)->name);
 		doc_text(d, 0, STYLE_NORMAL, text);
 	}
+	for (const struct step *s = x->plan.steps; s != NULL &&
+	    s < x->plan.steps + x->plan.n && s->req.op == REQ_FENCE; s++) {
+		snprintf(text, sizeof text, "Fence %s: %s.",
+		    model_host(m, s->req.host)->name, s->why);
+		doc_text(d, 0, STYLE_ALARM, text);
+	}
 	if (x->action.sworn)
 		act_oath_build(d, r, m);
 	for (size_t i = 0; i < r->reorg.n; i++) {

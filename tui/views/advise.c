@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "core/alarms/alarm.h"
+#include "core/ha/failover.h"
 #include "core/planner/goal.h"
 #include "tui/views/keymap.h"
 #include "tui/views/view.h"
@@ -52,8 +53,12 @@ advise_sentence(const struct frame *f, uint32_t host, char *out, size_t size)
 	    !advise(&a, f->model, f->alarms, f->jobs, host))
 		return false;
 	advice_text(text, sizeof text, &a, f->model);
-	snprintf(out, size, "%s; %s there shows how", text,
-	    keymap_first(key, f->keys, "plan"));
+	if (a.goal == REORG_DOWN)
+		snprintf(out, size, "%s; %s plans the failover", text,
+		    keymap_first(key, f->keys, "fail-over"));
+	else
+		snprintf(out, size, "%s; %s there shows how", text,
+		    keymap_first(key, f->keys, "plan"));
 	return true;
 }
 
@@ -64,4 +69,31 @@ advise_any(const struct frame *f, char *out, size_t size)
 		if (advise_sentence(f, i, out, size))
 			return true;
 	return false;
+}
+
+bool
+advise_offer(struct advice *a, const struct model *m, const struct jobs *jobs)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		*a = (struct advice){ .goal = REORG_DOWN, .host = i };
+		if (failover_is_due(h) && !is_under_way(a, jobs, h))
+			return true;
+	}
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (advise(a, m, NULL, jobs, i) && a->later[0] == '\0')
+			return true;
+	return false;
+}
+
+bool
+advise_offer_sentence(const struct frame *f, const struct log_entry *fresh,
+    char *out, size_t size)
+{
+	struct advice a;
+
+	return advise_offer(&a, f->model, f->jobs) && fresh != NULL &&
+	    fresh->host == a.host && fresh->vm == MODEL_NONE &&
+	    advise_sentence(f, a.host, out, size);
 }

@@ -37,6 +37,10 @@ static const char *const advice[ALARM_NKINDS] = {
 	[ALARM_VM_AUTOSTART] = "Two copies destroy its disks. Run :autostart "
 	    "disable %N before that host reboots. If the host is off, boot it "
 	    "without Xen and remove the entry from /etc/xen/auto.",
+	[ALARM_HA_UNARMED] = "A host that fails now may not be failed over. Check "
+	    "the xendeck-guard service, and the fence devices with :fence HOST.",
+	[ALARM_HA_TROUBLE] = "Guard keeps trying. Remove the cause, or act yourself: "
+	    ":fence %N shows the power state, and :failover %N the plan.",
 	[ALARM_VM_NAME] = "What goes by names may take one for the other. :rename "
 	    "gives the selected one another name.",
 };

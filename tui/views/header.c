@@ -5,17 +5,18 @@
 #include <string.h>
 
 #include "core/alarms/alarm.h"
-#include "core/jobs/jobs.h"
-#include "core/planner/prospect.h"
 #include "core/base/utf8.h"
-#include "tui/views/alarms.h"
-#include "tui/widgets/doc.h"
-#include "tui/term/input.h"
+#include "core/jobs/jobs.h"
+#include "core/model/notice.h"
+#include "core/planner/prospect.h"
+#include "tui/session/vncview.h"
 #include "tui/table/rows.h"
+#include "tui/term/input.h"
 #include "tui/term/text.h"
+#include "tui/views/alarms.h"
 #include "tui/views/timebar.h"
 #include "tui/views/view.h"
-#include "tui/session/vncview.h"
+#include "tui/widgets/doc.h"
 
 /* Draws one part when there is room, and moves on. */
 static bool
@@ -166,6 +167,19 @@ room_text(char *out, size_t size, const struct prospects *p)
 		count_rooms(out, size, p, SURVIVE_UNKNOWN);
 }
 
+/* With its reason where the totals still fit beside that. */
+static void
+ha_part(struct canvas *c, struct rect *r, const struct frame *f)
+{
+	enum { TOTALS_W = 45 };
+	char text[NOTICE_TEXT];
+	enum ha_state state = notice_ha(text, f->model, CONF_NO_CLUSTER);
+
+	if (utf8_columns(text) + TOTALS_W > r->w)
+		text[strcspn(text, ":")] = '\0';
+	part(c, r, state == HA_ARMED ? STYLE_HEADER : STYLE_HEADER_WARN, text);
+}
+
 /* Whether all of them have room. */
 static bool
 totals(struct canvas *c, struct rect *r, const struct frame *f)
@@ -280,7 +294,8 @@ make_head(struct head *h, const struct frame *f, int step)
 {
 	const struct sum *s = &f->rows->all;
 
-	h->title = step > 0 ? "" : f->title != NULL ? f->title :
+	/* A rehearsal has the real hosts' names, so its title always stays. */
+	h->title = step > 0 && !model_conf(f->model)->rehearsal ? "" : f->title != NULL ? f->title :
 	    f->demo ? "xendeck demo" : "xendeck";
 	marks_text(h->marks, sizeof h->marks, f, step > 1);
 	jobs_text(h->jobs, sizeof h->jobs, f);
@@ -338,6 +353,7 @@ header_draw(struct canvas *c, struct rect r, const struct frame *f)
 	part(c, &r, STYLE_HEADER, h.marks);
 	part(c, &r, s->live == s->hosts ? STYLE_HEADER : STYLE_HEADER_WARN,
 	    h.hosts);
+	ha_part(c, &r, f);
 	all = totals(c, &r, f);
 	modes(text, sizeof text, f);
 	if (part(c, &r, STYLE_HEADER, text) && all)
@@ -454,7 +470,8 @@ status_line(struct canvas *c, struct rect r, const struct frame *f)
 		draw_event(c, r, f, fresh);
 	else if (filter_line(c, r, f))
 		return;
-	else if ((home && is_down(f, f->ui->sel) &&
+	else if ((home && advise_offer_sentence(f, fresh, text, sizeof text)) ||
+	    (home && is_down(f, f->ui->sel) &&
 	    advise_sentence(f, f->ui->sel.id, text, sizeof text)) ||
 	    (trouble_sentence(f, f->ui->sel, text, sizeof text) &&
 	    (fresh == NULL || !mere_note(f, f->ui->sel))) ||

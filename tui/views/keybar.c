@@ -90,6 +90,18 @@ deed(const struct binding *b)
 	return -1;
 }
 
+static const char *
+failover_label(const struct frame *f)
+{
+	struct advice a;
+
+	if (f->ui->time.mode != TIME_NOW || f->read_only ||
+	    !advise_offer(&a, f->model, f->jobs))
+		return NULL;
+	return a.goal == REORG_DOWN ? "Failover" :
+	    a.goal == REORG_RETURN ? "Fail back" : "Rebalance";
+}
+
 /* NULL: it is not in the bar of this moment. */
 static const char *
 label(const struct frame *f, const struct binding *b)
@@ -97,6 +109,8 @@ label(const struct frame *f, const struct binding *b)
 	const struct ui_time *t = &f->ui->time;
 	int i = time_key(b);
 
+	if (b->cmd == CMD_FAILOVER)
+		return failover_label(f);
 	/* Views have keys of their own that are wanted more. */
 	if (!is_of_stage(f, b) || (deed(b) > 0 &&
 	    ui_context(f->ui) != CTX_HOME))
@@ -117,7 +131,7 @@ label(const struct frame *f, const struct binding *b)
 static bool
 is_extra(const struct binding *b)
 {
-	if (deed(b) >= 0)
+	if (deed(b) >= 0 || b->cmd == CMD_FAILOVER)
 		return false;
 	if ((b->contexts & CTX_HOME) != 0 && b->cmd == CMD_RECONNECT)
 		return true;
@@ -138,6 +152,8 @@ place(const struct binding *b)
 {
 	if (time_key(b) >= 0)
 		return time_key(b) - TIME_KEYS;
+	if (b->cmd == CMD_FAILOVER)
+		return -1;
 	if (is_way_out(b))
 		return 2000;
 	if (deed(b) >= 0)

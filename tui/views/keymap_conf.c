@@ -111,21 +111,6 @@ no_action(const struct keymap *m, const struct conf_key *k,
 	    k->action, suggest_text(&s, hint, sizeof hint));
 }
 
-void
-keymap_rebind(struct keymap *m, const struct conf *conf,
-    struct conf_errors *errs)
-{
-	for (size_t i = 0; i < conf->nkeys; i++) {
-		const struct conf_key *k = &conf->keys[i];
-		const struct binding *b = keymap_named(m, k->action);
-
-		if (b != NULL)
-			rebind(&m->v[b - m->v], k, errs);
-		else
-			no_action(m, k, errs);
-	}
-}
-
 /* --- Checks -------------------------------------------------------------------- */
 
 static uint32_t
@@ -147,6 +132,36 @@ entry_of(const struct conf *conf, const char *action)
 		if (strcmp(conf->keys[i].action, action) == 0)
 			return &conf->keys[i];
 	return NULL;
+}
+
+/* A configuration may be older than these actions and use their default keys. */
+static void
+yield_new_keys(struct keymap *m, const struct conf *conf)
+{
+	for (struct binding *b = m->v; b < m->v + m->n; b++) {
+		if (b->cmd < CMD_FAILOVER || b->cmd >= CMD_HISTORY ||
+		    entry_of(conf, b->name) != NULL)
+			continue;
+		for (size_t i = 0; i < m->n; i++)
+			if (&m->v[i] != b && shared_key(b, &m->v[i]) != 0)
+				b->key[0] = 0;
+	}
+}
+
+void
+keymap_rebind(struct keymap *m, const struct conf *conf,
+    struct conf_errors *errs)
+{
+	for (size_t i = 0; i < conf->nkeys; i++) {
+		const struct conf_key *k = &conf->keys[i];
+		const struct binding *b = keymap_named(m, k->action);
+
+		if (b != NULL)
+			rebind(&m->v[b - m->v], k, errs);
+		else
+			no_action(m, k, errs);
+	}
+	yield_new_keys(m, conf);
 }
 
 /* Only a new key can be one too many: the defaults have none twice. */

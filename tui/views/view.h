@@ -115,5 +115,11 @@ bool advise(struct advice *a, const struct model *m,
 bool advise_sentence(const struct frame *f, uint32_t host, char *out,
     size_t size);
 bool advise_any(const struct frame *f, char *out, size_t size);
+/* What the Failover key would plan: a failover, else a failback. */
+bool advise_offer(struct advice *a, const struct model *m,
+    const struct jobs *jobs);
+/* Its sentence, where that host's own connection error would hide it. */
+bool advise_offer_sentence(const struct frame *f, const struct log_entry *fresh,
+    char *out, size_t size);
 
 #endif

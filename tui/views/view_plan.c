@@ -5,10 +5,13 @@
 
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
-#include "tui/widgets/doc.h"
-#include "tui/views/planview.h"
+#include "core/ha/failover.h"
+#include "core/model/bootentry.h"
+#include "core/model/notice.h"
 #include "tui/term/text.h"
+#include "tui/views/planview.h"
 #include "tui/views/view.h"
+#include "tui/widgets/doc.h"
 
 /* --- Hosts ------------------------------------------------------------------- */
 
@@ -251,11 +254,45 @@ detail_least(int h)
 	return h >= 18 ? 3 : h >= 8 ? 1 : 0;
 }
 
-/* Below what has changed. */
+/* Of a failover: the evidence and the fence step of its first hosts. */
+enum { EVIDENCE_H = 3, EVIDENCE_HOSTS = 2 };
+
+static int
+evidence_height(const struct planning *p, struct rect body)
+{
+	int most = body.h < 16 ? 1 : EVIDENCE_HOSTS, n = (int)p->r.want.nhosts;
+
+	if (!p->r.failover || p->r.supposed.n > 0 || body.h < 8)
+		return 0;
+	return EVIDENCE_H * (n < most ? n : most);
+}
+
+static void
+draw_evidence(struct canvas *c, struct rect r, const struct frame *f,
+    const struct host *h)
+{
+	const struct planning *p = &f->ui->planning;
+	const struct notice *n = notice_find(f->model, NOTICE_TROUBLE, h->cluster,
+	    h->name);
+	char age[TEXT_MAX], text[500];
+
+	text_age(age, model_wall_ms(f->model) - h->last_wall_ms);
+	canvas_printf(c, r.x, r.y, r.w, STYLE_NORMAL, "%s last answered %s ago: %s",
+	    h->name, age, h->reason != NULL ? h->reason :
+	    host_health_name(h->health));
+	canvas_printf(c, r.x, r.y + 1, r.w, STYLE_WARN, "Fence: %s",
+	    failover_proof_text(p->unfenced ? PROOF_CONFIRMED :
+	    failover_proof(h, &p->r.goal, f->model)));
+	if (n != NULL || bootentry_warning(text, sizeof text, f->model, h->id, true))
+		canvas_text(c, r.x, r.y + 2, r.w, STYLE_WARN,
+		    n != NULL ? n->text : text);
+}
+
+/* Below the evidence and what has changed. */
 static struct rect
 below_changes(const struct planning *p, struct rect body)
 {
-	int n = p->changed[0] != '\0';
+	int n = evidence_height(p, body) + (p->changed[0] != '\0');
 
 	return (struct rect){ body.x, body.y + n, body.w, body.h - n };
 }
@@ -340,7 +377,7 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 	struct rect r = l->body, steps;
 	size_t n = planning_count(p), at = planning_row(p);
 	size_t top = p->top > 0 ? (size_t)p->top : 0;
-	int host;
+	int host, above = evidence_height(p, r);
 
 	draw_titles(c, l->titles, p);
 	if (p->state != PLANNING_READY) {
@@ -349,14 +386,18 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 		    PLANNING_FAILED ? p->error : "...");
 		return;
 	}
+	for (int y = 0; y < above; y += EVIDENCE_H)
+		draw_evidence(c, (struct rect){ r.x + 2, r.y + y, r.w - 3, EVIDENCE_H },
+		    f, model_host(f->model,
+		    p->r.fleet.hosts[p->r.want.hosts[y / EVIDENCE_H]].id));
 	if (n == p->nstays)
-		canvas_text(c, r.x + 2, r.y + 1, r.w - 4, STYLE_GOOD,
+		canvas_text(c, r.x + 2, r.y + above + 1, r.w - 4, STYLE_GOOD,
 		    p->r.mark.set ? "No VM has to be moved for it." :
 		    p->r.goal.kind == REORG_DOWN ?
 		    "No VM would have to start elsewhere." :
 		    "Nothing is to be done: it is so already.");
 	if (p->changed[0] != '\0')
-		canvas_text(c, r.x + 1, r.y, r.w - 2, STYLE_WARN, p->changed);
+		canvas_text(c, r.x + 1, r.y + above, r.w - 2, STYLE_WARN, p->changed);
 	draw_hosts(c, below_changes(p, r), p);
 	steps = plan_steps(p, r);
 	host = where_width(&p->r, r.w);

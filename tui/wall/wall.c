@@ -278,6 +278,22 @@ draw_tiles(struct canvas *c, struct rect r, const struct wall *w,
 	}
 }
 
+/* An alarm gives the reason. Returns what is left of the line. */
+static struct rect
+draw_ha(struct canvas *c, struct rect r, const struct model *m)
+{
+	char text[NOTICE_TEXT];
+	enum ha_state state = notice_ha(text, m, CONF_NO_CLUSTER);
+	int used;
+
+	if (state == HA_UNUSED)
+		return r;
+	text[strcspn(text, ":")] = '\0';
+	used = 2 + canvas_text(c, r.x + 1, r.y, r.w - 2,
+	    state == HA_ARMED ? STYLE_STATUS : STYLE_WARN, text);
+	return (struct rect){ r.x + used, r.y, r.w - used, r.h };
+}
+
 static void
 draw_footer(struct canvas *c, struct rect r, const struct wall *w,
     const struct wall_view *v, size_t pages)
@@ -292,6 +308,7 @@ draw_footer(struct canvas *c, struct rect r, const struct wall *w,
 	int used;
 
 	canvas_fill(c, r, STYLE_STATUS, ' ');
+	r = draw_ha(c, r, w->model);
 	text_age(age, mono_diff_ms(w->now, v->newest));
 	used = canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_STATUS,
 	    "%c newest figures %s old", wall_beat(w), age);

@@ -54,6 +54,15 @@ take_maintained(void *arg, const struct maintenance_record *r)
 	h->news++;
 }
 
+static void
+take_notice(void *arg, const struct notice *n)
+{
+	struct wall_journal *h = arg;
+
+	notice_apply(h->model, n);
+	h->news++;
+}
+
 /* Who acknowledges must know that it is not seen here. */
 static void
 take_state(void *arg, enum onlook_state state, const char *why)
@@ -62,6 +71,7 @@ take_state(void *arg, enum onlook_state state, const char *why)
 	char text[600];
 
 	h->wall->journal = state;
+	notice_follow(h->model);
 	h->news++;
 	if (why == NULL)
 		return;
@@ -82,7 +92,7 @@ struct onlooker
 wall_journal_ears(struct wall_journal *h)
 {
 	return (struct onlooker){ take_alarm, take_oath, take_maintained,
-		take_state, h };
+		take_state, h, take_notice };
 }
 
 void

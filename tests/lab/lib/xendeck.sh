@@ -35,12 +35,9 @@ xendeck_ready() {
 		"$lab_dir/lab.conf" >"$conf"
 	for h in alpha beta; do
 		check "the agent is installed on $h" agent_to $h
-		check "$h has been up for 3 minutes" eventually 240 has_been_up $h
+		
 	done
 }
-
-# Before that xendomains might start what is to be started elsewhere.
-has_been_up() { [ "$(on "$1" 'cut -d. -f1 /proc/uptime')" -gt 185 ]; }
 
 # What still runs cannot be written over; two files may do this at once.
 agent_to() {

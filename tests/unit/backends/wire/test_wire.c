@@ -1,5 +1,6 @@
 /* The wire format line by line: what is written for what, and what is made of
  * lines that nobody of ours wrote. */
+#include <json_c_version.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -469,10 +470,14 @@ test_numbers(void **state)
 	assert_true(cpu_ns_of(f, "9223372036854775807") == INT64_MAX);
 	assert_int_equal(cpu_ns_of(f, "9223372036854775808"), -1);
 	assert_int_equal(cpu_ns_of(f, "18446744073709551615"), -1);
-	assert_int_equal(cpu_ns_of(f, "99999999999999999999999"), -1);
+	
 	assert_int_equal(cpu_ns_of(f, "-1"), -1);
 	assert_int_equal(cpu_ns_of(f, "-5"), -1);
-	assert_int_equal(cpu_ns_of(f, "-99999999999999999999999"), -1);
+	/* From 0.17 on, json-c rejects the whole line. */
+	if (json_c_version_num() < 17 << 8) {
+		assert_int_equal(cpu_ns_of(f, "99999999999999999999999"), -1);
+		assert_int_equal(cpu_ns_of(f, "-99999999999999999999999"), -1);
+	}
 	assert_int_equal(cpu_ns_of(f, "1.0"), -1);
 	assert_int_equal(cpu_ns_of(f, "1e3"), -1);
 	assert_int_equal(cpu_ns_of(f, "\"5\""), -1);

@@ -1,12 +1,14 @@
-/* Goal, fleet and plan together. An edit is a rule for this plan alone: the planner
- * works with it as with all others, so that an edited plan is as right as any. */
-#include "tui/session/replan.h"
+/* Goal, fleet and plan together. An edit is a rule for this plan alone: the
+ * planner works with it as with all others, so that an edited plan is as right
+ * as any. */
+#include "core/planner/replan.h"
 
 #include <string.h>
 
-#include "core/planner/fleet_model.h"
 #include "core/base/mem.h"
+#include "core/planner/fleet_model.h"
 #include "core/planner/reorg_check.h"
+#include "core/planner/reorg_plan.h"
 
 int
 replan_begin(struct replan *r, struct goal *g, const char *cluster,
@@ -38,7 +40,8 @@ replan_free(struct replan *r)
 	*r = (struct replan){ .cluster = 0 };
 }
 
-/* --- Edits ------------------------------------------------------------------- */
+/* --- Edits -------------------------------------------------------------------
+ */
 
 const struct replan_edit *
 replan_edit_of(const struct replan *r, uint32_t vm)
@@ -71,8 +74,7 @@ replan_set_edit(struct replan *r, uint32_t vm, uint32_t host)
 static void
 only_on(struct fleet *f, struct fleet_vm *vm, uint32_t host)
 {
-	uint64_t *bits = arena_array(&f->mem, f->nhosts / 64 + 1,
-	    sizeof *bits);
+	uint64_t *bits = arena_array(&f->mem, f->nhosts / 64 + 1, sizeof *bits);
 
 	for (uint32_t i = 0; i < f->nhosts; i++)
 		if (f->hosts[i].id == host)
@@ -124,7 +126,8 @@ only_away(struct replan *r)
 	}
 }
 
-/* --- The plan ------------------------------------------------------------------- */
+/* --- The plan
+ * ------------------------------------------------------------------- */
 
 /* Nothing to be done and nobody knows what is to be done are two answers. */
 static int
@@ -132,18 +135,24 @@ check_seen(const struct replan *r, const struct model *m, struct err *err)
 {
 	for (size_t i = 0; i < r->want.nhosts; i++) {
 		uint32_t id = r->fleet.hosts[r->want.hosts[i]].id;
-		const struct host *h = id < model_nhosts(m) ?
-		    model_host(m, id) : NULL;
+		const struct host *h =
+		    id < model_nhosts(m) ? model_host(m, id) : NULL;
 
-		if (!r->told && h != NULL && (!h->seen ||
-		    (h->recalled && r->goal.kind != REORG_DOWN)))
-			return err_set(err, ERR_UNREACHABLE, "%.64s has not "
+		if (!r->told && h != NULL &&
+		    (!h->seen || (h->recalled && r->goal.kind != REORG_DOWN)))
+			return err_set(err, ERR_UNREACHABLE,
+			    "%.64s has not "
 			    "answered since this xendeck began, so that nobody "
-			    "here knows what %s", model_host(m, id)->name,
-			    r->goal.kind == REORG_DOWN ? "ran there: plan in a "
-			    "console that saw it, or start its VMs by name" :
-			    "runs there: try again when it answers, or, if it "
-			    "is dead, plan \"down\" in a console that saw it");
+			    "here knows what %s",
+			    model_host(m, id)->name,
+			    r->goal.kind == REORG_DOWN ?
+				"ran there: plan in a "
+				"console that saw it, or start its VMs by "
+				"name" :
+				"runs there: try again when it answers, or, if "
+				"it "
+				"is dead, plan \"down\" in a console that saw "
+				"it");
 	}
 	return 0;
 }
@@ -166,19 +175,21 @@ replan_look(struct replan *r, const struct model *m, struct err *err)
 }
 
 static int
-compare_hosts(const struct fleet *now, const struct fleet *was,
-    struct err *err)
+compare_hosts(const struct fleet *now, const struct fleet *was, struct err *err)
 {
 	if (now->nhosts != was->nhosts)
-		return err_set(err, ERR_REFUSED, "the cluster has %zu hosts "
-		    "now", now->nhosts);
+		return err_set(err, ERR_REFUSED,
+		    "the cluster has %zu hosts "
+		    "now",
+		    now->nhosts);
 	for (size_t i = 0; i < now->nhosts; i++) {
 		const struct fleet_host *h = &now->hosts[i];
 
 		if (h->id != was->hosts[i].id || h->use != was->hosts[i].use)
 			return err_set(err, ERR_REFUSED, "%.64s takes %s",
-			    h->name, h->use == FLEET_OPEN ? "VMs now" :
-			    "no VMs any more");
+			    h->name,
+			    h->use == FLEET_OPEN ? "VMs now" :
+						   "no VMs any more");
 	}
 	return 0;
 }
@@ -193,18 +204,27 @@ compare_vms(const struct fleet *now, const struct fleet *was, struct err *err)
 		if (a->id != b->id)
 			return strcmp(a->name, b->name) > 0 ?
 			    err_set(err, ERR_REFUSED, "%.100s is gone",
-			    b->name) : err_set(err, ERR_REFUSED, "%.100s is "
-			    "new", a->name);
+				b->name) :
+			    err_set(err, ERR_REFUSED,
+				"%.100s is "
+				"new",
+				a->name);
 		if (a->at != b->at)
-			return a->at == FLEET_NONE ? err_set(err, ERR_REFUSED,
-			    "%.100s does not run any more", a->name) :
-			    err_set(err, ERR_REFUSED, "%.100s runs on %.64s "
-			    "now", a->name, now->hosts[a->at].name);
+			return a->at == FLEET_NONE ?
+			    err_set(err, ERR_REFUSED,
+				"%.100s does not run any more", a->name) :
+			    err_set(err, ERR_REFUSED,
+				"%.100s runs on %.64s "
+				"now",
+				a->name, now->hosts[a->at].name);
 	}
-	return now->nvms == was->nvms ? 0 : now->nvms > was->nvms ?
-	    err_set(err, ERR_REFUSED, "%.100s is new",
-	    now->vms[was->nvms].name) : err_set(err, ERR_REFUSED, "%.100s is "
-	    "gone", was->vms[now->nvms].name);
+	return now->nvms == was->nvms ? 0 :
+	    now->nvms > was->nvms ? err_set(err, ERR_REFUSED, "%.100s is new",
+					now->vms[was->nvms].name) :
+				    err_set(err, ERR_REFUSED,
+					"%.100s is "
+					"gone",
+					was->vms[now->nvms].name);
 }
 
 int
@@ -218,8 +238,10 @@ replan_holds(const struct replan *r, const struct model *m, struct err *err)
 	apply_edits(r, &now);
 	refusals_apply(&r->refused, &now);
 	rc = compare_hosts(&now, &r->fleet, err) == 0 &&
-	    compare_vms(&now, &r->fleet, err) == 0 &&
-	    reorg_check_moves(&now, &r->want, &r->reorg, err) == 0 ? 0 : -1;
+		compare_vms(&now, &r->fleet, err) == 0 &&
+		reorg_check_moves(&now, &r->want, &r->reorg, err) == 0 ?
+	    0 :
+	    -1;
 	fleet_free(&now);
 	return rc;
 }
@@ -233,16 +255,59 @@ replan_solve(struct replan *r)
 
 /* --- What hosts have against it ------------------------------------------- */
 
+int
+replan_steps_if_off(struct plan *p, const struct replan *r,
+    const struct model *m, const struct probes *probes, uint32_t *stuck,
+    struct err *err)
+{
+	uint32_t *off = x_calloc(r->fleet.nhosts + 1, sizeof *off);
+	struct reorg_want sworn = { .goal = REORG_DOWN, .hosts = off };
+	bool all_live = true;
+	int rc;
+
+	for (uint32_t i = 0; i < r->fleet.nhosts; i++) {
+		enum host_health h =
+		    model_host(m, r->fleet.hosts[i].id)->health;
+
+		all_live &= h == HOST_LIVE;
+		if (h == HOST_DOWN || h == HOST_STALE)
+			off[sworn.nhosts++] = i;
+	}
+	rc = reorg_plan(p, &r->reorg, &r->fleet, m, probes,
+	    all_live ? NULL : &sworn, stuck, err);
+	x_free(off);
+	return rc;
+}
+
+static bool
+refuse_stuck(struct replan *r, const struct model *m,
+    const struct probes *probes)
+{
+	struct err err = { 0 };
+	bool news = false;
+	uint32_t stuck;
+	struct plan p;
+
+	plan_init(&p);
+	replan_steps_if_off(&p, r, m, probes, &stuck, &err);
+	plan_free(&p);
+	for (size_t i = 0; stuck != MODEL_NONE && i < r->fleet.nhosts; i++)
+		news |= refusals_add(&r->refused, stuck, r->fleet.hosts[i].id,
+		    err.msg);
+	return news;
+}
+
 bool
 replan_heed(struct replan *r, const struct model *m,
     const struct probes *probes)
 {
 	enum { OFTEN = 5 };
 
-	if (r->heeded == OFTEN || refusals_find(&r->refused, &r->reorg,
-	    &r->fleet, m, probes) == 0)
+	if (r->heeded < OFTEN &&
+	    refusals_find(&r->refused, &r->reorg, &r->fleet, m, probes) > 0)
+		r->heeded++;
+	else if (!r->failover || !refuse_stuck(r, m, probes))
 		return false;
-	r->heeded++;
 	refusals_apply(&r->refused, &r->fleet);
 	return true;
 }

@@ -1,16 +1,16 @@
-#ifndef TUI_REPLAN_H
-#define TUI_REPLAN_H
+#ifndef CORE_REPLAN_H
+#define CORE_REPLAN_H
 
 #include "core/base/buf.h"
+#include "core/commands/plan.h"
 #include "core/planner/fleet.h"
 #include "core/planner/goal.h"
-#include "core/commands/plan.h"
 #include "core/planner/refusal.h"
 #include "core/planner/reorg.h"
 #include "core/planner/suppose.h"
 
-/* A reorganisation as verbs and screens make one: the cluster as it is now, what is
- * wanted of it, what the operator wants otherwise, and the plan. */
+/* A reorganisation as verbs and screens make one: the cluster as it is now,
+ * what is wanted of it, what the operator wants otherwise, and the plan. */
 
 /* Of one VM: that it stays as it is, or where it is to go. */
 struct replan_edit {
@@ -23,30 +23,33 @@ struct replan {
 	/* What is otherwise than it is. A plan for that is for looking at. */
 	struct supposed supposed;
 	struct goal goal;
-	struct plan_mark mark; /* that it begins with; it is planned as if it were so */
-	bool only_away; /* of RETURN: what left the hosts for their maintenance, not
-	                 * what belongs there and was elsewhere already */
-	bool told;      /* of DOWN: what the hosts ran is known from elsewhere, should
-	                 * they not have answered here */
+	struct plan_mark
+	    mark; /* that it begins with; it is planned as if it were so */
+	bool only_away; /* of RETURN: what left the hosts for their maintenance,
+			 * not what belongs there and was elsewhere already */
+	bool told;      /* of DOWN: what the hosts ran is known from elsewhere,
+			 * should      they not have answered here */
+	bool
+	    failover; /* a VM that cannot start is left, and the rest goes on */
 	struct replan_edit *edits;
 	size_t nedits;
 	struct refusals refused; /* what hosts had against plans so far, */
 	unsigned heeded;         /* so often */
 	struct fleet fleet;
 	struct reorg_want want;
-	uint32_t *hosts;    /* of want */
+	uint32_t *hosts; /* of want */
 	struct reorg reorg;
 };
 
-/* *r is empty but for what is supposed. Takes the goal over, whatever it returns. cluster: its
- * name, or NULL. -1 and what is wrong. To be freed in any case. There is no plan
- * yet. */
+/* *r is empty but for what is supposed. Takes the goal over, whatever it
+ * returns. cluster: its name, or NULL. -1 and what is wrong. To be freed in any
+ * case. There is no plan yet. */
 int replan_begin(struct replan *r, struct goal *g, const char *cluster,
     const struct model *m, struct err *err);
 void replan_free(struct replan *r);
 
-/* The cluster as it is now, with the edits on top; the plan is forgotten. -1: the
- * goal has no sense any more. */
+/* The cluster as it is now, with the edits on top; the plan is forgotten. -1:
+ * the goal has no sense any more. */
 int replan_look(struct replan *r, const struct model *m, struct err *err);
 
 /* The plan. May take seconds for thousands of VMs. */
@@ -57,13 +60,18 @@ void replan_solve(struct replan *r);
  * cannot be carried out then says so itself. */
 bool replan_heed(struct replan *r, const struct model *m,
     const struct probes *probes);
+/* Appends the steps, taking every unreachable host to be off: the caller must
+ * see to the proof. Otherwise as reorg_plan. */
+int replan_steps_if_off(struct plan *p, const struct replan *r,
+    const struct model *m, const struct probes *probes, uint32_t *stuck,
+    struct err *err);
 /* They may say something else by now. */
 void replan_forget_refusals(struct replan *r);
 
 /* 0: the plan is still one for how things are: VMs are where they were, and
  * there is room. -1 and what has changed. */
-int replan_holds(const struct replan *r, const struct model *m,
-    struct err *err);
+int
+replan_holds(const struct replan *r, const struct model *m, struct err *err);
 
 /* Whether VMs are shut down for it. */
 bool replan_cuts_off(const struct replan *r);

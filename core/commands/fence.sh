@@ -1,0 +1,86 @@
+# shellcheck shell=sh
+# Drives fence agents. $1 is off, verify, on, status, or tell, which prints the
+# status as a probe answer. Six arguments follow per device:
+# LEVEL AGENT SECONDS OPTIONS PASSWORD-FILE SECRETS-FILE.
+# Secrets pass only through shell builtins and pipes.
+set -f
+PATH=$PATH:/usr/sbin:/sbin
+export PYTHONWARNINGS=ignore
+action=$1 errors='' powered=''
+shift
+N='
+'
+
+fail() {
+	errors="$errors${errors:+; }$1"
+	return 1
+}
+
+# Reports the agent's last line, unless that holds a secret.
+agent_failed() {
+	said=${out##*"$N"}
+	IFS=$N
+	for line in $secrets; do
+		case $said in *"${line#*=}"*) said= ;; esac
+	done
+	unset IFS
+	[ "$rc" != 137 ] || said='timed out'
+	said=${said#* ERROR: }
+	fail "$1: ${said:-exit status $rc}"
+}
+
+# call ACTION DEVICE: for status, succeeds only if the power is off.
+call() {
+	command -v "$3" >/dev/null || fail "$3 is not installed (package fence-agents)" || return
+	secrets=
+	[ -z "$6" ] || secrets=password=$(head -n 1 "$6" 2>&-) || fail "cannot read $6" || return
+	[ -z "$7" ] || secrets=$secrets$N$(cat "$7" 2>&-) || fail "cannot read $7" || return
+	secrets=$(printf %s "$secrets" | tr -d '\r')
+	# shellcheck disable=SC2086 # one option per word
+	out=$({ printf '%s\n' $5 "$secrets" "action=$1" | timeout -s KILL "$4" "$3"; } 2>&1)
+	rc=$?
+	# A broken interpreter also exits with 2, so the text must agree.
+	case $1:$rc:$out in
+	status:2:*'Status: OFF'* | on:0:* | off:0:*) ;;
+	status:0:*) powered=yes && return 1 ;;
+	*) agent_failed "$3" ;;
+	esac
+}
+
+# level NUMBER ACTION DEVICE...: 0 if all its devices succeed, 2 if it has none.
+level() {
+	number=$1 verb=$2 result=2
+	shift 2
+	while [ $# -gt 0 ]; do
+		if [ "$1" = "$number" ]; then
+			call "$verb" "$@" || result=1
+			[ $result = 1 ] || result=0
+		fi
+		shift 6
+	done
+	return $result
+}
+
+state=unknown
+if [ "$action" = on ]; then
+	# Outlets come last in the list, and a BMC needs their power.
+	for n in 9 8 7 6 5 4 3 2 1; do level $n on "$@"; done
+	[ -n "$errors" ] || state=on
+else
+	for n in 1 2 3 4 5 6 7 8 9; do
+		[ "$action" != off ] || level $n off "$@" || continue
+		level $n status "$@" && state=off && break
+		[ -z "$powered" ] || state=on
+	done
+fi
+
+case $action:$state in
+tell:on) printf 'xendeck-probe:power:yes\t-\t%s\n' "$errors" ;;
+tell:off) printf 'xendeck-probe:power:no\t-\t%s\n' "$errors" ;;
+tell:*) printf 'xendeck-probe:power:cannot\t-\t%s\n' "$errors" ;;
+*:off | on:on | status:on) printf 'power is %s%s\n' $state "${errors:+ ($errors)}" ;;
+*)
+	printf '%s\n' "${errors:-the power is still on}"
+	exit 1
+	;;
+esac

@@ -1,0 +1,249 @@
+/* A failover is an ordinary plan whose steps wait for fence steps. */
+#include "core/ha/failover.h"
+
+#include <string.h>
+
+#include "core/actions/action.h"
+#include "core/actions/placement.h"
+#include "core/base/mem.h"
+
+enum {
+	PREEMPT_S =
+	    120, /* then a guest that ignores its shutdown is destroyed */
+	AVOID_MS = 5 * 60 * 1000,
+};
+
+enum proof
+failover_proof(const struct host *h, const struct goal *goal,
+    const struct model *m)
+{
+	if (h->health == HOST_LIVE || host_rests_empty(h))
+		return PROOF_NEEDLESS;
+	if (model_conf(m)->hosts[h->id].nfences == 0)
+		return PROOF_MISSING;
+	for (size_t i = 0; goal != NULL && i < goal->n; i++)
+		if (strcmp(goal->names[i], h->name) == 0)
+			return PROOF_FENCE;
+	return PROOF_VERIFY;
+}
+
+enum proof *
+failover_proofs(uint32_t cluster, const struct goal *goal,
+    const struct model *m)
+{
+	enum proof *v = x_calloc(model_nhosts(m), sizeof *v);
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		v[i] = h->cluster == cluster ? failover_proof(h, goal, m) :
+					       PROOF_NEEDLESS;
+	}
+	return v;
+}
+
+const char *
+failover_proof_text(enum proof proof)
+{
+	static const char *const texts[] = {
+		[PROOF_MISSING] =
+		    "no fence device, so you must confirm that it is off",
+		[PROOF_NEEDLESS] = "needs no fence",
+		[PROOF_CONFIRMED] = "not fenced; you confirm that it is off",
+		[PROOF_VERIFY] = "verify that its power is off",
+		[PROOF_FENCE] = "cut its power and verify that it is off",
+	};
+
+	return texts[proof];
+}
+
+bool
+failover_is_due(const struct host *h)
+{
+	return (h->health == HOST_DOWN || h->health == HOST_STALE) &&
+	    h->ncopies > 0;
+}
+
+bool
+failover_goal(struct goal *g, uint32_t cluster, const struct model *m)
+{
+	*g = (struct goal){ .kind = REORG_DOWN };
+	g->names = x_calloc(model_nhosts(m), sizeof *g->names);
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (h->cluster == cluster && failover_is_due(h))
+			g->names[g->n++] = x_strdup(h->name);
+	}
+	return g->n > 0;
+}
+
+void
+failover_add_fence(struct plan *p, const struct host *h, const char *action,
+    unsigned flags, const char *why)
+{
+	struct request r;
+
+	request_init(&r, REQ_FENCE);
+	r.host = h->id;
+	r.cluster = h->cluster;
+	r.arg = x_strdup(action);
+	r.flags = flags;
+	plan_add(p, &r, why);
+}
+
+int
+failover_add_proofs(struct plan *p, const enum proof *proofs,
+    const struct model *m, struct err *err)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (proofs[i] == PROOF_MISSING)
+			return err_set(err, ERR_REFUSED,
+			    "%s is unreachable and has no fence device. Make "
+			    "sure that it is off, then add --confirm-down %s",
+			    h->name, h->name);
+		if (proofs[i] >= PROOF_VERIFY)
+			failover_add_fence(p, h,
+			    proofs[i] == PROOF_FENCE ? "off" : "verify",
+			    REQUEST_DEAD, failover_proof_text(proofs[i]));
+	}
+	return 0;
+}
+
+static bool
+is_preempted(const struct replan *r, const char *name)
+{
+	for (size_t i = 0; i < r->reorg.n; i++)
+		if (r->reorg.v[i].kind == MOVE_STOP &&
+		    r->fleet.vms[r->reorg.v[i].vm].expendable &&
+		    strcmp(r->fleet.vms[r->reorg.v[i].vm].name, name) == 0)
+			return true;
+	return false;
+}
+
+int
+failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
+    const struct model *m, const struct probes *probes, struct err *err)
+{
+	size_t nproofs;
+
+	goal_entitle(p, &r->goal, &r->reorg, &r->fleet, &r->want);
+	if (failover_add_proofs(p, proofs, m, err) != 0)
+		return -1;
+	nproofs = p->n;
+	if (replan_steps_if_off(p, r, m, probes, NULL, err) != 0)
+		return -1;
+	plan_require(p, nproofs);
+	for (size_t i = nproofs; r->goal.kind == REORG_DOWN && i < p->n; i++) {
+		struct request *q = &p->steps[i].req;
+
+		if (q->op == REQ_START)
+			q->flags |= REQUEST_RETRY;
+		if (q->op == REQ_SHUTDOWN && is_preempted(r, q->name)) {
+			q->flags |= REQUEST_HARD;
+			q->value = PREEMPT_S;
+		}
+	}
+	return 0;
+}
+
+/* xl itself failed; a refusal by the safety rules would hold on any host. */
+static bool
+is_failed_start(const struct job_step *s)
+{
+	return s->plan.req.op == REQ_START && s->state == STEP_FAILED &&
+	    s->status > 0;
+}
+
+const struct job_step *
+failover_failed_start(const struct jobs *jobs, const struct vm *vm,
+    uint32_t host, const struct model *m)
+{
+	for (size_t k = jobs_count(jobs); k-- > 0;) {
+		const struct job *job = jobs_at(jobs, k);
+
+		if (job->state == JOB_DONE ||
+		    model_wall_ms(m) - job->ended_ms > AVOID_MS)
+			continue;
+		for (size_t i = 0; i < job->nsteps; i++) {
+			const struct job_step *s = &job->steps[i];
+
+			if (is_failed_start(s) && s->plan.req.host == host &&
+			    strcmp(s->plan.req.name, vm->name) == 0)
+				return s;
+		}
+	}
+	return NULL;
+}
+
+static void
+start_elsewhere(struct plan *p, const struct request *failed,
+    const struct jobs *jobs, const struct model *m)
+{
+	const struct vm *vm =
+	    model_vm_alike(m, failed->cluster, &failed->uuid, failed->name);
+	size_t first = p->n;
+
+	for (uint32_t i = 0;
+	     vm != NULL && !vm->pinned && p->n == first && i < model_nhosts(m);
+	     i++) {
+		struct err err;
+		struct action a;
+
+		if (host_kept_empty(model_host(m, i)) ||
+		    placement_objects(NULL, 0, m, vm, i, p) ||
+		    failover_failed_start(jobs, vm, i, m) != NULL)
+			continue;
+		action_init(&a, ACTION_START, vm->id);
+		a.host = i;
+		a.sworn = a.dead = true;
+		action_plan(p, &a, m, &err);
+	}
+	for (size_t i = first; i < p->n; i++)
+		if (p->steps[i].req.op == REQ_START)
+			p->steps[i].req.flags |= REQUEST_RETRY;
+}
+
+/* The job's proofs stand for hosts that were unreachable before it began. */
+static bool
+is_proven(const struct job *job, const struct model *m)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+		int64_t lost_ms;
+
+		if (h->cluster !=
+			model_host(m, job->steps[0].plan.req.host)->cluster ||
+		    failover_proof(h, NULL, m) == PROOF_NEEDLESS)
+			continue;
+		if (h->health == HOST_REFUSED ||
+		    h->trouble_since.ns == MONO_NEVER.ns)
+			return false;
+		lost_ms = model_wall_ms(m) -
+		    mono_diff_ms(model_now(m), h->trouble_since);
+		if (lost_ms > job->made_ms)
+			return false;
+	}
+	return true;
+}
+
+bool
+failover_retry(struct plan *p, const struct job *job, const struct jobs *jobs,
+    const struct model *m)
+{
+	if (job->state != JOB_FAILED || job->adopted || job->cancelling ||
+	    job->goal == NULL || !is_proven(job, m))
+		return false;
+	p->title = x_strdup("retry failed starts on other hosts");
+	p->goal = goal_copy(job->goal);
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct job_step *s = &job->steps[i];
+
+		if (is_failed_start(s) &&
+		    (s->plan.req.flags & REQUEST_RETRY) != 0)
+			start_elsewhere(p, &s->plan.req, jobs, m);
+	}
+	return p->n > 0;
+}

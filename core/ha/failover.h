@@ -1,0 +1,53 @@
+#ifndef CORE_FAILOVER_H
+#define CORE_FAILOVER_H
+
+#include "core/commands/probe.h"
+#include "core/jobs/jobs.h"
+#include "core/planner/replan.h"
+
+/* How a plan proves that an unreachable host runs no VM. Every such host of the
+ * cluster needs a proof, as any of them might have any VM. */
+enum proof {
+	PROOF_MISSING,
+	PROOF_NEEDLESS,  /* it answers, or is empty for maintenance */
+	PROOF_CONFIRMED, /* the operator has typed that it is off */
+	PROOF_VERIFY,    /* its fence device must report it off */
+	PROOF_FENCE,     /* it is powered off first */
+};
+
+/* What the configuration offers. Only a host that the goal names is fenced; the
+ * goal may be NULL. */
+enum proof failover_proof(const struct host *h, const struct goal *goal,
+    const struct model *m);
+/* That of every host, by its id; to be freed. */
+enum proof *failover_proofs(uint32_t cluster, const struct goal *goal,
+    const struct model *m);
+const char *failover_proof_text(enum proof proof);
+
+/* Whether it is unreachable and had VMs when it last answered. */
+bool failover_is_due(const struct host *h);
+/* The goal that names all such hosts of the cluster. False: there is none. Free
+ * the goal in any case. */
+bool failover_goal(struct goal *g, uint32_t cluster, const struct model *m);
+
+/* Adds one REQ_FENCE step. */
+void failover_add_fence(struct plan *p, const struct host *h,
+    const char *action, unsigned flags, const char *why);
+/* Adds the steps of all proofs; -1 if one is missing. */
+int failover_add_proofs(struct plan *p, const enum proof *proofs,
+    const struct model *m, struct err *err);
+/* Fills an empty plan: the proofs, then the moves, which depend on them. */
+int
+failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
+    const struct model *m, const struct probes *probes, struct err *err);
+
+/* The last start of that VM that failed on the host in recent minutes; or NULL.
+ */
+const struct job_step *failover_failed_start(const struct jobs *jobs,
+    const struct vm *vm, uint32_t host, const struct model *m);
+/* Fills an empty plan that tries a finished job's failed starts on other hosts.
+ * False: there is nothing to try. */
+bool failover_retry(struct plan *p, const struct job *job,
+    const struct jobs *jobs, const struct model *m);
+
+#endif

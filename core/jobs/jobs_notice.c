@@ -1,0 +1,109 @@
+/* Between jobs and notices: what a step announces, and what a fence means for
+ * the steps of older jobs. */
+#include <string.h>
+
+#include "core/jobs/jobs_priv.h"
+#include "core/model/notice.h"
+#include "core/planner/goal.h"
+
+/* Such a step would hold its VM for many minutes and delay the failover. */
+static void
+end_on_fenced(struct jobs_at *a, uint32_t host, struct mono now,
+    int64_t wall_ms)
+{
+	const struct request *r = &a->s->plan.req;
+	enum step_state state = a->s->state;
+	bool sends = state == STEP_RUNNING || state == STEP_UNHEARD;
+
+	if (request_is_local(r) ||
+	    (r->host != host &&
+		(r->op != REQ_MIGRATE || r->to != host || sends)))
+		return;
+	if (state == STEP_WAITING || state == STEP_NOTING)
+		jobs_fail(a, now, wall_ms, "the host was fenced");
+	else if (sends || state == STEP_SETTLING)
+		jobs_end_step(a, STEP_UNKNOWN,
+		    "the host was fenced during this step", now, wall_ms);
+	a->r->looking = false;
+}
+
+void
+jobs_notice(struct jobs *j, const struct notice *n, struct mono now,
+    int64_t wall_ms)
+{
+	uint32_t host = n->kind == NOTICE_FENCED ?
+	    conf_find_host(j->conf, n->name) :
+	    CONF_NO_HOST;
+
+	for (size_t k = 0; host != CONF_NO_HOST && k < j->n; k++) {
+		const struct job *job = j->v[k]->job;
+
+		if (job_over(job) || job->state == JOB_NOTING ||
+		    job->made_ms + NOTICE_LASTING_MS > n->until_ms)
+			continue;
+		for (size_t i = 0; i < job->nsteps; i++) {
+			struct jobs_at a = jobs_step_at(j, j->v[k], i);
+
+			end_on_fenced(&a, host, now, wall_ms);
+		}
+	}
+}
+
+/* A stop is announced with its intent, so guard knows before the VM is gone. */
+static bool
+vm_notice(struct notice *n, const struct job_effect *e, const struct model *m)
+{
+	const struct job_step *s = &e->job->steps[e->step];
+	const struct request *r = &s->plan.req;
+	bool stops = r->op == REQ_SHUTDOWN ||
+	    (r->op == REQ_DESTROY && r->arg == NULL) ||
+	    (r->op == REQ_SAVE && (r->flags & REQUEST_LEAVE) == 0);
+	bool starts = r->op == REQ_START || r->op == REQ_RESTORE;
+
+	n->kind = NOTICE_STOPPED;
+	n->name = r->name;
+	n->text = e->job->goal != NULL ? NOTICE_PREEMPTED : NOTICE_BY_OPERATOR;
+	if (e->record == RECORD_INTENT)
+		return stops;
+	n->until_ms = 0;
+	return ((stops && s->result == STEP_FAILED && s->status > 0) ||
+		   (starts && s->result == STEP_DONE)) &&
+	    notice_find(m, n->kind, n->cluster, n->name) != NULL;
+}
+
+static bool
+host_notice(struct notice *n, const struct job_effect *e, const struct model *m)
+{
+	const struct job_step *s = &e->job->steps[e->step];
+	const struct request *r = &s->plan.req;
+	const struct host *h = model_host(m, r->host);
+
+	if (e->record != RECORD_OUTCOME || s->result != STEP_DONE)
+		return false;
+	if (request_proves_off(r)) {
+		*n = (struct notice){ NOTICE_FENCED, n->cluster, h->name,
+			r->arg, n->until_ms };
+		return strcmp(r->arg, "off") == 0 || !h->seen ||
+		    notice_fenced_ms(m, h) == 0;
+	}
+	*n = (struct notice){ NOTICE_HOLD, n->cluster, "", e->job->operator,
+		r->op == REQ_HOLD ? n->until_ms : 0 };
+	return r->op == REQ_HOLD || r->op == REQ_UNHOLD;
+}
+
+void
+jobs_notices_of(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to)
+{
+	struct notice n = { .until_ms = model_wall_ms(m) + NOTICE_LASTING_MS };
+	const struct request *r;
+
+	if (e->record != RECORD_INTENT && e->record != RECORD_OUTCOME)
+		return;
+	r = &e->job->steps[e->step].plan.req;
+	if (r->host >= model_nhosts(m))
+		return;
+	n.cluster = model_host(m, r->host)->cluster;
+	if (r->name != NULL ? vm_notice(&n, e, m) : host_notice(&n, e, m))
+		to->put(to->arg, &n);
+}

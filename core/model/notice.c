@@ -1,0 +1,191 @@
+/* The model's notices, kept sorted. The journal key is
+ * "notice\tKIND\tCLUSTER\tNAME". */
+#include "core/model/notice.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/base/utf8.h"
+#include "core/model/model_priv.h"
+
+struct notice_node {
+	struct notice notice;
+	char *name, *text;
+};
+
+static const char *const kinds[NOTICE_KINDS] = {
+	[NOTICE_GUARD] = "guard",
+	[NOTICE_HOLD] = "hold",
+	[NOTICE_TROUBLE] = "trouble",
+	[NOTICE_FENCED] = "fenced",
+	[NOTICE_STOPPED] = "stopped",
+};
+
+void
+notice_key(char out[NOTICE_KEY], const struct conf *conf,
+    const struct notice *n)
+{
+	snprintf(out, NOTICE_KEY, "notice\t%s\t%s\t%s", kinds[n->kind],
+	    conf->clusters[n->cluster].name, n->name);
+}
+
+static bool
+skip_field(const char **key, const char *field)
+{
+	size_t n = strlen(field);
+
+	if (strncmp(*key, field, n) != 0 || (*key)[n] != '\t')
+		return false;
+	*key += n + 1;
+	return true;
+}
+
+bool
+notice_read(struct notice *n, const struct conf *conf, const char *key,
+    int64_t until_ms, const char *text)
+{
+	*n = (struct notice){ .until_ms = until_ms,
+		.text = text != NULL ? text : "" };
+	if (key == NULL || !skip_field(&key, "notice"))
+		return false;
+	while (n->kind < NOTICE_KINDS && !skip_field(&key, kinds[n->kind]))
+		n->kind++;
+	while (n->cluster < conf->nclusters &&
+	    !skip_field(&key, conf->clusters[n->cluster].name))
+		n->cluster++;
+	n->name = key;
+	return n->kind < NOTICE_KINDS && n->cluster < conf->nclusters;
+}
+
+static int
+compare(const struct notice *a, const struct notice *b)
+{
+	if (a->kind != b->kind)
+		return a->kind < b->kind ? -1 : 1;
+	if (a->cluster != b->cluster)
+		return a->cluster < b->cluster ? -1 : 1;
+	return strcmp(a->name, b->name);
+}
+
+/* *at: where it is, or belongs. */
+static bool
+search(const struct model *m, const struct notice *n, size_t *at)
+{
+	size_t end = m->nnotices;
+
+	for (*at = 0; *at < end;) {
+		size_t middle = *at + (end - *at) / 2;
+
+		if (compare(&m->notices[middle].notice, n) < 0)
+			*at = middle + 1;
+		else
+			end = middle;
+	}
+	return *at < m->nnotices && compare(&m->notices[*at].notice, n) == 0;
+}
+
+void
+notice_follow(struct model *m)
+{
+	m->follows_notices = true;
+}
+
+void
+notice_apply(struct model *m, const struct notice *n)
+{
+	struct notice_node *node;
+	char text[NOTICE_TEXT];
+	size_t at;
+
+	utf8_clean(text, sizeof text, n->text, strlen(n->text));
+	if (!search(m, n, &at)) {
+		m->notices = x_grow(m->notices, m->nnotices, &m->notices_cap,
+		    sizeof *node);
+		memmove(&m->notices[at + 1], &m->notices[at],
+		    (m->nnotices++ - at) * sizeof *node);
+		m->notices[at] =
+		    (struct notice_node){ .name = x_strdup(n->name) };
+	}
+	node = &m->notices[at];
+	x_replace(&node->text, text);
+	node->notice = (struct notice){ n->kind, n->cluster, node->name,
+		node->text, n->until_ms };
+	m->generation++;
+}
+
+void
+model_free_notices(struct model *m)
+{
+	for (size_t i = 0; i < m->nnotices; i++) {
+		x_free(m->notices[i].name);
+		x_free(m->notices[i].text);
+	}
+	x_free(m->notices);
+}
+
+const struct notice *
+notice_find(const struct model *m, enum notice_kind kind, uint32_t cluster,
+    const char *name)
+{
+	const struct notice key = {
+		.kind = kind, .cluster = cluster, .name = name
+	};
+	size_t at;
+
+	if (!search(m, &key, &at) ||
+	    m->notices[at].notice.until_ms <= m->wall_ms)
+		return NULL;
+	return &m->notices[at].notice;
+}
+
+int64_t
+notice_fenced_ms(const struct model *m, const struct host *h)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_FENCED, h->cluster, h->name);
+	int64_t ms = n != NULL ? n->until_ms - NOTICE_LASTING_MS : 0;
+
+	return ms >= h->last_wall_ms ? ms : 0;
+}
+
+static enum ha_state
+ha_of(const struct model *m, uint32_t cluster, const char **why)
+{
+	const struct notice *guard = notice_find(m, NOTICE_GUARD, cluster, "");
+	const struct notice *hold = notice_find(m, NOTICE_HOLD, cluster, "");
+
+	if (hold != NULL) {
+		*why = hold->text;
+		return HA_HOLD;
+	}
+	*why = guard != NULL ? guard->text : "guard is not running";
+	if (m->conf->clusters[cluster].on_host_down != ON_AUTO)
+		return HA_UNUSED;
+	return **why == '\0' ? HA_ARMED : HA_UNARMED;
+}
+
+enum ha_state
+notice_ha(char out[NOTICE_TEXT], const struct model *m, uint32_t cluster)
+{
+	static const char *const words[] = {
+		[HA_ARMED] = "HA armed",
+		[HA_HOLD] = "HA on hold: by ",
+		[HA_UNARMED] = "HA not armed: ",
+	};
+	enum ha_state worst = HA_UNUSED;
+
+	out[0] = '\0';
+	for (uint32_t i = 0; m->follows_notices && i < m->conf->nclusters;
+	     i++) {
+		const char *why;
+		enum ha_state state = ha_of(m, i, &why);
+
+		if (state <= worst ||
+		    (cluster != CONF_NO_CLUSTER && cluster != i))
+			continue;
+		worst = state;
+		snprintf(out, NOTICE_TEXT, "%s%s", words[state], why);
+	}
+	return worst;
+}

@@ -1,0 +1,65 @@
+#ifndef CORE_NOTICE_H
+#define CORE_NOTICE_H
+
+#include "core/model/model.h"
+
+/* Small facts that guard, consoles and walls share through the journal, beside
+ * alarm acknowledgements. Each expires. */
+
+enum notice_kind {
+	NOTICE_GUARD,   /* of the cluster: why HA is not armed, or "" */
+	NOTICE_HOLD,    /* of the cluster: who put HA on hold */
+	NOTICE_TROUBLE, /* of a host: what guard cannot resolve */
+	NOTICE_FENCED,  /* of a host: the fence action that proved it off */
+	NOTICE_STOPPED, /* of a VM: a text below, or its host's boot id */
+	NOTICE_KINDS,
+};
+
+#define NOTICE_BY_OPERATOR "operator"
+#define NOTICE_PREEMPTED   "preempted"
+
+/* The life of a notice that stays until it is withdrawn. */
+#define NOTICE_LASTING_MS (INT64_C(20) * 365 * 86400000)
+
+enum { NOTICE_KEY = 400, NOTICE_TEXT = 400 };
+
+struct notice {
+	enum notice_kind kind;
+	uint32_t cluster;
+	const char *name; /* of the host or VM; "" for the cluster */
+	const char *text;
+	int64_t until_ms; /* wall clock; 0 withdraws it */
+};
+
+struct notice_sink {
+	void (*put)(void *arg, const struct notice *n);
+	void *arg;
+};
+
+void notice_key(char out[NOTICE_KEY], const struct conf *conf,
+    const struct notice *n);
+/* From a journal row, whose texts it borrows. False: the row is no notice about
+ * a cluster of this configuration. */
+bool notice_read(struct notice *n, const struct conf *conf, const char *key,
+    int64_t until_ms, const char *text);
+
+/* Declares that the model gets the journal's notices, as a replay does not. */
+void notice_follow(struct model *m);
+void notice_apply(struct model *m, const struct notice *n);
+/* NULL if there is none or it has expired. */
+const struct notice *notice_find(const struct model *m, enum notice_kind kind,
+    uint32_t cluster, const char *name);
+
+/* When the host was proven off, by the wall clock; 0 if it never was or has
+ * answered since. */
+int64_t notice_fenced_ms(const struct model *m, const struct host *h);
+
+/* In ascending order of concern. */
+enum ha_state { HA_UNUSED, HA_ARMED, HA_HOLD, HA_UNARMED };
+
+/* Also as text: "HA not armed: guard is not running". For CONF_NO_CLUSTER, the
+ * worst of all clusters. */
+enum ha_state
+notice_ha(char out[NOTICE_TEXT], const struct model *m, uint32_t cluster);
+
+#endif

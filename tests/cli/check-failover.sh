@@ -1,0 +1,104 @@
+#!/bin/bash
+# fence, failover and guard, with Debian's fence_dummy and hosts behind a real sshd.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+# shellcheck source=tests/lib/dom0.sh
+. tests/lib/dom0.sh
+# shellcheck disable=SC2317 # the exit trap calls it
+at_end() { unserve; }
+
+for h in alpha beta gamma; do world $h; done
+for g in web db; do
+	guest alpha $g
+	runs alpha $g
+done
+cp "$tmp"/alpha/etc/* "$tmp/beta/etc"
+cp "$tmp"/alpha/etc/* "$tmp/gamma/etc"
+ln -s /bin/true "$tmp/alpha/bin/ping" # in every host's PATH
+serve alpha beta gamma
+printf 'swordfish\r\n' >"$tmp/password"
+
+outlet() { # NAME [SETTINGS]
+	printf on >"$tmp/$1"
+	echo "{ agent = \"fence_dummy\"; options = [ \"status_file=$tmp/$1\" ]; ${2:-} }"
+}
+script() { # NAME BODY
+	printf '#!/bin/sh\n%s\n' "$2" >"$tmp/$1"
+	chmod +x "$tmp/$1"
+	echo "{ agent = \"$tmp/$1\"; timeout = \"1s\"; password_file = \"password\"; }"
+}
+configure() { # ALPHA'S-DEVICES; $alpha_port makes it unreachable
+	echo "clusters = ( { name = \"c\"; on_host_down = \"auto\"; hosts = (
+	    $(port=${alpha_port:-$port} host_more="fence = ( $1 );" hosts alpha), $(hosts beta gamma) ); } );
+	    vms = ( { match = \"*\"; preferred_hosts = [ \"beta\" ]; } );" >"$tmp/c.conf"
+}
+
+configure '{ agent = "x"; options = [ "password=swordfish", "action=reboot", "lanplus" ]; }'
+expect 3 check-config "$tmp/c.conf"
+for text in 'use password_file' 'set by xendeck' 'KEY=VALUE'; do says err "$text"; done
+lacks err swordfish
+
+configure "$(outlet left 'level = 1;'), $(outlet right 'level = 1;')"
+printf off >"$tmp/left"
+deck 0 c fence alpha
+says out 'alpha: power is on'
+deck 4 c fence alpha off
+deck 4 c failover alpha --yes
+says err 'alpha is up'
+deck 1 c fence beta
+says err 'no fence device'
+
+# One guard per cluster. It reloads, and survives a bad configuration.
+begin -c "$tmp/c.conf" guard
+until_true 30 test -s "$tmp/out"
+mv "$tmp/out" "$tmp/log"
+until_true 60 grep -q 'beta has no fence device' "$tmp/log" || fail 'no reason'
+pause=0.4 until_true 60 python3 -c 'import sqlite3, sys
+sys.exit(sqlite3.connect(sys.argv[1]).execute("SELECT count(*) FROM heard").fetchone()[0] < 3)' \
+    "$tmp/state/xendeck/journal.db" || fail 'the journal has no record of the hosts'
+deck 4 c guard
+says err 'already runs'
+deck 0 c guard hold
+deck 6 c guard status
+says out 'on hold'
+deck 0 c guard resume
+deck 6 c alarms
+says out 'ha-not-armed.*beta has no fence device'
+echo junk >>"$tmp/c.conf"
+kill -HUP "$pid"
+until_true 30 grep -q 'keeping the old' "$tmp/log" || fail 'no refused reload'
+configure ''
+kill -HUP "$pid"
+until_true 60 grep -q 'alpha has no fence device' "$tmp/log" || fail 'no reload'
+kill "$pid"
+ends 0
+deck 6 c guard status
+says out 'guard is not running'
+
+alpha_port=1
+configure ''
+deck 4 c failover alpha --yes
+says err 'confirm-down alpha'
+deck 0 c failover alpha --confirm-down alpha --dry-run
+
+# None of these is proof.
+for body in 'exit 0' 'grep -q =status && exit 2; exit 0' 'sleep 30' 'grep password; exit 1'; do
+	round=$body
+	configure "$(script agent "$body")"
+	deck 1 c failover alpha --yes
+	says err 'web is not running'
+	[ -z "$(domains beta)$(domains gamma)" ] || fail 'started without a fence'
+	! grep -rq swordfish "$tmp"/{out,err,state} || fail 'the password leaks'
+done
+round=
+
+# The second device works, and the preferred host fails.
+configure "$(script agent "cat >$tmp/stdin; exit 1"), $(outlet left)"
+echo 'no such disk' >"$tmp/beta/fail.create"
+deck 0 c failover alpha --yes --json
+python3 -c 'import json, sys; assert [j["state"] for j in json.load(sys.stdin)["jobs"]] == ["failed", "done"]' \
+    <"$tmp/out" || fail 'not two jobs'
+says stdin '^password=swordfish$'
+says left off
+[ "$(count gamma 'end unpause')" = 2 ] || fail "gamma has $(domains gamma)"
+exit $bad

@@ -1,0 +1,352 @@
+/* guard: the daemon around core/ha/guard.h. It logs to standard output. */
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/base/cksum.h"
+#include "core/base/mem.h"
+#include "core/ha/guard.h"
+#include "core/safety/safety.h"
+#include "tui/cli/verb.h"
+#include "tui/session/preflight.h"
+#include "tui/session/work.h"
+#include "tui/term/jsonout.h"
+#include "tui/term/service.h"
+#include "tui/term/signals.h"
+#include "tui/term/text.h"
+
+struct guarded {
+	struct guard *guard;
+	uint32_t cluster;
+	int lock;
+	char state[NOTICE_TEXT]; /* as last logged */
+};
+
+struct daemon {
+	struct session s;
+	struct work *work;
+	struct alarms *alarms;
+	struct guarded *v;
+	size_t n;
+	uint64_t logged;  /* of the model's log */
+	uint64_t alarmed; /* the last alarm that was logged */
+};
+
+static void
+log_line(const char *lead, const char *text)
+{
+	char when[TEXT_MAX];
+
+	text_when(when, loop_wall_ms(), loop_wall_ms());
+	printf("%s %s: %s\n", when, lead, text);
+	fflush(stdout);
+}
+
+static void
+log_news(struct daemon *d)
+{
+	static const char *const levels[] = { [NOTE_INFO] = "info",
+		[NOTE_WARNING] = "warning",
+		[NOTE_ALARM] = "alarm" };
+	const struct log_entry *e = model_log(d->s.model, 0);
+	char text[NOTICE_TEXT];
+
+	for (uint64_t last = e != NULL ? e->seq : 0; d->logged < last;)
+		if ((e = model_log(d->s.model, last - ++d->logged)) != NULL)
+			log_line(levels[e->level], e->text);
+	while (d->alarmed < alarms_last(d->alarms)) {
+		const struct alarm *x = alarms_find(d->alarms, ++d->alarmed);
+
+		if (x == NULL || x->kind == ALARM_HA_TROUBLE ||
+		    x->kind == ALARM_HA_UNARMED)
+			continue;
+		alarm_sentence(x, text, sizeof text);
+		log_line(levels[x->level], text);
+	}
+	for (struct guarded *g = d->v; g < d->v + d->n; g++) {
+		if (notice_ha(text, d->s.model, g->cluster) == HA_UNUSED)
+			snprintf(text, sizeof text,
+			    "no automatic failover, as on_host_down is not "
+			    "\"auto\"");
+		if (strcmp(text, g->state) != 0)
+			log_line(d->s.conf.clusters[g->cluster].name, text);
+		memcpy(g->state, text, sizeof text);
+	}
+}
+
+static uint64_t
+apply(void *arg, const struct plan *p)
+{
+	const struct daemon *d = arg;
+
+	log_line("begin", p->title);
+	return work_add(d->work, p);
+}
+
+static void
+ask(void *arg, uint32_t host, const char *lines)
+{
+	work_probe(((struct daemon *)arg)->work, host, lines);
+}
+
+static void
+ask_power(void *arg, uint32_t host)
+{
+	work_probe_power(((struct daemon *)arg)->work, host);
+}
+
+static void
+ask_moves(void *arg, const struct replan *r)
+{
+	const struct daemon *d = arg;
+
+	preflight_ask_moves(d->work, &r->reorg, &r->fleet, d->s.model);
+}
+
+static void
+notice(void *arg, const struct notice *n)
+{
+	const struct daemon *d = arg;
+	const struct notice *was =
+	    notice_find(d->s.model, n->kind, n->cluster, n->name);
+
+	if (n->kind == NOTICE_TROUBLE && n->until_ms != 0 &&
+	    (was == NULL || strcmp(was->text, n->text) != 0))
+		log_line("alarm", n->text);
+	if (n->kind == NOTICE_STOPPED && n->until_ms != 0)
+		log_line(n->name, "stopped on purpose, so it stays down");
+	work_notice(d->work, n);
+}
+
+static void
+take_alarm(void *arg, const struct alarm_record *r)
+{
+	alarms_heard(((struct daemon *)arg)->alarms, r, loop_now(),
+	    loop_wall_ms());
+}
+
+/* The name's checksum keeps any cluster name out of the path. */
+static int
+lock_cluster(const struct conf *conf, uint32_t cluster, struct err *err)
+{
+	const char *name = conf->clusters[cluster].name;
+	char *journal = wiring_journal_path(conf, err), *path;
+	char sum[CKSUM_TEXT];
+	struct err why;
+	int fd;
+
+	if (journal == NULL)
+		return -1;
+	cksum_text(sum, name, strlen(name));
+	path =
+	    x_asprintf("%s-guard-%.*s", journal, (int)strcspn(sum, " "), sum);
+	fd = service_lock(path, &why);
+	if (fd < 0)
+		err_set(err, why.kind, "guard of cluster %s: %.300s", name,
+		    why.msg);
+	x_free(path);
+	x_free(journal);
+	return fd;
+}
+
+static int
+open_guards(struct daemon *d, const char *only, bool keep, struct err *err)
+{
+	const struct conf *conf = &d->s.conf;
+	const struct guard_io io = { d->s.model, work_jobs(d->work),
+		work_probes(d->work), d->alarms, apply, ask, ask_power,
+		ask_moves, notice, d };
+
+	d->v = x_calloc(conf->nclusters, sizeof *d->v);
+	for (uint32_t i = 0; i < conf->nclusters; i++) {
+		int lock;
+
+		if (!conf_about(conf, only, i) || conf->clusters[i].read_only)
+			continue;
+		lock = keep ? lock_cluster(conf, i, err) : -1;
+		if (keep && lock < 0)
+			return -1;
+		d->v[d->n++] =
+		    (struct guarded){ guard_new(i, &io), i, lock, "" };
+	}
+	return d->n > 0 ?
+	    0 :
+	    err_set(err, ERR_REFUSED, "there is no writable cluster to guard");
+}
+
+static void
+close_daemon(struct daemon *d)
+{
+	for (size_t i = 0; i < d->n; i++) {
+		work_notice(d->work,
+		    &(struct notice){
+			NOTICE_GUARD, d->v[i].cluster, "", "", 0 });
+		guard_free(d->v[i].guard);
+		if (d->v[i].lock >= 0)
+			close(d->v[i].lock);
+	}
+	x_free(d->v);
+	work_close(d->work);
+	alarms_free(d->alarms);
+	session_close(&d->s);
+}
+
+/* Leaves conf empty unless it returns 0. */
+static int
+read_conf(const struct verb_ctx *ctx, const char *only, struct conf *conf)
+{
+	struct err err = { 0 };
+	int rc = verb_conf(ctx, conf);
+
+	if (rc == 0 && only != NULL &&
+	    conf_find_cluster(conf, only) == CONF_NO_CLUSTER)
+		rc = verb_usage(&verb_guard, "no cluster is called '%s'", only);
+	if (rc == 0 && conf->read_only && safety_writable(conf, 0, &err) != 0)
+		rc = verb_fail(&err);
+	if (rc != 0)
+		conf_free(conf);
+	return rc;
+}
+
+/* Returns the signal that ended it. SIGHUP waits until no job runs. */
+static int
+serve(struct daemon *d, struct signals *signals)
+{
+	struct mono due = mono_add_ms(loop_now(), GUARD_TURN_MS);
+	bool reload = false;
+
+	service_notify("READY=1");
+	for (;;) {
+		int end = signals_took_end(signals);
+		struct mono next;
+
+		reload |= end == SIGHUP;
+		if (end != 0 && end != SIGHUP)
+			return end;
+		if (reload && jobs_running(work_jobs(d->work)) == 0)
+			return SIGHUP;
+		if (mono_reached(due, loop_now())) {
+			due = next = mono_add_ms(loop_now(), GUARD_TURN_MS);
+			alarms_update(d->alarms, d->s.model, loop_now(),
+			    loop_wall_ms(), &next);
+			for (size_t i = 0; i < d->n; i++)
+				guard_turn(d->v[i].guard,
+				    work_probing(d->work) > 0);
+			log_news(d);
+			service_notify("WATCHDOG=1");
+		}
+		next = due;
+		work_turn(d->work, &next);
+		session_turn(&d->s, next);
+	}
+}
+
+/* Takes conf over, and fills it again for a reload. */
+static int
+run_with(const struct verb_ctx *ctx, const char *only, struct conf *conf,
+    struct signals *signals)
+{
+	struct daemon d = { .work = NULL };
+	struct err err = { 0 };
+	int rc = 0;
+
+	session_open(&d.s, conf);
+	conf_init(conf);
+	d.alarms = alarms_new(&d.s.conf);
+	if (ctx->demo || wiring_maintenance(&d.s.conf, d.s.model, &err) == 0)
+		d.work = work_open(&d.s, !ctx->demo,
+		    &(struct work_sink){ .alarm = take_alarm, .arg = &d },
+		    &err);
+	if (d.work == NULL || open_guards(&d, only, !ctx->demo, &err) != 0)
+		rc = verb_fail(&err);
+	wiring_add(&d.s.wiring, &signals->base);
+	while (rc == 0 && serve(&d, signals) == SIGHUP &&
+	    read_conf(ctx, only, conf) != 0)
+		log_line("warning",
+		    "the new configuration has errors; keeping the old one");
+	wiring_drop(&d.s.wiring, &signals->base);
+	close_daemon(&d);
+	return rc;
+}
+
+static int
+run_guard(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	const char *only =
+	    argc == 3 && strcmp(argv[1], "--cluster") == 0 ? argv[2] : NULL;
+	struct err err = { 0 };
+	struct signals signals;
+	struct conf conf;
+	int rc;
+
+	if (argc > 1 && only == NULL)
+		return verb_usage(&verb_guard, "unexpected argument '%s'",
+		    argv[1]);
+	if (signals_open(&signals, &err) != 0)
+		return verb_fail(&err);
+	conf_init(&conf);
+	rc = read_conf(ctx, only, &conf);
+	while (conf.nhosts > 0) {
+		log_line("info", "configuration loaded");
+		rc = run_with(ctx, only, &conf, &signals);
+	}
+	signals_close(&signals);
+	return rc;
+}
+
+static int
+print_status(struct session *s, int argc, char **argv)
+{
+	static const char *const states[] = { [HA_UNUSED] = "manual",
+		[HA_ARMED] = "armed",
+		[HA_HOLD] = "hold",
+		[HA_UNARMED] = "not-armed" };
+	bool json = argc == 2 && strcmp(argv[1], "--json") == 0;
+	struct mono next = MONO_NEVER;
+	int rc = 0;
+
+	if (argc > 1 && !json)
+		return verb_usage(&verb_guard_status,
+		    "unexpected argument '%s'", argv[1]);
+	model_tick(s->model, loop_now(), loop_wall_ms(), &next);
+	for (uint32_t i = 0; i < s->conf.nclusters; i++) {
+		char text[NOTICE_TEXT];
+		enum ha_state state = notice_ha(text, s->model, i);
+
+		if (json) {
+			printf("{ \"state\": \"%s\"", states[state]);
+			jsonout_member("cluster", s->conf.clusters[i].name);
+			jsonout_member("text", text);
+			printf(" }\n");
+		} else {
+			printf("%s: %s\n", s->conf.clusters[i].name,
+			    state == HA_UNUSED ? "failover is manual" : text);
+		}
+		if (state > HA_ARMED)
+			rc = ERR_ALARM;
+	}
+	return rc;
+}
+
+static int
+run_status(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	return session_verb(ctx, argc, argv, print_status);
+}
+
+const struct verb verb_guard = {
+	.name = "guard",
+	.group = GROUP_CLUSTER,
+	.args = "[--cluster NAME]",
+	.help = "the daemon: fail hosts over and restart VMs",
+	.run = run_guard,
+};
+
+const struct verb verb_guard_status = {
+	.name = "guard status",
+	.group = GROUP_CLUSTER,
+	.args = "[--json]",
+	.help = "whether HA is armed; exit code 6 if not",
+	.run = run_status,
+};

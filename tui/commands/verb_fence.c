@@ -1,0 +1,98 @@
+/* fence, guard hold and guard resume. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/ha/failover.h"
+#include "core/model/bootentry.h"
+#include "tui/commands/verb_call.h"
+
+static int
+plan_fence(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *action = call->args.n == 2 ? call->args.v[1] : "status";
+	bool off = strcmp(action, "off") == 0, on = strcmp(action, "on") == 0;
+	const struct host *h;
+	uint32_t host;
+
+	out->harmless = strcmp(action, "status") == 0;
+	if (call->args.n < 1 || call->args.n > 2 ||
+	    !(off || on || out->harmless))
+		return err_set(err, ERR_USAGE,
+		    "expected a host, then status, off or on");
+	if (verb_call_host(&host, call->args.v[0], m, err) != 0)
+		return -1;
+	h = model_host(m, host);
+	if (model_conf(m)->hosts[host].nfences == 0)
+		return err_set(err, ERR_FAILED,
+		    "%s has no fence device; add \"fence\" to its "
+		    "configuration",
+		    h->name);
+	if (off && h->health == HOST_LIVE)
+		snprintf(out->warning, sizeof out->warning,
+		    "%s is up. Cutting its power crashes its VMs (%u running).",
+		    h->name, h->ncopies);
+	if (off ||
+	    (on &&
+		bootentry_warning(out->warning, sizeof out->warning, m, host,
+		    false)))
+		snprintf(out->word, sizeof out->word, "%s", h->name);
+	out->plan.title = out->harmless ?
+	    x_asprintf("check the power of %s", h->name) :
+	    x_asprintf("power %s %s", h->name, action);
+	failover_add_fence(&out->plan, h, action, 0, out->plan.title);
+	return 0;
+}
+
+static int
+plan_hold(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	bool hold = strcmp(call->verb->name, "guard hold") == 0;
+	const struct conf *conf = model_conf(m);
+	const char *name = call->args.n > 0 ? call->args.v[0] : NULL;
+
+	if (call->args.n > 1 ||
+	    (name != NULL && conf_find_cluster(conf, name) == CONF_NO_CLUSTER))
+		return err_set(err, ERR_USAGE,
+		    "expected the name of one cluster, or none for all");
+	out->harmless = true;
+	out->plan.title = x_strdup(hold ? "put HA on hold" : "resume HA");
+	for (uint32_t i = 0; i < conf->nhosts; i++) {
+		struct request r;
+
+		request_init(&r, hold ? REQ_HOLD : REQ_UNHOLD);
+		r.host = i;
+		r.cluster = conf->hosts[i].cluster;
+		if ((i == 0 || conf->hosts[i - 1].cluster != r.cluster) &&
+		    conf_about(conf, name, r.cluster) &&
+		    (name != NULL || !conf->clusters[r.cluster].read_only))
+			plan_add(&out->plan, &r, out->plan.title);
+	}
+	return 0;
+}
+
+const struct verb verb_fence = {
+	.name = "fence",
+	.group = GROUP_CLUSTER,
+	.args = "HOST [status|off|on]",
+	.help = "check or switch a host's power",
+	.plan = plan_fence,
+};
+
+const struct verb verb_guard_hold = {
+	.name = "guard hold",
+	.group = GROUP_CLUSTER,
+	.args = "[CLUSTER]",
+	.help = "keep guard from acting",
+	.plan = plan_hold,
+};
+
+const struct verb verb_guard_resume = {
+	.name = "guard resume",
+	.group = GROUP_CLUSTER,
+	.args = "[CLUSTER]",
+	.help = "let guard act again",
+	.plan = plan_hold,
+};
