@@ -9,6 +9,8 @@ build="make gcc libc6-dev pkg-config libncurses-dev libconfig-dev libssh2-1-dev
 libssl-dev libjson-c-dev libsqlite3-dev libvterm-dev libcmocka-dev libxen-dev"
 tests="openssh-server openssh-client tmux procps iproute2
 groff-base python3 tcsh"
+# What create and backup drive.
+tests="$tests borgbackup pv qemu-utils genisoimage e2fsprogs fakeroot"
 # Debian 13 has one package per fence agent.
 case $(cat /etc/debian_version) in
 12*) tests="$tests fence-agents" ;;

@@ -162,6 +162,8 @@ add_item(struct reader *r, enum conf_section_id id, struct conftext_place p)
 	case CONF_FENCE: ITEM(conf_fence, conf_add_fence)
 	case CONF_VM: ITEM(conf_vm, conf_add_vm)
 	case CONF_GROUP: ITEM(conf_group, conf_add_group)
+	case CONF_POOL: ITEM(conf_pool, conf_add_pool)
+	case CONF_BACKUP: ITEM(conf_backup, conf_add_backup)
 	case CONF_FILTER: ITEM(conf_filter, conf_add_filter)
 	case CONF_COMMAND: ITEM(conf_command, conf_add_command)
 	case CONF_KEYS: ITEM(conf_key, conf_add_key)
@@ -174,6 +176,7 @@ add_item(struct reader *r, enum conf_section_id id, struct conftext_place p)
 		r->generate_at = p;
 		return &r->generate;
 	case CONF_TOP:
+	case CONF_STORAGE:
 	case CONF_ALARMS:
 	case CONF_SIM:
 	case CONF_NSECTIONS:

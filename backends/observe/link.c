@@ -41,6 +41,13 @@ is_this_machine(const struct conf_host *h)
 	return strcmp(h->address, name) == 0;
 }
 
+bool
+link_is_local(const struct conf_host *h)
+{
+	return h->transport == TRANSPORT_LOCAL ||
+	    (h->transport == TRANSPORT_AUTO && is_this_machine(h));
+}
+
 static void
 choose_preferred(struct link *l)
 {

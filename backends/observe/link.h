@@ -85,4 +85,7 @@ void link_prepoll(struct link *l, struct pollset *ps, struct mono now,
 void link_postpoll(struct link *l, const struct pollset *ps, struct mono now,
     int64_t wall_ms);
 
+/* Whether the host is this machine, and needs no SSH. */
+bool link_is_local(const struct conf_host *h);
+
 #endif

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "backends/os/spawn.h"
@@ -116,13 +117,25 @@ detach(void *argv, int fd)
 	execv("/bin/sh", argv);
 }
 
+/* A listing may come before the first job has made the journal's directory. */
+static void
+make_parents(char *path)
+{
+	for (char *s = strchr(path + 1, '/'); s != NULL;
+	     s = strchr(s + 1, '/')) {
+		*s = '\0';
+		mkdir(path, 0700);
+		*s = '/';
+	}
+}
+
 static int
 op_start(struct runner *base, const struct run *run, struct mono now)
 {
 	static const char wrapper[] = "set -C; trap : TERM; echo $$ "
 				      ">\"$0.pid\"; \"$@\"; echo $? >\"$0.rc\"";
 	struct runlocal *r = self(base);
-	char path[PATH_MAX];
+	char path[PATH_MAX], program[PATH_MAX];
 	const char *argv[ARGV_MAX + 5] = { "sh", "-c", wrapper, path };
 	struct spawn child = SPAWN_NONE;
 	int fd, error = 0;
@@ -132,6 +145,10 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 		return -1;
 	for (size_t i = 0; i < ARGV_MAX && run->argv[i] != NULL; i++)
 		argv[4 + i] = run->argv[i];
+	if (argv[4] != NULL && strcmp(argv[4], "xendeck") == 0 &&
+	    realpath("/proc/self/exe", program) != NULL)
+		argv[4] = program;
+	make_parents(r->prefix);
 	fd = open(path_of(path, r, run->id, ""),
 	    O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0640);
 	if (fd < 0 || flock(fd, LOCK_EX | LOCK_NB) != 0 ||

@@ -6,8 +6,10 @@
 
 #include "backends/os/argvcopy.h"
 #include "backends/sim/siminside.h"
+#include "backends/sim/simtask.h"
 #include "backends/sim/simworld.h"
 #include "core/base/mem.h"
+#include "core/model/inventory.h"
 
 enum { RUN_MS = 1500 };
 
@@ -72,8 +74,11 @@ finish(const struct simlocal *r, const struct pending *p, struct mono now)
 	r->sink.news(r->sink.arg, &n);
 	if (p->argv == NULL)
 		return;
-	buf_init(&out, RUN_OUTPUT_MAX);
-	if (strcmp(p->argv[0], "sh") == 0)
+	buf_init(&out, INVENTORY_MAX);
+	if (strcmp(p->argv[0], "xendeck") == 0)
+		n.status = simtask_run(sim_world(r->sim),
+		    sim_host(r->sim, p->host), p->argv + 4, &out);
+	else if (strcmp(p->argv[0], "sh") == 0)
 		n.status = fence(r->sim, p, &out, now);
 	n.what = RUN_OUTPUT;
 	n.text = out.p;
@@ -96,6 +101,9 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 		return -1;
 	snprintf(p.id, sizeof p.id, "%s", run->id);
 	p.argv = run->argv != NULL ? argvcopy_new(run->argv) : NULL;
+	if (p.argv != NULL && strcmp(p.argv[0], "xendeck") == 0 &&
+	    strcmp(p.argv[4], "list") == 0)
+		p.due = now;
 	r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
 	r->v[r->n++] = p;
 	return 0;

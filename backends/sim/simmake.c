@@ -293,10 +293,10 @@ simworld_free(struct simworld *w)
 	x_free(w->hosts);
 	x_free(w->vms);
 	x_free(w->ops);
+	x_free(w->stored);
 	defpool_drop(w->pool);
 	simtimer_free(&w->timers);
 	arena_free(&w->mem);
 	x_free(w->texts.v);
 	x_free(w);
 }
-

@@ -175,7 +175,8 @@ file(struct question *q)
 {
 	struct simhost *h = &q->w->hosts[q->p->host];
 
-	if (simhost_file(h, q->arg) != NULL ||
+	if (simhost_file(h, q->arg) != NULL || strstr(q->arg, "/grub-xen/") != NULL ||
+	    strstr(q->arg, ".iso") != NULL ||
 	    defs_at_path(h->defs, q->arg) != NULL)
 		say(q, "yes", "");
 	else
@@ -241,6 +242,8 @@ answer(struct question *q)
 		    "there is no such bridge");
 	else if (strcmp(q->ask, "file") == 0)
 		file(q);
+	else if (strcmp(q->ask, "unused") == 0)
+		say(q, "yes", "");
 	else if (strcmp(q->ask, "ping") == 0)
 		ping(q);
 	else if (strcmp(q->ask, "ssh") == 0)

@@ -186,6 +186,8 @@ struct simworld {
 	struct simtimers timers;
 	struct arena mem; /* definitions, texts: they never change or end */
 	struct simtexts texts;
+	struct simstored *stored; /* simtask.c */
+	size_t nstored, stored_cap;
 	/* What an operator could have seen on the host's console. */
 	void (*note)(void *arg, uint32_t host, const char *text);
 	void *note_arg;

@@ -14,7 +14,7 @@ enum { PRIORITY = 5 };
 static int
 priority(const struct vm *vm)
 {
-	return vm->conf != NULL ? vm->conf->priority : PRIORITY;
+	return vm_priority(vm) > 0 ? vm_priority(vm) : PRIORITY;
 }
 
 /* --- Order ---------------------------------------------------------------- */

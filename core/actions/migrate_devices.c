@@ -178,7 +178,9 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 	else if (there->said == PROBE_NO && probe_disk_id(there)[0] == '\0')
 		SAY(BLOCKS, "disk", "%s: %s %s.", p->to->name, path,
 		    there->text[0] != '\0' ? there->text : "is not there");
-	else if (here->said == PROBE_NO && strstr(here->text, "DRBD") != NULL)
+	else if (here->said == PROBE_NO &&
+	    (strstr(here->text, "DRBD") != NULL ||
+		strstr(here->text, "snapshot") != NULL))
 		SAY(BLOCKS, "disk", "%s: %s %s.", p->from->name, path,
 		    here->text);
 	else

@@ -26,6 +26,7 @@ enum alarm_kind {
 	ALARM_VM_AUTOSTART, /* another host starts it at boot */
 	ALARM_HA_UNARMED,   /* raised on the cluster's first host */
 	ALARM_HA_TROUBLE,   /* guard cannot resolve something on the host */
+	ALARM_BACKUP,       /* failed or overdue */
 	ALARM_NKINDS,
 };
 

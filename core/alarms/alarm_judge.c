@@ -166,6 +166,7 @@ judge_copies(struct alarms *a, const struct model *m, const struct host *h,
 static void
 judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 {
+	const char *backup = notice_backup_trouble(m, vm);
 	const struct host *h;
 
 	if (vm->host >= model_nhosts(m))
@@ -182,6 +183,10 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 		    .level = NOTE_ALARM, .host = h, .vm = vm,
 		    .since = vm->gone_since, .value = -1, .limit = -1,
 		    .truth = TRUTH_YES });
+	if (backup != NULL)
+		alarms_note(a, &(struct finding){ .kind = ALARM_BACKUP,
+		    .level = NOTE_WARNING, .host = h, .vm = vm, .why = backup,
+		    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
 	judge_vm_cpu(a, h, vm);
 }
 
@@ -297,6 +302,7 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 		/* Entries are polled only every 10 s. */
 		hold = c->min_duration_ms > 0 ? 15000 : 0;
 		break;
+	case ALARM_BACKUP:
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:
 	case ALARM_VM_MAYBE:

@@ -20,6 +20,7 @@ static const struct {
 	[ALARM_VM_AUTOSTART] = { "vm-autostart", "AUTOSTART" },
 	[ALARM_HA_UNARMED] = { "ha-not-armed", "NO HA" },
 	[ALARM_HA_TROUBLE] = { "ha-blocked", "HA BLOCKED" },
+	[ALARM_BACKUP] = { "backup", "BACKUP" },
 };
 
 const char *
@@ -93,6 +94,9 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:
 		snprintf(out, size, "%s", why);
+		return;
+	case ALARM_BACKUP:
+		snprintf(out, size, "%s: %s", x->name, why);
 		return;
 	case ALARM_VM_CRASHED:
 		snprintf(out, size, "%s crashed on %s", x->name, place);

@@ -53,6 +53,7 @@ static const struct op_row {
 	[REQ_AUTOSTART_OFF] = { command_autostart, 0, NEEDS_HOST },
 	[REQ_AUTOSTART_ON] = { command_autostart, 0, NEEDS_HOST },
 	[REQ_FENCE] = { command_fence, 0, NEEDS_HOST },
+	[REQ_TASK] = { command_task, 48 * HOUR, NEEDS_BODY },
 	[REQ_HOLD] = { command_hold, 0, NEEDS_HOST },
 	[REQ_UNHOLD] = { command_hold, 0, NEEDS_HOST },
 };

@@ -37,4 +37,7 @@ command_put command_autostart;
 /* command_ha.c */
 command_put command_fence, command_hold;
 
+/* task.c */
+command_put command_task;
+
 #endif

@@ -26,6 +26,7 @@ static const struct {
 	[PROBE_SENDER] = { "sender", false },
 	[PROBE_RECEIVER] = { "receiver", true },
 	[PROBE_PING] = { "ping", true },
+	[PROBE_UNUSED] = { "unused", true },
 	[PROBE_CRASHED] = { "crashed", false },
 	[PROBE_POWER] = { "power", true },
 };

@@ -25,6 +25,7 @@ enum probe_ask {
 	PROBE_SENDER,   /* DOMID NAME: no xl sends or saves that domain */
 	PROBE_RECEIVER, /* no xl receives a domain */
 	PROBE_PING,     /* ADDRESS: it answers */
+	PROBE_UNUSED,   /* ADDRESS: nothing answers there */
 	PROBE_CRASHED,  /* DOMID NAME: xl has logged that this domain crashed */
 	PROBE_POWER,    /* -: it has power; its fence devices answer this */
 	PROBE_ASKS,

@@ -83,6 +83,12 @@ disk() {
 	fi
 	if [ -b "$p" ]; then
 		id=$(volume "$p")
+		case $id in lvm:*)
+			if dmsetup table "$p" 2>/dev/null | grep -q snapshot-origin; then
+				say no 'has a snapshot, which only this host keeps current'
+				return
+			fi ;;
+		esac
 		size=$(blockdev --getsize64 "$p" 2>/dev/null)
 		kind=block
 	elif [ -f "$p" ]; then
@@ -193,7 +199,10 @@ for q; do
 	disk) disk "${arg%% *}" "${arg#* }" ;;
 	bridge) bridge "$arg" ;;
 	file) if [ -f "$arg" ] && [ -r "$arg" ]; then say yes ''
+	    elif [ "${arg%/*}" = /usr/lib/grub-xen ]; then say no 'is missing; install the package grub-xen-host'
 	    else say no 'is no file that can be read'; fi ;;
+	unused) if ping -c 1 -w 1 "$arg" >/dev/null 2>&1; then say no 'this address is in use'
+	    else say yes ''; fi ;;
 	ssh) login "$arg" ;;
 	cpu) cpu "$arg" ;;
 	ping) reaches "$arg" & ;;

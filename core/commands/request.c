@@ -63,6 +63,7 @@ static const struct op {
 	[REQ_AUTOSTART_ON] = { "autostart-on", "enable the autostart entry", "",
 	    TAIL_ARG },
 	[REQ_FENCE] = { "fence", "run fence", "", TAIL_ARG },
+	[REQ_TASK] = { "task", NULL, "", TAIL_NONE },
 	[REQ_HOLD] = { "hold", "put HA on hold", "", TAIL_NONE },
 	[REQ_UNHOLD] = { "unhold", "resume HA", "", TAIL_NONE },
 };
@@ -191,7 +192,7 @@ request_text(char *out, size_t size, const struct request *r)
 
 	switch (op->tail) {
 	case TAIL_NONE:
-		snprintf(out, size, "%s", op->doing);
+		snprintf(out, size, "%s", op->doing != NULL ? op->doing : arg);
 		break;
 	case TAIL_VM:
 		snprintf(out, size, "%s %s%s%s", op->doing, vm, blank,

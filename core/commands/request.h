@@ -70,6 +70,7 @@ enum request_op {
 	                  * it is off; DEAD: only while it is unreachable */
 	REQ_HOLD,        /* puts HA on hold in the host's cluster */
 	REQ_UNHOLD,
+	REQ_TASK,        /* arg: what it does; arg2 and body: see task.h */
 	REQ_OPS,
 };
 

@@ -38,6 +38,7 @@ conf_init(struct conf *c)
 	conf_section_defaults(CONF_TOP, c);
 	conf_section_defaults(CONF_SIM, c);
 	conf_section_defaults(CONF_ALARMS, c);
+	conf_section_defaults(CONF_STORAGE, c);
 }
 
 static void
@@ -62,6 +63,7 @@ void
 conf_free(struct conf *c)
 {
 	conf_section_free(CONF_TOP, c);
+	conf_section_free(CONF_STORAGE, c);
 	x_free(c->columns_file);
 	x_free(c->file);
 	for (size_t i = 0; i < c->nclusters; i++) {
@@ -84,6 +86,14 @@ conf_free(struct conf *c)
 	for (size_t i = 0; i < c->ngroups; i++) {
 		conf_section_free(CONF_GROUP, &c->groups[i]);
 		x_free(c->groups[i].file);
+	}
+	for (size_t i = 0; i < c->npools; i++) {
+		conf_section_free(CONF_POOL, &c->pools[i]);
+		x_free(c->pools[i].file);
+	}
+	for (size_t i = 0; i < c->nbackups; i++) {
+		conf_section_free(CONF_BACKUP, &c->backups[i]);
+		x_free(c->backups[i].file);
 	}
 	for (size_t i = 0; i < c->nfilters; i++) {
 		conf_section_free(CONF_FILTER, &c->filters[i]);
@@ -115,6 +125,8 @@ conf_free(struct conf *c)
 	x_free(c->hosts);
 	x_free(c->vms);
 	x_free(c->groups);
+	x_free(c->pools);
+	x_free(c->backups);
 	x_free(c->filters);
 	x_free(c->commands);
 	x_free(c->keys);
@@ -213,6 +225,24 @@ conf_add_group(struct conf *c)
 	*x = (struct conf_group){ 0 };
 	conf_section_defaults(CONF_GROUP, x);
 	return x;
+}
+
+struct conf_pool *
+conf_add_pool(struct conf *c)
+{
+	c->pools = grow(c->pools, c->npools, sizeof *c->pools);
+	c->pools[c->npools] = (struct conf_pool){ 0 };
+	conf_section_defaults(CONF_POOL, &c->pools[c->npools]);
+	return &c->pools[c->npools++];
+}
+
+struct conf_backup *
+conf_add_backup(struct conf *c)
+{
+	c->backups = grow(c->backups, c->nbackups, sizeof *c->backups);
+	c->backups[c->nbackups] = (struct conf_backup){ 0 };
+	conf_section_defaults(CONF_BACKUP, &c->backups[c->nbackups]);
+	return &c->backups[c->nbackups++];
 }
 
 struct conf_key *
@@ -414,5 +444,15 @@ conf_find_vm(const struct conf *c, uint32_t cluster, const char *name)
 		if (conf_about(c, c->vms[i].cluster, cluster) &&
 		    fnmatch(c->vms[i].match, name, 0) == 0)
 			return &c->vms[i];
+	return NULL;
+}
+
+const struct conf_backup *
+conf_find_backup(const struct conf *c, uint32_t cluster, const char *name)
+{
+	for (size_t i = 0; i < c->nbackups; i++)
+		if (conf_about(c, c->backups[i].cluster, cluster) &&
+		    fnmatch(c->backups[i].match, name, 0) == 0)
+			return &c->backups[i];
 	return NULL;
 }

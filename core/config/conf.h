@@ -157,6 +157,28 @@ struct conf_group {
 	int line;
 };
 
+enum pool_type { POOL_LVM, POOL_THIN, POOL_DIR, POOL_QCOW2, POOL_ZFS };
+
+struct conf_pool {
+	char *name;        /* NULL: its location */
+	int type;          /* enum pool_type */
+	char *location;
+	char *cluster;     /* that it is only about, or NULL */
+	bool sole_writer;
+	char *file;
+	int line;
+};
+
+struct conf_backup {
+	char *match, *cluster;
+	int64_t every_ms, verify_ms; /* 0: never */
+	int keep_last, keep_daily, keep_weekly, keep_monthly;
+	char *freeze, *thaw; /* commands, or NULL */
+	bool stop;
+	char *file;
+	int line;
+};
+
 /* Other keys for what the console does; checked by tui/views/keymap_conf.c. */
 struct conf_key {
 	char *action;
@@ -305,6 +327,15 @@ struct conf {
 	size_t nvms;
 	struct conf_group *groups;
 	size_t ngroups;
+	struct conf_pool *pools;
+	size_t npools;
+	struct conf_backup *backups;
+	size_t nbackups;
+	char *templates, *backup_store; /* NULL: beside the journal */
+	char *backup_passphrase_file;   /* NULL: no encryption */
+	int64_t backup_kb_s;
+	bool backup_on_host;
+	int snapshot_percent;
 	struct conf_filter *filters;
 	size_t nfilters;
 	struct conf_command *commands;
@@ -352,6 +383,8 @@ struct conf_host *conf_add_host(struct conf *c);
 struct conf_fence *conf_add_fence(struct conf *c); /* to the last host */
 struct conf_vm *conf_add_vm(struct conf *c);
 struct conf_group *conf_add_group(struct conf *c);
+struct conf_pool *conf_add_pool(struct conf *c);
+struct conf_backup *conf_add_backup(struct conf *c);
 struct conf_filter *conf_add_filter(struct conf *c);
 struct conf_command *conf_add_command(struct conf *c);
 struct conf_key *conf_add_key(struct conf *c);
@@ -390,5 +423,9 @@ bool conf_about(const struct conf *c, const char *about, uint32_t cluster);
  * none does. */
 const struct conf_vm *conf_find_vm(const struct conf *c, uint32_t cluster,
     const char *name);
+
+/* The same among the entries of backups. */
+const struct conf_backup *conf_find_backup(const struct conf *c,
+    uint32_t cluster, const char *name);
 
 #endif

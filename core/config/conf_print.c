@@ -193,15 +193,15 @@ put_clusters(struct buf *out, const struct conf *c)
 }
 
 static void
-put_alarms(struct buf *out, const struct conf *c)
+put_group(struct buf *out, enum conf_section_id id, const struct conf *c)
 {
 	struct conf fresh;
 
 	conf_init(&fresh);
-	if (conf_section_equal(CONF_ALARMS, c, &fresh))
+	if (conf_section_equal(id, c, &fresh))
 		return;
-	buf_puts(out, "alarms = {\n");
-	put_settings(out, CONF_ALARMS, c, 1, false);
+	buf_printf(out, "%s = {\n", conf_sections[id].key);
+	put_settings(out, id, c, 1, false);
 	buf_puts(out, "};\n");
 }
 
@@ -259,7 +259,11 @@ conf_print(const struct conf *c, struct buf *out)
 	    sizeof *c->filters, 0);
 	put_list(&whole, CONF_COMMAND, c->commands, c->ncommands,
 	    sizeof *c->commands, 0);
-	put_alarms(&whole, c);
+	put_group(&whole, CONF_STORAGE, c);
+	put_list(&whole, CONF_POOL, c->pools, c->npools, sizeof *c->pools, 0);
+	put_list(&whole, CONF_BACKUP, c->backups, c->nbackups,
+	    sizeof *c->backups, 0);
+	put_group(&whole, CONF_ALARMS, c);
 	put_keys(&whole, c);
 	put_themes(&whole, c);
 	put_sim(&whole, c);
@@ -323,10 +327,21 @@ conf_equal(const struct conf *a, const struct conf *b)
 	    lists_equal(CONF_KEYS, a->keys, a->nkeys, b->keys, b->nkeys,
 	    sizeof *a->keys) &&
 	    themes_equal(a, b) &&
+	    conf_section_equal(CONF_STORAGE, a, b) &&
+	    lists_equal(CONF_POOL, a->pools, a->npools, b->pools, b->npools,
+	    sizeof *a->pools) &&
+	    lists_equal(CONF_BACKUP, a->backups, a->nbackups, b->backups,
+	    b->nbackups, sizeof *a->backups) &&
 	    lists_equal(CONF_SIM_HOST, a->sim.hosts, a->sim.nhosts,
 	    b->sim.hosts, b->sim.nhosts, sizeof *a->sim.hosts) &&
 	    lists_equal(CONF_SIM_VM, a->sim.vms, a->sim.nvms, b->sim.vms,
 	    b->sim.nvms, sizeof *a->sim.vms) &&
 	    lists_equal(CONF_SIM_FAULT, a->sim.faults, a->sim.nfaults,
 	    b->sim.faults, b->sim.nfaults, sizeof *a->sim.faults);
+}
+
+void
+conf_print_vm(const struct conf_vm *v, struct buf *out)
+{
+	put_settings(out, CONF_VM, v, -1, false);
 }

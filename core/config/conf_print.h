@@ -14,4 +14,7 @@ int conf_print(const struct conf *c, struct buf *out);
 /* Whether both say the same, wherever they were read from. */
 bool conf_equal(const struct conf *a, const struct conf *b);
 
+/* One entry of vms, on one line. */
+void conf_print_vm(const struct conf_vm *v, struct buf *out);
+
 #endif

@@ -87,6 +87,15 @@ static const struct conf_word ready_elses[] = {
 	{ NULL, 0 },
 };
 
+const struct conf_word conf_pool_types[] = {
+	{ "lvm", POOL_LVM },
+	{ "thin", POOL_THIN },
+	{ "dir", POOL_DIR },
+	{ "qcow2", POOL_QCOW2 },
+	{ "zfs", POOL_ZFS },
+	{ NULL, 0 },
+};
+
 static const struct conf_word keeps[] = {
 	{ "apart", KEEP_APART },
 	{ "together", KEEP_TOGETHER },
@@ -367,6 +376,66 @@ static const struct conf_setting fence[] = {
 	{ .name = NULL },
 };
 
+static const struct conf_setting storage[] = {
+	{ "templates", CONF_PATH, AT(conf, templates), TEXT(1023), .doc =
+	    "Directory of templates on this machine; else beside the journal." },
+	{ "backup_store", CONF_TEXT, AT(conf, backup_store), TEXT(1023), .doc =
+	    "An absolute directory or ssh://USER@HOST/PATH, for one borg "
+	    "repository per VM; else beside the journal." },
+	{ "backup_passphrase_file", CONF_PATH, AT(conf, backup_passphrase_file),
+	    TEXT(1023), .doc = "Its first line encrypts new repositories." },
+	{ "backup_bandwidth", CONF_KB, AT(conf, backup_kb_s), .max = TIB,
+	    .doc = "Limit per second for each backup or restore; 0: none." },
+	{ "backup_on_host", CONF_BOOL, AT(conf, backup_on_host), .def = 1,
+	    .doc = "Use borg on hosts that have it. They then see the passphrase." },
+	{ "snapshot_percent", CONF_INT, AT(conf, snapshot_percent), .min = 1,
+	    .max = 100, .def = 20, .doc = "How much of a thick LVM volume may "
+	    "change before its snapshot overflows." },
+	{ .name = NULL },
+};
+
+static const struct conf_setting pool[] = {
+	{ "type", CONF_WORD, true, AT(conf_pool, type), .words = conf_pool_types,
+	    .doc = "The driver; dir holds raw files." },
+	{ "location", CONF_NAME, true, AT(conf_pool, location), TEXT(128),
+	    .doc = "VG, VG/THINPOOL, a directory, or a ZFS dataset." },
+	{ "name", CONF_NAME, AT(conf_pool, name), TEXT(64),
+	    .doc = "For --pool; else its location." },
+	{ "cluster", CONF_TEXT, AT(conf_pool, cluster), TEXT(64),
+	    .doc = "The cluster that has it; else any." },
+	{ "sole_writer", CONF_BOOL, AT(conf_pool, sole_writer), .doc = "Declares "
+	    "that only xendeck on this machine changes this shared volume group." },
+	{ .name = NULL },
+};
+
+#define KEEP(field, least, usual, text) { #field, CONF_INT, \
+	AT(conf_backup, field), .min = (least), .max = 10000, .def = (usual), \
+	.doc = (text) }
+
+static const struct conf_setting backup[] = {
+	{ "match", CONF_TEXT, true, AT(conf_backup, match), TEXT(255),
+	    .doc = "Name of the VM, or a pattern; the first match counts." },
+	{ "cluster", CONF_TEXT, AT(conf_backup, cluster), TEXT(64),
+	    .doc = "The cluster whose VMs are meant; else those of all." },
+	{ "every", CONF_MS, AT(conf_backup, every_ms), .max = INT64_C(3660) * DAY,
+	    .doc = "How often guard or backup run backs it up; 0 s: never." },
+	{ "verify_every", CONF_MS, AT(conf_backup, verify_ms),
+	    .max = INT64_C(3660) * DAY, .def = 7 * DAY,
+	    .doc = "How often they also verify its backups; 0 s: never." },
+	KEEP(keep_last, 1, 3, "Pruning keeps so many of the newest backups."),
+	KEEP(keep_daily, 0, 7, "And one for each of so many days."),
+	KEEP(keep_weekly, 0, 4, "And one for each of so many weeks."),
+	KEEP(keep_monthly, 0, 6, "And one for each of so many months."),
+	{ "freeze", CONF_TEXT, AT(conf_backup, freeze), TEXT(1000), .doc = "Shell "
+	    "command on this machine before the snapshot; it gets $XENDECK_VM and "
+	    "$XENDECK_HOST." },
+	{ "thaw", CONF_TEXT, AT(conf_backup, thaw), TEXT(1000),
+	    .doc = "The same after the snapshot, even if that failed." },
+	{ "stop", CONF_BOOL, AT(conf_backup, stop),
+	    .doc = "Shut the VM down for the backup, as with --mode stop." },
+	{ .name = NULL },
+};
+
 static const struct conf_setting vm[] = {
 	{ "match", CONF_TEXT, true, AT(conf_vm, match), TEXT(255),
 	    .doc = "Name of the VM, or a pattern with * ? []; first fit wins." },
@@ -614,6 +683,12 @@ const struct conf_section conf_sections[CONF_NSECTIONS] = {
 	    "What there is to know of VMs, by name." },
 	[CONF_GROUP] = { "groups", "a group", CONF_TOP, FORM_LIST, group,
 	    "VMs that are to be on one host, or on different ones." },
+	[CONF_STORAGE] = { "storage", "storage", CONF_TOP, FORM_GROUP, storage,
+	    "Where templates and backups are kept." },
+	[CONF_POOL] = { "pools", "a pool", CONF_TOP, FORM_LIST, pool,
+	    "Where disks are created. Volume groups are found without this." },
+	[CONF_BACKUP] = { "backups", "an entry of backups", CONF_TOP, FORM_LIST,
+	    backup, "Backup schedules and retention, by VM." },
 	[CONF_FILTER] = { "filters", "a filter", CONF_TOP, FORM_LIST, filter,
 	    "Filters to choose from by name." },
 	[CONF_COMMAND] = { "commands", "a command", CONF_TOP, FORM_LIST, command,

@@ -47,6 +47,9 @@ enum conf_section_id {
 	CONF_FENCE,
 	CONF_VM,
 	CONF_GROUP,
+	CONF_STORAGE,
+	CONF_POOL,
+	CONF_BACKUP,
 	CONF_FILTER,
 	CONF_COMMAND,
 	CONF_ALARMS,
@@ -103,6 +106,8 @@ bool conf_is_text(const struct conf_setting *s);
  * last one is the selected row. */
 enum { CONF_STYLE_SELECTED = 0x80 };
 extern const struct conf_word conf_style_words[];
+
+extern const struct conf_word conf_pool_types[];
 
 /* NULL when no word has that value. */
 const char *conf_word_of(const struct conf_word *words, int64_t value);

@@ -61,6 +61,7 @@ struct job_step {
 	                        * migration's copying begins with 0 */
 	int round;             /* of a migration's copying; -1 */
 	int64_t kb_s;          /* of memory that it copies, lately; 0: unknown */
+	int64_t left_s;        /* for the disk that it copies; 0: unknown */
 	int64_t began_ms, ended_ms; /* wall clock; 0: not yet */
 	struct mono since;     /* it has been in that state */
 	struct mono deadline;  /* of that state */

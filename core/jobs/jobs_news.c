@@ -35,6 +35,7 @@ show(struct jobs_at *a)
 	if (a->s->progress_pm > a->s->reached_pm)
 		a->s->reached_pm = a->s->progress_pm;
 	a->s->round = a->r->said.round;
+	a->s->left_s = a->s->kb_s > 0 ? a->r->said.left_kb / a->s->kb_s : 0;
 	x_replace(&a->s->words,
 	    a->r->said.nwords != 0 ? a->r->said.words : NULL);
 	a->j->generation++;

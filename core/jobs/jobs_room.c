@@ -80,7 +80,8 @@ is_in_the_way(const struct jobs_at *a, const struct jobs_at *b)
 
 /* --- How many at once -------------------------------------------------------- */
 
-enum kind { KIND_OTHER, KIND_START, KIND_MIGRATION, KIND_WAIT, KIND_FENCE };
+enum kind { KIND_OTHER, KIND_START, KIND_MIGRATION, KIND_WAIT, KIND_FENCE,
+	KIND_TASK };
 
 static enum kind
 kind_of(const struct job_step *s)
@@ -89,6 +90,8 @@ kind_of(const struct job_step *s)
 		return KIND_WAIT;
 	if (s->plan.req.op == REQ_FENCE)
 		return KIND_FENCE;
+	if (s->plan.req.op == REQ_TASK)
+		return KIND_TASK;
 	return s->plan.req.op == REQ_START ? KIND_START :
 	    s->plan.req.op == REQ_MIGRATE ? KIND_MIGRATION : KIND_OTHER;
 }

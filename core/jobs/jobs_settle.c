@@ -47,6 +47,7 @@ static const struct row {
 	[REQ_MIGRATE] = { 60000, 0 },
 	[REQ_DEF_CHECK] = { 0, HARMLESS | MAY_CANCEL },
 	[REQ_PROBE] = { 0, HARMLESS | MAY_CANCEL },
+	[REQ_TASK] = { 0, MAY_CANCEL },
 	[REQ_READY] = { 0, HARMLESS | MAY_CANCEL },
 };
 

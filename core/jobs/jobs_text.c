@@ -104,7 +104,14 @@ add_words(char *out, const struct jobs_at *a)
 {
 	char why[JOBS_TEXT];
 
-	if (a->s->words != NULL && explain_ssh(why, sizeof why, a)) {
+	if (a->s->words != NULL && request_is_local(&a->s->plan.req)) {
+		const char *last = a->s->words, *end;
+
+		while ((end = strchr(last, '\n')) != NULL && end[1] != '\0')
+			last = end + 1;
+		last += strspn(last, " ");
+		add(out, ": %.*s", (int)strcspn(last, "\n"), last);
+	} else if (a->s->words != NULL && explain_ssh(why, sizeof why, a)) {
 		if (why[0] != '\0' && why[strlen(why) - 1] == '.')
 			why[strlen(why) - 1] = '\0';
 		add(out, ": %s", why);

@@ -180,6 +180,8 @@ struct vm {
 	int64_t def_mem_kb, def_maxmem_kb;
 	int32_t def_vcpus;
 	enum vm_type def_type;
+	int def_priority;
+	char *def_description;
 	char *def_path;         /* on def_host; NULL: unknown */
 	uint32_t def_host;      /* that it was taken from: its home, where it
 	                         * is or was, or the first that has one */
@@ -324,6 +326,10 @@ host_kept_empty(const struct host *h)
 {
 	return h->kept_ms != 0;
 }
+
+/* From the rules, else from its definition; 0 or NULL: none. */
+int vm_priority(const struct vm *vm);
+const char *vm_description(const struct vm *vm);
 
 /* The main copy, or NULL: dormant or gone. */
 const struct vm_copy *vm_main(const struct vm *vm);

@@ -61,6 +61,8 @@ define(struct vm *vm, const struct def *d, uint32_t host)
 	vm->def_type = d->type;
 	vm->def_host = host;
 	x_replace(&vm->def_path, d->path);
+	x_replace(&vm->def_description, d->description);
+	vm->def_priority = d->priority;
 }
 
 static void
@@ -134,4 +136,20 @@ model_setup(const struct model *m, uint32_t host)
 	const struct defs *d = model_defs(m, host);
 
 	return d != NULL ? &d->setup : &none;
+}
+
+int
+vm_priority(const struct vm *vm)
+{
+	enum { USUAL = 5 };
+
+	return vm->conf != NULL && (vm->conf->priority != USUAL ||
+	    vm->def_priority == 0) ? vm->conf->priority : vm->def_priority;
+}
+
+const char *
+vm_description(const struct vm *vm)
+{
+	return vm->conf != NULL && vm->conf->description != NULL ?
+	    vm->conf->description : vm->def_description;
 }

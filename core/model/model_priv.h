@@ -3,6 +3,7 @@
 
 /* What the model's own files share; nobody else includes this. */
 
+#include "core/model/inventory.h"
 #include "core/model/model.h"
 #include "core/model/vmindex.h"
 
@@ -37,6 +38,7 @@ struct model {
 	struct notice_node *notices;
 	size_t nnotices, notices_cap;
 	bool follows_notices;
+	struct inventory inventory;
 	bool sworn; /* some VM has a copy that is sworn to be no more */
 	uint64_t generation, shape;
 	struct log_entry log[MODEL_LOG_LEN];

@@ -20,6 +20,10 @@ static const char *const kinds[NOTICE_KINDS] = {
 	[NOTICE_TROUBLE] = "trouble",
 	[NOTICE_FENCED] = "fenced",
 	[NOTICE_STOPPED] = "stopped",
+	[NOTICE_BACKUP] = "backup",
+	[NOTICE_BACKUP_TRIED] = "backup-tried",
+	[NOTICE_BACKUP_VERIFIED] = "backup-verified",
+	[NOTICE_BACKUP_TESTED] = "backup-tested",
 };
 
 void
@@ -137,6 +141,35 @@ notice_find(const struct model *m, enum notice_kind kind, uint32_t cluster,
 	    m->notices[at].notice.until_ms <= m->wall_ms)
 		return NULL;
 	return &m->notices[at].notice;
+}
+
+int64_t
+notice_age_ms(const struct model *m, enum notice_kind kind, const struct vm *vm)
+{
+	const struct notice *n = notice_find(m, kind, vm->cluster, vm->name);
+
+	return n != NULL ? m->wall_ms - (n->until_ms - NOTICE_LASTING_MS) :
+			   INT64_MAX;
+}
+
+const char *
+notice_backup_trouble(const struct model *m, const struct vm *vm)
+{
+	const struct conf_backup *c =
+	    conf_find_backup(m->conf, vm->cluster, vm->name);
+
+	for (enum notice_kind k = NOTICE_BACKUP_TRIED;
+	     m->nnotices > 0 && k <= NOTICE_BACKUP_TESTED; k++) {
+		const struct notice *n =
+		    notice_find(m, k, vm->cluster, vm->name);
+
+		if (n != NULL && n->text[0] != '\0')
+			return n->text;
+	}
+	if (m->follows_notices && c != NULL && c->every_ms > 0 &&
+	    notice_age_ms(m, NOTICE_BACKUP, vm) > c->every_ms * 3 / 2)
+		return "its backup is overdue";
+	return NULL;
 }
 
 int64_t

@@ -12,6 +12,11 @@ enum notice_kind {
 	NOTICE_TROUBLE, /* of a host: what guard cannot resolve */
 	NOTICE_FENCED,  /* of a host: the fence action that proved it off */
 	NOTICE_STOPPED, /* of a VM: a text below, or its host's boot id */
+	NOTICE_BACKUP,  /* of a VM: its last good backup */
+	/* Of a VM: the last such job, with its error or "". */
+	NOTICE_BACKUP_TRIED,
+	NOTICE_BACKUP_VERIFIED,
+	NOTICE_BACKUP_TESTED,
 	NOTICE_KINDS,
 };
 
@@ -49,6 +54,12 @@ void notice_apply(struct model *m, const struct notice *n);
 /* NULL if there is none or it has expired. */
 const struct notice *notice_find(const struct model *m, enum notice_kind kind,
     uint32_t cluster, const char *name);
+
+/* The age of a lasting notice about a VM; INT64_MAX if there is none. */
+int64_t notice_age_ms(const struct model *m, enum notice_kind kind,
+    const struct vm *vm);
+/* Why the VM's backups need attention; NULL if they do not. */
+const char *notice_backup_trouble(const struct model *m, const struct vm *vm);
 
 /* When the host was proven off, by the wall clock; 0 if it never was or has
  * answered since. */

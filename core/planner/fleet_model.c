@@ -339,6 +339,11 @@ add_vm(struct maker *k, const struct vm *vm, const char *name)
 	x->wanted = is_wanted(vm);
 	measure(x, vm);
 	set_rules(x, vm->conf);
+	if (vm->def_priority > 0) {
+		x->priority = (uint8_t)vm_priority(vm);
+		if (x->by_priority)
+			x->expendable = x->priority >= FLEET_EXPENDABLE;
+	}
 	set_moves(k, x, vm);
 	x->claimed = find_claim(k, vm);
 	if (x->claimed != NULL)

@@ -292,8 +292,9 @@ refuse_stuck(struct replan *r, const struct model *m,
 	replan_steps_if_off(&p, r, m, probes, &stuck, &err);
 	plan_free(&p);
 	for (size_t i = 0; stuck != MODEL_NONE && i < r->fleet.nhosts; i++)
-		news |= refusals_add(&r->refused, stuck, r->fleet.hosts[i].id,
-		    err.msg);
+		if (r->fleet.hosts[i].use == FLEET_OPEN)
+			news |= refusals_add(&r->refused, stuck,
+			    r->fleet.hosts[i].id, err.msg);
 	return news;
 }
 

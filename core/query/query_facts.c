@@ -43,11 +43,9 @@ add_copy(struct query_facts *f, const struct model *m, const struct vm_copy *c)
 static void
 add_conf(struct query_facts *f, const struct model *m, const struct vm *vm)
 {
-	if (vm->conf != NULL) {
-		f->desc = vm->conf->description;
-		if (vm->conf->priority > 0)
-			f->n[QUERY_PRIO] = vm->conf->priority;
-	}
+	f->desc = vm_description(vm);
+	if (vm_priority(vm) > 0)
+		f->n[QUERY_PRIO] = vm_priority(vm);
 	if (vm->home < model_nhosts(m))
 		f->home = model_host(m, vm->home)->name;
 }

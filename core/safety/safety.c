@@ -422,6 +422,15 @@ safety_check(const struct model *m, const struct request *r,
 	h = model_host(m, r->host);
 	if (safety_writable(model_conf(m), h->cluster, err) != 0)
 		return -1;
+	/* A task that names a VM works on its disks, which must be at rest. */
+	for (size_t i = 0; r->op == REQ_TASK && r->name != NULL &&
+	    i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (vm->cluster == r->cluster && vm->ncopies > 0 &&
+		    strcmp(vm->name, r->name) == 0)
+			return err_set(err, ERR_REFUSED, "%.100s is running", r->name);
+	}
 	if (request_is_local(r))
 		return (r->flags & REQUEST_DEAD) != 0 ? check_fence(m, h, err) : 0;
 	if (h->health != HOST_LIVE)

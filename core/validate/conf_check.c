@@ -15,6 +15,7 @@
 #include "core/validate/conf_fence.h"
 #include "core/validate/conf_names.h"
 #include "core/validate/conf_rules.h"
+#include "core/validate/conf_storage.h"
 
 struct check {
 	const struct conf *conf;
@@ -310,6 +311,7 @@ conf_check(const struct conf *c, const char *file, struct conf_errors *errs)
 	for (size_t i = 0; i < c->nhosts; i++)
 		check_host(&k, &c->hosts[i]);
 	check_rules(&k);
+	conf_storage_check(c, file, errs);
 	check_filters(&k);
 	check_alarms(&k, file);
 	check_themes(&k, file);

@@ -195,6 +195,10 @@ def_read(struct def *d, struct arena *a, const char *text, size_t len)
 	read_disks(d, a, xlcfg_find(&c, "disk"));
 	read_nics(d, a, xlcfg_find(&c, "vif"));
 	d->pinned = is_pinned(&c);
+	s = xlcfg_string(&c, "xendeck_priority");
+	d->priority = s != NULL && *s >= '1' && *s <= '9' && s[1] == '\0' ?
+	    *s - '0' : 0;
+	d->description = xlcfg_string(&c, "xendeck_description");
 	s = xlcfg_string(&c, "on_poweroff");
 	d->returns = s != NULL && strstr(s, "restart") != NULL;
 	/* With a boot loader, kernel and ramdisk are inside the guest. */

@@ -91,6 +91,7 @@ put_def(struct place *k, const struct def *d)
 	c.error = put_str(k, d->error);
 	c.loader = put_str(k, d->loader);
 	c.ramdisk = put_str(k, d->ramdisk);
+	c.description = put_str(k, d->description);
 	c.text = put(k, d->text, d->len);
 	put(k, "", 1);
 	return c;

@@ -48,6 +48,8 @@ struct def {
 	size_t ndisks;
 	bool pinned;          /* has a PCI or USB device of the host */
 	bool returns;         /* xl starts it again when it has shut down */
+	int priority;         /* xendeck_priority; 0: none */
+	const char *description; /* xendeck_description; or NULL */
 	bool pooled;          /* names a CPU pool */
 	const char *loader;   /* boot loader or kernel on the host; or NULL */
 	const char *ramdisk;  /* on the host; or NULL */

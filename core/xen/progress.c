@@ -89,6 +89,25 @@ count(struct progress *p, int64_t frames)
 	p->round_kb = kb;
 }
 
+/* A task's "xendeck-progress: DONE/TOTAL", in KiB. */
+static bool
+take_meter(struct progress *p)
+{
+	static const char mark[] = "xendeck-progress: ";
+	int64_t done, total;
+	const char *s;
+
+	if (strncmp(p->line, mark, sizeof mark - 1) != 0)
+		return false;
+	s = parse_number(p->line + sizeof mark - 1, &done);
+	if (s != NULL && *s == '/' && parse_number(s + 1, &total) != NULL) {
+		count(p, done / 4);
+		p->left_kb = done < total ? total - done : 0;
+		p->pm = done < total ? (int)(done * 1000 / total) : 1000;
+	}
+	return true;
+}
+
 static void
 take_line(struct progress *p)
 {
@@ -104,6 +123,8 @@ take_line(struct progress *p)
 	if (p->nline == 0)
 		return;
 	p->nline = 0;
+	if (take_meter(p))
+		return;
 	if (progress_parse(p->line, &pm, &round, &frames)) {
 		count(p, frames);
 		/* "End of stream: 0/0" tells nothing. */

@@ -17,6 +17,7 @@ struct progress {
 	int round;      /* of a migration's copying, from 0; -1: unknown */
 	int64_t kb;     /* of memory, copied since it began, all rounds together */
 	int64_t round_kb; /* in this one */
+	int64_t left_kb;  /* of the disk that a task copies */
 	bool handshake; /* a migration broke where nobody knows who has the VM */
 	bool handing;   /* the target has all of it: a migration's last moment */
 	char line[PROGRESS_LINE];

@@ -18,7 +18,7 @@ fleet fleet_model gather model_oath move_window prospect room suppose survive wi
 outlook detour packing reorg reorg_check reorg_check_end reorg_check_group reorg_check_room
 reorg_check_time reorg_cost reorg_hold reorg_left reorg_schedule reorg_whom route search seats
 seats_rules settle settle_room spread
-bytes oath notice conf_fence defname diskspec hostsetup hostsetup_sh
+bytes oath conf_storage notice conf_fence defname diskspec hostsetup hostsetup_sh
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts

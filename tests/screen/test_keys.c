@@ -377,7 +377,9 @@ EXPECT(swears, s.app.ui.act.stage == ACT_CONFIRM &&
 EXPECT(action_left, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan == NULL)
 EXPECT(word_taken, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan != NULL)
 EXPECT(jobs_open, view() == VIEW_JOBS)
-EXPECT(no_failover, strstr(s.app.ui.msg, "No host needs a failover") != NULL)
+EXPECT(failover_planned, s.app.ui.planning.r.failover)
+EXPECT(pools_asked, s.app.fx.inventory.parts == WANT_POOLS)
+EXPECT(backups_asked, s.app.fx.inventory.parts == WANT_BACKUPS)
 EXPECT(plan_menu, s.app.ui.menu == MENU_GOALS &&
     s.app.ui.menu_host == ALPHA)
 EXPECT(left_out, s.app.ui.planning.r.nedits == 1 &&
@@ -454,7 +456,9 @@ static const struct expectation {
 	{ CMD_DOWN, CTX_PLAN, "g", moved_down },
 	{ CMD_LAST, CTX_PLAN, "g", at_last },
 	{ CMD_PLAN, CTX_ANY, "", plan_menu },
-	{ CMD_FAILOVER, CTX_ANY, "", no_failover },
+	{ CMD_FAILOVER, CTX_ANY, "", failover_planned },
+	{ CMD_STORAGE, CTX_ANY, "", pools_asked },
+	{ CMD_BACKUPS, CTX_ANY, "", backups_asked },
 	{ CMD_PLAN_LEAVE_OUT, CTX_PLAN, "", left_out },
 	{ CMD_PLAN_ELSEWHERE, CTX_PLAN, "", places_menu },
 	{ CMD_PLAN_EARLIER, CTX_PLAN, "gjj", step_is_second },

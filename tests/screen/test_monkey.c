@@ -303,7 +303,8 @@ type_text(struct monkey *m, uint64_t r)
 		":theme ", "/\xe5\x8c\x97", "/e\xcc\x81", "/  ", "/x\r", "\r",
 		"0123456789", ":set \t\r", "/prio<=3\r", "/re:[a-z]+$\r",
 		"dy", "Ky", "Fy", ":mail\rRy", "uy", "*dy", "2", "web1\r",
-		":web2\rd", "xjjjj\r", "y", "J\r", "c", "\035" };
+		":web2\rd", "xjjjj\r", "y", "J\r", "c", "\035", "S",
+		":create\r" };
 	const char *text = texts[r % (sizeof texts / sizeof texts[0])];
 
 	keys_come(m, text, strlen(text));

@@ -189,6 +189,11 @@ options_take(struct verb_ctx *ctx, const struct verb *v, int argc, char **argv)
 				units_parse_ms(&ctx->timeout_ms, argv[i + 1]);
 			e = NULL;
 		}
+		/* A verb's own option wins, as -c does for create. */
+		for (const struct verb_option *o = v->options; o != NULL &&
+		    o->name != NULL; o++)
+			if (o->alias != NULL && strcmp(o->alias, argv[i]) == 0)
+				e = NULL;
 		if (e == NULL) {
 			argv[n++] = argv[i];
 			continue;

@@ -30,6 +30,17 @@ extern const struct verb verb_acts[];
 extern const struct verb verb_alarms;
 extern const struct verb verb_apply;
 extern const struct verb verb_autostart_disable, verb_autostart_enable;
+extern const struct verb verb_backup_create, verb_backup_run, verb_backup_list,
+    verb_backup_restore, verb_backup_test, verb_backup_extract, verb_backup_key,
+    verb_backup_verify, verb_backup_prune, verb_backup_delete;
+extern const struct verb verb_create, verb_clone, verb_import, verb_convert;
+extern const struct verb verb_delete, verb_undelete, verb_purge;
+extern const struct verb verb_task, verb_task_host;
+extern const struct verb verb_template_add, verb_template_list,
+    verb_template_delete;
+extern const struct verb verb_volume_list, verb_volume_create,
+    verb_volume_resize, verb_volume_rename, verb_volume_snapshot,
+    verb_volume_rollback, verb_volume_clone, verb_volume_delete;
 extern const struct verb verb_balance;
 extern const struct verb verb_carry_on;
 extern const struct verb verb_check_config;

@@ -50,6 +50,10 @@ tell_step(const struct verb_act_tell *t, const struct job_step *s)
 	    (r->op == REQ_PROBE && (s->state == STEP_RUNNING ||
 	    s->state == STEP_DONE)))
 		return;
+	/* A task lists what it changed in a guest before its result. */
+	for (const char *l = r->op == REQ_TASK && s->state == STEP_DONE ? s->words :
+	    NULL; l != NULL && (l = strstr(l, "fixed /")) != NULL; l++)
+		printf("%.*s\n", (int)strcspn(l, "\n"), l);
 	request_text(what, sizeof what, r);
 	if (s->state == STEP_RUNNING)
 		printf("%s: %s ...%s\n", host, what, r->op == REQ_READY &&
@@ -78,12 +82,15 @@ show_progress(struct verb_act_tell *t, const struct job *job, int64_t now_s)
 			continue;
 		wipe(t);
 		fprintf(stderr, "%.40s: %d %%", s->plan.req.name != NULL ?
-		    s->plan.req.name : "", s->progress_pm / 10);
+		    s->plan.req.name : s->plan.why != NULL ? s->plan.why : "",
+		    s->progress_pm / 10);
 		if (s->round > 0)
 			fprintf(stderr, " (round %d)", s->round);
 		if (s->kb_s > 0)
 			fprintf(stderr, ", %lld MiB/s",
 			    (long long)s->kb_s / 1024);
+		if (s->left_s > 0)
+			fprintf(stderr, ", %lld s left", (long long)s->left_s);
 		t->shown = true;
 		t->progress_s = now_s;
 		return;

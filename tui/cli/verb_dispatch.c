@@ -6,6 +6,7 @@
 #include "tui/cli/verb_act.h"
 #include "tui/commands/verb_call.h"
 #include "tui/session/known.h"
+#include "tui/session/preflight.h"
 
 static int
 confirm(const struct verb_result *r, const struct verb *v, struct session *s)
@@ -34,7 +35,8 @@ apply(struct verb_result *r, const struct verb_call *call, struct session *s,
 	if (r->warning[0] != '\0')
 		fprintf(stderr, "%s\n", r->warning);
 	if (!dry)
-		rc = verb_act_admit(&r->plan, s, yes);
+		rc = verb_act_admit(&r->plan, s,
+		    verb_call_option(call, "--yes") != NULL);
 	if (rc == 0 && !dry && !yes)
 		rc = confirm(r, call->verb, s);
 	if (rc != 0)
@@ -51,20 +53,56 @@ apply(struct verb_result *r, const struct verb_call *call, struct session *s,
 	return rc;
 }
 
+static void
+read_inventory(struct session *s, const struct verb_call *call)
+{
+	struct inventory_want want = verb_call_wants(call);
+	struct work *w =
+	    want.parts != 0 ? work_open(s, false, NULL, NULL) : NULL;
+
+	if (w == NULL)
+		return;
+	work_inventory(w, &want);
+	while (work_probing(w) > 0)
+		preflight_wait(w, s);
+	work_close(w);
+}
+
+static int
+print_listing(const struct session *s, const struct verb_call *call)
+{
+	struct listing l;
+	bool whole;
+
+	verb_call_list(&l, call, s->model);
+	whole = l.note[0] == '\0';
+	if (l.columns != NULL)
+		listing_print(&l, verb_call_option(call, "--json") != NULL);
+	if (!whole)
+		fprintf(stderr, "xendeck: %s\n", l.note);
+	listing_free(&l);
+	return whole ? 0 : ERR_FAILED;
+}
+
 static int
 plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	struct verb_result result;
 	struct err err = { 0 };
 	struct session s;
-	int rc = verb_session(ctx, &s, true);
+	int rc = verb_session(ctx, &s, call->verb->plan != NULL);
 
 	if (rc != 0)
 		return rc;
-	session_await(&s, NEED_DEFS);
+	if (call->verb->wants == 0 || (call->verb->wants & WANT_POOLS) != 0)
+		session_await(&s, NEED_DEFS);
 	known_recall_hosts(&s);
-	if (verb_call_plan(&result, call, s.model, &err) == 0) {
+	read_inventory(&s, call);
+	if (call->verb->list != NULL) {
+		rc = print_listing(&s, call);
+	} else if (verb_call_plan(&result, call, s.model, &err) == 0) {
 		rc = apply(&result, call, &s, ctx->demo);
+		rc = rc == 0 && result.incomplete ? ERR_FAILED : rc;
 		plan_free(&result.plan);
 	} else if (err.kind == ERR_USAGE) {
 		rc = verb_usage(call->verb, "%s", err.msg);

@@ -8,6 +8,7 @@
 #include "core/base/mem.h"
 #include "core/ha/guard.h"
 #include "core/safety/safety.h"
+#include "core/storage/backup.h"
 #include "tui/cli/verb.h"
 #include "tui/session/preflight.h"
 #include "tui/session/work.h"
@@ -29,6 +30,9 @@ struct daemon {
 	struct alarms *alarms;
 	struct guarded *v;
 	size_t n;
+	uint64_t backups; /* their job */
+	struct mono backups_due;
+	bool listing;     /* the storage, for them */
 	uint64_t logged;  /* of the model's log */
 	uint64_t alarmed; /* the last alarm that was logged */
 };
@@ -124,6 +128,56 @@ take_alarm(void *arg, const struct alarm_record *r)
 {
 	alarms_heard(((struct daemon *)arg)->alarms, r, loop_now(),
 	    loop_wall_ms());
+}
+
+static bool
+wants_backup(const struct daemon *d, const struct vm *vm)
+{
+	for (size_t i = 0; i < d->n; i++)
+		if (d->v[i].cluster == vm->cluster)
+			return backup_is_due(vm, d->s.model) &&
+			    notice_find(d->s.model, NOTICE_HOLD, vm->cluster,
+				"") == NULL;
+	return false;
+}
+
+/* Once a minute: lists the storage if a backup is due, then plans all that are.
+ */
+static void
+schedule_backups(struct daemon *d)
+{
+	enum { EVERY_MS = 60000 };
+	const struct job *job = jobs_find(work_jobs(d->work), d->backups);
+	const struct model *m = d->s.model;
+	bool listed = d->listing && inventory_of(m)->known, any = false;
+	struct err err;
+	struct plan p;
+
+	if ((job != NULL && !job_over(job)) || work_probing(d->work) > 0 ||
+	    (!d->listing && !mono_reached(d->backups_due, loop_now())))
+		return;
+	d->backups_due = mono_add_ms(loop_now(), EVERY_MS);
+	plan_init(&p);
+	p.title = x_strdup("scheduled backups");
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (!wants_backup(d, vm))
+			continue;
+		any = true;
+		if (listed && backup_plan_scheduled(&p, vm, m, &err) != 0)
+			work_notice(d->work,
+			    &(struct notice){ NOTICE_BACKUP_TRIED, vm->cluster,
+				vm->name, err.msg,
+				loop_wall_ms() + NOTICE_LASTING_MS });
+	}
+	d->listing = any && !d->listing;
+	if (d->listing)
+		work_inventory(d->work,
+		    &(struct inventory_want){ .parts = WANT_POOLS });
+	else if (p.n > 0)
+		d->backups = apply(d, &p);
+	plan_free(&p);
 }
 
 /* The name's checksum keeps any cluster name out of the path. */
@@ -233,6 +287,8 @@ serve(struct daemon *d, struct signals *signals)
 			for (size_t i = 0; i < d->n; i++)
 				guard_turn(d->v[i].guard,
 				    work_probing(d->work) > 0);
+			if (session_knows(&d->s, NEED_DEFS))
+				schedule_backups(d);
 			log_news(d);
 			service_notify("WATCHDOG=1");
 		}

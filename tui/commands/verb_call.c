@@ -1,8 +1,13 @@
 /* Parses a command's words by its option table, for shell and console. */
 #include "tui/commands/verb_call.h"
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/random.h>
 
+#include "core/base/units.h"
+#include "core/base/utf8.h"
 #include "core/safety/safety.h"
 #include "tui/session/target.h"
 
@@ -47,6 +52,19 @@ verb_call_read(struct verb_call *call, const struct verb *v, int argc,
 	bool options = true;
 
 	*call = (struct verb_call){ .verb = v };
+	if (getrandom(&call->seed, sizeof call->seed, 0) < 0)
+		return err_set(err, ERR_FAILED,
+		    "the kernel gives no random numbers");
+	for (int i = 0; i < argc; i++) {
+		char clean[OBS_TEXT_MAX + 1];
+
+		utf8_clean(clean, sizeof clean, argv[i], strlen(argv[i]));
+		if (strcmp(clean, argv[i]) != 0)
+			return err_set(err, ERR_USAGE,
+			    "'%.40s' is longer than %d bytes or has control "
+			    "characters",
+			    clean, OBS_TEXT_MAX);
+	}
 	for (int i = 0; i < argc; i++) {
 		int took = 0;
 
@@ -80,6 +98,33 @@ verb_call_option(const struct verb_call *call, const char *name)
 	return NULL;
 }
 
+static const char *
+why_unlisted(const struct model *m)
+{
+	return inventory_of(m)->error != NULL ? inventory_of(m)->error :
+						"the storage is not listed yet";
+}
+
+struct inventory_want
+verb_call_wants(const struct verb_call *call)
+{
+	return (struct inventory_want){ call->verb->wants,
+		verb_call_option(call, "--cluster"),
+		call->args.n == 1 ? call->args.v[0] : NULL,
+		verb_call_option(call, "--backup") };
+}
+
+void
+verb_call_list(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	*out = (struct listing){ .rows = NULL };
+	if (!inventory_of(m)->known || inventory_of(m)->error != NULL)
+		snprintf(out->note, sizeof out->note, "%s", why_unlisted(m));
+	if (inventory_of(m)->known)
+		call->verb->list(out, call, m);
+}
+
 int
 verb_call_plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -89,6 +134,8 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 
 	*out = (struct verb_result){ .word = "" };
 	plan_init(&out->plan);
+	if (call->verb->wants != 0 && !inventory_of(m)->known)
+		return err_set(err, ERR_FAILED, "%s", why_unlisted(m));
 	rc = call->verb->plan(out, call, m, err);
 	for (size_t i = 0; rc == 0 && i < out->plan.n; i++) {
 		uint32_t host = out->plan.steps[i].req.host;
@@ -106,12 +153,18 @@ const struct vm *
 verb_call_vm(const struct verb_call *call, const struct model *m,
     struct err *err)
 {
+	return verb_call_find_vm(call->args.n == 1 ? call->args.v[0] : NULL, m,
+	    err);
+}
+
+const struct vm *
+verb_call_find_vm(const char *word, const struct model *m, struct err *err)
+{
 	struct targets t = { 0 };
 	const struct vm *vm = NULL;
 	bool many;
 
-	if (call->args.n != 1 ||
-	    targets_add(&t, m, call->args.v[0], &many, err) == 0) {
+	if (word == NULL || targets_add(&t, m, word, &many, err) == 0) {
 		if (t.n == 1)
 			vm = model_vm(m, t.v[0]);
 		else
@@ -133,4 +186,91 @@ verb_call_host(uint32_t *host, const char *name, const struct model *m,
 		return 0;
 	return err_set(err, ERR_USAGE, "there is no host '%.100s'%s", name,
 	    conf_suggest_host(conf, name, hint, sizeof hint));
+}
+
+int
+verb_call_place(uint32_t *cluster, uint32_t *host, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *name = verb_call_option(call, "--cluster");
+	const struct conf *conf = model_conf(m);
+	size_t candidates = 0;
+
+	if (verb_call_host(host, verb_call_option(call, "--on"), m, err) != 0)
+		return -1;
+	if (name != NULL &&
+	    (*cluster = conf_find_cluster(conf, name)) == CONF_NO_CLUSTER)
+		return err_set(err, ERR_USAGE, "no cluster is called '%s'",
+		    name);
+	if (*host != MODEL_NONE)
+		*cluster = conf->hosts[*host].cluster;
+	if (*cluster != CONF_NO_CLUSTER)
+		return 0;
+	for (uint32_t i = 0; i < conf->nclusters; i++)
+		if (conf->nclusters == 1 || !conf->clusters[i].production) {
+			*cluster = i;
+			candidates++;
+		}
+	return candidates == 1 ?
+	    0 :
+	    err_set(err, ERR_USAGE,
+		"there are several clusters; add --cluster or --on");
+}
+
+int
+verb_call_count(const struct verb_call *call, size_t n, struct err *err)
+{
+	return call->args.n == n ?
+	    0 :
+	    err_set(err, ERR_USAGE, "expected %s",
+		n > 0 ? call->verb->args : "no arguments");
+}
+
+int
+verb_call_size(int64_t *out, const char *text, struct err *err)
+{
+	if (text != NULL &&
+	    (units_parse_kb(out, text) != 0 || *out <= 0 ||
+		*out > INT64_C(1) << 40))
+		return err_set(err, ERR_USAGE,
+		    "'%s' is no size such as 512M or 10G", text);
+	*out = (*out + 1023) / 1024 * 1024;
+	return 0;
+}
+
+int
+verb_call_number(int *out, const struct verb_call *call, const char *name,
+    int most, struct err *err)
+{
+	const char *text = verb_call_option(call, name);
+	char *end;
+	long n;
+
+	if (text == NULL)
+		return 0;
+	n = strtol(text, &end, 10);
+	if (*end != '\0' || n < 1 || n > most)
+		return err_set(err, ERR_USAGE, "%s needs a number from 1 to %d",
+		    name, most);
+	*out = (int)n;
+	return 0;
+}
+
+int
+verb_call_choice(const char **out, const struct verb_call *call,
+    const char *name, const char *choices, struct err *err)
+{
+	const char *text = verb_call_option(call, name);
+
+	if (text == NULL)
+		return 0;
+	*out = text;
+	for (const char *s = choices; *s != '\0'; s += strspn(s, "|")) {
+		size_t n = strcspn(s, "|");
+
+		if (strlen(text) == n && strncmp(s, text, n) == 0)
+			return 0;
+		s += n;
+	}
+	return err_set(err, ERR_USAGE, "%s needs one of %s", name, choices);
 }

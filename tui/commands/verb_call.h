@@ -1,6 +1,7 @@
 #ifndef TUI_VERB_CALL_H
 #define TUI_VERB_CALL_H
 
+#include "core/storage/pool.h"
 #include "tui/commands/verb_entry.h"
 #include "tui/term/words.h"
 
@@ -9,6 +10,7 @@ struct verb_call {
 	const struct verb *verb;
 	struct words args;    /* what is not an option */
 	struct words options; /* pairs: long name, value ("" for a flag) */
+	uint64_t seed; /* random, so that planning again gives the same plan */
 };
 
 /* Parses the words after the command's name. Free the call even after -1. */
@@ -27,8 +29,30 @@ int verb_call_plan(struct verb_result *out, const struct verb_call *call,
 /* The VM that the only argument names; or NULL and why. */
 const struct vm *verb_call_vm(const struct verb_call *call,
     const struct model *m, struct err *err);
+const struct vm *
+verb_call_find_vm(const char *word, const struct model *m, struct err *err);
 /* The host of that name; MODEL_NONE for NULL. */
 int verb_call_host(uint32_t *host, const char *name, const struct model *m,
     struct err *err);
+
+/* The cluster of --on (whose host is returned too) or --cluster, else *cluster
+ * as given, else the only one, else the only one that is not in production. */
+int verb_call_place(uint32_t *cluster, uint32_t *host,
+    const struct verb_call *call, const struct model *m, struct err *err);
+/* -1 unless it has exactly n arguments. */
+int verb_call_count(const struct verb_call *call, size_t n, struct err *err);
+/* These leave *out alone if the option or the text is missing. Sizes are
+ * rounded up to whole MiB. */
+int verb_call_size(int64_t *out, const char *text, struct err *err);
+int verb_call_number(int *out, const struct verb_call *call, const char *name,
+    int most, struct err *err);
+/* choices: "pv|pvh|hvm". */
+int verb_call_choice(const char **out, const struct verb_call *call,
+    const char *name, const char *choices, struct err *err);
+
+struct inventory_want verb_call_wants(const struct verb_call *call);
+/* Runs the command's list. Free the table afterwards. */
+void verb_call_list(struct listing *out, const struct verb_call *call,
+    const struct model *m);
 
 #endif

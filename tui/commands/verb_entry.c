@@ -8,8 +8,12 @@ const char *const verb_group_titles[GROUP_COUNT] = {
 	[GROUP_VIEW] = "Viewing",
 	[GROUP_VM] = "Virtual machines",
 	[GROUP_CLUSTER] = "Hosts and clusters",
+	[GROUP_STORAGE] = "Creating, storage and backups",
 	[GROUP_SETUP] = "Set-up",
 };
+
+static const struct verb_option json_option = { "--json", NULL, NULL,
+	"print one JSON object per row" };
 
 static const struct verb_option plan_options[] = {
 	{ "--yes", NULL, NULL, "do not ask for confirmation" },
@@ -86,6 +90,8 @@ verb_option_at(const struct verb *v, size_t i)
 			return o;
 	if (v->plan != NULL && i < sizeof plan_options / sizeof plan_options[0])
 		return &plan_options[i];
+	if (v->list != NULL && i == 0)
+		return &json_option;
 	return NULL;
 }
 
@@ -111,7 +117,7 @@ verb_meant(const char *name)
 	static const struct {
 		const char *name, *here;
 	} others[] = {
-		{ "create", "start" },
+
 		{ "destroy", "kill" },
 		{ "stop", "shutdown" },
 		{ "ls", "list" },

@@ -7,6 +7,7 @@
 #include "core/base/err.h"
 #include "core/commands/plan.h"
 #include "core/model/model.h"
+#include "tui/commands/listing.h"
 
 /* A command's table entry. The CLI, the `:` line, the VM menu, completion and
  * the manual all read it: see share/doc/architecture.md. */
@@ -15,6 +16,7 @@ enum verb_group {
 	GROUP_VIEW,
 	GROUP_VM,
 	GROUP_CLUSTER,
+	GROUP_STORAGE,
 	GROUP_SETUP,
 	GROUP_COUNT,
 };
@@ -33,6 +35,8 @@ struct verb_result {
 	struct plan plan;            /* without steps: nothing to do */
 	char warning[1024];          /* shown before the confirmation */
 	char word[OBS_NAME_MAX + 1]; /* to be typed; "": yes is enough */
+	char preview[2048];          /* for the console's form */
+	bool incomplete;             /* the warning says what it leaves out */
 	bool harmless;               /* it needs no confirmation */
 };
 
@@ -52,13 +56,18 @@ struct verb {
 	    const struct model *m, struct err *err);
 	/* With plan: whether the VM menu offers the command. NULL: never. */
 	bool (*fits)(const struct vm *vm, const struct model *m);
+	/* Instead of plan: fills an empty table. The command takes --json. */
+	void (*list)(struct listing *out, const struct verb_call *call,
+	    const struct model *m);
+	unsigned wants; /* enum inventory_part: read before plan or list */
+	bool form;      /* without arguments, the console shows a form for it */
 	/* Instead of plan: a shell command that returns its exit code. */
 	int (*run)(const struct verb_ctx *ctx, int argc, char **argv);
 	bool raw;   /* its arguments are passed on as they are */
 	bool exact; /* it prints UTF-8 in any locale */
 };
 
-enum { VERB_USAGE_MAX = 400 };
+enum { VERB_USAGE_MAX = 800 };
 
 /* Tables end with NULL. Returns the command with the longest name or alias
  * that the line starts with, or NULL; *length, if asked for, is in bytes. */

@@ -63,6 +63,8 @@ app_free(struct app *a)
 	keymap_free(&a->keys);
 	act_close(&a->ui.act);
 	planning_close(&a->ui.planning);
+	verb_call_free(&a->ui.list.call);
+	listing_free(&a->ui.list.table);
 	plan_free(&a->acted);
 	plan_free(&a->maintaining.plan);
 	lineedit_free(&a->ui.line);

@@ -59,6 +59,7 @@ struct effects {
 	uint64_t pause;  /* the job of that id; 0: none */
 	bool paused;     /* or to resume it */
 	uint64_t go_on;  /* that job waits for no VM any longer; 0: none */
+	struct inventory_want inventory; /* read it, if it has parts */
 	bool history;    /* ask the journal, for history_word or _key */
 	bool probe;      /* ask hosts what ui.act depends on */
 	bool supposed;   /* ui.supposed has changed */

@@ -28,7 +28,7 @@ is_harmless(const struct act *x, const struct model *m)
 		    !reorg_rest(rest, sizeof rest, &r->reorg, &r->fleet,
 		    &r->want);
 	if (x->call.verb != NULL)
-		return x->built.harmless;
+		return x->built.harmless && x->built.warning[0] == '\0';
 	if (x->n != 1)
 		return false;
 	one = act_action(x, 0, NULL);

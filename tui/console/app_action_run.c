@@ -30,6 +30,10 @@ app_action_run(struct app *a)
 		app_maintain_agreed(a, &x->plan);
 	else
 		app_carry_out(a, &x->plan);
+	if (app_layer(a)->view == VIEW_FORM) {
+		app_home(a);
+		cmd_jobs(a);
+	}
 	if (x->planning != NULL)
 		app_home(a);
 	if (x->planning != NULL && x->n > 0)

@@ -5,8 +5,9 @@
 #include "tui/console/app_action_keys.h"
 #include "tui/console/app_action_menu.h"
 #include "tui/console/app_cmd.h"
-#include "tui/views/menu.h"
+#include "tui/console/app_sheet.h"
 #include "tui/table/table.h"
+#include "tui/views/menu.h"
 #include "tui/views/view.h"
 
 struct layer *
@@ -293,6 +294,8 @@ static void (*const commands[CMD_COUNT])(struct app *a) = {
 	[CMD_ACT_SWEAR] = cmd_act_swear,
 	[CMD_PLAN] = cmd_plan,
 	[CMD_FAILOVER] = cmd_failover,
+	[CMD_STORAGE] = cmd_storage,
+	[CMD_BACKUPS] = cmd_backups,
 	[CMD_PLAN_LEAVE_OUT] = cmd_plan_leave_out,
 	[CMD_PLAN_WITHOUT] = cmd_plan_without,
 	[CMD_PLAN_ELSEWHERE] = cmd_plan_elsewhere,
@@ -379,7 +382,8 @@ app_key(struct app *a, uint32_t key)
 		return;
 	if (app_layout(a).small && !works_unseen(b))
 		return;
-	if (app_plan_holds_key(a, key) || app_action_holds_key(a, key))
+	if (app_plan_holds_key(a, key) || app_action_holds_key(a, key) ||
+	    app_sheet_key(a, b, key))
 		return;
 	if (b != NULL)
 		app_run(a, b->cmd);

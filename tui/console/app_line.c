@@ -9,9 +9,10 @@
 #include <string.h>
 
 #include "core/query/query.h"
+#include "tui/console/app_sheet.h"
 #include "tui/console/command.h"
-#include "tui/widgets/histfile.h"
 #include "tui/views/view.h"
+#include "tui/widgets/histfile.h"
 
 /* --- What Tab offers in the filter ---------------------------------------------- */
 
@@ -142,6 +143,8 @@ typed(struct app *a, bool changed)
 {
 	if (changed && a->ui.filter_typing)
 		app_filter_set(a, a->ui.line.text);
+	else if (changed && app_layer(a)->view == VIEW_FORM && a->ui.form.editing)
+		app_form_typed(a);
 	else if (changed)
 		app_action_typed(a);
 }

@@ -2,6 +2,7 @@
 #include "core/alarms/alarm.h"
 #include "tui/console/app_action_keys.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_sheet.h"
 #include "tui/views/menu.h"
 #include "tui/views/view.h"
 
@@ -40,6 +41,10 @@ app_move(struct app *a, long by)
 	}
 	if (a->ui.menu == MENU_NONE && app_layer(a)->view == VIEW_JOBS) {
 		app_jobs_move(a, by);
+		return;
+	}
+	if (a->ui.menu == MENU_NONE && app_layer(a)->view >= VIEW_LIST) {
+		app_list_move(a, by);
 		return;
 	}
 	if (a->ui.menu == MENU_NONE && app_layer(a)->view == VIEW_PLAN) {

@@ -339,7 +339,7 @@ command_complete(void *arg, const char *text, size_t at, struct words *out)
 	if (act != NULL && (c == NULL || c->complete == NULL))
 		return after + command_act_complete(a, act, text + after,
 		    at - after, out);
-	if (c == NULL && v != NULL && v->plan != NULL)
+	if (c == NULL && v != NULL && v->run == NULL)
 		return after + command_verb_complete(a, v, text + after,
 		    at - after, out);
 	if (c == NULL) { /* a name with blanks in it? */

@@ -2,9 +2,10 @@
  * while another program has the terminal. */
 #include "core/base/mem.h"
 #include "core/planner/reorg_pack.h"
+#include "tui/console/app_sheet.h"
 #include "tui/console/console_int.h"
-#include "tui/term/output.h"
 #include "tui/session/preflight.h"
+#include "tui/term/output.h"
 
 enum { HISTORY_JOBS = 500, PLAN_BYTES = 256 * 1024 * 1024 };
 
@@ -94,6 +95,14 @@ begin(struct console *c, const struct plan *p)
 	    p->title, keymap_first(key, &c->app.keys, "jobs"));
 }
 
+static void
+read_inventory(struct console *c)
+{
+	if (c->app.fx.inventory.parts != 0)
+		work_inventory(c->o->work, &c->app.fx.inventory);
+	c->app.fx.inventory.parts = 0;
+}
+
 void
 console_work_do(struct console *c)
 {
@@ -104,6 +113,7 @@ console_work_do(struct console *c)
 		begin(c, fx->plan);
 	if (fx->maintain)
 		work_maintain(c->o->work, fx->host, fx->empty, fx->why);
+	read_inventory(c);
 	if (fx->probe)
 		probe(c);
 	if (fx->history)
@@ -203,7 +213,15 @@ console_work_turn(struct console *c, struct mono *deadline)
 		console_work_plan(c);
 		c->dirty = true;
 	}
-	c->dirty |= app_action_follow(&c->app);
+	/* A plan that needs no question is no key's effect. */
+	c->app.fx.plan = NULL;
+	if (app_action_follow(&c->app) || app_sheet_follow(&c->app)) {
+		if (c->app.fx.plan != NULL)
+			begin(c, c->app.fx.plan);
+		read_inventory(c);
+		mono_lower(deadline, loop_now());
+		c->dirty = true;
+	}
 	if (editing_turn(&c->editing, c->app.jobs, c->o->model, &kind, text,
 	    sizeof text)) {
 		app_say(&c->app, kind == ERR_NONE ? STYLE_STATUS : STYLE_WARN,

@@ -21,6 +21,8 @@ struct asked {
 	char id[RUN_ID_MAX + 1];
 	uint32_t host;
 	bool local;
+	struct model *model; /* of an inventory; else NULL */
+	uint64_t number;
 	bool late; /* nobody waits for it any more; it was told to end */
 	struct mono until;
 	struct buf output;
@@ -95,13 +97,35 @@ asking_power(struct asking *q, const struct conf *conf, uint32_t host,
 	struct command c;
 
 	for (size_t i = 0; i < q->n; i++)
-		if (q->v[i].local && q->v[i].host == host)
+		if (q->v[i].local && q->v[i].model == NULL && q->v[i].host == host)
 			return;
 	if (command_build(&c, conf, &r, NULL) != 0)
 		return;
 	start(q, (struct run){ .host = host, .local = true,
 	    .argv = (const char *const *)c.argv }, c.limit_ms, now);
 	command_free(&c);
+}
+
+void
+asking_inventory(struct asking *q, struct model *m,
+    const struct inventory_want *want, struct mono now)
+{
+	struct command c;
+	struct plan p;
+
+	plan_init(&p);
+	pool_plan_listing(&p, want, m);
+	if (command_build(&c, model_conf(m), &p.steps[0].req, NULL) == 0 &&
+	    start(q, (struct run){ .local = true, .argv =
+	    (const char *const *)c.argv }, 5 * PATIENCE_MS + q->extra_ms, now)) {
+		q->v[q->n - 1].model = m;
+		q->v[q->n - 1].number = q->listing = q->last;
+		buf_init(&q->v[q->n - 1].output, INVENTORY_MAX);
+	} else {
+		inventory_read(m, NULL, 0);
+	}
+	command_free(&c);
+	plan_free(&p);
 }
 
 static size_t
@@ -138,7 +162,9 @@ asking_ask(struct asking *q, uint32_t host, const char *lines,
 static void
 take_answers(struct asking *q, struct asked *a, struct mono now)
 {
-	if (a->output.len > 0)
+	if (a->model != NULL && a->number == q->listing)
+		inventory_read(a->model, a->output.p, a->output.len);
+	else if (a->model == NULL && a->output.len > 0)
 		probes_add(&q->probes, a->host, a->output.p, a->output.len,
 		    now);
 	buf_clear(&a->output);
@@ -203,6 +229,6 @@ asking_count(const struct asking *q)
 	size_t n = 0;
 
 	for (size_t i = 0; i < q->n; i++)
-		n += !q->v[i].late && !q->v[i].local;
+		n += !q->v[i].late && (!q->v[i].local || q->v[i].model != NULL);
 	return n;
 }

@@ -9,6 +9,7 @@
 #include "core/commands/probe.h"
 #include "core/commands/runner.h"
 #include "core/config/conf.h"
+#include "core/storage/pool.h"
 
 /* Questions that are on their way to hosts, and all that was answered. They are
  * runs that only look: no job's, and in no journal. */
@@ -23,6 +24,7 @@ struct asking {
 	struct asked *v;
 	size_t n, cap;
 	uint64_t last;
+	uint64_t listing; /* the run of the last asking_inventory */
 };
 
 void asking_init(struct asking *q, const struct runners *runners,
@@ -38,6 +40,10 @@ void asking_ask(struct asking *q, uint32_t host, const char *lines,
 void asking_power(struct asking *q, const struct conf *conf, uint32_t host,
     struct mono now);
 
+/* Has the model's inventory renewed. Only the last such call counts. */
+void asking_inventory(struct asking *q, struct model *m,
+    const struct inventory_want *want, struct mono now);
+
 /* Whether that was about one of these. */
 bool asking_news(struct asking *q, const struct run_news *n, struct mono now);
 
@@ -45,7 +51,7 @@ bool asking_news(struct asking *q, const struct run_news *n, struct mono now);
  * called. */
 void asking_turn(struct asking *q, struct mono now, struct mono *deadline);
 
-/* How many runs on hosts have not been answered yet. */
+/* How many runs have not been answered yet, apart from asking_power. */
 size_t asking_count(const struct asking *q);
 
 #endif

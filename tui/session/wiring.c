@@ -4,6 +4,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <libgen.h>
 #include <linux/magic.h>
 #include <stdio.h>
 #include <string.h>
@@ -17,6 +18,7 @@
 #include "backends/replay/tape.h"
 #include "backends/sim/simcons.h"
 #include "backends/ssh/trust.h"
+#include "backends/task/taskexec.h"
 #include "backends/wire/wire.h"
 #include "core/base/mem.h"
 #include "core/model/notice.h"
@@ -423,4 +425,23 @@ wiring_journal_is_remote(const struct conf *conf)
 	x_free(path);
 	return fs.f_type == NFS_SUPER_MAGIC || fs.f_type == CIFS_SUPER_MAGIC ||
 	    fs.f_type == SMB2_SUPER_MAGIC;
+}
+
+int
+wiring_task(const struct conf *conf, const char *directory, char *const *argv,
+    struct err *err)
+{
+	uint32_t host = conf_find_host(conf, argv[0]);
+	char *journal;
+
+	if (directory != NULL)
+		return host == CONF_NO_HOST ||
+		    conf->hosts[host].transport == TRANSPORT_SIM ?
+		    err_set(err, ERR_FAILED, "%s is no real host", argv[0]) :
+		    taskexec_host(&conf->hosts[host], directory, argv + 1, err);
+	journal = wiring_journal_path(conf, err);
+	if (journal != NULL)
+		taskexec_task(conf, dirname(journal), argv, err);
+	x_free(journal);
+	return -1;
 }

@@ -184,4 +184,9 @@ bool wiring_journal_is_remote(const struct conf *conf);
 /* To be freed; NULL and why. */
 char *wiring_journal_path(const struct conf *conf, struct err *err);
 
+/* Becomes a storage task; or, with a directory, the operation argv + 1 on the
+ * host argv[0]. Returns only with -1. */
+int wiring_task(const struct conf *conf, const char *directory,
+    char *const *argv, struct err *err);
+
 #endif

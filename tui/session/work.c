@@ -371,7 +371,7 @@ make_runners(struct work *w)
 {
 	const struct run_sink sink = { .news = take_news, .arg = w };
 	struct wiring *wiring = &w->s->wiring;
-	char *path = w->keep ? wiring_journal_path(&w->s->conf, NULL) : NULL;
+	char *path = wiring_journal_path(&w->s->conf, NULL);
 
 	if (path != NULL)
 		w->runners.v[w->runners.n++] = runlocal_new(&w->s->conf, path, &sink);
@@ -509,6 +509,12 @@ void
 work_probe_power(struct work *w, uint32_t host)
 {
 	asking_power(&w->asking, &w->s->conf, host, loop_now());
+}
+
+void
+work_inventory(struct work *w, const struct inventory_want *want)
+{
+	asking_inventory(&w->asking, w->s->model, want, loop_now());
 }
 
 const struct probes *

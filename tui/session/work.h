@@ -12,6 +12,7 @@
 #include "core/jobs/jobs.h"
 #include "core/jobs/ledger.h"
 #include "core/model/notice.h"
+#include "core/storage/pool.h"
 #include "tui/session/session.h"
 
 /* A session that acts: its jobs, the runners that carry their commands to
@@ -71,6 +72,8 @@ const char *work_failure(const struct work *w);
  * are added to work_probes as they come; nothing is changed by it. */
 void work_probe(struct work *w, uint32_t host, const char *lines);
 void work_probe_power(struct work *w, uint32_t host);
+/* Renews the model's inventory; it counts in work_probing until then. */
+void work_inventory(struct work *w, const struct inventory_want *want);
 const struct probes *work_probes(const struct work *w);
 /* How many have not been answered yet. */
 size_t work_probing(const struct work *w);

@@ -39,6 +39,7 @@ COLUMN(info);
 COLUMN(disk);
 COLUMN(mac);
 COLUMN(template);
+COLUMN(backup);
 
 #undef COLUMN
 

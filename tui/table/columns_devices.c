@@ -5,6 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/notice.h"
+#include "tui/term/text.h"
+
 /* The first of n, and how many more there are. */
 static void
 say_first(struct cell_text *out, const char *first, size_t n)
@@ -88,4 +91,23 @@ struct sort_key
 column_key_template(const struct item *it)
 {
 	return column_by_text(template_of(it));
+}
+
+void
+column_backup(const struct item *it, struct cell_text *out)
+{
+	int64_t ms = it->vm != NULL ?
+	    notice_age_ms(it->f->model, NOTICE_BACKUP, it->vm) : INT64_MAX;
+
+	if (ms == INT64_MAX)
+		return;
+	text_age(out->buf, ms);
+	column_say(out, out->buf, notice_backup_trouble(it->f->model, it->vm) !=
+	    NULL ? STYLE_WARN : STYLE_NORMAL);
+}
+
+struct sort_key
+column_key_backup(const struct item *it)
+{
+	return column_by(notice_age_ms(it->f->model, NOTICE_BACKUP, it->vm));
 }

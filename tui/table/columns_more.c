@@ -263,18 +263,16 @@ column_key_domid(const struct item *it)
 void
 column_priority(const struct item *it, struct cell_text *out)
 {
-	if (it->vm == NULL || it->vm->conf == NULL ||
-	    it->vm->conf->priority <= 0)
+	if (it->vm == NULL || vm_priority(it->vm) <= 0)
 		return;
-	snprintf(out->buf, sizeof out->buf, "%d", it->vm->conf->priority);
+	snprintf(out->buf, sizeof out->buf, "%d", vm_priority(it->vm));
 	column_say(out, out->buf, STYLE_NORMAL);
 }
 
 struct sort_key
 column_key_priority(const struct item *it)
 {
-	return column_by(it->vm->conf != NULL && it->vm->conf->priority > 0 ?
-	    it->vm->conf->priority : 10);
+	return column_by(vm_priority(it->vm) > 0 ? vm_priority(it->vm) : 10);
 }
 
 static const char *
@@ -375,13 +373,12 @@ column_info(const struct item *it, struct cell_text *out)
 {
 	if (it->row->id.kind == ROW_HOST)
 		host_info(it, out);
-	else if (it->vm != NULL && it->vm->conf != NULL)
-		column_say(out, it->vm->conf->description, STYLE_FAINT);
+	else if (it->vm != NULL)
+		column_say(out, vm_description(it->vm), STYLE_FAINT);
 }
 
 struct sort_key
 column_key_info(const struct item *it)
 {
-	return column_by_text(it->vm->conf != NULL ?
-	    it->vm->conf->description : NULL);
+	return column_by_text(vm_description(it->vm));
 }

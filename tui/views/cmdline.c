@@ -33,7 +33,7 @@ hint(char *text, size_t size, const struct frame *f)
 	else if (i != NULL)
 		snprintf(text, size, "%s [VM]%s%s: %s", i->verb,
 		    i->args[0] != '\0' ? " " : "", i->args, i->help);
-	else if (v != NULL && v->plan != NULL)
+	else if (v != NULL && v->run == NULL)
 		snprintf(text, size, "%s %s: %s", v->name, v->args, v->help);
 	else if (b != NULL && b->help != NULL && (b->contexts & CTX_VIEW) != 0)
 		snprintf(text, size, "%s: %s", b->name, b->help);

@@ -229,11 +229,11 @@ show_vm(struct buf *out, const struct model *m, const struct vm *vm)
 		line(out, "domain", "%u on %s%s", vm->copies[i].domid,
 		    model_conf(m)->hosts[vm->copies[i].host].name,
 		    role_name(vm->copies[i].role));
-	if (vm->conf != NULL) {
-		number_line(out, "priority", vm->conf->priority, "");
+	if (vm_priority(vm) > 0)
+		number_line(out, "priority", vm_priority(vm), "");
+	if (vm->conf != NULL)
 		text_line(out, "home", vm->conf->home);
-		text_line(out, "description", vm->conf->description);
-	}
+	text_line(out, "description", vm_description(vm));
 	if (c != NULL) {
 		show_figures(out, m, c);
 		show_devices(out, &vm->detail);

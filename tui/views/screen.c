@@ -20,6 +20,8 @@ const struct view *const views[VIEW_COUNT] = {
 	[VIEW_JOBS] = &view_jobs,
 	[VIEW_JOB] = &view_job,
 	[VIEW_PLAN] = &view_plan,
+	[VIEW_LIST] = &view_list,
+	[VIEW_FORM] = &view_form,
 };
 
 enum context

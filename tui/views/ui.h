@@ -15,6 +15,7 @@
 #include "tui/term/style.h"
 #include "tui/views/act.h"
 #include "tui/views/command_entry.h"
+#include "tui/views/sheet.h"
 #include "tui/widgets/lineedit.h"
 
 /* All that the console remembers besides the model, as plain data: what is
@@ -39,6 +40,7 @@ struct row_id {
 enum view_id {
 	VIEW_HOME, VIEW_DETAIL, VIEW_LOG, VIEW_HELP, VIEW_OUTPUT, VIEW_ALARMS,
 	VIEW_XENLOG, VIEW_VMCONSOLE, VIEW_JOBS, VIEW_JOB, VIEW_PLAN,
+	VIEW_LIST, VIEW_FORM,
 	VIEW_COUNT
 };
 
@@ -141,6 +143,9 @@ struct ui {
 
 	struct supposed supposed; /* for plans and prospects */
 	struct planning planning; /* a reorganisation that is looked at */
+
+	struct sheet_list list;
+	struct sheet_form form;
 
 	uint64_t job_sel;   /* likewise of jobs */
 	size_t job_row;

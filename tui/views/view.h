@@ -35,6 +35,7 @@ extern const struct view view_vmconsole;
 extern const struct view view_jobs;
 extern const struct view view_job;
 extern const struct view view_plan;
+extern const struct view view_list, view_form;
 
 /* Where keys go now. */
 enum context ui_context(const struct ui *ui);

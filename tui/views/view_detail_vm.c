@@ -28,12 +28,11 @@ who(struct doc *d, const struct frame *f, const struct vm *vm)
 	doc_fact(d, "Name", STYLE_HOST, vm->name);
 	doc_fact(d, "UUID", STYLE_NORMAL,
 	    uuid_is_nil(&vm->uuid) ? "none in its definition" : uuid);
-	if (vm->conf != NULL) {
-		doc_fact(d, "Description", STYLE_NORMAL, vm->conf->description);
+	doc_fact(d, "Description", STYLE_NORMAL, vm_description(vm));
+	if (vm->conf != NULL)
 		doc_fact(d, "Template", STYLE_NORMAL, vm->conf->template);
-		if (vm->conf->priority > 0)
-			doc_factf(d, "Priority", "%d", vm->conf->priority);
-	}
+	if (vm_priority(vm) > 0)
+		doc_factf(d, "Priority", "%d", vm_priority(vm));
 	if (vm->home != MODEL_NONE)
 		doc_factf(d, "Home", "%s%s", host_name(f, vm->home),
 		    vm->ncopies > 0 && vm->home != vm->host ?

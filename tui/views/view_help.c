@@ -52,7 +52,7 @@ commands(struct doc *d, const struct command_list *list)
 	for (const struct verb *const *v = list->verbs; *v != NULL; v++) {
 		char text[240];
 
-		if ((*v)->plan == NULL)
+		if ((*v)->run != NULL)
 			continue;
 		snprintf(text, sizeof text, "%s: %s", (*v)->args, (*v)->help);
 		doc_fact(d, (*v)->name, STYLE_NORMAL, text);

@@ -1,0 +1,13 @@
+#ifndef BACKENDS_SIMTASK_H
+#define BACKENDS_SIMTASK_H
+
+#include "backends/sim/simworld.h"
+#include "core/base/buf.h"
+
+/* Does what that task would to the simulated storage, where all hosts of a
+ * cluster share one volume group. argv is its name and its arguments. Returns
+ * its exit status. */
+int simtask_run(struct simworld *w, uint32_t host, char *const *argv,
+    struct buf *out);
+
+#endif

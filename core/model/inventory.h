@@ -1,0 +1,73 @@
+#ifndef CORE_INVENTORY_H
+#define CORE_INVENTORY_H
+
+#include "core/model/model.h"
+
+/* Pools, volumes, templates and backups, as the task "list" last printed them.
+ * share/doc/tasks.md has the format. Hosts are not polled for this. */
+
+enum { INVENTORY_MAX = 32 << 20, MANIFEST_DISKS = 64 };
+
+struct pool {
+	uint32_t host;
+	enum pool_type type;
+	const char *name;
+	const char *directory; /* of its volumes: "/dev/vg0" */
+	const char *thin;      /* the thin pool's LV, or "" */
+	const char *id;        /* equal on hosts that share it; "": local */
+	int64_t size_kb, free_kb;
+	bool declared;        /* the configuration lists it */
+	bool writable_shared; /* by lvmlockd or sole_writer */
+};
+
+struct volume {
+	uint32_t host;
+	const char *path, *name;
+	const char *thin, *origin; /* of an LV; or "" */
+	int64_t kb;
+};
+
+struct template
+{
+	const char *name, *setup, *type;
+	int64_t kb;
+};
+
+struct backup {
+	uint32_t cluster;
+	const char *vm, *id, *consistency;
+	const char *verified, *tested; /* "ok DATE", "FAILED DATE" or "" */
+	int64_t kb;
+};
+
+/* The contents of the one backup that was asked for. */
+struct manifest {
+	unsigned found; /* in so many clusters */
+	bool readable;  /* its format is known */
+	uint32_t cluster;
+	const char *vm, *id, *rules, *definition;
+	struct manifest_disk {
+		const char *vdev, *path;
+		int64_t bytes;
+	} disks[MANIFEST_DISKS];
+	size_t ndisks;
+};
+
+struct inventory {
+	struct arena mem;
+	bool known;
+	const char *error;       /* of this machine or the store; or NULL */
+	const char **host_error; /* by host; NULL: it is listed in full */
+	struct pool *pools;
+	struct volume *volumes;
+	struct template *templates;
+	struct backup *backups; /* each VM's oldest first */
+	size_t npools, nvolumes, ntemplates, nbackups;
+	struct manifest manifest;
+};
+
+const struct inventory *inventory_of(const struct model *m);
+/* Replaces it. Lines that it does not understand are skipped. */
+void inventory_read(struct model *m, const char *text, size_t len);
+
+#endif

@@ -1,0 +1,26 @@
+#ifndef CORE_BACKUP_H
+#define CORE_BACKUP_H
+
+#include "core/storage/pool.h"
+
+/* Plans that make and maintain backups. */
+
+/* stop: shut it down meanwhile, instead of taking snapshots. *task: the step
+ * that stores it. After -1 the plan is as it was. */
+int backup_plan(struct plan *p, uint32_t *task, const struct vm *vm, bool stop,
+    const struct model *m, struct err *err);
+
+/* Begins a task on that VM's repository, which needs no host. */
+void backup_task(struct task *t, const char *name, uint32_t cluster,
+    const char *vm, const struct conf *conf);
+uint32_t backup_verify(struct plan *p, uint32_t cluster, const char *vm,
+    const struct conf *conf);
+uint32_t backup_prune(struct plan *p, uint32_t cluster, const char *vm,
+    const struct conf *conf);
+
+bool backup_is_due(const struct vm *vm, const struct model *m);
+/* A backup, a verification if that is due, and pruning. */
+int backup_plan_scheduled(struct plan *p, const struct vm *vm,
+    const struct model *m, struct err *err);
+
+#endif

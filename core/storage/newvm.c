@@ -1,0 +1,393 @@
+/* A VM that does not exist yet. */
+#include "core/storage/newvm.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "core/actions/defplan.h"
+#include "core/actions/placement.h"
+#include "core/base/mem.h"
+#include "core/commands/probe.h"
+#include "core/model/defdiff.h"
+#include "core/model/defedit.h"
+#include "core/model/room.h"
+#include "core/storage/vmdisk.h"
+#include "core/xen/defread.h"
+
+static bool
+has_nic(const struct obs_nic *v, size_t n, const char *address)
+{
+	for (size_t i = 0; i < n; i++)
+		if ((v[i].mac != NULL && strcasecmp(v[i].mac, address) == 0) ||
+		    (v[i].ip != NULL && strcasecmp(v[i].ip, address) == 0))
+			return true;
+	return false;
+}
+
+/* Of a MAC or IP address; CONF_NO_CLUSTER: in any cluster. */
+static const struct vm *
+owner_of(const struct model *m, uint32_t cluster, const char *address)
+{
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+
+		if (cluster != CONF_NO_CLUSTER && vm->cluster != cluster)
+			continue;
+		if ((vm->ncopies > 0 &&
+			has_nic(vm->detail.nics, vm->detail.nnics, address)) ||
+		    (d != NULL && has_nic(d->nics, d->nnics, address)))
+			return vm;
+	}
+	return NULL;
+}
+
+static void
+draw_mac(char out[NEWVM_MAC], struct newvm *n, const struct model *m)
+{
+	do {
+		uint32_t x = prng_below(&n->random, 1 << 23);
+
+		snprintf(out, NEWVM_MAC, "00:16:3e:%02x:%02x:%02x",
+		    x >> 16 & 255, x >> 8 & 255, x & 255);
+	} while (owner_of(m, CONF_NO_CLUSTER, out) != NULL);
+}
+
+static void
+draw_identity(struct newvm *n, const struct model *m)
+{
+	struct uuid u;
+
+	prng_init(&n->random, n->seed);
+	for (size_t i = 0; i < sizeof u.b; i++)
+		u.b[i] = (uint8_t)prng_next(&n->random);
+	/* cloud-init takes "ec2", in either byte order, for Amazon's cloud. */
+	u.b[0] &= 0x7f;
+	u.b[3] &= 0x7f;
+	u.b[6] = (u.b[6] & 0x0f) | 0x40;
+	u.b[8] = (u.b[8] & 0x3f) | 0x80;
+	uuid_format(n->uuid, &u);
+	draw_mac(n->mac, n, m);
+}
+
+/* Enough of a VM for the placement rules and for writing its definition. */
+static struct vm
+stand_in(char name[OBS_NAME_MAX + 1], const struct newvm *n,
+    const struct model *m)
+{
+	snprintf(name, OBS_NAME_MAX + 1, "%s", n->name);
+	return (struct vm){ .cluster = n->cluster,
+		.name = name,
+		.conf = conf_find_vm(model_conf(m), n->cluster, name) };
+}
+
+static int64_t
+room_on(const struct plan *p, const struct model *m, const struct host *h)
+{
+	int64_t kb = 0;
+
+	room_left_kb(&kb, m, h);
+	for (size_t i = 0; i < p->n; i++)
+		if (p->steps[i].req.op == REQ_START &&
+		    p->steps[i].req.host == h->id)
+			kb -= p->steps[i].req.value;
+	return kb;
+}
+
+static const struct pool *
+pool_for(const struct newvm *n, const struct model *m, uint32_t host)
+{
+	return n->pool != NULL ? pool_on(m, n->pool, host) :
+				 pool_choose(m, host, n->pool_name);
+}
+
+/* Its home if that has room, else the permitted host with most free memory. */
+static uint32_t
+choose_host(const struct newvm *n, const struct plan *p, const struct model *m)
+{
+	char name[OBS_NAME_MAX + 1];
+	const struct vm vm = stand_in(name, n, m);
+	const struct host *best = NULL;
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (h->cluster != n->cluster || host_kept_empty(h) ||
+		    pool_for(n, m, i) == NULL ||
+		    placement_objects(NULL, 0, m, &vm, i, p))
+			continue;
+		if (vm.conf != NULL && vm.conf->home != NULL &&
+		    strcmp(vm.conf->home, h->name) == 0 &&
+		    room_on(p, m, h) > n->mem_kb)
+			return i;
+		if (best == NULL || room_on(p, m, h) > room_on(p, m, best))
+			best = h;
+	}
+	return best != NULL ? best->id : MODEL_NONE;
+}
+
+static int
+place(struct newvm *n, const struct plan *p, const struct model *m,
+    struct err *err)
+{
+	if (n->host == MODEL_NONE)
+		n->host = choose_host(n, p, m);
+	n->pool = pool_for(n, m, n->host);
+	if (n->pool == NULL)
+		return pool_check_hosts(m, n->cluster, err) != 0 ?
+		    -1 :
+		    err_set(err, ERR_FAILED,
+			"no permitted host has the storage pool for %s; see "
+			"xendeck volume list",
+			n->name);
+	if (n->start && room_on(p, m, model_host(m, n->host)) < n->mem_kb)
+		return err_set(err, ERR_FAILED,
+		    "%s lacks the memory to start %s",
+		    model_host(m, n->host)->name, n->name);
+	return 0;
+}
+
+int
+newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
+    struct err *err)
+{
+	const struct vm *vm = vmdisk_existing(m, n->cluster, n->name);
+	struct buf *args = &n->task.args;
+
+	buf_init(&n->text, (size_t)2 * DEFS_FILE_MAX);
+	if (pool_check_name(n->name, err) != 0)
+		return -1;
+	if (vm != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "a VM called %s exists already", n->name);
+	if (n->address != NULL) {
+		snprintf(n->ip, sizeof n->ip, "%.*s",
+		    (int)strcspn(n->address, "/"), n->address);
+		if ((vm = owner_of(m, n->cluster, n->ip)) != NULL)
+			return err_set(err, ERR_REFUSED,
+			    "%s is the address of %s", n->ip, vm->name);
+	}
+	if (place(n, p, m, err) != 0)
+		return -1;
+	draw_identity(n, m);
+	task_init(&n->task, "provision", model_conf(m), n->host);
+	n->task.vm = n->name;
+	task_put(args, "name", n->name);
+	task_put(args, "uuid", n->uuid);
+	task_put(args, "mac", n->mac);
+	task_put(args, "address", n->address);
+	task_put(args, "gateway", n->gateway);
+	task_put(args, "dns", n->dns);
+	task_put(args, "key", n->key_file);
+	return pool_permit(&n->task, m, n->pool, POOL_ADDS, err);
+}
+
+void
+newvm_free(struct newvm *n)
+{
+	buf_free(&n->task.args);
+	buf_free(&n->text);
+}
+
+int
+newvm_disk(char path[DISK_PATH_MAX], struct newvm *n, const char *name,
+    int64_t kb, const char *kind, const char *source, const struct model *m,
+    struct err *err)
+{
+	n->disk_kb += kb;
+	if (pool_new_path(path, m, n->pool, name, err) != 0 ||
+	    pool_check_space(n->pool, n->disk_kb, err) != 0)
+		return -1;
+	task_putf(&n->task.args, "item", "%s\t%" PRId64 "\t%s\t%s\t%s\t-", path,
+	    kb, pool_thin(n->pool), kind, source != NULL ? source : "-");
+	return 0;
+}
+
+void
+newvm_disk_name(char out[DISK_PATH_MAX], const struct newvm *n,
+    const char *old_vm, const char *old_path, const char *vdev)
+{
+	const char *name = strrchr(old_path, '/') + 1;
+
+	if (strncmp(name, old_vm, strlen(old_vm)) == 0 &&
+	    pool_check_name(name, NULL) == 0)
+		snprintf(out, DISK_PATH_MAX, "%s%s", n->name,
+		    name + strlen(old_vm));
+	else
+		snprintf(out, DISK_PATH_MAX, "%s-%s", n->name,
+		    strstr(name, "-seed") != NULL ? "seed" : vdev);
+}
+
+static bool
+is_word_char(char c)
+{
+	return isalnum((unsigned char)c) ||
+	    (c != '\0' && strchr("._+-", c) != NULL);
+}
+
+int
+newvm_replace(struct newvm *n, const char *old, const char *new,
+    struct err *err)
+{
+	int (*compare)(const char *, const char *, size_t) =
+	    *old == '/' ? strncmp : strncasecmp;
+	struct buf was = n->text;
+	size_t length = strlen(old), found = 0;
+
+	buf_init(&n->text, was.max);
+	for (size_t i = 0; i < was.len; i++) {
+		if (length == 0 || compare(was.p + i, old, length) != 0 ||
+		    is_word_char(was.p[i + length]) ||
+		    (i > 0 && is_word_char(*old) &&
+			is_word_char(was.p[i - 1]))) {
+			buf_add(&n->text, was.p + i, 1);
+			continue;
+		}
+		buf_puts(&n->text, new);
+		i += length - 1;
+		found++;
+	}
+	buf_free(&was);
+	return found > 0 ?
+	    0 :
+	    err_set(err, ERR_FAILED, "cannot find %s in the definition", old);
+}
+
+static void
+replace_nic(struct newvm *n, const struct obs_nic *nic, bool first,
+    const struct model *m)
+{
+	char mac[NEWVM_MAC], old[OBS_TEXT_MAX + 8], new[sizeof n->ip + 8] = "";
+
+	draw_mac(mac, n, m);
+	if (nic->mac != NULL)
+		newvm_replace(n, nic->mac, first ? n->mac : mac, NULL);
+	if (nic->ip == NULL)
+		return;
+	snprintf(old, sizeof old, "ip=%s", nic->ip);
+	if (first && n->address != NULL)
+		snprintf(new, sizeof new, "ip=%s", n->ip);
+	newvm_replace(n, old, new, NULL);
+}
+
+int
+newvm_copy_text(struct newvm *n, const struct def *from, const struct model *m,
+    struct err *err)
+{
+	char uuid[UUID_STR];
+
+	if (strcmp(from->name, n->name) == 0)
+		return buf_puts(&n->text, from->text);
+	if (defedit_rename(&n->text, from, n->name) != 0)
+		return err_set(err, ERR_FAILED,
+		    "cannot find the name in the definition of %s", from->name);
+	for (size_t i = 0; i < from->nnics; i++)
+		replace_nic(n, &from->nics[i], i == 0, m);
+	if (uuid_is_nil(&from->uuid))
+		return buf_printf(&n->text, "\nuuid = \"%s\"\n", n->uuid);
+	uuid_format(uuid, &from->uuid);
+	return newvm_replace(n, uuid, n->uuid, err);
+}
+
+/* Before the long copy: what the start will need. */
+static void
+add_checks(struct plan *p, const struct newvm *n, const struct def *d,
+    const struct conf *conf)
+{
+	struct request r;
+	struct buf lines;
+	char file[DISK_PATH_MAX];
+
+	request_init(&r, REQ_DEF_CHECK);
+	r.host = n->host;
+	snprintf(file, sizeof file, "/%s.cfg", n->name);
+	r.arg = conf_definition_path(conf, n->host, file);
+	r.body = x_strdup(n->text.p);
+	plan_add(p, &r, "before any disk is made");
+	buf_init(&lines, TASK_MAX);
+	if (n->address != NULL)
+		probe_line(&lines, PROBE_UNUSED, n->ip, NULL);
+	if (n->start && d->loader != NULL)
+		probe_line(&lines, PROBE_FILE, d->loader, NULL);
+	for (size_t i = 0; n->start && i < d->nnics; i++)
+		if (d->nics[i].bridge != NULL &&
+		    strchr(d->nics[i].bridge, '.') == NULL)
+			probe_line(&lines, PROBE_BRIDGE, d->nics[i].bridge,
+			    NULL);
+	for (size_t i = 0; n->start && i < d->ndisks; i++)
+		if (d->disks[i].target != NULL &&
+		    !vmdisk_is_own(&d->disks[i]) &&
+		    strncmp(d->disks[i].target, "/dev/", 5) != 0)
+			probe_line(&lines, PROBE_FILE, d->disks[i].target,
+			    NULL);
+	request_init(&r, REQ_PROBE);
+	r.host = n->host;
+	r.arg = x_strdup(lines.p);
+	if (r.arg != NULL)
+		plan_add(p, &r, "check its address, bridge and boot files");
+	buf_free(&lines);
+}
+
+/* On the chosen host, the start follows. */
+static int
+define_on(struct plan *p, const struct newvm *n, const struct def *d,
+    uint32_t host, uint32_t after, const struct model *m, struct err *err)
+{
+	char name[OBS_NAME_MAX + 1];
+	struct vm vm = stand_in(name, n, m);
+	struct request r;
+	struct buf path;
+	int rc;
+
+	vm.uuid = d->uuid;
+	buf_init(&path, DISK_PATH_MAX);
+	rc = defedit_path(&path, model_conf(m), host, name, err);
+	if (rc == 0)
+		rc = defplan_write(p, m, &vm, host, path.p, NULL, n->text.p,
+		    err);
+	buf_free(&path);
+	if (rc != 0)
+		return -1;
+	plan_after(p, (uint32_t)p->n - 2, after);
+	if (host != n->host || !n->start)
+		return 0;
+	request_init(&r, REQ_START);
+	r.host = host;
+	r.cluster = n->cluster;
+	r.uuid = d->uuid;
+	r.name = x_strdup(name);
+	r.arg = x_strdup(p->steps[p->n - 1].req.arg);
+	r.value =
+	    room_needed_kb(d->type, d->mem_kb, d->maxmem_kb, d->vcpus_max);
+	plan_add(p, &r, NULL);
+	plan_chain(p, p->n - 2);
+	plan_release(p, (uint32_t)p->n - 1, model_conf(m));
+	return 0;
+}
+
+int
+newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
+    struct err *err)
+{
+	struct arena a = { NULL };
+	size_t first = p->n;
+	uint32_t task;
+	struct def d;
+	int rc;
+
+	def_read(&d, &a, n->text.p, n->text.len);
+	add_checks(p, n, &d, model_conf(m));
+	task = task_add(p, &n->task, model_conf(m), "create the disks of %s",
+	    n->name);
+	plan_chain(p, first);
+	rc = define_on(p, n, &d, n->host, task, m, err);
+	for (uint32_t i = 0; rc == 0 && i < model_nhosts(m); i++)
+		if (i != n->host && model_host(m, i)->cluster == n->cluster &&
+		    pool_on(m, n->pool, i) != NULL)
+			rc = define_on(p, n, &d, i, task, m, err);
+	arena_free(&a);
+	return rc;
+}

@@ -1,0 +1,58 @@
+#ifndef CORE_NEWVM_H
+#define CORE_NEWVM_H
+
+#include "core/base/prng.h"
+#include "core/storage/pool.h"
+
+/* What create, clone and restore share: a place, an identity, and the steps
+ * from new volumes to a running VM. Texts are borrowed, and may be NULL. */
+
+enum { NEWVM_MAC = 18 };
+
+struct newvm {
+	const char *name, *description;
+	const char *address; /* with its prefix length */
+	const char *gateway, *dns, *key_file;
+	uint32_t cluster;
+	uint32_t host; /* MODEL_NONE: newvm_begin chooses */
+	const char *pool_name;
+	const struct pool *pool; /* if set, the host must share it */
+	int64_t mem_kb;
+	bool start;
+	uint64_t seed;
+	/* From newvm_begin. */
+	struct prng random;
+	char uuid[UUID_STR], mac[NEWVM_MAC];
+	char ip[64]; /* the address alone, or "" */
+	int64_t disk_kb;
+	struct task task;
+	struct buf text; /* the caller writes the definition here */
+};
+
+/* Checks the name and the address, and chooses host and pool, given the steps
+ * so far. Call newvm_free in any case. */
+int newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
+    struct err *err);
+void newvm_free(struct newvm *n);
+
+/* Adds a volume of n->pool to the task. */
+int newvm_disk(char path[DISK_PATH_MAX], struct newvm *n, const char *name,
+    int64_t kb, const char *kind, const char *source, const struct model *m,
+    struct err *err);
+/* For a copy of another VM's volume: "web2-root" for "web1-root". */
+void newvm_disk_name(char out[DISK_PATH_MAX], const struct newvm *n,
+    const char *old_vm, const char *old_path, const char *vdev);
+
+/* Begins the text as a copy. Under another name it gets a new UUID, new MACs
+ * and the new address. */
+int newvm_copy_text(struct newvm *n, const struct def *from,
+    const struct model *m, struct err *err);
+/* Replaces a whole word of the text; -1 if it is not there. */
+int newvm_replace(struct newvm *n, const char *old, const char *new,
+    struct err *err);
+
+/* Adds all steps: checks, the task, the definition on each host, the start. */
+int newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
+    struct err *err);
+
+#endif

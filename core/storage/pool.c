@@ -1,0 +1,283 @@
+/* Pools. A volume group that several hosts see is destroyed by two writers of
+ * its metadata, or by a host that keeps an outdated mapping. */
+#include "core/storage/pool.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/commands/argv.h"
+#include "core/config/conf_schema.h"
+#include "core/model/notice.h"
+
+#define NAME_CHARS ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.-"
+
+static void
+put_host(struct task *t, const struct conf *conf, const struct host *h)
+{
+	struct buf item;
+
+	buf_init(&item, TASK_MAX);
+	buf_puts(&item, h->name);
+	for (size_t i = 0; i < conf->npools; i++)
+		if (conf_about(conf, conf->pools[i].cluster, h->cluster))
+			buf_printf(&item, "\t%s:%s",
+			    conf_word_of(conf_pool_types, conf->pools[i].type),
+			    conf->pools[i].location);
+	for (const char *s = conf_definitions(conf, h->id); *s != '\0';
+	     s += strspn(s, " ")) {
+		buf_printf(&item, "\tdefinitions:%.*s", (int)strcspn(s, " "),
+		    s);
+		s += strcspn(s, " ");
+	}
+	task_put(&t->args, "item", item.p);
+	buf_free(&item);
+}
+
+void
+pool_plan_listing(struct plan *p, const struct inventory_want *want,
+    const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	struct buf clusters;
+	struct task t;
+
+	task_init(&t, "list", conf, 0);
+	for (uint32_t i = 0;
+	     (want->parts & WANT_POOLS) != 0 && i < conf->nhosts; i++)
+		if (model_host(m, i)->link == LINK_LIVE)
+			put_host(&t, conf, model_host(m, i));
+	buf_init(&clusters, TASK_MAX);
+	for (uint32_t i = 0; i < conf->nclusters; i++)
+		if (conf_about(conf, want->cluster, i))
+			buf_printf(&clusters, "%s%s",
+			    clusters.len > 0 ? "\n" : "",
+			    conf->clusters[i].name);
+	if ((want->parts & (WANT_BACKUPS | WANT_MANIFEST)) != 0 &&
+	    clusters.len > 0) {
+		task_put(&t.args, "backups",
+		    (want->parts & WANT_MANIFEST) != 0 ? "manifest" : "index");
+		task_put(&t.args, "clusters", clusters.p);
+		task_put(&t.args, "vm", want->vm);
+		task_put(&t.args, "backup", want->backup);
+	}
+	buf_free(&clusters);
+	task_add(p, &t, conf, "list the storage");
+}
+
+const struct volume *
+pool_volume(const struct model *m, uint32_t host, const char *path)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < inv->nvolumes; i++)
+		if (inv->volumes[i].host == host &&
+		    strcmp(inv->volumes[i].path, path) == 0)
+			return &inv->volumes[i];
+	return NULL;
+}
+
+const struct pool *
+pool_of_volume(const struct model *m, const struct volume *v)
+{
+	const struct inventory *inv = inventory_of(m);
+	size_t n = (size_t)(v->name - v->path) - 1;
+
+	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
+	     p++)
+		if (p->host == v->host &&
+		    strncmp(p->directory, v->path, n) == 0 &&
+		    p->directory[n] == '\0' && strcmp(p->thin, v->thin) == 0)
+			return p;
+	return NULL;
+}
+
+const struct pool *
+pool_of(const struct model *m, uint32_t host, const char *path)
+{
+	const struct volume *v = pool_volume(m, host, path);
+	const struct volume absent = { host, path, strrchr(path, '/') + 1, "",
+		"", 0 };
+
+	return pool_of_volume(m, v != NULL ? v : &absent);
+}
+
+static bool
+is_same(const struct pool *a, const struct pool *b)
+{
+	return a == b ||
+	    (a->id[0] != '\0' && strcmp(a->id, b->id) == 0 &&
+		strcmp(a->directory, b->directory) == 0 &&
+		strcmp(a->thin, b->thin) == 0);
+}
+
+const struct pool *
+pool_on(const struct model *m, const struct pool *p, uint32_t host)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < inv->npools; i++)
+		if (inv->pools[i].host == host && is_same(p, &inv->pools[i]))
+			return &inv->pools[i];
+	return NULL;
+}
+
+bool
+pool_is_first(const struct model *m, const struct pool *p)
+{
+	const struct pool *first = inventory_of(m)->pools;
+
+	while (!is_same(first, p))
+		first++;
+	return first == p;
+}
+
+const struct pool *
+pool_choose(const struct model *m, uint32_t host, const char *name)
+{
+	const struct inventory *inv = inventory_of(m);
+	const struct pool *best = NULL;
+
+	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
+	     p++) {
+		if (p->host != host ||
+		    (name != NULL && strcmp(p->name, name) != 0))
+			continue;
+		if (best == NULL ||
+		    (p->declared != best->declared ?
+			    p->declared :
+			    p->free_kb > best->free_kb))
+			best = p;
+	}
+	return best;
+}
+
+const struct template *
+pool_template(const struct model *m, const char *name)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < inv->ntemplates; i++)
+		if (strcmp(inv->templates[i].name, name) == 0)
+			return &inv->templates[i];
+	return NULL;
+}
+
+const char *
+pool_thin(const struct pool *p)
+{
+	return p != NULL && p->type == POOL_THIN ? p->thin : "-";
+}
+
+int
+pool_check_name(const char *name, struct err *err)
+{
+	enum { LONGEST = 48 }; /* it must fit twice into an LV's name */
+	size_t n = strlen(name);
+
+	if (n > 0 && n <= LONGEST && strspn(name, NAME_CHARS) == n &&
+	    strspn(name, ARGV_DIGITS) < n && strchr("_.-", name[0]) == NULL &&
+	    name[n - 1] != '.' && strstr(name, "..") == NULL &&
+	    strstr(name, "--") == NULL)
+		return 0;
+	return err_set(err, ERR_USAGE,
+	    "a name has at most %d letters and digits, with single . _ or - "
+	    "between them, and is no number",
+	    LONGEST);
+}
+
+/* The other kinds allocate on demand. */
+int
+pool_check_space(const struct pool *p, int64_t kb, struct err *err)
+{
+	if (p->type == POOL_LVM ? kb <= p->free_kb :
+				  p->free_kb > p->size_kb / 50)
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "pool %s is too full: %lld MiB free, %lld MiB needed", p->name,
+	    (long long)p->free_kb / 1024, (long long)kb / 1024);
+}
+
+int
+pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
+    const struct pool *p, const char *name, struct err *err)
+{
+	const char *suffix = p->type == POOL_DIR ? ".img" :
+	    p->type == POOL_QCOW2                ? ".qcow2" :
+						   "";
+	const char *dot = strrchr(name, '.');
+	size_t n = dot != NULL &&
+		(strcmp(dot, ".img") == 0 || strcmp(dot, ".qcow2") == 0) ?
+	    (size_t)(dot - name) :
+	    strlen(name);
+
+	snprintf(out, DISK_PATH_MAX, "%s/%.*s%s", p->directory, (int)n, name,
+	    suffix);
+	return pool_volume(m, p->host, out) == NULL ?
+	    0 :
+	    err_set(err, ERR_REFUSED, "%s exists already", out);
+}
+
+void
+pool_aside_path(char out[DISK_PATH_MAX], const char *path, const char *kind,
+    const char *label)
+{
+	const char *name = strrchr(path, '/') + 1;
+	char safe[64];
+
+	snprintf(safe, sizeof safe, "%s", label);
+	for (char *s = safe; *(s += strspn(s, NAME_CHARS)) != '\0';)
+		*s = '_';
+	snprintf(out, DISK_PATH_MAX, "%.*s%s.%s..%s", (int)(name - path), path,
+	    kind, safe, name);
+}
+
+int
+pool_check_hosts(const struct model *m, uint32_t cluster, struct err *err)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+		const char *why = inventory_of(m)->host_error[i];
+
+		if (h->cluster == cluster && why != NULL &&
+		    notice_fenced_ms(m, h) == 0)
+			return err_set(err, ERR_UNREACHABLE,
+			    "%s may use this storage, and cannot be asked (%s). Bring it back, fence it, or remove it from the configuration",
+			    h->name, why);
+	}
+	return 0;
+}
+
+int
+pool_permit(struct task *t, const struct model *m, const struct pool *p,
+    enum pool_change change, struct err *err)
+{
+	bool shared = false;
+	struct buf peers;
+
+	if (p->id[0] != '\0' &&
+	    (change == POOL_ALTERS || !p->writable_shared) &&
+	    pool_check_hosts(m, model_host(m, p->host)->cluster, err) != 0)
+		return -1;
+	buf_init(&peers, TASK_MAX);
+	buf_printf(&peers, "%s\t", p->directory);
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (i != p->host && pool_on(m, p, i) != NULL) {
+			buf_printf(&peers, "%s%s", shared ? " " : "",
+			    model_host(m, i)->name);
+			shared = true;
+		}
+	task_put(&t->args, "peers", shared ? peers.p : NULL);
+	buf_free(&peers);
+	if (shared && p->type == POOL_THIN)
+		return err_set(err, ERR_REFUSED,
+		    "thin pool %s is in a shared volume group, where two hosts "
+		    "would corrupt it",
+		    p->name);
+	if (shared && !p->writable_shared)
+		return err_set(err, ERR_REFUSED,
+		    "volume group %s is shared and has no lvmlockd. If only "
+		    "xendeck changes it, configure: pools = ( { type = "
+		    "\"lvm\"; location = \"%s\"; sole_writer = true; } );",
+		    p->name, p->directory + strlen("/dev/"));
+	return 0;
+}

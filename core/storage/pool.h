@@ -1,0 +1,66 @@
+#ifndef CORE_POOL_H
+#define CORE_POOL_H
+
+#include "core/base/err.h"
+#include "core/commands/task.h"
+#include "core/model/inventory.h"
+#include "core/xen/diskspec.h"
+
+/* Questions about the inventory, and the rules for changing a pool. */
+
+enum inventory_part {
+	WANT_TEMPLATES = 1 << 0,
+	WANT_POOLS = 1 << 1,
+	WANT_BACKUPS = 1 << 2,
+	WANT_MANIFEST = 1 << 3,
+};
+
+struct inventory_want {
+	unsigned parts;
+	const char *cluster, *vm, *backup; /* whose backups; each may be NULL */
+};
+
+/* A plan of the one task that prints the inventory. */
+void pool_plan_listing(struct plan *p, const struct inventory_want *want,
+    const struct model *m);
+
+/* Each returns NULL if there is none. */
+const struct volume *
+pool_volume(const struct model *m, uint32_t host, const char *path);
+const struct pool *
+pool_of(const struct model *m, uint32_t host, const char *path);
+const struct pool *
+pool_of_volume(const struct model *m, const struct volume *v);
+/* The same storage as another host sees it. */
+const struct pool *
+pool_on(const struct model *m, const struct pool *p, uint32_t host);
+/* The one of that name. For NULL: a declared one, else the one with most space.
+ */
+const struct pool *
+pool_choose(const struct model *m, uint32_t host, const char *name);
+const struct template *pool_template(const struct model *m, const char *name);
+
+/* Of a shared pool's entries, whether this is the first. */
+bool pool_is_first(const struct model *m, const struct pool *p);
+/* Its THIN-POOL field for a task. p may be NULL. */
+const char *pool_thin(const struct pool *p);
+
+/* Whether it can name a VM, volume or template in every driver. */
+int pool_check_name(const char *name, struct err *err);
+int pool_check_space(const struct pool *p, int64_t kb, struct err *err);
+/* The path for a new volume; -1 if it is taken. */
+int pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
+    const struct pool *p, const char *name, struct err *err);
+/* Beside that path: "DIRECTORY/KIND.LABEL..NAME". */
+void pool_aside_path(char out[DISK_PATH_MAX], const char *path,
+    const char *kind, const char *label);
+
+enum pool_change { POOL_ADDS, POOL_ALTERS };
+/* Whether the pool may be changed now. Names the other hosts that the task must
+ * keep in step. */
+int pool_permit(struct task *t, const struct model *m, const struct pool *p,
+    enum pool_change change, struct err *err);
+/* -1 unless every host of the cluster answers or is known to be off. */
+int pool_check_hosts(const struct model *m, uint32_t cluster, struct err *err);
+
+#endif

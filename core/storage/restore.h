@@ -1,0 +1,23 @@
+#ifndef CORE_RESTORE_H
+#define CORE_RESTORE_H
+
+#include "core/storage/newvm.h"
+
+/* Plans that bring back the backup of the inventory's manifest. */
+
+/* Its manifest; or NULL and why. */
+const struct manifest *
+restore_manifest(const struct model *m, const char *vm, struct err *err);
+
+/* As a new VM. The caller frees n. */
+int restore_new(struct plan *p, struct newvm *n, const struct model *m,
+    struct err *err);
+/* The same without a network, only to see that it boots within that time. */
+int restore_test(struct plan *p, struct newvm *n, int64_t seconds,
+    const struct model *m, struct err *err);
+/* Into a stopped VM: that disk, or all for NULL. The old volumes are set aside
+ * under the label. */
+int restore_over(struct plan *p, const struct vm *vm, const char *vdev,
+    const char *label, const struct model *m, struct err *err);
+
+#endif

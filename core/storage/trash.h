@@ -1,0 +1,20 @@
+#ifndef CORE_TRASH_H
+#define CORE_TRASH_H
+
+#include "core/storage/pool.h"
+
+/* Deleting only renames: a VM's volumes and definitions become
+ * "deleted.VM..NAME" until they are purged. Each plan appends the paths that it
+ * touches to `listed`. */
+
+int trash_delete(struct plan *p, struct buf *listed, const struct vm *vm,
+    const struct model *m, struct err *err);
+int trash_recover(struct plan *p, struct buf *listed, const char *label,
+    const struct model *m, struct err *err);
+/* label NULL: everything that was set aside. */
+int trash_purge(struct plan *p, struct buf *listed, const char *label,
+    const struct model *m, struct err *err);
+
+bool trash_holds(const struct volume *v);
+
+#endif

@@ -1,0 +1,180 @@
+/* Which volumes a VM has, and which VM a volume has. */
+#include "core/storage/vmdisk.h"
+
+#include <fnmatch.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/model/defdiff.h"
+#include "core/model/diskid.h"
+
+struct vmdisk_use {
+	const struct vm *vm;
+	uint32_t host;
+	const char *name, *real;
+};
+
+const struct vm *
+vmdisk_existing(const struct model *m, uint32_t cluster, const char *name)
+{
+	const struct vm *found = NULL;
+
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (vm->cluster == cluster && strcmp(vm->name, name) == 0 &&
+		    (vm->ncopies > 0 || (vm->defined && found == NULL)))
+			found = vm;
+	}
+	return found;
+}
+
+const struct def *
+vmdisk_definition(uint32_t *host, const struct vm *vm, const struct model *m,
+    struct err *err)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h =
+		    model_host(m, (vm->host + i) % (uint32_t)model_nhosts(m));
+
+		*host = h->id;
+		if (h->cluster == vm->cluster && h->link == LINK_LIVE &&
+		    def_of_vm(m, vm, h->id) != NULL)
+			return def_of_vm(m, vm, h->id);
+	}
+	err_set(err, ERR_FAILED, "no reachable host has a definition of %s",
+	    vm->name);
+	return NULL;
+}
+
+int
+vmdisk_check_stopped(const struct vm *vm, const struct model *m,
+    struct err *err)
+{
+	if (vm->ncopies > 0 ||
+	    host_makes_again(model_host(m, vm->host), vm->name))
+		return err_set(err, ERR_REFUSED,
+		    "%s is running on %s; shut it down first", vm->name,
+		    model_host(m, vm->host)->name);
+	return pool_check_hosts(m, vm->cluster, err);
+}
+
+bool
+vmdisk_is_seed(const struct obs_disk *d)
+{
+	return d->readonly && d->target != NULL &&
+	    (fnmatch("*-seed", d->target, 0) == 0 ||
+		fnmatch("*-seed.img", d->target, 0) == 0 ||
+		fnmatch("*-seed.qcow2", d->target, 0) == 0);
+}
+
+bool
+vmdisk_is_own(const struct obs_disk *d)
+{
+	return (d->target != NULL && !d->readonly) || vmdisk_is_seed(d);
+}
+
+int
+vmdisk_path(char out[DISK_PATH_MAX], const struct obs_disk *d, struct err *err)
+{
+	char path[DISK_PATH_MAX];
+
+	if (!diskspec_path(path, d))
+		return err_set(err, ERR_FAILED,
+		    "disk %s has no path on the host", d->vdev);
+	diskspec_canonical(out, path);
+	return 0;
+}
+
+const struct volume *
+vmdisk_volume(const struct model *m, uint32_t host, const struct obs_disk *d,
+    struct err *err)
+{
+	char path[DISK_PATH_MAX];
+	const struct volume *v;
+
+	if (vmdisk_path(path, d, err) != 0)
+		return NULL;
+	v = pool_volume(m, host, path);
+	if (v != NULL && pool_of_volume(m, v) != NULL)
+		return v;
+	err_set(err, ERR_FAILED, "%s is in no storage pool of %s", path,
+	    model_host(m, host)->name);
+	return NULL;
+}
+
+static void
+add_uses(struct vmdisk_index *x, const struct model *m, const struct vm *vm,
+    uint32_t host, const struct obs_disk *v, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		struct diskid id;
+
+		if (v[i].target == NULL)
+			continue;
+		diskid_of(&id, m, host, &v[i]);
+		x->v = x_grow(x->v, x->n, &x->cap, sizeof *x->v);
+		x->v[x->n++] = (struct vmdisk_use){ vm, host,
+			arena_strdup(&x->mem, id.name),
+			arena_strdup(&x->mem, id.real) };
+	}
+}
+
+void
+vmdisk_index(struct vmdisk_index *x, const struct model *m)
+{
+	*x = (struct vmdisk_index){ .v = NULL };
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+
+		if (vm->ncopies > 0)
+			add_uses(x, m, vm, vm->host, vm->detail.disks,
+			    vm->detail.ndisks);
+		if (d != NULL)
+			add_uses(x, m, vm, vm->def_host, d->disks, d->ndisks);
+	}
+}
+
+void
+vmdisk_index_free(struct vmdisk_index *x)
+{
+	x_free(x->v);
+	arena_free(&x->mem);
+}
+
+const struct vm *
+vmdisk_lookup(const struct vmdisk_index *x, const struct model *m,
+    const struct volume *v, const struct vm *but)
+{
+	const struct pool *p = pool_of_volume(m, v);
+	const struct vm *found = NULL;
+
+	for (size_t i = 0; i < x->n; i++) {
+		const struct vmdisk_use *u = &x->v[i];
+
+		if (u->vm == but ||
+		    (strcmp(u->name, v->path) != 0 &&
+			strcmp(u->real, v->path) != 0))
+			continue;
+		if (!diskid_shares_paths(model_conf(m), u->vm->cluster,
+			model_host(m, v->host)->cluster) &&
+		    (p == NULL || pool_on(m, p, u->host) == NULL))
+			continue;
+		if (found == NULL || u->vm->ncopies > 0)
+			found = u->vm;
+	}
+	return found;
+}
+
+const struct vm *
+vmdisk_user(const struct model *m, const struct volume *v, const struct vm *but)
+{
+	struct vmdisk_index x;
+	const struct vm *vm;
+
+	vmdisk_index(&x, m);
+	vm = vmdisk_lookup(&x, m, v, but);
+	vmdisk_index_free(&x);
+	return vm;
+}

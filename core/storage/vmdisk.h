@@ -1,0 +1,43 @@
+#ifndef CORE_VMDISK_H
+#define CORE_VMDISK_H
+
+#include "core/storage/pool.h"
+
+/* Between VMs and their volumes. */
+
+/* The VM of that name, if it is defined or running. */
+const struct vm *
+vmdisk_existing(const struct model *m, uint32_t cluster, const char *name);
+/* Its definition, preferably on the host where it is; or NULL and why. */
+const struct def *vmdisk_definition(uint32_t *host, const struct vm *vm,
+    const struct model *m, struct err *err);
+int vmdisk_check_stopped(const struct vm *vm, const struct model *m,
+    struct err *err);
+
+bool vmdisk_is_seed(const struct obs_disk *d);
+/* Whether it belongs to the VM, as a CD image does not. */
+bool vmdisk_is_own(const struct obs_disk *d);
+/* The canonical path; -1 if it has none. */
+int
+vmdisk_path(char out[DISK_PATH_MAX], const struct obs_disk *d, struct err *err);
+/* The disk's volume, which must be in a pool; or NULL and why. */
+const struct volume *vmdisk_volume(const struct model *m, uint32_t host,
+    const struct obs_disk *d, struct err *err);
+
+/* Every disk that a VM has attached or defined. */
+struct vmdisk_index {
+	struct vmdisk_use *v;
+	size_t n, cap;
+	struct arena mem;
+};
+
+void vmdisk_index(struct vmdisk_index *x, const struct model *m);
+void vmdisk_index_free(struct vmdisk_index *x);
+/* A VM other than `but` that uses the volume, a running one first; or NULL. */
+const struct vm *vmdisk_lookup(const struct vmdisk_index *x,
+    const struct model *m, const struct volume *v, const struct vm *but);
+/* The same for a single question. */
+const struct vm *vmdisk_user(const struct model *m, const struct volume *v,
+    const struct vm *but);
+
+#endif

@@ -1,0 +1,59 @@
+/* Any bytes as an inventory, whose backup is then restored; as a task's
+ * argument; as a notice's key; and as an xm guest file. */
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/model/notice.h"
+#include "core/storage/restore.h"
+#include "core/storage/trash.h"
+#include "core/xen/xmconvert.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
+
+static void
+try_inventory(const struct conf *conf, const char *text, struct buf *out)
+{
+	struct newvm vm = { .name = "copy", .host = MODEL_NONE };
+	struct model *m = model_new(conf);
+	struct notice notice;
+	struct err err;
+	struct plan p;
+
+	plan_init(&p);
+	inventory_read(m, text, strlen(text));
+	trash_recover(&p, out, "db", m, &err);
+	if (restore_manifest(m, "db", &err) != NULL)
+		restore_test(&p, &vm, 1, m, &err);
+	if (notice_read(&notice, conf, text, 1, text))
+		notice_apply(m, &notice);
+	newvm_free(&vm);
+	plan_free(&p);
+	model_free(m);
+}
+
+int
+LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
+{
+	char *text = x_strndup(n > 0 ? (const char *)data : "", n),
+	     value[TASK_VALUE];
+	struct conf conf;
+	struct buf out;
+
+	buf_init(&out, INVENTORY_MAX);
+	task_put(&out, "key", text);
+	task_get(value, out.p, "key");
+	if (strncmp(value, text, sizeof value - 1) != 0)
+		abort();
+	buf_clear(&out);
+	xmconvert(&out, text, strlen(text), NULL);
+	conf_init(&conf);
+	x_replace(&conf_add_cluster(&conf)->name, "c");
+	x_replace(&conf_add_host(&conf)->name, "h");
+	try_inventory(&conf, text, &out);
+	conf_free(&conf);
+	buf_free(&out);
+	x_free(text);
+	return 0;
+}

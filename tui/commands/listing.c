@@ -1,0 +1,104 @@
+/* Tables of commands such as `volume list`. */
+#include "tui/commands/listing.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/base/utf8.h"
+#include "tui/term/jsonout.h"
+#include "tui/term/text.h"
+
+void
+listing_free(struct listing *l)
+{
+	x_free(l->rows);
+	arena_free(&l->mem);
+	*l = (struct listing){ .rows = NULL };
+}
+
+void
+listing_row(struct listing *l, const char *target)
+{
+	l->rows = x_grow(l->rows, l->n, &l->cap, sizeof *l->rows);
+	l->rows[l->n++] =
+	    (struct listing_row){ .target = arena_strdup(&l->mem, target) };
+}
+
+static void
+add_cell(struct listing *l, const char *text, int64_t kb)
+{
+	struct listing_row *r = &l->rows[l->n - 1];
+
+	if (l->widths[r->n] < utf8_columns(text))
+		l->widths[r->n] = utf8_columns(text);
+	r->kb[r->n] = kb;
+	r->cells[r->n++] = arena_strdup(&l->mem, text);
+}
+
+void
+listing_text(struct listing *l, const char *text)
+{
+	add_cell(l, text, -1);
+}
+
+void
+listing_size(struct listing *l, int64_t kb)
+{
+	char text[TEXT_MAX];
+
+	text_kib(text, kb);
+	add_cell(l, text + strspn(text, " "), kb);
+}
+
+void
+listing_line(struct buf *out, const struct listing *l,
+    const struct listing_row *row)
+{
+	int gap = 0;
+
+	for (size_t i = 0; row != NULL ? i < row->n : l->columns[i] != NULL;
+	     i++) {
+		const char *text = row != NULL ? row->cells[i] : l->columns[i];
+		int title = (int)strlen(l->columns[i]);
+
+		buf_printf(out, "%*s", gap, "");
+		for (const char *s = text; *s != '\0'; s++)
+			buf_printf(out, "%c",
+			    row != NULL ? *s : toupper((unsigned char)*s));
+		gap = (l->widths[i] > title ? l->widths[i] : title) -
+		    utf8_columns(text) + 2;
+	}
+}
+
+static void
+print_json(const struct listing *l, const struct listing_row *r)
+{
+	printf("{ \"%s\": ", l->columns[0]);
+	jsonout_string(r->cells[0]);
+	for (size_t i = 1; i < r->n; i++)
+		if (r->kb[i] >= 0)
+			printf(", \"%s_kb\": %" PRId64, l->columns[i],
+			    r->kb[i]);
+		else if (r->cells[i][0] != '\0')
+			jsonout_member(l->columns[i], r->cells[i]);
+	printf(" }\n");
+}
+
+void
+listing_print(const struct listing *l, bool json)
+{
+	struct buf line;
+
+	buf_init(&line, 1 << 16);
+	for (size_t i = 0; json && i < l->n; i++)
+		print_json(l, &l->rows[i]);
+	for (size_t i = 0; !json && i <= l->n; i++) {
+		buf_clear(&line);
+		listing_line(&line, l, i > 0 ? &l->rows[i - 1] : NULL);
+		puts(line.p);
+	}
+	buf_free(&line);
+}

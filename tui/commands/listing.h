@@ -1,0 +1,49 @@
+#ifndef TUI_LISTING_H
+#define TUI_LISTING_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/arena.h"
+#include "core/base/buf.h"
+
+/* A table that a command shows: as text, as JSON Lines, or as a screen. */
+
+enum { LISTING_COLUMNS = 8 };
+
+struct listing_row {
+	const char *cells[LISTING_COLUMNS];
+	int64_t kb[LISTING_COLUMNS]; /* of cells that are sizes; else -1 */
+	size_t n;
+	const char *target; /* the arguments that name it; or NULL */
+};
+
+/* In the console, the key opens this command, with the row's target. */
+struct listing_key {
+	char key; /* 0 ends the table */
+	const char *label, *command;
+	bool any_row; /* without a target */
+};
+
+struct listing {
+	const char *const *columns; /* in lower case; ends with NULL */
+	const struct listing_key *keys;
+	struct listing_row *rows;
+	size_t n, cap;
+	int widths[LISTING_COLUMNS];
+	char note[400]; /* why it is incomplete; or "" */
+	struct arena mem;
+};
+
+void listing_free(struct listing *l);
+/* Begins a row, to which the next cells go. */
+void listing_row(struct listing *l, const char *target);
+void listing_text(struct listing *l, const char *text);
+void listing_size(struct listing *l, int64_t kb);
+
+/* Appends that row, or for NULL the titles. */
+void listing_line(struct buf *out, const struct listing *l,
+    const struct listing_row *row);
+void listing_print(const struct listing *l, bool json);
+
+#endif

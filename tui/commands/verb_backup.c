@@ -1,0 +1,368 @@
+/* The backup commands. */
+#include <fnmatch.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/storage/backup.h"
+#include "core/storage/restore.h"
+#include "core/storage/vmdisk.h"
+#include "tui/commands/verb_call.h"
+#include "tui/session/target.h"
+
+/* One VM that cannot be backed up does not stop the others. */
+static void
+leave_out(struct verb_result *out, const struct vm *vm, const struct err *why)
+{
+	size_t n = strlen(out->warning);
+
+	snprintf(out->warning + n, sizeof out->warning - n,
+	    "%s%.100s is not backed up: %.400s", n > 0 ? "\n" : "", vm->name,
+	    why->msg);
+	out->incomplete = true;
+}
+
+static int
+plan_create(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct targets t = { .v = NULL };
+	const char *mode = NULL;
+	int rc = verb_call_choice(&mode, call, "--mode", "snapshot|stop", err);
+	uint32_t task;
+	bool many;
+
+	if (call->args.n == 0)
+		return err_set(err, ERR_USAGE, "expected VMs or patterns");
+	for (size_t i = 0; rc == 0 && i < call->args.n; i++)
+		rc = targets_add(&t, m, call->args.v[i], &many, err);
+	out->plan.title = t.n == 1 ?
+	    x_asprintf("back up %s", model_vm(m, t.v[0])->name) :
+	    x_asprintf("back up %zu VMs", t.n);
+	out->harmless = true;
+	for (size_t i = 0; rc == 0 && i < t.n; i++) {
+		const struct vm *vm = model_vm(m, t.v[i]);
+		const struct conf_backup *c =
+		    conf_find_backup(model_conf(m), vm->cluster, vm->name);
+		bool stop = mode != NULL ? strcmp(mode, "stop") == 0 :
+					   c != NULL && c->stop;
+
+		if (backup_plan(&out->plan, &task, vm, stop, m, err) != 0)
+			leave_out(out, vm, err);
+		else if (stop && vm->ncopies > 0)
+			out->harmless = false;
+	}
+	if (!out->harmless)
+		strcpy(out->word, "stop");
+	targets_free(&t);
+	return out->plan.n > 0 ? rc : -1;
+}
+
+static int
+plan_run(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	out->plan.title = x_strdup("scheduled backups");
+	out->harmless = true;
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (backup_is_due(vm, m) &&
+		    backup_plan_scheduled(&out->plan, vm, m, err) != 0)
+			leave_out(out, vm, err);
+	}
+	return verb_call_count(call, 0, err);
+}
+
+/* By the names in the store: its VM may be gone. */
+static bool
+is_meant(const struct backup *b, const struct verb_call *call)
+{
+	for (size_t i = 0; i < call->args.n; i++)
+		if (strcmp(call->args.v[i], b->vm) == 0 ||
+		    fnmatch(call->args.v[i], b->vm, 0) == 0)
+			return true;
+	return call->args.n == 0;
+}
+
+static int
+plan_each(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	out->harmless = strcmp(call->verb->name, "backup verify") == 0;
+	for (const struct backup *b = inv->backups;
+	     b < inv->backups + inv->nbackups; b++)
+		if (is_meant(b, call) &&
+		    (b == inv->backups || b[-1].cluster != b->cluster ||
+			strcmp(b[-1].vm, b->vm) != 0))
+			(out->harmless ? backup_verify :
+					 backup_prune)(&out->plan, b->cluster,
+			    b->vm, model_conf(m));
+	if (out->plan.n > 1) {
+		x_free(out->plan.title);
+		out->plan.title = x_asprintf("%s the backups of %zu VMs",
+		    out->harmless ? "verify" : "prune", out->plan.n);
+	}
+	return out->plan.n > 0 ?
+	    0 :
+	    err_set(err, ERR_FAILED, "%s",
+		inv->error != NULL ? inv->error : "there are no such backups");
+}
+
+static const struct manifest *
+read_restore(struct newvm *n, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct manifest *x = verb_call_count(call, 1, err) == 0 ?
+	    restore_manifest(m, call->args.v[0], err) :
+	    NULL;
+
+	if (x == NULL)
+		return NULL;
+	*n = (struct newvm){ .name = x->vm,
+		.cluster = x->cluster,
+		.pool_name = verb_call_option(call, "--pool"),
+		.seed = call->seed };
+	return verb_call_place(&n->cluster, &n->host, call, m, err) == 0 ? x :
+									   NULL;
+}
+
+static int
+plan_restore(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *as = verb_call_option(call, "--as"),
+		   *vdev = verb_call_option(call, "--disk");
+	struct newvm n;
+	const struct manifest *x = read_restore(&n, call, m, err);
+	const struct vm *vm;
+	char label[16];
+	int rc;
+
+	if (x == NULL)
+		return -1;
+	vm = as == NULL ? vmdisk_existing(m, n.cluster, x->vm) : NULL;
+	if (vm != NULL) {
+		if (n.host != MODEL_NONE || n.pool_name != NULL)
+			return err_set(err, ERR_USAGE,
+			    "%s exists; to restore it elsewhere, delete it "
+			    "first or use --as",
+			    vm->name);
+		snprintf(label, sizeof label, "%06x",
+		    (unsigned)(call->seed & 0xffffff));
+		snprintf(out->warning, sizeof out->warning,
+		    "The present disks of %s are set aside until you purge "
+		    "them.",
+		    vm->name);
+		snprintf(out->word, sizeof out->word, "%s", vm->name);
+		return restore_over(&out->plan, vm, vdev, label, m, err);
+	}
+	if (vdev != NULL)
+		return err_set(err, ERR_USAGE,
+		    "--disk restores into the existing VM");
+	n.name = as != NULL ? as : x->vm;
+	out->plan.title =
+	    x_asprintf("restore %s from backup %s", n.name, x->id);
+	out->harmless = true;
+	if (x->rules[0] != '\0' &&
+	    conf_find_vm(model_conf(m), n.cluster, n.name) == NULL)
+		snprintf(out->warning, sizeof out->warning,
+		    "No rule matches %s. Its rule was: %s", n.name, x->rules);
+	rc = restore_new(&out->plan, &n, m, err);
+	newvm_free(&n);
+	return rc;
+}
+
+static int
+plan_test(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	int seconds = 300, rc;
+	struct newvm n;
+	char name[32];
+
+	if (read_restore(&n, call, m, err) == NULL ||
+	    verb_call_number(&seconds, call, "--wait", 86400, err) != 0)
+		return -1;
+	snprintf(name, sizeof name, "backup-test-%06x",
+	    (unsigned)(call->seed & 0xffffff));
+	n.name = name;
+	n.start = out->harmless = true;
+	rc = restore_test(&out->plan, &n, seconds, m, err);
+	newvm_free(&n);
+	return rc;
+}
+
+/* extract and key. */
+static int
+plan_export(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *task = call->verb->name + strlen("backup ");
+	const char *file = verb_call_option(call, "--to"),
+		   *vdev = verb_call_option(call, "--disk");
+	struct newvm n;
+	const struct manifest *x = read_restore(&n, call, m, err);
+	struct task t;
+
+	if (x == NULL)
+		return -1;
+	if (file == NULL)
+		return err_set(err, ERR_USAGE, "expected --to FILE");
+	backup_task(&t, task, x->cluster, x->vm, model_conf(m));
+	task_put(&t.args, "backup", x->id);
+	task_put(&t.args, "vdev", vdev != NULL ? vdev : x->disks[0].vdev);
+	task_put(&t.args, "file", file);
+	task_add(&out->plan, &t, model_conf(m), "write %s", file);
+	out->harmless = true;
+	return 0;
+}
+
+/* It must work without the manifest, which may be the damaged part. */
+static int
+plan_delete(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+	const char *id = verb_call_option(call, "--backup");
+	struct task t;
+
+	if (call->args.n != 1 || id == NULL)
+		return err_set(err, ERR_USAGE,
+		    "expected one VM and --backup ID");
+	for (const struct backup *b = inv->backups;
+	     b < inv->backups + inv->nbackups; b++) {
+		if (strcmp(b->vm, call->args.v[0]) != 0 ||
+		    strcmp(b->id, id) != 0)
+			continue;
+		backup_task(&t, "forget", b->cluster, b->vm, model_conf(m));
+		task_put(&t.args, "backup", id);
+		task_add(&out->plan, &t, model_conf(m),
+		    "delete backup %s of %s", id, b->vm);
+	}
+	snprintf(out->word, sizeof out->word, "%s", call->args.v[0]);
+	return out->plan.n == 1 ?
+	    0 :
+	    err_set(err, ERR_FAILED,
+		"%zu backups match; see xendeck backup list", out->plan.n);
+}
+
+static void
+list(struct listing *out, const struct verb_call *call, const struct model *m)
+{
+	static const char *const columns[] = { "cluster", "vm", "backup",
+		"size", "kind", "verified", "tested", NULL };
+	static const struct listing_key keys[] = { { 'n', "New",
+						       "backup create", true },
+		{ 'r', "Restore", "backup restore", false },
+		{ 't', "Test", "backup test", false },
+		{ 'v', "Verify", "backup verify", true },
+		{ 'p', "Prune", "backup prune", true },
+		{ 'd', "Delete", "backup delete", false }, { .key = 0 } };
+	const struct inventory *inv = inventory_of(m);
+	char target[TASK_VALUE];
+
+	out->columns = columns;
+	out->keys = keys;
+	for (const struct backup *b = inv->backups;
+	     b < inv->backups + inv->nbackups; b++) {
+		const char *cluster = model_conf(m)->clusters[b->cluster].name;
+
+		if (!is_meant(b, call))
+			continue;
+		snprintf(target, sizeof target,
+		    "\"%s\" --cluster \"%s\" --backup %s", b->vm, cluster,
+		    b->id);
+		listing_row(out, target);
+		listing_text(out, cluster);
+		listing_text(out, b->vm);
+		listing_text(out, b->id);
+		listing_size(out, b->kb);
+		listing_text(out, b->consistency);
+		listing_text(out, b->verified);
+		listing_text(out, b->tested);
+	}
+}
+
+#define CLUSTER                                                                \
+	{                                                                      \
+		"--cluster", NULL, "NAME",                                     \
+		    "the cluster that the backup is from"                      \
+	}
+#define WHICH                                                                  \
+	{ "--backup", NULL, "ID",                                              \
+		"by default the newest that is not damaged" },                 \
+	    CLUSTER
+#define WHERE                                                                  \
+	{ "--on", NULL, "HOST", "restore on this host" },                      \
+	{                                                                      \
+		"--pool", NULL, "NAME", "restore into this pool"               \
+	}
+
+static const struct verb_option creating[] = {
+	{ "--mode", NULL, "MODE",
+	    "snapshot, or stop to shut the VM down meanwhile" },
+	{ .name = NULL },
+};
+static const struct verb_option restoring[] = {
+	{ "--as", NULL, "NAME", "as another VM, with a new UUID and MAC" },
+	{ "--disk", NULL, "VDEV", "only this disk, such as xvda" },
+	WHICH,
+	WHERE,
+	{ .name = NULL },
+};
+static const struct verb_option testing[] = {
+	{ "--wait", NULL, "SECONDS", "for a sign of life; by default 300" },
+	WHICH,
+	WHERE,
+	{ .name = NULL },
+};
+static const struct verb_option exporting[] = {
+	{ "--disk", NULL, "VDEV", "by default the first disk" },
+	{ "--to", NULL, "FILE", "a new file on this machine" },
+	WHICH,
+	{ .name = NULL },
+};
+static const struct verb_option deleting[] = {
+	{ "--backup", NULL, "ID", "the one to delete" },
+	CLUSTER,
+	{ .name = NULL },
+};
+
+#define VERB(word, usage, table, builder, parts, text)                         \
+	const struct verb verb_backup_##word = { .name = "backup " #word,      \
+		.group = GROUP_STORAGE,                                        \
+		.args = (usage),                                               \
+		.options = (table),                                            \
+		.help = (text),                                                \
+		.plan = (builder),                                             \
+		.wants = (parts) }
+
+VERB(create, "VM...", creating, plan_create, WANT_POOLS, "back VMs up");
+VERB(run, "", NULL, plan_run, WANT_POOLS,
+    "do the scheduled backups that are due; for cron");
+VERB(restore, "VM", restoring, plan_restore, WANT_POOLS | WANT_MANIFEST,
+    "restore a VM from its backup");
+VERB(test, "VM", testing, plan_test, WANT_POOLS | WANT_MANIFEST,
+    "boot a backup without a network");
+VERB(extract, "VM", exporting, plan_export, WANT_MANIFEST,
+    "write a backed-up disk to a read-only image");
+VERB(key, "VM", exporting + 1, plan_export, WANT_MANIFEST,
+    "export a repository's encryption key");
+VERB(verify, "[VM...]", deleting + 1, plan_each, WANT_BACKUPS,
+    "read and check all backed-up data");
+VERB(prune, "[VM...]", deleting + 1, plan_each, WANT_BACKUPS,
+    "delete old backups by the retention rules");
+VERB(delete, "VM", deleting, plan_delete, WANT_BACKUPS, "delete one backup");
+
+const struct verb verb_backup_list = {
+	.name = "backup list",
+	.group = GROUP_STORAGE,
+	.args = "[VM...]",
+	.options = deleting + 1,
+	.help = "list the backups",
+	.list = list,
+	.wants = WANT_BACKUPS,
+};

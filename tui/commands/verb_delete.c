@@ -1,0 +1,105 @@
+/* delete, undelete and purge. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/storage/trash.h"
+#include "tui/commands/verb_call.h"
+
+/* Frees the list. One that is too long to show says so. */
+static void
+warn(struct verb_result *out, const char *lead, struct buf *listed)
+{
+	enum { SHOWN = 850 };
+
+	if (listed->len > 0)
+		snprintf(out->warning, sizeof out->warning, "%s%.*s%s", lead,
+		    SHOWN, listed->p,
+		    listed->len > SHOWN ? " ... (--dry-run shows all)" : "");
+	buf_free(listed);
+}
+
+static int
+plan_delete(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct vm *vm = verb_call_vm(call, m, err);
+	struct buf listed;
+	int rc;
+
+	if (vm == NULL)
+		return -1;
+	buf_init(&listed, TASK_MAX);
+	rc = trash_delete(&out->plan, &listed, vm, m, err);
+	warn(out, "This sets aside, until you purge or undelete it:", &listed);
+	snprintf(out->word, sizeof out->word, "%s", vm->name);
+	return rc;
+}
+
+static int
+plan_undelete(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct buf listed;
+	int rc = verb_call_count(call, 1, err);
+
+	buf_init(&listed, TASK_MAX);
+	if (rc == 0)
+		rc =
+		    trash_recover(&out->plan, &listed, call->args.v[0], m, err);
+	warn(out, "This recovers:", &listed);
+	out->harmless = true;
+	return rc;
+}
+
+static int
+plan_purge(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	bool all = verb_call_option(call, "--all") != NULL;
+	struct buf listed;
+	int rc;
+
+	if (call->args.n != !all)
+		return err_set(err, ERR_USAGE, "expected one name, or --all");
+	buf_init(&listed, TASK_MAX);
+	rc = trash_purge(&out->plan, &listed, all ? NULL : call->args.v[0], m,
+	    err);
+	warn(out, "This destroys for good:", &listed);
+	snprintf(out->word, sizeof out->word, "%s",
+	    all ? "purge" : call->args.v[0]);
+	return rc;
+}
+
+const struct verb verb_delete = {
+	.name = "delete",
+	.group = GROUP_STORAGE,
+	.args = "VM",
+	.help = "set a stopped VM and its disks aside",
+	.plan = plan_delete,
+	.wants = WANT_POOLS,
+};
+
+const struct verb verb_undelete = {
+	.name = "undelete",
+	.group = GROUP_STORAGE,
+	.args = "NAME",
+	.help = "recover a deleted VM or volume",
+	.plan = plan_undelete,
+	.wants = WANT_POOLS,
+};
+
+static const struct verb_option purge_options[] = {
+	{ "--all", NULL, NULL,
+	    "everything that delete or restore has set aside" },
+	{ .name = NULL },
+};
+
+const struct verb verb_purge = {
+	.name = "purge",
+	.group = GROUP_STORAGE,
+	.args = "[NAME]",
+	.options = purge_options,
+	.help = "destroy a deleted VM or volume for good",
+	.plan = plan_purge,
+	.wants = WANT_POOLS,
+};
