@@ -4,4 +4,4 @@
 set -eu
 sh "$(dirname "$0")/../../share/deps.sh"
 apt-get install -q -y --no-install-recommends clustershell procps \
-    ganeti-htools glpk-utils
+    ganeti-htools glpk-utils xen-tools time

@@ -32,7 +32,7 @@ lab power alpha off
 check "alpha loses power" guard_says 'fail over alpha: 1 VM started'
 check "and both run on beta" all_run beta
 
-eventually 200 says 'check-one .* -b-' on beta xl list
+check "one has booted" console_says beta check-one 'sysctl kernel.sysrq=1' 'sysrq = 1'
 on beta xl sysrq check-one c
 check "a crashed VM is restarted" guard_says '1 VM started'
 on beta xl destroy check-one

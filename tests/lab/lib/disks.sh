@@ -55,6 +55,6 @@ write_identity() {
 
 # The disk that every host sees: LVM's volume group "vgs" lives on it.
 shared_disk() {
-	[ -e "$state/shared.raw" ] || truncate -s 2G "$state/shared.raw"
+	[ -e "$state/shared.raw" ] || truncate -s 8G "$state/shared.raw"
 }
 

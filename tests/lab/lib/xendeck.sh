@@ -132,6 +132,29 @@ screen_does() { # REGEX KEY...
 	if [ -n "$word" ]; then screen_keys "$word" Enter; else screen_keys y; fi
 }
 
+# --- Storage ---
+
+# After xendeck_ready: declares the shared group, and adds the template "tiny", a
+# root with only the lab's kernel, which GRUB boots. Its init reads the address
+# from /etc/network/interfaces.
+storage_ready() {
+	echo 'pools = ( { type = "lvm"; location = "vgs"; sole_writer = true; } );' >>"$conf"
+	mkdir -p "$tmp"/tiny/{boot,etc}
+	on alpha cat /boot/guest/vmlinuz >"$tmp/tiny/boot/vmlinuz-1"
+	on alpha cat /boot/guest/initrd >"$tmp/tiny/boot/initrd.img-1"
+	tar -C "$tmp/tiny" -cf "$tmp/tiny.tar" .
+	check "a template is added" ends 0 added xd template add tiny "$tmp/tiny.tar" --setup debian
+}
+
+storage_done() {
+	xendeck_done
+	on beta "lvchange -qq -an -S 'lv_name=~new-'"
+	on alpha "lvremove -qq -y -S 'lv_name=~new-'"
+}
+
+answers() { eventually "${2:-200}" on alpha ping -c 1 -w 2 "$1"; } # ADDRESS [SECONDS]
+leaves_nothing() { for h in alpha beta; do not says "$1" on $h 'lvs -a; dmsetup ls; ls /etc/xen; xl list' || return; done; }
+
 # --- Guests ---
 
 definition() {

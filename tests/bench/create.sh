@@ -1,0 +1,17 @@
+#!/bin/bash
+# create beside xen-create-image, from one Debian tarball into an image file. The
+# peer works on this machine, without its hooks' package downloads, and needs root
+# for its loop mount. xendeck also sends the disk through SSH.
+# shellcheck source=tests/bench/storage.sh
+. "$(dirname "$0")/storage.sh"
+
+mmdebstrap --quiet --variant=apt bookworm "$tmp/root.tar" || exit 1
+timed "$build/xendeck" -c "$tmp/c.conf" template add base "$tmp/root.tar" --setup debian
+echo "template add, once: $seconds s"
+for size in 2G 100G; do
+	timed unshare --mount xen-create-image --hostname="peer$size" --dir="$tmp/qcow" --output="$tmp" --size=$size \
+	    --noswap --dhcp --nohosts --hooks=0 --genpass=0 --password=bench --pygrub --dist=bookworm \
+	    --install-method=tar --install-source="$tmp/root.tar"
+	peer=$seconds
+	beside "create $size" create -t base -f $size --pool raw --no-start "vm$size"
+done
