@@ -49,8 +49,8 @@ lvm_adopt() {
 	case $(lvm_field lv_attr,vg_locktype "$1") in
 	'' | [oOsS]*) ;;
 	*sanlock | *dlm) lvchange -qq -asy "$1" ;;
-	????a*) lvchange -qq --refresh "$1" ;;
-	*) lvchange -qq -ay "$1" ;;
+	????-*) lvchange -qq -ay "$1" ;;
+	*) lvchange -qq --refresh "$1" ;; # state "a", or "X" while the mapping is out of date
 	esac
 }
 
