@@ -5,7 +5,7 @@
 # shellcheck source=tests/bench/storage.sh
 . "$(dirname "$0")/storage.sh"
 
-mmdebstrap --quiet --variant=apt bookworm "$tmp/root.tar" || exit 1
+mmdebstrap --quiet --variant=apt --include=openssh-server bookworm "$tmp/root.tar" || exit 1
 timed "$build/xendeck" -c "$tmp/c.conf" template add base "$tmp/root.tar" --setup debian
 echo "template add, once: $seconds s"
 for size in 2G 100G; do
