@@ -34,7 +34,8 @@ is_attached() {
 
 idle() {
 	! is_attached "$1" || die "$1 is in use by a VM"
-	case $1 in /dev/*) case $(lvm_field lv_attr "$1") in ?????o*) die "$1 is in use" ;; esac ;; esac
+	# Not lvs: it cannot tell while the mapping is out of date.
+	case $1 in /dev/*) case $(dmsetup info -c --noheadings -o open "$1" 2>/dev/null) in *[1-9]*) die "$1 is in use" ;; esac ;; esac
 }
 
 vacant() { ! drive exists "$1" || die "$1 exists already"; }

@@ -241,7 +241,9 @@ pool_check_hosts(const struct model *m, uint32_t cluster, struct err *err)
 		if (h->cluster == cluster && why != NULL &&
 		    notice_fenced_ms(m, h) == 0)
 			return err_set(err, ERR_UNREACHABLE,
-			    "%s may use this storage, and cannot be asked (%s). Bring it back, fence it, or remove it from the configuration",
+			    "%s may use this storage, and cannot be asked "
+			    "(%s). Bring it back, fence it, or remove it from "
+			    "the configuration",
 			    h->name, why);
 	}
 	return 0;
