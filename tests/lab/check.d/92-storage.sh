@@ -45,6 +45,7 @@ check "it is cloned" ends 0 'new-twin runs on beta' xd clone new-wiz new-twin --
 check "and starts beside the clone" ends 0 'runs on alpha' xd start new-wiz --on alpha --yes
 check "which has booted" console_says beta new-twin 'cat /mnt/etc/hostname' '^new-wiz'
 drop_guest beta new-twin
+check "and so has its origin" answers 10.77.0.132 400
 
 check "a backup by --mode stop" ends 0 'new-wiz runs on alpha' xd backup create new-wiz --mode stop --yes
 check "boots in its test" ends 0 boots xd backup test new-wiz
