@@ -74,7 +74,9 @@ for _ in $(seq 200); do
 done
 grep -q 'Server listening' "$tmp/log" || { cat "$tmp/log"; fail "no sshd"; exit 1; }
 sed "s/^/10.99.0.2 /" "$tmp/host.pub" > "$tmp/known"
+# Since 9.5, ssh sends more decoy keystrokes than this line can carry.
 login="ip netns exec $here ssh -F none -i $tmp/id -o BatchMode=yes
+    -o IgnoreUnknown=ObscureKeystrokeTiming -o ObscureKeystrokeTiming=no
     -o UserKnownHostsFile=$tmp/known -o ControlPath=$tmp/cm"
 
 # The login is done at full speed: a key exchange would take a minute.

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include <cmocka.h>
+#include <libssh2.h>
 
 #include "core/base/mem.h"
 #include "tests/lib/file.h"
@@ -99,8 +100,11 @@ test_rsa(void **state)
 	struct conf_host h = host_with_key("id_rsa");
 
 	(void)state;
-	sshcase_down(&transport_libssh2, &h, FAULT_INCAPABLE, "testhost",
-	    "RSA", "libssh2", NULL);
+	if (libssh2_version(0x010b00) != NULL) /* 1.11 has rsa-sha2 */
+		sshcase_up(&transport_libssh2, &h);
+	else
+		sshcase_down(&transport_libssh2, &h, FAULT_INCAPABLE,
+		    "testhost", "RSA", "libssh2", NULL);
 	sshcase_up(&transport_openssh, &h);
 	x_free(h.key);
 }

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include <cmocka.h>
+#include <libssh2.h>
 
 #include "backends/ssh/trust.h"
 #include "core/base/mem.h"
@@ -135,8 +136,11 @@ test_rsa_only(void **state)
 	struct conf_host h = host_knowing("hk_rsa", false);
 
 	(void)state;
-	sshcase_down(&transport_libssh2, &h, FAULT_INCAPABLE, "testhost",
-	    "ssh-rsa", NULL);
+	if (libssh2_version(0x010b00) != NULL) /* 1.11 has rsa-sha2 */
+		sshcase_up(&transport_libssh2, &h);
+	else
+		sshcase_down(&transport_libssh2, &h, FAULT_INCAPABLE,
+		    "testhost", "ssh-rsa", NULL);
 	sshcase_up(&transport_openssh, &h);
 	x_free(h.known_hosts);
 }
