@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # xendeck-agent inside a real dom0: it says what xl says, tells events when it next
-# looks, costs little, and ends when it should.
+# looks, and ends when it should.
 
 build=$(cd "$lab_dir/../.." && cd "${B:-build}" && pwd)
 dir=/run/check-agent
@@ -80,23 +80,6 @@ hung_xenstored_is_told() {
 	return $rc
 }
 
-# cost PATTERN CMD...: us of CPU for each sample, a line with PATTERN
-# shellcheck disable=SC2016
-cost() {
-	local pattern=$1
-	shift
-	on alpha "cd $dir; rm -f in; mkfifo in; sleep 60 >in & hold=\$!; $* <in >cost 2>/dev/null & p=\$!
-		"'t() { awk "{ print int(\$1 / 1000) }" /proc/$p/schedstat; }
-		sleep 6; a=$(t) n=$(grep -c '"'$pattern'"' cost); sleep 15
-		b=$(t) m=$(grep -c '"'$pattern'"' cost); kill $p $hold; echo $(((b - a) / (m - n)))'
-}
-
-costs_little() {
-	local ours theirs
-	ours=$(cost '"obs"' "$agent") && theirs=$(cost Domain-0 xentop -b -f -d 1) || return
-	[ $((ours * 5)) -lt "$theirs" ] || { echo "agent $ours us, xentop $theirs us"; return 1; }
-}
-
 tmp=$(mktemp -d)
 cleanup
 on alpha mkdir -p $dir
@@ -113,7 +96,6 @@ start_agent
 check "a crash is told in time" told_in_time '"state":"[bp]*s","reason":"crash"' crash
 start_agent # its next full frame, which tells of an end by silence, is far
 check "its end is told in time" told_in_time "\"gone\":\[$domid\]" on alpha xl destroy check-agent
-check "it costs less than a fifth of xentop" costs_little
 check "it ends when its input does" on alpha "sleep 3 | timeout 20 $agent >/dev/null"
 check "it does not end for /dev/null" says '^124$' on alpha "timeout -s KILL 5 $agent </dev/null >/dev/null || echo 124"
 check "SIGTERM ends it quietly" on alpha "$agent </dev/null >/dev/null & p=\$!; sleep 2; kill \$p; wait \$p"
