@@ -82,7 +82,7 @@ guest_agrees() { # OBSERVER HOST GUEST
 # What does not change from one moment to the next, memory in xl's whole MiB.
 lasting() {
 	info "$1" "$2" |
-		grep -vE '^(observer|note|cpu|dom0-cpu|load|uptime|net-[a-z]+|disk-(read|written)) ' |
+		grep -vE '^(observer|stats|note|cpu|vcpu-seconds|dom0-cpu|load|uptime|net-[a-z]+|disk-(read|written)) ' |
 		awk '$3 == "KiB" { $2 = int($2 / 1024); $3 = "MiB" } { print }'
 }
 
