@@ -2,7 +2,7 @@
 # Installs what building and testing xendeck needs, on Debian 12 or later.
 # Nothing is fetched when all of it is here already.
 # Optional arguments add more: "lint" for make lint, "lab" for tests/lab and
-# tests/bare.
+# tests/bare, "bench" for the benchmarks of create and backup.
 set -eu
 
 build="make gcc libc6-dev pkg-config libncurses-dev libconfig-dev libssh2-1-dev
@@ -21,7 +21,8 @@ for extra; do
 	lint) tests="$tests git clang-format clang-tidy shellcheck" ;;
 	lab) tests="$tests git qemu-system-x86 mmdebstrap cpio e2fsprogs xz-utils
 	    lz4 zstd util-linux socat openipmi ipmitool" ;;
-	*) echo "usage: deps.sh [lint] [lab]" >&2; exit 2 ;;
+	bench) tests="$tests mmdebstrap time xen-tools" ;;
+	*) echo "usage: deps.sh [lint] [lab] [bench]" >&2; exit 2 ;;
 	esac
 done
 
