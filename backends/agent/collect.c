@@ -27,7 +27,7 @@ enum {
 struct collect {
 	struct xl *xl;
 	struct ctrl *ctrl;
-	bool xenstat;           /* is wanted for the metrics */
+	bool xenstat;           /* read metrics from libxenstat */
 	struct stats *stats;
 	char unmonitored[OBS_TEXT_MAX + 1];
 	struct dev *dev;

@@ -14,7 +14,7 @@ struct verb_plan_how {
 	bool cold;       /* not even when VMs are interrupted for it */
 	bool dry_run;    /* shows the commands, does nothing */
 	const char *out; /* a file that the plan is written to; or NULL */
-	/* The hosts that somebody swears to be dead, or off. */
+	/* The hosts that the operator has confirmed to be down. */
 	const char *sworn[VERB_PLAN_SWORN];
 	size_t nsworn;
 };
