@@ -163,7 +163,7 @@ grow)
 shrink) idle "$1" && drive resize "$@" ;;
 rollback | release) idle "$1" && drive "$op" "$@" ;;
 adopt | check) for path; do drive "$op" "$path"; done ;;
-copy) { echo 0 "$(size_of "$1")" && read_raw "$1" && echo end; } | write_raw "$2" ;;
+copy) size=$(size_of "$1") && { echo 0 "$size" && read_raw "$1" && echo end; } | write_raw "$2" ;;
 has_borg) command -v borg >/dev/null ;;
 domid) xl domid -- "$1" ;;
 destroy) ! xl domid "$1" >/dev/null 2>&1 || xl destroy "$1" ;;

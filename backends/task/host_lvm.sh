@@ -6,7 +6,8 @@ lvm_exists() { [ -n "$(lvm_field lv_name "$1")" ]; }
 lvm_remove() { lvremove -qq -y "$1"; }
 lvm_rename() { lvrename -qq "$1" "$2"; }
 lvm_resize() { lvresize -qq -f -L "$2k" "$1"; }
-lvm_rollback() { lvconvert -qq -i 1 --merge "$2"; }
+# The merge of an inactive volume would wait for its next activation.
+lvm_rollback() { lvchange -qq -y -ay "$1" && lvconvert -qq -i 1 --merge "$2"; }
 
 # A thick volume still holds the data of earlier guests.
 lvm_clear() { [ -n "$(lvm_field pool_lv "$1")" ] || blkdiscard -f -z "$1" 2>/dev/null || die "cannot zero $1"; }
