@@ -58,6 +58,13 @@ looked_in_time() {
 		END { print late, "looks later"; exit !(told && late <= 2) }'
 }
 
+# For /dev/zvol and /dev/disk/by-path. LVM keeps making its own nodes.
+udev_start() {
+	on "$1" 'cd /lib/udev/rules.d; mkdir -p /run/udev/rules.d
+	    for rules in *dm*.rules *lvm*.rules *multipath*.rules *md-*.rules *net*.rules; do : >/run/udev/rules.d/$rules; done
+	    [ -S /run/udev/control ] && udevadm control --reload || /lib/systemd/systemd-udevd --daemon' >/dev/null 2>&1
+}
+
 guest_runs() { on "$1" xl list "$2" >/dev/null 2>&1; }
 
 drop_guest() {
