@@ -13,7 +13,7 @@
 
 /* The journal: what was meant to be done and what became of it, in one SQLite
  * database that all consoles of one user (of root: of one machine) share. See
- * share/doc/journal.md.
+ * share/doc/internals/journal.md.
  *
  * A child process writes, so that the console never waits for a disk. What it
  * was given it still writes when the console is killed, and only then is the

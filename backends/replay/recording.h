@@ -10,7 +10,7 @@
 #include "core/base/err.h"
 #include "core/replay/reel.h"
 
-/* A recording (share/doc/wire.md) as a reel. conf is initialised and empty;
+/* A recording (share/doc/internals/wire.md) as a reel. conf is initialised and empty;
  * the head of the file fills it, and it must outlive the reel. Returns NULL
  * and why. */
 struct reel *recording_open(const char *path, struct conf *conf,

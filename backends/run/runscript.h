@@ -5,7 +5,7 @@
 #include "core/commands/runner.h"
 
 /* The remote side of a run: constant text for a POSIX shell; all that varies is
- * an argument, or comes on its standard input. share/doc/run.md tells what it
+ * an argument, or comes on its standard input. share/doc/internals/run.md tells what it
  * keeps on the host and what it says. */
 
 enum {

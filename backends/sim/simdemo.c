@@ -39,6 +39,16 @@ static const char *const demo[] = {
 "  { match = \"web*\"; priority = 3; description = \"front end\"; },\n"
 "  { match = \"test-*\"; priority = 9; }\n"
 ");\n"
+"checks = (\n"
+"  { name = \"smtp\"; group = \"mail\"; vms = [ \"mail\" ];\n"
+"    type = \"tcp\"; port = 25; },\n"
+"  { name = \"ping\"; group = \"network\"; machines = [ \"router\" ];\n"
+"    type = \"ping\"; },\n"
+"  { name = \"postgresql\"; group = \"shop\"; vms = [ \"db*\" ];\n"
+"    type = \"service\"; service = \"postgresql\"; },\n"
+"  { name = \"http\"; group = \"shop\"; vms = [ \"web3\" ];\n"
+"    type = \"plugin\"; command = \"check_http -I {address}\"; }\n"
+");\n"
 "simulator = {\n"
 "  seed = 42;\n"
 "  hosts = (\n"
@@ -131,6 +141,7 @@ sim_demo_conf(struct conf *c)
 	for (size_t i = 0; i < sizeof demo / sizeof demo[0]; i++)
 		buf_puts(&text, demo[i]);
 	rc = confread_text("demo", text.p, text.len, c, &errs);
+	c->simulated = true;
 	buf_free(&text);
 	conf_errors_free(&errs);
 	return rc;

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034
 # The frame of every task: its arguments, the hosts, and the undo log.
-# share/doc/tasks.md describes them. The last line of output is the result.
+# share/doc/internals/tasks.md describes them. The last line of output is the result.
 # Descriptors 6 to 9 hold locks: a repository, a dead task, this task, metadata.
 set -euo pipefail
 shopt -s nullglob inherit_errexit

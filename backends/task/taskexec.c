@@ -10,9 +10,8 @@
 
 #include "backends/observe/link.h"
 #include "backends/os/argvcopy.h"
-#include "backends/ssh/sshargs.h"
+#include "backends/ssh/sshbatch.h"
 #include "core/base/mem.h"
-#include "core/base/quote.h"
 #include "core/commands/task.h"
 
 extern const char task_sh[], image_sh[], guest_sh[], volumes_sh[], store_sh[],
@@ -80,44 +79,6 @@ taskexec_task(const struct conf *conf, const char *state, char *const *argv,
 	return become(words, err);
 }
 
-static char **
-through_ssh(const struct conf_host *h, const char *directory, const char *line)
-{
-	enum {
-		SOCKET_DIRECTORY_MAX = 70
-	}; /* of the 108 bytes of a socket's path */
-	static const char *const options[] = { "BatchMode=yes",
-		"StrictHostKeyChecking=yes", "ConnectTimeout=30",
-		"ServerAliveInterval=10", "ServerAliveCountMax=6",
-		"ClearAllForwardings=yes", "ForwardAgent=no", "ForwardX11=no",
-		"RequestTTY=no", "RemoteCommand=none", "LogLevel=ERROR" };
-	struct sshargs a;
-	char **argv;
-
-	sshargs_init(&a);
-	for (size_t i = 0; i < sizeof options / sizeof options[0]; i++)
-		sshargs_add(&a, "-o", options[i]);
-	if (strlen(directory) + strlen(h->name) <= SOCKET_DIRECTORY_MAX &&
-	    strpbrk(directory, "%$") == NULL &&
-	    strpbrk(h->name, "%$/") == NULL) {
-		sshargs_add(&a, "-o", "ControlMaster=auto");
-		sshargs_add(&a, "-o", "ControlPersist=30");
-		sshargs_add_owned(&a, "-S",
-		    x_asprintf("%s/ssh.%s", directory, h->name));
-	}
-	if (h->key != NULL)
-		sshargs_add(&a, "-i", h->key);
-	if (h->known_hosts != NULL)
-		sshargs_add_owned(&a, "-o",
-		    sshargs_path("UserKnownHostsFile", h->known_hosts));
-	sshargs_route(&a, h);
-	sshargs_address(&a, h);
-	sshargs_add(&a, line, NULL);
-	argv = argvcopy_new(a.v);
-	sshargs_free(&a);
-	return argv;
-}
-
 int
 taskexec_host(const struct conf_host *h, const char *directory,
     char *const *argv, struct err *err)
@@ -127,18 +88,12 @@ taskexec_host(const struct conf_host *h, const char *directory,
 	const char *const head[] = { "sudo", "-n", "sh", "-c", script,
 		"xendeck-host", NULL };
 	char **words = join(head + (conf_wants_sudo(h) ? 0 : 2), argv);
-	struct buf line;
-	int rc;
+	char **ssh;
 
 	x_free(script);
 	if (link_is_local(h))
 		return become(words, err);
-	buf_init(&line, TASK_MAX);
-	if (quote_for_login(&line, (const char *const *)words) == 0)
-		rc = become(through_ssh(h, directory, line.p), err);
-	else
-		rc = err_set(err, ERR_USAGE, "the command is too long");
+	ssh = sshbatch_argv(h, directory, (const char *const *)words, err);
 	argvcopy_free(words);
-	buf_free(&line);
-	return rc;
+	return ssh != NULL ? become(ssh, err) : -1;
 }

@@ -14,7 +14,7 @@
 #include "core/xen/obspack.h"
 
 /* The text form of events: JSON Lines, version WIRE_VERSION, described in
- * share/doc/wire.md. The agent writes it, recordings are made of it, and
+ * share/doc/internals/wire.md. The agent writes it, recordings are made of it, and
  * `list --json` prints it. Only the decoding half (not what the agent links)
  * knows json-c. */
 

@@ -64,6 +64,12 @@ subject(uint32_t host, uint32_t vm)
 	return vm != MODEL_NONE ? vm : host;
 }
 
+static uint32_t
+key_of(const struct alarm *x)
+{
+	return x->service != NULL ? x->service->id : subject(x->host, x->vm);
+}
+
 /* Where it is, or would have to be put. */
 size_t
 alarms_position(const struct alarms *a, enum alarm_kind kind, uint32_t id)
@@ -74,8 +80,7 @@ alarms_position(const struct alarms *a, enum alarm_kind kind, uint32_t id)
 		size_t mid = low + (high - low) / 2;
 		const struct alarm *x = a->live[mid];
 
-		if (x->kind < kind || (x->kind == kind &&
-		    subject(x->host, x->vm) < id))
+		if (x->kind < kind || (x->kind == kind && key_of(x) < id))
 			low = mid + 1;
 		else
 			high = mid;
@@ -97,6 +102,22 @@ alarms_live(const struct alarms *a, enum alarm_kind kind, uint32_t host,
 	    (a->live[i]->vm == MODEL_NONE) != (vm == MODEL_NONE))
 		return NULL;
 	return a->live[i];
+}
+
+static uint32_t
+key_of_finding(const struct finding *f)
+{
+	return f->service != NULL ? f->service->id :
+	    f->vm != NULL ? f->vm->id : f->host->id;
+}
+
+static struct alarm *
+find(const struct alarms *a, const struct finding *f)
+{
+	size_t i = alarms_position(a, f->kind, key_of_finding(f));
+
+	return i < a->nlive && a->live[i]->kind == f->kind &&
+	    key_of(a->live[i]) == key_of_finding(f) ? a->live[i] : NULL;
 }
 
 static void
@@ -134,7 +155,6 @@ make_room(struct alarms *a, enum alarm_kind kind)
 static struct alarm *
 add(struct alarms *a, const struct finding *f)
 {
-	uint32_t vm = f->vm != NULL ? f->vm->id : MODEL_NONE;
 	struct alarm *x;
 	size_t i;
 
@@ -142,13 +162,12 @@ add(struct alarms *a, const struct finding *f)
 		a->untold++;
 		return NULL;
 	}
-	i = alarms_position(a, f->kind, subject(f->host->id, vm));
+	i = alarms_position(a, f->kind, key_of_finding(f));
 	x = x_calloc(1, sizeof *x);
 	x->kind = f->kind;
 	x->state = ALARM_PENDING;
-	x->host = f->host->id;
-	x->vm = vm;
-	x->cluster = f->host->cluster;
+	x->service = f->service;
+	x->cluster = f->service != NULL ? f->service->cluster : f->host->cluster;
 	set_since(a, x, f->since);
 	x->ended = x->off = x->silenced_until = MONO_NEVER;
 	x->last = x->worst = x->limit = -1;
@@ -182,6 +201,13 @@ static void
 describe(struct alarm *x, const struct finding *f)
 {
 	x->level = f->level;
+	x->vm = f->vm != NULL ? f->vm->id : MODEL_NONE;
+	if (f->host == NULL) {
+		x->host = MODEL_NONE;
+		x_replace(&x->name, f->service->subject);
+		x_replace(&x->why, f->why);
+		return;
+	}
 	x->host = f->host->id;
 	x_replace(&x->name, f->vm != NULL ? f->vm->name : f->host->name);
 	x_replace(&x->place, f->vm != NULL ? f->host->name : NULL);
@@ -204,8 +230,7 @@ take_value(struct alarm *x, const struct finding *f)
 void
 alarms_note(struct alarms *a, const struct finding *f)
 {
-	struct alarm *x = alarms_live(a, f->kind, f->host->id,
-	    f->vm != NULL ? f->vm->id : MODEL_NONE);
+	struct alarm *x = find(a, f);
 
 	if (x == NULL && f->truth == TRUTH_YES)
 		x = add(a, f);

@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include "core/model/model.h"
+#include "core/model/services.h"
 
 /* What is wrong, as episodes: each has a beginning, perhaps an end, and what an
  * operator did about it. They are worked out from what the model shows; the
@@ -27,6 +28,8 @@ enum alarm_kind {
 	ALARM_HA_UNARMED,   /* raised on the cluster's first host */
 	ALARM_HA_TROUBLE,   /* guard cannot resolve something on the host */
 	ALARM_BACKUP,       /* failed or overdue */
+	ALARM_MONITORING,   /* stale results, or database trouble */
+	ALARM_SERVICE,      /* a check fails */
 	ALARM_NKINDS,
 };
 
@@ -59,6 +62,8 @@ struct alarm {
 	uint32_t host;        /* it is about, or where the VM is or was */
 	uint32_t vm;          /* MODEL_NONE: it is about a host */
 	struct uuid uuid;     /* the VM's */
+	/* ALARM_SERVICE: which. Of another machine, host is MODEL_NONE too. */
+	const struct service *service;
 	char *name;           /* of the host or VM, as it was last called */
 	char *place;          /* of the VM's host; NULL: about a host */
 	char *why;            /* the host's reason; of a VM that runs twice where;
@@ -105,6 +110,9 @@ void alarms_free(struct alarms *a);
  * whether anything was raised or ended. */
 bool alarms_update(struct alarms *a, const struct model *m, struct mono now,
     int64_t wall_ms, struct mono *next);
+
+/* How long a kind of trouble lasts before it is told. */
+int64_t alarms_hold_ms(const struct alarms *a, enum alarm_kind kind);
 
 struct alarm_counts alarms_count(const struct alarms *a);
 

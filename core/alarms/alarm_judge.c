@@ -269,6 +269,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 	}
 	for (size_t i = 0; i < model_nvms(m); i++)
 		judge_vm(a, m, model_vm_at(m, i));
+	alarms_judge_services(a, m);
 	for (size_t i = 0; i < a->nlive; i++)
 		if (a->live[i]->kind == ALARM_VM_MISSING)
 			judge_missing(m, a->live[i]);
@@ -285,6 +286,7 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 	case ALARM_VM_CRASHED:
 	case ALARM_VM_MISSING:
 	case ALARM_HOST_REFUSED:
+	case ALARM_SERVICE: /* its retries were the delay */
 	case ALARM_NKINDS:
 		return 0;
 	case ALARM_HOST_DOWN:
@@ -302,6 +304,7 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 		/* Entries are polled only every 10 s. */
 		hold = c->min_duration_ms > 0 ? 15000 : 0;
 		break;
+	case ALARM_MONITORING:
 	case ALARM_BACKUP:
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:

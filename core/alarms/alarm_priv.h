@@ -46,6 +46,7 @@ struct finding {
 	const struct host *host;
 	const struct vm *vm; /* or NULL */
 	const char *why;     /* or NULL */
+	const struct service *service; /* or NULL; with one, host may be NULL */
 	struct mono since;
 	int64_t value, limit;
 };
@@ -73,7 +74,7 @@ void alarms_drop_unmet(struct alarms *a);
 
 /* alarm_judge.c: finds all that is wrong. */
 void alarms_judge(struct alarms *a, const struct model *m);
-/* How long a kind of trouble lasts before it is told. */
-int64_t alarms_hold_ms(const struct alarms *a, enum alarm_kind kind);
+/* alarm_services.c */
+void alarms_judge_services(struct alarms *a, const struct model *m);
 
 #endif

@@ -21,6 +21,8 @@ static const struct {
 	[ALARM_HA_UNARMED] = { "ha-not-armed", "NO HA" },
 	[ALARM_HA_TROUBLE] = { "ha-blocked", "HA BLOCKED" },
 	[ALARM_BACKUP] = { "backup", "BACKUP" },
+	[ALARM_MONITORING] = { "monitoring", "MONITORING" },
+	[ALARM_SERVICE] = { "service", "SERVICE" },
 };
 
 const char *
@@ -93,8 +95,10 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 		return;
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:
+	case ALARM_MONITORING:
 		snprintf(out, size, "%s", why);
 		return;
+	case ALARM_SERVICE:
 	case ALARM_BACKUP:
 		snprintf(out, size, "%s: %s", x->name, why);
 		return;

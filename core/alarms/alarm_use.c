@@ -123,10 +123,17 @@ alarms_about(const struct alarms *a, uint32_t host, uint32_t vm)
 {
 	const struct alarm *worst = NULL;
 
-	for (unsigned k = 0; a->nlive > 0 && k < ALARM_NKINDS; k++) {
+	for (unsigned k = 0; a->nlive > 0 && k < ALARM_SERVICE; k++) {
 		const struct alarm *x = alarms_live(a, k, host, vm);
 
 		if (x != NULL && x->state == ALARM_ACTIVE && is_worse(x, worst))
+			worst = x;
+	}
+	for (size_t i = alarms_position(a, ALARM_SERVICE, 0); i < a->nlive; i++) {
+		const struct alarm *x = a->live[i];
+
+		if (x->vm == vm && (vm != MODEL_NONE || x->host == host) &&
+		    x->state == ALARM_ACTIVE && is_worse(x, worst))
 			worst = x;
 	}
 	return worst;

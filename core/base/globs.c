@@ -107,3 +107,14 @@ globs_begin_next(struct globs_scan *s, const struct globs *g,
 	globs_begin(s, g, word);
 	return true;
 }
+
+bool
+globs_match(const char *list, const char *name)
+{
+	char word[GLOBS_WORD];
+
+	while (globs_word(&list, word))
+		if (fnmatch(word, name, 0) == 0)
+			return true;
+	return false;
+}

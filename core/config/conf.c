@@ -95,6 +95,14 @@ conf_free(struct conf *c)
 		conf_section_free(CONF_BACKUP, &c->backups[i]);
 		x_free(c->backups[i].file);
 	}
+	for (size_t i = 0; i < c->nchecks; i++) {
+		conf_section_free(CONF_CHECK, &c->checks[i]);
+		x_free(c->checks[i].file);
+	}
+	for (size_t i = 0; i < c->nreactions; i++) {
+		conf_section_free(CONF_REACTION, &c->reactions[i]);
+		x_free(c->reactions[i].file);
+	}
 	for (size_t i = 0; i < c->nfilters; i++) {
 		conf_section_free(CONF_FILTER, &c->filters[i]);
 		x_free(c->filters[i].file);
@@ -127,6 +135,8 @@ conf_free(struct conf *c)
 	x_free(c->groups);
 	x_free(c->pools);
 	x_free(c->backups);
+	x_free(c->checks);
+	x_free(c->reactions);
 	x_free(c->filters);
 	x_free(c->commands);
 	x_free(c->keys);
@@ -243,6 +253,24 @@ conf_add_backup(struct conf *c)
 	c->backups[c->nbackups] = (struct conf_backup){ 0 };
 	conf_section_defaults(CONF_BACKUP, &c->backups[c->nbackups]);
 	return &c->backups[c->nbackups++];
+}
+
+struct conf_check *
+conf_add_check(struct conf *c)
+{
+	c->checks = grow(c->checks, c->nchecks, sizeof *c->checks);
+	c->checks[c->nchecks] = (struct conf_check){ 0 };
+	conf_section_defaults(CONF_CHECK, &c->checks[c->nchecks]);
+	return &c->checks[c->nchecks++];
+}
+
+struct conf_reaction *
+conf_add_reaction(struct conf *c)
+{
+	c->reactions = grow(c->reactions, c->nreactions, sizeof *c->reactions);
+	c->reactions[c->nreactions] = (struct conf_reaction){ 0 };
+	conf_section_defaults(CONF_REACTION, &c->reactions[c->nreactions]);
+	return &c->reactions[c->nreactions++];
 }
 
 struct conf_key *

@@ -179,6 +179,37 @@ struct conf_backup {
 	int line;
 };
 
+enum check_type { CHECK_PING, CHECK_TCP, CHECK_SERVICE, CHECK_PLUGIN };
+enum check_place { RUN_ON_GUARD, RUN_ON_HOST, RUN_ON_TARGET };
+
+struct conf_check {
+	char *name, *group, *cluster;
+	char *vms, *hosts, *machines; /* "NAME GLOB ...", or NULL */
+	enum check_type type;
+	enum check_place run_on;
+	char *address, *service, *command, *user, *ssh_config;
+	int port, interval_ms, timeout_ms, retries;
+	char *file;
+	int line;
+};
+
+/* Up to REACT_BALANCE they change something; the others notify. */
+enum reaction_type {
+	REACT_RESTART_SERVICE, REACT_RESTART_VM, REACT_BALANCE,
+	REACT_MAIL, REACT_WEBHOOK, REACT_POPUP, REACT_SCRIPT,
+};
+
+/* An entry of "actions". */
+struct conf_reaction {
+	enum reaction_type type;
+	char *alarms, *match, *checks; /* "NAME GLOB ..."; NULL: all */
+	char *cluster, *to, *url, *command;
+	bool warnings, recovery;
+	int after_ms, repeat_ms, limit, per_ms;
+	char *file;
+	int line;
+};
+
 /* Other keys for what the console does; checked by tui/views/keymap_conf.c. */
 struct conf_key {
 	char *action;
@@ -331,6 +362,13 @@ struct conf {
 	size_t npools;
 	struct conf_backup *backups;
 	size_t nbackups;
+	struct conf_check *checks;
+	size_t nchecks;
+	struct conf_reaction *reactions;
+	size_t nreactions;
+	char *history;           /* a PostgreSQL URL; NULL: SQLite alone */
+	int64_t history_keep_ms;
+	char *metrics_file;
 	char *templates, *backup_store; /* NULL: beside the journal */
 	char *backup_passphrase_file;   /* NULL: no encryption */
 	int64_t backup_kb_s;
@@ -357,6 +395,7 @@ struct conf {
 	int tape_interval_ms;    /* between a host's figures on it */
 	int connects;            /* handshakes at once */
 	bool read_only;
+	bool simulated;          /* the demo or a rehearsal: no check runs */
 	bool rehearsal;          /* a simulated copy of real clusters */
 	char *journal;           /* the database; NULL: the default place */
 	char *columns;           /* of the home screen; NULL: as many as fit */
@@ -385,6 +424,8 @@ struct conf_vm *conf_add_vm(struct conf *c);
 struct conf_group *conf_add_group(struct conf *c);
 struct conf_pool *conf_add_pool(struct conf *c);
 struct conf_backup *conf_add_backup(struct conf *c);
+struct conf_check *conf_add_check(struct conf *c);
+struct conf_reaction *conf_add_reaction(struct conf *c);
 struct conf_filter *conf_add_filter(struct conf *c);
 struct conf_command *conf_add_command(struct conf *c);
 struct conf_key *conf_add_key(struct conf *c);

@@ -263,6 +263,9 @@ conf_print(const struct conf *c, struct buf *out)
 	put_list(&whole, CONF_POOL, c->pools, c->npools, sizeof *c->pools, 0);
 	put_list(&whole, CONF_BACKUP, c->backups, c->nbackups,
 	    sizeof *c->backups, 0);
+	put_list(&whole, CONF_CHECK, c->checks, c->nchecks, sizeof *c->checks, 0);
+	put_list(&whole, CONF_REACTION, c->reactions, c->nreactions,
+	    sizeof *c->reactions, 0);
 	put_group(&whole, CONF_ALARMS, c);
 	put_keys(&whole, c);
 	put_themes(&whole, c);
@@ -332,6 +335,10 @@ conf_equal(const struct conf *a, const struct conf *b)
 	    sizeof *a->pools) &&
 	    lists_equal(CONF_BACKUP, a->backups, a->nbackups, b->backups,
 	    b->nbackups, sizeof *a->backups) &&
+	    lists_equal(CONF_CHECK, a->checks, a->nchecks, b->checks, b->nchecks,
+	    sizeof *a->checks) &&
+	    lists_equal(CONF_REACTION, a->reactions, a->nreactions, b->reactions,
+	    b->nreactions, sizeof *a->reactions) &&
 	    lists_equal(CONF_SIM_HOST, a->sim.hosts, a->sim.nhosts,
 	    b->sim.hosts, b->sim.nhosts, sizeof *a->sim.hosts) &&
 	    lists_equal(CONF_SIM_VM, a->sim.vms, a->sim.nvms, b->sim.vms,

@@ -188,6 +188,13 @@ static const struct conf_setting top[] = {
 	    "anyway." },
 	{ "read_only", CONF_BOOL, AT(conf, read_only),
 	    .doc = "Refuse every action, on all clusters." },
+	{ "history", CONF_TEXT, AT(conf, history), TEXT(1023), .doc = "A "
+	    "postgresql:// URL, to share alarms and history between machines." },
+	{ "history_keep", CONF_MS, AT(conf, history_keep_ms), .min = SECOND,
+	    .max = INT64_C(36600) * DAY, .def = INT64_C(400) * DAY,
+	    .doc = "How long alarms and check results are kept." },
+	{ "metrics_file", CONF_PATH, AT(conf, metrics_file), TEXT(1023),
+	    .doc = "A node_exporter textfile that guard keeps current." },
 	{ "journal", CONF_PATH, AT(conf, journal), TEXT(1023),
 	    .doc = "File of the journal, which all who act on the same hosts "
 	    "from this machine should share, and wall screens read; else "
@@ -685,6 +692,10 @@ const struct conf_section conf_sections[CONF_NSECTIONS] = {
 	    "VMs that are to be on one host, or on different ones." },
 	[CONF_STORAGE] = { "storage", "storage", CONF_TOP, FORM_GROUP, storage,
 	    "Where templates and backups are kept." },
+	[CONF_CHECK] = { "checks", "a check", CONF_TOP, FORM_LIST,
+	    conf_check_settings, "Service checks, which guard runs." },
+	[CONF_REACTION] = { "actions", "an action", CONF_TOP, FORM_LIST,
+	    conf_reaction_settings, "What guard does about alarms." },
 	[CONF_POOL] = { "pools", "a pool", CONF_TOP, FORM_LIST, pool,
 	    "Where disks are created. Volume groups are found without this." },
 	[CONF_BACKUP] = { "backups", "an entry of backups", CONF_TOP, FORM_LIST,

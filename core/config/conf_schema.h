@@ -50,6 +50,8 @@ enum conf_section_id {
 	CONF_STORAGE,
 	CONF_POOL,
 	CONF_BACKUP,
+	CONF_CHECK,
+	CONF_REACTION,
 	CONF_FILTER,
 	CONF_COMMAND,
 	CONF_ALARMS,
@@ -108,6 +110,9 @@ enum { CONF_STYLE_SELECTED = 0x80 };
 extern const struct conf_word conf_style_words[];
 
 extern const struct conf_word conf_pool_types[];
+/* conf_schema_monitor.c */
+extern const struct conf_word conf_reaction_types[];
+extern const struct conf_setting conf_check_settings[], conf_reaction_settings[];
 
 /* NULL when no word has that value. */
 const char *conf_word_of(const struct conf_word *words, int64_t value);

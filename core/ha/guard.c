@@ -399,3 +399,13 @@ guard_turn(struct guard *g, bool asking)
 		tidy(g);
 	}
 }
+
+bool
+guard_balance(struct guard *g)
+{
+	if (!g->quorate || has_proof(g, PROOF_MISSING) ||
+	    has_proof(g, PROOF_FENCE) || g->drafting || activity_of(g).any)
+		return false;
+	begin_draft(g, &(struct goal){ .kind = REORG_BALANCE });
+	return true;
+}

@@ -78,7 +78,7 @@ rehearsal_make(struct conf *copy, const struct model *m)
 	copy->sim = dropped.sim;
 	copy->commands = NULL;
 	copy->ncommands = 0;
-	copy->rehearsal = true;
+	copy->rehearsal = copy->simulated = true;
 	copy->read_only = false;
 	for (size_t i = 0; i < copy->nclusters; i++) {
 		copy->clusters[i].read_only = false;

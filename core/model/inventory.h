@@ -4,7 +4,8 @@
 #include "core/model/model.h"
 
 /* Pools, volumes, templates and backups, as the task "list" last printed them.
- * share/doc/tasks.md has the format. Hosts are not polled for this. */
+ * share/doc/internals/tasks.md has the format. Hosts are not polled for this.
+ */
 
 enum { INVENTORY_MAX = 32 << 20, MANIFEST_DISKS = 64 };
 

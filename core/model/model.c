@@ -68,6 +68,7 @@ model_free(struct model *m)
 	vmindex_free(&m->vms);
 	model_free_away(m);
 	model_free_notices(m);
+	model_free_services(m);
 	arena_free(&m->inventory.mem);
 	x_free(m);
 }

@@ -5,6 +5,7 @@
 
 #include "core/model/inventory.h"
 #include "core/model/model.h"
+#include "core/model/services.h"
 #include "core/model/vmindex.h"
 
 /* One domain of a host's last observation, and the VM it was taken for. */
@@ -39,6 +40,7 @@ struct model {
 	size_t nnotices, notices_cap;
 	bool follows_notices;
 	struct inventory inventory;
+	struct services services;
 	bool sworn; /* some VM has a copy that is sworn to be no more */
 	uint64_t generation, shape;
 	struct log_entry log[MODEL_LOG_LEN];
@@ -129,6 +131,7 @@ bool model_keeps_dormant(const struct model *m, const struct vm_node *v);
 
 /* notice.c */
 void model_free_notices(struct model *m);
+void model_free_services(struct model *m);
 
 /* model_away.c */
 void model_free_away(struct model *m);

@@ -62,6 +62,33 @@ notice_read(struct notice *n, const struct conf *conf, const char *key,
 	return n->kind < NOTICE_KINDS && n->cluster < conf->nclusters;
 }
 
+static bool
+is_shared(enum notice_kind kind)
+{
+	return kind == NOTICE_GUARD || kind == NOTICE_TROUBLE ||
+	    kind >= NOTICE_BACKUP;
+}
+
+bool
+notice_to_span(struct span *s, const struct conf *conf, const struct notice *n)
+{
+	*s = (struct span){ "notice", conf->clusters[n->cluster].name, n->name,
+		kinds[n->kind], .text = n->text };
+	return is_shared(n->kind);
+}
+
+bool
+notice_from_span(struct notice *n, const struct conf *conf,
+    const struct span *s)
+{
+	*n = (struct notice){ 0, conf_find_cluster(conf, s->cluster),
+		s->subject, s->text, span_number(s->data) };
+	while (n->kind < NOTICE_KINDS && strcmp(kinds[n->kind], s->name) != 0)
+		n->kind++;
+	return span_is(s, "notice") && n->kind < NOTICE_KINDS &&
+	    is_shared(n->kind) && n->cluster != CONF_NO_CLUSTER;
+}
+
 static int
 compare(const struct notice *a, const struct notice *b)
 {

@@ -1,6 +1,7 @@
 #ifndef CORE_NOTICE_H
 #define CORE_NOTICE_H
 
+#include "core/base/span.h"
 #include "core/model/model.h"
 
 /* Small facts that guard, consoles and walls share through the journal, beside
@@ -47,6 +48,13 @@ void notice_key(char out[NOTICE_KEY], const struct conf *conf,
  * a cluster of this configuration. */
 bool notice_read(struct notice *n, const struct conf *conf, const char *key,
     int64_t until_ms, const char *text);
+
+/* For other machines, which get only the notices that raise alarms: none that
+ * permits or forbids an action. False: it is not one of those. */
+bool
+notice_to_span(struct span *s, const struct conf *conf, const struct notice *n);
+bool notice_from_span(struct notice *n, const struct conf *conf,
+    const struct span *s);
 
 /* Declares that the model gets the journal's notices, as a replay does not. */
 void notice_follow(struct model *m);

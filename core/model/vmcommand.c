@@ -49,16 +49,19 @@ static int
 put_value(struct maker *m, const char *p, size_t n, bool begins)
 {
 	const struct vmcommand_about none = { "name", "host", "0.0.0.0",
-		NULL };
+		NULL, NULL };
 	const struct vmcommand_about *a = m->about != NULL ? m->about : &none;
 	bool ip = is(p, n, "ip"), port = a->port != NULL && is(p, n, "port");
 	const char *value = ip ? a->ip : port ? a->port :
 	    is(p, n, "name") ? a->name : a->host;
 
-	if (!ip && !port && !is(p, n, "name") && !is(p, n, "host"))
+	if (a->address != NULL && is(p, n, "address"))
+		value = a->address;
+	else if (!ip && !port && !is(p, n, "name") && !is(p, n, "host"))
 		return err_set(m->err, ERR_CONF, "{%.*s} is none of %s{ip}, "
 		    "{name}, {host}", (int)(n < 40 ? n : 40), p,
-		    a->port != NULL ? "{port}, " : "");
+		    a->port != NULL ? "{port}, " :
+		    a->address != NULL ? "{address}, " : "");
 	if (value == NULL || value[0] == '\0')
 		return err_set(m->err, ERR_FAILED, ip ? "no address of it is "
 		    "known: the guest has told none" : "its %.*s is not known",
@@ -145,7 +148,7 @@ vmcommand_of(struct vmcommand *c, const struct conf_command *of,
 	const struct conf_host *h = &conf->hosts[vm_main(vm)->host];
 	const struct vmcommand_about about = { vm->name,
 		h->address != NULL ? h->address : h->name, vmcommand_ip(vm),
-		NULL };
+		NULL, NULL };
 
 	if (vmcommand_make(c, of->command, &about, err) == 0)
 		return 0;

@@ -22,6 +22,7 @@ struct vmcommand {
  * there for a viewer of its screen alone. */
 struct vmcommand_about {
 	const char *name, *host, *ip, *port;
+	const char *address; /* only checks have {address} */
 };
 
 /* Blanks part words, quotes (' or ") keep them together. What is put in for a

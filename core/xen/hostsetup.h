@@ -7,7 +7,7 @@
 
 /* How a host is set up, beyond its guests' files. Observers send it with the
  * definitions as one virtual file of "KIND\tKEY\tVALUE" lines, so recordings
- * and the journal keep it too. share/doc/wire.md lists the kinds. */
+ * and the journal keep it too. share/doc/internals/wire.md lists the kinds. */
 
 #define HOSTSETUP_PATH "/.xendeck-setup"
 

@@ -1,9 +1,9 @@
 #!/bin/bash
-# A folder may call only the folders above it in share/doc/architecture.md.
+# A folder may call only the folders above it in share/doc/internals/architecture.md.
 # The calls come from the symbols of the object files.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-order=$(sed -nE 's,^\| `((core|backends|tui)/[a-z]+)` .*,\1,p' share/doc/architecture.md)
+order=$(sed -nE 's,^\| `((core|backends|tui)/[a-z]+)` .*,\1,p' share/doc/internals/architecture.md)
 sources=$(find core backends tui -name '*.[ch]')
 
 diff <(sort <<< "$order") <(xargs dirname <<< "$sources" | sort -u) ||

@@ -20,8 +20,8 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 {
 	inc 'backends/|tui/' core | complain "core includes another layer"
 	inc 'tui/' backends | complain "backends includes tui"
-	inc 'backends/' tui | grep -vE '^tui/session/(wiring|wiring_observe|work|memory)\.c:' |
-	    complain "only tui/wiring*.c, work.c and its memory.c may include backends"
+	inc 'backends/' tui | grep -vE '^tui/session/(wiring|wiring_observe|work|memory|sharing|archive|monitoring)\.c:' |
+	    complain "only the wiring in tui/session may include backends"
 	inc 'curses|ncurses|term\.h|libxl|xen|libssh2|libconfig|json|sqlite|sys/socket|netinet|netdb|sys/wait|sys/time|signal\.h|unistd\.h|fcntl\.h' core |
 	    complain "core is not pure"
 	grep -HnE '\b(time|gettimeofday|clock_gettime|rand|random|srand|getenv|fopen|printf)\(' core/*/*.c |
@@ -36,8 +36,10 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "libcrypto outside backends/ssh/sshkey.c"
 	inc 'libconfig' core backends tui | grep -v '^backends/config/confread\.c:' |
 	    complain "libconfig outside backends/config/confread.c"
-	inc 'sqlite' core backends tui | grep -vE '^backends/journal/journal[a-z_]*\.[ch]:' |
-	    complain "SQLite outside backends/journal*"
+	inc 'sqlite' core backends tui | grep -vE '^backends/(journal/journal[a-z_]*|monitor/spandb)\.[ch]:' |
+	    complain "SQLite outside backends/journal* and spandb.c"
+	inc 'libpq' core backends tui | grep -v '^backends/monitor/spandb\.c:' |
+	    complain "libpq outside spandb.c"
 	inc 'vterm' core backends tui | grep -v '^tui/term/emulator\.c:' |
 	    complain "libvterm outside tui/term/emulator.c"
 	inc 'json' core backends tui | grep -vE '^backends/[a-z]+/(wire|xljson|journal)[a-z_]*\.[ch]:' |

@@ -18,6 +18,7 @@ fleet fleet_model gather model_oath move_window prospect room suppose survive wi
 outlook detour packing reorg reorg_check reorg_check_end reorg_check_group reorg_check_room
 reorg_check_time reorg_cost reorg_hold reorg_left reorg_schedule reorg_whom route search seats
 seats_rules settle settle_room spread
+alarm_services conf_schema_monitor services span spandb spanpipe sharing simchecks
 bytes oath conf_storage notice conf_fence defname diskspec hostsetup hostsetup_sh
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
@@ -55,7 +56,7 @@ grep -qx main <<< "$symbols" || { echo "nm tells no symbols"; exit 1; }
 # hosts; and whatever will build, plan, carry out or note down actions. Of the journal it
 # has what reads, name by name, and no statement that writes.
 reads='journal_(default_path|follow_new|db_(close|fail|fail_by|get_maintenance|get_ready|number|open_quiet|open_read|prepare|step|text|version))'
-writes='(INTO|UPDATE|FROM|TABLE) (ready|maintenance|heard|job|step) (SELECT|SET|VALUES|WHERE until_ms <|\()|PRAGMA journal_mode'
+writes='(INTO|UPDATE|FROM|TABLE) (ready|maintenance|heard|job|step) (SELECT|SET|VALUES|WHERE until_ms <|\()|PRAGMA journal_mode|(INTO|UPDATE|DELETE FROM|TABLE) xendeck_'
 if hits=$(grep -vxE "$reads" <<< "$symbols" | grep -E '^(console_|app_|cmd_|keymap|lineedit_|menu_|verb|session_|key_(fetch|store)|trust_|recorder_|wiring_(control|ask)|request_|command_(build|text)|safety_|jobs?_|journal_|action_|run_|runner_|plan_|step_|fence_|guard_|work_)')
 then
 	printf 'xendeck-watch has what it must not have:\n%s\n' "$hits"

@@ -521,7 +521,7 @@ test_stranger_in_passing(void **state)
 static void
 test_viewer(void **state)
 {
-	const struct vmcommand_about about = { "web", "alpha", NULL, NULL };
+	const struct vmcommand_about about = { "web", "alpha", NULL, NULL, NULL };
 	struct answerer vnc;
 	struct err err;
 	struct rig g;

@@ -28,6 +28,8 @@ struct verb_ctx {
 /* Those that act on VMs, by enum action_kind. */
 extern const struct verb verb_acts[];
 extern const struct verb verb_alarms;
+extern const struct verb verb_alarms_history, verb_availability, verb_checks,
+    verb_checks_history, verb_metrics, verb_notify;
 extern const struct verb verb_apply;
 extern const struct verb verb_autostart_disable, verb_autostart_enable;
 extern const struct verb verb_backup_create, verb_backup_run, verb_backup_list,

@@ -8,6 +8,8 @@
 
 #include "core/alarms/alarm.h"
 #include "core/base/mem.h"
+#include "core/monitor/metrics.h"
+#include "tui/session/sharing.h"
 #include "tui/term/jsonout.h"
 #include "tui/session/session.h"
 #include "tui/cli/verb.h"
@@ -26,7 +28,10 @@ put_json(const struct conf *conf, const struct alarm *x)
 	    alarm_kind_name(x->kind),
 	    x->level == NOTE_ALARM ? "alarm" : "warning");
 	jsonout_member("cluster", conf->clusters[x->cluster].name);
-	jsonout_member("host", vm ? x->place : x->name);
+	jsonout_member(x->host != MODEL_NONE ? "host" : "machine",
+	    vm ? x->place : x->name);
+	if (x->service != NULL)
+		jsonout_member("check", x->service->check->name);
 	if (vm) {
 		uuid_format(uuid, &x->uuid);
 		jsonout_member("vm", x->name);
@@ -64,16 +69,27 @@ hurry(struct conf_alarms *c)
 	c->min_duration_ms = 0;
 }
 
-static size_t
-put_all(const struct session *s, bool json)
+static struct alarms *
+judge(struct session *s)
 {
 	struct alarms *a = alarms_new(&s->conf);
-	const struct alarm *v[ALARMS_LIVE_MAX];
 	struct mono next = MONO_NEVER;
-	size_t n;
 
+	session_gather(s, TIMEOUT_MS);
+	sharing_read(s->model);
+	hurry(&s->conf.alarms);
 	alarms_update(a, s->model, mono_add_ms(model_now(s->model), 1),
 	    session_wall_ms(s, model_now(s->model)), &next);
+	return a;
+}
+
+static size_t
+put_all(struct session *s, bool json)
+{
+	struct alarms *a = judge(s);
+	const struct alarm *v[ALARMS_LIVE_MAX];
+	size_t n;
+
 	n = alarms_list(a, v, ALARMS_LIVE_MAX);
 	for (size_t i = 0; i < n; i++)
 		if (json)
@@ -95,22 +111,96 @@ body(struct session *s, int argc, char **argv)
 	if (argc > (json ? 2 : 1))
 		return verb_usage(&verb_alarms, "'%s' is not understood",
 		    argv[json ? 2 : 1]);
-	session_gather(s, TIMEOUT_MS);
-	hurry(&s->conf.alarms);
 	n = put_all(s, json);
 	missing = session_complain(s);
 	return n > 0 ? ERR_ALARM : missing > 0 ? ERR_UNREACHABLE : ERR_NONE;
 }
 
+/* In a plugin's output, '|' would begin performance data. */
+static void
+put_plugin_text(const struct alarm *x)
+{
+	char text[SENTENCE_MAX];
+
+	alarm_sentence(x, text, sizeof text);
+	for (const char *p = text; *p != '\0'; p++)
+		putchar(*p == '|' ? '/' : *p);
+}
+
+static int
+run_plugin(const struct verb_ctx *ctx)
+{
+	static const char *const words[] = { "OK", "WARNING", "CRITICAL", "UNKNOWN" };
+	const struct alarm *v[ALARMS_LIVE_MAX];
+	enum service_state state;
+	struct session s;
+	struct alarms *a;
+	size_t n, severe;
+
+	if (verb_session(ctx, &s, false) != 0) {
+		puts("XENDECK UNKNOWN - cannot read the configuration");
+		return SERVICE_UNKNOWN;
+	}
+	a = judge(&s);
+	n = alarms_list(a, v, ALARMS_LIVE_MAX);
+	severe = alarms_count(a).loud[NOTE_ALARM];
+	state = severe > 0 ? SERVICE_CRITICAL : n > 0 ? SERVICE_WARNING :
+	    session_complain(&s) > 0 ? SERVICE_UNKNOWN : SERVICE_OK;
+	printf("XENDECK %s - %s", words[state], n > 0 ? "" :
+	    state == SERVICE_OK ? "no alarm" : "a host is unreachable");
+	if (n > 0)
+		put_plugin_text(v[0]);
+	printf("|alarms=%zu warnings=%zu\n", severe, n - severe);
+	for (size_t i = 1; i < n; i++) {
+		put_plugin_text(v[i]);
+		putchar('\n');
+	}
+	alarms_free(a);
+	session_close(&s);
+	return (int)state;
+}
+
+static int
+print_metrics(struct session *s, int argc, char **argv)
+{
+	struct alarms *a;
+	struct buf text;
+
+	if (argc > 1)
+		return verb_usage(&verb_metrics, "unexpected argument '%s'", argv[1]);
+	a = judge(s);
+	buf_init(&text, METRICS_MAX);
+	metrics_put(&text, s->model, a);
+	verb_print(&text);
+	alarms_free(a);
+	return 0;
+}
+
+static int
+run_metrics(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	return session_verb(ctx, argc, argv, print_metrics);
+}
+
+const struct verb verb_metrics = {
+	.name = "metrics",
+	.args = "",
+	.help = "print metrics in the Prometheus text format",
+	.run = run_metrics,
+	.exact = true,
+};
+
 static int
 run(const struct verb_ctx *ctx, int argc, char **argv)
 {
+	if (argc == 2 && strcmp(argv[1], "--nagios") == 0)
+		return run_plugin(ctx);
 	return session_verb(ctx, argc, argv, body);
 }
 
 const struct verb verb_alarms = {
 	.name = "alarms",
-	.args = "[--json]",
+	.args = "[--json | --nagios]",
 	.help = "what is wrong right now; exit code 6 when something is",
 	.run = run,
 };

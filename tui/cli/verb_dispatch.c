@@ -7,6 +7,7 @@
 #include "tui/commands/verb_call.h"
 #include "tui/session/known.h"
 #include "tui/session/preflight.h"
+#include "tui/session/sharing.h"
 
 static int
 confirm(const struct verb_result *r, const struct verb *v, struct session *s)
@@ -99,6 +100,8 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 	known_recall_hosts(&s);
 	read_inventory(&s, call);
 	if (call->verb->list != NULL) {
+		if (call->verb == &verb_checks)
+			sharing_read(s.model);
 		rc = print_listing(&s, call);
 	} else if (verb_call_plan(&result, call, s.model, &err) == 0) {
 		rc = apply(&result, call, &s, ctx->demo);

@@ -4,29 +4,40 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/actions/restart.h"
 #include "core/base/cksum.h"
 #include "core/base/mem.h"
 #include "core/ha/guard.h"
 #include "core/safety/safety.h"
 #include "core/storage/backup.h"
 #include "tui/cli/verb.h"
+#include "tui/session/monitoring.h"
 #include "tui/session/preflight.h"
 #include "tui/session/work.h"
 #include "tui/term/jsonout.h"
 #include "tui/term/service.h"
 #include "tui/term/signals.h"
 #include "tui/term/text.h"
+#include "tui/wall/wall_journal.h"
 
 struct guarded {
-	struct guard *guard;
+	struct guard *guard; /* NULL: the cluster is only monitored */
 	uint32_t cluster;
 	int lock;
 	char state[NOTICE_TEXT]; /* as last logged */
 };
 
+struct settings {
+	const struct verb_ctx *ctx;
+	const char *only; /* this cluster; or NULL */
+	bool monitor_only;
+};
+
 struct daemon {
 	struct session s;
-	struct work *work;
+	struct work *work; /* NULL with --monitor-only, which has: */
+	struct wall_journal onlooker;
+	struct monitoring monitoring;
 	struct alarms *alarms;
 	struct guarded *v;
 	size_t n;
@@ -130,15 +141,44 @@ take_alarm(void *arg, const struct alarm_record *r)
 	    loop_wall_ms());
 }
 
+static struct guard *
+guard_of(const struct daemon *d, uint32_t cluster)
+{
+	for (size_t i = 0; i < d->n; i++)
+		if (d->v[i].cluster == cluster)
+			return d->v[i].guard;
+	return NULL;
+}
+
+static int
+act(void *arg, enum reaction_type type, const struct alarm *x, struct err *err)
+{
+	struct daemon *d = arg;
+	const struct vm *vm = model_vm(d->s.model, x->vm);
+	struct plan p;
+	int rc;
+
+	if (type == REACT_BALANCE)
+		return guard_balance(guard_of(d, x->cluster)) ?
+		    0 :
+		    err_set(err, ERR_REFUSED,
+			"the cluster is busy, or a host is unreachable");
+	if (vm == NULL)
+		return err_set(err, ERR_FAILED, "the alarm is not about a VM");
+	plan_init(&p);
+	rc = restart_plan(&p, vm, d->s.model, err);
+	if (rc == 0)
+		apply(d, &p);
+	plan_free(&p);
+	return rc;
+}
+
 static bool
 wants_backup(const struct daemon *d, const struct vm *vm)
 {
-	for (size_t i = 0; i < d->n; i++)
-		if (d->v[i].cluster == vm->cluster)
-			return backup_is_due(vm, d->s.model) &&
-			    notice_find(d->s.model, NOTICE_HOLD, vm->cluster,
-				"") == NULL;
-	return false;
+	return guard_of(d, vm->cluster) != NULL &&
+	    backup_is_due(vm, d->s.model) &&
+	    notice_find(d->s.model, NOTICE_HOLD, vm->cluster, "") == NULL;
 }
 
 /* Once a minute: lists the storage if a backup is due, then plans all that are.
@@ -205,42 +245,77 @@ lock_cluster(const struct conf *conf, uint32_t cluster, struct err *err)
 }
 
 static int
-open_guards(struct daemon *d, const char *only, bool keep, struct err *err)
+open_guards(struct daemon *d, const struct settings *o, struct err *err)
 {
 	const struct conf *conf = &d->s.conf;
-	const struct guard_io io = { d->s.model, work_jobs(d->work),
-		work_probes(d->work), d->alarms, apply, ask, ask_power,
-		ask_moves, notice, d };
+	bool useful = o->monitor_only;
 
 	d->v = x_calloc(conf->nclusters, sizeof *d->v);
 	for (uint32_t i = 0; i < conf->nclusters; i++) {
-		int lock;
+		struct guarded *g = &d->v[d->n];
 
-		if (!conf_about(conf, only, i) || conf->clusters[i].read_only)
+		if (!conf_about(conf, o->only, i))
 			continue;
-		lock = keep ? lock_cluster(conf, i, err) : -1;
-		if (keep && lock < 0)
+		*g = (struct guarded){ NULL, i, -1, "" };
+		if (!o->ctx->demo && (g->lock = lock_cluster(conf, i, err)) < 0)
 			return -1;
-		d->v[d->n++] =
-		    (struct guarded){ guard_new(i, &io), i, lock, "" };
+		d->n++;
+		if (d->work != NULL && !conf->clusters[i].read_only)
+			g->guard = guard_new(i,
+			    &(struct guard_io){ d->s.model, work_jobs(d->work),
+				work_probes(d->work), d->alarms, apply, ask,
+				ask_power, ask_moves, notice, d });
+		useful |= g->guard != NULL;
 	}
-	return d->n > 0 ?
+	return useful ?
 	    0 :
-	    err_set(err, ERR_REFUSED, "there is no writable cluster to guard");
+	    err_set(err, ERR_REFUSED,
+		"there is no writable cluster to guard; try --monitor-only");
+}
+
+/* Close it either way. */
+static int
+open_daemon(struct daemon *d, const struct settings *o, struct err *err)
+{
+	d->alarms = alarms_new(&d->s.conf);
+	d->monitoring = (struct monitoring){ &d->s, d->alarms, o->only,
+		log_line, o->monitor_only ? NULL : act, .arg = d };
+	monitoring_open(&d->monitoring);
+	wall_journal_init(&d->onlooker, d->s.model, d->alarms, NULL);
+	if (!o->ctx->demo &&
+	    wiring_maintenance(&d->s.conf, d->s.model, err) != 0)
+		return -1;
+	if (!o->monitor_only) {
+		d->work = work_open(&d->s, !o->ctx->demo,
+		    &(struct work_sink){ .alarm = take_alarm, .arg = d }, err);
+		if (d->work == NULL)
+			return -1;
+	} else if (!o->ctx->demo) {
+		const struct onlooker ears = wall_journal_ears(&d->onlooker);
+
+		wiring_onlook(&d->s.wiring, &ears);
+	}
+	return open_guards(d, o, err);
 }
 
 static void
 close_daemon(struct daemon *d)
 {
+	enum { ACTIONS_MS = 10000 };
+
+	monitoring_close(&d->monitoring, ACTIONS_MS);
 	for (size_t i = 0; i < d->n; i++) {
-		work_notice(d->work,
-		    &(struct notice){
-			NOTICE_GUARD, d->v[i].cluster, "", "", 0 });
-		guard_free(d->v[i].guard);
+		if (d->v[i].guard != NULL) {
+			work_notice(d->work,
+			    &(struct notice){
+				NOTICE_GUARD, d->v[i].cluster, "", "", 0 });
+			guard_free(d->v[i].guard);
+		}
 		if (d->v[i].lock >= 0)
 			close(d->v[i].lock);
 	}
 	x_free(d->v);
+	wall_journal_free(&d->onlooker);
 	work_close(d->work);
 	alarms_free(d->alarms);
 	session_close(&d->s);
@@ -248,19 +323,46 @@ close_daemon(struct daemon *d)
 
 /* Leaves conf empty unless it returns 0. */
 static int
-read_conf(const struct verb_ctx *ctx, const char *only, struct conf *conf)
+read_conf(const struct settings *o, struct conf *conf)
 {
+	const char *only = o->only;
 	struct err err = { 0 };
-	int rc = verb_conf(ctx, conf);
+	int rc = verb_conf(o->ctx, conf);
 
 	if (rc == 0 && only != NULL &&
 	    conf_find_cluster(conf, only) == CONF_NO_CLUSTER)
 		rc = verb_usage(&verb_guard, "no cluster is called '%s'", only);
-	if (rc == 0 && conf->read_only && safety_writable(conf, 0, &err) != 0)
+	if (rc == 0 && conf->read_only && !o->monitor_only &&
+	    safety_writable(conf, 0, &err) != 0)
 		rc = verb_fail(&err);
 	if (rc != 0)
 		conf_free(conf);
 	return rc;
+}
+
+static void
+turn(struct daemon *d)
+{
+	struct mono next = MONO_NEVER;
+	struct alarm_record r;
+
+	alarms_update(d->alarms, d->s.model, loop_now(), loop_wall_ms(), &next);
+	while (alarms_take_record(d->alarms, &r))
+		if (d->work != NULL)
+			work_keep_alarm(d->work, &r);
+		else
+			archive_share(&d->s.archive, &d->s.wiring,
+			    (struct span){ "ack", .subject = r.what },
+			    r.until_ms);
+	wall_journal_turn(&d->onlooker, loop_now());
+	for (size_t i = 0; i < d->n; i++)
+		if (d->v[i].guard != NULL)
+			guard_turn(d->v[i].guard, work_probing(d->work) > 0);
+	if (d->work != NULL && session_knows(&d->s, NEED_DEFS))
+		schedule_backups(d);
+	log_news(d);
+	monitoring_turn(&d->monitoring);
+	service_notify("WATCHDOG=1");
 }
 
 /* Returns the signal that ended it. SIGHUP waits until no job runs. */
@@ -278,30 +380,23 @@ serve(struct daemon *d, struct signals *signals)
 		reload |= end == SIGHUP;
 		if (end != 0 && end != SIGHUP)
 			return end;
-		if (reload && jobs_running(work_jobs(d->work)) == 0)
+		if (reload &&
+		    (d->work == NULL || jobs_running(work_jobs(d->work)) == 0))
 			return SIGHUP;
 		if (mono_reached(due, loop_now())) {
-			due = next = mono_add_ms(loop_now(), GUARD_TURN_MS);
-			alarms_update(d->alarms, d->s.model, loop_now(),
-			    loop_wall_ms(), &next);
-			for (size_t i = 0; i < d->n; i++)
-				guard_turn(d->v[i].guard,
-				    work_probing(d->work) > 0);
-			if (session_knows(&d->s, NEED_DEFS))
-				schedule_backups(d);
-			log_news(d);
-			service_notify("WATCHDOG=1");
+			due = mono_add_ms(loop_now(), GUARD_TURN_MS);
+			turn(d);
 		}
 		next = due;
-		work_turn(d->work, &next);
+		if (d->work != NULL)
+			work_turn(d->work, &next);
 		session_turn(&d->s, next);
 	}
 }
 
 /* Takes conf over, and fills it again for a reload. */
 static int
-run_with(const struct verb_ctx *ctx, const char *only, struct conf *conf,
-    struct signals *signals)
+run_with(const struct settings *o, struct conf *conf, struct signals *signals)
 {
 	struct daemon d = { .work = NULL };
 	struct err err = { 0 };
@@ -309,16 +404,11 @@ run_with(const struct verb_ctx *ctx, const char *only, struct conf *conf,
 
 	session_open(&d.s, conf);
 	conf_init(conf);
-	d.alarms = alarms_new(&d.s.conf);
-	if (ctx->demo || wiring_maintenance(&d.s.conf, d.s.model, &err) == 0)
-		d.work = work_open(&d.s, !ctx->demo,
-		    &(struct work_sink){ .alarm = take_alarm, .arg = &d },
-		    &err);
-	if (d.work == NULL || open_guards(&d, only, !ctx->demo, &err) != 0)
+	if (open_daemon(&d, o, &err) != 0)
 		rc = verb_fail(&err);
 	wiring_add(&d.s.wiring, &signals->base);
 	while (rc == 0 && serve(&d, signals) == SIGHUP &&
-	    read_conf(ctx, only, conf) != 0)
+	    read_conf(o, conf) != 0)
 		log_line("warning",
 		    "the new configuration has errors; keeping the old one");
 	wiring_drop(&d.s.wiring, &signals->base);
@@ -329,23 +419,27 @@ run_with(const struct verb_ctx *ctx, const char *only, struct conf *conf,
 static int
 run_guard(const struct verb_ctx *ctx, int argc, char **argv)
 {
-	const char *only =
-	    argc == 3 && strcmp(argv[1], "--cluster") == 0 ? argv[2] : NULL;
+	struct settings o = { ctx, NULL, false };
 	struct err err = { 0 };
 	struct signals signals;
 	struct conf conf;
 	int rc;
 
-	if (argc > 1 && only == NULL)
-		return verb_usage(&verb_guard, "unexpected argument '%s'",
-		    argv[1]);
+	for (int i = 1; i < argc; i++)
+		if (strcmp(argv[i], "--cluster") == 0 && i + 1 < argc)
+			o.only = argv[++i];
+		else if (strcmp(argv[i], "--monitor-only") == 0)
+			o.monitor_only = true;
+		else
+			return verb_usage(&verb_guard,
+			    "unexpected argument '%s'", argv[i]);
 	if (signals_open(&signals, &err) != 0)
 		return verb_fail(&err);
 	conf_init(&conf);
-	rc = read_conf(ctx, only, &conf);
+	rc = read_conf(&o, &conf);
 	while (conf.nhosts > 0) {
 		log_line("info", "configuration loaded");
-		rc = run_with(ctx, only, &conf, &signals);
+		rc = run_with(&o, &conf, &signals);
 	}
 	signals_close(&signals);
 	return rc;
@@ -394,8 +488,8 @@ run_status(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_guard = {
 	.name = "guard",
 	.group = GROUP_CLUSTER,
-	.args = "[--cluster NAME]",
-	.help = "the daemon: fail hosts over and restart VMs",
+	.args = "[--cluster NAME] [--monitor-only]",
+	.help = "the daemon: failover, checks, alarm actions, backups",
 	.run = run_guard,
 };
 

@@ -1,4 +1,5 @@
-/* task and task-host: hidden commands that jobs run. See share/doc/tasks.md. */
+/* task and task-host: hidden commands that jobs run. See
+ * share/doc/internals/tasks.md. */
 #include <string.h>
 
 #include "core/safety/safety.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/actions/action.h"
+#include "core/monitor/conf_monitor.h"
 #include "core/safety/safety.h"
 #include "core/base/suggest.h"
 #include "core/model/vmcommand.h"
@@ -21,6 +22,8 @@ const struct verb *const verbs[] = {
 	&verb_list,
 	&verb_top,
 	&verb_alarms,
+	&verb_alarms_history, &verb_checks, &verb_checks_history,
+	&verb_availability, &verb_metrics, &verb_notify,
 	&verb_info,
 	&verb_def,
 	&verb_edit,
@@ -141,7 +144,7 @@ static void
 check_viewer(const struct conf *conf, struct conf_errors *errs)
 {
 	const struct vmcommand_about any = { "name", "host", "0.0.0.0",
-		"5900" };
+		"5900", NULL };
 	struct vmcommand words;
 	struct err err = { 0 };
 
@@ -161,6 +164,7 @@ check(const struct conf *conf, struct conf_errors *errs)
 	keymap_check(conf, errs);
 	check_commands(conf, errs);
 	check_viewer(conf, errs);
+	conf_monitor_check(conf, errs);
 	if (conf->columns != NULL &&
 	    colset_parse(&cs, conf->columns, why, sizeof why) != 0)
 		conf_errors_add(errs, conf->columns_file, conf->columns_line,

@@ -2,7 +2,6 @@
 #include "tui/commands/listing.h"
 
 #include <ctype.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -27,21 +26,38 @@ listing_row(struct listing *l, const char *target)
 	    (struct listing_row){ .target = arena_strdup(&l->mem, target) };
 }
 
-static void
-add_cell(struct listing *l, const char *text, int64_t kb)
+void
+listing_alert(struct listing *l, bool alert)
+{
+	l->rows[l->n - 1].alert = alert;
+}
+
+void
+listing_number(struct listing *l, const char *text, const char *suffix,
+    double number)
 {
 	struct listing_row *r = &l->rows[l->n - 1];
 
 	if (l->widths[r->n] < utf8_columns(text))
 		l->widths[r->n] = utf8_columns(text);
-	r->kb[r->n] = kb;
+	r->suffixes[r->n] = number >= 0 ? suffix : NULL;
+	r->numbers[r->n] = number;
 	r->cells[r->n++] = arena_strdup(&l->mem, text);
 }
 
 void
 listing_text(struct listing *l, const char *text)
 {
-	add_cell(l, text, -1);
+	listing_number(l, text, NULL, 0);
+}
+
+void
+listing_duration(struct listing *l, int64_t ms)
+{
+	char text[TEXT_MAX];
+
+	text_uptime(text, ms / 1000);
+	listing_number(l, ms >= 0 ? text : "", "_ms", (double)ms);
 }
 
 void
@@ -50,7 +66,7 @@ listing_size(struct listing *l, int64_t kb)
 	char text[TEXT_MAX];
 
 	text_kib(text, kb);
-	add_cell(l, text + strspn(text, " "), kb);
+	listing_number(l, text + strspn(text, " "), "_kb", (double)kb);
 }
 
 void
@@ -70,6 +86,8 @@ listing_line(struct buf *out, const struct listing *l,
 			    row != NULL ? *s : toupper((unsigned char)*s));
 		gap = (l->widths[i] > title ? l->widths[i] : title) -
 		    utf8_columns(text) + 2;
+		if (i + 1 == l->shown)
+			break;
 	}
 }
 
@@ -79,9 +97,9 @@ print_json(const struct listing *l, const struct listing_row *r)
 	printf("{ \"%s\": ", l->columns[0]);
 	jsonout_string(r->cells[0]);
 	for (size_t i = 1; i < r->n; i++)
-		if (r->kb[i] >= 0)
-			printf(", \"%s_kb\": %" PRId64, l->columns[i],
-			    r->kb[i]);
+		if (r->suffixes[i] != NULL)
+			printf(", \"%s%s\": %.16g", l->columns[i],
+			    r->suffixes[i], r->numbers[i]);
 		else if (r->cells[i][0] != '\0')
 			jsonout_member(l->columns[i], r->cells[i]);
 	printf(" }\n");

@@ -13,7 +13,10 @@ enum { LISTING_COLUMNS = 8 };
 
 struct listing_row {
 	const char *cells[LISTING_COLUMNS];
-	int64_t kb[LISTING_COLUMNS]; /* of cells that are sizes; else -1 */
+	/* For JSON: a cell with a suffix ("_kb") is that number. */
+	const char *suffixes[LISTING_COLUMNS];
+	double numbers[LISTING_COLUMNS];
+	bool alert;
 	size_t n;
 	const char *target; /* the arguments that name it; or NULL */
 };
@@ -27,7 +30,8 @@ struct listing_key {
 
 struct listing {
 	const char *const *columns; /* in lower case; ends with NULL */
-	const struct listing_key *keys;
+	size_t shown; /* further columns are only in JSON; 0: none are */
+	const struct listing_key *keys; /* or NULL */
 	struct listing_row *rows;
 	size_t n, cap;
 	int widths[LISTING_COLUMNS];
@@ -40,6 +44,12 @@ void listing_free(struct listing *l);
 void listing_row(struct listing *l, const char *target);
 void listing_text(struct listing *l, const char *text);
 void listing_size(struct listing *l, int64_t kb);
+/* Negative: unknown. */
+void listing_duration(struct listing *l, int64_t ms);
+void listing_number(struct listing *l, const char *text, const char *suffix,
+    double number);
+/* Whether the row stands out on the screen. */
+void listing_alert(struct listing *l, bool alert);
 
 /* Appends that row, or for NULL the titles. */
 void listing_line(struct buf *out, const struct listing *l,

@@ -119,6 +119,10 @@ verb_call_list(struct listing *out, const struct verb_call *call,
     const struct model *m)
 {
 	*out = (struct listing){ .rows = NULL };
+	if (call->verb->wants == 0) {
+		call->verb->list(out, call, m);
+		return;
+	}
 	if (!inventory_of(m)->known || inventory_of(m)->error != NULL)
 		snprintf(out->note, sizeof out->note, "%s", why_unlisted(m));
 	if (inventory_of(m)->known)

@@ -10,7 +10,7 @@
 #include "tui/commands/listing.h"
 
 /* A command's table entry. The CLI, the `:` line, the VM menu, completion and
- * the manual all read it: see share/doc/architecture.md. */
+ * the manual all read it: see share/doc/internals/architecture.md. */
 
 enum verb_group {
 	GROUP_VIEW,

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "tui/console/app_sheet.h"
 #include "tui/console/command.h"
 #include "tui/table/table.h"
 #include "tui/views/view.h"
@@ -279,6 +280,7 @@ app_tick(struct app *a, struct mono now, int64_t wall_ms)
 	app_vmconsole_follow(a);
 	hold_log(a);
 	app_plan_watch(a);
+	app_sheet_tick(a);
 	reader_tick(a);
 }
 

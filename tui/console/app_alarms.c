@@ -3,6 +3,7 @@
 
 #include "core/alarms/alarm.h"
 #include "core/base/buf.h"
+#include "tui/console/app_sheet.h"
 #include "tui/views/alarms.h"
 #include "tui/console/app_cmd.h"
 #include "tui/views/view.h"
@@ -199,6 +200,10 @@ cmd_alarm_go(struct app *a)
 
 	if (x == NULL)
 		return;
+	if (x->host == MODEL_NONE) {
+		cmd_services(a);
+		return;
+	}
 	id = row_of(a->model, x);
 	a->ui.nlayers = 1;
 	if (!app_show_row(a, id))

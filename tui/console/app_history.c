@@ -36,6 +36,7 @@ name_of(const struct app *a, struct row_id id)
 		vm = model_vm(a->model, id.id);
 		return vm != NULL && vm->name != NULL ? vm->name : "";
 	case ROW_CLUSTER:
+	case ROW_SERVICE:
 	case ROW_DORMANT:
 		break;
 	}

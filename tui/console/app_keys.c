@@ -37,6 +37,7 @@ app_host_of(const struct app *a, struct row_id id)
 		vm = model_vm(a->model, id.id);
 		return id.host < model_nhosts(a->model) ? id.host :
 		    vm != NULL ? vm->host : MODEL_NONE;
+	case ROW_SERVICE:
 	case ROW_DORMANT:
 		return id.host;
 	case ROW_CLUSTER:
@@ -296,6 +297,7 @@ static void (*const commands[CMD_COUNT])(struct app *a) = {
 	[CMD_FAILOVER] = cmd_failover,
 	[CMD_STORAGE] = cmd_storage,
 	[CMD_BACKUPS] = cmd_backups,
+	[CMD_SERVICES] = cmd_services,
 	[CMD_PLAN_LEAVE_OUT] = cmd_plan_leave_out,
 	[CMD_PLAN_WITHOUT] = cmd_plan_without,
 	[CMD_PLAN_ELSEWHERE] = cmd_plan_elsewhere,

@@ -4,10 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/services.h"
 #include "tui/console/app_action_ask.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_verb.h"
 #include "tui/term/input.h"
+#include "tui/term/text.h"
 #include "tui/views/view.h"
 
 void
@@ -20,6 +22,55 @@ void
 cmd_backups(struct app *a)
 {
 	command_verb(a, "backup list");
+}
+
+void
+cmd_services(struct app *a)
+{
+	command_verb(a, "checks");
+}
+
+static void
+fill_list(struct app *a)
+{
+	struct sheet_list *s = &a->ui.list;
+
+	s->waits = false;
+	listing_free(&s->table);
+	verb_call_list(&s->table, &s->call, a->model);
+	app_list_move(a, 0);
+}
+
+/* Never over a dialog or a guest's console, whose keys it would take. */
+static void
+open_popups(struct app *a)
+{
+	const struct services *all = services_of(a->model);
+	char when[TEXT_MAX];
+	struct buf text;
+
+	if (a->popups_shown >= all->npopups ||
+	    (ui_context(&a->ui) & (CTX_HOME | CTX_ALARMS | CTX_OUTPUT)) == 0)
+		return;
+	a->popups_shown = all->npopups;
+	buf_init(&text, APP_OUTPUT_MAX);
+	for (size_t back = 1; back <= all->npopups && back <= SERVICES_POPUPS;
+	     back++) {
+		size_t i = (all->npopups - back) % SERVICES_POPUPS;
+
+		text_when(when, all->popups[i].ms, a->wall_ms);
+		buf_printf(&text, "%s %s\n\n", when, all->popups[i].text);
+	}
+	app_output(a, "Notifications from guard", &text, true);
+	buf_free(&text);
+}
+
+void
+app_sheet_tick(struct app *a)
+{
+	if (app_layer(a)->view == VIEW_LIST && a->ui.list.call.verb->wants == 0)
+		fill_list(a);
+	open_popups(a);
 }
 
 static void
@@ -210,10 +261,7 @@ app_sheet_follow(struct app *a)
 	} else if (view == VIEW_LIST && s->stale && !busy) {
 		read_list(a);
 	} else if (view == VIEW_LIST && s->waits) {
-		s->waits = false;
-		listing_free(&s->table);
-		verb_call_list(&s->table, &s->call, a->model);
-		app_list_move(a, 0);
+		fill_list(a);
 	} else {
 		return false;
 	}

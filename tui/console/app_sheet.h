@@ -15,5 +15,9 @@ bool app_sheet_follow(struct app *a);
 
 void cmd_storage(struct app *a);
 void cmd_backups(struct app *a);
+void cmd_services(struct app *a);
+/* Before each frame: renews a table that comes from the model alone, and opens
+ * guard's pop-ups. */
+void app_sheet_tick(struct app *a);
 
 #endif

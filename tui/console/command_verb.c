@@ -58,7 +58,7 @@ command_verb(struct app *a, const char *line)
 
 	if (v == NULL || v->run != NULL)
 		return false;
-	if (!app_can_act(a))
+	if ((v->list == NULL || v->wants != 0) && !app_can_act(a))
 		return true;
 	act_close(x);
 	command_cut(&c, a->model, v->name, line + n);

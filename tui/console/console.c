@@ -39,7 +39,8 @@ join_loops(struct console *c)
 	const struct loop *l = c->o->loop;
 	size_t n = l != NULL ? l->nbackends : 0;
 
-	c->loop.backends = x_calloc(n + 1, sizeof(struct backend *));
+	c->loop.backends = x_reallocarray(c->loop.backends, n + 1,
+	    sizeof(struct backend *));
 	for (size_t i = 0; i < n; i++)
 		c->loop.backends[i] = l->backends[i];
 	c->loop.backends[n] = &c->signals.base;
@@ -120,8 +121,11 @@ begin(struct console *c, struct err *e)
 	if (o->wiring != NULL)
 		c->planner = wiring_beside(o->wiring);
 	admitting_open(&c->admitting, o->wiring, &c->app);
-	join_loops(c);
 	set_up_app(c);
+	c->sharing = (struct sharing){ o->model, c->alarms, .wiring = o->wiring };
+	if (o->wiring != NULL && o->model != NULL)
+		sharing_open(&c->sharing);
+	join_loops(c);
 	term_set_mouse(c->term, c->app.mouse);
 	console_resize(c);
 	if (o->vm_alone)
@@ -245,6 +249,7 @@ turn(struct console *c)
 	if (c->app.ui.msg[0] != '\0')
 		mono_lower(&deadline, c->app.ui.msg_until);
 	term_deadline(c->term, &deadline);
+	join_loops(c); /* the history's writer starts on demand */
 	revents = loop_turn(&c->loop, term_fd(c->term), term_events(c->term),
 	    deadline);
 	if (!term_serve(c->term, revents, loop_now()))
@@ -308,6 +313,7 @@ leave(struct console *c)
 	end_keeping(c);
 	if (c->app.prospects != NULL)
 		foresight_close(&c->foresight);
+	sharing_close(&c->sharing);
 	travel_free(&c->travel);
 	app_free(&c->app);
 	alarms_free(c->alarms);

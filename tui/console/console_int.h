@@ -7,6 +7,7 @@
 #include "core/alarms/alarm.h"
 #include "tui/session/admitting.h"
 #include "tui/console/app.h"
+#include "tui/session/sharing.h"
 #include "tui/term/canvas.h"
 #include "tui/console/console.h"
 #include "tui/session/editing.h"
@@ -29,6 +30,7 @@ struct console {
 	struct editing editing;
 	struct travel travel;
 	struct foresight foresight;
+	struct sharing sharing;
 	struct admitting admitting;
 	struct beside *planner;
 	struct canvas canvas;

@@ -59,6 +59,7 @@ session_open_replay(struct session *s, const char *path, struct err *err)
 void
 session_close(struct session *s)
 {
+	archive_close(&s->archive, &s->wiring);
 	wiring_close(&s->wiring);
 	for (size_t i = 0; s->last != NULL && i < s->conf.nhosts; i++)
 		obs_free(&s->last[i]);

@@ -112,7 +112,7 @@ vncview_show(struct vncview *v, const struct model *m, bool with_viewer,
 	    &conf->hosts[v->host] : NULL;
 	const struct vmcommand_about about = { vm->name, h == NULL ? NULL :
 		h->address != NULL ? h->address : h->name, vmcommand_ip(vm),
-		NULL };
+		NULL, NULL };
 	struct vncway way = { .vm = vm->name, .host = h != NULL ? h->name :
 		"its host", .domid = v->domid, .port = v->vnc->port,
 		.password = v->vnc->password, .display = has_display(),

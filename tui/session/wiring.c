@@ -2,7 +2,6 @@
  * wiring_observe.c, so that the wall screen links nothing else. */
 #include "tui/session/wiring.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <libgen.h>
 #include <linux/magic.h>
@@ -86,25 +85,6 @@ struct vnc *
 wiring_vnc(void *arg, const struct vnc_want *want, struct err *err)
 {
 	return vnctunnels_open(arg, want, loop_now(), err);
-}
-
-void
-wiring_add(struct wiring *w, struct backend *b)
-{
-	assert(w->loop.nbackends < WIRING_BACKENDS);
-	w->backends[w->loop.nbackends++] = b;
-	w->loop.backends = w->backends;
-}
-
-void
-wiring_drop(struct wiring *w, struct backend *b)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < w->loop.nbackends; i++)
-		if (w->backends[i] != b)
-			w->backends[n++] = w->backends[i];
-	w->loop.nbackends = n;
 }
 
 /* --- Recordings ----------------------------------------------------------- */

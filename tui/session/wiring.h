@@ -20,7 +20,7 @@
  * configuration calls for, and passes the few other things through that verbs
  * want of a backend. */
 
-enum { WIRING_BACKENDS = 12 };
+enum { WIRING_BACKENDS = 16 };
 
 struct wiring {
 	struct backend *backends[WIRING_BACKENDS];
@@ -36,6 +36,8 @@ void wiring_close(struct wiring *w);
 /* One that is somebody else's is polled as well, until it is dropped. */
 void wiring_add(struct wiring *w, struct backend *b);
 void wiring_drop(struct wiring *w, struct backend *b);
+/* Drops and frees it; nothing for NULL. */
+void wiring_end(struct wiring *w, struct backend *b);
 
 /* Asks whichever backend has the host; as backend_ops.control. arg is the
  * struct wiring. */

@@ -1,6 +1,7 @@
 /* The half of the wiring that only looks: backends that observe, and reading the
  * configuration. The wall screen is linked with this half alone: it has no way
  * to ask anything of a host. See wiring.h. */
+#include <assert.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -12,13 +13,34 @@
 #include "core/base/mem.h"
 #include "tui/session/wiring.h"
 
-static void
-add(struct wiring *w, struct backend *b)
+void
+wiring_add(struct wiring *w, struct backend *b)
 {
 	if (b == NULL)
 		return;
+	assert(w->loop.nbackends < WIRING_BACKENDS);
 	w->backends[w->loop.nbackends++] = b;
 	w->loop.backends = w->backends;
+}
+
+void
+wiring_drop(struct wiring *w, struct backend *b)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < w->loop.nbackends; i++)
+		if (w->backends[i] != b)
+			w->backends[n++] = w->backends[i];
+	w->loop.nbackends = n;
+}
+
+void
+wiring_end(struct wiring *w, struct backend *b)
+{
+	if (b == NULL)
+		return;
+	wiring_drop(w, b);
+	b->ops->free(b);
 }
 
 static bool
@@ -37,9 +59,9 @@ wiring_open(struct wiring *w, const struct conf *conf,
 	struct mono now = loop_now();
 
 	*w = (struct wiring){ .conf = conf };
-	add(w, remote_new(conf, sink, (uint64_t)now.ns ^ (uint64_t)getpid()));
+	wiring_add(w, remote_new(conf, sink, (uint64_t)now.ns ^ (uint64_t)getpid()));
 	if (has_simulated(conf))
-		add(w, sim_new(conf, sink, now));
+		wiring_add(w, sim_new(conf, sink, now));
 }
 
 void
@@ -57,7 +79,7 @@ wiring_close(struct wiring *w)
 void
 wiring_onlook(struct wiring *w, const struct onlooker *o)
 {
-	add(w, journal_follow_new(w->conf, NULL, ONLOOK_MS, o));
+	wiring_add(w, journal_follow_new(w->conf, NULL, ONLOOK_MS, o));
 }
 
 /* --- Beside the loop ------------------------------------------------------ */
@@ -67,7 +89,7 @@ wiring_beside(struct wiring *w)
 {
 	struct beside *b = beside_new();
 
-	add(w, beside_backend(b));
+	wiring_add(w, beside_backend(b));
 	return b;
 }
 

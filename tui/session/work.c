@@ -127,7 +127,10 @@ void
 work_notice(struct work *w, const struct notice *n)
 {
 	char key[NOTICE_KEY];
+	struct span shared;
 
+	if (notice_to_span(&shared, &w->s->conf, n))
+		archive_share(&w->s->archive, &w->s->wiring, shared, n->until_ms);
 	notice_key(key, &w->s->conf, n);
 	journal_acknowledge(w->journal, key, n->until_ms, n->text);
 	take_notice(w, n);
@@ -551,6 +554,8 @@ void
 work_keep_alarm(struct work *w, const struct alarm_record *r)
 {
 	journal_acknowledge(w->journal, r->what, r->until_ms, w->operator);
+	archive_share(&w->s->archive, &w->s->wiring, (struct span){ "ack",
+	    .subject = r->what, .text = w->operator }, r->until_ms);
 }
 
 uint32_t

@@ -40,6 +40,8 @@ row_name(const struct item *it)
 		return it->host->name;
 	case ROW_DOM0:
 		return "dom0";
+	case ROW_SERVICE:
+		return it->service != NULL ? it->service->check->name : "";
 	case ROW_DORMANT:
 		return "dormant";
 	case ROW_VM:
@@ -59,6 +61,7 @@ name_style(const struct item *it)
 	case ROW_HOST:
 		return STYLE_HOST;
 	case ROW_DOM0:
+	case ROW_SERVICE:
 	case ROW_DORMANT:
 		return it->stale ? STYLE_STALE : STYLE_FAINT;
 	case ROW_VM:
@@ -143,6 +146,7 @@ cpu_pm(const struct item *it)
 		    -1 : it->host->cpu_pm / cpus;
 	case ROW_DOM0:
 		return it->host->seen ? it->host->dom0_cpu_pm : -1;
+	case ROW_SERVICE:
 	case ROW_DORMANT:
 	case ROW_VM:
 		break;
@@ -242,6 +246,7 @@ text_vcpus(const struct item *it, struct cell_text *out)
 			n = it->copy != NULL ? it->copy->vcpus :
 			    it->vm->def_vcpus;
 		break;
+	case ROW_SERVICE:
 	case ROW_DORMANT:
 		break;
 	}
@@ -313,6 +318,7 @@ text_memory(const struct item *it, struct cell_text *out)
 		if (it->vm != NULL)
 			vm_memory(it, out);
 		break;
+	case ROW_SERVICE:
 	case ROW_DORMANT:
 		break;
 	}

@@ -60,6 +60,7 @@ bar_of(const struct item *it)
 			b.used = it->copy->mem_kb;
 		}
 		break;
+	case ROW_SERVICE:
 	case ROW_DORMANT:
 		break;
 	}

@@ -159,6 +159,15 @@ column_state(const struct item *it, struct cell_text *out)
 		if (it->vm != NULL)
 			vm_state(it, out);
 		break;
+	case ROW_SERVICE:
+		if (it->service == NULL)
+			break;
+		out->s = service_word(it->f->model, it->service);
+		out->style = service_is_stale(it->f->model, it->service) ?
+		    STYLE_STALE : it->service->state == SERVICE_CRITICAL ?
+		    STYLE_ALARM : service_fails(it->service->state) ? STYLE_WARN :
+		    STYLE_FAINT;
+		break;
 	case ROW_DORMANT:
 		break;
 	}

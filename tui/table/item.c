@@ -43,6 +43,10 @@ row_item(const struct frame *f, const struct row *row)
 		if (row->id.host < model_nhosts(f->model))
 			it.host = model_host(f->model, row->id.host);
 		break;
+	case ROW_SERVICE:
+		if (id < services_of(f->model)->n)
+			it.service = services_of(f->model)->by_id[id];
+		break;
 	case ROW_VM:
 		it.vm = model_vm(f->model, id);
 		if (row->id.host < model_nhosts(f->model))
@@ -73,6 +77,7 @@ is_inside(const void *arg, const struct alarm *x)
 		vm = model_vm(it->f->model, x->vm);
 		return vm != NULL &&
 		    rows_dormant_has(it->f->model, id, vm);
+	case ROW_SERVICE:
 	case ROW_DOM0:
 	case ROW_VM:
 		break;
@@ -114,6 +119,7 @@ row_troubled(const struct item *it)
 		return it->vm != NULL && (vm_troubled(it->vm) ||
 		    alarmed(it, it->vm->id));
 	case ROW_CLUSTER:
+	case ROW_SERVICE:
 	case ROW_DOM0:
 	case ROW_DORMANT:
 		break;

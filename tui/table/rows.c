@@ -161,6 +161,19 @@ add_row(struct rows *r, struct row row)
 }
 
 static void
+add_services(struct rows *r, const struct model *m, enum service_target target,
+    uint32_t cluster, const char *subject)
+{
+	const struct row above = r->v[r->n - 1];
+	size_t i, n = services_range(m, target, cluster, subject, &i);
+
+	while (n-- > 0)
+		add_row(r, (struct row){ .id = { ROW_SERVICE,
+		    services_of(m)->sorted[i++]->id, above.id.host },
+		    .depth = (uint8_t)(above.depth + 1) });
+}
+
+static void
 add_vm_row(struct rows *r, const struct place *p, uint8_t depth)
 {
 	uint32_t host = p->host == UINT32_MAX ? MODEL_NONE : p->host;
@@ -172,13 +185,17 @@ add_vm_row(struct rows *r, const struct place *p, uint8_t depth)
 /* VMs that belong together, dormant ones last and behind a row of their own:
  * index group of dormant_folded. */
 static void
-make_vms(struct rows *r, const struct ui *ui, const struct place *v, size_t n,
-    struct row group)
+make_vms(struct rows *r, const struct model *m, const struct ui *ui,
+    const struct place *v, size_t n, struct row group)
 {
 	size_t i = 0;
 
-	for (; i < n && !v[i].late; i++)
+	for (; i < n && !v[i].late; i++) {
 		add_vm_row(r, &v[i], group.depth);
+		if (!ui->flat && ui->filter.n == 0 &&
+		    v[i].vm->conflict == CONFLICT_NONE)
+			add_services(r, m, TARGET_VM, v[i].cluster, v[i].vm->name);
+	}
 	if (i == n)
 		return;
 	group.id.kind = ROW_DORMANT;
@@ -204,10 +221,12 @@ make_host(struct rows *r, const struct model *m, const struct ui *ui,
 	    .depth = 1, .folds = true, .open = open });
 	if (!open)
 		return;
+	if (ui->filter.n == 0)
+		add_services(r, m, TARGET_HOST, h->cluster, h->name);
 	if (h->seen && named)
 		add_row(r, (struct row){ .id = { ROW_DOM0, h->id, h->id },
 		    .depth = 2 });
-	make_vms(r, ui, v, n, (struct row){ .id = { .id = h->id,
+	make_vms(r, m, ui, v, n, (struct row){ .id = { .id = h->id,
 	    .host = h->id }, .depth = 2 });
 }
 
@@ -252,7 +271,7 @@ make_cluster(struct rows *r, const struct model *m, const struct ui *ui,
 	from = first_of(p, UINT32_MAX, cluster);
 	to = first_of(p, UINT32_MAX, cluster + 1);
 	if (open && to > from)
-		make_vms(r, ui, &p->v[from], to - from, (struct row){
+		make_vms(r, m, ui, &p->v[from], to - from, (struct row){
 		    .id = { .id = (uint32_t)model_nhosts(m) + cluster,
 		    .host = MODEL_NONE }, .depth = 1 });
 	if (ui->filter.n > 0 && r->n == head + 1)
@@ -271,7 +290,7 @@ rows_make(struct rows *r, const struct model *m, const struct ui *ui)
 	r->n = 0;
 	r->matches = p.matches;
 	if (ui->flat)
-		make_vms(r, ui, p.v, p.n, (struct row){ .id = {
+		make_vms(r, m, ui, p.v, p.n, (struct row){ .id = {
 		    .id = (uint32_t)(model_nhosts(m) +
 		    model_conf(m)->nclusters), .host = MODEL_NONE } });
 	else

@@ -5,6 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "core/model/services.h"
 #include "tui/views/ui.h"
 
 /* The lines of the home screen in order, made from the model and what the
@@ -71,6 +72,7 @@ struct item {
 	const struct host *host;    /* cluster: NULL */
 	const struct vm *vm;        /* VM rows */
 	const struct vm_copy *copy; /* the domain shown there; NULL: none */
+	const struct service *service; /* service rows */
 	const struct sum *sum;      /* cluster and host rows */
 	bool stale;                 /* its figures are old */
 	int64_t age_ms;             /* how old, when they are */

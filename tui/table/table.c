@@ -60,6 +60,9 @@ instead_of_figures(const struct item *it, enum style *style)
 {
 	const struct host *h = it->host;
 
+	*style = STYLE_FAINT;
+	if (it->row->id.kind == ROW_SERVICE)
+		return it->service != NULL ? it->service->output : "";
 	if (it->row->id.kind != ROW_HOST)
 		return NULL;
 	*style = STYLE_WARN;

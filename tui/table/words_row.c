@@ -249,6 +249,12 @@ words_row(char *out, size_t size, const struct item *it, bool figures)
 	case ROW_DOM0:
 		dom0_words(&o, it, figures);
 		break;
+	case ROW_SERVICE:
+		if (it->service != NULL)
+			say(&o, "check %s of %s, %s", it->service->check->name,
+			    it->service->subject,
+			    service_word(it->f->model, it->service));
+		break;
 	case ROW_DORMANT:
 		say(&o, "%u dormant", it->row->count);
 		if (it->host != NULL)

@@ -91,6 +91,13 @@ statefile_make_dirs(const char *path, struct err *e)
 int
 statefile_write(const char *path, const struct buf *text, struct err *e)
 {
+	return statefile_write_as(path, text, 0600, e);
+}
+
+int
+statefile_write_as(const char *path, const struct buf *text, unsigned mode,
+    struct err *e)
+{
 	char *tmp;
 	int fd, rc = -1;
 
@@ -99,6 +106,7 @@ statefile_write(const char *path, const struct buf *text, struct err *e)
 	tmp = x_asprintf("%s.XXXXXX", path);
 	fd = mkstemp(tmp); /* 0600 */
 	if (fd >= 0) {
+		fchmod(fd, mode);
 		rc = output_write_all(fd, text->p, text->len) ? 0 : -1;
 		rc = close(fd) != 0 ? -1 : rc;
 		if (rc == 0)

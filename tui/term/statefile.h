@@ -19,6 +19,8 @@ int statefile_read(const char *path, struct buf *out, struct err *e);
 /* Whole or not at all, for nobody else to read; makes the directories. */
 int statefile_write(const char *path, const struct buf *text, struct err *e);
 
+int statefile_write_as(const char *path, const struct buf *text, unsigned mode,
+    struct err *e);
 /* Makes the directories that lead to the file. */
 int statefile_make_dirs(const char *path, struct err *e);
 

@@ -41,6 +41,10 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "the xendeck-guard service, and the fence devices with :fence HOST.",
 	[ALARM_HA_TROUBLE] = "Guard keeps trying. Remove the cause, or act yourself: "
 	    ":fence %N shows the power state, and :failover %N the plan.",
+	[ALARM_MONITORING] = "Check the xendeck-guard service and the history "
+	    "database. Guard buffers its records while the database is down.",
+	[ALARM_SERVICE] = ":checks %N shows its checks. Acknowledge the alarm to stop "
+	    "its escalation.",
 	[ALARM_BACKUP] = ":backup list %N shows its backups. The alarm ends when the "
 	    "job that failed or is overdue succeeds.",
 	[ALARM_VM_NAME] = "What goes by names may take one for the other. :rename "

@@ -51,6 +51,7 @@ name_of(const struct frame *f, const struct row *row)
 		return it.host != NULL ? it.host->name : NULL;
 	case ROW_VM:
 		return it.vm != NULL ? it.vm->name : NULL;
+	case ROW_SERVICE:
 	case ROW_DORMANT:
 		break;
 	}

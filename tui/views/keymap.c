@@ -237,6 +237,8 @@ const struct binding keymap_defaults[] = {
 	    "Failover", false },
 	{ { 'S' }, CMD_STORAGE, CTX_HOME, "storage",
 	    "storage pools and volumes; n there creates a VM", NULL, false },
+	{ { 'B' }, CMD_SERVICES, CTX_HOME, "services", "service checks, by group",
+	    NULL, false },
 	{ { 'H' }, CMD_BACKUPS, CTX_HOME, "backups", "backups", NULL, false },
 	{ { KEYC_ENTER }, CMD_PLAN_RUN, CTX_PLAN, "carry-out",
 	    "carry the plan out; it is asked first", "Carry out", false },

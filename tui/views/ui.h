@@ -28,6 +28,7 @@ enum row_kind {
 	ROW_DOM0,
 	ROW_VM,
 	ROW_DORMANT, /* in front of dormant VMs, which fold by themselves */
+	ROW_SERVICE, /* under its VM or host; the id is the service's */
 };
 
 struct row_id {

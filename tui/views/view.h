@@ -98,6 +98,7 @@ int output_columns(const struct ui *ui);
 /* Details, split in two files. */
 void detail_host(struct doc *d, const struct frame *f, uint32_t host);
 void detail_cluster(struct doc *d, const struct frame *f, uint32_t cluster);
+void detail_service(struct doc *d, const struct frame *f, uint32_t id);
 void detail_dormant(struct doc *d, const struct frame *f,
     struct row_id group);
 void detail_jobs(struct doc *d, const struct frame *f, const struct vm *vm);

@@ -110,6 +110,7 @@ own_trouble(const struct frame *f, struct row_id id, char *out, size_t size)
 		vm = model_vm(f->model, id.id);
 		return vm != NULL && vm_trouble(f, vm, out, size);
 	case ROW_CLUSTER:
+	case ROW_SERVICE:
 	case ROW_DORMANT:
 		break;
 	}

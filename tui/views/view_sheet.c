@@ -25,6 +25,7 @@ draw_row(struct canvas *c, struct rect r, const struct listing *t,
 	listing_line(&line, t, row);
 	canvas_text(c, r.x + 1, r.y, r.w - 1,
 	    row == NULL             ? STYLE_COLUMNS :
+		row->alert          ? STYLE_WARN :
 		row->target == NULL ? STYLE_HOST :
 				      STYLE_NORMAL,
 	    line.p);
@@ -57,7 +58,7 @@ draw_list(struct canvas *c, const struct layout *l, const struct frame *f)
 			canvas_select(c, line);
 	}
 	for (const struct listing_key *k = t->keys;
-	     k->key != 0 && x + 8 < r.x + r.w; k++) {
+	     k != NULL && k->key != 0 && x + 8 < r.x + r.w; k++) {
 		canvas_put(c, x, r.y + r.h - 1, STYLE_KEY,
 		    (unsigned char)k->key);
 		x += 3 +

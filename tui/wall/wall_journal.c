@@ -70,7 +70,8 @@ take_state(void *arg, enum onlook_state state, const char *why)
 	struct wall_journal *h = arg;
 	char text[600];
 
-	h->wall->journal = state;
+	if (h->wall != NULL)
+		h->wall->journal = state;
 	notice_follow(h->model);
 	h->news++;
 	if (why == NULL)

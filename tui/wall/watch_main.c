@@ -15,6 +15,7 @@
 #include "core/alarms/alarm.h"
 #include "core/base/mem.h"
 #include "tui/session/foresight.h"
+#include "tui/session/sharing.h"
 #include "tui/term/input.h"
 #include "tui/term/signals.h"
 #include "tui/term/style.h"
@@ -38,6 +39,7 @@ struct watch {
 	struct loop loop; /* the wiring's backends and the signals */
 	struct foresight foresight;
 	struct wall_journal journal;
+	struct sharing sharing;
 	unsigned shown_news; /* of it */
 	struct backend *backends[WIRING_BACKENDS + 1];
 	struct signals signals;
@@ -283,6 +285,8 @@ open_hosts(struct watch *w, bool demo)
 	ears = wall_journal_ears(&w->journal);
 	if (!demo) /* its operators have no journal but in memory */
 		wiring_onlook(&w->wiring, &ears);
+	w->sharing = (struct sharing){ w->model, w->alarms, .wiring = &w->wiring };
+	sharing_open(&w->sharing);
 	n = w->wiring.loop.nbackends;
 	for (size_t i = 0; i < n; i++)
 		w->backends[i] = w->wiring.loop.backends[i];
@@ -295,6 +299,7 @@ static void
 close_hosts(struct watch *w)
 {
 	foresight_close(&w->foresight);
+	sharing_close(&w->sharing);
 	wiring_close(&w->wiring);
 	wall_journal_free(&w->journal);
 	loop_free(&w->loop);

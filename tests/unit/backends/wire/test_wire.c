@@ -688,7 +688,7 @@ test_what_later_versions_add(void **state)
 static char *
 read_doc(void)
 {
-	FILE *fp = fopen("share/doc/wire.md", "r");
+	FILE *fp = fopen("share/doc/internals/wire.md", "r");
 	char *text = x_calloc(1, 1 << 17);
 	size_t n;
 

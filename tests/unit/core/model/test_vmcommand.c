@@ -21,7 +21,7 @@ make(const char *text, const char *name, const char *ip)
 {
 	static char out[4096];
 	const struct vmcommand_about about = { name, "alpha.example.net", ip,
-		port };
+		port, NULL };
 
 	err = (struct err){ 0 };
 	out[0] = '\0';

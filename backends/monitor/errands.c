@@ -1,0 +1,317 @@
+/* A TCP check of an IP address is one socket. Everything else is a process
+ * group, which is killed when it hangs or floods. */
+#include "backends/monitor/errands.h"
+
+#include <errno.h>
+#include <netdb.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "backends/observe/link.h"
+#include "backends/os/argvcopy.h"
+#include "backends/os/spawn.h"
+#include "backends/os/tcp.h"
+#include "backends/ssh/sshbatch.h"
+#include "core/base/mem.h"
+#include "core/model/services.h"
+
+/* A process takes three descriptors, of usually 1024. */
+enum {
+	SOCKETS_MAX = 256,
+	PROCESSES_MAX = 48,
+	OUTPUT_MAX = 65536,
+	REAP_MS = 50
+};
+
+struct attempt {
+	struct errand *e; /* NULL: it is over */
+	struct spawn child;
+	int socket;
+	size_t slot; /* of the socket */
+	struct mono deadline;
+	struct buf out, err;
+};
+
+struct errands {
+	struct backend base;
+	errand_done *done;
+	void *arg;
+	struct errand **queue;
+	size_t queued, cap;
+	struct attempt running[SOCKETS_MAX];
+	size_t n, processes;
+};
+
+static void
+release(struct attempt *a)
+{
+	spawn_end(&a->child);
+	spawn_close_fd(&a->socket);
+	buf_free(&a->out);
+	buf_free(&a->err);
+	errand_free(a->e);
+	a->e = NULL;
+}
+
+static void
+finish(struct errands *all, struct attempt *a, int status)
+{
+	const struct buf *b = a->out.len > 0 ? &a->out : &a->err;
+
+	all->done(all->arg, a->e, status, b->p, b->len);
+	release(a);
+}
+
+__attribute__((format(printf, 4, 5))) static void
+finish_with(struct errands *all, struct attempt *a, int status, const char *fmt,
+    ...)
+{
+	char text[512];
+	va_list ap;
+
+	va_start(ap, fmt);
+	vsnprintf(text, sizeof text, fmt, ap);
+	va_end(ap);
+	buf_clear(&a->out);
+	buf_puts(&a->out, text);
+	finish(all, a, status);
+}
+
+/* This machine's own trouble says nothing about the service. */
+static int
+connect_status(int error)
+{
+	if (error == 0)
+		return SERVICE_OK;
+	return error == ECONNREFUSED || error == ECONNRESET ||
+		error == ETIMEDOUT || error == EHOSTUNREACH ?
+	    SERVICE_CRITICAL :
+	    SERVICE_UNKNOWN;
+}
+
+static void
+finish_connect(struct errands *all, struct attempt *a, int error)
+{
+	finish_with(all, a, connect_status(error), "port %d: %s", a->e->port,
+	    error == 0 ? "open" : strerror(error));
+}
+
+/* In a child, because the resolver blocks. */
+static void
+connect_by_name(void *arg, int fd)
+{
+	const struct errand *e = arg;
+	struct addrinfo *list;
+	char port[16];
+	int error;
+
+	snprintf(port, sizeof port, "%d", e->port);
+	error = getaddrinfo(e->address, port,
+	    &(struct addrinfo){ .ai_socktype = SOCK_STREAM }, &list);
+	if (error != 0) {
+		dprintf(fd, "cannot resolve %s: %s", e->address,
+		    gai_strerror(error));
+		_exit(SERVICE_UNKNOWN);
+	}
+	for (error = ENETUNREACH; list != NULL && error != 0;
+	     list = list->ai_next) {
+		int s = socket(list->ai_family, SOCK_STREAM, 0);
+
+		if (s >= 0 && connect(s, list->ai_addr, list->ai_addrlen) == 0)
+			error = 0;
+		else if (connect_status(error) == SERVICE_UNKNOWN)
+			error = errno;
+	}
+	dprintf(fd, "port %d: %s", e->port,
+	    error == 0 ? "open" : strerror(error));
+	_exit(connect_status(error));
+}
+
+static int
+start_command(struct attempt *a, struct err *err)
+{
+	const struct errand *e = a->e;
+	char **argv;
+	int rc;
+
+	if (e->login.transport == TRANSPORT_SIM)
+		return err_set(err, ERR_FAILED, "%s is simulated",
+		    e->login.name);
+	argv = e->login.address == NULL || link_is_local(&e->login) ?
+	    argvcopy_new(e->argv) :
+	    sshbatch_argv(&e->login, NULL, e->argv, err);
+	if (argv == NULL)
+		return -1;
+	rc = spawn_exec(&a->child, (const char *const *)argv, SPAWN_PIPES, err);
+	argvcopy_free(argv);
+	if (rc == 0 && e->input != NULL) /* it fits into the pipe */
+		spawn_tell(a->child.in, e->input, strlen(e->input));
+	spawn_close_fd(&a->child.in);
+	return rc;
+}
+
+/* False: it has to wait. */
+static bool
+start(struct errands *all, struct errand *e, struct mono now)
+{
+	struct attempt *a = &all->running[all->n];
+	struct err err;
+
+	if (all->n == SOCKETS_MAX)
+		return false;
+	*a = (struct attempt){ e, SPAWN_NONE, -1,
+		.deadline = mono_add_ms(now, e->timeout_ms) };
+	buf_init(&a->out, OUTPUT_MAX);
+	buf_init(&a->err, OUTPUT_MAX);
+	if (e->argc == 0 &&
+	    (a->socket = tcp_connect(e->address, e->port)) >= 0) {
+		all->n++;
+	} else if (e->argc == 0 && errno != EADDRNOTAVAIL) {
+		finish_connect(all, a, errno);
+	} else if (all->processes >= PROCESSES_MAX) {
+		return false;
+	} else if ((e->argc == 0 ?
+			   spawn_fork(&a->child, connect_by_name, e, &err) :
+			   start_command(a, &err)) == 0) {
+		all->n++;
+		all->processes++;
+	} else {
+		finish_with(all, a, ERRAND_BROKEN, "%s", err.msg);
+	}
+	return true;
+}
+
+static void
+prepoll(struct backend *b, struct pollset *ps, struct mono now,
+    struct mono *deadline)
+{
+	struct errands *all = (struct errands *)b;
+	size_t kept = 0;
+
+	for (size_t i = 0; i < all->queued; i++)
+		if (!start(all, all->queue[i], now))
+			all->queue[kept++] = all->queue[i];
+	all->queued = kept;
+	for (struct attempt *a = all->running; a < all->running + all->n; a++) {
+		mono_lower(deadline, a->deadline);
+		if (a->socket >= 0) {
+			a->slot = pollset_add(ps, a->socket, POLLOUT);
+			continue;
+		}
+		pollset_add(ps, a->child.out, POLLIN);
+		pollset_add(ps, a->child.err, POLLIN);
+		pollset_add(ps, a->child.pidfd, POLLIN);
+		if (a->child.pidfd < 0)
+			mono_lower(deadline, mono_add_ms(now, REAP_MS));
+	}
+}
+
+/* False: the buffer is full. */
+static bool
+drain(int *fd, struct buf *into)
+{
+	char part[4096];
+	ssize_t n = 0;
+
+	while (*fd >= 0 && (n = read(*fd, part, sizeof part)) > 0)
+		if (buf_add(into, part, (size_t)n) != 0)
+			return false;
+	if (n == 0)
+		spawn_close_fd(fd);
+	return true;
+}
+
+static void
+serve(struct errands *all, struct attempt *a, const struct pollset *ps,
+    struct mono now)
+{
+	int status = 0, error = 0;
+	bool ended = spawn_reap(&a->child, &status);
+
+	if (a->socket >= 0 && pollset_revents(ps, a->slot, a->socket) != 0) {
+		getsockopt(a->socket, SOL_SOCKET, SO_ERROR, &error,
+		    &(socklen_t){ sizeof error });
+		finish_connect(all, a, error);
+	} else if (!drain(&a->child.out, &a->out) ||
+	    !drain(&a->child.err, &a->err)) {
+		finish_with(all, a, ERRAND_BROKEN,
+		    "cut off after %d KiB of output", OUTPUT_MAX / 1024);
+	} else if (ended && WIFEXITED(status)) {
+		finish(all, a, WEXITSTATUS(status));
+	} else if (ended) {
+		finish_with(all, a, ERRAND_BROKEN, "killed by signal %d",
+		    WTERMSIG(status));
+	} else if (mono_reached(a->deadline, now)) {
+		finish_with(all, a, ERRAND_TIMEOUT, "timed out after %d s",
+		    a->e->timeout_ms / 1000);
+	}
+}
+
+static void
+postpoll(struct backend *b, const struct pollset *ps, struct mono now,
+    int64_t wall_ms)
+{
+	struct errands *all = (struct errands *)b;
+	size_t kept = 0;
+
+	(void)wall_ms;
+	spawn_reap_ended();
+	all->processes = 0;
+	for (struct attempt *a = all->running; a < all->running + all->n; a++) {
+		serve(all, a, ps, now);
+		all->processes += a->child.pid != 0;
+		if (a->e != NULL)
+			all->running[kept++] = *a;
+	}
+	all->n = kept;
+}
+
+static void
+free_errands(struct backend *b)
+{
+	struct errands *all = (struct errands *)b;
+
+	for (size_t i = 0; i < all->n; i++)
+		release(&all->running[i]);
+	for (size_t i = 0; i < all->queued; i++)
+		errand_free(all->queue[i]);
+	x_free(all->queue);
+	x_free(all);
+}
+
+struct backend *
+errands_new(errand_done *done, void *arg)
+{
+	static const struct backend_ops ops = { .name = "errands",
+		.prepoll = prepoll,
+		.postpoll = postpoll,
+		.free = free_errands };
+	struct errands *all = x_calloc(1, sizeof *all);
+
+	all->base.ops = &ops;
+	all->done = done;
+	all->arg = arg;
+	return &all->base;
+}
+
+void
+errands_add(struct backend *b, struct errand *e)
+{
+	struct errands *all = (struct errands *)b;
+
+	all->queue =
+	    x_grow(all->queue, all->queued, &all->cap, sizeof(struct errand *));
+	all->queue[all->queued++] = e;
+}
+
+size_t
+errands_count(const struct backend *b)
+{
+	const struct errands *all = (const struct errands *)b;
+
+	return all->n + all->queued;
+}

@@ -1,0 +1,222 @@
+/* Every span goes into SQLite first, which is the buffer for PostgreSQL too.
+ * Writing a span twice changes nothing, so a copy that is repeated after an
+ * outage leaves each record there once. Writers take turns, so seq rises in the
+ * order of their commits and readers miss nothing. */
+#include "backends/monitor/spanwrite.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "backends/monitor/spandb.h"
+#include "core/base/cksum.h"
+#include "core/base/mem.h"
+
+enum { BATCH_MAX = 16 << 20, REST_MS = 500, PRUNE_S = 3600 };
+
+#define SUBJECT "kind, cluster, subject, name"
+
+static const char *const schema[] = {
+	"CREATE TABLE xendeck_meta (name TEXT PRIMARY KEY, value BIGINT NOT "
+	"NULL)",
+	"INSERT INTO xendeck_meta VALUES ('format', 1)",
+	("CREATE TABLE xendeck_history (kind TEXT, cluster TEXT, subject TEXT, "
+	 "name TEXT, state TEXT, text TEXT, data TEXT, since_ms BIGINT, "
+	 "seen_ms BIGINT, seq BIGINT UNIQUE, latest INTEGER, PRIMARY KEY "
+	 "(" SUBJECT ", since_ms))"),
+	("CREATE INDEX xendeck_latest ON xendeck_history (" SUBJECT
+	 ") WHERE latest = 1"),
+	"CREATE INDEX xendeck_news ON xendeck_history (seq) WHERE latest = 1",
+};
+
+static const char supersede[] =
+    "UPDATE xendeck_history SET latest = 0 WHERE latest = 1 AND kind = $1 AND "
+    "cluster = $2 AND subject = $3 AND name = $4 AND since_ms <> $5";
+
+static const char upsert[] =
+    "INSERT INTO xendeck_history AS h VALUES ($1, $2, $3, $4, $5, $6, $7, $8, "
+    "$9, (SELECT coalesce(max(seq), 0) + 1 FROM xendeck_history), 1) ON "
+    "CONFLICT (" SUBJECT
+    ", since_ms) DO UPDATE SET state = $5, text = $6, data = $7, seen_ms = $9, "
+    "seq = excluded.seq, latest = 1 WHERE excluded.seen_ms >= h.seen_ms";
+
+static int
+execute(struct spandb *d, const char *sql)
+{
+	return spandb_query(d, sql, NULL, NULL, NULL);
+}
+
+static void
+begin(struct spandb *d)
+{
+	execute(d, d->pg != NULL ? "BEGIN" : "BEGIN IMMEDIATE");
+	if (d->pg == NULL)
+		return;
+	/* A writer that vanishes must not keep the lock. */
+	execute(d, "SET LOCAL idle_in_transaction_session_timeout = '30s'");
+	execute(d, "SELECT pg_advisory_xact_lock(hashtext('xendeck_history'))");
+}
+
+/* The file JOURNAL-history is for the same users as the journal. */
+static void
+create_file(const char *path)
+{
+	char *journal = x_strndup(path, (size_t)(strrchr(path, '-') - path));
+	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL, 0600);
+	struct stat st;
+
+	if (fd >= 0 && stat(journal, &st) == 0 &&
+	    fchown(fd, geteuid() == 0 ? st.st_uid : (uid_t)-1, st.st_gid) == 0)
+		fchmod(fd, st.st_mode & 0666);
+	if (fd >= 0)
+		close(fd);
+	x_free(journal);
+}
+
+/* Opens it, unless it is open and well. */
+static void
+ensure_open(struct spandb *d, const char *place)
+{
+	if (d->err.kind == ERR_NONE && (d->lite != NULL || d->pg != NULL))
+		return;
+	spandb_close(d);
+	if (place[0] == '/')
+		create_file(place);
+	spandb_open(d, place, true);
+	begin(d);
+	if (!spandb_is_set_up(d))
+		for (size_t i = 0; i < sizeof schema / sizeof schema[0]; i++)
+			execute(d, schema[i]);
+	execute(d, "COMMIT");
+}
+
+static int
+write_lines(struct spandb *d, const char *text, size_t n)
+{
+	char *copy = x_strndup(text, n), *rest = NULL;
+	const char *f[SPAN_FIELDS + 1] = { NULL };
+
+	begin(d);
+	for (char *line = strtok_r(copy, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest)) {
+		span_split(f, line);
+		spandb_query(d, supersede,
+		    (const char *const[]){ f[0], f[1], f[2], f[3], f[7], NULL },
+		    NULL, NULL);
+		spandb_query(d, upsert, f, NULL, NULL);
+	}
+	x_free(copy);
+	return execute(d, "COMMIT");
+}
+
+/* The newest row stays, so that seq never falls. */
+static void
+prune(struct spandb *d, const struct conf *conf, time_t *due)
+{
+	char before[24];
+
+	if (time(NULL) < *due || d->err.kind != ERR_NONE)
+		return;
+	*due = time(NULL) + PRUNE_S;
+	snprintf(before, sizeof before, "%" PRId64,
+	    (int64_t)time(NULL) * 1000 - conf->history_keep_ms);
+	spandb_number(d,
+	    "DELETE FROM xendeck_history WHERE seen_ms < $1 AND seq < (SELECT "
+	    "max(seq) FROM xendeck_history)",
+	    before);
+}
+
+void
+spanwrite_store(const struct spanpipe_job *job, int fd)
+{
+	struct spandb d = { .lite = NULL };
+	pid_t parent = getppid();
+	char part[1 << 18];
+	time_t due = 0;
+	struct buf in;
+	ssize_t n;
+
+	signal(SIGTERM, SIG_IGN); /* it ends when its input does */
+	signal(SIGPIPE, SIG_IGN);
+	buf_init(&in, BATCH_MAX);
+	while ((n = read(fd, part, sizeof part)) > 0 &&
+	    buf_add(&in, part, (size_t)n) == 0) {
+		const char *end = strrchr(in.p, '\n');
+		size_t whole = end != NULL ? (size_t)(end + 1 - in.p) : 0;
+
+		ensure_open(&d, job->place);
+		while (write_lines(&d, in.p, whole) != 0 &&
+		    getppid() == parent) {
+			spanpipe_report(fd, d.err.msg);
+			spandb_close(&d);
+			sleep(1);
+			ensure_open(&d, job->place);
+		}
+		buf_drop(&in, whole);
+		prune(&d, job->conf, &due);
+		spanpipe_report(fd, "");
+	}
+}
+
+struct batch {
+	struct buf lines;
+	char last[24];
+};
+
+static void
+add_to_batch(void *arg, const char *const *fields)
+{
+	const struct span s = span_of(fields + 1);
+	struct batch *b = arg;
+
+	span_format(&b->lines, &s);
+	snprintf(b->last, sizeof b->last, "%s", fields[0]);
+}
+
+/* Returns whether it copied any. The cursor's name stands for the URL. */
+static bool
+forward(struct spandb *from, struct spandb *to, const char *cursor)
+{
+	struct batch b;
+	bool copied;
+
+	buf_init(&b.lines, BATCH_MAX);
+	spandb_query(from,
+	    "SELECT seq, " SPANDB_COLUMNS
+	    " FROM xendeck_history WHERE seq > coalesce((SELECT value FROM "
+	    "xendeck_meta WHERE name = $1), 0) ORDER BY seq LIMIT 1000",
+	    (const char *const[]){ cursor, NULL }, add_to_batch, &b);
+	copied = b.lines.len > 0 &&
+	    write_lines(to, b.lines.p, b.lines.len) == 0 &&
+	    spandb_query(from, "REPLACE INTO xendeck_meta VALUES ($1, $2)",
+		(const char *const[]){ cursor, b.last, NULL }, NULL, NULL) == 0;
+	buf_free(&b.lines);
+	return copied;
+}
+
+void
+spanwrite_forward(const struct spanpipe_job *job, int fd)
+{
+	struct spandb from = { .lite = NULL }, to = from;
+	const char *url = job->conf->history;
+	char cursor[CKSUM_TEXT];
+	time_t due = 0;
+
+	cksum_text(cursor, url, strlen(url));
+	for (bool more = true; more;) {
+		more = spanpipe_rest(fd, REST_MS);
+		ensure_open(&from, job->place);
+		ensure_open(&to, url);
+		while (to.err.kind == ERR_NONE && forward(&from, &to, cursor))
+			;
+		prune(&to, job->conf, &due);
+		spanpipe_report(fd,
+		    to.err.kind != ERR_NONE ? to.err.msg : from.err.msg);
+	}
+	spandb_close(&to);
+}

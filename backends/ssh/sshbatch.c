@@ -1,0 +1,65 @@
+/* One unattended run of OpenSSH's ssh, for tasks and checks. */
+#include "backends/ssh/sshbatch.h"
+
+#include <string.h>
+
+#include "backends/os/argvcopy.h"
+#include "backends/ssh/sshargs.h"
+#include "core/base/mem.h"
+#include "core/base/quote.h"
+
+static char **
+through_ssh(const struct conf_host *h, const char *directory, const char *line)
+{
+	enum {
+		SOCKET_DIRECTORY_MAX = 70
+	}; /* of the 108 bytes of a socket's path */
+	static const char *const options[] = { "BatchMode=yes",
+		"StrictHostKeyChecking=yes", "ConnectTimeout=30",
+		"ServerAliveInterval=10", "ServerAliveCountMax=6",
+		"ClearAllForwardings=yes", "ForwardAgent=no", "ForwardX11=no",
+		"RequestTTY=no", "RemoteCommand=none", "LogLevel=ERROR" };
+	struct sshargs a;
+	char **argv;
+
+	sshargs_init(&a);
+	for (size_t i = 0; i < sizeof options / sizeof options[0]; i++)
+		sshargs_add(&a, "-o", options[i]);
+	if (directory != NULL &&
+	    strlen(directory) + strlen(h->name) <= SOCKET_DIRECTORY_MAX &&
+	    strpbrk(directory, "%$") == NULL &&
+	    strpbrk(h->name, "%$/") == NULL) {
+		sshargs_add(&a, "-o", "ControlMaster=auto");
+		sshargs_add(&a, "-o", "ControlPersist=30");
+		sshargs_add_owned(&a, "-S",
+		    x_asprintf("%s/ssh.%s", directory, h->name));
+	}
+	if (h->key != NULL)
+		sshargs_add(&a, "-i", h->key);
+	if (h->known_hosts != NULL)
+		sshargs_add_owned(&a, "-o",
+		    sshargs_path("UserKnownHostsFile", h->known_hosts));
+	sshargs_route(&a, h);
+	sshargs_address(&a, h);
+	sshargs_add(&a, line, NULL);
+	argv = argvcopy_new(a.v);
+	sshargs_free(&a);
+	return argv;
+}
+
+char **
+sshbatch_argv(const struct conf_host *h, const char *directory,
+    const char *const *argv, struct err *err)
+{
+	enum { LINE_BYTES = 100 * 1024 };
+	char **ssh = NULL;
+	struct buf line;
+
+	buf_init(&line, LINE_BYTES);
+	if (quote_for_login(&line, argv) == 0)
+		ssh = through_ssh(h, directory, line.p);
+	else
+		err_set(err, ERR_USAGE, "the command is too long");
+	buf_free(&line);
+	return ssh;
+}

@@ -1,0 +1,13 @@
+#ifndef XENDECK_SSHBATCH_H
+#define XENDECK_SSHBATCH_H
+
+#include "core/base/err.h"
+#include "core/config/conf.h"
+
+/* The ssh command that runs argv on the host and asks nothing; for
+ * argvcopy_free. With a directory, runs share a connection through a socket
+ * there. NULL: the command is too long. */
+char **sshbatch_argv(const struct conf_host *h, const char *directory,
+    const char *const *argv, struct err *err);
+
+#endif

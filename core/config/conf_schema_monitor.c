@@ -1,0 +1,113 @@
+/* The settings of "checks" and "actions". */
+#include "core/config/conf_schema.h"
+
+enum { SECOND = 1000, HOUR = 3600 * SECOND, DAY = 24 * HOUR };
+
+#define AT(type, field)                                                        \
+	.offset = offsetof(struct type, field),                                \
+	.size = sizeof(((struct type *)0)->field)
+#define CHECK(field)  AT(conf_check, field)
+#define ACTION(field) AT(conf_reaction, field)
+#define TEXT(longest) .min = 1, .max = (longest)
+
+static const struct conf_word check_types[] = {
+	{ "ping", CHECK_PING },
+	{ "tcp", CHECK_TCP },
+	{ "service", CHECK_SERVICE },
+	{ "plugin", CHECK_PLUGIN },
+	{ NULL, 0 },
+};
+
+static const struct conf_word places[] = {
+	{ "guard", RUN_ON_GUARD },
+	{ "host", RUN_ON_HOST },
+	{ "target", RUN_ON_TARGET },
+	{ NULL, 0 },
+};
+
+const struct conf_word conf_reaction_types[] = {
+	{ "restart-service", REACT_RESTART_SERVICE },
+	{ "restart-vm", REACT_RESTART_VM },
+	{ "balance", REACT_BALANCE },
+	{ "mail", REACT_MAIL },
+	{ "webhook", REACT_WEBHOOK },
+	{ "popup", REACT_POPUP },
+	{ "script", REACT_SCRIPT },
+	{ NULL, 0 },
+};
+
+const struct conf_setting conf_check_settings[] = {
+	{ "name", CONF_NAME, true, CHECK(name), TEXT(48),
+	    .doc = "Of checks with one name, the first that matches counts." },
+	{ "type", CONF_WORD, true, CHECK(type), .words = check_types,
+	    .doc = "What is checked." },
+	{ "vms", CONF_LIST, CHECK(vms), TEXT(4095),
+	    .doc = "Names or patterns of VMs." },
+	{ "hosts", CONF_LIST, CHECK(hosts), TEXT(4095),
+	    .doc = "Names or patterns of hosts." },
+	{ "machines", CONF_LIST, CHECK(machines), TEXT(4095),
+	    .doc = "DNS names or addresses of other machines." },
+	{ "cluster", CONF_TEXT, CHECK(cluster), TEXT(64),
+	    .doc = "Limits it to one cluster." },
+	{ "group", CONF_NAME, CHECK(group), TEXT(64),
+	    .doc = "Its group in the services view." },
+	{ "address", CONF_NAME, CHECK(address), TEXT(255),
+	    .doc = "Default: the ip= of a VM's vif, a host's address, or the "
+		   "name." },
+	{ "port", CONF_INT, CHECK(port), .max = 65535, .doc = "For tcp." },
+	{ "service", CONF_NAME, CHECK(service), TEXT(128),
+	    .doc = "The systemd unit or init script, for service and "
+		   "restart-service." },
+	{ "command", CONF_TEXT, CHECK(command), TEXT(1000),
+	    .doc = "For plugin; it may use {address}, {name} and {host}." },
+	{ "run_on", CONF_WORD, CHECK(run_on), .words = places,
+	    .doc =
+		"Where it runs. A service check always runs on its target." },
+	{ "user", CONF_NAME, CHECK(user), TEXT(64),
+	    .doc = "SSH user on a VM or other machine." },
+	{ "ssh_config", CONF_PATH, CHECK(ssh_config), TEXT(1023),
+	    .doc = "SSH configuration for that login." },
+	{ "interval", CONF_MS, CHECK(interval_ms), .min = SECOND, .max = DAY,
+	    .def = 60000, .doc = "Time between runs." },
+	{ "timeout", CONF_MS, CHECK(timeout_ms), .min = SECOND, .max = HOUR,
+	    .def = 10000,
+	    .doc = "A longer run is killed and counts as critical." },
+	{ "retries", CONF_INT, CHECK(retries), .max = 100, .def = 2,
+	    .doc = "Further failures before the state changes." },
+	{ .name = NULL },
+};
+
+const struct conf_setting conf_reaction_settings[] = {
+	{ "type", CONF_WORD, true, ACTION(type), .words = conf_reaction_types,
+	    .doc = "What is done." },
+	{ "alarms", CONF_LIST, ACTION(alarms), TEXT(1023),
+	    .doc = "Kinds of alarm, such as host-down; default: all." },
+	{ "match", CONF_LIST, ACTION(match), TEXT(4095),
+	    .doc =
+		"Names or patterns of VMs, hosts and machines; default: all." },
+	{ "checks", CONF_LIST, ACTION(checks), TEXT(4095),
+	    .doc = "Limits it to the alarms of these checks." },
+	{ "cluster", CONF_TEXT, ACTION(cluster), TEXT(64),
+	    .doc = "Limits it to one cluster." },
+	{ "warnings", CONF_BOOL, ACTION(warnings), .def = 1,
+	    .doc = "Also run for warnings." },
+	{ "after", CONF_MS, ACTION(after_ms), .max = DAY,
+	    .doc = "Delay from the start of the alarm." },
+	{ "repeat", CONF_MS, ACTION(repeat_ms), .max = DAY,
+	    .doc = "Time between runs while the alarm lasts; 0 s: once." },
+	{ "limit", CONF_INT, ACTION(limit), .max = 10000,
+	    .doc = "Most runs for one alarm within \"per\"; 0: 3 for restarts "
+		   "and balance, else no limit." },
+	{ "per", CONF_MS, ACTION(per_ms), .min = SECOND, .max = DAY,
+	    .def = HOUR, .doc = "The period of the limit." },
+	{ "recovery", CONF_BOOL, ACTION(recovery), .def = 1,
+	    .doc = "Also notify when the alarm ends." },
+	{ "to", CONF_TEXT, ACTION(to), TEXT(500),
+	    .doc = "For mail: addresses, separated by commas." },
+	{ "url", CONF_TEXT, ACTION(url), TEXT(1023),
+	    .doc = "For webhook: receives a POST with JSON." },
+	{ "command", CONF_TEXT, ACTION(command), TEXT(1000),
+	    .doc = "For script: a shell command, which gets XENDECK_* "
+		   "variables." },
+	{ .name = NULL },
+};

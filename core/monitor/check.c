@@ -1,0 +1,170 @@
+/* A check's command, and its result. */
+#include "core/monitor/check.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/utf8.h"
+
+extern const char check_sh[];
+
+/* Never the address that a guest reports: it could point the check anywhere. */
+static char *
+address_of(struct arena *a, const struct model *m, const struct service *s)
+{
+	const struct host *h = service_host(m, s);
+	const struct vm *vm = service_vm(m, s);
+	const struct def *d = vm != NULL && vm->defined ?
+	    defs_find(model_defs(m, vm->def_host), &vm->uuid, vm->name) :
+	    NULL;
+	const char *address = s->check->address;
+
+	for (size_t i = 0; address == NULL && d != NULL && i < d->nnics; i++)
+		address = d->nics[i].ip;
+	if (address == NULL && s->target == TARGET_HOST && h != NULL)
+		address = model_conf(m)->hosts[h->id].address;
+	return address != NULL ?
+	    arena_strndup(a, address, strcspn(address, " /")) :
+	    arena_strdup(a, s->subject);
+}
+
+static struct errand *
+begin(const struct model *m, const struct service *s, enum check_place place,
+    int timeout_ms)
+{
+	const struct host *h = service_host(m, s);
+	struct errand *e = errand_new(timeout_ms);
+	char *address = address_of(&e->mem, m, s);
+
+	e->address = address;
+	if (place != RUN_ON_GUARD && h != NULL &&
+	    (place == RUN_ON_HOST || s->target == TARGET_HOST))
+		e->login = model_conf(m)->hosts[h->id];
+	else if (place != RUN_ON_GUARD)
+		e->login = (struct conf_host){ .name = address,
+			.address = address,
+			.user = s->check->user,
+			.ssh_config = s->check->ssh_config,
+			.transport = TRANSPORT_OPENSSH };
+	return e;
+}
+
+static void
+add_script(struct errand *e, const char *type, const char *first,
+    const char *second)
+{
+	char seconds[16];
+
+	snprintf(seconds, sizeof seconds, "%d", e->timeout_ms / 1000);
+	errand_add(e,
+	    (const char *const[]){ "sh", "-c", check_sh, "check", seconds, type,
+		first, second, NULL });
+}
+
+struct errand *
+check_errand(const struct model *m, const struct service *s, struct err *err)
+{
+	const struct conf_check *c = s->check;
+	const struct host *h = service_host(m, s);
+	struct errand *e =
+	    begin(m, s, c->type == CHECK_SERVICE ? RUN_ON_TARGET : c->run_on,
+		c->timeout_ms);
+	const struct vmcommand_about about = { s->subject,
+		h != NULL ? model_conf(m)->hosts[h->id].address : NULL,
+		e->address, NULL, e->address };
+	struct vmcommand words;
+	char port[16];
+
+	e->service = s->id;
+	e->port = c->port;
+	switch (c->type) {
+	case CHECK_PING: add_script(e, "ping", e->address, NULL); break;
+	case CHECK_TCP:
+		snprintf(port, sizeof port, "%d", c->port);
+		if (c->run_on != RUN_ON_GUARD)
+			add_script(e, "tcp", e->address, port);
+		break;
+	case CHECK_SERVICE: add_script(e, "status", c->service, NULL); break;
+	case CHECK_PLUGIN:
+		if (vmcommand_make(&words, c->command, &about, err) != 0) {
+			errand_free(e);
+			return NULL;
+		}
+		add_script(e,
+		    c->run_on == RUN_ON_GUARD ? "plugin" : "remote-plugin",
+		    NULL, NULL);
+		errand_add(e, words.argv);
+		break;
+	}
+	return e;
+}
+
+struct errand *
+check_restart_errand(const struct model *m, const struct service *s)
+{
+	enum { RESTART_MS = 180000 };
+	struct errand *e = begin(m, s, RUN_ON_TARGET, RESTART_MS);
+
+	add_script(e, "restart", s->check->service, NULL);
+	return e;
+}
+
+/* Performance data follow a '|' in the first line, and another in the rest. */
+void
+check_read(struct check_result *r, int status, const char *output, size_t n)
+{
+	char text[2][SPAN_TEXT_MAX];
+	size_t length[2] = { 0, 0 };
+	bool first_line = true, data = false;
+	int lead = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		char c = output[i];
+
+		if (c == '|' && !data)
+			data = true;
+		else if ((data || first_line) && length[data] < SPAN_TEXT_MAX)
+			text[data][length[data]++] =
+			    (char)(c == '\n' || c == '\r' || c == '\t' ? ' ' :
+									 c);
+		if (c == '\n' && first_line)
+			first_line = data = false;
+	}
+	for (size_t k = 0; k < 2; k++)
+		while (length[k] > 0 && text[k][length[k] - 1] == ' ')
+			length[k]--;
+	r->state =
+	    status == ERRAND_TIMEOUT ? SERVICE_CRITICAL : SERVICE_UNKNOWN;
+	if (status > SERVICE_UNKNOWN)
+		lead = snprintf(r->output, sizeof r->output,
+		    "exit code %d: ", status);
+	else if (status >= 0)
+		r->state = (enum service_state)status;
+	utf8_clean(r->output + lead, sizeof r->output - (size_t)lead, text[0],
+	    length[0]);
+	utf8_clean(r->perfdata, sizeof r->perfdata, text[1], length[1]);
+}
+
+bool
+check_next_value(struct check_value *v, const char **perfdata)
+{
+	const char *equals;
+
+	while ((equals = strchr(*perfdata, '=')) != NULL) {
+		const char *label = *perfdata + strspn(*perfdata, " '");
+		char *unit;
+
+		v->value = strtod(equals + 1, &unit);
+		*perfdata = unit + strcspn(unit, " ");
+		if (label == equals || unit == equals + 1 ||
+		    !isfinite(v->value))
+			continue;
+		utf8_clean(v->label, sizeof v->label, label,
+		    (size_t)(equals - label) - (equals[-1] == '\''));
+		utf8_clean(v->unit, sizeof v->unit, unit, strcspn(unit, "; "));
+		return true;
+	}
+	return false;
+}

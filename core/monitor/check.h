@@ -1,0 +1,31 @@
+#ifndef XENDECK_CHECK_H
+#define XENDECK_CHECK_H
+
+#include "core/model/services.h"
+#include "core/monitor/errand.h"
+
+/* NULL and why: the command cannot be made. */
+struct errand *
+check_errand(const struct model *m, const struct service *s, struct err *err);
+/* For a check that has a service. */
+struct errand *
+check_restart_errand(const struct model *m, const struct service *s);
+
+struct check_result {
+	enum service_state state;
+	char output[256], perfdata[SPAN_TEXT_MAX];
+};
+
+/* Reads a plugin's untrusted output, by the Monitoring Plugins' guidelines. */
+void
+check_read(struct check_result *r, int status, const char *output, size_t n);
+
+struct check_value {
+	char label[128], unit[8];
+	double value;
+};
+
+/* Takes the next valid 'label'=value[unit];... off the performance data. */
+bool check_next_value(struct check_value *v, const char **perfdata);
+
+#endif

@@ -1,0 +1,113 @@
+/* Validates the monitoring settings. */
+#include "core/monitor/conf_monitor.h"
+
+#include <string.h>
+
+#include "core/alarms/alarm.h"
+#include "core/base/globs.h"
+#include "core/model/vmcommand.h"
+
+static bool
+begins(const char *s, const char *prefix)
+{
+	return s != NULL && strncmp(s, prefix, strlen(prefix)) == 0;
+}
+
+static bool
+lacks_cluster(const struct conf *c, const char *name)
+{
+	return name != NULL && conf_find_cluster(c, name) == CONF_NO_CLUSTER;
+}
+
+static const char *
+check_problem(const struct conf *c, const struct conf_check *x, struct err *err)
+{
+	const struct vmcommand_about any = { "name", "host", "0.0.0.0", NULL,
+		"address" };
+	struct vmcommand words;
+
+	if (x->vms == NULL && x->hosts == NULL && x->machines == NULL)
+		return "missing \"vms\", \"hosts\" or \"machines\"";
+	if (x->machines != NULL &&
+	    (globs_is_pattern(x->machines) || x->run_on == RUN_ON_HOST))
+		return "\"machines\" allows neither patterns nor run_on = "
+		       "\"host\"";
+	if (x->type == CHECK_TCP && x->port == 0)
+		return "missing \"port\"";
+	if (x->service != NULL ? strpbrk(x->service, "/*?[") != NULL :
+				 x->type == CHECK_SERVICE)
+		return "\"service\" must name one unit or init script";
+	if (x->type == CHECK_PLUGIN && x->command == NULL)
+		return "missing \"command\"";
+	if (x->command != NULL &&
+	    vmcommand_make(&words, x->command, &any, err) != 0)
+		return err->msg;
+	return lacks_cluster(c, x->cluster) ? "unknown \"cluster\"" : NULL;
+}
+
+static bool
+names_an_alarm(const char *word)
+{
+	for (enum alarm_kind k = 0; k < ALARM_NKINDS; k++)
+		if (globs_match(word, alarm_kind_name(k)))
+			return true;
+	return false;
+}
+
+static bool
+names_a_check(const struct conf *c, const char *word, bool with_service)
+{
+	for (const struct conf_check *x = c->checks;
+	     c->nchecks > 0 && x < c->checks + c->nchecks; x++)
+		if (x->name != NULL && globs_match(word, x->name) &&
+		    (!with_service || x->service != NULL))
+			return true;
+	return false;
+}
+
+static const char *
+reaction_problem(const struct conf *c, const struct conf_reaction *x)
+{
+	char word[GLOBS_WORD];
+
+	for (const char *list = x->alarms; globs_word(&list, word);)
+		if (!names_an_alarm(word))
+			return "\"alarms\" has an unknown kind; monitoring.md "
+			       "lists the kinds";
+	for (const char *list = x->checks; globs_word(&list, word);)
+		if (!names_a_check(c, word, false))
+			return "\"checks\" names an unknown check";
+	if (x->type <= REACT_BALANCE && x->alarms == NULL && x->checks == NULL)
+		return "missing \"alarms\" or \"checks\"";
+	if (x->type == REACT_RESTART_SERVICE &&
+	    !names_a_check(c, x->checks != NULL ? x->checks : "*", true))
+		return "none of its checks has a \"service\" to restart";
+	if (x->type == REACT_MAIL && x->to == NULL)
+		return "missing \"to\"";
+	if (x->type == REACT_WEBHOOK && !begins(x->url, "http://") &&
+	    !begins(x->url, "https://"))
+		return "\"url\" must begin with http:// or https://";
+	if (x->type == REACT_SCRIPT && x->command == NULL)
+		return "missing \"command\"";
+	return lacks_cluster(c, x->cluster) ? "unknown \"cluster\"" : NULL;
+}
+
+void
+conf_monitor_check(const struct conf *c, struct conf_errors *errs)
+{
+	const char *why;
+	struct err err;
+
+	if (c->history != NULL && !begins(c->history, "postgresql://") &&
+	    !begins(c->history, "postgres://"))
+		conf_errors_add(errs, NULL, 0,
+		    "\"history\" must begin with postgresql://");
+	for (size_t i = 0; i < c->nchecks; i++)
+		if ((why = check_problem(c, &c->checks[i], &err)) != NULL)
+			conf_errors_add(errs, c->checks[i].file,
+			    c->checks[i].line, "check: %s", why);
+	for (size_t i = 0; i < c->nreactions; i++)
+		if ((why = reaction_problem(c, &c->reactions[i])) != NULL)
+			conf_errors_add(errs, c->reactions[i].file,
+			    c->reactions[i].line, "action: %s", why);
+}

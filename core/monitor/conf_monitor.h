@@ -1,0 +1,10 @@
+#ifndef XENDECK_CONF_MONITOR_H
+#define XENDECK_CONF_MONITOR_H
+
+#include "core/config/conf.h"
+#include "core/config/conf_errors.h"
+
+/* Adds the errors of checks, actions and history. */
+void conf_monitor_check(const struct conf *c, struct conf_errors *errs);
+
+#endif

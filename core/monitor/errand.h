@@ -1,0 +1,32 @@
+#ifndef XENDECK_ERRAND_H
+#define XENDECK_ERRAND_H
+
+#include "core/base/arena.h"
+#include "core/base/span.h"
+#include "core/config/conf.h"
+#include "core/model/vmcommand.h"
+
+/* One run of a check or an alarm action: a command or a TCP connection, with a
+ * time limit. Unlike a job it is not journalled. It owns its texts. */
+struct errand {
+	struct arena mem;
+	const char *argv[VMCOMMAND_WORDS + 12]; /* ends with NULL */
+	size_t argc;       /* 0: connect to address and port */
+	const char *input; /* or NULL */
+	const char *address;
+	int port;
+	struct conf_host login; /* without an address: on this machine */
+	int timeout_ms;
+	uint32_t service;  /* whose check it is; MODEL_NONE: an action */
+	struct span about; /* an action's record */
+};
+
+/* Results that are no exit status. */
+enum errand_failure { ERRAND_TIMEOUT = -1, ERRAND_BROKEN = -2 };
+
+struct errand *errand_new(int timeout_ms);
+void errand_free(struct errand *e);
+/* Copies the words, which end with NULL. */
+void errand_add(struct errand *e, const char *const *words);
+
+#endif

@@ -1,0 +1,175 @@
+/* The model in the Prometheus text format. Unknown and stale values are left
+ * out. */
+#include "core/monitor/metrics.h"
+
+#include <string.h>
+
+#include "core/monitor/check.h"
+
+struct family {
+	const char *name, *help;
+};
+
+static const struct family host_families[] = {
+	{ "host_up", "Whether the host reports." },
+	{ "host_maintenance", "Whether it is in maintenance." },
+	{ "host_cpus", "Physical CPUs." },
+	{ "host_cpus_busy", "Physical CPUs in use." },
+	{ "host_memory_bytes", "Memory that Xen manages." },
+	{ "host_memory_free_bytes", "Free memory." },
+};
+
+static const struct family vm_families[] = {
+	{ "vm_up", "Whether the VM runs." },
+	{ "vm_vcpus", "Online vCPUs." },
+	{ "vm_memory_bytes", "Current memory." },
+	{ "vm_cpu_seconds_total", "CPU time of its domain." },
+	{ "vm_network_receive_bytes_total", "Bytes received." },
+	{ "vm_network_transmit_bytes_total", "Bytes sent." },
+	{ "vm_disk_read_bytes_total", "Bytes read." },
+	{ "vm_disk_written_bytes_total", "Bytes written." },
+};
+
+static const struct family service_families[] = {
+	{ "check_state", "0 ok, 1 warning, 2 critical, 3 unknown." },
+	{ "check_timestamp_seconds", "Time of the last result." },
+	{ "check_value", "Performance data." },
+};
+
+static void
+put_head(struct buf *out, const struct family *f)
+{
+	buf_printf(out, "# HELP xendeck_%s %s\n# TYPE xendeck_%s %s\n", f->name,
+	    f->help, f->name,
+	    strstr(f->name, "_total") != NULL ? "counter" : "gauge");
+}
+
+/* labels: pairs of name and clean text, then NULL. */
+static void
+put_sample(struct buf *out, const struct family *f, const char *const *labels,
+    double value)
+{
+	buf_printf(out, "xendeck_%s", f->name);
+	for (size_t i = 0; labels[i] != NULL; i += 2) {
+		buf_printf(out, "%s%s=\"", i > 0 ? "\"," : "{", labels[i]);
+		for (const char *s = labels[i + 1]; *s != '\0'; s++) {
+			if (*s == '"' || *s == '\\')
+				buf_puts(out, "\\");
+			buf_add(out, s, 1);
+		}
+	}
+	buf_printf(out, "\"} %.15g\n", value);
+}
+
+static void
+put_host(struct buf *out, size_t k, const struct conf *conf,
+    const struct host *h)
+{
+	const double values[] = { h->health == HOST_LIVE, host_kept_empty(h),
+		h->facts.cpus, h->cpu_pm / 1e3, (double)h->facts.mem_kb * 1024,
+		(double)h->facts.free_kb * 1024 };
+
+	if (values[k] >= 0 && (k < 2 || h->health == HOST_LIVE))
+		put_sample(out, &host_families[k],
+		    (const char *const[]){ "cluster",
+			conf->clusters[h->cluster].name, "host", h->name,
+			NULL },
+		    values[k]);
+}
+
+static double
+vm_value(size_t k, const struct vm *vm, const struct vm_copy *c)
+{
+	const double values[] = { vm->state == VM_RUNNING ||
+		    vm->state == VM_MIGRATING,
+		c->vcpus, (double)c->mem_kb * 1024, (double)c->cpu_ns / 1e9,
+		(double)c->c_net_rx, (double)c->c_net_tx, (double)c->c_disk_rd,
+		(double)c->c_disk_wr };
+
+	return values[k];
+}
+
+static void
+put_vm(struct buf *out, size_t k, const struct model *m, const struct vm *vm)
+{
+	const struct vm_copy *c = vm_main(vm);
+	double value = c != NULL ? vm_value(k, vm, c) : 0;
+	char uuid[UUID_STR];
+
+	if (vm->name == NULL || value < 0 ||
+	    (c != NULL ? model_vm_stale(m, vm) : k > 0))
+		return;
+	uuid_format(uuid, &vm->uuid);
+	put_sample(out, &vm_families[k],
+	    (const char *const[]){ "cluster",
+		model_conf(m)->clusters[vm->cluster].name, "vm", vm->name,
+		"uuid", uuid, "host",
+		c != NULL ? model_host(m, c->host)->name : "", NULL },
+	    value);
+}
+
+/* Prometheus rejects a whole file that has a series twice. */
+static bool
+has_label(const char *perfdata, const char *label)
+{
+	struct check_value v;
+
+	while (check_next_value(&v, &perfdata))
+		if (strcmp(v.label, label) == 0)
+			return true;
+	return false;
+}
+
+static void
+put_service(struct buf *out, size_t k, const struct model *m,
+    const struct service *s)
+{
+	const struct family *f = &service_families[k];
+	const struct span r = service_span(m, s);
+	bool current = s->state < SERVICE_PENDING && !service_is_stale(m, s);
+	struct check_value v;
+	const char *const labels[] = { "cluster", r.cluster, "kind", r.kind,
+		"subject", r.subject, "check", r.name, k == 2 ? "label" : NULL,
+		v.label, "unit", v.unit, NULL };
+
+	if (k == 0 && current)
+		put_sample(out, f, labels, s->state);
+	if (k == 1 && !service_is_orphan(m, s))
+		put_sample(out, f, labels, (double)s->seen_ms / 1e3);
+	for (const char *rest = r.data;
+	     k == 2 && current && check_next_value(&v, &rest);)
+		if (!has_label(rest, v.label))
+			put_sample(out, f, labels, v.value);
+}
+
+void
+metrics_put(struct buf *out, const struct model *m, const struct alarms *a)
+{
+	static const struct family alarms = { "alarms",
+		"Active alarms and warnings." };
+
+	for (size_t k = 0; k < sizeof host_families / sizeof alarms; k++) {
+		put_head(out, &host_families[k]);
+		for (uint32_t i = 0; i < model_nhosts(m); i++)
+			put_host(out, k, model_conf(m), model_host(m, i));
+	}
+	for (size_t k = 0; k < sizeof vm_families / sizeof alarms; k++) {
+		put_head(out, &vm_families[k]);
+		for (size_t i = 0; i < model_nvms(m); i++)
+			put_vm(out, k, m, model_vm_at(m, i));
+	}
+	for (size_t k = 0; k < sizeof service_families / sizeof alarms; k++) {
+		put_head(out, &service_families[k]);
+		for (size_t i = 0; i < services_of(m)->n; i++)
+			put_service(out, k, m, services_of(m)->sorted[i]);
+	}
+	put_head(out, &alarms);
+	for (enum alarm_kind k = 0; k < ALARM_NKINDS; k++) {
+		struct alarm_kind_counts n = alarms_count_kind(a, k);
+
+		put_sample(out, &alarms,
+		    (const char *const[]){ "kind", alarm_kind_name(k), NULL },
+		    (double)(n.known + n.loud[NOTE_WARNING] +
+			n.loud[NOTE_ALARM]));
+	}
+}

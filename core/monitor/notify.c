@@ -1,0 +1,129 @@
+/* Notifications as commands. The facts are only ever data in them. */
+#include "core/monitor/notify.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/buf.h"
+
+enum { FACTS = 8, NOTIFY_MS = 120000, INPUT_MAX = 32768 };
+
+struct fact {
+	const char *name, *value;
+};
+
+/* The same escapes serve JSON and curl's configuration. */
+static void
+put_quoted(struct buf *out, const char *s)
+{
+	buf_puts(out, "\"");
+	for (; *s != '\0'; s++)
+		buf_printf(out, "%s%c", *s == '"' || *s == '\\' ? "\\" : "",
+		    (unsigned char)*s < ' ' ? ' ' : *s);
+	buf_puts(out, "\"");
+}
+
+/* RFC 2047, for all that is not plain ASCII. */
+static void
+put_subject(struct buf *out, const char *s)
+{
+	enum { WORD_BYTES = 14 };
+	bool plain = strstr(s, "=?") == NULL;
+
+	for (const char *p = s; *p != '\0'; p++)
+		plain &= *p >= ' ' && *p <= '~';
+	if (plain)
+		buf_printf(out, " %s\n", s);
+	while (!plain && *s != '\0') {
+		buf_puts(out, " =?UTF-8?Q?");
+		for (int n = 0;
+		     *s != '\0' && (n < WORD_BYTES || (*s & 0xc0) == 0x80); n++)
+			buf_printf(out, "=%02X", (unsigned char)*s++);
+		buf_puts(out, "?=\n");
+	}
+}
+
+static void
+make_mail(struct errand *e, struct buf *in, const char *to,
+    const struct fact *facts)
+{
+	errand_add(e,
+	    (const char *const[]){ "sh", "-c",
+		"PATH=$PATH:/usr/sbin; exec sendmail -oi -t", NULL });
+	buf_printf(in, "To: %s\nSubject:", to);
+	put_subject(in, facts[0].value);
+	buf_puts(in,
+	    "Auto-Submitted: auto-generated\nMIME-Version: 1.0\n"
+	    "Content-Type: text/plain; charset=UTF-8\n"
+	    "Content-Transfer-Encoding: 8bit\n\n");
+	for (size_t i = 0; i < FACTS; i++)
+		if (facts[i].value[0] != '\0')
+			buf_printf(in, "%s: %s\n", facts[i].name,
+			    facts[i].value);
+}
+
+/* The URL often holds a token, so it stays out of the process list. */
+static void
+make_webhook(struct errand *e, struct buf *in, const char *url,
+    const struct fact *facts)
+{
+	struct buf json;
+
+	errand_add(e,
+	    (const char *const[]){ "curl", "-q", "-fsSg", "-o", "/dev/null",
+		"--max-time", "20", "--retry", "4", "--retry-connrefused", "-H",
+		"Content-Type: application/json", "-K", "-", NULL });
+	buf_init(&json, INPUT_MAX);
+	for (size_t i = 0; i < FACTS; i++) {
+		buf_printf(&json, "%s\"%s\": ", i > 0 ? ", " : "{",
+		    facts[i].name);
+		put_quoted(&json, facts[i].value);
+	}
+	buf_puts(&json, "}");
+	buf_puts(in, "url = ");
+	put_quoted(in, url);
+	buf_puts(in, "\ndata-raw = ");
+	put_quoted(in, json.p);
+	buf_puts(in, "\n");
+	buf_free(&json);
+}
+
+static void
+make_script(struct errand *e, const char *command, const struct fact *facts)
+{
+	char variable[1200];
+
+	errand_add(e, (const char *const[]){ "env", NULL });
+	for (size_t i = 0; i < FACTS; i++) {
+		snprintf(variable, sizeof variable, "XENDECK_%s=%s",
+		    facts[i].name, facts[i].value);
+		for (char *p = variable; *p != '='; p++)
+			*p = (char)toupper((unsigned char)*p);
+		errand_add(e, (const char *const[]){ variable, NULL });
+	}
+	errand_add(e, (const char *const[]){ "sh", "-c", command, NULL });
+}
+
+struct errand *
+notify_errand(const struct conf_reaction *r, const struct notification *n)
+{
+	const struct fact facts[FACTS] = { { "text", n->text },
+		{ "event", n->event }, { "level", n->level },
+		{ "kind", n->kind }, { "cluster", n->cluster },
+		{ "subject", n->subject }, { "host", n->host },
+		{ "check", n->check } };
+	struct errand *e = errand_new(NOTIFY_MS);
+	struct buf in;
+
+	buf_init(&in, INPUT_MAX);
+	if (r->type == REACT_MAIL)
+		make_mail(e, &in, r->to, facts);
+	else if (r->type == REACT_WEBHOOK)
+		make_webhook(e, &in, r->url, facts);
+	else
+		make_script(e, r->command, facts);
+	e->input = arena_strdup(&e->mem, in.p);
+	buf_free(&in);
+	return e;
+}

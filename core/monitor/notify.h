@@ -1,0 +1,16 @@
+#ifndef XENDECK_NOTIFY_H
+#define XENDECK_NOTIFY_H
+
+#include "core/monitor/errand.h"
+
+/* The facts of a notification, as clean text; "" where there is none. */
+struct notification {
+	const char *event; /* alarm, recovery, ended or test */
+	const char *level, *kind, *cluster, *subject, *host, *check, *text;
+};
+
+/* For mail, webhook and script. */
+struct errand *
+notify_errand(const struct conf_reaction *r, const struct notification *n);
+
+#endif

@@ -1,0 +1,221 @@
+/* availability, alarms history, checks history and notify. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/units.h"
+#include "tui/cli/verb.h"
+#include "tui/commands/verb_call.h"
+#include "tui/session/monitoring.h"
+#include "tui/term/text.h"
+
+static const struct verb_option period_options[] = {
+	{ "--since", NULL, "TIME", "how long ago the period starts (30d)" },
+	{ "--until", NULL, "TIME", "how long ago it ends (0s)" },
+	{ "--json", NULL, NULL, "print one JSON object per row" },
+	{ NULL, NULL, NULL, NULL },
+};
+
+struct report {
+	const struct verb *verb;
+	const char *sql; /* $1 and $2: the period; $3: a name, or "" */
+	const char *columns[LISTING_COLUMNS + 1];
+	void (*row)(void *arg, const char *const *fields);
+};
+
+#define IN_PERIOD                                                              \
+	" FROM xendeck_history WHERE seen_ms >= $1 AND since_ms <= $2 AND $3 " \
+	"IN ('', subject, name) AND "
+#define SPANS(where)                                                           \
+	"SELECT subject, name, state, since_ms, seen_ms - since_ms, text, "    \
+	"cluster, kind" IN_PERIOD where " ORDER BY since_ms, subject, name"
+#define TIME_IN(states)                                                        \
+	"sum(CASE WHEN state IN (" states                                      \
+	") THEN CASE WHEN seen_ms < $2 THEN seen_ms ELSE $2 END - CASE WHEN "  \
+	"since_ms > $1 THEN since_ms ELSE $1 END ELSE 0 END)"
+#define UP_TIME   TIME_IN("'up', 'ok', 'warning'")
+#define DOWN_TIME TIME_IN("'down', 'critical', 'unreachable'")
+
+static void
+add_span(void *arg, const char *const *fields)
+{
+	char when[TEXT_MAX];
+
+	text_date(when, span_number(fields[3]));
+	listing_row(arg, NULL);
+	for (size_t i = 0; i < 3; i++)
+		listing_text(arg, fields[i]);
+	listing_number(arg, when, "_ms", (double)span_number(fields[3]));
+	listing_duration(arg, span_number(fields[4]));
+	for (size_t i = 5; i < 8; i++)
+		listing_text(arg, fields[i]);
+}
+
+static void
+add_availability(void *arg, const char *const *fields)
+{
+	int64_t up = span_number(fields[3]), down = span_number(fields[4]);
+	double percent =
+	    up + down > 0 ? 100 * (double)up / (double)(up + down) : -1;
+	char text[TEXT_MAX];
+
+	snprintf(text, sizeof text, "%.3f %%", percent);
+	listing_row(arg, NULL);
+	for (size_t i = 0; i < 3; i++)
+		listing_text(arg, fields[i]);
+	listing_number(arg, percent >= 0 ? text : "", "_percent", percent);
+	listing_duration(arg, up);
+	listing_duration(arg, down);
+}
+
+static int
+read_moment(char out[TEXT_MAX], const struct verb_call *call,
+    const char *option, const char *usual, struct err *err)
+{
+	const char *text = verb_call_option(call, option);
+	int64_t ms;
+
+	if (units_parse_ms(&ms, text != NULL ? text : usual) != 0)
+		return err_set(err, ERR_USAGE, "%s: expected a time such as 7d",
+		    option);
+	snprintf(out, TEXT_MAX, "%" PRId64, loop_wall_ms() - ms);
+	return 0;
+}
+
+static int
+print_report(const struct report *r, const struct verb_ctx *ctx, int argc,
+    char **argv)
+{
+	struct listing table = { .columns = r->columns, .shown = 6 };
+	char since[TEXT_MAX], until[TEXT_MAX];
+	struct err err = { ERR_USAGE, "expected one name at most" };
+	struct verb_call call;
+	struct conf conf;
+	int rc;
+
+	conf_init(&conf);
+	if (verb_call_read(&call, r->verb, argc - 1, argv + 1, &err) != 0 ||
+	    call.args.n > 1 ||
+	    read_moment(since, &call, "--since", "30d", &err) != 0 ||
+	    read_moment(until, &call, "--until", "0s", &err) != 0)
+		rc = verb_usage(r->verb, "%s", err.msg);
+	else
+		rc = verb_conf(ctx, &conf);
+	if (rc == 0 &&
+	    sharing_query(&conf, r->sql,
+		(const char *const[]){
+		    since, until, call.args.n > 0 ? call.args.v[0] : "", NULL },
+		r->row, &table, &err) != 0)
+		rc = verb_fail(&err);
+	if (rc == 0)
+		listing_print(&table,
+		    verb_call_option(&call, "--json") != NULL);
+	listing_free(&table);
+	verb_call_free(&call);
+	conf_free(&conf);
+	return rc;
+}
+
+static int
+run_availability(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	static const struct report r = { &verb_availability,
+		"SELECT cluster, subject, name, " UP_TIME
+		", " DOWN_TIME IN_PERIOD
+		"(kind = 'vm' OR kind LIKE '%-check') GROUP BY 1, 2, 3, kind "
+		"ORDER BY 1, 2, 3",
+		{ "cluster", "subject", "check", "available", "up", "down" },
+		add_availability };
+
+	return print_report(&r, ctx, argc, argv);
+}
+
+static int
+run_alarms(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	static const struct report r = { &verb_alarms_history,
+		SPANS("kind IN ('alarm', 'action')"),
+		{ "subject", "what", "state", "since", "for", "text", "cluster",
+		    "kind" },
+		add_span };
+
+	return print_report(&r, ctx, argc, argv);
+}
+
+static int
+run_checks(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	static const struct report r = { &verb_checks_history,
+		SPANS("kind LIKE '%-check'"),
+		{ "subject", "check", "state", "since", "for", "output",
+		    "cluster", "kind" },
+		add_span };
+
+	return print_report(&r, ctx, argc, argv);
+}
+
+static void
+print_line(const char *lead, const char *text)
+{
+	(void)lead;
+	puts(text);
+}
+
+static int
+notify(struct session *s, int argc, char **argv)
+{
+	enum { WAIT_MS = 300000 };
+	struct monitoring o = { .s = s, .log = print_line };
+	size_t sent, failed;
+
+	if (argc != 2 || strcmp(argv[1], "--test") != 0)
+		return verb_usage(&verb_notify, "expected --test");
+	o.alarms = alarms_new(&s->conf);
+	monitoring_open(&o);
+	sent = monitoring_test(&o);
+	failed = monitoring_close(&o, WAIT_MS);
+	alarms_free(o.alarms);
+	if (sent == 0)
+		fputs("xendeck: \"actions\" has no mail, webhook, popup or "
+		      "script\n",
+		    stderr);
+	return sent == 0 || failed > 0 ? ERR_FAILED : 0;
+}
+
+static int
+run_notify(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	return session_verb(ctx, argc, argv, notify);
+}
+
+const struct verb verb_availability = {
+	.name = "availability",
+	.args = "[NAME]",
+	.options = period_options,
+	.help = "show the uptime of VMs and services over a period",
+	.run = run_availability,
+};
+
+const struct verb verb_alarms_history = {
+	.name = "alarms history",
+	.args = "[NAME]",
+	.options = period_options,
+	.help = "list past alarms and their actions",
+	.run = run_alarms,
+};
+
+const struct verb verb_checks_history = {
+	.name = "checks history",
+	.args = "[NAME]",
+	.options = period_options,
+	.help = "list the past states of checks",
+	.run = run_checks,
+};
+
+const struct verb verb_notify = {
+	.name = "notify",
+	.group = GROUP_SETUP,
+	.args = "--test",
+	.help = "send a test through every notification action",
+	.run = run_notify,
+};

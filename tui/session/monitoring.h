@@ -1,0 +1,38 @@
+#ifndef XENDECK_MONITORING_H
+#define XENDECK_MONITORING_H
+
+#include "core/monitor/checker.h"
+#include "core/monitor/escalation.h"
+#include "tui/session/session.h"
+#include "tui/session/sharing.h"
+
+/* Guard's monitoring: checks, history, alarm actions and the metrics file. Set
+ * the members up to arg and zero the rest. */
+struct monitoring {
+	struct session *s;
+	struct alarms *alarms;
+	const char *cluster; /* NULL: all */
+	void (*log)(const char *lead, const char *text);
+	/* Does restart-vm and balance. NULL: nothing may be changed. */
+	int (*act)(void *arg, enum reaction_type type, const struct alarm *x,
+	    struct err *err);
+	void *arg;
+
+	struct checker checker;
+	struct escalation escalation;
+	struct sharing sharing;
+	struct backend *checks, *actions;
+	struct mono begin, metrics_due;
+	int64_t event_ms; /* of the last event, to keep their times distinct */
+	unsigned failed;  /* actions */
+};
+
+void monitoring_open(struct monitoring *o);
+/* After alarms_update, about twice a second. */
+void monitoring_turn(struct monitoring *o);
+/* Sends a test through every action that notifies. Returns how many. */
+size_t monitoring_test(struct monitoring *o);
+/* Waits that long for actions under way. Returns how many have failed. */
+size_t monitoring_close(struct monitoring *o, int64_t wait_ms);
+
+#endif

@@ -1,0 +1,142 @@
+/* Both databases are read, so the guard's own machine keeps its results while
+ * PostgreSQL is down. The wall links this file; it writes nothing. */
+#include "tui/session/sharing.h"
+
+#include "backends/journal/journal.h"
+#include "backends/monitor/spandb.h"
+#include "backends/monitor/spanpipe.h"
+#include "backends/sim/simchecks.h"
+#include "core/base/mem.h"
+#include "core/model/notice.h"
+
+char *
+sharing_file(const struct conf *conf)
+{
+	char *journal = conf->journal != NULL ? x_strdup(conf->journal) :
+						journal_default_path(NULL);
+	char *file = journal != NULL ? x_asprintf("%s-history", journal) : NULL;
+
+	x_free(journal);
+	return file;
+}
+
+static void
+take_local(void *arg, const struct span *span)
+{
+	const struct sharing *s = arg;
+
+	if (!s->acks_only)
+		services_apply(s->model, span);
+}
+
+static void
+take_remote(void *arg, const struct span *span)
+{
+	const struct sharing *s = arg;
+	struct alarm_record r;
+	struct notice n;
+
+	if (span_is(span, "ack") && s->alarms != NULL) {
+		alarm_record_read(&r, span->subject, span_number(span->data),
+		    span->text);
+		alarms_heard(s->alarms, &r, loop_now(), loop_wall_ms());
+	}
+	if (!s->acks_only && notice_from_span(&n, model_conf(s->model), span))
+		notice_apply(s->model, &n);
+	take_local(arg, span);
+}
+
+static struct backend *
+follow(struct sharing *s, const char *place,
+    void (*take)(void *arg, const struct span *span))
+{
+	struct backend *b;
+
+	if (place == NULL)
+		return NULL;
+	b = spanpipe_new(&(struct spanpipe_job){ spanpipe_follow,
+			     model_conf(s->model), place, 0 },
+	    &(struct span_sink){ take, s });
+	wiring_add(s->wiring, b);
+	return b;
+}
+
+void
+sharing_open(struct sharing *s)
+{
+	const struct conf *conf = model_conf(s->model);
+
+	if (conf->simulated) {
+		s->local = simchecks_new(s->model);
+		wiring_add(s->wiring, s->local);
+		return;
+	}
+	if (conf->nchecks + conf->nreactions > 0 && !s->acks_only)
+		s->file = sharing_file(conf);
+	s->local = follow(s, s->file, take_local);
+	s->remote = follow(s, conf->history, take_remote);
+}
+
+void
+sharing_close(struct sharing *s)
+{
+	wiring_end(s->wiring, s->local);
+	wiring_end(s->wiring, s->remote);
+	x_free(s->file);
+}
+
+static int
+finish(struct spandb *d, struct err *err)
+{
+	spandb_close(d);
+	*err = d->err;
+	return err->kind == ERR_NONE ? 0 : -1;
+}
+
+int
+sharing_read_from(const char *place, const struct span_sink *to,
+    struct err *err)
+{
+	struct spandb d = { .lite = NULL };
+
+	if (place != NULL && spandb_open(&d, place, false) == 0 &&
+	    spandb_is_set_up(&d))
+		spandb_read_news(&d, &(int64_t){ 0 }, to);
+	return finish(&d, err);
+}
+
+void
+sharing_read(struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	struct sharing s = { m,
+		.file = conf->nchecks > 0 ? sharing_file(conf) : NULL };
+	struct err err;
+
+	services_discover(m);
+	if (conf->simulated)
+		simchecks_fill(m);
+	else if (sharing_read_from(s.file,
+		     &(struct span_sink){ take_local, &s }, &err) != 0 ||
+	    sharing_read_from(conf->history,
+		&(struct span_sink){ take_remote, &s }, &err) != 0)
+		services_apply(m, &(struct span){ "trouble", .text = err.msg });
+	x_free(s.file);
+}
+
+int
+sharing_query(const struct conf *conf, const char *sql,
+    const char *const *params,
+    void (*row)(void *arg, const char *const *fields), void *arg,
+    struct err *err)
+{
+	char *place = conf->history != NULL ? x_strdup(conf->history) :
+					      sharing_file(conf);
+	struct spandb d = { .lite = NULL };
+
+	if (place != NULL && !conf->simulated &&
+	    spandb_open(&d, place, false) == 0 && spandb_is_set_up(&d))
+		spandb_query(&d, sql, params, row, arg);
+	x_free(place);
+	return finish(&d, err);
+}

@@ -1,0 +1,35 @@
+#ifndef XENDECK_SHARING_H
+#define XENDECK_SHARING_H
+
+#include "core/alarms/alarm.h"
+#include "tui/session/wiring.h"
+
+/* Reads the history: check results, pop-ups, and what other machines share. */
+
+struct sharing {
+	struct model *model;
+	struct alarms *alarms;
+	bool acks_only; /* for guard, which wrote the rest itself */
+	struct wiring *wiring;
+	struct backend *local, *remote; /* or NULL */
+	char *file;
+};
+
+/* Follows it from now on. Set the first four members and zero the rest. */
+void sharing_open(struct sharing *s);
+void sharing_close(struct sharing *s);
+
+/* The SQLite file, to be freed; NULL if there is no place for it. */
+char *sharing_file(const struct conf *conf);
+/* Passes on the latest spans of one database, and blocks meanwhile. */
+int sharing_read_from(const char *place, const struct span_sink *to,
+    struct err *err);
+/* Fills the model once, for a command. Errors become the services' trouble. */
+void sharing_read(struct model *m);
+/* As spandb_query, on PostgreSQL if it is configured. */
+int sharing_query(const struct conf *conf, const char *sql,
+    const char *const *params,
+    void (*row)(void *arg, const char *const *fields), void *arg,
+    struct err *err);
+
+#endif
