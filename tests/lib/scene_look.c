@@ -53,6 +53,8 @@ scene_selected(const struct scene *s)
 		return s->conf.hosts[row->id.id].name;
 	case ROW_DOM0:
 		return "dom0";
+	case ROW_SERVICE:
+		return services_of(s->model)->by_id[row->id.id]->check->name;
 	case ROW_DORMANT:
 		return "dormant";
 	case ROW_VM:

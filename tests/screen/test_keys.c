@@ -380,6 +380,8 @@ EXPECT(jobs_open, view() == VIEW_JOBS)
 EXPECT(failover_planned, s.app.ui.planning.r.failover)
 EXPECT(pools_asked, s.app.fx.inventory.parts == WANT_POOLS)
 EXPECT(backups_asked, s.app.fx.inventory.parts == WANT_BACKUPS)
+EXPECT(checks_listed, view() == VIEW_LIST &&
+    strcmp(s.app.ui.list.call.verb->name, "checks") == 0)
 EXPECT(plan_menu, s.app.ui.menu == MENU_GOALS &&
     s.app.ui.menu_host == ALPHA)
 EXPECT(left_out, s.app.ui.planning.r.nedits == 1 &&
@@ -459,6 +461,7 @@ static const struct expectation {
 	{ CMD_FAILOVER, CTX_ANY, "", failover_planned },
 	{ CMD_STORAGE, CTX_ANY, "", pools_asked },
 	{ CMD_BACKUPS, CTX_ANY, "", backups_asked },
+	{ CMD_SERVICES, CTX_ANY, "", checks_listed },
 	{ CMD_PLAN_LEAVE_OUT, CTX_PLAN, "", left_out },
 	{ CMD_PLAN_ELSEWHERE, CTX_PLAN, "", places_menu },
 	{ CMD_PLAN_EARLIER, CTX_PLAN, "gjj", step_is_second },
