@@ -19,7 +19,8 @@ offers() {
 }
 
 conf=share/examples/cluster.conf
-offers 'check-config' ch
+offers 'checks check-config' ch
+offers 'volume' vol
 offers 'reboot restore rename repair return rehearse record replay' re
 offers '--json' --demo list --js
 offers 'cs1 cs2 cs3' -c $conf info cs

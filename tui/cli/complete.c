@@ -86,6 +86,19 @@ offer_arguments(struct completion *c, const struct verb *v)
 	}
 }
 
+/* Whether an earlier command begins with the same word. */
+static bool
+repeats_first_word(size_t i)
+{
+	size_t n = strcspn(verbs[i]->name, " ");
+
+	for (size_t k = 0; k < i; k++)
+		if (verbs[k]->help != NULL && strcspn(verbs[k]->name, " ") == n &&
+		    strncmp(verbs[k]->name, verbs[i]->name, n) == 0)
+			return true;
+	return false;
+}
+
 static void
 offer_start(struct completion *c)
 {
@@ -96,7 +109,7 @@ offer_start(struct completion *c)
 		return;
 	}
 	for (size_t i = 0; verbs[i] != NULL; i++)
-		if (verbs[i]->help != NULL)
+		if (verbs[i]->help != NULL && !repeats_first_word(i))
 			offer(c, "", verbs[i]->name,
 			    strcspn(verbs[i]->name, " "));
 }
