@@ -2,22 +2,10 @@
  */
 #include "core/actions/placement.h"
 
-#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "core/base/globs.h"
-
-static bool
-lists(const char *list, const char *name)
-{
-	char word[GLOBS_WORD];
-
-	while (globs_word(&list, word))
-		if (fnmatch(word, name, 0) == 0)
-			return true;
-	return false;
-}
 
 /* MODEL_NONE: it runs on no reachable host. */
 static uint32_t
@@ -45,7 +33,7 @@ find_member(const struct conf_group *g, const struct model *m,
 		uint32_t at;
 
 		if (other == vm || other->cluster != vm->cluster ||
-		    !lists(g->vms, other->name))
+		    !globs_match(g->vms, other->name))
 			continue;
 		at = host_after(before, m, other);
 		if (at == host)
@@ -66,13 +54,13 @@ placement_objects(char *why, size_t size, const struct model *m,
 	const char *name = conf->hosts[host].name;
 	const struct conf_vm *c = vm->conf;
 
-	if (c != NULL && lists(c->forbidden_hosts, name)) {
+	if (c != NULL && globs_match(c->forbidden_hosts, name)) {
 		snprintf(why, size, "%s is in the forbidden_hosts of %s.", name,
 		    vm->name);
 		return true;
 	}
 	if (c != NULL && c->allowed_hosts != NULL &&
-	    !lists(c->allowed_hosts, name)) {
+	    !globs_match(c->allowed_hosts, name)) {
 		snprintf(why, size, "%s is not in the allowed_hosts of %s.",
 		    name, vm->name);
 		return true;
@@ -83,7 +71,7 @@ placement_objects(char *why, size_t size, const struct model *m,
 		const struct vm *other;
 
 		if (!g->hard || !conf_about(conf, g->cluster, vm->cluster) ||
-		    !lists(g->vms, vm->name))
+		    !globs_match(g->vms, vm->name))
 			continue;
 		other = find_member(g, m, vm, host, before);
 		if (other == NULL)

@@ -111,7 +111,7 @@ void alarms_free(struct alarms *a);
 bool alarms_update(struct alarms *a, const struct model *m, struct mono now,
     int64_t wall_ms, struct mono *next);
 
-/* How long a kind of trouble lasts before it is told. */
+/* How long a condition must last before it raises an alarm. */
 int64_t alarms_hold_ms(const struct alarms *a, enum alarm_kind kind);
 
 struct alarm_counts alarms_count(const struct alarms *a);

@@ -336,6 +336,8 @@ const struct vm_copy *vm_main(const struct vm *vm);
 
 /* Whether it has a domain that is not at its end, or is being rebooted. */
 bool vm_runs(const struct vm *vm);
+/* Whether it can serve requests: not paused, crashed or rebooting. */
+bool vm_is_up(const struct vm *vm);
 
 /* Where a migrating VM goes to and comes from; MODEL_NONE where unclear. */
 void vm_route(const struct vm *vm, uint32_t *from, uint32_t *to);

@@ -161,3 +161,9 @@ model_free_away(struct model *m)
 		drop_away(m, m->naway - 1);
 	x_free(m->away);
 }
+
+bool
+vm_is_up(const struct vm *vm)
+{
+	return vm->state == VM_RUNNING || vm->state == VM_MIGRATING;
+}

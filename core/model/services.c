@@ -258,9 +258,7 @@ service_excuse(const struct model *m, const struct service *s, const char **why)
 	const struct vm *vm = service_vm(m, s);
 
 	*why = "the VM is not running";
-	if (s->target == TARGET_VM &&
-	    (vm == NULL ||
-		(vm->state != VM_RUNNING && vm->state != VM_MIGRATING)))
+	if (s->target == TARGET_VM && (vm == NULL || !vm_is_up(vm)))
 		return SERVICE_SKIPPED;
 	*why = "the host is in maintenance";
 	if (h != NULL && host_kept_empty(h))

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "core/model/defdiff.h"
 
 extern const char check_sh[];
 
@@ -16,9 +17,7 @@ address_of(struct arena *a, const struct model *m, const struct service *s)
 {
 	const struct host *h = service_host(m, s);
 	const struct vm *vm = service_vm(m, s);
-	const struct def *d = vm != NULL && vm->defined ?
-	    defs_find(model_defs(m, vm->def_host), &vm->uuid, vm->name) :
-	    NULL;
+	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
 	const char *address = s->check->address;
 
 	for (size_t i = 0; address == NULL && d != NULL && i < d->nnics; i++)

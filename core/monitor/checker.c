@@ -117,8 +117,7 @@ state_of(const struct model *m, const struct vm *vm)
 		return "stopped";
 	if (model_vm_stale(m, vm))
 		return "unreachable";
-	return vm->state == VM_RUNNING || vm->state == VM_MIGRATING ? "up" :
-								      "down";
+	return vm_is_up(vm) ? "up" : "down";
 }
 
 static void

@@ -80,9 +80,8 @@ put_host(struct buf *out, size_t k, const struct conf *conf,
 static double
 vm_value(size_t k, const struct vm *vm, const struct vm_copy *c)
 {
-	const double values[] = { vm->state == VM_RUNNING ||
-		    vm->state == VM_MIGRATING,
-		c->vcpus, (double)c->mem_kb * 1024, (double)c->cpu_ns / 1e9,
+	const double values[] = { vm_is_up(vm), c->vcpus,
+		(double)c->mem_kb * 1024, (double)c->cpu_ns / 1e9,
 		(double)c->c_net_rx, (double)c->c_net_tx, (double)c->c_disk_rd,
 		(double)c->c_disk_wr };
 

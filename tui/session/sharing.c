@@ -2,7 +2,6 @@
  * PostgreSQL is down. The wall links this file; it writes nothing. */
 #include "tui/session/sharing.h"
 
-#include "backends/journal/journal.h"
 #include "backends/monitor/spandb.h"
 #include "backends/monitor/spanpipe.h"
 #include "backends/sim/simchecks.h"
@@ -12,8 +11,7 @@
 char *
 sharing_file(const struct conf *conf)
 {
-	char *journal = conf->journal != NULL ? x_strdup(conf->journal) :
-						journal_default_path(NULL);
+	char *journal = wiring_journal_path(conf, NULL);
 	char *file = journal != NULL ? x_asprintf("%s-history", journal) : NULL;
 
 	x_free(journal);

@@ -235,13 +235,6 @@ wiring_tape_failure(const struct tape *t)
 
 /* --- The journal ----------------------------------------------------------- */
 
-char *
-wiring_journal_path(const struct conf *conf, struct err *err)
-{
-	return conf->journal != NULL ? x_strdup(conf->journal) :
-	    journal_default_path(err);
-}
-
 int
 wiring_history(const struct conf *conf, const struct ledger_filter *f,
     struct ledger_job **v, size_t *n, struct err *err)

@@ -7,6 +7,7 @@
 
 #include "backends/os/beside.h"
 #include "backends/config/confread.h"
+#include "backends/journal/journal.h"
 #include "backends/journal/journal_follow.h"
 #include "backends/observe/remote.h"
 #include "backends/sim/sim.h"
@@ -75,6 +76,13 @@ wiring_close(struct wiring *w)
 }
 
 /* --- The journal, for who never acts -------------------------------------- */
+
+char *
+wiring_journal_path(const struct conf *conf, struct err *err)
+{
+	return conf->journal != NULL ? x_strdup(conf->journal) :
+	    journal_default_path(err);
+}
 
 void
 wiring_onlook(struct wiring *w, const struct onlooker *o)
