@@ -47,7 +47,7 @@ SAN_LD := $(foreach l,asan ubsan,$(if $(findstring /,$(shell $(CC) \
 endif
 endif
 
-PKGS_BACKENDS = libconfig libssh2 libcrypto json-c sqlite3 libpq libxml-2.0
+PKGS_BACKENDS = libconfig libssh2 libcrypto json-c sqlite3 libpq
 PKGS_TUI      = ncursesw vterm
 PKGS_AGENT    = xenlight xenstat xencontrol xenstore xentoollog
 PKGS_TESTS    = cmocka
@@ -232,7 +232,7 @@ $(BENCH_PROGS): $(B)/%: $(B)/%.o $(B)/tests/lib/vt.o $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 
-# BENCH=plan, ilp, agent, console, start, act, tell or start200; all of them without it.
+# BENCH=PART, as tests/bench/run lists them; all of them without it.
 bench: all $(BENCH_PROGS)
 	@tests/bench/run $(B) $(BENCH)
 
