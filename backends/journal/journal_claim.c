@@ -87,8 +87,8 @@ need_host(const struct conf *conf, const char *host, struct err *err)
 {
 	if (host == NULL || conf_find_host(conf, host) != CONF_NO_HOST)
 		return 0;
-	return err_set(err, ERR_FAILED, "nobody can tell what became of it: "
-	    "its host %s is not in this configuration", host);
+	return err_set(err, ERR_FAILED, "result unknown: its host %s is not in "
+	    "this configuration", host);
 }
 
 static int
@@ -96,8 +96,8 @@ need_cluster(const struct conf *conf, const char *cluster, struct err *err)
 {
 	if (cluster == NULL || conf_find_cluster(conf, cluster) != CONF_NO_CLUSTER)
 		return 0;
-	return err_set(err, ERR_FAILED, "nobody can tell what became of it: "
-	    "its cluster %s is not in this configuration", cluster);
+	return err_set(err, ERR_FAILED, "result unknown: its cluster %s is not "
+	    "in this configuration", cluster);
 }
 
 /* 0, or -1 and why this console cannot take that job over. */

@@ -482,7 +482,7 @@ void
 link_restart(struct link *l, struct mono now)
 {
 	l->now = now;
-	give_up_asking(l, true, "the connection was made anew");
+	give_up_asking(l, true, "the connection was reopened");
 	close_all(l);
 	choose_preferred(l);
 	l->failures = 0;

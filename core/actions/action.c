@@ -160,9 +160,9 @@ not_seen(const struct vm *vm, const struct model *m, struct err *err)
 		const struct host *h = model_host(m, i);
 
 		if (h->cluster == vm->cluster && h->health != HOST_LIVE)
-			return err_set(err, ERR_UNREACHABLE, "nobody can tell "
-			    "whether %.100s runs: %.100s gives no current "
-			    "figures (%s)", vm->name, h->name,
+			return err_set(err, ERR_UNREACHABLE, "cannot verify "
+			    "whether %.100s is running: %.100s is not "
+			    "reporting (%s)", vm->name, h->name,
 			    host_health_name(h->health));
 	}
 	return err_set(err, ERR_FAILED, "%.100s does not run: it is %s",

@@ -63,9 +63,9 @@ static const struct {
 	{ "Permission denied", "root of %1 may not log in as root@%2 by key: "
 	    "on %1 run `ssh-copy-id root@%2` (after `ssh-keygen` if it has no "
 	    "key)." },
-	{ "REMOTE HOST IDENTIFICATION HAS CHANGED", "%1 knows another host key "
-	    "of %2: if %2 was installed anew, on %1 run `ssh-keygen -R %2` and "
-	    "`ssh %2 true`." },
+	{ "REMOTE HOST IDENTIFICATION HAS CHANGED", "%1 has a different host "
+	    "key for %2: if %2 was reinstalled, on %1 run `ssh-keygen -R %2` "
+	    "and `ssh %2 true`." },
 	{ "Host key verification failed", "%1 does not know %2's host key: on "
 	    "%1 run `ssh %2 true` and compare the fingerprint." },
 	{ "Could not resolve hostname", "%1 does not know the name %2: add it "

@@ -54,9 +54,8 @@ static const struct row {
 	/* It may have arrived, run, and ended: then its disks have gone on, and
 	 * what was sent must not. */
 	{ NONE, NONE, ASLEEP, FORGET_AWAY, false,
-	    "%N was sent from %A and runs nowhere; whether it ever ran where it "
-	    "was sent to nobody can tell, so that the copy on %A must not go "
-	    "on." },
+	    "%N was sent from %A and is not running; it may have run on the "
+	    "target, so the copy on %A must not be resumed." },
 	{ NONE, AWAKE, NONE, NAME_INCOMING, false,
 	    "%N runs on %I by the name that a migration gives to what has not "
 	    "arrived yet." },

@@ -55,7 +55,7 @@ skip_after(struct jobs_at *a, size_t culprit, const struct jobs_turn *t)
 	request_text(text, sizeof text, &b->plan.req);
 	jobs_skip(a, t, "not begun, since step %zu (%s) %s", culprit + 1, text,
 	    b->state == STEP_FAILED ? "failed" :
-	    b->state == STEP_UNKNOWN ? "ended in nobody knows what" :
+	    b->state == STEP_UNKNOWN ? "has an unknown result" :
 	    "was not done");
 }
 

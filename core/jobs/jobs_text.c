@@ -230,7 +230,7 @@ jobs_text_unknown(char *out, const struct jobs_at *a, const struct model *m)
 	char sight[256];
 
 	out[0] = '\0';
-	add(out, "nobody can tell what became of it: ");
+	add(out, "result unknown: ");
 	add_what(out, a);
 	if (a->r->open)
 		add(out, a->s->state == STEP_UNHEARD ?

@@ -395,14 +395,15 @@ check_from(const struct planfile_move *m, uint32_t vm, uint32_t from,
 		return 0;
 	if (at[vm] == FLEET_NONE)
 		return err_set(err, ERR_REFUSED, "%.100s ran on %.64s when the "
-		    "plan was made, and does not run now: plan anew", m->vm,
+		    "plan was made, and is not running now: create a new plan",
+		    m->vm,
 		    m->from);
 	if (from == FLEET_NONE)
-		return err_set(err, ERR_REFUSED, "the plan starts %.100s, which "
-		    "runs on %.64s already: plan anew", m->vm,
+		return err_set(err, ERR_REFUSED, "the plan starts %.100s, "
+		    "which already runs on %.64s: create a new plan", m->vm,
 		    f->hosts[at[vm]].name);
-	return err_set(err, ERR_REFUSED, "%.100s was on %.64s when the plan was "
-	    "made, and is on %.64s now: plan anew", m->vm, m->from,
+	return err_set(err, ERR_REFUSED, "%.100s was on %.64s when the plan "
+	    "was made, and is on %.64s now: create a new plan", m->vm, m->from,
 	    f->hosts[at[vm]].name);
 }
 

@@ -281,8 +281,8 @@ refuse_silent(const struct host *h, struct err *err)
 		return err_set(err, ERR_REFUSED, "%.64s cannot be logged in to "
 		    "(%.150s) and may run any VM: settle that, then try again",
 		    h->name, h->reason != NULL ? h->reason : "its key");
-	return err_set(err, ERR_REFUSED, "%.64s does not answer either (%s): "
-	    "bring it back, or swear that it is dead as well", h->name,
+	return err_set(err, ERR_REFUSED, "%.64s is also unreachable (%s): "
+	    "bring it back, or confirm that it is down too", h->name,
 	    host_health_name(h->health));
 }
 
@@ -295,8 +295,8 @@ check_oath(const struct reorg_want *sworn, const struct fleet *f,
 		bool meant = reorg_names_host(sworn, i);
 
 		if (meant && h->health == HOST_LIVE)
-			return err_set(err, ERR_REFUSED, "%.64s is live: "
-			    "nobody can swear that it is dead", h->name);
+			return err_set(err, ERR_REFUSED, "%.64s is live and "
+			    "cannot be confirmed down", h->name);
 		if (!meant && h->health != HOST_LIVE && !host_rests_empty(h))
 			return refuse_silent(h, err);
 	}

@@ -228,8 +228,8 @@ check_left(const struct model *m, const struct request *r, struct mono since,
 			    "answered since it was made sure that nobody "
 			    "migrates %.100s", h->name, s->vm->name);
 		if (c->role == COPY_INCOMING && o->role == COPY_MIGRATEDAWAY)
-			return err_set(err, ERR_REFUSED, "%.100s has been sent "
-			    "to %.100s completely by now: repair it anew",
+			return err_set(err, ERR_REFUSED, "%.100s has now been "
+			    "sent to %.100s completely: run repair again",
 			    s->vm->name, host);
 	}
 	return 0;

@@ -25,14 +25,15 @@ safety_check_oath(const struct model *m, const struct request *r,
 		    !h->seen || h->recalled || !mono_before(sworn, h->last))
 			continue;
 		if (safety_was_on(&q, i))
-			return err_set(err, ERR_REFUSED, "%.100s was sworn to be "
-			    "dead, but has answered since and had %.100s: if "
-			    "it is dead now, swear again", h->name, r->name);
+			return err_set(err, ERR_REFUSED, "%.100s was confirmed "
+			    "down, but has since reconnected and reported "
+			    "%.100s: if it is down now, confirm again",
+			    h->name, r->name);
 		if (safety_may_yet_start(&q, h))
-			return err_set(err, ERR_REFUSED, "%.100s was sworn to be "
-			    "dead, but has answered since and may have started "
-			    "%.100s after its boot: if it is dead now, swear "
-			    "again", h->name, r->name);
+			return err_set(err, ERR_REFUSED, "%.100s was confirmed "
+			    "down, but has since reconnected and may have "
+			    "started %.100s at boot: if it is down now, "
+			    "confirm again", h->name, r->name);
 	}
 	return 0;
 }
@@ -53,7 +54,7 @@ safety_outlives_oath(const struct model *m, const struct request *r,
 			continue;
 		if (h->health == HOST_WAITING) {
 			err_set(err, ERR_UNREACHABLE, "%.100s has not been "
-			    "reached yet: it was sworn to be dead, and may be "
+			    "reached yet: it was confirmed down and may be "
 			    "back", h->name);
 			return true;
 		}

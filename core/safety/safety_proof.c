@@ -276,7 +276,7 @@ safety_refuse_gaps(const struct question *q, struct err *err)
 	if (n > NAMED && len < sizeof list)
 		snprintf(list + len, sizeof list - len, ", and %zu more",
 		    n - NAMED);
-	return err_set(err, ERR_REFUSED, "nobody can tell that %.80s runs "
+	return err_set(err, ERR_REFUSED, "cannot verify that %.80s runs "
 	    "nowhere else: %s", q->name, list + 2);
 }
 
@@ -305,9 +305,9 @@ safety_could_restart(const struct model *m, const struct vm *vm,
 		    restart_gap(&q, h, from) : NULL;
 
 		if (gap != NULL)
-			return err_set(err, ERR_REFUSED, "%.100s %s: once "
-			    "%.100s is shut down, nobody could tell that it "
-			    "runs nowhere else, and it would stay off",
+			return err_set(err, ERR_REFUSED, "%.100s %s: after "
+			    "shutdown %.100s would stay off, because xendeck "
+			    "cannot verify that it runs nowhere else",
 			    h->name, gap, vm->name);
 	}
 	return 0;

@@ -68,8 +68,8 @@ static const struct row {
 	{ "memory_dynamic_max must be less than", "",
 	    "that is more than the VM's maximum (maxmem)" },
 	{ "VCPUs, however maxcpus is ", "!",
-	    "the VM has no more vCPUs than %: raise maxvcpus in its "
-	    "definition and start it anew" },
+	    "the VM's vCPU limit is %: raise maxvcpus in its definition, then "
+	    "stop and start it" },
 	{ "You are overcommmitting!", "",
 	    "the host has not that many processors" },
 	{ "Not destroying domain 0", "", "domain 0 cannot be killed" },

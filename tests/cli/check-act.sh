@@ -178,7 +178,7 @@ simulator = {
 };
 X
 deck 4 silent move mail --to b --yes
-says err 'c cannot be reached: once mail is shut down'
+says err 'c cannot be reached: after shutdown mail would stay off'
 says err 'runs nowhere else, say --sworn mail'
 
 # --- What is shown changes nothing

@@ -172,7 +172,7 @@ deck 0 after def --copy lone --from a --to b --dry-run
 says out '^2 b: sh -c {script} xendeck /etc/xen/lone.cfg'
 says out '^The script of xendeck:$'
 deck 4 after start lone --on b --yes
-says err 'nobody can tell that lone runs nowhere else: a '
+says err 'cannot verify that lone runs nowhere else: a '
 says err 'say --sworn lone'
 says err 'Connection refused'
 deck 0 after start lone --on b --sworn lone --dry-run

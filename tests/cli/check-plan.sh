@@ -214,7 +214,7 @@ deck 0 off apply "$tmp/rest.plan" --yes --sworn cs1 --sworn cs3
 says out '^db runs on cs2'
 deck 0 now maintenance cs3 off --yes
 deck 4 off apply "$tmp/rest.plan" --yes --sworn cs1
-says err 'cs3 does not answer either'
+says err 'cs3 is also unreachable'
 says err 'if you know that cs3 is dead, say --sworn cs3'
 deck 0 off apply "$tmp/rest.plan" --yes --sworn cs1 --sworn cs3
 says out '^db runs on cs2'

@@ -369,12 +369,12 @@ cold_is_a_key_away(void **state)
 	assert_true(scene_shows(&s, "it can only be moved cold"));
 	assert_false(scene_shows(&s, "not known yet"));
 	assert_false(scene_shows(&s, "Enter goes there"));
-	assert_false(scene_shows(&s, "Enter Go there"));
+	assert_false(scene_shows(&s, "Enter Choose"));
 	assert_true(scene_shows(&s, "m moves it cold"));
 	scene_press(&s, "m");
 	assert_true(scene_shows(&s, "Move db-primary"));
 	assert_true(scene_shows(&s, "Enter goes there"));
-	assert_true(scene_shows(&s, "Enter Go there"));
+	assert_true(scene_shows(&s, "Enter Choose"));
 	assert_true(scene_shows(&s, "m live instead"));
 	scene_press(&s, "m");
 	assert_true(scene_shows(&s, "Migrate db-primary"));

@@ -49,7 +49,7 @@ starts_elsewhere_when_sworn(void **state)
 	scene_press(&s, DOWN);
 	assert_true(scene_shows(&s, "Plan: fail over beta"));
 	scene_press(&s, "<Enter>");
-	assert_true(scene_shows(&s, "nobody can tell that"));
+	assert_true(scene_shows(&s, "cannot verify that"));
 	scene_press(&s, "!beat<Enter>");
 	assert_null(s.app.fx.plan);
 	scene_press(&s, "<End><^U>beta<Enter>");
@@ -301,7 +301,7 @@ live_host_is_not_failed_over(void **state)
 	scene_press(&s, ":plan down beta<Enter><Enter>");
 	assert_true(scene_shows(&s, "beta is live: there is nothing to fail "
 	    "over"));
-	assert_false(scene_shows(&s, "swears"));
+	assert_false(scene_shows(&s, "confirms that"));
 	scene_press(&s, "!");
 	assert_true(scene_shows(&s, "there is nothing to fail over"));
 }
@@ -402,7 +402,7 @@ two_deaths_are_two_names(void **state)
 	kill_host(BETA, 0xf & ~(1u << BETA));
 	kill_host(GAMMA, 0xf & ~(1u << BETA) & ~(1u << GAMMA));
 	scene_press(&s, DOWN "<Enter>!");
-	assert_true(scene_shows(&s, "gamma does not answer either"));
+	assert_true(scene_shows(&s, "gamma is also unreachable"));
 	assert_true(scene_shows(&s, "2 hosts are silent"));
 	scene_press(&s, "beta<Enter>");
 	assert_null(s.app.fx.plan);
@@ -490,8 +490,8 @@ one_in_maintenance_may_be_off(void **state)
 	silence_gamma();
 	kill_host(BETA, 1u << ALPHA | 1u << DELTA);
 	scene_press(&s, DOWN "<Enter>!");
-	assert_true(scene_shows(&s, "gamma is in maintenance and does not answer: "
-	    "swear only if it is off"));
+	assert_true(scene_shows(&s, "gamma is in maintenance and unreachable: "
+	    "confirm only if it is off"));
 	scene_press(&s, "beta<Enter>");
 	assert_non_null(s.app.fx.plan);
 }
@@ -502,7 +502,7 @@ beta_waits_for_gamma(void)
 {
 	kill_host(BETA, 1u << ALPHA | 1u << DELTA);
 	scene_press(&s, DOWN "<Enter>!");
-	assert_true(scene_shows(&s, "gamma does not answer either"));
+	assert_true(scene_shows(&s, "gamma is also unreachable"));
 	assert_null(s.app.fx.plan);
 }
 
@@ -515,8 +515,8 @@ one_marked_while_silent_may_run_vms(void **state)
 	silence_gamma();
 	scene_press(&s, MARK "<Enter>");
 	beta_waits_for_gamma();
-	assert_true(scene_shows(&s, "gamma does not answer either"));
-	assert_true(scene_shows(&s, "swear only if it is off"));
+	assert_true(scene_shows(&s, "gamma is also unreachable"));
+	assert_true(scene_shows(&s, "confirm only if it is off"));
 }
 
 /* One that only lacks a key lives, most likely: nobody is asked to swear that it
@@ -767,8 +767,8 @@ one_vm_starts_elsewhere(void **state)
 	(void)state;
 	kill_host(BETA, 0xf & ~(1u << BETA));
 	scene_press(&s, ":mail<Enter>u");
-	assert_true(scene_shows(&s, "nobody can tell that mail runs "
-	    "nowhere else"));
+	assert_true(scene_shows(&s, "cannot verify that mail runs nowhere "
+	    "else"));
 	scene_press(&s, "!mail<Enter>");
 	assert_non_null(s.app.fx.plan);
 	assert_int_equal(s.app.fx.plan->steps[0].req.op, REQ_START);
@@ -941,13 +941,13 @@ says_what_has_changed(void **state)
 	(void)state;
 	scene_press(&s, ":plan evacuate alpha<Enter>");
 	scene_pass(&s, 4, 0xf);
-	assert_false(scene_shows(&s, "plans anew"));
+	assert_false(scene_shows(&s, "replans"));
 	scene_drop(&s, ALPHA, "web1");
 	scene_dom(&s, GAMMA, 40, 1, "web1");
 	scene_pass(&s, 4, 0xf);
-	assert_true(scene_shows(&s, "r plans anew: web1 runs on gamma now."));
+	assert_true(scene_shows(&s, "r replans: web1 runs on gamma now."));
 	scene_press(&s, "r");
-	assert_false(scene_shows(&s, "plans anew"));
+	assert_false(scene_shows(&s, "replans"));
 }
 
 /* The verbs that carry plans out are taken, too: here one sees it first. */

@@ -64,9 +64,9 @@ keys -l ':plan down h1'
 keys Enter
 wait_for 'start +web1 +on h2'
 keys Enter
-wait_for 'swears that the host is dead'
+wait_for 'confirms that the host is down'
 keys '!'
-wait_for 'Type h1 to swear'
+wait_for 'Type h1 to confirm'
 keys -l 'h1'
 keys Enter
 wait_for 'done +fail over h1'

@@ -419,8 +419,8 @@ app_plan_watch(struct app *a)
 	p->looked = a->now;
 	p->changed[0] = '\0';
 	if (replan_holds(&p->r, a->model, &err) != 0)
-		snprintf(p->changed, sizeof p->changed, "%s plans anew: "
-		    "%.150s.", keymap_first(key, &a->keys, "plan-anew"),
+		snprintf(p->changed, sizeof p->changed, "%s replans: %.150s.",
+		    keymap_first(key, &a->keys, "replan"),
 		    err.msg);
 }
 

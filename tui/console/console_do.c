@@ -33,7 +33,7 @@ control(struct console *c, struct mono now)
 		app_say(&c->app, STYLE_WARN, "%s: that cannot be done here.",
 		    name);
 	else if (fx->what == CONTROL_RECONNECT)
-		app_say(&c->app, STYLE_STATUS, "%s: connecting anew.", name);
+		app_say(&c->app, STYLE_STATUS, "%s: reconnecting.", name);
 	else
 		app_say(&c->app, STYLE_STATUS, "%s: so be it.", name);
 }

@@ -338,8 +338,8 @@ void
 uistate_put(const struct ui *ui, const struct model *m,
     const struct buf *others, struct buf *out)
 {
-	buf_puts(out, "# What the console of xendeck keeps; it writes this file "
-	    "anew.\n");
+	buf_puts(out, "# State of the xendeck console, which overwrites this "
+	    "file.\n");
 	for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
 		entries[i].put(entries[i].key, ui, m, out);
 	if (others != NULL)

@@ -272,10 +272,10 @@ question(char *out, size_t size, const struct frame *f)
 	case ACT_CONFIRM:
 		snprintf(out, size, x->planning != NULL && x->action.sworn ?
 		    strchr(x->word, ' ') != NULL ?
-		    "Type %s to swear that they are dead: " :
-		    "Type %s to swear that it is dead and runs nothing: " :
+		    "Type %s to confirm that they are powered off: " :
+		    "Type %s to confirm that it is powered off: " :
 		    x->action.sworn ?
-		    "Type %s to swear that it runs nowhere else: " :
+		    "Type %s to confirm that it runs nowhere else: " :
 		    "Type %s to do it: ", x->word);
 		return;
 	case ACT_ASK:
@@ -283,11 +283,11 @@ question(char *out, size_t size, const struct frame *f)
 		break;
 	case ACT_REFUSED:
 		if (x->may_swear)
-			add_key(out, size, f, "swear", x->planning != NULL ?
+			add_key(out, size, f, "confirm-down", x->planning != NULL ?
 			    x->planning->r.goal.n > 1 ?
-			    "swears that the hosts are dead" :
-			    "swears that the host is dead" :
-			    "swears that it runs nowhere else");
+			    "confirms that the hosts are down" :
+			    "confirms that the host is down" :
+			    "confirms that it runs nowhere else");
 		if (x->stuck != MODEL_NONE)
 			add_key(out, size, f, "plan-without", "plans without "
 			    "that VM");

@@ -53,13 +53,13 @@ put_other(struct doc *d, const struct host *h, bool rests)
 {
 	char text[300];
 
-	snprintf(text, sizeof text, rests ? "%.100s is in maintenance "
-	    "and does not answer: swear only if it is off." :
-	    host_kept_empty(h) ? "%.100s does not answer either. It is in "
-	    "maintenance, but this console has not seen since that it is "
-	    "empty: swear only if it is off." :
-	    "%.100s does not answer either: swear only if it is dead "
-	    "as well.", h->name);
+	snprintf(text, sizeof text, rests ? "%.100s is in maintenance and "
+	    "unreachable: confirm only if it is off." :
+	    host_kept_empty(h) ? "%.100s is also unreachable. It is in "
+	    "maintenance, but this console has not seen it empty: confirm only "
+	    "if it is off." :
+	    "%.100s is also unreachable: confirm only if it is off too.",
+	    h->name);
 	doc_text(d, 0, STYLE_ALARM, text);
 }
 

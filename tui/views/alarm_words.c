@@ -51,9 +51,9 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "gives the selected one another name.",
 };
 
-static const char failed_over[] = "Its VMs run elsewhere, since it was sworn to be "
-    "dead. Should it still run, they run twice: if in doubt, cut its power. "
-    ":reconnect %N tries it again at once.";
+static const char failed_over[] = "Its VMs run elsewhere because it was "
+    "confirmed down. If it is still up, they run twice: if in doubt, cut its "
+    "power. :reconnect %N retries now.";
 
 static const char *
 advice_for(const struct alarm *x, const struct model *m)

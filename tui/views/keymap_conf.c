@@ -126,10 +126,11 @@ shared_key(const struct binding *a, const struct binding *b)
 }
 
 static const struct conf_key *
-entry_of(const struct conf *conf, const char *action)
+entry_of(const struct keymap *m, const struct conf *conf,
+    const struct binding *b)
 {
 	for (size_t i = 0; i < conf->nkeys; i++)
-		if (strcmp(conf->keys[i].action, action) == 0)
+		if (keymap_named(m, conf->keys[i].action) == b)
 			return &conf->keys[i];
 	return NULL;
 }
@@ -140,7 +141,7 @@ yield_new_keys(struct keymap *m, const struct conf *conf)
 {
 	for (struct binding *b = m->v; b < m->v + m->n; b++) {
 		if (b->cmd < CMD_FAILOVER || b->cmd >= CMD_HISTORY ||
-		    entry_of(conf, b->name) != NULL)
+		    entry_of(m, conf, b) != NULL)
 			continue;
 		for (size_t i = 0; i < m->n; i++)
 			if (&m->v[i] != b && shared_key(b, &m->v[i]) != 0)
@@ -166,10 +167,10 @@ keymap_rebind(struct keymap *m, const struct conf *conf,
 
 /* Only a new key can be one too many: the defaults have none twice. */
 static void
-check_pair(const struct conf *conf, const struct binding *a,
-    const struct binding *b, struct conf_errors *errs)
+check_pair(const struct keymap *m, const struct conf *conf,
+    const struct binding *a, const struct binding *b, struct conf_errors *errs)
 {
-	const struct conf_key *k = entry_of(conf, b->name);
+	const struct conf_key *k = entry_of(m, conf, b);
 	const struct binding *other = a;
 	uint32_t key = shared_key(a, b);
 	char name[16];
@@ -177,7 +178,7 @@ check_pair(const struct conf *conf, const struct binding *a,
 	if (key == 0)
 		return;
 	if (k == NULL) {
-		k = entry_of(conf, a->name);
+		k = entry_of(m, conf, a);
 		other = b;
 	}
 	if (k == NULL)
@@ -197,6 +198,6 @@ keymap_check(const struct conf *conf, struct conf_errors *errs)
 	keymap_rebind(&m, conf, errs);
 	for (size_t i = 0; i < m.n; i++)
 		for (size_t j = i + 1; j < m.n; j++)
-			check_pair(conf, &m.v[i], &m.v[j], errs);
+			check_pair(&m, conf, &m.v[i], &m.v[j], errs);
 	keymap_free(&m);
 }

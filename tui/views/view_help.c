@@ -123,11 +123,11 @@ static void
 reader_note(struct doc *d)
 {
 	doc_title(d, "Screen-reader mode");
-	doc_text(d, 1, STYLE_NORMAL, "One row to a line, in words; the cursor "
-	    "is on the selected one, which alone tells figures. The last line "
-	    "tells what happens and what a key did. The rest of the screen "
-	    "stays as it is until a key is pressed; r makes it anew. :set "
-	    "reader off, or --reader and reader in the configuration.");
+	doc_text(d, 1, STYLE_NORMAL, "Each line describes one row. The cursor "
+	    "is on the selected row, and only that row shows metrics. The last "
+	    "line reports events and the result of each key. The rest of the "
+	    "screen changes only when you press a key; r refreshes it. Switch "
+	    "with :set reader off, --reader, or reader in the configuration.");
 	doc_blank(d);
 }
 

@@ -171,8 +171,8 @@ test_silent_host(void **state)
 	a = make(&w, ACTION_KILL, "db1", NULL);
 	check_bad(&w, &a, ERR_FAILED, "db1 does not run: it is dormant");
 	world_link(&w, 0, LINK_DOWN, "no route");
-	check_bad(&w, &a, ERR_UNREACHABLE, "nobody can tell whether db1 runs: "
-	    "h0 gives no current figures (");
+	check_bad(&w, &a, ERR_UNREACHABLE, "cannot verify whether db1 is "
+	    "running: h0 is not reporting (");
 	world_free(&w);
 }
 

@@ -897,8 +897,8 @@ test_oath_and_clock(void **state)
 	jobrig_pass(g, 40000);
 	assert_int_equal(step(g, id, 0)->state, STEP_DONE);
 	assert_int_equal(step(g, id, 1)->state, STEP_FAILED);
-	assert_non_null(strstr(step(g, id, 1)->outcome, "h1 was sworn to be "
-	    "dead, but has answered since"));
+	assert_non_null(strstr(step(g, id, 1)->outcome, "h1 was confirmed "
+	    "down, but has since"));
 }
 
 /* Nor is there an end to it before another VM has arrived there. */

@@ -191,11 +191,12 @@ what_has_changed_is_told(void **state)
 	    "db was on cs1 when the plan was made, and is on cs3 now");
 	refused("host cs1 32G:\nhost cs2 32G:\noff: db 16G\n"
 	    "plan evacuate cs1\n", GOOD, ERR_REFUSED,
-	    "does not run now");
+	    "is not running now");
 	/* It ran on cs1 when that died, and the plan has been carried out. */
 	refused("host cs1 32G:\nhost cs2 32G: db 16G\nplan down cs1\n",
 	    "plan 1\ncluster prod\ngoal down cs1\n1 start db on cs2\nend\n",
-	    ERR_REFUSED, "the plan starts db, which runs on cs2 already");
+	    ERR_REFUSED, "the plan starts db, which already runs on cs2: "
+	    "create a new plan");
 	/* db ran there, and was shut down before the host died. */
 	refused("host cs1 32G: web 4G\nhost cs2 32G:\noff: db 16G\n"
 	    "plan down cs1\n", "plan 1\ncluster prod\ngoal down cs1\n"

@@ -249,7 +249,7 @@ test_long_names(void **state)
 		world_send(&w, HOSTS - 1);
 		world_pass(&w, 15000 * (1 - i));
 	}
-	refuse(&w, make(REQ_START, HOSTS - 1), "nobody can tell that web1 runs "
+	refuse(&w, make(REQ_START, HOSTS - 1), "cannot verify that web1 runs "
 	    "nowhere else");
 	world_free(&w);
 }
@@ -961,7 +961,8 @@ test_refuted_oath(void **state)
 	world_send(&w, 0);
 	world_link(&w, 0, LINK_DOWN, "no route");
 	assert_int_equal(safety_check_oath(w.model, &r, then, &err), -1);
-	assert_non_null(strstr(err.msg, "has answered since and had web1"));
+	assert_non_null(strstr(err.msg, "has since reconnected and reported "
+	    "web1"));
 	assert_int_equal(safety_check_oath(w.model, &r, w.now, &err), 0);
 	request_free(&r);
 	world_free(&w);
@@ -993,7 +994,7 @@ test_oath_refuted_by_a_boot(void **state)
 	world_link(&w, 0, LINK_DOWN, "no route");
 	world_pass(&w, 10 * 60000);
 	assert_int_equal(safety_check_oath(w.model, &r, then, &err), -1);
-	assert_non_null(strstr(err.msg, "has answered since and may have "
+	assert_non_null(strstr(err.msg, "has since reconnected and may have "
 	    "started web1"));
 	assert_int_equal(safety_check_oath(w.model, &r, w.now, &err), 0);
 	request_free(&r);
@@ -1244,7 +1245,7 @@ test_left_by_migration(void **state)
 	w.obs[0].doms[1].reason = REASON_SUSPEND;
 	send_all(&w);
 	request_copy(&again, &r);
-	refuse(&w, again, "repair it anew");
+	refuse(&w, again, "repair again");
 	/* It has arrived. */
 	world_undom(&w, 0, 5);
 	d->name = "web1";

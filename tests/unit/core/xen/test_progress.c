@@ -136,7 +136,7 @@ test_words(void **state)
 		{ "save-nospace", "no space left" },
 		{ "shutdown-paused", "did not answer within a minute" },
 		{ "smallmem", "too small for its kernel" },
-		{ "vcpu-set-beyond-max", "no more vCPUs than 1:" },
+		{ "vcpu-set-beyond-max", "vCPU limit is 1:" },
 		{ "vcpu-set-toobig", "not that many processors" },
 		{ "migrate-fail-auth", "does not let root of the source in" },
 		{ "migrate-fail-logdirty-pv", "move it cold" },

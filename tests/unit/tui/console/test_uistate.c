@@ -18,7 +18,7 @@
 #include "tui/table/table.h"
 #include "tui/console/uistate.h"
 
-#define HEAD "# What the console of xendeck keeps; it writes this file anew.\n"
+#define HEAD "# State of the xendeck console, which overwrites this file.\n"
 
 static struct scene s;
 static struct buf others;
