@@ -195,6 +195,7 @@ prepoll(struct backend *b, struct pollset *ps, struct mono now,
 		return;
 	}
 	mono_lower(deadline, journal_link_mute_at(j));
+	ps->real_time |= j->npending > 0;
 	j->slot = pollset_add(ps, j->child.out, (short)(POLLIN |
 	    (j->nsent < j->npending ? POLLOUT : 0)));
 }

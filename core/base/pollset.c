@@ -21,6 +21,7 @@ void
 pollset_clear(struct pollset *ps)
 {
 	ps->n = 0;
+	ps->real_time = false;
 }
 
 void

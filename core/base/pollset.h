@@ -2,6 +2,7 @@
 #define CORE_POLLSET_H
 
 #include <poll.h>
+#include <stdbool.h>
 #include <stddef.h>
 
 /* The descriptors of one turn of the loop. A module adds its own in prepoll
@@ -9,6 +10,7 @@
 struct pollset {
 	struct pollfd *v;
 	size_t n, cap;
+	bool real_time; /* a real process owes an answer: do not skip the wait */
 };
 
 /* Returns the slot. events as in poll(2). */

@@ -26,6 +26,8 @@ at_end() { :; } # what else a check has to clean up
 trap '[ -z "$pid" ] || kill -9 -- "-$pid"; at_end; rm -rf "$tmp"' EXIT
 export HOME=$tmp XDG_CONFIG_HOME=$tmp/none XDG_STATE_HOME=$tmp/state TZ=UTC
 export SSH_AUTH_SOCK=''
+# Applies only if all hosts are simulated.
+export XENDECK_SIM_SPEED=${XENDECK_SIM_SPEED:-50}
 # libssh2 1.10 forgets memory when a connection fails half way.
 export LSAN_OPTIONS=suppressions=$PWD/tests/lib/libssh2.supp:print_suppressions=0
 exec < /dev/null
@@ -63,10 +65,10 @@ ask() { # CODE ANSWER ARGS..., without blanks in them
 	[ $got = "$code" ] || fail "exit code $got, not $code"
 }
 
-begin() { # ARGS...: in a session of its own
+begin() { # ARGS...: in a session of its own, and in real time
 	name=$*
 	: > "$tmp/out"
-	setsid "$build/xendeck" "$@" > "$tmp/out" 2> "$tmp/err" &
+	XENDECK_SIM_SPEED=1 setsid "$build/xendeck" "$@" > "$tmp/out" 2> "$tmp/err" &
 	pid=$!
 }
 

@@ -3,6 +3,7 @@
 
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
@@ -29,6 +30,19 @@ emit(void *arg, const struct event *e)
 		model_apply(s->model, e);
 }
 
+/* For tests. The timeouts that protect a real host must never be shortened. */
+static int
+simulator_speed(const struct conf *conf)
+{
+	const char *text = getenv("XENDECK_SIM_SPEED");
+	long speed = text != NULL ? strtol(text, NULL, 10) : 1;
+
+	for (size_t i = 0; i < conf->nhosts; i++)
+		if (conf->hosts[i].transport != TRANSPORT_SIM)
+			return 1;
+	return speed > 1 && speed <= 1000 ? (int)speed : 1;
+}
+
 void
 session_open(struct session *s, struct conf *conf)
 {
@@ -40,6 +54,7 @@ session_open(struct session *s, struct conf *conf)
 	s->model = model_new(&s->conf);
 	s->nobs = x_calloc(s->conf.nhosts, sizeof *s->nobs);
 	wiring_open(&s->wiring, &s->conf, &sink);
+	s->wiring.loop.speed = simulator_speed(&s->conf);
 }
 
 int

@@ -5,6 +5,10 @@
 #include <limits.h>
 #include <time.h>
 
+/* Only a loop with a speed adds to it. The wall clock is shared with other
+ * processes through the journal, so it never skips. */
+static int64_t skipped_ns;
+
 static int64_t
 read_clock_ns(clockid_t id)
 {
@@ -20,9 +24,9 @@ struct mono
 loop_now(void)
 {
 #ifdef CLOCK_BOOTTIME
-	return (struct mono){ read_clock_ns(CLOCK_BOOTTIME) };
+	return (struct mono){ read_clock_ns(CLOCK_BOOTTIME) + skipped_ns };
 #else
-	return (struct mono){ read_clock_ns(CLOCK_MONOTONIC) };
+	return (struct mono){ read_clock_ns(CLOCK_MONOTONIC) + skipped_ns };
 #endif
 }
 
@@ -60,6 +64,19 @@ loop_poll(struct pollset *ps, struct mono now, struct mono deadline)
 		ps->v[i].revents = 0;
 }
 
+/* Waits for a part of the time, and skips the rest if nothing happened. */
+static void
+poll_faster(struct loop *l, struct mono now, struct mono deadline)
+{
+	int ms = timeout_ms(deadline, now);
+
+	if (poll(l->ps.v, (nfds_t)l->ps.n, ms < 0 ? ms : ms / l->speed) != 0)
+		return;
+	now = loop_now();
+	if (mono_before(now, deadline))
+		skipped_ns += deadline.ns - now.ns;
+}
+
 short
 loop_turn(struct loop *l, int fd, short events, struct mono deadline)
 {
@@ -73,7 +90,10 @@ loop_turn(struct loop *l, int fd, short events, struct mono deadline)
 	for (size_t i = 0; i < l->nbackends; i++)
 		l->backends[i]->ops->prepoll(l->backends[i], &l->ps, now,
 		    &deadline);
-	loop_poll(&l->ps, now, deadline);
+	if (l->speed > 1 && !l->ps.real_time)
+		poll_faster(l, now, deadline);
+	else
+		loop_poll(&l->ps, now, deadline);
 	if (fd >= 0)
 		revents = l->ps.v[0].revents;
 	now = loop_now();

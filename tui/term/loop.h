@@ -14,6 +14,7 @@ struct loop {
 	struct backend **backends;
 	size_t nbackends;
 	struct pollset ps;
+	int speed; /* above 1: idle time passes that much faster for loop_now */
 };
 
 void loop_free(struct loop *l);
