@@ -141,7 +141,7 @@ choose(uint32_t *to, const struct action *a, const struct model *m,
 	char what[300];
 	int rc = 0;
 
-	migrate_targets(&t, a, m);
+	migrate_targets_named(&t, a, m);
 	if (!t.here.can) {
 		rc = refuse(&t.here, NULL, err);
 	} else if (a->to == MODEL_NONE) {

@@ -45,6 +45,9 @@ struct migrate_targets {
 /* a->kind says whether live (ACTION_MIGRATE) or cold (ACTION_MOVE). */
 void migrate_targets(struct migrate_targets *t, const struct action *a,
     const struct model *m);
+/* Judges only a->to, without score and merit; all hosts if that is MODEL_NONE. */
+void migrate_targets_named(struct migrate_targets *t, const struct action *a,
+    const struct model *m);
 void migrate_targets_free(struct migrate_targets *t);
 
 /* The best one of which enough is known, and that is not kept empty; else the

@@ -232,9 +232,9 @@ target_cmp(const void *x, const void *y)
 	return a->host < b->host ? -1 : a->host > b->host;
 }
 
-void
-migrate_targets(struct migrate_targets *t, const struct action *a,
-    const struct model *m)
+static void
+judge_targets(struct migrate_targets *t, const struct action *a,
+    const struct model *m, uint32_t only)
 {
 	struct passage p = passage_of(a, m, MODEL_NONE);
 
@@ -247,10 +247,12 @@ migrate_targets(struct migrate_targets *t, const struct action *a,
 	}
 	t->here.host = p.from->id;
 	migrate_judge_here(&t->here, &p);
-	t->v = x_calloc(model_nhosts(m), sizeof *t->v);
+	t->v = x_calloc(only == MODEL_NONE ? model_nhosts(m) : 1, sizeof *t->v);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		struct migrate_target *v = &t->v[t->n];
 
+		if (only != MODEL_NONE && i != only)
+			continue;
 		p.to = model_host(m, i);
 		if (p.to->cluster != p.vm->cluster || i == p.from->id)
 			continue;
@@ -260,10 +262,24 @@ migrate_targets(struct migrate_targets *t, const struct action *a,
 		if (p.copy == NULL)
 			continue;
 		migrate_judge_there(v, &p);
-		if (v->can)
+		if (v->can && only == MODEL_NONE)
 			praise(v, &p);
 	}
 	qsort(t->v, t->n, sizeof *t->v, target_cmp);
+}
+
+void
+migrate_targets(struct migrate_targets *t, const struct action *a,
+    const struct model *m)
+{
+	judge_targets(t, a, m, MODEL_NONE);
+}
+
+void
+migrate_targets_named(struct migrate_targets *t, const struct action *a,
+    const struct model *m)
+{
+	judge_targets(t, a, m, a->to);
 }
 
 static void

@@ -122,8 +122,10 @@ look_at(struct refusals *to, const struct action *a, const struct model *m)
 	struct action down = *a;
 	bool news = false;
 
-	migrate_targets(&t, a, m);
+	migrate_targets_named(&t, a, m);
 	if (blocks_way(&t, a->to, true) != NULL) {
+		migrate_targets_free(&t);
+		migrate_targets(&t, a, m);
 		down.kind = ACTION_MOVE;
 		migrate_targets(&cold, &down, m);
 		news = learn(to, a, &t, &cold);

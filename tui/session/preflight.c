@@ -18,12 +18,11 @@ gather(struct buf *lines, const struct action *a, const struct model *m)
 	struct action sworn = *a;
 
 	sworn.sworn = true;
-	migrate_targets(&t, &sworn, m);
+	migrate_targets_named(&t, &sworn, m);
 	for (size_t i = 0; t.here.can && i < t.n; i++) {
 		uint32_t to = t.v[i].host, from = t.here.host;
 
-		if ((a->to != MODEL_NONE && a->to != to) ||
-		    model_host(m, to)->health != HOST_LIVE)
+		if (model_host(m, to)->health != HOST_LIVE)
 			continue;
 		migrate_questions(&lines[to], a, to, to, m, NULL);
 		migrate_questions(&lines[from], a, to, from, m, NULL);
