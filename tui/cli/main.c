@@ -14,10 +14,7 @@
 static void
 print_verb(FILE *out, const struct verb *v)
 {
-	char usage[VERB_USAGE_MAX];
-
-	fprintf(out, "  %s %s\n      %s\n", v->name, verb_synopsis(usage, v),
-	    v->help);
+	fprintf(out, "  %-18s %s\n", v->name, v->help);
 }
 
 /* Returns whether it has any. */
@@ -46,18 +43,20 @@ find_verb(int argc, char **argv, size_t *used)
 static void
 print_help(void)
 {
-	printf("usage: xendeck [OPTIONS] [VERB ...]\n\n"
-	    "A console for clusters of plain Xen hosts.\n\n");
-	options_print(stdout);
+	printf("usage: xendeck [OPTIONS] [COMMAND ...]\n\n"
+	    "A console for clusters of plain Xen hosts. Without a command, it opens the\n"
+	    "full screen. For options and examples, run: xendeck COMMAND --help\n");
 	for (unsigned group = 0; group < GROUP_COUNT; group++) {
 		printf("\n%s:\n", verb_group_titles[group]);
 		for (size_t i = 0; verbs[i] != NULL; i++)
 			if (verbs[i]->help != NULL && verbs[i]->group == group)
 				print_verb(stdout, verbs[i]);
 	}
+	printf("\nOptions:\n");
+	options_print(stdout);
 	printf("\nExit codes: 0 ok, 1 failed, 2 usage, 3 configuration, "
-	    "4 refused by a safety\nrule, 5 some host could not be reached, 6 there are alarms, "
-	    "7 nobody can tell\nwhether it was done.\n");
+	    "4 refused by a safety\nrule, 5 host unreachable, 6 problems found, "
+	    "7 result unknown.\n");
 }
 
 static int
@@ -74,7 +73,7 @@ unknown_verb(const char *name)
 			suggest_offer(&s, verbs[i]->name);
 	if (verb_meant(name) != NULL)
 		s.best = verb_meant(name);
-	fprintf(stderr, "xendeck: there is no verb '%s'%s (xendeck --help)\n",
+	fprintf(stderr, "xendeck: unknown command '%s'%s (xendeck --help)\n",
 	    name, suggest_text(&s, text, sizeof text));
 	return ERR_USAGE;
 }
@@ -94,7 +93,7 @@ finish(int rc)
 {
 	if (fflush(stdout) == 0 && !ferror(stdout))
 		return rc;
-	fprintf(stderr, "xendeck: the output could not be written: %s\n",
+	fprintf(stderr, "xendeck: cannot write the output: %s\n",
 	    strerror(errno));
 	return rc != 0 ? rc : ERR_FAILED;
 }

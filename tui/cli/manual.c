@@ -138,7 +138,7 @@ put_fields(struct buf *out)
 	buf_puts(out, ".\nOf hosts: ");
 	for (unsigned i = 0; i <= HOST_REFUSED; i++)
 		put_word(out, host_health_name(i), i == 0);
-	buf_puts(out, ".\nBesides them,\n.Li is\nknows: ");
+	buf_puts(out, ".\n.Li is\nalso accepts: ");
 	for (size_t i = 0; query_is_word(i) != NULL; i++)
 		put_word(out, query_is_word(i), i == 0);
 	buf_puts(out, ".\n");
@@ -177,6 +177,10 @@ put_verbs(struct buf *out)
 		    verb_synopsis(usage, verbs[i]));
 		put_item(out, tag);
 		put_line(out, verbs[i]->help);
+		if (verbs[i]->details != NULL) {
+			buf_puts(out, ".Pp\n");
+			put_line(out, verbs[i]->details);
+		}
 		for (size_t k = 0; (o = verb_option_at(verbs[i], k)) != NULL; k++) {
 			buf_puts(out, ".Pp\n");
 			snprintf(tag, sizeof tag, "%s: %s", o->name, o->help);
@@ -247,7 +251,7 @@ put_default(struct buf *out, const struct conf_setting *s)
 	const char *word;
 
 	if (s->required) {
-		buf_puts(out, "Must be given.\n");
+		buf_puts(out, "Required.\n");
 		return;
 	}
 	if (conf_is_text(s)) {

@@ -95,24 +95,24 @@ set_help(struct verb_ctx *ctx, const char *value)
 }
 
 const struct option_entry option_entries[] = {
-	{ "config", 'c', "FILE", "configuration (else "
-	    "~/.config/xendeck/xendeck.conf,\nelse " XENDECK_SYSCONFDIR
-	    "/xendeck/xendeck.conf)", set_conf },
-	{ "demo", 0, NULL, "a simulated cluster instead of a configuration",
+	{ "config", 'c', "FILE", "the configuration; by default\n"
+	    "~/.config/xendeck/xendeck.conf, then\n" XENDECK_SYSCONFDIR
+	    "/xendeck/xendeck.conf", set_conf },
+	{ "demo", 0, NULL, "use a simulated cluster instead of a configuration",
 	    set_demo },
 	{ "read-only", 0, NULL, "refuse every action", set_read_only },
 	{ "timeout", 0, "TIME", "wait longer than 30 s for slow hosts",
 	    set_timeout },
 	{ "ascii", 0, NULL, "draw with ASCII characters only", set_ascii },
-	{ "theme", 0, "NAME", "auto, dark, light, colour-blind, mono or one of "
-	    "the\nconfiguration's", set_theme },
-	{ "mono", 0, NULL, "no colours: --theme mono", set_mono },
+	{ "theme", 0, "NAME", "auto, dark, light, colour-blind, mono or a "
+	    "configured theme", set_theme },
+	{ "mono", 0, NULL, "use no colours, like --theme mono", set_mono },
 	{ "no-mouse", 0, NULL, "leave the mouse to the terminal",
 	    set_no_mouse },
-	{ "reader", 0, NULL, "words for a screen reader in place of a table",
+	{ "reader", 0, NULL, "show sentences for a screen reader instead of a table",
 	    set_reader },
 	{ "version", 0, NULL, "print the version", set_version },
-	{ "help", 'h', NULL, "print a short help", set_help },
+	{ "help", 'h', NULL, "print this help, or the help for a command", set_help },
 	{ .name = NULL },
 };
 

@@ -81,6 +81,8 @@ int verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
 
 /* For people who ask how it is used, on stdout. */
 void verb_print_help(const struct verb *v);
+/* Removes a flag such as --json from the arguments. Returns whether it was there. */
+bool verb_take_flag(const char *flag, int *argc, char **argv);
 
 /* "xendeck: list: what is wrong; try 'xendeck --help'" on stderr. Returns
  * ERR_USAGE. */

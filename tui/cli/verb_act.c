@@ -18,17 +18,6 @@
 #include "tui/cli/verb.h"
 #include "tui/session/work.h"
 
-static enum action_kind
-kind_of(const char *verb)
-{
-	int k = 0;
-
-	while (k < ACTION_COUNT - 1 &&
-	    strcmp(action_infos[k].verb, verb) != 0)
-		k++;
-	return (enum action_kind)k;
-}
-
 /* --- Who is meant --------------------------------------------------------------- */
 
 static void
@@ -43,14 +32,19 @@ tell_left_out(struct buf *left)
 
 /* xl migrate takes the host behind the VM. */
 static void
-hint_to(const struct verb_act_args *a, const struct session *s)
+take_host(struct verb_act_args *a, const struct session *s)
 {
 	const char *last = a->nnames > 1 ? a->names[a->nnames - 1] : "";
+	char hint[400];
 
-	if (action_infos[a->kind].arg == ARG_HOST && a->to == NULL &&
-	    conf_find_host(&s->conf, last) != CONF_NO_HOST)
-		fprintf(stderr, "xendeck: where it goes is said with --to %s\n",
-		    last);
+	if (action_infos[a->kind].arg != ARG_HOST || a->to != NULL ||
+	    conf_find_host(&s->conf, last) == CONF_NO_HOST)
+		return;
+	if (target_count(s->model, last, hint, sizeof hint) == 0)
+		a->to = a->names[--a->nnames];
+	else
+		fprintf(stderr, "xendeck: %s is both a VM and a host, and is "
+		    "read as the VM; for the host, use --to %s\n", last, last);
 }
 
 static int
@@ -72,7 +66,6 @@ find_targets(struct targets *t, const struct verb_act_args *a,
 	session_report_files(s);
 	fprintf(stderr, "xendeck: %s%s\n", err.msg, missing != 0 ?
 	    " on the hosts that answered" : "");
-	hint_to(a, s);
 	return missing != 0 && err.kind == ERR_FAILED ? ERR_UNREACHABLE :
 	    (int)err.kind;
 }
@@ -136,7 +129,7 @@ hint_oath(const struct verb *v, struct action a, const struct session *s)
 	struct plan p;
 	bool missing;
 
-	if (a.sworn || strstr(v->args, "--sworn") == NULL)
+	if (a.sworn || strstr(v->args, "--confirm-down") == NULL)
 		return false;
 	a.sworn = true;
 	plan_init(&p);
@@ -297,9 +290,11 @@ wants_defs(enum action_kind kind)
 }
 
 static int
-act(const struct verb_ctx *ctx, struct session *s, const struct verb_act_args *a,
+act(const struct verb_ctx *ctx, struct session *s, struct verb_act_args *a,
     const struct verb *v)
 {
+	const struct verb_act_how how = { .keep = !ctx->demo, .dry = a->dry_run,
+		.json = a->json, .timeout_ms = a->hard ? 0 : a->timeout_ms };
 	struct targets t = { 0 };
 	struct verb_act_plan p = { 0 };
 	int rc;
@@ -308,9 +303,11 @@ act(const struct verb_ctx *ctx, struct session *s, const struct verb_act_args *a
 	if (a->kind == ACTION_START && !ctx->demo)
 		known_recall(s, (const char *const *)a->names, a->nnames, NULL);
 	plan_init(&p.plan);
+	take_host(a, s);
 	rc = find_targets(&t, a, s);
 	if (rc == 0 && t.n == 0) {
 		fprintf(stderr, "xendeck: there is nothing to do\n");
+		rc = verb_act_apply(s, &p.plan, &how);
 		goto out;
 	}
 	if (rc == 0 && a->kind == ACTION_REPAIR)
@@ -328,7 +325,7 @@ act(const struct verb_ctx *ctx, struct session *s, const struct verb_act_args *a
 			fprintf(stderr, "xendeck: warning: %s\n", text);
 	}
 	if (a->dry_run) {
-		verb_act_print(&p.plan, &s->conf);
+		rc = verb_act_apply(s, &p.plan, &how);
 		goto out;
 	}
 	if (a->kind == ACTION_RENAME && p.plan.steps[0].why != NULL)
@@ -340,8 +337,7 @@ act(const struct verb_ctx *ctx, struct session *s, const struct verb_act_args *a
 			session_refresh(s);
 	}
 	if (rc == 0)
-		rc = verb_act_carry_out(s, &p.plan, !ctx->demo,
-		    a->hard ? 0 : a->timeout_ms, NULL);
+		rc = verb_act_apply(s, &p.plan, &how);
 out:
 	targets_free(&t);
 	free_plan(&p);
@@ -361,11 +357,11 @@ verb_act_parse(struct verb_act_args *a, const struct verb *v, enum action_kind k
 	return 0;
 }
 
-static int
-run(const struct verb_ctx *ctx, int argc, char **argv)
+int
+verb_act_main(const struct verb_ctx *ctx, int argc, char **argv)
 {
-	enum action_kind kind = kind_of(argv[0]);
-	const struct verb *v = &verb_acts[kind];
+	const struct verb *v = verb_match(verbs, argv[0], NULL);
+	enum action_kind kind = (enum action_kind)(v - verb_acts);
 	struct verb_act_args a;
 	struct session s;
 	int rc = verb_act_parse(&a, v, kind, argc, argv);
@@ -378,61 +374,3 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 	session_close(&s);
 	return rc;
 }
-
-#define COMMON " [--on HOST] [--yes] [--dry-run] [--timeout TIME]"
-#define NAMES "NAME..."
-
-#define ROW(kind, verb, words, line) \
-	[kind] = { .name = verb, .args = words COMMON, .help = line, \
-		.group = GROUP_VM, .run = run }
-
-const struct verb verb_acts[ACTION_COUNT] = {
-	ROW(ACTION_START, "start", NAMES " [--paused] [--sworn NAME]",
-	    "start VMs where they belong, or on that host"),
-	ROW(ACTION_SHUTDOWN, "shutdown", NAMES " [--hard]", "shut VMs down; "
-	    "with --hard, destroy what has not ended in that time"),
-	ROW(ACTION_REBOOT, "reboot", NAMES, "reboot VMs"),
-	ROW(ACTION_KILL, "kill", NAMES, "destroy VMs at once, as if their "
-	    "power was cut"),
-	ROW(ACTION_PAUSE, "pause", NAMES, "halt VMs until they are unpaused"),
-	ROW(ACTION_UNPAUSE, "unpause", NAMES " [--sworn NAME]",
-	    "let paused VMs run again"),
-	ROW(ACTION_SAVE, "save", "NAME [PATH]", "write a VM's memory to a file "
-	    "on its host and end it"),
-	ROW(ACTION_RESTORE, "restore", "NAME [PATH] [--paused] [--sworn NAME]",
-	    "let a VM go on from the file that it was saved to last, or another"),
-	ROW(ACTION_RENAME, "rename", "NAME NEW-NAME", "rename a VM while it "
-	    "runs"),
-	ROW(ACTION_MEMORY, "mem-set", "NAME SIZE", "set a VM's memory: 2GiB"),
-	ROW(ACTION_VCPUS, "vcpu-set", "NAME NUMBER", "set how many vCPUs a VM "
-	    "uses"),
-	ROW(ACTION_PIN, "vcpu-pin", "NAME [VCPU] CPUS", "set on which "
-	    "processors a VM's vCPUs may run: 0-3, or 1 0-3, or all"),
-	ROW(ACTION_SCHED, "sched", "NAME [weight=N] [cap=PERCENT]",
-	    "set a VM's share of the processors"),
-	ROW(ACTION_DISK_ATTACH, "disk-attach", "NAME SPEC", "attach a disk, as "
-	    "xl-disk-configuration(5) has it: phy:/dev/vg/lv,xvdb,w"),
-	ROW(ACTION_DISK_DETACH, "disk-detach", "NAME DEVICE", "detach a disk: "
-	    "xvdb"),
-	ROW(ACTION_NIC_ATTACH, "nic-attach", "NAME SPEC", "attach a network "
-	    "interface, as xl-network-configuration(5) has it: bridge=xenbr0"),
-	ROW(ACTION_NIC_DETACH, "nic-detach", "NAME MAC|NUMBER", "detach a "
-	    "network interface"),
-	ROW(ACTION_CD_INSERT, "cd-insert", "NAME DEVICE PATH", "insert an "
-	    "image into a CD drive: hdc /srv/debian.iso"),
-	ROW(ACTION_CD_EJECT, "cd-eject", "NAME DEVICE", "empty a CD drive"),
-	ROW(ACTION_TRIGGER, "trigger",
-	    "NAME nmi|power|sleep|s3resume", "send a VM an "
-	    "NMI or the power button"),
-	ROW(ACTION_SYSRQ, "sysrq", "NAME LETTER", "send a SysRq key to a "
-	    "VM's Linux"),
-	ROW(ACTION_DUMP_CORE, "dump-core", "NAME [PATH]", "write a VM's memory "
-	    "to a file on its host"),
-	ROW(ACTION_MIGRATE, "migrate", NAMES " [--to HOST] [--paused] "
-	    "[--via-console]", "take VMs to another host while they run; "
-	    "through this console where the hosts do not trust each other"),
-	ROW(ACTION_MOVE, "move", NAMES " [--to HOST] [--sworn NAME]",
-	    "shut VMs down and start them on another host"),
-	ROW(ACTION_REPAIR, "repair", NAMES, "clear up what a broken migration "
-	    "left of VMs"),
-};

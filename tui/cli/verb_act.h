@@ -25,6 +25,9 @@ struct verb;
 int verb_act_parse(struct verb_act_args *a, const struct verb *v, enum action_kind kind,
     int argc, char **argv);
 
+/* Runs any of verb_acts; argv[0] is its name or alias. */
+int verb_act_main(const struct verb_ctx *ctx, int argc, char **argv);
+
 /* --- Asking (verb_act_ask.c) ------------------------------------------------------ */
 
 /* What the plan is about: one action per VM, in the order of the plan. */
@@ -102,5 +105,14 @@ int verb_act_carry_out(struct session *s, const struct plan *plan, bool keep,
 /* As verb_act_carry_out, but it prints only the JSON member "jobs". With dry it
  * applies nothing. */
 int verb_act_json(struct session *s, const struct plan *plan, bool keep, bool dry);
+
+struct verb_act_how {
+	bool keep, dry, json;
+	int64_t timeout_ms;
+};
+
+/* Prints or applies a plan, as text or as one JSON object. Returns the exit code. */
+int verb_act_apply(struct session *s, const struct plan *plan,
+    const struct verb_act_how *how);
 
 #endif

@@ -141,22 +141,47 @@ verb_act_carry_out(struct session *s, const struct plan *plan, bool keep,
 	return carry_out((struct running){ .s = s }, plan, keep, timeout_ms, end);
 }
 
-int
-verb_act_json(struct session *s, const struct plan *plan, bool keep, bool dry)
+static int
+print_jobs(struct session *s, const struct plan *plan,
+    const struct verb_act_how *how)
 {
 	int rc = 0;
 
 	printf("\"jobs\": [");
 	fflush(stdout);
-	if (plan->n > 0 && dry) {
+	if (plan->n > 0 && how->dry) {
 		struct job *job = job_new("", plan, "", 0);
 
 		jobjson_print(job, &s->conf, true);
 		job_free(job);
 	} else if (plan->n > 0) {
-		rc = carry_out((struct running){ .s = s, .json = true }, plan, keep,
-		    0, NULL);
+		rc = carry_out((struct running){ .s = s, .json = true }, plan,
+		    how->keep, how->timeout_ms, NULL);
 	}
 	printf("]");
+	return rc;
+}
+
+int
+verb_act_json(struct session *s, const struct plan *plan, bool keep, bool dry)
+{
+	return print_jobs(s, plan, &(struct verb_act_how){ .keep = keep, .dry = dry });
+}
+
+int
+verb_act_apply(struct session *s, const struct plan *plan,
+    const struct verb_act_how *how)
+{
+	int rc = 0;
+
+	if (how->json) {
+		printf("{ ");
+		rc = print_jobs(s, plan, how);
+		printf(" }\n");
+	} else if (plan->n > 0 && how->dry) {
+		verb_act_print(plan, &s->conf);
+	} else if (plan->n > 0) {
+		rc = verb_act_carry_out(s, plan, how->keep, how->timeout_ms, NULL);
+	}
 	return rc;
 }

@@ -186,6 +186,7 @@ const struct verb verb_metrics = {
 	.name = "metrics",
 	.args = "",
 	.help = "print metrics in the Prometheus text format",
+	.examples = "metrics > xendeck.prom",
 	.run = run_metrics,
 	.exact = true,
 };
@@ -201,6 +202,10 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_alarms = {
 	.name = "alarms",
 	.args = "[--json | --nagios]",
-	.help = "what is wrong right now; exit code 6 when something is",
+	.help = "list the current alarms",
+	.details = "Exits with 6 if there is an alarm. --nagios prints and "
+	    "exits like a monitoring plugin.",
+	.examples = "alarms\n"
+	    "alarms --nagios",
 	.run = run,
 };

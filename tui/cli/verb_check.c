@@ -43,8 +43,10 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_check_config = {
 	.name = "check-config",
 	.args = "[-v] [FILE]",
-	.help = "say all that is wrong with the configuration; "
-	    "-v prints it with the defaults",
+	.help = "report all errors in the configuration",
+	.details = "-v prints the configuration with all defaults.",
+	.examples = "check-config\n"
+	    "check-config -v new.conf",
 	.group = GROUP_SETUP,
 	.run = run,
 	.exact = true,

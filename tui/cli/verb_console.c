@@ -173,8 +173,12 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_console = {
 	.name = "console",
 	.args = "[VM [--log] [--for TIME] [--timeout TIME]]",
-	.help = "the full screen (also without any verb); or the console of a "
-	    "VM, as lines where there is no terminal",
+	.help = "open the full screen (the default), or a VM's console",
+	.details = "Without a terminal, it prints the VM's console output as "
+	    "lines. --for limits how long.",
+	.examples = "console\n"
+	    "console web1\n"
+	    "console web1 --log --for 30s",
 	.run = run,
 };
 
@@ -219,8 +223,9 @@ rehearse(const struct verb_ctx *ctx, int argc, char **argv)
 
 const struct verb verb_rehearse = {
 	.name = "rehearse",
-	.group = GROUP_CLUSTER,
+	.group = GROUP_HA,
 	.args = "",
-	.help = "the console on a simulated copy of your clusters",
+	.help = "open the console on a simulated copy of your clusters",
+	.examples = "rehearse",
 	.run = rehearse,
 };

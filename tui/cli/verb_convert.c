@@ -41,6 +41,7 @@ const struct verb verb_convert = {
 	.group = GROUP_STORAGE,
 	.args = "FILE",
 	.help = "print an old xm guest file in xl's syntax",
+	.examples = "convert /etc/xen/old.xm > new.cfg",
 	.run = run,
 	.exact = true,
 };

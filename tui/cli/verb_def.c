@@ -12,10 +12,11 @@
 #include "tui/term/text.h"
 #include "tui/cli/verb_act.h"
 #include "tui/cli/verb.h"
+#include "tui/term/jsonout.h"
 
 struct args {
 	const char *vm, *on, *from, *to;
-	bool diff, copy, yes, dry_run;
+	bool diff, copy, yes, dry_run, json;
 	bool known;      /* of a host that is dead, out of the journal, */
 	int64_t seen_ms; /* which saw it then */
 };
@@ -44,7 +45,7 @@ check_args(const struct args *a)
 static int
 parse_args(struct args *a, int argc, char **argv)
 {
-	*a = (struct args){ .vm = NULL };
+	*a = (struct args){ .json = verb_take_flag("--json", &argc, argv) };
 	for (int i = 1; i < argc; i++) {
 		if (strcmp(argv[i], "--on") == 0 && i + 1 < argc)
 			a->on = argv[++i];
@@ -71,9 +72,21 @@ parse_args(struct args *a, int argc, char **argv)
 	return check_args(a);
 }
 
+static void
+print_json(const struct session *s, const struct vm *vm, uint32_t host,
+    const struct def *d)
+{
+	jsonout_open("vm", vm->name);
+	jsonout_member("host", s->conf.hosts[host].name);
+	jsonout_member("path", d != NULL ? d->path : NULL);
+	jsonout_member("text", d != NULL ? d->text : NULL);
+	jsonout_close();
+}
+
 /* As diff(1): 1 where there are differences. */
 static int
-print_diff(const struct session *s, const struct vm *vm, struct err *err)
+print_diff(const struct session *s, const struct vm *vm, bool json,
+    struct err *err)
 {
 	struct buf out;
 	size_t others;
@@ -82,6 +95,11 @@ print_diff(const struct session *s, const struct vm *vm, struct err *err)
 		return verb_fail(err);
 	buf_init(&out, REPORT_MAX);
 	others = deftext_spread(&out, s->model, vm);
+	for (uint32_t i = 0; json && i < s->conf.nhosts; i++)
+		if (model_host(s->model, i)->cluster == vm->cluster)
+			print_json(s, vm, i, def_of_vm(s->model, vm, i));
+	if (json)
+		buf_clear(&out);
 	verb_print(&out);
 	return others != 0 ? ERR_FAILED : ERR_NONE;
 }
@@ -113,8 +131,12 @@ print_def(const struct session *s, const struct vm *vm, const struct args *a,
 	d = deftext_def(s->model, vm, host, err);
 	if (d == NULL)
 		return verb_fail(err);
-	tell_age(s, host != MODEL_NONE ? host : vm->def_host, a);
-	fwrite(d->text, 1, d->len, stdout);
+	host = host != MODEL_NONE ? host : vm->def_host;
+	tell_age(s, host, a);
+	if (a->json)
+		print_json(s, vm, host, d);
+	else
+		fwrite(d->text, 1, d->len, stdout);
 	return ERR_NONE;
 }
 
@@ -180,10 +202,9 @@ copy(struct session *s, bool keep, const struct args *a, const struct vm *vm)
 	} else {
 		print_difference(s, vm, from, to);
 		rc = a->dry_run ? 0 : confirm(a);
-		if (a->dry_run)
-			verb_act_print(&p, &s->conf);
-		else if (rc == 0)
-			rc = verb_act_carry_out(s, &p, keep, 0, NULL);
+		if (rc == 0)
+			rc = verb_act_apply(s, &p, &(struct verb_act_how){
+			    .keep = keep, .dry = a->dry_run, .json = a->json });
 	}
 	plan_free(&p);
 	return rc;
@@ -214,7 +235,7 @@ look(struct session *s, int argc, char **argv, bool demo)
 	if (a.copy)
 		return copy(s, !demo, &a, model_vm(s->model, id));
 	if (a.diff)
-		return print_diff(s, model_vm(s->model, id), &err);
+		return print_diff(s, model_vm(s->model, id), a.json, &err);
 	return print_def(s, model_vm(s->model, id), &a, &err);
 }
 
@@ -240,9 +261,14 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_def = {
 	.name = "def",
 	.args = "VM [--on HOST] | --diff VM | --copy VM --from HOST --to HOST "
-	    "[--yes] [--dry-run]",
-	.help = "a VM's definition (xl.cfg), how the hosts' differ, or one "
-	    "host's for another",
+	    "[--yes] [--dry-run] [--json]",
+	.help = "show, compare or copy a VM's definition (xl.cfg)",
+	.details = "--diff compares the definitions on all hosts, and exits "
+	    "with 1 if they differ. --copy writes one host's "
+	    "definition to another host.",
+	.examples = "def web1\n"
+	    "def --diff web1\n"
+	    "def --copy web1 --from cs1 --to cs2",
 	.group = GROUP_VM,
 	.run = run,
 	.exact = true,

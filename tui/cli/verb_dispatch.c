@@ -42,16 +42,10 @@ apply(struct verb_result *r, const struct verb_call *call, struct session *s,
 		rc = confirm(r, call->verb, s);
 	if (rc != 0)
 		return rc;
-	if (verb_call_option(call, "--json") != NULL) {
-		printf("{ ");
-		rc = verb_act_json(s, &r->plan, !demo, dry);
-		printf(" }\n");
-	} else if (!dry) {
-		rc = verb_act_carry_out(s, &r->plan, !demo, 0, NULL);
-	} else if (r->plan.n > 0) {
-		verb_act_print(&r->plan, &s->conf);
-	}
-	return rc;
+	return verb_act_apply(s, &r->plan,
+	    &(struct verb_act_how){ .keep = !demo,
+		.dry = dry,
+		.json = verb_call_option(call, "--json") != NULL });
 }
 
 static void

@@ -3,6 +3,7 @@
 
 #include "tui/session/session.h"
 #include "tui/cli/verb.h"
+#include "tui/term/jsonout.h"
 
 enum { LIVE_MS = 60000, ANSWER_MS = 40000 };
 
@@ -26,13 +27,19 @@ await_link(struct session *s, uint32_t host)
 }
 
 static int
-print(const struct session *s, uint32_t host)
+print(const struct session *s, uint32_t host, bool json)
 {
 	const struct host *h = model_host(s->model, host);
 	const struct host_answer *a = answer_of(s, host);
 
 	if (a->error == NULL && a->text != NULL) {
-		fputs(a->text, stdout);
+		if (json) {
+			jsonout_open("host", h->name);
+			jsonout_member("log", a->text);
+			jsonout_close();
+		} else {
+			fputs(a->text, stdout);
+		}
 		return ERR_NONE;
 	}
 	if (a->error != NULL)
@@ -44,7 +51,7 @@ print(const struct session *s, uint32_t host)
 }
 
 static int
-ask(struct session *s, uint32_t host)
+ask(struct session *s, uint32_t host, bool json)
 {
 	struct mono end;
 
@@ -56,12 +63,13 @@ ask(struct session *s, uint32_t host)
 	end = mono_add_ms(loop_now(), ANSWER_MS);
 	while (answer_of(s, host)->at.ns == 0 && mono_before(loop_now(), end))
 		session_turn(s, end);
-	return print(s, host);
+	return print(s, host, json);
 }
 
 static int
 dmesg_session(struct session *s, int argc, char **argv)
 {
+	bool json = verb_take_flag("--json", &argc, argv);
 	char hint[128];
 	uint32_t host;
 
@@ -69,7 +77,7 @@ dmesg_session(struct session *s, int argc, char **argv)
 		return verb_usage(&verb_dmesg, "one host is wanted");
 	host = conf_find_host(&s->conf, argv[1]);
 	if (host != CONF_NO_HOST)
-		return ask(s, host);
+		return ask(s, host, json);
 	fprintf(stderr, "xendeck: no host is called '%s'%s\n", argv[1],
 	    conf_suggest_host(&s->conf, argv[1], hint, sizeof hint));
 	return ERR_FAILED;
@@ -83,7 +91,8 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 
 const struct verb verb_dmesg = {
 	.name = "dmesg",
-	.args = "HOST",
-	.help = "Xen's own log on that host (xl dmesg)",
+	.args = "HOST [--json]",
+	.help = "print a host's Xen log (xl dmesg)",
+	.examples = "dmesg cs1",
 	.run = run,
 };

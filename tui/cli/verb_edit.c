@@ -432,7 +432,11 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_edit = {
 	.name = "edit",
 	.args = "[--new] VM [--on HOST] [--dry-run]",
-	.help = "edit a VM's definition; xl checks it before it is written",
+	.help = "edit a VM's definition",
+	.details = "xl checks the file before it is written. --new defines a "
+	    "new VM.",
+	.examples = "edit web1\n"
+	    "edit --new web9 --on cs1",
 	.group = GROUP_VM,
 	.run = run,
 };

@@ -171,9 +171,11 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 
 const struct verb verb_failover = {
 	.name = "failover",
-	.group = GROUP_CLUSTER,
+	.group = GROUP_HA,
 	.args = "HOST... [--yes] [--dry-run] [--json] [--confirm-down HOST] "
 		"[--without NAME...]",
 	.help = "fence hosts and start their VMs elsewhere",
+	.examples = "failover cs1 --dry-run\n"
+		    "failover cs1 --confirm-down cs1",
 	.run = run,
 };

@@ -24,6 +24,8 @@ struct args {
 	const char *ifs[SUPPOSED_MAX];
 	size_t nifs;
 	bool json;
+	int64_t kb; /* fit: the size of one VM */
+	int32_t vcpus;
 };
 
 static int
@@ -71,6 +73,36 @@ make_fleet(struct fleet *f, uint32_t *cluster, const struct args *a,
 		if (suppose(f, a->ifs[i], &err) != 0)
 			return verb_fail(&err);
 	return 0;
+}
+
+/* Reports on the named cluster, or on each. Returns the highest exit code. */
+static int
+each_cluster(struct args *a, struct session *s,
+    int (*report)(struct fleet *, const struct args *, const struct model *))
+{
+	bool all = a->cluster == NULL && a->nifs == 0 && s->conf.nclusters > 1;
+	int worst = 0;
+
+	session_await(s, NEED_DEFS);
+	known_recall_hosts(s);
+	for (size_t i = 0; i < (all ? s->conf.nclusters : 1); i++) {
+		struct fleet f;
+		uint32_t cluster;
+		int rc;
+
+		if (all)
+			a->cluster = s->conf.clusters[i].name;
+		if (all && !a->json)
+			printf("%sCluster %s:\n", i > 0 ? "\n" : "", a->cluster);
+		rc = make_fleet(&f, &cluster, a, s);
+		if (rc == 0) {
+			a->cluster = s->conf.clusters[cluster].name;
+			rc = report(&f, a, s->model);
+		}
+		worst = rc > worst ? rc : worst;
+		fleet_free(&f);
+	}
+	return worst;
 }
 
 /* It has not answered since this xendeck began, and the journal has not heard of it:
@@ -130,21 +162,35 @@ tell_fit(const struct fit *f, const char *size, int32_t vcpus,
 }
 
 static int
+report_fit(struct fleet *f, const struct args *a, const struct model *m)
+{
+	struct fit fit;
+
+	fit_count(&fit, f, a->kb, a->vcpus, f->failures);
+	if (a->json) {
+		printf("{ \"n\": %u, \"safe\": %u", fit.n, fit.safe);
+		jsonout_bool("safe_now", fit.safe_now);
+		jsonout_number("failures", f->failures);
+		jsonout_member("limit", limits[fit.limit]);
+		jsonout_member("cluster", a->cluster);
+		jsonout_close();
+	} else {
+		tell_fit(&fit, a->words[0], a->vcpus, a->cluster, f->failures);
+	}
+	return complain_of_unknown(f, m);
+}
+
+static int
 fit_body(struct session *s, int argc, char **argv)
 {
 	struct args a;
-	struct fleet f;
-	struct fit fit;
-	int64_t kb;
-	uint32_t cluster;
-	unsigned failures;
 	long vcpus = 1;
 	char *end = NULL;
 	int rc = parse(&a, &verb_fit, 2, argc, argv);
 
 	if (rc != 0)
 		return rc;
-	if (a.nwords == 0 || units_parse_kb(&kb, a.words[0]) != 0 || kb <= 0)
+	if (a.nwords == 0 || units_parse_kb(&a.kb, a.words[0]) != 0 || a.kb <= 0)
 		return verb_usage(&verb_fit, "the memory of one VM is wanted, "
 		    "such as 4GiB");
 	if (a.nwords == 2)
@@ -152,24 +198,8 @@ fit_body(struct session *s, int argc, char **argv)
 	if (vcpus < 1 || vcpus > 4096 || (end != NULL && *end != '\0'))
 		return verb_usage(&verb_fit, "'%s' is no number of vCPUs",
 		    a.words[1]);
-	session_await(s, NEED_DEFS);
-	known_recall_hosts(s);
-	rc = make_fleet(&f, &cluster, &a, s);
-	if (rc == 0) {
-		failures = f.failures;
-		fit_count(&fit, &f, kb, (int32_t)vcpus, failures);
-		if (a.json)
-			printf("{ \"n\": %u, \"safe\": %u, \"safe_now\": %s, "
-			    "\"failures\": %u, \"limit\": \"%s\" }\n", fit.n,
-			    fit.safe, fit.safe_now ? "true" : "false",
-			    failures, limits[fit.limit]);
-		else
-			tell_fit(&fit, a.words[0], (int32_t)vcpus,
-			    s->conf.clusters[cluster].name, failures);
-		rc = complain_of_unknown(&f, s->model);
-	}
-	fleet_free(&f);
-	return rc;
+	a.vcpus = (int32_t)vcpus;
+	return each_cluster(&a, s, report_fit);
 }
 
 static int
@@ -181,7 +211,10 @@ run_fit(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_fit = {
 	.name = "fit",
 	.args = "SIZE [VCPUS] [--cluster NAME] [--if WHAT] [--json]",
-	.help = "how many more VMs of that size a cluster takes",
+	.help = "count how many more VMs of a size fit",
+	.details = "Covers every cluster, unless you name one.",
+	.examples = "fit 4GiB\n"
+	    "fit 8GiB 4 --cluster prod --if 'down cs1'",
 	.group = GROUP_CLUSTER,
 	.run = run_fit,
 };
@@ -244,9 +277,9 @@ tell_verdict(const struct fleet *f, const struct survival *s,
 }
 
 static int
-outlook(const struct fleet *f, const struct args *a, unsigned failures,
-    const struct model *m)
+outlook(struct fleet *f, const struct args *a, const struct model *m)
 {
+	unsigned failures = f->failures;
 	struct outlook *v = x_calloc(f->nhosts + 1, sizeof *v);
 	struct survival s;
 	bool unknown = false;
@@ -261,13 +294,16 @@ outlook(const struct fleet *f, const struct args *a, unsigned failures,
 		tell_host(f, i, &v[i], a->json, is_unknown(f, i, m));
 		unknown |= is_unknown(f, i, m);
 	}
-	if (a->json)
-		printf("], \"failures\": %u, \"survivable\": %s }\n", failures,
+	if (a->json) {
+		printf("], \"failures\": %u, \"survivable\": %s", failures,
 		    s.verdict != SURVIVE_YES ? "false" : unknown ? "null" :
 		    "true");
-	else if (worst != FLEET_NONE)
+		jsonout_member("cluster", a->cluster);
+		jsonout_close();
+	} else if (worst != FLEET_NONE) {
 		printf("The death of %s would hurt most.\n",
 		    f->hosts[worst].name);
+	}
 	if (!a->json && failures > 0)
 		tell_verdict(f, &s, failures, unknown);
 	x_free(v);
@@ -279,19 +315,9 @@ static int
 outlook_body(struct session *s, int argc, char **argv)
 {
 	struct args a;
-	struct fleet f;
-	uint32_t cluster;
 	int rc = parse(&a, &verb_outlook, 0, argc, argv);
 
-	if (rc != 0)
-		return rc;
-	session_await(s, NEED_DEFS);
-	known_recall_hosts(s);
-	rc = make_fleet(&f, &cluster, &a, s);
-	if (rc == 0)
-		rc = outlook(&f, &a, f.failures, s->model);
-	fleet_free(&f);
-	return rc;
+	return rc != 0 ? rc : each_cluster(&a, s, outlook);
 }
 
 static int
@@ -303,9 +329,12 @@ run_outlook(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_outlook = {
 	.name = "outlook",
 	.args = "[--cluster NAME] [--if WHAT] [--json]",
-	.help = "what becomes of the VMs when a host dies, for each host; exit "
-	    "code 6 when some that are not expendable would not run again, 5 when "
-	    "nobody knows what a silent host ran",
-	.group = GROUP_CLUSTER,
+	.help = "predict the effect of each host's failure",
+	.details = "Covers every cluster, unless you name one. Exits with 6 "
+	    "if a VM that is not expendable could not restart, and "
+	    "with 5 if the VMs of an unreachable host are unknown.",
+	.examples = "outlook\n"
+	    "outlook --cluster prod --if 'add cs9 128GiB 32'",
+	.group = GROUP_HA,
 	.run = run_outlook,
 };

@@ -487,16 +487,20 @@ run_status(const struct verb_ctx *ctx, int argc, char **argv)
 
 const struct verb verb_guard = {
 	.name = "guard",
-	.group = GROUP_CLUSTER,
+	.group = GROUP_HA,
 	.args = "[--cluster NAME] [--monitor-only]",
-	.help = "the daemon: failover, checks, alarm actions, backups",
+	.help = "run the daemon for failover, checks, alarms and backups",
+	.examples = "guard\n"
+		    "guard --monitor-only",
 	.run = run_guard,
 };
 
 const struct verb verb_guard_status = {
 	.name = "guard status",
-	.group = GROUP_CLUSTER,
+	.group = GROUP_HA,
 	.args = "[--json]",
-	.help = "whether HA is armed; exit code 6 if not",
+	.help = "show whether HA is armed",
+	.details = "Exits with 6 if it is not.",
+	.examples = "guard status",
 	.run = run_status,
 };

@@ -215,6 +215,9 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_history = {
 	.name = "history",
 	.args = "[-n COUNT] [--since TIME] [--job KEY] [--json] [NAME]",
-	.help = "what was done to that VM or host, by whom, and the outcome",
+	.help = "list past actions, their operators and results",
+	.details = "NAME is a VM or a host.",
+	.examples = "history web1\n"
+	    "history --since 7d -n 50",
 	.run = run,
 };

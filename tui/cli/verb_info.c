@@ -43,6 +43,9 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_info = {
 	.name = "info",
 	.args = "NAME",
-	.help = "all that is known of one host or VM (name or UUID)",
+	.help = "show the details of a host or VM",
+	.details = "NAME can also be a VM's UUID.",
+	.examples = "info cs1\n"
+	    "info db1 --json",
 	.run = run,
 };

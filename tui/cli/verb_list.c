@@ -279,6 +279,8 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_list = {
 	.name = "list",
 	.args = "[hosts|vms] [--json] [--timeout TIME] [FILTER...]",
-	.help = "hosts or VMs with their figures of this moment",
+	.help = "list hosts or VMs with their current metrics",
+	.examples = "list hosts\n"
+	    "list 'state:running cpu>50'",
 	.run = run,
 };

@@ -11,6 +11,7 @@
 #include "tui/session/preflight.h"
 #include "tui/term/text.h"
 #include "tui/cli/verb.h"
+#include "tui/term/jsonout.h"
 #include "tui/cli/verb_act.h"
 #include "tui/cli/verb_plan.h"
 #include "tui/session/wiring.h"
@@ -40,6 +41,8 @@ parse(struct args *a, int argc, char **argv)
 			a->how.cold = true;
 		} else if (strcmp(argv[i], "--dry-run") == 0) {
 			a->how.dry_run = true;
+		} else if (strcmp(argv[i], "--json") == 0) {
+			a->how.json = true;
 		} else if (strcmp(argv[i], "--reason") == 0) {
 			if (++i == argc)
 				return verb_usage(v, "--reason needs a value");
@@ -174,6 +177,8 @@ make_plan(struct moves *m, const struct args *a, struct session *s)
 		return verb_fail(&err);
 	}
 	preflight_solve(&m->r, s);
+	if (a->how.json)
+		printf(", \"plan\": ");
 	rc = verb_plan_tell(&a->how, &m->r, s);
 	if (rc == 0)
 		rc = verb_plan_steps(&m->p, &a->how, &m->r, s);
@@ -202,13 +207,13 @@ agreed(const struct args *a, struct session *s, uint32_t host,
 
 	if (rc != 0)
 		return rc;
-	if (a->wish == WISH_OFF)
+	if (a->wish == WISH_OFF && !a->how.json)
 		tell(s, host);
 	if (!live)
 		rc = unreachable(model_host(s->model, host), a->wish);
-	else if (m->p.n > 0)
-		rc = verb_act_carry_out(s, &m->p, !a->how.demo, 0, NULL);
-	if (a->wish == WISH_ON) {
+	else
+		rc = verb_plan_apply(&m->p, &a->how, s);
+	if (a->wish == WISH_ON && !a->how.json) {
 		session_refresh(s);
 		tell(s, host);
 	}
@@ -226,13 +231,14 @@ change(const struct args *a, struct session *s, uint32_t host)
 
 	if (safety_writable(&s->conf, h->cluster, &err) != 0)
 		return verb_fail(&err);
-	if (a->wish == WISH_OFF)
+	if (a->wish == WISH_OFF && !a->how.json)
 		tell_who_stays(s, host);
 	pretend(s, host, a);
 	plan_init(&m.p);
 	if (live)
 		m.rc = make_plan(&m, a, s);
 	if (a->how.dry_run) {
+		verb_plan_apply(&m.p, &a->how, s);
 		rc = live ? m.rc : unreachable(h, a->wish);
 	} else {
 		/* What it takes from the cluster shows against what is so. */
@@ -247,6 +253,25 @@ change(const struct args *a, struct session *s, uint32_t host)
 	}
 	plan_free(&m.p);
 	replan_free(&m.r);
+	return rc;
+}
+
+static int
+run_json(const struct args *a, struct session *s, uint32_t host)
+{
+	const struct host *h = model_host(s->model, host);
+	int rc;
+
+	jsonout_open("host", h->name);
+	rc = a->wish == WISH_TELL ? 0 : change(a, s, host);
+	if (!a->how.dry_run)
+		jsonout_bool("maintenance", host_kept_empty(h));
+	if (!a->how.dry_run && host_kept_empty(h)) {
+		jsonout_time("since", h->kept_ms);
+		jsonout_member("by", h->kept_by);
+		jsonout_member("reason", h->kept_why);
+	}
+	jsonout_close();
 	return rc;
 }
 
@@ -279,7 +304,9 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 		    sizeof hint));
 	} else {
 		session_await(&s, NEED_DEFS);
-		if (a.wish == WISH_TELL)
+		if (a.how.json)
+			rc = run_json(&a, &s, host);
+		else if (a.wish == WISH_TELL)
 			tell(&s, host);
 		else
 			rc = change(&a, &s, host);
@@ -291,9 +318,12 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_maintenance = {
 	.name = "maintenance",
 	.args = "HOST [on|off] [--reason TEXT] [--yes [--cold]] "
-	    "[--dry-run]",
-	.help = "keep a host empty: on takes all VMs off it, off brings back those "
-	    "that left; without either: what is so",
+	    "[--dry-run] [--json]",
+	.help = "empty a host and keep it empty, or end that",
+	.details = "\"on\" moves all VMs off the host, and \"off\" moves them "
+	    "back. With neither, it shows the status.",
+	.examples = "maintenance cs1 on --reason 'new disks'\n"
+	    "maintenance cs1 off",
 	.group = GROUP_CLUSTER,
 	.run = run,
 };

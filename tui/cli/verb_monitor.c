@@ -7,6 +7,7 @@
 #include "tui/cli/verb.h"
 #include "tui/commands/verb_call.h"
 #include "tui/session/monitoring.h"
+#include "tui/term/jsonout.h"
 #include "tui/term/text.h"
 
 static const struct verb_option period_options[] = {
@@ -161,11 +162,20 @@ print_line(const char *lead, const char *text)
 	puts(text);
 }
 
+static void
+print_json(const char *lead, const char *text)
+{
+	(void)lead;
+	jsonout_open("message", text);
+	jsonout_close();
+}
+
 static int
 notify(struct session *s, int argc, char **argv)
 {
 	enum { WAIT_MS = 300000 };
-	struct monitoring o = { .s = s, .log = print_line };
+	bool json = verb_take_flag("--json", &argc, argv);
+	struct monitoring o = { .s = s, .log = json ? print_json : print_line };
 	size_t sent, failed;
 
 	if (argc != 2 || strcmp(argv[1], "--test") != 0)
@@ -193,6 +203,7 @@ const struct verb verb_availability = {
 	.args = "[NAME]",
 	.options = period_options,
 	.help = "show the uptime of VMs and services over a period",
+	.examples = "availability --since 30d",
 	.run = run_availability,
 };
 
@@ -201,6 +212,7 @@ const struct verb verb_alarms_history = {
 	.args = "[NAME]",
 	.options = period_options,
 	.help = "list past alarms and their actions",
+	.examples = "alarms history --since 7d",
 	.run = run_alarms,
 };
 
@@ -209,13 +221,15 @@ const struct verb verb_checks_history = {
 	.args = "[NAME]",
 	.options = period_options,
 	.help = "list the past states of checks",
+	.examples = "checks history web1",
 	.run = run_checks,
 };
 
 const struct verb verb_notify = {
 	.name = "notify",
 	.group = GROUP_SETUP,
-	.args = "--test",
+	.args = "--test [--json]",
 	.help = "send a test through every notification action",
+	.examples = "notify --test",
 	.run = run_notify,
 };

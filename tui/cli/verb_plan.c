@@ -21,10 +21,16 @@ static int
 tell_and_do(const struct verb_plan_args *a, const struct replan *r, struct session *s,
     bool only_tell)
 {
-	int rc = verb_plan_tell(&a->how, r, s);
+	bool wrapped = a->how.json && !only_tell;
+	int rc;
 
+	if (wrapped)
+		printf("{ \"plan\": ");
+	rc = verb_plan_tell(&a->how, r, s);
 	if (rc == 0 && !only_tell)
 		rc = verb_plan_carry_out(&a->how, r, s);
+	if (wrapped)
+		printf(" }\n");
 	return rc == 0 && reorg_cost_misses(&r->reorg.cost) ? ERR_FAILED : rc;
 }
 
@@ -130,6 +136,25 @@ reach_goal(const struct verb_plan_args *a, struct session *s, bool only_tell)
 		tell_apply(a, &r);
 	replan_free(&r);
 	return rc;
+}
+
+/* A goal that names no host or VM is planned for each cluster. */
+static int
+plan_each(struct verb_plan_args *a, struct session *s)
+{
+	int worst = 0;
+
+	if (a->nwords != 1 || a->cluster != NULL || a->how.out != NULL ||
+	    a->nifs + a->nwithout > 0)
+		return reach_goal(a, s, true);
+	for (size_t i = 0; i < s->conf.nclusters && worst != ERR_USAGE; i++) {
+		int rc;
+
+		a->cluster = s->conf.clusters[i].name;
+		rc = reach_goal(a, s, true);
+		worst = rc > worst ? rc : worst;
+	}
+	return worst;
 }
 
 /* --- Files ---------------------------------------------------------------------------------- */
@@ -251,34 +276,40 @@ run(const struct verb_ctx *ctx, int argc, char **argv,
 		rc = verb_session(ctx, &s, !only_tell && !a.how.dry_run);
 	if (rc == 0) {
 		rc = verb == &verb_apply ? apply(&a, &s) :
-		    reach_goal(&a, &s, only_tell);
+		    only_tell ? plan_each(&a, &s) : reach_goal(&a, &s, false);
 		session_close(&s);
 	}
 	verb_plan_args_free(&a);
 	return rc;
 }
 
-#define VERB(id, word, usage, text) \
+#define VERB(id, word, usage, ...) \
 	static int run_##id(const struct verb_ctx *ctx, int argc, char **argv) \
 	{ \
 		return run(ctx, argc, argv, &verb_##id); \
 	} \
 	const struct verb verb_##id = { .name = word, .args = usage, \
-		.help = text, .group = GROUP_CLUSTER, .run = run_##id }
+		.group = GROUP_CLUSTER, .run = run_##id, __VA_ARGS__ }
 
 VERB(plan, "plan", "GOAL [NAME...] [--cluster NAME] [--if WHAT] "
     "[--without NAME...] [--json] [-o FILE]",
-    "what would be done to reach a goal: down HOST, evacuate HOST, return "
-    "HOST, balance, start-all, place VM");
-VERB(apply, "apply", "FILE [--yes] [--dry-run] [--sworn HOST...] "
+    .help = "show the steps to a goal, without applying them",
+    .details = "The goals are: down HOST, evacuate HOST, return HOST, balance, "
+	"start-all, place VM. -o saves the plan for apply.",
+    .examples = "plan down cs1\nplan balance -o sunday.plan");
+VERB(apply, "apply", "FILE [--yes] [--dry-run] [--json] "
+    "[--confirm-down HOST...] [--without NAME...]",
+    .help = "apply a plan saved with plan -o",
+    .examples = "apply sunday.plan\napply down.plan --confirm-down cs1");
+VERB(evacuate, "evacuate", "HOST... [--yes [--cold]] [--dry-run] [--json] "
     "[--without NAME...]",
-    "carry out a plan that was written with plan -o");
-VERB(evacuate, "evacuate", "HOST... [--yes [--cold]] [--dry-run] "
+    .help = "move all VMs off hosts",
+    .examples = "evacuate cs1 --without db1");
+VERB(return, "return", "HOST... [--yes [--cold]] [--dry-run] [--json] "
     "[--without NAME...]",
-    "take all VMs off hosts");
-VERB(return, "return", "HOST... [--yes [--cold]] [--dry-run] "
+    .help = "move VMs back to their home hosts",
+    .examples = "return cs1");
+VERB(balance, "balance", "[--cluster NAME] [--yes] [--dry-run] [--json] "
     "[--without NAME...]",
-    "bring back to hosts what has its home there");
-VERB(balance, "balance", "[--cluster NAME] [--yes] [--dry-run] "
-    "[--without NAME...]",
-    "even hosts out by live migrations");
+    .help = "balance the hosts' load by live migration",
+    .examples = "balance --dry-run");

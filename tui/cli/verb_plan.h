@@ -24,5 +24,8 @@ int verb_plan_steps(struct plan *p, const struct verb_plan_how *a,
 /* The question, if there are any steps, or VMs stay on a host that is to be marked. */
 int verb_plan_ask(struct plan *p, const struct verb_plan_how *a,
     const struct replan *r, struct session *s);
+/* Applies confirmed steps. With --json it continues an open object. */
+int verb_plan_apply(const struct plan *p, const struct verb_plan_how *a,
+    struct session *s);
 
 #endif

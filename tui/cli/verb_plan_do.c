@@ -185,7 +185,7 @@ hint_oath(const struct verb_plan_how *a, const struct replan *r,
     const struct model *m)
 {
 	if (r->goal.kind != REORG_DOWN ||
-	    strstr(a->verb->args, "--sworn") == NULL)
+	    strstr(a->verb->args, "--confirm-down") == NULL)
 		return;
 	for (uint32_t i = 0; i < r->fleet.nhosts; i++) {
 		const struct host *h = model_host(m, r->fleet.hosts[i].id);
@@ -335,7 +335,7 @@ make_steps(struct plan *p, const struct verb_plan_how *a, const struct replan *r
 	goal_entitle(p, &r->goal, &r->reorg, &r->fleet, &r->want);
 	rc = reorg_plan(p, &r->reorg, &r->fleet, s->model, work_probes(asked),
 	    a->nsworn > 0 ? &sworn : NULL, &stuck, &err);
-	if (a->dry_run) {
+	if (a->dry_run && !a->json) {
 		if (rc == 0)
 			verb_act_print_scripts(p, &s->conf);
 		print_text(r, s);
@@ -361,7 +361,7 @@ verb_plan_steps(struct plan *p, const struct verb_plan_how *a,
 	rc = make_steps(p, a, r, s);
 	if (rc != 0) {
 		plan_free(p); /* half a plan is none */
-	} else if (a->dry_run) {
+	} else if (a->dry_run && !a->json) {
 		verb_act_print_steps(p, &s->conf);
 	}
 	return rc;
@@ -380,6 +380,18 @@ verb_plan_ask(struct plan *p, const struct verb_plan_how *a,
 }
 
 int
+verb_plan_apply(const struct plan *p, const struct verb_plan_how *a,
+    struct session *s)
+{
+	if (a->json) {
+		printf(", ");
+		return verb_act_json(s, p, !a->demo, a->dry_run);
+	}
+	return p->n == 0 || a->dry_run ? 0 :
+	    verb_act_carry_out(s, p, !a->demo, 0, NULL);
+}
+
+int
 verb_plan_carry_out(const struct verb_plan_how *a, const struct replan *r,
     struct session *s)
 {
@@ -388,11 +400,10 @@ verb_plan_carry_out(const struct verb_plan_how *a, const struct replan *r,
 
 	plan_init(&p);
 	rc = verb_plan_steps(&p, a, r, s);
-	if (rc == 0 && p.n > 0 && !a->dry_run) {
+	if (rc == 0 && p.n > 0 && !a->dry_run)
 		rc = verb_plan_ask(&p, a, r, s);
-		if (rc == 0)
-			rc = verb_act_carry_out(s, &p, !a->demo, 0, NULL);
-	}
+	if (rc == 0)
+		rc = verb_plan_apply(&p, a, s);
 	plan_free(&p);
 	return rc;
 }

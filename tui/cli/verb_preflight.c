@@ -211,7 +211,11 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_preflight = {
 	.name = "preflight",
 	.args = "NAME [--to HOST] [--cold] [--json]",
-	.help = "where a VM can go, and every reason why it cannot",
-	.group = GROUP_VM,
+	.help = "check which hosts a VM can migrate to",
+	.details = "Lists every obstacle on each host. --cold checks for a "
+	    "cold move instead.",
+	.examples = "preflight web1\n"
+	    "preflight web1 --to cs2",
+	.group = GROUP_CLUSTER,
 	.run = run,
 };

@@ -124,6 +124,9 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_record = {
 	.name = "record",
 	.args = "[--for TIME] FILE",
-	.help = "write all that is seen to FILE (- is standard output) until ^C",
+	.help = "record all observations to a file",
+	.details = "Runs until Ctrl-C, or for the time given. The file - is "
+	    "standard output.",
+	.examples = "record --for 10m incident.jsonl",
 	.run = run,
 };

@@ -222,6 +222,10 @@ const struct verb verb_replay = {
 	.name = "replay",
 	.args = "[--speed TIMES] [--from TIME] [--to TIME] [--paused] FILE "
 	    "[list ... | info NAME [--at TIME]]",
-	.help = "show what was recorded, or list what was at its end or --at",
+	.help = "play a recording",
+	.details = "With list or info, it prints the state at the end of the "
+	    "recording, or at the time given with --at.",
+	.examples = "replay --speed 4x incident.jsonl\n"
+	    "replay incident.jsonl list",
 	.run = run,
 };

@@ -134,7 +134,8 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_run = {
 	.name = "run",
 	.args = "COMMAND VM [--dry-run] [--timeout TIME]",
-	.help = "one of the configuration's commands for a VM, such as ssh",
+	.help = "run a configured command for a VM, such as ssh",
+	.examples = "run ssh web1",
 	.group = GROUP_VM,
 	.run = run,
 };

@@ -13,12 +13,14 @@
 #include "core/base/mem.h"
 #include "tui/session/session.h"
 #include "tui/cli/verb.h"
+#include "tui/term/jsonout.h"
 
 enum { TIMEOUT_MS = 15000, DELAY_MS = 2000 };
 
 struct args {
 	long count; /* 0: until it is ended */
 	int64_t delay_ms;
+	bool json;
 	char text[QUERY_TEXT_MAX + 1];
 	struct query *query;
 };
@@ -127,6 +129,37 @@ put_line(const struct session *s, const char *when, const struct line *l)
 }
 
 static void
+put_known(const char *name, int64_t v)
+{
+	if (v >= 0)
+		jsonout_number(name, v);
+}
+
+static void
+put_json(const struct session *s, const char *when, const struct line *l)
+{
+	const struct vm_copy *c = l->copy;
+	char uuid[UUID_STR];
+
+	uuid_format(uuid, &l->vm->uuid);
+	jsonout_open("time", when);
+	jsonout_member("name", l->vm->name);
+	jsonout_member("uuid", uuid);
+	jsonout_member("host", model_host(s->model, c->host)->name);
+	jsonout_member("state", state_text(s, l));
+	put_known("domid", c->domid);
+	put_known("cpu_permille", c->cpu_pm);
+	put_known("memory_kb", c->mem_kb);
+	put_known("vcpus", c->vcpus);
+	put_known("net_received", c->net_rx);
+	put_known("net_sent", c->net_tx);
+	put_known("disk_read", c->disk_rd);
+	put_known("disk_written", c->disk_wr);
+	put_known("uptime_s", model_uptime_s(s->model, c, model_now(s->model)));
+	jsonout_close();
+}
+
+static void
 put_block(const struct session *s, const struct args *a, bool first)
 {
 	time_t t = (time_t)(loop_wall_ms() / 1000);
@@ -137,13 +170,14 @@ put_block(const struct session *s, const struct args *a, bool first)
 
 	if (gmtime_r(&t, &tm) != NULL)
 		strftime(when, sizeof when, "%Y-%m-%dT%H:%M:%SZ", &tm);
-	printf("%s%-20s %-12s %5s %-10s %7s %9s %5s %10s %10s %10s %10s %9s "
-	    "%-36s %s\n", first ? "" : "\n", "TIME", "HOST", "ID", "STATE",
-	    "CPU%", "MEM_KIB", "VCPUS", "RX_B/S", "TX_B/S", "READ_B/S",
-	    "WRITE_B/S", "UP_S", "UUID", "NAME");
+	if (!a->json)
+		printf("%s%-20s %-12s %5s %-10s %7s %9s %5s %10s %10s %10s %10s "
+		    "%9s %-36s %s\n", first ? "" : "\n", "TIME", "HOST", "ID",
+		    "STATE", "CPU%", "MEM_KIB", "VCPUS", "RX_B/S", "TX_B/S",
+		    "READ_B/S", "WRITE_B/S", "UP_S", "UUID", "NAME");
 	v = collect(s, a, &n);
 	for (size_t i = 0; i < n; i++)
-		put_line(s, when, &v[i]);
+		(a->json ? put_json : put_line)(s, when, &v[i]);
 	x_free(v);
 }
 
@@ -197,6 +231,7 @@ static int
 parse_args(struct args *a, int argc, char **argv)
 {
 	*a = (struct args){ .delay_ms = DELAY_MS };
+	a->json = verb_take_flag("--json", &argc, argv);
 	for (int i = 1; i < argc; i++) {
 		const char *value = i + 1 < argc ? argv[i + 1] : "";
 		char *end;
@@ -257,7 +292,8 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 
 const struct verb verb_top = {
 	.name = "top",
-	.args = "[-n COUNT] [-d SECONDS] [FILTER]",
-	.help = "what runs, block by block as plain text, for pipes",
+	.args = "[-n COUNT] [-d SECONDS] [--json] [FILTER]",
+	.help = "print VM metrics repeatedly, for pipes and logs",
+	.examples = "top -n 3 -d 5 'web*'",
 	.run = run,
 };

@@ -89,7 +89,8 @@ out:
 const struct verb verb_trust = {
 	.name = "trust",
 	.args = "[--yes] HOST",
-	.help = "show a host's key and store it once you have said yes",
+	.help = "verify and store a host's SSH key",
+	.examples = "trust cs1",
 	.group = GROUP_SETUP,
 	.run = run,
 };

@@ -178,8 +178,11 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_vnc = {
 	.name = "vnc",
 	.args = "VM [--on-port PORT] [--no-viewer] [--timeout TIME]",
-	.help = "a VM's screen in a VNC viewer, or at a port of this machine, "
-	    "until ^C",
+	.help = "open a VM's screen in a VNC viewer",
+	.details = "With --no-viewer, it only opens a port on this machine. "
+	    "Runs until Ctrl-C.",
+	.examples = "vnc win1\n"
+	    "vnc win1 --no-viewer --on-port 5910",
 	.group = GROUP_VM,
 	.run = run,
 };

@@ -73,7 +73,10 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_watch = {
 	.name = "watch",
 	.args = "[--page SECONDS] [--quit-key KEY]",
-	.help = "the wall screen: read-only, ignores keys, ends by a signal",
+	.help = "open the read-only wall screen",
+	.details = "It ignores the keyboard, except for --quit-key, and exits "
+	    "on a signal.",
+	.examples = "watch --page 15 --quit-key q",
 	.run = run,
 	.raw = true,
 };

@@ -109,6 +109,18 @@ verb_usage(const struct verb *v, const char *fmt, ...)
 	return ERR_USAGE;
 }
 
+bool
+verb_take_flag(const char *flag, int *argc, char **argv)
+{
+	int n = 1, before = *argc;
+
+	for (int i = 1; i < before; i++)
+		if (strcmp(argv[i], flag) != 0)
+			argv[n++] = argv[i];
+	*argc = n;
+	return n < before;
+}
+
 int
 verb_fail(const struct err *e)
 {

@@ -18,13 +18,15 @@ struct option_row {
 static const struct option_row options[] = {
 	{ "--yes", offsetof(struct verb_act_args, yes), OPTION_FLAG },
 	{ "--dry-run", offsetof(struct verb_act_args, dry_run), OPTION_FLAG },
+	{ "--json", offsetof(struct verb_act_args, json), OPTION_FLAG },
+	{ "--live", offsetof(struct verb_act_args, live), OPTION_FLAG },
 	{ "--hard", offsetof(struct verb_act_args, hard), OPTION_FLAG },
 	{ "--paused", offsetof(struct verb_act_args, paused), OPTION_FLAG },
 	{ "--via-console", offsetof(struct verb_act_args, carried),
 	    OPTION_FLAG },
 	{ "--on", offsetof(struct verb_act_args, on), OPTION_WORD },
 	{ "--to", offsetof(struct verb_act_args, to), OPTION_WORD },
-	{ "--sworn", offsetof(struct verb_act_args, sworn), OPTION_WORD },
+	{ "--confirm-down", offsetof(struct verb_act_args, sworn), OPTION_WORD },
 };
 
 /* The verb has it when its usage shows it. */
@@ -63,7 +65,7 @@ take_option(struct verb_act_args *a, const struct verb *v, int argc, char **argv
     int *i, struct err *err)
 {
 	const char *word = argv[*i];
-	const struct option_row *o = find_option(v, word);
+	const struct option_row *o = find_option(v, verb_option_name(word));
 	bool time = strcmp(word, "--timeout") == 0;
 
 	if (o == NULL && !time)

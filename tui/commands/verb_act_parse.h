@@ -13,7 +13,8 @@ struct verb_act_args {
 	const char *on, *to; /* hosts, or NULL */
 	const char *sworn;   /* or NULL */
 	int64_t timeout_ms;  /* 0: as long as it takes */
-	bool yes, dry_run, hard, paused, carried;
+	bool yes, dry_run, hard, paused, carried, json;
+	bool live; /* accepted for xm's sake: every migration is live */
 };
 
 /* Reads a verb's words; VMs may be selected instead of named; -1 and

@@ -90,6 +90,7 @@ const struct verb verb_autostart_disable = {
 	.args = "VM",
 	.options = options,
 	.help = "keep other hosts from starting a VM at boot",
+	.examples = "autostart disable web1",
 	.plan = plan_disable,
 	.fits = is_threatened,
 };
@@ -99,6 +100,7 @@ const struct verb verb_autostart_enable = {
 	.group = GROUP_VM,
 	.args = "VM",
 	.options = options,
-	.help = "put a VM's disabled autostart entry back",
+	.help = "restore a VM's disabled autostart entry",
+	.examples = "autostart enable web1 --on cs1",
 	.plan = plan_enable,
 };

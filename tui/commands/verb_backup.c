@@ -331,38 +331,43 @@ static const struct verb_option deleting[] = {
 	{ .name = NULL },
 };
 
-#define VERB(word, usage, table, builder, parts, text)                         \
+#define VERB(word, usage, table, builder, parts, text, example)                \
 	const struct verb verb_backup_##word = { .name = "backup " #word,      \
-		.group = GROUP_STORAGE,                                        \
+		.group = GROUP_BACKUP,                                         \
 		.args = (usage),                                               \
 		.options = (table),                                            \
 		.help = (text),                                                \
+		.examples = (example),                                         \
 		.plan = (builder),                                             \
 		.wants = (parts) }
 
-VERB(create, "VM...", creating, plan_create, WANT_POOLS, "back VMs up");
+VERB(create, "VM...", creating, plan_create, WANT_POOLS, "back up VMs",
+    "backup create web1 'db*'");
 VERB(run, "", NULL, plan_run, WANT_POOLS,
-    "do the scheduled backups that are due; for cron");
+    "run the scheduled backups that are due; for cron", "backup run --yes");
 VERB(restore, "VM", restoring, plan_restore, WANT_POOLS | WANT_MANIFEST,
-    "restore a VM from its backup");
+    "restore a VM from its backup", "backup restore web1 --as web1-copy");
 VERB(test, "VM", testing, plan_test, WANT_POOLS | WANT_MANIFEST,
-    "boot a backup without a network");
+    "boot a backup without a network", "backup test web1");
 VERB(extract, "VM", exporting, plan_export, WANT_MANIFEST,
-    "write a backed-up disk to a read-only image");
+    "write a backed-up disk to a read-only image",
+    "backup extract web1 --to web1.img");
 VERB(key, "VM", exporting + 1, plan_export, WANT_MANIFEST,
-    "export a repository's encryption key");
+    "export a repository's encryption key", "backup key web1 --to web1.key");
 VERB(verify, "[VM...]", deleting + 1, plan_each, WANT_BACKUPS,
-    "read and check all backed-up data");
+    "read and check all backed-up data", "backup verify web1");
 VERB(prune, "[VM...]", deleting + 1, plan_each, WANT_BACKUPS,
-    "delete old backups by the retention rules");
-VERB(delete, "VM", deleting, plan_delete, WANT_BACKUPS, "delete one backup");
+    "delete old backups by the retention rules", "backup prune --dry-run");
+VERB(delete, "VM", deleting, plan_delete, WANT_BACKUPS, "delete one backup",
+    "backup delete web1 --backup ID");
 
 const struct verb verb_backup_list = {
 	.name = "backup list",
-	.group = GROUP_STORAGE,
+	.group = GROUP_BACKUP,
 	.args = "[VM...]",
 	.options = deleting + 1,
 	.help = "list the backups",
+	.examples = "backup list 'db*'",
 	.list = list,
 	.wants = WANT_BACKUPS,
 };

@@ -85,5 +85,7 @@ const struct verb verb_checks = {
 	.name = "checks",
 	.args = "[NAME...]",
 	.help = "show service checks, by group, VM, host or check",
+	.examples = "checks\n"
+		    "checks web1",
 	.list = list,
 };

@@ -281,6 +281,7 @@ const struct verb verb_create = {
 	.args = "NAME",
 	.options = options,
 	.help = "create a VM with its disks, and start it",
+	.examples = "create -t debian12 -i 192.0.2.30/24 -r 512M -f 10G web5",
 	.plan = plan_create,
 	.wants = WANT_POOLS,
 	.form = true,
@@ -291,7 +292,8 @@ const struct verb verb_import = {
 	.group = GROUP_STORAGE,
 	.args = "SOURCE NAME",
 	.options = options + SOURCES,
-	.help = "make a VM from an image, a tarball or ssh://HOST",
+	.help = "create a VM from an image, a tarball or ssh://HOST",
+	.examples = "import disk.qcow2 web5",
 	.plan = plan_create,
 	.wants = WANT_POOLS,
 };
@@ -302,6 +304,7 @@ const struct verb verb_clone = {
 	.args = "VM NAME",
 	.options = options + CLONED,
 	.help = "copy a stopped VM under a new identity",
+	.examples = "clone web1 test --count 3",
 	.plan = plan_clone,
 	.wants = WANT_POOLS,
 };

@@ -74,7 +74,8 @@ const struct verb verb_delete = {
 	.name = "delete",
 	.group = GROUP_STORAGE,
 	.args = "VM",
-	.help = "set a stopped VM and its disks aside",
+	.help = "delete a stopped VM and its disks, recoverably",
+	.examples = "delete web5",
 	.plan = plan_delete,
 	.wants = WANT_POOLS,
 };
@@ -84,6 +85,7 @@ const struct verb verb_undelete = {
 	.group = GROUP_STORAGE,
 	.args = "NAME",
 	.help = "recover a deleted VM or volume",
+	.examples = "undelete web5",
 	.plan = plan_undelete,
 	.wants = WANT_POOLS,
 };
@@ -99,7 +101,8 @@ const struct verb verb_purge = {
 	.group = GROUP_STORAGE,
 	.args = "[NAME]",
 	.options = purge_options,
-	.help = "destroy a deleted VM or volume for good",
+	.help = "permanently destroy a deleted VM or volume",
+	.examples = "purge web5",
 	.plan = plan_purge,
 	.wants = WANT_POOLS,
 };

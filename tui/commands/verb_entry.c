@@ -5,11 +5,14 @@
 #include <string.h>
 
 const char *const verb_group_titles[GROUP_COUNT] = {
-	[GROUP_VIEW] = "Viewing",
-	[GROUP_VM] = "Virtual machines",
-	[GROUP_CLUSTER] = "Hosts and clusters",
-	[GROUP_STORAGE] = "Creating, storage and backups",
-	[GROUP_SETUP] = "Set-up",
+	[GROUP_VIEW] = "View and monitor",
+	[GROUP_VM] = "Control VMs",
+	[GROUP_DEVICES] = "Change resources and devices",
+	[GROUP_CLUSTER] = "Migrate and balance",
+	[GROUP_HA] = "Handle host failures",
+	[GROUP_STORAGE] = "Create VMs and manage storage",
+	[GROUP_BACKUP] = "Back up and restore",
+	[GROUP_SETUP] = "Set up and diagnose",
 };
 
 static const struct verb_option json_option = { "--json", NULL, NULL,
@@ -81,6 +84,14 @@ verb_subcommand(const struct verb *v, const char *parent)
 	return n > 0 && v->name[n] == ' ' ? v->name + n + 1 : NULL;
 }
 
+const char *
+verb_option_name(const char *word)
+{
+	if (strcmp(word, "--sworn") == 0)
+		return "--confirm-down";
+	return strcmp(word, "-l") == 0 ? "--live" : word;
+}
+
 const struct verb_option *
 verb_option_at(const struct verb *v, size_t i)
 {
@@ -117,8 +128,6 @@ verb_meant(const char *name)
 	static const struct {
 		const char *name, *here;
 	} others[] = {
-
-		{ "destroy", "kill" },
 		{ "stop", "shutdown" },
 		{ "ls", "list" },
 	};

@@ -15,8 +15,11 @@
 enum verb_group {
 	GROUP_VIEW,
 	GROUP_VM,
+	GROUP_DEVICES,
 	GROUP_CLUSTER,
+	GROUP_HA,
 	GROUP_STORAGE,
+	GROUP_BACKUP,
 	GROUP_SETUP,
 	GROUP_COUNT,
 };
@@ -49,7 +52,9 @@ struct verb {
 	enum verb_group group;
 	const char *args; /* usage, without the options below */
 	const struct verb_option *options; /* or NULL */
-	const char *help; /* one line; NULL hides the command */
+	const char *help;     /* at most 59 columns; NULL hides the command */
+	const char *details;  /* sentences for --help and the manual; or NULL */
+	const char *examples; /* one per line, without "xendeck " */
 	/* Builds the steps from the model, without side effects. Such a command
 	 * also works in the console, and takes --yes and --dry-run. */
 	int (*plan)(struct verb_result *out, const struct verb_call *call,
@@ -81,6 +86,8 @@ const char *verb_subcommand(const struct verb *v, const char *parent);
 /* Our name for another tool's command, or NULL. */
 const char *verb_meant(const char *name);
 
+/* The current name of an option that has another spelling; else word. */
+const char *verb_option_name(const char *word);
 /* Its own options, then those of every plan builder; NULL after the last. */
 const struct verb_option *verb_option_at(const struct verb *v, size_t i);
 /* Arguments and options, without the name. Returns out. */

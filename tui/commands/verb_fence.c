@@ -75,24 +75,27 @@ plan_hold(struct verb_result *out, const struct verb_call *call,
 
 const struct verb verb_fence = {
 	.name = "fence",
-	.group = GROUP_CLUSTER,
+	.group = GROUP_HA,
 	.args = "HOST [status|off|on]",
 	.help = "check or switch a host's power",
+	.examples = "fence cs1 status",
 	.plan = plan_fence,
 };
 
 const struct verb verb_guard_hold = {
 	.name = "guard hold",
-	.group = GROUP_CLUSTER,
+	.group = GROUP_HA,
 	.args = "[CLUSTER]",
-	.help = "keep guard from acting",
+	.help = "suspend automatic failover",
+	.examples = "guard hold prod",
 	.plan = plan_hold,
 };
 
 const struct verb verb_guard_resume = {
 	.name = "guard resume",
-	.group = GROUP_CLUSTER,
+	.group = GROUP_HA,
 	.args = "[CLUSTER]",
-	.help = "let guard act again",
+	.help = "resume automatic failover",
+	.examples = "guard resume prod",
 	.plan = plan_hold,
 };

@@ -10,8 +10,7 @@ option_word(struct verb_plan_args *a, const char *name)
 {
 	if (strcmp(name, "--if") == 0 && a->nifs < SUPPOSED_MAX)
 		return &a->ifs[a->nifs++];
-	if ((strcmp(name, "--sworn") == 0 || strcmp(name, "--confirm-down") == 0) &&
-	    a->how.nsworn < VERB_PLAN_SWORN)
+	if (strcmp(name, "--confirm-down") == 0 && a->how.nsworn < VERB_PLAN_SWORN)
 		return &a->how.sworn[a->how.nsworn++];
 	if (strcmp(name, "--without") == 0)
 		return &a->without[a->nwithout++];
@@ -42,12 +41,13 @@ verb_plan_read(struct verb_plan_args *a, const struct verb *v, int argc,
 	else if (strcmp(v->name, "plan") != 0 && strcmp(v->name, "apply") != 0)
 		a->words[a->nwords++] = v->name;
 	for (int i = 1; i < argc; i++) {
-		const char **word = option_word(a, argv[i]);
+		const char *name = verb_option_name(argv[i]);
+		const char **word = option_word(a, name);
 		bool *flag = option_flag(a, argv[i]);
 
 		if (argv[i][0] != '-')
 			a->words[a->nwords++] = argv[i];
-		else if (strstr(v->args, argv[i]) == NULL ||
+		else if (strstr(v->args, name) == NULL ||
 		    (word == NULL && flag == NULL))
 			return err_set(err, ERR_USAGE, "'%.100s' is not "
 			    "understood", argv[i]);

@@ -141,6 +141,7 @@ const struct verb verb_template_add = {
 	.args = "NAME [FILE]",
 	.options = options,
 	.help = "add a cloud image or root tarball as a template",
+	.examples = "template add debian12 debian-12-generic-amd64.qcow2",
 	.plan = plan_add_template,
 	.wants = WANT_POOLS,
 };
@@ -150,6 +151,7 @@ const struct verb verb_template_list = {
 	.group = GROUP_STORAGE,
 	.args = "",
 	.help = "list the templates",
+	.examples = "template list",
 	.list = list,
 	.wants = WANT_TEMPLATES,
 };
@@ -159,6 +161,7 @@ const struct verb verb_template_delete = {
 	.group = GROUP_STORAGE,
 	.args = "NAME",
 	.help = "delete a template; its VMs do not need it",
+	.examples = "template delete debian12",
 	.plan = plan_delete,
 	.wants = WANT_TEMPLATES,
 };

@@ -357,33 +357,37 @@ static const struct verb_option resizing[] = {
 	{ .name = NULL },
 };
 
-#define VERB(word, usage, table, builder, text)                                \
+#define VERB(word, usage, table, builder, text, example)                       \
 	const struct verb verb_volume_##word = { .name = "volume " #word,      \
 		.group = GROUP_STORAGE,                                        \
 		.args = (usage),                                               \
 		.options = (table),                                            \
 		.help = (text),                                                \
+		.examples = (example),                                         \
 		.plan = (builder),                                             \
 		.wants = WANT_POOLS }
 
-VERB(create, "NAME SIZE", placing, plan_create, "create an empty volume");
-VERB(resize, "VOLUME [+]SIZE", resizing, plan_resize,
-    "grow or shrink a volume");
+VERB(create, "NAME SIZE", placing, plan_create, "create an empty volume",
+    "volume create data 20G");
+VERB(resize, "VOLUME [+]SIZE", resizing, plan_resize, "grow or shrink a volume",
+    "volume resize data +10G");
 VERB(rename, "VOLUME NAME", resizing + 1, plan_rename,
-    "rename a volume that no VM has");
+    "rename a volume that no VM uses", "volume rename data archive");
 VERB(snapshot, "VOLUME LABEL", resizing + 1, plan_snapshot,
-    "take a snapshot of a volume");
+    "take a snapshot of a volume", "volume snapshot data before");
 VERB(rollback, "VOLUME LABEL", resizing + 1, plan_snapshot,
-    "return a volume to its snapshot");
-VERB(clone, "VOLUME NAME", resizing + 1, plan_clone, "copy a volume");
+    "return a volume to its snapshot", "volume rollback data before");
+VERB(clone, "VOLUME NAME", resizing + 1, plan_clone, "copy a volume",
+    "volume clone data data2");
 VERB(delete, "VOLUME", resizing + 1, plan_delete,
-    "set a volume aside, or remove a snapshot");
+    "delete a volume recoverably, or remove a snapshot", "volume delete data2");
 
 const struct verb verb_volume_list = {
 	.name = "volume list",
 	.group = GROUP_STORAGE,
 	.args = "",
 	.help = "list pools, free space, and each volume's VM",
+	.examples = "volume list",
 	.list = list,
 	.wants = WANT_POOLS,
 };

@@ -143,7 +143,9 @@ act(struct app *a, struct verb_act_args *w)
 bool
 command_act(struct app *a, const char *name, const char *args)
 {
-	const struct action_info *i = command_act_find(name, strlen(name));
+	const struct verb *v = verb_match(a->verbs, name, NULL);
+	const struct action_info *i = v != NULL ?
+	    command_act_find(v->name, strlen(v->name)) : NULL;
 	struct command_words c;
 	struct verb_act_args w;
 	struct err err = { 0 };
@@ -151,8 +153,8 @@ command_act(struct app *a, const char *name, const char *args)
 	if (i == NULL)
 		return false;
 	command_cut(&c, a->model, name, args);
-	if (verb_act_read(&w, verb_match(a->verbs, name, NULL),
-	    (enum action_kind)(i - action_infos), c.argc, c.argv, &err) == 0)
+	if (verb_act_read(&w, v, (enum action_kind)(i - action_infos), c.argc,
+	    c.argv, &err) == 0)
 		act(a, &w);
 	else
 		command_say(a, &err);
@@ -173,7 +175,8 @@ offer_options(const struct verb *v, const char *prefix, size_t n,
 		size_t len = strcspn(s, " ]");
 
 		snprintf(word, sizeof word, "%.*s", (int)len, s);
-		words_offer(out, prefix, n, word);
+		if (strcmp(word, "--json") != 0)
+			words_offer(out, prefix, n, word);
 		s += len;
 	}
 }

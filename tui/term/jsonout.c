@@ -31,6 +31,25 @@ jsonout_string(const char *s)
 }
 
 void
+jsonout_open(const char *name, const char *value)
+{
+	printf("{ \"%s\": ", name);
+	jsonout_string(value);
+}
+
+void
+jsonout_close(void)
+{
+	puts(" }");
+}
+
+void
+jsonout_bool(const char *name, bool value)
+{
+	printf(", \"%s\": %s", name, value ? "true" : "false");
+}
+
+void
 jsonout_member(const char *name, const char *value)
 {
 	if (value == NULL)

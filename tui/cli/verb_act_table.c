@@ -1,0 +1,105 @@
+/* The command entries of the actions on VMs. verb_act.c runs them. */
+#include "tui/cli/verb.h"
+#include "tui/cli/verb_act.h"
+
+#define COMMON      " [--on HOST] [--yes] [--dry-run] [--json] [--timeout TIME]"
+#define NAMES       "NAME..."
+#define DOWN        " [--confirm-down NAME]"
+#define ALIAS(word) .aliases = ((const char *const[]){ word, NULL })
+
+#define ROW(kind, verb, task, words, ...)                                      \
+	[kind] = { .name = (verb),                                             \
+		.group = (task),                                               \
+		.args = words COMMON,                                          \
+		.run = verb_act_main,                                          \
+		__VA_ARGS__ }
+
+const struct verb verb_acts[ACTION_COUNT] = {
+	ROW(ACTION_START, "start", GROUP_VM, NAMES " [--paused]" DOWN,
+	    .help = "start VMs",
+	    .details =
+		"A VM starts on its home host, or on the host given with --on.",
+	    .examples = "start web1 db1\n"
+			"start web1 --on cs2"),
+	ROW(ACTION_SHUTDOWN, "shutdown", GROUP_VM, NAMES " [--hard]",
+	    .help = "shut down VMs cleanly",
+	    .examples = "shutdown 'web*' --hard --timeout 2m"),
+	ROW(ACTION_REBOOT, "reboot", GROUP_VM, NAMES, .help = "reboot VMs",
+	    .examples = "reboot web1"),
+	ROW(ACTION_KILL, "kill", GROUP_VM, NAMES, ALIAS("destroy"),
+	    .help = "stop VMs immediately, like a power cut",
+	    .examples = "kill web1"),
+	ROW(ACTION_PAUSE, "pause", GROUP_VM, NAMES,
+	    .help = "freeze VMs until they are unpaused",
+	    .examples = "pause web1"),
+	ROW(ACTION_UNPAUSE, "unpause", GROUP_VM, NAMES DOWN,
+	    .help = "resume paused VMs", .examples = "unpause web1"),
+	ROW(ACTION_SAVE, "save", GROUP_VM, "NAME [PATH]",
+	    .help = "save a VM's memory to a file on its host, and stop it",
+	    .examples = "save web1"),
+	ROW(ACTION_RESTORE, "restore", GROUP_VM, "NAME [PATH] [--paused]" DOWN,
+	    .help = "resume a saved VM",
+	    .details = "Without PATH, it uses the VM's latest save file.",
+	    .examples = "restore web1"),
+	ROW(ACTION_RENAME, "rename", GROUP_VM, "NAME NEW-NAME",
+	    .help = "rename a running VM", .examples = "rename web1 www1"),
+	ROW(ACTION_MEMORY, "mem-set", GROUP_DEVICES, "NAME SIZE",
+	    .help = "set a VM's memory",
+	    .details = "A size without a unit is in MiB.",
+	    .examples = "mem-set web1 2GiB\n"
+			"mem-set web1 2048"),
+	ROW(ACTION_VCPUS, "vcpu-set", GROUP_DEVICES, "NAME NUMBER",
+	    .help = "set the number of active vCPUs",
+	    .examples = "vcpu-set web1 2"),
+	ROW(ACTION_PIN, "vcpu-pin", GROUP_DEVICES, "NAME [VCPU] CPUS",
+	    .help = "pin vCPUs to physical CPUs",
+	    .examples = "vcpu-pin web1 0-3\n"
+			"vcpu-pin web1 1 0-3\n"
+			"vcpu-pin web1 all"),
+	ROW(ACTION_SCHED, "sched", GROUP_DEVICES,
+	    "NAME [weight=N] [cap=PERCENT]",
+	    .help = "set a VM's share of CPU time",
+	    .examples = "sched web1 weight=512 cap=150"),
+	ROW(ACTION_DISK_ATTACH, "disk-attach", GROUP_DEVICES, "NAME SPEC",
+	    ALIAS("block-attach"), .help = "attach a disk",
+	    .details = "See xl-disk-configuration(5) for SPEC.",
+	    .examples = "disk-attach web1 phy:/dev/vg/lv,xvdb,w"),
+	ROW(ACTION_DISK_DETACH, "disk-detach", GROUP_DEVICES, "NAME DEVICE",
+	    ALIAS("block-detach"), .help = "detach a disk",
+	    .examples = "disk-detach web1 xvdb"),
+	ROW(ACTION_NIC_ATTACH, "nic-attach", GROUP_DEVICES, "NAME SPEC",
+	    ALIAS("network-attach"), .help = "attach a network interface",
+	    .details = "See xl-network-configuration(5) for SPEC.",
+	    .examples = "nic-attach web1 bridge=xenbr0"),
+	ROW(ACTION_NIC_DETACH, "nic-detach", GROUP_DEVICES, "NAME MAC|NUMBER",
+	    ALIAS("network-detach"), .help = "detach a network interface",
+	    .examples = "nic-detach web1 1"),
+	ROW(ACTION_CD_INSERT, "cd-insert", GROUP_DEVICES, "NAME DEVICE PATH",
+	    .help = "insert an image into a CD drive",
+	    .examples = "cd-insert win1 hdc /srv/debian.iso"),
+	ROW(ACTION_CD_EJECT, "cd-eject", GROUP_DEVICES, "NAME DEVICE",
+	    .help = "eject a CD", .examples = "cd-eject win1 hdc"),
+	ROW(ACTION_TRIGGER, "trigger", GROUP_VM,
+	    "NAME nmi|power|sleep|s3resume",
+	    .help = "send an NMI or a power button event to a VM",
+	    .examples = "trigger win1 power"),
+	ROW(ACTION_SYSRQ, "sysrq", GROUP_VM, "NAME LETTER",
+	    .help = "send a SysRq key to a Linux VM",
+	    .examples = "sysrq web1 s"),
+	ROW(ACTION_DUMP_CORE, "dump-core", GROUP_VM, "NAME [PATH]",
+	    .help = "dump a VM's memory to a file on its host",
+	    .examples = "dump-core web1 /var/tmp/web1.core"),
+	ROW(ACTION_MIGRATE, "migrate", GROUP_CLUSTER,
+	    NAMES " [--to HOST] [--live] [--paused] [--via-console]",
+	    .help = "migrate running VMs to another host",
+	    .details = "As with xl, the host can follow the VMs without --to, "
+		       "unless a VM has the same name.",
+	    .examples = "migrate web1 cs2\n"
+			"migrate 'web*' --to cs2 --dry-run"),
+	ROW(ACTION_MOVE, "move", GROUP_CLUSTER, NAMES " [--to HOST]" DOWN,
+	    .help = "shut down VMs and start them on another host",
+	    .examples = "move web1 --to cs2"),
+	ROW(ACTION_REPAIR, "repair", GROUP_CLUSTER, NAMES,
+	    .help = "clean up after a broken migration",
+	    .examples = "repair web1 --dry-run"),
+};
