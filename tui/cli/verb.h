@@ -127,6 +127,9 @@ int verb_query_word(const struct verb *v, char text[QUERY_TEXT_MAX + 1],
 int verb_query(const struct verb *v, const char *text,
     const struct conf *conf, struct query **q);
 
+/* Polls the hosts once, ignoring minimum durations. The caller frees the result. */
+struct alarms *verb_alarms_now(struct session *s);
+
 /* The bodies of the verbs that work on a recording as well. */
 int list_session(struct session *s, int argc, char **argv);
 int info_session(struct session *s, int argc, char **argv);

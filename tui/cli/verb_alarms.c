@@ -69,8 +69,8 @@ hurry(struct conf_alarms *c)
 	c->min_duration_ms = 0;
 }
 
-static struct alarms *
-judge(struct session *s)
+struct alarms *
+verb_alarms_now(struct session *s)
 {
 	struct alarms *a = alarms_new(&s->conf);
 	struct mono next = MONO_NEVER;
@@ -86,7 +86,7 @@ judge(struct session *s)
 static size_t
 put_all(struct session *s, bool json)
 {
-	struct alarms *a = judge(s);
+	struct alarms *a = verb_alarms_now(s);
 	const struct alarm *v[ALARMS_LIVE_MAX];
 	size_t n;
 
@@ -141,7 +141,7 @@ run_plugin(const struct verb_ctx *ctx)
 		puts("XENDECK UNKNOWN - cannot read the configuration");
 		return SERVICE_UNKNOWN;
 	}
-	a = judge(&s);
+	a = verb_alarms_now(&s);
 	n = alarms_list(a, v, ALARMS_LIVE_MAX);
 	severe = alarms_count(a).loud[NOTE_ALARM];
 	state = severe > 0 ? SERVICE_CRITICAL : n > 0 ? SERVICE_WARNING :
@@ -168,7 +168,7 @@ print_metrics(struct session *s, int argc, char **argv)
 
 	if (argc > 1)
 		return verb_usage(&verb_metrics, "unexpected argument '%s'", argv[1]);
-	a = judge(s);
+	a = verb_alarms_now(s);
 	buf_init(&text, METRICS_MAX);
 	metrics_put(&text, s->model, a);
 	verb_print(&text);
