@@ -2,17 +2,22 @@
  * standard deviations the slope tells which that is: the change of each variance,
  * weighed by how small it is already. The few best by slope are then measured.
  *
+ * A step tries only the VMs that would gain most on an average host. If none of them
+ * has a move, they rest and the next ones are tried. The search ends when all have
+ * been tried since the last move, so it is never cut short.
+ *
  * Figures are fractions of a host, or VMs, times ONE. */
 #include "core/planner/spread.h"
-
-#include <stdlib.h>
 
 #include "core/base/mem.h"
 #include "core/planner/settle.h"
 
 enum { MEMORY, VCPUS, LOAD, FIGURES };
 enum { MEASURED = 8 }; /* candidates per step */
+enum { TRIED = 32 };   /* VMs per step */
 enum { WORTH_PM = 3 }; /* of what is uneven, per mille: less is not worth it */
+enum { WORTH_HOSTS = 100 }; /* beyond, of what is uneven among so many */
+enum { SCALE_BITS = 24 };
 
 #define ONE 65536
 
@@ -29,8 +34,12 @@ struct spreading {
 	struct figures sum, squares;
 	bool counts;          /* no VM's load is known */
 	int64_t cpus, vms;    /* of all open hosts */
-	uint32_t *targets;    /* hosts that are worth a look, in order */
-	size_t ntargets;
+	struct figures *size;  /* per VM: KiB, vCPUs, load */
+	struct figures *scale; /* per host: share of a unit, << SCALE_BITS */
+	struct figures steep, mean; /* for this step */
+	bool wrong;            /* some VM may still be against a hard rule */
+	size_t steps;          /* that may still be taken */
+	bool *rests;           /* per VM */
 };
 
 /* --- The measure --------------------------------------------------------------- */
@@ -51,21 +60,19 @@ root(int64_t x)
 	return r;
 }
 
-/* What the VM is of that host. */
+/* What so much is of that host. */
 static struct figures
-share(const struct spreading *p, uint32_t vm, uint32_t host)
+share(const struct spreading *p, struct figures size, uint32_t host)
 {
-	const struct fleet_vm *v = &p->s->f->vms[vm];
 	const struct fleet_host *h = &p->s->f->hosts[host];
 	int64_t cpus = h->cpus > 0 ? h->cpus : 1;
 
 	return (struct figures){ {
-		[MEMORY] = h->mem_kb > 0 ? seats_kb(p->s, vm, host) * ONE /
-		    h->mem_kb : 0,
-		[VCPUS] = v->vcpus * (int64_t)ONE / cpus,
+		[MEMORY] = h->mem_kb > 0 ? size.v[MEMORY] * ONE / h->mem_kb : 0,
+		[VCPUS] = size.v[VCPUS] * ONE / cpus,
 		/* By number, a host of twice the size gets twice as many. */
-		[LOAD] = p->counts ? ONE * p->cpus / (p->n * cpus) :
-		    v->load > 0 ? v->load * (int64_t)ONE / 1000 / cpus : 0,
+		[LOAD] = p->counts ? size.v[LOAD] * (ONE * p->cpus / (p->n * cpus)) :
+		    size.v[LOAD] * ONE / 1000 / cpus,
 	} };
 }
 
@@ -82,8 +89,10 @@ set_figure(struct spreading *p, uint32_t host, size_t k, int64_t x)
 static void
 add_share(struct spreading *p, uint32_t vm, uint32_t host, int sign)
 {
-	struct figures x = share(p, vm, host);
+	struct figures x = p->size[vm];
 
+	x.v[MEMORY] = seats_kb(p->s, vm, host);
+	x = share(p, x, host);
 	for (size_t k = 0; k < FIGURES; k++)
 		set_figure(p, host, k, p->host[host].v[k] + sign * x.v[k]);
 }
@@ -112,116 +121,94 @@ struct step_to {
 	int64_t slope; /* below 0: evens out */
 };
 
+static bool
+is_better(struct step_to a, struct step_to b)
+{
+	return a.slope != b.slope ? a.slope < b.slope : a.vm < b.vm;
+}
+
 static void
-keep_best(struct step_to *best, size_t *n, struct step_to c)
+keep_best(struct step_to *best, size_t *n, size_t max, struct step_to c)
 {
 	size_t i;
 
-	if (*n == MEASURED && c.slope >= best[MEASURED - 1].slope)
+	if (*n == max && !is_better(c, best[max - 1]))
 		return;
-	*n += *n < MEASURED;
-	for (i = *n - 1; i > 0 && best[i - 1].slope > c.slope; i--)
+	*n += *n < max;
+	for (i = *n - 1; i > 0 && is_better(c, best[i - 1]); i--)
 		best[i] = best[i - 1];
 	best[i] = c;
 }
 
+/* How much the VM's arrival (sign 1) or departure (-1) changes at that host; 0: its
+ * arrival if that host were average. The inner loop, so it multiplies by scale. */
+static inline int64_t
+slope_at(const struct spreading *p, uint32_t vm, uint32_t host, int64_t sign)
+{
+	int64_t slope = 0;
+
+#pragma GCC unroll 3
+	for (size_t k = 0; k < FIGURES; k++) {
+		int64_t x = p->size[vm].v[k] * p->scale[host].v[k] >> SCALE_BITS;
+
+		slope += p->steep.v[k] * (x * (x + 2 * sign *
+		    (p->host[host].v[k] - p->mean.v[k])) / ONE);
+	}
+	return slope;
+}
+
 static void
-try_host(const struct spreading *p, const struct figures *steep, uint32_t vm,
-    uint32_t h, int64_t slope, struct step_to *best, size_t *n)
+look_at(const struct spreading *p, uint32_t vm, struct step_to *best, size_t *n)
 {
 	const struct seats *s = p->s;
 	uint32_t at = s->at[vm];
-	struct figures on;
+	int64_t leaves = slope_at(p, vm, at, -1), last = 0;
 
-	if (h == at || s->free_kb[h] < seats_kb(s, vm, h))
-		return;
-	on = share(p, vm, h);
-	for (size_t k = 0; k < FIGURES; k++)
-		slope += steep->v[k] * ((on.v[k] * (on.v[k] +
-		    2 * p->host[h].v[k]) - 2 * on.v[k] * p->sum.v[k] /
-		    p->n) / ONE);
-	if (slope < 0 && (*n < MEASURED || slope < best[MEASURED - 1].slope) &&
-	    seats_live(s->f, vm, s->from[vm], h) &&
-	    seats_judge(s, vm, h) == SEAT_OK &&
-	    seats_soft(s, vm, h) <= seats_soft(s, vm, at))
-		keep_best(best, n, (struct step_to){ vm, h, slope });
+	for (uint32_t h = 0; h < s->f->nhosts; h++) {
+		struct step_to c = { vm, h, leaves + slope_at(p, vm, h, 1) };
+
+		/* Of equal hosts the first stands for all. */
+		if (c.slope >= 0 || c.slope == last || h == at || !s->open[h] ||
+		    (*n == MEASURED && !is_better(c, best[MEASURED - 1])))
+			continue;
+		if (s->free_kb[h] >= seats_kb(s, vm, h) &&
+		    seats_live(s->f, vm, s->from[vm], h) &&
+		    seats_judge(s, vm, h) == SEAT_OK &&
+		    seats_soft(s, vm, h) <= seats_soft(s, vm, at)) {
+			keep_best(best, n, MEASURED, c);
+			last = c.slope;
+		}
+	}
 }
 
-/* Whom no rule keeps from any host is only offered those that could be best. */
-static void
-look_at(const struct spreading *p, const struct figures *steep, uint32_t vm,
-    struct step_to *best, size_t *n)
+static size_t
+list_promising(const struct spreading *p, struct step_to v[TRIED])
 {
-	const struct fleet_vm *v = &p->s->f->vms[vm];
-	uint32_t at = p->s->at[vm];
-	struct figures off = share(p, vm, at);
-	int64_t leaves = 0;
+	size_t n = 0;
 
-	for (size_t k = 0; k < FIGURES; k++)
-		leaves += steep->v[k] * ((off.v[k] * (off.v[k] -
-		    2 * p->host[at].v[k]) + 2 * off.v[k] * p->sum.v[k] /
-		    p->n) / ONE);
-	if (v->ngroups == 0 && v->allowed == NULL && v->nprefer == 0 &&
-	    v->nrefused == 0) {
-		for (size_t i = 0; i < p->ntargets; i++)
-			try_host(p, steep, vm, p->targets[i], leaves, best, n);
-		return;
+	for (uint32_t i = 0; i < p->s->f->nvms; i++) {
+		uint32_t at = p->s->at[i];
+
+		if (!p->rests[i])
+			keep_best(v, &n, TRIED, (struct step_to){ i, at,
+			    slope_at(p, i, at, -1) + slope_at(p, i, at, 0) });
 	}
-	for (uint32_t h = 0; h < p->s->f->nhosts; h++)
-		if (p->s->open[h])
-			try_host(p, steep, vm, h, leaves, best, n);
-}
-
-/* Whether a is as good as b for every VM: of the same make, and with no more of
- * anything. Of equal ones the first stands for all. */
-static bool
-stands_for(const struct spreading *p, uint32_t a, uint32_t b)
-{
-	const struct fleet_host *x = &p->s->f->hosts[a], *y = &p->s->f->hosts[b];
-	bool same = true;
-
-	if (x->kind != y->kind || x->mem_kb != y->mem_kb ||
-	    x->cpus != y->cpus || x->vcpus_max != y->vcpus_max)
-		return false;
-	for (size_t k = 0; k < FIGURES; k++) {
-		if (p->host[a].v[k] > p->host[b].v[k])
-			return false;
-		same = same && p->host[a].v[k] == p->host[b].v[k];
-	}
-	return !same || a < b;
-}
-
-static void
-list_targets(struct spreading *p)
-{
-	uint32_t n = (uint32_t)p->s->f->nhosts;
-
-	p->ntargets = 0;
-	for (uint32_t h = 0; h < n; h++) {
-		bool worse = !p->s->open[h];
-
-		for (uint32_t i = 0; i < n && !worse; i++)
-			worse = i != h && p->s->open[i] && stands_for(p, i, h);
-		if (!worse)
-			p->targets[p->ntargets++] = h;
-	}
+	return n;
 }
 
 /* By how much a deviation changes with its square: by half of 1 / d where d is
  * large, and where it is small by what one VM makes of it. */
-static struct figures
-slopes(const struct spreading *p)
+static void
+slopes(struct spreading *p)
 {
-	struct figures steep;
-
 	for (size_t k = 0; k < FIGURES; k++) {
 		int64_t d = deviation(p, k);
 		int64_t one = root(2 * p->n) * p->sum.v[k] / (p->vms + 1);
 
-		steep.v[k] = weights[k] * (INT64_C(1) << 33) /
+		p->mean.v[k] = p->sum.v[k] / p->n;
+		p->steep.v[k] = weights[k] * (INT64_C(1) << 33) /
 		    (d + (d > one ? d : one) + 1);
 	}
-	return steep;
 }
 
 static void
@@ -233,18 +220,15 @@ take_step(struct spreading *p, uint32_t vm, uint32_t host)
 }
 
 static bool
-step(struct spreading *p)
+step(struct spreading *p, const struct step_to *tried, size_t ntried)
 {
 	struct step_to best[MEASURED], *chosen = NULL;
-	int64_t was = unevenness(p), least = was - was * WORTH_PM / 1000;
-	struct figures steep = slopes(p);
+	int64_t was = unevenness(p), least = was - was * WORTH_PM * WORTH_HOSTS /
+	    1000 / (p->n > WORTH_HOSTS ? p->n : WORTH_HOSTS);
 	size_t n = 0;
 
-	list_targets(p);
-	for (uint32_t i = 0; i < p->s->f->nvms; i++)
-		if (p->s->at[i] != FLEET_NONE && p->s->f->vms[i].live &&
-		    p->s->open[p->s->at[i]])
-			look_at(p, &steep, i, best, &n);
+	for (size_t i = 0; i < ntried; i++)
+		look_at(p, tried[i].vm, best, &n);
 	for (size_t i = 0; i < n; i++) {
 		uint32_t at = p->s->at[best[i].vm];
 		size_t mark = seats_mark(p->s);
@@ -272,12 +256,14 @@ put_right(struct spreading *p)
 	struct seats *s = p->s;
 	bool any = false;
 
+	p->wrong = false;
 	for (uint32_t i = 0; i < s->f->nvms; i++) {
 		size_t mark = seats_mark(s);
 		uint32_t host;
 
 		if (!seats_is_wrong(s, i))
 			continue;
+		p->wrong = true;
 		seats_put(s, i, FLEET_NONE);
 		host = settle_host(s, i);
 		seats_undo(s, mark);
@@ -289,13 +275,62 @@ put_right(struct spreading *p)
 	return any;
 }
 
+/* Until every VM rests. Returns whether any has moved. */
+static bool
+sweep(struct spreading *p)
+{
+	const struct seats *s = p->s;
+	size_t before = p->steps, n = 1;
+
+	for (uint32_t i = 0; i < s->f->nvms; i++)
+		p->rests[i] = s->at[i] == FLEET_NONE || !s->f->vms[i].live ||
+		    !s->open[s->at[i]];
+	while (n > 0 && p->steps > 0) {
+		struct step_to tried[TRIED];
+
+		if (p->wrong && put_right(p)) {
+			p->steps--;
+			continue;
+		}
+		slopes(p);
+		n = list_promising(p, tried);
+		if (step(p, tried, n))
+			p->steps--;
+		else
+			for (size_t i = 0; i < n; i++)
+				p->rests[tried[i].vm] = true;
+	}
+	return p->steps < before;
+}
+
+static void
+measure(struct spreading *p)
+{
+	const struct fleet *f = p->s->f;
+	const struct figures unit = { { 1 << SCALE_BITS, 1 << SCALE_BITS,
+		1 << SCALE_BITS } };
+
+	for (uint32_t i = 0; i < f->nhosts; i++)
+		if (p->s->open[i])
+			p->scale[i] = share(p, unit, i);
+	for (size_t i = 0; i < f->nvms; i++) {
+		const struct fleet_vm *v = &f->vms[i];
+
+		p->size[i] = (struct figures){ { v->mem_kb, v->vcpus,
+			p->counts ? 1 : v->load > 0 ? v->load : 0 } };
+	}
+}
+
 void
 spread(struct seats *s)
 {
-	struct spreading p = { .s = s, .counts = true };
+	struct spreading p = { .s = s, .counts = true, .wrong = true,
+		.steps = 2 * s->f->nvms };
 
 	p.host = x_calloc(s->f->nhosts + 1, sizeof *p.host);
-	p.targets = x_calloc(s->f->nhosts + 1, sizeof *p.targets);
+	p.scale = x_calloc(s->f->nhosts + 1, sizeof *p.scale);
+	p.size = x_calloc(s->f->nvms + 1, sizeof *p.size);
+	p.rests = x_calloc(s->f->nvms + 1, sizeof *p.rests);
 	for (size_t i = 0; i < s->f->nhosts; i++) {
 		p.n += s->open[i];
 		p.cpus += s->open[i] ? s->f->hosts[i].cpus : 0;
@@ -303,14 +338,16 @@ spread(struct seats *s)
 	for (size_t i = 0; i < s->f->nvms; i++)
 		if (s->f->vms[i].load >= 0)
 			p.counts = false;
+	measure(&p);
 	for (uint32_t i = 0; i < s->f->nvms; i++)
 		if (s->at[i] != FLEET_NONE && s->open[s->at[i]]) {
 			add_share(&p, i, s->at[i], 1);
 			p.vms++;
 		}
-	for (size_t i = 0; i < 2 * s->f->nvms; i++)
-		if (!put_right(&p) && !step(&p))
-			break;
+	while (p.n > 0 && sweep(&p))
+		;
 	x_free(p.host);
-	x_free(p.targets);
+	x_free(p.scale);
+	x_free(p.size);
+	x_free(p.rests);
 }
