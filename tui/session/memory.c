@@ -67,10 +67,10 @@ note_missing(struct memory *m, uint32_t host, const struct defs *was,
 void
 memory_take(struct memory *m, const struct event *e)
 {
-	if (e->host >= m->s->conf.nhosts)
+	if (!m->hosts || e->host >= m->s->conf.nhosts)
 		return;
 	/* Simulated ones begin anew each time. */
-	if (e->type == EVENT_OBS && m->hosts &&
+	if (e->type == EVENT_OBS &&
 	    m->s->conf.hosts[e->host].transport != TRANSPORT_SIM)
 		journal_note_heard(m->journal, e->host, e->u.obs, e->wall_ms);
 	if (e->type != EVENT_DEFS)
@@ -121,7 +121,7 @@ memory_begin(struct memory *m, struct session *s, struct journal *journal,
 {
 	*m = (struct memory){ .s = s, .journal = journal, .hosts = hosts,
 		.asked = x_calloc(s->conf.nhosts + 1, sizeof *m->asked) };
-	for (uint32_t i = 0; i < s->conf.nhosts; i++) {
+	for (uint32_t i = 0; hosts && i < s->conf.nhosts; i++) {
 		const struct host *h = model_host(s->model, i);
 
 		if (h->seen && !h->recalled) /* else it is old news */

@@ -15,7 +15,7 @@ struct journal;
 struct memory {
 	struct session *s;
 	struct journal *journal;
-	bool hosts;       /* what they run, too: the journal is a file */
+	bool hosts;       /* the journal is a file; else nothing is kept */
 	uint64_t looked;  /* generation of the model in which dead ones were looked for */
 	bool *asked;      /* by host: for what it said last */
 };
