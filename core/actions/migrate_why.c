@@ -103,12 +103,9 @@ migrate_judge_here(struct migrate_target *t, const struct passage *p)
 static void
 judge_taken(struct migrate_target *t, const struct passage *p)
 {
-	for (size_t i = 0; i < model_nvms(p->m); i++) {
-		const struct vm *vm = model_vm_at(p->m, i);
+	const struct vm *vm = NULL;
 
-		if (vm->cluster != p->vm->cluster ||
-		    (vm != p->vm && strcmp(vm->name, p->vm->name) != 0))
-			continue;
+	while ((vm = model_vm_named(p->m, p->vm, vm)) != NULL) {
 		for (size_t k = 0; k < vm->ncopies; k++)
 			if (vm->copies[k].host == p->to->id)
 				SAY(BLOCKS, vm == p->vm ? "uuid" : "name",

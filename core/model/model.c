@@ -355,6 +355,17 @@ model_find_vm(const struct model *m, uint32_t cluster, const struct uuid *uuid,
 	return v != NULL ? &v->vm : NULL;
 }
 
+const struct vm *
+model_vm_named(const struct model *m, const struct vm *vm,
+    const struct vm *after)
+{
+	const struct vm_node *v = after == NULL ?
+	    vmindex_by_name(&m->vms, vm->cluster, vm->name) :
+	    vmindex_next_by_name((const struct vm_node *)after);
+
+	return v != NULL ? &v->vm : NULL;
+}
+
 const struct vm_copy *
 vm_main(const struct vm *vm)
 {

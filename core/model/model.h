@@ -72,6 +72,7 @@ struct host {
 	int32_t dom0_cpu_pm;
 	int64_t doms_kb;       /* memory of all domUs */
 	uint32_t ncopies;      /* domUs there */
+	uint32_t nastray;      /* VMs whose home it is and which run elsewhere */
 	/* One value per observation; a gap where it was silent for long. */
 	struct history cpu;    /* per mille of the whole host */
 	struct history mem;    /* used, MiB */
@@ -314,6 +315,10 @@ const struct vm *model_vm_alike(const struct model *m, uint32_t cluster,
 /* By UUID, else the one by that name; NULL. Another model has other ids. */
 const struct vm *model_find_vm(const struct model *m, uint32_t cluster,
     const struct uuid *uuid, const char *name);
+/* The VMs of its cluster that have its name, itself included: the first one if
+ * `after` is NULL, else the next one. NULL at the end. */
+const struct vm *model_vm_named(const struct model *m, const struct vm *vm,
+    const struct vm *after);
 
 /* VMs that left a host for its maintenance, as they were heard of: i from 0 to
  * model_naway - 1. */

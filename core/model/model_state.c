@@ -354,6 +354,19 @@ work_out_state(struct model *m, struct vm *vm)
 	return VM_MIGRATING;
 }
 
+static void
+count_astray(struct model *m, struct vm_node *v)
+{
+	if (v->missed_by != NULL)
+		v->missed_by->nastray--;
+	v->missed_by = NULL;
+	if (v->vm.ncopies == 0 || v->vm.home == MODEL_NONE ||
+	    v->vm.home == v->vm.host)
+		return;
+	v->missed_by = &m->hosts[v->vm.home].pub;
+	v->missed_by->nastray++;
+}
+
 void
 model_resolve(struct model *m, struct vm_node *v)
 {
@@ -371,6 +384,7 @@ model_resolve(struct model *m, struct vm_node *v)
 	}
 	if (vm->ncopies != 0)
 		take_name(m, v);
+	count_astray(m, v);
 	set_conflict(m, v);
 	if (has_live_copy(vm) != v->counts) {
 		v->counts = !v->counts;
