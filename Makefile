@@ -5,6 +5,8 @@
 # make lab-up lab-down lab-ssh lab-check     real Xen in emulation: tests/lab
 # make lint       clang-format, clang-tidy and shellcheck on new files
 # make install    DESTDIR= PREFIX=
+# make deb        Debian packages in build/ (sh share/deps.sh deb)
+# make dist       a source archive of HEAD in build/
 
 include config.mk
 
@@ -185,6 +187,10 @@ endif
 	    > $(DESTDIR)$(PREFIX)/lib/systemd/system/xendeck-guard.service
 	install -d $(DESTDIR)$(DATADIR)/xendeck/examples
 	install -m 644 share/examples/* $(DESTDIR)$(DATADIR)/xendeck/examples/
+	install -D -m 644 share/completion/xendeck.zsh $(DESTDIR)$(ZSHDIR)/_xendeck
+	install -D -m 644 -t $(DESTDIR)$(DOCDIR)/manual share/doc/*.md
+	install -D -m 644 -t $(DESTDIR)$(DOCDIR)/manual/internals share/doc/internals/*.md
+	ln -sfn $(DATADIR)/xendeck/examples $(DESTDIR)$(DOCDIR)/examples
 
 uninstall:
 	rm -f $(DESTDIR)$(BINDIR)/xendeck $(DESTDIR)$(BINDIR)/xendeck-watch
@@ -193,7 +199,21 @@ uninstall:
 	    rm -f $(DESTDIR)$(MANDIR)/man$${page##*.}/$$page; done
 	rm -f $(DESTDIR)$(DATADIR)/bash-completion/completions/xendeck
 	rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/xendeck-guard.service
-	rm -rf $(DESTDIR)$(DATADIR)/xendeck
+	rm -f $(DESTDIR)$(ZSHDIR)/_xendeck $(DESTDIR)$(DOCDIR)/examples
+	rm -rf $(DESTDIR)$(DATADIR)/xendeck $(DESTDIR)$(DOCDIR)/manual
+	-rmdir $(DESTDIR)$(DOCDIR)
+
+dist: | $(B)/
+	git archive --prefix=xendeck-$(VERSION)/ -o $(B)/xendeck-$(VERSION).tar.gz HEAD
+
+# debhelper wants debian/ at the top of the source, so it builds in a copy.
+deb:
+	rm -rf $(B)/deb
+	mkdir -p $(B)/deb
+	cp -R Makefile config.mk core backends tui share share/debian $(B)/deb/
+	cp LICENSE $(B)/deb/debian/copyright
+	sed 's/@VERSION@/$(VERSION)/' share/debian/changelog.in > $(B)/deb/debian/changelog
+	cd $(B)/deb && MAKEFLAGS= dpkg-buildpackage -b --no-sign
 
 # --- Tests -----------------------------------------------------------------
 # Every tests/*/test_*.c is a cmocka program of its own; every tests/*/*.sh
@@ -268,4 +288,4 @@ clean:
 	rm -rf build
 
 .PHONY: all bench demo install uninstall check check-build fuzz lint clean \
-        lab-up lab-down lab-ssh lab-check
+        deb dist lab-up lab-down lab-ssh lab-check

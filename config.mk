@@ -7,6 +7,8 @@ BINDIR  = $(PREFIX)/bin
 SBINDIR = $(PREFIX)/sbin
 DATADIR = $(PREFIX)/share
 MANDIR  = $(DATADIR)/man
+DOCDIR  = $(DATADIR)/doc/xendeck
+ZSHDIR  = $(DATADIR)/zsh/site-functions
 SYSCONFDIR = /etc
 
 CC      = cc

@@ -2,14 +2,14 @@
 # Installs what building and testing xendeck needs, on Debian 12 or later.
 # Nothing is fetched when all of it is here already.
 # Optional arguments add more: "lint" for make lint, "lab" for tests/lab and
-# tests/bare, "bench" for the benchmarks of create and backup.
+# tests/bare, "bench" for the benchmarks of create and backup, "deb" for make deb.
 set -eu
 
 build="make gcc libc6-dev pkg-config libncurses-dev libconfig-dev libssh2-1-dev
 libssl-dev libjson-c-dev libsqlite3-dev libvterm-dev libcmocka-dev libxen-dev
 libpq-dev"
 tests="openssh-server openssh-client tmux procps iproute2
-groff-base python3 tcsh"
+groff-base python3 tcsh zsh"
 # What create and backup drive.
 tests="$tests borgbackup pv qemu-utils genisoimage e2fsprogs fakeroot"
 # What monitoring drives. prometheus has promtool.
@@ -19,13 +19,16 @@ case $(cat /etc/debian_version) in
 12*) tests="$tests fence-agents" ;;
 *) tests="$tests fence-agents-dummy fence-agents-ipmilan" ;;
 esac
+# Someone who only wants the packages needs no test servers.
+[ "$*" != deb ] || tests=
 for extra; do
 	case $extra in
 	lint) tests="$tests git clang-format clang-tidy shellcheck" ;;
 	lab) tests="$tests git qemu-system-x86 mmdebstrap cpio e2fsprogs xz-utils
 	    lz4 zstd util-linux socat openipmi ipmitool libelf-dev" ;;
+	deb) tests="$tests git build-essential debhelper lintian" ;;
 	bench) tests="$tests mmdebstrap time xen-tools" ;;
-	*) echo "usage: deps.sh [lint] [lab] [bench]" >&2; exit 2 ;;
+	*) echo "usage: deps.sh [lint] [lab] [bench] [deb]" >&2; exit 2 ;;
 	esac
 done
 

@@ -1,0 +1,13 @@
+#compdef xendeck
+# Like the bash completion, this asks the program itself.
+local -a source found
+local i
+
+for ((i = 2; i < CURRENT; i++)); do
+	case $words[i-1] in
+	-c | --config) source+=(-c ${(Q)words[i]/#\~\//$HOME/}) ;;
+	esac
+	[[ $words[i] == --demo ]] && source+=(--demo)
+done
+found=(${(f)"$($words[1] $source complete "${(@Q)words[2,CURRENT]}" 2>/dev/null)"})
+compadd -a found || _files

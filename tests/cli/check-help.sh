@@ -1,0 +1,20 @@
+#!/bin/bash
+# The help fits 80 columns and has examples; zsh completes.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+
+expect 0 --help
+lacks out '.{81}'
+while read -ra words; do
+	expect 0 "${words[@]}" --help
+	lacks out '.{81}|sworn|swear'
+	in_order '^Examples:' "^  xendeck ${words[*]}"
+done < <(grep -oE '^  [a-z][a-z-]+( [a-z]+)?' "$tmp/out" | sort)
+[ "$(grep -c sworn "$build/man/xendeck.1")" = 1 ] || fail 'the manual must list --sworn once'
+
+name=zsh
+zsh -fc 'compadd() { print -l ${(P)2} }; words=("$@") CURRENT=$#
+    . share/completion/xendeck.zsh' zsh \
+    "$build/xendeck" -c share/examples/cluster.conf info '' > "$tmp/out"
+in_order '^cs1$' '^db1$'
+exit $bad
