@@ -31,7 +31,11 @@ next_word(const char *s)
 static int
 set_memory(struct action *a, const char *text, struct err *err)
 {
-	if (units_parse_kb(&a->value, text) != 0 || a->value <= 0)
+	if (parse_number(&a->value, text, strlen(text)))
+		a->value *= 1024; /* MiB, as xm reads it */
+	else if (units_parse_kb(&a->value, text) != 0)
+		a->value = 0;
+	if (a->value <= 0)
 		return err_set(err, ERR_USAGE, "'%.60s' is no amount of memory "
 		    "such as 512MiB or 2GiB", text);
 	return 0;
@@ -65,17 +69,45 @@ set_pin(struct action *a, const char *text, struct err *err)
 	return 0;
 }
 
+/* Whether the word at s is the key followed by a number. */
+static bool
+parse_setting(int64_t *n, const char *s, const char *key)
+{
+	size_t k = strlen(key);
+
+	return strncmp(s, key, k) == 0 &&
+	    parse_number(n, s + k, strcspn(s + k, " "));
+}
+
+/* xl sets all three at once. Extratime is on by default, as in Xen. */
+static int
+set_rtds(struct action *a, const char *text, struct err *err)
+{
+	const char *s = text;
+	int64_t extra = 1;
+
+	while (parse_setting(&a->value, s, "period=") ||
+	    parse_setting(&a->cap, s, "budget=") ||
+	    parse_setting(&extra, s, "extratime="))
+		s = next_word(s);
+	if (*s != '\0' || a->value < 0 || a->cap < 0 || extra > 1)
+		return err_set(err, ERR_USAGE, "expected period=US budget=US "
+		    "[extratime=0|1], in microseconds");
+	a->arg2 = extra != 0 ? "1" : "0";
+	return 0;
+}
+
 /* "weight=512 cap=50", in any order; one of them is enough. */
 static int
 set_sched(struct action *a, const char *text, struct err *err)
 {
+	if (strstr(text, "period=") != NULL || strstr(text, "budget=") != NULL)
+		return set_rtds(a, text, err);
 	for (const char *s = text; *s != '\0'; s = next_word(s)) {
-		size_t n = strcspn(s, " "), k = strcspn(s, "=");
-		bool weight = strncmp(s, "weight=", 7) == 0;
-		bool cap = strncmp(s, "cap=", 4) == 0;
+		size_t n = strcspn(s, " ");
 
-		if ((!weight && !cap) || !parse_number(weight ? &a->value :
-		    &a->cap, s + k + 1, n - k - 1))
+		if (!parse_setting(&a->value, s, "weight=") &&
+		    !parse_setting(&a->cap, s, "cap="))
 			return err_set(err, ERR_USAGE, "'%.*s' is neither like "
 			    "weight=512 nor like cap=50", (int)(n < 60 ? n :
 			    60), s);

@@ -54,6 +54,32 @@ command_pin(struct argv *w)
 
 extern const char sched_sh[];
 
+static int
+sched_rtds(struct argv *w, const char *scheduler)
+{
+	enum { MIN_US = 10 }; /* xen/common/sched/rt.c */
+
+	if (strcmp(scheduler, "rtds") != 0 && strcmp(scheduler, "pool") != 0)
+		return err_set(w->err, ERR_USAGE, "period and budget need the rtds "
+		    "scheduler, but the host uses %.40s", scheduler);
+	if (argv_check_range(w, "period", w->r->value, MIN_US, INT32_MAX) != 0 ||
+	    argv_check_range(w, "budget", w->r->cap, MIN_US, w->r->value) != 0 ||
+	    argv_check_chars(w, "extratime", w->r->arg2, "01", 1) != 0)
+		return -1;
+	argv_add_xl(w, "sched-rtds");
+	argv_add(w, "-d");
+	argv_add_domid(w);
+	argv_add(w, "-v");
+	argv_add(w, "all");
+	argv_add(w, "-p");
+	argv_add_number(w, w->r->value, "");
+	argv_add(w, "-b");
+	argv_add_number(w, w->r->cap, "");
+	argv_add(w, "-e");
+	argv_add(w, w->r->arg2);
+	return 0;
+}
+
 /* A cap may be more than 100 per cent: it is of one processor. */
 int
 command_sched(struct argv *w)
@@ -62,6 +88,8 @@ command_sched(struct argv *w)
 	bool old = strcmp(scheduler, "credit") == 0;
 	bool pool = strcmp(scheduler, "pool") == 0;
 
+	if (w->r->arg2 != NULL)
+		return sched_rtds(w, scheduler);
 	if (!old && !pool && strcmp(scheduler, "credit2") != 0)
 		return err_set(w->err, ERR_USAGE, "the scheduler %.40s has no "
 		    "weight and no cap", scheduler);

@@ -169,7 +169,10 @@ put_value(char *out, size_t size, const struct request *r)
 static void
 put_share(char *out, size_t size, const struct request *r, const char *vm)
 {
-	if (r->cap < 0)
+	if (r->arg2 != NULL)
+		snprintf(out, size, "set the budget of %s to %lld us in %lld us", vm,
+		    (long long)r->cap, (long long)r->value);
+	else if (r->cap < 0)
 		snprintf(out, size, "set the weight of %s to %lld", vm,
 		    (long long)r->value);
 	else if (r->value < 0)

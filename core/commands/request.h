@@ -37,7 +37,8 @@ enum request_op {
 	REQ_VCPU_PIN,    /* value: vCPU, -1: all; arg: processors, "all" */
 	REQ_SCHED,       /* value: weight, cap: per cent; -1: as it is; arg: the
 	                  * host's scheduler, NULL: credit2, "pool": that of its
-	                  * CPU pool */
+	                  * CPU pool. For rtds, value: period, cap: budget,
+	                  * arg2: extratime */
 	REQ_DISK_ATTACH, /* arg: xl-disk-configuration(5) */
 	REQ_DISK_DETACH, /* arg: virtual device */
 	REQ_NIC_ATTACH,  /* arg: xl-network-configuration(5) */

@@ -57,13 +57,18 @@ const struct verb verb_acts[ACTION_COUNT] = {
 			"vcpu-pin web1 1 0-3\n"
 			"vcpu-pin web1 all"),
 	ROW(ACTION_SCHED, "sched", GROUP_DEVICES,
-	    "NAME [weight=N] [cap=PERCENT]",
+	    "NAME [weight=N] [cap=PERCENT] [period=US budget=US]",
 	    .help = "set a VM's share of CPU time",
-	    .examples = "sched web1 weight=512 cap=150"),
+	    .details = "Weight and cap are for the credit schedulers. Period "
+		       "and budget are for rtds, in microseconds per vCPU; add "
+		       "extratime=0 to make the budget a hard limit.",
+	    .examples = "sched web1 weight=512 cap=150\n"
+			"sched web1 period=10000 budget=4000"),
 	ROW(ACTION_DISK_ATTACH, "disk-attach", GROUP_DEVICES, "NAME SPEC",
 	    ALIAS("block-attach"), .help = "attach a disk",
 	    .details = "See xl-disk-configuration(5) for SPEC.",
-	    .examples = "disk-attach web1 phy:/dev/vg/lv,xvdb,w"),
+	    .examples = "disk-attach web1 phy:/dev/vg/lv,xvdb,w\n"
+			"block-attach web1 phy:/dev/vg/lv xvdb w"),
 	ROW(ACTION_DISK_DETACH, "disk-detach", GROUP_DEVICES, "NAME DEVICE",
 	    ALIAS("block-detach"), .help = "detach a disk",
 	    .examples = "disk-detach web1 xvdb"),

@@ -1,5 +1,6 @@
 /* create, import and clone. */
 #include <arpa/inet.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,6 +8,7 @@
 #include "core/base/mem.h"
 #include "core/storage/create.h"
 #include "tui/commands/verb_call.h"
+#include "tui/commands/verb_create_file.h"
 
 enum { CLONES_MAX = 100 };
 
@@ -243,6 +245,18 @@ static const struct verb_option options[] = {
 	{ .name = NULL },
 };
 
+/* Whether this is xl's "create FILE", which takes only --on. */
+static bool
+names_file(const struct verb_call *call)
+{
+	for (const struct verb_option *o = options; o->name != NULL; o++)
+		if (verb_call_option(call, o->name) != NULL &&
+		    strcmp(o->name, "--on") != 0)
+			return false;
+	return strchr(call->args.v[0], '/') != NULL ||
+	    fnmatch("*.cfg", call->args.v[0], 0) == 0;
+}
+
 static int
 plan_create(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -252,6 +266,8 @@ plan_create(struct verb_result *out, const struct verb_call *call,
 
 	if (verb_call_count(call, imports ? 2 : 1, err) != 0)
 		return -1;
+	if (!imports && names_file(call))
+		return verb_create_file(out, call, m, err);
 	if (origin == NULL && verb_call_option(call, "--count") != NULL)
 		return err_set(err, ERR_USAGE, "--count is for clones");
 	if (origin == NULL)
@@ -281,7 +297,10 @@ const struct verb verb_create = {
 	.args = "NAME",
 	.options = options,
 	.help = "create a VM with its disks, and start it",
-	.examples = "create -t debian12 -i 192.0.2.30/24 -r 512M -f 10G web5",
+	.details = "As with xl, create FILE.cfg starts the VM that this file "
+		   "on a host defines.",
+	.examples = "create -t debian12 -i 192.0.2.30/24 -r 512M -f 10G web5\n"
+		    "create /etc/xen/web1.cfg --on cs1",
 	.plan = plan_create,
 	.wants = WANT_POOLS,
 	.form = true,
