@@ -12,17 +12,20 @@ enum { TIMEOUT_MS = 15000 };
 int
 info_session(struct session *s, int argc, char **argv)
 {
+	bool json = verb_take_flag("--json", &argc, argv);
 	size_t found, missing;
 	char hint[128];
 	struct buf out;
 
 	if (argc != 2 || argv[1][0] == '-')
-		return verb_usage(&verb_info, "one name is wanted");
+		return verb_usage(&verb_info, "expected one name");
 	if (session_gather(s, TIMEOUT_MS) != 0)
 		return ERR_USAGE;
+	if (s->reel == NULL && session_knows(s, NEED_WORD))
+		session_await(s, NEED_DEFS);
 	known_recall_hosts(s);
 	buf_init(&out, REPORT_MAX);
-	found = report_info(&out, s->model, argv[1]);
+	found = report_info(json ? NULL : &out, s->model, argv[1]);
 	verb_print(&out);
 	missing = session_complain(s);
 	if (found == 0) {
@@ -42,7 +45,7 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 
 const struct verb verb_info = {
 	.name = "info",
-	.args = "NAME",
+	.args = "NAME [--json]",
 	.help = "show the details of a host or VM",
 	.details = "NAME can also be a VM's UUID.",
 	.examples = "info cs1\n"

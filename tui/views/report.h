@@ -18,6 +18,7 @@ enum { REPORT_MAX = 1 << 26 }; /* bytes: tens of thousands of VMs */
 /* Whether the n bytes say which of the two is meant: "hosts", "vm". */
 bool report_kind(const char *word, size_t n, bool *hosts);
 /* Every host and VM of that name or UUID. */
+/* With out NULL, it prints one JSON object for each on standard output. */
 size_t report_info(struct buf *out, const struct model *m, const char *name);
 
 size_t report_vms(struct buf *out, const struct model *m,

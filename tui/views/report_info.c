@@ -5,9 +5,37 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/defdiff.h"
 #include "core/model/room.h"
+#include "tui/term/jsonout.h"
 #include "tui/term/text.h"
 #include "tui/views/report.h"
+
+/* Prints the start of a member: "dom0-cpu" becomes "dom0_cpu". */
+static void
+json_key(const char *key, const char *suffix)
+{
+	printf(", \"");
+	for (; *key != '\0'; key++)
+		putchar(*key == '-' ? '_' : *key);
+	printf("%s\": ", suffix);
+}
+
+/* Opens element i of a list; json_end closes it. */
+static void
+json_item(const char *list, size_t i, const char *key, const char *value)
+{
+	if (i == 0)
+		json_key(list, "");
+	printf(i == 0 ? "[" : ", ");
+	jsonout_open(key, value != NULL ? value : "");
+}
+
+static void
+json_end(size_t i, size_t n)
+{
+	printf(i + 1 == n ? " }]" : " }");
+}
 
 static void
 line(struct buf *out, const char *key, const char *fmt, ...)
@@ -22,7 +50,32 @@ line(struct buf *out, const char *key, const char *fmt, ...)
 	va_start(ap, fmt);
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
-	buf_printf(out, "%-14s %s\n", key, text);
+	if (out != NULL) {
+		buf_printf(out, "%-14s %s\n", key, text);
+	} else {
+		json_key(key, "");
+		jsonout_string(text);
+	}
+}
+
+static void
+first_line(struct buf *out, const char *key, const char *name)
+{
+	if (out != NULL)
+		line(out, key, "%s", name);
+	else
+		jsonout_open(key, name);
+}
+
+/* Returns whether the output is JSON. Negative numbers are unknown. */
+static bool
+json_number(const struct buf *out, const char *key, const char *suffix, int64_t v)
+{
+	if (out == NULL && v >= 0) {
+		json_key(key, suffix);
+		printf("%" PRId64, v);
+	}
+	return out == NULL;
 }
 
 static void
@@ -35,14 +88,15 @@ text_line(struct buf *out, const char *key, const char *s)
 static void
 number_line(struct buf *out, const char *key, int64_t v, const char *unit)
 {
-	if (v >= 0)
+	if (!json_number(out, key, strcmp(unit, " KiB") == 0 ? "_kb" : "", v) &&
+	    v >= 0)
 		line(out, key, "%" PRId64 "%s", v, unit);
 }
 
 static void
 percent_line(struct buf *out, const char *key, int64_t pm)
 {
-	if (pm >= 0)
+	if (!json_number(out, key, "_permille", pm) && pm >= 0)
 		line(out, key, "%" PRId64 ".%" PRId64 " %%", pm / 10, pm % 10);
 }
 
@@ -51,7 +105,7 @@ uptime_line(struct buf *out, const char *key, int64_t s)
 {
 	char text[TEXT_MAX];
 
-	if (s < 0)
+	if (json_number(out, key, "_s", s) || s < 0)
 		return;
 	text_uptime(text, s);
 	line(out, key, "%s", text);
@@ -83,11 +137,34 @@ maintenance_line(struct buf *out, const struct host *h)
 }
 
 static void
+json_topology(const struct obs_host *f)
+{
+	for (size_t i = 0; i < f->nnuma; i++) {
+		json_item("numa", i, "cpus", f->numa[i].cpus);
+		jsonout_number("id", f->numa[i].id);
+		number_line(NULL, "memory", f->numa[i].mem_kb, " KiB");
+		number_line(NULL, "free", f->numa[i].free_kb, " KiB");
+		json_end(i, f->nnuma);
+	}
+	for (size_t i = 0; i < f->npools; i++) {
+		json_item("cpu-pools", i, "name", f->pools[i].name);
+		jsonout_member("cpus", f->pools[i].cpus);
+		jsonout_member("scheduler", f->pools[i].scheduler);
+		jsonout_number("domains", f->pools[i].doms);
+		json_end(i, f->npools);
+	}
+}
+
+static void
 show_topology(struct buf *out, const struct obs_host *f)
 {
 	number_line(out, "sockets", f->sockets, "");
 	number_line(out, "cores", f->cores_per_socket, " per socket");
 	number_line(out, "threads", f->threads_per_core, " per core");
+	if (out == NULL) {
+		json_topology(f);
+		return;
+	}
 	for (size_t i = 0; i < f->nnuma; i++) {
 		const struct obs_node *n = &f->numa[i];
 
@@ -111,7 +188,7 @@ show_host(struct buf *out, const struct model *m, const struct host *h)
 {
 	const struct obs_host *f = &h->facts;
 
-	line(out, "host", "%s", h->name);
+	first_line(out, "host", h->name);
 	line(out, "cluster", "%s", model_conf(m)->clusters[h->cluster].name);
 	line(out, "state", "%s", host_health_name(h->health));
 	age_line(out, m, h);
@@ -141,13 +218,15 @@ show_host(struct buf *out, const struct model *m, const struct host *h)
 	number_line(out, "dom0-memory", h->dom0.mem_kb, " KiB");
 	if (room_reclaimable_kb(m, h) > 0)
 		number_line(out, "reclaimable", room_reclaimable_kb(m, h), " KiB");
-	if (f->load_pm >= 0)
+	if (!json_number(out, "load", "_permille", f->load_pm) && f->load_pm >= 0)
 		line(out, "load", "%d.%02d", f->load_pm / 1000,
 		    f->load_pm % 1000 / 10);
 	uptime_line(out, "uptime", f->uptime_s);
 	if (h->seen)
-		line(out, "vms", "%u", h->ncopies);
+		number_line(out, "vms", h->ncopies, "");
 	show_topology(out, f);
+	if (out == NULL)
+		jsonout_close();
 }
 
 static const char *
@@ -182,9 +261,50 @@ show_figures(struct buf *out, const struct model *m, const struct vm_copy *c)
 }
 
 static void
+show_domains(struct buf *out, const struct model *m, const struct vm *vm)
+{
+	for (size_t i = 0; i < vm->ncopies; i++) {
+		const struct vm_copy *c = &vm->copies[i];
+		const char *host = model_conf(m)->hosts[c->host].name;
+		const char *role = role_name(c->role);
+
+		if (out != NULL) {
+			line(out, "domain", "%u on %s%s", c->domid, host, role);
+			continue;
+		}
+		json_item("domains", i, "host", host);
+		jsonout_number("domid", c->domid);
+		text_line(NULL, "role", role + strspn(role, " "));
+		json_end(i, vm->ncopies);
+	}
+}
+
+static void
+json_devices(const struct obs_dom *d)
+{
+	for (size_t i = 0; i < d->nnics; i++) {
+		json_item("nics", i, "mac", d->nics[i].mac);
+		jsonout_number("id", d->nics[i].devid);
+		jsonout_member("bridge", d->nics[i].bridge);
+		jsonout_member("ip", d->nics[i].ip);
+		json_end(i, d->nnics);
+	}
+	for (size_t i = 0; i < d->ndisks; i++) {
+		json_item("disks", i, "vdev", d->disks[i].vdev);
+		jsonout_member("target", d->disks[i].target);
+		jsonout_bool("readonly", d->disks[i].readonly);
+		json_end(i, d->ndisks);
+	}
+}
+
+static void
 show_devices(struct buf *out, const struct obs_dom *d)
 {
 	text_line(out, "vcpu-seconds", d->vcpu_s);
+	if (out == NULL) {
+		json_devices(d);
+		return;
+	}
 	for (size_t i = 0; i < d->nnics; i++) {
 		const struct obs_nic *n = &d->nics[i];
 
@@ -213,22 +333,20 @@ show_vm(struct buf *out, const struct model *m, const struct vm *vm)
 		[CONFLICT_NAME] = "another VM of the cluster runs by this name",
 	};
 	const struct vm_copy *c = vm_main(vm);
+	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 	char uuid[UUID_STR];
 
 	uuid_format(uuid, &vm->uuid);
-	line(out, "vm", "%s", vm->name);
+	first_line(out, "vm", vm->name);
 	if (!uuid_is_nil(&vm->uuid))
 		line(out, "uuid", "%s", uuid);
 	line(out, "cluster", "%s", model_conf(m)->clusters[vm->cluster].name);
 	line(out, "state", "%s%s", vm_state_name(vm->state),
-	    model_vm_stale(m, vm) ? " (its host does not answer)" : "");
+	    out != NULL && model_vm_stale(m, vm) ? " (its host does not answer)" : "");
 	if (vm->host != MODEL_NONE)
 		age_line(out, m, model_host(m, vm->host));
 	text_line(out, "conflict", conflicts[vm->conflict]);
-	for (size_t i = 0; i < vm->ncopies; i++)
-		line(out, "domain", "%u on %s%s", vm->copies[i].domid,
-		    model_conf(m)->hosts[vm->copies[i].host].name,
-		    role_name(vm->copies[i].role));
+	show_domains(out, m, vm);
 	if (vm_priority(vm) > 0)
 		number_line(out, "priority", vm_priority(vm), "");
 	if (vm->conf != NULL)
@@ -240,6 +358,13 @@ show_vm(struct buf *out, const struct model *m, const struct vm *vm)
 	} else {
 		number_line(out, "vcpus", vm->def_vcpus, "");
 		number_line(out, "memory", vm->def_mem_kb, " KiB");
+	}
+	if (c == NULL && d != NULL)
+		show_devices(out, &(struct obs_dom){ .nics = d->nics,
+		    .nnics = d->nnics, .disks = d->disks, .ndisks = d->ndisks });
+	if (out == NULL) {
+		jsonout_bool("stale", model_vm_stale(m, vm));
+		jsonout_close();
 	}
 }
 
@@ -261,7 +386,7 @@ report_info(struct buf *out, const struct model *m, const char *name)
 		uuid_format(uuid, &vm->uuid);
 		if (strcmp(vm->name, name) != 0 && strcmp(uuid, name) != 0)
 			continue;
-		if (n++ > 0)
+		if (n++ > 0 && out != NULL)
 			buf_puts(out, "\n");
 		show_vm(out, m, vm);
 	}
