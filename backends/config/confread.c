@@ -387,31 +387,30 @@ is_there(const char *path)
 	return stat(path, &st) == 0 || (errno != ENOENT && errno != ENOTDIR);
 }
 
+#define SYSTEM_FILE XENDECK_SYSCONFDIR "/xendeck/xendeck.conf"
+
+char *
+confread_default_path(void)
+{
+	char *path = user_file();
+
+	if (path == NULL || (!is_there(path) && is_there(SYSTEM_FILE)))
+		x_replace(&path, SYSTEM_FILE);
+	return path;
+}
+
 int
 confread_default(char **path, struct conf *conf, struct conf_errors *errs)
 {
-	static const char system_file[] =
-	    XENDECK_SYSCONFDIR "/xendeck/xendeck.conf";
-	char *user = user_file();
-
-	if (user != NULL && is_there(user)) {
-		*path = user;
-		return confread_file(user, conf, errs);
-	}
-	if (is_there(system_file)) {
-		x_free(user);
-		*path = x_strdup(system_file);
-		return confread_file(system_file, conf, errs);
-	}
-	*path = NULL;
-	if (user == NULL)
-		user = x_strdup("~/.config/xendeck/xendeck.conf");
-	conf_errors_add(errs, NULL, 0, "no configuration: neither %s nor %s is "
-	    "there", user, system_file);
-	conf_errors_add(errs, NULL, 0, "to look around first: xendeck --demo");
-	conf_errors_add(errs, NULL, 0, "to begin: install -D -m 600 "
-	    XENDECK_DATADIR "/xendeck/examples/one-host.conf %s; edit it, then "
-	    "xendeck check-config", user);
-	x_free(user);
+	*path = confread_default_path();
+	if (is_there(*path))
+		return confread_file(*path, conf, errs);
+	conf_errors_add(errs, NULL, 0, "no configuration in %s or " SYSTEM_FILE,
+	    strcmp(*path, SYSTEM_FILE) != 0 ? *path :
+	    "~/.config/xendeck/xendeck.conf");
+	conf_errors_add(errs, NULL, 0, "to try a simulation: xendeck --demo");
+	conf_errors_add(errs, NULL, 0, "to connect: xendeck -H root@HOST "
+	    "[COMMAND], or xendeck init root@HOST");
+	x_replace(path, NULL);
 	return -1;
 }

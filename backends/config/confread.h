@@ -18,6 +18,9 @@ int confread_file(const char *path, struct conf *conf,
 int confread_default(char **path, struct conf *conf,
     struct conf_errors *errs);
 
+/* The file that confread_default reads, or where a new one belongs. To be freed. */
+char *confread_default_path(void);
+
 /* The same with a text in memory; name stands for its file. */
 int confread_text(const char *name, const char *p, size_t n,
     struct conf *conf, struct conf_errors *errs);

@@ -22,8 +22,8 @@ room_needed_kb(enum vm_type type, int64_t mem_kb, int64_t maxmem_kb,
 }
 
 /* tools/xl/xl.c: xl.conf decides; by default it is on without dom0_mem. */
-static bool
-autoballoons(const struct model *m, const struct host *h)
+bool
+room_autoballoons(const struct model *m, const struct host *h)
 {
 	const struct hostsetup *setup = model_setup(m, h->id);
 	const char *set = hostsetup_get(setup, "xl.conf", "autoballoon");
@@ -40,7 +40,7 @@ room_reclaimable_kb(const struct model *m, const struct host *h)
 {
 	int64_t kb = h->dom0.mem_kb - model_conf(m)->hosts[h->id].dom0_min_kb;
 
-	return kb > 0 && autoballoons(m, h) ? kb : 0;
+	return kb > 0 && room_autoballoons(m, h) ? kb : 0;
 }
 
 bool

@@ -10,6 +10,7 @@
 int64_t room_needed_kb(enum vm_type type, int64_t mem_kb, int64_t maxmem_kb,
     int32_t vcpus_max);
 
+bool room_autoballoons(const struct model *m, const struct host *h);
 /* What xl may take from dom0 by autoballooning, down to dom0_min_memory. */
 int64_t room_reclaimable_kb(const struct model *m, const struct host *h);
 

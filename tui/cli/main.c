@@ -6,7 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/base/suggest.h"
+#include "tui/session/adhoc.h"
 #include "tui/cli/options.h"
 #include "tui/term/output.h"
 #include "tui/cli/verb.h"
@@ -45,7 +47,8 @@ print_help(void)
 {
 	printf("usage: xendeck [OPTIONS] [COMMAND ...]\n\n"
 	    "A console for clusters of plain Xen hosts. Without a command, it opens the\n"
-	    "full screen. For options and examples, run: xendeck COMMAND --help\n");
+	    "full screen. For options and examples, run: xendeck COMMAND --help\n"
+	    "To begin, try: xendeck --demo, or xendeck -H root@HOST\n");
 	for (unsigned group = 0; group < GROUP_COUNT; group++) {
 		printf("\n%s:\n", verb_group_titles[group]);
 		for (size_t i = 0; verbs[i] != NULL; i++)
@@ -115,6 +118,32 @@ help_about(int argc, char **argv)
 	return finish(0);
 }
 
+/* With -H, the command runs on a generated configuration. */
+static int
+dispatch(const struct verb *v, struct verb_ctx ctx, int argc, char **argv)
+{
+	struct starter hosts = { .n = 0 };
+	struct err err = { 0 };
+	char *path = NULL;
+	int rc;
+
+	if (ctx.hosts == NULL || v == &verb_init)
+		return verb_dispatch(v, &ctx, argc, argv);
+	if (ctx.demo || ctx.conf_path != NULL)
+		err_set(&err, ERR_USAGE, "-H cannot be combined with -c or --demo");
+	else if (starter_add(&hosts, ctx.hosts, &err) == 0)
+		path = adhoc_write(&hosts, &err);
+	starter_free(&hosts);
+	if (path == NULL)
+		return verb_fail(&err);
+	ctx.conf_path = path;
+	if (v != &verb_trust)
+		verb_trust_unknown(&ctx);
+	rc = verb_dispatch(v, &ctx, argc, argv);
+	x_free(path);
+	return rc;
+}
+
 int
 main(int argc, char **argv)
 {
@@ -145,11 +174,11 @@ main(int argc, char **argv)
 		return finish(0);
 	}
 	if (n == 0)
-		return verb_console.run(&ctx, 1, no_verb);
+		return dispatch(&verb_console, ctx, 1, no_verb);
 	if (strcmp(argv[first], "help") == 0)
 		return help_about(n - 1, argv + first + 1);
 	if (v == NULL)
 		return unknown_verb(argv[first]);
-	return finish(verb_dispatch(v, &ctx, n + 1 - (int)used,
+	return finish(dispatch(v, ctx, n + 1 - (int)used,
 	    argv + first + used - 1));
 }

@@ -15,6 +15,17 @@ set_conf(struct verb_ctx *ctx, const char *value)
 }
 
 static int
+set_hosts(struct verb_ctx *ctx, const char *value)
+{
+	if (ctx->hosts != NULL) {
+		fputs("xendeck: give -H once, with commas between hosts\n", stderr);
+		return -1;
+	}
+	ctx->hosts = value;
+	return 0;
+}
+
+static int
 set_demo(struct verb_ctx *ctx, const char *value)
 {
 	(void)value;
@@ -98,6 +109,8 @@ const struct option_entry option_entries[] = {
 	{ "config", 'c', "FILE", "the configuration; by default\n"
 	    "~/.config/xendeck/xendeck.conf, then\n" XENDECK_SYSCONFDIR
 	    "/xendeck/xendeck.conf", set_conf },
+	{ "hosts", 'H', "LIST", "use these hosts instead of a configuration:\n"
+	    "[USER@]HOST[:PORT],... such as root@cs1,cs2", set_hosts },
 	{ "demo", 0, NULL, "use a simulated cluster instead of a configuration",
 	    set_demo },
 	{ "read-only", 0, NULL, "refuse every action", set_read_only },

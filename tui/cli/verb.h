@@ -6,6 +6,7 @@
 #include "core/base/buf.h"
 #include "core/base/err.h"
 #include "core/config/conf.h"
+#include "core/config/conf_errors.h"
 #include "core/query/query.h"
 #include "tui/commands/verb_entry.h"
 
@@ -17,11 +18,13 @@ enum show { SHOW_NOTHING, SHOW_VERSION, SHOW_HELP };
 /* The options on the command line that are no verb's. */
 struct verb_ctx {
 	const char *conf_path; /* -c, or NULL */
+	const char *hosts;     /* -H, or NULL */
 	bool demo;
 	bool read_only;
 	int64_t timeout_ms;    /* for slow hosts; 0: not given */
 	bool ascii, reader, no_mouse;
 	const char *theme; /* or NULL */
+	void (*report)(const struct conf_errors *e); /* as in conf_source */
 	enum show show;        /* instead of doing anything */
 };
 
@@ -50,6 +53,7 @@ extern const struct verb verb_complete;
 extern const struct verb verb_console;
 extern const struct verb verb_def;
 extern const struct verb verb_dmesg;
+extern const struct verb verb_doctor, verb_init;
 extern const struct verb verb_edit;
 extern const struct verb verb_evacuate;
 extern const struct verb verb_failover, verb_fence, verb_rehearse;
@@ -81,6 +85,10 @@ int verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
 
 /* For people who ask how it is used, on stdout. */
 void verb_print_help(const struct verb *v);
+/* Continues a line that has reached this column, within 80, and ends it. */
+void verb_print_wrapped(const char *s, int column, int indent);
+/* On a terminal, offers to trust each host key that is unknown. */
+void verb_trust_unknown(const struct verb_ctx *ctx);
 /* Removes a flag such as --json from the arguments. Returns whether it was there. */
 bool verb_take_flag(const char *flag, int *argc, char **argv);
 

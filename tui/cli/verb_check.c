@@ -5,24 +5,39 @@
 #include "core/base/buf.h"
 #include "core/config/conf_print.h"
 #include "tui/cli/verb.h"
+#include "tui/term/jsonout.h"
+
+static void
+print_errors(const struct conf_errors *e)
+{
+	for (size_t i = 0; i < e->n; i++) {
+		jsonout_open("result", "error");
+		jsonout_member("file", e->v[i].file);
+		jsonout_number("line", e->v[i].line);
+		jsonout_member("text", e->v[i].text);
+		jsonout_close();
+	}
+}
 
 static int
 run(const struct verb_ctx *ctx, int argc, char **argv)
 {
+	bool json = verb_take_flag("--json", &argc, argv);
 	struct verb_ctx with = *ctx;
 	bool verbose = false;
 	struct conf conf;
 	int rc;
 
 	for (int i = 1; i < argc; i++) {
-		if (strcmp(argv[i], "-v") == 0)
+		if (strcmp(argv[i], "-v") == 0 && !json)
 			verbose = true;
 		else if (argv[i][0] == '-' || i != argc - 1)
 			return verb_usage(&verb_check_config,
-			    "'%s' is not understood", argv[i]);
+			    "unexpected argument '%s'", argv[i]);
 		else
 			with.conf_path = argv[i];
 	}
+	with.report = json ? print_errors : NULL;
 	conf_init(&conf);
 	rc = verb_conf(&with, &conf);
 	if (rc == 0 && verbose) {
@@ -31,6 +46,12 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 		buf_init(&out, 64u << 20);
 		conf_print(&conf, &out);
 		verb_print(&out);
+	} else if (rc == 0 && json) {
+		jsonout_open("result", "ok");
+		jsonout_member("file", conf.file);
+		jsonout_number("clusters", (int64_t)conf.nclusters);
+		jsonout_number("hosts", (int64_t)conf.nhosts);
+		jsonout_close();
 	} else if (rc == 0) {
 		printf("%zu cluster%s, %zu host%s: no errors\n",
 		    conf.nclusters, conf.nclusters == 1 ? "" : "s",
@@ -42,7 +63,7 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 
 const struct verb verb_check_config = {
 	.name = "check-config",
-	.args = "[-v] [FILE]",
+	.args = "[--json | -v] [FILE]",
 	.help = "report all errors in the configuration",
 	.details = "-v prints the configuration with all defaults.",
 	.examples = "check-config\n"

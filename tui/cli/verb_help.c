@@ -36,20 +36,22 @@ static const struct {
 	    "no limit" },
 };
 
-/* The length of the next word, where "[--on HOST]" is one. */
+/* The length of the next word, where "[--on HOST]" or a `command` is one. */
 static int
 word_length(const char *s)
 {
-	int n = 0;
+	int n = 0, depth = 0;
+	bool quoted = false;
 
-	for (int depth = 0; s[n] != '\0' && (s[n] != ' ' || depth > 0); n++)
+	for (; s[n] != '\0' && (s[n] != ' ' || depth > 0 || quoted); n++) {
 		depth += (s[n] == '[') - (s[n] == ']');
+		quoted ^= s[n] == '`';
+	}
 	return n;
 }
 
-/* Continues a line that has reached this column, and ends it. */
-static void
-print_wrapped(const char *s, int column, int indent)
+void
+verb_print_wrapped(const char *s, int column, int indent)
 {
 	while (*s != '\0') {
 		int n = word_length(s);
@@ -69,7 +71,7 @@ print_option(const char *name, const char *text, size_t *count)
 {
 	if ((*count)++ == 0)
 		puts("\nOptions:");
-	print_wrapped(text, printf("  %-*s", OPTION_COLUMN - 3, name),
+	verb_print_wrapped(text, printf("  %-*s", OPTION_COLUMN - 3, name),
 	    OPTION_COLUMN);
 }
 
@@ -108,11 +110,11 @@ verb_print_help(const struct verb *v)
 {
 	char usage[VERB_USAGE_MAX];
 
-	print_wrapped(verb_synopsis(usage, v), printf("usage: xendeck %s", v->name),
+	verb_print_wrapped(verb_synopsis(usage, v), printf("usage: xendeck %s", v->name),
 	    (int)strlen("usage: "));
 	printf("\n%c%s.\n", toupper((unsigned char)v->help[0]), v->help + 1);
 	if (v->details != NULL)
-		print_wrapped(v->details, 0, 0);
+		verb_print_wrapped(v->details, 0, 0);
 	for (const char *const *a = v->aliases; a != NULL && *a != NULL; a++)
 		printf("Alias: %s\n", *a);
 	print_options(v);

@@ -3,24 +3,48 @@
  * to be removed by hand first. */
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "tui/cli/verb.h"
+#include "tui/term/jsonout.h"
 #include "tui/session/wiring.h"
 
 static bool
-says_yes(void)
+says_yes(FILE *out)
 {
-	char answer[16];
+	char answer[256];
 
-	printf("Type yes to trust it: ");
-	fflush(stdout);
+	fputs("Type yes to trust it: ", out);
+	fflush(out);
 	return fgets(answer, sizeof answer, stdin) != NULL &&
 	    strcmp(answer, "yes\n") == 0;
 }
 
 static int
-trust(const struct conf_host *host, bool yes)
+offer(FILE *out, const char *host, const struct key_offer *key, bool yes)
 {
+	struct err err = { 0 };
+
+	fprintf(out, "%s shows the %s key\n    %s\n"
+	    "Compare it with what the host itself prints:\n"
+	    "    ssh-keygen -lf /etc/ssh/ssh_host_%s_key.pub\n",
+	    host, key->type, key->fingerprint,
+	    strncmp(key->type, "ssh-", 4) == 0 ? key->type + 4 :
+	    strncmp(key->type, "ecdsa", 5) == 0 ? "ecdsa" : "*");
+	if (!yes && !says_yes(out)) {
+		fprintf(stderr, "xendeck: %s: its key was not stored\n", host);
+		return ERR_REFUSED;
+	}
+	if (key_store(key, &err) != 0)
+		return verb_fail(&err);
+	fprintf(out, "%s: stored in %s\n", host, key->file);
+	return 0;
+}
+
+static int
+trust(const struct conf_host *host, bool yes, bool json)
+{
+	FILE *out = json ? stderr : stdout;
 	struct err err = { 0 };
 	struct key_offer key;
 	int rc = ERR_NONE;
@@ -30,56 +54,74 @@ trust(const struct conf_host *host, bool yes)
 		rc = verb_fail(&err);
 		break;
 	case KEY_KNOWN:
-		printf("%s: its %s key %s is trusted already\n", host->name,
+		fprintf(out, "%s: its %s key %s is trusted already\n", host->name,
 		    key.type, key.fingerprint);
 		break;
 	case KEY_NEW:
-		printf("%s shows the %s key\n    %s\n"
-		    "Compare it with what the host itself prints:\n"
-		    "    ssh-keygen -lf /etc/ssh/ssh_host_%s_key.pub\n",
-		    host->name, key.type, key.fingerprint,
-		    strncmp(key.type, "ssh-", 4) == 0 ? key.type + 4 :
-		    strncmp(key.type, "ecdsa", 5) == 0 ? "ecdsa" : "*");
-		if (!yes && !says_yes()) {
-			fprintf(stderr, "xendeck: %s: its key was not stored\n",
-			    host->name);
-			rc = ERR_REFUSED;
-		} else if (key_store(&key, &err) != 0) {
-			rc = verb_fail(&err);
-		} else {
-			printf("%s: stored in %s\n", host->name, key.file);
-		}
+		rc = offer(out, host->name, &key, yes);
 		break;
+	}
+	if (json) {
+		jsonout_open("host", host->name);
+		jsonout_member("type", key.type);
+		jsonout_member("fingerprint", key.fingerprint);
+		jsonout_bool("trusted", rc == 0);
+		jsonout_close();
 	}
 	key_free(&key);
 	return rc;
 }
 
+/* The session that follows reports any failure. */
+void
+verb_trust_unknown(const struct verb_ctx *ctx)
+{
+	struct conf conf;
+
+	if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
+		return;
+	conf_init(&conf);
+	verb_conf(ctx, &conf);
+	for (size_t i = 0; i < conf.nhosts; i++) {
+		struct key_offer key;
+		struct err err;
+
+		if (conf.hosts[i].transport == TRANSPORT_LOCAL)
+			continue;
+		fprintf(stderr, "Connecting to %s...\n", conf.hosts[i].name);
+		if (key_fetch(&key, &conf.hosts[i], &err) == KEY_NEW)
+			offer(stderr, conf.hosts[i].name, &key, false);
+		key_free(&key);
+	}
+	conf_free(&conf);
+}
+
 static int
 run(const struct verb_ctx *ctx, int argc, char **argv)
 {
-	bool yes = argc > 1 && strcmp(argv[1], "--yes") == 0;
-	int i = yes ? 2 : 1, rc;
+	bool json = verb_take_flag("--json", &argc, argv);
+	bool yes = verb_take_flag("--yes", &argc, argv);
 	struct conf conf;
 	char hint[128];
 	uint32_t host;
+	int rc;
 
-	if (argc - i != 1 || argv[i][0] == '-')
-		return verb_usage(&verb_trust, "one host is wanted");
+	if (argc != 2 || argv[1][0] == '-')
+		return verb_usage(&verb_trust, "expected one host");
 	if (ctx->demo)
 		return verb_usage(&verb_trust, "simulated hosts have no keys");
 	conf_init(&conf);
 	rc = verb_conf(ctx, &conf);
 	if (rc != 0)
 		goto out;
-	host = conf_find_host(&conf, argv[i]);
+	host = conf_find_host(&conf, argv[1]);
 	if (host == CONF_NO_HOST) {
 		fprintf(stderr, "xendeck: the configuration has no host '%s'%s\n",
-		    argv[i], conf_suggest_host(&conf, argv[i], hint,
+		    argv[1], conf_suggest_host(&conf, argv[1], hint,
 		    sizeof hint));
 		rc = ERR_FAILED;
 	} else {
-		rc = trust(&conf.hosts[host], yes);
+		rc = trust(&conf.hosts[host], yes, json);
 	}
 out:
 	conf_free(&conf);
@@ -88,7 +130,7 @@ out:
 
 const struct verb verb_trust = {
 	.name = "trust",
-	.args = "[--yes] HOST",
+	.args = "[--yes] [--json] HOST",
 	.help = "verify and store a host's SSH key",
 	.examples = "trust cs1",
 	.group = GROUP_SETUP,

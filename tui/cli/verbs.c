@@ -17,6 +17,7 @@
 #include "tui/session/wiring.h"
 
 const struct verb *const verbs[] = {
+	&verb_init, &verb_doctor,
 	&verb_console,
 	&verb_watch,
 	&verb_list,
@@ -191,6 +192,7 @@ read_conf(const struct verb_ctx *ctx, struct conf *conf, bool optional)
 		.demo = ctx->demo,
 		.optional = optional,
 		.check = check,
+		.report = ctx->report,
 	};
 	int rc = wiring_load_conf(&from, conf);
 

@@ -83,6 +83,7 @@ void wiring_beside_stop(struct beside *b);
  * when there is no file. */
 int wiring_read_conf(const char *path, char **used, struct conf *conf,
     struct conf_errors *errs);
+char *wiring_conf_path(void); /* as confread_default_path */
 int wiring_demo_conf(struct conf *conf);
 
 /* Where a program has its configuration from. */
@@ -92,6 +93,7 @@ struct conf_source {
 	bool optional;    /* that there is no file is fine */
 	/* As conf_errors.check. */
 	void (*check)(const struct conf *c, struct conf_errors *e);
+	void (*report)(const struct conf_errors *e); /* NULL: on stderr */
 };
 
 /* Into an initialised conf. 0, or the exit code after having said on stderr all

@@ -2,7 +2,9 @@
  * configuration. The wall screen is linked with this half alone: it has no way
  * to ask anything of a host. See wiring.h. */
 #include <assert.h>
+#include <errno.h>
 #include <stdio.h>
+#include <unistd.h>
 #include <unistd.h>
 
 #include "backends/os/beside.h"
@@ -12,6 +14,7 @@
 #include "backends/observe/remote.h"
 #include "backends/sim/sim.h"
 #include "core/base/mem.h"
+#include "tui/session/adhoc.h"
 #include "tui/session/wiring.h"
 
 void
@@ -117,15 +120,37 @@ wiring_beside_stop(struct beside *b)
 
 /* --- Configuration -------------------------------------------------------- */
 
+char *
+wiring_conf_path(void)
+{
+	return confread_default_path();
+}
+
+/* The generated configuration of a dom0 that has none; else NULL. */
+static char *
+dom0_conf(struct conf_errors *errs)
+{
+	char *usual = confread_default_path(), *path = NULL;
+	struct starter self = { .n = 0 };
+	struct err err = { 0 };
+
+	if (access(usual, F_OK) != 0 && errno == ENOENT && adhoc_add_dom0(&self))
+		path = adhoc_write(&self, &err);
+	if (err.kind != ERR_NONE)
+		conf_errors_add(errs, NULL, 0, "%s", err.msg);
+	starter_free(&self);
+	x_free(usual);
+	return path;
+}
+
 int
 wiring_read_conf(const char *path, char **used, struct conf *conf,
     struct conf_errors *errs)
 {
-	*used = NULL;
-	if (path == NULL)
+	*used = path != NULL ? x_strdup(path) : dom0_conf(errs);
+	if (*used == NULL)
 		return confread_default(used, conf, errs);
-	*used = x_strdup(path);
-	return confread_file(path, conf, errs);
+	return confread_file(*used, conf, errs);
 }
 
 int
@@ -143,6 +168,8 @@ wiring_load_conf(const struct conf_source *from, struct conf *conf)
 	rc = wiring_read_conf(from->path, &used, conf, &errs);
 	if (rc != 0 && used == NULL && from->optional) {
 		rc = 0;
+	} else if (rc != 0 && from->report != NULL) {
+		from->report(&errs);
 	} else if (rc != 0) {
 		buf_init(&out, 1 << 20);
 		conf_errors_put(&errs, &out);

@@ -1,0 +1,31 @@
+#ifndef CORE_DOCTOR_H
+#define CORE_DOCTOR_H
+
+#include "core/alarms/alarm.h"
+#include "core/commands/probe.h"
+#include "core/doctor/findings.h"
+
+/* Checks how hosts, VMs and clusters are set up. The caller collects the probes
+ * with the ask functions, runs them, and passes the answers to the checks. */
+
+struct doctor {
+	const struct model *m;
+	const struct probes *probes;
+	struct findings found;
+};
+
+/* lines has one buffer per host. */
+void
+doctor_ask_host(struct buf *lines, const struct model *m, const struct host *h);
+void
+doctor_ask_vm(struct buf *lines, const struct model *m, const struct vm *vm);
+
+/* Also reads PROBE_POWER, for a host with fence devices. */
+void doctor_host(struct doctor *d, const struct host *h);
+void doctor_vm(struct doctor *d, const struct vm *vm);
+void doctor_cluster(struct doctor *d, uint32_t cluster);
+/* Needs the inventory of pools. */
+void doctor_pool(struct doctor *d, const struct conf_pool *pool);
+void doctor_alarms(struct doctor *d, const struct alarms *alarms);
+
+#endif

@@ -1,0 +1,106 @@
+/* Doctor's checks across hosts: guard, spare capacity, pools and alarms. */
+#include <string.h>
+
+#include "core/doctor/doctor.h"
+#include "core/model/inventory.h"
+#include "core/model/notice.h"
+#include "core/planner/fleet_model.h"
+#include "core/planner/survive.h"
+
+static void
+check_guard(struct doctor *d, uint32_t cluster, const char *name)
+{
+	static const struct fault unarmed = { TOPIC_GUARD, GRADE_PROBLEM,
+		"Run `systemctl enable --now xendeck-guard`. If it is running, "
+		"read `journalctl -u xendeck-guard`." };
+	static const struct fault held = { TOPIC_GUARD, GRADE_PROBLEM,
+		"Run `xendeck guard resume %s`." };
+	char text[NOTICE_TEXT];
+	enum ha_state state = notice_ha(text, d->m, cluster);
+
+	if (state != HA_UNUSED)
+		findings_check(&d->found, state != HA_ARMED,
+		    state == HA_HOLD ? &held : &unarmed, name, "%s: %s", name,
+		    text);
+}
+
+static bool
+is_complete(const struct model *m, uint32_t cluster)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster == cluster &&
+		    !model_host(m, i)->seen)
+			return false;
+	return true;
+}
+
+static void
+check_capacity(struct doctor *d, uint32_t cluster, const char *name)
+{
+	static const struct fault full = { TOPIC_CAPACITY, GRADE_PROBLEM,
+		"Run `xendeck outlook --cluster %s`. Add memory, mark VMs "
+		"expendable, or lower tolerate_failures." };
+	struct fleet f = { .hosts = NULL };
+	struct survival s;
+
+	fleet_of_model(&f, d->m, cluster);
+	if (f.failures > 0) {
+		survive_any(&s, &f, f.failures);
+		findings_check(&d->found, s.verdict != SURVIVE_YES, &full, name,
+		    "Cluster %s is not N+%u: some VMs could not restart.", name,
+		    f.failures);
+	}
+	fleet_free(&f);
+}
+
+void
+doctor_cluster(struct doctor *d, uint32_t cluster)
+{
+	const char *name = model_conf(d->m)->clusters[cluster].name;
+
+	check_guard(d, cluster, name);
+	if (is_complete(d->m, cluster))
+		check_capacity(d, cluster, name);
+}
+
+void
+doctor_pool(struct doctor *d, const struct conf_pool *pool)
+{
+	static const struct fault missing = { TOPIC_STORAGE, GRADE_PROBLEM,
+		"Compare the \"pools\" setting with `xendeck volume list`." };
+	const struct inventory *inv = inventory_of(d->m);
+	const char *name = pool->name != NULL ? pool->name : pool->location;
+	bool found = false;
+
+	for (size_t i = 0; i < inv->npools; i++)
+		found |= strcmp(inv->pools[i].name, name) == 0;
+	findings_check(&d->found, !found, &missing, name,
+	    "No host reports the pool %s.", name);
+}
+
+/* Other topics cover these, and one poll says little about load. */
+static bool
+is_ignored(enum alarm_kind k)
+{
+	return k == ALARM_HOST_DOWN || k == ALARM_HOST_REFUSED ||
+	    k == ALARM_VM_AUTOSTART || k == ALARM_HA_UNARMED ||
+	    k == ALARM_BACKUP || k == ALARM_HOST_CPU ||
+	    k == ALARM_HOST_MEMORY || k == ALARM_VM_CPU;
+}
+
+void
+doctor_alarms(struct doctor *d, const struct alarms *alarms)
+{
+	static const struct fault active = { TOPIC_ALARMS, GRADE_PROBLEM,
+		"In the console, press a, then Enter for advice." };
+	const struct alarm *v[ALARMS_LIVE_MAX];
+	size_t n = alarms_list(alarms, v, ALARMS_LIVE_MAX);
+	char text[600];
+
+	findings_pass(&d->found, TOPIC_ALARMS);
+	for (size_t i = 0; i < n; i++) {
+		alarm_sentence(v[i], text, sizeof text);
+		findings_check(&d->found, !is_ignored(v[i]->kind), &active,
+		    v[i]->name, "%s", text);
+	}
+}

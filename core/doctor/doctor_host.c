@@ -1,0 +1,222 @@
+/* Doctor's checks of one host. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/actions/migrate_audit.h"
+#include "core/doctor/doctor.h"
+#include "core/model/room.h"
+
+enum { SKEW_MAX_MS = 10000, AGENT_PATHS = 2 };
+
+static const char *const agent_paths[AGENT_PATHS] = { "/usr/sbin/xendeck-agent",
+	"/usr/local/sbin/xendeck-agent" };
+
+static bool
+has_peers(const struct model *m, const struct host *h)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (i != h->id && model_host(m, i)->cluster == h->cluster)
+			return true;
+	return false;
+}
+
+static bool
+logs_in(const struct model *m, const struct host *from, const struct host *to)
+{
+	return to != from && to->cluster == from->cluster &&
+	    to->health == HOST_LIVE &&
+	    model_conf(m)->clusters[to->cluster].migration !=
+	    MIGRATION_BY_CONSOLE;
+}
+
+void
+doctor_ask_host(struct buf *lines, const struct model *m, const struct host *h)
+{
+	probe_line(&lines[h->id], PROBE_CPU, "-", NULL);
+	for (size_t i = 0; i < AGENT_PATHS; i++)
+		probe_line(&lines[h->id], PROBE_FILE, agent_paths[i], NULL);
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		struct migrate_login login =
+		    migrate_audit_login(m, model_host(m, i));
+
+		if (logs_in(m, h, model_host(m, i)))
+			probe_line(&lines[h->id], PROBE_SSH, login.probe, NULL);
+	}
+}
+
+static bool
+is_yes(const struct probe_answer *a)
+{
+	return a != NULL && a->said == PROBE_YES;
+}
+
+static bool
+check_link(struct doctor *d, const struct host *h)
+{
+	static const struct fault down = { TOPIC_SSH, GRADE_PROBLEM,
+		"Check that ssh logs in to %s without a password, and that `xl "
+		"info` works there, as root or with `sudo -n`." };
+
+	return !findings_check(&d->found, h->health != HOST_LIVE, &down,
+	    h->name, "%s is not connected: %s", h->name,
+	    h->reason != NULL ? h->reason : host_health_name(h->health));
+}
+
+/* The CPU probe runs xl with the privileges that actions get. */
+static void
+check_sudo(struct doctor *d, const struct host *h)
+{
+	static const struct fault denied = { TOPIC_SUDO, GRADE_PROBLEM,
+		"Connect to %s as root, or add `USER ALL=(root) NOPASSWD: ALL` "
+		"to its sudoers. For a slow host, add --timeout 5m." };
+
+	findings_check(&d->found,
+	    !is_yes(probes_find(d->probes, h->id, PROBE_CPU, "-")), &denied,
+	    h->name, "%s did not run a test script as root.", h->name);
+}
+
+static void
+check_agent(struct doctor *d, const struct host *h)
+{
+	static const char fix[] =
+	    "On %s, install xendeck-agent " XENDECK_VERSION
+	    ", built for its Xen release.";
+	static const struct fault broken = { TOPIC_AGENT, GRADE_PROBLEM, fix };
+	static const struct fault absent = { TOPIC_AGENT, GRADE_HINT, fix };
+	bool installed = false;
+
+	if (h->observer == NULL ||
+	    model_conf(d->m)->hosts[h->id].observer == OBSERVER_SHELL)
+		return;
+	if (strcmp(h->observer, "agent") == 0)
+		findings_check(&d->found,
+		    model_defs(d->m, h->id) != NULL &&
+			model_setup(d->m, h->id)->text == NULL,
+		    &broken, h->name,
+		    "The agent on %s is too old to report the host's set-up.",
+		    h->name);
+	if (strcmp(h->observer, "shell") != 0)
+		return;
+	for (size_t i = 0; i < AGENT_PATHS; i++)
+		installed |= is_yes(probes_find(d->probes, h->id, PROBE_FILE,
+		    agent_paths[i]));
+	findings_check(&d->found, true, installed ? &broken : &absent, h->name,
+	    "%s uses the slower shell observer: %s", h->name,
+	    h->note != NULL ? h->note : "no agent");
+}
+
+static void
+check_trust(struct doctor *d, const struct host *h, const struct host *to)
+{
+	struct migrate_login login = migrate_audit_login(d->m, to);
+	const struct probe_answer *a =
+	    probes_find(d->probes, h->id, PROBE_SSH, login.probe);
+	struct fault fault = { TOPIC_TRUST,
+		a != NULL && a->said == PROBE_NO ? GRADE_PROBLEM :
+						   GRADE_UNKNOWN,
+		"Test that login as root on %s, or set migration = \"console\" "
+		"on the cluster." };
+	char fix[600];
+
+	if (a != NULL &&
+	    migrate_explain(fix, sizeof fix, a->text, h->name, login.address))
+		fault.fix = fix;
+	findings_check(&d->found, !is_yes(a), &fault, h->name,
+	    "Live migration needs an SSH login from %s to %s: %s", h->name,
+	    to->name, a != NULL ? a->text : "not tested");
+}
+
+/* The host read its clock at some moment of the poll, which can take seconds.
+ */
+static void
+check_clock(struct doctor *d, const struct host *h)
+{
+	static const struct fault skewed = { TOPIC_CLOCK, GRADE_PROBLEM,
+		"Enable NTP on %s and on this machine: `timedatectl set-ntp "
+		"true`." };
+	int64_t poll_ms =
+	    h->looked.ns != 0 ? mono_diff_ms(h->last, h->looked) : 0;
+	int64_t skew = h->clock_ms - h->last_wall_ms;
+
+	if (h->clock_ms >= 0)
+		findings_check(&d->found,
+		    skew > SKEW_MAX_MS ||
+			    skew<-SKEW_MAX_MS - poll_ms, &skewed, h->name,
+				"The clock of %s is %lld s %s this machine's.",
+				h->name, llabs(skew) / 1000, skew> 0 ?
+			"ahead of" :
+			"behind");
+}
+
+static void
+check_setup(struct doctor *d, const struct host *h)
+{
+	static const struct fault balloons = { TOPIC_BALLOON, GRADE_PROBLEM,
+		"On %s, boot Xen with a fixed size such as dom0_mem=4G,max:4G, "
+		"and set autoballoon=\"off\" in /etc/xen/xl.conf." };
+	static const struct fault boots = { TOPIC_XENDOMAINS, GRADE_HINT,
+		"Empty /etc/xen/auto on %s, give those VMs autostart = "
+		"\"yes\", and run xendeck guard." };
+	static const struct fault unreadable = { TOPIC_DEFINITIONS,
+		GRADE_PROBLEM,
+		"Correct the files on %s, or its \"definitions\" setting." };
+	const struct defs *defs = model_defs(d->m, h->id);
+
+	if (defs == NULL)
+		return;
+	findings_check(&d->found, room_autoballoons(d->m, h), &balloons,
+	    h->name, "%s shrinks dom0 to start VMs, which can starve it.",
+	    h->name);
+	findings_check(&d->found,
+	    has_peers(d->m, h) &&
+		hostsetup_next(&defs->setup, "boot", NULL, NULL) != NULL,
+	    &boots, h->name,
+	    "%s starts VMs at boot, even if they have failed over.", h->name);
+	if (defs->note != NULL)
+		findings_check(&d->found, true, &unreadable, h->name, "%s: %s",
+		    h->name, defs->note);
+}
+
+static void
+check_fencing(struct doctor *d, const struct host *h)
+{
+	static const struct fault none = { TOPIC_FENCING, GRADE_HINT,
+		"Add a \"fence\" setting to %s; see xendeck.conf(5)." };
+	static const struct fault broken = { TOPIC_FENCING, GRADE_PROBLEM,
+		"Correct the \"fence\" setting, then run `xendeck fence %s`." };
+	const struct probe_answer *a =
+	    probes_find(d->probes, h->id, PROBE_POWER, "-");
+
+	if (model_conf(d->m)->hosts[h->id].nfences == 0) {
+		if (has_peers(d->m, h))
+			findings_check(&d->found, true, &none, h->name,
+			    "%s has no fence device; failover needs "
+			    "--confirm-down.",
+			    h->name);
+	} else if (a == NULL || a->said == PROBE_CANNOT) {
+		findings_check(&d->found, true, &broken, h->name,
+		    "Cannot read the power state of %s: %s", h->name,
+		    a != NULL ? a->text : "timed out");
+	} else {
+		findings_check(&d->found,
+		    a->said == PROBE_NO && h->health == HOST_LIVE, &broken,
+		    h->name,
+		    "%s is running, but its fence device reports power off.",
+		    h->name);
+	}
+}
+
+void
+doctor_host(struct doctor *d, const struct host *h)
+{
+	check_fencing(d, h);
+	if (!check_link(d, h))
+		return;
+	check_sudo(d, h);
+	check_agent(d, h);
+	check_clock(d, h);
+	check_setup(d, h);
+	for (uint32_t i = 0; i < model_nhosts(d->m); i++)
+		if (logs_in(d->m, h, model_host(d->m, i)))
+			check_trust(d, h, model_host(d->m, i));
+}

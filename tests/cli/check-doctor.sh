@@ -1,0 +1,48 @@
+#!/bin/bash
+# doctor on mock hosts; tests/lab/check.d/89-doctor.sh runs it on real Xen.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+c=$tmp/case
+
+doctor() { # CODE
+	name=doctor
+	python3 tests/lib/fakehost.py "$build/xendeck" "$c" doctor --json > "$tmp/out" 2> "$tmp/err"
+	[ $? = "$1" ] || fail "expected exit code $1"
+}
+finds() { says out "\"$1\", \"result\": \"problem\".*$2"; }
+
+mkdir -p "$c"/h{1,2}/etc "$c/h2/auto"
+printf 'name = "web"\nmemory = 1024\n' | tee "$c"/h{1,2}/etc/web.cfg > /dev/null
+echo '{"doms": [{"name": "web"}]}' > "$c/h1/host.json"
+doctor 0
+says out '"trust", "result": "ok"'
+says out '"fencing", "result": "hint"'
+
+echo 'vcpus = 2' >> "$c/h2/etc/web.cfg"
+cp "$c/h2/etc/web.cfg" "$c/h2/auto"
+echo 'XENDOMAINS_AUTO=@CASE@/h2/auto' > "$c/h2/xendomains"
+echo '{"info": {"xen_commandline": "quiet"}, "doms": [{"name": "web"}]}' > "$c/h1/host.json"
+echo '{"info": {"free_memory": 100}}' > "$c/h2/host.json"
+printf '%s\n' 'name = "old db"' 'memory = 512' 'vif = ["bridge=missing0"]' \
+    'disk = ["@CASE@/missing.img,,xvda"]' > "$c/h1/etc/db.cfg"
+echo 'backups = ( { match = "web"; every = "1d"; } );' > "$c/extra.conf"
+doctor 6
+finds definitions 'def --diff web'
+finds xendomains 'autostart disable web'
+finds autoballoon 'On h1'
+finds bridges "missing0.*xendeck edit 'old db'"
+finds storage missing.img
+finds capacity 'N\+1'
+finds backups 'backup create web'
+
+cat > "$tmp/ha.conf" <<'X'
+clusters = ( { name = "c"; on_host_down = "auto"; hosts = (
+	{ name = "a"; transport = "local"; observer = "agent"; agent = "/bin/false";
+	  sudo = "no"; fence = ( { agent = "/bin/false"; } ); } ); } );
+X
+deck 6 ha doctor --json
+finds ssh 'a is not connected'
+finds fencing 'xendeck fence a'
+finds guard systemctl
+says out '"clock", "result": "skipped"'
+exit $bad

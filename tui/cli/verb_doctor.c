@@ -1,0 +1,167 @@
+/* doctor: runs the probes of core/doctor and prints its findings. It changes
+ * nothing. */
+#include <stdio.h>
+
+#include "core/base/mem.h"
+#include "core/doctor/doctor.h"
+#include "core/storage/pool.h"
+#include "tui/cli/verb.h"
+#include "tui/session/preflight.h"
+#include "tui/term/jsonout.h"
+
+static void
+probe(struct work *w, struct session *s)
+{
+	const struct model *m = s->model;
+	struct buf *lines = x_calloc(s->conf.nhosts, sizeof *lines);
+
+	for (uint32_t i = 0; i < s->conf.nhosts; i++) {
+		buf_init(&lines[i], 1 << 20);
+		doctor_ask_host(lines, m, model_host(m, i));
+	}
+	for (size_t i = 0; i < model_nvms(m); i++)
+		doctor_ask_vm(lines, m, model_vm_at(m, i));
+	for (uint32_t i = 0; i < s->conf.nhosts; i++) {
+		if (model_host(m, i)->health == HOST_LIVE)
+			work_probe(w, i, lines[i].p);
+		if (s->conf.hosts[i].nfences > 0)
+			work_probe_power(w, i);
+		buf_free(&lines[i]);
+	}
+	x_free(lines);
+	if (s->conf.npools > 0)
+		work_inventory(w,
+		    &(struct inventory_want){ .parts = WANT_POOLS });
+	preflight_wait(w, s);
+}
+
+/* Fence devices do not count in work_probing. */
+static void
+await_power(struct work *w, struct session *s)
+{
+	struct mono end = mono_add_ms(loop_now(), session_patience_ms(s));
+
+	for (uint32_t i = 0;
+	     i < s->conf.nhosts && mono_before(loop_now(), end);) {
+		struct mono next = end;
+
+		work_turn(w, &next);
+		if (s->conf.hosts[i].nfences == 0 ||
+		    probes_find(work_probes(w), i, PROBE_POWER, "-") != NULL)
+			i++;
+		else
+			session_turn(s, next);
+	}
+}
+
+static void
+examine(struct doctor *d, const struct conf *conf)
+{
+	for (uint32_t i = 0; i < conf->nhosts; i++)
+		doctor_host(d, model_host(d->m, i));
+	for (size_t i = 0; i < model_nvms(d->m); i++)
+		doctor_vm(d, model_vm_at(d->m, i));
+	for (uint32_t i = 0; i < conf->nclusters; i++)
+		doctor_cluster(d, i);
+	for (size_t i = 0; i < conf->npools; i++)
+		doctor_pool(d, &conf->pools[i]);
+}
+
+static void
+print_text(const struct finding *f)
+{
+	enum { INDENT = 9 };
+	int column = printf("%-*s%s", INDENT, findings_grades[f->grade],
+	    findings_topics[f->topic]);
+
+	if (f->text == NULL) {
+		putchar('\n');
+		return;
+	}
+	verb_print_wrapped(f->text, column + printf(":"), INDENT);
+	verb_print_wrapped(f->fix, printf("%*sFix:", INDENT, ""), INDENT);
+}
+
+static void
+print_json(const struct finding *f)
+{
+	jsonout_open("check", findings_topics[f->topic]);
+	jsonout_member("result", findings_grades[f->grade]);
+	jsonout_member("subject", f->subject);
+	jsonout_member("text", f->text);
+	jsonout_member("fix", f->fix);
+	jsonout_close();
+}
+
+static int
+report(const struct findings *f, bool json)
+{
+	void (*print)(const struct finding *) = json ? print_json : print_text;
+
+	for (enum topic t = 0; t < TOPIC_COUNT; t++) {
+		if (f->worst[t] <= GRADE_OK)
+			print(&(struct finding){
+			    .topic = t, .grade = f->worst[t] });
+		for (size_t i = 0; i < f->n; i++)
+			if (f->v[i].topic == t)
+				print(&f->v[i]);
+	}
+	if (!json)
+		printf("\nProblems: %zu, unknown: %zu, hints: %zu\n",
+		    f->count[GRADE_PROBLEM], f->count[GRADE_UNKNOWN],
+		    f->count[GRADE_HINT]);
+	if (f->count[GRADE_PROBLEM] > 0)
+		return ERR_ALARM;
+	return f->count[GRADE_UNKNOWN] > 0 ? ERR_UNKNOWN : 0;
+}
+
+static int
+diagnose(struct session *s, int argc, char **argv)
+{
+	bool json = verb_take_flag("--json", &argc, argv);
+	struct doctor d = { .m = s->model };
+	struct err err = { 0 };
+	struct alarms *alarms;
+	struct work *w;
+	int rc;
+
+	if (argc > 1)
+		return verb_usage(&verb_doctor, "unexpected argument '%s'",
+		    argv[1]);
+	session_await(s, NEED_DEFS);
+	w = work_open(s, false, NULL, &err);
+	if (w == NULL)
+		return verb_fail(&err);
+	alarms = verb_alarms_now(s);
+	/* With a timeout, the wait covers hosts that the probes slow down. */
+	s->timeout_ms = session_patience_ms(s);
+	preflight_wait(w, s);
+	probe(w, s);
+	await_power(w, s);
+	d.probes = work_probes(w);
+	examine(&d, &s->conf);
+	doctor_alarms(&d, alarms);
+	rc = report(&d.found, json);
+	findings_free(&d.found);
+	alarms_free(alarms);
+	work_close(w);
+	return rc;
+}
+
+static int
+run(const struct verb_ctx *ctx, int argc, char **argv)
+{
+	return session_verb(ctx, argc, argv, diagnose);
+}
+
+const struct verb verb_doctor = {
+	.name = "doctor",
+	.group = GROUP_SETUP,
+	.args = "[--json]",
+	.help = "check the set-up of every host, and print the fixes",
+	.details = "It changes nothing. Exits with 6 if it finds a problem, or "
+		   "with 7 if a check has no result. Hints about optional "
+		   "features do not count.",
+	.examples = "doctor\n-H root@cs1,cs2 doctor",
+	.run = run,
+};
