@@ -5,10 +5,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
 #include "tui/session/adhoc.h"
+#include "tui/session/wiring.h"
 #include "tui/cli/options.h"
 #include "tui/term/output.h"
 #include "tui/cli/verb.h"
@@ -118,7 +120,19 @@ help_about(int argc, char **argv)
 	return finish(0);
 }
 
-/* With -H, the command runs on a generated configuration. */
+/* Guard and check-config are about the real configuration. */
+static bool
+lacks_conf(const struct verb *v, const struct verb_ctx *ctx)
+{
+	char *path = wiring_conf_path();
+	bool missing = access(path, F_OK) != 0 && errno == ENOENT;
+
+	x_free(path);
+	return missing && !ctx->demo && ctx->conf_path == NULL &&
+	    v != &verb_guard && v != &verb_check_config;
+}
+
+/* With -H or on an unconfigured dom0, it runs on a generated configuration. */
 static int
 dispatch(const struct verb *v, struct verb_ctx ctx, int argc, char **argv)
 {
@@ -127,11 +141,12 @@ dispatch(const struct verb *v, struct verb_ctx ctx, int argc, char **argv)
 	char *path = NULL;
 	int rc;
 
-	if (ctx.hosts == NULL || v == &verb_init)
+	if (v == &verb_init || (ctx.hosts == NULL &&
+	    !(lacks_conf(v, &ctx) && adhoc_add_dom0(&hosts))))
 		return verb_dispatch(v, &ctx, argc, argv);
 	if (ctx.demo || ctx.conf_path != NULL)
 		err_set(&err, ERR_USAGE, "-H cannot be combined with -c or --demo");
-	else if (starter_add(&hosts, ctx.hosts, &err) == 0)
+	else if (ctx.hosts == NULL || starter_add(&hosts, ctx.hosts, &err) == 0)
 		path = adhoc_write(&hosts, &err);
 	starter_free(&hosts);
 	if (path == NULL)

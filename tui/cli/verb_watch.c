@@ -78,5 +78,4 @@ const struct verb verb_watch = {
 	    "on a signal.",
 	.examples = "watch --page 15 --quit-key q",
 	.run = run,
-	.raw = true,
 };

@@ -2,9 +2,7 @@
  * configuration. The wall screen is linked with this half alone: it has no way
  * to ask anything of a host. See wiring.h. */
 #include <assert.h>
-#include <errno.h>
 #include <stdio.h>
-#include <unistd.h>
 #include <unistd.h>
 
 #include "backends/os/beside.h"
@@ -14,7 +12,6 @@
 #include "backends/observe/remote.h"
 #include "backends/sim/sim.h"
 #include "core/base/mem.h"
-#include "tui/session/adhoc.h"
 #include "tui/session/wiring.h"
 
 void
@@ -126,31 +123,15 @@ wiring_conf_path(void)
 	return confread_default_path();
 }
 
-/* The generated configuration of a dom0 that has none; else NULL. */
-static char *
-dom0_conf(struct conf_errors *errs)
-{
-	char *usual = confread_default_path(), *path = NULL;
-	struct starter self = { .n = 0 };
-	struct err err = { 0 };
-
-	if (access(usual, F_OK) != 0 && errno == ENOENT && adhoc_add_dom0(&self))
-		path = adhoc_write(&self, &err);
-	if (err.kind != ERR_NONE)
-		conf_errors_add(errs, NULL, 0, "%s", err.msg);
-	starter_free(&self);
-	x_free(usual);
-	return path;
-}
-
 int
 wiring_read_conf(const char *path, char **used, struct conf *conf,
     struct conf_errors *errs)
 {
-	*used = path != NULL ? x_strdup(path) : dom0_conf(errs);
-	if (*used == NULL)
+	*used = NULL;
+	if (path == NULL)
 		return confread_default(used, conf, errs);
-	return confread_file(*used, conf, errs);
+	*used = x_strdup(path);
+	return confread_file(path, conf, errs);
 }
 
 int
