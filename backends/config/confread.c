@@ -405,7 +405,7 @@ confread_default(char **path, struct conf *conf, struct conf_errors *errs)
 	*path = confread_default_path();
 	if (is_there(*path))
 		return confread_file(*path, conf, errs);
-	conf_errors_add(errs, NULL, 0, "no configuration in %s or " SYSTEM_FILE,
+	conf_errors_add(errs, NULL, 0, "no configuration: expected %s or " SYSTEM_FILE,
 	    strcmp(*path, SYSTEM_FILE) != 0 ? *path :
 	    "~/.config/xendeck/xendeck.conf");
 	conf_errors_add(errs, NULL, 0, "to try a simulation: xendeck --demo");
