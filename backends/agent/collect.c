@@ -300,5 +300,6 @@ collect_ask(struct collect *c, enum backend_ask what, struct buf *out,
 	case ASK_COUNT:
 		break;
 	}
-	return err_set(err, ERR_FAILED, "the agent does not know this");
+	return err_set(err, ERR_FAILED, "the agent does not support this "
+	    "request");
 }

@@ -172,8 +172,8 @@ ctrl_read(struct ctrl *c, struct obs *o, struct err *err)
 
 	o->t_ns = clock_ns(CLOCK_BOOTTIME); /* as /proc/uptime */
 	if (list(c) != 0 || xc_physinfo(c->xc, &p) != 0)
-		return err_set(err, ERR_FAILED, "Xen refuses to say which "
-		    "domains there are: %s: try `xl list` on that host",
+		return err_set(err, ERR_FAILED, "cannot list Xen domains: %s: "
+		    "try `xl list` on that host",
 		    strerror(errno));
 	set_memory(&o->host, &p);
 	o->ndoms = c->n;
@@ -207,7 +207,7 @@ ctrl_dmesg(struct ctrl *c, struct buf *out, struct err *err)
 		buf_add(out, piece, n);
 	}
 	if (rc != 0)
-		err_set(err, ERR_FAILED, "Xen does not give its log: %s",
+		err_set(err, ERR_FAILED, "cannot read the Xen log: %s",
 		    strerror(errno));
 	x_free(piece);
 	return rc == 0 ? 0 : -1;

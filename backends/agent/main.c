@@ -50,16 +50,16 @@ enum {
 static const char help[] =
     "usage: xendeck-agent [--once] [--interval MS] [--definitions DIR]...\n"
     "                     [--no-passwords] [--stats xenstat|xenctrl]\n"
-    "Writes what happens on this Xen host to standard output, as JSON Lines.\n"
-    "  --once         one observation, then end\n"
-    "  --interval MS  how often figures are written (default 1000, at least\n"
-    "                 200); domains that come or go are told at once\n"
-    "  --definitions DIR  where the VMs' files are; may be given again\n"
+    "Writes the state of this Xen host to standard output, as JSON Lines.\n"
+    "  --once         one observation, then exit\n"
+    "  --interval MS  how often metrics are written (default 1000, at least\n"
+    "                 200); domain changes are reported at once\n"
+    "  --definitions DIR  where the VMs' files are; may be repeated\n"
     "                 (default /etc/xen)\n"
-    "  --no-passwords blank out VNC's and SPICE's in them\n"
+    "  --no-passwords mask VNC and SPICE passwords in them\n"
     "  --stats SOURCE of CPU and memory metrics (default xenstat)\n"
     "  --version      of the agent, and of the Xen it was built for\n"
-    "Exit status: 0 nobody listens any more, 1 Xen fails, 2 usage, 3 not root\n"
+    "Exit status: 0 input or output closed, 1 Xen failed, 2 usage, 3 not root\n"
     "or not dom0, 4 built for another Xen.\n";
 
 struct agent {
@@ -171,9 +171,9 @@ check_machine(struct agent *a, const char *found)
 		    "this machine does not run under Xen");
 	case DOM0_GUEST:
 		return last_words(a, STATUS_DENIED,
-		    "this is a guest: the agent belongs into dom0");
+		    "this is a guest: run the agent in dom0");
 	case DOM0_NO_RIGHTS:
-		return last_words(a, STATUS_DENIED, "only root may ask Xen: "
+		return last_words(a, STATUS_DENIED, "only root may query Xen: "
 		    "run the agent as root or through sudo");
 	case DOM0_NO_DEVICE:
 		return last_words(a, STATUS_DENIED, "there is no "
@@ -244,7 +244,7 @@ add_frame(struct agent *a, struct err *err)
 		return 0;
 	wire_encoder_restart(a->encoder);
 	wire_put_note(&a->out.buf, NOTE_WARNING,
-	    "too many domains for one frame: it was left out");
+	    "too many domains for one frame: frame skipped");
 	return 0;
 }
 

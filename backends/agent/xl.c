@@ -111,7 +111,7 @@ on_disaster(void *user, libxl_event_type type, const char *msg, int errnoval)
 
 	(void)type;
 	x->broken = true;
-	fprintf(stderr, "xendeck-agent: libxl gave up: %s: %s\n", msg,
+	fprintf(stderr, "xendeck-agent: libxl failed: %s: %s\n", msg,
 	    strerror(errnoval));
 }
 
@@ -156,10 +156,10 @@ static int
 check(const struct xl *x, bool fine, const char *call, struct err *err)
 {
 	if (x->broken)
-		return err_set(err, ERR_FAILED, "libxenlight broke down, see "
-		    "its message on the agent's error output");
+		return err_set(err, ERR_FAILED, "libxenlight failed; see its "
+		    "message on the agent's error output");
 	if (!fine)
-		return err_set(err, ERR_FAILED, "Xen refuses to answer %s: try "
+		return err_set(err, ERR_FAILED, "Xen does not report %s: try "
 		    "`xl list` on that host", call);
 	return 0;
 }
@@ -171,7 +171,7 @@ physinfo(struct xl *x, libxl_physinfo *p, struct err *err)
 {
 	libxl_physinfo_init(p);
 	return check(x, libxl_get_physinfo(x->ctx, p) == 0,
-	    "what the machine has", err);
+	    "the hardware", err);
 }
 
 static int

@@ -138,7 +138,7 @@ skip_comment(struct scan *s)
 	for (s->i += 2; peek(s, 0) != '*' || peek(s, 1) != '/'; s->i++) {
 		if (peek(s, 0) < 0) {
 			conf_errors_add(s->l->errs, s->file, begin,
-			    "this comment never ends: \"*/\" is missing");
+			    "unterminated comment: \"*/\" is missing");
 			s->l->fatal = true;
 			return;
 		}
@@ -176,16 +176,15 @@ scan_string(struct scan *s)
 	bool control = false;
 
 	if (is_out_of_place(s->l)) {
-		conf_errors_add(s->l->errs, s->file, s->line, "a text has no "
-		    "place here: is a \"=\", a \",\" or a quote missing?");
+		conf_errors_add(s->l->errs, s->file, s->line, "unexpected "
+		    "string: is a \"=\", a \",\" or a quote missing?");
 		s->l->fatal = true;
 		return;
 	}
 	for (int c; (c = peek(s, 0)) != '"'; s->i++) {
 		if (c < 0 || c == '\n') {
 			conf_errors_add(s->l->errs, s->file, s->line,
-			    "this text never ends: a \" is missing on the "
-			    "line");
+			    "unterminated string: a \" is missing on the line");
 			s->l->fatal = true;
 			return;
 		}
@@ -202,7 +201,7 @@ scan_string(struct scan *s)
 		return;
 	}
 	conf_errors_add(s->l->errs, s->file, s->line,
-	    "control characters are not allowed in a text");
+	    "control characters are not allowed in a string");
 	bad_value(s);
 }
 
@@ -282,7 +281,7 @@ scan_number(struct scan *s)
 		s->i++;
 	quote(s, from, word, sizeof word);
 	conf_errors_add(s->l->errs, s->file, s->line, "%s is not a whole "
-	    "number; if it is a text, put it in quotes", word);
+	    "number; if it is a string, put it in quotes", word);
 	bad_value(s);
 }
 
@@ -348,7 +347,7 @@ scan_word(struct scan *s)
 		put(s, truth, strlen(truth));
 		return;
 	}
-	conf_errors_add(s->l->errs, s->file, s->line, "%s: a text needs "
+	conf_errors_add(s->l->errs, s->file, s->line, "%s: a string needs "
 	    "quotes, and a boolean is true or false", word);
 	bad_value(s);
 }
@@ -385,7 +384,7 @@ close_bracket(struct scan *s)
 
 	if (l->depth == 0) {
 		conf_errors_add(l->errs, s->file, s->line,
-		    "this \"%c\" closes nothing", c);
+		    "unmatched \"%c\"", c);
 		l->fatal = true;
 		return;
 	}
@@ -460,8 +459,9 @@ scan_other(struct scan *s)
 	len = utf8_decode(&cp, s->p + s->i, s->n - s->i);
 	s->i += len;
 	quote(s, from, text, sizeof text);
-	conf_errors_add(s->l->errs, s->file, s->line, "\"%s\" (U+%04" PRIX32
-	    ") has no meaning here; texts stand in plain \" quotes", text, cp);
+	conf_errors_add(s->l->errs, s->file, s->line, "\"%s\" "
+	    "(U+%04" PRIX32 ") is not valid here; strings need plain \" quotes",
+	    text, cp);
 	s->l->fatal = true;
 }
 

@@ -89,7 +89,7 @@ read_file(struct confscan *l, const char *path,
 	char *p = NULL;
 
 	if (l->includes > CONFTEXT_INCLUDES_MAX)
-		why = "files include each other too deeply, or in a circle";
+		why = "includes are nested too deeply, or form a loop";
 	else if (l->t->nfiles == CONFTEXT_FILES_MAX)
 		why = "there are too many files";
 	else

@@ -29,7 +29,7 @@ wrong_type(const struct confvalue *v, const struct conf_setting *s,
 		[CONF_KB] = "an amount of memory in quotes with its unit (KiB, "
 		    "MiB, GiB or TiB), such as \"4 GiB\"",
 		[CONF_WORD] = "a word in quotes",
-		[CONF_TEXT] = "a text in quotes",
+		[CONF_TEXT] = "a string in quotes",
 		[CONF_NAME] = "a name in quotes",
 		[CONF_PATH] = "a file name in quotes",
 		[CONF_LIST] = "a list of words in quotes: [ \"a\", \"b\" ]",
@@ -152,7 +152,7 @@ resolve(const char *path, const char *file, const char **why)
 		return NULL;
 	}
 	if (path[0] == '~') {
-		*why = "only ~/ is understood, not another user's home";
+		*why = "only ~/ is supported, not another user's home";
 		return NULL;
 	}
 	of = slash == NULL ? x_strdup(".") :
@@ -173,7 +173,7 @@ bad_name(const char *s)
 	if (*s == '-')
 		return "must not begin with \"-\"";
 	return strpbrk(s, " \"'\\`$;&|<>") != NULL ?
-	    "must not contain blanks, quotes or a shell's characters" : NULL;
+	    "must not contain spaces, quotes or shell metacharacters" : NULL;
 }
 
 static void

@@ -157,17 +157,17 @@ say_locked(struct consremote *c, const char *text)
 	if (where != NULL)
 		(void)sscanf(where + 1, "%63s %63s", user, tty);
 	if (n > 0)
-		end_as(c, VMCONSOLE_LOCKED, "Somebody reads the console "
-		    "of %s already: %.*s, with xendeck.", c->name, n,
+		end_as(c, VMCONSOLE_LOCKED, "The console of %s is in use: "
+		    "%.*s, with xendeck.", c->name, n,
 		    who + 1);
 	else if (user[0] != '\0')
-		end_as(c, VMCONSOLE_LOCKED, "Somebody reads the console of %s "
-		    "already: %s on %s%s%s, process %.*s.", c->name, user,
+		end_as(c, VMCONSOLE_LOCKED, "The console of %s is in use: %s "
+		    "on %s%s%s, process %.*s.", c->name, user,
 		    c->host->name, tty[0] != '\0' && tty[0] != '?' ? ", " : "",
 		    tty[0] != '?' ? tty : "", (int)strcspn(text, "|"), text);
 	else
-		end_as(c, VMCONSOLE_LOCKED, "Somebody else reads the console "
-		    "of %s on %s already.", c->name, c->host->name);
+		end_as(c, VMCONSOLE_LOCKED, "The console of %s on %s is in "
+		    "use.", c->name, c->host->name);
 }
 
 static void
@@ -176,22 +176,22 @@ on_word(struct consremote *c, const char *word)
 	if (strncmp(word, "locked ", 7) == 0) {
 		say_locked(c, word + 7);
 	} else if (strcmp(word, "gone") == 0) {
-		end_as(c, VMCONSOLE_GUARDED, "%s has no such domain any more.",
+		end_as(c, VMCONSOLE_GUARDED, "%s no longer has that domain.",
 		    c->host->name);
 	} else if (strcmp(word, "other") == 0) {
-		end_as(c, VMCONSOLE_GUARDED, "That domain of %s is another VM "
-		    "by now.", c->host->name);
+		end_as(c, VMCONSOLE_GUARDED, "That domain of %s is now a "
+		    "different VM.", c->host->name);
 	} else if (strcmp(word, "denied") == 0) {
-		end_as(c, VMCONSOLE_FAILED, "%s: sudo lets %s have no console "
-		    "without a password.", c->host->name,
+		end_as(c, VMCONSOLE_FAILED, "%s: sudo requires a password for "
+		    "%s to open a console.", c->host->name,
 		    c->host->user != NULL ? c->host->user : "this user");
 	} else if (strcmp(word, "nolog") == 0) {
 		end_as(c, VMCONSOLE_FAILED, "%s keeps no log of that console: "
 		    "xenconsoled would write one with --log=guest.",
 		    c->host->name);
 	} else if (strcmp(word, "none") == 0) {
-		end_as(c, VMCONSOLE_FAILED, "%s has no xenconsole: is the "
-		    "package with Xen's tools there whole?", c->host->name);
+		end_as(c, VMCONSOLE_FAILED, "%s has no xenconsole: check the "
+		    "installation of the Xen tools.", c->host->name);
 	}
 }
 
@@ -206,8 +206,8 @@ on_line(struct consremote *c)
 	if (strncmp(line, mark, sizeof mark - 1) == 0)
 		on_word(c, line + sizeof mark - 1);
 	else if (strstr(line, "ould not lock") != NULL)
-		end_as(c, VMCONSOLE_LOCKED, "Somebody else reads the console "
-		    "of %s on %s already.", c->name, c->host->name);
+		end_as(c, VMCONSOLE_LOCKED, "The console of %s on %s is in "
+		    "use.", c->name, c->host->name);
 	else if (line[0] != '\0')
 		memcpy(c->last, line, sizeof c->last);
 }
@@ -265,11 +265,11 @@ on_closed(void *arg, int status, const char *why)
 		return;
 	if (status < 0)
 		end_as(c, VMCONSOLE_FAILED, "%s",
-		    why != NULL ? why : "The console broke off.");
+		    why != NULL ? why : "The console was disconnected.");
 	else if (!c->opened)
-		end_as(c, VMCONSOLE_FAILED, "%s gave no console: %s",
+		end_as(c, VMCONSOLE_FAILED, "Cannot open a console on %s: %s",
 		    c->host->name, c->last[0] != '\0' ? c->last :
-		    "it does not say why.");
+		    "no reason given.");
 	else
 		end_as(c, VMCONSOLE_ENDED, "The console of %s has ended%s%s",
 		    c->name, status != 0 && c->last[0] != '\0' ? ": " : ".",

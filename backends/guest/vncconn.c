@@ -153,7 +153,7 @@ want_line(struct vncconn *c, struct mono now)
 		return;
 	c->again = mono_add_ms(now, AGAIN_MS);
 	if (c->where->host == VNC_NOWHERE) {
-		snprintf(c->why, sizeof c->why, "%s does not run now",
+		snprintf(c->why, sizeof c->why, "%s is not running",
 		    c->where->name);
 		return;
 	}
@@ -161,7 +161,7 @@ want_line(struct vncconn *c, struct mono now)
 	if (c->line != NULL)
 		c->step = STEP_LOGIN;
 	else
-		snprintf(c->why, sizeof c->why, "%s is not connected now",
+		snprintf(c->why, sizeof c->why, "%s is not connected",
 		    c->conf->hosts[c->where->host].name);
 }
 
@@ -301,8 +301,8 @@ listen_only(struct vncconn *c)
 	c->step = STEP_OVER;
 	if (c->why[0] == '\0' && (c->out.len < n ||
 	    memcmp(c->out.p, greeting, n) != 0))
-		snprintf(c->why, sizeof c->why, "what answers on %s at port "
-		    "%d is no VNC server", host_name(c), c->place.port);
+		snprintf(c->why, sizeof c->why, "what answers on %s at port %d "
+		    "is not a VNC server", host_name(c), c->place.port);
 }
 
 /* --- Turns -------------------------------------------------------------------------- */

@@ -112,7 +112,7 @@ serve_viewer(struct tunnel *t)
 	last_words(t, words, sizeof words);
 	if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
 		snprintf(t->vnc.viewer_end, sizeof t->vnc.viewer_end, "%s "
-		    "ended badly%s%s", t->program, words[0] != '\0' ? ": " : "",
+		    "failed%s%s", t->program, words[0] != '\0' ? ": " : "",
 		    words);
 	t->vnc.viewer = NULL;
 	t->vnc.changes++;
@@ -202,11 +202,12 @@ may_come_in(struct tunnel *t, int fd)
 	if (rc > 0 && tcpowner_is_us(uid))
 		return true;
 	if (rc > 0)
-		snprintf(why, sizeof why, "user %u of this machine wanted to "
-		    "see %.100s, and was not let in", (unsigned)uid, t->name);
+		snprintf(why, sizeof why, "local user %u was denied access to "
+		    "the screen of %.100s", (unsigned)uid, t->name);
 	else
-		snprintf(why, sizeof why, "no viewer can be let in: whose it is "
-		    "stands in /proc/net/tcp, which cannot be read");
+		snprintf(why, sizeof why, "cannot accept viewers: "
+		    "/proc/net/tcp, which identifies their user, is "
+		    "unreadable");
 	if (rc != 0)
 		complain(t, why);
 	return false;

@@ -332,8 +332,7 @@ apply(struct child *c, const struct frame *f, struct err *err)
 	    f->text[1] != NULL && f->text[2] != NULL)
 		return journal_db_put_heard(&c->d, f->text[0], f->text[1],
 		    f->text[2], f->value, err);
-	return err_set(err, ERR_USAGE, "a record that the journal does not "
-	    "know, or that is too large for it");
+	return err_set(err, ERR_USAGE, "unknown or oversized journal record");
 }
 
 static bool

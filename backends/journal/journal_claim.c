@@ -125,7 +125,7 @@ check_adoptable(struct journal_db *d, const char *key, struct err *err)
 	sqlite3_finalize(st);
 	if (rc == 0 && !any)
 		return err_set(err, ERR_FAILED,
-		    "there is nothing in it that could be done");
+		    "it has no runnable steps");
 	return st == NULL || rc != 0 ? -1 : 0;
 }
 
@@ -138,14 +138,14 @@ meet(struct journal_db *d, const struct claimant *c, struct err *err)
 
 	clock_text(since, sizeof since, c->made_ms);
 	if (journal_db_alive(d, c->console))
-		return err_set(err, ERR_REFUSED, "%.100s is being worked on "
-		    "by %.60s's xendeck (process %lld): %.200s, since %s",
+		return err_set(err, ERR_REFUSED, "%.100s is locked by %.60s's "
+		    "xendeck (process %lld): %.200s, since %s",
 		    c->name, c->operator, (long long)c->pid, c->title, since);
 	if (check_adoptable(d, c->job, &why) == 0)
-		return err_set(err, ERR_REFUSED, "%.100s is not free yet: "
-		    "%.60s's xendeck, which is gone, has left a job on it "
-		    "(%.200s, since %s); it is taken over by the next console "
-		    "or action, then try again", c->name, c->operator,
+		return err_set(err, ERR_REFUSED, "%.100s is still locked: "
+		    "%.60s's xendeck exited and left a job on it (%.200s, "
+		    "since %s); the next console or action takes it over, then "
+		    "try again", c->name, c->operator,
 		    c->title, since);
 	return journal_db_put_unknown(d, c->job, why.msg, err);
 }
@@ -299,9 +299,10 @@ take_left(struct journal_db *d, struct leftovers *l,
 		    !journal_db_alive(d, l->v[i].console);
 
 		if (mine && check_adoptable(d, key, &why) != 0) {
-			char *text = x_asprintf("%.200s, begun by %.60s's "
-			    "xendeck, which is gone: %.200s (xendeck history "
-			    "--job %s)", l->v[i].title, l->v[i].operator,
+			char *text = x_asprintf("%.200s, started by %.60s's "
+			    "xendeck, which has exited: %.200s (xendeck "
+			    "history --job %s)",
+			    l->v[i].title, l->v[i].operator,
 			    why.msg, key);
 
 			cannot(arg, key, text);

@@ -120,9 +120,9 @@ make_dirs(const char *path, mode_t *mask, struct err *err)
 	     slash = strchr(slash + 1, '/')) {
 		*slash = '\0';
 		if (mkdir(dir, 0700) != 0 && errno != EEXIST)
-			rc = err_set(err, ERR_FAILED, "the directory %s of "
-			    "the journal cannot be made: %s; nothing is done "
-			    "without it", dir, strerror(errno));
+			rc = err_set(err, ERR_FAILED, "cannot create the "
+			    "journal directory %s: %s; actions are disabled",
+			    dir, strerror(errno));
 		*slash = '/';
 	}
 	slash = strrchr(dir, '/');

@@ -25,16 +25,16 @@ follows(const struct journal_db *d, int code)
 		return "";
 	switch (code & 0xff) {
 	case SQLITE_FULL:
-		return "; nothing is done until there is";
+		return "; actions are disabled until space is freed";
 	case SQLITE_BUSY:
 	case SQLITE_LOCKED:
-		return "; nothing is done until it is free";
+		return "; actions are disabled until it is unlocked";
 	case SQLITE_CORRUPT:
 	case SQLITE_NOTADB:
-		return "; nothing is done until it has been moved away or put "
-		    "back from a backup";
+		return "; actions are disabled until you move it away or "
+		    "restore it from a backup";
 	default:
-		return "; nothing is done without it";
+		return "; actions are disabled";
 	}
 }
 
@@ -58,7 +58,7 @@ journal_db_fail_by(const struct journal_db *d, int code, struct err *err)
 	switch (code & 0xff) {
 	case SQLITE_FULL:
 		return err_set(err, ERR_FAILED, "the journal %s cannot be "
-		    "written: there is no room left on its disk%s", d->path,
+		    "written: its disk is full%s", d->path,
 		    then);
 	case SQLITE_BUSY:
 	case SQLITE_LOCKED:
@@ -162,7 +162,7 @@ journal_default_path(struct err *err)
 		return x_strdup("/var/lib/xendeck/journal.db");
 	if (home != NULL && home[0] == '/')
 		return x_asprintf("%s/.local/state/xendeck/journal.db", home);
-	err_set(err, ERR_FAILED, "there is no place for the journal: neither "
+	err_set(err, ERR_FAILED, "no path for the journal: neither "
 	    "XDG_STATE_HOME nor HOME is set; set \"journal\" in the "
 	    "configuration");
 	return NULL;
@@ -186,8 +186,7 @@ journal_db_version(struct journal_db *d, int64_t *version, struct err *err)
 	if (*version > JOURNAL_DB_SCHEMA)
 		return err_set(err, ERR_FAILED, "the journal %s was written "
 		    "by a newer xendeck%s", d->path, d->reads ? ": use that "
-		    "one" : "; nothing is done by this one: use the newer "
-		    "one");
+		    "one" : "; this version cannot act: use the newer one");
 	return 0;
 }
 

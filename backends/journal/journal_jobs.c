@@ -140,8 +140,8 @@ run_one(struct journal_db *d, sqlite3_stmt *st, const char *key,
 	if (journal_db_run(d, st, err) != 0)
 		return -1;
 	if (sqlite3_changes(d->db) != 1)
-		return err_set(err, ERR_USAGE, "the journal %s has no job %s "
-		    "any more: somebody has put another in its place", d->path,
+		return err_set(err, ERR_USAGE, "the journal %s no longer has "
+		    "job %s: the file was replaced", d->path,
 		    key);
 	return 0;
 }

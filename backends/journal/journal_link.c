@@ -39,7 +39,7 @@ journal_link_start(struct journal *j, struct mono now, struct err *err)
 
 	if (spawn_fork_talk(&j->child, journal_child_run, &c, j->lock,
 		err) != 0) {
-		err_prefix(err, "the journal has no process to write it");
+		err_prefix(err, "cannot start the journal writer");
 		j->retry = mono_add_ms(now, RETRY_MS);
 		return -1;
 	}
@@ -236,9 +236,9 @@ lost(struct journal *j, struct mono now)
 	    journal_link_start(j, now, &err) == 0)
 		return;
 	if (err.kind == ERR_NONE)
-		err_set(&err, ERR_FAILED, "the process that writes the "
-		    "journal %s was killed; nothing is done until another "
-		    "one lasts", j->path);
+		err_set(&err, ERR_FAILED, "the process that writes the journal "
+		    "%s was killed; actions are disabled until a new one stays "
+		    "up", j->path);
 	j->retry = mono_add_ms(now, RETRY_MS);
 	journal_set_failure(j, err.msg);
 	fail_all(j);
@@ -268,7 +268,7 @@ note_silence(struct journal *j, bool heard, struct mono now)
 	if (j->failure != NULL || !mono_reached(journal_link_mute_at(j), now))
 		return;
 	text = x_asprintf("the journal %s has not answered for %d s: its disk "
-	    "hangs or is very slow; nothing is begun until it answers",
+	    "hangs or is very slow; no step starts until it answers",
 	    j->path, MUTE_MS / 1000);
 	j->mute = true;
 	journal_set_failure(j, text);

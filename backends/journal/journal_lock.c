@@ -32,8 +32,8 @@ journal_db_lock(const struct journal_db *d, struct err *err)
 		    0640);
 	if (fd < 0 || flock(fd, LOCK_EX | LOCK_NB) != 0) {
 		err_set(err, ERR_FAILED, "%s, which tells others that this "
-		    "console is there, cannot be %s: %s; nothing is done "
-		    "without it", path, fd < 0 ? "made" : "locked",
+		    "console is there, cannot be %s: %s; actions are disabled",
+		    path, fd < 0 ? "made" : "locked",
 		    strerror(errno));
 		if (fd >= 0)
 			close(fd);

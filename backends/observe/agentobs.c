@@ -117,7 +117,7 @@ part(struct agent *a)
 	a->parted = true;
 	a->alive = true;
 	snprintf(a->bye, sizeof a->bye, "%s",
-	    why != NULL ? why : "it did not say why");
+	    why != NULL ? why : "no reason given");
 }
 
 static void
@@ -189,7 +189,7 @@ take(struct agent *a, const char *p, size_t n)
 		return;
 	}
 	if (wire_get(a->decoder, p, n, &type, &err) != 0) {
-		fail(a, OBSERVER_BROKEN, "sent what makes no sense: %s",
+		fail(a, OBSERVER_BROKEN, "sent invalid data: %s",
 		    err.msg);
 		return;
 	}
@@ -208,7 +208,7 @@ take(struct agent *a, const char *p, size_t n)
 		part(a);
 		break;
 	case WIRE_HELLO: /* another agent in the same channel */
-		fail(a, OBSERVER_BROKEN, "greeted twice");
+		fail(a, OBSERVER_BROKEN, "sent its greeting twice");
 		break;
 	case WIRE_ANSWER:
 		take_answer(a, wire_answer(a->decoder));
@@ -229,8 +229,8 @@ check_noise(struct agent *a)
 {
 	if (!a->greeted && (a->noise_lines > NOISE_LINES ||
 	    a->noise_bytes + a->line.len > NOISE_BYTES))
-		fail(a, OBSERVER_ABSENT, "is no agent: what runs there as %s "
-		    "says other things", a->host->agent);
+		fail(a, OBSERVER_ABSENT, "is not an agent: %s printed "
+		    "unexpected output", a->host->agent);
 }
 
 static void
@@ -250,7 +250,7 @@ on_data(void *arg, const char *p, size_t n)
 				buf_free(&a->line);
 			buf_clear(&a->line);
 		} else {
-			fail(a, OBSERVER_BROKEN, "sent an endless line");
+			fail(a, OBSERVER_BROKEN, "sent an overlong line");
 		}
 		check_noise(a);
 		p += len + 1;
@@ -259,7 +259,7 @@ on_data(void *arg, const char *p, size_t n)
 	if (a->failed)
 		return;
 	if (buf_add(&a->line, p, n) != 0)
-		fail(a, OBSERVER_BROKEN, "sent an endless line");
+		fail(a, OBSERVER_BROKEN, "sent an overlong line");
 	check_noise(a);
 }
 
@@ -440,10 +440,10 @@ agent_tick(struct observer *o, struct mono now)
 	}
 	silent = mono_diff_ms(now, a->heard) / 1000;
 	if (a->greeted)
-		fail(a, OBSERVER_SILENT, "has been silent for %d s",
+		fail(a, OBSERVER_SILENT, "has sent nothing for %d s",
 		    (int)silent);
 	else
-		fail(a, OBSERVER_UNHEARD, "did not greet within %d s",
+		fail(a, OBSERVER_UNHEARD, "sent no greeting within %d s",
 		    HELLO_MS / 1000);
 }
 

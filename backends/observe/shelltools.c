@@ -49,7 +49,7 @@ tick_top(struct shellobs *o)
 	char *text;
 
 	if (o->top_garbage) {
-		follow_stop(&o->top, "xentop prints garbage", o->now);
+		follow_stop(&o->top, "xentop prints invalid output", o->now);
 		o->top_garbage = o->top_fresh = false;
 	} else if (o->top.c != NULL && !o->top_fresh &&
 	    mono_diff_ms(o->now, o->top_data) >
@@ -72,7 +72,7 @@ tick_top(struct shellobs *o)
 		shellobs_trouble(o, TROUBLE_TOP, NULL);
 		return;
 	}
-	text = x_asprintf("%s: CPU figures are coarse", o->top.why);
+	text = x_asprintf("%s: CPU metrics are coarse", o->top.why);
 	shellobs_trouble(o, TROUBLE_TOP, text);
 	x_free(text);
 }
@@ -87,7 +87,7 @@ tick_watch(struct shellobs *o)
 		shellobs_trouble(o, TROUBLE_WATCH, NULL);
 		return;
 	}
-	text = x_asprintf("%s: the list is asked for every %.1f s",
+	text = x_asprintf("%s: the list is polled every %.1f s",
 	    o->watch.why, (double)SHELL_POLL_MS / 1000);
 	shellobs_trouble(o, TROUBLE_WATCH, text);
 	x_free(text);

@@ -160,7 +160,7 @@ xl_parse_list(struct arena *a, const char *p, size_t n, struct obs_dom **doms,
 	*doms = arena_array(a, scan_count_lines(p, n), sizeof **doms);
 	if (parse_rows(a, p, n, *doms, ndoms) != 0)
 		return err_set(e, ERR_FAILED,
-		    "`xl list -v` printed a row that is not understood");
+		    "`xl list -v` printed an invalid row");
 	for (size_t i = 0; i < *ndoms; i++)
 		dom0 = dom0 || (*doms)[i].domid == 0;
 	if (!dom0)

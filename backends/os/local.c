@@ -29,7 +29,8 @@ verdict(const struct transport *t, int wstatus, const char *tail,
 	(void)tail;
 	if (WIFEXITED(wstatus))
 		return WEXITSTATUS(wstatus);
-	return err_set(why, ERR_FAILED, "the command was ended by signal %d (%s)",
+	return err_set(why, ERR_FAILED, "the command was killed by signal %d "
+	    "(%s)",
 	    WTERMSIG(wstatus), strsignal(WTERMSIG(wstatus)));
 }
 

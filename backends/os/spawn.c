@@ -225,7 +225,7 @@ spawn_fork(struct spawn *s, void (*fn)(void *arg, int fd), void *arg,
 
 	*s = SPAWN_NONE;
 	if (pipe2(p, O_CLOEXEC) != 0)
-		return err_set(err, ERR_FAILED, "cannot make a pipe: %s",
+		return err_set(err, ERR_FAILED, "cannot create a pipe: %s",
 		    strerror(errno));
 	return fork_with(s, p, fn, arg, -1, err);
 }
@@ -253,7 +253,7 @@ spawn_fork_talk(struct spawn *s, void (*fn)(void *arg, int fd), void *arg,
 
 	*s = SPAWN_NONE;
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, p) != 0)
-		return err_set(err, ERR_FAILED, "cannot make a socket: %s",
+		return err_set(err, ERR_FAILED, "cannot create a socket: %s",
 		    strerror(errno));
 	if (fork_with(s, p, fn, arg, extra, err) != 0)
 		return -1;

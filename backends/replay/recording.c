@@ -170,7 +170,7 @@ complain(struct reel_pass *p, const char *why, struct event *e)
 	if (!is_file(p))
 		return REEL_NOTHING; /* its beginning was cut off */
 	if (++p->bad > BAD_MAX)
-		return break_off(p, "too many lines make no sense", e);
+		return break_off(p, "too many invalid lines", e);
 	err_set(&p->note, ERR_FAILED, "%s, line %" PRId64 " skipped: %s",
 	    p->rec->path, p->line, why);
 	return say(p, NOTE_WARNING, p->note.msg, e);
@@ -269,7 +269,7 @@ pass_next(struct reel_pass *p, struct event *e, size_t *cost)
 		*cost = RECLINES_CHUNK / 4; /* cheaper than to parse */
 		return REEL_NOTHING;
 	case RECLINES_LONG:
-		return break_off(p, "the next line is endless", e);
+		return break_off(p, "the next line is too long", e);
 	case RECLINES_END:
 		return end(p, NOTE_INFO, p->cut_off ? "end of recording, which "
 		    "was cut off in its last line" : "end of recording", e);
@@ -379,7 +379,7 @@ read_head(struct recording *r, struct conf *conf, struct err *err)
 		r->begin = r->reel.known = reclines_offset(&lines);
 		break;
 	case RECLINES_LONG:
-		why = "its first line is endless";
+		why = "its first line is too long";
 		break;
 	case RECLINES_MORE:
 	case RECLINES_END:

@@ -106,8 +106,8 @@ open_file(struct err *err)
 		if (fd >= 0)
 			return fd;
 	}
-	return err_set(err, ERR_FAILED, "no room for what happened: %s: %s; "
-	    "set TMPDIR to a directory that can be written to", dirs[2],
+	return err_set(err, ERR_FAILED, "cannot store the session history: %s: "
+	    "%s; set TMPDIR to a writable directory", dirs[2],
 	    strerror(errno));
 }
 
@@ -130,8 +130,9 @@ write_line(struct tape *t)
 		if (n < 0 && errno == EINTR)
 			continue;
 		if (n < 0)
-			return err_set(&t->err, ERR_FAILED, "what happens is "
-			    "not kept any more: %s", strerror(errno));
+			return err_set(&t->err, ERR_FAILED, "the session "
+			    "history is no longer recorded: %s",
+			    strerror(errno));
 		done += (size_t)n;
 	}
 	p->end += (int64_t)t->line.len;
@@ -455,8 +456,8 @@ tape_open(const struct conf *conf, struct mono start, int64_t wall_ms,
 	struct tape *t;
 
 	if (conf->tape_kb <= 0) {
-		err_set(err, ERR_FAILED, "nothing is kept of what happened: "
-		    "tape = 0 in the configuration");
+		err_set(err, ERR_FAILED, "the session history is off: tape = 0 "
+		    "in the configuration");
 		return NULL;
 	}
 	t = x_calloc(1, sizeof *t);

@@ -126,7 +126,7 @@ pass(struct end *to, const char *p, size_t n)
 	if ((to->input == RUNJOIN_LINES ? write_lines(to, p, n) :
 	    to->t->ops->write(to->c, p, n)) == 0)
 		return;
-	complain(to, "it takes nothing any more");
+	complain(to, "it no longer accepts data");
 	give_up(to);
 }
 
@@ -163,7 +163,7 @@ take_head(struct end *e, const char *p, size_t n)
 		complain(e, why);
 		give_up(e);
 	} else if (e->head.len == HEAD_MAX) {
-		complain(e, "its shell does not do what it is told");
+		complain(e, "its shell does not respond as expected");
 		give_up(e);
 	}
 }
@@ -200,7 +200,7 @@ on_closed(void *arg, int status, const char *why)
 
 	if (!e->joined || status != 0)
 		complain(e, why != NULL ? why :
-		    "the shell that carried it there ended");
+		    "the relay shell exited");
 	over(e);
 }
 

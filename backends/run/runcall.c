@@ -78,7 +78,7 @@ on_end(struct runcall *c, const char *text)
 	    status >= 0 && status <= 255)
 		over(c, RUN_ENDED, (int)status, NULL);
 	else
-		unheard(c, "what it says of the end is garbage");
+		unheard(c, "its exit report is invalid");
 }
 
 static void
@@ -107,8 +107,8 @@ on_word(void *arg, enum runnews_word word, const char *text)
 		break;
 	case RUNNEWS_ABSENT:
 		if (c->order->kind == RUNORDER_START)
-			nothing_done(c, "the shell that was to run it there "
-			    "ended");
+			nothing_done(c, "the remote shell exited before "
+			    "running it");
 		else
 			over(c, RUN_ABSENT, -1, NULL);
 		break;
@@ -162,7 +162,7 @@ on_refused(struct runcall *c, int status, const char *why)
 	scan_sentence(said, sizeof said, c->said.p, c->said.len);
 	if (said[0] == '\0')
 		snprintf(said, sizeof said, "%s", why != NULL ? why :
-		    "the login shell there ended without a word");
+		    "the login shell there ended without a message");
 	if (status >= 0)
 		nothing_done(c, said);
 	else
@@ -179,7 +179,7 @@ on_closed(void *arg, int status, const char *why)
 		on_refused(c, status, why);
 	else
 		unheard(c, why != NULL ? why :
-		    "the shell that followed it there ended");
+		    "the remote shell that monitored it exited");
 }
 
 void
@@ -214,7 +214,7 @@ runcall_tick(struct runcall *c, struct mono now, struct mono *deadline)
 	if (c->silent.ns == 0)
 		c->silent = mono_add_ms(now, SILENCE_MS);
 	if (mono_reached(c->silent, now))
-		unheard(c, "nothing was heard of it for a minute");
+		unheard(c, "no response for a minute");
 	else
 		mono_lower(deadline, c->silent);
 }

@@ -9,7 +9,7 @@ static const char join_text[] =
 	"	n=0\n"
 	"	until [ -p \"$D/from\" ]; do\n"
 	"		[ ! -e \"$D/status\" ] && [ $n -lt 500 ] ||\n"
-	"		    no \"what should be sent from there has ended\"\n"
+	"		    no \"the sender has exited\"\n"
 	"		sleep 0.02\n"
 	"		n=$((n + 1))\n"
 	"	done\n"

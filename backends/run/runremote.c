@@ -261,7 +261,7 @@ on_lost(struct task *t)
 	runcall_lose(&t->call);
 	if (never_sent(t))
 		over(t, RUN_GUARDED, -1,
-		    "the connection broke before it was its turn");
+		    "the connection broke before it started");
 	else
 		over(t, RUN_UNHEARD, -1, "the connection broke");
 }
@@ -273,7 +273,7 @@ turn_waiting(struct task *t, struct mono now, struct mono *deadline)
 
 	if (t->unwanted && never_sent(t))
 		over(t, RUN_GUARDED, -1,
-		    "it was cancelled before it was its turn");
+		    "it was cancelled before it started");
 	else if (!mono_reached(t->due, now))
 		mono_lower(deadline, t->due);
 	else if (has_place(r, t)) {

@@ -302,15 +302,15 @@ begin(struct simcons *c, struct simworld *w, struct simdom *d)
 	const char *host = w->hosts[c->host].conf->name;
 
 	if (d == NULL || uuid_cmp(&d->uuid, &c->uuid) != 0) {
-		snprintf(c->why, sizeof c->why, d == NULL ? "%s has no such "
-		    "domain any more." : "That domain of %s is another VM by "
-		    "now.", host);
+		snprintf(c->why, sizeof c->why, d == NULL ? "%s no longer has "
+		    "that domain." : "That domain of %s is now a different "
+		    "VM.", host);
 		finish(c, VMCONSOLE_GUARDED, c->why);
 		return false;
 	}
 	if (d->reader != NULL && !c->log) {
-		snprintf(c->why, sizeof c->why, "Somebody else reads the "
-		    "console of %s on %s already.", guest_name(w, d), host);
+		snprintf(c->why, sizeof c->why, "The console of %s on %s is in "
+		    "use.", guest_name(w, d), host);
 		finish(c, VMCONSOLE_LOCKED, c->why);
 		return false;
 	}

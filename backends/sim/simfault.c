@@ -104,7 +104,7 @@ vm_action(struct simworld *w, const struct conf_sim_fault *f, uint32_t host,
 	case SIM_DUPLICATE:
 		return simworld_start(w, to, vm, err);
 	}
-	return err_set(err, ERR_FAILED, "it is nothing to do to a VM");
+	return err_set(err, ERR_FAILED, "that fault does not apply to a VM");
 }
 
 static int

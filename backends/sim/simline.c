@@ -208,7 +208,7 @@ step(struct simline *l, struct simchan *c)
 		return;
 	}
 	if (c->rfb.name == NULL) {
-		end(c, -1, "nobody answers at that port");
+		end(c, -1, "nothing listens on that port");
 		return;
 	}
 	if (d == NULL || d->domid != c->domid) {

@@ -141,7 +141,7 @@ disk(struct question *q)
 	char id[40], text[160];
 
 	if (path == NULL || path[1] != '/') {
-		say(q, "cannot", "that is no path");
+		say(q, "cannot", "that is not a path");
 		return;
 	}
 	if (!is_volume(++path)) {
@@ -149,7 +149,7 @@ disk(struct question *q)
 			say(q, want == 1 && q->arg[0] == '-' ? "yes" : "no",
 			    "file 1073741824 local:");
 		else
-			say(q, "no", "is not there");
+			say(q, "no", "is missing");
 		return;
 	}
 	for (const char *s = path; *s != '\0'; s++)
@@ -180,7 +180,7 @@ file(struct question *q)
 	    defs_at_path(h->defs, q->arg) != NULL)
 		say(q, "yes", "");
 	else
-		say(q, "no", "is no file that can be read");
+		say(q, "no", "is not a readable file");
 }
 
 static void
@@ -206,7 +206,7 @@ xl_at_work(struct question *q, bool receives)
 		if ((o->busy == SIM_COPYING || o->busy == SIM_HANDOVER) &&
 		    (receives ? o->to == q->p->host :
 		    o->host == q->p->host && o->domid == domid)) {
-			say(q, "no", "xl is still at it: process 1400");
+			say(q, "no", "xl is still running: process 1400");
 			return;
 		}
 	}
@@ -215,7 +215,7 @@ xl_at_work(struct question *q, bool receives)
 
 		if (p != q->p && p->host == q->p->host && p->domid == domid &&
 		    p->state == SIMPROC_RUNS) {
-			say(q, "no", "xl is still at it: process 1401");
+			say(q, "no", "xl is still running: process 1401");
 			return;
 		}
 	}
@@ -256,7 +256,7 @@ answer(struct question *q)
 	else if (strcmp(q->ask, "receiver") == 0)
 		xl_at_work(q, true);
 	else
-		say(q, "cannot", "nobody knows how to ask that");
+		say(q, "cannot", "unknown probe");
 }
 
 static void

@@ -201,7 +201,7 @@ is_guarded(const struct simprocs *s, uint32_t host, const struct run *run,
 	}
 	if (d != NULL && !uuid_is_nil(&run->uuid) && (d->vm == SIM_NONE ||
 	    uuid_cmp(&d->uuid, &run->uuid) != 0)) {
-		snprintf(why, size, "domain %u on %s is another VM by now",
+		snprintf(why, size, "domain %u on %s is now a different VM",
 		    run->domid, name);
 		return true;
 	}

@@ -33,13 +33,13 @@ why_not(const struct simworld *w, const struct simdom *d,
 		return "it has no domain here";
 	if (r.kind == READY_DELAY)
 		return waited_ms >= r.number * INT64_C(1000) ? NULL :
-		    "its time is not over";
+		    "its delay has not elapsed";
 	if (!d->paused && !w->vms[d->vm].hung &&
 	    w->now >= d->start + w->vms[d->vm].conf->boot_ms)
 		return NULL;
 	return r.kind == READY_PING ? "it does not answer to ping" :
-	    r.kind == READY_TCP ? "nobody listens there" :
-	    "its value in xenstore is another one";
+	    r.kind == READY_TCP ? "nothing listens there" :
+	    "its xenstore value differs";
 }
 
 /* Keeps the lines of those that are still waited for; p->told counts those that

@@ -102,8 +102,8 @@ simworld_shutdown(struct simworld *w, uint32_t host, uint32_t vm,
 	if (d == NULL)
 		return -1;
 	if (d->paused)
-		return err_set(err, ERR_FAILED, "%s is paused and does not "
-		    "hear it", w->vms[vm].name);
+		return err_set(err, ERR_FAILED, "%s is paused and cannot "
+		    "respond", w->vms[vm].name);
 	simdom_stop(w, host, d, false);
 	return 0;
 }

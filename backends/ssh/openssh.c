@@ -72,7 +72,7 @@ make_dir(struct openssh *o)
 	o->dir = x_asprintf("%s/xendeck-XXXXXX", base);
 	if (mkdtemp(o->dir) == NULL) { /* 0700 */
 		err_set(&o->err, ERR_FAILED,
-		    "cannot make a directory for the connection to %s in %s: "
+		    "cannot create a directory for the connection to %s in %s: "
 		    "%s", o->name, base, strerror(errno));
 		x_free(o->dir);
 		o->dir = NULL;
@@ -136,16 +136,16 @@ verdict(const struct transport *t, int wstatus, const char *tail,
 		return WEXITSTATUS(wstatus);
 	if (strstr(tail, "forwarding request") != NULL)
 		return err_set(why, ERR_FAILED,
-		    "%s forwards no connection to that port: see "
-		    "AllowTcpForwarding and PermitOpen in its sshd_config, "
-		    "and whether it answers there", o->name);
+		    "%s refuses to forward that port: see AllowTcpForwarding "
+		    "and PermitOpen in its sshd_config, and whether it answers "
+		    "there", o->name);
 	if (strstr(tail, "refused by peer") != NULL)
 		return err_set(why, ERR_FAILED,
-		    "%s lets no further command run at once: raise "
-		    "MaxSessions in its sshd_config", o->name);
+		    "%s refuses another session: raise MaxSessions in its "
+		    "sshd_config", o->name);
 	return err_set(why, ERR_FAILED,
-	    "how the command on %s ended is not known: it was killed, or "
-	    "ssh was", o->name);
+	    "the exit status of the command on %s is unknown: it or ssh was "
+	    "killed", o->name);
 }
 
 static struct transport *
@@ -376,8 +376,8 @@ openssh_postpoll(struct transport *t, const struct pollset *ps,
 		o->cb.up(o->arg);
 	} else if (o->state == STARTING && mono_reached(o->deadline, now)) {
 		err_set(&o->err, ERR_UNREACHABLE,
-		    "the login to %s was not done within %d s: does ssh-agent "
-		    "answer?", o->name, LOGIN_MS / 1000);
+		    "the login to %s did not finish within %d s: does "
+		    "ssh-agent answer?", o->name, LOGIN_MS / 1000);
 		go_down(o, FAULT_UNREACHABLE);
 	}
 }

@@ -122,8 +122,8 @@ explain_changed(const char *host, const char *text, const char *stored,
 	if (!openssh_stored_where(where, text))
 		snprintf(where, sizeof where, "?");
 	err_set(err, ERR_REFUSED,
-	    "%s shows another host key than before: %s instead of %s (%.200s); "
-	    "somebody may be in between, or it was reinstalled: if so, remove "
+	    "%s has a changed host key: %s instead of %s (%.200s); this may be "
+	    "a man-in-the-middle attack; if the host was reinstalled, remove "
 	    "that line and run `xendeck trust %s`",
 	    host, offered, stored, where, host);
 }
@@ -142,7 +142,7 @@ openssh_fault(const char *host, const char *text, bool was_up,
 			break;
 		}
 	if (*line == '\0')
-		snprintf(line, sizeof line, "ssh ended without a word");
+		snprintf(line, sizeof line, "ssh ended without a message");
 	if (fault == FAULT_HOSTKEY_CHANGED)
 		explain_changed(host, text, stored, err);
 	else if (fault == FAULT_HOSTKEY_UNKNOWN)

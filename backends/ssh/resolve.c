@@ -201,7 +201,7 @@ resolve_postpoll(struct resolve *r, const struct pollset *ps, struct mono now)
 		gather(r);
 	if (!r->done && mono_reached(r->deadline, now)) {
 		text = x_asprintf("the name of %s could not be looked up "
-				  "within %d s: is the name server there?",
+				  "within %d s: is the name server reachable?",
 		    r->name, TIMEOUT_MS / 1000);
 		fail(r, FAULT_UNREACHABLE, text);
 		x_free(text);

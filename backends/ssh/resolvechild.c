@@ -165,8 +165,8 @@ put_keys(struct job *j)
 			why = x_asprintf("cannot read the key %s of %s: %s",
 			    key, j->host->name, strerror(errno));
 		else if (sshkey_parse_file(&f, text) != 0)
-			why = x_asprintf("%s, the key of %s, is no private "
-					 "key file that ssh-keygen makes",
+			why = x_asprintf("%s, the key of %s, is not a private "
+					 "key file in an ssh-keygen format",
 			    key, j->host->name);
 		else
 			sshkey_file_free(&f);

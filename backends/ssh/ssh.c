@@ -173,9 +173,9 @@ handshake_failed(struct ssh *s, int rc)
 		    s->name, sshlink_why(&s->link));
 	else
 		err_set(&err, ERR_UNREACHABLE,
-		    "%s (port %d) hung up in SSH's handshake: %s; is that "
-		    "sshd, and do its MaxStartups and PerSourcePenalties "
-		    "(after failed logins) allow us?",
+		    "%s (port %d) disconnected during the SSH handshake: %s; "
+		    "is that sshd, and do its MaxStartups and "
+		    "PerSourcePenalties (after failed logins) allow us?",
 		    s->name, s->r->port, sshlink_why(&s->link));
 	return go_down(s, FAULT_UNREACHABLE, &err);
 }
@@ -263,7 +263,7 @@ check_deadline(struct ssh *s, struct mono now)
 	if (!mono_reached(s->deadline, now))
 		return;
 	err_set(&err, ERR_UNREACHABLE,
-	    "%s did not answer in time: %d s went by before %s", s->name,
+	    "%s did not answer in time: %d s passed before %s", s->name,
 	    limits[s->state].ms / 1000, limits[s->state].end);
 	go_down(s, FAULT_UNREACHABLE, &err);
 }

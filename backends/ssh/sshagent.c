@@ -236,7 +236,7 @@ take_message(struct sshagent *a, const uint8_t *p, size_t n)
 	else
 		a->state = SSHAGENT_REFUSED;
 	if (rc != 0)
-		broken(a, "ssh-agent sent something unintelligible");
+		broken(a, "ssh-agent sent an invalid message");
 }
 
 static void
@@ -252,7 +252,7 @@ read_some(struct sshagent *a)
 		return;
 	}
 	if (buf_add(&a->in, bytes, (size_t)n) != 0) {
-		broken(a, "ssh-agent sent an endless message");
+		broken(a, "ssh-agent sent an overlong message");
 		return;
 	}
 	while (a->fd >= 0 && a->in.len >= 4) {
@@ -262,7 +262,7 @@ read_some(struct sshagent *a)
 
 		sshkey_get_u32(&r, &len);
 		if (len == 0 || len > MESSAGE_MAX)
-			broken(a, "ssh-agent sent something unintelligible");
+			broken(a, "ssh-agent sent an invalid message");
 		else if (r.n < len)
 			return;
 		else {

@@ -71,7 +71,7 @@ ask_ssh(struct buf *out, const struct conf_host *host, struct err *err)
 		utf8_clean(why, sizeof why, errs.p != NULL ? errs.p : "",
 		    errs.p != NULL ? strcspn(errs.p, "\r\n") : 0);
 		err_set(err, ERR_CONF,
-		    "ssh -G refuses the settings for %s: %s; mend ssh_config",
+		    "ssh -G refuses the settings for %s: %s; fix ssh_config",
 		    host->name, why);
 	}
 	buf_free(&errs);

@@ -212,9 +212,11 @@ report_method(const struct sshauth *a, enum link_fault *fault, struct err *err)
 
 	*fault = other ? FAULT_INCAPABLE : FAULT_AUTH;
 	return err_set(err, ERR_FAILED,
-	    "%s lets %s in only by %s, %s", a->host, a->r->user, a->methods,
+	    "%s authenticates %s only by %s, %s",
+	    a->host, a->r->user, a->methods,
 	    other ? "which libssh2 cannot do"
-		  : "and xendeck cannot type for you: allow public keys there");
+		  : "but xendeck cannot log in interactively: allow public "
+		  "keys there");
 }
 
 static void
@@ -241,8 +243,8 @@ report_refused(const struct sshauth *a, enum link_fault *fault,
 	if (a->unusable != NULL || strstr(a->methods, "gssapi") != NULL) {
 		*fault = FAULT_INCAPABLE;
 		return err_set(err, ERR_FAILED,
-		    "%s did not let %s in by any key that libssh2 %s can use; "
-		    "it cannot use %s",
+		    "%s rejected %s with every key that libssh2 %s can use; it "
+		    "cannot use %s",
 		    a->host, a->r->user, libssh2_version(0),
 		    a->unusable != NULL ? a->unusable : "GSSAPI");
 	}
@@ -254,8 +256,8 @@ report_refused(const struct sshauth *a, enum link_fault *fault,
 		    a->encrypted, a->r->user, a->host, a->encrypted);
 	if (a->agent != NULL && sshagent_state(a->agent) == SSHAGENT_BROKEN)
 		return err_set(err, ERR_FAILED,
-		    "no key let %s in at %s, and ssh-agent (%s) is of no "
-		    "help: %s",
+		    "no key was accepted for %s at %s, and ssh-agent (%s) "
+		    "failed: %s",
 		    a->r->user, a->host, a->r->agent, sshagent_why(a->agent));
 	if (a->ncands == 0)
 		return err_set(err, ERR_FAILED,
@@ -263,8 +265,8 @@ report_refused(const struct sshauth *a, enum link_fault *fault,
 		    "ssh-keygen -t ed25519, or set `key`", a->host, a->r->user);
 	name_tried(a, tried, sizeof tried);
 	return err_set(err, ERR_FAILED,
-	    "%s lets %s in by none of the %zu keys tried (%s): add one to its "
-	    "authorized_keys, or set `key`",
+	    "%s rejected %s with each of the %zu keys tried (%s): add one to "
+	    "its authorized_keys, or set `key`",
 	    a->host, a->r->user, a->at, tried);
 }
 
@@ -360,8 +362,8 @@ report_broken(const struct sshauth *a, enum link_fault *fault, struct err *err)
 	}
 	*fault = FAULT_AUTH;
 	return err_set(err, ERR_FAILED,
-	    "%s hung up at the login of %s, with %zu of %zu keys tried: %s; if "
-	    "ssh-agent holds many, set `key` to the right one",
+	    "%s disconnected during the login of %s, with %zu of %zu keys "
+	    "tried: %s; if ssh-agent holds many, set `key` to the right one",
 	    a->host, a->r->user, a->at, a->ncands, sshlink_why(a->link));
 }
 

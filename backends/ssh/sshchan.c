@@ -181,13 +181,13 @@ refuse_opening(struct sshchan *c, int rc)
 	char *text = NULL;
 
 	if (!c->port)
-		return refuse(c, rc, "lets no further command run at once: "
-		    "raise MaxSessions in its sshd_config");
+		return refuse(c, rc, "refuses another session: raise "
+		    "MaxSessions in its sshd_config");
 	libssh2_session_last_error(c->ssh->session, &text, NULL, 0);
 	return refuse(c, rc, text != NULL && strstr(text, "prohibited") !=
-	    NULL ? "forwards no connection to that port: see "
-	    "AllowTcpForwarding and PermitOpen in its sshd_config, and the "
-	    "key's own options" : "got no answer from that port");
+	    NULL ? "refuses to forward that port: see AllowTcpForwarding and "
+	    "PermitOpen in its sshd_config, and the key's own "
+	    "options" : "got no answer from that port");
 }
 
 static int
@@ -299,7 +299,7 @@ finish(struct sshchan *c)
 	    NULL);
 	if (sig != NULL) {
 		utf8_clean(name, sizeof name, sig, n);
-		why = x_asprintf("the command was ended by signal %s", name);
+		why = x_asprintf("the command was killed by signal %s", name);
 		libssh2_free(c->ssh->session, sig);
 		status = -1;
 	}

@@ -276,8 +276,8 @@ refuse_changed(const struct sshhost_line *lines, size_t n, const char *host,
 		    lines[i].where);
 	}
 	return err_set(err, ERR_REFUSED,
-	    "%s shows another host key than before: %s (%s) instead of %s; "
-	    "somebody may be in between, or it was reinstalled: if so, remove "
+	    "%s has a changed host key: %s (%s) instead of %s; this may be a "
+	    "man-in-the-middle attack; if the host was reinstalled, remove "
 	    "that line and run `xendeck trust %s`",
 	    host, offered, type, text, host);
 }

@@ -140,7 +140,7 @@ report_unreachable(const struct sshlink *l, const struct resolved *r,
 	    "cannot reach %s at %s port %d: %s; %s", host, addr, r->port,
 	    strerror(l->error),
 	    l->error == ECONNREFUSED ? "is sshd running there?"
-				     : "is it up, and the network?");
+				     : "are the host and the network up?");
 }
 
 int

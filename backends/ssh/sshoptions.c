@@ -138,7 +138,7 @@ jump_command(struct sshoptions *o, const struct conf_host *host,
 	if (quote_argv(&line, argv) == 0)
 		o->proxy = x_strdup(line.p);
 	else
-		err_set(err, ERR_CONF, "the jump hosts of %s are too many",
+		err_set(err, ERR_CONF, "%s has too many jump hosts",
 		    host->name);
 	buf_free(&line);
 	x_free(rest);

@@ -234,7 +234,7 @@ apply_doms(struct obs *next, const struct obs *base, struct json_object *frame,
 
 	if (json_object_object_get_ex(frame, "doms", &v)) {
 		if (!json_object_is_type(v, json_type_array))
-			return err_set(err, ERR_FAILED, "doms is no array");
+			return err_set(err, ERR_FAILED, "doms is not an array");
 		n = json_object_array_length(v);
 	} else if (base == NULL) {
 		return err_set(err, ERR_FAILED, "a full frame without doms");

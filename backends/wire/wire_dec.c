@@ -165,8 +165,8 @@ get_obs(struct wire_decoder *d, struct json_object *o, enum wire_type *type,
 		return 0;
 	}
 	if (!full && d->waiting)
-		return err_set(err, ERR_FAILED, "frame %" PRId64 " says what "
-		    "changed since a frame that was not understood", seq);
+		return err_set(err, ERR_FAILED, "frame %" PRId64 " is a delta "
+		    "to an invalid frame", seq);
 	if (!full && (uint64_t)seq != d->seq + 1)
 		return err_set(err, ERR_FAILED, "frames are missing between %"
 		    PRIu64 " and %" PRId64, d->seq, seq);

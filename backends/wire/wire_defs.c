@@ -104,8 +104,8 @@ wire_defs_end(struct wire_out *w, const char *note, size_t left)
 		wire_str(w, "note", note, OBS_TEXT_MAX);
 		return;
 	}
-	snprintf(text, sizeof text, "%s%s%zu definition%s left out: too much "
-	    "together", note != NULL ? note : "", note != NULL ? "; " : "",
+	snprintf(text, sizeof text, "%s%s%zu definition%s skipped: total size "
+	    "too large", note != NULL ? note : "", note != NULL ? "; " : "",
 	    left, left == 1 ? "" : "s");
 	wire_str(w, "note", text, OBS_TEXT_MAX);
 }

@@ -64,7 +64,7 @@ wire_parse(struct json_tokener *tok, const char *line, size_t n,
 	}
 	if (n > BUSY_LINE && is_swarm(line, n)) {
 		err_set(err, ERR_FAILED,
-		    "a line of %zu bytes holds too many things", n);
+		    "a line of %zu bytes holds too many values", n);
 		return NULL;
 	}
 	json_tokener_reset(tok);
@@ -75,7 +75,7 @@ wire_parse(struct json_tokener *tok, const char *line, size_t n,
 	    json_tokener_get_parse_end(tok) == n)
 		return o;
 	json_object_put(o);
-	err_set(err, ERR_FAILED, "a line is no JSON object (%s)",
+	err_set(err, ERR_FAILED, "a line is not a JSON object (%s)",
 	    e == json_tokener_success ? "more or other than an object" :
 	    e == json_tokener_continue ? "cut short" :
 	    json_tokener_error_desc(e));

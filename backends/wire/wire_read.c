@@ -89,10 +89,10 @@ head_host(struct conf *c, struct json_object *o, struct err *err)
 	own(&h->name, o, "name", OBS_NAME_MAX);
 	if (h->name == NULL || h->name[0] == '\0')
 		return err_set(err, ERR_FAILED,
-		    "the recording's head has a host without name");
+		    "the recording's header has a host without name");
 	if (conf_find_host(c, h->name) != c->nhosts - 1)
 		return err_set(err, ERR_FAILED,
-		    "the recording's head has host %s twice", h->name);
+		    "the recording's header has host %s twice", h->name);
 	x_replace(&h->address, h->name);
 	x_replace(&h->file, "recording");
 	h->line = 1;
@@ -110,7 +110,7 @@ head_cluster(struct conf *c, struct json_object *o, struct err *err)
 	own(&cl->name, o, "name", OBS_NAME_MAX);
 	if (cl->name == NULL)
 		return err_set(err, ERR_FAILED,
-		    "the recording's head has a cluster without name");
+		    "the recording's header has a cluster without name");
 	cl->production = wire_get_bool(o, "production");
 	cl->read_only = wire_get_bool(o, "read_only");
 	x_replace(&cl->file, "recording");
@@ -132,7 +132,7 @@ head_vm(struct conf *c, struct json_object *o, struct err *err)
 	own(&vm->match, o, "match", OBS_NAME_MAX);
 	if (vm->match == NULL)
 		return err_set(err, ERR_FAILED,
-		    "the recording's head has a VM without match");
+		    "the recording's header has a VM without match");
 	if (wire_get_int(o, "priority", 1, 9, &priority))
 		vm->priority = (int)priority;
 	own(&vm->home, o, "home", OBS_NAME_MAX);
@@ -186,7 +186,7 @@ check_head(struct json_object *o, struct err *err)
 	    strcmp(json_object_get_string(type), "recording") != 0 ||
 	    !wire_get_int(o, "v", 1, INT32_MAX, &v))
 		return err_set(err, ERR_FAILED, "not a recording of xendeck: "
-		    "its first line is no head");
+		    "its first line is not a header");
 	if (v > WIRE_VERSION)
 		return err_set(err, ERR_FAILED, "the recording has version %d, "
 		    "this xendeck only reads up to %d: update xendeck", (int)v,
@@ -260,7 +260,7 @@ find_host(const struct wire_reader *r, struct json_object *o, uint32_t *host,
 			return 0;
 		}
 	return err_set(err, ERR_FAILED,
-	    "a line about a host that the recording's head does not name");
+	    "a line about a host that the recording's header does not name");
 }
 
 /* A delta that cannot be used is no news: the line that is to blame for it has
@@ -375,7 +375,7 @@ wire_read_event(struct wire_reader *r, const char *line, size_t n,
 	int rc;
 
 	if (!r->headed)
-		return err_set(err, ERR_FAILED, "the recording has no head");
+		return err_set(err, ERR_FAILED, "the recording has no header");
 	o = wire_parse(r->tok, line, n, err);
 	if (o == NULL)
 		return -1;

@@ -15,29 +15,29 @@
 #include "core/safety/safety.h"
 
 const struct action_info action_infos[ACTION_COUNT] = {
-	[ACTION_START] = { "start", "start", "", "start it where it belongs, "
-	    "or on the host that is said", DANGER_NONE, ARG_NONE, NULL },
+	[ACTION_START] = { "start", "start", "", "start it on its usual host, "
+	    "or on the given host", DANGER_NONE, ARG_NONE, NULL },
 	[ACTION_SHUTDOWN] = { "shutdown", "shut down", "", "ask it to shut "
 	    "down", DANGER_ASK, ARG_NONE, NULL },
 	[ACTION_REBOOT] = { "reboot", "reboot", "", "ask it to reboot",
 	    DANGER_ASK, ARG_NONE, NULL },
 	[ACTION_KILL] = { "kill", "kill", "", "destroy its domain at once, as "
 	    "if its power was cut", DANGER_LOSS, ARG_NONE, NULL },
-	[ACTION_PAUSE] = { "pause", "pause", "", "let none of its vCPUs run",
+	[ACTION_PAUSE] = { "pause", "pause", "", "suspend all its vCPUs",
 	    DANGER_ASK, ARG_NONE, NULL },
-	[ACTION_UNPAUSE] = { "unpause", "unpause", "", "let it run again",
+	[ACTION_UNPAUSE] = { "unpause", "unpause", "", "resume its vCPUs",
 	    DANGER_NONE, ARG_NONE, NULL },
-	[ACTION_SAVE] = { "save", "save", "[PATH]", "write its memory into a "
-	    "file on its host and end it", DANGER_ASK, ARG_PATH,
+	[ACTION_SAVE] = { "save", "save", "[PATH]", "save its memory to a file "
+	    "on its host and stop it", DANGER_ASK, ARG_PATH,
 	    "File on the host" },
-	[ACTION_RESTORE] = { "restore", "restore", "PATH", "let it go on from "
-	    "a saved file", DANGER_ASK, ARG_PATH, "File on the host" },
-	[ACTION_RENAME] = { "rename", "rename", "NEW-NAME", "give it another "
-	    "name while it runs", DANGER_NONE, ARG_TEXT, "New name" },
-	[ACTION_MEMORY] = { "mem-set", "set the memory of", "SIZE", "give it "
-	    "that much memory, such as 2GiB", DANGER_NONE, ARG_MEMORY, "Memory" },
-	[ACTION_VCPUS] = { "vcpu-set", "set the vCPUs of", "NUMBER", "let it "
-	    "use that many vCPUs", DANGER_NONE, ARG_NUMBER, "vCPUs" },
+	[ACTION_RESTORE] = { "restore", "restore", "PATH", "resume it from a "
+	    "saved file", DANGER_ASK, ARG_PATH, "File on the host" },
+	[ACTION_RENAME] = { "rename", "rename", "NEW-NAME", "rename it while "
+	    "it runs", DANGER_NONE, ARG_TEXT, "New name" },
+	[ACTION_MEMORY] = { "mem-set", "set the memory of", "SIZE", "set its "
+	    "memory, such as 2GiB", DANGER_NONE, ARG_MEMORY, "Memory" },
+	[ACTION_VCPUS] = { "vcpu-set", "set the vCPUs of", "NUMBER", "set its "
+	    "number of vCPUs", DANGER_NONE, ARG_NUMBER, "vCPUs" },
 	[ACTION_PIN] = { "vcpu-pin", "pin the vCPUs of", "[VCPU] CPUS",
 	    "processors its vCPUs may run on: 0-3, or 1 0-3, or all",
 	    DANGER_NONE, ARG_TEXT, "[vCPU] processors" },
@@ -67,14 +67,14 @@ const struct action_info action_infos[ACTION_COUNT] = {
 	[ACTION_SYSRQ] = { "sysrq", "send SysRq to", "LETTER", "send a SysRq "
 	    "key to its Linux", DANGER_LOSS, ARG_TEXT, "Letter" },
 	[ACTION_DUMP_CORE] = { "dump-core", "dump the memory of", "[PATH]",
-	    "write its memory into a file; it stands still meanwhile",
+	    "dump its memory to a file, pausing it meanwhile",
 	    DANGER_ASK, ARG_PATH, "File on the host" },
-	[ACTION_MIGRATE] = { "migrate", "migrate", "[HOST]", "take it to "
-	    "another host while it runs", DANGER_ASK, ARG_HOST, "To" },
+	[ACTION_MIGRATE] = { "migrate", "migrate", "[HOST]", "migrate it live "
+	    "to another host", DANGER_ASK, ARG_HOST, "To" },
 	[ACTION_MOVE] = { "move", "move", "[HOST]", "shut it down and start "
 	    "it on another host", DANGER_ASK, ARG_HOST, "To" },
-	[ACTION_REPAIR] = { "repair", "repair", "", "clear up what a broken "
-	    "migration left", DANGER_ASK, ARG_NONE, NULL },
+	[ACTION_REPAIR] = { "repair", "repair", "", "clean up after a failed "
+	    "migration", DANGER_ASK, ARG_NONE, NULL },
 };
 
 void
@@ -149,7 +149,7 @@ many(const struct vm *vm, const struct model *m, struct err *err)
 	const char *b = model_host(m, vm->copies[vm->ncopies - 1].host)->name;
 
 	return err_set(err, ERR_USAGE, "%.100s has domains on %.100s and "
-	    "%.100s: say on which host (--on)", vm->name, a, b);
+	    "%.100s: choose a host with --on", vm->name, a, b);
 }
 
 /* Only who has heard all hosts can say that it does not run. */
@@ -165,7 +165,7 @@ not_seen(const struct vm *vm, const struct model *m, struct err *err)
 			    "reporting (%s)", vm->name, h->name,
 			    host_health_name(h->health));
 	}
-	return err_set(err, ERR_FAILED, "%.100s does not run: it is %s",
+	return err_set(err, ERR_FAILED, "%.100s is not running: it is %s",
 	    vm->name, vm_state_name(vm->state));
 }
 
@@ -225,19 +225,19 @@ check_state(const struct action *a, const struct vm *vm,
 		return err_set(err, ERR_FAILED, "%.100s is being torn down",
 		    n);
 	if ((c->flags & DOM_SHUTDOWN) != 0 && c->reason == REASON_SUSPEND)
-		return err_set(err, ERR_FAILED, "%.100s is suspended: wait for "
-		    "the end if it is being saved or migrated, else repair it",
+		return err_set(err, ERR_FAILED, "%.100s is suspended: wait if "
+		    "it is being saved or migrated, otherwise repair it",
 		    n);
 	if ((c->flags & DOM_SHUTDOWN) != 0)
-		return err_set(err, ERR_FAILED, "%.100s %s, and its domain was "
-		    "not cleared away: kill it", n, vm->state == VM_CRASHED ?
+		return err_set(err, ERR_FAILED, "%.100s %s, but its domain "
+		    "still exists: kill it", n, vm->state == VM_CRASHED ?
 		    "has crashed" : "has shut down");
 	/* It could not hear it: xl would wait a minute for nothing. */
 	if (paused && (a->kind == ACTION_SHUTDOWN || a->kind == ACTION_REBOOT))
 		return err_set(err, ERR_FAILED, "%.100s is paused and cannot "
-		    "hear that it is to end: unpause it, or kill it", n);
+		    "handle a shutdown request: unpause it, or kill it", n);
 	if (paused && a->kind == ACTION_PAUSE)
-		return err_set(err, ERR_FAILED, "%.100s is paused already", n);
+		return err_set(err, ERR_FAILED, "%.100s is already paused", n);
 	if (!paused && a->kind == ACTION_UNPAUSE)
 		return err_set(err, ERR_FAILED, "%.100s is not paused", n);
 	return 0;

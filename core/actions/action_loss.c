@@ -43,17 +43,17 @@ static const char *
 special(const struct action *a)
 {
 	if (a->kind == ACTION_START && a->sworn)
-		return "Starts %s although nobody can prove that it runs "
-		    "nowhere else. If it does, its disks are destroyed.";
+		return "Starts %s without proof that it runs nowhere else. If "
+		    "it does, its disks are destroyed.";
 	if (a->kind == ACTION_SHUTDOWN && a->hard)
-		return "Shuts %s on %s down, and destroys it if it has not "
-		    "ended in time: then what it had not written yet is lost.";
+		return "Shuts %s on %s down, and destroys it on timeout: "
+		    "unwritten data is then lost.";
 	if (a->kind == ACTION_TRIGGER && is_reset(a))
-		return "Resets or interrupts %s on %s at once: what it has "
-		    "not written yet may be lost.";
+		return "Resets or interrupts %s on %s at once: unwritten data "
+		    "may be lost.";
 	if (a->kind == ACTION_SYSRQ && is_deadly(a))
-		return "Ends processes or all of %s on %s at once: what it "
-		    "has not written yet is lost.";
+		return "Kills processes or all of %s on %s at once: unwritten "
+		    "data is lost.";
 	return NULL;
 }
 
@@ -64,39 +64,39 @@ static const char *const sentences[ACTION_COUNT] = {
 	[ACTION_REBOOT] = "Reboots %s on %s; its users are cut off "
 	    "meanwhile.",
 	[ACTION_KILL] = "Destroys %s on %s at once, as if its power was cut: "
-	    "what it has not written yet is lost.",
+	    "unwritten data is lost.",
 	[ACTION_PAUSE] = "Halts %s on %s until it is unpaused; its users "
 	    "wait.",
-	[ACTION_UNPAUSE] = "Lets %s on %s run again.",
-	[ACTION_SAVE] = "Writes the memory of %s to a file on %s and ends it; "
+	[ACTION_UNPAUSE] = "Unpauses %s on %s.",
+	[ACTION_SAVE] = "Writes the memory of %s to a file on %s and stops it; "
 	    "its users are cut off.",
-	[ACTION_RESTORE] = "Lets %s go on from a saved state on %s. If its "
-	    "disks were written to since, they are destroyed.",
+	[ACTION_RESTORE] = "Restores %s from a saved state on %s. If its disks "
+	    "were written to since, they are destroyed.",
 	[ACTION_RENAME] = "Renames %s on %s, and in its definitions.",
-	[ACTION_MEMORY] = "Sets the memory of %s on %s; too little lets it "
+	[ACTION_MEMORY] = "Sets the memory of %s on %s; too little makes it "
 	    "kill processes.",
 	[ACTION_VCPUS] = "Sets how many vCPUs %s on %s uses.",
 	[ACTION_PIN] = "Sets on which processors %s on %s may run.",
 	[ACTION_SCHED] = "Sets the share of the processors that %s on %s "
 	    "gets.",
 	[ACTION_DISK_ATTACH] = "Attaches a disk to %s on %s.",
-	[ACTION_DISK_DETACH] = "Takes a disk away from %s on %s: what is in "
-	    "use on it breaks.",
+	[ACTION_DISK_DETACH] = "Detaches a disk from %s on %s: anything that "
+	    "uses it fails.",
 	[ACTION_NIC_ATTACH] = "Attaches a network interface to %s on %s.",
-	[ACTION_NIC_DETACH] = "Takes a network interface away from %s on %s: "
-	    "its connections break.",
+	[ACTION_NIC_DETACH] = "Detaches a network interface from %s on %s: its "
+	    "connections break.",
 	[ACTION_CD_INSERT] = "Inserts a CD into %s on %s.",
-	[ACTION_CD_EJECT] = "Takes the CD out of %s on %s.",
+	[ACTION_CD_EJECT] = "Ejects the CD from %s on %s.",
 	[ACTION_TRIGGER] = "Sends a trigger to %s on %s.",
 	[ACTION_SYSRQ] = "Sends a SysRq key to %s on %s.",
-	[ACTION_DUMP_CORE] = "Writes the memory of %s to a file on %s; it "
-	    "stands still meanwhile.",
-	[ACTION_MIGRATE] = "Takes %s from %s to %s while it runs; it stands "
-	    "still for a moment at the end.",
+	[ACTION_DUMP_CORE] = "Writes the memory of %s to a file on %s; it is "
+	    "paused meanwhile.",
+	[ACTION_MIGRATE] = "Migrates %s live from %s to %s; it pauses briefly "
+	    "at the end.",
 	[ACTION_MOVE] = "Shuts %s on %s down and starts it on %s; its users "
 	    "are cut off meanwhile.",
-	[ACTION_REPAIR] = "Clears up what a broken migration left of %s on %s; "
-	    "at most one copy goes on.",
+	[ACTION_REPAIR] = "Cleans up the failed migration of %s on %s; at most "
+	    "one copy keeps running.",
 };
 
 /* The sentence with its %s filled in turn: no format comes from outside. */
@@ -156,7 +156,7 @@ action_loss(char *out, size_t size, const struct action *a,
 	const char *s = special(a);
 
 	if (vm == NULL) {
-		snprintf(out, size, "The VM is not there any more.");
+		snprintf(out, size, "The VM no longer exists.");
 		return;
 	}
 	fill(out, size, s != NULL ? s : sentences[a->kind],

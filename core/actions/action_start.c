@@ -68,8 +68,8 @@ action_has_room(const struct plan *p, const struct vm *vm, uint32_t host,
 
 	if (kb <= 0 || room < 0 || kb <= room)
 		return 0;
-	return err_set(err, ERR_FAILED, "%.100s needs %s more on %.100s, where "
-	    "%s can be given away", vm->name, size_text(need, kb),
+	return err_set(err, ERR_FAILED, "%.100s needs %s more on %.100s, which "
+	    "has %s free", vm->name, size_text(need, kb),
 	    model_host(m, host)->name, size_text(have, room));
 }
 
@@ -164,8 +164,8 @@ no_definition(uint32_t host, const struct vm *vm, const struct model *m,
 			    model_host(m, host)->name, vm->name,
 			    model_host(m, i)->name, at.path);
 	}
-	return err_set(err, ERR_FAILED, "no host that answers has a definition "
-	    "of %.100s", vm->name);
+	return err_set(err, ERR_FAILED, "no reachable host has a definition of "
+	    "%.100s", vm->name);
 }
 
 /* --- The place ------------------------------------------------------------ */
@@ -210,8 +210,8 @@ unreachable(const struct vm *vm, uint32_t host, const struct model *m,
 {
 	const struct host *h = model_host(m, host);
 
-	return err_set(err, ERR_UNREACHABLE, "%.100s gives no current figures "
-	    "(%s): %.100s cannot be started there", h->name,
+	return err_set(err, ERR_UNREACHABLE, "%.100s is not reporting (%s): "
+	    "%.100s cannot be started there", h->name,
 	    host_health_name(h->health), vm->name);
 }
 
@@ -233,8 +233,8 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 		    unreachable(vm, vm->def_host, m, err) :
 		    no_definition(vm->host, vm, m, err);
 	if (model_host(m, host)->cluster != vm->cluster)
-		return err_set(err, ERR_REFUSED, "%.100s is in another cluster "
-		    "than %.100s", model_host(m, host)->name, vm->name);
+		return err_set(err, ERR_REFUSED, "%.100s is not in the same "
+		    "cluster as %.100s", model_host(m, host)->name, vm->name);
 	if (!is_live(host, m))
 		return unreachable(vm, host, m, err);
 	if (a->host == MODEL_NONE &&
@@ -254,7 +254,7 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 	other = find_other(host, p, vm, m);
 	if (other == MODEL_NONE || err == NULL)
 		return -1;
-	snprintf(more, sizeof more, "; %.100s has room (--on %.60s)",
+	snprintf(more, sizeof more, "; %.100s has capacity (--on %.60s)",
 	    model_host(m, other)->name, model_host(m, other)->name);
 	n = strlen(err->msg);
 	snprintf(err->msg + n, sizeof err->msg - n, "%s", more);

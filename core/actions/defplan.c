@@ -38,8 +38,8 @@ check_host(const struct model *m, const struct vm *vm, uint32_t host,
 		return err_set(err, ERR_UNREACHABLE, "%s does not answer: "
 		    "nothing can be written there", h->name);
 	if (model_defs(m, host) == NULL)
-		return err_set(err, ERR_UNREACHABLE, "%s has not said what it "
-		    "defines", h->name);
+		return err_set(err, ERR_UNREACHABLE, "%s has not reported what "
+		    "it defines", h->name);
 	return 0;
 }
 
@@ -71,7 +71,7 @@ defplan_write(struct plan *p, const struct model *m, const struct vm *vm,
 	uint32_t checked, written;
 
 	if (text[0] == '\0' || strlen(text) > DEFS_FILE_MAX)
-		return err_set(err, ERR_USAGE, "a definition has from 1 to %d "
+		return err_set(err, ERR_USAGE, "a definition must have 1 to %d "
 		    "bytes", DEFS_FILE_MAX);
 	if (check_host(m, vm, host, err) != 0 ||
 	    check_seen(m, host, path, was, err) != 0)
@@ -79,11 +79,11 @@ defplan_write(struct plan *p, const struct model *m, const struct vm *vm,
 	if (was != NULL)
 		cksum_text(sum, was->text, was->len);
 	fill(&r, REQ_DEF_CHECK, vm, host, path, text);
-	checked = plan_add(p, &r, "xl must understand it");
+	checked = plan_add(p, &r, "xl must accept it");
 	fill(&r, REQ_DEF_WRITE, vm, host, path, text);
 	r.arg2 = x_strdup(sum);
-	written = plan_add(p, &r, was != NULL ? "what was there is kept "
-	    "beside it" : NULL);
+	written = plan_add(p, &r, was != NULL ? "the old file is kept as a "
+	    "backup" : NULL);
 	plan_after(p, written, checked);
 	return 0;
 }
@@ -103,7 +103,7 @@ defplan_copy(struct plan *p, const struct model *m, const struct vm *vm,
 		return err_set(err, model_defs(m, from) != NULL ? ERR_FAILED :
 		    ERR_UNREACHABLE, "%s %s %.200s", model_host(m, from)->name,
 		    model_defs(m, from) != NULL ? "does not define" :
-		    "has not said whether it defines", vm->name);
+		    "has not reported whether it defines", vm->name);
 	if (from == to)
 		return err_set(err, ERR_USAGE, "from %s to itself",
 		    model_host(m, from)->name);

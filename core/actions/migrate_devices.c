@@ -139,8 +139,8 @@ judge_volume(struct migrate_target *t, const struct passage *p,
 		    path);
 	else if (a[0] != '\0' && b[0] != '\0' && strcmp(a, b) != 0)
 		SAY(BLOCKS, "not-shared",
-		    "%s on %s is another volume than on %s: the storage is not "
-		    "shared.",
+		    "%s on %s is not the same volume as on %s: the storage is "
+		    "not shared.",
 		    path, p->to->name, p->from->name);
 	else if (there->said == PROBE_NO &&
 	    migrate_volume(lv, sizeof lv, path) && a[0] != '\0')
@@ -173,11 +173,11 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 	here = probes_find(p->a->probes, p->from->id, PROBE_DISK, arg);
 	there = probes_find(p->a->probes, p->to->id, PROBE_DISK, arg);
 	if (here == NULL || there == NULL)
-		SAY(UNASKED, "disk", "%s has not said which disk %s is.",
+		SAY(UNASKED, "disk", "%s has not reported which disk %s is.",
 		    here == NULL ? p->from->name : p->to->name, path);
 	else if (there->said == PROBE_NO && probe_disk_id(there)[0] == '\0')
 		SAY(BLOCKS, "disk", "%s: %s %s.", p->to->name, path,
-		    there->text[0] != '\0' ? there->text : "is not there");
+		    there->text[0] != '\0' ? there->text : "is missing");
 	else if (here->said == PROBE_NO &&
 	    (strstr(here->text, "DRBD") != NULL ||
 		strstr(here->text, "snapshot") != NULL))
@@ -208,7 +208,7 @@ judge_nic(struct migrate_target *t, const struct passage *p,
 	a = probes_find(p->a->probes, p->to->id, PROBE_BRIDGE, bridge);
 	if (a == NULL)
 		SAY(UNASKED, "bridge",
-		    "%s has not said whether it has the bridge %s.",
+		    "%s has not reported whether it has the bridge %s.",
 		    p->to->name, bridge);
 	else if (a->said != PROBE_YES)
 		SAY(BLOCKS, "bridge", "%s has no bridge %s.", p->to->name,
@@ -225,7 +225,7 @@ migrate_judge_devices(struct migrate_target *t, const struct passage *p)
 	if (d == NULL ||
 	    (d->ndisks == 0 && known != NULL && known->ndisks > 0)) {
 		SAY(UNASKED, "devices",
-		    "%s has not said which disks and bridges %s uses.",
+		    "%s has not reported which disks and bridges %s uses.",
 		    p->from->name, p->vm->name);
 		return;
 	}

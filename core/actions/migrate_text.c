@@ -7,8 +7,8 @@
 static const char *const weights[] = {
 	[MIGRATE_BLOCKS] = "no",
 	[MIGRATE_UNASKED] = "not known yet",
-	[MIGRATE_MENDED] = "seen to",
-	[MIGRATE_WARNS] = "mind",
+	[MIGRATE_MENDED] = "handled",
+	[MIGRATE_WARNS] = "warning",
 };
 
 static int
@@ -40,8 +40,8 @@ migrate_text(struct buf *out, const struct migrate_targets *t,
 			continue;
 		if (buf_printf(out, "%s: %s%s%s%s\n",
 		    model_host(m, v->host)->name,
-		    !v->can || !t->here.can ? "no" : v->sure ? "can take it" :
-		    "may be able to take it",
+		    !v->can || !t->here.can ? "no" : v->sure ? "ok" :
+		    "possibly ok",
 		    i == 0 && v->can && t->here.can && a->to == MODEL_NONE &&
 		    !host_kept_empty(model_host(m, v->host)) ?
 		    ", the best choice" : "",
@@ -72,12 +72,12 @@ static const struct {
 	    "to DNS or to %1's /etc/hosts, or set migration_address." },
 	{ "Connection refused", "no SSH server answers %1 at %2: start one, or "
 	    "set migration_address." },
-	{ "No route to host", "%1 does not reach %2: mend the network between "
+	{ "No route to host", "%1 cannot reach %2: fix the network between "
 	    "them, or set migration_address." },
-	{ "Network is unreachable", "%1 does not reach %2: mend the network "
+	{ "Network is unreachable", "%1 cannot reach %2: fix the network "
 	    "between them, or set migration_address." },
-	{ "Connection timed out", "%1 does not reach %2: mend the network "
-	    "between them, or set migration_address." },
+	{ "Connection timed out", "%1 cannot reach %2: fix the network between "
+	    "them, or set migration_address." },
 };
 
 bool

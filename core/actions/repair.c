@@ -38,18 +38,18 @@ static const struct row {
 	const char *says;
 } rows[] = {
 	{ AWAKE, ASLEEP, NONE, DROP_INCOMING, true,
-	    "%N runs on %P, and %I has a copy that a migration has begun to "
-	    "send and not finished." },
+	    "%N runs on %P, and %I has a partial copy from an unfinished "
+	    "migration." },
 	{ ASLEEP, ASLEEP, NONE, WAKE_PLAIN, false,
-	    "%N is suspended on %P by a migration that went no further, and %I "
-	    "has a copy that may be incomplete." },
+	    "%N is suspended on %P by a stalled migration, and %I has a copy "
+	    "that may be incomplete." },
 	{ ASLEEP, NONE, NONE, WAKE_PLAIN, false,
-	    "%N is suspended on %P by a migration that broke, and no host has "
+	    "%N is suspended on %P by a failed migration, and no host has "
 	    "another copy." },
 	{ AWAKE, NONE, ASLEEP, DROP_AWAY, false,
 	    "%N has arrived on %P, and %A still has the copy that was sent." },
 	{ NONE, ASLEEP, ASLEEP, TAKE_INCOMING, false,
-	    "%N has been sent from %A to %I completely, and nobody let it run "
+	    "%N has been sent from %A to %I completely, but was not unpaused "
 	    "there." },
 	/* It may have arrived, run, and ended: then its disks have gone on, and
 	 * what was sent must not. */
@@ -57,11 +57,11 @@ static const struct row {
 	    "%N was sent from %A and is not running; it may have run on the "
 	    "target, so the copy on %A must not be resumed." },
 	{ NONE, AWAKE, NONE, NAME_INCOMING, false,
-	    "%N runs on %I by the name that a migration gives to what has not "
-	    "arrived yet." },
+	    "%N runs on %I under the temporary name of an incoming "
+	    "migration." },
 	{ NONE, ASLEEP, NONE, FORGET, false,
 	    "%I has a copy of %N that may be incomplete, and no host has the "
-	    "one that it was made from." },
+	    "original." },
 };
 
 struct left {
@@ -171,10 +171,11 @@ check_hosts(const struct vm *vm, const struct model *m, struct err *err)
 		const struct host *h = model_host(m, i);
 
 		if (h->cluster == vm->cluster && h->health != HOST_LIVE)
-			return err_set(err, ERR_UNREACHABLE, "%s gives no "
-			    "current figures (%s), and may have a copy of %s: "
-			    "at most one may run, so bring that host back, or "
-			    "kill by hand what is known to be useless",
+			return err_set(err, ERR_UNREACHABLE, "%s is not "
+			    "reporting (%s), and may have a copy of %s: at "
+			    "most one may run, so bring that host back, or "
+			    "manually kill the copies that you know are "
+			    "unusable",
 			    h->name, host_health_name(h->health), vm->name);
 	}
 	return 0;
@@ -187,10 +188,10 @@ refuse(const struct vm *vm, const struct left *l, struct err *err)
 		return err_set(err, ERR_REFUSED, "a copy of %s is just being "
 		    "torn down: wait until it is gone", vm->name);
 	if (l->incoming == NULL && l->away == NULL && !l->crowd)
-		return err_set(err, ERR_REFUSED, "no migration has left "
-		    "anything of %s", vm->name);
+		return err_set(err, ERR_REFUSED, "%s has no failed migration "
+		    "to repair", vm->name);
 	return err_set(err, ERR_REFUSED, "%s has copies that both run, or may "
-	    "have run: which one is right is yours to say; kill the other one "
+	    "have run: decide which one to keep, and kill the other one "
 	    "(xendeck kill NAME --on HOST)", vm->name);
 }
 
@@ -240,14 +241,14 @@ add_sender_gone(struct cure_plan *c, const struct vm_copy *source)
 	char arg[OBS_NAME_MAX + 40];
 
 	snprintf(arg, sizeof arg, "sender %u %s", source->domid, c->vm->name);
-	add(c, REQ_PROBE, source, arg, "nobody may be sending it any more");
+	add(c, REQ_PROBE, source, arg, "the sender must have exited");
 }
 
 static void
 add_receiver_gone(struct cure_plan *c, const struct vm_copy *target)
 {
 	add(c, REQ_PROBE, target, "receiver -",
-	    "nobody may be receiving it any more");
+	    "the receiver must have exited");
 }
 
 static void
@@ -314,9 +315,9 @@ repair_plan(struct plan *p, const struct action *a, const struct model *m,
 	if (row == NULL)
 		return refuse(vm, &l, err);
 	if (is_young(vm, m))
-		return err_set(err, ERR_REFUSED, "the migration of %s has "
-		    "moved on less than %d s ago: wait whether it ends by "
-		    "itself", vm->name, REPAIR_WATCH_MS / 1000);
+		return err_set(err, ERR_REFUSED, "the migration of %s made "
+		    "progress less than %d s ago: wait, it may still finish",
+		    vm->name, REPAIR_WATCH_MS / 1000);
 	add_cure(&c, row->cure, &l);
 	if (p->title == NULL)
 		p->title = x_asprintf("repair %s", vm->name);

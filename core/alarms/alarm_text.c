@@ -71,22 +71,22 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 
 	switch (x->kind) {
 	case ALARM_HOST_DOWN:
-		snprintf(out, size, "%s does not answer%s%s", x->name,
+		snprintf(out, size, "%s is unreachable%s%s", x->name,
 		    x->why != NULL ? ": " : "", x->why != NULL ? x->why : "");
 		return;
 	case ALARM_HOST_REFUSED:
-		snprintf(out, size, "%s waits for you%s%s", x->name,
+		snprintf(out, size, "%s needs attention%s%s", x->name,
 		    x->why != NULL ? ": " : "", x->why != NULL ? x->why : "");
 		return;
 	case ALARM_VM_TWICE:
 		snprintf(out, size, "%s RUNS TWICE: on %s", x->name, why);
 		return;
 	case ALARM_VM_MAYBE:
-		snprintf(out, size, "%s MAY RUN TWICE: on %s, one of which "
-		    "does not answer", x->name, why);
+		snprintf(out, size, "%s MAY RUN TWICE: on %s, one of which is "
+		    "unreachable", x->name, why);
 		return;
 	case ALARM_VM_NAME:
-		snprintf(out, size, "%s: another VM of the cluster runs by "
+		snprintf(out, size, "%s: another running VM in the cluster has "
 		    "this name", x->name);
 		return;
 	case ALARM_VM_AUTOSTART:
@@ -108,7 +108,7 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_VM_MISSING:
 		snprintf(out, size, "%s is gone from %s%s", x->name, place,
 		    x->level == NOTE_ALARM ? ", and runs nowhere" :
-		    "; it may run on a host that does not answer");
+		    "; it may run on an unreachable host");
 		return;
 	case ALARM_HOST_MEMORY:
 	case ALARM_HOST_CPU:

@@ -18,7 +18,7 @@ static const char names[DAYS][4] = { "Mon", "Tue", "Wed", "Thu", "Fri", "Sat",
 static int
 bad(struct err *err, const char *text, const char *why)
 {
-	return err_set(err, ERR_CONF, "'%.100s' is no window of time: %s", text,
+	return err_set(err, ERR_CONF, "'%.100s' is not a time window: %s", text,
 	    why);
 }
 
@@ -111,8 +111,8 @@ parse_one(struct window *w, const char *text, struct err *err)
 		    "to 24:00");
 	skip_blanks(&s);
 	if (*s != '\0')
-		return bad(err, text, "nothing stands behind the times; between "
-		    "two windows stands a ;");
+		return bad(err, text, "unexpected text after the times; "
+		    "separate windows with ;");
 	w->length = to > w->from ? to - w->from : to - w->from + DAY;
 	return to != w->from ? 0 : bad(err, text, "it never opens, since it "
 	    "ends when it begins; whole days need no times");
@@ -130,8 +130,7 @@ windows_parse(struct windows *w, const char *text, struct err *err)
 		skip_blanks(&s);
 		n = strcspn(s, ";");
 		if (w->n == WINDOWS_MAX || n >= sizeof part)
-			return bad(err, text, "there are more than anybody could "
-			    "keep in mind");
+			return bad(err, text, "too many windows");
 		memcpy(part, s, n);
 		part[n] = '\0';
 		if (parse_one(&w->v[w->n], part, err) != 0)

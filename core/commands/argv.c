@@ -97,8 +97,7 @@ argv_check_text(const struct argv *w, const char *what, const char *s,
 		return argv_bad(w, what, "begins with '-', which would make "
 		    "it an option");
 	if (utf8_clean(clean, sizeof clean, s, n) != n || strcmp(clean, s) != 0)
-		return argv_bad(w, what, "has characters in it that cannot be "
-		    "shown");
+		return argv_bad(w, what, "contains unprintable characters");
 	return 0;
 }
 
@@ -109,8 +108,8 @@ argv_check_chars(const struct argv *w, const char *what, const char *s,
 	if (argv_check_text(w, what, s, max) != 0)
 		return -1;
 	if (s[strspn(s, chars)] != '\0')
-		return err_set(w->err, ERR_USAGE, "%s: '%c' is not understood "
-		    "in '%.100s'", what, s[strspn(s, chars)], s);
+		return err_set(w->err, ERR_USAGE, "%s: '%c' is not allowed in "
+		    "'%.100s'", what, s[strspn(s, chars)], s);
 	return 0;
 }
 
@@ -136,7 +135,7 @@ argv_check_path(const struct argv *w, const char *what, const char *s)
 		return err_set(w->err, ERR_USAGE, "%s: '%.200s' does not begin "
 		    "with '/'", what, s);
 	if (climbs(s) || s[strlen(s) - 1] == '/')
-		return err_set(w->err, ERR_USAGE, "%s: '%.200s' is no file's "
+		return err_set(w->err, ERR_USAGE, "%s: '%.200s' is not a file "
 		    "path", what, s);
 	if (strchr(s, '=') != NULL)
 		return err_set(w->err, ERR_USAGE, "%s: '%.200s' has a '=' in "

@@ -65,22 +65,22 @@ check_request(const struct conf *conf, const struct request *r,
 	enum op_needs needs;
 
 	if (r->op <= REQ_NONE || r->op >= REQ_OPS)
-		return err_set(err, ERR_USAGE, "nothing is asked for");
+		return err_set(err, ERR_USAGE, "empty request");
 	if (r->host >= conf->nhosts)
-		return err_set(err, ERR_USAGE, "%s: on which host is not said",
+		return err_set(err, ERR_USAGE, "%s: missing host",
 		    request_op_name(r->op));
 	needs = rows[r->op].needs;
 	if ((needs == NEEDS_VM || needs == NEEDS_DOMAIN) &&
 	    (r->name == NULL || r->name[0] == '\0'))
-		return err_set(err, ERR_USAGE, "%s: of which VM is not said",
+		return err_set(err, ERR_USAGE, "%s: missing VM",
 		    request_op_name(r->op));
 	if (needs == NEEDS_DOMAIN &&
 	    (r->domid == 0 || r->domid == REQUEST_NO_DOMID))
 		return err_set(err, ERR_USAGE, "%s: %.200s has no domain on %s",
 		    request_op_name(r->op), r->name, conf->hosts[r->host].name);
 	if (needs == NEEDS_DOMAIN && r->domid == REQUEST_LATER_DOMID)
-		return err_set(err, ERR_USAGE, "%s: which domain is %.200s's "
-		    "on %s will be known when its turn comes",
+		return err_set(err, ERR_USAGE, "%s: the domain ID of %.200s on "
+		    "%s is determined when the step starts",
 		    request_op_name(r->op), r->name, conf->hosts[r->host].name);
 	if (needs == NEEDS_BODY && (r->body == NULL || r->body[0] == '\0'))
 		return err_set(err, ERR_USAGE, "%s: the text is missing",
@@ -136,7 +136,7 @@ command_text(struct buf *out, const struct command *c)
 		return -1;
 	if (c->there == NULL)
 		return 0;
-	if (buf_puts(out, "\n# and where it goes to:\n") != 0)
+	if (buf_puts(out, "\n# and on the target host:\n") != 0)
 		return -1;
 	return quote_argv(out, (const char *const *)c->there);
 }

@@ -121,8 +121,8 @@ command_volume(struct argv *w)
 	slash = strchr(w->r->arg, '/');
 	if (slash == NULL || slash == w->r->arg || slash[1] == '\0' ||
 	    slash[1] == '-' || strchr(slash + 1, '/') != NULL)
-		return err_set(w->err, ERR_USAGE, "volume: '%.200s' is not "
-		    "like GROUP/VOLUME", w->r->arg);
+		return err_set(w->err, ERR_USAGE, "volume: '%.200s' is not of "
+		    "the form GROUP/VOLUME", w->r->arg);
 	argv_add_sudo(w);
 	argv_add(w, "lvchange");
 	argv_add(w, w->r->op == REQ_LV_ACTIVATE ? "-ay" : "-an");

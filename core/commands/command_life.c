@@ -160,12 +160,12 @@ command_rename(struct argv *w)
 		return -1;
 	if (name[strspn(name, ARGV_DIGITS)] == '\0')
 		return argv_bad(w, "new name", "is a number, which xl would "
-		    "take for a domain's");
+		    "take for a domain ID");
 	if (strchr(name, '/') != NULL)
 		return argv_bad(w, "new name", "has a '/' in it");
 	if (copy_role_of(name, &len) != COPY_PLAIN)
-		return argv_bad(w, "new name", "ends as xl calls the copies "
-		    "of a migration");
+		return argv_bad(w, "new name", "ends in a suffix that xl "
+		    "reserves for migration");
 	argv_add_xl(w, "rename");
 	argv_add_domid(w);
 	argv_add(w, name);
@@ -183,7 +183,8 @@ command_migrate(struct argv *w)
 	if ((w->r->flags & REQUEST_CARRIED) != 0)
 		return command_carry(w);
 	if (more != NULL && !conf_ssh_options(more))
-		return argv_bad(w, "migration_ssh", "is no options of ssh");
+		return argv_bad(w, "migration_ssh", "is not a list of ssh "
+		    "options");
 	if (argv_check_chars(w, "address to migrate to", w->r->arg,
 	    ARGV_LOWER ARGV_UPPER ARGV_DIGITS ".:_-", 255) != 0)
 		return -1;

@@ -119,14 +119,13 @@ probe_line(struct buf *out, enum probe_ask ask, const char *arg,
     struct err *err)
 {
 	if (!is_question(ask, arg, strlen(arg)))
-		return err_set(err, ERR_USAGE, "no host can be asked about "
-		    "%s '%.200s'", asks[ask].name, arg);
+		return err_set(err, ERR_USAGE, "cannot probe %s '%.200s'",
+		    asks[ask].name, arg);
 	if (has_line(out, asks[ask].name, arg))
 		return 0;
 	if (buf_printf(out, "%s%s %s", out->len == 0 ? "" : "\n",
 	    asks[ask].name, arg) != 0)
-		return err_set(err, ERR_USAGE, "that is too much to be asked "
-		    "at once");
+		return err_set(err, ERR_USAGE, "too many probes at once");
 	return 0;
 }
 
@@ -181,8 +180,8 @@ probe_argv(char **argv, size_t n, bool need, const char *arg,
 		if (++lines > PROBE_QUESTIONS_MAX || k + 1 >= n ||
 		    !is_line(arg, len)) {
 			argv[k] = NULL;
-			return err_set(err, ERR_USAGE, "'%.*s' is nothing that "
-			    "a host can be asked", (int)(len < 200 ? len : 200),
+			return err_set(err, ERR_USAGE, "unknown probe '%.*s'",
+			    (int)(len < 200 ? len : 200),
 			    arg);
 		}
 		argv[k++] = x_strndup(arg, len);

@@ -107,12 +107,12 @@ disk() {
 		if [ -n "$id" ]; then
 			say no "inactive lvm:$id"
 		else
-			say no 'is not there'
+			say no 'is missing'
 		fi
 		return
 	fi
 	if [ "$want" != - ] && [ "$want" != "$id" ]; then
-		say no "is another volume: ${id:-not known which}, not $want"
+		say no "is another volume: ${id:-unknown}, not $want"
 	else
 		say yes "$kind ${size:-0} $id"
 	fi
@@ -139,7 +139,7 @@ login() {
 cpu() {
 	h=$(xl info 2>/dev/null | sed -n 's/^hw_caps *: *//p')
 	case $h in
-	''|*[!0-9a-f:]*) say cannot 'xl info tells no hw_caps'; return ;;
+	''|*[!0-9a-f:]*) say cannot 'xl info reports no hw_caps'; return ;;
 	esac
 	[ "$1" != - ] || { say yes "$h"; return; }
 	rest=$h: want=$1:
@@ -171,7 +171,7 @@ idle() {
 		is_xl "$f" "$1" "$2" "$3" || continue
 		[ "$1" != migrate-receive ] || [ /dev/null != "$(readlink "${f%cmdline}fd/0")" ] || continue
 		f=${f#/proc/}
-		say no "xl is still at it: process ${f%%/*}"
+		say no "xl is still running: process ${f%%/*}"
 		return
 	done
 	if [ -r /proc/1/cmdline ]; then say yes ''; else
@@ -200,7 +200,7 @@ for q; do
 	bridge) bridge "$arg" ;;
 	file) if [ -f "$arg" ] && [ -r "$arg" ]; then say yes ''
 	    elif [ "${arg%/*}" = /usr/lib/grub-xen ]; then say no 'is missing; install the package grub-xen-host'
-	    else say no 'is no file that can be read'; fi ;;
+	    else say no 'is not a readable file'; fi ;;
 	unused) if ping -c 1 -w 1 "$arg" >/dev/null 2>&1; then say no 'this address is in use'
 	    else say yes ''; fi ;;
 	ssh) login "$arg" ;;

@@ -173,19 +173,20 @@ const struct conf_word conf_style_words[] = {
 
 static const struct conf_setting top[] = {
 	{ "refresh", CONF_MS, AT(conf, refresh_ms), .min = 100, .max = HOUR,
-	    .def = SECOND, .doc = "How often each host is asked." },
+	    .def = SECOND, .doc = "How often each host is polled." },
 	{ "stale", CONF_MS, AT(conf, stale_ms), .min = SECOND, .max = DAY,
 	    .def = 10 * SECOND,
-	    .doc = "Silence after which a host's figures count as old." },
+	    .doc = "Time without a report after which a host's metrics are "
+	    "stale." },
 	{ "connects", CONF_INT, AT(conf, connects), .min = 1, .max = 256,
 	    .def = 16, .doc = "SSH handshakes that may run at once." },
 	{ "tape", CONF_KB, AT(conf, tape_kb), .max = 64 * (int64_t)GIB,
-	    .def = 64 * MIB, .doc = "Space for what is kept of the session, "
-	    "to go back in time; 0: nothing is." },
+	    .def = 64 * MIB, .doc = "Space for the session history, to go back "
+	    "in time; 0: none." },
 	{ "tape_interval", CONF_MS, AT(conf, tape_interval_ms), .min = 100,
-	    .max = HOUR, .def = 5 * SECOND, .doc = "How far apart a host's "
-	    "figures on it are, half of stale at most; changes are kept "
-	    "anyway." },
+	    .max = HOUR, .def = 5 * SECOND, .doc = "Interval between a host's "
+	    "metrics in that history, at most half of stale; changes are "
+	    "always recorded." },
 	{ "read_only", CONF_BOOL, AT(conf, read_only),
 	    .doc = "Refuse every action, on all clusters." },
 	{ "history", CONF_TEXT, AT(conf, history), TEXT(1023), .doc = "A "
@@ -196,45 +197,45 @@ static const struct conf_setting top[] = {
 	{ "metrics_file", CONF_PATH, AT(conf, metrics_file), TEXT(1023),
 	    .doc = "A node_exporter textfile that guard keeps current." },
 	{ "journal", CONF_PATH, AT(conf, journal), TEXT(1023),
-	    .doc = "File of the journal, which all who act on the same hosts "
-	    "from this machine should share, and wall screens read; else "
+	    .doc = "The journal file. All operators of the same hosts on this "
+	    "machine should share it, and wall screens read it; default: "
 	    "journal.db below the state directory, for root in "
 	    "/var/lib/xendeck." },
 	{ "columns", CONF_LIST, AT(conf, columns), TEXT(1023),
-	    .doc = "Columns of the home screen in order, each with a width if "
-	    "wanted (\"name:24\"); else as many as fit." },
+	    .doc = "Columns of the home screen in order, each with an optional "
+	    "width (\"name:24\"); default: as many as fit." },
 	{ "mouse", CONF_BOOL, AT(conf, mouse), .def = 1,
-	    .doc = "Whether the console takes the mouse; without, the "
-	    "terminal's own selection needs no Shift." },
+	    .doc = "Whether the console uses the mouse; if not, the terminal's "
+	    "own selection needs no Shift." },
 	{ "vnc_viewer", CONF_TEXT, AT(conf, vnc_viewer), TEXT(1000),
-	    .doc = "The program that shows a VM's screen, and its arguments, as "
-	    "in commands; {port} is the port of 127.0.0.1 where it is. Else the "
-	    "first that is installed of vncviewer, remote-viewer, krdc and "
-	    "remmina." },
+	    .doc = "The program that shows a VM's screen, and its arguments, "
+	    "as in commands; {port} is the screen's port on 127.0.0.1. "
+	    "Default: the first installed of vncviewer, remote-viewer, krdc "
+	    "and remmina." },
 	{ "theme", CONF_NAME, AT(conf, theme), TEXT(64),
-	    .doc = "dark, light, colour-blind, mono, or one of themes; else "
-	    "auto, which asks the terminal whether it is light." },
+	    .doc = "dark, light, colour-blind, mono, or one of themes; "
+	    "default: auto, which asks the terminal whether it is light." },
 	{ "ascii", CONF_BOOL, AT(conf, ascii),
 	    .doc = "Draw with ASCII characters only." },
 	{ "reader", CONF_BOOL, AT(conf, reader),
 	    .doc = "Sentences for a screen reader in place of a table." },
 	{ "reader_refresh", CONF_MS, AT(conf, reader_refresh_ms), .max = DAY,
-	    .doc = "How often a screen reader gets new figures; 0 s: only "
-	    "when the selection moves." },
+	    .doc = "How often a screen reader gets new metrics; 0 s: only when "
+	    "the selection moves." },
 	{ .name = NULL },
 };
 
 static const struct conf_setting cluster[] = {
 	{ "name", CONF_TEXT, true, AT(conf_cluster, name), TEXT(64),
-	    .doc = "What the cluster is called; unique." },
+	    .doc = "Unique name of the cluster." },
 	{ "production", CONF_BOOL, AT(conf_cluster, production),
-	    .doc = "Whatever interrupts one of its VMs wants the VM's name "
-	    "typed, and a plan the cluster's; see xendeck(1)." },
+	    .doc = "Interrupting a VM requires typing its name, and a plan "
+	    "requires the cluster's name; see xendeck(1)." },
 	{ "read_only", CONF_BOOL, AT(conf_cluster, read_only),
 	    .doc = "Refuse every action on this cluster." },
 	{ "definitions", CONF_LIST, AT(conf_cluster, definitions), TEXT(1023),
-	    .doc = "Directories on its hosts where the VMs' files are, "
-	    "unless a host has its own; else /etc/xen." },
+	    .doc = "Directories of VM definitions on its hosts, unless a host "
+	    "sets its own; default: /etc/xen." },
 	{ "shared_disks", CONF_LIST, AT(conf_cluster, shared_disks), TEXT(4000),
 	    .doc = "Disks that several VMs may write to at once, as with OCFS2: "
 	    "paths or patterns." },
@@ -244,38 +245,38 @@ static const struct conf_setting cluster[] = {
 	    "it." },
 	{ "handover", CONF_WORD, AT(conf_cluster, handover),
 	    .words = handovers, .def = HANDOVER_EXPLICIT,
-	    .doc = "Who lets a migrated VM go on: explicit, the console once "
-	    "the source is seen to have nothing left of it; or xl, at once." },
+	    .doc = "What unpauses a migrated VM. explicit: the console, after "
+	    "verifying that the source has no copy; xl: xl, immediately." },
 	{ "tolerate_failures", CONF_INT, AT(conf_cluster, tolerate_failures),
-	    .max = 4, .def = -1, .doc = "How many hosts may fail at once "
-	    "with room left for all VMs that run; else 1, and 0 where there "
+	    .max = 4, .def = -1, .doc = "How many hosts may fail at once with "
+	    "capacity left for all running VMs; default: 1, and 0 where there "
 	    "is one host." },
 	{ "cpu_overcommit", CONF_INT, AT(conf_cluster, cpu_overcommit),
 	    .max = 1000, .doc = "vCPUs that a host may run for each of its "
 	    "CPUs; 0: as many as there is memory for." },
 	{ "max_migrations", CONF_INT, AT(conf_cluster, max_migrations),
-	    .max = 1000, .doc = "Migrations at once; 0: no limit." },
+	    .max = 1000, .doc = "Concurrent migrations; 0: no limit." },
 	{ "max_migrations_per_host", CONF_INT, AT(conf_cluster,
 	    max_migrations_per_host), .max = 100, .def = 1,
-	    .doc = "Those from or to one host; 0: no limit." },
+	    .doc = "Concurrent migrations from or to one host; 0: no limit." },
 	{ "max_starts", CONF_INT, AT(conf_cluster, max_starts), .max = 1000,
-	    .doc = "VMs that are started at once; 0: no limit." },
+	    .doc = "Concurrent VM starts; 0: no limit." },
 	{ "max_starts_per_host", CONF_INT, AT(conf_cluster,
 	    max_starts_per_host), .max = 100, .def = 2,
-	    .doc = "Those on one host; 0: no limit." },
+	    .doc = "Concurrent VM starts on one host; 0: no limit." },
 	{ "on_host_down", CONF_WORD, AT(conf_cluster, on_host_down),
-	    .words = reactions, .doc = "When a host is dead: suggest a plan that "
-	    "starts its VMs elsewhere, or nothing. With auto, here and below, "
-	    "xendeck guard applies the plan." },
+	    .words = reactions, .doc = "When a host is down: suggest a plan "
+	    "that starts its VMs elsewhere, or nothing. With auto, here and "
+	    "below, xendeck guard applies the plan." },
 	{ "on_host_back", CONF_WORD, AT(conf_cluster, on_host_back),
-	    .words = reactions, .doc = "When it was booted: suggest to bring "
-	    "home what belongs there." },
+	    .words = reactions, .doc = "When a host has booted: suggest "
+	    "failing back its VMs." },
 	{ "on_host_joined", CONF_WORD, AT(conf_cluster, on_host_joined),
-	    .words = reactions, .doc = "When one is new and empty: suggest to "
-	    "even out the cluster." },
+	    .words = reactions, .doc = "When a host is new and empty: suggest "
+	    "balancing the cluster." },
 	{ "on_overload", CONF_WORD, AT(conf_cluster, on_overload),
 	    .words = reactions, .doc = "When a host's memory or processors are "
-	    "over their limits: the same." },
+	    "over their limits: suggest balancing the cluster." },
 	{ "fence_delay", CONF_MS, AT(conf_cluster, fence_delay_ms),
 	    .min = SECOND, .max = DAY, .def = 12 * SECOND, .doc = "How long a "
 	    "host must be unreachable before guard fences it." },
@@ -297,50 +298,51 @@ static const struct conf_setting cluster[] = {
 	    .doc = "How often guard starts one VM within an hour." },
 	{ "migration", CONF_WORD, AT(conf_cluster, migration),
 	    .words = migrations, .def = MIGRATION_BY_SSH,
-	    .doc = "How a running VM gets to another host: ssh from one to the "
-	    "other, whose root must be let in; or through the console, which "
-	    "is slower and needs no trust between them." },
+	    .doc = "Transport for live migration: ssh between the hosts, which "
+	    "needs root login on the target; or through the console, which is "
+	    "slower and needs no trust between them." },
 	{ "migration_ssh", CONF_TEXT, AT(conf_cluster, migration_ssh),
 	    TEXT(255), .doc = "More options for that ssh: \"-p 2222 -i "
 	    "/root/.ssh/migrate -c aes128-gcm@openssh.com\"." },
 	{ "move_window", CONF_TEXT, AT(conf_cluster, move_window), TEXT(255),
-	    .doc = "When plans may move its VMs though nothing needs it, to "
-	    "balance hosts or to bring them home: \"Mon-Fri 22:00-06:00; "
-	    "Sat,Sun\", in this machine's local time; else at any time." },
+	    .doc = "When plans may move its VMs for non-urgent balancing or "
+	    "failback: \"Mon-Fri 22:00-06:00; Sat,Sun\", in this machine's "
+	    "local time; default: any time." },
 	{ .name = NULL },
 };
 
 static const struct conf_setting host[] = {
 	{ "name", CONF_NAME, true, AT(conf_host, name), TEXT(64),
-	    .doc = "What the host is called; unique in the whole file." },
+	    .doc = "Name of the host; unique in the whole file." },
 	{ "address", CONF_NAME, AT(conf_host, address), TEXT(255),
-	    .doc = "Name or address to connect to; else its name." },
+	    .doc = "Name or address to connect to; default: its name." },
 	{ "port", CONF_INT, AT(conf_host, port), .min = 1, .max = 65535,
-	    .doc = "TCP port of its SSH server; else ssh_config's." },
+	    .doc = "TCP port of its SSH server; default: ssh_config's." },
 	{ "user", CONF_NAME, AT(conf_host, user), TEXT(64),
-	    .doc = "User to log in as; else ssh_config's." },
+	    .doc = "User to log in as; default: ssh_config's." },
 	{ "key", CONF_PATH, AT(conf_host, key), TEXT(1023),
-	    .doc = "Private key; else ssh_config's and ssh-agent's." },
+	    .doc = "Private key; default: ssh_config's and ssh-agent's." },
 	{ "known_hosts", CONF_PATH, AT(conf_host, known_hosts), TEXT(1023),
-	    .doc = "Known host keys; else the user's and the system's." },
+	    .doc = "Known host keys; default: the user's and the system's." },
 	{ "ssh_config", CONF_PATH, AT(conf_host, ssh_config), TEXT(1023),
-	    .doc = "OpenSSH configuration; else the user's and the system's." },
+	    .doc = "OpenSSH configuration; default: the user's and the "
+	    "system's." },
 	{ "jump", CONF_NAME, AT(conf_host, jump), TEXT(1023),
-	    .doc = "Hosts to go through, as for ssh -J; else ssh_config's." },
+	    .doc = "Jump hosts, as for ssh -J; else ssh_config's." },
 	{ "migration_address", CONF_NAME, AT(conf_host, migration_address),
-	    TEXT(255), .doc = "What other hosts call it when they send it "
-	    "VMs; else its address." },
+	    TEXT(255), .doc = "Address that other hosts migrate VMs to; "
+	    "default: its address." },
 	{ "transport", CONF_WORD, AT(conf_host, transport),
 	    .words = transports, .def = TRANSPORT_AUTO,
-	    .doc = "How to reach it; auto finds out." },
+	    .doc = "How to reach it; auto detects it." },
 	{ "observer", CONF_WORD, AT(conf_host, observer), .words = observers,
 	    .def = OBSERVER_AUTO,
-	    .doc = "Who looks there: xendeck-agent, or xl in a shell." },
+	    .doc = "Source of its metrics: xendeck-agent, or xl in a shell." },
 	{ "agent", CONF_TEXT, AT(conf_host, agent), TEXT(1023),
 	    .text = "xendeck-agent", .doc = "The agent's command on the host." },
 	{ "definitions", CONF_LIST, AT(conf_host, definitions), TEXT(1023),
-	    .doc = "Directories there where its VMs' files are; else "
-	    "the cluster's." },
+	    .doc = "Directories of VM definitions on the host; default: the "
+	    "cluster's." },
 	{ "sudo", CONF_WORD, AT(conf_host, sudo), .words = tristates,
 	    .def = TRI_AUTO,
 	    .doc = "Whether to use sudo; auto: when the user is not root." },
@@ -385,7 +387,8 @@ static const struct conf_setting fence[] = {
 
 static const struct conf_setting storage[] = {
 	{ "templates", CONF_PATH, AT(conf, templates), TEXT(1023), .doc =
-	    "Directory of templates on this machine; else beside the journal." },
+	    "Directory of templates on this machine; default: beside the "
+	    "journal." },
 	{ "backup_store", CONF_TEXT, AT(conf, backup_store), TEXT(1023), .doc =
 	    "An absolute directory or ssh://USER@HOST/PATH, for one borg "
 	    "repository per VM; else beside the journal." },
@@ -407,9 +410,9 @@ static const struct conf_setting pool[] = {
 	{ "location", CONF_NAME, true, AT(conf_pool, location), TEXT(128),
 	    .doc = "VG, VG/THINPOOL, a directory, or a ZFS dataset." },
 	{ "name", CONF_NAME, AT(conf_pool, name), TEXT(64),
-	    .doc = "For --pool; else its location." },
+	    .doc = "For --pool; default: its location." },
 	{ "cluster", CONF_TEXT, AT(conf_pool, cluster), TEXT(64),
-	    .doc = "The cluster that has it; else any." },
+	    .doc = "The cluster that has it; default: any." },
 	{ "sole_writer", CONF_BOOL, AT(conf_pool, sole_writer), .doc = "Declares "
 	    "that only xendeck on this machine changes this shared volume group." },
 	{ .name = NULL },
@@ -423,16 +426,16 @@ static const struct conf_setting backup[] = {
 	{ "match", CONF_TEXT, true, AT(conf_backup, match), TEXT(255),
 	    .doc = "Name of the VM, or a pattern; the first match counts." },
 	{ "cluster", CONF_TEXT, AT(conf_backup, cluster), TEXT(64),
-	    .doc = "The cluster whose VMs are meant; else those of all." },
+	    .doc = "Limits it to one cluster; default: all." },
 	{ "every", CONF_MS, AT(conf_backup, every_ms), .max = INT64_C(3660) * DAY,
 	    .doc = "How often guard or backup run backs it up; 0 s: never." },
 	{ "verify_every", CONF_MS, AT(conf_backup, verify_ms),
 	    .max = INT64_C(3660) * DAY, .def = 7 * DAY,
 	    .doc = "How often they also verify its backups; 0 s: never." },
-	KEEP(keep_last, 1, 3, "Pruning keeps so many of the newest backups."),
-	KEEP(keep_daily, 0, 7, "And one for each of so many days."),
-	KEEP(keep_weekly, 0, 4, "And one for each of so many weeks."),
-	KEEP(keep_monthly, 0, 6, "And one for each of so many months."),
+	KEEP(keep_last, 1, 3, "Pruning keeps this many of the newest backups."),
+	KEEP(keep_daily, 0, 7, "And one for each of this many days."),
+	KEEP(keep_weekly, 0, 4, "And one for each of this many weeks."),
+	KEEP(keep_monthly, 0, 6, "And one for each of this many months."),
 	{ "freeze", CONF_TEXT, AT(conf_backup, freeze), TEXT(1000), .doc = "Shell "
 	    "command on this machine before the snapshot; it gets $XENDECK_VM and "
 	    "$XENDECK_HOST." },
@@ -445,31 +448,33 @@ static const struct conf_setting backup[] = {
 
 static const struct conf_setting vm[] = {
 	{ "match", CONF_TEXT, true, AT(conf_vm, match), TEXT(255),
-	    .doc = "Name of the VM, or a pattern with * ? []; first fit wins." },
+	    .doc = "Name of the VM, or a pattern with * ? []; the first match "
+	    "counts." },
 	{ "cluster", CONF_TEXT, AT(conf_vm, cluster), TEXT(64),
-	    .doc = "The cluster whose VMs are meant; else those of all." },
+	    .doc = "Limits it to one cluster; default: all." },
 	{ "priority", CONF_INT, AT(conf_vm, priority), .min = 1, .max = 9,
 	    .def = 5, .doc = "1 is the most important, 9 the least." },
 	{ "home", CONF_NAME, AT(conf_vm, home), TEXT(64),
 	    .doc = "Host on which it should normally run." },
 	{ "preferred_hosts", CONF_LIST, AT(conf_vm, preferred_hosts),
-	    TEXT(4000), .doc = "Where it should be when it cannot be at home, "
-	    "the best first; names or patterns." },
+	    TEXT(4000), .doc = "Hosts to use when its home is unavailable, "
+	    "best first; names or patterns." },
 	{ "allowed_hosts", CONF_LIST, AT(conf_vm, allowed_hosts), TEXT(4000),
-	    .doc = "The only hosts that it may run on; else all of its "
+	    .doc = "The only hosts that it may run on; default: all of its "
 	    "cluster." },
 	{ "forbidden_hosts", CONF_LIST, AT(conf_vm, forbidden_hosts),
 	    TEXT(4000), .doc = "Hosts that it may not run on." },
 	{ "move", CONF_WORD, AT(conf_vm, move), .words = moves,
-	    .def = MOVES_AUTO, .doc = "How plans may bring it to another host "
+	    .def = MOVES_AUTO, .doc = "How plans may move it to another host "
 	    "while it runs: live, cold (shut down here, started there), or "
 	    "never; auto: live where that is possible, else cold." },
 	{ "move_window", CONF_TEXT, AT(conf_vm, move_window), TEXT(255),
-	    .doc = "The same as its cluster's move_window, and in place of "
-	    "that; \"Mon-Sun\": at any time." },
+	    .doc = "Overrides its cluster's move_window; \"Mon-Sun\": at any "
+	    "time." },
 	{ "expendable", CONF_WORD, AT(conf_vm, expendable), .words = tristates,
-	    .def = TRI_AUTO, .doc = "Whether plans may stop it to make room "
-	    "for a more important one; auto: when its priority is 7 to 9." },
+	    .def = TRI_AUTO, .doc = "Whether plans may stop it to free "
+	    "capacity for a more important one; auto: when its priority is 7 "
+	    "to 9." },
 	{ "autostart", CONF_WORD, AT(conf_vm, autostart), .words = tristates,
 	    .def = TRI_AUTO, .doc = "Whether plans start it when it does not "
 	    "run; auto: when it ran until its host went down." },
@@ -477,24 +482,24 @@ static const struct conf_setting vm[] = {
 	    .max = 9, .def = 5,
 	    .doc = "Plans start those with 1 first, with 9 last." },
 	{ "ready", CONF_NAME, AT(conf_vm, ready), TEXT(255),
-	    .doc = "When those of a later start_order may start: running, "
+	    .doc = "When VMs with a later start_order may start: running, "
 	    "delay:SECONDS, ping, tcp:PORT or xenstore:PATH=VALUE; with an "
-	    "address, ping:ADDRESS and tcp:ADDRESS:PORT. Else when it runs." },
+	    "address, ping:ADDRESS and tcp:ADDRESS:PORT. Default: running." },
 	{ "ready_timeout", CONF_MS, AT(conf_vm, ready_timeout_ms),
 	    .min = SECOND, .max = HOUR, .def = 2 * MINUTE,
-	    .doc = "How long that is waited for." },
+	    .doc = "How long to wait until it is ready." },
 	{ "ready_else", CONF_WORD, AT(conf_vm, ready_else),
 	    .words = ready_elses, .def = READY_ELSE_CONTINUE,
-	    .doc = "What becomes of those when it does not start, or is not "
-	    "ready in time: continue with them all the same, or stop." },
+	    .doc = "What happens to later VMs if it fails to start or is not "
+	    "ready in time: continue, or stop." },
 	{ "description", CONF_TEXT, AT(conf_vm, description), TEXT(1023),
-	    .doc = "What it is for." },
+	    .doc = "Description of the VM." },
 	{ "template", CONF_TEXT, AT(conf_vm, template), TEXT(255),
-	    .doc = "What it was made from." },
+	    .doc = "The source that it was created from." },
 	{ "watch", CONF_WORD, AT(conf_vm, watch), .words = tristates,
 	    .def = TRI_AUTO,
-	    .doc = "Whether it is an alarm when it is gone; auto: when it has "
-	    "a home or priority 1 to 3; no: neither when it crashes." },
+	    .doc = "Whether its disappearance raises an alarm; auto: when it "
+	    "has a home or priority 1 to 3; no: not even a crash does." },
 	{ "cpu_alarm", CONF_INT, AT(conf_vm, cpu_alarm), .max = 100,
 	    .def = -1, .doc = "Its own limit in place of alarms.vm_cpu." },
 	{ .name = NULL },
@@ -502,51 +507,54 @@ static const struct conf_setting vm[] = {
 
 static const struct conf_setting group[] = {
 	{ "name", CONF_TEXT, true, AT(conf_group, name), TEXT(64),
-	    .doc = "What the group is called; unique." },
+	    .doc = "Unique name of the group." },
 	{ "vms", CONF_LIST, true, AT(conf_group, vms), TEXT(4000),
-	    .doc = "Its VMs, by name or pattern; ? stands for a blank." },
+	    .doc = "Its VMs, by name or pattern; ? stands for a space." },
 	{ "keep", CONF_WORD, true, AT(conf_group, keep), .words = keeps,
-	    .doc = "Whether they are to be on different hosts or on one." },
+	    .doc = "Whether to keep them on different hosts or on one." },
 	{ "hard", CONF_BOOL, AT(conf_group, hard),
-	    .doc = "Whether a VM stays off where that cannot be; else it is "
-	    "only kept as far as possible." },
+	    .doc = "Whether a VM stays off if the rule cannot be met; "
+	    "otherwise the rule is best effort." },
 	{ "cluster", CONF_TEXT, AT(conf_group, cluster), TEXT(64),
-	    .doc = "The cluster whose VMs are meant; else each cluster's." },
+	    .doc = "Limits it to one cluster; default: each cluster." },
 	{ .name = NULL },
 };
 
 static const struct conf_setting alarms[] = {
 	{ "host_down", CONF_MS, AT(conf, alarms.host_down_ms), .max = DAY,
 	    .def = 30 * SECOND,
-	    .doc = "Time without figures that is an alarm; 0 s: never." },
+	    .doc = "Time without metrics that raises an alarm; 0 s: never." },
 	{ "host_memory", CONF_INT, AT(conf, alarms.host_memory), .max = 100,
 	    .def = 95, .doc = "Per cent of a host's memory in use; 0: never." },
 	{ "host_memory_clear", CONF_INT, AT(conf, alarms.host_memory_clear),
-	    .max = 100, .def = 90, .doc = "Below this it is over." },
+	    .max = 100, .def = 90, .doc = "The alarm clears below this "
+	    "value." },
 	{ "host_memory_for", CONF_MS, AT(conf, alarms.host_memory_for_ms),
 	    .max = DAY, .def = MINUTE, .doc = "How long it must last." },
 	{ "host_cpu", CONF_INT, AT(conf, alarms.host_cpu), .max = 100,
 	    .def = 95, .doc = "Per cent of all a host's CPUs; 0: never." },
 	{ "host_cpu_clear", CONF_INT, AT(conf, alarms.host_cpu_clear),
-	    .max = 100, .def = 85, .doc = "Below this it is over." },
+	    .max = 100, .def = 85, .doc = "The alarm clears below this "
+	    "value." },
 	{ "host_cpu_for", CONF_MS, AT(conf, alarms.host_cpu_for_ms),
 	    .max = DAY, .def = MINUTE, .doc = "How long it must last." },
 	{ "vm_cpu", CONF_INT, AT(conf, alarms.vm_cpu), .max = 100,
 	    .doc = "Per cent of a VM's vCPUs; 0: never." },
 	{ "vm_cpu_clear", CONF_INT, AT(conf, alarms.vm_cpu_clear), .max = 100,
-	    .def = 80, .doc = "Below this it is over." },
+	    .def = 80, .doc = "The alarm clears below this value." },
 	{ "vm_cpu_for", CONF_MS, AT(conf, alarms.vm_cpu_for_ms), .max = DAY,
 	    .def = 5 * MINUTE, .doc = "How long it must last." },
 	{ "vm_missing", CONF_MS, AT(conf, alarms.vm_missing_ms), .max = 10 * DAY,
-	    .def = 8 * HOUR, .doc = "How long it is told that a VM is gone, "
-	    "unless somebody acknowledges it; 0 s: for ever." },
+	    .def = 8 * HOUR, .doc = "How long the alarm for a missing VM "
+	    "lasts, unless acknowledged; 0 s: no limit." },
 	{ "min_duration", CONF_MS, AT(conf, alarms.min_duration_ms),
 	    .max = HOUR, .def = 6 * SECOND,
-	    .doc = "Shorter troubles are not told, but for crashes, refused "
+	    .doc = "Shorter problems raise no alarm, except crashes, refused "
 	    "links and VMs that are gone or run twice." },
 	{ "min_interval", CONF_MS, AT(conf, alarms.min_interval_ms),
 	    .max = HOUR, .def = 6 * SECOND,
-	    .doc = "What returns sooner did not end." },
+	    .doc = "An alarm that recurs within this time counts as the same "
+	    "alarm." },
 	{ "bell", CONF_BOOL, AT(conf, alarms.bell),
 	    .doc = "Ring the terminal's bell for a new alarm." },
 	{ .name = NULL },
@@ -554,16 +562,16 @@ static const struct conf_setting alarms[] = {
 
 static const struct conf_setting keys[] = {
 	{ "action", CONF_NAME, true, AT(conf_key, action), TEXT(64),
-	    .doc = "What gets other keys." },
+	    .doc = "The action to rebind." },
 	{ "keys", CONF_TEXT, AT(conf_key, keys), .max = 63, .text = "",
-	    .doc = "Named as help shows them, with a blank between; none: "
-	    "it has no key." },
+	    .doc = "Key names as in the help, separated by spaces; empty: no "
+	    "key." },
 	{ .name = NULL },
 };
 
 static const struct conf_setting theme[] = {
 	{ "name", CONF_NAME, true, AT(conf_theme, name), TEXT(64),
-	    .doc = "What the theme is called; unique." },
+	    .doc = "Unique name of the theme." },
 	{ "base", CONF_NAME, AT(conf_theme, base), TEXT(64), .text = "dark",
 	    .doc = "The theme that it changes: dark, light, colour-blind or "
 	    "mono." },
@@ -576,12 +584,12 @@ static const struct conf_setting theme[] = {
 
 static const struct conf_setting style[] = {
 	{ "style", CONF_WORD, true, AT(conf_style, style),
-	    .words = conf_style_words, .doc = "What looks so." },
+	    .words = conf_style_words, .doc = "The screen element to style." },
 	{ "fg", CONF_INT, AT(conf_style, fg), .min = -1, .max = 255,
-	    .def = -2, .doc = "Colour of the letters in xterm's palette of "
-	    "256; -1: the terminal's own." },
+	    .def = -2, .doc = "Foreground colour in xterm's palette of 256; "
+	    "-1: the terminal's own." },
 	{ "bg", CONF_INT, AT(conf_style, bg), .min = -1, .max = 255,
-	    .def = -2, .doc = "Colour behind them." },
+	    .def = -2, .doc = "Background colour." },
 	ATTRIBUTE(bold, "Whether it is bold."),
 	ATTRIBUTE(dim, "Whether it is dim."),
 	ATTRIBUTE(underline, "Whether it is underlined."),
@@ -591,47 +599,48 @@ static const struct conf_setting style[] = {
 
 static const struct conf_setting filter[] = {
 	{ "name", CONF_TEXT, true, AT(conf_filter, name), TEXT(64),
-	    .doc = "What the filter is called; unique." },
+	    .doc = "Unique name of the filter." },
 	{ "query", CONF_TEXT, true, AT(conf_filter, query), TEXT(255),
-	    .doc = "What it shows, as it would be typed behind /." },
+	    .doc = "The filter expression, as typed after /." },
 	{ .name = NULL },
 };
 
 static const struct conf_setting command[] = {
 	{ "name", CONF_NAME, true, AT(conf_command, name), TEXT(64),
-	    .doc = "What the command is called; unique." },
+	    .doc = "Unique name of the command." },
 	{ "command", CONF_TEXT, true, AT(conf_command, command), TEXT(1000),
-	    .doc = "A program and its arguments; quotes keep blanks, no shell "
-	    "sees it. {ip}, {name} and {host} stand for the VM's address, its "
-	    "name, and the address of the host where it runs." },
+	    .doc = "A program and its arguments; quotes preserve spaces, and "
+	    "no shell is used. {ip}, {name} and {host} stand for the VM's "
+	    "address, its name, and the address of the host where it runs." },
 	{ .name = NULL },
 };
 
 static const struct conf_setting sim[] = {
 	{ "seed", CONF_INT, AT(conf, sim.seed), .max = INT64_MAX, .def = 1,
-	    .doc = "Same seed, same world." },
+	    .doc = "The same seed gives the same simulation." },
 	{ .name = NULL },
 };
 
 static const struct conf_setting generate[] = {
 	{ "clusters", CONF_INT, AT(conf_generate, clusters), .min = 1,
-	    .max = 100, .def = 1, .doc = "Clusters to make up." },
+	    .max = 100, .def = 1, .doc = "Clusters to generate." },
 	{ "hosts", CONF_INT, AT(conf_generate, hosts), .min = 1, .max = 1000,
-	    .def = 4, .doc = "Hosts to make up, over all clusters." },
+	    .def = 4, .doc = "Hosts to generate, over all clusters." },
 	{ "vms", CONF_INT, AT(conf_generate, vms), .max = 20000, .def = 40,
-	    .doc = "VMs to make up, over all hosts." },
+	    .doc = "VMs to generate, over all hosts." },
 	{ .name = NULL },
 };
 
 static const struct conf_setting sim_host[] = {
 	{ "name", CONF_NAME, true, AT(conf_sim_host, name), TEXT(64),
-	    .doc = "Name of a host; in a cluster too, unless there is none." },
+	    .doc = "Name of the host; if clusters are defined, one must list "
+	    "it." },
 	{ "memory", CONF_KB, AT(conf_sim_host, mem_kb), .min = GIB,
 	    .max = 64 * TIB, .def = 32 * GIB, .doc = "Memory of the host." },
 	{ "cpus", CONF_INT, AT(conf_sim_host, cpus), .min = 1, .max = 4096,
 	    .def = 8, .doc = "Physical CPUs of the host." },
 	{ "latency", CONF_MS, AT(conf_sim_host, latency_ms),
-	    .max = 60 * SECOND, .def = 2, .doc = "How late its answers come." },
+	    .max = 60 * SECOND, .def = 2, .doc = "Delay of its responses." },
 	{ .name = NULL },
 };
 
@@ -639,7 +648,7 @@ static const struct conf_setting sim_vm[] = {
 	{ "name", CONF_TEXT, true, AT(conf_sim_vm, name), TEXT(255),
 	    .doc = "Name of the VM; unique." },
 	{ "host", CONF_NAME, true, AT(conf_sim_vm, host), TEXT(64),
-	    .doc = "Where it runs, or would." },
+	    .doc = "The host that runs or defines it." },
 	{ "memory", CONF_KB, AT(conf_sim_vm, mem_kb), .min = 4 * MIB,
 	    .max = 16 * TIB, .def = GIB, .doc = "Memory of the VM." },
 	{ "vcpus", CONF_INT, AT(conf_sim_vm, vcpus), .min = 1, .max = 512,
@@ -665,7 +674,7 @@ static const struct conf_setting sim_fault[] = {
 	    .doc = "When, from the simulator's start." },
 	{ "every", CONF_MS, AT(conf_sim_fault, every_ms), .min = SECOND,
 	    .max = INT64_C(3660) * DAY,
-	    .doc = "How often it happens again; else once." },
+	    .doc = "How often it happens again; default: once." },
 	{ "what", CONF_WORD, true, AT(conf_sim_fault, what), .words = whats,
 	    .doc = "What happens." },
 	{ "host", CONF_NAME, AT(conf_sim_fault, host), TEXT(64),
@@ -679,7 +688,7 @@ static const struct conf_setting sim_fault[] = {
 
 const struct conf_section conf_sections[CONF_NSECTIONS] = {
 	[CONF_TOP] = { NULL, "the configuration", CONF_TOP, FORM_GROUP, top,
-	    "Settings for everything." },
+	    "Global settings." },
 	[CONF_CLUSTER] = { "clusters", "a cluster", CONF_TOP, FORM_LIST, cluster,
 	    "Hosts that can run each other's VMs." },
 	[CONF_HOST] = { "hosts", "a host", CONF_CLUSTER, FORM_LIST, host,
@@ -687,9 +696,9 @@ const struct conf_section conf_sections[CONF_NSECTIONS] = {
 	[CONF_FENCE] = { "fence", "a fence device", CONF_HOST, FORM_LIST, fence,
 	    "Devices that cut the host's power, tried in order." },
 	[CONF_VM] = { "vms", "an entry of vms", CONF_TOP, FORM_LIST, vm,
-	    "What there is to know of VMs, by name." },
+	    "Rules for VMs, by name." },
 	[CONF_GROUP] = { "groups", "a group", CONF_TOP, FORM_LIST, group,
-	    "VMs that are to be on one host, or on different ones." },
+	    "VMs to keep on one host, or on different ones." },
 	[CONF_STORAGE] = { "storage", "storage", CONF_TOP, FORM_GROUP, storage,
 	    "Where templates and backups are kept." },
 	[CONF_CHECK] = { "checks", "a check", CONF_TOP, FORM_LIST,
@@ -706,18 +715,18 @@ const struct conf_section conf_sections[CONF_NSECTIONS] = {
 	    "Commands to be run for a VM, on this machine: xendeck run "
 	    "COMMAND VM, or in the console :run COMMAND and x." },
 	[CONF_ALARMS] = { "alarms", "alarms", CONF_TOP, FORM_GROUP, alarms,
-	    "What counts as trouble." },
+	    "Alarm thresholds." },
 	[CONF_KEYS] = { "keys", "keys", CONF_TOP, FORM_MAP, keys,
-	    "Other keys for actions." },
+	    "Key bindings." },
 	[CONF_THEME] = { "themes", "a theme", CONF_TOP, FORM_LIST, theme,
 	    "Themes of your own." },
 	[CONF_STYLE] = { "styles", "a style", CONF_THEME, FORM_LIST,
 	    style,
 	    "What it changes." },
 	[CONF_SIM] = { "simulator", "the simulator", CONF_TOP, FORM_GROUP, sim,
-	    "A world without Xen." },
+	    "A simulation that needs no Xen." },
 	[CONF_GENERATE] = { "generate", "generate", CONF_SIM, FORM_GROUP, generate,
-	    "Hosts and VMs by the number." },
+	    "Generated hosts and VMs." },
 	[CONF_SIM_HOST] = { "hosts", "a simulated host", CONF_SIM, FORM_LIST,
 	    sim_host, "Hosts that are simulated." },
 	[CONF_SIM_VM] = { "vms", "a simulated VM", CONF_SIM, FORM_LIST, sim_vm,

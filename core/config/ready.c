@@ -17,8 +17,8 @@
 static int
 bad(struct err *err, const char *word, const char *why)
 {
-	return err_set(err, ERR_CONF, "'%.80s' does not say when a VM is ready: "
-	    "%s", word, why);
+	return err_set(err, ERR_CONF, "invalid readiness condition '%.80s': %s",
+	    word, why);
 }
 
 static bool
@@ -55,13 +55,13 @@ parse_tcp(struct ready *r, const char *word, const char *rest,
 	size_t n = colon != NULL ? (size_t)(colon - rest) : 0;
 
 	if (!read_number(colon != NULL ? colon + 1 : rest, 65535, &r->number))
-		return bad(err, word, "behind tcp: stands a port, 1 to 65535, "
-		    "or ADDRESS:PORT");
+		return bad(err, word, "expected a port, 1 to 65535, or "
+		    "ADDRESS:PORT after tcp:");
 	if (colon == NULL || is_address(rest, n) || (n > 2 && rest[0] == '[' &&
 	    rest[n - 1] == ']' && is_ipv6(rest + 1, n - 2)))
 		return 0;
-	return bad(err, word, "what stands before the port is no address; IPv6 "
-	    "wants brackets");
+	return bad(err, word, "invalid address before the port; IPv6 needs "
+	    "brackets");
 }
 
 static int
@@ -73,8 +73,8 @@ parse_xenstore(const char *word, const char *rest, struct err *err)
 	    strspn(rest, LETTERS DIGITS "-_@/") == path && rest[0] != '/' &&
 	    rest[0] != '-' && rest[path - 1] != '/')
 		return 0;
-	return bad(err, word, "behind xenstore: stands PATH=VALUE, the path "
-	    "below the domain's own");
+	return bad(err, word, "expected PATH=VALUE after xenstore:, with a "
+	    "path relative to the domain's");
 }
 
 static bool
@@ -111,20 +111,20 @@ ready_parse(struct ready *r, const char *word, struct err *err)
 	*r = (struct ready){ .kind = READY_RUNNING };
 	if (strlen(word) > READY_WORD_MAX || !is_printable(word) ||
 	    !find_kind(word, n, &r->kind))
-		return bad(err, word, "it is none of running, delay:SECONDS, "
-		    "ping, tcp:PORT and xenstore:PATH=VALUE");
+		return bad(err, word, "expected running, delay:SECONDS, ping, "
+		    "tcp:PORT or xenstore:PATH=VALUE");
 	switch (r->kind) {
 	case READY_RUNNING:
 		return word[n] == '\0' ? 0 : bad(err, word,
-		    "nothing stands behind running");
+		    "running takes no argument");
 	case READY_DELAY:
 		return read_number(rest, READY_S_MAX, &r->number) ? 0 :
-		    bad(err, word, "behind delay: stand seconds, 1 to 3600");
+		    bad(err, word, "expected seconds, 1 to 3600, after delay:");
 	case READY_PING:
 		n = strlen(rest);
 		return word[4] == '\0' || is_address(rest, n) ||
-		    is_ipv6(rest, n) ? 0 : bad(err, word, "behind ping: stands "
-		    "an address");
+		    is_ipv6(rest, n) ? 0 : bad(err, word, "expected an address "
+		    "after ping:");
 	case READY_TCP:
 		return parse_tcp(r, word, rest, err);
 	case READY_XENSTORE:
@@ -219,13 +219,12 @@ ready_get(struct ready_line *at, const char **text, struct err *err)
 	    (strcmp(uuid, "-") != 0 && uuid_parse(&at->vm.uuid, uuid) != 0) ||
 	    !read_number(limit, 2 * READY_S_MAX, &at->vm.limit_s) ||
 	    (size_t)(end - s) > READY_NAME_MAX)
-		return err_set(err, ERR_USAGE, "what is to be waited for is "
-		    "not understood");
+		return err_set(err, ERR_USAGE, "invalid readiness condition");
 	memcpy(at->name, s, (size_t)(end - s));
 	at->name[end - s] = '\0';
 	if (!is_clean(at->name))
-		return err_set(err, ERR_USAGE, "what is to be waited for has no "
-		    "name that can be shown");
+		return err_set(err, ERR_USAGE, "the VM to wait for has no "
+		    "printable name");
 	if (ready_parse(&r, at->word, err) != 0)
 		return -1;
 	*text = end + 1;
@@ -244,6 +243,6 @@ ready_longest(const char *text, struct err *err)
 	if (rc < 0)
 		return -1;
 	return n > 0 && n <= READY_VMS_MAX ? longest : err_set(err, ERR_USAGE,
-	    "what is to be waited for is %s", n == 0 ? "not said" :
-	    "more than one host has");
+	    "the list of VMs to wait for is %s", n == 0 ? "empty" :
+	    "too long for one host");
 }

@@ -70,7 +70,7 @@ put_fate(char *out, size_t size, enum fate fate, const struct named *vms,
     bool first)
 {
 	static const char *const words[FATES] = { "migrated", "restarted",
-		"started", "stopped", "failed", "unknown", "given up" };
+		"started", "stopped", "failed", "unknown", "abandoned" };
 	size_t n = (size_t)snprintf(out, size, "%zu %s%s", vms->n, !first ? "" :
 	    vms->n == 1 ? "VM " : "VMs ", words[fate]);
 	char names[200];

@@ -105,7 +105,7 @@ const char *
 jobs_host_name(const struct jobs *j, uint32_t host)
 {
 	return host < j->conf->nhosts ? j->conf->hosts[host].name :
-	    "a host that is not configured any more";
+	    "a host that is no longer configured";
 }
 
 /* --- Jobs come -------------------------------------------------------------- */
@@ -188,7 +188,7 @@ adopt_step(struct jobs_at *a, struct mono now, int64_t wall_ms)
 static void
 tell_paused(struct jobs *j, const struct jobs_node *n)
 {
-	char *text = x_asprintf("%s: paused, until somebody resumes it",
+	char *text = x_asprintf("%s: paused, until you resume it",
 	    n->job->title != NULL ? n->job->title : "job");
 
 	jobs_tell(j, n, 0, NOTE_WARNING, text);

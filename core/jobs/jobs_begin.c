@@ -53,7 +53,8 @@ skip_after(struct jobs_at *a, size_t culprit, const struct jobs_turn *t)
 	char text[160];
 
 	request_text(text, sizeof text, &b->plan.req);
-	jobs_skip(a, t, "not begun, since step %zu (%s) %s", culprit + 1, text,
+	jobs_skip(a, t, "not started because step %zu (%s) %s",
+	    culprit + 1, text,
 	    b->state == STEP_FAILED ? "failed" :
 	    b->state == STEP_UNKNOWN ? "has an unknown result" :
 	    "was not done");
@@ -69,7 +70,7 @@ check_host(const struct jobs_at *a, const struct model *m, uint32_t host,
 
 	if (host >= model_nhosts(m))
 		return err_set(err, ERR_FAILED,
-		    "its host is not in the configuration any more");
+		    "its host is no longer in the configuration");
 	h = model_host(m, host);
 	if (h->health == HOST_LIVE)
 		return 0;
@@ -92,7 +93,7 @@ find_domain(const struct model *m, struct request *r, struct mono since,
 	c = jobs_copy_on(m, r, r->host, &uuid);
 	if (c == NULL || h->last.ns <= since.ns)
 		return err_set(err, ERR_REFUSED,
-		    "%s does not show one domain of %s", h->name,
+		    "%s does not show exactly one domain of %s", h->name,
 		    r->name != NULL ? r->name : "that VM");
 	r->domid = c->domid;
 	/* What was just started has another UUID than it had before, where its definition
@@ -368,16 +369,16 @@ is_dropped(struct jobs_at *a, const struct jobs_turn *t)
 	struct err err;
 
 	if (a->n->job->cancelling && !wanted)
-		jobs_skip(a, t, "cancelled before it began");
+		jobs_skip(a, t, "cancelled before it started");
 	else if (a->n->broken && (!jobs_is_needed(a) ||
 	    a->r->writes == JOBS_WRITE_AGAIN))
-		jobs_skip(a, t, "not begun, since the journal cannot be "
+		jobs_skip(a, t, "not started because the journal cannot be "
 		    "written: %s", a->n->journal);
 	else if (a->n->old && !jobs_may_be_needed(a, t))
-		jobs_skip(a, t, "not begun, since nobody has gone on with it for "
-		    "more than an hour");
+		jobs_skip(a, t, "not started because the job was unattended "
+		    "for more than an hour");
 	else if (move_window_check(t->m, &a->s->plan.req, &err) != 0)
-		jobs_skip(a, t, "not begun: %s", err.msg);
+		jobs_skip(a, t, "not started: %s", err.msg);
 	else
 		return false;
 	return true;

@@ -104,13 +104,14 @@ jobs_amend(struct jobs_at *a, enum step_state result, const char *outcome,
 	missed = find_missed(a);
 	if (missed != NULL) {
 		request_text(what, sizeof what, missed);
-		snprintf(text, sizeof text, "now it is known: %.200s, but what was to "
-		    "follow was given up: %.150s on %.60s", outcome, what,
+		snprintf(text, sizeof text, "result now known: %.200s, but the "
+		    "next step was abandoned: %.150s on %.60s", outcome, what,
 		    jobs_host_name(a->j, missed->host));
 	} else {
 		off = find_given_up(a) != NULL;
-		snprintf(text, sizeof text, "now it is known: %.400s%s", outcome,
-		    off ? "; it is off until somebody starts it" : "");
+		snprintf(text, sizeof text, "result now known: %.400s%s",
+		    outcome,
+		    off ? "; it is off until you start it" : "");
 	}
 	jobs_tell(a->j, a->n, a->i, missed != NULL ? NOTE_ALARM :
 	    off ? NOTE_WARNING : level_of(result), text);
@@ -262,7 +263,7 @@ put_off(char *out, size_t size, const struct job *job, const struct model *m)
 
 	out[0] = '\0';
 	if (n > 0)
-		snprintf(out, size, "%s %s off until somebody starts %s", names,
+		snprintf(out, size, "%s %s off until you start %s", names,
 		    n == 1 ? "is" : "are", n == 1 ? "it" : "them");
 }
 

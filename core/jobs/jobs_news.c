@@ -97,7 +97,7 @@ take_absent(struct jobs_at *a, struct mono now, int64_t wall_ms)
 		return;
 	}
 	jobs_fail(a, now, wall_ms,
-	    "the host was asked again and again and never began");
+	    "the host did not start it after repeated requests");
 }
 
 /* Over some seconds: reports come in bursts. */

@@ -48,8 +48,8 @@ jobs_go_on(struct jobs *j, uint64_t id, struct mono now, int64_t wall_ms)
 			continue;
 		if (a.s->state != STEP_NOTING && a.s->state != STEP_WAITING)
 			jobs_do(&a, JOB_CANCEL);
-		snprintf(text, sizeof text, "gone on by hand, without waiting "
-		    "any longer for %s on %s", a.s->plan.req.arg != NULL ?
+		snprintf(text, sizeof text, "the operator skipped the wait for "
+		    "%s on %s", a.s->plan.req.arg != NULL ?
 		    a.s->plan.req.arg : "it", jobs_host_name(j,
 		    a.s->plan.req.host));
 		jobs_end_step(&a, STEP_DONE, text, now, wall_ms);
@@ -87,8 +87,8 @@ jobs_wait_for_place(struct jobs_at *a, const struct jobs_turn *t)
 	end = mono_add_ms(a->r->vain, s > 0 ? s * 1000 : JOBS_CONNECT_MS);
 	mono_lower(t->deadline, end);
 	if (mono_reached(end, t->now))
-		jobs_fail(a, t->now, t->wall_ms, "others wait there already "
-		    "until VMs are ready");
+		jobs_fail(a, t->now, t->wall_ms, "other jobs are already "
+		    "waiting there for VMs to be ready");
 }
 
 /* --- In words --------------------------------------------------------------------- */
@@ -112,10 +112,9 @@ consequence(const struct jobs_at *a)
 		const struct step *p = &a->n->job->steps[i].plan;
 
 		if (has(p->after, p->nafter, a->i))
-			return "; what was to start after that is not started";
+			return "; later VMs are not started";
 		if (has(p->behind, p->nbehind, a->i))
-			text = "; what was to start after that is started all "
-			    "the same";
+			text = "; later VMs are started anyway";
 	}
 	return text;
 }

@@ -78,7 +78,7 @@ jobs_hear_hosts(struct jobs_at *a, const struct jobs_turn *t,
 		silent = h;
 	}
 	return silent == NULL ? 0 : err_set(err, ERR_REFUSED, "%.100s has not "
-	    "said since whether it has %.100s", silent->name, r->name);
+	    "yet reported whether it has %.100s", silent->name, r->name);
 }
 
 bool

@@ -241,7 +241,7 @@ is_tried_again(struct jobs_at *a, const struct jobs_turn *t, const char *why)
 	a->r->again = mono_add_ms(t->now, JOBS_SECOND_MS);
 	jobs_do(a, JOB_FORGET);
 	jobs_set_state(a, STEP_WAITING, t->now);
-	snprintf(text, sizeof text, "%s; it is tried once more", why);
+	snprintf(text, sizeof text, "%s; retrying once", why);
 	jobs_tell(a->j, a->n, a->i, NOTE_WARNING, text);
 	return true;
 }

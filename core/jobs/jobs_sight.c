@@ -346,7 +346,7 @@ put_host(char *out, size_t size, const struct model *m,
 	size_t i = 0, k = 0, n = 0, len;
 
 	if (!jobs_host_live(m, host))
-		return (size_t)snprintf(out, size, "%s is not heard from",
+		return (size_t)snprintf(out, size, "%s is not reporting",
 		    name);
 	len = (size_t)snprintf(out, size, "%s shows it", name);
 	while ((c = next_copy(m, r, host, true, &i, &k)) != NULL && len < size)

@@ -13,25 +13,25 @@ static const struct row {
 	const char *advice; /* when nobody can tell; % is the VM's name */
 } rows[REQ_OPS] = {
 	[REQ_START] = { "runs on %",
-	    "see whether it runs before it is started anywhere else" },
+	    "check whether it runs before it is started anywhere else" },
 	[REQ_RESTORE] = { "runs on %, restored",
-	    "see whether it runs before it is started anywhere else" },
+	    "check whether it runs before it is started anywhere else" },
 	[REQ_SHUTDOWN] = { "has stopped on %",
 	    "it may still stop; wait for it, or kill it" },
 	[REQ_REBOOT] = { "has been rebooted on %",
 	    "it may still reboot; wait for it, or kill and start it" },
 	[REQ_DESTROY] = { "is gone from %",
-	    "see whether its domain is gone before it is started anywhere" },
+	    "check whether its domain is gone before it is started anywhere" },
 	[REQ_PAUSE] = { "is paused on %", NULL },
 	[REQ_RELEASE] = { "runs on %",
-	    "see whether it runs before it is started anywhere else" },
-	[REQ_RESUME] = { "goes on on %", NULL },
-	[REQ_UNPAUSE] = { "is not paused any more on %", NULL },
+	    "check whether it runs before it is started anywhere else" },
+	[REQ_RESUME] = { "is unpaused on %", NULL },
+	[REQ_UNPAUSE] = { "is no longer paused on %", NULL },
 	[REQ_SAVE] = { "is saved and gone from %",
-	    "see whether the file is whole before it is restored" },
+	    "check that the file is complete before you restore it" },
 	[REQ_MIGRATE] = { "runs on @ now",
-	    "look at both hosts, and before anything else is done with it: "
-	    "xendeck repair %" },
+	    "check both hosts, and before any other action run: xendeck repair "
+	    "%" },
 };
 
 static void add(char *out, const char *fmt, ...)
@@ -122,7 +122,7 @@ add_words(char *out, const struct jobs_at *a)
 		add(out, ": the command was killed by signal %d",
 		    a->s->status - 128);
 	else if (a->s->status > 0)
-		add(out, ": the command ended with %d", a->s->status);
+		add(out, ": the command exited with %d", a->s->status);
 }
 
 static void
@@ -144,10 +144,10 @@ add_undone(char *out, const struct jobs_at *a)
 {
 	const char *name = a->s->plan.req.name;
 
-	add(out, "%s does not run on %s: %s; what was made there has never run "
-	    "and is gone", name != NULL ? name : "it",
+	add(out, "%s does not run on %s: %s; the domain created there never "
+	    "ran and was removed", name != NULL ? name : "it",
 	    jobs_host_name(a->j, a->s->plan.req.host), a->r->why != NULL ?
-	    a->r->why : "another host had it, or could not tell");
+	    a->r->why : "another host had it, or could not be checked");
 }
 
 void
@@ -189,11 +189,11 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 		add(out, "; before Xen 4.20 its next reboot leaves it down");
 	if (r->op == REQ_SHUTDOWN && jobs_sight_left(m, r))
 		add(out, "; its stopped domain is left there, kill it to "
-		    "clear it away");
+		    "remove it");
 	if (a->r->gone) {
-		add(out, ", though the host was rebooted meanwhile");
+		add(out, ", though the host has rebooted");
 	} else if (!a->r->ended) {
-		add(out, ", though the end of the command was not heard");
+		add(out, ", though the command's exit status was not received");
 	} else if (a->s->status != 0) {
 		add(out, ", though the command failed");
 		add_words(out, a);
@@ -211,10 +211,10 @@ jobs_text_failed(char *out, const struct jobs_at *a)
 	add(out, "%s ", a->r->cancelled ? "cancelled:" : "could not");
 	add_what(out, a);
 	if (a->r->never)
-		add(out, ": it was never begun");
+		add(out, ": it never started");
 	else if (a->r->gone)
-		add(out, ": the host was rebooted meanwhile, and it is "
-		    "not so");
+		add(out, ": the host has rebooted, and the change is not in "
+		    "effect");
 	else if (!a->r->cancelled || a->s->status < 128) /* else: as was wanted */
 		add_words(out, a);
 	/* That nothing is left elsewhere has been seen. */
@@ -234,12 +234,12 @@ jobs_text_unknown(char *out, const struct jobs_at *a, const struct model *m)
 	add_what(out, a);
 	if (a->r->open)
 		add(out, a->s->state == STEP_UNHEARD ?
-		    ": its host has not been heard from for too long" :
-		    ": the command does not end");
+		    ": its host has been unreachable for too long" :
+		    ": the command does not exit");
 	else if (a->r->gone)
-		add(out, ": the host was rebooted meanwhile");
+		add(out, ": the host has rebooted");
 	else if (a->s->status == 0)
-		add(out, ": the command ended well");
+		add(out, ": the command succeeded");
 	else
 		add_words(out, a);
 	if (jobs_sees(r->op)) {

@@ -141,7 +141,7 @@ request_to(struct request *r, const struct ledger_step *l,
 	request_init(r, request_op_find(l->op != NULL ? l->op : ""));
 	if (r->op == REQ_NONE)
 		return err_set(err, ERR_FAILED,
-		    "its step '%s' is nothing that this xendeck does", l->op);
+		    "its step '%s' is not supported by this xendeck", l->op);
 	if (find_host(conf, l->host, &r->host, err) != 0 ||
 	    find_host(conf, l->to, &r->to, err) != 0 ||
 	    find_cluster(conf, l->cluster, &r->cluster, err) != 0)
@@ -177,8 +177,8 @@ add_step(struct plan *p, const struct ledger_step *l, const struct conf *conf,
 	uint32_t step;
 
 	if (l->run_id != NULL && !run_is_id(l->run_id))
-		return err_set(err, ERR_FAILED, "its step %zu has an "
-		    "impossible run id", p->n + 1);
+		return err_set(err, ERR_FAILED, "its step %zu has an invalid "
+		    "run id", p->n + 1);
 	if (!are_before(l->after, l->nafter, p->n) ||
 	    !are_before(l->behind, l->nbehind, p->n))
 		return err_set(err, ERR_FAILED, "its step %zu waits for one "
@@ -225,7 +225,7 @@ ledger_to_job(const struct ledger_job *l, const struct conf *conf,
 
 	plan_init(&p);
 	if (l->key == NULL || l->nsteps == 0) {
-		err_set(err, ERR_FAILED, "there is nothing in it");
+		err_set(err, ERR_FAILED, "it has no steps");
 		return NULL;
 	}
 	p.title = x_strdup(l->title != NULL ? l->title : "");

@@ -292,15 +292,15 @@ away_stays(char *out, size_t size, const struct away *a, const struct model *m)
 	enum away_state s = away_state(a, m);
 
 	if (s == AWAY_MOVED)
-		snprintf(out, size, "stays on %s: somebody has brought it there "
-		    "since it left", model_host(m, vm->host)->name);
+		snprintf(out, size, "stays on %s: it was moved there after the "
+		    "evacuation", model_host(m, vm->host)->name);
 	else if (s == AWAY_OFF)
 		snprintf(out, size, "stays off: %s", vm->end.host != MODEL_NONE ?
-		    "somebody has shut it down since it left" : "it was off "
-		    "before anybody looked here; start it if it is to run");
+		    "it was shut down after the evacuation" : "it was "
+		    "already off when first seen; start it if needed");
 	else if (s == AWAY_LOST)
-		snprintf(out, size, "was brought to %s, and no host that "
-		    "answers has it", a->now != MODEL_NONE ?
+		snprintf(out, size, "was moved to %s, and no reachable host "
+		    "has it", a->now != MODEL_NONE ?
 		    host_name(m, a->now) : "no other host");
 	return s == AWAY_MOVED || s == AWAY_OFF || s == AWAY_LOST;
 }
@@ -371,9 +371,10 @@ maintenance_text(struct buf *out, const struct model *m, uint32_t host,
 	const struct host *h = model_host(m, host);
 
 	if (!host_kept_empty(h))
-		return buf_printf(out, "%s is in use: VMs may come to it\n",
+		return buf_printf(out, "%s is in service and accepts VMs\n",
 		    h->name) != 0 ? -1 : put_left(out, m, host);
-	if (buf_printf(out, "%s is kept empty since %s, by %s%s%s\n", h->name,
+	if (buf_printf(out, "%s is in maintenance since %s, by %s%s%s\n",
+	    h->name,
 	    date, h->kept_by, h->kept_why != NULL ? ": " : "",
 	    h->kept_why != NULL ? h->kept_why : "") != 0)
 		return -1;

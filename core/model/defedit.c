@@ -30,8 +30,8 @@ defedit_take(struct def *d, struct arena *a, const struct model *m,
 		other = model_find_vm(m, vm->cluster, &d->uuid, d->name);
 	if (other == NULL || other->id == vm->id)
 		return 0;
-	return err_set(err, ERR_REFUSED, "the text is of %.100s, which is "
-	    "another VM than %.100s", other->name, vm->name);
+	return err_set(err, ERR_REFUSED, "the text defines %.100s instead of "
+	    "%.100s", other->name, vm->name);
 }
 
 int
@@ -45,8 +45,8 @@ defedit_path(struct buf *out, const struct conf *conf, uint32_t host,
 
 	if (name[0] == '\0' || name[0] == '-' || name[0] == '.' ||
 	    name[strspn(name, good)] != '\0')
-		return err_set(err, ERR_USAGE, "a new VM's name has letters, "
-		    "digits and + _ . - in it, and begins with neither . nor "
+		return err_set(err, ERR_USAGE, "a new VM's name may contain "
+		    "letters, digits and + _ . - and must not begin with . or "
 		    "-");
 	any = x_asprintf("/%s.cfg", name);
 	path = conf_definition_path(conf, host, any);
@@ -59,8 +59,8 @@ defedit_path(struct buf *out, const struct conf *conf, uint32_t host,
 void
 defedit_template(struct buf *out, const char *name)
 {
-	buf_printf(out, "# See xl.cfg(5). Nothing is written unless xl "
-	    "understands it.\n"
+	buf_printf(out, "# See xl.cfg(5). Nothing is written unless xl accepts "
+	    "it.\n"
 	    "name = \"%s\"\n"
 	    "type = \"pvh\"\n"
 	    "memory = 512\n"

@@ -35,15 +35,15 @@ model_keep_empty(struct model *m, struct host *h,
 	h->kept_ms = r->since_ms;
 	m->generation++;
 	if (r->since_ms == 0) {
-		model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s: its "
-		    "maintenance is over, VMs may come to it", h->name);
+		model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s: maintenance "
+		    "ended, accepts VMs again", h->name);
 		return;
 	}
 	h->kept_by = clean(r->who != NULL ? r->who : "somebody");
 	h->kept_why = clean(r->why);
 	if (news)
-		model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s is kept empty "
-		    "for maintenance, by %s%s%s", h->name, h->kept_by,
+		model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s is in "
+		    "maintenance, by %s%s%s", h->name, h->kept_by,
 		    h->kept_why != NULL ? ": " : "",
 		    h->kept_why != NULL ? h->kept_why : "");
 }

@@ -112,7 +112,7 @@ model_apply_obs(struct model *m, struct host_node *node, const struct event *e)
 	h->looked = e->looked;
 	if (node->told_silent)
 		model_logf(m, NOTE_INFO, h->id, MODEL_NONE,
-		    "%s: figures again after %s", h->name, model_took(took,
+		    "%s: reporting again after %s", h->name, model_took(took,
 		    mono_diff_ms(at, h->last)));
 	node->told_silent = false;
 	h->last = at;
@@ -201,7 +201,7 @@ model_recall(struct model *m, uint32_t host, const struct last_word *w)
 	obs_free(&o);
 	model_sum_host(node);
 	recall_defs(m, node, w);
-	model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s: had %u VM%s when it was "
-	    "heard last, %s ago", h->name, h->ncopies, h->ncopies == 1 ? "" :
+	model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s: had %u VM%s when last "
+	    "seen, %s ago", h->name, h->ncopies, h->ncopies == 1 ? "" :
 	    "s", model_took(took, ago));
 }

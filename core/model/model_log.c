@@ -162,17 +162,17 @@ model_log_conflict(struct model *m, const struct vm *vm)
 		break;
 	case CONFLICT_MAYBE:
 		model_logf(m, NOTE_ALARM, vm->host, vm->id,
-		    "%s: MAY RUN TWICE: one of its hosts does not answer",
+		    "%s: MAY RUN TWICE: one of its hosts is unreachable",
 		    vm->name);
 		break;
 	case CONFLICT_NAME:
 		model_logf(m, NOTE_WARNING, vm->host, vm->id,
-		    "%s: another VM of the cluster runs by this name",
+		    "%s: another running VM in the cluster has this name",
 		    vm->name);
 		break;
 	case CONFLICT_NONE:
 		model_logf(m, NOTE_INFO, vm->host, vm->id,
-		    "%s: its conflict is over after %s", vm->name,
+		    "%s: its conflict is resolved after %s", vm->name,
 		    model_took(took,
 		    mono_diff_ms(m->now, vm->conflict_since)));
 		break;

@@ -47,6 +47,6 @@ move_window_check(const struct model *m, const struct request *r,
 	move_window_init(&w, m);
 	opens = vm != NULL ? move_window_shut(&w, vm) : NULL;
 	return opens == NULL ? 0 : err_set(err, ERR_REFUSED, "%.100s may be "
-	    "moved from %s on, by its move_window; who migrates it by name "
-	    "need not wait", r->name, opens);
+	    "moved from %s on, by its move_window; migrate it by name to "
+	    "override", r->name, opens);
 }

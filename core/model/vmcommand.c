@@ -58,17 +58,18 @@ put_value(struct maker *m, const char *p, size_t n, bool begins)
 	if (a->address != NULL && is(p, n, "address"))
 		value = a->address;
 	else if (!ip && !port && !is(p, n, "name") && !is(p, n, "host"))
-		return err_set(m->err, ERR_CONF, "{%.*s} is none of %s{ip}, "
+		return err_set(m->err, ERR_CONF, "{%.*s} is not one of %s{ip}, "
 		    "{name}, {host}", (int)(n < 40 ? n : 40), p,
 		    a->port != NULL ? "{port}, " :
 		    a->address != NULL ? "{address}, " : "");
 	if (value == NULL || value[0] == '\0')
-		return err_set(m->err, ERR_FAILED, ip ? "no address of it is "
-		    "known: the guest has told none" : "its %.*s is not known",
+		return err_set(m->err, ERR_FAILED, ip ? "its address is "
+		    "unknown: the guest has reported "
+		    "none" : "its %.*s is unknown",
 		    (int)n, p);
 	if (ip && !is_address(value))
-		return err_set(m->err, ERR_REFUSED, "what the guest tells as "
-		    "its address is none: '%.60s'", value);
+		return err_set(m->err, ERR_REFUSED, "the guest reports an "
+		    "invalid address: '%.60s'", value);
 	if (begins && value[0] == '-')
 		return err_set(m->err, ERR_REFUSED, "'%.200s' would be taken "
 		    "for an option", value);

@@ -148,8 +148,8 @@ admission_look(struct admission *a, const struct plan *p, const struct model *m)
 	    now.verdict == SURVIVE_YES)) {
 		a->verdict = ADMISSION_BREAKS;
 		name_hosts(hosts, sizeof hosts, &then, &f);
-		snprintf(a->why, sizeof a->why, "After this %snot all VMs have "
-		    "room elsewhere when %s die%s; now %sthey have.",
+		snprintf(a->why, sizeof a->why, "After this %snot all VMs fit "
+		    "elsewhere if %s fail%s; now %sthey do.",
 		    then.verdict == SURVIVE_NO ? "" : "perhaps ", hosts,
 		    f.failures == 1 ? "s" : "",
 		    now.verdict == SURVIVE_YES ? "" : "perhaps ");
@@ -201,8 +201,8 @@ admission_begin(struct admission *a, const struct plan *p, const struct model *m
 	}
 	h = target(fills, m);
 	a->verdict = ADMISSION_BREAKS;
-	snprintf(a->why, sizeof a->why, "%.64s is kept empty for maintenance "
-	    "(%.64s%s%.100s), and %.100s would come there.", h->name,
+	snprintf(a->why, sizeof a->why, "%.64s is in maintenance "
+	    "(%.64s%s%.100s), and %.100s would be placed there.", h->name,
 	    h->kept_by, h->kept_why != NULL ? ": " : "",
 	    h->kept_why != NULL ? h->kept_why : "", fills->name);
 }
@@ -211,9 +211,8 @@ void
 admission_give_up(struct admission *a)
 {
 	a->verdict = ADMISSION_UNKNOWN;
-	snprintf(a->why, sizeof a->why, "It is not known whether all VMs still "
-	    "have room elsewhere after this when a host dies: it could not be "
-	    "worked out.");
+	snprintf(a->why, sizeof a->why, "Could not determine whether all VMs "
+	    "still fit elsewhere after this if a host fails.");
 }
 
 static const char without[] = ", without N+1";

@@ -191,13 +191,13 @@ advice_about(struct advice *a, const struct model *m, uint32_t host,
 		    others_run(m, h)) {
 			count_movable(a, m, h, is_elsewhere);
 			return advise(a, c->on_host_joined, REORG_BALANCE, 0,
-			    "is there and empty");
+			    "is new and empty");
 		}
 	}
 	if (!alarmed || c->on_overload == ON_NOTHING)
 		return false;
 	count_movable(a, m, h, is_there);
-	return advise(a, c->on_overload, REORG_BALANCE, 0, "has too much to do");
+	return advise(a, c->on_overload, REORG_BALANCE, 0, "is overloaded");
 }
 
 void
@@ -212,12 +212,12 @@ advice_text(char *out, size_t size, const struct advice *a,
 		snprintf(out, size, "%s %s: its %u VM%s could start elsewhere",
 		    h->name, a->why, a->vms, s);
 	else if (a->goal == REORG_RETURN)
-		snprintf(out, size, "%s %s: %u VM%s can come home%s%s%s", h->name,
+		snprintf(out, size, "%s %s: %u VM%s can fail back%s%s%s", h->name,
 		    a->why, a->vms, s, later ? " from " : "", a->later, later ?
 		    " on" : "");
 	else
-		snprintf(out, size, "%s %s: the hosts of %s can be evened out"
-		    "%s%s%s", h->name, a->why,
+		snprintf(out, size, "%s %s: the hosts of %s can be "
+		    "balanced%s%s%s", h->name, a->why,
 		    model_conf(m)->clusters[h->cluster].name, later ?
 		    " from " : "", a->later, later ? " on" : "");
 }

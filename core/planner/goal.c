@@ -11,14 +11,16 @@
 enum { WORDS_MAX = 1 << 20 }; /* bytes of all names */
 
 const struct goal_info goal_infos[REORG_GOALS] = {
-	[REORG_DOWN] = { "down", "HOST...", "what these hosts ran starts "
-	    "elsewhere, when they are dead" },
-	[REORG_EVACUATE] = { "evacuate", "HOST...", "these hosts are empty" },
-	[REORG_RETURN] = { "return", "HOST...", "what has its home there is "
-	    "back" },
-	[REORG_BALANCE] = { "balance", "", "hosts are evenly loaded" },
-	[REORG_START] = { "start-all", "", "all that is to run runs" },
-	[REORG_PLACE] = { "place", "VM", "this VM runs where it fits best" },
+	[REORG_DOWN] = { "down", "HOST...", "start the VMs of failed hosts "
+	    "elsewhere" },
+	[REORG_EVACUATE] = { "evacuate", "HOST...", "move all VMs off these "
+	    "hosts" },
+	[REORG_RETURN] = { "return", "HOST...", "move VMs back to these home "
+	    "hosts" },
+	[REORG_BALANCE] = { "balance", "", "spread the load evenly over the "
+	    "hosts" },
+	[REORG_START] = { "start-all", "", "start all VMs that should run" },
+	[REORG_PLACE] = { "place", "VM", "run this VM where it fits best" },
 };
 
 /* --- Words ------------------------------------------------------------------ */
@@ -42,13 +44,13 @@ check_count(const struct goal *g, struct err *err)
 	const struct goal_info *info = &goal_infos[g->kind];
 
 	if (info->args[0] == '\0' && g->n > 0)
-		return err_set(err, ERR_USAGE, "%s takes no names: '%.64s' is "
-		    "one", info->word, g->names[0]);
+		return err_set(err, ERR_USAGE, "%s takes no names: unexpected "
+		    "'%.64s'", info->word, g->names[0]);
 	if (info->args[0] != '\0' && g->n == 0)
-		return err_set(err, ERR_USAGE, "%s wants to know of which %s",
+		return err_set(err, ERR_USAGE, "%s needs the name of a %s",
 		    info->word, g->kind == REORG_PLACE ? "VM" : "host");
 	if (g->kind == REORG_PLACE && g->n > 1)
-		return err_set(err, ERR_USAGE, "place is about one VM");
+		return err_set(err, ERR_USAGE, "place takes one VM");
 	return 0;
 }
 
@@ -69,7 +71,7 @@ goal_parse(struct goal *g, const char *const *words, size_t n,
 
 	*g = (struct goal){ .names = NULL };
 	if (n == 0)
-		return err_set(err, ERR_USAGE, "which goal is not said");
+		return err_set(err, ERR_USAGE, "missing goal");
 	while (kind < REORG_GOALS &&
 	    strcmp(goal_infos[kind].word, words[0]) != 0)
 		kind++;
@@ -224,8 +226,8 @@ cluster_of_vm(uint32_t *cluster, const char *name, const struct model *m,
 		    (found && vm->cluster == *cluster))
 			continue;
 		if (found)
-			return err_set(err, ERR_USAGE, "there is a VM %.100s "
-			    "in several clusters: say in which (--cluster)",
+			return err_set(err, ERR_USAGE, "VM %.100s exists in "
+			    "several clusters: choose one with --cluster",
 			    name);
 		found = true;
 		*cluster = vm->cluster;
@@ -243,8 +245,8 @@ which_cluster(const struct conf *conf, struct err *err)
 	for (size_t i = 0; i < conf->nclusters && n < sizeof names; i++)
 		n += (size_t)snprintf(names + n, sizeof names - n, "%s%.64s",
 		    words_between(i, conf->nclusters), conf->clusters[i].name);
-	return err_set(err, ERR_USAGE, "there are %s: say which cluster is meant "
-	    "(--cluster)", names);
+	return err_set(err, ERR_USAGE, "choose a cluster with --cluster (%s)",
+	    names);
 }
 
 static int

@@ -110,8 +110,8 @@ struct line {
 static int
 not_understood(const struct line *l, const char *what, struct err *err)
 {
-	return err_set(err, ERR_FAILED, "line %u of the plan is not "
-	    "understood: %.200s", l->number, what);
+	return err_set(err, ERR_FAILED, "line %u of the plan is invalid: "
+	    "%.200s", l->number, what);
 }
 
 static char *
@@ -164,8 +164,8 @@ read_after(const struct line *l, size_t i, size_t number, struct err *err)
 		unsigned long k = strtoul(l->v[i], &end, 10);
 
 		if (*end != '\0' || k == 0 || k >= number)
-			return not_understood(l, "after \"after\" stand numbers "
-			    "of steps before it", err);
+			return not_understood(l, "expected numbers of earlier "
+			    "steps after \"after\"", err);
 	}
 	return 0;
 }
@@ -179,14 +179,14 @@ read_ready(struct planfile_move *m, const char *const v[2], struct err *err)
 
 	if (strcmp(v[0], "else") == 0) {
 		m->ready_must = strcmp(v[1], "stop") == 0;
-		return m->ready_must ? 0 : err_set(err, ERR_FAILED, "behind "
-		    "\"else\" stands \"stop\"");
+		return m->ready_must ? 0 : err_set(err, ERR_FAILED, "expected "
+		    "\"stop\" after \"else\"");
 	}
 	if (strcmp(v[0], "within") == 0) {
 		m->ready_s = (int)strtol(v[1], &end, 10);
 		return *end == '\0' && m->ready_s >= 1 && m->ready_s <=
 		    READY_S_MAX && strlen(v[1]) <= 4 ? 0 : err_set(err,
-		    ERR_FAILED, "behind \"within\" stand seconds, 1 to %d",
+		    ERR_FAILED, "expected seconds, 1 to %d, after \"within\"",
 		    READY_S_MAX);
 	}
 	if (ready_parse(&r, v[1], err) != 0)
@@ -212,9 +212,9 @@ read_pair(struct planfile_move *m, const struct line *l, size_t i,
 	}
 	if (m->kind != MOVE_START || (strcmp(word, "ready") != 0 &&
 	    strcmp(word, "within") != 0 && strcmp(word, "else") != 0))
-		return not_understood(l, "what stands behind the VM is from "
-		    "HOST, to HOST or after STEP; of a start also ready, within "
-		    "and else", err);
+		return not_understood(l, "expected from HOST, to HOST or after "
+		    "STEP after the VM; a start also takes ready, within and "
+		    "else", err);
 	return read_ready(m, &l->v[i], &why) == 0 ? 0 :
 	    not_understood(l, why.msg, err);
 }
@@ -246,10 +246,10 @@ read_move(struct planfile *p, const struct line *l, struct err *err)
 			return -1;
 	if ((m->from != NULL) != (m->kind != MOVE_START) ||
 	    (m->to != NULL) != (m->kind != MOVE_STOP))
-		return not_understood(l, "from where and to where is not "
-		    "said as this kind of step wants it", err);
+		return not_understood(l, "from and to do not match this kind "
+		    "of step", err);
 	if (i < l->n && strcmp(l->v[i], "after") != 0)
-		return not_understood(l, "its last word has nothing behind it",
+		return not_understood(l, "its last word needs a value",
 		    err);
 	return i < l->n ? read_after(l, i + 1, p->n, err) : 0;
 }
@@ -261,7 +261,7 @@ read_line(struct planfile *p, const struct line *l, unsigned *part,
 	static const char *const heads[] = { "plan", "cluster", "goal" };
 
 	if (*part == 4)
-		return not_understood(l, "it stands after the end", err);
+		return not_understood(l, "unexpected text after the end", err);
 	if (*part == 3 && l->n == 1 && strcmp(l->v[0], "end") == 0) {
 		*part = 4;
 		return 0;
@@ -270,13 +270,13 @@ read_line(struct planfile *p, const struct line *l, unsigned *part,
 		return read_move(p, l, err);
 	if (l->n < 2 || strcmp(l->v[0], heads[*part]) != 0)
 		return not_understood(l, *part == 0 ? "a plan begins with "
-		    "\"plan 1\"" : *part == 1 ? "here stands the cluster" :
-		    "here stands the goal", err);
+		    "\"plan 1\"" : *part == 1 ? "expected the cluster" :
+		    "expected the goal", err);
 	switch ((*part)++) {
 	case 0:
 		return strcmp(l->v[1], "1") == 0 ? 0 : err_set(err, ERR_FAILED,
-		    "the plan is of version %.20s, which this xendeck does not "
-		    "know: use the one that made it", l->v[1]);
+		    "the plan has version %.20s, which this xendeck does not "
+		    "support: use the one that made it", l->v[1]);
 	case 1:
 		p->cluster = x_strdup(l->v[1]);
 		return 0;
@@ -294,7 +294,7 @@ planfile_read(struct planfile *p, const char *text, size_t n,
 	unsigned part = 0;
 	char *copy = x_strndup(text, n), *next = copy;
 	int rc = strlen(copy) == n ? 0 : err_set(err, ERR_FAILED,
-	    "the plan has a NUL byte in it: it is no text");
+	    "the plan contains a NUL byte: it is not a text file");
 
 	*p = (struct planfile){ .cluster = NULL };
 	while (rc == 0 && next != NULL && *next != '\0') {
@@ -382,8 +382,8 @@ find_host(uint32_t *host, const char *name, const struct fleet *f,
 {
 	*host = name != NULL ? fleet_find_host(f, name) : FLEET_NONE;
 	return name == NULL || *host != FLEET_NONE ? 0 : err_set(err,
-	    ERR_REFUSED, "the plan has a host %.64s, and the cluster has none "
-	    "by that name any more", name);
+	    ERR_REFUSED, "the plan names host %.64s, which is no longer in the "
+	    "cluster", name);
 }
 
 /* Where it is when its turn comes: at[] follows the moves. */
@@ -423,8 +423,8 @@ add_leg(struct route *r, const struct planfile_move *m, uint32_t *at,
 		.live = m->kind == MOVE_LIVE };
 
 	if (l.vm == FLEET_NONE)
-		return err_set(err, ERR_REFUSED, "the plan has a VM %.100s, "
-		    "and the hosts that answer have none by that name", m->vm);
+		return err_set(err, ERR_REFUSED, "the plan names VM %.100s, "
+		    "which no reachable host has", m->vm);
 	if (find_host(&l.from, m->from, f, err) != 0 ||
 	    find_host(&l.to, m->to, f, err) != 0 ||
 	    check_from(m, l.vm, l.from, at, f, err) != 0)
@@ -466,7 +466,7 @@ planfile_plan(struct reorg *r, const struct planfile *p,
 		reorg_of_route(r, f, want, &legs);
 		blame_file(r);
 		rc = reorg_check_moves(f, want, r, err) == 0 ? 0 :
-		    err_prefix(err, "the plan cannot be carried out any more");
+		    err_prefix(err, "the plan can no longer be applied");
 	}
 	route_free(&legs);
 	return rc;

@@ -92,15 +92,15 @@ prospect_text(char *out, size_t size, const struct prospect *p,
 		return;
 	n = add(out, size, n, o->restart, "restarts elsewhere",
 	    "restart elsewhere");
-	n = add(out, size, n, o->wait, "waits until room is made",
-	    "wait until room is made");
-	n = add(out, size, n, o->lost, o->rough ? "perhaps has no place" :
-	    "has no place", o->rough ? "perhaps have no place" :
-	    "have no place");
+	n = add(out, size, n, o->wait, "waits for capacity",
+	    "wait for capacity");
+	n = add(out, size, n, o->lost, o->rough ? "may not fit" :
+	    "does not fit", o->rough ? "may not fit" :
+	    "do not fit");
 	if (n == 0)
 		n = (size_t)snprintf(out, size, "no VM runs there");
 	if (o->lost > 0 && first != NULL && n < size)
-		n += (size_t)snprintf(out + n, size - n, ", first of all "
+		n += (size_t)snprintf(out + n, size - n, ", starting with "
 		    "%.100s", first->name);
 	if (o->stopped > 0 && n < size)
 		n += (size_t)snprintf(out + n, size - n, "; %u less important "
@@ -140,7 +140,7 @@ prospect_cluster_text(char *out, size_t size,
 		    words_between(i, p->failures),
 		    p->can.hosts[i] < model_nhosts(m) ?
 		    model_host(m, p->can.hosts[i])->name : "another");
-	snprintf(out, size, "If %s %s now, %s VMs have room elsewhere.", hosts,
-	    p->failures == 1 ? "dies" : "die", p->can.verdict == SURVIVE_NO ?
+	snprintf(out, size, "If %s %s now, %s VMs fit elsewhere.", hosts,
+	    p->failures == 1 ? "fails" : "fail", p->can.verdict == SURVIVE_NO ?
 	    "not all" : "perhaps not all");
 }

@@ -79,7 +79,7 @@ check_form(const struct replay *p, size_t i)
 	    (v->whom >= f->nvms && v->whom != FLEET_NONE) ||
 	    (v->from == FLEET_NONE) != starts || (v->to == FLEET_NONE) != stops)
 		return err_set(p->err, ERR_REFUSED,
-		    "step %zu of the plan makes no sense", i + 1);
+		    "step %zu of the plan is invalid", i + 1);
 	for (size_t k = 0; k < v->nafter; k++)
 		if (v->after[k] >= i)
 			return wrong(p, i, "waits for step %lu, which is not "
@@ -110,11 +110,11 @@ check_where(struct replay *p, size_t i)
 	if (v->to == FLEET_NONE)
 		return 0;
 	if (v->to == v->from)
-		return wrong(p, i, "leads nowhere: %s is there", name);
+		return wrong(p, i, "has no effect: %s is already there", name);
 	if (!p->takes[v->to])
-		return wrong(p, i, "leads to a host that takes no VMs");
+		return wrong(p, i, "targets a host that accepts no VMs");
 	if (!fleet_allows(&f->vms[v->vm], v->to))
-		return wrong(p, i, "leads to a host that %s may not run on",
+		return wrong(p, i, "targets a host that %s may not run on",
 		    name);
 	return 0;
 }
@@ -128,7 +128,7 @@ check_interrupts(const struct replay *p, size_t i)
 	if ((p->want->goal != REORG_RETURN && p->want->goal != REORG_BALANCE) ||
 	    (p->about[v->vm] && p->f->vms[v->vm].cold))
 		return 0;
-	return wrong(p, i, "interrupts a VM, and nothing urgent asks for it");
+	return wrong(p, i, "interrupts a VM without an urgent reason");
 }
 
 static int
@@ -191,8 +191,8 @@ check_still(const struct replay *p, size_t i)
 
 	if (!p->want->still || p->about[v->vm])
 		return 0;
-	return wrong(p, i, "touches a VM that runs, and nothing was to be "
-	    "moved or stopped to make room");
+	return wrong(p, i, "affects a running VM, but moving or stopping VMs "
+	    "to free capacity is not allowed");
 }
 
 static void
@@ -315,8 +315,8 @@ check_stopped(struct replay *p, uint32_t i)
 	if (vm->cold && !for_good)
 		return 0;
 	if (!vm->expendable)
-		return wrong(p, i, "stops a VM that may not be stopped to make "
-		    "room%s", vm->cold ? ", and does not start it again" : "");
+		return wrong(p, i, "stops a VM that may not be preempted%s",
+		    vm->cold ? ", and does not start it again" : "");
 	if (whom == FLEET_NONE || vms[whom].priority >= vm->priority)
 		return wrong(p, i, "stops a VM, and not for a more important "
 		    "one");

@@ -110,25 +110,26 @@ check_cost(const struct replay *p)
 	count(p, &c);
 	for (int i = 0; i < 10; i++) {
 		if (c.missing[i] != said->missing[i])
-			return err_set(p->err, ERR_REFUSED, "the plan says that "
-			    "%lu VMs of priority %d will not run, and it is "
-			    "%lu", (unsigned long)said->missing[i], i,
+			return err_set(p->err, ERR_REFUSED, "the plan claims "
+			    "that %lu VMs of priority %d will not run, but it "
+			    "is %lu", (unsigned long)said->missing[i], i,
 			    (unsigned long)c.missing[i]);
 		if (c.astray[i] != said->astray[i])
-			return err_set(p->err, ERR_REFUSED, "the plan says that "
-			    "%lu VMs of priority %d will not be at home, and "
-			    "it is %lu", (unsigned long)said->astray[i], i,
+			return err_set(p->err, ERR_REFUSED, "the plan claims "
+			    "that %lu VMs of priority %d will not be at home, "
+			    "but it is %lu", (unsigned long)said->astray[i], i,
 			    (unsigned long)c.astray[i]);
 	}
 #define SAME(member, words) \
 	if (c.member != said->member) \
-		return err_set(p->err, ERR_REFUSED, "the plan says that " words \
-		    " %lld, and it is %lld", (long long)said->member, \
+		return err_set(p->err, ERR_REFUSED, "the plan claims " \
+		    "that " words \
+		    " %lld, but it is %lld", (long long)said->member, \
 		    (long long)c.member)
 	SAME(interrupted, "the number of VMs that are interrupted is");
 	SAME(moves, "the number of moves is");
 	SAME(soft, "the sum of soft rules broken is");
-	SAME(uneven, "its unevenness is");
+	SAME(uneven, "its imbalance is");
 #undef SAME
 	return 0;
 }
@@ -228,8 +229,8 @@ check_left(const struct replay *p)
 			    "what is left is not in order");
 		else if (!missing(p, l->vm) && !astray(p, l->vm) &&
 		    (l->why != LEFT_LATER || p->want->goal != REORG_BALANCE))
-			rc = err_set(p->err, ERR_REFUSED, "the plan says that "
-			    "%s is left, and it is not", vms[l->vm].name);
+			rc = err_set(p->err, ERR_REFUSED, "the plan claims "
+			    "that %s is left, and it is not", vms[l->vm].name);
 		else if (!reason_holds(p, l))
 			rc = err_set(p->err, ERR_REFUSED, "the plan's reason "
 			    "why %s is left is not true", vms[l->vm].name);
@@ -259,9 +260,10 @@ check_room(const struct replay *p)
 		const struct move *v = &p->r->v[i];
 
 		if (v->to != FLEET_NONE && v->room_kb != free[v->to])
-			rc = err_set(p->err, ERR_REFUSED, "the plan's %s says "
-			    "that %lld KiB are free there then, and it is "
-			    "%lld", replay_step(step, p, i),
+			rc = err_set(p->err, ERR_REFUSED, "the plan's %s "
+			    "claims that %lld KiB are free there then, but it "
+			    "is %lld",
+			    replay_step(step, p, i),
 			    (long long)v->room_kb, (long long)free[v->to]);
 		if (v->to != FLEET_NONE)
 			free[v->to] += replay_kb(p, v->vm, (uint32_t)i);

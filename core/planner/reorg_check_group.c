@@ -53,8 +53,8 @@ check_together(const struct replay *p, const struct fleet_group *g)
 
 			if (p->at[b] != FLEET_NONE && p->at[b] != p->at[a])
 				return err_set(p->err, ERR_REFUSED, "the plan "
-				    "leaves %s on %s and %s on %s, and %s wants "
-				    "them together", p->f->vms[a].name,
+				    "leaves %s on %s and %s on %s, and %s "
+				    "keeps them together", p->f->vms[a].name,
 				    p->f->hosts[p->at[a]].name,
 				    p->f->vms[b].name,
 				    p->f->hosts[p->at[b]].name, g->name);

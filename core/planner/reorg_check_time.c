@@ -56,8 +56,8 @@ check_limits(struct replay *p, const struct moment *v, size_t n)
 		if (over(count[m->to], per_host) || over(count[f->nhosts], all) ||
 		    (live && over(count[m->from], per_host)))
 			return err_set(p->err, ERR_REFUSED, "the plan's %s "
-			    "begins when as many as are allowed at once are "
-			    "under way", replay_step(step, p, v[i].move));
+			    "exceeds the limit of concurrent steps",
+			    replay_step(step, p, v[i].move));
 	}
 	return 0;
 }
@@ -160,7 +160,7 @@ replay_times(struct replay *p)
 		last = v->end_ms > last ? v->end_ms : last;
 	}
 	if (r->ms != last)
-		return err_set(p->err, ERR_REFUSED, "the plan says that it "
+		return err_set(p->err, ERR_REFUSED, "the plan claims that it "
 		    "takes %lld ms, and its steps take %lld", (long long)r->ms,
 		    (long long)last);
 	qsort(at, 2 * r->n, sizeof *at, moment_cmp);

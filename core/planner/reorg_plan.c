@@ -278,8 +278,8 @@ refuse_silent(const struct host *h, struct err *err)
 		    "wait until it does, or is known to be down, and try "
 		    "again", h->name);
 	if (h->health == HOST_REFUSED)
-		return err_set(err, ERR_REFUSED, "%.64s cannot be logged in to "
-		    "(%.150s) and may run any VM: settle that, then try again",
+		return err_set(err, ERR_REFUSED, "%.64s refuses the login "
+		    "(%.150s) and may run any VM: fix that, then try again",
 		    h->name, h->reason != NULL ? h->reason : "its key");
 	return err_set(err, ERR_REFUSED, "%.64s is also unreachable (%s): "
 	    "bring it back, or confirm that it is down too", h->name,

@@ -57,7 +57,7 @@ try_place(struct reorg *r, const struct fleet *f,
 	int rc;
 
 	if (r->v[place].vm == r->v[*move].vm)
-		return err_set(err, ERR_REFUSED, "step %zu is about it, too",
+		return err_set(err, ERR_REFUSED, "step %zu also affects it",
 		    place + 1);
 	list_legs(&legs, r, *move, place);
 	reorg_of_route(&now, f, want, &legs);
@@ -88,9 +88,10 @@ reorg_shift(struct reorg *r, const struct fleet *f,
 	if (rc > 0)
 		return 0;
 	if (rc == 0)
-		return err_set(err, ERR_REFUSED, most == 0 ? "%.100s is the "
-		    "%s already" : "%.100s cannot be %s: what begins at the "
-		    "same time is ordered by start_order and priority", name,
+		return err_set(err, ERR_REFUSED, most == 0 ? "%.100s is "
+		    "already the "
+		    "%s" : "%.100s cannot be %s: simultaneous steps "
+		    "are ordered by start_order and priority", name,
 		    most == 0 ? later ? "last" : "first" : later ? "later" :
 		    "earlier");
 	return err_prefix(err, "%.100s cannot be %s", name, later ? "later" :

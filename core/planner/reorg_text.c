@@ -65,7 +65,7 @@ reorg_cold_why(char *out, size_t size, const struct move *v,
 		snprintf(out, size, "%s", vm->only_cold != NULL ?
 		    vm->only_cold : "");
 	else if (f->hosts[v->from].kind != f->hosts[v->to].kind)
-		snprintf(out, size, "%.64s has other processors",
+		snprintf(out, size, "%.64s has different CPUs",
 		    host_name(f, v->to));
 }
 
@@ -82,29 +82,29 @@ reorg_move_why(char *out, size_t n, const struct move *v,
 		    host_name(f, vm->at));
 		break;
 	case WHY_LEAVE:
-		snprintf(why, sizeof why, "%.64s is to be empty",
+		snprintf(why, sizeof why, "%.64s is being evacuated",
 		    host_name(f, v->from));
 		break;
 	case WHY_HOME:
 		snprintf(why, sizeof why, "%s", v->from == FLEET_NONE ?
-		    "it was stopped for a maintenance" : vm->away ?
+		    "it was stopped for maintenance" : vm->away ?
 		    "it was there before" : "its home");
 		break;
 	case WHY_WANTED:
-		snprintf(why, sizeof why, "it is to run");
+		snprintf(why, sizeof why, "it should run");
 		break;
 	case WHY_ROOM:
-		snprintf(why, sizeof why, "makes room for %.64s",
+		snprintf(why, sizeof why, "frees capacity for %.64s",
 		    vm_name(f, v->whom));
 		break;
 	case WHY_ASIDE:
-		snprintf(why, sizeof why, "makes way for a while");
+		snprintf(why, sizeof why, "moves temporarily");
 		break;
 	case WHY_EVEN:
-		snprintf(why, sizeof why, "evens hosts out");
+		snprintf(why, sizeof why, "balances hosts");
 		break;
 	case WHY_RULE:
-		snprintf(why, sizeof why, "a rule is against where it is");
+		snprintf(why, sizeof why, "its placement breaks a rule");
 		break;
 	case WHY_AGAIN:
 		snprintf(why, sizeof why, "comes back");
@@ -114,7 +114,7 @@ reorg_move_why(char *out, size_t n, const struct move *v,
 	if (v->to == FLEET_NONE)
 		snprintf(out, n, "%s", why);
 	else
-		snprintf(out, n, "%s%s%s%s stay free there; %s",
+		snprintf(out, n, "%s%s%s%s left free there; %s",
 		    cold[0] != '\0' ? "not live: " : "", cold,
 		    cold[0] != '\0' ? "; " : "", size(room, v->room_kb), why);
 }
@@ -159,7 +159,7 @@ put_gate(struct buf *out, const struct move *m, const struct fleet *f)
 
 	reorg_gate_text(gate, sizeof gate, m, f);
 	return gate[0] == '\0' ? 0 : buf_printf(out, ", then %s%s", gate,
-	    f->vms[m->vm].ready_must ? ", or nothing later" : "");
+	    f->vms[m->vm].ready_must ? ", or no later starts" : "");
 }
 
 static int
@@ -187,19 +187,19 @@ no_host_text(char *out, size_t size, const struct left *l, const struct fleet *f
 		    (l->home ? i == l->host : fleet_allows(&f->vms[l->vm], i)))
 			silent = n++ == 0 ? i : silent;
 	if (l->home && f->hosts[l->host].use == FLEET_EMPTY)
-		snprintf(out, size, "its home, %s, is kept empty for maintenance",
+		snprintf(out, size, "its home, %s, is in maintenance",
 		    host_name(f, l->host));
 	else if (l->home)
-		snprintf(out, size, n > 0 ? "its home, %s, does not answer" :
-		    "its home takes no VMs", host_name(f, l->host));
+		snprintf(out, size, n > 0 ? "its home, %s, is unreachable" :
+		    "its home accepts no VMs", host_name(f, l->host));
 	else if (n == 0)
-		snprintf(out, size, "no host that it may run on takes VMs");
+		snprintf(out, size, "no allowed host accepts VMs");
 	else if (n == 1)
-		snprintf(out, size, "%s does not answer, and no other host that "
-		    "it may run on takes VMs", host_name(f, silent));
+		snprintf(out, size, "%s is unreachable, and no other allowed "
+		    "host accepts VMs", host_name(f, silent));
 	else
-		snprintf(out, size, "%s and %zu more do not answer, and no other "
-		    "host that it may run on takes VMs", host_name(f, silent),
+		snprintf(out, size, "%s and %zu more are unreachable, and no "
+		    "other allowed host accepts VMs", host_name(f, silent),
 		    n - 1);
 }
 
@@ -216,7 +216,7 @@ reorg_left_why(char *out, size_t n, const struct left *l,
 		need_and_have(need, have, l);
 		snprintf(out, n, "needs %s, and %s, %s, has %s", need,
 		    host_name(f, l->host), l->home ? "its home" :
-		    "the roomiest host", have);
+		    "the host with most free", have);
 		return;
 	case LEFT_VCPUS:
 		snprintf(out, n, "needs %d vCPUs, and %s, which has the "
@@ -230,8 +230,8 @@ reorg_left_why(char *out, size_t n, const struct left *l,
 			no_host_text(out, n, l, f);
 		return;
 	case LEFT_GROUP:
-		snprintf(out, n, "there is room on %s, but the rule %.64s is "
-		    "against it", host_name(f, l->host), l->group !=
+		snprintf(out, n, "it fits on %s, but the rule %.64s forbids "
+		    "that", host_name(f, l->host), l->group !=
 		    FLEET_NONE ? f->groups[l->group].name : "of its group");
 		return;
 	case LEFT_NEVER:
@@ -240,22 +240,22 @@ reorg_left_why(char *out, size_t n, const struct left *l,
 		return;
 	case LEFT_KIND:
 		snprintf(out, n, "it may only be migrated live, and %s has "
-		    "other processors", host_name(f, l->host));
+		    "different CPUs", host_name(f, l->host));
 		return;
 	case LEFT_REFUSED:
 		snprintf(out, n, "%s", no != NULL ? no->why : "");
 		return;
 	case LEFT_SACRIFICED:
-		snprintf(out, n, "gives its room to %s, which is more "
-		    "important", vm_name(f, l->whom));
+		snprintf(out, n, "preempted by %s, which is more important",
+		    vm_name(f, l->whom));
 		return;
 	case LEFT_ORDER:
-		snprintf(out, n, "there is a place on %s, but no way there",
+		snprintf(out, n, "it fits on %s, but cannot be moved there",
 		    host_name(f, l->host));
 		return;
 	case LEFT_OMITTED:
-		snprintf(out, n, "there is a place on %s, but the plan has no "
-		    "step for it", host_name(f, l->host));
+		snprintf(out, n, "it fits on %s, but the plan has no step for "
+		    "it", host_name(f, l->host));
 		return;
 	case LEFT_LATER:
 		snprintf(out, n, "may be moved from %s on", vm->not_before);
@@ -323,7 +323,7 @@ reorg_summary(char *out, size_t size, const struct reorg *r)
 			    words[i].one : words[i].many);
 	if (n == 0)
 		snprintf(out, size, r->nleft > 0 ? "nothing can be done now" :
-		    "nothing is to be done");
+		    "nothing to do");
 	else if (n < size && r->ms > 0)
 		snprintf(out + n, size - n, "; about %s",
 		    reorg_time_text(time, r->ms));
@@ -457,7 +457,7 @@ reorg_text(struct buf *out, const struct reorg *r, const struct fleet *f)
 	char why[400];
 
 	if (r->n == 0 && r->nleft == 0)
-		return buf_puts(out, "Nothing is to be done.\n");
+		return buf_puts(out, "Nothing to do.\n");
 	for (size_t i = 0; i < r->n; i++) {
 		const struct move *m = &r->v[i];
 

@@ -86,7 +86,7 @@ static void
 leave_alone(struct fleet_vm *vm)
 {
 	vm->live = vm->cold = vm->expendable = vm->wanted = false;
-	vm->stuck = "you have left it out";
+	vm->stuck = "you skipped it";
 }
 
 /* Who is given a host by name goes there, whatever its move_window says. */
@@ -141,18 +141,16 @@ check_seen(const struct replan *r, const struct model *m, struct err *err)
 		if (!r->told && h != NULL &&
 		    (!h->seen || (h->recalled && r->goal.kind != REORG_DOWN)))
 			return err_set(err, ERR_UNREACHABLE,
-			    "%.64s has not "
-			    "answered since this xendeck began, so that nobody "
-			    "here knows what %s",
+			    "%.64s has been unreachable since xendeck started, "
+			    "so it is unknown what %s",
 			    model_host(m, id)->name,
 			    r->goal.kind == REORG_DOWN ?
 				"ran there: plan in a "
 				"console that saw it, or start its VMs by "
 				"name" :
 				"runs there: try again when it answers, or, if "
-				"it "
-				"is dead, plan \"down\" in a console that saw "
-				"it");
+				"it is down, plan \"down\" in a console that "
+				"saw it");
 	}
 	return 0;
 }
@@ -186,10 +184,10 @@ compare_hosts(const struct fleet *now, const struct fleet *was, struct err *err)
 		const struct fleet_host *h = &now->hosts[i];
 
 		if (h->id != was->hosts[i].id || h->use != was->hosts[i].use)
-			return err_set(err, ERR_REFUSED, "%.64s takes %s",
+			return err_set(err, ERR_REFUSED, "%.64s accepts %s",
 			    h->name,
 			    h->use == FLEET_OPEN ? "VMs now" :
-						   "no VMs any more");
+						   "no more VMs");
 	}
 	return 0;
 }
@@ -212,7 +210,7 @@ compare_vms(const struct fleet *now, const struct fleet *was, struct err *err)
 		if (a->at != b->at)
 			return a->at == FLEET_NONE ?
 			    err_set(err, ERR_REFUSED,
-				"%.100s does not run any more", a->name) :
+				"%.100s is no longer running", a->name) :
 			    err_set(err, ERR_REFUSED,
 				"%.100s runs on %.64s "
 				"now",

@@ -38,7 +38,7 @@ read_number(long *v, const char *word, long min, long max, struct err *err)
 	*v = strtol(word, &end, 10);
 	if (end != word && *end == '\0' && *v >= min && *v <= max)
 		return 0;
-	return err_set(err, ERR_USAGE, "%.40s is no number from %ld to %ld",
+	return err_set(err, ERR_USAGE, "%.40s is not a number from %ld to %ld",
 	    word, min, max);
 }
 
@@ -47,7 +47,8 @@ read_size(int64_t *kb, const char *word, struct err *err)
 {
 	if (units_parse_kb(kb, word) == 0 && *kb > 0)
 		return 0;
-	return err_set(err, ERR_USAGE, "%.40s is no size such as 4GiB", word);
+	return err_set(err, ERR_USAGE, "%.40s is not a size such as 4GiB",
+	    word);
 }
 
 /* --- Each of them ------------------------------------------------------------ */
@@ -124,7 +125,7 @@ suppose_add(struct fleet *f, const struct words *w, struct err *err)
 	long cpus;
 
 	if (fleet_find_host(f, w->v[1]) != FLEET_NONE)
-		return err_set(err, ERR_USAGE, "there is a host %.64s already",
+		return err_set(err, ERR_USAGE, "host %.64s already exists",
 		    w->v[1]);
 	if (read_size(&kb, w->v[2], err) != 0 ||
 	    read_number(&cpus, w->v[3], 1, 4096, err) != 0)
@@ -273,7 +274,8 @@ suppose_start(struct fleet *f, const struct words *w, struct err *err)
 	host = s.at[vm] != FLEET_NONE ? s.at[vm] : settle_host(&s, vm);
 	seats_free(&s);
 	if (host == FLEET_NONE)
-		return err_set(err, ERR_FAILED, "no host has room for %.100s",
+		return err_set(err, ERR_FAILED, "no host has capacity for "
+		    "%.100s",
 		    w->v[1]);
 	v = &f->vms[vm];
 	if (v->at != host)
@@ -324,8 +326,8 @@ suppose(struct fleet *f, const char *what, struct err *err)
 		i++;
 	if (i == TABLE || table[i].n != w.n ||
 	    (next != NULL && next[strspn(next, " ")] != '\0'))
-		rc = err_set(err, ERR_USAGE, "'%.100s' is nothing to suppose: "
-		    "%s", what, suppose_usage);
+		rc = err_set(err, ERR_USAGE, "invalid assumption '%.100s': %s",
+		    what, suppose_usage);
 	else
 		rc = table[i].apply(f, &w, err);
 	x_free(copy);
@@ -339,8 +341,7 @@ supposed_add(struct supposed *s, uint32_t cluster, const char *what,
     struct err *err)
 {
 	if (s->n == SUPPOSED_MAX || strlen(what) >= SUPPOSED_TEXT)
-		return err_set(err, ERR_USAGE, "that is too much to suppose at "
-		    "once");
+		return err_set(err, ERR_USAGE, "too many assumptions");
 	s->v[s->n].cluster = cluster;
 	snprintf(s->v[s->n++].what, SUPPOSED_TEXT, "%s", what);
 	return 0;

@@ -48,7 +48,7 @@ static uint8_t
 add_node(struct query *q, enum query_node_kind kind, uint8_t a, uint8_t b)
 {
 	if (q->nnodes == QUERY_NODES) {
-		query_complain(q, "this is too long: the end is left out");
+		query_complain(q, "too long: the end is ignored");
 		return QUERY_NOTHING;
 	}
 	q->node[q->nnodes] = (struct query_node){ kind, a, b };
@@ -232,7 +232,7 @@ add_term(struct parser *x, const struct query_key *key, enum query_op op,
 	struct query_term *t = &x->q->term[x->q->nterms];
 
 	if (x->q->nterms == QUERY_TERMS) {
-		query_complain(x->q, "this is too long: the end is left out");
+		query_complain(x->q, "too long: the end is ignored");
 		return QUERY_NOTHING;
 	}
 	*t = (struct query_term){ .key = key,
@@ -263,14 +263,14 @@ unknown_field(struct parser *x, const char *s, size_t n)
 
 	query_key(s, n, &best);
 	if (n == 0)
-		query_complain(x->q, "a comparison wants a field before it, "
-		    "as in cpu>50");
+		query_complain(x->q, "a comparison needs a field before it, as "
+		    "in cpu>50");
 	else if (best != NULL)
 		query_complain(x->q, "there is no field '%.*s': did you mean "
 		    "%s?", n < 24 ? (int)n : 24, s, best);
 	else
-		query_complain(x->q, "there is no field '%.*s'; quotes make "
-		    "it a text", n < 24 ? (int)n : 24, s);
+		query_complain(x->q, "there is no field '%.*s'; quote it to "
+		    "search for text", n < 24 ? (int)n : 24, s);
 	read_value(x, &v, text, true);
 	return QUERY_NOTHING;
 }
@@ -364,7 +364,7 @@ read_group(struct parser *x)
 
 	x->p++;
 	if (x->depth == QUERY_DEPTH) {
-		query_complain(x->q, "these are too many parentheses");
+		query_complain(x->q, "too many parentheses");
 		x->p = x->end;
 		return QUERY_NOTHING;
 	}
@@ -405,11 +405,11 @@ read_not(struct parser *x)
 	uint8_t node = QUERY_NOTHING;
 
 	if (x->p == x->end)
-		query_wait(x->q, "something is to follow");
+		query_wait(x->q, "expected another term");
 	else if (*x->p == '(')
 		node = read_group(x);
 	else if (*x->p == '|' || *x->p == ')')
-		query_complain(x->q, "something is missing before '%c'",
+		query_complain(x->q, "missing term before '%c'",
 		    *x->p);
 	else
 		node = read_term(x);
@@ -439,7 +439,7 @@ read_and(struct parser *x)
 		    (!first && at_keyword(x, "or")))
 			return node;
 		if (*x->p == ')') {
-			query_complain(x->q, "this ) closes nothing");
+			query_complain(x->q, "unmatched )");
 			x->p++;
 			continue;
 		}
@@ -464,11 +464,11 @@ read_or(struct parser *x)
 		else
 			x->p += strlen("or");
 		if (at_end(x, x->p))
-			query_wait(x->q, "something is to follow the or");
+			query_wait(x->q, "missing term after the or");
 		was = x->p;
 		right = read_and(x);
 		if (x->p == was && x->p < x->end)
-			query_complain(x->q, "something is missing at the or");
+			query_complain(x->q, "missing term next to the or");
 		node = join(x->q, NODE_OR, node, right);
 	}
 }
@@ -482,7 +482,7 @@ query_parse(struct query *q, const char *text, const struct conf *conf)
 
 	if (n > QUERY_TEXT_MAX) {
 		n = QUERY_TEXT_MAX;
-		query_complain(q, "this is too long: the end is left out");
+		query_complain(q, "too long: the end is ignored");
 	}
 	x.end = text + n;
 	q->begun = SIZE_MAX;

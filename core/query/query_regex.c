@@ -24,7 +24,7 @@ atom(struct cost *c, long cost)
 	c->last[c->depth] = cost;
 	c->sum[c->depth] += cost;
 	if (c->sum[c->depth] > COST_MAX)
-		c->why = "it repeats too much";
+		c->why = "it has too many repetitions";
 }
 
 static void
@@ -105,7 +105,7 @@ static void
 escape(struct cost *c)
 {
 	if (c->i + 1 < c->n && c->s[c->i + 1] >= '0' && c->s[c->i + 1] <= '9')
-		c->why = "it refers back";
+		c->why = "it has a back-reference";
 	c->i++;
 	atom(c, 1);
 }

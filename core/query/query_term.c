@@ -176,7 +176,7 @@ set_words(struct query *q, struct query_term *t, const struct query_token *v)
 		query_complain(q, "there is no %s:%.*s: did you mean %s?",
 		    t->key->name, SHORT(v), best);
 	else
-		query_complain(q, "there is no %s:%.*s; there is %s",
+		query_complain(q, "there is no %s:%.*s; choose from %s",
 		    t->key->name, SHORT(v), t->key->example);
 	return false;
 }
@@ -190,11 +190,11 @@ set_number(struct query *q, struct query_term *t, enum query_op op,
 
 	if (rc != READ_OK) {
 		if (rc == READ_UNFINISHED && v->last)
-			query_wait(q, "%s wants a value, such as %s",
+			query_wait(q, "%s needs a value, such as %s",
 			    t->key->name, t->key->example);
 		else
-			query_complain(q, "'%.*s' is no value of %s, such as "
-			    "%s", SHORT(v), t->key->name, t->key->example);
+			query_complain(q, "'%.*s' is not a value of %s, such "
+			    "as %s", SHORT(v), t->key->name, t->key->example);
 		return false;
 	}
 	t->least = 0;
@@ -228,7 +228,7 @@ set_value(struct query *q, struct query_term *t, enum query_op op,
 	if (t->field == FIELD_NUMBER)
 		return set_number(q, t, op, v);
 	if (op != OP_HAS && op != OP_IS) {
-		query_complain(q, "%s is no number: write %s", t->key->name,
+		query_complain(q, "%s is not a number: write %s", t->key->name,
 		    t->key->example);
 		return false;
 	}
@@ -252,10 +252,10 @@ query_term_set(struct query *q, struct query_term *t, enum query_op op,
 		if (t->key == NULL)
 			query_wait(q, "the text to look for is missing");
 		else if (v->last)
-			query_wait(q, "%s wants a value, such as %s",
+			query_wait(q, "%s needs a value, such as %s",
 			    t->key->name, t->key->example);
 		else
-			query_complain(q, "%s wants a value, such as %s",
+			query_complain(q, "%s needs a value, such as %s",
 			    t->key->name, t->key->example);
 		return false;
 	}

@@ -15,14 +15,13 @@ int
 safety_writable(const struct conf *conf, uint32_t cluster, struct err *err)
 {
 	if (conf->read_only)
-		return err_set(err, ERR_REFUSED, "this xendeck is read-only "
-		    "and acts on nothing; the configuration or --read-only "
-		    "says so");
+		return err_set(err, ERR_REFUSED, "xendeck is read-only, as set "
+		    "by the configuration or --read-only");
 	if (cluster >= conf->nclusters)
 		return err_set(err, ERR_REFUSED, "there is no such cluster");
 	if (conf->clusters[cluster].read_only)
 		return err_set(err, ERR_REFUSED, "the cluster %.100s is "
-		    "read-only: the configuration says so",
+		    "read-only in the configuration",
 		    conf->clusters[cluster].name);
 	return 0;
 }
@@ -50,8 +49,8 @@ check_definition(const struct model *m, const struct request *r,
 	if (d == NULL || safety_same_name(d->name, r->name) ||
 	    (!uuid_is_nil(&d->uuid) && uuid_cmp(&d->uuid, &r->uuid) == 0))
 		return 0;
-	return err_set(err, ERR_REFUSED, "%.200s on %.100s defines %.100s by "
-	    "now, and not %.100s", d->path, model_host(m, r->host)->name,
+	return err_set(err, ERR_REFUSED, "%.200s on %.100s now defines %.100s "
+	    "instead of %.100s", d->path, model_host(m, r->host)->name,
 	    d->name, r->name);
 }
 
@@ -95,17 +94,17 @@ check_guard(const struct model *m, const struct request *r,
 
 	if (r->boot_id != NULL && h->facts.boot_id != NULL &&
 	    strcmp(r->boot_id, h->facts.boot_id) != 0)
-		return err_set(err, ERR_REFUSED, "%.100s was rebooted "
-		    "meanwhile: domain %u is another one, or none", h->name,
+		return err_set(err, ERR_REFUSED, "%.100s has rebooted: domain "
+		    "%u is now a different domain, or gone", h->name,
 		    r->domid);
 	*s = find_domain(m, r->host, r->domid);
 	if (s->copy == NULL)
-		return err_set(err, ERR_REFUSED, "%.100s has no domain %u any "
-		    "more on %.100s", r->name, r->domid, h->name);
+		return err_set(err, ERR_REFUSED, "%.100s no longer has domain "
+		    "%u on %.100s", r->name, r->domid, h->name);
 	if (s->vm->cluster != r->cluster ||
 	    uuid_cmp(&s->vm->uuid, &r->uuid) != 0)
-		return err_set(err, ERR_REFUSED, "domain %u on %.100s is "
-		    "%.100s by now, and not %.100s", r->domid, h->name,
+		return err_set(err, ERR_REFUSED, "domain %u on %.100s is now "
+		    "%.100s instead of %.100s", r->domid, h->name,
 		    s->vm->name, r->name);
 	return 0;
 }
@@ -137,7 +136,7 @@ check_silent_copy(const struct model *m, const struct request *r,
 
 		if (h->health != HOST_LIVE)
 			return err_set(err, ERR_REFUSED, "%.100s may run on "
-			    "%.100s as well, which does not answer", vm->name,
+			    "%.100s as well, which is unreachable", vm->name,
 			    h->name);
 	}
 	return 0;
@@ -155,8 +154,8 @@ check_conflict(const struct model *m, const struct request *r,
 		return 0;
 	case CONFLICT_NAME:
 		return r->op != REQ_MIGRATE ? 0 : err_set(err, ERR_REFUSED,
-		    "another VM by the name of %.100s runs in its cluster: "
-		    "rename one of them first", vm->name);
+		    "another VM named %.100s runs in its cluster: rename one "
+		    "of them first", vm->name);
 	case CONFLICT_UUID:
 	case CONFLICT_MAYBE:
 		break;
@@ -170,9 +169,10 @@ check_conflict(const struct model *m, const struct request *r,
 	/* They may be two VMs after all. */
 	if (vm->ncopies == 1 && twin != NULL)
 		return r->op == REQ_SHUTDOWN ? 0 : err_set(err, ERR_REFUSED,
-		    "%.100s runs on %.100s and %.100s at once: end one of the "
-		    "two; if they are two VMs, write a UUID into the definition "
-		    "of each", vm->name, a, host_name(m, twin->host));
+		    "%.100s runs on %.100s and %.100s at once: stop one of the "
+		    "two; if they are two VMs, write a UUID into the "
+		    "definition of each",
+		    vm->name, a, host_name(m, twin->host));
 	for (size_t i = 0; i < vm->ncopies; i++)
 		if (vm->copies[i].host != vm->host)
 			return err_set(err, ERR_REFUSED, "%.100s runs on %.100s "
@@ -193,8 +193,8 @@ check_moving(const struct model *m, const struct request *r,
 	    (r->op == REQ_RENAME && s->copy->role != COPY_PLAIN))
 		return 0;
 	vm_route(s->vm, &from, &to);
-	return err_set(err, ERR_REFUSED, "%.100s is on its way from %.100s to "
-	    "%.100s: wait for the end; if it is stuck, repair it",
+	return err_set(err, ERR_REFUSED, "%.100s is migrating from %.100s to "
+	    "%.100s: wait until it finishes; if it is stuck, repair it",
 	    s->vm->name, host_name(m, from), host_name(m, to));
 }
 
@@ -216,17 +216,17 @@ check_left(const struct model *m, const struct request *r, struct mono since,
 		return 0;
 	if (c->role != copy_role_of(r->arg, &len) ||
 	    (c->flags & (DOM_PAUSED | DOM_SHUTDOWN | DOM_DYING)) == 0)
-		return err_set(err, ERR_REFUSED, "domain %u of %.100s on %.100s "
-		    "is not what a broken migration left any more: see where "
-		    "it runs", c->domid, s->vm->name, host);
+		return err_set(err, ERR_REFUSED, "domain %u of %.100s on "
+		    "%.100s is no longer a leftover of a failed migration: "
+		    "check where it runs", c->domid, s->vm->name, host);
 	for (size_t i = 0; i < s->vm->ncopies; i++) {
 		const struct vm_copy *o = &s->vm->copies[i];
 		const struct host *h = model_host(m, o->host);
 
 		if (since.ns != 0 && mono_diff_ms(h->last, since) < SURE_MS)
 			return err_set(err, ERR_REFUSED, "%.100s has not "
-			    "answered since it was made sure that nobody "
-			    "migrates %.100s", h->name, s->vm->name);
+			    "reported since the check that %.100s is not "
+			    "migrating", h->name, s->vm->name);
 		if (c->role == COPY_INCOMING && o->role == COPY_MIGRATEDAWAY)
 			return err_set(err, ERR_REFUSED, "%.100s has now been "
 			    "sent to %.100s completely: run repair again",
@@ -286,8 +286,8 @@ check_release(const struct model *m, const struct request *r,
 
 	if ((r->flags & REQUEST_UNDO) != 0)
 		return (s->copy->flags & DOM_PAUSED) != 0 ? 0 : err_set(err,
-		    ERR_REFUSED, "somebody has let %.100s run there: at most "
-		    "one may, see where it runs", r->name);
+		    ERR_REFUSED, "%.100s was unpaused there: at most one copy "
+		    "may run, check where it runs", r->name);
 	if (other.copy != NULL)
 		return err_set(err, ERR_REFUSED, "%.100s has %.100s as well, "
 		    "domain %u%s", host_name(m, other.copy->host), r->name,
@@ -332,8 +332,8 @@ check_rename(const struct model *m, const struct request *r,
 
 		if (vm != self && vm->cluster == r->cluster &&
 		    r->arg != NULL && strcmp(vm->name, r->arg) == 0)
-			return err_set(err, ERR_REFUSED, "there is a VM by the "
-			    "name of %.100s already, %s %.100s", vm->name,
+			return err_set(err, ERR_REFUSED, "a VM named %.100s "
+			    "already exists, %s %.100s", vm->name,
 			    vm->ncopies > 0 ? "on" : "defined on",
 			    host_name(m, vm->host));
 	}
@@ -347,18 +347,18 @@ check_target(const struct model *m, const struct request *r,
 	const struct host *to;
 
 	if (r->to >= model_nhosts(m))
-		return err_set(err, ERR_REFUSED, "where %.100s is to go is not "
-		    "said", s->vm->name);
+		return err_set(err, ERR_REFUSED, "missing target host for "
+		    "%.100s", s->vm->name);
 	to = model_host(m, r->to);
 	if (r->to == r->host)
-		return err_set(err, ERR_REFUSED, "%.100s is on %.100s already",
+		return err_set(err, ERR_REFUSED, "%.100s is already on %.100s",
 		    s->vm->name, to->name);
 	if (to->cluster != r->cluster)
-		return err_set(err, ERR_REFUSED, "%.100s is in another cluster "
-		    "than %.100s", to->name, s->vm->name);
+		return err_set(err, ERR_REFUSED, "%.100s is not in the same "
+		    "cluster as %.100s", to->name, s->vm->name);
 	if (to->health != HOST_LIVE)
-		return err_set(err, ERR_UNREACHABLE, "%.100s gives no current "
-		    "figures (%s): nothing can go there", to->name,
+		return err_set(err, ERR_UNREACHABLE, "%.100s is not reporting "
+		    "(%s): it cannot receive VMs", to->name,
 		    host_health_name(to->health));
 	return 0;
 }
@@ -403,7 +403,8 @@ static int
 check_fence(const struct model *m, const struct host *h, struct err *err)
 {
 	if (h->health == HOST_LIVE || h->health == HOST_REFUSED)
-		return err_set(err, ERR_FAILED, "%.100s answers again", h->name);
+		return err_set(err, ERR_FAILED, "%.100s is reachable again",
+		    h->name);
 	for (uint32_t i = 0; h->health != HOST_WAITING && i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == h->cluster &&
 		    model_host(m, i)->health == HOST_LIVE)
@@ -434,15 +435,15 @@ safety_check(const struct model *m, const struct request *r,
 	if (request_is_local(r))
 		return (r->flags & REQUEST_DEAD) != 0 ? check_fence(m, h, err) : 0;
 	if (h->health != HOST_LIVE)
-		return err_set(err, ERR_UNREACHABLE, "%.100s gives no current "
-		    "figures (%s): nothing can be done there", h->name,
+		return err_set(err, ERR_UNREACHABLE, "%.100s is not reporting "
+		    "(%s): nothing can be done there", h->name,
 		    host_health_name(h->health));
 	if (!is_of_vm(r->op))
 		return 0;
 	if (r->name == NULL || r->cluster != h->cluster)
-		return err_set(err, ERR_REFUSED, "%.100s is in another cluster "
-		    "than %.100s", h->name, r->name != NULL ? r->name :
-		    "what is meant");
+		return err_set(err, ERR_REFUSED, "%.100s is not in the same "
+		    "cluster as %.100s", h->name, r->name != NULL ? r->name :
+		    "the target");
 	if (safety_refuse_names(m, h, err) != 0)
 		return -1;
 	if (r->op == REQ_START || r->op == REQ_RESTORE)

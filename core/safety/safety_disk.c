@@ -139,8 +139,8 @@ check_disk(const struct question *q, const struct request *r,
 		if (vm->ncopies == 0 && may_return(q, vm))
 			return err_set(err, ERR_REFUSED,
 			    "%.200s, which %.80s writes to, was in use by "
-			    "%.80s on %.80s a moment ago, and is again if that "
-			    "reboots: wait some seconds",
+			    "%.80s on %.80s a moment ago, and will be again if "
+			    "that VM is rebooting: wait a few seconds",
 			    d->target, q->name, vm->name, host);
 	}
 	return 0;

@@ -11,9 +11,9 @@ safety_refuse_names(const struct model *m, const struct host *h, struct err *err
 		if (o != h && o->cluster == h->cluster &&
 		    safety_same_name(o->facts.boot_id, h->facts.boot_id) &&
 		    safety_same_name(o->facts.hostname, h->facts.hostname))
-			return err_set(err, ERR_REFUSED, "%.100s and %.100s are "
-			    "one machine, %.100s, so that each VM there seems to "
-			    "run twice: take one of the two out of the "
+			return err_set(err, ERR_REFUSED, "%.100s and %.100s "
+			    "are one machine, %.100s, so that each VM there "
+			    "seems to run twice: remove one from the "
 			    "configuration", h->name, o->name,
 			    h->facts.hostname);
 	}

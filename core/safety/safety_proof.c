@@ -179,7 +179,7 @@ safety_copy_state(const struct vm_copy *c)
 	if ((c->flags & DOM_SHUTDOWN) != 0 && c->reason == REASON_SUSPEND)
 		return ", which is suspended";
 	if ((c->flags & DOM_SHUTDOWN) != 0)
-		return ", which has shut down but was not cleared away";
+		return ", which has shut down but still exists";
 	if ((c->flags & DOM_PAUSED) != 0)
 		return ", which is paused";
 	return "";
@@ -200,8 +200,8 @@ safety_refuse_seen(const struct question *q, struct sighting s, struct err *err)
 
 	uuid_format(uuid, &s.vm->uuid);
 	if (!uuid_is_nil(q->uuid) && uuid_cmp(q->uuid, &s.vm->uuid) != 0)
-		return err_set(err, ERR_REFUSED, "another VM by the name of "
-		    "%.100s has domain %u on %.100s%s (UUID %s)", q->name,
+		return err_set(err, ERR_REFUSED, "another VM named %.100s has "
+		    "domain %u on %.100s%s (UUID %s)", q->name,
 		    s.copy->domid, host, safety_copy_state(s.copy), uuid);
 	if (s.copy->role == COPY_PLAIN && *safety_copy_state(s.copy) == '\0')
 		return err_set(err, ERR_REFUSED, "%.100s already runs on "
@@ -220,18 +220,18 @@ gap_reason(const struct question *q, const struct host *h)
 		return safety_was_on(q, h->id) ? "has a domain without a name "
 		    "yet" : safety_boot_reason(h);
 	if (safety_was_on(q, h->id))
-		return "had it when it last answered";
+		return "had it when last seen";
 	switch (h->health) {
 	case HOST_LIVE:
 		return "has not answered since";
 	case HOST_WAITING:
 		return "has not answered yet";
 	case HOST_STALE:
-		return "does not answer";
+		return "is unreachable";
 	case HOST_DOWN:
 		return "cannot be reached";
 	case HOST_REFUSED:
-		return "waits for its key";
+		return "has an unconfirmed host key";
 	}
 	return "";
 }
@@ -245,7 +245,7 @@ put_gap(char *out, size_t size, const struct question *q, const struct host *h,
 	    h->seen && mono_before(h->last, end->seen);
 
 	return (size_t)snprintf(out, size, ", %.60s %s%s%.60s", h->name,
-	    gap_reason(q, h), left ? ", and may have got it from " : "",
+	    gap_reason(q, h), left ? ", and may have received it from " : "",
 	    left ? model_host(q->m, end->host)->name : "");
 }
 

@@ -162,7 +162,7 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 		return -1;
 	if (vm != NULL)
 		return err_set(err, ERR_REFUSED,
-		    "a VM called %s exists already", n->name);
+		    "a VM called %s already exists", n->name);
 	if (n->address != NULL) {
 		snprintf(n->ip, sizeof n->ip, "%.*s",
 		    (int)strcspn(n->address, "/"), n->address);

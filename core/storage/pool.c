@@ -181,7 +181,7 @@ pool_check_name(const char *name, struct err *err)
 		return 0;
 	return err_set(err, ERR_USAGE,
 	    "a name has at most %d letters and digits, with single . _ or - "
-	    "between them, and is no number",
+	    "between them, and is not a number",
 	    LONGEST);
 }
 

@@ -25,7 +25,7 @@ put_rename(struct task *t, struct buf *listed, const struct host *h,
 {
 	if (pool_volume(m, h->id, new) != NULL)
 		return err_set(err, ERR_REFUSED,
-		    "%s exists already; purge or rename it first", new);
+		    "%s already exists; purge or rename it first", new);
 	task_putf(&t->args, "item", "%s\trename\t%s\t%s", h->name, path, new);
 	buf_printf(listed, "\n  %s on %s", path, h->name);
 	return 0;

@@ -114,9 +114,9 @@ check_clusters(const struct check *k)
 		if (cl->migration_ssh != NULL &&
 		    !conf_ssh_options(cl->migration_ssh))
 			conf_errors_add(k->errs, cl->file, cl->line,
-			    "cluster \"%s\": \"migration_ssh\" has to be "
-			    "options of ssh, \"-p 2222 -c aes128-ctr\", "
-			    "without quotes or other characters of a shell",
+			    "cluster \"%s\": \"migration_ssh\" must be ssh "
+			    "options such as \"-p 2222 -c aes128-ctr\", "
+			    "without quotes or shell metacharacters",
 			    cl->name);
 		check_window(k, cl);
 	}
@@ -131,8 +131,8 @@ check_host(const struct check *k, const struct conf_host *h)
 	conf_fence_check(h, k->errs);
 	if (h->transport == TRANSPORT_LOCAL && h->jump != NULL)
 		conf_errors_add(k->errs, h->file, h->line, "host \"%s\" has "
-		    "both jump and transport = \"local\": this machine is not "
-		    "reached through another", h->name);
+		    "both jump and transport = \"local\": a local host needs "
+		    "no jump host", h->name);
 	if (h->transport == TRANSPORT_SIM && !simulated)
 		conf_errors_add(k->errs, h->file, h->line, "host \"%s\" has "
 		    "transport = \"sim\", but simulator.hosts has no host of "
@@ -164,7 +164,7 @@ check_theme(const struct check *k, const struct conf_theme *t)
 
 	if (conf_theme_built_in(t->name))
 		conf_errors_add(k->errs, t->file, t->line, "theme \"%s\" is "
-		    "one that there always is: yours needs another name",
+		    "built in: choose another name",
 		    t->name);
 	if (conf_theme_built_in(t->base) && strcmp(t->base, "auto") != 0)
 		return;
@@ -210,7 +210,7 @@ check_filters(const struct check *k)
 		if (wrong == NULL)
 			wrong = query_unfinished(q);
 		if (wrong == NULL && query_empty(q))
-			wrong = "it asks for nothing";
+			wrong = "it is empty";
 		if (wrong != NULL && *f->query != '\0')
 			conf_errors_add(k->errs, f->file, f->line,
 			    "filter \"%s\": %s", f->name, wrong);

@@ -16,7 +16,7 @@ objection(const char *key)
 		const char *pattern, *why;
 	} keys[] = {
 		{ "action", "is set by xendeck" },
-		{ "missing?as?off", "would take a wrong plug for proof" },
+		{ "missing?as?off", "would accept a wrong plug as proof" },
 		{ "*passw*d", secret },
 		{ "*secret*", secret },
 		{ "*token", secret },

@@ -193,7 +193,8 @@ check_words(const struct conf_rules *k, const struct conf_group *g)
 		conf_check_vm_name(k, word, g->cluster, g->file, g->line, who);
 	}
 	if (n == 1 && !pattern)
-		SAY(k, g, "%s has one VM: it takes two to be %s", who,
+		SAY(k, g, "%s has one VM: at least two are needed to be %s",
+		    who,
 		    g->keep == KEEP_APART ? "apart" : "together");
 }
 
@@ -418,8 +419,8 @@ check_opposite(struct work *w, size_t a, size_t b, const bool *in_a)
 		if (!in_a[w->of[b].v[i]])
 			continue;
 		if (first != NULL && first->cluster == x->cluster) {
-			SAY(w->k, h, "group \"%s\" wants \"%s\" and \"%s\" %s, "
-			    "and group \"%s\" (%s:%d) wants them %s", h->name,
+			SAY(w->k, h, "group \"%s\" keeps \"%s\" and \"%s\" %s, "
+			    "and group \"%s\" (%s:%d) keeps them %s", h->name,
 			    first->name, x->name, h->keep == KEEP_APART ?
 			    "apart" : "together", g->name, g->file, g->line,
 			    g->keep == KEEP_APART ? "apart" : "together");

@@ -93,7 +93,7 @@ check_list(const struct conf_rules *k, const struct conf_vm *v,
 		globs_begin(&s, &k->all->names, word);
 		if (globs_next(&s) != NULL)
 			continue;
-		SAY(k, v, "%s of \"%s\" has \"%s\", which fits no host", key,
+		SAY(k, v, "%s of \"%s\" has \"%s\", which matches no host", key,
 		    v->match, word);
 		right = false;
 	}
@@ -127,8 +127,8 @@ check_allowed(const struct conf_rules *k, const struct conf_vm *v)
 	    v->cluster, k->conf->hosts[i].cluster)))
 		i++;
 	if (i == k->all->n && i > 0) {
-		SAY(k, v, "\"%s\" may run nowhere: no host is left of its "
-		    "allowed_hosts and forbidden_hosts", v->match);
+		SAY(k, v, "\"%s\" may run nowhere: its allowed_hosts and "
+		    "forbidden_hosts exclude every host", v->match);
 		return;
 	}
 	if (v->home != NULL && !is_allowed(k, v, v->home))
@@ -172,7 +172,7 @@ check_hidden(const struct conf_rules *k, const struct conf_vm *v,
 		    "%s:%d", v->match, by->file, by->line);
 	else
 		SAY(k, v, "entry for VM \"%s\" is never used: \"%s\" in %s:%d "
-		    "comes first and fits as well", v->match, by->match,
+		    "comes first and also matches", v->match, by->match,
 		    by->file, by->line);
 }
 

@@ -74,8 +74,9 @@ vncplace_read(struct vncplace *p, const char *text, size_t n,
 	char line[LINE_SIZE];
 
 	if (!find_line(line, text, n))
-		err_set(err, ERR_FAILED, "%s did not say where the VNC server "
-		    "of %s is: may this key run commands there?", a->host,
+		err_set(err, ERR_FAILED, "%s did not report where the VNC "
+		    "server of %s is: may this key run commands there?",
+		    a->host,
 		    a->vm);
 	else if (read_place(p, line) == 0)
 		return VNCPLACE_FOUND;
@@ -84,19 +85,19 @@ vncplace_read(struct vncplace *p, const char *text, size_t n,
 		    a->vm, a->host);
 		return VNCPLACE_MOVED;
 	} else if (strcmp(line, "none") == 0)
-		err_set(err, ERR_FAILED, "%s has no VNC server: its definition "
-		    "wants vnc = 1, for a PV or PVH guest vfb = [ \"vnc=1\" ], "
-		    "and the VM a new start", a->vm);
+		err_set(err, ERR_FAILED, "%s has no VNC server: set vnc = 1, "
+		    "for a PV or PVH guest vfb = [ \"vnc=1\" ], in its "
+		    "definition, then stop and start it", a->vm);
 	else if (strcmp(line, "deaf") == 0)
-		err_set(err, ERR_FAILED, "nobody listens on %s where the VNC "
-		    "server of %s should: has its device model died?",
+		err_set(err, ERR_FAILED, "nothing listens on %s for the VNC "
+		    "server of %s: has its device model crashed?",
 		    a->host, a->vm);
 	else if (strcmp(line, "denied") == 0)
-		err_set(err, ERR_FAILED, "%s: sudo lets %s read nothing of "
-		    "xenstore without a password", a->host, a->user != NULL ?
+		err_set(err, ERR_FAILED, "%s: sudo requires a password for %s "
+		    "to read xenstore", a->host, a->user != NULL ?
 		    a->user : "this user");
 	else
-		err_set(err, ERR_FAILED, "%s told no place that can be "
-		    "reached for the VNC server of %s", a->host, a->vm);
+		err_set(err, ERR_FAILED, "%s reported no reachable address for "
+		    "the VNC server of %s", a->host, a->vm);
 	return VNCPLACE_NONE;
 }

@@ -55,8 +55,8 @@ put_why_not(struct buf *out, const struct vncway *w)
 		    "tigervnc-viewer, or name yours as vnc_viewer in the "
 		    "configuration.\n");
 	else if (vncway_from_afar(line, sizeof line, w))
-		buf_printf(out, "There is no display here. On the machine that "
-		    "you sit at, run\n    %s\nand point a VNC viewer at "
+		buf_printf(out, "There is no display here. On your "
+		    "workstation, run\n    %s\nand point a VNC viewer at "
 		    "127.0.0.1:%d there.\n", line, w->port);
 	else
 		buf_puts(out, "There is no display here: point a VNC viewer "
@@ -67,7 +67,7 @@ void
 vncway_put(struct buf *out, const struct vncway *w)
 {
 	if (w->viewer != NULL)
-		buf_printf(out, "%s shows the screen of %s, by 127.0.0.1:%d "
+		buf_printf(out, "%s shows the screen of %s, via 127.0.0.1:%d "
 		    "here.\n", w->viewer, w->vm, w->port);
 	else
 		buf_printf(out, "The screen of %s is at 127.0.0.1:%d here.\n",
@@ -75,7 +75,7 @@ vncway_put(struct buf *out, const struct vncway *w)
 	if (w->viewer == NULL && !w->unwanted)
 		put_why_not(out, w);
 	if (w->password)
-		buf_printf(out, "It wants a password; on %s this tells it:\n"
+		buf_printf(out, "It needs a password; on %s this prints it:\n"
 		    "    xenstore-read /local/domain/%u/console/vnc-pass\n",
 		    w->host, (unsigned)w->domid);
 }

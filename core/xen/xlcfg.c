@@ -137,7 +137,7 @@ read_quoted(struct reader *r)
 			buf_add(&r->word, r->p, 1);
 		}
 	}
-	complain(r, "a string without end");
+	complain(r, "unterminated string");
 	return -1;
 }
 
@@ -180,7 +180,7 @@ read_nested(struct reader *r)
 		char c = peek(r);
 
 		if (at_end(r)) {
-			complain(r, "a list without end");
+			complain(r, "unterminated list");
 			return -1;
 		}
 		if (c == '[' || c == ']' || c == ',') {
@@ -193,7 +193,7 @@ read_nested(struct reader *r)
 			return -1;
 		}
 		if (depth > DEPTH_MAX) {
-			complain(r, "lists in lists in lists");
+			complain(r, "lists are nested too deeply");
 			return -1;
 		}
 		if (depth > 0)
@@ -209,7 +209,7 @@ read_list(struct reader *r)
 	for (;;) {
 		skip_blanks(r, true);
 		if (at_end(r)) {
-			complain(r, "a list without end");
+			complain(r, "unterminated list");
 			return -1;
 		}
 		if (peek(r) == ']')
@@ -327,7 +327,7 @@ read_setting(struct reader *r)
 	bool list, add;
 
 	if (key == NULL) {
-		complain(r, "no name of a setting");
+		complain(r, "expected a setting name");
 		return -1;
 	}
 	skip_blanks(r, false);

@@ -15,20 +15,19 @@ static const struct row {
 	const char *mark, *until, *say;
 } rows[] = {
 	{ "Migration failed during final handshake", "",
-	    "the migration broke in its last moment: look at both hosts "
-	    "before anything else" },
+	    "the migration failed in its final handshake: check both hosts "
+	    "first" },
 	{ "Failed to enable logdirty", "",
 	    "this Xen cannot migrate a PV guest live (it is built without "
 	    "shadow paging): move it cold" },
 	{ "Domain with name \"", "\"",
-	    "there is a domain named % already: rename or end that one "
-	    "first" },
+	    "a domain named % already exists: rename or stop it first" },
 	{ "Could not find bridge device ", "",
-	    "there is no bridge %: make it, or change the VM's network "
+	    "there is no bridge %: create it, or change the VM's network "
 	    "interface" },
 	{ "failed to stat: ", ":",
-	    "the disk % is not there: activate the volume, or correct the "
-	    "path in the definition" },
+	    "the disk % is missing: activate the volume, or correct the path "
+	    "in the definition" },
 	{ "is mounted in a guest domain", "",
 	    "one of its disks is in use by another VM of that host" },
 	{ "is mounted in the privileged domain", "",
@@ -36,18 +35,18 @@ static const struct row {
 	{ "segment kernel too large", "",
 	    "the VM's memory is too small for its kernel: give it more" },
 	{ "failed to open file '", "'",
-	    "the file % that it boots from is not there" },
+	    "the file % that it boots from is missing" },
 	{ "can't allocate low memory for domain", "",
 	    "there is not enough free memory: free some, or give the VM "
 	    "less" },
 	{ "Failed to populate physmap", "",
-	    "there is not enough free memory where it should go: free some, "
-	    "or take another host" },
+	    "there is not enough free memory on the target: free some, or "
+	    "choose another host" },
 	{ "failed to free memory for the domain", "",
 	    "there is not enough free memory: free some, or give the VM "
 	    "less" },
 	{ "No space left on device", "",
-	    "there is no space left where it was to be written" },
+	    "there is no space left at the destination" },
 	{ "config parsing error near ", "",
 	    "the definition has a syntax error near %" },
 	{ "Neither kernel nor bootloader specified", "",
@@ -57,34 +56,34 @@ static const struct row {
 	{ "Can't open restore file: ", "",
 	    "the saved state cannot be read: %" },
 	{ "truncated reading header from ", "",
-	    "% is no state that xl has saved" },
+	    "% is not an xl save file" },
 	{ "guest didn't acknowledge control request: ", "",
 	    "the guest did not answer within a minute: it is paused, hung or "
 	    "still booting; unpause it, or kill it" },
 	{ "PV control interface not available", "",
 	    "the guest has no PV drivers: use the ACPI fallback, or kill it" },
 	{ "is an invalid domain identifier", "",
-	    "that domain is not there any more" },
+	    "that domain no longer exists" },
 	{ "memory_dynamic_max must be less than", "",
 	    "that is more than the VM's maximum (maxmem)" },
 	{ "VCPUs, however maxcpus is ", "!",
 	    "the VM's vCPU limit is %: raise maxvcpus in its definition, then "
 	    "stop and start it" },
 	{ "You are overcommmitting!", "",
-	    "the host has not that many processors" },
+	    "the host does not have that many processors" },
 	{ "Not destroying domain 0", "", "domain 0 cannot be killed" },
 	{ "Host key verification failed", "",
 	    "the source does not know the target's SSH host key: add it to "
 	    "root's known_hosts there" },
 	{ "Permission denied (", "",
-	    "the target does not let root of the source in by SSH: add its "
+	    "the target refuses SSH logins from root on the source: add its "
 	    "key to root's authorized_keys there" },
 	{ "Could not resolve hostname ", ":",
 	    "the source does not know the name %: add it there, or configure "
 	    "the target's migration address" },
 	{ "connect to host ", ":",
-	    "the source cannot reach % by SSH: see to the network, or "
-	    "configure the target's migration address" },
+	    "the source cannot reach % by SSH: check the network, or configure "
+	    "the target's migration address" },
 };
 
 static void

@@ -43,7 +43,7 @@ says err 'did you mean "web1"'
 deck 0 two kill 12 --dry-run
 says out '^a: xl destroy [0-9]+$'
 deck 1 two kill 1 --yes
-says err "domain's number is not taken"
+says err "domain IDs are not accepted"
 deck 0 two pause prod/web1 --dry-run
 deck 1 two pause lab/web1 --dry-run
 deck 1 two kill 'x*' --yes
@@ -83,7 +83,7 @@ deck 4 two pause lab1 --yes
 says err 'the cluster lab is read-only'
 one_sentence
 deck 4 two --read-only pause web1 --yes
-says err 'acts on nothing'
+says err 'xendeck is read-only'
 deck 4 two --read-only start nosuch --yes
 deck 4 two shutdown web1
 says err 'nobody can be asked here: say --yes'
@@ -125,7 +125,7 @@ cat > "$tmp/tight.conf" <<-'CONF'
 	};
 CONF
 deck 0 two preflight web1
-says out '^b: can take it, the best choice: .* stay free$'
+says out '^b: ok, the best choice: .* stay free$'
 deck 0 two preflight web1 --to b --json
 says out '^\{ "vm": "web1", .*"from": "a", "can": true,'
 says out '"hosts": \[ \{ "host": "b", "can": true, "sure": true, "merit": '
@@ -213,7 +213,7 @@ says err 'still under way'
 # --- The question
 if command -v script > /dev/null; then
 	ask 4 no --demo kill dns1
-	says out 'what it has not written yet is lost'
+	says out 'unwritten data is lost'
 	says out 'nothing was done'
 	ask 0 yes -c "$tmp/two.conf" kill web1 --dry-run
 	ask 4 yes -c "$tmp/two.conf" kill web1

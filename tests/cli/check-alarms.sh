@@ -39,7 +39,7 @@ deck 6 q alarms --json
 says out '"kind": "vm-crashed", .*"vm": "big \\"\\u00fc\\"", "uuid"'
 world '' '{ at = "0 s"; what = "break"; host = "h2"; }' > "$tmp/b.conf"
 deck 6 b alarms
-says out '^ALARM +host-down +h2 does not answer'
+says out '^ALARM +host-down +h2 is unreachable'
 
 # --- top
 expect 0 --demo top -n 2 -d 0.5

@@ -62,6 +62,6 @@ deck 2 c run
 
 sed -i 's/root@{ip}/root@{pi}/' "$tmp/c.conf"
 deck 3 c run ssh 'web one'
-says err 'command "ssh": \{pi\} is none of'
+says err 'command "ssh": \{pi} is not one of'
 
 exit $bad

@@ -76,7 +76,7 @@ kept '^memory = = 1'
 
 editor 'printf "x = 1\n" >> "$1"; exit 3'
 expect 1 --demo edit web1
-says err 'ended with a failure'
+says err 'the editor .* failed'
 kept '^x = 1'
 editor 'exit 1'
 expect 1 --demo edit web1
@@ -99,7 +99,7 @@ says err 'cannot be read'
 rm -rf "${TMPDIR:?}"/*
 editor 'sed -i "s/^name.*/name = \"web2\"/; /^uuid/d" "$1"'
 expect 4 --demo edit web1
-says err 'the text is of web2, which is another VM than web1'
+says err 'the text defines web2 instead of web1'
 kept 'web2'
 
 EDITOR=/nowhere/to/be/found expect 1 --demo edit web1
@@ -111,7 +111,7 @@ editor 'touch "'"$tmp"'/edited-it"'
 expect 4 --demo --read-only edit web1
 [ ! -e "$tmp/edited-it" ] || fail 'the editor was run all the same'
 TMPDIR=$tmp/nowhere expect 1 --demo edit web1
-says err 'no file to edit can be made in'
+says err 'cannot create a file to edit in'
 expect 1 --demo edit nobody
 says err "no VM is called 'nobody'"
 expect 1 --demo edit web1 --on nowhere
@@ -167,7 +167,7 @@ says out '^name = "lone"$'
 says err 'this is what a defined when it was last seen'
 deck 5 after edit lone
 deck 4 after --read-only def --copy lone --from a --to b --yes
-says err 'this xendeck is read-only'
+says err 'xendeck is read-only'
 deck 0 after def --copy lone --from a --to b --dry-run
 says out '^2 b: sh -c {script} xendeck /etc/xen/lone.cfg'
 says out '^The script of xendeck:$'

@@ -55,13 +55,13 @@ deck 2 before maintenance cs1 off --reason rain
 
 deck 0 before maintenance cs1 on --reason 'new disks' --yes
 says out '^evacuate cs1, cluster prod: 2 VMs migrate'
-says out '^cs1 is kept empty since .*, by .*: new disks$'
+says out '^cs1 is in maintenance since .*, by .*: new disks$'
 says out '^db comes back from cs3$'
 says out '^web comes back from cs2$'
 
 # All that plans knows it, in other runs.
 deck 0 during maintenance cs1
-says out '^cs1 is kept empty since .*: new disks$'
+says out '^cs1 is in maintenance since .*: new disks$'
 says out '^db comes back from cs3$'
 deck 0 during list hosts
 says out '^cs1 .*maintenance'
@@ -76,7 +76,7 @@ lacks out 'to cs1'
 deck 0 during plan balance
 lacks out 'to cs1'
 deck 1 during plan return cs1
-says out 'its home, cs1, is kept empty for maintenance'
+says out 'its home, cs1, is in maintenance'
 deck 0 during fit 20GiB
 says out '^0 more VMs'
 deck 0 during preflight web
@@ -87,7 +87,7 @@ says out 'cs1 is kept empty for maintenance'
 # By hand it is possible, and never silent.
 deck 4 during migrate web --to cs1
 deck 0 during migrate web --to cs1 --yes
-says err 'cs1 is kept empty for maintenance \(.*new disks\), and web would come'
+says err 'cs1 is in maintenance \(.*new disks\), and web would be placed'
 deck 0 during history -n 1
 says out 'though cs1 is kept empty'
 
@@ -105,14 +105,14 @@ if command -v script > /dev/null; then
 	ask 4 no -c "$tmp/during.conf" maintenance cs1 off
 	says out 'nothing was done'
 	deck 0 during maintenance cs1
-	says out '^cs1 is kept empty since .*: new disks'
+	says out '^cs1 is in maintenance since .*: new disks'
 	says out '^web comes back from cs2$'
 fi
 deck 0 during maintenance cs1 off --yes
 says out '^cs1 is in use'
 says out '^return cs1, cluster prod: 2 VMs migrate'
-says out 'db is not paused any more on cs1'
-says out 'web is not paused any more on cs1'
+says out 'db is no longer paused on cs1'
+says out 'web is no longer paused on cs1'
 lacks out 'mail'
 deck 0 during maintenance cs1
 says out '^cs1 is in use'
@@ -121,13 +121,13 @@ lacks out 'comes back'
 # Who was moved by somebody since stays there.
 deck 0 before maintenance cs1 on --yes
 deck 0 moved maintenance cs1 off --yes
-says out '^web stays on cs3: somebody has brought it there'
+says out '^web stays on cs3: it was moved there'
 [ "$(grep -c 'web stays' "$tmp/out")" = 1 ] || fail 'says it twice'
 says out '^return cs1, cluster prod: 1 VM migrates'
 
 # A dead host can be marked, and not emptied.
 deck 5 dead maintenance cs1 on --yes
-says err 'cs1 does not answer'
+says err 'cs1 is unreachable'
 deck 0 dead maintenance cs1
 says out '^cs1 is kept empty'
 
@@ -159,7 +159,7 @@ room some 6 6
 room full 8 8
 room spare 0 11
 room idle 0 2
-lost='After this not all VMs have room elsewhere when [bc] dies; now they have'
+lost='After this not all VMs fit elsewhere if [bc] fails; now they do'
 deck 0 spare maintenance a on --yes
 says err "$lost"
 says out '^a is kept empty'
@@ -177,7 +177,7 @@ if command -v script > /dev/null; then
 		says out '^a is in use'
 	done
 	ask 0 anyway -c "$tmp/spare.conf" maintenance a on
-	says out 'a is kept empty since'
+	says out 'a is in maintenance since'
 fi
 
 # Nobody can leave it: it is not called empty, nor marked without a word.

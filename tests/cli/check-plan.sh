@@ -39,19 +39,19 @@ assert len(p["steps"]) == 2 and p["steps"][0]["vm"] == "db"' "$tmp/out" ||
     fail 'not those steps'
 
 deck 0 now apply "$tmp/cs1.plan" --yes
-says out 'db is not paused any more on cs[23]'
-says out 'web is not paused any more on cs[23]'
+says out 'db is no longer paused on cs[23]'
+says out 'web is no longer paused on cs[23]'
 lacks out 'look around'
 deck 0 now evacuate cs1 --yes
-says out 'is not paused any more'
+says out 'is no longer paused'
 tail -n 1 "$tmp/out" | grep -qE \
     '^evacuate cs1: cs1 is empty; 2 VMs migrated in [0-9]+ s, about [0-9]+ s expected$' ||
     fail 'no totals'
 # Who stays on a host that was to be empty is no success.
 grep -v '^2 ' "$tmp/cs1.plan" > "$tmp/half.plan"
 deck 1 now apply "$tmp/half.plan" --yes
-says out 'is not paused any more on cs[23]'
-says out 'web .* is left: there is a place on cs[23], but the plan has no step for it'
+says out 'is no longer paused on cs[23]'
+says out 'web .* is left: it fits on cs[23], but the plan has no step for it'
 tail -n 1 "$tmp/out" | grep -q \
     '^evacuate cs1, but web stays on cs1: 1 VM migrated in ' ||
     fail 'does not say who stays'
@@ -71,11 +71,11 @@ deck 4 shut apply "$tmp/two.plan" --yes
 says err 'root of cs1 may not log in.*; --without db does the rest of the plan$'
 lacks out 'web is not paused'
 deck 1 shut apply "$tmp/two.plan" --yes --without db
-says out 'db .* is left: you have left it out'
-says out 'web is not paused any more on cs3'
+says out 'db .* is left: you skipped it'
+says out 'web is no longer paused on cs3'
 lacks out 'db is not paused'
 deck 1 now evacuate cs1 --yes --without web
-says out 'db is not paused any more'
+says out 'db is no longer paused'
 lacks out 'web is not paused'
 deck 1 now evacuate cs1 --yes --without wob
 says err 'no VM.*wob'
@@ -91,7 +91,7 @@ tail -n 1 "$tmp/out" | grep -qE '^[0-9]+ cs[23]: xl unpause ' ||
     fail 'ends otherwise than with the last command'
 says out 'cs1: xl migrate '
 deck 0 now return cs1
-says out 'nothing is to be done'
+says out 'nothing to do'
 
 # A host that lets nobody in is no reason to do nothing: the others have room.
 conf cs1 '{ at = "0 s"; what = "ssh-refused"; host = "cs2"; }' > "$tmp/shy.conf"
@@ -101,7 +101,7 @@ says out 'cs2 does not take (db|web) live: root of cs1 may not log in'
 lacks out 'to cs2'
 deck 0 shy apply "$tmp/shy.plan" --yes
 deck 0 shy evacuate cs1 --yes
-says out 'web is not paused any more on cs3'
+says out 'web is no longer paused on cs3'
 # Nor are the others kept who have a way.
 conf cs1 '{ at = "0 s"; what = "ssh-refused"; host = "cs2"; },
 	{ at = "0 s"; what = "ssh-refused"; host = "cs3"; }' |
@@ -150,7 +150,7 @@ says err '"db" may not run on its home "cs1"'
 old='{ name = "old"; host = "cs2"; memory = "90 GiB"; dormant = true; }'
 but huge "s/{ name = \"mail\"/$old, &/"
 deck 1 huge plan place old
-says out 'old .* needs 9[0-9.]* GiB, and cs[123], the roomiest host, has'
+says out 'old .* needs 9[0-9.]* GiB, and cs[123], the host with most free, has'
 
 # Simulated VMs are known by name before; but not one that gets its name later.
 conf cs1 '{ at = "900 s"; what = "rename"; vm = "web"; to = "www"; }' |
@@ -222,9 +222,9 @@ deck 5 dead plan down cs1
 says err 'nobody here knows what ran there'
 says err 'cs1 defined db and web, which run nowhere now.*xendeck start db --sworn db'
 deck 5 dead evacuate cs1 --yes
-says err 'nobody here knows what runs there'
+says err 'it is unknown what runs there'
 deck 5 dead plan return cs1
-says err 'nobody here knows what runs there'
+says err 'it is unknown what runs there'
 
 # Two that even a cluster out get in each other's way, whichever VMs they move.
 more=
@@ -235,5 +235,5 @@ but uneven "s/{ name = \"mail\"/$more&/"
 begin -c "$tmp/uneven.conf" balance --yes
 until_true 60 grep -q 'cs1: migrate big1 to' "$tmp/out" || fail 'nothing moves'
 deck 4 uneven balance --yes --without big1 --without big2 --without web
-says err 'prod is being worked on by .*: balance, since'
+says err 'prod is locked by .*: balance, since'
 exit $bad

@@ -47,7 +47,7 @@ in_order '^ns runs on' '^ready on cs[12]: ns \(ping\)$' 'start db' \
 conf never '1 h' 'ready_timeout = "3 s";'
 deck 0 never plan start-all -o "$tmp/never.plan"
 deck 1 never apply "$tmp/never.plan" --yes
-says err 'db is not ready after [0-9]+ s: .*; what was to start after that is started all the same'
+says err 'db is not ready after [0-9]+ s: .*; later VMs are started anyway'
 says out '^web runs on'
 deck 0 never history -n 1
 says out 'failed +start-all: 3 VMs started .*; on cs[12] db is not ready'
@@ -55,9 +55,9 @@ says out 'failed +start-all: 3 VMs started .*; on cs[12] db is not ready'
 # Nothing without it.
 conf must '1 h' 'ready_timeout = "3 s"; ready_else = "stop";'
 deck 0 must plan start-all -o "$tmp/must.plan"
-says out 'then tcp:5432 within 3 s, or nothing later'
+says out 'then tcp:5432 within 3 s, or no later starts'
 deck 1 must apply "$tmp/must.plan" --yes
-says err 'db is not ready .*; what was to start after that is not started'
+says err 'db is not ready .*; later VMs are not started'
 lacks out 'web runs on'
 
 # What stands in the file counts, and nonsense does not.
@@ -71,7 +71,7 @@ do
 	sed "s/ ready tcp:5432 within 3 else stop/ $word/" "$tmp/must.plan" \
 	    > "$tmp/bad.plan"
 	deck 1 must apply "$tmp/bad.plan" --yes
-	says err '^xendeck: line [0-9]+ of the plan is not understood: '
+	says err '^xendeck: line [0-9]+ of the plan is invalid: '
 done
 
 # ^\: somebody knows better.
@@ -79,6 +79,6 @@ begin -c "$tmp/must.conf" apply "$tmp/plan" --yes
 until_true 60 grep -q 'wait for db' "$tmp/out" || fail 'does not wait'
 kill -QUIT "$pid"
 ends 0
-says out '^gone on by hand, without waiting any longer for db \(tcp:5432\)'
+says out '^the operator skipped the wait for db \(tcp:5432\)'
 says out '^web runs on'
 exit $bad

@@ -94,7 +94,7 @@ rm "$tmp/h1/fail.create"
 
 : > "$tmp/h1/deaf.web2"
 deck 7 h1 shutdown web2 --yes --timeout 2s
-says err 'under way'
+says err 'in progress'
 rm "$tmp/h1/deaf.web2"
 rm -f "$tmp/h1/doms/1"
 truth() {
@@ -124,7 +124,7 @@ if [ "$(id -u)" = 0 ] &&
 	mkdir "$full/ro" # as root, nothing but a file system is read-only
 	head -c 1000000 /dev/zero > "$full/fill" 2>/dev/null
 	conf "$full/journal.db" '' 'sudo = "no";'
-	no 4 'full/journal.db.*no room' start web1
+	no 4 'full/journal.db.*disk is full' start web1
 	rm "$full/fill"
 	mount -o remount,ro "$full"
 	no 4 'full/journal.db' start web1

@@ -98,7 +98,7 @@ printf 'RFB 003.008\n-shared 127.0.0.1::%s\n' "$port" | cmp -s - "$tmp/seen" ||
 touch "$tmp/break"
 offer 'win one'
 ends 1
-says err 'vncviewer ended badly: no such colour$'
+says err 'vncviewer failed: no such colour$'
 
 rm "$tmp/seen"
 offer 'win one' --no-viewer

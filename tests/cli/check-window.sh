@@ -39,12 +39,12 @@ deck 3 wrong plan balance
 deck 1 shut return cs1 --yes
 says out 'migrate free from cs2 to cs1'
 says out "db .*stays for now: may be moved from $opens on$"
-says out 'free is not paused any more on cs1'
+says out 'free is no longer paused on cs1'
 lacks out 'db is not paused'
 deck 1 shut plan return cs1 --json
 says out "\"why\": \"may be moved from $opens on\""
 deck 0 shut balance --dry-run
-says out 'migrate free .*evens hosts out'
+says out 'migrate free .*balances hosts'
 says out "(web|mail) .*stays for now: may be moved from $opens on$"
 TZ=XYZ-2:30 deck 0 shut plan return cs1
 says out 'migrate db from cs2 to cs1'
@@ -62,7 +62,7 @@ deck 0 shut evacuate cs2 --dry-run
 says out 'migrate mail from cs2 to cs1'
 deck 0 shut migrate db --to cs1 --dry-run
 deck 0 moved maintenance cs1 on --yes
-says out 'web is not paused any more on cs2'
+says out 'web is no longer paused on cs2'
 deck 1 shut maintenance cs1 off --yes
 says out "web .*stays for now: may be moved from $opens on$"
 deck 0 open return cs1 --dry-run

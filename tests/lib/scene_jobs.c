@@ -17,13 +17,13 @@ run(struct scene *s, const struct job_effect *e, enum fate fate)
 	static const char sorry[] = "libxl: error: libxl_domain.c:1016: "
 	    "Unable to reboot domain\nreboot failed (rc=-9)\n";
 	static const char waits[] = "ldap1 is ready after 4 s\n"
-	    "db1: nobody listens at 10.0.0.5, port 5432\n";
+	    "db1: nothing listens at 10.0.0.5, port 5432\n";
 	char id[RUN_ID_MAX + 1];
 	struct run_news n = { .id = id, .host = e->run.host };
 
 	snprintf(id, sizeof id, "%s", e->run.id);
 	n.what = fate == REFUSED ? RUN_GUARDED : RUN_STARTED;
-	n.why = fate == REFUSED ? "its domain is another VM by now" : NULL;
+	n.why = fate == REFUSED ? "its domain is now a different VM" : NULL;
 	jobs_news(s->jobs, &n, s->now, s->wall_ms);
 	if (fate == REFUSED)
 		return;
@@ -135,7 +135,7 @@ scene_job_waits(struct scene *s)
 	r.host = BETA;
 	r.name = x_strdup("shop");
 	r.arg = x_strdup("/etc/xen/shop.cfg");
-	plan_add(&p, &r, "it is to run");
+	plan_add(&p, &r, "it should run");
 	plan_behind(&p, 1, 0);
 	jobs_add(s->jobs, &p, "alice", s->now, s->wall_ms);
 	plan_free(&p);

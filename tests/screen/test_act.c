@@ -66,12 +66,12 @@ ask(enum admission_verdict verdict)
 	press(ENTER);
 	assert_true(app_action_follow(&s.app));
 	assert_int_equal(stage(), ACT_LOOK);
-	assert_true(scene_shows(&s, "It is being worked out"));
+	assert_true(scene_shows(&s, "Checking whether"));
 	press("y" ENTER "y");
 	assert_int_equal(stage(), ACT_LOOK);
 	assert_null(s.app.fx.plan);
 	answer(verdict);
-	assert_false(scene_shows(&s, "It is being worked out"));
+	assert_false(scene_shows(&s, "Checking whether"));
 }
 
 static void
@@ -141,7 +141,8 @@ wants_a_word_when_nobody_knows(void **state)
 	s.conf.clusters[0].tolerate_failures = -1;
 	ask(ADMISSION_UNKNOWN);
 	assert_int_equal(stage(), ACT_CONFIRM);
-	assert_true(scene_shows(&s, "It is not known whether all VMs still"));
+	assert_true(scene_shows(&s, "Could not determine whether all VMs "
+	    "still"));
 	press("anyway" ENTER);
 	assert_int_equal(stage(), ACT_NONE);
 	assert_non_null(s.app.fx.plan);
@@ -157,7 +158,7 @@ asks_again_when_it_is_lost_meanwhile(void **state)
 	answer(ADMISSION_BREAKS);
 	assert_int_equal(stage(), ACT_ASK);
 	assert_null(s.app.fx.plan);
-	assert_true(scene_shows(&s, "look again"));
+	assert_true(scene_shows(&s, "review it again"));
 	press("y");
 	answer(ADMISSION_BREAKS);
 	assert_non_null(s.app.fx.plan);
@@ -184,10 +185,10 @@ menu_is_for_one(void **state)
 {
 	(void)state;
 	scene_press(&s, ":web1<Enter>x");
-	assert_true(scene_shows(&s, "web1: do what?"));
+	assert_true(scene_shows(&s, "web1: actions"));
 	snprintf(s.app.ui.whom, sizeof s.app.ui.whom, "another");
 	scene_press(&s, "<Enter>");
-	assert_true(scene_shows(&s, "That was about another"));
+	assert_true(scene_shows(&s, "The selection changed from another"));
 	assert_int_equal(stage(), ACT_NONE);
 }
 
@@ -240,7 +241,7 @@ jobs_are_known_after_a_start(void **state)
 	scene_pass(&s, 4, 0xf);
 	s.app.h = 60;
 	scene_press(&s, ":ns1<Enter><Enter>");
-	assert_true(scene_shows(&s, "Jobs, the newest first"));
+	assert_true(scene_shows(&s, "Jobs, newest first"));
 }
 
 /* What the alarm about a VM that runs twice tells to do. */
@@ -368,12 +369,12 @@ cold_is_a_key_away(void **state)
 	scene_press(&s, ":db-primary<Enter>m");
 	assert_true(scene_shows(&s, "it can only be moved cold"));
 	assert_false(scene_shows(&s, "not known yet"));
-	assert_false(scene_shows(&s, "Enter goes there"));
+	assert_false(scene_shows(&s, "Enter chooses"));
 	assert_false(scene_shows(&s, "Enter Choose"));
 	assert_true(scene_shows(&s, "m moves it cold"));
 	scene_press(&s, "m");
 	assert_true(scene_shows(&s, "Move db-primary"));
-	assert_true(scene_shows(&s, "Enter goes there"));
+	assert_true(scene_shows(&s, "Enter chooses"));
 	assert_true(scene_shows(&s, "Enter Choose"));
 	assert_true(scene_shows(&s, "m live instead"));
 	scene_press(&s, "m");
@@ -401,11 +402,11 @@ no_host_is_chosen_for_what_cannot_leave(void **state)
 	scene_pass(&s, 3, 0xf & ~(1u << BETA));
 	scene_press(&s, ":mail<Enter>m");
 	assert_int_equal(stage(), ACT_NONE);
-	assert_true(scene_shows(&s, "Nothing is heard of beta: mail cannot"));
-	assert_true(scene_shows(&s, "If it is dead, u starts"));
+	assert_true(scene_shows(&s, "beta is unreachable: mail cannot"));
+	assert_true(scene_shows(&s, "If it is down, u starts"));
 	scene_press(&s, ":old-mail<Enter>m");
 	assert_int_equal(stage(), ACT_NONE);
-	assert_true(scene_shows(&s, "old-mail does not run. u starts it"));
+	assert_true(scene_shows(&s, "old-mail is not running. u starts it"));
 }
 
 /* --- Saved states ----------------------------------------------------------------- */

@@ -106,12 +106,12 @@ later_is_soon_enough(void **state)
 	scene_pass(&s, 1, 0xf);
 	assert_true(advice_about(&a, s.model, BETA, false));
 	advice_text(text, sizeof text, &a, s.model);
-	assert_string_equal(text, "beta is back: 1 VM can come home from 22:00 "
+	assert_string_equal(text, "beta is back: 1 VM can fail back from 22:00 "
 	    "on");
 	assert_true(advice_about(&a, s.model, ALPHA, true));
 	advice_text(text, sizeof text, &a, s.model);
-	assert_string_equal(text, "alpha has too much to do: the hosts of prod "
-	    "can be evened out from 22:00 on");
+	assert_string_equal(text, "alpha is overloaded: the hosts of prod can "
+	    "be balanced from 22:00 on");
 	s.conf.vms[0].move_window = x_strdup("Mon-Sun");
 	assert_true(advice_about(&a, s.model, ALPHA, true));
 	assert_string_equal(a.later, "");

@@ -68,7 +68,7 @@ ack_is_taken_back(void **state)
 	KEYS('a', 'a');
 	assert_int_equal(alarms_count(s.alarms).acked, 1);
 	KEYS('a');
-	assert_true(scene_shows(&s, "Nobody takes care of web1 any more"));
+	assert_true(scene_shows(&s, "web1 is no longer acknowledged"));
 	assert_int_equal(alarms_count(s.alarms).acked, 0);
 	assert_true(scene_shows(&s, "!! 1 CRASHED"));
 }
@@ -81,11 +81,11 @@ enter_only_tells(void **state)
 	KEYS('a', KEYC_ENTER);
 	assert_int_equal(alarms_count(s.alarms).acked, 0);
 	assert_true(scene_shows(&s, "web1 crashed on alpha."));
-	assert_true(scene_shows(&s, "What is left of it holds"));
+	assert_true(scene_shows(&s, "Its domain still holds"));
 	KEYS(KEYC_ESC, 'a');
 	assert_int_equal(alarms_count(s.alarms).acked, 1);
 	KEYS(KEYC_ENTER);
-	assert_true(scene_shows(&s, "takes care of it since"));
+	assert_true(scene_shows(&s, "Acknowledged by"));
 }
 
 /* Who has started its VMs elsewhere does not read that they may still run there, and
@@ -122,8 +122,8 @@ silent_for_seconds(void **state)
 	scene_link(&s, BETA, LINK_DOWN, "no route to host", NULL);
 	scene_pass(&s, 3, 0xf & ~(1u << BETA));
 	KEYS('a');
-	assert_false(scene_shows(&s, "none that has ended"));
-	assert_true(scene_shows(&s, "No alarm, but beta does not answer."));
+	assert_false(scene_shows(&s, "current or past alarms"));
+	assert_true(scene_shows(&s, "No alarm, but beta is unreachable."));
 }
 
 /* It is on both hosts, whichever of them the alarm was noted for. */
@@ -290,7 +290,7 @@ past_is_not_acknowledged(void **state)
 	crash(ALPHA, "web1");
 	s.app.ui.time.mode = TIME_PAST;
 	KEYS('a', 'a');
-	assert_true(scene_shows(&s, "This is the past"));
+	assert_true(scene_shows(&s, "You are viewing the past"));
 	KEYS('A', 's');
 	assert_int_equal(s.app.ui.menu, MENU_NONE);
 	assert_int_equal(alarms_count(s.alarms).acked, 0);
@@ -334,7 +334,7 @@ nothing_without_alarms(void **state)
 	s.app.alarms = NULL;
 	assert_false(app_alarm_news(&s.app));
 	KEYS('a', 'a', 'A', 's', 'o', 'j', 'k', 'G', 'g', KEYC_PGDN, 'o');
-	assert_true(scene_shows(&s, "No alarm"));
+	assert_true(scene_shows(&s, "No current or past alarms"));
 	KEYS('q');
 	assert_int_equal(s.app.ui.nlayers, 1);
 }

@@ -116,7 +116,7 @@ details_of_a_vm_that_vanishes(void **state)
 	KEYS(KEYC_ENTER);
 	scene_drop(&s, BETA, "win2022");
 	scene_pass(&s, 60, 0xf);
-	assert_true(scene_shows(&s, "not known any more"));
+	assert_true(scene_shows(&s, "no longer known"));
 }
 
 static void

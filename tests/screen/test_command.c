@@ -88,19 +88,19 @@ namesakes_are_told_of(void **state)
 	scene_dom(&s, ALPHA, 60, 60, odd);
 	scene_dom(&s, DELTA, 51, 51, odd);
 	scene_pass(&s, 1, 0xf);
-	answers("web1", "2 VMs are called so: prod/web1, lab/web1. n goes to");
+	answers("web1", "2 VMs have that name: prod/web1, lab/web1. n goes to");
 	assert_int_equal(app_selected(&s.app)->id.host, ALPHA);
 	scene_press(&s, "n");
 	assert_string_equal(scene_selected(&s), "web1");
 	assert_int_equal(app_selected(&s.app)->id.host, DELTA);
-	answers(odd, "2 VMs are called so");
+	answers(odd, "2 VMs have that name");
 	scene_press(&s, "n");
 	assert_string_equal(scene_selected(&s), odd);
 	assert_int_equal(app_selected(&s.app)->id.host, DELTA);
 	run("lab/web1");
-	assert_null(strstr(s.app.ui.msg, "called so"));
+	assert_null(strstr(s.app.ui.msg, "have that name"));
 	run("web2");
-	assert_null(strstr(s.app.ui.msg, "called so"));
+	assert_null(strstr(s.app.ui.msg, "have that name"));
 }
 
 /* A command's name is the command's, whatever a guest calls itself. */
@@ -159,10 +159,10 @@ names_of_keys(void **state)
 	assert_true(s.app.fx.time == WISH_PAUSE);
 	run("redraw");
 	assert_true(s.app.fx.repaint);
-	answers("tree now", "tree stands alone");
-	answers("choose", "is no command"); /* a menu's */
-	answers("edit-left", "is no command");
-	answers("faults", "is no command"); /* the demo's */
+	answers("tree now", "tree takes no arguments");
+	answers("choose", "is not a command"); /* a menu's */
+	answers("edit-left", "is not a command");
+	answers("faults", "is not a command"); /* the demo's */
 	run("q");
 	assert_true(s.app.fx.quit);
 }
@@ -181,7 +181,7 @@ every_action(void **state)
 		scene_init(&s);
 		s.app.demo = true;
 		run(b->name);
-		if (strstr(s.app.ui.msg, "is no command") != NULL)
+		if (strstr(s.app.ui.msg, "is not a command") != NULL)
 			fail_msg(":%s is not known", b->name);
 	}
 }
@@ -210,8 +210,8 @@ shows_what_verbs_tell(void **state)
 	assert_true(scene_shows(&s, "2 VMs: web"));
 	assert_int_equal(s.app.ui.nlayers, 2);
 	answers("info wbe1", "did you mean \"web1\"?");
-	answers("info", "Of which host or VM?");
-	answers("trust alpha", "That is for the shell: xendeck trust alpha");
+	answers("info", "Missing host or VM name.");
+	answers("trust alpha", "Run that in a shell: xendeck trust alpha");
 }
 
 /* What has no room is a key away, and in a copy. */
@@ -291,7 +291,8 @@ says_what_was_meant(void **state)
 	run("evacuate alhpa");
 	assert_string_equal(s.app.ui.msg, "There is no host 'alhpa'; did you "
 	    "mean \"alpha\"?");
-	answers("pausee", "is no command, host or VM; did you mean \"pause\"?");
+	answers("pausee", "is not a command, host or VM; did you mean "
+	    "\"pause\"?");
 	answers("db-primry", "did you mean \"db-primary\"?");
 	answers("what is this", "Tab shows all");
 	run("   ");
@@ -392,7 +393,7 @@ any_line(void **state)
 			app_home(&s.app);
 		}
 	command_run(&s.app, "\xff\xfe %s%n");
-	assert_true(scene_shows(&s, "is no command"));
+	assert_true(scene_shows(&s, "is not a command"));
 }
 
 static void
@@ -414,7 +415,7 @@ pastes(void **state)
 	(void)state;
 	paste("Q", false);
 	assert_false(s.app.fx.quit);
-	assert_true(scene_shows(&s, "What is pasted is not taken for keys"));
+	assert_true(scene_shows(&s, "Pasted text is ignored unless an input"));
 	scene_press(&s, "s");
 	paste("\r", false);
 	assert_int_equal(s.app.ui.menu, MENU_SORT);

@@ -64,7 +64,7 @@ esc_peels_one_layer(void **state)
 	assert_true(marked("web1"));
 	scene_press(&s, "<Esc>");
 	assert_int_equal(s.app.ui.marks.n, 0);
-	SAYS("1 mark taken away.");
+	SAYS("1 mark cleared.");
 	scene_press(&s, "<Esc>");
 	assert_false(s.app.fx.quit);
 }
@@ -74,7 +74,7 @@ hits_unfold(void **state)
 {
 	(void)state;
 	scene_press(&s, "n");
-	SAYS("Nothing was looked for yet");
+	SAYS("No search yet");
 	scene_press(&s, "/10.0.0.2<Enter>"); /* db-primary, mail, ns1 */
 	assert_string_equal(scene_selected(&s), "db-primary");
 	scene_press(&s, "<Esc>[");
@@ -90,10 +90,10 @@ hits_unfold(void **state)
 	assert_false(shown("test1")); /* delta stays folded */
 	scene_press(&s, "n");
 	assert_string_equal(scene_selected(&s), "db-primary");
-	SAYS("from the beginning again");
+	SAYS("wrapped to the beginning");
 	scene_press(&s, "N");
 	assert_string_equal(scene_selected(&s), "ns1");
-	SAYS("from the end again");
+	SAYS("wrapped to the end");
 	scene_press(&s, "NtN");
 	assert_string_equal(scene_selected(&s), "db-primary");
 	scene_press(&s, "/zzz<Enter><Esc>n");
@@ -131,8 +131,8 @@ vanished_is_said(void **state)
 	scene_drop(&s, BETA, "win2022");
 	for (int i = 0; i < 60 && !said; i++) {
 		scene_pass(&s, 1, 0xf);
-		said = strstr(s.app.ui.msg, "1 marked VM is there no more; "
-		    "1 is still marked.") != NULL;
+		said = strstr(s.app.ui.msg, "1 marked VM is gone; 1 is still "
+		    "marked.") != NULL;
 	}
 	assert_true(said);
 }
@@ -168,9 +168,9 @@ marks_are_told_from_the_cursor(void **state)
 	assert_int_equal(x->stage, ACT_CONFIRM);
 	assert_string_equal(x->word, "mail");
 	assert_true(scene_shows(&s, "Shut down mail"));
-	assert_true(scene_shows(&s, "mail is marked and is meant, not web1"));
+	assert_true(scene_shows(&s, "marked VM mail, not web1"));
 	scene_press(&s, "<Esc>x");
-	assert_true(scene_shows(&s, "mail, which is marked: do what?"));
+	assert_true(scene_shows(&s, "mail, which is marked: actions"));
 	/* What would open the console of the other one. */
 	assert_false(scene_shows(&s, "the VM's own console"));
 	scene_press(&s, "<Esc> d"); /* now both are */
@@ -178,7 +178,7 @@ marks_are_told_from_the_cursor(void **state)
 	assert_string_equal(x->word, "2");
 	assert_true(scene_shows(&s, "1 of the 2 marked VMs is not shown now"));
 	scene_press(&s, "<Esc><Esc>Ux");
-	assert_true(scene_shows(&s, ": do what?"));
+	assert_true(scene_shows(&s, ": actions"));
 	scene_press(&s, "d"); /* the key that stands before it */
 	assert_int_equal(x->action.kind, ACTION_SHUTDOWN);
 	assert_string_equal(x->apart, "");
@@ -209,7 +209,7 @@ marks_mean_domains_there(void **state)
 	scene_pass(&s, 5, 0xf);
 	scene_go_to(&s, "gamma");
 	scene_press(&s, " ");
-	SAYS("2 of them have domains on several hosts: those on gamma are meant");
+	SAYS("2 of them have domains on several hosts: using those on gamma.");
 	scene_press(&s, "K");
 	assert_null(x->refusals);
 	assert_int_equal(x->nplanned, s.app.ui.marks.n);
@@ -278,9 +278,9 @@ named_filters(void **state)
 	assert_true(shown("db-primary"));
 	assert_false(shown("web1"));
 	scene_press(&s, ":save-filter busy<Enter>");
-	SAYS("take another");
+	SAYS("choose another");
 	scene_press(&s, ":save-filter strays<Enter>");
-	SAYS("f now has strays: home:away");
+	SAYS("Saved as strays in the f menu: home:away");
 	scene_press(&s, "<Esc>:filter strays<Enter>");
 	assert_string_equal(s.app.ui.filter_text, "home:away");
 	scene_press(&s, "f<Home><Enter>");

@@ -820,7 +820,7 @@ what_is_under_way_is_named(void **state)
 	for (uint64_t id = 1; id <= 2; id++)
 		assert_true(jobs_pause(jobs, id, true));
 	scene_press(&s, "Q");
-	assert_string_equal(s.app.ui.msg, "Under way: shut the rest down.");
+	assert_string_equal(s.app.ui.msg, "In progress: shut the rest down.");
 }
 
 /* x opens a menu elsewhere: here it ends nothing by itself. */

@@ -81,7 +81,7 @@ what_is_under_way_is_not_begun_again(void **state)
 	assert_false(scene_shows(&s, "could start elsewhere"));
 	scene_press(&s, ":plan down beta<Enter>");
 	assert_false(scene_shows(&s, "Plan: fail over beta"));
-	assert_true(scene_shows(&s, "J shows what is under way already: fail "
+	assert_true(scene_shows(&s, "J shows what is already in progress: fail "
 	    "over beta"));
 	scene_press(&s, ":plan evacuate beta<Enter>");
 	assert_true(scene_shows(&s, "Plan: evacuate beta"));
@@ -118,7 +118,7 @@ nor_what_names_no_host(void **state)
 	begin_job("balance", "even prod out");
 	scene_press(&s, ":plan balance<Enter>");
 	assert_false(scene_shows(&s, "Plan: balance"));
-	assert_true(scene_shows(&s, "J shows what is under way already: even "
+	assert_true(scene_shows(&s, "J shows what is already in progress: even "
 	    "prod out"));
 	scene_press(&s, ":plan balance --cluster lab<Enter>");
 	assert_true(scene_shows(&s, "Plan: balance"));
@@ -126,7 +126,7 @@ nor_what_names_no_host(void **state)
 	assert_true(scene_shows(&s, "Plan: start-all"));
 	begin_job("start-all", "start all");
 	scene_press(&s, "<Enter>"); /* another console's, taken over meanwhile */
-	assert_true(scene_shows(&s, "under way already: start all"));
+	assert_true(scene_shows(&s, "already in progress: start all"));
 }
 
 /* Nor does anybody suggest it. */
@@ -158,7 +158,7 @@ titles_are_for_people(void **state)
 	assert_true(scene_shows(&s, "Plan: evacuate alpha"));
 	begin_job("evacuate gamma alpha", "make room");
 	scene_press(&s, "<Esc>:plan evacuate alpha<Enter>");
-	assert_true(scene_shows(&s, "under way already: make room"));
+	assert_true(scene_shows(&s, "already in progress: make room"));
 }
 
 /* The one takes VMs off the host that the other brings to it: left to go on, the
@@ -174,7 +174,7 @@ return_waits_for_the_end_of_evacuation(void **state)
 	id = jobs_add(s.jobs, s.app.fx.plan, "anna", s.now, s.wall_ms);
 	scene_press(&s, "<Esc><Home>:maintenance alpha off<Enter>");
 	assert_false(scene_shows(&s, "Plan: return alpha"));
-	assert_true(scene_shows(&s, "To be cancelled first (x in J): evacuate "
+	assert_true(scene_shows(&s, "Cancel this first (x in J): evacuate "
 	    "alpha"));
 	jobs_cancel(s.jobs, id);
 	scene_press(&s, ":maintenance alpha off<Enter>");
@@ -216,9 +216,9 @@ cancelling_tells_who_stays_off(void **state)
 	jobs_adopt(s.jobs, job, s.now, s.wall_ms);
 	plan_free(&p);
 	scene_press(&s, "J<Home>x");
-	assert_true(scene_shows(&s, "Then off until somebody starts it: ns1."));
+	assert_true(scene_shows(&s, "Then off until you start it: ns1."));
 	app_resize(&s.app, 60, 15); /* a line is all that a menu leaves */
-	assert_true(scene_shows(&s, "Then off until somebody starts it: ns1."));
+	assert_true(scene_shows(&s, "Then off until you start it: ns1."));
 }
 
 /* Whoever looks at the dead host then sees what has become of its VMs. */
@@ -236,7 +236,7 @@ dead_host_tells_where_they_are(void **state)
 	scene_press(&s, ":beta<Enter><Enter>");
 	assert_true(scene_shows(&s, "for 1m, link connecting"));
 	assert_true(scene_shows(&s, "mail ran here, and is now on gamma"));
-	assert_true(scene_shows(&s, "If it is dead"));
+	assert_true(scene_shows(&s, "If it is down"));
 }
 
 /* Who has to be interrupted, and why. */
@@ -247,7 +247,7 @@ cold_move_says_why_not_live(void **state)
 	scene_press(&s, ":plan evacuate alpha<Enter>");
 	assert_true(scene_shows(&s, "not live: it is a P"));
 	scene_press(&s, "<Enter>");
-	assert_true(scene_shows(&s, "go live: it is a PV"));
+	assert_true(scene_shows(&s, "migrate live: it is a PV"));
 }
 
 /* As long as there is room for it. */
@@ -256,7 +256,7 @@ reason_is_told_to_its_end(void **state)
 {
 	(void)state;
 	scene_press(&s, ":plan evacuate alpha<Enter>");
-	assert_true(scene_shows(&s, "shadow paging; 26.6 GiB stay free there"));
+	assert_true(scene_shows(&s, "shadow paging; 26.6 GiB left free there"));
 }
 
 /* Where there is room for few hosts, it says that there are more. */
@@ -290,8 +290,8 @@ places_tell_who_is_silent(void **state)
 	(void)state;
 	kill_host(BETA, 0xf & ~(1u << BETA));
 	scene_press(&s, DOWN "m");
-	assert_true(scene_shows(&s, " beta (no answer) "));
-	assert_false(scene_shows(&s, " gamma (no answer) "));
+	assert_true(scene_shows(&s, " beta (unreachable) "));
+	assert_false(scene_shows(&s, " gamma (unreachable) "));
 }
 
 static void
@@ -368,12 +368,12 @@ one_refused_holds_nobody_up(void **state)
 	s.app.probing = 0;
 	scene_press(&s, "<Enter>");
 	assert_true(scene_shows(&s, "alpha has no definition of mail"));
-	assert_true(scene_shows(&s, "Nothing of the plan is done as long as mail "
-	    "is part of it"));
+	assert_true(scene_shows(&s, "The plan cannot be applied while it "
+	    "includes mail."));
 	assert_true(scene_shows(&s, "Space plans without that VM"));
 	scene_press(&s, " ");
 	assert_true(scene_shows(&s, "This is the plan without mail"));
-	assert_true(scene_shows(&s, "you have left it out"));
+	assert_true(scene_shows(&s, "you skipped it"));
 	scene_press(&s, "<Enter>!beta<Enter>");
 	p = s.app.fx.plan;
 	assert_non_null(p);
@@ -403,7 +403,7 @@ two_deaths_are_two_names(void **state)
 	kill_host(GAMMA, 0xf & ~(1u << BETA) & ~(1u << GAMMA));
 	scene_press(&s, DOWN "<Enter>!");
 	assert_true(scene_shows(&s, "gamma is also unreachable"));
-	assert_true(scene_shows(&s, "2 hosts are silent"));
+	assert_true(scene_shows(&s, "2 hosts are unreachable"));
 	scene_press(&s, "beta<Enter>");
 	assert_null(s.app.fx.plan);
 	scene_press(&s, " gamma<Enter>");
@@ -420,7 +420,7 @@ second_death_while_swearing(void **state)
 	kill_host(GAMMA, 0xf & ~(1u << BETA) & ~(1u << GAMMA));
 	scene_press(&s, "<Enter>");
 	assert_null(s.app.fx.plan);
-	assert_true(scene_shows(&s, "look again"));
+	assert_true(scene_shows(&s, "review it"));
 }
 
 /* On a telephone the question has the line on which that is told elsewhere. */
@@ -434,7 +434,7 @@ wrong_name_is_told(void **state)
 	scene_press(&s, DOWN "<Enter>!gamma<Enter>");
 	for (size_t i = 0; i < 2; i++) {
 		app_resize(&s.app, widths[i], 15);
-		assert_true(scene_shows(&s, "That is not \"beta\": nothing is "
+		assert_true(scene_shows(&s, "That is not \"beta\": nothing was "
 		    "done."));
 	}
 }
@@ -446,10 +446,10 @@ back_while_swearing(void **state)
 	(void)state;
 	kill_host(BETA, 0xf & ~(1u << BETA));
 	scene_press(&s, DOWN "<Enter>!");
-	assert_false(scene_shows(&s, "answers again"));
+	assert_false(scene_shows(&s, "is reachable again"));
 	scene_link(&s, BETA, LINK_LIVE, NULL, NULL);
 	scene_pass(&s, 2, 0xf);
-	assert_true(scene_shows(&s, "beta answers again: it is not dead"));
+	assert_true(scene_shows(&s, "beta is reachable again: it is not down"));
 	scene_press(&s, "beta<Enter>");
 	assert_null(s.app.fx.plan);
 }
@@ -528,7 +528,7 @@ one_that_waits_for_its_key_is_no_riddle(void **state)
 	scene_link(&s, GAMMA, LINK_REFUSED, "its key has changed", NULL);
 	kill_host(BETA, 1u << ALPHA | 1u << DELTA);
 	scene_press(&s, DOWN "<Enter>!");
-	assert_true(scene_shows(&s, "gamma cannot be logged in to (its key has "
+	assert_true(scene_shows(&s, "gamma refuses the login (its key has "
 	    "changed)"));
 }
 
@@ -550,10 +550,10 @@ word_typed_ahead(void **state)
 	scene_press(&s, ":plan evacuate alpha<Enter>");
 	s.app.probing = 1;
 	scene_press(&s, "<Enter>");
-	assert_true(scene_shows(&s, "asking the hosts"));
+	assert_true(scene_shows(&s, "checking the hosts"));
 	scene_press(&s, "q bprod<Enter>");
 	assert_true(scene_shows(&s, "Plan: evacuate alpha"));
-	assert_true(scene_shows(&s, "asking the hosts"));
+	assert_true(scene_shows(&s, "checking the hosts"));
 	assert_int_equal(s.app.ui.planning.r.nedits, 0);
 	s.app.probing = 0;
 	scene_serve(&s);
@@ -587,7 +587,8 @@ nothing_migrates_unasked(void **state)
 	for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
 		s.app.probing = 1;
 		scene_press(&s, ways[i]);
-		assert_true(scene_shows(&s, "The hosts are asked"));
+		assert_true(scene_shows(&s, "Checking prerequisites on the "
+		    "hosts"));
 		scene_press(&s, "yq2<Enter>");
 		assert_null(s.app.fx.plan);
 		assert_int_equal(s.app.ui.act.stage, ACT_ASKING);
@@ -601,7 +602,7 @@ nothing_migrates_unasked(void **state)
 		s.mute = true;
 		scene_press(&s, ways[i]);
 		assert_int_equal(s.app.ui.act.stage, ACT_REFUSED);
-		assert_true(scene_shows(&s, "has not said"));
+		assert_true(scene_shows(&s, "has not reported"));
 		scene_press(&s, "<Esc>");
 		s.mute = false;
 		marks_free(&s.app.ui.marks);
@@ -659,8 +660,8 @@ spare_host_is_missed(void **state)
 	empty_gamma();
 	scene_press(&s, MARK "<Enter>");
 	assert_int_equal(s.app.ui.act.stage, ACT_ASK);
-	assert_true(scene_shows(&s, "not all VMs have room elsewhere when "));
-	assert_true(scene_shows(&s, "gamma is kept empty from then on"));
+	assert_true(scene_shows(&s, "not all VMs fit elsewhere if "));
+	assert_true(scene_shows(&s, "gamma will be kept empty"));
 	scene_press(&s, "<Esc><Esc>");
 	s.conf.clusters[0].tolerate_failures = 1;
 	scene_press(&s, MARK "<Enter>");
@@ -709,7 +710,7 @@ who_stays_is_told_and_kept(void **state)
 	scene_find(&s, GAMMA, "ns1")->flags = DOM_PAUSED;
 	scene_pass(&s, 4, 0xf);
 	scene_press(&s, ":plan evacuate gamma<Enter><Enter>");
-	assert_true(scene_shows(&s, "All the same ns1 stays on gamma."));
+	assert_true(scene_shows(&s, "However, ns1 stays on gamma."));
 	scene_press(&s, "prod<Enter>");
 	assert_non_null(s.app.fx.plan);
 	assert_string_equal(s.app.fx.plan->title, "evacuate gamma, but ns1 "
@@ -725,7 +726,7 @@ who_is_leaving_is_not_said_to_stay(void **state)
 	scene_dom(&s, GAMMA, 77, 5, "mail--incoming")->flags = DOM_PAUSED;
 	scene_pass(&s, 4, 0xf);
 	scene_press(&s, ":plan evacuate beta<Enter><Enter>");
-	assert_true(scene_shows(&s, "same mail is still leaving beta."));
+	assert_true(scene_shows(&s, "However, mail is still leaving beta."));
 	assert_false(scene_shows(&s, "mail stays on"));
 }
 
@@ -751,7 +752,7 @@ maintenance_ends_when_agreed_to(void **state)
 	scene_press(&s, "<Esc>:maintenance alpha off<Enter>");
 	assert_true(scene_shows(&s, "-> alpha"));
 	scene_press(&s, "<Enter>");
-	assert_false(scene_shows(&s, "is kept empty for maintenance"));
+	assert_false(scene_shows(&s, "is in maintenance"));
 	scene_press(&s, "<Esc><Esc>");
 	assert_true(alpha_is_kept());
 	assert_int_equal(model_naway(s.model), 4);
@@ -784,7 +785,7 @@ what_is_left_out_stays(void **state)
 	scene_press(&s, ":web1<Enter>P<Enter>:<Esc>");
 	assert_true(scene_shows(&s, "Plan: evacuate alpha"));
 	scene_press(&s, "<End> ");
-	assert_true(scene_shows(&s, "you have left it out"));
+	assert_true(scene_shows(&s, "you skipped it"));
 	scene_press(&s, "<Enter>prod<Enter>");
 	p = s.app.fx.plan;
 	assert_non_null(p);
@@ -803,7 +804,7 @@ waits_for_its_window(void **state)
 	scene_press(&s, ":plan return beta<Enter>");
 	assert_true(scene_shows(&s, "db-primary: may be moved from 22:00 on"));
 	scene_press(&s, "<Enter>");
-	assert_true(scene_shows(&s, "There is nothing to carry out"));
+	assert_true(scene_shows(&s, "There is nothing to apply"));
 	/* Who sends it somewhere by name does not want to wait. */
 	scene_press(&s, "mjj<Enter>");
 	assert_true(scene_shows(&s, "alpha -> beta"));
@@ -830,7 +831,7 @@ window_shuts_meanwhile(void **state)
 	scene_press(&s, "<Esc>");
 	assert_true(scene_shows(&s, "alpha -> beta"));
 	scene_press(&s, "<Enter>");
-	assert_true(scene_shows(&s, "Things have changed meanwhile"));
+	assert_true(scene_shows(&s, "The state has changed"));
 	assert_true(scene_shows(&s, "db-primary: may be moved from 22:00 on"));
 }
 
@@ -861,7 +862,7 @@ what_if(void **state)
 	assert_true(scene_shows(&s, "2 IFS"));
 	assert_true(scene_shows(&s, "-> new"));
 	scene_press(&s, "<Enter>");
-	assert_true(scene_shows(&s, "for what is supposed"));
+	assert_true(scene_shows(&s, "a what-if scenario"));
 	assert_int_equal(s.app.ui.act.stage, ACT_NONE);
 	scene_press(&s, ":if<Enter>");
 	assert_false(scene_shows(&s, "-> new"));
@@ -930,7 +931,7 @@ refused_after_enter(void **state)
 {
 	(void)state;
 	plan_refused_by_gamma(true);
-	assert_true(scene_shows(&s, "Look again"));
+	assert_true(scene_shows(&s, "Review it"));
 	assert_int_equal(s.app.ui.act.stage, ACT_NONE);
 }
 

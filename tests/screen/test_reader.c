@@ -120,7 +120,7 @@ trouble_is_said(void **state)
 	scene_pass(&s, 1, 0xf & ~(1u << BETA));
 	scene_press(&s, "gjjjjjjj");
 	assert_string_equal(under_cursor(line),
-	    "beta, host, DOWN, no figures for 13s, no route to it, 2 VMs");
+	    "beta, host, DOWN, no metrics for 13s, no route to it, 2 VMs");
 }
 
 /* What a mark or the header tells elsewhere. */

@@ -360,8 +360,8 @@ vmconsole_taken(struct scene *s)
 	scene_go_to(s, "web1");
 	scene_press(s, "c");
 	guestcons_turn(s);
-	guestcons_end(&guest, VMCONSOLE_LOCKED, "Somebody reads the console of "
-	    "web1 already: bob@desk, with xendeck.");
+	guestcons_end(&guest, VMCONSOLE_LOCKED, "The console of web1 is in "
+	    "use: bob@desk, with xendeck.");
 	guestcons_turn(s);
 }
 

@@ -46,7 +46,7 @@ full_disk(void **state)
 	travel_turn(&t, s.now, s.wall_ms, &next);
 	setrlimit(RLIMIT_FSIZE, &was);
 	assert_int_equal(s.app.ui.time.mode, TIME_NOW);
-	assert_true(scene_shows(&s, "No going back in time: "));
+	assert_true(scene_shows(&s, "Cannot go back in time: "));
 	tape_free(t.tape);
 	travel_free(&t);
 	scene_free(&s);

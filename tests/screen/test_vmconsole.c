@@ -171,7 +171,7 @@ follows_a_reboot(void **state)
 	scene_drop(&s, ALPHA, "web1");
 	scene_send(&s, ALPHA);
 	guestcons_turn(&s);
-	assert_true(scene_shows(&s, "It is opened again"));
+	assert_true(scene_shows(&s, "It reconnects"));
 	scene_dom(&s, ALPHA, 33, 1, "web1");
 	scene_pass(&s, 2, 0xf);
 	guestcons_turn(&s);
@@ -208,7 +208,7 @@ a_link_that_breaks(void **state)
 	guestcons_end(&f, VMCONSOLE_LOST, "The link to alpha broke.");
 	f.absent = true;
 	guestcons_turn(&s);
-	assert_true(scene_shows(&s, "It is opened again"));
+	assert_true(scene_shows(&s, "It reconnects"));
 	assert_false(s.app.ui.guest_keys);
 	/* It is not tried without end. */
 	opened = f.opened;
@@ -229,8 +229,8 @@ the_second_reader_is_warned(void **state)
 
 	(void)state;
 	come("web1");
-	guestcons_end(&f, VMCONSOLE_LOCKED, "Somebody reads the console of "
-	    "web1 already: bob@desk, with xendeck.");
+	guestcons_end(&f, VMCONSOLE_LOCKED, "The console of web1 is in use: "
+	    "bob@desk, with xendeck.");
 	guestcons_turn(&s);
 	assert_true(scene_shows(&s, "bob@desk"));
 	assert_int_equal(vmcon_refused(&s.app.vmcon, &err), -1);
@@ -280,14 +280,14 @@ nothing_to_read(void **state)
 	(void)state;
 	scene_press(&s, ":old-mail<Enter>c"); /* is dormant */
 	assert_int_equal(f.opened, 0);
-	assert_true(scene_shows(&s, "does not run now"));
+	assert_true(scene_shows(&s, "is not running"));
 	scene_go_to(&s, "alpha");
 	scene_press(&s, "c");
-	assert_true(scene_shows(&s, "Select the VM"));
+	assert_true(scene_shows(&s, "Select a VM"));
 	s.app.ui.time.mode = TIME_PAST;
 	come("web1");
 	assert_int_equal(f.opened, 0);
-	assert_true(scene_shows(&s, "This is the past"));
+	assert_true(scene_shows(&s, "You are viewing the past"));
 }
 
 /* --- Bounds -------------------------------------------------------------------- */
@@ -331,11 +331,11 @@ a_deaf_guest(void **state)
 	for (int i = 0; i < 100; i++)
 		scene_press(&s, "x");
 	guestcons_turn(&s);
-	assert_true(scene_shows(&s, "takes no keys now"));
+	assert_true(scene_shows(&s, "input is blocked"));
 	f.deaf = false;
 	scene_press(&s, "y");
 	TYPED("y");
-	assert_false(scene_shows(&s, "takes no keys now"));
+	assert_false(scene_shows(&s, "input is blocked"));
 }
 
 /* --- Simulated guests ---------------------------------------------------------- */

@@ -110,10 +110,9 @@ a_viewer_is_enough(void **state)
 	answers(0);
 	f.screens[0].viewer = NULL;
 	snprintf(f.screens[0].viewer_end, sizeof f.screens[0].viewer_end,
-	    "vncviewer ended badly: no colours");
+	    "vncviewer failed: no colours");
 	assert_true(guestvnc_turn(&s));
-	assert_true(scene_shows(&s, "web2: vncviewer ended badly: no "
-	    "colours."));
+	assert_true(scene_shows(&s, "web2: vncviewer failed: no colours."));
 }
 
 static void
@@ -164,7 +163,7 @@ follows_its_vm(void **state)
 	scene_pass(&s, 120, 0xf);
 	guestvnc_turn(&s);
 	assert_false(f.there[0]);
-	assert_true(scene_shows(&s, "does not run any more: its screen is "
+	assert_true(scene_shows(&s, "is no longer running: its screen is "
 	    "closed"));
 }
 
@@ -200,14 +199,15 @@ only_what_runs_and_may_be_touched(void **state)
 {
 	(void)state;
 	scene_press(&s, "gV");
-	assert_true(scene_shows(&s, "Select the VM whose screen is wanted."));
+	assert_true(scene_shows(&s, "Select a VM to open its screen."));
 	s.conf.read_only = true;
 	come("web1");
 	assert_true(scene_shows(&s, "read-only"));
 	s.conf.read_only = false;
 	s.app.ui.time.mode = TIME_PAST;
 	come("web1");
-	assert_true(scene_shows(&s, "This is the past: screens are of now."));
+	assert_true(scene_shows(&s, "You are viewing the past: screens are "
+	    "live only."));
 	s.app.ui.time.mode = TIME_NOW;
 	s.app.vncs.source.open = NULL;
 	come("web1");
@@ -224,7 +224,7 @@ by_name_and_by_menu(void **state)
 	scene_press(&s, ":vnc nix<Enter>");
 	assert_true(scene_shows(&s, "No host or VM is called \"nix\""));
 	scene_press(&s, ":vnc alpha<Enter>");
-	assert_true(scene_shows(&s, "Select the VM"));
+	assert_true(scene_shows(&s, "Select a VM"));
 	assert_int_equal(s.app.vncs.n, 1);
 	scene_jobs(&s);
 	scene_find(&s, ALPHA, "web1")->vnc_port = 5900;
@@ -256,7 +256,7 @@ leaving_is_asked(void **state)
 	assert_true(s.app.fx.quit);
 	scene_jobs(&s);
 	scene_press(&s, "Q");
-	assert_true(scene_shows(&s, "jobs are under way; 1 screen is open"));
+	assert_true(scene_shows(&s, "jobs are in progress; 1 screen is open"));
 	assert_true(scene_shows(&s, "cancel them"));
 	scene_press(&s, "<Esc><Esc>V");
 	s.app.jobs = NULL;

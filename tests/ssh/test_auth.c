@@ -132,7 +132,7 @@ test_bad_key_file(void **state)
 	    "No such file", "testhost", NULL);
 	sshd_write(path, "no key at all\n");
 	sshcase_down(&transport_libssh2, &h, FAULT_SETUP, "nothing_there",
-	    "no private key", NULL);
+	    "not a private key", NULL);
 	remove(path);
 	x_free(path);
 }

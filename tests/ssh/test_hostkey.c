@@ -316,7 +316,7 @@ test_trust_changed(void **state)
 
 	(void)state;
 	assert_int_equal(fetch(t), TRUST_FAILED);
-	assert_non_null(strstr(trust_err(t)->msg, "another host key"));
+	assert_non_null(strstr(trust_err(t)->msg, "has a changed host key"));
 	trust_free(t);
 	after = file_text(h.known_hosts);
 	assert_string_equal(before, after);

@@ -41,7 +41,7 @@ run(struct drive *d, struct drive_cmd *cmd, const char *script)
 {
 	drive_sh(d, cmd, script);
 	if (!drive_wait(cmd, WAIT))
-		fail_msg("%s: `%s` does not end: %s", ops->name, script,
+		fail_msg("%s: `%s` does not exit: %s", ops->name, script,
 		    d->reason);
 }
 

@@ -241,7 +241,7 @@ not_the_domain(struct rig *g)
 	w.domid = domid + 1;
 	begin(g, &r, &w);
 	UNTIL(g, &r, r.closed);
-	wants_end(&r, VMCONSOLE_GUARDED, "no such domain");
+	wants_end(&r, VMCONSOLE_GUARDED, "no longer has that domain");
 	end(&r);
 	w.domid = domid;
 	w.uuid.b[3] ^= 1;

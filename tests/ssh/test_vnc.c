@@ -306,7 +306,7 @@ port_changes(struct rig *g)
 	assert_int_equal(a.heard, 0);
 	close(a.fd);
 	UNTIL(g, g->v->why[0] != '\0');
-	assert_non_null(strstr(g->v->why, "nobody listens on alpha"));
+	assert_non_null(strstr(g->v->why, "nothing listens on alpha"));
 	assert_int_equal(g->v->state, VNC_OPEN);
 }
 
@@ -321,10 +321,10 @@ no_server(struct rig *g)
 	FAILS(g, "web has no VNC server");
 	store_port(vnc.port);
 	store("console/vnc-listen", "$(id)\n");
-	FAILS(g, "told no place");
+	FAILS(g, "reported no reachable address");
 	answerer_stop(&vnc);
 	store("console/vnc-listen", "127.0.0.1\n");
-	FAILS(g, "has its device model died?");
+	FAILS(g, "has its device model crashed?");
 }
 
 static void
@@ -406,7 +406,7 @@ test_forbidden(void **state)
 		struct rig g;
 
 		rig_open(&g, &strict, remote[k]);
-		FAILS(&g, "forwards no connection to that port: see "
+		FAILS(&g, "refuses to forward that port: see "
 		    "AllowTcpForwarding");
 		assert_true(sshdom0_is_up(g.b, 0));
 		rig_close(&g);
@@ -475,7 +475,8 @@ test_stranger(void **state)
 	}
 	UNTIL(&g, waitpid(pid, &status, WNOHANG) == pid);
 	assert_int_equal(status, 0);
-	assert_non_null(strstr(g.v->why, "user 65534 of this machine"));
+	assert_non_null(strstr(g.v->why, "local user 65534 was denied access "
+	    "to the screen of"));
 	assert_int_equal(g.v->viewers, 0);
 	rig_close(&g);
 	answerer_stop(&vnc);
@@ -538,7 +539,7 @@ test_viewer(void **state)
 	assert_int_equal(g.v->ops->view(g.v, "sh -c 'echo one; (: >/dev/tty) || "
 	    "echo \"no {port}\"; exit 3'", &about, &err), 0);
 	UNTIL(&g, g.v->viewer == NULL);
-	assert_non_null(strstr(g.v->viewer_end, "sh ended badly: no "));
+	assert_non_null(strstr(g.v->viewer_end, "sh failed: no "));
 	assert_int_equal(g.v->ops->view(g.v, "no-such-viewer {port}", &about,
 	    &err), -1);
 	assert_non_null(strstr(err.msg, "no program no-such-viewer"));

@@ -36,7 +36,7 @@ wait_for 'Silence for'
 keys Escape
 keys o
 wait_for '^[> ]*·[> ]*db1 '
-wait_for 'db1 crashed; what is left of it is on h2'
+wait_for 'db1 crashed; its domain is still on h2'
 keys q
 wait_for 'ended:0'
 

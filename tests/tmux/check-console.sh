@@ -38,7 +38,7 @@ wait_for 'filter: dns'
 keys Escape
 wait_for 'web1 '
 keys L
-wait_for 'What happened'
+wait_for 'Events, newest'
 keys q
 
 # --- Every size.

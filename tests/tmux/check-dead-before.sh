@@ -31,7 +31,7 @@ rm "$work"/h1/etc/*
 
 "$xendeck" -c "$work/dead" plan down h1 > "$work/out" 2>&1 ||
     fail "no plan: $(cat "$work/out")"
-for text in 'start web1 on h2' 'start web2 on h2' 'h1 was heard last .* ago'; do
+for text in 'start web1 on h2' 'start web2 on h2' 'h1 was last seen .* ago'; do
 	grep -q "$text" "$work/out" || fail "$text: $(cat "$work/out")"
 done
 ! grep -qE 'web3|start off' "$work/out" || fail "too much: $(cat "$work/out")"

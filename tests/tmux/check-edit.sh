@@ -26,7 +26,7 @@ kept && fail "a text that nobody wants stays"
 does 'sed -i "s/^memory.*/memory = 10240/" "$1"'
 keys E
 wait_for 'memory: "?512"? becomes "?10240'
-wait_for 'counts from the next start of dns1'
+wait_for 'This takes effect at the next start of dns1'
 keys Enter
 wait_for 'Nothing was written; the text is kept'
 kept || fail "the text is gone"
@@ -36,7 +36,7 @@ does true
 keys E
 wait_for 'Write it'
 keys t
-wait_for 'Nothing was written; the text is thrown away'
+wait_for 'Nothing was written; the text is discarded'
 kept && fail "a text that was thrown away stays"
 
 # Nor is an editor that fails, as vi does with :cq.

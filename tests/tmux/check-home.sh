@@ -33,7 +33,7 @@ keys e
 wait_for 'Last events'
 keys -l ':keep'
 keys Enter
-wait_for 'Kept in '
+wait_for 'Saved in '
 grep -q '^columns = name:20 mac:17 vcpus state host$' "$kept" ||
     fail "not kept: $(cat "$kept")"
 [ "$(stat -c %a "$kept")" = 600 ] || fail "others can read $kept"
@@ -49,7 +49,7 @@ wait_gone 'ended:'
 # --- The next time.
 echo 'nonsense' >> "$kept"
 run "$xendeck -c $work/xendeck.conf"
-wait_for 'console.conf: line [0-9]+ is not understood'
+wait_for 'console.conf: line [0-9]+ is invalid'
 wait_for '^NAME[^ ]* +MAC +vCPU +STATE +HOST'
 wait_for ' old +'
 resize 200 60

@@ -73,7 +73,7 @@ run "$xendeck -c $work/sim.conf"
 wait_for 'NAME.*STATE'
 tm set-buffer "$(printf 'Q\nlist hosts\n')"
 tm paste-buffer -p
-wait_for 'What is pasted is not taken for keys'
+wait_for 'Pasted text is ignored unless an input'
 keys :
 wait_for '^:'
 tm set-buffer "$(printf 'list\nhosts\n')"
@@ -101,7 +101,7 @@ keys -l ':run greet web1'
 keys Enter
 wait_for '^hi web1'
 keys 3 Enter
-wait_for 'sh ended with 3: Enter goes back'
+wait_for 'sh exited with 3: Enter goes back'
 keys Enter
 wait_for 'NAME.*STATE'
 keys q

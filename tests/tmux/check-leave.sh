@@ -67,15 +67,15 @@ console
 # --- Staying is what Enter alone does; waiting, which any key ends.
 begin_start web1
 keys q
-wait_for 'Under way: start web1 on h1'
+wait_for 'In progress: start web1 on h1'
 keys Enter
 wait_gone 'cancel them'
 keys q Down Enter
-wait_for 'leaving after 1 job'
+wait_for 'quitting after 1 job'
 keys Down
-wait_gone 'leaving after'
+wait_gone 'quitting after'
 keys q Down Enter
-wait_for 'leaving after'
+wait_for 'quitting after'
 let_go
 wait_for 'xendeck: done: start web1 on h1'
 wait_for 'ended:0'
@@ -91,7 +91,7 @@ keys -l ':start web4'
 keys Enter
 wait_for '3 jobs'
 keys q Down Down Down Enter
-wait_for 'leaving after 2 jobs'
+wait_for 'quitting after 2 jobs'
 let_go
 wait_for 'ended:0'
 shows 'xendeck: done: start web2 on h1' || fail 'web2 is not told of'

@@ -75,7 +75,7 @@ wait_for 'goto '
 keys Escape
 keys -l ':goto nonsense'
 keys Enter
-wait_for '"nonsense" is no time'
+wait_for '"nonsense" is not a time'
 
 # Out, from there.
 resize 80 24
@@ -96,7 +96,7 @@ wait_for '2 CRASHED'
 says_why() { # a new alarm may take the line from the answer: asked again
 	keys '('
 	sleep 0.3
-	shows 'No going back in time: what happens is not kept any more:'
+	shows 'Cannot go back in time: the session history is no longer recorded:'
 }
 until_true says_why || fail 'not said why there is no past'
 shows 'PAST' && fail "a past without a tape"

@@ -36,7 +36,7 @@ keys -l 'clear'
 keys Enter
 wait_gone 'ended:'
 run "$xendeck replay --paused --from 120% $work/rec"
-wait_for '"120%" is no time'
+wait_for '"120%" is not a time'
 wait_for 'ended:2'
 keys -l 'clear'
 keys Enter

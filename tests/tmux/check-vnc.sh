@@ -72,6 +72,6 @@ keys C-l
 wait_for '1 VNC'
 shows 'viewers talk' && fail "the viewer wrote on the terminal"
 keys q
-wait_for 'leave: they are closed'
+wait_for 'quit and close them'
 keys Down Enter
 wait_for 'ended:0'

@@ -54,7 +54,7 @@ keys a
 wait_for 'ALARM +SINCE'
 keys a
 wait_for 'acked'
-wait_wall 'No new alarm; 1 is known'
+wait_wall 'No new alarm; 1 is acknowledged'
 wait_wall 'NO ANSWER +known to .*: h1'
 keys Escape
 wait_for 'hosts 2/3'
@@ -82,7 +82,7 @@ for state in off on; do
 	    fail "no maintenance: $(cat "$work/out")"
 	wait_wall "h3 +$([ $state = on ] && echo maintenance || echo live)"
 done
-wait_wall 'No new alarm; 1 is known'
+wait_wall 'No new alarm; 1 is acknowledged'
 keys q
 wait_for 'web2 +running'
 wait_for 'web1 +running'
@@ -99,9 +99,9 @@ rm -rf "$work"/log/journal.db-*
 wait_wall 'journal unreadable$'
 wait_wall '! +the journal .* is damaged'
 wait_wall 'h3 +maintenance'
-on_wall 'No new alarm; 1 is known' || wall_fails 'has web1 twice'
+on_wall 'No new alarm; 1 is acknowledged' || wall_fails 'has web1 twice'
 [ "$(ls "$work/log")" = journal.db ] || fail 'the wall writes beside it'
 pid=$(wall display-message -p '#{pane_pid}')
 wall send-keys q
-until_true ended "$pid" || wall_fails 'does not end'
+until_true ended "$pid" || wall_fails 'does not exit'
 [ ! -s "$work/wall.err" ] || fail "the wall: $(cat "$work/wall.err")"

@@ -18,7 +18,7 @@ modes before
 # --- Starts; keys do nothing, those of the line neither.
 run "$xendeck --demo watch"
 wait_for 'hosts ([0-9]+)/\1  VMs [1-9]'
-wait_for 'newest figures [0-9]+s old'
+wait_for 'newest metrics [0-9]+s old'
 wait_for 'adler .* live'
 until_true watch_runs || fail "it is not a program of its own"
 keys q Q Escape C-c C-z 'C-\' C-d Enter F10 x A
@@ -38,7 +38,7 @@ wait_for '^[0-9]+!! [0-9]+/[0-9]+'
 resize 1 1
 until_true pane_is pane_width 1
 resize 80 24
-wait_for 'newest figures [0-9]+s old'
+wait_for 'newest metrics [0-9]+s old'
 
 # --- Ends by a signal, and only so.
 kill -TERM "$(watch_pid)"
@@ -46,7 +46,7 @@ wait_for 'ended:143'
 sane "SIGTERM"
 for sig in HUP INT SEGV; do
 	run "(ulimit -c 0; exec $xendeck-watch --demo) 2>$work/stderr"
-	wait_for 'newest figures'
+	wait_for 'newest metrics'
 	until_true watch_runs || fail "not running before SIG$sig"
 	kill -"$sig" "$(watch_pid)"
 	wait_for 'ended:[1-9]'
@@ -55,7 +55,7 @@ done
 
 # --- Unless a key was asked for.
 run "$xendeck --demo --ascii --mono watch --quit-key e --page 3"
-wait_for 'newest figures'
+wait_for 'newest metrics'
 keys q
 keys e
 wait_for 'ended:0'
@@ -81,5 +81,5 @@ run "clear; $xendeck-watch --demo < /dev/null"
 wait_for 'needs a terminal'
 wait_for 'ended:1'
 
-terminal_goes watch_pid "$xendeck --demo watch" 'newest figures'
+terminal_goes watch_pid "$xendeck --demo watch" 'newest metrics'
 echo "all well"

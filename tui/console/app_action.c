@@ -82,8 +82,8 @@ app_can_act(struct app *a)
 		app_say(a, STYLE_WARN, "This is a recording: nothing can be "
 		    "done here.");
 	else if (a->ui.time.mode == TIME_PAST)
-		app_say(a, STYLE_WARN, "This is the past: nothing can be done "
-		    "here. z goes back to now.");
+		app_say(a, STYLE_WARN, "You are viewing the past: nothing can "
+		    "be done here. z goes back to now.");
 	else if (a->no_work != NULL)
 		app_say(a, STYLE_WARN, "%s", a->no_work);
 	else

@@ -10,7 +10,7 @@
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
 
-#define CHANGED "Things have changed meanwhile: look again."
+#define CHANGED "The state has changed: review it again."
 
 /* --- Whether it is asked ---------------------------------------------------------- */
 

@@ -29,12 +29,12 @@ cannot_leave(struct app *a, const struct vm *vm)
 	keymap_first(start, &a->keys, "start");
 	keymap_first(plan, &a->keys, "plan");
 	if (h == NULL)
-		app_say(a, STYLE_WARN, "%.100s does not run. %s starts it, "
-		    ":start --on HOST where it is wanted.", vm->name, start);
+		app_say(a, STYLE_WARN, "%.100s is not running. %s starts it; "
+		    ":start --on HOST chooses the host.", vm->name, start);
 	else if (h->health != HOST_LIVE)
-		app_say(a, STYLE_WARN, "Nothing is heard of %.64s: %.100s "
-		    "cannot leave it. If it is dead, %s starts %.100s "
-		    "elsewhere, %s there all VMs.", h->name, vm->name, start,
+		app_say(a, STYLE_WARN, "%.64s is unreachable: %.100s cannot "
+		    "leave it. If it is down, %s starts %.100s elsewhere, %s "
+		    "there all VMs.", h->name, vm->name, start,
 		    vm->name, plan);
 	else
 		return false;

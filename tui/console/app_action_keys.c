@@ -33,8 +33,8 @@ app_action_accept(struct app *a)
 	else if (x->stage != ACT_CONFIRM)
 		return;
 	else if (x->word[0] == '\0' || strcmp(a->ui.line.text, x->word) != 0)
-		snprintf(x->error, sizeof x->error, "That is not \"%s\": nothing "
-		    "is done.", x->word);
+		snprintf(x->error, sizeof x->error, "That is not \"%s\": "
+		    "nothing was done.", x->word);
 	else
 		app_action_agreed(a);
 }

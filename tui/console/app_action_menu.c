@@ -117,8 +117,8 @@ is_for_whom(struct app *a)
 	act_close(x);
 	if (strcmp(whom, a->ui.whom) == 0)
 		return true;
-	app_say(a, STYLE_WARN, "That was about %s, and now %s would be meant: "
-	    "nothing was done.", a->ui.whom, whom);
+	app_say(a, STYLE_WARN, "The selection changed from %s to %s: nothing "
+	    "was done.", a->ui.whom, whom);
 	return false;
 }
 

@@ -31,13 +31,13 @@ app_action_saves_tell(struct app *a)
 		return;
 	if (n == 1)
 		snprintf(x->apart + len, sizeof x->apart - len, "%s%.100s was "
-		    "saved to %.120s on %.60s: started afresh it does not go "
-		    "on from there, as :restore lets it.", gap, name, save.path,
+		    "saved to %.120s on %.60s: start ignores that state, "
+		    ":restore resumes it.", gap, name, save.path,
 		    model_host(a->model, save.host)->name);
 	else
-		snprintf(x->apart + len, sizeof x->apart - len, "%s%zu of them, "
-		    "such as %.100s, were saved: started afresh they do not go "
-		    "on from there, as :restore lets them.", gap, n, name);
+		snprintf(x->apart + len, sizeof x->apart - len, "%s%zu of "
+		    "them, such as %.100s, were saved: start ignores that "
+		    "state, :restore resumes it.", gap, n, name);
 	x->afresh = len == 0;
 	x->insist |= !x->yes;
 }
@@ -85,7 +85,7 @@ app_action_saves_look_up(struct app *a)
 		x->v[0].host = v->host;
 		snprintf(x->save_hint, sizeof x->save_hint, "Saved on %.60s."
 		    "%s%s", model_host(a->model, v->host)->name, v->stale ?
-		    " It has run since: its disks are not as they were then." :
+		    " It has run since: its disks have changed." :
 		    "", saves.n > 1 ? " Up and Down show the others." : "");
 		return;
 	}

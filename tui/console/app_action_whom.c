@@ -102,11 +102,11 @@ tell_one_apart(struct act *x, const char *name, const struct vm *under,
     bool hidden)
 {
 	if (under != NULL)
-		snprintf(x->apart, sizeof x->apart, "%.100s is marked and is "
-		    "meant, not %.100s under the cursor.", name, under->name);
+		snprintf(x->apart, sizeof x->apart, "Applies to the marked VM "
+		    "%.100s, not %.100s under the cursor.", name, under->name);
 	else if (hidden)
-		snprintf(x->apart, sizeof x->apart, "%.100s is marked and is "
-		    "meant; it is not shown now.", name);
+		snprintf(x->apart, sizeof x->apart, "Applies to the marked VM "
+		    "%.100s, which is not shown now.", name);
 }
 
 static void
@@ -115,8 +115,8 @@ tell_many_apart(struct act *x, const struct vm *under, size_t hidden)
 	size_t n = 0;
 
 	if (under != NULL)
-		n = (size_t)snprintf(x->apart, sizeof x->apart, "The %zu "
-		    "marked VMs are meant, not %.100s under the cursor. ",
+		n = (size_t)snprintf(x->apart, sizeof x->apart, "Applies to "
+		    "the %zu marked VMs, not %.100s under the cursor. ",
 		    x->n, under->name);
 	if (hidden > 0)
 		snprintf(x->apart + n, sizeof x->apart - n, "%zu of the %zu "
@@ -164,8 +164,8 @@ app_action_whom(struct app *a)
 	else
 		add_selected(a, x);
 	if (x->n == 0)
-		app_say(a, STYLE_WARN, "Select the VM that is meant, or mark "
-		    "several with Space.");
+		app_say(a, STYLE_WARN, "Select a VM, or mark several with "
+		    "Space.");
 	else if (are_marks_meant(a))
 		tell_apart(a, x);
 	return x->n > 0;

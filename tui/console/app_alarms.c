@@ -82,8 +82,8 @@ in_the_past(struct app *a)
 
 	if (a->ui.time.mode != TIME_PAST)
 		return false;
-	app_say(a, STYLE_WARN, "This is the past: %s goes to now, and to its "
-	    "alarms.", keymap_first(key, &a->keys, "now"));
+	app_say(a, STYLE_WARN, "You are viewing the past: %s goes to now, and "
+	    "to its alarms.", keymap_first(key, &a->keys, "now"));
 	return true;
 }
 
@@ -113,7 +113,7 @@ take_back(struct app *a, const struct alarm *x)
 	uint64_t id = x->id;
 
 	alarms_unack(a->alarms, id, a->now, a->wall_ms);
-	app_say(a, STYLE_WARN, "Nobody takes care of %.100s any more.", x->name);
+	app_say(a, STYLE_WARN, "%.100s is no longer acknowledged.", x->name);
 	a->ui.alarm_sel = id;
 	selected(a);
 }
@@ -172,7 +172,7 @@ app_silence(struct app *a, size_t choice)
 
 	if (!alarms_silence(a->alarms, a->ui.menu_alarm, ms == 0 ? MONO_NEVER :
 	    mono_add_ms(a->now, ms)))
-		app_say(a, STYLE_STATUS, "It has ended meanwhile.");
+		app_say(a, STYLE_STATUS, "It has already ended.");
 	stay(a);
 }
 
@@ -207,10 +207,10 @@ cmd_alarm_go(struct app *a)
 	id = row_of(a->model, x);
 	a->ui.nlayers = 1;
 	if (!app_show_row(a, id))
-		app_say(a, STYLE_WARN, "%s has no row any more.", x->name);
+		app_say(a, STYLE_WARN, "%s is no longer listed.", x->name);
 	else if (x->vm != MODEL_NONE && id.kind == ROW_HOST)
-		app_say(a, STYLE_WARN, "%s is not known any more; it was on "
-		    "%s.", x->name, x->place);
+		app_say(a, STYLE_WARN, "%s is no longer known; it was on %s.",
+		    x->name, x->place);
 }
 
 /* --- New ones ---------------------------------------------------------------------- */

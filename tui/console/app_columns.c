@@ -93,7 +93,7 @@ cmd_columns_reset(struct app *a)
 {
 	a->ui.columns = a->ui.columns_default;
 	app_say(a, STYLE_STATUS, a->ui.columns.n > 0 ?
-	    "Columns as the configuration has them." :
+	    "Columns reset to the configuration." :
 	    "As many columns as fit.");
 }
 

@@ -30,8 +30,7 @@ vm_wanted(struct app *a)
 	const struct vm *vm = vm_meant(a);
 
 	if (vm == NULL)
-		app_say(a, STYLE_WARN, "Select the VM whose definition is "
-		    "meant.");
+		app_say(a, STYLE_WARN, "Select a VM to see its definition.");
 	return vm;
 }
 
@@ -78,7 +77,7 @@ app_edited_choose(struct app *a, size_t i)
 		    "kept.");
 	else if (what == EDITED_DROP)
 		app_say(a, STYLE_STATUS, "Nothing was written; the text is "
-		    "thrown away.");
+		    "discarded.");
 }
 
 /* Passwords stay out of a screen that others may see. */
@@ -101,8 +100,8 @@ put_text(struct buf *out, const struct def *d)
 static void
 put_copy(struct buf *out, const struct vm *vm, const char *from)
 {
-	buf_printf(out, "\nIn a shell, this gives that of %s to another "
-	    "host:\n", from);
+	buf_printf(out, "\nIn a shell, this copies the definition on %s to "
+	    "another host:\n", from);
 	quote_argv(out, (const char *const[]){ "xendeck", "def", "--copy",
 	    vm->name, "--from", from, "--to", "HOST", NULL });
 	buf_puts(out, "\n");

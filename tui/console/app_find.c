@@ -13,7 +13,7 @@ app_sort_by(struct app *a, size_t column)
 {
 	if (table_columns[column].key == NULL) {
 		app_say(a, STYLE_WARN, "VMs cannot be sorted by %s: that is a "
-		    "figure of hosts.", table_columns[column].name);
+		    "host metric.", table_columns[column].name);
 		return;
 	}
 	if (column != a->ui.sort)
@@ -132,7 +132,7 @@ app_filter_set(struct app *a, const char *text)
 	if (ui->filter_typing)
 		return;
 	if (ui->filter.note[0] != '\0')
-		app_say(a, STYLE_WARN, "Left out: %s", ui->filter.note);
+		app_say(a, STYLE_WARN, "Ignored: %s", ui->filter.note);
 	if (ui->filter.n == 0)
 		ui->filter_text[0] = '\0';
 }

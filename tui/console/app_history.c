@@ -20,7 +20,7 @@ want(struct app *a, const char *word, const char *key)
 	snprintf(a->history_word, sizeof a->history_word, "%s", word);
 	snprintf(a->history_key, sizeof a->history_key, "%s", key);
 	a->fx.history = true;
-	app_say(a, STYLE_STATUS, "Asking the journal ...");
+	app_say(a, STYLE_STATUS, "Reading the journal ...");
 }
 
 static const char *
@@ -111,7 +111,7 @@ app_history_came(struct app *a, const struct ledger_job *v, size_t n,
 
 	if (error != NULL || n == 0) {
 		app_say(a, STYLE_WARN, "%s%s%s", error != NULL ? error :
-		    "The journal knows of nothing that was done",
+		    "The journal has no record of anything done",
 		    error == NULL && of[0] != '\0' ? " to " : "",
 		    error == NULL ? of : "");
 		return;
@@ -121,7 +121,7 @@ app_history_came(struct app *a, const struct ledger_job *v, size_t n,
 		report_job(&out, &v[0], a->wall_ms);
 	else
 		report_jobs_newest(&out, v, n);
-	snprintf(title, sizeof title, "history%s%s; :history KEY tells one in "
+	snprintf(title, sizeof title, "history%s%s; :history KEY shows one in "
 	    "full", of[0] != '\0' ? " " : "", of);
 	a->ui.msg[0] = '\0';
 	app_output(a, title, &out, true);

@@ -84,7 +84,7 @@ to_hit(struct app *a, bool back)
 	size_t from;
 
 	if (a->ui.searched[0] == '\0') {
-		app_say(a, STYLE_STATUS, "Nothing was looked for yet: / does.");
+		app_say(a, STYLE_STATUS, "No search yet: press / to search.");
 		return;
 	}
 	filter_set(&f, a->ui.searched, model_conf(a->model));
@@ -102,7 +102,7 @@ to_hit(struct app *a, bool back)
 	app_reveal(a, h.id);
 	app_say(a, STYLE_STATUS, "%zu of %zu for %.120s%s", h.nth, h.n,
 	    a->ui.searched, !h.around ? "" : back ?
-	    ", from the end again" : ", from the beginning again");
+	    ", wrapped to the end" : ", wrapped to the beginning");
 }
 
 void
@@ -169,16 +169,17 @@ void
 app_filter_save(struct app *a, const char *name)
 {
 	if (name[0] == '\0')
-		app_say(a, STYLE_WARN, "Under what name? :save-filter NAME");
+		app_say(a, STYLE_WARN, "Missing name: :save-filter NAME");
 	else if (strlen(name) > SAVED_NAME_MAX || strstr(name, ": ") != NULL)
-		app_say(a, STYLE_WARN, "A name has no \": \" and at most %d "
-		    "bytes.", SAVED_NAME_MAX);
+		app_say(a, STYLE_WARN, "A name may have no \": \" and at most "
+		    "%d bytes.", SAVED_NAME_MAX);
 	else if (a->ui.filter.n == 0)
 		app_say(a, STYLE_WARN, "There is no filter now: / sets one.");
 	else if (!saved_add(&a->ui.saved, name, a->ui.filter_text))
-		app_say(a, STYLE_WARN, "\"%.60s\" is a name of the "
-		    "configuration or the program; take another.", name);
+		app_say(a, STYLE_WARN, "\"%.60s\" is a configured or built-in "
+		    "filter; choose another name.", name);
 	else
-		app_say(a, STYLE_STATUS, "f now has %.60s: %.120s", name,
+		app_say(a, STYLE_STATUS, "Saved as %.60s in the f menu: %.120s",
+		    name,
 		    a->ui.filter_text);
 }

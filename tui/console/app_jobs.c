@@ -87,7 +87,7 @@ cmd_job_cancel(struct app *a)
 	a->ui.menu_job = job->id;
 	n = job_left_off(off, sizeof off, job, a->model);
 	if (n > 0) /* names last: a small screen cuts off the end */
-		app_say(a, STYLE_WARN, "Then off until somebody starts %s: %s.",
+		app_say(a, STYLE_WARN, "Then off until you start %s: %s.",
 		    n == 1 ? "it" : "them", off);
 }
 
@@ -100,12 +100,12 @@ app_cancel_choose(struct app *a, size_t i)
 	if (i == CANCEL_NOT)
 		return;
 	if (job == NULL || job_over(job)) {
-		app_say(a, STYLE_STATUS, "It is over meanwhile.");
+		app_say(a, STYLE_STATUS, "It has already finished.");
 		return;
 	}
 	a->fx.cancel = job->id;
-	app_say(a, STYLE_STATUS, "No further step of it is begun; what runs is "
-	    "asked to end where that is safe.");
+	app_say(a, STYLE_STATUS, "No more steps will start; running steps are "
+	    "stopped where that is safe.");
 }
 
 void
@@ -114,7 +114,7 @@ cmd_job_go_on(struct app *a)
 	const struct job *job = selected(a);
 
 	if (job == NULL || job_over(job))
-		app_say(a, STYLE_STATUS, "There is nothing to go on with.");
+		app_say(a, STYLE_STATUS, "There is nothing to continue.");
 	else
 		a->fx.go_on = job->id;
 }
@@ -132,8 +132,8 @@ cmd_job_pause(struct app *a)
 	a->fx.pause = job->id;
 	a->fx.paused = job->state == JOB_RUNNING;
 	app_say(a, STYLE_STATUS, "%s", a->fx.paused ?
-	    "Paused: what has begun goes on, nothing else is begun." :
-	    "It goes on.");
+	    "Paused: running steps continue, no new steps start." :
+	    "Job resumed.");
 }
 
 /* --- Leaving ----------------------------------------------------------------------- */
@@ -151,9 +151,10 @@ say_what_ends(struct app *a, size_t n)
 		if (jobs_is_running(a->jobs, i))
 			first = jobs_at(a->jobs, i);
 	if (first != NULL)
-		snprintf(jobs, sizeof jobs, "Under way: %.200s", first->title);
+		snprintf(jobs, sizeof jobs, "In progress: %.200s",
+		    first->title);
 	else if (n > 0)
-		snprintf(jobs, sizeof jobs, "%zu jobs are under way", n);
+		snprintf(jobs, sizeof jobs, "%zu jobs are in progress", n);
 	if (screens > 0)
 		snprintf(open, sizeof open, "%s%zu screen%s open and end%s with "
 		    "this console", n > 0 ? "; " : "", screens, screens == 1 ?
@@ -194,6 +195,6 @@ app_leave_choose(struct app *a, size_t i)
 	a->fx.cancel_all = i == LEAVE_CANCEL;
 	a->fx.quit = i == LEAVE_NOW;
 	if (a->ui.leaving)
-		app_say(a, STYLE_STATUS, "Leaving when the last job is over; "
-		    "any key: staying.");
+		app_say(a, STYLE_STATUS, "Quitting after the last job; press "
+		    "any key to stay.");
 }

@@ -170,8 +170,8 @@ void
 app_reconnect(struct app *a, uint32_t host)
 {
 	if (host >= model_nhosts(a->model)) {
-		app_say(a, STYLE_WARN, "Select the host that is to be tried "
-		    "again, or a VM on it.");
+		app_say(a, STYLE_WARN, "Select the host to reconnect, or a VM "
+		    "on it.");
 		return;
 	}
 	/* It would only cut a good link. */
@@ -203,8 +203,8 @@ cmd_faults(struct app *a)
 	uint32_t host = host_meant(a);
 
 	if (host >= model_nhosts(a->model)) {
-		app_say(a, STYLE_WARN, "Select the host that it is to happen "
-		    "to, or a VM on it.");
+		app_say(a, STYLE_WARN, "Select the host for the simulated "
+		    "fault, or a VM on it.");
 		return;
 	}
 	a->ui.menu = MENU_FAULT;

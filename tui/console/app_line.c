@@ -197,8 +197,8 @@ app_paste(struct app *a, const struct paste *p)
 	if (app_vmconsole_paste(a, p))
 		return;
 	if ((ui_context(&a->ui) & CTX_LINE) == 0)
-		app_say(a, STYLE_WARN, "What is pasted is not taken for keys; "
-		    "a line that is open takes it.");
+		app_say(a, STYLE_WARN, "Pasted text is ignored unless an input "
+		    "line is open.");
 	else if (p->cut || !lineedit_paste(&a->ui.line, p->text))
 		app_say(a, STYLE_WARN, "Too long to be pasted here.");
 	else

@@ -17,13 +17,13 @@ static void
 say_so(struct app *a, const struct host *h, bool empty)
 {
 	if (h->health != HOST_LIVE)
-		app_say(a, STYLE_WARN, empty ? "%s is kept empty. It "
-		    "does not answer: what runs on it stays there." : "The "
-		    "maintenance of %s is over. It does not answer: nothing "
-		    "comes back yet.", h->name);
+		app_say(a, STYLE_WARN, empty ? "%s is in maintenance. It is "
+		    "unreachable: its VMs stay there." : "The "
+		    "maintenance of %s has ended. It is unreachable: no VMs "
+		    "return yet.", h->name);
 	else
-		app_say(a, STYLE_STATUS, empty ? "%s is kept empty." :
-		    "%s may have VMs again.", h->name);
+		app_say(a, STYLE_STATUS, empty ? "%s is in maintenance." :
+		    "%s accepts VMs again.", h->name);
 }
 
 /* When it is over nobody remembers them. */
@@ -61,8 +61,8 @@ show_plan(struct app *a, const struct plan_mark *mark)
 		note_stays(a, mark->host);
 	keymap_first(key, &a->keys, "carry-out");
 	if (mark->set)
-		app_say(a, STYLE_STATUS, mark->empty ? "Nothing has changed yet: "
-		    "%s keeps %s empty, and takes its VMs elsewhere." :
+		app_say(a, STYLE_STATUS, mark->empty ? "Nothing has changed "
+		    "yet: %s keeps %s empty, and moves its VMs elsewhere." :
 		    "Nothing has changed yet: %s opens %s to VMs, and brings "
 		    "back those that left.", key, name);
 }
@@ -80,8 +80,8 @@ app_maintain(struct app *a, uint32_t host, bool empty, const char *why)
 	if (!app_can_act(a))
 		return;
 	if (a->ui.supposed.n > 0) {
-		app_say(a, STYLE_WARN, "What is shown is for what is supposed, "
-		    "not for what is: :if alone ends that.");
+		app_say(a, STYLE_WARN, "This is a what-if scenario: :if alone "
+		    "returns to the real state.");
 		return;
 	}
 	if (safety_writable(model_conf(a->model), h->cluster, &err) != 0) {
@@ -124,7 +124,7 @@ app_maintained(struct app *a, const char *error)
 	x->waits = false;
 	if (host_kept_empty(h) != x->plan.mark.empty) {
 		app_say(a, STYLE_WARN, "%s: %s", h->name, error != NULL ? error :
-		    "the journal did not take it: nothing has changed.");
+		    "the journal did not record it: nothing has changed.");
 		return;
 	}
 	say_so(a, h, x->plan.mark.empty);
@@ -179,7 +179,7 @@ app_maintenance(struct app *a, const char *args)
 		    a->ui.sel);
 	on = next_is(&args, "on");
 	if (host >= model_nhosts(a->model))
-		app_say(a, STYLE_WARN, "Of which host?");
+		app_say(a, STYLE_WARN, "Missing host name.");
 	else if (on || next_is(&args, "off"))
 		app_maintain(a, host, on, args);
 	else if (args[0] == '\0')

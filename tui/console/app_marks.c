@@ -68,10 +68,10 @@ say_meant(struct app *a, size_t from, size_t to)
 	host = model_host(a->model, marks_host(&a->ui.marks, last))->name;
 	if (n == 1)
 		app_say(a, STYLE_WARN, "%.100s has domains on several hosts: "
-		    "the one on %.100s is meant.", last->name, host);
+		    "using the one on %.100s.", last->name, host);
 	else
 		app_say(a, STYLE_WARN, "%zu of them have domains on several "
-		    "hosts: those on %.100s are meant.", n, host);
+		    "hosts: using those on %.100s.", n, host);
 }
 
 /* A cluster's row says nothing of where. */
@@ -139,7 +139,7 @@ cmd_unmark_all(struct app *a)
 	if (n == 0)
 		app_say(a, STYLE_STATUS, "Nothing is marked.");
 	else
-		app_say(a, STYLE_STATUS, "%zu mark%s taken away.", n,
+		app_say(a, STYLE_STATUS, "%zu mark%s cleared.", n,
 		    n == 1 ? "" : "s");
 	remade(a);
 }
@@ -150,8 +150,8 @@ app_marks_follow(struct app *a)
 	size_t gone = marks_prune(&a->ui.marks, a->model);
 
 	if (gone > 0)
-		app_say(a, STYLE_WARN, "%zu marked VM%s %s there no more; "
-		    "%zu %s still marked.", gone, gone == 1 ? "" : "s",
+		app_say(a, STYLE_WARN, "%zu marked VM%s %s gone; %zu %s still "
+		    "marked.", gone, gone == 1 ? "" : "s",
 		    gone == 1 ? "is" : "are", a->ui.marks.n,
 		    a->ui.marks.n == 1 ? "is" : "are");
 }

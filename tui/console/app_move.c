@@ -178,7 +178,7 @@ say_hidden_trouble(struct app *a)
 		app_say(a, STYLE_GOOD, "No row is in trouble.");
 	else if (a->ui.filter.n > 0)
 		app_say(a, STYLE_WARN, "%zu in trouble %s filtered out; Esc "
-		    "ends the filter.", n, are);
+		    "clears the filter.", n, are);
 	else if (a->ui.flat)
 		app_say(a, STYLE_WARN, "%zu in trouble %s not in this list of "
 		    "VMs; %s shows the tree.", n, are,
@@ -233,7 +233,7 @@ static void
 say_unfolded(struct app *a)
 {
 	app_say(a, STYLE_STATUS, "Everything is unfolded while a filter is "
-	    "set; Esc ends the filter.");
+	    "set; Esc clears the filter.");
 }
 
 static bool

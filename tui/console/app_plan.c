@@ -44,8 +44,8 @@ app_plan_came(struct app *a, const struct reorg *r)
 	p->r.reorg = r != NULL ? *r : gone;
 	p->state = r != NULL ? PLANNING_READY : PLANNING_FAILED;
 	if (r == NULL)
-		snprintf(p->error, sizeof p->error, "The plan could not be "
-		    "worked out: no process could be started for it.");
+		snprintf(p->error, sizeof p->error, "Cannot compute the plan: "
+		    "could not start a process for it.");
 	p->row = planning_row(p);
 	p->vm = planning_line(p, p->row).vm;
 	p->asked = r != NULL && p->r.supposed.n == 0 && a->no_work == NULL &&
@@ -83,11 +83,11 @@ is_under_way(struct app *a, const struct goal *g, uint32_t cluster)
 		return false;
 	keymap_first(jobs, &a->keys, "jobs");
 	if ((job = goal_job(a->jobs, g, cluster)) != NULL)
-		app_say(a, STYLE_WARN, "%s shows what is under way already: "
+		app_say(a, STYLE_WARN, "%s shows what is already in progress: "
 		    "%.200s.", jobs, job->title);
 	else if ((job = contrary(a, g, cluster)) != NULL)
-		app_say(a, STYLE_WARN, "To be cancelled first (%s in %s): "
-		    "%.200s.", keymap_first(cancel, &a->keys, "cancel-job"),
+		app_say(a, STYLE_WARN, "Cancel this first (%s in %s): %.200s.",
+		    keymap_first(cancel, &a->keys, "cancel-job"),
 		    jobs, job->title);
 	return job != NULL;
 }
@@ -332,7 +332,7 @@ cmd_plan_without(struct app *a)
 	app_action_leave(a);
 	replan_set_edit(&a->ui.planning.r, vm, MODEL_NONE);
 	make(a);
-	app_say(a, STYLE_STATUS, "This is the plan without %.100s: look again.",
+	app_say(a, STYLE_STATUS, "This is the plan without %.100s: review it.",
 	    model_vm(a->model, vm) != NULL ? model_vm(a->model, vm)->name :
 	    "that VM");
 }
@@ -372,7 +372,7 @@ shift(struct app *a, bool later)
 	if (selected(a) == NULL)
 		return;
 	if (planning_line(p, at).kind != PLANNING_MOVE)
-		app_say(a, STYLE_WARN, "That is no step.");
+		app_say(a, STYLE_WARN, "That is not a step.");
 	else if (reorg_shift(&p->r.reorg, &p->r.fleet, &p->r.want, &at, later,
 	    &err) != 0)
 		app_say(a, STYLE_WARN, "%s.", err.msg);
@@ -434,16 +434,16 @@ cmd_plan_run(struct app *a)
 	if (!app_can_act(a) || p->state != PLANNING_READY)
 		return;
 	if (p->r.supposed.n > 0) {
-		app_say(a, STYLE_WARN, "This plan is for what is supposed, not "
-		    "for what is: :if alone ends that.");
+		app_say(a, STYLE_WARN, "This plan is for a what-if scenario: "
+		    ":if alone returns to the real state.");
 	} else if (is_under_way(a, &p->r.goal, p->r.cluster)) {
 		return;
 	} else if (p->r.reorg.n == 0 && !p->r.mark.set) {
-		app_say(a, STYLE_STATUS, "There is nothing to carry out.");
+		app_say(a, STYLE_STATUS, "There is nothing to apply.");
 	} else if (replan_holds(&p->r, a->model, NULL) != 0) {
 		make(a);
-		app_say(a, STYLE_WARN, "Things have changed meanwhile: this is "
-		    "the plan for how they are now. Look again.");
+		app_say(a, STYLE_WARN, "The state has changed, and the plan "
+		    "was updated. Review it.");
 	} else if (p->r.reorg.n == 0) {
 		app_action_plan(a);
 	} else {
@@ -480,7 +480,7 @@ make_without(struct app *a)
 	app_say(a, STYLE_WARN, "%s does not take %s%s: this is the plan "
 	    "without that.%s", model_host(a->model, last->host)->name, vm != NULL ?
 	    vm->name : "a VM", last->cold ? "" : " live", p->wants_run ?
-	    " Look again." : "");
+	    " Review it." : "");
 	p->asked = p->heard = p->wants_run = p->yes = false;
 	p->state = PLANNING_WAITS;
 	a->fx.solve = true;

@@ -61,7 +61,7 @@ app_suppose(struct app *a, const char *what)
 		cmd_suppose(a); /* the line says what may follow */
 	} else if (what[0] == '\0') {
 		s->n = 0;
-		app_say(a, STYLE_STATUS, "Everything is taken as it is again.");
+		app_say(a, STYLE_STATUS, "What-if scenario cleared.");
 		changed(a);
 	} else if (!find_cluster(&cluster, a, what, &err) ||
 	    supposed_add(s, cluster, what, &err) != 0) {

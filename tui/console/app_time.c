@@ -91,7 +91,7 @@ app_speed(struct app *a, const char *text)
 	int percent = when_parse_speed(text);
 
 	if (percent < 0) {
-		app_say(a, STYLE_WARN, "\"%.30s\" is no speed such as 4x or "
+		app_say(a, STYLE_WARN, "\"%.30s\" is not a speed such as 4x or "
 		    "1/2x.", text);
 		return;
 	}

@@ -107,7 +107,7 @@ app_show_row(struct app *a, struct row_id id)
 	if (a->ui.filter.n == 0)
 		return false;
 	app_filter_clear(a);
-	app_say(a, STYLE_STATUS, "The filter hid it, and is gone.");
+	app_say(a, STYLE_STATUS, "Cleared the filter that hid it.");
 	return select_id(a, id);
 }
 
@@ -116,5 +116,5 @@ app_reveal(struct app *a, struct row_id id)
 {
 	app_home(a);
 	if (!app_show_row(a, id))
-		app_say(a, STYLE_WARN, "It has no row now.");
+		app_say(a, STYLE_WARN, "It is not listed now.");
 }

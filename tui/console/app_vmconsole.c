@@ -39,19 +39,19 @@ app_vm_at_hand(struct app *a, uint32_t id, const char *what, bool are_any)
 		app_say(a, STYLE_WARN, "This is a recording: its VMs have no "
 		    "%s.", what);
 	else if (a->ui.time.mode == TIME_PAST)
-		app_say(a, STYLE_WARN, "This is the past: %ss are of now. z "
-		    "goes there.", what);
+		app_say(a, STYLE_WARN, "You are viewing the past: %ss are live "
+		    "only. z goes back to now.", what);
 	else if (!are_any)
 		app_say(a, STYLE_WARN, "There are no %ss here.", what);
 	else if (vm != NULL && safety_writable(model_conf(a->model),
 	    vm->cluster, &err) != 0)
 		app_say(a, STYLE_WARN, "%s", err.msg);
 	else if (vm == NULL)
-		app_say(a, STYLE_WARN, "Select the VM whose %s is wanted.",
+		app_say(a, STYLE_WARN, "Select a VM to open its %s.",
 		    what);
 	else if (vm_main(vm) == NULL)
-		app_say(a, STYLE_WARN, "%.100s does not run now: it has no "
-		    "%s.", vm->name, what);
+		app_say(a, STYLE_WARN, "%.100s is not running: it has no %s.",
+		    vm->name, what);
 	else
 		return vm;
 	return NULL;

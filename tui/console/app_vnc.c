@@ -89,7 +89,7 @@ tell_end(struct app *a, const struct vncview *v, enum vncview_end end,
 	if (end == VNCVIEW_FAILED)
 		app_say(a, STYLE_WARN, "%s.", v->vnc->why);
 	else if (end == VNCVIEW_VM_ENDED)
-		app_say(a, STYLE_STATUS, "%.100s does not run any more: its "
+		app_say(a, STYLE_STATUS, "%.100s is no longer running: its "
 		    "screen is closed.", name);
 	else if (v->vnc->viewer_end[0] != '\0')
 		app_say(a, STYLE_WARN, "%.100s: %s.", name,

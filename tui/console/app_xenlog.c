@@ -10,8 +10,8 @@ void
 app_xenlog(struct app *a, uint32_t host)
 {
 	if (host >= model_nhosts(a->model)) {
-		app_say(a, STYLE_WARN, "Select the host whose log is wanted, "
-		    "or a VM on it.");
+		app_say(a, STYLE_WARN, "Select a host, or a VM on it, to see "
+		    "its log.");
 		return;
 	}
 	app_push(a, VIEW_XENLOG, (struct row_id){ .kind = ROW_HOST,

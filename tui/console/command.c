@@ -29,7 +29,7 @@ static const struct {
 	const char *verb, *how;
 } elsewhere[] = {
 	{ "preflight", "m shows where a VM can go, and why not elsewhere" },
-	{ "top", "the list is that, and s sorts it" },
+	{ "top", "the main list shows that, and s sorts it" },
 };
 
 static const char *
@@ -190,7 +190,7 @@ unknown(struct app *a, const char *name, const char *line)
 			return;
 		}
 	if (verb_match(a->verbs, line, NULL) != NULL) {
-		app_say(a, STYLE_WARN, "That is for the shell: xendeck %s",
+		app_say(a, STYLE_WARN, "Run that in a shell: xendeck %s",
 		    line);
 		return;
 	}
@@ -206,7 +206,7 @@ unknown(struct app *a, const char *name, const char *line)
 		suggest_text(&s, hint, sizeof hint);
 	else
 		name_suggest(a->model, line, hint, sizeof hint);
-	app_say(a, STYLE_WARN, "\"%.80s\" is no command, host or VM%s", line,
+	app_say(a, STYLE_WARN, "\"%.80s\" is not a command, host or VM%s", line,
 	    hint[0] != '\0' ? hint : "; Tab shows all.");
 }
 
@@ -234,7 +234,7 @@ tell_of_namesakes(struct app *a, const char *name)
 	if (n < 2)
 		return;
 	put_name_filter(a->ui.searched, name);
-	app_say(a, STYLE_WARN, "%zu VMs are called so: %s. %s goes to the "
+	app_say(a, STYLE_WARN, "%zu VMs have that name: %s. %s goes to the "
 	    "next.", n, all, keymap_first(key, &a->keys, "next-hit"));
 }
 
@@ -292,8 +292,7 @@ command_run(struct app *a, const char *line)
 	    go_to_name(a, text))
 		return;
 	else if (c != NULL || (b != NULL && callable(a, b)))
-		app_say(a, STYLE_WARN, "%s stands alone: nothing may follow "
-		    "it.", name);
+		app_say(a, STYLE_WARN, "%s takes no arguments.", name);
 	else
 		unknown(a, name, text);
 }

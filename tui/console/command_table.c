@@ -214,7 +214,7 @@ named(struct app *a, const char *name, struct row_id *id)
 	char hint[400];
 
 	if (target_count(a->model, name, hint, sizeof hint) > 1) {
-		app_say(a, STYLE_WARN, "\"%.80s\" may be %s: say which.", name,
+		app_say(a, STYLE_WARN, "\"%.80s\" may be %s: choose one.", name,
 		    hint);
 		return false;
 	}
@@ -317,7 +317,7 @@ run_info(struct app *a, const char *args)
 	char title[200];
 
 	if (args[0] == '\0') {
-		app_say(a, STYLE_WARN, "Of which host or VM?");
+		app_say(a, STYLE_WARN, "Missing host or VM name.");
 		return;
 	}
 	buf_init(&out, APP_OUTPUT_MAX);
@@ -382,12 +382,14 @@ const struct console_command command_table[] = {
 	    run_info, complete_name },
 	{ "list", "[hosts|vms] [FILTER]", "a table as of now, as xendeck list "
 	    "does", run_list, complete_list },
-	{ "filter", "[NAME|QUERY]", "show only what is like it; without: all",
+	{ "filter", "[NAME|QUERY]", "show only matching rows; no argument "
+	    "shows all",
 	    run_filter, complete_filter },
-	{ "save-filter", "NAME", "keep the present filter in f's menu", app_filter_save, NULL },
-	{ "sort", "[[-]COLUMN]", "sort by it; with - the other way round",
+	{ "save-filter", "NAME", "save the current filter in the f menu",
+	    app_filter_save, NULL },
+	{ "sort", "[[-]COLUMN]", "sort by a column; - reverses the order",
 	    run_sort, complete_column },
-	{ "reconnect", "[HOST]", "try the host again now", run_reconnect,
+	{ "reconnect", "[HOST]", "reconnect to the host now", run_reconnect,
 	    complete_host },
 	{ "dmesg", "[HOST]", "Xen's own log on that host", run_dmesg,
 	    complete_host },
@@ -395,45 +397,46 @@ const struct console_command command_table[] = {
 	    complete_name },
 	{ "vnc", "[VM]", "the VM's screen, in a VNC viewer; again: close it",
 	    run_vnc, complete_name },
-	{ "def", "[VM]", "its definition, and where the hosts' differ", run_def,
+	{ "def", "[VM]", "its definition, and differences between hosts",
+	    run_def,
 	    complete_name },
-	{ "edit", "[VM]", "edit it; what changes is shown before it is written",
+	{ "edit", "[VM]", "edit it, and review the changes before writing",
 	    run_edit, complete_name },
-	{ "run", "COMMAND [VM]", "one of the configuration's commands for it, "
-	    "such as ssh, in this terminal", app_lend, complete_run },
-	{ "plan", "GOAL [NAME...]", "what would be done: evacuate HOST, "
-	    "return HOST, down HOST, balance, start-all, place VM",
+	{ "run", "COMMAND [VM]", "run a configured command, such as ssh, in "
+	    "this terminal", app_lend, complete_run },
+	{ "plan", "GOAL [NAME...]", "show a plan: evacuate HOST, return HOST, "
+	    "down HOST, balance, start-all, place VM",
 	    command_plan, complete_plan },
-	{ "evacuate", "[HOST...] [--without VM] [--yes [--cold]]", "the plan "
-	    "that takes all VMs off it; Enter there does it",
+	{ "evacuate", "[HOST...] [--without VM] [--yes [--cold]]", "plan to "
+	    "move all VMs off it; Enter applies the plan",
 	    command_evacuate, complete_host },
-	{ "failover", "[HOST...] [--confirm-down HOST]", "the plan that fences "
-	    "hosts and starts their VMs elsewhere", command_failover,
+	{ "failover", "[HOST...] [--confirm-down HOST]", "plan to fence hosts "
+	    "and start their VMs elsewhere", command_failover,
 	    complete_host },
-	{ "return", "[HOST...] [--without VM] [--yes [--cold]]", "the plan that "
-	    "brings back what has its home there", command_return,
+	{ "return", "[HOST...] [--without VM] [--yes [--cold]]", "plan to fail "
+	    "back the VMs whose home it is", command_return,
 	    complete_host },
-	{ "balance", "[--cluster NAME] [--without VM] [--yes]", "the plan that "
-	    "evens hosts out", command_balance, NULL },
+	{ "balance", "[--cluster NAME] [--without VM] [--yes]", "plan to "
+	    "balance the hosts", command_balance, NULL },
 	{ "if", "[WHAT]", "what if: down HOST, maintenance HOST, add HOST SIZE "
-	    "CPUS, memory NAME SIZE, vcpus VM N, priority VM N, start VM; alone: "
-	    "as it is", app_suppose, complete_if },
-	{ "maintenance", "[HOST] [on|off] [REASON]", "keep a host empty, or end "
-	    "that; without on and off: what is so", app_maintenance,
+	    "CPUS, memory NAME SIZE, vcpus VM N, priority VM N, start VM; no "
+	    "argument clears it", app_suppose, complete_if },
+	{ "maintenance", "[HOST] [on|off] [REASON]", "turn maintenance on or "
+	    "off, or show its state", app_maintenance,
 	    complete_maintenance },
 	{ "history", "[NAME|KEY]", "what was done to that VM or host; or one "
 	    "job in full", app_history,
 	    app_history_complete },
-	{ "theme", "NAME", "other colours until the end", run_theme,
+	{ "theme", "NAME", "change the theme for this session", run_theme,
 	    complete_theme },
-	{ "keep", "", "keep columns, order, folds and panes now, not only at "
-	    "the end", run_keep, NULL },
-	{ "stop-time", "", "stop the screen, and let it go on", run_stop_time,
+	{ "keep", "", "save columns, order, folds and panes now, not only on "
+	    "exit", run_keep, NULL },
+	{ "stop-time", "", "freeze or resume the display", run_stop_time,
 	    NULL },
 	{ "goto", "TIME", "to 14:05, -10min, +30s, 50%, start or end",
 	    app_goto, NULL },
-	{ "speed", "TIMES", "how fast time passes: 4x, 1/2x", app_speed, NULL },
-	{ "set", "[NAME VALUE]", "change a setting until the end",
+	{ "speed", "TIMES", "playback speed: 4x, 1/2x", app_speed, NULL },
+	{ "set", "[NAME VALUE]", "change a setting for this session",
 	    setting_run, setting_complete },
 };
 

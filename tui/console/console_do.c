@@ -26,8 +26,8 @@ control(struct console *c, struct mono now)
 		app_say(&c->app, STYLE_WARN, "This is a recording: nothing "
 		    "here reaches %s.", name);
 	else if (c->app.ui.time.mode == TIME_PAST)
-		app_say(&c->app, STYLE_WARN, "This is the past: nothing here "
-		    "reaches %s. z goes back to now.", name);
+		app_say(&c->app, STYLE_WARN, "You are viewing the past: "
+		    "nothing here reaches %s. z goes back to now.", name);
 	else if (c->o->control == NULL || c->o->control(c->o->control_arg,
 	    fx->host, fx->what, now) != 0)
 		app_say(&c->app, STYLE_WARN, "%s: that cannot be done here.",
@@ -35,7 +35,11 @@ control(struct console *c, struct mono now)
 	else if (fx->what == CONTROL_RECONNECT)
 		app_say(&c->app, STYLE_STATUS, "%s: reconnecting.", name);
 	else
-		app_say(&c->app, STYLE_STATUS, "%s: so be it.", name);
+		app_say(&c->app, STYLE_STATUS, "Simulated %s on %s.",
+		    fx->what == CONTROL_SIM_DIE ? "a power loss" :
+		    fx->what == CONTROL_SIM_BREAK ? "a link failure" :
+		    fx->what == CONTROL_SIM_SLOW ? "a slow link" : "a recovery",
+		    name);
 }
 
 static void
@@ -56,7 +60,7 @@ save(struct console *c)
 	if (keep_save(&c->keep, &c->app, true, &e) != 0)
 		app_say(&c->app, STYLE_WARN, "%s", e.msg);
 	else
-		app_say(&c->app, STYLE_STATUS, "Kept in %s.", c->keep.path);
+		app_say(&c->app, STYLE_STATUS, "Saved in %s.", c->keep.path);
 }
 
 /* --- The terminal is another program's ------------------------------------------- */
@@ -121,7 +125,8 @@ lend(struct console *c, const struct vmcommand *words)
 {
 	static const char script[] = "\"$@\"; s=$?\n"
 	    "[ $s -eq 0 ] || {\n"
-	    "	printf '\\nxendeck: %s ended with %s: Enter goes back ' \"$1\" $s\n"
+	    "	printf '\\nxendeck: %s exited with %s: Enter goes back ' \"$1\" "
+	    "$s\n"
 	    "	read -r s\n"
 	    "}\n";
 	const char *argv[VMCOMMAND_WORDS + 5] = { "/bin/sh", "-c", script,
@@ -136,7 +141,7 @@ lend(struct console *c, const struct vmcommand *words)
 	printf("xendeck: %s\n", line.p != NULL ? line.p : "");
 	fflush(stdout);
 	if (lend_terminal(argv, behind, c) < 0)
-		app_say(&c->app, STYLE_WARN, "There is no process for %s.",
+		app_say(&c->app, STYLE_WARN, "Cannot start a process for %s.",
 		    words->argv[0]);
 	term_enter(c->term);
 	console_resize(c);

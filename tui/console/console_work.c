@@ -91,7 +91,7 @@ begin(struct console *c, const struct plan *p)
 	char key[KEYMAP_NAME];
 
 	work_add(c->o->work, p);
-	app_say(&c->app, STYLE_STATUS, "%s: begun; %s shows how far it is.",
+	app_say(&c->app, STYLE_STATUS, "%s: started; %s shows the progress.",
 	    p->title, keymap_first(key, &c->app.keys, "jobs"));
 }
 
@@ -124,8 +124,8 @@ console_work_do(struct console *c)
 		work_pause(c->o->work, fx->pause, fx->paused);
 	if (fx->go_on != 0)
 		app_say(&c->app, STYLE_STATUS, work_go_on(c->o->work,
-		    fx->go_on) > 0 ? "It goes on as if they were ready." :
-		    "No VM's readiness is waited for.");
+		    fx->go_on) > 0 ? "Continuing as if they were ready." :
+		    "No step is waiting for a VM to be ready.");
 	for (size_t i = 0; fx->cancel_all && i < jobs_count(jobs); i++)
 		work_cancel(c->o->work, jobs_at(jobs, i)->id);
 }

@@ -64,7 +64,7 @@ keep_save(struct keep *k, const struct app *app, bool always, struct err *e)
 
 	if (k->path == NULL || !k->writes)
 		return !always ? 0 : err_set(e, ERR_FAILED,
-		    "The state of this console is not kept.");
+		    "The state of this console is not saved.");
 	snapshot(k, app, &text);
 	if (always || !same(&text, &k->was))
 		rc = statefile_write(k->path, &text, e);

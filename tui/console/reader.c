@@ -156,7 +156,7 @@ home_words(struct canvas *c, const struct layout *l, const struct frame *f)
 	}
 	if (rows->n == 0)
 		canvas_text(c, 0, l->body.y, c->w, STYLE_NORMAL,
-		    f->ui->filter.n > 0 ? "Nothing fits the filter." :
+		    f->ui->filter.n > 0 ? "Nothing matches the filter." :
 		    "Nothing is known yet.");
 }
 

@@ -67,7 +67,7 @@ set_mouse(struct app *a, bool on)
 static const struct setting settings[] = {
 	{ "ascii", "draw with ASCII characters only", get_ascii,
 	    set_ascii },
-	{ "mouse", "take the mouse; off: the terminal's own selection",
+	{ "mouse", "use the mouse; off: the terminal's own selection",
 	    get_mouse, set_mouse },
 	{ "reader", "words for a screen reader in place of a table",
 	    get_reader, reader_set },
@@ -122,7 +122,7 @@ put(struct app *a, const struct setting *s, const char *value)
 		}
 		suggest_offer(&guess, values[i]);
 	}
-	app_say(a, STYLE_WARN, "%s cannot be \"%.40s\", Tab shows what it can%s",
+	app_say(a, STYLE_WARN, "%s cannot be \"%.40s\", Tab shows the values%s",
 	    s->name, value, suggest_text(&guess, hint, sizeof hint));
 }
 

@@ -44,9 +44,10 @@ leave_now(struct travel *t, struct mono now)
 	if (t->tape != NULL)
 		wiring_tape_sync(t->tape, now);
 	if (t->tape == NULL || wiring_tape_failure(t->tape) != NULL) {
-		app_say(t->app, STYLE_WARN, "No going back in time: %s.",
+		app_say(t->app, STYLE_WARN, "Cannot go back in time: %s.",
 		    t->tape != NULL ? wiring_tape_failure(t->tape) :
-		    t->no_tape != NULL ? t->no_tape : "nothing is kept here");
+		    t->no_tape != NULL ? t->no_tape : "no history is recorded "
+		    "here");
 		return false;
 	}
 	t->player = player_new(wiring_tape_reel(t->tape), model_conf(t->live),
@@ -201,10 +202,9 @@ answer(struct travel *t)
 {
 	static const char *const texts[] = {
 		[PLAYER_OK] = NULL,
-		[PLAYER_NO_EVENT_BEFORE] = "Nothing happened before, as far "
-		    "as is known.",
-		[PLAYER_NO_EVENT_AFTER] = "Nothing happened after this.",
-		[PLAYER_AT_START] = "This is as far back as it goes.",
+		[PLAYER_NO_EVENT_BEFORE] = "No earlier event is recorded.",
+		[PLAYER_NO_EVENT_AFTER] = "No later event is recorded.",
+		[PLAYER_AT_START] = "This is the start of the history.",
 		[PLAYER_AT_END] = "This is the end.",
 	};
 	enum player_answer a = player_take_answer(t->player);
@@ -295,7 +295,7 @@ travel_turn(struct travel *t, struct mono now, int64_t wall_ms,
 	answer(t);
 	if (caught_up(t)) {
 		back_to_now(t);
-		app_say(t->app, STYLE_STATUS, "Back at now.");
+		app_say(t->app, STYLE_STATUS, "Back to the present.");
 		return;
 	}
 	fill(t, wall_ms);

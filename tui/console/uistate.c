@@ -387,7 +387,7 @@ uistate_take(struct ui *ui, const struct model *m, const char *text, size_t n,
 		if (taken == TAKEN_ELSEWHERE && others != NULL)
 			buf_printf(others, "%s\n", s);
 		if (taken == TAKEN_NOT && ignored++ == 0)
-			snprintf(note, size, "line %zu is not understood",
+			snprintf(note, size, "line %zu is invalid",
 			    number);
 	}
 	return ignored;

@@ -27,7 +27,8 @@ become(const char *file)
 void
 background_carry_on(const struct conf *conf, size_t njobs, bool strays)
 {
-	const char *whose = strays ? ", left by a xendeck that is gone," : "";
+	const char *whose = strays ? ", left by a xendeck that has "
+	    "exited," : "";
 	pid_t pid;
 
 	/* A terminal that is closed hangs up on whoever is still its. */
@@ -37,10 +38,10 @@ background_carry_on(const struct conf *conf, size_t njobs, bool strays)
 		become(conf->file);
 	if (pid > 0)
 		fprintf(stderr, "xendeck: %zu job%s%s%s on in the background; "
-		    "'xendeck history' tells of %s\n", njobs,
+		    "'xendeck history' shows %s\n", njobs,
 		    njobs == 1 ? "" : "s", whose, njobs == 1 ? " goes" : " go",
 		    njobs == 1 ? "it" : "them");
 	else
-		fprintf(stderr, "xendeck: no process for the jobs that are "
-		    "under way: the next xendeck takes them over\n");
+		fprintf(stderr, "xendeck: cannot start a process for the "
+		    "running jobs: the next xendeck takes them over\n");
 }

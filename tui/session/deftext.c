@@ -44,7 +44,7 @@ deftext_spread(struct buf *out, const struct model *m, const struct vm *vm)
 		    v[i].def != NULL ? ", " : "",
 		    v[i].def != NULL ? v[i].def->path : "",
 		    v[i].def != NULL && h->health != HOST_LIVE ?
-		    " (as of its last word)" : "");
+		    " (when last seen)" : "");
 		if (v[i].how == DEF_DIFFERS)
 			put_changes(out, m, vm, best, v[i].host, v[i].def);
 		others += v[i].how == DEF_DIFFERS || v[i].how == DEF_ABSENT;
@@ -100,7 +100,8 @@ deftext_def(const struct model *m, const struct vm *vm, uint32_t host,
 		err_set(err, ERR_FAILED, "no host that has answered defines "
 		    "%.200s", vm->name);
 	else if (all == NULL)
-		err_set(err, ERR_UNREACHABLE, "%s has not said what it defines",
+		err_set(err, ERR_UNREACHABLE, "%s has not reported what it "
+		    "defines",
 		    model_host(m, host)->name);
 	else
 		err_set(err, ERR_FAILED, "%s does not define %.200s%s%.200s",

@@ -59,7 +59,7 @@ start(struct editing *e, const struct model *m, const struct vm *vm,
 		    "defines %.100s.", vm->name);
 	h = model_host(m, vm->def_host);
 	if (h->health != HOST_LIVE)
-		return err_set(say, ERR_UNREACHABLE, "%s does not answer: "
+		return err_set(say, ERR_UNREACHABLE, "%s is unreachable: "
 		    "nothing can be written there.", h->name);
 	*e = (struct editing){ .cluster = vm->cluster, .host = vm->def_host,
 		.uuid = vm->uuid, .defs = defs_ref(model_defs(m,
@@ -85,18 +85,18 @@ tell_changes(struct buf *told, const struct editing *e, const struct def *d,
 	def_diff(&c, e->was, d);
 	for (size_t i = 0; i < c.n; i++)
 		if (strcmp(c.v[i].key, "(text)") == 0 && c.v[i].b != NULL)
-			buf_printf(told, "NOT UNDERSTOOD, %s; xl is asked "
-			    "before it is written\n", c.v[i].b);
+			buf_printf(told, "PARSE ERROR, %s; xl checks it before "
+			    "it is written\n", c.v[i].b);
 		else
 			buf_printf(told, "%s: %s becomes %s\n", c.v[i].key,
 			    c.v[i].a != NULL ? c.v[i].a : "not set",
 			    c.v[i].b != NULL ? c.v[i].b : "not set");
 	if (c.n == 0)
-		buf_puts(told, "Only comments, blanks or the order of lines "
-		    "change.\n");
+		buf_puts(told, "Only comments, whitespace or the order of "
+		    "lines change.\n");
 	else if (vm->ncopies > 0)
-		buf_printf(told, "\nThat counts from the next start of %s; a "
-		    "reboot is not enough.\n", vm->name);
+		buf_printf(told, "\nThis takes effect at the next start of %s; "
+		    "a reboot is not enough.\n", vm->name);
 	def_changes_free(&c);
 }
 
@@ -152,7 +152,7 @@ editing_run(struct editing *e, struct buf *told, const struct model *m,
 	int rc, ran;
 
 	if (vm == NULL)
-		return err_set(say, ERR_FAILED, "The VM is not there any more.");
+		return err_set(say, ERR_FAILED, "The VM no longer exists.");
 	if (e->open && e->job != 0)
 		return err_set(say, ERR_FAILED, "The definition of %.100s is "
 		    "still being written.", e->name);
@@ -165,14 +165,14 @@ editing_run(struct editing *e, struct buf *told, const struct model *m,
 	buf_init(&text, 2 * DEFS_FILE_MAX);
 	ran = editor_run(&e->editor, turn, arg, say);
 	vm = model_vm(m, id); /* time has passed */
-	rc = vm == NULL ? err_set(say, ERR_FAILED, "The VM is not there any "
-	    "more") : editor_read(&e->editor, &text, ran == 0 ? say : NULL);
+	rc = vm == NULL ? err_set(say, ERR_FAILED, "The VM no longer "
+	    "exists") : editor_read(&e->editor, &text, ran == 0 ? say : NULL);
 	if (rc < 0) {
 		add_place(e, say);
 	} else if (is_as_it_was(e, &text)) {
 		if (ran == 0)
-			err_set(say, ERR_NONE, "The definition of %.100s is as "
-			    "it was.", vm->name);
+			err_set(say, ERR_NONE, "The definition of %.100s is "
+			    "unchanged.", vm->name);
 		editing_drop(e);
 		rc = ran == 0 ? 1 : -1;
 	} else if (ran != 0) { /* as with :cq, which means no */
@@ -238,14 +238,15 @@ editing_turn(struct editing *e, const struct jobs *jobs,
 	e->job = 0;
 	*kind = job != NULL && job->state == JOB_DONE ? ERR_NONE : ERR_FAILED;
 	if (*kind != ERR_NONE) {
-		snprintf(text, size, "%.80s: not written; E goes on with your "
-		    "text. %.200s", e->name, why(job));
+		snprintf(text, size, "%.80s: not written; E reopens your text. "
+		    "%.200s", e->name, why(job));
 		return true;
 	}
 	n = others(e, job, m);
 	if (n > 0)
 		snprintf(text, size, "%.100s on %s: written, the old one is "
-		    "kept. %zu other host%s another one: v shows it.", e->name,
+		    "kept. %zu other host%s a different one: v shows it.",
+		    e->name,
 		    model_host(m, e->host)->name, n, n == 1 ? " has" :
 		    "s have");
 	else

@@ -155,7 +155,7 @@ known_tell(const struct session *s, uint32_t host)
 		tell_idle(s, host);
 	} else if (h->recalled) {
 		text_age(age, mono_diff_ms(model_now(s->model), h->last));
-		fprintf(stderr, "xendeck: %s was heard last %s ago: what was started "
-		    "or moved there since is not known\n", h->name, age);
+		fprintf(stderr, "xendeck: %s was last seen %s ago: what was "
+		    "started or moved there since is unknown\n", h->name, age);
 	}
 }

@@ -191,12 +191,12 @@ none(const struct model *m, const char *word, struct err *err)
 	char hint[128];
 
 	if (word[0] != '\0' && word[strspn(word, "0123456789")] == '\0')
-		return err_set(err, ERR_FAILED, "no VM is called '%.60s'; a "
-		    "domain's number is not taken, it may be another's by now",
+		return err_set(err, ERR_FAILED, "no VM is called '%.60s'; "
+		    "domain IDs are not accepted, because they can be reused",
 		    word);
 	if (conf_find_host(model_conf(m), word) != CONF_NO_HOST)
-		return err_set(err, ERR_FAILED, "%.100s is a host, and a VM is "
-		    "wanted", word);
+		return err_set(err, ERR_FAILED, "%.100s is a host; expected a "
+		    "VM", word);
 	suggest_start(&s, word);
 	for (size_t i = 0; i < model_nvms(m); i++)
 		suggest_offer(&s, model_vm_at(m, i)->name);

@@ -81,7 +81,7 @@ take(struct vmcon *v, const char *p, size_t n)
 			return;
 		k = v->pending.len - PENDING_KEPT;
 		buf_drop(&v->pending, k);
-		snprintf(text, sizeof text, "xendeck: %zu KiB left out",
+		snprintf(text, sizeof text, "xendeck: %zu KiB skipped",
 		    k / 1024);
 		emulator_notice(emulator_of(v), text);
 	}
@@ -300,7 +300,7 @@ find_copy(struct vmcon *v, const struct model *m, char why[512])
 	const struct host *h;
 
 	if (c == NULL || vm->state == VM_GONE || vm->state == VM_DORMANT) {
-		snprintf(why, 512, "%s does not run now.", v->name);
+		snprintf(why, 512, "%s is not running.", v->name);
 		return NULL;
 	}
 	h = model_host(m, c->host);
@@ -337,7 +337,7 @@ try_open(struct vmcon *v, const struct model *m, const struct vm_copy *c,
 			stand(v, VMCON_OPENING, "");
 		return;
 	}
-	snprintf(why, sizeof why, "%s is not connected now.",
+	snprintf(why, sizeof why, "%s is not connected.",
 	    model_host(m, c->host)->name);
 	stand(v, VMCON_WAITING, why);
 }
@@ -374,7 +374,7 @@ follow(struct vmcon *v, const struct model *m, struct mono now)
 		hang_up(v);
 	if (v->c != NULL && is_other(v, c)) {
 		hang_up(v);
-		stand(v, VMCON_WAITING, "Its domain is another one by now.");
+		stand(v, VMCON_WAITING, "Its domain has changed.");
 		v->retry = now;
 		v->tries = 0;
 	}

@@ -73,7 +73,7 @@ parse_one(struct colset *cs, char *word, char *why, size_t size)
 	if (column == table_ncolumns)
 		return unknown(word, why, size);
 	if (colset_find(cs, column) < cs->n) {
-		snprintf(why, size, "column \"%s\" is there twice",
+		snprintf(why, size, "column \"%s\" is listed twice",
 		    table_columns[column].id);
 		return -1;
 	}

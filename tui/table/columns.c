@@ -358,7 +358,7 @@ const struct column table_columns[] = {
 	{ .id = "vms", .title = "VMs", .name = "VMs running/known",
 	    .width = 8, .most = 9, .rank = 8, .descending = true,
 	    .mode = COLUMN_TREE, .text = column_vms },
-	{ .id = "ifdown", .title = "IF DOWN", .name = "what its death does",
+	{ .id = "ifdown", .title = "IF DOWN", .name = "impact of its failure",
 	    .width = 8, .rank = 9, .mode = COLUMN_TREE,
 	    .text = column_if_down },
 	{ .id = "memory", .title = "MEMORY", .name = "memory", .width = 9,

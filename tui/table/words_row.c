@@ -101,7 +101,7 @@ cluster_words(struct words_out *o, const struct item *it, bool figures)
 	say(o, ", %u of %u hosts live, %u of %u VMs running", s->live,
 	    s->hosts, s->running, s->vms);
 	if (s->unsure > 0)
-		say(o, ", %u more not sure", s->unsure);
+		say(o, ", %u more unknown", s->unsure);
 	if (s->crashed > 0)
 		say(o, ", %u CRASHED", s->crashed);
 	if (!figures || s->cpus == 0)
@@ -134,7 +134,7 @@ health_words(struct words_out *o, const struct item *it, bool figures)
 		break;
 	}
 	if (figures && h->health != HOST_WAITING)
-		say_age(o, ", no figures for ", it->age_ms);
+		say_age(o, ", no metrics for ", it->age_ms);
 	if (h->reason != NULL)
 		say(o, ", %s", h->reason);
 }
@@ -194,7 +194,7 @@ state_words(struct words_out *o, const struct item *it)
 	else if (vm->conflict == CONFLICT_MAYBE)
 		say(o, "MAY RUN TWICE, ");
 	else if (vm->conflict == CONFLICT_NAME)
-		say(o, "NAMED LIKE ANOTHER, ");
+		say(o, "DUPLICATE NAME, ");
 	if (it->stale)
 		say(o, "was ");
 	if (vm->state == VM_MIGRATING && !it->stale) {
@@ -226,7 +226,7 @@ vm_words(struct words_out *o, const struct item *it, bool figures)
 	if (!figures)
 		return;
 	if (it->stale)
-		say_age(o, ", no figures for ", it->age_ms);
+		say_age(o, ", no metrics for ", it->age_ms);
 	else if (it->copy != NULL)
 		say_cpu(o, it->copy->cpu_pm);
 	say_memory(o, ", memory ", it->copy != NULL ? it->copy->mem_kb :

@@ -35,7 +35,7 @@ editor_open(struct editor *e, const char *name, const char *text, size_t len,
 	*e = (struct editor){ NULL, NULL };
 	e->dir = x_asprintf("%s/xendeck-XXXXXX", temp_dir());
 	if (mkdtemp(e->dir) == NULL) { /* 0700 */
-		err_set(err, ERR_FAILED, "no file to edit can be made in %s: "
+		err_set(err, ERR_FAILED, "cannot create a file to edit in %s: "
 		    "%s", temp_dir(), strerror(errno));
 		x_replace(&e->dir, NULL);
 		return -1;
@@ -64,7 +64,7 @@ editor_read(const struct editor *e, struct buf *out, struct err *err)
 
 	if (fd < 0 || fstat(fd, &st) != 0 || !S_ISREG(st.st_mode)) {
 		err_set(err, ERR_FAILED, "%s cannot be read: %s", e->path,
-		    fd < 0 ? strerror(errno) : "it is no file");
+		    fd < 0 ? strerror(errno) : "it is not a file");
 		if (fd >= 0)
 			close(fd);
 		return -1;
@@ -140,10 +140,11 @@ editor_run(const struct editor *e, void (*turn)(void *arg), void *arg,
 	if (status == 0)
 		return 0;
 	if (status < 0)
-		return err_set(err, ERR_FAILED, "no process for an editor");
+		return err_set(err, ERR_FAILED, "cannot start an editor "
+		    "process");
 	if (WIFEXITED(status) && WEXITSTATUS(status) >= 126)
 		return err_set(err, ERR_FAILED, "the editor '%.100s' could not "
 		    "be run: set EDITOR", chosen() != NULL ? chosen() : "vi");
-	return err_set(err, ERR_FAILED, "the editor '%.100s' ended with a "
-	    "failure", chosen() != NULL ? chosen() : "vi");
+	return err_set(err, ERR_FAILED, "the editor '%.100s' failed",
+	    chosen() != NULL ? chosen() : "vi");
 }

@@ -100,7 +100,7 @@ signals_open(struct signals *s, struct err *e)
 	memset(s, 0, sizeof *s);
 	s->base.ops = &signals_ops;
 	if (pipe2(s->pipe, O_CLOEXEC | O_NONBLOCK) != 0)
-		return err_set(e, ERR_FAILED, "cannot make a pipe: %s",
+		return err_set(e, ERR_FAILED, "cannot create a pipe: %s",
 		    strerror(errno));
 	wake_fd = s->pipe[1];
 	for (int i = 0; i < SIGNALS; i++)

@@ -61,7 +61,7 @@ statefile_read(const char *path, struct buf *out, struct err *e)
 		    ERR_FAILED, "%s cannot be read: %s", path,
 		    strerror(errno));
 	if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode))
-		rc = err_set(e, ERR_FAILED, "%s is no ordinary file", path);
+		rc = err_set(e, ERR_FAILED, "%s is not a regular file", path);
 	else
 		rc = read_all(fd, path, out, e);
 	close(fd);
@@ -80,7 +80,7 @@ statefile_make_dirs(const char *path, struct err *e)
 	     slash = strchr(slash + 1, '/')) {
 		*slash = '\0';
 		if (mkdir(dir, 0700) != 0 && errno != EEXIST)
-			rc = err_set(e, ERR_FAILED, "%s cannot be made: %s",
+			rc = err_set(e, ERR_FAILED, "%s cannot be created: %s",
 			    dir, strerror(errno));
 		*slash = '/';
 	}

@@ -140,7 +140,7 @@ explain(const struct when_span *span, const char *text, char *why, size_t size)
 
 	text_date(first, span->first);
 	text_date(last, span->last);
-	snprintf(why, size, "%.30s is not in what was recorded: %s to %s.",
+	snprintf(why, size, "%.30s is outside the recording: %s to %s.",
 	    text, first, last);
 	return -1;
 }
@@ -208,7 +208,7 @@ when_parse(const struct when_span *span, const char *text, int64_t *wall_ms,
 		return 0;
 	}
 	if (!parse_parts(text, &parts)) {
-		snprintf(why, size, "\"%.30s\" is no time: 14:05, 14:05:30, "
+		snprintf(why, size, "\"%.30s\" is not a time: 14:05, 14:05:30, "
 		    "2026-11-20 14:05, -10min, +30s, 50%%, start or end.",
 		    text);
 		return -1;

@@ -171,8 +171,8 @@ plan_steps(struct act *x, struct buf *why, const struct model *m,
 		x->stuck = MODEL_NONE;
 	buf_puts(why, err.msg);
 	if (x->stuck != MODEL_NONE)
-		buf_printf(why, "\nNothing of the plan is done as long as %.100s "
-		    "is part of it.", vm_name(m, x->stuck));
+		buf_printf(why, "\nThe plan cannot be applied while it "
+		    "includes %.100s.", vm_name(m, x->stuck));
 }
 
 /* Typing the hosts' names stands in for a missing fence device. */

@@ -42,13 +42,13 @@ put_plan(struct doc *d, const struct act *x, const struct model *m)
 	doc_text(d, 0, STYLE_WARN, text);
 	if (stays) {
 		snprintf(text, sizeof text, "%s%.480s.", r->reorg.n > 0 ?
-		    "All the same " : "", rest);
+		    "However, " : "", rest);
 		doc_text(d, 0, STYLE_ALARM, text);
 	}
 	if (r->mark.set) {
-		snprintf(text, sizeof text, !r->mark.empty ? "VMs may "
-		    "come to %s again." : stays ? "Nothing more comes to %s "
-		    "from then on." : "%s is kept empty from then on.",
+		snprintf(text, sizeof text, !r->mark.empty ? "%s will accept "
+		    "VMs again." : stays ? "%s will accept no more "
+		    "VMs." : "%s will be kept empty.",
 		    model_host(m, r->mark.host)->name);
 		doc_text(d, 0, STYLE_NORMAL, text);
 	}
@@ -69,7 +69,7 @@ put_plan(struct doc *d, const struct act *x, const struct model *m)
 		snprintf(text, sizeof text, "%s is shut down%s: its users are "
 		    "cut off.%s%s%s", r->fleet.vms[v->vm].name, v->kind ==
 		    MOVE_COLD ? " and started elsewhere" : "", why[0] != '\0' ?
-		    " It cannot go live: " : "", why,
+		    " It cannot migrate live: " : "", why,
 		    why[0] != '\0' ? "." : "");
 		doc_text(d, 0, STYLE_ALARM, text);
 	}
@@ -116,7 +116,7 @@ put_losses(struct doc *d, const struct act *x, const struct model *m)
 		told++;
 	}
 	if (x->nplanned > told) {
-		snprintf(text, sizeof text, "... and so for %zu more.",
+		snprintf(text, sizeof text, "... and likewise %zu more.",
 		    x->nplanned - told);
 		doc_text(d, 0, loss_style(&x->action, m), text);
 	}
@@ -190,8 +190,8 @@ build(struct doc *d, const struct act *x, const struct frame *f)
 		return x->top;
 	}
 	if (x->stage == ACT_ASKING)
-		doc_text(d, 0, STYLE_FAINT, "The hosts are asked what it "
-		    "depends on ...");
+		doc_text(d, 0, STYLE_FAINT, "Checking prerequisites on the "
+		    "hosts ...");
 	if (x->call.verb != NULL)
 		doc_lines(d, 0, STYLE_WARN, x->built.warning);
 	else if (x->planning != NULL && act_can(x))
@@ -200,8 +200,8 @@ build(struct doc *d, const struct act *x, const struct frame *f)
 		put_losses(d, x, f->model);
 	if (x->stage == ACT_LOOK) {
 		doc_blank(d);
-		doc_text(d, 0, STYLE_FAINT, "It is being worked out whether all "
-		    "VMs still have room elsewhere when a host dies.");
+		doc_text(d, 0, STYLE_FAINT, "Checking whether all VMs still "
+		    "fit elsewhere if a host fails.");
 	}
 	if (x->admission.why[0] != '\0') {
 		doc_blank(d);
@@ -276,10 +276,10 @@ question(char *out, size_t size, const struct frame *f)
 		    "Type %s to confirm that it is powered off: " :
 		    x->action.sworn ?
 		    "Type %s to confirm that it runs nowhere else: " :
-		    "Type %s to do it: ", x->word);
+		    "Type %s to confirm: ", x->word);
 		return;
 	case ACT_ASK:
-		add_key(out, size, f, "do-it", "does it");
+		add_key(out, size, f, "do-it", "confirms");
 		break;
 	case ACT_REFUSED:
 		if (x->may_swear)
@@ -295,7 +295,7 @@ question(char *out, size_t size, const struct frame *f)
 	case ACT_HOST:
 		can = act_host_can(x, f->model, f->probes, why, sizeof why);
 		if (can)
-			add_key(out, size, f, "there", "goes there");
+			add_key(out, size, f, "there", "chooses");
 		if (x->action.kind == ACTION_MOVE)
 			add_key(out, size, f, "cold", "live instead");
 		else if (!can && act_host_can_cold(x, f->model, f->probes))
@@ -310,7 +310,7 @@ question(char *out, size_t size, const struct frame *f)
 	case ACT_NONE:
 		return;
 	}
-	add_key(out, size, f, "leave-it", "leaves it");
+	add_key(out, size, f, "leave-it", "cancels");
 }
 
 /* The word that is wanted is wide at times: then what is typed has a line of

@@ -107,8 +107,8 @@ put_reasons(struct doc *d, int indent, const struct migrate_target *t)
 		else
 			doc_text(d, indent, reason_style(t->v[i].weight),
 			    t->v[i].text);
-	snprintf(text, sizeof text, "%zu thing%s not known yet: the hosts are "
-	    "being asked.", unasked, unasked == 1 ? " is" : "s are");
+	snprintf(text, sizeof text, "%zu check%s pending: waiting for the "
+	    "hosts.", unasked, unasked == 1 ? " is" : "s are");
 	if (unasked > 0 && t->can)
 		doc_text(d, indent, STYLE_FAINT, text);
 }

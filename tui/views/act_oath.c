@@ -15,14 +15,14 @@ put_price(struct doc *d, const char *host, size_t dead)
 	char text[400];
 
 	if (dead > 1)
-		snprintf(text, sizeof text, "%zu hosts are silent. If only the "
-		    "network to them is broken, their VMs run twice and "
-		    "destroy their disks: look at the power of each first "
+		snprintf(text, sizeof text, "%zu hosts are unreachable. If "
+		    "only the network to them is broken, their VMs run twice "
+		    "and destroy their disks: check the power of each first "
 		    "(IPMI, PDU).", dead);
 	else
 		snprintf(text, sizeof text, "If %.100s still runs, these VMs "
-		    "run twice and destroy their disks: look at its power "
-		    "first (IPMI, PDU).", host);
+		    "run twice and destroy their disks: check its power first "
+		    "(IPMI, PDU).", host);
 	doc_text(d, 0, STYLE_ALARM, text);
 }
 
@@ -35,8 +35,8 @@ put_last_word(struct doc *d, const struct host *h, const struct model *m)
 	if (!h->seen)
 		return;
 	if (h->health == HOST_LIVE) {
-		snprintf(text, sizeof text, "%.100s answers again: it is not "
-		    "dead.", h->name);
+		snprintf(text, sizeof text, "%.100s is reachable again: it is "
+		    "not down.", h->name);
 		doc_text(d, 0, STYLE_ALARM, text);
 		return;
 	}

@@ -9,31 +9,32 @@
 
 /* %N: the name of the host or VM. */
 static const char *const advice[ALARM_NKINDS] = {
-	[ALARM_VM_TWICE] = "Two domains write to the same disks, and each second "
-	    "makes it worse. Stop one at once with :pause %N --on HOST. Then look "
-	    "which of them has the right data, and end the other with :kill %N "
-	    "--on HOST. Check its file systems before it is used again.",
-	[ALARM_VM_MAYBE] = "Look by other means, such as its management board, "
-	    "whether the host that does not answer still runs. If it does, cut "
-	    "its power, or end the domain that can be reached with :kill %N --on "
+	[ALARM_VM_TWICE] = "Two domains write to the same disks, and each "
+	    "second makes it worse. Stop one at once with :pause %N --on HOST. "
+	    "Then check which of them has the right data, and destroy the "
+	    "other with :kill %N --on HOST. Check its file systems before it "
+	    "is used again.",
+	[ALARM_VM_MAYBE] = "Check by other means, such as its management "
+	    "board, whether the unreachable host is still up. If it is, cut "
+	    "its power, or destroy the reachable domain with :kill %N --on "
 	    "HOST.",
-	[ALARM_VM_CRASHED] = "Its console may tell why it crashed. What is left of "
-	    "it holds its memory: :kill %N clears it away, then :start %N "
-	    "starts it.",
-	[ALARM_VM_MISSING] = "If it was shut down on purpose, acknowledge this. "
-	    "Otherwise :start %N starts it; that is refused for as long as it may "
-	    "run on a host that does not answer.",
-	[ALARM_HOST_DOWN] = "Its VMs may still run. Look by other means, such as "
-	    "its management board, whether it does. :reconnect %N tries it again "
-	    "at once. If it is dead, :plan down %N starts its VMs elsewhere.",
-	[ALARM_HOST_REFUSED] = "It is not tried again by itself. Settle what it "
-	    "waits for, then try it again with :reconnect %N.",
-	[ALARM_HOST_MEMORY] = "No VM may have room there any more. :plan balance "
-	    "shows which ones could go to other hosts.",
-	[ALARM_HOST_CPU] = "Its VMs wait for each other. :plan balance shows which "
-	    "ones could go to other hosts.",
-	[ALARM_VM_CPU] = "It may have work to do, or a program in it runs wild: "
-	    "look on its console. :vcpu-set %N gives it more vCPUs.",
+	[ALARM_VM_CRASHED] = "Its console may show why it crashed. Its domain "
+	    "still holds memory: :kill %N removes it, then :start %N starts "
+	    "it.",
+	[ALARM_VM_MISSING] = "If it was shut down on purpose, acknowledge "
+	    "this. Otherwise :start %N starts it; that is refused for as long "
+	    "as it may run on an unreachable host.",
+	[ALARM_HOST_DOWN] = "Its VMs may still run. Check by other means, such "
+	    "as its management board, whether it is up. :reconnect %N retries "
+	    "now. If it is down, :plan down %N starts its VMs elsewhere.",
+	[ALARM_HOST_REFUSED] = "There is no automatic retry. Fix the cause, "
+	    "then run :reconnect %N.",
+	[ALARM_HOST_MEMORY] = "It may have no memory for more VMs. :plan "
+	    "balance shows which ones could go to other hosts.",
+	[ALARM_HOST_CPU] = "Its VMs compete for CPU time. :plan balance shows "
+	    "which ones could go to other hosts.",
+	[ALARM_VM_CPU] = "It may be busy, or have a runaway process: check its "
+	    "console. :vcpu-set %N gives it more vCPUs.",
 	[ALARM_VM_AUTOSTART] = "Two copies destroy its disks. Run :autostart "
 	    "disable %N before that host reboots. If the host is off, boot it "
 	    "without Xen and remove the entry from /etc/xen/auto.",
@@ -47,8 +48,8 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "its escalation.",
 	[ALARM_BACKUP] = ":backup list %N shows its backups. The alarm ends when the "
 	    "job that failed or is overdue succeeds.",
-	[ALARM_VM_NAME] = "What goes by names may take one for the other. :rename "
-	    "gives the selected one another name.",
+	[ALARM_VM_NAME] = "Commands that use the name may hit the wrong VM. "
+	    ":rename gives the selected one another name.",
 };
 
 static const char failed_over[] = "Its VMs run elsewhere because it was "
@@ -90,7 +91,8 @@ put_times(struct buf *out, const struct alarm *x, const struct frame *f)
 		buf_printf(out, "It began %s and ended after %s.\n", since,
 		    lasted);
 	else
-		buf_printf(out, "It began %s and goes on, for %s now.\n", since,
+		buf_printf(out, "It began %s and has been active for %s.\n",
+		    since,
 		    lasted);
 	if (x->place != NULL && x->kind != ALARM_VM_TWICE)
 		buf_printf(out, "The VM is or was on %s.\n", x->place);
@@ -106,11 +108,11 @@ alarm_explain(struct buf *out, const struct alarm *x, const struct frame *f)
 	put_times(out, x, f);
 	if (x->acked) {
 		text_when(text, x->acked_wall_ms, f->wall_ms);
-		buf_printf(out, "%s takes care of it since %s.\n", x->acked_by,
+		buf_printf(out, "Acknowledged by %s since %s.\n", x->acked_by,
 		    text);
 	} else if (x->state != ALARM_ENDED) {
-		buf_printf(out, "Nobody takes care of it yet: %s in the list of "
-		    "alarms says that you do.\n", keymap_first(key, f->keys,
+		buf_printf(out, "Not acknowledged yet: press %s in the list of "
+		    "alarms.\n", keymap_first(key, f->keys,
 		    "acknowledge"));
 	}
 	if (x->state == ALARM_ENDED)

@@ -45,7 +45,7 @@ detail_jobs(struct doc *d, const struct frame *f, const struct vm *vm)
 		if (!has_step(job, vm, f->model))
 			continue;
 		if (shown++ == 0)
-			doc_title(d, "Jobs, the newest first");
+			doc_title(d, "Jobs, newest first");
 		put_job(d, f, job);
 	}
 }

@@ -157,7 +157,7 @@ list_sworn(struct doc *d, const struct model *m, const struct host *h)
 
 		snprintf(text, sizeof text, "%.200s %s%.100s", h->sworn[i].name,
 		    runs ? "ran here, and is now on " :
-		    "ran here, and does not run now",
+		    "ran here, and is not running",
 		    runs ? model_host(m, vm->host)->name : "");
 		doc_text(d, 1, runs ? STYLE_NORMAL : STYLE_WARN, text);
 	}
@@ -190,7 +190,7 @@ detail_list_vms(struct doc *d, const struct frame *f, uint32_t host)
 	}
 	if (n > 1)
 		qsort(v, n, sizeof *v, compare);
-	doc_title(d, live ? "VMs" : "VMs when it was last heard of");
+	doc_title(d, live ? "VMs" : "VMs when last seen");
 	if (n > 0)
 		draw_list(d, f, v, n, ids);
 	else if (live || h->nsworn == 0)

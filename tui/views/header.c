@@ -263,7 +263,7 @@ jobs_text(char *out, size_t size, const struct frame *f)
 	out[0] = '\0';
 	if (n > 0)
 		snprintf(out, size, "%s%zu job%s", f->ui->leaving ?
-		    "leaving after " : "", n, n == 1 ? "" : "s");
+		    "quitting after " : "", n, n == 1 ? "" : "s");
 	else if (paused > 0) /* not to be forgotten */
 		snprintf(out, size, "%zu paused", paused);
 }

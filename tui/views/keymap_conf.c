@@ -53,7 +53,7 @@ may_have(const struct binding *b, uint32_t key, const char *name,
 {
 	if (key == KEYC_NONE) {
 		COMPLAIN(errs, k, "\"%s\": there is no key \"%s\"; keys are "
-		    "called as help shows them: x, F3, ^P, PgUp, Space, Enter",
+		    "named as help shows them: x, F3, ^P, PgUp, Space, Enter",
 		    k->action, name);
 		return false;
 	}
@@ -61,13 +61,13 @@ may_have(const struct binding *b, uint32_t key, const char *name,
 		if (b->key[i] == key)
 			return true;
 	if (fixed(b, key)) {
-		COMPLAIN(errs, k, "\"%s\" cannot have %s: that is always the "
-		    "way out", k->action, name);
+		COMPLAIN(errs, k, "\"%s\" cannot have %s: that key is reserved "
+		    "for going back", k->action, name);
 		return false;
 	}
 	if ((b->contexts & CTX_LINE) != 0 && typable(key)) {
-		COMPLAIN(errs, k, "\"%s\" cannot have \"%s\": that is typed "
-		    "there", k->action, name);
+		COMPLAIN(errs, k, "\"%s\" cannot have \"%s\": that key enters "
+		    "text there", k->action, name);
 		return false;
 	}
 	return true;
@@ -107,7 +107,7 @@ no_action(const struct keymap *m, const struct conf_key *k,
 	suggest_start(&s, k->action);
 	for (size_t i = 0; i < m->n; i++)
 		suggest_offer(&s, m->v[i].name);
-	COMPLAIN(errs, k, "\"%s\" is no action that could have keys%s",
+	COMPLAIN(errs, k, "\"%s\" is not a key action%s",
 	    k->action, suggest_text(&s, hint, sizeof hint));
 }
 
@@ -184,8 +184,8 @@ check_pair(const struct keymap *m, const struct conf *conf,
 	if (k == NULL)
 		return;
 	input_key_name(name, key);
-	COMPLAIN(errs, k, "\"%s\" cannot have %s, which \"%s\" has at the "
-	    "same place; give that another key, or none: %s = \"\"",
+	COMPLAIN(errs, k, "\"%s\" cannot have %s, which \"%s\" uses on the "
+	    "same screen; give that another key, or none: %s = \"\"",
 	    k->action, name, other->name, other->name);
 }
 

@@ -14,9 +14,9 @@
 
 const struct fault menu_faults[] = {
 	{ CONTROL_SIM_DIE, "it loses power" },
-	{ CONTROL_SIM_BREAK, "its link breaks, it runs on" },
+	{ CONTROL_SIM_BREAK, "its link fails, it stays up" },
 	{ CONTROL_SIM_SLOW, "it answers late" },
-	{ CONTROL_SIM_HEAL, "all is well again" },
+	{ CONTROL_SIM_HEAL, "it recovers" },
 };
 
 #define MINUTES INT64_C(60000)
@@ -37,9 +37,9 @@ const size_t menu_nfaults = sizeof menu_faults / sizeof menu_faults[0];
 
 const char *const menu_leaves[] = {
 	[LEAVE_NOT] = "stay",
-	[LEAVE_LATER] = "wait for them, then leave",
-	[LEAVE_NOW] = "leave them to the background",
-	[LEAVE_CANCEL] = "cancel them, then leave",
+	[LEAVE_LATER] = "wait for them, then quit",
+	[LEAVE_NOW] = "run them in the background",
+	[LEAVE_CANCEL] = "cancel them, then quit",
 };
 
 const size_t menu_nleaves = sizeof menu_leaves / sizeof menu_leaves[0];
@@ -52,8 +52,8 @@ struct lettered {
 static const struct lettered edits[EDITED_N] = {
 	[EDITED_WRITE] = { 'y', "write it" },
 	[EDITED_AGAIN] = { 'e', "edit it again" },
-	[EDITED_KEEP] = { 'n', "keep the text; E goes on with it" },
-	[EDITED_DROP] = { 't', "throw the text away" },
+	[EDITED_KEEP] = { 'n', "keep the text; E reopens it" },
+	[EDITED_DROP] = { 't', "discard the text" },
 };
 
 size_t
@@ -63,8 +63,8 @@ menu_edited(const struct ui *ui, size_t i)
 }
 
 static const struct lettered cancels[CANCEL_N] = {
-	[CANCEL_NOT] = { 'n', "no, it goes on" },
-	[CANCEL_IT] = { 'y', "yes: what runs is asked to end" },
+	[CANCEL_NOT] = { 'n', "no, keep it running" },
+	[CANCEL_IT] = { 'y', "yes, stop the running steps" },
 };
 
 /* Those of a host come first, where one is selected. */
@@ -148,9 +148,9 @@ entry_text(const struct ui *ui, size_t i, bool demo)
 {
 	return ui->menu == MENU_SORT ? table_columns[i].name :
 	    ui->menu == MENU_LEAVE && i != LEAVE_NOT && !ui->menu_jobs ?
-	    "leave: they are closed" :
+	    "quit and close them" :
 	    ui->menu == MENU_LEAVE && i == LEAVE_NOW && demo ?
-	    "leave: they end with the demo" :
+	    "quit: they end with the demo" :
 	    ui->menu == MENU_COPY ? copy_name((enum copy_what)i) :
 	    ui->menu == MENU_LEAVE ? menu_leaves[i] :
 	    ui->menu == MENU_SILENCE ? alarms_silences[i].text :
@@ -174,23 +174,23 @@ menu_title(char *out, size_t size, const struct frame *f)
 	if (f->ui->menu == MENU_SORT)
 		snprintf(out, size, "Sort by");
 	else if (f->ui->menu == MENU_FILTERS)
-		snprintf(out, size, "Show, and how many VMs");
+		snprintf(out, size, "Filters and VM counts");
 	else if (f->ui->menu == MENU_COPY)
 		snprintf(out, size, "Copy");
 	else if (f->ui->menu == MENU_LEAVE)
-		snprintf(out, size, f->ui->menu_jobs ? "Jobs are under way" :
+		snprintf(out, size, f->ui->menu_jobs ? "Jobs are in progress" :
 		    "Screens are open");
 	else if (f->ui->menu == MENU_EDITED)
 		snprintf(out, size, f->ui->menu_writes ? "Write it?" :
-		    "What becomes of it?");
+		    "Keep the text?");
 	else if (f->ui->menu == MENU_CANCEL)
 		cancel_title(out, size, f);
 	else if (f->ui->menu == MENU_GOALS)
 		snprintf(out, size, "Plan");
 	else if (f->ui->menu == MENU_PLACES)
-		snprintf(out, size, "It goes to");
+		snprintf(out, size, "Target host");
 	else if (f->ui->menu == MENU_ACTIONS)
-		snprintf(out, size, "%.250s: do what?", f->ui->whom);
+		snprintf(out, size, "%.250s: actions", f->ui->whom);
 	else if (f->ui->menu == MENU_SILENCE)
 		snprintf(out, size, "Silence for");
 	else
@@ -302,17 +302,17 @@ draw_goal(struct canvas *c, struct rect r, const struct frame *f, size_t i)
 		const char *before, *after;
 	} texts[REORG_GOALS] = {
 		[REORG_EVACUATE] = { "evacuate ", ": all VMs off it" },
-		[REORG_RETURN] = { "bring home what belongs on ", "" },
-		[REORG_DOWN] = { "", " is dead: start its VMs elsewhere" },
-		[REORG_BALANCE] = { "even out the hosts of ", "" },
-		[REORG_START] = { "start all of ", " that is to run" },
+		[REORG_RETURN] = { "fail back the VMs of ", "" },
+		[REORG_DOWN] = { "", " is down: start its VMs elsewhere" },
+		[REORG_BALANCE] = { "balance the hosts of ", "" },
+		[REORG_START] = { "start all of ", " that should run" },
 	};
 	enum reorg_goal goal;
 	const char *name;
 
 	if (i == menu_ngoals(f->ui)) {
 		canvas_text(c, r.x, r.y, r.w, STYLE_NORMAL,
-		    "what if something were otherwise ...");
+		    "try a what-if scenario ...");
 		return;
 	}
 	goal = menu_goal(f->ui, i);
@@ -337,8 +337,8 @@ draw_place(struct canvas *c, struct rect r, const struct fleet *f, size_t i)
 		    "wherever it fits best");
 	else
 		canvas_printf(c, r.x, r.y, r.w, STYLE_NORMAL, "%s%s", h->name,
-		    h->use == FLEET_EMPTY ? " (kept empty)" :
-		    h->silent ? " (no answer)" : "");
+		    h->use == FLEET_EMPTY ? " (maintenance)" :
+		    h->silent ? " (unreachable)" : "");
 }
 
 static void

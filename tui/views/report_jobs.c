@@ -202,8 +202,8 @@ report_job(struct buf *out, const struct ledger_job *l, int64_t wall_ms)
 	    end > l->made_ms ? (end - l->made_ms) / 1000 : 0);
 	buf_printf(out, "state     %s%s%s\n", is_partly_done(l) ? "partly " : "",
 	    report_job_state(l), l->ended_ms == 0 && !l->live ? ": its console "
-	    "is gone; the next that is started takes it over" : l->adopted ?
-	    ", after its console was gone" : "");
+	    "has exited; the next one takes it over" : l->adopted ?
+	    ", after its console exited" : "");
 	if (l->outcome != NULL)
 		buf_printf(out, "outcome   %s\n", clean(text, l->outcome));
 	buf_puts(out, "steps\n");

@@ -158,7 +158,7 @@ draw_too_small(struct canvas *c, const struct frame *f)
 	snprintf(text, sizeof text, s->unsure > 0 ? "%u+%u? VMs" : "%u VMs",
 	    s->running, s->unsure);
 	doc_text(&d, 0, STYLE_NORMAL, text);
-	snprintf(text, sizeof text, "xendeck wants %dx%d, has %dx%d",
+	snprintf(text, sizeof text, "xendeck needs %dx%d, has %dx%d",
 	    SCREEN_MIN_W, SCREEN_MIN_H, c->w, c->h);
 	doc_text(&d, 0, STYLE_FAINT, text);
 	canvas_blit(c, canvas_all(c), &d.c, 0);

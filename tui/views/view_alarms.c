@@ -159,10 +159,10 @@ draw_none(struct canvas *c, struct rect r, const struct model *m)
 			silent = model_host(m, i)->name;
 	if (silent != NULL)
 		canvas_printf(c, r.x, r.y, r.w, STYLE_WARN,
-		    "No alarm, but %s does not answer.", silent);
+		    "No alarm, but %s is unreachable.", silent);
 	else
 		canvas_text(c, r.x, r.y, r.w, STYLE_GOOD,
-		    "No alarm, and none that has ended.");
+		    "No current or past alarms.");
 }
 
 static void

@@ -36,8 +36,8 @@ host_trouble(const struct frame *f, const struct host *h, char *out,
 	case HOST_WAITING:
 		return false;
 	case HOST_STALE:
-		snprintf(out, size, "%s: no figures for %s, though its link "
-		    "is %s", h->name, age, link_state_name(h->link));
+		snprintf(out, size, "%s: no metrics for %s, though its link is "
+		    "%s", h->name, age, link_state_name(h->link));
 		return true;
 	case HOST_DOWN:
 	case HOST_REFUSED:
@@ -61,12 +61,12 @@ vm_trouble(const struct frame *f, const struct vm *vm, char *out, size_t size)
 		    vm->name, where);
 		return true;
 	case CONFLICT_MAYBE:
-		snprintf(out, size, "%s MAY RUN TWICE: on %s, but "
-		    "the figures of one host are old. Make sure on that host "
-		    "before anything is started.", vm->name, where);
+		snprintf(out, size, "%s MAY RUN TWICE: on %s, but the metrics "
+		    "of one host are old. Make sure on that host before "
+		    "anything is started.", vm->name, where);
 		return true;
 	case CONFLICT_NAME:
-		snprintf(out, size, "Another VM of this cluster runs by the "
+		snprintf(out, size, "Another VM of this cluster runs with the "
 		    "name %s: one of them was copied or renamed, and xl "
 		    "commands by name may hit either.", vm->name);
 		return true;
@@ -75,7 +75,7 @@ vm_trouble(const struct frame *f, const struct vm *vm, char *out, size_t size)
 	}
 	if (vm->state != VM_CRASHED)
 		return false;
-	snprintf(out, size, "%s crashed; what is left of it is on %s.",
+	snprintf(out, size, "%s crashed; its domain is still on %s.",
 	    vm->name, where);
 	return true;
 }
@@ -266,13 +266,13 @@ if_hosts_die(struct doc *d, const struct frame *f, uint32_t id)
 
 	prospect_cluster_text(text, sizeof text, p, f->model);
 	if (text[0] != '\0')
-		doc_fact(d, "If hosts die", p->can.verdict == SURVIVE_YES ?
+		doc_fact(d, "If hosts fail", p->can.verdict == SURVIVE_YES ?
 		    STYLE_NORMAL : STYLE_WARN, text);
 	if (!p->known || p->worst == MODEL_NONE)
 		return;
 	prospect_text(text, sizeof text, &f->prospects->hosts[p->worst],
 	    f->model);
-	doc_factf(d, "Worst of all", "%s: %s",
+	doc_factf(d, "Worst case", "%s: %s",
 	    model_host(f->model, p->worst)->name, text);
 }
 
@@ -288,7 +288,7 @@ if_host_dies(struct doc *d, const struct frame *f, const struct host *h)
 	p = &f->prospects->hosts[h->id];
 	prospect_text(text, sizeof text, p, f->model);
 	if (text[0] != '\0')
-		doc_fact(d, live ? "If it dies" : "If it is dead",
+		doc_fact(d, live ? "If it fails" : "If it is down",
 		    p->out.lost > 0 ? STYLE_WARN : STYLE_NORMAL, text);
 }
 
@@ -325,11 +325,11 @@ detail_host(struct doc *d, const struct frame *f, uint32_t id)
 	if (!h->seen)
 		return;
 	if (advise_sentence(f, id, text, sizeof text))
-		doc_fact(d, "What now", STYLE_WARN, text);
+		doc_fact(d, "Next step", STYLE_WARN, text);
 	if (h->health != HOST_LIVE) {
 		doc_blank(d);
-		doc_text(d, 1, STYLE_WARN, "What follows is old: it is how the "
-		    "host was at its last answer.");
+		doc_text(d, 1, STYLE_WARN, "The data below is stale: it is "
+		    "from the host's last report.");
 		detail_list_vms(d, f, id);
 	}
 	host_use(d, f, h);
@@ -352,7 +352,7 @@ detail_cluster(struct doc *d, const struct frame *f, uint32_t id)
 	doc_title(d, "Cluster");
 	doc_factf(d, "VMs", "%u running, %u known", s->running, s->vms);
 	if (s->unsure > 0)
-		doc_factf(d, "", "%u more may run on hosts that do not answer",
+		doc_factf(d, "", "%u more may run on unreachable hosts",
 		    s->unsure);
 	if (s->crashed > 0) {
 		char crashed[40];

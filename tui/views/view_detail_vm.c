@@ -65,8 +65,8 @@ where(struct doc *d, const struct frame *f, const struct vm *vm)
 		return;
 	text_age(age, mono_diff_ms(f->now,
 	    model_host(f->model, vm->host)->last));
-	doc_fact(d, "", STYLE_WARN, "What follows is old: its host does not "
-	    "answer, and the VM may run or not.");
+	doc_fact(d, "", STYLE_WARN, "The data below is stale: its host is "
+	    "unreachable, and the VM may or may not be running.");
 	doc_factf(d, "Last answer", "%s ago", age);
 }
 
@@ -190,7 +190,7 @@ differences(struct doc *d, const struct frame *f, const struct vm *vm)
 			buf_printf(&keys, "%s%s", k > 0 ? ", " : "",
 			    c.v[k].key);
 		doc_factf(d, "Differs", "on %s: %s", host_name(f, v[i].host),
-		    keys.len != 0 ? keys.p : "in much");
+		    keys.len != 0 ? keys.p : "in many settings");
 		def_changes_free(&c);
 		buf_free(&keys);
 	}
@@ -253,7 +253,7 @@ events(struct doc *d, const struct frame *f, uint32_t host, uint32_t vm)
 		if (vm != MODEL_NONE ? e->vm != vm : e->host != host)
 			continue;
 		if (shown++ == 0)
-			doc_title(d, "What happened, the newest first");
+			doc_title(d, "Events, newest first");
 		text_when(when, e->wall_ms, f->wall_ms);
 		doc_fact(d, when, e->level == NOTE_ALARM ? STYLE_ALARM :
 		    e->level == NOTE_WARNING ? STYLE_WARN : STYLE_NORMAL,
@@ -269,9 +269,8 @@ detail_vm(struct doc *d, const struct frame *f, struct row_id id)
 	const struct vm *vm = model_vm(f->model, id.id);
 
 	if (vm == NULL) {
-		doc_text(d, 1, STYLE_NORMAL, "This VM is not known any more: "
-		    "it has no domain and no definition on any host that "
-		    "answers.");
+		doc_text(d, 1, STYLE_NORMAL, "This VM is no longer known: it "
+		    "has no domain and no definition on any reachable host.");
 		return;
 	}
 	doc_title(d, "VM");

@@ -29,7 +29,7 @@ nic_lines(struct doc *d, const struct obs_dom *o)
 		snprintf(label, sizeof label, "vif %d", n->devid);
 		doc_factf(d, label, "%s on %s%s%s", known(n->mac, "no MAC"),
 		    known(n->bridge, "no bridge"),
-		    n->ip != NULL ? ", the guest says " : "",
+		    n->ip != NULL ? ", the guest reports " : "",
 		    known(n->ip, ""));
 	}
 }
@@ -67,7 +67,7 @@ nic_table(struct doc *d, const struct obs_dom *o)
 	canvas_text(&d->c, 1, d->y, DOC_LABEL, STYLE_LABEL, "Network card");
 	canvas_text(&d->c, mac, d->y, MAC_W - 1, STYLE_LABEL, "MAC");
 	canvas_text(&d->c, bridge, d->y, BRIDGE_MAX, STYLE_LABEL, "bridge");
-	doc_text(d, ip, STYLE_LABEL, "address by the guest");
+	doc_text(d, ip, STYLE_LABEL, "guest-reported address");
 	for (size_t i = 0; i < o->nnics; i++) {
 		const struct obs_nic *n = &o->nics[i];
 

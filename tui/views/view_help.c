@@ -59,8 +59,8 @@ commands(struct doc *d, const struct command_list *list)
 	}
 	doc_fact(d, "NAME", STYLE_NORMAL, "go to that host, cluster or VM "
 	    "(VMs also by UUID)");
-	doc_text(d, 1, STYLE_FAINT, "What has a key can be called by its name "
-	    "as well, such as :tree; Tab shows all names.");
+	doc_text(d, 1, STYLE_FAINT, "Every key action is also a command, such "
+	    "as :tree; Tab shows all names.");
 }
 
 static void
@@ -69,24 +69,24 @@ states(struct doc *d)
 	static const struct {
 		const char *word, *means;
 	} words[] = {
-		{ "live", "the host's figures are current; with a * there is a "
+		{ "live", "the host's metrics are current; with a * there is a "
 		    "note about how it is watched, see its details" },
-		{ "stale 12s", "no figures for so long; its VMs are shown as "
+		{ "stale 12s", "no metrics for that long; its VMs are shown as "
 		    "they were, marked with the age: run? 12s" },
-		{ "DOWN 3m", "no link; that says nothing about whether its VMs "
-		    "run" },
-		{ "REFUSED", "the link waits for you: changed host key, no "
-		    "right; the reason stands beside it" },
+		{ "DOWN 3m", "no link; its VMs may still be running" },
+		{ "REFUSED", "the link needs attention: changed host key or "
+		    "access denied; the reason is shown beside it" },
 		{ "->host", "the VM is migrating to that host" },
 		{ "gone", "it vanished a moment ago: reboots, moves or "
 		    "stopped" },
 		{ "dormant", "defined on that host, not running" },
 		{ "!! TWICE", "two domains claim its UUID: it runs twice, and "
 		    "its disks may be in danger" },
-		{ "! TWICE?", "the same, but one host's figures are old" },
-		{ "! row", "an alarm is about it (a lists all); a dot instead: "
-		    "somebody knows" },
-		{ "! 2 NAMES", "another VM of the cluster runs by that name" },
+		{ "! TWICE?", "the same, but one host's metrics are old" },
+		{ "! row", "it has an alarm (a lists all); a dot instead: "
+		    "acknowledged" },
+		{ "! 2 NAMES", "another running VM in the cluster has that "
+		    "name" },
 	};
 
 	doc_title(d, "States");
@@ -97,9 +97,9 @@ states(struct doc *d)
 static void
 figures(struct doc *d)
 {
-	doc_title(d, "Figures");
+	doc_title(d, "Metrics");
 	doc_fact(d, "VMs 29+6?/41", STYLE_NORMAL, "in the top line: 29 run, 6 "
-	    "more did when their host was last heard of, 41 are known");
+	    "more did when their host was last seen, 41 are known");
 	doc_fact(d, "CPU%", STYLE_NORMAL, "of a host: of all its processors; "
 	    "of a VM: of one processor, so 4 vCPUs can reach 400");
 	doc_fact(d, "vCPU", STYLE_NORMAL, "of a VM; of a host its real "
@@ -108,8 +108,8 @@ figures(struct doc *d)
 	    "what it has, and /maximum where that is more");
 	doc_fact(d, "rx tx rd wr", STYLE_NORMAL, "bytes per second as the VM "
 	    "sees them: received, sent, read, written");
-	doc_fact(d, "!97.3", STYLE_NORMAL, "from 90 per cent on of what it can "
-	    "have; memory then has its ! in place of the /");
+	doc_fact(d, "!97.3", STYLE_NORMAL, "90 per cent of its limit or more; "
+	    "memory then has its ! in place of the /");
 	doc_fact(d, "-", STYLE_NORMAL, "not known");
 	doc_fact(d, "!host", STYLE_NORMAL, "under HOME: the VM is not at its "
 	    "home host");
@@ -157,9 +157,9 @@ help_build(struct doc *d, const struct frame *f, const struct layer *l)
 		figures(d);
 	}
 	doc_blank(d);
-	doc_text(d, 1, STYLE_FAINT, "F-keys also as Esc and a digit. "
-	    "With Shift the terminal itself selects and copies by mouse; "
-	    ":set mouse off leaves it the mouse altogether.");
+	doc_text(d, 1, STYLE_FAINT, "F-keys also as Esc and a digit. With "
+	    "Shift the terminal itself selects and copies by mouse; :set mouse "
+	    "off does that without Shift.");
 }
 
 static void

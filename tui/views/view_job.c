@@ -57,16 +57,16 @@ build(struct doc *d, const struct frame *f, const struct layer *l)
 	char text[TEXT_MAX], words[64], awaits[300];
 
 	if (job == NULL) {
-		doc_text(d, 0, STYLE_FAINT, "This job is so long over that it "
-		    "is only in the history: T.");
+		doc_text(d, 0, STYLE_FAINT, "This job is now only in the "
+		    "history: press T.");
 		return;
 	}
 	job_words(words, sizeof words, job);
 	doc_fact(d, "State", job_style(job), words);
 	doc_fact(d, "Outcome", STYLE_NORMAL, job->outcome);
-	doc_fact(d, "Wanted by", STYLE_NORMAL, job->operator);
+	doc_fact(d, "Started by", STYLE_NORMAL, job->operator);
 	text_date(text, job->made_ms);
-	doc_fact(d, "Begun", STYLE_NORMAL, text);
+	doc_fact(d, "Started", STYLE_NORMAL, text);
 	job_awaits(awaits, sizeof awaits, job, f->wall_ms);
 	if (awaits[0] != '\0')
 		doc_fact(d, "Waits", STYLE_BUSY, awaits);
@@ -76,8 +76,8 @@ build(struct doc *d, const struct frame *f, const struct layer *l)
 	}
 	doc_fact(d, "Journal", STYLE_NORMAL, job->key);
 	if (job->adopted)
-		doc_text(d, 0, STYLE_WARN, "Begun by a console that is gone, "
-		    "and taken over by this one.");
+		doc_text(d, 0, STYLE_WARN, "Started by a console that has "
+		    "exited, and taken over by this one.");
 	for (size_t i = 0; i < job->nsteps; i++)
 		put_step(d, f, &job->steps[i]);
 }

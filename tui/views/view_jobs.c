@@ -103,7 +103,7 @@ draw_titles(struct canvas *c, struct rect r, const struct frame *f)
 	canvas_right(c, r.x + AT_TOOK, r.y, 7, STYLE_COLUMNS, "TOOK");
 	canvas_text(c, r.x + AT_STATE, r.y, 9, STYLE_COLUMNS, "JOB");
 	canvas_text(c, r.x + AT_TITLE, r.y, 9, STYLE_COLUMNS, "WHAT");
-	snprintf(text, sizeof text, "%zu under way",
+	snprintf(text, sizeof text, "%zu in progress",
 	    f->jobs != NULL ? jobs_running(f->jobs) : 0);
 	canvas_right(c, r.x + AT_TITLE + 5, r.y, r.w - AT_TITLE - 6,
 	    STYLE_COLUMNS, text);

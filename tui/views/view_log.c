@@ -84,7 +84,7 @@ log_build(struct doc *d, const struct frame *f, const struct layer *l)
 	(void)l;
 	draw_since(d, f, 0);
 	if (d->y == 0)
-		doc_text(d, 1, STYLE_FAINT, "Nothing happened yet.");
+		doc_text(d, 1, STYLE_FAINT, "No events yet.");
 }
 
 static void
@@ -93,7 +93,7 @@ log_title(char *out, size_t size, const struct frame *f,
 {
 	(void)f;
 	(void)l;
-	snprintf(out, size, "What happened, the newest first");
+	snprintf(out, size, "Events, newest first");
 }
 
 const struct view view_log = {

@@ -100,7 +100,7 @@ output_build(struct doc *d, const struct frame *f, const struct layer *l)
 		p += len + (p[len] == '\n');
 	}
 	if (*p != '\0')
-		doc_text(d, 0, STYLE_FAINT, "... and more; look for less.");
+		doc_text(d, 0, STYLE_FAINT, "... and more; narrow the search.");
 }
 
 static void

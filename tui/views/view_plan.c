@@ -44,7 +44,7 @@ draw_host(struct canvas *c, struct rect r, const struct fleet_host *h,
 		canvas_text(c, x, r.y, r.w - NAME_W - 2, l.vms > 0 ?
 		    STYLE_WARN : STYLE_FAINT, l.vms > 0 ? stay :
 		    mark->set && mark->host == h->id ?
-		    "is empty, and then kept so for maintenance" :
+		    "is empty, and then stays empty for maintenance" :
 		    "kept empty for maintenance");
 		return;
 	}
@@ -214,7 +214,7 @@ draw_line(struct canvas *c, struct rect r, const struct frame *f, size_t i,
 	if (l.kind == PLANNING_LEFT)
 		reorg_left_why(why, sizeof why, l.left, &p->r.fleet);
 	else
-		snprintf(why, sizeof why, "you have left it out");
+		snprintf(why, sizeof why, "you skipped it");
 	x += canvas_text(c, x, r.y, r.w - 6, STYLE_WARN, l.kind ==
 	    PLANNING_OUT ? "not " : "left ");
 	x += canvas_text(c, x, r.y, r.x + r.w - x, STYLE_NORMAL, vm != NULL ?
@@ -236,12 +236,12 @@ draw_titles(struct canvas *c, struct rect r, const struct planning *p)
 	    "Plan: %s%s", goal, !p->r.mark.set ? "" : p->r.mark.empty ?
 	    " for maintenance" : ", maintenance over");
 	if (p->wants_run)
-		snprintf(sum, sizeof sum, "asking the hosts ... Esc leaves it");
+		snprintf(sum, sizeof sum, "checking the hosts ... Esc cancels");
 	else if (p->state == PLANNING_READY)
 		reorg_brief(sum, sizeof sum, &p->r.reorg);
 	else
 		snprintf(sum, sizeof sum, "%s", p->state == PLANNING_WAITS ?
-		    "being worked out" : "");
+		    "being computed" : "");
 	if (used + 4 < r.w)
 		canvas_right(c, r.x + used + 3, r.y, r.w - used - 4,
 		    STYLE_COLUMNS, sum);
@@ -395,7 +395,7 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 		    p->r.mark.set ? "No VM has to be moved for it." :
 		    p->r.goal.kind == REORG_DOWN ?
 		    "No VM would have to start elsewhere." :
-		    "Nothing is to be done: it is so already.");
+		    "Nothing to do: the goal is already met.");
 	if (p->changed[0] != '\0')
 		canvas_text(c, r.x + 1, r.y + above, r.w - 2, STYLE_WARN, p->changed);
 	draw_hosts(c, below_changes(p, r), p);

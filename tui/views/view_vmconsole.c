@@ -24,7 +24,7 @@ state_word(const struct vmcon *v)
 	if (v->state == VMCON_LIVE && v->paused)
 		return "VM is paused";
 	if (v->lost_keys)
-		return "takes no keys now";
+		return "input is blocked";
 	return words[v->state];
 }
 
@@ -91,10 +91,10 @@ draw_foot(struct canvas *c, const struct frame *f)
 	doc_text(&d, 0, STYLE_WARN, v->state == VMCON_OPENING ?
 	    "Opening the console ..." : v->why);
 	if (v->state == VMCON_WAITING)
-		doc_text(&d, 0, STYLE_NORMAL, "It is opened again as soon as "
-		    "that is possible.");
+		doc_text(&d, 0, STYLE_NORMAL, "It reconnects as soon as "
+		    "possible.");
 	if (v->state != VMCON_OPENING) {
-		add_key(keys, sizeof keys, f, "console-retry", "tries again");
+		add_key(keys, sizeof keys, f, "console-retry", "retries");
 		add_key(keys, sizeof keys, f, "console-log",
 		    "reads the host's log of it");
 		add_key(keys, sizeof keys, f, "console-leave", "leaves");

@@ -56,8 +56,8 @@ put_refusal(struct doc *d, const struct host *h)
 	char text[700];
 
 	if (h->health == HOST_LIVE)
-		snprintf(text, sizeof text, "%s cannot be asked here: what is "
-		    "shown was recorded.", h->name);
+		snprintf(text, sizeof text, "%s cannot be queried: this is a "
+		    "recording.", h->name);
 	else
 		snprintf(text, sizeof text, "%s is %s, so its log cannot be "
 		    "read now%s%s", h->name, host_health_name(h->health),
@@ -74,8 +74,8 @@ xenlog_build(struct doc *d, const struct frame *f, const struct layer *l)
 	char text[100];
 
 	if (a->text != NULL && a->text[0] == '\0')
-		doc_text(d, 0, STYLE_FAINT, "The log is empty: somebody has "
-		    "cleared it (xl dmesg -c).");
+		doc_text(d, 0, STYLE_FAINT, "The log is empty: it was cleared "
+		    "(xl dmesg -c).");
 	else if (a->text != NULL)
 		put_text(d, a->text);
 	if (f->ui->ask_refused) {
@@ -99,7 +99,7 @@ xenlog_title(char *out, size_t size, const struct frame *f,
 	text_when(when, a->wall_ms, f->wall_ms);
 	snprintf(out, size, "Xen's log of %s%s%s%s", h->name,
 	    a->text != NULL ? ", as of " : "", a->text != NULL ? when : "",
-	    a->text != NULL && is_pending(f, a) ? ", asking again" : "");
+	    a->text != NULL && is_pending(f, a) ? ", reloading" : "");
 }
 
 const struct view view_xenlog = {

@@ -123,7 +123,7 @@ void
 wall_known(char out[WALL_KNOWN], const struct alarm *x)
 {
 	if (x->acked)
-		snprintf(out, WALL_KNOWN, "known to %s", x->acked_by);
+		snprintf(out, WALL_KNOWN, "seen by %s", x->acked_by);
 	else
 		snprintf(out, WALL_KNOWN, "silenced");
 }
@@ -188,7 +188,8 @@ draw_none(struct canvas *c, struct rect r, size_t known)
 	}
 	if (known > 0)
 		canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_GOOD,
-		    "No new alarm; %zu %s known.", known, known == 1 ? "is" :
+		    "No new alarm; %zu %s acknowledged.",
+		    known, known == 1 ? "is" :
 		    "are");
 	else
 		canvas_text(c, r.x + 1, r.y, r.w - 2, STYLE_GOOD,
@@ -223,7 +224,7 @@ draw_alarms(struct canvas *c, struct rect r, const struct wall *w,
 		    v->nloud - shown + untold);
 	else if (shown < v->nalarms && room > 1)
 		canvas_printf(c, r.x + 8, r.y + r.h - 1, r.w - 8, STYLE_FAINT,
-		    "   and %zu more that are known", v->nalarms - shown);
+		    "   and %zu more acknowledged", v->nalarms - shown);
 }
 
 static void
@@ -311,7 +312,7 @@ draw_footer(struct canvas *c, struct rect r, const struct wall *w,
 	r = draw_ha(c, r, w->model);
 	text_age(age, mono_diff_ms(w->now, v->newest));
 	used = canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_STATUS,
-	    "%c newest figures %s old", wall_beat(w), age);
+	    "%c newest metrics %s old", wall_beat(w), age);
 	if (pages > 1)
 		canvas_printf(c, r.x + used + 4, r.y, r.w - used - 5,
 		    STYLE_STATUS, "page %zu/%zu, the next in %llds",
@@ -332,8 +333,8 @@ draw_reasons(struct canvas *c, struct rect r, const struct wall_view *v)
 		const struct host *h = v->hosts[i].host;
 		const char *why = h->reason != NULL ? h->reason :
 		    h->link == LINK_IDLE ? "not tried yet" :
-		    h->link == LINK_CONNECTING ? "is being tried" :
-		    "is connected, but says nothing";
+		    h->link == LINK_CONNECTING ? "is connecting" :
+		    "is connected, but sends no data";
 
 		canvas_printf(c, r.x + 2, r.y + (int)i, r.w - 4, STYLE_WARN,
 		    "%s: %s", h->name, why);
@@ -353,7 +354,7 @@ draw_silence(struct canvas *c, const struct wall *w, const struct wall_view *v)
 	canvas_fill(c, (struct rect){ 0, 0, c->w, 1 }, STYLE_HEADER_WARN, ' ');
 	canvas_right(c, 0, 0, c->w - 1, STYLE_HEADER_WARN, clock);
 	canvas_text(c, 1, 0, c->w - 14, STYLE_HEADER_WARN, v->any ?
-	    "NO DATA: this is not how it is now" : "xendeck watch");
+	    "NO DATA: this screen is out of date" : "xendeck watch");
 	if (c->h >= 16 && big_width(word, scale) + 4 <= c->w) {
 		big_text(c, 2, y, scale, v->any ? STYLE_HIGH : STYLE_BUSY,
 		    word);
@@ -361,11 +362,12 @@ draw_silence(struct canvas *c, const struct wall *w, const struct wall_view *v)
 	}
 	text_uptime(age, ms / 1000);
 	canvas_printf(c, 2, y++, c->w - 4, v->any ? STYLE_ALARM : STYLE_NORMAL,
-	    v->any ? "No host has said anything for %s." :
+	    v->any ? "No host has reported for %s." :
 	    "No host has answered yet; %s since the start.", age);
 	if (v->any)
 		canvas_text(c, 2, y++, c->w - 4, STYLE_NORMAL,
-		    "What runs is not known. Is it this machine's network?");
+		    "The state of the VMs is unknown. Check this machine's "
+		    "network.");
 	y++;
 	draw_reasons(c, (struct rect){ 0, y, c->w, c->h - y }, v);
 }

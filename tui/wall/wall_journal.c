@@ -76,7 +76,7 @@ take_state(void *arg, enum onlook_state state, const char *why)
 	h->news++;
 	if (why == NULL)
 		return;
-	snprintf(text, sizeof text, "%s; what operators do is not seen here",
+	snprintf(text, sizeof text, "%s; operator actions are not shown",
 	    why);
 	model_apply(h->model, &(struct event){
 	    .type = EVENT_NOTE,

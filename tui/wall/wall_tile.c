@@ -163,7 +163,7 @@ draw_prospect(struct pen *p, const struct wall *w, const struct host *h,
 	o = &w->prospects->hosts[h->id].out;
 	if (!w->prospects->hosts[h->id].known || o->lost + o->wait == 0)
 		return;
-	snprintf(text, sizeof text, "if it dies %u %s", o->lost > 0 ? o->lost :
+	snprintf(text, sizeof text, "if down: %u %s", o->lost > 0 ? o->lost :
 	    o->wait, o->lost > 0 ? "lost" : "wait");
 	if (utf8_columns(text) + used + 2 <= p->r.w)
 		canvas_right(p->c, p->r.x, p->r.y, p->r.w, o->lost > 0 ?

@@ -75,10 +75,11 @@ print_help(void)
 {
 	printf("usage: xendeck-watch [OPTIONS]\n\n"
 	    "A screen for a wall: hosts and what is wrong with them. It cannot "
-	    "act, and\nignores keys; a signal ends it.\n\n"
+	    "act, and\n"
+	    "ignores keys; a signal ends it.\n\n"
 	    "  -c, --config FILE  configuration, as for xendeck\n"
 	    "  --page SECONDS     how long a page is shown (10)\n"
-	    "  --quit-key KEY     a character that ends it all the same\n"
+	    "  --quit-key KEY     a key that quits\n"
 	    "  --demo             a simulated cluster\n"
 	    "  --ascii            draw with ASCII characters only\n"
 	    "  --theme NAME       as for xendeck\n"
@@ -93,7 +94,7 @@ parse_page(struct options *o, const char *text)
 	long s = strtol(text, &end, 10);
 
 	if (end == text || *end != '\0' || s < 1 || s > SECONDS_MAX)
-		return usage("no number of seconds from 1 to 3600:", text);
+		return usage("expected 1 to 3600 seconds:", text);
 	o->page_ms = s * 1000;
 	return 0;
 }
@@ -102,7 +103,7 @@ static int
 parse_key(struct options *o, const char *text)
 {
 	if (strlen(text) != 1 || text[0] <= ' ' || text[0] > '~')
-		return usage("no key that is one character:", text);
+		return usage("expected a single character:", text);
 	o->quit_key = (uint32_t)text[0];
 	return 0;
 }
@@ -148,7 +149,7 @@ parse(struct options *o, int argc, char **argv)
 	}
 	if (rc != 0)
 		return rc;
-	return optind == argc ? -1 : usage("nothing is wanted here:",
+	return optind == argc ? -1 : usage("unexpected argument:",
 	    argv[optind]);
 }
 

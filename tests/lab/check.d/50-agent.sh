@@ -102,5 +102,5 @@ check "SIGTERM ends it quietly" on alpha "$agent </dev/null >/dev/null & p=\$!; 
 check "it ends with the SSH connection" ends_with_ssh
 start_agent
 check "a stuck xenstored is told" hung_xenstored_is_told
-check "only root may" says 'only root may ask Xen' on ops@alpha "$agent --once"
+check "only root may" says 'only root may query Xen' on ops@alpha "$agent --once"
 rm -rf "$tmp"

@@ -17,7 +17,7 @@ check "it gets a mark in its memory" \
 check "alpha has no key any more" on alpha mv /root/.ssh/id_ed25519 /root/.ssh/away
 check "by ssh it is refused, with the fix and the other way" \
 	ends 4 'ssh-copy-id root@10.77.0.2.*--via-console' xd migrate check-carry --to beta --yes
-check "through the console it goes" ends 0 'check-carry is not paused any more on beta' \
+check "through the console it goes" ends 0 'check-carry is no longer paused on beta' \
 	xd migrate check-carry --to beta --via-console --yes
 check "it is gone from alpha" not guest_runs alpha check-carry
 check "it still has the mark" console_says beta check-carry 'sed s/^/mark-/ /mark' mark-here

@@ -43,7 +43,7 @@ check "and there is none" not guest_runs beta check-a
 check "the console, in and out" eventually 180 console_echoes check-a
 check "pause" ends 0 'is paused' xd pause check-a --yes
 check "xl says so" state_is alpha check-a '^--p'
-check "what is paused is not shut down" ends 1 'cannot hear' xd shutdown check-a --yes
+check "what is paused is not shut down" ends 1 'cannot handle a shutdown' xd shutdown check-a --yes
 check "unpause" ends 0 'not paused' xd unpause check-a
 check "xl says so" state_is alpha check-a '^..-'
 check "memory" ends 0 'done' xd mem-set check-b 80MiB --yes

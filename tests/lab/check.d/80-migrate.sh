@@ -51,7 +51,7 @@ check "repair" ends 0 'check-count is gone from beta' xd repair check-count --ye
 check "it runs where it was, and nothing is left" is_whole alpha beta
 
 check "it counts" counts alpha check-count
-check "it migrates while it counts" ends 0 'check-count is not paused any more on beta' \
+check "it migrates while it counts" ends 0 'check-count is no longer paused on beta' \
 	xd migrate check-count --to beta --yes
 check "it runs there only" only_on beta alpha check-count
 check "no count is lost" count_whole beta check-count "$(cat "$tmp/before")"

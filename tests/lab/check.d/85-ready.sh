@@ -36,5 +36,5 @@ check "and once more" two_guests
 rules tcp:10.77.0.120:5432
 check "a plan for what never comes" says 'then tcp:10.77.0.120:5432 within 60 s' planned
 check "the second starts all the same" \
-	ends 1 'nobody listens at 10.77.0.120, port 5432; .* all the same' xd apply "$tmp/ready.plan" --yes
+	ends 1 'nothing listens at 10.77.0.120, port 5432; .* anyway' xd apply "$tmp/ready.plan" --yes
 check "both run" eventually 60 eval '{ guest_runs alpha check-then || guest_runs beta check-then; }'

@@ -64,6 +64,6 @@ on alpha 'xl destroy check-auto; /etc/init.d/xendomains start' >/dev/null
 check "so that xendomains starts it again" guest_runs alpha check-auto
 
 check "a guest on DRBD starts" ends 0 'runs on alpha' xd start check-drbd --on alpha --yes
-check "it may migrate while DRBD is connected" ends 0 'can take it' xd preflight check-drbd
+check "it may migrate while DRBD is connected" ends 0 ': ok' xd preflight check-drbd
 on beta drbdadm disconnect r0
 check "but not after that" ends 4 'needs DRBD connected' xd migrate check-drbd --to beta --yes

@@ -17,7 +17,7 @@ at_work() { on "$1" "pgrep -f '[x]l $2'"; }
 taken_over() {
 	local key
 	key=$(xd history -n 1 --json | grep -o '"job": "[^"]*' | head -n 1 | cut -d'"' -f4)
-	says "^state +$1, after its console was gone" xd history --job "$key"
+	says "^state +$1, after its console exited" xd history --job "$key"
 }
 
 killed_verb() {

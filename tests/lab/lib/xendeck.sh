@@ -128,7 +128,7 @@ screen_does() { # REGEX KEY...
 	local word
 	screen_keys "${@:2}"
 	eventually 180 screen_says "$1" || return
-	word=$(tmux -L "$screen" capture-pane -p | sed -n 's/.*Type \([^ ]*\) to do it.*/\1/p')
+	word=$(tmux -L "$screen" capture-pane -p | sed -n 's/.*Type \([^ ]*\) to confirm:.*/\1/p')
 	if [ -n "$word" ]; then screen_keys "$word" Enter; else screen_keys y; fi
 }
 

@@ -46,23 +46,28 @@ test_place(void **state)
 	    "127.0.0.1 5901 1");
 	place("xendeck-vnc at 1 :: open\n", "::1 1 0");
 	place("xendeck-vnc at 65535 192.0.2.1 open\n", "192.0.2.1 65535 0");
-	place("xendeck-vnc at 65536 192.0.2.1 open\n", "alpha told no place");
-	place("xendeck-vnc at 0 192.0.2.1 open\n", "alpha told no place");
-	place("xendeck-vnc at -1 192.0.2.1 open\n", "alpha told no place");
+	place("xendeck-vnc at 65536 192.0.2.1 open\n", "alpha reported no "
+	    "reachable address");
+	place("xendeck-vnc at 0 192.0.2.1 open\n", "alpha reported no "
+	    "reachable address");
+	place("xendeck-vnc at -1 192.0.2.1 open\n", "alpha reported no "
+	    "reachable address");
 	place("xendeck-vnc at 5901 -oProxyCommand=id open\n",
-	    "alpha told no place");
+	    "alpha reported no reachable address");
 	place("xendeck-vnc at 5901 127.0.0.1 open more\n",
-	    "alpha told no place");
-	place("xendeck-vnc at 5901 127.0.0.1 op\n", "alpha told no place");
+	    "alpha reported no reachable address");
+	place("xendeck-vnc at 5901 127.0.0.1 op\n", "alpha reported no "
+	    "reachable address");
 	place("xendeck-vnc none\n", "web has no VNC server: ");
 	place("xendeck-vnc gone\n", "moved: web does not run on alpha");
 	place("xendeck-vnc other\n", "moved: web does not run on alpha");
-	place("xendeck-vnc deaf\n", "nobody listens on alpha");
-	place("xendeck-vnc denied\n", "alpha: sudo lets admin read nothing");
+	place("xendeck-vnc deaf\n", "nothing listens on alpha");
+	place("xendeck-vnc denied\n", "alpha: sudo requires a password for "
+	    "admin to read");
 	/* A line that is cut is none. */
-	place("xendeck-vnc at 5901 127.0.0.1 open", "alpha did not say");
-	place("", "alpha did not say");
-	place("a xendeck-vnc none\n", "alpha did not say");
+	place("xendeck-vnc at 5901 127.0.0.1 open", "alpha did not report");
+	place("", "alpha did not report");
+	place("a xendeck-vnc none\n", "alpha did not report");
 }
 
 /* --- How one gets there ----------------------------------------------------------- */
@@ -116,7 +121,7 @@ test_words(void **state)
 	    "There is no display here: point a VNC viewer at it.\n");
 	w.ssh = "192.0.2.1 50022 192.0.2.7 22";
 	says(&w, "The screen of web is at 127.0.0.1:5901 here.\n"
-	    "There is no display here. On the machine that you sit at, run\n"
+	    "There is no display here. On your workstation, run\n"
 	    "    ssh -L 5901:127.0.0.1:5901 192.0.2.7\n"
 	    "and point a VNC viewer at 127.0.0.1:5901 there.\n");
 	w.display = true;
@@ -126,11 +131,11 @@ test_words(void **state)
 	    "configuration.\n");
 	w.unwanted = w.password = true;
 	says(&w, "The screen of web is at 127.0.0.1:5901 here.\n"
-	    "It wants a password; on alpha this tells it:\n"
+	    "It needs a password; on alpha this prints it:\n"
 	    "    xenstore-read /local/domain/7/console/vnc-pass\n");
 	w.password = w.unwanted = false;
 	w.viewer = "vncviewer";
-	says(&w, "vncviewer shows the screen of web, by 127.0.0.1:5901 "
+	says(&w, "vncviewer shows the screen of web, via 127.0.0.1:5901 "
 	    "here.\n");
 }
 

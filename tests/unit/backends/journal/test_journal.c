@@ -258,19 +258,19 @@ one_vm_one_console(void **state)
 	case_open(&bob, &conf, path, "bob", NULL);
 	assert_string_equal(case_write(&alice, RECORD_JOB, a), "ok");
 	said = case_write(&bob, RECORD_JOB, b);
-	case_has(said, "web1 is being worked on by alice's xendeck (process ");
+	case_has(said, "web1 is locked by alice's xendeck (process ");
 	case_has(said, ": start web1, since 2023-11-14 ");
 	assert_null(journal_failure(bob.j));
 	assert_string_equal(case_write(&bob, RECORD_JOB, other), "ok");
 	/* Under another name it is the same by its UUID. */
 	x_replace(&r->name, "renamed");
 	r->uuid.b[0] = 7;
-	case_has(case_write(&bob, RECORD_JOB, b), "web1 is being worked on");
+	case_has(case_write(&bob, RECORD_JOB, b), "web1 is locked");
 	/* One that is to have its name. */
 	r->uuid.b[0] = 8;
 	r->op = REQ_RENAME;
 	x_replace(&r->arg, "web1");
-	case_has(case_write(&bob, RECORD_JOB, b), "web1 is being worked on");
+	case_has(case_write(&bob, RECORD_JOB, b), "web1 is locked");
 	/* One of that name elsewhere is another. */
 	r->cluster = 1;
 	assert_string_equal(case_write(&bob, RECORD_JOB, b), "ok");
@@ -313,7 +313,7 @@ one_goal_one_console(void **state)
 	assert_string_equal(try_goal(&alice, empty, "aa-2", "evacuate alpha "
 	    "beta"), "ok");
 	said = try_goal(&bob, b, "bb-1", "balance");
-	case_has(said, "prod is being worked on by alice's xendeck (process ");
+	case_has(said, "prod is locked by alice's xendeck (process ");
 	case_has(said, ": start web1, since 2023-11-14 ");
 	case_has(try_goal(&bob, b, "bb-1", "evacuate beta"), ": start web2");
 	assert_string_equal(try_goal(&bob, b, "bb-1", "return beta"), "ok");
@@ -329,8 +329,7 @@ one_goal_one_console(void **state)
 	case_close(&bob);
 	/* Nor does who has just taken it over begin it again. */
 	case_open(&alice, &conf, path, "alice", NULL);
-	case_has(try_goal(&alice, a, "aa-3", "balance"), "prod is being worked "
-	    "on");
+	case_has(try_goal(&alice, a, "aa-3", "balance"), "prod is locked");
 	case_close(&alice);
 	job_free(a);
 	job_free(empty);
@@ -388,7 +387,7 @@ left_while_another_runs(void **state)
 	case_ready(&b);
 	assert_string_equal(case_write(&a, RECORD_JOB, job), "ok");
 	case_close(&a);
-	case_has(case_write(&b, RECORD_JOB, mine), "web1 is not free yet");
+	case_has(case_write(&b, RECORD_JOB, mine), "web1 is still locked");
 	CASE_UNTIL(&b, b.nadopted == 1);
 	case_close(&b);
 	job_free(job);

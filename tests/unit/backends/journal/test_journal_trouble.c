@@ -111,11 +111,11 @@ no_room(void **state)
 		said = case_write(&c, RECORD_JOB, job);
 		full = strcmp(said, "ok") != 0;
 		if (full)
-			case_has(said, "there is no room left on its disk");
+			case_has(said, "its disk is full");
 		job_free(job);
 		x_free(key);
 	}
-	case_has(journal_failure(c.j), "no room");
+	case_has(journal_failure(c.j), "disk is full");
 	case_close(&c);
 	/* All that was acknowledged is there, and nothing else. */
 	dump = case_dump(path);
@@ -224,10 +224,12 @@ full_but_for_ends(void **state)
 	assert_int_equal(access(reserve, F_OK), 0);
 	fill_disk();
 	more = case_job("aa-2", "db1", 8000);
-	case_has(case_write(&c, RECORD_JOB, more), "there is no room left");
+	case_has(case_write(&c, RECORD_JOB, more), "cannot be written: its "
+	    "disk is full");
 	fill_disk(); /* what the database gave back when it was closed */
 	/* A guest would stand still without it. */
-	case_has(case_write(&c, RECORD_INTENT, job), "there is no room left");
+	case_has(case_write(&c, RECORD_INTENT, job), "cannot be written: its "
+	    "disk is full");
 	c.needed = true;
 	assert_string_equal(case_write(&c, RECORD_INTENT, job), "ok");
 	job->steps[0].state = job->steps[0].result = STEP_SKIPPED;
@@ -237,7 +239,8 @@ full_but_for_ends(void **state)
 	assert_string_equal(case_write(&c, RECORD_END, job), "ok");
 	assert_int_equal(access(reserve, F_OK), -1);
 	/* Nothing new is begun on that room. */
-	case_has(case_write(&c, RECORD_JOB, more), "there is no room left");
+	case_has(case_write(&c, RECORD_JOB, more), "cannot be written: its "
+	    "disk is full");
 	case_close(&c);
 	dump = case_dump(path);
 	case_has(dump, "aa-1 cancelled");

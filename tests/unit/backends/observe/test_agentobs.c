@@ -244,12 +244,12 @@ test_too_much_noise(void **state)
 
 	for (int i = 0; i < 101; i++)
 		faketransport_puts(&f->t, "*\n");
-	failed(f, OBSERVER_ABSENT, "is no agent");
+	failed(f, OBSERVER_ABSENT, "is not an agent");
 	stop(f);
 	start(f, 1000);
 	for (int i = 0; i < 65 * 1024 && f->fault == NO_FAULT; i++)
 		faketransport_puts(&f->t, "*");
-	failed(f, OBSERVER_ABSENT, "is no agent");
+	failed(f, OBSERVER_ABSENT, "is not an agent");
 }
 
 static void
@@ -359,7 +359,7 @@ test_says_why(void **state)
 		    "15\"}\n" FULL, 0, OBSERVER_BROKEN,
 		    "ended: killed by signal 15" },
 		{ HELLO "{\"type\":\"bye\"}\n", 1, OBSERVER_BROKEN,
-		    "did not say why" },
+		    "no reason given" },
 		{ HELLO "{\"type\":\"bye\",\"why\":\"only root\"}\n", 3,
 		    OBSERVER_DENIED, "only root" },
 		{ "{\"type\":\"bye\",\"why\":\"only root\"}\n", 3,
@@ -400,7 +400,7 @@ test_breaks(void **state)
 		{ "garbage\n", "JSON" },
 		{ "\n", "JSON" },
 		{ "{\"type\":\"obs\",\"seq\":3}\n", "missing between 1 and 3" },
-		{ HELLO, "greeted twice" },
+		{ HELLO, "sent its greeting twice" },
 	};
 	struct fixture *f = *state;
 
@@ -427,7 +427,7 @@ test_endless_line(void **state)
 	for (; f->fault == NO_FAULT && sent < 2 * WIRE_LINE_MAX;
 	    sent += sizeof chunk)
 		faketransport_out(&f->t, chunk, sizeof chunk);
-	failed(f, OBSERVER_BROKEN, "endless");
+	failed(f, OBSERVER_BROKEN, "overlong");
 	assert_true(sent <= WIRE_LINE_MAX + sizeof chunk);
 }
 
@@ -462,7 +462,7 @@ test_silence(void **state)
 	pass(f, 8999);
 	assert_int_equal(f->fault, NO_FAULT);
 	pass(f, 1);
-	failed(f, OBSERVER_SILENT, "silent for 12 s");
+	failed(f, OBSERVER_SILENT, "sent nothing for 12 s");
 }
 
 static void
@@ -476,7 +476,7 @@ test_silence_of_slow_agents(void **state)
 	pass(f, 19999);
 	assert_int_equal(f->fault, NO_FAULT);
 	pass(f, 1);
-	failed(f, OBSERVER_SILENT, "silent for 20 s");
+	failed(f, OBSERVER_SILENT, "sent nothing for 20 s");
 
 	/* An agent may ask for more time, but not for ever. */
 	stop(f);
@@ -486,7 +486,7 @@ test_silence_of_slow_agents(void **state)
 	pass(f, 239999);
 	assert_int_equal(f->fault, NO_FAULT);
 	pass(f, 1);
-	failed(f, OBSERVER_SILENT, "silent");
+	failed(f, OBSERVER_SILENT, "sent nothing");
 }
 
 /* --- Questions ------------------------------------------------------------ */

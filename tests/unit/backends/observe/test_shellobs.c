@@ -622,7 +622,7 @@ without_a_watch_the_list_is_polled(void **state)
 	first_obs(&d, 600000);
 	assert_true(fakedom0_until(&d, has_note));
 	assert_non_null(strstr(d.note, "xenstore-watch is not there: the list "
-	    "is asked for every 1.5 s"));
+	    "is polled every 1.5 s"));
 	d.speed = 10;
 	assert_true(fakedom0_until(&d, is_calm));
 	d.speed = 1;
@@ -1029,8 +1029,8 @@ xentop_prints_garbage(void **state)
 	    "head -c 200000 /dev/zero | tr '\\0' x; " HANGS);
 	first_obs(&d, 1000);
 	assert_true(fakedom0_until(&d, complains_of_top));
-	assert_non_null(strstr(d.note, "xentop prints garbage: CPU figures are "
-	    "coarse"));
+	assert_non_null(strstr(d.note, "xentop prints invalid output: CPU "
+	    "metrics are coarse"));
 	assert_int_equal(fakedom0_dom(&d, "app1")->cpu_pm, OBS_UNKNOWN);
 	assert_int_equal(fakedom0_dom(&d, "app1")->cpu_ns, 24900000000);
 	fakedom0_stop(&d);

@@ -391,7 +391,7 @@ test_too_much_garbage(void **state)
 	pass(f, 10);
 	assert_int_equal(f->n, 101);
 	assert_non_null(strstr(f->seen[100].text, "ends after line 102: too "
-	    "many lines"));
+	    "many invalid lines"));
 	assert_true(f->reel->whole);
 	buf_free(&rec);
 }
@@ -423,7 +423,7 @@ test_endless_line(void **state)
 	pass(f, 10);
 	assert_int_equal(f->n, 2);
 	assert_non_null(strstr(f->seen[1].text, "ends after line 2: the next "
-	    "line is endless"));
+	    "line is too long"));
 	assert_true(f->reel->whole);
 	buf_free(&rec);
 }
@@ -444,7 +444,7 @@ test_no_recording(void **state)
 	spaces = x_calloc(1, 9u << 20);
 	memset(spaces, ' ', 9u << 20);
 	save(f, spaces, 9u << 20);
-	cannot(f, "endless");
+	cannot(f, "too long");
 	x_free(spaces);
 	unlink(f->path);
 	assert_int_equal(mkfifo(f->path, 0600), 0);

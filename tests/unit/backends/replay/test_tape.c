@@ -487,7 +487,7 @@ test_full(void **state)
 	setrlimit(RLIMIT_FSIZE, &was);
 	assert_int_equal(tape_err(f.tape)->kind, ERR_FAILED);
 	assert_string_equal(tape_err(f.tape)->msg,
-	    "what happens is not kept any more: File too large");
+	    "the session history is no longer recorded: File too large");
 	snprintf(told, sizeof told, "%s", tape_err(f.tape)->msg);
 	run(&f, 10000);
 	tape_sync(f.tape, f.now);
@@ -509,8 +509,10 @@ test_nowhere(void **state)
 	setrlimit(RLIMIT_NOFILE, &was);
 	assert_null(f.tape);
 	assert_int_equal(f.err.kind, ERR_FAILED);
-	assert_non_null(strstr(f.err.msg, "no room for what happened: "));
-	assert_non_null(strstr(f.err.msg, "set TMPDIR to a directory"));
+	assert_non_null(strstr(f.err.msg, "cannot store the session "
+	    "history: "));
+	assert_non_null(strstr(f.err.msg, "set TMPDIR to a writable "
+	    "directory"));
 	run(&f, 5000);
 	assert_true(model_nvms(f.model) > VMS / 2);
 	fini(&f);

@@ -139,7 +139,7 @@ test_bad_answers(void **state)
 		say(&f, cases[i].bytes, cases[i].n);
 		turn(&f, drive_now());
 		assert_int_equal(sshagent_state(f.a), SSHAGENT_BROKEN);
-		assert_non_null(strstr(sshagent_why(f.a), "unintelligible"));
+		assert_non_null(strstr(sshagent_why(f.a), "invalid message"));
 		fake_close(&f);
 	}
 }

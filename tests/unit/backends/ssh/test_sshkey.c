@@ -357,7 +357,7 @@ test_ssh_says(void **state)
 		    "not responding" },
 		/* Once it was up, no word of the other side is a verdict. */
 		{ "Permission denied\r\n", true, FAULT_LOST, "lost" },
-		{ "", false, FAULT_UNREACHABLE, "without a word" },
+		{ "", false, FAULT_UNREACHABLE, "without a message" },
 		{ "\033]0;evil\007\r\n", false, FAULT_UNREACHABLE, "evil" },
 	};
 

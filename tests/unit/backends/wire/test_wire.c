@@ -323,7 +323,7 @@ test_definitions_too_large(void **state)
 	    &f->err), 0);
 	assert_int_equal(wire_defs(f->dec)->n, 21);
 	assert_string_equal(wire_defs(f->dec)->note,
-	    "11 definitions left out: too much together");
+	    "11 definitions skipped: total size too large");
 	x_free(text);
 }
 
@@ -535,7 +535,7 @@ test_order_of_frames(void **state)
 {
 	struct fixture *f = *state;
 
-	refused(f, DELTA(1, "[]"), "not understood");
+	refused(f, DELTA(1, "[]"), "invalid frame");
 	get_obs(f, FULL(3, "[{\"id\":1,\"name\":\"a\"}]"));
 	assert_int_equal(get(f, FULL(3, "[]")), 0);
 	assert_int_equal(f->type, WIRE_IGNORE);
@@ -543,14 +543,14 @@ test_order_of_frames(void **state)
 	assert_int_equal(f->type, WIRE_IGNORE);
 	get_obs(f, DELTA(4, "[]"));
 	refused(f, DELTA(6, "[]"), "missing between 4 and 6");
-	refused(f, DELTA(7, "[]"), "not understood");
+	refused(f, DELTA(7, "[]"), "invalid frame");
 	assert_int_equal(wire_obs(f->dec)->ndoms, 1);
 	assert_int_equal(wire_obs(f->dec)->seq, 4);
 	get_obs(f, FULL(9, "[]"));
 	get_obs(f, DELTA(10, "[]"));
 	/* A new agent counts anew, and begins with a full frame. */
 	assert_int_equal(get(f, "{\"type\":\"hello\",\"v\":1}"), 0);
-	refused(f, DELTA(11, "[]"), "not understood");
+	refused(f, DELTA(11, "[]"), "invalid frame");
 	get_obs(f, FULL(1, "[]"));
 }
 
@@ -582,14 +582,14 @@ test_bad_lines(void **state)
 		    "without number" },
 		{ "{\"type\":\"obs\",\"full\":true,\"seq\":3}",
 		    "without doms" },
-		{ FULL(3, "{}"), "no array" },
-		{ FULL(3, "null"), "no array" },
+		{ FULL(3, "{}"), "not an array" },
+		{ FULL(3, "null"), "not an array" },
 		{ FULL(3, "[{}]"), "without id" },
 		{ FULL(3, "[5]"), "without id" },
 		{ FULL(3, "[{\"id\":-1}]"), "without id" },
 		{ FULL(3, "[{\"id\":4294967296}]"), "without id" },
 		{ FULL(3, "[{\"id\":1},{\"id\":1}]"), "twice" },
-		{ DELTA(3, "7"), "no array" },
+		{ DELTA(3, "7"), "not an array" },
 		{ DELTA(3, "[{\"name\":\"x\"}]"), "without id" },
 		{ DELTA(3, "[{\"id\":8},{\"id\":8}]"), "twice" },
 		{ "{\"type\":\"hello\"}", "without version" },
@@ -607,7 +607,7 @@ test_bad_lines(void **state)
 		/* What was known stays, and no delta is put on it. */
 		assert_int_equal(wire_obs(f->dec)->ndoms, 1);
 		assert_string_equal(wire_obs(f->dec)->doms[0].name, "a");
-		refused(f, DELTA(3, "[]"), "not understood");
+		refused(f, DELTA(3, "[]"), "invalid frame");
 		get_obs(f, FULL(4, "[]"));
 	}
 	assert_int_equal(wire_get(f->dec, "{\"type\":\0\"x\"}", 14, &f->type,
@@ -658,7 +658,7 @@ test_swarm(void **state)
 		while (line.len < WIRE_LINE_MAX - 16)
 			buf_puts(&line, things[i]);
 		buf_puts(&line, "0]}");
-		refused(f, line.p, "too many things");
+		refused(f, line.p, "too many values");
 		buf_free(&line);
 	}
 }

@@ -111,7 +111,7 @@ test_domain(void **state)
 	a = make(&w, ACTION_CD_INSERT, "web1", "hdc /srv/a b.iso");
 	check(&w, &a, "h0: xl cd-insert 5 hdc '/srv/a b.iso'\n");
 	a = make(&w, ACTION_SHUTDOWN, "db1", NULL);
-	check_bad(&w, &a, ERR_FAILED, "db1 does not run");
+	check_bad(&w, &a, ERR_FAILED, "db1 is not running");
 	a = make(&w, ACTION_UNPAUSE, "web1", NULL);
 	check_bad(&w, &a, ERR_FAILED, "not paused");
 	a = make(&w, ACTION_VCPUS, "web1", "3");
@@ -136,14 +136,14 @@ test_rename(void **state)
 	world_send(&w, 1);
 	a = make(&w, ACTION_RENAME, "web1", "web9");
 	check(&w, &a, "1 h0: xl rename 5 web9\n"
-	    "2 h0: sh -c {script} xendeck web1.cfg  # after 1; xl must "
-	    "understand it\n"
-	    "3 h0: sh -c {script} xendeck /etc/xen/web1.cfg '3798961527 38'"
-	    "  # after 2; what was there is kept beside it\n"
-	    "4 h2: sh -c {script} xendeck web1.cfg  # after 1; xl must "
-	    "understand it\n"
-	    "5 h2: sh -c {script} xendeck /etc/xen/web1.cfg '3798961527 38'"
-	    "  # after 4; what was there is kept beside it\n");
+	    "2 h0: sh -c {script} xendeck web1.cfg  # after 1; xl must accept "
+	    "it\n"
+	    "3 h0: sh -c {script} xendeck /etc/xen/web1.cfg '3798961527 38'  # "
+	    "after 2; the old file is kept as a backup\n"
+	    "4 h2: sh -c {script} xendeck web1.cfg  # after 1; xl must accept "
+	    "it\n"
+	    "5 h2: sh -c {script} xendeck /etc/xen/web1.cfg '3798961527 38'  # "
+	    "after 4; the old file is kept as a backup\n");
 	a = make(&w, ACTION_RENAME, "web1", "it's");
 	check(&w, &a, "h0: xl rename 5 'it'\\''s'  # a definition on h0 keeps "
 	    "the old name: change it there before the next start\n");
@@ -169,7 +169,7 @@ test_silent_host(void **state)
 	(void)state;
 	open_world(&w);
 	a = make(&w, ACTION_KILL, "db1", NULL);
-	check_bad(&w, &a, ERR_FAILED, "db1 does not run: it is dormant");
+	check_bad(&w, &a, ERR_FAILED, "db1 is not running: it is dormant");
 	world_link(&w, 0, LINK_DOWN, "no route");
 	check_bad(&w, &a, ERR_UNREACHABLE, "cannot verify whether db1 is "
 	    "running: h0 is not reporting (");
@@ -189,7 +189,7 @@ test_paused(void **state)
 	a = make(&w, ACTION_SHUTDOWN, "web1", NULL);
 	check_bad(&w, &a, ERR_FAILED, "unpause it, or kill it");
 	a = make(&w, ACTION_PAUSE, "web1", NULL);
-	check_bad(&w, &a, ERR_FAILED, "paused already");
+	check_bad(&w, &a, ERR_FAILED, "already paused");
 	a = make(&w, ACTION_UNPAUSE, "web1", NULL);
 	check(&w, &a, "h0: xl unpause 5\n");
 	w.obs[0].doms[1].flags = DOM_SHUTDOWN;
@@ -283,10 +283,10 @@ test_start(void **state)
 	w.conf.hosts[1].reserve_kb = 512 * 1024;
 	world_send(&w, 1);
 	a = make(&w, ACTION_START, "db1", NULL);
-	check_bad(&w, &a, ERR_FAILED, "db1 needs 1032 MiB more on h1, where "
-	    "512 MiB can be given away; h2 has room (--on h2)");
+	check_bad(&w, &a, ERR_FAILED, "db1 needs 1032 MiB more on h1, which "
+	    "has 512 MiB free; h2 has capacity (--on h2)");
 	world_link(&w, 2, LINK_DOWN, "no route");
-	check_bad(&w, &a, ERR_FAILED, "on h1, where 512 MiB can be given");
+	check_bad(&w, &a, ERR_FAILED, "on h1, which has 512 MiB free");
 	w.obs[1].host.free_kb = 9 * 1024 * 1024;
 	world_send(&w, 1);
 	check_bad(&w, &a, ERR_REFUSED, "h2 cannot be reached");
@@ -306,7 +306,7 @@ test_start_elsewhere(void **state)
 	open_world(&w);
 	world_link(&w, 0, LINK_DOWN, "no route");
 	a = make(&w, ACTION_START, "web1", NULL);
-	check_bad(&w, &a, ERR_REFUSED, "h0 had it when it last answered");
+	check_bad(&w, &a, ERR_REFUSED, "h0 had it when last seen");
 	a.sworn = true;
 	check(&w, &a, STARTS("h1", "web1"));
 	world_free(&w);
@@ -345,8 +345,8 @@ test_start_kept_empty(void **state)
 	assert_int_equal(action_plan(&p, &a, w.model, NULL), 0);
 	admission_begin(&x, &p, w.model);
 	assert_int_equal(x.verdict, ADMISSION_BREAKS);
-	assert_string_equal(x.why, "h1 is kept empty for maintenance (anna), and "
-	    "db1 would come there.");
+	assert_string_equal(x.why, "h1 is in maintenance (anna), and db1 would "
+	    "be placed there.");
 	assert_true(admission_is_strict(&p, w.model));
 	admission_mark(&p, &x, w.model);
 	assert_string_equal(p.title, "start db1 on h1, though h1 is kept empty");
@@ -424,7 +424,7 @@ test_room_together(void **state)
 	assert_int_equal(action_plan(&p, &a, w.model, &err), 0);
 	a = make(&w, ACTION_START, "db2", NULL);
 	assert_int_equal(action_plan(&p, &a, w.model, &err), -1);
-	assert_non_null(strstr(err.msg, "where 504 MiB can be given away"));
+	assert_non_null(strstr(err.msg, "which has 504 MiB free"));
 	assert_int_equal(p.n, 2);
 	assert_string_equal(p.title, "start db1 on h1");
 	plan_free(&p);

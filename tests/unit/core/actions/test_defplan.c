@@ -91,7 +91,7 @@ test_refused(void **state)
 	refused(&w, 3, NULL, "x", ERR_USAGE, "not in a's cluster");
 	refused(&w, 0, was->v[0], "", ERR_USAGE, "1 to 65536 bytes");
 	world_link(&w, 0, LINK_DOWN, "gone");
-	refused(&w, 0, was->v[0], "x", ERR_UNREACHABLE, "does not answer");
+	refused(&w, 0, was->v[0], "x", ERR_UNREACHABLE, "is unreachable");
 	w.conf.clusters[0].read_only = true;
 	refused(&w, 1, NULL, "x", ERR_REFUSED, "");
 	w.conf.clusters[0].read_only = false;

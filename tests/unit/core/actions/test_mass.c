@@ -206,7 +206,7 @@ test_refused(void **state)
 	assert_int_equal(p.steps[1].nbehind, 1);
 	assert_int_equal(p.steps[2].nbehind, 1);
 	assert_int_equal(errs[0].kind, ERR_NONE);
-	assert_non_null(strstr(errs[1].msg, "z2 does not run"));
+	assert_non_null(strstr(errs[1].msg, "z2 is not running"));
 	plan_free(&p);
 	world_undom(&w, 0, 1);
 	world_undom(&w, 0, 4);

@@ -173,7 +173,7 @@ host_down_after_its_time(void **state)
 	/* It began when it fell silent, not when it was told. */
 	assert_in_range(mono_diff_ms(e.w.now, x->since), 30000, 32000);
 	alarm_sentence(x, text, sizeof text);
-	assert_string_equal(text, "h1 does not answer");
+	assert_string_equal(text, "h1 is unreachable");
 
 	/* Being tried again is not an answer. */
 	world_link(&e.w, 1, LINK_DOWN, "no route to host");
@@ -182,7 +182,7 @@ host_down_after_its_time(void **state)
 	pass(&e, 10);
 	x = only_active(&e, ALARM_HOST_DOWN);
 	alarm_sentence(x, text, sizeof text);
-	assert_string_equal(text, "h1 does not answer: no route to host");
+	assert_string_equal(text, "h1 is unreachable: no route to host");
 	e.silent = 0;
 	pass(&e, 1);
 	only_active(&e, ALARM_HOST_DOWN);

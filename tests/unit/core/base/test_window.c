@@ -49,12 +49,12 @@ texts(void **state)
 		{ "24:00-06:00", "times are" },
 		{ "22:00-24:01", "times are" },
 		{ "-1:00-06:00", "days are" },
-		{ "Sat 22:00-06:00 Sun", "stands a ;" },
-		{ "Mon-Fri 22:00-06:00, Sat", "stands a ;" },
+		{ "Sat 22:00-06:00 Sun", "windows with ;" },
+		{ "Mon-Fri 22:00-06:00, Sat", "windows with ;" },
 		{ "22:00-22:00", "never opens" },
 		{ "Sat; Sun 00:00-00:00", "never opens" },
 		{ "Mon;Mon;Mon;Mon;Mon;Mon;Mon;Mon;Mon;Mon;Mon;Mon;Mon;Mon;Mon;"
-		    "Mon;Mon", "keep in mind" },
+		    "Mon;Mon", "too many windows" },
 	};
 
 	(void)state;

@@ -194,16 +194,18 @@ test_refusals(void **state)
 	(void)state;
 	memset(longer, 'a', 2999);
 	longer[0] = '/';
-	check_bad_op(REQ_NONE, NULL, 0, "nothing is asked for");
+	check_bad_op(REQ_NONE, NULL, 0, "empty request");
 	check_bad_op(REQ_START, NULL, 0, "missing");
 	check_bad_op(REQ_START, "", 0, "missing");
 	check_bad_op(REQ_START, "web1.cfg", 0, "does not begin with '/'");
 	check_bad_op(REQ_START, "-p", 0, "begins with '-'");
-	check_bad_op(REQ_START, "/etc/xen/../shadow", 0, "no file's path");
-	check_bad_op(REQ_START, "/etc/xen/..", 0, "no file's path");
+	check_bad_op(REQ_START, "/etc/xen/../shadow", 0, "not a file path");
+	check_bad_op(REQ_START, "/etc/xen/..", 0, "not a file path");
 	check_bad_op(REQ_START, "/etc/xen/a=b.cfg", 0, "'='");
-	check_bad_op(REQ_START, "/etc/xen/a\nb.cfg", 0, "cannot be shown");
-	check_bad_op(REQ_START, "/etc/\xff.cfg", 0, "cannot be shown");
+	check_bad_op(REQ_START, "/etc/xen/a\nb.cfg", 0, "contains unprintable "
+	    "characters");
+	check_bad_op(REQ_START, "/etc/\xff.cfg", 0, "contains unprintable "
+	    "characters");
 	check_bad_op(REQ_START, longer, 0, "longer than");
 	check_bad_op(REQ_SAVE, "w.save", 0, "does not begin with '/'");
 	check_bad_op(REQ_RENAME, "12", 0, "is a number");
@@ -235,7 +237,7 @@ test_refusals(void **state)
 	check_bad(r, "no domain");
 	r = make(REQ_DESTROY, NULL, 0);
 	r.host = 3;
-	check_bad(r, "on which host");
+	check_bad(r, "missing host");
 	x_free(longer);
 }
 

@@ -315,7 +315,7 @@ waits_for_a_service(void **state)
 	}
 	close(fd);
 	out = run(d, 0);
-	says(out, "db1: nobody listens at 127.0.0.1, port ");
+	says(out, "db1: nothing listens at 127.0.0.1, port ");
 	says(out, "db1 is ready after ");
 	x_free(out);
 	kill(pid, SIGKILL);

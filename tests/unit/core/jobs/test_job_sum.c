@@ -69,8 +69,8 @@ each_vm_counts_once(void **state)
 	};
 
 	(void)state;
-	check(v, 10, 88000, "2 VMs migrated, 1 restarted, 1 failed and 1 given "
-	    "up in 95 s, about 88 s expected");
+	check(v, 10, 88000, "2 VMs migrated, 1 restarted, 1 failed and 1 "
+	    "abandoned in 95 s, about 88 s expected");
 	check(v, 3, 88000, "1 VM migrated in 95 s, about 88 s expected");
 	check(v, 10, 0, "");
 }

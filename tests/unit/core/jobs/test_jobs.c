@@ -373,8 +373,7 @@ test_not_ready(void **state)
 	jobrig_news(g, RUN_ENDED, 1, NULL);
 	assert_int_equal(step(g, id, 0)->state, STEP_FAILED);
 	assert_string_equal(step(g, id, 0)->outcome, "on h0 web1 is not ready "
-	    "after 30 s: no address of it is known; what was to start after "
-	    "that is not started");
+	    "after 30 s: no address of it is known; later VMs are not started");
 	assert_non_null(strstr(jobrig_said(g), "tell: on h0 web1 is not"));
 	assert_int_equal(step(g, id, 1)->state, STEP_RUNNING);
 	assert_int_equal(step(g, id, 2)->state, STEP_SKIPPED);
@@ -394,7 +393,7 @@ test_ready_skipped(void **state)
 	jobrig_turn(g);
 	assert_non_null(strstr(jobrig_said(g), "cancel k-1-1-1\n"));
 	assert_int_equal(step(g, id, 0)->state, STEP_DONE);
-	assert_non_null(strstr(step(g, id, 0)->outcome, "by hand"));
+	assert_non_null(strstr(step(g, id, 0)->outcome, "skipped the wait"));
 	jobrig_pass(g, 1000);
 	assert_int_equal(step(g, id, 1)->state, STEP_RUNNING);
 	assert_int_equal(step(g, id, 2)->state, STEP_RUNNING);
@@ -423,7 +422,7 @@ test_ready_has_own_place(void **state)
 	assert_int_equal(step(g, third, 0)->state, STEP_WAITING);
 	jobrig_pass(g, 2000);
 	assert_int_equal(step(g, third, 0)->state, STEP_FAILED);
-	assert_non_null(strstr(step(g, third, 0)->outcome, "others wait"));
+	assert_non_null(strstr(step(g, third, 0)->outcome, "already waiting"));
 	jobrig_said(g);
 	jobs_cancel(g->jobs, first);
 	jobrig_turn(g);
@@ -695,8 +694,8 @@ test_release_is_anothers(void **state)
 	jobrig_pass(g, 90000);
 	assert_string_equal(g->argv, "xl create -p /etc/xen/web1.cfg");
 	assert_int_equal(jobrig_job(g, id)->state, JOB_FAILED);
-	assert_non_null(strstr(jobrig_job(g, id)->outcome, "there is a domain "
-	    "named web1 already"));
+	assert_non_null(strstr(jobrig_job(g, id)->outcome, "a domain named "
+	    "web1 already"));
 }
 
 /* All hosts are asked as soon as it is made, be it seen already or not. */
@@ -748,8 +747,8 @@ test_release_gives_way(void **state)
 	jobrig_pass(g, 1000);
 	assert_int_equal(jobrig_job(g, id)->state, JOB_FAILED);
 	assert_string_equal(jobrig_job(g, id)->outcome, "start web1 on h0: "
-	    "web1 does not run on h0: h1 has web1 as well, domain 9; what was "
-	    "made there has never run and is gone");
+	    "web1 does not run on h0: h1 has web1 as well, domain 9; the "
+	    "domain created there never ran and was removed");
 }
 
 /* Also when only its name tells that it is the same. */
@@ -1230,7 +1229,7 @@ test_failed(void **state)
 	jobrig_pass(g, 1000);
 	assert_int_equal(step(g, id, 0)->state, STEP_FAILED);
 	assert_string_equal(jobrig_job(g, id)->outcome,
-	    "could not start web1 on h0: there is no bridge br7: make it, or "
+	    "could not start web1 on h0: there is no bridge br7: create it, or "
 	    "change the VM's network interface");
 	assert_non_null(strstr(step(g, id, 0)->words, "bridge device br7"));
 	assert_int_equal(step(g, id, 0)->status, 3);
@@ -1259,7 +1258,7 @@ test_failed_is_told_once(void **state)
 	jobrig_pass(g, 3000);
 	assert_int_equal(jobrig_job(g, id)->state, JOB_FAILED);
 	assert_string_equal(jobrig_job(g, id)->outcome,
-	    "could not start web1 on h0: the command ended with 3");
+	    "could not start web1 on h0: the command exited with 3");
 }
 
 /* How far a job came that was about several. */
@@ -1330,7 +1329,7 @@ test_failed_after_shutdown(void **state)
 		jobrig_pass(g, 10000);
 	}
 	assert_int_equal(jobrig_job(g, id)->state, JOB_FAILED);
-	assert_non_null(strstr(jobrig_said(g), "it is tried once more"));
+	assert_non_null(strstr(jobrig_said(g), "retrying once"));
 }
 
 static void
@@ -1384,7 +1383,7 @@ test_skipped(void **state)
 	assert_int_equal(step(g, id, 0)->state, STEP_FAILED);
 	assert_int_equal(step(g, id, 1)->state, STEP_SKIPPED);
 	assert_string_equal(step(g, id, 1)->outcome,
-	    "not begun, since step 1 (start web1) failed");
+	    "not started because step 1 (start web1) failed");
 	assert_int_equal(step(g, id, 2)->state, STEP_SKIPPED);
 	assert_int_equal(step(g, id, 3)->state, STEP_RUNNING);
 	assert_int_equal(jobrig_job(g, id)->state, JOB_RUNNING);
@@ -1614,7 +1613,7 @@ test_window_shut(void **state)
 	assert_int_equal(step(g, id, 0)->state, STEP_SKIPPED);
 	assert_int_equal(jobrig_job(g, id)->state, JOB_CANCELLED);
 	assert_non_null(strstr(jobrig_job(g, id)->outcome,
-	    "not begun: web1 may be moved from 22:00 on"));
+	    "not started: web1 may be moved from 22:00 on"));
 }
 
 /* --- Late looks -------------------------------------------------------------- */
@@ -1997,8 +1996,8 @@ test_migration_unknown(void **state)
 	assert_int_equal(jobrig_job(g, id)->state, JOB_FAILED);
 	assert_string_equal(jobrig_said(g),
 	    "write outcome 1: failed\n"
-	    "tell: now it is known: could not migrate web1 from h0 to h1: the "
-	    "command ended with 1; it is on h0 as before\n"
+	    "tell: result now known: could not migrate web1 from h0 to h1: the "
+	    "command exited with 1; it is on h0 as before\n"
 	    "write end: failed\n"
 	    "forget k-1-1-1\n");
 }
@@ -2040,7 +2039,7 @@ test_shutdown(void **state)
 	d->reason = REASON_POWEROFF;
 	jobrig_pass(g, 2000);
 	assert_int_equal(step(g, id, 0)->state, STEP_DONE);
-	assert_non_null(strstr(step(g, id, 0)->outcome, "kill it to clear"));
+	assert_non_null(strstr(step(g, id, 0)->outcome, "kill it to remove"));
 	assert_int_equal(jobrig_job(g, id)->state, JOB_DONE);
 }
 
@@ -2100,7 +2099,7 @@ test_shutdown_not_cleared(void **state)
 	d->reason = REASON_POWEROFF;
 	jobrig_pass(g, 8000);
 	assert_int_equal(step(g, id, 0)->state, STEP_DONE);
-	assert_non_null(strstr(step(g, id, 0)->outcome, "kill it to clear"));
+	assert_non_null(strstr(step(g, id, 0)->outcome, "kill it to remove"));
 }
 
 /* What is known by then does not become unknown while it is waited for. */
@@ -2225,7 +2224,7 @@ test_exit_code_is_a_hint(void **state)
 	jobrig_pass(g, 3000);
 	assert_int_equal(step(g, a, 0)->state, STEP_DONE);
 	assert_non_null(strstr(step(g, a, 0)->outcome,
-	    "though the command failed: the command ended with 6"));
+	    "though the command failed: the command exited with 6"));
 	b = jobrig_add(g, REQ_START, 0, 2, REQUEST_NO_DOMID);
 	jobrig_turn(g);
 	jobrig_news(g, RUN_ENDED, 0, NULL);
@@ -2425,7 +2424,7 @@ test_adopt_paused(void **state)
 	id = jobs_adopt(g->jobs, job, g->w.now, g->wall_ms);
 	jobrig_turn(g);
 	assert_string_equal(jobrig_said(g),
-	    "tell: job: paused, until somebody resumes it\n"
+	    "tell: job: paused, until you resume it\n"
 	    "attach old-4-2-2\n");
 	jobs_pause(g->jobs, id, false);
 	jobrig_turn(g);

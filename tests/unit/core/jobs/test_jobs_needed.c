@@ -131,8 +131,8 @@ test_links_lost_cancelled(void **state)
 	world_link(&g->w, 0, LINK_LIVE, NULL);
 	world_link(&g->w, 1, LINK_LIVE, NULL);
 	jobrig_pass(g, 3000);
-	assert_non_null(strstr(jobrig_said(g), ", but what was to follow was given "
-	    "up: unpause web1 on h1\n"));
+	assert_non_null(strstr(jobrig_said(g), ", but the next step was "
+	    "abandoned: unpause web1 on h1\n"));
 }
 
 static void
@@ -328,8 +328,8 @@ test_too_slow_shutdown(void **state)
 	jobrig_said(g);
 	stop(g);
 	jobrig_pass(g, 3000);
-	assert_non_null(strstr(jobrig_said(g), ", but what was to follow was given "
-	    "up: start web1 on h1\n"));
+	assert_non_null(strstr(jobrig_said(g), ", but the next step was "
+	    "abandoned: start web1 on h1\n"));
 	assert_int_equal(jobrig_job(g, id)->state, JOB_FAILED);
 }
 
@@ -452,8 +452,8 @@ test_cancelled_between_halves(void **state)
 	jobrig_news(g, RUN_ENDED, 0, NULL);
 	jobrig_pass(g, 2000);
 	assert_int_equal(jobrig_job(g, id)->state, JOB_CANCELLED);
-	assert_string_equal(jobrig_job(g, id)->outcome, "evacuate h0: web1 is off "
-	    "until somebody starts it; cancelled before it began");
+	assert_string_equal(jobrig_job(g, id)->outcome, "evacuate h0: web1 is "
+	    "off until you start it; cancelled before it started");
 }
 
 /* Its guest takes its time, and ends when nobody waits for it any more. */
@@ -469,10 +469,10 @@ test_off_after_cancelled(void **state)
 	jobrig_said(g);
 	world_undom(&g->w, 0, 7);
 	jobrig_pass(g, 2000);
-	assert_non_null(strstr(jobrig_said(g), "now it is known: web1 has stopped on "
-	    "h0; it is off until somebody starts it\n"));
+	assert_non_null(strstr(jobrig_said(g), "result now known: web1 has "
+	    "stopped on h0; it is off until you start it\n"));
 	assert_non_null(strstr(jobrig_job(g, id)->outcome, "web1 is off until "
-	    "somebody starts it"));
+	    "you start it"));
 }
 
 /* It falls silent a moment later: what was made on h1 stays there, paused. */

@@ -402,8 +402,8 @@ what_somebody_wanted_since_holds(void **state)
 	remembers(f, "web1 waits h0, db1 moved h0, old off h0");
 	settle(f); /* not before it was told */
 	remembers(f, "web1 waits h0, db1 moved h0, old off h0");
-	stays(f, 0, "db1 stays on h3: somebody has brought it there since it "
-	    "left\nold stays off: somebody has shut it down since it left\n");
+	stays(f, 0, "db1 stays on h3: it was moved there after the evacuation\n"
+	    "old stays off: it was shut down after the evacuation\n");
 	end(f, 0);
 	remembers(f, "web1 waits h0");
 	stays(f, 0, "");
@@ -446,8 +446,8 @@ nobody_is_blamed_unseen(void **state)
 		.vm = "dns1", .uuid = uuid, .was = "h0", .now = "h1",
 		.since_ms = 1000 });
 	remembers(f, "dns1 off h0");
-	stays(f, 0, "dns1 stays off: it was off before anybody looked here; "
-	    "start it if it is to run\n");
+	stays(f, 0, "dns1 stays off: it was already off when first seen; start "
+	    "it if needed\n");
 }
 
 static void
@@ -596,13 +596,13 @@ it_is_told(void **state)
 	run(f, 0, 3, "ns1");
 	send_all(f);
 	maintenance_text(&out, f->w.model, 0, "today");
-	assert_string_equal(out.p, "h0 is in use: VMs may come to it\n");
+	assert_string_equal(out.p, "h0 is in service and accepts VMs\n");
 	keep_empty(f, 0);
 	migrate(f, 1, "web1", 0, 1);
 	buf_clear(&out);
 	maintenance_text(&out, f->w.model, 0, "today");
-	assert_string_equal(out.p, "h0 is kept empty since today, by anna: new "
-	    "disks\nstill on it: db1 and ns1\nweb1 comes back from h1\n");
+	assert_string_equal(out.p, "h0 is in maintenance since today, by anna: "
+	    "new disks\nstill on it: db1 and ns1\nweb1 comes back from h1\n");
 	buf_free(&out);
 }
 

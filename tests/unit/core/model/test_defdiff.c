@@ -56,7 +56,7 @@ test_two_files(void **state)
 	    "vfb: [ 'vnc=1,vncpasswd=***' ] | -\n");
 	diff("name='a'\nname='b'\n", "name='b'\n", "");
 	diff("name='a'\n?\n", "name='a'\n",
-	    "(text): line 2: no name of a setting | -\n");
+	    "(text): line 2: expected a setting name | -\n");
 }
 
 static void

@@ -57,7 +57,7 @@ test_take(void **state)
 	assert_int_equal(take(&w, vm, nothing, strlen(nothing), &err), 0);
 	assert_int_equal(take(&w, vm, other, strlen(other), &err), -1);
 	assert_int_equal(err.kind, ERR_REFUSED);
-	assert_non_null(strstr(err.msg, "of b, which is another VM than a"));
+	assert_non_null(strstr(err.msg, "defines b instead of a"));
 	assert_int_equal(take(&w, vm, "", 0, &err), -1);
 	assert_int_equal(err.kind, ERR_USAGE);
 	assert_int_equal(take(&w, vm, own, sizeof own, &err), -1); /* NUL */

@@ -628,7 +628,7 @@ ends_of_trouble_tell_how_long(void **state)
 	expect_log("h0: no figures for 60 s");
 	world_pass(&w, 7200000 + 35 * 60000);
 	world_send(&w, 0);
-	expect_log("h0: figures again after 2h36m");
+	expect_log("h0: reporting again after 2h36m");
 	d->flags = DOM_PAUSED;
 	world_send(&w, 0);
 	world_pass(&w, 1500);
@@ -665,7 +665,7 @@ conflicts_tell_how_long(void **state)
 	assert_non_null(strstr(last_log(), "RUNS TWICE"));
 	world_undom(&w, 1, 7);
 	world_send(&w, 1);
-	expect_log("web1: its conflict is over after 6.0 s");
+	expect_log("web1: its conflict is resolved after 6.0 s");
 }
 
 static void
@@ -874,7 +874,7 @@ last_word_is_recalled(void **state)
 	world_link(&w, 0, LINK_DOWN, "no route");
 	recall();
 	assert_string_equal(last_log(),
-	    "h0: had 2 VMs when it was heard last, 1h00m ago");
+	    "h0: had 2 VMs when last seen, 1h00m ago");
 	assert_int_equal(h->health, HOST_DOWN);
 	assert_string_equal(h->reason, "no route");
 	assert_true(h->recalled);

@@ -59,12 +59,12 @@ static void
 viewers(void **state)
 {
 	(void)state;
-	FAILS("vncviewer ::{port}", "w", NULL, ERR_CONF, "none of {ip}");
+	FAILS("vncviewer ::{port}", "w", NULL, ERR_CONF, "not one of {ip}");
 	port = "5901";
 	IS("vncviewer 127.0.0.1::{port}", "w", NULL,
 	    "vncviewer|127.0.0.1::5901");
 	IS("x {port} -t {name}", "a b", NULL, "x|5901|-t|a b");
-	FAILS("x {display}", "w", NULL, ERR_CONF, "none of {port}, {ip}");
+	FAILS("x {display}", "w", NULL, ERR_CONF, "not one of {port}, {ip}");
 	port = NULL;
 }
 
@@ -77,11 +77,11 @@ foreign_words_stay_words(void **state)
 	IS("echo x{name}", "-o", NULL, "echo|x-o");
 	FAILS("ssh {name}", "-oProxyCommand=id", NULL, ERR_REFUSED, "option");
 	FAILS("ssh {ip}", "w", "-oProxyCommand=id", ERR_REFUSED,
-	    "as its address is none");
-	FAILS("ssh root@{ip}", "w", "10.0.0.1; id", ERR_REFUSED, "is none");
-	FAILS("ssh root@{ip}", "w", "10.0.0", ERR_REFUSED, "is none");
-	FAILS("ssh root@{ip}", "w", "fe80::1%eth0", ERR_REFUSED, "is none");
-	FAILS("ssh root@{ip}", "w", NULL, ERR_FAILED, "has told none");
+	    "reports an invalid address");
+	FAILS("ssh root@{ip}", "w", "10.0.0.1; id", ERR_REFUSED, "invalid address");
+	FAILS("ssh root@{ip}", "w", "10.0.0", ERR_REFUSED, "invalid address");
+	FAILS("ssh root@{ip}", "w", "fe80::1%eth0", ERR_REFUSED, "invalid address");
+	FAILS("ssh root@{ip}", "w", NULL, ERR_FAILED, "has reported none");
 }
 
 static void
@@ -94,7 +94,7 @@ wrong_texts(void **state)
 	FAILS("   ", "w", NULL, ERR_CONF, "names no program");
 	FAILS("'' x", "w", NULL, ERR_CONF, "names no program");
 	FAILS("ssh 'x", "w", NULL, ERR_CONF, "not closed");
-	FAILS("ssh {pi}", "w", NULL, ERR_CONF, "{pi} is none of");
+	FAILS("ssh {pi}", "w", NULL, ERR_CONF, "{pi} is not one of");
 	for (int i = 0; i < VMCOMMAND_WORDS + 1; i++)
 		strcat(many, "x ");
 	FAILS(many, "w", NULL, ERR_CONF, "too many words");

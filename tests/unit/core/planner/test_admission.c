@@ -48,8 +48,8 @@ judge(struct admission *a, const struct plan *p, const struct world *w)
 	admission_look(a, p, w->model);
 }
 
-#define LOST(host) "After this not all VMs have room elsewhere when " host \
-	" dies; now they have."
+#define LOST(host) "After this not all VMs fit elsewhere if " host \
+	" fails; now they do."
 
 /* No other host could start it then. */
 static void

@@ -90,7 +90,7 @@ what_is_started_takes_room(void **state)
 	supposing(&c, "start x");
 	assert_int_equal(vm(&c, "x")->at, 0);
 	assert_int_equal(suppose(&c.f, "start z", &err), -1);
-	assert_string_equal(err.msg, "no host has room for z");
+	assert_string_equal(err.msg, "no host has capacity for z");
 	fleetcase_free(&c);
 }
 

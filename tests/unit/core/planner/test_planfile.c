@@ -120,9 +120,9 @@ what_is_no_plan_is_refused(void **state)
 	refused(NULL, HEAD "1 carry db from cs1 to cs2\nend\n", ERR_FAILED,
 	    "line 4");
 	refused(NULL, HEAD "1 migrate db to cs2\nend\n", ERR_FAILED,
-	    "from where and to where");
+	    "from and to do not match");
 	refused(NULL, HEAD "1 migrate db from cs1 to cs2 after 1\nend\n",
-	    ERR_FAILED, "steps before it");
+	    ERR_FAILED, "expected numbers of earlier steps after \"after\"");
 	refused(NULL, HEAD "1 migrate \"db from cs1\nend\n", ERR_FAILED,
 	    "quote");
 	refused(NULL, GOOD "1\n", ERR_FAILED, "after the end");
@@ -140,7 +140,8 @@ readiness_is_the_files(void **state)
 	    "order 1: ns\nready ping 60 must: ns\nplan start-all\n";
 	static const char *const lines[][2] = {
 		{ " ready tcp:53 within 90\n", "then tcp:53 within 90 s:" },
-		{ " ready delay:5 else stop\n", "then 5 s, or nothing later:" },
+		{ " ready delay:5 else stop\n", "then 5 s, or no later "
+		    "starts:" },
 		{ " else stop\n", "start ns on cs1: " },
 		{ "\n", "start ns on cs1: " },
 	};
@@ -169,12 +170,12 @@ readiness_is_the_files(void **state)
 		planfile_free(&p);
 		fleetcase_free(&c);
 	}
-	refused(NULL, START " ready\nend\n", ERR_FAILED, "nothing behind");
+	refused(NULL, START " ready\nend\n", ERR_FAILED, "needs a value");
 	refused(NULL, START " ready `id`\nend\n", ERR_FAILED, "line 4");
 	refused(NULL, START " within 1e9\nend\n", ERR_FAILED, "seconds");
 	refused(NULL, START " else go\nend\n", ERR_FAILED, "stop");
 	refused(NULL, HEAD "1 migrate db from cs1 to cs2 ready ping\nend\n",
-	    ERR_FAILED, "of a start");
+	    ERR_FAILED, "a start also takes");
 }
 
 static void
@@ -183,7 +184,7 @@ what_has_changed_is_told(void **state)
 	(void)state;
 	/* A silent host may have it. */
 	refused(NULL, HEAD "1 migrate nix from cs1 to cs2\nend\n", ERR_REFUSED,
-	    "the hosts that answer have none by that name");
+	    "which no reachable host has");
 	refused(NULL, HEAD "1 migrate db from cs1 to cs9\nend\n", ERR_REFUSED,
 	    "host cs9");
 	refused("host cs1 32G:\nhost cs2 32G:\nhost cs3 32G: db 16G\n"
@@ -203,7 +204,7 @@ what_has_changed_is_told(void **state)
 	    "1 start db on cs2\nend\n", ERR_REFUSED,
 	    "(db to cs2) starts a VM that was off already");
 	refused(NULL, HEAD "1 migrate db from cs1 to cs3\nend\n", ERR_REFUSED,
-	    "cannot be carried out any more");
+	    "can no longer be applied");
 }
 
 int

@@ -87,11 +87,11 @@ static const struct {
 	{ "host a 4G: x 2G\nhost b 4G:\nplan evacuate a",
 	    "live x a b; live x b a", "does not wait for step 1" },
 	{ "host a 4G: x 2G\nhost b 4G:\nplan evacuate a",
-	    "live x a b; live x b a after 1", "a host that takes no VMs" },
+	    "live x a b; live x b a after 1", "a host that accepts no VMs" },
 	{ "host a 4G: x 2G\nhost b 4G closed:\nplan evacuate a",
-	    "live x a b", "a host that takes no VMs" },
+	    "live x a b", "a host that accepts no VMs" },
 	{ "host a 4G: x 2G\nhost b 4G down:\nplan evacuate a",
-	    "live x a b", "a host that takes no VMs" },
+	    "live x a b", "a host that accepts no VMs" },
 	{ "host a 4G: x 2G\nhost b 4G kind=1:\nplan evacuate a",
 	    "live x a b", "processors are of another kind" },
 	{ "host a 4G: x 2G\nhost b 4G:\nallow a: x\nplan evacuate a",
@@ -150,12 +150,12 @@ static const struct {
 	{ "host a 9G: x 1G\nhost b 9G: y 3G\nhost c 9G:\napart two: x y\n"
 	    "plan evacuate a", "live y b c; live x a b after 1", NULL },
 	{ "host a 9G: x 1G, y 1G\nhost b 9G:\ntogether two: x y\n"
-	    "plan evacuate a", "live x a b", "wants them together" },
+	    "plan evacuate a", "live x a b", "keeps them together" },
 	{ "host a 9G: x 1G, y 1G\nhost b 9G:\ntogether two: x y\n"
 	    "plan evacuate a", "live x a b; live y a b", NULL },
 	/* Who gives way, and for whom. */
 	{ "host a 4G: x 4G\nhost b 4G: y 4G\nplan down a",
-	    "stop y b - for x; start x - b after 1", "may not be stopped" },
+	    "stop y b - for x; start x - b after 1", "may not be preempted" },
 	{ "host a 4G: x 4G\nhost b 4G: y 4G\nexpendable: y\nplan down a",
 	    "stop y b - for x; start x - b after 1", "for a more important" },
 	{ "host a 4G: x 4G\nhost b 4G: y 4G\nexpendable: y\npriority 1: x\n"
@@ -164,7 +164,7 @@ static const struct {
 	    "plan down a", "stop y b - for x; start x - b after 1", NULL },
 	{ "host a 4G: x 4G\nhost b 4G: y 4G\nexpendable: y\npriority 1: x\n"
 	    "plan down a still", "stop y b - for x; start x - b after 1",
-	    "nothing was to be moved or stopped" },
+	    "but moving or stopping VMs to free capacity is not allowed" },
 	{ "host a 4G: x 4G\nhost b 4G: y 4G\ncold: y\npriority 1: x\n"
 	    "plan down a", "stop y b - for x; start x - b after 1",
 	    "and does not start it again" },

@@ -22,17 +22,17 @@ static const struct {
 	{ "host a 16G: x 2G, y 3G, z 4G\nhost b 16G:\nplan evacuate a",
 	    "x y z", 0, true, "y x z", NULL },
 	{ "host a 16G: x 2G, y 3G\nhost b 16G:\nplan evacuate a",
-	    "x y", 0, false, "x y", "x is the first already" },
+	    "x y", 0, false, "x y", "x is already the first" },
 	{ "host a 16G: x 2G, y 3G\nhost b 16G:\nplan evacuate a",
-	    "x y", 1, true, "x y", "y is the last already" },
+	    "x y", 1, true, "x y", "y is already the last" },
 	/* x gets the room that y leaves. */
 	{ "host a 8G: x 6G\nhost b 8G: y 4G\nhost c 5G:\nplan evacuate a",
 	    "y x", 1, false, "y x", "x cannot be earlier: the plan's step 1 (x "
 	    "to b) may begin when b lacks 2048 MiB of memory for it" },
 	{ "host a 8G: x 1G, y 1G\nhost b 8G:\nhost c 8G:\norder 1: x\n"
 	    "order 2: y\nplan down a",
-	    "x y", 1, false, "x y", "y cannot be earlier: what begins at the "
-	    "same time is ordered by start_order and priority" },
+	    "x y", 1, false, "x y", "y cannot be earlier: simultaneous steps "
+	    "are ordered by start_order and priority" },
 };
 
 static void

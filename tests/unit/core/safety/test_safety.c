@@ -98,7 +98,7 @@ test_read_only(void **state)
 	assert_int_equal(safety_writable(&w.conf, 1, &err), 0);
 	w.conf.clusters[0].read_only = false;
 	w.conf.read_only = true;
-	refuse(&w, make(REQ_PAUSE, 0), "acts on nothing");
+	refuse(&w, make(REQ_PAUSE, 0), "xendeck is read-only");
 	assert_int_equal(safety_writable(&w.conf, 1, &err), -1);
 	world_free(&w);
 }
@@ -122,7 +122,7 @@ test_start(void **state)
 	/* A definition without a UUID: by the name alone. */
 	world_dom(&w, 2, 9, 77, "web1");
 	send_all(&w);
-	refuse(&w, make(REQ_START, 1), "another VM by the name of web1");
+	refuse(&w, make(REQ_START, 1), "another VM named web1");
 	r = make(REQ_START, 1);
 	r.uuid = (struct uuid){ { 0 } };
 	refuse(&w, r, "web1 already runs on h2, as domain 9");
@@ -166,7 +166,7 @@ test_leftovers(void **state)
 		unsigned flags;
 		const char *why;
 	} cases[] = {
-		{ "web1", DOM_SHUTDOWN, "has shut down but was not cleared" },
+		{ "web1", DOM_SHUTDOWN, "has shut down but still exists" },
 		{ "web1", DOM_DYING, "is being torn down" },
 		{ "web1", DOM_PAUSED, "is paused" },
 		{ "web1--incoming", DOM_PAUSED, "web1--incoming has domain 6" },
@@ -202,7 +202,7 @@ test_gaps(void **state)
 	/* It had it, and is silent since. */
 	open_world(&w);
 	world_link(&w, 0, LINK_DOWN, "no route");
-	refuse(&w, make(REQ_START, 1), "h0 had it when it last answered");
+	refuse(&w, make(REQ_START, 1), "h0 had it when last seen");
 	allow(&w, sworn(make(REQ_START, 1)));
 	check(&w, sworn(make(REQ_START, 0)), ERR_UNREACHABLE, "h0 gives no");
 	/* What is going on in the other cluster is nothing to us. */
@@ -626,8 +626,8 @@ test_replaced_definition(void **state)
 	send_all(&w);
 	r = make(REQ_START, 1);
 	r.arg = x_strdup("/etc/xen/web1.cfg");
-	refuse(&w, sworn(r), "/etc/xen/web1.cfg on h1 defines db1 by now, and not "
-	    "web1");
+	refuse(&w, sworn(r), "/etc/xen/web1.cfg on h1 now defines db1 instead "
+	    "of web1");
 	/* Only its name has changed. */
 	defset_drop(&w.defs[1], "db1");
 	d.uuid = world_uuid(1);
@@ -831,7 +831,7 @@ test_known_better(void **state)
 		    cases[i].ended ? 0 : -1);
 		refuse(&w, make(REQ_START, 1), cases[i].ended ?
 		    "h2 cannot be reached" : "h2 cannot be reached, and may "
-		    "have got it from h0");
+		    "have received it from h0");
 		allow(&w, sworn(make(REQ_START, 1)));
 		world_free(&w);
 	}
@@ -869,13 +869,13 @@ test_guard(void **state)
 	allow(&w, make(REQ_SHUTDOWN, 0));
 	r = make(REQ_DESTROY, 0);
 	r.domid = 6;
-	refuse(&w, r, "no domain 6 any more on h0");
+	refuse(&w, r, "no longer has domain 6 on h0");
 	r = make(REQ_DESTROY, 0);
 	r.uuid = world_uuid(2);
-	refuse(&w, r, "domain 5 on h0 is web1 by now");
+	refuse(&w, r, "domain 5 on h0 is now web1 instead of");
 	r = make(REQ_DESTROY, 0);
 	r.boot_id = x_strdup("boot-0");
-	refuse(&w, r, "h0 was rebooted");
+	refuse(&w, r, "h0 has rebooted");
 	r = make(REQ_DESTROY, 0);
 	r.boot_id = x_strdup("boot-1");
 	allow(&w, r);
@@ -910,8 +910,8 @@ test_conflict(void **state)
 	/* Of one that is silent somebody may know that it is dead. */
 	refuse(&w, sworn(make(REQ_SHUTDOWN, 0)), "at once");
 	world_link(&w, 1, LINK_DOWN, "no route");
-	refuse(&w, make(REQ_SHUTDOWN, 0), "may run on h1 as well, which does not "
-	    "answer");
+	refuse(&w, make(REQ_SHUTDOWN, 0), "may run on h1 as well, which is "
+	    "unreachable");
 	allow(&w, sworn(make(REQ_SHUTDOWN, 0)));
 	world_free(&w);
 }
@@ -936,7 +936,7 @@ test_oath_is_good_for_one_start(void **state)
 		world_send(&w, 1);
 		world_send(&w, 2);
 	}
-	refuse(&w, make(REQ_START, 2), "h0 had it when it last answered");
+	refuse(&w, make(REQ_START, 2), "h0 had it when last seen");
 	allow(&w, sworn(make(REQ_START, 2)));
 	world_free(&w);
 }
@@ -1091,13 +1091,13 @@ test_name_conflict(void **state)
 	world_dom(&w, 1, 8, 10, "db1");
 	send_all(&w);
 	allow(&w, make(REQ_SHUTDOWN, 0));
-	refuse(&w, make(REQ_UNPAUSE, 0), "another VM by the name");
+	refuse(&w, make(REQ_UNPAUSE, 0), "another VM named");
 	r = make(REQ_MIGRATE, 0);
 	r.to = 2;
 	refuse(&w, r, "rename one of them");
 	r = make(REQ_RENAME, 0);
 	r.arg = x_strdup("db1");
-	refuse(&w, r, "by the name of db1 already, on h1");
+	refuse(&w, r, "named db1 already exists, on h1");
 	r = make(REQ_RENAME, 0);
 	r.arg = x_strdup("web2");
 	allow(&w, r);
@@ -1120,7 +1120,7 @@ test_unpause_twin(void **state)
 	world_dom(&w, 1, 7, 9, "web1");
 	world_send(&w, 1);
 	world_link(&w, 1, LINK_DOWN, "no route");
-	refuse(&w, make(REQ_UNPAUSE, 0), "h1 had it when it last answered");
+	refuse(&w, make(REQ_UNPAUSE, 0), "h1 had it when last seen");
 	allow(&w, sworn(make(REQ_UNPAUSE, 0)));
 	world_free(&w);
 }
@@ -1182,7 +1182,7 @@ test_moving(void **state)
 	open_world(&w);
 	world_dom(&w, 1, 7, 1, "web1--incoming")->flags = DOM_PAUSED;
 	send_all(&w);
-	refuse(&w, make(REQ_SHUTDOWN, 0), "on its way from h0 to h1");
+	refuse(&w, make(REQ_SHUTDOWN, 0), "migrating from h0 to h1");
 	refuse(&w, make(REQ_UNPAUSE, 0), "another copy, domain 7 on h1");
 	allow(&w, make(REQ_DESTROY, 0));
 	r = make(REQ_UNPAUSE, 1);
@@ -1232,12 +1232,12 @@ test_left_by_migration(void **state)
 	/* What was asked before the step before has ended proves nothing. */
 	assert_int_equal(safety_check(w.model, &r,
 	    model_host(w.model, 1)->last, &err), -1);
-	assert_non_null(strstr(err.msg, "has not answered since"));
+	assert_non_null(strstr(err.msg, "has not reported since"));
 	/* It was let run. */
 	d->flags = DOM_BLOCKED;
 	send_all(&w);
 	request_copy(&again, &r);
-	refuse(&w, again, "is not what a broken migration left any more");
+	refuse(&w, again, "is no longer a leftover of a failed migration");
 	/* It has all of the memory: the source says so. */
 	d->flags = DOM_PAUSED;
 	w.obs[0].doms[1].name = "web1--migratedaway";
@@ -1251,7 +1251,7 @@ test_left_by_migration(void **state)
 	d->name = "web1";
 	send_all(&w);
 	request_copy(&again, &r);
-	refuse(&w, again, "is not what a broken migration left any more");
+	refuse(&w, again, "is no longer a leftover of a failed migration");
 	request_free(&r);
 	world_free(&w);
 }
@@ -1265,17 +1265,17 @@ test_migrate(void **state)
 	(void)state;
 	open_world(&w);
 	r = make(REQ_MIGRATE, 0);
-	refuse(&w, r, "not said");
+	refuse(&w, r, "missing target host");
 	r = make(REQ_MIGRATE, 0);
 	r.to = 0;
-	refuse(&w, r, "on h0 already");
+	refuse(&w, r, "already on h0");
 	r = make(REQ_MIGRATE, 0);
 	r.to = 3;
 	refuse(&w, r, "another cluster");
 	world_link(&w, 2, LINK_DOWN, "no route");
 	r = make(REQ_MIGRATE, 0);
 	r.to = 2;
-	check(&w, r, ERR_UNREACHABLE, "nothing can go there");
+	check(&w, r, ERR_UNREACHABLE, "it cannot receive VMs");
 	r = make(REQ_MIGRATE, 0);
 	r.to = 1;
 	allow(&w, r);

@@ -73,14 +73,14 @@ test_errors(void **state)
 	static const struct {
 		const char *text, *error;
 	} cases[] = {
-		{ "name = \"a", "line 1: a string without end" },
-		{ "a = 1\nname = [ 'a'", "line 2: a list without end" },
+		{ "name = \"a", "line 1: unterminated string" },
+		{ "a = 1\nname = [ 'a'", "line 2: unterminated list" },
 		{ "a = 1\n\nb\n", "line 3: = is missing" },
 		{ "a = \n", "line 1: a value is missing" },
-		{ "= 7\n", "line 1: no name of a setting" },
+		{ "= 7\n", "line 1: expected a setting name" },
 		{ "a = 1 2\n", "line 1: more than one value" },
 		{ "a = [ 'b' 7 ]\n", "line 1: a comma or ] is missing in a list" },
-		{ "a = [[[[[[[[[[", "line 1: lists in lists in lists" },
+		{ "a = [[[[[[[[[[", "line 1: lists are nested too deeply" },
 	};
 
 	(void)state;

@@ -119,7 +119,7 @@ damaged_lines(void **state)
 	(void)state;
 	assert_int_equal(take("sort = cpu\n\ncolumns = name nonsense\n"
 	    "invert = maybe\nevents-pane = yes"), 2);
-	assert_string_equal(note, "line 3 is not understood");
+	assert_string_equal(note, "line 3 is invalid");
 	puts_back(HEAD "sort = cpu\nevents-pane = yes\n");
 	assert_int_equal(take("sort=state\n"), 1);
 	assert_int_equal(take("sort = \n"), 1);
@@ -215,7 +215,7 @@ file_that_is_none(void **state)
 	(void)state;
 	buf_init(&b, STATEFILE_MAX);
 	assert_int_equal(statefile_read("/", &b, &e), -1);
-	assert_non_null(strstr(e.msg, "no ordinary file"));
+	assert_non_null(strstr(e.msg, "not a regular file"));
 	assert_int_equal(statefile_read("/dev/zero", &b, &e), -1);
 	put_file("x");
 	snprintf(note, sizeof note, "%s/a/b/console.conf/c", dir);
@@ -259,7 +259,7 @@ kept_when_changed(void **state)
 	(void)state;
 	put_file("folded-host = elsewhere\nwhat = is this\n");
 	keep_open(&k, path, true, &s.app);
-	assert_non_null(strstr(s.app.ui.msg, "line 2 is not understood"));
+	assert_non_null(strstr(s.app.ui.msg, "line 2 is invalid"));
 	assert_int_equal(keep_save(&k, &s.app, false, &e), 0);
 	is_in_file("folded-host = elsewhere\nwhat = is this\n");
 	scene_press(&s, "e");

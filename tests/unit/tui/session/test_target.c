@@ -85,7 +85,7 @@ test_words(void **state)
 	check_bad(&w, "db1", ERR_USAGE,
 	    "c0/00000000-0000-0000-0000-000000000003, c0/0");
 	check_bad(&w, "c0/db1", ERR_USAGE, "ambiguous");
-	check_bad(&w, "3", ERR_FAILED, "number is not taken");
+	check_bad(&w, "3", ERR_FAILED, "IDs are not accepted");
 	check_bad(&w, "web", ERR_FAILED, "no VM is called 'web'; did you");
 	check_bad(&w, "WEB2", ERR_FAILED, "no VM is called 'WEB2'");
 	check_bad(&w, "h0", ERR_FAILED, "is a host");

@@ -105,23 +105,24 @@ static void
 wrong_ones_are_told(void **state)
 {
 	(void)state;
-	is_refused("pausee = \"P\"", "t:2: \"pausee\" is no action that could "
-	    "have keys; did you mean \"pause\"?");
+	is_refused("pausee = \"P\"", "t:2: \"pausee\" is not a key action; did "
+	    "you mean \"pause\"?");
 	is_refused("pause = \"Pp\"", "\"pause\": there is no key \"Pp\"");
 	is_refused("pause = \"F13\"", "no key \"F13\"");
 	is_refused("pause = \"^H\"", "no key \"^H\"");
 	is_refused("pause = \"esc\"", "no key \"esc\"");
 	is_refused("pause = \"A B C M N\"", "has more than 4 keys");
-	is_refused("pause = 3", "\"pause\" must be a text in quotes");
-	is_refused("pause = \"q\"", "\"pause\" cannot have q, which "
-	    "\"close\" has at the same place");
+	is_refused("pause = 3", "\"pause\" must be a string in quotes");
+	is_refused("pause = \"q\"", "\"pause\" cannot have q, which \"close\" "
+	    "uses on the same screen");
 	is_refused("pause = \"P\"; log = \"P\"",
 	    "cannot have P, which");
-	is_refused("edit-left = \"x\"", "cannot have \"x\": that is typed");
-	is_refused("run = \"Space\"", "that is typed there");
-	is_refused("pause = \"Esc\"", "always the way out");
-	is_refused("back = \"^C\"", "always the way out");
-	is_refused("console-back = \"^]\"", "always the way out");
+	is_refused("edit-left = \"x\"", "cannot have \"x\": that key enters "
+	    "text");
+	is_refused("run = \"Space\"", "that key enters text there");
+	is_refused("pause = \"Esc\"", "reserved for going back");
+	is_refused("back = \"^C\"", "reserved for going back");
+	is_refused("console-back = \"^]\"", "reserved for going back");
 }
 
 enum { VMCONSOLES = CTX_VMCONSOLE | CTX_VMCONSOLE_IDLE };
