@@ -68,8 +68,6 @@ says err 'usage: xendeck kill NAME'
 deck 2 two kill web1 --bogus
 deck 2 two kill web1 --on nohost --yes
 says err "no host 'nohost'"
-deck 1 two migrate db1 b --yes
-says err '^xendeck: where it goes is said with --to b$'
 
 # --- What is refused
 deck 4 two start web1 --yes

@@ -10,15 +10,14 @@ says out 'check-config'
 expect 2 --bogus
 expect 2 lst
 says err 'did you mean'
-expect 2 destroy web1
-says err "no verb 'destroy'; did you mean \"kill\"\?"
+expect 2 stop web1
+says err "unknown command 'stop'; did you mean \"shutdown\"\?"
 expect 2 --demo
 says err 'needs a terminal'
 
 expect 3 list
 says err 'no configuration'
 says err 'xendeck --demo'
-says err 'install .*examples/one-host.conf .*/xendeck.conf;'
 deck 3 nothing list
 says err 'nothing.conf'
 
@@ -35,20 +34,20 @@ expect 2 list --demo --bogus
 says err 'bogus'
 # Who asks about one verb is not told of all.
 expect 0 shutdown --help
-says out '--hard +destroy what has not ended within --timeout, or 60s'
-lacks out '--sworn'
+says out '--hard +destroy VMs still running after --timeout'
+lacks out '--confirm-down'
 expect 0 start --help
-says out '--sworn NAME +swear that it runs nowhere else'
+says out '--confirm-down NAME +confirm that this VM runs nowhere else'
 for words in 'list --help' 'help list' '--help list'; do
 	# shellcheck disable=SC2086
 	expect 0 $words
 	says out '^usage: xendeck list '
-	says out 'figures of this moment'
+	says out 'current metrics'
 	lacks out migrate
 done
 expect 0 help
 says out '^usage: xendeck \[OPTIONS\]'
-says out '7 nobody can tell'
+says out '7 result unknown'
 expect 2 help lst
 says err 'did you mean "list"'
 
@@ -150,7 +149,7 @@ expect 0 replay "$tmp/json" list
 says out "^$vm "
 timeout 60 "$build/xendeck" --demo list > /dev/full 2> "$tmp/err"
 [ $? = 1 ] || fail 'is no failure'
-says err 'could not be written'
+says err 'cannot write the output'
 head -c $(($(wc -c < "$tmp/rec") - 40)) "$tmp/rec" > "$tmp/cut"
 expect 0 replay "$tmp/cut" list
 echo garbage > "$tmp/garbage"

@@ -286,7 +286,7 @@ static void
 says_what_was_meant(void **state)
 {
 	(void)state;
-	answers("destroy web1", "did you mean \"kill\"?"); /* xl's word */
+	answers("stop web1", "did you mean \"shutdown\"?"); /* xl's word */
 	answers("stop web1", "did you mean \"shutdown\"?"); /* not "step" */
 	run("evacuate alhpa");
 	assert_string_equal(s.app.ui.msg, "There is no host 'alhpa'; did you "

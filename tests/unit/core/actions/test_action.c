@@ -479,7 +479,7 @@ test_args(void **state)
 		enum action_kind kind;
 		const char *text, *why;
 	} bad[] = {
-		{ ACTION_MEMORY, "512", "no amount of memory" },
+		{ ACTION_MEMORY, "512x", "no amount of memory" },
 		{ ACTION_MEMORY, "", "SIZE is wanted" },
 		{ ACTION_MEMORY, "0M", "no amount of memory" },
 		{ ACTION_VCPUS, "two", "no number" },
