@@ -35,7 +35,7 @@ check_host(const struct model *m, const struct vm *vm, uint32_t host,
 		return err_set(err, ERR_USAGE, "%s is not in %.200s's cluster",
 		    h->name, vm->name);
 	if (h->health != HOST_LIVE)
-		return err_set(err, ERR_UNREACHABLE, "%s does not answer: "
+		return err_set(err, ERR_UNREACHABLE, "%s is unreachable: "
 		    "nothing can be written there", h->name);
 	if (model_defs(m, host) == NULL)
 		return err_set(err, ERR_UNREACHABLE, "%s has not reported what "

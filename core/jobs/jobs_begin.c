@@ -245,7 +245,8 @@ add_advice(struct err *err, const struct jobs_at *a)
 	const struct err why = *err;
 
 	err_set(err, why.kind, "%.250s; it was shut down and is off: make sure "
-	    "that it runs nowhere, then xendeck start %.64s --sworn %.64s",
+	    "that it runs nowhere, then xendeck start %.64s --confirm-down "
+	    "%.64s",
 	    why.msg, name, name);
 }
 

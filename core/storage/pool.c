@@ -214,7 +214,7 @@ pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
 	    suffix);
 	return pool_volume(m, p->host, out) == NULL ?
 	    0 :
-	    err_set(err, ERR_REFUSED, "%s exists already", out);
+	    err_set(err, ERR_REFUSED, "%s already exists", out);
 }
 
 void

@@ -57,7 +57,7 @@ says err 'lab is read-only'
 says err 'nothing was done'
 # Of a pattern those that need nothing are left out.
 deck 0 two move '*d*' --to b --dry-run
-says err 'db1 is left out: it is on b already'
+says err 'db1 is skipped: it is already on b\n'
 says out 'old'
 deck 0 two move 'db*' --to b --dry-run
 says err 'there is nothing to do'
@@ -84,7 +84,7 @@ deck 4 two --read-only pause web1 --yes
 says err 'xendeck is read-only'
 deck 4 two --read-only start nosuch --yes
 deck 4 two shutdown web1
-says err 'nobody can be asked here: say --yes'
+says err 'no terminal to confirm on: add --yes'
 one_sentence
 deck 2 two mem-set web1 512
 says err "no amount of memory"
@@ -104,7 +104,7 @@ says err 'not paused'
 deck 2 two rename web1 77
 says err 'is a number'
 deck 4 two rename web1 db1
-says err 'by the name of db1 already'
+says err 'named db1 already exists'
 deck 2 two disk-attach web1 -- -f
 says err "begins with '-'"
 deck 2 two cd-insert web1 hdc relative.iso
@@ -177,7 +177,7 @@ simulator = {
 X
 deck 4 silent move mail --to b --yes
 says err 'c cannot be reached: after shutdown mail would stay off'
-says err 'runs nowhere else, say --sworn mail'
+says err 'runs nowhere else, add --confirm-down mail'
 
 # --- What is shown changes nothing
 deck 0 two kill web1 db1 --dry-run
@@ -206,7 +206,7 @@ expect 0 --demo shutdown cache1 --hard --timeout 5s --yes
 deck 0 two rename web1 web9 --yes
 says out 'write the definition /etc/xen/web1.cfg on a: done'
 expect 7 --demo save db1 --yes --timeout 1s
-says err 'still under way'
+says err 'still in progress'
 
 # --- The question
 if command -v script > /dev/null; then

@@ -11,7 +11,7 @@ create() { deck "$1" c create --no-start --pool raw "${@:2}"; }
 expect 0 --demo create -t debian12 -i 192.0.2.30/24 -r 512M -f 10G -s 1G -c 1 -d 'test server' new
 says out 'new runs on'
 expect 4 --demo create -t debian12 --cluster berlin web1
-says err 'exists already'
+says err 'already exists'
 expect 1 --demo create -t debian12 -f 9T big
 says err 'too full'
 expect 4 --demo delete web1 --yes

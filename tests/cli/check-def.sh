@@ -47,7 +47,7 @@ editor 'stat -c %a "$1" "${1%/*}" > "'"$tmp"'/modes"
 expect 0 --demo edit web1
 says out 'check the definition /etc/xen/web1.cfg on adler: done'
 says out 'write the definition /etc/xen/web1.cfg on adler: done'
-says err '^falke has another one, /etc/xen/web1.cfg:$'
+says err '^falke has a different one, /etc/xen/web1.cfg:$'
 says err 'memory: "4096" on falke, "2048" on adler'
 [ "$(tr '\n' ' ' < "$tmp/modes")" = '600 700 ' ] ||
     fail "others can look: $(cat "$tmp/modes")"
@@ -61,7 +61,7 @@ nothing_left
 
 editor :
 expect 0 --demo edit web1
-says err 'the definition of web1 is as it was'
+says err 'the definition of web1 is unchanged'
 silent out
 expect 0 --demo edit --new neu --on falke
 says err 'nothing was written'
@@ -106,7 +106,7 @@ EDITOR=/nowhere/to/be/found expect 1 --demo edit web1
 says err "'/nowhere/to/be/found' could not be run: set EDITOR"
 nothing_left
 EDITOR='' expect 2 --demo edit web1
-says err 'no terminal, and EDITOR names no program'
+says err 'no terminal: set EDITOR to a program'
 editor 'touch "'"$tmp"'/edited-it"'
 expect 4 --demo --read-only edit web1
 [ ! -e "$tmp/edited-it" ] || fail 'the editor was run all the same'
@@ -122,7 +122,7 @@ editor 'sed -i "s/^memory.*/memory = 256/" "$1"'
 expect 0 --demo edit --new neu --on falke
 says out 'write the definition /etc/xen/neu.cfg on falke: done'
 expect 4 --demo edit --new web1 --on falke
-says err 'there is a VM by the name of web1 already'
+says err 'a VM named web1 already exists'
 expect 2 --demo edit --new 'a/b' --on falke
 expect 2 --demo edit --new neu
 expect 2 --demo edit
@@ -173,7 +173,7 @@ says out '^2 b: sh -c {script} xendeck /etc/xen/lone.cfg'
 says out '^The script of xendeck:$'
 deck 4 after start lone --on b --yes
 says err 'cannot verify that lone runs nowhere else: a '
-says err 'say --sworn lone'
+says err 'add --confirm-down lone'
 says err 'Connection refused'
 deck 0 after start lone --on b --sworn lone --dry-run
 says out '^3 b: xl create -p /etc/xen/lone.cfg'

@@ -172,7 +172,7 @@ if command -v script > /dev/null; then
 	for conf in some full spare; do
 		ask 4 no -c "$tmp/$conf.conf" maintenance a on
 		says out "$lost"
-		says out 'Type anyway to do it all the same'
+		says out 'Type anyway to do it anyway'
 		deck 0 $conf maintenance a
 		says out '^a is in use'
 	done
@@ -197,7 +197,7 @@ lacks out 'kept empty'
 says out '^  s1: maintenance, not empty: 2 VMs stay there$'
 if command -v script > /dev/null; then
 	ask 4 no -c "$tmp/tight.conf" maintenance s1 on
-	says out '^a1 and a2 stay on s1: type yes to mark it all the same'
+	says out '^a1 and a2 stay on s1: type yes to mark it anyway'
 	deck 0 tight maintenance s1
 	says out '^s1 is in use'
 	ask 1 yes -c "$tmp/tight.conf" maintenance s1 on

@@ -68,7 +68,7 @@ cat > "$tmp/two.plan" <<-PLAN
 	end
 PLAN
 deck 4 shut apply "$tmp/two.plan" --yes
-says err 'root of cs1 may not log in.*; --without db does the rest of the plan$'
+says err 'root of cs1 may not log in.*; --without db applies the rest of the plan$'
 lacks out 'web is not paused'
 deck 1 shut apply "$tmp/two.plan" --yes --without db
 says out 'db .* is left: you skipped it'
@@ -108,7 +108,7 @@ conf cs1 '{ at = "0 s"; what = "ssh-refused"; host = "cs2"; },
     sed 's/home = "cs1"/move = "live"/' > "$tmp/shut.conf"
 # Whose users are cut off for it, a script has to say that it means that.
 deck 4 shut evacuate cs1 --yes
-says err 'web would be shut down and started elsewhere: say --yes --cold'
+says err 'web would be shut down and started elsewhere: add --yes --cold'
 lacks out 'web runs on'
 deck 1 shut evacuate cs1 --yes --cold
 says out 'move web cold from cs1'
@@ -165,13 +165,13 @@ says out 'more VMs of 4GiB and 2 vCPUs have room in prod'
 deck 0 now outlook
 says out '^cs1 +2 +0 +0 +0 +-$'
 deck 6 now outlook --if 'memory db 15GiB'
-says out 'Not all VMs have room elsewhere when cs1 dies'
+says out 'Not all VMs fit elsewhere when cs1 dies'
 
 # What a host ran that was dead before would need room as well.
 deck 5 dead outlook
-says out '^cs1 .* it does not answer, and what it ran is not known$'
+says out '^cs1 .* it is unreachable, and its VMs are unknown$'
 lacks out 'host may die'
-says err 'cs1 does not answer, and nobody here knows what it ran'
+says err 'cs1 is unreachable and its VMs are unknown'
 deck 5 dead outlook --json
 says out '"unknown": true'
 deck 5 dead fit 4GiB
@@ -190,7 +190,7 @@ deck 4 now apply "$tmp/down.plan" --yes --sworn cs1
 says err 'cs1 is live'
 # It has died before this xendeck began: what it ran is what the file says.
 deck 4 dead apply "$tmp/down.plan" --yes
-says err 'say --sworn cs1'
+says err 'add --confirm-down cs1'
 deck 0 dead apply "$tmp/down.plan" --yes --sworn cs1
 says out '^db runs on cs[23]'
 says out '^web runs on cs[23]'
@@ -208,19 +208,19 @@ conf cs1 "$die \"cs1\"; }, $die \"cs3\"; }" > "$tmp/off.conf"
 deck 0 now maintenance cs3 on --yes
 deck 0 now plan down cs1 -o "$tmp/rest.plan"
 deck 4 off apply "$tmp/rest.plan" --yes --sworn cs1
-says err 'if you know that cs3 is off, say --sworn cs3'
+says err 'if you know that cs3 is off, add --confirm-down cs3'
 deck 2 off apply "$tmp/rest.plan" --yes --sworn cs3
 deck 0 off apply "$tmp/rest.plan" --yes --sworn cs1 --sworn cs3
 says out '^db runs on cs2'
 deck 0 now maintenance cs3 off --yes
 deck 4 off apply "$tmp/rest.plan" --yes --sworn cs1
 says err 'cs3 is also unreachable'
-says err 'if you know that cs3 is dead, say --sworn cs3'
+says err 'if you know that cs3 is dead, add --confirm-down cs3'
 deck 0 off apply "$tmp/rest.plan" --yes --sworn cs1 --sworn cs3
 says out '^db runs on cs2'
 deck 5 dead plan down cs1
-says err 'nobody here knows what ran there'
-says err 'cs1 defined db and web, which run nowhere now.*xendeck start db --sworn db'
+says err 'it is unknown what ran there'
+says err 'cs1 defined db and web, which run nowhere now.*xendeck start db --confirm-down db'
 deck 5 dead evacuate cs1 --yes
 says err 'it is unknown what runs there'
 deck 5 dead plan return cs1

@@ -55,7 +55,7 @@ refuses 1 'off does not run' vnc off
 refuses 1 "no VM is called 'nix'" vnc nix
 refuses 4 'read-only' vnc lab1
 refuses 4 'read-only' --read-only vnc 'win one'
-refuses 2 'a VM is wanted' vnc
+refuses 2 'expected one VM' vnc
 refuses 2 'needs a port' vnc web --on-port 70000
 refuses 2 'needs a port' vnc web --on-port
 

@@ -20,7 +20,7 @@ clusters = ( { name = "c"; hosts = ( $(hosts h1 h2) ); } );
 X
 
 deck 2 c restore web1 --yes
-says err 'the journal does not know what web1 was saved to: name the file'
+says err 'the journal has no save file for web1: name the file'
 
 deck 0 c save web1 --yes
 deck 0 c save web2 --yes
@@ -42,7 +42,7 @@ says err 'web2 has run since it was saved to /var/lib/xen/web2-.*\.save on h2'
 one_sentence
 file=$(sed -n 's/.* saved to \([^ ]*\) on .*/\1/p' "$tmp/err")
 deck 4 c restore web2 "$file" --yes
-says err 'without --yes you are asked'
+says err 'omit --yes to confirm interactively'
 [ "$(domains h2)" = '' ] || fail 'it goes on from there'
 ask 0 yes -c "$tmp/c.conf" restore web2 "$file"
 says out 'web2 has run since'

@@ -37,10 +37,10 @@ done
 ! grep -qE 'web3|start off' "$work/out" || fail "too much: $(cat "$work/out")"
 
 # There is no verb that does it at once: what there is is told.
-grep -qF 'if h1 is dead, add -o FILE, then: xendeck apply FILE --sworn h1' \
+grep -qF 'if h1 is down, add -o FILE, then: xendeck apply FILE --confirm-down h1' \
     "$work/out" || fail "how to do it: $(cat "$work/out")"
 "$xendeck" -c "$work/dead" plan down h1 -o "$work/plan" > "$work/out" 2>&1
-grep -qF "if h1 is dead: xendeck apply $work/plan --sworn h1" "$work/out" ||
+grep -qF "if h1 is down: xendeck apply $work/plan --confirm-down h1" "$work/out" ||
     fail "how to do it: $(cat "$work/out")"
 
 "$xendeck" -c "$work/dead" list > "$work/out" 2>&1

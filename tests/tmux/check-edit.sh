@@ -18,7 +18,7 @@ keys : dns1 Enter
 
 does true
 keys E
-wait_for 'definition of dns1 is as it was'
+wait_for 'definition of dns1 is unchanged'
 kept && fail "a text that nobody wants stays"
 
 # A slip is seen; without a word nothing is written.

@@ -75,7 +75,7 @@ wait_for 'ended:0'
 
 # --- What is wrong on the command line is told in a sentence.
 run "clear; $xendeck-watch --page 0"
-wait_for 'no number of seconds'
+wait_for 'expected 1 to 3600 seconds'
 wait_for 'ended:2'
 run "clear; $xendeck-watch --demo < /dev/null"
 wait_for 'needs a terminal'

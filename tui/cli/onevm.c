@@ -31,8 +31,8 @@ meant(const struct session *s, const char *word, struct err *err)
 	if (targets_add(&t, s->model, word, &many, err) == 0 && t.n == 1)
 		vm = model_vm(s->model, t.v[0]);
 	else if (err->kind == ERR_NONE)
-		err_set(err, ERR_USAGE, "'%.200s' means %zu VMs: one is "
-		    "wanted", word, t.n);
+		err_set(err, ERR_USAGE, "'%.200s' matches %zu VMs: expected "
+		    "one", word, t.n);
 	targets_free(&t);
 	return vm;
 }
@@ -81,9 +81,9 @@ onevm_find(struct session *s, const char *word, int64_t timeout_ms,
 	c = vm_main(*vm);
 	if (c != NULL && (*vm)->state != VM_GONE && (*vm)->state != VM_DORMANT)
 		err_set(&err, ERR_UNREACHABLE, "%.200s was last seen on %s, "
-		    "which does not answer now", (*vm)->name,
+		    "which is unreachable", (*vm)->name,
 		    model_host(s->model, c->host)->name);
 	else
-		err_set(&err, ERR_FAILED, "%.200s does not run", (*vm)->name);
+		err_set(&err, ERR_FAILED, "%.200s is not running", (*vm)->name);
 	return fail(s, &err);
 }

@@ -136,7 +136,8 @@ hint_oath(const struct verb *v, struct action a, const struct session *s)
 	missing = action_plan(&p, &a, s->model, NULL) == 0;
 	if (missing)
 		fprintf(stderr, "xendeck: if you know that it runs nowhere%s, "
-		    "say --sworn %s\n", a.kind == ACTION_MOVE ? " else" : "",
+		    "add --confirm-down %s\n",
+		    a.kind == ACTION_MOVE ? " else" : "",
 		    model_vm(s->model, a.vm)->name);
 	plan_free(&p);
 	return missing;
@@ -274,7 +275,7 @@ watch(struct session *s, const struct targets *t)
 	}
 	if (!broken)
 		return;
-	fprintf(stderr, "xendeck: watching for %d s whether it goes on by "
+	fprintf(stderr, "xendeck: waiting %d s to see whether it continues by "
 	    "itself\n", REPAIR_WATCH_MS / 1000);
 	while (mono_before(loop_now(), end))
 		session_turn(s, end);
@@ -353,7 +354,7 @@ verb_act_parse(struct verb_act_args *a, const struct verb *v, enum action_kind k
 	if (verb_act_read(a, v, kind, argc, argv, &err) != 0)
 		return verb_usage(v, "%s", err.msg);
 	if (a->nnames == 0)
-		return verb_usage(v, "which VM is not said");
+		return verb_usage(v, "missing VM name");
 	return 0;
 }
 

@@ -25,9 +25,9 @@ show(const struct verb_act_plan *p, const struct session *s, const char *word)
 		    p->n, production ? " of a production cluster" : "");
 	else if (production)
 		fprintf(stderr, "It is in a production cluster: type its name "
-		    "to go on: ");
+		    "to continue: ");
 	else
-		fprintf(stderr, "Type yes to go on: ");
+		fprintf(stderr, "Type yes to continue: ");
 }
 
 int
@@ -35,7 +35,7 @@ verb_act_check_asked(const char *verb)
 {
 	if (isatty(STDIN_FILENO))
 		return ERR_NONE;
-	fprintf(stderr, "xendeck: %s: nobody can be asked here: say --yes, or "
+	fprintf(stderr, "xendeck: %s: no terminal to confirm on: add --yes, or "
 	    "--dry-run to see what it would do\n", verb);
 	return ERR_REFUSED;
 }
@@ -69,11 +69,11 @@ verb_act_admit(struct plan *p, const struct session *s, bool yes)
 	if (yes || !admission_is_strict(p, s->model))
 		return ERR_NONE;
 	if (!isatty(STDIN_FILENO)) {
-		fprintf(stderr, "xendeck: nobody can be asked here: say --yes "
-		    "to do it all the same\n");
+		fprintf(stderr, "xendeck: no terminal to confirm on: add --yes "
+		    "to do it anyway\n");
 		return ERR_REFUSED;
 	}
-	fprintf(stderr, "Type %s to do it all the same: ", admission_word);
+	fprintf(stderr, "Type %s to do it anyway: ", admission_word);
 	return verb_act_read_word(admission_word);
 }
 

@@ -36,8 +36,8 @@ is_left(struct running *r)
 		return true;
 	r->cancelled = true;
 	work_cancel(r->work, r->job);
-	fprintf(stderr, "xendeck: cancelling: nothing more is begun; ^C again "
-	    "leaves what is under way alone\n");
+	fprintf(stderr, "xendeck: cancelling: no more steps start; ^C again "
+	    "exits and leaves current steps running\n");
 	return false;
 }
 
@@ -59,7 +59,7 @@ see_through(struct running *r, struct verb_act_tell *tell)
 			    verb_act_outcome(job);
 		if (is_left(r)) {
 			r->left = true;
-			fprintf(stderr, "xendeck: %s is still under way\n",
+			fprintf(stderr, "xendeck: %s is still in progress\n",
 			    job->title);
 			return ERR_UNKNOWN;
 		}

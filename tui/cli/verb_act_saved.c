@@ -47,12 +47,12 @@ check(const struct vmsave *save, const struct vm *vm,
 
 	if (!save->stale || vm->ncopies > 0)
 		return 0;
-	fprintf(stderr, "xendeck: %s has run since it was saved to %s on %s: its "
-	    "disks are not as they were then, and going on from there destroys "
+	fprintf(stderr, "xendeck: %s has run since it was saved to %s on %s: "
+	    "its disks have changed, and restoring that state destroys "
 	    "them%s%s\n", vm->name, save->path,
 	    model_host(s->model, save->host)->name, named ? "" :
-	    "; start it, or name the file if they were set back, too",
-	    named && a->yes ? "; without --yes you are asked" : "");
+	    "; start it, or name the file if they were rolled back too",
+	    named && a->yes ? "; omit --yes to confirm interactively" : "");
 	return named && (!a->yes || a->dry_run) ? 0 : ERR_REFUSED;
 }
 
@@ -73,8 +73,8 @@ verb_act_saved(struct action *action, char **path,
 		if (action->host == MODEL_NONE)
 			action->host = save->host;
 	} else if (rc == 0 && a->text[0] == '\0') {
-		fprintf(stderr, "xendeck: the journal does not know what %s was "
-		    "saved to: name the file\n", vm->name);
+		fprintf(stderr, "xendeck: the journal has no save file for %s: "
+		    "name the file\n", vm->name);
 		rc = ERR_USAGE;
 	}
 	*path = x_strdup(save != NULL ? save->path : a->text);

@@ -57,10 +57,10 @@ tell_step(const struct verb_act_tell *t, const struct job_step *s)
 	request_text(what, sizeof what, r);
 	if (s->state == STEP_RUNNING)
 		printf("%s: %s ...%s\n", host, what, r->op == REQ_READY &&
-		    isatty(STDIN_FILENO) ? " (^\\ goes on without that)" : "");
+		    isatty(STDIN_FILENO) ? " (^\\ skips the wait)" : "");
 	else if (s->state == STEP_UNHEARD)
-		printf("%s: %s: the link is lost; it is asked again as soon as "
-		    "it is back\n", host, what);
+		printf("%s: %s: the link is lost; checking again when it is "
+		    "back\n", host, what);
 	else if (s->state == STEP_DONE)
 		printf("%s\n", s->outcome != NULL ? s->outcome : what);
 	else if (step_over(s) && s->outcome != NULL)

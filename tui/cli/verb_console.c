@@ -109,7 +109,7 @@ parse(struct args *a, int argc, char **argv)
 		}
 	}
 	if (a->vm == NULL && argc > 1)
-		return verb_usage(&verb_console, "which VM is not said");
+		return verb_usage(&verb_console, "missing VM name");
 	return 0;
 }
 
@@ -152,7 +152,7 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 		return rc;
 	if (a.vm == NULL && !screen) {
 		fprintf(stderr, "xendeck: the full screen needs a terminal; "
-		    "for scripts there is xendeck list\n");
+		    "for scripts use xendeck list\n");
 		return ERR_USAGE;
 	}
 	conf_init(&conf);

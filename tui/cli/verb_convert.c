@@ -28,7 +28,7 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 	fclose(f);
 	buf_init(&out, 4 * sizeof text);
 	if (n == sizeof text || memchr(text, '\0', n) != NULL)
-		err_set(&err, ERR_FAILED, "%s is no text of at most %d KiB",
+		err_set(&err, ERR_FAILED, "%s is not a text of at most %d KiB",
 		    argv[1], DEFS_FILE_MAX / 1024);
 	else if (xmconvert(&out, text, n, &err) == 0)
 		fputs(out.p, stdout);

@@ -26,14 +26,15 @@ static int
 check_args(const struct args *a)
 {
 	if (a->vm == NULL)
-		return verb_usage(&verb_def, "one VM is wanted");
+		return verb_usage(&verb_def, "expected one VM");
 	if (a->diff && a->on != NULL)
 		return verb_usage(&verb_def,
-		    "--diff is about all hosts, --on about one");
+		    "--diff compares all hosts and cannot be used with --on");
 	if (a->copy && (a->diff || a->on != NULL))
-		return verb_usage(&verb_def, "--copy is for itself");
+		return verb_usage(&verb_def, "--copy cannot be used with "
+		    "--diff or --on");
 	if (a->copy && (a->from == NULL || a->to == NULL))
-		return verb_usage(&verb_def, "--copy wants --from HOST and "
+		return verb_usage(&verb_def, "--copy needs --from HOST and "
 		    "--to HOST");
 	if (!a->copy && (a->from != NULL || a->to != NULL || a->yes ||
 	    a->dry_run))
@@ -65,7 +66,7 @@ parse_args(struct args *a, int argc, char **argv)
 			return verb_usage(&verb_def, "'%s' is not understood",
 			    argv[i]);
 		else if (a->vm != NULL)
-			return verb_usage(&verb_def, "one VM is wanted");
+			return verb_usage(&verb_def, "expected one VM");
 		else
 			a->vm = argv[i];
 	}
@@ -157,7 +158,7 @@ print_difference(const struct session *s, const struct vm *vm, uint32_t from,
 		return;
 	}
 	def_diff(&c, a, b);
-	fprintf(stderr, "%s has another one, %s:\n", to_name, b->path);
+	fprintf(stderr, "%s has a different one, %s:\n", to_name, b->path);
 	for (size_t i = 0; i < c.n; i++)
 		fprintf(stderr, "    %s: %s becomes %s\n", c.v[i].key,
 		    c.v[i].b != NULL ? c.v[i].b : "not set",

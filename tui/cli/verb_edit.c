@@ -199,7 +199,8 @@ tell_other(const struct edit *e, uint32_t host, const struct def *there)
 	bool other;
 
 	if (model_defs(e->s->model, host) == NULL) {
-		fprintf(stderr, "%s has not said what it defines\n", h->name);
+		fprintf(stderr, "%s has not reported what it defines\n",
+		    h->name);
 		return false;
 	}
 	if (there != NULL)
@@ -208,11 +209,11 @@ tell_other(const struct edit *e, uint32_t host, const struct def *there)
 	if (there == NULL)
 		fprintf(stderr, "%s has no definition of %s%s\n", h->name,
 		    vm_of(e)->name, h->health == HOST_LIVE ? "" :
-		    ", as of its last word");
+		    ", when last seen");
 	else if (other)
-		fprintf(stderr, "%s has another one, %s%s:\n", h->name,
+		fprintf(stderr, "%s has a different one, %s%s:\n", h->name,
 		    there->path, h->health == HOST_LIVE ? "" :
-		    ", as of its last word");
+		    ", when last seen");
 	print_changes(&c, host_of(e), h->name);
 	def_changes_free(&c);
 	return other && h->health == HOST_LIVE;
@@ -253,10 +254,10 @@ static void
 tell_end(const struct edit *e, enum edited how, bool keep, int rc)
 {
 	if (how == EDITED_NOTHING && e->was == NULL)
-		fprintf(stderr, "xendeck: nothing was written: the text is as "
-		    "it was given\n");
+		fprintf(stderr, "xendeck: nothing was written: the text is "
+		    "unchanged\n");
 	else if (how == EDITED_NOTHING)
-		fprintf(stderr, "xendeck: the definition of %s is as it was\n",
+		fprintf(stderr, "xendeck: the definition of %s is unchanged\n",
 		    vm_of(e)->name);
 	else if (rc != 0 && keep)
 		fprintf(stderr, "xendeck: %syour text is in %s\n",
@@ -294,8 +295,8 @@ begin_new(struct edit *e, const char *name, struct err *err)
 		.cluster = model_host(m, e->host)->cluster };
 	other = model_find_vm(m, e->made.cluster, &e->made.uuid, name);
 	if (other != NULL)
-		return err_set(err, ERR_REFUSED, "there is a VM by the name "
-		    "of %s already", name);
+		return err_set(err, ERR_REFUSED, "a VM named %s already exists",
+		    name);
 	buf_init(&path, OBS_TEXT_MAX);
 	if (defedit_path(&path, &e->s->conf, e->host, name, err) == 0)
 		e->path = x_strdup(path.p);
@@ -340,7 +341,7 @@ begin(struct edit *e, const struct args *a, struct err *err)
 		return -1;
 	h = model_host(e->s->model, e->host);
 	if (h->health != HOST_LIVE)
-		return err_set(err, ERR_UNREACHABLE, "%s does not answer: "
+		return err_set(err, ERR_UNREACHABLE, "%s is unreachable: "
 		    "nothing can be written there", h->name);
 	if (e->was != NULL)
 		buf_add(&e->first, e->was->text, e->was->len);
@@ -396,18 +397,18 @@ parse_args(struct args *a, int argc, char **argv)
 			return verb_usage(&verb_edit, "'%s' is not understood",
 			    argv[i]);
 		else if (a->vm != NULL)
-			return verb_usage(&verb_edit, "one VM is wanted");
+			return verb_usage(&verb_edit, "expected one VM");
 		else
 			a->vm = argv[i];
 	}
 	if (a->vm == NULL)
-		return verb_usage(&verb_edit, "one VM is wanted");
+		return verb_usage(&verb_edit, "expected one VM");
 	if (a->fresh && a->on == NULL)
-		return verb_usage(&verb_edit, "a new VM is defined on a host: "
-		    "--on HOST");
+		return verb_usage(&verb_edit, "a new VM needs a host: add --on "
+		    "HOST");
 	if (!editor_chosen() && !can_ask())
-		return verb_usage(&verb_edit, "this is no terminal, and EDITOR "
-		    "names no program that does it without");
+		return verb_usage(&verb_edit, "no terminal: set EDITOR to a "
+		    "program that works without one");
 	return 0;
 }
 

@@ -43,8 +43,7 @@ parse(struct args *a, const struct verb *v, size_t most, int argc,
 				return verb_usage(v, "%s needs a value",
 				    argv[i]);
 			if (!cluster && a->nifs == SUPPOSED_MAX)
-				return verb_usage(v, "that is too much at "
-				    "once");
+				return verb_usage(v, "too many arguments");
 			*(cluster ? &a->cluster : &a->ifs[a->nifs++]) =
 			    argv[++i];
 		} else if (argv[i][0] == '-' || a->nwords == most) {
@@ -123,9 +122,9 @@ complain_of_unknown(const struct fleet *f, const struct model *m)
 	for (uint32_t i = 0; i < f->nhosts; i++) {
 		if (!is_unknown(f, i, m))
 			continue;
-		fprintf(stderr, "xendeck: %s does not answer, and nobody here "
-		    "knows what it ran: whether that has room elsewhere is not "
-		    "known either\n", f->hosts[i].name);
+		fprintf(stderr, "xendeck: %s is unreachable and its VMs are "
+		    "unknown: cannot verify that they fit elsewhere\n",
+		    f->hosts[i].name);
 		rc = ERR_UNREACHABLE;
 	}
 	return rc;
@@ -143,22 +142,23 @@ tell_fit(const struct fit *f, const char *size, int32_t vcpus,
 {
 	static const char *const lacks[] = {
 		[FIT_MEMORY] = "no host has the memory",
-		[FIT_VCPUS] = "the hosts with memory may have no more vCPUs",
-		[FIT_HOSTS] = "no host takes VMs",
+		[FIT_VCPUS] = "the hosts with memory are at their vCPU limit",
+		[FIT_HOSTS] = "no host accepts VMs",
 	};
 
-	printf("%u more VM%s of %s and %d vCPU%s ha%s room in %s; for another "
+	printf("%u more VM%s of %s and %d vCPU%s fit%s in %s; for another "
 	    "one %s.\n", f->n, f->n == 1 ? "" : "s", size, (int)vcpus,
-	    vcpus == 1 ? "" : "s", f->n == 1 ? "s" : "ve", cluster,
+	    vcpus == 1 ? "" : "s", f->n == 1 ? "s" : "", cluster,
 	    lacks[f->limit]);
 	if (failures == 0)
 		return;
 	if (!f->safe_now)
-		printf("Already now not every %s may die.\n", failures == 1 ?
-		    "host" : "set of so many hosts");
+		printf("Even now the cluster cannot survive the loss of every "
+		    "%s.\n", failures == 1 ?
+		    "host" : "set of that many hosts");
 	else
-		printf("With %u of them any %s may still die.\n", f->safe,
-		    failures == 1 ? "host" : "set of so many hosts");
+		printf("With %u of them any %s can still fail.\n", f->safe,
+		    failures == 1 ? "host" : "set of that many hosts");
 }
 
 static int
@@ -191,12 +191,12 @@ fit_body(struct session *s, int argc, char **argv)
 	if (rc != 0)
 		return rc;
 	if (a.nwords == 0 || units_parse_kb(&a.kb, a.words[0]) != 0 || a.kb <= 0)
-		return verb_usage(&verb_fit, "the memory of one VM is wanted, "
+		return verb_usage(&verb_fit, "expected the memory of one VM, "
 		    "such as 4GiB");
 	if (a.nwords == 2)
 		vcpus = strtol(a.words[1], &end, 10);
 	if (vcpus < 1 || vcpus > 4096 || (end != NULL && *end != '\0'))
-		return verb_usage(&verb_fit, "'%s' is no number of vCPUs",
+		return verb_usage(&verb_fit, "'%s' is not a number of vCPUs",
 		    a.words[1]);
 	a.vcpus = (int32_t)vcpus;
 	return each_cluster(&a, s, report_fit);
@@ -230,8 +230,8 @@ tell_host(const struct fleet *f, uint32_t i, const struct outlook *o,
 
 	if (!json && survive_is_lost(&f->hosts[i])) {
 		printf("%-16s %7s %5s %5s %7s  %s\n", f->hosts[i].name,
-		    "-", "-", "-", "-", unknown ? "it does not answer, and "
-		    "what it ran is not known" : "it is down");
+		    "-", "-", "-", "-", unknown ? "it is unreachable, and its "
+		    "VMs are unknown" : "it is down");
 		return;
 	}
 	if (!json) {
@@ -268,12 +268,12 @@ tell_verdict(const struct fleet *f, const struct survival *s,
 		puts(text);
 		return;
 	}
-	printf("Not all VMs have room elsewhere when ");
+	printf("Not all VMs fit elsewhere when ");
 	for (unsigned i = 0; i < failures; i++)
 		printf("%s%s", words_between(i, failures),
 		    f->hosts[s->hosts[i]].name);
-	printf(" die%s%s.\n", failures == 1 ? "s" : "", s->verdict ==
-	    SURVIVE_UNKNOWN ? ", as far as could be found out" : "");
+	printf(" fail%s%s.\n", failures == 1 ? "s" : "", s->verdict ==
+	    SURVIVE_UNKNOWN ? ", as far as could be determined" : "");
 }
 
 static int
@@ -301,7 +301,7 @@ outlook(struct fleet *f, const struct args *a, const struct model *m)
 		jsonout_member("cluster", a->cluster);
 		jsonout_close();
 	} else if (worst != FLEET_NONE) {
-		printf("The death of %s would hurt most.\n",
+		printf("A failure of %s would have the most impact.\n",
 		    f->hosts[worst].name);
 	}
 	if (!a->json && failures > 0)

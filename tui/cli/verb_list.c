@@ -192,7 +192,7 @@ list_json(struct session *s, const struct args *a)
 static int
 complain(const struct args *a)
 {
-	fprintf(stderr, "xendeck: no %s fits \"%s\"\n", a->hosts ? "host" :
+	fprintf(stderr, "xendeck: no %s matches \"%s\"\n", a->hosts ? "host" :
 	    "VM", a->text);
 	return strpbrk(a->text, ":=<>!~") == NULL ? ERR_FAILED : ERR_NONE;
 }
@@ -227,7 +227,7 @@ parse_args(struct args *a, int argc, char **argv)
 			if (units_parse_ms(&a->timeout_ms, argv[++i]) != 0 ||
 			    a->timeout_ms <= 0)
 				return verb_usage(&verb_list,
-				    "'%s' is no time such as 10s", argv[i]);
+				    "'%s' is not a time such as 10s", argv[i]);
 		} else if (argv[i][0] == '-') {
 			return verb_usage(&verb_list, "'%s' is not understood",
 			    argv[i]);

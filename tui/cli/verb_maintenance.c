@@ -60,9 +60,9 @@ parse(struct args *a, int argc, char **argv)
 		}
 	}
 	if (a->host == NULL)
-		return verb_usage(v, "which host is not said");
+		return verb_usage(v, "missing host name");
 	if (a->reason != NULL && a->wish != WISH_ON)
-		return verb_usage(v, "--reason goes with on");
+		return verb_usage(v, "--reason is valid only with on");
 	return 0;
 }
 
@@ -123,7 +123,7 @@ mark(struct session *s, uint32_t host, const struct args *a)
 	if (host_kept_empty(model_host(s->model, host)) !=
 	    (a->wish == WISH_ON))
 		err_set(&err, ERR_FAILED, "%s", work_failure(w) != NULL ?
-		    work_failure(w) : "the journal did not take it in time; "
+		    work_failure(w) : "the journal did not record it in time; "
 		    "nothing was done");
 	work_close(w);
 	return err.kind != ERR_NONE ? verb_fail(&err) : 0;
@@ -190,10 +190,10 @@ make_plan(struct moves *m, const struct args *a, struct session *s)
 static int
 unreachable(const struct host *h, enum wish wish)
 {
-	fprintf(stderr, "xendeck: %s does not answer (%s): %s\n", h->name,
-	    host_health_name(h->health), wish == WISH_ON ? "it is kept empty "
-	    "from now on, and what runs on it stays there" : "its maintenance "
-	    "is over, and nothing comes back until it answers: xendeck return");
+	fprintf(stderr, "xendeck: %s is unreachable (%s): %s\n", h->name,
+	    host_health_name(h->health), wish == WISH_ON ? "it is now in "
+	    "maintenance, and its running VMs stay there" : "its maintenance "
+	    "has ended; when it is reachable, run xendeck return");
 	return ERR_UNREACHABLE;
 }
 

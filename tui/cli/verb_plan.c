@@ -64,13 +64,13 @@ tell_apply(const struct verb_plan_args *a, const struct replan *r)
 	words[n++] = "apply";
 	words[n++] = a->how.out != NULL ? a->how.out : "FILE";
 	for (size_t i = 0; i < g->n; i++) {
-		words[n++] = "--sworn";
+		words[n++] = "--confirm-down";
 		words[n++] = g->names[i];
 	}
 	buf_init(&line, 1 << 14);
 	quote_argv(&line, words);
 	goal_names(names, sizeof names, g);
-	fprintf(stderr, "xendeck: nothing was done; if %s %s dead%s: %s\n", names,
+	fprintf(stderr, "xendeck: nothing was done; if %s %s down%s: %s\n", names,
 	    g->n == 1 ? "is" : "are", a->how.out != NULL ? "" :
 	    ", add -o FILE, then", line.p);
 	buf_free(&line);
@@ -97,7 +97,7 @@ tell_stray(const struct session *s, uint32_t cluster)
 	if (n == 1)
 		fprintf(stderr, "xendeck: %s\n", text);
 	else if (n > 1)
-		fprintf(stderr, "xendeck: %s (and %zu more such)\n", text, n - 1);
+		fprintf(stderr, "xendeck: %s (and %zu more)\n", text, n - 1);
 }
 
 static int
@@ -234,7 +234,7 @@ apply(const struct verb_plan_args *a, struct session *s)
 	int rc;
 
 	if (a->nwords != 1)
-		return verb_usage(a->how.verb, "one file is wanted");
+		return verb_usage(a->how.verb, "expected one file");
 	buf_init(&text, PLANFILE_MAX);
 	rc = read_text(&text, a->words[0]);
 	if (rc == 0 && planfile_read(&file, text.len > 0 ? text.p : "",

@@ -174,9 +174,9 @@ read_oath(struct reorg_want *sworn, uint32_t hosts[VERB_PLAN_SWORN],
 		right = h != FLEET_NONE;
 		hosts[sworn->nhosts++] = h;
 	}
-	return a->nsworn == 0 || right ? 0 : verb_usage(a->verb, "--sworn is "
-	    "for a plan about hosts that are dead, and wants the name of each; "
-	    "then also of others that do not answer");
+	return a->nsworn == 0 || right ? 0 : verb_usage(a->verb, "--confirm-down "
+	    "is for a failover plan and must name each failed host; it may "
+	    "also name other unreachable hosts");
 }
 
 /* Where the operator's word is missing. */
@@ -193,7 +193,8 @@ hint_oath(const struct verb_plan_how *a, const struct replan *r,
 
 		if (h->health != HOST_LIVE && !is_sworn(a, h->name))
 			fprintf(stderr, "xendeck: if you know that %s is %s, "
-			    "say --sworn %s\n", h->name, off ? "off" : "dead",
+			    "add --confirm-down %s\n",
+			    h->name, off ? "off" : "down",
 			    h->name);
 	}
 }
@@ -237,8 +238,8 @@ check_cold(const struct verb_plan_how *a, const struct replan *r)
 	put_cut_off(&who, r, MOVE_COLD, "started elsewhere");
 	put_cut_off(&who, r, MOVE_STOP, "stay off");
 	if (who.len > 0) {
-		fprintf(stderr, "xendeck: %s: %s: say --yes --cold if that may "
-		    "be\n", a->verb->name, who.p);
+		fprintf(stderr, "xendeck: %s: %s: add --yes --cold to allow "
+		    "that\n", a->verb->name, who.p);
 		rc = ERR_REFUSED;
 	}
 	buf_free(&who);
@@ -278,15 +279,15 @@ confirm(const struct verb_plan_how *a, const struct plan *p,
 	else if (p->n == 0)
 		snprintf(word, sizeof word, "yes");
 	if (p->n == 0) {
-		fprintf(stderr, "%s: type %s to mark it all the same: ", rest,
+		fprintf(stderr, "%s: type %s to mark it anyway: ", rest,
 		    word);
 		return verb_act_read_word(word);
 	}
 	if (stay)
-		fprintf(stderr, "All the same %s.\n", rest);
-	fprintf(stderr, c->production ? "This is a production cluster: type "
-	    "%s to carry out these %zu steps: " : "Type %s to carry out these "
-	    "%zu steps: ", word, r->reorg.n);
+		fprintf(stderr, "However, %s.\n", rest);
+	fprintf(stderr, c->production ? "This is a production cluster: type %s "
+	    "to apply these %zu steps: " : "Type %s to apply these %zu "
+	    "steps: ", word, r->reorg.n);
 	return verb_act_read_word(word);
 }
 
@@ -313,8 +314,8 @@ hint_without(const struct verb_plan_how *a, uint32_t stuck,
 	size_t n = strlen(err->msg);
 
 	if (vm != NULL && strstr(a->verb->args, "--without") != NULL)
-		snprintf(err->msg + n, sizeof err->msg - n, "; --without %.100s "
-		    "does the rest of the plan", vm->name);
+		snprintf(err->msg + n, sizeof err->msg - n, "; --without "
+		    "%.100s applies the rest of the plan", vm->name);
 }
 
 static int

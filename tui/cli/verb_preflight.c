@@ -33,13 +33,12 @@ parse(struct args *a, int argc, char **argv)
 			return verb_usage(&verb_preflight,
 			    "'%s' is not understood", argv[i]);
 		else if (a->name != NULL)
-			return verb_usage(&verb_preflight, "it is about one "
-			    "VM");
+			return verb_usage(&verb_preflight, "expected one VM");
 		else
 			a->name = argv[i];
 	}
 	return a->name != NULL ? 0 :
-	    verb_usage(&verb_preflight, "which VM is not said");
+	    verb_usage(&verb_preflight, "missing VM name");
 }
 
 /* --- JSON ------------------------------------------------------------------- */
@@ -147,7 +146,7 @@ find_vm(struct action *a, const struct args *args, const struct session *s)
 		rc = session_complain(s) != 0 && err.kind == ERR_FAILED ?
 		    (verb_fail(&err), ERR_UNREACHABLE) : verb_fail(&err);
 	else if (t.n != 1)
-		rc = verb_usage(&verb_preflight, "'%s' means %zu VMs",
+		rc = verb_usage(&verb_preflight, "'%s' matches %zu VMs",
 		    args->name, t.n);
 	else
 		action_init(a, args->cold ? ACTION_MOVE : ACTION_MIGRATE,

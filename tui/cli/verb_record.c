@@ -100,11 +100,11 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 		if (units_parse_ms(&duration_ms, argv[2]) != 0 ||
 		    duration_ms <= 0)
 			return verb_usage(&verb_record,
-			    "'%s' is no time such as 10min", argv[2]);
+			    "'%s' is not a time such as 10min", argv[2]);
 		i = 3;
 	}
 	if (argc - i != 1 || (argv[i][0] == '-' && argv[i][1] != '\0'))
-		return verb_usage(&verb_record, "one file is wanted");
+		return verb_usage(&verb_record, "expected one file");
 	conf_init(&conf);
 	rc = verb_conf(ctx, &conf);
 	if (rc != 0) {

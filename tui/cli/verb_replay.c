@@ -75,7 +75,7 @@ set_up(struct player *p, const struct session *s, const struct args *a)
 		speed = when_parse_speed(a->speed);
 		if (speed < 0)
 			return verb_usage(&verb_replay,
-			    "'%s' is no speed such as 2x", a->speed);
+			    "'%s' is not a speed such as 2x", a->speed);
 		player_set_speed(p, speed);
 	}
 	if (a->from != NULL && begin_at(p, s, a->from) != 0)
@@ -104,7 +104,7 @@ watch(struct session *s, const struct verb_ctx *ctx, const struct args *a)
 		    "terminal; for scripts add list or info NAME");
 	if (a->at != NULL)
 		return verb_usage(&verb_replay,
-		    "--at is for list and info; here it is --from");
+		    "--at is for list and info; here use --from");
 	rc = verb_looks(ctx, &s->conf, &opts);
 	if (rc != 0)
 		return rc;
@@ -156,7 +156,7 @@ parse(struct args *a, int argc, char **argv)
 	if (rc != 0)
 		return rc;
 	if (i >= argc)
-		return verb_usage(&verb_replay, "one recording is wanted");
+		return verb_usage(&verb_replay, "expected one recording");
 	a->file = argv[i];
 	a->rest = i + 1;
 	return 0;
@@ -200,7 +200,7 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 		    rest[0]);
 	if (rest[0] != NULL && (a.speed != NULL || a.from != NULL ||
 	    a.to != NULL || a.paused))
-		return verb_usage(&verb_replay, "list and info tell of one "
+		return verb_usage(&verb_replay, "list and info show one "
 		    "moment: the end, or --at");
 	if (session_open_replay(&s, a.file, &err) != 0)
 		return verb_fail(&err);

@@ -44,8 +44,8 @@ parse(struct args *a, int argc, char **argv)
 		else
 			a->vm = argv[i];
 	}
-	return a->vm != NULL ? 0 : verb_usage(&verb_run, "a command and a VM "
-	    "are wanted");
+	return a->vm != NULL ? 0 : verb_usage(&verb_run, "expected a command "
+	    "and a VM");
 }
 
 static const struct conf_command *

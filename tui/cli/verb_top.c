@@ -239,7 +239,7 @@ parse_args(struct args *a, int argc, char **argv)
 		if (strcmp(argv[i], "-n") == 0) {
 			a->count = strtol(value, &end, 10);
 			if (end == value || *end != '\0' || a->count < 1)
-				return verb_usage(&verb_top, "'%s' is no "
+				return verb_usage(&verb_top, "'%s' is not a "
 				    "number of blocks", value);
 			i++;
 		} else if (strcmp(argv[i], "-d") == 0) {
@@ -247,7 +247,7 @@ parse_args(struct args *a, int argc, char **argv)
 
 			if (end == value || *end != '\0' || !(s >= 0.2) ||
 			    s > 86400)
-				return verb_usage(&verb_top, "'%s' is no "
+				return verb_usage(&verb_top, "'%s' is not a "
 				    "number of seconds from 0.2", value);
 			a->delay_ms = (int64_t)(s * 1000);
 			i++;

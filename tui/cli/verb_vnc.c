@@ -51,7 +51,7 @@ parse(struct args *a, int argc, char **argv)
 			a->vm = argv[i];
 		}
 	}
-	return a->vm != NULL ? 0 : verb_usage(&verb_vnc, "a VM is wanted");
+	return a->vm != NULL ? 0 : verb_usage(&verb_vnc, "expected one VM");
 }
 
 /* Each line as one of ours; those that are to be copied stay as they are. */
@@ -91,7 +91,7 @@ tell_end(const struct vncview *v, enum vncview_end end, const char *name)
 		return ERR_FAILED;
 	}
 	if (end == VNCVIEW_VM_ENDED)
-		fprintf(stderr, "xendeck: %s does not run any more\n", name);
+		fprintf(stderr, "xendeck: %s is no longer running\n", name);
 	if (end == VNCVIEW_CLOSED && v->vnc->viewer_end[0] != '\0') {
 		fprintf(stderr, "xendeck: %s\n", v->vnc->viewer_end);
 		return ERR_FAILED;

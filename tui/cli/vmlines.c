@@ -227,7 +227,7 @@ vmlines_run(struct session *s, const struct vm *vm,
 
 	l.c = wiring_vmconsole(&s->wiring, &w, &sink);
 	if (l.c == NULL) {
-		fprintf(stderr, "xendeck: %s is not connected now\n",
+		fprintf(stderr, "xendeck: %s is not connected\n",
 		    model_host(s->model, copy->host)->name);
 		return ERR_UNREACHABLE;
 	}

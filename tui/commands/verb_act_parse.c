@@ -69,7 +69,7 @@ take_option(struct verb_act_args *a, const struct verb *v, int argc, char **argv
 	bool time = strcmp(word, "--timeout") == 0;
 
 	if (o == NULL && !time)
-		return err_set(err, ERR_USAGE, "'%.100s' is not understood",
+		return err_set(err, ERR_USAGE, "unexpected argument '%.100s'",
 		    word);
 	if (o != NULL && o->takes == OPTION_FLAG) {
 		*(bool *)(void *)((char *)a + o->offset) = true;
@@ -81,7 +81,7 @@ take_option(struct verb_act_args *a, const struct verb *v, int argc, char **argv
 		*(const char **)(void *)((char *)a + o->offset) = argv[*i];
 	else if (units_parse_ms(&a->timeout_ms, argv[*i]) != 0 ||
 	    a->timeout_ms <= 0)
-		return err_set(err, ERR_USAGE, "'%.100s' is no time such as "
+		return err_set(err, ERR_USAGE, "'%.100s' is not a time such as "
 		    "90s", argv[*i]);
 	return 0;
 }

@@ -12,10 +12,10 @@ is_left_out(struct buf *why, const struct vm *vm, enum action_kind kind,
     uint32_t to, const struct model *m)
 {
 	if (!action_fits(kind, vm))
-		buf_printf(why, "%s is left out: it is %s\n", vm->name,
+		buf_printf(why, "%s is skipped: it is %s\n", vm->name,
 		    vm_state_name(vm->state));
 	else if (to != MODEL_NONE && vm_copy_on(vm, to) != NULL)
-		buf_printf(why, "%s is left out: it is on %s already\n",
+		buf_printf(why, "%s is skipped: it is already on %s\n",
 		    vm->name, model_host(m, to)->name);
 	else
 		return false;
@@ -72,8 +72,9 @@ verb_act_check_oath(const struct verb_act_args *a, const struct targets *t,
 	if (a->sworn == NULL)
 		return 0;
 	if (t->n != 1)
-		return err_set(err, ERR_USAGE, "--sworn is for one VM");
+		return err_set(err, ERR_USAGE, "--confirm-down applies to one "
+		    "VM only");
 	name = model_vm(m, t->v[0])->name;
 	return strcmp(a->sworn, name) == 0 ? 0 : err_set(err, ERR_USAGE,
-	    "--sworn wants the VM's name: %s", name);
+	    "--confirm-down needs the VM's name: %s", name);
 }

@@ -237,7 +237,7 @@ verb_call_size(int64_t *out, const char *text, struct err *err)
 	    (units_parse_kb(out, text) != 0 || *out <= 0 ||
 		*out > INT64_C(1) << 40))
 		return err_set(err, ERR_USAGE,
-		    "'%s' is no size such as 512M or 10G", text);
+		    "'%s' is not a size such as 512M or 10G", text);
 	*out = (*out + 1023) / 1024 * 1024;
 	return 0;
 }

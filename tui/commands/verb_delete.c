@@ -64,7 +64,7 @@ plan_purge(struct verb_result *out, const struct verb_call *call,
 	buf_init(&listed, TASK_MAX);
 	rc = trash_purge(&out->plan, &listed, all ? NULL : call->args.v[0], m,
 	    err);
-	warn(out, "This destroys for good:", &listed);
+	warn(out, "This destroys permanently:", &listed);
 	snprintf(out->word, sizeof out->word, "%s",
 	    all ? "purge" : call->args.v[0]);
 	return rc;

@@ -49,8 +49,8 @@ verb_plan_read(struct verb_plan_args *a, const struct verb *v, int argc,
 			a->words[a->nwords++] = argv[i];
 		else if (strstr(v->args, name) == NULL ||
 		    (word == NULL && flag == NULL))
-			return err_set(err, ERR_USAGE, "'%.100s' is not "
-			    "understood", argv[i]);
+			return err_set(err, ERR_USAGE, "unexpected argument "
+			    "'%.100s'", argv[i]);
 		else if (flag != NULL)
 			*flag = true;
 		else if (i + 1 == argc)

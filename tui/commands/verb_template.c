@@ -66,7 +66,7 @@ plan_add_template(struct verb_result *out, const struct verb_call *call,
 	    verb_call_choice(&type, call, "--type", CREATE_TYPES, err) != 0)
 		return -1;
 	if (pool_template(m, call->args.v[0]) != NULL)
-		return err_set(err, ERR_REFUSED, "template %s exists already",
+		return err_set(err, ERR_REFUSED, "template %s already exists",
 		    call->args.v[0]);
 	if (vm == NULL) {
 		begin_here(&t, "template_add", model_conf(m));

@@ -229,7 +229,7 @@ plan_snapshot(struct verb_result *out, const struct verb_call *call,
 	pool_aside_path(path, t.volume->path, "snap", call->args.v[1]);
 	if ((pool_volume(m, t.pool->host, path) != NULL) != back)
 		return err_set(err, ERR_FAILED,
-		    back ? "there is no snapshot %s" : "%s exists already",
+		    back ? "there is no snapshot %s" : "%s already exists",
 		    path);
 	if (back) {
 		insist(out, &t,
@@ -272,7 +272,7 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	vm = origin != NULL ? vmdisk_user(m, origin, NULL) : NULL;
 	if (vm != NULL && pool_on(m, t.pool, vm->host) != NULL)
 		t.pool = pool_on(m, t.pool, vm->host);
-	insist(out, &t, "it is destroyed for good.");
+	insist(out, &t, "it is destroyed permanently.");
 	return change(out, &t, "remove", "", err);
 }
 

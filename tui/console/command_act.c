@@ -129,7 +129,7 @@ act(struct app *a, struct verb_act_args *w)
 	verb_act_options(&said.action, w);
 	if (w->timeout_ms > 0 && !w->hard)
 		app_say(a, STYLE_WARN, "--timeout is for the shell: the "
-		    "console waits for nothing, and J shows how it goes on.");
+		    "console does not wait, and J shows the progress.");
 	else if (find_host(a, &w->on, &said.host) == 0 &&
 	    find_host(a, &w->to, &said.action.to) == 0 &&
 	    find_vms(a, w, &t) == 0 && (t.n > 0 || w->nnames == 0)) {

@@ -37,9 +37,9 @@ background_carry_on(const struct conf *conf, size_t njobs, bool strays)
 	if (pid == 0)
 		become(conf->file);
 	if (pid > 0)
-		fprintf(stderr, "xendeck: %zu job%s%s%s on in the background; "
+		fprintf(stderr, "xendeck: %zu job%s%s%s in the background; "
 		    "'xendeck history' shows %s\n", njobs,
-		    njobs == 1 ? "" : "s", whose, njobs == 1 ? " goes" : " go",
+		    njobs == 1 ? "" : "s", whose, njobs == 1 ? " runs" : " run",
 		    njobs == 1 ? "it" : "them");
 	else
 		fprintf(stderr, "xendeck: cannot start a process for the "

@@ -66,8 +66,8 @@ deftext_vm(const struct model *m, const char *name, struct err *err)
 		if (t.n == 1)
 			id = t.v[0];
 		else
-			err_set(err, ERR_USAGE, "'%.200s' means %zu VMs: one "
-			    "is wanted", name, t.n);
+			err_set(err, ERR_USAGE, "'%.200s' matches %zu VMs: "
+			    "expected one", name, t.n);
 	}
 	targets_free(&t);
 	return id;

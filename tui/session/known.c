@@ -137,8 +137,9 @@ tell_idle(const struct session *s, uint32_t host)
 	for (size_t i = 0; i < x.n; i++)
 		fprintf(stderr, "%s%s", words_between(i, x.n), x.names[i]);
 	if (x.n > 0)
-		fprintf(stderr, ", which run%s nowhere now: start each that ran "
-		    "there, xendeck start %s --sworn %s\n", x.n > 1 ? "" : "s",
+		fprintf(stderr, ", which run%s nowhere now: start each that "
+		    "ran there, xendeck start %s --confirm-down %s\n",
+		    x.n > 1 ? "" : "s",
 		    x.names[0], x.names[0]);
 	while (x.n > 0)
 		x_free(x.names[--x.n]);

@@ -135,14 +135,14 @@ incomplete_lists(void **state)
 		{ HEAD, "without Domain-0" },
 		{ HEAD "web1" REST "\n", "without Domain-0" },
 		{ HEAD DOM0 "web1    9    96     1     -b--", "middle of" },
-		{ HEAD DOM0 "web1    9    96     1     -b--\n", "not under" },
-		{ HEAD DOM0 "web1" REST "\nhm\n", "not under" },
+		{ HEAD DOM0 "web1    9    96     1     -b--\n", "invalid row" },
+		{ HEAD DOM0 "web1" REST "\nhm\n", "invalid row" },
 		{ HEAD DOM0 "web1  9  96  1  -b-x--  12.8 "
-		    "90d6e53a-9d16-4a15-b6b6-20b365a5f62a - -\n", "not under" },
+		    "90d6e53a-9d16-4a15-b6b6-20b365a5f62a - -\n", "invalid row" },
 		{ HEAD DOM0 "web1  9  -96  1  -b----  12.8 "
-		    "90d6e53a-9d16-4a15-b6b6-20b365a5f62a - -\n", "not under" },
+		    "90d6e53a-9d16-4a15-b6b6-20b365a5f62a - -\n", "invalid row" },
 		{ HEAD DOM0 "web1  99999999999  96  1  -b----  12.8 "
-		    "90d6e53a-9d16-4a15-b6b6-20b365a5f62a - -\n", "not under" },
+		    "90d6e53a-9d16-4a15-b6b6-20b365a5f62a - -\n", "invalid row" },
 	};
 	struct arena a = { NULL };
 

@@ -204,7 +204,8 @@ test_gaps(void **state)
 	world_link(&w, 0, LINK_DOWN, "no route");
 	refuse(&w, make(REQ_START, 1), "h0 had it when last seen");
 	allow(&w, sworn(make(REQ_START, 1)));
-	check(&w, sworn(make(REQ_START, 0)), ERR_UNREACHABLE, "h0 gives no");
+	check(&w, sworn(make(REQ_START, 0)), ERR_UNREACHABLE, "h0 is not "
+	    "reporting");
 	/* What is going on in the other cluster is nothing to us. */
 	world_undom(&w, 0, 5);
 	send_all(&w);
@@ -882,7 +883,7 @@ test_guard(void **state)
 	r = make(REQ_DESTROY, 3);
 	refuse(&w, r, "another cluster");
 	world_link(&w, 0, LINK_DOWN, "no route");
-	check(&w, make(REQ_DESTROY, 0), ERR_UNREACHABLE, "h0 gives no");
+	check(&w, make(REQ_DESTROY, 0), ERR_UNREACHABLE, "h0 is not reporting");
 	world_free(&w);
 }
 

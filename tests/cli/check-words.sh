@@ -1,0 +1,47 @@
+#!/bin/bash
+# Messages, screens, help and user documentation avoid the retired terms, and
+# the key actions that were named after them still work as aliases.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+
+retired='\b(swear(s|ing)?|oaths?|anew|nobody\s+(can|could)\s+tell)\b'
+
+plain() { # FILE...; a term may span lines
+	grep -rHzoiE "$retired" "$@" | tr '\0' '\n' > "$tmp/found"
+	[ "${PIPESTATUS[0]}" = 1 ] || fail "retired terms: $(cat "$tmp/found")"
+}
+
+# Prints each C string on one line, with adjacent literals joined.
+c_strings() {
+	local skip="/\*.*?\*/|'\\\\?.'|#include[^\n]*"
+	grep -rhzoP --include='*.[ch]' \
+	    "(?s)($skip)(*SKIP)(*F)|"'("(\\.|[^"\\])*+"[\s\\]*)+' core backends tui |
+	    sed -zE 's/"[[:space:]\\]+"//g; s/\\n/ /g; s/[^"]+$//' | tr '\0' '\n'
+}
+
+name='strings in the source'
+# The exceptions are three aliases and a record type of the recording format.
+c_strings | grep -vxE '"(swear|plan-anew|--sworn|oath)"' > "$tmp/strings"
+grep -q 'to confirm that it is powered off' "$tmp/strings" || fail 'none found'
+plain "$tmp/strings"
+! grep -E -e '--sworn|sworn to' "$tmp/strings" || fail 'expected --confirm-down'
+
+name='screens and documentation'
+plain README share/doc/*.md share/{man,examples,completion} tests/screen/{golden,wall}
+
+expect 0 --help
+plain "$tmp/out"
+
+bind_key() { # ACTION KEY
+	cat share/examples/simulator.conf - > "$tmp/keys.conf" <<< "keys = { $1 = \"$2\"; };"
+}
+
+for action in confirm-down swear replan plan-anew; do
+	round=$action
+	bind_key $action F12
+	deck 0 keys check-config
+	bind_key $action Enter
+	deck 3 keys check-config
+	says err "\"$action\" cannot have Enter"
+done
+exit $bad
