@@ -57,7 +57,7 @@ says err 'lab is read-only'
 says err 'nothing was done'
 # Of a pattern those that need nothing are left out.
 deck 0 two move '*d*' --to b --dry-run
-says err 'db1 is skipped: it is already on b\n'
+says err 'db1 is skipped: it is already on b'
 says out 'old'
 deck 0 two move 'db*' --to b --dry-run
 says err 'there is nothing to do'
@@ -90,9 +90,9 @@ deck 2 two mem-set web1 512
 says err "no amount of memory"
 one_sentence
 deck 4 two mem-set web1 128MiB
-says err 'say --yes'
+says err 'add --yes'
 deck 4 two sched web1 cap=50
-says err 'say --yes'
+says err 'add --yes'
 deck 2 two mem-set web1
 says err 'SIZE is wanted'
 deck 1 two mem-set web1 9GiB

@@ -36,7 +36,7 @@ deck 1 c console nosuch
 says err "no VM is called 'nosuch'"
 one_sentence
 deck 1 c console off
-says err 'off does not run'
+says err 'off is not running'
 deck 4 c console lab1
 says err 'read-only'
 deck 4 c --read-only console 'web one'

@@ -101,7 +101,7 @@ run 4 move --yes web
 
 use disk-drbd
 run 4 preflight shop
-says out 'by-res/shop is not there'
+says out 'by-res/shop is missing'
 
 use xen-4.11
 sed -i s/4.11.4/4.11.1/ "$c/h2/host.json"

@@ -32,23 +32,23 @@ conf dead cs1 cs1 '{ at = "0 s"; what = "die"; host = "cs1"; }'
 
 # Nothing is marked that nobody has agreed to, nor by looking.
 deck 0 before maintenance cs1
-says out '^cs1 is in use'
+says out '^cs1 is in service'
 deck 4 before maintenance cs1 on
 deck 0 before maintenance cs1 on --dry-run
 says out 'cs1: xl migrate '
 deck 0 before maintenance cs1
-says out '^cs1 is in use'
+says out '^cs1 is in service'
 if command -v script > /dev/null; then
 	ask 4 no -c "$tmp/before.conf" maintenance cs1 on
 	says out 'nothing was done'
 	deck 0 before maintenance cs1
-	says out '^cs1 is in use'
+	says out '^cs1 is in service'
 fi
 sed 's/name = "prod";/& read_only = true;/' "$tmp/before.conf" > "$tmp/look.conf"
 deck 4 look maintenance cs1 on --yes
 says err 'prod is read-only'
 deck 0 look maintenance cs1
-says out '^cs1 is in use'
+says out '^cs1 is in service'
 deck 2 before maintenance cs9 on --yes
 deck 2 before maintenance cs1 up
 deck 2 before maintenance cs1 off --reason rain
@@ -100,7 +100,7 @@ lacks out 'cs1'
 deck 0 during maintenance cs1 off --dry-run
 says out 'cs3: xl migrate '
 deck 0 during maintenance cs1
-says out '^cs1 is kept empty'
+says out '^cs1 is in maintenance'
 if command -v script > /dev/null; then
 	ask 4 no -c "$tmp/during.conf" maintenance cs1 off
 	says out 'nothing was done'
@@ -109,13 +109,13 @@ if command -v script > /dev/null; then
 	says out '^web comes back from cs2$'
 fi
 deck 0 during maintenance cs1 off --yes
-says out '^cs1 is in use'
+says out '^cs1 is in service'
 says out '^return cs1, cluster prod: 2 VMs migrate'
 says out 'db is no longer paused on cs1'
 says out 'web is no longer paused on cs1'
 lacks out 'mail'
 deck 0 during maintenance cs1
-says out '^cs1 is in use'
+says out '^cs1 is in service'
 lacks out 'comes back'
 
 # Who was moved by somebody since stays there.
@@ -129,7 +129,7 @@ says out '^return cs1, cluster prod: 1 VM migrates'
 deck 5 dead maintenance cs1 on --yes
 says err 'cs1 is unreachable'
 deck 0 dead maintenance cs1
-says out '^cs1 is kept empty'
+says out '^cs1 is in maintenance'
 
 # The host has room for others' VMs as long as it is not marked: what that takes from
 # the cluster is said, and wants a word, whether VMs have to leave it or not.
@@ -162,9 +162,9 @@ room idle 0 2
 lost='After this not all VMs fit elsewhere if [bc] fails; now they do'
 deck 0 spare maintenance a on --yes
 says err "$lost"
-says out '^a is kept empty'
+says out '^a is in maintenance'
 deck 0 spare maintenance a off --yes
-lacks err 'room'
+lacks err 'fit elsewhere'
 deck 0 idle maintenance a on --yes
 silent err
 deck 0 idle maintenance a off --yes
@@ -174,7 +174,7 @@ if command -v script > /dev/null; then
 		says out "$lost"
 		says out 'Type anyway to do it anyway'
 		deck 0 $conf maintenance a
-		says out '^a is in use'
+		says out '^a is in service'
 	done
 	ask 0 anyway -c "$tmp/spare.conf" maintenance a on
 	says out 'a is in maintenance since'
@@ -193,13 +193,13 @@ cat > "$tmp/tight.conf" <<-CONF
 	};
 CONF
 deck 1 tight maintenance s1 on --dry-run
-lacks out 'kept empty'
+lacks out 'kept empty|in maintenance'
 says out '^  s1: maintenance, not empty: 2 VMs stay there$'
 if command -v script > /dev/null; then
 	ask 4 no -c "$tmp/tight.conf" maintenance s1 on
 	says out '^a1 and a2 stay on s1: type yes to mark it anyway'
 	deck 0 tight maintenance s1
-	says out '^s1 is in use'
+	says out '^s1 is in service'
 	ask 1 yes -c "$tmp/tight.conf" maintenance s1 on
 	says out 'still on it: a1 and a2'
 	deck 0 tight maintenance s1 off --yes
@@ -214,7 +214,7 @@ until_true 60 grep -q '^cs1: migrate' "$tmp/out" || fail 'nothing migrates'
 kill -9 "$pid"
 ends 137
 deck 0 during maintenance cs1
-says out '^cs1 is kept empty'
+says out '^cs1 is in maintenance'
 says out '^db comes back from cs3$'
 says out '^web comes back from cs2$'
 exit $bad

@@ -69,20 +69,20 @@ cat > "$tmp/two.plan" <<-PLAN
 PLAN
 deck 4 shut apply "$tmp/two.plan" --yes
 says err 'root of cs1 may not log in.*; --without db applies the rest of the plan$'
-lacks out 'web is not paused'
+lacks out 'web is no longer paused'
 deck 1 shut apply "$tmp/two.plan" --yes --without db
 says out 'db .* is left: you skipped it'
 says out 'web is no longer paused on cs3'
-lacks out 'db is not paused'
+lacks out 'db is no longer paused'
 deck 1 now evacuate cs1 --yes --without web
 says out 'db is no longer paused'
-lacks out 'web is not paused'
+lacks out 'web is no longer paused'
 deck 1 now evacuate cs1 --yes --without wob
 says err 'no VM.*wob'
 deck 0 now evacuate cs1 cs1 --yes
 says out '^evacuate cs1, cluster'
 deck 4 now evacuate cs1
-says err 'say --yes'
+says err 'add --yes'
 deck 0 now evacuate cs1 --dry-run
 in_order '^The script of xendeck-probe:' '^evacuate cs1, cluster prod: ' \
     '^1 cs[23]: sh -c \{script\} xendeck-probe '
@@ -161,11 +161,11 @@ says err 'stray.conf:5: no host has the VM "www" that this rule is for'
 
 # Room.
 deck 0 now fit 4GiB 2
-says out 'more VMs of 4GiB and 2 vCPUs have room in prod'
+says out 'more VMs of 4GiB and 2 vCPUs fit in prod'
 deck 0 now outlook
 says out '^cs1 +2 +0 +0 +0 +-$'
 deck 6 now outlook --if 'memory db 15GiB'
-says out 'Not all VMs fit elsewhere when cs1 dies'
+says out 'Not all VMs fit elsewhere when cs1 fails'
 
 # What a host ran that was dead before would need room as well.
 deck 5 dead outlook
@@ -215,7 +215,7 @@ says out '^db runs on cs2'
 deck 0 now maintenance cs3 off --yes
 deck 4 off apply "$tmp/rest.plan" --yes --sworn cs1
 says err 'cs3 is also unreachable'
-says err 'if you know that cs3 is dead, add --confirm-down cs3'
+says err 'if you know that cs3 is down, add --confirm-down cs3'
 deck 0 off apply "$tmp/rest.plan" --yes --sworn cs1 --sworn cs3
 says out '^db runs on cs2'
 deck 5 dead plan down cs1

@@ -54,7 +54,7 @@ grep -q web2 "$tmp/h1/acts" && fail 'another one was meant'
 no 2 'host' start web1 --on h9
 no 4 '--yes' shutdown web2
 no 4 'web2 already runs on h1' start web2
-no 1 'does not run' shutdown web1 --yes
+no 1 'is not running' shutdown web1 --yes
 
 # --- What may not be ----------------------------------------------------------------
 

@@ -85,9 +85,9 @@ says out ' live '
 expect 0 --demo list vm
 says out ' running '
 expect 1 --demo list hsots
-says err 'no VM fits "hsots"'
+says err 'no VM matches "hsots"'
 expect 0 --demo list hosts state:refused
-says err 'no host fits "state:refused"'
+says err 'no host matches "state:refused"'
 vm=$(awk 'NR == 2 { print $1 }' <(timeout 60 "$build/xendeck" --demo list))
 expect 0 --demo list "$vm"
 says out "^$vm "

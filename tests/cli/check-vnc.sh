@@ -51,7 +51,7 @@ conf() { # MORE
 # --- Why not
 conf ''
 refuses 1 'web has no VNC server' vnc web
-refuses 1 'off does not run' vnc off
+refuses 1 'off is not running' vnc off
 refuses 1 "no VM is called 'nix'" vnc nix
 refuses 4 'read-only' vnc lab1
 refuses 4 'read-only' --read-only vnc 'win one'
@@ -113,5 +113,5 @@ ends 0
 [ "$(cat "$tmp/own")" = "$port win one" ] ||
     fail "its own viewer: $(cat "$tmp/own")"
 conf 'vnc_viewer = "vncviewer {display}";'
-refuses 3 'vnc_viewer.*none of \{port\}' check-config
+refuses 3 'vnc_viewer.*not one of \{port\}' check-config
 exit $bad

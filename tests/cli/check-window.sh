@@ -40,7 +40,7 @@ deck 1 shut return cs1 --yes
 says out 'migrate free from cs2 to cs1'
 says out "db .*stays for now: may be moved from $opens on$"
 says out 'free is no longer paused on cs1'
-lacks out 'db is not paused'
+lacks out 'db is no longer paused'
 deck 1 shut plan return cs1 --json
 says out "\"why\": \"may be moved from $opens on\""
 deck 0 shut balance --dry-run

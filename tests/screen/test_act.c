@@ -269,8 +269,7 @@ patterns_are_taken(void **state)
 	scene_command(&s, "shutdown state:running", "Shut down");
 	scene_command(&s, "migrate web* --to beta", "Migrate 2 VMs");
 	scene_command(&s, "migrate [wm]*[1l] beta", "Migrate web1");
-	assert_true(scene_shows(&s, "mail is skipped: it is already on "
-	    "beta\n"));
+	assert_true(scene_shows(&s, "mail is skipped: it is already on beta"));
 	scene_command(&s, "shutdown wbe*", "No VM matches 'wbe*'");
 	scene_command(&s, "shutdown wbe1", "did you mean \"web1\"?");
 	assert_null(s.app.fx.plan);
@@ -334,7 +333,8 @@ options_are_taken(void **state)
 	assert_int_equal(stage(), ACT_NONE);
 	assert_null(s.app.fx.plan);
 	scene_command(&s, "migrate web1 --dry-run", "xl migrate"); /* to the best */
-	scene_command(&s, "shutdown web1 --cold", "'--cold' is not understood");
+	scene_command(&s, "shutdown web1 --cold", "Unexpected argument "
+	    "'--cold'");
 	scene_command(&s, "shutdown web1 --timeout 9s", "does not wait");
 	scene_command(&s, "migrate web1 --to nowhere", "No host is called \"nowhere\"");
 	scene_command(&s, "start web1 --sworn web2", "--confirm-down needs the "

@@ -602,7 +602,7 @@ nothing_migrates_unasked(void **state)
 		s.mute = true;
 		scene_press(&s, ways[i]);
 		assert_int_equal(s.app.ui.act.stage, ACT_REFUSED);
-		assert_true(scene_shows(&s, "has not reported"));
+		assert_true(scene_shows(&s, "has not "));
 		scene_press(&s, "<Esc>");
 		s.mute = false;
 		marks_free(&s.app.ui.marks);
@@ -965,7 +965,7 @@ verbs_of_plans(void **state)
 	scene_command(&s, "beta", "beta");
 	scene_command(&s, "evacuate", "Plan: evacuate beta");
 	scene_command(&s, "plan evacuate alpha --without web1", "not web1");
-	scene_command(&s, "evacuate alpha -o x", "'-o' is not understood");
+	scene_command(&s, "evacuate alpha -o x", "Unexpected argument '-o'");
 	scene_command(&s, "plan evacuate alpha -o x", "-o is for the shell");
 	scene_command(&s, "evacuate alpha --without wbe1", "did you mean \"web1\"?");
 	scene_command(&s, "def web1", "web1");

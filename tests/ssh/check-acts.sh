@@ -106,7 +106,7 @@ done_on h1 'begin shutdown'
 kill -9 "$pid"
 ends 137
 deck 0 c pause web1 --yes
-says err '1 job, left by a xendeck that has exited, goes on in the background'
+says err '1 job, left by a xendeck that has exited, runs in the background'
 pause=0.4 until_true 40 is_known || fail 'it is never known'
 runs_on h2 'web2 -b----,web3 -b----,'
 deck 0 c unpause web1 --yes

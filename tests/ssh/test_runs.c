@@ -402,7 +402,7 @@ records(struct rig *g)
 	h->over = h->started = false;
 	wants(all_of(g, &(struct run){ .id = "never-began", .host = 0,
 	    .argv = (const char *[]){ "sh", "-c", script, NULL },
-	    .domid = REQUEST_NO_DOMID }), RUN_GUARDED, 0, "abandoned");
+	    .domid = REQUEST_NO_DOMID }), RUN_GUARDED, 0, "given up");
 	assert_int_equal(access(path, F_OK), -1);
 	g->r->ops->forget(g->r, 0, "never-began");
 	h = attach(g, "never-began", current_boot());

@@ -247,7 +247,7 @@ not_the_domain(struct rig *g)
 	w.uuid.b[3] ^= 1;
 	begin(g, &r, &w);
 	UNTIL(g, &r, r.closed);
-	wants_end(&r, VMCONSOLE_GUARDED, "another VM");
+	wants_end(&r, VMCONSOLE_GUARDED, "a different VM");
 	end(&r);
 }
 

@@ -103,7 +103,7 @@ wipe
 console
 begin_start web4
 keys q Down Down Enter
-wait_for 'xendeck: 1 job goes on in the background'
+wait_for 'xendeck: 1 job runs in the background'
 wait_for 'ended:0'
 until_true in_background || fail 'nothing goes on'
 becomes web4 running

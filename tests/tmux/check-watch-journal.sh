@@ -55,7 +55,7 @@ wait_for 'ALARM +SINCE'
 keys a
 wait_for 'acked'
 wait_wall 'No new alarm; 1 is acknowledged'
-wait_wall 'NO ANSWER +known to .*: h1'
+wait_wall 'NO ANSWER +seen by .*: h1'
 keys Escape
 wait_for 'hosts 2/3'
 

@@ -19,7 +19,7 @@ check "alpha is emptied" ends 0 'alpha is in maintenance since .*: new disks' \
 check "both run on beta only" only_on beta alpha $guests
 check "the list has it" says '^alpha .*maintenance' xd list hosts
 check "no plan goes there" ends 0 'nothing to do' xd balance --yes
-check "it is in use again" ends 0 'alpha is in use' \
+check "it is in service again" ends 0 'alpha is in service' \
 	xd maintenance alpha off --yes --cold
 check "and has both back" only_on alpha beta $guests
 

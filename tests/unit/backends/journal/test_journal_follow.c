@@ -281,7 +281,7 @@ blind(const char *why)
 	UNTIL(l.state == ONLOOK_BLIND && strstr(l.why, why) != NULL);
 	after = traces();
 	assert_string_equal(before, after);
-	assert_null(strstr(l.why, "nothing is done"));
+	assert_null(strstr(l.why, "actions are disabled"));
 	x_free(before);
 	x_free(after);
 }

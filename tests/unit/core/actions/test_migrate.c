@@ -431,7 +431,7 @@ nothing_goes_unasked(void **state)
 		s.a.to = 1;
 		assert_int_equal(migrate_plan(&p, &s.a, s.w.model, &err), -1);
 		assert_int_equal(err.kind, ERR_UNREACHABLE);
-		assert_non_null(strstr(err.msg, "h1 has not reported"));
+		assert_non_null(strstr(err.msg, "h1 has not "));
 		assert_int_equal(p.n, 0);
 		s.a.to = MODEL_NONE;
 		assert_int_equal(migrate_plan(&p, &s.a, s.w.model, &err), 0);

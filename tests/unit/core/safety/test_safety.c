@@ -881,7 +881,7 @@ test_guard(void **state)
 	r.boot_id = x_strdup("boot-1");
 	allow(&w, r);
 	r = make(REQ_DESTROY, 3);
-	refuse(&w, r, "another cluster");
+	refuse(&w, r, "not in the same cluster");
 	world_link(&w, 0, LINK_DOWN, "no route");
 	check(&w, make(REQ_DESTROY, 0), ERR_UNREACHABLE, "h0 is not reporting");
 	world_free(&w);
@@ -1272,7 +1272,7 @@ test_migrate(void **state)
 	refuse(&w, r, "already on h0");
 	r = make(REQ_MIGRATE, 0);
 	r.to = 3;
-	refuse(&w, r, "another cluster");
+	refuse(&w, r, "not in the same cluster");
 	world_link(&w, 2, LINK_DOWN, "no route");
 	r = make(REQ_MIGRATE, 0);
 	r.to = 2;
