@@ -114,7 +114,8 @@ count_astray(struct advice *a, const struct model *m, const struct host *h)
 	struct tally t;
 
 	tally_begin(&t, a, m);
-	count_meant(&t, a, m, h, is_astray);
+	if (h->nastray > 0)
+		count_meant(&t, a, m, h, is_astray);
 	for (size_t i = 0; i < model_naway(m); i++) {
 		const struct away *x = model_away(m, i);
 		const struct vm *vm = x->host == h->id &&
