@@ -50,11 +50,12 @@ find_option(const struct verb *v, const char *word)
 }
 
 static int
-add_text(struct verb_act_args *a, const char *word, struct err *err)
+add_text(struct verb_act_args *a, const char *gap, const char *word,
+    struct err *err)
 {
 	size_t n = strlen(a->text), room = sizeof a->text - n;
 
-	if ((size_t)snprintf(a->text + n, room, "%s%s", n > 0 ? " " : "",
+	if ((size_t)snprintf(a->text + n, room, "%s%s", n > 0 ? gap : "",
 	    word) >= room)
 		return err_set(err, ERR_USAGE, "the argument is too long");
 	return 0;
@@ -99,6 +100,10 @@ verb_act_read(struct verb_act_args *a, const struct verb *v,
     enum action_kind kind, int argc, char **argv, struct err *err)
 {
 	bool one = verb_act_takes_one(kind), words = false;
+	/* xl's block-attach and network-attach take each field as a word. In a
+	 * single specification, "target=" must come last. */
+	bool fields = strcmp(argv[0], v->name) != 0;
+	const char *target = NULL;
 	int n = 0, rc = 0;
 
 	*a = (struct verb_act_args){ .kind = kind, .names = argv + 1 };
@@ -109,9 +114,14 @@ verb_act_read(struct verb_act_args *a, const struct verb *v,
 			rc = take_option(a, v, argc, argv, &i, err);
 		else if (!one || n == 0)
 			argv[1 + n++] = argv[i];
+		else if (fields && target == NULL &&
+		    strncmp(argv[i], "target=", strlen("target=")) == 0)
+			target = argv[i];
 		else
-			rc = add_text(a, argv[i], err);
+			rc = add_text(a, fields ? "," : " ", argv[i], err);
 	}
+	if (rc == 0 && target != NULL)
+		rc = add_text(a, ",", target, err);
 	a->nnames = (size_t)n;
 	return rc;
 }
