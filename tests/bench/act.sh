@@ -34,14 +34,6 @@ cleanup() {
 trap cleanup EXIT
 
 conf agent >"$work/conf"
-xd() { XDG_STATE_HOME=$work $lab exec "$build/xendeck" -c "$work/conf" "$@"; }
-timed() { # FILE CMD...
-	local t file=$1
-	t=$(ms)
-	shift
-	"$@" >/dev/null 2>"$work/err" || { cat "$work/err"; return 1; }
-	echo $(($(ms) - t)) >>"$work/$file"
-}
 # told NAME WORDS VERB...: NAME-verb, and NAME from the line with WORDS to the last
 told() {
 	local begin t name=$1 words=$2 last='' first=''
@@ -54,6 +46,7 @@ told() {
 		printf '%s %s\n' "$(ms)" "$line"
 	done)
 	[ -n "$first" ] || { cat "$work/err"; return 1; }
+	echo $((first - begin)) >>"$work/$name-before"
 	echo $((last - first)) >>"$work/$name"
 	echo $(($(ms) - begin)) >>"$work/$name-verb"
 }
@@ -62,6 +55,7 @@ compare() { # WHAT XL XENDECK
 		-v c="$(median "$3-verb")" 'BEGIN {
 		printf "%-24s xl %7.2f s  xendeck %7.2f s (x %.2f)  verb %7.2f s (x %.2f)\n",
 			what, a / 1000, b / 1000, b / a, c / 1000, c / a }'
+	echo "  of the verb, $(median "$3-before") ms pass before its first step"
 }
 
 drop

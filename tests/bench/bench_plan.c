@@ -1,14 +1,11 @@
-/* Times the planner on made-up clusters, and tells Ganeti of them.
+/* Times the planner on made-up clusters.
  *
- *	bench_plan balance HOSTS VMS DIR   evens it out: milliseconds, moves;
- *	                                   DIR/before and DIR/after are for hbal -t
  *	bench_plan down HOSTS VMS [FULL]   one host dies: milliseconds, moves
  *	bench_plan each HOSTS VMS [FULL]   what if, for each host: milliseconds,
  *	                                   hosts whose death costs something
  *	bench_plan two HOSTS VMS [FULL]    may any two die: milliseconds, answer
  *
- * The same numbers always make the same cluster. Its hosts are alike; for balance
- * they are filled unevenly, the first ones far more than the last, and otherwise to
+ * The same numbers always make the same cluster. Its hosts are alike, and filled to
  * FULL per cent, 90 without it. */
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,8 +20,6 @@
 
 enum {
 	GIB = 1 << 20,
-	HOST_GIB = 256, /* of an uneven cluster */
-	DOM0_GIB = 4,
 	VM_GIB = 16,    /* at most */
 	CPUS = 64,
 	RUNS = 5,
@@ -42,13 +37,10 @@ cpu_ms(void)
 
 /* A host that has room, or FLEET_NONE. */
 static uint32_t
-find_host(struct prng *r, const int64_t *free, uint32_t n, int64_t kb,
-    bool uneven)
+find_host(struct prng *r, const int64_t *free, uint32_t n, int64_t kb)
 {
-	uint32_t h = prng_below(r, n), other = prng_below(r, n);
+	uint32_t h = prng_below(r, n);
 
-	if (uneven && other < h)
-		h = other;
 	for (uint32_t i = 0; i < n; i++, h = (h + 1) % n)
 		if (free[h] >= kb)
 			return h;
@@ -56,16 +48,14 @@ find_host(struct prng *r, const int64_t *free, uint32_t n, int64_t kb,
 }
 
 static void
-make(struct fleet *f, uint32_t nhosts, uint32_t nvms, bool uneven, int full)
+make(struct fleet *f, uint32_t nhosts, uint32_t nvms, int full)
 {
 	int64_t *free = x_calloc(nhosts, sizeof *free);
-	int64_t host_kb = (int64_t)(HOST_GIB - DOM0_GIB) * GIB;
+	int64_t host_kb = (int64_t)nvms * (VM_GIB + 1) * GIB / 2 / nhosts * 100 /
+	    full;
 	struct prng r;
 	char name[32];
 
-	if (!uneven)
-		host_kb = (int64_t)nvms * (VM_GIB + 1) * GIB / 2 / nhosts * 100 /
-		    full;
 	prng_init(&r, nhosts);
 	fleet_init(f);
 	f->migrations_host = 2;
@@ -85,47 +75,12 @@ make(struct fleet *f, uint32_t nhosts, uint32_t nvms, bool uneven, int full)
 		vm->mem_kb = prng_between(&r, 1, VM_GIB) * GIB;
 		vm->vcpus = (int32_t)prng_between(&r, 1, 8);
 		vm->priority = (uint8_t)prng_between(&r, 1, 9);
-		vm->at = find_host(&r, free, nhosts, vm->mem_kb, uneven);
+		vm->at = find_host(&r, free, nhosts, vm->mem_kb);
 		if (vm->at != FLEET_NONE)
 			free[vm->at] -= vm->mem_kb;
 	}
 	fleet_seal(f);
 	x_free(free);
-}
-
-/* Ganeti's text backend: groups, nodes, instances, tags, policy; MiB. Its disks
- * are on shared storage (ext). */
-static void
-write_ganeti(const struct fleet *f, const uint32_t *at, const char *dir,
-    const char *name)
-{
-	char path[512];
-	FILE *out;
-
-	snprintf(path, sizeof path, "%s/%s", dir, name);
-	out = fopen(path, "w");
-	if (out == NULL) {
-		perror(path);
-		exit(1);
-	}
-	fprintf(out, "default|g|preferred||\n\n");
-	for (uint32_t i = 0; i < f->nhosts; i++) {
-		int64_t used = 0;
-
-		for (size_t k = 0; k < f->nvms; k++)
-			used += at[k] == i ? f->vms[k].mem_kb / 1024 : 0;
-		fprintf(out, "%s|%d|%d|%lld|1000000|1000000|%d|N|g|1||N|0|1|1.0\n",
-		    f->hosts[i].name, HOST_GIB * 1024, DOM0_GIB * 1024,
-		    (long long)(f->hosts[i].mem_kb / 1024 - used), CPUS);
-	}
-	fputs("\n", out);
-	for (size_t i = 0; i < f->nvms; i++)
-		fprintf(out, "%s|%lld|10240|%d|running|Y|%s||ext||1|-|N\n",
-		    f->vms[i].name, (long long)(f->vms[i].mem_kb / 1024),
-		    (int)f->vms[i].vcpus, f->hosts[at[i]].name);
-	fputs("\n\n|1024,1,10240,1,1,1|128,1,1024,1,1,1;"
-	    "65536,64,1048576,16,8,12|ext|64.0|32.0\n", out);
-	fclose(out);
 }
 
 static int
@@ -152,25 +107,6 @@ solve(struct reorg *r, const struct fleet *f, const struct reorg_want *want)
 	}
 	qsort(took, RUNS, sizeof took[0], cmp_double);
 	return took[RUNS / 2];
-}
-
-static void
-balance(const struct fleet *f, const char *dir)
-{
-	struct reorg_want want = { .goal = REORG_BALANCE, .vm = FLEET_NONE };
-	uint32_t *at = x_calloc(f->nvms, sizeof *at);
-	struct reorg r;
-	double ms = solve(&r, f, &want);
-
-	for (size_t i = 0; i < f->nvms; i++)
-		at[i] = f->vms[i].at;
-	write_ganeti(f, at, dir, "before");
-	for (size_t i = 0; i < r.n; i++)
-		at[r.v[i].vm] = r.v[i].to;
-	write_ganeti(f, at, dir, "after");
-	printf("%.2f %zu\n", ms, r.n);
-	reorg_free(&r);
-	x_free(at);
 }
 
 static void
@@ -216,20 +152,16 @@ int
 main(int argc, char **argv)
 {
 	const char *what = argc > 1 ? argv[1] : "";
-	bool balances = strcmp(what, "balance") == 0;
-	int full = !balances && argc == 5 ? atoi(argv[4]) : 90;
+	int full = argc == 5 ? atoi(argv[4]) : 90;
 	struct fleet f;
 
-	if (argc > 5 || argc < 4 + balances || full <= 0) {
-		fprintf(stderr, "usage: bench_plan balance HOSTS VMS DIR | "
+	if (argc > 5 || argc < 4 || full <= 0) {
+		fprintf(stderr, "usage: bench_plan "
 		    "(down | each | two) HOSTS VMS [FULL]\n");
 		return 2;
 	}
-	make(&f, (uint32_t)atoi(argv[2]), (uint32_t)atoi(argv[3]), balances,
-	    full);
-	if (balances)
-		balance(&f, argv[4]);
-	else if (strcmp(what, "two") == 0)
+	make(&f, (uint32_t)atoi(argv[2]), (uint32_t)atoi(argv[3]), full);
+	if (strcmp(what, "two") == 0)
 		two(&f);
 	else if (strcmp(what, "each") == 0)
 		each(&f);

@@ -1,7 +1,9 @@
 #!/bin/bash
 # create beside xen-create-image, from one Debian tarball into an image file. The
 # peer works on this machine, without its hooks' package downloads, and needs root
-# for its loop mount. xendeck also sends the disk through SSH.
+# for its loop mount. xendeck also sends the disk through SSH. The thin clone
+# needs LVM, so that row runs in the lab.
+"$(dirname "$0")/clone.sh" "$1" || exit 1
 # shellcheck source=tests/bench/storage.sh
 . "$(dirname "$0")/storage.sh"
 

@@ -19,6 +19,18 @@ conf() { # OBSERVER: lab.conf with that one on both hosts, to be read from anywh
 	sed -e "s|\"run/|\"$PWD/tests/lab/run/|; s|observer = \"[a-z]*\"|observer = \"$1\"|" \
 		tests/lab/lab.conf
 }
+xd() { XDG_STATE_HOME=$work $lab exec "$build/xendeck" -c "$work/conf" "$@"; }
+timed() { # FILE CMD...
+	local t file=$1
+	t=$(ms)
+	shift
+	"$@" >/dev/null 2>"$work/err" || { cat "$work/err"; return 1; }
+	echo $(($(ms) - t)) >>"$work/$file"
+}
+beside() { # WHAT FILE PEER FILE
+	awk -v what="$1" -v a="$(median "$2")" -v peer="$3" -v b="$(median "$4")" \
+		'BEGIN { printf "%s: %.1f s, %.2f times %s (%.1f s)\n", what, a / 1000, a / b, peer, b / 1000 }'
+}
 push_agents() {
 	local h
 	for h in alpha beta; do

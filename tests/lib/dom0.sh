@@ -104,7 +104,7 @@ unserve() {
 	kill -STOP "$last"
 	hang_up
 	kill -9 "$last"
-	wait "$last" 2>/dev/null
+	wait "$last" 2>/dev/null || true
 	sshd=
 }
 
