@@ -140,7 +140,7 @@ unknown(struct reader *r, const config_setting_t *x, enum conf_section_id id)
 	for (unsigned i = 0; i < CONF_NSECTIONS; i++)
 		if (is_below(id, i))
 			suggest_offer(&guess, conf_sections[i].key);
-	COMPLAIN(r, x, "\"%.64s\" is no setting of %s%s", name,
+	COMPLAIN(r, x, "\"%.64s\" is not a setting of %s%s", name,
 	    conf_sections[id].what, suggest_text(&guess, hint, sizeof hint));
 }
 

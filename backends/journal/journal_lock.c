@@ -31,9 +31,9 @@ journal_db_lock(const struct journal_db *d, struct err *err)
 		fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW,
 		    0640);
 	if (fd < 0 || flock(fd, LOCK_EX | LOCK_NB) != 0) {
-		err_set(err, ERR_FAILED, "%s, which tells others that this "
-		    "console is there, cannot be %s: %s; actions are disabled",
-		    path, fd < 0 ? "made" : "locked",
+		err_set(err, ERR_FAILED, "%s, which marks this console as "
+		    "running, cannot be %s: %s; actions are disabled",
+		    path, fd < 0 ? "created" : "locked",
 		    strerror(errno));
 		if (fd >= 0)
 			close(fd);

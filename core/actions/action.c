@@ -42,7 +42,8 @@ const struct action_info action_infos[ACTION_COUNT] = {
 	    "processors its vCPUs may run on: 0-3, or 1 0-3, or all",
 	    DANGER_NONE, ARG_TEXT, "[vCPU] processors" },
 	[ACTION_SCHED] = { "sched", "set weight and cap of",
-	    "[weight=N] [cap=PERCENT]", "its share of the processors",
+	    "[weight=N] [cap=PERCENT]", "its CPU share: weight and cap, or "
+	    "period and budget",
 	    DANGER_NONE, ARG_TEXT, "weight=N cap=PERCENT" },
 	[ACTION_DISK_ATTACH] = { "disk-attach", "attach a disk to", "SPEC",
 	    "attach a disk, such as phy:/dev/vg/lv,xvdb,w", DANGER_NONE, ARG_TEXT,

@@ -36,8 +36,8 @@ set_memory(struct action *a, const char *text, struct err *err)
 	else if (units_parse_kb(&a->value, text) != 0)
 		a->value = 0;
 	if (a->value <= 0)
-		return err_set(err, ERR_USAGE, "'%.60s' is no amount of memory "
-		    "such as 512MiB or 2GiB", text);
+		return err_set(err, ERR_USAGE, "'%.60s' is not an amount of "
+		    "memory such as 512MiB or 2GiB", text);
 	return 0;
 }
 
@@ -45,7 +45,8 @@ static int
 set_number(struct action *a, const char *text, struct err *err)
 {
 	if (!parse_number(&a->value, text, strlen(text)) || a->value == 0)
-		return err_set(err, ERR_USAGE, "'%.60s' is no number of vCPUs",
+		return err_set(err, ERR_USAGE, "'%.60s' is not a number of "
+		    "vCPUs",
 		    text);
 	return 0;
 }
@@ -64,8 +65,8 @@ set_pin(struct action *a, const char *text, struct err *err)
 	if (strncmp(text, "all ", 4) == 0)
 		return 0;
 	if (!parse_number(&a->value, text, strcspn(text, " ")))
-		return err_set(err, ERR_USAGE, "'%.60s' is not like 0-3 or "
-		    "1 0-3: [VCPU] CPUS", text);
+		return err_set(err, ERR_USAGE, "'%.60s' is not [VCPU] CPUS, "
+		    "such as 0-3 or 1 0-3", text);
 	return 0;
 }
 
@@ -108,8 +109,9 @@ set_sched(struct action *a, const char *text, struct err *err)
 
 		if (!parse_setting(&a->value, s, "weight=") &&
 		    !parse_setting(&a->cap, s, "cap="))
-			return err_set(err, ERR_USAGE, "'%.*s' is neither like "
-			    "weight=512 nor like cap=50", (int)(n < 60 ? n :
+			return err_set(err, ERR_USAGE, "'%.*s' is not a "
+			    "setting such as weight=512 or cap=50",
+			    (int)(n < 60 ? n :
 			    60), s);
 	}
 	return 0;
@@ -121,8 +123,8 @@ set_cd(struct action *a, const char *text, struct err *err)
 	a->arg = text;
 	a->arg2 = next_word(text);
 	if (a->arg2[0] == '\0')
-		return err_set(err, ERR_USAGE, "'%.60s' is not like "
-		    "hdc /srv/debian.iso: DEVICE PATH", text);
+		return err_set(err, ERR_USAGE, "'%.60s' is not DEVICE PATH, "
+		    "such as hdc /srv/debian.iso", text);
 	return 0;
 }
 
@@ -158,7 +160,7 @@ action_set_arg(struct action *a, const struct model *m, const char *text,
 
 	if (text == NULL || text[0] == '\0')
 		return may_be_left_out(a->kind) ? 0 : err_set(err, ERR_USAGE,
-		    "%s: %s is wanted", info->verb, info->args);
+		    "%s: expected %s", info->verb, info->args);
 	if (a->kind == ACTION_PIN)
 		return set_pin(a, text, err);
 	if (a->kind == ACTION_SCHED)
@@ -167,7 +169,8 @@ action_set_arg(struct action *a, const struct model *m, const char *text,
 		return set_cd(a, text, err);
 	switch (info->arg) {
 	case ARG_NONE:
-		return err_set(err, ERR_USAGE, "%s: '%.60s' is too much",
+		return err_set(err, ERR_USAGE, "%s: unexpected argument "
+		    "'%.60s'",
 		    info->verb, text);
 	case ARG_MEMORY:
 		return set_memory(a, text, err);

@@ -155,7 +155,8 @@ command_nic_attach(struct argv *w)
 		x_free(word);
 		if (!ok)
 			return err_set(w->err, ERR_USAGE, "network interface: "
-			    "'%.*s' is not like bridge=xenbr0", (int)(n < 100 ?
+			    "'%.*s' is not of the form bridge=xenbr0",
+			    (int)(n < 100 ?
 			    n : 100), s);
 		s += n + (s[n] == ',');
 	}
@@ -216,7 +217,7 @@ command_sysrq(struct argv *w)
 	    32) != 0)
 		return -1;
 	if (w->r->arg[1] != '\0')
-		return argv_bad(w, "sysrq", "one letter or digit is wanted");
+		return argv_bad(w, "sysrq", "expected one letter or digit");
 	argv_add_xl(w, "sysrq");
 	argv_add_domid(w);
 	argv_add(w, w->r->arg);

@@ -81,7 +81,7 @@ vncplace_read(struct vncplace *p, const char *text, size_t n,
 	else if (read_place(p, line) == 0)
 		return VNCPLACE_FOUND;
 	else if (strcmp(line, "gone") == 0 || strcmp(line, "other") == 0) {
-		err_set(err, ERR_REFUSED, "%s does not run on %s any more",
+		err_set(err, ERR_REFUSED, "%s no longer runs on %s",
 		    a->vm, a->host);
 		return VNCPLACE_MOVED;
 	} else if (strcmp(line, "none") == 0)

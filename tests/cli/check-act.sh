@@ -86,15 +86,15 @@ deck 4 two --read-only start nosuch --yes
 deck 4 two shutdown web1
 says err 'no terminal to confirm on: add --yes'
 one_sentence
-deck 2 two mem-set web1 512
-says err "no amount of memory"
+deck 2 two mem-set web1 512x
+says err "not an amount of memory"
 one_sentence
 deck 4 two mem-set web1 128MiB
 says err 'add --yes'
 deck 4 two sched web1 cap=50
 says err 'add --yes'
 deck 2 two mem-set web1
-says err 'SIZE is wanted'
+says err 'expected SIZE'
 deck 1 two mem-set web1 9GiB
 says err 'needs .* more on a'
 deck 1 two vcpu-set web1 64

@@ -382,7 +382,7 @@ put_part(struct buf *out, const char *name, size_t n, struct err *err)
 			return 0;
 		}
 	return err_set(err, ERR_FAILED, "the template asks for @%.*s@, which "
-	    "is not known", (int)n, name);
+	    "is unknown", (int)n, name);
 }
 
 int

@@ -109,7 +109,7 @@ body(struct session *s, int argc, char **argv)
 	size_t n, missing;
 
 	if (argc > (json ? 2 : 1))
-		return verb_usage(&verb_alarms, "'%s' is not understood",
+		return verb_usage(&verb_alarms, "unexpected argument '%s'",
 		    argv[json ? 2 : 1]);
 	n = put_all(s, json);
 	missing = session_complain(s);

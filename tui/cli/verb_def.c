@@ -63,7 +63,7 @@ parse_args(struct args *a, int argc, char **argv)
 		else if (strcmp(argv[i], "--dry-run") == 0)
 			a->dry_run = true;
 		else if (argv[i][0] == '-')
-			return verb_usage(&verb_def, "'%s' is not understood",
+			return verb_usage(&verb_def, "unexpected argument '%s'",
 			    argv[i]);
 		else if (a->vm != NULL)
 			return verb_usage(&verb_def, "expected one VM");

@@ -74,7 +74,7 @@ dmesg_session(struct session *s, int argc, char **argv)
 	uint32_t host;
 
 	if (argc != 2 || argv[1][0] == '-')
-		return verb_usage(&verb_dmesg, "one host is wanted");
+		return verb_usage(&verb_dmesg, "expected one host");
 	host = conf_find_host(&s->conf, argv[1]);
 	if (host != CONF_NO_HOST)
 		return ask(s, host, json);

@@ -394,7 +394,8 @@ parse_args(struct args *a, int argc, char **argv)
 		else if (strcmp(argv[i], "--dry-run") == 0)
 			a->dry_run = true;
 		else if (argv[i][0] == '-')
-			return verb_usage(&verb_edit, "'%s' is not understood",
+			return verb_usage(&verb_edit, "unexpected argument "
+			    "'%s'",
 			    argv[i]);
 		else if (a->vm != NULL)
 			return verb_usage(&verb_edit, "expected one VM");

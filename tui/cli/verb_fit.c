@@ -47,7 +47,8 @@ parse(struct args *a, const struct verb *v, size_t most, int argc,
 			*(cluster ? &a->cluster : &a->ifs[a->nifs++]) =
 			    argv[++i];
 		} else if (argv[i][0] == '-' || a->nwords == most) {
-			return verb_usage(v, "'%s' is not understood", argv[i]);
+			return verb_usage(v, "unexpected argument '%s'",
+			    argv[i]);
 		} else {
 			a->words[a->nwords++] = argv[i];
 		}

@@ -93,8 +93,9 @@ take_since(struct args *a, const char *text)
 	if (when_parse(&span, text, &a->filter.since_ms, why,
 		sizeof why) != 0 && when_parse(&span, day,
 		&a->filter.since_ms, why, sizeof why) != 0)
-		return verb_usage(&verb_history, "--since: '%.64s' is no time "
-		    "such as 2h (ago), 14:05, 2026-11-20 or 2026-11-20 14:05",
+		return verb_usage(&verb_history, "--since: '%.64s' is not a "
+		    "time such as 2h (ago), 14:05, 2026-11-20 or 2026-11-20 "
+		    "14:05",
 		    text);
 	return 0;
 }
@@ -107,7 +108,7 @@ take_count(struct args *a, const char *text)
 
 	if (end == text || *end != '\0' || n < 1 || n > COUNT_MAX)
 		return verb_usage(&verb_history,
-		    "-n wants a number from 1 to %d, not '%s'", COUNT_MAX,
+		    "-n needs a number from 1 to %d, not '%s'", COUNT_MAX,
 		    text);
 	a->filter.limit = (uint32_t)n;
 	return 0;
@@ -117,7 +118,7 @@ static int
 take_option(struct args *a, const char *option, char *value)
 {
 	if (value == NULL)
-		return verb_usage(&verb_history, "%s wants a value", option);
+		return verb_usage(&verb_history, "%s needs a value", option);
 	if (strcmp(option, "--since") == 0)
 		return take_since(a, value);
 	if (strcmp(option, "-n") == 0)
@@ -143,7 +144,7 @@ parse(struct args *a, int argc, char **argv)
 			    NULL);
 		else if (w[0] == '-' || a->filter.word != NULL)
 			rc = verb_usage(&verb_history,
-			    "'%s' is not understood", w);
+			    "unexpected argument '%s'", w);
 		else
 			a->filter.word = w;
 	}
@@ -160,13 +161,13 @@ none(const struct args *a)
 	if (a->filter.key != NULL) {
 		err_set(&err, ERR_FAILED, "there is no job %s in the journal%s",
 		    a->filter.key, a->filter.word != NULL ||
-		    a->filter.since_ms != 0 ? " that fits" : "");
+		    a->filter.since_ms != 0 ? " that matches" : "");
 		return verb_fail(&err);
 	}
 	if (!a->json)
 		fprintf(stderr, "xendeck: the journal has no job%s\n",
 		    a->filter.word != NULL || a->filter.since_ms != 0 ?
-		    " that fits" : " yet");
+		    " that matches" : " yet");
 	return 0;
 }
 

@@ -229,7 +229,8 @@ parse_args(struct args *a, int argc, char **argv)
 				return verb_usage(&verb_list,
 				    "'%s' is not a time such as 10s", argv[i]);
 		} else if (argv[i][0] == '-') {
-			return verb_usage(&verb_list, "'%s' is not understood",
+			return verb_usage(&verb_list, "unexpected argument "
+			    "'%s'",
 			    argv[i]);
 		} else if (verb_query_word(&verb_list, a->text,
 		    argv[i]) != 0) {

@@ -48,7 +48,8 @@ parse(struct args *a, int argc, char **argv)
 				return verb_usage(v, "--reason needs a value");
 			a->reason = argv[i];
 		} else if (argv[i][0] == '-') {
-			return verb_usage(v, "'%s' is not understood", argv[i]);
+			return verb_usage(v, "unexpected argument '%s'",
+			    argv[i]);
 		} else if (a->host == NULL) {
 			a->host = argv[i];
 		} else if (a->wish == WISH_TELL && (strcmp(argv[i], "on") == 0 ||

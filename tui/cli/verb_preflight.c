@@ -31,7 +31,7 @@ parse(struct args *a, int argc, char **argv)
 			    "--to needs a value");
 		else if (argv[i][0] == '-')
 			return verb_usage(&verb_preflight,
-			    "'%s' is not understood", argv[i]);
+			    "unexpected argument '%s'", argv[i]);
 		else if (a->name != NULL)
 			return verb_usage(&verb_preflight, "expected one VM");
 		else

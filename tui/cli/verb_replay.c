@@ -125,7 +125,7 @@ static int
 need_value(const char **to, const char *name, const char *value)
 {
 	if (value == NULL)
-		return verb_usage(&verb_replay, "%s wants a value", name);
+		return verb_usage(&verb_replay, "%s needs a value", name);
 	*to = value;
 	return 0;
 }
@@ -150,7 +150,8 @@ parse(struct args *a, int argc, char **argv)
 		else if (strcmp(name, "--at") == 0)
 			rc = need_value(&a->at, name, argv[++i]);
 		else
-			rc = verb_usage(&verb_replay, "'%s' is not understood",
+			rc = verb_usage(&verb_replay, "unexpected argument "
+			    "'%s'",
 			    name);
 	}
 	if (rc != 0)
@@ -196,7 +197,7 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 	rest = argv + a.rest;
 	if (rest[0] != NULL && strcmp(rest[0], "list") != 0 &&
 	    strcmp(rest[0], "info") != 0)
-		return verb_usage(&verb_replay, "'%s' is not understood",
+		return verb_usage(&verb_replay, "unexpected argument '%s'",
 		    rest[0]);
 	if (rest[0] != NULL && (a.speed != NULL || a.from != NULL ||
 	    a.to != NULL || a.paused))

@@ -37,7 +37,7 @@ parse(struct args *a, int argc, char **argv)
 				return verb_usage(&verb_run, "--timeout needs "
 				    "a time such as 90s");
 		} else if (argv[i][0] == '-' || a->vm != NULL)
-			return verb_usage(&verb_run, "'%s' is not understood",
+			return verb_usage(&verb_run, "unexpected argument '%s'",
 			    argv[i]);
 		else if (a->command == NULL)
 			a->command = argv[i];

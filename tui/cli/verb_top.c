@@ -252,7 +252,7 @@ parse_args(struct args *a, int argc, char **argv)
 			a->delay_ms = (int64_t)(s * 1000);
 			i++;
 		} else if (argv[i][0] == '-') {
-			return verb_usage(&verb_top, "'%s' is not understood",
+			return verb_usage(&verb_top, "unexpected argument '%s'",
 			    argv[i]);
 		} else if (verb_query_word(&verb_top, a->text, argv[i]) != 0) {
 			return ERR_USAGE;

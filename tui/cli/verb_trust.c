@@ -54,7 +54,7 @@ trust(const struct conf_host *host, bool yes, bool json)
 		rc = verb_fail(&err);
 		break;
 	case KEY_KNOWN:
-		fprintf(out, "%s: its %s key %s is trusted already\n", host->name,
+		fprintf(out, "%s: its %s key %s is already trusted\n", host->name,
 		    key.type, key.fingerprint);
 		break;
 	case KEY_NEW:

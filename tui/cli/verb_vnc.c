@@ -45,7 +45,7 @@ parse(struct args *a, int argc, char **argv)
 		} else if (strcmp(argv[i], "--no-viewer") == 0) {
 			a->no_viewer = true;
 		} else if (argv[i][0] == '-' || a->vm != NULL) {
-			return verb_usage(&verb_vnc, "'%s' is not understood",
+			return verb_usage(&verb_vnc, "unexpected argument '%s'",
 			    argv[i]);
 		} else {
 			a->vm = argv[i];

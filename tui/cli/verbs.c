@@ -314,8 +314,8 @@ verb_session(const struct verb_ctx *ctx, struct session *s, bool acts)
 	 * by not being let. */
 	if (!ctx->demo && wiring_maintenance(&s->conf, s->model, &err) != 0 &&
 	    !acts)
-		fprintf(stderr, "xendeck: which hosts are kept empty for "
-		    "maintenance is not known: %s\n", err.msg);
+		fprintf(stderr, "xendeck: cannot determine which hosts are in "
+		    "maintenance: %s\n", err.msg);
 	return 0;
 }
 

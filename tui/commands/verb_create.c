@@ -169,7 +169,7 @@ read_create(struct create *c, const struct verb_call *call, struct err *err)
 		return err_set(err, ERR_USAGE,
 		    "--iso needs an absolute path on the host");
 	if (c->bridge != NULL && pool_check_name(c->bridge, NULL) != 0)
-		return err_set(err, ERR_USAGE, "'%s' is no bridge name",
+		return err_set(err, ERR_USAGE, "'%s' is not a bridge name",
 		    c->bridge);
 	if (verb_call_size(&c->root_kb, verb_call_option(call, "--disk"),
 		err) != 0 ||

@@ -137,8 +137,8 @@ recorder_open(const char *path, const struct conf *conf, struct mono start,
 	if (r->f == NULL) {
 		err_set(err, ERR_FAILED,
 		    errno == EEXIST ?
-		    "%s: there is such a file already; choose another name" :
-		    "%s: the recording cannot be made: %s", path,
+		    "%s: the file already exists; choose another name" :
+		    "%s: the recording cannot be created: %s", path,
 		    strerror(errno));
 		goto fail;
 	}
@@ -410,7 +410,7 @@ wiring_task(const struct conf *conf, const char *directory, char *const *argv,
 	if (directory != NULL)
 		return host == CONF_NO_HOST ||
 		    conf->hosts[host].transport == TRANSPORT_SIM ?
-		    err_set(err, ERR_FAILED, "%s is no real host", argv[0]) :
+		    err_set(err, ERR_FAILED, "%s is not a real host", argv[0]) :
 		    taskexec_host(&conf->hosts[host], directory, argv + 1, err);
 	journal = wiring_journal_path(conf, err);
 	if (journal != NULL)

@@ -328,9 +328,10 @@ show_vm(struct buf *out, const struct model *m, const struct vm *vm)
 	static const char *const conflicts[] = {
 		[CONFLICT_NONE] = NULL,
 		[CONFLICT_UUID] = "there are two live domains of it",
-		[CONFLICT_MAYBE] = "there are two domains of it, one on a host "
-		    "that does not answer",
-		[CONFLICT_NAME] = "another VM of the cluster runs by this name",
+		[CONFLICT_MAYBE] = "there are two domains of it, one on an "
+		    "unreachable host",
+		[CONFLICT_NAME] = "another running VM in the cluster has this "
+		    "name",
 	};
 	const struct vm_copy *c = vm_main(vm);
 	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
@@ -342,7 +343,8 @@ show_vm(struct buf *out, const struct model *m, const struct vm *vm)
 		line(out, "uuid", "%s", uuid);
 	line(out, "cluster", "%s", model_conf(m)->clusters[vm->cluster].name);
 	line(out, "state", "%s%s", vm_state_name(vm->state),
-	    out != NULL && model_vm_stale(m, vm) ? " (its host does not answer)" : "");
+	    out != NULL && model_vm_stale(m, vm) ? " (its host is "
+	    "unreachable)" : "");
 	if (vm->host != MODEL_NONE)
 		age_line(out, m, model_host(m, vm->host));
 	text_line(out, "conflict", conflicts[vm->conflict]);

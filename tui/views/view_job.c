@@ -33,7 +33,7 @@ put_step(struct doc *d, const struct frame *f, const struct job_step *s)
 	if (s->began_ms > 0)
 		text_when(when, s->began_ms, f->wall_ms);
 	snprintf(line, sizeof line, "%s: %s%s%s", what, state,
-	    when[0] != '\0' ? ", begun " : "", when);
+	    when[0] != '\0' ? ", started " : "", when);
 	doc_blank(d);
 	doc_text(d, 0, step_style(s->state), line);
 	if (s->plan.why != NULL && !brief)

@@ -59,8 +59,8 @@ test_place(void **state)
 	place("xendeck-vnc at 5901 127.0.0.1 op\n", "alpha reported no "
 	    "reachable address");
 	place("xendeck-vnc none\n", "web has no VNC server: ");
-	place("xendeck-vnc gone\n", "moved: web does not run on alpha");
-	place("xendeck-vnc other\n", "moved: web does not run on alpha");
+	place("xendeck-vnc gone\n", "moved: web no longer runs on alpha");
+	place("xendeck-vnc other\n", "moved: web no longer runs on alpha");
 	place("xendeck-vnc deaf\n", "nothing listens on alpha");
 	place("xendeck-vnc denied\n", "alpha: sudo requires a password for "
 	    "admin to read");

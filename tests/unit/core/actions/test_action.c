@@ -479,20 +479,20 @@ test_args(void **state)
 		enum action_kind kind;
 		const char *text, *why;
 	} bad[] = {
-		{ ACTION_MEMORY, "512x", "no amount of memory" },
-		{ ACTION_MEMORY, "", "SIZE is wanted" },
-		{ ACTION_MEMORY, "0M", "no amount of memory" },
-		{ ACTION_VCPUS, "two", "no number" },
-		{ ACTION_VCPUS, "0", "no number" },
-		{ ACTION_VCPUS, "99999999999999999999", "no number" },
-		{ ACTION_PIN, "", "is wanted" },
+		{ ACTION_MEMORY, "512x", "not an amount of memory" },
+		{ ACTION_MEMORY, "", "expected SIZE" },
+		{ ACTION_MEMORY, "0M", "not an amount of memory" },
+		{ ACTION_VCPUS, "two", "not a number" },
+		{ ACTION_VCPUS, "0", "not a number" },
+		{ ACTION_VCPUS, "99999999999999999999", "not a number" },
+		{ ACTION_PIN, "", "expected" },
 		{ ACTION_PIN, "x 0-3", "VCPU" },
-		{ ACTION_SCHED, "", "is wanted" },
+		{ ACTION_SCHED, "", "expected" },
 		{ ACTION_SCHED, "512", "weight=512" },
 		{ ACTION_SCHED, "weight=", "weight=512" },
 		{ ACTION_CD_INSERT, "hdc", "DEVICE PATH" },
-		{ ACTION_RESTORE, "", "PATH is wanted" },
-		{ ACTION_KILL, "now", "too much" },
+		{ ACTION_RESTORE, "", "expected PATH" },
+		{ ACTION_KILL, "now", "unexpected argument" },
 		{ ACTION_MIGRATE, "h9", "no host 'h9'; did you mean" },
 	};
 	struct world w;
