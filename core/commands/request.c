@@ -52,7 +52,7 @@ static const struct op {
 	[REQ_MIGRATE] = { "migrate", "migrate", "to", TAIL_VM_ARG },
 	[REQ_DEF_CHECK] = { "def-check", "check the definition", "", TAIL_ARG },
 	[REQ_DEF_WRITE] = { "def-write", "write the definition", "", TAIL_ARG },
-	[REQ_PROBE] = { "probe", "run checks", "", TAIL_NONE },
+	[REQ_PROBE] = { "probe", "look around", "", TAIL_NONE },
 	[REQ_LV_ACTIVATE] = { "lv-activate", "activate the volume", "",
 	    TAIL_ARG },
 	[REQ_LV_DEACTIVATE] = { "lv-deactivate", "deactivate the volume", "",

@@ -41,7 +41,7 @@ assert len(p["steps"]) == 2 and p["steps"][0]["vm"] == "db"' "$tmp/out" ||
 deck 0 now apply "$tmp/cs1.plan" --yes
 says out 'db is no longer paused on cs[23]'
 says out 'web is no longer paused on cs[23]'
-lacks out 'run checks'
+lacks out 'look around'
 deck 0 now evacuate cs1 --yes
 says out 'is no longer paused'
 tail -n 1 "$tmp/out" | grep -qE \
