@@ -26,7 +26,12 @@ zfs_cow() {
 	await_device "$2"
 }
 
-zfs_remove() { zfs destroy "$(dataset "$1")"; }
+# The newest clone inherits the snapshots that all clones depend on.
+zfs_remove() {
+	heir=$(zfs list -H -t snapshot -S createtxg -o clones "$(dataset "$1")" | grep -m 1 /) || heir=
+	[ -z "$heir" ] || zfs promote "${heir%%,*}"
+	zfs destroy "$(dataset "$1")"
+}
 
 zfs_list() {
 	zfs list -Hp -d 1 -o name,type,used,available,volsize "$1" 2>/dev/null | awk -F '\t' '
