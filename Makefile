@@ -49,7 +49,7 @@ SAN_LD := $(foreach l,asan ubsan,$(if $(findstring /,$(shell $(CC) \
 endif
 endif
 
-PKGS_BACKENDS = libconfig libssh2 libcrypto json-c sqlite3 libpq
+PKGS_BACKENDS = libconfig libssh2 libcrypto json-c sqlite3 libpq libxml-2.0
 PKGS_TUI      = ncursesw vterm
 PKGS_AGENT    = xenlight xenstat xencontrol xenstore xentoollog
 PKGS_TESTS    = cmocka
@@ -77,7 +77,7 @@ AGENT    = $(sort $(wildcard backends/agent/*.c))
 # What the agent shares with the console: the wire format, where processors are, and
 # how to tell that no VM is missing because it reboots.
 AGENT_SHARED = backends/os/hostcpus.c backends/os/monitors.c backends/wire/wire.c backends/wire/wire_defs.c \
-               backends/wire/wire_enc.c backends/wire/wire_fields.c
+               backends/wire/wire_enc.c backends/wire/wire_fields.c backends/os/spawn.c backends/observe/health.sh
 
 objs = $(patsubst %.sh,$(B)/%_sh.o,$(patsubst %.c,$(B)/%.o,$(1)))
 

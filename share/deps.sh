@@ -7,13 +7,15 @@ set -eu
 
 build="make gcc libc6-dev pkg-config libncurses-dev libconfig-dev libssh2-1-dev
 libssl-dev libjson-c-dev libsqlite3-dev libvterm-dev libcmocka-dev libxen-dev
-libpq-dev"
+libpq-dev libxml2-dev"
 tests="openssh-server openssh-client tmux procps iproute2
 groff-base python3 tcsh zsh"
 # What create and backup drive.
 tests="$tests borgbackup pv qemu-utils genisoimage e2fsprogs fakeroot"
 # What monitoring drives. prometheus has promtool.
 tests="$tests curl iputils-ping monitoring-plugins-basic postgresql prometheus"
+# Pacemaker's tools, which the tests run on a file.
+tests="$tests pacemaker-cli-utils"
 # Debian 13 has one package per fence agent.
 case $(cat /etc/debian_version) in
 12*) tests="$tests fence-agents" ;;

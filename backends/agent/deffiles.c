@@ -34,6 +34,7 @@ struct deffiles {
 	struct mono due;
 	const struct obs *obs; /* NULL: no set-up is sent */
 	struct buf paths;      /* of the disks in the files */
+	const char *health;    /* borrowed; or NULL */
 	char *setup;           /* as last sent */
 };
 
@@ -78,6 +79,13 @@ void
 deffiles_with_setup(struct deffiles *d, const struct obs *o)
 {
 	d->obs = o;
+}
+
+void
+deffiles_with_health(struct deffiles *d, const char *facts)
+{
+	d->health = facts;
+	d->due = MONO_ZERO;
 }
 
 struct mono
@@ -243,6 +251,7 @@ read_setup(struct deffiles *d)
 	for (size_t i = 0; i < d->obs->ndoms; i++)
 		hostsetup_add_paths(&paths, d->obs->doms[i].disks,
 		    d->obs->doms[i].ndisks);
+	buf_puts(&text, d->health != NULL ? d->health : "");
 	setupfacts_put(&text, "", paths.len > 0 ? paths.p : "");
 	changed = x_replace(&d->setup, text.len > 0 ? text.p : "") != 0;
 	buf_free(&paths);

@@ -30,4 +30,7 @@ bool deffiles_look(struct deffiles *d, struct buf *out, struct mono now);
  * whose disks are resolved too; it is borrowed. */
 void deffiles_with_setup(struct deffiles *d, const struct obs *o);
 
+/* Adds these facts to the set-up, at once. They are borrowed until the next call. */
+void deffiles_with_health(struct deffiles *d, const char *facts);
+
 #endif

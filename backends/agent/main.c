@@ -24,6 +24,7 @@
 #include "backends/agent/collect.h"
 #include "backends/agent/deffiles.h"
 #include "backends/agent/dom0.h"
+#include "backends/agent/healthpoll.h"
 #include "backends/agent/out.h"
 #include "backends/agent/watch.h"
 #include "backends/agent/xl.h"
@@ -72,6 +73,7 @@ struct agent {
 	struct buf dirs;         /* of definitions, blanks between them */
 	bool no_passwords;
 	bool xenctrl;            /* instead of libxenstat */
+	struct healthpoll health;
 	struct deffiles *defs;
 	bool stdin_counts;       /* its end is ours */
 	struct ask ask;
@@ -298,7 +300,11 @@ tick(struct agent *a)
 		alarm(0);
 		return STATUS_OK; /* the frame is for the next turn */
 	}
-	if (a->collect != NULL && mono_reached(deffiles_due(a->defs), now) &&
+	if (!a->once && healthpoll_turn(&a->health, now))
+		deffiles_with_health(a->defs, a->health.text);
+	/* A set-up without the health facts would deny that Pacemaker runs. */
+	if (a->collect != NULL && a->health.text != NULL &&
+	    mono_reached(deffiles_due(a->defs), now) &&
 	    deffiles_look(a->defs, &a->out.buf, now))
 		return STATUS_OK;
 	if (!mono_reached(a->due, now) && !mono_reached(a->event_due, now))
@@ -323,7 +329,9 @@ timeout_ms(const struct agent *a)
 	if (!out_idle(&a->out))
 		return -1; /* the reader's turn */
 	mono_lower(&next, a->event_due);
-	mono_lower(&next, deffiles_due(a->defs));
+	mono_lower(&next, a->health.due);
+	if (a->health.text != NULL)
+		mono_lower(&next, deffiles_due(a->defs));
 	ask_deadline(&a->ask, &next);
 	ask_listens(&a->ask, clock_now(), &next);
 	ns = next.ns - clock_now().ns;
@@ -418,6 +426,7 @@ start(struct agent *a)
 	set_signals();
 	a->stdin_counts = !a->once && is_channel(STDIN_FILENO);
 	a->encoder = wire_encoder_new();
+	healthpoll_init(&a->health);
 	a->defs = deffiles_new(a->dirs.len != 0 ? a->dirs.p : "/etc/xen");
 	if (a->no_passwords)
 		deffiles_blank(a->defs);
@@ -430,6 +439,7 @@ start(struct agent *a)
 	 * which may be the one that hangs. */
 	wire_encoder_free(a->encoder);
 	deffiles_free(a->defs);
+	healthpoll_free(&a->health);
 	buf_free(&a->dirs);
 	out_free(&a->out);
 	return status;

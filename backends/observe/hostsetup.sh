@@ -53,6 +53,7 @@ device_id() {
 # setup PATH...: the paths of the guests' writable disks
 setup() {
 	echo setup
+	health
 	boot_folders
 	[ -z "$auto" ] || boot_entries boot "$auto"
 	[ -z "$auto" ] || boot_entries boot-off "$auto.disabled"
@@ -95,5 +96,12 @@ find_others() {
 		others=$(find -L "$1"/* -prune -type f -size -129 ! -name '*.cfg' \
 		    -exec grep -lE '(^|;)[[:space:]]*name[[:space:]]*=' {} + 2>/dev/null)
 		return
+	done
+}
+
+# What serverobs.c shows of a host without Xen.
+server() {
+	for f in sys/kernel/hostname sys/kernel/osrelease sys/kernel/random/boot_id uptime; do
+		fact server "${f##*/}" "$(cat "/proc/$f")"
 	done
 }

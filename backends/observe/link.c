@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/observe/crmxml.h"
 #include "core/base/answer.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
@@ -69,6 +70,8 @@ choose_preferred(struct link *l)
 	}
 	l->observer_ops = l->conf->observer == OBSERVER_SHELL ?
 	    &observer_shell : &observer_agent;
+	if (l->server)
+		l->observer_ops = &observer_server;
 	x_replace(&l->transport_note, NULL);
 	x_replace(&l->observer_note, NULL);
 }
@@ -81,6 +84,7 @@ link_init(struct link *l, uint32_t host, const struct conf *conf,
 		.host = host,
 		.conf = &conf->hosts[host],
 		.sink = sink,
+		.server = conf_is_server(conf, host),
 		.pool = pool,
 		.refresh_ms = conf->refresh_ms,
 		.phase = LINK_PHASE_WAITING,
@@ -357,11 +361,31 @@ cb_obs(void *arg, const struct obs *o, struct mono looked)
 	l->sink->emit(l->sink->arg, &e);
 }
 
+static const struct defs *
+read_defs(struct link *l, const struct def_file *files, size_t n, const char *note)
+{
+	struct def_file *copy = x_copyarray(files, n, sizeof *files);
+	const struct defs *d;
+	struct buf setup;
+
+	buf_init(&setup, HOSTSETUP_MAX);
+	/* Observers send it last. */
+	if (n > 0 && strcmp(files[n - 1].path, HOSTSETUP_PATH) == 0) {
+		crmxml_digest(&setup, files[n - 1].text, files[n - 1].len);
+		copy[n - 1].text = setup.len > 0 ? setup.p : "";
+		copy[n - 1].len = setup.len;
+	}
+	d = defs_read(l->pool, copy, n, note);
+	buf_free(&setup);
+	x_free(copy);
+	return d;
+}
+
 static void
 cb_defs(void *arg, const struct def_file *files, size_t n, const char *note)
 {
 	struct link *l = arg;
-	const struct defs *d = defs_read(l->pool, files, n, note);
+	const struct defs *d = read_defs(l, files, n, note);
 	struct event e = {
 		.type = EVENT_DEFS,
 		.host = l->host,
@@ -416,7 +440,7 @@ static bool
 has_other(const struct link *l)
 {
 	return l->conf->observer == OBSERVER_AUTO &&
-	    l->observer_ops != &observer_shell;
+	    l->observer_ops == &observer_agent;
 }
 
 static void

@@ -29,6 +29,7 @@ struct link {
 	                        * strings are theirs */
 	const struct event_sink *sink;
 	struct defpool *pool; /* of all links */
+	bool server;          /* a storage server, without Xen */
 	int refresh_ms;
 	struct prng random; /* spreads the retries */
 

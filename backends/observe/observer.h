@@ -64,5 +64,6 @@ struct observer {
 
 extern const struct observer_ops observer_agent;
 extern const struct observer_ops observer_shell;
+extern const struct observer_ops observer_server; /* of a host without Xen */
 
 #endif

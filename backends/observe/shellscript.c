@@ -228,11 +228,11 @@ static const char functions[] =
 	"	return 0\n"
 	"}\n";
 
-extern const char hostsetup_sh[];
+extern const char health_sh[], hostsetup_sh[];
 
 int
 script_prelude(struct buf *out, const char *token, int limit_s)
 {
-	return buf_printf(out, ENVIRONMENT "K=%s\nL=%d\n%s%s", token, limit_s,
-	    hostsetup_sh, functions);
+	return buf_printf(out, ENVIRONMENT "K=%s\nL=%d\n%s%s%s", token, limit_s,
+	    health_sh, hostsetup_sh, functions);
 }

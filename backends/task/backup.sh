@@ -25,7 +25,10 @@ take_snapshots() {
 		flock 9
 		undo try_thaw
 		run_hook freeze 9<&-
-		on "${arg[host]}" snapshot_all "${arg[domid]}" "${arg[percent]}" "${pairs[@]}"
+		case ${pairs[*]} in
+		*/dev/iscsi/*) snapshot_remote "${pairs[@]}" ;;
+		*) on "${arg[host]}" snapshot_all "${arg[domid]}" "${arg[percent]}" "${pairs[@]}" ;;
+		esac
 	} 9<"${arg[state]}"
 	run_hook thaw
 	rm "$work/undo.$undos"
@@ -34,7 +37,7 @@ take_snapshots() {
 check_sources() {
 	local item path
 	if [ -n "${arg[domid]:-}" ]; then
-		on "${arg[host]}" check "${snapshots[@]}"
+		for path in "${snapshots[@]}"; do on "${arg[host]}" check "$path"; done
 		[ "$(on "${arg[host]}" domid "${arg[vm]}")" = "${arg[domid]}" ] ||
 		    die "${arg[vm]} restarted, moved or became unreachable during the backup"
 	else
@@ -59,7 +62,7 @@ host_progress() { # BYTES
 
 store_disk() { # ARCHIVE PATH BYTES
 	local options=(--checkpoint-interval 0 -C 'zstd,3' --chunker-params "fixed,$(($3 > 256 << 30 ? 1048576 : 262144))")
-	if [ -n "$borg_on_host" ]; then
+	if [[ -n ${arg[on_host]:-} && $BORG_REPO == /* ]] && on "${arg[host]}" has_borg "$2"; then
 		[ -p "$work/serve" ] || mkfifo "$work/serve"
 		# shellcheck disable=SC2094 # the pipe closes the loop
 		{ { printf '%s\n' "$BORG_PASSPHRASE" && exec borg serve --append-only --restrict-to-repository "$BORG_REPO"; } <"$work/serve" |
@@ -75,11 +78,10 @@ store_disk() { # ARCHIVE PATH BYTES
 }
 
 task_backup() {
-	local id item vdev path bytes total=0 consistency=stopped borg_on_host=''
+	local id item vdev path bytes total=0 consistency=stopped
 	local -A snapshots=()
 	open_repository
 	init_repository
-	[[ -z ${arg[on_host]:-} || $BORG_REPO != /* ]] || ! on "${arg[host]}" has_borg || borg_on_host=yes
 	printf 'format\t1\nrules\t%s\n' "${arg[rules]:-}" >"$work/manifest"
 	on "${arg[def_host]}" read_raw "${arg[def]}" | awk '{ print "def\t" $0 }' >>"$work/manifest"
 	id=$(date -u +%Y%m%dT%H%M%SZ)

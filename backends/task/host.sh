@@ -16,6 +16,7 @@ need() { command -v "$1" >/dev/null || die "$1 is missing on the host; install t
 drive() { # OPERATION PATH [ARGUMENT...]
 	case $2 in
 	/dev/zvol/*) need zfs zfsutils-linux && driver=zfs ;;
+	/dev/drbd/by-res/*) need drbdadm drbd-utils && driver=drbd ;;
 	/dev/*) need lvs lvm2 && driver=lvm ;;
 	*) driver='file' ;;
 	esac
@@ -26,8 +27,14 @@ drive() { # OPERATION PATH [ARGUMENT...]
 	esac
 }
 
+is_drbd() { [ "${1%/*}" = /dev/drbd/by-res ]; }
+
 is_attached() {
+	[ -e /proc/xen ] || command -v xl >/dev/null || return 1 # a storage server
 	backends=$(xenstore-ls -f /local/domain/0) || die 'cannot read xenstore'
+	if is_drbd "$1"; then
+		case $backends in *"/params = \"${1##*/}\""* | *"/params = \"drbd:${1##*/}\""*) return 0 ;; esac
+	fi
 	printf '%s\n' "$backends" | sed -n 's,^[^ ]*/params = "[^/]*\(/.*\)".*,\1,p' |
 	    xargs -rd '\n' readlink -m | grep -qxF "$(readlink -m "$1")"
 }
@@ -39,10 +46,12 @@ idle() {
 }
 
 vacant() { ! drive exists "$1" || die "$1 exists already"; }
-size_of() { if [ -b "$1" ]; then blockdev --getsize64 "$1"; else file_size "$1"; fi; }
+size_of() { if is_drbd "$1"; then drbd_size "$1"; elif [ -b "$1" ]; then blockdev --getsize64 "$1"; else file_size "$1"; fi; }
 
 read_raw() {
-	if is_qcow2 "$1"; then
+	if is_drbd "$1"; then
+		drbd_read "$1"
+	elif is_qcow2 "$1"; then
 		open_scratch "$1"
 		qemu-img convert -q -U -f qcow2 -O raw "$1" "$scratch"
 		cat "$scratch"
@@ -61,6 +70,9 @@ write_raw() {
 		open_scratch "$1"
 		truncate -s "$(file_size "$1")" "$scratch"
 		to=$scratch
+	elif is_drbd "$1"; then
+		drbdadm primary "${1##*/}"
+		to=$(drbd_device "$1")
 	fi
 	drive clear "$1"
 	while read -r offset length && [ "$offset" != end ]; do
@@ -68,8 +80,14 @@ write_raw() {
 		    iflag=fullblock,count_bytes oflag=seek_bytes
 	done
 	[ "$offset" = end ] || die 'the copy was cut short'
-	[ "$to" = "$1" ] || qemu-img convert -q -f raw -O qcow2 "$to" "$1"
-	sync "$1"
+	! is_qcow2 "$1" || qemu-img convert -q -f raw -O qcow2 "$to" "$1"
+	if is_drbd "$1"; then
+		sync "$to"
+		udevadm settle 2>/dev/null || true # udev opens what was written
+		drbdadm secondary "${1##*/}"
+	else
+		sync "$1"
+	fi
 }
 
 # DOMID PERCENT (PATH SNAPSHOT)...: several disks need a pause, which ends even
@@ -112,6 +130,7 @@ boot_test() {
 	file=$(mktemp)
 	trap 'rm -f "$file"' EXIT
 	cat >"$file"
+	connect_definition <"$file"
 	xl create -q "$file" </dev/null >/dev/null
 	domid=$(xl domid "$1") end=$(($(date +%s) + $2))
 	while [ "$(date +%s)" -lt $end ]; do
@@ -128,7 +147,7 @@ list() { # TYPE:LOCATION...
 	for pool; do
 		case $pool in
 		dir:* | qcow2:*) file_list "${pool%%:*}" "${pool#*:}" ;;
-		zfs:*) zfs_list "${pool#*:}" ;;
+		zfs:* | drbd:* | iscsi:*) "${pool%%:*}_list" "${pool#*:}" ;;
 		definitions:*) for f in "${pool#*:}"/deleted.*.disabled; do
 			! file_exists "$f" || printf 'volume\t%s\t0\t\t\n' "$f"
 		done ;;
@@ -165,7 +184,10 @@ rollback | release) idle "$1" && drive "$op" "$@" ;;
 adopt | check) for path; do drive "$op" "$path"; done ;;
 copy) size=$(size_of "$1") && { echo 0 "$size" && read_raw "$1" && echo end; } | write_raw "$2" ;;
 has_borg) command -v borg >/dev/null ;;
-domid) xl domid -- "$1" ;;
+domid | pause) xl "$op" -- "$1" ;;
+unpause) ! xl domname "$1" >/dev/null 2>&1 || xl unpause "$1" ;;
+sum) read_raw "$1" | head -c "$2" | sha256sum ;;
+drbd_node | drbd_finish | iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
 destroy) ! xl domid "$1" >/dev/null 2>&1 || xl destroy "$1" ;;
 idle | size_of | read_raw | write_raw | snapshot_all | read_into_borg | boot_test | list) "$op" "$@" ;;
 *) die "unknown operation $op" ;;

@@ -62,6 +62,12 @@ lvm_list() {
 	echo "$groups" | awk -F '|' 'NF { sub(/^ */, "")
 	    printf "pool\tlvm\t%s\t%.0f\t%.0f\t%s\t%s\n", $1, $2, $3, $4, $5 }'
 	echo "$volumes" | awk -F '|' '{ sub(/^ */, "") }
+	    $2 ~ /^xd(rbd|lun)\./ { next }
 	    $4 ~ /^t/ { printf "pool\tthin\t%s/%s\t%.0f\t%.0f\t%s\t\n", $1, $2, $3, $3 * (100 - $6) / 100, $7; next }
 	    NF { printf "volume\t/dev/%s/%s\t%.0f\t%s\t%s\n", $1, $2, $3, $5, $5 == "" ? $8 : "" }'
+}
+
+lvm_list_as() { # TYPE LOCATION VG: the group as another driver's pool
+	sizes=$(vgs --noheadings --nosuffix --units k -o vg_size,vg_free "$3" 2>/dev/null) || return
+	echo "$1 $2 $sizes" | awk '{ printf "pool\t%s\t%s\t%.0f\t%.0f\t%s\t\n", $1, $2, $3, $4, $1 }'
 }

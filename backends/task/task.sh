@@ -7,7 +7,7 @@ shopt -s nullglob inherit_errexit
 umask 077
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL=C.UTF-8
-declare -A arg peers
+declare -A arg peers layers
 items=() undos=1000
 
 die() {
@@ -16,7 +16,13 @@ die() {
 }
 need() { command -v "$1" >/dev/null || die "$1 is missing on this machine; install the package $2"; }
 fields() { IFS=$'\t' read -r "${@:2}" <<<"$1"; } # TEXT NAME...
-on() { "${arg[program]}" -c "${arg[conf]}" task-host "$work" "$@" 6<&- 7<&- 8<&- 9<&-; } # HOST OPERATION...
+on() { # HOST OPERATION...
+	if [[ ${3:-} == /dev/iscsi/* ]]; then
+		on_server "$@"
+	else
+		"${arg[program]}" -c "${arg[conf]}" task-host "$work" "$@" 6<&- 7<&- 8<&- 9<&-
+	fi
+}
 write_sparse() { cp --sparse=always -- /dev/stdin "$1"; }
 
 read_arguments() {
@@ -26,6 +32,7 @@ read_arguments() {
 		case $line in
 		item=*) items+=("$value") ;;
 		peers=*) peers[${value%$'\t'*}]=${value##*$'\t'} ;;
+		layer=*) layers[${value%%$'\t'*}]=${value#*$'\t'} ;;
 		?*=*) arg[${line%%=*}]=$value ;;
 		esac
 	done < <(printf '%s\n' "$@")
@@ -50,6 +57,10 @@ change() {
 	esac
 	{
 		flock 9
+		case ${layers[${path%/*}]:+$path} in
+		/dev/drbd/*) change_drbd "$@" || return; return 0 ;;
+		/dev/iscsi/*) change_iscsi "$@" || return; return 0 ;;
+		esac
 		for peer in $others; do
 			[ "$op" = grow ] || on "$peer" release "$path" || status=$?
 		done
@@ -112,7 +123,7 @@ main() {
 	work=$(mktemp -d "$home/XXXXXX")
 	exec 8<"$work"
 	flock 8
-	declare -p arg peers >"$work/arguments"
+	declare -p arg peers layers >"$work/arguments"
 	trap finish EXIT
 	trap 'exit 1' TERM INT HUP
 	[ "$1" = list ] || { need pv pv && sweep; }

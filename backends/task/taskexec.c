@@ -15,8 +15,9 @@
 #include "core/commands/task.h"
 
 extern const char task_sh[], image_sh[], guest_sh[], volumes_sh[], store_sh[],
-    backup_sh[];
-extern const char host_lvm_sh[], host_file_sh[], host_zfs_sh[], host_sh[];
+    backup_sh[], layers_sh[];
+extern const char host_lvm_sh[], host_file_sh[], host_zfs_sh[], host_drbd_sh[],
+    host_iscsi_sh[], connect_sh[], host_sh[];
 
 static char **
 join(const char *const *head, char *const *tail)
@@ -51,8 +52,8 @@ int
 taskexec_task(const struct conf *conf, const char *state, char *const *argv,
     struct err *err)
 {
-	char *script = x_asprintf("%s%s%s%s%s%smain \"$@\"", task_sh, image_sh,
-	    guest_sh, volumes_sh, store_sh, backup_sh);
+	char *script = x_asprintf("%s%s%s%s%s%s%smain \"$@\"", task_sh,
+	    layers_sh, image_sh, guest_sh, volumes_sh, store_sh, backup_sh);
 	char **words = join((const char *const[]){ "bash", "-c", script,
 				"xendeck-task", NULL },
 	    argv);
@@ -83,8 +84,8 @@ int
 taskexec_host(const struct conf_host *h, const char *directory,
     char *const *argv, struct err *err)
 {
-	char *script = x_asprintf("%s%s%s%s", host_lvm_sh, host_file_sh,
-	    host_zfs_sh, host_sh);
+	char *script = x_asprintf("%s%s%s%s%s%s%s", connect_sh, host_drbd_sh,
+	    host_iscsi_sh, host_lvm_sh, host_file_sh, host_zfs_sh, host_sh);
 	const char *const head[] = { "sudo", "-n", "sh", "-c", script,
 		"xendeck-host", NULL };
 	char **words = join(head + (conf_wants_sudo(h) ? 0 : 2), argv);

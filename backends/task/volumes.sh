@@ -19,6 +19,19 @@ prepare_root() { # KIND SOURCE KIB
 	case ${arg[setup]} in debian | opensuse | import) customise "$work/disk" ;; esac
 }
 
+# SOURCE PATH: from the host ${arg[from]}, through this machine. Both ends are then
+# read again and compared.
+send_volume() {
+	local bytes before after
+	on "${arg[from]}" idle "$1"
+	bytes=$(on "${arg[from]}" size_of "$1")
+	[[ $bytes =~ ^[1-9][0-9]*$ ]] || die "cannot tell the size of $1"
+	{ echo 0 "$bytes" && on "${arg[from]}" read_raw "$1" | meter "$bytes" && echo end; } | on "${arg[host]}" write_raw "$2"
+	before=$(on "${arg[from]}" sum "$1" "$bytes")
+	after=$(on "${arg[host]}" sum "$2" "$bytes")
+	[ "$before" = "$after" ] || die "the copy of $1 differs from it; the original is unchanged"
+}
+
 fill() { # PATH KIB THIN-POOL KIND SOURCE
 	local host=${arg[host]} kb=$2 status=3
 	: >"$work/disk"
@@ -37,6 +50,7 @@ fill() { # PATH KIB THIN-POOL KIND SOURCE
 	case $4 in
 	blank) echo end | on "$host" write_raw "$1" ;;
 	clone) on "$host" copy "$5" "$1" ;;
+	move) send_volume "$5" "$1" ;;
 	backup) send_backup "$5" "$1" ;;
 	*) send_image "$work/disk" "$host" "$1" ;;
 	esac

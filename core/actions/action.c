@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "core/actions/action_priv.h"
+#include "core/actions/crm.h"
 #include "core/commands/command.h"
 #include "core/base/mem.h"
 #include "core/actions/migrate.h"
@@ -392,6 +393,7 @@ plan_domain(struct plan *p, const struct action *a, const struct vm *vm,
 	if (find_copy(&c, a, vm, m, err) != 0)
 		return -1;
 	fill(&r, a, vm, c, m);
+	crm_route(&r, m);
 	/* What the rules say comes first. */
 	if (safety_check(m, &r, MONO_ZERO, err) != 0 ||
 	    check_state(a, vm, c, err) != 0 ||

@@ -7,9 +7,12 @@
 
 #include "core/actions/action_priv.h"
 #include "core/actions/autostart.h"
+#include "core/actions/connect.h"
+#include "core/actions/crm.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/model/defdiff.h"
 #include "core/model/room.h"
 #include "core/safety/safety.h"
 #include "core/xen/defname.h"
@@ -331,7 +334,10 @@ action_plan_start(struct plan *p, const struct action *a, const struct vm *vm,
 		request_free(&r);
 		return -1;
 	}
+	crm_route(&r, m);
 	autostart_disable_others(p, m, vm, at.host);
+	connect_for_start(p, &r, at.known != NULL ? at.known :
+	    def_of_vm(m, vm, at.host), m);
 	last = (uint32_t)p->n;
 	if (runs && a->later)
 		plan_add(p, &r, NULL);

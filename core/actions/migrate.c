@@ -11,10 +11,13 @@
 #include <string.h>
 
 #include "core/actions/autostart.h"
+#include "core/actions/connect.h"
+#include "core/actions/crm.h"
 #include "core/actions/defplan.h"
 #include "core/actions/migrate_priv.h"
 #include "core/actions/repair.h"
 #include "core/base/mem.h"
+#include "core/safety/safety.h"
 #include "core/xen/defs.h"
 
 enum { ARG_MAX_BYTES = 64 * 1024, LVS_MAX = OBS_DEVICES_MAX };
@@ -168,7 +171,7 @@ choose(uint32_t *to, const struct action *a, const struct model *m,
 /* --- What both begin with ------------------------------------------------------ */
 
 struct opening {
-	uint32_t steps[LVS_MAX + 4]; /* that what follows waits for */
+	uint32_t steps[LVS_MAX + 5]; /* that what follows waits for */
 	size_t n;
 	char *lvs[LVS_MAX];          /* that are activated there */
 	size_t nlvs;
@@ -263,6 +266,10 @@ open_plan(struct opening *o, struct plan *p, const struct passage *g,
 	int rc;
 
 	buf_init(&out, ARG_MAX_BYTES);
+	step = (uint32_t)p->n;
+	connect_for_arrival(p, g->vm, g->to->id, passage_devices(g));
+	if (p->n > step)
+		o->steps[o->n++] = (uint32_t)p->n - 1;
 	wake_volumes(o, p, g);
 	rc = want_there(&out, g, err);
 	if (rc == 0 && out.len > 0) {
@@ -358,6 +365,8 @@ plan_live(struct plan *p, const struct passage *g, const struct opening *o)
 
 	step = domain_step(p, g, REQ_MIGRATE, passage_address(g));
 	p->steps[step].req.to = g->to->id;
+	if (!g->a->paused && !g->carried && crm_route(&p->steps[step].req, g->m))
+		explicitly = false;
 	if (explicitly || g->a->paused)
 		p->steps[step].req.flags |= REQUEST_PAUSED;
 	if (g->carried)
@@ -396,6 +405,8 @@ plan_cold(struct plan *p, const struct passage *g, struct opening *o)
 	if (g->a->paused)
 		p->steps[start].req.flags |= REQUEST_PAUSED;
 	p->steps[start].req.flags |= action_oath(g->a);
+	crm_route(&p->steps[down].req, g->m);
+	crm_route(&p->steps[start].req, g->m);
 	plan_after(p, start, down);
 	start = plan_release(p, start, model_conf(g->m));
 	/* Where volumes are active on one host only, they stay so. */
@@ -427,18 +438,22 @@ migrate_plan(struct plan *p, const struct action *a, const struct model *m,
 	rc = open_plan(&o, p, &g, err);
 	if (rc == 0)
 		rc = bring_definition(&o, p, &g, err);
-	if (rc != 0) {
-		plan_cut(p, n);
-	} else {
+	if (rc == 0) {
+		size_t last;
+
 		disable_autostart(&o, p, &g);
 		if (g.live)
 			plan_live(p, &g, &o);
 		else
 			plan_cold(p, &g, &o);
-		n = p->n - 1;
+		last = p->n - 1;
 		autostart_enable(p, m, vm, to);
-		plan_chain(p, n);
+		plan_chain(p, last);
 	}
+	for (size_t i = n; rc == 0 && i < p->n; i++)
+		rc = safety_check_manager(m, &p->steps[i].req, err);
+	if (rc != 0)
+		plan_cut(p, n);
 	close_opening(&o);
 	if (rc == 0 && p->title == NULL)
 		p->title = x_asprintf("%s %s from %s to %s", g.live ?

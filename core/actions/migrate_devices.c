@@ -81,6 +81,8 @@ migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
 		if (diskspec_path(name, &d->disks[i])) {
 			snprintf(arg, sizeof arg, "- %s", name);
 			rc |= probe_line(out, PROBE_DISK, arg, err);
+			if (p->live && diskspec_is_drbd(name))
+				rc |= probe_line(out, PROBE_DUAL, name, err);
 		}
 		if (there && script_path(name, &d->disks[i]))
 			rc |= probe_line(out, PROBE_FILE, name, err);
@@ -153,6 +155,16 @@ judge_volume(struct migrate_target *t, const struct passage *p,
 		    path, p->from->name, p->to->name);
 }
 
+static bool
+is_single_primary(const struct passage *p, const struct host *h,
+    const char *path)
+{
+	const struct probe_answer *a =
+	    probes_find(p->a->probes, h->id, PROBE_DUAL, path);
+
+	return p->live && a != NULL && a->said == PROBE_NO;
+}
+
 static void
 judge_disk(struct migrate_target *t, const struct passage *p,
     const struct obs_disk *d)
@@ -175,6 +187,10 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 	if (here == NULL || there == NULL)
 		SAY(UNASKED, "disk", "%s has not reported which disk %s is.",
 		    here == NULL ? p->from->name : p->to->name, path);
+	else if (there->said == PROBE_NO && diskspec_is_iscsi(path))
+		SAY(MENDED, "iscsi",
+		    "%s will log in to the iSCSI target of %s.", p->to->name,
+		    d->vdev);
 	else if (there->said == PROBE_NO && probe_disk_id(there)[0] == '\0')
 		SAY(BLOCKS, "disk", "%s: %s %s.", p->to->name, path,
 		    there->text[0] != '\0' ? there->text : "is missing");
@@ -183,6 +199,12 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 		strstr(here->text, "snapshot") != NULL))
 		SAY(BLOCKS, "disk", "%s: %s %s.", p->from->name, path,
 		    here->text);
+	else if (is_single_primary(p, p->from, path) ||
+	    is_single_primary(p, p->to, path))
+		SAY(BLOCKS, "dual-primary",
+		    "Live migration needs allow-two-primaries on %s; set it, "
+		    "or use xendeck move.",
+		    path);
 	else
 		judge_volume(t, p, path, d->readonly, here, there);
 }

@@ -38,10 +38,7 @@ passage_of(const struct action *a, const struct model *m, uint32_t to)
 const char *
 passage_address(const struct passage *p)
 {
-	const struct conf_host *h = &model_conf(p->m)->hosts[p->to->id];
-
-	return h->migration_address != NULL ? h->migration_address :
-	    h->address != NULL ? h->address : h->name;
+	return conf_migration_address(&model_conf(p->m)->hosts[p->to->id]);
 }
 
 const char *

@@ -30,6 +30,8 @@ enum alarm_kind {
 	ALARM_BACKUP,       /* failed or overdue */
 	ALARM_MONITORING,   /* stale results, or database trouble */
 	ALARM_SERVICE,      /* a check fails */
+	ALARM_HEALTH,       /* storage, a bond or Pacemaker has failed */
+	ALARM_DEGRADED,     /* or has lost its redundancy */
 	ALARM_NKINDS,
 };
 

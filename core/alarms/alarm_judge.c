@@ -2,6 +2,7 @@
  * that is live says now begins or ends an alarm about figures; old figures
  * prove nothing either way. */
 #include "core/alarms/alarm_priv.h"
+#include "core/model/health.h"
 #include "core/model/notice.h"
 #include "core/model/room.h"
 
@@ -210,6 +211,18 @@ judge_boot(struct alarms *a, const struct model *m, const struct host *h,
 }
 
 static void
+judge_health(struct alarms *a, const struct model *m, const struct host *h,
+    enum alarm_kind kind, enum note_level level)
+{
+	char why[480];
+
+	if (health_trouble(why, sizeof why, m, h->id, level))
+		alarms_note(a, &(struct finding){ .kind = kind, .level = level,
+		    .host = h, .why = why, .since = a->now, .value = -1, .limit = -1,
+		    .truth = h->health == HOST_LIVE ? TRUTH_YES : TRUTH_UNKNOWN });
+}
+
+static void
 judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 {
 	const struct notice *n = notice_find(m, NOTICE_TROUBLE, h->cluster, h->name);
@@ -264,6 +277,8 @@ alarms_judge(struct alarms *a, const struct model *m)
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		judge_host(a, m, model_host(m, i));
 		judge_ha(a, m, model_host(m, i));
+		judge_health(a, m, model_host(m, i), ALARM_HEALTH, NOTE_ALARM);
+		judge_health(a, m, model_host(m, i), ALARM_DEGRADED, NOTE_WARNING);
 		judge_boot(a, m, model_host(m, i), "boot");
 		judge_boot(a, m, model_host(m, i), "saved");
 	}
@@ -305,6 +320,8 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 		hold = c->min_duration_ms > 0 ? 15000 : 0;
 		break;
 	case ALARM_MONITORING:
+	case ALARM_HEALTH:
+	case ALARM_DEGRADED:
 	case ALARM_BACKUP:
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:

@@ -20,6 +20,8 @@ static const struct {
 	[ALARM_VM_AUTOSTART] = { "vm-autostart", "AUTOSTART" },
 	[ALARM_HA_UNARMED] = { "ha-not-armed", "NO HA" },
 	[ALARM_HA_TROUBLE] = { "ha-blocked", "HA BLOCKED" },
+	[ALARM_HEALTH] = { "health-critical", "HEALTH" },
+	[ALARM_DEGRADED] = { "health-warning", "DEGRADED" },
 	[ALARM_BACKUP] = { "backup", "BACKUP" },
 	[ALARM_MONITORING] = { "monitoring", "MONITORING" },
 	[ALARM_SERVICE] = { "service", "SERVICE" },
@@ -99,6 +101,8 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 		snprintf(out, size, "%s", why);
 		return;
 	case ALARM_SERVICE:
+	case ALARM_HEALTH:
+	case ALARM_DEGRADED:
 	case ALARM_BACKUP:
 		snprintf(out, size, "%s: %s", x->name, why);
 		return;

@@ -52,6 +52,8 @@ static const struct op_row {
 	[REQ_READY] = { command_ready, 2 * MIN, NEEDS_BODY },
 	[REQ_AUTOSTART_OFF] = { command_autostart, 0, NEEDS_HOST },
 	[REQ_AUTOSTART_ON] = { command_autostart, 0, NEEDS_HOST },
+	[REQ_CONNECT] = { command_connect, 4 * MIN, NEEDS_HOST },
+	[REQ_PACEMAKER] = { command_pacemaker, HOUR, NEEDS_HOST },
 	[REQ_FENCE] = { command_fence, 0, NEEDS_HOST },
 	[REQ_TASK] = { command_task, 48 * HOUR, NEEDS_BODY },
 	[REQ_HOLD] = { command_hold, 0, NEEDS_HOST },
@@ -99,7 +101,7 @@ command_build(struct command *c, const struct conf *conf,
 	*c = (struct command){ 0 };
 	if (check_request(conf, r, err) != 0)
 		return -1;
-	row = &rows[r->op];
+	row = &rows[(r->flags & REQUEST_PACEMAKER) != 0 ? REQ_PACEMAKER : r->op];
 	c->argv = x_calloc(ARGV_MAX + 1, sizeof *c->argv);
 	c->input = row->needs == NEEDS_BODY ? r->body : NULL;
 	c->limit_ms = row->limit_ms != 0 ? row->limit_ms : MIN;

@@ -1,7 +1,10 @@
-/* Fencing and holding HA: commands for the admin machine. */
+/* The commands of high availability: fencing, replicated disks and Pacemaker.
+ */
+#include "core/base/globs.h"
+#include "core/base/mem.h"
 #include "core/commands/command_priv.h"
 
-extern const char fence_sh[];
+extern const char connect_sh[], fence_sh[], pacemaker_sh[];
 
 int
 command_fence(struct argv *w)
@@ -35,5 +38,39 @@ int
 command_hold(struct argv *w)
 {
 	argv_add(w, "true");
+	return 0;
+}
+
+int
+command_connect(struct argv *w)
+{
+	char *script;
+
+	if (argv_check_path(w, "disk", w->r->arg) != 0 ||
+	    argv_check_chars(w, "mode", w->r->arg2, ARGV_LOWER, 16) != 0)
+		return -1;
+	script = x_asprintf("%sconnect \"$@\"", connect_sh);
+	argv_add_sudo(w);
+	argv_add_script_as(w, script, "xendeck-connect");
+	argv_add(w, w->r->arg);
+	argv_add(w, w->r->arg2);
+	x_free(script);
+	return 0;
+}
+
+int
+command_pacemaker(struct argv *w)
+{
+	const char *words = w->r->arg2;
+	char word[GLOBS_WORD];
+
+	if (argv_check_chars(w, "resource or node", words,
+		ARGV_LOWER ARGV_UPPER ARGV_DIGITS "._:- ", GLOBS_WORD - 1) != 0)
+		return -1;
+	argv_add_sudo(w);
+	argv_add_script_as(w, pacemaker_sh, "xendeck-pacemaker");
+	while (globs_word(&words, word))
+		argv_add(w, word);
+	w->c->input = w->r->body;
 	return 0;
 }

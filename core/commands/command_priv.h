@@ -35,7 +35,7 @@ command_put command_ready;
 command_put command_autostart;
 
 /* command_ha.c */
-command_put command_fence, command_hold;
+command_put command_fence, command_hold, command_connect, command_pacemaker;
 
 /* task.c */
 command_put command_task;

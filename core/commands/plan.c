@@ -109,7 +109,7 @@ plan_release(struct plan *p, uint32_t start, const struct conf *conf)
 
 	for (size_t i = 0; i < conf->nhosts; i++)
 		hosts += conf->hosts[i].cluster == made->cluster;
-	if (hosts < 2 || (made->flags & REQUEST_PAUSED) != 0)
+	if (hosts < 2 || (made->flags & (REQUEST_PAUSED | REQUEST_PACEMAKER)) != 0)
 		return start;
 	made->flags |= REQUEST_PAUSED;
 	request_init(&r, REQ_RELEASE);
@@ -141,4 +141,20 @@ plan_require(struct plan *p, size_t n)
 		for (size_t k = 0; k < n; k++)
 			plan_after(p, (uint32_t)i, (uint32_t)k);
 	}
+}
+
+void
+plan_lead(struct plan *p)
+{
+	const struct step last = p->steps[p->n - 1];
+
+	for (struct step *s = p->steps + p->n - 1; s > p->steps; s--) {
+		*s = s[-1];
+		for (size_t i = 0; i < s->nafter; i++)
+			s->after[i]++;
+		for (size_t i = 0; i < s->nbehind; i++)
+			s->behind[i]++;
+	}
+	p->steps[0] = last;
+	plan_require(p, 1);
 }

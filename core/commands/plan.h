@@ -53,6 +53,8 @@ void plan_after(struct plan *p, uint32_t step, uint32_t before);
 void plan_behind(struct plan *p, uint32_t step, uint32_t before);
 /* No later step begins unless the first n are all done. */
 void plan_require(struct plan *p, size_t n);
+/* Makes the last step, which waits for none, the first one and required. */
+void plan_lead(struct plan *p);
 /* Each step after first waits for the one before it. */
 void plan_chain(struct plan *p, size_t first);
 

@@ -28,6 +28,7 @@ static const struct {
 	[PROBE_PING] = { "ping", true },
 	[PROBE_UNUSED] = { "unused", true },
 	[PROBE_CRASHED] = { "crashed", false },
+	[PROBE_DUAL] = { "dual", false },
 	[PROBE_POWER] = { "power", true },
 };
 

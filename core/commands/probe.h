@@ -28,6 +28,7 @@ enum probe_ask {
 	PROBE_UNUSED,   /* ADDRESS: nothing answers there */
 	PROBE_CRASHED,  /* DOMID NAME: xl has logged that this domain crashed */
 	PROBE_POWER,    /* -: it has power; its fence devices answer this */
+	PROBE_DUAL,     /* PATH: this DRBD device allows two primaries */
 	PROBE_ASKS,
 };
 

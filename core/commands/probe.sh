@@ -117,6 +117,14 @@ disk() {
 		say yes "$kind ${size:-0} $id"
 	fi
 }
+dual() {
+	case $1 in */by-res/*) r=${1#*/by-res/} ;; *) r=${1#/dev/drbd} ;; esac
+	case $(drbdsetup show "${r%%/*}" 2>/dev/null | tr -d ' \t') in
+	*allow-two-primariesyes*) say yes '' ;;
+	'') say cannot 'drbdsetup shows nothing' ;;
+	*) say no 'allows only one primary' ;;
+	esac
+}
 bridge() {
 	if [ -d "/sys/class/net/$1/bridge" ] ||
 	    ovs-vsctl --timeout=5 br-exists "$1" 2>/dev/null; then
@@ -198,6 +206,7 @@ for q; do
 	case $ask in
 	disk) disk "${arg%% *}" "${arg#* }" ;;
 	bridge) bridge "$arg" ;;
+	dual) dual "$arg" ;;
 	file) if [ -f "$arg" ] && [ -r "$arg" ]; then say yes ''
 	    elif [ "${arg%/*}" = /usr/lib/grub-xen ]; then say no 'is missing; install the package grub-xen-host'
 	    else say no 'is not a readable file'; fi ;;

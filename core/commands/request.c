@@ -62,6 +62,8 @@ static const struct op {
 	    "", TAIL_ARG },
 	[REQ_AUTOSTART_ON] = { "autostart-on", "enable the autostart entry", "",
 	    TAIL_ARG },
+	[REQ_CONNECT] = { "connect", "prepare the disk", "", TAIL_ARG },
+	[REQ_PACEMAKER] = { "pacemaker", NULL, "", TAIL_NONE },
 	[REQ_FENCE] = { "fence", "run fence", "", TAIL_ARG },
 	[REQ_TASK] = { "task", NULL, "", TAIL_NONE },
 	[REQ_HOLD] = { "hold", "put HA on hold", "", TAIL_NONE },

@@ -66,6 +66,9 @@ enum request_op {
 	                  * that it may take */
 	REQ_AUTOSTART_OFF, /* arg: the entry's path while it is enabled */
 	REQ_AUTOSTART_ON,
+	REQ_CONNECT,     /* arg: a DRBD or iSCSI disk, arg2: see connect.sh */
+	REQ_PACEMAKER,   /* arg: what it does; arg2: the words of pacemaker.sh;
+	                  * body: its input, or NULL */
 	/* About the host, but run on the admin machine. */
 	REQ_FENCE,       /* arg: off, on, status, or verify, which fails unless
 	                  * it is off; DEAD: only while it is unreachable */
@@ -90,6 +93,8 @@ enum request_flag {
 	REQUEST_DEAD = 1 << 8,     /* SWORN: not of the VM, but of hosts that
 	                            * are silent: what live ones show counts */
 	REQUEST_RETRY = 1 << 9,    /* start: if it fails, try another host */
+	REQUEST_PACEMAKER = 1 << 10, /* start, shutdown, migrate: Pacemaker does
+	                            * it; arg2 as in REQ_PACEMAKER */
 };
 
 #define REQUEST_NO_DOMID UINT32_MAX

@@ -484,3 +484,22 @@ conf_find_backup(const struct conf *c, uint32_t cluster, const char *name)
 			return &c->backups[i];
 	return NULL;
 }
+
+uint32_t
+conf_only_cluster(const struct conf *c)
+{
+	uint32_t only = CONF_NO_CLUSTER;
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < c->nclusters; i++)
+		if (c->clusters[i].role == ROLE_XEN && n++ == 0)
+			only = i;
+	return n == 1 ? only : CONF_NO_CLUSTER;
+}
+
+bool
+conf_is_at(const struct conf *c, uint32_t host, const char *site)
+{
+	return host < c->nhosts && c->hosts[host].site != NULL &&
+	    strcmp(c->hosts[host].site, site) == 0 && !conf_is_server(c, host);
+}

@@ -80,6 +80,7 @@ struct conf_host {
 	int cpu_reserve;   /* processors never planned for them */
 	char *cpu_kind;    /* live migration stays within one; NULL: the one of
 	                    * all that have none */
+	char *site;        /* or NULL */
 	int memory_alarm;  /* per cent; 0: none, -1: conf_alarms' */
 	int cpu_alarm;
 	uint32_t cluster;
@@ -89,8 +90,13 @@ struct conf_host {
 	int line;
 };
 
+enum conf_ha { HA_BY_XENDECK, HA_BY_PACEMAKER };
+enum conf_role { ROLE_XEN, ROLE_STORAGE };
+
 struct conf_cluster {
 	char *name;
+	enum conf_ha ha;
+	enum conf_role role;
 	char *definitions; /* of its hosts that have none, or NULL */
 	char *shared_disks; /* patterns of disks with several writers, or NULL */
 	char *storage_group; /* clusters of one group share disk paths; or NULL */
@@ -157,7 +163,9 @@ struct conf_group {
 	int line;
 };
 
-enum pool_type { POOL_LVM, POOL_THIN, POOL_DIR, POOL_QCOW2, POOL_ZFS };
+enum pool_type {
+	POOL_LVM, POOL_THIN, POOL_DIR, POOL_QCOW2, POOL_ZFS, POOL_DRBD, POOL_ISCSI,
+};
 
 struct conf_pool {
 	char *name;        /* NULL: its location */
@@ -165,6 +173,7 @@ struct conf_pool {
 	char *location;
 	char *cluster;     /* that it is only about, or NULL */
 	bool sole_writer;
+	char *initiators;  /* iSCSI: "ADDRESS NETWORK/BITS ..." */
 	char *file;
 	int line;
 };
@@ -468,5 +477,26 @@ const struct conf_vm *conf_find_vm(const struct conf *c, uint32_t cluster,
 /* The same among the entries of backups. */
 const struct conf_backup *conf_find_backup(const struct conf *c,
     uint32_t cluster, const char *name);
+
+/* Whether the host is a storage server, without Xen. */
+static inline bool
+conf_is_server(const struct conf *c, uint32_t host)
+{
+	return c->clusters[c->hosts[host].cluster].role == ROLE_STORAGE;
+}
+
+/* The one cluster of Xen hosts; CONF_NO_CLUSTER if there are more, or none. */
+uint32_t conf_only_cluster(const struct conf *c);
+
+/* The address by which other hosts reach it. */
+static inline const char *
+conf_migration_address(const struct conf_host *h)
+{
+	return h->migration_address != NULL ? h->migration_address :
+	    h->address != NULL ? h->address : h->name;
+}
+
+/* Whether it is a Xen host of that site. */
+bool conf_is_at(const struct conf *c, uint32_t host, const char *site);
 
 #endif

@@ -93,6 +93,20 @@ const struct conf_word conf_pool_types[] = {
 	{ "dir", POOL_DIR },
 	{ "qcow2", POOL_QCOW2 },
 	{ "zfs", POOL_ZFS },
+	{ "drbd", POOL_DRBD },
+	{ "iscsi", POOL_ISCSI },
+	{ NULL, 0 },
+};
+
+static const struct conf_word managers[] = {
+	{ "xendeck", HA_BY_XENDECK },
+	{ "pacemaker", HA_BY_PACEMAKER },
+	{ NULL, 0 },
+};
+
+static const struct conf_word roles[] = {
+	{ "xen", ROLE_XEN },
+	{ "storage", ROLE_STORAGE },
 	{ NULL, 0 },
 };
 
@@ -243,6 +257,11 @@ static const struct conf_setting cluster[] = {
 	    .doc = "In clusters with the same storage_group, equal disk paths "
 	    "mean the same disk. LVM, SAN and NFS disks are recognised without "
 	    "it." },
+	{ "ha", CONF_WORD, AT(conf_cluster, ha), .words = managers,
+	    .doc = "What recovers its VMs. With pacemaker, xendeck starts, "
+	    "stops and migrates them through Pacemaker." },
+	{ "role", CONF_WORD, AT(conf_cluster, role), .words = roles,
+	    .doc = "storage: its hosts are storage servers without Xen." },
 	{ "handover", CONF_WORD, AT(conf_cluster, handover),
 	    .words = handovers, .def = HANDOVER_EXPLICIT,
 	    .doc = "What unpauses a migrated VM. explicit: the console, after "
@@ -357,6 +376,9 @@ static const struct conf_setting host[] = {
 	    "cheaper and has no per-vCPU times." },
 	{ "cpu_reserve", CONF_INT, AT(conf_host, cpu_reserve), .max = 4096,
 	    .doc = "CPUs that are never planned for VMs." },
+	{ "site", CONF_NAME, AT(conf_host, site), TEXT(64),
+	    .doc = "Its building or room. In failover and other plans, this "
+	    "name stands for all hosts there." },
 	{ "cpu_kind", CONF_NAME, AT(conf_host, cpu_kind), TEXT(64),
 	    .doc = "Any name for its model of CPU, where hosts differ: plans "
 	    "migrate live between hosts of one kind only." },
@@ -408,7 +430,10 @@ static const struct conf_setting pool[] = {
 	{ "type", CONF_WORD, true, AT(conf_pool, type), .words = conf_pool_types,
 	    .doc = "The driver; dir holds raw files." },
 	{ "location", CONF_NAME, true, AT(conf_pool, location), TEXT(128),
-	    .doc = "VG, VG/THINPOOL, a directory, or a ZFS dataset." },
+	    .doc = "VG (also for drbd), VG/THINPOOL, a directory, a ZFS "
+	    "dataset, or for iscsi PORTAL-ADDRESS/VG." },
+	{ "initiators", CONF_LIST, AT(conf_pool, initiators), TEXT(800),
+	    .doc = "For iscsi: the addresses or networks that may log in." },
 	{ "name", CONF_NAME, AT(conf_pool, name), TEXT(64),
 	    .doc = "For --pool; default: its location." },
 	{ "cluster", CONF_TEXT, AT(conf_pool, cluster), TEXT(64),

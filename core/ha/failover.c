@@ -6,6 +6,7 @@
 #include "core/actions/action.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
+#include "core/model/pacemaker.h"
 
 enum {
 	PREEMPT_S =
@@ -128,6 +129,11 @@ failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
     const struct model *m, const struct probes *probes, struct err *err)
 {
 	size_t nproofs;
+
+	if (pacemaker_is_declared(m, r->cluster))
+		return err_set(err, ERR_REFUSED,
+		    "Pacemaker fences and recovers this cluster; see xendeck "
+		    "pacemaker status");
 
 	goal_entitle(p, &r->goal, &r->reorg, &r->fleet, &r->want);
 	if (failover_add_proofs(p, proofs, m, err) != 0)

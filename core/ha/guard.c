@@ -375,6 +375,10 @@ guard_turn(struct guard *g, bool asking)
 	struct activity busy = activity_of(g);
 	bool waiting, lost, urgent;
 
+	if (g->conf->ha == HA_BY_PACEMAKER) {
+		publish(g, NOTICE_GUARD, "", "");
+		return;
+	}
 	g->now = model_now(g->m);
 	g->fencing = busy.fence;
 	review_job(g);

@@ -47,6 +47,7 @@ static const struct row {
 	[REQ_MIGRATE] = { 60000, 0 },
 	[REQ_DEF_CHECK] = { 0, HARMLESS | MAY_CANCEL },
 	[REQ_PROBE] = { 0, HARMLESS | MAY_CANCEL },
+	[REQ_CONNECT] = { 0, HARMLESS | MAY_CANCEL },
 	[REQ_TASK] = { 0, MAY_CANCEL },
 	[REQ_READY] = { 0, HARMLESS | MAY_CANCEL },
 };
@@ -62,6 +63,8 @@ jobs_may_cancel(const struct jobs_at *a)
 {
 	const struct progress *p = &a->r->said;
 
+	if ((a->s->plan.req.flags & REQUEST_PACEMAKER) != 0)
+		return false; /* it would go on without us */
 	if (a->s->plan.req.op == REQ_MIGRATE)
 		return (p->pm < 0 ? a->r->copying.early :
 		    p->round <= CANCEL_ROUND && p->pm < CANCEL_PM) &&

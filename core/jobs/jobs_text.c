@@ -185,6 +185,9 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 		add_what(out, a);
 		add(out, ": done");
 	}
+	if ((r->op == REQ_PACEMAKER || (r->flags & REQUEST_PACEMAKER) != 0) &&
+	    a->s->status == 0 && a->r->said.words[0] != '\0')
+		add_words(out, a);
 	if (r->op == REQ_RESUME && host_xen_release(model_host(m, r->host)) < 420)
 		add(out, "; before Xen 4.20 its next reboot leaves it down");
 	if (r->op == REQ_SHUTDOWN && jobs_sight_left(m, r))

@@ -19,6 +19,16 @@ number(const char *s)
 	return n > 0 && n < INT64_C(1) << 52 ? n : 0;
 }
 
+bool
+inventory_lists(const struct conf *conf, const struct conf_pool *p,
+    uint32_t host)
+{
+	if (conf_is_server(conf, host))
+		return p->type == POOL_ISCSI;
+	return p->type != POOL_ISCSI &&
+	    conf_about(conf, p->cluster, conf->hosts[host].cluster);
+}
+
 static void
 add_pool(struct inventory *inv, const struct conf *conf, uint32_t host,
     const char *const *f)
@@ -26,6 +36,7 @@ add_pool(struct inventory *inv, const struct conf *conf, uint32_t host,
 	const struct conf_word *type = conf_pool_types;
 	const char *slash = strchr(f[1], '/');
 	struct pool p = { .host = host,
+		.server = host,
 		.name = f[1],
 		.thin = "",
 		.id = f[4],
@@ -38,8 +49,12 @@ add_pool(struct inventory *inv, const struct conf *conf, uint32_t host,
 	p.type = (enum pool_type)type->value;
 	if (type->word == NULL || (p.type == POOL_THIN && slash == NULL))
 		return;
-	if (p.type <= POOL_THIN)
-		snprintf(directory, sizeof directory, "/dev/%.*s",
+	if (p.type == POOL_DRBD) {
+		snprintf(directory, sizeof directory, "/dev/drbd/by-res");
+		p.id = conf->clusters[conf->hosts[host].cluster].name;
+	} else if (p.type <= POOL_THIN || p.type == POOL_ISCSI)
+		snprintf(directory, sizeof directory, "/dev/%s%.*s",
+		    p.type == POOL_ISCSI ? "iscsi/" : "",
 		    (int)strcspn(f[1], "/"), f[1]);
 	else
 		snprintf(directory, sizeof directory, "%s%s",
@@ -52,13 +67,14 @@ add_pool(struct inventory *inv, const struct conf *conf, uint32_t host,
 		const struct conf_pool *c = &conf->pools[i];
 
 		if (c->type != type->value || strcmp(c->location, f[1]) != 0 ||
-		    !conf_about(conf, c->cluster, conf->hosts[host].cluster))
+		    !inventory_lists(conf, c, host))
 			continue;
 		p.name = c->name != NULL ? c->name : f[1];
-		p.declared = true;
+		p.declared = c;
 		p.writable_shared |= c->sole_writer;
 	}
-	inv->pools[inv->npools++] = p;
+	if (p.declared != NULL || p.type < POOL_DRBD)
+		inv->pools[inv->npools++] = p;
 }
 
 static void
@@ -133,6 +149,58 @@ room_for(struct arena *a, const char *text, const char *kind, size_t size)
 	return arena_array(a, n, size);
 }
 
+static void *
+with_room(struct arena *a, const void *v, size_t n, size_t more, size_t size)
+{
+	return memcpy(arena_array(a, n + more + 1, size), v, n * size);
+}
+
+/* A server's iSCSI pool becomes a shared pool of the Xen hosts that may use it.
+ */
+static void
+share_pool(struct inventory *inv, const struct conf *conf, size_t index)
+{
+	struct pool p = inv->pools[index];
+	size_t nvolumes = inv->nvolumes, own = 0;
+
+	for (size_t i = 0; i < nvolumes; i++)
+		own += inv->volumes[i].host == p.server;
+	inv->pools[index] = inv->pools[--inv->npools];
+	inv->pools = with_room(&inv->mem, inv->pools, inv->npools, conf->nhosts,
+	    sizeof p);
+	inv->volumes = with_room(&inv->mem, inv->volumes, nvolumes,
+	    own * conf->nhosts, sizeof *inv->volumes);
+	for (p.host = 0; p.host < conf->nhosts; p.host++) {
+		if (inv->host_error[p.host] != NULL ||
+		    conf_is_server(conf, p.host) ||
+		    !conf_about(conf, p.declared->cluster,
+			conf->hosts[p.host].cluster))
+			continue;
+		inv->pools[inv->npools++] = p;
+		for (size_t i = 0; i < nvolumes; i++)
+			if (inv->volumes[i].host == p.server &&
+			    inventory_is_in(&inv->volumes[i], &p)) {
+				inv->volumes[inv->nvolumes] = inv->volumes[i];
+				inv->volumes[inv->nvolumes++].host = p.host;
+			}
+	}
+	own = 0;
+	for (size_t i = 0; i < inv->nvolumes; i++)
+		if (inv->volumes[i].host != p.server ||
+		    !inventory_is_in(&inv->volumes[i], &p))
+			inv->volumes[own++] = inv->volumes[i];
+	inv->nvolumes = own;
+}
+
+bool
+inventory_is_in(const struct volume *v, const struct pool *p)
+{
+	size_t n = (size_t)(v->name - v->path) - 1;
+
+	return strncmp(p->directory, v->path, n) == 0 &&
+	    p->directory[n] == '\0' && strcmp(p->thin, v->thin) == 0;
+}
+
 void
 inventory_read(struct model *m, const char *text, size_t len)
 {
@@ -168,6 +236,9 @@ inventory_read(struct model *m, const char *text, size_t len)
 		else if ((host = conf_find_host(m->conf, f[0])) != CONF_NO_HOST)
 			take_host_line(inv, m->conf, host, f[1], f + 2);
 	}
+	for (size_t i = inv->npools; i-- > 0;)
+		if (inv->pools[i].type == POOL_ISCSI)
+			share_pool(inv, m->conf, i);
 	if (!inv->known) /* the last line says why */
 		inv->error = f[0];
 	inv->manifest.definition =

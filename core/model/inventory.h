@@ -12,13 +12,14 @@ enum { INVENTORY_MAX = 32 << 20, MANIFEST_DISKS = 64 };
 struct pool {
 	uint32_t host;
 	enum pool_type type;
+	uint32_t server; /* the host that has its data */
 	const char *name;
 	const char *directory; /* of its volumes: "/dev/vg0" */
 	const char *thin;      /* the thin pool's LV, or "" */
 	const char *id;        /* equal on hosts that share it; "": local */
 	int64_t size_kb, free_kb;
-	bool declared;        /* the configuration lists it */
-	bool writable_shared; /* by lvmlockd or sole_writer */
+	const struct conf_pool *declared; /* NULL: it was discovered */
+	bool writable_shared;             /* by lvmlockd or sole_writer */
 };
 
 struct volume {
@@ -70,5 +71,11 @@ struct inventory {
 const struct inventory *inventory_of(const struct model *m);
 /* Replaces it. Lines that it does not understand are skipped. */
 void inventory_read(struct model *m, const char *text, size_t len);
+
+/* Whether that host is asked for the pool. */
+bool inventory_lists(const struct conf *conf, const struct conf_pool *p,
+    uint32_t host);
+/* By path alone, whatever their hosts. */
+bool inventory_is_in(const struct volume *v, const struct pool *p);
 
 #endif

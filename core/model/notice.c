@@ -220,7 +220,8 @@ ha_of(const struct model *m, uint32_t cluster, const char **why)
 		return HA_HOLD;
 	}
 	*why = guard != NULL ? guard->text : "guard is not running";
-	if (m->conf->clusters[cluster].on_host_down != ON_AUTO)
+	if (m->conf->clusters[cluster].on_host_down != ON_AUTO ||
+	    m->conf->clusters[cluster].ha == HA_BY_PACEMAKER)
 		return HA_UNUSED;
 	return **why == '\0' ? HA_ARMED : HA_UNARMED;
 }

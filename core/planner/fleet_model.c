@@ -5,9 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/defdiff.h"
 #include "core/model/move_window.h"
 #include "core/config/reach.h"
 #include "core/config/ready.h"
+#include "core/model/replica.h"
 #include "core/model/room.h"
 
 struct maker {
@@ -21,6 +23,7 @@ struct maker {
 	uint64_t *hvm;        /* hosts that run guests other than PV */
 	bool all_hvm;         /* all do */
 	bool shadow;          /* and can all take a live PV guest */
+	bool drbd;            /* some host reports a resource */
 	bool told;            /* some host has said what it can start */
 	struct move_window window;
 	/* By a VM's place in names: the group that had it last; and those of
@@ -105,6 +108,7 @@ add_host(struct maker *k, const struct host *h)
 	x->vcpus_max = vcpus_max(x->cpus,
 	    k->conf->clusters[k->cluster].cpu_overcommit);
 	x->kind = kind_of(k, h->id);
+	k->drbd |= replica_any(k->m, h->id);
 	k->told = k->told || model_defs(k->m, h->id) != NULL;
 	/* What a host has not said yet is no reason against it. */
 	if (h->facts.virt_caps == NULL || host_has_cap(h, "hvm"))
@@ -145,6 +149,20 @@ allow(struct maker *k, const struct reach_rule *r, enum vm_type type)
 	for (size_t i = 0; i <= k->f->nhosts / 64; i++)
 		bits[i] = k->hvm[i] &
 		    (r->allowed != NULL ? r->allowed[i] : UINT64_MAX);
+	return bits;
+}
+
+/* Of the allowed hosts, its own and those with current DRBD data. */
+static const uint64_t *
+with_data(struct maker *k, const struct fleet_vm *x, const struct vm *vm)
+{
+	const struct def *d = def_of_vm(k->m, vm, MODEL_NONE);
+	uint64_t *bits = new_bits(k);
+
+	for (uint32_t i = 0; i < k->f->nhosts; i++)
+		if (reach_has(x->allowed, i) && (i == x->at ||
+		    replica_check(k->m, k->f->hosts[i].id, d, NULL, NULL) == 0))
+			bits[i / 64] |= UINT64_C(1) << (i % 64);
 	return bits;
 }
 
@@ -284,6 +302,8 @@ set_moves(struct maker *k, struct fleet_vm *x, const struct vm *vm)
 	x->leaving = x->stuck == on_its_way;
 	if (!vm->pinned && (vm->defined || !k->told)) {
 		x->allowed = allow(k, r, type);
+		if (k->drbd)
+			x->allowed = with_data(k, x, vm);
 		return;
 	}
 	x->live = x->cold = false;

@@ -253,10 +253,9 @@ static int
 cluster_by_name(uint32_t *cluster, const char *name, const struct conf *conf,
     struct err *err)
 {
-	if (name == NULL && conf->nclusters == 1) {
-		*cluster = 0;
+	*cluster = conf_only_cluster(conf);
+	if (name == NULL && *cluster != CONF_NO_CLUSTER)
 		return 0;
-	}
 	if (name == NULL)
 		return which_cluster(conf, err);
 	*cluster = conf_find_cluster(conf, name);
@@ -296,4 +295,32 @@ goal_aim(struct reorg_want *want, uint32_t **hosts, const struct goal *g,
 			    "%.64s in that cluster", g->names[i]);
 	}
 	return 0;
+}
+
+void
+goal_expand_sites(struct goal *g, const struct conf *conf, const char *cluster)
+{
+	struct goal was = *g;
+
+	if (g->kind == REORG_PLACE || g->n == 0)
+		return;
+	g->names = x_calloc(was.n + conf->nhosts, sizeof *g->names);
+	g->n = 0;
+	for (size_t i = 0; i < was.n; i++) {
+		bool host = conf_find_host(conf, was.names[i]) != CONF_NO_HOST, site = false;
+
+		for (uint32_t k = 0; !host && k < conf->nhosts; k++) {
+			const struct conf_host *h = &conf->hosts[k];
+
+			if (!conf_is_at(conf, k, was.names[i]) ||
+			    !conf_about(conf, cluster, h->cluster))
+				continue;
+			site = true;
+			if (!has_name(g, h->name))
+				g->names[g->n++] = x_strdup(h->name);
+		}
+		if (!site && !has_name(g, was.names[i]))
+			g->names[g->n++] = x_strdup(was.names[i]);
+	}
+	goal_free(&was);
 }

@@ -72,4 +72,7 @@ int goal_cluster(uint32_t *cluster, const struct goal *g, const char *name,
 int goal_aim(struct reorg_want *want, uint32_t **hosts, const struct goal *g,
     const struct fleet *f, struct err *err);
 
+/* Replaces the name of a site by its hosts, in that cluster unless it is NULL. */
+void goal_expand_sites(struct goal *g, const struct conf *conf, const char *cluster);
+
 #endif

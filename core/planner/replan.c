@@ -16,6 +16,7 @@ replan_begin(struct replan *r, struct goal *g, const char *cluster,
 {
 	r->goal = *g;
 	*g = (struct goal){ .names = NULL };
+	goal_expand_sites(&r->goal, model_conf(m), cluster);
 	if (goal_cluster(&r->cluster, &r->goal, cluster, m, err) != 0)
 		return -1;
 	return replan_look(r, m, err);

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "core/model/replica.h"
 #include "core/xen/defs.h"
 #include "core/model/move_window.h"
 #include "core/safety/safety_priv.h"
@@ -65,6 +66,8 @@ check_new(const struct model *m, const struct request *r, struct mono since,
 	if (s.copy != NULL)
 		return safety_refuse_seen(&q, s, err);
 	if (check_definition(m, r, err) != 0 ||
+	    replica_check(m, r->host, defs_find(model_defs(m, r->host), &r->uuid,
+	    r->name), NULL, err) != 0 ||
 	    safety_refuse_return(&q, err) != 0)
 		return -1;
 	return check_proof(&q, r, err);
@@ -444,7 +447,8 @@ safety_check(const struct model *m, const struct request *r,
 		return err_set(err, ERR_REFUSED, "%.100s is not in the same "
 		    "cluster as %.100s", h->name, r->name != NULL ? r->name :
 		    "the target");
-	if (safety_refuse_names(m, h, err) != 0)
+	if (safety_check_manager(m, r, err) != 0 ||
+	    safety_refuse_names(m, h, err) != 0)
 		return -1;
 	if (r->op == REQ_START || r->op == REQ_RESTORE)
 		return check_new(m, r, since, err);

@@ -63,4 +63,8 @@ int safety_could_restart(const struct model *m, const struct vm *vm,
 int safety_check_pair(const struct model *m, const struct request *r,
     const struct request *other, struct err *err);
 
+/* The part of safety_check that keeps xl away from a VM that Pacemaker manages. */
+int safety_check_manager(const struct model *m, const struct request *r,
+    struct err *err);
+
 #endif

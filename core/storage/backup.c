@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/actions/action.h"
+#include "core/base/globs.h"
 #include "core/commands/argv.h"
 #include "core/config/conf_print.h"
 #include "core/config/conf_schema.h"
@@ -27,8 +28,9 @@ put_disk(struct task *t, const struct obs_disk *d, bool live,
 		    "%s has no plain device name such as xvda", path);
 	task_putf(&t->args, "item", "%s\t%s\t%s", d->vdev, path,
 	    d->readonly ? "r" : "w");
+	pool_route(t, m, t->host, path);
 	if (!live || d->readonly || strncmp(path, "/dev/", 5) != 0 ||
-	    strncmp(path, "/dev/zvol/", 10) == 0)
+	    globs_match("/dev/zvol/* /dev/drbd/by-res/* /dev/iscsi/*", path))
 		return 0;
 	pool = pool_of(m, t->host, path);
 	if (pool == NULL)

@@ -141,10 +141,8 @@ put_disks(struct newvm *n, const struct create *c, const struct model *m,
 			disks[i].source, m, err) != 0)
 			return -1;
 		buf_puts(&n->text, i > 0 ? ", \"" : " \"");
-		put_escaped(&n->text, path);
-		buf_printf(&n->text, ",%s,%s\"",
-		    n->pool->type == POOL_QCOW2 ? "qcow2" : "raw",
-		    disks[i].spec);
+		newvm_put_volume(n, path);
+		buf_printf(&n->text, ",%s\"", disks[i].spec);
 	}
 	if (c->iso != NULL) {
 		buf_puts(&n->text, ", \"vdev=hdc,devtype=cdrom,target=");
@@ -215,7 +213,7 @@ clone_disk(struct newvm *n, const struct vm *origin, const struct obs_disk *d,
 	if (newvm_disk(path, n, name, v->kb,
 		vmdisk_is_seed(d) ? "seed" : "clone", v->path, m, err) != 0)
 		return -1;
-	return newvm_replace(n, d->target, path, err);
+	return newvm_retarget(n, d, path, err);
 }
 
 int

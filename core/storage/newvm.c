@@ -2,18 +2,24 @@
 #include "core/storage/newvm.h"
 
 #include <ctype.h>
+#include <fnmatch.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
+#include "core/actions/action.h"
+#include "core/actions/connect.h"
 #include "core/actions/defplan.h"
 #include "core/actions/placement.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/commands/probe.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
 #include "core/model/room.h"
+#include "core/storage/lun.h"
+#include "core/storage/trash.h"
 #include "core/storage/vmdisk.h"
 #include "core/xen/defread.h"
 
@@ -143,7 +149,9 @@ place(struct newvm *n, const struct plan *p, const struct model *m,
 			"no permitted host has the storage pool for %s; see "
 			"xendeck volume list",
 			n->name);
-	if (n->start && room_on(p, m, model_host(m, n->host)) < n->mem_kb)
+	if (n->start &&
+	    (n->moved == NULL || vm_copy_on(n->moved, n->host) == NULL) &&
+	    room_on(p, m, model_host(m, n->host)) < n->mem_kb)
 		return err_set(err, ERR_FAILED,
 		    "%s lacks the memory to start %s",
 		    model_host(m, n->host)->name, n->name);
@@ -160,7 +168,7 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 	buf_init(&n->text, (size_t)2 * DEFS_FILE_MAX);
 	if (pool_check_name(n->name, err) != 0)
 		return -1;
-	if (vm != NULL)
+	if (vm != NULL && vm != n->moved)
 		return err_set(err, ERR_REFUSED,
 		    "a VM called %s already exists", n->name);
 	if (n->address != NULL) {
@@ -198,6 +206,7 @@ newvm_disk(char path[DISK_PATH_MAX], struct newvm *n, const char *name,
     struct err *err)
 {
 	n->disk_kb += kb;
+	n->ndisks++;
 	if (pool_new_path(path, m, n->pool, name, err) != 0 ||
 	    pool_check_space(n->pool, n->disk_kb, err) != 0)
 		return -1;
@@ -212,7 +221,11 @@ newvm_disk_name(char out[DISK_PATH_MAX], const struct newvm *n,
 {
 	const char *name = strrchr(old_path, '/') + 1;
 
-	if (strncmp(name, old_vm, strlen(old_vm)) == 0 &&
+	if (n->pool->type == POOL_ISCSI &&
+	    strncmp(old_path, "/dev/iscsi/", 11) != 0)
+		snprintf(out, DISK_PATH_MAX, "%s-%s", n->name,
+		    lun_suffix((char[5]){ 0 }, name, n->ndisks));
+	else if (strncmp(name, old_vm, strlen(old_vm)) == 0 &&
 	    pool_check_name(name, NULL) == 0)
 		snprintf(out, DISK_PATH_MAX, "%s%s", n->name,
 		    name + strlen(old_vm));
@@ -228,9 +241,9 @@ is_word_char(char c)
 	    (c != '\0' && strchr("._+-", c) != NULL);
 }
 
-int
-newvm_replace(struct newvm *n, const char *old, const char *new,
-    struct err *err)
+/* Replaces a whole word of the text; -1 if it is not there. */
+static int
+replace_word(struct newvm *n, const char *old, const char *new, struct err *err)
 {
 	int (*compare)(const char *, const char *, size_t) =
 	    *old == '/' ? strncmp : strncasecmp;
@@ -256,6 +269,78 @@ newvm_replace(struct newvm *n, const char *old, const char *new,
 	    err_set(err, ERR_FAILED, "cannot find %s in the definition", old);
 }
 
+void
+newvm_put_volume(struct newvm *n, const char *path)
+{
+	char device[DISK_PATH_MAX];
+
+	if (n->pool->type == POOL_DRBD)
+		buf_printf(&n->text, "script=block-drbd,%s,raw",
+		    strrchr(path, '/') + 1);
+	else
+		buf_printf(&n->text, "%s,%s",
+		    lun_device(device, path) ? device : path,
+		    n->pool->type == POOL_QCOW2 ? "qcow2" : "raw");
+}
+
+/* Writes the disk's specification again, for another kind of storage. */
+static int
+respecify(struct newvm *n, const struct obs_disk *d, const char *path,
+    struct err *err)
+{
+	struct arena a = { NULL };
+	struct buf was = n->text;
+	bool found = false;
+
+	buf_init(&n->text, was.max);
+	for (const char *s = was.p; *s != '\0'; s++) {
+		const char *end = *s == '"' || *s == '\'' ?
+		    strpbrk(s + 1, (char[]){ *s, '\n', '\0' }) :
+		    NULL;
+		const char *spec = end != NULL ?
+		    arena_strndup(&a, s + 1, (size_t)(end - s) - 1) :
+		    "";
+		struct obs_disk old;
+
+		buf_add(&n->text, s, 1);
+		if (end == NULL || !diskspec_read(&old, &a, spec) ||
+		    old.target == NULL || strcmp(old.target, d->target) != 0 ||
+		    strcmp(old.vdev, d->vdev) != 0)
+			continue;
+		if (fnmatch("*.qcow2", d->target, 0) != 0 &&
+		    globs_match("*qcow* *[,=:]vhd[,:]* *[,=:]qed[,:]*", spec))
+			break; /* it was copied as if it were raw */
+		newvm_put_volume(n, path);
+		buf_printf(&n->text, ",%s,%s%s%c", d->vdev,
+		    d->readonly ? "ro" : "rw",
+		    d->readonly && strstr(spec, "cdrom") != NULL ? ",cdrom" :
+								   "",
+		    *end);
+		found = true;
+		s = end;
+	}
+	buf_free(&was);
+	arena_free(&a);
+	return found ? 0 :
+		       err_set(err, ERR_FAILED,
+			   "cannot convert disk %s for this pool; it must be "
+			   "raw, or a file named *.qcow2",
+			   d->vdev);
+}
+
+int
+newvm_retarget(struct newvm *n, const struct obs_disk *d, const char *path,
+    struct err *err)
+{
+	bool alike = d->target[0] == '/' && d->script == NULL &&
+	    n->pool->type < POOL_DRBD &&
+	    (fnmatch("*.qcow2", d->target, 0) == 0) ==
+		(n->pool->type == POOL_QCOW2);
+
+	return alike ? replace_word(n, d->target, path, err) :
+		       respecify(n, d, path, err);
+}
+
 static void
 replace_nic(struct newvm *n, const struct obs_nic *nic, bool first,
     const struct model *m)
@@ -264,13 +349,13 @@ replace_nic(struct newvm *n, const struct obs_nic *nic, bool first,
 
 	draw_mac(mac, n, m);
 	if (nic->mac != NULL)
-		newvm_replace(n, nic->mac, first ? n->mac : mac, NULL);
+		replace_word(n, nic->mac, first ? n->mac : mac, NULL);
 	if (nic->ip == NULL)
 		return;
 	snprintf(old, sizeof old, "ip=%s", nic->ip);
 	if (first && n->address != NULL)
 		snprintf(new, sizeof new, "ip=%s", n->ip);
-	newvm_replace(n, old, new, NULL);
+	replace_word(n, old, new, NULL);
 }
 
 int
@@ -289,7 +374,7 @@ newvm_copy_text(struct newvm *n, const struct def *from, const struct model *m,
 	if (uuid_is_nil(&from->uuid))
 		return buf_printf(&n->text, "\nuuid = \"%s\"\n", n->uuid);
 	uuid_format(uuid, &from->uuid);
-	return newvm_replace(n, uuid, n->uuid, err);
+	return replace_word(n, uuid, n->uuid, err);
 }
 
 /* Before the long copy: what the start will need. */
@@ -331,6 +416,24 @@ add_checks(struct plan *p, const struct newvm *n, const struct def *d,
 	buf_free(&lines);
 }
 
+/* A moved VM's old file is still there now, but is set aside before this step.
+ */
+static int
+write_definition(struct plan *p, const struct newvm *n, const struct vm *vm,
+    uint32_t host, const char *path, const struct model *m, struct err *err)
+{
+	const struct def *was =
+	    n->moved != NULL && n->moved->cluster == n->cluster ?
+	    def_of_vm(m, n->moved, host) :
+	    NULL;
+
+	if (defplan_write(p, m, vm, host, was != NULL ? was->path : path, was,
+		n->text.p, err) != 0)
+		return -1;
+	x_replace(&p->steps[p->n - 1].req.arg2, "-");
+	return 0;
+}
+
 /* On the chosen host, the start follows. */
 static int
 define_on(struct plan *p, const struct newvm *n, const struct def *d,
@@ -340,14 +443,14 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 	struct vm vm = stand_in(name, n, m);
 	struct request r;
 	struct buf path;
+	size_t written;
 	int rc;
 
 	vm.uuid = d->uuid;
 	buf_init(&path, DISK_PATH_MAX);
 	rc = defedit_path(&path, model_conf(m), host, name, err);
 	if (rc == 0)
-		rc = defplan_write(p, m, &vm, host, path.p, NULL, n->text.p,
-		    err);
+		rc = write_definition(p, n, &vm, host, path.p, m, err);
 	buf_free(&path);
 	if (rc != 0)
 		return -1;
@@ -362,10 +465,30 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 	r.arg = x_strdup(p->steps[p->n - 1].req.arg);
 	r.value =
 	    room_needed_kb(d->type, d->mem_kb, d->maxmem_kb, d->vcpus_max);
+	written = p->n - 1;
+	connect_for_start(p, &r, d, m);
 	plan_add(p, &r, NULL);
-	plan_chain(p, p->n - 2);
+	plan_chain(p, written);
 	plan_release(p, (uint32_t)p->n - 1, model_conf(m));
 	return 0;
+}
+
+/* The old definitions go before the new ones come, so that only one set of
+ * disks can ever be started. */
+static int
+add_copy(struct plan *p, struct newvm *n, const struct model *m,
+    struct err *err)
+{
+	struct action a;
+
+	action_init(&a, ACTION_SHUTDOWN, n->moved->id);
+	if (n->moved->ncopies > 0 && action_plan(p, &a, m, err) != 0)
+		return -1;
+	n->task.host =
+	    n->moved->host; /* in that cluster it must stay stopped */
+	task_add(p, &n->task, model_conf(m), "copy and verify the disks of %s",
+	    n->name);
+	return trash_moved(p, n->moved, TRASH_DEFINITIONS, m, err);
 }
 
 int
@@ -376,14 +499,19 @@ newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
 	size_t first = p->n;
 	uint32_t task;
 	struct def d;
-	int rc;
+	int rc = 0;
 
 	def_read(&d, &a, n->text.p, n->text.len);
 	add_checks(p, n, &d, model_conf(m));
-	task = task_add(p, &n->task, model_conf(m), "create the disks of %s",
-	    n->name);
+	if (n->moved != NULL)
+		rc = add_copy(p, n, m, err);
+	else
+		task_add(p, &n->task, model_conf(m), "create the disks of %s",
+		    n->name);
+	task = (uint32_t)p->n - 1;
 	plan_chain(p, first);
-	rc = define_on(p, n, &d, n->host, task, m, err);
+	if (rc == 0)
+		rc = define_on(p, n, &d, n->host, task, m, err);
 	for (uint32_t i = 0; rc == 0 && i < model_nhosts(m); i++)
 		if (i != n->host && model_host(m, i)->cluster == n->cluster &&
 		    pool_on(m, n->pool, i) != NULL)

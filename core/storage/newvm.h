@@ -19,12 +19,14 @@ struct newvm {
 	const struct pool *pool; /* if set, the host must share it */
 	int64_t mem_kb;
 	bool start;
+	const struct vm *moved; /* the VM whose place it takes; or NULL */
 	uint64_t seed;
 	/* From newvm_begin. */
 	struct prng random;
 	char uuid[UUID_STR], mac[NEWVM_MAC];
 	char ip[64]; /* the address alone, or "" */
 	int64_t disk_kb;
+	int ndisks;
 	struct task task;
 	struct buf text; /* the caller writes the definition here */
 };
@@ -47,8 +49,11 @@ void newvm_disk_name(char out[DISK_PATH_MAX], const struct newvm *n,
  * and the new address. */
 int newvm_copy_text(struct newvm *n, const struct def *from,
     const struct model *m, struct err *err);
-/* Replaces a whole word of the text; -1 if it is not there. */
-int newvm_replace(struct newvm *n, const char *old, const char *new,
+/* Adds the target and format of a volume of n->pool to the text: the start of a
+ * disk's specification. */
+void newvm_put_volume(struct newvm *n, const char *path);
+/* Makes that disk of the text use the volume; -1 if it is not there. */
+int newvm_retarget(struct newvm *n, const struct obs_disk *d, const char *path,
     struct err *err);
 
 /* Adds all steps: checks, the task, the definition on each host, the start. */

@@ -8,6 +8,7 @@
 #include "core/commands/argv.h"
 #include "core/config/conf_schema.h"
 #include "core/model/notice.h"
+#include "core/storage/lun.h"
 
 #define NAME_CHARS ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.-"
 
@@ -19,7 +20,7 @@ put_host(struct task *t, const struct conf *conf, const struct host *h)
 	buf_init(&item, TASK_MAX);
 	buf_puts(&item, h->name);
 	for (size_t i = 0; i < conf->npools; i++)
-		if (conf_about(conf, conf->pools[i].cluster, h->cluster))
+		if (inventory_lists(conf, &conf->pools[i], h->id))
 			buf_printf(&item, "\t%s:%s",
 			    conf_word_of(conf_pool_types, conf->pools[i].type),
 			    conf->pools[i].location);
@@ -80,13 +81,10 @@ const struct pool *
 pool_of_volume(const struct model *m, const struct volume *v)
 {
 	const struct inventory *inv = inventory_of(m);
-	size_t n = (size_t)(v->name - v->path) - 1;
 
 	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
 	     p++)
-		if (p->host == v->host &&
-		    strncmp(p->directory, v->path, n) == 0 &&
-		    p->directory[n] == '\0' && strcmp(p->thin, v->thin) == 0)
+		if (p->host == v->host && inventory_is_in(v, p))
 			return p;
 	return NULL;
 }
@@ -143,8 +141,8 @@ pool_choose(const struct model *m, uint32_t host, const char *name)
 		    (name != NULL && strcmp(p->name, name) != 0))
 			continue;
 		if (best == NULL ||
-		    (p->declared != best->declared ?
-			    p->declared :
+		    ((p->declared == NULL) != (best->declared == NULL) ?
+			    p->declared != NULL :
 			    p->free_kb > best->free_kb))
 			best = p;
 	}
@@ -189,8 +187,9 @@ pool_check_name(const char *name, struct err *err)
 int
 pool_check_space(const struct pool *p, int64_t kb, struct err *err)
 {
-	if (p->type == POOL_LVM ? kb <= p->free_kb :
-				  p->free_kb > p->size_kb / 50)
+	if (p->type == POOL_LVM || p->type >= POOL_DRBD ?
+		kb <= p->free_kb :
+		p->free_kb > p->size_kb / 50)
 		return 0;
 	return err_set(err, ERR_FAILED,
 	    "pool %s is too full: %lld MiB free, %lld MiB needed", p->name,
@@ -204,6 +203,7 @@ pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
 	const char *suffix = p->type == POOL_DIR ? ".img" :
 	    p->type == POOL_QCOW2                ? ".qcow2" :
 						   "";
+	char device[DISK_PATH_MAX];
 	const char *dot = strrchr(name, '.');
 	size_t n = dot != NULL &&
 		(strcmp(dot, ".img") == 0 || strcmp(dot, ".qcow2") == 0) ?
@@ -212,6 +212,11 @@ pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
 
 	snprintf(out, DISK_PATH_MAX, "%s/%.*s%s", p->directory, (int)n, name,
 	    suffix);
+	if (p->type == POOL_ISCSI && !lun_device(device, out))
+		return err_set(err, ERR_USAGE,
+		    "an iSCSI volume is called VM-root, VM-swap or VM-xvda to "
+		    "VM-xvdz, in lower case and without _; not %s",
+		    name);
 	return pool_volume(m, p->host, out) == NULL ?
 	    0 :
 	    err_set(err, ERR_REFUSED, "%s already exists", out);
@@ -249,6 +254,60 @@ pool_check_hosts(const struct model *m, uint32_t cluster, struct err *err)
 	return 0;
 }
 
+/* DIRECTORY, VG, the server, the initiators, the standby servers. */
+static void
+put_iscsi(struct task *t, const struct model *m, const struct pool *p)
+{
+	const struct host *server = model_host(m, p->server);
+	struct buf line;
+
+	buf_init(&line, TASK_MAX);
+	buf_printf(&line, "%s\t%s\t%s\t%s\t", p->directory,
+	    strchr(p->declared->location, '/') + 1, server->name,
+	    p->declared->initiators);
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (i != p->server &&
+		    model_host(m, i)->cluster == server->cluster)
+			buf_printf(&line, "%s ", model_host(m, i)->name);
+	task_put(&t->args, "layer", line.p);
+	buf_free(&line);
+}
+
+void
+pool_route(struct task *t, const struct model *m, uint32_t host,
+    const char *path)
+{
+	const struct pool *p = pool_of(m, host, path);
+
+	if (p != NULL && p->type == POOL_ISCSI)
+		put_iscsi(t, m, p);
+}
+
+/* DIRECTORY, VG, then each host's name and address. */
+static int
+put_drbd(struct task *t, const struct model *m, const struct pool *p,
+    struct err *err)
+{
+	struct buf line;
+	size_t n = 0;
+
+	buf_init(&line, TASK_MAX);
+	buf_printf(&line, "%s\t%s", p->directory, p->declared->location);
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (pool_on(m, p, i) != NULL) {
+			buf_printf(&line, "\t%s\t%s", model_host(m, i)->name,
+			    conf_migration_address(&model_conf(m)->hosts[i]));
+			n++;
+		}
+	task_put(&t->args, "layer", line.p);
+	buf_free(&line);
+	return n == 2 ? 0 :
+			err_set(err, ERR_REFUSED,
+			    "DRBD pool %s needs its volume group on two "
+			    "reachable hosts, not %zu",
+			    p->name, n);
+}
+
 int
 pool_permit(struct task *t, const struct model *m, const struct pool *p,
     enum pool_change change, struct err *err)
@@ -270,6 +329,13 @@ pool_permit(struct task *t, const struct model *m, const struct pool *p,
 		}
 	task_put(&t->args, "peers", shared ? peers.p : NULL);
 	buf_free(&peers);
+	if (p->type == POOL_DRBD)
+		return put_drbd(t, m, p, err);
+	if (p->type == POOL_ISCSI) {
+		put_iscsi(t, m, p);
+		return pool_check_hosts(m, model_host(m, p->server)->cluster,
+		    err);
+	}
 	if (shared && p->type == POOL_THIN)
 		return err_set(err, ERR_REFUSED,
 		    "thin pool %s is in a shared volume group, where two hosts "

@@ -55,6 +55,10 @@ int pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
 void pool_aside_path(char out[DISK_PATH_MAX], const char *path,
     const char *kind, const char *label);
 
+/* Tells the task where that path's data is, if a storage server has it. */
+void pool_route(struct task *t, const struct model *m, uint32_t host,
+    const char *path);
+
 enum pool_change { POOL_ADDS, POOL_ALTERS };
 /* Whether the pool may be changed now. Names the other hosts that the task must
  * keep in step. */

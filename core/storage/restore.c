@@ -1,7 +1,6 @@
 /* A restore always fills new volumes, so a failure loses nothing. */
 #include "core/storage/restore.h"
 
-#include <fnmatch.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -48,7 +47,6 @@ disk_of(const struct def *d, const char *vdev)
 	return NULL;
 }
 
-/* The definition states the format, and is not rewritten for another one. */
 static int
 add_disk(struct newvm *n, const struct def *def,
     const struct manifest_disk *saved, const struct model *m, struct err *err)
@@ -56,20 +54,13 @@ add_disk(struct newvm *n, const struct def *def,
 	const struct obs_disk *d = disk_of(def, saved->vdev);
 	char name[DISK_PATH_MAX], path[DISK_PATH_MAX], source[DISK_PATH_MAX];
 
-	if ((fnmatch("*.qcow2", saved->path, 0) == 0) !=
-		(n->pool->type == POOL_QCOW2) ||
-	    (d != NULL && d->target[0] != '/'))
-		return err_set(err, ERR_FAILED,
-		    "pool %s cannot hold a disk like %s; choose another "
-		    "--pool, or use backup extract",
-		    n->pool->name, saved->path);
 	newvm_disk_name(name, n, def->name, saved->path, saved->vdev);
 	snprintf(source, sizeof source, "%s:%" PRId64, saved->vdev,
 	    saved->bytes);
 	if (newvm_disk(path, n, name, (saved->bytes + 1023) / 1024, "backup",
 		source, m, err) != 0)
 		return -1;
-	return d != NULL ? newvm_replace(n, d->target, path, err) : 0;
+	return d != NULL ? newvm_retarget(n, d, path, err) : 0;
 }
 
 /* Otherwise the copy would write to a disk of the original. */

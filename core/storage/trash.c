@@ -7,6 +7,7 @@
 
 #include "core/actions/autostart.h"
 #include "core/model/defdiff.h"
+#include "core/model/pacemaker.h"
 #include "core/storage/vmdisk.h"
 
 /* Observers ignore a definition with this suffix. */
@@ -33,7 +34,8 @@ put_rename(struct task *t, struct buf *listed, const struct host *h,
 
 static int
 delete_disk(struct task *t, struct buf *listed, const struct vm *vm,
-    const struct obs_disk *d, const struct model *m, struct err *err)
+    const struct obs_disk *d, const char *label, const struct model *m,
+    struct err *err)
 {
 	const struct volume *v = vmdisk_volume(m, t->host, d, NULL);
 	const struct vm *other = v != NULL ? vmdisk_user(m, v, vm) : NULL;
@@ -45,43 +47,79 @@ delete_disk(struct task *t, struct buf *listed, const struct vm *vm,
 		    other != NULL ? other->name : "");
 		return 0;
 	}
-	pool_aside_path(aside, v->path, "deleted", vm->name);
+	pool_aside_path(aside, v->path, "deleted", label);
 	if (pool_permit(t, m, pool_of_volume(m, v), POOL_ALTERS, err) != 0)
 		return -1;
 	return put_rename(t, listed, model_host(m, t->host), v->path, aside, m,
 	    err);
 }
 
-int
-trash_delete(struct plan *p, struct buf *listed, const struct vm *vm,
-    const struct model *m, struct err *err)
+static int
+set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
+    unsigned parts, const char *label, const struct model *m, struct err *err)
 {
 	char aside[DISK_PATH_MAX], path[DISK_PATH_MAX + sizeof disabled];
+	bool disks = (parts & TRASH_DISKS) != 0,
+	     definitions = (parts & TRASH_DEFINITIONS) != 0;
 	uint32_t host;
 	const struct def *d = vmdisk_definition(&host, vm, m, err);
 	struct task t;
 	int rc = 0;
 
-	if (d == NULL || vmdisk_check_stopped(vm, m, err) != 0)
+	if (d == NULL)
 		return -1;
-	autostart_disable_others(p, m, vm, MODEL_NONE);
+	if (definitions)
+		autostart_disable_others(p, m, vm, MODEL_NONE);
 	task_init(&t, "change", model_conf(m), host);
-	t.vm = vm->name;
-	for (size_t i = 0; rc == 0 && i < d->ndisks; i++)
+	t.vm = definitions ? vm->name : NULL;
+	for (size_t i = 0; disks && rc == 0 && i < d->ndisks; i++)
 		if (vmdisk_is_own(&d->disks[i]))
-			rc = delete_disk(&t, listed, vm, &d->disks[i], m, err);
-	for (uint32_t i = 0; rc == 0 && i < model_nhosts(m); i++) {
+			rc = delete_disk(&t, listed, vm, &d->disks[i], label, m,
+			    err);
+	for (uint32_t i = 0; definitions && rc == 0 && i < model_nhosts(m);
+	     i++) {
 		const struct host *h = model_host(m, i);
 
 		if (h->cluster != vm->cluster || h->link != LINK_LIVE ||
 		    (d = def_of_vm(m, vm, i)) == NULL)
 			continue;
-		pool_aside_path(aside, d->path, "deleted", vm->name);
+		pool_aside_path(aside, d->path, "deleted", label);
 		snprintf(path, sizeof path, "%s%s", aside, disabled);
 		rc = put_rename(&t, listed, h, d->path, path, m, err);
 	}
-	task_add(p, &t, model_conf(m), "delete %s", vm->name);
+	task_add(p, &t, model_conf(m), "%s %s",
+	    !disks           ? "set aside the old definitions of" :
+		!definitions ? "set aside the old disks of" :
+			       "delete",
+	    vm->name);
+	return rc;
+}
+
+int
+trash_delete(struct plan *p, struct buf *listed, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	if (vmdisk_check_stopped(vm, m, err) != 0 ||
+	    pacemaker_check_unmanaged(m, vm->cluster, vm->name, err) != 0 ||
+	    set_aside(p, listed, vm, TRASH_DISKS | TRASH_DEFINITIONS, vm->name,
+		m, err) != 0)
+		return -1;
 	plan_chain(p, 0);
+	return 0;
+}
+
+int
+trash_moved(struct plan *p, const struct vm *vm, enum trash_part part,
+    const struct model *m, struct err *err)
+{
+	char label[OBS_NAME_MAX + 8];
+	struct buf unlisted;
+	int rc;
+
+	buf_init(&unlisted, TASK_MAX);
+	snprintf(label, sizeof label, "%s-moved", vm->name);
+	rc = set_aside(p, &unlisted, vm, part, label, m, err);
+	buf_free(&unlisted);
 	return rc;
 }
 

@@ -17,4 +17,10 @@ int trash_purge(struct plan *p, struct buf *listed, const char *label,
 
 bool trash_holds(const struct volume *v);
 
+enum trash_part { TRASH_DISKS = 1, TRASH_DEFINITIONS = 2 };
+/* Sets aside what a VM leaves behind when it moves, under the label VM-moved.
+ */
+int trash_moved(struct plan *p, const struct vm *vm, enum trash_part part,
+    const struct model *m, struct err *err);
+
 #endif

@@ -7,6 +7,7 @@
 #include "core/base/mem.h"
 #include "core/model/defdiff.h"
 #include "core/model/diskid.h"
+#include "core/storage/lun.h"
 
 struct vmdisk_use {
 	const struct vm *vm;
@@ -64,6 +65,7 @@ vmdisk_is_seed(const struct obs_disk *d)
 {
 	return d->readonly && d->target != NULL &&
 	    (fnmatch("*-seed", d->target, 0) == 0 ||
+		fnmatch("*.xendeck:*-lun-3", d->target, 0) == 0 ||
 		fnmatch("*-seed.img", d->target, 0) == 0 ||
 		fnmatch("*-seed.qcow2", d->target, 0) == 0);
 }
@@ -82,7 +84,8 @@ vmdisk_path(char out[DISK_PATH_MAX], const struct obs_disk *d, struct err *err)
 	if (!diskspec_path(path, d))
 		return err_set(err, ERR_FAILED,
 		    "disk %s has no path on the host", d->vdev);
-	diskspec_canonical(out, path);
+	if (!lun_path(out, path))
+		diskspec_canonical(out, path);
 	return 0;
 }
 
@@ -108,6 +111,7 @@ add_uses(struct vmdisk_index *x, const struct model *m, const struct vm *vm,
     uint32_t host, const struct obs_disk *v, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
+		char path[DISK_PATH_MAX];
 		struct diskid id;
 
 		if (v[i].target == NULL)
@@ -115,7 +119,8 @@ add_uses(struct vmdisk_index *x, const struct model *m, const struct vm *vm,
 		diskid_of(&id, m, host, &v[i]);
 		x->v = x_grow(x->v, x->n, &x->cap, sizeof *x->v);
 		x->v[x->n++] = (struct vmdisk_use){ vm, host,
-			arena_strdup(&x->mem, id.name),
+			arena_strdup(&x->mem,
+			    lun_path(path, id.name) ? path : id.name),
 			arena_strdup(&x->mem, id.real) };
 	}
 }

@@ -19,18 +19,56 @@ check_location(const struct conf_pool *p, struct conf_errors *errs)
 		[POOL_THIN] = "vg0/pool",
 		[POOL_DIR] = "/srv/xen",
 		[POOL_QCOW2] = "/srv/xen",
-		[POOL_ZFS] = "tank/vms" };
+		[POOL_ZFS] = "tank/vms",
+		[POOL_DRBD] = "vg0",
+		[POOL_ISCSI] = "192.0.2.9/vg0" };
 	const char *s = p->location, *slash = strrchr(s, '/');
 
 	if (*s != '\0' &&
 	    ((*s == '/') != (*examples[p->type] == '/') ||
+		(p->type == POOL_ISCSI &&
+		    s + strspn(s, "0123456789.") != slash) ||
 		strpbrk(s, ",\"'\\") != NULL || strncmp(s, "/dev/", 5) == 0 ||
-		(slash != NULL ? slash[1] == '\0' || p->type == POOL_LVM :
+		(slash != NULL ? slash[1] == '\0' ||
+			    strchr(examples[p->type], '/') == NULL :
 				 p->type == POOL_THIN)))
 		conf_errors_add(errs, p->file, p->line,
 		    "this pool's location must look like \"%s\", with no slash "
 		    "at the end",
 		    examples[p->type]);
+}
+
+/* The paths of DRBD and iSCSI volumes do not name their volume group. */
+static void
+check_unique(const struct conf *c, const struct conf_pool *p,
+    struct conf_errors *errs)
+{
+	for (const struct conf_pool *o = c->pools; o < p; o++) {
+		if (o->type != p->type)
+			continue;
+		if (p->type == POOL_DRBD &&
+		    (o->cluster == NULL || p->cluster == NULL ||
+			strcmp(o->cluster, p->cluster) == 0))
+			conf_errors_add(errs, p->file, p->line,
+			    "a cluster can have only one DRBD pool");
+		if (p->type == POOL_ISCSI &&
+		    strncmp(o->location, p->location,
+			strcspn(p->location, "/") + 1) == 0)
+			conf_errors_add(errs, p->file, p->line,
+			    "a portal can have only one iSCSI pool");
+	}
+}
+
+static void
+check_initiators(const struct conf_pool *p, struct conf_errors *errs)
+{
+	const char *s = p->initiators != NULL ? p->initiators : "";
+
+	if (p->type == POOL_ISCSI &&
+	    (*s == '\0' || s[strspn(s, "0123456789./ ")] != '\0'))
+		conf_errors_add(errs, p->file, p->line,
+		    "an iSCSI pool needs initiators, such as [ "
+		    "\"192.0.2.0/24\" ]");
 }
 
 void
@@ -47,6 +85,8 @@ conf_storage_check(const struct conf *c, const char *file,
 		check_cluster(c, c->pools[i].cluster, c->pools[i].file,
 		    c->pools[i].line, errs);
 		check_location(&c->pools[i], errs);
+		check_unique(c, &c->pools[i], errs);
+		check_initiators(&c->pools[i], errs);
 	}
 	for (size_t i = 0; i < c->nbackups; i++)
 		check_cluster(c, c->backups[i].cluster, c->backups[i].file,

@@ -2,6 +2,7 @@
  * one-writer rule, so tests/prop/test_xlutil.c compares this with libxlutil. */
 #include "core/xen/diskspec.h"
 
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -196,4 +197,17 @@ diskspec_canonical(char out[DISK_PATH_MAX], const char *target)
 	if (starts(out, drbd_dir) && strcmp(out + n - 2, "/0") == 0)
 		out[n - 2] = '\0';
 	unmap(out);
+}
+
+bool
+diskspec_is_drbd(const char *path)
+{
+	return starts(path, drbd_dir) ||
+	    fnmatch("/dev/drbd[0-9]*", path, FNM_PATHNAME) == 0;
+}
+
+bool
+diskspec_is_iscsi(const char *path)
+{
+	return fnmatch("/dev/disk/by-path/ip-*-iscsi-*-lun-*", path, 0) == 0;
 }

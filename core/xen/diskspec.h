@@ -19,4 +19,8 @@ bool diskspec_path(char out[DISK_PATH_MAX], const struct obs_disk *d);
  * ".", and /dev/VG/LV for /dev/mapper/VG-LV. */
 void diskspec_canonical(char out[DISK_PATH_MAX], const char *target);
 
+/* Of a path: a DRBD device, or a LUN by open-iscsi's name for it. */
+bool diskspec_is_drbd(const char *path);
+bool diskspec_is_iscsi(const char *path);
+
 #endif

@@ -40,6 +40,8 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "SQLite outside backends/journal* and spandb.c"
 	inc 'libpq' core backends tui | grep -v '^backends/monitor/spandb\.c:' |
 	    complain "libpq outside spandb.c"
+	inc 'libxml' core backends tui | grep -v '^backends/observe/crmxml\.c:' |
+	    complain "libxml2 outside crmxml.c"
 	inc 'vterm' core backends tui | grep -v '^tui/term/emulator\.c:' |
 	    complain "libvterm outside tui/term/emulator.c"
 	inc 'json' core backends tui | grep -vE '^backends/[a-z]+/(wire|xljson|journal)[a-z_]*\.[ch]:' |

@@ -69,7 +69,7 @@ serve() {
 			PasswordAuthentication no
 			KbdInteractiveAuthentication no
 			MaxStartups 1000
-			SetEnv PATH=$tmp/$1/bin:$PATH SHLVL=5
+			SetEnv PATH=$tmp/$1/bin:$PATH SHLVL=5 ${serve_env:-HEALTH_ROOT=/nonexistent}
 		X
 		! serve_again || break
 	done

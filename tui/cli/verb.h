@@ -65,6 +65,10 @@ extern const struct verb verb_info;
 extern const struct verb verb_list;
 extern const struct verb verb_maintenance;
 extern const struct verb verb_outlook;
+extern const struct verb verb_health, verb_relocate, verb_pacemaker_status,
+    verb_pacemaker_export, verb_pacemaker_diff, verb_pacemaker_apply,
+    verb_pacemaker_move, verb_pacemaker_clear, verb_pacemaker_manage,
+    verb_pacemaker_unmanage;
 extern const struct verb verb_plan;
 extern const struct verb verb_preflight;
 extern const struct verb verb_record;

@@ -287,7 +287,10 @@ wants_defs(enum action_kind kind)
 	return kind == ACTION_START || kind == ACTION_RESTORE ||
 	    kind == ACTION_MIGRATE || kind == ACTION_MOVE ||
 	    kind == ACTION_RENAME || kind == ACTION_UNPAUSE ||
-	    kind == ACTION_DISK_ATTACH || kind == ACTION_SCHED;
+	    kind == ACTION_DISK_ATTACH || kind == ACTION_SCHED ||
+	    /* Pacemaker's state comes with the definitions. */
+	    kind == ACTION_SHUTDOWN || kind == ACTION_REBOOT ||
+	    kind == ACTION_KILL || kind == ACTION_SAVE || kind == ACTION_REPAIR;
 }
 
 static int

@@ -76,6 +76,8 @@ verb_alarms_now(struct session *s)
 	struct mono next = MONO_NEVER;
 
 	session_gather(s, TIMEOUT_MS);
+	if (s->reel == NULL && session_knows(s, NEED_WORD))
+		session_await(s, NEED_DEFS); /* health comes with them */
 	sharing_read(s->model);
 	hurry(&s->conf.alarms);
 	alarms_update(a, s->model, mono_add_ms(model_now(s->model), 1),

@@ -55,7 +55,7 @@ make_plan(struct failover *f, struct goal *goal, struct err *err)
 	known_recall_hosts(&f->s);
 	f->r.failover = true;
 	if (verb_plan_leave_out(&f->r, &f->args, m, err) != 0 ||
-	    replan_begin(&f->r, goal, NULL, m, err) != 0 ||
+	    replan_begin(&f->r, goal, f->args.cluster, m, err) != 0 ||
 	    find_proofs(f, err) != 0)
 		return -1;
 	preflight_solve(&f->r, &f->s);
@@ -73,7 +73,7 @@ make_plan(struct failover *f, struct goal *goal, struct err *err)
 static int
 confirm(struct failover *f)
 {
-	const char *word = f->r.goal.names[0];
+	const char *word = f->args.words[1];
 	int rc;
 
 	if (f->args.how.yes || f->args.how.dry_run || f->plan.n == 0)
@@ -172,7 +172,8 @@ run(const struct verb_ctx *ctx, int argc, char **argv)
 const struct verb verb_failover = {
 	.name = "failover",
 	.group = GROUP_HA,
-	.args = "HOST... [--yes] [--dry-run] [--json] [--confirm-down HOST] "
+	.args = "HOST...|SITE [--cluster NAME] [--yes] [--dry-run] [--json] "
+		"[--confirm-down HOST] "
 		"[--without NAME...]",
 	.help = "fence hosts and start their VMs elsewhere",
 	.examples = "failover cs1 --dry-run\n"

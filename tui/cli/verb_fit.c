@@ -9,6 +9,7 @@
 #include "core/planner/goal.h"
 #include "core/base/mem.h"
 #include "core/planner/prospect.h"
+#include "core/planner/reorg.h"
 #include "core/planner/suppose.h"
 #include "core/base/units.h"
 #include "core/base/words.h"
@@ -80,7 +81,7 @@ static int
 each_cluster(struct args *a, struct session *s,
     int (*report)(struct fleet *, const struct args *, const struct model *))
 {
-	bool all = a->cluster == NULL && a->nifs == 0 && s->conf.nclusters > 1;
+	bool all = a->cluster == NULL && a->nifs == 0 && conf_only_cluster(&s->conf) == CONF_NO_CLUSTER;
 	int worst = 0;
 
 	session_await(s, NEED_DEFS);
@@ -90,6 +91,8 @@ each_cluster(struct args *a, struct session *s,
 		uint32_t cluster;
 		int rc;
 
+		if (all && s->conf.clusters[i].role != ROLE_XEN)
+			continue;
 		if (all)
 			a->cluster = s->conf.clusters[i].name;
 		if (all && !a->json)
@@ -312,13 +315,67 @@ outlook(struct fleet *f, const struct args *a, const struct model *m)
 	return s.verdict != SURVIVE_YES ? ERR_ALARM : rc;
 }
 
+static void
+tell_site(const struct fleet *f, const struct reorg *r, const struct args *a)
+{
+	size_t restart = 0;
+
+	for (size_t i = 0; i < r->n; i++)
+		restart += r->v[i].kind == MOVE_START;
+	if (a->json) {
+		printf("{ \"restart\": %zu", restart);
+		jsonout_member("site", a->words[0]);
+		jsonout_member("cluster", a->cluster);
+		printf(", \"lost\": [");
+	} else {
+		printf("If %s fails, VMs that restart: %zu; that stay down: %zu%s",
+		    a->words[0], restart, r->nleft, r->nleft > 0 ? ": " : "");
+	}
+	for (size_t i = 0; i < r->nleft; i++) {
+		fputs(i > 0 ? ", " : "", stdout);
+		if (a->json)
+			jsonout_string(f->vms[r->left[i].vm].name);
+		else
+			fputs(f->vms[r->left[i].vm].name, stdout);
+	}
+	puts(a->json ? "] }" : "");
+}
+
+/* The plan for all hosts of the site failing at once. */
+static int
+outlook_site(struct fleet *f, const struct args *a, const struct model *m)
+{
+	uint32_t *hosts = x_calloc(f->nhosts + 1, sizeof *hosts);
+	struct reorg_want want = { .goal = REORG_DOWN, .hosts = hosts };
+	int rc = complain_of_unknown(f, m);
+	struct reorg r;
+
+	for (uint32_t i = 0; i < f->nhosts; i++)
+		if (conf_is_at(model_conf(m), f->hosts[i].id, a->words[0])) {
+			f->hosts[i].use = FLEET_DOWN;
+			hosts[want.nhosts++] = i;
+		}
+	reorg_solve(&r, f, &want);
+	tell_site(f, &r, a);
+	for (size_t i = 0; i < r.nleft; i++)
+		rc = f->vms[r.left[i].vm].expendable ? rc : ERR_ALARM;
+	reorg_free(&r);
+	x_free(hosts);
+	return rc;
+}
+
 static int
 outlook_body(struct session *s, int argc, char **argv)
 {
 	struct args a;
-	int rc = parse(&a, &verb_outlook, 0, argc, argv);
+	int rc = parse(&a, &verb_outlook, 1, argc, argv);
 
-	return rc != 0 ? rc : each_cluster(&a, s, outlook);
+	if (rc != 0 || a.nwords == 0)
+		return rc != 0 ? rc : each_cluster(&a, s, outlook);
+	for (uint32_t i = 0; i < s->conf.nhosts; i++)
+		if (conf_is_at(&s->conf, i, a.words[0]))
+			return each_cluster(&a, s, outlook_site);
+	return verb_usage(&verb_outlook, "no host has the site '%.64s'", a.words[0]);
 }
 
 static int
@@ -329,7 +386,7 @@ run_outlook(const struct verb_ctx *ctx, int argc, char **argv)
 
 const struct verb verb_outlook = {
 	.name = "outlook",
-	.args = "[--cluster NAME] [--if WHAT] [--json]",
+	.args = "[SITE] [--cluster NAME] [--if WHAT] [--json]",
 	.help = "predict the effect of each host's failure",
 	.details = "Covers every cluster, unless you name one. Exits with 6 "
 	    "if a VM that is not expendable could not restart, and "

@@ -80,7 +80,10 @@ log_news(struct daemon *d)
 		log_line(levels[x->level], text);
 	}
 	for (struct guarded *g = d->v; g < d->v + d->n; g++) {
-		if (notice_ha(text, d->s.model, g->cluster) == HA_UNUSED)
+		if (d->s.conf.clusters[g->cluster].ha == HA_BY_PACEMAKER)
+			snprintf(text, sizeof text,
+			    "recovery is left to Pacemaker");
+		else if (notice_ha(text, d->s.model, g->cluster) == HA_UNUSED)
 			snprintf(text, sizeof text,
 			    "no automatic failover, as on_host_down is not "
 			    "\"auto\"");

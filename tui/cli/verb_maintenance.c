@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/crm.h"
 #include "core/jobs/maintenance.h"
 #include "core/base/mem.h"
 #include "core/safety/safety.h"
@@ -241,12 +242,17 @@ change(const struct args *a, struct session *s, uint32_t host)
 	if (a->how.dry_run) {
 		verb_plan_apply(&m.p, &a->how, s);
 		rc = live ? m.rc : unreachable(h, a->wish);
+		if (live && pacemaker_is_declared(s->model, h->cluster))
+			fprintf(stderr, "Pacemaker would put %s %s.\n", h->name,
+			    a->wish == WISH_ON ? "into standby last" : "online first");
 	} else {
 		/* What it takes from the cluster shows against what is so. */
 		rc = stop_pretending(s, host, a);
 		m.p.mark = (struct plan_mark){ .host = host,
 			.empty = a->wish == WISH_ON,
 			.set = kept != (a->wish == WISH_ON) };
+		if (rc == 0 && live && crm_maintain(&m.p, s->model, &err) != 0)
+			rc = verb_fail(&err);
 		if (rc == 0)
 			rc = verb_plan_ask(&m.p, &a->how, &m.r, s);
 		if (rc == 0)

@@ -208,10 +208,13 @@ verb_call_place(uint32_t *cluster, uint32_t *host, const struct verb_call *call,
 		    name);
 	if (*host != MODEL_NONE)
 		*cluster = conf->hosts[*host].cluster;
+	if (*cluster == CONF_NO_CLUSTER)
+		*cluster = conf_only_cluster(conf);
 	if (*cluster != CONF_NO_CLUSTER)
 		return 0;
 	for (uint32_t i = 0; i < conf->nclusters; i++)
-		if (conf->nclusters == 1 || !conf->clusters[i].production) {
+		if (conf->clusters[i].role == ROLE_XEN &&
+		    !conf->clusters[i].production) {
 			*cluster = i;
 			candidates++;
 		}

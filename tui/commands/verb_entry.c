@@ -35,10 +35,26 @@ leads(const char *name, const char *line)
 	return line[n] == '\0' || line[n] == ' ' ? n : 0;
 }
 
+/* The command that replaces v if the word is among its arguments; else v. */
+static const struct verb *
+replacement(const struct verb *const *table, const struct verb *v,
+    const char *word)
+{
+	size_t n = strcspn(word, "= ");
+
+	for (; v != NULL && *table != NULL; table++)
+		if ((*table)->replaces != NULL &&
+		    strcmp((*table)->replaces, v->name) == 0 &&
+		    strlen((*table)->with_option) == n &&
+		    strncmp((*table)->with_option, word, n) == 0)
+			return *table;
+	return v;
+}
+
 const struct verb *
 verb_match(const struct verb *const *table, const char *line, size_t *length)
 {
-	const struct verb *best = NULL;
+	const struct verb *const *all = table, *best = NULL;
 	size_t longest = 0;
 
 	for (; *table != NULL; table++) {
@@ -54,6 +70,8 @@ verb_match(const struct verb *const *table, const char *line, size_t *length)
 	}
 	if (length != NULL)
 		*length = longest;
+	while ((line = strstr(line, " --")) != NULL)
+		best = replacement(all, best, ++line);
 	return best;
 }
 
@@ -73,6 +91,8 @@ verb_match_words(const struct verb *const *table, const char *const *words,
 	v = verb_match(table, line, &length);
 	if (length > strlen(words[0]))
 		*used = 2;
+	for (size_t i = 1; i < n; i++)
+		v = replacement(table, v, words[i]);
 	return v;
 }
 

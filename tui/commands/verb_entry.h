@@ -49,6 +49,8 @@ struct verb_ctx;
 struct verb {
 	const char *name; /* "list", or with a subcommand "backup list" */
 	const char *const *aliases; /* ends with NULL; or NULL */
+	/* It replaces that other command when given this option; or NULL. */
+	const char *replaces, *with_option;
 	enum verb_group group;
 	const char *args; /* usage, without the options below */
 	const struct verb_option *options; /* or NULL */

@@ -2,10 +2,27 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/crm.h"
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
 #include "core/model/bootentry.h"
 #include "tui/commands/verb_call.h"
+
+/* From another node, which will live to report the result. */
+static int
+fence_by_pacemaker(struct plan *p, const struct host *h, const struct model *m,
+    struct err *err)
+{
+	if (pacemaker_usable(m, h->cluster, err) == MODEL_NONE)
+		return -1;
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (i != h->id && model_host(m, i)->cluster == h->cluster &&
+		    model_host(m, i)->health == HOST_LIVE &&
+		    pacemaker_runs(m, i))
+			return crm_add(p, m, i, "fence", NULL, h->id, err);
+	return err_set(err, ERR_UNREACHABLE,
+	    "no other node of Pacemaker is reachable");
+}
 
 static int
 plan_fence(struct verb_result *out, const struct verb_call *call,
@@ -14,6 +31,7 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	const char *action = call->args.n == 2 ? call->args.v[1] : "status";
 	bool off = strcmp(action, "off") == 0, on = strcmp(action, "on") == 0;
 	const struct host *h;
+	bool by_pacemaker;
 	uint32_t host;
 
 	out->harmless = strcmp(action, "status") == 0;
@@ -24,7 +42,8 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	if (verb_call_host(&host, call->args.v[0], m, err) != 0)
 		return -1;
 	h = model_host(m, host);
-	if (model_conf(m)->hosts[host].nfences == 0)
+	by_pacemaker = off && pacemaker_is_declared(m, h->cluster);
+	if (!by_pacemaker && model_conf(m)->hosts[host].nfences == 0)
 		return err_set(err, ERR_FAILED,
 		    "%s has no fence device; add \"fence\" to its "
 		    "configuration",
@@ -41,6 +60,8 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	out->plan.title = out->harmless ?
 	    x_asprintf("check the power of %s", h->name) :
 	    x_asprintf("power %s %s", h->name, action);
+	if (by_pacemaker)
+		return fence_by_pacemaker(&out->plan, h, m, err);
 	failover_add_fence(&out->plan, h, action, 0, out->plan.title);
 	return 0;
 }

@@ -24,6 +24,7 @@ begin_from_vm(struct task *t, const char **type, const char *name,
 			continue;
 		task_init(t, "template_add", model_conf(m), host);
 		t->vm = vm->name;
+		pool_route(t, m, host, path);
 		task_putf(&t->args, "source", "volume:%s", path);
 		if (*type == NULL)
 			*type = d->type == VM_TYPE_HVM ? "hvm" :

@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
+#include "core/model/health.h"
 #include "core/storage/trash.h"
 #include "core/storage/vmdisk.h"
 #include "tui/commands/verb_call.h"
@@ -91,6 +93,9 @@ change(struct verb_result *out, const struct target *t, const char *op,
 	struct task task;
 	int rc;
 
+	if (t->pool->type == POOL_DRBD && globs_match("shrink snapshot", op))
+		return err_set(err, ERR_REFUSED,
+		    "xendeck cannot %s a DRBD volume", op);
 	begin(&task, "change", t);
 	rc = pool_permit(&task, t->m, t->pool, POOL_ALTERS, err);
 	task_putf(&task.args, "item", "%s\t%s\t%s\t%s",
@@ -276,6 +281,26 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	return change(out, &t, "remove", "", err);
 }
 
+/* The worst state on that host, or that of one DRBD resource. */
+static void
+put_health(struct listing *out, const struct model *m, uint32_t host,
+    const char *resource)
+{
+	struct health_row worst = { .word = "" };
+
+	for (struct health_row r = { NULL };
+	     health_next(&r, m, host, HEALTH_OF_HOST);)
+		if (r.level >= worst.level &&
+		    (resource == NULL ||
+			(strncmp(r.fact->key, "drbd ", 5) == 0 &&
+			    strcmp(r.fact->key + 5, resource) == 0)))
+			worst = r;
+	listing_text(out, worst.word);
+	listing_alert(out, worst.level != NOTE_INFO);
+	if (worst.fact != NULL)
+		out->shown = 0;
+}
+
 static void
 list_pool(struct listing *out, const struct pool *p,
     const struct vmdisk_index *index, const struct model *m)
@@ -290,6 +315,8 @@ list_pool(struct listing *out, const struct pool *p,
 	listing_text(out, "");
 	listing_size(out, p->size_kb);
 	listing_size(out, p->free_kb);
+	listing_text(out, "");
+	put_health(out, m, p->server, NULL);
 	for (const struct volume *v = inv->volumes;
 	     v < inv->volumes + inv->nvolumes; v++) {
 		const struct vm *vm;
@@ -310,6 +337,8 @@ list_pool(struct listing *out, const struct pool *p,
 			trash_holds(v)                         ? "(set aside)" :
 			is_snapshot(v) || v->origin[0] != '\0' ? "(snapshot)" :
 								 "(no VM)");
+		if (p->type == POOL_DRBD)
+			put_health(out, m, p->host, v->name);
 	}
 }
 
@@ -317,9 +346,10 @@ static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "host", "pool", "volume", "size",
-		"free", "vm", NULL };
+		"free", "vm", "health", NULL };
 	static const struct listing_key keys[] = { { 'n', "New VM", "create",
 						       true },
+		{ 'h', "Health", "health", true },
 		{ '+', "Volume", "volume create", true },
 		{ 'z', "Resize", "volume resize", false },
 		{ 's', "Snapshot", "volume snapshot", false },
@@ -332,6 +362,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	(void)call;
 	out->columns = columns;
 	out->keys = keys;
+	out->shown = 6; /* until there is a health to show */
 	vmdisk_index(&index, m);
 	for (size_t i = 0; i < inv->npools; i++)
 		if (pool_is_first(m, &inv->pools[i]))

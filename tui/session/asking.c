@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/answer.h"
 #include "core/base/mem.h"
 #include "core/commands/command.h"
 #include "core/commands/request.h"
@@ -22,6 +23,7 @@ struct asked {
 	uint32_t host;
 	bool local;
 	struct model *model; /* of an inventory; else NULL */
+	struct asking_reply *reply; /* of a request; else NULL */
 	uint64_t number;
 	bool late; /* nobody waits for it any more; it was told to end */
 	struct mono until;
@@ -128,6 +130,19 @@ asking_inventory(struct asking *q, struct model *m,
 	plan_free(&p);
 }
 
+void
+asking_request(struct asking *q, const struct conf *conf,
+    const struct request *r, struct asking_reply *reply, struct mono now)
+{
+	struct command c;
+
+	if (command_build(&c, conf, r, NULL) == 0 && start(q, (struct run){
+	    .host = r->host, .argv = (const char *const *)c.argv, .input = c.input,
+	    .input_len = c.input != NULL ? strlen(c.input) : 0 }, 5 * PATIENCE_MS, now))
+		q->v[q->n - 1].reply = reply;
+	command_free(&c);
+}
+
 static size_t
 length_of(const char *lines, size_t count)
 {
@@ -162,7 +177,9 @@ asking_ask(struct asking *q, uint32_t host, const char *lines,
 static void
 take_answers(struct asking *q, struct asked *a, struct mono now)
 {
-	if (a->model != NULL && a->number == q->listing)
+	if (a->reply != NULL)
+		answer_clean(a->reply->text, a->output.p, a->output.len);
+	else if (a->model != NULL && a->number == q->listing)
 		inventory_read(a->model, a->output.p, a->output.len);
 	else if (a->model == NULL && a->output.len > 0)
 		probes_add(&q->probes, a->host, a->output.p, a->output.len,
@@ -188,6 +205,8 @@ asking_news(struct asking *q, const struct run_news *n, struct mono now)
 
 	if (a == NULL)
 		return false;
+	if (a->reply != NULL)
+		a->reply->succeeded = n->what == RUN_ENDED && n->status == 0;
 	if (n->what == RUN_OUTPUT)
 		buf_add(&a->output, n->text, n->n);
 	else if (n->what != RUN_STARTED)

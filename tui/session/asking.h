@@ -44,6 +44,15 @@ void asking_power(struct asking *q, const struct conf *conf, uint32_t host,
 void asking_inventory(struct asking *q, struct model *m,
     const struct inventory_want *want, struct mono now);
 
+struct asking_reply {
+	struct buf *text; /* gets the cleaned output */
+	bool succeeded;
+};
+
+/* Runs a request that changes nothing. The reply must outlive q. */
+void asking_request(struct asking *q, const struct conf *conf,
+    const struct request *r, struct asking_reply *reply, struct mono now);
+
 /* Whether that was about one of these. */
 bool asking_news(struct asking *q, const struct run_news *n, struct mono now);
 

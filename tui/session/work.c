@@ -580,3 +580,9 @@ work_tidy(struct work *w)
 		session_turn(w->s, next);
 	}
 }
+
+void
+work_ask(struct work *w, const struct request *r, struct asking_reply *reply)
+{
+	asking_request(&w->asking, &w->s->conf, r, reply, loop_now());
+}

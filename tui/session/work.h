@@ -13,6 +13,7 @@
 #include "core/jobs/ledger.h"
 #include "core/model/notice.h"
 #include "core/storage/pool.h"
+#include "tui/session/asking.h"
 #include "tui/session/session.h"
 
 /* A session that acts: its jobs, the runners that carry their commands to
@@ -101,5 +102,8 @@ void work_tidy(struct work *w);
 
 /* Who sits at this terminal: "alice", after su or sudo "alice (root)". */
 const char *work_operator(const struct work *w);
+
+/* As asking_request; work_probing counts it. */
+void work_ask(struct work *w, const struct request *r, struct asking_reply *reply);
 
 #endif

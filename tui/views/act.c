@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/actions/consent.h"
+#include "core/actions/crm.h"
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
@@ -160,7 +161,7 @@ plan_steps(struct act *x, struct buf *why, const struct model *m,
 	rc = reorg_plan(&x->plan, &r->reorg, &r->fleet, m, probes,
 	    x->action.sworn ? &sworn : NULL, &x->stuck, &err);
 	x_free(dead);
-	if (rc == 0) {
+	if (rc == 0 && crm_maintain(&x->plan, m, &err) == 0) {
 		x->nplanned = x->n;
 		return;
 	}

@@ -46,6 +46,10 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "database. Guard buffers its records while the database is down.",
 	[ALARM_SERVICE] = ":checks %N shows its checks. Acknowledge the alarm to stop "
 	    "its escalation.",
+	[ALARM_HEALTH] = "xendeck repairs nothing by itself. :health and :pacemaker "
+	    "status show every item, and so do the host's details.",
+	[ALARM_DEGRADED] = "One more fault may stop VMs. :health and :pacemaker "
+	    "status show every item.",
 	[ALARM_BACKUP] = ":backup list %N shows its backups. The alarm ends when the "
 	    "job that failed or is overdue succeeds.",
 	[ALARM_VM_NAME] = "Commands that use the name may hit the wrong VM. "

@@ -1,5 +1,6 @@
 /* Everything that is known of one cluster or host, in full sentences where
  * something is wrong; VMs are in view_detail_vm.c. */
+#include "core/model/health.h"
 #include "tui/views/view.h"
 
 #include <inttypes.h>
@@ -170,6 +171,21 @@ host_link(struct doc *d, const struct frame *f, const struct host *h)
 }
 
 static void
+host_health(struct doc *d, const struct frame *f, uint32_t host, const char *title,
+    const char *kind)
+{
+	char text[2 * OBS_TEXT_MAX];
+	size_t n = 0;
+
+	for (struct health_row r = { NULL }; health_next(&r, f->model, host, kind);) {
+		if (n++ == 0)
+			doc_title(d, title);
+		snprintf(text, sizeof text, "%s: %s", r.fact->key, r.text);
+		doc_fact(d, r.word, r.level == NOTE_INFO ? STYLE_NORMAL : STYLE_WARN, text);
+	}
+}
+
+static void
 host_machine(struct doc *d, const struct host *h)
 {
 	const struct obs_host *o = &h->facts;
@@ -332,6 +348,10 @@ detail_host(struct doc *d, const struct frame *f, uint32_t id)
 		    "from the host's last report.");
 		detail_list_vms(d, f, id);
 	}
+	host_health(d, f, id, "Storage and network", HEALTH_OF_HOST);
+	host_health(d, f, id, "Pacemaker", HEALTH_OF_PACEMAKER);
+	if (conf_is_server(model_conf(f->model), id))
+		return;
 	host_use(d, f, h);
 	if_host_dies(d, f, h);
 	if (h->health == HOST_LIVE)

@@ -59,6 +59,7 @@ by_agent(struct fixture *f)
 
 	buf_init(&line, WIRE_LINE_MAX);
 	deffiles_with_setup(f->files, &(struct obs){ .ndoms = 0 });
+	deffiles_with_health(f->files, "listed\tdrbd\tyes\n");
 	if (deffiles_look(f->files, &line, f->now)) {
 		assert_int_equal(wire_get(dec, line.p, line.len - 1, &type,
 		    &err), 0);

@@ -1,0 +1,75 @@
+/* The one program that the agent starts: a constant script without arguments.
+ */
+#include "backends/agent/healthpoll.h"
+
+#include <unistd.h>
+
+#include "core/base/mem.h"
+#include "core/xen/hostsetup.h"
+
+enum { EVERY_MS = 10000, LIMIT_MS = 45000 };
+
+extern const char health_sh[];
+
+void
+healthpoll_init(struct healthpoll *p)
+{
+	*p = (struct healthpoll){ .child = SPAWN_NONE };
+	buf_init(&p->coming, HOSTSETUP_MAX * 3 / 4);
+}
+
+void
+healthpoll_free(struct healthpoll *p)
+{
+	spawn_end(&p->child);
+	buf_free(&p->coming);
+	x_free(p->text);
+}
+
+static void
+start(struct healthpoll *p, struct mono now)
+{
+	char *script =
+	    x_asprintf("PATH=$PATH:/usr/sbin:/sbin\nexport LC_ALL=C\n%shealth",
+		health_sh);
+	struct err err;
+
+	spawn_reap_ended();
+	buf_clear(&p->coming);
+	p->began = now;
+	p->due = mono_add_ms(now, EVERY_MS);
+	spawn_exec(&p->child, (const char *const[]){ "sh", "-c", script, NULL },
+	    SPAWN_QUIET, &err);
+	x_free(script);
+}
+
+bool
+healthpoll_turn(struct healthpoll *p, struct mono now)
+{
+	char piece[4096], *text;
+	int64_t took_ms;
+	bool changed;
+	ssize_t n;
+
+	if (p->child.pid == 0 && mono_reached(p->due, now))
+		start(p, now);
+	if (p->child.pid == 0)
+		return false;
+	do
+		n = read(p->child.out, piece, sizeof piece);
+	while (n > 0 && buf_add(&p->coming, piece, (size_t)n) == 0);
+	took_ms = mono_diff_ms(now, p->began);
+	if (n < 0 && took_ms < LIMIT_MS) {
+		p->due = mono_add_ms(now, 5 + took_ms / 8);
+		return false;
+	}
+	spawn_end(&p->child);
+	p->due = mono_add_ms(now, EVERY_MS);
+	text = x_asprintf("%s%s", p->coming.len > 0 ? p->coming.p : "",
+	    n != 0 ?
+		"\nhealth\tpoll\twarning it timed out or printed too much\n" :
+		"");
+	changed = x_replace(&p->text, text) != 0;
+	x_free(text);
+	return changed;
+}

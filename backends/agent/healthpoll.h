@@ -1,0 +1,23 @@
+#ifndef BACKENDS_HEALTHPOLL_H
+#define BACKENDS_HEALTHPOLL_H
+
+#include <stdbool.h>
+
+#include "backends/os/spawn.h"
+#include "core/base/buf.h"
+#include "core/base/mono.h"
+
+/* Runs health.sh beside the agent's loop, which must never wait for storage. */
+struct healthpoll {
+	struct spawn child;
+	struct buf coming;
+	char *text; /* the last result; NULL before the first */
+	struct mono began, due;
+};
+
+void healthpoll_init(struct healthpoll *p);
+void healthpoll_free(struct healthpoll *p);
+/* Call it again at p->due. Returns whether p->text has changed. */
+bool healthpoll_turn(struct healthpoll *p, struct mono now);
+
+#endif

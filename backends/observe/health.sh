@@ -1,0 +1,115 @@
+# shellcheck shell=sh
+# health prints the state of storage, bonds and Pacemaker as facts of
+# core/xen/hostsetup.h. It only reads, and starts no process for what the host
+# does not have. Both observers run it. Tests set HEALTH_ROOT.
+
+row() { printf 'health\t%s\t%s %s\n' "$@"; } # SUBJECT LEVEL TEXT
+briefly() { timeout -s KILL 10 "$@"; }
+
+# events2 has one format in DRBD 8.4.6 and later, and in 9. Only the kernel's log
+# tells a split brain from a disconnect by hand.
+health_drbd() {
+	state=$(briefly drbdsetup events2 --now --statistics all)
+	case $state in
+	*StandAlone*) state="$(dmesg | grep -E 'drbd.*(Split-Brain detected but unres|(conn|repl)\( [A-Za-z]* -> (WFBitMap|Established))')
+$state" ;;
+	*'exists -'*) ;;
+	*)
+		row drbd warning 'drbdsetup gives no state; it needs root and the package drbd-utils'
+		return 1
+		;;
+	esac
+	printf '%s\n' "$state" | awk '
+	function worst(old, new, good) { return old == "" || old == good ? new : old }
+	$1 != "exists" { if (match($0, / drbd[0-9]+/)) brain[substr($0, RSTART + 5, RLENGTH - 5)] = /Split-Brain/; next }
+	{ split("", f); for (i = 3; i <= NF; i++) { split($i, kv, ":"); f[kv[1]] = kv[2] }; r = f["name"] }
+	$2 == "resource" { role[r] = f["role"] }
+	$2 == "connection" { link[r] = worst(link[r], f["connection"], "Connected") }
+	$2 == "device" { disk[r] = worst(disk[r], f["disk"], "UpToDate"); of[f["minor"]] = r; size[r] += f["size"]; both[r] += brain[f["minor"]] }
+	$2 == "peer-device" && f["peer-client"] != "yes" {
+		peer[r] = worst(peer[r], f["peer-disk"], "UpToDate")
+		if (f["replication"] ~ /Sync/) left[r] += f["out-of-sync"]
+	}
+	END {
+		for (r in role) {
+			if (link[r] == "") link[r] = "StandAlone"
+			level = disk[r] != "UpToDate" && !left[r] ? "critical" : disk[r] peer[r] link[r] == "UpToDateUpToDateConnected" ? "ok" : "warning"
+			text = role[r] ", " disk[r] "/" (peer[r] == "" ? "DUnknown" : peer[r]) ", " link[r]
+			if (left[r] && size[r]) text = text sprintf(", resync %d %%", 100 - 100 * left[r] / size[r])
+			if (both[r] && link[r] == "StandAlone") {
+				level = "critical"
+				text = "split brain. On the host whose changes you discard, stop the VM and run: drbdadm disconnect " r \
+				    "; drbdadm secondary " r "; drbdadm connect --discard-my-data " r ". On the other: drbdadm connect " r
+			}
+			printf "health\tdrbd %s\t%s %s\n", r, level, text
+			printf "drbd\t/dev/drbd/by-res/%s\t%s %s %s\n", r, role[r], disk[r], link[r]
+		}
+		for (m in of) printf "drbd\t/dev/drbd%s\t%s %s %s\n", m, role[of[m]], disk[of[m]], link[of[m]]
+	}'
+}
+
+health_mapper() {
+	briefly dmsetup status --noflush | awk '
+	{ sub(/:$/, "", $1) }
+	$4 == "multipath" {
+		good = gsub(/[0-9]:[0-9]+ A /, ""); bad = gsub(/[0-9]:[0-9]+ F /, "")
+		printf "health\tmultipath %s\t%s %d of %d paths active\n", $1, !good ? "critical" : bad ? "warning" : "ok", good, good + bad
+	}
+	$4 == "thin-pool" {
+		sub(/-tpool$/, "", $1)
+		if (split($6, meta, "/") + split($7, data, "/") != 4) { printf "health\tthin %s\tcritical %s\n", $1, $5; next }
+		m = 100 * meta[1] / meta[2]; d = 100 * data[1] / data[2]; most = m > d ? m : d
+		level = most >= 95 || $9 != "rw" ? "critical" : most >= 80 ? "warning" : "ok"
+		printf "health\tthin %s\t%s data %d %%, metadata %d %%%s\n", $1, level, d, m, $9 == "rw" ? "" : ", " $9
+	}'
+}
+
+health_session() { # SYSFS-FOLDER
+	read -r target <"$1/targetname" && read -r state <"$1/state" || return
+	case $state in LOGGED_IN) level=ok ;; *) level=critical ;; esac
+	row "iscsi ${target##*:}" "$level" "${1##*/} is $state"
+}
+
+health_bond() { # SYSFS-FOLDER
+	read -r members <"$1/bonding/slaves" && [ -n "$members" ] || return
+	up='' down=''
+	for member in $members; do
+		read -r state <"${1%/*}/$member/bonding_slave/mii_status"
+		if [ "$state" = up ]; then up="$up $member"; else down="$down $member"; fi
+	done
+	case $up:$down in :*) level=critical ;; *:) level=ok ;; *) level=warning ;; esac
+	row "bond ${1##*/}" "$level" "up:${up:- none}${down:+, down:$down}"
+}
+
+health_raid() { # SYSFS-FOLDER
+	read -r lost <"$1/md/degraded" && read -r disks _ <"$1/md/raid_disks" && read -r state <"$1/md/sync_action" || return
+	case $lost:$state in 0:*) level=ok ;; *:recover) level=warning ;; *) level=critical ;; esac
+	row "raid ${1##*/}" "$level" "$((disks - lost)) of $disks disks, $state"
+}
+
+# For crmxml.c. The query leaves out the fence devices and their secrets; status
+# 105 means that nothing matches it.
+health_pacemaker() {
+	{
+		echo '<all>'
+		briefly crm_mon --output-as=xml --inactive --exclude=all --include=dc,options,nodes,resources,failures &&
+		    { briefly cibadmin -Q --xpath '//primitive[@type="Xen" or @type="xenvm"]|//rsc_location[starts-with(@id,"cli-")]' ||
+			[ $? = 105 ]; } && echo '</all>'
+	} | sed '/^ *<op .*\/>$/d; s/^ */crm-xml	/'
+}
+
+health() {
+	sys=${HEALTH_ROOT:-}/sys pacemaker=
+	# First, so that a poll that is cut short still reports it.
+	if [ -d "${HEALTH_ROOT:-}/var/lib/pacemaker" ] && grep -q cib_ro "${HEALTH_ROOT:-}/proc/net/unix"; then
+		pacemaker=yes
+		printf 'crm\trunning\tyes\n'
+	fi
+	if [ ! -d "$sys/module/drbd" ] || health_drbd; then printf 'listed\tdrbd\tyes\n'; fi
+	if [ -d "$sys/module/dm_thin_pool" ] || [ -d "$sys/module/dm_multipath" ]; then health_mapper; fi
+	for item in "$sys"/class/iscsi_session/*; do health_session "$item"; done
+	for item in "$sys"/class/net/*/bonding; do health_bond "${item%/*}"; done
+	for item in "$sys"/block/md*; do health_raid "$item"; done
+	[ -z "$pacemaker" ] || health_pacemaker
+	return 0
+} 2>/dev/null

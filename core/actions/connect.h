@@ -1,0 +1,16 @@
+#ifndef CORE_CONNECT_H
+#define CORE_CONNECT_H
+
+#include "core/commands/plan.h"
+#include "core/model/model.h"
+
+/* Adds the steps that prepare the DRBD and iSCSI disks of d, which may be NULL,
+ * for that start. Each waits for the one before it. */
+void connect_for_start(struct plan *p, const struct request *start,
+    const struct def *d, const struct model *m);
+
+/* The same for the iSCSI disks of a running VM that is to come to the host. */
+void connect_for_arrival(struct plan *p, const struct vm *vm, uint32_t host,
+    const struct obs_dom *devices);
+
+#endif

@@ -1,0 +1,162 @@
+/* Lookups in Pacemaker's facts. */
+#include "core/model/pacemaker.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "core/xen/hostsetup.h"
+
+static const char *
+fact(const struct model *m, uint32_t host, const char *kind, const char *key)
+{
+	return hostsetup_get(model_setup(m, host), kind, key);
+}
+
+static bool
+has_quorum(const struct model *m, uint32_t host)
+{
+	const char *quorum = fact(m, host, "crm", "quorum");
+
+	return quorum != NULL && strcmp(quorum, "yes") == 0;
+}
+
+bool
+pacemaker_is_declared(const struct model *m, uint32_t cluster)
+{
+	return model_conf(m)->clusters[cluster].ha == HA_BY_PACEMAKER;
+}
+
+bool
+pacemaker_runs(const struct model *m, uint32_t host)
+{
+	return fact(m, host, "crm", "running") != NULL;
+}
+
+uint32_t
+pacemaker_host(const struct model *m, uint32_t cluster)
+{
+	uint32_t found = MODEL_NONE;
+
+	for (uint32_t i = 0; i < model_nhosts(m) && !has_quorum(m, found); i++)
+		if (model_host(m, i)->cluster == cluster &&
+		    model_host(m, i)->health == HOST_LIVE &&
+		    fact(m, i, "crm", "quorum") != NULL)
+			found = i;
+	return found;
+}
+
+static int
+unknown(const struct model *m, uint32_t cluster, struct err *err)
+{
+	return err_set(err, ERR_UNREACHABLE,
+	    "no host of %s reports Pacemaker's state. Check that crm_mon works "
+	    "there "
+	    "(package pacemaker-cli-utils), and that xendeck-agent is current",
+	    model_conf(m)->clusters[cluster].name);
+}
+
+uint32_t
+pacemaker_usable(const struct model *m, uint32_t cluster, struct err *err)
+{
+	const char *name = model_conf(m)->clusters[cluster].name;
+	uint32_t via = pacemaker_host(m, cluster);
+
+	if (!pacemaker_is_declared(m, cluster))
+		err_set(err, ERR_REFUSED,
+		    "cluster %s lacks the setting ha = \"pacemaker\"", name);
+	else if (via == MODEL_NONE)
+		unknown(m, cluster, err);
+	else if (!has_quorum(m, via))
+		err_set(err, ERR_REFUSED,
+		    "Pacemaker has no quorum in %s; see xendeck pacemaker "
+		    "status",
+		    name);
+	else
+		return via;
+	return MODEL_NONE;
+}
+
+static bool
+is_same_host(const char *a, const char *b)
+{
+	size_t n = strcspn(a, ".");
+
+	return b != NULL && strcspn(b, ".") == n && strncasecmp(a, b, n) == 0;
+}
+
+/* By the host's own name, else by ours, either without its domain. */
+const char *
+pacemaker_node(const struct model *m, uint32_t via, uint32_t host)
+{
+	const char *const names[] = { model_host(m, host)->facts.hostname,
+		model_host(m, host)->name };
+
+	for (size_t i = 0; i < 2; i++) {
+		const struct setup_fact *f = NULL, *found = NULL;
+		size_t n = 0;
+
+		while ((f = hostsetup_next(model_setup(m, via), "crm-node",
+			    NULL, f)) != NULL)
+			if (is_same_host(f->key, names[i]) && n++ == 0)
+				found = f;
+		if (n == 1)
+			return found->key;
+	}
+	return NULL;
+}
+
+const char *
+pacemaker_resource(const struct model *m, uint32_t via, const char *vm)
+{
+	const char *id = fact(m, via, "crm-vm", vm);
+	const struct uuid any = { { 0 } };
+
+	for (uint32_t i = 0;
+	     id == NULL && via != MODEL_NONE && i < model_nhosts(m); i++) {
+		const struct def *d = defs_find(model_defs(m, i), &any, vm);
+
+		if (d != NULL &&
+		    model_host(m, i)->cluster == model_host(m, via)->cluster)
+			id = fact(m, via, "crm-vm", d->path);
+	}
+	return id;
+}
+
+const char *
+pacemaker_managed(const struct model *m, uint32_t via, const char *vm)
+{
+	const char *id = pacemaker_resource(m, via, vm);
+
+	return id != NULL && fact(m, via, "crm-unmanaged", id) == NULL ? id :
+									 NULL;
+}
+
+int
+pacemaker_check_unmanaged(const struct model *m, uint32_t cluster,
+    const char *vm, struct err *err)
+{
+	bool declared = pacemaker_is_declared(m, cluster), runs = declared;
+	const char *id;
+	uint32_t via;
+
+	for (uint32_t i = 0; !runs && i < model_nhosts(m); i++)
+		runs = pacemaker_runs(m, i) &&
+		    model_host(m, i)->cluster == cluster;
+	if (!runs)
+		return 0;
+	if ((via = pacemaker_host(m, cluster)) == MODEL_NONE)
+		return unknown(m, cluster, err);
+	if ((id = pacemaker_managed(m, via, vm)) == NULL)
+		return 0;
+	if (!declared)
+		return err_set(err, ERR_REFUSED,
+		    "Pacemaker manages %s. To act through it, set ha = "
+		    "\"pacemaker\" on the cluster",
+		    vm);
+	return err_set(err, ERR_REFUSED,
+	    "Pacemaker manages %s, and would treat this as a failure. Use "
+	    "start, shutdown or migrate, "
+	    "or first run: xendeck pacemaker unmanage %s",
+	    vm, id);
+}

@@ -1,0 +1,31 @@
+#ifndef CORE_PACEMAKER_H
+#define CORE_PACEMAKER_H
+
+#include "core/base/err.h"
+#include "core/model/model.h"
+
+/* What the hosts report of Pacemaker. share/doc/internals/wire.md lists the
+ * facts. */
+
+bool pacemaker_is_declared(const struct model *m, uint32_t cluster);
+bool pacemaker_runs(const struct model *m, uint32_t host);
+/* A live host that reports Pacemaker's whole state, preferably one with quorum;
+ * or MODEL_NONE. */
+uint32_t pacemaker_host(const struct model *m, uint32_t cluster);
+/* The same if xendeck may act through it; else MODEL_NONE and why not. */
+uint32_t
+pacemaker_usable(const struct model *m, uint32_t cluster, struct err *err);
+
+/* These go by what the host `via` reports, and return NULL if there is none. */
+const char *pacemaker_node(const struct model *m, uint32_t via, uint32_t host);
+const char *
+pacemaker_resource(const struct model *m, uint32_t via, const char *vm);
+/* The VM's resource, unless Pacemaker has been told to leave it alone. */
+const char *
+pacemaker_managed(const struct model *m, uint32_t via, const char *vm);
+
+/* -1 if Pacemaker manages the VM, or if that is unknown. */
+int pacemaker_check_unmanaged(const struct model *m, uint32_t cluster,
+    const char *vm, struct err *err);
+
+#endif

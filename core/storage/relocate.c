@@ -1,0 +1,74 @@
+/* A move between pools is a clone that keeps the VM's name and identity. */
+#include "core/storage/relocate.h"
+
+#include "core/model/pacemaker.h"
+#include "core/storage/trash.h"
+#include "core/storage/vmdisk.h"
+
+static int
+add_disk(struct newvm *n, uint32_t from, const struct obs_disk *d,
+    const struct model *m, struct err *err)
+{
+	const struct volume *v = vmdisk_volume(m, from, d, err);
+	char name[DISK_PATH_MAX], path[DISK_PATH_MAX];
+
+	if (v == NULL)
+		return -1;
+	if (vmdisk_user(m, v, n->moved) != NULL)
+		return err_set(err, ERR_REFUSED, "another VM uses %s too",
+		    v->path);
+	pool_route(&n->task, m, from, v->path);
+	newvm_disk_name(name, n, n->name, v->path, d->vdev);
+	if (newvm_disk(path, n, name, v->kb, "move", v->path, m, err) != 0)
+		return -1;
+	return newvm_retarget(n, d, path, err);
+}
+
+/* A disk that only the running domain has would be left behind. */
+static int
+check_movable(const struct vm *vm, const struct def *d, const struct model *m,
+    struct err *err)
+{
+	if (vm->pinned)
+		return err_set(err, ERR_REFUSED, "%s uses a device of its host",
+		    vm->name);
+	if (vm->ncopies > 0 && vm->detail.ndisks > d->ndisks)
+		return err_set(err, ERR_REFUSED,
+		    "%s has disks attached that its definition lacks",
+		    vm->name);
+	if (pacemaker_check_unmanaged(m, vm->cluster, vm->name, err) != 0)
+		return -1;
+	return pool_check_hosts(m, vm->cluster, err);
+}
+
+int
+relocate_plan(struct plan *p, struct newvm *n, const struct model *m,
+    struct err *err)
+{
+	const struct vm *vm = n->moved;
+	uint32_t from, last;
+	const struct def *d = vmdisk_definition(&from, vm, m, err);
+
+	if (d == NULL || check_movable(vm, d, m, err) != 0)
+		return -1;
+	n->name = vm->name;
+	n->cluster = model_host(m, n->host)->cluster;
+	n->mem_kb = d->mem_kb;
+	n->start = vm->ncopies > 0;
+	if (pool_check_hosts(m, n->cluster, err) != 0 ||
+	    newvm_begin(n, p, m, err) != 0 ||
+	    newvm_copy_text(n, d, m, err) != 0)
+		return -1;
+	task_put(&n->task.args, "from", model_host(m, from)->name);
+	for (size_t i = 0; i < d->ndisks; i++)
+		if (vmdisk_is_own(&d->disks[i]) &&
+		    add_disk(n, from, &d->disks[i], m, err) != 0)
+			return -1;
+	if (newvm_finish(p, n, m, err) != 0 ||
+	    trash_moved(p, vm, TRASH_DISKS, m, err) != 0)
+		return -1;
+	last = (uint32_t)p->n - 1;
+	for (uint32_t i = 0; i < last; i++)
+		plan_after(p, last, i);
+	return 0;
+}

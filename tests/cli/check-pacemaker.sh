@@ -1,0 +1,138 @@
+#!/bin/bash
+# Pacemaker's real tools on a CIB file. crm_simulate plays the cluster.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+# shellcheck source=tests/lib/dom0.sh
+. tests/lib/dom0.sh
+# shellcheck disable=SC2317 # the exit trap calls it
+at_end() { unserve; }
+PATH=$PATH:/usr/sbin
+export CIB_file=$tmp/cib.xml
+
+play() { crm_simulate -Q -x "$CIB_file" -S -O "$CIB_file" "$@" >/dev/null 2>&1; }
+cib_has() { cibadmin -Q | grep -qE -- "$1" || fail "the CIB lacks $1"; }
+configure() { # CLUSTER-SETTINGS MORE
+	host_more='fence = ( { agent = "fence_dummy"; password_file = "/etc/p<w d"; options = [ "plug=a&b" ]; } );'
+	echo "clusters = ( { name = \"c\"; $1 hosts = ( $(hosts alpha beta | sed 's,beta/etc,alpha/etc,') ); } ); $2" >"$tmp/c.conf"
+}
+
+world alpha
+world beta
+ln -s "$tmp/beta" "$tmp/alpha/peers/beta"
+for vm in web db old 'a.b&c'; do guest alpha "$vm"; done
+runs alpha web
+runs alpha old
+mkdir -p "$tmp"/root/{var/lib/pacemaker,proc/net}
+echo @cib_ro >"$tmp/root/proc/net/unix"
+sed "s,@ETC@,$tmp/alpha/etc," tests/fixtures/health/cib.xml >"$CIB_file"
+play -u alpha
+play -u beta
+# Waiting plays the transition, and does on the hosts what $tmp/effect says.
+cat >"$tmp/alpha/bin/crm_resource" <<END
+#!/bin/sh
+[ "\$1" = --wait ] || exec $(command -v crm_resource) "\$@"
+probe=
+[ ! -e $tmp/effect ] || { . $tmp/effect; rm $tmp/effect; }
+crm_simulate -Q -x $CIB_file -S -O $CIB_file \$probe
+END
+chmod +x "$tmp/alpha/bin/crm_resource"
+serve_env="CIB_file=$CIB_file HEALTH_ROOT=$tmp/root OCF_ROOT=$tmp/ocf" serve alpha beta
+
+round='not declared'
+configure '' ''
+deck 0 c pacemaker status
+in_order 'cluster +ok +has quorum, DC alpha' 'node beta +ok +online' 'resource legacy +ok +Started on alpha'
+for verb in shutdown kill reboot save migrate; do
+	deck 4 c $verb old --yes
+	says err 'Pacemaker manages old.*ha = "pacemaker"'
+done
+deck 0 c shutdown web --dry-run
+says out 'xl shutdown'
+
+round='unknown output'
+ln -s /bin/echo "$tmp/alpha/bin/crm_mon"
+deck 5 c shutdown web --yes
+says err 'crm_mon'
+rm "$tmp/alpha/bin/crm_mon"
+
+round='rules'
+rules='vms = ( { match = "db"; home = "beta"; start_order = 1; ready = "delay:5"; }, { match = "a*"; forbidden_hosts = [ "beta" ]; } );
+    groups = ( { name = "g"; vms = [ "web", "db" ]; keep = "apart"; hard = false; } );'
+configure 'ha = "pacemaker";' "$rules"
+deck 0 c pacemaker export
+says err 'Not expressed: ready \(db\)'
+lacks out 'primitive id="xd-old"'
+deck 0 c pacemaker diff
+says out '^\+.*primitive id="xd-web"'
+lacks out '^(Start|Stop|Move|Restart|Migrate) xd-web'
+echo 'probe=--op-inject=xd-web_monitor_0@alpha=0' >"$tmp/effect"
+deck 0 c pacemaker apply --yes
+cib_has 'value="a.b&amp;c"'
+cib_has 'rsc="xd-a__2eb__26c" node="beta" score="-INFINITY"'
+cib_has 'rsc_colocation .*score="-500"'
+cib_has 'fencing-level .*target="beta"'
+deck 0 c pacemaker diff
+says out 'up to date'
+configure 'ha = "pacemaker";' 'vms = ( { match = "old"; forbidden_hosts = [ "alpha" ]; } );'
+deck 1 c pacemaker apply --yes
+says err 'would also do: Move legacy.*nothing was changed'
+cib_has rsc_colocation
+configure 'ha = "pacemaker";' ''
+deck 0 c pacemaker apply --yes
+! grep -q rsc_colocation "$CIB_file" || fail 'a dropped rule is still there'
+
+round='actions'
+deck 4 c kill web --yes
+says err 'pacemaker unmanage xd-web'
+deck 1 c migrate old --to beta --yes
+says err 'would not migrate legacy'
+echo "mv $tmp/alpha/doms/1 $tmp/beta/doms/7" >"$tmp/effect"
+deck 0 c migrate web --to beta --yes
+says out 'Migrate xd-web'
+! grep -q cli- "$CIB_file" || fail 'the move left a constraint'
+echo "rm $tmp/alpha/doms/2" >"$tmp/effect"
+deck 0 c shutdown old --yes
+says out 'Stop legacy'
+deck 0 c maintenance alpha on --yes
+cib_has 'name="standby" value="on"'
+deck 1 c pacemaker move portal alpha --yes
+deck 0 c maintenance alpha off --yes
+target=$([ "$(crm_resource -r portal -W -Q)" = beta ] && echo alpha || echo beta)
+deck 0 c pacemaker move portal "$target" --yes
+deck 0 c pacemaker status
+says out "resource portal +ok +Started on $target"
+deck 0 c pacemaker clear portal --yes
+deck 0 c fence beta off --dry-run
+says out '^alpha: .*xendeck-pacemaker fence beta'
+deck 0 c pacemaker unmanage web --yes
+deck 0 c kill web --dry-run
+
+round='no quorum'
+sed -i '1s/have-quorum="[^"]*"/have-quorum="0"/' "$CIB_file"
+deck 4 c start db --yes
+says err 'no quorum'
+deck 6 c alarms
+says out 'health-critical.*no quorum'
+[ "$(count alpha 'xl (create|shutdown|destroy|migrate)')" = 0 ] || fail 'xl ran behind Pacemaker'
+
+round='the resource agent'
+mkdir "$tmp/bin"
+agent() { # STATUS ACTION XL-STATUS LINE...
+	name=$*
+	printf '%s\n' 'Name ID Mem VCPUs State Time(s)' "${@:4}" >"$tmp/list"
+	printf '#!/bin/sh\ncat %s\nexit %s\n' "$tmp/list" "$3" >"$tmp/bin/xl"
+	chmod +x "$tmp/bin/xl"
+	PATH=$tmp/bin:$PATH OCF_RESKEY_name='my vm' OCF_RESKEY_xmfile=/x "$tmp/ocf/resource.d/xendeck/xenvm" "$2" 2>"$tmp/err"
+	[ $? = "$1" ] || fail 'wrong status'
+}
+dom0='Domain-0 0 512 1 r----- 9.0'
+agent 0 monitor 0 "$dom0" 'my vm 3 88 1 -b---- 1.0'
+agent 7 monitor 0 "$dom0" 'my vm2 3 88 1 -b---- 1.0'
+agent 0 stop 0 "$dom0"
+agent 1 monitor 1 "$dom0"
+agent 1 stop 1
+agent 1 monitor 0
+agent 1 monitor 0 '(null) 0 512 1 r----- 9.0' '(null) 3 88 1 -b---- 1.0'
+agent 1 monitor 0 "$dom0" 'my vm 3 88 1 ---sc- 1.0'
+agent 1 monitor 0 "$dom0" 'my vm--incoming 3 88 1 --p--- 0.0'
+exit $bad

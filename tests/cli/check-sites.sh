@@ -1,0 +1,61 @@
+#!/bin/bash
+# Moving a VM with its disks, and the failure of a whole site.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+# shellcheck source=tests/lib/storage.sh
+. tests/lib/storage.sh
+
+unserve
+rm "$tmp"/host* "$tmp"/alpha/key*
+world beta
+serve alpha beta
+echo "clusters = ( { name = \"east\"; hosts = ( $(hosts alpha) ); }, { name = \"west\"; hosts = ( $(hosts beta) ); } );
+    pools = ( { name = \"raw\"; type = \"dir\"; location = \"$tmp/raw\"; cluster = \"east\"; },
+        { name = \"qcow\"; type = \"qcow2\"; location = \"$tmp/qcow\"; cluster = \"west\"; } );" >"$tmp/c.conf"
+guest alpha web
+echo "disk = [ 'file:$tmp/raw/web-root.img,xvda,w' ] # it's ours" >>"$tmp/alpha/etc/web.cfg"
+head -c 3M /dev/urandom | tee "$tmp/data" >"$tmp/raw/web-root.img"
+
+round='a copy that differs'
+printf '#!/bin/sh\ncat >/dev/null; echo "$FAKE"\n' >"$tmp/alpha/bin/sha256sum"
+chmod +x "$tmp/alpha/bin/sha256sum"
+deck 1 c move web --to beta --pool qcow --yes
+says err 'differs'
+pool_has raw web-root.img
+pool_has qcow '*'
+rm "$tmp/alpha/bin/sha256sum"
+
+round='to another cluster'
+runs alpha web
+deck 1 c move web --to beta --pool none --yes
+deck 0 c move web --to beta --pool qcow --yes
+in_order 'copy and verify' 'old definitions' 'web runs on beta' 'old disks'
+[ "$(domains alpha)" = '' ] && [ ! -e "$tmp/alpha/etc/web.cfg" ] || fail 'the source can still run it'
+grep -qF "'$tmp/qcow/web-root.qcow2,qcow2,xvda,rw'" "$tmp/beta/etc/web.cfg" || fail "$(cat "$tmp/beta/etc/web.cfg")"
+qemu-img compare -q "$tmp/data" "$tmp/qcow/web-root.qcow2" || fail 'the copy differs'
+pool_has raw deleted.web-moved..web-root.img
+deck 0 c purge web-moved --yes
+pool_has raw '*'
+
+round='sites'
+sites() { # MEMORY-OF-A-VM
+	cat >"$tmp/s.conf" <<-END
+	clusters = ( { name = "c"; hosts = ( { name = "a"; site = "east"; transport = "sim"; },
+	    { name = "b"; site = "east"; transport = "sim"; }, { name = "c"; site = "west"; transport = "sim"; } ); } );
+	simulator = { hosts = ( { name = "a"; memory = "16GiB"; }, { name = "b"; memory = "16GiB"; }, { name = "c"; memory = "16GiB"; } );
+	    vms = ( { name = "one"; host = "a"; memory = "$1"; }, { name = "two"; host = "b"; memory = "$1"; } ); };
+	END
+}
+sites 8GiB
+deck 6 s outlook east
+says out 'restart: 1; that stay down: 1: (one|two)'
+deck 2 s outlook north
+sites 1GiB
+deck 0 s outlook east --json
+says out '"restart": 2.*"lost": \[\]'
+deck 0 s plan down east
+says out 'one'
+says out 'two'
+deck 4 s failover east --yes
+says err 'a is up'
+exit $bad

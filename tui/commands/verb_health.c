@@ -1,0 +1,82 @@
+/* health and pacemaker status: the rows of core/model/health.h. */
+#include <stdio.h>
+
+#include "core/model/health.h"
+#include "core/model/pacemaker.h"
+#include "tui/commands/verb_call.h"
+
+static void
+add_rows(struct listing *out, const struct model *m, const struct host *h,
+    const char *label, const char *kind)
+{
+	for (struct health_row r = { NULL }; health_next(&r, m, h->id, kind);) {
+		listing_row(out, NULL);
+		listing_alert(out, r.level != NOTE_INFO);
+		listing_text(out, label);
+		listing_text(out, r.fact->key);
+		listing_text(out, h->health == HOST_LIVE ? r.word : "stale");
+		listing_text(out, r.text);
+	}
+}
+
+static void
+list_health(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	static const char *const columns[] = { "host", "item", "state",
+		"detail", NULL };
+
+	(void)call;
+	out->columns = columns;
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		add_rows(out, m, h, h->name, HEALTH_OF_HOST);
+		if (h->health != HOST_LIVE || model_defs(m, i) == NULL)
+			snprintf(out->note, sizeof out->note,
+			    "%s does not report its health", h->name);
+	}
+}
+
+static void
+list_pacemaker(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	static const char *const columns[] = { "cluster", "item", "state",
+		"detail", NULL };
+	struct err err;
+
+	(void)call;
+	out->columns = columns;
+	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++) {
+		uint32_t via = pacemaker_host(m, i);
+
+		if (via != MODEL_NONE)
+			add_rows(out, m, model_host(m, via),
+			    model_conf(m)->clusters[i].name,
+			    HEALTH_OF_PACEMAKER);
+		else if (pacemaker_check_unmanaged(m, i, "", &err) != 0)
+			snprintf(out->note, sizeof out->note, "%.399s",
+			    err.msg);
+	}
+	if (out->n == 0 && out->note[0] == '\0')
+		snprintf(out->note, sizeof out->note,
+		    "no reachable host runs Pacemaker");
+}
+
+const struct verb verb_health = {
+	.name = "health",
+	.args = "",
+	.help = "show DRBD, iSCSI, multipath, RAID and bond state",
+	.examples = "health --json",
+	.list = list_health,
+};
+
+const struct verb verb_pacemaker_status = {
+	.name = "pacemaker status",
+	.group = GROUP_HA,
+	.args = "",
+	.help = "show Pacemaker's quorum, nodes and resources",
+	.examples = "pacemaker status",
+	.list = list_pacemaker,
+};

@@ -1,0 +1,55 @@
+/* relocate, which is also move --pool. */
+#include <stdio.h>
+
+#include "core/actions/placement.h"
+#include "core/base/mem.h"
+#include "core/storage/relocate.h"
+#include "tui/commands/verb_call.h"
+
+static int
+plan(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct newvm n = { .moved = verb_call_vm(call, m, err),
+		.pool_name = verb_call_option(call, "--pool") };
+	char rule[300] = "";
+	int rc;
+
+	if (n.moved == NULL ||
+	    verb_call_host(&n.host, verb_call_option(call, "--to"), m, err) !=
+		0)
+		return -1;
+	if (n.pool_name == NULL)
+		return err_set(err, ERR_USAGE, "missing --pool");
+	if (n.host == MODEL_NONE)
+		n.host = n.moved->host;
+	placement_objects(rule, sizeof rule, m, n.moved, n.host, NULL);
+	out->plan.title = x_asprintf("move %s to pool %s on %s", n.moved->name,
+	    n.pool_name, model_host(m, n.host)->name);
+	snprintf(out->warning, sizeof out->warning,
+	    "%s is down while its disks are copied. The old ones are kept "
+	    "until: xendeck purge %s-moved%s%s",
+	    n.moved->name, n.moved->name, rule[0] != '\0' ? "\n" : "", rule);
+	rc = relocate_plan(&out->plan, &n, m, err);
+	newvm_free(&n);
+	return rc;
+}
+
+static const struct verb_option options[] = {
+	{ "--to", NULL, "HOST", "a host of any cluster; else the VM's own" },
+	{ "--pool", NULL, "NAME", "the storage pool there" },
+	{ .name = NULL },
+};
+
+const struct verb verb_relocate = {
+	.name = "relocate",
+	.group = GROUP_STORAGE,
+	.replaces = "move",
+	.with_option = "--pool",
+	.args = "VM",
+	.examples = "relocate web1 --to cs2 --pool san",
+	.options = options,
+	.help = "move a VM with its disks; same as move --pool",
+	.plan = plan,
+	.wants = WANT_POOLS,
+};
