@@ -32,6 +32,8 @@ check() {
 		echo "not ok $number $name"
 		grep -v '^ *$' <<<"$output" | tail -n 16 | sed 's/^/#   /'
 		echo failed >>"$results"
+		# To look around in the lab; kill -CONT goes on.
+		[ -z "${XENDECK_LAB_STOP:-}" ] || { echo "# stopped: pid $BASHPID, ${tmp:-}"; kill -STOP $BASHPID; }
 	fi
 }
 

@@ -152,6 +152,12 @@ storage_done() {
 	on alpha "lvremove -qq -y -S 'lv_name=~new-'"
 }
 
+# A volume group of the host's own, on a file. After a power cut it is found again.
+local_group() { # HOST VG
+	on "$1" "truncate -s 700M /var/$2.img; losetup /dev/loop6 /var/$2.img; vgchange -qq -ay $2 2>/dev/null || vgcreate -qq $2 /dev/loop6; sync"
+}
+drop_group() { on "$1" "vgremove -qq -ff $2; losetup -d /dev/loop6; rm /var/$2.img"; }
+
 answers() { eventually "${2:-200}" on alpha ping -c 1 -w 2 "$1"; } # ADDRESS [SECONDS]
 leaves_nothing() { for h in alpha beta; do not says "$1" on $h 'lvs -a; dmsetup ls; ls /etc/xen; xl list' || return; done; }
 
