@@ -66,13 +66,15 @@ check_link(struct doctor *d, const struct host *h)
 static void
 check_sudo(struct doctor *d, const struct host *h)
 {
-	static const struct fault denied = { TOPIC_SUDO, GRADE_PROBLEM,
-		"Connect to %s as root, or add `USER ALL=(root) NOPASSWD: ALL` "
-		"to its sudoers. For a slow host, add --timeout 5m." };
+	const struct probe_answer *a =
+	    probes_find(d->probes, h->id, PROBE_CPU, "-");
+	const struct fault denied = { TOPIC_SUDO,
+		a != NULL ? GRADE_PROBLEM : GRADE_UNKNOWN,
+		"Connect to %s as root, or let the user run `sudo -n sh` "
+		"there. For a slow host, add --timeout 5m." };
 
-	findings_check(&d->found,
-	    !is_yes(probes_find(d->probes, h->id, PROBE_CPU, "-")), &denied,
-	    h->name, "%s did not run a test script as root.", h->name);
+	findings_check(&d->found, !is_yes(a), &denied, h->name,
+	    "%s did not run a test script as root.", h->name);
 }
 
 static void

@@ -9,6 +9,8 @@
 #include "tui/session/preflight.h"
 #include "tui/term/jsonout.h"
 
+enum { PATIENCE_MS = 120000 };
+
 static void
 probe(struct work *w, struct session *s)
 {
@@ -129,12 +131,13 @@ diagnose(struct session *s, int argc, char **argv)
 		return verb_usage(&verb_doctor, "unexpected argument '%s'",
 		    argv[1]);
 	session_await(s, NEED_DEFS);
+	/* The probes can keep a slow host busy for a while. */
+	if (s->timeout_ms == 0)
+		s->timeout_ms = PATIENCE_MS;
 	w = work_open(s, false, NULL, &err);
 	if (w == NULL)
 		return verb_fail(&err);
 	alarms = verb_alarms_now(s);
-	/* With a timeout, the wait covers hosts that the probes slow down. */
-	s->timeout_ms = session_patience_ms(s);
 	preflight_wait(w, s);
 	probe(w, s);
 	await_power(w, s);

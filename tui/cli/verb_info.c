@@ -19,10 +19,10 @@ info_session(struct session *s, int argc, char **argv)
 
 	if (argc != 2 || argv[1][0] == '-')
 		return verb_usage(&verb_info, "expected one name");
+	if (s->reel == NULL)
+		session_await(s, NEED_DEFS);
 	if (session_gather(s, TIMEOUT_MS) != 0)
 		return ERR_USAGE;
-	if (s->reel == NULL && session_knows(s, NEED_WORD))
-		session_await(s, NEED_DEFS);
 	known_recall_hosts(s);
 	buf_init(&out, REPORT_MAX);
 	found = report_info(json ? NULL : &out, s->model, argv[1]);

@@ -13,7 +13,14 @@ cleanup() {
 
 new_user() { in_lan env PATH="$tmp/bin:$PATH" XDG_CONFIG_HOME="$tmp/config" XDG_STATE_HOME="$tmp/state" "$@"; }
 slowly() { new_user xendeck --timeout 5m "$@"; }
-typed() { new_user script -qec "$1" /dev/null <<<$'yes\nyes'; }
+# As in xd, exit code 5 means that an emulated host was too busy.
+typed() {
+	for _ in 1 2 3 4; do
+		new_user script -qec "$1" /dev/null <<<$'yes\nyes' && return
+		[ $? = 5 ] || break
+	done
+	return 1
+}
 finds() { says "\"$1\", \"result\": \"problem\".*$2" cat "$tmp/found"; }
 
 xendeck_ready
@@ -37,7 +44,7 @@ done < <(sed -n 's/^    xendeck/xendeck/p' "$lab_dir/../../share/doc/getting-sta
 ldd "$tmp/bin/xendeck" | grep -o '/[^ ]*' | tar -chP --transform 's|.*/||' -T - "$tmp/bin/xendeck" |
 	on beta 'mkdir -p /root/xendeck && tar -xC /root/xendeck'
 check "a dom0 needs no configuration" says '^beta .*live' on beta \
-	'cd /root/xendeck; XDG_STATE_HOME=$PWD ./ld-linux* --library-path . ./xendeck list hosts'
+	'cd /root/xendeck; XDG_STATE_HOME=$PWD/state ./ld-linux* --library-path . ./xendeck list hosts'
 
 check "create FILE" slowly create /etc/xen/web1.cfg --on cs1
 check "a healthy cluster has no problem" ends 0 'Problems: 0, unknown: 0' slowly doctor
