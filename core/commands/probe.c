@@ -89,7 +89,7 @@ is_question(enum probe_ask ask, const char *arg, size_t n)
 		return is_plain(arg, n) && (arg[0] != '-' || n == 1);
 	if (ask == PROBE_SSH)
 		return is_login(arg, n);
-	if (ask == PROBE_FILE)
+	if (ask == PROBE_FILE || ask == PROBE_DUAL)
 		return arg[0] == '/';
 	arg = memchr(arg, ' ', n);
 	return arg != NULL && arg[1] != '\0' &&

@@ -31,7 +31,7 @@ check "and is in sync again" in_sync beta
 for h in alpha beta; do on $h "drbdadm net-options --allow-two-primaries=no $res"; done
 check "live migration needs two primaries" ends 4 allow-two-primaries xd migrate new-drbd --to beta --yes
 for h in alpha beta; do on $h "drbdadm adjust $res; sync"; done
-check "then it migrates" ends 0 'runs on beta' xd migrate new-drbd --to beta --yes
+check "then it migrates" ends 0 'arrived on beta' xd migrate new-drbd --to beta --yes
 check "it writes and syncs" console_says beta new-drbd 'echo kept-$((40 + 2)) >/mnt/mark; sync; cat /mnt/mark' kept-42
 
 lab power beta off

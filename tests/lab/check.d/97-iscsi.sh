@@ -28,7 +28,7 @@ check "a VM is created on the SAN" ends 0 'runs on alpha' xd create -t tiny -i 1
 check "and answers" answers 10.77.0.137
 check "its target has a LUN per disk" says 'new-san-lun-2' on alpha ls /dev/disk/by-path
 check "its volumes are listed" says 'san +new-san-root +64M +new-san' xd volume list
-check "it migrates" ends 0 'runs on beta' xd migrate new-san --to beta --yes
+check "it migrates" ends 0 'arrived on beta' xd migrate new-san --to beta --yes
 check "it writes" console_says beta new-san 'echo kept-$((40 + 2)) >/mnt/mark; sync; cat /mnt/mark' kept-42
 check "it is backed up on the server" ends 0 'is stored' xd backup create new-san
 check "it loses the file" console_says beta new-san 'rm -f /mnt/mark; sync; echo gone-$((40 + 2))' gone-42
