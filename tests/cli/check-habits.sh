@@ -25,6 +25,15 @@ expect 2 --demo sched web1 period=10000 budget=4000
 says err 'need the rtds scheduler'
 expect 2 --demo sched web1 period=10000 weight=5
 
+cat > "$tmp/half.conf" <<'X'
+clusters = ( { name = "c"; hosts = ( { name = "a"; transport = "sim"; },
+	{ name = "b"; transport = "local"; observer = "agent"; agent = "/bin/false"; sudo = "no"; } ); } );
+simulator = { hosts = ( { name = "a"; memory = "8 GiB"; cpus = 4; } );
+	vms = ( { name = "web"; host = "a"; memory = "1 GiB"; dormant = true; } ); };
+X
+deck 5 half migrate web a
+says err 'on the hosts that answered'
+
 mock() {
 	name=$*
 	python3 tests/lib/fakehost.py "$build/xendeck" "$tmp/case" "$@" --dry-run > "$tmp/out" 2> "$tmp/err"

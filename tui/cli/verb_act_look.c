@@ -46,12 +46,29 @@ choose(struct action *a, const struct model *m)
 	migrate_targets_free(&t);
 }
 
+/* A VM that looks dormant may be running on a host that did not answer. */
+static bool
+misses_source(const struct action *a, const struct session *s)
+{
+	const struct vm *vm = model_vm(s->model, a->vm);
+
+	if (a->kind != ACTION_MIGRATE || vm->ncopies > 0 ||
+	    session_complain_of(s, vm->cluster) == 0)
+		return false;
+	fprintf(stderr, "xendeck: %s is not running on the hosts that answered\n",
+	    vm->name);
+	return true;
+}
+
 int
 verb_act_look(struct work **asked, struct verb_act_plan *p, struct session *s)
 {
 	struct err err = { 0 };
 	struct plan before;
 
+	for (size_t i = 0; i < p->n; i++)
+		if (misses_source(&p->v[i], s))
+			return ERR_UNREACHABLE;
 	*asked = work_open(s, false, NULL, &err);
 	if (*asked == NULL)
 		return verb_fail(&err);
