@@ -17,9 +17,9 @@ enum { MEASURED = 8 }; /* candidates per step */
 enum { TRIED = 32 };   /* VMs per step */
 enum { WORTH_PM = 3 }; /* of what is uneven, per mille: less is not worth it */
 enum { WORTH_HOSTS = 100 }; /* beyond, of what is uneven among so many */
-enum { SCALE_BITS = 24 };
+enum { ONE_BITS = 16, SCALE_BITS = 24 };
 
-#define ONE 65536
+#define ONE (1 << ONE_BITS)
 
 static const int64_t weights[FIGURES] = { 1, 1, 4 };
 
@@ -140,10 +140,13 @@ keep_best(struct step_to *best, size_t *n, size_t max, struct step_to c)
 	best[i] = c;
 }
 
-/* How much the VM's arrival (sign 1) or departure (-1) changes at that host; 0: its
- * arrival if that host were average. The inner loop, so it multiplies by scale. */
+/* Adding x to a host that is d above the mean changes its square by x (x + 2 d).
+ * These are the factors of d; TO_AVERAGE gives half of a move to an average host. */
+enum way { ARRIVES = 2, LEAVES = -2, TO_AVERAGE = -1 };
+
+/* The inner loop, so it does not divide. */
 static inline int64_t
-slope_at(const struct spreading *p, uint32_t vm, uint32_t host, int64_t sign)
+slope_at(const struct spreading *p, uint32_t vm, uint32_t host, enum way way)
 {
 	int64_t slope = 0;
 
@@ -151,8 +154,8 @@ slope_at(const struct spreading *p, uint32_t vm, uint32_t host, int64_t sign)
 	for (size_t k = 0; k < FIGURES; k++) {
 		int64_t x = p->size[vm].v[k] * p->scale[host].v[k] >> SCALE_BITS;
 
-		slope += p->steep.v[k] * (x * (x + 2 * sign *
-		    (p->host[host].v[k] - p->mean.v[k])) / ONE);
+		slope += p->steep.v[k] * (x * (x + way *
+		    (p->host[host].v[k] - p->mean.v[k])) >> ONE_BITS);
 	}
 	return slope;
 }
@@ -162,10 +165,10 @@ look_at(const struct spreading *p, uint32_t vm, struct step_to *best, size_t *n)
 {
 	const struct seats *s = p->s;
 	uint32_t at = s->at[vm];
-	int64_t leaves = slope_at(p, vm, at, -1), last = 0;
+	int64_t leaves = slope_at(p, vm, at, LEAVES), last = 0;
 
 	for (uint32_t h = 0; h < s->f->nhosts; h++) {
-		struct step_to c = { vm, h, leaves + slope_at(p, vm, h, 1) };
+		struct step_to c = { vm, h, leaves + slope_at(p, vm, h, ARRIVES) };
 
 		/* Of equal hosts the first stands for all. */
 		if (c.slope >= 0 || c.slope == last || h == at || !s->open[h] ||
@@ -191,7 +194,7 @@ list_promising(const struct spreading *p, struct step_to v[TRIED])
 
 		if (!p->rests[i])
 			keep_best(v, &n, TRIED, (struct step_to){ i, at,
-			    slope_at(p, i, at, -1) + slope_at(p, i, at, 0) });
+			    slope_at(p, i, at, TO_AVERAGE) });
 	}
 	return n;
 }
