@@ -21,6 +21,8 @@ typed() {
 	done
 	return 1
 }
+# A booting guest leaves an emulated dom0 no time to answer.
+booted() { console_says alpha web1 'echo up-$((40 + 2))' up-42; }
 finds() { says "\"$1\", \"result\": \"problem\".*$2" cat "$tmp/found"; }
 
 xendeck_ready
@@ -38,6 +40,7 @@ check "a guest is defined" definition web1 --type pvh --memory 88 --tick 0
 
 while read -r line; do
 	check "$line" typed "$line"
+	[[ $line != *start* ]] || check "it boots" booted </dev/null
 done < <(sed -n 's/^    xendeck/xendeck/p' "$lab_dir/../../share/doc/getting-started.md")
 
 # The image lacks the console's libraries.
@@ -47,6 +50,7 @@ check "a dom0 needs no configuration" says '^beta .*live' on beta \
 	'cd /root/xendeck; XDG_STATE_HOME=$PWD/state ./ld-linux* --library-path . ./xendeck list hosts'
 
 check "create FILE" slowly create /etc/xen/web1.cfg --on cs1
+check "it boots" booted
 check "a healthy cluster has no problem" ends 0 'Problems: 0, unknown: 0' slowly doctor
 
 on alpha 'ip link add doctor0 type bridge; echo "autoballoon=\"on\" # doctor" >>/etc/xen/xl.conf'
