@@ -48,7 +48,7 @@ mb() { echo "$1" | awk '{ printf "%.1f", $1 / 1024 }'; }
 ratio() { echo "$1 $2" | awk '$2 > 0 { printf "%.2f", $1 / $2 }'; }
 cat <<X
 $hosts hosts x 100 VMs at 1 Hz, $size
-cpu    $(value console cpu_percent) % of one core (aim: 10); while typing $(value console cpu_percent_with_keys) %
+cpu    $(value console cpu_percent) % of one core (aim: 5); while typing $(value console cpu_percent_with_keys) %
 rss    $(mb "$(value console rss_kb)") MB (aim: 64), most $(mb "$(value console rss_max_kb)"); $hosts ssh processes: $(mb "$ssh_kb") MB, $(mb "$ssh_pss") without what they share; ratio $(ratio "$(value console rss_kb)" "$ssh_pss")
 bytes  $(value console bytes_per_s) a second to the terminal; top: $(value top bytes_per_s); ratio $(ratio "$(value console bytes_per_s)" "$(value top bytes_per_s)")
 key    p50 $(value console key_p50_ms) ms, p99 $(value console key_p99_ms) ms (aim: 20), most $(value console key_max_ms) ms; $(value console keys) keys, $(value console keys_unanswered) unanswered
