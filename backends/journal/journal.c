@@ -42,8 +42,8 @@ acknowledged(struct journal *j, const struct frame *f)
 	if (p.leave != NULL && f->text[0] == NULL)
 		journal_left(j, p.leave);
 	if (p.job != NULL && f->text[0] != NULL)
-		journal_leave(j, p.job, "it was never begun: it could not be "
-		    "noted in the journal");
+		journal_leave(j, p.job, "never started: it could not be "
+		    "recorded in the journal");
 	x_free(p.job);
 	x_free(p.leave);
 	if (p.record)
@@ -66,7 +66,7 @@ adopt(struct journal *j, const struct ledger_job *l)
 	job_free(job);
 	if (l->key == NULL || j->sink.adopt == NULL)
 		return;
-	text = x_asprintf("%.200s, begun by %.60s's xendeck, cannot be taken "
+	text = x_asprintf("%.200s, started by %.60s's xendeck, cannot be taken "
 	    "over: %.200s (xendeck history --job %s)", l->title != NULL ?
 	    l->title : "a job", l->operator != NULL ? l->operator : "somebody",
 	    err.msg, l->key);
@@ -241,7 +241,7 @@ make_key(char **key, struct err *err)
 
 	if (getrandom(&v, sizeof v, 0) != (ssize_t)sizeof v)
 		return err_set(err, ERR_FAILED,
-		    "there is no random number for the journal: %s",
+		    "cannot get a random number for the journal: %s",
 		    strerror(errno));
 	*key = x_asprintf("%08x", v);
 	return 0;
@@ -313,8 +313,8 @@ journal_wait(struct journal *j, int64_t ms, struct err *err)
 	if (j->failure != NULL)
 		return err_set(err, ERR_FAILED, "%s", j->failure);
 	return j->settled ? 0 : err_set(err, ERR_FAILED,
-	    "the journal %s is not ready in time: its disk is slow, or "
-	    "another program has locked it; nothing is done without it",
+	    "the journal %s is not ready in time: its disk is slow, or another "
+	    "program has locked it; actions are disabled",
 	    j->path);
 }
 

@@ -90,10 +90,10 @@ explain(struct follow *f, struct mono now)
 	x_free(f->why);
 	if (f->status == SCRIPT_NEVER) {
 		f->why = x_strdup("sudo allows single tools only, and could "
-		    "not end xenstore-watch");
+		    "not stop xenstore-watch");
 		wait = RETRY_ABSENT_MS;
 	} else if (f->status == 126 || f->status == 127) {
-		f->why = x_asprintf("%s is not there", names[f->kind]);
+		f->why = x_asprintf("%s is missing", names[f->kind]);
 		wait = RETRY_ABSENT_MS;
 	} else if (said[0] != '\0') {
 		f->why = x_asprintf("%s: %s", names[f->kind], said);

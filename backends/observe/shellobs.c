@@ -158,7 +158,7 @@ take_list(struct shellobs *o, const struct shell_answer *a)
 		return;
 	}
 	if (a->cut) {
-		list_failed(o, a, "endless output");
+		list_failed(o, a, "too much output");
 		return;
 	}
 	if (xl_parse_list(&new.mem, a->out, a->n, &new.doms, &new.n,
@@ -251,8 +251,8 @@ take_stats(struct shellobs *o, const struct shell_answer *a)
 	if (!o->list_good)
 		return;
 	shellobs_trouble(o, TROUBLE_SYSFS, o->stats.sysfs || o->list.n <= 1 ?
-	    NULL : "no device counters in /sys: network and disk figures "
-	    "are xentop's");
+	    NULL : "no device counters in /sys: network and disk metrics are "
+	    "xentop's");
 	if (first_is_due(o))
 		shellbuild_emit(o, p, n);
 }

@@ -119,7 +119,7 @@ take_store(struct shellobs *o, const struct shell_answer *a)
 {
 	if (absent(a)) {
 		shellobs_trouble(o, TROUBLE_STORE, "the xenstore tools are "
-		    "not there: start times and addresses are unknown");
+		    "missing: start times and addresses are unknown");
 		return;
 	}
 	shellobs_trouble(o, TROUBLE_STORE, NULL);
@@ -167,7 +167,7 @@ take_dmesg(struct shellobs *o, const struct shell_answer *a)
 	    x_asprintf("\"xl dmesg\" on %s gave no answer within %d s",
 	    o->host->name, SHELL_SLOW_S) :
 	    x_asprintf("\"xl dmesg\" failed on %s: %s", o->host->name,
-	    a->said[0] != '\0' ? a->said : "it does not say why");
+	    a->said[0] != '\0' ? a->said : "no reason given");
 	o->cb.answer(o->arg, ASK_DMESG, NULL, 0, text);
 	x_free(text);
 }

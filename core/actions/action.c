@@ -432,7 +432,7 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 	int rc;
 
 	if (vm == NULL)
-		return err_set(err, ERR_FAILED, "the VM is not there any more");
+		return err_set(err, ERR_FAILED, "the VM no longer exists");
 	if (safety_writable(model_conf(m), vm->cluster, err) != 0)
 		return -1;
 	if (a->kind == ACTION_MIGRATE || a->kind == ACTION_MOVE ||

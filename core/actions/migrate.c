@@ -78,7 +78,7 @@ refuse_all(const struct migrate_targets *t, const struct model *m,
 		n += (size_t)snprintf(text + n, sizeof text - n, " %s",
 		    t->v[i].n > 0 ? t->v[i].v[0].text :
 		    model_host(m, t->v[i].host)->name);
-	return err_set(err, ERR_REFUSED, "%s can go nowhere:%s", name,
+	return err_set(err, ERR_REFUSED, "no host can take %s:%s", name,
 	    t->n > 0 ? text : " there is no other host in its cluster");
 }
 
@@ -105,8 +105,8 @@ accept(uint32_t *to, const struct migrate_target *t, const struct model *m,
 
 	*to = t->host;
 	return r == NULL ? 0 : err_set(err, ERR_UNREACHABLE, "%.100s cannot go "
-	    "to %.64s yet: %.*s; try again, and look after that host if it "
-	    "stays silent", name, model_host(m, t->host)->name,
+	    "to %.64s yet: %.*s; try again, and check that host if it stays "
+	    "unreachable", name, model_host(m, t->host)->name,
 	    (int)strlen(r->text) - 1, r->text);
 }
 
@@ -129,9 +129,9 @@ choose_best(uint32_t *to, const struct migrate_targets *t,
 	if (best == NULL)
 		return refuse_all(t, m, name, err);
 	if (host_kept_empty(model_host(m, best->host)))
-		return err_set(err, ERR_REFUSED, "%.100s can only go to "
-		    "hosts that are kept empty for maintenance, such as "
-		    "%.64s: name one to do that all the same (--to)", name,
+		return err_set(err, ERR_REFUSED, "%.100s can only go to hosts "
+		    "in maintenance, such as %.64s: choose one with --to to "
+		    "override", name,
 		    model_host(m, best->host)->name);
 	return accept(to, best, m, name, err);
 }
@@ -150,7 +150,7 @@ choose(uint32_t *to, const struct action *a, const struct model *m,
 	} else if (a->to == MODEL_NONE) {
 		rc = choose_best(to, &t, m, vm->name, err);
 	} else if (a->to == t.here.host) {
-		rc = err_set(err, ERR_USAGE, "%s is on %s already", vm->name,
+		rc = err_set(err, ERR_USAGE, "%s is already on %s", vm->name,
 		    model_host(m, a->to)->name);
 	} else {
 		rc = err_set(err, ERR_REFUSED, "%s cannot go to another "
@@ -274,7 +274,7 @@ open_plan(struct opening *o, struct plan *p, const struct passage *g,
 	rc = want_there(&out, g, err);
 	if (rc == 0 && out.len > 0) {
 		step = migrate_step(p, g->m, g->vm, REQ_PROBE, g->to->id, NULL,
-		    out.p, "its disks and bridges must be there");
+		    out.p, "its disks and bridges must exist there");
 		wait_for(p, step, o);
 		o->steps[o->n++] = step;
 	}
@@ -314,7 +314,7 @@ bring_definition(struct opening *o, struct plan *p, const struct passage *g,
 		return g->live ? 0 : -1;
 	o->writes = true;
 	o->written = (uint32_t)p->n - 1;
-	x_replace(&p->steps[o->written].why, "to be started from there");
+	x_replace(&p->steps[o->written].why, "so that it can be started there");
 	wait_for(p, o->written - 1, o);
 	return 0;
 }
@@ -376,7 +376,7 @@ plan_live(struct plan *p, const struct passage *g, const struct opening *o)
 		plan_behind(p, step, o->written);
 	if (!explicitly || g->a->paused)
 		return;
-	snprintf(why, sizeof why, "%s has nothing left of it",
+	snprintf(why, sizeof why, "%s no longer has a copy",
 	    g->from->name);
 	last = migrate_step(p, g->m, g->vm, REQ_UNPAUSE, g->to->id, NULL, NULL,
 	    why);
@@ -429,7 +429,7 @@ migrate_plan(struct plan *p, const struct action *a, const struct model *m,
 	int rc;
 
 	if (vm == NULL)
-		return err_set(err, ERR_FAILED, "the VM is not there any more");
+		return err_set(err, ERR_FAILED, "the VM no longer exists");
 	if (a->kind == ACTION_REPAIR)
 		return repair_plan(p, a, m, err);
 	if (choose(&to, a, m, vm, err) != 0)

@@ -52,8 +52,8 @@ migrate_judge_memory(struct migrate_target *t, const struct passage *p)
 	char reserved[80] = "", before[80] = "";
 
 	if (!room_left_kb(&left, p->m, p->to) || p->copy->mem_kb < 0) {
-		migrate_say(t, MIGRATE_WARNS, "memory", "Whether the memory of "
-		    "%s suffices is not known.", p->to->name);
+		migrate_say(t, MIGRATE_WARNS, "memory", "Cannot verify that %s "
+		    "has enough memory.", p->to->name);
 		return;
 	}
 	need = room_needed_kb(p->copy->type, memory_kb(d != NULL ? d :
@@ -66,8 +66,8 @@ migrate_judge_memory(struct migrate_target *t, const struct passage *p)
 		snprintf(reserved, sizeof reserved, ", %s of it reserved",
 		    migrate_size(c, reserve));
 	if (taken > 0)
-		snprintf(before, sizeof before, ", %s of it for those that go "
-		    "there before", migrate_size(c, taken));
+		snprintf(before, sizeof before, ", %s of it for earlier "
+		    "migrations", migrate_size(c, taken));
 	migrate_say(t, MIGRATE_BLOCKS, "memory", "%s needs %s, and %s has %s "
 	    "free%s%s.", p->vm->name, migrate_size(a, need), p->to->name,
 	    migrate_size(b, left + reserve), reserved, before);

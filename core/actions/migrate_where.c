@@ -204,13 +204,13 @@ praise(struct migrate_target *t, const struct passage *p)
 
 	text[0] = '\0';
 	if (kept)
-		n = snprintf(text, sizeof text, "kept empty; ");
+		n = snprintf(text, sizeof text, "in maintenance; ");
 	if (home)
 		n += snprintf(text + n, sizeof text - (size_t)n, "its home; ");
 	if (alike > 0)
 		n += snprintf(text + n, sizeof text - (size_t)n, "%u of its "
-		    "like run%s there; ", alike, alike == 1 ? "s" : "");
-	snprintf(text + n, sizeof text - (size_t)n, "%s stay free",
+		    "group run%s there; ", alike, alike == 1 ? "s" : "");
+	snprintf(text + n, sizeof text - (size_t)n, "%s left free",
 	    migrate_size(size, t->score * 1024));
 	t->merit = x_strdup(text);
 	t->score += (home ? HOME_SCORE : 0) - alike * LIKE_SCORE -
@@ -239,7 +239,7 @@ judge_targets(struct migrate_targets *t, const struct action *a,
 		.can = true, .sure = true } };
 	if (p.vm == NULL) {
 		migrate_say(&t->here, MIGRATE_BLOCKS, "gone",
-		    "That VM is not there any more.");
+		    "That VM no longer exists.");
 		return;
 	}
 	t->here.host = p.from->id;

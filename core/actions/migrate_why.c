@@ -28,10 +28,10 @@ judge_state(struct migrate_target *t, const struct passage *p)
 		if (repair_needed(left, sizeof left, p->vm, p->m))
 			SAY(BLOCKS, "left", "%s Repair it first.", left);
 		else
-			SAY(BLOCKS, "moving", "%s is being migrated already.",
+			SAY(BLOCKS, "moving", "%s is already being migrated.",
 			    name);
 	} else if (p->vm->conflict != CONFLICT_NONE) {
-		SAY(BLOCKS, "conflict", "%s %s: end one of the two first.",
+		SAY(BLOCKS, "conflict", "%s %s: stop one of the two first.",
 		    name, p->vm->conflict == CONFLICT_NAME ?
 		    "shares its name with another VM that runs" :
 		    "runs, or may run, twice");
@@ -54,10 +54,11 @@ judge_pv(struct migrate_target *t, const struct passage *p,
 	if (!p->live || p->copy->type != VM_TYPE_PV)
 		return;
 	if (!host_has_cap(h, "shadow") && !host_lacks_shadow(h))
-		SAY(WARNS, "pv-live", "Whether the Xen of %s has the shadow "
-		    "paging that a live PV guest needs is not known.", h->name);
+		SAY(WARNS, "pv-live", "Cannot verify that Xen on %s has shadow "
+		    "paging, which live migration of a PV guest needs.",
+		    h->name);
 	else if (!host_has_cap(h, "shadow"))
-		SAY(BLOCKS, "pv-live", "%s is a PV guest and the Xen of %s is "
+		SAY(BLOCKS, "pv-live", "%s is a PV guest and Xen on %s is "
 		    "built without shadow paging: it can only be moved cold "
 		    "(shut down, started there).", p->vm->name, h->name);
 }
@@ -82,13 +83,13 @@ migrate_judge_here(struct migrate_target *t, const struct passage *p)
 	if (safety_writable(model_conf(p->m), p->vm->cluster, &err) != 0)
 		SAY(BLOCKS, "read-only", "%s.", err.msg);
 	if (p->copy == NULL) {
-		SAY(BLOCKS, "not-running", "%s does not run: start it where it "
-		    "is wanted.", p->vm->name);
+		SAY(BLOCKS, "not-running", "%s is not running: start it on the "
+		    "target host instead.", p->vm->name);
 		return;
 	}
 	if (p->from->health != HOST_LIVE)
-		SAY(BLOCKS, "source", "%s gives no current figures (%s): what "
-		    "%s does there is not known.", p->from->name,
+		SAY(BLOCKS, "source", "%s is not reporting (%s): the state of "
+		    "%s there is unknown.", p->from->name,
 		    host_health_name(p->from->health), p->vm->name);
 	judge_state(t, p);
 	judge_restart(t, p, MODEL_NONE);
@@ -109,7 +110,7 @@ judge_taken(struct migrate_target *t, const struct passage *p)
 		for (size_t k = 0; k < vm->ncopies; k++)
 			if (vm->copies[k].host == p->to->id)
 				SAY(BLOCKS, vm == p->vm ? "uuid" : "name",
-				    "%s has a domain %u of that %s already.",
+				    "%s already has a domain %u with that %s.",
 				    p->to->name, vm->copies[k].domid,
 				    vm == p->vm ? "VM" : "name");
 	}
@@ -121,7 +122,7 @@ judge_taken_path(struct migrate_target *t, const struct passage *p,
 {
 	migrate_say(t, p->live ? MIGRATE_WARNS : MIGRATE_BLOCKS, "definition",
 	    "%s on %s is the definition of %s: %s%s cannot be started there "
-	    "until that file has another name.", d->path, p->to->name, d->name,
+	    "until that file is renamed.", d->path, p->to->name, d->name,
 	    p->live ? "once shut down, " : "", p->vm->name);
 }
 
@@ -151,9 +152,9 @@ judge_definition(struct migrate_target *t, const struct passage *p)
 
 	if (!p->live && there != NULL && known != there &&
 	    def_is_another(there, p->vm)) {
-		SAY(BLOCKS, "definition", "%s on %s has another UUID than %s: "
-		    "copy its definition there (def --copy), or rename one if "
-		    "they are two VMs.", there->path, p->to->name,
+		SAY(BLOCKS, "definition", "%s on %s has a different UUID from "
+		    "%s: copy its definition there (def --copy), or rename one "
+		    "if they are two VMs.", there->path, p->to->name,
 		    p->vm->name);
 	} else if (there != NULL) {
 		if (known != there && (known == NULL ||
@@ -162,11 +163,11 @@ judge_definition(struct migrate_target *t, const struct passage *p)
 			SAY(WARNS, "definition", "The definition on %s is not "
 			    "the same as %s's.", p->to->name, p->from->name);
 	} else if (model_defs(p->m, p->to->id) == NULL) {
-		SAY(WARNS, "definition", "Which definitions %s has is not "
-		    "known.", p->to->name);
+		SAY(WARNS, "definition", "The definitions on %s are unknown.",
+		    p->to->name);
 		if (!p->live)
-			SAY(BLOCKS, "definition", "%s cannot be started from a "
-			    "definition that nobody has seen there.",
+			SAY(BLOCKS, "definition", "%s cannot be started from "
+			    "an unverified definition.",
 			    p->vm->name);
 	} else {
 		judge_absent(t, p);
@@ -227,14 +228,14 @@ judge_cpu(struct migrate_target *t, const struct passage *p)
 	    PROBE_CPU, "-");
 
 	if (a == NULL || b == NULL)
-		SAY(UNASKED, "cpu", "%s has not said what its processors can "
-		    "do.", a == NULL ? p->from->name : p->to->name);
+		SAY(UNASKED, "cpu", "%s has not reported its CPU features.",
+		    a == NULL ? p->from->name : p->to->name);
 	else if (a->said != PROBE_YES || b->said != PROBE_YES)
-		SAY(WARNS, "cpu", "Whether the processors of %s can do what "
-		    "%s's can is not known.", p->to->name, p->from->name);
+		SAY(WARNS, "cpu", "Cannot verify that %s has all CPU features "
+		    "of %s.", p->to->name, p->from->name);
 	else if (lacks_bits(a->text, b->text))
-		SAY(BLOCKS, "cpu", "The processors of %s lack features that "
-		    "%s has been started with on %s: only cold.", p->to->name,
+		SAY(BLOCKS, "cpu", "The processors of %s lack features that %s "
+		    "was started with on %s: move it cold.", p->to->name,
 		    p->vm->name, p->from->name);
 }
 
@@ -254,15 +255,15 @@ judge_xen(struct migrate_target *t, const struct passage *p)
 	if (!p->live)
 		return;
 	if (a == NULL || b == NULL)
-		SAY(WARNS, "version", "Whether the Xen of %s is as new as %s's "
-		    "is not known.", p->to->name, p->from->name);
+		SAY(WARNS, "version", "Cannot verify that Xen on %s is as new "
+		    "as on %s.", p->to->name, p->from->name);
 	else if (version_cmp(b, a) < 0 &&
 	    host_xen_release(p->to) == host_xen_release(p->from))
 		SAY(WARNS, "version", "%s has Xen %s, an older patch level than "
 		    "%s's %s.", p->to->name, b, p->from->name, a);
 	else if (version_cmp(b, a) < 0)
-		SAY(BLOCKS, "version", "%s has Xen %s, older than %s's %s: a "
-		    "running guest only goes to the same or a newer one.",
+		SAY(BLOCKS, "version", "%s has Xen %s, older than %s's %s: "
+		    "live migration needs the same or a newer version.",
 		    p->to->name, b, p->from->name, a);
 	judge_cpu(t, p);
 }
@@ -270,8 +271,8 @@ judge_xen(struct migrate_target *t, const struct passage *p)
 static void
 judge_ssh(struct migrate_target *t, const struct passage *p)
 {
-	static const char otherwise[] = "Or let this console carry it, which "
-	    "is slower: --via-console, or c where the host is chosen.";
+	static const char otherwise[] = "Or relay it through this console, "
+	    "which is slower: --via-console, or c in the host list.";
 	const struct probe_answer *a;
 	char login[PASSAGE_LOGIN], fix[300];
 
@@ -279,14 +280,15 @@ judge_ssh(struct migrate_target *t, const struct passage *p)
 		return;
 	if (p->carried) {
 		SAY(WARNS, "carried", "All its memory goes through this "
-		    "console, which has to stay until it has arrived.");
+		    "console, which must keep running until the migration "
+		    "ends.");
 		return;
 	}
 	a = probes_find(p->a->probes, p->from->id, PROBE_SSH,
 	    passage_login(login, p));
 	if (a == NULL)
-		SAY(UNASKED, "ssh", "%s has not said whether root may log in "
-		    "on %s.", p->from->name, p->to->name);
+		SAY(UNASKED, "ssh", "%s has not reported whether root may log "
+		    "in on %s.", p->from->name, p->to->name);
 	else if (a->said == PROBE_CANNOT)
 		SAY(UNASKED, "ssh", "%s could not find out whether root may log "
 		    "in on %s: %s.", p->from->name, p->to->name, a->text);
@@ -316,15 +318,15 @@ void
 migrate_judge_there(struct migrate_target *t, const struct passage *p)
 {
 	if (p->to->health != HOST_LIVE) {
-		SAY(BLOCKS, "target", "%s gives no current figures (%s)%s%s.",
+		SAY(BLOCKS, "target", "%s is not reporting (%s)%s%s.",
 		    p->to->name, host_health_name(p->to->health),
 		    p->to->reason != NULL ? ": " : "",
 		    p->to->reason != NULL ? p->to->reason : "");
 		return;
 	}
 	if (host_kept_empty(p->to))
-		SAY(WARNS, "maintenance", "%s is kept empty for maintenance, by "
-		    "%s%s%s.", p->to->name, p->to->kept_by,
+		SAY(WARNS, "maintenance", "%s is in maintenance, by %s%s%s.",
+		    p->to->name, p->to->kept_by,
 		    p->to->kept_why != NULL ? ": " : "",
 		    p->to->kept_why != NULL ? p->to->kept_why : "");
 	judge_taken(t, p);

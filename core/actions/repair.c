@@ -307,7 +307,7 @@ repair_plan(struct plan *p, const struct action *a, const struct model *m,
 	struct left l;
 
 	if (vm == NULL)
-		return err_set(err, ERR_FAILED, "the VM is not there any more");
+		return err_set(err, ERR_FAILED, "the VM no longer exists");
 	if (check_hosts(vm, m, err) != 0)
 		return -1;
 	l = find_left(vm);

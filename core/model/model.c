@@ -125,7 +125,7 @@ review(struct model *m, struct host_node *h)
 	if (h->pub.health == HOST_STALE && was == HOST_LIVE) {
 		h->told_silent = true;
 		model_logf(m, NOTE_WARNING, h->pub.id, MODEL_NONE,
-		    "%s: no figures for %lld s", h->pub.name,
+		    "%s: no metrics for %lld s", h->pub.name,
 		    (long long)mono_diff_ms(m->now, h->pub.last) / 1000);
 	}
 	model_resolve_host(m, h);

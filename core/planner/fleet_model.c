@@ -235,30 +235,30 @@ can_move(const struct maker *k, const struct vm *vm)
 	    model_host(k->m, vm->host)->health == HOST_LIVE;
 }
 
-static const char on_its_way[] = "it is on its way already";
+static const char on_its_way[] = "it is already migrating";
 
 static const char *
 why_stuck(const struct maker *k, const struct vm *vm)
 {
 	static const char *const states[] = {
 		[VM_PAUSED] = "it is paused",
-		[VM_SHUTDOWN] = "it has stopped, and its domain is still there",
+		[VM_SHUTDOWN] = "it has stopped, and its domain still exists",
 		[VM_CRASHED] = "it has crashed",
-		[VM_DYING] = "it is just ending",
+		[VM_DYING] = "it is shutting down",
 		[VM_MIGRATING] = on_its_way,
 		[VM_GONE] = "it has just left its host, or is rebooting",
 		[VM_DORMANT] = NULL,
 	};
 
 	if (vm->ncopies > 0 && model_host(k->m, vm->host)->health != HOST_LIVE)
-		return "its host does not answer";
+		return "its host is unreachable";
 	if (vm->conflict != CONFLICT_NONE)
 		return "it may run twice";
 	if (states[vm->state] != NULL)
 		return states[vm->state];
 	if (vm->pinned)
-		return "a device of its host ties it to that";
-	return !vm->defined && k->told ? "no host that answers has its "
+		return "it uses a device of its host";
+	return !vm->defined && k->told ? "no reachable host has its "
 	    "definition" : NULL;
 }
 
@@ -293,7 +293,7 @@ set_moves(struct maker *k, struct fleet_vm *x, const struct vm *vm)
 	    (type != VM_TYPE_PV || k->shadow);
 	x->cold = free && (move == MOVES_AUTO || move == MOVES_COLD);
 	if (x->cold && !x->live)
-		x->only_cold = move == MOVES_COLD ? "its rule says so" :
+		x->only_cold = move == MOVES_COLD ? "its rule requires it" :
 		    "it is a PV guest, and some host's Xen has no shadow "
 		    "paging";
 	x->not_before = arena_strdup(&k->mem,

@@ -166,10 +166,10 @@ survive_text(char *out, size_t size, const struct survival *s,
 	const char *but = s->expendable ? " that are not expendable" : "";
 
 	if (failures == 1)
-		snprintf(out, size, "%s host may die: all of its VMs%s have "
-		    "room elsewhere.", s->besides ? "Another" : "Any", but);
+		snprintf(out, size, "%s host can fail: all of its VMs%s fit "
+		    "elsewhere.", s->besides ? "Another" : "Any", but);
 	else
-		snprintf(out, size, "Any %u %shosts may die at once: all of "
-		    "their VMs%s have room elsewhere.", failures,
+		snprintf(out, size, "Any %u %shosts can fail at once: all of "
+		    "their VMs%s fit elsewhere.", failures,
 		    s->besides ? "more " : "", but);
 }

@@ -62,7 +62,7 @@ says out 'old'
 deck 0 two move 'db*' --to b --dry-run
 says err 'there is nothing to do'
 deck 2 two move db1 --to b --dry-run
-says err 'db1 is on b already'
+says err 'db1 is already on b'
 deck 2 two kill
 says err 'usage: xendeck kill NAME'
 deck 2 two kill web1 --bogus
@@ -123,7 +123,7 @@ cat > "$tmp/tight.conf" <<-'CONF'
 	};
 CONF
 deck 0 two preflight web1
-says out '^b: ok, the best choice: .* stay free$'
+says out '^b: ok, the best choice: .* left free$'
 deck 0 two preflight web1 --to b --json
 says out '^\{ "vm": "web1", .*"from": "a", "can": true,'
 says out '"hosts": \[ \{ "host": "b", "can": true, "sure": true, "merit": '
@@ -147,13 +147,13 @@ deck 2 two preflight web1 --to c
 says err 'another cluster'
 deck 2 two preflight web1 --to nohost
 deck 4 two migrate fat --yes
-says err 'fat can go nowhere: fat needs .* MiB'
+says err 'fat: fat needs .* MiB'
 says err '^b: no$'
 deck 4 two migrate fat --to b --dry-run
 says err 'fat cannot go to b: fat needs .* MiB'
 one_sentence
 deck 4 tight move v1 v2 --to b --dry-run
-says err 'v2 cannot go to b: v2 needs .* of it for those that go there before'
+says err 'v2 cannot go to b: v2 needs .* of it for earlier migrations'
 says err 'nothing was done'
 deck 0 tight move v1 v2 --dry-run
 says err 'v1 goes to b'
@@ -161,7 +161,7 @@ says err 'v2 goes to c'
 deck 4 two migrate old --yes
 says err 'shadow paging'
 deck 0 two migrate web1 --dry-run
-says err '^xendeck: web1 goes to b: .* stay free$'
+says err '^xendeck: web1 goes to b: .* left free$'
 says out 'xl migrate .* b  #'
 deck 0 two move old --to b --dry-run
 says out 'b: xl create -p'

@@ -80,7 +80,7 @@ says out 'its home, cs1, is in maintenance'
 deck 0 during fit 20GiB
 says out '^0 more VMs'
 deck 0 during preflight web
-says out 'cs1 is kept empty for maintenance'
+says out 'cs1 is in maintenance'
 [ "$(grep -oE '^cs[13]' "$tmp/out" | tail -n 1)" = cs1 ] ||
     fail 'cs1 is not the last'
 

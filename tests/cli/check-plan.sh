@@ -170,7 +170,7 @@ says out 'Not all VMs fit elsewhere when cs1 fails'
 # What a host ran that was dead before would need room as well.
 deck 5 dead outlook
 says out '^cs1 .* it is unreachable, and its VMs are unknown$'
-lacks out 'host may die'
+lacks out 'host can fail'
 says err 'cs1 is unreachable and its VMs are unknown'
 deck 5 dead outlook --json
 says out '"unknown": true'

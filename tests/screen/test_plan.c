@@ -391,7 +391,7 @@ nothing_leaves_a_silent_host(void **state)
 	scene_press(&s, DOWN);
 	assert_true(scene_shows(&s, "Plan: fail over beta"));
 	scene_press(&s, "<Esc>:plan evacuate beta<Enter>");
-	assert_true(scene_shows(&s, "left mail: its host does not answer"));
+	assert_true(scene_shows(&s, "left mail: its host is unreachable"));
 }
 
 /* An oath about one host says nothing about the other: each is named. */
@@ -602,7 +602,7 @@ nothing_migrates_unasked(void **state)
 		s.mute = true;
 		scene_press(&s, ways[i]);
 		assert_int_equal(s.app.ui.act.stage, ACT_REFUSED);
-		assert_true(scene_shows(&s, "has not "));
+		assert_true(scene_shows(&s, "has not reported"));
 		scene_press(&s, "<Esc>");
 		s.mute = false;
 		marks_free(&s.app.ui.marks);

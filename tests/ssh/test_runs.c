@@ -334,12 +334,12 @@ guard(struct rig *g)
 	run = a_run(id, argv);
 	uuid_parse(&run.uuid, "99999999-2222-3333-4444-555555555555");
 	run.domid = 7;
-	wants(all_of(g, &run), RUN_GUARDED, -1, "another VM");
+	wants(all_of(g, &run), RUN_GUARDED, -1, "a different VM");
 	assert_false(exists(id, "."));
 	run = a_run(id, argv);
 	uuid_parse(&run.uuid, SSHDOM0_UUID);
 	run.domid = 8;
-	wants(all_of(g, &run), RUN_GUARDED, -1, "not there any more");
+	wants(all_of(g, &run), RUN_GUARDED, -1, "no longer exists");
 	run = a_run(id, argv);
 	run.boot_id = "00000000-2222-3333-4444-555555555555";
 	wants(all_of(g, &run), RUN_GUARDED, -1, "rebooted");
@@ -402,7 +402,7 @@ records(struct rig *g)
 	h->over = h->started = false;
 	wants(all_of(g, &(struct run){ .id = "never-began", .host = 0,
 	    .argv = (const char *[]){ "sh", "-c", script, NULL },
-	    .domid = REQUEST_NO_DOMID }), RUN_GUARDED, 0, "given up");
+	    .domid = REQUEST_NO_DOMID }), RUN_GUARDED, 0, "abandoned");
 	assert_int_equal(access(path, F_OK), -1);
 	g->r->ops->forget(g->r, 0, "never-began");
 	h = attach(g, "never-began", current_boot());

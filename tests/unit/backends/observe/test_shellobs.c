@@ -621,8 +621,8 @@ without_a_watch_the_list_is_polled(void **state)
 	fakedom0_file(&d, "xenstore-watch.status", "127");
 	first_obs(&d, 600000);
 	assert_true(fakedom0_until(&d, has_note));
-	assert_non_null(strstr(d.note, "xenstore-watch is not there: the list "
-	    "is polled every 1.5 s"));
+	assert_non_null(strstr(d.note, "xenstore-watch is missing: the list is "
+	    "polled every 1.5 s"));
 	d.speed = 10;
 	assert_true(fakedom0_until(&d, is_calm));
 	d.speed = 1;
@@ -735,7 +735,7 @@ an_endless_list(void **state)
 	fakedom0_start(&d);
 	fakedom0_file(&d, "xl_list_-v.sh",
 	    "head -c 18000000 /dev/zero | tr '\\0' x\n");
-	fails_with(&d, OBSERVER_BROKEN, "endless output");
+	fails_with(&d, OBSERVER_BROKEN, "too much output");
 }
 
 static bool
@@ -868,7 +868,7 @@ sudo_for_single_tools(void **state)
 	make_user(&d, "[ \"$2\" != -l ] || exit 1\nshift\nexec \"$@\"\n");
 	first_obs(&d, 1000);
 	assert_true(fakedom0_until(&d, has_note));
-	assert_non_null(strstr(d.note, "could not end xenstore-watch"));
+	assert_non_null(strstr(d.note, "could not stop xenstore-watch"));
 	assert_in_range(fakedom0_calls(&d, "sudo_-n_xl_list_-v"), 1, 100);
 	assert_in_range(fakedom0_calls(&d, "sudo_-n_xentop"), 1, 100);
 	assert_int_equal(fakedom0_calls(&d, "xenstore-watch"), 0);

@@ -431,7 +431,7 @@ nothing_goes_unasked(void **state)
 		s.a.to = 1;
 		assert_int_equal(migrate_plan(&p, &s.a, s.w.model, &err), -1);
 		assert_int_equal(err.kind, ERR_UNREACHABLE);
-		assert_non_null(strstr(err.msg, "h1 has not "));
+		assert_non_null(strstr(err.msg, "h1 has not reported"));
 		assert_int_equal(p.n, 0);
 		s.a.to = MODEL_NONE;
 		assert_int_equal(migrate_plan(&p, &s.a, s.w.model, &err), 0);
@@ -471,8 +471,7 @@ those_before_take_memory(void **state)
 		assert_int_equal(migrate_plan(&p, &b, s.w.model, &err), 0);
 		assert_int_equal(migrate_plan(&p, &s.a, s.w.model, &err), -1);
 		assert_int_equal(err.kind, ERR_REFUSED);
-		assert_non_null(strstr(err.msg, "for those that go there "
-		    "before"));
+		assert_non_null(strstr(err.msg, "for earlier migrations"));
 		s.a.to = MODEL_NONE;
 		assert_int_equal(migrate_plan(&p, &s.a, s.w.model, &err), 0);
 		assert_int_equal(p.steps[p.n - 1].req.host, 2);

@@ -625,7 +625,7 @@ ends_of_trouble_tell_how_long(void **state)
 	expect_log("h0: connected (test over test) after 3m12s");
 	world_send(&w, 0);
 	world_pass(&w, 60000);
-	expect_log("h0: no figures for 60 s");
+	expect_log("h0: no metrics for 60 s");
 	world_pass(&w, 7200000 + 35 * 60000);
 	world_send(&w, 0);
 	expect_log("h0: reporting again after 2h36m");

@@ -165,17 +165,17 @@ expendable_ones_are_named(void **state)
 		const char *says;
 	} v[] = {
 		{ "host a 8G: x 4G\nhost b 8G:\nplan balance\n", 1,
-		    "Any host may die: all of its VMs have room elsewhere." },
+		    "Any host can fail: all of its VMs fit elsewhere." },
 		{ "host a 8G: x 4G, y 8G\nhost b 8G:\nexpendable: y\n"
-		    "plan balance\n", 1, "Any host may die: all of its VMs "
-		    "that are not expendable have room elsewhere." },
+		    "plan balance\n", 1, "Any host can fail: all of its VMs "
+		    "that are not expendable fit elsewhere." },
 		{ "host a 8G: x 4G\nhost b 8G:\noff: y 8G\nexpendable: y\n"
 		    "plan balance\n", 1,
-		    "Any host may die: all of its VMs have room elsewhere." },
+		    "Any host can fail: all of its VMs fit elsewhere." },
 		{ "host a 8G: x 1G\nhost b 8G: y 1G\nhost c 8G:\n"
-		    "expendable: y\nplan balance\n", 2, "Any 2 hosts may die "
-		    "at once: all of their VMs that are not expendable have "
-		    "room elsewhere." },
+		    "expendable: y\nplan balance\n", 2, "Any 2 hosts can fail "
+		    "at once: all of their VMs that are not expendable fit "
+		    "elsewhere." },
 	};
 
 	(void)state;
