@@ -153,17 +153,23 @@ allow(struct maker *k, const struct reach_rule *r, enum vm_type type)
 }
 
 /* Of the allowed hosts, its own and those with current DRBD data. */
-static const uint64_t *
-with_data(struct maker *k, const struct fleet_vm *x, const struct vm *vm)
+static void
+require_data(struct maker *k, struct fleet_vm *x, const struct vm *vm)
 {
 	const struct def *d = def_of_vm(k->m, vm, MODEL_NONE);
 	uint64_t *bits = new_bits(k);
+	struct err why = { 0 };
+	bool elsewhere = false;
 
 	for (uint32_t i = 0; i < k->f->nhosts; i++)
 		if (reach_has(x->allowed, i) && (i == x->at ||
-		    replica_check(k->m, k->f->hosts[i].id, d, NULL, NULL) == 0))
+		    replica_check(k->m, k->f->hosts[i].id, d, NULL, &why) == 0)) {
 			bits[i / 64] |= UINT64_C(1) << (i % 64);
-	return bits;
+			elsewhere |= i != x->at;
+		}
+	x->allowed = bits;
+	if (!elsewhere && why.kind != ERR_NONE)
+		x->claimed = arena_strdup(&k->mem, why.msg);
 }
 
 /* --- VMs -------------------------------------------------------------------------- */
@@ -302,8 +308,6 @@ set_moves(struct maker *k, struct fleet_vm *x, const struct vm *vm)
 	x->leaving = x->stuck == on_its_way;
 	if (!vm->pinned && (vm->defined || !k->told)) {
 		x->allowed = allow(k, r, type);
-		if (k->drbd)
-			x->allowed = with_data(k, x, vm);
 		return;
 	}
 	x->live = x->cold = false;
@@ -368,6 +372,8 @@ add_vm(struct maker *k, const struct vm *vm, const char *name)
 	x->claimed = find_claim(k, vm);
 	if (x->claimed != NULL)
 		x->allowed = new_bits(k);
+	else if (k->drbd)
+		require_data(k, x, vm);
 	if (there)
 		k->f->hosts[x->at].mem_kb += x->mem_kb;
 	if (vm->state == VM_MIGRATING)

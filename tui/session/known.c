@@ -63,6 +63,12 @@ recall_host(struct session *s, uint32_t host, const char *const *names, size_t n
 		if (seen_ms != NULL && k->seen_ms > *seen_ms)
 			*seen_ms = k->seen_ms;
 	}
+	/* Its set-up has no name. It shows whether its DRBD was connected. */
+	if (found > 0 && wiring_known(&s->conf, host, "", &known[found]) == 0) {
+		files[found] = (struct def_file){ known[found].path, known[found].text,
+			strlen(known[found].text), -1 };
+		found++;
+	}
 	if (found > 0)
 		tell_model(s, host, files, found);
 	for (size_t i = 0; i < found; i++)
