@@ -4,6 +4,7 @@
 
 #include "core/actions/migrate_audit.h"
 #include "core/doctor/doctor.h"
+#include "core/model/health.h"
 #include "core/model/room.h"
 
 enum { SKEW_MAX_MS = 10000, AGENT_PATHS = 2 };
@@ -24,7 +25,7 @@ static bool
 logs_in(const struct model *m, const struct host *from, const struct host *to)
 {
 	return to != from && to->cluster == from->cluster &&
-	    to->health == HOST_LIVE &&
+	    to->health == HOST_LIVE && !conf_is_server(model_conf(m), to->id) &&
 	    model_conf(m)->clusters[to->cluster].migration !=
 	    MIGRATION_BY_CONSOLE;
 }
@@ -93,9 +94,13 @@ check_agent(struct doctor *d, const struct host *h)
 	if (strcmp(h->observer, "agent") == 0)
 		findings_check(&d->found,
 		    model_defs(d->m, h->id) != NULL &&
-			model_setup(d->m, h->id)->text == NULL,
+			hostsetup_get(model_setup(d->m, h->id), "listed",
+			    NULL) == NULL &&
+			hostsetup_get(model_setup(d->m, h->id), HEALTH_OF_HOST,
+			    NULL) == NULL,
 		    &broken, h->name,
-		    "The agent on %s is too old to report the host's set-up.",
+		    "The agent on %s is too old to report health and "
+		    "Pacemaker.",
 		    h->name);
 	if (strcmp(h->observer, "shell") != 0)
 		return;
@@ -139,15 +144,12 @@ check_clock(struct doctor *d, const struct host *h)
 	int64_t poll_ms =
 	    h->looked.ns != 0 ? mono_diff_ms(h->last, h->looked) : 0;
 	int64_t skew = h->clock_ms - h->last_wall_ms;
+	bool off = skew > SKEW_MAX_MS || skew < -SKEW_MAX_MS - poll_ms;
 
 	if (h->clock_ms >= 0)
-		findings_check(&d->found,
-		    skew > SKEW_MAX_MS ||
-			    skew<-SKEW_MAX_MS - poll_ms, &skewed, h->name,
-				"The clock of %s is %lld s %s this machine's.",
-				h->name, llabs(skew) / 1000, skew> 0 ?
-			"ahead of" :
-			"behind");
+		findings_check(&d->found, off, &skewed, h->name,
+		    "The clock of %s is %lld s %s this machine's.", h->name,
+		    llabs(skew) / 1000, skew > 0 ? "ahead of" : "behind");
 }
 
 static void
@@ -212,7 +214,7 @@ void
 doctor_host(struct doctor *d, const struct host *h)
 {
 	check_fencing(d, h);
-	if (!check_link(d, h))
+	if (!check_link(d, h) || conf_is_server(model_conf(d->m), h->id))
 		return;
 	check_sudo(d, h);
 	check_agent(d, h);

@@ -49,7 +49,7 @@ health_trouble(char *out, size_t size, const struct model *m, uint32_t host,
 		     n < size && health_next(&r, m, host, kinds[i]);)
 			if (r.level == level)
 				n += (size_t)snprintf(out + n, size - n,
-				    "%s%s%s: %s", n > 0 ? "; " : "",
+				    "%s%s%s: %s", n > 0 ? ". " : "",
 				    i > 0 ? "Pacemaker " : "", r.fact->key,
 				    r.text);
 	return n > 0;

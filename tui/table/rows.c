@@ -223,7 +223,7 @@ make_host(struct rows *r, const struct model *m, const struct ui *ui,
 		return;
 	if (ui->filter.n == 0)
 		add_services(r, m, TARGET_HOST, h->cluster, h->name);
-	if (h->seen && named)
+	if (h->seen && named && !conf_is_server(model_conf(m), h->id))
 		add_row(r, (struct row){ .id = { ROW_DOM0, h->id, h->id },
 		    .depth = 2 });
 	make_vms(r, m, ui, v, n, (struct row){ .id = { .id = h->id,
