@@ -102,6 +102,6 @@ find_others() {
 # What serverobs.c shows of a host without Xen.
 server() {
 	for f in sys/kernel/hostname sys/kernel/osrelease sys/kernel/random/boot_id uptime; do
-		fact server "${f##*/}" "$(cat "/proc/$f")"
+		read -r v <"/proc/$f" && fact server "${f##*/}" "$v"
 	done
 }
