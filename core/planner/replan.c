@@ -187,8 +187,7 @@ compare_hosts(const struct fleet *now, const struct fleet *was, struct err *err)
 		if (h->id != was->hosts[i].id || h->use != was->hosts[i].use)
 			return err_set(err, ERR_REFUSED, "%.64s accepts %s",
 			    h->name,
-			    h->use == FLEET_OPEN ? "VMs now" :
-						   "no more VMs");
+			    h->use == FLEET_OPEN ? "VMs now" : "no more VMs");
 	}
 	return 0;
 }

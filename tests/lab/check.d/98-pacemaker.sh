@@ -16,7 +16,7 @@ check "a guest starts without Pacemaker" ends 0 'runs on alpha' xd start check-h
 before=$(domain alpha check-ha)
 for h in alpha beta; do
 	on $h "mkdir -p $tmp; cat >$tmp/password" <"$tmp/password"
-	on $h 'cat >/etc/corosync/corosync.conf; sync; corosync; setsid pacemakerd </dev/null &' >/dev/null 2>&1 <<-END
+	on $h 'cat >/etc/corosync/corosync.conf; sync; corosync; setsid pacemakerd </dev/null >/dev/null 2>&1 &' >/dev/null 2>&1 <<-END
 	totem {
 	  version: 2
 	  cluster_name: lab
@@ -47,6 +47,7 @@ screen_ready check-ha
 screen_on check-ha m
 eventually 300 screen_says 'beta +(can|ok)' >/dev/null
 check "a key migrates it" screen_does 'xendeck-pacemaker' Enter
+screen_keys J
 check "to beta" eventually 900 screen_says 'done +migrate check-ha'
 screen_end
 check "where it runs alone" only_on beta alpha check-ha

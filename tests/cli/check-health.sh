@@ -1,0 +1,97 @@
+#!/bin/bash
+# Health and DRBD's rules, from output captured in the lab (tests/fixtures/health).
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+# shellcheck source=tests/lib/dom0.sh
+. tests/lib/dom0.sh
+# shellcheck disable=SC2317 # the exit trap calls it
+at_end() { unserve; }
+captured=tests/fixtures/health
+
+drbd() { cp "$captured/drbd-$1" "$tmp/alpha/drbdsetup" && cp "$captured/drbd-$2" "$tmp/beta/drbdsetup"; }
+
+for w in alpha beta store; do world $w; done
+for tool in drbdsetup dmsetup dmesg; do
+	# shellcheck disable=SC2016
+	printf '#!/bin/sh\ncat "$FAKE/%s"\n' $tool >"$tmp/alpha/bin/$tool"
+	chmod +x "$tmp/alpha/bin/$tool"
+done
+mkdir -p "$tmp"/root/sys/module/{drbd,dm_multipath}
+while IFS=: read -r file value; do
+	mkdir -p "$tmp/root${file%/*}"
+	echo "$value" >"$tmp/root$file"
+done <$captured/sysfs
+cp $captured/dmsetup "$tmp/store"
+guest alpha web
+echo 'disk = [ "drbd:new-drbd-root,xvda,w" ]' >>"$tmp/alpha/etc/web.cfg"
+cp "$tmp/alpha/etc/web.cfg" "$tmp/beta/etc"
+serve_env=HEALTH_ROOT=$tmp/root serve alpha beta store
+echo "clusters = ( { name = \"c\"; hosts = ( $(hosts alpha beta) ); },
+    { name = \"san\"; role = \"storage\"; hosts = ( $(hosts store) ); } );" >"$tmp/c.conf"
+
+drbd resync ok
+deck 0 c health
+says out 'alpha +drbd new-drbd-root +warning +Primary, UpToDate/Inconsistent, Connected, resync 93 %'
+says out 'beta +drbd new-drbd-root +ok +Secondary, UpToDate/UpToDate'
+in_order 'store +bond b1 +warning +up: d1, down: d2' 'store +drbd +warning +drbdsetup gives no state' \
+    'store +iscsi new-san +critical' 'store +multipath mpatha +warning +1 of 2' 'store +raid md0 +critical +1 of 2' \
+    'store +thin vg-pool +warning +data 87 %'
+
+deck 6 c doctor
+lacks out '(sudo|autoballoon|trust): .*store'
+
+round='split brain'
+drbd standalone alone
+sed '/unresolved/q' $captured/dmesg >"$tmp/alpha/dmesg"
+deck 6 c alarms
+says out 'health-critical +alpha: drbd new-drbd-root: split brain.*--discard-my-data'
+says out 'health-warning +store: bond b1'
+cp $captured/dmesg "$tmp/alpha"
+deck 6 c alarms
+lacks out 'split brain'
+
+round='which side is current'
+deck 4 c start web --on beta --yes
+says err 'alpha may have newer data'
+sed -i 's/ disk:UpToDate/ disk:Outdated/' "$tmp/alpha/drbdsetup"
+deck 4 c start web --on alpha --yes
+says err 'not UpToDate on alpha'
+deck 0 c plan place web
+says out 'start web on beta'
+echo 'exists -' >"$tmp/alpha/drbdsetup"
+deck 4 c start web --on alpha --yes
+says err 'not up on alpha'
+drbd ok ok
+deck 0 c start web --on alpha --yes
+in_order 'prepare the disk' 'web runs on alpha'
+
+round='failover'
+lose_alpha() { # ITS-LAST-STATE
+	sed -i '1s/^command="false",//' "$tmp/authorized"
+	drbd "$1" alone
+	deck 0 c guard resume # any job stores the hosts' set-up
+	sed -i '1s/^/command="false",/' "$tmp/authorized"
+}
+is_stored() { python3 -c 'import sqlite3, sys; sys.exit(len(sqlite3.connect(sys.argv[1]).execute("SELECT * FROM heard").fetchall()) < 3)' "$tmp/state/xendeck/journal.db"; }
+begin -c "$tmp/c.conf" guard
+pause=1 until_true 90 is_stored || fail 'guard stores no report'
+kill "$pid"
+ends 0
+lose_alpha alone
+deck 1 c failover alpha --confirm-down alpha --yes
+says out 'alpha may have newer data'
+deck 4 c start web --on beta --confirm-down web --yes
+says err 'alpha may have newer data'
+lose_alpha ok
+deck 0 c failover alpha --confirm-down alpha --yes
+says out 'web runs on beta'
+
+round='settings'
+for pool in '"iscsi"; location = "192.0.2.9/vg"' '"iscsi"; location = "vg"; initiators = [ "192.0.2.1" ]' \
+    '"iscsi"; location = "192.0.2.9/vg"; initiators = [ "ALL" ]' '"drbd"; location = "vg/x"' \
+    '"drbd"; location = "a"; }, { type = "drbd"; location = "b"'; do
+	echo "$(cat "$tmp/c.conf") pools = ( { type = $pool; } );" >"$tmp/bad.conf"
+	deck 3 bad check-config
+	says err 'pool'
+done
+exit $bad
