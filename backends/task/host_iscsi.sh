@@ -11,19 +11,26 @@ iscsi_idle() {
 	done
 }
 
-iscsi_logout() { # VM PORTAL
-	command -v iscsiadm >/dev/null && iscsiadm -m node -p "$2" -T "$(iqn_of "$1")" >/dev/null 2>&1 || return 0
+iscsi_logout() { # VM PORTAL: prints this initiator's name
+	command -v iscsiadm >/dev/null || return 0
 	iscsi_idle "$1"
+	sed -n 's/^InitiatorName=//p' /etc/iscsi/initiatorname.iscsi
+	iscsiadm -m node -p "$2" -T "$(iqn_of "$1")" >/dev/null 2>&1 || return 0
 	iscsiadm -m node -p "$2" -T "$(iqn_of "$1")" --logout >/dev/null || [ $? = 21 ] # no session
 	iscsiadm -m node -p "$2" -T "$(iqn_of "$1")" -o delete
 }
 
-# On the server. VM: fails while an initiator is logged in.
+# On the server. VM "INITIATOR...": fails while any other initiator is logged in.
+# These have logged out, but tgtd keeps the sessions that a network fault broke.
 iscsi_withdraw() {
 	need tgtadm tgt
 	targets=$(tgtadm -m target -o show)
 	tid=$(printf '%s\n' "$targets" | awk -v iqn="$(iqn_of "$1")" '$1 == "Target" && $3 == iqn { print $2 + 0 }')
-	[ -z "$tid" ] || tgtadm -m target -o delete -t "$tid"
+	[ -n "$tid" ] || return 0
+	tgtadm -m conn -o show -t "$tid" | gone=" $2 " awk '$1 == "Session:" { sid = $2 } $1 == "Connection:" { cid = $2 }
+	    $1 == "Initiator:" && index(ENVIRON["gone"], " " $2 " ") { print sid, cid }' |
+	    while read -r sid cid; do tgtadm -m conn -o delete -t "$tid" --sid "$sid" --cid "$cid"; done
+	tgtadm -m target -o delete -t "$tid"
 }
 
 # VM VG INITIATOR...: prints the target of the LVs that exist now. Direct I/O keeps

@@ -16,15 +16,15 @@ on_server() {
 # tgt cannot change a LUN in use, so the VM's target goes away meanwhile. Volumes
 # with ".." in their names are not exported.
 change_iscsi() { # HOST OPERATION PATH [ARGUMENT...]
-	local vg server initiators standbys path vm host text vms=() portal=${3%/*} status=0
+	local vg server initiators standbys path vm host text gone='' vms=() portal=${3%/*} status=0
 	fields "${layers[${3%/*}]}" vg server initiators standbys
 	case $2 in
 	snapshot | cow) ;;
 	*) for path in "${@:3:2}"; do [[ $path != /* || $path == *..* ]] || { vm=${path##*/} && vms+=("${vm%-*}"); }; done ;;
 	esac
 	for vm in "${vms[@]}"; do
-		for host in "$1" ${peers[$portal]:-}; do on "$host" iscsi_logout "$vm" "${portal##*/}" || status=$?; done
-		[ $status != 0 ] || on "$server" iscsi_withdraw "$vm" || status=$?
+		for host in "$1" ${peers[$portal]:-}; do gone+=" $(on "$host" iscsi_logout "$vm" "${portal##*/}")" || status=$?; done
+		[ $status != 0 ] || on "$server" iscsi_withdraw "$vm" "$gone" || status=$?
 	done
 	[ $status != 0 ] || on "$@" || status=$?
 	for vm in "${vms[@]}"; do
