@@ -3,7 +3,7 @@
 # emulated, so only ratios mean anything): starting a PV guest, and migrating a
 # PVH guest live.  In turn, xl and xendeck, the median of ROUNDS each.
 #
-#   xl       the command on its host, over an ssh connection that is there
+#   xl       the command on its host, through a new ssh login
 #   xendeck  the step of a verb: from its command's beginning to the hosts' word
 #            that it is so; a migration's with the hand-over
 #   verb     all of the verb: connecting, the first answer of every host, what it
@@ -69,7 +69,7 @@ for h in alpha beta; do
 	$lab guest $h bench-pvh --type pvh --memory 80 --tick 0 --no-start
 done
 for ((i = 0; i < rounds; i++)); do
-	timed start-xl $lab ssh alpha xl create -q /etc/xen/bench-pv.cfg
+	timed start-xl $lab exec ssh -F tests/lab/run/ssh_config alpha xl create -q /etc/xen/bench-pv.cfg
 	$lab ssh alpha xl destroy bench-pv
 	told start 'start bench-pv ...' start bench-pv --on alpha
 	$lab ssh alpha xl destroy bench-pv
@@ -82,7 +82,7 @@ $lab ssh alpha 'a=$(date +%s%3N); for i in 1 2 3 4 5 6 7 8 9 10; do /bin/true; d
 [ "$migrations" -gt 0 ] || exit 0
 $lab ssh alpha xl create -q /etc/xen/bench-pvh.cfg
 for ((i = 0; i < migrations; i++)); do
-	timed migrate-xl $lab ssh alpha xl migrate bench-pvh beta
+	timed migrate-xl $lab exec ssh -F tests/lab/run/ssh_config alpha xl migrate bench-pvh beta
 	told migrate 'migrate bench-pvh' migrate bench-pvh --to alpha
 done
 compare "live migration ($migrations)" migrate-xl migrate
