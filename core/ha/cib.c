@@ -142,11 +142,12 @@ find_members(struct writer *w)
 	for (size_t i = 0; i < model_nvms(w->m); i++) {
 		const struct vm *vm = model_vm_at(w->m, i);
 		const struct def *d = def_of_vm(w->m, vm, MODEL_NONE);
+		const struct vm *running = model_vm_alike(w->m, vm->cluster,
+		    &(struct uuid){ { 0 } }, vm->name);
 		const char *id, *ours;
 
 		if (vm->cluster != w->cluster ||
-		    model_vm_alike(w->m, w->cluster, &(struct uuid){ { 0 } },
-			vm->name) != vm)
+		    (running != NULL && running != vm))
 			continue;
 		id = pacemaker_resource(w->m, w->via, vm->name);
 		ours = id_of(w, "xd-", vm->name);
