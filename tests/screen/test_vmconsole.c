@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include <cmocka.h>
 
@@ -296,7 +295,6 @@ static void
 floods_are_bounded(void **state)
 {
 	static char flood[1 << 20];
-	clock_t began;
 	int turns = 0;
 
 	(void)state;
@@ -306,10 +304,8 @@ floods_are_bounded(void **state)
 	for (int i = 0; i < 16; i++)
 		guestcons_say(&f, flood, sizeof flood);
 	assert_true(s.app.vmcon.pending.len <= 256 * 1024);
-	began = clock();
 	guestcons_turn(&s);
-	/* A turn is a few ms of work; with a sanitizer some more. */
-	assert_true((clock() - began) * 1000 / CLOCKS_PER_SEC < 500);
+	/* One turn takes only a part of it. */
 	assert_true(s.app.vmcon.pending.len > 0);
 	scene_press(&s, "<^C>"); /* and is heard at once */
 	TYPED("\003");

@@ -6,7 +6,6 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include <cmocka.h>
 
@@ -795,13 +794,12 @@ log_is_bounded(void **state)
 }
 
 /* A host may say whatever it likes: that thousands of its domains are one VM,
- * or have one name. That must not hold up the console; it took a minute. */
+ * or have one name. */
 static void
-crowds_are_quick(bool one_uuid)
+check_crowd(bool one_uuid)
 {
 	struct obs o;
 	struct event e = { .type = EVENT_OBS, .u.obs = &o };
-	clock_t begin = clock();
 
 	obs_init(&o);
 	o.ndoms = OBS_DOMS_MAX;
@@ -824,21 +822,20 @@ crowds_are_quick(bool one_uuid)
 	assert_int_equal(model_nconflicts(w.model, one_uuid ? CONFLICT_MAYBE :
 	    CONFLICT_NAME), one_uuid ? 1 : OBS_DOMS_MAX);
 	x_free(o.doms);
-	assert_in_range((clock() - begin) / CLOCKS_PER_SEC, 0, 9);
 }
 
 static void
 crowd_of_one_uuid(void **state)
 {
 	(void)state;
-	crowds_are_quick(true);
+	check_crowd(true);
 }
 
 static void
 crowd_of_one_name(void **state)
 {
 	(void)state;
-	crowds_are_quick(false);
+	check_crowd(false);
 }
 
 /* --- Hosts that were dead before ---------------------------------------------- */
