@@ -72,6 +72,7 @@ apply_def(struct model *m, const struct host_node *h, const struct def *d)
 	struct vm_node *v = vmindex_by_uuid(&m->vms, cluster, &d->uuid);
 
 	if (v != NULL) {
+		model_name_if_unnamed(m, v, d->name);
 		define(&v->vm, d, h->pub.id);
 		return;
 	}

@@ -242,6 +242,15 @@ rename_vm(struct model *m, struct vm_node *v, const char *name)
 	x_free(was);
 }
 
+void
+model_name_if_unnamed(struct model *m, struct vm_node *v, const char *name)
+{
+	if (strcmp(v->vm.name, MODEL_NO_NAME) != 0)
+		return;
+	rename_vm(m, v, name);
+	model_resolve(m, v);
+}
+
 /* The main copy's name, or else whatever another copy is called. A domain that
  * is being made or torn down has none; then the VM keeps the one it had. */
 static void

@@ -452,6 +452,23 @@ nameless_domain_gets_its_name(void **state)
 	assert_int_equal(model_nvms(w.model), 1);
 }
 
+/* A domain that is stuck while dying has lost its name for good. */
+static void
+nameless_domain_gets_a_late_definition(void **state)
+{
+	const struct def d = { .name = "web1", .uuid = world_uuid(1),
+		.vcpus = 1, .mem_kb = 1 << 20 };
+
+	(void)state;
+	world_dom(&w, 0, 5, 1, NULL);
+	world_send(&w, 0);
+	defset_add(&w.defs[0], &d, NULL);
+	world_send(&w, 0);
+	world_pass(&w, 1);
+	assert_int_equal(model_nvms(w.model), 1);
+	assert_string_equal(model_vm_at(w.model, 0)->name, "web1");
+}
+
 static void
 crash_is_an_alarm(void **state)
 {
@@ -1051,6 +1068,7 @@ main(void)
 		T(other_cluster_is_another_vm),
 		T(rename_is_noticed),
 		T(nameless_domain_gets_its_name),
+		T(nameless_domain_gets_a_late_definition),
 		T(crash_is_an_alarm),
 		T(rates_come_from_the_hosts_clock),
 		T(source_that_measures_is_believed),
