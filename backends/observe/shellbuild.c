@@ -140,4 +140,5 @@ shellbuild_emit(struct shellobs *o, const char *p, size_t n)
 	o->emitted = true;
 	o->cb.obs(o->arg, &obs, o->list.at);
 	obs_free(&obs);
+	shelldefs_observed(o);
 }

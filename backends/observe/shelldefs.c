@@ -41,6 +41,8 @@ shelldefs_command(struct shellobs *o)
 bool
 shelldefs_due(const struct shellobs *o)
 {
+	if (o->defs.due.ns == 0) /* the first ones come after the details */
+		return facts_next(o->facts, o->now).kind == FACTS_NOTHING;
 	return mono_reached(o->defs.due, o->now);
 }
 
@@ -239,12 +241,33 @@ shelldefs_setup_command(struct shellobs *o)
 	return line.p;
 }
 
+static void
+report(struct shellobs *o)
+{
+	struct shell_defs *d = &o->defs;
+	size_t n = d->nfiles;
+
+	d->changed = false;
+	if (d->setup != NULL)
+		d->files[n++] = (struct def_file){ HOSTSETUP_PATH, d->setup,
+			strlen(d->setup), -1 };
+	o->cb.defs(o->arg, d->files, n, d->note);
+}
+
+void
+shelldefs_observed(struct shellobs *o)
+{
+	if (o->defs.stage != DEFS_HELD)
+		return;
+	o->defs.stage = DEFS_REPORTED;
+	report(o);
+}
+
 /* After a failure the last set-up stays in force. */
 void
 shelldefs_setup_answer(struct shellobs *o, const struct shell_answer *a)
 {
 	struct shell_defs *d = &o->defs;
-	size_t n = d->nfiles;
 
 	if (a->status == 0 && !a->cut && starts(a->out, a->n, "setup\n")) {
 		char *text = x_strndup(a->out + 6, a->n - 6);
@@ -254,11 +277,12 @@ shelldefs_setup_answer(struct shellobs *o, const struct shell_answer *a)
 	}
 	if (!d->changed || d->files == NULL || o->cb.defs == NULL)
 		return;
-	d->changed = false;
-	if (d->setup != NULL)
-		d->files[n++] = (struct def_file){ HOSTSETUP_PATH, d->setup,
-			strlen(d->setup), -1 };
-	o->cb.defs(o->arg, d->files, n, d->note);
+	if (d->stage == DEFS_REPORTED) {
+		report(o);
+	} else {
+		d->stage = DEFS_HELD;
+		o->list_again = true;
+	}
 }
 
 void

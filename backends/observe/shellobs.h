@@ -69,6 +69,10 @@ struct shell_slow {
 	bool dmesg;          /* somebody wants it */
 };
 
+/* Commands act as soon as they have a host's definitions. The first ones are
+ * therefore held until an observation has shown the details of its domains. */
+enum defs_stage { DEFS_UNREAD, DEFS_HELD, DEFS_REPORTED };
+
 /* Definitions. */
 struct shell_defs {
 	char sum[64];    /* what cksum said of the last ones; "": none yet */
@@ -81,6 +85,7 @@ struct shell_defs {
 	char *paths;            /* of their disks; or NULL */
 	char *setup;            /* as last reported; or NULL */
 	bool wants_setup, changed;
+	enum defs_stage stage;
 };
 
 struct shellobs {
@@ -170,6 +175,8 @@ char *shelldefs_command(struct shellobs *o);
 bool shelldefs_due(const struct shellobs *o);
 char *shelldefs_setup_command(struct shellobs *o);
 void shelldefs_setup_answer(struct shellobs *o, const struct shell_answer *a);
+/* An observation has just been reported. */
+void shelldefs_observed(struct shellobs *o);
 void shelldefs_free(struct shellobs *o);
 void shelldefs_answer(struct shellobs *o, const struct shell_answer *a);
 

@@ -107,6 +107,14 @@ refuse(struct err *err, const char *target, const char *name, const char *other,
 	    target, name, other, host);
 }
 
+/* A slow host lists its domains first, then their details, then its files. */
+static bool
+awaits_details(const struct model *m, const struct vm *vm)
+{
+	return vm->detail.type == VM_TYPE_UNKNOWN && vm->detail.ndisks == 0 &&
+	    model_defs(m, vm->host) == NULL && has_domain(m, vm, true);
+}
+
 static int
 check_disk(const struct question *q, const struct request *r,
     const struct obs_disk *d, struct err *err)
@@ -129,10 +137,16 @@ check_disk(const struct question *q, const struct request *r,
 			!diskid_shares_paths(model_conf(q->m), vm->cluster,
 			    q->cluster)))
 			continue;
+		host = model_host(q->m, vm->host)->name;
+		if (oath != REQUEST_SWORN && vm->cluster == q->cluster &&
+		    awaits_details(q->m, vm))
+			return err_set(err, ERR_REFUSED,
+			    "%.80s has not reported the disks of %.80s yet: "
+			    "try again, or wait longer with --timeout 5m",
+			    host, vm->name);
 		its = disks_of(q->m, vm);
 		if (!writes_to(q->m, vm->host, &its, &id, least))
 			continue;
-		host = model_host(q->m, vm->host)->name;
 		if (has_domain(q->m, vm,
 			oath != 0 && vm->cluster == q->cluster))
 			return refuse(err, d->target, q->name, vm->name, host);

@@ -147,7 +147,8 @@ world_send(struct world *w, uint32_t host)
 	obs_init(&copy);
 	obs_copy(&copy, &w->obs[host]);
 	obs_normalise(&copy);
-	send_defs(w, host);
+	if (!w->hold_defs)
+		send_defs(w, host);
 	model_apply(w->model, &e);
 	obs_free(&copy);
 }

@@ -19,6 +19,7 @@ struct world {
 	struct defset *defs; /* one per host; sent with it */
 	struct mono now;
 	struct mono looked; /* what is sent was looked at then; MONO_NEVER: now */
+	bool hold_defs;     /* world_send sends no definitions */
 };
 
 void world_init(struct world *w, uint32_t nclusters, uint32_t hosts_each);

@@ -995,6 +995,33 @@ details_hang(void **state)
 	fakedom0_stop(&d);
 }
 
+static bool
+has_defs(const struct fakedom0 *d)
+{
+	return d->failed || d->ndefs > 0;
+}
+
+/* Commands act once they have the definitions, so those must come last. */
+static void
+details_come_before_definitions(void **state)
+{
+	struct fakedom0 d;
+
+	(void)state;
+	fakedom0_start(&d);
+	fakedom0_file(&d, "xl_list_-l.sh",
+	    "while [ -e \"$FAKE/held\" ]; do sleep 0.1; done\n"
+	    "cat \"$FAKE/xl_list_-l\"\n");
+	fakedom0_file(&d, "held", "");
+	first_obs(&d, 1000);
+	assert_int_equal(fakedom0_dom(&d, "db-1.prod_ex")->ndisks, 0);
+	fakedom0_remove(&d, "held");
+	assert_true(fakedom0_until(&d, has_defs));
+	assert_int_equal(fakedom0_dom(&d, "db-1.prod_ex")->ndisks, 2);
+	assert_true(has_told_all(&d));
+	fakedom0_stop(&d);
+}
+
 static void
 details_are_garbage(void **state)
 {
@@ -1143,6 +1170,7 @@ main(void)
 		cmocka_unit_test(login_scripts_print_things),
 		cmocka_unit_test(one_session_only),
 		cmocka_unit_test(details_hang),
+		cmocka_unit_test(details_come_before_definitions),
 		cmocka_unit_test(details_are_garbage),
 		cmocka_unit_test(xentop_prints_garbage),
 		cmocka_unit_test(xentop_fails),

@@ -706,6 +706,29 @@ test_disks_without_definition(void **state)
 	world_free(&w);
 }
 
+/* A slow host lists its domains before it reports their disks. */
+static void
+test_disks_not_reported_yet(void **state)
+{
+	struct world w;
+
+	(void)state;
+	world_init(&w, 1, 3);
+	world_dom(&w, 2, 9, 77, "slow")->type = VM_TYPE_UNKNOWN;
+	define(&w, 1, "new", "/dev/vg/a", NULL, false);
+	world_send(&w, 0);
+	world_send(&w, 1);
+	w.hold_defs = true;
+	world_send(&w, 2);
+	refuse(&w, start_new(0), "h2 has not reported the disks of slow yet");
+	refuse(&w, start_new(REQUEST_SWORN | REQUEST_DEAD), "disks of slow");
+	allow(&w, start_new(REQUEST_SWORN));
+	w.hold_defs = false;
+	world_send(&w, 2);
+	allow(&w, start_new(0));
+	world_free(&w);
+}
+
 /* That a silent host is dead says nothing of what a live one shows; that the VM
  * runs nowhere else does. */
 static void
@@ -1333,6 +1356,7 @@ main(void)
 		cmocka_unit_test(test_replaced_definition),
 		cmocka_unit_test(test_disks_while_rebooting),
 		cmocka_unit_test(test_disks_without_definition),
+		cmocka_unit_test(test_disks_not_reported_yet),
 		cmocka_unit_test(test_disks_and_oaths),
 		cmocka_unit_test(test_went_unseen),
 		cmocka_unit_test(test_known_better),
