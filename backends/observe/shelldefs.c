@@ -41,7 +41,9 @@ shelldefs_command(struct shellobs *o)
 bool
 shelldefs_due(const struct shellobs *o)
 {
-	if (o->defs.due.ns == 0) /* the first ones come after the details */
+	/* The first ones come after xenstore's facts, unless those take long. */
+	if (o->defs.due.ns == 0 &&
+	    mono_diff_ms(o->now, o->first_by) < 2 * SHELL_FIRST_MS)
 		return facts_next(o->facts, o->now).kind == FACTS_NOTHING;
 	return mono_reached(o->defs.due, o->now);
 }
