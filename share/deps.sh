@@ -2,7 +2,7 @@
 # Installs what building and testing xendeck needs, on Debian 12 or later.
 # Nothing is fetched when all of it is here already.
 # Optional arguments add more: "lint" for make lint, "lab" for tests/lab and
-# tests/bare, "bench" for the benchmarks of create and backup, "deb" for make deb.
+# tests/bare, "bench" for the peers of make bench, "deb" for make deb.
 set -eu
 
 build="make gcc libc6-dev pkg-config libncurses-dev libconfig-dev libssh2-1-dev
@@ -29,7 +29,8 @@ for extra; do
 	lab) tests="$tests git qemu-system-x86 mmdebstrap cpio e2fsprogs xz-utils
 	    lz4 zstd util-linux socat openipmi ipmitool libelf-dev" ;;
 	deb) tests="$tests git build-essential debhelper lintian" ;;
-	bench) tests="$tests mmdebstrap time xen-tools" ;;
+	bench) tests="$tests mmdebstrap time xen-tools clustershell ganeti-htools
+	    glpk-utils" ;;
 	*) echo "usage: deps.sh [lint] [lab] [bench] [deb]" >&2; exit 2 ;;
 	esac
 done

@@ -1,7 +1,7 @@
 #!/bin/bash
 # What watching costs dom0: xendeck-agent against `xentop -b`, one refresh a
-# second each, one after the other on a real Xen host of the lab with at least
-# GUESTS guests (tests/lab; started when they are not there, and left running).
+# second each, one after the other on a real Xen host with GUESTS guests. The
+# lab's usual hosts (tests/lab) are too small, so it boots a third for this.
 # The lab is emulated: absolute times mean nothing, their ratio does.
 #
 #   process   CPU of the program itself for one refresh
@@ -9,11 +9,11 @@
 #   dom0      all that dom0 ran more than without either: the program,
 #             xenstored, the kernel's work for both, as Xen counts it
 #
-# agent.sh BUILD; GUESTS=22 SECONDS_EACH=30 HOST=alpha
+# agent.sh BUILD; GUESTS=22 SECONDS_EACH=30 HOST=gamma
 set -eu
 cd "$(dirname "$0")/../.."
 build=$1
-host=${HOST:-alpha}
+host=${HOST:-gamma}
 guests=${GUESTS:-22}
 seconds=${SECONDS_EACH:-30}
 lab=tests/lab/lab
@@ -26,6 +26,7 @@ command -v qemu-system-x86_64 >/dev/null ||
 
 on() { $lab ssh "$host" "$@"; }
 
+[ "$($lab power "$host" status)" = on ] || trap '$lab power "$host" off' EXIT
 $lab up "$host" >&2
 have=$(on "xl list | tail -n +3 | wc -l")
 for ((i = have + 1; i <= guests; i++)); do
