@@ -96,7 +96,11 @@ roll_back() { # DIRECTORY
 	done
 }
 
-remove_work() { chmod -R u+rwX "$1" && rm -rf --one-file-system "$1"; }
+# chmod fails if a file vanishes: ssh removes its socket after it was told to exit.
+remove_work() {
+	chmod -R u+rwX "$1" || true
+	rm -rf --one-file-system "$1"
+}
 
 sweep() {
 	local old
@@ -111,7 +115,7 @@ finish() {
 	trap '' TERM
 	roll_back "$work" || undone=
 	for socket in "$work"/ssh.*; do ssh -F none -S "$socket" -O exit master || true; done
-	[ -z "$undone" ] || remove_work "$work"
+	[ -z "$undone" ] || remove_work "$work" || true # the task's result stands
 } >/dev/null 2>&1
 
 main() {
