@@ -77,6 +77,7 @@ says out 'mail .*failed: no relay'
 says hooks '^test '
 
 round='a host that is down'
+sleep 2 # the records above must outlive history_keep, counted in whole seconds
 : >"$tmp/hooks"
 configure "history_keep = \"1 s\"; checks = ( $(plugin app flag) ); actions = ( { $webhook } );" \
     '{ at = "2 s"; what = "die"; host = "h"; }'
