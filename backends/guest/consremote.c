@@ -32,7 +32,8 @@ enum {
  * of locks (proc(5)) tells which process has the one of the console, and the
  * environment of that process whether it is a reader of ours; its terminal is
  * said in any case. A lock that an earlier connection of this very reader left
- * is broken: the link went, and sshd does not know it yet.
+ * is broken: the link went, and sshd does not know it yet. cat reads the
+ * table: the shell reads byte by byte, and skips lines when other locks go.
  *
  * xenconsoled names the log as the domain is called when it comes, which is
  * NAME--incoming for one that was migrated there: the newer of the two is
@@ -76,7 +77,9 @@ static const char script[] =
 	"	p=\n"
 	"	[ -z \"$i\" ] || while read -r l kind adv mode pid at rest; do\n"
 	"		case $kind:$at in FLOCK:*:*:\"$i\") p=$pid ;; esac\n"
-	"	done </proc/locks\n"
+	"	done <<EOF\n"
+	"$(cat /proc/locks)\n"
+	"EOF\n"
 	"	[ -n \"$p\" ] || break\n"
 	"	o=$($S cat \"/proc/$p/environ\" 2>/dev/null | tr '\\0' '\\n' |\n"
 	"	    sed -n 's/^XENDECK_READER=//p')\n"

@@ -10,7 +10,9 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -294,6 +296,42 @@ OVER_ALL(own_leftover)
 OVER_ALL(not_the_domain)
 OVER_ALL(it_breaks)
 
+/* Takes and releases unrelated locks for as long as `parent` lives. */
+static _Noreturn void
+churn_locks(pid_t parent)
+{
+	enum { LOCKS = 8 };
+	int fd[LOCKS];
+
+	for (int i = 0; i < LOCKS; i++)
+		fd[i] = open("/dev/null", O_RDONLY);
+	while (getppid() == parent) {
+		for (int i = 0; i < LOCKS; i++)
+			flock(fd[i], LOCK_SH);
+		for (int i = 0; i < LOCKS; i++)
+			flock(fd[i], LOCK_UN);
+	}
+	_exit(0);
+}
+
+static void
+test_holder_is_found_while_locks_change(void **state)
+{
+	const pid_t parent = getpid(), child = fork();
+	struct rig g;
+
+	(void)state;
+	assert_true(child >= 0);
+	if (child == 0)
+		churn_locks(parent);
+	rig_open(&g, TRANSPORT_LOCAL);
+	for (int i = 0; i < 30; i++)
+		one_reader(&g);
+	rig_close(&g);
+	kill(child, SIGKILL);
+	waitpid(child, NULL, 0);
+}
+
 static void
 test_lost_link(void **state)
 {
@@ -434,6 +472,7 @@ main(void)
 		cmocka_unit_test(test_it_breaks),
 		cmocka_unit_test(test_lost_link),
 		cmocka_unit_test(test_log_of_a_migrated_one),
+		cmocka_unit_test(test_holder_is_found_while_locks_change),
 	};
 	int rc;
 
