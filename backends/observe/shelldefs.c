@@ -42,8 +42,7 @@ bool
 shelldefs_due(const struct shellobs *o)
 {
 	/* The first ones come after xenstore's facts, unless those take long. */
-	if (o->defs.due.ns == 0 &&
-	    mono_diff_ms(o->now, o->first_by) < 2 * SHELL_FIRST_MS)
+	if (o->defs.due.ns == 0 && !shellobs_overdue(o))
 		return facts_next(o->facts, o->now).kind == FACTS_NOTHING;
 	return mono_reached(o->defs.due, o->now);
 }

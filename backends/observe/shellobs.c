@@ -223,6 +223,12 @@ take_uptime(struct shell_stats *s, const char *line, size_t n)
 		s->uptime_ns = up;
 }
 
+bool
+shellobs_overdue(const struct shellobs *o)
+{
+	return mono_reached(mono_add_ms(o->first_by, 2 * SHELL_FIRST_MS), o->now);
+}
+
 /* The first observation waits for the slow facts, longest for the host's, but
  * not for ever. */
 static bool
@@ -233,8 +239,7 @@ first_is_due(const struct shellobs *o)
 	    o->trouble[TROUBLE_SLOW] != NULL;
 
 	return o->emitted || (top && shellslow_settled(o)) ||
-	    (info && mono_reached(o->first_by, o->now)) ||
-	    mono_reached(mono_add_ms(o->first_by, 2 * SHELL_FIRST_MS), o->now);
+	    (info && mono_reached(o->first_by, o->now)) || shellobs_overdue(o);
 }
 
 static void

@@ -152,6 +152,8 @@ void shellobs_fail(struct shellobs *o, enum observer_fault fault,
 void shellobs_clock(struct shellobs *o, const char *line, size_t n);
 /* A list before the next refresh, for there is something new to tell. */
 void shellobs_soon(struct shellobs *o);
+/* The first reports have waited for slow facts as long as they may. */
+bool shellobs_overdue(const struct shellobs *o);
 
 /* shelltools.c: xenstore-watch and xentop. */
 void shelltools_init(struct shellobs *o);
