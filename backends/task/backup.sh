@@ -24,7 +24,7 @@ take_snapshots() {
 	{
 		flock 9
 		undo try_thaw
-		run_hook freeze 9<&-
+		(run_hook freeze) 9<&-
 		case ${pairs[*]} in
 		*/dev/iscsi/*) snapshot_remote "${pairs[@]}" ;;
 		*) on "${arg[host]}" snapshot_all "${arg[domid]}" "${arg[percent]}" "${pairs[@]}" ;;

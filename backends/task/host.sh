@@ -53,7 +53,7 @@ read_raw() {
 		drbd_read "$1"
 	elif is_qcow2 "$1"; then
 		open_scratch "$1"
-		qemu-img convert -q -U -f qcow2 -O raw "$1" "$scratch"
+		qemu-img convert -q -U -f qcow2 -O raw "$1" "$scratch" || exit 1
 		cat "$scratch"
 	elif [ -b "$1" ]; then # dom0's cache does not see what guests write
 		dd if="$1" bs=1M iflag=direct status=none
@@ -160,7 +160,7 @@ op=$1
 shift
 # A change runs to its end, and the clean-up after a lost connection waits for it.
 case $op in create | cow | snapshot | snapshot_all | rename | unrename | remove | grow | shrink | rollback)
-	trap '' HUP PIPE
+	trap '' HUP PIPE TERM
 	exec 9</
 	flock -w 3600 9
 	;;

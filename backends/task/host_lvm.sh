@@ -2,12 +2,21 @@
 # The LVM driver, thick and thin. host.sh describes the operations.
 
 lvm_field() { lvs --noheadings -o "$1" "$2" 2>/dev/null | tr -d ' '; }
-lvm_exists() { [ -n "$(lvm_field lv_name "$1")" ]; }
+lvm_exists() {
+	[ -z "$(lvm_field lv_name "$1")" ] || return 0
+	group=${1#/dev/}
+	vgs "${group%/*}" >/dev/null || die "cannot read the volume group of $1"
+	return 1
+}
 lvm_remove() { lvremove -qq -y "$1"; }
 lvm_rename() { lvrename -qq "$1" "$2"; }
 lvm_resize() { lvresize -qq -f -L "$2k" "$1"; }
 # The merge of an inactive volume would wait for its next activation.
-lvm_rollback() { lvchange -qq -y -ay "$1" && lvconvert -qq -i 1 --merge "$2"; }
+lvm_rollback() {
+	idle "$2"
+	[ "$(lvm_field origin "$2")" = "${1##*/}" ] || die "$2 is no snapshot of $1"
+	lvchange -qq -y -ay "$1" && lvconvert -qq -i 1 --merge "$2"
+}
 
 # A thick volume still holds the data of earlier guests.
 lvm_clear() { [ -n "$(lvm_field pool_lv "$1")" ] || blkdiscard -f -z "$1" 2>/dev/null || die "cannot zero $1"; }

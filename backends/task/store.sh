@@ -114,7 +114,7 @@ task_verify() {
 	# A repair replaces lost chunks by zeros, which only an extract reports.
 	[ ! -e "$cache/damaged" ] && run_borg check --verify-data 2>/dev/null || whole=
 	while read -r id _; do
-		if [ -n "$whole" ] || is_readable "$id"; then
+		if is_readable "$id"; then
 			record "$id" verified ok
 		else
 			record "$id" verified FAILED

@@ -113,6 +113,7 @@ sweep() {
 finish() {
 	local socket undone=yes
 	trap '' TERM
+	exec 9<&-
 	roll_back "$work" || undone=
 	for socket in "$work"/ssh.*; do ssh -F none -S "$socket" -O exit master || true; done
 	[ -z "$undone" ] || remove_work "$work" || true # the task's result stands
