@@ -76,6 +76,21 @@ put_value(struct maker *m, const char *p, size_t n, bool begins)
 	return put(m, value, strlen(value));
 }
 
+/* The length of the word in "{word}" at p; 0 if that brace is plain text. Outside
+ * quotes an unknown word counts too, so that a misspelling is reported. */
+static size_t
+placeholder(const char *p, bool quoted)
+{
+	size_t n = *p == '{' ? strspn(p + 1, "abcdefghijklmnopqrstuvwxyz"
+	    "ABCDEFGHIJKLMNOPQRSTUVWXYZ_") : 0;
+
+	if (n == 0 || p[1 + n] != '}')
+		return 0;
+	p++;
+	return !quoted || is(p, n, "ip") || is(p, n, "name") || is(p, n, "host") ||
+	    is(p, n, "port") || is(p, n, "address") ? n : 0;
+}
+
 /* One word; *text moves behind it. */
 static int
 put_word(struct maker *m, const char **text)
@@ -85,11 +100,11 @@ put_word(struct maker *m, const char **text)
 	char quote = '\0';
 
 	for (; *p != '\0' && (quote != '\0' || *p != ' '); p++) {
-		size_t n = strcspn(p + 1, "}");
+		size_t n = placeholder(p, quote != '\0');
 
 		if (quote != '\0' ? *p == quote : *p == '\'' || *p == '"') {
 			quote = quote == '\0' ? *p : '\0';
-		} else if (*p == '{' && p[1 + n] == '}') {
+		} else if (n > 0) {
 			if (put_value(m, p + 1, n, m->len == from) != 0)
 				return -1;
 			p += n + 1;

@@ -27,7 +27,8 @@ struct vmcommand_about {
 
 /* Blanks part words, quotes (' or ") keep them together. What is put in for a
  * {word} never parts any, and never makes an option of one: names of VMs and
- * their addresses are the guests' and the hosts' words. about NULL: only
+ * their addresses are the guests' and the hosts' words. Other braces are text,
+ * but for an unknown {word} outside quotes, which is an error. about NULL: only
  * whether the text is one that can be used. -1 and why. */
 int vmcommand_make(struct vmcommand *c, const char *text,
     const struct vmcommand_about *about, struct err *err);

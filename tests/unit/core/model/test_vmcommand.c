@@ -53,6 +53,10 @@ words(void **state)
 	    "xterm|-T|a b web1|-e|it's|");
 	IS("echo a{name}b{ip}", "w", "1.2.3.4", "echo|awb1.2.3.4");
 	IS("echo {", "w", NULL, "echo|{");
+	IS("x '{\"vm\":\"{name}\",\"n\":{}}' [0-9]{3} {1,2}", "w", NULL,
+	    "x|{\"vm\":\"w\",\"n\":{}}|[0-9]{3}|{1,2}");
+	IS("awk '{print}' {'name'} { {name}", "w", NULL, "awk|{print}|{name}|{|w");
+	FAILS("x '{port}'", "w", NULL, ERR_CONF, "{port} is not one of");
 }
 
 static void
