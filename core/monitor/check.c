@@ -1,6 +1,7 @@
 /* A check's command, and its result. */
 #include "core/monitor/check.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -110,13 +111,29 @@ check_restart_errand(const struct model *m, const struct service *s)
 	return e;
 }
 
+/* Keeps whole values only: one that is cut would read as another number. */
+static void
+keep_perfdata(struct check_result *r, const char *text, size_t n, bool cut)
+{
+	char clean[3 * SPAN_TEXT_MAX + 1]; /* a bad byte becomes three */
+
+	n = utf8_clean(clean, sizeof clean, text, n);
+	if (cut || n >= sizeof r->perfdata) {
+		n = n < sizeof r->perfdata ? n : sizeof r->perfdata - 1;
+		while (n > 0 && clean[n] != ' ')
+			n--;
+	}
+	memcpy(r->perfdata, clean, n);
+	r->perfdata[n] = '\0';
+}
+
 /* Performance data follow a '|' in the first line, and another in the rest. */
 void
 check_read(struct check_result *r, int status, const char *output, size_t n)
 {
 	char text[2][SPAN_TEXT_MAX];
 	size_t length[2] = { 0, 0 };
-	bool first_line = true, data = false;
+	bool first_line = true, data = false, cut = false;
 	int lead = 0;
 
 	for (size_t i = 0; i < n; i++) {
@@ -124,6 +141,8 @@ check_read(struct check_result *r, int status, const char *output, size_t n)
 
 		if (c == '|' && !data)
 			data = true;
+		else if (data && length[data] == SPAN_TEXT_MAX)
+			cut = true;
 		else if ((data || first_line) && length[data] < SPAN_TEXT_MAX)
 			text[data][length[data]++] =
 			    (char)(c == '\n' || c == '\r' || c == '\t' ? ' ' :
@@ -143,7 +162,15 @@ check_read(struct check_result *r, int status, const char *output, size_t n)
 		r->state = (enum service_state)status;
 	utf8_clean(r->output + lead, sizeof r->output - (size_t)lead, text[0],
 	    length[0]);
-	utf8_clean(r->perfdata, sizeof r->perfdata, text[1], length[1]);
+	keep_perfdata(r, text[1], length[1], cut);
+}
+
+/* Whether a number goes on where its unit should begin, as in 1,5 or 12:30. */
+static bool
+continues_number(const char *unit)
+{
+	return unit[0] != ';' && ispunct((unsigned char)unit[0]) &&
+	    isdigit((unsigned char)unit[1]);
 }
 
 bool
@@ -153,16 +180,21 @@ check_next_value(struct check_value *v, const char **perfdata)
 
 	while ((equals = strchr(*perfdata, '=')) != NULL) {
 		const char *label = *perfdata + strspn(*perfdata, " '");
+		size_t label_length, unit_length;
 		char *unit;
 
 		v->value = strtod(equals + 1, &unit);
 		*perfdata = unit + strcspn(unit, " ");
-		if (label == equals || unit == equals + 1 ||
-		    !isfinite(v->value))
+		if (label == equals || unit == equals + 1 || equals[1] == ' ' ||
+		    !isfinite(v->value) || continues_number(unit))
 			continue;
-		utf8_clean(v->label, sizeof v->label, label,
-		    (size_t)(equals - label) - (equals[-1] == '\''));
-		utf8_clean(v->unit, sizeof v->unit, unit, strcspn(unit, "; "));
+		label_length = (size_t)(equals - label) - (equals[-1] == '\'');
+		unit_length = strcspn(unit, "; ");
+		if (label_length >= sizeof v->label ||
+		    unit_length >= sizeof v->unit)
+			continue;
+		utf8_clean(v->label, sizeof v->label, label, label_length);
+		utf8_clean(v->unit, sizeof v->unit, unit, unit_length);
 		return true;
 	}
 	return false;

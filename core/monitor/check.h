@@ -21,11 +21,12 @@ void
 check_read(struct check_result *r, int status, const char *output, size_t n);
 
 struct check_value {
-	char label[128], unit[8];
+	char label[256], unit[32];
 	double value;
 };
 
-/* Takes the next valid 'label'=value[unit];... off the performance data. */
+/* Takes the next valid 'label'=value[unit];... off the performance data. It
+ * skips a value that it cannot pass on exactly. */
 bool check_next_value(struct check_value *v, const char **perfdata);
 
 #endif
