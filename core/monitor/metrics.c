@@ -1,13 +1,24 @@
 /* The model in the Prometheus text format. Unknown and stale values are left
- * out. */
+ * out, except that host_up and vm_up are 0 then. */
 #include "core/monitor/metrics.h"
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "core/model/notice.h"
 #include "core/monitor/check.h"
 
 struct family {
 	const char *name, *help;
+};
+
+static const struct family cluster_families[] = {
+	{ "guard_up", "Whether a guard that can act sends its heartbeat." },
+	{ "guard_heartbeat_expiry_seconds",
+	    "When guard's last heartbeat expires; 0 without one." },
+	{ "ha_armed", "Whether guard would fail over now." },
+	{ "ha_on_hold", "Whether guard is on hold." },
 };
 
 static const struct family host_families[] = {
@@ -20,7 +31,7 @@ static const struct family host_families[] = {
 };
 
 static const struct family vm_families[] = {
-	{ "vm_up", "Whether the VM runs." },
+	{ "vm_up", "Whether the VM is known to run." },
 	{ "vm_vcpus", "Online vCPUs." },
 	{ "vm_memory_bytes", "Current memory." },
 	{ "vm_cpu_seconds_total", "CPU time of its domain." },
@@ -49,6 +60,11 @@ static void
 put_sample(struct buf *out, const struct family *f, const char *const *labels,
     double value)
 {
+	char number[32];
+
+	snprintf(number, sizeof number, "%.15g", value);
+	if (strtod(number, NULL) != value)
+		snprintf(number, sizeof number, "%.17g", value);
 	buf_printf(out, "xendeck_%s", f->name);
 	for (size_t i = 0; labels[i] != NULL; i += 2) {
 		buf_printf(out, "%s%s=\"", i > 0 ? "\"," : "{", labels[i]);
@@ -58,7 +74,23 @@ put_sample(struct buf *out, const struct family *f, const char *const *labels,
 			buf_add(out, s, 1);
 		}
 	}
-	buf_printf(out, "\"} %.15g\n", value);
+	buf_printf(out, "%s %s\n", labels[0] != NULL ? "\"}" : "", number);
+}
+
+static void
+put_cluster(struct buf *out, size_t k, const struct model *m, uint32_t cluster)
+{
+	const struct notice *guard = notice_find(m, NOTICE_GUARD, cluster, "");
+	char text[NOTICE_TEXT];
+	const double values[] = { guard != NULL,
+		guard != NULL ? (double)guard->until_ms / 1e3 : 0,
+		notice_ha(text, m, cluster) == HA_ARMED,
+		notice_find(m, NOTICE_HOLD, cluster, "") != NULL };
+
+	put_sample(out, &cluster_families[k],
+	    (const char *const[]){
+		"cluster", model_conf(m)->clusters[cluster].name, NULL },
+	    values[k]);
 }
 
 static void
@@ -92,11 +124,11 @@ static void
 put_vm(struct buf *out, size_t k, const struct model *m, const struct vm *vm)
 {
 	const struct vm_copy *c = vm_main(vm);
-	double value = c != NULL ? vm_value(k, vm, c) : 0;
+	bool current = c != NULL && !model_vm_stale(m, vm);
+	double value = current ? vm_value(k, vm, c) : 0;
 	char uuid[UUID_STR];
 
-	if (vm->name == NULL || value < 0 ||
-	    (c != NULL ? model_vm_stale(m, vm) : k > 0))
+	if (vm->name == NULL || value < 0 || (!current && k > 0))
 		return;
 	uuid_format(uuid, &vm->uuid);
 	put_sample(out, &vm_families[k],
@@ -146,7 +178,17 @@ metrics_put(struct buf *out, const struct model *m, const struct alarms *a)
 {
 	static const struct family alarms = { "alarms",
 		"Active alarms and warnings." };
+	static const struct family written = { "metrics_timestamp_seconds",
+		"When these metrics were written." };
 
+	put_head(out, &written);
+	put_sample(out, &written, (const char *const[]){ NULL },
+	    (double)model_wall_ms(m) / 1e3);
+	for (size_t k = 0; k < sizeof cluster_families / sizeof alarms; k++) {
+		put_head(out, &cluster_families[k]);
+		for (uint32_t i = 0; i < model_conf(m)->nclusters; i++)
+			put_cluster(out, k, m, i);
+	}
 	for (size_t k = 0; k < sizeof host_families / sizeof alarms; k++) {
 		put_head(out, &host_families[k]);
 		for (uint32_t i = 0; i < model_nhosts(m); i++)
