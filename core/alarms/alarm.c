@@ -35,6 +35,7 @@ alarm_free(struct alarm *x)
 {
 	if (x == NULL)
 		return;
+	x_free(x->item);
 	x_free(x->name);
 	x_free(x->place);
 	x_free(x->why);
@@ -114,10 +115,13 @@ key_of_finding(const struct finding *f)
 static struct alarm *
 find(const struct alarms *a, const struct finding *f)
 {
-	size_t i = alarms_position(a, f->kind, key_of_finding(f));
+	uint32_t key = key_of_finding(f);
 
-	return i < a->nlive && a->live[i]->kind == f->kind &&
-	    key_of(a->live[i]) == key_of_finding(f) ? a->live[i] : NULL;
+	for (size_t i = alarms_position(a, f->kind, key); i < a->nlive &&
+	     a->live[i]->kind == f->kind && key_of(a->live[i]) == key; i++)
+		if (f->item == NULL || strcmp(a->live[i]->item, f->item) == 0)
+			return a->live[i];
+	return NULL;
 }
 
 static void
@@ -167,6 +171,7 @@ add(struct alarms *a, const struct finding *f)
 	x->kind = f->kind;
 	x->state = ALARM_PENDING;
 	x->service = f->service;
+	x_replace(&x->item, f->item);
 	x->cluster = f->service != NULL ? f->service->cluster : f->host->cluster;
 	set_since(a, x, f->since);
 	x->ended = x->off = x->silenced_until = MONO_NEVER;

@@ -27,6 +27,7 @@ enum alarm_kind {
 	ALARM_VM_AUTOSTART, /* another host starts it at boot */
 	ALARM_HA_UNARMED,   /* raised on the cluster's first host */
 	ALARM_HA_TROUBLE,   /* guard cannot resolve something on the host */
+	ALARM_HA_HOLD,      /* raised on the cluster's first host */
 	ALARM_BACKUP,       /* failed or overdue */
 	ALARM_MONITORING,   /* stale results, or database trouble */
 	ALARM_SERVICE,      /* a check fails */
@@ -66,6 +67,7 @@ struct alarm {
 	struct uuid uuid;     /* the VM's */
 	/* ALARM_SERVICE: which. Of another machine, host is MODEL_NONE too. */
 	const struct service *service;
+	char *item;           /* of a health alarm: "drbd r0"; else NULL */
 	char *name;           /* of the host or VM, as it was last called */
 	char *place;          /* of the VM's host; NULL: about a host */
 	char *why;            /* the host's reason; of a VM that runs twice where;

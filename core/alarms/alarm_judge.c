@@ -1,6 +1,8 @@
 /* What is wrong by the model of this moment, as findings. Only what a host
  * that is live says now begins or ends an alarm about figures; old figures
  * prove nothing either way. */
+#include <stdio.h>
+
 #include "core/alarms/alarm_priv.h"
 #include "core/model/health.h"
 #include "core/model/notice.h"
@@ -210,36 +212,65 @@ judge_boot(struct alarms *a, const struct model *m, const struct host *h,
 	}
 }
 
-static void
-judge_health(struct alarms *a, const struct model *m, const struct host *h,
-    enum alarm_kind kind, enum note_level level)
-{
-	char why[480];
+struct health_judge {
+	struct alarms *alarms;
+	const struct host *host;
+};
 
-	if (health_trouble(why, sizeof why, m, h->id, level))
-		alarms_note(a, &(struct finding){ .kind = kind, .level = level,
-		    .host = h, .why = why, .since = a->now, .value = -1, .limit = -1,
-		    .truth = h->health == HOST_LIVE ? TRUTH_YES : TRUTH_UNKNOWN });
+static void
+judge_fault(void *arg, const struct health_fault *f)
+{
+	const struct health_judge *j = arg;
+
+	alarms_note(j->alarms, &(struct finding){ .kind = f->level == NOTE_ALARM ?
+	    ALARM_HEALTH : ALARM_DEGRADED, .level = f->level, .host = j->host,
+	    .item = f->item, .why = f->text, .since = j->alarms->now, .value = -1,
+	    .limit = -1,
+	    .truth = j->host->health == HOST_LIVE ? TRUTH_YES : TRUTH_UNKNOWN });
+}
+
+static void
+note_text(struct alarms *a, enum alarm_kind kind, enum note_level level,
+    const struct host *h, const char *why)
+{
+	alarms_note(a, &(struct finding){ .kind = kind, .level = level,
+	    .host = h, .why = why, .since = a->now, .value = -1, .limit = -1,
+	    .truth = TRUTH_YES });
+}
+
+/* On the cluster's first host. A hold hides nothing else that is wrong. */
+static void
+judge_guard(struct alarms *a, const struct model *m, const struct host *h)
+{
+	const struct conf_cluster *c = &a->conf->clusters[h->cluster];
+	const struct notice *guard = notice_find(m, NOTICE_GUARD, h->cluster, "");
+	const struct notice *hold = notice_find(m, NOTICE_HOLD, h->cluster, "");
+	char state[NOTICE_TEXT], why[2 * NOTICE_TEXT];
+
+	if (notice_ha(state, m, h->cluster) == HA_UNARMED) {
+		note_text(a, ALARM_HA_UNARMED, NOTE_WARNING, h, state);
+	} else if (hold != NULL && c->on_host_down == ON_AUTO &&
+	    c->ha != HA_BY_PACEMAKER && (guard == NULL || guard->text[0] != '\0')) {
+		snprintf(why, sizeof why, "HA not armed: %s",
+		    guard != NULL ? guard->text : "guard is not running");
+		note_text(a, ALARM_HA_UNARMED, NOTE_WARNING, h, why);
+	}
+	if (hold != NULL) {
+		snprintf(why, sizeof why, "HA of %s is on hold, by %s", c->name,
+		    hold->text);
+		note_text(a, ALARM_HA_HOLD, NOTE_WARNING, h, why);
+	}
 }
 
 static void
 judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 {
 	const struct notice *n = notice_find(m, NOTICE_TROUBLE, h->cluster, h->name);
-	char why[NOTICE_TEXT];
-	struct finding f = { .kind = ALARM_HA_UNARMED, .level = NOTE_WARNING,
-		.host = h, .why = why, .since = a->now, .value = -1, .limit = -1,
-		.truth = TRUTH_YES };
 
-	if ((h->id == 0 || model_host(m, h->id - 1)->cluster != h->cluster) &&
-	    notice_ha(why, m, h->cluster) == HA_UNARMED)
-		alarms_note(a, &f);
-	if (n == NULL)
-		return;
-	f.kind = ALARM_HA_TROUBLE;
-	f.level = NOTE_ALARM;
-	f.why = n->text;
-	alarms_note(a, &f);
+	if (h->id == 0 || model_host(m, h->id - 1)->cluster != h->cluster)
+		judge_guard(a, m, h);
+	if (n != NULL)
+		note_text(a, ALARM_HA_TROUBLE, NOTE_ALARM, h, n->text);
 }
 
 /* --- Those that are missing ----------------------------------------------------- */
@@ -277,8 +308,8 @@ alarms_judge(struct alarms *a, const struct model *m)
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		judge_host(a, m, model_host(m, i));
 		judge_ha(a, m, model_host(m, i));
-		judge_health(a, m, model_host(m, i), ALARM_HEALTH, NOTE_ALARM);
-		judge_health(a, m, model_host(m, i), ALARM_DEGRADED, NOTE_WARNING);
+		health_faults(m, i, judge_fault,
+		    &(struct health_judge){ a, model_host(m, i) });
 		judge_boot(a, m, model_host(m, i), "boot");
 		judge_boot(a, m, model_host(m, i), "saved");
 	}
@@ -325,6 +356,7 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 	case ALARM_BACKUP:
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:
+	case ALARM_HA_HOLD:
 	case ALARM_VM_MAYBE:
 	case ALARM_VM_NAME:
 		break;

@@ -36,6 +36,12 @@ name_of(const struct alarms *a, const struct alarm *x, const char *what,
 		    x->service->check->name, x->name);
 		return;
 	}
+	if (x->item != NULL) {
+		snprintf(out, ALARM_RECORD, "%s%s/%s/%s/%s", what,
+		    alarm_kind_name(x->kind), a->conf->clusters[x->cluster].name,
+		    x->name, x->item);
+		return;
+	}
 	put_name(out, what, x->kind, a->conf->clusters[x->cluster].name,
 	    x->vm != MODEL_NONE ? &x->uuid : &none, x->name);
 }

@@ -47,11 +47,12 @@ struct finding {
 	const struct vm *vm; /* or NULL */
 	const char *why;     /* or NULL */
 	const struct service *service; /* or NULL; with one, host may be NULL */
+	const char *item;    /* NULL unless a subject has several of the kind */
 	struct mono since;
 	int64_t value, limit;
 };
 
-/* Where in live it is, or would have to be put. */
+/* Where in live the first of that subject is, or would have to be put. */
 size_t alarms_position(const struct alarms *a, enum alarm_kind kind,
     uint32_t subject);
 /* Moves that live one to those that ended. */

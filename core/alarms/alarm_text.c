@@ -20,6 +20,7 @@ static const struct {
 	[ALARM_VM_AUTOSTART] = { "vm-autostart", "AUTOSTART" },
 	[ALARM_HA_UNARMED] = { "ha-not-armed", "NO HA" },
 	[ALARM_HA_TROUBLE] = { "ha-blocked", "HA BLOCKED" },
+	[ALARM_HA_HOLD] = { "ha-on-hold", "HA ON HOLD" },
 	[ALARM_HEALTH] = { "health-critical", "HEALTH" },
 	[ALARM_DEGRADED] = { "health-warning", "DEGRADED" },
 	[ALARM_BACKUP] = { "backup", "BACKUP" },
@@ -97,6 +98,7 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 		return;
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:
+	case ALARM_HA_HOLD:
 	case ALARM_MONITORING:
 		snprintf(out, size, "%s", why);
 		return;

@@ -30,27 +30,46 @@ health_next(struct health_row *row, const struct model *m, uint32_t host,
 	return true;
 }
 
-bool
-health_trouble(char *out, size_t size, const struct model *m, uint32_t host,
-    enum note_level level)
+/* Rows may share a key, as two iSCSI sessions to one target do. They are sorted
+ * by key and level, and numbered from the second on. */
+static void
+find_faults(const struct model *m, uint32_t host, const char *kind,
+    const char *prefix, health_found *found, void *arg)
 {
-	static const char *const kinds[] = { HEALTH_OF_HOST,
-		HEALTH_OF_PACEMAKER };
+	struct health_row r = { NULL }, last = { NULL };
+	char item[200], number[16], text[480];
+	unsigned n = 0;
+
+	while (health_next(&r, m, host, kind)) {
+		if (r.level == NOTE_INFO)
+			continue;
+		if (last.fact == NULL || last.level != r.level ||
+		    strcmp(last.fact->key, r.fact->key) != 0)
+			n = 0;
+		last = r;
+		snprintf(number, sizeof number, " #%u", ++n);
+		snprintf(item, sizeof item, "%s%.160s%s", prefix, r.fact->key,
+		    n > 1 ? number : "");
+		snprintf(text, sizeof text, "%s%s: %s", prefix, r.fact->key,
+		    r.text);
+		found(arg, &(struct health_fault){ r.level, item, text });
+	}
+}
+
+void
+health_faults(const struct model *m, uint32_t host, health_found *found,
+    void *arg)
+{
+	static const struct health_fault stopped = { NOTE_WARNING, "Pacemaker",
+		"Pacemaker is not running" };
 	uint32_t cluster = model_host(m, host)->cluster;
 	bool runs = pacemaker_runs(m, host);
-	size_t nkinds = runs && pacemaker_host(m, cluster) == host ? 2 : 1,
-	       n = 0;
 
-	if (level == NOTE_WARNING && !runs &&
-	    pacemaker_is_declared(m, cluster) && model_defs(m, host) != NULL)
-		n = (size_t)snprintf(out, size, "Pacemaker is not running");
-	for (size_t i = 0; i < nkinds; i++)
-		for (struct health_row r = { NULL };
-		     n < size && health_next(&r, m, host, kinds[i]);)
-			if (r.level == level)
-				n += (size_t)snprintf(out + n, size - n,
-				    "%s%s%s: %s", n > 0 ? ". " : "",
-				    i > 0 ? "Pacemaker " : "", r.fact->key,
-				    r.text);
-	return n > 0;
+	find_faults(m, host, HEALTH_OF_HOST, "", found, arg);
+	if (runs && pacemaker_host(m, cluster) == host)
+		find_faults(m, host, HEALTH_OF_PACEMAKER, "Pacemaker ", found,
+		    arg);
+	if (!runs && pacemaker_is_declared(m, cluster) &&
+	    model_defs(m, host) != NULL)
+		found(arg, &stopped);
 }

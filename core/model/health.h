@@ -20,9 +20,18 @@ struct health_row {
 bool health_next(struct health_row *row, const struct model *m, uint32_t host,
     const char *kind);
 
-/* Describes what has that level on the host; false if nothing has. Pacemaker's
- * rows count on one host of the cluster. */
-bool health_trouble(char *out, size_t size, const struct model *m,
-    uint32_t host, enum note_level level);
+/* A row that is not ok. Its item tells it from the host's other faults. */
+struct health_fault {
+	enum note_level level;
+	const char *item; /* "drbd r0", "Pacemaker node beta" */
+	const char *text; /* with the item */
+};
+
+typedef void health_found(void *arg, const struct health_fault *f);
+
+/* Passes on each fault of the host. Pacemaker's rows count on one host of the
+ * cluster. */
+void health_faults(const struct model *m, uint32_t host, health_found *found,
+    void *arg);
 
 #endif

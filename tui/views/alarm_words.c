@@ -42,6 +42,8 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "the xendeck-guard service, and the fence devices with :fence HOST.",
 	[ALARM_HA_TROUBLE] = "Guard keeps trying. Remove the cause, or act yourself: "
 	    ":fence %N shows the power state, and :failover %N the plan.",
+	[ALARM_HA_HOLD] = "Guard fences, restarts and backs up nothing during a hold. "
+	    "End it with :guard resume.",
 	[ALARM_MONITORING] = "Check the xendeck-guard service and the history "
 	    "database. Guard buffers its records while the database is down.",
 	[ALARM_SERVICE] = ":checks %N shows its checks. Acknowledge the alarm to stop "

@@ -1,0 +1,147 @@
+/* No alarm hides another: health items, and a hold. Metrics show the same. */
+#include <string.h>
+
+#include "core/alarms/alarm.h"
+#include "core/model/notice.h"
+#include "core/monitor/metrics.h"
+#include "core/xen/hostsetup.h"
+#include "tests/lib/unit.h"
+#include "tests/lib/world.h"
+
+static struct world w;
+static struct alarms *a;
+
+static int
+set_up(void **state)
+{
+	(void)state;
+	world_init(&w, 1, 1);
+	w.hold_defs = true;
+	w.conf.alarms.min_duration_ms = w.conf.alarms.min_interval_ms = 0;
+	a = alarms_new(&w.conf);
+	return 0;
+}
+
+static int
+tear_down(void **state)
+{
+	(void)state;
+	alarms_free(a);
+	world_free(&w);
+	return 0;
+}
+
+static void
+poll_with(const char *setup)
+{
+	const struct def_file f = { HOSTSETUP_PATH, setup, strlen(setup), -1 };
+	const struct defs *d = defs_read(NULL, &f, 1, NULL);
+	struct mono next = MONO_NEVER;
+
+	world_pass(&w, 1000);
+	world_send(&w, 0);
+	model_apply(w.model,
+	    &(struct event){ .type = EVENT_DEFS, .at = w.now, .u.defs = d });
+	defs_unref(d);
+	alarms_update(a, w.model, w.now, model_wall_ms(w.model), &next);
+}
+
+static size_t
+loud(enum alarm_kind kind)
+{
+	struct alarm_kind_counts n = alarms_count_kind(a, kind);
+
+	return n.loud[NOTE_WARNING] + n.loud[NOTE_ALARM];
+}
+
+static bool
+has_metric(const char *text)
+{
+	struct buf out;
+	bool found;
+
+	buf_init(&out, METRICS_MAX);
+	metrics_put(&out, w.model, a);
+	found = strstr(out.p, text) != NULL;
+	buf_free(&out);
+	return found;
+}
+
+#define RAID     "health\traid md0\tcritical 1 of 2 disks\n"
+#define DRBD     "health\tdrbd r0\tcritical split brain\n"
+#define ISCSI(n) "health\tiscsi san\tcritical session" #n " is FAILED\n"
+
+static void
+each_item_has_its_alarm(void **state)
+{
+	struct alarm_record r;
+
+	(void)state;
+	poll_with(RAID);
+	assert_int_equal(alarms_ack_all(a, "anna", w.now,
+			     model_wall_ms(w.model)),
+	    1);
+	assert_true(alarms_take_record(a, &r));
+	alarms_heard(a, &r, w.now, model_wall_ms(w.model));
+	poll_with(RAID DRBD);
+	assert_int_equal(loud(ALARM_HEALTH), 1);
+	assert_string_equal(alarms_about(a, 0, MODEL_NONE)->item, "drbd r0");
+	poll_with(DRBD ISCSI(1));
+	assert_int_equal(alarms_count(a).active, 2);
+	poll_with(DRBD ISCSI(1) ISCSI(2));
+	assert_int_equal(loud(ALARM_HEALTH), 3);
+}
+
+static void
+publish(enum notice_kind kind, const char *text, int64_t ms)
+{
+	notice_apply(w.model,
+	    &(struct notice){ kind, 0, "", text, model_wall_ms(w.model) + ms });
+	poll_with("");
+}
+
+static void
+a_hold_warns_and_hides_nothing(void **state)
+{
+	(void)state;
+	w.conf.clusters[0].on_host_down = ON_AUTO;
+	notice_follow(w.model);
+	publish(NOTICE_GUARD, "", 30000);
+	assert_true(has_metric("xendeck_ha_armed{cluster=\"c0\"} 1\n"));
+	publish(NOTICE_HOLD, "anna", 30000);
+	assert_int_equal(loud(ALARM_HA_HOLD), 1);
+	assert_int_equal(loud(ALARM_HA_UNARMED), 0);
+	assert_true(has_metric("xendeck_ha_armed{cluster=\"c0\"} 0\n"));
+	assert_true(has_metric("xendeck_ha_on_hold{cluster=\"c0\"} 1\n"));
+	publish(NOTICE_GUARD, "", 0);
+	assert_int_equal(loud(ALARM_HA_HOLD), 1);
+	assert_int_equal(loud(ALARM_HA_UNARMED), 1);
+	publish(NOTICE_HOLD, "anna", 0);
+	assert_int_equal(loud(ALARM_HA_HOLD), 0);
+}
+
+static void
+a_vm_of_a_dead_host_is_not_up(void **state)
+{
+	(void)state;
+	world_dom(&w, 0, 1, 1, "web");
+	poll_with("");
+	assert_true(has_metric("\"h0\"} 1\n# HELP xendeck_vm_vcpus"));
+	world_pass(&w, w.conf.stale_ms + 60000);
+	assert_true(has_metric("\"h0\"} 0\n# HELP xendeck_vm_vcpus"));
+	assert_false(has_metric("xendeck_vm_vcpus{"));
+}
+
+#define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(each_item_has_its_alarm),
+		TEST(a_hold_warns_and_hides_nothing),
+		TEST(a_vm_of_a_dead_host_is_not_up),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
