@@ -150,7 +150,7 @@ dispatch(const struct verb *v, struct verb_ctx ctx, int argc, char **argv)
 		path = adhoc_write(&hosts, &err);
 	starter_free(&hosts);
 	if (path == NULL)
-		return verb_fail(&err);
+		return verb_alarms_cannot_start(verb_fail(&err), argc, argv);
 	ctx.conf_path = path;
 	if (v != &verb_trust)
 		verb_trust_unknown(&ctx);
@@ -181,7 +181,7 @@ main(int argc, char **argv)
 	if (v != NULL && !v->raw)
 		n = options_take(&ctx, v, n, argv + first);
 	if (first < 0 || n < 0)
-		return ERR_USAGE;
+		return verb_alarms_cannot_start(ERR_USAGE, argc, argv);
 	if (ctx.show != SHOW_NOTHING) {
 		if (ctx.show == SHOW_HELP)
 			return help_about(n, argv + first);
@@ -193,7 +193,8 @@ main(int argc, char **argv)
 	if (strcmp(argv[first], "help") == 0)
 		return help_about(n - 1, argv + first + 1);
 	if (v == NULL)
-		return unknown_verb(argv[first]);
+		return verb_alarms_cannot_start(unknown_verb(argv[first]), argc,
+		    argv);
 	return finish(dispatch(v, ctx, n + 1 - (int)used,
 	    argv + first + used - 1));
 }

@@ -68,7 +68,7 @@ extern const struct verb verb_outlook;
 extern const struct verb verb_health, verb_relocate, verb_pacemaker_status,
     verb_pacemaker_export, verb_pacemaker_diff, verb_pacemaker_apply,
     verb_pacemaker_move, verb_pacemaker_clear, verb_pacemaker_manage,
-    verb_pacemaker_unmanage;
+    verb_pacemaker_unmanage, verb_pacemaker_cleanup;
 extern const struct verb verb_plan;
 extern const struct verb verb_preflight;
 extern const struct verb verb_record;
@@ -141,6 +141,9 @@ int verb_query(const struct verb *v, const char *text,
 
 /* Polls the hosts once, ignoring minimum durations. The caller frees the result. */
 struct alarms *verb_alarms_now(struct session *s);
+/* The exit code for a command line that was rejected with rc. With --nagios it
+ * is 3, because 2 would mean CRITICAL. */
+int verb_alarms_cannot_start(int rc, int argc, char **argv);
 
 /* The bodies of the verbs that work on a recording as well. */
 int list_session(struct session *s, int argc, char **argv);

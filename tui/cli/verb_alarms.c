@@ -32,6 +32,8 @@ put_json(const struct conf *conf, const struct alarm *x)
 	    vm ? x->place : x->name);
 	if (x->service != NULL)
 		jsonout_member("check", x->service->check->name);
+	if (x->item != NULL)
+		jsonout_member("item", x->item);
 	if (vm) {
 		uuid_format(uuid, &x->uuid);
 		jsonout_member("vm", x->name);
@@ -193,12 +195,33 @@ const struct verb verb_metrics = {
 	.exact = true,
 };
 
+static bool
+is_plugin(int argc, char **argv)
+{
+	for (int i = 1; i < argc; i++)
+		if (strcmp(argv[i], "--nagios") == 0)
+			return true;
+	return false;
+}
+
+int
+verb_alarms_cannot_start(int rc, int argc, char **argv)
+{
+	if (!is_plugin(argc, argv))
+		return rc;
+	puts("XENDECK UNKNOWN - invalid arguments");
+	return SERVICE_UNKNOWN;
+}
+
 static int
 run(const struct verb_ctx *ctx, int argc, char **argv)
 {
-	if (argc == 2 && strcmp(argv[1], "--nagios") == 0)
+	if (!is_plugin(argc, argv))
+		return session_verb(ctx, argc, argv, body);
+	if (argc == 2)
 		return run_plugin(ctx);
-	return session_verb(ctx, argc, argv, body);
+	return verb_alarms_cannot_start(verb_usage(&verb_alarms,
+	    "--nagios takes no other argument"), argc, argv);
 }
 
 const struct verb verb_alarms = {
