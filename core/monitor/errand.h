@@ -19,6 +19,9 @@ struct errand {
 	int timeout_ms;
 	uint32_t service;  /* whose check it is; MODEL_NONE: an action */
 	struct span about; /* an action's record */
+	int64_t message;   /* of the outbox, or 0 */
+	const char
+	    *receipt; /* a constant that must begin the output, or NULL */
 };
 
 /* Results that are no exit status. */

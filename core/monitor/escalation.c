@@ -9,39 +9,28 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
+#include "core/model/health.h"
 
-enum {
-	RENEW_MS = 60000,
-	RECALL_MS = 60000,
-	FORGET_MS = 86400000,
-	USUAL_LIMIT = 3
-};
+enum { RENEW_MS = 60000, RECALL_MS = 60000 };
 
-/* Of one action for one episode. */
-struct tally {
-	int64_t until_ms; /* end of the limit's period */
-	int runs;
-	bool withheld; /* by the limit, so no recovery is due */
-};
-
-/* It outlives its alarm, so that limits hold for one that keeps returning. */
 struct episode {
 	enum alarm_kind kind;
 	uint32_t cluster;
-	char *subject, *check, *host, *text;
+	char *subject, *host, *text;
+	char *detail; /* its check or its health item, or "" */
 	const struct service *service;
 	bool open, met, severe;
 	int64_t since_ms, seen_ms, written_ms;
 	int64_t done_ms;  /* runs at a lower age are done */
 	int64_t grace_ms; /* a recalled alarm may return until then */
-	struct tally tallies[];
+	bool withheld[];  /* by action: by its limit, so no recovery is due */
 };
 
 static void
 episode_free(struct episode *p)
 {
 	x_free(p->subject);
-	x_free(p->check);
+	x_free(p->detail);
 	x_free(p->host);
 	x_free(p->text);
 	x_free(p);
@@ -57,7 +46,7 @@ escalation_free(struct escalation *e)
 
 static struct episode *
 obtain(struct escalation *e, enum alarm_kind kind, uint32_t cluster,
-    const char *subject, const char *check)
+    const char *subject, const char *detail)
 {
 	const size_t size = sizeof(struct episode *);
 	struct episode *p;
@@ -71,7 +60,7 @@ obtain(struct escalation *e, enum alarm_kind kind, uint32_t cluster,
 		if ((order = (int)p->kind - (int)kind) == 0 &&
 		    (order = (int)p->cluster - (int)cluster) == 0 &&
 		    (order = strcmp(p->subject, subject)) == 0 &&
-		    (order = strcmp(p->check, check)) == 0)
+		    (order = strcmp(p->detail, detail)) == 0)
 			return p;
 		if (order < 0)
 			low = middle + 1;
@@ -79,13 +68,19 @@ obtain(struct escalation *e, enum alarm_kind kind, uint32_t cluster,
 			high = middle;
 	}
 	p = x_calloc(1,
-	    sizeof *p +
-		model_conf(e->model)->nreactions * sizeof(struct tally));
+	    sizeof *p + model_conf(e->model)->nreactions * sizeof(bool));
 	*p = (struct episode){ kind, cluster, x_strdup(subject),
-		x_strdup(check), .host = x_strdup("") };
+		.host = x_strdup(""), .detail = x_strdup(detail) };
 	e->v = x_grow(e->v, e->n, &e->cap, size);
 	memmove(&e->v[low + 1], &e->v[low], (e->n++ - low) * size);
 	return e->v[low] = p;
+}
+
+static void
+name_of(char out[SPAN_TEXT_MAX], const struct episode *p)
+{
+	snprintf(out, SPAN_TEXT_MAX, "%s%s%s", alarm_kind_name(p->kind),
+	    p->detail[0] != '\0' ? "/" : "", p->detail);
 }
 
 static void
@@ -93,8 +88,7 @@ record(const struct escalation *e, struct episode *p)
 {
 	char name[SPAN_TEXT_MAX], done[24] = "ended";
 
-	snprintf(name, sizeof name, "%s%s%s", alarm_kind_name(p->kind),
-	    p->check[0] != '\0' ? "/" : "", p->check);
+	name_of(name, p);
 	if (p->open)
 		snprintf(done, sizeof done, "%" PRId64, p->done_ms);
 	p->written_ms = model_wall_ms(e->model);
@@ -144,7 +138,8 @@ applies(const struct conf *conf, const struct conf_reaction *r,
 		globs_match(r->alarms, alarm_kind_name(p->kind))) &&
 	    (r->match == NULL || globs_match(r->match, p->subject)) &&
 	    (r->checks == NULL ||
-		(p->kind == ALARM_SERVICE && globs_match(r->checks, p->check)));
+		(p->kind == ALARM_SERVICE &&
+		    globs_match(r->checks, p->detail)));
 }
 
 static int64_t
@@ -157,17 +152,21 @@ runs_before(const struct conf_reaction *r, int64_t age_ms)
 	    1;
 }
 
+/* A run that is within the limit is counted. */
 static bool
-within_limit(struct tally *t, const struct conf_reaction *r, int64_t now)
+within_limit(const struct escalation *e, const struct conf_reaction *r,
+    const struct episode *p)
 {
-	int limit =
-	    r->limit == 0 && r->type <= REACT_BALANCE ? USUAL_LIMIT : r->limit;
+	char name[SPAN_TEXT_MAX];
+	struct quota q;
 
-	if (now >= t->until_ms) {
-		t->until_ms = now + r->per_ms;
-		t->runs = 0;
-	}
-	return limit == 0 || t->runs++ < limit;
+	name_of(name, p);
+	q = quota_of_alarm(r, model_conf(e->model)->clusters[p->cluster].name,
+	    p->subject, name);
+	if (!quotas_allow(e->quotas, &q, model_wall_ms(e->model)))
+		return false;
+	quotas_count(e->quotas, &q, model_wall_ms(e->model));
+	return true;
 }
 
 static void
@@ -182,7 +181,9 @@ react(const struct escalation *e, const struct conf_reaction *r,
 	e->react(e->history.arg, r,
 	    &(struct notification){ event, level, alarm_kind_name(p->kind),
 		model_conf(e->model)->clusters[p->cluster].name, p->subject,
-		p->host, p->check, text },
+		p->host, p->kind == ALARM_SERVICE ? p->detail : "",
+		p->kind == ALARM_SERVICE ? "" : p->detail, text,
+		model_wall_ms(e->model) },
 	    x);
 }
 
@@ -195,7 +196,6 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x)
 
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
-		struct tally *t = &p->tallies[i];
 		bool allowed;
 
 		/* A check that is broken or only warns restarts nothing. */
@@ -205,9 +205,9 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x)
 			x->level != NOTE_ALARM))
 			continue;
 		p->done_ms = age;
-		allowed = within_limit(t, r, now);
+		allowed = within_limit(e, r, p);
 		if (allowed || runs_before(r, done) == 0)
-			t->withheld = !allowed;
+			p->withheld[i] = !allowed;
 		if (allowed)
 			react(e, r, p, "alarm", x);
 	}
@@ -230,8 +230,9 @@ is_current(const struct model *m, const struct alarm *x)
 static void
 follow(struct escalation *e, const struct alarm *x)
 {
+	const char *item = x->item != NULL ? x->item : "";
 	struct episode *p = obtain(e, x->kind, x->cluster, x->name,
-	    x->service != NULL ? x->service->check->name : "");
+	    x->service != NULL ? x->service->check->name : item);
 	int64_t now = model_wall_ms(e->model);
 	char sentence[700], text[sizeof sentence];
 
@@ -261,19 +262,38 @@ follow(struct escalation *e, const struct alarm *x)
 		record(e, p);
 }
 
-/* An alarm also ends when its subject is no longer watched. */
+struct fault_search {
+	const char *item; /* "": any */
+	bool found;
+};
+
+static void
+match_fault(void *arg, const struct health_fault *f)
+{
+	struct fault_search *s = arg;
+
+	s->found |= s->item[0] == '\0' || strcmp(s->item, f->item) == 0;
+}
+
+/* An alarm also ends when its subject is no longer watched, or when its health
+ * item fails at another level. */
 static bool
 has_recovered(const struct model *m, const struct episode *p)
 {
 	const struct uuid any = { { 0 } };
 	const struct vm *vm = model_vm_alike(m, p->cluster, &any, p->subject);
 	uint32_t host = conf_find_host(model_conf(m), p->subject);
+	struct fault_search fault = { p->detail, false };
 
 	if (p->kind == ALARM_SERVICE)
 		return p->service != NULL && p->service->state == SERVICE_OK;
 	if (p->kind == ALARM_VM_MISSING || p->kind == ALARM_VM_CRASHED)
 		return vm != NULL && vm_runs(vm);
-	return host == CONF_NO_HOST || model_host(m, host)->health == HOST_LIVE;
+	if (host == CONF_NO_HOST)
+		return true;
+	if (p->kind == ALARM_HEALTH || p->kind == ALARM_DEGRADED)
+		health_faults(m, host, match_fault, &fault);
+	return model_host(m, host)->health == HOST_LIVE && !fault.found;
 }
 
 static void
@@ -288,7 +308,7 @@ finish(const struct escalation *e, struct episode *p)
 
 		if (r->type > REACT_BALANCE && r->recovery &&
 		    applies(conf, r, p) && runs_before(r, p->done_ms) > 0 &&
-		    !p->tallies[i].withheld)
+		    !p->withheld[i])
 			react(e, r, p,
 			    has_recovered(e->model, p) ? "recovery" : "ended",
 			    NULL);
@@ -312,7 +332,7 @@ escalation_turn(struct escalation *e)
 		if (p->open && !p->met && now >= p->grace_ms)
 			finish(e, p);
 		p->met = false;
-		if (p->open || now - p->seen_ms < FORGET_MS)
+		if (p->open)
 			e->v[kept++] = p;
 		else
 			episode_free(p);

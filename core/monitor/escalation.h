@@ -3,13 +3,15 @@
 
 #include "core/alarms/alarm.h"
 #include "core/monitor/notify.h"
+#include "core/monitor/quota.h"
 
 /* Records alarms in the history and runs their actions when they are due. Set
- * the first five members and zero the rest. */
+ * the first six members and zero the rest. */
 struct escalation {
 	const struct model *model;
 	const struct alarms *alarms;
 	const char *cluster; /* NULL: all */
+	struct quotas *quotas;
 	struct span_sink history;
 	/* Gets history.arg. x is NULL once the alarm has ended. */
 	void (*react)(void *arg, const struct conf_reaction *r,

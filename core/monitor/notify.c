@@ -4,10 +4,12 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include "core/base/buf.h"
+#include "core/config/conf_schema.h"
 
-enum { FACTS = 8, NOTIFY_MS = 120000, INPUT_MAX = 32768 };
+enum { FACTS = 10, NOTIFY_MS = 120000, INPUT_MAX = 32768 };
 
 struct fact {
 	const char *name, *value;
@@ -63,7 +65,8 @@ make_mail(struct errand *e, struct buf *in, const char *to,
 			    facts[i].value);
 }
 
-/* The URL often holds a token, so it stays out of the process list. */
+/* The URL often holds a token, so it stays out of the process list. curl -f
+ * takes a redirect for success, so the status is checked too. */
 static void
 make_webhook(struct errand *e, struct buf *in, const char *url,
     const struct fact *facts)
@@ -72,8 +75,9 @@ make_webhook(struct errand *e, struct buf *in, const char *url,
 
 	errand_add(e,
 	    (const char *const[]){ "curl", "-q", "-fsSg", "-o", "/dev/null",
-		"--max-time", "20", "--retry", "4", "--retry-connrefused", "-H",
-		"Content-Type: application/json", "-K", "-", NULL });
+		"--max-time", "20", "-w", "%{stderr}HTTP status %{http_code}",
+		"-H", "Content-Type: application/json", "-K", "-", NULL });
+	e->receipt = "HTTP status 2";
 	buf_init(&json, INPUT_MAX);
 	for (size_t i = 0; i < FACTS; i++) {
 		buf_printf(&json, "%s\"%s\": ", i > 0 ? ", " : "{",
@@ -108,14 +112,23 @@ make_script(struct errand *e, const char *command, const struct fact *facts)
 struct errand *
 notify_errand(const struct conf_reaction *r, const struct notification *n)
 {
+	char when[32] = "";
 	const struct fact facts[FACTS] = { { "text", n->text },
 		{ "event", n->event }, { "level", n->level },
 		{ "kind", n->kind }, { "cluster", n->cluster },
 		{ "subject", n->subject }, { "host", n->host },
-		{ "check", n->check } };
+		{ "check", n->check }, { "item", n->item }, { "time", when } };
+	const time_t seconds = (time_t)(n->wall_ms / 1000);
 	struct errand *e = errand_new(NOTIFY_MS);
 	struct buf in;
+	struct tm tm;
 
+	if (gmtime_r(&seconds, &tm) != NULL)
+		strftime(when, sizeof when, "%Y-%m-%dT%H:%M:%SZ", &tm);
+	e->about = (struct span){ "action", arena_strdup(&e->mem, n->cluster),
+		arena_strdup(&e->mem, n->subject),
+		conf_word_of(conf_reaction_types, r->type),
+		.text = arena_strdup(&e->mem, n->event) };
 	buf_init(&in, INPUT_MAX);
 	if (r->type == REACT_MAIL)
 		make_mail(e, &in, r->to, facts);

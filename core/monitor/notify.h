@@ -6,10 +6,12 @@
 /* The facts of a notification, as clean text; "" where there is none. */
 struct notification {
 	const char *event; /* alarm, recovery, ended or test */
-	const char *level, *kind, *cluster, *subject, *host, *check, *text;
+	const char *level, *kind, *cluster, *subject, *host, *check, *item,
+	    *text;
+	int64_t wall_ms; /* of the event; its delivery may be much later */
 };
 
-/* For mail, webhook and script. */
+/* One try, for mail, webhook and script. */
 struct errand *
 notify_errand(const struct conf_reaction *r, const struct notification *n);
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A web server on loopback: receiver.py PORT-FILE LOG. It logs each POST's JSON."""
+"""A web server on loopback: receiver.py PORT-FILE LOG. It logs each POST's JSON, but redirects /moved."""
 import http.server
 import json
 import sys
@@ -12,6 +12,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def do_POST(self):
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if self.path == "/moved":
+            self.send_response(301)
+            self.send_header("Location", "/")
+            self.end_headers()
+            return
         with open(sys.argv[2], "a", encoding="utf-8") as log:
             print(*(body[k] for k in ("event", "subject", "check", "text")), file=log)
         self.do_GET()

@@ -36,6 +36,12 @@ run_check(void *arg, struct errand *e)
 	errands_add(((struct monitoring *)arg)->checks, e);
 }
 
+static void
+run_action(void *arg, struct errand *e)
+{
+	errands_add(((struct monitoring *)arg)->actions, e);
+}
+
 /* error NULL: it worked. */
 static void
 report(struct monitoring *o, struct span about, const char *error)
@@ -52,17 +58,39 @@ report(struct monitoring *o, struct span about, const char *error)
 }
 
 static void
+report_dropped(void *arg, const struct notification *n, const char *why)
+{
+	report(arg,
+	    (struct span){ "action", n->cluster, n->subject, "notification",
+		.text = n->event },
+	    why);
+}
+
+static bool
+has_succeeded(const struct errand *e, int status, const char *output)
+{
+	return status == 0 &&
+	    (e->receipt == NULL ||
+		strncmp(output, e->receipt, strlen(e->receipt)) == 0);
+}
+
+static void
 take_result(void *arg, const struct errand *e, int status, const char *output,
     size_t n)
 {
 	struct monitoring *o = arg;
 	struct check_result r;
+	const char *error;
 
 	check_read(&r, status, output, n);
-	if (e->service != MODEL_NONE)
+	if (e->service != MODEL_NONE) {
 		checker_result(&o->checker, e->service, &r);
-	else
-		report(o, e->about, status != 0 ? r.output : NULL);
+		return;
+	}
+	error = has_succeeded(e, status, r.output) ? NULL : r.output;
+	report(o, e->about, error);
+	if (e->message != 0)
+		outbox_result(&o->outbox, e->message, error);
 }
 
 static int
@@ -81,6 +109,36 @@ may_change(const struct monitoring *o, const struct conf_reaction *r,
 	return safety_writable(&o->s->conf, x->cluster, err);
 }
 
+/* Only what is really started counts against the cluster's cap. A service's
+ * restart is reported when it ends. */
+static void
+change(struct monitoring *o, const struct conf_reaction *r,
+    const struct alarm *x, struct span about)
+{
+	const struct quota cap = quota_of_cluster(r, about.cluster);
+	int64_t now = model_wall_ms(o->s->model);
+	struct err err = { 0 };
+	int rc = may_change(o, r, x, &err);
+
+	if (rc == 0 && !quotas_allow(&o->quotas, &cap, now))
+		rc = err_set(&err, ERR_REFUSED,
+		    "the cluster has reached its cap of %d an hour", cap.most);
+	if (rc == 0 && r->type != REACT_RESTART_SERVICE)
+		rc = o->act(o->arg, r->type, x, &err);
+	if (rc == 0)
+		quotas_count(&o->quotas, &cap, now);
+	if (rc == 0 && r->type == REACT_RESTART_SERVICE) {
+		struct errand *e =
+		    check_restart_errand(o->s->model, x->service);
+
+		e->about = about;
+		e->about.subject = arena_strdup(&e->mem, about.subject);
+		run_action(o, e);
+	} else {
+		report(o, about, rc != 0 ? err.msg : NULL);
+	}
+}
+
 static void
 react(void *arg, const struct conf_reaction *r, const struct notification *n,
     const struct alarm *x)
@@ -88,13 +146,9 @@ react(void *arg, const struct conf_reaction *r, const struct notification *n,
 	const struct span about = { "action", n->cluster, n->subject,
 		conf_word_of(conf_reaction_types, r->type), .text = n->event };
 	struct monitoring *o = arg;
-	struct err err = { 0 };
 
-	if (r->type <= REACT_BALANCE && may_change(o, r, x, &err) != 0) {
-		report(o, about, err.msg);
-	} else if (r->type == REACT_RESTART_VM || r->type == REACT_BALANCE) {
-		report(o, about,
-		    o->act(o->arg, r->type, x, &err) != 0 ? err.msg : NULL);
+	if (r->type <= REACT_BALANCE) {
+		change(o, r, x, about);
 	} else if (r->type == REACT_POPUP) {
 		put_event(o,
 		    (struct span){ "popup", n->cluster, n->subject,
@@ -102,24 +156,23 @@ react(void *arg, const struct conf_reaction *r, const struct notification *n,
 			.text = n->text });
 		report(o, about, NULL);
 	} else {
-		struct errand *e = r->type == REACT_RESTART_SERVICE ?
-		    check_restart_errand(o->s->model, x->service) :
-		    notify_errand(r, n);
-
-		e->about = about;
-		e->about.subject = arena_strdup(&e->mem, n->subject);
-		errands_add(o->actions, e);
+		outbox_add(&o->outbox, r, n);
 	}
 }
 
+/* Other guards may share the history. */
 static void
 recall(void *arg, const struct span *span)
 {
 	struct monitoring *o = arg;
 
-	if (o->cluster == NULL || strcmp(o->cluster, span->cluster) == 0)
-		services_apply(o->s->model, span);
+	if (o->cluster != NULL && strcmp(o->cluster, span->cluster) != 0)
+		return;
+	services_apply(o->s->model, span);
 	escalation_recall(&o->escalation, span);
+	quotas_recall(&o->quotas, span, model_wall_ms(o->s->model));
+	if (conf_find_cluster(&o->s->conf, span->cluster) != CONF_NO_CLUSTER)
+		outbox_recall(&o->outbox, span);
 }
 
 void
@@ -133,7 +186,10 @@ monitoring_open(struct monitoring *o)
 	o->checker = (struct checker){ s->model, o->cluster, { put_span, o },
 		.run = run_check };
 	o->escalation = (struct escalation){ s->model, o->alarms, o->cluster,
-		{ put_span, o }, .react = react };
+		&o->quotas, { put_span, o }, .react = react };
+	o->quotas = (struct quotas){ .history = { put_span, o } };
+	o->outbox = (struct outbox){ s->model, { put_span, o },
+		.send = run_action, .dropped = report_dropped };
 	o->sharing =
 	    (struct sharing){ s->model, o->alarms, true, .wiring = &s->wiring };
 	o->begin = mono_add_ms(loop_now(), session_patience_ms(s));
@@ -170,15 +226,18 @@ void
 monitoring_turn(struct monitoring *o)
 {
 	struct session *s = o->s;
+	const char *trouble = archive_trouble(&s->archive);
 
 	if (!mono_reached(o->begin, loop_now()) && !session_knows(s, NEED_DEFS))
 		return;
 	o->begin = MONO_ZERO;
-	services_apply(s->model,
-	    &(struct span){ "trouble", .text = archive_trouble(&s->archive) });
+	if (trouble[0] == '\0')
+		trouble = outbox_trouble(&o->outbox);
+	services_apply(s->model, &(struct span){ "trouble", .text = trouble });
 	if (!s->conf.simulated)
 		checker_turn(&o->checker);
 	escalation_turn(&o->escalation);
+	outbox_turn(&o->outbox);
 	if (s->conf.metrics_file != NULL &&
 	    mono_reached(o->metrics_due, loop_now()))
 		write_metrics(o);
@@ -189,15 +248,19 @@ monitoring_test(struct monitoring *o)
 {
 	const struct conf *conf = &o->s->conf;
 	const struct notification n = { "test", "warning", "test",
-		conf->clusters[0].name, "xendeck", "", "",
-		"[test] a test notification from xendeck" };
+		conf->clusters[0].name, "xendeck", "", "", "",
+		"[test] a test notification from xendeck", loop_wall_ms() };
 	size_t sent = 0;
 
-	for (size_t i = 0; i < conf->nreactions; i++)
-		if (conf->reactions[i].type > REACT_BALANCE) {
-			react(o, &conf->reactions[i], &n, NULL);
-			sent++;
-		}
+	for (size_t i = 0; i < conf->nreactions; i++) {
+		const struct conf_reaction *r = &conf->reactions[i];
+
+		if (r->type == REACT_POPUP)
+			react(o, r, &n, NULL);
+		else if (r->type > REACT_BALANCE)
+			run_action(o, notify_errand(r, &n));
+		sent += r->type > REACT_BALANCE;
+	}
 	return sent;
 }
 
@@ -217,5 +280,7 @@ monitoring_close(struct monitoring *o, int64_t wait_ms)
 	sharing_close(&o->sharing);
 	checker_free(&o->checker);
 	escalation_free(&o->escalation);
+	outbox_free(&o->outbox);
+	quotas_free(&o->quotas);
 	return o->failed + unfinished;
 }

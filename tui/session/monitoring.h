@@ -3,6 +3,8 @@
 
 #include "core/monitor/checker.h"
 #include "core/monitor/escalation.h"
+#include "core/monitor/outbox.h"
+#include "core/monitor/quota.h"
 #include "tui/session/session.h"
 #include "tui/session/sharing.h"
 
@@ -20,6 +22,8 @@ struct monitoring {
 
 	struct checker checker;
 	struct escalation escalation;
+	struct outbox outbox;
+	struct quotas quotas;
 	struct sharing sharing;
 	struct backend *checks, *actions;
 	struct mono begin, metrics_due;
@@ -30,7 +34,8 @@ struct monitoring {
 void monitoring_open(struct monitoring *o);
 /* After alarms_update, about twice a second. */
 void monitoring_turn(struct monitoring *o);
-/* Sends a test through every action that notifies. Returns how many. */
+/* Sends a test through every action that notifies, with one try each. Returns
+ * how many. */
 size_t monitoring_test(struct monitoring *o);
 /* Waits that long for actions under way. Returns how many have failed. */
 size_t monitoring_close(struct monitoring *o, int64_t wait_ms);

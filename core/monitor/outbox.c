@@ -1,0 +1,275 @@
+/* A message is in the history from before its first try until it is accepted,
+ * so it is delivered at least once. One receiver gets the messages about one
+ * alarm in order. They do not wait for those about other alarms: a receiver may
+ * reject a single message for ever. */
+#include "core/monitor/outbox.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/config/conf_schema.h"
+#include "core/monitor/reaction.h"
+
+enum { FIRST_RETRY_MS = 5000, LAST_RETRY_MS = 300000, TROUBLE_AFTER = 5 };
+
+struct message {
+	struct arena mem;
+	struct notification
+	    n; /* its wall_ms is unique, and so the message's id */
+	char reaction[REACTION_ID];
+	const struct conf_reaction *receiver; /* NULL: no longer configured */
+	bool behind;                          /* an older one about its alarm */
+	bool sending;
+	unsigned failures;
+	char *error;
+	struct mono due;
+	int64_t seen_ms;
+};
+
+static void
+message_free(struct message *p)
+{
+	arena_free(&p->mem);
+	x_free(p->error);
+	x_free(p);
+}
+
+void
+outbox_free(struct outbox *o)
+{
+	for (size_t i = 0; i < o->n; i++)
+		message_free(o->v[i]);
+	x_free(o->v);
+}
+
+static struct message *
+message_new(const struct notification *n, const char *reaction,
+    const struct conf_reaction *receiver)
+{
+	struct message *p = x_calloc(1, sizeof *p);
+	const char **const texts[] = { &p->n.event, &p->n.level, &p->n.kind,
+		&p->n.cluster, &p->n.subject, &p->n.host, &p->n.check,
+		&p->n.item, &p->n.text };
+
+	p->n = *n;
+	for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+		*texts[i] = arena_strdup(&p->mem, *texts[i]);
+	memcpy(p->reaction, reaction, REACTION_ID - 1);
+	p->receiver = receiver;
+	return p;
+}
+
+static bool
+is_same_alarm(const struct message *a, const struct message *b)
+{
+	return a->receiver == b->receiver &&
+	    strcmp(a->n.subject, b->n.subject) == 0 &&
+	    strcmp(a->n.kind, b->n.kind) == 0 &&
+	    strcmp(a->n.check, b->n.check) == 0 &&
+	    strcmp(a->n.item, b->n.item) == 0 &&
+	    strcmp(a->n.cluster, b->n.cluster) == 0;
+}
+
+/* The newest of the first n that is about p's alarm, or NULL. */
+static struct message *
+before(const struct outbox *o, size_t n, const struct message *p)
+{
+	while (n-- > 0)
+		if (is_same_alarm(o->v[n], p))
+			return o->v[n];
+	return NULL;
+}
+
+/* The history ignores a span that seems older than the one it has. */
+static void
+record(const struct outbox *o, struct message *p, const char *state)
+{
+	const struct notification *n = &p->n;
+	char name[REACTION_ID + 24], data[SPAN_TEXT_MAX];
+
+	if (p->seen_ms < model_wall_ms(o->model))
+		p->seen_ms = model_wall_ms(o->model);
+	snprintf(name, sizeof name, "%s/%" PRId64, p->reaction, n->wall_ms);
+	snprintf(data, sizeof data, "%s %s %s %s %s %s", n->event, n->level,
+	    n->kind, n->host, n->check, n->item);
+	o->history.put(o->history.arg,
+	    &(struct span){ "notification", n->cluster, n->subject, name, state,
+		n->text, data, n->wall_ms, p->seen_ms });
+}
+
+static void
+finish(struct outbox *o, size_t at, const char *state)
+{
+	struct message *p = o->v[at];
+
+	record(o, p, state);
+	memmove(&o->v[at], &o->v[at + 1],
+	    (--o->n - at) * sizeof(struct message *));
+	for (size_t i = at; i < o->n; i++)
+		if (is_same_alarm(o->v[i], p)) {
+			o->v[i]->behind = p->behind;
+			break;
+		}
+	message_free(p);
+}
+
+static void
+drop(struct outbox *o, size_t at, const char *why)
+{
+	o->dropped(o->history.arg, &o->v[at]->n, why);
+	finish(o, at, "dropped");
+}
+
+/* The history returns messages in the order of their last try. */
+static void
+insert(struct outbox *o, struct message *p)
+{
+	size_t at = o->n;
+
+	o->v = x_grow(o->v, o->n++, &o->cap, sizeof(struct message *));
+	for (; at > 0 && o->v[at - 1]->n.wall_ms > p->n.wall_ms; at--) {
+		o->v[at] = o->v[at - 1];
+		o->v[at]->behind |= is_same_alarm(o->v[at], p);
+	}
+	o->v[at] = p;
+	p->behind = before(o, at, p) != NULL;
+	if (o->last_ms < p->n.wall_ms)
+		o->last_ms = p->n.wall_ms;
+}
+
+static const char *
+next_word(char **rest)
+{
+	char *word = *rest;
+
+	*rest += strcspn(word, " ");
+	if (**rest != '\0')
+		*(*rest)++ = '\0';
+	return word;
+}
+
+void
+outbox_recall(struct outbox *o, const struct span *s)
+{
+	struct notification n = { .cluster = s->cluster,
+		.subject = s->subject,
+		.text = s->text,
+		.wall_ms = s->since_ms };
+	char data[SPAN_TEXT_MAX], *rest = data;
+	struct message *p;
+
+	if (!span_is(s, "notification") || strcmp(s->state, "pending") != 0 ||
+	    strlen(s->name) < REACTION_ID || s->since_ms == 0)
+		return;
+	snprintf(data, sizeof data, "%s", s->data);
+	n.event = next_word(&rest);
+	n.level = next_word(&rest);
+	n.kind = next_word(&rest);
+	n.host = next_word(&rest);
+	n.check = next_word(&rest);
+	n.item = rest;
+	p = message_new(&n, s->name,
+	    reaction_receiver(model_conf(o->model), s->name));
+	p->seen_ms = s->seen_ms;
+	insert(o, p);
+}
+
+/* The "repeat" of an alarm adds nothing to its message that is still failing.
+ */
+static bool
+is_redundant(const struct outbox *o, const struct message *p)
+{
+	const struct message *last = before(o, o->n, p);
+
+	return last != NULL && (last->failures > 0 || last->behind) &&
+	    strcmp(last->n.event, p->n.event) == 0 &&
+	    strcmp(last->n.level, p->n.level) == 0;
+}
+
+void
+outbox_add(struct outbox *o, const struct conf_reaction *r,
+    const struct notification *n)
+{
+	char id[REACTION_ID];
+	struct message *p;
+
+	reaction_id(id, r);
+	p = message_new(n, id, reaction_receiver(model_conf(o->model), id));
+	if (is_redundant(o, p)) {
+		message_free(p);
+		return;
+	}
+	if (o->n >= OUTBOX_MAX)
+		drop(o, 0, "too many notifications are waiting");
+	if (p->n.wall_ms <= o->last_ms)
+		p->n.wall_ms = o->last_ms + 1;
+	insert(o, p);
+	record(o, p, "pending");
+}
+
+static void
+send_message(const struct outbox *o, struct message *p)
+{
+	struct errand *e = notify_errand(p->receiver, &p->n);
+
+	e->message = p->n.wall_ms;
+	p->sending = true;
+	o->send(o->history.arg, e);
+}
+
+void
+outbox_turn(struct outbox *o)
+{
+	for (size_t i = o->n; i-- > 0;)
+		if (o->v[i]->receiver == NULL)
+			drop(o, i, "its action is no longer configured");
+	for (size_t i = 0; i < o->n; i++)
+		if (!o->v[i]->behind && !o->v[i]->sending &&
+		    mono_reached(o->v[i]->due, model_now(o->model)))
+			send_message(o, o->v[i]);
+}
+
+static int64_t
+retry_ms(unsigned failures)
+{
+	int64_t ms = FIRST_RETRY_MS;
+
+	while (--failures > 0 && ms < LAST_RETRY_MS)
+		ms *= 2;
+	return ms < LAST_RETRY_MS ? ms : LAST_RETRY_MS;
+}
+
+void
+outbox_result(struct outbox *o, int64_t message, const char *error)
+{
+	struct message *p;
+	size_t at = 0;
+
+	while (at < o->n &&
+	    (o->v[at]->n.wall_ms != message || !o->v[at]->sending))
+		at++;
+	if (at == o->n)
+		return;
+	if (error == NULL) {
+		finish(o, at, "sent");
+		return;
+	}
+	p = o->v[at];
+	p->sending = false;
+	p->due = mono_add_ms(model_now(o->model), retry_ms(++p->failures));
+	x_free(p->error);
+	p->error = x_asprintf("a notification by %s keeps failing: %s",
+	    conf_word_of(conf_reaction_types, p->receiver->type), error);
+	record(o, p, "pending"); /* renewed, so that history_keep spares it */
+}
+
+const char *
+outbox_trouble(const struct outbox *o)
+{
+	for (size_t i = 0; i < o->n; i++)
+		if (o->v[i]->failures >= TROUBLE_AFTER)
+			return o->v[i]->error;
+	return "";
+}

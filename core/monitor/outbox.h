@@ -1,0 +1,37 @@
+#ifndef XENDECK_OUTBOX_H
+#define XENDECK_OUTBOX_H
+
+#include "core/model/model.h"
+#include "core/monitor/notify.h"
+
+/* Mails, webhooks and scripts that their receiver has not yet accepted. Set the
+ * first four members and zero the rest. */
+struct outbox {
+	const struct model *model;
+	struct span_sink history;
+	/* Both get history.arg. send owns e, and leads to outbox_result later.
+	 */
+	void (*send)(void *arg, struct errand *e);
+	void (*dropped)(void *arg, const struct notification *n,
+	    const char *why);
+
+	struct message **v; /* the oldest first */
+	size_t n, cap;
+	int64_t last_ms;
+};
+
+enum { OUTBOX_MAX = 10000 };
+
+void outbox_free(struct outbox *o);
+/* Takes over what an earlier guard left unsent; ignores other spans. */
+void outbox_recall(struct outbox *o, const struct span *s);
+void outbox_add(struct outbox *o, const struct conf_reaction *r,
+    const struct notification *n);
+/* Sends what is due. */
+void outbox_turn(struct outbox *o);
+/* For the errand with that message. error NULL: it was accepted. */
+void outbox_result(struct outbox *o, int64_t message, const char *error);
+/* Why a message has failed for about a minute, or "". */
+const char *outbox_trouble(const struct outbox *o);
+
+#endif
