@@ -4,6 +4,7 @@
 
 #include <libxml/parser.h>
 #include <string.h>
+#include <strings.h>
 
 #include "backends/os/scan.h"
 #include "core/xen/hostsetup.h"
@@ -86,17 +87,49 @@ put_node(struct buf *out, const xmlNode *e)
 	    get(e, "name"), get(e, "id"), get(e, "name"), state);
 }
 
+static bool
+is_vm(const xmlNode *e)
+{
+	const char *type = strrchr(get(e, "resource_agent"), ':');
+
+	return type != NULL &&
+	    (strcmp(type, ":xenvm") == 0 || strcmp(type, ":Xen") == 0);
+}
+
+/* A resource that no node can take has not failed. A clone has a stopped
+ * instance for each node that is away, and a bundle too. */
+static bool
+is_unplaced(const xmlNode *e)
+{
+	for (const xmlNode *up = e->parent; up != NULL; up = up->parent)
+		if (is(up, "clone") || is(up, "bundle"))
+			return false;
+	return has(e, "role", "Stopped") && has(e, "managed", "true") &&
+	    has(e, "pending", "") && !has(e, "orphaned", "true") &&
+	    strcasecmp(get(e, "target_role"), "Stopped") != 0;
+}
+
+static const char *
+resource_state(const xmlNode *e)
+{
+	if (has(e, "failed", "true"))
+		return "critical FAILED,";
+	if (!is_unplaced(e))
+		return "ok";
+	return is_vm(e) ? "critical should run, but is" :
+			  "warning should run, but is";
+}
+
 static void
 put_resource(struct buf *out, const xmlNode *e)
 {
-	bool failed = has(e, "failed", "true"),
-	     unmanaged = has(e, "managed", "false");
+	bool unmanaged = has(e, "managed", "false");
 
 	/* A resource that failed to stop counts as unmanaged too. */
 	if (unmanaged && !has(e, "blocked", "true"))
 		buf_printf(out, "crm-unmanaged\t%s\tyes\n", get(e, "id"));
 	buf_printf(out, "crm-status\tresource %s\t%s %s", get(e, "id"),
-	    failed ? "critical FAILED," : "ok", get(e, "role"));
+	    resource_state(e), get(e, "role"));
 	for (const xmlNode *on = e->children; on != NULL; on = on->next)
 		if (is(on, "node"))
 			buf_printf(out, " on %s", get(on, "name"));
