@@ -1,10 +1,25 @@
 # shellcheck shell=sh disable=SC2154
 # The resource agent ocf:xendeck:xenvm, which follows connect.sh. It reports
-# "not running" (7) only from a complete list of domains.
+# "not running" (7) only from a complete list of domains, and "not installed" (5)
+# only on a node that has booted without Xen. Tests set HEALTH_ROOT.
 name=${OCF_RESKEY_name:-} file=${OCF_RESKEY_xmfile:-}
 seconds=$((${OCF_RESKEY_CRM_meta_timeout:-300000} / 1000))
 
 fail() { refuse "ocf-exit-reason:$1"; }
+
+# Without sysfs, the absence of its files proves nothing.
+lacks_xen() {
+	root=${HEALTH_ROOT:-}
+	[ -d "$root/sys/kernel" ] && [ ! -e "$root/proc/xen" ] && ! grep -qsx xen "$root/sys/hypervisor/type" && ! xl list >/dev/null 2>&1
+}
+
+# Pacemaker has fenced a peer that is gone, and DRBD's fencing policy decides
+# whether this side is current. See pacemaker.md.
+connect_disks() {
+	connect_definition <"$file" || return
+	sed 's/#.*//; s,drbd:,/dev/drbd/by-res/,g' "$file" | grep -oE '/dev/drbd([0-9]+|/by-res/[A-Za-z0-9_.+-]+)' |
+	    while read -r disk; do connect_drbd "$disk" alone </dev/null; done
+}
 
 # Sets $ids to the VM's domains, with the halves of a migration, and $state to the
 # flags of the whole one. Without xenstore, xl lists every name as "(null)".
@@ -91,13 +106,19 @@ connect)
 	;;
 esac
 [ -n "$name" ] && [ -n "$file" ] || exit 6
+# Pacemaker takes any other error for "may be running here", and restarts the VM.
+if lacks_xen; then
+	[ "$1" != stop ] || exit 0
+	echo 'ocf-exit-reason:this node has booted without Xen' >&2
+	exit 5
+fi
 case $1 in
 monitor | migrate_from) monitor ;;
 stop | migrate_to) "$1" ;;
 validate-all) [ -r "$file" ] || exit 5 ;;
 start)
 	settle
-	[ -n "$ids" ] || { connect_definition <"$file" && xl create -q "$file" </dev/null; } || fail "cannot start $name"
+	[ -n "$ids" ] || { connect_disks && xl create -q "$file" </dev/null; } || fail "cannot start $name"
 	monitor
 	;;
 *) exit 3 ;;
