@@ -3,6 +3,7 @@
 # reaches the cluster as one patch unless it would interrupt another VM.
 #   start|migrate|move RESOURCE NODE    stop|clear|manage|unmanage RESOURCE
 #   standby|online|fence NODE           diff|apply|install, with input
+#   cleanup [RESOURCE]
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL=C
@@ -72,15 +73,39 @@ unpin() {
 	[ -n "$arrived" ] || die "$subject is not on $node; see xendeck pacemaker status"
 }
 
-# Replaces our constraints. Resources are only added to: deleting one stops its VM.
+# XPATH [COPY]. Status 105: nothing matches.
+remove() {
+	CIB_file=$work/${2:-new} cibadmin --delete-all --force --xpath "$1" >"$work/said" 2>&1 || [ $? = 105 ] || die "cibadmin: $(cat "$work/said")"
+}
+
+# cibadmin --modify deletes nothing. A parameter that was added by hand stays: only
+# ours have the id DEVICE.NAME. A device that gets another agent starts afresh.
+remove_obsolete() {
+	remove '//constraints/*[starts-with(@id,"xd-")]|//fencing-level[starts-with(@id,"xd-")]'
+	device='//primitive[starts-with(@id,"xd-.fence")]'
+	wanted=$(sed -n 's/.*<primitive id="\(xd-\.fence[^"]*\)".* type="\([^"]*\)".*/ \1=\2 /p' "$work/ours" | tr -d '\n')
+	remove "${device}[not(contains(\"$wanted\",concat(' ',@id,'=',@type,' ')))]"
+	wanted=$(sed -n 's/.*<nvpair id="\(xd-\.fence[^"]*\)".*/ \1 /p' "$work/ours" | tr -d '\n')
+	ours="starts-with(@id,concat(../../@id,'.')) and not(starts-with(@id,../@id))"
+	remove "$device/instance_attributes/nvpair[$ours and not(contains(\"$wanted\",concat(' ',@id,' ')))]"
+	sed -n 's/^remove //p' "$work/input" | while read -r id; do
+		vm="//primitive[@id='$id' and @type='xenvm']"
+		remove "//rsc_location[@rsc=$vm/@id]|$vm"
+	done
+}
+
+# The input is a "remove ID" for each VM that is gone, then the XML.
 merge() {
-	cat >"$work/ours"
-	CIB_file=$work/new cibadmin --delete-all --force --xpath '//constraints/*[starts-with(@id,"xd-")]|//fencing-level[starts-with(@id,"xd-")]' \
-	    >/dev/null 2>&1 || [ $? = 105 ]
+	cat >"$work/input"
+	sed '/^remove /d' "$work/input" >"$work/ours"
+	remove_obsolete
 	on_copy cibadmin --modify --allow-create -o configuration -x "$work/ours"
 	! grep -E 'name="(stonith|fencing)-enabled"' "$work/new" | grep -qiE 'value="(false|no?|off|0)"' ||
 	    die 'fencing is disabled in Pacemaker, which could then start a VM twice; set stonith-enabled'
-	on_copy crm_verify -V -x "$work/new"
+	# crm_verify fails on a resource that was just removed and has yet to stop.
+	cp "$work/new" "$work/settled"
+	remove '//lrm_resource[starts-with(@id,"xd-") and not(@id=//primitive/@id)]' settled
+	on_copy crm_verify -V -x "$work/settled"
 	# Pacemaker's probes will find these VMs running. An injected result lacks the
 	# parameters, which the simulation takes for a reason to restart.
 	sed -n 's/.*<primitive id="\([^"]*\)".* description="adopted on \([^"]*\)".*/\1 \2/p' "$work/ours" >"$work/adopted"
@@ -95,14 +120,31 @@ show_diff() {
 	[ -z "$actions" ] || printf 'Pacemaker would then do:\n%s\n' "$actions"
 }
 
+# PATH MODE: replaces it by standard input, in one step.
+put_file() {
+	cat >"$work/file"
+	install -D -m "$2" "$work/file" "$1.$$"
+	mv "$1.$$" "$1"
+}
+
+# Pacemaker must start after Xen and the disks, and stop before them. Upstream's
+# units and Debian's have different names; systemd ignores those that are absent.
+order_units() {
+	[ -d "${HEALTH_ROOT:-}/run/systemd/system" ] || return 0
+	put_file "${HEALTH_ROOT:-}/etc/systemd/system/pacemaker.service.d/xendeck.conf" 644 <<-END
+	[Unit]
+	After=xen.service xencommons.service xenstored.service xenconsoled.service xen-init-dom0.service xendomains.service
+	After=drbd.service iscsid.service open-iscsi.service multipathd.service openvswitch-switch.service remote-fs.target
+	END
+	systemctl daemon-reload
+}
+
 command -v crm_simulate >/dev/null || die 'crm_simulate is missing; install the package pacemaker-cli-utils'
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 if [ "$op" = install ]; then
-	agent=${OCF_ROOT:-/usr/lib/ocf}/resource.d/xendeck/xenvm
-	cat >"$work/agent"
-	install -D -m 755 "$work/agent" "$agent.$$"
-	mv "$agent.$$" "$agent"
+	put_file "${OCF_ROOT:-/usr/lib/ocf}/resource.d/xendeck/xenvm" 755
+	order_units
 	exit
 fi
 begin
@@ -116,6 +158,11 @@ clear) on_copy crm_resource --resource="$subject" --clear ;;
 standby) on_copy crm_attribute -t nodes --node="$subject" -n standby -v on ;;
 online) on_copy crm_attribute -t nodes --node="$subject" -n standby -v off ;;
 diff | apply) merge ;;
+cleanup)
+	crm_resource --cleanup ${subject:+"--resource=$subject"}
+	crm_resource --wait --timeout=3300s
+	exit
+	;;
 fence)
 	stonith_admin --fence="$subject"
 	exit

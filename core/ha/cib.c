@@ -22,8 +22,12 @@ enum {
 	SOFT = 500,
 	HOME = 200,
 	PREFERRED = 100,
-	ORDERS = 9
+	ORDERS = 9,
+	STONITH_TIMEOUT_MS = 60000 /* Pacemaker's default */
 };
+
+/* Without it, one failed start bans the node until somebody cleans up. */
+static const char failure_timeout[] = "10min";
 
 extern const char connect_sh[], xenvm_sh[];
 
@@ -161,6 +165,45 @@ find_members(struct writer *w)
 	qsort(w->v, w->n, sizeof *w->v, by_name);
 }
 
+/* Whether a VM of the cluster, running or defined, has this resource. A file
+ * that cannot be parsed counts too. */
+static bool
+is_in_use(struct writer *w, const char *id)
+{
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(model_setup(w->m, w->via), "crm-vm", NULL,
+		    f)) != NULL) {
+		if (strcmp(f->value, id) != 0)
+			continue;
+		if (model_find_vm(w->m, w->cluster, &(struct uuid){ { 0 } },
+			f->key) != NULL)
+			return true;
+		for (uint32_t i = w->first; i < w->end; i++)
+			if (defs_at_path(model_defs(w->m, i), f->key) != NULL)
+				return true;
+	}
+	return false;
+}
+
+/* Pacemaker stops a resource that is removed, so its VM must be gone. */
+static void
+find_removals(struct writer *w)
+{
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(model_setup(w->m, w->via), "crm-vm", NULL,
+		    f)) != NULL) {
+		if (strcmp(f->value, id_of(w, "xd-", f->key)) != 0 ||
+		    is_in_use(w, f->value))
+			continue;
+		buf_printf(&w->out->removals, "remove %s\n", f->value);
+		buf_printf(&w->out->notes,
+		    "%s no longer exists, so apply removes its resource.\n",
+		    f->key);
+	}
+}
+
 static void
 put_options(struct writer *w)
 {
@@ -213,6 +256,21 @@ fence_id(struct writer *w, const struct conf_host *h, size_t i)
 	return id_of(w, prefix, h->name);
 }
 
+/* A parameter that the device's own options can replace. */
+static void
+put_default(struct writer *w, const char *id, const struct conf_fence *f,
+    const char *name, int value)
+{
+	char word[GLOBS_WORD];
+
+	for (const char *options = f->options; globs_word(&options, word);) {
+		word[strcspn(word, "=")] = '\0';
+		if (strcmp(word, name) == 0)
+			return;
+	}
+	number(w, id, name, value);
+}
+
 /* The password stays out of the CIB: the agent reads the same file on the node.
  */
 static void
@@ -230,9 +288,15 @@ put_fence(struct writer *w, uint32_t host, size_t i)
 	    "<instance_attributes id='%s.-params'>\n",
 	    id, slash != NULL ? slash + 1 : f->agent, id);
 	pair(w, id, "pcmk_host_list", node_of(w, host));
-	number(w, id, "pcmk_delay_max",
-	    w->end - w->first == 2 ? 10 :
-				     0); /* else a pair fences itself twice */
+	/* Without a delay, a pair fences itself twice. */
+	put_default(w, id, f, "pcmk_delay_max",
+	    w->end - w->first == 2 ? 10 : 0);
+	if (f->timeout_ms != STONITH_TIMEOUT_MS) {
+		put_default(w, id, f, "pcmk_off_timeout", f->timeout_ms / 1000);
+		put_default(w, id, f, "pcmk_on_timeout", f->timeout_ms / 1000);
+		put_default(w, id, f, "pcmk_reboot_timeout",
+		    f->timeout_ms / 1000);
+	}
 	while (globs_word(&options, word)) {
 		size_t n = strcspn(word, "=");
 
@@ -253,6 +317,7 @@ put_fence(struct writer *w, uint32_t host, size_t i)
 	    "   </instance_attributes>\n   <meta_attributes id='%s.-meta'>\n",
 	    id);
 	number(w, id, "resource-stickiness", 1);
+	pair(w, id, "failure-timeout", failure_timeout);
 	put(w, "   </meta_attributes>\n   <operations>\n");
 	put_operation(w, id, "start", 0, 120);
 	put_operation(w, id, "monitor", 3600, 120);
@@ -315,6 +380,7 @@ put_vm(struct writer *w, const struct member *x)
 	pair(w, x->id, "allow-migrate", migrates_live(w, x) ? "true" : "false");
 	number(w, x->id, "priority", 10 - priority);
 	number(w, x->id, "resource-stickiness", STICKY);
+	pair(w, x->id, "failure-timeout", failure_timeout);
 	if (x->is_new)
 		pair(w, x->id, "target-role",
 		    vm_runs(x->vm) ? "Started" : "Stopped");
@@ -485,6 +551,7 @@ cib_export(struct cib *out, const struct model *m, uint32_t cluster,
 
 	buf_init(&out->xml, CIB_MAX);
 	buf_init(&out->notes, CIB_MAX);
+	buf_init(&out->removals, CIB_MAX);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		w.first += model_host(m, i)->cluster < cluster;
 		w.end += model_host(m, i)->cluster <= cluster;
@@ -501,6 +568,7 @@ cib_export(struct cib *out, const struct model *m, uint32_t cluster,
 			    "%s is not a node of Pacemaker", h->name);
 	}
 	conf_section_defaults(CONF_VM, &w.usual);
+	find_removals(&w);
 	find_members(&w);
 	put_all(&w);
 	arena_free(&w.mem);
@@ -514,6 +582,14 @@ cib_free(struct cib *c)
 {
 	buf_free(&c->xml);
 	buf_free(&c->notes);
+	buf_free(&c->removals);
+}
+
+char *
+cib_input(const struct cib *c)
+{
+	return x_asprintf("%s%s", c->removals.len > 0 ? c->removals.p : "",
+	    c->xml.p);
 }
 
 char *

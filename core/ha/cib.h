@@ -12,12 +12,15 @@ struct cib {
 	struct buf xml;
 	struct buf
 	    notes; /* a line for each rule that Pacemaker cannot express */
+	struct buf removals; /* "remove ID" for each VM that no longer exists */
 };
 
 /* Works without Pacemaker too. Free it in any case. */
 int cib_export(struct cib *out, const struct model *m, uint32_t cluster,
     struct err *err);
 void cib_free(struct cib *c);
+/* What pacemaker.sh reads for diff and apply; to be freed. */
+char *cib_input(const struct cib *c);
 
 /* The resource agent ocf:xendeck:xenvm; to be freed. */
 char *cib_agent(void);

@@ -11,8 +11,10 @@ export CIB_file=$tmp/cib.xml
 
 play() { crm_simulate -Q -x "$CIB_file" -S -O "$CIB_file" "$@" >/dev/null 2>&1; }
 cib_has() { cibadmin -Q | grep -qE -- "$1" || fail "the CIB lacks $1"; }
+cib_lacks() { ! cibadmin -Q -o configuration | grep -E -- "$1" || fail "the CIB has $1"; }
+devices='{ agent = "fence_dummy"; password_file = "/etc/p<w d"; options = [ "plug=a&b" ]; }'
 configure() { # CLUSTER-SETTINGS MORE
-	host_more='fence = ( { agent = "fence_dummy"; password_file = "/etc/p<w d"; options = [ "plug=a&b" ]; } );'
+	host_more="fence = ( $devices );"
 	echo "clusters = ( { name = \"c\"; $1 hosts = ( $(hosts alpha beta | sed 's,beta/etc,alpha/etc,') ); } ); $2" >"$tmp/c.conf"
 }
 
@@ -30,6 +32,7 @@ play -u beta
 # Waiting plays the transition, and does on the hosts what $tmp/effect says.
 cat >"$tmp/alpha/bin/crm_resource" <<END
 #!/bin/sh
+[ "\$1" != --cleanup ] || exec echo "\$*" >>$tmp/cleanups # it needs the daemons
 [ "\$1" = --wait ] || exec $(command -v crm_resource) "\$@"
 probe=
 [ ! -e $tmp/effect ] || { . $tmp/effect; rm $tmp/effect; }
@@ -80,6 +83,54 @@ cib_has rsc_colocation
 configure 'ha = "pacemaker";' ''
 deck 0 c pacemaker apply --yes
 ! grep -q rsc_colocation "$CIB_file" || fail 'a dropped rule is still there'
+[ ! -e "$tmp/root/etc" ] || fail 'a unit was installed without systemd'
+
+round='what the configuration no longer has'
+usual=$devices
+devices='{ agent = "fence_dummy"; options = [ "delay=30", "pcmk_delay_max=3" ]; timeout = "90 s"; }, { agent = "fence_dummy"; }'
+configure 'ha = "pacemaker";' ''
+mkdir -p "$tmp/root/run/systemd/system"
+printf '#!/bin/sh\necho "$*" >%s\n' "$tmp/systemctl" >"$tmp/alpha/bin/systemctl"
+chmod +x "$tmp/alpha/bin/systemctl"
+deck 0 c pacemaker apply --yes
+says root/etc/systemd/system/pacemaker.service.d/xendeck.conf '^After=xen.service'
+says systemctl '^daemon-reload$'
+cib_has 'name="pcmk_off_timeout" value="90"'
+cib_has 'name="pcmk_delay_max" value="3"'
+cib_has 'name="failure-timeout"'
+cib_lacks 'name="(plug|password_script)"'
+crm_resource -r xd-.fence1.alpha -p snmp_priv_passwd -v by-hand >/dev/null
+devices=$usual
+configure 'ha = "pacemaker";' ''
+rm "$tmp/alpha/etc/a.b&c.cfg"
+mv "$tmp/alpha/etc/web.cfg" "$tmp" # it runs, so its resource must stay
+deck 0 c pacemaker diff
+says out '^-.*primitive id="xd-.fence2.alpha"'
+says err 'a.b&c no longer exists'
+deck 0 c pacemaker apply --yes
+mv "$tmp/web.cfg" "$tmp/alpha/etc"
+cib_lacks 'fence2|name="(delay|pcmk_off_timeout)"|xd-a__2eb'
+for kept in by-hand 'primitive id="'{xd-web,xd-db,pdu,legacy}; do cib_has "$kept"; done
+devices='{ agent = "fence_other"; }'
+configure 'ha = "pacemaker";' ''
+deck 0 c pacemaker apply --yes
+cib_lacks by-hand
+deck 0 c pacemaker diff
+says out 'up to date'
+
+round='a VM that no node can take'
+deck 0 c pacemaker status
+says out 'resource xd-db +ok +Stopped'
+cp "$CIB_file" "$tmp/before.xml"
+for node in alpha beta; do crm_resource -r xd-db --ban --node=$node >/dev/null 2>&1; done
+crm_resource -r xd-db --meta -p target-role -v Started >/dev/null
+play
+deck 6 c alarms
+says out 'health-critical .*resource xd-db: should run, but is Stopped'
+cp "$tmp/before.xml" "$CIB_file"
+deck 0 c pacemaker cleanup db --yes
+deck 0 c pacemaker cleanup --yes
+[ "$(xargs <"$tmp/cleanups")" = '--cleanup --resource=xd-db --cleanup' ] || fail "it ran: $(<"$tmp/cleanups")"
 
 round='actions'
 deck 4 c kill web --yes
@@ -116,13 +167,14 @@ says out 'health-critical.*no quorum'
 [ "$(count alpha 'xl (create|shutdown|destroy|migrate)')" = 0 ] || fail 'xl ran behind Pacemaker'
 
 round='the resource agent'
-mkdir "$tmp/bin"
+mkdir -p "$tmp/bin" "$tmp"/root/sys/{kernel,hypervisor}
+echo xen >"$tmp/root/sys/hypervisor/type"
 agent() { # STATUS ACTION XL-STATUS LINE...
 	name=$*
 	printf '%s\n' 'Name ID Mem VCPUs State Time(s)' "${@:4}" >"$tmp/list"
 	printf '#!/bin/sh\ncat %s\nexit %s\n' "$tmp/list" "$3" >"$tmp/bin/xl"
 	chmod +x "$tmp/bin/xl"
-	PATH=$tmp/bin:$PATH OCF_RESKEY_name='my vm' OCF_RESKEY_xmfile=/x "$tmp/ocf/resource.d/xendeck/xenvm" "$2" 2>"$tmp/err"
+	PATH=$tmp/bin:$PATH HEALTH_ROOT=$tmp/root OCF_RESKEY_name='my vm' OCF_RESKEY_xmfile=$tmp/vm.cfg "$tmp/ocf/resource.d/xendeck/xenvm" "$2" 2>"$tmp/err"
 	[ $? = "$1" ] || fail 'wrong status'
 }
 dom0='Domain-0 0 512 1 r----- 9.0'
@@ -135,4 +187,23 @@ agent 1 monitor 0
 agent 1 monitor 0 '(null) 0 512 1 r----- 9.0' '(null) 3 88 1 -b---- 1.0'
 agent 1 monitor 0 "$dom0" 'my vm 3 88 1 ---sc- 1.0'
 agent 1 monitor 0 "$dom0" 'my vm--incoming 3 88 1 --p--- 0.0'
+
+round='the resource agent and DRBD'
+echo 'disk = [ "drbd:new-drbd-root,xvda,w" ]' >"$tmp/vm.cfg"
+ln -s /bin/true "$tmp/bin/sleep"
+printf '#!/bin/sh\nsed "s/ disk:UpToDate/ disk:Outdated/" %s\n' "$PWD/tests/fixtures/health/drbd-alone" >"$tmp/bin/drbdsetup"
+chmod +x "$tmp/bin/drbdsetup"
+agent 1 start 0 "$dom0"
+says err 'new-drbd-root is not UpToDate'
+sed -i s/Outdated/UpToDate/ "$tmp/bin/drbdsetup"
+agent 7 start 0 "$dom0" # it ran xl create, which starts nothing here
+
+round='a node without Xen'
+rm "$tmp/root/sys/hypervisor/type"
+agent 5 monitor 1
+agent 5 start 1
+agent 0 stop 1
+agent 0 monitor 0 "$dom0" 'my vm 3 88 1 -b---- 1.0'
+rm -r "$tmp/root/sys"
+agent 1 stop 1
 exit $bad

@@ -14,18 +14,18 @@
 
 /* Replaces the XML by the host's comparison of it. */
 static int
-compare(struct buf *text, struct session *s, uint32_t cluster, struct err *err)
+compare(struct cib *c, struct session *s, uint32_t cluster, struct err *err)
 {
 	uint32_t via = pacemaker_usable(s->model, cluster, err);
 	struct work *w =
 	    via != MODEL_NONE ? work_open(s, false, NULL, err) : NULL;
-	struct asking_reply reply = { .text = text };
+	struct asking_reply reply = { .text = &c->xml };
 	char op[] = "diff", *xml;
 
 	if (w == NULL)
 		return -1;
-	xml = x_strdup(text->p);
-	buf_clear(text);
+	xml = cib_input(c);
+	buf_clear(&c->xml);
 	work_ask(w,
 	    &(struct request){
 		.op = REQ_PACEMAKER, .host = via, .arg2 = op, .body = xml },
@@ -72,7 +72,7 @@ show(const struct verb *v, struct session *s, int argc, char **argv)
 		verb_call_option(&call, "--cluster"), s->model, &err) == 0) {
 		session_await(s, NEED_DEFS);
 		if (cib_export(&c, s->model, cluster, &err) == 0 &&
-		    (!diff || compare(&c.xml, s, cluster, &err) == 0))
+		    (!diff || compare(&c, s, cluster, &err) == 0))
 			print(&c, diff ? "diff" : "xml",
 			    verb_call_option(&call, "--json") != NULL);
 	}

@@ -72,6 +72,7 @@ const struct verb *const verbs[] = {
 	&verb_rehearse,
 	&verb_pacemaker_status, &verb_pacemaker_export, &verb_pacemaker_diff,
 	&verb_pacemaker_apply, &verb_pacemaker_move, &verb_pacemaker_clear,
+	&verb_pacemaker_cleanup,
 	&verb_pacemaker_unmanage, &verb_pacemaker_manage,
 	&verb_health, &verb_relocate,
 	&verb_create, &verb_clone, &verb_import, &verb_convert,

@@ -49,7 +49,7 @@ plan_apply(struct verb_result *out, const struct verb_call *call,
 	if (cib_export(&c, m, cluster, err) == 0 &&
 	    add_preparation(p, cluster, m, err) == 0 &&
 	    crm_add(p, m, via, "apply", NULL, MODEL_NONE, err) == 0) {
-		p->steps[p->n - 1].req.body = x_strdup(c.xml.p);
+		p->steps[p->n - 1].req.body = cib_input(&c);
 		plan_require(p, p->n - 1);
 		snprintf(out->warning, sizeof out->warning,
 		    "%.900sxendeck pacemaker diff shows all changes and notes.",
@@ -85,15 +85,22 @@ plan_resource(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const char *op = verb_subcommand(call->verb, "pacemaker"), *id;
-	bool moves = strcmp(op, "move") == 0;
+	bool moves = strcmp(op, "move") == 0,
+	     cleans = strcmp(op, "cleanup") == 0,
+	     all = cleans && call->args.n == 0;
 	uint32_t cluster = 0, host, via;
 
-	if (verb_call_count(call, moves ? 2 : 1, err) != 0 ||
+	if ((!all && verb_call_count(call, moves ? 2 : 1, err) != 0) ||
 	    verb_call_host(&host, moves ? call->args.v[1] : NULL, m, err) !=
 		0 ||
 	    find_cluster(&cluster, host, call, m, err) != 0 ||
 	    (via = pacemaker_usable(m, cluster, err)) == MODEL_NONE)
 		return -1;
+	if (cleans)
+		snprintf(out->warning, sizeof out->warning,
+		    "Pacemaker may then start or move what had failed.");
+	if (all)
+		return crm_add(&out->plan, m, via, op, NULL, host, err);
 	if ((id = pacemaker_resource(m, via, call->args.v[0])) == NULL)
 		id = call->args.v[0];
 	if (*id == '\0' || strchr(id, ' ') != NULL)
@@ -125,6 +132,8 @@ VERB(move, "RESOURCE HOST", " san-group store2", plan_resource,
     "move any resource, such as a SAN's services");
 VERB(clear, "RESOURCE", " web1", plan_resource,
     "remove the constraints that moves have left");
+VERB(cleanup, "[RESOURCE]", " web1", plan_resource,
+    "forget failures, so that Pacemaker tries again");
 VERB(unmanage, "RESOURCE", " web1", plan_resource,
     "tell Pacemaker to leave a resource alone");
 VERB(manage, "RESOURCE", " web1", plan_resource,
