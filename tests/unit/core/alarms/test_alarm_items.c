@@ -3,6 +3,7 @@
 
 #include "core/alarms/alarm.h"
 #include "core/model/notice.h"
+#include "core/monitor/escalation.h"
 #include "core/monitor/metrics.h"
 #include "core/xen/hostsetup.h"
 #include "tests/lib/unit.h"
@@ -93,6 +94,48 @@ each_item_has_its_alarm(void **state)
 }
 
 static void
+forget(void *arg, const struct span *s)
+{
+	(void)arg;
+	(void)s;
+}
+
+static void
+react(void *arg, const struct conf_reaction *r, const struct notification *n,
+    const struct alarm *x)
+{
+	(void)r;
+	(void)x;
+	buf_printf(arg, "%s %s %s; ", n->event, n->level, n->item);
+}
+
+static void
+an_item_that_gets_worse_has_not_recovered(void **state)
+{
+	static const char *const polls[] = {
+		"health\tdrbd r0\twarning Connecting\n", DRBD, DRBD RAID, RAID
+	};
+	struct quotas quotas = { .history = { forget, NULL } };
+	struct buf sent;
+	struct escalation e = { w.model, a, NULL, &quotas, { forget, &sent },
+		.react = react };
+
+	(void)state;
+	conf_add_reaction(&w.conf)->type = REACT_POPUP;
+	buf_init(&sent, 1000);
+	for (size_t i = 0; i < sizeof polls / sizeof polls[0]; i++) {
+		poll_with(polls[i]);
+		escalation_turn(&e);
+	}
+	assert_string_equal(sent.p,
+	    "alarm warning drbd r0; alarm alarm drbd r0; ended warning drbd "
+	    "r0; alarm alarm raid md0; recovery alarm drbd r0; ");
+	buf_free(&sent);
+	escalation_free(&e);
+	quotas_free(&quotas);
+}
+
+static void
 publish(enum notice_kind kind, const char *text, int64_t ms)
 {
 	notice_apply(w.model,
@@ -139,6 +182,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(each_item_has_its_alarm),
+		TEST(an_item_that_gets_worse_has_not_recovered),
 		TEST(a_hold_warns_and_hides_nothing),
 		TEST(a_vm_of_a_dead_host_is_not_up),
 	};
