@@ -12,4 +12,13 @@ enum { CKSUM_TEXT = 32 };
 uint32_t cksum(const void *p, size_t n);
 void cksum_text(char out[CKSUM_TEXT], const void *p, size_t n);
 
+/* The same for data that comes in pieces. Initialised by zeroes. */
+struct cksum_state {
+	uint32_t crc;
+	uint64_t bytes;
+};
+
+void cksum_add(struct cksum_state *s, const void *p, size_t n);
+void cksum_format(char out[CKSUM_TEXT], const struct cksum_state *s);
+
 #endif

@@ -36,11 +36,10 @@ task_putf(struct buf *args, const char *key, const char *fmt, ...)
 }
 
 const char *
-task_get(char out[TASK_VALUE], const char *lines, const char *key)
+task_read(struct buf *out, const char *lines, const char *key)
 {
-	size_t length = strlen(key), n = 0;
+	size_t length = strlen(key);
 
-	out[0] = '\0';
 	while (lines != NULL &&
 	    (strncmp(lines, key, length) != 0 || lines[length] != '='))
 		if ((lines = strchr(lines, '\n')) != NULL)
@@ -52,10 +51,20 @@ task_get(char out[TASK_VALUE], const char *lines, const char *key)
 
 		if (c == '\\' && lines[1] != '\0' && *++lines == 'n')
 			c = '\n';
-		if (n + 1 < TASK_VALUE)
-			out[n++] = c;
+		buf_add(out, &c, 1);
 	}
-	out[n] = '\0';
+	return lines;
+}
+
+const char *
+task_get(char out[TASK_VALUE], const char *lines, const char *key)
+{
+	struct buf value;
+
+	buf_init(&value, TASK_VALUE - 1);
+	lines = task_read(&value, lines, key);
+	snprintf(out, TASK_VALUE, "%s", value.len > 0 ? value.p : "");
+	buf_free(&value);
 	return lines;
 }
 

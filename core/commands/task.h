@@ -16,6 +16,8 @@ void task_putf(struct buf *args, const char *key, const char *fmt, ...)
 /* The first value of the key, or "". Returns the lines after it; NULL if there
  * is none. */
 const char *task_get(char out[TASK_VALUE], const char *lines, const char *key);
+/* As that, for a value of any length, which is appended. */
+const char *task_read(struct buf *out, const char *lines, const char *key);
 
 struct task {
 	const char *name;

@@ -1,0 +1,23 @@
+#ifndef BACKENDS_FILES_H
+#define BACKENDS_FILES_H
+
+#include <stdbool.h>
+
+#include "core/base/buf.h"
+#include "core/base/err.h"
+
+/* Files on the admin machine. Errors name the path and the cause. */
+
+/* Appends the whole file. */
+int files_read(struct buf *out, const char *path, struct err *err);
+/* Replaces the file atomically and durably. */
+int files_write(const char *path, const void *data, size_t n, struct err *err);
+int files_sync(const char *path, struct err *err); /* a file or directory */
+int files_make_directories(const char *path, struct err *err);
+/* Follows no link and stays in one file system. What is absent is fine. */
+int files_remove_tree(const char *path, struct err *err);
+/* Locks a directory; returns the descriptor to close. -1 with ERR_REFUSED:
+ * another process has the lock, and wait is false. */
+int files_lock(const char *directory, bool wait, struct err *err);
+
+#endif

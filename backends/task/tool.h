@@ -1,0 +1,64 @@
+#ifndef BACKENDS_TOOL_H
+#define BACKENDS_TOOL_H
+
+#include <stdint.h>
+
+#include "backends/os/spawn.h"
+#include "core/base/buf.h"
+
+/* An outside program, run by a step. Every wait ends when the program has been
+ * silent for too long, or when the step is cancelled. */
+
+enum {
+	TOOL_STALL_MS = 5 * 60 * 1000,
+	TOOL_OUTPUT_MAX = 32 << 20,
+	TOOL_CAUSE = 400,
+};
+
+struct tool {
+	struct spawn child;
+	const char *name;  /* begins its error messages */
+	int64_t stall_ms;  /* the longest silence */
+	bool insist;       /* a cancel does not interrupt it */
+	int status;        /* as a shell reports it; -1 until it has ended */
+	struct buf errors; /* the end of its standard error */
+};
+
+#define TOOL_NONE ((struct tool){ .child = SPAWN_NONE, .status = -1 })
+
+/* From now on SIGTERM, SIGINT and SIGHUP cancel the step. */
+void tool_catch_signals(void);
+/* -1 once the step is cancelled. */
+int tool_check_cancel(struct err *err);
+/* Waits that long; -1 if the step is cancelled meanwhile. */
+int tool_sleep(int64_t ms, struct err *err);
+int64_t tool_now_ms(void); /* monotonic */
+/* -1 unless the program is in PATH. The error names its package. */
+int tool_need(const char *program, const char *package, struct err *err);
+
+/* The name is borrowed. Call tool_free in any case. */
+int tool_start(struct tool *t, const char *name, const char *const *argv,
+    enum spawn_mode mode, struct err *err);
+/* Fewer than n bytes only at the end of its output. */
+ssize_t tool_read(struct tool *t, void *data, size_t n, struct err *err);
+int tool_write(struct tool *t, const void *data, size_t n, struct err *err);
+/* Adds what is waiting on its standard error to t->errors; never blocks. */
+void tool_hear(struct tool *t);
+/* Closes its input, adds the rest of its output to out (NULL: drops it) and
+ * waits for its end. -1 unless it exits with 0; the error is then "NAME: " and
+ * the last line of t->errors. */
+int tool_finish(struct tool *t, struct buf *out, struct err *err);
+/* Feeds it the input (or NULL), then as tool_finish. */
+int tool_talk(struct tool *t, const char *input, struct buf *out,
+    struct err *err);
+/* Asks it to end if it still runs. */
+void tool_free(struct tool *t);
+
+/* All of the above, for a program whose status and errors need no closer look.
+ * stall_ms 0: TOOL_STALL_MS. */
+int tool_run(const char *const *argv, const char *input, struct buf *out,
+    int64_t stall_ms, struct err *err);
+
+#define TOOL_ARGV(...) ((const char *const[]){ __VA_ARGS__, NULL })
+
+#endif
