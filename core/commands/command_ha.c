@@ -1,5 +1,7 @@
 /* The commands of high availability: fencing, replicated disks and Pacemaker.
  */
+#include <string.h>
+
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/commands/command_priv.h"
@@ -11,6 +13,11 @@ command_fence(struct argv *w)
 {
 	const struct conf_host *h = &w->conf->hosts[w->r->host];
 
+	if (w->r->arg != NULL && strcmp(w->r->arg, "confirm") == 0) {
+		argv_add(w, "echo");
+		argv_add(w, "confirmed down");
+		return 0;
+	}
 	if (h->nfences == 0)
 		return err_set(w->err, ERR_FAILED,
 		    "%s has no fence device in the configuration", h->name);
@@ -28,7 +35,7 @@ command_fence(struct argv *w)
 		argv_add(w, f->options != NULL ? f->options : "");
 		argv_add(w, f->password_file != NULL ? f->password_file : "");
 		argv_add(w, f->secrets_file != NULL ? f->secrets_file : "");
-		w->c->limit_ms += 2 * (int64_t)f->timeout_ms;
+		w->c->limit_ms += 3 * (int64_t)f->timeout_ms;
 	}
 	return 0;
 }

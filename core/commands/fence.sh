@@ -10,6 +10,7 @@ action=$1 errors='' powered=''
 shift
 N='
 '
+MARK=xendeck-fence-exit:
 
 fail() {
 	errors="$errors${errors:+; }$1"
@@ -37,11 +38,19 @@ call() {
 	[ -z "$7" ] || secrets=$secrets$N$(cat "$7" 2>&-) || fail "cannot read $7" || return
 	secrets=$(printf %s "$secrets" | tr -d '\r')
 	# shellcheck disable=SC2086 # one option per word
-	out=$({ printf '%s\n' $5 "$secrets" "action=$1" | timeout -s KILL "$4" "$3"; } 2>&1)
-	rc=$?
-	# A broken interpreter also exits with 2, so the text must agree.
+	out=$({
+		complaint=$({ printf '%s\n' $5 "$secrets" "action=$1" | timeout -s KILL "$4" "$3" >&3; } 2>&1)
+		printf '%s%s %s' "$MARK" $? "$complaint"
+	} 3>&1)
+	complaint=${out##*"$MARK"} answer=${out%"$MARK"*}
+	rc=${complaint%% *} complaint=${complaint#* } answer=${answer%"$N"}
+	out=$answer${complaint:+$N$complaint}
+	# 2 means off, but a broken interpreter exits with 2 as well. An agent that
+	# works prints its answer and no error, or the standard line.
+	[ "$1:$rc" != status:2 ] || [ -z "$answer" ] || [ -n "$complaint" ] || return 0
 	case $1:$rc:$out in
 	status:2:*'Status: OFF'* | on:0:* | off:0:*) ;;
+	status:2:) fail "$3: exit status 2 without an answer, such as \"Status: OFF\"" ;;
 	status:0:*) powered=yes && return 1 ;;
 	*) agent_failed "$3" ;;
 	esac
@@ -70,8 +79,16 @@ else
 	for n in 1 2 3 4 5 6 7 8 9; do
 		[ "$action" != off ] || level $n off "$@" || continue
 		level $n status "$@" && state=off && break
-		[ -z "$powered" ] || state=on
 	done
+	# An earlier device that reports on outweighs this level: the host may
+	# have a second power supply. Later ones are upstream, and stay on.
+	if [ "$action:$state" = off:off ]; then
+		powered='' known=$errors
+		while [ $((n -= 1)) -gt 0 ]; do level $n status "$@"; done
+		errors=$known
+		[ -z "$powered" ] || fail 'an earlier device still reports power on'
+	fi
+	[ -z "$powered" ] || state=on
 fi
 
 case $action:$state in
