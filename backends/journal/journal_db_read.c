@@ -158,7 +158,8 @@ journal_default_path(struct err *err)
 
 	if (xdg != NULL && xdg[0] == '/')
 		return x_asprintf("%s/xendeck/journal.db", xdg);
-	if (geteuid() == 0)
+	/* The package makes it writable for the group xendeck. */
+	if (geteuid() == 0 || access("/var/lib/xendeck", W_OK | X_OK) == 0)
 		return x_strdup("/var/lib/xendeck/journal.db");
 	if (home != NULL && home[0] == '/')
 		return x_asprintf("%s/.local/state/xendeck/journal.db", home);
