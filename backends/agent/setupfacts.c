@@ -11,6 +11,7 @@
 #include <sys/sysmacros.h>
 
 #include "backends/os/monitors.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 
 static void
@@ -119,6 +120,9 @@ put_mounts(struct buf *out, struct buf *folders, const char *root)
 		    strcmp(e->mnt_type, "nfs4") == 0) {
 			fact(out, "nfs", e->mnt_dir, e->mnt_fsname);
 			buf_printf(folders, "%s/\n", e->mnt_dir);
+		} else if (globs_match("ceph fuse.glusterfs gfs2 ocfs2",
+			       e->mnt_type)) {
+			fact(out, "clusterfs", e->mnt_dir, e->mnt_type);
 		}
 	fclose(f);
 }
@@ -182,6 +186,17 @@ put_disk(struct buf *out, const char *path)
 	x_free(device);
 }
 
+/* Debian's script restores with any value, even "false". */
+static bool
+restores_guests(const char *root)
+{
+	char folder[PATH_MAX], restore[PATH_MAX];
+
+	setupfacts_folder(folder, root, "XENDOMAINS_SAVE", "");
+	setupfacts_folder(restore, root, "XENDOMAINS_RESTORE", "");
+	return folder[0] != '\0' && restore[0] != '\0';
+}
+
 void
 setupfacts_put(struct buf *out, const char *root, const char *paths)
 {
@@ -195,6 +210,8 @@ setupfacts_put(struct buf *out, const char *root, const char *paths)
 	put_entries(out, "boot-off", root, value, ".disabled");
 	setupfacts_folder(value, root, "XENDOMAINS_SAVE", MONITORS_SAVED);
 	put_entries(out, "saved", root, value, "");
+	fact(out, "xendomains", "restores",
+	    restores_guests(root) ? "yes" : "no");
 	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
 		setting(value, root, "/etc/xen/xl.conf", keys[i]);
 		fact(out, "xl.conf", keys[i], value);

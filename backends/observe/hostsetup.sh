@@ -17,13 +17,16 @@ setting() {
 }
 
 # Sets $auto and $saved to the folders of xendomains; empty means switched off.
+# $restores: whether it saves guests at shutdown and restores them at boot.
 boot_folders() {
-	auto=/etc/xen/auto saved=/var/lib/xen/save
+	auto=/etc/xen/auto saved=/var/lib/xen/save restores=no
 	for f in "${XENDOM_CONFIG:-}" /etc/default/xendomains /etc/sysconfig/xendomains; do
 		setting "$f" XENDOMAINS_AUTO || continue
 		auto=${v%/}
 		setting "$f" XENDOMAINS_SAVE
 		saved=${v%/}
+		setting "$f" XENDOMAINS_RESTORE
+		[ -z "$saved" ] || [ -z "$v" ] || restores=yes
 		return
 	done
 }
@@ -58,12 +61,16 @@ setup() {
 	[ -z "$auto" ] || boot_entries boot "$auto"
 	[ -z "$auto" ] || boot_entries boot-off "$auto.disabled"
 	[ -z "$saved" ] || boot_entries saved "$saved"
+	fact xendomains restores $restores
 	for key in autoballoon vif.default.script vif.default.bridge; do
 		setting /etc/xen/xl.conf $key
 		fact xl.conf $key "$v"
 	done
 	while read -r source folder type _; do
-		case $type in nfs | nfs4) fact nfs "$folder" "$source" ;; esac
+		case $type in
+		nfs | nfs4) fact nfs "$folder" "$source" ;;
+		ceph | fuse.glusterfs | gfs2 | ocfs2) fact clusterfs "$folder" "$type" ;;
+		esac
 	done </proc/mounts
 	[ $# -gt 0 ] || return 0
 	# The limit is for a file server that hangs.

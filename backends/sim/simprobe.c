@@ -246,6 +246,8 @@ answer(struct question *q)
 		say(q, "yes", "");
 	else if (strcmp(q->ask, "ping") == 0)
 		ping(q);
+	else if (strcmp(q->ask, "crashed") == 0) /* such a domain would stay */
+		say(q, "no", "did not crash");
 	else if (strcmp(q->ask, "ssh") == 0)
 		ssh(q);
 	else if (strcmp(q->ask, "cpu") == 0)

@@ -197,8 +197,10 @@ reaches() {
 crashed() {
 	if grep -qs "Domain $1 has shut down, reason code [34] " "/var/log/xen/xl-$2.log" "/var/log/xen/xl-$2--incoming.log"; then
 		say yes ''
-	else
+	elif [ -r "/var/log/xen/xl-$2.log" ] || [ -r "/var/log/xen/xl-$2--incoming.log" ]; then
 		say no 'did not crash'
+	else
+		say cannot "cannot read /var/log/xen/xl-$2.log"
 	fi
 }
 for q; do

@@ -71,8 +71,10 @@ enum request_op {
 	                  * body: its input, or NULL */
 	/* About the host, but run on the admin machine. */
 	REQ_FENCE,       /* arg: off, on, status, or verify, which fails unless
-	                  * it is off; DEAD: only while it is unreachable */
-	REQ_HOLD,        /* puts HA on hold in the host's cluster */
+	                  * it is off; or confirm, which only records the
+	                  * operator's word; DEAD: only while it is unreachable */
+	REQ_HOLD,        /* puts HA on hold in the host's cluster; value: seconds
+	                  * until that expires, if positive */
 	REQ_UNHOLD,
 	REQ_TASK,        /* arg: what it does; arg2 and body: see task.h */
 	REQ_OPS,

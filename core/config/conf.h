@@ -99,6 +99,7 @@ struct conf_cluster {
 	enum conf_role role;
 	char *definitions; /* of its hosts that have none, or NULL */
 	char *shared_disks; /* patterns of disks with several writers, or NULL */
+	char *shared_paths; /* patterns of disks that all hosts share, or NULL */
 	char *storage_group; /* clusters of one group share disk paths; or NULL */
 	bool production;   /* stricter confirmations */
 	bool read_only;

@@ -213,8 +213,8 @@ static const struct conf_setting top[] = {
 	{ "journal", CONF_PATH, AT(conf, journal), TEXT(1023),
 	    .doc = "The journal file. All operators of the same hosts on this "
 	    "machine should share it, and wall screens read it; default: "
-	    "journal.db below the state directory, for root in "
-	    "/var/lib/xendeck." },
+	    "journal.db below the state directory, or in "
+	    "/var/lib/xendeck for users who can write there." },
 	{ "columns", CONF_LIST, AT(conf, columns), TEXT(1023),
 	    .doc = "Columns of the home screen in order, each with an optional "
 	    "width (\"name:24\"); default: as many as fit." },
@@ -253,6 +253,10 @@ static const struct conf_setting cluster[] = {
 	{ "shared_disks", CONF_LIST, AT(conf_cluster, shared_disks), TEXT(4000),
 	    .doc = "Disks that several VMs may write to at once, as with OCFS2: "
 	    "paths or patterns." },
+	{ "shared_paths", CONF_LIST, AT(conf_cluster, shared_paths), TEXT(4000),
+	    .doc = "Disks that are the same storage on all its hosts, where "
+	    "xendeck cannot verify that: paths or patterns. A VM fails over only "
+	    "to a host that is known to have its disks." },
 	{ "storage_group", CONF_NAME, AT(conf_cluster, storage_group), TEXT(64),
 	    .doc = "In clusters with the same storage_group, equal disk paths "
 	    "mean the same disk. LVM, SAN and NFS disks are recognised without "

@@ -4,8 +4,10 @@
 
 #include "core/actions/migrate_audit.h"
 #include "core/doctor/doctor.h"
+#include "core/model/bootentry.h"
 #include "core/model/health.h"
 #include "core/model/room.h"
+#include "core/validate/conf_fence.h"
 
 enum { SKEW_MAX_MS = 10000, AGENT_PATHS = 2 };
 
@@ -153,14 +155,37 @@ check_clock(struct doctor *d, const struct host *h)
 }
 
 static void
+check_xendomains(struct doctor *d, const struct host *h)
+{
+	static const struct fault boots = { TOPIC_XENDOMAINS, GRADE_HINT,
+		"Empty /etc/xen/auto on %s, give those VMs autostart = "
+		"\"yes\", and run xendeck guard." };
+	static const struct fault disarms = { TOPIC_XENDOMAINS, GRADE_PROBLEM,
+		"On %s, set XENDOMAINS_SAVE=\"\" in /etc/default/xendomains, "
+		"empty /etc/xen/auto, and update xendeck-agent if it is old." };
+	const struct conf_cluster *c = &model_conf(d->m)->clusters[h->cluster];
+	const char *hazard = bootentry_hazard(d->m, h);
+
+	if (hazard != NULL && c->on_host_down == ON_AUTO &&
+	    c->ha != HA_BY_PACEMAKER)
+		findings_check(&d->found, true, &disarms, h->name,
+		    "%s %s, so guard does not fail it over.", h->name, hazard);
+	else
+		findings_check(&d->found,
+		    has_peers(d->m, h) &&
+			hostsetup_get(model_setup(d->m, h->id), "boot", NULL) !=
+			    NULL,
+		    &boots, h->name,
+		    "%s starts VMs at boot, even if they have failed over.",
+		    h->name);
+}
+
+static void
 check_setup(struct doctor *d, const struct host *h)
 {
 	static const struct fault balloons = { TOPIC_BALLOON, GRADE_PROBLEM,
 		"On %s, boot Xen with a fixed size such as dom0_mem=4G,max:4G, "
 		"and set autoballoon=\"off\" in /etc/xen/xl.conf." };
-	static const struct fault boots = { TOPIC_XENDOMAINS, GRADE_HINT,
-		"Empty /etc/xen/auto on %s, give those VMs autostart = "
-		"\"yes\", and run xendeck guard." };
 	static const struct fault unreadable = { TOPIC_DEFINITIONS,
 		GRADE_PROBLEM,
 		"Correct the files on %s, or its \"definitions\" setting." };
@@ -171,11 +196,7 @@ check_setup(struct doctor *d, const struct host *h)
 	findings_check(&d->found, room_autoballoons(d->m, h), &balloons,
 	    h->name, "%s shrinks dom0 to start VMs, which can starve it.",
 	    h->name);
-	findings_check(&d->found,
-	    has_peers(d->m, h) &&
-		hostsetup_next(&defs->setup, "boot", NULL, NULL) != NULL,
-	    &boots, h->name,
-	    "%s starts VMs at boot, even if they have failed over.", h->name);
+	check_xendomains(d, h);
 	if (defs->note != NULL)
 		findings_check(&d->found, true, &unreadable, h->name, "%s: %s",
 		    h->name, defs->note);
@@ -190,6 +211,9 @@ check_fencing(struct doctor *d, const struct host *h)
 		"Correct the \"fence\" setting, then run `xendeck fence %s`." };
 	const struct probe_answer *a =
 	    probes_find(d->probes, h->id, PROBE_POWER, "-");
+	const struct conf *conf = model_conf(d->m);
+	const struct conf_host *twin =
+	    conf_fence_twin(conf, &conf->hosts[h->id]);
 
 	if (model_conf(d->m)->hosts[h->id].nfences == 0) {
 		if (has_peers(d->m, h))
@@ -197,6 +221,11 @@ check_fencing(struct doctor *d, const struct host *h)
 			    "%s has no fence device; failover needs "
 			    "--confirm-down.",
 			    h->name);
+	} else if (twin != NULL &&
+	    conf->clusters[h->cluster].ha != HA_BY_PACEMAKER) {
+		findings_check(&d->found, true, &broken, h->name,
+		    "%s and %s have the same fence device.", h->name,
+		    twin->name);
 	} else if (a == NULL || a->said == PROBE_CANNOT) {
 		findings_check(&d->found, true, &broken, h->name,
 		    "Cannot read the power state of %s: %s", h->name,

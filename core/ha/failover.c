@@ -6,13 +6,33 @@
 #include "core/actions/action.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
+#include "core/model/diskreach.h"
+#include "core/model/notice.h"
 #include "core/model/pacemaker.h"
+#include "core/validate/conf_fence.h"
 
 enum {
 	PREEMPT_S =
 	    120, /* then a guest that ignores its shutdown is destroyed */
 	AVOID_MS = 5 * 60 * 1000,
+	BACKOFF_MS = 4000,
+	FORGET_MS = 60 * 60 * 1000,
 };
+
+/* Why the host's devices prove nothing, as the rest of a sentence; or NULL. */
+static const char *
+device_fault(const struct host *h, const struct model *m)
+{
+	const struct conf_host *c = &model_conf(m)->hosts[h->id];
+
+	if (c->nfences == 0)
+		return "has no fence device";
+	if (conf_fence_twin(model_conf(m), c) != NULL)
+		return "has the same fence device as another host";
+	if (notice_find(m, NOTICE_DISTRUSTED, h->cluster, h->name) != NULL)
+		return "its fence device reported off while it ran";
+	return NULL;
+}
 
 enum proof
 failover_proof(const struct host *h, const struct goal *goal,
@@ -20,7 +40,7 @@ failover_proof(const struct host *h, const struct goal *goal,
 {
 	if (h->health == HOST_LIVE || host_rests_empty(h))
 		return PROOF_NEEDLESS;
-	if (model_conf(m)->hosts[h->id].nfences == 0)
+	if (device_fault(h, m) != NULL)
 		return PROOF_MISSING;
 	for (size_t i = 0; goal != NULL && i < goal->n; i++)
 		if (strcmp(goal->names[i], h->name) == 0)
@@ -97,17 +117,25 @@ int
 failover_add_proofs(struct plan *p, const enum proof *proofs,
     const struct model *m, struct err *err)
 {
+	static const char *const actions[] = {
+		[PROOF_CONFIRMED] = "confirm",
+		[PROOF_VERIFY] = "verify",
+		[PROOF_FENCE] = "off",
+	};
+
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		const struct host *h = model_host(m, i);
+		const char *fault =
+		    proofs[i] == PROOF_MISSING ? device_fault(h, m) : NULL;
 
 		if (proofs[i] == PROOF_MISSING)
 			return err_set(err, ERR_REFUSED,
-			    "%s is unreachable and has no fence device. Make "
-			    "sure that it is off, then add --confirm-down %s",
-			    h->name, h->name);
-		if (proofs[i] >= PROOF_VERIFY)
-			failover_add_fence(p, h,
-			    proofs[i] == PROOF_FENCE ? "off" : "verify",
+			    "%s is unreachable and %s. Make sure that it is "
+			    "off, then add --confirm-down %s",
+			    h->name, fault != NULL ? fault : "is not fenced",
+			    h->name);
+		if (proofs[i] != PROOF_NEEDLESS)
+			failover_add_fence(p, h, actions[proofs[i]],
 			    REQUEST_DEAD, failover_proof_text(proofs[i]));
 	}
 	return 0;
@@ -163,25 +191,46 @@ is_failed_start(const struct job_step *s)
 	    s->status > 0;
 }
 
-const struct job_step *
-failover_failed_start(const struct jobs *jobs, const struct vm *vm,
-    uint32_t host, const struct model *m)
-{
-	for (size_t k = jobs_count(jobs); k-- > 0;) {
-		const struct job *job = jobs_at(jobs, k);
+/* A VM's failed starts on one host in the last hour. */
+struct failures {
+	const struct job_step *last;
+	int64_t age_ms; /* of the last; INT64_MAX if there is none */
+	unsigned count;
+};
 
-		if (job->state == JOB_DONE ||
-		    model_wall_ms(m) - job->ended_ms > AVOID_MS)
+static struct failures
+failures_of(const struct jobs *jobs, const struct vm *vm, uint32_t host,
+    const struct model *m)
+{
+	struct failures f = { NULL, INT64_MAX, 0 };
+
+	for (size_t k = 0; k < jobs_count(jobs); k++) {
+		const struct job *job = jobs_at(jobs, k);
+		int64_t age_ms = model_wall_ms(m) - job->ended_ms;
+
+		if (job->state == JOB_DONE || age_ms > FORGET_MS)
 			continue;
 		for (size_t i = 0; i < job->nsteps; i++) {
 			const struct job_step *s = &job->steps[i];
 
 			if (is_failed_start(s) && s->plan.req.host == host &&
 			    strcmp(s->plan.req.name, vm->name) == 0)
-				return s;
+				f = (struct failures){ s, age_ms, f.count + 1 };
 		}
 	}
-	return NULL;
+	return f;
+}
+
+const struct job_step *
+failover_backoff(const struct jobs *jobs, const struct vm *vm, uint32_t host,
+    const struct model *m)
+{
+	struct failures f = failures_of(jobs, vm, host, m);
+	int64_t wait_ms = BACKOFF_MS;
+
+	for (unsigned i = 1; i < f.count && wait_ms < AVOID_MS; i++)
+		wait_ms *= 3;
+	return f.age_ms < wait_ms && f.age_ms < AVOID_MS ? f.last : NULL;
 }
 
 static void
@@ -200,7 +249,8 @@ start_elsewhere(struct plan *p, const struct request *failed,
 
 		if (host_kept_empty(model_host(m, i)) ||
 		    placement_objects(NULL, 0, m, vm, i, p) ||
-		    failover_failed_start(jobs, vm, i, m) != NULL)
+		    diskreach_of(m, vm, i, NULL) != DISKREACH_SAME ||
+		    failures_of(jobs, vm, i, m).age_ms <= AVOID_MS)
 			continue;
 		action_init(&a, ACTION_START, vm->id);
 		a.host = i;

@@ -41,9 +41,9 @@ int
 failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
     const struct model *m, const struct probes *probes, struct err *err);
 
-/* The last start of that VM that failed on the host in recent minutes; or NULL.
- */
-const struct job_step *failover_failed_start(const struct jobs *jobs,
+/* The failed start that keeps the VM off this host for now, or NULL. That lasts
+ * seconds at first, and longer with each failure. */
+const struct job_step *failover_backoff(const struct jobs *jobs,
     const struct vm *vm, uint32_t host, const struct model *m);
 /* Fills an empty plan that tries a finished job's failed starts on other hosts.
  * False: there is nothing to try. */

@@ -7,11 +7,13 @@
 #include "core/ha/guard_priv.h"
 #include "core/model/bootentry.h"
 #include "core/planner/advice.h"
+#include "core/validate/conf_fence.h"
 
 enum {
 	NOTICE_MS = 30000, /* then others take guard for dead */
 	RENEW_MS = 10000,
 	RETRY_MS = 20000,
+	FIRST_RETRY_MS = 5000, /* after a failed start */
 	PREFLIGHT_MS = 45000,
 	SETTLE_MS = 30000, /* before VMs go to a host that has come back */
 	ADVISE_MS = 10 * 60 * 1000,
@@ -32,6 +34,9 @@ guard_new(uint32_t cluster, const struct guard_io *io)
 		g->end += model_host(g->m, i)->cluster <= cluster;
 	}
 	g->hosts = x_calloc(n, sizeof *g->hosts);
+	for (uint32_t i = g->first; i < g->end; i++)
+		g->hosts[i].twin = conf_fence_twin(model_conf(g->m),
+		    &model_conf(g->m)->hosts[i]);
 	g->proofs = failover_proofs(cluster, NULL, g->m);
 	return g;
 }
@@ -181,11 +186,11 @@ finish_draft(struct guard *g)
 /* Guard's own knowledge, which the rules lack. Unattended, it interrupts a VM
  * only to bring another one back. */
 static void
-adjust_vm(struct guard *g, struct fleet_vm *x)
+adjust_vm(struct guard *g, struct replan *r, struct fleet_vm *x)
 {
 	const struct vm *vm = model_vm(g->m, x->id);
 
-	if (!reorg_is_need(g->draft.goal.kind))
+	if (!reorg_is_need(r->goal.kind))
 		x->cold = x->expendable = false;
 	if (x->at == FLEET_NONE)
 		x->wanted = guard_wants(g, vm);
@@ -193,27 +198,35 @@ adjust_vm(struct guard *g, struct fleet_vm *x)
 		return;
 	for (uint32_t i = g->first; i < g->end; i++) {
 		const struct job_step *s =
-		    failover_failed_start(g->io.jobs, vm, i, g->m);
+		    failover_backoff(g->io.jobs, vm, i, g->m);
 
 		if (s != NULL)
-			refusals_add(&g->draft.refused, vm->id, i, s->outcome);
+			refusals_add(&r->refused, vm->id, i, s->outcome);
 	}
+}
+
+int
+guard_prepare(struct guard *g, struct replan *r, struct goal *goal,
+    struct err *err)
+{
+	r->failover = true;
+	if (replan_begin(r, goal, g->conf->name, g->m, err) != 0)
+		return -1;
+	for (size_t i = 0; i < r->fleet.nvms; i++)
+		adjust_vm(g, r, &r->fleet.vms[i]);
+	refusals_apply(&r->refused, &r->fleet);
+	return 0;
 }
 
 /* Takes the goal over. */
 static void
 begin_draft(struct guard *g, struct goal *goal)
 {
-	struct replan *r = &g->draft;
 	struct err err;
 
 	drop_draft(g);
-	r->failover = true;
-	if (replan_begin(r, goal, g->conf->name, g->m, &err) != 0)
+	if (guard_prepare(g, &g->draft, goal, &err) != 0)
 		return;
-	for (size_t i = 0; i < r->fleet.nvms; i++)
-		adjust_vm(g, &r->fleet.vms[i]);
-	refusals_apply(&r->refused, &r->fleet);
 	g->drafting = true;
 	if (!solve(g))
 		finish_draft(g);
@@ -242,6 +255,7 @@ static void
 review_job(struct guard *g)
 {
 	const struct job *job = jobs_find(g->io.jobs, g->job);
+	bool start_failed = false;
 
 	if (job == NULL || !job_over(job))
 		return;
@@ -251,9 +265,10 @@ review_job(struct guard *g)
 	for (size_t i = 0; i < job->nsteps; i++) {
 		const struct job_step *s = &job->steps[i];
 
-		if (s->plan.req.op == REQ_START && s->status >= 0 &&
+		if (s->plan.req.op == REQ_START && s->status == 0 &&
 		    job->goal->kind == REORG_START)
 			guard_count_start(g, s->plan.req.name);
+		start_failed |= s->plan.req.op == REQ_START && s->status > 0;
 		if (s->state == STEP_FAILED)
 			guard_say(g->failure, "%s", s->outcome);
 	}
@@ -261,6 +276,8 @@ review_job(struct guard *g)
 		guard_say(g->failure, "%s", job->outcome);
 	else
 		g->recover_again = g->now;
+	if (start_failed)
+		g->recover_again = mono_add_ms(g->now, FIRST_RETRY_MS);
 }
 
 static void
@@ -389,6 +406,7 @@ guard_turn(struct guard *g, bool asking)
 	urgent = waiting || lost || busy.recovery;
 	if (!urgent)
 		g->failure[0] = '\0';
+	guard_forecast(g, !g->drafting && !busy.recovery);
 	if (!g->quorate || has_proof(g, PROOF_MISSING) ||
 	    notice_find(g->m, NOTICE_HOLD, g->cluster, "") != NULL) {
 		drop_draft(g);

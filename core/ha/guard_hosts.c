@@ -1,23 +1,18 @@
-/* Whether guard may fence a host: quorum, power state, the other hosts' pings
- * and the rate limit. */
+/* Whether guard may fail a host over. One function, obstacle(), answers that
+ * for a host that has failed and for one that still runs, so the status cannot
+ * promise more than guard does. The facts behind it are in the journal. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "core/ha/guard_priv.h"
+#include "core/model/bootentry.h"
 
 enum {
-	WITNESSES = 3,
-	ADDRESSES = 8,
 	SUSPECT_MS = 10000, /* between questions about an unreachable host */
 	OFF_MS = 30000,     /* and about one that is off, or failed its check */
 	SPACING_MS = 2000,
 	FRESH_MS = 30000, /* an older ping proves nothing */
-};
-
-struct addresses {
-	const char *v[ADDRESSES];
-	size_t n, own; /* the host's own come first */
 };
 
 void
@@ -32,93 +27,43 @@ guard_say(char out[NOTICE_TEXT], const char *fmt, ...)
 	va_end(ap);
 }
 
-static void
-add_address(struct addresses *a, const char *address)
+void
+guard_keep(const struct guard *g, enum notice_kind kind, const char *name,
+    const char *text)
 {
-	if (address != NULL && a->n < ADDRESSES)
-		a->v[a->n++] = address;
-}
+	const struct notice *was = notice_find(g->m, kind, g->cluster, name);
+	struct notice n = { kind, g->cluster, name, "", 0 };
 
-/* A guest's address can only prevent a fence, so its own word will do. */
-static struct addresses
-addresses_of(const struct guard *g, const struct host *h)
-{
-	const struct conf_host *c = &model_conf(g->m)->hosts[h->id];
-	struct addresses a = { .n = 0 };
-
-	add_address(&a, c->address != NULL ? c->address : c->name);
-	add_address(&a, c->migration_address);
-	a.own = a.n;
-	for (size_t i = 0; h->health != HOST_LIVE && i < model_nvms(g->m);
-	     i++) {
-		const struct vm *vm = model_vm_at(g->m, i);
-
-		if (vm->ncopies == 1 && vm->host == h->id &&
-		    vm->detail.nnics > 0)
-			add_address(&a, vm->detail.nics[0].ip);
+	if (text != NULL) {
+		n.text = text;
+		n.until_ms = model_wall_ms(g->m) + NOTICE_LASTING_MS;
 	}
-	return a;
+	if (was == NULL ? text != NULL :
+			  text == NULL || strcmp(was->text, text) != 0)
+		g->io.notice(g->io.arg, &n);
 }
 
-/* The reachable hosts that follow it in the configuration. */
-static size_t
-witnesses_of(uint32_t v[WITNESSES], const struct guard *g, const struct host *h)
+bool
+guard_ran_during(const struct host *h, const struct probe_answer *p,
+    int64_t took_ms)
 {
-	uint32_t count = g->end - g->first;
-	size_t n = 0;
-
-	for (uint32_t i = 1; i < count && n < WITNESSES; i++) {
-		v[n] = g->first + (h->id - g->first + i) % count;
-		n += model_host(g->m, v[n])->health == HOST_LIVE;
-	}
-	return n;
+	return mono_before(mono_add_ms(h->since, took_ms), p->at) &&
+	    mono_before(mono_add_ms(p->at, SPACING_MS), h->last);
 }
 
-static void
-ask_witnesses(const struct guard *g, const struct host *h)
-{
-	struct addresses a = addresses_of(g, h);
-	uint32_t witnesses[WITNESSES];
-	struct buf lines;
+/* --- Facts --- */
 
-	buf_init(&lines, (size_t)ADDRESSES * 2 * PROBE_ARG_MAX);
-	for (size_t i = 0; i < a.n; i++)
-		probe_line(&lines, PROBE_PING, a.v[i], NULL);
-	for (size_t n = witnesses_of(witnesses, g, h);
-	     lines.len > 0 && n-- > 0;)
-		g->io.ask(g->io.arg, witnesses[n], lines.p);
-	buf_free(&lines);
+static bool
+has_device(const struct guard *g, const struct host *h)
+{
+	return model_conf(g->m)->hosts[h->id].nfences > 0;
 }
 
-struct testimony {
-	const struct probe_answer *reply; /* any address that answered */
-	const struct probe_answer *other; /* any own address that did not */
-	bool unreachable;                 /* some witness says so of the host */
-	bool incomplete;                  /* some witness has not spoken */
-};
-
-static struct testimony
-hear_witnesses(const struct guard *g, const struct host *h, struct mono since)
+static bool
+is_distrusted(const struct guard *g, const struct host *h)
 {
-	struct addresses a = addresses_of(g, h);
-	struct testimony t = { .reply = NULL };
-	uint32_t witnesses[WITNESSES];
-
-	for (size_t n = witnesses_of(witnesses, g, h); n-- > 0;)
-		for (size_t i = 0; i < a.n; i++) {
-			const struct probe_answer *p = probes_find(g->io.probes,
-			    witnesses[n], PROBE_PING, a.v[i]);
-
-			if (p == NULL || mono_before(p->at, since)) {
-				t.incomplete |= i == 0;
-			} else if (p->said == PROBE_YES) {
-				t.reply = p;
-			} else if (i < a.own) {
-				t.other = p;
-				t.unreachable |= p->said == PROBE_NO;
-			}
-		}
-	return t;
+	return g->hosts[h->id].twin != NULL ||
+	    notice_find(g->m, NOTICE_DISTRUSTED, g->cluster, h->name) != NULL;
 }
 
 static const struct probe_answer *
@@ -128,23 +73,39 @@ power_of(const struct guard *g, const struct host *h)
 }
 
 static bool
-is_off(const struct guard *g, const struct host *h)
+device_says(const struct guard *g, const struct host *h, enum probe_said said)
 {
 	const struct probe_answer *p = power_of(g, h);
 
-	return p != NULL && p->said == PROBE_NO && !g->hosts[h->id].miswired &&
+	return p != NULL && p->said == said && !is_distrusted(g, h);
+}
+
+static bool
+is_off(const struct guard *g, const struct host *h)
+{
+	return device_says(g, h, PROBE_NO) &&
 	    (h->health == HOST_DOWN || h->health == HOST_STALE) &&
-	    (!h->seen || mono_before(h->last, p->at));
+	    (!h->seen || mono_before(h->last, power_of(g, h)->at)) &&
+	    !guard_hear_witnesses(g, h, h->trouble_since).own_reply;
+}
+
+static bool
+rests_empty(const struct guard *g, const struct host *h)
+{
+	const struct notice *n =
+	    notice_find(g->m, NOTICE_DOWN, g->cluster, h->name);
+
+	return host_rests_empty(h) ||
+	    (notice_is_down(g->m, h) && strcmp(n->text, NOTICE_EMPTY) == 0);
 }
 
 static void
-ask_about(struct guard *g, const struct host *h)
+ask_power(struct guard *g, const struct host *h)
 {
 	struct guard_host *s = &g->hosts[h->id];
 	bool live = h->health == HOST_LIVE;
 
-	if (!mono_reached(s->ask_again, g->now) || h->health == HOST_WAITING ||
-	    model_conf(g->m)->hosts[h->id].nfences == 0)
+	if (!mono_reached(s->ask_again, g->now) || !has_device(g, h))
 		return;
 	if (live && (g->drafting || !mono_reached(g->check_again, g->now)))
 		return;
@@ -152,14 +113,72 @@ ask_about(struct guard *g, const struct host *h)
 	if (g->fencing)
 		return;
 	g->io.ask_power(g->io.arg, h->id);
-	if (!is_off(g, h))
-		ask_witnesses(g, h);
 	s->asked = g->now;
 	s->ask_again = mono_add_ms(g->now,
-	    live             ? g->conf->fence_check_ms :
-		is_off(g, h) ? OFF_MS :
-			       SUSPECT_MS);
+	    live                            ? g->conf->fence_check_ms :
+		device_says(g, h, PROBE_NO) ? OFF_MS :
+					      SUSPECT_MS);
 	g->check_again = mono_add_ms(g->now, SPACING_MS);
+}
+
+static void
+ask_pings(struct guard *g, const struct host *h)
+{
+	struct guard_host *s = &g->hosts[h->id];
+	bool live = h->health == HOST_LIVE;
+	bool routine = live && guard_hear_witnesses(g, h, h->since).works;
+
+	if (live ? g->drafting || !has_device(g, h) :
+		   !has_device(g, h) && !notice_is_down(g->m, h))
+		return;
+	if (s->pinged.ns != 0 &&
+	    mono_diff_ms(g->now, s->pinged) <
+		(routine ? g->conf->fence_check_ms : SUSPECT_MS))
+		return;
+	if (guard_ask_witnesses(g, h))
+		s->pinged = g->now;
+}
+
+static void
+learn_from_live(const struct guard *g, const struct host *h)
+{
+	const struct probe_answer *p = power_of(g, h);
+
+	guard_learn_pings(g, h);
+	if (p != NULL && p->said != PROBE_CANNOT && guard_ran_during(h, p, 0))
+		guard_keep(g, NOTICE_DISTRUSTED, h->name,
+		    p->said == PROBE_NO ? NOTICE_OFF : NULL);
+	if (host_kept_empty(h) && h->ncopies == 0 &&
+	    h->last_wall_ms >= h->kept_ms)
+		guard_keep(g, NOTICE_DOWN, h->name, NOTICE_EMPTY);
+}
+
+/* Returns whether a ping or the device has shown life since the proof. */
+static bool
+outlives_proof(const struct guard *g, const struct host *h)
+{
+	const struct notice *n =
+	    notice_find(g->m, NOTICE_DOWN, g->cluster, h->name);
+	struct mono proven = mono_add_ms(g->now,
+	    n->until_ms - NOTICE_LASTING_MS - model_wall_ms(g->m));
+
+	return guard_hear_witnesses(g, h, proven).own_reply ||
+	    (device_says(g, h, PROBE_YES) &&
+		mono_before(proven, power_of(g, h)->at));
+}
+
+static void
+learn_from_unreachable(struct guard *g, const struct host *h)
+{
+	if (host_rests_empty(h))
+		guard_keep(g, NOTICE_DOWN, h->name, NOTICE_EMPTY);
+	else if (notice_is_down(g->m, h) && !rests_empty(g, h) &&
+	    outlives_proof(g, h))
+		guard_keep(g, NOTICE_DOWN, h->name, NULL);
+	/* A reboot ends sshd first and the network last, unlike a crash. */
+	if (guard_hear_witnesses(g, h, h->trouble_since).own_reply)
+		g->hosts[h->id].grace =
+		    mono_add_ms(g->now, g->conf->boot_grace_ms);
 }
 
 static void
@@ -170,8 +189,10 @@ follow_host(struct guard *g, const struct host *h)
 	bool live = h->health == HOST_LIVE;
 	bool fenced = fenced_ms > s->fenced_ms;
 
-	if (fenced || live != s->was_live)
+	if (fenced || live != s->was_live) {
 		s->ask_again = g->now;
+		s->pinged = MONO_ZERO;
+	}
 	if (fenced)
 		s->fenced_ms = fenced_ms;
 	s->was_live = live;
@@ -180,43 +201,17 @@ follow_host(struct guard *g, const struct host *h)
 		s->grace = g->now;
 	else if (fenced || is_off(g, h) || !g->quorate)
 		s->grace = mono_add_ms(g->now, g->conf->boot_grace_ms);
-	ask_about(g, h);
-}
-
-/* Whether this reachable host could be fenced if it failed. */
-static void
-judge_live(struct guard *g, const struct host *h)
-{
-	struct guard_host *s = &g->hosts[h->id];
-	const struct probe_answer *p = power_of(g, h);
-	struct testimony t = hear_witnesses(g, h, h->sure_at);
-	char why[NOTICE_TEXT] = "";
-
-	if (p != NULL && p->said != PROBE_CANNOT &&
-	    mono_before(h->since, p->at) &&
-	    mono_before(mono_add_ms(p->at, SPACING_MS), h->last))
-		s->miswired = p->said == PROBE_NO;
-	if (model_conf(g->m)->hosts[h->id].nfences == 0)
-		guard_say(why, "%s has no fence device", h->name);
-	else if (s->miswired)
-		guard_say(why,
-		    "the fence device of %s reports off, but the host runs",
-		    h->name);
-	else if (p == NULL)
-		guard_say(why, "checking the fence devices");
-	else if (p->said == PROBE_CANNOT)
-		guard_say(why, "cannot fence %s: %s", h->name, p->text);
-	else if (t.reply == NULL && t.other != NULL)
-		guard_say(why, "no other host can ping %s: %s", h->name,
-		    t.other->text);
-	else if (p->text[0] != '\0')
-		guard_say(s->trouble, "a fence device of %s fails: %s", h->name,
-		    p->text);
-	else
+	if (h->health == HOST_WAITING)
 		return;
-	guard_say(g->unarmed, "%s", why);
-	mono_lower(&s->ask_again, mono_add_ms(s->asked, OFF_MS));
+	if (live)
+		learn_from_live(g, h);
+	else
+		learn_from_unreachable(g, h);
+	ask_power(g, h);
+	ask_pings(g, h);
 }
+
+/* --- Decisions --- */
 
 static bool
 is_rate_limited(const struct guard *g, const struct host *h)
@@ -233,86 +228,230 @@ is_rate_limited(const struct guard *g, const struct host *h)
 
 		if (recent && i == h->id)
 			return true;
-		count += recent || (i < h->id && g->proofs[i] == PROOF_FENCE);
+		count += recent || g->proofs[i] == PROOF_FENCE;
 	}
 	return count >= g->conf->max_fences;
 }
 
-/* Why an unreachable host that has power is not fenced; NULL if it may be. */
-static const char *
-objection(const struct guard *g, const struct host *h,
+/* Returns whether something forbids a fence even if the host is dead. */
+static bool
+obstacle(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
+    const struct testimony *t)
+{
+	const char *hazard = bootentry_hazard(g->m, h);
+
+	if (!has_device(g, h))
+		guard_say(why, "%s has no fence device", h->name);
+	else if (g->hosts[h->id].twin != NULL)
+		guard_say(why, "%s and %s have the same fence device", h->name,
+		    g->hosts[h->id].twin->name);
+	else if (is_distrusted(g, h))
+		guard_say(why,
+		    "the fence device of %s reports off, but the host runs",
+		    h->name);
+	else if (hazard != NULL)
+		guard_say(why, "%s %s; see xendeck doctor", h->name, hazard);
+	else if (!t->works)
+		guard_say(why, "no other host can ping %s: %s", h->name,
+		    t->failure != NULL ? t->failure->text : "not tested yet");
+	else if (is_rate_limited(g, h))
+		guard_say(why,
+		    "too many recent fences to fence %s (max_fences)", h->name);
+	return why[0] != '\0';
+}
+
+static bool
+has_quorum(unsigned live, unsigned voters)
+{
+	return live > 0 && 2 * live >= voters;
+}
+
+/* Sets why this reachable host would not be failed over if it died now. */
+static void
+judge_live(struct guard *g, const struct host *h)
+{
+	struct guard_host *s = &g->hosts[h->id];
+	const struct probe_answer *p = power_of(g, h);
+	struct testimony t = guard_hear_witnesses(g, h, h->since);
+
+	if (has_device(g, h) && g->live < 2)
+		guard_say(s->unfit, "no other host can take over from %s",
+		    h->name);
+	obstacle(s->unfit, g, h, &t);
+	if (!has_quorum(g->live - 1, g->voters))
+		guard_say(s->unfit, "guard would lose quorum with %s", h->name);
+	if (p == NULL || p->said == PROBE_NO)
+		guard_say(s->unfit, "checking the fence devices");
+	else if (p->said == PROBE_CANNOT)
+		guard_say(s->unfit, "cannot fence %s: %s", h->name, p->text);
+	else if (p->text[0] != '\0')
+		guard_say(s->trouble, "a fence device of %s fails: %s", h->name,
+		    p->text);
+	if (is_distrusted(g, h) ||
+	    (p != NULL && (p->said != PROBE_YES || p->text[0] != '\0')))
+		mono_lower(&s->ask_again, mono_add_ms(s->asked, OFF_MS));
+}
+
+/* Returns whether an unreachable host that has power must keep it. */
+static bool
+objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
     const struct testimony *t)
 {
 	if (h->health == HOST_REFUSED)
-		return "it runs, but the login fails";
-	if (model_conf(g->m)->hosts[h->id].nfences == 0)
-		return "it has no fence device";
-	if (g->hosts[h->id].miswired)
-		return "its fence device controls another machine";
-	if (host_kept_empty(h) && h->ncopies == 0)
-		return "it is in maintenance";
-	if (t->reply != NULL)
-		return "other hosts still reach it or its guests";
-	if (!mono_reached(g->hosts[h->id].grace, g->now))
-		return "it may be booting (boot_grace)";
-	if (is_rate_limited(g, h))
-		return "too many recent fences (max_fences)";
-	return t->unreachable ? NULL : "no other host confirms that it is down";
+		guard_say(why, "it runs, but the login fails");
+	else if (host_kept_empty(h) && h->ncopies == 0)
+		guard_say(why, "it is in maintenance");
+	else if (t->reply)
+		guard_say(why, "other hosts still reach it or its guests");
+	else if (obstacle(why, g, h, t))
+		return true;
+	else if (!mono_reached(g->hosts[h->id].grace, g->now))
+		guard_say(why, "it may be booting (boot_grace)");
+	else if (!t->unreachable)
+		guard_say(why, "no other host confirms that it is down");
+	return why[0] != '\0';
+}
+
+static enum proof
+block(struct guard *g, const struct host *h, const char *why)
+{
+	if (notice_fenced_ms(g->m, h) == 0 && !host_rests(h))
+		guard_say(g->hosts[h->id].trouble, "%s is not fenced: %s",
+		    h->name, why);
+	guard_say(g->blocked, "%s blocks every failover: %s", h->name, why);
+	return PROOF_MISSING;
+}
+
+/* Of a host that its device reports off. Where a boot could start a second
+ * copy, only the operator records that proof, with `failover` or `fence`. */
+static enum proof
+judge_off(struct guard *g, const struct host *h)
+{
+	struct guard_host *s = &g->hosts[h->id];
+	const char *hazard = bootentry_hazard(g->m, h);
+	char why[NOTICE_TEXT];
+
+	if (notice_is_down(g->m, h)) {
+		s->noted = power_of(g, h)->at;
+		return PROOF_VERIFY;
+	}
+	if (hazard != NULL) {
+		snprintf(why, sizeof why,
+		    "it is off, but it %s; run xendeck failover %s", hazard,
+		    h->name);
+		return block(g, h, why);
+	}
+	/* Not twice from one answer: `fence on` may have come between. */
+	if (mono_before(s->noted, power_of(g, h)->at))
+		guard_keep(g, NOTICE_DOWN, h->name, NOTICE_OFF);
+	s->noted = power_of(g, h)->at;
+	return PROOF_VERIFY;
+}
+
+/* The journal's proof stands where the device cannot renew it. */
+static bool
+stays_down(const struct guard *g, const struct host *h)
+{
+	return notice_is_down(g->m, h) &&
+	    (!has_device(g, h) || is_distrusted(g, h) ||
+		device_says(g, h, PROBE_CANNOT));
 }
 
 static enum proof
 judge_suspect(struct guard *g, const struct host *h)
 {
+	struct testimony t = guard_hear_witnesses(g, h, h->trouble_since);
 	struct mono fresh = mono_add_ms(g->now, -FRESH_MS);
-	struct testimony t;
-	const char *why;
-	bool overdue;
+	bool overdue = mono_before(h->trouble_since, fresh);
+	char why[NOTICE_TEXT] = "";
 
-	if (is_off(g, h))
-		return PROOF_VERIFY;
+	if (t.heard && is_off(g, h))
+		return judge_off(g, h);
+	if (t.heard && !t.own_reply && stays_down(g, h))
+		return PROOF_NEEDLESS;
 	if (g->conf->on_host_down != ON_AUTO || !g->quorate ||
 	    h->trouble_since.ns == MONO_NEVER.ns ||
 	    mono_diff_ms(g->now, h->seen ? h->last : h->trouble_since) <
 		g->conf->fence_delay_ms)
 		return PROOF_MISSING;
-	overdue = mono_before(h->trouble_since, fresh);
-	t = hear_witnesses(g, h, overdue ? fresh : h->trouble_since);
-	if (t.incomplete && !overdue)
+	if (overdue)
+		t = guard_hear_witnesses(g, h, fresh);
+	else if (t.incomplete)
 		return PROOF_MISSING;
-	why = objection(g, h, &t);
-	if (why == NULL)
-		return PROOF_FENCE;
-	if (notice_fenced_ms(g->m, h) == 0 && !host_rests(h))
-		guard_say(g->hosts[h->id].trouble, "%s is not fenced: %s",
-		    h->name, why);
-	return PROOF_MISSING;
+	return objection(why, g, h, &t) ? block(g, h, why) : PROOF_FENCE;
+}
+
+/* While one fence is bound to fail no VM can start, so no other host loses its
+ * power. The failing one is still tried. */
+static void
+check_devices(struct guard *g)
+{
+	char why[NOTICE_TEXT] = "";
+
+	for (uint32_t i = g->first; i < g->end; i++) {
+		const struct host *h = model_host(g->m, i);
+
+		if (g->proofs[i] == PROOF_FENCE &&
+		    device_says(g, h, PROBE_CANNOT))
+			guard_say(why,
+			    "cannot fence %s, which is unreachable; if it is "
+			    "off, run xendeck failover %s --confirm-down %s",
+			    h->name, h->name, h->name);
+	}
+	guard_say(g->blocked, "%s", why);
+	for (uint32_t i = g->first; why[0] != '\0' && i < g->end; i++) {
+		const struct host *h = model_host(g->m, i);
+
+		if (g->proofs[i] == PROOF_FENCE &&
+		    !device_says(g, h, PROBE_CANNOT))
+			g->proofs[i] = block(g, h, why);
+	}
+}
+
+static void
+count_votes(struct guard *g)
+{
+	g->live = g->voters = 0;
+	for (uint32_t i = g->first; i < g->end; i++) {
+		const struct host *h = model_host(g->m, i);
+
+		g->live += h->health == HOST_LIVE;
+		g->voters +=
+		    !is_off(g, h) && !host_rests(h) && !stays_down(g, h);
+	}
+	g->quorate = has_quorum(g->live, g->voters);
+	if (!g->quorate)
+		guard_say(g->blocked, "no quorum, guard reaches %u of %u hosts",
+		    g->live, g->end - g->first);
 }
 
 void
 guard_judge_hosts(struct guard *g)
 {
-	unsigned live = 0, voters = 0;
-
+	g->blocked[0] = g->unarmed[0] = '\0';
+	notice_review_down(g->m,
+	    &(struct notice_sink){ g->io.notice, g->io.arg });
 	for (uint32_t i = g->first; i < g->end; i++) {
-		const struct host *h = model_host(g->m, i);
-
-		follow_host(g, h);
-		live += h->health == HOST_LIVE;
-		voters += !is_off(g, h) && !host_rests(h);
-	}
-	g->quorate = live > 0 && 2 * live >= voters;
-	g->unarmed[0] = '\0';
-	if (!g->quorate)
-		guard_say(g->unarmed, "no quorum, guard reaches %u of %u hosts",
-		    live, g->end - g->first);
-	for (uint32_t i = g->first; i < g->end; i++) {
-		const struct host *h = model_host(g->m, i);
-
-		g->hosts[i].trouble[0] = '\0';
+		g->hosts[i].trouble[0] = g->hosts[i].unfit[0] = '\0';
 		g->proofs[i] = PROOF_NEEDLESS;
-		if (h->health == HOST_LIVE)
-			judge_live(g, h);
-		else if (!host_rests_empty(h))
+		follow_host(g, model_host(g->m, i));
+	}
+	count_votes(g);
+	for (uint32_t i = g->first; i < g->end; i++) {
+		const struct host *h = model_host(g->m, i);
+
+		if (h->health != HOST_LIVE && !rests_empty(g, h))
 			g->proofs[i] = judge_suspect(g, h);
+	}
+	check_devices(g);
+	for (uint32_t i = g->first; i < g->end; i++)
+		if (g->proofs[i] == PROOF_MISSING)
+			guard_say(g->blocked, "%s is unreachable",
+			    model_host(g->m, i)->name);
+	guard_say(g->unarmed, "%s", g->blocked);
+	for (uint32_t i = g->first; i < g->end; i++) {
+		if (model_host(g->m, i)->health == HOST_LIVE)
+			judge_live(g, model_host(g->m, i));
+		guard_say(g->unarmed, "%s", g->hosts[i].unfit);
 	}
 }

@@ -5,15 +5,20 @@
 #include "core/ha/guard.h"
 
 struct guard_host {
-	struct mono asked; /* for its power state, and by ping */
+	const struct conf_host *twin; /* with the same fence device; or NULL */
+	struct mono asked;            /* for its power state */
 	struct mono ask_again;
+	struct mono pinged; /* MONO_ZERO: that is due */
+	struct mono noted;  /* the last "off" that the journal knows of */
+	struct mono forecast_again;
+	uint64_t shape;    /* of the model, at its last forecast */
 	struct mono grace; /* it may be booting until then */
 	struct mono advise_again;
 	int64_t fenced_ms; /* of the last fence that was noticed */
 	bool was_live;
-	bool owed_power; /* by power_on_after_fence */
-	bool miswired;   /* its device reported off while it answered */
+	bool owed_power;           /* by power_on_after_fence */
 	char trouble[NOTICE_TEXT]; /* found in this turn */
+	char unfit[NOTICE_TEXT];   /* why it would not be failed over */
 };
 
 /* An autostart VM, or one that guard has started. */
@@ -35,9 +40,13 @@ struct guard {
 	struct mono now;
 	struct guard_host *hosts; /* by id */
 	enum proof *proofs;       /* by id, as of this turn */
+	unsigned live, voters;
 	bool quorate;
-	struct mono check_again; /* spaces the routine checks */
-	char unarmed[NOTICE_TEXT];
+	struct mono check_again;   /* spaces the routine checks */
+	char blocked[NOTICE_TEXT]; /* why no host would be failed over */
+	char unarmed[NOTICE_TEXT]; /* why some host would not */
+	struct mono forecast_again;
+	uint32_t turns;
 	struct guard_vm *vms; /* sorted by name */
 	size_t nvms, vms_cap;
 	struct replan draft; /* waits for the hosts' preflight answers */
@@ -54,8 +63,41 @@ struct guard {
 void guard_say(char out[NOTICE_TEXT], const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* guard_hosts.c: sets quorate, unarmed, proofs and the hosts' trouble. */
+/* Writes a lasting notice if that changes it. NULL withdraws it. */
+void guard_keep(const struct guard *g, enum notice_kind kind, const char *name,
+    const char *text);
+
+/* guard.c: fills an empty replan, ready to be solved. Takes the goal over. */
+int guard_prepare(struct guard *g, struct replan *r, struct goal *goal,
+    struct err *err);
+
+/* guard_hosts.c: sets quorate, blocked, unarmed, proofs and the hosts' texts.
+ */
 void guard_judge_hosts(struct guard *g);
+/* Whether the host was reachable before and after a probe that took so long. */
+bool guard_ran_during(const struct host *h, const struct probe_answer *p,
+    int64_t took_ms);
+
+/* guard_pings.c */
+struct testimony {
+	const struct probe_answer *failure; /* at one of its own addresses */
+	bool works;       /* some witness's ping is known to have worked */
+	bool unreachable; /* and now gets no reply */
+	bool reply;       /* from it or a guest */
+	bool own_reply;
+	bool heard;      /* some witness has answered */
+	bool incomplete; /* some has not */
+};
+
+/* False: there is no witness. */
+bool guard_ask_witnesses(const struct guard *g, const struct host *h);
+struct testimony guard_hear_witnesses(const struct guard *g,
+    const struct host *h, struct mono since);
+/* Of a reachable host: records which pings work. */
+void guard_learn_pings(const struct guard *g, const struct host *h);
+
+/* guard_forecast.c. It plans only while guard is idle. */
+void guard_forecast(struct guard *g, bool idle);
 
 /* guard_vms.c. Returns whether a VM is waiting to be started. */
 bool guard_watch_vms(struct guard *g);

@@ -39,16 +39,24 @@ has_rule(const struct vm *vm, enum tristate autostart)
 	return vm->conf != NULL && vm->conf->autostart == autostart;
 }
 
-/* A stop outside xendeck holds until that host reboots, because the host's own
- * shutdown stops its guests in the same way. */
+static bool
+has_ended(const struct guard *g, const struct host *h)
+{
+	return g->conf->on_host_down == ON_AUTO && !host_kept_empty(h) &&
+	    h->health != HOST_LIVE && g->proofs[h->id] != PROOF_MISSING;
+}
+
+/* A stop outside xendeck holds until that host reboots or is down, because the
+ * host's own shutdown stops its guests in the same way. */
 static bool
 is_stopped(const struct guard *g, const struct notice *n)
 {
 	for (uint32_t i = g->first; n != NULL && i < g->end; i++) {
-		const char *boot = model_host(g->m, i)->facts.boot_id;
+		const struct host *h = model_host(g->m, i);
 
-		if (boot != NULL && strcmp(boot, n->text) == 0)
-			return true;
+		if (h->facts.boot_id != NULL &&
+		    strcmp(h->facts.boot_id, n->text) == 0)
+			return !has_ended(g, h);
 	}
 	return n != NULL && strcmp(n->text, NOTICE_BY_OPERATOR) == 0;
 }
@@ -110,6 +118,8 @@ ask_crashed(const struct guard *g, const struct vm *vm, struct guard_vm *s)
 	    line + strlen("crashed "));
 	if (a != NULL && !mono_before(a->at, vm->end.gone)) {
 		s->crashed = a->said == PROBE_YES;
+		guard_keep(g, NOTICE_UNEXPLAINED, vm->name,
+		    a->said == PROBE_CANNOT ? a->text : NULL);
 		return true;
 	}
 	if (s->asked.ns == 0 || mono_diff_ms(g->now, s->asked) > ASK_AGAIN_MS) {
@@ -175,6 +185,21 @@ withdraw_stop(const struct guard *g, const struct vm *vm)
 		    &(struct notice){ n->kind, n->cluster, vm->name, "", 0 });
 }
 
+/* Guard leaves such a VM down, so somebody has to know. */
+static void
+report_unexplained(struct guard *g, const struct vm *vm)
+{
+	const struct notice *n =
+	    notice_find(g->m, NOTICE_UNEXPLAINED, g->cluster, vm->name);
+
+	if (n != NULL && (vm_runs(vm) || !has_rule(vm, TRI_YES)))
+		guard_keep(g, NOTICE_UNEXPLAINED, vm->name, NULL);
+	else if (n != NULL)
+		guard_say(g->hosts[vm->host].trouble,
+		    "%s is down, and it is unknown whether it crashed: %s",
+		    vm->name, n->text);
+}
+
 bool
 guard_watch_vms(struct guard *g)
 {
@@ -186,8 +211,13 @@ guard_watch_vms(struct guard *g)
 		if (vm->cluster != g->cluster)
 			continue;
 		withdraw_stop(g, vm);
+		if (vm->state == VM_RUNNING && vm->ncopies == 1 &&
+		    vm->detail.ndisks > 0)
+			guard_keep(g, NOTICE_RAN, vm->name,
+			    model_host(g->m, vm->host)->name);
 		if (has_rule(vm, TRI_YES))
 			follow_vm(g, vm);
+		report_unexplained(g, vm);
 		if (vm->ncopies == 0 && guard_wants(g, vm)) {
 			guard_say(g->hosts[vm->host].trouble, "%s", g->failure);
 			waiting = true;

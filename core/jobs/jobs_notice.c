@@ -87,9 +87,31 @@ host_notice(struct notice *n, const struct job_effect *e, const struct model *m)
 		return strcmp(r->arg, "off") == 0 || !h->seen ||
 		    notice_fenced_ms(m, h) == 0;
 	}
+	if (r->value > 0)
+		n->until_ms = model_wall_ms(m) + r->value * 1000;
 	*n = (struct notice){ NOTICE_HOLD, n->cluster, "", e->job->operator,
 		r->op == REQ_HOLD ? n->until_ms : 0 };
 	return r->op == REQ_HOLD || r->op == REQ_UNHOLD;
+}
+
+/* The proof ends with the intent to power on, whatever becomes of that. */
+static void
+put_down_notice(struct notice n, const struct job_effect *e,
+    const struct model *m, const struct notice_sink *to)
+{
+	const struct job_step *s = &e->job->steps[e->step];
+	const struct request *r = &s->plan.req;
+	bool done = e->record == RECORD_OUTCOME && s->result == STEP_DONE;
+
+	n.kind = NOTICE_DOWN;
+	n.name = model_host(m, r->host)->name;
+	n.text = request_proves_off(r) ? NOTICE_OFF : NOTICE_CONFIRMED;
+	if (strcmp(r->arg, "on") == 0)
+		n.until_ms = 0;
+	else if (!done ||
+	    (!request_proves_off(r) && strcmp(r->arg, "confirm") != 0))
+		return;
+	to->put(to->arg, &n);
 }
 
 static void
@@ -128,6 +150,8 @@ jobs_notices_of(const struct job_effect *e, const struct model *m,
 	if (r->host >= model_nhosts(m))
 		return;
 	n.cluster = model_host(m, r->host)->cluster;
+	if (r->op == REQ_FENCE && r->arg != NULL)
+		put_down_notice(n, e, m, to);
 	if (r->op == REQ_TASK && e->record == RECORD_OUTCOME &&
 	    e->job->steps[e->step].result != STEP_SKIPPED)
 		put_backup_notices((struct notice){ .cluster = n.cluster,

@@ -2,6 +2,7 @@
 #include "core/model/bootentry.h"
 
 #include <stdio.h>
+#include <string.h>
 
 const char *
 bootentry_find(const struct model *m, uint32_t host, const char *name)
@@ -23,6 +24,31 @@ bootentry_threat(const struct model *m, const struct vm *vm)
 		    vm_copy_on(vm, i) == NULL)
 			return h;
 	}
+	return NULL;
+}
+
+static bool
+restores_guests(const struct hostsetup *setup)
+{
+	const char *value = hostsetup_get(setup, "xendomains", "restores");
+
+	return value != NULL && strcmp(value, "no") != 0;
+}
+
+const char *
+bootentry_hazard(const struct model *m, const struct host *h)
+{
+	const struct hostsetup *setup = model_setup(m, h->id);
+
+	if (restores_guests(setup))
+		return "saves its guests at shutdown and restores them at boot "
+		       "(XENDOMAINS_SAVE)";
+	if (hostsetup_get(setup, "boot", NULL) != NULL)
+		return "starts guests at boot (XENDOMAINS_AUTO)";
+	if (h->seen && !h->recalled &&
+	    model_conf(m)->hosts[h->id].transport != TRANSPORT_SIM &&
+	    hostsetup_get(setup, "xendomains", "restores") == NULL)
+		return "has not reported what it starts at boot";
 	return NULL;
 }
 
@@ -54,5 +80,13 @@ bootentry_warning(char *out, size_t size, const struct model *m, uint32_t host,
 		    "entries.",
 		    h->name, names.p, cut ? " and more" : "");
 	buf_free(&names);
-	return any;
+	if (any || h->health == HOST_LIVE ||
+	    !restores_guests(model_setup(m, host)))
+		return any;
+	snprintf(out, size,
+	    "If %s was shut down in order, xendomains restores a second copy "
+	    "of its VMs at boot. Boot it without Xen first and empty its "
+	    "XENDOMAINS_SAVE folder.",
+	    h->name);
+	return true;
 }

@@ -20,6 +20,12 @@ static const char *const kinds[NOTICE_KINDS] = {
 	[NOTICE_TROUBLE] = "trouble",
 	[NOTICE_FENCED] = "fenced",
 	[NOTICE_STOPPED] = "stopped",
+	[NOTICE_DOWN] = "down",
+	[NOTICE_DISTRUSTED] = "distrusted",
+	[NOTICE_PINGED] = "pinged",
+	[NOTICE_FORECAST] = "forecast",
+	[NOTICE_UNEXPLAINED] = "unexplained",
+	[NOTICE_RAN] = "ran",
 	[NOTICE_BACKUP] = "backup",
 	[NOTICE_BACKUP_TRIED] = "backup-tried",
 	[NOTICE_BACKUP_VERIFIED] = "backup-verified",
@@ -207,6 +213,42 @@ notice_fenced_ms(const struct model *m, const struct host *h)
 	int64_t ms = n != NULL ? n->until_ms - NOTICE_LASTING_MS : 0;
 
 	return ms >= h->last_wall_ms ? ms : 0;
+}
+
+static bool
+is_contradicted(const struct notice *n, const struct host *h)
+{
+	int64_t ms = n->until_ms - NOTICE_LASTING_MS;
+
+	if (strcmp(n->text, NOTICE_EMPTY) == 0)
+		return !host_kept_empty(h) || h->kept_ms > ms || h->ncopies > 0;
+	return h->health == HOST_REFUSED || (h->seen && h->last_wall_ms > ms);
+}
+
+bool
+notice_is_down(const struct model *m, const struct host *h)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_DOWN, h->cluster, h->name);
+
+	return n != NULL && !is_contradicted(n, h) &&
+	    (h->health == HOST_DOWN || h->health == HOST_STALE);
+}
+
+void
+notice_review_down(const struct model *m, const struct notice_sink *to)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+		const struct notice *n =
+		    notice_find(m, NOTICE_DOWN, h->cluster, h->name);
+
+		if (n != NULL && h->health != HOST_WAITING &&
+		    is_contradicted(n, h))
+			to->put(to->arg,
+			    &(struct notice){
+				NOTICE_DOWN, h->cluster, h->name, "", 0 });
+	}
 }
 
 static enum ha_state

@@ -13,7 +13,13 @@ enum notice_kind {
 	NOTICE_TROUBLE, /* of a host: what guard cannot resolve */
 	NOTICE_FENCED,  /* of a host: the fence action that proved it off */
 	NOTICE_STOPPED, /* of a VM: a text below, or its host's boot id */
-	NOTICE_BACKUP,  /* of a VM: its last good backup */
+	NOTICE_DOWN,    /* of a host: why it runs no VM; see notice_is_down */
+	NOTICE_DISTRUSTED, /* of a host: its device said off while it ran */
+	NOTICE_PINGED,     /* of "WITNESS\tADDRESS": that ping has worked */
+	NOTICE_FORECAST,   /* of a host: what guard would do if it failed now */
+	NOTICE_UNEXPLAINED, /* of a VM: why it is unknown whether it crashed */
+	NOTICE_RAN, /* of a VM with disks: the host where guard saw it last */
+	NOTICE_BACKUP, /* of a VM: its last good backup */
 	/* Of a VM: the last such job, with its error or "". */
 	NOTICE_BACKUP_TRIED,
 	NOTICE_BACKUP_VERIFIED,
@@ -23,6 +29,11 @@ enum notice_kind {
 
 #define NOTICE_BY_OPERATOR "operator"
 #define NOTICE_PREEMPTED   "preempted"
+
+/* The texts of NOTICE_DOWN. */
+#define NOTICE_OFF       "off"
+#define NOTICE_CONFIRMED "confirmed"
+#define NOTICE_EMPTY     "maintenance"
 
 /* The life of a notice that stays until it is withdrawn. */
 #define NOTICE_LASTING_MS (INT64_C(20) * 365 * 86400000)
@@ -72,6 +83,12 @@ const char *notice_backup_trouble(const struct model *m, const struct vm *vm);
 /* When the host was proven off, by the wall clock; 0 if it never was or has
  * answered since. */
 int64_t notice_fenced_ms(const struct model *m, const struct host *h);
+
+/* Whether the journal has proof that this unreachable host runs no VM: it was
+ * verified off, confirmed down or empty in maintenance, and not seen since. */
+bool notice_is_down(const struct model *m, const struct host *h);
+/* Withdraws such proofs that the model contradicts. */
+void notice_review_down(const struct model *m, const struct notice_sink *to);
 
 /* In ascending order of concern. */
 enum ha_state { HA_UNUSED, HA_ARMED, HA_HOLD, HA_UNARMED };

@@ -11,6 +11,7 @@
 #include "core/config/ready.h"
 #include "core/model/replica.h"
 #include "core/model/room.h"
+#include "core/planner/fleet_disks.h"
 
 struct maker {
 	struct fleet *f;
@@ -550,6 +551,7 @@ fleet_of_model(struct fleet *f, const struct model *m, uint32_t cluster)
 			add_group(&k, &k.conf->groups[i]);
 	set_limits(f, &k.conf->clusters[cluster]);
 	fleet_seal(f);
+	fleet_disks_require(f, m, DISKREACH_UNKNOWN);
 	reach_free(&k.reach);
 	arena_free(&k.mem);
 }

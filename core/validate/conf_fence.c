@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
+
 /* NULL if the key is allowed. */
 static const char *
 objection(const char *key)
@@ -48,6 +50,57 @@ check_options(const struct conf_fence *f, struct conf_errors *errs)
 		s += strcspn(s, " ");
 		s += strspn(s, " ");
 	}
+}
+
+/* Whether b has each option of a that could select an outlet or a machine. */
+static bool
+has_options(const char *a, const char *b)
+{
+	char option[GLOBS_WORD], other[GLOBS_WORD];
+
+	while (globs_word(&a, option)) {
+		bool found =
+		    globs_match("delay=* *_timeout=* *_wait=*", option);
+
+		for (const char *rest = b; !found && globs_word(&rest, other);)
+			found = strcmp(option, other) == 0;
+		if (!found)
+			return false;
+	}
+	return true;
+}
+
+static bool
+same_text(const char *a, const char *b)
+{
+	return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
+}
+
+static bool
+has_device(const struct conf_host *h, const struct conf_fence *f)
+{
+	for (const struct conf_fence *o = h->fences; o < h->fences + h->nfences;
+	     o++)
+		if (same_text(f->agent, o->agent) &&
+		    same_text(f->secrets_file, o->secrets_file) &&
+		    has_options(f->options, o->options) &&
+		    has_options(o->options, f->options))
+			return true;
+	return false;
+}
+
+const struct conf_host *
+conf_fence_twin(const struct conf *c, const struct conf_host *h)
+{
+	/* The simulator's devices know their host. */
+	if (h->transport == TRANSPORT_SIM)
+		return NULL;
+	for (const struct conf_host *o = c->hosts; o < c->hosts + c->nhosts;
+	     o++)
+		for (size_t i = 0; o != h && i < h->nfences; i++)
+			if (has_device(o, &h->fences[i]))
+				return o;
+	return NULL;
 }
 
 void

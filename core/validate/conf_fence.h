@@ -6,4 +6,10 @@
 
 void conf_fence_check(const struct conf_host *h, struct conf_errors *errs);
 
+/* Another host with one of this host's fence devices, or NULL. A fence of one
+ * could then cut the other. The configuration still loads, as Pacemaker can
+ * share a device, and every other command must keep working. */
+const struct conf_host *
+conf_fence_twin(const struct conf *c, const struct conf_host *h);
+
 #endif

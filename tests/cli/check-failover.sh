@@ -15,7 +15,7 @@ done
 cp "$tmp"/alpha/etc/* "$tmp/beta/etc"
 cp "$tmp"/alpha/etc/* "$tmp/gamma/etc"
 ln -s /bin/true "$tmp/alpha/bin/ping" # in every host's PATH
-serve alpha beta gamma
+serve_env="HEALTH_ROOT=/nonexistent XENDOM_CONFIG=$tmp/xendomains" serve alpha beta gamma
 printf 'swordfish\r\n' >"$tmp/password"
 
 outlet() { # NAME [SETTINGS]
@@ -38,6 +38,28 @@ expect 3 check-config "$tmp/c.conf"
 for text in 'use password_file' 'set by xendeck' 'KEY=VALUE'; do says err "$text"; done
 lacks err swordfish
 
+echo "clusters = ( { name = \"c\"; hosts = (
+    $(host_more="fence = ( $(outlet left) );" hosts alpha beta) ); } );" >"$tmp/c.conf"
+deck 4 c fence alpha off --yes
+says err 'alpha and beta have the same fence device'
+deck 6 c doctor
+says out 'alpha and beta have the same fence device'
+
+# An agent may word its answer freely, but a script with a syntax error has none.
+configure "$(script agent 'echo outlet 3 is off; exit 2')"
+deck 0 c fence alpha
+says out 'power is off'
+configure "$(script agent 'echo connecting
+fi')"
+deck 1 c fence alpha
+
+# The BMC outweighs one outlet of two.
+configure "$(script bmc 'grep -q =status'), $(outlet left)"
+deck 1 c fence alpha off --yes
+says err 'still reports power on'
+deck 0 c fence alpha
+says out 'power is on'
+
 configure "$(outlet left 'level = 1;'), $(outlet right 'level = 1;')"
 printf off >"$tmp/left"
 deck 0 c fence alpha
@@ -47,6 +69,13 @@ deck 4 c failover alpha --yes
 says err 'alpha is up'
 deck 1 c fence beta
 says err 'no fence device'
+
+deck 1 c guard hold
+says err 'no guard of cluster c uses this journal'
+deck 2 c guard hold --force --for soon
+deck 0 c guard hold --force --for 1s
+until_true 30 sh -c '"$0" -c "$1" guard status | grep -q "not running"' "$build/xendeck" "$tmp/c.conf" ||
+    fail 'the hold does not expire'
 
 # One guard per cluster. It reloads, and survives a bad configuration.
 begin -c "$tmp/c.conf" guard
@@ -62,6 +91,11 @@ deck 0 c guard hold
 deck 6 c guard status
 says out 'on hold'
 deck 0 c guard resume
+deck 6 c guard status
+says out 'if beta fails: no failover: beta has no fence device'
+deck 6 c guard status --json
+python3 -c 'import json, sys; assert "beta" in [h["host"] for h in json.load(sys.stdin)["hosts"]]' \
+    <"$tmp/out" || fail 'no forecast'
 deck 6 c alarms
 says out 'ha-not-armed.*beta has no fence device'
 echo junk >>"$tmp/c.conf"
@@ -74,6 +108,12 @@ kill "$pid"
 ends 0
 deck 6 c guard status
 says out 'guard is not running'
+
+# Debian's script restores with any value.
+printf 'XENDOMAINS_SAVE=/nonexistent\nXENDOMAINS_RESTORE=false\n' >"$tmp/xendomains"
+deck 6 c doctor
+says out 'alpha saves its guests at shutdown'
+rm "$tmp/xendomains"
 
 alpha_port=1
 configure ''

@@ -29,12 +29,15 @@ struct jobworld {
 	bool dark;         /* hosts lose power, and operators swear to it */
 	bool guarded;      /* no operator acts, but guard does */
 	bool unfenced;     /* guard's starts do not wait for the fence */
+	bool promising;    /* with guarded: its status is put to the test */
 	bool verbose;
 
 	/* What came of it. */
 	size_t ends[STEP_STATES], actions[ACTION_COUNT];
 	size_t mended;     /* rounds of repair at the end */
 	size_t fences, twice; /* twice: only counted when unfenced */
+	size_t restarted, tied; /* VMs of which the status said so */
+	uint32_t victim;      /* the only host that may be fenced, if promising */
 	struct jobworld_guard *guard;
 	size_t races, oaths, reboots, restored;
 
@@ -101,6 +104,12 @@ void jobworld_heal(struct jobworld *w); /* of all faults, for good */
 /* jobworld_guard.c */
 void jobworld_guard_configure(struct jobworld *w);
 void jobworld_guard_play(struct jobworld *w);
+void jobworld_guard_turn(struct jobworld *w, int64_t ms);
+/* Guard is killed and started again; the journal keeps its notices. */
+void jobworld_guard_restart(struct jobworld *w);
+
+/* jobworld_promise.c */
+void jobworld_promise_play(struct jobworld *w);
 
 /* jobworld_hosts.c */
 void jobworld_reboot_host(struct jobworld *w);

@@ -12,6 +12,9 @@ enum { PLAY_MS = 5 * 60 * 1000, END_MS = 2 * 60 * 60 * 1000 };
 struct jobworld_guard {
 	struct guard *guard;
 	struct model *journal; /* keeps the notices across crashes */
+	struct arena names;
+	struct notice *keys; /* of all that it has got */
+	size_t nkeys, keys_cap;
 };
 
 void
@@ -45,8 +48,13 @@ apply(void *arg, const struct plan *plan)
 	say(w, "GUARD %s", plan->title);
 	plan_copy(&p, plan);
 	for (struct step *s = p.steps; s < p.steps + p.n; s++) {
-		w->fences +=
+		bool cuts =
 		    s->req.op == REQ_FENCE && strcmp(s->req.arg, "off") == 0;
+
+		w->fences += cuts;
+		jobworld_expect(w,
+		    !cuts || !w->promising || s->req.host == w->victim,
+		    "the healthy host %u is fenced", s->req.host);
 		if (w->unfenced && s->nafter > 0 &&
 		    p.steps[s->after[0]].req.op == REQ_FENCE)
 			s->nafter = 0;
@@ -76,9 +84,16 @@ static void
 notice(void *arg, const struct notice *n)
 {
 	struct jobworld *w = arg;
+	struct jobworld_guard *g = w->guard;
 
 	say(w, "NOTICE %d %s: %s", (int)n->kind, n->name, n->text);
-	notice_apply(w->guard->journal, n);
+	if (notice_find(g->journal, n->kind, 0, n->name) == NULL) {
+		g->keys =
+		    x_grow(g->keys, g->nkeys, &g->keys_cap, sizeof *g->keys);
+		g->keys[g->nkeys++] = (struct notice){ .kind = n->kind,
+			.name = arena_strdup(&g->names, n->name) };
+	}
+	notice_apply(g->journal, n);
 	notice_apply(w->d->m, n);
 	jobs_notice(w->d->jobs, n, w->now, desk_wall(w->now));
 }
@@ -112,10 +127,17 @@ start_guard(struct jobworld *w)
 		NULL, apply, ask, ask_power, NULL, notice, w };
 
 	w->guard->guard = guard_new(0, &io);
-	for (size_t i = 0; i < w->conf.nhosts; i++)
-		recall(w, NOTICE_FENCED, w->conf.hosts[i].name);
-	for (size_t i = 0; i < w->sim->nvms; i++)
-		recall(w, NOTICE_STOPPED, w->sim->vms[i].name);
+	notice_follow(w->d->m);
+	for (size_t i = 0; i < w->guard->nkeys; i++)
+		recall(w, w->guard->keys[i].kind, w->guard->keys[i].name);
+}
+
+void
+jobworld_guard_restart(struct jobworld *w)
+{
+	guard_free(w->guard->guard);
+	desk_crash(w->d);
+	start_guard(w);
 }
 
 static void
@@ -143,8 +165,8 @@ fault(struct jobworld *w)
 	}
 }
 
-static void
-turn(struct jobworld *w, int64_t ms)
+void
+jobworld_guard_turn(struct jobworld *w, int64_t ms)
 {
 	jobworld_turn(w, ms);
 	guard_turn(w->guard->guard, asking_count(&w->d->asking) > 0);
@@ -177,6 +199,27 @@ end_faults(struct jobworld *w)
 	}
 }
 
+static void
+play_faults(struct jobworld *w)
+{
+	while (w->now.ns / 1000000 < PLAY_MS) {
+		if (below(w, 40) == 0)
+			fault(w);
+		if (below(w, jobs_running(w->d->jobs) > 0 ? 60 : 1000) == 0)
+			jobworld_guard_restart(w);
+		jobworld_guard_turn(w, 200 + below(w, 600));
+	}
+	while (!w->unfenced &&
+	    (find_down(w) != NULL || jobs_running(w->d->jobs) > 0)) {
+		jobworld_expect(w, w->now.ns / 1000000 < END_MS,
+		    "%s stays down",
+		    find_down(w) != NULL ? find_down(w) :
+					   "a job hangs, but nothing");
+		end_faults(w);
+		jobworld_guard_turn(w, 1000);
+	}
+}
+
 void
 jobworld_guard_play(struct jobworld *w)
 {
@@ -186,25 +229,12 @@ jobworld_guard_play(struct jobworld *w)
 	w->d->on_write = on_write;
 	w->d->arg = w;
 	start_guard(w);
-	while (w->now.ns / 1000000 < PLAY_MS) {
-		if (below(w, 40) == 0)
-			fault(w);
-		if (below(w, jobs_running(w->d->jobs) > 0 ? 60 : 1000) == 0) {
-			guard_free(g.guard);
-			desk_crash(w->d);
-			start_guard(w);
-		}
-		turn(w, 200 + below(w, 600));
-	}
-	while (!w->unfenced &&
-	    (find_down(w) != NULL || jobs_running(w->d->jobs) > 0)) {
-		jobworld_expect(w, w->now.ns / 1000000 < END_MS,
-		    "%s stays down",
-		    find_down(w) != NULL ? find_down(w) :
-					   "a job hangs, but nothing");
-		end_faults(w);
-		turn(w, 1000);
-	}
+	if (w->promising)
+		jobworld_promise_play(w);
+	else
+		play_faults(w);
+	arena_free(&g.names);
+	x_free(g.keys);
 	guard_free(g.guard);
 	model_free(g.journal);
 	w->guard = NULL;

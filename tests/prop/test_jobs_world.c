@@ -251,6 +251,24 @@ test_guard_needs_the_fence(void **state)
 	assert_true(twice > 0);
 }
 
+static void
+test_guard_keeps_its_promises(void **state)
+{
+	uint64_t first = first_seed(), n = setting("JOBS_WORLD", SCHEDULES / 3);
+	size_t restarted = 0, tied = 0;
+
+	(void)state;
+	for (uint64_t seed = first; seed < first + n; seed++) {
+		struct jobworld w = { .guarded = true, .promising = true };
+
+		play(&w, seed);
+		restarted += w.restarted;
+		tied += w.tied;
+	}
+	print_message("%zu VMs restarted, %zu stayed down\n", restarted, tied);
+	assert_true(restarted >= n / 2 && tied >= n / 10);
+}
+
 int
 main(void)
 {
@@ -265,6 +283,7 @@ main(void)
 		cmocka_unit_test(test_two_consoles),
 		cmocka_unit_test(test_guard_fails_over),
 		cmocka_unit_test(test_guard_needs_the_fence),
+		cmocka_unit_test(test_guard_keeps_its_promises),
 	};
 
 	if (getenv("JOBS_WORLD_TEST") != NULL)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/planner/fit.h"
+#include "core/planner/fleet_disks.h"
 #include "core/planner/fleet_model.h"
 #include "core/planner/goal.h"
 #include "core/base/mem.h"
@@ -70,6 +71,7 @@ make_fleet(struct fleet *f, uint32_t *cluster, const struct args *a,
 		return verb_fail(&err);
 	session_complain_of(s, *cluster);
 	fleet_of_model(f, s->model, *cluster);
+	fleet_disks_require(f, s->model, DISKREACH_SAME);
 	for (size_t i = 0; i < a->nifs; i++)
 		if (suppose(f, a->ifs[i], &err) != 0)
 			return verb_fail(&err);
@@ -280,6 +282,15 @@ tell_verdict(const struct fleet *f, const struct survival *s,
 	    SURVIVE_UNKNOWN ? ", as far as could be determined" : "");
 }
 
+static void
+tell_tied(const struct fleet *f)
+{
+	for (const struct fleet_vm *vm = f->vms; vm < f->vms + f->nvms; vm++)
+		if (vm->claimed != NULL && vm->at != FLEET_NONE)
+			printf("%s is tied to %s: %s.\n", vm->name,
+			    f->hosts[vm->at].name, vm->claimed);
+}
+
 static int
 outlook(struct fleet *f, const struct args *a, const struct model *m)
 {
@@ -308,6 +319,8 @@ outlook(struct fleet *f, const struct args *a, const struct model *m)
 		printf("A failure of %s would have the most impact.\n",
 		    f->hosts[worst].name);
 	}
+	if (!a->json)
+		tell_tied(f);
 	if (!a->json && failures > 0)
 		tell_verdict(f, &s, failures, unknown);
 	x_free(v);

@@ -132,7 +132,9 @@ notice(void *arg, const struct notice *n)
 	if (n->kind == NOTICE_TROUBLE && n->until_ms != 0 &&
 	    (was == NULL || strcmp(was->text, n->text) != 0))
 		log_line("alarm", n->text);
-	if (n->kind == NOTICE_STOPPED && n->until_ms != 0)
+	if (n->kind == NOTICE_STOPPED && n->until_ms != 0 &&
+	    notice_find(d->s.model, NOTICE_UNEXPLAINED, n->cluster, n->name) ==
+		NULL)
 		log_line(n->name, "stopped on purpose, so it stays down");
 	work_notice(d->work, n);
 }
@@ -448,6 +450,31 @@ run_guard(const struct verb_ctx *ctx, int argc, char **argv)
 	return rc;
 }
 
+/* A forecast is as current as the guard that made it. */
+static void
+print_forecasts(const struct session *s, uint32_t cluster, bool json)
+{
+	const char *comma = "";
+
+	if (notice_find(s->model, NOTICE_GUARD, cluster, "") == NULL ||
+	    notice_find(s->model, NOTICE_HOLD, cluster, "") != NULL)
+		return;
+	for (size_t i = 0; i < s->conf.nhosts; i++) {
+		const struct notice *n = notice_find(s->model, NOTICE_FORECAST,
+		    cluster, s->conf.hosts[i].name);
+
+		if (n != NULL && json) {
+			printf("%s{ \"host\": ", comma);
+			jsonout_string(n->name);
+			jsonout_member("text", n->text);
+			printf(" }");
+			comma = ", ";
+		} else if (n != NULL) {
+			printf("  if %s fails: %s\n", n->name, n->text);
+		}
+	}
+}
+
 static int
 print_status(struct session *s, int argc, char **argv)
 {
@@ -471,11 +498,15 @@ print_status(struct session *s, int argc, char **argv)
 			printf("{ \"state\": \"%s\"", states[state]);
 			jsonout_member("cluster", s->conf.clusters[i].name);
 			jsonout_member("text", text);
-			printf(" }\n");
+			printf(", \"hosts\": [");
 		} else {
 			printf("%s: %s\n", s->conf.clusters[i].name,
 			    state == HA_UNUSED ? "failover is manual" : text);
 		}
+		if (state != HA_UNUSED)
+			print_forecasts(s, i, json);
+		if (json)
+			printf("] }\n");
 		if (state > HA_ARMED)
 			rc = ERR_ALARM;
 	}
@@ -503,7 +534,8 @@ const struct verb verb_guard_status = {
 	.group = GROUP_HA,
 	.args = "[--json]",
 	.help = "show whether HA is armed",
-	.details = "Exits with 6 if it is not.",
+	.details = "Also shows which VMs would restart if a host failed now. "
+		   "Exits with 6 if HA is not armed.",
 	.examples = "guard status",
 	.run = run_status,
 };

@@ -4,8 +4,11 @@
 
 #include "core/actions/crm.h"
 #include "core/base/mem.h"
+#include "core/base/units.h"
 #include "core/ha/failover.h"
 #include "core/model/bootentry.h"
+#include "core/model/notice.h"
+#include "core/validate/conf_fence.h"
 #include "tui/commands/verb_call.h"
 
 /* From another node, which will live to report the result. */
@@ -30,6 +33,7 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 {
 	const char *action = call->args.n == 2 ? call->args.v[1] : "status";
 	bool off = strcmp(action, "off") == 0, on = strcmp(action, "on") == 0;
+	const struct conf_host *twin;
 	const struct host *h;
 	bool by_pacemaker;
 	uint32_t host;
@@ -48,6 +52,12 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 		    "%s has no fence device; add \"fence\" to its "
 		    "configuration",
 		    h->name);
+	twin = conf_fence_twin(model_conf(m), &model_conf(m)->hosts[host]);
+	if (off && !by_pacemaker && twin != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s and %s have the same fence device, so this could cut "
+		    "the wrong host; correct their \"fence\" settings",
+		    h->name, twin->name);
 	if (off && h->health == HOST_LIVE)
 		snprintf(out->warning, sizeof out->warning,
 		    "%s is up. Cutting its power crashes its VMs (%u running).",
@@ -66,6 +76,32 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	return 0;
 }
 
+/* A hold in another journal than guard's would stop nothing. */
+static int
+check_guards(const struct plan *p, const struct model *m, struct err *err)
+{
+	const struct conf_cluster *missing = NULL;
+	bool any = false;
+
+	for (size_t i = 0; i < p->n; i++) {
+		uint32_t cluster = p->steps[i].req.cluster;
+		const struct conf_cluster *c =
+		    &model_conf(m)->clusters[cluster];
+
+		if (notice_find(m, NOTICE_GUARD, cluster, "") != NULL)
+			any = true;
+		else if (missing == NULL || c->on_host_down == ON_AUTO)
+			missing = c;
+	}
+	if (missing == NULL || (any && missing->on_host_down != ON_AUTO))
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "no guard of cluster %s uses this journal, so a hold would not "
+	    "reach it. Join the group xendeck, or use guard's \"journal\". If "
+	    "guard is stopped, add --force",
+	    missing->name);
+}
+
 static int
 plan_hold(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -73,7 +109,13 @@ plan_hold(struct verb_result *out, const struct verb_call *call,
 	bool hold = strcmp(call->verb->name, "guard hold") == 0;
 	const struct conf *conf = model_conf(m);
 	const char *name = call->args.n > 0 ? call->args.v[0] : NULL;
+	const char *duration = verb_call_option(call, "--for");
+	int64_t ms = 0;
 
+	if (duration != NULL &&
+	    (units_parse_ms(&ms, duration) != 0 || ms < 1000 ||
+		ms > NOTICE_LASTING_MS))
+		return err_set(err, ERR_USAGE, "--for needs a time such as 2h");
 	if (call->args.n > 1 ||
 	    (name != NULL && conf_find_cluster(conf, name) == CONF_NO_CLUSTER))
 		return err_set(err, ERR_USAGE,
@@ -85,13 +127,17 @@ plan_hold(struct verb_result *out, const struct verb_call *call,
 
 		request_init(&r, hold ? REQ_HOLD : REQ_UNHOLD);
 		r.host = i;
+		if (ms > 0)
+			r.value = ms / 1000;
 		r.cluster = conf->hosts[i].cluster;
 		if ((i == 0 || conf->hosts[i - 1].cluster != r.cluster) &&
 		    conf_about(conf, name, r.cluster) &&
 		    (name != NULL || !conf->clusters[r.cluster].read_only))
 			plan_add(&out->plan, &r, out->plan.title);
 	}
-	return 0;
+	if (!hold || verb_call_option(call, "--force") != NULL)
+		return 0;
+	return check_guards(&out->plan, m, err);
 }
 
 const struct verb verb_fence = {
@@ -103,12 +149,20 @@ const struct verb verb_fence = {
 	.plan = plan_fence,
 };
 
+static const struct verb_option hold_options[] = {
+	{ "--for", NULL, "TIME", "resume automatically after this time" },
+	{ "--force", NULL, NULL, "hold even if no guard is running" },
+	{ .name = NULL },
+};
+
 const struct verb verb_guard_hold = {
 	.name = "guard hold",
 	.group = GROUP_HA,
 	.args = "[CLUSTER]",
+	.options = hold_options,
 	.help = "suspend automatic failover",
-	.examples = "guard hold prod",
+	.details = "Fails if no guard uses this journal.",
+	.examples = "guard hold prod --for 2h",
 	.plan = plan_hold,
 };
 

@@ -359,6 +359,7 @@ work_turn(struct work *w, struct mono *deadline)
 	asking_turn(&w->asking, loop_now(), deadline);
 	session_settle_oaths(w->s);
 	settle_maintenance(w);
+	notice_review_down(w->s->model, &(struct notice_sink){ put_notice, w });
 	memory_turn(&w->memory);
 	jobs_turn(w->jobs, w->s->model, loop_now(), loop_wall_ms(), deadline);
 	while (jobs_take(w->jobs, &e)) {

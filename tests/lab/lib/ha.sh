@@ -40,6 +40,8 @@ bmc_start() { # HOST
 
 ha_ready() {
 	echo labonly >"$tmp/password"
+	# Guard does not arm while xendomains would save and restore guests.
+	for h in alpha beta; do on $h 'echo XENDOMAINS_SAVE= >>/etc/default/xendomains; sync'; done
 	bmc_start alpha
 	bmc_start beta
 	sed -i "s|name = \"lab\";|& $1|" "$conf"
@@ -70,5 +72,6 @@ ha_done() {
 	kill "${bmcs[@]}"
 	for h in alpha beta; do ! host_is_on $h || kill -CONT "$(host_pid $h)"; done
 	lab up alpha beta
+	for h in alpha beta; do on $h 'sed -i "/^XENDOMAINS_SAVE=$/d" /etc/default/xendomains; sync'; done
 	xendeck_done
 }

@@ -3,6 +3,7 @@
 
 #include "core/base/mem.h"
 #include "core/model/diskid.h"
+#include "core/model/diskreach.h"
 #include "core/model/room.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/unit.h"
@@ -70,6 +71,45 @@ within_a_cluster(void **state)
 	    DISK_SAME_PATH);
 }
 
+/* Of a VM that runs on alpha with this disk. */
+static enum diskreach
+reach_on_beta(const char *disk, const char *alpha, const char *beta)
+{
+	const struct vm vm = { .name = (char[]){ "shop" },
+		.host = ALPHA,
+		.ncopies = 1,
+		.detail = { .disks = &(struct obs_disk){ .target = disk },
+		    .ndisks = 1 } };
+
+	report(ALPHA, alpha);
+	report(BETA, beta);
+	return diskreach_of(s.model, &vm, BETA, NULL);
+}
+
+static void
+a_vm_needs_its_own_disks(void **state)
+{
+	static const char lv[] = "id\t/dev/v/a\tLVM-1\n", none[] = "x\ty\tz\n",
+			  nfs[] = "nfs\t/vm\tnas:/vm\n",
+			  ocfs[] = "clusterfs\t/vm\tocfs2\n";
+
+	(void)state;
+	assert_int_equal(reach_on_beta("/dev/v/a", lv, lv), DISKREACH_SAME);
+	assert_int_equal(reach_on_beta("/dev/v/a", lv, none),
+	    DISKREACH_UNKNOWN);
+	assert_int_equal(reach_on_beta("/vm/a", nfs, nfs), DISKREACH_SAME);
+	assert_int_equal(reach_on_beta("/vm/a", nfs, none), DISKREACH_UNKNOWN);
+	assert_int_equal(reach_on_beta("/vm/a", ocfs, ocfs), DISKREACH_SAME);
+	assert_int_equal(reach_on_beta("/vm2/a", ocfs, ocfs),
+	    DISKREACH_UNKNOWN);
+	assert_int_equal(reach_on_beta("/dev/drbd1", none, none),
+	    DISKREACH_SAME);
+	s.conf.clusters[0].shared_paths = x_strdup("/vm/* /dev/v/*");
+	assert_int_equal(reach_on_beta("/vm/a", none, none), DISKREACH_SAME);
+	assert_int_equal(reach_on_beta("/dev/v/a", lv, "id\t/dev/v/a\tLVM-2\n"),
+	    DISKREACH_OTHER);
+}
+
 static void
 memory_as_xl_counts_it(void **state)
 {
@@ -92,6 +132,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		SCENE_TEST(across_clusters, &s),
 		SCENE_TEST(within_a_cluster, &s),
+		SCENE_TEST(a_vm_needs_its_own_disks, &s),
 		SCENE_TEST(memory_as_xl_counts_it, &s),
 	};
 

@@ -1,0 +1,207 @@
+/* Whether a host has a VM's own disks. It uses only the identities that the
+ * observers report anyway, so it also holds once the VM's host is dead. */
+#include "core/model/diskreach.h"
+
+#include <string.h>
+
+#include "core/base/globs.h"
+#include "core/model/defdiff.h"
+#include "core/model/diskid.h"
+#include "core/model/notice.h"
+
+/* A device-mapper UUID is "LVM-", the group's 32 characters and the volume's.
+ */
+enum { GROUP_ID = 4 + 32 };
+
+static bool
+is_declared(const struct conf *conf, const struct diskid *id)
+{
+	return globs_match(conf->clusters[id->host->cluster].shared_paths,
+	    id->name);
+}
+
+static const char *
+cluster_fs(const struct model *m, const struct diskid *id)
+{
+	const struct hostsetup *setup = model_setup(m, id->host->id);
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(setup, "clusterfs", NULL, f)) != NULL) {
+		size_t n = strlen(f->key);
+
+		if (strncmp(id->real, f->key, n) == 0 && id->real[n] == '/')
+			return f->value;
+	}
+	return NULL;
+}
+
+static bool
+has_group(const struct model *m, uint32_t host, const struct diskid *id)
+{
+	const struct hostsetup *setup = model_setup(m, host);
+	const struct setup_fact *f = NULL;
+
+	while (strncmp(id->id, "LVM-", 4) == 0 &&
+	    (f = hostsetup_next(setup, "id", NULL, f)) != NULL)
+		if (strncmp(f->value, id->id, GROUP_ID) == 0)
+			return true;
+	return false;
+}
+
+/* Of one path on two hosts: whether it names network storage. */
+static bool
+is_remote(const struct model *m, const struct obs_disk *d,
+    const struct diskid *own, const struct diskid *there)
+{
+	const char *a = cluster_fs(m, own), *b = cluster_fs(m, there);
+	char path[DISK_PATH_MAX];
+
+	return !diskspec_path(path, d) || diskspec_is_iscsi(path) ||
+	    (a != NULL && b != NULL && strcmp(a, b) == 0);
+}
+
+/* def: the VM's definition on that host, or NULL. */
+static const struct obs_disk *
+counterpart(const struct def *def, const struct obs_disk *d)
+{
+	for (size_t i = 0; def != NULL && i < def->ndisks; i++) {
+		const struct obs_disk *o = &def->disks[i];
+
+		if (o->target != NULL && o->vdev != NULL && d->vdev != NULL &&
+		    strcmp(o->vdev, d->vdev) == 0)
+			return o;
+	}
+	return NULL;
+}
+
+static enum diskreach
+compare(const struct model *m, const struct obs_disk *d, uint32_t from,
+    const struct obs_disk *other, uint32_t to, struct err *why)
+{
+	struct diskid own, there;
+	enum disk_match match;
+
+	diskid_of(&own, m, from, d);
+	diskid_of(&there, m, to, other != NULL ? other : d);
+	match = diskid_match(model_conf(m), &own, &there);
+	if (match == DISK_SAME)
+		return DISKREACH_SAME;
+	if (match == DISK_DIFFERENT && own.id[0] != '\0' &&
+	    there.id[0] != '\0') {
+		err_set(why, ERR_REFUSED,
+		    "%.200s on %.64s is not the same volume as on %.64s",
+		    there.name, there.host->name, own.host->name);
+		return DISKREACH_OTHER;
+	}
+	/* A host identifies only the disks that its own definitions name. */
+	if (is_declared(model_conf(m), &own) ||
+	    (match == DISK_SAME_PATH && is_remote(m, d, &own, &there)) ||
+	    (other == NULL && has_group(m, to, &own)))
+		return DISKREACH_SAME;
+	err_set(why, ERR_REFUSED,
+	    "cannot verify that %.64s has its disk %.200s; if all hosts share "
+	    "that disk, list it in shared_paths",
+	    there.host->name, own.name);
+	return DISKREACH_UNKNOWN;
+}
+
+/* The definition comes first, as xl may list a running VM's disks by other
+ * names, or not yet. */
+static struct def
+disks_on(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct def *d = def_of_vm(m, vm, host);
+
+	if (d != NULL)
+		return *d;
+	if (vm->detail.ndisks == 0 &&
+	    (d = def_of_vm(m, vm, MODEL_NONE)) != NULL)
+		return *d;
+	return (struct def){ .disks = vm->detail.disks,
+		.ndisks = vm->detail.ndisks };
+}
+
+static enum diskreach
+reach_from(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t host, struct err *why)
+{
+	enum diskreach worst = DISKREACH_SAME;
+	const struct def *def;
+	struct def own;
+
+	/* The simulator reports no set-up, and all its disks are shared. */
+	if (from == host ||
+	    (model_setup(m, from)->text == NULL &&
+		model_setup(m, host)->text == NULL))
+		return DISKREACH_SAME;
+	own = disks_on(m, vm, from);
+	def = def_of_vm(m, vm, host);
+	for (size_t i = 0; i < own.ndisks; i++) {
+		const struct obs_disk *d = &own.disks[i];
+		struct err err = { 0 };
+		enum diskreach reach = d->readonly || d->target == NULL ?
+		    DISKREACH_SAME :
+		    compare(m, d, from, counterpart(def, d), host, &err);
+
+		if (reach > worst) {
+			worst = reach;
+			err_set(why, ERR_REFUSED, "%s", err.msg);
+		}
+	}
+	return worst;
+}
+
+/* Of a VM that nobody has seen running: whether two hosts would give it
+ * different volumes. */
+static bool
+is_ambiguous(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	if (!vm->defined)
+		return false;
+	if (host != vm->def_host)
+		return reach_from(m, vm, vm->def_host, host, NULL) ==
+		    DISKREACH_OTHER;
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster == vm->cluster &&
+		    reach_from(m, vm, host, i, NULL) == DISKREACH_OTHER)
+			return true;
+	return false;
+}
+
+/* The host that has the VM's data, as far as is known. The journal's word is
+ * about a deleted namesake if that host answers and does not define the VM. */
+static uint32_t
+origin_of(const struct model *m, const struct vm *vm)
+{
+	const struct notice *n;
+	uint32_t host;
+
+	if (vm->ncopies > 0)
+		return vm->host;
+	if (vm->seen_on != MODEL_NONE)
+		return vm->seen_on;
+	n = notice_find(m, NOTICE_RAN, vm->cluster, vm->name);
+	host =
+	    n != NULL ? conf_find_host(model_conf(m), n->text) : CONF_NO_HOST;
+	if (host != CONF_NO_HOST &&
+	    (model_host(m, host)->health != HOST_LIVE ||
+		def_of_vm(m, vm, host) != NULL))
+		return host;
+	return vm->home;
+}
+
+enum diskreach
+diskreach_of(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why)
+{
+	uint32_t from = origin_of(m, vm);
+
+	if (from < model_nhosts(m))
+		return reach_from(m, vm, from, host, why);
+	if (!is_ambiguous(m, vm, host))
+		return DISKREACH_SAME;
+	err_set(why, ERR_REFUSED,
+	    "the hosts have different volumes by the name of its disk; give it "
+	    "a home, or start it with --on HOST");
+	return DISKREACH_UNKNOWN;
+}

@@ -1,0 +1,46 @@
+/* Narrows the hosts that a VM may run on to those that have its disks. */
+#include "core/planner/fleet_disks.h"
+
+#include "core/config/reach.h"
+
+static void
+narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
+    enum diskreach tolerated)
+{
+	const struct vm *vm = model_vm(m, x->id);
+	uint64_t *bits = arena_array(&f->mem, f->nhosts / 64 + 1, sizeof *bits);
+	struct err why = { 0 };
+	bool narrowed = false, elsewhere = false;
+
+	for (uint32_t i = 0; i < f->nhosts; i++) {
+		struct err err = { 0 };
+
+		if (!reach_has(x->allowed, i))
+			continue;
+		if (i == x->at ||
+		    diskreach_of(m, vm, f->hosts[i].id, &err) <= tolerated) {
+			bits[i / 64] |= UINT64_C(1) << (i % 64);
+			elsewhere |= i != x->at;
+		} else if (!narrowed) {
+			narrowed = true;
+			why = err;
+		}
+	}
+	if (!narrowed)
+		return;
+	x->allowed = bits;
+	if (!elsewhere)
+		x->claimed = arena_strdup(&f->mem, why.msg);
+}
+
+void
+fleet_disks_require(struct fleet *f, const struct model *m,
+    enum diskreach tolerated)
+{
+	bool reported = false;
+
+	for (size_t i = 0; i < f->nhosts; i++)
+		reported |= model_setup(m, f->hosts[i].id)->text != NULL;
+	for (size_t i = 0; reported && i < f->nvms; i++)
+		narrow(f, &f->vms[i], m, tolerated);
+}
