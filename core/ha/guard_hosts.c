@@ -153,14 +153,22 @@ learn_from_live(const struct guard *g, const struct host *h)
 		guard_keep(g, NOTICE_DOWN, h->name, NOTICE_EMPTY);
 }
 
+/* Of a host for which notice_is_down() holds. */
+static struct mono
+proven_at(const struct guard *g, const struct host *h)
+{
+	const struct notice *n =
+	    notice_find(g->m, NOTICE_DOWN, g->cluster, h->name);
+
+	return mono_add_ms(g->now,
+	    n->until_ms - NOTICE_LASTING_MS - model_wall_ms(g->m));
+}
+
 /* Returns whether a ping or the device has shown life since the proof. */
 static bool
 outlives_proof(const struct guard *g, const struct host *h)
 {
-	const struct notice *n =
-	    notice_find(g->m, NOTICE_DOWN, g->cluster, h->name);
-	struct mono proven = mono_add_ms(g->now,
-	    n->until_ms - NOTICE_LASTING_MS - model_wall_ms(g->m));
+	struct mono proven = proven_at(g, h);
 
 	return guard_hear_witnesses(g, h, proven).own_reply ||
 	    (device_says(g, h, PROBE_YES) &&
@@ -369,6 +377,10 @@ judge_suspect(struct guard *g, const struct host *h)
 		return judge_off(g, h);
 	if (t.heard && !t.own_reply && stays_down(g, h))
 		return PROOF_NEEDLESS;
+	/* Just fenced: the device has not been asked since. */
+	if (notice_is_down(g->m, h) && device_says(g, h, PROBE_YES) &&
+	    notice_fenced_ms(g->m, h) != 0)
+		return PROOF_VERIFY;
 	if (g->conf->on_host_down != ON_AUTO || !g->quorate ||
 	    h->trouble_since.ns == MONO_NEVER.ns ||
 	    mono_diff_ms(g->now, h->seen ? h->last : h->trouble_since) <
