@@ -52,6 +52,7 @@ struct action {
 	bool dead;          /* or rather that hosts are dead which are silent */
 	bool hard;          /* shutdown: destroys what does not end in time */
 	bool paused;        /* start, migrate: left paused */
+	bool other_disk;    /* start: even on another volume of the same name */
 	bool carried;       /* migrate: through the console, not by ssh */
 };
 

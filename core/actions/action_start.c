@@ -13,6 +13,7 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
+#include "core/model/diskreach.h"
 #include "core/model/room.h"
 #include "core/safety/safety.h"
 #include "core/xen/defname.h"
@@ -218,6 +219,20 @@ unreachable(const struct vm *vm, uint32_t host, const struct model *m,
 	    host_health_name(h->health), vm->name);
 }
 
+/* Earlier steps of a larger plan may bring the disks there. */
+static int
+check_disks(const struct action *a, const struct vm *vm, uint32_t host,
+    const struct model *m, struct err *err)
+{
+	struct err why = { 0 };
+
+	if (a->kind != ACTION_START || a->later || a->other_disk ||
+	    diskreach_of(m, vm, host, &why) != DISKREACH_OTHER)
+		return 0;
+	return err_set(err, ERR_REFUSED, "cannot start %.64s: %.340s. To use "
+	    "that volume, add --other-disk", vm->name, why.msg);
+}
+
 static int
 choose(struct place *at, const struct plan *p, const struct action *a,
     const struct vm *vm, const struct model *m, struct err *err)
@@ -245,6 +260,8 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 		return err_set(err, ERR_REFUSED, "no host that the rules allow "
 		    "can start %.100s. %s Override them with --on HOST",
 		    vm->name, more);
+	if (check_disks(a, vm, host, m, err) != 0)
+		return -1;
 	*at = look_at(host, vm, m);
 	if (at->path == NULL && known != NULL) {
 		at->known = known;

@@ -15,8 +15,8 @@
 		__VA_ARGS__ }
 
 const struct verb verb_acts[ACTION_COUNT] = {
-	ROW(ACTION_START, "start", GROUP_VM, NAMES " [--paused]" DOWN,
-	    .help = "start VMs",
+	ROW(ACTION_START, "start", GROUP_VM,
+	    NAMES " [--paused] [--other-disk]" DOWN, .help = "start VMs",
 	    .details =
 		"A VM starts on its home host, or on the host given with --on.",
 	    .examples = "start web1 db1\n"

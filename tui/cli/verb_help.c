@@ -16,6 +16,8 @@ static const struct {
 	    "current or home host" },
 	{ "[--live]", "-l, --live", "ignored: every migration is live" },
 	{ "[--paused]", "--paused", "leave it paused" },
+	{ "[--other-disk]", "--other-disk", "start it even if its disk there is "
+	    "another volume than the one it last used" },
 	{ "[--via-console]", "--via-console", "relay through this machine, for "
 	    "hosts that cannot log in to each other" },
 	{ "[--hard]", "--hard", "destroy VMs still running after --timeout (60s)" },

@@ -22,6 +22,8 @@ static const struct option_row options[] = {
 	{ "--live", offsetof(struct verb_act_args, live), OPTION_FLAG },
 	{ "--hard", offsetof(struct verb_act_args, hard), OPTION_FLAG },
 	{ "--paused", offsetof(struct verb_act_args, paused), OPTION_FLAG },
+	{ "--other-disk", offsetof(struct verb_act_args, other_disk),
+	    OPTION_FLAG },
 	{ "--via-console", offsetof(struct verb_act_args, carried),
 	    OPTION_FLAG },
 	{ "--on", offsetof(struct verb_act_args, on), OPTION_WORD },
@@ -134,6 +136,7 @@ verb_act_options(struct action *action, const struct verb_act_args *a)
 	action->sworn = a->sworn != NULL;
 	action->hard = a->hard;
 	action->paused = a->paused;
+	action->other_disk = a->other_disk;
 	action->carried = a->carried;
 }
 

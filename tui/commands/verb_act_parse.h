@@ -13,7 +13,7 @@ struct verb_act_args {
 	const char *on, *to; /* hosts, or NULL */
 	const char *sworn;   /* or NULL */
 	int64_t timeout_ms;  /* 0: as long as it takes */
-	bool yes, dry_run, hard, paused, carried, json;
+	bool yes, dry_run, hard, paused, other_disk, carried, json;
 	bool live; /* accepted for xm's sake: every migration is live */
 };
 

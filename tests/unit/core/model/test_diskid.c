@@ -1,9 +1,11 @@
 /* Disks are compared by what their hosts say they are. */
 #include <string.h>
 
+#include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "core/model/diskid.h"
 #include "core/model/diskreach.h"
+#include "core/model/notice.h"
 #include "core/model/room.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/unit.h"
@@ -111,6 +113,54 @@ a_vm_needs_its_own_disks(void **state)
 }
 
 static void
+define_shop(uint32_t host, const char *setup)
+{
+	static const char def[] = "name='shop'\ndisk=['/dev/v/a,raw,xvda,w']\n";
+	const struct def_file files[] = {
+		{ "/etc/xen/shop.cfg", def, strlen(def), -1 },
+		{ HOSTSETUP_PATH, setup, strlen(setup), -1 },
+	};
+	const struct defs *d = defs_read(NULL, files, 2, NULL);
+
+	model_apply(s.model,
+	    &(struct event){
+		.type = EVENT_DEFS, .host = host, .at = s.now, .u.defs = d });
+	defs_unref(d);
+}
+
+static void
+a_start_refuses_another_volume(void **state)
+{
+	const struct uuid any = { { 0 } };
+	struct mono next = MONO_NEVER;
+	const struct vm *vm;
+	struct action a;
+	struct err err;
+	struct plan p;
+
+	(void)state;
+	define_shop(ALPHA, "id\t/dev/v/a\tLVM-1\n");
+	define_shop(BETA, "id\t/dev/v/a\tLVM-2\n");
+	model_tick(s.model, s.now, s.wall_ms, &next);
+	vm = model_find_vm(s.model, 0, &any, "shop");
+	/* Nobody knows which of the two has its data. */
+	assert_int_equal(diskreach_of(s.model, vm, ALPHA, NULL),
+	    DISKREACH_UNKNOWN);
+	notice_apply(s.model,
+	    &(struct notice){ NOTICE_RAN, 0, "shop", "alpha", INT64_MAX });
+	assert_int_equal(diskreach_of(s.model, vm, ALPHA, NULL),
+	    DISKREACH_SAME);
+	action_init(&a, ACTION_START, vm->id);
+	a.host = BETA;
+	plan_init(&p);
+	assert_int_equal(action_plan(&p, &a, s.model, &err), -1);
+	assert_non_null(strstr(err.msg, "not the same volume"));
+	a.other_disk = true;
+	assert_int_equal(action_plan(&p, &a, s.model, &err), 0);
+	plan_free(&p);
+}
+
+static void
 memory_as_xl_counts_it(void **state)
 {
 	const int64_t gib = 1 << 20;
@@ -133,6 +183,7 @@ main(void)
 		SCENE_TEST(across_clusters, &s),
 		SCENE_TEST(within_a_cluster, &s),
 		SCENE_TEST(a_vm_needs_its_own_disks, &s),
+		SCENE_TEST(a_start_refuses_another_volume, &s),
 		SCENE_TEST(memory_as_xl_counts_it, &s),
 	};
 
