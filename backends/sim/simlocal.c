@@ -53,7 +53,7 @@ fence(struct backend *sim, const struct pending *p, struct buf *out,
 		sim->ops->control(sim, p->host, CONTROL_SIM_DIE, now);
 	else if (strcmp(action, "on") == 0)
 		sim->ops->control(sim, p->host, CONTROL_SIM_HEAL, now);
-	on = h->power != SIM_POWER_OFF;
+	on = h->power != SIM_POWER_OFF && !h->fence_lies;
 	if (tell)
 		buf_printf(out, "xendeck-probe:power:%s\t-\t\n",
 		    on ? "yes" : "no");

@@ -123,6 +123,7 @@ struct simhost {
 	int next_mig_pm;      /* how far it gets before */
 	bool disk_full;       /* nothing can be saved */
 	bool fence_fails;     /* its fence device does not answer */
+	bool fence_lies;      /* it reports off whatever the power is */
 	bool isolated;        /* it runs, but answers no ping */
 	bool ssh_refused;     /* no other host's root may log in */
 	struct simfile *files;

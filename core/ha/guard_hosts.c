@@ -126,14 +126,15 @@ ask_pings(struct guard *g, const struct host *h)
 {
 	struct guard_host *s = &g->hosts[h->id];
 	bool live = h->health == HOST_LIVE;
-	bool routine = live && guard_hear_witnesses(g, h, h->since).works;
+	bool down = notice_is_down(g->m, h);
+	int64_t every_ms = down ? OFF_MS : SUSPECT_MS;
 
-	if (live ? g->drafting || !has_device(g, h) :
-		   !has_device(g, h) && !notice_is_down(g->m, h))
+	if ((!has_device(g, h) && !down) || (live && g->drafting) ||
+	    rests_empty(g, h))
 		return;
-	if (s->pinged.ns != 0 &&
-	    mono_diff_ms(g->now, s->pinged) <
-		(routine ? g->conf->fence_check_ms : SUSPECT_MS))
+	if (live && guard_hear_witnesses(g, h, h->since).works)
+		every_ms = g->conf->fence_check_ms;
+	if (s->pinged.ns != 0 && mono_diff_ms(g->now, s->pinged) < every_ms)
 		return;
 	if (guard_ask_witnesses(g, h))
 		s->pinged = g->now;

@@ -81,7 +81,7 @@ host_notice(struct notice *n, const struct job_effect *e, const struct model *m)
 
 	if (e->record != RECORD_OUTCOME || s->result != STEP_DONE)
 		return false;
-	if (request_proves_off(r)) {
+	if (r->arg != NULL && request_proves_off(r)) {
 		*n = (struct notice){ NOTICE_FENCED, n->cluster, h->name,
 			r->arg, n->until_ms };
 		return strcmp(r->arg, "off") == 0 || !h->seen ||
@@ -103,6 +103,8 @@ put_down_notice(struct notice n, const struct job_effect *e,
 	const struct request *r = &s->plan.req;
 	bool done = e->record == RECORD_OUTCOME && s->result == STEP_DONE;
 
+	if (r->arg == NULL)
+		return;
 	n.kind = NOTICE_DOWN;
 	n.name = model_host(m, r->host)->name;
 	n.text = request_proves_off(r) ? NOTICE_OFF : NOTICE_CONFIRMED;
@@ -150,7 +152,7 @@ jobs_notices_of(const struct job_effect *e, const struct model *m,
 	if (r->host >= model_nhosts(m))
 		return;
 	n.cluster = model_host(m, r->host)->cluster;
-	if (r->op == REQ_FENCE && r->arg != NULL)
+	if (r->op == REQ_FENCE)
 		put_down_notice(n, e, m, to);
 	if (r->op == REQ_TASK && e->record == RECORD_OUTCOME &&
 	    e->job->steps[e->step].result != STEP_SKIPPED)

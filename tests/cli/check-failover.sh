@@ -115,6 +115,32 @@ deck 6 c doctor
 says out 'alpha saves its guests at shutdown'
 rm "$tmp/xendomains"
 
+guard_begin() {
+	begin -c "$tmp/c.conf" guard
+	until_true 30 test -s "$tmp/out"
+	mv "$tmp/out" "$tmp/log"
+}
+logs() { until_true 60 grep -qE -- "$1" "$tmp/log" || fail "guard does not log: $1"; }
+guard_end() {
+	kill "$pid"
+	ends 0
+}
+
+# A failed start is retried soon. An end without a log is an alarm.
+guest alpha cron
+for h in alpha beta gamma; do echo 'unable to add disk devices' >"$tmp/$h/fail.create"; done
+sed -i 's/vms = (/& { match = "cron"; autostart = "yes"; },/' "$tmp/c.conf"
+guard_begin
+logs 'alarm: cannot start cron'
+rm "$tmp"/*/fail.create
+logs '1 VM started'
+cron=$(grep -l '^cron ' "$tmp"/*/doms/*)
+rm "$cron"
+logs 'alarm: cron is down, and it is unknown whether it crashed'
+guard_end
+rm "$tmp"/*/etc/cron.cfg
+for h in alpha beta gamma; do : >"$tmp/$h/acts"; done
+
 alpha_port=1
 configure ''
 deck 4 c failover alpha --yes
@@ -141,4 +167,19 @@ python3 -c 'import json, sys; assert [j["state"] for j in json.load(sys.stdin)["
 says stdin '^password=swordfish$'
 says left off
 [ "$(count gamma 'end unpause')" = 2 ] || fail "gamma has $(domains gamma)"
+
+# A host that answers pings is not off. One that is confirmed down blocks nothing.
+guard_begin
+logs 'alpha blocks every failover: other hosts still reach it'
+guard_end
+rm "$tmp/alpha/bin/ping"
+script alpha/bin/ping 'echo 100% packet loss; exit 1' >/dev/null
+configure ''
+guard_begin
+logs 'alpha blocks every failover: alpha has no fence device'
+guard_end
+deck 0 c failover alpha --confirm-down alpha --yes
+guard_begin
+logs 'not armed: beta has no fence device'
+guard_end
 exit $bad

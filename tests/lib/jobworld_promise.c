@@ -1,7 +1,8 @@
 /* Puts guard's status to the test. Whenever it says armed, a host is killed,
  * and exactly the promised VMs must restart. Between the kills come restarts of
- * guard, holds, maintenance, filtered pings and unsafe xendomains settings. VM
- * 0 has a local disk, of which every host has a volume by the same name. */
+ * guard, holds, maintenance, filtered pings, lying devices and unsafe
+ * xendomains settings. VM 0 has a local disk, of which every host has a volume
+ * by the same name. */
 #include <stdio.h>
 #include <string.h>
 
@@ -109,11 +110,22 @@ hold(struct jobworld *w, int64_t until_ms)
 	    &(struct notice){ NOTICE_HOLD, 0, "", "test", until_ms });
 }
 
+/* The device lies from the moment at which sshd stops; only pings can tell. */
+static void
+lie_at_once(struct round *r, uint32_t host)
+{
+	r->w->sim->hosts[host].fence_lies = true;
+	jobworld_control(r->w, host, CONTROL_SIM_BREAK);
+	pass(r, SETTLE_S);
+	r->w->sim->hosts[host].fence_lies = false;
+	heal(r->w, host);
+}
+
 static void
 disturb(struct round *r, uint32_t host)
 {
 	struct jobworld *w = r->w;
-	uint32_t what = below(w, 6);
+	uint32_t what = below(w, 9);
 
 	say(w, "EVENT %u on host %u", what, host);
 	if (what == 0) {
@@ -130,6 +142,15 @@ disturb(struct round *r, uint32_t host)
 		feign_death(r, host);
 		pass(r, SETTLE_S);
 		hold(w, 0);
+	} else if (what == 4) {
+		w->sim->hosts[host].fence_lies = true;
+		pass(r, SETTLE_S);
+		hang(w, host);
+		restart_guard(r);
+		feign_death(r, host);
+		w->sim->hosts[host].fence_lies = false;
+	} else if (what == 5) {
+		lie_at_once(r, host);
 	} else if (what == 3 && r->kept == SIM_NONE &&
 	    model_host(w->d->m, host)->ncopies == 0 && host != r->owner) {
 		r->kept = host;
@@ -154,6 +175,19 @@ is_promised(const char *forecast, const char *name)
 	return false;
 }
 
+/* As xendomains does it: the guests stop first. */
+static void
+power_off_in_order(struct round *r, uint32_t host)
+{
+	struct err err;
+
+	for (uint32_t vm = 0; vm < r->w->sim->nvms; vm++)
+		if (simworld_where(r->w->sim, vm) == host)
+			simworld_shutdown(r->w->sim, host, vm, &err);
+	pass(r, SETTLE_S);
+	jobworld_control(r->w, host, CONTROL_SIM_DIE);
+}
+
 static void
 kill_host(struct round *r, uint32_t host)
 {
@@ -168,8 +202,10 @@ kill_host(struct round *r, uint32_t host)
 		was[vm] = simworld_where(w->sim, vm);
 	say(w, "KILL host %u: %s", host, forecast);
 	w->victim = host;
-	if (below(w, 2) == 0)
+	if (below(w, 3) == 0)
 		hang(w, host);
+	else if (below(w, 2) == 0)
+		power_off_in_order(r, host);
 	else
 		jobworld_control(w, host, CONTROL_SIM_DIE);
 	pass(r, 2 * SETTLE_S);

@@ -20,6 +20,7 @@ check "HA is put on hold" ends 0 'on hold' xd guard hold
 check "the console starts" screen_start
 check "and shows the hold" eventually 60 screen_says 'HA on hold'
 check "alpha is powered on" ends 0 'power is on' xd fence alpha on --yes
+lab up alpha # a failover needs its volumes, which it activates last
 check "the console notices it" eventually 200 screen_says 'hosts 2/2'
 kill -STOP "$(host_pid beta)"
 check "beta freezes, and the key is offered" eventually 60 screen_says '^O Failover'
