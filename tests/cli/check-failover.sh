@@ -15,7 +15,7 @@ done
 cp "$tmp"/alpha/etc/* "$tmp/beta/etc"
 cp "$tmp"/alpha/etc/* "$tmp/gamma/etc"
 ln -s /bin/true "$tmp/alpha/bin/ping" # in every host's PATH
-serve alpha beta gamma
+serve_env="HEALTH_ROOT=/nonexistent XENDOM_CONFIG=$tmp/xendomains" serve alpha beta gamma
 printf 'swordfish\r\n' >"$tmp/password"
 
 outlet() { # NAME [SETTINGS]
@@ -38,6 +38,28 @@ expect 3 check-config "$tmp/c.conf"
 for text in 'use password_file' 'set by xendeck' 'KEY=VALUE'; do says err "$text"; done
 lacks err swordfish
 
+echo "clusters = ( { name = \"c\"; hosts = (
+    $(host_more="fence = ( $(outlet left) );" hosts alpha beta) ); } );" >"$tmp/c.conf"
+deck 4 c fence alpha off --yes
+says err 'alpha and beta have the same fence device'
+deck 6 c doctor
+says out 'alpha and beta have the same fence device'
+
+# An agent may word its answer freely, but a script with a syntax error has none.
+configure "$(script agent 'echo outlet 3 is off; exit 2')"
+deck 0 c fence alpha
+says out 'power is off'
+configure "$(script agent 'echo connecting
+fi')"
+deck 1 c fence alpha
+
+# The BMC outweighs one outlet of two.
+configure "$(script bmc 'grep -q =status'), $(outlet left)"
+deck 1 c fence alpha off --yes
+says err 'still reports power on'
+deck 0 c fence alpha
+says out 'power is on'
+
 configure "$(outlet left 'level = 1;'), $(outlet right 'level = 1;')"
 printf off >"$tmp/left"
 deck 0 c fence alpha
@@ -47,6 +69,13 @@ deck 4 c failover alpha --yes
 says err 'alpha is up'
 deck 1 c fence beta
 says err 'no fence device'
+
+deck 1 c guard hold
+says err 'no guard of cluster c uses this journal'
+deck 2 c guard hold --force --for soon
+deck 0 c guard hold --force --for 1s
+until_true 30 sh -c '"$0" -c "$1" guard status | grep -q "not running"' "$build/xendeck" "$tmp/c.conf" ||
+    fail 'the hold does not expire'
 
 # One guard per cluster. It reloads, and survives a bad configuration.
 begin -c "$tmp/c.conf" guard
@@ -62,6 +91,11 @@ deck 0 c guard hold
 deck 6 c guard status
 says out 'on hold'
 deck 0 c guard resume
+deck 6 c guard status
+says out 'if beta fails: no failover: beta has no fence device'
+deck 6 c guard status --json
+python3 -c 'import json, sys; assert "beta" in [h["host"] for h in json.load(sys.stdin)["hosts"]]' \
+    <"$tmp/out" || fail 'no forecast'
 deck 6 c alarms
 says out 'ha-not-armed.*beta has no fence device'
 echo junk >>"$tmp/c.conf"
@@ -74,6 +108,38 @@ kill "$pid"
 ends 0
 deck 6 c guard status
 says out 'guard is not running'
+
+# Debian's script restores with any value.
+printf 'XENDOMAINS_SAVE=/nonexistent\nXENDOMAINS_RESTORE=false\n' >"$tmp/xendomains"
+deck 6 c doctor
+says out 'alpha saves its guests at shutdown'
+rm "$tmp/xendomains"
+
+guard_begin() {
+	begin -c "$tmp/c.conf" guard
+	until_true 30 test -s "$tmp/out"
+	mv "$tmp/out" "$tmp/log"
+}
+logs() { until_true 60 grep -qE -- "$1" "$tmp/log" || fail "guard does not log: $1"; }
+guard_end() {
+	kill "$pid"
+	ends 0
+}
+
+# A failed start is retried soon. An end without a log is an alarm.
+guest alpha cron
+for h in alpha beta gamma; do echo 'unable to add disk devices' >"$tmp/$h/fail.create"; done
+sed -i 's/vms = (/& { match = "cron"; autostart = "yes"; },/' "$tmp/c.conf"
+guard_begin
+logs 'alarm: cannot start cron'
+rm "$tmp"/*/fail.create
+logs '1 VM started'
+cron=$(grep -l '^cron ' "$tmp"/*/doms/*)
+rm "$cron"
+logs 'alarm: cron is down, and it is unknown whether it crashed'
+guard_end
+rm "$tmp"/*/etc/cron.cfg
+for h in alpha beta gamma; do : >"$tmp/$h/acts"; done
 
 alpha_port=1
 configure ''
@@ -101,4 +167,19 @@ python3 -c 'import json, sys; assert [j["state"] for j in json.load(sys.stdin)["
 says stdin '^password=swordfish$'
 says left off
 [ "$(count gamma 'end unpause')" = 2 ] || fail "gamma has $(domains gamma)"
+
+# A host that answers pings is not off. One that is confirmed down blocks nothing.
+guard_begin
+logs 'alpha blocks every failover: other hosts still reach it'
+guard_end
+rm "$tmp/alpha/bin/ping"
+script alpha/bin/ping 'echo 100% packet loss; exit 1' >/dev/null
+configure ''
+guard_begin
+logs 'alpha blocks every failover: alpha has no fence device'
+guard_end
+deck 0 c failover alpha --confirm-down alpha --yes
+guard_begin
+logs 'not armed: beta has no fence device'
+guard_end
 exit $bad
