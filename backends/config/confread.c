@@ -18,6 +18,7 @@
 #include "core/config/conf_schema.h"
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
+#include "core/base/window.h"
 
 struct reader {
 	struct conf *conf;
@@ -222,6 +223,9 @@ read_group(struct reader *r, enum conf_section_id id,
 	}
 	for (s = conf_sections[id].settings; s->name != NULL; s++)
 		check_required(r, group, s, at);
+	if (id == CONF_BACKUP && config_setting_get_member(group, "at") != NULL &&
+	    config_setting_get_member(group, "every") == NULL)
+		((struct conf_backup *)at)->every_ms = WINDOW_DAY_MS;
 	for (unsigned i = 0; i < CONF_NSECTIONS; i++) {
 		const config_setting_t *x;
 

@@ -34,11 +34,20 @@ wrong_type(const struct confvalue *v, const struct conf_setting *s,
 		[CONF_PATH] = "a file name in quotes",
 		[CONF_LIST] = "a list of words in quotes: [ \"a\", \"b\" ]",
 	};
+	struct buf words;
 
-	conf_errors_add(errs, v->at.file, v->at.line, "\"%s\" must be %s%s",
-	    s->name, wants[s->type], (s->type == CONF_MS || s->type == CONF_KB) &&
+	buf_init(&words, 256);
+	buf_puts(&words, "");
+	for (const struct conf_word *w = s->words;
+	    s->type == CONF_MS && w != NULL && w->word != NULL; w++)
+		buf_printf(&words, "\"%s\"%s", w->word,
+		    w[1].word != NULL ? ", " : " or ");
+	conf_errors_add(errs, v->at.file, v->at.line, "\"%s\" must be %s%s%s",
+	    s->name, words.p, wants[s->type],
+	    (s->type == CONF_MS || s->type == CONF_KB) &&
 	    v->text != NULL && strchr(v->text, ',') != NULL ?
 	    "; a comma is ambiguous, write 1.5 or 1500" : "");
+	buf_free(&words);
 }
 
 /* 1, 0, or -1 for what is neither. */
@@ -79,6 +88,18 @@ out_of_range(const struct confvalue *v, const struct conf_setting *s,
 	buf_free(&b);
 }
 
+static bool
+parse_duration(int64_t *ms, const struct conf_setting *s, const char *text)
+{
+	for (const struct conf_word *w = s->words;
+	    w != NULL && w->word != NULL; w++)
+		if (strcasecmp(w->word, text) == 0) {
+			*ms = w->value;
+			return true;
+		}
+	return units_parse_ms(ms, text) == 0;
+}
+
 static void
 set_number(const struct confvalue *v, const struct conf_setting *s, void *at,
     struct conf_errors *errs)
@@ -89,7 +110,7 @@ set_number(const struct confvalue *v, const struct conf_setting *s, void *at,
 	if (s->type == CONF_INT)
 		right = v->kind == CONFVALUE_INT;
 	else if (s->type == CONF_MS)
-		right = right && units_parse_ms(&value, v->text) == 0;
+		right = right && parse_duration(&value, s, v->text);
 	else
 		right = right && units_parse_kb(&value, v->text) == 0;
 	if (!right)

@@ -92,6 +92,24 @@ take_time(const char **s, int *minute)
 	return minutes < HOUR && *minute <= DAY;
 }
 
+int
+window_minute_of(const char *text)
+{
+	const char *s = text;
+	int hours, minutes;
+
+	skip_blanks(&s);
+	if (*s < '0' || *s > '9')
+		return -1;
+	if (!take_two(&s, &hours))
+		hours = *s++ - '0';
+	if (!skip(&s, ':') || !take_two(&s, &minutes))
+		return -1;
+	skip_blanks(&s);
+	return *s == '\0' && hours < 24 && minutes < HOUR ?
+	    hours * HOUR + minutes : -1;
+}
+
 static int
 parse_one(struct window *w, const char *text, struct err *err)
 {

@@ -17,7 +17,7 @@
  * One is open whenever the clock on the wall shows such a time. An hour that a change
  * to summer time leaves out opens nothing, and one that comes twice counts twice. */
 
-enum { WINDOWS_MAX = 16, WINDOW_TEXT = 16 };
+enum { WINDOWS_MAX = 16, WINDOW_TEXT = 16, WINDOW_DAY_MS = 86400000 };
 
 struct window {
 	unsigned days;    /* on which it opens; bit 0: Monday */
@@ -35,6 +35,10 @@ typedef int32_t window_ahead(int64_t wall_ms);
 
 /* -1: ERR_CONF and what is wrong with the text. */
 int windows_parse(struct windows *w, const char *text, struct err *err);
+
+/* A time of day, "02:30" or "2:30", as minutes since midnight; -1 if the text is
+ * none from 00:00 to 23:59. */
+int window_minute_of(const char *text);
 
 /* From when on one of them is open: wall_ms itself, when one is; there is one at
  * least. */

@@ -181,6 +181,7 @@ struct conf_pool {
 struct conf_backup {
 	char *match, *cluster;
 	int64_t every_ms, verify_ms; /* 0: never */
+	char *at; /* "02:30", or NULL; with it, every_ms is whole days */
 	int keep_last, keep_daily, keep_weekly, keep_monthly;
 	char *freeze, *thaw; /* commands, or NULL */
 	bool stop;

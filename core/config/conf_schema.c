@@ -447,15 +447,23 @@ static const struct conf_setting pool[] = {
 	AT(conf_backup, field), .min = (least), .max = 10000, .def = (usual), \
 	.doc = (text) }
 
+static const struct conf_word intervals[] = {
+	{ "daily", DAY }, { "weekly", 7 * DAY }, { NULL, 0 },
+};
+
 static const struct conf_setting backup[] = {
 	{ "match", CONF_TEXT, true, AT(conf_backup, match), TEXT(255),
 	    .doc = "Name of the VM, or a pattern; the first match counts." },
 	{ "cluster", CONF_TEXT, AT(conf_backup, cluster), TEXT(64),
 	    .doc = "Limits it to one cluster; default: all." },
 	{ "every", CONF_MS, AT(conf_backup, every_ms), .max = INT64_C(3660) * DAY,
+	    .words = intervals,
 	    .doc = "How often guard or backup run backs it up; 0 s: never." },
+	{ "at", CONF_TEXT, AT(conf_backup, at), TEXT(64), .doc = "Local time of "
+	    "day, such as 02:30. The interval must then be whole days, and is "
+	    "daily by default; weekly means on Sundays." },
 	{ "verify_every", CONF_MS, AT(conf_backup, verify_ms),
-	    .max = INT64_C(3660) * DAY, .def = 7 * DAY,
+	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = intervals,
 	    .doc = "How often they also verify its backups; 0 s: never." },
 	KEEP(keep_last, 1, 3, "Pruning keeps this many of the newest backups."),
 	KEEP(keep_daily, 0, 7, "And one for each of this many days."),

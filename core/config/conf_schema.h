@@ -36,7 +36,7 @@ struct conf_setting {
 	int64_t min, max;    /* of a number; of a text's length in bytes */
 	int64_t def;
 	const char *text;    /* a text's default, or NULL */
-	const struct conf_word *words;
+	const struct conf_word *words; /* a duration may have some too */
 	const char *doc;     /* one line for the manual */
 };
 

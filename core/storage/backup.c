@@ -207,20 +207,6 @@ backup_prune(struct plan *p, uint32_t cluster, const char *vm,
 	    vm, c->keep_last, c->keep_daily, c->keep_weekly, c->keep_monthly);
 }
 
-/* Early by a little, so that a daily cron job does not skip a day. */
-bool
-backup_is_due(const struct vm *vm, const struct model *m)
-{
-	const struct conf_backup *c =
-	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
-
-	return c != NULL && c->every_ms > 0 &&
-	    !model_conf(m)->clusters[vm->cluster].read_only &&
-	    notice_age_ms(m, NOTICE_BACKUP, vm) >=
-	    c->every_ms - c->every_ms / 200 &&
-	    notice_age_ms(m, NOTICE_BACKUP_TRIED, vm) >= c->every_ms / 10;
-}
-
 int
 backup_plan_scheduled(struct plan *p, const struct vm *vm,
     const struct model *m, struct err *err)

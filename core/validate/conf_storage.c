@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "core/base/window.h"
+
 static void
 check_cluster(const struct conf *c, const char *name, const char *file,
     int line, struct conf_errors *errs)
@@ -71,6 +73,24 @@ check_initiators(const struct conf_pool *p, struct conf_errors *errs)
 		    "\"192.0.2.0/24\" ]");
 }
 
+static void
+check_schedule(const struct conf_backup *b, struct conf_errors *errs)
+{
+	if (b->at == NULL)
+		return;
+	if (window_minute_of(b->at) < 0)
+		conf_errors_add(errs, b->file, b->line,
+		    "\"at\" must be a time of day from \"00:00\" to \"23:59\", "
+		    "not \"%s\"",
+		    b->at);
+	if (b->every_ms == 0 || b->every_ms % WINDOW_DAY_MS != 0)
+		conf_errors_add(errs, b->file, b->line,
+		    "with \"at\", \"every\" must be one or more whole days, "
+		    "such "
+		    "as \"daily\", \"weekly\" or \"3 d\"; change \"every\" or "
+		    "remove \"at\"");
+}
+
 void
 conf_storage_check(const struct conf *c, const char *file,
     struct conf_errors *errs)
@@ -88,7 +108,9 @@ conf_storage_check(const struct conf *c, const char *file,
 		check_unique(c, &c->pools[i], errs);
 		check_initiators(&c->pools[i], errs);
 	}
-	for (size_t i = 0; i < c->nbackups; i++)
+	for (size_t i = 0; i < c->nbackups; i++) {
 		check_cluster(c, c->backups[i].cluster, c->backups[i].file,
 		    c->backups[i].line, errs);
+		check_schedule(&c->backups[i], errs);
+	}
 }

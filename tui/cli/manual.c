@@ -231,7 +231,7 @@ put_number(struct buf *out, const struct conf_setting *s, int64_t v)
 static void
 put_words(struct buf *out, const struct conf_setting *s)
 {
-	buf_puts(out, "One of");
+	buf_puts(out, s->type == CONF_WORD ? "One of" : "Also one of");
 	for (const struct conf_word *w = s->words; w->word != NULL; w++) {
 		buf_puts(out, w == s->words ? " " : ", ");
 		put_text(out, w->word);
@@ -298,7 +298,7 @@ put_setting(struct buf *out, const struct conf_setting *s)
 	snprintf(tag, sizeof tag, "%s = %s", s->name, type_name(s->type));
 	put_item(out, tag);
 	put_line(out, s->doc);
-	if (s->type == CONF_WORD)
+	if (s->words != NULL)
 		put_words(out, s);
 	if (has_range(s)) {
 		buf_puts(out, "From ");
