@@ -8,7 +8,8 @@ keeps_lines() { # FILE: the last output has each of its lines
 	! grep -vxFf "$tmp/out" "$1" || fail "these lines of $1 are missing"
 }
 
-for release in tests/fixtures/released/*; do
+for journal in tests/fixtures/released/*/journal.db; do
+	release=${journal%/*}
 	round=$release
 	rm -rf "$tmp/state"
 	mkdir -p "$tmp/state/xendeck"
