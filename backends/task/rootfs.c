@@ -1,0 +1,144 @@
+/* Turns a tar of a root directory into an ext4 image. A stream counts only if
+ * the program that sends it succeeds: tar accepts one that is cut between two
+ * files. */
+#include "backends/task/rootfs.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "backends/task/files.h"
+#include "backends/task/tool.h"
+
+extern const char rootfs_pack_sh[], rootfs_send_sh[];
+
+enum {
+	SILENT_MS = 6 * 60 * 60 * 1000, /* these programs report no progress */
+	BLOCK = 65536,
+	TAR_FAILED = 65, /* rootfs_pack.sh */
+};
+
+static int
+start(struct tool *tool, const char *name, const char *const *argv,
+    struct err *err)
+{
+	mode_t mask = umask(022);
+	int rc = tool_start(tool, name, argv, SPAWN_PIPES, err);
+
+	umask(mask);
+	tool->stall_ms = SILENT_MS;
+	return rc;
+}
+
+/* Passes on the tool's warnings and errors: tar's last line names no cause. */
+static void
+show_errors(const struct tool *tool)
+{
+	if (tool->errors.len > 0)
+		fputs(tool->errors.p, stderr);
+}
+
+/* Replaces tar's closing remark in the error by the line before it. */
+static int
+finish_sender(struct tool *sender, struct err *err)
+{
+	const char *text, *end, *line;
+
+	if (tool_finish(sender, NULL, err) == 0)
+		return 0;
+	text = sender->errors.len > 0 ? sender->errors.p : "";
+	end = strstr(text, "\ntar: Exiting with failure status");
+	if (end == NULL)
+		return -1;
+	for (line = end; line > text && line[-1] != '\n';)
+		line--;
+	return err_set(err, ERR_FAILED, "%s: %.*s", sender->name,
+	    (int)(end - line), line);
+}
+
+static int
+relay(struct tool *packer, const char *const *argv, struct err *err)
+{
+	char block[BLOCK];
+	struct tool sender;
+	ssize_t n = BLOCK;
+	int rc = start(&sender, argv[0], argv, err);
+
+	spawn_close_fd(&sender.child.in);
+	while (rc == 0 && n == BLOCK) {
+		n = tool_read(&sender, block, sizeof block, err);
+		if (n < 0 || (n < BLOCK && finish_sender(&sender, err) != 0))
+			rc = -1;
+		else
+			rc = tool_write(packer, block, (size_t)n, err);
+	}
+	show_errors(&sender);
+	tool_free(&sender);
+	return rc;
+}
+
+/* Reads the tarball `source`, or the output of `sender` if there is one. */
+static int
+pack(struct taskrun *t, const char *image, const char *source,
+    const char *const *sender, struct err *err)
+{
+	const char *tree = taskrun_path(t, "root-tree", err);
+	const char *const argv[] = { "fakeroot", "sh", "-c", rootfs_pack_sh,
+		"sh", tree, image, sender != NULL ? "-" : source, NULL };
+	bool root = geteuid() == 0;
+	struct tool packer;
+	int rc;
+
+	if (tree == NULL || tool_need("mke2fs", "e2fsprogs", err) != 0 ||
+	    (!root && tool_need("fakeroot", "fakeroot", err) != 0) ||
+	    files_remove_tree(tree, err) != 0 ||
+	    files_write(image, "", 0, err) != 0) /* for a private mode */
+		return -1;
+	rc = start(&packer, "cannot create the file system",
+	    root ? argv + 1 : argv, err);
+	if (rc == 0 && sender != NULL)
+		rc = relay(&packer, sender, err);
+	if (rc == 0)
+		rc = tool_finish(&packer, NULL, err);
+	if (packer.status == TAR_FAILED)
+		err_set(err, ERR_FAILED,
+		    "cannot unpack %s: it is damaged, or has a path that "
+		    "leaves "
+		    "its root",
+		    source);
+	show_errors(&packer);
+	tool_free(&packer);
+	return files_remove_tree(tree, rc == 0 ? err : NULL) == 0 ? rc : -1;
+}
+
+int
+rootfs_from_tarball(struct taskrun *t, const char *image, const char *file,
+    struct err *err)
+{
+	return pack(t, image, file, NULL, err);
+}
+
+int
+rootfs_from_debian(struct taskrun *t, const char *image, const char *suite,
+    struct err *err)
+{
+	if (tool_need("mmdebstrap", "mmdebstrap", err) != 0)
+		return -1;
+	return pack(t, image, suite,
+	    TOOL_ARGV("mmdebstrap", "--quiet", "--variant=apt",
+		"--include=linux-image-cloud-amd64,systemd-sysv,udev,dbus",
+		"--include=cloud-init,ifupdown,isc-dhcp-client",
+		"--include=openssh-server,sudo,e2fsprogs", "--", suite, "-"),
+	    err);
+}
+
+int
+rootfs_from_machine(struct taskrun *t, const char *image, const char *url,
+    struct err *err)
+{
+	return pack(t, image, url,
+	    TOOL_ARGV("ssh", "-n", "-o", "BatchMode=yes", "--", url,
+		rootfs_send_sh),
+	    err);
+}

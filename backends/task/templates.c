@@ -1,0 +1,178 @@
+/* The directory of templates. A template appears and disappears by one rename,
+ * and names that begin with a dot are not listed, so half a template is never
+ * seen. `info` is one line: the format (1), the setup and the VM type. */
+#include "backends/task/templates.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "backends/task/disk.h"
+#include "backends/task/files.h"
+#include "backends/task/guestboot.h"
+#include "backends/task/guestfs.h"
+#include "backends/task/image.h"
+
+enum { INFO_MAX = 4096 };
+
+/* TEMPLATES/PREFIX and the argument; NULL unless that is a plain name. */
+static const char *
+entry(struct taskrun *t, const char *prefix, const char *key, struct err *err)
+{
+	const char *name = taskrun_arg(t, key);
+
+	if (*name != '\0' && *name != '.' && strchr(name, '/') == NULL)
+		return taskrun_text(t, "%s/%s%s", taskrun_templates(t), prefix,
+		    name);
+	err_set(err, ERR_USAGE, "invalid template %s \"%s\"", key, name);
+	return NULL;
+}
+
+static const char *
+draft_of(struct taskrun *t, struct err *err)
+{
+	return entry(t, ".", "token", err);
+}
+
+static int
+fetch(struct taskrun *t, const char *image, struct err *err)
+{
+	const struct disk disk = {
+		.host = taskrun_arg(t, "host"),
+		.path = taskrun_arg(t, "path"),
+		.format = taskrun_arg(t, "format"),
+	};
+
+	if (taskrun_has(t, "source"))
+		return image_make(t, image, taskrun_arg(t, "source"), err);
+	return disk_fetch(t, &disk, image, err);
+}
+
+/* A bare file system has no boot loader of its own. */
+static int
+make_bootable(struct taskrun *t, const char *image, struct err *err)
+{
+	struct guestfs g;
+	int bare;
+
+	if (strcmp(taskrun_arg(t, "setup"), "none") == 0)
+		return 0;
+	bare = guestfs_is_bare(image, err);
+	if (bare != 1)
+		return bare;
+	return guestfs_open(&g, t, image, err) == 0 ? guestboot_fix(&g, err) :
+						      -1;
+}
+
+int
+templates_step_build(struct taskrun *t, struct err *err)
+{
+	const char *draft = draft_of(t, err), *image, *info;
+
+	if (draft == NULL)
+		return -1;
+	image = taskrun_text(t, "%s/disk.raw", draft);
+	info = taskrun_text(t, "1\t%s\t%s\n", taskrun_arg(t, "setup"),
+	    taskrun_arg(t, "type"));
+	if (files_remove_tree(draft, err) != 0 ||
+	    files_make_directories(draft, err) != 0 ||
+	    fetch(t, image, err) != 0 || make_bootable(t, image, err) != 0 ||
+	    files_sync(image, err) != 0 ||
+	    files_write(taskrun_text(t, "%s/info", draft), info, strlen(info),
+		err) != 0)
+		return -1;
+	puts("built the template");
+	return 0;
+}
+
+/* The rename has happened, but may not survive a crash if this fails. */
+static int
+sync_rename(struct taskrun *t, struct err *err)
+{
+	if (files_sync(taskrun_templates(t), err) == 0)
+		return 0;
+	if (err != NULL)
+		err->kind = ERR_UNKNOWN;
+	return -1;
+}
+
+/* rename(2) does not replace a directory that has files. */
+int
+templates_step_publish(struct taskrun *t, struct err *err)
+{
+	const char *draft = draft_of(t, err), *path = entry(t, "", "name", err);
+	const char *name = taskrun_arg(t, "name");
+
+	if (draft == NULL || path == NULL)
+		return -1;
+	if (rename(draft, path) != 0)
+		return err_set(err, ERR_FAILED, "cannot add template %s: %s",
+		    name,
+		    errno == ENOTEMPTY || errno == EEXIST ?
+			"it already exists" :
+			strerror(errno));
+	if (sync_rename(t, err) != 0)
+		return -1;
+	printf("template %s is added\n", name);
+	return 0;
+}
+
+/* It becomes this task's draft, so templates_discard removes what is left. */
+int
+templates_step_delete(struct taskrun *t, struct err *err)
+{
+	const char *draft = draft_of(t, err), *path = entry(t, "", "name", err);
+	const char *name = taskrun_arg(t, "name");
+
+	if (draft == NULL || path == NULL)
+		return -1;
+	if (rename(path, draft) != 0)
+		return err_set(err, ERR_FAILED, "cannot delete template %s: %s",
+		    name, strerror(errno));
+	if (sync_rename(t, err) != 0 || files_remove_tree(draft, err) != 0)
+		return -1;
+	printf("template %s is deleted\n", name);
+	return 0;
+}
+
+int
+templates_discard(struct taskrun *t, struct err *err)
+{
+	const char *draft = draft_of(t, err);
+
+	return draft != NULL ? files_remove_tree(draft, err) : -1;
+}
+
+static void
+list_one(struct taskrun *t, const char *name)
+{
+	const char *path = taskrun_text(t, "%s/%s", taskrun_templates(t), name);
+	struct buf info;
+	struct stat st;
+
+	buf_init(&info, INFO_MAX);
+	if (files_read(&info, taskrun_text(t, "%s/info", path), NULL) == 0 &&
+	    info.len > 2 && strncmp(info.p, "1\t", 2) == 0 &&
+	    stat(taskrun_text(t, "%s/disk.raw", path), &st) == 0)
+		printf("\ttemplate\t%s\t%lld\t%.*s\n", name,
+		    ((long long)st.st_size + 1023) / 1024,
+		    (int)strcspn(info.p + 2, "\n"), info.p + 2);
+	buf_free(&info);
+}
+
+void
+templates_list(struct taskrun *t)
+{
+	struct dirent **entries = NULL;
+	int n = scandir(taskrun_templates(t), &entries, NULL, alphasort);
+
+	for (int i = 0; i < n; i++) {
+		if (entries[i]->d_name[0] != '.')
+			list_one(t, entries[i]->d_name);
+		free(entries[i]);
+	}
+	free(entries);
+}
