@@ -1,0 +1,128 @@
+/* The backups' part of the inventory. A cached index is shown only for a
+ * repository that was just seen in the store; for any other, borg is asked. */
+#include <stdio.h>
+#include <string.h>
+
+#include "backends/task/backup_browse.h"
+#include "backends/task/backups.h"
+#include "backends/task/manifest.h"
+
+static void
+print_error(const struct err *err)
+{
+	printf("\terror\t%.*s\n", (int)strcspn(err->msg, "\n"), err->msg);
+}
+
+static void
+print_manifest(struct repository *r, const char *names)
+{
+	const char *id = taskrun_has(r->t, "backup") ?
+	    taskrun_arg(r->t, "backup") :
+	    repository_last_good(r);
+	bool listed = false;
+	struct buf text;
+	struct err err;
+
+	for (size_t i = 0; i < r->nbackups; i++)
+		listed = listed || strcmp(r->backups[i].id, id) == 0;
+	if (!listed)
+		return;
+	buf_init(&text, MANIFEST_MAX);
+	if (repository_read_manifest(r, id, &text, &err) != 0) {
+		err_prefix(&err, "cannot read backup %s", id);
+		print_error(&err);
+	} else if (text.len > 0) {
+		printf("\tchosen\t%s\t%s\n", names, id);
+		for (const char *s = text.p; *s != '\0';) {
+			size_t n = strcspn(s, "\n");
+
+			printf("\t%.*s\n", (int)n, s);
+			s += n + (s[n] == '\n');
+		}
+	}
+	buf_free(&text);
+}
+
+/* Whether there is an index to show. A running backup locks borg; that is an
+ * error only if the cache cannot stand in. */
+static bool
+find_index(struct repository *r, bool cache_will_do)
+{
+	struct err err;
+
+	if ((cache_will_do && repository_load(r)) ||
+	    repository_refresh(r, &err) == 0 ||
+	    (r->fault == BORG_LOCKED && repository_load(r)))
+		return true;
+	if (r->fault != BORG_ABSENT || repository_is_known(r))
+		print_error(&err);
+	return false;
+}
+
+static void
+list_repository(struct repository *r, const char *cluster, const char *vm,
+    bool seen)
+{
+	const char *names = taskrun_text(r->t, "%s\t%s", cluster, vm);
+	bool named = strcmp(vm, taskrun_arg(r->t, "vm")) == 0;
+
+	if (!find_index(r, seen && !named))
+		return;
+	for (size_t i = 0; i < r->nbackups; i++) {
+		const struct repository_backup *b = &r->backups[i];
+
+		printf("\tbackup\t%s\t%s\t%s\t%s\t%s\t%s\n", names, b->id,
+		    b->kb, b->consistency,
+		    repository_result(r, b->id, "verified"),
+		    repository_result(r, b->id, "tested"));
+	}
+	if (named && strcmp(taskrun_arg(r->t, "backups"), "manifest") == 0)
+		print_manifest(r, names);
+}
+
+static int
+list_cluster(struct taskrun *t, const char *cluster, struct err *err)
+{
+	const char *encoded = repository_encode(t, cluster);
+	struct repository_names seen = { 0 }, all = { 0 };
+	size_t next = 0;
+
+	if (backup_browse(&seen, t, encoded, err) != 0)
+		return -1;
+	for (size_t i = 0; i < seen.n; i++)
+		repository_add_name(&all, t, seen.v[i]);
+	repository_add_entries(&all, t,
+	    taskrun_text(t, "%s/backup-cache/%s", t->state, encoded));
+	if (taskrun_has(t, "vm"))
+		repository_add_name(&all, t,
+		    repository_encode(t, taskrun_arg(t, "vm")));
+	for (size_t i = 0; i < all.n; i++) {
+		bool is_seen =
+		    next < seen.n && strcmp(seen.v[next], all.v[i]) == 0;
+		struct repository r;
+
+		next += is_seen;
+		if (tool_check_cancel(err) != 0 ||
+		    repository_select(&r, t, encoded, all.v[i], err) != 0)
+			return -1;
+		list_repository(&r, cluster, repository_decode(t, all.v[i]),
+		    is_seen);
+	}
+	return 0;
+}
+
+void
+backups_list(struct taskrun *t)
+{
+	char *clusters = arena_strdup(&t->mem, taskrun_arg(t, "clusters")),
+	     *rest;
+	struct err err;
+
+	for (const char *name = strtok_r(clusters, "\n", &rest); name != NULL;
+	     name = strtok_r(NULL, "\n", &rest)) {
+		if (list_cluster(t, name, &err) != 0) {
+			print_error(&err);
+			return;
+		}
+	}
+}

@@ -1,0 +1,198 @@
+/* The steps that delete backups, and the one that exports a repository's key.
+ */
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "backends/os/argvcopy.h"
+#include "backends/task/backups.h"
+#include "backends/task/files.h"
+#include "backends/task/hostcall.h"
+#include "backends/task/repository.h"
+
+/* The ID of an archive that is named like ours; otherwise NULL. */
+static const char *
+id_of(struct taskrun *t, const char *name)
+{
+	int dot = 0, end = 0;
+
+	sscanf(name, "%*[0-9]T%*[0-9]Z%n.%*[a-z0-9]%n", &dot, &end);
+	if (end == 0 || name[end] != '\0')
+		return NULL;
+	return arena_strndup(&t->mem, name, (size_t)dot);
+}
+
+static bool
+is_among(const struct repository_names *ids, const char *id)
+{
+	for (size_t i = 0; i < ids->n; i++)
+		if (strcmp(ids->v[i], id) == 0)
+			return true;
+	return false;
+}
+
+/* The archives of those backups, and those that have no manifest. */
+static struct repository_names
+doomed_archives(const struct repository *r, const struct repository_names *ids)
+{
+	struct repository_names names = { 0 };
+
+	for (size_t i = 0; i < r->archives.n; i++) {
+		const char *id = id_of(r->t, r->archives.v[i].name);
+
+		if (id != NULL &&
+		    (is_among(ids, id) || !repository_has(r, id, "manifest")))
+			repository_add_name(&names, r->t,
+			    r->archives.v[i].name);
+	}
+	return names;
+}
+
+/* One borg delete is one transaction, so no manifest outlives its disks. */
+static int
+delete_archives(struct repository *r, const struct repository_names *names,
+    struct err *err)
+{
+	char **words = argvcopy_new(TOOL_ARGV("delete", r->location));
+	int rc;
+
+	for (size_t i = 0; i < names->n; i++)
+		words = argvcopy_add(words, names->v[i]);
+	rc = repository_run(r, (const char *const *)words, NULL, NULL,
+	    BORG_LONG_MS, err);
+	argvcopy_free(words);
+	if (rc == 0)
+		rc = repository_refresh(r, err);
+	if (rc != 0) /* it may list what is gone */
+		unlink(repository_cache_file(r, "index"));
+	return rc;
+}
+
+static int
+delete_backups(struct repository *r, const struct repository_names *ids,
+    struct err *err)
+{
+	struct repository_names names = doomed_archives(r, ids);
+
+	if (names.n > 0 && delete_archives(r, &names, err) != 0)
+		return -1;
+	names = doomed_archives(r, ids);
+	if (names.n > 0)
+		return err_set(err, ERR_FAILED,
+		    "borg did not delete %s from %s", names.v[0], r->location);
+	for (size_t i = 0; i < ids->n; i++) {
+		unlink(taskrun_text(r->t, "%s/%s.verified", r->cache,
+		    ids->v[i]));
+		unlink(taskrun_text(r->t, "%s/%s.tested", r->cache, ids->v[i]));
+	}
+	return repository_run(r, TOOL_ARGV("compact", r->location), NULL, NULL,
+	    BORG_LONG_MS, err);
+}
+
+/* borg applies the rules to the manifests. The last good backup always stays.
+ */
+static int
+choose_pruned(struct repository_names *ids, struct repository *r,
+    struct err *err)
+{
+	const char *const *keep =
+	    hostcall_words(r->t, taskrun_arg(r->t, "keep"));
+	const char *good = repository_last_good(r);
+	char **words = argvcopy_new(TOOL_ARGV("prune", "--dry-run", "--list",
+	    "-a", "*.manifest", r->location));
+	struct tool borg;
+	int rc;
+
+	for (; *keep != NULL; keep++)
+		words = argvcopy_add(words, *keep);
+	rc = borg_start(&borg, (const char *const *)words, err);
+	borg.stall_ms = BORG_LONG_MS;
+	if (rc == 0)
+		rc = tool_finish(&borg, NULL, err);
+	if (rc != 0)
+		borg_explain(&borg, &r->fault, err);
+	for (size_t i = 0; rc == 0 && i < r->nbackups; i++) {
+		const char *id = r->backups[i].id;
+
+		if (strcmp(id, good) != 0 &&
+		    borg_would_prune(&borg.errors,
+			taskrun_text(r->t, "%s.manifest", id)))
+			repository_add_name(ids, r->t, id);
+	}
+	tool_free(&borg);
+	argvcopy_free(words);
+	return rc;
+}
+
+int
+backups_step_prune(struct taskrun *t, struct err *err)
+{
+	struct repository_names ids = { 0 };
+	struct repository r;
+	int rc = -1;
+
+	if (repository_open(&r, t, false, err) == 0 &&
+	    repository_refresh(&r, err) == 0 &&
+	    choose_pruned(&ids, &r, err) == 0)
+		rc = delete_backups(&r, &ids, err);
+	if (rc == 0)
+		printf("pruned %zu of the backups of %s\n", ids.n,
+		    taskrun_arg(t, "vm"));
+	repository_close(&r);
+	return rc;
+}
+
+/* A backup that is gone already is fine: the step may be repeated. */
+int
+backups_step_forget(struct taskrun *t, struct err *err)
+{
+	const char *id = taskrun_arg(t, "backup");
+	struct repository_names ids = { &id, 1 };
+	struct repository r;
+	int rc = -1;
+
+	if (repository_open(&r, t, false, err) == 0 &&
+	    repository_refresh(&r, err) == 0)
+		rc = delete_backups(&r, &ids, err);
+	if (rc == 0)
+		printf("backup %s of %s is deleted\n", id,
+		    taskrun_arg(t, "vm"));
+	repository_close(&r);
+	return rc;
+}
+
+static int
+export_key(struct repository *r, const char *file, struct err *err)
+{
+	struct stat st;
+
+	if (lstat(file, &st) == 0)
+		return err_set(err, ERR_FAILED, "%s exists already", file);
+	/* To borg, "-" is the standard output. */
+	if (repository_run(r,
+		TOOL_ARGV("key", "export", r->location,
+		    file[0] == '/' ? file : taskrun_text(r->t, "./%s", file)),
+		NULL, NULL, TOOL_STALL_MS, err) != 0)
+		return -1;
+	if (stat(file, &st) != 0 || st.st_size == 0)
+		return err_set(err, ERR_FAILED, "borg wrote no key to %s",
+		    file);
+	return files_sync(file, err);
+}
+
+int
+backups_step_key(struct taskrun *t, struct err *err)
+{
+	const char *file = taskrun_arg(t, "file");
+	struct repository r;
+	int rc = repository_open(&r, t, false, err);
+
+	if (rc == 0)
+		rc = export_key(&r, file, err);
+	if (rc == 0)
+		printf("the key is in %s; it needs the passphrase as well\n",
+		    file);
+	repository_close(&r);
+	return rc;
+}

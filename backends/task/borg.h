@@ -1,0 +1,50 @@
+#ifndef BACKENDS_BORG_H
+#define BACKENDS_BORG_H
+
+#include "backends/task/tool.h"
+#include "core/base/arena.h"
+
+/* Runs borg 1.2 or a later 1.x, and reads what it prints. */
+
+/* For commands that read or rewrite a whole repository in silence. */
+enum { BORG_LONG_MS = 48 * 60 * 60 * 1000 };
+
+enum borg_fault {
+	BORG_OTHER,   /* no evidence about the data */
+	BORG_ABSENT,  /* there is no repository */
+	BORG_LOCKED,  /* another borg is using it */
+	BORG_DAMAGED, /* stored data is wrong or missing */
+};
+
+struct borg_archive {
+	const char *name;
+	const char *comment; /* NULL if it was not asked for */
+};
+
+struct borg_listing {
+	struct borg_archive *v; /* the oldest first */
+	size_t n;
+	bool encrypted;
+};
+
+/* Sets this process's environment for borg. "": no passphrase. */
+void borg_set_passphrase(const char *passphrase);
+/* The command that reaches a remote store, as BORG_RSH has it. */
+const char *borg_rsh(void);
+
+/* words: the command and its arguments. Call tool_free in any case. */
+int borg_start(struct tool *tool, const char *const *words, struct err *err);
+/* After a tool_* call has failed: puts the cause that borg logged into err, and
+ * returns whether there was one. */
+bool
+borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err);
+
+/* Reads the output of `borg list --json`. */
+int borg_parse_listing(struct borg_listing *l, struct arena *mem,
+    const char *json, struct err *err);
+/* The bytes that `borg create --progress` has read so far, by its log. */
+int64_t borg_progress(const struct buf *log);
+/* Whether the log of `borg prune --dry-run --list` drops that archive. */
+bool borg_would_prune(const struct buf *log, const char *archive);
+
+#endif

@@ -1,0 +1,28 @@
+#ifndef BACKENDS_MANIFEST_H
+#define BACKENDS_MANIFEST_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/base/cksum.h"
+#include "core/base/err.h"
+
+/* The disks that a backup's manifest lists. */
+
+enum { MANIFEST_MAX = 4 << 20, MANIFEST_DISKS_MAX = 256, MANIFEST_VDEV = 64 };
+
+struct manifest_entry {
+	char vdev[MANIFEST_VDEV];
+	int64_t bytes;
+	char sum[CKSUM_TEXT]; /* "" in backups from before checksums */
+};
+
+struct manifest_disks {
+	struct manifest_entry v[MANIFEST_DISKS_MAX];
+	size_t n;
+};
+
+/* ERR_REFUSED: it has another format. ERR_FAILED: it is malformed. */
+int manifest_parse(struct manifest_disks *m, const char *text, struct err *err);
+
+#endif
