@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "backends/os/spawn.h"
+#include "backends/ssh/sshbatch.h"
 #include "core/base/mem.h"
 #include "core/commands/argv.h"
 
@@ -32,6 +33,7 @@ struct runlocal {
 	struct runner base;
 	const struct conf *conf;
 	char *prefix;
+	char *sockets; /* where its tasks share their logins; or NULL */
 	struct run_sink sink;
 	struct follow *v;
 	size_t n, cap;
@@ -129,25 +131,42 @@ make_parents(char *path)
 	}
 }
 
+/* In /tmp, because a socket's path has at most 107 bytes. */
+static const char *
+share_logins(char out[PATH_MAX], struct runlocal *r)
+{
+	char directory[] = "/tmp/xendeck-ssh-XXXXXX";
+
+	if (r->sockets == NULL || access(r->sockets, W_OK) != 0)
+		x_replace(&r->sockets, mkdtemp(directory));
+	snprintf(out, PATH_MAX, "%s=%s", SSHBATCH_DIRECTORY,
+	    r->sockets != NULL ? r->sockets : "");
+	return out;
+}
+
 static int
 op_start(struct runner *base, const struct run *run, struct mono now)
 {
 	static const char wrapper[] = "set -C; trap : TERM; echo $$ "
 				      ">\"$0.pid\"; \"$@\"; echo $? >\"$0.rc\"";
 	struct runlocal *r = self(base);
-	char path[PATH_MAX], program[PATH_MAX];
-	const char *argv[ARGV_MAX + 5] = { "sh", "-c", wrapper, path };
+	char path[PATH_MAX], program[PATH_MAX], setting[PATH_MAX];
+	const char *argv[ARGV_MAX + 7] = { "sh", "-c", wrapper, path };
+	size_t first = 4;
 	struct spawn child = SPAWN_NONE;
 	int fd, error = 0;
 
 	(void)now;
 	if (!is_ours(r, run->host, run->id))
 		return -1;
+	if (run->argv[0] != NULL && strcmp(run->argv[0], "xendeck") == 0) {
+		argv[first++] = "env";
+		argv[first++] = share_logins(setting, r);
+	}
 	for (size_t i = 0; i < ARGV_MAX && run->argv[i] != NULL; i++)
-		argv[4 + i] = run->argv[i];
-	if (argv[4] != NULL && strcmp(argv[4], "xendeck") == 0 &&
-	    realpath("/proc/self/exe", program) != NULL)
-		argv[4] = program;
+		argv[first + i] = run->argv[i];
+	if (first > 4 && realpath("/proc/self/exe", program) != NULL)
+		argv[first] = program;
 	make_parents(r->prefix);
 	fd = open(path_of(path, r, run->id, ""),
 	    O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0640);
@@ -259,6 +278,9 @@ op_free(struct runner *base)
 
 	for (size_t i = 0; i < r->n; i++)
 		spawn_close_fd(&r->v[i].fd);
+	if (r->sockets != NULL && r->n == 0) /* else they end when idle */
+		sshbatch_close(r->sockets);
+	x_free(r->sockets);
 	x_free(r->v);
 	x_free(r->prefix);
 	x_free(r);

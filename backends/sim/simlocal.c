@@ -11,7 +11,7 @@
 #include "core/base/mem.h"
 #include "core/model/inventory.h"
 
-enum { RUN_MS = 1500 };
+enum { RUN_MS = 1500, STEP_MS = 300 /* of a storage task */ };
 
 struct pending {
 	char id[RUN_ID_MAX + 1];
@@ -101,9 +101,9 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 		return -1;
 	snprintf(p.id, sizeof p.id, "%s", run->id);
 	p.argv = run->argv != NULL ? argvcopy_new(run->argv) : NULL;
-	if (p.argv != NULL && strcmp(p.argv[0], "xendeck") == 0 &&
-	    strcmp(p.argv[4], "list") == 0)
-		p.due = now;
+	if (p.argv != NULL && strcmp(p.argv[0], "xendeck") == 0)
+		p.due = mono_add_ms(now,
+		    strcmp(p.argv[4], "list") == 0 ? 0 : STEP_MS);
 	r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
 	r->v[r->n++] = p;
 	return 0;

@@ -1,4 +1,4 @@
-/* Storage tasks at the level of their requests: only names and sizes are kept.
+/* Storage steps at the level of their requests: only names and sizes are kept.
  */
 #include "backends/sim/simtask.h"
 
@@ -16,9 +16,10 @@ enum stored_kind {
 	STORED_VOLUME,
 	STORED_FILE,
 	STORED_TEMPLATE,
+	STORED_DRAFT, /* of a backup */
 	STORED_BACKUP
 };
-enum { DISK_KB = 8 << 20, FIELDS = 6 };
+enum { DISK_KB = 8 << 20 };
 #define POOL_KB (INT64_C(4) << 30)
 
 struct simstored {
@@ -33,7 +34,7 @@ struct simstored {
 struct simtask {
 	struct simworld *w;
 	uint32_t host, cluster;
-	const char *args;
+	const char *name, *args;
 	struct buf *out;
 };
 
@@ -44,21 +45,6 @@ arg(const struct simtask *t, const char *key)
 
 	task_get(value, t->args, key);
 	return simworld_text(t->w, value);
-}
-
-/* Splits the next item into f; false after the last. */
-static bool
-next_item(const struct simtask *t, const char **at, const char *f[FIELDS])
-{
-	char item[TASK_VALUE], *rest = NULL;
-
-	*at = task_get(item, *at, "item");
-	for (size_t i = 0; i < FIELDS; i++) {
-		const char *field = strtok_r(i == 0 ? item : NULL, "\t", &rest);
-
-		f[i] = field != NULL ? simworld_text(t->w, field) : "";
-	}
-	return *at != NULL;
 }
 
 static struct simstored *
@@ -132,10 +118,11 @@ list(const struct simtask *t)
 {
 	const struct conf_cluster *clusters = t->w->conf->clusters;
 	const struct simstored *chosen = NULL;
-	const char *f[FIELDS];
+	char host[TASK_VALUE];
 
-	for (const char *at = t->args; next_item(t, &at, f);)
-		list_host(t, f[0]);
+	for (const char *at = t->args;
+	     (at = task_get(host, at, "list_host")) != NULL;)
+		list_host(t, host);
 	for (const struct simstored *s = t->w->stored;
 	     s < t->w->stored + t->w->nstored; s++) {
 		if (s->kind == STORED_TEMPLATE)
@@ -156,18 +143,24 @@ list(const struct simtask *t)
 	buf_puts(t->out, "\tlisted\n");
 }
 
-static void
-provision(const struct simtask *t)
+static struct simstored *
+volume_at(const struct simtask *t, const char *path)
 {
-	const char *f[FIELDS];
+	return find(t->w, STORED_VOLUME, t->cluster, path);
+}
 
-	for (const char *at = t->args; next_item(t, &at, f);) {
-		int64_t kb = strtoll(f[1], NULL, 10);
+static int64_t
+size_arg(const struct simtask *t)
+{
+	int64_t kb = strtoll(arg(t, "kb"), NULL, 10);
 
-		find(t->w, STORED_VOLUME, t->cluster, f[0])->name = f[5];
-		add(t->w, STORED_VOLUME, t->cluster, f[0],
-		    kb > 0 ? kb : DISK_KB, "");
-	}
+	return kb > 0 ? kb : DISK_KB;
+}
+
+static void
+create(const struct simtask *t)
+{
+	add(t->w, STORED_VOLUME, t->cluster, arg(t, "path"), size_arg(t), "");
 }
 
 /* A definition is set aside, recovered or removed. */
@@ -187,66 +180,130 @@ change_file(struct simworld *w, uint32_t host, const char *path,
 	}
 }
 
+/* Without `to`, it is removed. */
 static void
-change(const struct simtask *t)
+move(const struct simtask *t)
 {
-	const char *f[FIELDS];
+	const char *path = arg(t, "path"), *to = arg(t, "to");
+	struct simstored *s = volume_at(t, path);
 
-	for (const char *at = t->args; next_item(t, &at, f);) {
-		struct simstored *s = find(t->w, STORED_VOLUME, t->cluster,
-		    strcmp(f[1], "rollback") == 0 ? f[3] : f[2]);
-
-		if (strncmp(f[2], "/dev/", 5) != 0 &&
-		    simworld_host(t->w, f[0]) != SIM_NONE)
-			change_file(t->w, simworld_host(t->w, f[0]), f[2],
-			    f[3]);
-		else if (strcmp(f[1], "rename") == 0)
-			s->name = f[3];
-		else if (strcmp(f[1], "snapshot") == 0)
-			add(t->w, STORED_VOLUME, t->cluster, f[3], s->kb, "");
-		else if (strcmp(f[1], "grow") == 0 ||
-		    strcmp(f[1], "shrink") == 0)
-			s->kb = strtoll(f[3], NULL, 10);
-		else
-			s->kind = STORED_GONE;
-	}
+	if (s->kind == STORED_GONE)
+		change_file(t->w, t->host, path, to);
+	else if (*to != '\0')
+		s->name = to;
+	else
+		s->kind = STORED_GONE;
+	if (*to == '\0')
+		buf_printf(t->out, "removed %s\n", path);
+	else if (*arg(t, "new") != '\0')
+		buf_printf(t->out, "created %s\n", to);
 }
 
 static void
-back_up(const struct simtask *t)
+resize(const struct simtask *t)
+{
+	volume_at(t, arg(t, "path"))->kb = size_arg(t);
+}
+
+static void
+snapshot(const struct simtask *t)
+{
+	add(t->w, STORED_VOLUME, t->cluster, arg(t, "to"),
+	    volume_at(t, arg(t, "path"))->kb, "");
+}
+
+static void
+roll_back(const struct simtask *t)
+{
+	volume_at(t, arg(t, "snapshot"))->kind = STORED_GONE;
+}
+
+static void
+clean(const struct simtask *t)
+{
+	char path[TASK_VALUE];
+
+	for (const char *at = t->args;
+	     (at = task_get(path, at, "test_disk")) != NULL;)
+		volume_at(t, path)->kind = STORED_GONE;
+}
+
+/* The manifest grows in a record that is named by the task's token. */
+static void
+add_to_draft(const struct simtask *t, const char *lines, int64_t kb)
+{
+	struct simstored *s =
+	    find(t->w, STORED_DRAFT, t->cluster, arg(t, "token"));
+	char *text = x_asprintf("%s%s", s->text, lines);
+
+	s->kind = STORED_DRAFT;
+	s->text = simworld_text(t->w, text);
+	s->kb += kb;
+	x_free(text);
+}
+
+static void
+open_backup(const struct simtask *t)
 {
 	const struct def *d =
 	    defs_at_path(t->w->hosts[t->host].defs, arg(t, "def"));
-	const char *f[FIELDS];
-	struct buf manifest;
-	int64_t total = 0;
-	char id[32];
+	struct buf lines;
 
-	buf_init(&manifest, TASK_MAX);
-	buf_puts(&manifest, "\tformat\t1\n");
+	buf_init(&lines, TASK_MAX);
+	buf_puts(&lines, "\tformat\t1\n");
 	for (const char *s = d != NULL ? d->text : ""; *s != '\0';
 	     s += strspn(s, "\n")) {
-		buf_printf(&manifest, "\tdef\t%.*s\n", (int)strcspn(s, "\n"),
-		    s);
+		buf_printf(&lines, "\tdef\t%.*s\n", (int)strcspn(s, "\n"), s);
 		s += strcspn(s, "\n");
 	}
-	for (const char *at = t->args; next_item(t, &at, f);) {
-		int64_t kb = find(t->w, STORED_VOLUME, t->cluster, f[1])->kb;
+	add_to_draft(t, lines.p, 0);
+	buf_free(&lines);
+}
 
-		buf_printf(&manifest, "\tdisk\t%s\t%" PRId64 "\t%s\n", f[0],
-		    kb * 1024, f[1]);
-		total += kb;
-	}
+static void
+store(const struct simtask *t)
+{
+	int64_t kb = volume_at(t, arg(t, "origin"))->kb;
+	char *line = x_asprintf("\tdisk\t%s\t%" PRId64 "\t%s\n", arg(t, "vdev"),
+	    kb * 1024, arg(t, "origin"));
+
+	add_to_draft(t, line, kb);
+	x_free(line);
+}
+
+static void
+commit(const struct simtask *t)
+{
+	struct simstored *s =
+	    find(t->w, STORED_DRAFT, t->cluster, arg(t, "token"));
+	char id[32];
+
 	snprintf(id, sizeof id, "second-%" PRId64,
 	    (t->w->now - SIM_EPOCH) / 1000);
-	add(t->w, STORED_BACKUP, t->cluster, id, total, manifest.p)->vm =
-	    arg(t, "vm");
-	buf_free(&manifest);
+	s->kind = STORED_BACKUP;
+	s->name = simworld_text(t->w, id);
+	s->vm = arg(t, "vm");
+	buf_printf(t->out, "backup %s of %s is stored\n", id, s->vm);
+}
+
+static void
+add_template(const struct simtask *t)
+{
+	char text[2 * TASK_VALUE];
+
+	snprintf(text, sizeof text, "%s\t%s", arg(t, "setup"), arg(t, "type"));
+	add(t->w, STORED_TEMPLATE, 0, arg(t, "name"), 2 << 20, text);
+}
+
+static void
+delete_template(const struct simtask *t)
+{
+	find(t->w, STORED_TEMPLATE, 0, arg(t, "name"))->kind = STORED_GONE;
 }
 
 /* All backups are of one day, so only --keep-last counts. */
 static void
-maintain(const struct simtask *t, const char *name)
+maintain(const struct simtask *t)
 {
 	const char *last = strchr(arg(t, "keep"), '=');
 	long keep = last != NULL ? strtol(last + 1, NULL, 10) : 0;
@@ -256,25 +313,48 @@ maintain(const struct simtask *t, const char *name)
 
 		if (!is_meant(t, s))
 			continue;
-		if (strcmp(name, "verify") == 0)
+		if (strcmp(t->name, "verify") == 0)
 			s->verified = "ok";
-		else if (strcmp(name, "test") == 0)
+		else if (strcmp(t->name, "boot") == 0)
 			s->tested = "ok";
 		else if (keep-- <= 0)
 			s->kind = STORED_GONE;
 	}
 }
 
+/* The other steps only handle data, and a simulated step never fails. */
+static const struct {
+	const char *name;
+	void (*run)(const struct simtask *t);
+} steps[] = {
+	{ "list", list },
+	{ "create", create },
+	{ "clone", create },
+	{ "rename", move },
+	{ "remove", move },
+	{ "resize", resize },
+	{ "snapshot", snapshot },
+	{ "rollback", roll_back },
+	{ "open", open_backup },
+	{ "store", store },
+	{ "commit", commit },
+	{ "verify", maintain },
+	{ "boot", maintain },
+	{ "prune", maintain },
+	{ "forget", maintain },
+	{ "template_publish", add_template },
+	{ "template_delete", delete_template },
+	{ TASK_CLEAN, clean },
+};
+
 int
 simtask_run(struct simworld *w, uint32_t host, char *const *argv,
     struct buf *out)
 {
-	struct simtask t = { w, host, w->hosts[host].cluster, NULL, out };
-	const char *name = argv[0];
-	char text[2 * TASK_VALUE];
+	struct simtask t = { w, host, w->hosts[host].cluster, argv[0], NULL, out };
 	struct buf args;
 
-	if (strcmp(name, "extract") == 0 || strcmp(name, "key") == 0) {
+	if (strcmp(t.name, "extract") == 0 || strcmp(t.name, "key") == 0) {
 		buf_puts(out, "simulated backups hold no data\n");
 		return 1;
 	}
@@ -284,24 +364,9 @@ simtask_run(struct simworld *w, uint32_t host, char *const *argv,
 	while (*++argv != NULL)
 		buf_printf(&args, "%s\n", *argv);
 	t.args = args.p;
-	snprintf(text, sizeof text, "%s\t%s", arg(&t, "setup"),
-	    arg(&t, "type"));
-	if (strcmp(name, "list") == 0)
-		list(&t);
-	else if (strcmp(name, "provision") == 0)
-		provision(&t);
-	else if (strcmp(name, "change") == 0)
-		change(&t);
-	else if (strcmp(name, "backup") == 0)
-		back_up(&t);
-	else if (strcmp(name, "template_add") == 0)
-		add(w, STORED_TEMPLATE, 0, arg(&t, "name"), 2 << 20, text);
-	else if (strcmp(name, "template_delete") == 0)
-		find(w, STORED_TEMPLATE, 0, arg(&t, "name"))->kind =
-		    STORED_GONE;
-	else
-		maintain(&t, name);
-	buf_puts(out, "done\n");
+	for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++)
+		if (strcmp(steps[i].name, t.name) == 0)
+			steps[i].run(&t);
 	buf_free(&args);
 	return 0;
 }

@@ -1,9 +1,13 @@
 /* One unattended run of OpenSSH's ssh, for tasks and checks. */
 #include "backends/ssh/sshbatch.h"
 
+#include <glob.h>
+#include <poll.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "backends/os/argvcopy.h"
+#include "backends/os/spawn.h"
 #include "backends/ssh/sshargs.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
@@ -62,4 +66,35 @@ sshbatch_argv(const struct conf_host *h, const char *directory,
 		err_set(err, ERR_USAGE, "the command is too long");
 	buf_free(&line);
 	return ssh;
+}
+
+static void
+stop_master(const char *socket)
+{
+	const char *const argv[] = { "ssh", "-F", "none", "-S", socket, "-O",
+		"exit", "master", NULL };
+	struct spawn s;
+	int status;
+
+	if (spawn_exec(&s, argv, SPAWN_QUIET, NULL) != 0)
+		return;
+	for (int i = 0; i < 200 && !spawn_reap(&s, &status); i++)
+		poll(NULL, 0, 5);
+	spawn_end(&s);
+	unlink(socket);
+}
+
+void
+sshbatch_close(const char *directory)
+{
+	char *pattern = x_asprintf("%s/ssh.*", directory);
+	glob_t found;
+
+	if (glob(pattern, 0, NULL, &found) == 0) {
+		for (size_t i = 0; i < found.gl_pathc; i++)
+			stop_master(found.gl_pathv[i]);
+		globfree(&found);
+	}
+	rmdir(directory);
+	x_free(pattern);
 }

@@ -10,4 +10,10 @@
 char **sshbatch_argv(const struct conf_host *h, const char *directory,
     const char *const *argv, struct err *err);
 
+/* The environment variable that gives a step that directory. */
+#define SSHBATCH_DIRECTORY "XENDECK_SSH_SOCKETS"
+
+/* Ends the shared connections of the directory, and removes it. */
+void sshbatch_close(const char *directory);
+
 #endif

@@ -21,6 +21,9 @@ struct source *
 disk_source(struct taskrun *t, const struct disk *d, struct err *err);
 /* The volume must be new, and read as zeros. */
 struct sink *disk_sink(struct taskrun *t, const struct disk *d, struct err *err);
+/* Copies a raw disk to a new volume of its host, without the network. */
+int disk_copy_on_host(struct taskrun *t, const struct disk *from,
+    const char *to, struct err *err);
 /* Finds the checksum among what the operation `read` printed on its standard
  * error. -1 unless the reader succeeded. */
 int disk_find_sum(char sum[CKSUM_TEXT], const char *errors, const char *path,

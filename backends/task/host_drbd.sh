@@ -1,16 +1,27 @@
 # shellcheck shell=sh
 # The DRBD driver, for /dev/drbd/by-res/NAME. Our resources have a file each, and
 # two LVs named after the minor. A name that is no resource is a backup's snapshot
-# of the LV below one. layers.sh runs each change on both hosts.
+# of the LV below one. drbd.c runs each change on both hosts.
 
 drbd_file() { echo "/etc/drbd.d/xendeck-${1##*/}.res"; }
 drbd_device() { drbdadm sh-dev "${1##*/}" 2>/dev/null; }
 drbd_ours() { [ -e "$(drbd_file "$1")" ] || die "xendeck did not create $1, and does not change it"; }
 drbd_meta_size() { echo $(($1 / 32768 + 1024))k; }
-drbd_exists() { [ -e "$(drbd_file "$1")" ] || drbd_device "$1" >/dev/null || { lv=$(drbd_below "$1") && lvm_exists "$lv"; }; }
-drbd_check() { lvm_check "$(drbd_below "$1")"; }
-drbd_cow() { return 3; }
 drbd_clear() { :; } # drbd_create has zeroed it
+
+# The identity is the LV below, which a rename leaves alone.
+drbd_look() {
+	if [ -e "$(drbd_file "$1")" ] || drbd_device "$1" >/dev/null; then
+		lv=$(drbdadm sh-ll-dev "${1##*/}") || exit 1
+		present "$(drbd_size "$1" 2>/dev/null || echo 0)" "$lv" '' ok ''
+	elif ! resources=$(drbdadm sh-resources 2>&1) && [ "${resources%no resources defined*}" = "$resources" ]; then
+		die "$resources"
+	elif lv=$(drbd_below "$1"); then
+		lvm_look "$lv"
+	else
+		echo absent
+	fi
+}
 
 drbd_below() {
 	drbdadm sh-ll-dev "${1##*/}" 2>/dev/null && return
@@ -19,7 +30,7 @@ drbd_below() {
 
 drbd_size() {
 	device=$(drbd_device "$1" || drbd_device "${1##*..}") || die "$1 is no DRBD resource"
-	read -r sectors <"/sys/block/${device##*/}/size"
+	sectors=$(cat "/sys/block/${device##*/}/size") || exit 1
 	echo $((sectors * 512))
 }
 
@@ -98,11 +109,11 @@ drbd_rename() {
 }
 
 # The metadata's last extent may have room already.
-drbd_resize() {
+drbd_grow() {
 	drbd_ours "$1"
 	lv=$(drbd_below "$1") meta=$(drbd_meta_size "$2")
-	[ "$(size_of "$lv.md")" -ge $((${meta%k} * 1024)) ] || lvm_resize "$lv.md" "${meta%k}"
-	[ "$(size_of "$lv")" -ge $(($2 * 1024)) ] || lvm_resize "$lv" "$2"
+	[ "$(size_of "$lv.md" raw)" -ge $((${meta%k} * 1024)) ] || lvm_grow "$lv.md" "${meta%k}"
+	[ "$(size_of "$lv" raw)" -ge $(($2 * 1024)) ] || lvm_grow "$lv" "$2"
 }
 
 drbd_list() { # VG

@@ -1,15 +1,28 @@
 # shellcheck shell=sh
-# The driver for a directory of files. The name decides the format: a guest can
+# The driver for a directory of files. The caller names the format: a guest can
 # write a qcow2 header into its raw disk, so contents are never probed.
 
-is_qcow2() { case $1 in *.qcow2) need qemu-img qemu-utils ;; *) return 1 ;; esac; }
-file_exists() { [ -e "$1" ] || [ -L "$1" ]; }
-file_remove() { rm -- "$1"; }
-file_rename() { mv -T -- "$1" "$2"; }
-file_rollback() { mv -T -- "$2" "$1"; }
+newline='
+'
+raw_files=$newline # definitions call these raw, whatever their names say
+
+file_remove() { rm -- "$1" && sync "${1%/*}/"; }
+file_rename() { mv -T -- "$1" "$2" && sync "${2%/*}/"; }
+file_rollback() { file_rename "$2" "$1"; }
+
+file_look() { # PATH FORMAT
+	[ -d "${1%/*}/" ] || die "the directory ${1%/*} is missing"
+	if inode=$(stat -c %i -- "$1" 2>&1); then
+		bytes=0
+		[ ! -e "$1" ] || bytes=$(file_size "$1" "$2") || exit 1
+		present "$bytes" "$inode" '' ok ''
+	else
+		case $inode in *': No such file or directory') echo absent ;; *) die "$inode" ;; esac
+	fi
+}
 
 file_cow() {
-	cp --reflink=auto --sparse=auto -- "$1" "$2" && sync "$2" && return
+	cp --reflink=always -- "$1" "$2" 2>/dev/null || { cp --sparse=auto -- "$1" "$2" && cmp -- "$1" "$2" >&2; } && sync "$2" && return
 	rm -f -- "$2"
 	exit 1
 }
@@ -23,40 +36,60 @@ file_snapshot() {
 	fi
 }
 
-file_create() {
-	if is_qcow2 "$1"; then qemu-img create -q -f qcow2 "$1" "$2K"; else truncate -s "$2K" "$1"; fi
+file_create() { # PATH KIB THIN-POOL FORMAT
+	case $4 in
+	raw) truncate -s "$2K" "$1" ;;
+	*) need qemu-img qemu-utils && qemu-img create -q -f "$4" "$1" "$2K" ;;
+	esac
 }
 
-file_resize() {
-	idle "$1"
-	if is_qcow2 "$1"; then qemu-img resize -q -f qcow2 --shrink "$1" "$2K"; else truncate -s "$2K" "$1"; fi
+file_grow() { idle "$1" && file_shrink "$@"; }
+file_shrink() { # PATH KIB FORMAT
+	case $3 in
+	raw) truncate -s "$2K" "$1" ;;
+	*) need qemu-img qemu-utils && qemu-img resize -q -f "$3" --shrink "$1" "$2K" ;;
+	esac
 }
 
-file_size() {
-	if is_qcow2 "$1"; then
-		qemu-img info -U -f qcow2 "$1" | sed -n 's/^virtual size:.*(\([0-9]*\) bytes)/\1/p' | grep .
-	else
-		stat -Lc %s -- "$1"
+file_size() { # PATH FORMAT
+	case $2 in
+	raw) stat -Lc %s -- "$1" ;;
+	*) need qemu-img qemu-utils && qemu-img info -U -f "$2" "$1" | sed -n 's/^virtual size:.*(\([0-9]*\) bytes)/\1/p' | grep . ;;
+	esac
+}
+
+# DIRECTORY PATTERN. A name with a tab or a newline would break the listing's lines.
+file_volumes() {
+	files=$(find -L "$1/" -mindepth 1 -maxdepth 1 -type f -name "$2" ! -name "$(printf '*[\t\n]*')" -printf '%f\t%s\t%k\n') || exit 1
+	printf '%s\n' "$files" | directory=$1 awk -F '\t' 'NF {
+	    printf "volume\t%s/%s\t%.0f\t\t\t\t%s\n", ENVIRON["directory"], $1, int($2 / 1024), $3 }'
+}
+
+# PATH FORMAT: the size that its guest sees, and every file below it.
+file_describe() {
+	[ -f "$1" ] || return 0
+	if ! info=$(qemu-img info -U -f "$2" --backing-chain "$1" 2>/dev/null || qemu-img info -U -f "$2" "$1" 2>/dev/null); then
+		printf 'depends\t%s\t\tunknown\n' "$1"
+		return
 	fi
-}
-
-# A qcow2 file is streamed through a raw copy beside it, which has no name.
-open_scratch() {
-	scratch=$(mktemp "$1.XXXXXX")
-	exec 5<>"$scratch"
-	rm "$scratch"
-	scratch=/proc/self/fd/5
+	printf '%s\n' "$info" | path=$1 awk '/^virtual size:/ && !seen++ {
+	    printf "image\t%s\t%.0f\n", ENVIRON["path"], int(substr($(NF - 1), 2) / 1024) }'
+	printf '%s\n' "$info" | sed -n 's/^backing file: .* (actual path: \(.*\))$/\1/p; t; s/^backing file: //p; s/^ *data file: //p' |
+	    while IFS= read -r base; do
+		    printf 'depends\t%s\t%s\toverlay\n' "$1" "$(realpath -ms -- "$base")" "$1" "$(realpath -m -- "$base")"
+	    done
 }
 
 file_list() { # TYPE DIRECTORY
 	[ -d "$2" ] || return 0
 	id=$(findmnt -nro FSTYPE,SOURCE -T "$2" | tail -n 1)
 	case $id in nfs* | ceph* | *gluster* | gfs2* | ocfs2*) ;; *) id= ;; esac
-	df -Pk "$2" | tail -n 1 | while read -r _ size _ free _; do
-		printf 'pool\t%s\t%s\t%s\t%s\t%s\t\n' "$1" "$2" "$size" "$free" "$id"
+	space=$(df -Pk "$2") || exit 1
+	printf '%s\n' "$space" | tail -n 1 | while read -r _ size _ free _; do
+		printf 'pool\t%s\t%s\t%s\t%s\t%s\t\t%s\n' "$1" "$2" "$size" "$free" "$id" "$(realpath -- "$2")"
 	done
-	for f in "$2"/*; do
-		[ -f "$f" ] && size=$(file_size "$f") || continue
-		printf 'volume\t%s\t%s\t\t\n' "$f" $((size / 1024))
+	file_volumes "$2" '[!.]*'
+	for image in "$2"/*.qcow2; do
+		case $raw_files in *"$newline$image$newline"*) ;; *) file_describe "$image" qcow2 ;; esac
 	done
 }

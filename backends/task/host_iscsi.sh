@@ -33,11 +33,13 @@ iscsi_withdraw() {
 	tgtadm -m target -o delete -t "$tid"
 }
 
-# VM VG INITIATOR...: prints the target of the LVs that exist now. Direct I/O keeps
+# VM VG "INITIATOR...": prints the target of the LVs that exist now. Direct I/O keeps
 # writes out of the server's cache, which neither a snapshot nor a mirror sees.
 iscsi_describe() {
 	vm=$1 vg=$2 lun=0 stores=
-	shift 2
+	set -f
+	# shellcheck disable=SC2086 # one initiator per word
+	set -- $3
 	for disk in root swap seed $(echo abcdefghijklmnopqrstuvwxyz | sed 's/./xvd& /g'); do
 		lun=$((lun + 1)) lv=/dev/$vg/xdlun.$vm-$disk
 		[ ! -e "$lv" ] || stores=$stores$(printf '\n <backing-store %s>\n  lun %s\n  scsi_id %.16s\n  bsoflags direct\n </backing-store>' \

@@ -1,25 +1,52 @@
 # shellcheck shell=sh
 # The LVM driver, thick and thin. host.sh describes the operations.
 
-lvm_field() { lvs --noheadings -o "$1" "$2" 2>/dev/null | tr -d ' '; }
-lvm_exists() {
-	[ -z "$(lvm_field lv_name "$1")" ] || return 0
-	group=${1#/dev/}
-	vgs "${group%/*}" >/dev/null || die "cannot read the volume group of $1"
-	return 1
-}
+lvm_field() { lvs --noheadings -o "$1" "$2" | tr -d ' '; }
 lvm_remove() { lvremove -qq -y "$1"; }
 lvm_rename() { lvrename -qq "$1" "$2"; }
-lvm_resize() { lvresize -qq -f -L "$2k" "$1"; }
+lvm_shrink() { lvresize -qq -f -L "$2k" "$1"; }
 # The merge of an inactive volume would wait for its next activation.
-lvm_rollback() {
-	idle "$2"
-	[ "$(lvm_field origin "$2")" = "${1##*/}" ] || die "$2 is no snapshot of $1"
-	lvchange -qq -y -ay "$1" && lvconvert -qq -i 1 --merge "$2"
+lvm_rollback() { lvchange -qq -y -ay "$1" && lvconvert -qq -i 1 --merge "$2"; }
+
+lvm_rows() { # [VG]
+	lvs --noheadings --nosuffix --units k --separator '|' \
+	    -o vg_name,lv_name,lv_size,lv_attr,pool_lv,data_percent,vg_uuid,origin,lv_uuid "$@"
 }
 
-# A thick volume still holds the data of earlier guests.
-lvm_clear() { [ -n "$(lvm_field pool_lv "$1")" ] || blkdiscard -f -z "$1" 2>/dev/null || die "cannot zero $1"; }
+# lvs fails alike for a missing LV and for a group that it cannot read, so this
+# lists the whole group. lvremove would take a dependant along.
+lvm_look() {
+	vg=${1#/dev/}
+	rows=$(lvm_rows "${vg%/*}") || exit 1
+	printf '%s\n' "$rows" | name=${1##*/} directory=${1%/*}/ awk -F '|' '
+	    $2 == ENVIRON["name"] { found = 1; kib = $3; attr = $4; pool = $5; origin = $8; id = $9 }
+	    $8 == ENVIRON["name"] { child[$2] = $5 }
+	    END {
+		if (!found) { print "absent"; exit }
+		for (lv in child) if (child[lv] == "" || child[lv] != pool) dependant = ENVIRON["directory"] lv
+		printf "present\t%.0f\t%s\t%s\t%s\t%s\n", kib * 1024, id, origin == "" ? "" : ENVIRON["directory"] origin,
+		    attr ~ /^....a...-.$/ ? "ok" : attr ~ /^....-/ ? "inactive" : "invalid", dependant
+	    }'
+}
+
+lvm_exists() {
+	answer=$(lvm_look "$1") || exit 1
+	[ "$answer" != absent ]
+}
+
+# PATH [OFFSET]: new extents still hold the data of earlier guests, except in a
+# thin pool that zeroes them.
+lvm_clear() {
+	pool=$(lvm_field pool_lv "$1")
+	case ${pool:+$(lvm_field lv_attr "${1%/*}/$pool")} in t??????z*) return 0 ;; esac
+	blkdiscard -f -z -o "${2:-0}" "$1" 2>/dev/null || die "cannot zero $1 from byte ${2:-0} on"
+}
+
+lvm_grow() {
+	before=$(size_of "$1" raw)
+	lvresize -qq -f -L "$2k" "$1"
+	lvm_clear "$1" "$before"
+}
 
 lvm_create() {
 	vg=${1#/dev/}
@@ -30,25 +57,21 @@ lvm_create() {
 	fi
 }
 
-lvm_cow() {
-	[ -n "$(lvm_field pool_lv "$1")" ] || return 3
-	lvcreate -qq -s -kn -n "${2##*/}" "$1" || exit 1
-}
+lvm_cow() { lvcreate -qq -s -kn -n "${2##*/}" "$1"; }
 
-lvm_snapshot() { lvm_cow "$1" "$2" || lvcreate -qq -s -l "$3%ORIGIN" -n "${2##*/}" "$1"; }
-
-lvm_check() {
-	case $(lvm_field lv_attr "$1") in
-	????a???-?) ;;
-	*) die "the snapshot of this disk overflowed; raise snapshot_percent, or free space in its pool" ;;
+lvm_snapshot() {
+	pool=$(lvs --noheadings -o pool_lv "$1") || exit 1
+	case $pool in
+	*[!\ ]*) lvm_cow "$1" "$2" ;;
+	*) lvcreate -qq -s -l "$3%ORIGIN" -n "${2##*/}" "$1" ;;
 	esac
 }
 
 # Before another host of a shared group changes the volume. It fails while the
 # volume is open here.
 lvm_release() {
-	case $(lvm_field lv_attr "$1") in
-	'') ;;
+	case $(lvm_field lv_attr "$1" 2>/dev/null) in
+	'') ! lvm_exists "$1" || die "cannot read the state of $1" ;;
 	[sS]*) [ ! -e "$1" ] || lvchange -qq -y -an "$1" ;; # its origin goes too
 	*) lvchange -qq -an "$1" ;;
 	esac
@@ -56,8 +79,9 @@ lvm_release() {
 
 # After that change. A volume with a snapshot may be active on one host only.
 lvm_adopt() {
-	case $(lvm_field lv_attr,vg_locktype "$1") in
-	'' | [oOsS]*) ;;
+	case $(lvm_field lv_attr,vg_locktype "$1" 2>/dev/null) in
+	'') ! lvm_exists "$1" || die "cannot read the state of $1" ;;
+	[oOsS]*) ;;
 	*sanlock | *dlm) lvchange -qq -asy "$1" ;;
 	????-*) lvchange -qq -ay "$1" ;;
 	*) lvchange -qq --refresh "$1" ;; # state "a", or "X" while the mapping is out of date
@@ -65,15 +89,18 @@ lvm_adopt() {
 }
 
 lvm_list() {
-	set -- --noheadings --nosuffix --units k --separator '|' -o
-	groups=$(vgs "$@" vg_name,vg_size,vg_free,vg_uuid,vg_locktype)
-	volumes=$(lvs "$@" vg_name,lv_name,lv_size,lv_attr,pool_lv,data_percent,vg_uuid,origin)
+	groups=$(vgs --noheadings --nosuffix --units k --separator '|' -o vg_name,vg_size,vg_free,vg_uuid,vg_locktype)
+	volumes=$(lvm_rows)
 	echo "$groups" | awk -F '|' 'NF { sub(/^ */, "")
 	    printf "pool\tlvm\t%s\t%.0f\t%.0f\t%s\t%s\n", $1, $2, $3, $4, $5 }'
 	echo "$volumes" | awk -F '|' '{ sub(/^ */, "") }
-	    $2 ~ /^xd(rbd|lun)\./ { next }
-	    $4 ~ /^t/ { printf "pool\tthin\t%s/%s\t%.0f\t%.0f\t%s\t\n", $1, $2, $3, $3 * (100 - $6) / 100, $7; next }
-	    NF { printf "volume\t/dev/%s/%s\t%.0f\t%s\t%s\n", $1, $2, $3, $5, $5 == "" ? $8 : "" }'
+	    $2 ~ /^xd(rbd|lun)\./ || !NF { next }
+	    $4 ~ /^t/ { printf "pool\tthin\t%s/%s\t%.0f\t%.0f\t%s\t%s\n", $1, $2, $3, $3 * (100 - $6) / 100, $7,
+	        $4 ~ /^.......z/ ? "" : "unzeroed"; next }
+	    { path = "/dev/" $1 "/" $2; pool[path] = $5; if ($8 != "") origin[path] = "/dev/" $1 "/" $8
+	      printf "volume\t%s\t%.0f\t%s\t%s\t%s\t%.0f\n", path, $3, $5, $5 == "" ? $8 : "", $9, $5 == "" ? 0 : $3 * $6 / 100 }
+	    END { for (path in origin) printf "depends\t%s\t%s\t%s\n", path, origin[path],
+	        pool[path] == "" || pool[path] != pool[origin[path]] ? "snapshot" : "clone" }'
 }
 
 lvm_list_as() { # TYPE LOCATION VG: the group as another driver's pool

@@ -4,12 +4,20 @@
 
 dataset() { echo "${1#/dev/zvol/}"; }
 zfs_origin() { zfs get -Ho value origin "$(dataset "$1")"; }
-zfs_exists() { zfs list "$(dataset "$1")" >/dev/null 2>&1; }
-zfs_resize() { zfs set "volsize=$2K" "$(dataset "$1")"; }
+zfs_grow() { zfs set "volsize=$2K" "$(dataset "$1")"; }
+zfs_shrink() { zfs_grow "$@"; }
 zfs_create() { zfs create -s -V "$2K" "$(dataset "$1")" && await_device "$1"; }
 zfs_rename() { zfs rename "$(dataset "$1")" "$(dataset "$2")" && await_device "$2"; }
 zfs_rollback() { zfs rollback "$(zfs_origin "$2")" && zfs_remove "$2"; }
 zfs_snapshot() { zfs_cow "$1" "$2"; }
+
+# zfs fails alike for a missing volume and for a pool that is not imported.
+zfs_look() {
+	rows=$(zfs list -Hp -d 1 -o name,volsize,guid,origin "$(dataset "${1%/*}")") || exit 1
+	printf '%s\n' "$rows" | name=$(dataset "$1") awk -F '\t' '
+	    $1 == ENVIRON["name"] { found = 1; printf "present\t%s\t%s\t%s\tok\t\n", $2, $3, sub(/@.*/, "", $4) ? "/dev/zvol/" $4 : "" }
+	    END { if (!found) print "absent" }'
+}
 
 await_device() {
 	for _ in $(seq 150); do
@@ -28,13 +36,20 @@ zfs_cow() {
 
 # The newest clone inherits the snapshots that all clones depend on.
 zfs_remove() {
-	heir=$(zfs list -H -t snapshot -S createtxg -o clones "$(dataset "$1")" | grep -m 1 /) || heir=
+	clones=$(zfs list -H -t snapshot -S createtxg -o clones "$(dataset "$1")") || exit 1
+	heir=$(printf '%s\n' "$clones" | grep -m 1 /) || heir=
 	[ -z "$heir" ] || zfs promote "${heir%%,*}"
 	zfs destroy "$(dataset "$1")"
 }
 
+# A pool that this host lacks is left out.
 zfs_list() {
-	zfs list -Hp -d 1 -o name,type,used,available,volsize "$1" 2>/dev/null | awk -F '\t' '
+	command -v zfs >/dev/null || return 0
+	if ! rows=$(zfs list -Hp -d 1 -o name,type,used,available,volsize,guid,logicalreferenced,origin "$1" 2>&1); then
+		case $rows in *'does not exist'* | *'modules are not loaded'*) return 0 ;; *) die "$rows" ;; esac
+	fi
+	printf '%s\n' "$rows" | awk -F '\t' '
 	    NR == 1 { printf "pool\tzfs\t%s\t%.0f\t%.0f\t\t\n", $1, ($3 + $4) / 1024, $4 / 1024 }
-	    $2 == "volume" { printf "volume\t/dev/zvol/%s\t%.0f\t\t\n", $1, $5 / 1024 }'
+	    $2 == "volume" { printf "volume\t/dev/zvol/%s\t%.0f\t\t\t%s\t%.0f\n", $1, $5 / 1024, $6, $7 / 1024
+	        if (sub(/@.*/, "", $8)) printf "depends\t/dev/zvol/%s\t/dev/zvol/%s\tclone\n", $1, $8 }'
 }

@@ -16,6 +16,9 @@ int hostcall_start(struct tool *tool, struct taskrun *t, const char *host,
 const char *hostcall(struct taskrun *t, const char *host,
     const char *const *words, struct err *err);
 
+/* A disk that is slower, in bytes per millisecond, counts as stalled. */
+enum { HOSTCALL_BYTES_MS = 1000 };
+
 struct hostcall_how {
 	const char *input; /* or NULL */
 	bool insist;       /* a cancel waits for it */

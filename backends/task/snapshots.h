@@ -3,7 +3,15 @@
 
 #include "backends/task/taskrun.h"
 
-/* -1 unless what the backup reads has stayed as it was when it began. */
+/* The snapshots of a running VM's disks, for its backup. */
+
+/* Freezes the guest, takes each `snap` of its `snap_of`, and thaws it. */
+taskrun_step snapshots_step_take;
+/* Unpauses and thaws the guest, if that step has left it otherwise. */
+taskrun_step snapshots_step_resume;
+
+/* Whether what the backup has read is still of one instant: the snapshots are
+ * valid and the domain is the same, or the `idle` disks of a stopped VM are. */
 int snapshots_check(struct taskrun *t, struct err *err);
 
 #endif

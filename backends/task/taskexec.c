@@ -1,100 +1,115 @@
-/* Starts the task scripts, and gives them their way to the hosts. Bulk data
- * goes through OpenSSH's ssh, apart from the console's own connections. */
+/* The table of storage steps, and the start of the process that runs one. */
 #include "backends/task/taskexec.h"
 
-#include <errno.h>
-#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+#include <sys/stat.h>
 
-#include "backends/observe/link.h"
-#include "backends/os/argvcopy.h"
 #include "backends/ssh/sshbatch.h"
-#include "core/base/mem.h"
+#include "backends/task/backups.h"
+#include "backends/task/guests.h"
+#include "backends/task/image.h"
+#include "backends/task/listing.h"
+#include "backends/task/recovery.h"
+#include "backends/task/snapshots.h"
+#include "backends/task/templates.h"
+#include "backends/task/volumes.h"
 #include "core/commands/task.h"
 
-extern const char task_sh[], image_sh[], guest_sh[], volumes_sh[], store_sh[],
-    backup_sh[], layers_sh[];
-extern const char host_lvm_sh[], host_file_sh[], host_zfs_sh[], host_drbd_sh[],
-    host_iscsi_sh[], connect_sh[], host_sh[];
+enum {
+	EXIT_UNKNOWN = 255, /* the job engine takes it as it does a signal */
+	RETRY_MS = 2000,
+};
 
-static char **
-join(const char *const *head, char *const *tail)
-{
-	char **argv = argvcopy_new(head);
-
-	for (; *tail != NULL; tail++)
-		argv = argvcopy_add(argv, *tail);
-	return argv;
-}
+static const struct row {
+	const char *name;
+	taskrun_step *run;
+	bool retried; /* once, since a fault may be brief */
+} rows[] = {
+	{ "list", listing_step, false },
+	{ "prepare", image_step_prepare, false },
+	{ "create", volumes_step_create, false },
+	{ "copy", volumes_step_copy, false },
+	{ "clone", volumes_step_clone, false },
+	{ "rename", volumes_step_rename, false },
+	{ "remove", volumes_step_remove, false },
+	{ "resize", volumes_step_resize, false },
+	{ "snapshot", volumes_step_snapshot, false },
+	{ "rollback", volumes_step_rollback, false },
+	{ "template_build", templates_step_build, false },
+	{ "template_publish", templates_step_publish, false },
+	{ "template_delete", templates_step_delete, false },
+	{ "open", backups_step_open, false },
+	{ "snapshot_vm", snapshots_step_take, false },
+	{ "store", backups_step_store, false },
+	{ "commit", backups_step_commit, false },
+	{ "verify", backups_step_verify, false },
+	{ "prune", backups_step_prune, false },
+	{ "forget", backups_step_forget, false },
+	{ "extract", backups_step_extract, false },
+	{ "key", backups_step_key, false },
+	{ "boot", guests_step_boot, false },
+	{ TASK_RESUME, snapshots_step_resume, false },
+	{ TASK_SETTLE, recovery_step_settle, true },
+	{ TASK_CLEAN, recovery_step_clean, true },
+};
 
 static int
-become(char **argv, struct err *err)
+run(struct taskrun *t, const char *name, struct err *err)
 {
-	execvp(argv[0], argv);
-	err_set(err, ERR_FAILED, "cannot run %s: %s", argv[0], strerror(errno));
-	argvcopy_free(argv);
-	return -1;
+	for (const struct row *r = rows; r < rows + sizeof rows / sizeof *r;
+	     r++) {
+		if (strcmp(r->name, name) != 0)
+			continue;
+		if (r->run(t, err) == 0)
+			return 0;
+		if (!r->retried || err->kind == ERR_UNREACHABLE ||
+		    tool_sleep(RETRY_MS, NULL) != 0)
+			return -1;
+		return r->run(t, err);
+	}
+	return err_set(err, ERR_FAILED,
+	    "another version of xendeck planned this job; run its command "
+	    "again");
 }
 
 static void
-put_directory(struct buf *b, const char *key, const char *set,
-    const char *state, const char *name)
+set_up(struct taskrun *t)
 {
-	if (set != NULL)
-		task_put(b, key, set);
-	else
-		task_putf(b, key, "%s/%s", state, name);
+	const char *path = getenv("PATH");
+	const char *sockets = getenv(SSHBATCH_DIRECTORY);
+
+	umask(077);
+	setenv("PATH",
+	    taskrun_text(t, "%s:/usr/sbin:/sbin",
+		path != NULL ? path : "/usr/bin:/bin"),
+	    1);
+	setenv("LC_ALL", "C.UTF-8", 1);
+	if (sockets != NULL && sockets[0] == '/')
+		t->ssh = arena_strdup(&t->mem, sockets);
+	tool_catch_signals();
 }
 
 int
-taskexec_task(const struct conf *conf, const char *state, char *const *argv,
-    struct err *err)
+taskexec_run(const struct conf *conf, const char *state, char *const *argv)
 {
-	char *script = x_asprintf("%s%s%s%s%s%s%smain \"$@\"", task_sh,
-	    layers_sh, image_sh, guest_sh, volumes_sh, store_sh, backup_sh);
-	char **words = join((const char *const[]){ "bash", "-c", script,
-				"xendeck-task", NULL },
-	    argv);
-	char *program = realpath("/proc/self/exe", NULL),
-	     *file = realpath(conf->file, NULL);
-	struct buf b;
+	struct taskrun t = { .conf = conf, .state = state };
+	struct err err = { 0 };
+	struct buf args;
+	int rc;
 
-	buf_init(&b, TASK_MAX);
-	task_put(&b, "program", program);
-	task_put(&b, "conf", file);
-	task_put(&b, "state", state);
-	put_directory(&b, "templates", conf->templates, state, "templates");
-	put_directory(&b, "store", conf->backup_store, state, "backups");
-	task_put(&b, "passphrase_file", conf->backup_passphrase_file);
-	task_put(&b, "on_host", conf->backup_on_host ? "yes" : NULL);
-	task_putf(&b, "percent", "%d", conf->snapshot_percent);
-	if (conf->backup_kb_s > 0)
-		task_putf(&b, "bandwidth", "%" PRId64 "K", conf->backup_kb_s);
-	words = argvcopy_add(words, b.p);
-	buf_free(&b);
-	free(program);
-	free(file);
-	x_free(script);
-	return become(words, err);
-}
-
-int
-taskexec_host(const struct conf_host *h, const char *directory,
-    char *const *argv, struct err *err)
-{
-	char *script = x_asprintf("%s%s%s%s%s%s%s", connect_sh, host_drbd_sh,
-	    host_iscsi_sh, host_lvm_sh, host_file_sh, host_zfs_sh, host_sh);
-	const char *const head[] = { "sudo", "-n", "sh", "-c", script,
-		"xendeck-host", NULL };
-	char **words = join(head + (conf_wants_sudo(h) ? 0 : 2), argv);
-	char **ssh;
-
-	x_free(script);
-	if (link_is_local(h))
-		return become(words, err);
-	ssh = sshbatch_argv(h, directory, (const char *const *)words, err);
-	argvcopy_free(words);
-	return ssh != NULL ? become(ssh, err) : -1;
+	buf_init(&args, (size_t)2 * TASK_MAX);
+	buf_puts(&args, "\n");
+	for (size_t i = 1; argv[i] != NULL; i++)
+		buf_printf(&args, "%s\n", argv[i]);
+	t.args = args.p;
+	set_up(&t);
+	rc = run(&t, argv[0], &err);
+	fflush(stdout);
+	if (rc != 0)
+		fprintf(stderr, "%s\n", err.msg);
+	arena_free(&t.mem);
+	buf_free(&args);
+	return rc == 0 ? 0 : err.kind == ERR_UNKNOWN ? EXIT_UNKNOWN : 1;
 }

@@ -1,17 +1,11 @@
 #ifndef BACKENDS_TASKEXEC_H
 #define BACKENDS_TASKEXEC_H
 
-#include "core/base/err.h"
 #include "core/config/conf.h"
 
-/* Each replaces this process, and returns only with -1. argv ends with NULL. */
-
-/* argv: the task's name and arguments. state: the journal's directory. */
-int taskexec_task(const struct conf *conf, const char *state, char *const *argv,
-    struct err *err);
-/* argv: an operation of host.sh. Calls with the same directory share one SSH
- * connection. */
-int taskexec_host(const struct conf_host *h, const char *directory,
-    char *const *argv, struct err *err);
+/* Runs one storage step in this process: argv is its name, then KEY=VALUE
+ * lines. state is the journal's directory. It prints its result or its error as
+ * the last line, and returns the exit code. */
+int taskexec_run(const struct conf *conf, const char *state, char *const *argv);
 
 #endif

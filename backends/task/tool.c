@@ -97,8 +97,8 @@ tool_hear(struct tool *t)
 		spawn_close_fd(&t->child.err);
 }
 
-static int
-check_patience(const struct tool *t, int64_t since, struct err *err)
+int
+tool_check_stall(const struct tool *t, int64_t since, struct err *err)
 {
 	if (!t->insist && tool_check_cancel(err) != 0)
 		return -1;
@@ -114,7 +114,7 @@ await(struct tool *t, int in, int out, struct err *err)
 {
 	int64_t since = tool_now_ms();
 
-	while (check_patience(t, since, err) == 0) {
+	while (tool_check_stall(t, since, err) == 0) {
 		struct pollfd p[] = { { in, POLLOUT, 0 }, { out, POLLIN, 0 },
 			{ t->child.err, POLLIN, 0 } };
 
@@ -248,7 +248,7 @@ tool_talk(struct tool *t, const char *input, struct buf *out, struct err *err)
 			return t->status == 0 ? 0 : report(t, err);
 		if (p[0].revents != 0 || p[1].revents != 0)
 			since = tool_now_ms();
-		if (check_patience(t, since, err) != 0)
+		if (tool_check_stall(t, since, err) != 0)
 			return -1;
 	}
 }

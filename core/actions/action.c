@@ -14,6 +14,7 @@
 #include "core/base/mem.h"
 #include "core/actions/migrate.h"
 #include "core/safety/safety.h"
+#include "core/commands/unfinished.h"
 
 const struct action_info action_infos[ACTION_COUNT] = {
 	[ACTION_START] = { "start", "start", "", "start it on its usual host, "
@@ -429,12 +430,23 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
     struct err *err)
 {
 	const struct vm *vm = model_vm(m, a->vm);
+	size_t before = p->n;
 	int rc;
 
 	if (vm == NULL)
 		return err_set(err, ERR_FAILED, "the VM no longer exists");
 	if (safety_writable(model_conf(m), vm->cluster, err) != 0)
 		return -1;
+	for (const struct notice *n = NULL; a->kind == ACTION_REPAIR &&
+	    (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
+		if (unfinished_is_of(n, vm->cluster, vm->name) &&
+		    unfinished_plan(p, n, 0, m, err) != 0)
+			return -1;
+	if (p->n > before) {
+		if (p->title == NULL)
+			p->title = x_asprintf("repair the storage of %s", vm->name);
+		return 0;
+	}
 	if (a->kind == ACTION_MIGRATE || a->kind == ACTION_MOVE ||
 	    a->kind == ACTION_REPAIR)
 		return migrate_plan(p, a, m, err);

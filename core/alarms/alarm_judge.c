@@ -2,11 +2,13 @@
  * that is live says now begins or ends an alarm about figures; old figures
  * prove nothing either way. */
 #include <stdio.h>
+#include <string.h>
 
 #include "core/alarms/alarm_priv.h"
 #include "core/model/health.h"
 #include "core/model/notice.h"
 #include "core/model/room.h"
+#include "core/base/utf8.h"
 
 /* --- Limits ------------------------------------------------------------------ */
 
@@ -263,12 +265,30 @@ judge_guard(struct alarms *a, const struct model *m, const struct host *h)
 }
 
 static void
+judge_unfinished(struct alarms *a, const struct model *m, const struct host *h)
+{
+	char why[NOTICE_TEXT];
+
+	for (const struct notice *n = NULL;
+	    (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;) {
+		if (n->cluster != h->cluster)
+			continue;
+		utf8_clean(why, sizeof why, n->text, strcspn(n->text, "\n"));
+		alarms_note(a, &(struct finding){ .kind = ALARM_UNFINISHED,
+		    .level = NOTE_ALARM, .host = h, .why = why, .item = n->name,
+		    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
+	}
+}
+
+static void
 judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 {
 	const struct notice *n = notice_find(m, NOTICE_TROUBLE, h->cluster, h->name);
 
-	if (h->id == 0 || model_host(m, h->id - 1)->cluster != h->cluster)
+	if (h->id == 0 || model_host(m, h->id - 1)->cluster != h->cluster) {
 		judge_guard(a, m, h);
+		judge_unfinished(a, m, h);
+	}
 	if (n != NULL)
 		note_text(a, ALARM_HA_TROUBLE, NOTE_ALARM, h, n->text);
 }
@@ -357,6 +377,7 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:
 	case ALARM_HA_HOLD:
+	case ALARM_UNFINISHED:
 	case ALARM_VM_MAYBE:
 	case ALARM_VM_NAME:
 		break;

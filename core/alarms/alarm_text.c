@@ -21,6 +21,7 @@ static const struct {
 	[ALARM_HA_UNARMED] = { "ha-not-armed", "NO HA" },
 	[ALARM_HA_TROUBLE] = { "ha-blocked", "HA BLOCKED" },
 	[ALARM_HA_HOLD] = { "ha-on-hold", "HA ON HOLD" },
+	[ALARM_UNFINISHED] = { "job-unfinished", "UNFINISHED JOB" },
 	[ALARM_HEALTH] = { "health-critical", "HEALTH" },
 	[ALARM_DEGRADED] = { "health-warning", "DEGRADED" },
 	[ALARM_BACKUP] = { "backup", "BACKUP" },
@@ -99,6 +100,7 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:
 	case ALARM_HA_HOLD:
+	case ALARM_UNFINISHED:
 	case ALARM_MONITORING:
 		snprintf(out, size, "%s", why);
 		return;

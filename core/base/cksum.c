@@ -1,4 +1,5 @@
-/* The CRC of cksum(1), bit by bit: what it is used for is small. */
+/* The CRC of cksum(1). Whole disks pass through it, so it takes eight bytes at
+ * a time ("slicing by 8", Kounavis and Berry, 2005). */
 #include "core/base/cksum.h"
 
 #include <inttypes.h>
@@ -13,17 +14,61 @@ add_byte(uint32_t crc, unsigned c)
 	return crc;
 }
 
+/* Returns how many bytes are left over. */
+static size_t
+add_slices(uint32_t *sum, const unsigned char *s, size_t n)
+{
+	uint32_t t[8][256], crc = *sum;
+
+	for (unsigned i = 0; i < 256; i++)
+		t[0][i] = add_byte(0, i);
+	for (unsigned k = 1; k < 8; k++)
+		for (unsigned i = 0; i < 256; i++)
+			t[k][i] = t[k - 1][i] << 8 ^ t[0][t[k - 1][i] >> 24];
+	for (; n >= 8; n -= 8, s += 8)
+		crc = t[7][s[0] ^ crc >> 24] ^ t[6][s[1] ^ (crc >> 16 & 255)] ^
+		    t[5][s[2] ^ (crc >> 8 & 255)] ^ t[4][s[3] ^ (crc & 255)] ^
+		    t[3][s[4]] ^ t[2][s[5]] ^ t[1][s[6]] ^ t[0][s[7]];
+	*sum = crc;
+	return n;
+}
+
+void
+cksum_add(struct cksum_state *state, const void *p, size_t n)
+{
+	enum { WORTH_TABLES = 1024 };
+	const unsigned char *s = p;
+	size_t left = n >= WORTH_TABLES ? add_slices(&state->crc, s, n) : n;
+
+	for (size_t i = n - left; i < n; i++)
+		state->crc = add_byte(state->crc, s[i]);
+	state->bytes += n;
+}
+
+static uint32_t
+finish(const struct cksum_state *state)
+{
+	uint32_t crc = state->crc;
+
+	for (uint64_t left = state->bytes; left != 0; left >>= 8)
+		crc = add_byte(crc, left & 0xff);
+	return ~crc;
+}
+
+void
+cksum_format(char out[CKSUM_TEXT], const struct cksum_state *state)
+{
+	snprintf(out, CKSUM_TEXT, "%" PRIu32 " %" PRIu64, finish(state),
+	    state->bytes);
+}
+
 uint32_t
 cksum(const void *p, size_t n)
 {
-	const unsigned char *s = p;
-	uint32_t crc = 0;
+	struct cksum_state state = { 0 };
 
-	for (size_t i = 0; i < n; i++)
-		crc = add_byte(crc, s[i]);
-	for (size_t left = n; left != 0; left >>= 8)
-		crc = add_byte(crc, left & 0xff);
-	return ~crc;
+	cksum_add(&state, p, n);
+	return finish(&state);
 }
 
 void

@@ -56,6 +56,7 @@ plan_copy(struct plan *to, const struct plan *from)
 	to->title = x_strdup(from->title);
 	to->goal = goal_copy(from->goal);
 	to->mark = from->mark;
+	to->seed = from->seed;
 	to->ms = from->ms;
 	to->partly = from->partly;
 	to->steps = x_calloc(from->n, sizeof *to->steps);

@@ -38,6 +38,7 @@ struct plan {
 	int64_t ms;       /* that it takes, an estimate; 0: none */
 	bool partly;      /* its goal is not reached with that: the title says so */
 	struct plan_mark mark;
+	uint64_t seed;    /* for the tokens of its tasks; set it before the first */
 };
 
 void plan_init(struct plan *p);

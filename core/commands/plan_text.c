@@ -138,6 +138,8 @@ put_after(struct buf *out, const struct step *s, bool brief)
 	bool any = s->nafter + s->nbehind != 0;
 	char what[400];
 
+	if ((s->req.flags & REQUEST_RECOVERY) != 0) /* it waits for its task */
+		return brief ? 0 : buf_printf(out, "  # %s", s->why);
 	if (put_steps(out, s->after, s->nafter, "  # after ") != 0 ||
 	    put_steps(out, s->behind, s->nbehind, s->nafter != 0 ?
 	    "; after " : "  # after ") != 0 ||

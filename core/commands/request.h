@@ -97,6 +97,11 @@ enum request_flag {
 	REQUEST_RETRY = 1 << 9,    /* start: if it fails, try another host */
 	REQUEST_PACEMAKER = 1 << 10, /* start, shutdown, migrate: Pacemaker does
 	                            * it; arg2 as in REQ_PACEMAKER */
+	REQUEST_RECOVERY = 1 << 11, /* task: it runs if a step of its task has
+	                            * begun, and not all are done */
+	REQUEST_ALWAYS = 1 << 12,  /* RECOVERY: also if all are done */
+	REQUEST_OPTIONAL = 1 << 13, /* RECOVERY of an earlier job: its result
+	                            * is not this job's */
 };
 
 #define REQUEST_NO_DOMID UINT32_MAX

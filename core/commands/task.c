@@ -1,14 +1,20 @@
 /* Tasks as requests and as commands. */
 #include "core/commands/task.h"
 
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "core/base/mem.h"
 #include "core/commands/command_priv.h"
+#include "core/base/hash.h"
 
-/* The script decodes a value with printf %b. */
+/* command_task refuses what is too long. */
+#define UNLIMITED (SIZE_MAX / 4)
+
+enum { WORD_MAX = 120 * 1024 }; /* Linux takes 128 KiB in one argument */
+
 void
 task_put(struct buf *args, const char *key, const char *value)
 {
@@ -69,43 +75,185 @@ task_get(char out[TASK_VALUE], const char *lines, const char *key)
 }
 
 void
-task_init(struct task *t, const char *name, const struct conf *conf,
+task_init(struct task *t, const struct plan *p, const struct conf *conf,
     uint32_t host)
 {
-	*t = (struct task){ .name = name, .host = host };
-	buf_init(&t->args,
-	    SIZE_MAX / 4); /* command_task refuses what is too long */
-	task_put(&t->args, "host", conf->hosts[host].name);
-	task_put(&t->args, "cluster",
-	    conf->clusters[conf->hosts[host].cluster].name);
+	uint64_t hash = hash_more(HASH_START, &p->seed, sizeof p->seed);
+
+	hash = hash_more(hash, &p->n, sizeof p->n);
+	*t = (struct task){ .conf = conf,
+		.plan = p,
+		.host = host,
+		.cluster = conf->hosts[host].cluster,
+		.token = (uint32_t)(hash ^ hash >> 32) | 1 };
+	buf_init(&t->args, UNLIMITED);
+	task_putf(&t->args, "token", "%08" PRIx32, t->token);
 }
 
-uint32_t
-task_add(struct plan *p, struct task *t, const struct conf *conf,
+void
+task_free(struct task *t)
+{
+	for (size_t i = 0; i < t->n; i++) {
+		x_free(t->steps[i].text);
+		buf_free(&t->steps[i].args);
+	}
+	x_free(t->steps);
+	buf_free(&t->args);
+	t->steps = NULL;
+	t->n = t->cap = 0;
+}
+
+void
+task_share(struct task *t, const char *key, const char *value)
+{
+	struct buf line;
+
+	buf_init(&line, UNLIMITED);
+	buf_puts(&line, "\n");
+	task_put(&line, key, value);
+	if (strstr(t->args.p, line.p) == NULL)
+		buf_puts(&t->args, line.p + 1);
+	buf_free(&line);
+}
+
+struct task_step *
+task_step(struct task *t, enum task_phase phase, const char *name,
     const char *fmt, ...)
 {
 	char text[TASK_VALUE];
-	struct request r;
+	struct task_step *s;
 	va_list ap;
 
 	va_start(ap, fmt);
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
-	request_init(&r, REQ_TASK);
-	r.host = t->host;
-	r.cluster = conf->hosts[t->host].cluster;
-	r.name = x_strdup(t->vm);
-	r.arg = x_strdup(text);
-	r.arg2 = x_strdup(t->name);
-	r.body = x_strdup(t->args.p);
-	buf_free(&t->args);
-	if (p->title == NULL)
-		p->title = x_strdup(text);
-	return plan_add(p, &r, text);
+	t->steps = x_grow(t->steps, t->n, &t->cap, sizeof *t->steps);
+	s = &t->steps[t->n++];
+	*s = (struct task_step){ phase, name, t->host, x_strdup(text), { 0 } };
+	buf_init(&s->args, UNLIMITED);
+	return s;
 }
 
-/* One word per line, for people to read; the last word takes all that is left.
- */
+struct buf *
+task_recovery(struct task *t, enum task_phase phase)
+{
+	static const struct {
+		const char *name, *text;
+	} steps[TASK_PHASES] = {
+		[TASK_THEN_RESUME] = { TASK_RESUME, "unpause and thaw the VM" },
+		[TASK_THEN_SETTLE] = { TASK_SETTLE, "put the volumes back" },
+		[TASK_THEN_CLEAN] = { TASK_CLEAN, "remove temporary data" },
+	};
+
+	for (size_t i = 0; i < t->n; i++)
+		if (t->steps[i].phase == phase)
+			return &t->steps[i].args;
+	return &task_step(t, phase, steps[phase].name, "%s", steps[phase].text)
+		    ->args;
+}
+
+/* Returns whether the step is a rename with a way back. */
+static bool
+put_way_back(struct buf *settle, const struct task *t,
+    const struct task_step *s)
+{
+	static const char *const keys[][2] = { { "path", "from" },
+		{ "to", "to" }, { "back", "back" } };
+	char value[TASK_VALUE];
+
+	if (s->phase >= TASK_THEN_RESUME ||
+	    task_get(value, s->args.p, "back") == NULL)
+		return false;
+	task_put(settle, "on", t->conf->hosts[s->host].name);
+	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+		task_get(value, s->args.p, keys[i][0]);
+		task_put(settle, keys[i][1], value);
+	}
+	return true;
+}
+
+/* The first value of a key counts, so the step's own come first. Of the
+ * recovery, only the way back from renames keeps the VM from starting. */
+static void
+add_step(struct plan *p, const struct task *t, struct task_step *s, bool renames)
+{
+	bool recovers = s->phase >= TASK_THEN_RESUME;
+	struct request r;
+	char *why = x_asprintf("%s%s",
+	    recovers && s->phase != TASK_THEN_CLEAN ? "after a failure, " : "",
+	    s->text);
+
+	task_put(&s->args, "host", t->conf->hosts[s->host].name);
+	buf_puts(&s->args, t->args.p);
+	request_init(&r, REQ_TASK);
+	r.host = s->host;
+	r.cluster = t->cluster;
+	r.value = t->token;
+	r.flags = (recovers ? REQUEST_RECOVERY : 0) |
+	    (s->phase == TASK_THEN_CLEAN ? REQUEST_ALWAYS : 0);
+	if (!recovers || (renames && s->phase == TASK_THEN_SETTLE))
+		r.name = x_strdup(t->vm);
+	r.arg = x_strdup(s->text);
+	r.arg2 = x_strdup(s->name);
+	r.body = x_strdup(s->args.p);
+	plan_add(p, &r, why);
+	x_free(why);
+}
+
+uint32_t
+task_add(struct plan *p, struct task *t, const char *fmt, ...)
+{
+	char title[TASK_VALUE], vm[TASK_VALUE];
+	size_t first = p->n;
+	bool renames = false;
+	struct buf ways;
+	va_list ap;
+
+	va_start(ap, fmt);
+	vsnprintf(title, sizeof title, fmt, ap);
+	va_end(ap);
+	task_put(&t->args, "title", title);
+	task_get(vm, t->args.p, "vm");
+	task_put(&t->args, "about", t->vm != NULL ? t->vm : vm);
+	if (p->title == NULL)
+		p->title = x_strdup(title);
+	buf_init(&ways, UNLIMITED);
+	for (enum task_phase phase = 0; phase < TASK_PHASES; phase++)
+		for (struct task_step *s = t->steps; s < t->steps + t->n; s++) {
+			if (s->phase != phase)
+				continue;
+			renames |= put_way_back(&ways, t, s);
+			if (phase == TASK_THEN_SETTLE && renames)
+				buf_puts(&s->args, ways.p);
+			add_step(p, t, s, renames);
+		}
+	buf_free(&ways);
+	plan_chain(p, first);
+	task_free(t);
+	return (uint32_t)p->n - 1;
+}
+
+bool
+task_is_same(const struct request *a, const struct request *b)
+{
+	return a->op == REQ_TASK && b->op == REQ_TASK && a->value > 0 &&
+	    a->value == b->value;
+}
+
+/* How much of the body goes into the next word. Lines get a word each while
+ * there are enough, for people to read. */
+static size_t
+word_length(const char *s, size_t words_left)
+{
+	enum { SPARE_WORDS = 24 };
+	size_t n = strcspn(s, "\n");
+
+	while (words_left <= SPARE_WORDS && s[n] != '\0' &&
+	    n + 1 + strcspn(s + n + 1, "\n") <= WORD_MAX)
+		n += 1 + strcspn(s + n + 1, "\n");
+	return n;
+}
+
 int
 command_task(struct argv *w)
 {
@@ -119,8 +267,10 @@ command_task(struct argv *w)
 	argv_add(w, "task");
 	argv_add(w, w->r->arg2);
 	for (const char *s = w->r->body; *s != '\0';) {
-		size_t n = w->n + 2 < ARGV_MAX ? strcspn(s, "\n") : strlen(s);
+		size_t n = word_length(s, ARGV_MAX - 1 - w->n);
 
+		if (n > WORD_MAX || w->n + 1 >= ARGV_MAX)
+			return argv_bad(w, "task", "has too many arguments");
 		w->c->argv[w->n++] = x_strndup(s, n);
 		s += n + (s[n] == '\n');
 	}

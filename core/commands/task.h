@@ -4,10 +4,17 @@
 #include "core/base/buf.h"
 #include "core/commands/plan.h"
 
-/* A task is a script of backends/task that works on storage. Its arguments are
- * KEY=VALUE lines in the body of a REQ_TASK. */
+/* A task is a run of storage steps in a plan that succeed or fail together,
+ * followed by its recovery steps. Each step is a REQ_TASK: arg2 is its name,
+ * the body its KEY=VALUE lines, and the value the task's token.
+ * share/doc/internals/storage.md lists the steps. */
 
-enum { TASK_MAX = 100 * 1024, TASK_VALUE = 1024 };
+enum { TASK_MAX = 1 << 20, TASK_VALUE = 1024 };
+
+/* The recovery steps. Their names and arguments are stored in the journal. */
+#define TASK_RESUME "resume"
+#define TASK_SETTLE "settle"
+#define TASK_CLEAN  "clean"
 
 /* Adds a line; nothing for NULL. */
 void task_put(struct buf *args, const char *key, const char *value);
@@ -19,19 +26,60 @@ const char *task_get(char out[TASK_VALUE], const char *lines, const char *key);
 /* As that, for a value of any length, which is appended. */
 const char *task_read(struct buf *out, const char *lines, const char *key);
 
-struct task {
+/* Steps run in this order, and within a phase as they were added. Every old
+ * disk is set aside before the first new one gets its name, so that not even
+ * plain xl can start a VM on a mix of them. */
+enum task_phase {
+	TASK_PREPARE, /* changes nothing that a VM has */
+	TASK_ASIDE,
+	TASK_SWITCH,
+	TASK_FINISH,
+	/* Recovery, with one step each. */
+	TASK_THEN_RESUME, /* after a failure */
+	TASK_THEN_SETTLE, /* after a failure */
+	TASK_THEN_CLEAN,  /* always */
+	TASK_PHASES,
+};
+
+struct task_step {
+	enum task_phase phase;
 	const char *name;
 	uint32_t host;
-	const char *vm; /* that no other job may touch meanwhile; or NULL */
+	char *text;
 	struct buf args;
 };
 
-/* With the arguments host and cluster. */
-void task_init(struct task *t, const char *name, const struct conf *conf,
+struct task {
+	const struct conf *conf;
+	const struct plan *plan; /* that it will be added to */
+	uint32_t host, cluster;
+	const char *vm; /* of that cluster, which must stay stopped; or NULL */
+	uint32_t token; /* in the names of its scratch volumes */
+	struct buf args; /* of every step */
+	struct task_step *steps;
+	size_t n, cap;
+};
+
+void task_init(struct task *t, const struct plan *p, const struct conf *conf,
     uint32_t host);
-/* Frees the arguments. The text also becomes the title of a plan without one.
- */
-uint32_t task_add(struct plan *p, struct task *t, const struct conf *conf,
-    const char *fmt, ...) __attribute__((format(printf, 4, 5)));
+void task_free(struct task *t);
+/* As task_put to t->args, unless that line is there already. */
+void task_share(struct task *t, const char *key, const char *value);
+
+/* Adds a step on the task's host. The pointer holds until the next one. */
+struct task_step *task_step(struct task *t, enum task_phase phase,
+    const char *name, const char *fmt, ...)
+    __attribute__((format(printf, 4, 5)));
+/* The arguments of that recovery step, which the first call adds. */
+struct buf *task_recovery(struct task *t, enum task_phase phase);
+
+/* Moves the steps to the plan and frees the task. The text says what the whole
+ * task does, and becomes the title of a plan without one. Returns the last
+ * step: one that comes after it needs the whole task done. */
+uint32_t task_add(struct plan *p, struct task *t, const char *fmt, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* Whether two requests are steps of one task. */
+bool task_is_same(const struct request *a, const struct request *b);
 
 #endif

@@ -202,6 +202,10 @@ uint64_t jobs_generation(const struct jobs *j); /* changes with all above */
 
 bool job_over(const struct job *job);
 bool step_over(const struct job_step *s);
+/* Whether it is the recovery of a storage task. */
+bool step_recovers(const struct job_step *s);
+/* Whether its result is part of the job's. */
+bool step_counts(const struct job_step *s);
 /* Of one that is over, and of which it was said how long it would take: "3 VMs
  * migrated and 2 failed (db1 and web1) in 95 s, about 88 s expected". "" of others. */
 void job_sum(char *out, size_t size, const struct job *job);

@@ -23,6 +23,8 @@ is_behind(const struct jobs_at *a, const struct jobs_turn *t,
 
 	*culprit = SIZE_MAX;
 	*since = MONO_ZERO;
+	if (step_recovers(a->s)) /* jobs_recovery_waits has decided */
+		return false;
 	for (size_t i = 0; i < p->nbehind; i++)
 		wait |= p->behind[i] < a->i &&
 		    !step_over(&a->n->job->steps[p->behind[i]]);
@@ -37,8 +39,10 @@ is_behind(const struct jobs_at *a, const struct jobs_turn *t,
 		if (!step_over(b) || jobs_may_turn_out(a,
 		    p->after[i], t))
 			wait = true;
-		else if (b->state != STEP_DONE)
+		else if (!step_recovers(b) && b->state != STEP_DONE)
 			*culprit = p->after[i];
+		else if (step_recovers(b) && *culprit == SIZE_MAX)
+			*culprit = jobs_task_failure(a->n->job, p->after[i]);
 		done = jobs_done_at(a, p->after[i]);
 		if (since->ns < done.ns)
 			*since = done;
@@ -366,7 +370,7 @@ jobs_intent_written(struct jobs_at *a, const char *error, struct mono now)
 static bool
 is_dropped(struct jobs_at *a, const struct jobs_turn *t)
 {
-	bool wanted = jobs_ends_handover(a);
+	bool wanted = jobs_ends_handover(a) || step_recovers(a->s);
 	struct err err;
 
 	if (a->n->job->cancelling && !wanted)
@@ -392,7 +396,8 @@ jobs_turn_waiting(struct jobs_at *a, const struct jobs_turn *t)
 	struct mono since;
 	struct err err;
 
-	if (jobs_rests(a) || is_dropped(a, t))
+	if (jobs_rests(a) || (step_recovers(a->s) && jobs_recovery_waits(a, t)) ||
+	    is_dropped(a, t))
 		return;
 	if (is_behind(a, t, &culprit, &since)) {
 		if (!a->r->ahead && jobs_is_made(a)) {

@@ -8,6 +8,7 @@
 
 #include "core/jobs/jobs_priv.h"
 #include "core/base/mem.h"
+#include "core/commands/task.h"
 
 /* --- Steps ------------------------------------------------------------------ */
 
@@ -180,6 +181,8 @@ state_of(struct jobs *j, struct jobs_node *n)
 
 		if (!step_over(s))
 			return n->job->state;
+		if (!step_counts(s))
+			continue;
 		failed = failed || (s->state == STEP_FAILED &&
 		    !(n->job->cancelling && n->runs[i].cancelled));
 		broken = broken || s->state == STEP_FAILED;
@@ -249,7 +252,8 @@ worst_step(const struct job *job)
 
 	for (size_t k = 0; k < sizeof worst / sizeof worst[0]; k++)
 		for (size_t i = 0; i < job->nsteps; i++)
-			if (job->steps[i].state == worst[k])
+			if (job->steps[i].state == worst[k] &&
+			    step_counts(&job->steps[i]))
 				return &job->steps[i];
 	return NULL;
 }
@@ -279,6 +283,8 @@ put_outcome(char *out, const struct job *job, const struct model *m)
 	    &job->steps[job->nsteps - 1] : NULL;
 	char sum[208], empty[200], off[296];
 
+	while (last > job->steps && step_recovers(last))
+		last--;
 	put_off(off, sizeof off, job, m);
 	job_emptied(empty, sizeof empty, job, m);
 	job_sum(sum, sizeof sum, job);
@@ -298,7 +304,9 @@ put_outcome(char *out, const struct job *job, const struct model *m)
 		snprintf(out, JOBS_TEXT, "%s: %s%s%s", title, empty,
 		    empty[0] != '\0' && sum[0] != '\0' ? "; " : "", sum);
 	else if (last != NULL && last->outcome != NULL && (job->nsteps == 1 ||
-	    last->plan.req.op == REQ_RELEASE))
+	    last->plan.req.op == REQ_RELEASE ||
+	    (last->words != NULL && task_is_same(&job->steps[0].plan.req,
+	    &last->plan.req))))
 		snprintf(out, JOBS_TEXT, "%s", last->outcome);
 	else
 		snprintf(out, JOBS_TEXT, "%s: done", title);

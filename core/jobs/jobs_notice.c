@@ -2,7 +2,6 @@
  * the steps of older jobs. */
 #include <string.h>
 
-#include "core/commands/task.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/notice.h"
 #include "core/planner/goal.h"
@@ -116,29 +115,6 @@ put_down_notice(struct notice n, const struct job_effect *e,
 	to->put(to->arg, &n);
 }
 
-static void
-put_backup_notices(struct notice n, const struct job_step *s,
-    const struct notice_sink *to)
-{
-	static const char *const tasks[] = { "backup", "verify", "test" };
-	char vm[TASK_VALUE];
-
-	task_get(vm, s->plan.req.body, "vm");
-	n.name = vm;
-	n.text = s->result == STEP_DONE ? "" : s->outcome;
-	for (unsigned i = 0;
-	     s->plan.req.arg2 != NULL && i < sizeof tasks / sizeof tasks[0];
-	     i++) {
-		if (strcmp(s->plan.req.arg2, tasks[i]) != 0)
-			continue;
-		n.kind = NOTICE_BACKUP_TRIED + i;
-		to->put(to->arg, &n);
-		n.kind = NOTICE_BACKUP;
-		if (i == 0 && s->result == STEP_DONE)
-			to->put(to->arg, &n);
-	}
-}
-
 void
 jobs_notices_of(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to)
@@ -154,12 +130,8 @@ jobs_notices_of(const struct job_effect *e, const struct model *m,
 	n.cluster = model_host(m, r->host)->cluster;
 	if (r->op == REQ_FENCE)
 		put_down_notice(n, e, m, to);
-	if (r->op == REQ_TASK && e->record == RECORD_OUTCOME &&
-	    e->job->steps[e->step].result != STEP_SKIPPED)
-		put_backup_notices((struct notice){ .cluster = n.cluster,
-				       .until_ms = e->job->made_ms +
-					   NOTICE_LASTING_MS },
-		    &e->job->steps[e->step], to);
+	if (r->op == REQ_TASK)
+		jobs_task_notices(e, m, to);
 	else if (r->name != NULL ? vm_notice(&n, e, m) : host_notice(&n, e, m))
 		to->put(to->arg, &n);
 }

@@ -27,7 +27,7 @@ jobs_ends_handover(const struct jobs_at *a)
 bool
 jobs_is_needed(const struct jobs_at *a)
 {
-	return jobs_ends_handover(a) || jobs_is_owed(a);
+	return jobs_ends_handover(a) || jobs_is_owed(a) || step_recovers(a->s);
 }
 
 /* Whether it would be needed if that step was done after all. */
@@ -126,6 +126,7 @@ jobs_rests(const struct jobs_at *a)
 {
 	return a->n->job->state == JOB_PAUSED && !a->n->job->cancelling &&
 	    a->s->state == STEP_WAITING && !jobs_is_owed(a) &&
+	    !jobs_task_has_begun(a->n->job, a->i) &&
 	    !(jobs_ends_handover(a) && has_begun_before(a));
 }
 

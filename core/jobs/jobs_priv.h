@@ -212,6 +212,17 @@ bool jobs_is_held_up(const struct jobs_at *a, const struct model *m);
 bool jobs_rests(const struct jobs_at *a);
 bool jobs_all_rests(struct jobs_node *n); /* that is not over */
 
+/* jobs_task.c: REQ_TASK. Each takes any step of the task. */
+bool jobs_task_has_begun(const struct job *job, size_t step);
+/* True for one step of each task that is under way. */
+bool jobs_task_uses_place(const struct job *job, size_t step);
+/* Its first step that is not done, apart from the recovery; or SIZE_MAX. */
+size_t jobs_task_failure(const struct job *job, size_t step);
+/* Of a recovery step: false if it is to begin now. It skips one that is not. */
+bool jobs_recovery_waits(struct jobs_at *a, const struct jobs_turn *t);
+void jobs_task_notices(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to);
+
 /* jobs_room.c: whether it need not wait for what else is under way. */
 bool jobs_has_room(const struct jobs_at *a);
 /* Whether it ends what b has only asked to end, so that b's job can go on. */

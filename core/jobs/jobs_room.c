@@ -167,10 +167,13 @@ jobs_has_room(const struct jobs_at *a)
 				continue;
 			if (is_in_the_way(a, &b))
 				return false;
-			if (is_under_way(b.s) && kind_of(b.s) == kind)
+			if (kind_of(b.s) == kind && (kind == KIND_TASK ?
+			    jobs_task_uses_place(n->job, i) : is_under_way(b.s)))
 				count(&u, r, b.s);
 		}
 	}
+	if (jobs_task_has_begun(a->n->job, a->i)) /* it has its place */
+		return true;
 	return (most.cluster == 0 || u.cluster < most.cluster) &&
 	    (most.host == 0 || (u.from < most.host && u.to < most.host));
 }

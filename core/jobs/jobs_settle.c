@@ -65,6 +65,8 @@ jobs_may_cancel(const struct jobs_at *a)
 
 	if ((a->s->plan.req.flags & REQUEST_PACEMAKER) != 0)
 		return false; /* it would go on without us */
+	if (step_recovers(a->s))
+		return false;
 	if (a->s->plan.req.op == REQ_MIGRATE)
 		return (p->pm < 0 ? a->r->copying.early :
 		    p->round <= CANCEL_ROUND && p->pm < CANCEL_PM) &&

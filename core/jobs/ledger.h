@@ -15,7 +15,7 @@
  * console that has other hosts. */
 
 enum {
-	LEDGER_STEPS_MAX = 4096,          /* of one job */
+	LEDGER_STEPS_MAX = 32768,         /* of one job */
 	LEDGER_JOB_MAX = 64 * 1024 * 1024, /* bytes of one, packed */
 };
 

@@ -8,8 +8,9 @@
 #include "core/base/utf8.h"
 #include "core/config/conf_schema.h"
 #include "core/model/model_priv.h"
+#include "core/model/notice.h"
 
-enum { FIELDS = 9 };
+enum { FIELDS = 10 };
 
 static int64_t
 number(const char *s)
@@ -40,6 +41,8 @@ add_pool(struct inventory *inv, const struct conf *conf, uint32_t host,
 		.name = f[1],
 		.thin = "",
 		.id = f[4],
+		.real = f[6],
+		.unzeroed = strcmp(f[5], "unzeroed") == 0,
 		.size_kb = number(f[2]),
 		.free_kb = number(f[3]) };
 	char directory[OBS_TEXT_MAX + 16];
@@ -77,6 +80,47 @@ add_pool(struct inventory *inv, const struct conf *conf, uint32_t host,
 		inv->pools[inv->npools++] = p;
 }
 
+static struct volume
+volume_of(uint32_t host, const char *const *f)
+{
+	return (struct volume){ host, f[0], strrchr(f[0], '/') + 1, f[2], f[3],
+		number(f[1]), f[4], number(f[5]) };
+}
+
+static void
+add_dependency(struct inventory *inv, uint32_t host, const char *const *f)
+{
+	static const char *const kinds[] = { [DEPENDS_OVERLAY] = "overlay",
+		[DEPENDS_SNAPSHOT] = "snapshot",
+		[DEPENDS_CLONE] = "clone" };
+	struct dependency d = { host, f[0], f[1], DEPENDS_OVERLAY };
+
+	while (d.kind < DEPENDS_UNKNOWN && strcmp(kinds[d.kind], f[2]) != 0)
+		d.kind++;
+	inv->dependencies[inv->ndependencies++] = d;
+}
+
+/* An image's own size may come before or after its file's. */
+static void
+take_image_sizes(struct inventory *inv, const struct volume *images, size_t n)
+{
+	for (const struct volume *image = images; image < images + n; image++)
+		for (size_t i = 0; i < inv->nvolumes; i++)
+			if (inv->volumes[i].host == image->host &&
+			    strcmp(inv->volumes[i].path, image->path) == 0)
+				inv->volumes[i].kb = image->kb;
+}
+
+static void
+take_sum(struct manifest *x, const char *const *f)
+{
+	for (size_t i = 0; i < x->ndisks; i++)
+		if (strcmp(x->disks[i].vdev, f[0]) == 0) {
+			x->disks[i].sum = f[1];
+			x->disks[i].data_bytes = number(f[2]);
+		}
+}
+
 static void
 take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
     const char *kind, const char *const *f)
@@ -84,8 +128,9 @@ take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
 	if (strcmp(kind, "pool") == 0)
 		add_pool(inv, conf, host, f);
 	else if (strcmp(kind, "volume") == 0 && f[0][0] == '/')
-		inv->volumes[inv->nvolumes++] = (struct volume){ host, f[0],
-			strrchr(f[0], '/') + 1, f[2], f[3], number(f[1]) };
+		inv->volumes[inv->nvolumes++] = volume_of(host, f);
+	else if (strcmp(kind, "depends") == 0 && f[0][0] == '/')
+		add_dependency(inv, host, f);
 	else if (strcmp(kind, "listed") == 0)
 		inv->host_error[host] = NULL;
 	else if (strcmp(kind, "error") == 0)
@@ -118,7 +163,9 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 	else if (strcmp(kind, "disk") == 0 && x->ndisks < MANIFEST_DISKS &&
 	    f[2][0] == '/')
 		x->disks[x->ndisks++] =
-		    (struct manifest_disk){ f[0], f[2], number(f[1]) };
+		    (struct manifest_disk){ f[0], f[2], number(f[1]), NULL, 0 };
+	else if (strcmp(kind, "sum") == 0)
+		take_sum(x, f);
 	else if (strcmp(kind, "error") == 0)
 		inv->error = f[0];
 	else if (strcmp(kind, "listed") == 0)
@@ -202,15 +249,57 @@ inventory_is_in(const struct volume *v, const struct pool *p)
 }
 
 void
+inventory_put_volumes(struct buf *out, const struct model *m, uint32_t host)
+{
+	const struct inventory *inv = &m->inventory;
+
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++)
+		if (v->host == host)
+			buf_printf(out, "%s\t%lld\t%s\t%s\t%s\n", v->path,
+			    (long long)v->kb, v->thin, v->origin, v->id);
+}
+
+static void
+recall_volumes(struct inventory *inv, const struct model *m)
+{
+	size_t lines = 0;
+
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_DISKS, n)) != NULL;)
+		for (const char *s = n->text; (s = strchr(s, '\n')) != NULL; s++)
+			lines++;
+	inv->remembered = arena_array(&inv->mem, lines + 1, sizeof *inv->remembered);
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_DISKS, n)) != NULL;) {
+		uint32_t host = conf_find_host(m->conf, n->name);
+		const char *f[FIELDS], *end;
+
+		if (host == CONF_NO_HOST || inv->host_error[host] == NULL)
+			continue;
+		for (const char *s = n->text; (end = strchr(s, '\n')) != NULL;
+		     s = end + 1) {
+			split(f, &inv->mem,
+			    arena_strndup(&inv->mem, s, (size_t)(end - s)));
+			if (f[0][0] == '/')
+				inv->remembered[inv->nremembered++] =
+				    volume_of(host, f);
+		}
+	}
+}
+
+void
 inventory_read(struct model *m, const char *text, size_t len)
 {
 	struct inventory *inv = &m->inventory;
 	const char *f[FIELDS] = { "the listing failed" };
 	char *copy, *rest = NULL;
-	struct buf definition;
+	struct buf definition, undo_logs;
+	struct volume *images;
+	size_t nimages = 0;
 
 	arena_free(&inv->mem);
-	*inv = (struct inventory){ .known = false };
+	*inv = (struct inventory){ .serial = inv->serial + 1 };
 	copy = arena_strndup(&inv->mem, len > 0 ? text : "", len);
 	inv->pools = room_for(&inv->mem, copy, "pool", sizeof *inv->pools);
 	inv->volumes =
@@ -219,11 +308,15 @@ inventory_read(struct model *m, const char *text, size_t len)
 	    room_for(&inv->mem, copy, "template", sizeof *inv->templates);
 	inv->backups =
 	    room_for(&inv->mem, copy, "backup", sizeof *inv->backups);
+	inv->dependencies =
+	    room_for(&inv->mem, copy, "depends", sizeof *inv->dependencies);
+	images = room_for(&inv->mem, copy, "image", sizeof *images);
 	inv->host_error =
 	    arena_array(&inv->mem, m->nhosts + 1, sizeof *inv->host_error);
 	for (size_t i = 0; i < m->nhosts; i++)
 		inv->host_error[i] = "it is unreachable";
 	buf_init(&definition, INVENTORY_MAX);
+	buf_init(&undo_logs, INVENTORY_MAX);
 	for (char *line = strtok_r(copy, "\n", &rest); line != NULL;
 	     line = strtok_r(NULL, "\n", &rest)) {
 		uint32_t host;
@@ -231,11 +324,19 @@ inventory_read(struct model *m, const char *text, size_t len)
 		split(f, &inv->mem, line);
 		if (strncmp(line, "\tdef\t", 5) == 0)
 			buf_printf(&definition, "%s\n", line + 5);
+		else if (strncmp(line, "\tundo\t", 6) == 0)
+			buf_printf(&undo_logs, "\n  %s: %s", f[2], f[3]);
 		else if (line[0] == '\t')
 			take_own_line(inv, m->conf, f[1], f + 2);
-		else if ((host = conf_find_host(m->conf, f[0])) != CONF_NO_HOST)
+		else if ((host = conf_find_host(m->conf, f[0])) == CONF_NO_HOST)
+			continue;
+		else if (strcmp(f[1], "image") == 0 && f[2][0] == '/')
+			images[nimages++] = volume_of(host, f + 2);
+		else
 			take_host_line(inv, m->conf, host, f[1], f + 2);
 	}
+	take_image_sizes(inv, images, nimages);
+	recall_volumes(inv, m);
 	for (size_t i = inv->npools; i-- > 0;)
 		if (inv->pools[i].type == POOL_ISCSI)
 			share_pool(inv, m->conf, i);
@@ -243,7 +344,10 @@ inventory_read(struct model *m, const char *text, size_t len)
 		inv->error = f[0];
 	inv->manifest.definition =
 	    arena_strdup(&inv->mem, definition.len > 0 ? definition.p : "");
+	inv->undo_logs =
+	    arena_strdup(&inv->mem, undo_logs.len > 0 ? undo_logs.p : "");
 	buf_free(&definition);
+	buf_free(&undo_logs);
 	m->generation++;
 }
 

@@ -2,9 +2,10 @@
 #define CORE_INVENTORY_H
 
 #include "core/model/model.h"
+#include "core/base/buf.h"
 
 /* Pools, volumes, templates and backups, as the task "list" last printed them.
- * share/doc/internals/tasks.md has the format. Hosts are not polled for this.
+ * share/doc/internals/storage.md has the format. Hosts are not polled for this.
  */
 
 enum { INVENTORY_MAX = 32 << 20, MANIFEST_DISKS = 64 };
@@ -19,6 +20,8 @@ struct pool {
 	const char *id;        /* equal on hosts that share it; "": local */
 	int64_t size_kb, free_kb;
 	const struct conf_pool *declared; /* NULL: it was discovered */
+	const char *real; /* the directory without symbolic links; or "" */
+	bool unzeroed;    /* a thin pool that hands out chunks as they are */
 	bool writable_shared;             /* by lvmlockd or sole_writer */
 };
 
@@ -26,7 +29,21 @@ struct volume {
 	uint32_t host;
 	const char *path, *name;
 	const char *thin, *origin; /* of an LV; or "" */
-	int64_t kb;
+	int64_t kb;                /* as its guest sees it */
+	const char *id;            /* stays through a rename; or "" */
+	int64_t used_kb;           /* of a sparse volume; else 0 */
+};
+
+/* The volume at `path` needs `base`. */
+struct dependency {
+	uint32_t host;
+	const char *path, *base;
+	enum dependency_kind {
+		DEPENDS_OVERLAY,  /* on a backing file */
+		DEPENDS_SNAPSHOT, /* LVM removes it with its origin */
+		DEPENDS_CLONE,    /* thin or ZFS: it survives its origin */
+		DEPENDS_UNKNOWN,  /* an image that cannot be read; no base */
+	} kind;
 };
 
 struct template
@@ -51,6 +68,8 @@ struct manifest {
 	struct manifest_disk {
 		const char *vdev, *path;
 		int64_t bytes;
+		const char *sum; /* of cksum(1); NULL in older backups */
+		int64_t data_bytes; /* not zeros; 0: unknown */
 	} disks[MANIFEST_DISKS];
 	size_t ndisks;
 };
@@ -66,11 +85,22 @@ struct inventory {
 	struct backup *backups; /* each VM's oldest first */
 	size_t npools, nvolumes, ntemplates, nbackups;
 	struct manifest manifest;
+	struct dependency *dependencies;
+	size_t ndependencies;
+	/* From the journal, for hosts that are not listed. No plan uses them. */
+	struct volume *remembered;
+	size_t nremembered;
+	/* The undo logs of the first release, a line each: file and command. */
+	const char *undo_logs;
+	uint64_t serial;  /* counts the listings */
 };
 
 const struct inventory *inventory_of(const struct model *m);
 /* Replaces it. Lines that it does not understand are skipped. */
 void inventory_read(struct model *m, const char *text, size_t len);
+
+/* Appends the lines of that host's volumes, for NOTICE_DISKS. */
+void inventory_put_volumes(struct buf *out, const struct model *m, uint32_t host);
 
 /* Whether that host is asked for the pool. */
 bool inventory_lists(const struct conf *conf, const struct conf_pool *p,

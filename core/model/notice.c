@@ -26,6 +26,8 @@ static const char *const kinds[NOTICE_KINDS] = {
 	[NOTICE_FORECAST] = "forecast",
 	[NOTICE_UNEXPLAINED] = "unexplained",
 	[NOTICE_RAN] = "ran",
+	[NOTICE_UNFINISHED] = "unfinished",
+	[NOTICE_DISKS] = "disks",
 	[NOTICE_BACKUP] = "backup",
 	[NOTICE_BACKUP_TRIED] = "backup-tried",
 	[NOTICE_BACKUP_VERIFIED] = "backup-verified",
@@ -145,7 +147,8 @@ notice_apply(struct model *m, const struct notice *n)
 		    (struct notice_node){ .name = x_strdup(n->name) };
 	}
 	node = &m->notices[at];
-	x_replace(&node->text, text);
+	x_replace(&node->text,
+	    n->kind == NOTICE_UNFINISHED || n->kind == NOTICE_DISKS ? n->text : text);
 	node->notice = (struct notice){ n->kind, n->cluster, node->name,
 		node->text, n->until_ms };
 	m->generation++;
@@ -174,6 +177,21 @@ notice_find(const struct model *m, enum notice_kind kind, uint32_t cluster,
 	    m->notices[at].notice.until_ms <= m->wall_ms)
 		return NULL;
 	return &m->notices[at].notice;
+}
+
+const struct notice *
+notice_next(const struct model *m, enum notice_kind kind,
+    const struct notice *after)
+{
+	const struct notice first = { .kind = kind, .name = "" };
+	size_t at;
+
+	if (search(m, after != NULL ? after : &first, &at) && after != NULL)
+		at++;
+	for (; at < m->nnotices && m->notices[at].notice.kind == kind; at++)
+		if (m->notices[at].notice.until_ms > m->wall_ms)
+			return &m->notices[at].notice;
+	return NULL;
 }
 
 int64_t

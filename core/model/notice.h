@@ -19,6 +19,9 @@ enum notice_kind {
 	NOTICE_FORECAST,   /* of a host: what guard would do if it failed now */
 	NOTICE_UNEXPLAINED, /* of a VM: why it is unknown whether it crashed */
 	NOTICE_RAN, /* of a VM with disks: the host where guard saw it last */
+	/* These two hold lines of any length, which are not cleaned. */
+	NOTICE_UNFINISHED, /* of a token: core/commands/unfinished.h */
+	NOTICE_DISKS,      /* of a host: its lines in the last inventory */
 	NOTICE_BACKUP, /* of a VM: its last good backup */
 	/* Of a VM: the last such job, with its error or "". */
 	NOTICE_BACKUP_TRIED,
@@ -73,6 +76,9 @@ void notice_apply(struct model *m, const struct notice *n);
 /* NULL if there is none or it has expired. */
 const struct notice *notice_find(const struct model *m, enum notice_kind kind,
     uint32_t cluster, const char *name);
+/* The notice of that kind after another one, or the first for NULL. */
+const struct notice *notice_next(const struct model *m, enum notice_kind kind,
+    const struct notice *after);
 
 /* The age of a lasting notice about a VM; INT64_MAX if there is none. */
 int64_t notice_age_ms(const struct model *m, enum notice_kind kind,

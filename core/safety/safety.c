@@ -9,6 +9,7 @@
 #include "core/xen/defs.h"
 #include "core/model/move_window.h"
 #include "core/safety/safety_priv.h"
+#include "core/commands/unfinished.h"
 
 /* --- Whether anything may be done at all ---------------------------------- */
 
@@ -425,6 +426,12 @@ safety_check(const struct model *m, const struct request *r,
 		return err_set(err, ERR_REFUSED, "there is no such host");
 	h = model_host(m, r->host);
 	if (safety_writable(model_conf(m), h->cluster, err) != 0)
+		return -1;
+	if ((r->flags & REQUEST_RECOVERY) != 0) /* its host checks for users */
+		return 0;
+	if ((r->op == REQ_TASK || r->op == REQ_START || r->op == REQ_RESTORE) &&
+	    r->name != NULL &&
+	    unfinished_check_vm(m, r->cluster, r->name, err) != 0)
 		return -1;
 	/* A task that names a VM works on its disks, which must be at rest. */
 	for (size_t i = 0; r->op == REQ_TASK && r->name != NULL &&

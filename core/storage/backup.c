@@ -12,13 +12,49 @@
 #include "core/model/notice.h"
 #include "core/safety/safety.h"
 #include "core/storage/vmdisk.h"
+#include "core/storage/steps.h"
+#include "core/jobs/ledger.h"
+
+/* The VM's format for that path; NULL if its definition lacks the disk. */
+static const char *
+defined_format(const struct def *def, const char *path)
+{
+	char other[DISK_PATH_MAX];
+
+	for (size_t i = 0; i < def->ndisks; i++)
+		if (vmdisk_path(other, &def->disks[i], NULL) == 0 &&
+		    strcmp(other, path) == 0)
+			return def->disks[i].format;
+	return NULL;
+}
 
 static int
-put_disk(struct task *t, const struct obs_disk *d, bool live,
-    const struct model *m, struct err *err)
+check_snapshot(struct task *t, const char *path, const struct model *m,
+    struct err *err)
 {
-	char path[DISK_PATH_MAX];
-	const struct pool *pool;
+	const struct pool *pool = pool_of(m, t->host, path);
+	const struct volume *v = pool_volume(m, t->host, path);
+
+	if (vmdisk_is_file(path) ||
+	    globs_match("/dev/zvol/* /dev/drbd/by-res/* /dev/iscsi/*", path))
+		return 0;
+	if (pool == NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s has no safe snapshot; use --mode stop", path);
+	if (v != NULL && pool->type == POOL_LVM &&
+	    pool_check_space(pool, pool_snapshot_kb(m, pool, v), err) != 0)
+		return -1;
+	return pool_permit(t, m, pool, POOL_ADDS, err);
+}
+
+static int
+put_disk(struct task *t, const struct obs_disk *d, const struct def *def,
+    bool live, const struct model *m, struct err *err)
+{
+	char path[DISK_PATH_MAX], snapshot[DISK_PATH_MAX];
+	bool snapped = live && !d->readonly;
+	const char *format;
+	struct buf *args;
 
 	if (vmdisk_path(path, d, err) != 0)
 		return -1;
@@ -26,17 +62,31 @@ put_disk(struct task *t, const struct obs_disk *d, bool live,
 	    d->vdev[strspn(d->vdev, ARGV_LOWER ARGV_DIGITS)] != '\0')
 		return err_set(err, ERR_FAILED,
 		    "%s has no plain device name such as xvda", path);
-	task_putf(&t->args, "item", "%s\t%s\t%s", d->vdev, path,
-	    d->readonly ? "r" : "w");
+	format = vmdisk_copy_format(path, defined_format(def, path));
+	if (format == NULL) {
+		format = vmdisk_format_by_name(path);
+		if (!live)
+			return err_set(err, ERR_FAILED,
+			    "the format of %s is unknown; add the disk to the "
+			    "definition of %s",
+			    path, def->name);
+		task_put(&t->args, "assumed_raw",
+		    strcmp(format, "raw") == 0 ? path : NULL);
+	}
 	pool_route(t, m, t->host, path);
-	if (!live || d->readonly || strncmp(path, "/dev/", 5) != 0 ||
-	    globs_match("/dev/zvol/* /dev/drbd/by-res/* /dev/iscsi/*", path))
-		return 0;
-	pool = pool_of(m, t->host, path);
-	if (pool == NULL)
-		return err_set(err, ERR_REFUSED,
-		    "%s has no safe snapshot; use --mode stop", path);
-	return pool_permit(t, m, pool, POOL_ADDS, err);
+	if (snapped) {
+		steps_scratch(snapshot, t, path);
+		task_put(&t->args, "snap_of", path);
+		task_put(&t->args, "snap", snapshot);
+	}
+	task_put(&t->args, "idle", live ? NULL : path);
+	task_put(&t->args, "disk", d->vdev);
+	args = &task_step(t, TASK_SWITCH, "store", "store %s", path)->args;
+	task_put(args, "path", snapped ? snapshot : path);
+	task_put(args, "format", format);
+	task_put(args, "origin", path);
+	task_put(args, "vdev", d->vdev);
+	return snapped ? check_snapshot(t, path, m, err) : 0;
 }
 
 static bool
@@ -65,13 +115,32 @@ put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
 		    (attached > 0 && i >= attached &&
 			has_vdev(&vm->detail, d->vdev)))
 			continue;
-		if (put_disk(t, d, live, m, err) != 0)
+		if (put_disk(t, d, def, live, m, err) != 0)
 			return -1;
 		n++;
 	}
 	return n > 0 && n <= MANIFEST_DISKS ?
 	    0 :
 	    err_set(err, ERR_FAILED, "%s has %zu writable disks", vm->name, n);
+}
+
+/* Snapshots of several disks are of one instant only during a pause. A VM that
+ * was paused before stays so. */
+static void
+add_snapshots(struct task *t, const struct vm *vm, const struct conf_backup *c)
+{
+	char path[TASK_VALUE];
+	const char *first = task_get(path, t->args.p, "snap");
+	bool several = first != NULL && task_get(path, first, "snap") != NULL;
+
+	task_putf(&t->args, "domid", "%u", vm_main(vm)->domid);
+	task_put(&t->args, "pause",
+	    several && vm->state != VM_PAUSED ? "yes" : NULL);
+	task_put(&t->args, "freeze", c != NULL ? c->freeze : NULL);
+	task_put(&t->args, "thaw", c != NULL ? c->thaw : NULL);
+	task_step(t, TASK_PREPARE, "snapshot_vm", "snapshot the disks of %s",
+	    vm->name);
+	task_recovery(t, TASK_THEN_RESUME);
 }
 
 static int
@@ -83,7 +152,7 @@ add_task(struct plan *p, const struct vm *vm, bool live, const struct model *m,
 	uint32_t def_host;
 	const struct def *def = vmdisk_definition(&def_host, vm, m, err);
 	uint32_t host = vm->ncopies > 0 ? vm->host : def_host;
-	struct buf rules;
+	struct buf rules, *args;
 	struct task t;
 	int rc;
 
@@ -93,23 +162,29 @@ add_task(struct plan *p, const struct vm *vm, bool live, const struct model *m,
 		return err_set(err, ERR_UNREACHABLE, "%s: %s",
 		    model_host(m, host)->name,
 		    inventory_of(m)->host_error[host]);
-	task_init(&t, "backup", model_conf(m), host);
+	task_init(&t, p, model_conf(m), host);
 	t.vm = live ? NULL : vm->name;
+	task_put(&t.args, "records", "backup");
+	task_put(&t.args, "cluster", model_conf(m)->clusters[vm->cluster].name);
 	task_put(&t.args, "vm", vm->name);
-	task_put(&t.args, "def_host", model_host(m, def_host)->name);
-	task_put(&t.args, "def", def->path);
+	args = &task_step(&t, TASK_PREPARE, "open", "open the backups of %s",
+	    vm->name)->args;
+	task_put(args, "def_host", model_host(m, def_host)->name);
+	task_put(args, "def", def->path);
+	rc = put_disks(&t, vm, def, live, m, err);
+	if (live)
+		add_snapshots(&t, vm, c);
 	buf_init(&rules, TASK_MAX);
 	if (vm->conf != NULL)
 		conf_print_vm(vm->conf, &rules);
-	task_put(&t.args, "rules", rules.p);
+	args = &task_step(&t, TASK_FINISH, "commit", "complete the backup of %s",
+	    vm->name)->args;
+	task_put(args, "rules", rules.p);
+	task_put(args, "consistency",
+	    !live ? "stopped" : c != NULL && c->freeze != NULL ? "frozen" : "crash");
 	buf_free(&rules);
-	if (live) {
-		task_putf(&t.args, "domid", "%u", vm_main(vm)->domid);
-		task_put(&t.args, "freeze", c != NULL ? c->freeze : NULL);
-		task_put(&t.args, "thaw", c != NULL ? c->thaw : NULL);
-	}
-	rc = put_disks(&t, vm, def, live, m, err);
-	task_add(p, &t, model_conf(m), "back up %s", vm->name);
+	task_recovery(&t, TASK_THEN_CLEAN);
+	task_add(p, &t, "back up %s", vm->name);
 	return rc;
 }
 
@@ -118,13 +193,15 @@ static int
 plan_stopped(struct plan *p, uint32_t *task, const struct vm *vm,
     const struct model *m, struct err *err)
 {
-	uint32_t first = (uint32_t)p->n;
+	uint32_t first = (uint32_t)p->n, shutdown;
 	struct action a;
 
 	action_init(&a, ACTION_SHUTDOWN, vm->id);
 	if (safety_could_restart(m, vm, vm->host, MODEL_NONE, err) != 0 ||
-	    action_plan(p, &a, m, err) != 0 ||
-	    add_task(p, vm, false, m, err) != 0)
+	    action_plan(p, &a, m, err) != 0)
+		return -1;
+	shutdown = (uint32_t)p->n - 1;
+	if (add_task(p, vm, false, m, err) != 0)
 		return -1;
 	*task = (uint32_t)p->n - 1;
 	plan_chain(p, first);
@@ -137,7 +214,7 @@ plan_stopped(struct plan *p, uint32_t *task, const struct vm *vm,
 		return -1;
 	for (uint32_t i = *task + 1; i < p->n; i++)
 		if (p->steps[i].req.op == REQ_START) {
-			plan_after(p, i, *task - 1);
+			plan_after(p, i, shutdown);
 			plan_behind(p, i, *task);
 		}
 	return 0;
@@ -151,29 +228,34 @@ backup_plan(struct plan *p, uint32_t *task, const struct vm *vm, bool stop,
 	int rc;
 
 	*task = (uint32_t)before;
+	if (before > LEDGER_STEPS_MAX - 2 * MANIFEST_DISKS)
+		return err_set(err, ERR_FAILED, "this job has too many steps");
 	if (vm->ncopies > 1)
 		return err_set(err, ERR_REFUSED,
 		    "%s is migrating, or runs twice", vm->name);
 	if (vm->ncopies == 0 && vmdisk_check_stopped(vm, m, err) != 0)
 		return -1;
-	if (stop && vm->ncopies > 0)
+	if (stop && vm->ncopies > 0) {
 		rc = plan_stopped(p, task, vm, m, err);
-	else
+	} else {
 		rc = add_task(p, vm, vm->ncopies > 0, m, err);
+		*task = (uint32_t)p->n - 1;
+	}
 	if (rc != 0)
 		plan_cut(p, before);
 	return rc;
 }
 
 void
-backup_task(struct task *t, const char *name, uint32_t cluster, const char *vm,
+backup_task(struct task *t, const struct plan *p, uint32_t cluster, const char *vm,
     const struct conf *conf)
 {
 	uint32_t host = 0;
 
 	while (conf->hosts[host].cluster != cluster)
 		host++;
-	task_init(t, name, conf, host);
+	task_init(t, p, conf, host);
+	task_put(&t->args, "cluster", conf->clusters[cluster].name);
 	task_put(&t->args, "vm", vm);
 }
 
@@ -183,8 +265,10 @@ backup_verify(struct plan *p, uint32_t cluster, const char *vm,
 {
 	struct task t;
 
-	backup_task(&t, "verify", cluster, vm, conf);
-	return task_add(p, &t, conf, "verify the backups of %s", vm);
+	backup_task(&t, p, cluster, vm, conf);
+	task_put(&t.args, "records", "verify");
+	task_step(&t, TASK_FINISH, "verify", "verify the backups of %s", vm);
+	return task_add(p, &t, "verify the backups of %s", vm);
 }
 
 uint32_t
@@ -197,14 +281,15 @@ backup_prune(struct plan *p, uint32_t cluster, const char *vm,
 
 	conf_section_defaults(CONF_BACKUP, &usual);
 	c = c != NULL ? c : &usual;
-	backup_task(&t, "prune", cluster, vm, conf);
+	backup_task(&t, p, cluster, vm, conf);
 	task_putf(&t.args, "keep",
 	    "--keep-last=%d --keep-daily=%d --keep-weekly=%d --keep-monthly=%d",
 	    c->keep_last, c->keep_daily, c->keep_weekly, c->keep_monthly);
-	return task_add(p, &t, conf,
+	task_step(&t, TASK_FINISH, "prune",
 	    "prune the backups of %s to the last %d, %d daily, %d weekly and "
 	    "%d monthly",
 	    vm, c->keep_last, c->keep_daily, c->keep_weekly, c->keep_monthly);
+	return task_add(p, &t, "%s", t.steps[0].text);
 }
 
 int

@@ -11,7 +11,7 @@ int backup_plan(struct plan *p, uint32_t *task, const struct vm *vm, bool stop,
     const struct model *m, struct err *err);
 
 /* Begins a task on that VM's repository, which needs no host. */
-void backup_task(struct task *t, const char *name, uint32_t cluster,
+void backup_task(struct task *t, const struct plan *p, uint32_t cluster,
     const char *vm, const struct conf *conf);
 uint32_t backup_verify(struct plan *p, uint32_t cluster, const char *vm,
     const struct conf *conf);

@@ -121,7 +121,7 @@ put_disks(struct newvm *n, const struct create *c, const struct model *m,
 		int64_t kb;
 	} disks[] = {
 		{ true, "root", "xvda,rw",
-		    c->iso != NULL       ? "blank" :
+		    c->iso != NULL       ? NULL :
 			c->image != NULL ? "image" :
 					   "template",
 		    c->image != NULL ? c->image : c->template, c->root_kb },
@@ -130,6 +130,7 @@ put_disks(struct newvm *n, const struct create *c, const struct model *m,
 		    "seed", windows ? "hdc,ro,cdrom" : "xvde,ro", "seed", NULL,
 		    SEED_KB },
 	};
+	const char *format = pool_format(n->pool);
 	char name[DISK_PATH_MAX], path[DISK_PATH_MAX];
 
 	buf_puts(&n->text, "disk = [");
@@ -137,11 +138,13 @@ put_disks(struct newvm *n, const struct create *c, const struct model *m,
 		if (!disks[i].wanted)
 			continue;
 		snprintf(name, sizeof name, "%s-%s", n->name, disks[i].name);
-		if (newvm_disk(path, n, name, disks[i].kb, disks[i].kind,
-			disks[i].source, m, err) != 0)
+		if (newvm_disk(path, n, name, format,
+			(struct new_volume){ .format = format, .kb = disks[i].kb,
+			    .image = disks[i].kind, .source = disks[i].source },
+			m, err) != 0)
 			return -1;
 		buf_puts(&n->text, i > 0 ? ", \"" : " \"");
-		newvm_put_volume(n, path);
+		newvm_put_volume(n, path, format);
 		buf_printf(&n->text, ",%s\"", disks[i].spec);
 	}
 	if (c->iso != NULL) {
@@ -196,24 +199,30 @@ clone_disk(struct newvm *n, const struct vm *origin, const struct obs_disk *d,
     const struct model *m, struct err *err)
 {
 	const struct volume *v = vmdisk_volume(m, n->host, d, err);
+	struct new_volume copy = { .format = "raw", .from_format = "raw" };
 	char name[DISK_PATH_MAX], path[DISK_PATH_MAX];
 
 	if (v == NULL)
 		return -1;
 	if (pool_of_volume(m, v) != n->pool) {
 		n->pool = pool_of_volume(m, v);
-		n->disk_kb = 0;
 		if (pool_permit(&n->task, m, n->pool, POOL_ADDS, err) != 0)
 			return -1;
 	}
-	if (vmdisk_is_seed(d))
+	copy.kb = v->kb;
+	if (vmdisk_is_seed(d)) {
 		task_put(&n->task.args, "setup",
 		    d->vdev[0] == 'h' ? "windows" : "cloud-init");
+		copy.image = "seed";
+		copy.format = vmdisk_copy_format(v->path, d->format);
+	} else {
+		copy.from = v;
+		copy.clone = true;
+	}
 	newvm_disk_name(name, n, origin->name, v->path, d->vdev);
-	if (newvm_disk(path, n, name, v->kb,
-		vmdisk_is_seed(d) ? "seed" : "clone", v->path, m, err) != 0)
+	if (newvm_disk(path, n, name, d->format, copy, m, err) != 0)
 		return -1;
-	return newvm_retarget(n, d, path, err);
+	return newvm_retarget(n, d, path, d->format, err);
 }
 
 int

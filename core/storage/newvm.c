@@ -2,8 +2,6 @@
 #include "core/storage/newvm.h"
 
 #include <ctype.h>
-#include <fnmatch.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -12,7 +10,6 @@
 #include "core/actions/connect.h"
 #include "core/actions/defplan.h"
 #include "core/actions/placement.h"
-#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/commands/probe.h"
 #include "core/model/defdiff.h"
@@ -181,7 +178,9 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 	if (place(n, p, m, err) != 0)
 		return -1;
 	draw_identity(n, m);
-	task_init(&n->task, "provision", model_conf(m), n->host);
+	task_init(&n->task, p, model_conf(m), n->host);
+	buf_init(&n->paths, TASK_MAX);
+	buf_puts(&n->paths, "\n");
 	n->task.vm = n->name;
 	task_put(args, "name", n->name);
 	task_put(args, "uuid", n->uuid);
@@ -196,23 +195,32 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 void
 newvm_free(struct newvm *n)
 {
-	buf_free(&n->task.args);
+	task_free(&n->task);
+	buf_free(&n->paths);
 	buf_free(&n->text);
 }
 
+/* Disks from two pools may have one name. */
 int
 newvm_disk(char path[DISK_PATH_MAX], struct newvm *n, const char *name,
-    int64_t kb, const char *kind, const char *source, const struct model *m,
+    const char *format, struct new_volume v, const struct model *m,
     struct err *err)
 {
-	n->disk_kb += kb;
-	n->ndisks++;
-	if (pool_new_path(path, m, n->pool, name, err) != 0 ||
-	    pool_check_space(n->pool, n->disk_kb, err) != 0)
+	char line[DISK_PATH_MAX + 2], other[OBS_NAME_MAX + 16];
+
+	if (n->ndisks == OBS_DEVICES_MAX)
+		return err_set(err, ERR_FAILED, "%s has too many disks", n->name);
+	if (pool_new_path(path, m, n->pool, name, format, err) != 0)
 		return -1;
-	task_putf(&n->task.args, "item", "%s\t%" PRId64 "\t%s\t%s\t%s\t-", path,
-	    kb, pool_thin(n->pool), kind, source != NULL ? source : "-");
-	return 0;
+	snprintf(line, sizeof line, "\n%s\n", path);
+	snprintf(other, sizeof other, "%s-disk%d", n->name, n->ndisks + 1);
+	if (strstr(n->paths.p, line) != NULL &&
+	    pool_new_path(path, m, n->pool, other, format, err) != 0)
+		return -1;
+	buf_printf(&n->paths, "%s\n", path);
+	n->used[n->ndisks++] = v.pool = n->pool;
+	v.path = path;
+	return steps_make(&n->task, &v, m, err);
 }
 
 void
@@ -270,22 +278,22 @@ replace_word(struct newvm *n, const char *old, const char *new, struct err *err)
 }
 
 void
-newvm_put_volume(struct newvm *n, const char *path)
+newvm_put_volume(struct newvm *n, const char *path, const char *format)
 {
 	char device[DISK_PATH_MAX];
 
 	if (n->pool->type == POOL_DRBD)
-		buf_printf(&n->text, "script=block-drbd,%s,raw",
-		    strrchr(path, '/') + 1);
+		buf_printf(&n->text, "script=block-drbd,%s,%s",
+		    strrchr(path, '/') + 1, format);
 	else
 		buf_printf(&n->text, "%s,%s",
 		    lun_device(device, path) ? device : path,
-		    n->pool->type == POOL_QCOW2 ? "qcow2" : "raw");
+		    strcmp(format, "vpc") == 0 ? "vhd" : format);
 }
 
 /* Writes the disk's specification again, for another kind of storage. */
 static int
-respecify(struct newvm *n, const struct obs_disk *d, const char *path,
+respecify(struct newvm *n, const struct obs_disk *d, const char *path, const char *format,
     struct err *err)
 {
 	struct arena a = { NULL };
@@ -307,10 +315,7 @@ respecify(struct newvm *n, const struct obs_disk *d, const char *path,
 		    old.target == NULL || strcmp(old.target, d->target) != 0 ||
 		    strcmp(old.vdev, d->vdev) != 0)
 			continue;
-		if (fnmatch("*.qcow2", d->target, 0) != 0 &&
-		    globs_match("*qcow* *[,=:]vhd[,:]* *[,=:]qed[,:]*", spec))
-			break; /* it was copied as if it were raw */
-		newvm_put_volume(n, path);
+		newvm_put_volume(n, path, format);
 		buf_printf(&n->text, ",%s,%s%s%c", d->vdev,
 		    d->readonly ? "ro" : "rw",
 		    d->readonly && strstr(spec, "cdrom") != NULL ? ",cdrom" :
@@ -323,22 +328,19 @@ respecify(struct newvm *n, const struct obs_disk *d, const char *path,
 	arena_free(&a);
 	return found ? 0 :
 		       err_set(err, ERR_FAILED,
-			   "cannot convert disk %s for this pool; it must be "
-			   "raw, or a file named *.qcow2",
+			   "cannot find disk %s in the definition",
 			   d->vdev);
 }
 
 int
 newvm_retarget(struct newvm *n, const struct obs_disk *d, const char *path,
-    struct err *err)
+    const char *format, struct err *err)
 {
 	bool alike = d->target[0] == '/' && d->script == NULL &&
-	    n->pool->type < POOL_DRBD &&
-	    (fnmatch("*.qcow2", d->target, 0) == 0) ==
-		(n->pool->type == POOL_QCOW2);
+	    n->pool->type < POOL_DRBD && strcmp(d->format, format) == 0;
 
 	return alike ? replace_word(n, d->target, path, err) :
-		       respecify(n, d, path, err);
+		       respecify(n, d, path, format, err);
 }
 
 static void
@@ -484,11 +486,18 @@ add_copy(struct plan *p, struct newvm *n, const struct model *m,
 	action_init(&a, ACTION_SHUTDOWN, n->moved->id);
 	if (n->moved->ncopies > 0 && action_plan(p, &a, m, err) != 0)
 		return -1;
-	n->task.host =
-	    n->moved->host; /* in that cluster it must stay stopped */
-	task_add(p, &n->task, model_conf(m), "copy and verify the disks of %s",
-	    n->name);
+	n->task.cluster = n->moved->cluster; /* there it must stay stopped */
+	task_add(p, &n->task, "copy the disks of %s", n->name);
 	return trash_moved(p, n->moved, TRASH_DEFINITIONS, m, err);
+}
+
+static bool
+has_pools(const struct newvm *n, const struct model *m, uint32_t host)
+{
+	for (int i = 0; i < n->ndisks; i++)
+		if (pool_on(m, n->used[i], host) == NULL)
+			return false;
+	return pool_on(m, n->pool, host) != NULL;
 }
 
 int
@@ -506,15 +515,14 @@ newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
 	if (n->moved != NULL)
 		rc = add_copy(p, n, m, err);
 	else
-		task_add(p, &n->task, model_conf(m), "create the disks of %s",
-		    n->name);
+		task_add(p, &n->task, "create the disks of %s", n->name);
 	task = (uint32_t)p->n - 1;
 	plan_chain(p, first);
 	if (rc == 0)
 		rc = define_on(p, n, &d, n->host, task, m, err);
 	for (uint32_t i = 0; rc == 0 && i < model_nhosts(m); i++)
 		if (i != n->host && model_host(m, i)->cluster == n->cluster &&
-		    pool_on(m, n->pool, i) != NULL)
+		    has_pools(n, m, i))
 			rc = define_on(p, n, &d, i, task, m, err);
 	arena_free(&a);
 	return rc;

@@ -2,7 +2,7 @@
 #define CORE_NEWVM_H
 
 #include "core/base/prng.h"
-#include "core/storage/pool.h"
+#include "core/storage/steps.h"
 
 /* What create, clone and restore share: a place, an identity, and the steps
  * from new volumes to a running VM. Texts are borrowed, and may be NULL. */
@@ -19,14 +19,16 @@ struct newvm {
 	const struct pool *pool; /* if set, the host must share it */
 	int64_t mem_kb;
 	bool start;
+	bool for_test; /* its disks go when its task ends */
 	const struct vm *moved; /* the VM whose place it takes; or NULL */
 	uint64_t seed;
 	/* From newvm_begin. */
 	struct prng random;
 	char uuid[UUID_STR], mac[NEWVM_MAC];
 	char ip[64]; /* the address alone, or "" */
-	int64_t disk_kb;
 	int ndisks;
+	const struct pool *used[OBS_DEVICES_MAX]; /* the pool of each disk */
+	struct buf paths; /* of the disks, each between newlines */
 	struct task task;
 	struct buf text; /* the caller writes the definition here */
 };
@@ -37,9 +39,10 @@ int newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
     struct err *err);
 void newvm_free(struct newvm *n);
 
-/* Adds a volume of n->pool to the task. */
+/* Adds a volume of n->pool to the task. v says how it is filled; it gets the
+ * pool and the path. `format` is what the definition will say. */
 int newvm_disk(char path[DISK_PATH_MAX], struct newvm *n, const char *name,
-    int64_t kb, const char *kind, const char *source, const struct model *m,
+    const char *format, struct new_volume v, const struct model *m,
     struct err *err);
 /* For a copy of another VM's volume: "web2-root" for "web1-root". */
 void newvm_disk_name(char out[DISK_PATH_MAX], const struct newvm *n,
@@ -51,10 +54,10 @@ int newvm_copy_text(struct newvm *n, const struct def *from,
     const struct model *m, struct err *err);
 /* Adds the target and format of a volume of n->pool to the text: the start of a
  * disk's specification. */
-void newvm_put_volume(struct newvm *n, const char *path);
+void newvm_put_volume(struct newvm *n, const char *path, const char *format);
 /* Makes that disk of the text use the volume; -1 if it is not there. */
 int newvm_retarget(struct newvm *n, const struct obs_disk *d, const char *path,
-    struct err *err);
+    const char *format, struct err *err);
 
 /* Adds all steps: checks, the task, the definition on each host, the start. */
 int newvm_finish(struct plan *p, struct newvm *n, const struct model *m,

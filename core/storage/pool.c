@@ -6,64 +6,11 @@
 #include <string.h>
 
 #include "core/commands/argv.h"
-#include "core/config/conf_schema.h"
 #include "core/model/notice.h"
 #include "core/storage/lun.h"
+#include "core/base/globs.h"
 
 #define NAME_CHARS ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.-"
-
-static void
-put_host(struct task *t, const struct conf *conf, const struct host *h)
-{
-	struct buf item;
-
-	buf_init(&item, TASK_MAX);
-	buf_puts(&item, h->name);
-	for (size_t i = 0; i < conf->npools; i++)
-		if (inventory_lists(conf, &conf->pools[i], h->id))
-			buf_printf(&item, "\t%s:%s",
-			    conf_word_of(conf_pool_types, conf->pools[i].type),
-			    conf->pools[i].location);
-	for (const char *s = conf_definitions(conf, h->id); *s != '\0';
-	     s += strspn(s, " ")) {
-		buf_printf(&item, "\tdefinitions:%.*s", (int)strcspn(s, " "),
-		    s);
-		s += strcspn(s, " ");
-	}
-	task_put(&t->args, "item", item.p);
-	buf_free(&item);
-}
-
-void
-pool_plan_listing(struct plan *p, const struct inventory_want *want,
-    const struct model *m)
-{
-	const struct conf *conf = model_conf(m);
-	struct buf clusters;
-	struct task t;
-
-	task_init(&t, "list", conf, 0);
-	for (uint32_t i = 0;
-	     (want->parts & WANT_POOLS) != 0 && i < conf->nhosts; i++)
-		if (model_host(m, i)->link == LINK_LIVE)
-			put_host(&t, conf, model_host(m, i));
-	buf_init(&clusters, TASK_MAX);
-	for (uint32_t i = 0; i < conf->nclusters; i++)
-		if (conf_about(conf, want->cluster, i))
-			buf_printf(&clusters, "%s%s",
-			    clusters.len > 0 ? "\n" : "",
-			    conf->clusters[i].name);
-	if ((want->parts & (WANT_BACKUPS | WANT_MANIFEST)) != 0 &&
-	    clusters.len > 0) {
-		task_put(&t.args, "backups",
-		    (want->parts & WANT_MANIFEST) != 0 ? "manifest" : "index");
-		task_put(&t.args, "clusters", clusters.p);
-		task_put(&t.args, "vm", want->vm);
-		task_put(&t.args, "backup", want->backup);
-	}
-	buf_free(&clusters);
-	task_add(p, &t, conf, "list the storage");
-}
 
 const struct volume *
 pool_volume(const struct model *m, uint32_t host, const char *path)
@@ -93,8 +40,8 @@ const struct pool *
 pool_of(const struct model *m, uint32_t host, const char *path)
 {
 	const struct volume *v = pool_volume(m, host, path);
-	const struct volume absent = { host, path, strrchr(path, '/') + 1, "",
-		"", 0 };
+	const struct volume absent = { .host = host, .path = path,
+		.name = strrchr(path, '/') + 1, .thin = "" };
 
 	return pool_of_volume(m, v != NULL ? v : &absent);
 }
@@ -138,7 +85,8 @@ pool_choose(const struct model *m, uint32_t host, const char *name)
 	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
 	     p++) {
 		if (p->host != host ||
-		    (name != NULL && strcmp(p->name, name) != 0))
+		    (name != NULL ? strcmp(p->name, name) != 0 :
+			pool_has_files(p) && p->declared == NULL))
 			continue;
 		if (best == NULL ||
 		    ((p->declared == NULL) != (best->declared == NULL) ?
@@ -183,31 +131,63 @@ pool_check_name(const char *name, struct err *err)
 	    LONGEST);
 }
 
-/* The other kinds allocate on demand. */
+bool
+pool_has_files(const struct pool *p)
+{
+	return p->type == POOL_DIR || p->type == POOL_QCOW2;
+}
+
+bool
+pool_is_sparse(const struct pool *p)
+{
+	return p->type != POOL_LVM && p->type < POOL_DRBD && !p->unzeroed;
+}
+
+/* A pool that allocates on demand stalls all its VMs when it is full. */
+int64_t
+pool_room_kb(const struct pool *p)
+{
+	return p->free_kb -
+	    (p->type == POOL_LVM || p->type >= POOL_DRBD ? 0 : p->size_kb / 50);
+}
+
+int64_t
+pool_snapshot_kb(const struct model *m, const struct pool *p,
+    const struct volume *v)
+{
+	return p->type == POOL_LVM || p->type >= POOL_DRBD ?
+	    v->kb / 100 * model_conf(m)->snapshot_percent :
+	    0;
+}
+
 int
 pool_check_space(const struct pool *p, int64_t kb, struct err *err)
 {
-	if (p->type == POOL_LVM || p->type >= POOL_DRBD ?
-		kb <= p->free_kb :
-		p->free_kb > p->size_kb / 50)
+	if (kb <= pool_room_kb(p))
 		return 0;
 	return err_set(err, ERR_FAILED,
 	    "pool %s is too full: %lld MiB free, %lld MiB needed", p->name,
-	    (long long)p->free_kb / 1024, (long long)kb / 1024);
+	    (long long)p->free_kb / 1024,
+	    (long long)(kb + p->free_kb - pool_room_kb(p)) / 1024);
+}
+
+const char *
+pool_format(const struct pool *p)
+{
+	return p->type == POOL_QCOW2 ? "qcow2" : "raw";
 }
 
 int
 pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
-    const struct pool *p, const char *name, struct err *err)
+    const struct pool *p, const char *name, const char *format, struct err *err)
 {
-	const char *suffix = p->type == POOL_DIR ? ".img" :
-	    p->type == POOL_QCOW2                ? ".qcow2" :
-						   "";
+	const char *suffix = !pool_has_files(p) ? "" :
+	    strcmp(format, "qcow2") == 0        ? ".qcow2" :
+	    strcmp(format, "vpc") == 0          ? ".vhd" :
+						  ".img";
 	char device[DISK_PATH_MAX];
-	const char *dot = strrchr(name, '.');
-	size_t n = dot != NULL &&
-		(strcmp(dot, ".img") == 0 || strcmp(dot, ".qcow2") == 0) ?
-	    (size_t)(dot - name) :
+	size_t n = globs_match("*.img *.qcow2 *.vhd", name) ?
+	    (size_t)(strrchr(name, '.') - name) :
 	    strlen(name);
 
 	snprintf(out, DISK_PATH_MAX, "%s/%.*s%s", p->directory, (int)n, name,
@@ -269,7 +249,7 @@ put_iscsi(struct task *t, const struct model *m, const struct pool *p)
 		if (i != p->server &&
 		    model_host(m, i)->cluster == server->cluster)
 			buf_printf(&line, "%s ", model_host(m, i)->name);
-	task_put(&t->args, "layer", line.p);
+	task_share(t, "layer", line.p);
 	buf_free(&line);
 }
 
@@ -299,7 +279,7 @@ put_drbd(struct task *t, const struct model *m, const struct pool *p,
 			    conf_migration_address(&model_conf(m)->hosts[i]));
 			n++;
 		}
-	task_put(&t->args, "layer", line.p);
+	task_share(t, "layer", line.p);
 	buf_free(&line);
 	return n == 2 ? 0 :
 			err_set(err, ERR_REFUSED,
@@ -322,12 +302,12 @@ pool_permit(struct task *t, const struct model *m, const struct pool *p,
 	buf_init(&peers, TASK_MAX);
 	buf_printf(&peers, "%s\t", p->directory);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (i != p->host && pool_on(m, p, i) != NULL) {
-			buf_printf(&peers, "%s%s", shared ? " " : "",
-			    model_host(m, i)->name);
-			shared = true;
+		if (pool_on(m, p, i) != NULL) {
+			buf_printf(&peers, "%s ", model_host(m, i)->name);
+			shared |= i != p->host;
 		}
-	task_put(&t->args, "peers", shared ? peers.p : NULL);
+	if (shared && !pool_has_files(p))
+		task_share(t, "peers", peers.p);
 	buf_free(&peers);
 	if (p->type == POOL_DRBD)
 		return put_drbd(t, m, p, err);

@@ -34,8 +34,8 @@ pool_of_volume(const struct model *m, const struct volume *v);
 /* The same storage as another host sees it. */
 const struct pool *
 pool_on(const struct model *m, const struct pool *p, uint32_t host);
-/* The one of that name. For NULL: a declared one, else the one with most space.
- */
+/* The one of that name. For NULL: a declared one, else the volume group or
+ * thin pool with most space. */
 const struct pool *
 pool_choose(const struct model *m, uint32_t host, const char *name);
 const struct template *pool_template(const struct model *m, const char *name);
@@ -47,10 +47,18 @@ const char *pool_thin(const struct pool *p);
 
 /* Whether it can name a VM, volume or template in every driver. */
 int pool_check_name(const char *name, struct err *err);
+bool pool_has_files(const struct pool *p);
+/* Whether a new volume takes only the space of its data. */
+bool pool_is_sparse(const struct pool *p);
+const char *pool_format(const struct pool *p); /* of its new volumes */
+int64_t pool_room_kb(const struct pool *p);
+/* What a snapshot of the volume takes at once. */
+int64_t pool_snapshot_kb(const struct model *m, const struct pool *p,
+    const struct volume *v);
 int pool_check_space(const struct pool *p, int64_t kb, struct err *err);
 /* The path for a new volume; -1 if it is taken. */
 int pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
-    const struct pool *p, const char *name, struct err *err);
+    const struct pool *p, const char *name, const char *format, struct err *err);
 /* Beside that path: "DIRECTORY/KIND.LABEL..NAME". */
 void pool_aside_path(char out[DISK_PATH_MAX], const char *path,
     const char *kind, const char *label);

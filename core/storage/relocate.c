@@ -1,6 +1,8 @@
 /* A move between pools is a clone that keeps the VM's name and identity. */
 #include "core/storage/relocate.h"
 
+#include <string.h>
+
 #include "core/model/pacemaker.h"
 #include "core/storage/trash.h"
 #include "core/storage/vmdisk.h"
@@ -10,6 +12,8 @@ add_disk(struct newvm *n, uint32_t from, const struct obs_disk *d,
     const struct model *m, struct err *err)
 {
 	const struct volume *v = vmdisk_volume(m, from, d, err);
+	const char *format = pool_format(n->pool);
+	struct new_volume copy = { .format = format };
 	char name[DISK_PATH_MAX], path[DISK_PATH_MAX];
 
 	if (v == NULL)
@@ -19,9 +23,16 @@ add_disk(struct newvm *n, uint32_t from, const struct obs_disk *d,
 		    v->path);
 	pool_route(&n->task, m, from, v->path);
 	newvm_disk_name(name, n, n->name, v->path, d->vdev);
-	if (newvm_disk(path, n, name, v->kb, "move", v->path, m, err) != 0)
+	copy.kb = v->kb;
+	copy.from = v;
+	copy.from_format = vmdisk_copy_format(v->path, d->format);
+	if (strcmp(copy.from_format, d->format) != 0) { /* as it is */
+		copy.format = "raw";
+		format = d->format;
+	}
+	if (newvm_disk(path, n, name, format, copy, m, err) != 0)
 		return -1;
-	return newvm_retarget(n, d, path, err);
+	return newvm_retarget(n, d, path, format, err);
 }
 
 /* A disk that only the running domain has would be left behind. */
@@ -59,16 +70,18 @@ relocate_plan(struct plan *p, struct newvm *n, const struct model *m,
 	    newvm_begin(n, p, m, err) != 0 ||
 	    newvm_copy_text(n, d, m, err) != 0)
 		return -1;
-	task_put(&n->task.args, "from", model_host(m, from)->name);
 	for (size_t i = 0; i < d->ndisks; i++)
 		if (vmdisk_is_own(&d->disks[i]) &&
 		    add_disk(n, from, &d->disks[i], m, err) != 0)
 			return -1;
-	if (newvm_finish(p, n, m, err) != 0 ||
-	    trash_moved(p, vm, TRASH_DISKS, m, err) != 0)
+	if (newvm_finish(p, n, m, err) != 0)
 		return -1;
-	last = (uint32_t)p->n - 1;
-	for (uint32_t i = 0; i < last; i++)
-		plan_after(p, last, i);
+	last = (uint32_t)p->n;
+	if (trash_moved(p, vm, TRASH_DISKS, m, err) != 0)
+		return -1;
+	for (uint32_t i = 0; last < p->n && i < last; i++)
+		if (i + 1 == last ||
+		    !task_is_same(&p->steps[i].req, &p->steps[i + 1].req))
+			plan_after(p, last, i);
 	return 0;
 }

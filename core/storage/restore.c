@@ -47,20 +47,55 @@ disk_of(const struct def *d, const char *vdev)
 	return NULL;
 }
 
+/* Whether the archive holds an image file as it was, not the guest's view of
+ * it. Backups without checksums did that unless it was called *.qcow2. */
+static bool
+is_verbatim(const struct manifest_disk *saved, const char *format)
+{
+	return strcmp(format, "raw") != 0 &&
+	    (!vmdisk_is_file(saved->path) ||
+		(saved->sum == NULL &&
+		    strcmp(vmdisk_format_by_name(saved->path), "raw") == 0));
+}
+
+static struct new_volume
+volume_for(const struct manifest_disk *saved, const char *format)
+{
+	return (struct new_volume){ .format = format,
+		.kb = (saved->bytes + 1023) / 1024,
+		.saved = saved };
+}
+
+/* Unless a pool was named, each disk returns to its own. */
 static int
 add_disk(struct newvm *n, const struct def *def,
-    const struct manifest_disk *saved, const struct model *m, struct err *err)
+    const struct manifest_disk *saved, bool home, const struct model *m,
+    struct err *err)
 {
 	const struct obs_disk *d = disk_of(def, saved->vdev);
-	char name[DISK_PATH_MAX], path[DISK_PATH_MAX], source[DISK_PATH_MAX];
+	const struct pool *was = home ? pool_of(m, n->host, saved->path) : NULL;
+	bool verbatim = d != NULL && is_verbatim(saved, d->format);
+	char name[DISK_PATH_MAX], path[DISK_PATH_MAX];
+	struct new_volume v;
+	const char *format;
 
+	if (was != NULL && was != n->pool) {
+		n->pool = was;
+		if (pool_permit(&n->task, m, was, POOL_ADDS, err) != 0)
+			return -1;
+	}
+	if (verbatim && vmdisk_is_file(saved->path) && !pool_has_files(n->pool))
+		return err_set(err, ERR_FAILED,
+		    "disk %s is stored as a %s file, which must be able to "
+		    "grow; restore it into a directory pool",
+		    saved->vdev, d->format);
+	format = verbatim ? d->format : pool_format(n->pool);
+	v = volume_for(saved, verbatim ? "raw" : format);
+	v.for_test = n->for_test;
 	newvm_disk_name(name, n, def->name, saved->path, saved->vdev);
-	snprintf(source, sizeof source, "%s:%" PRId64, saved->vdev,
-	    saved->bytes);
-	if (newvm_disk(path, n, name, (saved->bytes + 1023) / 1024, "backup",
-		source, m, err) != 0)
+	if (newvm_disk(path, n, name, format, v, m, err) != 0)
 		return -1;
-	return d != NULL ? newvm_retarget(n, d, path, err) : 0;
+	return d != NULL ? newvm_retarget(n, d, path, format, err) : 0;
 }
 
 /* Otherwise the copy would write to a disk of the original. */
@@ -88,6 +123,7 @@ prepare(struct newvm *n, const struct plan *p, const struct model *m,
 {
 	const struct manifest *x = &inventory_of(m)->manifest;
 	struct arena a = { NULL };
+	bool home = n->pool_name == NULL;
 	struct def d;
 	int rc = -1;
 
@@ -109,7 +145,7 @@ prepare(struct newvm *n, const struct plan *p, const struct model *m,
 			rc = newvm_copy_text(n, &d, m, err);
 	}
 	for (size_t i = 0; rc == 0 && i < x->ndisks; i++)
-		rc = add_disk(n, &d, &x->disks[i], m, err);
+		rc = add_disk(n, &d, &x->disks[i], home, m, err);
 	if (rc == 0)
 		put_source(&n->task, m);
 	arena_free(&a);
@@ -134,31 +170,36 @@ restore_test(struct plan *p, struct newvm *n, int64_t seconds,
 	    "on_crash = 'destroy'\non_reboot = 'destroy'\non_poweroff = "
 	    "'destroy'\non_watchdog = 'destroy'\n";
 	const struct manifest *x = &inventory_of(m)->manifest;
+	struct task_step *boot;
 	struct buf text;
 
+	n->for_test = true;
 	if (prepare(n, p, m, err) != 0)
 		return -1;
 	buf_init(&text, n->text.max + sizeof isolated);
 	def_redact(&text, n->text.p, n->text.len);
 	buf_puts(&text, isolated);
-	n->task.name = "test";
-	task_put(&n->task.args, "text", text.p);
-	task_putf(&n->task.args, "seconds", "%" PRId64, seconds);
-	task_add(p, &n->task, model_conf(m), "test backup %s of %s", x->id,
-	    x->vm);
+	task_put(&n->task.args, "records", "test");
+	task_put(&n->task.args, "test_vm", n->name);
+	boot = task_step(&n->task, TASK_FINISH, "boot",
+	    "boot %s without a network", n->name);
+	task_put(&boot->args, "text", text.p);
+	task_putf(&boot->args, "seconds", "%" PRId64, seconds);
+	task_add(p, &n->task, "test backup %s of %s", x->id, x->vm);
 	buf_free(&text);
 	return 0;
 }
 
+/* The definition stays as it is, so the new volume needs its format. */
 static int
 replace_disk(struct task *t, const struct vm *vm, const struct obs_disk *d,
-    const struct manifest_disk *saved, const char *label, const struct model *m,
-    struct err *err)
+    const struct obs_disk *was, const struct manifest_disk *saved,
+    const char *label, const struct model *m, struct err *err)
 {
-	char path[DISK_PATH_MAX], aside[DISK_PATH_MAX] = "-";
-	int64_t kb = (saved->bytes + 1023) / 1024;
-	const struct volume *v;
-	const struct pool *pool;
+	bool verbatim = was != NULL && is_verbatim(saved, was->format);
+	char path[DISK_PATH_MAX], aside[DISK_PATH_MAX];
+	const struct volume *old;
+	struct new_volume v;
 
 	if (d == NULL)
 		return err_set(err, ERR_FAILED,
@@ -166,21 +207,27 @@ replace_disk(struct task *t, const struct vm *vm, const struct obs_disk *d,
 		    saved->vdev);
 	if (vmdisk_path(path, d, err) != 0)
 		return -1;
-	if ((pool = pool_of(m, t->host, path)) == NULL)
+	v = volume_for(saved, verbatim ? "raw" : vmdisk_copy_format(path, d->format));
+	v.path = path;
+	if (strcmp(verbatim ? was->format : v.format, d->format) != 0)
+		return err_set(err, ERR_FAILED,
+		    "disk %s of %s has another format than in the backup; use "
+		    "--as",
+		    saved->vdev, vm->name);
+	if ((v.pool = pool_of(m, t->host, path)) == NULL)
 		return err_set(err, ERR_FAILED,
 		    "%s is in no storage pool; declare one, or use --as", path);
-	if ((v = pool_volume(m, t->host, path)) != NULL) {
-		if (vmdisk_user(m, v, vm) != NULL)
+	if (pool_permit(t, m, v.pool, POOL_ALTERS, err) != 0)
+		return -1;
+	if ((old = pool_volume(m, t->host, path)) != NULL) {
+		if (vmdisk_user(m, old, vm) != NULL)
 			return err_set(err, ERR_REFUSED,
 			    "another VM uses %s too", path);
 		pool_aside_path(aside, path, "replaced", label);
+		if (steps_rename(t, NULL, old, aside, m, err) != 0)
+			return -1;
 	}
-	task_putf(&t->args, "item",
-	    "%s\t%" PRId64 "\t%s\tbackup\t%s:%" PRId64 "\t%s", path, kb,
-	    pool_thin(pool), saved->vdev, saved->bytes, aside);
-	return pool_check_space(pool, kb, err) != 0 ?
-	    -1 :
-	    pool_permit(t, m, pool, POOL_ALTERS, err);
+	return steps_make(t, &v, m, err);
 }
 
 int
@@ -190,24 +237,28 @@ restore_over(struct plan *p, const struct vm *vm, const char *vdev,
 	const struct manifest *x = &inventory_of(m)->manifest;
 	uint32_t host;
 	const struct def *d = vmdisk_definition(&host, vm, m, err);
+	struct arena a = { NULL };
+	struct def was = { .ndisks = 0 };
 	bool any = false;
 	struct task t;
 	int rc = 0;
 
 	if (d == NULL || vmdisk_check_stopped(vm, m, err) != 0)
 		return -1;
-	task_init(&t, "provision", model_conf(m), host);
+	def_read(&was, &a, x->definition, strlen(x->definition));
+	task_init(&t, p, model_conf(m), host);
 	t.vm = vm->name;
 	put_source(&t, m);
 	for (const struct manifest_disk *s = x->disks;
 	     rc == 0 && s < x->disks + x->ndisks; s++)
 		if (vdev == NULL || strcmp(vdev, s->vdev) == 0) {
-			rc = replace_disk(&t, vm, disk_of(d, s->vdev), s, label,
+			rc = replace_disk(&t, vm, disk_of(d, s->vdev),
+			    disk_of(&was, s->vdev), s, label,
 			    m, err);
 			any = true;
 		}
-	task_add(p, &t, model_conf(m), "restore %s from backup %s", vm->name,
-	    x->id);
+	task_add(p, &t, "restore %s from backup %s", vm->name, x->id);
+	arena_free(&a);
 	return any ? rc :
 		     err_set(err, ERR_FAILED, "the backup has no such disk");
 }

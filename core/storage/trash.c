@@ -9,6 +9,10 @@
 #include "core/model/defdiff.h"
 #include "core/model/pacemaker.h"
 #include "core/storage/vmdisk.h"
+#include "core/base/mem.h"
+#include "core/commands/unfinished.h"
+#include "core/storage/dependants.h"
+#include "core/storage/steps.h"
 
 /* Observers ignore a definition with this suffix. */
 static const char disabled[] = ".disabled";
@@ -18,18 +22,6 @@ trash_holds(const struct volume *v)
 {
 	return fnmatch("deleted.*..*", v->name, 0) == 0 ||
 	    fnmatch("replaced.*..*", v->name, 0) == 0;
-}
-
-static int
-put_rename(struct task *t, struct buf *listed, const struct host *h,
-    const char *path, const char *new, const struct model *m, struct err *err)
-{
-	if (pool_volume(m, h->id, new) != NULL)
-		return err_set(err, ERR_REFUSED,
-		    "%s already exists; purge or rename it first", new);
-	task_putf(&t->args, "item", "%s\trename\t%s\t%s", h->name, path, new);
-	buf_printf(listed, "\n  %s on %s", path, h->name);
-	return 0;
 }
 
 static int
@@ -50,8 +42,7 @@ delete_disk(struct task *t, struct buf *listed, const struct vm *vm,
 	pool_aside_path(aside, v->path, "deleted", label);
 	if (pool_permit(t, m, pool_of_volume(m, v), POOL_ALTERS, err) != 0)
 		return -1;
-	return put_rename(t, listed, model_host(m, t->host), v->path, aside, m,
-	    err);
+	return steps_rename(t, listed, v, aside, m, err);
 }
 
 static int
@@ -70,7 +61,7 @@ set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
 		return -1;
 	if (definitions)
 		autostart_disable_others(p, m, vm, MODEL_NONE);
-	task_init(&t, "change", model_conf(m), host);
+	task_init(&t, p, model_conf(m), host);
 	t.vm = definitions ? vm->name : NULL;
 	for (size_t i = 0; disks && rc == 0 && i < d->ndisks; i++)
 		if (vmdisk_is_own(&d->disks[i]))
@@ -85,9 +76,12 @@ set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
 			continue;
 		pool_aside_path(aside, d->path, "deleted", label);
 		snprintf(path, sizeof path, "%s%s", aside, disabled);
-		rc = put_rename(&t, listed, h, d->path, path, m, err);
+		rc = steps_rename(&t, listed,
+		    &(struct volume){ .host = i, .path = d->path,
+			.name = strrchr(d->path, '/') + 1, .thin = "-" },
+		    path, m, err);
 	}
-	task_add(p, &t, model_conf(m), "%s %s",
+	task_add(p, &t, "%s %s",
 	    !disks           ? "set aside the old definitions of" :
 		!definitions ? "set aside the old disks of" :
 			       "delete",
@@ -135,81 +129,166 @@ name_before(const struct volume *v, const char *label)
 	    NULL;
 }
 
+/* Of a shared pool's volumes, only those of its first host count. */
+static bool
+is_set_aside(const struct volume *v, uint32_t cluster, const struct model *m)
+{
+	const struct pool *pool;
+
+	if (!trash_holds(v) || model_host(m, v->host)->cluster != cluster)
+		return false;
+	pool = pool_of_volume(m, v);
+	return pool == NULL || pool_is_first(m, pool);
+}
+
 static int
-put_volume(struct task *t, struct buf *listed, const struct volume *v,
-    const char *before, const struct model *m, struct err *err)
+permit(struct task *t, const struct volume *v, const struct model *m,
+    struct err *err)
 {
 	const struct pool *pool = pool_of_volume(m, v);
-	const struct host *h = model_host(m, v->host);
-	char path[DISK_PATH_MAX];
-	const struct vm *user;
 
-	if (pool != NULL && !pool_is_first(m, pool))
-		return 0;
 	if (pool != NULL && pool_permit(t, m, pool, POOL_ALTERS, err) != 0)
 		return -1;
-	if ((user = vmdisk_user(m, v, NULL)) != NULL)
-		return err_set(err, ERR_REFUSED, "%s uses %s", user->name,
-		    v->path);
-	if (before == NULL) {
-		task_putf(&t->args, "item", "%s\tremove\t%s", h->name, v->path);
-		buf_printf(listed, "\n  %s on %s", v->path, h->name);
-		return 0;
-	}
+	return dependants_check_unused(m, v, err);
+}
+
+static int
+recover(struct task *t, struct buf *listed, const struct volume *v,
+    const char *before, const struct model *m, struct err *err)
+{
+	char path[DISK_PATH_MAX];
+
 	snprintf(path, sizeof path, "%.*s%s", (int)(v->name - v->path), v->path,
 	    before);
 	if (fnmatch("*.disabled", path, 0) == 0)
 		path[strlen(path) - strlen(disabled)] = '\0';
-	return put_rename(t, listed, h, v->path, path, m, err);
+	if (permit(t, v, m, err) != 0)
+		return -1;
+	return steps_rename(t, listed, v, path, m, err);
 }
 
-/* One task per host. */
+/* For each volume of the inventory. */
+enum fate { FATE_STAYS, FATE_CHOSEN, FATE_GOES };
+
+/* What depends on it must be chosen too, and goes first. */
 static int
-plan_all(struct plan *p, struct buf *listed, const char *label, bool recover,
+add_removal(struct task *t, struct buf *listed, enum fate *fates,
+    const struct volume *v, const struct model *m, struct err *err)
+{
+	const struct volume *all = inventory_of(m)->volumes;
+
+	if (fates[v - all] == FATE_GOES)
+		return 0;
+	fates[v - all] = FATE_GOES;
+	for (const struct volume *s = NULL;
+	     (s = dependants_next_snapshot(m, v, s)) != NULL;)
+		if (add_removal(t, listed, fates, s, m, err) != 0)
+			return -1;
+	for (const struct dependency *d = NULL;
+	     (d = dependants_next(m, v, d)) != NULL;) {
+		const struct volume *user = pool_volume(m, v->host, d->path);
+
+		if (user == NULL || fates[user - all] == FATE_STAYS)
+			return dependants_refuse(m, v, d, err);
+		if (add_removal(t, listed, fates, user, m, err) != 0)
+			return -1;
+	}
+	if (permit(t, v, m, err) != 0 ||
+	    unfinished_check_path(m, v->path, err) != 0)
+		return -1;
+	steps_change(t, v, "remove", "remove");
+	buf_printf(listed, "\n  %s on %s", v->path,
+	    model_host(m, v->host)->name);
+	return 0;
+}
+
+int
+trash_remove(struct task *t, struct buf *listed, const struct volume *v,
     const struct model *m, struct err *err)
 {
-	const struct inventory *inv = inventory_of(m);
-	int rc = 0;
+	enum fate *fates = x_calloc(inventory_of(m)->nvolumes, sizeof *fates);
+	int rc = add_removal(t, listed, fates, v, m, err);
 
-	for (uint32_t i = 0; rc == 0 && i < model_nhosts(m); i++) {
-		char item[TASK_VALUE];
-		struct task t;
-
-		task_init(&t, "change", model_conf(m), i);
-		for (const struct volume *v = inv->volumes;
-		     rc == 0 && v < inv->volumes + inv->nvolumes; v++) {
-			const char *before =
-			    label != NULL ? name_before(v, label) : NULL;
-
-			if (v->host == i && trash_holds(v) &&
-			    (label == NULL || before != NULL ||
-				(!recover && strcmp(v->name, label) == 0)))
-				rc = put_volume(&t, listed, v,
-				    recover ? before : NULL, m, err);
-		}
-		if (task_get(item, t.args.p, "item") != NULL)
-			task_add(p, &t, model_conf(m), "%s %s",
-			    recover ? "recover" : "purge",
-			    label != NULL ? label : "all that was set aside");
-		buf_free(&t.args);
-	}
-	if (rc == 0 && p->n == 0 && label != NULL)
-		return err_set(err, ERR_FAILED,
-		    "nothing called '%s' was set aside", label);
-	plan_chain(p, 0);
+	x_free(fates);
 	return rc;
 }
 
-int
-trash_recover(struct plan *p, struct buf *listed, const char *label,
-    const struct model *m, struct err *err)
+static int
+plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
+    const char *label, bool undelete, const struct model *m, struct err *err)
 {
-	return plan_all(p, listed, label, true, m, err);
+	const struct inventory *inv = inventory_of(m);
+	enum fate *fates = x_calloc(inv->nvolumes + 1, sizeof *fates);
+	struct task t = { .conf = NULL };
+	int rc = 0;
+
+	for (size_t i = 0; i < inv->nvolumes; i++) {
+		const struct volume *v = &inv->volumes[i];
+
+		if (!is_set_aside(v, cluster, m) ||
+		    (label != NULL && name_before(v, label) == NULL &&
+			(undelete || strcmp(v->name, label) != 0)))
+			continue;
+		fates[i] = FATE_CHOSEN;
+		if (t.conf == NULL)
+			task_init(&t, p, model_conf(m), v->host);
+	}
+	for (size_t i = 0; rc == 0 && i < inv->nvolumes; i++) {
+		const struct volume *v = &inv->volumes[i];
+
+		if (fates[i] == FATE_CHOSEN)
+			rc = undelete ?
+			    recover(&t, listed, v, name_before(v, label), m, err) :
+			    add_removal(&t, listed, fates, v, m, err);
+	}
+	t.vm = undelete && vmdisk_existing(m, cluster, label) == NULL ? label : NULL;
+	if (rc == 0 && t.n > 0)
+		task_add(p, &t, "%s %s", undelete ? "recover" : "purge",
+		    label != NULL ? label : "all that was set aside");
+	task_free(&t);
+	x_free(fates);
+	return rc;
+}
+
+/* A name is unique only within a cluster. */
+static int
+plan_all(struct plan *p, struct buf *listed, const char *cluster,
+    const char *label, bool undelete, const struct model *m, struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+
+	if (cluster != NULL && conf_find_cluster(conf, cluster) == CONF_NO_CLUSTER)
+		return err_set(err, ERR_USAGE, "no cluster is called '%s'",
+		    cluster);
+	for (uint32_t i = 0; i < conf->nclusters; i++) {
+		size_t before = p->n;
+
+		if (conf_about(conf, cluster, i) &&
+		    plan_cluster(p, listed, i, label, undelete, m, err) != 0)
+			return -1;
+		if (label != NULL && before > 0 && p->n > before)
+			return err_set(err, ERR_USAGE,
+			    "several clusters have set '%s' aside; add "
+			    "--cluster",
+			    label);
+	}
+	if (p->n == 0 && label != NULL)
+		return err_set(err, ERR_FAILED,
+		    "nothing called '%s' was set aside", label);
+	plan_chain(p, 0);
+	return 0;
 }
 
 int
-trash_purge(struct plan *p, struct buf *listed, const char *label,
-    const struct model *m, struct err *err)
+trash_recover(struct plan *p, struct buf *listed, const char *cluster,
+    const char *label, const struct model *m, struct err *err)
 {
-	return plan_all(p, listed, label, false, m, err);
+	return plan_all(p, listed, cluster, label, true, m, err);
+}
+
+int
+trash_purge(struct plan *p, struct buf *listed, const char *cluster,
+    const char *label, const struct model *m, struct err *err)
+{
+	return plan_all(p, listed, cluster, label, false, m, err);
 }

@@ -12,7 +12,7 @@
 struct vmdisk_use {
 	const struct vm *vm;
 	uint32_t host;
-	const char *name, *real;
+	const char *name, *real, *format;
 };
 
 const struct vm *
@@ -89,6 +89,26 @@ vmdisk_path(char out[DISK_PATH_MAX], const struct obs_disk *d, struct err *err)
 	return 0;
 }
 
+bool
+vmdisk_is_file(const char *path)
+{
+	return strncmp(path, "/dev/", 5) != 0;
+}
+
+const char *
+vmdisk_format_by_name(const char *path)
+{
+	return vmdisk_is_file(path) && fnmatch("*.qcow2", path, 0) == 0 ?
+	    "qcow2" :
+	    "raw";
+}
+
+const char *
+vmdisk_copy_format(const char *path, const char *format)
+{
+	return vmdisk_is_file(path) ? format : "raw";
+}
+
 const struct volume *
 vmdisk_volume(const struct model *m, uint32_t host, const struct obs_disk *d,
     struct err *err)
@@ -121,7 +141,7 @@ add_uses(struct vmdisk_index *x, const struct model *m, const struct vm *vm,
 		x->v[x->n++] = (struct vmdisk_use){ vm, host,
 			arena_strdup(&x->mem,
 			    lun_path(path, id.name) ? path : id.name),
-			arena_strdup(&x->mem, id.real) };
+			arena_strdup(&x->mem, id.real), v[i].format };
 	}
 }
 
@@ -148,6 +168,17 @@ vmdisk_index_free(struct vmdisk_index *x)
 	arena_free(&x->mem);
 }
 
+static bool
+is_use_of(const struct vmdisk_use *u, const struct model *m,
+    const struct volume *v, const struct pool *p)
+{
+	return (strcmp(u->name, v->path) == 0 ||
+		   strcmp(u->real, v->path) == 0) &&
+	    (diskid_shares_paths(model_conf(m), u->vm->cluster,
+		 model_host(m, v->host)->cluster) ||
+		(p != NULL && pool_on(m, p, u->host) != NULL));
+}
+
 const struct vm *
 vmdisk_lookup(const struct vmdisk_index *x, const struct model *m,
     const struct volume *v, const struct vm *but)
@@ -155,21 +186,28 @@ vmdisk_lookup(const struct vmdisk_index *x, const struct model *m,
 	const struct pool *p = pool_of_volume(m, v);
 	const struct vm *found = NULL;
 
-	for (size_t i = 0; i < x->n; i++) {
-		const struct vmdisk_use *u = &x->v[i];
-
-		if (u->vm == but ||
-		    (strcmp(u->name, v->path) != 0 &&
-			strcmp(u->real, v->path) != 0))
-			continue;
-		if (!diskid_shares_paths(model_conf(m), u->vm->cluster,
-			model_host(m, v->host)->cluster) &&
-		    (p == NULL || pool_on(m, p, u->host) == NULL))
-			continue;
-		if (found == NULL || u->vm->ncopies > 0)
-			found = u->vm;
-	}
+	for (size_t i = 0; i < x->n; i++)
+		if (x->v[i].vm != but && is_use_of(&x->v[i], m, v, p) &&
+		    (found == NULL || x->v[i].vm->ncopies > 0))
+			found = x->v[i].vm;
 	return found;
+}
+
+const char *
+vmdisk_format(const struct model *m, const struct volume *v)
+{
+	const char *format = fnmatch("*.vhd", v->path, 0) == 0 ?
+	    "vpc" :
+	    vmdisk_format_by_name(v->path);
+	const struct pool *p = pool_of_volume(m, v);
+	struct vmdisk_index x;
+
+	vmdisk_index(&x, m);
+	for (size_t i = 0; i < x.n; i++)
+		if (x.v[i].format != NULL && is_use_of(&x.v[i], m, v, p))
+			format = x.v[i].format;
+	vmdisk_index_free(&x);
+	return format;
 }
 
 const struct vm *

@@ -20,6 +20,14 @@ bool vmdisk_is_own(const struct obs_disk *d);
 /* The canonical path; -1 if it has none. */
 int
 vmdisk_path(char out[DISK_PATH_MAX], const struct obs_disk *d, struct err *err);
+bool vmdisk_is_file(const char *path);
+/* For a file that no definition names. */
+const char *vmdisk_format_by_name(const char *path);
+/* The format that a definition gives the volume, or else its name. */
+const char *vmdisk_format(const struct model *m, const struct volume *v);
+/* The format in which a copy reads that path, whose definition says `format`.
+ * An image on a block device is copied as it is. */
+const char *vmdisk_copy_format(const char *path, const char *format);
 /* The disk's volume, which must be in a pool; or NULL and why. */
 const struct volume *vmdisk_volume(const struct model *m, uint32_t host,
     const struct obs_disk *d, struct err *err);

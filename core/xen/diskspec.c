@@ -2,6 +2,7 @@
  * one-writer rule, so tests/prop/test_xlutil.c compares this with libxlutil. */
 #include "core/xen/diskspec.h"
 
+#include <ctype.h>
 #include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
@@ -11,7 +12,7 @@
 static const char drbd_dir[] = "/dev/drbd/by-res/";
 
 struct spec {
-	const char *target, *vdev, *script;
+	const char *target, *vdev, *script, *format;
 	bool has_format, cdrom, readonly;
 };
 
@@ -22,6 +23,20 @@ starts(const char *s, const char *prefix)
 	size_t n = strlen(prefix);
 
 	return strncmp(s, prefix, n) == 0 ? n : 0;
+}
+
+/* s: a format of xl-disk-configuration(5), up to a colon. */
+static void
+take_format(struct spec *d, const char *s)
+{
+	static const char *const formats[][2] = { { "raw", "raw" },
+		{ "qcow", "qcow" }, { "qcow2", "qcow2" }, { "vhd", "vpc" },
+		{ "qed", "qed" } };
+
+	d->has_format = true;
+	for (size_t i = 0; i < COUNT(formats); i++)
+		if (starts(s, formats[i][0]) == strcspn(s, ":") && isalpha((unsigned char)*s))
+			d->format = formats[i][1];
 }
 
 /* An xm-era prefix may precede any parameter, and replaces the format. */
@@ -46,7 +61,8 @@ take_prefix(struct spec *d, const char *s)
 		if (n > 0)
 			d->script = scripts[i][1];
 	}
-	d->has_format |= n > 0;
+	if (n > 0)
+		take_format(d, s);
 	return n;
 }
 
@@ -66,7 +82,7 @@ take_named(struct spec *d, const char *word, const char *value)
 	else if (starts(word, "script="))
 		d->script = value;
 	else if (starts(word, "format="))
-		d->has_format = true;
+		take_format(d, value);
 	else if (starts(word, "access="))
 		d->readonly = is_readonly(value);
 	else if (starts(word, "devtype="))
@@ -103,7 +119,7 @@ take_word(struct spec *d, char *word)
 	} else if (d->target == NULL) {
 		d->target = word;
 	} else if (!d->has_format) {
-		d->has_format = true;
+		take_format(d, word);
 		if (d->target[0] == '\0' && strchr(word, ':') != NULL)
 			take_vdev(d, word);
 	} else if (d->vdev == NULL) {
@@ -139,6 +155,7 @@ diskspec_read(struct obs_disk *out, struct arena *a, const char *spec)
 		.target =
 		    d.target != NULL && d.target[0] != '\0' ? d.target : NULL,
 		.script = d.script,
+		.format = d.format != NULL ? d.format : "raw",
 		.readonly = d.readonly || d.cdrom,
 	};
 	return d.vdev != NULL;

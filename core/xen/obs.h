@@ -66,6 +66,8 @@ struct obs_disk {
 	const char *target; /* "/dev/vgs/web1" */
 	bool readonly;
 	const char *script; /* hotplug script; NULL: none */
+	const char *format; /* as qemu-img calls it; NULL: unknown, as it is
+	                     * outside a definition */
 };
 
 struct obs_dom {

@@ -44,6 +44,8 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "libxml2 outside crmxml.c"
 	inc 'vterm' core backends tui | grep -v '^tui/term/emulator\.c:' |
 	    complain "libvterm outside tui/term/emulator.c"
-	inc 'json' core backends tui | grep -vE '^backends/[a-z]+/(wire|xljson|journal)[a-z_]*\.[ch]:' |
-	    complain "json-c outside backends/wire*, xljson and journal*"
+	inc 'json' core backends tui | grep -vE '^backends/[a-z]+/(wire|xljson|journal|borg)[a-z_]*\.[ch]:' |
+	    complain "json-c outside backends/wire*, xljson, journal* and borg.c"
+	inc 'libnbd' core backends tui | grep -v '^backends/task/disk_nbd\.c:' |
+	    complain "libnbd outside disk_nbd.c"
 } | { ! grep .; }

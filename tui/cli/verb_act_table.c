@@ -105,6 +105,6 @@ const struct verb verb_acts[ACTION_COUNT] = {
 	    .help = "shut down VMs and start them on another host",
 	    .examples = "move web1 --to cs2"),
 	ROW(ACTION_REPAIR, "repair", GROUP_CLUSTER, NAMES,
-	    .help = "clean up after a broken migration",
+	    .help = "clean up after a broken migration or storage job",
 	    .examples = "repair web1 --dry-run"),
 };

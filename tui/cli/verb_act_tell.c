@@ -50,6 +50,11 @@ tell_step(const struct verb_act_tell *t, const struct job_step *s)
 	    (r->op == REQ_PROBE && (s->state == STEP_RUNNING ||
 	    s->state == STEP_DONE)))
 		return;
+	/* Most storage steps have no result of their own to report. */
+	if (r->op == REQ_TASK && ((s->state == STEP_DONE && s->words == NULL) ||
+	    (s->state == STEP_SKIPPED && (step_recovers(s) || s->plan.nafter > 0)) ||
+	    (s->state == STEP_RUNNING && step_recovers(s))))
+		return;
 	/* A task lists what it changed in a guest before its result. */
 	for (const char *l = r->op == REQ_TASK && s->state == STEP_DONE ? s->words :
 	    NULL; l != NULL && (l = strstr(l, "fixed /")) != NULL; l++)
@@ -131,7 +136,8 @@ verb_act_outcome(const struct job *job)
 	int code = codes[job->state];
 
 	for (size_t i = 0; i < job->nsteps; i++)
-		if (job->steps[i].state == STEP_UNKNOWN)
+		if (job->steps[i].state == STEP_UNKNOWN &&
+		    step_counts(&job->steps[i]))
 			code = ERR_UNKNOWN;
 	/* Of a single step all has been said. */
 	if (job->state == JOB_REFUSED)

@@ -75,6 +75,8 @@ print_listing(const struct session *s, const struct verb_call *call)
 		listing_print(&l, verb_call_option(call, "--json") != NULL);
 	if (!whole)
 		fprintf(stderr, "xendeck: %s\n", l.note);
+	if (l.hint[0] != '\0')
+		fprintf(stderr, "xendeck: %s\n", l.hint);
 	listing_free(&l);
 	return whole ? 0 : ERR_FAILED;
 }
@@ -82,6 +84,7 @@ print_listing(const struct session *s, const struct verb_call *call)
 static int
 plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 {
+	unsigned wants = verb_call_wants(call).parts;
 	struct verb_result result;
 	struct err err = { 0 };
 	struct session s;
@@ -89,8 +92,10 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 
 	if (rc != 0)
 		return rc;
-	if (call->verb->wants == 0 || (call->verb->wants & WANT_POOLS) != 0)
+	if (wants == 0 || (wants & WANT_POOLS) != 0)
 		session_await(&s, NEED_DEFS);
+	else
+		wiring_stay_local(&s.wiring);
 	known_recall_hosts(&s);
 	read_inventory(&s, call);
 	if (call->verb->list != NULL) {

@@ -19,6 +19,7 @@
 #include "tui/term/signals.h"
 #include "tui/term/text.h"
 #include "tui/wall/wall_journal.h"
+#include "core/storage/leftovers.h"
 
 struct guarded {
 	struct guard *guard; /* NULL: the cluster is only monitored */
@@ -204,6 +205,7 @@ schedule_backups(struct daemon *d)
 	d->backups_due = mono_add_ms(loop_now(), EVERY_MS);
 	plan_init(&p);
 	p.title = x_strdup("scheduled backups");
+	p.seed = (uint64_t)loop_wall_ms() ^ (uint64_t)loop_now().ns;
 	for (size_t i = 0; i < model_nvms(m); i++) {
 		const struct vm *vm = model_vm_at(m, i);
 
@@ -216,6 +218,7 @@ schedule_backups(struct daemon *d)
 				vm->name, err.msg,
 				loop_wall_ms() + NOTICE_LASTING_MS });
 	}
+	leftovers_add(&p, m);
 	d->listing = any && !d->listing;
 	if (d->listing)
 		work_inventory(d->work,

@@ -1,5 +1,5 @@
-/* task and task-host: hidden commands that jobs run. See
- * share/doc/internals/tasks.md. */
+/* task: the hidden command that runs one storage step of a job. See
+ * share/doc/internals/storage.md. */
 #include <string.h>
 
 #include "core/safety/safety.h"
@@ -9,31 +9,22 @@
 static int
 run(const struct verb_ctx *ctx, int argc, char **argv)
 {
-	bool on_host = strcmp(argv[0], verb_task_host.name) == 0;
-	int name = on_host ? 3 : 1;
 	struct err err = { 0 };
 	struct conf conf;
 	int rc;
 
-	if (argc <= name || ctx->demo)
+	if (argc < 2 || ctx->demo)
 		return verb_usage(&verb_task, "is for xendeck's own use");
 	conf_init(&conf);
 	rc = verb_conf(ctx, &conf);
-	if (rc == 0) {
-		if (conf.read_only && strcmp(argv[name], "list") != 0)
-			safety_writable(&conf, 0, &err);
-		else
-			wiring_task(&conf, on_host ? argv[1] : NULL,
-			    argv + 1 + on_host, &err);
-		rc = verb_fail(&err);
-	}
+	if (rc == 0 && conf.read_only && strcmp(argv[1], "list") != 0)
+		rc = safety_writable(&conf, 0, &err);
+	if (rc == 0)
+		rc = wiring_task(&conf, argv + 1, &err);
 	conf_free(&conf);
-	return rc;
+	return rc < 0 ? verb_fail(&err) : rc;
 }
 
 const struct verb verb_task = {
 	.name = "task", .args = "", .run = run, .raw = true
-};
-const struct verb verb_task_host = {
-	.name = "task-host", .args = "", .run = run, .raw = true
 };

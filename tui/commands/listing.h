@@ -36,6 +36,7 @@ struct listing {
 	size_t n, cap;
 	int widths[LISTING_COLUMNS];
 	char note[400]; /* why it is incomplete; or "" */
+	char hint[100]; /* for the shell: what needs attention; or "" */
 	struct arena mem;
 };
 

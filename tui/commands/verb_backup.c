@@ -1,5 +1,6 @@
 /* The backup commands. */
 #include <fnmatch.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -105,6 +106,11 @@ plan_each(struct verb_result *out, const struct verb_call *call,
 		out->plan.title = x_asprintf("%s the backups of %zu VMs",
 		    out->harmless ? "verify" : "prune", out->plan.n);
 	}
+	if (inv->error != NULL && call->args.n != 1) {
+		snprintf(out->warning, sizeof out->warning,
+		    "Not all backups could be listed: %s", inv->error);
+		out->incomplete = true;
+	}
 	return out->plan.n > 0 ?
 	    0 :
 	    err_set(err, ERR_FAILED, "%s",
@@ -205,17 +211,28 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 		   *vdev = verb_call_option(call, "--disk");
 	struct newvm n;
 	const struct manifest *x = read_restore(&n, call, m, err);
+	const struct manifest_disk *disk;
 	struct task t;
 
 	if (x == NULL)
 		return -1;
 	if (file == NULL)
 		return err_set(err, ERR_USAGE, "expected --to FILE");
-	backup_task(&t, task, x->cluster, x->vm, model_conf(m));
+	for (disk = x->disks; vdev != NULL && strcmp(disk->vdev, vdev) != 0;)
+		if (++disk == x->disks + x->ndisks)
+			return err_set(err, ERR_FAILED,
+			    "the backup has no disk %s", vdev);
+	backup_task(&t, &out->plan, x->cluster, x->vm, model_conf(m));
 	task_put(&t.args, "backup", x->id);
-	task_put(&t.args, "vdev", vdev != NULL ? vdev : x->disks[0].vdev);
+	task_put(&t.args, "vdev", disk->vdev);
+	task_putf(&t.args, "bytes", "%" PRId64, disk->bytes);
+	task_put(&t.args, "sum", disk->sum);
 	task_put(&t.args, "file", file);
-	task_add(&out->plan, &t, model_conf(m), "write %s", file);
+	task_step(&t, TASK_FINISH, task, "write %s", file);
+	if (strcmp(task, "extract") == 0)
+		task_putf(task_recovery(&t, TASK_THEN_CLEAN), "part",
+		    "%s.%08" PRIx32, file, t.token);
+	task_add(&out->plan, &t, "write %s", file);
 	out->harmless = true;
 	return 0;
 }
@@ -237,9 +254,10 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		if (strcmp(b->vm, call->args.v[0]) != 0 ||
 		    strcmp(b->id, id) != 0)
 			continue;
-		backup_task(&t, "forget", b->cluster, b->vm, model_conf(m));
+		backup_task(&t, &out->plan, b->cluster, b->vm, model_conf(m));
 		task_put(&t.args, "backup", id);
-		task_add(&out->plan, &t, model_conf(m),
+		task_step(&t, TASK_FINISH, "forget", "delete backup %s of %s", id, b->vm);
+		task_add(&out->plan, &t,
 		    "delete backup %s of %s", id, b->vm);
 	}
 	snprintf(out->word, sizeof out->word, "%s", call->args.v[0]);

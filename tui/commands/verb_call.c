@@ -10,6 +10,8 @@
 #include "core/base/utf8.h"
 #include "core/safety/safety.h"
 #include "tui/session/target.h"
+#include "core/commands/unfinished.h"
+#include "core/storage/leftovers.h"
 
 static const struct verb_option *
 find_option(const struct verb *v, const char *word)
@@ -108,7 +110,8 @@ why_unlisted(const struct model *m)
 struct inventory_want
 verb_call_wants(const struct verb_call *call)
 {
-	return (struct inventory_want){ call->verb->wants,
+	return (struct inventory_want){ call->verb->wants |
+		    (call->verb->wants != 0 && verb_call_option(call, "--vm") != NULL ? WANT_POOLS : 0),
 		verb_call_option(call, "--cluster"),
 		call->args.n == 1 ? call->args.v[0] : NULL,
 		verb_call_option(call, "--backup") };
@@ -138,14 +141,20 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 
 	*out = (struct verb_result){ .word = "" };
 	plan_init(&out->plan);
+	out->plan.seed = call->seed;
 	if (call->verb->wants != 0 && !inventory_of(m)->known)
 		return err_set(err, ERR_FAILED, "%s", why_unlisted(m));
 	rc = call->verb->plan(out, call, m, err);
 	for (size_t i = 0; rc == 0 && i < out->plan.n; i++) {
-		uint32_t host = out->plan.steps[i].req.host;
+		const struct request *r = &out->plan.steps[i].req;
 
-		rc = safety_writable(conf, conf->hosts[host].cluster, err);
+		rc = safety_writable(conf, conf->hosts[r->host].cluster, err);
+		if (rc == 0 && r->op == REQ_TASK && r->name != NULL &&
+		    (r->flags & REQUEST_RECOVERY) == 0)
+			rc = unfinished_check_vm(m, r->cluster, r->name, err);
 	}
+	if (rc == 0 && (call->verb->wants & WANT_POOLS) != 0)
+		leftovers_add(&out->plan, m);
 	if (rc == 0 && out->plan.n == 0 && out->warning[0] == '\0')
 		strcpy(out->warning, "Nothing to do.");
 	if (rc != 0)

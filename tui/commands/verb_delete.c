@@ -45,7 +45,7 @@ plan_undelete(struct verb_result *out, const struct verb_call *call,
 	buf_init(&listed, TASK_MAX);
 	if (rc == 0)
 		rc =
-		    trash_recover(&out->plan, &listed, call->args.v[0], m, err);
+		    trash_recover(&out->plan, &listed, verb_call_option(call, "--cluster"), call->args.v[0], m, err);
 	warn(out, "This recovers:", &listed);
 	out->harmless = true;
 	return rc;
@@ -62,7 +62,7 @@ plan_purge(struct verb_result *out, const struct verb_call *call,
 	if (call->args.n != !all)
 		return err_set(err, ERR_USAGE, "expected one name, or --all");
 	buf_init(&listed, TASK_MAX);
-	rc = trash_purge(&out->plan, &listed, all ? NULL : call->args.v[0], m,
+	rc = trash_purge(&out->plan, &listed, verb_call_option(call, "--cluster"), all ? NULL : call->args.v[0], m,
 	    err);
 	warn(out, "This destroys permanently:", &listed);
 	snprintf(out->word, sizeof out->word, "%s",
@@ -80,20 +80,22 @@ const struct verb verb_delete = {
 	.wants = WANT_POOLS,
 };
 
+static const struct verb_option purge_options[] = {
+	{ "--all", NULL, NULL,
+	    "everything that delete or restore has set aside" },
+	{ "--cluster", NULL, "NAME", "only in this cluster" },
+	{ .name = NULL },
+};
+
 const struct verb verb_undelete = {
 	.name = "undelete",
 	.group = GROUP_STORAGE,
 	.args = "NAME",
+	.options = purge_options + 1,
 	.help = "recover a deleted VM or volume",
 	.examples = "undelete web5",
 	.plan = plan_undelete,
 	.wants = WANT_POOLS,
-};
-
-static const struct verb_option purge_options[] = {
-	{ "--all", NULL, NULL,
-	    "everything that delete or restore has set aside" },
-	{ .name = NULL },
 };
 
 const struct verb verb_purge = {

@@ -7,7 +7,7 @@
 
 /* Its first own disk. */
 static int
-begin_from_vm(struct task *t, const char **type, const char *name,
+begin_from_vm(struct task *t, const struct plan *p, const char **type, const char *name,
     const struct model *m, struct err *err)
 {
 	const struct vm *vm = verb_call_find_vm(name, m, err);
@@ -22,10 +22,12 @@ begin_from_vm(struct task *t, const char **type, const char *name,
 		if (!vmdisk_is_own(&d->disks[i]) ||
 		    vmdisk_path(path, &d->disks[i], err) != 0)
 			continue;
-		task_init(t, "template_add", model_conf(m), host);
+		task_init(t, p, model_conf(m), host);
 		t->vm = vm->name;
 		pool_route(t, m, host, path);
-		task_putf(&t->args, "source", "volume:%s", path);
+		task_put(&t->args, "path", path);
+		task_put(&t->args, "format",
+		    vmdisk_copy_format(path, d->disks[i].format));
 		if (*type == NULL)
 			*type = d->type == VM_TYPE_HVM ? "hvm" :
 			    d->type == VM_TYPE_PVH     ? "pvh" :
@@ -37,14 +39,14 @@ begin_from_vm(struct task *t, const char **type, const char *name,
 
 /* A job needs a host, even where it touches none. */
 static void
-begin_here(struct task *t, const char *name, const struct conf *conf)
+begin_here(struct task *t, const struct plan *p, const struct conf *conf)
 {
 	uint32_t host = 0;
 
 	while (host + 1 < conf->nhosts &&
 	    conf->clusters[conf->hosts[host].cluster].read_only)
 		host++;
-	task_init(t, name, conf, host);
+	task_init(t, p, conf, host);
 }
 
 static int
@@ -70,17 +72,20 @@ plan_add_template(struct verb_result *out, const struct verb_call *call,
 		return err_set(err, ERR_REFUSED, "template %s already exists",
 		    call->args.v[0]);
 	if (vm == NULL) {
-		begin_here(&t, "template_add", model_conf(m));
+		begin_here(&t, &out->plan, model_conf(m));
 		task_putf(&t.args, "source", "%s%s",
 		    suite != NULL ? "debootstrap:" : "",
 		    suite != NULL ? suite : call->args.v[1]);
-	} else if (begin_from_vm(&t, &type, vm, m, err) != 0) {
+	} else if (begin_from_vm(&t, &out->plan, &type, vm, m, err) != 0) {
 		return -1;
 	}
 	task_put(&t.args, "name", call->args.v[0]);
 	task_put(&t.args, "setup", setup);
 	task_put(&t.args, "type", type != NULL ? type : "pvh");
-	task_add(&out->plan, &t, model_conf(m), "add the template %s",
+	task_step(&t, TASK_PREPARE, "template_build", "build the image of template %s", call->args.v[0]);
+	task_step(&t, TASK_FINISH, "template_publish", "add the template %s", call->args.v[0]);
+	task_put(task_recovery(&t, TASK_THEN_CLEAN), "draft", "yes");
+	task_add(&out->plan, &t, "add the template %s",
 	    call->args.v[0]);
 	out->harmless = true;
 	return 0;
@@ -97,9 +102,11 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	if (pool_template(m, call->args.v[0]) == NULL)
 		return err_set(err, ERR_FAILED, "no template is called '%s'",
 		    call->args.v[0]);
-	begin_here(&t, "template_delete", model_conf(m));
+	begin_here(&t, &out->plan, model_conf(m));
 	task_put(&t.args, "name", call->args.v[0]);
-	task_add(&out->plan, &t, model_conf(m), "delete the template %s",
+	task_step(&t, TASK_FINISH, "template_delete", "delete the template %s", call->args.v[0]);
+	task_put(task_recovery(&t, TASK_THEN_CLEAN), "draft", "yes");
+	task_add(&out->plan, &t, "delete the template %s",
 	    call->args.v[0]);
 	snprintf(out->word, sizeof out->word, "%s", call->args.v[0]);
 	return 0;
@@ -144,7 +151,7 @@ const struct verb verb_template_add = {
 	.help = "add a cloud image or root tarball as a template",
 	.examples = "template add debian12 debian-12-generic-amd64.qcow2",
 	.plan = plan_add_template,
-	.wants = WANT_POOLS,
+	.wants = WANT_TEMPLATES,
 };
 
 const struct verb verb_template_list = {

@@ -8,6 +8,10 @@
 #include "core/storage/trash.h"
 #include "core/storage/vmdisk.h"
 #include "tui/commands/verb_call.h"
+#include "core/storage/dependants.h"
+#include "core/storage/leftovers.h"
+#include "core/storage/steps.h"
+#include "core/model/notice.h"
 
 /* The volume that a command names, on the host that must change it. */
 struct target {
@@ -22,6 +26,18 @@ is_snapshot(const struct volume *v)
 {
 	return strncmp(v->name, "snap.", 5) == 0 &&
 	    strstr(v->name, "..") != NULL;
+}
+
+/* The same volume, as another host of its pool sees it. */
+static void
+move_to(struct target *t, uint32_t host)
+{
+	const struct volume *v = pool_volume(t->m, host, t->volume->path);
+
+	if (v == NULL)
+		return;
+	t->volume = v;
+	t->pool = pool_on(t->m, t->pool, host);
 }
 
 static int
@@ -61,7 +77,7 @@ find_target(struct target *t, size_t nargs, const struct verb_call *call,
 	}
 	t->vm = vmdisk_user(m, t->volume, NULL);
 	if (t->vm != NULL && pool_on(m, t->pool, t->vm->host) != NULL)
-		t->pool = pool_on(m, t->pool, t->vm->host);
+		move_to(t, t->vm->host);
 	return 0;
 }
 
@@ -71,38 +87,42 @@ check_stopped(const struct target *t, struct err *err)
 	return t->vm != NULL ? vmdisk_check_stopped(t->vm, t->m, err) : 0;
 }
 
+/* The caller ends the task with finish(), also after -1. */
 static int
-check_unused(const struct target *t, struct err *err)
+begin(struct task *task, struct verb_result *out, const struct target *t,
+    enum pool_change change, struct err *err)
 {
-	return t->vm != NULL ? err_set(err, ERR_REFUSED, "%s is a disk of %s",
-				   t->volume->name, t->vm->name) :
-			       0;
-}
-
-static void
-begin(struct task *task, const char *name, const struct target *t)
-{
-	task_init(task, name, model_conf(t->m), t->pool->host);
+	task_init(task, &out->plan, model_conf(t->m), t->pool->host);
 	task->vm = t->vm != NULL && t->vm->ncopies == 0 ? t->vm->name : NULL;
+	return pool_permit(task, t->m, t->pool, change, err);
 }
 
 static int
-change(struct verb_result *out, const struct target *t, const char *op,
-    const char *value, struct err *err)
+finish(int rc, struct task *task, struct verb_result *out, const char *verb,
+    const char *path)
+{
+	task_add(&out->plan, task, "%s %s", verb, path);
+	return rc;
+}
+
+static int
+check_no_drbd(const struct target *t, const char *verb, struct err *err)
+{
+	return t->pool->type != POOL_DRBD ?
+	    0 :
+	    err_set(err, ERR_REFUSED, "xendeck cannot %s a DRBD volume", verb);
+}
+
+static int
+rename_to(struct verb_result *out, const struct target *t, const char *path,
+    struct err *err)
 {
 	struct task task;
-	int rc;
+	int rc = begin(&task, out, t, POOL_ALTERS, err);
 
-	if (t->pool->type == POOL_DRBD && globs_match("shrink snapshot", op))
-		return err_set(err, ERR_REFUSED,
-		    "xendeck cannot %s a DRBD volume", op);
-	begin(&task, "change", t);
-	rc = pool_permit(&task, t->m, t->pool, POOL_ALTERS, err);
-	task_putf(&task.args, "item", "%s\t%s\t%s\t%s",
-	    model_host(t->m, task.host)->name, op, t->volume->path, value);
-	task_add(&out->plan, &task, model_conf(t->m), "%s %s", op,
-	    t->volume->path);
-	return rc;
+	if (rc == 0)
+		rc = steps_rename(&task, NULL, t->volume, path, t->m, err);
+	return finish(rc, &task, out, "rename", t->volume->path);
 }
 
 /* A copy of t->volume, or a blank one without it. */
@@ -110,22 +130,27 @@ static int
 provide(struct verb_result *out, const struct target *t, const char *name,
     int64_t kb, struct err *err)
 {
+	const char *format = t->volume != NULL ? vmdisk_format(t->m, t->volume) :
+						 pool_format(t->pool);
 	char path[DISK_PATH_MAX];
+	const struct new_volume v = { .pool = t->pool,
+		.path = path,
+		.format = t->volume != NULL ? "raw" : format,
+		.kb = kb,
+		.from = t->volume,
+		.from_format = "raw",
+		.clone = t->volume != NULL };
 	struct task task;
 	int rc;
 
 	if (pool_check_name(name, err) != 0 ||
-	    pool_new_path(path, t->m, t->pool, name, err) != 0 ||
-	    pool_check_space(t->pool, kb, err) != 0)
+	    pool_new_path(path, t->m, t->pool, name, format, err) != 0)
 		return -1;
-	begin(&task, "provision", t);
-	rc = pool_permit(&task, t->m, t->pool, POOL_ADDS, err);
-	task_putf(&task.args, "item", "%s\t%" PRId64 "\t%s\t%s\t%s\t-", path,
-	    kb, pool_thin(t->pool), t->volume != NULL ? "clone" : "blank",
-	    t->volume != NULL ? t->volume->path : "-");
-	task_add(&out->plan, &task, model_conf(t->m), "create %s", path);
+	rc = begin(&task, out, t, POOL_ADDS, err);
+	if (rc == 0)
+		rc = steps_make(&task, &v, t->m, err);
 	out->harmless = true;
-	return rc;
+	return finish(rc, &task, out, "create", path);
 }
 
 static void
@@ -172,25 +197,47 @@ plan_clone(struct verb_result *out, const struct verb_call *call,
 }
 
 static int
+resize(struct verb_result *out, const struct target *t, int64_t kb,
+    struct err *err)
+{
+	const char *format = vmdisk_format(t->m, t->volume);
+	const char *verb = kb < t->volume->kb ? "shrink" : "grow";
+	struct task task;
+	struct buf *args;
+	int rc;
+
+	if (strcmp(format, "raw") != 0 &&
+	    (strcmp(format, "qcow2") != 0 || !pool_has_files(t->pool)))
+		return err_set(err, ERR_REFUSED,
+		    "xendeck resizes only raw volumes and qcow2 files; move "
+		    "the VM to another pool first, which converts %s",
+		    t->volume->name);
+	rc = begin(&task, out, t, POOL_ALTERS, err);
+	args = steps_change(&task, t->volume, "resize", verb);
+	task_putf(args, "kb", "%" PRId64, kb);
+	task_put(args, "format", format);
+	task_put(args, "shrink", kb < t->volume->kb ? "yes" : NULL);
+	return finish(rc, &task, out, verb, t->volume->path);
+}
+
+static int
 plan_resize(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	struct target t;
 	int64_t kb = 0;
-	char size[24];
 
 	if (find_target(&t, 2, call, m, err) != 0 ||
 	    verb_call_size(&kb, call->args.v[1] + (call->args.v[1][0] == '+'),
 		err) != 0)
 		return -1;
 	kb += call->args.v[1][0] == '+' ? t.volume->kb : 0;
-	snprintf(size, sizeof size, "%" PRId64, kb);
 	if (kb == t.volume->kb)
 		return 0;
 	if (kb > t.volume->kb)
-		return pool_check_space(t.pool, kb - t.volume->kb, err) != 0 ?
+		return pool_check_space(t.pool, pool_is_sparse(t.pool) ? 0 : kb - t.volume->kb, err) != 0 ?
 		    -1 :
-		    change(out, &t, "grow", size, err);
+		    resize(out, &t, kb, err);
 	insist(out, &t,
 	    "all data beyond the new size is lost. Shrink its file system "
 	    "first.");
@@ -199,9 +246,10 @@ plan_resize(struct verb_result *out, const struct verb_call *call,
 		    "that is smaller than %s is now; add --shrink to cut its "
 		    "end off",
 		    t.volume->name);
-	return check_stopped(&t, err) != 0 ?
-	    -1 :
-	    change(out, &t, "shrink", size, err);
+	if (check_no_drbd(&t, "shrink", err) != 0 || check_stopped(&t, err) != 0 ||
+	    dependants_check(m, t.volume, DEPENDANTS_BY_DATA, err) != 0)
+		return -1;
+	return resize(out, &t, kb, err);
 }
 
 static int
@@ -212,11 +260,30 @@ plan_rename(struct verb_result *out, const struct verb_call *call,
 	struct target t;
 
 	if (find_target(&t, 2, call, m, err) != 0 ||
-	    check_unused(&t, err) != 0 ||
+	    dependants_check_unused(m, t.volume, err) != 0 ||
 	    pool_check_name(call->args.v[1], err) != 0 ||
-	    pool_new_path(path, m, t.pool, call->args.v[1], err) != 0)
+	    pool_new_path(path, m, t.pool, call->args.v[1], vmdisk_format(m, t.volume), err) != 0)
 		return -1;
-	return change(out, &t, "rename", path, err);
+	return rename_to(out, &t, path, err);
+}
+
+static int
+roll_back(struct verb_result *out, const struct target *t, const char *snapshot,
+    struct err *err)
+{
+	const struct volume *s = pool_volume(t->m, t->pool->host, snapshot);
+	struct task task;
+	int rc;
+
+	if (check_stopped(t, err) != 0 ||
+	    dependants_check(t->m, t->volume, DEPENDANTS_BY_DATA, err) != 0 ||
+	    dependants_check(t->m, s, DEPENDANTS_BY_DATA, err) != 0 ||
+	    dependants_check_unused(t->m, s, err) != 0)
+		return -1;
+	rc = begin(&task, out, t, POOL_ALTERS, err);
+	task_put(steps_change(&task, t->volume, "rollback", "roll back"),
+	    "snapshot", snapshot);
+	return finish(rc, &task, out, "roll back", t->volume->path);
 }
 
 /* Both name the volume and the snapshot's label. */
@@ -227,6 +294,8 @@ plan_snapshot(struct verb_result *out, const struct verb_call *call,
 	bool back = strcmp(call->verb->name, "volume rollback") == 0;
 	char path[DISK_PATH_MAX];
 	struct target t;
+	struct task task;
+	int rc;
 
 	if (find_target(&t, 2, call, m, err) != 0 ||
 	    pool_check_name(call->args.v[1], err) != 0)
@@ -240,15 +309,18 @@ plan_snapshot(struct verb_result *out, const struct verb_call *call,
 		insist(out, &t,
 		    "all changes since the snapshot are lost, and the snapshot "
 		    "is used up.");
-		return check_stopped(&t, err) != 0 ?
-		    -1 :
-		    change(out, &t, "rollback", path, err);
+		return roll_back(out, &t, path, err);
 	}
 	if (t.pool->type == POOL_LVM)
 		snprintf(out->warning, sizeof out->warning,
 		    "While the snapshot exists, only %s can use the volume.",
 		    model_host(m, t.pool->host)->name);
-	return change(out, &t, "snapshot", path, err);
+	if (check_no_drbd(&t, "snapshot", err) != 0)
+		return -1;
+	rc = begin(&task, out, &t, POOL_ALTERS, err);
+	if (rc == 0)
+		rc = steps_snapshot(&task, t.volume, path, m, err);
+	return finish(rc, &task, out, "snapshot", t.volume->path);
 }
 
 /* On a shared group, only the host of the origin's VM has a snapshot active. */
@@ -260,8 +332,11 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	const struct volume *origin;
 	const struct vm *vm;
 	struct target t;
+	struct buf listed;
+	struct task task;
+	int rc;
 
-	if (find_target(&t, 1, call, m, err) != 0 || check_unused(&t, err) != 0)
+	if (find_target(&t, 1, call, m, err) != 0 || dependants_check_unused(m, t.volume, err) != 0)
 		return -1;
 	if (!is_snapshot(t.volume) && !trash_holds(t.volume) &&
 	    t.volume->origin[0] == '\0') {
@@ -269,16 +344,41 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		    "it is set aside until you purge or undelete it.");
 		pool_aside_path(path, t.volume->path, "deleted",
 		    t.volume->name);
-		return change(out, &t, "rename", path, err);
+		return rename_to(out, &t, path, err);
 	}
 	snprintf(path, sizeof path, "%s/%s", t.pool->directory,
 	    t.volume->origin);
 	origin = pool_volume(m, t.pool->host, path);
 	vm = origin != NULL ? vmdisk_user(m, origin, NULL) : NULL;
 	if (vm != NULL && pool_on(m, t.pool, vm->host) != NULL)
-		t.pool = pool_on(m, t.pool, vm->host);
-	insist(out, &t, "it is destroyed permanently.");
-	return change(out, &t, "remove", "", err);
+		move_to(&t, vm->host);
+	buf_init(&listed, TASK_MAX);
+	rc = begin(&task, out, &t, POOL_ALTERS, err);
+	if (rc == 0)
+		rc = trash_remove(&task, &listed, t.volume, m, err);
+	snprintf(out->warning, sizeof out->warning,
+	    "This destroys permanently:%s", listed.len > 0 ? listed.p : "");
+	snprintf(out->word, sizeof out->word, "%s", t.volume->name);
+	buf_free(&listed);
+	return finish(rc, &task, out, "remove", t.volume->path);
+}
+
+static int
+plan_repair(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *logs = inventory_of(m)->undo_logs;
+
+	if (logs[0] != '\0')
+		snprintf(out->warning, sizeof out->warning,
+		    "An earlier version left these undo logs, which xendeck "
+		    "does not run. Check the volumes that they name, then "
+		    "delete the files:%s",
+		    logs);
+	out->harmless = true;
+	if (verb_call_count(call, 0, err) != 0)
+		return -1;
+	return leftovers_plan(&out->plan, m, err);
 }
 
 /* The worst state on that host, or that of one DRBD resource. */
@@ -342,6 +442,44 @@ list_pool(struct listing *out, const struct pool *p,
 	}
 }
 
+/* Whether another host shows it, in a pool that they share. */
+static bool
+is_listed(const struct model *m, const struct volume *v)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct volume *same = pool_volume(m, i, v->path);
+		const struct pool *p = pool_of(m, i, v->path);
+
+		if (same != NULL && p != NULL && p->id[0] != '\0' &&
+		    strcmp(same->id, v->id) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* What the journal knows of hosts that do not answer. */
+static void
+list_remembered(struct listing *out, const struct vmdisk_index *index,
+    const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (const struct volume *v = inv->remembered;
+	     v < inv->remembered + inv->nremembered; v++) {
+		const struct vm *vm = vmdisk_lookup(index, m, v, NULL);
+
+		if (globs_match("*.disabled", v->name) || is_listed(m, v))
+			continue;
+		listing_row(out, NULL);
+		listing_text(out, model_host(m, v->host)->name);
+		listing_text(out, "(last known)");
+		listing_text(out, v->name);
+		listing_size(out, v->kb);
+		listing_text(out, "");
+		listing_text(out, vm != NULL ? vm->name : "");
+	}
+}
+
 static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
@@ -355,7 +493,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		{ 's', "Snapshot", "volume snapshot", false },
 		{ 'd', "Delete", "volume delete", false },
 		{ 'c', "Clone", "volume clone", false },
-		{ 'u', "Roll back", "volume rollback", false }, { .key = 0 } };
+		{ 'u', "Roll back", "volume rollback", false }, { 'r', "Repair", "volume repair", true }, { .key = 0 } };
 	const struct inventory *inv = inventory_of(m);
 	struct vmdisk_index index;
 
@@ -367,7 +505,13 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	for (size_t i = 0; i < inv->npools; i++)
 		if (pool_is_first(m, &inv->pools[i]))
 			list_pool(out, &inv->pools[i], &index, m);
+	list_remembered(out, &index, m);
 	vmdisk_index_free(&index);
+	if (notice_next(m, NOTICE_UNFINISHED, NULL) != NULL ||
+	    inv->undo_logs[0] != '\0')
+		snprintf(out->hint, sizeof out->hint,
+		    "a storage job is unfinished; see xendeck volume repair "
+		    "--dry-run");
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (inv->host_error[i] != NULL)
 			snprintf(out->note, sizeof out->note,
@@ -412,6 +556,8 @@ VERB(clone, "VOLUME NAME", resizing + 1, plan_clone, "copy a volume",
     "volume clone data data2");
 VERB(delete, "VOLUME", resizing + 1, plan_delete,
     "delete a volume recoverably, or remove a snapshot", "volume delete data2");
+VERB(repair, "", NULL, plan_repair, "recover from unfinished storage jobs",
+    "volume repair --dry-run");
 
 const struct verb verb_volume_list = {
 	.name = "volume list",

@@ -3,8 +3,11 @@
 #include "tui/session/background.h"
 
 #include <fcntl.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 /* Nothing but system calls: it has been forked. */
@@ -44,4 +47,43 @@ background_carry_on(const struct conf *conf, size_t njobs, bool strays)
 	else
 		fprintf(stderr, "xendeck: cannot start a process for the "
 		    "running jobs: the next xendeck takes them over\n");
+}
+
+/* The delay lets the journal's writer end, which shares our lock. */
+void
+background_watch(struct background_watch *w, const struct conf *conf)
+{
+	static const char script[] = "read -r _; sleep 1; exec \"$@\"";
+	char program[PATH_MAX];
+	int ends[2];
+
+	if (w->pid > 0 || conf->file == NULL ||
+	    realpath("/proc/self/exe", program) == NULL || pipe(ends) != 0)
+		return;
+	fcntl(ends[1], F_SETFD, FD_CLOEXEC);
+	w->pid = fork();
+	if (w->pid == 0) {
+		setsid();
+		dup2(ends[0], STDIN_FILENO);
+		dup2(open("/dev/null", O_WRONLY), STDOUT_FILENO);
+		dup2(STDOUT_FILENO, STDERR_FILENO);
+		execl("/bin/sh", "sh", "-c", script, "sh", program, "-c",
+		    conf->file, "carry-on", (char *)NULL);
+		_exit(127);
+	}
+	close(ends[0]);
+	w->fd = ends[1];
+	if (w->pid < 0)
+		close(w->fd);
+}
+
+void
+background_unwatch(struct background_watch *w)
+{
+	if (w->pid <= 0)
+		return;
+	kill(w->pid, SIGKILL);
+	waitpid(w->pid, NULL, 0);
+	close(w->fd);
+	w->pid = 0;
 }

@@ -3,6 +3,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <sys/types.h>
 
 #include "core/config/conf.h"
 
@@ -11,5 +12,14 @@
  * called when this one's journal is closed. strays: they are all another one's that
  * is gone. Says so on stderr, or that the next xendeck has to take them over. */
 void background_carry_on(const struct conf *conf, size_t njobs, bool strays);
+
+/* A process that waits, and takes the jobs over if this one is killed. */
+struct background_watch {
+	pid_t pid; /* 0: there is none */
+	int fd;
+};
+
+void background_watch(struct background_watch *w, const struct conf *conf);
+void background_unwatch(struct background_watch *w);
 
 #endif

@@ -401,20 +401,19 @@ wiring_journal_is_remote(const struct conf *conf)
 }
 
 int
-wiring_task(const struct conf *conf, const char *directory, char *const *argv,
-    struct err *err)
+wiring_task(const struct conf *conf, char *const *argv, struct err *err)
 {
-	uint32_t host = conf_find_host(conf, argv[0]);
-	char *journal;
+	char *journal = wiring_journal_path(conf, err);
+	int code = journal != NULL ? taskexec_run(conf, dirname(journal), argv) : -1;
 
-	if (directory != NULL)
-		return host == CONF_NO_HOST ||
-		    conf->hosts[host].transport == TRANSPORT_SIM ?
-		    err_set(err, ERR_FAILED, "%s is not a real host", argv[0]) :
-		    taskexec_host(&conf->hosts[host], directory, argv + 1, err);
-	journal = wiring_journal_path(conf, err);
-	if (journal != NULL)
-		taskexec_task(conf, dirname(journal), argv, err);
 	x_free(journal);
-	return -1;
+	return code;
+}
+
+void
+wiring_stay_local(struct wiring *w)
+{
+	for (size_t i = w->loop.nbackends; i-- > 0;)
+		if (strcmp(w->backends[i]->ops->name, "remote") == 0)
+			wiring_end(w, w->backends[i]);
 }

@@ -188,9 +188,10 @@ bool wiring_journal_is_remote(const struct conf *conf);
 /* To be freed; NULL and why. */
 char *wiring_journal_path(const struct conf *conf, struct err *err);
 
-/* Becomes a storage task; or, with a directory, the operation argv + 1 on the
- * host argv[0]. Returns only with -1. */
-int wiring_task(const struct conf *conf, const char *directory,
-    char *const *argv, struct err *err);
+/* For work that needs no host: before the first turn, so that none is contacted. */
+void wiring_stay_local(struct wiring *w);
+
+/* Runs one storage step. Returns its exit code; or -1 and why it could not. */
+int wiring_task(const struct conf *conf, char *const *argv, struct err *err);
 
 #endif

@@ -34,6 +34,8 @@ struct work {
 	struct asking asking;
 	struct memory memory;
 	uint64_t settled; /* generation of the model that maintenance was settled by */
+	uint64_t listing; /* serial of the inventory that the journal has */
+	struct background_watch watch;
 	char operator[128];
 	uint64_t retried, retry; /* the last job that was retried, and by which */
 };
@@ -313,11 +315,52 @@ work_retry_of(const struct work *w, uint64_t job)
 	return job == w->retried ? w->retry : 0;
 }
 
+static bool
+is_task_outcome(const struct job_effect *e)
+{
+	return e->record == RECORD_OUTCOME &&
+	    e->job->steps[e->step].plan.req.op == REQ_TASK;
+}
+
+/* For the day on which a host does not answer. */
+static void
+remember_disks(struct work *w)
+{
+	const struct model *m = w->s->model;
+	const struct inventory *inv = inventory_of(m);
+
+	if (!w->keep || !inv->known || inv->serial == w->listing)
+		return;
+	w->listing = inv->serial;
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+		const struct notice *was = notice_find(m, NOTICE_DISKS,
+		    h->cluster, h->name);
+		struct buf lines;
+
+		if (inv->host_error[i] != NULL)
+			continue;
+		buf_init(&lines, INVENTORY_MAX);
+		inventory_put_volumes(&lines, m, i);
+		if (strcmp(was != NULL ? was->text : "",
+		    lines.len > 0 ? lines.p : "") != 0)
+			work_notice(w, &(struct notice){ NOTICE_DISKS,
+			    h->cluster, h->name, lines.len > 0 ? lines.p : "",
+			    loop_wall_ms() + NOTICE_LASTING_MS });
+		buf_free(&lines);
+	}
+}
+
 static void
 carry_out(struct work *w, const struct job_effect *e)
 {
+	const struct notice_sink notices = { put_notice, w };
+
 	switch (e->type) {
 	case JOB_WRITE:
+		/* What a task leaves unfinished is stored before its outcome. */
+		if (is_task_outcome(e))
+			jobs_notices_of(e, w->s->model, &notices);
 		journal_write(w->journal, e);
 		if (e->record == RECORD_INTENT)
 			keep_oath(w, e->job, &e->job->steps[e->step].plan.req);
@@ -325,9 +368,13 @@ carry_out(struct work *w, const struct job_effect *e)
 			excuse_step(w, &e->job->steps[e->step]);
 		else if (e->record == RECORD_END)
 			retry(w, e->job);
-		jobs_notices_of(e, w->s->model, &(struct notice_sink){ put_notice, w });
+		if (!is_task_outcome(e))
+			jobs_notices_of(e, w->s->model, &notices);
 		break;
 	case JOB_START:
+		if (w->keep && e->job->steps[e->step].plan.req.op == REQ_TASK &&
+		    w->s->conf.hosts[e->run.host].transport != TRANSPORT_SIM)
+			background_watch(&w->watch, &w->s->conf);
 		begin(w, e, runners_start);
 		break;
 	case JOB_ATTACH:
@@ -361,6 +408,7 @@ work_turn(struct work *w, struct mono *deadline)
 	settle_maintenance(w);
 	notice_review_down(w->s->model, &(struct notice_sink){ put_notice, w });
 	memory_turn(&w->memory);
+	remember_disks(w);
 	jobs_turn(w->jobs, w->s->model, loop_now(), loop_wall_ms(), deadline);
 	while (jobs_take(w->jobs, &e)) {
 		carry_out(w, &e);
@@ -462,6 +510,7 @@ work_close(struct work *w)
 		return;
 	conf = &w->s->conf;
 	left = count_left(w, &strays);
+	background_unwatch(&w->watch);
 	w->s->also = (struct event_sink){ 0 };
 	wiring_drop(&w->s->wiring, journal_backend(w->journal));
 	runners_free(&w->runners);

@@ -44,6 +44,8 @@ static const char *const advice[ALARM_NKINDS] = {
 	    ":fence %N shows the power state, and :failover %N the plan.",
 	[ALARM_HA_HOLD] = "Guard fences, restarts and backs up nothing during a hold. "
 	    "End it with :guard resume.",
+	[ALARM_UNFINISHED] = "A storage job could not clean up. When its hosts "
+	    "answer, run :volume repair.",
 	[ALARM_MONITORING] = "Check the xendeck-guard service and the history "
 	    "database. Guard buffers its records while the database is down.",
 	[ALARM_SERVICE] = ":checks %N shows its checks. Acknowledge the alarm to stop "

@@ -1,0 +1,93 @@
+# shellcheck shell=sh
+# A host's ends of the data mover. Raw disks need only coreutils.
+
+# PATH: its bytes. Standard error gets their checksum, and the word that the
+# reader succeeded.
+data_read() {
+	{ { { data_bytes "$1" && echo xendeck-read: ok >&2; } | tee /dev/fd/4 >&3; } 4>&1 | cksum | sed 's/^/xendeck-sum: /' >&2; } 3>&1
+}
+
+data_bytes() {
+	if is_drbd "$1"; then
+		drbd_read "$1"
+	elif [ -b "$1" ]; then # dom0's cache does not see what guests write
+		dd if="$1" bs=1M iflag=direct status=none
+	else
+		cat -- "$1"
+	fi
+}
+
+# PATH. Input: "OFFSET LENGTH\n" and that many bytes, repeated, then "end\n".
+# It reads those ranges back, and prints their checksum.
+data_write() {
+	to=$1 stored=$1 offset='' start=0 end=0 ranges=$(mktemp)
+	trap 'rm -f "$ranges"' EXIT
+	if is_drbd "$1"; then
+		drbdadm primary "${1##*/}"
+		to=$(drbd_device "$1") stored=$(drbd_below "$1")
+	fi
+	while read -r offset length && [ "$offset" != end ]; do
+		dd of="$to" bs=1M seek="$offset" count="$length" conv=notrunc,nocreat status=none \
+		    iflag=fullblock,count_bytes oflag=seek_bytes
+		[ "$offset" = "$end" ] || { echo "$start $end" >>"$ranges" && start=$offset; }
+		end=$((offset + length))
+	done
+	[ "$offset" = end ] || die 'the copy was cut short'
+	echo "$start $end" >>"$ranges"
+	sync "$to"
+	if is_drbd "$1"; then
+		udevadm settle 2>/dev/null || true # udev opens what was written
+		drbdadm secondary "${1##*/}"
+	fi
+	[ ! -b "$stored" ] || blockdev --flushbufs "$stored"
+	while read -r start end; do
+		dd if="$stored" bs=1M skip="$start" count=$((end - start)) iflag=skip_bytes,count_bytes,nocache status=none
+	done <"$ranges" | cksum
+}
+
+# PATH NEW BYTES: within this host.
+data_copy() { { echo 0 "$3" && data_read "$1" && echo end; } | data_write "$2"; }
+
+# PATH FORMAT [--read-only]: serves NBD on standard input and output. qemu-nbd
+# knows only listening sockets, and every Debian has perl-base.
+data_nbd() {
+	need qemu-nbd qemu-utils
+	need perl perl-base
+	directory=$(mktemp -d)
+	qemu-nbd -k "$directory/socket" -f "$2" ${3:+"$3"} -- "$1" >&2 &
+	server=$!
+	trap 'kill $server 2>/dev/null; rm -rf "$directory"' EXIT
+	trap 'exit 1' HUP PIPE TERM
+	perl -MIO::Socket::UNIX -e 'my ($path, $server) = @ARGV;
+	    my $socket;
+	    until ($socket = IO::Socket::UNIX->new($path)) {
+	        -e "/proc/$server/exe" or exit 1;
+	        select undef, undef, undef, 0.01;
+	    }
+	    my ($from, $to) = (fork // exit 1) ? ($socket, *STDOUT) : (*STDIN, $socket);
+	    while (sysread $from, my $data, 1 << 20) {
+	        substr $data, 0, syswrite($to, $data) || exit(1), "" while length $data;
+	    }
+	    shutdown $socket, 1' "$directory/socket" $server
+	wait $server
+	trap 'rm -rf "$directory"' EXIT
+}
+
+# PATH REPOSITORY::ARCHIVE OPTION...: borg runs here. Its server is at the other
+# end of standard input and output, after one line with the passphrase.
+read_into_borg() {
+	IFS= read -r BORG_PASSPHRASE
+	pipes=$(mktemp -d)
+	trap 'rm -rf "$pipes"' EXIT
+	mkfifo "$pipes/in" "$pipes/out"
+	exec 3<&0
+	cat <&3 >"$pipes/in" 2>/dev/null &
+	cat "$pipes/out" &
+	export BORG_PASSPHRASE BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes BORG_RELOCATED_REPO_ACCESS_IS_OK=yes
+	export BORG_RSH="sh -c 'cat $pipes/in 2>&- & exec cat >$pipes/out'"
+	path=$1 archive=$2 status=0
+	shift 2
+	data_read "$path" | borg create "$@" "ssh://xendeck$archive" - >&2 || status=$?
+	: 4<>"$pipes/out" 5<>"$pipes/in" # in case borg never opened them
+	return $status
+}

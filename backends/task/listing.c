@@ -1,0 +1,114 @@
+/* The inventory. Hosts are asked side by side, and each line of a host's answer
+ * gets its name in front, so that no host can speak for another. */
+#include "backends/task/listing.h"
+
+#include <glob.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backends/task/backups.h"
+#include "backends/task/files.h"
+#include "backends/task/hostcall.h"
+#include "backends/task/templates.h"
+
+enum { AT_ONCE = 32, UNDO_MAX = 4096 };
+
+struct question {
+	const char *host, *places;
+	struct tool tool;
+	struct err err;
+	int rc;
+};
+
+static void
+print_answer(struct question *q)
+{
+	struct buf out;
+
+	buf_init(&out, TOOL_OUTPUT_MAX);
+	if (q->rc == 0)
+		q->rc = tool_finish(&q->tool, &out, &q->err);
+	for (const char *s = out.len > 0 ? out.p : ""; *s != '\0';
+	     s += strspn(s, "\n")) {
+		printf("%s\t%.*s\n", q->host, (int)strcspn(s, "\n"), s);
+		s += strcspn(s, "\n");
+	}
+	if (q->rc != 0) {
+		const char *cause = strstr(q->err.msg, ": ");
+
+		printf("%s\terror\t%s\n", q->host,
+		    cause != NULL ? cause + 2 : q->err.msg);
+	}
+	tool_free(&q->tool);
+	buf_free(&out);
+}
+
+static void
+ask(struct question *q, struct taskrun *t)
+{
+	const char *input = taskrun_text(t, "%s\n", q->places);
+
+	q->rc = hostcall_start(&q->tool, t, q->host, TOOL_ARGV("list"),
+	    SPAWN_PIPES, &q->err);
+	if (q->rc == 0)
+		q->rc = tool_write(&q->tool, input, strlen(input), &q->err);
+	spawn_close_fd(&q->tool.child.in);
+}
+
+static void
+list_hosts(struct taskrun *t)
+{
+	struct question v[AT_ONCE];
+	const char *at = t->args;
+	size_t n;
+
+	do {
+		for (n = 0; n < AT_ONCE; n++) {
+			v[n].host = taskrun_next(t, &at, "list_host");
+			v[n].places = taskrun_next(t, &at, "places");
+			if (v[n].places == NULL)
+				break;
+			ask(&v[n], t);
+		}
+		for (size_t i = 0; i < n; i++)
+			print_answer(&v[i]);
+	} while (n == AT_ONCE);
+}
+
+/* The first release logged a shell command to undo each change. What was right
+ * then may destroy data now, so these are only shown. */
+static void
+list_undo_logs(struct taskrun *t)
+{
+	glob_t found;
+
+	if (glob(taskrun_text(t, "%s/tasks-*/*/undo.*", t->state), 0, NULL,
+		&found) != 0)
+		return;
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		struct buf text;
+
+		buf_init(&text, UNDO_MAX);
+		files_read(&text, found.gl_pathv[i], NULL);
+		printf("\tundo\t%s\t%.*s\n", found.gl_pathv[i],
+		    text.len > 0 ? (int)strcspn(text.p, "\t\n") : 0,
+		    text.len > 0 ? text.p : "");
+		buf_free(&text);
+	}
+	globfree(&found);
+}
+
+int
+listing_step(struct taskrun *t, struct err *err)
+{
+	list_hosts(t);
+	list_undo_logs(t);
+	templates_list(t);
+	if (taskrun_has(t, "backups"))
+		backups_list(t);
+	if (tool_check_cancel(err) != 0)
+		return -1;
+	puts("\tlisted");
+	return 0;
+}

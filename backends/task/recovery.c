@@ -1,0 +1,162 @@
+/* Recovery never destroys what a VM may have written. It renames a volume only
+ * if it has the identity that the task noted, and removes only volumes with the
+ * task's token in their names, and those of its own test VM. */
+#include "backends/task/recovery.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backends/task/guests.h"
+#include "backends/task/templates.h"
+#include "backends/task/volume.h"
+#include "backends/task/volumes.h"
+#include "core/base/mem.h"
+
+/* A change of the task. Only a rename has the last two. */
+struct move {
+	const char *host, *from;
+	const char *to, *back; /* back: its name if this is taken back */
+};
+
+static size_t
+read_moves(struct move **v, struct taskrun *t)
+{
+	const char *at = t->args, *host;
+	size_t n = 0, cap = 0;
+
+	*v = NULL;
+	while ((host = taskrun_next(t, &at, "on")) != NULL) {
+		struct move m = { .host = host };
+
+		m.from = taskrun_next(t, &at, "from");
+		m.to = taskrun_next(t, &at, "to");
+		m.back = taskrun_next(t, &at, "back");
+		if (m.back == NULL)
+			break;
+		*v = x_grow(*v, n, &cap, sizeof **v);
+		(*v)[n++] = m;
+	}
+	return n;
+}
+
+static int
+is_at(bool *yes, struct taskrun *t, const char *host, const char *path,
+    const char *id, struct err *err)
+{
+	struct look v;
+
+	if (volume_look(&v, t, host, path, "raw", err) != 0)
+		return -1;
+	*yes = v.present && strcmp(v.id, id) == 0;
+	return 0;
+}
+
+/* Whether its volume has the new name. A DRBD pair that has one name on each
+ * host gets the new one on both. *id: the volume's. */
+static int
+has_moved(bool *moved, const char **id, struct taskrun *t, const struct move *m,
+    struct err *err)
+{
+	bool half = false;
+
+	*moved = false;
+	if (m->to[0] == '\0')
+		return 0;
+	if (volumes_renamed(t, m->host, m->from, id, err) != 0 ||
+	    (*id != NULL && is_at(moved, t, m->host, m->to, *id, err) != 0) ||
+	    (*moved && is_at(&half, t, m->host, m->from, *id, err) != 0))
+		return -1;
+	return half ? volume_rename(t, m->host, m->from, m->to, *id, err) : 0;
+}
+
+static int
+take_back(struct taskrun *t, const struct move *v, size_t n, struct err *err)
+{
+	while (n-- > 0) {
+		const char *id;
+		bool moved;
+
+		if (has_moved(&moved, &id, t, &v[n], err) != 0 ||
+		    (moved &&
+			volume_rename(t, v[n].host, v[n].to, v[n].back, id,
+			    err) != 0))
+			return -1;
+	}
+	return 0;
+}
+
+static int
+reattach(struct taskrun *t, const struct move *m, struct err *err)
+{
+	if (volume_reattach(t, m->host, m->from, err) != 0)
+		return -1;
+	return m->to[0] != '\0' ? volume_reattach(t, m->host, m->to, err) : 0;
+}
+
+/* The renames ran in order, so the last one shows whether all did. */
+int
+recovery_step_settle(struct taskrun *t, struct err *err)
+{
+	struct move *v;
+	size_t n = read_moves(&v, t), last = n;
+	bool complete = false;
+	const char *id;
+	int rc = 0;
+
+	while (last > 0 && v[last - 1].to[0] == '\0')
+		last--;
+	if (last > 0)
+		rc = has_moved(&complete, &id, t, &v[last - 1], err);
+	if (rc == 0 && !complete)
+		rc = take_back(t, v, last, err);
+	for (size_t i = 0; rc == 0 && i < n; i++)
+		rc = reattach(t, &v[i], err);
+	if (rc == 0 && last > 0)
+		puts(complete ? "all volumes have their new names" :
+				"the old volumes have their names");
+	x_free(v);
+	return rc;
+}
+
+static int
+remove_test_disks(struct taskrun *t, struct err *err)
+{
+	const char *host = taskrun_arg(t, "host"), *at = t->args, *scratch;
+
+	while ((scratch = taskrun_next(t, &at, "test_scratch")) != NULL) {
+		const char *path = taskrun_next(t, &at, "test_disk"), *id;
+		bool ours = false;
+
+		if (volumes_renamed(t, host, scratch, &id, err) != 0 ||
+		    (id != NULL && path != NULL &&
+			is_at(&ours, t, host, path, id, err) != 0) ||
+		    (ours && volume_remove(t, host, path, id, err) != 0))
+			return -1;
+	}
+	return 0;
+}
+
+int
+recovery_step_clean(struct taskrun *t, struct err *err)
+{
+	const char *mark = taskrun_text(t, "/xdtmp.%s..", taskrun_arg(t, "token"));
+	const char *at = t->args, *path;
+
+	if (guests_end_test(t, err) != 0 || remove_test_disks(t, err) != 0)
+		return -1;
+	while ((path = taskrun_next(t, &at, "scratch")) != NULL)
+		if (strstr(path, mark) != NULL &&
+		    volume_remove(t, taskrun_arg(t, "host"), path, NULL, err) !=
+			0)
+			return -1;
+	path = taskrun_arg(t, "part");
+	if (path[0] != '\0' && unlink(path) != 0 && errno != ENOENT)
+		return err_set(err, ERR_FAILED, "cannot remove %s: %s", path,
+		    strerror(errno));
+	if (taskrun_has(t, "draft") && templates_discard(t, err) != 0)
+		return -1;
+	taskrun_remove_directory(t);
+	return 0;
+}

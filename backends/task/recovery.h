@@ -1,0 +1,14 @@
+#ifndef BACKENDS_RECOVERY_H
+#define BACKENDS_RECOVERY_H
+
+#include "backends/task/taskrun.h"
+
+/* The steps that end a task. They decide from what the hosts show now, and may
+ * run any number of times, at any later date. */
+
+/* Unless the task's renames are complete, takes them back. */
+taskrun_step recovery_step_settle;
+/* Removes what only the task ever used. */
+taskrun_step recovery_step_clean;
+
+#endif

@@ -1,0 +1,225 @@
+/* Snapshots of one instant. A note is made before the guest is frozen or
+ * paused, so that a later step can undo either after any crash.
+ *
+ * The other hosts of a shared group keep the disks active, so that a failover
+ * can start the VM at any moment. They write nothing while it runs here, which
+ * snapshots_check verifies. */
+#include "backends/task/snapshots.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "backends/os/argvcopy.h"
+#include "backends/task/disk.h"
+#include "backends/task/files.h"
+#include "backends/task/guests.h"
+#include "backends/task/iscsi.h"
+#include "backends/task/volume.h"
+
+static const struct hostcall_how insisting = { .insist = true };
+
+/* name: freeze or thaw. A cancel does not interrupt it. */
+static int
+run_hook(struct taskrun *t, const char *name, struct err *err)
+{
+	struct tool hook;
+	int rc;
+
+	setenv("XENDECK_VM", taskrun_arg(t, "vm"), 1);
+	setenv("XENDECK_HOST", taskrun_arg(t, "host"), 1);
+	rc = tool_start(&hook,
+	    taskrun_text(t, "the %s hook of %s failed", name,
+		taskrun_arg(t, "vm")),
+	    TOOL_ARGV("timeout", "-k", "5", "120", "sh", "-c",
+		taskrun_arg(t, name)),
+	    SPAWN_PIPES, err);
+	hook.insist = true;
+	if (rc == 0)
+		rc = tool_finish(&hook, NULL, err);
+	tool_free(&hook);
+	return rc;
+}
+
+/* Whether the domain that the plan was made for is still there. */
+static int
+find_domain(struct guest *g, struct taskrun *t, struct err *err)
+{
+	if (guests_look(g, t, taskrun_arg(t, "vm"), err) != 0)
+		return -1;
+	g->present = strcmp(g->domid, taskrun_arg(t, "domid")) == 0;
+	return 0;
+}
+
+static int
+unpause(struct taskrun *t, struct err *err)
+{
+	const char *host = taskrun_arg(t, "host"), *paused;
+	struct guest g;
+
+	if (taskrun_recall(t, "paused", &paused, err) != 0)
+		return -1;
+	if (paused == NULL)
+		return 0;
+	if (hostcall_with(t, host, TOOL_ARGV("wait"), insisting, err) == NULL ||
+	    find_domain(&g, t, err) != 0)
+		return -1;
+	if (g.present && g.paused &&
+	    (hostcall_with(t, host, TOOL_ARGV("unpause", g.domid), insisting,
+		 err) == NULL ||
+		find_domain(&g, t, err) != 0))
+		return -1;
+	if (g.present && g.paused)
+		return err_set(err, ERR_FAILED, "%s is still paused",
+		    taskrun_arg(t, "vm"));
+	taskrun_forget(t, "paused");
+	return 0;
+}
+
+/* The hook may fail for ever, as after a thaw by hand, so a repair tries it
+ * only once. */
+static int
+thaw(struct taskrun *t, struct err *err)
+{
+	const char *frozen;
+	struct err why;
+
+	if (taskrun_recall(t, "frozen", &frozen, err) != 0)
+		return -1;
+	if (frozen == NULL)
+		return 0;
+	if (taskrun_has(t, "repair"))
+		taskrun_forget(t, "frozen");
+	if (run_hook(t, "thaw", &why) != 0)
+		return err_set(err, ERR_FAILED, "%.400s; it may still be frozen",
+		    why.msg);
+	taskrun_forget(t, "frozen");
+	return 0;
+}
+
+/* The guest may be reachable for its hook although its host is not. */
+int
+snapshots_step_resume(struct taskrun *t, struct err *err)
+{
+	int rc = unpause(t, err);
+
+	return thaw(t, rc == 0 ? err : NULL) != 0 ? -1 : rc;
+}
+
+/* A hook that failed half way may have frozen something, or nothing. */
+static int
+freeze(struct taskrun *t, struct err *err)
+{
+	if (taskrun_note(t, "frozen", "", err) != 0)
+		return -1;
+	if (run_hook(t, "freeze", err) == 0)
+		return 0;
+	run_hook(t, "thaw", NULL);
+	taskrun_forget(t, "frozen");
+	return -1;
+}
+
+/* Where a storage server takes some, the pause cannot end by itself. */
+static int
+take_one_by_one(struct taskrun *t, const char *percent, struct err *err)
+{
+	const char *host = taskrun_arg(t, "host"), *at = t->args, *path;
+
+	if (taskrun_has(t, "pause") &&
+	    hostcall_with(t, host, TOOL_ARGV("pause", taskrun_arg(t, "domid")),
+		insisting, err) == NULL)
+		return -1;
+	while ((path = taskrun_next(t, &at, "snap_of")) != NULL)
+		if (hostcall_with(t, host,
+			TOOL_ARGV("snapshot", path,
+			    taskrun_next(t, &at, "snap"), percent),
+			insisting, err) == NULL)
+			return -1;
+	return 0;
+}
+
+static int
+take_all(struct taskrun *t, struct err *err)
+{
+	const char *percent = taskrun_text(t, "%d", t->conf->snapshot_percent);
+	bool pause = taskrun_has(t, "pause"), served = false;
+	char **words = argvcopy_new(TOOL_ARGV("snapshot_all",
+	    taskrun_arg(t, "domid"), pause ? "pause" : "run", percent));
+	const char *at = t->args, *path;
+	int rc = pause ? taskrun_note(t, "paused", "", err) : 0;
+
+	while ((path = taskrun_next(t, &at, "snap_of")) != NULL) {
+		served |= iscsi_vm(t, path) != NULL;
+		words = argvcopy_add(words, path);
+		words = argvcopy_add(words, taskrun_next(t, &at, "snap"));
+	}
+	if (rc == 0 && served)
+		rc = take_one_by_one(t, percent, err);
+	else if (rc == 0 &&
+	    hostcall_with(t, taskrun_arg(t, "host"), (const char *const *)words,
+		insisting, err) == NULL)
+		rc = -1;
+	argvcopy_free(words);
+	return rc;
+}
+
+/* The ID of a domain that is gone may be another VM's by now. */
+static int
+check_domain(struct taskrun *t, struct err *err)
+{
+	struct guest g;
+
+	if (find_domain(&g, t, err) != 0)
+		return -1;
+	return g.present ? 0 :
+			   err_set(err, ERR_FAILED,
+			       "%s restarted or moved during the backup",
+			       taskrun_arg(t, "vm"));
+}
+
+/* The lock comes first: a long wait for it must not keep the guest frozen. */
+int
+snapshots_step_take(struct taskrun *t, struct err *err)
+{
+	const char *at = t->args, *path;
+	int lock, rc;
+
+	while ((path = taskrun_next(t, &at, "assumed_raw")) != NULL)
+		if (hostcall(t, taskrun_arg(t, "host"),
+			TOOL_ARGV("is_raw", path), err) == NULL)
+			return -1;
+	if ((lock = files_lock(t->state, true, err)) < 0)
+		return -1;
+	rc = taskrun_has(t, "pause") ? check_domain(t, err) : 0;
+	if (rc == 0 && (taskrun_has(t, "freeze") || taskrun_has(t, "thaw")))
+		rc = freeze(t, err);
+	if (rc == 0)
+		rc = take_all(t, err);
+	spawn_close_fd(&lock);
+	return snapshots_step_resume(t, rc == 0 ? err : NULL) != 0 ? -1 : rc;
+}
+
+int
+snapshots_check(struct taskrun *t, struct err *err)
+{
+	const char *host = taskrun_arg(t, "host"), *at = t->args, *path;
+	struct look v;
+
+	if (tool_check_cancel(err) != 0)
+		return -1;
+	while ((path = taskrun_next(t, &at, "idle")) != NULL)
+		if (disk_check_idle(t, &(struct disk){ host, path, "raw" },
+			err) != 0)
+			return -1;
+	for (at = t->args; (path = taskrun_next(t, &at, "snap")) != NULL;) {
+		if (volume_look(&v, t, host, path, "raw", err) != 0)
+			return -1;
+		if (!v.present)
+			return err_set(err, ERR_FAILED,
+			    "%s vanished during the backup", path);
+		if (!v.valid)
+			return err_set(err, ERR_FAILED,
+			    "the snapshot of this disk overflowed; raise "
+			    "snapshot_percent, or free space in its pool");
+	}
+	return taskrun_has(t, "domid") ? check_domain(t, err) : 0;
+}

@@ -1,0 +1,291 @@
+/* Steps that make and change one volume. An exit code of 0 is not the result:
+ * each step looks afterwards. */
+#include "backends/task/volumes.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "backends/task/backups.h"
+#include "backends/task/disk.h"
+#include "backends/task/volume.h"
+
+static struct disk
+disk_of(struct taskrun *t, const char *host, const char *path,
+    const char *format)
+{
+	return (struct disk){ taskrun_arg(t, host), taskrun_arg(t, path),
+		taskrun_has(t, format) ? taskrun_arg(t, format) : "raw" };
+}
+
+static struct disk
+target_of(struct taskrun *t)
+{
+	return disk_of(t, "host", "path", "format");
+}
+
+/* It must exist, and be the one that the plan was made for. */
+static int
+look_at(struct look *v, struct taskrun *t, const struct disk *d, const char *id,
+    struct err *err)
+{
+	if (volume_look(v, t, d->host, d->path, d->format, err) != 0)
+		return -1;
+	if (!v->present)
+		return err_set(err, ERR_FAILED, "%s does not exist on %s",
+		    d->path, d->host);
+	if (id[0] != '\0' && strcmp(id, v->id) != 0)
+		return err_set(err, ERR_FAILED,
+		    "%s is no longer the volume that this job was planned for",
+		    d->path);
+	return 0;
+}
+
+/* For a change without a way back, whose host may have made it all the same. */
+static int
+doubt(struct err *err)
+{
+	if (err->kind == ERR_UNREACHABLE)
+		err->kind = ERR_UNKNOWN;
+	return -1;
+}
+
+static struct source *
+open_image(struct taskrun *t, struct err *err)
+{
+	const char *file = taskrun_path(t, taskrun_arg(t, "file"), err);
+
+	return file != NULL ? disk_file_source(file, err) : NULL;
+}
+
+int
+volumes_step_create(struct taskrun *t, struct err *err)
+{
+	const struct disk d = target_of(t);
+	int64_t kb = taskrun_number(t, "kb");
+	struct hostcall_how how = { 0 };
+	struct look v;
+
+	if (kb == 0) { /* that of the image, in whole MiB */
+		struct source *image = open_image(t, err);
+
+		if (image == NULL)
+			return -1;
+		kb = (image->bytes + (1 << 20) - 1) >> 20 << 10;
+		mover_free_source(image);
+	}
+	how.bytes = kb * 1024;
+	if (volume_change(t, d.host,
+		TOOL_ARGV("create", d.path, taskrun_text(t, "%" PRId64, kb),
+		    taskrun_arg(t, "thin"), d.format),
+		how, err) != 0 ||
+	    look_at(&v, t, &d, "", err) != 0)
+		return -1;
+	if (v.bytes < how.bytes)
+		return err_set(err, ERR_FAILED,
+		    "%s has %" PRId64 " bytes, not %" PRId64, d.path, v.bytes,
+		    how.bytes);
+	return hostcall_with(t, d.host, TOOL_ARGV("clear", d.path), how, err) !=
+		NULL ?
+	    0 :
+	    -1;
+}
+
+/* The disks of one task share the room that the plan found in their pool. */
+static int
+pour(struct taskrun *t, struct source *from, int64_t kb_s, struct err *err)
+{
+	const struct disk d = target_of(t);
+	const char *key = taskrun_text(t, "written %s", taskrun_arg(t, "pool"));
+	struct mover m = { .kb_s = kb_s };
+	struct sink *to = NULL;
+	const char *note;
+	int64_t written;
+	int rc = -1;
+
+	if (from == NULL || taskrun_recall(t, key, &note, err) != 0)
+		goto out;
+	written = note != NULL ? strtoll(note, NULL, 10) : 0;
+	if (taskrun_has(t, "room")) {
+		m.room_bytes = taskrun_number(t, "room") * 1024 - written;
+		m.room_bytes = m.room_bytes > 0 ? m.room_bytes : 1;
+	}
+	if ((to = disk_sink(t, &d, err)) != NULL &&
+	    mover_copy(&m, from, to, err) == 0)
+		rc = taskrun_note(t, key,
+		    taskrun_text(t, "%" PRId64, written + m.data_bytes), err);
+out:
+	mover_free_sink(to);
+	mover_free_source(from);
+	return rc;
+}
+
+int
+volumes_step_copy(struct taskrun *t, struct err *err)
+{
+	const struct disk from =
+	    disk_of(t, "from_host", "from_path", "from_format");
+	int rc;
+
+	if (taskrun_has(t, "file"))
+		return pour(t, open_image(t, err), 0, err);
+	if (taskrun_has(t, "vdev"))
+		return pour(t, backups_source(t, err), t->conf->backup_kb_s,
+		    err);
+	if (disk_check_idle(t, &from, err) != 0)
+		return -1;
+	if (taskrun_has(t, "on_host"))
+		rc = disk_copy_on_host(t, &from, taskrun_arg(t, "path"), err);
+	else
+		rc = pour(t, disk_source(t, &from, err), 0, err);
+	return rc != 0 ? -1 : disk_check_idle(t, &from, err);
+}
+
+int
+volumes_step_clone(struct taskrun *t, struct err *err)
+{
+	const struct disk from = disk_of(t, "host", "from_path", "");
+	const struct disk d = disk_of(t, "host", "path", "");
+	struct look v;
+
+	if (disk_check_idle(t, &from, err) != 0 ||
+	    volume_change(t, d.host, TOOL_ARGV("cow", from.path, d.path),
+		(struct hostcall_how){ .bytes = taskrun_number(t, "kb") * 1024 },
+		err) != 0)
+		return -1;
+	return look_at(&v, t, &d, "", err);
+}
+
+static const char *
+rename_key(struct taskrun *t, const char *host, const char *path)
+{
+	return taskrun_text(t, "renamed %s %s", host, path);
+}
+
+int
+volumes_renamed(struct taskrun *t, const char *host, const char *path,
+    const char **id, struct err *err)
+{
+	return taskrun_recall(t, rename_key(t, host, path), id, err);
+}
+
+/* In a directory that hosts share, an earlier step may have done it. */
+int
+volumes_step_rename(struct taskrun *t, struct err *err)
+{
+	const struct disk d = disk_of(t, "host", "path", "");
+	const struct disk to = disk_of(t, "host", "to", "");
+	struct look v;
+
+	if (look_at(&v, t, &d, taskrun_arg(t, "id"), err) != 0 &&
+	    (v.present || !taskrun_has(t, "shared") ||
+		look_at(&v, t, &to, "", NULL) != 0))
+		return -1;
+	if (taskrun_note(t, rename_key(t, d.host, d.path), v.id, err) != 0 ||
+	    volume_rename(t, d.host, d.path, to.path, v.id, err) != 0)
+		return -1;
+	if (taskrun_has(t, "new"))
+		printf("created %s\n", to.path);
+	else
+		printf("renamed %s to %s\n", d.path, strrchr(to.path, '/') + 1);
+	return 0;
+}
+
+int
+volumes_step_remove(struct taskrun *t, struct err *err)
+{
+	const struct disk d = target_of(t);
+
+	if (volume_remove(t, d.host, d.path,
+		taskrun_has(t, "id") ? taskrun_arg(t, "id") : NULL, err) != 0)
+		return doubt(err);
+	printf("removed %s\n", d.path);
+	return 0;
+}
+
+int
+volumes_step_resize(struct taskrun *t, struct err *err)
+{
+	const struct disk d = target_of(t);
+	bool shrink = taskrun_has(t, "shrink");
+	int64_t bytes = taskrun_number(t, "kb") * 1024;
+	struct look was, v;
+
+	if (look_at(&was, t, &d, taskrun_arg(t, "id"), err) != 0)
+		return -1;
+	if (shrink ? was.bytes <= bytes : was.bytes >= bytes)
+		return err_set(err, ERR_FAILED, "%s is that %s already", d.path,
+		    shrink ? "small" : "large");
+	if (volume_change(t, d.host,
+		TOOL_ARGV(shrink ? "shrink" : "grow", d.path,
+		    taskrun_arg(t, "kb"), d.format),
+		(struct hostcall_how){ .insist = true, .bytes = bytes },
+		err) != 0 ||
+	    look_at(&v, t, &d, "", err) != 0)
+		return doubt(err);
+	if (v.bytes < bytes || v.bytes == was.bytes)
+		return err_set(err, ERR_FAILED,
+		    "%s has %" PRId64 " bytes, not %" PRId64, d.path, v.bytes,
+		    bytes);
+	printf("%s has %" PRId64 " MiB now\n", d.path, v.bytes >> 20);
+	return 0;
+}
+
+/* A file's snapshot is a copy, which gets its name only when it is whole. */
+int
+volumes_step_snapshot(struct taskrun *t, struct err *err)
+{
+	const struct disk d = disk_of(t, "host", "path", "");
+	const struct disk to = disk_of(t, "host", "to", "");
+	struct look v;
+
+	if (volume_change(t, d.host,
+		TOOL_ARGV("snapshot", d.path, to.path,
+		    taskrun_text(t, "%d", t->conf->snapshot_percent)),
+		(struct hostcall_how){ .insist = true,
+		    .bytes = taskrun_number(t, "kb") * 1024 },
+		err) != 0 ||
+	    look_at(&v, t, &to, "", err) != 0)
+		return doubt(err);
+	if (taskrun_has(t, "new"))
+		printf("created %s\n", to.path);
+	return 0;
+}
+
+/* LVM and ZFS roll back the snapshot's own origin, whatever it is called now.
+ * LVM exits with 0 when it only schedules the merge. */
+int
+volumes_step_rollback(struct taskrun *t, struct err *err)
+{
+	const struct disk d = disk_of(t, "host", "path", "");
+	const struct disk snapshot = disk_of(t, "host", "snapshot", "");
+	struct look v, s;
+
+	if (look_at(&v, t, &d, taskrun_arg(t, "id"), err) != 0 ||
+	    look_at(&s, t, &snapshot, "", err) != 0)
+		return -1;
+	if (strncmp(d.path, "/dev/", 5) == 0 &&
+	    (s.origin[0] == '\0' ||
+		strcmp(strrchr(s.origin, '/') +
+			(strncmp(d.path, "/dev/iscsi/", 11) == 0 ?
+				strlen("/xdlun.") :
+				1),
+		    strrchr(d.path, '/') + 1) != 0))
+		return err_set(err, ERR_FAILED,
+		    "%s is a snapshot of an earlier volume, not of this one",
+		    snapshot.path);
+	if (volume_change(t, d.host,
+		TOOL_ARGV("rollback", d.path, snapshot.path),
+		(struct hostcall_how){ .insist = true, .bytes = v.bytes },
+		err) != 0 ||
+	    volume_look(&s, t, d.host, snapshot.path, "raw", err) != 0)
+		return doubt(err);
+	if (s.present)
+		return err_set(err, ERR_UNKNOWN,
+		    "%s still exists. If lvs shows a pending merge, %s is rolled "
+		    "back at its next activation: do not start its VM before",
+		    snapshot.path, d.path);
+	printf("rolled %s back\n", d.path);
+	return 0;
+}

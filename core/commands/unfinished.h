@@ -1,0 +1,31 @@
+#ifndef CORE_UNFINISHED_H
+#define CORE_UNFINISHED_H
+
+#include "core/base/err.h"
+#include "core/commands/task.h"
+#include "core/model/notice.h"
+
+/* A task whose recovery did not succeed. The journal keeps the remaining steps
+ * as a NOTICE_UNFINISHED named by the token: one line for people, then
+ * KEY=VALUE lines. */
+
+/* Begins that text, from any recovery step of the task. */
+void unfinished_begin(struct buf *out, const struct request *r,
+    const struct conf *conf);
+void unfinished_put(struct buf *out, const struct request *r,
+    const struct conf *conf);
+
+/* Whether the task was about that VM. */
+bool unfinished_is_of(const struct notice *n, uint32_t cluster, const char *vm);
+/* -1 while a task may have switched only some disks of that VM. */
+int unfinished_check_vm(const struct model *m, uint32_t cluster, const char *vm,
+    struct err *err);
+/* -1 while a recovery may need that volume. */
+int
+unfinished_check_path(const struct model *m, const char *path, struct err *err);
+
+/* Adds the remaining steps, with those request flags. */
+int unfinished_plan(struct plan *p, const struct notice *n, unsigned flags,
+    const struct model *m, struct err *err);
+
+#endif

@@ -1,0 +1,193 @@
+/* Storage tasks within a job: core/commands/task.h. A task's recovery steps wait
+ * until all its other steps are over, and run whatever became of the job. What
+ * they leave undone goes into the journal as a notice. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/commands/unfinished.h"
+#include "core/jobs/jobs_priv.h"
+
+/* Its steps: from first to before end, the recovery from `recovery` on. */
+struct extent {
+	size_t first, recovery, end;
+};
+
+bool
+step_recovers(const struct job_step *s)
+{
+	return (s->plan.req.flags & REQUEST_RECOVERY) != 0;
+}
+
+bool
+step_counts(const struct job_step *s)
+{
+	return (s->plan.req.flags & REQUEST_OPTIONAL) == 0 &&
+	    !(step_recovers(s) && s->result == STEP_SKIPPED);
+}
+
+static struct extent
+extent_of(const struct job *job, size_t step)
+{
+	const struct request *r = &job->steps[step].plan.req;
+	struct extent x = { step, step, step + 1 };
+
+	while (x.first > 0 && task_is_same(&job->steps[x.first - 1].plan.req, r))
+		x.first--;
+	while (
+	    x.end < job->nsteps && task_is_same(&job->steps[x.end].plan.req, r))
+		x.end++;
+	for (x.recovery = x.first;
+	     x.recovery < x.end && !step_recovers(&job->steps[x.recovery]);)
+		x.recovery++;
+	return x;
+}
+
+bool
+jobs_task_has_begun(const struct job *job, size_t step)
+{
+	return job->steps[step].plan.req.op == REQ_TASK &&
+	    job->steps[extent_of(job, step).first].run_id[0] != '\0';
+}
+
+bool
+jobs_task_uses_place(const struct job *job, size_t step)
+{
+	struct extent x;
+
+	if (job->steps[step].run_id[0] == '\0')
+		return false;
+	x = extent_of(job, step);
+	for (size_t i = x.first; step == x.first && i < x.end; i++)
+		if (!step_over(&job->steps[i]))
+			return true;
+	return false;
+}
+
+size_t
+jobs_task_failure(const struct job *job, size_t step)
+{
+	struct extent x = extent_of(job, step);
+
+	for (size_t i = x.first; i < x.recovery; i++)
+		if (job->steps[i].result != STEP_DONE)
+			return i;
+	return SIZE_MAX;
+}
+
+/* Of a recovery step whose turn has come. A repair has no other steps. */
+static bool
+is_pending(const struct job *job, size_t step)
+{
+	const struct job_step *s = &job->steps[step];
+	struct extent x = extent_of(job, step);
+
+	return s->result != STEP_DONE &&
+	    (x.first == x.recovery || jobs_task_has_begun(job, step)) &&
+	    ((s->plan.req.flags & REQUEST_ALWAYS) != 0 ||
+		jobs_task_failure(job, step) != SIZE_MAX);
+}
+
+static bool
+is_called(const struct job_step *s, const char *name)
+{
+	return s->plan.req.arg2 != NULL && strcmp(s->plan.req.arg2, name) == 0;
+}
+
+bool
+jobs_recovery_waits(struct jobs_at *a, const struct jobs_turn *t)
+{
+	const struct job *job = a->n->job;
+	struct extent x = extent_of(job, a->i);
+
+	for (size_t i = a->i; i-- > x.first;)
+		if (!step_over(&job->steps[i]))
+			return true;
+	if (!is_pending(job, a->i)) {
+		jobs_skip(a, t, "not needed");
+		return true;
+	}
+	for (size_t i = x.recovery; i < a->i; i++)
+		if (is_called(&job->steps[i], TASK_SETTLE) &&
+		    is_pending(job, i)) {
+			jobs_skip(a, t, "left for: xendeck volume repair");
+			return true;
+		}
+	return false;
+}
+
+/* Once the task's last step is over. */
+static void
+put_unfinished(const struct job *job, size_t step, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct request *r = &job->steps[step].plan.req;
+	struct extent x = extent_of(job, step);
+	char token[24];
+	struct notice n = { NOTICE_UNFINISHED, r->cluster, token, "", 0 };
+	struct buf text;
+
+	if (step + 1 != x.end || x.recovery == x.end ||
+	    r->cluster >= model_conf(m)->nclusters)
+		return;
+	snprintf(token, sizeof token, "%08llx", (unsigned long long)r->value);
+	buf_init(&text, (size_t)8 * TASK_MAX);
+	unfinished_begin(&text, r, model_conf(m));
+	for (size_t i = x.recovery; i < x.end; i++)
+		if (is_pending(job, i)) {
+			unfinished_put(&text, &job->steps[i].plan.req,
+			    model_conf(m));
+			n.text = text.p;
+			n.until_ms = model_wall_ms(m) + NOTICE_LASTING_MS;
+		}
+	if (n.until_ms != 0 || x.first == x.recovery)
+		to->put(to->arg, &n);
+	buf_free(&text);
+}
+
+/* A task's result is that of its step that failed, or else of its last one. */
+static void
+put_backup_notices(const struct job *job, size_t step, const struct model *m,
+    const struct notice_sink *to)
+{
+	static const char *const kinds[] = { "backup", "verify", "test" };
+	const struct job_step *s = &job->steps[step];
+	char kind[TASK_VALUE], vm[TASK_VALUE], title[TASK_VALUE];
+	char text[2 * TASK_VALUE] = "";
+	struct notice n = { .cluster = model_host(m, s->plan.req.host)->cluster,
+		.name = vm,
+		.text = text,
+		.until_ms = job->made_ms + NOTICE_LASTING_MS };
+
+	if (step_recovers(s) || s->result == STEP_SKIPPED ||
+	    (s->result == STEP_DONE &&
+		step + 1 != extent_of(job, step).recovery))
+		return;
+	task_get(kind, s->plan.req.body, "records");
+	task_get(vm, s->plan.req.body, "vm");
+	task_get(title, s->plan.req.body, "title");
+	if (s->result != STEP_DONE && strstr(s->outcome, title) != NULL)
+		snprintf(text, sizeof text, "%s", s->outcome);
+	else if (s->result != STEP_DONE)
+		snprintf(text, sizeof text, "could not %s: %s", title,
+		    s->outcome);
+	for (unsigned i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+		if (strcmp(kind, kinds[i]) != 0)
+			continue;
+		n.kind = NOTICE_BACKUP_TRIED + i;
+		to->put(to->arg, &n);
+		n.kind = NOTICE_BACKUP;
+		if (i == 0 && s->result == STEP_DONE)
+			to->put(to->arg, &n);
+	}
+}
+
+void
+jobs_task_notices(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to)
+{
+	if (e->record != RECORD_OUTCOME)
+		return;
+	put_unfinished(e->job, e->step, m, to);
+	put_backup_notices(e->job, e->step, m, to);
+}

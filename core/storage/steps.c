@@ -1,0 +1,304 @@
+/* From what a plan wants of a volume to the steps of backends/task. */
+#include "core/storage/steps.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/commands/unfinished.h"
+#include "core/storage/dependants.h"
+
+static const char *
+name_of(const char *path)
+{
+	return strrchr(path, '/') + 1;
+}
+
+static void
+name_by_token(char out[DISK_PATH_MAX], const struct task *t, const char *kind,
+    const char *path)
+{
+	char token[16];
+
+	snprintf(token, sizeof token, "%08" PRIx32, t->token);
+	pool_aside_path(out, path, kind, token);
+}
+
+void
+steps_scratch(char out[DISK_PATH_MAX], struct task *t, const char *path)
+{
+	name_by_token(out, t, "xdtmp", path);
+	task_put(task_recovery(t, TASK_THEN_CLEAN), "scratch", out);
+}
+
+static int64_t
+needs_of(const char *args, const char *pool)
+{
+	char value[TASK_VALUE];
+
+	task_get(value, args, "pool");
+	if (strcmp(value, pool) != 0)
+		return 0;
+	task_get(value, args, "needs");
+	return strtoll(value, NULL, 10);
+}
+
+/* Hosts that share a pool give it the same key. */
+static void
+key_of(char out[TASK_VALUE], const struct pool *p, const struct model *m)
+{
+	snprintf(out, TASK_VALUE, "%s on %s", p->name,
+	    p->id[0] != '\0' ? p->id : model_host(m, p->host)->name);
+}
+
+/* Checks the space for the task's last step, beside all that the plan needs in
+ * that pool so far. */
+static int
+claim(struct task *t, const struct pool *p, int64_t kb, const struct model *m,
+    struct err *err)
+{
+	struct buf *args = &t->steps[t->n - 1].args;
+	char pool[TASK_VALUE];
+	int64_t all = 0;
+
+	key_of(pool, p, m);
+	task_put(args, "pool", pool);
+	task_putf(args, "needs", "%" PRId64, kb);
+	for (size_t i = 0; i < t->plan->n; i++)
+		if (t->plan->steps[i].req.op == REQ_TASK)
+			all += needs_of(t->plan->steps[i].req.body, pool);
+	for (size_t i = 0; i < t->n; i++)
+		all += needs_of(t->steps[i].args.p, pool);
+	return pool_check_space(p, all, err);
+}
+
+/* Where that is unknown, the mover stops when the pool's room is used up. */
+static int64_t
+needed_kb(const struct new_volume *v)
+{
+	if (!pool_is_sparse(v->pool))
+		return v->kb;
+	if (v->from != NULL)
+		return v->from->used_kb;
+	return v->saved != NULL ? v->saved->data_bytes / 1024 : 0;
+}
+
+static void
+put_move(struct task *t, uint32_t host, const char *from, const char *to,
+    const char *back)
+{
+	struct buf *args = task_recovery(t, TASK_THEN_SETTLE);
+
+	task_put(args, "on", t->conf->hosts[host].name);
+	task_put(args, "from", from);
+	task_put(args, "to", to);
+	task_put(args, "back", back);
+}
+
+/* Once it has had its name, a VM may have used it: the way back sets it aside.
+ */
+static void
+add_naming(struct task *t, const char *scratch, const char *path, bool for_test)
+{
+	struct task_step *s =
+	    task_step(t, TASK_SWITCH, "rename", "name the new volume %s", path);
+	char aside[DISK_PATH_MAX];
+
+	task_put(&s->args, "path", scratch);
+	task_put(&s->args, "to", path);
+	task_put(&s->args, "new", "yes");
+	if (for_test) {
+		task_put(task_recovery(t, TASK_THEN_CLEAN), "test_scratch",
+		    scratch);
+		task_put(task_recovery(t, TASK_THEN_CLEAN), "test_disk", path);
+	} else {
+		name_by_token(aside, t, "replaced", path);
+		task_put(&s->args, "back", aside);
+		task_recovery(t, TASK_THEN_SETTLE);
+	}
+}
+
+static void
+add_copy(struct task *t, const struct new_volume *v, const char *scratch,
+    const struct model *m)
+{
+	char pool[TASK_VALUE];
+	struct buf *args = &task_step(t, TASK_PREPARE, "copy",
+	    "copy %s to %s and verify it",
+	    v->from != NULL      ? v->from->path :
+		v->saved != NULL ? "the backup" :
+				   "the image",
+	    name_of(v->path))
+				->args;
+
+	key_of(pool, v->pool, m);
+	task_put(args, "path", scratch);
+	task_put(args, "format", v->format);
+	task_put(args, "pool", pool);
+	if (pool_is_sparse(v->pool))
+		task_putf(args, "room", "%" PRId64, pool_room_kb(v->pool));
+	if (v->from != NULL) {
+		task_put(args, "from_host",
+		    v->clone ? t->conf->hosts[t->host].name :
+			       t->conf->hosts[v->from->host].name);
+		task_put(args, "from_path", v->from->path);
+		task_put(args, "from_format", v->from_format);
+		task_put(args, "on_host", v->clone ? "yes" : NULL);
+	} else if (v->saved != NULL) {
+		task_put(args, "vdev", v->saved->vdev);
+		task_putf(args, "bytes", "%" PRId64, v->saved->bytes);
+		task_put(args, "sum", v->saved->sum);
+	} else {
+		task_put(args, "file", name_of(scratch));
+	}
+}
+
+static int
+add_filling(struct task *t, const struct new_volume *v, const char *scratch,
+    const struct model *m, struct err *err)
+{
+	struct buf *args;
+
+	if (v->image != NULL) {
+		args = &task_step(t, TASK_PREPARE, "prepare",
+		    "prepare the image for %s", name_of(v->path))
+			    ->args;
+		task_put(args, "file", name_of(scratch));
+		task_put(args, "kind", v->image);
+		task_put(args, "source", v->source);
+		task_putf(args, "kb", "%" PRId64, v->kb);
+	}
+	args = &task_step(t, TASK_PREPARE, "create",
+	    "allocate %s in pool %s", name_of(v->path), v->pool->name)
+		    ->args;
+	task_put(args, "path", scratch);
+	task_put(args, "format", v->format);
+	task_putf(args, "kb", "%" PRId64, v->kb);
+	task_put(args, "thin", pool_thin(v->pool));
+	task_put(args, "file", name_of(scratch));
+	if (claim(t, v->pool, needed_kb(v), m, err) != 0)
+		return -1;
+	if (v->image != NULL || v->from != NULL || v->saved != NULL)
+		add_copy(t, v, scratch, m);
+	return 0;
+}
+
+int
+steps_make(struct task *t, const struct new_volume *v, const struct model *m,
+    struct err *err)
+{
+	char scratch[DISK_PATH_MAX];
+	struct buf *args;
+
+	steps_scratch(scratch, t, v->path);
+	if (v->clone && v->pool->type != POOL_LVM &&
+	    v->pool->type < POOL_DRBD) {
+		args = &task_step(t, TASK_PREPARE, "clone", "clone %s",
+		    v->from->path)
+			    ->args;
+		task_put(args, "path", scratch);
+		task_put(args, "from_path", v->from->path);
+		task_putf(args, "kb", "%" PRId64, v->from->kb);
+		if (claim(t, v->pool,
+			pool_has_files(v->pool) ? v->from->used_kb : 0, m,
+			err) != 0)
+			return -1;
+	} else if (add_filling(t, v, scratch, m, err) != 0) {
+		return -1;
+	}
+	add_naming(t, scratch, v->path, v->for_test);
+	return 0;
+}
+
+static int
+add_rename(struct task *t, struct buf *listed, const struct volume *v,
+    const char *to, const struct model *m, struct err *err)
+{
+	struct task_step *s;
+
+	if (pool_volume(m, v->host, to) != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s already exists; purge or rename it first", to);
+	if (unfinished_check_path(m, v->path, err) != 0 ||
+	    dependants_check(m, v, DEPENDANTS_BY_NAME, err) != 0)
+		return -1;
+	s = task_step(t, TASK_ASIDE, "rename", "rename %s to %s", v->path,
+	    name_of(to));
+	s->host = v->host;
+	task_put(&s->args, "path", v->path);
+	task_put(&s->args, "to", to);
+	task_put(&s->args, "back", v->path);
+	task_put(&s->args, "id", v->id);
+	task_put(&s->args, "shared",
+	    pool_of_volume(m, v) == NULL ? "yes" : NULL);
+	task_recovery(t, TASK_THEN_SETTLE);
+	task_recovery(t, TASK_THEN_CLEAN);
+	if (listed != NULL)
+		buf_printf(listed, "\n  %s on %s", v->path,
+		    model_host(m, v->host)->name);
+	return 0;
+}
+
+int
+steps_rename(struct task *t, struct buf *listed, const struct volume *v,
+    const char *to, const struct model *m, struct err *err)
+{
+	char path[2 * DISK_PATH_MAX];
+
+	for (const struct volume *s = NULL;
+	     (s = dependants_next_snapshot(m, v, s)) != NULL;) {
+		snprintf(path, sizeof path, "%.*s%s",
+		    (int)(strlen(s->path) - strlen(v->name)), s->path,
+		    name_of(to));
+		if (dependants_check_unused(m, s, err) != 0 ||
+		    add_rename(t, listed, s, path, m, err) != 0)
+			return -1;
+	}
+	return add_rename(t, listed, v, to, m, err);
+}
+
+/* Other hosts lose a shared volume while it changes. */
+struct buf *
+steps_change(struct task *t, const struct volume *v, const char *name,
+    const char *verb)
+{
+	char value[TASK_VALUE];
+	struct task_step *s;
+
+	if (task_get(value, t->args.p, "peers") != NULL ||
+	    task_get(value, t->args.p, "layer") != NULL)
+		put_move(t, v->host, v->path, "", "");
+	s = task_step(t, TASK_FINISH, name, "%s %s", verb, v->path);
+	s->host = v->host;
+	task_put(&s->args, "path", v->path);
+	task_put(&s->args, "id", v->id);
+	return &s->args;
+}
+
+/* A file's snapshot is a copy, which gets its name only when it is whole. */
+int
+steps_snapshot(struct task *t, const struct volume *v, const char *to,
+    const struct model *m, struct err *err)
+{
+	const struct pool *p = pool_of_volume(m, v);
+	char scratch[DISK_PATH_MAX];
+	struct buf *args;
+
+	if (!pool_has_files(p)) {
+		args = steps_change(t, v, "snapshot", "snapshot");
+		task_put(args, "to", to);
+		task_put(args, "new", "yes");
+		return claim(t, p, pool_snapshot_kb(m, p, v), m, err);
+	}
+	steps_scratch(scratch, t, to);
+	args =
+	    &task_step(t, TASK_PREPARE, "snapshot", "snapshot %s", v->path)->args;
+	task_put(args, "path", v->path);
+	task_put(args, "to", scratch);
+	task_putf(args, "kb", "%" PRId64, v->kb);
+	if (claim(t, p, v->used_kb, m, err) != 0)
+		return -1;
+	add_naming(t, scratch, to, false);
+	return 0;
+}

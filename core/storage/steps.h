@@ -1,0 +1,39 @@
+#ifndef CORE_STEPS_H
+#define CORE_STEPS_H
+
+#include "core/storage/pool.h"
+
+/* The steps for one volume, each with its way back. The caller has asked
+ * pool_permit. */
+
+/* Without any of its three sources, it is blank. */
+struct new_volume {
+	const struct pool *pool;
+	const char *path, *format; /* as qemu-img calls it */
+	int64_t kb;                /* 0: that of the image */
+	/* An image to prepare: template, image, seed or swap, and its source. */
+	const char *image, *source;
+	/* Another volume, which is idle. A clone has its pool and format. */
+	const struct volume *from;
+	const char *from_format;
+	bool clone;
+	const struct manifest_disk *saved; /* a disk of a backup */
+	bool for_test; /* it is removed when the task ends */
+};
+
+/* Fills it under a scratch name, and gives it its own name last. */
+int steps_make(struct task *t, const struct new_volume *v, const struct model *m,
+    struct err *err);
+/* Its snapshots follow it. `listed`, unless NULL, gets each path. */
+int steps_rename(struct task *t, struct buf *listed, const struct volume *v,
+    const char *to, const struct model *m, struct err *err);
+/* A step that changes it in place; the caller adds further arguments. */
+struct buf *steps_change(struct task *t, const struct volume *v,
+    const char *name, const char *verb);
+int steps_snapshot(struct task *t, const struct volume *v, const char *to,
+    const struct model *m, struct err *err);
+
+/* A name beside that path that only this task uses. The task removes it. */
+void steps_scratch(char out[DISK_PATH_MAX], struct task *t, const char *path);
+
+#endif

@@ -1,0 +1,122 @@
+/* What each host is asked for the inventory: its declared pools, and every
+ * directory that holds a disk of a VM. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/config/conf_schema.h"
+#include "core/storage/vmdisk.h"
+
+/* One line, unless it is there already. The lines begin with a newline. */
+static void
+put_place(struct buf *places, const char *type, const char *location, size_t n)
+{
+	char line[2 * DISK_PATH_MAX];
+
+	snprintf(line, sizeof line, "\n%s:%.*s\n", type, (int)n, location);
+	if (memchr(location, '\n', n) == NULL && strstr(places->p, line) == NULL)
+		buf_puts(places, line + 1);
+}
+
+static bool
+is_declared(const struct conf *conf, uint32_t host, const char *path, size_t n)
+{
+	for (size_t i = 0; i < conf->npools; i++)
+		if (inventory_lists(conf, &conf->pools[i], host) &&
+		    strlen(conf->pools[i].location) == n &&
+		    strncmp(conf->pools[i].location, path, n) == 0)
+			return true;
+	return false;
+}
+
+static void
+put_files(struct buf *images, struct buf *places, const struct conf *conf,
+    uint32_t host, const struct obs_disk *v, size_t n)
+{
+	for (const struct obs_disk *d = v; d < v + n; d++) {
+		char path[DISK_PATH_MAX], type[32];
+		size_t directory;
+
+		if (!vmdisk_is_own(d) || vmdisk_path(path, d, NULL) != 0 ||
+		    !vmdisk_is_file(path))
+			continue;
+		directory = (size_t)(strrchr(path, '/') - path);
+		if (directory > 0 && !is_declared(conf, host, path, directory))
+			put_place(places, "dir", path, directory);
+		if (d->format == NULL ||
+		    strcmp(d->format, vmdisk_format_by_name(path)) == 0)
+			continue;
+		snprintf(type, sizeof type, "image:%s", d->format);
+		put_place(images, type, path, strlen(path));
+	}
+}
+
+static void
+put_host(struct task *t, const struct model *m, const struct host *h)
+{
+	const struct conf *conf = model_conf(m);
+	const struct defs *defs = model_defs(m, h->id);
+	struct buf images, places;
+
+	buf_init(&images, SIZE_MAX / 4);
+	buf_init(&places, SIZE_MAX / 4);
+	buf_puts(&images, "\n");
+	buf_puts(&places, "\n");
+	for (size_t i = 0; i < conf->npools; i++)
+		if (inventory_lists(conf, &conf->pools[i], h->id))
+			put_place(&places,
+			    conf_word_of(conf_pool_types, conf->pools[i].type),
+			    conf->pools[i].location,
+			    strlen(conf->pools[i].location));
+	for (const char *s = conf_definitions(conf, h->id); *s != '\0';
+	     s += strspn(s, " ")) {
+		put_place(&places, "definitions", s, strcspn(s, " "));
+		s += strcspn(s, " ");
+	}
+	for (size_t i = 0; defs != NULL && i < defs->n; i++)
+		put_files(&images, &places, conf, h->id, defs->v[i]->disks,
+		    defs->v[i]->ndisks);
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (vm->ncopies > 0 && vm->host == h->id)
+			put_files(&images, &places, conf, h->id,
+			    vm->detail.disks, vm->detail.ndisks);
+	}
+	buf_puts(&images, places.p + 1);
+	task_put(&t->args, "list_host", h->name);
+	task_put(&t->args, "places", images.p + 1);
+	buf_free(&images);
+	buf_free(&places);
+}
+
+void
+pool_plan_listing(struct plan *p, const struct inventory_want *want,
+    const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	struct buf clusters;
+	struct task t;
+
+	task_init(&t, p, conf, 0);
+	for (uint32_t i = 0;
+	     (want->parts & WANT_POOLS) != 0 && i < conf->nhosts; i++)
+		if (model_host(m, i)->link == LINK_LIVE)
+			put_host(&t, m, model_host(m, i));
+	buf_init(&clusters, TASK_MAX);
+	for (uint32_t i = 0; i < conf->nclusters; i++)
+		if (conf_about(conf, want->cluster, i))
+			buf_printf(&clusters, "%s%s",
+			    clusters.len > 0 ? "\n" : "",
+			    conf->clusters[i].name);
+	if ((want->parts & (WANT_BACKUPS | WANT_MANIFEST)) != 0 &&
+	    clusters.len > 0) {
+		task_put(&t.args, "backups",
+		    (want->parts & WANT_MANIFEST) != 0 ? "manifest" : "index");
+		task_put(&t.args, "clusters", clusters.p);
+		task_put(&t.args, "vm", want->vm);
+		task_put(&t.args, "backup", want->backup);
+	}
+	buf_free(&clusters);
+	task_step(&t, TASK_PREPARE, "list", "list the storage");
+	task_add(p, &t, "list the storage");
+}
