@@ -351,7 +351,8 @@ int
 simtask_run(struct simworld *w, uint32_t host, char *const *argv,
     struct buf *out)
 {
-	struct simtask t = { w, host, w->hosts[host].cluster, argv[0], NULL, out };
+	struct simtask t = { w, host, w->hosts[host].cluster, argv[0], NULL,
+		out };
 	struct buf args;
 
 	if (strcmp(t.name, "extract") == 0 || strcmp(t.name, "key") == 0) {

@@ -94,8 +94,8 @@ disk_find_sum(char sum[CKSUM_TEXT], const char *errors, const char *path,
 		    (int)strcspn(line, "\n"), line);
 	}
 	line = strstr(errors, label);
-	return read_sum(sum, line != NULL ? line + strlen(label) : NULL,
-	    path, err);
+	return read_sum(sum, line != NULL ? line + strlen(label) : NULL, path,
+	    err);
 }
 
 static ssize_t

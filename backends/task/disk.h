@@ -20,7 +20,8 @@ int disk_check_idle(struct taskrun *t, const struct disk *d, struct err *err);
 struct source *
 disk_source(struct taskrun *t, const struct disk *d, struct err *err);
 /* The volume must be new, and read as zeros. */
-struct sink *disk_sink(struct taskrun *t, const struct disk *d, struct err *err);
+struct sink *
+disk_sink(struct taskrun *t, const struct disk *d, struct err *err);
 /* Copies a raw disk to a new volume of its host, without the network. */
 int disk_copy_on_host(struct taskrun *t, const struct disk *from,
     const char *to, struct err *err);

@@ -67,8 +67,9 @@ create(struct taskrun *t, const char *const *layer, const char *const *words,
 	if (ask_node(&a, t, layer[ONE], layer[ONE_ADDRESS], err) != 0 ||
 	    ask_node(&b, t, layer[TWO], layer[TWO_ADDRESS], err) != 0)
 		return -1;
-	minor = strtol(a.minor, NULL, 10) > strtol(b.minor, NULL, 10) ? a.minor :
-									b.minor;
+	minor = strtol(a.minor, NULL, 10) > strtol(b.minor, NULL, 10) ?
+	    a.minor :
+	    b.minor;
 	return on_both(t, layer,
 	    TOOL_ARGV("create", words[1], words[2], layer[VG], minor, a.name,
 		a.address, b.name, b.address),

@@ -81,8 +81,8 @@ snapshot_all() {
 # NAME: prints its domain's ID and state, or "absent".
 domain() {
 	domains=$(xl list) || die 'cannot list the domains'
-	printf '%s\n' "$domains" | name=$1 awk 'NR > 1 { id = $(NF - 4); state = $(NF - 1)
-	    if (index($0, ENVIRON["name"] " ") == 1 && NF - 5 == split(ENVIRON["name"], words)) found = id " " state }
+	printf '%s\n' "$domains" | name=$1 awk 'BEGIN { n = split(ENVIRON["name"], words) }
+	    index($0, ENVIRON["name"] " ") == 1 && $(n + 4) ~ /^[r-][b-][p-][s-][c-][d-]$/ { found = $(n + 1) " " $(n + 4) }
 	    END { print found == "" ? "absent" : found }'
 }
 

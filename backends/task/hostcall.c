@@ -86,8 +86,9 @@ command_for(struct taskrun *t, const struct conf_host *h, const char *vg,
 	    host_data_sh, host_sh);
 	const char *const head[] = { "sudo", "-n", "sh", "-c", script,
 		"xendeck-host", NULL };
-	char **argv = add_words(
-	    argvcopy_new(head + (conf_wants_sudo(h) ? 0 : 2)), t, vg, words);
+	char **argv =
+	    add_words(argvcopy_new(head + (conf_wants_sudo(h) ? 0 : 2)), t, vg,
+		words);
 	char **ssh;
 
 	if (link_is_local(h))

@@ -90,8 +90,8 @@ pump(struct mover *m, struct tally *tally, struct source *from, struct sink *to,
     int64_t *end, struct err *err)
 {
 	enum { SLOW_KB_S = 4096, SLOW_BLOCK = 64 << 10 };
-	size_t size = m->kb_s > 0 && m->kb_s < SLOW_KB_S ? SLOW_BLOCK :
-							   MOVER_BLOCK;
+	size_t size =
+	    m->kb_s > 0 && m->kb_s < SLOW_KB_S ? SLOW_BLOCK : MOVER_BLOCK;
 	char *block = x_malloc(size);
 	int64_t began = tool_now_ms(), shown = 0;
 	ssize_t n;

@@ -41,9 +41,10 @@ struct mover {
 	int64_t kb_s;       /* the rate limit; 0: none */
 	int64_t room_bytes; /* it fails before it writes more; 0: no limit */
 	/* The results. */
-	char sum[CKSUM_TEXT]; /* of the whole disk; "" if the source had holes */
-	int64_t data_bytes;   /* in blocks that are not all zeros */
-	bool mismatch;        /* it failed because length or checksum differ */
+	char
+	    sum[CKSUM_TEXT]; /* of the whole disk; "" if the source had holes */
+	int64_t data_bytes;  /* in blocks that are not all zeros */
+	bool mismatch;       /* it failed because length or checksum differ */
 };
 
 /* Prints its progress. `to` may be NULL, to read and check only. It frees
@@ -55,8 +56,8 @@ int mover_copy(struct mover *m, struct source *from, struct sink *to,
  * bytes, at most once a second. *last_ms begins as 0. */
 void mover_progress(int64_t *last_ms, int64_t done, int64_t total);
 /* Waits until `bytes` since began_ms are within the rate limit. */
-int mover_throttle(int64_t began_ms, int64_t bytes, int64_t kb_s,
-    struct err *err);
+int
+mover_throttle(int64_t began_ms, int64_t bytes, int64_t kb_s, struct err *err);
 
 /* NULL is fine. */
 void mover_free_source(struct source *s);

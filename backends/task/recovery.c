@@ -141,7 +141,8 @@ remove_test_disks(struct taskrun *t, struct err *err)
 int
 recovery_step_clean(struct taskrun *t, struct err *err)
 {
-	const char *mark = taskrun_text(t, "/xdtmp.%s..", taskrun_arg(t, "token"));
+	const char *mark =
+	    taskrun_text(t, "/xdtmp.%s..", taskrun_arg(t, "token"));
 	const char *at = t->args, *path;
 
 	if (guests_end_test(t, err) != 0 || remove_test_disks(t, err) != 0)

@@ -90,8 +90,8 @@ thaw(struct taskrun *t, struct err *err)
 	if (taskrun_has(t, "repair"))
 		taskrun_forget(t, "frozen");
 	if (run_hook(t, "thaw", &why) != 0)
-		return err_set(err, ERR_FAILED, "%.400s; it may still be frozen",
-		    why.msg);
+		return err_set(err, ERR_FAILED,
+		    "%.400s; it may still be frozen", why.msg);
 	taskrun_forget(t, "frozen");
 	return 0;
 }
@@ -170,10 +170,10 @@ check_domain(struct taskrun *t, struct err *err)
 
 	if (find_domain(&g, t, err) != 0)
 		return -1;
-	return g.present ? 0 :
-			   err_set(err, ERR_FAILED,
-			       "%s restarted or moved during the backup",
-			       taskrun_arg(t, "vm"));
+	return g.present ?
+	    0 :
+	    err_set(err, ERR_FAILED, "%s restarted or moved during the backup",
+		taskrun_arg(t, "vm"));
 }
 
 /* The lock comes first: a long wait for it must not keep the guest frozen. */

@@ -238,7 +238,7 @@ tool_talk(struct tool *t, const char *input, struct buf *out, struct err *err)
 			ssize_t n = write(t->child.in, input, left);
 
 			input += n > 0 ? n : 0;
-			left = n >= 0 ? left - (size_t)n :
+			left = n >= 0       ? left - (size_t)n :
 			    errno == EAGAIN ? left :
 					      0;
 		}

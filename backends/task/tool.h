@@ -44,15 +44,16 @@ ssize_t tool_read(struct tool *t, void *data, size_t n, struct err *err);
 int tool_write(struct tool *t, const void *data, size_t n, struct err *err);
 /* Adds what is waiting on its standard error to t->errors; never blocks. */
 void tool_hear(struct tool *t);
-/* -1 if the step is cancelled, or it has been silent for too long since then. */
+/* -1 if the step is cancelled, or it has been silent for too long since then.
+ */
 int tool_check_stall(const struct tool *t, int64_t since, struct err *err);
 /* Closes its input, adds the rest of its output to out (NULL: drops it) and
  * waits for its end. -1 unless it exits with 0; the error is then "NAME: " and
  * the last line of t->errors. */
 int tool_finish(struct tool *t, struct buf *out, struct err *err);
 /* Feeds it the input (or NULL), then as tool_finish. */
-int tool_talk(struct tool *t, const char *input, struct buf *out,
-    struct err *err);
+int
+tool_talk(struct tool *t, const char *input, struct buf *out, struct err *err);
 /* Asks it to end if it still runs. */
 void tool_free(struct tool *t);
 

@@ -151,7 +151,8 @@ volumes_step_clone(struct taskrun *t, struct err *err)
 
 	if (disk_check_idle(t, &from, err) != 0 ||
 	    volume_change(t, d.host, TOOL_ARGV("cow", from.path, d.path),
-		(struct hostcall_how){ .bytes = taskrun_number(t, "kb") * 1024 },
+		(struct hostcall_how){
+		    .bytes = taskrun_number(t, "kb") * 1024 },
 		err) != 0)
 		return -1;
 	return look_at(&v, t, &d, "", err);
@@ -243,8 +244,8 @@ volumes_step_snapshot(struct taskrun *t, struct err *err)
 	if (volume_change(t, d.host,
 		TOOL_ARGV("snapshot", d.path, to.path,
 		    taskrun_text(t, "%d", t->conf->snapshot_percent)),
-		(struct hostcall_how){ .insist = true,
-		    .bytes = taskrun_number(t, "kb") * 1024 },
+		(struct hostcall_how){
+		    .insist = true, .bytes = taskrun_number(t, "kb") * 1024 },
 		err) != 0 ||
 	    look_at(&v, t, &to, "", err) != 0)
 		return doubt(err);
@@ -283,7 +284,8 @@ volumes_step_rollback(struct taskrun *t, struct err *err)
 		return doubt(err);
 	if (s.present)
 		return err_set(err, ERR_UNKNOWN,
-		    "%s still exists. If lvs shows a pending merge, %s is rolled "
+		    "%s still exists. If lvs shows a pending merge, %s is "
+		    "rolled "
 		    "back at its next activation: do not start its VM before",
 		    snapshot.path, d.path);
 	printf("rolled %s back\n", d.path);

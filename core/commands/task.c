@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/commands/command_priv.h"
-#include "core/base/hash.h"
 
 /* command_task refuses what is too long. */
 #define UNLIMITED (SIZE_MAX / 4)
@@ -175,7 +175,8 @@ put_way_back(struct buf *settle, const struct task *t,
 /* The first value of a key counts, so the step's own come first. Of the
  * recovery, only the way back from renames keeps the VM from starting. */
 static void
-add_step(struct plan *p, const struct task *t, struct task_step *s, bool renames)
+add_step(struct plan *p, const struct task *t, struct task_step *s,
+    bool renames)
 {
 	bool recovers = s->phase >= TASK_THEN_RESUME;
 	struct request r;

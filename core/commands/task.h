@@ -53,8 +53,8 @@ struct task {
 	const struct conf *conf;
 	const struct plan *plan; /* that it will be added to */
 	uint32_t host, cluster;
-	const char *vm; /* of that cluster, which must stay stopped; or NULL */
-	uint32_t token; /* in the names of its scratch volumes */
+	const char *vm;  /* of that cluster, which must stay stopped; or NULL */
+	uint32_t token;  /* in the names of its scratch volumes */
 	struct buf args; /* of every step */
 	struct task_step *steps;
 	size_t n, cap;
@@ -67,9 +67,9 @@ void task_free(struct task *t);
 void task_share(struct task *t, const char *key, const char *value);
 
 /* Adds a step on the task's host. The pointer holds until the next one. */
-struct task_step *task_step(struct task *t, enum task_phase phase,
-    const char *name, const char *fmt, ...)
-    __attribute__((format(printf, 4, 5)));
+struct task_step *
+task_step(struct task *t, enum task_phase phase, const char *name,
+    const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 /* The arguments of that recovery step, which the first call adds. */
 struct buf *task_recovery(struct task *t, enum task_phase phase);
 

@@ -1,6 +1,6 @@
-/* Storage tasks within a job: core/commands/task.h. A task's recovery steps wait
- * until all its other steps are over, and run whatever became of the job. What
- * they leave undone goes into the journal as a notice. */
+/* Storage tasks within a job: core/commands/task.h. A task's recovery steps
+ * wait until all its other steps are over, and run whatever became of the job.
+ * What they leave undone goes into the journal as a notice. */
 #include <stdio.h>
 #include <string.h>
 
@@ -32,10 +32,11 @@ extent_of(const struct job *job, size_t step)
 	const struct request *r = &job->steps[step].plan.req;
 	struct extent x = { step, step, step + 1 };
 
-	while (x.first > 0 && task_is_same(&job->steps[x.first - 1].plan.req, r))
+	while (x.first > 0 &&
+	    task_is_same(&job->steps[x.first - 1].plan.req, r))
 		x.first--;
-	while (
-	    x.end < job->nsteps && task_is_same(&job->steps[x.end].plan.req, r))
+	while (x.end < job->nsteps &&
+	    task_is_same(&job->steps[x.end].plan.req, r))
 		x.end++;
 	for (x.recovery = x.first;
 	     x.recovery < x.end && !step_recovers(&job->steps[x.recovery]);)

@@ -267,9 +267,11 @@ recall_volumes(struct inventory *inv, const struct model *m)
 
 	for (const struct notice *n = NULL;
 	     (n = notice_next(m, NOTICE_DISKS, n)) != NULL;)
-		for (const char *s = n->text; (s = strchr(s, '\n')) != NULL; s++)
+		for (const char *s = n->text; (s = strchr(s, '\n')) != NULL;
+		     s++)
 			lines++;
-	inv->remembered = arena_array(&inv->mem, lines + 1, sizeof *inv->remembered);
+	inv->remembered =
+	    arena_array(&inv->mem, lines + 1, sizeof *inv->remembered);
 	for (const struct notice *n = NULL;
 	     (n = notice_next(m, NOTICE_DISKS, n)) != NULL;) {
 		uint32_t host = conf_find_host(m->conf, n->name);

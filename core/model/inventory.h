@@ -1,8 +1,8 @@
 #ifndef CORE_INVENTORY_H
 #define CORE_INVENTORY_H
 
-#include "core/model/model.h"
 #include "core/base/buf.h"
+#include "core/model/model.h"
 
 /* Pools, volumes, templates and backups, as the task "list" last printed them.
  * share/doc/internals/storage.md has the format. Hosts are not polled for this.
@@ -22,7 +22,7 @@ struct pool {
 	const struct conf_pool *declared; /* NULL: it was discovered */
 	const char *real; /* the directory without symbolic links; or "" */
 	bool unzeroed;    /* a thin pool that hands out chunks as they are */
-	bool writable_shared;             /* by lvmlockd or sole_writer */
+	bool writable_shared; /* by lvmlockd or sole_writer */
 };
 
 struct volume {
@@ -68,7 +68,7 @@ struct manifest {
 	struct manifest_disk {
 		const char *vdev, *path;
 		int64_t bytes;
-		const char *sum; /* of cksum(1); NULL in older backups */
+		const char *sum;    /* of cksum(1); NULL in older backups */
 		int64_t data_bytes; /* not zeros; 0: unknown */
 	} disks[MANIFEST_DISKS];
 	size_t ndisks;
@@ -87,12 +87,13 @@ struct inventory {
 	struct manifest manifest;
 	struct dependency *dependencies;
 	size_t ndependencies;
-	/* From the journal, for hosts that are not listed. No plan uses them. */
+	/* From the journal, for hosts that are not listed. No plan uses them.
+	 */
 	struct volume *remembered;
 	size_t nremembered;
 	/* The undo logs of the first release, a line each: file and command. */
 	const char *undo_logs;
-	uint64_t serial;  /* counts the listings */
+	uint64_t serial; /* counts the listings */
 };
 
 const struct inventory *inventory_of(const struct model *m);
@@ -100,7 +101,8 @@ const struct inventory *inventory_of(const struct model *m);
 void inventory_read(struct model *m, const char *text, size_t len);
 
 /* Appends the lines of that host's volumes, for NOTICE_DISKS. */
-void inventory_put_volumes(struct buf *out, const struct model *m, uint32_t host);
+void
+inventory_put_volumes(struct buf *out, const struct model *m, uint32_t host);
 
 /* Whether that host is asked for the pool. */
 bool inventory_lists(const struct conf *conf, const struct conf_pool *p,

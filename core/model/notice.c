@@ -148,7 +148,8 @@ notice_apply(struct model *m, const struct notice *n)
 	}
 	node = &m->notices[at];
 	x_replace(&node->text,
-	    n->kind == NOTICE_UNFINISHED || n->kind == NOTICE_DISKS ? n->text : text);
+	    n->kind == NOTICE_UNFINISHED || n->kind == NOTICE_DISKS ? n->text :
+								      text);
 	node->notice = (struct notice){ n->kind, n->cluster, node->name,
 		node->text, n->until_ms };
 	m->generation++;

@@ -22,7 +22,7 @@ enum notice_kind {
 	/* These two hold lines of any length, which are not cleaned. */
 	NOTICE_UNFINISHED, /* of a token: core/commands/unfinished.h */
 	NOTICE_DISKS,      /* of a host: its lines in the last inventory */
-	NOTICE_BACKUP, /* of a VM: its last good backup */
+	NOTICE_BACKUP,     /* of a VM: its last good backup */
 	/* Of a VM: the last such job, with its error or "". */
 	NOTICE_BACKUP_TRIED,
 	NOTICE_BACKUP_VERIFIED,

@@ -9,11 +9,11 @@
 #include "core/commands/argv.h"
 #include "core/config/conf_print.h"
 #include "core/config/conf_schema.h"
+#include "core/jobs/ledger.h"
 #include "core/model/notice.h"
 #include "core/safety/safety.h"
-#include "core/storage/vmdisk.h"
 #include "core/storage/steps.h"
-#include "core/jobs/ledger.h"
+#include "core/storage/vmdisk.h"
 
 /* The VM's format for that path; NULL if its definition lacks the disk. */
 static const char *
@@ -168,7 +168,8 @@ add_task(struct plan *p, const struct vm *vm, bool live, const struct model *m,
 	task_put(&t.args, "cluster", model_conf(m)->clusters[vm->cluster].name);
 	task_put(&t.args, "vm", vm->name);
 	args = &task_step(&t, TASK_PREPARE, "open", "open the backups of %s",
-	    vm->name)->args;
+	    vm->name)
+		    ->args;
 	task_put(args, "def_host", model_host(m, def_host)->name);
 	task_put(args, "def", def->path);
 	rc = put_disks(&t, vm, def, live, m, err);
@@ -177,11 +178,14 @@ add_task(struct plan *p, const struct vm *vm, bool live, const struct model *m,
 	buf_init(&rules, TASK_MAX);
 	if (vm->conf != NULL)
 		conf_print_vm(vm->conf, &rules);
-	args = &task_step(&t, TASK_FINISH, "commit", "complete the backup of %s",
-	    vm->name)->args;
+	args = &task_step(&t, TASK_FINISH, "commit",
+	    "complete the backup of %s", vm->name)
+		    ->args;
 	task_put(args, "rules", rules.p);
 	task_put(args, "consistency",
-	    !live ? "stopped" : c != NULL && c->freeze != NULL ? "frozen" : "crash");
+	    !live                              ? "stopped" :
+		c != NULL && c->freeze != NULL ? "frozen" :
+						 "crash");
 	buf_free(&rules);
 	task_recovery(&t, TASK_THEN_CLEAN);
 	task_add(p, &t, "back up %s", vm->name);
@@ -247,8 +251,8 @@ backup_plan(struct plan *p, uint32_t *task, const struct vm *vm, bool stop,
 }
 
 void
-backup_task(struct task *t, const struct plan *p, uint32_t cluster, const char *vm,
-    const struct conf *conf)
+backup_task(struct task *t, const struct plan *p, uint32_t cluster,
+    const char *vm, const struct conf *conf)
 {
 	uint32_t host = 0;
 

@@ -139,8 +139,10 @@ put_disks(struct newvm *n, const struct create *c, const struct model *m,
 			continue;
 		snprintf(name, sizeof name, "%s-%s", n->name, disks[i].name);
 		if (newvm_disk(path, n, name, format,
-			(struct new_volume){ .format = format, .kb = disks[i].kb,
-			    .image = disks[i].kind, .source = disks[i].source },
+			(struct new_volume){ .format = format,
+			    .kb = disks[i].kb,
+			    .image = disks[i].kind,
+			    .source = disks[i].source },
 			m, err) != 0)
 			return -1;
 		buf_puts(&n->text, i > 0 ? ", \"" : " \"");

@@ -35,9 +35,11 @@ dependants_next_snapshot(const struct model *m, const struct volume *v,
 	return NULL;
 }
 
-/* An image that cannot be read may have any other file beside it as its base. */
+/* An image that cannot be read may have any other file beside it as its base.
+ */
 static bool
-is_base(const struct dependency *d, const struct volume *v, const struct pool *p)
+is_base(const struct dependency *d, const struct volume *v,
+    const struct pool *p)
 {
 	size_t n = p != NULL ? strlen(p->real) : 0;
 
@@ -103,7 +105,7 @@ dependants_check_unused(const struct model *m, const struct volume *v,
 {
 	const struct vm *vm = vmdisk_user(m, v, NULL);
 
-	return vm == NULL ? 0 :
-			    err_set(err, ERR_REFUSED, "%s is a disk of %s",
-				v->name, vm->name);
+	return vm == NULL ?
+	    0 :
+	    err_set(err, ERR_REFUSED, "%s is a disk of %s", v->name, vm->name);
 }

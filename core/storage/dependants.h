@@ -13,7 +13,7 @@ const struct volume *dependants_next_snapshot(const struct model *m,
 enum dependants_kind {
 	DEPENDANTS_BY_NAME, /* overlays: a rename breaks them */
 	DEPENDANTS_BY_DATA, /* also classic snapshots and thin volumes on an
-	                     * external origin, but not its own snapshots */
+			     * external origin, but not its own snapshots */
 };
 
 /* Iterates likewise over the dependencies on the volume that a removal breaks,

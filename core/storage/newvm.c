@@ -209,7 +209,8 @@ newvm_disk(char path[DISK_PATH_MAX], struct newvm *n, const char *name,
 	char line[DISK_PATH_MAX + 2], other[OBS_NAME_MAX + 16];
 
 	if (n->ndisks == OBS_DEVICES_MAX)
-		return err_set(err, ERR_FAILED, "%s has too many disks", n->name);
+		return err_set(err, ERR_FAILED, "%s has too many disks",
+		    n->name);
 	if (pool_new_path(path, m, n->pool, name, format, err) != 0)
 		return -1;
 	snprintf(line, sizeof line, "\n%s\n", path);
@@ -293,8 +294,8 @@ newvm_put_volume(struct newvm *n, const char *path, const char *format)
 
 /* Writes the disk's specification again, for another kind of storage. */
 static int
-respecify(struct newvm *n, const struct obs_disk *d, const char *path, const char *format,
-    struct err *err)
+respecify(struct newvm *n, const struct obs_disk *d, const char *path,
+    const char *format, struct err *err)
 {
 	struct arena a = { NULL };
 	struct buf was = n->text;
@@ -328,8 +329,7 @@ respecify(struct newvm *n, const struct obs_disk *d, const char *path, const cha
 	arena_free(&a);
 	return found ? 0 :
 		       err_set(err, ERR_FAILED,
-			   "cannot find disk %s in the definition",
-			   d->vdev);
+			   "cannot find disk %s in the definition", d->vdev);
 }
 
 int

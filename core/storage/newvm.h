@@ -19,7 +19,7 @@ struct newvm {
 	const struct pool *pool; /* if set, the host must share it */
 	int64_t mem_kb;
 	bool start;
-	bool for_test; /* its disks go when its task ends */
+	bool for_test;          /* its disks go when its task ends */
 	const struct vm *moved; /* the VM whose place it takes; or NULL */
 	uint64_t seed;
 	/* From newvm_begin. */

@@ -5,10 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
 #include "core/commands/argv.h"
 #include "core/model/notice.h"
 #include "core/storage/lun.h"
-#include "core/base/globs.h"
 
 #define NAME_CHARS ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.-"
 
@@ -40,8 +40,10 @@ const struct pool *
 pool_of(const struct model *m, uint32_t host, const char *path)
 {
 	const struct volume *v = pool_volume(m, host, path);
-	const struct volume absent = { .host = host, .path = path,
-		.name = strrchr(path, '/') + 1, .thin = "" };
+	const struct volume absent = { .host = host,
+		.path = path,
+		.name = strrchr(path, '/') + 1,
+		.thin = "" };
 
 	return pool_of_volume(m, v != NULL ? v : &absent);
 }
@@ -86,7 +88,7 @@ pool_choose(const struct model *m, uint32_t host, const char *name)
 	     p++) {
 		if (p->host != host ||
 		    (name != NULL ? strcmp(p->name, name) != 0 :
-			pool_has_files(p) && p->declared == NULL))
+				    pool_has_files(p) && p->declared == NULL))
 			continue;
 		if (best == NULL ||
 		    ((p->declared == NULL) != (best->declared == NULL) ?

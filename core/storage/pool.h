@@ -58,7 +58,8 @@ int64_t pool_snapshot_kb(const struct model *m, const struct pool *p,
 int pool_check_space(const struct pool *p, int64_t kb, struct err *err);
 /* The path for a new volume; -1 if it is taken. */
 int pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
-    const struct pool *p, const char *name, const char *format, struct err *err);
+    const struct pool *p, const char *name, const char *format,
+    struct err *err);
 /* Beside that path: "DIRECTORY/KIND.LABEL..NAME". */
 void pool_aside_path(char out[DISK_PATH_MAX], const char *path,
     const char *kind, const char *label);

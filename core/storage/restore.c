@@ -207,7 +207,8 @@ replace_disk(struct task *t, const struct vm *vm, const struct obs_disk *d,
 		    saved->vdev);
 	if (vmdisk_path(path, d, err) != 0)
 		return -1;
-	v = volume_for(saved, verbatim ? "raw" : vmdisk_copy_format(path, d->format));
+	v = volume_for(saved,
+	    verbatim ? "raw" : vmdisk_copy_format(path, d->format));
 	v.path = path;
 	if (strcmp(verbatim ? was->format : v.format, d->format) != 0)
 		return err_set(err, ERR_FAILED,
@@ -253,8 +254,7 @@ restore_over(struct plan *p, const struct vm *vm, const char *vdev,
 	     rc == 0 && s < x->disks + x->ndisks; s++)
 		if (vdev == NULL || strcmp(vdev, s->vdev) == 0) {
 			rc = replace_disk(&t, vm, disk_of(d, s->vdev),
-			    disk_of(&was, s->vdev), s, label,
-			    m, err);
+			    disk_of(&was, s->vdev), s, label, m, err);
 			any = true;
 		}
 	task_add(p, &t, "restore %s from backup %s", vm->name, x->id);

@@ -124,13 +124,13 @@ add_copy(struct task *t, const struct new_volume *v, const char *scratch,
     const struct model *m)
 {
 	char pool[TASK_VALUE];
-	struct buf *args = &task_step(t, TASK_PREPARE, "copy",
-	    "copy %s to %s and verify it",
-	    v->from != NULL      ? v->from->path :
-		v->saved != NULL ? "the backup" :
-				   "the image",
-	    name_of(v->path))
-				->args;
+	struct buf *args =
+	    &task_step(t, TASK_PREPARE, "copy", "copy %s to %s and verify it",
+		v->from != NULL      ? v->from->path :
+		    v->saved != NULL ? "the backup" :
+				       "the image",
+		name_of(v->path))
+		 ->args;
 
 	key_of(pool, v->pool, m);
 	task_put(args, "path", scratch);
@@ -169,8 +169,8 @@ add_filling(struct task *t, const struct new_volume *v, const char *scratch,
 		task_put(args, "source", v->source);
 		task_putf(args, "kb", "%" PRId64, v->kb);
 	}
-	args = &task_step(t, TASK_PREPARE, "create",
-	    "allocate %s in pool %s", name_of(v->path), v->pool->name)
+	args = &task_step(t, TASK_PREPARE, "create", "allocate %s in pool %s",
+	    name_of(v->path), v->pool->name)
 		    ->args;
 	task_put(args, "path", scratch);
 	task_put(args, "format", v->format);
@@ -292,8 +292,8 @@ steps_snapshot(struct task *t, const struct volume *v, const char *to,
 		return claim(t, p, pool_snapshot_kb(m, p, v), m, err);
 	}
 	steps_scratch(scratch, t, to);
-	args =
-	    &task_step(t, TASK_PREPARE, "snapshot", "snapshot %s", v->path)->args;
+	args = &task_step(t, TASK_PREPARE, "snapshot", "snapshot %s", v->path)
+		    ->args;
 	task_put(args, "path", v->path);
 	task_put(args, "to", scratch);
 	task_putf(args, "kb", "%" PRId64, v->kb);

@@ -11,7 +11,8 @@ struct new_volume {
 	const struct pool *pool;
 	const char *path, *format; /* as qemu-img calls it */
 	int64_t kb;                /* 0: that of the image */
-	/* An image to prepare: template, image, seed or swap, and its source. */
+	/* An image to prepare: template, image, seed or swap, and its source.
+	 */
 	const char *image, *source;
 	/* Another volume, which is idle. A clone has its pool and format. */
 	const struct volume *from;
@@ -22,8 +23,8 @@ struct new_volume {
 };
 
 /* Fills it under a scratch name, and gives it its own name last. */
-int steps_make(struct task *t, const struct new_volume *v, const struct model *m,
-    struct err *err);
+int steps_make(struct task *t, const struct new_volume *v,
+    const struct model *m, struct err *err);
 /* Its snapshots follow it. `listed`, unless NULL, gets each path. */
 int steps_rename(struct task *t, struct buf *listed, const struct volume *v,
     const char *to, const struct model *m, struct err *err);

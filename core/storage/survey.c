@@ -13,7 +13,8 @@ put_place(struct buf *places, const char *type, const char *location, size_t n)
 	char line[2 * DISK_PATH_MAX];
 
 	snprintf(line, sizeof line, "\n%s:%.*s\n", type, (int)n, location);
-	if (memchr(location, '\n', n) == NULL && strstr(places->p, line) == NULL)
+	if (memchr(location, '\n', n) == NULL &&
+	    strstr(places->p, line) == NULL)
 		buf_puts(places, line + 1);
 }
 

@@ -6,13 +6,13 @@
 #include <string.h>
 
 #include "core/actions/autostart.h"
-#include "core/model/defdiff.h"
-#include "core/model/pacemaker.h"
-#include "core/storage/vmdisk.h"
 #include "core/base/mem.h"
 #include "core/commands/unfinished.h"
+#include "core/model/defdiff.h"
+#include "core/model/pacemaker.h"
 #include "core/storage/dependants.h"
 #include "core/storage/steps.h"
+#include "core/storage/vmdisk.h"
 
 /* Observers ignore a definition with this suffix. */
 static const char disabled[] = ".disabled";
@@ -77,8 +77,10 @@ set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
 		pool_aside_path(aside, d->path, "deleted", label);
 		snprintf(path, sizeof path, "%s%s", aside, disabled);
 		rc = steps_rename(&t, listed,
-		    &(struct volume){ .host = i, .path = d->path,
-			.name = strrchr(d->path, '/') + 1, .thin = "-" },
+		    &(struct volume){ .host = i,
+			.path = d->path,
+			.name = strrchr(d->path, '/') + 1,
+			.thin = "-" },
 		    path, m, err);
 	}
 	task_add(p, &t, "%s %s",
@@ -238,10 +240,12 @@ plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
 
 		if (fates[i] == FATE_CHOSEN)
 			rc = undelete ?
-			    recover(&t, listed, v, name_before(v, label), m, err) :
+			    recover(&t, listed, v, name_before(v, label), m,
+				err) :
 			    add_removal(&t, listed, fates, v, m, err);
 	}
-	t.vm = undelete && vmdisk_existing(m, cluster, label) == NULL ? label : NULL;
+	t.vm = undelete && vmdisk_existing(m, cluster, label) == NULL ? label :
+									NULL;
 	if (rc == 0 && t.n > 0)
 		task_add(p, &t, "%s %s", undelete ? "recover" : "purge",
 		    label != NULL ? label : "all that was set aside");
@@ -257,7 +261,8 @@ plan_all(struct plan *p, struct buf *listed, const char *cluster,
 {
 	const struct conf *conf = model_conf(m);
 
-	if (cluster != NULL && conf_find_cluster(conf, cluster) == CONF_NO_CLUSTER)
+	if (cluster != NULL &&
+	    conf_find_cluster(conf, cluster) == CONF_NO_CLUSTER)
 		return err_set(err, ERR_USAGE, "no cluster is called '%s'",
 		    cluster);
 	for (uint32_t i = 0; i < conf->nclusters; i++) {

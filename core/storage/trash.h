@@ -10,11 +10,11 @@
 int trash_delete(struct plan *p, struct buf *listed, const struct vm *vm,
     const struct model *m, struct err *err);
 /* cluster NULL: whichever has that label. */
-int trash_recover(struct plan *p, struct buf *listed, const char *cluster, const char *label,
-    const struct model *m, struct err *err);
+int trash_recover(struct plan *p, struct buf *listed, const char *cluster,
+    const char *label, const struct model *m, struct err *err);
 /* label NULL: everything that was set aside. */
-int trash_purge(struct plan *p, struct buf *listed, const char *cluster, const char *label,
-    const struct model *m, struct err *err);
+int trash_purge(struct plan *p, struct buf *listed, const char *cluster,
+    const char *label, const struct model *m, struct err *err);
 
 /* Destroys a volume of the inventory, and its snapshots. */
 int trash_remove(struct task *t, struct buf *listed, const struct volume *v,

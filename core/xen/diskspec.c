@@ -35,7 +35,8 @@ take_format(struct spec *d, const char *s)
 
 	d->has_format = true;
 	for (size_t i = 0; i < COUNT(formats); i++)
-		if (starts(s, formats[i][0]) == strcspn(s, ":") && isalpha((unsigned char)*s))
+		if (starts(s, formats[i][0]) == strcspn(s, ":") &&
+		    isalpha((unsigned char)*s))
 			d->format = formats[i][1];
 }
 

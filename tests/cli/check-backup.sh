@@ -13,7 +13,8 @@ backups() { # COUNT
 	deck 0 c backup list db --json
 	[ "$(wc -l <"$tmp/out")" = "$1" ] || fail "not $1 backups"
 }
-task_group() { cat "$tmp"/state/xendeck/journal.db-run-*-1.pid; }
+copying() { grep -ls xendeck-progress "$tmp"/state/xendeck/journal.db-run-* >"$tmp/run"; }
+task_group() { cat "$(<"$tmp/run").pid"; }
 
 echo 'two words' >"$tmp/secret"
 guest alpha db
@@ -58,18 +59,20 @@ deck 6 c alarms
 says out 'db: could not back up'
 echo 'two words' >"$tmp/secret"
 
-# A second job is refused, and the next task clears up after kill -9.
+# A second job is refused, and the job clears up after kill -9 of its step.
 store 'backup_on_host = false; backup_bandwidth = "16K";'
 begin -c "$tmp/c.conf" backup restore db --as slow
-until_true 60 compgen -G "$tmp/raw/xdtmp.*" >/dev/null || fail 'no restore'
+until_true 60 copying || fail 'no restore'
+compgen -G "$tmp/raw/xdtmp.*" >/dev/null || fail 'no scratch volume'
 group=$(task_group)
 deck 1 c backup create db
 says err 'another backup job'
 kill -9 -- "-$group"
 ends 7
+pool_has raw db-root.img
 
 begin -c "$tmp/c.conf" backup create db
-until_true 60 grep -rqs xendeck-progress "$tmp/state/xendeck" --include='*-run-*' || fail 'no progress'
+until_true 60 copying || fail 'no progress'
 kill -INT "$pid"
 ends 1
 pool_has raw db-root.img

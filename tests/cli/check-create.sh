@@ -73,18 +73,14 @@ create 1 -t base bad
 rm "$tmp/alpha/bin/dd"
 pool_has raw 'one-root.img one-swap.img'
 
-# A failed clean-up does not fail a task, and the next task catches up on it.
-mkdir "$tmp/broken"
+# A task removes its directory, even parts that nobody may enter, as an unpacked guest has.
 # shellcheck disable=SC2016
-printf '#!/bin/sh\n[ "$1" != -rf ] && exec /bin/rm "$@"\n' >"$tmp/broken/rm"
-chmod +x "$tmp/broken/rm"
-PATH=$tmp/broken:$PATH deck 0 c volume clone one-swap.img copy.img
-# chmod -R fails if ssh removes its socket at that moment.
-mv "$tmp"/broken/{rm,was-rm}
-ln -s /bin/false "$tmp/broken/chmod"
-PATH=$tmp/broken:$PATH deck 0 c volume clone one-swap.img copy2.img
-[ -z "$(find "$tmp" -path '*/tasks-*/*')" ] || fail 'a task left its work directory'
-rm "$tmp"/raw/copy{,2}.img
+printf '#!/bin/sh\nmkdir -p "$(echo %s/task-*)/locked/in" && chmod 0 %s/task-*/locked\nexec %s "$@"\n' \
+    "$tmp/state/xendeck" "$tmp/state/xendeck" "$(command -v mv)" >"$tmp/alpha/bin/mv"
+chmod +x "$tmp/alpha/bin/mv"
+deck 0 c volume clone one-swap.img copy.img
+[ -z "$(find "$tmp" -name 'task-*')" ] || fail 'a task left its directory'
+rm "$tmp/raw/copy.img" "$tmp/alpha/bin/mv"
 
 deck 0 c volume snapshot one-swap.img before --yes
 deck 0 c volume resize one-swap.img +8M --yes

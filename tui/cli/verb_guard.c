@@ -10,6 +10,7 @@
 #include "core/ha/guard.h"
 #include "core/safety/safety.h"
 #include "core/storage/backup.h"
+#include "core/storage/leftovers.h"
 #include "tui/cli/verb.h"
 #include "tui/session/monitoring.h"
 #include "tui/session/preflight.h"
@@ -19,7 +20,6 @@
 #include "tui/term/signals.h"
 #include "tui/term/text.h"
 #include "tui/wall/wall_journal.h"
-#include "core/storage/leftovers.h"
 
 struct guarded {
 	struct guard *guard; /* NULL: the cluster is only monitored */

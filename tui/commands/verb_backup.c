@@ -256,9 +256,9 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 			continue;
 		backup_task(&t, &out->plan, b->cluster, b->vm, model_conf(m));
 		task_put(&t.args, "backup", id);
-		task_step(&t, TASK_FINISH, "forget", "delete backup %s of %s", id, b->vm);
-		task_add(&out->plan, &t,
-		    "delete backup %s of %s", id, b->vm);
+		task_step(&t, TASK_FINISH, "forget", "delete backup %s of %s",
+		    id, b->vm);
+		task_add(&out->plan, &t, "delete backup %s of %s", id, b->vm);
 	}
 	snprintf(out->word, sizeof out->word, "%s", call->args.v[0]);
 	return out->plan.n == 1 ?

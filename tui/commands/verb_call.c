@@ -8,10 +8,10 @@
 
 #include "core/base/units.h"
 #include "core/base/utf8.h"
-#include "core/safety/safety.h"
-#include "tui/session/target.h"
 #include "core/commands/unfinished.h"
+#include "core/safety/safety.h"
 #include "core/storage/leftovers.h"
+#include "tui/session/target.h"
 
 static const struct verb_option *
 find_option(const struct verb *v, const char *word)
@@ -111,7 +111,10 @@ struct inventory_want
 verb_call_wants(const struct verb_call *call)
 {
 	return (struct inventory_want){ call->verb->wants |
-		    (call->verb->wants != 0 && verb_call_option(call, "--vm") != NULL ? WANT_POOLS : 0),
+		    (call->verb->wants != 0 &&
+				verb_call_option(call, "--vm") != NULL ?
+			    WANT_POOLS :
+			    0),
 		verb_call_option(call, "--cluster"),
 		call->args.n == 1 ? call->args.v[0] : NULL,
 		verb_call_option(call, "--backup") };

@@ -44,8 +44,9 @@ plan_undelete(struct verb_result *out, const struct verb_call *call,
 
 	buf_init(&listed, TASK_MAX);
 	if (rc == 0)
-		rc =
-		    trash_recover(&out->plan, &listed, verb_call_option(call, "--cluster"), call->args.v[0], m, err);
+		rc = trash_recover(&out->plan, &listed,
+		    verb_call_option(call, "--cluster"), call->args.v[0], m,
+		    err);
 	warn(out, "This recovers:", &listed);
 	out->harmless = true;
 	return rc;
@@ -62,8 +63,9 @@ plan_purge(struct verb_result *out, const struct verb_call *call,
 	if (call->args.n != !all)
 		return err_set(err, ERR_USAGE, "expected one name, or --all");
 	buf_init(&listed, TASK_MAX);
-	rc = trash_purge(&out->plan, &listed, verb_call_option(call, "--cluster"), all ? NULL : call->args.v[0], m,
-	    err);
+	rc = trash_purge(&out->plan, &listed,
+	    verb_call_option(call, "--cluster"), all ? NULL : call->args.v[0],
+	    m, err);
 	warn(out, "This destroys permanently:", &listed);
 	snprintf(out->word, sizeof out->word, "%s",
 	    all ? "purge" : call->args.v[0]);

@@ -7,8 +7,8 @@
 
 /* Its first own disk. */
 static int
-begin_from_vm(struct task *t, const struct plan *p, const char **type, const char *name,
-    const struct model *m, struct err *err)
+begin_from_vm(struct task *t, const struct plan *p, const char **type,
+    const char *name, const struct model *m, struct err *err)
 {
 	const struct vm *vm = verb_call_find_vm(name, m, err);
 	char path[DISK_PATH_MAX];
@@ -82,11 +82,12 @@ plan_add_template(struct verb_result *out, const struct verb_call *call,
 	task_put(&t.args, "name", call->args.v[0]);
 	task_put(&t.args, "setup", setup);
 	task_put(&t.args, "type", type != NULL ? type : "pvh");
-	task_step(&t, TASK_PREPARE, "template_build", "build the image of template %s", call->args.v[0]);
-	task_step(&t, TASK_FINISH, "template_publish", "add the template %s", call->args.v[0]);
-	task_put(task_recovery(&t, TASK_THEN_CLEAN), "draft", "yes");
-	task_add(&out->plan, &t, "add the template %s",
+	task_step(&t, TASK_PREPARE, "template_build",
+	    "build the image of template %s", call->args.v[0]);
+	task_step(&t, TASK_FINISH, "template_publish", "add the template %s",
 	    call->args.v[0]);
+	task_put(task_recovery(&t, TASK_THEN_CLEAN), "draft", "yes");
+	task_add(&out->plan, &t, "add the template %s", call->args.v[0]);
 	out->harmless = true;
 	return 0;
 }
@@ -104,10 +105,10 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		    call->args.v[0]);
 	begin_here(&t, &out->plan, model_conf(m));
 	task_put(&t.args, "name", call->args.v[0]);
-	task_step(&t, TASK_FINISH, "template_delete", "delete the template %s", call->args.v[0]);
-	task_put(task_recovery(&t, TASK_THEN_CLEAN), "draft", "yes");
-	task_add(&out->plan, &t, "delete the template %s",
+	task_step(&t, TASK_FINISH, "template_delete", "delete the template %s",
 	    call->args.v[0]);
+	task_put(task_recovery(&t, TASK_THEN_CLEAN), "draft", "yes");
+	task_add(&out->plan, &t, "delete the template %s", call->args.v[0]);
 	snprintf(out->word, sizeof out->word, "%s", call->args.v[0]);
 	return 0;
 }

@@ -5,13 +5,13 @@
 
 #include "core/base/globs.h"
 #include "core/model/health.h"
-#include "core/storage/trash.h"
-#include "core/storage/vmdisk.h"
-#include "tui/commands/verb_call.h"
+#include "core/model/notice.h"
 #include "core/storage/dependants.h"
 #include "core/storage/leftovers.h"
 #include "core/storage/steps.h"
-#include "core/model/notice.h"
+#include "core/storage/trash.h"
+#include "core/storage/vmdisk.h"
+#include "tui/commands/verb_call.h"
 
 /* The volume that a command names, on the host that must change it. */
 struct target {
@@ -130,8 +130,9 @@ static int
 provide(struct verb_result *out, const struct target *t, const char *name,
     int64_t kb, struct err *err)
 {
-	const char *format = t->volume != NULL ? vmdisk_format(t->m, t->volume) :
-						 pool_format(t->pool);
+	const char *format = t->volume != NULL ?
+	    vmdisk_format(t->m, t->volume) :
+	    pool_format(t->pool);
 	char path[DISK_PATH_MAX];
 	const struct new_volume v = { .pool = t->pool,
 		.path = path,
@@ -235,7 +236,9 @@ plan_resize(struct verb_result *out, const struct verb_call *call,
 	if (kb == t.volume->kb)
 		return 0;
 	if (kb > t.volume->kb)
-		return pool_check_space(t.pool, pool_is_sparse(t.pool) ? 0 : kb - t.volume->kb, err) != 0 ?
+		return pool_check_space(t.pool,
+			   pool_is_sparse(t.pool) ? 0 : kb - t.volume->kb,
+			   err) != 0 ?
 		    -1 :
 		    resize(out, &t, kb, err);
 	insist(out, &t,
@@ -246,7 +249,8 @@ plan_resize(struct verb_result *out, const struct verb_call *call,
 		    "that is smaller than %s is now; add --shrink to cut its "
 		    "end off",
 		    t.volume->name);
-	if (check_no_drbd(&t, "shrink", err) != 0 || check_stopped(&t, err) != 0 ||
+	if (check_no_drbd(&t, "shrink", err) != 0 ||
+	    check_stopped(&t, err) != 0 ||
 	    dependants_check(m, t.volume, DEPENDANTS_BY_DATA, err) != 0)
 		return -1;
 	return resize(out, &t, kb, err);
@@ -262,7 +266,8 @@ plan_rename(struct verb_result *out, const struct verb_call *call,
 	if (find_target(&t, 2, call, m, err) != 0 ||
 	    dependants_check_unused(m, t.volume, err) != 0 ||
 	    pool_check_name(call->args.v[1], err) != 0 ||
-	    pool_new_path(path, m, t.pool, call->args.v[1], vmdisk_format(m, t.volume), err) != 0)
+	    pool_new_path(path, m, t.pool, call->args.v[1],
+		vmdisk_format(m, t.volume), err) != 0)
 		return -1;
 	return rename_to(out, &t, path, err);
 }
@@ -336,7 +341,8 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	struct task task;
 	int rc;
 
-	if (find_target(&t, 1, call, m, err) != 0 || dependants_check_unused(m, t.volume, err) != 0)
+	if (find_target(&t, 1, call, m, err) != 0 ||
+	    dependants_check_unused(m, t.volume, err) != 0)
 		return -1;
 	if (!is_snapshot(t.volume) && !trash_holds(t.volume) &&
 	    t.volume->origin[0] == '\0') {
@@ -493,7 +499,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		{ 's', "Snapshot", "volume snapshot", false },
 		{ 'd', "Delete", "volume delete", false },
 		{ 'c', "Clone", "volume clone", false },
-		{ 'u', "Roll back", "volume rollback", false }, { 'r', "Repair", "volume repair", true }, { .key = 0 } };
+		{ 'u', "Roll back", "volume rollback", false },
+		{ 'r', "Repair", "volume repair", true }, { .key = 0 } };
 	const struct inventory *inv = inventory_of(m);
 	struct vmdisk_index index;
 

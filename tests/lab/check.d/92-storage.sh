@@ -9,10 +9,11 @@ cleanup() {
 ends_behind() { # CODE REGEX
 	[ "$status" = "$1" ] && says "$2" cat "$tmp/out"
 }
+copying() { grep -ls xendeck-progress "$tmp"/state/xendeck/journal.db-run-* >"$tmp/run"; }
 slow_backup() {
 	xd backup create new-wiz >"$tmp/out" 2>&1 &
 	verb=$!
-	eventually 200 grep -rqs xendeck-progress "$tmp/state/xendeck" --include='*-run-*'
+	eventually 200 copying
 }
 by_hand() {
 	local repo=$tmp/state/xendeck/backups/lab/new-wiz id
@@ -28,7 +29,7 @@ storage_ready
 screen_ready
 screen_keys ':create --on alpha -i 10.77.0.132/24' Enter new-wiz Tab tiny Tab Tab Tab Tab 160M Tab 64M
 check "the wizard previews the definition" eventually 120 screen_says 'memory = 160'
-check "and creates the VM" screen_does 'create the disks of new-wiz' Enter
+check "and creates the VM" screen_does 'allocate new-wiz-root' Enter
 check "which answers" answers 10.77.0.132 400
 screen_end TERM
 
@@ -57,7 +58,7 @@ storage = { snapshot_percent = 1; backup_bandwidth = "1M"; };
 backups = ( { match = "*"; freeze = "touch $tmp/frozen"; thaw = "rm -f $tmp/frozen"; } );
 END
 slow_backup
-kill -9 -- "-$(cat "$tmp"/state/xendeck/journal.db-run-*-1-1.pid)"
+kill -9 -- "-$(cat "$(<"$tmp/run").pid")"
 wait "$verb"
 slow_backup
 console_says alpha new-wiz 'dd if=/dev/zero of=/mnt/big bs=1M count=12 conv=fsync' 'records out' >/dev/null
