@@ -1,11 +1,13 @@
 /* Any bytes as an inventory, whose backup is then restored; as a task's
- * argument; as a notice's key; and as an xm guest file. */
+ * argument; as a notice's key and text; and as an xm guest file. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/commands/unfinished.h"
 #include "core/model/notice.h"
+#include "core/storage/leftovers.h"
 #include "core/storage/restore.h"
 #include "core/storage/trash.h"
 #include "core/xen/xmconvert.h"
@@ -23,11 +25,21 @@ try_inventory(const struct conf *conf, const char *text, struct buf *out)
 
 	plan_init(&p);
 	inventory_read(m, text, strlen(text));
-	trash_recover(&p, out, "db", m, &err);
+	trash_recover(&p, out, NULL, "db", m, &err);
+	trash_purge(&p, out, NULL, NULL, m, &err);
 	if (restore_manifest(m, "db", &err) != NULL)
 		restore_test(&p, &vm, 1, m, &err);
 	if (notice_read(&notice, conf, text, 1, text))
 		notice_apply(m, &notice);
+	notice = (struct notice){ NOTICE_UNFINISHED, 0, "1", text, INT64_MAX };
+	notice_apply(m, &notice);
+	unfinished_check_vm(m, 0, "db", &err);
+	unfinished_check_path(m, "/a", &err);
+	leftovers_plan(&p, m, &err);
+	notice.kind = NOTICE_DISKS;
+	notice.name = "h";
+	notice_apply(m, &notice);
+	inventory_read(m, NULL, 0);
 	newvm_free(&vm);
 	plan_free(&p);
 	model_free(m);

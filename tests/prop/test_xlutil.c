@@ -48,6 +48,11 @@ compare_disk(const char *spec)
 		same(spec, ours.target, theirs.pdev_path);
 		same(spec, ours.vdev, theirs.vdev);
 		same(spec, ours.script, theirs.script);
+		if (theirs.format != LIBXL_DISK_FORMAT_EMPTY)
+			same(spec, ours.format,
+			    theirs.format == LIBXL_DISK_FORMAT_VHD ?
+				"vpc" :
+				libxl_disk_format_to_string(theirs.format));
 		same(spec, ours.readonly ? "r" : "w",
 		    theirs.readwrite ? "w" : "r");
 	}
@@ -70,7 +75,7 @@ disks(void **state)
 		"cdrom", "devtype=cdrom", "devtype=disk", "format=raw",
 		"vdev=xvdb", "access=r", "access=w", "script=block-x",
 		"backendtype=phy", "specification=xen", "no-discard",
-		"target=/a", "target=iqn=a:b" };
+		"target=/a", "target=iqn=a:b", "vhd", "format=qed", "qcow:/a" };
 	static const char *const commas[] = { ",", ",", ", " };
 	unsigned valid = 0;
 	struct buf b;

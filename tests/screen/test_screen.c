@@ -262,11 +262,11 @@ devices(struct scene *s)
 		"br-storage", NULL, NULL };
 	d->ndisks = 3;
 	d->disks = arena_array(a, 3, sizeof *d->disks);
-	d->disks[0] = (struct obs_disk){ "hda", "/dev/vgs/win2022", false, NULL };
+	d->disks[0] = (struct obs_disk){ "hda", "/dev/vgs/win2022", false, NULL, NULL };
 	d->disks[1] = (struct obs_disk){ "hdb", "/dev/disk/by-path/"
 		"ip-192.0.2.9:3260-iscsi-iqn.2026-01.net.example:storage."
-		"win2022-data-lun-1", false, NULL };
-	d->disks[2] = (struct obs_disk){ "hdc", NULL, true, NULL };
+		"win2022-data-lun-1", false, NULL, NULL };
+	d->disks[2] = (struct obs_disk){ "hdc", NULL, true, NULL, NULL };
 	s->clock_ahead_ms = 3600000;
 	scene_pass(s, 5, 0xf);
 	scene_pass(s, 30, 0xf & ~(1u << BETA));

@@ -8,9 +8,9 @@ cleanup() {
 	drop_group alpha vgf
 }
 
-sum_of() { on alpha "dd if=/dev/vgf/new-$1-root iflag=direct bs=1M status=none | cksum"; }
+sum_of() { on alpha "dd if=/dev/vgf/disk-$1 iflag=direct bs=1M status=none | cksum"; }
 holds() { [ "$(sum_of "$1")" = "$2" ]; }
-scramble() { on alpha "dd if=/dev/urandom of=/dev/vgf/new-$1-root bs=1M count=8 conv=fsync status=none"; }
+scramble() { on alpha "dd if=/dev/urandom of=/dev/vgf/disk-$1 bs=1M count=8 conv=fsync status=none"; }
 has_scratch() { says xdtmp on alpha lvs vgf; }
 
 # Restores that VM, and cuts the power when its old disk has just been set aside.
@@ -30,13 +30,13 @@ interrupt_restore() {
 
 xendeck_ready
 local_group alpha vgf
-on alpha 'lvcreate -qq -T -L 32M vgf/pool; lvcreate -qq -V 8M -T vgf/pool -n new-thin-root; lvcreate -qq -L 8M -n new-thick-root vgf'
+on alpha 'lvcreate -qq -T -L 32M vgf/pool; lvcreate -qq -V 8M -T vgf/pool -n disk-thin; lvcreate -qq -L 8M -n disk-thick vgf'
 for kind in thick thin; do
 	on alpha "cat >/etc/xen/new-$kind.cfg" <<-END
 	name = "new-$kind"
 	memory = 64
 	kernel = "/boot/guest/vmlinuz"
-	disk = [ "/dev/vgf/new-$kind-root,raw,xvda,rw" ]
+	disk = [ "/dev/vgf/disk-$kind,raw,xvda,rw" ]
 	END
 	scramble $kind
 	saved=$(sum_of $kind)
@@ -67,5 +67,5 @@ check "it leaves the disk alone" holds thick "$kept"
 check "and no scratch volume" not has_scratch
 
 on alpha 'dd if=/dev/urandom of=/dev/vgf/rest bs=1M count=8 conv=fsync status=none; lvremove -qq -y vgf/rest'
-check "a volume grows into used extents" ends 0 '16 MiB' xd volume resize new-thick-root 16M --yes
-check "which read as zeros" on alpha 'dd if=/dev/vgf/new-thick-root bs=1M skip=8 iflag=direct status=none | cmp -n 8388608 - /dev/zero'
+check "a volume grows into used extents" ends 0 '16 MiB' xd volume resize disk-thick 16M --yes
+check "which read as zeros" on alpha 'dd if=/dev/vgf/disk-thick bs=1M skip=8 iflag=direct status=none | cmp -n 8388608 - /dev/zero'

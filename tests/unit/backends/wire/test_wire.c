@@ -410,7 +410,7 @@ test_endless_line(void **state)
 	memset(target, 't', sizeof target);
 	target[sizeof target - 1] = '\0';
 	for (size_t i = 0; i < DEVICES; i++)
-		disks[i] = (struct obs_disk){ "xvda", target, false, NULL };
+		disks[i] = (struct obs_disk){ "xvda", target, false, NULL, NULL };
 	for (uint32_t i = 0; i < DOMS; i++) {
 		add_dom(f, i, "a");
 		f->obs.doms[i].disks = disks;

@@ -349,7 +349,7 @@ test_limits(void **state)
 static void
 test_compose(void **state)
 {
-	struct obs_disk disk = { "xvda", "/dev/vg/a", true, NULL };
+	struct obs_disk disk = { "xvda", "/dev/vg/a", true, NULL, NULL };
 	struct obs_nic nics[2] = { { 0, "00:16:3e:00:00:01", "br0", NULL, NULL },
 		{ 1, NULL, "br1", "192.0.2.1", NULL } };
 	struct def from = { .name = "a\"b\\", .uuid.b = { 1, 2 },
