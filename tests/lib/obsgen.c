@@ -97,7 +97,7 @@ devices(struct obsgen *g, struct arena *a, struct obs_dom *d)
 	for (size_t i = 0; i < d->ndisks; i++)
 		d->disks[i] = (struct obs_disk){ text(g, a, OBS_TEXT_MAX),
 		    text(g, a, OBS_TEXT_MAX), chance(g, 50),
-		    text(g, a, OBS_TEXT_MAX) };
+		    text(g, a, OBS_TEXT_MAX), NULL };
 }
 
 /* Changes each member with the given chance. */
