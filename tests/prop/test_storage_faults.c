@@ -30,6 +30,7 @@ extern const struct verb verb_create, verb_clone, verb_import, verb_relocate,
     verb_backup_prune, verb_backup_extract;
 
 enum { DISK_BYTES = 64 * 1024, MIB = 1 << 20, STAMP = 32 };
+enum { FREEZING_STEP = 1 }; /* of a running VM's backup */
 
 /* What a file holds. The second disk of a VM follows its first. */
 enum content {
@@ -495,30 +496,36 @@ applies(enum fault_kind kind, unsigned calls)
 		kind != FAULT_CUT_AFTER);
 }
 
+/* The one fault of a slow step. */
+static enum fault_kind
+pick_fault(const struct kind *k, size_t step, unsigned calls)
+{
+	enum fault_kind kind = FAULT_FAIL +
+	    (unsigned)(pick(k->name, step) % (FAULT_KINDS - FAULT_FAIL));
+
+	return applies(kind, calls) ? kind : FAULT_KILL;
+}
+
+/* The step that freezes and pauses a guest is killed at each of its calls. */
 static void
 try_step(const struct kind *k, struct buf *listing, size_t step, unsigned calls)
 {
 	bool all = getenv("FAULTS_ALL") != NULL;
-	bool freezes = (k->traits & RUNNING) != 0 && step == 1;
-	uint64_t only =
-	    FAULT_FAIL + pick(k->name, step) % (FAULT_KINDS - FAULT_FAIL);
+	bool freezes = (k->traits & RUNNING) != 0 && step == FREEZING_STEP;
+	bool slow = !all && !freezes && (k->traits & WRITES_STORE) != 0;
 
 	for (struct fault f = { FAULT_FAIL, step, 0 }; f.kind < FAULT_KINDS;
 	     f.kind++) {
+		bool each = all ? f.kind != FAULT_CRASH :
+				  freezes && f.kind == FAULT_KILL;
+		uint64_t draw = pick(k->name, step * FAULT_KINDS + f.kind);
 		unsigned first = calls > 0, last = calls;
 
 		if (!applies(f.kind, calls) ||
-		    (!all && (k->traits & WRITES_STORE) != 0 && !freezes &&
-			f.kind !=
-			    (applies((enum fault_kind)only, calls) ?
-				    only :
-				    FAULT_KILL)))
+		    (slow && f.kind != pick_fault(k, step, calls)))
 			continue;
-		if (calls > 0 && (!all || f.kind == FAULT_CRASH))
-			first = last = 1 +
-			    (unsigned)(pick(k->name,
-					   step * FAULT_KINDS + f.kind) %
-				calls);
+		if (calls > 0 && !each)
+			first = last = 1 + (unsigned)(draw % calls);
 		for (f.call = first; f.call <= last; f.call++)
 			try_fault(k, listing, f, NULL);
 	}
