@@ -30,6 +30,7 @@ extern const struct verb verb_create, verb_clone, verb_import, verb_relocate,
     verb_backup_prune, verb_backup_extract;
 
 enum { DISK_BYTES = 64 * 1024, MIB = 1 << 20, STAMP = 32 };
+enum { STORED = 2 };        /* backups before each job; pruning keeps one */
 enum { FREEZING_STEP = 1 }; /* of a running VM's backup */
 
 /* What a file holds. The second disk of a VM follows its first. */
@@ -423,9 +424,13 @@ static void
 check_store(const struct kind *k, bool done)
 {
 	bool backs_up = (k->traits & BACKS_UP) != 0;
+	size_t n, wanted = backs_up ? STORED + 1 : 1;
 	enum content root;
 
 	command(&verb_backup_restore, "db --as check");
+	n = inventory_of(rig.w.model)->nbackups;
+	EXPECT(n == wanted || (!done && n == STORED), "there are %zu backups",
+	    n);
 	root = content_of("a/check-root.img");
 	EXPECT((backs_up && root == ROOT) ||
 		(!(backs_up && done) && root == SAVED_ROOT),
