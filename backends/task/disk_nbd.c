@@ -38,9 +38,14 @@ fail(struct link *l, struct err *err)
 
 	err_set(err, ERR_FAILED, "%s: %s: %s", l->tool.name, l->path,
 	    why != NULL ? why : "the NBD connection ended");
-	if (l->nbd != NULL &&
-	    (nbd_aio_is_dead(l->nbd) || nbd_aio_is_closed(l->nbd)))
-		tool_finish(&l->tool, NULL, err);
+	if (l->nbd != NULL && !nbd_aio_is_ready(l->nbd) &&
+	    !nbd_aio_is_processing(l->nbd)) {
+		nbd_close(l->nbd);
+		l->nbd = NULL;
+		if (tool_finish(&l->tool, NULL, err) == 0 &&
+		    l->tool.errors.len > 0)
+			tool_report(&l->tool, err);
+	}
 	return -1;
 }
 

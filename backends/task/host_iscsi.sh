@@ -53,7 +53,7 @@ iscsi_store() { # VM TEXT active|standby
 	[ -n "$2" ] || { rm -f "$file" && return; }
 	printf '%s\n' "$2" >"$file"
 	sync "$file"
-	[ "$3" != active ] || tgt-admin -e -c "$file"
+	[ "$3" != active ] || tgt-admin --update "$(iqn_of "$1")" -c "$file" # -e would delete all other idle targets
 }
 
 # PORTAL/VG. The server that has the portal's address is the active one.

@@ -5,10 +5,18 @@ lvm_field() { lvs --noheadings -o "$1" "$2" | tr -d ' '; }
 lvm_remove() { lvremove -qq -y "$1"; }
 lvm_rename() { lvrename -qq "$1" "$2"; }
 lvm_shrink() { lvresize -qq -f -L "$2k" "$1"; }
-# The merge of an inactive volume would wait for its next activation.
-lvm_rollback() { lvchange -qq -y -ay "$1" && lvconvert -qq -i 1 --merge "$2"; }
 
-lvm_rows() { # [VG]
+# The merge of an inactive volume would wait for its next activation. So does
+# that of an open one: lvconvert then hides the snapshot, and exits with 0.
+lvm_rollback() {
+	lvchange -qq -y -ay "$1"
+	lvconvert -qq -i 1 --merge "$2"
+	vg=${1#/dev/}
+	rows=$(lvm_rows -a "${vg%/*}")
+	case $rows in *"|[${2##*/}]|"*) die "LVM has put the rollback off until $1 is next activated; do not start its VM before: lvchange --refresh $1" ;; esac
+}
+
+lvm_rows() { # [-a] [VG]
 	lvs --noheadings --nosuffix --units k --separator '|' \
 	    -o vg_name,lv_name,lv_size,lv_attr,pool_lv,data_percent,vg_uuid,origin,lv_uuid "$@"
 }
@@ -19,8 +27,8 @@ lvm_look() {
 	vg=${1#/dev/}
 	rows=$(lvm_rows "${vg%/*}") || exit 1
 	printf '%s\n' "$rows" | name=${1##*/} directory=${1%/*}/ awk -F '|' '
-	    $2 == ENVIRON["name"] { found = 1; kib = $3; attr = $4; pool = $5; origin = $8; id = $9 }
-	    $8 == ENVIRON["name"] { child[$2] = $5 }
+	    $2 "" == ENVIRON["name"] { found = 1; kib = $3; attr = $4; pool = $5; origin = $8; id = $9 }
+	    $8 "" == ENVIRON["name"] { child[$2] = $5 }
 	    END {
 		if (!found) { print "absent"; exit }
 		for (lv in child) if (child[lv] == "" || child[lv] != pool) dependant = ENVIRON["directory"] lv
@@ -42,8 +50,10 @@ lvm_clear() {
 	blkdiscard -f -z -o "${2:-0}" "$1" 2>/dev/null || die "cannot zero $1 from byte ${2:-0} on"
 }
 
+# The old size is the group's: this host's mapping may be out of date.
 lvm_grow() {
-	before=$(size_of "$1" raw)
+	before=$(lvm_look "$1" | cut -sf 2)
+	[ "${before:-0}" -gt 0 ] || die "cannot read the size of $1"
 	lvresize -qq -f -L "$2k" "$1"
 	lvm_clear "$1" "$before"
 }

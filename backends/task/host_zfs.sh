@@ -39,7 +39,10 @@ zfs_remove() {
 	clones=$(zfs list -H -t snapshot -S createtxg -o clones "$(dataset "$1")") || exit 1
 	heir=$(printf '%s\n' "$clones" | grep -m 1 /) || heir=
 	[ -z "$heir" ] || zfs promote "${heir%%,*}"
-	zfs destroy "$(dataset "$1")"
+	case ${1##*/} in
+	xdtmp.*) zfs destroy -r "$(dataset "$1")" ;; # with any automatic snapshots
+	*) zfs destroy "$(dataset "$1")" ;;
+	esac
 }
 
 # A pool that this host lacks is left out.

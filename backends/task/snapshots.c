@@ -176,7 +176,8 @@ check_domain(struct taskrun *t, struct err *err)
 		taskrun_arg(t, "vm"));
 }
 
-/* The lock comes first: a long wait for it must not keep the guest frozen. */
+/* The lock is held from before the freeze until after the thaw, so that no
+ * other job's long change can come between them. */
 int
 snapshots_step_take(struct taskrun *t, struct err *err)
 {
@@ -194,8 +195,10 @@ snapshots_step_take(struct taskrun *t, struct err *err)
 		rc = freeze(t, err);
 	if (rc == 0)
 		rc = take_all(t, err);
+	if (snapshots_step_resume(t, rc == 0 ? err : NULL) != 0)
+		rc = -1;
 	spawn_close_fd(&lock);
-	return snapshots_step_resume(t, rc == 0 ? err : NULL) != 0 ? -1 : rc;
+	return rc;
 }
 
 int

@@ -91,6 +91,16 @@ set_up(struct taskrun *t)
 	tool_catch_signals();
 }
 
+/* The job engine names the step's own host. */
+static const char *
+without_host(struct taskrun *t, const char *message)
+{
+	const char *lead = taskrun_text(t, "%s: ", taskrun_arg(t, "host"));
+
+	return message +
+	    (strncmp(message, lead, strlen(lead)) == 0 ? strlen(lead) : 0);
+}
+
 int
 taskexec_run(const struct conf *conf, const char *state, char *const *argv)
 {
@@ -108,7 +118,7 @@ taskexec_run(const struct conf *conf, const char *state, char *const *argv)
 	rc = run(&t, argv[0], &err);
 	fflush(stdout);
 	if (rc != 0)
-		fprintf(stderr, "%s\n", err.msg);
+		fprintf(stderr, "%s\n", without_host(&t, err.msg));
 	arena_free(&t.mem);
 	buf_free(&args);
 	return rc == 0 ? 0 : err.kind == ERR_UNKNOWN ? EXIT_UNKNOWN : 1;

@@ -177,8 +177,8 @@ has_ended(struct tool *t)
 	return t->status >= 0;
 }
 
-static int
-report(const struct tool *t, struct err *err)
+int
+tool_report(const struct tool *t, struct err *err)
 {
 	size_t end = t->errors.len, start;
 
@@ -245,7 +245,7 @@ tool_talk(struct tool *t, const char *input, struct buf *out, struct err *err)
 		if (p[1].revents != 0 && take_output(t, out, err) != 0)
 			return -1;
 		if (ended && p[1].revents == 0)
-			return t->status == 0 ? 0 : report(t, err);
+			return t->status == 0 ? 0 : tool_report(t, err);
 		if (p[0].revents != 0 || p[1].revents != 0)
 			since = tool_now_ms();
 		if (tool_check_stall(t, since, err) != 0)

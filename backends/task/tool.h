@@ -51,6 +51,8 @@ int tool_check_stall(const struct tool *t, int64_t since, struct err *err);
  * waits for its end. -1 unless it exits with 0; the error is then "NAME: " and
  * the last line of t->errors. */
 int tool_finish(struct tool *t, struct buf *out, struct err *err);
+/* Always -1: that error, whatever its exit code. */
+int tool_report(const struct tool *t, struct err *err);
 /* Feeds it the input (or NULL), then as tool_finish. */
 int
 tool_talk(struct tool *t, const char *input, struct buf *out, struct err *err);

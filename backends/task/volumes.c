@@ -255,7 +255,7 @@ volumes_step_snapshot(struct taskrun *t, struct err *err)
 }
 
 /* LVM and ZFS roll back the snapshot's own origin, whatever it is called now.
- * LVM exits with 0 when it only schedules the merge. */
+ */
 int
 volumes_step_rollback(struct taskrun *t, struct err *err)
 {
@@ -283,11 +283,8 @@ volumes_step_rollback(struct taskrun *t, struct err *err)
 	    volume_look(&s, t, d.host, snapshot.path, "raw", err) != 0)
 		return doubt(err);
 	if (s.present)
-		return err_set(err, ERR_UNKNOWN,
-		    "%s still exists. If lvs shows a pending merge, %s is "
-		    "rolled "
-		    "back at its next activation: do not start its VM before",
-		    snapshot.path, d.path);
+		return err_set(err, ERR_FAILED, "%s was not rolled back",
+		    d.path);
 	printf("rolled %s back\n", d.path);
 	return 0;
 }

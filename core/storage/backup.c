@@ -99,7 +99,8 @@ has_vdev(const struct obs_dom *dom, const char *vdev)
 	return false;
 }
 
-/* Those that are attached, and those that only the definition has. */
+/* Those that are attached, and those that only the definition has, which need
+ * no snapshot. */
 static int
 put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
     const struct model *m, struct err *err)
@@ -115,7 +116,8 @@ put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
 		    (attached > 0 && i >= attached &&
 			has_vdev(&vm->detail, d->vdev)))
 			continue;
-		if (put_disk(t, d, def, live, m, err) != 0)
+		if (put_disk(t, d, def, live && (attached == 0 || i < attached),
+			m, err) != 0)
 			return -1;
 		n++;
 	}
@@ -136,6 +138,8 @@ add_snapshots(struct task *t, const struct vm *vm, const struct conf_backup *c)
 	task_putf(&t->args, "domid", "%u", vm_main(vm)->domid);
 	task_put(&t->args, "pause",
 	    several && vm->state != VM_PAUSED ? "yes" : NULL);
+	if (first == NULL)
+		return;
 	task_put(&t->args, "freeze", c != NULL ? c->freeze : NULL);
 	task_put(&t->args, "thaw", c != NULL ? c->thaw : NULL);
 	task_step(t, TASK_PREPARE, "snapshot_vm", "snapshot the disks of %s",

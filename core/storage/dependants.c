@@ -22,6 +22,13 @@ is_snapshot_of(const char *path, const struct volume *v)
 	    strcmp(dots + 2, v->name) == 0 && is_beside(path, v);
 }
 
+bool
+dependants_is_snapshot(const struct volume *v)
+{
+	return strncmp(v->name, "snap.", 5) == 0 &&
+	    strstr(v->name, "..") != NULL;
+}
+
 const struct volume *
 dependants_next_snapshot(const struct model *m, const struct volume *v,
     const struct volume *after)

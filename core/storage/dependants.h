@@ -5,6 +5,8 @@
 
 /* What else a change of a volume would harm. */
 
+/* Whether it has the name that volume snapshot gives. */
+bool dependants_is_snapshot(const struct volume *v);
 /* The snapshots "snap.LABEL..NAME" of the volume: the first for NULL, else the
  * one after that; NULL after the last. */
 const struct volume *dependants_next_snapshot(const struct model *m,

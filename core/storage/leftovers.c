@@ -7,7 +7,7 @@
 int
 leftovers_plan(struct plan *p, const struct model *m, struct err *err)
 {
-	p->title = x_strdup("repair the unfinished storage jobs");
+	x_replace(&p->title, "repair the unfinished storage jobs");
 	for (const struct notice *n = NULL;
 	     (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
 		if (unfinished_plan(p, n, 0, m, err) != 0)

@@ -17,19 +17,19 @@ echo "disk = [ 'file:$tmp/raw/web-root.img,xvda,w' ] # it's ours" >>"$tmp/alpha/
 head -c 3M /dev/urandom | tee "$tmp/data" >"$tmp/raw/web-root.img"
 
 round='a copy that differs'
-printf '#!/bin/sh\ncat >/dev/null; echo "$FAKE"\n' >"$tmp/alpha/bin/sha256sum"
-chmod +x "$tmp/alpha/bin/sha256sum"
+printf '#!/bin/sh\ncat >/dev/null; echo 1 3145728\n' >"$tmp/alpha/bin/cksum"
+chmod +x "$tmp/alpha/bin/cksum"
 deck 1 c move web --to beta --pool qcow --yes
-says err 'differs'
+says err 'does not match its checksum'
 pool_has raw web-root.img
 pool_has qcow '*'
-rm "$tmp/alpha/bin/sha256sum"
+rm "$tmp/alpha/bin/cksum"
 
 round='to another cluster'
 runs alpha web
 deck 1 c move web --to beta --pool none --yes
 deck 0 c move web --to beta --pool qcow --yes
-in_order 'copy and verify' 'old definitions' 'web runs on beta' 'old disks'
+in_order 'copy .* and verify' 'renamed .*web.cfg' 'web runs on beta' 'renamed .*web-root.img'
 [ "$(domains alpha)" = '' ] && [ ! -e "$tmp/alpha/etc/web.cfg" ] || fail 'the source can still run it'
 grep -qF "'$tmp/qcow/web-root.qcow2,qcow2,xvda,rw'" "$tmp/beta/etc/web.cfg" || fail "$(cat "$tmp/beta/etc/web.cfg")"
 qemu-img compare -q "$tmp/data" "$tmp/qcow/web-root.qcow2" || fail 'the copy differs'

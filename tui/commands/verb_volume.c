@@ -1,11 +1,8 @@
-/* volume list, and the commands that change one volume. */
+/* The commands that change one volume, and volume repair. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "core/base/globs.h"
-#include "core/model/health.h"
-#include "core/model/notice.h"
 #include "core/storage/dependants.h"
 #include "core/storage/leftovers.h"
 #include "core/storage/steps.h"
@@ -20,13 +17,6 @@ struct target {
 	const struct vm *vm; /* that uses it; or NULL */
 	const struct model *m;
 };
-
-static bool
-is_snapshot(const struct volume *v)
-{
-	return strncmp(v->name, "snap.", 5) == 0 &&
-	    strstr(v->name, "..") != NULL;
-}
 
 /* The same volume, as another host of its pool sees it. */
 static void
@@ -312,8 +302,12 @@ plan_snapshot(struct verb_result *out, const struct verb_call *call,
 		    path);
 	if (back) {
 		insist(out, &t,
-		    "all changes since the snapshot are lost, and the snapshot "
-		    "is used up.");
+		    t.pool->type == POOL_THIN ?
+			"all changes since the snapshot are lost, the snapshot "
+			"is used up, and the volume's other snapshots can then "
+			"only be cloned." :
+			"all changes since the snapshot are lost, and the "
+			"snapshot is used up.");
 		return roll_back(out, &t, path, err);
 	}
 	if (t.pool->type == POOL_LVM)
@@ -344,7 +338,7 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	if (find_target(&t, 1, call, m, err) != 0 ||
 	    dependants_check_unused(m, t.volume, err) != 0)
 		return -1;
-	if (!is_snapshot(t.volume) && !trash_holds(t.volume) &&
+	if (!dependants_is_snapshot(t.volume) && !trash_holds(t.volume) &&
 	    t.volume->origin[0] == '\0') {
 		insist(out, &t,
 		    "it is set aside until you purge or undelete it.");
@@ -387,145 +381,6 @@ plan_repair(struct verb_result *out, const struct verb_call *call,
 	return leftovers_plan(&out->plan, m, err);
 }
 
-/* The worst state on that host, or that of one DRBD resource. */
-static void
-put_health(struct listing *out, const struct model *m, uint32_t host,
-    const char *resource)
-{
-	struct health_row worst = { .word = "" };
-
-	for (struct health_row r = { NULL };
-	     health_next(&r, m, host, HEALTH_OF_HOST);)
-		if (r.level >= worst.level &&
-		    (resource == NULL ||
-			(strncmp(r.fact->key, "drbd ", 5) == 0 &&
-			    strcmp(r.fact->key + 5, resource) == 0)))
-			worst = r;
-	listing_text(out, worst.word);
-	listing_alert(out, worst.level != NOTE_INFO);
-	if (worst.fact != NULL)
-		out->shown = 0;
-}
-
-static void
-list_pool(struct listing *out, const struct pool *p,
-    const struct vmdisk_index *index, const struct model *m)
-{
-	const struct inventory *inv = inventory_of(m);
-	const char *host = model_host(m, p->host)->name;
-	char target[2 * DISK_PATH_MAX];
-
-	listing_row(out, NULL);
-	listing_text(out, host);
-	listing_text(out, p->name);
-	listing_text(out, "");
-	listing_size(out, p->size_kb);
-	listing_size(out, p->free_kb);
-	listing_text(out, "");
-	put_health(out, m, p->server, NULL);
-	for (const struct volume *v = inv->volumes;
-	     v < inv->volumes + inv->nvolumes; v++) {
-		const struct vm *vm;
-
-		if (v->host != p->host || pool_of_volume(m, v) != p)
-			continue;
-		vm = vmdisk_lookup(index, m, v, NULL);
-		snprintf(target, sizeof target, "--on %s \"%s\"", host,
-		    v->path);
-		listing_row(out, target);
-		listing_text(out, host);
-		listing_text(out, p->name);
-		listing_text(out, v->name);
-		listing_size(out, v->kb);
-		listing_text(out, "");
-		listing_text(out,
-		    vm != NULL                                 ? vm->name :
-			trash_holds(v)                         ? "(set aside)" :
-			is_snapshot(v) || v->origin[0] != '\0' ? "(snapshot)" :
-								 "(no VM)");
-		if (p->type == POOL_DRBD)
-			put_health(out, m, p->host, v->name);
-	}
-}
-
-/* Whether another host shows it, in a pool that they share. */
-static bool
-is_listed(const struct model *m, const struct volume *v)
-{
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct volume *same = pool_volume(m, i, v->path);
-		const struct pool *p = pool_of(m, i, v->path);
-
-		if (same != NULL && p != NULL && p->id[0] != '\0' &&
-		    strcmp(same->id, v->id) == 0)
-			return true;
-	}
-	return false;
-}
-
-/* What the journal knows of hosts that do not answer. */
-static void
-list_remembered(struct listing *out, const struct vmdisk_index *index,
-    const struct model *m)
-{
-	const struct inventory *inv = inventory_of(m);
-
-	for (const struct volume *v = inv->remembered;
-	     v < inv->remembered + inv->nremembered; v++) {
-		const struct vm *vm = vmdisk_lookup(index, m, v, NULL);
-
-		if (globs_match("*.disabled", v->name) || is_listed(m, v))
-			continue;
-		listing_row(out, NULL);
-		listing_text(out, model_host(m, v->host)->name);
-		listing_text(out, "(last known)");
-		listing_text(out, v->name);
-		listing_size(out, v->kb);
-		listing_text(out, "");
-		listing_text(out, vm != NULL ? vm->name : "");
-	}
-}
-
-static void
-list(struct listing *out, const struct verb_call *call, const struct model *m)
-{
-	static const char *const columns[] = { "host", "pool", "volume", "size",
-		"free", "vm", "health", NULL };
-	static const struct listing_key keys[] = { { 'n', "New VM", "create",
-						       true },
-		{ 'h', "Health", "health", true },
-		{ '+', "Volume", "volume create", true },
-		{ 'z', "Resize", "volume resize", false },
-		{ 's', "Snapshot", "volume snapshot", false },
-		{ 'd', "Delete", "volume delete", false },
-		{ 'c', "Clone", "volume clone", false },
-		{ 'u', "Roll back", "volume rollback", false },
-		{ 'r', "Repair", "volume repair", true }, { .key = 0 } };
-	const struct inventory *inv = inventory_of(m);
-	struct vmdisk_index index;
-
-	(void)call;
-	out->columns = columns;
-	out->keys = keys;
-	out->shown = 6; /* until there is a health to show */
-	vmdisk_index(&index, m);
-	for (size_t i = 0; i < inv->npools; i++)
-		if (pool_is_first(m, &inv->pools[i]))
-			list_pool(out, &inv->pools[i], &index, m);
-	list_remembered(out, &index, m);
-	vmdisk_index_free(&index);
-	if (notice_next(m, NOTICE_UNFINISHED, NULL) != NULL ||
-	    inv->undo_logs[0] != '\0')
-		snprintf(out->hint, sizeof out->hint,
-		    "a storage job is unfinished; see xendeck volume repair "
-		    "--dry-run");
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (inv->host_error[i] != NULL)
-			snprintf(out->note, sizeof out->note,
-			    "%s is not listed: %s", model_host(m, i)->name,
-			    inv->host_error[i]);
-}
-
 static const struct verb_option placing[] = {
 	{ "--pool", NULL, "NAME", "the storage pool" },
 	{ "--cluster", NULL, "NAME", "the pool's cluster" },
@@ -565,13 +420,3 @@ VERB(delete, "VOLUME", resizing + 1, plan_delete,
     "delete a volume recoverably, or remove a snapshot", "volume delete data2");
 VERB(repair, "", NULL, plan_repair, "recover from unfinished storage jobs",
     "volume repair --dry-run");
-
-const struct verb verb_volume_list = {
-	.name = "volume list",
-	.group = GROUP_STORAGE,
-	.args = "",
-	.help = "list pools, free space, and each volume's VM",
-	.examples = "volume list",
-	.list = list,
-	.wants = WANT_POOLS,
-};
