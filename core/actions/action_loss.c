@@ -6,6 +6,7 @@
 
 #include "core/actions/action.h"
 #include "core/actions/placement.h"
+#include "core/commands/unfinished.h"
 
 static const char *
 where(const struct action *a, const struct vm *vm, const struct model *m)
@@ -159,6 +160,11 @@ action_loss(char *out, size_t size, const struct action *a,
 		snprintf(out, size, "The VM no longer exists.");
 		return;
 	}
+	for (const struct notice *n = NULL; a->kind == ACTION_REPAIR &&
+	    (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
+		if (unfinished_is_of(n, vm->cluster, vm->name))
+			s = "Recovers %s from an unfinished storage job; only "
+			    "temporary data is removed.";
 	fill(out, size, s != NULL ? s : sentences[a->kind],
 	    (const char *const[]){ vm->name, where(a, vm, m), target(a, m) });
 }

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "backends/task/files.h"
@@ -593,19 +594,40 @@ tear_down(void **state)
 	return 0;
 }
 
-int
-main(void)
+enum { SHARES = 4 };
+
+static int
+run_share(size_t share)
 {
 	struct CMUnitTest tests[KINDS];
 	struct kind copies[KINDS]; /* cmocka's state is not const */
+	size_t n = 0;
 
-	for (size_t i = 0; i < KINDS; i++) {
-		copies[i] = kinds[i];
-		tests[i] = (struct CMUnitTest){ .name = kinds[i].name,
+	for (size_t i = share; i < KINDS; i += SHARES, n++) {
+		copies[n] = kinds[i];
+		tests[n] = (struct CMUnitTest){ .name = kinds[i].name,
 			.test_func = test_kind,
-			.initial_state = &copies[i] };
+			.initial_state = &copies[n] };
 	}
 	if (getenv("FAULTS_JOB") != NULL)
 		cmocka_set_test_filter(getenv("FAULTS_JOB"));
-	return cmocka_run_group_tests(tests, set_up, tear_down);
+	return _cmocka_run_group_tests("faults", tests, n, set_up, tear_down);
+}
+
+/* In one process it would come close to the time limit of a check. */
+int
+main(void)
+{
+	int status, failed = 0;
+
+	for (size_t share = 0; share < SHARES; share++) {
+		pid_t pid = fork();
+
+		if (pid == 0)
+			return run_share(share) != 0;
+		failed |= pid < 0;
+	}
+	while (wait(&status) > 0)
+		failed |= status != 0;
+	return failed;
 }
