@@ -84,7 +84,14 @@ drbd_finish() {
 	timeout 90 drbdsetup wait-connect "$(drbd_device "$1")" >/dev/null || die "$1 does not connect to its peer; check the firewall"
 	case $2 in
 	create) drbdadm new-current-uuid --clear-bitmap "${1##*/}/0" ;; # both sides are all zeros
-	grow) drbdadm resize "${1##*/}" ;;
+	grow) # DRBD resizes only while one side is Primary
+		if [ "$(drbdadm role "${1##*/}")" = Secondary/Secondary ]; then
+			resource=${1##*/}
+			drbdadm primary "$resource"
+			trap 'udevadm settle 2>/dev/null || true; drbdadm secondary "$resource"' EXIT
+		fi
+		drbdadm resize "${1##*/}"
+		;;
 	esac
 }
 

@@ -53,6 +53,7 @@ on beta "drbdadm disconnect $res 2>/dev/null; drbdadm secondary $res; drbdadm co
 on alpha "drbdadm connect $res"
 check "which works" in_sync beta
 
+check "the disk of a stopped VM grows too" ends 0 '80 MiB' xd volume resize $res +8M --yes
 check "the backup is restored over it" ends 0 . xd backup restore new-drbd --yes
 check "it starts" ends 0 'runs on alpha' eventually 240 xd start new-drbd --on alpha --yes
 check "and boots" answers 10.77.0.136
