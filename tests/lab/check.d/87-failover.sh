@@ -30,4 +30,5 @@ check "guard has left it alone" power_is beta on
 check "two more keys apply it" screen_does 'Fence beta' Enter
 check "both run on alpha" eventually 300 screen_says 'done +fail over beta'
 check "really" all_run alpha
+all_run alpha || xd history --json # the screen cuts the cause off
 check "beta is off" power_is beta off
