@@ -102,7 +102,9 @@ remove_entry(int parent, const char *name, dev_t device)
 		return unlinkat(parent, name, 0);
 	if (parent != AT_FDCWD && st.st_dev != device)
 		return -1;
-	fchmodat(parent, name, 0700, 0);
+	if ((st.st_mode & S_IRWXU) != S_IRWXU &&
+	    fchmodat(parent, name, 0700, 0) != 0)
+		return -1;
 	fd = openat(parent, name,
 	    O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (fd < 0 || (dir = fdopendir(fd)) == NULL) {

@@ -231,6 +231,25 @@ jobs_is_owed(const struct jobs_at *a)
 	    jobs_has_shut_down(a->n->job, a->i, false);
 }
 
+/* Xen's block script takes one lock per host, so of several starts at once on a
+ * slow host, one can run into libxl's time limit for its disks. */
+static bool
+lost_to_other_start(const struct jobs_at *a)
+{
+	const struct job *job = a->n->job;
+	const struct request *r = &a->s->plan.req;
+
+	if (r->op != REQ_START ||
+	    strstr(a->r->said.words, "unable to add disk devices") == NULL)
+		return false;
+	for (size_t i = 0; i < job->nsteps; i++)
+		if (i != a->i && job->steps[i].plan.req.op == REQ_START &&
+		    job->steps[i].plan.req.host == r->host &&
+		    job->steps[i].run_id[0] != '\0')
+			return true;
+	return false;
+}
+
 /* Its users wait, and a host that has much to do at that moment may have been too
  * slow for xl: it has shown that nothing came of it, so it is tried once more. */
 static bool
@@ -239,7 +258,7 @@ is_tried_again(struct jobs_at *a, const struct jobs_turn *t, const char *why)
 	char text[JOBS_TEXT + 32];
 
 	if (a->r->second || a->n->job->cancelling || !a->r->ended ||
-	    !jobs_is_owed(a))
+	    !(jobs_is_owed(a) || lost_to_other_start(a)))
 		return false;
 	a->r->second = true;
 	a->r->vain = MONO_NEVER;
