@@ -240,7 +240,7 @@ lost_to_other_start(const struct jobs_at *a)
 	const struct request *r = &a->s->plan.req;
 
 	if (r->op != REQ_START ||
-	    strstr(a->r->said.words, "unable to add disk devices") == NULL)
+	    strstr(a->r->said.words, "add because of timeout") == NULL)
 		return false;
 	for (size_t i = 0; i < job->nsteps; i++)
 		if (i != a->i && job->steps[i].plan.req.op == REQ_START &&
