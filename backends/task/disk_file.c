@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "backends/task/disk.h"
+#include "backends/task/files.h"
 #include "core/base/mem.h"
 
 struct file_source {
@@ -21,13 +22,6 @@ struct file_sink {
 	int fd;
 };
 
-static int
-fail(const char *action, const char *path, struct err *err)
-{
-	return err_set(err, ERR_FAILED, "cannot %s %s: %s", action, path,
-	    strerror(errno));
-}
-
 static ssize_t
 source_read(struct source *s, int64_t *offset, void *data, size_t n,
     struct err *err)
@@ -39,7 +33,7 @@ source_read(struct source *s, int64_t *offset, void *data, size_t n,
 	if (next >= 0 || errno == ENXIO) /* ENXIO: a hole to the end */
 		*offset = next >= 0 ? next : s->bytes;
 	got = pread(fd, data, n, *offset);
-	return got >= 0 ? got : fail("read", s->name, err);
+	return got >= 0 ? got : files_fail("read", s->name, err);
 }
 
 static int
@@ -66,7 +60,7 @@ disk_file_source(const char *path, struct err *err)
 	struct stat st;
 
 	if (fd < 0 || fstat(fd, &st) != 0) {
-		fail("read", path, err);
+		files_fail("read", path, err);
 		spawn_close_fd(&fd);
 		return NULL;
 	}
@@ -88,7 +82,7 @@ sink_write(struct sink *base, int64_t offset, const void *data, size_t n,
 		    offset + (int64_t)put);
 
 		if (more < 0)
-			return fail("write", s->path, err);
+			return files_fail("write", s->path, err);
 		put += (size_t)more;
 	}
 	return 0;
@@ -100,7 +94,7 @@ sink_finish(struct sink *base, char sum[CKSUM_TEXT], struct err *err)
 	const struct file_sink *s = (struct file_sink *)(void *)base;
 
 	sum[0] = '\0';
-	return fsync(s->fd) == 0 ? 0 : fail("write", s->path, err);
+	return fsync(s->fd) == 0 ? 0 : files_fail("write", s->path, err);
 }
 
 static void
@@ -117,7 +111,7 @@ disk_file_sink(const char *path, int64_t bytes, struct err *err)
 	struct file_sink *s;
 
 	if (fd < 0 || ftruncate(fd, bytes) != 0) {
-		fail("create", path, err);
+		files_fail("create", path, err);
 		spawn_close_fd(&fd);
 		return NULL;
 	}

@@ -14,8 +14,6 @@ struct node {
 	char name[128], address[16], minor[8]; /* the lowest free one */
 };
 
-static const struct hostcall_how insisting = { .insist = true };
-
 const char *
 drbd_partner(struct taskrun *t, const char *host, const char *path)
 {
@@ -87,7 +85,8 @@ drbd_change(struct taskrun *t, const char *host, const char *const *words,
 
 	hostcall_layer(layer, t, words[1]);
 	if ((renames || removes) &&
-	    on_both(t, layer, TOOL_ARGV("idle", words[1]), insisting, err) != 0)
+	    on_both(t, layer, TOOL_ARGV("idle", words[1]), HOSTCALL_INSIST,
+		err) != 0)
 		return -1;
 	if (strcmp(op, "create") == 0)
 		rc = create(t, layer, words, how, err);
@@ -100,7 +99,7 @@ drbd_change(struct taskrun *t, const char *host, const char *const *words,
 		return rc;
 	return hostcall_with(t, host,
 		   TOOL_ARGV("drbd_finish", words[renames ? 2 : 1], op),
-		   insisting, err) != NULL ?
+		   HOSTCALL_INSIST, err) != NULL ?
 	    0 :
 	    -1;
 }

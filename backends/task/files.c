@@ -14,8 +14,8 @@
 #include "backends/task/tool.h"
 #include "core/base/mem.h"
 
-static int
-fail(const char *action, const char *path, struct err *err)
+int
+files_fail(const char *action, const char *path, struct err *err)
 {
 	return err_set(err, ERR_FAILED, "cannot %s %s: %s", action, path,
 	    strerror(errno));
@@ -29,10 +29,10 @@ files_read(struct buf *out, const char *path, struct err *err)
 	ssize_t n;
 
 	if (fd < 0)
-		return fail("read", path, err);
+		return files_fail("read", path, err);
 	while (rc == 0 && (n = read(fd, block, sizeof block)) != 0) {
 		if (n < 0)
-			rc = fail("read", path, err);
+			rc = files_fail("read", path, err);
 		else if (buf_add(out, block, (size_t)n) != 0)
 			rc = err_set(err, ERR_FAILED, "%s is too large", path);
 	}
@@ -44,7 +44,7 @@ int
 files_sync(const char *path, struct err *err)
 {
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	int rc = fd >= 0 && fsync(fd) == 0 ? 0 : fail("write", path, err);
+	int rc = fd >= 0 && fsync(fd) == 0 ? 0 : files_fail("write", path, err);
 
 	spawn_close_fd(&fd);
 	return rc;
@@ -62,7 +62,7 @@ files_write(const char *path, const void *data, size_t n, struct err *err)
 	    rename(new, path) == 0) {
 		rc = files_sync(dirname(new), err);
 	} else {
-		rc = fail("write", path, err);
+		rc = files_fail("write", path, err);
 		unlink(new);
 	}
 	spawn_close_fd(&fd);
@@ -80,7 +80,7 @@ files_make_directories(const char *path, struct err *err)
 	     s = strchr(s + 1, '/')) {
 		*s = '\0';
 		if (mkdir(copy, 0700) != 0 && errno != EEXIST)
-			rc = fail("create", copy, err);
+			rc = files_fail("create", copy, err);
 		*s = '/';
 	}
 	x_free(copy);
@@ -121,8 +121,9 @@ remove_entry(int parent, const char *name, dev_t device)
 int
 files_remove_tree(const char *path, struct err *err)
 {
-	return remove_entry(AT_FDCWD, path, 0) == 0 ? 0 :
-						      fail("remove", path, err);
+	return remove_entry(AT_FDCWD, path, 0) == 0 ?
+	    0 :
+	    files_fail("remove", path, err);
 }
 
 int
@@ -131,10 +132,10 @@ files_lock(const char *directory, bool wait, struct err *err)
 	int fd = open(directory, O_RDONLY | O_CLOEXEC), rc = 0;
 
 	if (fd < 0)
-		return fail("lock", directory, err);
+		return files_fail("lock", directory, err);
 	while (rc == 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
 		if (errno != EWOULDBLOCK)
-			rc = fail("lock", directory, err);
+			rc = files_fail("lock", directory, err);
 		else if (!wait)
 			rc = err_set(err, ERR_REFUSED, "%s is locked",
 			    directory);

@@ -8,6 +8,8 @@
 
 /* Files on the admin machine. Errors name the path and the cause. */
 
+/* "cannot ACTION PATH", with errno's text. Returns -1. */
+int files_fail(const char *action, const char *path, struct err *err);
 /* Appends the whole file. */
 int files_read(struct buf *out, const char *path, struct err *err);
 /* Replaces the file atomically and durably. */

@@ -13,7 +13,7 @@ guests_look(struct guest *out, struct taskrun *t, const char *name,
 {
 	const char *host = taskrun_arg(t, "host");
 	const char *answer = hostcall_with(t, host, TOOL_ARGV("domain", name),
-	    (struct hostcall_how){ .insist = true }, err);
+	    HOSTCALL_INSIST, err);
 	size_t digits;
 
 	*out = (struct guest){ .domid = "" };

@@ -26,6 +26,8 @@ struct hostcall_how {
 	int64_t more_ms;   /* of other silence */
 };
 
+#define HOSTCALL_INSIST ((struct hostcall_how){ .insist = true })
+
 const char *hostcall_with(struct taskrun *t, const char *host,
     const char *const *words, struct hostcall_how how, struct err *err);
 

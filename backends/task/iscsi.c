@@ -6,8 +6,6 @@
 
 enum { VG, SERVER, INITIATORS, STANDBYS };
 
-static const struct hostcall_how insisting = { .insist = true };
-
 const char *
 iscsi_vm(struct taskrun *t, const char *path)
 {
@@ -47,7 +45,7 @@ log_out(struct taskrun *t, const char *host, const char *path,
 	const char *name = hostcall_with(t, host,
 	    TOOL_ARGV("iscsi_logout", iscsi_vm(t, path),
 		arena_strndup(&t->mem, portal, strcspn(portal, "/"))),
-	    insisting, err);
+	    HOSTCALL_INSIST, err);
 
 	if (name == NULL)
 		return -1;
@@ -72,7 +70,7 @@ withdraw(struct taskrun *t, const char *host, const char *path, struct err *err)
 			return -1;
 	return hostcall_with(t, layer[SERVER],
 		   TOOL_ARGV("iscsi_withdraw", iscsi_vm(t, path), gone),
-		   insisting, err) != NULL ?
+		   HOSTCALL_INSIST, err) != NULL ?
 	    0 :
 	    -1;
 }
@@ -89,17 +87,17 @@ iscsi_export(struct taskrun *t, const char *path, struct err *err)
 	vm = iscsi_vm(t, path);
 	text = hostcall_with(t, layer[SERVER],
 	    TOOL_ARGV("iscsi_describe", vm, layer[VG], layer[INITIATORS]),
-	    insisting, err);
+	    HOSTCALL_INSIST, err);
 	if (text == NULL ||
 	    hostcall_with(t, layer[SERVER],
-		TOOL_ARGV("iscsi_store", vm, text, "active"), insisting,
+		TOOL_ARGV("iscsi_store", vm, text, "active"), HOSTCALL_INSIST,
 		err) == NULL)
 		return -1;
 	for (const char *const *h = hostcall_words(t, layer[STANDBYS]);
 	     *h != NULL; h++)
 		if (hostcall_with(t, *h,
 			TOOL_ARGV("iscsi_store", vm, text, "standby"),
-			insisting, err) == NULL)
+			HOSTCALL_INSIST, err) == NULL)
 			return -1;
 	return 0;
 }

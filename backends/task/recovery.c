@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/task/files.h"
 #include "backends/task/guests.h"
 #include "backends/task/templates.h"
 #include "backends/task/volume.h"
@@ -154,8 +155,7 @@ recovery_step_clean(struct taskrun *t, struct err *err)
 			return -1;
 	path = taskrun_arg(t, "part");
 	if (path[0] != '\0' && unlink(path) != 0 && errno != ENOENT)
-		return err_set(err, ERR_FAILED, "cannot remove %s: %s", path,
-		    strerror(errno));
+		return files_fail("remove", path, err);
 	if (taskrun_has(t, "draft") && templates_discard(t, err) != 0)
 		return -1;
 	taskrun_remove_directory(t);

@@ -16,8 +16,6 @@
 #include "backends/task/iscsi.h"
 #include "backends/task/volume.h"
 
-static const struct hostcall_how insisting = { .insist = true };
-
 /* name: freeze or thaw. A cancel does not interrupt it. */
 static int
 run_hook(struct taskrun *t, const char *name, struct err *err)
@@ -60,12 +58,13 @@ unpause(struct taskrun *t, struct err *err)
 		return -1;
 	if (paused == NULL)
 		return 0;
-	if (hostcall_with(t, host, TOOL_ARGV("wait"), insisting, err) == NULL ||
+	if (hostcall_with(t, host, TOOL_ARGV("wait"), HOSTCALL_INSIST, err) ==
+		NULL ||
 	    find_domain(&g, t, err) != 0)
 		return -1;
 	if (g.present && g.paused &&
-	    (hostcall_with(t, host, TOOL_ARGV("unpause", g.domid), insisting,
-		 err) == NULL ||
+	    (hostcall_with(t, host, TOOL_ARGV("unpause", g.domid),
+		 HOSTCALL_INSIST, err) == NULL ||
 		find_domain(&g, t, err) != 0))
 		return -1;
 	if (g.present && g.paused)
@@ -126,13 +125,13 @@ take_one_by_one(struct taskrun *t, const char *percent, struct err *err)
 
 	if (taskrun_has(t, "pause") &&
 	    hostcall_with(t, host, TOOL_ARGV("pause", taskrun_arg(t, "domid")),
-		insisting, err) == NULL)
+		HOSTCALL_INSIST, err) == NULL)
 		return -1;
 	while ((path = taskrun_next(t, &at, "snap_of")) != NULL)
 		if (hostcall_with(t, host,
 			TOOL_ARGV("snapshot", path,
 			    taskrun_next(t, &at, "snap"), percent),
-			insisting, err) == NULL)
+			HOSTCALL_INSIST, err) == NULL)
 			return -1;
 	return 0;
 }
@@ -156,7 +155,7 @@ take_all(struct taskrun *t, struct err *err)
 		rc = take_one_by_one(t, percent, err);
 	else if (rc == 0 &&
 	    hostcall_with(t, taskrun_arg(t, "host"), (const char *const *)words,
-		insisting, err) == NULL)
+		HOSTCALL_INSIST, err) == NULL)
 		rc = -1;
 	argvcopy_free(words);
 	return rc;

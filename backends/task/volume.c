@@ -14,8 +14,6 @@ enum {
 	LOCK_MS = 60 * 60 * 1000, /* that host.sh waits for another change */
 };
 
-static const struct hostcall_how insisting = { .insist = true };
-
 static bool
 is(const char *a, const char *b)
 {
@@ -73,11 +71,11 @@ adopt(struct taskrun *t, const char *host, const char *path, const char *other,
 	int rc = 0;
 
 	if (*peer != NULL &&
-	    hostcall_with(t, host, words, insisting, err) == NULL)
+	    hostcall_with(t, host, words, HOSTCALL_INSIST, err) == NULL)
 		rc = -1;
 	for (; *peer != NULL; peer++)
 		if (!is(*peer, host) &&
-		    hostcall_with(t, *peer, words, insisting,
+		    hostcall_with(t, *peer, words, HOSTCALL_INSIST,
 			rc == 0 ? err : NULL) == NULL)
 			rc = -1;
 	return rc;
@@ -107,7 +105,7 @@ change_shared(struct taskrun *t, const char *host, const char *const *words,
 	     rc == 0 && *peer != NULL && !is(op, "grow"); peer++)
 		if (!is(*peer, host) &&
 		    hostcall_with(t, *peer, TOOL_ARGV("release", path),
-			insisting, err) == NULL)
+			HOSTCALL_INSIST, err) == NULL)
 			rc = -1;
 	if (rc == 0 && hostcall_with(t, host, words, how, err) == NULL)
 		rc = -1;
@@ -155,8 +153,8 @@ volume_reattach(struct taskrun *t, const char *host, const char *path,
 	return rc;
 }
 
-static int
-check_identity(const struct look *v, const char *path, const char *id,
+int
+volume_check_identity(const struct look *v, const char *path, const char *id,
     struct err *err)
 {
 	if (id == NULL || is(v->id, id))
@@ -171,13 +169,13 @@ volume_rename(struct taskrun *t, const char *host, const char *path,
 {
 	struct look v;
 
-	if (volume_change(t, host, TOOL_ARGV("rename", path, to), insisting,
-		err) != 0 ||
+	if (volume_change(t, host, TOOL_ARGV("rename", path, to),
+		HOSTCALL_INSIST, err) != 0 ||
 	    volume_look(&v, t, host, to, "raw", err) != 0)
 		return -1;
 	if (!v.present)
 		return err_set(err, ERR_FAILED, "%s was not renamed", path);
-	return check_identity(&v, to, id, err);
+	return volume_check_identity(&v, to, id, err);
 }
 
 int
@@ -190,13 +188,13 @@ volume_remove(struct taskrun *t, const char *host, const char *path,
 		return -1;
 	if (!v.present)
 		return 0;
-	if (check_identity(&v, path, id, err) != 0)
+	if (volume_check_identity(&v, path, id, err) != 0)
 		return -1;
 	if (v.dependant[0] != '\0')
 		return err_set(err, ERR_FAILED,
 		    "removing %s would destroy %s too", path, v.dependant);
-	if (volume_change(t, host, TOOL_ARGV("remove", path), insisting, err) !=
-		0 ||
+	if (volume_change(t, host, TOOL_ARGV("remove", path), HOSTCALL_INSIST,
+		err) != 0 ||
 	    volume_look(&v, t, host, path, "raw", err) != 0)
 		return -1;
 	return v.present ?

@@ -19,6 +19,10 @@ struct look {
 int volume_look(struct look *out, struct taskrun *t, const char *host,
     const char *path, const char *format, struct err *err);
 
+/* Fails if the volume has another id; NULL matches any. */
+int volume_check_identity(const struct look *v, const char *path,
+    const char *id, struct err *err);
+
 /* An operation of host.sh that changes metadata: words are OPERATION PATH
  * [ARGUMENT...]. One runs at a time, and the other hosts of a shared pool are
  * kept in step. */

@@ -35,11 +35,8 @@ look_at(struct look *v, struct taskrun *t, const struct disk *d, const char *id,
 	if (!v->present)
 		return err_set(err, ERR_FAILED, "%s does not exist on %s",
 		    d->path, d->host);
-	if (id[0] != '\0' && strcmp(id, v->id) != 0)
-		return err_set(err, ERR_FAILED,
-		    "%s is no longer the volume that this job was planned for",
-		    d->path);
-	return 0;
+	return volume_check_identity(v, d->path, id[0] != '\0' ? id : NULL,
+	    err);
 }
 
 /* For a change without a way back, whose host may have made it all the same. */
