@@ -33,10 +33,12 @@ outdated() {
 write_identity() {
 	local h=$1 dir=$2 other
 	umask 022
-	mkdir -p "$dir"/{etc/ssh,home/ops/.ssh}
+	mkdir -p "$dir"/{etc/ssh,etc/network/interfaces.d,home/ops/.ssh}
 	mkdir -m 700 "$dir/root" "$dir/root/.ssh"
 	echo "$h" >"$dir/etc/hostname"
 	host_address "$h" >"$dir/etc/lab-address"
+	printf '%s\n' 'auto xenbr0' 'iface xenbr0 inet static' "  address $(host_address "$h")/24" \
+		'  bridge_ports regex e.*' '  bridge_fd 0' '  bridge_maxwait 0' >"$dir/etc/network/interfaces.d/xenbr0"
 	{
 		echo "127.0.0.1 localhost"
 		for other in "${all_hosts[@]}"; do

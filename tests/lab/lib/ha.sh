@@ -1,8 +1,9 @@
 # shellcheck shell=bash disable=SC2154
 # Fencing in the lab: ipmi_sim is each host's BMC and switches the lab's power.
 #
-#   ha_ready SETTINGS     after xendeck_ready: starts the BMCs and adds them, and
+#   bmcs_ready SETTINGS   after xendeck_ready: starts the BMCs and adds them, and
 #                         the cluster's SETTINGS, to $conf
+#   ha_ready SETTINGS     the same, and makes xendomains harmless
 #   guard_start, guard_stop, guard_says REGEX
 #   ha_done               in cleanup, instead of xendeck_done
 
@@ -38,13 +39,17 @@ bmc_start() { # HOST
 	    [ \"ip=10.77.0.254\", \"ipport=$port\", \"username=fence\", \"lanplus=1\", \"cipher=3\" ]; } );|" "$conf"
 }
 
-ha_ready() {
+bmcs_ready() {
 	echo labonly >"$tmp/password"
-	# Guard does not arm while xendomains would save and restore guests.
-	for h in alpha beta; do on $h 'echo XENDOMAINS_SAVE= >>/etc/default/xendomains; sync'; done
 	bmc_start alpha
 	bmc_start beta
 	sed -i "s|name = \"lab\";|& $1|" "$conf"
+}
+
+ha_ready() {
+	# Guard does not arm while xendomains would save and restore guests.
+	for h in alpha beta; do on $h 'echo XENDOMAINS_SAVE= >>/etc/default/xendomains; sync'; done
+	bmcs_ready "$1"
 }
 
 guard_start() {

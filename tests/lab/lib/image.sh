@@ -8,7 +8,8 @@ image_stamp() {
 		{
 			echo "${XENDECK_LAB_SUITE:-}"
 			grep ^VERSION_CODENAME /etc/os-release
-			find . -type f | sort | xargs sha256sum
+			find . -path ./stock -prune -o -type f -print | sort | xargs sha256sum
+			[ -z "${XENDECK_LAB_PROFILE:-}" ] || sha256sum "$XENDECK_LAB_PROFILE"/*
 		} | sha256sum | cut -c1-12
 	)
 }
@@ -38,11 +39,12 @@ image_build() {
 	say "image built in $((SECONDS - start)) s"
 }
 
-# Forget images that no host of any checkout has its disk on.
+# Forget old images that no host of any checkout has its disk on. A new one may be
+# another profile's, which the same run of checks needs again.
 image_prune() {
 	local dir
 	for dir in "$cache"/image-*; do
-		[ "$dir" != "$image" ] || continue
+		[ -n "$(find "$dir" -maxdepth 0 -mtime +0)" ] || continue
 		find "$cache/labs" -name image -lname "$dir" 2>/dev/null | grep -q . ||
 			rm -rf "$dir"
 	done

@@ -1,0 +1,26 @@
+# shellcheck shell=bash disable=SC2154
+# The stock profile: dom0 as Debian ships it, with systemd, udev and xendomains.
+#
+#   stock_ready     before xendeck_ready: replaces both hosts by stock ones
+#   stock_done      last in cleanup: brings the usual hosts back
+#   boot_id HOST, has_rebooted HOST OLD-ID
+
+stock_ready() {
+	lab down
+	export XENDECK_LAB_PROFILE=stock XENDECK_LAB_BOOT_TIMEOUT=400
+	lab up --fresh alpha beta
+}
+
+stock_done() {
+	lab down
+	unset XENDECK_LAB_PROFILE
+	lab up --fresh alpha beta
+}
+
+boot_id() { on "$1" cat /proc/sys/kernel/random/boot_id; }
+
+has_rebooted() {
+	local id
+	id=$(on "$1" 'systemctl -q is-active multi-user.target && cat /proc/sys/kernel/random/boot_id' 2>/dev/null) &&
+	    [ "$id" != "$2" ]
+}
