@@ -13,7 +13,7 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
-#include "core/model/diskreach.h"
+#include "core/model/devreach.h"
 #include "core/model/room.h"
 #include "core/safety/safety.h"
 #include "core/xen/defname.h"
@@ -227,7 +227,7 @@ check_disks(const struct action *a, const struct vm *vm, uint32_t host,
 	struct err why = { 0 };
 
 	if (a->kind != ACTION_START || a->later || a->other_disk ||
-	    diskreach_of(m, vm, host, &why) != DISKREACH_OTHER)
+	    devreach_of(m, vm, host, &why) != DEVREACH_OTHER)
 		return 0;
 	return err_set(err, ERR_REFUSED, "cannot start %.64s: %.340s. To use "
 	    "that volume, add --other-disk", vm->name, why.msg);

@@ -4,7 +4,7 @@
 #include "core/doctor/doctor.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
-#include "core/planner/fleet_disks.h"
+#include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
 #include "core/planner/survive.h"
 
@@ -45,7 +45,7 @@ check_capacity(struct doctor *d, uint32_t cluster, const char *name)
 	struct survival s;
 
 	fleet_of_model(&f, d->m, cluster);
-	fleet_disks_require(&f, d->m, DISKREACH_SAME);
+	fleet_devices_require(&f, d->m, DEVREACH_SAME);
 	if (f.failures > 0) {
 		survive_any(&s, &f, f.failures);
 		findings_check(&d->found, s.verdict != SURVIVE_YES, &full, name,

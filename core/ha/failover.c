@@ -6,7 +6,7 @@
 #include "core/actions/action.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
-#include "core/model/diskreach.h"
+#include "core/model/devreach.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/validate/conf_fence.h"
@@ -249,7 +249,7 @@ start_elsewhere(struct plan *p, const struct request *failed,
 
 		if (host_kept_empty(model_host(m, i)) ||
 		    placement_objects(NULL, 0, m, vm, i, p) ||
-		    diskreach_of(m, vm, i, NULL) != DISKREACH_SAME ||
+		    devreach_of(m, vm, i, NULL) != DEVREACH_SAME ||
 		    failures_of(jobs, vm, i, m).age_ms <= AVOID_MS)
 			continue;
 		action_init(&a, ACTION_START, vm->id);

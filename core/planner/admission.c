@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/planner/fleet_disks.h"
+#include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
 #include "core/base/mem.h"
 #include "core/planner/survive.h"
@@ -140,7 +140,7 @@ admission_look(struct admission *a, const struct plan *p, const struct model *m)
 
 	*a = (struct admission){ .verdict = ADMISSION_FINE };
 	fleet_of_model(&f, m, cluster_of(p, m));
-	fleet_disks_require(&f, m, DISKREACH_SAME);
+	fleet_devices_require(&f, m, DEVREACH_SAME);
 	survive_any(&now, &f, f.failures);
 	if (now.verdict != SURVIVE_NO) {
 		carry_out(&f, p, m);

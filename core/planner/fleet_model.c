@@ -11,7 +11,7 @@
 #include "core/config/ready.h"
 #include "core/model/replica.h"
 #include "core/model/room.h"
-#include "core/planner/fleet_disks.h"
+#include "core/planner/fleet_devices.h"
 
 struct maker {
 	struct fleet *f;
@@ -551,7 +551,7 @@ fleet_of_model(struct fleet *f, const struct model *m, uint32_t cluster)
 			add_group(&k, &k.conf->groups[i]);
 	set_limits(f, &k.conf->clusters[cluster]);
 	fleet_seal(f);
-	fleet_disks_require(f, m, DISKREACH_UNKNOWN);
+	fleet_devices_require(f, m, DEVREACH_UNKNOWN);
 	reach_free(&k.reach);
 	arena_free(&k.mem);
 }

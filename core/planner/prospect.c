@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "core/planner/fleet_disks.h"
+#include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
 #include "core/base/mem.h"
 #include "core/base/words.h"
@@ -37,7 +37,7 @@ look_at(struct prospects *p, const struct model *m, uint32_t cluster,
 	uint32_t worst;
 
 	fleet_of_model(&f, m, cluster);
-	fleet_disks_require(&f, m, DISKREACH_SAME);
+	fleet_devices_require(&f, m, DEVREACH_SAME);
 	supposed_apply(s, &f, cluster, NULL);
 	v = x_calloc(f.nhosts + 1, sizeof *v);
 	worst = outlook_each(&f, v, quick);

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/planner/fleet_disks.h"
+#include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
 #include "core/planner/reorg_check.h"
 #include "core/planner/reorg_plan.h"
@@ -164,7 +164,7 @@ replan_look(struct replan *r, const struct model *m, struct err *err)
 	r->heeded = 0;
 	fleet_of_model(&r->fleet, m, r->cluster);
 	if (r->failover || r->goal.kind == REORG_DOWN)
-		fleet_disks_require(&r->fleet, m, DISKREACH_SAME);
+		fleet_devices_require(&r->fleet, m, DEVREACH_SAME);
 	fleet_mark(&r->fleet, &r->mark, m);
 	if (supposed_apply(&r->supposed, &r->fleet, r->cluster, err) != 0)
 		return -1;

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "core/planner/fit.h"
-#include "core/planner/fleet_disks.h"
+#include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
 #include "core/planner/goal.h"
 #include "core/base/mem.h"
@@ -71,7 +71,7 @@ make_fleet(struct fleet *f, uint32_t *cluster, const struct args *a,
 		return verb_fail(&err);
 	session_complain_of(s, *cluster);
 	fleet_of_model(f, s->model, *cluster);
-	fleet_disks_require(f, s->model, DISKREACH_SAME);
+	fleet_devices_require(f, s->model, DEVREACH_SAME);
 	for (size_t i = 0; i < a->nifs; i++)
 		if (suppose(f, a->ifs[i], &err) != 0)
 			return verb_fail(&err);

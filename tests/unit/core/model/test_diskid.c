@@ -4,7 +4,7 @@
 #include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "core/model/diskid.h"
-#include "core/model/diskreach.h"
+#include "core/model/devreach.h"
 #include "core/model/notice.h"
 #include "core/model/room.h"
 #include "tests/lib/scene.h"
@@ -74,7 +74,7 @@ within_a_cluster(void **state)
 }
 
 /* Of a VM that runs on alpha with this disk. */
-static enum diskreach
+static enum devreach
 reach_on_beta(const char *disk, const char *alpha, const char *beta)
 {
 	const struct vm vm = { .name = (char[]){ "shop" },
@@ -85,7 +85,7 @@ reach_on_beta(const char *disk, const char *alpha, const char *beta)
 
 	report(ALPHA, alpha);
 	report(BETA, beta);
-	return diskreach_of(s.model, &vm, BETA, NULL);
+	return devreach_of(s.model, &vm, BETA, NULL);
 }
 
 static void
@@ -96,20 +96,20 @@ a_vm_needs_its_own_disks(void **state)
 			  ocfs[] = "clusterfs\t/vm\tocfs2\n";
 
 	(void)state;
-	assert_int_equal(reach_on_beta("/dev/v/a", lv, lv), DISKREACH_SAME);
+	assert_int_equal(reach_on_beta("/dev/v/a", lv, lv), DEVREACH_SAME);
 	assert_int_equal(reach_on_beta("/dev/v/a", lv, none),
-	    DISKREACH_UNKNOWN);
-	assert_int_equal(reach_on_beta("/vm/a", nfs, nfs), DISKREACH_SAME);
-	assert_int_equal(reach_on_beta("/vm/a", nfs, none), DISKREACH_UNKNOWN);
-	assert_int_equal(reach_on_beta("/vm/a", ocfs, ocfs), DISKREACH_SAME);
+	    DEVREACH_UNKNOWN);
+	assert_int_equal(reach_on_beta("/vm/a", nfs, nfs), DEVREACH_SAME);
+	assert_int_equal(reach_on_beta("/vm/a", nfs, none), DEVREACH_UNKNOWN);
+	assert_int_equal(reach_on_beta("/vm/a", ocfs, ocfs), DEVREACH_SAME);
 	assert_int_equal(reach_on_beta("/vm2/a", ocfs, ocfs),
-	    DISKREACH_UNKNOWN);
+	    DEVREACH_UNKNOWN);
 	assert_int_equal(reach_on_beta("/dev/drbd1", none, none),
-	    DISKREACH_SAME);
+	    DEVREACH_SAME);
 	s.conf.clusters[0].shared_paths = x_strdup("/vm/* /dev/v/*");
-	assert_int_equal(reach_on_beta("/vm/a", none, none), DISKREACH_SAME);
+	assert_int_equal(reach_on_beta("/vm/a", none, none), DEVREACH_SAME);
 	assert_int_equal(reach_on_beta("/dev/v/a", lv, "id\t/dev/v/a\tLVM-2\n"),
-	    DISKREACH_OTHER);
+	    DEVREACH_OTHER);
 }
 
 static void
@@ -144,12 +144,12 @@ a_start_refuses_another_volume(void **state)
 	model_tick(s.model, s.now, s.wall_ms, &next);
 	vm = model_find_vm(s.model, 0, &any, "shop");
 	/* Nobody knows which of the two has its data. */
-	assert_int_equal(diskreach_of(s.model, vm, ALPHA, NULL),
-	    DISKREACH_UNKNOWN);
+	assert_int_equal(devreach_of(s.model, vm, ALPHA, NULL),
+	    DEVREACH_UNKNOWN);
 	notice_apply(s.model,
 	    &(struct notice){ NOTICE_RAN, 0, "shop", "alpha", INT64_MAX });
-	assert_int_equal(diskreach_of(s.model, vm, ALPHA, NULL),
-	    DISKREACH_SAME);
+	assert_int_equal(devreach_of(s.model, vm, ALPHA, NULL),
+	    DEVREACH_SAME);
 	action_init(&a, ACTION_START, vm->id);
 	a.host = BETA;
 	plan_init(&p);

@@ -1,6 +1,6 @@
 /* Whether a host has a VM's own disks. It uses only the identities that the
  * observers report anyway, so it also holds once the VM's host is dead. */
-#include "core/model/diskreach.h"
+#include "core/model/devreach.h"
 
 #include <string.h>
 
@@ -74,7 +74,7 @@ counterpart(const struct def *def, const struct obs_disk *d)
 	return NULL;
 }
 
-static enum diskreach
+static enum devreach
 compare(const struct model *m, const struct obs_disk *d, uint32_t from,
     const struct obs_disk *other, uint32_t to, struct err *why)
 {
@@ -85,24 +85,24 @@ compare(const struct model *m, const struct obs_disk *d, uint32_t from,
 	diskid_of(&there, m, to, other != NULL ? other : d);
 	match = diskid_match(model_conf(m), &own, &there);
 	if (match == DISK_SAME)
-		return DISKREACH_SAME;
+		return DEVREACH_SAME;
 	if (match == DISK_DIFFERENT && own.id[0] != '\0' &&
 	    there.id[0] != '\0') {
 		err_set(why, ERR_REFUSED,
 		    "%.200s on %.64s is not the same volume as on %.64s",
 		    there.name, there.host->name, own.host->name);
-		return DISKREACH_OTHER;
+		return DEVREACH_OTHER;
 	}
 	/* A host identifies only the disks that its own definitions name. */
 	if (is_declared(model_conf(m), &own) ||
 	    (match == DISK_SAME_PATH && is_remote(m, d, &own, &there)) ||
 	    (other == NULL && has_group(m, to, &own)))
-		return DISKREACH_SAME;
+		return DEVREACH_SAME;
 	err_set(why, ERR_REFUSED,
 	    "cannot verify that %.64s has its disk %.200s; if all hosts share "
 	    "that disk, list it in shared_paths",
 	    there.host->name, own.name);
-	return DISKREACH_UNKNOWN;
+	return DEVREACH_UNKNOWN;
 }
 
 /* The definition comes first, as xl may list a running VM's disks by other
@@ -121,11 +121,11 @@ disks_on(const struct model *m, const struct vm *vm, uint32_t host)
 		.ndisks = vm->detail.ndisks };
 }
 
-static enum diskreach
+static enum devreach
 reach_from(const struct model *m, const struct vm *vm, uint32_t from,
     uint32_t host, struct err *why)
 {
-	enum diskreach worst = DISKREACH_SAME;
+	enum devreach worst = DEVREACH_SAME;
 	const struct def *def;
 	struct def own;
 
@@ -133,14 +133,14 @@ reach_from(const struct model *m, const struct vm *vm, uint32_t from,
 	if (from == host ||
 	    (model_setup(m, from)->text == NULL &&
 		model_setup(m, host)->text == NULL))
-		return DISKREACH_SAME;
+		return DEVREACH_SAME;
 	own = disks_on(m, vm, from);
 	def = def_of_vm(m, vm, host);
 	for (size_t i = 0; i < own.ndisks; i++) {
 		const struct obs_disk *d = &own.disks[i];
 		struct err err = { 0 };
-		enum diskreach reach = d->readonly || d->target == NULL ?
-		    DISKREACH_SAME :
+		enum devreach reach = d->readonly || d->target == NULL ?
+		    DEVREACH_SAME :
 		    compare(m, d, from, counterpart(def, d), host, &err);
 
 		if (reach > worst) {
@@ -160,10 +160,10 @@ is_ambiguous(const struct model *m, const struct vm *vm, uint32_t host)
 		return false;
 	if (host != vm->def_host)
 		return reach_from(m, vm, vm->def_host, host, NULL) ==
-		    DISKREACH_OTHER;
+		    DEVREACH_OTHER;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == vm->cluster &&
-		    reach_from(m, vm, host, i, NULL) == DISKREACH_OTHER)
+		    reach_from(m, vm, host, i, NULL) == DEVREACH_OTHER)
 			return true;
 	return false;
 }
@@ -190,8 +190,8 @@ origin_of(const struct model *m, const struct vm *vm)
 	return vm->home;
 }
 
-enum diskreach
-diskreach_of(const struct model *m, const struct vm *vm, uint32_t host,
+enum devreach
+devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *why)
 {
 	uint32_t from = origin_of(m, vm);
@@ -199,9 +199,9 @@ diskreach_of(const struct model *m, const struct vm *vm, uint32_t host,
 	if (from < model_nhosts(m))
 		return reach_from(m, vm, from, host, why);
 	if (!is_ambiguous(m, vm, host))
-		return DISKREACH_SAME;
+		return DEVREACH_SAME;
 	err_set(why, ERR_REFUSED,
 	    "the hosts have different volumes by the name of its disk; give it "
 	    "a home, or start it with --on HOST");
-	return DISKREACH_UNKNOWN;
+	return DEVREACH_UNKNOWN;
 }

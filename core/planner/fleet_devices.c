@@ -1,11 +1,11 @@
 /* Narrows the hosts that a VM may run on to those that have its disks. */
-#include "core/planner/fleet_disks.h"
+#include "core/planner/fleet_devices.h"
 
 #include "core/config/reach.h"
 
 static void
 narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
-    enum diskreach tolerated)
+    enum devreach tolerated)
 {
 	const struct vm *vm = model_vm(m, x->id);
 	uint64_t *bits = arena_array(&f->mem, f->nhosts / 64 + 1, sizeof *bits);
@@ -18,7 +18,7 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 		if (!reach_has(x->allowed, i))
 			continue;
 		if (i == x->at ||
-		    diskreach_of(m, vm, f->hosts[i].id, &err) <= tolerated) {
+		    devreach_of(m, vm, f->hosts[i].id, &err) <= tolerated) {
 			bits[i / 64] |= UINT64_C(1) << (i % 64);
 			elsewhere |= i != x->at;
 		} else if (!narrowed) {
@@ -34,8 +34,8 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 }
 
 void
-fleet_disks_require(struct fleet *f, const struct model *m,
-    enum diskreach tolerated)
+fleet_devices_require(struct fleet *f, const struct model *m,
+    enum devreach tolerated)
 {
 	bool reported = false;
 

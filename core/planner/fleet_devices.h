@@ -1,0 +1,13 @@
+#ifndef CORE_FLEET_DEVICES_H
+#define CORE_FLEET_DEVICES_H
+
+#include "core/model/devreach.h"
+#include "core/planner/fleet.h"
+
+/* Keeps each VM of a sealed fleet off the hosts whose reach is worse than this.
+ * A migration tolerates DEVREACH_UNKNOWN, because its preflight asks both
+ * hosts. A failover cannot, nor can anything that predicts one. */
+void fleet_devices_require(struct fleet *f, const struct model *m,
+    enum devreach tolerated);
+
+#endif
