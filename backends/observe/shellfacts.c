@@ -34,10 +34,11 @@ struct entry {
 	bool seen;          /* by the present sync */
 	struct mono since;
 	bool configured;
+	bool has_disks;     /* they are known, from either source */
 	unsigned devices;   /* counters it had last time, if any time */
 	bool counted;
 	int config_tries, store_tries, stores;
-	struct mono config_due, store_due;
+	struct mono config_due, store_due, disks_due;
 	struct obs_dom d;   /* what is known; lives in mem */
 	struct arena mem;
 	enum vm_type type;  /* xenstore's word */
@@ -49,6 +50,7 @@ struct facts {
 	struct entry **v; /* by domid */
 	size_t n, cap;
 	bool begun;       /* the first sync is done */
+	struct mono held; /* no `xl list -l` before then */
 };
 
 struct facts *
@@ -123,8 +125,17 @@ entry_new(const struct obs_dom *d, struct mono now, struct mono due)
 	e->uuid = d->uuid;
 	e->since = now;
 	e->config_due = e->store_due = due;
+	e->disks_due = MONO_NEVER;
 	obs_dom_init(&e->d);
 	return e;
+}
+
+static void
+miss_config(struct entry *e, struct mono due, struct mono until)
+{
+	e->disks_due = due;
+	if (mono_before(e->config_due, until))
+		e->config_due = until;
 }
 
 static bool
@@ -165,6 +176,8 @@ facts_sync(struct facts *f, const struct obs_dom *doms, size_t n,
 		if (e == NULL) {
 			e = entry_new(&doms[i], f->begun ? now : MONO_ZERO,
 			    due);
+			if (mono_before(due, f->held))
+				miss_config(e, due, f->held);
 			f->v = x_grow(f->v, f->n, &f->cap, sizeof *f->v);
 			f->v[f->n++] = e;
 			changed = true;
@@ -195,11 +208,24 @@ wants_store(const struct entry *e)
 	return e->complete_name && e->domid != 0;
 }
 
+static bool
+wants_disks(const struct entry *e)
+{
+	return wants_config(e) && wants_store(e);
+}
+
 struct facts_want
 facts_next(struct facts *f, struct mono now)
 {
-	struct facts_want w = { .kind = FACTS_NOTHING };
+	struct facts_want w = { .kind = FACTS_DISKS };
 
+	for (size_t i = 0; i < f->n && w.n < FACTS_AT_ONCE; i++)
+		if (wants_disks(f->v[i]) &&
+		    mono_reached(f->v[i]->disks_due, now))
+			w.doms[w.n++] = f->v[i]->domid;
+	if (w.n > 0)
+		return w;
+	w.kind = FACTS_NOTHING;
 	for (size_t i = 0; i < f->n && w.n < FACTS_AT_ONCE; i++) {
 		const struct entry *e = f->v[i];
 		enum facts_kind kind = FACTS_NOTHING;
@@ -231,7 +257,18 @@ facts_deadline(const struct facts *f, struct mono *deadline)
 			mono_lower(deadline, e->store_due);
 		if (wants_config(e))
 			mono_lower(deadline, e->config_due);
+		if (wants_disks(e))
+			mono_lower(deadline, e->disks_due);
 	}
+}
+
+void
+facts_miss_config(struct facts *f, struct mono now, struct mono until)
+{
+	if (mono_before(f->held, until))
+		f->held = until;
+	for (size_t i = 0; i < f->n; i++)
+		miss_config(f->v[i], now, until);
 }
 
 static struct mono
@@ -261,6 +298,11 @@ facts_asked(struct facts *f, const struct facts_want *w, struct mono now)
 			continue;
 		if (w->kind == FACTS_CONFIG) {
 			e->config_due = again(now, ++e->config_tries);
+			e->disks_due = now;
+			continue;
+		}
+		if (w->kind == FACTS_DISKS) {
+			e->disks_due = MONO_NEVER;
 			continue;
 		}
 		e->store_due = mono_add_ms(now, ATTRS_MS);
@@ -285,7 +327,8 @@ configure(struct entry *e, const struct obs_dom *d)
 	e->d.start_s = old.start_s;
 	e->d.vnc_port = old.vnc_port;
 	e->d.stubdom_of = old.stubdom_of;
-	e->configured = true;
+	e->configured = e->has_disks = true;
+	e->disks_due = MONO_NEVER;
 }
 
 void
@@ -390,6 +433,27 @@ facts_store(struct facts *f, const struct facts_want *w, const char *p,
 	}
 }
 
+/* Only the new disks and what is kept stay in the entry's memory. */
+void
+facts_disks(struct facts *f, const struct facts_want *w, const char *p,
+    size_t n)
+{
+	for (size_t i = 0; i < w->n; i++) {
+		struct entry *e = find(f, w->doms[i]);
+		struct arena mem = { NULL };
+		struct obs_dom d;
+
+		if (e == NULL)
+			continue;
+		d = obs_dom_dup(&mem, &e->d);
+		d.domid = e->domid;
+		e->has_disks |= xs_parse_disks(&d, &mem, p, n);
+		arena_free(&e->mem);
+		e->mem = mem;
+		e->d = d;
+	}
+}
+
 void
 facts_devices(struct facts *f, const struct obs_dom *d, unsigned count,
     struct mono now)
@@ -406,6 +470,8 @@ facts_devices(struct facts *f, const struct obs_dom *d, unsigned count,
 	e->configured = false;
 	e->config_tries = 0;
 	e->config_due = mono_add_ms(now, FIRST_MS);
+	if (mono_before(e->config_due, f->held))
+		miss_config(e, e->config_due, f->held);
 }
 
 /* --- What is known -------------------------------------------------------- */
@@ -426,7 +492,8 @@ facts_fill(const struct facts *f, struct obs_dom *d, struct arena *a)
 
 	if (e == NULL)
 		return false;
-	d->type = e->type != VM_TYPE_UNKNOWN ? e->type : e->d.type;
+	d->type = e->has_disks && e->type != VM_TYPE_UNKNOWN ? e->type :
+	    e->d.type;
 	d->vcpus_max = e->d.vcpus_max;
 	d->maxmem_kb = e->d.maxmem_kb;
 	d->start_s = e->d.start_s;

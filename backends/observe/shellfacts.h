@@ -21,7 +21,10 @@ void facts_free(struct facts *f);
 bool facts_sync(struct facts *f, const struct obs_dom *doms, size_t n,
     struct mono now);
 
-enum facts_kind { FACTS_NOTHING, FACTS_CONFIG, FACTS_STORE, FACTS_ATTRS };
+/* FACTS_DISKS asks xenstore where `xl list -l` has failed. It comes first. */
+enum facts_kind {
+	FACTS_NOTHING, FACTS_CONFIG, FACTS_STORE, FACTS_ATTRS, FACTS_DISKS,
+};
 
 /* What should be asked next. FACTS_CONFIG and FACTS_STORE are about doms[0]
  * only. */
@@ -45,6 +48,12 @@ void facts_asked(struct facts *f, const struct facts_want *w,
 void facts_config(struct facts *f, const struct obs_dom *doms, size_t n);
 void facts_store(struct facts *f, const struct facts_want *w, const char *p,
     size_t n);
+void facts_disks(struct facts *f, const struct facts_want *w, const char *p,
+    size_t n);
+
+/* `xl list -l` has had its chance with all domains, and is not to be asked
+ * about one before `until`. */
+void facts_miss_config(struct facts *f, struct mono now, struct mono until);
 
 /* How many device counters this domain has; another number than last time means
  * that devices were plugged in or out, and its configuration is read again. */
@@ -52,7 +61,8 @@ void facts_devices(struct facts *f, const struct obs_dom *d, unsigned count,
     struct mono now);
 
 /* Puts into *d what is known of it. Strings and arrays are borrowed from f or
- * live in a. Returns whether its configuration is known. */
+ * live in a. The type is unknown until the disks are known, which the
+ * one-writer rule relies on. Returns whether its configuration is known. */
 bool facts_fill(const struct facts *f, struct obs_dom *d, struct arena *a);
 
 /* Since when this domain has been seen: MONO_ZERO if it was there at the first

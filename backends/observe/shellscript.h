@@ -43,6 +43,7 @@ void script_argv(const char *argv[SCRIPT_ARGS], enum script_kind kind,
  *   topology              xl info -n, xl cpupool-list, xl cpupool-list -c
  *   stats                 "UPTIME LOAD1", then "sysfs" and device counters
  *   store N UUID          what xenstore knows of a domain
+ *   disks N...            what libxl wrote about their devices
  *   attrs N...            what these guests wrote about themselves */
 int script_prelude(struct buf *out, const char *token, int limit_s);
 

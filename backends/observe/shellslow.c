@@ -3,7 +3,8 @@
  * tool by tool. All of it runs in a second shell, one command after the other,
  * so that it never delays the list of domains; if the server allows no second
  * one, in the first between two lists. A command that hangs silences the slow
- * facts for a while, and nothing else. */
+ * facts for a while, and nothing else. If that is `xl list -l`, it silences only
+ * itself, and the disks come from xenstore. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -101,14 +102,16 @@ take_config(struct shellobs *o, const struct shell_answer *a)
 		facts_config(o->facts, doms, n);
 		shellobs_trouble(o, TROUBLE_CONFIG, NULL);
 	} else if (a->id == ASK_ALL) {
-		char *text = x_asprintf("xl list -l failed (%s): disks and "
-		    "network cards are unknown", a->cut ? "too long" :
+		char *text = x_asprintf("xl list -l failed (%s): network "
+		    "cards are unknown", a->cut ? "too long" :
 		    e.msg[0] != '\0' ? e.msg : a->said);
 
 		shellobs_trouble(o, TROUBLE_CONFIG, text);
 		x_free(text);
 		o->slow.all_due = mono_add_ms(o->now, HOLD_MS);
 	} /* else the domain has gone, or is not complete yet */
+	if (a->id == ASK_ALL)
+		facts_miss_config(o->facts, o->now, o->now);
 	arena_free(&mem);
 }
 
@@ -214,10 +217,11 @@ ask_facts(struct shellobs *o)
 		ask(o, ASK_STORE, b.p);
 		break;
 	case FACTS_ATTRS:
-		buf_puts(&b, "attrs");
+	case FACTS_DISKS:
+		buf_puts(&b, w->kind == FACTS_DISKS ? "disks" : "attrs");
 		for (size_t i = 0; i < w->n; i++)
 			buf_printf(&b, " %" PRIu32, w->doms[i]);
-		ask(o, ASK_STORE, b.p);
+		ask(o, w->kind == FACTS_DISKS ? ASK_DISKS : ASK_STORE, b.p);
 		break;
 	case FACTS_NOTHING:
 		break;
@@ -243,6 +247,9 @@ ask_next(struct shellobs *o)
 	} else if (mono_reached(o->slow.all_due, o->now)) {
 		o->slow.all_due = mono_add_ms(o->now, ALL_MS);
 		ask(o, ASK_ALL, "x xl list -l");
+	} else if (facts_next(o->facts, o->now).kind == FACTS_DISKS) {
+		o->slow.want = facts_next(o->facts, o->now);
+		ask_facts(o);
 	} else if (o->defs.wants_setup) {
 		char *command = shelldefs_setup_command(o);
 
@@ -270,12 +277,18 @@ ask_next(struct shellobs *o)
 static void
 hold(struct shellobs *o, const char *command, const char *why)
 {
+	struct mono until = mono_add_ms(o->now, HOLD_MS);
 	char *text = x_asprintf("\"%s\" %s: details are missing or old",
 	    command != NULL ? command : "sh", why);
 
-	shellobs_trouble(o, TROUBLE_SLOW, text);
+	if (o->slow.asking == ASK_ALL || o->slow.asking == ASK_CONFIG) {
+		shellobs_trouble(o, TROUBLE_CONFIG, text);
+		facts_miss_config(o->facts, o->now, until);
+	} else {
+		shellobs_trouble(o, TROUBLE_SLOW, text);
+		o->slow.retry = until;
+	}
 	x_free(text);
-	o->slow.retry = mono_add_ms(o->now, HOLD_MS);
 	o->slow.all_done = true; /* the first observation waits no longer */
 }
 
@@ -287,6 +300,8 @@ command_of(int id)
 		return "xl info";
 	case ASK_STORE:
 		return "xenstore-read";
+	case ASK_DISKS:
+		return "xenstore-ls";
 	case ASK_TOPOLOGY:
 		return "xl info -n";
 	case ASK_DEFS:
@@ -304,7 +319,7 @@ shellslow_answer(struct shellobs *o, const struct shell_answer *a)
 {
 	o->slow.busy = false;
 	o->slow.worked = true;
-	if (a->id == ASK_CONFIG || a->id == ASK_STORE)
+	if (a->id == ASK_CONFIG || a->id == ASK_STORE || a->id == ASK_DISKS)
 		facts_asked(o->facts, &o->slow.want, o->now);
 	if (a->id == ASK_ALL)
 		o->slow.all_done = true;
@@ -319,6 +334,8 @@ shellslow_answer(struct shellobs *o, const struct shell_answer *a)
 		take_info(o, a);
 	else if (a->id == ASK_STORE)
 		take_store(o, a);
+	else if (a->id == ASK_DISKS)
+		facts_disks(o->facts, &o->slow.want, a->out, a->cut ? 0 : a->n);
 	else if (a->id == ASK_TOPOLOGY)
 		take_topology(o, a);
 	else if (a->id == ASK_DEFS)
@@ -376,6 +393,7 @@ keep_shell(struct shellobs *o)
 	case SHELL_SILENT:
 		facts_asked(o->facts, &s->want, o->now);
 		hold(o, shell_pending(s->shell), "gave no answer in time");
+		s->asking = ASK_HELLO; /* the next shell may hang by itself */
 		s->busy = false; /* what hangs is not asked again at once */
 		close_slow(o);
 		break;

@@ -249,3 +249,88 @@ xs_parse_line(const char *line, size_t n)
 		f.kind = XS_OTHER;
 	return f;
 }
+
+/* --- Disks ---------------------------------------------------------------- */
+
+struct vbd {
+	int64_t devid;
+	struct obs_disk disk;
+	bool phy;
+};
+
+/* NULL: there are too many. */
+static struct vbd *
+find_vbd(struct vbd *v, size_t *n, int64_t devid)
+{
+	for (size_t i = 0; i < *n; i++)
+		if (v[i].devid == devid)
+			return &v[i];
+	if (*n == OBS_DEVICES_MAX)
+		return NULL;
+	v[*n] = (struct vbd){ .devid = devid };
+	return &v[(*n)++];
+}
+
+static void
+set_vbd(struct vbd *v, struct arena *a, struct text key, struct text val)
+{
+	char raw[OBS_TEXT_MAX];
+	size_t n = xs_unescape(raw, sizeof raw, val.p, val.n);
+
+	val = (struct text){ raw, n };
+	if (n == 0) /* such as the params of an empty CD drive */
+		return;
+	if (is(&key, "params"))
+		v->disk.target = scan_clean(a, raw, n, OBS_TEXT_MAX);
+	else if (is(&key, "dev"))
+		v->disk.vdev = scan_clean(a, raw, n, OBS_TEXT_MAX);
+	else if (is(&key, "script") && !is(&val, "/etc/xen/scripts/block"))
+		v->disk.script = scan_clean(a, raw, n, OBS_TEXT_MAX);
+	else if (is(&key, "mode"))
+		v->disk.readonly = is(&val, "r");
+	else if (is(&key, "type"))
+		v->phy = is(&val, "phy");
+}
+
+/* QEMU's disks have their image format in front. */
+static struct obs_disk
+disk_of(const struct vbd *v)
+{
+	struct obs_disk d = v->disk;
+	const char *colon = d.target != NULL ? strchr(d.target, ':') : NULL;
+
+	if (!v->phy && colon != NULL && d.target[0] != '/')
+		d.target = colon + 1;
+	return d;
+}
+
+bool
+xs_parse_disks(struct obs_dom *d, struct arena *a, const char *p, size_t n)
+{
+	struct vbd v[OBS_DEVICES_MAX], *vbd;
+	size_t count = 0, len;
+	bool listed = false, quoted;
+	const char *line;
+
+	while (scan_line(&p, &n, &line, &len)) {
+		struct text path, val;
+		int64_t id;
+
+		if (!split(line, len, &path, &val, &quoted) ||
+		    !take(&path, "/libxl/") ||
+		    !take_number(&path, UINT32_MAX, &id) || id != d->domid)
+			continue;
+		listed = true;
+		if (take(&path, "device/vbd/") &&
+		    take_number(&path, INT32_MAX, &id) &&
+		    (vbd = find_vbd(v, &count, id)) != NULL)
+			set_vbd(vbd, a, path, val);
+	}
+	if (!listed)
+		return false;
+	d->ndisks = count;
+	d->disks = arena_array(a, count, sizeof *d->disks);
+	for (size_t i = 0; i < count; i++)
+		d->disks[i] = disk_of(&v[i]);
+	return true;
+}

@@ -6,6 +6,8 @@
 #include <stdint.h>
 
 #include "backends/os/scan.h"
+#include "core/base/arena.h"
+#include "core/xen/obs.h"
 
 /* What a line of the xenstore tools can tell of a domain (Xen's
  * docs/misc/xenstore-paths.pandoc). Guests write below attr/: for show only. */
@@ -30,6 +32,10 @@ struct xs_fact {
 /* Reads one line of `xenstore-read -p` (PATH: VALUE) or of `xenstore-ls -f`
  * (PATH = "VALUE", with C escapes). XS_OTHER for whatever does not matter. */
 struct xs_fact xs_parse_line(const char *line, size_t n);
+
+/* Sets the disks of d, by its domid, from the output of `xenstore-ls -f
+ * /libxl/N`, which guests cannot write. False: that domain is not in it. */
+bool xs_parse_disks(struct obs_dom *d, struct arena *a, const char *p, size_t n);
 
 /* The value of `xenstore-ls -f` with its escapes undone (tools/libs/store/
  * xs.c, sanitise_value); never longer than the input. Returns the length. */

@@ -60,6 +60,7 @@ struct host {
 	struct mono retry;
 	bool seen;             /* facts below are of `last` */
 	bool recalled;         /* which was before this model began */
+	struct mono first;     /* when this model's first observation came */
 	struct mono last;      /* when the last observation came */
 	struct mono looked;    /* what it shows was looked at after that;
 	                        * MONO_ZERO: nobody knows */

@@ -106,6 +106,8 @@ model_apply_obs(struct model *m, struct host_node *node, const struct event *e)
 		h->retry = MONO_NEVER;
 		x_replace(&h->reason, NULL);
 	}
+	if (first || h->recalled)
+		h->first = m->now;
 	h->seen = true;
 	h->recalled = false;
 	model_free_oaths(h);

@@ -107,12 +107,23 @@ refuse(struct err *err, const char *target, const char *name, const char *other,
 	    target, name, other, host);
 }
 
-/* A slow host lists its domains first, then their details, then its files. */
+/* A host lists its domains first, then tries to read their details, then sends
+ * its files. A domain that comes later has its definition to speak for it, or is
+ * waited for. One that stays unreadable must not block all starts for good. */
 static bool
 awaits_details(const struct model *m, const struct vm *vm)
 {
-	return vm->detail.type == VM_TYPE_UNKNOWN && vm->detail.ndisks == 0 &&
-	    model_defs(m, vm->host) == NULL && has_domain(m, vm, true);
+	enum { PATIENCE_MS = 5 * 60 * 1000 };
+	const struct defs *defs = model_defs(m, vm->host);
+	const struct vm_copy *c = vm_main(vm);
+
+	if (vm->detail.type != VM_TYPE_UNKNOWN || vm->detail.ndisks > 0 ||
+	    !has_domain(m, vm, true) ||
+	    mono_diff_ms(model_now(m), c->first) > PATIENCE_MS)
+		return false;
+	return defs == NULL ||
+	    (mono_before(model_host(m, c->host)->first, c->first) &&
+		c->name != NULL && defs_find(defs, &vm->uuid, vm->name) == NULL);
 }
 
 static int

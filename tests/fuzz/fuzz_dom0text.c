@@ -16,6 +16,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	struct arena a = { NULL };
 	struct sys_counters *v;
 	size_t left = n, len, count = sys_parse_counters(&a, p, n, &v);
+	struct obs_dom dom = { .domid = 3 };
 	char text[64];
 
 	for (size_t i = 0; i < count; i++)
@@ -32,6 +33,9 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 		    memchr(f.text, '\0', sizeof f.text) == NULL))
 			abort();
 	}
+	if (xs_parse_disks(&dom, &a, (const char *)data, n) &&
+	    dom.ndisks > OBS_DEVICES_MAX)
+		abort();
 	scan_sentence(text, sizeof text, (const char *)data, n);
 	if (memchr(text, '\0', sizeof text) == NULL)
 		abort();

@@ -246,6 +246,35 @@ a_real_store(void **state)
 	buf_free(&b);
 }
 
+static void
+disks_in_the_store(void **state)
+{
+	static const char image[] =
+	    "/libxl/9/device/vbd/768/params = \"qcow2:/vm/zo\\xc3\\xab:1\"\n"
+	    "/libxl/9/device/vbd/768/type = \"qdisk\"\n";
+	struct buf b = fixture_load("xl/xenstore-ls-f-with-hvm.out");
+	struct arena a = { NULL };
+	struct obs_dom d = { .domid = 3 };
+
+	(void)state;
+	assert_true(xs_parse_disks(&d, &a, b.p, b.len));
+	assert_int_equal(d.ndisks, 2);
+	assert_string_equal(d.disks[0].target, "/dev/vgl/db1");
+	assert_string_equal(d.disks[0].vdev, "xvda");
+	assert_null(d.disks[0].script);
+	assert_false(d.disks[0].readonly);
+	assert_true(d.disks[1].readonly);
+	d.domid = 16;
+	assert_true(xs_parse_disks(&d, &a, b.p, b.len));
+	assert_null(d.disks[1].target);
+	d.domid = 9;
+	assert_false(xs_parse_disks(&d, &a, b.p, b.len));
+	assert_true(xs_parse_disks(&d, &a, image, sizeof image - 1));
+	assert_string_equal(d.disks[0].target, "/vm/zo\xc3\xab:1");
+	arena_free(&a);
+	buf_free(&b);
+}
+
 int
 main(void)
 {
@@ -260,6 +289,7 @@ main(void)
 		cmocka_unit_test(what_does_not_matter),
 		cmocka_unit_test(escapes),
 		cmocka_unit_test(a_real_store),
+		cmocka_unit_test(disks_in_the_store),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

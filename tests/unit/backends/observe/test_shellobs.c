@@ -1022,6 +1022,32 @@ details_come_before_definitions(void **state)
 	fakedom0_stop(&d);
 }
 
+/* The one-writer rule needs them before any command acts. */
+static void
+disks_without_xl(const char *script)
+{
+	struct fakedom0 d;
+
+	fakedom0_start(&d);
+	fakedom0_file(&d, "xl_list_-l.sh", script);
+	fakedom0_observe(&d, 1000);
+	assert_true(fakedom0_until(&d, has_defs));
+	assert_false(d.failed);
+	assert_int_equal(fakedom0_dom(&d, "db-1.prod_ex")->ndisks, 2);
+	assert_string_equal(fakedom0_dom(&d, "app1")->disks[0].target,
+	    "/dev/vgl/app1");
+	fakedom0_stop(&d);
+}
+
+static void
+disks_come_from_xenstore(void **state)
+{
+	(void)state;
+	disks_without_xl("exit 1\n");
+	disks_without_xl("echo '[]'\n");
+	disks_without_xl("exit 124\n"); /* timeout(1) ended it */
+}
+
 static void
 details_are_garbage(void **state)
 {
@@ -1171,6 +1197,7 @@ main(void)
 		cmocka_unit_test(one_session_only),
 		cmocka_unit_test(details_hang),
 		cmocka_unit_test(details_come_before_definitions),
+		cmocka_unit_test(disks_come_from_xenstore),
 		cmocka_unit_test(details_are_garbage),
 		cmocka_unit_test(xentop_prints_garbage),
 		cmocka_unit_test(xentop_fails),

@@ -729,6 +729,28 @@ test_disks_not_reported_yet(void **state)
 	world_free(&w);
 }
 
+/* A domain without a definition, which somebody starts with xl. */
+static void
+test_disks_of_a_late_domain(void **state)
+{
+	struct world w;
+
+	(void)state;
+	world_init(&w, 2, 3);
+	define(&w, 1, "new", "/dev/vg/a", NULL, false);
+	send_all(&w);
+	world_pass(&w, 1000);
+	world_dom(&w, 2, 9, 77, "late")->type = VM_TYPE_UNKNOWN;
+	send_all(&w);
+	refuse(&w, start_new(REQUEST_SWORN | REQUEST_DEAD), "disks of late");
+	for (int i = 0; i < 301; i++) {
+		world_pass(&w, 1000);
+		send_all(&w);
+	}
+	allow(&w, start_new(REQUEST_SWORN | REQUEST_DEAD));
+	world_free(&w);
+}
+
 /* That a silent host is dead says nothing of what a live one shows; that the VM
  * runs nowhere else does. */
 static void
@@ -1357,6 +1379,7 @@ main(void)
 		cmocka_unit_test(test_disks_while_rebooting),
 		cmocka_unit_test(test_disks_without_definition),
 		cmocka_unit_test(test_disks_not_reported_yet),
+		cmocka_unit_test(test_disks_of_a_late_domain),
 		cmocka_unit_test(test_disks_and_oaths),
 		cmocka_unit_test(test_went_unseen),
 		cmocka_unit_test(test_known_better),
