@@ -245,16 +245,12 @@ static void
 judge_guard(struct alarms *a, const struct model *m, const struct host *h)
 {
 	const struct conf_cluster *c = &a->conf->clusters[h->cluster];
-	const struct notice *guard = notice_find(m, NOTICE_GUARD, h->cluster, "");
 	const struct notice *hold = notice_find(m, NOTICE_HOLD, h->cluster, "");
-	char state[NOTICE_TEXT], why[2 * NOTICE_TEXT];
+	const char *unarmed = notice_unarmed(m, h->cluster);
+	char why[2 * NOTICE_TEXT];
 
-	if (notice_ha(state, m, h->cluster) == HA_UNARMED) {
-		note_text(a, ALARM_HA_UNARMED, NOTE_WARNING, h, state);
-	} else if (hold != NULL && c->on_host_down == ON_AUTO &&
-	    c->ha != HA_BY_PACEMAKER && (guard == NULL || guard->text[0] != '\0')) {
-		snprintf(why, sizeof why, "HA not armed: %s",
-		    guard != NULL ? guard->text : "guard is not running");
+	if (unarmed != NULL) {
+		snprintf(why, sizeof why, "HA not armed: %s", unarmed);
 		note_text(a, ALARM_HA_UNARMED, NOTE_WARNING, h, why);
 	}
 	if (hold != NULL) {

@@ -270,21 +270,34 @@ notice_review_down(const struct model *m, const struct notice_sink *to)
 	}
 }
 
+static bool
+is_guarded(const struct conf_cluster *c)
+{
+	return c->on_host_down == ON_AUTO && c->ha != HA_BY_PACEMAKER;
+}
+
+const char *
+notice_unarmed(const struct model *m, uint32_t cluster)
+{
+	const struct notice *guard = notice_find(m, NOTICE_GUARD, cluster, "");
+
+	if (!m->follows_notices || !is_guarded(&m->conf->clusters[cluster]))
+		return NULL;
+	if (guard == NULL)
+		return "guard is not running";
+	return guard->text[0] != '\0' ? guard->text : NULL;
+}
+
 static enum ha_state
 ha_of(const struct model *m, uint32_t cluster, const char **why)
 {
-	const struct notice *guard = notice_find(m, NOTICE_GUARD, cluster, "");
 	const struct notice *hold = notice_find(m, NOTICE_HOLD, cluster, "");
 
-	if (hold != NULL) {
-		*why = hold->text;
-		return HA_HOLD;
-	}
-	*why = guard != NULL ? guard->text : "guard is not running";
-	if (m->conf->clusters[cluster].on_host_down != ON_AUTO ||
-	    m->conf->clusters[cluster].ha == HA_BY_PACEMAKER)
-		return HA_UNUSED;
-	return **why == '\0' ? HA_ARMED : HA_UNARMED;
+	*why = hold != NULL ? hold->text : notice_unarmed(m, cluster);
+	if (*why != NULL)
+		return hold != NULL ? HA_HOLD : HA_UNARMED;
+	*why = "";
+	return is_guarded(&m->conf->clusters[cluster]) ? HA_ARMED : HA_UNUSED;
 }
 
 enum ha_state

@@ -96,6 +96,10 @@ bool notice_is_down(const struct model *m, const struct host *h);
 /* Withdraws such proofs that the model contradicts. */
 void notice_review_down(const struct model *m, const struct notice_sink *to);
 
+/* Why guard would not fail the cluster over, a hold aside. NULL if it would, or
+ * is not meant to. */
+const char *notice_unarmed(const struct model *m, uint32_t cluster);
+
 /* In ascending order of concern. */
 enum ha_state { HA_UNUSED, HA_ARMED, HA_HOLD, HA_UNARMED };
 
