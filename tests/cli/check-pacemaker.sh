@@ -62,6 +62,8 @@ round='rules'
 rules='vms = ( { match = "db"; home = "beta"; start_order = 1; ready = "delay:5"; }, { match = "a*"; forbidden_hosts = [ "beta" ]; } );
     groups = ( { name = "g"; vms = [ "web", "db" ]; keep = "apart"; hard = false; } );'
 configure 'ha = "pacemaker";' "$rules"
+deck 0 c guard status
+says out '^c: Pacemaker fails over'
 deck 0 c pacemaker export
 says err 'Not expressed: ready \(db\)'
 lacks out 'primitive id="xd-old"'

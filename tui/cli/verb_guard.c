@@ -496,15 +496,21 @@ print_status(struct session *s, int argc, char **argv)
 	for (uint32_t i = 0; i < s->conf.nclusters; i++) {
 		char text[NOTICE_TEXT];
 		enum ha_state state = notice_ha(text, s->model, i);
+		bool pacemaker = s->conf.clusters[i].ha == HA_BY_PACEMAKER;
 
+		if (state == HA_UNUSED && pacemaker)
+			snprintf(text, sizeof text,
+			    "Pacemaker fails over; see xendeck pacemaker "
+			    "status");
 		if (json) {
 			printf("{ \"state\": \"%s\"", states[state]);
 			jsonout_member("cluster", s->conf.clusters[i].name);
 			jsonout_member("text", text);
+			jsonout_member("ha", pacemaker ? "pacemaker" : "guard");
 			printf(", \"hosts\": [");
 		} else {
 			printf("%s: %s\n", s->conf.clusters[i].name,
-			    state == HA_UNUSED ? "failover is manual" : text);
+			    text[0] == '\0' ? "failover is manual" : text);
 		}
 		if (state != HA_UNUSED)
 			print_forecasts(s, i, json);
