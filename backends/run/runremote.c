@@ -24,6 +24,7 @@ enum {
 	CHANNELS = 4,    /* per host, of MaxSessions' 10 */
 	AGAIN_MS = 1000, /* after a refusal; so many times: */
 	AGAIN_MAX = 8,
+	YIELD_MS = 30000, /* that a forgetting waits for the host's commands */
 };
 
 enum phase {
@@ -43,6 +44,7 @@ struct task {
 	bool unwanted;         /* cancelled before it was its turn */
 	unsigned refusals;
 	struct mono due;       /* waiting: not before */
+	struct mono added;
 };
 
 struct runremote {
@@ -144,6 +146,7 @@ add_task(struct runremote *r, uint32_t host, struct runorder *order)
 	t->connection = remote_connection(r->remote, host);
 	t->order = order;
 	t->due = MONO_ZERO;
+	t->added = r->now;
 	runcall_init(&t->call, order, &cb, t);
 	while (*at != NULL) /* in the order in which they were wanted */
 		at = &(*at)->next;
@@ -249,6 +252,21 @@ has_place(const struct runremote *r, const struct task *t)
 	return n < (follows ? CHANNELS : 1);
 }
 
+/* A forgetting costs a login shell, which would slow the host's commands down.
+ * While it waits, later ones join it. */
+static bool
+yields(const struct task *t, struct mono now)
+{
+	if (t->order->kind != RUNORDER_FORGET ||
+	    mono_diff_ms(now, t->added) >= YIELD_MS)
+		return false;
+	for (const struct task *o = t->owner->first; o != NULL; o = o->next)
+		if (o->phase != TASK_OVER && o->host == t->host &&
+		    o->order->kind == RUNORDER_START)
+			return true;
+	return false;
+}
+
 static bool
 is_connected(const struct task *t)
 {
@@ -276,6 +294,8 @@ turn_waiting(struct task *t, struct mono now, struct mono *deadline)
 		    "it was cancelled before it started");
 	else if (!mono_reached(t->due, now))
 		mono_lower(deadline, t->due);
+	else if (yields(t, now))
+		mono_lower(deadline, mono_add_ms(now, AGAIN_MS));
 	else if (has_place(r, t)) {
 		t->phase = TASK_OPEN;
 		runcall_begin(&t->call, remote_transport(r->remote, t->host),

@@ -818,6 +818,30 @@ test_reboot(void **state)
 	rig_close(&g);
 }
 
+static void
+test_forget_yields(void **state)
+{
+	char old[32], id[32], path[160], script[300];
+	struct run run;
+	struct rig g;
+
+	(void)state;
+	rig_open(&g, TRANSPORT_LOCAL);
+	wants(RUN_SH(&g, old, "true"), RUN_ENDED, 0, NULL);
+	snprintf(path, sizeof path, "%s/go", dom0.dir);
+	unlink(path);
+	snprintf(script, sizeof script, "until [ -e '%s' ]; do sleep 0.02; done",
+	    path);
+	run = a_run(id, (const char *[]){ "sh", "-c", script, NULL });
+	g.r->ops->forget(g.r, 0, old);
+	assert_int_equal(start(&g, &run), 0);
+	UNTIL(&g, heard(&g, id)->started);
+	assert_true(exists(old, "."));
+	sshd_write(path, "");
+	UNTIL(&g, !exists(old, "."));
+	rig_close(&g);
+}
+
 /* More than one command line carries, by short names and by long ones. */
 static void
 test_forget_many(void **state)
@@ -897,6 +921,7 @@ main(void)
 		cmocka_unit_test(test_ended_starter),
 		cmocka_unit_test(test_clock_put_forward),
 		cmocka_unit_test(test_reboot),
+		cmocka_unit_test(test_forget_yields),
 		cmocka_unit_test(test_forget_many),
 	};
 	int rc;
