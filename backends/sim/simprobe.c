@@ -222,13 +222,13 @@ xl_at_work(struct question *q, bool receives)
 	say(q, "yes", "");
 }
 
-static void
-ping(struct question *q)
+static bool
+answers_ping(const struct question *q)
 {
 	uint32_t host = simworld_host(q->w, q->arg);
 
-	say(q, host != SIM_NONE && q->w->hosts[host].power == SIM_POWER_ON &&
-	    !q->w->hosts[host].isolated ? "yes" : "no", "");
+	return host != SIM_NONE && q->w->hosts[host].power == SIM_POWER_ON &&
+	    !q->w->hosts[host].isolated;
 }
 
 static void
@@ -245,7 +245,10 @@ answer(struct question *q)
 	else if (strcmp(q->ask, "unused") == 0)
 		say(q, "yes", "");
 	else if (strcmp(q->ask, "ping") == 0)
-		ping(q);
+		say(q, answers_ping(q) ? "yes" : "no", "");
+	else if (strcmp(q->ask, "silent") == 0)
+		say(q, answers_ping(q) ? "no" : "yes",
+		    answers_ping(q) ? "answers pings, so the host is not off" : "");
 	else if (strcmp(q->ask, "crashed") == 0) /* such a domain would stay */
 		say(q, "no", "did not crash");
 	else if (strcmp(q->ask, "ssh") == 0)

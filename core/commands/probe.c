@@ -29,6 +29,7 @@ static const struct {
 	[PROBE_UNUSED] = { "unused", true },
 	[PROBE_CRASHED] = { "crashed", false },
 	[PROBE_DUAL] = { "dual", false },
+	[PROBE_SILENT] = { "silent", true },
 	[PROBE_POWER] = { "power", true },
 };
 

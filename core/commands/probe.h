@@ -24,11 +24,12 @@ enum probe_ask {
 	PROBE_CPU,      /* [HW_CAPS]: the processors have all of these bits */
 	PROBE_SENDER,   /* DOMID NAME: no xl sends or saves that domain */
 	PROBE_RECEIVER, /* no xl receives a domain */
-	PROBE_PING,     /* ADDRESS: it answers */
+	PROBE_PING,     /* ADDRESS: it answers; with its MAC address, if known */
 	PROBE_UNUSED,   /* ADDRESS: nothing answers there */
 	PROBE_CRASHED,  /* DOMID NAME: xl has logged that this domain crashed */
 	PROBE_POWER,    /* -: it has power; its fence devices answer this */
 	PROBE_DUAL,     /* PATH: this DRBD device allows two primaries */
+	PROBE_SILENT,   /* ADDRESS: this fenced host does not answer */
 	PROBE_ASKS,
 };
 

@@ -188,7 +188,7 @@ idle() {
 }
 reaches() {
 	if e=$(ping -c 1 -w 3 "$1" 2>&1); then
-		say yes ''
+		say yes "$(ip neigh show "$1" 2>/dev/null | sed -n 's/.* lladdr \([0-9a-f:]*\).*/\1/p' | head -n 1)"
 	else
 		case $e in *'100% packet loss'*) say no 'no reply' ;; *) say cannot "$e" ;; esac
 	fi
@@ -213,6 +213,8 @@ for q; do
 	    elif [ "${arg%/*}" = /usr/lib/grub-xen ]; then say no 'is missing; install the package grub-xen-host'
 	    else say no 'is not a readable file'; fi ;;
 	unused) if ping -c 1 -w 1 "$arg" >/dev/null 2>&1; then say no 'this address is in use'
+	    else say yes ''; fi ;;
+	silent) if ping -c 1 -w 2 "$arg" >/dev/null 2>&1; then say no 'answers pings, so the host is not off; check its fence device'
 	    else say yes ''; fi ;;
 	ssh) login "$arg" ;;
 	cpu) cpu "$arg" ;;

@@ -6,6 +6,7 @@
 #include "core/actions/action.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
+#include "core/ha/witness.h"
 #include "core/model/devreach.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
@@ -152,21 +153,26 @@ is_preempted(const struct replan *r, const char *name)
 	return false;
 }
 
-int
-failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
-    const struct model *m, const struct probes *probes, struct err *err)
+static int
+begin_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
+    const struct model *m, struct err *err)
 {
-	size_t nproofs;
-
 	if (pacemaker_is_declared(m, r->cluster))
 		return err_set(err, ERR_REFUSED,
 		    "Pacemaker fences and recovers this cluster; see xendeck "
 		    "pacemaker status");
 
 	goal_entitle(p, &r->goal, &r->reorg, &r->fleet, &r->want);
-	if (failover_add_proofs(p, proofs, m, err) != 0)
-		return -1;
-	nproofs = p->n;
+	return failover_add_proofs(p, proofs, m, err);
+}
+
+/* They depend on all steps so far. */
+static int
+add_moves(struct plan *p, const struct replan *r, const struct model *m,
+    const struct probes *probes, struct err *err)
+{
+	size_t nproofs = p->n;
+
 	if (replan_steps_if_off(p, r, m, probes, NULL, err) != 0)
 		return -1;
 	plan_require(p, nproofs);
@@ -181,6 +187,28 @@ failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
 		}
 	}
 	return 0;
+}
+
+int
+failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
+    const struct model *m, const struct probes *probes, struct err *err)
+{
+	if (begin_plan(p, r, proofs, m, err) != 0)
+		return -1;
+	for (uint32_t i = 0, n = (uint32_t)p->n; i < n; i++)
+		if (request_proves_off(&p->steps[i].req))
+			witness_add_steps(p, i, m);
+	return add_moves(p, r, m, probes, err);
+}
+
+int
+failover_plan_pinged(struct plan *p, const struct replan *r,
+    const enum proof *proofs, const struct model *m,
+    const struct probes *probes, struct err *err)
+{
+	if (begin_plan(p, r, proofs, m, err) != 0)
+		return -1;
+	return add_moves(p, r, m, probes, err);
 }
 
 /* xl itself failed; a refusal by the safety rules would hold on any host. */

@@ -36,10 +36,15 @@ void failover_add_fence(struct plan *p, const struct host *h,
 /* Adds the steps of all proofs; -1 if one is missing. */
 int failover_add_proofs(struct plan *p, const enum proof *proofs,
     const struct model *m, struct err *err);
-/* Fills an empty plan: the proofs, then the moves, which depend on them. */
+/* Fills an empty plan: the proofs, pings that may refute a device's "off", then
+ * the moves, which depend on both. */
 int
 failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
     const struct model *m, const struct probes *probes, struct err *err);
+/* The same without the pings, for a caller whose own pings got no reply. */
+int failover_plan_pinged(struct plan *p, const struct replan *r,
+    const enum proof *proofs, const struct model *m,
+    const struct probes *probes, struct err *err);
 
 /* The failed start that keeps the VM off this host for now, or NULL. That lasts
  * seconds at first, and longer with each failure. */

@@ -142,7 +142,8 @@ apply_draft(struct guard *g)
 	plan_init(&p);
 	if (r->reorg.n > 0 &&
 	    (replan_holds(r, g->m, &err) != 0 ||
-		failover_plan(&p, r, g->proofs, g->m, g->io.probes, &err) != 0))
+		failover_plan_pinged(&p, r, g->proofs, g->m, g->io.probes,
+		    &err) != 0))
 		plan_cut(&p, 0);
 	if (!reorg_is_need(r->goal.kind)) {
 		apply(g, &p);

@@ -198,10 +198,12 @@ follow_host(struct guard *g, const struct host *h)
 	bool live = h->health == HOST_LIVE;
 	bool fenced = fenced_ms > s->fenced_ms;
 
-	if (fenced || live != s->was_live) {
+	if (fenced || live != s->was_live)
 		s->ask_again = g->now;
+	/* After a fence the witnesses are busy starting its VMs. */
+	if (live != s->was_live ||
+	    (fenced && guard_hear_witnesses(g, h, h->trouble_since).reply))
 		s->pinged = MONO_ZERO;
-	}
 	if (fenced)
 		s->fenced_ms = fenced_ms;
 	s->was_live = live;

@@ -158,6 +158,13 @@ for body in 'exit 0' 'grep -q =status && exit 2; exit 0' 'sleep 30' 'grep passwo
 done
 round=
 
+# Nor is a device's "off", while the host answers pings.
+configure "$(outlet left)"
+deck 1 c failover alpha --yes
+says err 'alpha: answers pings'
+[ -z "$(domains beta)$(domains gamma)" ] || fail 'started despite a ping'
+ln -sf /bin/false "$tmp/alpha/bin/ping"
+
 # The second device works, and the preferred host fails.
 configure "$(script agent "cat >$tmp/stdin; exit 1"), $(outlet left)"
 echo 'no such disk' >"$tmp/beta/fail.create"
@@ -169,6 +176,7 @@ says left off
 [ "$(count gamma 'end unpause')" = 2 ] || fail "gamma has $(domains gamma)"
 
 # A host that answers pings is not off. One that is confirmed down blocks nothing.
+ln -sf /bin/true "$tmp/alpha/bin/ping"
 guard_begin
 logs 'alpha blocks every failover: other hosts still reach it'
 guard_end

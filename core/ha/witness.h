@@ -1,0 +1,21 @@
+#ifndef CORE_WITNESS_H
+#define CORE_WITNESS_H
+
+#include "core/commands/plan.h"
+#include "core/model/model.h"
+
+enum { WITNESSES = 3, WITNESS_OWN_ADDRESSES = 2 };
+
+/* The reachable hosts that ping this one. Returns how many. */
+size_t witness_choose(uint32_t v[WITNESSES], const struct model *m,
+    const struct host *h);
+
+/* The host's own addresses. Returns how many. */
+size_t witness_addresses(const char *v[WITNESS_OWN_ADDRESSES],
+    const struct model *m, const struct host *h);
+
+/* Adds steps that follow this fence step, and fail if its host answers a ping.
+ */
+void witness_add_steps(struct plan *p, uint32_t fence, const struct model *m);
+
+#endif
