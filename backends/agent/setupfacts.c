@@ -106,6 +106,31 @@ put_entries(struct buf *out, const char *kind, const char *root,
 	x_free(pattern);
 }
 
+/* The guests' own interfaces come and go with them, and are left out. */
+static void
+put_links(struct buf *out, const char *root)
+{
+	char *pattern = x_asprintf("%s/sys/class/net/*/", root);
+	glob_t links = { 0 };
+
+	glob(pattern, 0, NULL, &links);
+	for (size_t i = 0; i < links.gl_pathc; i++) {
+		char *path = links.gl_pathv[i];
+		char *bridge = x_asprintf("%sbridge", path);
+		const char *name;
+		struct stat st;
+
+		cut_suffix(path, "/");
+		name = strrchr(path, '/') + 1;
+		if (!globs_match("vif[0-9]* tap[0-9]* veth*", name))
+			fact(out, "link", name,
+			    stat(bridge, &st) == 0 ? "bridge" : "other");
+		x_free(bridge);
+	}
+	globfree(&links);
+	x_free(pattern);
+}
+
 /* Also lists the mount points in folders, each ended by "/\n". */
 static void
 put_mounts(struct buf *out, struct buf *folders, const char *root)
@@ -216,6 +241,7 @@ setupfacts_put(struct buf *out, const char *root, const char *paths)
 		setting(value, root, "/etc/xen/xl.conf", keys[i]);
 		fact(out, "xl.conf", keys[i], value);
 	}
+	put_links(out, root);
 	buf_init(&nfs, out->max);
 	put_mounts(out, &nfs, root);
 	for (size_t n; *paths != '\0'; paths += n + 1) {

@@ -53,6 +53,18 @@ device_id() {
 	fact id "$1" "${v:+$v${part:+-part$part}}"
 }
 
+# The guests' own interfaces come and go with them, and are left out.
+links() {
+	for f in "${HEALTH_ROOT:-}"/sys/class/net/*; do
+		case ${f##*/} in vif[0-9]* | tap[0-9]* | veth*) continue ;; esac
+		if [ -d "$f/bridge" ]; then
+			fact link "${f##*/}" bridge
+		elif [ -d "$f" ]; then
+			fact link "${f##*/}" other
+		fi
+	done
+}
+
 # setup PATH...: the paths of the guests' writable disks
 setup() {
 	echo setup
@@ -66,6 +78,7 @@ setup() {
 		setting /etc/xen/xl.conf $key
 		fact xl.conf $key "$v"
 	done
+	links
 	while read -r source folder type _; do
 		case $type in
 		nfs | nfs4) fact nfs "$folder" "$source" ;;

@@ -38,12 +38,15 @@ simdef_write(struct simworld *w, uint32_t host, const char *path,
 	if (before != NULL && before->len == len &&
 	    memcmp(before->text, text, len) == 0)
 		return 0;
-	files = x_calloc(old->n + 1, sizeof *files);
+	files = x_calloc(old->n + 2, sizeof *files);
 	for (size_t i = 0; i < old->n; i++)
 		if (old->v[i] != before)
 			files[n++] = (struct def_file){ old->v[i]->path,
 				old->v[i]->text, old->v[i]->len,
 				old->mtime_s[i] };
+	if (old->setup.text != NULL && strcmp(path, HOSTSETUP_PATH) != 0)
+		files[n++] = (struct def_file){ HOSTSETUP_PATH, old->setup.text,
+			strlen(old->setup.text), OBS_UNKNOWN };
 	files[n++] = (struct def_file){ path, text, len, OBS_UNKNOWN };
 	if (before != NULL)
 		keep_old(w, host, path);

@@ -246,6 +246,16 @@ share(struct simworld *w, const struct def_file *all, struct hostfiles *hosts)
 }
 
 static void
+add_setup(struct hostfiles *h, const char *text)
+{
+	if (text == NULL)
+		return;
+	h->v = x_grow(h->v, h->n, &h->cap, sizeof *h->v);
+	h->v[h->n++] = (struct def_file){ HOSTSETUP_PATH, text, strlen(text),
+		OBS_UNKNOWN };
+}
+
+static void
 make_defs(struct simworld *w)
 {
 	struct def_file *all = x_calloc(w->nvms + 1, sizeof *all);
@@ -256,6 +266,7 @@ make_defs(struct simworld *w)
 		all[i] = write_def(w, &w->vms[i]);
 	share(w, all, hosts);
 	for (size_t i = 0; i < w->nhosts; i++) {
+		add_setup(&hosts[i], w->hosts[i].conf->setup);
 		w->hosts[i].defs = defs_read(w->pool, hosts[i].v, hosts[i].n,
 		    NULL);
 		x_free(hosts[i].v);

@@ -122,7 +122,22 @@ could_take(struct place at, const struct plan *p, const struct model *m)
 	return room < 0 || at.kb < 0 || at.kb <= room;
 }
 
-/* The host with the most room that could take it; MODEL_NONE. */
+/* The VM's own disks and bridges count more than room. */
+static bool
+is_better(uint32_t host, uint32_t best, const struct plan *p,
+    const struct vm *vm, const struct model *m)
+{
+	enum devreach here, there;
+
+	if (best == MODEL_NONE)
+		return true;
+	here = devreach_of(m, vm, host, NULL);
+	there = devreach_of(m, vm, best, NULL);
+	return here != there ? here < there :
+	    room_kb(p, host, m) > room_kb(p, best, m);
+}
+
+/* The best host that could take it; MODEL_NONE. */
 static uint32_t
 find_other(uint32_t but, const struct plan *p, const struct vm *vm,
     const struct model *m)
@@ -133,13 +148,12 @@ find_other(uint32_t but, const struct plan *p, const struct vm *vm,
 		if (i != but && model_host(m, i)->cluster == vm->cluster &&
 		    could_take(look_at(i, vm, m), p, m) &&
 		    !placement_objects(NULL, 0, m, vm, i, p) &&
-		    (best == MODEL_NONE ||
-		    room_kb(p, i, m) > room_kb(p, best, m)))
+		    is_better(i, best, p, vm, m))
 			best = i;
 	return best;
 }
 
-/* The live one with the most room, whatever it defines. */
+/* The best live one, whatever it defines. */
 static uint32_t
 find_roomy(const struct plan *p, const struct vm *vm, const struct model *m)
 {
@@ -148,8 +162,8 @@ find_roomy(const struct plan *p, const struct vm *vm, const struct model *m)
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == vm->cluster && is_live(i, m) &&
 		    !placement_objects(NULL, 0, m, vm, i, p) &&
-		    !host_kept_empty(model_host(m, i)) && (best == MODEL_NONE ||
-		    room_kb(p, i, m) > room_kb(p, best, m)))
+		    !host_kept_empty(model_host(m, i)) &&
+		    is_better(i, best, p, vm, m))
 			best = i;
 	return best;
 }
@@ -221,13 +235,20 @@ unreachable(const struct vm *vm, uint32_t host, const struct model *m,
 
 /* Earlier steps of a larger plan may bring the disks there. */
 static int
-check_disks(const struct action *a, const struct vm *vm, uint32_t host,
+check_devices(const struct action *a, const struct vm *vm, uint32_t host,
     const struct model *m, struct err *err)
 {
 	struct err why = { 0 };
+	enum devreach reach;
 
-	if (a->kind != ACTION_START || a->later || a->other_disk ||
-	    devreach_of(m, vm, host, &why) != DEVREACH_OTHER)
+	if (a->kind != ACTION_START || a->later)
+		return 0;
+	reach = devreach_of(m, vm, host, &why);
+	if (reach == DEVREACH_NO_BRIDGE)
+		return err_set(err, ERR_REFUSED, "cannot start %.64s: %.200s. "
+		    "Create it, or choose another host with --on", vm->name,
+		    why.msg);
+	if (reach != DEVREACH_OTHER || a->other_disk)
 		return 0;
 	return err_set(err, ERR_REFUSED, "cannot start %.64s: %.340s. To use "
 	    "that volume, add --other-disk", vm->name, why.msg);
@@ -260,7 +281,7 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 		return err_set(err, ERR_REFUSED, "no host that the rules allow "
 		    "can start %.100s. %s Override them with --on HOST",
 		    vm->name, more);
-	if (check_disks(a, vm, host, m, err) != 0)
+	if (check_devices(a, vm, host, m, err) != 0)
 		return -1;
 	*at = look_at(host, vm, m);
 	if (at->path == NULL && known != NULL) {
@@ -272,7 +293,8 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 	if (a->later || action_has_room(p, vm, host, at->kb, m, err) == 0)
 		return 0;
 	other = find_other(host, p, vm, m);
-	if (other == MODEL_NONE || err == NULL)
+	if (other == MODEL_NONE || err == NULL ||
+	    devreach_of(m, vm, other, NULL) != DEVREACH_SAME)
 		return -1;
 	snprintf(more, sizeof more, "; %.100s has capacity (--on %.60s)",
 	    model_host(m, other)->name, model_host(m, other)->name);

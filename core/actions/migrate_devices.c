@@ -5,43 +5,16 @@
 
 #include "core/actions/migrate_priv.h"
 #include "core/commands/probe.h"
+#include "core/model/bridge.h"
 
 #define SAY(weight, code, ...)                                                 \
 	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
-
-static const char *
-xl_default(const struct passage *p, const char *key, const char *otherwise)
-{
-	const struct hostsetup *setup = model_setup(p->m, p->from->id);
-	const char *value = hostsetup_get(setup, "xl.conf", key);
-
-	return value != NULL ? value : otherwise;
-}
-
-static const char *
-nic_script(const struct passage *p, const struct obs_nic *nic)
-{
-	return nic->script != NULL ?
-	    nic->script :
-	    xl_default(p, "vif.default.script", "vif-bridge");
-}
 
 bool
 migrate_bridge(char out[DISK_PATH_MAX], const struct passage *p,
     const struct obs_nic *nic)
 {
-	const char *script = nic_script(p, nic);
-	bool ovs = strstr(script, "vif-openvswitch") != NULL;
-
-	if (!ovs && strstr(script, "vif-bridge") == NULL)
-		return false;
-	snprintf(out, DISK_PATH_MAX, "%s",
-	    nic->bridge != NULL ?
-		nic->bridge :
-		xl_default(p, "vif.default.bridge", "xenbr0"));
-	if (ovs) /* BRIDGE.TAG or BRIDGE:TRUNK */
-		out[strcspn(out, ".:")] = '\0';
-	return true;
+	return bridge_name(out, p->m, p->from->id, nic);
 }
 
 static bool
@@ -220,7 +193,8 @@ judge_nic(struct migrate_target *t, const struct passage *p,
 		SAY(WARNS, "unchecked",
 		    "Not checked: whether the network reaches %s through %s on "
 		    "%s.",
-		    p->vm->name, nic_script(p, &nics[i]), p->to->name);
+		    p->vm->name, bridge_script(p->m, p->from->id, &nics[i]),
+		    p->to->name);
 		return;
 	}
 	while (i-- > 0)

@@ -119,6 +119,7 @@ conf_free(struct conf *c)
 		free_theme(&c->themes[i]);
 	for (size_t i = 0; i < c->sim.nhosts; i++) {
 		conf_section_free(CONF_SIM_HOST, &c->sim.hosts[i]);
+		x_free(c->sim.hosts[i].setup);
 		x_free(c->sim.hosts[i].file);
 	}
 	for (size_t i = 0; i < c->sim.nvms; i++) {

@@ -264,6 +264,7 @@ struct conf_sim_host {
 	int64_t mem_kb;
 	int cpus;
 	int latency_ms;
+	char *setup;       /* no setting: a rehearsal's core/xen/hostsetup.h */
 	char *file;
 	int line;
 };

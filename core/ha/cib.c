@@ -13,6 +13,7 @@
 #include "core/base/quote.h"
 #include "core/config/conf_schema.h"
 #include "core/model/defdiff.h"
+#include "core/model/devreach.h"
 #include "core/model/pacemaker.h"
 #include "core/model/room.h"
 
@@ -408,6 +409,7 @@ score_on(struct writer *w, const struct member *x, uint32_t host)
 	const char *name = w->conf->hosts[host].name,
 		   *list = c->preferred_hosts;
 	char word[GLOBS_WORD];
+	struct err why = { 0 };
 
 	if (globs_match(c->forbidden_hosts, name) ||
 	    (c->allowed_hosts != NULL &&
@@ -419,6 +421,11 @@ score_on(struct writer *w, const struct member *x, uint32_t host)
 		buf_printf(&w->out->notes,
 		    "%s is banned from %s, which lacks %s.\n", x->vm->name,
 		    name, x->def->path);
+		return -1;
+	}
+	if (!devreach_is_safe(w->m, x->vm, host, &why)) {
+		buf_printf(&w->out->notes, "%s is banned from %s: %s.\n",
+		    x->vm->name, name, why.msg);
 		return -1;
 	}
 	if (host == x->vm->home)

@@ -5,10 +5,40 @@
 
 #include "core/base/mem.h"
 #include "core/config/conf_schema.h"
+#include "core/model/defdiff.h"
+#include "core/model/devreach.h"
+#include "core/model/replica.h"
 #include "core/model/room.h"
 
 /* The simulator gives dom0 an eighth of the memory, up to this. */
 enum { DOM0_KB = 4 << 20, SEEN_MS = 3000 };
+
+/* Lists the VMs for which the real host lacks a disk or a bridge. The simulated
+ * host's memory already includes what its dom0 could give up. */
+static char *
+make_setup(const struct model *m, const struct host *h)
+{
+	struct buf text;
+
+	buf_init(&text, HOSTSETUP_MAX);
+	buf_puts(&text, "xl.conf\tautoballoon\toff\n");
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+		struct err why = { 0 };
+		enum devreach reach;
+
+		if (vm->cluster != h->cluster || vm_copy_on(vm, h->id) != NULL)
+			continue;
+		reach = devreach_of(m, vm, h->id, &why);
+		if (reach == DEVREACH_SAME &&
+		    replica_check(m, h->id, def_of_vm(m, vm, MODEL_NONE), NULL,
+			&why) != 0)
+			reach = DEVREACH_OTHER;
+		if (reach != DEVREACH_SAME)
+			devreach_record(&text, vm, reach, why.msg);
+	}
+	return text.p;
+}
 
 static void
 add_host(struct conf *c, const struct model *m, const struct host *h)
@@ -20,6 +50,7 @@ add_host(struct conf *c, const struct model *m, const struct host *h)
 	x_replace(&c->hosts[h->id].address, h->name);
 	x_replace(&c->hosts[h->id].migration_address, NULL);
 	x_replace(&s->name, h->name);
+	s->setup = make_setup(m, h);
 	if (room_left_kb(&kb, m, h)) {
 		kb += h->doms_kb + c->hosts[h->id].reserve_kb;
 		s->mem_kb = kb + (kb / 7 < DOM0_KB ? kb / 7 : DOM0_KB);

@@ -1,10 +1,11 @@
-/* Whether a host has a VM's own disks. It uses only the identities that the
+/* Whether a host has a VM's own disks, and its bridges. It uses only what the
  * observers report anyway, so it also holds once the VM's host is dead. */
 #include "core/model/devreach.h"
 
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/model/bridge.h"
 #include "core/model/defdiff.h"
 #include "core/model/diskid.h"
 #include "core/model/notice.h"
@@ -108,7 +109,7 @@ compare(const struct model *m, const struct obs_disk *d, uint32_t from,
 /* The definition comes first, as xl may list a running VM's disks by other
  * names, or not yet. */
 static struct def
-disks_on(const struct model *m, const struct vm *vm, uint32_t host)
+devices_on(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	const struct def *d = def_of_vm(m, vm, host);
 
@@ -118,7 +119,9 @@ disks_on(const struct model *m, const struct vm *vm, uint32_t host)
 	    (d = def_of_vm(m, vm, MODEL_NONE)) != NULL)
 		return *d;
 	return (struct def){ .disks = vm->detail.disks,
-		.ndisks = vm->detail.ndisks };
+		.ndisks = vm->detail.ndisks,
+		.nics = vm->detail.nics,
+		.nnics = vm->detail.nnics };
 }
 
 static enum devreach
@@ -134,7 +137,7 @@ reach_from(const struct model *m, const struct vm *vm, uint32_t from,
 	    (model_setup(m, from)->text == NULL &&
 		model_setup(m, host)->text == NULL))
 		return DEVREACH_SAME;
-	own = disks_on(m, vm, from);
+	own = devices_on(m, vm, from);
 	def = def_of_vm(m, vm, host);
 	for (size_t i = 0; i < own.ndisks; i++) {
 		const struct obs_disk *d = &own.disks[i];
@@ -151,19 +154,20 @@ reach_from(const struct model *m, const struct vm *vm, uint32_t from,
 	return worst;
 }
 
-/* Of a VM that nobody has seen running: whether two hosts would give it
- * different volumes. */
+/* Of a VM that nobody has seen running: whether the hosts that define it differ
+ * at least so much. */
 static bool
-is_ambiguous(const struct model *m, const struct vm *vm, uint32_t host)
+is_ambiguous(const struct model *m, const struct vm *vm, uint32_t host,
+    enum devreach least)
 {
 	if (!vm->defined)
 		return false;
 	if (host != vm->def_host)
-		return reach_from(m, vm, vm->def_host, host, NULL) ==
-		    DEVREACH_OTHER;
+		return reach_from(m, vm, vm->def_host, host, NULL) >= least;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == vm->cluster &&
-		    reach_from(m, vm, host, i, NULL) == DEVREACH_OTHER)
+		    def_of_vm(m, vm, i) != NULL &&
+		    reach_from(m, vm, host, i, NULL) >= least)
 			return true;
 	return false;
 }
@@ -190,18 +194,80 @@ origin_of(const struct model *m, const struct vm *vm)
 	return vm->home;
 }
 
+static bool
+lacks_bridge(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why)
+{
+	char name[DISK_PATH_MAX];
+	struct def d;
+
+	if (hostsetup_get(model_setup(m, host), "link", NULL) == NULL ||
+	    vm_copy_on(vm, host) != NULL)
+		return false;
+	d = devices_on(m, vm, host);
+	for (size_t i = 0; i < d.nnics; i++)
+		if (bridge_is_missing(name, m, host, &d.nics[i])) {
+			err_set(why, ERR_REFUSED, "%.64s has no bridge %.64s",
+			    model_host(m, host)->name, name);
+			return true;
+		}
+	return false;
+}
+
+/* --- Rehearsals, whose simulated devices are the same on all hosts --- */
+
+int
+devreach_record(struct buf *setup, const struct vm *vm, enum devreach reach,
+    const char *why)
+{
+	return buf_printf(setup, "reach\t%s\t%d %s\n", vm->name, (int)reach,
+	    why);
+}
+
+static enum devreach
+recorded(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why)
+{
+	const char *s = hostsetup_get(model_setup(m, host), "reach", vm->name);
+
+	if (s == NULL)
+		return DEVREACH_SAME;
+	err_set(why, ERR_REFUSED, "%s", s + 2);
+	return (enum devreach)(s[0] - '0');
+}
+
+/* --- The result --- */
+
 enum devreach
 devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *why)
 {
-	uint32_t from = origin_of(m, vm);
+	uint32_t from;
 
+	if (model_conf(m)->rehearsal)
+		return recorded(m, vm, host, why);
+	if (lacks_bridge(m, vm, host, why))
+		return DEVREACH_NO_BRIDGE;
+	from = origin_of(m, vm);
 	if (from < model_nhosts(m))
 		return reach_from(m, vm, from, host, why);
-	if (!is_ambiguous(m, vm, host))
+	if (!is_ambiguous(m, vm, host, DEVREACH_OTHER))
 		return DEVREACH_SAME;
 	err_set(why, ERR_REFUSED,
 	    "the hosts have different volumes by the name of its disk; give it "
 	    "a home, or start it with --on HOST");
 	return DEVREACH_UNKNOWN;
+}
+
+bool
+devreach_is_safe(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why)
+{
+	if (origin_of(m, vm) < model_nhosts(m) ||
+	    !is_ambiguous(m, vm, host, DEVREACH_UNKNOWN))
+		return devreach_of(m, vm, host, why) == DEVREACH_SAME;
+	err_set(why, ERR_REFUSED,
+	    "cannot verify which host has its data; give it a home, or list "
+	    "its disks in shared_paths if all hosts share them");
+	return false;
 }

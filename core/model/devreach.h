@@ -6,15 +6,27 @@
 
 /* In ascending order of concern. */
 enum devreach {
-	DEVREACH_SAME,    /* the host has the VM's own disks */
-	DEVREACH_UNKNOWN, /* that cannot be verified */
+	DEVREACH_SAME,    /* the host has the VM's own disks, and its bridges */
+	DEVREACH_UNKNOWN, /* a disk cannot be verified */
 	DEVREACH_OTHER,   /* it has another volume by the same name */
+	DEVREACH_NO_BRIDGE, /* it lacks a bridge */
 };
 
 /* Compares the VM's writable disks, on the host where it runs, ran last or has
- * its home, with those that it would get on this host. why, which may be NULL,
- * gets the reason for any result but DEVREACH_SAME. */
+ * its home, with those that it would get on this host, and looks for its
+ * bridges there. why, which may be NULL, gets the reason for any result but
+ * DEVREACH_SAME. */
 enum devreach devreach_of(const struct model *m, const struct vm *vm,
     uint32_t host, struct err *why);
+
+/* For a manager that may start the VM on any host that passes. If the VM's last
+ * host is unknown, all hosts that define it must share its disks. */
+bool devreach_is_safe(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why);
+
+/* Appends a result to a simulated host's set-up. In a rehearsal, devreach_of
+ * returns it for that VM and host. */
+int devreach_record(struct buf *setup, const struct vm *vm, enum devreach reach,
+    const char *why);
 
 #endif

@@ -80,8 +80,8 @@ struct fleet_vm {
 	const char *stuck;
 	bool leaving;      /* it is being migrated already, off `at` */
 	/* Why it is started nowhere though its host is down: another has a
-	 * domain of it, or none has its disks. Then no other host is
-	 * allowed. NULL: neither. */
+	 * domain of it, or none has its disks and bridges. Then no other
+	 * host is allowed. NULL: neither. */
 	const char *claimed;
 	/* Before that time, "22:00", it is only moved when something needs it;
 	 * NULL: whenever it may be moved at all. */

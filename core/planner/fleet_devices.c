@@ -1,4 +1,5 @@
-/* Narrows the hosts that a VM may run on to those that have its disks. */
+/* Narrows the hosts that a VM may run on to those that have its disks and
+ * bridges. */
 #include "core/planner/fleet_devices.h"
 
 #include "core/config/reach.h"

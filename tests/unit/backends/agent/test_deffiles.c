@@ -13,6 +13,7 @@
 #include <cmocka.h>
 
 #include "backends/agent/deffiles.h"
+#include "backends/agent/setupfacts.h"
 #include "backends/wire/wire.h"
 #include "core/base/mem.h"
 #include "tests/lib/fakedom0.h"
@@ -208,6 +209,29 @@ test_passwords(void **state)
 	defs_unref(d);
 }
 
+static void
+test_links(void **state)
+{
+	static const char *const dirs[] = { "", "/class", "/class/net",
+		"/class/net/br1", "/class/net/br1/bridge", "/class/net/eth0",
+		"/class/net/vif3.0" };
+	struct fixture *f = *state;
+	struct buf text;
+
+	for (size_t i = 0; i < sizeof dirs / sizeof dirs[0]; i++) {
+		char *path = x_asprintf("%s/sys%s", f->d.dir, dirs[i]);
+
+		assert_int_equal(mkdir(path, 0700), 0);
+		x_free(path);
+	}
+	fakedom0_file(&f->d, "sys/class/net/bonding_masters", "");
+	buf_init(&text, HOSTSETUP_MAX);
+	setupfacts_put(&text, f->d.dir, "");
+	assert_string_equal(strstr(text.p, "link"),
+	    "link\tbr1\tbridge\nlink\teth0\tother\n");
+	buf_free(&text);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 
 int
@@ -219,6 +243,7 @@ main(void)
 		TEST(test_nothing_there),
 		TEST(test_no_stat),
 		TEST(test_passwords),
+		TEST(test_links),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

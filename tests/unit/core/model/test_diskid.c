@@ -3,8 +3,8 @@
 
 #include "core/actions/action.h"
 #include "core/base/mem.h"
-#include "core/model/diskid.h"
 #include "core/model/devreach.h"
+#include "core/model/diskid.h"
 #include "core/model/notice.h"
 #include "core/model/room.h"
 #include "tests/lib/scene.h"
@@ -97,13 +97,11 @@ a_vm_needs_its_own_disks(void **state)
 
 	(void)state;
 	assert_int_equal(reach_on_beta("/dev/v/a", lv, lv), DEVREACH_SAME);
-	assert_int_equal(reach_on_beta("/dev/v/a", lv, none),
-	    DEVREACH_UNKNOWN);
+	assert_int_equal(reach_on_beta("/dev/v/a", lv, none), DEVREACH_UNKNOWN);
 	assert_int_equal(reach_on_beta("/vm/a", nfs, nfs), DEVREACH_SAME);
 	assert_int_equal(reach_on_beta("/vm/a", nfs, none), DEVREACH_UNKNOWN);
 	assert_int_equal(reach_on_beta("/vm/a", ocfs, ocfs), DEVREACH_SAME);
-	assert_int_equal(reach_on_beta("/vm2/a", ocfs, ocfs),
-	    DEVREACH_UNKNOWN);
+	assert_int_equal(reach_on_beta("/vm2/a", ocfs, ocfs), DEVREACH_UNKNOWN);
 	assert_int_equal(reach_on_beta("/dev/drbd1", none, none),
 	    DEVREACH_SAME);
 	s.conf.clusters[0].shared_paths = x_strdup("/vm/* /dev/v/*");
@@ -148,8 +146,7 @@ a_start_refuses_another_volume(void **state)
 	    DEVREACH_UNKNOWN);
 	notice_apply(s.model,
 	    &(struct notice){ NOTICE_RAN, 0, "shop", "alpha", INT64_MAX });
-	assert_int_equal(devreach_of(s.model, vm, ALPHA, NULL),
-	    DEVREACH_SAME);
+	assert_int_equal(devreach_of(s.model, vm, ALPHA, NULL), DEVREACH_SAME);
 	action_init(&a, ACTION_START, vm->id);
 	a.host = BETA;
 	plan_init(&p);

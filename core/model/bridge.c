@@ -1,0 +1,73 @@
+/* Which bridge a guest's interface needs, by the rules of Xen's vif-bridge and
+ * vif-openvswitch, and which hosts have it. */
+#include "core/model/bridge.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static const char *
+xl_default(const struct model *m, uint32_t host, const char *key,
+    const char *otherwise)
+{
+	const char *value = hostsetup_get(model_setup(m, host), "xl.conf", key);
+
+	return value != NULL ? value : otherwise;
+}
+
+const char *
+bridge_script(const struct model *m, uint32_t host, const struct obs_nic *nic)
+{
+	return nic->script != NULL ?
+	    nic->script :
+	    xl_default(m, host, "vif.default.script", "vif-bridge");
+}
+
+static bool
+uses_ovs(const struct model *m, uint32_t host, const struct obs_nic *nic)
+{
+	return strstr(bridge_script(m, host, nic), "vif-openvswitch") != NULL;
+}
+
+bool
+bridge_name(char out[DISK_PATH_MAX], const struct model *m, uint32_t host,
+    const struct obs_nic *nic)
+{
+	bool ovs = uses_ovs(m, host, nic);
+
+	if (!ovs && strstr(bridge_script(m, host, nic), "vif-bridge") == NULL)
+		return false;
+	snprintf(out, DISK_PATH_MAX, "%s",
+	    nic->bridge != NULL ?
+		nic->bridge :
+		xl_default(m, host, "vif.default.bridge", "xenbr0"));
+	if (ovs) /* BRIDGE.TAG or BRIDGE:TRUNK */
+		out[strcspn(out, ".:")] = '\0';
+	return true;
+}
+
+/* In sysfs, a bridge of Open vSwitch looks like any other interface. */
+static bool
+has_bridge(const struct model *m, uint32_t host, const char *name, bool ovs)
+{
+	const char *kind = hostsetup_get(model_setup(m, host), "link", name);
+
+	return kind != NULL && (ovs || strcmp(kind, "bridge") == 0);
+}
+
+bool
+bridge_is_missing(char out[DISK_PATH_MAX], const struct model *m, uint32_t host,
+    const struct obs_nic *nic)
+{
+	bool ovs = uses_ovs(m, host, nic);
+
+	/* An older agent reports no interface at all. */
+	if (hostsetup_get(model_setup(m, host), "link", NULL) == NULL ||
+	    !bridge_name(out, m, host, nic) || has_bridge(m, host, out, ovs))
+		return false;
+	/* A bridge that no dom0 has may be in a driver domain. */
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster == model_host(m, host)->cluster &&
+		    has_bridge(m, i, out, ovs))
+			return true;
+	return false;
+}
