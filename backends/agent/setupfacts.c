@@ -110,19 +110,18 @@ put_entries(struct buf *out, const char *kind, const char *root,
 static void
 put_links(struct buf *out, const char *root)
 {
-	char *pattern = x_asprintf("%s/sys/class/net/*/", root);
+	char *pattern = x_asprintf("%s/sys/class/net/*", root);
 	glob_t links = { 0 };
 
 	glob(pattern, 0, NULL, &links);
 	for (size_t i = 0; i < links.gl_pathc; i++) {
-		char *path = links.gl_pathv[i];
-		char *bridge = x_asprintf("%sbridge", path);
-		const char *name;
+		const char *path = links.gl_pathv[i];
+		const char *name = strrchr(path, '/') + 1;
+		char *bridge = x_asprintf("%s/bridge", path);
 		struct stat st;
 
-		cut_suffix(path, "/");
-		name = strrchr(path, '/') + 1;
-		if (!globs_match("vif[0-9]* tap[0-9]* veth*", name))
+		if (!globs_match("vif[0-9]* tap[0-9]* veth*", name) &&
+		    stat(path, &st) == 0 && S_ISDIR(st.st_mode))
 			fact(out, "link", name,
 			    stat(bridge, &st) == 0 ? "bridge" : "other");
 		x_free(bridge);

@@ -53,9 +53,10 @@ device_id() {
 	fact id "$1" "${v:+$v${part:+-part$part}}"
 }
 
-# The guests' own interfaces come and go with them, and are left out.
+# The guests' own interfaces come and go with them, and are left out. Tests
+# set LINKS_ROOT.
 links() {
-	for f in "${HEALTH_ROOT:-}"/sys/class/net/*; do
+	for f in "${LINKS_ROOT:-}"/sys/class/net/*; do
 		case ${f##*/} in vif[0-9]* | tap[0-9]* | veth*) continue ;; esac
 		if [ -d "$f/bridge" ]; then
 			fact link "${f##*/}" bridge

@@ -14,7 +14,7 @@ done
 mkdir -p "$tmp/alpha/root/sys/class/net/br1/bridge"
 # Each host gets its own /sys.
 # shellcheck disable=SC2016
-printf '#!/bin/sh\nHEALTH_ROOT=$FAKE/root exec /bin/sh "$@"\n' >"$tmp/alpha/bin/sh"
+printf '#!/bin/sh\nLINKS_ROOT=$FAKE/root exec /bin/sh "$@"\n' >"$tmp/alpha/bin/sh"
 chmod +x "$tmp/alpha/bin/sh"
 for vm in shop idle; do
 	guest alpha $vm

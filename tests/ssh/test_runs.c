@@ -827,7 +827,8 @@ test_forget_yields(void **state)
 
 	(void)state;
 	rig_open(&g, TRANSPORT_LOCAL);
-	wants(RUN_SH(&g, old, "true"), RUN_ENDED, 0, NULL);
+	run = a_run(old, (const char *[]){ "true", NULL });
+	wants(all_of(&g, &run), RUN_ENDED, 0, NULL);
 	snprintf(path, sizeof path, "%s/go", dom0.dir);
 	unlink(path);
 	snprintf(script, sizeof script, "until [ -e '%s' ]; do sleep 0.02; done",
