@@ -21,7 +21,7 @@ seats_rules settle settle_room spread
 alarm_services conf_schema_monitor services span spandb spanpipe sharing simchecks
 bytes oath conf_storage notice conf_fence defname diskspec hostsetup hostsetup_sh
 crmxml defdiff health health_sh pacemaker replica serverobs
-diskid devreach fleet_devices
+diskid bridge devreach fleet_devices
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts
