@@ -61,18 +61,59 @@ is_remote(const struct model *m, const struct obs_disk *d,
 	    (a != NULL && b != NULL && strcmp(a, b) == 0);
 }
 
-/* def: the VM's definition on that host, or NULL. */
+static bool
+is_written(const struct obs_disk *d)
+{
+	return !d->readonly && d->target != NULL;
+}
+
+/* The disk of another definition that takes the place of d. def may be NULL. */
 static const struct obs_disk *
 counterpart(const struct def *def, const struct obs_disk *d)
 {
+	const struct obs_disk *same_path = NULL;
+
 	for (size_t i = 0; def != NULL && i < def->ndisks; i++) {
 		const struct obs_disk *o = &def->disks[i];
 
-		if (o->target != NULL && o->vdev != NULL && d->vdev != NULL &&
+		if (o->target == NULL)
+			continue;
+		if (o->vdev != NULL && d->vdev != NULL &&
 		    strcmp(o->vdev, d->vdev) == 0)
 			return o;
+		if (strcmp(o->target, d->target) == 0)
+			same_path = o;
 	}
+	return same_path;
+}
+
+/* A disk that a writes to and b lacks; or NULL. */
+static const struct obs_disk *
+find_unpaired(const struct def *a, const struct def *b)
+{
+	for (size_t i = 0; i < a->ndisks; i++)
+		if (is_written(&a->disks[i]) &&
+		    counterpart(b, &a->disks[i]) == NULL)
+			return &a->disks[i];
 	return NULL;
+}
+
+/* A host starts a VM from its own definition, which may be an old one. */
+static bool
+lists_other_disks(const struct def *own, const struct def *there,
+    const char *host, struct err *why)
+{
+	const struct obs_disk *lacking = find_unpaired(own, there);
+	const struct obs_disk *extra = find_unpaired(there, own);
+
+	if (lacking == NULL && extra == NULL)
+		return false;
+	err_set(why, ERR_REFUSED,
+	    "its definition on %.64s %s %.200s; replace that definition with "
+	    "def --copy",
+	    host, extra != NULL ? "has the other disk" : "lacks the disk",
+	    (extra != NULL ? extra : lacking)->target);
+	return true;
 }
 
 static enum devreach
@@ -95,7 +136,8 @@ compare(const struct model *m, const struct obs_disk *d, uint32_t from,
 		return DEVREACH_OTHER;
 	}
 	/* A host identifies only the disks that its own definitions name. */
-	if (is_declared(model_conf(m), &own) ||
+	if ((is_declared(model_conf(m), &own) &&
+		strcmp(own.name, there.name) == 0) ||
 	    (match == DISK_SAME_PATH && is_remote(m, d, &own, &there)) ||
 	    (other == NULL && has_group(m, to, &own)))
 		return DEVREACH_SAME;
@@ -142,7 +184,7 @@ reach_from(const struct model *m, const struct vm *vm, uint32_t from,
 	for (size_t i = 0; i < own.ndisks; i++) {
 		const struct obs_disk *d = &own.disks[i];
 		struct err err = { 0 };
-		enum devreach reach = d->readonly || d->target == NULL ?
+		enum devreach reach = !is_written(d) ?
 		    DEVREACH_SAME :
 		    compare(m, d, from, counterpart(def, d), host, &err);
 
@@ -151,6 +193,9 @@ reach_from(const struct model *m, const struct vm *vm, uint32_t from,
 			err_set(why, ERR_REFUSED, "%s", err.msg);
 		}
 	}
+	if (worst == DEVREACH_SAME && def != NULL &&
+	    lists_other_disks(&own, def, model_host(m, host)->name, why))
+		return DEVREACH_UNKNOWN;
 	return worst;
 }
 

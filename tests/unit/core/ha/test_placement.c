@@ -110,6 +110,31 @@ start_chooses_a_host_with_its_disk(void **state)
 	plan_free(&p);
 }
 
+static void
+an_old_definition_has_other_disks(void **state)
+{
+	static const char web[] = "disk=['/vm/web,raw,xvda,w']";
+	static const char *const old[] = {
+		"disk=['/local/web,raw,xvda,w']",
+		"disk=['/local/web,raw,xvda2,w']",
+		"disk=['/vm/web,raw,xvda,w','/local/data,raw,xvdb,w']",
+		"disk=[]",
+	};
+
+	(void)state;
+	w.conf.clusters[0].shared_paths = x_strdup("/vm/*");
+	run_shop_on_h0();
+	report(0, web, PLAIN);
+	for (size_t i = 0; i < sizeof old / sizeof old[0]; i++) {
+		report(1, old[i], PLAIN);
+		assert_int_equal(devreach_of(w.model, shop(w.model), 1, NULL),
+		    DEVREACH_UNKNOWN);
+	}
+	report(1, "disk=['/vm/web,raw,hda,w','/a.iso,raw,hdc,r,cdrom']", PLAIN);
+	assert_int_equal(devreach_of(w.model, shop(w.model), 1, NULL),
+	    DEVREACH_SAME);
+}
+
 static bool
 is_banned(const char *note)
 {
@@ -208,6 +233,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(a_vm_needs_its_bridges),
 		TEST(start_chooses_a_host_with_its_disk),
+		TEST(an_old_definition_has_other_disks),
 		TEST(pacemaker_gets_bans),
 		TEST(a_rehearsal_keeps_the_ties),
 	};
