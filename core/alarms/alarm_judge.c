@@ -172,6 +172,8 @@ static void
 judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 {
 	const char *backup = notice_backup_trouble(m, vm);
+	const struct notice *down = vm->state == VM_RUNNING ? NULL :
+	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name);
 	const struct host *h;
 
 	if (vm->host >= model_nhosts(m))
@@ -187,6 +189,11 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 		alarms_note(a, &(struct finding){ .kind = ALARM_VM_MISSING,
 		    .level = NOTE_ALARM, .host = h, .vm = vm,
 		    .since = vm->gone_since, .value = -1, .limit = -1,
+		    .truth = TRUTH_YES });
+	if (down != NULL)
+		alarms_note(a, &(struct finding){ .kind = ALARM_HA_TROUBLE,
+		    .level = NOTE_ALARM, .host = h, .why = down->text,
+		    .item = vm->name, .since = a->now, .value = -1, .limit = -1,
 		    .truth = TRUTH_YES });
 	if (backup != NULL)
 		alarms_note(a, &(struct finding){ .kind = ALARM_BACKUP,

@@ -53,9 +53,8 @@ guard_free(struct guard *g)
 	x_free(g);
 }
 
-/* NULL withdraws the notice. */
-static void
-publish(const struct guard *g, enum notice_kind kind, const char *name,
+void
+guard_publish(const struct guard *g, enum notice_kind kind, const char *name,
     const char *text)
 {
 	const struct notice *was = notice_find(g->m, kind, g->cluster, name);
@@ -381,7 +380,7 @@ report_hosts(struct guard *g)
 			guard_say(s->trouble, "%s", g->failure);
 			lost++;
 		}
-		publish(g, NOTICE_TROUBLE, h->name,
+		guard_publish(g, NOTICE_TROUBLE, h->name,
 		    s->trouble[0] != '\0' ? s->trouble : NULL);
 	}
 	return lost;
@@ -394,7 +393,7 @@ guard_turn(struct guard *g, bool asking)
 	bool waiting, lost, urgent;
 
 	if (g->conf->ha == HA_BY_PACEMAKER) {
-		publish(g, NOTICE_GUARD, "", "");
+		guard_publish(g, NOTICE_GUARD, "", "");
 		return;
 	}
 	g->now = model_now(g->m);
@@ -403,7 +402,7 @@ guard_turn(struct guard *g, bool asking)
 	guard_judge_hosts(g);
 	waiting = guard_watch_vms(g);
 	lost = report_hosts(g) > 0;
-	publish(g, NOTICE_GUARD, "", g->unarmed);
+	guard_publish(g, NOTICE_GUARD, "", g->unarmed);
 	urgent = waiting || lost || busy.recovery;
 	if (!urgent)
 		g->failure[0] = '\0';

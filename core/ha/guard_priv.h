@@ -67,6 +67,10 @@ void guard_say(char out[NOTICE_TEXT], const char *fmt, ...)
 void guard_keep(const struct guard *g, enum notice_kind kind, const char *name,
     const char *text);
 
+/* The same for a notice that expires unless guard renews it. */
+void guard_publish(const struct guard *g, enum notice_kind kind,
+    const char *name, const char *text);
+
 /* guard.c: fills an empty replan, ready to be solved. Takes the goal over. */
 int guard_prepare(struct guard *g, struct replan *r, struct goal *goal,
     struct err *err);

@@ -62,25 +62,25 @@ is_stopped(const struct guard *g, const struct notice *n)
 }
 
 static bool
-may_start(struct guard *g, const struct vm *vm)
+has_job(const struct guard *g, const struct vm *vm)
 {
-	const struct guard_vm *s = state_of(g, vm->name);
 	size_t step;
 
-	if (jobs_of_vm(g->io.jobs, g->cluster, &vm->uuid, vm->name, &step) !=
-	    NULL)
-		return false;
-	if (s->starts < g->conf->restart_limit ||
-	    mono_reached(s->starts_expire, g->now))
-		return true;
-	guard_say(g->hosts[vm->host].trouble,
-	    "%s stays down after %d starts in an hour (restart_limit)",
-	    vm->name, s->starts);
-	return false;
+	return jobs_of_vm(g->io.jobs, g->cluster, &vm->uuid, vm->name, &step) !=
+	    NULL;
 }
 
-bool
-guard_wants(struct guard *g, const struct vm *vm)
+static bool
+is_at_limit(struct guard *g, const struct vm *vm)
+{
+	const struct guard_vm *s = state_of(g, vm->name);
+
+	return s->starts >= g->conf->restart_limit &&
+	    !mono_reached(s->starts_expire, g->now);
+}
+
+static bool
+should_start(struct guard *g, const struct vm *vm)
 {
 	const struct notice *n =
 	    notice_find(g->m, NOTICE_STOPPED, g->cluster, vm->name);
@@ -91,7 +91,13 @@ guard_wants(struct guard *g, const struct vm *vm)
 	    (!lost || has_rule(vm, TRI_NO) || g->conf->on_host_down != ON_AUTO))
 		return false;
 	return vm->state == VM_DORMANT && vm->defined && !is_stopped(g, n) &&
-	    state_of(g, vm->name)->domid == 0 && may_start(g, vm);
+	    state_of(g, vm->name)->domid == 0 && !has_job(g, vm);
+}
+
+bool
+guard_wants(struct guard *g, const struct vm *vm)
+{
+	return should_start(g, vm) && !is_at_limit(g, vm);
 }
 
 void
@@ -185,19 +191,35 @@ withdraw_stop(const struct guard *g, const struct vm *vm)
 		    &(struct notice){ n->kind, n->cluster, vm->name, "", 0 });
 }
 
-/* Guard leaves such a VM down, so somebody has to know. */
+static bool
+should_clear(const struct guard *g, const struct vm *vm)
+{
+	enum { DUMP_MS = 30000 }; /* xl may be handling the crash itself */
+
+	return vm->state == VM_CRASHED && has_rule(vm, TRI_YES) &&
+	    mono_diff_ms(g->now, vm->since) >= DUMP_MS && !has_job(g, vm);
+}
+
+/* Each VM that guard leaves down has an alarm of its own. */
 static void
-report_unexplained(struct guard *g, const struct vm *vm)
+report_left_down(struct guard *g, const struct vm *vm)
 {
 	const struct notice *n =
 	    notice_find(g->m, NOTICE_UNEXPLAINED, g->cluster, vm->name);
+	char why[NOTICE_TEXT] = "";
 
 	if (n != NULL && (vm_runs(vm) || !has_rule(vm, TRI_YES)))
 		guard_keep(g, NOTICE_UNEXPLAINED, vm->name, NULL);
 	else if (n != NULL)
-		guard_say(g->hosts[vm->host].trouble,
+		guard_say(why,
 		    "%s is down, and it is unknown whether it crashed: %s",
 		    vm->name, n->text);
+	if ((should_start(g, vm) || should_clear(g, vm)) && is_at_limit(g, vm))
+		guard_say(why,
+		    "%s stays down after %d starts in an hour (restart_limit)",
+		    vm->name, state_of(g, vm->name)->starts);
+	guard_publish(g, NOTICE_LEFT_DOWN, vm->name,
+	    why[0] != '\0' ? why : NULL);
 }
 
 bool
@@ -217,7 +239,7 @@ guard_watch_vms(struct guard *g)
 			    model_host(g->m, vm->host)->name);
 		if (has_rule(vm, TRI_YES))
 			follow_vm(g, vm);
-		report_unexplained(g, vm);
+		report_left_down(g, vm);
 		if (vm->ncopies == 0 && guard_wants(g, vm)) {
 			guard_say(g->hosts[vm->host].trouble, "%s", g->failure);
 			waiting = true;
@@ -229,17 +251,13 @@ guard_watch_vms(struct guard *g)
 void
 guard_clear_crashed(struct guard *g, struct plan *p)
 {
-	enum { DUMP_MS = 30000 }; /* xl may be handling the crash itself */
-
 	for (size_t i = 0; i < model_nvms(g->m); i++) {
 		const struct vm *vm = model_vm_at(g->m, i);
 		struct action a;
 		struct err err;
 
-		if (vm->cluster != g->cluster || vm->state != VM_CRASHED ||
-		    !has_rule(vm, TRI_YES) ||
-		    mono_diff_ms(g->now, vm->since) < DUMP_MS ||
-		    !may_start(g, vm))
+		if (vm->cluster != g->cluster || !should_clear(g, vm) ||
+		    is_at_limit(g, vm))
 			continue;
 		action_init(&a, ACTION_KILL, vm->id);
 		action_plan(p, &a, g->m, &err);

@@ -25,6 +25,7 @@ static const char *const kinds[NOTICE_KINDS] = {
 	[NOTICE_PINGED] = "pinged",
 	[NOTICE_FORECAST] = "forecast",
 	[NOTICE_UNEXPLAINED] = "unexplained",
+	[NOTICE_LEFT_DOWN] = "left-down",
 	[NOTICE_RAN] = "ran",
 	[NOTICE_UNFINISHED] = "unfinished",
 	[NOTICE_DISKS] = "disks",
@@ -74,7 +75,7 @@ static bool
 is_shared(enum notice_kind kind)
 {
 	return kind == NOTICE_GUARD || kind == NOTICE_TROUBLE ||
-	    kind >= NOTICE_BACKUP;
+	    kind == NOTICE_LEFT_DOWN || kind >= NOTICE_BACKUP;
 }
 
 bool

@@ -18,6 +18,7 @@ enum notice_kind {
 	NOTICE_PINGED,     /* of "WITNESS\tADDRESS": that ping has worked */
 	NOTICE_FORECAST,   /* of a host: what guard would do if it failed now */
 	NOTICE_UNEXPLAINED, /* of a VM: why it is unknown whether it crashed */
+	NOTICE_LEFT_DOWN,   /* of a VM: why guard does not start it */
 	NOTICE_RAN, /* of a VM with disks: the host where guard saw it last */
 	/* These two hold lines of any length, which are not cleaned. */
 	NOTICE_UNFINISHED, /* of a token: core/commands/unfinished.h */

@@ -128,17 +128,19 @@ guard_end() {
 
 # A failed start is retried soon. An end without a log is an alarm.
 guest alpha cron
+guest alpha cron2
 for h in alpha beta gamma; do echo 'unable to add disk devices' >"$tmp/$h/fail.create"; done
-sed -i 's/vms = (/& { match = "cron"; autostart = "yes"; },/' "$tmp/c.conf"
+sed -i 's/vms = (/& { match = "cron*"; autostart = "yes"; },/' "$tmp/c.conf"
 guard_begin
 logs 'alarm: cannot start cron'
 rm "$tmp"/*/fail.create
-logs '1 VM started'
-cron=$(grep -l '^cron ' "$tmp"/*/doms/*)
-rm "$cron"
-logs 'alarm: cron is down, and it is unknown whether it crashed'
+logs '2 VMs started'
+grep -lE '^cron2? ' "$tmp"/*/doms/* | xargs rm
+for vm in cron cron2; do logs "alarm: $vm is down, and it is unknown whether it crashed"; done
+deck 6 c alarms --json
+for vm in cron cron2; do says out "ha-blocked.*$vm is down"; done
 guard_end
-rm "$tmp"/*/etc/cron.cfg
+rm "$tmp"/*/etc/cron*.cfg
 for h in alpha beta gamma; do : >"$tmp/$h/acts"; done
 
 alpha_port=1

@@ -130,7 +130,8 @@ notice(void *arg, const struct notice *n)
 	const struct notice *was =
 	    notice_find(d->s.model, n->kind, n->cluster, n->name);
 
-	if (n->kind == NOTICE_TROUBLE && n->until_ms != 0 &&
+	if ((n->kind == NOTICE_TROUBLE || n->kind == NOTICE_LEFT_DOWN) &&
+	    n->until_ms != 0 &&
 	    (was == NULL || strcmp(was->text, n->text) != 0))
 		log_line("alarm", n->text);
 	if (n->kind == NOTICE_STOPPED && n->until_ms != 0 &&
