@@ -19,7 +19,7 @@ tests="$tests pacemaker-cli-utils"
 # Debian 13 has one package per fence agent.
 case $(cat /etc/debian_version) in
 12*) tests="$tests fence-agents" ;;
-*) tests="$tests fence-agents-dummy fence-agents-ipmilan" ;;
+*) tests="$tests fence-agents-dummy fence-agents-ipmilan fence-agents-sbd" ;;
 esac
 # Someone who only wants the packages needs no test servers.
 [ "$*" != deb ] || tests=

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# health prints the state of storage, bonds and Pacemaker as facts of
+# health prints the state of storage, bonds, SBD and Pacemaker as facts of
 # core/xen/hostsetup.h. It only reads, and starts no process for what the host
 # does not have. Both observers run it. Tests set HEALTH_ROOT.
 
@@ -98,6 +98,20 @@ health_pacemaker() {
 	} | sed '/^ *<op .*\/>$/d; s/^ */crm-xml	/'
 }
 
+# The daemon's children name their slots in their process titles.
+health_sbd() ( # ROOT
+	read -r daemon <"$1/run/sbd.pid" && grep -q '^sbd: inquisitor' "$1/proc/$daemon/cmdline" || exit
+	watchdog=$(readlink "$1/proc/$daemon"/fd/* | grep -m1 '^/dev/watchdog')
+	[ ! -d "$1/sys/module/softdog" ] || watchdog=softdog
+	[ -z "$watchdog" ] || printf 'sbd\twatchdog\t%s\n' "$watchdog"
+	read -r children <"$1/proc/$daemon/task/$daemon/children"
+	for child in $children; do
+		tr '\0' '\n' <"$1/proc/$child/cmdline"
+		echo
+	done | sed -n 's/^sbd: watcher: Pacemaker.*/sbd	pacemaker	yes/p
+	s/^sbd: watcher: .* - slot: \([0-9]*\) - uuid: \([-0-9a-f]\{36\}\) *$/sbd	slot	\2:\1/p'
+)
+
 health() {
 	sys=${HEALTH_ROOT:-}/sys pacemaker=
 	# First, so that a poll that is cut short still reports it.
@@ -105,6 +119,7 @@ health() {
 		pacemaker=yes
 		printf 'crm\trunning\tyes\n'
 	fi
+	[ ! -e "${HEALTH_ROOT:-}/run/sbd.pid" ] || health_sbd "${HEALTH_ROOT:-}"
 	if [ ! -d "$sys/module/drbd" ] || health_drbd; then printf 'listed\tdrbd\tyes\n'; fi
 	if [ -d "$sys/module/dm_thin_pool" ] || [ -d "$sys/module/dm_multipath" ]; then health_mapper; fi
 	for item in "$sys"/class/iscsi_session/*; do health_session "$item"; done

@@ -5,8 +5,29 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/commands/command_priv.h"
+#include "core/validate/conf_fence.h"
 
-extern const char connect_sh[], fence_sh[], pacemaker_sh[];
+extern const char connect_sh[], fence_sh[], fence_sbd_sh[], pacemaker_sh[];
+
+/* The words of fence.sh that precede the devices. */
+static void
+add_fence_script(struct argv *w)
+{
+	const struct request *r = w->r;
+	const struct conf_host *peer =
+	    request_on_peer(r) ? &w->conf->hosts[r->to] : NULL;
+	char *script = x_asprintf("%s%s", fence_sbd_sh, fence_sh);
+
+	if (peer != NULL && conf_wants_sudo(peer)) {
+		argv_add(w, "sudo");
+		argv_add(w, "-n");
+	}
+	argv_add_script_as(w, script, "xendeck-fence");
+	argv_add(w, r->arg);
+	argv_add(w, peer != NULL ? peer->name : "");
+	argv_add(w, r->arg2 != NULL ? r->arg2 : "");
+	x_free(script);
+}
 
 int
 command_fence(struct argv *w)
@@ -23,8 +44,11 @@ command_fence(struct argv *w)
 		    "%s has no fence device in the configuration", h->name);
 	if (argv_check_chars(w, "fence action", w->r->arg, ARGV_LOWER, 8) != 0)
 		return -1;
-	argv_add_script_as(w, fence_sh, "xendeck-fence");
-	argv_add(w, w->r->arg);
+	if (conf_fence_on_peer(h) && h->transport != TRANSPORT_SIM &&
+	    w->r->to >= w->conf->nhosts)
+		return err_set(w->err, ERR_UNREACHABLE,
+		    "%s has no reachable peer to run its fence agent", h->name);
+	add_fence_script(w);
 	for (size_t i = 0; i < h->nfences; i++) {
 		const struct conf_fence *f = &h->fences[i];
 

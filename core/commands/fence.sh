@@ -1,13 +1,20 @@
 # shellcheck shell=sh
 # Drives fence agents. $1 is off, verify, on, status, or tell, which prints the
-# status as a probe answer. Six arguments follow per device:
+# status as a probe answer. $2 names the peer that this runs on, or is empty.
+# $3 is for fence_sbd.sh: "wait", or "waited" if the host is proven off already,
+# then its slots; or "pacemaker" where that judges the answer.
+# Six arguments follow per device:
 # LEVEL AGENT SECONDS OPTIONS PASSWORD-FILE SECRETS-FILE.
 # Secrets pass only through shell builtins and pipes.
 set -f
 PATH=$PATH:/usr/sbin:/sbin
 export PYTHONWARNINGS=ignore
-action=$1 errors='' powered=''
-shift
+action=$1 peer=$2 sbd_mode=${3%% *} errors='' powered='' remark='' waited=''
+# shellcheck disable=SC2034 # for fence_sbd.sh
+watched=${3#"$sbd_mode"}
+# shellcheck disable=SC2034
+[ "$sbd_mode" != waited ] || waited=yes
+shift 3
 N='
 '
 MARK=xendeck-fence-exit:
@@ -30,8 +37,8 @@ agent_failed() {
 	fail "$1: ${said:-exit status $rc}"
 }
 
-# call ACTION DEVICE: for status, succeeds only if the power is off.
-call() {
+# run_agent ACTION DEVICE: for status, succeeds only if the power is off.
+run_agent() {
 	command -v "$3" >/dev/null || fail "$3 is not installed (package fence-agents)" || return
 	secrets=
 	[ -z "$6" ] || secrets=password=$(head -n 1 "$6" 2>&-) || fail "cannot read $6" || return
@@ -54,6 +61,14 @@ call() {
 	status:0:*) powered=yes && return 1 ;;
 	*) agent_failed "$3" ;;
 	esac
+}
+
+call() {
+	if [ "${3##*/}" = fence_sbd ] && [ "$sbd_mode" != pacemaker ]; then
+		sbd_call "$@"
+	else
+		run_agent "$@"
+	fi
 }
 
 # level NUMBER ACTION DEVICE...: 0 if all its devices succeed, 2 if it has none.
@@ -91,11 +106,13 @@ else
 	[ -z "$powered" ] || state=on
 fi
 
+[ -z "$peer" ] || errors=${errors:+on $peer: $errors}
 case $action:$state in
 tell:on) printf 'xendeck-probe:power:yes\t-\t%s\n' "$errors" ;;
 tell:off) printf 'xendeck-probe:power:no\t-\t%s\n' "$errors" ;;
 tell:*) printf 'xendeck-probe:power:cannot\t-\t%s\n' "$errors" ;;
-*:off | on:on | status:on) printf 'power is %s%s\n' $state "${errors:+ ($errors)}" ;;
+on:on) printf '%s\n' "${remark:-power is on}" ;;
+*:off | status:on) printf 'power is %s%s\n' $state "${errors:+ ($errors)}" ;;
 *)
 	printf '%s\n' "${errors:-the power is still on}"
 	exit 1

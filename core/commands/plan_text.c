@@ -83,8 +83,10 @@ put_command(struct buf *out, const struct conf *conf, const struct request *r)
 int
 step_text(struct buf *out, const struct step *s, const struct conf *conf)
 {
-	if (buf_printf(out, request_is_local(&s->req) ? "here, for %s: " : "%s: ",
-	    host_name(conf, s->req.host)) != 0)
+	if (request_is_local(&s->req) && buf_printf(out, "%s, for ",
+	    request_on_peer(&s->req) ? host_name(conf, s->req.to) : "here") != 0)
+		return -1;
+	if (buf_printf(out, "%s: ", host_name(conf, s->req.host)) != 0)
 		return -1;
 	return put_command(out, conf, &s->req);
 }

@@ -151,6 +151,18 @@ request_is_local(const struct request *r)
 }
 
 bool
+request_on_peer(const struct request *r)
+{
+	return r->op == REQ_FENCE && r->to != REQUEST_NO_HOST;
+}
+
+uint32_t
+request_run_host(const struct request *r)
+{
+	return request_on_peer(r) ? r->to : r->host;
+}
+
+bool
 request_proves_off(const struct request *r)
 {
 	return r->op == REQ_FENCE && (same(r->arg, "off") || same(r->arg, "verify"));

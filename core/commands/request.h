@@ -69,10 +69,11 @@ enum request_op {
 	REQ_CONNECT,     /* arg: a DRBD or iSCSI disk, arg2: see connect.sh */
 	REQ_PACEMAKER,   /* arg: what it does; arg2: the words of pacemaker.sh;
 	                  * body: its input, or NULL */
-	/* About the host, but run on the admin machine. */
+	/* About the host, but run on the admin machine or a peer. */
 	REQ_FENCE,       /* arg: off, on, status, or verify, which fails unless
 	                  * it is off; or confirm, which only records the
-	                  * operator's word; DEAD: only while it is unreachable */
+	                  * operator's word; DEAD: only while it is unreachable;
+	                  * to: the peer that runs it; arg2: see fence.sh */
 	REQ_HOLD,        /* puts HA on hold in the host's cluster; value: seconds
 	                  * until that expires, if positive */
 	REQ_UNHOLD,
@@ -141,8 +142,11 @@ enum request_op request_op_find(const char *name);
 /* Whether it is done to the VM's domain there: REQ_SHUTDOWN to REQ_MIGRATE. */
 bool request_op_on_domain(enum request_op op);
 
-/* Whether its command runs on the admin machine. */
+/* Whether its command runs on the admin machine, or on a peer in its place. */
 bool request_is_local(const struct request *r);
+bool request_on_peer(const struct request *r);
+/* The host that its run is addressed to. */
+uint32_t request_run_host(const struct request *r);
 /* Whether its success proves that the host is off. */
 bool request_proves_off(const struct request *r);
 

@@ -47,10 +47,13 @@ enum conf_keep { KEEP_APART, KEEP_TOGETHER };
 
 enum { CONF_FENCES_MAX = 8 };
 
+enum conf_run_on { RUN_ON_ADMIN, RUN_ON_PEER };
+
 struct conf_fence {
 	char *agent;
 	char *options;     /* "KEY=VALUE ...", or NULL */
 	char *password_file, *secrets_file; /* or NULL */
+	enum conf_run_on run_on;
 	int level;         /* 0: a level of its own */
 	int timeout_ms;
 	char *file;

@@ -393,9 +393,19 @@ static const struct conf_setting host[] = {
 	{ .name = NULL },
 };
 
+static const struct conf_word fence_places[] = {
+	{ "admin", RUN_ON_ADMIN },
+	{ "peer", RUN_ON_PEER },
+	{ NULL, 0 },
+};
+
 static const struct conf_setting fence[] = {
 	{ "agent", CONF_NAME, true, AT(conf_fence, agent), TEXT(1023),
-	    .doc = "A fence agent on this machine, such as fence_ipmilan." },
+	    .doc = "A fence agent, such as fence_ipmilan." },
+	{ "run_on", CONF_WORD, AT(conf_fence, run_on), .words = fence_places,
+	    .doc = "Where the agent runs and its files are read. admin: on this "
+	    "machine; peer: as root on another reachable host of the cluster, "
+	    "as fence_sbd needs. All devices of a host must agree." },
 	{ "options", CONF_LIST, AT(conf_fence, options), TEXT(4000),
 	    .doc = "The agent's options, each as \"KEY=VALUE\"." },
 	{ "password_file", CONF_PATH, AT(conf_fence, password_file), TEXT(1023),
@@ -407,7 +417,8 @@ static const struct conf_setting fence[] = {
 	    "supplies. Without a level, this device alone is enough." },
 	{ "timeout", CONF_MS, AT(conf_fence, timeout_ms), .min = SECOND,
 	    .max = 10 * MINUTE, .def = MINUTE,
-	    .doc = "Limit for one call of the agent." },
+	    .doc = "Limit for one call of the agent. fence_sbd needs its "
+	    "disk's msgwait plus 10 seconds." },
 	{ .name = NULL },
 };
 

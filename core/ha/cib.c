@@ -15,6 +15,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/pacemaker.h"
 #include "core/model/room.h"
+#include "core/validate/conf_fence.h"
 
 enum {
 	CIB_MAX = 1 << 20,
@@ -322,6 +323,11 @@ put_fence(struct writer *w, uint32_t host, size_t i)
 	put_operation(w, id, "start", 0, 120);
 	put_operation(w, id, "monitor", 3600, 120);
 	put(w, "   </operations>\n  </primitive>\n");
+	if (i == 0 && conf_fence_count_sbd(h) > 0)
+		buf_printf(&w->out->notes,
+		    "%s must run Debian's own sbd.service, which starts with "
+		    "Corosync.\n",
+		    h->name);
 	note(w, f->secrets_file != NULL,
 	    "secrets_file; add its keys to the fence resource", h->name);
 }

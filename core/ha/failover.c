@@ -6,6 +6,7 @@
 #include "core/actions/action.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
+#include "core/ha/fencing.h"
 #include "core/model/diskreach.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
@@ -31,7 +32,7 @@ device_fault(const struct host *h, const struct model *m)
 		return "has the same fence device as another host";
 	if (notice_find(m, NOTICE_DISTRUSTED, h->cluster, h->name) != NULL)
 		return "its fence device reported off while it ran";
-	return NULL;
+	return fencing_obstacle(m, h);
 }
 
 enum proof
@@ -101,7 +102,7 @@ failover_goal(struct goal *g, uint32_t cluster, const struct model *m)
 
 void
 failover_add_fence(struct plan *p, const struct host *h, const char *action,
-    unsigned flags, const char *why)
+    unsigned flags, const char *why, const struct model *m)
 {
 	struct request r;
 
@@ -110,6 +111,7 @@ failover_add_fence(struct plan *p, const struct host *h, const char *action,
 	r.cluster = h->cluster;
 	r.arg = x_strdup(action);
 	r.flags = flags;
+	fencing_prepare(&r, m);
 	plan_add(p, &r, why);
 }
 
@@ -136,7 +138,7 @@ failover_add_proofs(struct plan *p, const enum proof *proofs,
 			    h->name);
 		if (proofs[i] != PROOF_NEEDLESS)
 			failover_add_fence(p, h, actions[proofs[i]],
-			    REQUEST_DEAD, failover_proof_text(proofs[i]));
+			    REQUEST_DEAD, failover_proof_text(proofs[i]), m);
 	}
 	return 0;
 }

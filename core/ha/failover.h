@@ -32,7 +32,7 @@ bool failover_goal(struct goal *g, uint32_t cluster, const struct model *m);
 
 /* Adds one REQ_FENCE step. */
 void failover_add_fence(struct plan *p, const struct host *h,
-    const char *action, unsigned flags, const char *why);
+    const char *action, unsigned flags, const char *why, const struct model *m);
 /* Adds the steps of all proofs; -1 if one is missing. */
 int failover_add_proofs(struct plan *p, const enum proof *proofs,
     const struct model *m, struct err *err);

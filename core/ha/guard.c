@@ -335,13 +335,15 @@ power_on(struct guard *g, const struct host *h)
 	char warning[NOTICE_TEXT];
 	struct plan p;
 
+	/* SBD cannot power a host on, and would erase the proof. */
 	if (!s->owed_power ||
+	    conf_fence_count_sbd(&model_conf(g->m)->hosts[h->id]) > 0 ||
 	    bootentry_warning(warning, sizeof warning, g->m, h->id, true))
 		return;
 	s->owed_power = false;
 	plan_init(&p);
 	p.title = x_asprintf("power %s on", h->name);
-	failover_add_fence(&p, h, "on", 0, "power_on_after_fence is set");
+	failover_add_fence(&p, h, "on", 0, "power_on_after_fence is set", g->m);
 	apply(g, &p);
 }
 

@@ -5,8 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/ha/fencing.h"
 #include "core/ha/guard_priv.h"
 #include "core/model/bootentry.h"
+#include "core/validate/conf_fence.h"
 
 enum {
 	SUSPECT_MS = 10000, /* between questions about an unreachable host */
@@ -109,6 +111,8 @@ ask_power(struct guard *g, const struct host *h)
 		return;
 	if (live && (g->drafting || !mono_reached(g->check_again, g->now)))
 		return;
+	if (live && fencing_obstacle(g->m, h) != NULL)
+		return;
 	/* Many devices take one session at a time, and the fence needs it. */
 	if (g->fencing)
 		return;
@@ -143,10 +147,13 @@ ask_pings(struct guard *g, const struct host *h)
 static void
 learn_from_live(const struct guard *g, const struct host *h)
 {
+	const struct conf_host *c = &model_conf(g->m)->hosts[h->id];
 	const struct probe_answer *p = power_of(g, h);
 
 	guard_learn_pings(g, h);
-	if (p != NULL && p->said != PROBE_CANNOT && guard_ran_during(h, p, 0))
+	/* A host may boot before its sbd daemon clears the old message. */
+	if (p != NULL && p->said != PROBE_CANNOT && guard_ran_during(h, p, 0) &&
+	    (p->said == PROBE_YES || conf_fence_count_sbd(c) < c->nfences))
 		guard_keep(g, NOTICE_DISTRUSTED, h->name,
 		    p->said == PROBE_NO ? NOTICE_OFF : NULL);
 	if (host_kept_empty(h) && h->ncopies == 0 &&
@@ -248,6 +255,7 @@ obstacle(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
     const struct testimony *t)
 {
 	const char *hazard = bootentry_hazard(g->m, h);
+	const char *fault = fencing_obstacle(g->m, h);
 
 	if (!has_device(g, h))
 		guard_say(why, "%s has no fence device", h->name);
@@ -258,6 +266,8 @@ obstacle(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 		guard_say(why,
 		    "the fence device of %s reports off, but the host runs",
 		    h->name);
+	else if (fault != NULL)
+		guard_say(why, "%s %s", h->name, fault);
 	else if (hazard != NULL)
 		guard_say(why, "%s %s; see xendeck doctor", h->name, hazard);
 	else if (!t->works)

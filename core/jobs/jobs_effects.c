@@ -96,11 +96,11 @@ fill_run(struct run *run, const struct jobs_item *item, struct jobs_at *a)
 
 	*run = (struct run){
 		.id = item->run_id,
-		.host = req->host,
+		.host = request_run_host(req),
 		.domid = req->domid,
 		.uuid = req->uuid,
 		.boot_id = req->boot_id,
-		.local = request_is_local(req),
+		.local = request_is_local(req) && !request_on_peer(req),
 	};
 	if (item->type != JOB_START)
 		return;

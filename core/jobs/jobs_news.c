@@ -20,7 +20,7 @@ find(struct jobs *j, const struct run_news *n, struct jobs_at *a)
 	for (size_t k = j->n; k-- > 0;)
 		for (size_t i = 0; i < j->v[k]->job->nsteps; i++) {
 			*a = jobs_step_at(j, j->v[k], i);
-			if (a->s->plan.req.host == n->host &&
+			if (request_run_host(&a->s->plan.req) == n->host &&
 			    strcmp(a->s->run_id, n->id) == 0)
 				return true;
 		}

@@ -10,8 +10,9 @@ jobs_unheard(struct jobs_at *a, struct mono now)
 {
 	jobs_set_state(a, STEP_UNHEARD, now);
 	a->s->deadline = mono_add_ms(now, JOBS_UNHEARD_MS);
-	/* Whoever only waits has a limit that others rely on. */
-	if (jobs_only_waits(a->s))
+	/* Whoever only waits has a limit that others rely on. A fence can
+	 * be repeated from another peer. */
+	if (jobs_only_waits(a->s) || request_on_peer(&a->s->plan.req))
 		mono_lower(&a->s->deadline, mono_add_ms(a->r->began_at,
 		    jobs_limit_ms(a)));
 	a->r->again = mono_add_ms(now, a->r->pause_ms);

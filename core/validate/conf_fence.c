@@ -103,6 +103,22 @@ conf_fence_twin(const struct conf *c, const struct conf_host *h)
 	return NULL;
 }
 
+bool
+conf_fence_on_peer(const struct conf_host *h)
+{
+	return h->nfences > 0 && h->fences[0].run_on == RUN_ON_PEER;
+}
+
+size_t
+conf_fence_count_sbd(const struct conf_host *h)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < h->nfences; i++)
+		n += globs_match("fence_sbd */fence_sbd", h->fences[i].agent);
+	return n;
+}
+
 void
 conf_fence_check(const struct conf_host *h, struct conf_errors *errs)
 {
@@ -114,6 +130,10 @@ conf_fence_check(const struct conf_host *h, struct conf_errors *errs)
 		const struct conf_fence *f = &h->fences[i];
 
 		check_options(f, errs);
+		if (f->run_on != h->fences[0].run_on)
+			conf_errors_add(errs, f->file, f->line,
+			    "give every fence device of \"%s\" the same run_on",
+			    h->name);
 		if (i > 0 &&
 		    (f->level < f[-1].level ||
 			(f->level == 0) != (f[-1].level == 0)))

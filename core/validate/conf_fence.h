@@ -12,4 +12,9 @@ void conf_fence_check(const struct conf_host *h, struct conf_errors *errs);
 const struct conf_host *
 conf_fence_twin(const struct conf *c, const struct conf_host *h);
 
+/* Whether its agents run on another host of its cluster. */
+bool conf_fence_on_peer(const struct conf_host *h);
+/* How many of its devices use fence_sbd. */
+size_t conf_fence_count_sbd(const struct conf_host *h);
+
 #endif

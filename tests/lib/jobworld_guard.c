@@ -77,7 +77,7 @@ ask_power(void *arg, uint32_t host)
 {
 	struct jobworld *w = arg;
 
-	asking_power(&w->d->asking, &w->conf, host, w->now);
+	asking_power(&w->d->asking, w->d->m, host, w->now);
 }
 
 static void

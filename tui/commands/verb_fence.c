@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/ha/failover.h"
+#include "core/ha/fencing.h"
 #include "core/model/bootentry.h"
 #include "core/model/notice.h"
 #include "core/validate/conf_fence.h"
@@ -58,6 +59,9 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 		    "%s and %s have the same fence device, so this could cut "
 		    "the wrong host; correct their \"fence\" settings",
 		    h->name, twin->name);
+	if (!on && !by_pacemaker && fencing_obstacle(m, h) != NULL)
+		return err_set(err, ERR_FAILED, "%s %s", h->name,
+		    fencing_obstacle(m, h));
 	if (off && h->health == HOST_LIVE)
 		snprintf(out->warning, sizeof out->warning,
 		    "%s is up. Cutting its power crashes its VMs (%u running).",
@@ -72,7 +76,7 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	    x_asprintf("power %s %s", h->name, action);
 	if (by_pacemaker)
 		return fence_by_pacemaker(&out->plan, h, m, err);
-	failover_add_fence(&out->plan, h, action, 0, out->plan.title);
+	failover_add_fence(&out->plan, h, action, 0, out->plan.title, m);
 	return 0;
 }
 

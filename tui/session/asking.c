@@ -11,6 +11,7 @@
 #include "core/base/mem.h"
 #include "core/commands/command.h"
 #include "core/commands/request.h"
+#include "core/ha/fencing.h"
 
 enum {
 	TOGETHER = 8,
@@ -22,6 +23,7 @@ struct asked {
 	char id[RUN_ID_MAX + 1];
 	uint32_t host;
 	bool local;
+	uint32_t about; /* the host whose power it asks for; else REQUEST_NO_HOST */
 	struct model *model; /* of an inventory; else NULL */
 	struct asking_reply *reply; /* of a request; else NULL */
 	uint64_t number;
@@ -66,7 +68,7 @@ start(struct asking *q, struct run run, int64_t patience_ms, struct mono now)
 	q->v = x_grow(q->v, q->n, &q->cap, sizeof *q->v);
 	a = &q->v[q->n];
 	*a = (struct asked){ .host = run.host, .local = run.local,
-		.until = mono_add_ms(now, patience_ms) };
+		.about = REQUEST_NO_HOST, .until = mono_add_ms(now, patience_ms) };
 	snprintf(a->id, sizeof a->id, "%s-p%" PRIu64, q->key, ++q->last);
 	buf_init(&a->output, RUN_OUTPUT_MAX);
 	run.id = a->id;
@@ -90,22 +92,45 @@ ask(struct asking *q, uint32_t host, const char *lines, struct mono now)
 	return began;
 }
 
+/* An older answer must not stand when the devices cannot be asked. */
+static void
+power_unknown(struct asking *q, uint32_t host, const char *why, struct mono now)
+{
+	char *line = x_asprintf("xendeck-probe:power:cannot\t-\t%s\n", why);
+
+	probes_add(&q->probes, host, line, strlen(line), now);
+	x_free(line);
+}
+
 void
-asking_power(struct asking *q, const struct conf *conf, uint32_t host,
+asking_power(struct asking *q, const struct model *m, uint32_t host,
     struct mono now)
 {
-	char action[] = "tell";
-	const struct request r = { .op = REQ_FENCE, .host = host, .arg = action };
+	const char *obstacle = fencing_obstacle(m, model_host(m, host));
+	struct request r;
 	struct command c;
 
 	for (size_t i = 0; i < q->n; i++)
-		if (q->v[i].local && q->v[i].model == NULL && q->v[i].host == host)
+		if (q->v[i].about == host)
 			return;
-	if (command_build(&c, conf, &r, NULL) != 0)
+	if (obstacle != NULL) {
+		char *why = x_asprintf("it %s", obstacle);
+
+		power_unknown(q, host, why, now);
+		x_free(why);
 		return;
-	start(q, (struct run){ .host = host, .local = true,
-	    .argv = (const char *const *)c.argv }, c.limit_ms, now);
+	}
+	request_init(&r, REQ_FENCE);
+	r.host = host;
+	r.arg = x_strdup("tell");
+	fencing_prepare(&r, m);
+	if (command_build(&c, model_conf(m), &r, NULL) == 0 &&
+	    start(q, (struct run){ .host = request_run_host(&r),
+	    .local = !request_on_peer(&r),
+	    .argv = (const char *const *)c.argv }, c.limit_ms, now))
+		q->v[q->n - 1].about = host;
 	command_free(&c);
+	request_free(&r);
 }
 
 void
@@ -175,12 +200,23 @@ asking_ask(struct asking *q, uint32_t host, const char *lines,
 /* --- Answers ---------------------------------------------------------------- */
 
 static void
+take_power(struct asking *q, const struct asked *a, struct mono now)
+{
+	if (probes_add(&q->probes, a->about, a->output.p, a->output.len,
+	    now) == 0 && !a->local)
+		power_unknown(q, a->about, "its peer did not run the fence "
+		    "agent; check the connection and sudo there", now);
+}
+
+static void
 take_answers(struct asking *q, struct asked *a, struct mono now)
 {
 	if (a->reply != NULL)
 		answer_clean(a->reply->text, a->output.p, a->output.len);
 	else if (a->model != NULL && a->number == q->listing)
 		inventory_read(a->model, a->output.p, a->output.len);
+	else if (a->about != REQUEST_NO_HOST)
+		take_power(q, a, now);
 	else if (a->model == NULL && a->output.len > 0)
 		probes_add(&q->probes, a->host, a->output.p, a->output.len,
 		    now);
@@ -248,6 +284,6 @@ asking_count(const struct asking *q)
 	size_t n = 0;
 
 	for (size_t i = 0; i < q->n; i++)
-		n += !q->v[i].late && (!q->v[i].local || q->v[i].model != NULL);
+		n += !q->v[i].late && q->v[i].about == REQUEST_NO_HOST;
 	return n;
 }

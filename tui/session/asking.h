@@ -37,7 +37,7 @@ void asking_ask(struct asking *q, uint32_t host, const char *lines,
     struct mono now);
 
 /* Asks the host's fence devices for PROBE_POWER, unless that is under way. */
-void asking_power(struct asking *q, const struct conf *conf, uint32_t host,
+void asking_power(struct asking *q, const struct model *m, uint32_t host,
     struct mono now);
 
 /* Has the model's inventory renewed. Only the last such call counts. */

@@ -561,7 +561,7 @@ work_probe(struct work *w, uint32_t host, const char *lines)
 void
 work_probe_power(struct work *w, uint32_t host)
 {
-	asking_power(&w->asking, &w->s->conf, host, loop_now());
+	asking_power(&w->asking, w->s->model, host, loop_now());
 }
 
 void

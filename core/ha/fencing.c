@@ -1,0 +1,113 @@
+/* Where a host's fence agents run, and whether a message on an SBD disk would
+ * stop it. That needs a daemon which reads the slot, and a watchdog which
+ * resets the host if the daemon cannot. Both are facts of the host's last
+ * report, which the journal keeps. */
+#include "core/ha/fencing.h"
+
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/model/notice.h"
+#include "core/model/pacemaker.h"
+#include "core/validate/conf_fence.h"
+
+enum { SLOTS_MAX = 200 }; /* bytes; sbd takes three disks at most */
+
+static const char *
+sbd_fault(const struct model *m, uint32_t host)
+{
+	const struct hostsetup *setup = model_setup(m, host);
+	const char *watchdog = hostsetup_get(setup, "sbd", "watchdog");
+
+	if (model_conf(m)->hosts[host].transport == TRANSPORT_SIM)
+		return NULL;
+	if (hostsetup_get(setup, "sbd", "slot") == NULL)
+		return "is not known to run the sbd daemon";
+	if (watchdog == NULL)
+		return "runs sbd without a watchdog";
+	if (strcmp(watchdog, "softdog") == 0)
+		return "has loaded softdog, which cannot reset a hung dom0";
+	if (hostsetup_get(setup, "sbd", "pacemaker") != NULL)
+		return "runs sbd with SBD_PACEMAKER=yes, so it could outlive "
+		       "its disk";
+	return NULL;
+}
+
+/* The next reachable host of the cluster. One that watches an SBD disk itself
+ * is preferred, as it is known to have the disk. */
+static uint32_t
+peer_of(const struct model *m, const struct host *h)
+{
+	uint32_t n = (uint32_t)model_nhosts(m), peer = REQUEST_NO_HOST;
+
+	for (uint32_t i = 1; i < n; i++) {
+		const struct host *o = model_host(m, (h->id + i) % n);
+
+		if (o->cluster != h->cluster || o->health != HOST_LIVE)
+			continue;
+		if (sbd_fault(m, o->id) == NULL)
+			return o->id;
+		if (peer == REQUEST_NO_HOST)
+			peer = o->id;
+	}
+	return peer;
+}
+
+static bool
+is_proven_off(const struct model *m, const struct host *h)
+{
+	return notice_is_down(m, h) &&
+	    strcmp(notice_find(m, NOTICE_DOWN, h->cluster, h->name)->text,
+		NOTICE_OFF) == 0;
+}
+
+/* The argument SBD of fence.sh; to be freed. */
+static char *
+sbd_argument(const struct model *m, const struct host *h)
+{
+	const struct hostsetup *setup = model_setup(m, h->id);
+	const struct setup_fact *f = NULL;
+	struct buf words;
+	char *text;
+
+	if (pacemaker_is_declared(m, h->cluster))
+		return x_strdup("pacemaker");
+	if (sbd_fault(m, h->id) != NULL)
+		return NULL;
+	buf_init(&words, SLOTS_MAX);
+	buf_puts(&words, is_proven_off(m, h) ? "waited" : "wait");
+	while ((f = hostsetup_next(setup, "sbd", "slot", f)) != NULL)
+		buf_printf(&words, " %s", f->value);
+	text = x_strdup(words.p);
+	buf_free(&words);
+	return text;
+}
+
+void
+fencing_prepare(struct request *r, const struct model *m)
+{
+	const struct conf_host *c = &model_conf(m)->hosts[r->host];
+	const struct host *h = model_host(m, r->host);
+
+	r->to = REQUEST_NO_HOST;
+	/* The simulator has no agents, and a confirmation needs none. */
+	if (c->transport == TRANSPORT_SIM || strcmp(r->arg, "confirm") == 0)
+		return;
+	if (conf_fence_on_peer(c))
+		r->to = peer_of(m, h);
+	if (conf_fence_count_sbd(c) > 0)
+		r->arg2 = sbd_argument(m, h);
+}
+
+const char *
+fencing_obstacle(const struct model *m, const struct host *h)
+{
+	const struct conf_host *c = &model_conf(m)->hosts[h->id];
+
+	if (conf_fence_on_peer(c) && peer_of(m, h) == REQUEST_NO_HOST)
+		return "has no reachable peer to run its fence agent";
+	if (c->nfences > 0 && conf_fence_count_sbd(c) == c->nfences &&
+	    !pacemaker_is_declared(m, h->cluster))
+		return sbd_fault(m, h->id);
+	return NULL;
+}
