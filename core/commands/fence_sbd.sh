@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154
+# shellcheck shell=sh disable=SC2034,SC2154
 # Functions that precede fence.sh and make a proof of fence_sbd's answer. That
 # agent only reads a slot on a shared disk: it reports off as soon as a message
 # is there, even if no daemon will ever read it. $watched has the slots that the

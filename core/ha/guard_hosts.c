@@ -111,7 +111,7 @@ ask_power(struct guard *g, const struct host *h)
 		return;
 	if (live && (g->drafting || !mono_reached(g->check_again, g->now)))
 		return;
-	if (live && fencing_obstacle(g->m, h) != NULL)
+	if (fencing_obstacle(g->m, h) != NULL)
 		return;
 	/* Many devices take one session at a time, and the fence needs it. */
 	if (g->fencing)
@@ -373,6 +373,7 @@ stays_down(const struct guard *g, const struct host *h)
 {
 	return notice_is_down(g->m, h) &&
 	    (!has_device(g, h) || is_distrusted(g, h) ||
+		fencing_obstacle(g->m, h) != NULL ||
 		device_says(g, h, PROBE_CANNOT));
 }
 

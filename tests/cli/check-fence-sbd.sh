@@ -122,11 +122,14 @@ says disk.writer beta
 deck 0 c fence alpha on --yes
 says out 'only cleared the slot'
 
-# A host that was last seen without the daemon has no proof.
-rm "$root/run/sbd.pid" "$tmp"/alpha/doms/*
+# A host that was last seen without a watchdog has no proof.
+rm "$root/proc/7/fd/4" "$tmp"/alpha/doms/*
 configure
-refused 'not known to run'
+begin -c "$tmp/c.conf" guard
+until_true 30 grep -q 'not armed: alpha runs sbd without a watchdog' "$tmp/out" || fail 'no reason'
+kill "$pid"
+ends 0
 alpha_port=1 configure
 deck 4 c failover alpha --yes
-says err 'not known to run the sbd daemon.*confirm-down alpha'
+says err 'without a watchdog.*confirm-down alpha'
 exit $bad
