@@ -9,7 +9,7 @@
 set -f
 PATH=$PATH:/usr/sbin:/sbin
 export PYTHONWARNINGS=ignore
-action=$1 peer=$2 sbd_mode=${3%% *} errors='' powered='' remark='' waited=''
+action=$1 peer=$2 sbd_mode=${3%% *} errors='' powered='' remark='' waited='' slot_clear=''
 # shellcheck disable=SC2034 # for fence_sbd.sh
 watched=${3#"$sbd_mode"}
 # shellcheck disable=SC2034
@@ -85,6 +85,25 @@ level() {
 	return $result
 }
 
+# cross_check LEVEL DEVICE...: any other level that reports on outweighs this
+# one, as the host may have a second power supply. A fence first switches off
+# such a level if it is a later one. Levels that fail are ignored.
+cross_check() {
+	proof=$1 known=$errors vetoed=''
+	shift
+	[ "$action" = off ] || vetoed=$powered
+	for other in 1 2 3 4 5 6 7 8 9; do
+		[ $other -gt "$proof" ] || { [ "$action" = off ] && [ $other -lt "$proof" ]; } || continue
+		powered=''
+		level $other status "$@"
+		[ -n "$powered" ] || continue
+		[ "$action" = off ] && [ $other -gt "$proof" ] &&
+		    level $other off "$@" && level $other status "$@" || vetoed=yes
+	done
+	errors=$known powered=$vetoed
+	[ "$action:$powered" != off:yes ] || fail 'another device still reports power on'
+}
+
 state=unknown
 if [ "$action" = on ]; then
 	# Outlets come last in the list, and a BMC needs their power.
@@ -95,15 +114,9 @@ else
 		[ "$action" != off ] || level $n off "$@" || continue
 		level $n status "$@" && state=off && break
 	done
-	# An earlier device that reports on outweighs this level: the host may
-	# have a second power supply. Later ones are upstream, and stay on.
-	if [ "$action:$state" = off:off ]; then
-		powered='' known=$errors
-		while [ $((n -= 1)) -gt 0 ]; do level $n status "$@"; done
-		errors=$known
-		[ -z "$powered" ] || fail 'an earlier device still reports power on'
-	fi
+	[ $state != off ] || cross_check $n "$@"
 	[ -z "$powered" ] || state=on
+	[ $state != unknown ] || [ -z "$slot_clear" ] || state=on
 fi
 
 [ -z "$peer" ] || errors=${errors:+on $peer: $errors}

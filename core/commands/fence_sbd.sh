@@ -48,7 +48,13 @@ sbd_disks() {
 
 # sbd_status DEVICE: succeeds if every disk holds the message.
 sbd_status() {
-	sbd_disks "$3" "$4" && run_agent status "$@" || return
+	sbd_disks "$3" "$4" || return
+	others=$powered powered=''
+	run_agent status "$@"
+	answered=$?
+	# A clear slot is no sign of life, so it outweighs no other device.
+	slot_clear=$slot_clear$powered powered=$others
+	[ $answered = 0 ] || return
 	[ -n "$posted" ] || fail 'only some SBD devices hold the message'
 }
 

@@ -60,6 +60,18 @@ says err 'still reports power on'
 deck 0 c fence alpha
 says out 'power is on'
 
+# So does a later device, which a fence then switches off too.
+configure "$(outlet left), $(outlet right)"
+printf off >"$tmp/left"
+deck 0 c fence alpha
+says out 'power is on'
+deck 0 c fence alpha off --yes
+says right off
+rm -r "$tmp/state" # that fence would count against max_fences
+configure "$(outlet left), $(script stuck 'exit 0')"
+deck 1 c fence alpha off --yes
+says err 'still reports power on'
+
 configure "$(outlet left 'level = 1;'), $(outlet right 'level = 1;')"
 printf off >"$tmp/left"
 deck 0 c fence alpha

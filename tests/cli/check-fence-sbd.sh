@@ -87,6 +87,13 @@ says out 'power is on'
 deck 0 c fence alpha off --dry-run
 says out 'beta, for alpha'
 
+# A clear slot does not outweigh a device that reports off.
+tool bmc 'echo Status: OFF; exit 2'
+sed -i 's/fence = (/& { agent = "bmc"; run_on = "peer"; },/' "$tmp/c.conf"
+deck 0 c fence alpha
+says out 'power is off'
+configure
+
 # A message from before the host's boot does not discredit the device.
 slot off
 begin -c "$tmp/c.conf" guard
