@@ -91,7 +91,6 @@ level() {
 cross_check() {
 	proof=$1 known=$errors vetoed=''
 	shift
-	[ "$action" = off ] || vetoed=$powered
 	for other in 1 2 3 4 5 6 7 8 9; do
 		[ $other -gt "$proof" ] || { [ "$action" = off ] && [ $other -lt "$proof" ]; } || continue
 		powered=''
@@ -114,18 +113,29 @@ else
 		[ "$action" != off ] || level $n off "$@" || continue
 		level $n status "$@" && state=off && break
 	done
+	[ -z "$powered" ] || [ "$action" = off ] || state=on
 	[ $state != off ] || cross_check $n "$@"
-	[ -z "$powered" ] || state=on
-	[ $state != unknown ] || [ -z "$slot_clear" ] || state=on
+	# An outlet behind a BMC that reports off, or a clear slot, is the same
+	# for a dead host and for one that runs.
+	case $state in
+	off) [ -z "$powered" ] || state=maybe ;;
+	unknown) [ -z "$slot_clear" ] || state=maybe ;;
+	esac
 fi
 
 [ -z "$peer" ] || errors=${errors:+on $peer: $errors}
 case $action:$state in
 tell:on) printf 'xendeck-probe:power:yes\t-\t%s\n' "$errors" ;;
+tell:maybe) printf 'xendeck-probe:power:maybe\t-\t%s\n' "$errors" ;;
 tell:off) printf 'xendeck-probe:power:no\t-\t%s\n' "$errors" ;;
 tell:*) printf 'xendeck-probe:power:cannot\t-\t%s\n' "$errors" ;;
 on:on) printf '%s\n' "${remark:-power is on}" ;;
-*:off | status:on) printf 'power is %s%s\n' $state "${errors:+ ($errors)}" ;;
+*:off) printf 'power is off%s\n' "${errors:+ ($errors)}" ;;
+status:on | status:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}" ;;
+verify:maybe)
+	printf 'it is not proven off; fence it too, or use --confirm-down%s\n' "${errors:+ ($errors)}"
+	exit 1
+	;;
 *)
 	printf '%s\n' "${errors:-the power is still on}"
 	exit 1

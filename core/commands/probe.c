@@ -36,6 +36,7 @@ static const char *const saids[] = {
 	[PROBE_YES] = "yes",
 	[PROBE_NO] = "no",
 	[PROBE_CANNOT] = "cannot",
+	[PROBE_MAYBE] = "maybe",
 };
 
 /* --- Questions ------------------------------------------------------------- */

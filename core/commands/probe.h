@@ -32,7 +32,12 @@ enum probe_ask {
 	PROBE_ASKS,
 };
 
-enum probe_said { PROBE_YES, PROBE_NO, PROBE_CANNOT /* be told */ };
+enum probe_said {
+	PROBE_YES,
+	PROBE_NO,
+	PROBE_CANNOT, /* be told */
+	PROBE_MAYBE,  /* of power: the devices work, but show no sign of life */
+};
 
 enum { PROBE_ARG_MAX = 1100, PROBE_TEXT_MAX = 400, PROBE_QUESTIONS_MAX = 40 };
 

@@ -82,6 +82,19 @@ device_says(const struct guard *g, const struct host *h, enum probe_said said)
 	return p != NULL && p->said == said && !is_distrusted(g, h);
 }
 
+/* PROBE_MAYBE contradicts only a proof that came from the device: since then,
+ * something has cleared the slot or switched the outlet on. */
+static bool
+device_shows_life(const struct guard *g, const struct host *h)
+{
+	const struct notice *n =
+	    notice_find(g->m, NOTICE_DOWN, g->cluster, h->name);
+
+	return device_says(g, h, PROBE_YES) ||
+	    (device_says(g, h, PROBE_MAYBE) && n != NULL &&
+		strcmp(n->text, NOTICE_OFF) == 0);
+}
+
 static bool
 is_off(const struct guard *g, const struct host *h)
 {
@@ -153,7 +166,7 @@ learn_from_live(const struct guard *g, const struct host *h)
 	guard_learn_pings(g, h);
 	/* A host may boot before its sbd daemon clears the old message. */
 	if (p != NULL && p->said != PROBE_CANNOT && guard_ran_during(h, p, 0) &&
-	    (p->said == PROBE_YES || conf_fence_count_sbd(c) < c->nfences))
+	    (p->said != PROBE_NO || conf_fence_count_sbd(c) < c->nfences))
 		guard_keep(g, NOTICE_DISTRUSTED, h->name,
 		    p->said == PROBE_NO ? NOTICE_OFF : NULL);
 	if (host_kept_empty(h) && h->ncopies == 0 &&
@@ -179,7 +192,7 @@ outlives_proof(const struct guard *g, const struct host *h)
 	struct mono proven = proven_at(g, h);
 
 	return guard_hear_witnesses(g, h, proven).own_reply ||
-	    (device_says(g, h, PROBE_YES) &&
+	    (device_shows_life(g, h) &&
 		mono_before(proven, power_of(g, h)->at));
 }
 
@@ -230,6 +243,14 @@ follow_host(struct guard *g, const struct host *h)
 /* --- Decisions --- */
 
 static bool
+was_lost_empty(const struct host *h)
+{
+	return h->health != HOST_LIVE && h->seen && h->ncopies == 0;
+}
+
+/* The fence of an empty host waits until another failover needs it. Neither of
+ * the two may then count against the other. */
+static bool
 is_rate_limited(const struct guard *g, const struct host *h)
 {
 	int count = 0;
@@ -244,7 +265,9 @@ is_rate_limited(const struct guard *g, const struct host *h)
 
 		if (recent && i == h->id)
 			return true;
-		count += recent || g->proofs[i] == PROOF_FENCE;
+		count += recent ||
+		    (g->proofs[i] == PROOF_FENCE && !was_lost_empty(h) &&
+			!was_lost_empty(model_host(g->m, i)));
 	}
 	return count >= g->conf->max_fences;
 }
@@ -307,7 +330,9 @@ judge_live(struct guard *g, const struct host *h)
 		guard_say(s->trouble, "a fence device of %s fails: %s", h->name,
 		    p->text);
 	if (is_distrusted(g, h) ||
-	    (p != NULL && (p->said != PROBE_YES || p->text[0] != '\0')))
+	    (p != NULL &&
+		(p->said == PROBE_NO || p->said == PROBE_CANNOT ||
+		    p->text[0] != '\0')))
 		mono_lower(&s->ask_again, mono_add_ms(s->asked, OFF_MS));
 }
 
@@ -374,7 +399,8 @@ stays_down(const struct guard *g, const struct host *h)
 	return notice_is_down(g->m, h) &&
 	    (!has_device(g, h) || is_distrusted(g, h) ||
 		fencing_obstacle(g->m, h) != NULL ||
-		device_says(g, h, PROBE_CANNOT));
+		device_says(g, h, PROBE_CANNOT) ||
+		(device_says(g, h, PROBE_MAYBE) && !device_shows_life(g, h)));
 }
 
 static enum proof
@@ -390,7 +416,7 @@ judge_suspect(struct guard *g, const struct host *h)
 	if (t.heard && !t.own_reply && stays_down(g, h))
 		return PROOF_NEEDLESS;
 	/* Just fenced: the device has not been asked since. */
-	if (notice_is_down(g->m, h) && device_says(g, h, PROBE_YES) &&
+	if (notice_is_down(g->m, h) && device_shows_life(g, h) &&
 	    notice_fenced_ms(g->m, h) != 0)
 		return PROOF_VERIFY;
 	if (g->conf->on_host_down != ON_AUTO || !g->quorate ||

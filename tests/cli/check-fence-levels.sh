@@ -1,0 +1,38 @@
+#!/bin/bash
+# fence.sh with a BMC and an outlet behind it.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+
+# Its state is in NAME.state. It fails once for each line of NAME.fails.
+cat >"$tmp/bmc" <<'END'
+#!/bin/sh
+action=$(sed -n 's/^action=//p')
+[ ! -s "$0.fails" ] || { sed -i 1d "$0.fails"; echo no answer; exit 1; }
+[ "$action" = status ] || { echo "$action" >"$0.state"; exit; }
+grep -q on "$0.state" || { echo Status: OFF; exit 2; }
+END
+chmod +x "$tmp/bmc"
+cp "$tmp/bmc" "$tmp/pdu"
+
+fence() { # CODE ACTION BMC-STATE PDU-STATE [SECONDS]
+	name=$*
+	echo "$3" >"$tmp/bmc.state"
+	echo "$4" >"$tmp/pdu.state"
+	sh core/commands/fence.sh "$2" '' '' 1 "$tmp/bmc" "${5:-60}" '' '' '' \
+	    2 "$tmp/pdu" 60 '' '' '' >"$tmp/out" 2>"$tmp/err"
+	[ $? = "$1" ] || fail 'wrong exit code'
+}
+
+fence 0 tell on on
+says out power:yes
+fence 0 tell on off
+says out power:yes
+fence 0 tell off off
+says out power:no
+fence 0 tell off on
+says out power:maybe
+fence 1 verify off on
+says out confirm-down
+fence 0 off off on
+says pdu.state off
+exit $bad
