@@ -104,6 +104,7 @@ health_sbd() ( # ROOT
 	watchdog=$(readlink "$1/proc/$daemon"/fd/* | grep -m1 '^/dev/watchdog')
 	[ ! -d "$1/sys/module/softdog" ] || watchdog=softdog
 	[ -z "$watchdog" ] || printf 'sbd\twatchdog\t%s\n' "$watchdog"
+	read -r boot <"$1/proc/sys/kernel/random/boot_id" && printf 'sbd\tdaemon\t%s:%s\n' "$boot" "$daemon"
 	read -r children <"$1/proc/$daemon/task/$daemon/children"
 	for child in $children; do
 		tr '\0' '\n' <"$1/proc/$child/cmdline"

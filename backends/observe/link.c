@@ -372,10 +372,16 @@ read_defs(struct link *l, const struct def_file *files, size_t n, const char *no
 	/* Observers send it last. */
 	if (n > 0 && strcmp(files[n - 1].path, HOSTSETUP_PATH) == 0) {
 		crmxml_digest(&setup, files[n - 1].text, files[n - 1].len);
+		if (l->with_setup != NULL)
+			hostsetup_keep_sbd(&setup, &l->with_setup->setup);
 		copy[n - 1].text = setup.len > 0 ? setup.p : "";
 		copy[n - 1].len = setup.len;
 	}
 	d = defs_read(l->pool, copy, n, note);
+	if (d->setup.text != NULL) {
+		defs_unref(l->with_setup);
+		l->with_setup = defs_ref(d);
+	}
 	buf_free(&setup);
 	x_free(copy);
 	return d;
@@ -553,6 +559,8 @@ link_postpoll(struct link *l, const struct pollset *ps, struct mono now,
 void
 link_free(struct link *l)
 {
+	defs_unref(l->with_setup);
+	l->with_setup = NULL;
 	close_all(l);
 	x_free(l->transport_note);
 	x_free(l->observer_note);

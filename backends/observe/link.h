@@ -29,6 +29,7 @@ struct link {
 	                        * strings are theirs */
 	const struct event_sink *sink;
 	struct defpool *pool; /* of all links */
+	const struct defs *with_setup; /* the last that had one; or NULL */
 	bool server;          /* a storage server, without Xen */
 	int refresh_ms;
 	struct prng random; /* spreads the retries */

@@ -1,6 +1,7 @@
 /* Parses and searches a host's set-up facts. The text is untrusted. */
 #include "core/xen/hostsetup.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -96,6 +97,53 @@ has_line(const struct buf *b, const char *line)
 		if (s[n] == '\n' && (s == b->p || s[-1] == '\n'))
 			return true;
 	return false;
+}
+
+static size_t
+count_sbd(const struct hostsetup *s, const char *key)
+{
+	const struct setup_fact *f = NULL;
+	size_t n = 0;
+
+	while ((f = hostsetup_next(s, "sbd", key, f)) != NULL)
+		n++;
+	return n;
+}
+
+/* As many as before replace the old ones, as after a disk was formatted. */
+static void
+keep_watchers(struct buf *text, const struct hostsetup *now,
+    const struct hostsetup *was, const char *key)
+{
+	const struct setup_fact *f = NULL;
+	char line[DISK_PATH_MAX + sizeof "sbd\tpacemaker\t"];
+
+	if (count_sbd(now, key) >= count_sbd(was, key))
+		return;
+	while ((f = hostsetup_next(was, "sbd", key, f)) != NULL) {
+		snprintf(line, sizeof line, "sbd\t%s\t%s", key, f->value);
+		if (!has_line(text, line))
+			buf_printf(text, "\n%s\n", line);
+	}
+}
+
+void
+hostsetup_keep_sbd(struct buf *text, const struct hostsetup *was)
+{
+	const char *before = hostsetup_get(was, "sbd", "daemon"), *daemon;
+	struct arena a = { NULL };
+	struct hostsetup now;
+
+	if (before == NULL || text->len == 0)
+		return;
+	hostsetup_read(&now, &a, text->p, text->len);
+	daemon = hostsetup_get(&now, "sbd", "daemon");
+	if (daemon != NULL && strcmp(daemon, before) == 0) {
+		/* First, as the slots alone would promise too much. */
+		keep_watchers(text, &now, was, "pacemaker");
+		keep_watchers(text, &now, was, "slot");
+	}
+	arena_free(&a);
 }
 
 void

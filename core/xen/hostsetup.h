@@ -34,6 +34,11 @@ const struct setup_fact *hostsetup_next(const struct hostsetup *s,
 const char *
 hostsetup_get(const struct hostsetup *s, const char *kind, const char *key);
 
+/* Adds to a report's text what the previous one knew of the same sbd daemon's
+ * watchers. A watcher exits when it loses its disk, but the daemon then either
+ * restarts it or lets the watchdog reset the host. */
+void hostsetup_keep_sbd(struct buf *text, const struct hostsetup *was);
+
 /* For observers: adds the paths to resolve, each once and ended by '\n'. */
 void hostsetup_add_paths(struct buf *paths, const struct obs_disk *v, size_t n);
 

@@ -30,7 +30,8 @@ echo waited >>$tmp/waits
 [ ! -e $tmp/boots ] || echo clear >$tmp/disk.slots/alpha"
 
 slot() { echo "$1" >"$tmp/disk.slots/alpha"; }
-mkdir -p "$tmp/disk.slots" "$root"/{run,proc/{7/{fd,task/7},8,9}}
+mkdir -p "$tmp/disk.slots" "$root"/{run,proc/{7/{fd,task/7},8,9,sys/kernel/random}}
+echo 1 >"$root/proc/sys/kernel/random/boot_id"
 echo "$uuid 20 41" >"$tmp/disk"
 echo clear >"$tmp/disk.slots/beta"
 slot clear
@@ -109,8 +110,16 @@ pause=0.4 until_true 60 sh -c '"$0" -c "$1" guard status | grep -q "if alpha fai
 pause=0.4 until_true 60 python3 -c 'import sqlite3, sys
 sys.exit(sqlite3.connect(sys.argv[1]).execute("SELECT count(*) FROM heard").fetchone()[0] < 2)' \
     "$tmp/state/xendeck/journal.db" || fail 'the journal has no record of the hosts'
+# The hosts lose the disk, so the watcher exits. The new watchdog marks that report.
+mv "$root/proc/8" "$tmp/watcher"
+ln -sfn /dev/watchdog1 "$root/proc/7/fd/4"
+pause=0.4 until_true 60 python3 -c 'import sqlite3, sys
+sys.exit(not any(host == "alpha" and "/dev/watchdog1" in body for host, body in
+    sqlite3.connect(sys.argv[1]).execute("SELECT host, body FROM def JOIN text ON text.id = def.text")))' \
+    "$tmp/state/xendeck/journal.db" || fail 'the journal lacks the last report'
 kill "$pid"
 ends 0
+mv "$tmp/watcher" "$root/proc/8"
 
 # An interrupted fence has left its message, which the host clears as it boots.
 alpha_port=1 configure
