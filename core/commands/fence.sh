@@ -71,13 +71,25 @@ call() {
 	fi
 }
 
+# switch_on DEVICE: a BMC boots once a later level feeds it, so it is then tried
+# until its timeout.
+switch_on() {
+	known=$errors deadline=$(($(date +%s) + $3))
+	until call on "$@"; do
+		[ "$fed_by" -gt "$1" ] && [ "$(date +%s)" -lt $deadline ] || return
+		errors=$known
+		sleep 1
+	done
+	[ "$fed_by" != 0 ] || fed_by=$1
+}
+
 # level NUMBER ACTION DEVICE...: 0 if all its devices succeed, 2 if it has none.
 level() {
 	number=$1 verb=$2 result=2
 	shift 2
 	while [ $# -gt 0 ]; do
 		if [ "$1" = "$number" ]; then
-			call "$verb" "$@" || result=1
+			if [ "$verb" = on ]; then switch_on "$@"; else call "$verb" "$@"; fi || result=1
 			[ $result = 1 ] || result=0
 		fi
 		shift 6
@@ -106,6 +118,7 @@ cross_check() {
 state=unknown
 if [ "$action" = on ]; then
 	# Outlets come last in the list, and a BMC needs their power.
+	fed_by=0
 	for n in 9 8 7 6 5 4 3 2 1; do level $n on "$@"; done
 	[ -n "$errors" ] || state=on
 else

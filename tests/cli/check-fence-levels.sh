@@ -35,4 +35,16 @@ fence 1 verify off on
 says out confirm-down
 fence 0 off off on
 says pdu.state off
+
+# The BMC boots when the outlet goes on.
+echo >"$tmp/bmc.fails"
+fence 0 on off off
+says bmc.state on
+seq 99 >"$tmp/bmc.fails"
+fence 1 on off off 1
+says out '^[^;]*bmc: no answer$'
+# Without power it is tried once.
+echo | tee "$tmp/pdu.fails" >"$tmp/bmc.fails"
+fence 1 on off off
+says bmc.state off
 exit $bad
