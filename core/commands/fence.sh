@@ -1,13 +1,20 @@
 # shellcheck shell=sh
 # Drives fence agents. $1 is off, verify, on, status, or tell, which prints the
-# status as a probe answer. Six arguments follow per device:
+# status as a probe answer. $2 names the peer that this runs on, or is empty.
+# $3 is for fence_sbd.sh: "wait", or "waited" if the host is proven off already,
+# then its slots; or "pacemaker" where that judges the answer.
+# Six arguments follow per device:
 # LEVEL AGENT SECONDS OPTIONS PASSWORD-FILE SECRETS-FILE.
 # Secrets pass only through shell builtins and pipes.
 set -f
 PATH=$PATH:/usr/sbin:/sbin
 export PYTHONWARNINGS=ignore
-action=$1 errors='' powered=''
-shift
+action=$1 peer=$2 sbd_mode=${3%% *} errors='' powered='' remark='' waited='' slot_clear=''
+# shellcheck disable=SC2034 # for fence_sbd.sh
+watched=${3#"$sbd_mode"}
+# shellcheck disable=SC2034
+[ "$sbd_mode" != waited ] || waited=yes
+shift 3
 N='
 '
 MARK=xendeck-fence-exit:
@@ -30,8 +37,8 @@ agent_failed() {
 	fail "$1: ${said:-exit status $rc}"
 }
 
-# call ACTION DEVICE: for status, succeeds only if the power is off.
-call() {
+# run_agent ACTION DEVICE: for status, succeeds only if the power is off.
+run_agent() {
 	command -v "$3" >/dev/null || fail "$3 is not installed (package fence-agents)" || return
 	secrets=
 	[ -z "$6" ] || secrets=password=$(head -n 1 "$6" 2>&-) || fail "cannot read $6" || return
@@ -56,13 +63,33 @@ call() {
 	esac
 }
 
+call() {
+	if [ "${3##*/}" = fence_sbd ] && [ "$sbd_mode" != pacemaker ]; then
+		sbd_call "$@"
+	else
+		run_agent "$@"
+	fi
+}
+
+# switch_on DEVICE: a BMC boots once a later level feeds it, so it is then tried
+# until its timeout.
+switch_on() {
+	known=$errors deadline=$(($(date +%s) + $3))
+	until call on "$@"; do
+		[ "$fed_by" -gt "$1" ] && [ "$(date +%s)" -lt $deadline ] || return
+		errors=$known
+		sleep 1
+	done
+	[ "$fed_by" != 0 ] || fed_by=$1
+}
+
 # level NUMBER ACTION DEVICE...: 0 if all its devices succeed, 2 if it has none.
 level() {
 	number=$1 verb=$2 result=2
 	shift 2
 	while [ $# -gt 0 ]; do
 		if [ "$1" = "$number" ]; then
-			call "$verb" "$@" || result=1
+			if [ "$verb" = on ]; then switch_on "$@"; else call "$verb" "$@"; fi || result=1
 			[ $result = 1 ] || result=0
 		fi
 		shift 6
@@ -70,9 +97,28 @@ level() {
 	return $result
 }
 
+# cross_check LEVEL DEVICE...: any other level that reports on outweighs this
+# one, as the host may have a second power supply. A fence first switches off
+# such a level if it is a later one. Levels that fail are ignored.
+cross_check() {
+	proof=$1 known=$errors vetoed=''
+	shift
+	for other in 1 2 3 4 5 6 7 8 9; do
+		[ $other -gt "$proof" ] || { [ "$action" = off ] && [ $other -lt "$proof" ]; } || continue
+		powered=''
+		level $other status "$@"
+		[ -n "$powered" ] || continue
+		[ "$action" = off ] && [ $other -gt "$proof" ] &&
+		    level $other off "$@" && level $other status "$@" || vetoed=yes
+	done
+	errors=$known powered=$vetoed
+	[ "$action:$powered" != off:yes ] || fail 'another device still reports power on'
+}
+
 state=unknown
 if [ "$action" = on ]; then
 	# Outlets come last in the list, and a BMC needs their power.
+	fed_by=0
 	for n in 9 8 7 6 5 4 3 2 1; do level $n on "$@"; done
 	[ -n "$errors" ] || state=on
 else
@@ -80,22 +126,29 @@ else
 		[ "$action" != off ] || level $n off "$@" || continue
 		level $n status "$@" && state=off && break
 	done
-	# An earlier device that reports on outweighs this level: the host may
-	# have a second power supply. Later ones are upstream, and stay on.
-	if [ "$action:$state" = off:off ]; then
-		powered='' known=$errors
-		while [ $((n -= 1)) -gt 0 ]; do level $n status "$@"; done
-		errors=$known
-		[ -z "$powered" ] || fail 'an earlier device still reports power on'
-	fi
-	[ -z "$powered" ] || state=on
+	[ -z "$powered" ] || [ "$action" = off ] || state=on
+	[ $state != off ] || cross_check $n "$@"
+	# An outlet behind a BMC that reports off, or a clear slot, is the same
+	# for a dead host and for one that runs.
+	case $state in
+	off) [ -z "$powered" ] || state=maybe ;;
+	unknown) [ -z "$slot_clear" ] || state=maybe ;;
+	esac
 fi
 
+[ -z "$peer" ] || errors=${errors:+on $peer: $errors}
 case $action:$state in
 tell:on) printf 'xendeck-probe:power:yes\t-\t%s\n' "$errors" ;;
+tell:maybe) printf 'xendeck-probe:power:maybe\t-\t%s\n' "$errors" ;;
 tell:off) printf 'xendeck-probe:power:no\t-\t%s\n' "$errors" ;;
 tell:*) printf 'xendeck-probe:power:cannot\t-\t%s\n' "$errors" ;;
-*:off | on:on | status:on) printf 'power is %s%s\n' $state "${errors:+ ($errors)}" ;;
+on:on) printf '%s\n' "${remark:-power is on}" ;;
+*:off) printf 'power is off%s\n' "${errors:+ ($errors)}" ;;
+status:on | status:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}" ;;
+verify:maybe)
+	printf 'it is not proven off; fence it too, or use --confirm-down%s\n' "${errors:+ ($errors)}"
+	exit 1
+	;;
 *)
 	printf '%s\n' "${errors:-the power is still on}"
 	exit 1

@@ -37,6 +37,7 @@ static const char *const saids[] = {
 	[PROBE_YES] = "yes",
 	[PROBE_NO] = "no",
 	[PROBE_CANNOT] = "cannot",
+	[PROBE_MAYBE] = "maybe",
 };
 
 /* --- Questions ------------------------------------------------------------- */
