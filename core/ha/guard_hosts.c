@@ -210,6 +210,23 @@ learn_from_unreachable(struct guard *g, const struct host *h)
 		    mono_add_ms(g->now, g->conf->boot_grace_ms);
 }
 
+/* systemd takes SSH and the network away together, so no ping shows its reboot.
+ * But xendomains has shut all guests down just before. */
+static bool
+was_shutting_down(const struct guard *g, const struct host *h)
+{
+	enum { LAST_GUEST_MS = 120000 };
+
+	for (size_t i = 0; h->ncopies == 0 && i < model_nvms(g->m); i++) {
+		const struct vm_end *end = &model_vm_at(g->m, i)->end;
+
+		if (end->host == h->id && end->shut_down && !end->left &&
+		    mono_diff_ms(h->last, end->gone) < LAST_GUEST_MS)
+			return true;
+	}
+	return false;
+}
+
 static void
 follow_host(struct guard *g, const struct host *h)
 {
@@ -226,12 +243,13 @@ follow_host(struct guard *g, const struct host *h)
 		s->pinged = MONO_ZERO;
 	if (fenced)
 		s->fenced_ms = fenced_ms;
-	s->was_live = live;
 	s->owed_power &= !live;
 	if (live && fenced_ms == 0)
 		s->grace = g->now;
-	else if (fenced || is_off(g, h) || !g->quorate)
+	else if (fenced || is_off(g, h) || !g->quorate ||
+	    (s->was_live && !live && was_shutting_down(g, h)))
 		s->grace = mono_add_ms(g->now, g->conf->boot_grace_ms);
+	s->was_live = live;
 	if (h->health == HOST_WAITING)
 		return;
 	if (live)

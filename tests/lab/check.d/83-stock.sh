@@ -10,6 +10,7 @@ cleanup() {
 }
 
 copies() { for h in alpha beta; do on $h xl list; done | grep -c '^new-one '; }
+was_fenced() { xd history --json | grep 'fence off'; }
 runs_once() { [ "$(copies)" = 1 ]; }
 
 stock_ready
@@ -27,12 +28,12 @@ check "it is backed up" ends 0 'is stored' xd backup create new-one
 check "no snapshot is left" leaves_nothing xdtmp
 
 guard_start
-check "xendomains keeps HA from arming" eventually 200 says 'not armed.*xendomains' xd guard status
+check "xendomains keeps HA from arming" eventually 200 says 'not armed.*XENDOMAINS_SAVE' xd guard status
 check "doctor prints the fix" says 'XENDOMAINS_SAVE=""' xd doctor
 before=$(boot_id alpha)
 on alpha 'systemd-run -q --on-active=1 reboot'
-check "alpha reboots" eventually 900 has_rebooted alpha "$before"
-check "without a fence" not grep -i 'begin:.*fail over' "$tmp/guard.log"
+check "alpha reboots" eventually 400 has_rebooted alpha "$before"
+check "without a fence" not was_fenced
 check "and its VM is back" answers 10.77.0.131
 check "once" runs_once
 
@@ -48,7 +49,7 @@ check "alpha returns without a copy" only_on beta alpha new-one
 check "HA is armed again" eventually 600 says 'beta fails: new-one would restart' xd guard status
 before=$(boot_id beta)
 on beta 'systemd-run -q --on-active=1 reboot'
-check "beta reboots while HA is armed" eventually 900 has_rebooted beta "$before"
-check "and is not fenced" not grep -i 'begin:.*fail over' "$tmp/guard.log"
+check "beta reboots while HA is armed" eventually 400 has_rebooted beta "$before"
+check "and is not fenced" not was_fenced
 check "the VM starts again" guard_says '1 VM started'
 check "once" runs_once

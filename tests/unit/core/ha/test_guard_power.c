@@ -73,8 +73,12 @@ static void
 begin(uint32_t nhosts)
 {
 	static const char safe[] = "xendomains\trestores\tno\n";
-	const struct def_file f = { HOSTSETUP_PATH, safe, strlen(safe), -1 };
-	const struct defs *d = defs_read(NULL, &f, 1, NULL);
+	static const char web[] = "name='web'\nmemory=1024\n";
+	const struct def_file files[] = {
+		{ "/etc/xen/web.cfg", web, strlen(web), -1 },
+		{ HOSTSETUP_PATH, safe, strlen(safe), -1 },
+	};
+	const struct defs *d = defs_read(NULL, files, 2, NULL);
 
 	world_init(&w, 1, nhosts);
 	w.hold_defs = true;
@@ -166,6 +170,28 @@ hosts_with_vms_do(void **state)
 	assert_non_null(strstr(g->blocked, "max_fences"));
 }
 
+static void
+a_host_that_shut_its_guests_down_gets_time(void **state)
+{
+	struct obs_dom *web;
+
+	(void)state;
+	begin(3);
+	w.conf.clusters[0].boot_grace_ms = 5 * 60000;
+	world_undom(&w, 1, 1);
+	web = world_dom(&w, 1, 1, 1, "web");
+	web->flags |= DOM_SHUTDOWN;
+	web->reason = REASON_POWEROFF;
+	turn(0);
+	world_undom(&w, 1, 1);
+	turn(0);
+	turn(2);
+	assert_int_equal(g->proofs[1], PROOF_MISSING);
+	for (int minute = 0; minute < 5; minute++)
+		turn(2);
+	assert_int_equal(g->proofs[1], PROOF_FENCE);
+}
+
 int
 main(void)
 {
@@ -175,6 +201,8 @@ main(void)
 		    a_cleared_slot_ends_the_proof_of_a_fence, end),
 		cmocka_unit_test_teardown(empty_hosts_use_up_no_fence, end),
 		cmocka_unit_test_teardown(hosts_with_vms_do, end),
+		cmocka_unit_test_teardown(
+		    a_host_that_shut_its_guests_down_gets_time, end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
