@@ -18,5 +18,5 @@ check "the VM starts on alpha" ends 0 'runs on alpha' xd start check-shop --on a
 check "outlook names it" eventually 200 says 'check-shop.*not the same volume' xd outlook
 lab power alpha off
 check "the failover is refused" ends 1 'not the same volume' xd failover alpha --yes
-check "and so is a start" ends 4 other-disk xd start check-shop --on beta --confirm-down alpha --yes
+check "and so is a start" ends 4 other-disk xd start check-shop --on beta --confirm-down check-shop --yes
 check "nothing runs on beta" not guest_runs beta check-shop
