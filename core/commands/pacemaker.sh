@@ -44,11 +44,28 @@ check_harmless() {
 	[ -z "$harm" ] || die "Pacemaker would also do: ${harm}nothing was changed"
 }
 
+# Waits up to 55 minutes for Pacemaker to finish its work. Version 3.0.0 also waits for a
+# recurring monitor that has failed and stays pending (193), so after each timeout
+# (124) the CIB itself is asked. The key of an operation that does not recur ends in _0.
+settle() {
+	for _ in $(seq 55); do
+		status=0
+		crm_resource --wait --timeout=60s >"$work/waited" 2>&1 || status=$?
+		[ "$status" != 0 ] || return 0
+		[ "$status" = 124 ] || die "crm_resource --wait: $(cat "$work/waited")"
+		cibadmin -Q >"$work/now"
+		simulate "$work/now" >"$work/left"
+		sed -n '/ rc-code="193"/s/.* operation_key="\([^"]*_0\)".*/\1/p' "$work/now" >>"$work/left"
+		[ -s "$work/left" ] || return 0
+	done
+	die "Pacemaker is still busy with: $(paste -sd ';' "$work/left")"
+}
+
 # crm_diff exits with 1 if the files differ.
 push() {
 	crm_diff --no-version -o "$work/old" -n "$work/new" >"$work/patch" || [ $? = 1 ]
 	! grep -q '<change ' "$work/patch" || cibadmin --patch -x "$work/patch"
-	crm_resource --wait --timeout=3300s
+	settle
 }
 
 check_arrives() {
@@ -160,7 +177,7 @@ online) on_copy crm_attribute -t nodes --node="$subject" -n standby -v off ;;
 diff | apply) merge ;;
 cleanup)
 	crm_resource --cleanup ${subject:+"--resource=$subject"}
-	crm_resource --wait --timeout=3300s
+	settle
 	exit
 	;;
 fence)

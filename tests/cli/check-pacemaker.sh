@@ -36,7 +36,11 @@ cat >"$tmp/alpha/bin/crm_resource" <<END
 [ "\$1" = --wait ] || exec $(command -v crm_resource) "\$@"
 probe=
 [ ! -e $tmp/effect ] || { . $tmp/effect; rm $tmp/effect; }
-crm_simulate -Q -x $CIB_file -S -O $CIB_file \$probe
+[ ! -e $tmp/stuck ] || exit 124
+[ ! -e $tmp/slow ] || { rm $tmp/slow; exit 124; }
+crm_simulate -Q -x $CIB_file -S -O $CIB_file \$probe || exit
+# Pacemaker 3.0.0 also waits for each operation that the CIB records as pending.
+! grep -q 'rc-code="193"' $CIB_file || exit 124
 END
 chmod +x "$tmp/alpha/bin/crm_resource"
 serve_env="CIB_file=$CIB_file HEALTH_ROOT=$tmp/root OCF_ROOT=$tmp/ocf" serve alpha beta
@@ -155,6 +159,32 @@ deck 0 c pacemaker move portal "$target" --yes
 deck 0 c pacemaker status
 says out "resource portal +ok +Started on $target"
 deck 0 c pacemaker clear portal --yes
+
+round='a monitor that stays pending for ever'
+pending() { # OPERATION-KEY: what the CIB records of it has no result yet
+	sed -i "/<lrm_rsc_op .*operation_key=\"$1/s/rc-code=\"[0-9]*\" op-status=\"0\"/rc-code=\"193\" op-status=\"-1\"/" "$CIB_file"
+	cib_has "$1.* rc-code=\"193\""
+}
+cp "$CIB_file" "$tmp/before.xml"
+# A start that crm_simulate plays lacks the parameters, so these would restart for ever.
+for h in alpha beta; do crm_resource -r xd-.fence1.$h --meta -p target-role -v Stopped >/dev/null; done
+play
+pending 'xd-web_monitor_[1-9]'
+target=$([ "$(crm_resource -r portal -W -Q)" = beta ] && echo alpha || echo beta)
+touch "$tmp/slow" # the first wait ends before the move
+deck 0 c pacemaker move portal "$target" --yes
+deck 0 c pacemaker status
+says out "resource portal +ok +Started on $target"
+
+round='a probe that never ends'
+pending xd-db_monitor_0
+touch "$tmp/stuck"
+deck 1 c pacemaker cleanup --yes
+says err 'Pacemaker is still busy'
+rm "$tmp/stuck"
+cp "$tmp/before.xml" "$CIB_file"
+
+round='fence and unmanage'
 deck 0 c fence beta off --dry-run --verbose
 says out '^alpha: .*xendeck-pacemaker fence beta'
 deck 0 c pacemaker unmanage web --yes
