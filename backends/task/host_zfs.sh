@@ -51,7 +51,7 @@ zfs_remove() {
 zfs_list() {
 	command -v zfs >/dev/null || return 0
 	if ! rows=$(zfs list -Hp -d 1 -o name,type,used,available,volsize,guid,logicalreferenced,origin "$1" 2>&1); then
-		case $rows in *'does not exist'* | *'modules are not loaded'*) return 0 ;; *) die "$rows" ;; esac
+		case $rows in *'does not exist'* | *'modules are not loaded'* | *'modules cannot be auto-loaded'*) return 0 ;; *) die "$rows" ;; esac
 	fi
 	printf '%s\n' "$rows" | awk -F '\t' '
 	    NR == 1 { printf "pool\tzfs\t%s\t%.0f\t%.0f\t\t\n", $1, ($3 + $4) / 1024, $4 / 1024 }

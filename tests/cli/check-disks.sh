@@ -92,6 +92,18 @@ deck 1 c move db --pool qcow --dry-run
 says err 'too full'
 rm "$tmp/alpha/bin/df"
 
+round='a host that has the tools of ZFS, but not its modules'
+cp "$tmp/c.conf" "$tmp/usual.conf"
+sed -i 's|pools = (|& { name = "tank"; type = "zfs"; location = "tank/vms"; },|' "$tmp/c.conf"
+for why in 'are not loaded' 'cannot be auto-loaded'; do # libzfs_util_os.c
+	tool zfs "echo 'The ZFS modules $why.' >&2; exit 1"
+	deck 0 c volume list
+	says out db-root.img
+	lacks err ZFS
+done
+rm "$tmp/alpha/bin/zfs"
+mv "$tmp/usual.conf" "$tmp/c.conf"
+
 round='an undo log of the first release'
 mkdir -p "$tmp/state/xendeck/tasks-0/old"
 echo "rm $tmp/raw/db-root.img" >"$tmp/state/xendeck/tasks-0/old/undo.1001"
