@@ -39,7 +39,7 @@ agent_failed() {
 
 # run_agent ACTION DEVICE: for status, succeeds only if the power is off.
 run_agent() {
-	command -v "$3" >/dev/null || fail "$3 is not installed (package fence-agents)" || return
+	command -v "$3" >/dev/null || fail "$3 is not installed (package fence-agents, or one that it recommends)" || return
 	secrets=
 	[ -z "$6" ] || secrets=password=$(head -n 1 "$6" 2>&-) || fail "cannot read $6" || return
 	[ -z "$7" ] || secrets=$secrets$N$(cat "$7" 2>&-) || fail "cannot read $7" || return
