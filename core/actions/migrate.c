@@ -268,6 +268,20 @@ wake_volumes(struct opening *o, struct plan *p, const struct passage *g)
 	}
 }
 
+/* A login that fails keeps xl migrate from touching the VM. So one that preflight
+ * has seen to work is tried again only if disks are copied first. */
+static bool
+checks_login(const struct passage *g)
+{
+	char login[PASSAGE_LOGIN];
+	const struct probe_answer *a = probes_find(g->a->probes, g->from->id,
+	    PROBE_SSH, passage_login(login, g));
+
+	if (g->carried)
+		return false;
+	return g->hauls || (g->live && (a == NULL || a->said != PROBE_YES));
+}
+
 static int
 open_plan(struct opening *o, struct plan *p, const struct passage *g,
     struct err *err)
@@ -291,7 +305,7 @@ open_plan(struct opening *o, struct plan *p, const struct passage *g,
 		o->steps[o->n++] = step;
 	}
 	buf_clear(&out);
-	if (rc == 0 && (g->live || g->hauls) && !g->carried) {
+	if (rc == 0 && checks_login(g)) {
 		char why[200];
 
 		snprintf(why, sizeof why, "check the ssh login to %.100s",
