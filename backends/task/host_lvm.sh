@@ -4,7 +4,12 @@
 lvm_field() { lvs --noheadings -o "$1" "$2" | tr -d ' '; }
 lvm_remove() { lvremove -qq -y "$1"; }
 lvm_rename() { lvrename -qq "$1" "$2"; }
-lvm_shrink() { lvresize -qq -f -L "$2k" "$1"; }
+
+# LVM 2.03.17 and later refuse to cut a file system, and so need the volume active.
+lvm_shrink() {
+	lvchange -qq -y -ay "$1"
+	lvresize -qq -f -L "$2k" "$1"
+}
 
 # The merge of an inactive volume would wait for its next activation. So does
 # that of an open one: lvconvert then hides the snapshot, and exits with 0.
