@@ -1,10 +1,12 @@
 # shellcheck shell=bash
 # Both machines are Xen hosts, and they are what the image says they are.
 
+# A package such as 4.20.4+63 is from the stable branch, which calls itself 4.20.5-pre.
 xen_is_the_packaged_one() {
 	local version
 	version=$(on "$1" "dpkg-query -W -f '\${Version}' xen-utils-common")
-	says "^xen_version *: ${version%%[+-]*}$" on "$1" xl info
+	version=${version%%[+-]*}
+	says "^xen_version *: ($version|${version%.*}.$((${version##*.} + 1))-pre)$" on "$1" xl info
 }
 
 for h in alpha beta; do

@@ -27,7 +27,7 @@ by_hand() {
 xendeck_ready
 storage_ready
 screen_ready
-screen_keys ':create --on alpha -i 10.77.0.132/24' Enter new-wiz Tab tiny Tab Tab Tab Tab 160M Tab 64M
+screen_keys ':create --on alpha -i 10.77.0.132/24' Enter new-wiz Tab tiny Tab 160M Tab Tab 64M
 check "the wizard previews the definition" eventually 120 screen_says 'memory = 160'
 check "and creates the VM" screen_does 'allocate .*new-wiz-root' Enter
 check "which answers" answers 10.77.0.132 400
@@ -80,6 +80,9 @@ check "a thin volume is created" ends 0 created xd volume create a 1G --pool thi
 check "which removes the last snapshot" leaves_nothing xdtmp
 check "it is cloned" ends 0 created xd volume clone a b
 check "by copy-on-write" says '^ *a *$' on alpha lvs --noheadings -o origin thin/b
+on alpha lvchange -an thin/a
+check "an inactive one shrinks" ends 0 . xd volume resize a 512M --shrink --yes
+check "as LVM says" says '^ *512.00m *$' on alpha lvs --noheadings --units m -o lv_size thin/a
 sed -i 's|pools = (|& { type = "qcow2"; location = "/var/pool"; },|' "$conf"
 check "a VM is created on qcow2" ends 0 'runs on alpha' xd create -t tiny -i 10.77.0.133/24 -r 160M --pool /var/pool new-cow
 check "and answers" answers 10.77.0.133
