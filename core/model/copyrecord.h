@@ -1,0 +1,83 @@
+#ifndef CORE_COPYRECORD_H
+#define CORE_COPYRECORD_H
+
+#include "core/base/arena.h"
+#include "core/base/buf.h"
+#include "core/base/uuid.h"
+#include "core/model/lineage.h"
+
+/* What a host records about its copy of one VM's local disks.
+ * share/doc/internals/replication.md has the format. */
+
+enum { COPYRECORD_MAX = 4 << 20, COPYRECORD_LIST_MAX = 256 };
+
+enum copyrecord_role {
+	COPYRECORD_REPLICA,
+	COPYRECORD_PROMOTING, /* a replica that may have the VM's names */
+	COPYRECORD_OUTDATED,  /* it is being made a replica */
+	COPYRECORD_CURRENT,
+	COPYRECORD_GONE, /* no disks; it outdates the copies on its peers */
+	COPYRECORD_ROLES,
+};
+
+struct copyrecord_list {
+	const char **v;
+	size_t n;
+};
+
+/* No text is NULL. */
+struct copyrecord {
+	const char *vm;
+	struct uuid uuid; /* nil: the VM's definition has none */
+	enum copyrecord_role role;
+	struct lineage lineage;
+	const char *source; /* the host that the data came from */
+	bool moved; /* by a move, which has updated that host's record */
+	/* "HOST\tBOOT-ID": the other hosts that may have a copy, and the boot
+	 * of this host in which theirs was last known not to be newer. */
+	struct copyrecord_list peers;
+	struct copyrecord_list disks; /* the paths that the VM uses here */
+	/* Of a replica. */
+	const char *label;             /* the VM's name in its volumes' names */
+	struct copyrecord_list spares; /* as disks, but not part of it */
+	const char *mark; /* the TIME of its marks; "": it is not complete */
+	int64_t ms;       /* it has all writes until then, by the wall clock */
+	bool running;     /* the VM ran at that time */
+	const char *writer;  /* "round TOKEN" or "move TOKEN"; or "" */
+	const char *arrival; /* the token of a move whose result is open */
+	const char *def_path;
+	const char *def_shown; /* the definition, without its passwords */
+	/* Observers do not report these two. */
+	const char *def_text;
+	const char *recovery; /* the arguments of that move */
+};
+
+/* An empty record of that VM, whose name it borrows. */
+void
+copyrecord_init(struct copyrecord *r, const char *vm, const struct uuid *uuid);
+
+/* Reads the next record in the text, which may have other lines too, into the
+ * arena. Returns 1, 0 at the end, or -1 if that record is damaged or of a later
+ * format. *text moves on in any case. */
+int copyrecord_read(struct copyrecord *r, struct arena *a, const char **text);
+/* -1 if it does not fit. */
+int copyrecord_write(struct buf *out, const struct copyrecord *r);
+
+/* Sets def_text and def_shown. */
+void copyrecord_define(struct copyrecord *r, struct arena *a, const char *text);
+
+bool copyrecord_has(const struct copyrecord_list *l, const char *value);
+/* Borrows the value, unless the list has it or is full. */
+void
+copyrecord_add(struct copyrecord_list *l, struct arena *a, const char *value);
+
+/* That peer's boot id, which may be ""; NULL if the host is no peer. */
+const char *copyrecord_peer(const struct copyrecord *r, const char *host);
+/* Adds the peer, or changes its boot id. NULL removes it. */
+void copyrecord_set_peer(struct copyrecord *r, struct arena *a,
+    const char *host, const char *boot_id);
+/* The host's name in an entry of peers. Returns out. */
+enum { COPYRECORD_HOST = 256 };
+const char *copyrecord_peer_name(char out[COPYRECORD_HOST], const char *entry);
+
+#endif
