@@ -2,6 +2,7 @@
  * backends/observe/hostsetup.sh is the agentless twin. */
 #include "backends/agent/setupfacts.h"
 
+#include <errno.h>
 #include <glob.h>
 #include <mntent.h>
 #include <stdio.h>
@@ -229,6 +230,47 @@ put_disk(struct buf *out, const char *path)
 	x_free(device);
 }
 
+static bool
+put_file(struct buf *out, const char *path)
+{
+	FILE *f = fopen(path, "re");
+	bool whole = f != NULL;
+	char block[4096];
+	size_t n;
+
+	while (whole && (n = fread(block, 1, sizeof block, f)) > 0)
+		whole = buf_add(out, block, n) == 0;
+	if (f != NULL) {
+		whole &= ferror(f) == 0;
+		fclose(f);
+	}
+	return whole;
+}
+
+static int
+is_glob_error(const char *path, int error)
+{
+	(void)path;
+	return error != ENOENT;
+}
+
+/* The records of core/model/copyrecord.h. */
+static void
+put_copies(struct buf *out, const char *root)
+{
+	char *pattern = x_asprintf("%s/var/lib/xendeck-copies/*.public", root);
+	glob_t files = { 0 };
+	int rc = glob(pattern, 0, is_glob_error, &files);
+	bool whole = rc == 0 || rc == GLOB_NOMATCH;
+
+	for (size_t i = 0; whole && i < files.gl_pathc; i++)
+		whole = put_file(out, files.gl_pathv[i]);
+	if (whole)
+		fact(out, "copies", "listed", "yes");
+	globfree(&files);
+	x_free(pattern);
+}
+
 /* Debian's script restores with any value, even "false". */
 static bool
 restores_guests(const char *root)
@@ -271,4 +313,5 @@ setupfacts_put(struct buf *out, const char *root, const char *paths)
 			put_disk(out, value);
 	}
 	buf_free(&nfs);
+	put_copies(out, root);
 }

@@ -84,6 +84,15 @@ links() {
 	done
 }
 
+# The records of core/model/copyrecord.h. Tests set COPIES_DIR.
+copies() {
+	folder=${COPIES_DIR:-/var/lib/xendeck-copies}
+	[ ! -e "$folder" ] || { [ -r "$folder" ] && [ -x "$folder" ]; } || return 0
+	set -- "$folder"/*.public
+	[ ! -e "$1" ] || cat -- "$@" || return 0
+	fact copies listed yes
+}
+
 # setup PATH...: the paths of the guests' writable disks
 setup() {
 	echo setup
@@ -99,6 +108,7 @@ setup() {
 		fact xl.conf $key "$v"
 	done
 	links
+	copies
 	while read -r source folder type _; do
 		case $type in
 		nfs | nfs4) fact nfs "$folder" "$source" ;;

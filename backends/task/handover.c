@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/task/arrival.h"
 #include "backends/task/guests.h"
 #include "backends/task/volume.h"
 
@@ -128,13 +129,27 @@ handover_has_left(bool *left, struct mirror *m, struct err *err)
 		m->source, taskrun_arg(t, "about"));
 }
 
+int
+handover_define(struct taskrun *t, const char *host, const char *path,
+    const char *text, struct err *err)
+{
+	const char *answer = hostcall_with(t, host,
+	    TOOL_ARGV("define", path, taskrun_text(t, "%zu", strlen(text))),
+	    (struct hostcall_how){ .input = text, .insist = true }, err);
+
+	if (answer == NULL)
+		return -1;
+	if (strncmp(answer, text, strlen(text) - 1) != 0)
+		return err_set(err, ERR_FAILED, "%s was not written on %s",
+		    path, host);
+	return 0;
+}
+
 /* The old one goes first, as the hosts may share their folder of definitions.
  * One that stays is harmless: its volumes have no names. */
 int
 handover_move_definition(struct taskrun *t, struct err *err)
 {
-	const char *target = taskrun_arg(t, "target");
-	const char *text = taskrun_arg(t, "def_text"), *answer;
 	struct err why;
 
 	if (taskrun_has(t, "def_old") &&
@@ -143,18 +158,10 @@ handover_move_definition(struct taskrun *t, struct err *err)
 		    taskrun_arg(t, "def_aside")),
 		HOSTCALL_INSIST, &why) == NULL)
 		printf("the old definition is still on %s\n", why.msg);
-	if (text[0] == '\0')
+	if (!taskrun_has(t, "def_text"))
 		return 0;
-	answer = hostcall_with(t, target,
-	    TOOL_ARGV("define", taskrun_arg(t, "def_path"),
-		taskrun_text(t, "%zu", strlen(text))),
-	    (struct hostcall_how){ .input = text, .insist = true }, err);
-	if (answer == NULL)
-		return -1;
-	if (strncmp(answer, text, strlen(text) - 1) != 0)
-		return err_set(err, ERR_FAILED, "%s was not written on %s",
-		    taskrun_arg(t, "def_path"), target);
-	return 0;
+	return handover_define(t, taskrun_arg(t, "target"),
+	    taskrun_arg(t, "def_path"), taskrun_arg(t, "def_text"), err);
 }
 
 int
@@ -164,7 +171,9 @@ handover_land(struct mirror *m, struct err *err)
 		if (ensure_name(m->t, m->target, d->scratch, d->name, "",
 			err) != 0)
 			return -1;
-	return handover_move_definition(m->t, err);
+	if (handover_move_definition(m->t, err) != 0)
+		return -1;
+	return arrival_land(m, err);
 }
 
 const char *
@@ -185,7 +194,7 @@ handover_step_switch(struct taskrun *t, struct err *err)
 	int rc = -1;
 
 	if (mirror_open(&m, t, err) == 0 && mirror_complete(&m, err) == 0 &&
-	    handover_depart(&m, err) == 0)
+	    arrival_open(&m, err) == 0 && handover_depart(&m, err) == 0)
 		rc = handover_land(&m, err);
 	if (rc == 0)
 		printf("the disks are on %s now; %s\n", m.target,
@@ -216,6 +225,43 @@ handover_settle(struct taskrun *t, struct err *err)
 	return 0;
 }
 
+/* The stage that the volumes show. The source's last one is set aside last. */
+static int
+find_stage(const char **stage, const struct mirror *m, bool same,
+    struct err *err)
+{
+	const struct mirror_disk *last = &m->v[m->n - 1];
+	struct look v;
+
+	if (volume_look(&v, m->t, m->target, m->v->name, "raw", err) != 0)
+		return -1;
+	*stage = v.present ? landing : NULL;
+	if (v.present || !same)
+		return 0;
+	*stage = departed;
+	if (volume_look(&v, m->t, m->source, last->path, "raw", err) != 0)
+		return runs_on_target(m) ? 0 : -1;
+	if (v.present)
+		*stage = setting_aside;
+	return 0;
+}
+
+int
+handover_reconstruct(struct taskrun *t, bool same, struct err *err)
+{
+	const char *stage;
+	struct mirror m;
+
+	mirror_read(&m, t);
+	if (m.n == 0)
+		return err_set(err, ERR_FAILED,
+		    "the record of the move names no disk");
+	if (taskrun_recall(t, stage_key, &stage, err) != 0 ||
+	    (stage == NULL && find_stage(&stage, &m, same, err) != 0))
+		return -1;
+	return stage != NULL ? taskrun_note(t, stage_key, stage, err) : 0;
+}
+
 /* A volume that still has its scratch name shows that the guest did not arrive.
  * Else the processes with the task's token belong to the running guest. */
 int
@@ -231,7 +277,8 @@ handover_clean(struct taskrun *t, struct err *err)
 	if (!v.present)
 		return 0;
 	if (hostcall(t, m.target,
-		TOOL_ARGV("end_copy", taskrun_arg(t, "token")), err) == NULL)
+		TOOL_ARGV("end_copy", taskrun_arg(t, "token")), err) == NULL ||
+	    arrival_cancel(&m, err) != 0)
 		return -1;
 	if (!taskrun_has(t, "domid"))
 		return 0;

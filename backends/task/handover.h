@@ -16,6 +16,9 @@ int handover_land(struct mirror *m, struct err *err);
 /* That part alone: sets `def_old` aside on the source, if the task has one, and
  * writes `def_text` on the target. */
 int handover_move_definition(struct taskrun *t, struct err *err);
+/* Writes a definition, which is not empty. An older file is kept beside it. */
+int handover_define(struct taskrun *t, const char *host, const char *path,
+    const char *text, struct err *err);
 /* What has become of the source's disks, for the step's last line. */
 const char *handover_fate(const struct mirror *m);
 
@@ -24,6 +27,9 @@ taskrun_step handover_step_switch;
 /* The task's recovery: lands, or gives the source's volumes their names back.
  */
 int handover_settle(struct taskrun *t, struct err *err);
+/* For a task whose notes are lost: notes again how far it came. `same` is as
+ * for arrival_resume. */
+int handover_reconstruct(struct taskrun *t, bool same, struct err *err);
 /* Frees the scratch volumes on the target of what a failure left there. */
 int handover_clean(struct taskrun *t, struct err *err);
 

@@ -152,6 +152,7 @@ read | write | copy | nbd | sum) "data_$op" "$@" ;;
 drbd_node | drbd_finish | iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
 idle | size_of | snapshot_all | read_into_borg | domain | boot_test | list) "$op" "$@" ;;
 changes | sums | names | rename_open | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
+record_get | record_put | record_remove) "$op" "$@" ;;
 boot_id | update | restart) "$op" "$@" ;;
 *) die "unknown operation $op" ;;
 esac

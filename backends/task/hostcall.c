@@ -12,7 +12,7 @@ enum { SSH_FAILED = 255 };
 
 extern const char connect_sh[], host_drbd_sh[], host_iscsi_sh[], host_lvm_sh[],
     host_file_sh[], host_zfs_sh[], host_data_sh[], host_lvm_changes_sh[],
-    host_move_sh[], host_update_sh[], host_sh[];
+    host_move_sh[], host_record_sh[], host_update_sh[], host_sh[];
 
 static const char iscsi[] = "/dev/iscsi/";
 
@@ -105,10 +105,10 @@ static char **
 command_for(struct taskrun *t, const char *host, const char *vg,
     const char *const *words, struct err *err)
 {
-	const char *script = taskrun_text(t, "%s%s%s%s%s%s%s%s%s%s%s",
+	const char *script = taskrun_text(t, "%s%s%s%s%s%s%s%s%s%s%s%s",
 	    connect_sh, host_drbd_sh, host_iscsi_sh, host_lvm_sh,
 	    host_lvm_changes_sh, host_file_sh, host_zfs_sh, host_data_sh,
-	    host_move_sh, host_update_sh, host_sh);
+	    host_move_sh, host_record_sh, host_update_sh, host_sh);
 	char **there = add_words(argvcopy_new(TOOL_ARGV("sh", "-c", script,
 				     "xendeck-host")),
 	    t, vg, words);

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "backends/task/arrival.h"
 #include "backends/task/files.h"
 #include "backends/task/guests.h"
 #include "backends/task/handover.h"
@@ -138,7 +139,7 @@ start(struct move *v, struct err *err)
 	if (((waited_ms < 0 || waited_ms > STALE_MS) &&
 		mirror_converge(&v->mirror, err) != 0) ||
 	    rangecopy_sync(&v->mirror.copy, err) != 0 ||
-	    check_names(v, err) != 0 ||
+	    check_names(v, err) != 0 || arrival_open(&v->mirror, err) != 0 ||
 	    hostcall_start(&v->sender, t, v->mirror.source,
 		TOOL_ARGV("migrate_send", taskrun_arg(t, "token"),
 		    taskrun_arg(t, "domid"), taskrun_arg(t, "about"),

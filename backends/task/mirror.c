@@ -169,10 +169,17 @@ watch(void *arg, struct err *err)
 static int
 claim_replica(struct mirror *m, struct err *err)
 {
+	struct record source, target = { .t = m->t, .host = m->target };
+
 	if ((m->lock = replica_lock(m->t, err)) < 0)
 		return -1;
-	return m->rounds == 0 ? replica_claim(m->t, false, err) :
-				replica_check_claim(m->t, err);
+	if (m->rounds > 0)
+		return replica_check_claim(&target, "move", err);
+	if (record_read(&source, m->t, m->source, err) != 0 ||
+	    record_read(&target, m->t, m->target, err) != 0 ||
+	    replica_check_pair(&source, &target, err) != 0)
+		return -1;
+	return replica_claim(&target, "move", err);
 }
 
 int
@@ -217,8 +224,10 @@ static int
 list_for_replica(struct mirror *m, struct mirror_disk *d, struct err *err)
 {
 	struct replica_disk r;
+	struct record target;
 
-	if (replica_survey(&r, m->t, d->path, d->name, err) != 0 ||
+	if (record_read(&target, m->t, m->target, err) != 0 ||
+	    replica_survey(&r, &target, d->path, d->name, err) != 0 ||
 	    replica_prepare(&r, m->t, NULL, err) != 0)
 		return -1;
 	return replica_lacks(&d->ranges, &d->next, m->t, &r,

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/task/arrival.h"
 #include "backends/task/files.h"
 #include "backends/task/guests.h"
 #include "backends/task/handover.h"
@@ -181,4 +182,19 @@ recovery_step_clean(struct taskrun *t, struct err *err)
 		return -1;
 	taskrun_remove_directory(t);
 	return 0;
+}
+
+int
+recovery_step_arrival(struct taskrun *t, struct err *err)
+{
+	bool open, same;
+
+	if (arrival_resume(&open, &same, t, err) != 0)
+		return -1;
+	if (!open)
+		return 0;
+	if (handover_reconstruct(t, same, err) != 0 ||
+	    handover_settle(t, err) != 0)
+		return -1;
+	return recovery_step_clean(t, err);
 }

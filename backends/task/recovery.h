@@ -10,5 +10,7 @@
 taskrun_step recovery_step_settle;
 /* Removes what only the task ever used. */
 taskrun_step recovery_step_clean;
+/* Both, for the move that the record on the step's host shows as open. */
+taskrun_step recovery_step_arrival;
 
 #endif

@@ -34,61 +34,140 @@ replica_lock(struct taskrun *t, struct err *err)
 	return files_lock(cache_path(t, "."), true, err);
 }
 
-/* It holds "round TOKEN" or "move TOKEN". */
-static const char *
-claim_path(struct taskrun *t)
+int
+replica_check_pair(const struct record *source, const struct record *target,
+    struct err *err)
 {
-	return cache_path(t,
-	    taskrun_text(t, "claim.%s",
-		repository_encode(t, taskrun_arg(t, "replica_on"))));
+	const struct copyrecord *from = &source->r, *to = &target->r;
+	const char *vm = taskrun_arg(source->t, "about");
+	struct lineage known;
+
+	if (source->found && from->role != COPYRECORD_CURRENT &&
+	    from->role != COPYRECORD_GONE)
+		return err_set(err, ERR_FAILED,
+		    "%s does not have the current disks of %s", source->host,
+		    vm);
+	if (to->role != COPYRECORD_REPLICA && to->role != COPYRECORD_GONE)
+		return err_set(err, ERR_FAILED,
+		    "%s has disks of its own for %s, and they may be newer",
+		    target->host, vm);
+	if (to->arrival[0] != '\0')
+		return err_set(err, ERR_FAILED,
+		    "the move of %s to %s is not finished; run: xendeck repair "
+		    "%s",
+		    vm, target->host, vm);
+	if (source->found && from->role == COPYRECORD_CURRENT)
+		known = from->lineage;
+	else if (strcmp(to->source, source->host) == 0 ||
+	    !lineage_parse(&known, taskrun_arg(source->t, "generation")))
+		known = to->lineage;
+	if (to->lineage.generation > known.generation)
+		return err_set(err, ERR_FAILED,
+		    "the copy of %s on %s is newer than its disks on %s", vm,
+		    target->host, source->host);
+	return 0;
 }
 
 static const char *
-read_claim(struct taskrun *t)
+claim_of(struct taskrun *t, const char *kind)
 {
-	const char *text;
-	struct buf b;
-
-	buf_init(&b, TASK_VALUE);
-	files_read(&b, claim_path(t), NULL);
-	text = arena_strdup(&t->mem, b.len > 0 ? b.p : "");
-	buf_free(&b);
-	return text;
+	return taskrun_text(t, "%s %s", kind, taskrun_arg(t, "token"));
 }
 
 /* A receiver whose link has broken may still get data. A migration's processes
  * are left to its own recovery, as they may belong to the guest. */
 int
-replica_claim(struct taskrun *t, bool round, struct err *err)
+replica_claim(struct record *x, const char *kind, struct err *err)
 {
-	const char *const *was = hostcall_words(t, read_claim(t));
-	const char *claim = taskrun_text(t, "%s %s", round ? "round" : "move",
-	    taskrun_arg(t, "token"));
+	const char *const *was = hostcall_words(x->t, x->r.writer);
 
 	if (was[0] != NULL && was[1] != NULL && strcmp(was[0], "round") == 0 &&
-	    hostcall(t, taskrun_arg(t, "replica_on"),
-		TOOL_ARGV("end_copy", was[1]), err) == NULL)
+	    strspn(was[1], "0123456789abcdef") == strlen(was[1]) &&
+	    hostcall(x->t, x->host, TOOL_ARGV("end_copy", was[1]), err) == NULL)
 		return -1;
-	return files_write(claim_path(t), claim, strlen(claim), err);
+	if (x->r.role == COPYRECORD_GONE)
+		x->r.role = COPYRECORD_REPLICA;
+	if (x->r.label[0] == '\0')
+		x->r.label = taskrun_arg(x->t, "vm");
+	if (x->r.mark[0] == '\0')
+		x->r.source = taskrun_arg(x->t, "source");
+	x->r.writer = claim_of(x->t, kind);
+	return record_write(x, err);
 }
 
 int
-replica_check_claim(struct taskrun *t, struct err *err)
+replica_check_claim(struct record *x, const char *kind, struct err *err)
 {
-	if (strcmp(read_claim(t),
-		taskrun_text(t, "move %s", taskrun_arg(t, "token"))) == 0)
+	if (record_read(x, x->t, x->host, err) != 0)
+		return -1;
+	if (strcmp(x->r.writer, claim_of(x->t, kind)) == 0)
 		return 0;
 	return err_set(err, ERR_FAILED,
 	    "another job has written to the replica meanwhile; try again");
 }
 
-void
-replica_release(struct taskrun *t)
+/* --- The volumes --- */
+
+const char *
+replica_path(const struct record *x, const char *disk)
 {
-	unlink(claim_path(t));
+	char path[DISK_PATH_MAX];
+
+	marks_replica_path(path, disk,
+	    x->r.label[0] != '\0' ? x->r.label : taskrun_arg(x->t, "vm"));
+	return arena_strdup(&x->t->mem, path);
 }
 
-/* --- The volumes --- */
+void
+replica_set_disks(struct record *x, const struct copyrecord_list *disks)
+{
+	const struct copyrecord_list was[] = { x->r.disks, x->r.spares };
+
+	x->r.disks = *disks;
+	x->r.spares = (struct copyrecord_list){ .n = 0 };
+	for (size_t k = 0; k < sizeof was / sizeof was[0]; k++)
+		for (size_t i = 0; i < was[k].n; i++)
+			if (!copyrecord_has(disks, was[k].v[i]))
+				copyrecord_add(&x->r.spares, &x->t->mem,
+				    was[k].v[i]);
+}
+
+/* Without the replica, the marks of that name may be another volume's. */
+static int
+remove_copy(const struct record *x, const char *disk, struct err *err)
+{
+	const char *copy = replica_path(x, disk);
+	struct shelf s;
+
+	if (shelf_read(&s, x->t, x->host, disk, err) != 0)
+		return -1;
+	if (shelf_find(&s, copy) == NULL)
+		return 0;
+	if (shelf_sweep(&s, x->t, MARKS_ROUND, NULL, NULL, err) != 0 ||
+	    shelf_sweep(&s, x->t, MARKS_BACKUP, NULL, NULL, err) != 0)
+		return -1;
+	return volume_remove(x->t, x->host, copy, NULL, err);
+}
+
+int
+replica_remove_spares(struct record *x, struct err *err)
+{
+	for (; x->r.spares.n > 0; x->r.spares.n--)
+		if (remove_copy(x, x->r.spares.v[x->r.spares.n - 1], err) != 0)
+			return -1;
+	return 0;
+}
+
+/* Half a replica must not be promised. */
+int
+replica_remove_all(struct record *x, struct err *err)
+{
+	replica_set_disks(x, &(struct copyrecord_list){ .n = 0 });
+	x->r.mark = "";
+	if (x->r.spares.n > 0 && record_write(x, err) != 0)
+		return -1;
+	return replica_remove_spares(x, err);
+}
 
 /* Marks have only the disk's name, so two VMs must not share that. */
 static int
@@ -104,16 +183,24 @@ check_alone(const struct shelf *s, const char *copy, struct err *err)
 	return 0;
 }
 
-int
-replica_survey(struct replica_disk *d, struct taskrun *t, const char *path,
-    const char *name, struct err *err)
+static void
+take_base(struct replica_disk *d, const char *time)
 {
-	const char *source = taskrun_arg(t, "source");
-	const char *target = taskrun_arg(t, "target");
-	char copy[DISK_PATH_MAX], time[MARKS_TIME];
+	d->base_there = shelf_round(&d->there, time, d->here.host);
+	if (d->base_there != NULL)
+		d->base_here = shelf_round(&d->here, time, d->there.host);
+}
 
-	marks_replica_path(copy, name, taskrun_arg(t, "vm"));
-	*d = (struct replica_disk){ .copy = arena_strdup(&t->mem, copy) };
+/* The record's marks come first, as later ones are from a round that broke. */
+int
+replica_survey(struct replica_disk *d, const struct record *record,
+    const char *path, const char *name, struct err *err)
+{
+	struct taskrun *t = record->t;
+	const char *source = taskrun_arg(t, "source"), *target = record->host;
+	char time[MARKS_TIME];
+
+	*d = (struct replica_disk){ .copy = replica_path(record, name) };
 	if (shelf_read(&d->here, t, source, path, err) != 0 ||
 	    shelf_read(&d->there, t, target, name, err) != 0 ||
 	    check_alone(&d->there, d->copy, err) != 0)
@@ -124,12 +211,9 @@ replica_survey(struct replica_disk *d, struct taskrun *t, const char *path,
 	if (shelf_find(&d->there, name) != NULL)
 		return err_set(err, ERR_FAILED, "%s exists already on %s", name,
 		    target);
-	for (size_t i = d->here.n; d->base_here == NULL && i-- > 0;) {
-		marks_time(time, d->here.v[i].name);
-		d->base_there = shelf_round(&d->there, time, source);
-		if (d->base_there != NULL)
-			d->base_here = shelf_round(&d->here, time, target);
-	}
+	take_base(d, record->r.mark);
+	for (size_t i = d->here.n; d->base_here == NULL && i-- > 0;)
+		take_base(d, marks_time(time, d->here.v[i].name));
 	return 0;
 }
 

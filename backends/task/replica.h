@@ -1,6 +1,7 @@
 #ifndef BACKENDS_REPLICA_H
 #define BACKENDS_REPLICA_H
 
+#include "backends/task/record.h"
 #include "backends/task/shelf.h"
 #include "core/base/ranges.h"
 #include "core/pools/marks.h"
@@ -22,17 +23,29 @@ struct replica_disk {
 /* Waits until no other step on this machine works on the replicas of the task's
  * VM. Returns the descriptor to close. */
 int replica_lock(struct taskrun *t, struct err *err);
-/* With the lock: makes this task the writer of the replica, and ends what an
- * earlier round has left running there. */
-int replica_claim(struct taskrun *t, bool round, struct err *err);
-/* With the lock: fails if another task has written since this one's claim. */
-int replica_check_claim(struct taskrun *t, struct err *err);
-/* After a round whose copy has ended in order. */
-void replica_release(struct taskrun *t);
 
-/* `name` is the path that the disk would have on the target. */
-int replica_survey(struct replica_disk *d, struct taskrun *t, const char *path,
-    const char *name, struct err *err);
+/* -1 unless the source's copy may be written over the target's. */
+int replica_check_pair(const struct record *source, const struct record *target,
+    struct err *err);
+/* Writes into the record that this task, a "round" or a "move", is the writer
+ * of the replica. It ends what an earlier round has left running there. */
+int replica_claim(struct record *x, const char *kind, struct err *err);
+/* Reads the record again, and fails if another task has claimed it since. */
+int replica_check_claim(struct record *x, const char *kind, struct err *err);
+
+/* The path of the replica of a disk on the record's host. */
+const char *replica_path(const struct record *x, const char *disk);
+/* Its other disks become spares. */
+void replica_set_disks(struct record *x, const struct copyrecord_list *disks);
+/* These remove the volumes with their marks, and take them out of the record,
+ * which they do not write. */
+int replica_remove_spares(struct record *x, struct err *err);
+int replica_remove_all(struct record *x, struct err *err);
+
+/* `name` is the path that the disk would have on the target, whose record this
+ * gets. */
+int replica_survey(struct replica_disk *d, const struct record *record,
+    const char *path, const char *name, struct err *err);
 /* Makes the replica large enough. A missing one is created if `thin`, the field
  * for its pool, is not NULL. */
 int replica_prepare(struct replica_disk *d, struct taskrun *t, const char *thin,

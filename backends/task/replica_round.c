@@ -17,7 +17,7 @@
 #include "core/base/units.h"
 #include "core/storage/backup.h"
 
-enum { CHECK_MS = 15000, CLOCK_TRIES = 3 };
+enum { CHECK_MS = 15000 };
 
 struct round_disk {
 	struct replica_disk r;
@@ -30,6 +30,9 @@ struct round_disk {
 struct round {
 	struct taskrun *t;
 	const char *source, *target;
+	struct record here, there;
+	const char *def_text;  /* the replica's, when the round began */
+	int64_t ms, before_ms; /* of this round and the last, by the clock */
 	struct round_disk *v;
 	size_t n;
 	char time[MARKS_TIME];
@@ -45,6 +48,10 @@ survey(struct round *r, struct err *err)
 	const char *at = t->args, *path;
 	size_t most = 0;
 
+	if (record_read(&r->here, t, r->source, err) != 0 ||
+	    record_read(&r->there, t, r->target, err) != 0 ||
+	    replica_check_pair(&r->here, &r->there, err) != 0)
+		return -1;
 	while (taskrun_next(t, &at, "disk") != NULL)
 		most++;
 	r->v = arena_array(&t->mem, most + 1, sizeof *r->v);
@@ -58,46 +65,87 @@ survey(struct round *r, struct err *err)
 			return err_set(err, ERR_FAILED,
 			    "the step lacks a disk");
 		d->room = strtoll(room, NULL, 10) * 1024;
-		if (replica_survey(&d->r, t, path, name, err) != 0)
+		if (replica_survey(&d->r, &r->there, path, name, err) != 0)
 			return -1;
 	}
 	return 0;
 }
 
-static bool
-is_newest(const struct shelf *s, const char *time)
+/* A peer that the configuration no longer has was renamed or removed. */
+static void
+forget_old_peers(struct record *x)
 {
-	char other[MARKS_TIME];
+	const struct copyrecord_list was = x->r.peers;
+	char name[COPYRECORD_HOST];
 
-	for (size_t i = 0; i < s->n; i++)
-		if (strcmp(marks_time(other, s->v[i].name), time) >= 0)
-			return false;
-	return true;
+	for (size_t i = 0; i < was.n; i++)
+		if (conf_find_host(x->t->conf,
+			copyrecord_peer_name(name, was.v[i])) == CONF_NO_HOST)
+			copyrecord_set_peer(&x->r, &x->t->mem, name, NULL);
 }
 
-/* A promotion takes the marks with the latest time. */
+/* Each host has recorded what it will get before it gets it. */
 static int
-choose_time(struct round *r, struct err *err)
+announce(struct round *r, struct err *err)
 {
-	for (int i = 0; i < CLOCK_TRIES; i++) {
-		time_t now = time(NULL);
-		bool newest = true;
-		struct tm tm;
+	struct copyrecord *here = &r->here.r, *there = &r->there.r;
+	struct arena *mem = &r->t->mem;
 
-		strftime(r->time, sizeof r->time, "%Y%m%dT%H%M%SZ",
-		    gmtime_r(&now, &tm));
-		for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
-			newest &= is_newest(&d->r.here, r->time) &&
-			    is_newest(&d->r.there, r->time);
-		if (newest)
-			return 0;
-		if (tool_sleep(1000, err) != 0)
-			return -1;
+	if (here->role != COPYRECORD_CURRENT) {
+		lineage_merge(&here->lineage, &there->lineage);
+		record_raise(&r->here);
 	}
-	return err_set(err, ERR_FAILED,
-	    "the replica is newer than this machine's clock; set the clock, or "
-	    "run: xendeck replica delete %s",
-	    taskrun_arg(r->t, "vm"));
+	record_identify(&r->here);
+	forget_old_peers(&r->here);
+	copyrecord_set_peer(here, mem, r->target, taskrun_arg(r->t, "boot_id"));
+	here->disks.n = 0;
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		copyrecord_add(&here->disks, mem, d->r.here.disk);
+		if (!copyrecord_has(&there->disks, d->r.there.disk))
+			copyrecord_add(&there->spares, mem, d->r.there.disk);
+	}
+	r->def_text = there->def_text;
+	if (record_write(&r->here, err) != 0)
+		return -1;
+	return replica_claim(&r->there, "round", err);
+}
+
+static void
+pass_time(int64_t *ms, const char *time)
+{
+	if (backup_id_ms(time) >= *ms)
+		*ms = backup_id_ms(time) + 1000;
+}
+
+static void
+pass_marks(int64_t *ms, const struct shelf *s)
+{
+	char time[MARKS_TIME];
+
+	for (size_t i = 0; i < s->n; i++)
+		pass_time(ms, marks_time(time, s->v[i].name));
+}
+
+/* TIME orders the rounds, so it never goes back with the clock. */
+static void
+choose_time(struct round *r)
+{
+	struct timespec now;
+	struct tm tm;
+	int64_t ms;
+
+	clock_gettime(CLOCK_REALTIME, &now);
+	r->ms = (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+	r->before_ms = r->there.r.ms;
+	ms = (int64_t)now.tv_sec * 1000;
+	pass_time(&ms, taskrun_arg(r->t, "newest_mark"));
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		pass_marks(&ms, &d->r.here);
+		pass_marks(&ms, &d->r.there);
+	}
+	now.tv_sec = (time_t)(ms / 1000);
+	strftime(r->time, sizeof r->time, "%Y%m%dT%H%M%SZ",
+	    gmtime_r(&now.tv_sec, &tm));
 }
 
 static int
@@ -195,10 +243,10 @@ send_ranges(struct round *r, struct err *err)
 /* A hand goes round the disk once in verify_ms. This is the block that it
  * points at, counted on through all its turns. */
 static int64_t
-hand_at(const char *time, int64_t blocks, int64_t verify_ms)
+hand_at(int64_t ms, int64_t blocks, int64_t verify_ms)
 {
-	return (int64_t)((long double)backup_id_ms(time) /
-	    (long double)verify_ms * (long double)blocks);
+	return (int64_t)((long double)ms / (long double)verify_ms *
+	    (long double)blocks);
 }
 
 /* Compares the blocks that the hand has passed since the last round. */
@@ -209,16 +257,18 @@ check_part(bool *agree, struct round *r, const struct round_disk *d,
 	int64_t verify_ms = taskrun_number(r->t, "verify_ms");
 	int64_t bytes = d->ranges.disk_bytes, at = 0;
 	int64_t blocks = (bytes + RANGES_SUM_BYTES - 1) / RANGES_SUM_BYTES;
-	int64_t left = blocks;
-	char before[MARKS_TIME];
+	int64_t left = blocks, before_ms = r->before_ms;
+	char time[MARKS_TIME];
 
 	*agree = true;
 	if (verify_ms == 0 || blocks == 0 || d->r.base_here == NULL)
 		return 0;
-	marks_time(before, d->r.base_here->name);
-	if (backup_id_ms(r->time) - backup_id_ms(before) < verify_ms) {
-		at = hand_at(before, blocks, verify_ms);
-		left = hand_at(r->time, blocks, verify_ms) - at;
+	if (before_ms == 0) /* the replica has had no record */
+		before_ms =
+		    backup_id_ms(marks_time(time, d->r.base_here->name));
+	if (llabs(r->ms - before_ms) < verify_ms) {
+		at = hand_at(before_ms, blocks, verify_ms);
+		left = hand_at(r->ms, blocks, verify_ms) - at;
 		at %= blocks;
 	}
 	for (; *agree && left > 0; at = 0) {
@@ -287,6 +337,40 @@ seal(struct round *r, struct err *err)
 	return 0;
 }
 
+/* From here on the new marks are the replica. A change that `set` has made to
+ * its definition meanwhile is newer than this plan. */
+static int
+commit(struct round *r, struct err *err)
+{
+	struct copyrecord *there = &r->there.r;
+	struct copyrecord_list disks = { .n = 0 };
+	const char *lines = taskrun_arg(r->t, "record"), *at = lines;
+	const char *text = taskrun_next(r->t, &at, "def_text");
+	const char *path = taskrun_next(r->t, &lines, "def_path");
+
+	if (text == NULL || path == NULL)
+		return err_set(err, ERR_FAILED, "the step lacks a definition");
+	if (replica_check_claim(&r->there, "round", err) != 0)
+		return -1;
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		copyrecord_add(&disks, &r->t->mem, d->r.there.disk);
+	replica_set_disks(&r->there, &disks);
+	if (strcmp(there->def_text, r->def_text) == 0) {
+		record_identify(&r->there);
+		copyrecord_define(there, &r->t->mem, text);
+	}
+	there->def_path = path;
+	there->lineage = r->here.r.lineage;
+	there->source = r->source;
+	there->mark = r->time;
+	there->ms = r->ms;
+	there->running = taskrun_has(r->t, "domid");
+	there->writer = "";
+	there->peers.n = 0;
+	record_take_peers(&r->there, &r->here.r, "");
+	return record_write(&r->there, err);
+}
+
 /* The shelves are from before this round, so they lack its marks. */
 static int
 sweep(struct round *r, struct err *err)
@@ -304,7 +388,9 @@ sweep(struct round *r, struct err *err)
 			    0))
 			return -1;
 	}
-	return 0;
+	if (replica_remove_spares(&r->there, err) != 0)
+		return -1;
+	return record_write(&r->there, err);
 }
 
 /* The next round would remove them too, but they take space until then. */
@@ -335,15 +421,16 @@ run_round(struct round *r, struct err *err)
 {
 	char size[UNITS_TEXT];
 
-	if (survey(r, err) != 0 || replica_claim(r->t, true, err) != 0 ||
-	    choose_time(r, err) != 0 || prepare(r, err) != 0)
+	if (survey(r, err) != 0 || announce(r, err) != 0)
+		return -1;
+	choose_time(r);
+	if (prepare(r, err) != 0)
 		return -1;
 	if (copy_changes(r, err) != 0) {
 		drop_marks(r, err);
 		return -1;
 	}
-	replica_release(r->t);
-	if (seal(r, err) != 0 || sweep(r, err) != 0)
+	if (seal(r, err) != 0 || commit(r, err) != 0 || sweep(r, err) != 0)
 		return -1;
 	if (r->repaired > 0)
 		return err_set(err, ERR_FAILED,

@@ -60,22 +60,42 @@ shelf_find(const struct shelf *s, const char *path)
 const struct shelved *
 shelf_round(const struct shelf *s, const char *time, const char *peer)
 {
-	char path[DISK_PATH_MAX];
+	char path[DISK_PATH_MAX], other[MARKS_TIME];
 
-	marks_round_path(path, s->disk, time, peer);
-	return shelf_find(s, path);
+	if (peer != NULL) {
+		marks_round_path(path, s->disk, time, peer);
+		return shelf_find(s, path);
+	}
+	for (size_t i = 0; time[0] != '\0' && i < s->n; i++)
+		if (strcmp(marks_time(other, s->v[i].name), time) == 0)
+			return &s->v[i];
+	return NULL;
+}
+
+/* Whether a round with another host needs that mark. */
+static bool
+is_for_other(const struct shelf *s, const struct conf *conf,
+    const struct shelved *mark, const char *peer)
+{
+	char time[MARKS_TIME];
+
+	marks_time(time, mark->name);
+	for (const struct conf_host *h = conf->hosts;
+	     h < conf->hosts + conf->nhosts; h++)
+		if (strcmp(h->name, peer) != 0 &&
+		    strcmp(h->name, s->host) != 0 &&
+		    shelf_round(s, time, h->name) == mark)
+			return true;
+	return false;
 }
 
 int
 shelf_sweep(const struct shelf *s, struct taskrun *t, const char *kind,
     const char *peer, const struct shelved *kept, struct err *err)
 {
-	char time[MARKS_TIME];
-
 	for (const struct shelved *v = s->v; v < s->v + s->n; v++)
 		if (v != kept && marks_is_kind(v->name, kind) &&
-		    (peer == NULL ||
-			shelf_round(s, marks_time(time, v->name), peer) == v) &&
+		    (peer == NULL || !is_for_other(s, t->conf, v, peer)) &&
 		    volume_remove(t, s->host, v->path, NULL, err) != 0)
 			return -1;
 	return 0;

@@ -20,12 +20,14 @@ int shelf_read(struct shelf *s, struct taskrun *t, const char *host,
     const char *disk, struct err *err);
 /* NULL if it is not there. */
 const struct shelved *shelf_find(const struct shelf *s, const char *path);
-/* The mark of the round at that time with that peer; or NULL. */
+/* The mark of the round at that time with that peer, or for NULL with any; or
+ * NULL. */
 const struct shelved *
 shelf_round(const struct shelf *s, const char *time, const char *peer);
 
 /* Removes the marks of that kind, except `kept`, which may be NULL. With a
- * peer, only those of rounds with that host. */
+ * peer, only those of rounds with that host, or with one that the configuration
+ * no longer has. */
 int shelf_sweep(const struct shelf *s, struct taskrun *t, const char *kind,
     const char *peer, const struct shelved *kept, struct err *err);
 

@@ -17,11 +17,13 @@
 #include "backends/task/listing.h"
 #include "backends/task/livemove.h"
 #include "backends/task/patch.h"
+#include "backends/task/record_steps.h"
 #include "backends/task/recovery.h"
 #include "backends/task/replica_steps.h"
 #include "backends/task/snapshots.h"
 #include "backends/task/templates.h"
 #include "backends/task/volumes.h"
+#include "core/pools/copies.h"
 #include "core/pools/replicate.h"
 
 enum {
@@ -69,6 +71,10 @@ static const struct row {
 	{ REPLICATE_PROMOTE, replica_step_promote, false },
 	{ REPLICATE_DEMOTE, replica_step_demote, false },
 	{ REPLICATE_DROP, replica_step_drop, false },
+	{ COPIES_CLAIM, record_step_claim, false },
+	{ COPIES_UPDATE, record_step_update, false },
+	{ COPIES_RETIRE, record_step_retire, false },
+	{ COPIES_SETTLE, recovery_step_arrival, false },
 	{ "update_run", hostupdate_step_run, false },
 	{ "update_reboot", hostupdate_step_reboot, false },
 	{ "boot", guests_step_boot, false },

@@ -118,13 +118,22 @@ change_shared(struct taskrun *t, const char *host, const char *const *words,
 	return rc;
 }
 
+/* Any other pool has the lock of its one host. */
+static bool
+is_shared(struct taskrun *t, const char *host, const char *path)
+{
+	return *hostcall_peers(t, path) != NULL ||
+	    drbd_partner(t, host, path) != NULL || iscsi_vm(t, path) != NULL;
+}
+
 int
 volume_change(struct taskrun *t, const char *host, const char *const *words,
     struct hostcall_how how, struct err *err)
 {
-	int lock = files_lock(t->state, true, err), rc;
+	int lock = -1, rc;
 
-	if (lock < 0)
+	if (is_shared(t, host, words[1]) &&
+	    (lock = files_lock(t->state, true, err)) < 0)
 		return -1;
 	how.more_ms += LOCK_MS;
 	if (drbd_partner(t, host, words[1]) != NULL)

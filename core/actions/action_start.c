@@ -17,6 +17,7 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/room.h"
+#include "core/pools/copies.h"
 #include "core/pools/replicate.h"
 #include "core/safety/safety.h"
 #include "core/xen/defname.h"
@@ -210,7 +211,7 @@ where_it_belongs(const struct vm *vm, const struct model *m, bool kept)
 		    model_host(m, h)->cluster != vm->cluster)
 			continue;
 		if (is_live(h, m) && look_at(h, vm, m).path != NULL &&
-		    replication_successor(m, vm, h) == MODEL_NONE &&
+		    current_check_confirmed(m, vm, h, NULL) == 0 &&
 		    host_kept_empty(model_host(m, h)) == kept)
 			return h;
 	}
@@ -242,6 +243,18 @@ unreachable(const struct vm *vm, uint32_t host, const struct model *m,
 	    host_health_name(h->health), vm->name);
 }
 
+static int
+check_current(const struct action *a, const struct vm *vm, uint32_t host,
+    const struct model *m, struct err *err)
+{
+	uint32_t doubt = a->sworn ? MODEL_NONE : current_doubt(m, vm);
+
+	if (current_check_confirmed(m, vm, host, err) != 0)
+		return -1;
+	return doubt == MODEL_NONE ? 0 : err_set(err, ERR_REFUSED, "%.64s is "
+	    "unreachable and may have a newer copy", model_host(m, doubt)->name);
+}
+
 /* Earlier steps of a larger plan may bring the disks there. */
 static int
 check_devices(const struct action *a, const struct vm *vm, uint32_t host,
@@ -250,10 +263,9 @@ check_devices(const struct action *a, const struct vm *vm, uint32_t host,
 	struct err why = { 0 };
 	enum devreach reach;
 
-	if (a->kind == ACTION_RESTORE &&
-	    replication_successor(m, vm, host) != MODEL_NONE)
-		return err_set(err, ERR_REFUSED, "cannot restore %.64s: its disks on "
-		    "%.64s are outdated", vm->name, model_host(m, host)->name);
+	if (a->kind == ACTION_RESTORE && check_current(a, vm, host, m, &why) != 0)
+		return err_set(err, ERR_REFUSED, "cannot restore %.64s: %.400s",
+		    vm->name, why.msg);
 	if (a->kind != ACTION_START || a->later)
 		return 0;
 	reach = devreach_of(m, vm, host, &why);
@@ -267,10 +279,14 @@ check_devices(const struct action *a, const struct vm *vm, uint32_t host,
 	if (reach == DEVREACH_REPLICA)
 		return err_set(err, ERR_REFUSED, "cannot start %.64s: %.200s. If "
 		    "its host is down, use xendeck failover", vm->name, why.msg);
-	if (reach != DEVREACH_OTHER || a->other_disk)
+	if (a->other_disk)
 		return 0;
-	return err_set(err, ERR_REFUSED, "cannot start %.64s: %.340s. To use "
-	    "that volume, add --other-disk", vm->name, why.msg);
+	if (reach == DEVREACH_OTHER && current_check_split(m, vm, NULL) == 0)
+		return err_set(err, ERR_REFUSED, "cannot start %.64s: %.340s. To use "
+		    "that volume, add --other-disk", vm->name, why.msg);
+	return check_current(a, vm, host, m, &why) == 0 ? 0 :
+	    err_set(err, ERR_REFUSED, "cannot start %.64s: %.400s", vm->name,
+	    why.msg);
 }
 
 static bool
@@ -282,17 +298,42 @@ wants_replica(struct replica *r, const struct action *a, const struct vm *vm,
 	    devreach_of(m, vm, host, NULL) == DEVREACH_REPLICA;
 }
 
+/* Where its disks are current, else where its newest replica is. */
+static uint32_t
+host_with_copy(const struct action *a, const struct vm *vm,
+    const struct model *m)
+{
+	uint32_t origin = devreach_origin(m, vm);
+	struct replica r;
+
+	if (origin >= model_nhosts(m))
+		return MODEL_NONE;
+	if (!is_live(origin, m) && a->kind == ACTION_START &&
+	    replication_newest(&r, m, vm))
+		return r.host;
+	if (origin != current_holder(m, vm))
+		return MODEL_NONE;
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (i != origin && def_of_vm(m, vm, i) != NULL &&
+		    devreach_of(m, vm, i, NULL) == DEVREACH_SAME)
+			return MODEL_NONE; /* it has since got shared disks */
+	return origin;
+}
+
 static int
 choose(struct place *at, const struct plan *p, const struct action *a,
     const struct vm *vm, const struct model *m, struct err *err)
 {
 	const struct def *known = a->kind == ACTION_START ?
 	    action_known(m, vm) : NULL;
-	uint32_t host = a->host != MODEL_NONE ? a->host : preferred(p, vm, m);
-	uint32_t other;
+	uint32_t host = a->host, other;
 	char more[200];
 	size_t n;
 
+	if (host == MODEL_NONE)
+		host = host_with_copy(a, vm, m);
+	if (host == MODEL_NONE)
+		host = preferred(p, vm, m);
 	if (host == MODEL_NONE && known != NULL)
 		host = find_roomy(p, vm, m);
 	if (host == MODEL_NONE)
@@ -312,7 +353,8 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 	if (wants_replica(&at->replica, a, vm, host, m)) {
 		at->host = host;
 		at->promotes = true;
-		at->kb = needed_kb(def_of_vm(m, vm, at->replica.source));
+		at->kb = needed_kb(at->replica.record != NULL ?
+		    at->replica.record->def : def_of_vm(m, vm, at->replica.source));
 		return a->later ? 0 : action_has_room(p, vm, host, at->kb, m, err);
 	}
 	if (check_devices(a, vm, host, m, err) != 0)
@@ -370,12 +412,25 @@ check_start(const struct plan *p, const struct request *r, const struct model *m
 	return 0;
 }
 
+/* The start may fork the VM's history, which the hosts must be able to see. */
+static bool
+needs_claim(const struct action *a, const struct vm *vm, uint32_t host,
+    const struct model *m)
+{
+	if (a->other_disk && copies_are_several(m, vm) &&
+	    (current_holder(m, vm) != host || current_check_split(m, vm, NULL) != 0))
+		return true;
+	return current_holder(m, vm) == host &&
+	    current_absent_peer(m, vm) != MODEL_NONE;
+}
+
 /* The definition and the disks that the start needs on its host. */
 static int
-prepare(struct plan *p, struct request *r, const struct place *at,
-    const struct vm *vm, const struct model *m, struct err *err)
+prepare(struct plan *p, struct request *r, const struct action *a,
+    const struct place *at, const struct vm *vm, const struct model *m,
+    struct err *err)
 {
-	struct arena a = { NULL };
+	struct arena mem = { NULL };
 	char path[TASK_VALUE];
 
 	if (at->promotes) {
@@ -385,10 +440,14 @@ prepare(struct plan *p, struct request *r, const struct place *at,
 	    defplan_catch_up(p, m, vm, at->host, err) != 0) {
 		return -1;
 	}
+	if (!at->promotes && (vm->ncopies == 0 || model_vm_stale(m, vm)) &&
+	    needs_claim(a, vm, at->host, m) &&
+	    copies_plan_claim(p, m, vm, at->host, err) != 0)
+		return -1;
 	autostart_disable_others(p, m, vm, at->host);
 	connect_for_start(p, r, at->known != NULL ? at->known :
-	    defpending_def(&a, m, vm, at->host), m);
-	arena_free(&a);
+	    defpending_def(&mem, m, vm, at->host), m);
+	arena_free(&mem);
 	return 0;
 }
 
@@ -424,13 +483,15 @@ action_plan_start(struct plan *p, const struct action *a, const struct vm *vm,
 	r.value = at.kb;
 	if (a->paused)
 		r.flags |= REQUEST_PAUSED;
+	if (a->other_disk)
+		r.flags |= REQUEST_CHOSEN;
 	r.flags |= action_oath(a);
 	if (check_start(p, &r, m, err) != 0) {
 		request_free(&r);
 		return -1;
 	}
 	crm_route(&r, m);
-	if (prepare(p, &r, &at, vm, m, err) != 0) {
+	if (prepare(p, &r, a, &at, vm, m, err) != 0) {
 		request_free(&r);
 		return -1;
 	}

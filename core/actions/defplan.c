@@ -10,6 +10,7 @@
 #include "core/model/defpending.h"
 #include "core/model/pacemaker.h"
 #include "core/base/mem.h"
+#include "core/pools/copies.h"
 #include "core/safety/safety.h"
 #include "core/xen/xlcfg.h"
 #include "core/xen/xlpatch.h"
@@ -155,6 +156,7 @@ may_define(const struct model *m, const struct vm *vm, uint32_t host)
 	const struct def *d = def_of_vm(m, vm, host);
 
 	return model_host(m, host)->cluster == vm->cluster &&
+	    current_successor(m, vm, host) == MODEL_NONE &&
 	    (model_defs(m, host) == NULL || (d != NULL && !def_is_another(d, vm)));
 }
 
@@ -233,6 +235,8 @@ defplan_spread(struct plan *p, struct buf *told, struct defplan_change *c,
     const struct model *m, const struct vm *vm, struct err *err)
 {
 	c->recorded = UINT32_MAX;
+	if (current_check_superseded(m, vm, c->host, err) != 0)
+		return -1;
 	/* Writing the same text ends a pending change that this one undoes. */
 	if (strcmp(c->text, c->was->text) != 0 || defpending_is(m, vm, c->host)) {
 		if (defplan_write(p, m, vm, c->host, c->was->path, c->was, c->text,
@@ -256,6 +260,8 @@ defplan_spread(struct plan *p, struct buf *told, struct defplan_change *c,
 			tell_missed(told, m, vm, i);
 		}
 	}
+	if (c->recorded != UINT32_MAX)
+		copies_plan_update(p, told, m, vm, c->text, c->recorded);
 	return 0;
 }
 

@@ -17,6 +17,7 @@
 #include "core/actions/migrate_priv.h"
 #include "core/actions/repair.h"
 #include "core/base/mem.h"
+#include "core/pools/copies.h"
 #include "core/safety/safety.h"
 #include "core/model/bridge.h"
 #include "core/xen/defs.h"
@@ -493,6 +494,9 @@ migrate_plan(struct plan *p, const struct action *a, const struct model *m,
 
 	if (vm == NULL)
 		return err_set(err, ERR_FAILED, "the VM no longer exists");
+	if (a->kind == ACTION_REPAIR && vm->ncopies < 2 &&
+	    copies_plan_settle(p, m, vm))
+		return 0;
 	if (a->kind == ACTION_REPAIR)
 		return repair_plan(p, a, m, err);
 	if (choose(&to, a, m, vm, err) != 0)

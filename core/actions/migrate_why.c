@@ -8,6 +8,7 @@
 #include "core/actions/migrate_priv.h"
 #include "core/actions/placement.h"
 #include "core/actions/repair.h"
+#include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/safety/safety.h"
 #include "core/xen/defs.h"
@@ -82,6 +83,13 @@ migrate_judge_here(struct migrate_target *t, const struct passage *p)
 
 	if (safety_writable(model_conf(p->m), p->vm->cluster, &err) != 0)
 		SAY(BLOCKS, "read-only", "%s.", err.msg);
+	if (p->copy == NULL && !p->live && p->a->with_disks) {
+		SAY(BLOCKS, "not-running", "%s is not running. Its disks move "
+		    "with --pool POOL, or: xendeck relocate %s --to %s.",
+		    p->vm->name, p->vm->name, p->a->to != MODEL_NONE ?
+		    model_host(p->m, p->a->to)->name : "HOST");
+		return;
+	}
 	if (p->copy == NULL) {
 		SAY(BLOCKS, "not-running", "%s is not running: start it on the "
 		    "target host instead.", p->vm->name);
@@ -91,6 +99,8 @@ migrate_judge_here(struct migrate_target *t, const struct passage *p)
 		SAY(BLOCKS, "source", "%s is not reporting (%s): the state of "
 		    "%s there is unknown.", p->from->name,
 		    host_health_name(p->from->health), p->vm->name);
+	if (current_check_superseded(p->m, p->vm, p->from->id, &err) != 0)
+		SAY(BLOCKS, "copy", "Cannot move it: %s.", err.msg);
 	judge_state(t, p);
 	judge_restart(t, p, MODEL_NONE);
 	judge_pv(t, p, p->from);

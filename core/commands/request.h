@@ -109,6 +109,8 @@ enum request_flag {
 	REQUEST_IN_TASK = 1 << 14, /* shutdown, migrate: it is a step of the task
 	                            * whose token is in value. A migration then
 	                            * has arg2 and body as in REQ_TASK */
+	REQUEST_CHOSEN = 1 << 15,  /* start: on this host's disks, even if they
+	                            * were outdated */
 };
 
 #define REQUEST_NO_DOMID UINT32_MAX

@@ -214,6 +214,23 @@ refuse_old_replicas(const struct guard *g, struct replan *r,
 	}
 }
 
+/* Nor does guard decide that a host which it cannot ask has no newer copy. */
+static void
+refuse_doubtful(const struct guard *g, struct replan *r, const struct vm *vm)
+{
+	uint32_t doubt = current_doubt(g->m, vm);
+	char why[NOTICE_TEXT] = "";
+
+	if (doubt == MODEL_NONE)
+		return;
+	guard_say(why,
+	    "%s is unreachable and may have a newer copy; to start it anyway, "
+	    "run xendeck start %s --confirm-down %s",
+	    model_host(g->m, doubt)->name, vm->name, vm->name);
+	for (uint32_t i = g->first; i < g->end; i++)
+		refusals_add(&r->refused, vm->id, i, why);
+}
+
 /* Guard's own knowledge, which the rules lack. Unattended, it interrupts a VM
  * only to bring another one back. */
 static void
@@ -225,6 +242,7 @@ adjust_vm(struct guard *g, struct replan *r, struct fleet_vm *x)
 		x->cold = x->expendable = false;
 	if (x->at == FLEET_NONE)
 		x->wanted = guard_wants(g, vm);
+	refuse_doubtful(g, r, vm);
 	refuse_old_replicas(g, r, x);
 	if (!x->wanted || (vm->ncopies > 0 && !model_vm_stale(g->m, vm)))
 		return;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/jobs/jobs_priv.h"
+#include "core/pools/copies.h"
 #include "core/pools/replicate.h"
 
 static bool
@@ -93,7 +94,9 @@ kind_of_task(const char *name)
 	if (name != NULL && strcmp(name, REPLICATE_ROUND) == 0)
 		return KIND_ROUND;
 	return name != NULL && (strcmp(name, REPLICATE_PROMOTE) == 0 ||
-	    strcmp(name, REPLICATE_DEMOTE) == 0) ? KIND_OTHER : KIND_TASK;
+	    strcmp(name, REPLICATE_DEMOTE) == 0 ||
+	    strcmp(name, COPIES_CLAIM) == 0 ||
+	    strcmp(name, COPIES_UPDATE) == 0) ? KIND_OTHER : KIND_TASK;
 }
 
 static enum kind

@@ -38,6 +38,18 @@ defpending_is(const struct model *m, const struct vm *vm, uint32_t host)
 	return find(m, vm, host, 0) != NULL || find(m, vm, host, 1) != NULL;
 }
 
+void
+defpending_patch(struct buf *out, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	for (size_t key = 0; key < KEYS; key++) {
+		const struct notice *n = find(m, vm, host, key);
+
+		if (n != NULL)
+			buf_puts(out, n->text);
+	}
+}
+
 int
 defpending_text(struct buf *out, const struct model *m, const struct vm *vm,
     uint32_t host, struct err *err)

@@ -16,6 +16,10 @@ bool defpending_is(const struct model *m, const struct vm *vm, uint32_t host);
 bool
 defpending_lacks(const struct model *m, const struct vm *vm, uint32_t host);
 
+/* Appends them, as one patch. */
+void defpending_patch(struct buf *out, const struct model *m,
+    const struct vm *vm, uint32_t host);
+
 /* The host's definition with those changes, into an empty buffer. */
 int defpending_text(struct buf *out, const struct model *m, const struct vm *vm,
     uint32_t host, struct err *err);

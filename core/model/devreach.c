@@ -6,9 +6,11 @@
 
 #include "core/base/globs.h"
 #include "core/model/bridge.h"
+#include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/diskid.h"
+#include "core/model/inventory.h"
 #include "core/model/replication.h"
 
 /* A device-mapper UUID is "LVM-", the group's 32 characters and the volume's.
@@ -117,9 +119,46 @@ lists_other_disks(const struct def *own, const struct def *there,
 	return true;
 }
 
+/* The device mapper calls vg-1/pool "vg--1-pool". */
+static bool
+has_thin_pool(const struct model *m, const struct diskid *id)
+{
+	const struct setup_fact *f = NULL;
+	char item[2 * DISK_PATH_MAX] = "thin ";
+	size_t n = strlen(item);
+
+	if (strncmp(id->name, "/dev/", strlen("/dev/")) != 0)
+		return false;
+	for (const char *s = id->name + strlen("/dev/"); *s != '/'; s++) {
+		if (*s == '\0')
+			return false;
+		item[n++] = *s;
+		if (*s == '-')
+			item[n++] = '-';
+	}
+	item[n++] = '-';
+	while ((f = hostsetup_next(model_setup(m, id->host->id), "health", NULL,
+		    f)) != NULL)
+		if (strncmp(f->key, item, n) == 0 && f->key[n] != '-')
+			return true;
+	return false;
+}
+
+/* No two hosts can share a thin pool or a ZFS pool. */
+static bool
+is_local(const struct model *m, const struct vm *vm, const struct diskid *id)
+{
+	const struct hostcopy *record = copyindex_on(m, vm, id->host->id);
+
+	return (record != NULL && copyrecord_has(&record->r.disks, id->name)) ||
+	    strncmp(id->name, "/dev/zvol/", strlen("/dev/zvol/")) == 0 ||
+	    has_thin_pool(m, id) ||
+	    inventory_was_thin(m, id->host->id, id->name);
+}
+
 static enum devreach
-compare(const struct model *m, const struct obs_disk *d, uint32_t from,
-    const struct obs_disk *other, uint32_t to, struct err *why)
+compare(const struct model *m, const struct vm *vm, const struct obs_disk *d,
+    uint32_t from, const struct obs_disk *other, uint32_t to, struct err *why)
 {
 	struct diskid own, there;
 	enum disk_match match;
@@ -142,10 +181,16 @@ compare(const struct model *m, const struct obs_disk *d, uint32_t from,
 	    (match == DISK_SAME_PATH && is_remote(m, d, &own, &there)) ||
 	    (other == NULL && has_group(m, to, &own)))
 		return DEVREACH_SAME;
-	err_set(why, ERR_REFUSED,
-	    "cannot verify that %.64s has its disk %.200s; if all hosts share "
-	    "that disk, list it in shared_paths",
-	    there.host->name, own.name);
+	if (is_local(m, vm, &own))
+		err_set(why, ERR_REFUSED,
+		    "its disk %.200s is local to %.64s, and %.64s has no "
+		    "replica; see xendeck replicate --help",
+		    own.name, own.host->name, there.host->name);
+	else
+		err_set(why, ERR_REFUSED,
+		    "cannot verify that %.64s has its disk %.200s; if all "
+		    "hosts share that disk, list it in shared_paths",
+		    there.host->name, own.name);
 	return DEVREACH_UNKNOWN;
 }
 
@@ -155,12 +200,17 @@ static struct def
 devices_on(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	const struct def *d = def_of_vm(m, vm, host);
+	struct replica r;
 
 	if (d != NULL)
 		return *d;
 	if (vm->detail.ndisks == 0 &&
 	    (d = def_of_vm(m, vm, MODEL_NONE)) != NULL)
 		return *d;
+	if (vm->detail.ndisks == 0 && current_newest(m, vm) != NULL &&
+	    replication_newest(&r, m, vm) && r.record != NULL &&
+	    r.record->def != NULL)
+		return *r.record->def;
 	return (struct def){ .disks = vm->detail.disks,
 		.ndisks = vm->detail.ndisks,
 		.nics = vm->detail.nics,
@@ -188,7 +238,7 @@ reach_from(const struct model *m, const struct vm *vm, uint32_t from,
 		struct err err = { 0 };
 		enum devreach reach = !is_written(d) ?
 		    DEVREACH_SAME :
-		    compare(m, d, from, counterpart(def, d), host, &err);
+		    compare(m, vm, d, from, counterpart(def, d), host, &err);
 
 		if (reach > worst) {
 			worst = reach;
@@ -202,6 +252,15 @@ reach_from(const struct model *m, const struct vm *vm, uint32_t from,
 		worst = DEVREACH_UNKNOWN;
 	arena_free(&a);
 	return worst;
+}
+
+bool
+devreach_is_shared(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t host)
+{
+	return from == host ||
+	    (def_of_vm(m, vm, from) != NULL &&
+		reach_from(m, vm, from, host, NULL) == DEVREACH_SAME);
 }
 
 /* Of a VM that nobody has seen running: whether the hosts that define it differ
@@ -247,13 +306,15 @@ last_host_of(const struct model *m, const struct vm *vm)
 uint32_t
 devreach_origin(const struct model *m, const struct vm *vm)
 {
-	uint32_t host = last_host_of(m, vm);
-	uint32_t successor = replication_successor(m, vm, host);
+	uint32_t host, successor;
 
-	if (successor == MODEL_NONE ||
-	    (vm->ncopies > 0 && !model_vm_stale(m, vm)))
+	if (vm->ncopies > 0 && !model_vm_stale(m, vm))
+		return vm->host;
+	if ((host = current_holder(m, vm)) != MODEL_NONE)
 		return host;
-	return successor;
+	host = last_host_of(m, vm);
+	successor = current_successor(m, vm, host);
+	return successor != MODEL_NONE ? successor : host;
 }
 
 void
@@ -314,17 +375,11 @@ recorded(const struct model *m, const struct vm *vm, uint32_t host,
 /* --- The result --- */
 
 static bool
-is_outdated(const struct model *m, const struct vm *vm, uint32_t host,
-    struct err *why)
+has_recorded_replica(const struct model *m, const struct vm *vm, uint32_t host)
 {
-	uint32_t successor = replication_successor(m, vm, host);
+	const struct hostcopy *c = copyindex_on(m, vm, host);
 
-	if (successor != MODEL_NONE)
-		err_set(why, ERR_REFUSED,
-		    "its disks on %.64s are outdated since it failed over to "
-		    "%.64s",
-		    model_host(m, host)->name, model_host(m, successor)->name);
-	return successor != MODEL_NONE;
+	return c != NULL && c->r.mark[0] != '\0';
 }
 
 /* A stopped VM has no use for a replica while its own host answers. */
@@ -352,16 +407,18 @@ devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
 		return recorded(m, vm, host, why);
 	if (lacks_bridge(m, vm, host, why))
 		return DEVREACH_NO_BRIDGE;
-	if (is_outdated(m, vm, host, why))
+	if (current_check_superseded(m, vm, host, why) != 0)
 		return DEVREACH_OTHER;
 	from = devreach_origin(m, vm);
 	if (from < model_nhosts(m)) {
 		enum devreach reach = reach_from(m, vm, from, host, why);
 
-		return reach != DEVREACH_SAME &&
-			has_replica(m, vm, from, host, why) ?
-		    DEVREACH_REPLICA :
-		    reach;
+		/* A replica with a record is never the disks themselves. */
+		if ((reach != DEVREACH_SAME ||
+			has_recorded_replica(m, vm, host)) &&
+		    has_replica(m, vm, from, host, why))
+			return DEVREACH_REPLICA;
+		return reach;
 	}
 	if (!is_ambiguous(m, vm, host, DEVREACH_OTHER))
 		return DEVREACH_SAME;

@@ -23,6 +23,10 @@ enum devreach {
 enum devreach devreach_of(const struct model *m, const struct vm *vm,
     uint32_t host, struct err *why);
 
+/* Whether the VM would have the same disks on both hosts. */
+bool devreach_is_shared(const struct model *m, const struct vm *vm,
+    uint32_t from, uint32_t host);
+
 /* The host that has the VM's data, as far as is known; or no host's index. */
 uint32_t devreach_origin(const struct model *m, const struct vm *vm);
 

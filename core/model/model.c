@@ -68,6 +68,7 @@ model_free(struct model *m)
 	vmindex_free(&m->vms);
 	model_free_away(m);
 	model_free_notices(m);
+	model_free_copies(m);
 	model_free_services(m);
 	arena_free(&m->inventory.mem);
 	x_free(m);
@@ -275,6 +276,7 @@ model_tick(struct model *m, struct mono now, int64_t wall_ms,
 			    mono_add_ms(h->last, m->conf->stale_ms + 1));
 	}
 	changed |= model_settle_defs(m);
+	model_settle_stranded(m);
 	return model_expire(m, next) || changed;
 }
 

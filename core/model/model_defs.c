@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/current.h"
 #include "core/model/defpending.h"
 #include "core/model/model_priv.h"
 
@@ -16,6 +17,7 @@ model_apply_defs(struct model *m, struct host_node *h, const struct defs *d)
 		return;
 	defs_unref(h->defs);
 	h->defs = defs_ref(d);
+	model_take_copies(m, h);
 	m->stale_defs[h->pub.cluster] = true;
 	m->generation++;
 }
@@ -45,6 +47,8 @@ model_keeps_dormant(const struct model *m, const struct vm_node *v)
 static int
 rank(const struct model *m, const struct vm *vm, uint32_t host)
 {
+	if (current_successor(m, vm, host) != MODEL_NONE)
+		return -2;
 	if (defpending_is(m, vm, host))
 		return -1;
 	return host == vm->home ? 2 : host == vm->host;
@@ -94,6 +98,9 @@ apply_def(struct model *m, const struct host_node *h, const struct def *d)
 static void
 settle_cluster(struct model *m, uint32_t cluster)
 {
+	const struct def *stranded;
+	uint32_t source;
+
 	for (size_t i = 0; i < m->vms.n; i++)
 		if (m->vms.all[i]->vm.cluster == cluster)
 			m->vms.all[i]->vm.defined =
@@ -107,12 +114,18 @@ settle_cluster(struct model *m, uint32_t cluster)
 		for (size_t k = 0; k < h->defs->n; k++)
 			apply_def(m, h, h->defs->v[k]);
 	}
+	for (size_t at = 0; (stranded = model_next_stranded(m, cluster, &at,
+	    &source)) != NULL;)
+		apply_def(m, &m->hosts[source], stranded);
 	for (size_t i = m->vms.n; i-- > 0;) {
 		struct vm_node *v = m->vms.all[i];
 
 		if (v->vm.cluster == cluster && v->vm.state == VM_DORMANT &&
 		    !model_keeps_dormant(m, v))
 			model_remove_vm(m, v);
+		else if (v->vm.cluster == cluster && v->vm.state == VM_DORMANT &&
+		    current_holder(m, &v->vm) != MODEL_NONE)
+			v->vm.host = current_holder(m, &v->vm);
 	}
 	m->generation++;
 	m->shape++;

@@ -43,16 +43,17 @@ runs_elsewhere(const struct model *m, const struct vm *vm)
 	return v != NULL || runs(m, vm);
 }
 
-static void
-take_from(struct model *m, struct host_node *node, struct vm_node *v,
-    int64_t mem_kb)
+void
+model_take_from(struct model *m, struct host_node *node, struct vm_node *v)
 {
 	struct host *h = &node->pub;
+	int64_t mem_kb = vm_copy_on(&v->vm, h->id)->mem_kb;
 
 	h->sworn = x_reallocarray(h->sworn, h->nsworn + 1, sizeof *h->sworn);
 	h->sworn[h->nsworn++] = (struct sworn_vm){ v->vm.uuid,
 		x_strdup(v->vm.name), mem_kb > 0 ? mem_kb : 0 };
 	model_unseat(m, node, v);
+	model_resolve(m, v);
 }
 
 static const struct vm_copy *
@@ -80,8 +81,7 @@ model_settle_oaths(struct model *m)
 			continue;
 		}
 		for (; c != NULL; c = find_sworn(&v->vm))
-			take_from(m, &m->hosts[c->host], v, c->mem_kb);
-		model_resolve(m, v);
+			model_take_from(m, &m->hosts[c->host], v);
 	}
 	m->sworn = left;
 }

@@ -23,6 +23,8 @@ struct host_node {
 	struct seat *seats; /* by domid */
 	size_t nseats;
 	const struct defs *defs; /* a reference; NULL: it has not said */
+	bool reports_copies;     /* they came with all its records */
+	uint64_t copies_report;  /* the model's count at the last of them */
 };
 
 struct model {
@@ -39,6 +41,10 @@ struct model {
 	struct notice_node *notices;
 	size_t nnotices, notices_cap;
 	bool follows_notices;
+	struct hostcopy *copies; /* core/model/copyindex.c */
+	size_t ncopies, copies_cap;
+	uint64_t copies_reports;
+	uint64_t stranded_generation; /* when model_stranded.c last ran */
 	struct inventory inventory;
 	struct services services;
 	bool sworn; /* some VM has a copy that is sworn to be no more */
@@ -92,6 +98,8 @@ void model_log_conflict(struct model *m, const struct vm *vm);
  * after_silence: their histories get a gap first. */
 void model_apply_doms(struct model *m, struct host_node *h,
     const struct obs *o, bool after_silence);
+/* Adds one domain to those that the host showed last. */
+void model_seat(struct model *m, struct host_node *h, const struct obs_dom *d);
 /* As if the host had never had the VM. */
 void model_unseat(struct model *m, struct host_node *h, struct vm_node *v);
 /* Gives up what has been gone too long; lowers *next. */
@@ -120,6 +128,8 @@ bool model_are_twins(const struct vm *a, const struct vm *b);
 
 /* model_oath.c */
 void model_settle_oaths(struct model *m);
+/* Unseats the VM, but remembers that the host had it. */
+void model_take_from(struct model *m, struct host_node *h, struct vm_node *v);
 void model_free_oaths(struct host *h); /* it speaks for itself again */
 
 /* model_defs.c: which VMs are defined, and the dormant ones among them. */
@@ -129,6 +139,19 @@ void model_apply_defs(struct model *m, struct host_node *h,
 bool model_settle_defs(struct model *m);
 /* Whether a VM without a domain is still worth a row. */
 bool model_keeps_dormant(const struct model *m, const struct vm_node *v);
+
+/* copyindex.c */
+struct notice;
+void model_take_copies(struct model *m, struct host_node *h);
+void model_take_cached_copy(struct model *m, const struct notice *n);
+void model_free_copies(struct model *m);
+
+/* model_stranded.c */
+void model_settle_stranded(struct model *m);
+/* The next definition, or the first for *at == 0, that a replica has of a VM
+ * whose host, *source, is down. NULL at the end. */
+const struct def *model_next_stranded(const struct model *m, uint32_t cluster,
+    size_t *at, uint32_t *source);
 
 /* notice.c */
 void model_free_notices(struct model *m);

@@ -303,6 +303,18 @@ seat(struct model *m, struct host_node *h, const struct obs *o,
 	return v;
 }
 
+void
+model_seat(struct model *m, struct host_node *h, const struct obs_dom *d)
+{
+	struct obs o;
+
+	obs_init(&o);
+	h->seats = x_reallocarray(h->seats, h->nseats + 1, sizeof *h->seats);
+	h->seats[h->nseats] = (struct seat){ d->domid, seat(m, h, &o, d) };
+	model_resolve(m, h->seats[h->nseats++].vm);
+	model_sum_host(h);
+}
+
 /* Takes away the copies that the last observation had and this one has not. */
 static void
 clear_seats(struct model *m, struct host_node *h, const struct seat *old,

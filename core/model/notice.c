@@ -12,6 +12,7 @@
 struct notice_node {
 	struct notice notice;
 	char *name, *text;
+	struct mono changed; /* MONO_ZERO: before the first observation */
 };
 
 static const char *const kinds[NOTICE_KINDS] = {
@@ -31,6 +32,7 @@ static const char *const kinds[NOTICE_KINDS] = {
 	[NOTICE_UNFINISHED] = "unfinished",
 	[NOTICE_DISKS] = "disks",
 	[NOTICE_REPLICA] = "replica",
+	[NOTICE_COPY] = "copy",
 	[NOTICE_PENDING] = "pending",
 	[NOTICE_BACKUP] = "backup",
 	[NOTICE_BACKUP_TRIED] = "backup-tried",
@@ -159,6 +161,8 @@ notice_apply(struct model *m, const struct notice *n)
 		    (struct notice_node){ .name = x_strdup(n->name) };
 	}
 	node = &m->notices[at];
+	if (node->notice.until_ms != n->until_ms)
+		node->changed = m->now;
 	x_replace(&node->text,
 	    n->kind >= NOTICE_UNFINISHED && n->kind <= NOTICE_PENDING ?
 		n->text :
@@ -167,6 +171,8 @@ notice_apply(struct model *m, const struct notice *n)
 		m->stale_defs[n->cluster] = true;
 	node->notice = (struct notice){ n->kind, n->cluster, node->name,
 		node->text, n->until_ms };
+	if (n->kind == NOTICE_COPY)
+		model_take_cached_copy(m, &node->notice);
 	m->generation++;
 }
 
@@ -193,6 +199,17 @@ notice_find(const struct model *m, enum notice_kind kind, uint32_t cluster,
 	    m->notices[at].notice.until_ms <= m->wall_ms)
 		return NULL;
 	return &m->notices[at].notice;
+}
+
+bool
+notice_is_recent(const struct model *m, const struct notice *n)
+{
+	enum { REPORT_MS = 30000 };
+	size_t at;
+
+	return n != NULL && search(m, n, &at) &&
+	    m->notices[at].changed.ns != 0 &&
+	    mono_diff_ms(m->now, m->notices[at].changed) < REPORT_MS;
 }
 
 const struct notice *
@@ -226,11 +243,21 @@ notice_keep(const struct model *m, struct notice n,
 }
 
 int64_t
+notice_since_ms(const struct model *m, int64_t wall_ms)
+{
+	enum { SKEW_MS = 10000 };
+
+	if (wall_ms > m->wall_ms + SKEW_MS)
+		return INT64_MAX;
+	return wall_ms < m->wall_ms ? m->wall_ms - wall_ms : 0;
+}
+
+int64_t
 notice_age_ms(const struct model *m, enum notice_kind kind, const struct vm *vm)
 {
 	const struct notice *n = notice_find(m, kind, vm->cluster, vm->name);
 
-	return n != NULL ? m->wall_ms - (n->until_ms - NOTICE_LASTING_MS) :
+	return n != NULL ? notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) :
 			   INT64_MAX;
 }
 
@@ -261,16 +288,22 @@ notice_fenced_ms(const struct model *m, const struct host *h)
 	    notice_find(m, NOTICE_FENCED, h->cluster, h->name);
 	int64_t ms = n != NULL ? n->until_ms - NOTICE_LASTING_MS : 0;
 
+	if (notice_since_ms(m, ms) == INT64_MAX)
+		return 0;
 	return ms >= h->last_wall_ms ? ms : 0;
 }
 
+/* After the clock was set back, it is unknown which came first. */
 static bool
-is_contradicted(const struct notice *n, const struct host *h)
+is_contradicted(const struct model *m, const struct notice *n,
+    const struct host *h)
 {
 	int64_t ms = n->until_ms - NOTICE_LASTING_MS;
 
 	if (strcmp(n->text, NOTICE_EMPTY) == 0)
 		return !host_kept_empty(h) || h->kept_ms > ms || h->ncopies > 0;
+	if (h->seen && !h->recalled && notice_since_ms(m, ms) == INT64_MAX)
+		return true;
 	return h->health == HOST_REFUSED || (h->seen && h->last_wall_ms > ms);
 }
 
@@ -280,7 +313,7 @@ notice_is_down(const struct model *m, const struct host *h)
 	const struct notice *n =
 	    notice_find(m, NOTICE_DOWN, h->cluster, h->name);
 
-	return n != NULL && !is_contradicted(n, h) &&
+	return n != NULL && !is_contradicted(m, n, h) &&
 	    (h->health == HOST_DOWN || h->health == HOST_STALE);
 }
 
@@ -293,6 +326,14 @@ notice_is_down_as(const struct model *m, const struct host *h, const char *why)
 	return notice_is_down(m, h) && strcmp(n->text, why) == 0;
 }
 
+bool
+notice_host_is_down(const struct model *m, const struct host *h)
+{
+	return h->health != HOST_LIVE &&
+	    (notice_is_down(m, h) || notice_fenced_ms(m, h) != 0 ||
+		host_rests_empty(h));
+}
+
 void
 notice_review_down(const struct model *m, const struct notice_sink *to)
 {
@@ -302,7 +343,7 @@ notice_review_down(const struct model *m, const struct notice_sink *to)
 		    notice_find(m, NOTICE_DOWN, h->cluster, h->name);
 
 		if (n != NULL && h->health != HOST_WAITING &&
-		    is_contradicted(n, h))
+		    is_contradicted(m, n, h))
 			to->put(to->arg,
 			    &(struct notice){
 				NOTICE_DOWN, h->cluster, h->name, "", 0 });

@@ -21,10 +21,11 @@ enum notice_kind {
 	NOTICE_LEFT_DOWN,   /* of a VM: why guard does not start it */
 	NOTICE_RAN,         /* of a VM with disks: the host where it ran last */
 	NOTICE_OUTDATED,    /* of "HOST/VM": the host that took the VM over */
-	/* These four hold lines of any length, which are not cleaned. */
+	/* These five hold lines of any length, which are not cleaned. */
 	NOTICE_UNFINISHED, /* of a token: core/commands/unfinished.h */
 	NOTICE_DISKS,      /* of a host: its lines in the last inventory */
 	NOTICE_REPLICA,    /* of "HOST/VM": core/model/replication.h */
+	NOTICE_COPY,       /* of "HOST\tVM": core/model/copyindex.h */
 	NOTICE_PENDING,    /* of "HOST\tVM": core/model/defpending.h */
 	NOTICE_BACKUP,     /* of a VM: its last good backup */
 	/* Of a VM: the last such job, with its error or "". */
@@ -83,6 +84,9 @@ void notice_apply(struct model *m, const struct notice *n);
 /* NULL if there is none or it has expired. */
 const struct notice *notice_find(const struct model *m, enum notice_kind kind,
     uint32_t cluster, const char *name);
+/* Whether it came in the last seconds, while the hosts were being observed, so
+ * that their reports may not show its news yet. n may be NULL. */
+bool notice_is_recent(const struct model *m, const struct notice *n);
 /* The notice of that kind after another one, or the first for NULL. */
 const struct notice *notice_next(const struct model *m, enum notice_kind kind,
     const struct notice *after);
@@ -91,7 +95,11 @@ const struct notice *notice_next(const struct model *m, enum notice_kind kind,
 void notice_keep(const struct model *m, struct notice n,
     const struct notice_sink *to);
 
-/* The age of a lasting notice about a VM; INT64_MAX if there is none. */
+/* The time since that moment by the wall clock. INT64_MAX if it lies in the
+ * future, by more than two clocks may differ: the age is then unknown. */
+int64_t notice_since_ms(const struct model *m, int64_t wall_ms);
+/* The age of a lasting notice about a VM; INT64_MAX if there is none, or it is
+ * unknown. */
 int64_t notice_age_ms(const struct model *m, enum notice_kind kind,
     const struct vm *vm);
 /* Why the VM's backups need attention; NULL if they do not. */
@@ -107,6 +115,9 @@ bool notice_is_down(const struct model *m, const struct host *h);
 /* The same, for one of the texts of NOTICE_DOWN. */
 bool
 notice_is_down_as(const struct model *m, const struct host *h, const char *why);
+/* Whether the host is known to be down, by any of these proofs, and so uses no
+ * storage. Starting one of its VMs elsewhere takes a new proof. */
+bool notice_host_is_down(const struct model *m, const struct host *h);
 /* Withdraws such proofs that the model contradicts. */
 void notice_review_down(const struct model *m, const struct notice_sink *to);
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/model/current.h"
 #include "core/model/devreach.h"
 
 enum { RETRY_MS = 60000, GRACE_MS = 60000 };
@@ -18,15 +19,27 @@ rule_of(const struct model *m, const struct vm *vm)
 static int64_t
 age_of(const struct model *m, const struct notice *n)
 {
-	return n != NULL ?
-	    model_wall_ms(m) - (n->until_ms - NOTICE_LASTING_MS) :
-	    INT64_MAX;
+	return n != NULL ? notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) :
+			   INT64_MAX;
 }
 
 static bool
 is_outdated(const struct model *m, const struct vm *vm, uint32_t host)
 {
-	return replication_successor(m, vm, host) != MODEL_NONE;
+	return current_successor(m, vm, host) != MODEL_NONE;
+}
+
+bool
+replicaduty_has_had(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct hostcopy *top = current_newest(m, vm);
+	const struct hostcopy *own = copyindex_on(m, vm, host);
+
+	if (own != NULL && own->r.role != COPYRECORD_GONE)
+		return true;
+	return replication_notice(m, NOTICE_REPLICA_TRIED, vm, host) != NULL ||
+	    (top != NULL && top->r.role != COPYRECORD_GONE &&
+		copyrecord_peer(&top->r, model_host(m, host)->name) != NULL);
 }
 
 /* A VM that has come to one of its rule's hosts replicates back to where it
@@ -47,7 +60,7 @@ replicaduty_wants(const struct model *m, const struct vm *vm, uint32_t host)
 	return globs_match(rule->to, model_host(m, host)->name) ||
 	    (origin < model_nhosts(m) &&
 		globs_match(rule->to, model_host(m, origin)->name) &&
-		replication_notice(m, NOTICE_REPLICA_TRIED, vm, host) != NULL);
+		replicaduty_has_had(m, vm, host));
 }
 
 bool
@@ -68,16 +81,34 @@ replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host)
 	return age_of(m, tried) >= wait_ms;
 }
 
-static int64_t
-age_on(const struct model *m, const struct vm *vm, uint32_t host)
+/* The journal is first to know of a round, as a host reports only every few
+ * seconds. */
+int64_t
+replicaduty_time_ms(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	const struct notice *n =
 	    replication_notice(m, NOTICE_REPLICATED, vm, host);
+	uint32_t origin;
+	struct replica r;
+	int64_t ms = 0;
 
-	if (n == NULL ||
-	    conf_find_host(model_conf(m), n->text) != devreach_origin(m, vm))
-		return INT64_MAX;
-	return age_of(m, n);
+	if (n == NULL && copyindex_on(m, vm, host) == NULL)
+		return 0;
+	origin = devreach_origin(m, vm);
+	if (n != NULL && conf_find_host(model_conf(m), n->text) == origin)
+		ms = n->until_ms - NOTICE_LASTING_MS;
+	if (replication_find(&r, m, vm, host) && r.source == origin)
+		return r.ms > ms || notice_since_ms(m, ms) == INT64_MAX ? r.ms :
+									  ms;
+	return !copyindex_is_known(m, host) || notice_is_recent(m, n) ? ms : 0;
+}
+
+static int64_t
+age_on(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	int64_t ms = replicaduty_time_ms(m, vm, host);
+
+	return ms > 0 ? notice_since_ms(m, ms) : INT64_MAX;
 }
 
 int64_t
@@ -87,7 +118,8 @@ replicaduty_age_ms(const struct model *m, const struct vm *vm, uint32_t host)
 
 	if (host != MODEL_NONE)
 		return age_on(m, vm, host);
-	if (notice_next(m, NOTICE_REPLICATED, NULL) == NULL)
+	if (notice_next(m, NOTICE_REPLICATED, NULL) == NULL &&
+	    current_newest(m, vm) == NULL)
 		return INT64_MAX;
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		int64_t ms = age_on(m, vm, i);
@@ -108,6 +140,16 @@ late_ms(const struct conf_replica *rule)
 	    ms;
 }
 
+/* False for a VM that was deleted while an outdated copy was away. */
+static bool
+has_current_copy(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *top = current_newest(m, vm);
+
+	return top == NULL || top->r.role != COPYRECORD_GONE ||
+	    current_successor(m, vm, vm->def_host) == MODEL_NONE;
+}
+
 static const char *
 trouble_on(char out[NOTICE_TEXT], const struct model *m, const struct vm *vm,
     uint32_t host)
@@ -120,11 +162,18 @@ trouble_on(char out[NOTICE_TEXT], const struct model *m, const struct vm *vm,
 
 	if (is_outdated(m, vm, host) && h->health == HOST_LIVE)
 		snprintf(out, NOTICE_TEXT,
-		    "%s has its outdated disks; run: xendeck replicate %s",
-		    h->name, vm->name);
+		    "%s has its outdated disks; run: xendeck %s %s", h->name,
+		    has_current_copy(m, vm) ? "replicate" : "delete", vm->name);
 	else if (tried != NULL && tried->text[0] != '\0' &&
 	    host != devreach_origin(m, vm))
 		snprintf(out, NOTICE_TEXT, "%s", tried->text);
+	else if (ms == INT64_MAX && replicaduty_time_ms(m, vm, host) > 0)
+		snprintf(out, NOTICE_TEXT,
+		    "the age of its replica on %s is unknown, as its time is "
+		    "in "
+		    "the future; check the clock, then run: xendeck replicate "
+		    "%s",
+		    h->name, vm->name);
 	else if (rule == NULL || !replicaduty_wants(m, vm, host) ||
 	    ms <= late_ms(rule))
 		return NULL;
@@ -136,14 +185,31 @@ trouble_on(char out[NOTICE_TEXT], const struct model *m, const struct vm *vm,
 	return out;
 }
 
+/* A host that has not been tried yet raises no alarm. */
+static bool
+is_in_doubt(const struct model *m, const struct vm *vm)
+{
+	uint32_t host = current_doubt(m, vm), holder = current_holder(m, vm);
+
+	return host != MODEL_NONE && holder != MODEL_NONE &&
+	    model_host(m, host)->link == LINK_DOWN &&
+	    model_host(m, holder)->health == HOST_LIVE;
+}
+
 const char *
 replicaduty_trouble(char out[NOTICE_TEXT], const struct model *m,
     const struct vm *vm, uint32_t host)
 {
 	bool wanted = false;
+	struct err why;
 
 	if (!replicaduty_any(m) || (vm->ncopies == 0 && !vm->defined))
 		return NULL;
+	if (current_check_split(m, vm, &why) != 0 ||
+	    (is_in_doubt(m, vm) && current_check_doubt(m, vm, &why) != 0)) {
+		snprintf(out, NOTICE_TEXT, "%.*s", NOTICE_TEXT - 1, why.msg);
+		return out;
+	}
 	if (host != MODEL_NONE)
 		return trouble_on(out, m, vm, host);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
@@ -165,6 +231,7 @@ replicaduty_any(const struct model *m)
 {
 	return notice_is_followed(m) &&
 	    (model_conf(m)->nreplicas > 0 ||
+		copyindex_next(m, NULL, &(size_t){ 0 }) != NULL ||
 		notice_next(m, NOTICE_REPLICA_TRIED, NULL) != NULL ||
 		notice_next(m, NOTICE_OUTDATED, NULL) != NULL);
 }

@@ -3,8 +3,12 @@
 
 #include "core/model/replication.h"
 
-/* Which replicas a VM should have, and whether it has them. It uses only the
- * notices that other machines get as well, apart from outdated copies. */
+/* Which replicas a VM should have, and whether it has them. It uses the hosts'
+ * records, and the notices that other machines get as well. */
+
+/* Whether the host has a copy, or a round to it was tried. */
+bool
+replicaduty_has_had(const struct model *m, const struct vm *vm, uint32_t host);
 
 /* Whether guard keeps a replica on that host. */
 bool
@@ -12,8 +16,11 @@ replicaduty_wants(const struct model *m, const struct vm *vm, uint32_t host);
 bool
 replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host);
 
+/* The time of that host's replica, by the wall clock; 0 if it has none. */
+int64_t
+replicaduty_time_ms(const struct model *m, const struct vm *vm, uint32_t host);
 /* The age of that host's replica, or for MODEL_NONE of the newest. INT64_MAX:
- * there is none of the VM's present disks. */
+ * there is none of the VM's present disks, or its age is unknown. */
 int64_t
 replicaduty_age_ms(const struct model *m, const struct vm *vm, uint32_t host);
 

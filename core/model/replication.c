@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/window.h"
+#include "core/model/current.h"
 
 void
 replication_name(char out[NOTICE_KEY], const char *host, const char *vm)
@@ -41,8 +42,8 @@ host_in(const struct model *m, const struct notice *n)
 	return host != CONF_NO_HOST ? host : MODEL_NONE;
 }
 
-bool
-replication_find(struct replica *r, const struct model *m, const struct vm *vm,
+static bool
+find_noted(struct replica *r, const struct model *m, const struct vm *vm,
     uint32_t host)
 {
 	const struct notice *n =
@@ -52,12 +53,64 @@ replication_find(struct replica *r, const struct model *m, const struct vm *vm,
 	if (newline == NULL)
 		return false;
 	*r = (struct replica){ host, host_in(m, n),
-		n->until_ms - NOTICE_LASTING_MS, newline + 1 };
+		n->until_ms - NOTICE_LASTING_MS, NULL, newline + 1 };
 	return r->source != MODEL_NONE;
 }
 
+bool
+replication_find(struct replica *r, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	const struct hostcopy *c = copyindex_on(m, vm, host), *top;
+
+	if (c != NULL && c->r.role != COPYRECORD_REPLICA &&
+	    c->r.role != COPYRECORD_PROMOTING)
+		return false;
+	if (c == NULL || c->r.mark[0] == '\0')
+		return find_noted(r, m, vm, host);
+	top = current_newest(m, vm);
+	*r = (struct replica){ host, current_holder(m, vm), c->r.ms, c, "" };
+	return r->source != MODEL_NONE && r->source != host &&
+	    lineage_follows(&top->r.lineage, &c->r.lineage) &&
+	    current_check_split(m, vm, NULL) == 0;
+}
+
+/* A mark's TIME is later than all before it, whatever the clock says. */
+bool
+replication_is_newer(const struct replica *a, const struct replica *b)
+{
+	const struct copyrecord *x, *y;
+
+	if (a->record == NULL || b->record == NULL)
+		return a->ms > b->ms;
+	x = &a->record->r;
+	y = &b->record->r;
+	if (x->lineage.generation != y->lineage.generation)
+		return x->lineage.generation > y->lineage.generation;
+	return strcmp(x->mark, y->mark) > 0;
+}
+
+bool
+replication_newest(struct replica *r, const struct model *m,
+    const struct vm *vm)
+{
+	struct replica other;
+	bool found = false;
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster == vm->cluster &&
+		    model_host(m, i)->health == HOST_LIVE &&
+		    replication_find(&other, m, vm, i) &&
+		    (!found || replication_is_newer(&other, r))) {
+			*r = other;
+			found = true;
+		}
+	return found;
+}
+
 uint32_t
-replication_successor(const struct model *m, const struct vm *vm, uint32_t host)
+replication_noted_successor(const struct model *m, const struct vm *vm,
+    uint32_t host)
 {
 	return host_in(m, replication_notice(m, NOTICE_OUTDATED, vm, host));
 }
@@ -70,9 +123,7 @@ replication_loss_ms(const struct model *m, const struct replica *r)
 	int64_t end_ms =
 	    source->health != HOST_LIVE ? notice_fenced_ms(m, source) : 0;
 
-	if (end_ms < r->ms)
-		end_ms = model_wall_ms(m);
-	return end_ms > r->ms ? end_ms - r->ms : 0;
+	return end_ms >= r->ms ? end_ms - r->ms : notice_since_ms(m, r->ms);
 }
 
 void
@@ -95,13 +146,16 @@ replication_put_age(char out[REPLICATION_TEXT], const struct model *m,
 		const char *name;
 	} units[] = { { 86400, "d" }, { 3600, "h" }, { 60, "min" },
 		{ 1, "s" } };
-	int64_t seconds = replication_loss_ms(m, r) / 1000;
+	int64_t ms = replication_loss_ms(m, r), seconds = ms / 1000;
 	size_t i = 0, n;
 
 	while (units[i].seconds > 1 && seconds < 2 * units[i].seconds)
 		i++;
 	replication_put_time(out, m, r);
 	n = strlen(out);
-	snprintf(out + n, REPLICATION_TEXT - n, ", %" PRId64 " %s old",
-	    seconds / units[i].seconds, units[i].name);
+	if (ms == INT64_MAX)
+		snprintf(out + n, REPLICATION_TEXT - n, ", of unknown age");
+	else
+		snprintf(out + n, REPLICATION_TEXT - n, ", %" PRId64 " %s old",
+		    seconds / units[i].seconds, units[i].name);
 }

@@ -2,7 +2,10 @@
  * bridges. */
 #include "core/planner/fleet_devices.h"
 
+#include <stdio.h>
+
 #include "core/config/reach.h"
+#include "core/model/current.h"
 #include "core/model/replication.h"
 
 /* A replica serves a start after a failure, but no move that makes room. */
@@ -10,18 +13,57 @@ static void
 note_replica(struct fleet *f, struct fleet_vm *x, const struct model *m,
     uint32_t host)
 {
-	char text[REPLICATION_TEXT];
+	const struct vm *vm = model_vm(m, x->id);
+	char age[REPLICATION_TEXT], text[2 * REPLICATION_TEXT + 40];
+	uint32_t absent = current_absent_peer(m, vm);
 	struct replica r;
 
 	x->live = x->cold = false;
 	x->stuck = "its disks are local";
-	if (!replication_find(&r, m, model_vm(m, x->id), f->hosts[host].id))
+	if (!replication_find(&r, m, vm, f->hosts[host].id))
 		return;
 	if (x->replicas == NULL)
 		x->replicas =
 		    arena_array(&f->mem, f->nhosts, sizeof *x->replicas);
-	replication_put_age(text, m, &r);
-	x->replicas[host] = arena_strdup(&f->mem, text);
+	replication_put_age(age, m, &r);
+	if (absent != MODEL_NONE)
+		snprintf(text, sizeof text, "%s (%.64s may have a newer copy)",
+		    age, model_host(m, absent)->name);
+	x->replicas[host] =
+	    arena_strdup(&f->mem, absent != MODEL_NONE ? text : age);
+}
+
+/* Lost writes count more than the rules' preferences. The VM's own host comes
+ * first, as the planner takes that place for its home. */
+static void
+prefer_newest(struct fleet *f, struct fleet_vm *x, const struct model *m)
+{
+	struct replica *found = arena_array(&f->mem, f->nhosts, sizeof *found);
+	uint32_t *hosts = arena_array(&f->mem, f->nhosts + 1, sizeof *hosts);
+	size_t first = x->at != FLEET_NONE, n = 0;
+
+	hosts[0] = x->at;
+	for (uint32_t i = 0; i < f->nhosts; i++) {
+		struct replica r;
+		size_t at = n;
+
+		if (x->replicas[i] == NULL ||
+		    !replication_find(&r, m, model_vm(m, x->id),
+			f->hosts[i].id))
+			continue;
+		for (n++; at > 0 && replication_is_newer(&r, &found[at - 1]);
+		     at--) {
+			found[at] = found[at - 1];
+			hosts[first + at] = hosts[first + at - 1];
+		}
+		found[at] = r;
+		hosts[first + at] = i;
+	}
+	if (n < 2)
+		return;
+	x->prefer = hosts;
+	x->nprefer = first + n;
+	x->rank = NULL;
 }
 
 static void
@@ -51,6 +93,8 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 			why = err;
 		}
 	}
+	if (x->replicas != NULL)
+		prefer_newest(f, x, m);
 	if (!narrowed)
 		return;
 	x->allowed = bits;

@@ -74,7 +74,7 @@ reorg_move_why(char *out, size_t n, const struct move *v,
     const struct fleet *f)
 {
 	const struct fleet_vm *vm = &f->vms[v->vm];
-	char why[300] = "", room[SIZE], cold[160], copy[120] = "";
+	char why[300] = "", room[SIZE], cold[160], copy[240] = "";
 
 	switch (v->why) {
 	case WHY_DEAD:

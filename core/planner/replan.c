@@ -144,6 +144,9 @@ check_seen(const struct replan *r, const struct model *m, struct err *err)
 		const struct host *h =
 		    id < model_nhosts(m) ? model_host(m, id) : NULL;
 
+		/* Its VMs' replicas show what ran there, too. */
+		if (h != NULL && h->ncopies > 0 && r->goal.kind == REORG_DOWN)
+			continue;
 		if (!r->told && h != NULL &&
 		    (!h->seen || (h->recalled && r->goal.kind != REORG_DOWN)))
 			return err_set(err, ERR_UNREACHABLE,

@@ -13,6 +13,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/pacemaker.h"
+#include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
@@ -97,7 +98,8 @@ haul_replica(const struct haul *h, const struct haul_disk *d)
 	const struct inventory *inv = inventory_of(h->m);
 	char path[DISK_PATH_MAX];
 
-	marks_replica_path(path, d->volume->path, h->vm->name);
+	marks_replica_path(path, d->volume->path,
+	    replicate_label(h->m, h->vm, h->to));
 	for (const struct volume *v = inv->volumes;
 	     v < inv->volumes + inv->nvolumes; v++)
 		if (v->host == h->to &&
@@ -107,25 +109,39 @@ haul_replica(const struct haul *h, const struct haul_disk *d)
 	return NULL;
 }
 
+const struct pool *
+haul_replica_pool(const struct haul *h)
+{
+	for (const struct haul_disk *d = h->v; d < h->v + h->n; d++)
+		if (haul_replica(h, d) != NULL)
+			return pool_of_volume(h->m, haul_replica(h, d));
+	return NULL;
+}
+
 /* All disks go into their replica, or none does. */
 static void
 find_replica(struct haul *h)
 {
+	const struct pool *first = haul_replica_pool(h);
+	bool lacks = false;
 	struct replica known;
 
 	h->replica_ms = 0;
-	if (!replication_find(&known, h->m, h->vm, h->to) ||
+	h->needs_round = false;
+	if (first == NULL || !replication_find(&known, h->m, h->vm, h->to) ||
 	    known.source != h->from)
 		return;
 	for (struct haul_disk *d = h->v; d < h->v + h->n; d++) {
 		d->replica = haul_replica(h, d);
-		if (d->replica == NULL || !marks_suit(h->m, d->from) ||
-		    (h->pool != NULL &&
-			strcmp(pool_of_volume(h->m, d->replica)->name,
-			    h->pool) != 0))
+		d->to = d->replica != NULL ? pool_of_volume(h->m, d->replica) :
+					     first;
+		lacks |= d->replica == NULL;
+		if (!marks_suit(h->m, d->from) ||
+		    (h->pool != NULL && strcmp(d->to->name, h->pool) != 0))
 			return;
 	}
 	h->replica_ms = known.ms;
+	h->needs_round = lacks;
 }
 
 /* A thick volume does not tell which of its blocks hold data. */
@@ -211,12 +227,10 @@ place_disk(const struct haul *h, struct haul_disk *d, struct err *err)
 {
 	const char *host = model_host(h->m, h->to)->name;
 
-	if (h->replica_ms > 0)
-		d->to = pool_of_volume(h->m, d->replica);
-	else if (h->pool != NULL)
-		d->to = pool_find(h->m, h->vm->cluster, h->to, h->pool, err);
-	else
-		d->to = choose_pool(h, d);
+	if (h->replica_ms == 0)
+		d->to = h->pool != NULL ?
+		    pool_find(h->m, h->vm->cluster, h->to, h->pool, err) :
+		    choose_pool(h, d);
 	if (d->to == NULL)
 		return h->pool != NULL ?
 		    -1 :
@@ -321,7 +335,13 @@ check_vm(const struct haul *h, struct err *err)
 		    "a definition of %s lacks a change; first run: xendeck set "
 		    "%s",
 		    name, name);
-	if (replication_successor(h->m, h->vm, h->to) != MODEL_NONE)
+	if (current_check(h->m, h->vm, h->from, err) != 0)
+		return -1;
+	if (current_arrival(h->m, h->vm) != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "an earlier move is not finished; run: xendeck repair %s",
+		    name);
+	if (replicate_must_demote(h->m, h->vm, h->to))
 		return err_set(err, ERR_REFUSED,
 		    "%s has its outdated disks; first run: xendeck replicate "
 		    "%s",
@@ -448,7 +468,8 @@ add_volume(struct task *t, const struct haul *h, const struct haul_disk *d,
 		.from = d->volume };
 
 	if (h->replica_ms > 0) {
-		snprintf(scratch, sizeof scratch, "%s", d->replica->path);
+		marks_replica_path(scratch, d->path,
+		    replicate_label(h->m, h->vm, h->to));
 		marks_replica_path(aside, d->volume->path, h->vm->name);
 	} else if (steps_allocate(scratch, t, &blank, h->m, err) == 0) {
 		pool_aside_path(aside, d->volume->path, "deleted", label);
@@ -520,8 +541,9 @@ has_marks(const struct haul *h)
 static void
 put_turnaround(struct task *t, const struct haul *h, const struct def *old)
 {
-	replicate_put_subject(&t->args, t->conf, h->to, h->vm->name);
+	replicate_put_subject(&t->args, h->m, h->to, h->vm);
 	task_putf(&t->args, "replica_ms", "%" PRId64, h->replica_ms);
+	task_put(&t->args, "def_old_text", old != NULL ? old->text : NULL);
 	if (old != NULL && has_marks(h))
 		haul_put_record(&t->args, h, h->to, old->text, old->path);
 	task_recovery(t, TASK_THEN_CLEAN);
@@ -543,6 +565,18 @@ put_migration(struct task *t, const struct haul *h, const struct request *move)
 	    (move->flags & REQUEST_PAUSED) != 0 ? "yes" : NULL);
 }
 
+/* It puts the new disks beside the others. */
+static int
+add_round(struct plan *p, const struct haul *h, struct err *err)
+{
+	const struct replicate r = { .vm = h->vm,
+		.to = h->to,
+		.pool = haul_replica_pool(h)->name,
+		.kb_s = limit_kb_s(h) };
+
+	return replicate_plan(p, &r, h->m, err);
+}
+
 /* The console plans again before it acts, and must get the same token. */
 static uint64_t
 seed_of(const struct haul *h)
@@ -560,12 +594,19 @@ haul_plan(struct plan *p, const struct haul *h, struct request *move,
 	const struct def *old = def_of_vm(h->m, h->vm, h->from);
 	char label[HAUL_LABEL], what[PRECOPY_TEXT];
 	struct task t;
+	size_t first = p->n;
 	uint32_t last;
 
 	if (p->seed == 0)
 		p->seed = seed_of(h);
+	if (h->needs_round && add_round(p, h, err) != 0) {
+		request_free(move);
+		return -1;
+	}
 	task_init(&t, p, model_conf(h->m), h->to);
 	t.vm = h->vm->name;
+	copies_put_uuid(&t.args, h->m, h->vm);
+	copies_put_raise(&t.args, h->m, h->vm, h->to);
 	haul_label(label, h->m, h->vm->name, "moved");
 	for (const struct haul_disk *d = h->v; d < h->v + h->n; d++)
 		if (add_volume(&t, h, d, label, err) != 0) {
@@ -590,6 +631,8 @@ haul_plan(struct plan *p, const struct haul *h, struct request *move,
 	last = task_add(p, &t, "%s %s from %s to %s with its disks",
 	    h->live ? "migrate" : "move", h->vm->name,
 	    model_host(h->m, h->from)->name, model_host(h->m, h->to)->name);
+	if (h->needs_round)
+		plan_chain(p, first);
 	while ((p->steps[last].req.flags & REQUEST_RECOVERY) != 0)
 		last--;
 	return last;

@@ -28,6 +28,7 @@ struct haul {
 	struct haul_disk v[OBS_DEVICES_MAX];
 	size_t n;
 	int64_t replica_ms; /* if the disks go into their replica; else 0 */
+	bool needs_round;   /* that lacks a disk so far */
 };
 
 enum { HAUL_LABEL = OBS_NAME_MAX + 24 };
@@ -45,6 +46,8 @@ void haul_list(struct haul *h);
 /* The disk's replica on the target; or NULL. */
 const struct volume *
 haul_replica(const struct haul *h, const struct haul_disk *d);
+/* The pool of the first disk that has one; or NULL. */
+const struct pool *haul_replica_pool(const struct haul *h);
 /* Fills in the disks and their places; -1 if one cannot go. */
 int haul_find(struct haul *h, struct err *err);
 /* "8G to pool vg0 on beta, about 2 min". */

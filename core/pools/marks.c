@@ -30,6 +30,16 @@ marks_disk_name(const char *name)
 	return strstr(strchr(name, '.') + 1, "..") + 2;
 }
 
+bool
+marks_disk_path(char out[DISK_PATH_MAX], const struct volume *v)
+{
+	const char *name = marks_disk_name(v->name);
+
+	snprintf(out, DISK_PATH_MAX, "%.*s%s", (int)(v->name - v->path),
+	    v->path, name);
+	return name[0] != '\0';
+}
+
 void
 marks_replica_path(char out[DISK_PATH_MAX], const char *path, const char *vm)
 {

@@ -23,6 +23,9 @@ bool marks_is_kept(const char *name);
 /* The NAME of such a volume; "" for any other. */
 const char *marks_disk_name(const char *name);
 
+/* The path of the disk that such a volume is beside. False for any other. */
+bool marks_disk_path(char out[DISK_PATH_MAX], const struct volume *v);
+
 /* Both are beside the disk at `path`. */
 void
 marks_replica_path(char out[DISK_PATH_MAX], const char *path, const char *vm);

@@ -9,7 +9,6 @@
 #include "core/base/suggest.h"
 #include "core/base/units.h"
 #include "core/commands/argv.h"
-#include "core/model/notice.h"
 #include "core/pools/lun.h"
 
 #define NAME_CHARS ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.-"
@@ -48,6 +47,20 @@ pool_of(const struct model *m, uint32_t host, const char *path)
 		.thin = "" };
 
 	return pool_of_volume(m, v != NULL ? v : &absent);
+}
+
+bool
+pool_has_directory(const struct model *m, uint32_t host, const char *path)
+{
+	const struct inventory *inv = inventory_of(m);
+	size_t n = (size_t)(strrchr(path, '/') - path);
+
+	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
+	     p++)
+		if (p->host == host && strlen(p->directory) == n &&
+		    strncmp(p->directory, path, n) == 0)
+			return true;
+	return false;
 }
 
 static bool
@@ -310,27 +323,6 @@ pool_aside_label(char out[DISK_PATH_MAX], const struct volume *v)
 	return out;
 }
 
-int
-pool_check_hosts(const struct model *m, uint32_t cluster, struct err *err)
-{
-	if (inventory_of(m)->host_error == NULL)
-		return err_set(err, ERR_FAILED,
-		    "the storage is not listed yet");
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-		const char *why = inventory_of(m)->host_error[i];
-
-		if (h->cluster == cluster && why != NULL &&
-		    notice_fenced_ms(m, h) == 0)
-			return err_set(err, ERR_UNREACHABLE,
-			    "%s may use this storage, and cannot be asked "
-			    "(%s). Bring it back, fence it, or remove it from "
-			    "the configuration",
-			    h->name, why);
-	}
-	return 0;
-}
-
 /* DIRECTORY, VG, the server, the initiators, the standby servers. */
 static void
 put_iscsi(struct task *t, const struct model *m, const struct pool *p)
@@ -392,9 +384,8 @@ pool_permit(struct task *t, const struct model *m, const struct pool *p,
 	bool shared = false;
 	struct buf peers;
 
-	if (p->id[0] != '\0' &&
-	    (change == POOL_ALTERS || !p->writable_shared) &&
-	    pool_check_hosts(m, model_host(m, p->host)->cluster, err) != 0)
+	if ((change == POOL_ALTERS || !p->writable_shared) &&
+	    pool_check_users(m, p, err) != 0)
 		return -1;
 	buf_init(&peers, TASK_MAX);
 	buf_printf(&peers, "%s\t", p->directory);

@@ -42,6 +42,8 @@ const struct pool *
 pool_of(const struct model *m, uint32_t host, const char *path);
 const struct pool *
 pool_of_volume(const struct model *m, const struct volume *v);
+/* Whether some pool of the host has the directory of that path. */
+bool pool_has_directory(const struct model *m, uint32_t host, const char *path);
 /* The same storage as another host sees it. */
 const struct pool *
 pool_on(const struct model *m, const struct pool *p, uint32_t host);
@@ -94,7 +96,10 @@ enum pool_change { POOL_ADDS, POOL_ALTERS };
  * keep in step. */
 int pool_permit(struct task *t, const struct model *m, const struct pool *p,
     enum pool_change change, struct err *err);
-/* -1 unless every host of the cluster answers or is known to be off. */
+/* -1 unless every host of the cluster answers or is known to be down. */
 int pool_check_hosts(const struct model *m, uint32_t cluster, struct err *err);
+/* The same for the hosts that could reach this pool. */
+int
+pool_check_users(const struct model *m, const struct pool *p, struct err *err);
 
 #endif

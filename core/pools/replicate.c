@@ -11,6 +11,8 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/pacemaker.h"
+#include "core/pools/copies.h"
+#include "core/pools/dependants.h"
 #include "core/pools/haul.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
@@ -26,13 +28,21 @@ struct round {
 };
 
 void
-replicate_put_subject(struct buf *args, const struct conf *conf, uint32_t host,
-    const char *vm)
+replicate_put_subject(struct buf *args, const struct model *m, uint32_t host,
+    const struct vm *vm)
 {
-	task_put(args, "cluster",
-	    conf->clusters[conf->hosts[host].cluster].name);
-	task_put(args, "vm", vm);
-	task_put(args, "replica_on", conf->hosts[host].name);
+	task_put(args, "cluster", model_conf(m)->clusters[vm->cluster].name);
+	task_put(args, "vm", vm->name);
+	copies_put_uuid(args, m, vm);
+	task_put(args, "replica_on", model_host(m, host)->name);
+}
+
+const char *
+replicate_label(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct hostcopy *c = copyindex_on(m, vm, host);
+
+	return c != NULL && c->r.label[0] != '\0' ? c->r.label : vm->name;
 }
 
 bool
@@ -78,15 +88,18 @@ find_source(struct round *r, struct err *err)
 	if (vm->ncopies > 1)
 		return err_set(err, ERR_REFUSED,
 		    "%s is migrating, or runs twice", vm->name);
+	if (current_check_split(r->m, vm, err) != 0)
+		return -1;
 	if (from == r->h.to)
 		return err_set(err, ERR_REFUSED,
 		    "%s has its disks on %s itself", vm->name,
 		    name_of(r, from));
-	if (replication_successor(r->m, vm, from) != MODEL_NONE)
+	if (vm->ncopies > 0 && current_successor(r->m, vm, from) != MODEL_NONE)
 		return err_set(err, ERR_REFUSED,
 		    "%s runs on its outdated disks on %s; shut it down there",
 		    vm->name, name_of(r, from));
-	if (check_listed(r, from, err) != 0)
+	if (check_listed(r, from, err) != 0 ||
+	    current_check(r->m, vm, from, err) != 0)
 		return -1;
 	if (r->def == NULL)
 		return err_set(err, ERR_REFUSED, "%s has no definition of %s",
@@ -147,7 +160,7 @@ add_relief(struct plan *p, const struct round *r, const struct pool *full)
 	struct task t;
 
 	task_init(&t, p, model_conf(r->m), r->h.from);
-	replicate_put_subject(&t.args, t.conf, r->h.to, r->h.vm->name);
+	replicate_put_subject(&t.args, r->m, r->h.to, r->h.vm);
 	task_putf(&t.args, "cause",
 	    "pool %s on %s is over 90 %% full, so replication has stopped; "
 	    "free some space",
@@ -171,43 +184,113 @@ add_relief(struct plan *p, const struct round *r, const struct pool *full)
 
 /* --- The target --- */
 
-/* A replica with the VM's own names was promoted by a job that then failed. */
+bool
+replicate_must_demote(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct hostcopy *c = copyindex_on(m, vm, host);
+
+	return current_successor(m, vm, host) != MODEL_NONE ||
+	    (c != NULL && c->r.role == COPYRECORD_PROMOTING);
+}
+
+/* NULL also if it is a namesake's. */
+static const struct def *
+own_definition(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct def *d = def_of_vm(m, vm, host);
+
+	return d != NULL && def_is_another(d, vm) ? NULL : d;
+}
+
+static size_t
+add_own(const struct volume *v[OBS_DEVICES_MAX], size_t n,
+    const struct model *m, const struct vm *vm, const struct volume *found)
+{
+	const struct vm *other =
+	    found != NULL ? vmdisk_user(m, found, vm) : NULL;
+
+	if (found == NULL || n == OBS_DEVICES_MAX ||
+	    (other != NULL && def_of_vm(m, other, found->host) != NULL))
+		return n;
+	for (size_t i = 0; i < n; i++)
+		if (v[i] == found)
+			return n;
+	v[n] = found;
+	return n + 1;
+}
+
+size_t
+replicate_own_disks(const struct volume *v[OBS_DEVICES_MAX],
+    const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct def *d = own_definition(m, vm, host);
+	const struct hostcopy *c = copyindex_on(m, vm, host);
+	size_t n = 0;
+
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++)
+		if (vmdisk_is_own(&d->disks[i]) &&
+		    haul_is_local(m, &d->disks[i], host, MODEL_NONE))
+			n = add_own(v, n, m, vm,
+			    vmdisk_volume(m, host, &d->disks[i], NULL));
+	for (size_t i = 0;
+	     c != NULL && c->r.role != COPYRECORD_REPLICA && i < c->r.disks.n;
+	     i++)
+		n = add_own(v, n, m, vm, pool_volume(m, host, c->r.disks.v[i]));
+	return n;
+}
+
+static int
+check_pools(const struct round *r, const struct def *def, struct err *err)
+{
+	char path[DISK_PATH_MAX];
+
+	for (size_t i = 0; def != NULL && i < def->ndisks; i++)
+		if (vmdisk_is_own(&def->disks[i]) &&
+		    vmdisk_path(path, &def->disks[i], NULL) == 0 &&
+		    pool_volume(r->m, r->h.to, path) == NULL &&
+		    !pool_has_directory(r->m, r->h.to, path))
+			return err_set(err, ERR_REFUSED,
+			    "%s lacks the pool of its outdated disk %s; "
+			    "activate "
+			    "or import that pool, or remove %s there",
+			    name_of(r, r->h.to), path, def->path);
+	return 0;
+}
+
 static int
 find_outdated(struct round *r, struct err *err)
 {
+	const struct volume *own[OBS_DEVICES_MAX];
 	const struct vm *vm = r->h.vm;
-	const struct def *def = def_of_vm(r->m, vm, r->h.to);
-	bool outdated = replication_successor(r->m, vm, r->h.to) != MODEL_NONE;
-	struct replica known;
+	size_t n;
 
-	if (!outdated && !replication_find(&known, r->m, vm, r->h.to))
+	if (!replicate_must_demote(r->m, vm, r->h.to))
 		return 0;
-	if (outdated && check_listed(r, r->h.to, err) != 0)
+	if (check_listed(r, r->h.to, err) != 0)
 		return -1;
-	if (outdated && model_defs(r->m, r->h.to) == NULL)
+	if (model_defs(r->m, r->h.to) == NULL)
 		return err_set(err, ERR_UNREACHABLE,
 		    "%s has not reported its definitions", name_of(r, r->h.to));
-	for (size_t i = 0;
-	     def != NULL && i < def->ndisks && r->noutdated < OBS_DEVICES_MAX;
-	     i++) {
-		char path[DISK_PATH_MAX];
-		const struct volume *v;
-
-		if (!vmdisk_is_own(&def->disks[i]) ||
-		    vmdisk_path(path, &def->disks[i], NULL) != 0)
-			continue;
-		v = vmdisk_volume(r->m, r->h.to, &def->disks[i], NULL);
-		if (outdated && v == NULL &&
-		    pool_of(r->m, r->h.to, path) == NULL)
-			return err_set(err, ERR_REFUSED,
-			    "%s lacks the pool of its outdated disk %s; "
-			    "activate or "
-			    "import that pool, or remove %s there",
-			    name_of(r, r->h.to), path, def->path);
-		if (v != NULL && marks_suit(r->m, pool_of_volume(r->m, v)))
-			r->outdated[r->noutdated++] = v;
-	}
+	if (check_pools(r, own_definition(r->m, vm, r->h.to), err) != 0)
+		return -1;
+	n = replicate_own_disks(own, r->m, vm, r->h.to);
+	for (size_t i = 0; i < n; i++)
+		if (marks_suit(r->m, pool_of_volume(r->m, own[i])))
+			r->outdated[r->noutdated++] = own[i];
 	return 0;
+}
+
+static void
+put_snapshots(struct buf *args, const struct model *m, const struct volume *v,
+    const char *aside)
+{
+	for (const struct volume *s = NULL;
+	     (s = dependants_next_snapshot(m, v, s)) != NULL;) {
+		task_put(args, "snapshot", s->path);
+		task_putf(args, "snapshot_aside", "%.*s%s",
+		    (int)(strlen(s->path) - strlen(v->name)), s->path,
+		    strrchr(aside, '/') + 1);
+	}
 }
 
 /* The current definition is written again, as the hosts may share its folder.
@@ -221,7 +304,8 @@ add_demotion(struct plan *p, const struct round *r)
 
 	haul_label(label, r->m, vm->name, "lost");
 	task_init(&t, p, model_conf(r->m), r->h.to);
-	replicate_put_subject(&t.args, t.conf, r->h.to, vm->name);
+	replicate_put_subject(&t.args, r->m, r->h.to, vm);
+	copies_put_known(&t.args, r->m, vm, r->h.from);
 	task_put(&t.args, "label", label);
 	task_put(&t.args, "source", name_of(r, r->h.to));
 	task_put(&t.args, "target", name_of(r, r->h.from));
@@ -232,8 +316,9 @@ add_demotion(struct plan *p, const struct round *r)
 		task_put(&t.args, "disk_id", v->id);
 		pool_aside_path(path, v->path, "deleted", label);
 		task_put(&t.args, "disk_aside", path);
+		put_snapshots(&t.args, r->m, v, path);
 	}
-	haul_put_definition(&t.args, def_of_vm(r->m, vm, r->h.to), label,
+	haul_put_definition(&t.args, own_definition(r->m, vm, r->h.to), label,
 	    r->def->text, r->def->path);
 	task_step(&t, TASK_FINISH, REPLICATE_DEMOTE,
 	    "make the outdated disks of %s its replica, and keep their content "
@@ -253,13 +338,17 @@ outdated_as(const struct round *r, const char *name)
 	return NULL;
 }
 
-/* One of the same name, else the one with most space. */
+/* That of another disk's replica, else one of the same name, else the one with
+ * most space. */
 static const struct pool *
 choose_pool(const struct round *r, const struct haul_disk *d, struct err *err)
 {
 	const struct inventory *inv = inventory_of(r->m);
-	const struct pool *best = NULL;
+	const struct pool *best = haul_replica_pool(&r->h);
 
+	if (best != NULL && r->h.pool == NULL)
+		return best;
+	best = NULL;
 	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
 	     p++) {
 		if (p->host != r->h.to || !marks_suit(r->m, p))
@@ -279,6 +368,26 @@ choose_pool(const struct round *r, const struct haul_disk *d, struct err *err)
 		    name_of(r, r->h.to), r->h.pool != NULL ? " " : "",
 		    r->h.pool != NULL ? r->h.pool : "");
 	return best;
+}
+
+/* They may be the only good copy. */
+static int
+refuse_volume(const struct round *r, const struct volume *v, struct err *err)
+{
+	const struct volume *own[OBS_DEVICES_MAX];
+	const char *vm = r->h.vm->name, *host = name_of(r, r->h.to);
+
+	for (size_t n = replicate_own_disks(own, r->m, r->h.vm, r->h.to);
+	     n-- > 0;)
+		if (own[n] == v)
+			return err_set(err, ERR_REFUSED,
+			    "%s has disks of its own for %s, which may be "
+			    "newer. Choose one copy with: xendeck replica "
+			    "choose %s --on HOST",
+			    host, vm, vm);
+	return err_set(err, ERR_REFUSED,
+	    "%s exists already on %s; rename or delete it first", v->path,
+	    host);
 }
 
 /* Marks are known by the disk's name, and so is the disk after a failover. */
@@ -301,10 +410,7 @@ check_name(const struct round *r, const struct haul_disk *d, struct err *err)
 		    (strcmp(v->path + directory, name) == 0 ||
 			(marks_is_kind(v->name, MARKS_REPLICA) &&
 			    strcmp(marks_disk_name(v->name), name) == 0)))
-			return err_set(err, ERR_REFUSED,
-			    "%s exists already on %s; rename or delete it "
-			    "first",
-			    v->path, name_of(r, r->h.to));
+			return refuse_volume(r, v, err);
 	return 0;
 }
 
@@ -404,7 +510,8 @@ add_round(struct plan *p, const struct round *r, struct err *err)
 		    conf_migration_address(&conf->hosts[r->h.to]));
 	task_putf(args, "kb_s", "%" PRId64, r->rule.kb_s);
 	task_putf(args, "verify_ms", "%" PRId64, r->rule.verify_ms);
-	replicate_put_subject(&t.args, conf, r->h.to, vm->name);
+	replicate_put_subject(&t.args, r->m, r->h.to, vm);
+	copies_put_known(&t.args, r->m, vm, r->h.from);
 	if (vm->ncopies > 0)
 		task_putf(&t.args, "domid", "%" PRIu32, vm_main(vm)->domid);
 	if (vm->ncopies > 0 && vm->state != VM_PAUSED && r->h.n > 1) {
@@ -454,8 +561,7 @@ replicate_plan(struct plan *p, const struct replicate *want,
 	r.rule.verify_ms = want->verify ? 1 : r.rule.verify_ms;
 	if (find_source(&r, err) != 0 || find_outdated(&r, err) != 0)
 		return -1;
-	if (r.noutdated > 0 ||
-	    replication_successor(m, vm, want->to) != MODEL_NONE)
+	if (replicate_must_demote(m, vm, want->to))
 		add_demotion(p, &r);
 	rc = plan_round(p, &r, err);
 	plan_chain(p, first);

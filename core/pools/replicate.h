@@ -1,6 +1,7 @@
 #ifndef CORE_REPLICATE_H
 #define CORE_REPLICATE_H
 
+#include "core/model/current.h"
 #include "core/model/replication.h"
 #include "core/pools/pool.h"
 
@@ -30,14 +31,26 @@ int replicate_plan(struct plan *p, const struct replicate *r,
 void replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
     const struct replica *r, const struct vm *vm, const struct model *m);
 
-/* Adds the task that deletes the host's replica of the VM of that name, which
- * need not exist. `listed` gets its volumes. False: nothing is known of one. */
-bool replicate_plan_deletion(struct plan *p, struct buf *listed, const char *vm,
-    uint32_t host, const struct model *m);
+/* Adds the task that deletes the host's replica of the VM, which need not
+ * exist. `listed` gets its volumes. With `ends`, any other record goes too.
+ * False: nothing is known of one. */
+bool replicate_plan_deletion(struct plan *p, struct buf *listed,
+    const struct vm *vm, uint32_t host, bool ends, const struct model *m);
+
+/* Whether a round must first make the host's own disks of the VM a replica. */
+bool replicate_must_demote(const struct model *m, const struct vm *vm,
+    uint32_t host);
+/* Those disks, as far as they exist. Returns their number. */
+size_t replicate_own_disks(const struct volume *v[OBS_DEVICES_MAX],
+    const struct model *m, const struct vm *vm, uint32_t host);
+/* The VM's name in the names of its replica's volumes, which a rename leaves.
+ */
+const char *
+replicate_label(const struct model *m, const struct vm *vm, uint32_t host);
 
 /* The arguments that name the replica, which each of these steps has. */
-void replicate_put_subject(struct buf *args, const struct conf *conf,
-    uint32_t host, const char *vm);
+void replicate_put_subject(struct buf *args, const struct model *m,
+    uint32_t host, const struct vm *vm);
 /* Whether the request is such a step, and for which VM. */
 bool replicate_vm_of(char vm[TASK_VALUE], const struct request *r);
 

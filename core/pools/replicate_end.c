@@ -2,9 +2,25 @@
 #include "core/pools/replicate.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
+#include "core/model/defpending.h"
+#include "core/model/devreach.h"
+#include "core/pools/copies.h"
 #include "core/pools/marks.h"
+
+static void
+put_pending(struct buf *args, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	struct buf patch;
+
+	buf_init(&patch, TASK_MAX);
+	defpending_patch(&patch, m, vm, host);
+	task_put(args, "patch", patch.len > 0 ? patch.p : NULL);
+	buf_free(&patch);
+}
 
 /* It claims no VM: the model shows it on its dead host until it has started. */
 void
@@ -16,13 +32,18 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 	struct task t;
 
 	task_init(&t, p, model_conf(m), r->host);
-	replicate_put_subject(&t.args, t.conf, r->host, vm->name);
+	replicate_put_subject(&t.args, m, r->host, vm);
+	copies_put_raise(&t.args, m, vm, r->host);
+	put_pending(&t.args, m, vm, r->host);
 	task_put(&t.args, "outdates", model_host(m, r->source)->name);
 	task_put(&t.args, "source", host);
 	task_put(&t.args, "target", host);
 	task_putf(&t.args, "replica_ms", "%" PRId64, r->ms);
 	buf_puts(&t.args, r->lines);
-	task_get(path, r->lines, "def_path");
+	if (r->record != NULL)
+		snprintf(path, TASK_VALUE, "%s", r->record->r.def_path);
+	else
+		task_get(path, r->lines, "def_path");
 	replication_put_time(which, m, r);
 	task_step(&t, TASK_SWITCH, REPLICATE_PROMOTE,
 	    "give %s the disks of %s; its later writes are lost", vm->name,
@@ -64,59 +85,117 @@ drop_marks(struct task *t, struct buf *listed, const char *disk,
 	}
 }
 
+/* Whether the record of another VM on that host has this replica. */
 static bool
-drop_listed(struct task *t, struct buf *listed, const char *vm,
+is_anothers(const struct model *m, const struct hostcopy *own, uint32_t host,
+    const char *label, const char *disk)
+{
+	const struct hostcopy *c;
+
+	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;)
+		if (c != own && c->host == host &&
+		    strcmp(c->r.label, label) == 0 &&
+		    (copyrecord_has(&c->r.disks, disk) ||
+			copyrecord_has(&c->r.spares, disk)))
+			return true;
+	return false;
+}
+
+/* A replica beside the VM's own disk has no marks: those are the disk's. */
+static bool
+drop_listed(struct task *t, struct buf *listed, const struct vm *vm,
     const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
+	const char *label = replicate_label(m, vm, t->host);
 	bool any = false;
 
 	for (const struct volume *v = inv->volumes;
 	     v < inv->volumes + inv->nvolumes; v++) {
 		char disk[DISK_PATH_MAX], path[DISK_PATH_MAX];
-		size_t directory = (size_t)(v->name - v->path);
-		const char *name = marks_disk_name(v->name);
 
-		if (v->host != t->host || name[0] == '\0' ||
-		    strlen(v->path) >= sizeof disk)
+		if (v->host != t->host || !marks_disk_path(disk, v))
 			continue;
-		memcpy(disk, v->path, directory);
-		memcpy(disk + directory, name, strlen(name) + 1);
-		marks_replica_path(path, disk, vm);
-		if (strcmp(path, v->path) != 0)
+		marks_replica_path(path, disk, label);
+		if (strcmp(path, v->path) != 0 ||
+		    is_anothers(m, copyindex_on(m, vm, t->host), t->host, label,
+			disk))
 			continue;
-		drop_marks(t, listed, disk, m);
+		if (pool_volume(m, t->host, disk) == NULL)
+			drop_marks(t, listed, disk, m);
 		drop(t, listed, v);
 		any = true;
 	}
 	return any;
 }
 
-bool
-replicate_plan_deletion(struct plan *p, struct buf *listed, const char *vm,
-    uint32_t host, const struct model *m)
+/* The counterparts of the marks of an unreachable host's replica. */
+static void
+drop_counterparts(struct task *t, struct buf *listed, const struct vm *vm,
+    const struct model *m)
 {
-	const struct host *h = model_host(m, host);
-	char name[NOTICE_KEY], disk[TASK_VALUE];
-	const struct notice *record;
+	const struct notice *noted =
+	    replication_notice(m, NOTICE_REPLICA, vm, t->host);
+	const struct hostcopy *top = current_newest(m, vm);
+	char disk[TASK_VALUE];
+
+	for (size_t i = 0; top != NULL && i < top->r.disks.n; i++)
+		drop_marks(t, listed, top->r.disks.v[i], m);
+	for (const char *at = top == NULL && noted != NULL ? noted->text : NULL;
+	     (at = task_get(disk, at, "disk")) != NULL;)
+		drop_marks(t, listed, disk, m);
+}
+
+/* Returns whether a record names the host as its peer. */
+static bool
+put_namers(struct task *t, const struct vm *vm, const struct model *m)
+{
+	const char *name = model_host(m, t->host)->name;
+	const struct hostcopy *c;
+	bool any = false;
+
+	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;)
+		if (copyindex_is_known(m, c->host) &&
+		    copyrecord_peer(&c->r, name) != NULL) {
+			task_put(&t->args, "peer_of",
+			    model_host(m, c->host)->name);
+			any = true;
+		}
+	return any;
+}
+
+bool
+replicate_plan_deletion(struct plan *p, struct buf *listed, const struct vm *vm,
+    uint32_t host, bool ends, const struct model *m)
+{
+	const struct hostcopy *c = copyindex_on(m, vm, host);
+	bool demotes = replicate_must_demote(m, vm, host);
+	bool has_own =
+	    demotes || (c != NULL && c->r.role != COPYRECORD_REPLICA);
+	bool is_away = inventory_of(m)->host_error[host] != NULL;
+	bool known;
 	struct task t;
 
-	replication_name(name, h->name, vm);
-	record = notice_find(m, NOTICE_REPLICA, h->cluster, name);
 	task_init(&t, p, model_conf(m), host);
-	replicate_put_subject(&t.args, t.conf, host, vm);
+	replicate_put_subject(&t.args, m, host, vm);
+	task_put(&t.args, "ends", ends ? "yes" : NULL);
+	task_put(&t.args, "volumes_only",
+	    is_away || (has_own && !ends) ? "yes" : NULL);
+	known = put_namers(&t, vm, m) || c != NULL ||
+	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host) != NULL;
+	known &= ends || (!has_own && host != devreach_origin(m, vm));
 	if (!drop_listed(&t, listed, vm, m)) {
-		if (notice_find(m, NOTICE_REPLICA_TRIED, h->cluster, name) ==
-		    NULL) {
+		if (!known && !(ends && demotes)) {
 			task_free(&t);
 			return false;
 		}
-		for (const char *at = record != NULL ? record->text : NULL;
-		     (at = task_get(disk, at, "disk")) != NULL;)
-			drop_marks(&t, listed, disk, m);
+		if (!has_own)
+			drop_counterparts(&t, listed, vm, m);
 	}
 	task_step(&t, TASK_FINISH, REPLICATE_DROP,
-	    "delete the replica of %s, and its snapshots on the source", vm);
-	task_add(p, &t, "delete the replica of %s on %s", vm, h->name);
+	    "delete the replica of %s, and its snapshots on the source",
+	    vm->name);
+	task_add(p, &t, "delete the replica of %s on %s", vm->name,
+	    model_host(m, host)->name);
 	return true;
 }

@@ -7,10 +7,11 @@
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
+#include "core/model/devreach.h"
 #include "core/model/diskid.h"
-#include "core/model/replication.h"
 #include "core/pools/lun.h"
 #include "core/xen/xlcfg.h"
 
@@ -39,6 +40,11 @@ const struct def *
 vmdisk_any_definition(uint32_t *host, const struct vm *vm,
     const struct model *m, struct err *err)
 {
+	struct err why = { 0 };
+
+	if (vm->ncopies > 0 && !model_vm_stale(m, vm) &&
+	    current_check(m, vm, vm->host, err) != 0)
+		return NULL;
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		const struct host *h =
 		    model_host(m, (vm->host + i) % (uint32_t)model_nhosts(m));
@@ -46,11 +52,15 @@ vmdisk_any_definition(uint32_t *host, const struct vm *vm,
 		*host = h->id;
 		if (h->cluster == vm->cluster && h->link == LINK_LIVE &&
 		    def_of_vm(m, vm, h->id) != NULL &&
-		    replication_successor(m, vm, h->id) == MODEL_NONE)
+		    current_check(m, vm, h->id,
+			why.kind == ERR_NONE ? &why : NULL) == 0)
 			return def_of_vm(m, vm, h->id);
 	}
-	err_set(err, ERR_FAILED, "no reachable host has a definition of %s",
-	    vm->name);
+	if (why.kind != ERR_NONE)
+		err_set(err, why.kind, "%s", why.msg);
+	else
+		err_set(err, ERR_FAILED,
+		    "no reachable host has a definition of %s", vm->name);
 	return NULL;
 }
 
@@ -70,6 +80,33 @@ vmdisk_definition(uint32_t *host, const struct vm *vm, const struct model *m,
 	return NULL;
 }
 
+/* Whether no host that is away could run the VM on these disks, or has its
+ * data. */
+static bool
+has_disks_to_itself(const struct vm *vm, const struct model *m)
+{
+	const char *shared = model_conf(m)->clusters[vm->cluster].shared_paths;
+	uint32_t host, origin = devreach_origin(m, vm);
+	const struct def *d = vmdisk_any_definition(&host, vm, m, NULL);
+	size_t own = 0;
+
+	if (d == NULL || (origin < model_nhosts(m) && origin != host))
+		return false;
+	for (const struct obs_disk *o = d->disks; o < d->disks + d->ndisks;
+	     o++) {
+		const struct volume *v;
+
+		if (!vmdisk_is_own(o))
+			continue;
+		v = vmdisk_volume(m, host, o, NULL);
+		if (v == NULL || globs_match(shared, v->path) ||
+		    pool_check_users(m, pool_of_volume(m, v), NULL) != 0)
+			return false;
+		own++;
+	}
+	return own > 0;
+}
+
 int
 vmdisk_check_stopped(const struct vm *vm, const struct model *m,
     struct err *err)
@@ -79,7 +116,9 @@ vmdisk_check_stopped(const struct vm *vm, const struct model *m,
 		return err_set(err, ERR_REFUSED,
 		    "%s is running on %s; shut it down first", vm->name,
 		    model_host(m, vm->host)->name);
-	return pool_check_hosts(m, vm->cluster, err);
+	return has_disks_to_itself(vm, m) ?
+	    0 :
+	    pool_check_hosts(m, vm->cluster, err);
 }
 
 bool

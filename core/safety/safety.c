@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "core/model/current.h"
 #include "core/model/replica.h"
 #include "core/xen/defs.h"
 #include "core/model/move_window.h"
@@ -56,6 +57,17 @@ check_definition(const struct model *m, const struct request *r,
 	    d->name, r->name);
 }
 
+/* Another job may have promoted a copy since this was planned. */
+static int
+check_disks(const struct model *m, const struct request *r, struct err *err)
+{
+	const struct vm *vm = model_find_vm(m, r->cluster, &r->uuid, r->name);
+
+	if (vm == NULL || (r->flags & REQUEST_CHOSEN) != 0)
+		return 0;
+	return current_check_superseded(m, vm, r->host, err);
+}
+
 static int
 check_new(const struct model *m, const struct request *r, struct mono since,
     struct err *err)
@@ -66,7 +78,7 @@ check_new(const struct model *m, const struct request *r, struct mono since,
 
 	if (s.copy != NULL)
 		return safety_refuse_seen(&q, s, err);
-	if (check_definition(m, r, err) != 0 ||
+	if (check_definition(m, r, err) != 0 || check_disks(m, r, err) != 0 ||
 	    replica_check(m, r->host, defs_find(model_defs(m, r->host), &r->uuid,
 	    r->name), NULL, err) != 0 ||
 	    safety_refuse_return(&q, err) != 0)

@@ -47,9 +47,7 @@ check_movable(const struct vm *vm, const struct def *d, const struct model *m,
 		return err_set(err, ERR_REFUSED,
 		    "%s has disks attached that its definition lacks",
 		    vm->name);
-	if (pacemaker_check_unmanaged(m, vm->cluster, vm->name, err) != 0)
-		return -1;
-	return pool_check_hosts(m, vm->cluster, err);
+	return pacemaker_check_unmanaged(m, vm->cluster, vm->name, err);
 }
 
 /* Only raw volumes are copied in ranges. DRBD and iSCSI need other ways in. */
@@ -92,7 +90,8 @@ relocate_plan(struct plan *p, struct newvm *n, const struct model *m,
 	n->cluster = model_host(m, n->host)->cluster;
 	n->mem_kb = d->mem_kb;
 	n->start = vm->ncopies > 0;
-	if (pool_check_hosts(m, n->cluster, err) != 0 ||
+	if (pool_check_hosts(m, vm->cluster, err) != 0 ||
+	    pool_check_hosts(m, n->cluster, err) != 0 ||
 	    newvm_begin(n, p, m, err) != 0 ||
 	    newvm_copy_text(n, d, m, err) != 0)
 		return -1;
@@ -110,5 +109,8 @@ relocate_plan(struct plan *p, struct newvm *n, const struct model *m,
 		if (i + 1 == last ||
 		    !task_is_same(&p->steps[i].req, &p->steps[i + 1].req))
 			plan_after(p, last, i);
+	last = (uint32_t)p->n - 1;
+	trash_end_replication(p, &n->told, vm, m);
+	plan_chain(p, last);
 	return 0;
 }

@@ -42,7 +42,10 @@ tried_ms(const struct model *m, const struct vm *vm, uint32_t host)
 	const struct notice *n =
 	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
 
-	return n != NULL ? n->until_ms : 0;
+	if (n == NULL ||
+	    notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) == INT64_MAX)
+		return 0;
+	return n->until_ms;
 }
 
 /* The host that has waited longest for a round; or MODEL_NONE. An unreachable
@@ -52,15 +55,18 @@ next_target(const struct guard_io *io, const struct vm *vm)
 {
 	const struct model *m = io->model;
 	uint32_t origin = devreach_origin(m, vm), next = MODEL_NONE;
+	const struct hostcopy *own = copyindex_on(m, vm, origin);
 
+	/* After a move, the record on its host may not be reported yet. */
 	if (vm->ncopies > 1 ||
+	    (own != NULL && own->r.role == COPYRECORD_REPLICA) ||
 	    (origin < model_nhosts(m) &&
 		model_host(m, origin)->health != HOST_LIVE))
 		return MODEL_NONE;
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		bool back = model_host(m, i)->health == HOST_LIVE;
 
-		if ((!back && replication_successor(m, vm, i) != MODEL_NONE) ||
+		if ((!back && current_successor(m, vm, i) != MODEL_NONE) ||
 		    !replicaduty_is_due(m, vm, i))
 			continue;
 		if (next == MODEL_NONE ||

@@ -10,8 +10,11 @@
 #include "core/commands/unfinished.h"
 #include "core/model/defdiff.h"
 #include "core/model/pacemaker.h"
+#include "core/pools/copies.h"
 #include "core/pools/dependants.h"
+#include "core/pools/haul.h"
 #include "core/pools/marks.h"
+#include "core/pools/replicate.h"
 #include "core/pools/steps.h"
 #include "core/pools/vmdisk.h"
 
@@ -47,14 +50,85 @@ delete_disk(struct task *t, struct buf *listed, const struct vm *vm,
 }
 
 static int
+delete_definition(struct task *t, struct buf *listed, const struct def *d,
+    uint32_t host, const char *label, const struct model *m, struct err *err)
+{
+	char aside[DISK_PATH_MAX], path[DISK_PATH_MAX + sizeof disabled];
+
+	pool_aside_path(aside, d->path, "deleted", label);
+	snprintf(path, sizeof path, "%s%s", aside, disabled);
+	return steps_rename(t, listed,
+	    &(struct volume){ .host = host,
+		.path = d->path,
+		.name = strrchr(d->path, '/') + 1,
+		.thin = "-" },
+	    path, m, err);
+}
+
+/* Under a label of their own, so that `undelete` brings back only one copy. */
+static int
+delete_outdated(struct task *t, struct buf *listed, const struct vm *vm,
+    uint32_t host, const struct model *m, struct err *err)
+{
+	const struct def *d = def_of_vm(m, vm, host);
+	char label[HAUL_LABEL], aside[DISK_PATH_MAX];
+	const struct volume *v[OBS_DEVICES_MAX];
+	size_t n = replicate_own_disks(v, m, vm, host);
+
+	haul_label(label, m, vm->name, "lost");
+	for (size_t i = 0; i < n; i++) {
+		pool_aside_path(aside, v[i]->path, "deleted", label);
+		if (steps_rename(t, listed, v[i], aside, m, err) != 0)
+			return -1;
+	}
+	if (d == NULL || def_is_another(d, vm))
+		return 0;
+	return delete_definition(t, listed, d, host, label, m, err);
+}
+
+static int
+delete_definitions(struct task *t, struct buf *listed, const struct vm *vm,
+    const char *label, const struct model *m, struct err *err)
+{
+	int rc = 0;
+
+	for (uint32_t i = 0; rc == 0 && i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+		const struct def *d = def_of_vm(m, vm, i);
+
+		if (h->cluster != vm->cluster || h->link != LINK_LIVE)
+			continue;
+		if (replicate_must_demote(m, vm, i))
+			rc = delete_outdated(t, listed, vm, i, m, err);
+		else if (d != NULL)
+			rc = delete_definition(t, listed, d, i, label, m, err);
+	}
+	return rc;
+}
+
+/* Whether it was deleted while a host with its outdated disks was away. */
+static bool
+is_only_outdated(const struct vm *vm, const struct model *m)
+{
+	uint32_t host;
+
+	return vm->ncopies == 0 && current_holder(m, vm) == MODEL_NONE &&
+	    current_check_split(m, vm, NULL) == 0 &&
+	    current_successor(m, vm, vm->def_host) != MODEL_NONE &&
+	    vmdisk_any_definition(&host, vm, m, NULL) == NULL;
+}
+
+static int
 set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
     unsigned parts, const char *label, const struct model *m, struct err *err)
 {
-	char aside[DISK_PATH_MAX], path[DISK_PATH_MAX + sizeof disabled];
+	static const struct def nothing;
 	bool disks = (parts & TRASH_DISKS) != 0,
 	     definitions = (parts & TRASH_DEFINITIONS) != 0;
-	uint32_t host;
-	const struct def *d = vmdisk_definition(&host, vm, m, err);
+	uint32_t host = vm->def_host;
+	const struct def *d = is_only_outdated(vm, m) ?
+	    &nothing :
+	    vmdisk_definition(&host, vm, m, err);
 	struct task t;
 	int rc = 0;
 
@@ -69,22 +143,8 @@ set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
 		if (vmdisk_is_own(&d->disks[i]))
 			rc = delete_disk(&t, listed, vm, &d->disks[i], label, m,
 			    err);
-	for (uint32_t i = 0; definitions && rc == 0 && i < model_nhosts(m);
-	     i++) {
-		const struct host *h = model_host(m, i);
-
-		if (h->cluster != vm->cluster || h->link != LINK_LIVE ||
-		    (d = def_of_vm(m, vm, i)) == NULL)
-			continue;
-		pool_aside_path(aside, d->path, "deleted", label);
-		snprintf(path, sizeof path, "%s%s", aside, disabled);
-		rc = steps_rename(&t, listed,
-		    &(struct volume){ .host = i,
-			.path = d->path,
-			.name = strrchr(d->path, '/') + 1,
-			.thin = "-" },
-		    path, m, err);
-	}
+	if (definitions && rc == 0)
+		rc = delete_definitions(&t, listed, vm, label, m, err);
 	task_add(p, &t, "%s %s",
 	    !disks           ? "set aside the old definitions of" :
 		!definitions ? "set aside the old disks of" :
@@ -93,15 +153,31 @@ set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
 	return rc;
 }
 
+void
+trash_end_replication(struct plan *p, struct buf *listed, const struct vm *vm,
+    const struct model *m)
+{
+	struct buf replicas;
+
+	buf_init(&replicas, TASK_MAX);
+	copies_plan_end(p, &replicas, m, vm);
+	if (replicas.len > 0)
+		buf_printf(listed, "\nIt destroys the replicas of %s:%s",
+		    vm->name, replicas.p);
+	buf_free(&replicas);
+}
+
 int
 trash_delete(struct plan *p, struct buf *listed, const struct vm *vm,
     const struct model *m, struct err *err)
 {
-	if (vmdisk_check_stopped(vm, m, err) != 0 ||
+	if ((!is_only_outdated(vm, m) &&
+		vmdisk_check_stopped(vm, m, err) != 0) ||
 	    pacemaker_check_unmanaged(m, vm->cluster, vm->name, err) != 0 ||
 	    set_aside(p, listed, vm, TRASH_DISKS | TRASH_DEFINITIONS, vm->name,
 		m, err) != 0)
 		return -1;
+	trash_end_replication(p, listed, vm, m);
 	plan_chain(p, 0);
 	return 0;
 }
@@ -156,6 +232,52 @@ permit(struct task *t, const struct volume *v, const struct model *m,
 	return dependants_check_unused(m, v, err);
 }
 
+/* The length of VM in a label "VM-WORD" or "VM-WORD2"; else 0. */
+static size_t
+owner_in(const char *label, const char *word)
+{
+	size_t n = strlen(label), k = strlen(word);
+
+	while (n > 0 && label[n - 1] >= '0' && label[n - 1] <= '9')
+		n--;
+	return n > k + 1 && label[n - k - 1] == '-' &&
+		strncmp(label + n - k, word, k) == 0 ?
+	    n - k - 1 :
+	    0;
+}
+
+/* The outdated disks would get a definition again, and the names that a
+ * failover to this host needs. */
+static int
+check_not_lost(const struct volume *v, const char *path, const struct model *m,
+    struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+	char label[DISK_PATH_MAX], owner[DISK_PATH_MAX], disk[DISK_PATH_MAX];
+	size_t n = owner_in(pool_aside_label(label, v), "lost");
+
+	snprintf(owner, sizeof owner, "%.*s", (int)n, label);
+	if (n > 0 &&
+	    vmdisk_existing(m, model_host(m, v->host)->cluster, owner) != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s is the outdated copy of %s, and must not start again. "
+		    "To "
+		    "read its disks, copy them: see xendeck volume clone "
+		    "--help",
+		    label, owner);
+	for (const struct volume *o = inv->volumes;
+	     o < inv->volumes + inv->nvolumes; o++)
+		if (o->host == v->host &&
+		    marks_is_kind(o->name, MARKS_REPLICA) &&
+		    marks_disk_path(disk, o) && strcmp(disk, path) == 0)
+			return err_set(err, ERR_REFUSED,
+			    "the replica %s needs the name %s for a failover. "
+			    "To "
+			    "read %s, copy it: see xendeck volume clone --help",
+			    o->path, path, v->name);
+	return 0;
+}
+
 static int
 recover(struct task *t, struct buf *listed, const struct volume *v,
     const char *before, const struct model *m, struct err *err)
@@ -166,7 +288,7 @@ recover(struct task *t, struct buf *listed, const struct volume *v,
 	    before);
 	if (fnmatch("*.disabled", path, 0) == 0)
 		path[strlen(path) - strlen(disabled)] = '\0';
-	if (permit(t, v, m, err) != 0)
+	if (check_not_lost(v, path, m, err) != 0 || permit(t, v, m, err) != 0)
 		return -1;
 	return steps_rename(t, listed, v, path, m, err);
 }
@@ -218,6 +340,79 @@ trash_remove(struct task *t, struct buf *listed, const struct volume *v,
 	return rc;
 }
 
+/* Whether a move, a failover or a restore set it aside for that deleted VM. */
+static bool
+is_remnant(const struct volume *v, const char *vm, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	const char *name = strstr(v->name, "..") + 2;
+	char label[DISK_PATH_MAX], path[DISK_PATH_MAX];
+	size_t n = owner_in(pool_aside_label(label, v), "lost");
+
+	if (n == 0)
+		n = owner_in(label, "moved");
+	if (fnmatch("replaced.*", v->name, 0) != 0)
+		return n == strlen(vm) && strncmp(label, vm, n) == 0;
+	snprintf(path, sizeof path, "%.*s%s", (int)(v->name - v->path), v->path,
+	    name);
+	for (const struct volume *o = inv->volumes;
+	     pool_volume(m, v->host, path) == NULL &&
+	     o < inv->volumes + inv->nvolumes;
+	     o++)
+		if (model_host(m, o->host)->cluster ==
+			model_host(m, v->host)->cluster &&
+		    name_before(o, vm) != NULL &&
+		    strcmp(name_before(o, vm), name) == 0)
+			return true;
+	return false;
+}
+
+static bool
+is_meant(const struct volume *v, const char *label, bool undelete,
+    const struct model *m)
+{
+	if (label == NULL || name_before(v, label) != NULL)
+		return true;
+	return !undelete &&
+	    (strcmp(v->name, label) == 0 ||
+		(vmdisk_existing(m, model_host(m, v->host)->cluster, label) ==
+			NULL &&
+		    is_remnant(v, label, m)));
+}
+
+bool
+trash_is_orphan(const struct hostcopy *c, const struct model *m)
+{
+	char name[OBS_NAME_MAX + 1];
+	const struct vm vm = copyindex_subject(name, m, c);
+	const struct hostcopy *top = current_newest(m, &vm);
+
+	return !c->cached && copyindex_is_known(m, c->host) &&
+	    copyindex_owner(m, c) == NULL && current_arrival(m, &vm) == NULL &&
+	    (top == NULL || top->r.role == COPYRECORD_GONE ||
+		copyindex_is_known(m, current_holder_by(m, top)));
+}
+
+/* The replicas and records of VMs that no longer exist, each VM once. */
+static void
+purge_orphans(struct plan *p, struct buf *listed, uint32_t cluster,
+    const char *label, const struct model *m)
+{
+	const struct hostcopy *c, *last = NULL;
+
+	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;) {
+		char name[OBS_NAME_MAX + 1];
+		const struct vm vm = copyindex_subject(name, m, c);
+
+		if (vm.cluster != cluster || !trash_is_orphan(c, m) ||
+		    (label != NULL && strcmp(label, name) != 0) ||
+		    (last != NULL && copyindex_on(m, &vm, last->host) == last))
+			continue;
+		last = c;
+		copies_plan_end(p, listed, m, &vm);
+	}
+}
+
 static int
 plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
     const char *label, bool undelete, const struct model *m, struct err *err)
@@ -231,8 +426,7 @@ plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
 		const struct volume *v = &inv->volumes[i];
 
 		if (!is_set_aside(v, cluster, m) ||
-		    (label != NULL && name_before(v, label) == NULL &&
-			(undelete || strcmp(v->name, label) != 0)))
+		    !is_meant(v, label, undelete, m))
 			continue;
 		fates[i] = FATE_CHOSEN;
 		if (t.conf == NULL)
@@ -252,6 +446,8 @@ plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
 	if (rc == 0 && t.n > 0)
 		task_add(p, &t, "%s %s", undelete ? "recover" : "purge",
 		    label != NULL ? label : "all that was set aside");
+	if (rc == 0 && !undelete)
+		purge_orphans(p, listed, cluster, label, m);
 	task_free(&t);
 	x_free(fates);
 	return rc;

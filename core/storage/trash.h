@@ -1,6 +1,7 @@
 #ifndef CORE_TRASH_H
 #define CORE_TRASH_H
 
+#include "core/model/copyindex.h"
 #include "core/pools/pool.h"
 
 /* Deleting only renames: a VM's volumes and definitions become
@@ -27,5 +28,12 @@ enum trash_part { TRASH_DISKS = 1, TRASH_DEFINITIONS = 2 };
  */
 int trash_moved(struct plan *p, const struct vm *vm, enum trash_part part,
     const struct model *m, struct err *err);
+
+/* Adds the tasks that delete the VM's replicas and records. `listed` gets a
+ * paragraph about them. */
+void trash_end_replication(struct plan *p, struct buf *listed,
+    const struct vm *vm, const struct model *m);
+/* Whether the record's VM no longer exists, so that trash_purge removes it. */
+bool trash_is_orphan(const struct hostcopy *c, const struct model *m);
 
 #endif

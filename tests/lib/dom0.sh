@@ -53,7 +53,7 @@ serve() {
 	ssh-keygen -q -t ed25519 -N '' -f "$tmp/host"
 	for w; do
 		ssh-keygen -q -t ed25519 -N '' -f "$tmp/$w/key"
-		echo "environment=\"FAKE=$tmp/$w\" $(cat "$tmp/$w/key.pub")"
+		echo "environment=\"FAKE=$tmp/$w\",environment=\"COPIES_DIR=$tmp/$w/copies\" $(cat "$tmp/$w/key.pub")"
 	done > "$tmp/authorized"
 	[ "$(id -u)" != 0 ] || mkdir -p /run/sshd
 	for _ in 1 2 3 4 5 6 7 8; do
@@ -62,7 +62,7 @@ serve() {
 			ListenAddress 127.0.0.1:$port
 			HostKey $tmp/host
 			AuthorizedKeysFile $tmp/authorized
-			PermitUserEnvironment FAKE
+			PermitUserEnvironment FAKE,COPIES_DIR
 			StrictModes no
 			PidFile none
 			UsePAM no

@@ -37,6 +37,7 @@ extern const struct verb verb_alarms_history, verb_availability, verb_checks,
 extern const struct verb verb_apply;
 extern const struct verb verb_autostart_disable, verb_autostart_enable;
 extern const struct verb verb_replicate, verb_replica_list, verb_replica_delete;
+extern const struct verb verb_replica_choose;
 extern const struct verb verb_backup_create, verb_backup_run, verb_backup_list,
     verb_backup_restore, verb_backup_test, verb_backup_extract, verb_backup_key,
     verb_backup_ls, verb_backup_get,

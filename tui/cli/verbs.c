@@ -96,6 +96,7 @@ const struct verb *const verbs[] = {
 	&verb_backup_delete, &verb_backup_extract, &verb_backup_key,
 	&verb_backup_run,
 	&verb_replicate, &verb_replica_list, &verb_replica_delete,
+	&verb_replica_choose,
 	&verb_task,
 	&verb_fit,
 	&verb_outlook,

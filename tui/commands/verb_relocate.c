@@ -19,26 +19,36 @@ plan(struct verb_result *out, const struct verb_call *call,
 	    verb_call_host(&n.host, verb_call_option(call, "--to"), m, err) !=
 		0)
 		return -1;
-	if (n.pool_name == NULL)
+	if (n.pool_name == NULL && n.host == MODEL_NONE)
 		return err_set(err, ERR_USAGE, "missing --pool");
 	if (n.host == MODEL_NONE)
 		n.host = n.moved->host;
+	if (n.pool_name == NULL) {
+		const struct pool *roomy = pool_find(m,
+		    model_host(m, n.host)->cluster, n.host, NULL, err);
+
+		if (roomy == NULL)
+			return -1;
+		n.pool_name = roomy->name;
+	}
 	placement_objects(rule, sizeof rule, m, n.moved, n.host, NULL);
 	out->plan.title = x_asprintf("move %s to pool %s on %s", n.moved->name,
 	    n.pool_name, model_host(m, n.host)->name);
 	rc = relocate_plan(&out->plan, &n, m, err);
 	snprintf(out->warning, sizeof out->warning,
 	    "%s is down while %s copied. The old disks are kept "
-	    "until: xendeck purge %s-moved%s%s",
+	    "until: xendeck purge %s-moved%s%s%.500s",
 	    n.moved->name, n.warm ? "the last changes are" : "its disks are",
-	    n.moved->name, rule[0] != '\0' ? "\n" : "", rule);
+	    n.moved->name, rule[0] != '\0' ? "\n" : "", rule,
+	    n.told.len > 0 ? n.told.p : "");
 	newvm_free(&n);
 	return rc;
 }
 
 static const struct verb_option options[] = {
 	{ "--to", NULL, "HOST", "a host of any cluster; else the VM's own" },
-	{ "--pool", NULL, "NAME", "the storage pool there" },
+	{ "--pool", NULL, "NAME",
+	    "the pool there; else the one with most space" },
 	{ "--with-disks", NULL, NULL, "ignored: it always copies the disks" },
 	{ .name = NULL },
 };

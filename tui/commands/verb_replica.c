@@ -8,8 +8,11 @@
 #include "core/base/units.h"
 #include "core/model/devreach.h"
 #include "core/model/replicaduty.h"
+#include "core/pools/copies.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
+#include "core/safety/safety.h"
+#include "core/storage/trash.h"
 #include "tui/commands/verb_offers.h"
 #include "tui/session/target.h"
 #include "tui/term/text.h"
@@ -21,7 +24,7 @@ is_target(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	return replicaduty_wants(m, vm, host) ||
 	    (host != devreach_origin(m, vm) &&
-		replication_notice(m, NOTICE_REPLICA_TRIED, vm, host) != NULL);
+		replicaduty_has_had(m, vm, host));
 }
 
 /* One round that cannot run does not stop the others. */
@@ -173,40 +176,59 @@ is_meant(const struct verb_call *call, const char *vm)
 	return call->args.n == 0;
 }
 
-static void
-put_row(struct listing *out, const struct model *m, const struct vm *vm,
-    const struct host *h, bool exists)
-{
-	const char *cluster = model_conf(m)->clusters[h->cluster].name;
-	const struct notice *n =
-	    replication_notice(m, NOTICE_REPLICATED, vm, h->id);
-	int64_t ms = n != NULL ? n->until_ms - NOTICE_LASTING_MS : 0;
-	char date[TEXT_MAX] = "", why[NOTICE_TEXT];
-	const char *trouble =
-	    exists ? replicaduty_trouble(why, m, vm, h->id) : "its VM is gone";
+struct row {
+	const char *vm, *from;
+	const struct host *on;
+	int64_t ms;          /* of the replica; 0: it has none */
+	const char *trouble; /* or NULL */
+};
 
-	if (trouble == NULL && replicaduty_age_ms(m, vm, h->id) == INT64_MAX)
-		trouble = "it needs a round";
-	if (n != NULL)
-		text_date(date, ms);
+static void
+put_row(struct listing *out, const struct model *m, const struct row *r)
+{
+	const char *cluster = model_conf(m)->clusters[r->on->cluster].name;
+	int64_t age_ms = r->ms > 0 ? notice_since_ms(m, r->ms) : INT64_MAX;
+	char date[TEXT_MAX] = "";
+
+	if (r->ms > 0)
+		text_date(date, r->ms);
 	listing_row(out);
 	listing_about(out,
 	    &(struct subject){ .kind = FOR_VM,
 		.cluster = cluster,
-		.host = h->name,
-		.vm = vm->name });
-	listing_alert(out, trouble != NULL);
+		.host = r->on->name,
+		.vm = r->vm });
+	listing_alert(out, r->trouble != NULL);
 	listing_text(out, cluster);
-	listing_text(out, vm->name);
-	listing_text(out, n != NULL ? n->text : "");
-	listing_text(out, h->name);
+	listing_text(out, r->vm);
+	listing_text(out, r->ms > 0 ? r->from : "");
+	listing_text(out, r->on->name);
 	listing_text(out, date);
-	listing_duration(out, n != NULL ? model_wall_ms(m) - ms : -1);
-	listing_text(out, trouble != NULL ? trouble : "ok");
+	listing_duration(out, age_ms != INT64_MAX ? age_ms : -1);
+	listing_text(out, r->trouble != NULL ? r->trouble : "ok");
 }
 
 static void
-put_orphans(struct listing *out, const struct verb_call *call,
+put_replica(struct listing *out, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	uint32_t origin = devreach_origin(m, vm);
+	char why[NOTICE_TEXT];
+	struct row r = { vm->name,
+		origin < model_nhosts(m) ? model_host(m, origin)->name : "",
+		model_host(m, host), replicaduty_time_ms(m, vm, host),
+		replicaduty_trouble(why, m, vm, host) };
+
+	if (r.trouble == NULL && r.ms == 0)
+		r.trouble = "it needs a round";
+	put_row(out, m, &r);
+}
+
+static const char gone[] = "its VM is gone";
+
+/* The replicas that only the journal knows. */
+static void
+put_noted_orphans(struct listing *out, const struct verb_call *call,
     const struct model *m)
 {
 	for (const struct notice *n = NULL;
@@ -219,13 +241,28 @@ put_orphans(struct listing *out, const struct verb_call *call,
 			host = conf_find_host(model_conf(m), name);
 		}
 		if (host != CONF_NO_HOST && is_meant(call, slash + 1) &&
-		    vmdisk_existing(m, n->cluster, slash + 1) == NULL)
+		    vmdisk_existing(m, n->cluster, slash + 1) == NULL &&
+		    !copyindex_is_known(m, host))
 			put_row(out, m,
-			    &(struct vm){
-				.cluster = n->cluster, .name = slash + 1 },
-			    model_host(m, host), false);
+			    &(struct row){
+				slash + 1, "", model_host(m, host), 0, gone });
 		x_free(name);
 	}
+}
+
+static void
+put_orphans(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct hostcopy *c;
+
+	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;)
+		if (c->r.role == COPYRECORD_REPLICA &&
+		    is_meant(call, c->r.vm) && copyindex_owner(m, c) == NULL)
+			put_row(out, m,
+			    &(struct row){ c->r.vm, c->r.source,
+				model_host(m, c->host), c->r.ms, gone });
+	put_noted_orphans(out, call, m);
 }
 
 static void
@@ -253,7 +290,7 @@ list_replicas(struct listing *out, const struct verb_call *call,
 			continue;
 		for (uint32_t k = 0; k < model_nhosts(m); k++)
 			if (is_target(m, vm, k))
-				put_row(out, m, vm, model_host(m, k), true);
+				put_replica(out, m, vm, k);
 	}
 	put_orphans(out, call, m);
 }
@@ -269,6 +306,34 @@ const struct verb verb_replica_list = {
 };
 
 /* --- replica delete --- */
+
+/* The replica of the VM of that name, and those of its deleted namesakes. */
+static bool
+add_deletions(struct plan *p, struct buf *listed, const char *name,
+    const struct host *h, const struct model *m)
+{
+	const struct vm *vm = vmdisk_existing(m, h->cluster, name);
+	char text[OBS_NAME_MAX + 1];
+	struct vm subject = { .cluster = h->cluster, .name = text };
+	const struct hostcopy *c;
+	bool any = false;
+
+	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;) {
+		if (c->host != h->id || strcmp(c->r.vm, name) != 0 ||
+		    copyindex_owner(m, c) != NULL)
+			continue;
+		subject = copyindex_subject(text, m, c);
+		any |= replicate_plan_deletion(p, listed, &subject, h->id,
+		    false, m);
+	}
+	if (vm == NULL && any)
+		return true;
+	snprintf(text, sizeof text, "%s", name);
+	subject.uuid = (struct uuid){ { 0 } };
+	return replicate_plan_deletion(p, listed, vm != NULL ? vm : &subject,
+		   h->id, false, m) ||
+	    any;
+}
 
 static int
 plan_delete(struct verb_result *out, const struct verb_call *call,
@@ -291,7 +356,7 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		if ((on != MODEL_NONE && i != on) ||
 		    !conf_about(model_conf(m),
 			verb_call_option(call, "--cluster"), h->cluster) ||
-		    !replicate_plan_deletion(&out->plan, &listed, name, i, m))
+		    !add_deletions(&out->plan, &listed, name, h, m))
 			continue;
 		if (inventory_of(m)->host_error[i] != NULL)
 			verb_warn(out,

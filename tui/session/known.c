@@ -161,6 +161,9 @@ known_tell(const struct session *s, uint32_t host)
 	char age[TEXT_MAX];
 
 	if (!h->seen) {
+		if (h->ncopies > 0)
+			fprintf(stderr, "xendeck: only the VMs with a replica are "
+			    "known to have run on %s\n", h->name);
 		tell_idle(s, host);
 	} else if (h->recalled) {
 		text_age(age, mono_diff_ms(model_now(s->model), h->last));

@@ -21,6 +21,7 @@
 #include "core/ha/failover.h"
 #include "core/jobs/maintenance.h"
 #include "core/jobs/oath.h"
+#include "core/model/copyindex.h"
 #include "tui/session/asking.h"
 #include "tui/session/background.h"
 #include "tui/session/memory.h"
@@ -35,6 +36,7 @@ struct work {
 	struct asking asking;
 	struct memory memory;
 	uint64_t settled; /* generation of the model that maintenance was settled by */
+	uint64_t copies;  /* the hosts' last report of records that the journal has */
 	uint64_t listing; /* serial of the inventory that the journal has */
 	struct background_watch watch;
 	char operator[128];
@@ -430,6 +432,9 @@ work_turn(struct work *w, struct mono *deadline)
 	notice_review_down(w->s->model, &(struct notice_sink){ put_notice, w });
 	memory_turn(&w->memory);
 	remember_disks(w);
+	if (w->keep)
+		copyindex_review(w->s->model, &w->copies,
+		    &(struct notice_sink){ put_notice, w });
 	jobs_turn(w->jobs, w->s->model, loop_now(), loop_wall_ms(), deadline);
 	while (jobs_take(w->jobs, &e)) {
 		carry_out(w, &e);

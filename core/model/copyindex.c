@@ -1,0 +1,304 @@
+/* One array for the whole model, sorted by the VM's identity. So a VM without
+ * records costs two searches, however many hosts there are. */
+#include "core/model/copyindex.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/model/model_priv.h"
+#include "core/xen/defread.h"
+
+/* --- Keeping --- */
+
+/* Those without a UUID come first. */
+static int
+compare(const struct copyrecord *r, const struct uuid *uuid, const char *name)
+{
+	int order = uuid_cmp(&r->uuid, uuid);
+
+	return order == 0 && uuid_is_nil(uuid) ? strcmp(r->vm, name) : order;
+}
+
+static int
+by_identity(const void *x, const void *y)
+{
+	const struct hostcopy *a = x, *b = y;
+	int order = compare(&a->r, &b->r.uuid, b->r.vm);
+
+	if (order != 0)
+		return order;
+	if (a->host != b->host)
+		return a->host < b->host ? -1 : 1;
+	return (int)a->cached - (int)b->cached;
+}
+
+static void
+name_notice(char out[NOTICE_KEY], const struct model *m, uint32_t host,
+    const struct copyrecord *r)
+{
+	char uuid[UUID_STR];
+
+	uuid_format(uuid, &r->uuid);
+	snprintf(out, NOTICE_KEY, "%s\t%s", model_host(m, host)->name,
+	    uuid_is_nil(&r->uuid) ? r->vm : uuid);
+}
+
+/* The host's reported records, or with a name its cached one of that name. */
+static void
+drop(struct model *m, uint32_t host, const char *cached)
+{
+	char name[NOTICE_KEY] = "";
+	size_t n = 0;
+
+	for (struct hostcopy *c = m->copies; c < m->copies + m->ncopies; c++) {
+		bool meant = c->host == host && c->cached == (cached != NULL);
+
+		if (meant && cached != NULL)
+			name_notice(name, m, host, &c->r);
+		if (meant && (cached == NULL || strcmp(name, cached) == 0))
+			arena_free(&c->mem);
+		else
+			m->copies[n++] = *c;
+	}
+	m->ncopies = n;
+}
+
+static void
+read_definition(struct hostcopy *c)
+{
+	struct def *d = arena_alloc(&c->mem, sizeof *d);
+
+	if (def_read(d, &c->mem, c->r.def_shown, strlen(c->r.def_shown))) {
+		d->path = c->r.def_path;
+		c->def = d;
+	}
+}
+
+/* False: a record is damaged. */
+static bool
+add(struct model *m, uint32_t host, bool cached, const char *text)
+{
+	bool whole = true;
+
+	for (;;) {
+		struct hostcopy c = { .host = host, .cached = cached };
+		int rc = copyrecord_read(&c.r, &c.mem, &text);
+
+		if (rc <= 0)
+			arena_free(&c.mem);
+		if (rc == 0)
+			break;
+		whole &= rc > 0;
+		if (rc < 0)
+			continue;
+		read_definition(&c);
+		m->copies = x_grow(m->copies, m->ncopies, &m->copies_cap,
+		    sizeof *m->copies);
+		m->copies[m->ncopies++] = c;
+	}
+	if (m->ncopies > 1)
+		qsort(m->copies, m->ncopies, sizeof *m->copies, by_identity);
+	return whole;
+}
+
+void
+model_take_copies(struct model *m, struct host_node *h)
+{
+	const struct hostsetup *setup = &h->defs->setup;
+
+	drop(m, h->pub.id, NULL);
+	h->reports_copies = hostsetup_get(setup, "copies", "listed") != NULL;
+	if (hostsetup_get(setup, "copy", NULL) != NULL)
+		h->reports_copies &= add(m, h->pub.id, false, setup->text);
+	h->copies_report = ++m->copies_reports;
+}
+
+void
+model_take_cached_copy(struct model *m, const struct notice *n)
+{
+	char name[COPYRECORD_HOST];
+	uint32_t host =
+	    conf_find_host(m->conf, copyrecord_peer_name(name, n->name));
+
+	if (host == CONF_NO_HOST)
+		return;
+	drop(m, host, n->name);
+	if (n->until_ms != 0)
+		add(m, host, true, n->text);
+}
+
+void
+model_free_copies(struct model *m)
+{
+	for (size_t i = 0; i < m->ncopies; i++)
+		arena_free(&m->copies[i].mem);
+	x_free(m->copies);
+}
+
+/* --- Finding --- */
+
+bool
+copyindex_is_reported(const struct model *m, uint32_t host)
+{
+	return host < m->nhosts && m->hosts[host].reports_copies;
+}
+
+bool
+copyindex_is_known(const struct model *m, uint32_t host)
+{
+	return copyindex_is_reported(m, host) &&
+	    m->hosts[host].pub.health == HOST_LIVE;
+}
+
+/* The first record of that identity from `from` on; else ncopies. */
+static size_t
+search(const struct model *m, size_t from, const struct uuid *uuid,
+    const char *name)
+{
+	for (size_t end = m->ncopies; from < end;) {
+		size_t middle = from + (end - from) / 2;
+
+		if (compare(&m->copies[middle].r, uuid, name) < 0)
+			from = middle + 1;
+		else
+			end = middle;
+	}
+	return from < m->ncopies &&
+		compare(&m->copies[from].r, uuid, name) == 0 ?
+	    from :
+	    m->ncopies;
+}
+
+static size_t
+search_vm(const struct model *m, size_t from, const struct vm *vm)
+{
+	size_t at = search(m, from, &(struct uuid){ { 0 } }, vm->name);
+
+	return at < m->ncopies ? at : search(m, from, &vm->uuid, vm->name);
+}
+
+/* The cache counts only for a host that cannot be asked. */
+const struct hostcopy *
+copyindex_next(const struct model *m, const struct vm *vm, size_t *at)
+{
+	while (*at < m->ncopies) {
+		const struct hostcopy *c;
+
+		if (vm != NULL && (*at = search_vm(m, *at, vm)) == m->ncopies)
+			break;
+		c = &m->copies[(*at)++];
+		if ((vm == NULL ||
+			m->hosts[c->host].pub.cluster == vm->cluster) &&
+		    !(c->cached && copyindex_is_known(m, c->host)))
+			return c;
+	}
+	return NULL;
+}
+
+const struct hostcopy *
+copyindex_on(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct hostcopy *best = NULL, *c;
+
+	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;)
+		if (c->host == host &&
+		    (best == NULL ||
+			c->r.lineage.generation > best->r.lineage.generation))
+			best = c;
+	return best;
+}
+
+const struct vm *
+copyindex_owner(const struct model *m, const struct hostcopy *c)
+{
+	uint32_t cluster = m->hosts[c->host].pub.cluster;
+	const struct vm_node *v = uuid_is_nil(&c->r.uuid) ?
+	    vmindex_by_name(&m->vms, cluster, c->r.vm) :
+	    vmindex_by_uuid(&m->vms, cluster, &c->r.uuid);
+
+	return v != NULL && (v->vm.ncopies > 0 || v->vm.defined) ? &v->vm :
+								   NULL;
+}
+
+struct vm
+copyindex_subject(char name[OBS_NAME_MAX + 1], const struct model *m,
+    const struct hostcopy *c)
+{
+	snprintf(name, OBS_NAME_MAX + 1, "%s", c->r.vm);
+	return (struct vm){ .cluster = m->hosts[c->host].pub.cluster,
+		.uuid = c->r.uuid,
+		.name = name };
+}
+
+/* --- The journal's cache --- */
+
+static bool
+is_cached(const struct copyrecord *r)
+{
+	return r->role == COPYRECORD_CURRENT || r->role == COPYRECORD_GONE;
+}
+
+void
+copyindex_cache(const struct model *m, uint32_t host,
+    const struct copyrecord *r, const struct notice_sink *to)
+{
+	char name[NOTICE_KEY];
+	struct buf text;
+
+	buf_init(&text, COPYRECORD_MAX);
+	name_notice(name, m, host, r);
+	if (is_cached(r))
+		copyrecord_write(&text, r);
+	notice_keep(m,
+	    (struct notice){ .kind = NOTICE_COPY,
+		.cluster = m->hosts[host].pub.cluster,
+		.name = name,
+		.text = text.len > 0 ? text.p : NULL },
+	    to);
+	buf_free(&text);
+}
+
+static bool
+has_reported(const struct model *m, const struct hostcopy *cached)
+{
+	return cached > m->copies && !cached[-1].cached &&
+	    cached[-1].host == cached->host &&
+	    compare(&cached[-1].r, &cached->r.uuid, cached->r.vm) == 0;
+}
+
+struct change {
+	uint32_t host;
+	struct copyrecord r;
+};
+
+/* The changes are collected first, as each of them reorders the index. */
+void
+copyindex_review(const struct model *m, uint64_t *seen,
+    const struct notice_sink *to)
+{
+	struct arena a = { NULL };
+	struct change *v;
+	size_t n = 0;
+
+	if (*seen == m->copies_reports)
+		return;
+	v = arena_array(&a, m->ncopies + 1, sizeof *v);
+	for (const struct hostcopy *c = m->copies; c < m->copies + m->ncopies;
+	     c++) {
+		if (m->hosts[c->host].copies_report <= *seen ||
+		    !copyindex_is_known(m, c->host) ||
+		    (c->cached && has_reported(m, c)))
+			continue;
+		v[n] = (struct change){ c->host, c->r };
+		if (c->cached) /* the host has it no more */
+			copyrecord_init(&v[n].r, arena_strdup(&a, c->r.vm),
+			    &c->r.uuid);
+		n++;
+	}
+	*seen = m->copies_reports;
+	for (size_t i = 0; i < n; i++)
+		copyindex_cache(m, v[i].host, &v[i].r, to);
+	arena_free(&a);
+}

@@ -1,0 +1,158 @@
+/* What ran on a host that has been down since before this model began. The
+ * journal may know, but it may be lost or old, and the records on the other
+ * hosts are not. So a replica shows its VM on its source, and a VM that has
+ * since been promoted elsewhere is taken off. */
+#include <string.h>
+
+#include "core/model/current.h"
+#include "core/model/model_priv.h"
+#include "core/model/replication.h"
+
+/* Xen's last domain ID. The stand-ins count down from it. */
+enum { LAST_DOMID = 32751 };
+
+/* The unreachable host whose disks this replica could replace; or MODEL_NONE.
+ */
+static uint32_t
+lost_source(const struct model *m, const struct hostcopy *c)
+{
+	char name[OBS_NAME_MAX + 1];
+	const struct vm subject = copyindex_subject(name, m, c);
+	struct replica r;
+
+	if (c->def == NULL || !replication_find(&r, m, &subject, c->host) ||
+	    r.record != c || model_host(m, r.source)->link != LINK_DOWN)
+		return MODEL_NONE;
+	return r.source;
+}
+
+const struct def *
+model_next_stranded(const struct model *m, uint32_t cluster, size_t *at,
+    uint32_t *source)
+{
+	const struct hostcopy *c;
+
+	while ((c = copyindex_next(m, NULL, at)) != NULL)
+		if (model_host(m, c->host)->cluster == cluster &&
+		    (*source = lost_source(m, c)) != MODEL_NONE)
+			return c->def;
+	return NULL;
+}
+
+static bool
+is_unobserved(const struct host *h)
+{
+	return h->link == LINK_DOWN && (!h->seen || h->recalled);
+}
+
+/* Else the VM may run on a host that has not answered yet. */
+static bool
+has_heard_all(const struct model *m, uint32_t cluster)
+{
+	for (const struct host_node *h = m->hosts; h < m->hosts + m->nhosts;
+	     h++)
+		if (h->pub.cluster == cluster && h->defs == NULL &&
+		    h->pub.link != LINK_DOWN && h->pub.link != LINK_REFUSED)
+			return false;
+	return true;
+}
+
+/* A later round or report, or a stop, overrules this replica's word. */
+static bool
+ran_last(const struct model *m, const struct vm *vm, const struct hostcopy *c,
+    const struct host *source)
+{
+	struct replica newest;
+
+	return c->r.running && vm->ncopies == 0 && vm->seen_on == MODEL_NONE &&
+	    replication_newest(&newest, m, vm) && newest.record == c &&
+	    (!source->seen || source->last_wall_ms < c->r.ms) &&
+	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL;
+}
+
+static void
+seat(struct model *m, struct host_node *h, const struct vm *vm,
+    const struct def *def)
+{
+	struct obs_dom d;
+
+	obs_dom_init(&d);
+	d.domid = LAST_DOMID - (uint32_t)h->nseats;
+	d.uuid = vm->uuid;
+	d.name = vm->name;
+	d.type = def->type;
+	d.flags = DOM_BLOCKED;
+	d.vcpus = def->vcpus;
+	d.vcpus_max = def->vcpus_max;
+	d.mem_kb = def->mem_kb;
+	d.maxmem_kb = def->maxmem_kb;
+	model_seat(m, h, &d);
+}
+
+static void
+add_replicated(struct model *m, const struct hostcopy *c)
+{
+	uint32_t source = lost_source(m, c);
+	struct host_node *h = source != MODEL_NONE ? &m->hosts[source] : NULL;
+	const struct vm *vm;
+
+	if (h == NULL || !is_unobserved(&h->pub) ||
+	    !has_heard_all(m, h->pub.cluster))
+		return;
+	if (copyindex_owner(m, c) == NULL) {
+		m->stale_defs[h->pub.cluster] = true;
+		model_settle_defs(m);
+	}
+	vm = copyindex_owner(m, c);
+	if (vm != NULL && ran_last(m, vm, c, &h->pub))
+		seat(m, h, vm, c->def);
+}
+
+/* Whether the VM has gone on elsewhere since that host was last heard of. */
+static bool
+has_moved_on(const struct model *m, const struct vm *vm, const struct host *h)
+{
+	const struct notice *ran =
+	    notice_find(m, NOTICE_RAN, vm->cluster, vm->name);
+	uint32_t holder = current_holder(m, vm);
+
+	if (holder != MODEL_NONE)
+		return holder != h->id;
+	for (size_t i = 0; i < vm->ncopies; i++)
+		if (vm->copies[i].host != h->id &&
+		    model_host(m, vm->copies[i].host)->recalled &&
+		    model_host(m, vm->copies[i].host)->last_wall_ms >
+			h->last_wall_ms)
+			return true;
+	return ran != NULL && strcmp(ran->text, h->name) != 0 &&
+	    conf_find_host(m->conf, ran->text) != CONF_NO_HOST &&
+	    ran->until_ms - NOTICE_LASTING_MS > h->last_wall_ms;
+}
+
+static void
+drop_moved(struct model *m, struct host_node *h)
+{
+	for (size_t i = 0; i < h->nseats;)
+		if (has_moved_on(m, &h->seats[i].vm->vm, &h->pub))
+			model_take_from(m, h, h->seats[i].vm);
+		else
+			i++;
+}
+
+void
+model_settle_stranded(struct model *m)
+{
+	const struct hostcopy *c;
+	bool any = false;
+
+	if (m->stranded_generation == m->generation)
+		return;
+	for (struct host_node *h = m->hosts; h < m->hosts + m->nhosts; h++)
+		if (is_unobserved(&h->pub)) {
+			drop_moved(m, h);
+			any = true;
+		}
+	for (size_t at = 0; any && (c = copyindex_next(m, NULL, &at)) != NULL;)
+		add_replicated(m, c);
+	m->stranded_generation = m->generation;
+}

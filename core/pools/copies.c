@@ -1,0 +1,345 @@
+/* A step reads the records itself, so a plan only adds what it knows of the
+ * hosts that the step does not ask. */
+#include "core/pools/copies.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/hash.h"
+#include "core/model/defdiff.h"
+#include "core/model/devreach.h"
+#include "core/pools/replicate.h"
+#include "core/pools/vmdisk.h"
+#include "core/xen/defread.h"
+
+static const char *
+name_of(const struct model *m, uint32_t host)
+{
+	return model_host(m, host)->name;
+}
+
+static bool
+is_beside(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	return model_host(m, host)->cluster == vm->cluster;
+}
+
+/* --- Arguments --- */
+
+static void
+put_uuid(struct buf *args, const char *key, const struct uuid *uuid)
+{
+	char text[UUID_STR];
+
+	uuid_format(text, uuid);
+	task_put(args, key, uuid_is_nil(uuid) ? NULL : text);
+}
+
+/* A domain's own UUID is no identity, as xl makes one up at each start. */
+void
+copies_put_uuid(struct buf *args, const struct model *m, const struct vm *vm)
+{
+	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+	const struct hostcopy *c;
+
+	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;)
+		if (!uuid_is_nil(&c->r.uuid)) {
+			put_uuid(args, "copy_uuid", &c->r.uuid);
+			return;
+		}
+	if (d != NULL)
+		put_uuid(args, "copy_uuid", &d->uuid);
+}
+
+static struct lineage
+known_lineage(const struct model *m, const struct vm *vm)
+{
+	struct lineage all = { .n = 0 };
+	const struct hostcopy *c;
+
+	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;)
+		lineage_merge(&all, &c->r.lineage);
+	return all;
+}
+
+static bool
+is_peer(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct hostcopy *top = current_newest(m, vm);
+
+	return copyindex_on(m, vm, host) != NULL ||
+	    (top != NULL && copyrecord_peer(&top->r, name_of(m, host)) != NULL);
+}
+
+void
+copies_put_known(struct buf *args, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	const struct lineage known = known_lineage(m, vm);
+	char text[LINEAGE_TEXT];
+	struct replica newest;
+
+	task_put(args, "generation", lineage_format(text, &known));
+	task_put(args, "boot_id", model_host(m, host)->facts.boot_id);
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (i != host && is_beside(m, vm, i) && is_peer(m, vm, i))
+			task_put(args, "peer", name_of(m, i));
+	if (replication_newest(&newest, m, vm) && newest.record != NULL)
+		task_put(args, "newest_mark", newest.record->r.mark);
+}
+
+/* A plan that is made again must be the same, so the token is not drawn. It
+ * differs for each host and each history. */
+void
+copies_put_raise(struct buf *args, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	const struct lineage known = known_lineage(m, vm);
+	const char *name = name_of(m, host);
+	uint64_t hash = hash_more(HASH_START, name, strlen(name));
+
+	copies_put_known(args, m, vm, host);
+	hash = hash_more(hash, known.tokens, known.n * sizeof *known.tokens);
+	if (copyindex_is_reported(m, host))
+		task_putf(args, "generation_token", "%08" PRIx32,
+		    (uint32_t)(hash ^ hash >> 32));
+}
+
+static void
+begin(struct task *t, const struct plan *p, const struct model *m,
+    const struct vm *vm, uint32_t host)
+{
+	task_init(t, p, model_conf(m), host);
+	task_put(&t->args, "vm", vm->name);
+	copies_put_uuid(&t->args, m, vm);
+}
+
+/* --- Choosing a copy --- */
+
+bool
+copies_are_several(const struct model *m, const struct vm *vm)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (copyindex_is_reported(m, i) &&
+		    (replication_notice(m, NOTICE_REPLICA_TRIED, vm, i) !=
+			    NULL ||
+			replication_noted_successor(m, vm, i) != MODEL_NONE))
+			return true;
+	return current_newest(m, vm) != NULL;
+}
+
+/* A host that defines the VM with other disks may have a copy too. */
+static void
+put_choice(struct buf *args, const struct model *m, const struct vm *vm,
+    uint32_t host, const struct def *d)
+{
+	char path[DISK_PATH_MAX];
+
+	for (size_t i = 0; i < d->ndisks; i++)
+		if (vmdisk_is_own(&d->disks[i]) &&
+		    vmdisk_path(path, &d->disks[i], NULL) == 0)
+			task_put(args, "disk", path);
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (is_beside(m, vm, i) && def_of_vm(m, vm, i) != NULL &&
+		    !devreach_is_shared(m, vm, host, i))
+			task_put(args, "peer", name_of(m, i));
+}
+
+int
+copies_plan_claim(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host, struct err *err)
+{
+	const struct def *d = def_of_vm(m, vm, host);
+	uint32_t absent = current_absent_peer(m, vm);
+	struct task t;
+
+	if (d == NULL)
+		return err_set(err, ERR_REFUSED, "%s has no definition of %s",
+		    name_of(m, host), vm->name);
+	begin(&t, p, m, vm, host);
+	copies_put_raise(&t.args, m, vm, host);
+	if (current_holder(m, vm) != host ||
+	    current_check_split(m, vm, NULL) != 0)
+		put_choice(&t.args, m, vm, host, d);
+	task_step(&t, TASK_FINISH, COPIES_CLAIM,
+	    "record that the disks of %s on %s are the current ones%s%s%s",
+	    vm->name, name_of(m, host), absent != MODEL_NONE ? "; " : "",
+	    absent != MODEL_NONE ? name_of(m, absent) : "",
+	    absent != MODEL_NONE ? " may have a newer copy" : "");
+	task_add(p, &t, "choose the disks of %s on %s", vm->name,
+	    name_of(m, host));
+	return 0;
+}
+
+/* --- A changed definition --- */
+
+static bool
+needs_update(const struct hostcopy *c, const struct def *d)
+{
+	return c->r.mark[0] != '\0' || strcmp(c->r.vm, d->name) != 0 ||
+	    uuid_cmp(&c->r.uuid, &d->uuid) != 0;
+}
+
+static void
+add_update(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host, const struct def *d)
+{
+	struct task t;
+
+	begin(&t, p, m, vm, host);
+	task_put(&t.args, "new_name", d->name);
+	put_uuid(&t.args, "new_uuid", &d->uuid);
+	task_put(&t.args, "def_text", d->text);
+	task_step(&t, TASK_FINISH, COPIES_UPDATE,
+	    "bring the record of %s on %s up to date", vm->name,
+	    name_of(m, host));
+	task_add(p, &t, "change %s", vm->name);
+}
+
+static bool
+misses_change(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct hostcopy *c = copyindex_on(m, vm, host);
+	struct replica r;
+
+	if (!copyindex_is_known(m, host) && is_peer(m, vm, host))
+		return c == NULL || c->r.role == COPYRECORD_REPLICA;
+	return replication_find(&r, m, vm, host) && r.record == NULL;
+}
+
+void
+copies_plan_update(struct plan *p, struct buf *told, const struct model *m,
+    const struct vm *vm, const char *text, uint32_t after)
+{
+	struct arena a = { NULL };
+	struct def d;
+	bool readable = def_read(&d, &a, text, strlen(text));
+
+	for (uint32_t i = 0; readable && i < model_nhosts(m); i++) {
+		const struct hostcopy *c = copyindex_on(m, vm, i);
+
+		if (c != NULL && copyindex_is_known(m, i) &&
+		    needs_update(c, &d)) {
+			add_update(p, m, vm, i, &d);
+			if (after != UINT32_MAX)
+				plan_after(p, (uint32_t)p->n - 1, after);
+		}
+		if (told != NULL && is_beside(m, vm, i) &&
+		    misses_change(m, vm, i))
+			buf_printf(told,
+			    "A replica on %s gets the change only with its "
+			    "next "
+			    "round.\n",
+			    name_of(m, i));
+	}
+	arena_free(&a);
+}
+
+int
+copies_check_rename(const struct model *m, const struct vm *vm, struct err *err)
+{
+	const struct hostcopy *top = current_newest(m, vm);
+	uint32_t absent = current_absent_peer(m, vm);
+	struct replica r;
+
+	if (absent != MODEL_NONE && uuid_is_nil(&top->r.uuid))
+		return err_set(err, ERR_UNREACHABLE,
+		    "%s has no UUID, so its copy on %s, which is unreachable, "
+		    "is known only by its name",
+		    vm->name, name_of(m, absent));
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		if (current_successor(m, vm, i) != MODEL_NONE ||
+		    (copyindex_is_reported(m, i) &&
+			replication_find(&r, m, vm, i) && r.record == NULL))
+			return err_set(err, ERR_REFUSED,
+			    "the copy of %s on %s would not follow a new name; "
+			    "first run: xendeck replicate %s",
+			    vm->name, name_of(m, i), vm->name);
+	}
+	return current_check_split(m, vm, err);
+}
+
+/* --- The end --- */
+
+static void
+add_retirement(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host, const struct buf *peers)
+{
+	struct task t;
+
+	begin(&t, p, m, vm, host);
+	if (peers->len > 0) {
+		const struct lineage known = known_lineage(m, vm);
+		char text[LINEAGE_TEXT];
+
+		task_put(&t.args, "generation", lineage_format(text, &known));
+		buf_puts(&t.args, peers->p);
+	}
+	task_step(&t, TASK_FINISH, COPIES_RETIRE,
+	    peers->len > 0 ? "record that all older copies of %s are outdated" :
+			     "remove the record of %s",
+	    vm->name);
+	task_add(p, &t, "%s", t.steps[0].text);
+}
+
+void
+copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
+    const struct vm *vm)
+{
+	const struct hostcopy *top = current_newest(m, vm);
+	uint32_t keeper = top != NULL ? current_holder_by(m, top) : MODEL_NONE;
+	struct buf peers;
+
+	buf_init(&peers, TASK_MAX);
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		if (i == keeper || !is_beside(m, vm, i))
+			continue;
+		if (model_host(m, i)->health == HOST_LIVE) {
+			replicate_plan_deletion(p, listed, vm, i, true, m);
+		} else if (is_peer(m, vm, i)) {
+			task_put(&peers, "peer", name_of(m, i));
+			buf_printf(listed,
+			    "\n  not its copy on %s, which is unreachable; see "
+			    "xendeck doctor when it is back",
+			    name_of(m, i));
+		}
+	}
+	if (copyindex_is_known(m, keeper) &&
+	    (peers.len == 0 ? copyindex_on(m, vm, keeper) != NULL :
+			      top->r.role != COPYRECORD_GONE))
+		add_retirement(p, m, vm, keeper, &peers);
+	buf_free(&peers);
+}
+
+bool
+copies_plan_settle(struct plan *p, const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *c = current_arrival(m, vm);
+	struct task t;
+
+	if (c == NULL)
+		return false;
+	begin(&t, p, m, vm, c->host);
+	task_step(&t, TASK_FINISH, COPIES_SETTLE,
+	    "finish the move of %s to %s, or take it back", vm->name,
+	    name_of(m, c->host));
+	task_add(p, &t, "repair the storage of %s", vm->name);
+	return true;
+}
+
+const char *
+copies_keep_content(char out[COPIES_TEXT], const struct model *m,
+    const struct vm *vm)
+{
+	out[0] = '\0';
+	for (uint32_t i = 0; out[0] == '\0' && i < model_nhosts(m); i++) {
+		struct replica r;
+
+		if (is_beside(m, vm, i) && replication_find(&r, m, vm, i))
+			snprintf(out, COPIES_TEXT,
+			    "Its replica keeps its content until the next "
+			    "round, so a failover before that undoes this.");
+	}
+	return out;
+}
