@@ -1,0 +1,186 @@
+"""What a command means for the oracle, whether the walk chose it or an error recommended it.
+
+An effect gets the oracle, the VM that the command names, and the result. It
+runs after failures too: a broken job may have done a part of its work.
+What a start boots is checked by invariants.py, for every new domain.
+"""
+import re
+
+import world
+from invariants import announces_loss, describe
+from truth import require
+
+BACKUP_ID = r"\d{8}T\d{6}Z"
+REFUSALS = (2, 3, 4)
+
+
+def may_have_acted(result):
+    return result.status not in REFUSALS
+
+
+def replicate(truth, vm, result):
+    for name in re.findall(r"sent .* to the replica of \S+ on (\w+)", result.output):
+        host = truth.world.host(name)
+        if vm.rivals or vm.unsure:
+            continue
+        copies = [world.records(volume) for volume in host.volumes() if volume.name.startswith("replica.")]
+        require(all(records in copies for records in vm.content.values()),
+                f"the replica of {vm.name} on {name} lacks its current disks ({describe(vm.content)})")
+        vm.replicas[host] = len(vm.history) - 1
+
+
+def start(truth, vm, result):
+    if announces_loss(result) and not result.ok and may_have_acted(result):
+        vm.warned = True
+
+
+def forget_replicas(truth, vm, result):
+    if may_have_acted(result):
+        vm.replicas = {}
+
+
+def change(truth, vm, result):
+    memory, removed = result.option("--memory"), result.option("--remove-disk")
+    if not may_have_acted(result):
+        return
+    if memory:
+        reached_all = result.ok and not truth.world.dead_hosts()
+        vm.kib = int(memory.rstrip("M")) * 1024 if reached_all else None
+    else:
+        vm.replicas = {}
+    if removed and result.ok:
+        vm.acknowledge({vdev: records for vdev, records in vm.content.items() if vdev != removed})
+    elif removed:
+        vm.may_become({removed: None})
+
+
+def rename(truth, vm, result):
+    if result.ok:
+        names = {definition["name"] for _, _, definition in truth.definitions(vm, [vm.home])}
+        require(names == {result.args[2]}, f"after the rename, {vm.home.name} defines it as {names}")
+        vm.name = result.args[2]
+
+
+def snapshot(truth, vm, result):
+    if result.ok:
+        vm.snapshots[result.args[2]] = vm.content
+
+
+def go_back(vm, content, result):
+    if result.ok:
+        vm.unsure = {}
+        vm.acknowledge(content)
+    elif may_have_acted(result):
+        vm.may_become(content)
+
+
+def rollback(truth, vm, result):
+    past = vm.snapshots.get(result.args[2], {})
+    content = {vdev: past.get(vdev, records) for vdev, records in vm.content.items()}
+    if result.ok:
+        del vm.snapshots[result.args[2]]
+        # A disk that was replaced since has no such snapshot, and the preview names it.
+        found = truth.disks_on(vm, vm.home) or {}
+        for vdev in content:
+            if vdev != "xvda" and found.get(vdev) == vm.content[vdev]:
+                content[vdev] = vm.content[vdev]
+    go_back(vm, content, result)
+
+
+def snapshot_delete(truth, vm, result):
+    if result.ok:
+        vm.snapshots.pop(result.args[2], None)
+
+
+def backup(truth, vm, result):
+    if not result.ok or "--dry-run" in result.args:
+        return
+    number = re.findall(BACKUP_ID, result.output)[-1]
+    stored = truth.world.backed_up_records(vm.name, number, "xvda")
+    if vm.rivals or vm.unsure:
+        return
+    require(stored == vm.content["xvda"],
+            f"the backup of {vm.name} has {describe({'xvda': stored})}, but the VM has {describe(vm.content)}")
+    vm.backups[number] = vm.content
+
+
+def restore(truth, vm, result):
+    past = vm.backups[result.option("--backup")]
+    go_back(vm, past, result)
+    if may_have_acted(result):
+        vm.kib = None
+        vm.replicas = {}
+        # Disks that were added since may stay or go.
+        for vdev, records in vm.history[-2 if result.ok else -1].items():
+            if vdev not in past:
+                vm.may_become({vdev: records if result.ok else None})
+
+
+def save(truth, vm, result):
+    vm.saved = vm.saved or result.ok
+
+
+def clone(truth, vm, result):
+    for copy in truth.adopt_new_vms():
+        require(not result.ok or vm.rivals or vm.is_current(copy.content),
+                f"the clone has {describe(copy.content)}, but {vm.name} has {describe(vm.content)}")
+
+
+def delete(truth, vm, result):
+    if may_have_acted(result):
+        vm.replicas = {}
+        vm.crashed = False
+        vm.deleting = not result.ok
+        vm.deleted = vm.deleted or result.ok
+
+
+def undelete(truth, vm, result):
+    if result.ok:
+        vm.deleted = vm.deleting = False
+    elif may_have_acted(result):
+        vm.deleting = True
+
+
+def purge(truth, result):
+    """It may destroy deleted VMs and lost writes of that name, but never a living VM's disks."""
+    if not may_have_acted(result):
+        return
+    name = result.args[1]
+    for vm in truth.vms:
+        if vm.deleted and name in ("--all", vm.name):
+            vm.purged = True
+        if name == "--all" or "-lost" in name:
+            vm.lost = [content for content in vm.lost if truth.is_stored(content)]
+
+
+EFFECTS = {
+    "start": start,
+    "replicate": replicate,
+    "replica delete": forget_replicas,
+    "move": forget_replicas,
+    "relocate": forget_replicas,
+    "migrate": forget_replicas,
+    "set": change,
+    "rename": rename,
+    "snapshot": snapshot,
+    "rollback": rollback,
+    "snapshot-delete": snapshot_delete,
+    "backup create": backup,
+    "backup restore": restore,
+    "save": save,
+    "clone": clone,
+    "delete": delete,
+    "undelete": undelete,
+}
+
+
+def apply(truth, result):
+    if result.args[0] == "purge":
+        purge(truth, result)
+    for command, effect in EFFECTS.items():
+        words = command.split()
+        if result.args[:len(words)] == words:
+            vm = truth.named(result.args[len(words)])
+            if vm is not None:
+                effect(truth, vm, result)
+    truth.adopt_new_vms()

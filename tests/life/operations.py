@@ -1,0 +1,360 @@
+"""The steps of the walk. A new command is one row of OPERATIONS.
+
+A row has a weight, the VMs that it suits, and a command line or a function.
+A command may be refused: the invariants decide whether its result was right.
+If it changes what a VM's disks must hold, it also needs a row in effects.py.
+"""
+import json
+
+from invariants import describe
+from truth import require
+
+NAMES = ("db", "web", "mail")
+MAX_VMS = 2
+
+
+# --- Which VMs a row suits -----------------------------------------------------
+
+def living(walk, vm):
+    return not vm.deleted
+
+
+def running(walk, vm):
+    return walk.truth.domain(vm) is not None
+
+
+def stopped(walk, vm):
+    return living(walk, vm) and not running(walk, vm)
+
+
+def local(walk, vm):
+    return living(walk, vm) and not vm.shared
+
+
+def replicated(walk, vm):
+    return local(walk, vm) and bool(vm.replicas or vm.lost)
+
+
+def orphaned(walk, vm):
+    return living(walk, vm) and not vm.home.up
+
+
+def alone(walk, vm):
+    return running(walk, vm) and not walk.truth.has_stray(vm)
+
+
+def paused(walk, vm):
+    return running(walk, vm) and "p" in walk.truth.domain(vm).state
+
+
+def saved(walk, vm):
+    return stopped(walk, vm) and vm.saved
+
+
+def several_disks(walk, vm):
+    return living(walk, vm) and len(vm.content) > 1
+
+
+def snapshotted(walk, vm):
+    return living(walk, vm) and bool(vm.snapshots)
+
+
+def backed_up(walk, vm):
+    return living(walk, vm) and bool(vm.backups)
+
+
+def has_lost(walk, vm):
+    return living(walk, vm) and bool(vm.lost)
+
+
+def set_aside(walk, vm):
+    return vm.deleted and not vm.purged
+
+
+# --- The words that a command line can use -------------------------------------
+
+def free_name(walk, vm):
+    taken = {other.name for other in walk.truth.living()}
+    return walk.random.choice([name for name in NAMES if name not in taken] or ["spare"])
+
+
+def other_host(walk, vm):
+    others = [host for host in walk.world.hosts if host is not vm.home]
+    return walk.random.choice([host for host in others if host.up] or others).name
+
+
+def pool_of(host):
+    return f"{host.group}/pool"
+
+
+WORDS = {
+    "vm": lambda walk, vm: vm.name,
+    "name": free_name,
+    "host": lambda walk, vm: walk.random.choice(walk.world.live_hosts()).name,
+    "other": other_host,
+    "pool": lambda walk, vm: pool_of(vm.home) if vm.shared else "nas",
+    "memory": lambda walk, vm: f"{walk.random.choice((192, 256, 384, 512))}M",
+    "disk": lambda walk, vm: max(vm.content),
+    "label": lambda walk, vm: f"s{len(walk.log)}",
+    "snapshot": lambda walk, vm: walk.random.choice(sorted(vm.snapshots)),
+    "backup": lambda walk, vm: walk.random.choice(list(vm.backups)),
+}
+
+
+def command(line):
+    def run(walk, vm):
+        args = [WORDS[word[1:]](walk, vm) if word[0] == "$" else word for word in line.split()]
+        return walk.xendeck(*args)
+    return run
+
+
+def while_stopped(line):
+    def run(walk, vm):
+        if running(walk, vm):
+            walk.xendeck("shutdown", vm.name, "--yes")
+        command(line)(walk, vm)
+    return run
+
+
+def breaking(*lines):
+    """One of these commands, with a fault in the middle."""
+    def run(walk, vm):
+        count = walk.random.randint(1, 6)
+        kind = walk.random.choice(("fail", "cut", "kill", "power"))
+        if kind == "fail":
+            walk.note(f"change {count} of a volume will fail")
+            walk.world.break_next_job("fault", f"{count} fail")
+        elif kind == "cut":
+            walk.note("the next copy will be cut short")
+            walk.world.break_next_job("cut", str(count * 20000))
+        elif kind == "kill":
+            walk.note(f"xendeck and its steps will be killed at change {count} of a volume")
+            walk.world.break_next_job("fault", f"{count} stall", lambda host: walk.world.kill_admin())
+        else:
+            walk.note(f"the host that makes change {count} of a volume will lose power")
+            walk.world.break_next_job("fault", f"{count} stall", lambda host: cut_power_in_job(walk, host))
+        command(walk.random.choice(lines))(walk, vm)
+    return run
+
+
+# --- VMs -----------------------------------------------------------------------
+
+def create(walk, _=None, shared=None):
+    if len(walk.truth.living()) >= MAX_VMS:
+        return None
+    host = walk.random.choice(walk.world.live_hosts())
+    if shared is None:
+        shared = walk.random.random() < 0.3
+    return walk.xendeck("create", free_name(walk, None), "--image", str(walk.world.top / "empty.img"),
+                        "--setup", "none", "--type", "hvm", "--memory", "128M",
+                        "--disk", "4M" if shared else "4M,4M", "--on", host.name,
+                        "--pool", "nas" if shared else pool_of(host), "--yes")
+
+
+def clone(walk, vm):
+    if len(walk.truth.living()) <= MAX_VMS:
+        command("clone $vm $name --keep-identity --no-start --yes")(walk, vm)
+
+
+def purge_lost(walk, vm):
+    walk.xendeck("purge", f"{vm.name}-lost", "--yes")
+
+
+def undelete_lost(walk, vm):
+    result = walk.xendeck("undelete", f"{vm.name}-lost", "--yes")
+    require(not result.ok, "the outdated disks were undeleted beside the current ones")
+
+
+def must_back_up(walk, vm, *options):
+    is_safe = walk.truth.is_calm(vm) and not (vm.shared and walk.world.dead_hosts())
+    result = walk.xendeck("backup", "create", vm.name, *options)
+    require(result.ok or not is_safe, f"the running {vm.name} cannot be backed up")
+
+
+# --- Hosts ---------------------------------------------------------------------
+
+def cut_power(walk, host):
+    walk.note(f"{host.name} loses power")
+    for vm in walk.truth.vms:
+        domain = walk.truth.domain(vm)
+        vm.crashed = vm.crashed or (domain is not None and domain.host is host)
+    host.power_off()
+
+
+def cut_power_in_job(walk, host):
+    if len(walk.world.live_hosts()) > 1:
+        cut_power(walk, host)
+
+
+def host_dies(walk, _):
+    if len(walk.world.live_hosts()) > 1:
+        cut_power(walk, walk.random.choice(walk.world.live_hosts()))
+
+
+def fail_over(walk, host):
+    """Whatever the journal, a VM with a replica on a live host must run afterwards."""
+    due = [vm for vm in walk.truth.living()
+           if vm.crashed and vm.home is host and walk.truth.is_calm(vm) and any(other.up for other in vm.replicas)]
+    confirmations = [word for dead in walk.world.dead_hosts() for word in ("--confirm-down", dead.name)]
+    walk.xendeck("failover", host.name, *confirmations, "--yes")
+    for vm in due:
+        require(running(walk, vm), f"{vm.name} has a replica on a live host, but did not fail over")
+
+
+def promised_restarts(walk, host):
+    for line in walk.xendeck("outlook", "--json").output.splitlines():
+        if line.lstrip().startswith(f'{{ "host": "{host.name}"'):
+            return json.JSONDecoder().raw_decode(line.lstrip())[0]["restart"]
+    return 0
+
+
+def keep_promise(walk, vm):
+    """The VM's host dies, and the failover must do what outlook has just promised."""
+    host = vm.home
+    if len(walk.world.live_hosts()) == 1:
+        return
+    promised = promised_restarts(walk, host)
+    guests = [walk.truth.by_uuid(domain.uuid) for domain in host.domains()]
+    cut_power(walk, host)
+    fail_over(walk, host)
+    started = sum(running(walk, guest) for guest in guests)
+    require(started >= promised, f"outlook promised to restart {promised} VMs of {host.name}, but {started} run")
+
+
+def die_with_journal(walk, vm):
+    if len(walk.world.live_hosts()) > 1:
+        cut_power(walk, vm.home)
+        walk.random.choice((lose_journal, switch_journal))(walk, None)
+        fail_over(walk, vm.home)
+
+
+def boot(walk, host):
+    walk.note(f"{host.name} returns")
+    host.boot()
+    for vm in walk.truth.vms:
+        vm.crashed = vm.crashed and vm.home is not host
+
+
+def xendomains(walk, host):
+    """Starts the local VMs that the host has definitions for, current or not."""
+    for vm in walk.truth.living():
+        content = walk.truth.disks_on(vm, host)
+        if vm.shared or vm.warned or not content:
+            continue
+        is_outdated = content["xvda"] not in vm.choices("xvda")
+        if not is_outdated and (vm.home is not host or walk.truth.copies(vm) or not vm.is_current(content)):
+            continue
+        _, path, definition = walk.truth.definitions(vm, [host])[0]
+        if any(domain.name == definition["name"] for domain in host.domains()):
+            continue
+        walk.note(f"xendomains starts {vm.name} on {host.name}, with {describe(content)}")
+        host.xl("create", path)
+        domain = next(copy for copy in walk.truth.copies(vm) if copy.host is host)
+        (walk.truth.strays if is_outdated else walk.truth.seen).add(domain.key)
+        walk.truth.write(domain)
+
+
+def host_returns(walk, _):
+    if walk.world.dead_hosts():
+        host = walk.random.choice(walk.world.dead_hosts())
+        boot(walk, host)
+        if walk.random.random() < 0.3:
+            xendomains(walk, host)
+
+
+def stop_strays(walk, _):
+    for domain in walk.world.domains():
+        if domain.key in walk.truth.strays:
+            walk.note(f"xl destroy stops the outdated {domain.name} on {domain.host.name}")
+            domain.host.xl("destroy", str(domain.domid))
+
+
+# --- The admin machine ---------------------------------------------------------
+
+def lose_journal(walk, _):
+    walk.note(f"the {walk.world.journal} journal is lost")
+    walk.world.lose_journal()
+    if walk.world.journal in walk.truth.broken:
+        walk.truth.broken.add("lost")
+
+
+def switch_journal(walk, _):
+    walk.world.journal = "second" if walk.world.journal == "first" else "first"
+    walk.note(f"the {walk.world.journal} journal is used from now on")
+
+
+def step_clock(walk, _):
+    seconds = walk.random.choice([shift for shift in (-7200, 0, 7200) if shift != walk.world.clock])
+    walk.note(f"the admin machine's clock is set to {seconds:+} s")
+    walk.world.set_clock(seconds)
+
+
+def follow_alarms(walk, _):
+    walk.follow_advice(walk.xendeck("alarms"))
+
+
+def must_replicate(walk, vm):
+    is_safe = walk.truth.is_calm(vm) and vm.replicas and vm.home.up and not walk.world.dead_hosts()
+    result = walk.xendeck("replicate", vm.name)
+    require(result.ok or not is_safe, f"all hosts are up, but {vm.name} cannot be replicated")
+
+
+# Weight, the VMs that it suits (None if it needs no VM), and what it does.
+OPERATIONS = [
+    (6, None, create),
+    (14, stopped, command("start $vm --yes")),
+    (6, living, command("start $vm --on $host --yes")),
+    (10, orphaned, command("start $vm --on $host --confirm-down $vm --yes")),
+    (3, running, command("shutdown $vm --yes")),
+    (2, running, command("kill $vm --yes")),
+    (1, alone, command("reboot $vm --yes")),
+    (1, running, command("pause $vm --yes")),
+    (8, paused, command("unpause $vm --yes")),
+    (1, alone, command("save $vm --yes")),
+    (10, saved, command("restore $vm --yes")),
+    (3, alone, command("migrate $vm --to $other --yes")),
+    (2, alone, command("migrate $vm --to $other --with-disks --yes")),
+    (1, living, command("move $vm --to $other --yes")),
+    (1, running, command("move $vm --to $other --with-disks --yes")),
+    (3, stopped, command("move $vm --to $other --with-disks --yes")),
+    (1, living, command("move $vm --pool $pool --yes")),
+    (12, local, command("replicate $vm --to $other")),
+    (10, replicated, must_replicate),
+    (1, replicated, command("replica delete $vm --yes")),
+    (2, living, command("set $vm --memory $memory --yes")),
+    (1, living, command("set $vm --add-disk 4M --yes")),
+    (1, several_disks, command("set $vm --remove-disk $disk --yes")),
+    (1, living, command("set $vm --grow-disk xvda=+4M --yes")),
+    (1, living, command("edit $vm")),
+    (2, living, command("rename $vm $name --yes")),
+    (2, living, command("snapshot $vm $label --yes")),
+    (3, snapshotted, while_stopped("rollback $vm $snapshot --yes")),
+    (1, snapshotted, command("snapshot-delete $vm $snapshot --yes")),
+    (1, living, clone),
+    (1, running, lambda walk, vm: must_back_up(walk, vm, "--yes")),
+    (4, running, lambda walk, vm: must_back_up(walk, vm, "--dry-run")),
+    (0.5, stopped, command("backup create $vm --yes")),
+    (2, backed_up, while_stopped("backup restore $vm --backup $backup --yes")),
+    (1.5, living, while_stopped("delete $vm --yes")),
+    (5, set_aside, command("undelete $vm --yes")),
+    (4, set_aside, command("purge $vm --yes")),
+    (2, has_lost, purge_lost),
+    (1, has_lost, undelete_lost),
+    (1, living, command("repair $vm --yes")),
+    (2, None, lambda walk, _: walk.repair()),
+    (2, None, follow_alarms),
+    (3, local, breaking("replicate $vm --to $other")),
+    (3, living, breaking("migrate $vm --to $other --with-disks --yes", "set $vm --add-disk 4M --yes",
+                         "snapshot $vm $label --yes", "rename $vm $name --yes", "move $vm --pool $pool --yes")),
+    (2, stopped, breaking("delete $vm --yes", "move $vm --to $other --with-disks --yes")),
+    (3, orphaned, breaking("start $vm --on $host --confirm-down $vm --yes")),
+    (2, None, host_dies),
+    (6, running, keep_promise),
+    (5, lambda walk, vm: running(walk, vm) and vm.replicas, die_with_journal),
+    (10, orphaned, lambda walk, vm: fail_over(walk, vm.home)),
+    (22, None, host_returns),
+    (8, None, stop_strays),
+    (2, None, lose_journal),
+    (5, None, switch_journal),
+    (2, None, step_clock),
+]

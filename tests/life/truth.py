@@ -1,0 +1,149 @@
+"""The oracle: what each VM has acknowledged, and what xendeck has promised.
+
+A disk's content is the set of its numbered records, and a VM's content is a
+dictionary from vdev to that. Every boot writes, so an outdated copy always
+differs from the current one.
+"""
+from dataclasses import dataclass, field
+
+import world
+
+
+class Violation(Exception):
+    """An invariant does not hold."""
+
+
+def require(condition, complaint):
+    if not condition:
+        raise Violation(complaint)
+
+
+@dataclass(eq=False)
+class Vm:
+    uuid: str
+    name: str
+    home: world.Host  # where it ran last, or where its disks went since
+    content: dict  # all acknowledged writes
+    history: list = field(default_factory=list)  # every content that it has had
+    unsure: dict = field(default_factory=dict)  # vdev: what else a broken job may have left; None is no disk
+    replicas: dict = field(default_factory=dict)  # host: index into history
+    snapshots: dict = field(default_factory=dict)  # label: content
+    backups: dict = field(default_factory=dict)  # ID: content
+    lost: list = field(default_factory=list)  # contents that a failover gave up, until a purge
+    rivals: list = field(default_factory=list)  # contents of copies that have both been written
+    kib: int = None  # the memory that "set" has promised
+    shared: bool = False
+    saved: bool = False
+    crashed: bool = False  # it ran when its host lost power, and has not run since
+    warned: bool = False  # a failover announced a loss, and then broke
+    deleted: bool = False
+    deleting: bool = False  # a delete or undelete broke, and may still go either way
+    purged: bool = False
+
+    def acknowledge(self, content):
+        self.content = content
+        self.history.append(content)
+
+    def may_become(self, content):
+        for vdev, records in content.items():
+            self.unsure.setdefault(vdev, []).append(records)
+
+    def choices(self, vdev):
+        return [self.content.get(vdev)] + self.unsure.get(vdev, [])
+
+    def is_current(self, content):
+        """A disk that it never had is fine while it is empty."""
+        for vdev in {*content, *self.content}:
+            is_new = vdev not in self.content and not content[vdev]
+            if not is_new and content.get(vdev) not in self.choices(vdev):
+                return False
+        return True
+
+
+class Truth:
+    def __init__(self, mocks):
+        self.world = mocks
+        self.vms = []
+        self.records = 0
+        self.seen = set()  # the keys of domains whose start was checked
+        self.strays = set()  # the keys of domains that xendomains started on outdated disks
+        self.broken = set()  # the journals with a job that broke and was not repaired
+
+    def living(self):
+        return [vm for vm in self.vms if not vm.deleted]
+
+    def named(self, name):
+        """The living VM of that name, else the one deleted last."""
+        namesakes = [vm for vm in self.vms if vm.name == name and not vm.purged]
+        return max(reversed(namesakes), key=lambda vm: not vm.deleted, default=None)
+
+    def by_uuid(self, uuid):
+        return next((vm for vm in self.vms if vm.uuid == uuid), None)
+
+    def copies(self, vm):
+        return [domain for domain in self.world.domains() if domain.uuid == vm.uuid]
+
+    def domain(self, vm):
+        """The copy that rightly runs, if any."""
+        return next((domain for domain in self.copies(vm) if domain.key not in self.strays), None)
+
+    def has_stray(self, vm):
+        return any(domain.key in self.strays for domain in self.copies(vm))
+
+    def is_calm(self, vm):
+        """Whether nothing gives xendeck a reason to refuse."""
+        return not (self.broken or vm.rivals or vm.unsure or vm.warned or self.has_stray(vm))
+
+    def definitions(self, vm, hosts):
+        return [(host, path, definition) for host in hosts
+                for path, definition in host.definitions().items() if definition["uuid"] == vm.uuid]
+
+    def disks_on(self, vm, host):
+        """The content that a plain xl create would boot there; None if it would fail."""
+        for _, _, definition in self.definitions(vm, [host]):
+            volumes = {disk["vdev"]: host.volume_at(disk["pdev_path"]) for disk in definition["disks"]}
+            if all(volume.exists() for volume in volumes.values()):
+                return {vdev: world.records(volume) for vdev, volume in volumes.items()}
+        return None
+
+    def is_stored(self, content):
+        volumes = self.world.volumes()
+        return all(any(records <= world.records(volume) for volume in volumes)
+                   for records in content.values() if records)
+
+    def write(self, domain):
+        for volume in domain.disks.values():
+            self.records += 1
+            world.write_record(volume, self.records)
+        if domain.key not in self.strays:
+            vm = self.by_uuid(domain.uuid)
+            vm.unsure = {}
+            vm.acknowledge({vdev: records for vdev, records in domain.content().items()
+                            if vdev in vm.content or len(records) == 1})
+
+    def adopt_new_vms(self):
+        """Returns the VMs that have appeared, with whatever their disks hold."""
+        new = []
+        for host in self.world.live_hosts():
+            for definition in host.definitions().values():
+                if self.by_uuid(definition["uuid"]) is None:
+                    vm = Vm(definition["uuid"], definition["name"], host, {})
+                    vm.acknowledge(self.disks_on(vm, host) or {})
+                    self.vms.append(vm)
+                    new.append(vm)
+        return new
+
+    def follow_definitions(self):
+        """Names and places are read from the hosts: a repair may undo or finish a job."""
+        for vm in self.vms:
+            found = self.definitions(vm, self.world.live_hosts())
+            if vm.deleting:
+                vm.deleted = not found
+            holders = [(host, definition) for host, _, definition in found
+                       if vm.is_current(self.disks_on(vm, host) or {})]
+            if holders and vm.home.up and vm.home not in dict(holders):
+                vm.home = holders[0][0]
+            definition = dict(holders).get(vm.home)
+            if definition is not None:
+                vm.name = definition["name"]
+                vm.shared = any(not disk["pdev_path"].startswith("/dev/") for disk in definition["disks"])

@@ -1,0 +1,236 @@
+#!/usr/bin/env python3
+"""A seeded random walk over the life of VMs: share/doc/internals/life-test.md."""
+import argparse
+import os
+import random
+import re
+import subprocess
+import sys
+import tempfile
+import time
+import traceback
+from concurrent.futures import ThreadPoolExecutor
+
+sys.dont_write_bytecode = True
+
+import advice
+import effects
+import invariants
+import operations
+from truth import Truth, Violation, require
+from world import World
+
+ADVICE_DEPTH = 3
+FAILED, REFUSED, RESULT_UNKNOWN = 1, (2, 4, 5), 7
+READ_ONLY = ("outlook", "alarms", "doctor")
+
+
+class Walk:
+    def __init__(self, world, seed, options):
+        self.world = world
+        self.truth = Truth(world)
+        self.random = random.Random(seed)
+        self.verbose = options.verbose
+        self.tolerated = options.tolerate
+        self.log = []
+        self.idle = set()  # the lines of the log whose commands changed nothing
+        self.last = None
+
+    def note(self, text):
+        self.log.append(f"# {text}")
+        if self.verbose:
+            print(self.log[-1], flush=True)
+
+    def story(self):
+        """The log without the older commands that changed nothing."""
+        recent = len(self.log) - 5
+        return [line for index, line in enumerate(self.log) if index >= recent or index not in self.idle]
+
+    def xendeck(self, *args):
+        """Runs a command, tells the oracle, and checks the invariants."""
+        began = time.monotonic()
+        result = self.last = self.world.xendeck(args)
+        self.log.append("xendeck " + " ".join(args) + ("" if result.ok else f"  # exit {result.status}"))
+        if self.verbose:
+            print(f"{self.log[-1]}  # {time.monotonic() - began:.1f} s\n{indent(result.output)}", flush=True)
+        if args[0] in READ_ONLY or "--dry-run" in args or result.status in REFUSED:
+            self.idle.add(len(self.log) - 1)
+        # A broken round is no excuse: nothing may have to wait for its repair.
+        if args[0] != "replicate" and (result.broken or result.status == RESULT_UNKNOWN):
+            self.truth.broken.add(self.world.journal)
+        invariants.ends_properly(result)
+        effects.apply(self.truth, result)
+        invariants.after_step(self.truth, result)
+        return result
+
+    def follow_advice(self, result, depth=ADVICE_DEPTH):
+        """Runs the first command that it recommends, which must work if all hosts are up.
+
+        That command may ask for another one first. Returns whether there was any advice.
+        """
+        commands = advice.commands_in(result)
+        if not commands or depth == 0:
+            return False
+        self.note("as recommended:")
+        answer = self.xendeck(*commands[0], "--yes")
+        has_other_advice = not answer.ok and advice.commands_in(answer)[:1] != commands[:1]
+        if has_other_advice and self.follow_advice(answer, depth - 1):
+            return True
+        require(answer.ok or self.world.dead_hosts(),
+                f"the recommended command fails. The advice was:\n{indent(result.output)}")
+        return True
+
+    def insist(self, *args):
+        """Every state has a way out: the command works, at the latest after its own advice."""
+        for _ in range(ADVICE_DEPTH + 1):
+            result = self.xendeck(*args)
+            if result.ok or not self.follow_advice(result):
+                break
+        require(self.last.ok, f"there is no way out: 'xendeck {' '.join(args)}' fails")
+
+    def repair(self):
+        """A job is open in the journal that began it."""
+        usual = self.world.journal
+        for journal in sorted(self.truth.broken - {"lost"} | {usual}):
+            self.world.journal = journal
+            self.note(f"with the {journal} journal:")
+            if self.xendeck("volume", "repair", "--yes").ok and not self.world.dead_hosts():
+                self.truth.broken.discard(journal)
+        self.world.journal = usual
+
+    def guests_write(self):
+        for domain in self.world.domains():
+            if domain.state == "-b----" and self.random.random() < 0.7:
+                self.truth.write(domain)
+
+    def step(self):
+        """Rows that find nothing to do are no step."""
+        lines = len(self.log)
+        while len(self.log) == lines:
+            weights = [weight for weight, _, _ in operations.OPERATIONS]
+            _, suits, act = self.random.choices(operations.OPERATIONS, weights)[0]
+            vms = [None] if suits is None else [vm for vm in self.truth.vms if suits(self, vm)]
+            if vms:
+                self.last = None
+                act(self, self.random.choice(vms))
+        wants_advice = self.random.random() < 0.5
+        if wants_advice and self.last is not None and not self.last.ok:
+            self.follow_advice(self.last)
+        self.guests_write()
+
+    def heal(self):
+        self.note("the end: everything is healed")
+        for host in self.world.dead_hosts():
+            operations.boot(self, host)
+        operations.stop_strays(self, None)
+        self.world.clock = 0
+        if self.truth.broken:
+            self.repair()
+        for vm in self.truth.living():
+            if self.truth.domain(vm) is None:
+                self.insist("start", vm.name, "--yes")
+                require(self.truth.domain(vm) is not None, f"start succeeded, but {vm.name} does not run")
+            self.insist("backup", "create", vm.name, "--dry-run")
+
+    def clean_up(self):
+        for vm in self.truth.living():
+            self.insist("kill", vm.name, "--yes")
+            self.insist("delete", vm.name, "--yes")
+        for name in sorted({vm.name for vm in self.truth.vms}):
+            if self.truth.named(name) is not None:
+                self.insist("purge", name, "--yes")
+            else:
+                self.xendeck("purge", name, "--yes")  # for the hosts that were down the first time
+        for args in advice.commands_in(self.xendeck("doctor")):
+            self.insist(*args, "--yes")
+        invariants.nothing_is_left(self.world)
+
+    def finish(self):
+        self.heal()
+        self.clean_up()
+
+    def run(self, steps):
+        require(operations.create(self, shared=False).ok, "the first VM cannot be created")
+        for phase in [self.step] * steps + [self.finish]:
+            try:
+                phase()
+            except Violation as violation:
+                if not self.tolerated or not re.search(self.tolerated, str(violation)):
+                    raise
+                self.note(f"tolerated: {str(violation).splitlines()[0]}")
+
+
+def indent(text):
+    return "\n".join("    " + line for line in text.splitlines())
+
+
+def walk_here(options):
+    """One seed, inside its namespaces."""
+    seed = options.seeds[0]
+    for folder in (options.inside, "/run"):
+        subprocess.run(["mount", "-t", "tmpfs", "none", folder], check=True)
+    os.mkdir("/run/lock")
+    walk = Walk(World(options.inside, options.program, same_group=seed % 2 == 1), seed, options)
+    try:
+        walk.run(options.steps)
+    except Exception as error:
+        reason = str(error) if isinstance(error, Violation) else traceback.format_exc()
+        report = [f"FAILED seed {seed}: {reason}", indent("\n".join(walk.story()))]
+        if walk.last is not None:
+            report += ["  The last output:", indent(walk.last.output)]
+        report.append(f"  Replay: LIFE_SEED={seed} LIFE_STEPS={options.steps} tests/life/walk.py --verbose")
+        print("\n".join(report).replace(options.inside + "/", ""))
+        return FAILED
+    commands = sum(not line.startswith("#") for line in walk.log)
+    print(f"ok seed {seed}: {options.steps} steps, {commands} commands")
+    return 0
+
+
+def walk_apart(options, seed):
+    """Whatever the walk mounts or starts ends with its namespaces. sh reaps the orphans."""
+    as_root = [] if os.getuid() == 0 else ["--map-root-user"]
+    with tempfile.TemporaryDirectory(prefix="life-") as top:
+        command = ["unshare", *as_root, "--mount", "--pid", "--fork", "--kill-child", "--mount-proc",
+                   "sh", "-c", '"$@"; exit', "life", sys.executable, __file__, "--inside", top,
+                   "--program", options.program, "--steps", str(options.steps), "--seeds", str(seed),
+                   "--tolerate", options.tolerate]
+        if options.verbose:
+            return subprocess.run(command + ["--verbose"]).returncode
+        done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    print(done.stdout, end="", flush=True)
+    return done.returncode
+
+
+def seed_list(text):
+    seeds = []
+    for item in text.split(","):
+        first, _, last = item.partition("-")
+        seeds += range(int(first), int(last or first) + 1)
+    return seeds
+
+
+def main():
+    build = os.environ.get("XENDECK_BUILD", "build")
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--seeds", type=seed_list, default=os.environ.get("LIFE_SEED", "1"),
+                        help="such as 7 or 1-30,45; default: $LIFE_SEED")
+    parser.add_argument("--steps", type=int, default=os.environ.get("LIFE_STEPS", "50"),
+                        help="of each seed; default: $LIFE_STEPS, or 50")
+    parser.add_argument("--jobs", type=int, default=2 * os.cpu_count(), help="seeds side by side")
+    parser.add_argument("--program", type=os.path.abspath, default=f"{build}/xendeck")
+    parser.add_argument("--tolerate", default="", metavar="REGEX", help="walk on after such a failure")
+    parser.add_argument("--verbose", action="store_true", help="print every command with its output")
+    parser.add_argument("--inside", help=argparse.SUPPRESS)
+    options = parser.parse_args()
+    if options.inside:
+        return walk_here(options)
+    with ThreadPoolExecutor(1 if options.verbose else options.jobs) as pool:
+        statuses = list(pool.map(lambda seed: walk_apart(options, seed), options.seeds))
+    failed = [str(seed) for seed, status in zip(options.seeds, statuses) if status != 0]
+    if failed:
+        print(f"{len(failed)} of {len(statuses)} seeds failed: {','.join(failed)}")
+    return FAILED if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,292 @@
+"""The mock world: three hosts, a shared directory and the admin machine.
+
+A host is a directory of tests/fixtures/bin/dom0, and mount and PID namespaces
+that end when it loses power. Everything here is read from the mocks' files,
+never from xendeck. It must run in the namespaces that walk.py sets up.
+"""
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import time
+import uuid
+from dataclasses import dataclass
+from pathlib import Path
+
+import xl
+
+HERE = Path(__file__).resolve().parent
+FIXTURES = HERE.parent / "fixtures"
+HOST_TOOLS = {
+    FIXTURES / "bin/dom0": "xl xentop xenstore-read xenstore-ls xenstore-watch ssh",
+    FIXTURES / "storage/thin": "vgs lvs lvcreate lvremove lvrename lvresize lvchange lvconvert "
+                               "dmsetup thin_delta thin_dump perl",
+    HERE / "bin/nas": "findmnt cp",
+    Path("/bin/true"): "sync",
+}
+PATIENCE_S = 120
+
+# Records go round the first chunks of a disk, so that change tracking matters.
+CHUNK_BYTES, CHUNKS, RECORD_BYTES = 65536, 16, 16
+USED_BYTES = 8192  # of each chunk
+
+
+def write_record(volume, number):
+    row, chunk = divmod(len(records(volume)), CHUNKS)
+    with open(volume, "r+b") as file:
+        file.seek(chunk * CHUNK_BYTES + row * RECORD_BYTES)
+        file.write(b"record %08d\n" % number)
+
+
+def records_in(data):
+    numbers = set()
+    at = data.find(b"record ")
+    while at >= 0:
+        numbers.add(int(data[at + 7:at + 15]))
+        at = data.find(b"record ", at + RECORD_BYTES)
+    return frozenset(numbers)
+
+
+def records(volume):
+    with open(volume, "rb", buffering=0) as file:
+        return records_in(b"".join(os.pread(file.fileno(), USED_BYTES, chunk * CHUNK_BYTES) for chunk in range(CHUNKS)))
+
+
+@dataclass
+class Result:
+    args: list
+    status: int
+    output: str
+    broken: bool  # an injected fault struck
+
+    @property
+    def ok(self):
+        return self.status == 0
+
+    def option(self, name):
+        return self.args[self.args.index(name) + 1] if name in self.args else None
+
+
+@dataclass
+class Domain:
+    host: "Host"
+    domid: int
+    name: str
+    kib: int
+    state: str
+    uuid: str
+    disks: dict  # vdev: its volume, or None if that was removed
+
+    @property
+    def key(self):
+        return self.host.name, self.domid
+
+    def content(self):
+        return {vdev: records(volume) for vdev, volume in self.disks.items()}
+
+
+class Host:
+    def __init__(self, world, name, group):
+        self.world = world
+        self.name = name
+        self.group = group
+        self.top = world.top / name
+        self.pool = self.top / "dev" / group
+        self.process = None
+        for folder in ("doms", "etc", "dm", "lib/xen/save", f"dev/{group}"):
+            (self.top / folder).mkdir(parents=True)
+        for file, text in {"host": name, "group": group, "next": "0", "dm/name": "pool"}.items():
+            (self.top / file).write_text(text + "\n")
+        for stream, target in {"fd": "fd", "stdin": "fd/0", "stdout": "fd/1", "stderr": "fd/2"}.items():
+            (self.top / "dev" / stream).symlink_to("/proc/self/" + target)
+        for command in xl.COMMANDS:
+            (self.top / f"xl.{command}").symlink_to(world.top / "xl.py")
+
+    @property
+    def up(self):
+        return self.process is not None
+
+    def boot(self):
+        (self.top / "boot_id").write_text(f"{uuid.uuid4()}\n")
+        self.process = subprocess.Popen(
+            ["unshare", "--mount", "--pid", "--fork", "--mount-proc", HERE / "bin/boot", self.top],
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        answer = self.process.stdout.readline()
+        if answer != b"up\n":
+            raise RuntimeError(f"the mock host {self.name} does not boot: {answer}")
+        children = subprocess.check_output(["pgrep", "-P", str(self.process.pid)])
+        (self.top / "init").write_bytes(children)
+
+    def power_off(self):
+        init = int((self.top / "init").read_text())
+        (self.top / "init").unlink()
+        os.kill(init, signal.SIGKILL)
+        self.process.communicate()
+        self.process = None
+        for domain in (self.top / "doms").iterdir():
+            domain.unlink()
+
+    def xl(self, *args):
+        """Runs xl behind xendeck's back."""
+        command = [self.world.top / "admin-bin/ssh", self.name, "xl", *args]
+        subprocess.run(command, env={**os.environ, "LIFE_WORLD": str(self.world.top)}, check=True)
+
+    def volumes(self):
+        return sorted(path for path in self.pool.iterdir() if not path.is_symlink())
+
+    def volume_at(self, path):
+        """The file behind a path as this host sees it."""
+        return self.top / path[1:] if path.startswith("/dev/") else Path(path)
+
+    def definitions(self):
+        return {path: xl.parse_definition(path.read_text()) for path in sorted(self.top.glob("etc/*.cfg"))}
+
+    def domains(self):
+        by_inode = {path.stat().st_ino: path for path in self.volumes() + self.world.shared_volumes()}
+        found = []
+        for path in sorted(self.top.glob("doms/[0-9]*")):
+            name, kib, _, state, identity = path.read_text().split()
+            lines = (self.top / f"open.{identity}").read_text().splitlines()
+            disks = {vdev: by_inode.get(int(inode)) for vdev, inode, _ in map(str.split, lines)}
+            found.append(Domain(self, int(path.name), name, int(kib), state, identity, disks))
+        return found
+
+
+class World:
+    def __init__(self, top, program, same_group):
+        self.top = Path(top)
+        self.program = program
+        self.nas = self.top / "nas"
+        self.journal = "first"
+        self.clock = 0
+        self.on_stall = None  # called with the host, when a change of a volume stalls
+        for folder in ("nas", "host-bin", "admin-bin", "run"):
+            (self.top / folder).mkdir(parents=True)
+        self.install_tools()
+        self.hosts = [Host(self, name, "vg0" if same_group else name) for name in ("alpha", "beta", "gamma")]
+        for host in self.hosts:
+            (host.top / "slow.stop").write_text("0\n")
+            host.boot()
+        self.configure()
+
+    def install_tools(self):
+        for source, names in HOST_TOOLS.items():
+            copy = shutil.copy(source, self.top / f"mock-{source.name}")
+            for name in names.split():
+                (self.top / "host-bin" / name).symlink_to(copy)
+        shutil.copy(HERE / "bin/ssh", self.top / "admin-bin")
+        (self.top / "admin-bin/ping").symlink_to("/bin/false")
+        (self.top / "empty.img").write_bytes(bytes(4 << 20))
+        scripts = {
+            "xl.py": f"#!{sys.executable} -IS\n" + (HERE / "xl.py").read_text(),
+            "editor": '#!/bin/sh\necho "# edited" >>"$1"\n',
+        }
+        for name, text in scripts.items():
+            (self.top / name).write_text(text)
+            (self.top / name).chmod(0o755)
+
+    def configure(self):
+        hosts = ", ".join(
+            f'{{ name = "{host.name}"; address = "{host.name}"; user = "root"; transport = "openssh";'
+            f' observer = "shell"; definitions = [ "{host.top}/etc" ]; }}' for host in self.hosts)
+        (self.top / "xendeck.conf").write_text(f"""
+            clusters = ( {{ name = "c"; migration = "console"; hosts = ( {hosts} );
+                            shared_paths = [ "{self.nas}/*" ]; }} );
+            pools = ( {{ name = "nas"; type = "dir"; location = "{self.nas}"; }} );
+            storage = {{ backup_store = "{self.top}/store"; }};
+        """)
+
+    def host(self, name):
+        return next(host for host in self.hosts if host.name == name)
+
+    def live_hosts(self):
+        return [host for host in self.hosts if host.up]
+
+    def dead_hosts(self):
+        return [host for host in self.hosts if not host.up]
+
+    def shared_volumes(self):
+        return sorted(path for path in self.nas.iterdir() if path.is_file() and not path.is_symlink())
+
+    def volumes(self):
+        return self.shared_volumes() + [path for host in self.hosts for path in host.volumes()]
+
+    def domains(self):
+        return [domain for host in self.live_hosts() for domain in host.domains()]
+
+    def set_clock(self, seconds):
+        library = self.top / "clock.so"
+        if not library.exists():
+            subprocess.run(["cc", "-shared", "-fPIC", "-o", library, HERE / "clock.c"], check=True)
+        self.clock = seconds
+
+    def lose_journal(self):
+        shutil.rmtree(self.top / "journals" / self.journal, ignore_errors=True)
+
+    def environment(self):
+        env = {key: value for key, value in os.environ.items() if key.endswith("SAN_OPTIONS")}
+        env.update(
+            PATH=f"{self.top}/admin-bin:{os.environ['PATH']}",
+            HOME=str(self.top),
+            TMPDIR=f"{self.top}/run",
+            XDG_RUNTIME_DIR=f"{self.top}/run",
+            XDG_STATE_HOME=f"{self.top}/journals/{self.journal}",
+            EDITOR=f"{self.top}/editor",
+            LIFE_WORLD=str(self.top),
+            BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK="yes",
+            LC_ALL="C.UTF-8",
+            TZ="UTC",
+        )
+        if self.clock:
+            env["LD_PRELOAD"] = f"{self.top}/clock.so"
+            env["LIFE_CLOCK"] = str(self.clock)
+            env["ASAN_OPTIONS"] = env.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"
+        return env
+
+    def kill_admin(self):
+        """Ends xendeck and its steps. /proc shows only this walk's processes."""
+        mark = f"\0LIFE_WORLD={self.top}\0".encode()
+        for process in Path("/proc").glob("[0-9]*"):
+            try:
+                if mark in (process / "environ").read_bytes():
+                    os.kill(int(process.name), signal.SIGKILL)
+            except OSError:
+                pass  # it has ended meanwhile
+
+    def break_next_job(self, file, text, on_stall=None):
+        """The files are those of tests/fixtures/storage/thin."""
+        (self.top / file).write_text(text + "\n")
+        self.on_stall = on_stall
+
+    def await_end(self, process):
+        stalled = self.top / "stalled"
+        deadline = time.monotonic() + PATIENCE_S
+        while process.poll() is None:
+            if stalled.exists() and stalled.read_text():
+                self.on_stall(self.host(stalled.read_text().strip()))
+                stalled.unlink()
+            if time.monotonic() > deadline:
+                self.kill_admin()
+                process.wait()
+                return None
+            time.sleep(0.01)
+        return process.returncode
+
+    def xendeck(self, args):
+        """Runs the real program. The status is None if it hangs."""
+        fault, cut, output = self.top / "fault", self.top / "cut", self.top / "output"
+        had_fault = fault.exists()
+        with open(output, "w") as file:
+            process = subprocess.Popen([self.program, "-c", self.top / "xendeck.conf", *args],
+                                       env=self.environment(), stdin=subprocess.DEVNULL,
+                                       stdout=file, stderr=file, start_new_session=True)
+        status = self.await_end(process)
+        broken = (had_fault and not fault.exists()) or (cut.exists() and status in (1, 7))
+        fault.unlink(missing_ok=True)
+        cut.unlink(missing_ok=True)
+        return Result(list(args), status, output.read_text(errors="replace"), broken)
+
+    def backed_up_records(self, name, backup, vdev):
+        archive = f"{self.top}/store/c/{name}::{backup}.{vdev}"
+        return records_in(subprocess.check_output(["borg", "extract", "--stdout", archive], env=self.environment()))
