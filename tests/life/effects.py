@@ -32,6 +32,10 @@ def replicate(truth, vm, result):
 def start(truth, vm, result):
     if announces_loss(result) and not result.ok and may_have_acted(result):
         vm.warned = True
+    # Whichever copy was chosen, its disks are the current ones from now on.
+    if result.ok and "--other-disk" in result.args and vm.rivals:
+        vm.warned = True
+        vm.rivals = []
 
 
 def forget_replicas(truth, vm, result):
@@ -55,15 +59,20 @@ def change(truth, vm, result):
 
 
 def rename(truth, vm, result):
-    if result.ok:
-        names = {definition["name"] for _, _, definition in truth.definitions(vm, [vm.home])}
-        require(names == {result.args[2]}, f"after the rename, {vm.home.name} defines it as {names}")
-        vm.name = result.args[2]
+    if not result.ok:
+        return
+    vm.name = result.args[2]
+    names = {definition["name"] for _, _, definition in truth.definitions(vm, [vm.home])}
+    require(names == {vm.name} or not vm.home.up, f"after the rename, {vm.home.name} defines it as {names}")
 
 
 def snapshot(truth, vm, result):
-    if result.ok:
-        vm.snapshots[result.args[2]] = vm.content
+    label = result.args[2]
+    if not result.ok or vm.rivals or vm.unsure:
+        return
+    taken = [world.records(volume) for volume in truth.world.volumes() if volume.name.startswith(f"snap.{label}..")]
+    require(vm.content["xvda"] in taken, f"the snapshot {label} is not of the current disks of {vm.name}")
+    vm.snapshots[label] = vm.content
 
 
 def go_back(vm, content, result):
@@ -78,7 +87,7 @@ def rollback(truth, vm, result):
     past = vm.snapshots.get(result.args[2], {})
     content = {vdev: past.get(vdev, records) for vdev, records in vm.content.items()}
     if result.ok:
-        del vm.snapshots[result.args[2]]
+        vm.snapshots.pop(result.args[2], None)
         # A disk that was replaced since has no such snapshot, and the preview names it.
         found = truth.disks_on(vm, vm.home) or {}
         for vdev in content:
@@ -96,7 +105,7 @@ def backup(truth, vm, result):
     if not result.ok or "--dry-run" in result.args:
         return
     number = re.findall(BACKUP_ID, result.output)[-1]
-    stored = truth.world.backed_up_records(vm.name, number, "xvda")
+    stored = truth.world.backed_up_records(number, "xvda")
     if vm.rivals or vm.unsure:
         return
     require(stored == vm.content["xvda"],

@@ -1,7 +1,7 @@
 """What must hold after every step, judged by the mocks' files and the oracle."""
 from truth import require
 
-FROM_REPLICA = "from its replica of"
+FROM_REPLICA = ("from its replica of", "its later writes are lost")
 MAY_BE_OLDER = "may have a newer copy"
 EXIT_CODES = range(8)
 
@@ -18,7 +18,7 @@ def ends_properly(result):
 
 
 def announces_loss(result):
-    return FROM_REPLICA in result.output or MAY_BE_OLDER in result.output
+    return any(words in result.output for words in (*FROM_REPLICA, MAY_BE_OLDER))
 
 
 def instant_of(vm, content):
@@ -35,12 +35,10 @@ def accept_loss(vm, domain, result):
     """A VM has started without some of its writes: only an announced failover may do that."""
     content = domain.content()
     found = f"{vm.name} runs on {domain.host.name} with {describe(content)}, but had {describe(vm.content)}"
-    chosen = "--other-disk" in result.args and vm.rivals
-    require(chosen or vm.warned or announces_loss(result), f"{found}, and the plan announced no loss")
+    require(vm.warned or announces_loss(result), f"{found}, and the plan announced no loss")
     instant = instant_of(vm, content)
     require(instant is not None, f"{found}; its disks never were like that at one instant")
-    require(chosen or vm.warned or not vm.home.up,
-            f"{found}, although {vm.home.name} is up and has the current disks")
+    require(vm.warned or not vm.home.up, f"{found}, although {vm.home.name} is up and has the current disks")
     if result.args[0] == "failover":
         for host, newest in vm.replicas.items():
             require(not host.up or instant >= newest, f"{found}, although {host.name} has a newer replica")

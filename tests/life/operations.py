@@ -6,7 +6,7 @@ If it changes what a VM's disks must hold, it also needs a row in effects.py.
 """
 import json
 
-from invariants import describe
+from invariants import announces_loss, describe
 from truth import require
 
 NAMES = ("db", "web", "mail")
@@ -31,6 +31,14 @@ def local(walk, vm):
     return living(walk, vm) and not vm.shared
 
 
+def unprotected(walk, vm):
+    return local(walk, vm) and vm.home.up and not vm.replicas
+
+
+def protected(walk, vm):
+    return running(walk, vm) and bool(vm.replicas)
+
+
 def replicated(walk, vm):
     return local(walk, vm) and bool(vm.replicas or vm.lost)
 
@@ -41,6 +49,10 @@ def orphaned(walk, vm):
 
 def alone(walk, vm):
     return running(walk, vm) and not walk.truth.has_stray(vm)
+
+
+def has_stray(walk, vm):
+    return living(walk, vm) and walk.truth.has_stray(vm)
 
 
 def paused(walk, vm):
@@ -165,10 +177,19 @@ def undelete_lost(walk, vm):
     require(not result.ok, "the outdated disks were undeleted beside the current ones")
 
 
-def must_back_up(walk, vm, *options):
-    is_safe = walk.truth.is_calm(vm) and not (vm.shared and walk.world.dead_hosts())
-    result = walk.xendeck("backup", "create", vm.name, *options)
-    require(result.ok or not is_safe, f"the running {vm.name} cannot be backed up")
+def must_back_up(option):
+    """A dead host may block only storage that it could reach."""
+    def run(walk, vm):
+        is_safe = walk.truth.is_calm(vm) and not (vm.shared and walk.world.dead_hosts())
+        result = walk.xendeck("backup", "create", vm.name, option)
+        require(result.ok or not is_safe, f"the running {vm.name} cannot be backed up")
+    return run
+
+
+def must_replicate(walk, vm):
+    is_safe = walk.truth.is_calm(vm) and vm.replicas and not walk.world.dead_hosts()
+    result = walk.xendeck("replicate", vm.name)
+    require(result.ok or not is_safe, f"all hosts are up, but {vm.name} cannot be replicated")
 
 
 # --- Hosts ---------------------------------------------------------------------
@@ -196,7 +217,10 @@ def fail_over(walk, host):
     due = [vm for vm in walk.truth.living()
            if vm.crashed and vm.home is host and walk.truth.is_calm(vm) and any(other.up for other in vm.replicas)]
     confirmations = [word for dead in walk.world.dead_hosts() for word in ("--confirm-down", dead.name)]
-    walk.xendeck("failover", host.name, *confirmations, "--yes")
+    result = walk.xendeck("failover", host.name, *confirmations, "--yes")
+    for vm in walk.truth.living():
+        if vm.home is host and announces_loss(result) and result.status in (1, 7):
+            vm.warned = True
     for vm in due:
         require(running(walk, vm), f"{vm.name} has a replica on a live host, but did not fail over")
 
@@ -293,12 +317,6 @@ def follow_alarms(walk, _):
     walk.follow_advice(walk.xendeck("alarms"))
 
 
-def must_replicate(walk, vm):
-    is_safe = walk.truth.is_calm(vm) and vm.replicas and vm.home.up and not walk.world.dead_hosts()
-    result = walk.xendeck("replicate", vm.name)
-    require(result.ok or not is_safe, f"all hosts are up, but {vm.name} cannot be replicated")
-
-
 # Weight, the VMs that it suits (None if it needs no VM), and what it does.
 OPERATIONS = [
     (6, None, create),
@@ -318,8 +336,9 @@ OPERATIONS = [
     (1, running, command("move $vm --to $other --with-disks --yes")),
     (3, stopped, command("move $vm --to $other --with-disks --yes")),
     (1, living, command("move $vm --pool $pool --yes")),
-    (12, local, command("replicate $vm --to $other")),
-    (10, replicated, must_replicate),
+    (24, unprotected, command("replicate $vm --to $other")),
+    (5, local, command("replicate $vm --to $other")),
+    (8, replicated, must_replicate),
     (1, replicated, command("replica delete $vm --yes")),
     (2, living, command("set $vm --memory $memory --yes")),
     (1, living, command("set $vm --add-disk 4M --yes")),
@@ -331,8 +350,10 @@ OPERATIONS = [
     (3, snapshotted, while_stopped("rollback $vm $snapshot --yes")),
     (1, snapshotted, command("snapshot-delete $vm $snapshot --yes")),
     (1, living, clone),
-    (1, running, lambda walk, vm: must_back_up(walk, vm, "--yes")),
-    (4, running, lambda walk, vm: must_back_up(walk, vm, "--dry-run")),
+    (1, running, must_back_up("--yes")),
+    (6, has_stray, must_back_up("--yes")),
+    (4, running, must_back_up("--dry-run")),
+    (6, has_stray, command("replicate $vm")),
     (0.5, stopped, command("backup create $vm --yes")),
     (2, backed_up, while_stopped("backup restore $vm --backup $backup --yes")),
     (1.5, living, while_stopped("delete $vm --yes")),
@@ -349,9 +370,10 @@ OPERATIONS = [
     (2, stopped, breaking("delete $vm --yes", "move $vm --to $other --with-disks --yes")),
     (3, orphaned, breaking("start $vm --on $host --confirm-down $vm --yes")),
     (2, None, host_dies),
-    (6, running, keep_promise),
-    (5, lambda walk, vm: running(walk, vm) and vm.replicas, die_with_journal),
-    (10, orphaned, lambda walk, vm: fail_over(walk, vm.home)),
+    (3, running, keep_promise),
+    (8, protected, keep_promise),
+    (8, protected, die_with_journal),
+    (6, orphaned, lambda walk, vm: fail_over(walk, vm.home)),
     (22, None, host_returns),
     (8, None, stop_strays),
     (2, None, lose_journal),

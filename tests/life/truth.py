@@ -35,7 +35,7 @@ class Vm:
     shared: bool = False
     saved: bool = False
     crashed: bool = False  # it ran when its host lost power, and has not run since
-    warned: bool = False  # a failover announced a loss, and then broke
+    warned: bool = False  # its next start may lose writes: a failover broke, or the operator chose a copy
     deleted: bool = False
     deleting: bool = False  # a delete or undelete broke, and may still go either way
     purged: bool = False

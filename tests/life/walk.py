@@ -86,7 +86,9 @@ class Walk:
             result = self.xendeck(*args)
             if result.ok or not self.follow_advice(result):
                 break
-        require(self.last.ok, f"there is no way out: 'xendeck {' '.join(args)}' fails")
+            if self.last.ok and self.last.args[:2] == list(args[:2]):
+                return  # the advice was this command with other options
+        require(result.ok, f"there is no way out: 'xendeck {' '.join(args)}' fails")
 
     def repair(self):
         """A job is open in the journal that began it."""
@@ -134,7 +136,8 @@ class Walk:
 
     def clean_up(self):
         for vm in self.truth.living():
-            self.insist("kill", vm.name, "--yes")
+            if self.truth.copies(vm):
+                self.insist("kill", vm.name, "--yes")
             self.insist("delete", vm.name, "--yes")
         for name in sorted({vm.name for vm in self.truth.vms}):
             if self.truth.named(name) is not None:
@@ -143,6 +146,7 @@ class Walk:
                 self.xendeck("purge", name, "--yes")  # for the hosts that were down the first time
         for args in advice.commands_in(self.xendeck("doctor")):
             self.insist(*args, "--yes")
+        self.last = None
         invariants.nothing_is_left(self.world)
 
     def finish(self):
@@ -183,6 +187,9 @@ def walk_here(options):
         return FAILED
     commands = sum(not line.startswith("#") for line in walk.log)
     print(f"ok seed {seed}: {options.steps} steps, {commands} commands")
+    for line in dict.fromkeys(walk.log):
+        if line.startswith("# tolerated"):
+            print(indent(line))
     return 0
 
 

@@ -287,6 +287,9 @@ class World:
         cut.unlink(missing_ok=True)
         return Result(list(args), status, output.read_text(errors="replace"), broken)
 
-    def backed_up_records(self, name, backup, vdev):
-        archive = f"{self.top}/store/c/{name}::{backup}.{vdev}"
-        return records_in(subprocess.check_output(["borg", "extract", "--stdout", archive], env=self.environment()))
+    def backed_up_records(self, backup, vdev):
+        """From the repository that was written last, whatever its VM is called now."""
+        index = max(self.top.glob("store/c/*/index.*"), key=lambda path: path.stat().st_mtime_ns)
+        archive = f"{index.parent}::{backup}.{vdev}"
+        data = subprocess.check_output(["borg", "extract", "--stdout", archive], env=self.environment())
+        return records_in(data)
