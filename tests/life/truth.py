@@ -117,9 +117,11 @@ class Truth:
             world.write_record(volume, self.records)
         if domain.key not in self.strays:
             vm = self.by_uuid(domain.uuid)
+            known = {*vm.content, *vm.unsure}
             vm.unsure = {}
+            # A disk with only this record is new. Any other was removed, but is still attached.
             vm.acknowledge({vdev: records for vdev, records in domain.content().items()
-                            if vdev in vm.content or len(records) == 1})
+                            if vdev in known or len(records) == 1})
 
     def adopt_new_vms(self):
         """Returns the VMs that have appeared, with whatever their disks hold."""
