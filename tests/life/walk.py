@@ -4,6 +4,7 @@ import argparse
 import os
 import random
 import re
+import signal
 import subprocess
 import sys
 import tempfile
@@ -231,6 +232,7 @@ def main():
     options = parser.parse_args()
     if options.inside:
         return walk_here(options)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the directories are removed
     with ThreadPoolExecutor(1 if options.verbose else options.jobs) as pool:
         statuses = list(pool.map(lambda seed: walk_apart(options, seed), options.seeds))
     failed = [str(seed) for seed, status in zip(options.seeds, statuses) if status != 0]
