@@ -254,7 +254,7 @@ $(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(ARCHIVES)
 # Programs that the benchmarks need, and nobody else.
 BENCH_PROGS = $(patsubst %.c,$(B)/%,$(sort $(wildcard tests/bench/*.c)))
 
-$(BENCH_PROGS): $(B)/%: $(B)/%.o $(B)/tests/lib/vt.o $(ARCHIVES)
+$(BENCH_PROGS): $(B)/%: $(B)/%.o $(TEST_LIB) $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 

@@ -1,12 +1,13 @@
 #include "tests/lib/drive.h"
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
-
-#include "tests/lib/stopwatch.h"
 
 struct mono
 drive_now(void)
@@ -34,13 +35,23 @@ on_down(void *arg, enum link_fault fault, const char *reason)
 	snprintf(d->reason, sizeof d->reason, "%s", reason);
 }
 
+/* A pipe or socket that is ready may still have less, or take less, than a call
+ * asks for. */
 static void
-worst(struct drive *d)
+require_nonblocking(const struct drive *d)
 {
-	int64_t us = stopwatch_stop_us();
+	for (size_t i = 0; i < d->ps.n; i++) {
+		int fd = d->ps.v[i].fd;
+		struct stat st;
 
-	if (us > d->worst_us)
-		d->worst_us = us;
+		if (fstat(fd, &st) != 0 ||
+		    !(S_ISFIFO(st.st_mode) || S_ISSOCK(st.st_mode)) ||
+		    (fcntl(fd, F_GETFL) & O_NONBLOCK) != 0)
+			continue;
+		fprintf(stderr, "%s: descriptor %d lacks O_NONBLOCK\n",
+		    d->t->ops->name, fd);
+		abort();
+	}
 }
 
 void
@@ -57,9 +68,7 @@ drive_open(struct drive *d, const struct transport_ops *ops,
 void
 drive_close(struct drive *d)
 {
-	stopwatch_start();
 	d->t->ops->close(d->t);
-	worst(d);
 	pollset_free(&d->ps);
 	d->t = NULL;
 }
@@ -70,22 +79,19 @@ drive_turn(struct drive *d, int ms)
 	struct mono now = drive_now(), deadline = mono_add_ms(now, ms);
 	int64_t wait;
 
-	stopwatch_start();
 	pollset_clear(&d->ps);
 	if (!d->down)
 		d->t->ops->prepoll(d->t, &d->ps, now, &deadline);
-	worst(d);
+	require_nonblocking(d);
 	wait = (deadline.ns - now.ns + 999999) / 1000000;
 	if (wait < 0)
 		wait = 0;
 	if (poll(d->ps.v, (nfds_t)d->ps.n, (int)wait) < 0)
 		for (size_t i = 0; i < d->ps.n; i++)
 			d->ps.v[i].revents = 0;
-	stopwatch_start();
 	if (!d->down)
 		d->t->ops->postpoll(d->t, &d->ps,
 		    mono_add_ms(drive_now(), d->ahead_ms));
-	worst(d);
 	d->turns++;
 }
 

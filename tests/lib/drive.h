@@ -7,7 +7,8 @@
 #include "backends/os/transport.h"
 #include "core/base/buf.h"
 
-/* Drives one transport by a poll loop of its own and remembers what it said. */
+/* Drives one transport by a poll loop of its own and remembers what it said.
+ * It aborts if the transport polls a pipe or socket that can block. */
 
 struct drive {
 	struct transport *t;
@@ -15,7 +16,6 @@ struct drive {
 	bool up, down;
 	enum link_fault fault;
 	char reason[600];
-	int64_t worst_us; /* the longest call, by stopwatch.h */
 	int turns;
 	int64_t ahead_ms; /* added to the time that the transport is told */
 };

@@ -74,7 +74,6 @@ sshcase_up(const struct transport_ops *ops, const struct conf_host *host)
 	assert_string_equal(cmd.out.p, "works\n");
 	drive_cmd_free(&cmd);
 	drive_close(&d);
-	assert_in_range(d.worst_us, 0, 50000);
 }
 
 void
@@ -98,7 +97,6 @@ sshcase_down(const struct transport_ops *ops, const struct conf_host *host,
 			    d.reason);
 	va_end(ap);
 	drive_close(&d);
-	assert_in_range(d.worst_us, 0, 50000);
 }
 
 struct sshd *

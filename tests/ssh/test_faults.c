@@ -279,7 +279,6 @@ test_stalled(void **state)
 	assert_true(drive_wait(&more, SSHCASE_WAIT));
 	assert_string_equal(more.out.p, "late\n");
 	drive_close(&d);
-	assert_in_range(d.worst_us, 0, 50000);
 	drive_cmd_free(&cmd);
 	drive_cmd_free(&more);
 	x_free(h.known_hosts);
@@ -302,7 +301,6 @@ test_stalled_openssh(void **state)
 	assert_true(drive_until_down(&d, 25000));
 	assert_int_equal(d.fault, FAULT_LOST);
 	drive_close(&d);
-	assert_in_range(d.worst_us, 0, 50000);
 	x_free(h.known_hosts);
 	sshd_stop(&s);
 }

@@ -477,21 +477,6 @@ test_no_leaks(void **state)
 	x_free(cmdline);
 }
 
-static void
-test_responsive(void **state)
-{
-	struct drive d;
-	struct drive_cmd cmd;
-
-	(void)state;
-	open_up(&d);
-	run(&d, &cmd, "seq 100000");
-	drive_cmd_free(&cmd);
-	drive_close(&d);
-	/* 5 ms is the rule; ASan and a loaded machine get room. */
-	assert_in_range(d.worst_us, 0, 50000);
-}
-
 /* --- All of that, three times --------------------------------------------- */
 
 static void
@@ -535,7 +520,6 @@ main(int argc, char **argv)
 		cmocka_unit_test(test_port_ends),
 		cmocka_unit_test(test_port_refused),
 		cmocka_unit_test(test_no_leaks),
-		cmocka_unit_test(test_responsive),
 	};
 	int rc = 0;
 
