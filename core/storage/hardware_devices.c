@@ -16,6 +16,7 @@
 #include "core/storage/hardware_priv.h"
 #include "core/storage/newvm.h"
 #include "core/xen/defread.h"
+#include "core/xen/vdev.h"
 #include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
 
@@ -49,9 +50,9 @@ find_disk(const struct hardware *h, const char *name, struct err *err)
 
 		snprintf(all + strlen(all), sizeof all - strlen(all), "%s%s",
 		    i > 0 ? ", " : "", d->vdev);
-		if (*name == '\0' ? !d->readonly && d->target != NULL :
-				    strcmp(name, d->vdev) == 0 ||
-			    strcmp(name, target) == 0 ||
+		if (*name == '\0' ?
+			!d->readonly && d->target != NULL :
+			vdev_same(name, d->vdev) || strcmp(name, target) == 0 ||
 			    (slash != NULL && strcmp(name, slash + 1) == 0)) {
 			found = d;
 			n++;
@@ -68,16 +69,15 @@ find_disk(const struct hardware *h, const char *name, struct err *err)
 	return NULL;
 }
 
-/* xvda2, hda and sda all take the letter a. */
+/* xvda2, hda, sda and 51712 all take the letter a. */
 static void
 mark_letters(bool used[26], const struct obs_disk *v, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
-		const char *d =
-		    v[i].vdev != NULL ? strchr(v[i].vdev, 'd') : NULL;
+		int disk = vdev_disk(v[i].vdev);
 
-		if (d != NULL && d[1] >= 'a' && d[1] <= 'z')
-			used[d[1] - 'a'] = true;
+		if (disk >= 0 && disk < 26)
+			used[disk] = true;
 	}
 }
 
@@ -271,8 +271,7 @@ remove_disk(struct hardware *h, struct err *err)
 	/* A domain is listed before its devices are. */
 	attached = running->ndisks == 0;
 	for (size_t i = 0; i < running->ndisks; i++)
-		attached |= running->disks[i].vdev != NULL &&
-		    strcmp(running->disks[i].vdev, d->vdev) == 0;
+		attached |= vdev_same(running->disks[i].vdev, d->vdev);
 	/* An emulated drive cannot be unplugged. */
 	if (d->readonly && h->d->type == VM_TYPE_HVM && !vmdisk_is_own(d))
 		attached = false;

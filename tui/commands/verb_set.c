@@ -81,13 +81,14 @@ read_boot(char out[BOOT_DEVICES + 1], const char *text, struct err *err)
 		text);
 }
 
-/* "xvda=40G", "xvda +10G", "+10G". */
+/* "xvda=40G", "xvda +10G", "51712=40G", "+10G". */
 static int
 read_growth(struct hardware_change *c, char disk[OBS_TEXT_MAX + 1],
     const char *text, struct err *err)
 {
-	size_t n =
-	    strchr("+0123456789", *text) != NULL ? 0 : strcspn(text, "=+ ");
+	bool only_size =
+	    strchr("+0123456789", *text) != NULL && strchr(text, '=') == NULL;
+	size_t n = only_size ? 0 : strcspn(text, "=+ ");
 	const char *size = text + n + strspn(text + n, "= ");
 
 	snprintf(disk, OBS_TEXT_MAX + 1, "%.*s", (int)n, text);
