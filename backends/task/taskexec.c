@@ -16,6 +16,7 @@
 #include "backends/task/image.h"
 #include "backends/task/listing.h"
 #include "backends/task/livemove.h"
+#include "backends/task/newdisk.h"
 #include "backends/task/patch.h"
 #include "backends/task/record_steps.h"
 #include "backends/task/recovery.h"
@@ -77,6 +78,7 @@ static const struct row {
 	{ COPIES_SETTLE, recovery_step_arrival, false },
 	{ "update_run", hostupdate_step_run, false },
 	{ "update_reboot", hostupdate_step_reboot, false },
+	{ "discard_new", newdisk_step_discard, true },
 	{ "boot", guests_step_boot, false },
 	{ TASK_RESUME, snapshots_step_resume, false },
 	{ TASK_SETTLE, recovery_step_settle, true },

@@ -1,6 +1,8 @@
-/* The order is: new volumes and detachments, which may fail and change no
- * definition; the definitions; then the running VM. So no definition names a
- * missing disk, and no running VM has a disk that its next start would lack.
+/* The order is: the checks; new volumes and detachments, which may fail and
+ * change no definition; the definitions; then the running VM. So no definition
+ * names a missing disk, and no running VM has a disk that its next start would
+ * lack. A new volume's task lasts until the first definition is written, so
+ * that its recovery can remove the volume.
  *
  * libxl keeps hot-plugged memory, vCPUs and devices through a guest's reboot
  * and a migration. All else waits for the next start. `xl config-update` is not
@@ -274,33 +276,123 @@ add_then(struct hardware *h, uint32_t recorded)
 	}
 }
 
+static uint32_t
+move_step(struct plan *to, struct step *s)
+{
+	return plan_add(to, &s->req, s->why);
+}
+
+static void
+add_commit(struct hardware *h)
+{
+	struct task *t = &h->volume;
+	struct plan *p = h->p;
+	size_t at = p->n;
+
+	if (t->n == 0) {
+		for (size_t i = 0; i < h->commit.n; i++)
+			move_step(p, &h->commit.steps[i]);
+		return;
+	}
+	for (size_t i = 0; i < h->commit.n; i++) {
+		task_join(t, &h->commit.steps[i].req);
+		t->steps[t->n - 1].phase = TASK_FINISH;
+	}
+	task_add(p, t, "add a disk to %s", h->vm->name);
+	/* Joined steps have lost their reasons. */
+	for (size_t i = 0; at < p->n; at++)
+		if (p->steps[at].req.op != REQ_TASK)
+			x_replace(&p->steps[at].why, h->commit.steps[i++].why);
+}
+
+/* Takes over the steps of defplan_spread, and returns the new index of its
+ * `recorded`. */
+static uint32_t
+add_definitions(struct hardware *h, struct plan *defs)
+{
+	struct plan *p = h->p;
+	uint32_t recorded;
+
+	for (size_t i = 0; i < defs->n; i++) {
+		struct step *s = &defs->steps[i];
+
+		if (s->req.op == REQ_DEF_CHECK)
+			move_step(&h->checks, s);
+		else if (s->req.op == REQ_DEF_WRITE && s->req.host == h->host)
+			move_step(&h->commit, s);
+	}
+	add_commit(h);
+	plan_chain(p, 0);
+	recorded = p->n > 0 ? (uint32_t)p->n - 1 : UINT32_MAX;
+	for (size_t i = 0; i < defs->n; i++) {
+		struct step *s = &defs->steps[i];
+		enum request_op op = s->req.op;
+		uint32_t step;
+
+		if (op == REQ_NONE) /* it was moved above */
+			continue;
+		step = move_step(p, s);
+		if (recorded != UINT32_MAX)
+			plan_after(p, step, recorded);
+		if (op == REQ_DEF_NOTE)
+			recorded = step;
+	}
+	return recorded;
+}
+
+/* The checks run side by side, and all other steps require them. */
+static void
+lead_with_checks(struct hardware *h)
+{
+	uint32_t n = (uint32_t)h->checks.n;
+	struct plan *p = h->p, rest;
+
+	plan_copy(&rest, p);
+	plan_cut(p, 0);
+	for (size_t i = 0; i < n; i++)
+		move_step(p, &h->checks.steps[i]);
+	for (size_t i = 0; i < rest.n; i++) {
+		struct step *s = &rest.steps[i];
+		uint32_t step = move_step(p, s);
+
+		for (size_t k = 0; k < s->nafter; k++)
+			plan_after(p, step, n + s->after[k]);
+		for (size_t k = 0; k < s->nbehind; k++)
+			plan_behind(p, step, n + s->behind[k]);
+	}
+	plan_require(p, n);
+	plan_free(&rest);
+}
+
 static int
 add_steps(struct hardware *h, struct err *err)
 {
 	struct defplan_change c = { .host = h->host,
 		.was = def_of_vm(h->m, h->vm, h->host),
 		.patch = h->patch.len > 0 ? h->patch.p : "" };
-	struct plan *p = h->p;
-	size_t prepared = p->n, first;
+	struct plan *p = h->p, defs;
+	size_t first;
 
-	plan_chain(p, 0);
 	if (defpending_text(&h->out->text, h->m, h->vm, h->host, err) != 0)
 		return -1;
 	if (xlpatch_apply(&h->out->text, c.patch, err) != 0)
 		return err_prefix(err, "%.200s on %s", h->d->path,
 		    model_host(h->m, h->host)->name);
 	c.text = h->out->text.p;
-	if (defplan_spread(p, &h->out->told, &c, h->m, h->vm, err) != 0)
+	plan_init(&defs);
+	if (defplan_spread(&defs, &h->out->told, &c, h->m, h->vm, err) != 0) {
+		plan_free(&defs);
 		return -1;
+	}
+	c.recorded = add_definitions(h, &defs);
+	plan_free(&defs);
 	add_then(h, c.recorded);
 	first = p->n;
 	if (hardware_set_aside(h, err) != 0)
 		return -1;
 	if (p->n > first)
 		plan_after(p, (uint32_t)first, c.recorded);
-	for (size_t i = prepared; prepared > 0 && i < p->n; i++)
-		if (p->steps[i].nafter == 0)
-			plan_after(p, (uint32_t)i, (uint32_t)prepared - 1);
+	lead_with_checks(h);
 	return 0;
 }
 
@@ -346,8 +438,13 @@ hardware_plan(struct plan *p, struct hardware_result *out,
 	x_free(p->title);
 	p->title = x_asprintf("change %s", vm->name);
 	buf_init(&h.patch, XLPATCH_MAX);
+	plan_init(&h.checks);
+	plan_init(&h.commit);
 	plan_init(&h.then);
 	rc = build(&h, err);
+	plan_free(&h.checks);
+	task_free(&h.volume);
+	plan_free(&h.commit);
 	plan_free(&h.then);
 	buf_free(&h.patch);
 	arena_free(&h.mem);

@@ -30,7 +30,7 @@ detach(struct hardware *h, enum action_kind kind, const char *device,
 	action_init(&a, kind, h->vm->id);
 	a.arg = device;
 	h->out->takes_away = true;
-	return action_plan(h->p, &a, h->m, err);
+	return action_plan(&h->commit, &a, h->m, err);
 }
 
 /* --- Disks ---------------------------------------------------------------- */
@@ -137,29 +137,37 @@ warn_unshared(struct hardware *h, const struct pool *pool)
 	}
 }
 
+/* After a failure, its task removes it again. */
 static int
-make_volume(char path[DISK_PATH_MAX], struct hardware *h,
-    const struct pool *pool, const char *vdev, struct err *err)
+make_volume(struct hardware *h, const struct pool *pool, const char *vdev,
+    struct err *err)
 {
 	const struct new_volume v = { .pool = pool,
-		.path = path,
+		.path = h->new_path,
 		.format = pool_format(pool),
 		.kb = h->c->add_kb };
-	char name[OBS_NAME_MAX + 8];
-	struct task task;
-	int rc;
+	char name[OBS_NAME_MAX + 8], scratch[DISK_PATH_MAX];
+	struct task *task = &h->volume;
+	struct buf *args;
 
 	snprintf(name, sizeof name, "%s-%s", h->vm->name, vdev);
 	if (pool_check_name(name, err) != 0)
 		return err_prefix(err, "cannot call the volume %s", name);
-	if (pool_new_path(path, h->m, pool, name, v.format, err) != 0)
+	if (pool_new_path(h->new_path, h->m, pool, name, v.format, err) != 0)
 		return -1;
-	task_init(&task, h->p, model_conf(h->m), pool->host);
-	rc = pool_permit(&task, h->m, pool, POOL_ADDS, err);
-	if (rc == 0)
-		rc = steps_make(&task, &v, h->m, err);
-	task_add(h->p, &task, "create %s", path);
-	return rc;
+	task_init(task, h->p, model_conf(h->m), pool->host);
+	if (pool_permit(task, h->m, pool, POOL_ADDS, err) != 0 ||
+	    steps_make(task, &v, h->m, err) != 0)
+		return -1;
+	steps_scratch_name(scratch, task, v.path);
+	args = &task_step(task, TASK_THEN_RESUME, "discard_new",
+	    "remove the new volume")
+		    ->args;
+	task_put(args, "path", v.path);
+	task_put(args, "scratch_path", scratch);
+	task_put(args, "defined_on", model_host(h->m, h->host)->name);
+	task_put(args, "definition", def_of_vm(h->m, h->vm, h->host)->path);
+	return 0;
 }
 
 /* A DRBD or iSCSI disk must be connected first. */
@@ -195,7 +203,8 @@ add_disk(struct hardware *h, struct err *err)
 	const struct pool *pool = name != NULL ?
 	    pool_find(h->m, h->vm->cluster, h->host, name, err) :
 	    hardware_pool(h->m, h->d, h->host);
-	char vdev[5], path[DISK_PATH_MAX], size[UNITS_TEXT];
+	const char *path = h->new_path;
+	char vdev[5], size[UNITS_TEXT];
 	struct buf spec;
 
 	if (pool == NULL && name == NULL)
@@ -205,7 +214,7 @@ add_disk(struct hardware *h, struct err *err)
 	if (pool == NULL)
 		return -1;
 	if (free_device(vdev, h, err) != 0 ||
-	    make_volume(path, h, pool, vdev, err) != 0)
+	    make_volume(h, pool, vdev, err) != 0)
 		return -1;
 	buf_init(&spec, XLPATCH_MAX);
 	vmdisk_put_target(&spec, pool, path, pool_format(pool));
@@ -358,7 +367,7 @@ probe_bridge(struct hardware *h, const char *bridge, struct err *err)
 		request_init(&r, REQ_PROBE);
 		r.host = h->host;
 		r.arg = x_strdup(line.p);
-		plan_add(h->p, &r, "the bridge must exist");
+		plan_add(&h->checks, &r, "the bridge must exist");
 	}
 	buf_free(&line);
 	return rc;

@@ -15,8 +15,13 @@ struct hardware {
 	const struct def *d; /* that one, with what the journal has pending */
 	struct hardware_result *out;
 	struct buf patch;
-	struct plan *p;   /* what must succeed before a definition changes */
-	struct plan then; /* what follows; its steps keep their order */
+	/* The parts of the plan, in the order in which they run. */
+	struct plan checks;
+	struct plan *p;     /* begins with a disk's growth */
+	struct task volume; /* creates the new disk; no steps: there is none */
+	struct plan commit; /* detachments, then the first definition */
+	struct plan then;   /* hot-plugs, which keep their order */
+	char new_path[DISK_PATH_MAX]; /* of that volume */
 	struct arena mem;
 };
 

@@ -79,6 +79,15 @@ edit() { # SED-SCRIPT ARGS...
 }
 
 configure "$port"
+# One host's xl rejects its file.
+mv "$tmp/alpha/bin/xl" "$tmp/xl"
+printf '#!/bin/sh\ncase $FAKE:$1 in */gamma:-N) exit 1 ;; esac\nexec %s/xl "$@"\n' "$tmp" >"$tmp/alpha/bin/xl"
+chmod +x "$tmp/alpha/bin/xl"
+deck 1 c set web --add-disk 8M --yes
+lacks alpha/etc/web.cfg '^disk'
+[ -z "$(ls "$tmp/pool")" ] || fail "the pool has $(ls "$tmp/pool")"
+mv "$tmp/xl" "$tmp/alpha/bin/xl"
+
 text="a \"b\" \\n \$(id) 'c'"
 deck 0 c set web --add-disk 8M -d "$text" --yes
 for h in alpha beta gamma; do has $h "^disk = \\[ \"$tmp/pool/web-xvda.img,raw,xvda,rw\" \\]$"; done
