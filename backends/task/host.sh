@@ -118,6 +118,7 @@ list() {
 		image:*) pool=${pool#*:} && file_describe "${pool#*:}" "${pool%%:*}" ;;
 		esac </dev/null
 	done
+	update_list
 	echo listed
 }
 
@@ -153,6 +154,6 @@ drbd_node | drbd_finish | iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_des
 idle | size_of | snapshot_all | read_into_borg | domain | boot_test | list) "$op" "$@" ;;
 changes | sums | names | rename_open | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
 record_get | record_put | record_remove) "$op" "$@" ;;
-boot_id | update | restart) "$op" "$@" ;;
+boot_id | update | update_mark | update_note | apt_holder | restart) "$op" "$@" ;;
 *) die "unknown operation $op" ;;
 esac

@@ -1,6 +1,9 @@
 # shellcheck shell=sh
 # A host's part in a rolling update. Tests set UPDATE_ROOT.
 
+update_log=${UPDATE_ROOT:-}/var/log/xendeck-update.log
+update_marks=${UPDATE_ROOT:-}/var/lib/xendeck-update
+
 require_empty() {
 	domains=$(xl list) || die 'cannot list the domains'
 	guest=$(printf '%s\n' "$domains" | awk 'NR > 2 { print $1; exit }')
@@ -9,17 +12,63 @@ require_empty() {
 
 boot_id() { cat "${UPDATE_ROOT:-}/proc/sys/kernel/random/boot_id"; }
 
-# COMMAND: it survives a lost connection, and a second one waits for it.
+# HOSTNAME TEXT: writes the mark of an unfinished update; no text removes it.
+update_mark() {
+	case $1 in '' | .* | */*) die "invalid host name '$1'" ;; esac
+	mkdir -p "$update_marks"
+	if [ -n "$2" ]; then
+		printf '%s\n' "$2" >"$update_marks/.$1"
+		sync "$update_marks/.$1"
+		mv -f "$update_marks/.$1" "$update_marks/$1"
+	else
+		rm -f "$update_marks/$1"
+	fi
+	sync "$update_marks" "${update_marks%/*}"
+}
+
+# The inventory's lines about updates. A damaged mark must not fail the listing.
+update_list() {
+	printf 'update\tboot\t%s\n' "$(boot_id 2>/dev/null)"
+	for mark in "$update_marks"/*; do
+		[ -e "$mark" ] || continue
+		read -r text <"$mark" || text=unreadable
+		printf 'update\tmark\t%s\t%s\n' "${mark##*/}" "$text"
+	done
+}
+
+# Prints a process that has a lock of apt or dpkg, if there is one.
+apt_holder() {
+	locks=$(lslocks --noheadings --raw --notruncate -o PATH,COMMAND,PID) || die 'cannot list the file locks'
+	for lock in lib/dpkg/lock-frontend lib/dpkg/lock lib/apt/lists/lock cache/apt/archives/lock; do
+		printf '%s\n' "$locks" | awk -v path="$(readlink -m "${UPDATE_ROOT:-}/var/$lock")" \
+		    '$1 == path { print $2 " (process " $3 ")" }'
+	done | sed -n 1p
+}
+
+update_note() { printf '%s: %s\n' "$(date)" "$1" >>"$update_log"; } # TEXT
+
+# COMMAND LOCK-SECONDS: it survives a lost connection, and a second one waits for it.
+# DPKG_FORCE replaces dpkg's defaults, so it repeats them. With confdef, dpkg would
+# ignore a --force-confnew of the command. apt(8) has a lock timeout of its own.
 update() {
-	log=${UPDATE_ROOT:-}/var/log/xendeck-update.log
 	trap '' HUP PIPE
-	exec 9>>"$log"
+	exec 9>>"$update_log"
 	flock -w 7200 9 || die 'an earlier update is still running'
 	require_empty
-	printf '%s: %s\n' "$(date)" "$1" >&9
+	update_note "$1"
+	settings=$(mktemp)
+	trap 'rm -f "$settings"' EXIT
+	[ -z "${APT_CONFIG:-}" ] || cat "$APT_CONFIG" >"$settings"
+	printf '\n%sDPkg::Lock::Timeout "%s";\n' '' "$2" Binary::apt:: "$2" >>"$settings"
+	chmod 644 "$settings"
 	status=0
-	(umask 022 && DEBIAN_FRONTEND=noninteractive exec sh -c "$1") </dev/null >>"$log" 2>&1 9>&- || status=$?
-	[ $status = 0 ] || die "the command exited with $status: $(tail -n 1 "$log" | cut -c 1-120) (see $log)"
+	(
+		umask 022
+		export DEBIAN_FRONTEND=noninteractive APT_CONFIG="$settings"
+		export DPKG_FORCE="${DPKG_FORCE:-security-mac,downgrade},confold"
+		exec sh -c "$1"
+	) </dev/null >>"$update_log" 2>&1 9>&- || status=$?
+	[ $status = 0 ] || die "the command exited with $status: $(tail -n 1 "$update_log" | cut -c 1-120) (see $update_log)"
 	echo updated
 }
 

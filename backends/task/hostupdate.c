@@ -1,7 +1,9 @@
 /* Updating and rebooting an empty host. */
 #include "backends/task/hostupdate.h"
 
+#include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "backends/task/hostcall.h"
@@ -9,18 +11,97 @@
 enum {
 	COMMAND_MS = 2 * 60 * 60 * 1000,
 	BOOT_MS = 20 * 60 * 1000,
+	LOCK_S = 30 * 60,
 	RETRY_MS = 3000,
 };
+
+static void
+read_uuid_file(char out[UUID_STR], const char *path)
+{
+	FILE *f = fopen(path, "re");
+
+	if (f == NULL || fgets(out, UUID_STR, f) == NULL)
+		out[0] = '\0';
+	if (f != NULL)
+		fclose(f);
+}
+
+void
+hostupdate_own_boot_id(char out[UUID_STR])
+{
+	read_uuid_file(out, "/proc/sys/kernel/random/boot_id");
+}
+
+/* Tests set UPDATE_GUEST_ROOT. */
+bool
+hostupdate_own_guest(struct uuid *out)
+{
+	const char *root = getenv("UPDATE_GUEST_ROOT");
+	char path[PATH_MAX], text[UUID_STR];
+
+	snprintf(path, sizeof path, "%s/sys/hypervisor/uuid",
+	    root != NULL ? root : "");
+	read_uuid_file(text, path);
+	return uuid_parse(out, text) == 0 && !uuid_is_nil(out);
+}
+
+int
+hostupdate_step_mark(struct taskrun *t, struct err *err)
+{
+	const char *answer = hostcall(t, taskrun_arg(t, "host"),
+	    TOOL_ARGV("update_mark", taskrun_arg(t, "hostname"),
+		taskrun_arg(t, "mark")),
+	    err);
+
+	return answer != NULL ? 0 : -1;
+}
+
+/* apt's own timeout covers only dpkg's locks, not those of its package lists
+ * and its cache. */
+static int
+await_apt(struct taskrun *t, struct err *err)
+{
+	const char *host = taskrun_arg(t, "host"), *holder;
+	int64_t began = tool_now_ms();
+	bool noted = false;
+
+	while ((holder = hostcall(t, host, TOOL_ARGV("apt_holder"), err)) !=
+		NULL &&
+	    holder[0] != '\0') {
+		if (tool_now_ms() - began > LOCK_S * INT64_C(1000))
+			return err_set(err, ERR_FAILED,
+			    "%.100s still has apt's lock after %d minutes",
+			    holder, LOCK_S / 60);
+		if (!noted) {
+			const char *note = taskrun_text(t,
+			    "waiting for %.100s, which has apt's lock", holder);
+
+			puts(note);
+			fflush(stdout);
+			hostcall(t, host, TOOL_ARGV("update_note", note), NULL);
+			noted = true;
+		}
+		if (tool_sleep(RETRY_MS, err) != 0)
+			return -1;
+	}
+	if (holder != NULL && noted)
+		puts("apt's lock is free");
+	return holder != NULL ? 0 : -1;
+}
 
 /* A package manager must not be interrupted. */
 int
 hostupdate_step_run(struct taskrun *t, struct err *err)
 {
-	const char *answer = hostcall_with(t, taskrun_arg(t, "host"),
-	    TOOL_ARGV("update", taskrun_arg(t, "command")),
+	const char *answer;
+
+	if (await_apt(t, err) != 0)
+		return -1;
+	answer = hostcall_with(t, taskrun_arg(t, "host"),
+	    TOOL_ARGV("update", taskrun_arg(t, "command"),
+		taskrun_text(t, "%d", LOCK_S)),
 	    (struct hostcall_how){ .insist = true, .more_ms = COMMAND_MS },
 	    err);
-
 	if (answer == NULL)
 		return -1;
 	if (strcmp(answer, "updated") != 0)
@@ -46,9 +127,15 @@ hostupdate_step_reboot(struct taskrun *t, struct err *err)
 {
 	const char *before = boot_id(t, err), *now = NULL;
 	int64_t began = tool_now_ms();
+	char own[UUID_STR];
 
 	if (before == NULL)
 		return -1;
+	hostupdate_own_boot_id(own);
+	if (strcmp(before, own) == 0)
+		return err_set(err, ERR_REFUSED,
+		    "xendeck runs on it and cannot outlast its reboot; run "
+		    "this on another machine");
 	/* The reboot may end the connection before the answer is out. */
 	if (hostcall(t, taskrun_arg(t, "host"), TOOL_ARGV("restart"), err) ==
 		NULL &&
@@ -61,7 +148,9 @@ hostupdate_step_reboot(struct taskrun *t, struct err *err)
 		if (now != NULL && strcmp(now, before) != 0) {
 			printf("it is back after %d s\n",
 			    (int)((tool_now_ms() - began) / 1000));
-			return 0;
+			return taskrun_has(t, "mark") ?
+			    hostupdate_step_mark(t, err) :
+			    0;
 		}
 	}
 	return err_set(err, ERR_FAILED, "it %s within %d minutes",

@@ -76,6 +76,7 @@ static const struct row {
 	{ COPIES_UPDATE, record_step_update, false },
 	{ COPIES_RETIRE, record_step_retire, false },
 	{ COPIES_SETTLE, recovery_step_arrival, false },
+	{ "update_mark", hostupdate_step_mark, false },
 	{ "update_run", hostupdate_step_run, false },
 	{ "update_reboot", hostupdate_step_reboot, false },
 	{ "discard_new", newdisk_step_discard, true },

@@ -138,6 +138,9 @@ take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
 		inv->volumes[inv->nvolumes++] = volume_of(host, f);
 	else if (strcmp(kind, "depends") == 0 && f[0][0] == '/')
 		add_dependency(inv, host, f);
+	else if (strcmp(kind, "update") == 0)
+		inv->update_facts[inv->nupdate_facts++] =
+		    (struct update_fact){ host, f[0], f[1], f[2] };
 	else if (strcmp(kind, "listed") == 0)
 		inv->host_error[host] = NULL;
 	else if (strcmp(kind, "error") == 0)
@@ -369,6 +372,8 @@ inventory_read(struct model *m, const char *text, size_t len)
 	    room_for(&inv->mem, copy, "backup", sizeof *inv->backups);
 	inv->dependencies =
 	    room_for(&inv->mem, copy, "depends", sizeof *inv->dependencies);
+	inv->update_facts =
+	    room_for(&inv->mem, copy, "update", sizeof *inv->update_facts);
 	inv->files = room_for(&inv->mem, copy, "file", sizeof *inv->files);
 	images = room_for(&inv->mem, copy, "image", sizeof *images);
 	inv->host_error =

@@ -86,6 +86,12 @@ struct saved_file {
 	const char *target; /* of a symbolic link; else "" */
 };
 
+/* What a host reports for core/storage/update.c. */
+struct update_fact {
+	uint32_t host;
+	const char *kind, *key, *value;
+};
+
 struct inventory {
 	struct arena mem;
 	bool known;
@@ -110,6 +116,8 @@ struct inventory {
 	size_t nremembered;
 	/* The undo logs of the first release, a line each: file and command. */
 	const char *undo_logs;
+	struct update_fact *update_facts;
+	size_t nupdate_facts;
 	uint64_t serial; /* counts the listings */
 	int64_t read_ms; /* when it came, by the wall clock */
 };

@@ -1,18 +1,153 @@
-/* The plan of a rolling update. */
+/* The plan of a rolling update. It first leaves a mark on each of its hosts,
+ * and removes it when that host is done, so an update can go on from any
+ * machine. A mark is one line: "pending" or "rebooted", a hash of the command,
+ * and "save" if VMs may have been saved, else "-". */
 #include "core/storage/update.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
+#include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/model/pacemaker.h"
+
+enum { HASH_TEXT = 17 };
 
 static const char upgrade[] = "apt-get --error-on=any update && apt-get -y -o "
 			      "Dpkg::Options::=--force-confdef "
 			      "-o Dpkg::Options::=--force-confold dist-upgrade";
 
-static int
-check_host(const struct host *h, const struct model *m, struct err *err)
+struct mark {
+	bool present, rebooted;
+	bool same_command; /* as this update's */
+	bool saves;
+};
+
+/* --- What the hosts report --- */
+
+static const char *
+hostname_of(const struct host *h)
 {
+	return h->facts.hostname != NULL ? h->facts.hostname : h->name;
+}
+
+static const char *
+find_fact(const struct host *h, const char *kind, const char *key,
+    const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < inv->nupdate_facts; i++) {
+		const struct update_fact *f = &inv->update_facts[i];
+
+		if (f->host == h->id && strcmp(f->kind, kind) == 0 &&
+		    strcmp(f->key, key) == 0)
+			return f->value;
+	}
+	return NULL;
+}
+
+static const char *
+command_of(const struct update *u)
+{
+	return u->command != NULL ? u->command : upgrade;
+}
+
+/* The default command has none, so that it can change between releases. */
+static void
+hash_command(char out[HASH_TEXT], const struct update *u)
+{
+	snprintf(out, HASH_TEXT, "%" PRIx64,
+	    u->command != NULL ?
+		hash_more(HASH_START, u->command, strlen(u->command)) :
+		0);
+}
+
+static struct mark
+read_mark(const struct host *h, const struct update *u, const struct model *m)
+{
+	const char *text = find_fact(h, "mark", hostname_of(h), m);
+	char stage[16] = "", hash[HASH_TEXT] = "", stuck[16] = "";
+	char own[HASH_TEXT];
+
+	if (text != NULL)
+		sscanf(text, "%15s %16s %15s", stage, hash, stuck);
+	hash_command(own, u);
+	return (struct mark){ .present = text != NULL,
+		.rebooted = strcmp(stage, "rebooted") == 0,
+		.same_command = strcmp(hash, own) == 0,
+		.saves = strcmp(stuck, "save") == 0 };
+}
+
+bool
+update_holds(const struct host *h)
+{
+	return host_kept_empty(h) && h->kept_why != NULL &&
+	    strcmp(h->kept_why, UPDATE_REASON) == 0;
+}
+
+bool
+update_is_unfinished(const struct host *h, const struct model *m)
+{
+	return update_holds(h) ||
+	    find_fact(h, "mark", hostname_of(h), m) != NULL;
+}
+
+/* Whether the check and the return of its VMs are all that is left to do. */
+static bool
+only_returns(const struct host *h, const struct update *u,
+    const struct model *m)
+{
+	struct mark mark = read_mark(h, u, m);
+
+	return u->if_needed && mark.rebooted && mark.same_command &&
+	    !hostsetup_needs_reboot(model_setup(m, h->id));
+}
+
+static bool
+may_have_saved(const struct host *h, const struct update *u,
+    const struct model *m)
+{
+	return strcmp(u->stuck, "save") == 0 || read_mark(h, u, m).saves;
+}
+
+/* --- Choosing hosts --- */
+
+static bool
+is_needed(const struct host *h, const struct model *m)
+{
+	return update_is_unfinished(h, m) || h->health != HOST_LIVE ||
+	    inventory_of(m)->host_error[h->id] != NULL ||
+	    hostsetup_needs_reboot(model_setup(m, h->id));
+}
+
+/* One at which an earlier update stopped comes first: the others may need it
+ * for their VMs. */
+static size_t
+order_hosts(uint32_t *hosts, const struct update *u, const struct model *m)
+{
+	size_t n = 0;
+
+	for (int pass = 0; pass < 2; pass++)
+		for (uint32_t i = 0; i < model_nhosts(m); i++) {
+			const struct host *h = model_host(m, i);
+			bool first =
+			    update_holds(h) || read_mark(h, u, m).rebooted;
+
+			if (u->chosen[i] && first == (pass == 0) &&
+			    (!u->if_needed || is_needed(h, m)))
+				hosts[n++] = i;
+		}
+	return n;
+}
+
+static int
+check_host(const struct host *h, const struct update *u, const struct model *m,
+    struct err *err)
+{
+	struct mark mark = read_mark(h, u, m);
+
 	if (pacemaker_is_declared(m, h->cluster))
 		return err_set(err, ERR_REFUSED,
 		    "Pacemaker manages the cluster of %s; use xendeck "
@@ -21,7 +156,9 @@ check_host(const struct host *h, const struct model *m, struct err *err)
 	if (h->health != HOST_LIVE)
 		return err_set(err, ERR_UNREACHABLE, "%s is unreachable",
 		    h->name);
-	if (h->transport != NULL && strcmp(h->transport, "local") == 0)
+	if ((h->transport != NULL && strcmp(h->transport, "local") == 0) ||
+	    (u->own_boot_id[0] != '\0' &&
+		find_fact(h, "boot", u->own_boot_id, m) != NULL))
 		return err_set(err, ERR_REFUSED,
 		    "xendeck runs on %s and cannot outlast its reboot; run "
 		    "this on another machine",
@@ -30,8 +167,16 @@ check_host(const struct host *h, const struct model *m, struct err *err)
 		return err_set(err, ERR_UNREACHABLE,
 		    "cannot list the storage of %s: %s", h->name,
 		    inventory_of(m)->host_error[h->id]);
+	if (u->if_needed && u->command == NULL && mark.present &&
+	    !mark.same_command)
+		return err_set(err, ERR_USAGE,
+		    "the unfinished update of %s used --run; give that again, "
+		    "or name the hosts without --if-needed",
+		    h->name);
 	return 0;
 }
+
+/* --- Steps --- */
 
 /* A directory that is listed only for a VM's disk goes when that VM leaves. */
 static void
@@ -60,58 +205,116 @@ fate_of_stuck(const struct update *u)
 					       "stop if one cannot move";
 }
 
+/* stage: NULL removes the mark. */
 static void
-add_host(struct plan *p, const struct update *u, size_t index,
+put_mark(struct task_step *s, const char *stage, const struct update *u,
     const struct model *m)
 {
-	const struct host *h = model_host(m, u->hosts[index]);
+	const struct host *h = model_host(m, s->host);
+	char hash[HASH_TEXT];
+
+	hash_command(hash, u);
+	task_put(&s->args, "hostname", hostname_of(h));
+	if (stage != NULL)
+		task_putf(&s->args, "mark", "%s %s %s", stage, hash,
+		    may_have_saved(h, u, m) ? "save" : "-");
+}
+
+static void
+add_marks(struct plan *p, const struct update *u, const uint32_t *hosts,
+    size_t n, const struct model *m)
+{
+	struct task t;
+
+	task_init(&t, p, model_conf(m), hosts[0]);
+	for (size_t i = 0; i < n; i++) {
+		struct task_step *s;
+
+		if (only_returns(model_host(m, hosts[i]), u, m))
+			continue;
+		s = task_step(&t, TASK_PREPARE, "update_mark",
+		    "record that its update is pending");
+		s->host = hosts[i];
+		put_mark(s, "pending", u, m);
+	}
+	task_add(p, &t, "begin the update");
+}
+
+static void
+add_upgrade(struct task *t, const struct update *u, const struct model *m)
+{
+	task_step(t, TASK_PREPARE, "update_empty", "move its VMs away (%s)",
+	    fate_of_stuck(u));
+	task_put(&task_step(t, TASK_PREPARE, "update_run", "run %s",
+		     u->command != NULL ? u->command : "apt-get dist-upgrade")
+		      ->args,
+	    "command", command_of(u));
+	put_mark(task_step(t, TASK_PREPARE, "update_reboot", "reboot it"),
+	    "rebooted", u, m);
+}
+
+static void
+add_host(struct plan *p, const struct update *u, const struct host *h,
+    const char *names, const struct model *m)
+{
+	uint32_t first = (uint32_t)p->n;
 	struct task t;
 
 	task_init(&t, p, model_conf(m), h->id);
 	task_put(&t.args, "stuck", u->stuck);
 	task_put(&t.args, "with_disks", u->with_disks ? "yes" : NULL);
 	task_put(&t.args, "cold", u->cold ? "yes" : NULL);
-	for (size_t i = 0; i < u->n; i++)
-		task_put(&t.args, "update", model_host(m, u->hosts[i])->name);
-	task_step(&t, TASK_PREPARE, "update_empty", "move its VMs away (%s)",
-	    fate_of_stuck(u));
-	task_put(&task_step(&t, TASK_PREPARE, "update_run", "run %s",
-		     u->command != NULL ? u->command : "apt-get dist-upgrade")
-		      ->args,
-	    "command", u->command != NULL ? u->command : upgrade);
-	task_step(&t, TASK_PREPARE, "update_reboot", "reboot it");
+	buf_puts(&t.args, names);
+	if (!only_returns(h, u, m))
+		add_upgrade(&t, u, m);
 	put_expectations(&task_step(&t, TASK_PREPARE, "update_check",
 			     "wait for Xen, its storage and its bridges")
 			      ->args,
 	    h, m);
-	task_step(&t, TASK_PREPARE, "update_return", "move its VMs back");
+	task_put(&task_step(&t, TASK_PREPARE, "update_return",
+		     "move its VMs back")
+		      ->args,
+	    "stuck", may_have_saved(h, u, m) ? "save" : NULL);
+	put_mark(task_step(&t, TASK_PREPARE, "update_mark",
+		     "record that its update is done"),
+	    NULL, u, m);
 	task_step(&t, TASK_THEN_RESUME, "update_report",
 	    "report the state of each host");
 	task_add(p, &t, "update %s", h->name);
+	if (first > 0)
+		plan_after(p, first, first - 1);
 }
 
-bool
-update_holds(const struct host *h)
+static void
+add_hosts(struct plan *p, const struct update *u, const uint32_t *hosts,
+    size_t n, const struct model *m)
 {
-	return host_kept_empty(h) && h->kept_why != NULL &&
-	    strcmp(h->kept_why, UPDATE_REASON) == 0;
+	struct buf names;
+
+	p->title = n > 1 ?
+	    x_asprintf("update %zu hosts", n) :
+	    x_asprintf("update %s", model_host(m, hosts[0])->name);
+	buf_init(&names, TASK_MAX);
+	for (size_t i = 0; i < n; i++)
+		task_put(&names, "update", model_host(m, hosts[i])->name);
+	add_marks(p, u, hosts, n, m);
+	for (size_t i = 0; i < n; i++)
+		add_host(p, u, model_host(m, hosts[i]), names.p, m);
+	buf_free(&names);
 }
 
 int
 update_plan(struct plan *p, const struct update *u, const struct model *m,
     struct err *err)
 {
-	for (size_t i = 0; i < u->n; i++)
-		if (check_host(model_host(m, u->hosts[i]), m, err) != 0)
-			return -1;
-	if (u->n > 1)
-		p->title = x_asprintf("update %zu hosts", u->n);
-	for (size_t i = 0; i < u->n; i++) {
-		uint32_t first = (uint32_t)p->n;
+	uint32_t *hosts = x_calloc(model_nhosts(m), sizeof *hosts);
+	size_t n = order_hosts(hosts, u, m);
+	int rc = 0;
 
-		add_host(p, u, i, m);
-		if (first > 0)
-			plan_after(p, first, first - 1);
-	}
-	return 0;
+	for (size_t i = 0; rc == 0 && i < n; i++)
+		rc = check_host(model_host(m, hosts[i]), u, m, err);
+	if (rc == 0 && n > 0)
+		add_hosts(p, u, hosts, n, m);
+	x_free(hosts);
+	return rc;
 }

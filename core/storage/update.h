@@ -10,8 +10,9 @@
 #define UPDATE_REASON "update"
 
 struct update {
-	const uint32_t *hosts;
-	size_t n;
+	const bool *chosen; /* by host */
+	bool if_needed; /* only unfinished hosts, and those with a reboot due */
+	const char *own_boot_id; /* of this machine */
 	const char
 	    *command;      /* for sh -c on each host; NULL: Debian's upgrade */
 	const char *stuck; /* "block", "shutdown" or "save" */
@@ -22,7 +23,11 @@ struct update {
 /* Whether an update has put the host into maintenance. */
 bool update_holds(const struct host *h);
 
-/* It needs the inventory, to know which pools a host must come back with. */
+/* Whether an update has begun that includes the host, and is not done there. */
+bool update_is_unfinished(const struct host *h, const struct model *m);
+
+/* It needs the inventory, for the hosts' marks and to know which pools a host
+ * must come back with. */
 int update_plan(struct plan *p, const struct update *u, const struct model *m,
     struct err *err);
 

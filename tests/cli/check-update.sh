@@ -2,10 +2,8 @@
 # A rolling update of hosts that are directories. Their reboot changes a file.
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
-# shellcheck source=tests/lib/dom0.sh
-. tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
+# shellcheck source=tests/lib/update.sh
+. tests/lib/update.sh
 
 expect 2 --demo update --dry-run
 says err 'choose a cluster'
@@ -14,30 +12,34 @@ expect 2 --demo update adler --run '' --dry-run
 expect 0 --demo update --cluster lab --dry-run
 in_order 'spatz: move its VMs away' 'spatz: reboot' 'spatz: move its VMs back' 'zeisig: move its VMs away'
 
-for h in alpha beta; do world $h; done
-ln -s "$tmp/beta" "$tmp/alpha/peers/beta"
-ln -s "$tmp/alpha" "$tmp/beta/peers/alpha"
-for tool in vgs lvs; do ln -s /bin/true "$tmp/alpha/bin/$tool"; done # in every host's PATH
-mkdir -p "$tmp"/root/{var/log,proc/sys/kernel/random}
-echo first >"$tmp/root/proc/sys/kernel/random/boot_id"
-cat >"$tmp/alpha/bin/reboot" <<'END'
-#!/bin/sh
-echo "0 reboot with $(ls "$FAKE/doms" | wc -l) domains" >>"$FAKE/acts"
-cat /proc/sys/kernel/random/uuid >"$UPDATE_ROOT/proc/sys/kernel/random/boot_id"
-END
-chmod +x "$tmp/alpha/bin/reboot"
+cluster alpha beta
 guest alpha web
 runs alpha web
 guest alpha pinned
 cp "$tmp"/alpha/etc/* "$tmp/beta/etc"
-serve_env="HEALTH_ROOT=/nonexistent UPDATE_ROOT=$tmp/root" serve alpha beta
-echo "refresh = \"500 ms\"; clusters = ( { name = \"c\"; hosts = ( $(hosts alpha beta) ); } );
-    vms = ( { match = \"pinned\"; allowed_hosts = [ \"alpha\" ]; } );" >"$tmp/c.conf"
-# The update stops here unless the reboot is the one above.
-command="command -v reboot | grep -F $tmp/ && ! test -e \"\$FAKE/broken\""
-update() { deck "$1" c update --run "$command" --yes "${@:2}"; }
-ran() { [ "$(count "$1" "$2")" = "$3" ] || fail "$1: not $3 times $2"; }
-has() { [ "$(domains "$1")" = "$2" ] || fail "$1 has $(domains "$1")"; }
+echo 'vms = ( { match = "pinned"; allowed_hosts = [ "alpha" ]; } );' >>"$tmp/c.conf"
+
+# The host is this machine, though it is reached by SSH.
+cat /proc/sys/kernel/random/boot_id >"$boot_id"
+update 4 alpha --dry-run
+says err 'xendeck runs on alpha'
+deck 0 c task update_run host=beta "command=$command"
+[ $bad = 0 ] || exit 1
+deck 1 c task update_reboot host=beta
+says err 'xendeck runs on'
+ran beta reboot 0
+echo first >"$boot_id"
+
+update 0 --dry-run
+says err '^alpha: 1 VM migrates'
+says err '^beta: no VM has to move'
+lacks err 'would stop'
+# Only a question to the hosts shows this.
+rm "$tmp/alpha/peers/beta"
+update 0 alpha --dry-run
+says err '^The update would stop at alpha'
+says err '^alpha: web cannot move'
+ln -s "$tmp/beta" "$tmp/alpha/peers/beta"
 
 update 0 --if-needed
 says err 'No host needs a reboot'
@@ -50,6 +52,8 @@ ran beta reboot 0
 has alpha 'web -b----,'
 
 rm "$tmp/beta/broken"
+update 0 --dry-run # beta is back in service when alpha's turn comes
+lacks err 'would stop'
 update 0 --if-needed
 ran alpha reboot 1
 ran beta 'reboot with 0 domains' 1
@@ -57,6 +61,16 @@ deck 0 c maintenance beta
 says out '^beta is in service'
 
 runs alpha pinned
+update 0 alpha --dry-run
+says err '^The update would stop at alpha'
+says err '^alpha: pinned cannot move'
+update 0 alpha --stuck save --dry-run
+says err '^alpha: .*cannot move.*: pinned'
+# xendeck runs in that VM.
+mkdir -p "$tmp/here/sys/hypervisor"
+sed -n 's/^uuid = "\(.*\)"/\1/p' "$tmp/alpha/etc/pinned.cfg" >"$tmp/here/sys/hypervisor/uuid"
+UPDATE_GUEST_ROOT=$tmp/here update 1 alpha --stuck shutdown
+says err 'xendeck runs in pinned'
 update 1 alpha
 says err 'pinned cannot move'
 ran alpha reboot 1

@@ -1,6 +1,6 @@
 /* Steps of a rolling update. Each is a process with a session of its own, and
- * uses the planner and the job engine as `maintenance` does. What it has done
- * is in the journal, so a later update goes on from there. */
+ * uses the planner and the job engine as `maintenance` does. The journal has
+ * the VMs that are away, so a later update can move them back. */
 #include "tui/cli/update_steps.h"
 
 #include <stdio.h>
@@ -12,6 +12,7 @@
 #include "core/storage/update.h"
 #include "tui/cli/verb_act.h"
 #include "tui/cli/verb_plan.h"
+#include "tui/commands/update_moves.h"
 #include "tui/session/preflight.h"
 #include "tui/term/loop.h"
 
@@ -26,10 +27,7 @@ struct update_step {
 static bool
 has(const struct update_step *u, const char *key, const char *value)
 {
-	char found[TASK_VALUE];
-
-	return task_get(found, u->args, key) != NULL &&
-	    strcmp(found, value) == 0;
+	return update_moves_has(u->args, key, value);
 }
 
 /* The job puts its own words before the reason. */
@@ -45,20 +43,11 @@ fail(const struct err *err)
 static int
 solve(struct replan *r, struct update_step *u, enum reorg_goal kind)
 {
-	const char *words[] = { goal_infos[kind].word, u->host->name };
 	struct err err = { 0 };
-	struct goal g;
 
-	*r = (struct replan){ .only_away = kind == REORG_RETURN,
-		.with_disks = has(u, "with_disks", "yes"),
-		.live_only = !has(u, "cold", "yes") };
-	session_refresh(&u->s);
-	if (goal_parse(&g, words, 2, &err) != 0 ||
-	    replan_begin(r, &g, NULL, u->s.model, &err) != 0) {
-		goal_free(&g);
+	*r = (struct replan){ .cluster = 0 };
+	if (update_moves_solve(r, &u->s, u->host, kind, u->args, &err) != 0)
 		return fail(&err);
-	}
-	preflight_solve(r, &u->s);
 	return 0;
 }
 
@@ -70,17 +59,6 @@ carry_out(const struct replan *r, struct update_step *u)
 	};
 
 	return verb_plan_carry_out(&how, r, &u->s);
-}
-
-static int
-refuse_left(const struct replan *r, const char *advice)
-{
-	char why[400];
-
-	reorg_left_why(why, sizeof why, r->reorg.left, &r->fleet);
-	fprintf(stderr, "%s cannot move (%s)%s\n",
-	    r->fleet.vms[r->reorg.left->vm].name, why, advice);
-	return ERR_FAILED;
 }
 
 /* The least important VM that goes to another release of Xen; or NULL. */
@@ -162,33 +140,16 @@ stop_the_rest(struct update_step *u, const struct goal *evacuation)
 	return rc;
 }
 
-/* Another host that is away would leave the VMs without a spare one. */
-static int
-check_cluster(const struct update_step *u)
-{
-	for (uint32_t i = 0; i < model_nhosts(u->s.model); i++) {
-		const struct host *h = model_host(u->s.model, i);
-
-		if (h->cluster == u->host->cluster && h->health != HOST_LIVE &&
-		    (h == u->host || !host_rests(h))) {
-			fprintf(stderr, "%s is unreachable\n", h->name);
-			return ERR_UNREACHABLE;
-		}
-	}
-	return 0;
-}
-
 static int
 step_empty(struct update_step *u)
 {
 	bool blocks = has(u, "stuck", "block");
 	struct replan r = { .cluster = 0 };
-	int rc = check_cluster(u);
+	struct err err = { 0 };
+	int rc = 0;
 
-	if (rc == 0)
-		rc = solve(&r, u, REORG_EVACUATE);
-	if (rc == 0 && blocks && r.reorg.nleft > 0)
-		rc = refuse_left(&r, "; see --with-disks, --cold and --stuck");
+	if (update_moves_empty(&r, &u->s, u->host, u->args, &err) != 0)
+		rc = fail(&err);
 	if (rc == 0)
 		rc = verb_maintenance_mark(&u->s, u->host->id, true,
 		    UPDATE_REASON, false);
@@ -250,6 +211,7 @@ static int
 step_return(struct update_step *u)
 {
 	struct replan r = { .cluster = 0 };
+	struct err err = { 0 };
 	int rc = 0;
 
 	if (host_kept_empty(u->host) && !update_holds(u->host)) {
@@ -265,8 +227,10 @@ step_return(struct update_step *u)
 		rc = solve(&r, u, REORG_RETURN);
 	if (rc == 0)
 		rc = move_all(&r, u, REORG_RETURN);
-	if (rc == 0 && r.reorg.nleft > 0)
-		rc = refuse_left(&r, "");
+	if (rc == 0 && r.reorg.nleft > 0) {
+		update_moves_refuse(&r, "", &err);
+		rc = fail(&err);
+	}
 	if (rc == 0)
 		puts("it is updated, and its VMs are back");
 	replan_free(&r);
@@ -364,7 +328,7 @@ step_report(struct update_step *u)
 			printf("%s%s",
 			    waiting++ > 0 ? ", " : "; untouched: ", name);
 	}
-	puts(". To go on, update the failed and untouched hosts");
+	puts(". To go on, repeat the command with --if-needed");
 	return 0;
 }
 

@@ -146,6 +146,9 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 		rc = print_listing(&s, call);
 	} else if (verb_call_plan(&result, call, s.model, &err) == 0) {
 		rc = apply(&result, call, &s, ctx->demo);
+		if (rc == 0 && call->verb->forecast != NULL &&
+		    verb_call_flag(call, "--dry-run"))
+			call->verb->forecast(&result.plan, &s);
 		rc = rc == 0 && result.incomplete ? ERR_FAILED : rc;
 		plan_free(&result.plan);
 	} else if (err.kind == ERR_USAGE) {

@@ -113,6 +113,9 @@ struct verb {
 	 * takes --yes and --dry-run. */
 	int (*plan)(struct verb_result *out, const struct verb_call *call,
 	    const struct model *m, struct err *err);
+	/* With plan, after the shell's --dry-run: runs the checks that its
+	 * steps would run on the hosts, and prints the result. Or NULL. */
+	void (*forecast)(const struct plan *p, struct session *s);
 	/* Fills an empty table. The command takes --json. */
 	void (*list)(struct listing *out, const struct verb_call *call,
 	    const struct model *m);

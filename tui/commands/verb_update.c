@@ -2,8 +2,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/task/hostupdate.h"
 #include "core/base/mem.h"
 #include "core/storage/update.h"
+#include "tui/commands/update_moves.h"
 #include "tui/commands/verb_form.h"
 
 enum { COMMAND_MAX = 900 };
@@ -34,29 +36,11 @@ name_hosts(bool *chosen, const struct verb_call *call, const struct model *m,
 	return 0;
 }
 
-/* One that an earlier update left in maintenance comes first: the others may
- * need it for their VMs. */
-static size_t
-order_hosts(uint32_t *hosts, const bool *chosen, bool if_needed,
-    const struct model *m)
-{
-	size_t n = 0;
-
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (chosen[i] && update_holds(model_host(m, i)))
-			hosts[n++] = i;
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (chosen[i] && !update_holds(model_host(m, i)) &&
-		    (!if_needed || model_host(m, i)->health != HOST_LIVE ||
-			hostsetup_needs_reboot(model_setup(m, i))))
-			hosts[n++] = i;
-	return n;
-}
-
 static int
 read_options(struct update *u, const struct verb_call *call, struct err *err)
 {
 	*u = (struct update){ .command = verb_call_option(call, "--run"),
+		.if_needed = verb_call_flag(call, "--if-needed"),
 		.with_disks = verb_call_flag(call, "--with-disks"),
 		.cold = verb_call_flag(call, "--cold") };
 	if (verb_call_choice(&u->stuck, call, "--stuck", "block|shutdown|save",
@@ -71,28 +55,51 @@ read_options(struct update *u, const struct verb_call *call, struct err *err)
 	return 0;
 }
 
+static void
+describe(struct verb_result *out, const struct update *u, const struct model *m)
+{
+	struct buf text;
+	size_t unfinished = 0;
+
+	buf_init(&text, sizeof out->warning - 1);
+	buf_puts(&text,
+	    out->plan.n == 0 ? "No host needs a reboot." :
+			       "Each host is emptied and rebooted in turn. The "
+			       "job stops at the first failure.");
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (u->chosen[i] && update_is_unfinished(model_host(m, i), m))
+			buf_printf(&text, "%s%s",
+			    unfinished++ > 0 ?
+				", " :
+				"\nAn earlier update is unfinished on ",
+			    model_host(m, i)->name);
+	if (unfinished > 0)
+		buf_puts(&text,
+		    u->if_needed ? "." :
+				   ". To skip what is done, add --if-needed.");
+	snprintf(out->warning, sizeof out->warning, "%s", text.p);
+	buf_free(&text);
+}
+
 static int
 plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	bool *chosen = x_calloc(model_nhosts(m), sizeof *chosen);
-	uint32_t *hosts = x_calloc(model_nhosts(m), sizeof *hosts);
+	char boot_id[UUID_STR];
 	struct update u;
 	int rc = -1;
 
 	if (read_options(&u, call, err) == 0 &&
 	    name_hosts(chosen, call, m, err) == 0) {
-		u.hosts = hosts;
-		u.n = order_hosts(hosts, chosen,
-		    verb_call_flag(call, "--if-needed"), m);
-		snprintf(out->warning, sizeof out->warning, "%s",
-		    u.n == 0 ? "No host needs a reboot." :
-			       "Each host is emptied and rebooted in turn. The "
-			       "job stops at the first failure.");
+		hostupdate_own_boot_id(boot_id);
+		u.own_boot_id = boot_id;
+		u.chosen = chosen;
 		rc = update_plan(&out->plan, &u, m, err);
 	}
+	if (rc == 0)
+		describe(out, &u, m);
 	x_free(chosen);
-	x_free(hosts);
 	return rc;
 }
 
@@ -114,7 +121,8 @@ const struct verb verb_update = {
 	.options = OPTIONS(OPTION_CLUSTER,
 	    { "--run", NULL, "COMMAND",
 		"run this on each host instead of apt-get dist-upgrade" },
-	    { "--if-needed", NULL, NULL, "only hosts that need a reboot" },
+	    { "--if-needed", NULL, NULL,
+		"only hosts with an unfinished update or a reboot due" },
 	    OPTION_WITH_DISKS,
 	    { "--cold", NULL, NULL,
 		"move VMs that cannot migrate live, with a shutdown" },
@@ -127,6 +135,7 @@ const struct verb verb_update = {
 		    "update adler --run 'apt-get -y install xen-system-amd64' "
 		    "--dry-run",
 	.plan = plan,
+	.forecast = update_moves_forecast,
 	.wants = WANT_POOLS,
 	.subjects = FOR_CLUSTER | FOR_HOST,
 	.fields = &(const struct verb_form){ "Update hosts", fields },

@@ -1,0 +1,166 @@
+/* Decides whether a host of a rolling update can be emptied, and how. The step
+ * and the dry run both ask here, with the same arguments. */
+#include "tui/commands/update_moves.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "backends/task/hostupdate.h"
+#include "core/storage/update.h"
+#include "tui/session/preflight.h"
+
+bool
+update_moves_has(const char *args, const char *key, const char *value)
+{
+	char found[TASK_VALUE];
+
+	return task_get(found, args, key) != NULL && strcmp(found, value) == 0;
+}
+
+int
+update_moves_solve(struct replan *r, struct session *s, const struct host *h,
+    enum reorg_goal kind, const char *args, struct err *err)
+{
+	const char *words[] = { goal_infos[kind].word, h->name };
+	struct goal g;
+
+	r->only_away = kind == REORG_RETURN;
+	r->with_disks = update_moves_has(args, "with_disks", "yes");
+	r->live_only = !update_moves_has(args, "cold", "yes");
+	session_refresh(s);
+	if (goal_parse(&g, words, 2, err) != 0 ||
+	    replan_begin(r, &g, NULL, s->model, err) != 0) {
+		goal_free(&g);
+		return -1;
+	}
+	preflight_solve(r, s);
+	return 0;
+}
+
+int
+update_moves_refuse(const struct replan *r, const char *advice, struct err *err)
+{
+	char why[400];
+
+	reorg_left_why(why, sizeof why, r->reorg.left, &r->fleet);
+	return err_set(err, ERR_FAILED, "%s cannot move (%s)%s",
+	    r->fleet.vms[r->reorg.left->vm].name, why, advice);
+}
+
+/* Another host that is away would leave the VMs without a spare one. */
+static int
+check_cluster(const struct model *m, const struct host *own, struct err *err)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (h->cluster == own->cluster && h->health != HOST_LIVE &&
+		    (h == own || !host_rests(h)))
+			return err_set(err, ERR_UNREACHABLE,
+			    "%s is unreachable", h->name);
+	}
+	return 0;
+}
+
+/* A VM that the plan leaves behind is stopped afterwards. */
+static bool
+stops(const struct replan *r, uint32_t vm)
+{
+	for (size_t i = 0; i < r->reorg.n; i++)
+		if (r->reorg.v[i].vm == vm && r->reorg.v[i].kind != MOVE_LIVE)
+			return true;
+	for (size_t i = 0; i < r->reorg.nleft; i++)
+		if (r->reorg.left[i].vm == vm)
+			return true;
+	return false;
+}
+
+static int
+check_own_vm(const struct replan *r, const struct model *m, struct err *err)
+{
+	struct uuid own;
+
+	if (!hostupdate_own_guest(&own))
+		return 0;
+	for (uint32_t i = 0; i < r->fleet.nvms; i++) {
+		const struct vm *vm = model_vm(m, r->fleet.vms[i].id);
+
+		if (vm != NULL && uuid_cmp(&vm->uuid, &own) == 0 && stops(r, i))
+			return err_set(err, ERR_REFUSED,
+			    "xendeck runs in %s, which would be stopped; run "
+			    "this on another machine",
+			    vm->name);
+	}
+	return 0;
+}
+
+int
+update_moves_empty(struct replan *r, struct session *s, const struct host *h,
+    const char *args, struct err *err)
+{
+	if (check_cluster(s->model, h, err) != 0 ||
+	    update_moves_solve(r, s, h, REORG_EVACUATE, args, err) != 0)
+		return -1;
+	if (r->reorg.nleft > 0 && update_moves_has(args, "stuck", "block"))
+		return update_moves_refuse(r,
+		    "; see --with-disks, --cold and --stuck", err);
+	return check_own_vm(r, s->model, err);
+}
+
+/* --- The dry run --- */
+
+static void
+print_moves(const struct replan *r, const struct host *h, const char *args)
+{
+	char summary[400] = "no VM has to move";
+
+	if (r->reorg.n > 0)
+		reorg_summary(summary, sizeof summary, &r->reorg);
+	if (r->reorg.n > 0 || r->reorg.nleft == 0)
+		fprintf(stderr, "%s: %s\n", h->name, summary);
+	if (r->reorg.nleft == 0)
+		return;
+	fprintf(stderr, "%s: VMs that cannot move are %s:", h->name,
+	    update_moves_has(args, "stuck", "save") ? "saved" : "shut down");
+	for (size_t i = 0; i < r->reorg.nleft; i++)
+		fprintf(stderr, "%s %s", i > 0 ? "," : "",
+		    r->fleet.vms[r->reorg.left[i].vm].name);
+	fputc('\n', stderr);
+}
+
+static bool
+is_step(const struct request *r, const char *name)
+{
+	return r->op == REQ_TASK && strcmp(r->arg2, name) == 0;
+}
+
+/* Each host gets its VMs back before the next one's turn, so all start from the
+ * present state. Only a host that an earlier update has left in maintenance
+ * will be in service again by then. */
+void
+update_moves_forecast(const struct plan *p, struct session *s)
+{
+	struct plan_mark back = { .set = false };
+	const char *failing = NULL;
+
+	for (size_t i = 0; i < p->n; i++) {
+		const struct request *step = &p->steps[i].req;
+		const struct host *h = model_host(s->model, step->host);
+		struct replan r = { .mark = back };
+		struct err err = { 0 };
+
+		if (is_step(step, "update_return") && update_holds(h))
+			back = (struct plan_mark){ .set = true, .host = h->id };
+		if (!is_step(step, "update_empty"))
+			continue;
+		if (update_moves_empty(&r, s, h, step->body, &err) == 0) {
+			print_moves(&r, h, step->body);
+		} else {
+			fprintf(stderr, "%s: %s\n", h->name, err.msg);
+			failing = failing != NULL ? failing : h->name;
+		}
+		replan_free(&r);
+	}
+	if (failing != NULL)
+		fprintf(stderr, "The update would stop at %s.\n", failing);
+}
