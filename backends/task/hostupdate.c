@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "backends/task/hostcall.h"
+#include "core/base/uuid.h"
 
 enum {
 	COMMAND_MS = 2 * 60 * 60 * 1000,
@@ -14,6 +15,8 @@ enum {
 	LOCK_S = 30 * 60,
 	RETRY_MS = 3000,
 };
+
+static const char own_boot_id[] = "/proc/sys/kernel/random/boot_id";
 
 static void
 read_uuid_file(char out[UUID_STR], const char *path)
@@ -26,23 +29,19 @@ read_uuid_file(char out[UUID_STR], const char *path)
 		fclose(f);
 }
 
-void
-hostupdate_own_boot_id(char out[UUID_STR])
-{
-	read_uuid_file(out, "/proc/sys/kernel/random/boot_id");
-}
-
 /* Tests set UPDATE_GUEST_ROOT. */
-bool
-hostupdate_own_guest(struct uuid *out)
+void
+hostupdate_list(void)
 {
 	const char *root = getenv("UPDATE_GUEST_ROOT");
-	char path[PATH_MAX], text[UUID_STR];
+	char path[PATH_MAX], id[UUID_STR];
 
+	read_uuid_file(id, own_boot_id);
+	printf("\tupdate\tboot\t%s\n", id);
 	snprintf(path, sizeof path, "%s/sys/hypervisor/uuid",
 	    root != NULL ? root : "");
-	read_uuid_file(text, path);
-	return uuid_parse(out, text) == 0 && !uuid_is_nil(out);
+	read_uuid_file(id, path);
+	printf("\tupdate\tguest\t%s\n", id);
 }
 
 int
@@ -131,7 +130,7 @@ hostupdate_step_reboot(struct taskrun *t, struct err *err)
 
 	if (before == NULL)
 		return -1;
-	hostupdate_own_boot_id(own);
+	read_uuid_file(own, own_boot_id);
 	if (strcmp(before, own) == 0)
 		return err_set(err, ERR_REFUSED,
 		    "xendeck runs on it and cannot outlast its reboot; run "

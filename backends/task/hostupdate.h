@@ -2,7 +2,6 @@
 #define BACKENDS_HOSTUPDATE_H
 
 #include "backends/task/taskrun.h"
-#include "core/base/uuid.h"
 
 /* The steps of a rolling update that work on the `host` itself. */
 
@@ -15,9 +14,8 @@ taskrun_step hostupdate_step_run;
  * `mark`. It refuses a host that has guests, or that is this machine. */
 taskrun_step hostupdate_step_reboot;
 
-/* The boot ID of this machine, or "". */
-void hostupdate_own_boot_id(char out[UUID_STR]);
-/* Whether this machine is a Xen guest, and its UUID. */
-bool hostupdate_own_guest(struct uuid *out);
+/* Prints the inventory's lines about this machine: its boot ID, and its UUID if
+ * it runs under Xen. */
+void hostupdate_list(void);
 
 #endif

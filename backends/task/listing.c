@@ -10,6 +10,7 @@
 #include "backends/task/backups.h"
 #include "backends/task/files.h"
 #include "backends/task/hostcall.h"
+#include "backends/task/hostupdate.h"
 #include "backends/task/sources.h"
 #include "backends/task/templates.h"
 
@@ -107,6 +108,7 @@ listing_step(struct taskrun *t, struct err *err)
 	list_undo_logs(t);
 	templates_list(t);
 	sources_list(t);
+	hostupdate_list();
 	if (taskrun_has(t, "backups"))
 		backups_list(t);
 	if (tool_check_cancel(err) != 0)

@@ -181,6 +181,9 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 			.vm = f[1],
 			.id = f[2],
 			.rules = "" };
+	else if (strcmp(kind, "update") == 0)
+		inv->update_facts[inv->nupdate_facts++] =
+		    (struct update_fact){ MODEL_NONE, f[0], f[1], f[2] };
 	else if (strcmp(kind, "format") == 0)
 		x->readable = strcmp(f[0], "1") == 0;
 	else if (strcmp(kind, "rules") == 0)

@@ -88,7 +88,7 @@ struct saved_file {
 
 /* What a host reports for core/storage/update.c. */
 struct update_fact {
-	uint32_t host;
+	uint32_t host; /* MODEL_NONE: this machine */
 	const char *kind, *key, *value;
 };
 

@@ -48,6 +48,31 @@ find_fact(const struct host *h, const char *kind, const char *key,
 	return NULL;
 }
 
+/* This machine's "boot" ID or "guest" UUID; or NULL. */
+static const char *
+own_id(const char *kind, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < inv->nupdate_facts; i++) {
+		const struct update_fact *f = &inv->update_facts[i];
+
+		if (f->host == MODEL_NONE && strcmp(f->kind, kind) == 0 &&
+		    f->key[0] != '\0')
+			return f->key;
+	}
+	return NULL;
+}
+
+static bool
+is_this_machine(const struct host *h, const struct model *m)
+{
+	const char *boot = own_id("boot", m);
+
+	return (h->transport != NULL && strcmp(h->transport, "local") == 0) ||
+	    (boot != NULL && find_fact(h, "boot", boot, m) != NULL);
+}
+
 static const char *
 command_of(const struct update *u)
 {
@@ -156,9 +181,7 @@ check_host(const struct host *h, const struct update *u, const struct model *m,
 	if (h->health != HOST_LIVE)
 		return err_set(err, ERR_UNREACHABLE, "%s is unreachable",
 		    h->name);
-	if ((h->transport != NULL && strcmp(h->transport, "local") == 0) ||
-	    (u->own_boot_id[0] != '\0' &&
-		find_fact(h, "boot", u->own_boot_id, m) != NULL))
+	if (is_this_machine(h, m))
 		return err_set(err, ERR_REFUSED,
 		    "xendeck runs on %s and cannot outlast its reboot; run "
 		    "this on another machine",
@@ -264,6 +287,7 @@ add_host(struct plan *p, const struct update *u, const struct host *h,
 	task_put(&t.args, "stuck", u->stuck);
 	task_put(&t.args, "with_disks", u->with_disks ? "yes" : NULL);
 	task_put(&t.args, "cold", u->cold ? "yes" : NULL);
+	task_put(&t.args, "own_vm", own_id("guest", m));
 	buf_puts(&t.args, names);
 	if (!only_returns(h, u, m))
 		add_upgrade(&t, u, m);

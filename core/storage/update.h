@@ -12,7 +12,6 @@
 struct update {
 	const bool *chosen; /* by host */
 	bool if_needed; /* only unfinished hosts, and those with a reboot due */
-	const char *own_boot_id; /* of this machine */
 	const char
 	    *command;      /* for sh -c on each host; NULL: Debian's upgrade */
 	const char *stuck; /* "block", "shutdown" or "save" */

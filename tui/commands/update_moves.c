@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/task/hostupdate.h"
 #include "core/storage/update.h"
 #include "tui/session/preflight.h"
 
@@ -76,11 +75,14 @@ stops(const struct replan *r, uint32_t vm)
 }
 
 static int
-check_own_vm(const struct replan *r, const struct model *m, struct err *err)
+check_own_vm(const struct replan *r, const char *args, const struct model *m,
+    struct err *err)
 {
+	char text[TASK_VALUE];
 	struct uuid own;
 
-	if (!hostupdate_own_guest(&own))
+	task_get(text, args, "own_vm");
+	if (uuid_parse(&own, text) != 0 || uuid_is_nil(&own))
 		return 0;
 	for (uint32_t i = 0; i < r->fleet.nvms; i++) {
 		const struct vm *vm = model_vm(m, r->fleet.vms[i].id);
@@ -104,7 +106,7 @@ update_moves_empty(struct replan *r, struct session *s, const struct host *h,
 	if (r->reorg.nleft > 0 && update_moves_has(args, "stuck", "block"))
 		return update_moves_refuse(r,
 		    "; see --with-disks, --cold and --stuck", err);
-	return check_own_vm(r, s->model, err);
+	return check_own_vm(r, args, s->model, err);
 }
 
 /* --- The dry run --- */

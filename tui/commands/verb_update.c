@@ -2,7 +2,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/task/hostupdate.h"
 #include "core/base/mem.h"
 #include "core/storage/update.h"
 #include "tui/commands/update_moves.h"
@@ -86,14 +85,11 @@ plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	bool *chosen = x_calloc(model_nhosts(m), sizeof *chosen);
-	char boot_id[UUID_STR];
 	struct update u;
 	int rc = -1;
 
 	if (read_options(&u, call, err) == 0 &&
 	    name_hosts(chosen, call, m, err) == 0) {
-		hostupdate_own_boot_id(boot_id);
-		u.own_boot_id = boot_id;
 		u.chosen = chosen;
 		rc = update_plan(&out->plan, &u, m, err);
 	}
