@@ -32,8 +32,11 @@ def replicate(truth, vm, result):
 def start(truth, vm, result):
     if announces_loss(result) and not result.ok and may_have_acted(result):
         vm.warned = True
-    # Whichever copy was chosen, its disks are the current ones from now on.
-    if result.ok and "--other-disk" in result.args and vm.rivals:
+
+
+def choose(truth, vm, result):
+    """Whichever copy was chosen, its disks are the current ones from now on."""
+    if result.ok and vm.rivals:
         vm.warned = True
         vm.rivals = []
 
@@ -166,6 +169,7 @@ EFFECTS = {
     "start": start,
     "replicate": replicate,
     "replica delete": forget_replicas,
+    "replica choose": choose,
     "move": forget_replicas,
     "relocate": forget_replicas,
     "migrate": forget_replicas,
