@@ -34,7 +34,7 @@ next(struct taskrun *t, const char **at, const char *key)
 void
 mirror_read(struct mirror *m, struct taskrun *t)
 {
-	const char *at = t->args;
+	const char *at = t->args, *more = t->args;
 
 	*m = (struct mirror){ .t = t,
 		.source = taskrun_arg(t, "source"),
@@ -54,9 +54,10 @@ mirror_read(struct mirror *m, struct taskrun *t)
 		d->scratch = next(t, &at, "disk_scratch");
 		d->tracked = next(t, &at, "disk_tracked")[0] != '\0';
 		d->room = strtoll(next(t, &at, "disk_room"), NULL, 10) * 1024;
-		d->attached = next(t, &at, "disk_attached");
-		d->name = next(t, &at, "disk_name");
-		d->aside = next(t, &at, "disk_aside");
+		/* A move within one host has none of these. */
+		d->attached = next(t, &more, "disk_attached");
+		d->name = next(t, &more, "disk_name");
+		d->aside = next(t, &more, "disk_aside");
 	}
 }
 
