@@ -26,6 +26,8 @@ void doctor_vm(struct doctor *d, const struct vm *vm);
 void doctor_cluster(struct doctor *d, uint32_t cluster);
 /* Needs the inventory of pools. */
 void doctor_pool(struct doctor *d, const struct conf_pool *pool);
+/* So does this. */
+void doctor_leftovers(struct doctor *d);
 void doctor_alarms(struct doctor *d, const struct alarms *alarms);
 /* exists: for a program's name, or a pattern of absolute paths. */
 void doctor_tools(struct doctor *d, bool (*exists)(const char *name));

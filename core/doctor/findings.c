@@ -10,8 +10,8 @@
 
 const char *const findings_topics[TOPIC_COUNT] = { "ssh", "sudo", "agent",
 	"trust", "clock", "autoballoon", "xendomains", "bridges", "storage",
-	"definitions", "fencing", "guard", "capacity", "backups", "alarms",
-	"libguestfs", "tools" };
+	"definitions", "fencing", "guard", "capacity", "backups", "leftovers",
+	"alarms", "libguestfs", "tools" };
 const char *const findings_grades[GRADE_COUNT] = { "skipped", "ok", "hint",
 	"unknown", "problem" };
 
@@ -21,6 +21,7 @@ void
 findings_free(struct findings *f)
 {
 	for (size_t i = 0; i < f->n; i++) {
+		x_free(f->v[i].subject);
 		x_free(f->v[i].text);
 		x_free(f->v[i].fix);
 	}
@@ -59,8 +60,9 @@ add(struct findings *f, const struct fault *fault, const char *subject,
 		    strcmp(f->v[i].text, text) == 0)
 			return;
 	f->v = x_grow(f->v, f->n, &f->cap, sizeof *f->v);
-	f->v[f->n++] = (struct finding){ fault->topic, fault->grade, subject,
-		x_strdup(text), fill_in(fault->fix, subject) };
+	f->v[f->n++] =
+	    (struct finding){ fault->topic, fault->grade, x_strdup(subject),
+		    x_strdup(text), fill_in(fault->fix, subject) };
 	f->count[fault->grade]++;
 	if (fault->grade > f->worst[fault->topic])
 		f->worst[fault->topic] = fault->grade;

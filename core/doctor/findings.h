@@ -21,6 +21,7 @@ enum topic {
 	TOPIC_GUARD,
 	TOPIC_CAPACITY,
 	TOPIC_BACKUPS,
+	TOPIC_LEFTOVERS,
 	TOPIC_ALARMS,
 	TOPIC_LIBGUESTFS,
 	TOPIC_TOOLS,
@@ -43,7 +44,7 @@ extern const char *const findings_grades[GRADE_COUNT];
 struct finding {
 	enum topic topic;
 	enum grade grade;
-	const char *subject; /* a host, VM, cluster or package; borrowed */
+	char *subject; /* a host, VM, volume, cluster or package */
 	char *text, *fix;
 };
 

@@ -30,9 +30,7 @@ probe(struct work *w, struct session *s)
 		buf_free(&lines[i]);
 	}
 	x_free(lines);
-	if (s->conf.npools > 0)
-		work_inventory(w,
-		    &(struct inventory_want){ .parts = WANT_POOLS });
+	work_inventory(w, &(struct inventory_want){ .parts = WANT_POOLS });
 	preflight_wait(w, s);
 }
 
@@ -66,6 +64,7 @@ examine(struct doctor *d, const struct conf *conf)
 		doctor_cluster(d, i);
 	for (size_t i = 0; i < conf->npools; i++)
 		doctor_pool(d, &conf->pools[i]);
+	doctor_leftovers(d);
 }
 
 static void

@@ -1,0 +1,135 @@
+/* Doctor's list of what takes space on the hosts but belongs to no VM. */
+#include <string.h>
+
+#include "core/base/quote.h"
+#include "core/doctor/doctor.h"
+#include "core/model/current.h"
+#include "core/pools/marks.h"
+#include "core/pools/vmdisk.h"
+#include "core/storage/trash.h"
+
+static const struct fault purge = { TOPIC_LEFTOVERS, GRADE_HINT,
+	"Run `xendeck purge %s`." };
+
+static const char *
+host_name(const struct doctor *d, uint32_t host)
+{
+	return model_host(d->m, host)->name;
+}
+
+/* The fix is "xendeck COMMAND SUBJECT --on HOST". */
+static void
+report_on_host(struct doctor *d, const struct volume *v, const char *command,
+    const char *subject, const char *what)
+{
+	const char *host = host_name(d, v->host);
+	struct buf fix;
+
+	buf_init(&fix, TASK_VALUE);
+	buf_printf(&fix, "Run `xendeck %s %%s --on ", command);
+	quote_argv(&fix, (const char *const[]){ host, NULL });
+	buf_puts(&fix, "`.");
+	findings_check(&d->found, true,
+	    &(struct fault){ TOPIC_LEFTOVERS, GRADE_HINT, fix.p }, subject,
+	    "%s on %s is %s.", v->path, host, what);
+	buf_free(&fix);
+}
+
+static void
+check_set_aside(struct doctor *d, const struct volume *v)
+{
+	char label[DISK_PATH_MAX];
+
+	if (marks_is_kind(v->name, "deleted"))
+		findings_check(&d->found, true, &purge,
+		    pool_aside_label(label, v), "%s is set aside.",
+		    pool_aside_label(label, v));
+	else
+		findings_check(&d->found, true, &purge, v->name,
+		    "%s is set aside.", v->name);
+}
+
+static bool
+is_recorded(const struct model *m, const struct volume *v, const char *label)
+{
+	const struct hostcopy *c;
+
+	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;)
+		if (c->host == v->host && strcmp(c->r.label, label) == 0)
+			return true;
+	return false;
+}
+
+/* While a host is away, its VMs may be unknown. */
+static void
+check_replica(struct doctor *d, const struct volume *v)
+{
+	uint32_t cluster = model_host(d->m, v->host)->cluster;
+	char label[DISK_PATH_MAX];
+
+	pool_aside_label(label, v);
+	for (uint32_t i = 0; i < model_nhosts(d->m); i++)
+		if (model_host(d->m, i)->cluster == cluster &&
+		    model_host(d->m, i)->health != HOST_LIVE)
+			return;
+	if (!is_recorded(d->m, v, label) &&
+	    vmdisk_existing(d->m, cluster, label) == NULL)
+		report_on_host(d, v, "replica delete", label,
+		    "the replica of a VM that no longer exists");
+}
+
+/* The disk may be there as a replica, or set aside. */
+static void
+check_mark(struct doctor *d, const struct volume *mark)
+{
+	const struct inventory *inv = inventory_of(d->m);
+	const char *disk = marks_disk_name(mark->name);
+
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++) {
+		const char *dots = strstr(v->name, "..");
+
+		if (v->host == mark->host && !marks_is_kept(v->name) &&
+		    strcmp(dots != NULL ? dots + 2 : v->name, disk) == 0)
+			return;
+	}
+	report_on_host(d, mark, "volume delete", mark->path,
+	    "a snapshot of a disk that no longer exists");
+}
+
+static void
+check_record(struct doctor *d, const struct hostcopy *c)
+{
+	static const struct fault repair = { TOPIC_LEFTOVERS, GRADE_PROBLEM,
+		"Run `xendeck repair %s`." };
+	char name[OBS_NAME_MAX + 1];
+	const struct vm vm = copyindex_subject(name, d->m, c);
+
+	findings_check(&d->found, trash_is_orphan(c, d->m), &purge, name,
+	    "%s keeps %s of %s, which no longer exists.", host_name(d, c->host),
+	    c->r.role == COPYRECORD_REPLICA ? "a replica" : "a record", name);
+	findings_check(&d->found, current_arrival(d->m, &vm) == c, &repair,
+	    name, "The move of %s to %s did not finish.", name,
+	    host_name(d, c->host));
+}
+
+void
+doctor_leftovers(struct doctor *d)
+{
+	const struct inventory *inv = inventory_of(d->m);
+	const struct hostcopy *c;
+
+	if (inv->npools > 0)
+		findings_pass(&d->found, TOPIC_LEFTOVERS);
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++) {
+		if (trash_holds(v))
+			check_set_aside(d, v);
+		else if (marks_is_kind(v->name, MARKS_REPLICA))
+			check_replica(d, v);
+		else if (marks_is_kept(v->name))
+			check_mark(d, v);
+	}
+	for (size_t at = 0; (c = copyindex_next(d->m, NULL, &at)) != NULL;)
+		check_record(d, c);
+}
