@@ -113,7 +113,11 @@ list() {
 		case $pool in
 		dir:* | qcow2:*) file_list "${pool%%:*}" "${pool#*:}" ;;
 		zfs:* | drbd:* | iscsi:*) "${pool%%:*}_list" "${pool#*:}" ;;
-		definitions:*) [ ! -d "${pool#*:}" ] || file_volumes "${pool#*:}" 'deleted.*.disabled' ;;
+		definitions:*)
+			[ -d "${pool#*:}" ] || continue
+			file_volumes "${pool#*:}" 'deleted.*.disabled'
+			file_volumes "${pool#*:}" '*.~[0-9]*~'
+			;;
 		image:raw:*) raw_files=$raw_files${pool#*:*:}$newline ;;
 		image:*) pool=${pool#*:} && file_describe "${pool#*:}" "${pool%%:*}" ;;
 		esac </dev/null

@@ -275,8 +275,7 @@ current_check_doubt(const struct model *m, const struct vm *vm, struct err *err)
 		return 0;
 	return err_set(err, ERR_REFUSED,
 	    "%.64s is unreachable and may have a newer copy of %.64s. If it "
-	    "has "
-	    "none, run: xendeck replica choose %.64s --on %.64s",
+	    "has none, run: xendeck replica choose %.64s --on %.64s",
 	    name_of(m, host), vm->name, vm->name, name_of(m, holder));
 }
 

@@ -170,9 +170,8 @@ trouble_on(char out[NOTICE_TEXT], const struct model *m, const struct vm *vm,
 	else if (ms == INT64_MAX && replicaduty_time_ms(m, vm, host) > 0)
 		snprintf(out, NOTICE_TEXT,
 		    "the age of its replica on %s is unknown, as its time is "
-		    "in "
-		    "the future; check the clock, then run: xendeck replicate "
-		    "%s",
+		    "in the future; check the clock, then run: xendeck "
+		    "replicate %s",
 		    h->name, vm->name);
 	else if (rule == NULL || !replicaduty_wants(m, vm, host) ||
 	    ms <= late_ms(rule))

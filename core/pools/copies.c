@@ -228,9 +228,8 @@ copies_plan_update(struct plan *p, struct buf *told, const struct model *m,
 		if (told != NULL && is_beside(m, vm, i) &&
 		    misses_change(m, vm, i))
 			buf_printf(told,
-			    "A replica on %s gets the change only with its "
-			    "next "
-			    "round.\n",
+			    "A replica on %s gets the change only with "
+			    "its next round.\n",
 			    name_of(m, i));
 	}
 	arena_free(&a);

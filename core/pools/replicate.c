@@ -251,8 +251,7 @@ check_pools(const struct round *r, const struct def *def, struct err *err)
 		    !pool_has_directory(r->m, r->h.to, path))
 			return err_set(err, ERR_REFUSED,
 			    "%s lacks the pool of its outdated disk %s; "
-			    "activate "
-			    "or import that pool, or remove %s there",
+			    "activate or import that pool, or remove %s there",
 			    name_of(r, r->h.to), path, def->path);
 	return 0;
 }

@@ -261,8 +261,7 @@ check_not_lost(const struct volume *v, const char *path, const struct model *m,
 	    vmdisk_existing(m, model_host(m, v->host)->cluster, owner) != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s is the outdated copy of %s, and must not start again. "
-		    "To "
-		    "read its disks, copy them: see xendeck volume clone "
+		    "To read its disks, copy them: see xendeck volume clone "
 		    "--help",
 		    label, owner);
 	for (const struct volume *o = inv->volumes;
@@ -272,8 +271,8 @@ check_not_lost(const struct volume *v, const char *path, const struct model *m,
 		    marks_disk_path(disk, o) && strcmp(disk, path) == 0)
 			return err_set(err, ERR_REFUSED,
 			    "the replica %s needs the name %s for a failover. "
-			    "To "
-			    "read %s, copy it: see xendeck volume clone --help",
+			    "To read %s, copy it: see xendeck volume clone "
+			    "--help",
 			    o->path, path, v->name);
 	return 0;
 }
@@ -295,6 +294,37 @@ recover(struct task *t, struct buf *listed, const struct volume *v,
 
 /* For each volume of the inventory. */
 enum fate { FATE_STAYS, FATE_CHOSEN, FATE_GOES };
+
+/* A definition's earlier versions, "FILE.~N~", go with its last one. */
+static void
+remove_versions(struct task *t, struct buf *listed, enum fate *fates,
+    const struct volume *last, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	char path[DISK_PATH_MAX];
+	size_t n;
+
+	if (fnmatch("deleted.*..*.disabled", last->name, 0) != 0)
+		return;
+	snprintf(path, sizeof path, "%.*s%s", (int)(last->name - last->path),
+	    last->path, strstr(last->name, "..") + 2);
+	n = strlen(path) - strlen(disabled);
+	path[n] = '\0';
+	if (defs_at_path(model_defs(m, last->host), path) != NULL)
+		return;
+	for (size_t i = 0; i < inv->nvolumes; i++) {
+		const struct volume *v = &inv->volumes[i];
+
+		if (v->host != last->host || fates[i] == FATE_GOES ||
+		    strncmp(v->path, path, n) != 0 ||
+		    fnmatch(".~[0-9]*~", v->path + n, 0) != 0)
+			continue;
+		fates[i] = FATE_GOES;
+		steps_change(t, v, "remove", "remove");
+		buf_printf(listed, "\n  %s on %s", v->path,
+		    model_host(m, v->host)->name);
+	}
+}
 
 /* What depends on it must be chosen too, and goes first. */
 static int
@@ -323,6 +353,7 @@ add_removal(struct task *t, struct buf *listed, enum fate *fates,
 	    unfinished_check_path(m, v->path, err) != 0)
 		return -1;
 	marks_drop(t, v, m);
+	remove_versions(t, listed, fates, v, m);
 	steps_change(t, v, "remove", "remove");
 	buf_printf(listed, "\n  %s on %s", v->path,
 	    model_host(m, v->host)->name);

@@ -393,10 +393,24 @@ VERB(snapshot, "VOLUME LABEL", resizing + 1, FOR_VOLUME,
 VERB(rollback, "VOLUME LABEL", resizing + 1, FOR_VOLUME,
     &verb_volume_rollback_form, "return a volume to its snapshot",
     "volume rollback test-mail before-upgrade");
-VERB(clone, "VOLUME NAME", resizing + 1, FOR_VOLUME, &verb_volume_clone_form,
-    "copy a volume", "volume clone scratch scratch2");
 VERB(delete, "VOLUME", resizing + 1, FOR_VOLUME, NULL,
     "delete a volume recoverably, or remove a snapshot",
     "volume delete scratch");
 VERB(repair, "", NULL, FOR_POOL, NULL, "recover from unfinished storage jobs",
     "volume repair --dry-run");
+
+const struct verb verb_volume_clone = {
+	.name = "volume clone",
+	.group = GROUP_STORAGE,
+	.args = "VOLUME NAME",
+	.options = resizing + 1,
+	.help = "copy a volume",
+	.details = "To read the writes that a failover lost, copy the disk "
+		   "that was set aside as deleted.VM-lost..DISK, and mount the "
+		   "copy on its host.",
+	.examples = "volume clone scratch scratch2",
+	.plan = plan_clone,
+	.wants = WANT_POOLS,
+	.subjects = FOR_VOLUME,
+	.fields = &verb_volume_clone_form,
+};
