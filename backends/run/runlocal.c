@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backends/os/groupdir.h"
 #include "backends/os/spawn.h"
 #include "backends/ssh/sshbatch.h"
 #include "core/base/mem.h"
@@ -108,9 +109,14 @@ follow(struct runlocal *r, uint32_t host, const char *id, int error)
 static void
 detach(void *argv, int fd)
 {
+	struct stat st;
+
 	if (fork() != 0)
 		return;
 	setsid();
+	/* Whoever may read the output needs the process ID and the status. */
+	if (fstat(fd + 1, &st) == 0 && (st.st_mode & S_IRGRP) != 0)
+		umask(umask(0) & ~(mode_t)S_IRGRP);
 	dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
 	dup2(fd + 1, STDOUT_FILENO);
 	dup2(fd + 1, STDERR_FILENO);
@@ -170,6 +176,8 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 	make_parents(r->prefix);
 	fd = open(path_of(path, r, run->id, ""),
 	    O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0640);
+	if (fd >= 0)
+		groupdir_share_file(fd, path);
 	if (fd < 0 || flock(fd, LOCK_EX | LOCK_NB) != 0 ||
 	    spawn_fork_talk(&child, detach, argv, fd, NULL) != 0)
 		error = errno;

@@ -3,26 +3,38 @@
  * between its two sentinels. */
 #include "backends/task/backup_browse.h"
 
+#include <errno.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "backends/os/argvcopy.h"
+#include "backends/task/files.h"
+#include "backends/task/permits.h"
 
 #define BEGIN "xendeck-begin"
 #define END   "xendeck-end"
 
 enum { BROWSE_MS = 60 * 1000, SSH_FAILED = 255 };
 
-static void
-browse_local(struct repository_names *vms, struct taskrun *t, const char *top)
+/* A directory that this user may not enter counts as a repository. */
+static int
+browse_local(struct repository_names *vms, struct taskrun *t, const char *top,
+    struct err *err)
 {
 	struct repository_names all = { 0 };
 
+	repository_share_store(t);
+	if (permits_check_read(t, taskrun_store(t), top, err) != 0)
+		return -1;
+	if (access(taskrun_text(t, "%s/.", top), R_OK) != 0 && errno != ENOENT)
+		return files_fail("read", top, err);
 	repository_add_entries(&all, t, top);
 	for (size_t i = 0; i < all.n; i++)
 		if (access(taskrun_text(t, "%s/%s/config", top, all.v[i]),
-			F_OK) == 0)
+			F_OK) == 0 ||
+		    (errno == EACCES && strcmp(all.v[i], "lost+found") != 0))
 			repository_add_name(vms, t, all.v[i]);
+	return 0;
 }
 
 /* Splits as borg does, by Python's shlex: quotes, but no expansions. */
@@ -94,6 +106,16 @@ take_answer(struct repository_names *vms, struct taskrun *t, char *text)
 	}
 }
 
+/* Whether ls has printed that error. A login may print others. */
+static bool
+is_denial(const char *errors)
+{
+	const char *ls = strstr(errors, "ls: ");
+	const char *cause = ls != NULL ? strstr(ls, "Permission denied") : NULL;
+
+	return cause != NULL && cause < ls + strcspn(ls, "\n");
+}
+
 static int
 browse_remote(struct repository_names *vms, struct taskrun *t, char *login,
     const char *path, struct err *err)
@@ -105,8 +127,9 @@ browse_remote(struct repository_names *vms, struct taskrun *t, char *login,
 
 	argv = argvcopy_add(argv,
 	    taskrun_text(t,
-		"echo " BEGIN "; cd '%s' && ls -d -- */config; echo " END,
-		path));
+		"env LC_ALL=C ls -- '%s' >/dev/null; echo " BEGIN
+		"; cd '%s' && ls -d -- */config; echo " END,
+		path, path));
 	buf_init(&out, TOOL_OUTPUT_MAX);
 	rc = tool_start(&ssh, "the backup store is unreachable",
 	    (const char *const *)argv, SPAWN_PIPES, err);
@@ -114,6 +137,10 @@ browse_remote(struct repository_names *vms, struct taskrun *t, char *login,
 	if (rc == 0 && tool_finish(&ssh, &out, err) != 0 &&
 	    (ssh.status < 0 || ssh.status == SSH_FAILED))
 		rc = -1;
+	if (rc == 0 && ssh.errors.len > 0 && is_denial(ssh.errors.p))
+		rc = err_set(err, ERR_FAILED,
+		    "cannot read the backup store %s: Permission denied",
+		    taskrun_store(t));
 	if (rc == 0 && out.len > 0)
 		take_answer(vms, t, out.p);
 	buf_free(&out);
@@ -130,7 +157,7 @@ backup_browse(struct repository_names *vms, struct taskrun *t,
 	const char *login, *path;
 
 	if (top[0] == '/')
-		browse_local(vms, t, top);
+		return browse_local(vms, t, top, err);
 	/* Braces are borg's placeholders, and a quote would end ours. */
 	if (strncmp(top, "ssh://", 6) != 0 || strpbrk(top, "{'") != NULL)
 		return 0;

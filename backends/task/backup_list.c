@@ -7,6 +7,7 @@
 #include "backends/task/backup_ls.h"
 #include "backends/task/backups.h"
 #include "backends/task/manifest.h"
+#include "backends/task/permits.h"
 
 static void
 print_error(const struct err *err)
@@ -60,6 +61,20 @@ print_manifest(struct repository *r, const char *names, const char *id)
 	buf_free(&text);
 }
 
+static int
+check_readable(const struct repository *r, struct err *err)
+{
+	struct taskrun *t = r->t;
+
+	if (r->location[0] == '/' &&
+	    permits_check_read(t, taskrun_store(t),
+		taskrun_text(t, "%s/config", r->location), err) != 0)
+		return -1;
+	return permits_check_read(t,
+	    taskrun_text(t, "%s/backup-cache", t->state),
+	    repository_cache_file(r, "index"), err);
+}
+
 /* Whether there is an index to show. A running backup locks borg; that is an
  * error only if the cache cannot stand in. */
 static bool
@@ -67,6 +82,10 @@ find_index(struct repository *r, bool cache_will_do)
 {
 	struct err err;
 
+	if (check_readable(r, &err) != 0) {
+		print_error(&err);
+		return false;
+	}
 	if ((cache_will_do && repository_load(r)) ||
 	    repository_refresh(r, &err) == 0 ||
 	    (r->fault == BORG_LOCKED && repository_load(r)))

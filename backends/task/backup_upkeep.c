@@ -180,6 +180,7 @@ export_key(struct repository *r, const char *file, struct err *err)
 	if (stat(file, &st) != 0 || st.st_size == 0)
 		return err_set(err, ERR_FAILED, "borg wrote no key to %s",
 		    file);
+	chmod(file, 0600); /* borg's umask may be that of a shared store */
 	return files_sync(file, err);
 }
 

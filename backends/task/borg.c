@@ -9,7 +9,11 @@
 #include <string.h>
 
 #include "backends/os/argvcopy.h"
+#include "backends/task/files.h"
 #include "core/base/mem.h"
+
+/* borg ignores the umask that it inherits, and has no variable for --umask. */
+#define SHARED "XENDECK_BORG_SHARED"
 
 /* What a log holds: the first message of each kind. */
 struct causes {
@@ -40,6 +44,48 @@ borg_set_passphrase(const char *passphrase)
 	x_free(rsh);
 }
 
+/* As get_cache_dir and get_config_dir in borg's helpers/fs.py. */
+const char *
+borg_directory(struct taskrun *t, enum borg_directory which)
+{
+	static const struct {
+		const char *borg, *xdg, *in_home;
+	} names[] = {
+		[BORG_CACHE] = { "BORG_CACHE_DIR", "XDG_CACHE_HOME", ".cache" },
+		[BORG_CONFIG] = { "BORG_CONFIG_DIR", "XDG_CONFIG_HOME",
+		    ".config" },
+	};
+	const char *set = getenv(names[which].borg);
+	const char *base = getenv("BORG_BASE_DIR");
+
+	if (set != NULL)
+		return set;
+	if (base == NULL || base[0] == '\0') {
+		if ((set = getenv(names[which].xdg)) != NULL)
+			return taskrun_text(t, "%s/borg", set);
+		base = getenv("HOME");
+	}
+	return base != NULL ?
+	    taskrun_text(t, "%s/%s/borg", base, names[which].in_home) :
+	    NULL;
+}
+
+void
+borg_set_shared(struct taskrun *t, bool shared)
+{
+	if (!shared) {
+		unsetenv(SHARED);
+		return;
+	}
+	for (enum borg_directory d = 0; d < BORG_DIRECTORIES; d++) {
+		const char *own = borg_directory(t, d);
+
+		if (own != NULL) /* borg reports a failure itself */
+			files_make_directories(own, NULL);
+	}
+	setenv(SHARED, "yes", 1);
+}
+
 int
 borg_start(struct tool *tool, const char *const *words, struct err *err)
 {
@@ -50,6 +96,8 @@ borg_start(struct tool *tool, const char *const *words, struct err *err)
 	if (tool_need("borg", "borgbackup", err) != 0)
 		return -1;
 	argv = argvcopy_new(TOOL_ARGV("borg", "--log-json"));
+	if (getenv(SHARED) != NULL)
+		argv = argvcopy_add(argv, "--umask=007");
 	for (; *words != NULL; words++)
 		argv = argvcopy_add(argv, *words);
 	rc = tool_start(tool, "borg", (const char *const *)argv, SPAWN_PIPES,
@@ -86,6 +134,15 @@ keep_first(char out[TOOL_CAUSE], const char *message)
 	snprintf(out, TOOL_CAUSE, "%.*s", (int)strcspn(start, "\r\n"), start);
 }
 
+/* borg makes its lock with mode 0700 whatever the umask, so another user gets
+ * an exception instead of a timeout. */
+static bool
+is_foreign_lock(const char *message)
+{
+	return strstr(message, "PermissionError") != NULL &&
+	    strstr(message, "/lock.exclusive'") != NULL;
+}
+
 /* An error of a remote borg has the same ID, at times without "Repository.". */
 static enum borg_fault
 fault_of(const char *id, const char *message)
@@ -94,7 +151,7 @@ fault_of(const char *id, const char *message)
 	    strcmp(id, "Repository.InvalidRepository") == 0 ||
 	    strcmp(id, "InvalidRepository") == 0)
 		return BORG_ABSENT;
-	if (strcmp(id, "LockTimeout") == 0)
+	if (strcmp(id, "LockTimeout") == 0 || is_foreign_lock(message))
 		return BORG_LOCKED;
 	if (strcmp(id, "IntegrityError") == 0 ||
 	    strcmp(id, "DecompressionError") == 0 ||
@@ -151,7 +208,11 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
 	if (c.error[0] == '\0' && (tool->status != 1 || c.warning[0] == '\0'))
 		return false;
 	*fault = c.fault;
-	if (c.fault == BORG_LOCKED)
+	if (is_foreign_lock(c.error))
+		err_set(err, ERR_FAILED,
+		    "the repository is locked by another user; if no backup is "
+		    "running, run the command as root");
+	else if (c.fault == BORG_LOCKED)
 		err_set(err, ERR_FAILED, "the repository is locked: %s",
 		    c.error);
 	else if (c.ssh[0] != '\0')

@@ -1,6 +1,7 @@
 #ifndef BACKENDS_BORG_H
 #define BACKENDS_BORG_H
 
+#include "backends/task/taskrun.h"
 #include "backends/task/tool.h"
 #include "core/base/arena.h"
 
@@ -19,6 +20,8 @@ enum borg_fault {
 	BORG_DAMAGED, /* stored data is wrong or missing */
 };
 
+enum borg_directory { BORG_CACHE, BORG_CONFIG, BORG_DIRECTORIES };
+
 struct borg_archive {
 	const char *name;
 	const char *comment; /* NULL if it was not asked for */
@@ -32,6 +35,11 @@ struct borg_listing {
 
 /* Sets this process's environment for borg. "": no passphrase. */
 void borg_set_passphrase(const char *passphrase);
+/* Whether borg opens its new files to their group from now on. If so, this
+ * creates the user's own directories of borg first, to keep them private. */
+void borg_set_shared(struct taskrun *t, bool shared);
+/* Where borg keeps that for this user; NULL if HOME is not set. */
+const char *borg_directory(struct taskrun *t, enum borg_directory which);
 /* The command that reaches a remote store, as BORG_RSH has it. */
 const char *borg_rsh(void);
 

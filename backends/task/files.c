@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backends/os/groupdir.h"
 #include "backends/task/tool.h"
 #include "core/base/mem.h"
 
@@ -57,6 +58,8 @@ files_write(const char *path, const void *data, size_t n, struct err *err)
 	int fd = open(new, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
 	int rc;
 
+	if (fd >= 0)
+		groupdir_share_file(fd, new);
 	errno = fd >= 0 ? ENOSPC : errno; /* the cause of a short write */
 	if (fd >= 0 && write(fd, data, n) == (ssize_t)n && fsync(fd) == 0 &&
 	    rename(new, path) == 0) {
@@ -79,7 +82,7 @@ files_make_directories(const char *path, struct err *err)
 	for (char *s = strchr(copy + 1, '/'); rc == 0 && s != NULL;
 	     s = strchr(s + 1, '/')) {
 		*s = '\0';
-		if (mkdir(copy, 0700) != 0 && errno != EEXIST)
+		if (groupdir_make(copy) != 0 && errno != EEXIST)
 			rc = files_fail("create", copy, err);
 		*s = '/';
 	}

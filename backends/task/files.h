@@ -6,7 +6,8 @@
 #include "core/base/buf.h"
 #include "core/base/err.h"
 
-/* Files on the admin machine. Errors name the path and the cause. */
+/* Files on the admin machine. Errors name the path and the cause. What these
+ * functions create is private, except in a shared directory: see groupdir.h. */
 
 /* "cannot ACTION PATH", with errno's text. Returns -1. */
 int files_fail(const char *action, const char *path, struct err *err);

@@ -11,9 +11,13 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/os/groupdir.h"
 #include "backends/task/files.h"
 
-enum { CACHE_FILE_MAX = 16 << 20 };
+enum {
+	CACHE_FILE_MAX = 16 << 20,
+	REPOSITORY_LEVELS = 3, /* of directories: VM/data/0 */
+};
 
 const char *
 repository_cache_file(const struct repository *r, const char *name)
@@ -77,6 +81,27 @@ drop_stale_cache(const struct repository *r)
 	unlink(path);
 }
 
+/* Earlier versions and a borg that was run by hand leave private files. */
+static void
+share(const struct repository *r, const char *cluster, const char *vm)
+{
+	const char *store = taskrun_store(r->t);
+
+	repository_share_store(r->t);
+	groupdir_share(store, cluster, REPOSITORY_LEVELS + 1);
+	groupdir_share(taskrun_text(r->t, "%s/%s", store, cluster), vm,
+	    REPOSITORY_LEVELS);
+	groupdir_share(r->location, NULL, REPOSITORY_LEVELS - 1);
+	borg_set_shared(r->t, groupdir_is_shared(store));
+}
+
+void
+repository_share_store(struct taskrun *t)
+{
+	if (t->conf->backup_store == NULL)
+		groupdir_share(t->state, "backups", REPOSITORY_LEVELS + 2);
+}
+
 int
 repository_select(struct repository *r, struct taskrun *t, const char *cluster,
     const char *vm, struct err *err)
@@ -101,6 +126,7 @@ repository_select(struct repository *r, struct taskrun *t, const char *cluster,
 	if (file != NULL && r->passphrase[0] == '\0')
 		return err_set(err, ERR_FAILED, "%s is empty", file);
 	borg_set_passphrase(r->passphrase);
+	share(r, cluster, vm);
 	drop_stale_cache(r);
 	return 0;
 }
@@ -362,10 +388,14 @@ check_store(struct taskrun *t, struct err *err)
 static int
 create(struct repository *r, struct err *err)
 {
+	const char *store = taskrun_store(r->t);
 	bool encrypt = r->passphrase[0] != '\0';
 
 	if (check_store(r->t, err) != 0 ||
-	    repository_run(r,
+	    (store[0] == '/' && taskrun_make_store(r->t, store, err) != 0))
+		return -1;
+	borg_set_shared(r->t, groupdir_is_shared(store));
+	if (repository_run(r,
 		TOOL_ARGV("init", "--make-parent-dirs", "-e",
 		    encrypt ? "repokey" : "none", r->location),
 		NULL, NULL, TOOL_STALL_MS, err) != 0)

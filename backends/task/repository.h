@@ -38,6 +38,9 @@ void repository_add_name(struct repository_names *names, struct taskrun *t,
 void repository_add_entries(struct repository_names *names, struct taskrun *t,
     const char *directory);
 
+/* Opens the default store to the group, if the journal is shared. */
+void repository_share_store(struct taskrun *t);
+
 /* Takes encoded names, and no lock. Drops what is cached about another store.
  */
 int repository_select(struct repository *r, struct taskrun *t,

@@ -1,7 +1,8 @@
 /* A plan needs facts from inside a source, so the look before the plan unpacks
  * it. The disks wait in STATE/sources/HASH until the task takes them. Such an
  * entry counts only if it has its facts, which are written last, and the files
- * in its stamps are unchanged. Whoever uses or removes it holds its lock. */
+ * in its stamps are unchanged. Whoever uses or removes it holds its lock.
+ * Each user has separate entries, because the unpacked disks are private. */
 #include "backends/task/sources.h"
 
 #include <glob.h>
@@ -83,14 +84,15 @@ static int
 open_entry(struct entry *e, struct taskrun *t, const char *file,
     struct err *err)
 {
-	const char *real = real_path(t, file, err);
+	const char *real = real_path(t, file, err), *key;
 	struct stat held, named;
 
 	*e = (struct entry){ .file = file, .lock = -1 };
 	if (real == NULL)
 		return -1;
+	key = taskrun_text(t, "%lu %s", (unsigned long)geteuid(), real);
 	e->directory = taskrun_text(t, "%s/sources/%016" PRIx64, t->state,
-	    hash_more(HASH_START, real, strlen(real)));
+	    hash_more(HASH_START, key, strlen(key)));
 	for (;;) {
 		if (files_make_directories(e->directory, err) != 0 ||
 		    (e->lock = files_lock(e->directory, true, err)) < 0)

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "backends/os/groupdir.h"
 #include "backends/ssh/sshbatch.h"
 #include "backends/task/backups.h"
 #include "backends/task/guests.h"
@@ -112,6 +113,11 @@ set_up(struct taskrun *t)
 	const char *sockets = getenv(SSHBATCH_DIRECTORY);
 
 	umask(077);
+	/* Earlier versions made these private. The depths end above the files
+	 * that a running step may be working on. */
+	groupdir_share(t->state, "replica-cache", 3);
+	groupdir_share(t->state, "backup-cache", 3);
+	groupdir_share(t->state, "sources", 1);
 	setenv("PATH",
 	    taskrun_text(t, "%s:/usr/sbin:/sbin",
 		path != NULL ? path : "/usr/bin:/bin"),
@@ -148,6 +154,8 @@ taskexec_run(const struct conf *conf, const char *state, char *const *argv)
 	t.args = args.p;
 	set_up(&t);
 	rc = run(&t, argv[0], &err);
+	/* Another administrator's console may run the next step. */
+	groupdir_share(taskrun_directory(&t), NULL, 0);
 	fflush(stdout);
 	if (rc != 0)
 		fprintf(stderr, "%s\n", without_host(&t, err.msg));

@@ -3,13 +3,14 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <libgen.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
+#include "backends/os/groupdir.h"
 #include "backends/task/files.h"
 #include "core/base/hash.h"
 #include "core/commands/task.h"
@@ -66,8 +67,8 @@ taskrun_text(struct taskrun *t, const char *fmt, ...)
 	return text;
 }
 
-static const char *
-directory_of(struct taskrun *t)
+const char *
+taskrun_directory(struct taskrun *t)
 {
 	return taskrun_text(t, "%s/task-%08llx", t->state,
 	    strtoull(taskrun_arg(t, "token"), NULL, 16));
@@ -76,9 +77,9 @@ directory_of(struct taskrun *t)
 const char *
 taskrun_path(struct taskrun *t, const char *name, struct err *err)
 {
-	const char *directory = directory_of(t);
+	const char *directory = taskrun_directory(t);
 
-	if (mkdir(directory, 0700) == 0 || errno == EEXIST)
+	if (groupdir_make(directory) == 0 || errno == EEXIST)
 		return taskrun_text(t, "%s/%s", directory, name);
 	files_fail("create", directory, err);
 	return NULL;
@@ -87,13 +88,13 @@ taskrun_path(struct taskrun *t, const char *name, struct err *err)
 void
 taskrun_remove_directory(struct taskrun *t)
 {
-	files_remove_tree(directory_of(t), NULL);
+	files_remove_tree(taskrun_directory(t), NULL);
 }
 
 static const char *
 note_path(struct taskrun *t, const char *key)
 {
-	return taskrun_text(t, "%s/note.%016" PRIx64, directory_of(t),
+	return taskrun_text(t, "%s/note.%016" PRIx64, taskrun_directory(t),
 	    hash_more(HASH_START, key, strlen(key)));
 }
 
@@ -145,4 +146,15 @@ taskrun_store(struct taskrun *t)
 	return t->conf->backup_store != NULL ?
 	    t->conf->backup_store :
 	    taskrun_text(t, "%s/backups", t->state);
+}
+
+int
+taskrun_make_store(struct taskrun *t, const char *path, struct err *err)
+{
+	if (files_make_directories(dirname(arena_strdup(&t->mem, path)), err) !=
+	    0)
+		return -1;
+	if (groupdir_make_like(path, t->state) != 0 && errno != EEXIST)
+		return files_fail("create", path, err);
+	return 0;
 }

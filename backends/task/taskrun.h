@@ -34,6 +34,8 @@ const char *taskrun_next(struct taskrun *t, const char **at, const char *key);
 const char *taskrun_text(struct taskrun *t, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
 
+/* The task's own directory, which may not exist yet. */
+const char *taskrun_directory(struct taskrun *t);
 /* A path in the task's own directory, which this makes; NULL and why. The
  * task's last step removes the directory. */
 const char *taskrun_path(struct taskrun *t, const char *name, struct err *err);
@@ -50,5 +52,7 @@ void taskrun_forget(struct taskrun *t, const char *key);
 /* The directories that the configuration names, or their defaults. */
 const char *taskrun_templates(struct taskrun *t);
 const char *taskrun_store(struct taskrun *t);
+/* Creates one of them if it is missing, shared if the journal is. */
+int taskrun_make_store(struct taskrun *t, const char *path, struct err *err);
 
 #endif

@@ -10,10 +10,12 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "backends/os/groupdir.h"
 #include "backends/task/disk.h"
 #include "backends/task/files.h"
 #include "backends/task/guestlook.h"
 #include "backends/task/guestsetup.h"
+#include "backends/task/permits.h"
 #include "backends/task/sources.h"
 #include "backends/task/unpack.h"
 #include "core/base/hash.h"
@@ -168,6 +170,7 @@ templates_step_build(struct taskrun *t, struct err *err)
 	int rc;
 
 	if (draft == NULL || files_remove_tree(draft, err) != 0 ||
+	    taskrun_make_store(t, taskrun_templates(t), err) != 0 ||
 	    files_make_directories(draft, err) != 0)
 		return -1;
 	image = disk_in(t, draft, 0);
@@ -180,6 +183,7 @@ templates_step_build(struct taskrun *t, struct err *err)
 	for (size_t i = 0; i < ndisks; i++)
 		if (files_sync(disk_in(t, draft, i), err) != 0)
 			return -1;
+	groupdir_share(draft, NULL, 0);
 	info = taskrun_text(t, "1\t%s\t%s\n", setup, type);
 	return files_write(taskrun_text(t, "%s/info", draft), info,
 	    strlen(info), err);
@@ -284,6 +288,18 @@ kb_of(const struct stat *st)
 	return ((long long)st->st_size + 1023) / 1024;
 }
 
+/* Lists an error if it is not. */
+static bool
+check_readable(struct taskrun *t, const char *path)
+{
+	struct err err;
+
+	if (permits_check_read(t, taskrun_templates(t), path, &err) == 0)
+		return true;
+	printf("\ttemplate_error\t%s\n", err.msg);
+	return false;
+}
+
 static void
 list_one(struct taskrun *t, const char *name)
 {
@@ -291,6 +307,9 @@ list_one(struct taskrun *t, const char *name)
 	struct buf info;
 	struct stat st, more;
 
+	if (!check_readable(t, disk_in(t, path, 0)) ||
+	    !check_readable(t, taskrun_text(t, "%s/info", path)))
+		return;
 	buf_init(&info, INFO_MAX);
 	if (files_read(&info, taskrun_text(t, "%s/info", path), NULL) == 0 &&
 	    info.len > 2 && strncmp(info.p, "1\t", 2) == 0 &&
@@ -308,8 +327,13 @@ void
 templates_list(struct taskrun *t)
 {
 	struct dirent **entries = NULL;
-	int n = scandir(taskrun_templates(t), &entries, NULL, alphasort);
+	int n;
 
+	groupdir_share(t->state, "templates", 2);
+	groupdir_share(taskrun_templates(t), NULL, 1);
+	if (!check_readable(t, taskrun_templates(t)))
+		return;
+	n = scandir(taskrun_templates(t), &entries, NULL, alphasort);
 	for (int i = 0; i < n; i++) {
 		if (entries[i]->d_name[0] != '.')
 			list_one(t, entries[i]->d_name);

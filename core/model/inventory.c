@@ -202,6 +202,8 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 			    number(f[3]), number(f[4]), number(f[5]), f[6] };
 	else if (strcmp(kind, "error") == 0)
 		inv->error = f[0];
+	else if (strcmp(kind, "template_error") == 0)
+		inv->template_error = f[0];
 	else if (strcmp(kind, "listed") == 0)
 		inv->known = true;
 	else

@@ -95,8 +95,9 @@ struct update_fact {
 struct inventory {
 	struct arena mem;
 	bool known;
-	const char *error;       /* of this machine or the store; or NULL */
-	const char **host_error; /* by host; NULL: it is listed in full */
+	const char *error;          /* of this machine or the store; or NULL */
+	const char *template_error; /* why some are not listed; or NULL */
+	const char **host_error;    /* by host; NULL: it is listed in full */
 	struct pool *pools;
 	struct volume *volumes;
 	struct template *templates;

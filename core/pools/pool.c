@@ -180,6 +180,10 @@ pool_find_template(const struct model *m, const char *name, struct err *err)
 
 	if (pool_template(m, name) != NULL)
 		return pool_template(m, name);
+	if (inv->template_error != NULL) {
+		err_set(err, ERR_FAILED, "%s", inv->template_error);
+		return NULL;
+	}
 	suggest_start(&near, name);
 	for (size_t i = 0; i < inv->ntemplates; i++)
 		suggest_offer(&near, inv->templates[i].name);

@@ -115,7 +115,8 @@ carry_out(struct running r, const struct plan *plan, bool keep,
 	int rc;
 
 	r.until = timeout_ms > 0 ? mono_add_ms(loop_now(), timeout_ms) : MONO_NEVER;
-	if (signals_open(&r.signals, &err) != 0)
+	if (wiring_permits(&s->conf, plan, true, &err) != 0 ||
+	    signals_open(&r.signals, &err) != 0)
 		return verb_fail(&err);
 	wiring_add(&s->wiring, &r.signals.base);
 	r.work = work_open(s, keep, NULL, &err);

@@ -36,8 +36,11 @@ apply(struct verb_result *r, const struct verb_call *call, struct session *s,
 	bool yes = r->harmless || verb_call_option(call, "--yes") != NULL;
 	bool dry =
 	    r->plan.n == 0 || verb_call_option(call, "--dry-run") != NULL;
+	struct err err = { 0 };
 	int rc = 0;
 
+	if (wiring_permits(&s->conf, &r->plan, true, &err) != 0)
+		return verb_fail(&err);
 	if (r->warning[0] != '\0')
 		fprintf(stderr, "%s\n", r->warning);
 	if (!dry)

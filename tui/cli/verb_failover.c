@@ -68,7 +68,7 @@ make_plan(struct failover *f, struct goal *goal, struct err *err)
 	rc = failover_plan(&f->plan, &f->r, f->proofs, m, work_probes(asked),
 	    err);
 	work_close(asked);
-	return rc;
+	return rc != 0 ? rc : wiring_permits(&f->s.conf, &f->plan, true, err);
 }
 
 static int

@@ -297,6 +297,8 @@ lock_cluster(const struct conf *conf, uint32_t cluster, struct err *err)
 	if (fd < 0)
 		err_set(err, why.kind, "guard of cluster %s: %.300s", name,
 		    why.msg);
+	else
+		wiring_share_file(fd, path);
 	x_free(path);
 	x_free(journal);
 	return fd;

@@ -40,7 +40,7 @@ struct listing {
 	int widths[LISTING_COLUMNS];
 	const char
 	    *units[LISTING_COLUMNS]; /* the suffix of a column's numbers */
-	char note[400];              /* why it is incomplete; or "" */
+	char note[512];              /* why it is incomplete; or "" */
 	char hint[100];  /* for the shell: what needs attention; or "" */
 	char place[400]; /* for the console: the directory it lists; or "" */
 	struct arena mem;

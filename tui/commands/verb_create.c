@@ -87,6 +87,9 @@ check_templates(const struct verb_call *call, const struct model *m,
 {
 	if (inventory_of(m)->ntemplates > 0 || verb_call_flag(call, "--iso"))
 		return 0;
+	if (inventory_of(m)->template_error != NULL)
+		return err_set(err, ERR_FAILED, "%s",
+		    inventory_of(m)->template_error);
 	return err_set(err,
 	    verb_call_flag(call, "--template") ? ERR_FAILED : ERR_USAGE,
 	    "there is no template yet; add one with template add, or give "

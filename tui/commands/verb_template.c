@@ -263,6 +263,9 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	(void)call;
 	out->columns = columns;
 	out->keys = keys;
+	if (inv->template_error != NULL)
+		snprintf(out->note, sizeof out->note, "%s",
+		    inv->template_error);
 	for (size_t i = 0; i < inv->ntemplates; i++) {
 		listing_row(out);
 		listing_about(out,

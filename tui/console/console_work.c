@@ -90,7 +90,12 @@ static void
 begin(struct console *c, const struct plan *p)
 {
 	char key[KEYMAP_NAME];
+	struct err err;
 
+	if (wiring_permits(model_conf(c->app.model), p, false, &err) != 0) {
+		app_say(&c->app, STYLE_WARN, "%s", err.msg);
+		return;
+	}
 	work_add(c->o->work, p);
 	app_say(&c->app, STYLE_STATUS, "%s: started; %s shows the progress.",
 	    p->title, keymap_first(key, &c->app.keys, "jobs"));

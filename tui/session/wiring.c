@@ -14,12 +14,14 @@
 #include "backends/guest/vnctunnel.h"
 #include "backends/journal/journal.h"
 #include "backends/observe/remote.h"
+#include "backends/os/groupdir.h"
 #include "backends/replay/recording.h"
 #include "backends/replay/tape.h"
 #include "backends/sim/simcons.h"
 #include "backends/sim/simpast.h"
 #include "backends/ssh/trust.h"
 #include "backends/task/appliance.h"
+#include "backends/task/permits.h"
 #include "backends/task/taskexec.h"
 #include "backends/task/tool.h"
 #include "backends/wire/wire.h"
@@ -468,6 +470,24 @@ bool
 wiring_has_tool(const char *name)
 {
 	return tool_exists(name);
+}
+
+void
+wiring_share_file(int fd, const char *path)
+{
+	groupdir_share_file(fd, path);
+}
+
+int
+wiring_permits(const struct conf *conf, const struct plan *p, bool stores,
+    struct err *err)
+{
+	char *journal = wiring_journal_path(conf, NULL);
+	int rc = journal != NULL ?
+	    permits_check_plan(p, conf, dirname(journal), stores, err) : 0;
+
+	x_free(journal);
+	return rc;
 }
 
 int

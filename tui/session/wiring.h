@@ -204,6 +204,13 @@ int wiring_check_libguestfs(struct err *err);
 /* Whether this machine has that program, or a file that matches that pattern. */
 bool wiring_has_tool(const char *name);
 
+/* Gives the open file to the group of its directory, if that is shared. */
+void wiring_share_file(int fd, const char *path);
+/* Whether this user may use the plan's files: backends/task/permits.h. */
+struct plan;
+int wiring_permits(const struct conf *conf, const struct plan *p, bool stores,
+    struct err *err);
+
 /* Runs one storage step. Returns its exit code; or -1 and why it could not. */
 int wiring_task(const struct conf *conf, char *const *argv, struct err *err);
 
