@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# health prints the state of storage, bonds, SBD and Pacemaker as facts of
-# core/xen/hostsetup.h. It only reads, and starts no process for what the host
-# does not have. Both observers run it. Tests set HEALTH_ROOT.
+# health prints the state of storage, bonds, SBD, Pacemaker and libvirt as facts
+# of core/xen/hostsetup.h. It only reads, and starts no process for what the host
+# does not have. Both observers run it. Tests set HEALTH_ROOT and LIBVIRT_ROOT.
 
 row() { printf 'health\t%s\t%s %s\n' "$@"; } # SUBJECT LEVEL TEXT
 briefly() { timeout -s KILL 10 "$@"; }
@@ -122,6 +122,32 @@ health_reboot() { # ROOT
 	fi
 }
 
+# libvirt's libxl driver has a file NAME.xml for each domain that it runs, dom0
+# included, and such a link for each that it autostarts. It does not escape the
+# name, and only root may read the files. A newline is no part of a valid name.
+health_libvirt() { # FOLDER STATE
+	for item in "$1"/*.xml "$1"/.*.xml; do
+		[ -e "$item" ] || continue
+		item=${item##*/}
+		case $item in
+		Domain-0.xml | *'
+'*) continue ;;
+		*'	'*) item=$(printf %s "$item" | tr '\t' '\001') ;; # both are shown as U+FFFD
+		esac
+		printf 'libvirt\t%s\t%s\n' "${item%.xml}" "$2"
+	done
+}
+
+health_libvirt_closed() { # ROOT
+	[ -d "$1/run/libvirt/libxl" ] || return
+	for item in /run/libvirt/libxl /etc/libvirt /etc/libvirt/libxl /etc/libvirt/libxl/autostart; do
+		if [ -d "$1$item" ] && ! { [ -r "$1$item" ] && [ -x "$1$item" ]; }; then
+			row libvirt warning "cannot read $item, so libvirt's VMs may not be recognised; log in as root"
+			return
+		fi
+	done
+}
+
 health() {
 	sys=${HEALTH_ROOT:-}/sys pacemaker=
 	# First, so that a poll that is cut short still reports it.
@@ -129,6 +155,9 @@ health() {
 		pacemaker=yes
 		printf 'crm\trunning\tyes\n'
 	fi
+	health_libvirt "${LIBVIRT_ROOT:-}/run/libvirt/libxl" running
+	health_libvirt "${LIBVIRT_ROOT:-}/etc/libvirt/libxl/autostart" autostart
+	health_libvirt_closed "${LIBVIRT_ROOT:-}"
 	[ ! -e "${HEALTH_ROOT:-}/run/sbd.pid" ] || health_sbd "${HEALTH_ROOT:-}"
 	health_reboot "${HEALTH_ROOT:-}"
 	if [ ! -d "$sys/module/drbd" ] || health_drbd; then printf 'listed\tdrbd\tyes\n'; fi

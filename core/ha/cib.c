@@ -14,6 +14,7 @@
 #include "core/config/conf_schema.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/libvirt.h"
 #include "core/model/pacemaker.h"
 #include "core/model/room.h"
 #include "core/validate/conf_fence.h"
@@ -158,7 +159,8 @@ find_members(struct writer *w)
 		id = pacemaker_resource(w->m, w->via, vm->name);
 		ours = id_of(w, "xd-", vm->name);
 		note(w, d == NULL, "a VM without a definition", vm->name);
-		if (d != NULL)
+		note(w, libvirt_manages(w->m, vm), "a VM of libvirt", vm->name);
+		if (d != NULL && !libvirt_manages(w->m, vm))
 			w->v[w->n++] = (struct member){ vm, d,
 				vm->conf != NULL ? vm->conf : &w->usual,
 				id != NULL ? id : ours, id == NULL,

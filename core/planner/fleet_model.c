@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/model/defdiff.h"
+#include "core/model/libvirt.h"
 #include "core/model/move_window.h"
 #include "core/config/reach.h"
 #include "core/config/ready.h"
@@ -25,6 +26,7 @@ struct maker {
 	bool all_hvm;         /* all do */
 	bool shadow;          /* and can all take a live PV guest */
 	bool drbd;            /* some host reports a resource */
+	bool libvirt;         /* some host reports a VM of libvirt */
 	bool told;            /* some host has said what it can start */
 	struct move_window window;
 	/* By a VM's place in names: the group that had it last; and those of
@@ -112,6 +114,7 @@ add_host(struct maker *k, const struct host *h)
 	    k->conf->clusters[k->cluster].cpu_overcommit);
 	x->kind = kind_of(k, h->id);
 	k->drbd |= replica_any(k->m, h->id);
+	k->libvirt |= libvirt_has_vms(k->m, h->id);
 	k->told = k->told || model_defs(k->m, h->id) != NULL;
 	/* What a host has not said yet is no reason against it. */
 	if (h->facts.virt_caps == NULL || host_has_cap(h, "hvm"))
@@ -357,6 +360,17 @@ keep_room(struct maker *k, const struct fleet_vm *x, const struct vm *vm)
 	}
 }
 
+/* It keeps its memory where it runs, and no plan moves, stops or starts it. */
+static void
+leave_to_libvirt(struct maker *k, struct fleet_vm *x)
+{
+	x->live = x->cold = x->expendable = x->by_priority = false;
+	x->wanted = x->wanted && x->at != FLEET_NONE;
+	x->not_before = NULL;
+	x->stuck = x->claimed = "libvirt manages it";
+	x->allowed = only_host(k, x->at);
+}
+
 static void
 add_vm(struct maker *k, const struct vm *vm, const char *name)
 {
@@ -371,7 +385,9 @@ add_vm(struct maker *k, const struct vm *vm, const char *name)
 	set_rules(x, vm);
 	set_moves(k, x, vm);
 	x->claimed = find_claim(k, vm);
-	if (x->claimed != NULL)
+	if (k->libvirt && libvirt_manages(k->m, vm))
+		leave_to_libvirt(k, x);
+	else if (x->claimed != NULL)
 		x->allowed = new_bits(k);
 	else if (k->drbd)
 		require_data(k, x, vm);

@@ -10,6 +10,7 @@
 #include "core/config/conf_schema.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/libvirt.h"
 #include "core/model/pacemaker.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
@@ -104,7 +105,8 @@ find_source(struct round *r, struct err *err)
 	if (r->def == NULL)
 		return err_set(err, ERR_REFUSED, "%s has no definition of %s",
 		    name_of(r, from), vm->name);
-	if (unfinished_check_vm(r->m, vm->cluster, vm->name, err) != 0)
+	if (unfinished_check_vm(r->m, vm->cluster, vm->name, err) != 0 ||
+	    libvirt_check(r->m, vm->cluster, vm->name, err) != 0)
 		return -1;
 	return pacemaker_check_unmanaged(r->m, vm->cluster, vm->name, err);
 }

@@ -438,7 +438,8 @@ safety_check(const struct model *m, const struct request *r,
 	if (r->host >= model_nhosts(m))
 		return err_set(err, ERR_REFUSED, "there is no such host");
 	h = model_host(m, r->host);
-	if (safety_writable(model_conf(m), h->cluster, err) != 0)
+	if (safety_writable(model_conf(m), h->cluster, err) != 0 ||
+	    safety_check_libvirt(m, r, err) != 0)
 		return -1;
 	if ((r->flags & REQUEST_RECOVERY) != 0) /* its host checks for users */
 		return 0;

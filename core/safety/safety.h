@@ -63,7 +63,10 @@ int safety_could_restart(const struct model *m, const struct vm *vm,
 int safety_check_pair(const struct model *m, const struct request *r,
     const struct request *other, struct err *err);
 
-/* The part of safety_check that keeps xl away from a VM that Pacemaker manages. */
+/* The part of safety_check that refuses any change to a VM that libvirt manages. */
+int safety_check_libvirt(const struct model *m, const struct request *r,
+    struct err *err);
+/* That, and the part that keeps xl away from a VM that Pacemaker manages. */
 int safety_check_manager(const struct model *m, const struct request *r,
     struct err *err);
 

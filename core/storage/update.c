@@ -10,6 +10,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/model/libvirt.h"
 #include "core/model/pacemaker.h"
 
 enum { HASH_TEXT = 17 };
@@ -181,6 +182,8 @@ check_host(const struct host *h, const struct update *u, const struct model *m,
 	if (h->health != HOST_LIVE)
 		return err_set(err, ERR_UNREACHABLE, "%s is unreachable",
 		    h->name);
+	if (libvirt_check_host(m, h->id, err) != 0)
+		return err_prefix(err, "cannot empty %s", h->name);
 	if (is_this_machine(h, m))
 		return err_set(err, ERR_REFUSED,
 		    "xendeck runs on %s and cannot outlast its reboot; run "

@@ -10,6 +10,7 @@
 #include "core/model/defpending.h"
 #include "core/actions/defplan.h"
 #include "core/base/mem.h"
+#include "core/model/libvirt.h"
 #include "core/safety/safety.h"
 #include "tui/session/deftext.h"
 #include "tui/session/known.h"
@@ -294,7 +295,8 @@ begin(struct edit *e, const struct args *a, struct err *err)
 		return -1;
 	if ((a->fresh ? begin_new(e, a->vm, err) : begin_old(e, a, err)) != 0)
 		return -1;
-	if (safety_writable(&e->s->conf, e->made.cluster, err) != 0)
+	if (safety_writable(&e->s->conf, e->made.cluster, err) != 0 ||
+	    libvirt_check(e->s->model, e->made.cluster, e->made.name, err) != 0)
 		return -1;
 	h = model_host(e->s->model, e->host);
 	if (h->health != HOST_LIVE)

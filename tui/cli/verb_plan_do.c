@@ -1,4 +1,5 @@
 /* A plan as verbs print it, and how they carry it out after asking. */
+#include "core/model/libvirt.h"
 #include "tui/cli/verb_plan.h"
 
 #include <errno.h>
@@ -39,6 +40,20 @@ put_autostart(struct buf *out, const struct replan *r, const struct model *m)
 			buf_printf(out, "Warning: %s\n", text);
 }
 
+/* Other plans list such a VM among those that they leave. */
+static void
+put_libvirt(struct buf *out, const struct fleet *f, const struct model *m)
+{
+	for (const struct fleet_vm *x = f->vms; x < f->vms + f->nvms; x++) {
+		const struct vm *vm = model_vm(m, x->id);
+
+		if (x->claimed != NULL && x->at != FLEET_NONE && vm != NULL &&
+		    libvirt_manages(m, vm))
+			buf_printf(out, "libvirt manages %s, so it stays on %s.\n",
+			    x->name, f->hosts[x->at].name);
+	}
+}
+
 static void
 print_text(const struct replan *r, const struct session *s)
 {
@@ -53,6 +68,8 @@ print_text(const struct replan *r, const struct session *s)
 	if (r->reorg.n + r->reorg.nleft > 0)
 		reorg_text(&out, &r->reorg, &r->fleet);
 	reorg_hosts_text(&out, &r->reorg, &r->fleet);
+	if (r->goal.kind == REORG_BALANCE)
+		put_libvirt(&out, &r->fleet, s->model);
 	if (r->supposed.n == 0)
 		put_autostart(&out, r, s->model);
 	verb_print(&out);

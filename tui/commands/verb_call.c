@@ -12,6 +12,7 @@
 #include "core/base/units.h"
 #include "core/base/utf8.h"
 #include "core/commands/unfinished.h"
+#include "core/model/libvirt.h"
 #include "core/safety/safety.h"
 #include "core/storage/leftovers.h"
 #include "tui/session/target.h"
@@ -253,6 +254,7 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct conf *conf = model_conf(m);
+	const struct vm *vm;
 	int rc;
 
 	*out = (struct verb_result){ .word = "" };
@@ -260,11 +262,17 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 	out->plan.seed = call->seed;
 	if (call->verb->wants != 0 && !inventory_of(m)->known)
 		return err_set(err, ERR_FAILED, "%s", why_unlisted(m));
+	if (call->verb->changes_vm && call->args.n > 0 &&
+	    (vm = verb_call_find_vm(call->args.v[0], m, NULL)) != NULL &&
+	    libvirt_check(m, vm->cluster, vm->name, err) != 0)
+		return -1;
 	rc = call->verb->plan(out, call, m, err);
 	for (size_t i = 0; rc == 0 && i < out->plan.n; i++) {
 		const struct request *r = &out->plan.steps[i].req;
 
 		rc = safety_writable(conf, conf->hosts[r->host].cluster, err);
+		if (rc == 0)
+			rc = safety_check_libvirt(m, r, err);
 		if (rc == 0 && r->op == REQ_TASK && r->name != NULL &&
 		    (r->flags & REQUEST_RECOVERY) == 0)
 			rc = unfinished_check_vm(m, r->cluster, r->name, err);

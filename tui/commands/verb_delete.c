@@ -79,6 +79,7 @@ const struct verb verb_delete = {
 	.help = "delete a stopped VM and its disks, recoverably",
 	.examples = "delete web4",
 	.plan = plan_delete,
+	.changes_vm = true,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,

@@ -104,7 +104,8 @@ struct verb {
 	unsigned subjects; /* enum verb_subject */
 	/* Whether that VM's menu offers it. NULL: every VM's does. */
 	bool (*fits)(const struct vm *vm, const struct model *m);
-	bool rare;                      /* it is listed last */
+	bool changes_vm; /* its first operand, which libvirt must not manage */
+	bool rare;       /* it is listed last */
 	const char *search;             /* more words that find it; or NULL */
 	const struct verb_form *fields; /* what its form asks for; or NULL */
 

@@ -63,6 +63,7 @@ const struct verb verb_relocate = {
 	.options = options,
 	.help = "move a VM with its disks; same as move --pool",
 	.plan = plan,
+	.changes_vm = true,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.rare = true,

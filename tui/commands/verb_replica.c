@@ -159,6 +159,7 @@ const struct verb verb_replicate = {
 		   "setting replicas.",
 	.examples = "replicate sandbox2 --to spatz",
 	.plan = plan_replicate,
+	.changes_vm = true,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,

@@ -215,6 +215,7 @@ const struct verb verb_set = {
 		    "set web1 --add-disk 20G\n"
 		    "set web1 --grow-disk xvda=+10G",
 	.plan = plan_set,
+	.changes_vm = true,
 	.fits = fits,
 	.search = "hardware memory ram vcpus add resize grow disks nics",
 	.wants = WANT_POOLS,

@@ -11,6 +11,7 @@
 #include "core/actions/defplan.h"
 #include "core/base/mem.h"
 #include "core/base/words.h"
+#include "core/model/libvirt.h"
 #include "core/safety/safety.h"
 
 char *
@@ -56,7 +57,8 @@ start(struct editing *e, const struct model *m, const struct vm *vm,
 	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 	const struct host *h;
 
-	if (safety_writable(model_conf(m), vm->cluster, say) != 0)
+	if (safety_writable(model_conf(m), vm->cluster, say) != 0 ||
+	    libvirt_check(m, vm->cluster, vm->name, say) != 0)
 		return -1;
 	if (d == NULL)
 		return err_set(say, ERR_FAILED, "No host that has answered "

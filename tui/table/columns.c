@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "tui/table/columns.h"
+#include "core/model/libvirt.h"
 #include "tui/table/table.h"
 #include "tui/term/text.h"
 
@@ -118,6 +119,10 @@ draw_name(struct canvas *c, struct rect r, const struct item *it)
 	if (row->folds && !row->open && it->sum != NULL && used + 6 <= w)
 		canvas_printf(c, x + used + 1, r.y, w - used - 1, STYLE_FAINT,
 		    "(%u)", it->sum->vms);
+	if (row->id.kind == ROW_VM && it->vm != NULL && used + 1 < w &&
+	    libvirt_manages(it->f->model, it->vm))
+		canvas_text(c, x + used + 1, r.y, w - used - 1, STYLE_FAINT,
+		    "(libvirt)");
 	if (row->id.kind == ROW_DORMANT)
 		canvas_printf(c, x + used + 1, r.y, w - used - 1, STYLE_FAINT,
 		    "(%u)", row->count);

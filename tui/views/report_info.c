@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/model/defdiff.h"
+#include "core/model/libvirt.h"
 #include "core/model/room.h"
 #include "tui/term/jsonout.h"
 #include "tui/term/text.h"
@@ -348,6 +349,8 @@ show_vm(struct buf *out, const struct model *m, const struct vm *vm)
 	if (vm->host != MODEL_NONE)
 		age_line(out, m, model_host(m, vm->host));
 	text_line(out, "conflict", conflicts[vm->conflict]);
+	if (libvirt_manages(m, vm))
+		line(out, "manager", "libvirt");
 	show_domains(out, m, vm);
 	if (vm_priority(vm) > 0)
 		number_line(out, "priority", vm_priority(vm), "");

@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
+#include "core/model/libvirt.h"
 #include "core/model/vmaddress.h"
 #include "tui/views/report.h"
 #include "tui/term/text.h"
@@ -98,7 +99,7 @@ vm_state_text(char *out, size_t size, const struct model *m,
 }
 
 static void
-add_vm(struct listing *t, const struct model *m, const struct vm *vm)
+add_vm(struct listing *t, const struct model *m, const struct vm *vm, bool json)
 {
 	const struct vm_copy *c = vm_main(vm);
 	char state[96], uuid[UUID_STR] = "", address[64] = "";
@@ -125,6 +126,8 @@ add_vm(struct listing *t, const struct model *m, const struct vm *vm)
 	listing_text(t, address);
 	listing_text(t, model_conf(m)->clusters[vm->cluster].name);
 	listing_text(t, uuid);
+	if (json && libvirt_manages(m, vm))
+		listing_text(t, "libvirt");
 }
 
 bool
@@ -134,13 +137,17 @@ report_kind(const char *word, size_t n, bool *hosts)
 	return *hosts || (n >= 2 && n <= 3 && strncmp(word, "vms", n) == 0);
 }
 
+/* Scripts rely on these columns of the CSV, so only JSON has more. */
+#define VM_COLUMNS "name", "host", "state", "cpu_percent", "memory_kb", \
+	"vcpus", "net_received", "net_sent", "disk_read", "disk_written", \
+	"uptime_s", "address", "cluster", "uuid"
+
 static void
-list_vms(struct listing *t, const struct model *m, const struct query *q)
+list_vms(struct listing *t, const struct model *m, const struct query *q,
+    bool json)
 {
-	static const char *const columns[] = { "name", "host", "state",
-		"cpu_percent", "memory_kb", "vcpus", "net_received", "net_sent",
-		"disk_read", "disk_written", "uptime_s", "address", "cluster",
-		"uuid", NULL };
+	static const char *const columns[] = { VM_COLUMNS, NULL };
+	static const char *const keys[] = { VM_COLUMNS, "manager", NULL };
 	const struct vm **all = x_calloc(model_nvms(m), sizeof *all);
 	size_t n = 0;
 
@@ -151,9 +158,9 @@ list_vms(struct listing *t, const struct model *m, const struct query *q)
 			all[n++] = vm;
 	}
 	qsort(all, n, sizeof(const struct vm *), by_place);
-	t->columns = columns;
+	t->columns = json ? keys : columns;
 	for (size_t i = 0; i < n; i++)
-		add_vm(t, m, all[i]);
+		add_vm(t, m, all[i], json);
 	x_free(all);
 }
 
@@ -234,7 +241,10 @@ report_list(struct buf *out, enum listing_format format, enum report_rows rows,
 	struct listing t = { .rows = NULL };
 	size_t n;
 
-	(hosts ? list_hosts : list_vms)(&t, m, q);
+	if (hosts)
+		list_hosts(&t, m, q);
+	else
+		list_vms(&t, m, q, format == FORMAT_JSON);
 	if (format != FORMAT_TEXT)
 		listing_print(&t, format, true);
 	else

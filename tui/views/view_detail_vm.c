@@ -7,6 +7,7 @@
 #include "core/base/buf.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
+#include "core/model/libvirt.h"
 #include "core/model/vmaddress.h"
 #include "tui/table/graph.h"
 #include "tui/table/rows.h"
@@ -54,6 +55,9 @@ who(struct doc *d, const struct frame *f, const struct vm *vm)
 	doc_fact(d, "Name", STYLE_HOST, vm->name);
 	doc_fact(d, "UUID", STYLE_NORMAL,
 	    uuid_is_nil(&vm->uuid) ? "none in its definition" : uuid);
+	if (libvirt_manages(f->model, vm))
+		doc_factf(d, "Manager", "libvirt on %s; change it with virsh",
+		    host_name(f, libvirt_host(f->model, vm->cluster, vm->name)));
 	addresses(d, f, vm);
 	doc_fact(d, "Description", STYLE_NORMAL, vm_description(vm));
 	if (vm->conf != NULL)
