@@ -4,10 +4,13 @@
 
 records=${COPIES_DIR:-/var/lib/xendeck-copies}
 
-# FILE...: the name and the text of the first that exists, or "absent".
+# FILE...: the name and the text of the first that exists, or "absent". A power
+# cut in record_put may have left its public part behind.
 record_get() {
 	for file; do
 		[ -e "$records/$file" ] || continue
+		grep -av '^private' "$records/$file" | cmp -s - "$records/$file.public" ||
+		    (record_lock "$file" "$(cksum <"$records/$file")" && record_publish "$file") || exit 1
 		echo "$file"
 		cat -- "$records/$file"
 		return
@@ -28,17 +31,22 @@ record_lock() {
 	[ "$sum" = "$2" ] || die 'another job has changed the record of this copy; try again'
 }
 
+record_publish() { # FILE
+	grep -av '^private' "$1" >.public
+	chmod 644 .public
+	sync .public
+	mv -fT .public "$1.public"
+}
+
 # FILE SUM NEW-FILE NEW-SUM, with the new text on standard input.
 record_put() {
 	text=$(cat)
 	record_lock "$1" "$2"
 	printf '%s\n' "$text" >.new
 	[ "$(cksum <.new)" = "$4" ] || die "cannot write to $records"
-	grep -av '^private' .new >.public
-	chmod 644 .public
-	sync .new .public
+	sync .new
 	mv -fT .new "$3"
-	mv -fT .public "$3.public"
+	record_publish "$3"
 	[ "$1" = "$3" ] || rm -f -- "$1.public" "$1"
 	sync .
 	echo written
