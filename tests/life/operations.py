@@ -187,7 +187,7 @@ def must_back_up(option):
 
 
 def must_replicate(walk, vm):
-    is_safe = walk.truth.is_calm(vm) and vm.replicas and not walk.world.dead_hosts()
+    is_safe = walk.truth.is_calm(vm) and bool(vm.replicas) and not walk.world.dead_hosts()
     result = walk.xendeck("replicate", vm.name)
     require(result.ok or not is_safe, f"all hosts are up, but {vm.name} cannot be replicated")
 
