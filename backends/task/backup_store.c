@@ -297,7 +297,8 @@ write_manifest(struct repository *r, const char *id, const char *text,
     struct err *err)
 {
 	struct repository_backup b = { .id = id,
-		.consistency = taskrun_arg(r->t, "consistency") };
+		.consistency = taskrun_arg(r->t, "consistency"),
+		.epoch = repository_epoch(r, id) };
 	struct manifest_disks disks;
 	int64_t kb = 0;
 
@@ -308,7 +309,7 @@ write_manifest(struct repository *r, const char *id, const char *text,
 	b.kb = taskrun_text(r->t, "%" PRId64, kb);
 	if (repository_run(r,
 		TOOL_ARGV("create", "--lock-wait=30", "--comment",
-		    taskrun_text(r->t, "%s %s", b.kb, b.consistency),
+		    repository_comment(r->t, &b),
 		    repository_archive(r, id, "manifest"), "-"),
 		text, NULL, BORG_CREATE_MS, err) != 0)
 		return -1;

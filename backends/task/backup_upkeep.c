@@ -1,15 +1,17 @@
 /* The steps that delete backups, and the one that exports a repository's key.
  */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "backends/os/argvcopy.h"
 #include "backends/task/backups.h"
 #include "backends/task/files.h"
-#include "backends/task/hostcall.h"
 #include "backends/task/repository.h"
+#include "core/storage/backup.h"
 
 /* The ID of an archive that is named like ours; otherwise NULL. */
 static const char *
@@ -92,39 +94,67 @@ delete_backups(struct repository *r, const struct repository_names *ids,
 	    BORG_LONG_MS, err);
 }
 
-/* borg applies the rules to the manifests. The last good backup always stays.
- */
+enum rule { KEEP_LAST, KEEP_DAILY, KEEP_WEEKLY, KEEP_MONTHLY, KEEP_RULES };
+enum { PERIOD = 32 };
+
+static void
+name_period(char out[PERIOD], enum rule rule, const struct tm *tm)
+{
+	if (rule == KEEP_LAST)
+		strftime(out, PERIOD, "%F %T %z", tm);
+	else if (rule == KEEP_DAILY)
+		strftime(out, PERIOD, "%F", tm);
+	else if (rule == KEEP_WEEKLY)
+		strftime(out, PERIOD, "%G-%V", tm);
+	else
+		strftime(out, PERIOD, "%Y-%m", tm);
+}
+
+/* A rule of borg-prune(1): it keeps the newest backup of each period, until it
+ * has kept that many which no earlier rule keeps, or else the oldest too. borg
+ * cannot do this itself, because it orders archives by the clock. */
+static void
+apply_rule(bool *kept, const struct repository *r, enum rule rule, long count)
+{
+	char period[PERIOD] = "", last[PERIOD] = "";
+
+	for (size_t i = r->nbackups; count > 0 && i-- > 0;) {
+		time_t when = (time_t)(backup_id_ms(r->backups[i].id) / 1000);
+		struct tm tm;
+
+		name_period(period, rule, localtime_r(&when, &tm));
+		if (!kept[i] && (i == 0 || strcmp(period, last) != 0)) {
+			kept[i] = true;
+			count--;
+		}
+		memcpy(last, period, sizeof last);
+	}
+}
+
+/* The last good backup always stays. */
 static int
 choose_pruned(struct repository_names *ids, struct repository *r,
     struct err *err)
 {
-	const char *const *keep =
-	    hostcall_words(r->t, taskrun_arg(r->t, "keep"));
+	static const char *const options[KEEP_RULES] = { "--keep-last=",
+		"--keep-daily=", "--keep-weekly=", "--keep-monthly=" };
 	const char *good = repository_last_good(r);
-	char **words = argvcopy_new(TOOL_ARGV("prune", "--dry-run", "--list",
-	    "-a", "*.manifest", r->location));
-	struct tool borg;
-	int rc;
+	bool *kept = arena_array(&r->t->mem, r->nbackups + 1, sizeof *kept);
 
-	for (; *keep != NULL; keep++)
-		words = argvcopy_add(words, *keep);
-	rc = borg_start(&borg, (const char *const *)words, err);
-	borg.stall_ms = BORG_LONG_MS;
-	if (rc == 0)
-		rc = tool_finish(&borg, NULL, err);
-	if (rc != 0)
-		borg_explain(&borg, &r->fault, err);
-	for (size_t i = 0; rc == 0 && i < r->nbackups; i++) {
-		const char *id = r->backups[i].id;
+	tzset();
+	for (enum rule i = 0; i < KEEP_RULES; i++) {
+		const char *at = strstr(taskrun_arg(r->t, "keep"), options[i]);
 
-		if (strcmp(id, good) != 0 &&
-		    borg_would_prune(&borg.errors,
-			taskrun_text(r->t, "%s.manifest", id)))
-			repository_add_name(ids, r->t, id);
+		if (at == NULL)
+			return err_set(err, ERR_USAGE, "missing %s",
+			    options[i]);
+		apply_rule(kept, r, i,
+		    strtol(at + strlen(options[i]), NULL, 10));
 	}
-	tool_free(&borg);
-	argvcopy_free(words);
-	return rc;
+	for (size_t i = 0; i < r->nbackups; i++)
+		if (!kept[i] && strcmp(r->backups[i].id, good) != 0)
+			repository_add_name(ids, r->t, r->backups[i].id);
+	return 0;
 }
 
 int

@@ -309,19 +309,3 @@ borg_take_status(struct buf *log)
 	}
 	return '\0';
 }
-
-bool
-borg_would_prune(const struct buf *log, const char *archive)
-{
-	static const char key[] = "\"Would prune:";
-	const char *at = log->len > 0 ? log->p : "";
-	size_t n = strlen(archive);
-
-	while ((at = strstr(at, key)) != NULL) {
-		at += sizeof key - 1;
-		at += strspn(at, " ");
-		if (strncmp(at, archive, n) == 0 && at[n] == ' ')
-			return true;
-	}
-	return false;
-}

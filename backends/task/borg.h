@@ -59,7 +59,5 @@ int64_t borg_progress(const struct buf *log);
  * leaves all other messages there. Returns its letter; NUL if there is none
  * yet. */
 char borg_take_status(struct buf *log);
-/* Whether the log of `borg prune --dry-run --list` drops that archive. */
-bool borg_would_prune(const struct buf *log, const char *archive);
 
 #endif

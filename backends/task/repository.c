@@ -7,6 +7,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
@@ -205,15 +206,44 @@ repository_read_manifest(struct repository *r, const char *id, struct buf *out,
 	    NULL, out, TOOL_STALL_MS, err);
 }
 
-/* From a comment, "KIB CONSISTENCY". */
+/* From a comment, "KIB CONSISTENCY [EPOCH]". */
 static struct repository_backup
 describe(struct taskrun *t, const char *id, const char *comment)
 {
-	char kb[20] = "0", consistency[32] = "unknown";
+	char kb[20] = "0", consistency[32] = "unknown", epoch[10] = "0";
 
-	sscanf(comment, "%19[0-9] %31[a-z]", kb, consistency);
+	sscanf(comment, "%19[0-9] %31[a-z] %9[0-9]", kb, consistency, epoch);
 	return (struct repository_backup){ id, arena_strdup(&t->mem, kb),
-		arena_strdup(&t->mem, consistency) };
+		arena_strdup(&t->mem, consistency), strtol(epoch, NULL, 10) };
+}
+
+const char *
+repository_comment(struct taskrun *t, const struct repository_backup *b)
+{
+	if (b->epoch == 0)
+		return taskrun_text(t, "%s %s", b->kb, b->consistency);
+	return taskrun_text(t, "%s %s %ld", b->kb, b->consistency, b->epoch);
+}
+
+long
+repository_epoch(const struct repository *r, const char *id)
+{
+	const struct repository_backup *last;
+
+	if (r->nbackups == 0)
+		return 0;
+	last = &r->backups[r->nbackups - 1];
+	return last->epoch + (strcmp(id, last->id) < 0);
+}
+
+static int
+by_age(const void *x, const void *y)
+{
+	const struct repository_backup *a = x, *b = y;
+
+	if (a->epoch != b->epoch)
+		return a->epoch < b->epoch ? -1 : 1;
+	return strcmp(a->id, b->id);
 }
 
 bool
@@ -250,8 +280,8 @@ save_index(const struct repository *r, struct err *err)
 
 	buf_init(&b, CACHE_FILE_MAX);
 	for (size_t i = 0; i < r->nbackups; i++)
-		buf_printf(&b, "%s %s %s\n", r->backups[i].id, r->backups[i].kb,
-		    r->backups[i].consistency);
+		buf_printf(&b, "%s %s\n", r->backups[i].id,
+		    repository_comment(r->t, &r->backups[i]));
 	if (rc == 0)
 		rc = write_cache(r, "index", b.len > 0 ? b.p : "", err);
 	buf_free(&b);
@@ -290,6 +320,7 @@ index_archives(struct repository *r)
 				b = old.backups[j];
 		r->backups[r->nbackups++] = b;
 	}
+	qsort(r->backups, r->nbackups, sizeof *r->backups, by_age);
 }
 
 static int

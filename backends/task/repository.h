@@ -10,6 +10,9 @@
 struct repository_backup {
 	const char *id;
 	const char *kb, *consistency;
+	/* Rises whenever the clock was set back. IDs order the backups of one
+	 * epoch. */
+	long epoch;
 };
 
 struct repository {
@@ -69,6 +72,11 @@ int repository_refresh(struct repository *r, struct err *err);
 int repository_prepare(struct repository *r, struct err *err);
 /* Reads the cached index; false if there is none. */
 bool repository_load(struct repository *r);
+/* The epoch that makes a backup with that ID the newest. */
+long repository_epoch(const struct repository *r, const char *id);
+/* What the comment of its manifest's archive says of a backup. */
+const char *
+repository_comment(struct taskrun *t, const struct repository_backup *b);
 /* Adds a new backup to the cached index, after repository_refresh. */
 int repository_add(struct repository *r, struct repository_backup b,
     struct err *err);

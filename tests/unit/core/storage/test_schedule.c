@@ -211,6 +211,25 @@ intervals_count_from_the_last_backup(void **state)
 }
 
 static void
+a_clock_set_back_stops_nothing(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open(&r, "every = \"daily\";", "12-24 12:00");
+	back_up(&r);
+	r.now_ms = moment("06-03 12:00");
+	runs(&r, "06-05 00:00", "06-03 12:00, 06-04 11:53");
+	rig_close(&r);
+
+	rig_open(&r, "at = \"02:30\";", "12-24 02:30");
+	back_up(&r);
+	r.now_ms = moment("06-03 12:00");
+	runs(&r, "06-05 00:00", "06-03 12:00, 06-04 02:30");
+	rig_close(&r);
+}
+
+static void
 settings_print_back(void **state)
 {
 	static const char *const cases[][2] = {
@@ -275,6 +294,7 @@ main(void)
 		cmocka_unit_test(summer_time_neither_skips_nor_repeats),
 		cmocka_unit_test(failures_are_retried),
 		cmocka_unit_test(intervals_count_from_the_last_backup),
+		cmocka_unit_test(a_clock_set_back_stops_nothing),
 		cmocka_unit_test(settings_print_back),
 		cmocka_unit_test(bad_settings_are_explained),
 	};
