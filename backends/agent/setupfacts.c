@@ -131,6 +131,27 @@ put_links(struct buf *out, const char *root)
 	x_free(pattern);
 }
 
+/* The active LVM snapshots that xendeck has made. */
+static void
+put_snapshots(struct buf *out, const char *root)
+{
+	char *pattern = x_asprintf("%s/dev/*/snap.*..*", root);
+	glob_t found = { 0 };
+
+	glob(pattern, 0, NULL, &found);
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		const char *path = found.gl_pathv[i] + strlen(root);
+		const char *name = strrchr(path, '/') + 1;
+
+		if (!globs_match("*[!A-Za-z0-9+_./-]*", path))
+			buf_printf(out, "snapshot\t%.*s%s\t%s\n",
+			    (int)(name - path), path, strstr(name, "..") + 2,
+			    name);
+	}
+	globfree(&found);
+	x_free(pattern);
+}
+
 /* Also lists the mount points in folders, each ended by "/\n". */
 static void
 put_mounts(struct buf *out, struct buf *folders, const char *root)
@@ -302,6 +323,7 @@ setupfacts_put(struct buf *out, const char *root, const char *paths)
 		fact(out, "xl.conf", keys[i], value);
 	}
 	put_links(out, root);
+	put_snapshots(out, root);
 	buf_init(&nfs, out->max);
 	put_mounts(out, &nfs, root);
 	put_neighbours(out, root);

@@ -93,6 +93,15 @@ copies() {
 	fact copies listed yes
 }
 
+# The active LVM snapshots that xendeck has made.
+snapshots() {
+	for f in "${LINKS_ROOT:-}"/dev/*/snap.*..*; do
+		f=${f#"${LINKS_ROOT:-}"}
+		case $f in *[!A-Za-z0-9+_./-]*) continue ;; esac
+		fact snapshot "${f%/*}/${f#*/snap.*..}" "${f##*/}"
+	done
+}
+
 # setup PATH...: the paths of the guests' writable disks
 setup() {
 	echo setup
@@ -109,6 +118,7 @@ setup() {
 	done
 	links
 	copies
+	snapshots
 	while read -r source folder type _; do
 		case $type in
 		nfs | nfs4) fact nfs "$folder" "$source" ;;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "backends/sim/simpool.h"
+#include "backends/sim/simstore.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/xen/diskspec.h"
@@ -46,6 +47,28 @@ put_drbd(struct buf *out, const struct simworld *w, const struct simhost *h,
 	buf_printf(out, "drbd\t%s\t%s UpToDate %s\n", path, role, link);
 }
 
+/* Returns whether the volume is active there: one with a snapshot is only where
+ * that was taken. */
+static bool
+put_snapshots(struct buf *out, const struct simworld *w,
+    const struct simhost *h, const struct simpool *p, const char *path)
+{
+	for (size_t i = 0; i < w->nstored; i++) {
+		const struct simstored *s = &w->stored[i];
+
+		if (s->origin == 0 || s->kind != STORED_VOLUME ||
+		    s->where != simpool_id(h, p) ||
+		    !globs_match("*/snap.*..*", s->name) ||
+		    strcmp(w->stored[s->origin - 1].name, path) != 0)
+			continue;
+		if (h != &w->hosts[s->taken_on])
+			return false;
+		buf_printf(out, "snapshot\t%s\t%s\n", path,
+		    strrchr(s->name, '/') + 1);
+	}
+	return true;
+}
+
 static void
 put_disks(struct buf *out, const struct simworld *w, const struct simhost *h,
     const struct def *d)
@@ -59,7 +82,7 @@ put_disks(struct buf *out, const struct simworld *w, const struct simhost *h,
 			continue;
 		if (p->type == POOL_DRBD)
 			put_drbd(out, w, h, path);
-		else
+		else if (put_snapshots(out, w, h, p, path))
 			buf_printf(out,
 			    "id\t%s\tLVM-%032" PRIx64 "%032" PRIx64 "\n", path,
 			    simpool_id(h, p), simpool_volume_id(h, p, path));

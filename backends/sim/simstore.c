@@ -81,8 +81,10 @@ simstore_snapshot(struct simworld *w, uint32_t host, const char *path,
 	if (s == NULL)
 		return NULL;
 	origin = (size_t)(s - w->stored) + 1;
-	if ((s = simstore_add_volume(w, host, to, s->kb)) != NULL)
+	if ((s = simstore_add_volume(w, host, to, s->kb)) != NULL) {
 		s->origin = origin;
+		s->taken_on = host;
+	}
 	return s;
 }
 

@@ -22,8 +22,9 @@ struct simstored {
 	uint64_t where;
 	const char *name; /* path, template, or backup's ID */
 	int64_t kb;
-	size_t origin;    /* of a snapshot: its index plus 1; else 0 */
-	const char *text; /* a file's; a template's settings; a manifest */
+	size_t origin;     /* of a snapshot: its index plus 1; else 0 */
+	uint32_t taken_on; /* of a snapshot: the host */
+	const char *text;  /* a file's; a template's settings; a manifest */
 	/* Of a backup. */
 	const char *vm, *consistency, *verified, *tested;
 	int64_t made_ms;

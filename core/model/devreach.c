@@ -175,6 +175,16 @@ compare(const struct model *m, const struct vm *vm, const struct obs_disk *d,
 		    there.name, there.host->name, own.host->name);
 		return DEVREACH_OTHER;
 	}
+	/* A snapshot deactivates a shared volume on the other hosts. */
+	if (there.id[0] == '\0' &&
+	    hostsetup_get(model_setup(m, from), "snapshot", own.name) != NULL &&
+	    (is_declared(model_conf(m), &own) || has_group(m, to, &own))) {
+		err_set(why, ERR_REFUSED,
+		    "its disk %.200s has a snapshot, and is not active on "
+		    "%.64s",
+		    own.name, there.host->name);
+		return DEVREACH_UNKNOWN;
+	}
 	/* A host identifies only the disks that its own definitions name. */
 	if ((is_declared(model_conf(m), &own) &&
 		strcmp(own.name, there.name) == 0) ||

@@ -232,6 +232,28 @@ test_links(void **state)
 	buf_free(&text);
 }
 
+static void
+test_snapshots(void **state)
+{
+	struct fixture *f = *state;
+	struct buf text;
+
+	for (size_t i = 0; i < 2; i++) {
+		char *path = x_asprintf("%s/dev%s", f->d.dir, i ? "/san" : "");
+
+		assert_int_equal(mkdir(path, 0700), 0);
+		x_free(path);
+	}
+	fakedom0_file(&f->d, "dev/san/snap.v1.2..shop", "");
+	fakedom0_file(&f->d, "dev/san/snap.a\tb..shop", "");
+	fakedom0_file(&f->d, "dev/san/xdtmp.1..shop", "");
+	buf_init(&text, HOSTSETUP_MAX);
+	setupfacts_put(&text, f->d.dir, "");
+	assert_string_equal(strstr(text.p, "snapshot"),
+	    "snapshot\t/dev/san/shop\tsnap.v1.2..shop\n");
+	buf_free(&text);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 
 int
@@ -243,6 +265,7 @@ main(void)
 		TEST(test_nothing_there),
 		TEST(test_no_stat),
 		TEST(test_passwords),
+		TEST(test_snapshots),
 		TEST(test_links),
 	};
 

@@ -95,6 +95,8 @@ a_vm_needs_its_own_disks(void **state)
 	static const char lv[] = "id\t/dev/v/a\tLVM-1\n", none[] = "x\ty\tz\n",
 			  nfs[] = "nfs\t/vm\tnas:/vm\n",
 			  ocfs[] = "clusterfs\t/vm\tocfs2\n";
+	static const char snapped[] =
+	    "id\t/dev/v/a\tLVM-1\nsnapshot\t/dev/v/a\tsnap.x..a\n";
 
 	(void)state;
 	assert_int_equal(reach_on_beta("/dev/v/a", lv, lv), DEVREACH_SAME);
@@ -109,6 +111,10 @@ a_vm_needs_its_own_disks(void **state)
 	assert_int_equal(reach_on_beta("/vm/a", none, none), DEVREACH_SAME);
 	assert_int_equal(reach_on_beta("/dev/v/a", lv, "id\t/dev/v/a\tLVM-2\n"),
 	    DEVREACH_OTHER);
+	/* Until the operator activates it there. */
+	assert_int_equal(reach_on_beta("/dev/v/a", snapped, none),
+	    DEVREACH_UNKNOWN);
+	assert_int_equal(reach_on_beta("/dev/v/a", snapped, lv), DEVREACH_SAME);
 }
 
 static void

@@ -1,0 +1,32 @@
+#!/bin/bash
+# A snapshot of a shared volume ties its VM to one host, also in forecasts.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+# shellcheck source=tests/lib/dom0.sh
+. tests/lib/dom0.sh
+# shellcheck disable=SC2317 # the exit trap calls it
+at_end() { unserve; }
+
+for h in alpha beta; do world $h; done
+# Each host gets its own /dev.
+# shellcheck disable=SC2016
+printf '#!/bin/sh\nLINKS_ROOT=$FAKE/root exec /bin/sh "$@"\n' >"$tmp/alpha/bin/sh"
+chmod +x "$tmp/alpha/bin/sh"
+guest alpha shop
+echo "disk = [ '/dev/san/shop,raw,xvda,rw' ]" >>"$tmp/alpha/etc/shop.cfg"
+runs alpha shop
+cp "$tmp"/alpha/etc/* "$tmp/beta/etc"
+serve alpha beta
+echo "clusters = ( { name = \"c\"; shared_paths = [ \"/dev/san/*\" ]; hosts = ( $(hosts alpha beta) ); } );" >"$tmp/c.conf"
+
+# A backup's snapshot leaves the volume active everywhere.
+mkdir -p "$tmp/alpha/root/dev/san"
+: >"$tmp/alpha/root/dev/san/xdtmp.1234abcd..shop"
+deck 0 c outlook
+
+: >"$tmp/alpha/root/dev/san/snap.v1.2..shop"
+deck 6 c outlook
+says out 'shop is tied to alpha: .*has a snapshot'
+deck 1 c plan down alpha
+says out 'shop.*has a snapshot'
+exit $bad
