@@ -236,7 +236,7 @@ journal_db_claim(struct journal_db *d, const struct ledger_job *l,
 			continue;
 		if (claim(d, s, s->vm, err) != 0)
 			return -1;
-		if (s->op != NULL && request_op_find(s->op) == REQ_RENAME &&
+		if (s->op != NULL && request_op_renames(request_op_find(s->op)) &&
 		    s->arg != NULL && claim(d, s, s->arg, err) != 0)
 			return -1;
 	}

@@ -87,8 +87,8 @@ put_claim(struct journal_db *d, const char *key, const struct ledger_step *s,
 static const char *
 new_name(const struct ledger_step *s)
 {
-	return s->op != NULL && request_op_find(s->op) == REQ_RENAME ? s->arg :
-	    NULL;
+	return s->op != NULL && request_op_renames(request_op_find(s->op)) ?
+	    s->arg : NULL;
 }
 
 static int

@@ -138,15 +138,38 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	return read_steps(d, l, err);
 }
 
+/* The VMs that are called ?3 now, under each of their earlier names: until the job
+ * that renamed them, and since the VM that had the name before lost it. A step's UUID
+ * alone will not do: storage steps have none, and some VMs a new one at each start. */
+#define WITH_FORMER_NAMES \
+	"WITH RECURSIVE ending AS (SELECT job.id, cluster, vm, uuid," \
+	"  CASE op WHEN 'task' THEN NULL ELSE arg END AS new" \
+	"  FROM step JOIN job ON job.key = step.job WHERE step.state = 'done'" \
+	"  AND vm IS NOT NULL AND (op IN ('rename', 'def-note') AND arg <> vm" \
+	"  OR op = 'task' AND instr(body, char(10) || 'deletes=')))," \
+	" span AS (SELECT *, (SELECT coalesce(max(id), 0) FROM ending b" \
+	"  WHERE b.cluster = e.cluster AND b.vm = e.vm AND b.id < e.id) AS since" \
+	"  FROM ending e WHERE new IS NOT NULL)," \
+	" former AS (SELECT * FROM span s WHERE new = ?3 AND NOT EXISTS" \
+	"  (SELECT 1 FROM span l WHERE l.cluster = s.cluster AND l.vm = ?3" \
+	"  AND l.id > s.id)" \
+	"  UNION SELECT s.* FROM span s JOIN former f ON s.cluster = f.cluster" \
+	"  AND s.new = f.vm AND s.id < f.id AND s.id > f.since) "
+
 /* A host that has died does nothing itself: what was done for it has it in its goal,
  * "down alpha beta". */
 #define SELECT_JOBS(goal, partly) \
+	WITH_FORMER_NAMES \
 	"SELECT key, console, title, operator, state, outcome," \
 	" adopted, made_ms, ended_ms, " goal ", " partly " FROM job" \
 	" WHERE (?1 IS NULL OR key = ?1) AND made_ms >= ?2" \
 	" AND (?3 IS NULL OR EXISTS (SELECT 1 FROM step" \
 	"  WHERE step.job = job.key AND (vm = ?3 OR host = ?3" \
 	"  OR host_to = ?3 OR vm GLOB ?3 OR host GLOB ?3))" \
+	"  OR EXISTS (SELECT 1 FROM former f JOIN step ON step.job = job.key" \
+	"  AND step.cluster = f.cluster WHERE job.id <= f.id AND" \
+	"  (step.vm = f.vm AND job.id > f.since" \
+	"  OR step.uuid = f.uuid AND f.uuid <> ''))" \
 	"  OR " goal " || ' ' GLOB '* ' || ?3 || ' *')" \
 	" ORDER BY id DESC LIMIT ?4"
 

@@ -11,6 +11,7 @@
 #include "backends/sim/simdef.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
+#include "core/storage/backup.h"
 
 struct simtask {
 	struct simworld *w;
@@ -26,6 +27,12 @@ arg(const struct simtask *t, const char *key)
 
 	task_get(value, t->args, key);
 	return simworld_text(t->w, value);
+}
+
+static const char *
+repository(const struct simtask *t)
+{
+	return arg(t, *arg(t, "repository") != '\0' ? "repository" : "vm");
 }
 
 static int
@@ -54,7 +61,9 @@ list(const struct simtask *t)
 		s += strlen(name);
 		cluster = conf_find_cluster(t->w->conf, name);
 		if (cluster != CONF_NO_CLUSTER)
-			simbackup_list(t->out, t->w, cluster, arg(t, "vm"),
+			simbackup_list(t->out, t->w, cluster,
+			    backup_wanted((char[TASK_VALUE]){ 0 }, t->args,
+				name),
 			    arg(t, "backup"));
 	}
 	if (strcmp(arg(t, "backups"), "files") == 0)
@@ -225,13 +234,13 @@ static int
 commit(const struct simtask *t)
 {
 	struct simstored *s = simbackup_commit(t->w, arg(t, "token"),
-	    t->cluster, arg(t, "vm"), simworld_wall_ms(t->w));
+	    t->cluster, repository(t), simworld_wall_ms(t->w));
 
 	if (s == NULL)
 		return missing(t, "token");
 	s->consistency = arg(t, "consistency");
 	buf_printf(t->out, "backup %s of %s is stored (consistency: %s)\n",
-	    s->name, s->vm, s->consistency);
+	    s->name, arg(t, "vm"), s->consistency);
 	return 0;
 }
 
@@ -248,7 +257,7 @@ maintain(const struct simtask *t)
 	for (size_t i = 0; i < t->w->nstored; i++) {
 		struct simstored *s = &t->w->stored[i];
 
-		if (!simbackup_is(s, t->cluster, vm, id))
+		if (!simbackup_is(s, t->cluster, repository(t), id))
 			continue;
 		found++;
 		if (forget)
@@ -271,7 +280,7 @@ static int
 prune(const struct simtask *t)
 {
 	size_t n =
-	    simbackup_prune(t->w, t->cluster, arg(t, "vm"), arg(t, "keep"));
+	    simbackup_prune(t->w, t->cluster, repository(t), arg(t, "keep"));
 
 	if (n > 0)
 		buf_printf(t->out, "pruned %zu of the backups of %s\n", n,

@@ -8,6 +8,7 @@
 #include "backends/task/backups.h"
 #include "backends/task/manifest.h"
 #include "backends/task/permits.h"
+#include "core/storage/backup.h"
 
 static void
 print_error(const struct err *err)
@@ -96,35 +97,51 @@ find_index(struct repository *r, bool cache_will_do)
 }
 
 static void
-list_repository(struct repository *r, const char *cluster, const char *vm,
-    bool seen)
+print_chosen(struct repository *r, const char *cluster, const char *vm)
 {
 	const char *names = taskrun_text(r->t, "%s\t%s", cluster, vm);
-	bool named = strcmp(vm, taskrun_arg(r->t, "vm")) == 0;
-	const char *wanted = taskrun_arg(r->t, "backups"), *id;
+	const char *wanted = taskrun_arg(r->t, "backups"), *id = chosen_id(r);
 
-	if (!find_index(r, seen && !named))
-		return;
-	for (size_t i = 0; i < r->nbackups; i++) {
-		const struct repository_backup *b = &r->backups[i];
-
-		printf("\tbackup\t%s\t%s\t%s\t%s\t%s\t%s\n", names, b->id,
-		    b->kb, b->consistency,
-		    repository_result(r, b->id, "verified"),
-		    repository_result(r, b->id, "tested"));
-	}
-	id = named ? chosen_id(r) : NULL;
 	if (id != NULL && strcmp(wanted, "manifest") == 0)
 		print_manifest(r, names, id);
 	else if (id != NULL && strcmp(wanted, "files") == 0)
 		print_files(r, names, id);
 }
 
+/* Returns the VM's name in the newest backup, if it had been renamed; or "". */
+static const char *
+list_repository(struct repository *r, const char *cluster, const char *vm,
+    bool cache_will_do)
+{
+	const char *then = "";
+
+	if (!find_index(r, cache_will_do)) {
+		r->nbackups = 0;
+		return then;
+	}
+	for (size_t i = 0; i < r->nbackups; i++) {
+		const struct repository_backup *b = &r->backups[i];
+
+		then = repository_decode(r->t, b->vm);
+		printf("\tbackup\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%.*s\n", cluster,
+		    vm, b->id, b->kb, b->consistency,
+		    repository_result(r, b->id, "verified"),
+		    repository_result(r, b->id, "tested"),
+		    (int)strcspn(then, "\t\n"), then);
+	}
+	return then;
+}
+
+/* Only the store knows the repository of a VM that was renamed and then lost.
+ */
 static int
 list_cluster(struct taskrun *t, const char *cluster, struct err *err)
 {
 	const char *encoded = repository_encode(t, cluster);
 	struct repository_names seen = { 0 }, all = { 0 };
+	char wanted[TASK_VALUE];
+	const char *chosen = NULL;
+	struct repository found;
 	size_t next = 0;
 
 	if (backup_browse(&seen, t, encoded, err) != 0)
@@ -133,21 +150,29 @@ list_cluster(struct taskrun *t, const char *cluster, struct err *err)
 		repository_add_name(&all, t, seen.v[i]);
 	repository_add_entries(&all, t,
 	    taskrun_text(t, "%s/backup-cache/%s", t->state, encoded));
-	if (taskrun_has(t, "vm"))
-		repository_add_name(&all, t,
-		    repository_encode(t, taskrun_arg(t, "vm")));
+	if (*backup_wanted(wanted, t->args, cluster) != '\0')
+		repository_add_name(&all, t, repository_encode(t, wanted));
 	for (size_t i = 0; i < all.n; i++) {
 		bool is_seen =
 		    next < seen.n && strcmp(seen.v[next], all.v[i]) == 0;
+		const char *vm = repository_decode(t, all.v[i]), *then;
+		bool named = strcmp(vm, wanted) == 0;
 		struct repository r;
 
 		next += is_seen;
 		if (tool_check_cancel(err) != 0 ||
 		    repository_select(&r, t, encoded, all.v[i], err) != 0)
 			return -1;
-		list_repository(&r, cluster, repository_decode(t, all.v[i]),
-		    is_seen);
+		then = list_repository(&r, cluster, vm, is_seen && !named);
+		if (named ? r.nbackups > 0 :
+			    chosen == NULL && then[0] != '\0' &&
+			    strcmp(then, wanted) == 0) {
+			chosen = vm;
+			found = r;
+		}
 	}
+	if (chosen != NULL)
+		print_chosen(&found, cluster, chosen);
 	return 0;
 }
 

@@ -298,7 +298,10 @@ write_manifest(struct repository *r, const char *id, const char *text,
 {
 	struct repository_backup b = { .id = id,
 		.consistency = taskrun_arg(r->t, "consistency"),
-		.epoch = repository_epoch(r, id) };
+		.epoch = repository_epoch(r, id),
+		.vm = taskrun_has(r->t, "repository") ?
+		    repository_encode(r->t, taskrun_arg(r->t, "vm")) :
+		    "" };
 	struct manifest_disks disks;
 	int64_t kb = 0;
 

@@ -10,6 +10,7 @@
 #include "backends/os/argvcopy.h"
 #include "backends/task/backups.h"
 #include "backends/task/files.h"
+#include "backends/task/manifest.h"
 #include "backends/task/repository.h"
 #include "core/storage/backup.h"
 
@@ -157,20 +158,77 @@ choose_pruned(struct repository_names *ids, struct repository *r,
 	return 0;
 }
 
+/* *own stays as it is if the manifest is damaged. */
+static int
+check_owner(bool *own, struct repository *r, const char *id,
+    const struct uuid *owner, struct err *err)
+{
+	struct buf text;
+	int rc;
+
+	buf_init(&text, MANIFEST_MAX);
+	rc = repository_read_manifest(r, id, &text, err);
+	if (rc == 0) {
+		struct uuid uuid = manifest_uuid(text.len > 0 ? text.p : "");
+
+		*own = uuid_cmp(&uuid, owner) == 0;
+	}
+	buf_free(&text);
+	return rc == 0 || r->fault == BORG_DAMAGED ? 0 : -1;
+}
+
+/* Takes the backups of other VMs of that name out of the list. While the last
+ * good backup is one of those, the rules have counted the wrong ones, and all
+ * stay. */
+static int
+spare_foreign(struct repository_names *ids, struct repository *r,
+    struct err *err)
+{
+	const char *good = repository_last_good(r);
+	bool current = true;
+	struct uuid owner;
+	size_t n = 0;
+
+	if (ids->n == 0 || uuid_parse(&owner, taskrun_arg(r->t, "owner")) != 0)
+		return 0;
+	if (good[0] != '\0' && check_owner(&current, r, good, &owner, err) != 0)
+		return -1;
+	for (size_t i = 0; current && i < ids->n; i++) {
+		bool own = true;
+
+		if (check_owner(&own, r, ids->v[i], &owner, err) != 0)
+			return -1;
+		if (own)
+			ids->v[n++] = ids->v[i];
+	}
+	ids->n = n;
+	return 0;
+}
+
 int
 backups_step_prune(struct taskrun *t, struct err *err)
 {
 	struct repository_names ids = { 0 };
 	struct repository r;
+	size_t expired;
 	int rc = -1;
 
-	if (repository_open(&r, t, false, err) == 0 &&
-	    repository_refresh(&r, err) == 0 &&
-	    choose_pruned(&ids, &r, err) == 0)
-		rc = delete_backups(&r, &ids, err);
-	if (rc == 0)
-		printf("pruned %zu of the backups of %s\n", ids.n,
-		    taskrun_arg(t, "vm"));
+	if (repository_open(&r, t, false, err) != 0 ||
+	    repository_refresh(&r, err) != 0 ||
+	    choose_pruned(&ids, &r, err) != 0)
+		goto out;
+	expired = ids.n;
+	if (spare_foreign(&ids, &r, err) != 0 ||
+	    delete_backups(&r, &ids, err) != 0)
+		goto out;
+	printf("pruned %zu of the backups of %s", ids.n, taskrun_arg(t, "vm"));
+	if (expired > ids.n)
+		printf("; kept %zu, because another VM had that name: use "
+		       "backup delete",
+		    expired - ids.n);
+	puts("");
+	rc = 0;
+out:
 	repository_close(&r);
 	return rc;
 }

@@ -147,9 +147,7 @@ backups_record_test(struct taskrun *t, bool passed, struct err *err)
 {
 	struct repository r;
 
-	if (repository_select(&r, t,
-		repository_encode(t, taskrun_arg(t, "cluster")),
-		repository_encode(t, taskrun_arg(t, "vm")), err) != 0)
+	if (repository_select_own(&r, t, err) != 0)
 		return -1;
 	return repository_record(&r, taskrun_arg(t, "backup"), "tested", passed,
 	    err);

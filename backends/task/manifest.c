@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/xen/defread.h"
+
 /* Copies the next field of the line; false if it is empty or too long. */
 static bool
 take_field(char *out, size_t size, const char **at)
@@ -74,4 +76,22 @@ manifest_parse(struct manifest_disks *m, const char *text, struct err *err)
 	}
 	return sound ? 0 :
 		       err_set(err, ERR_FAILED, "its manifest is malformed");
+}
+
+struct uuid
+manifest_uuid(const char *text)
+{
+	struct arena a = { NULL };
+	struct buf lines;
+	struct def d;
+
+	buf_init(&lines, MANIFEST_MAX);
+	while ((text = strstr(text, "\ndef\t")) != NULL) {
+		text += strlen("\ndef\t");
+		buf_printf(&lines, "%.*s\n", (int)strcspn(text, "\n"), text);
+	}
+	def_read(&d, &a, lines.len > 0 ? lines.p : "", lines.len);
+	arena_free(&a);
+	buf_free(&lines);
+	return d.uuid;
 }

@@ -6,6 +6,7 @@
 
 #include "core/base/cksum.h"
 #include "core/base/err.h"
+#include "core/base/uuid.h"
 
 /* The disks that a backup's manifest lists. */
 
@@ -24,5 +25,7 @@ struct manifest_disks {
 
 /* ERR_REFUSED: it has another format. ERR_FAILED: it is malformed. */
 int manifest_parse(struct manifest_disks *m, const char *text, struct err *err);
+/* The UUID in its definition; nil if there is none. */
+struct uuid manifest_uuid(const char *text);
 
 #endif

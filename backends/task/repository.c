@@ -145,13 +145,20 @@ repository_lock(struct repository *r, bool wait, struct err *err)
 }
 
 int
+repository_select_own(struct repository *r, struct taskrun *t, struct err *err)
+{
+	const char *key = taskrun_has(t, "repository") ? "repository" : "vm";
+
+	return repository_select(r, t,
+	    repository_encode(t, taskrun_arg(t, "cluster")),
+	    repository_encode(t, taskrun_arg(t, key)), err);
+}
+
+int
 repository_open(struct repository *r, struct taskrun *t, bool wait,
     struct err *err)
 {
-	const char *cluster = repository_encode(t, taskrun_arg(t, "cluster"));
-	const char *vm = repository_encode(t, taskrun_arg(t, "vm"));
-
-	if (repository_select(r, t, cluster, vm, err) != 0)
+	if (repository_select_own(r, t, err) != 0)
 		return -1;
 	return repository_lock(r, wait, err);
 }
@@ -206,23 +213,27 @@ repository_read_manifest(struct repository *r, const char *id, struct buf *out,
 	    NULL, out, TOOL_STALL_MS, err);
 }
 
-/* From a comment, "KIB CONSISTENCY [EPOCH]". */
+/* From a comment, "KIB CONSISTENCY [EPOCH [VM]]". */
 static struct repository_backup
 describe(struct taskrun *t, const char *id, const char *comment)
 {
 	char kb[20] = "0", consistency[32] = "unknown", epoch[10] = "0";
+	char vm[800] = "";
 
-	sscanf(comment, "%19[0-9] %31[a-z] %9[0-9]", kb, consistency, epoch);
+	sscanf(comment, "%19[0-9] %31[a-z] %9[0-9] %799[A-Za-z0-9_.%-]", kb,
+	    consistency, epoch, vm);
 	return (struct repository_backup){ id, arena_strdup(&t->mem, kb),
-		arena_strdup(&t->mem, consistency), strtol(epoch, NULL, 10) };
+		arena_strdup(&t->mem, consistency), strtol(epoch, NULL, 10),
+		arena_strdup(&t->mem, vm) };
 }
 
 const char *
 repository_comment(struct taskrun *t, const struct repository_backup *b)
 {
-	if (b->epoch == 0)
+	if (b->epoch == 0 && b->vm[0] == '\0')
 		return taskrun_text(t, "%s %s", b->kb, b->consistency);
-	return taskrun_text(t, "%s %s %ld", b->kb, b->consistency, b->epoch);
+	return taskrun_text(t, "%s %s %ld%s%s", b->kb, b->consistency, b->epoch,
+	    b->vm[0] != '\0' ? " " : "", b->vm);
 }
 
 long

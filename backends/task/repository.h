@@ -13,6 +13,7 @@ struct repository_backup {
 	/* Rises whenever the clock was set back. IDs order the backups of one
 	 * epoch. */
 	long epoch;
+	const char *vm; /* its name then, encoded; "": the repository's */
 };
 
 struct repository {
@@ -48,8 +49,10 @@ void repository_share_store(struct taskrun *t);
  */
 int repository_select(struct repository *r, struct taskrun *t,
     const char *cluster, const char *vm, struct err *err);
-/* Selects and locks the one of the step's `cluster` and `vm`. Call
- * repository_close in any case. */
+/* Selects the one of the step's `cluster`, and `repository` or else `vm`. */
+int
+repository_select_own(struct repository *r, struct taskrun *t, struct err *err);
+/* The same, and locks it. Call repository_close in any case. */
 int repository_open(struct repository *r, struct taskrun *t, bool wait,
     struct err *err);
 int repository_lock(struct repository *r, bool wait, struct err *err);

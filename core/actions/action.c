@@ -36,8 +36,8 @@ const struct action_info action_infos[ACTION_COUNT] = {
 	    "File on the host" },
 	[ACTION_RESTORE] = { "restore", "restore", "PATH", "resume it from a "
 	    "saved file", DANGER_ASK, ARG_PATH, "File on the host" },
-	[ACTION_RENAME] = { "rename", "rename", "NEW-NAME", "rename it while "
-	    "it runs", DANGER_NONE, ARG_TEXT, "New name" },
+	[ACTION_RENAME] = { "rename", "rename", "NEW-NAME", "give it another "
+	    "name", DANGER_NONE, ARG_TEXT, "New name" },
 	[ACTION_MEMORY] = { "mem-set", "set the memory of", "SIZE", "set its "
 	    "memory, such as 2GiB", DANGER_NONE, ARG_MEMORY, "Memory" },
 	[ACTION_VCPUS] = { "vcpu-set", "set the vCPUs of", "NUMBER", "set its "
@@ -139,7 +139,7 @@ action_fits(enum action_kind kind, const struct vm *vm)
 		break;
 	case VM_GONE:
 	case VM_DORMANT:
-		fits = at_rest;
+		fits = at_rest | BIT(ACTION_RENAME);
 		break;
 	}
 	return (fits & BIT(kind)) != 0;
@@ -445,6 +445,26 @@ give_title(struct plan *p, const struct model *m)
 	p->title = x_asprintf("%s on %s", text, model_host(m, r->host)->name);
 }
 
+static int
+plan_rename(struct plan *p, const struct action *a, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	size_t before = p->n;
+
+	if ((vm->ncopies > 0 ? plan_domain(p, a, vm, m, err) :
+	    action_rename_check(vm, a->arg, m, err)) != 0)
+		return -1;
+	if (action_rename_defs(p, vm, a->arg, m, err) != 0) {
+		plan_cut(p, before);
+		return -1;
+	}
+	if (p->title == NULL)
+		p->title = x_asprintf("rename %s to %s%s%s", vm->name, a->arg,
+		    vm->ncopies > 0 ? " on " : "", vm->ncopies > 0 ?
+		    model_host(m, p->steps[before].req.host)->name : "");
+	return 0;
+}
+
 int
 action_plan(struct plan *p, const struct action *a, const struct model *m,
     struct err *err)
@@ -470,12 +490,12 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 	if (a->kind == ACTION_MIGRATE || a->kind == ACTION_MOVE ||
 	    a->kind == ACTION_REPAIR)
 		return migrate_plan(p, a, m, err);
+	if (a->kind == ACTION_RENAME)
+		return plan_rename(p, a, vm, m, err);
 	rc = a->kind == ACTION_START || a->kind == ACTION_RESTORE ?
 	    action_plan_start(p, a, vm, m, err) :
 	    plan_domain(p, a, vm, m, err);
 	if (rc == 0)
 		give_title(p, m);
-	if (rc == 0 && a->kind == ACTION_RENAME)
-		action_rename_defs(p, vm, a->arg, m);
 	return rc;
 }

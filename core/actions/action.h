@@ -119,5 +119,10 @@ void action_loss(char *out, size_t size, const struct action *a,
  * rule that the named host breaks. False: nothing. */
 bool action_warning(char *out, size_t size, const struct action *a,
     const struct model *m);
+/* Appends that as a line, and a line for each thing that a rename changes beside
+ * the name. */
+enum { ACTION_WARNINGS_MAX = 1 << 20 };
+void action_warnings(struct buf *out, const struct action *a,
+    const struct model *m);
 
 #endif

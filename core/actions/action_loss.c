@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/actions/action.h"
+#include "core/actions/action_priv.h"
 #include "core/actions/placement.h"
 #include "core/commands/unfinished.h"
 
@@ -163,6 +163,8 @@ action_loss(char *out, size_t size, const struct action *a,
 		snprintf(out, size, "The VM no longer exists.");
 		return;
 	}
+	if (a->kind == ACTION_RENAME && vm->ncopies == 0)
+		s = "Renames %s in its definitions.";
 	for (const struct notice *n = NULL; a->kind == ACTION_REPAIR &&
 	    (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
 		if (unfinished_is_of(n, vm->cluster, vm->name))
@@ -206,4 +208,18 @@ action_warning(char *out, size_t size, const struct action *a,
 		return true;
 	}
 	return to != MODEL_NONE && placement_objects(out, size, m, vm, to, NULL);
+}
+
+void
+action_warnings(struct buf *out, const struct action *a, const struct model *m)
+{
+	const struct vm *vm = model_vm(m, a->vm);
+	char text[400];
+
+	if (action_warning(text, sizeof text, a, m))
+		buf_printf(out, "%s\n", text);
+	if (a->kind != ACTION_RENAME || vm == NULL || a->arg == NULL)
+		return;
+	action_rules_changed(out, model_conf(m), vm->cluster, vm->name, a->arg);
+	action_rename_warn(out, vm, a->arg, m);
 }

@@ -27,10 +27,20 @@ const struct def *action_known(const struct model *m, const struct vm *vm);
 int action_add_known(struct plan *p, struct request *r, const struct def *d,
     const struct vm *vm, const struct model *m, struct err *err);
 
-/* Behind the renaming: the same name for its definitions. Where that cannot be
- * done is why that step says so. */
-void action_rename_defs(struct plan *p, const struct vm *vm, const char *name,
+/* Whether a stopped VM can be given that name. */
+int action_rename_check(const struct vm *vm, const char *name,
+    const struct model *m, struct err *err);
+/* The same name for its definitions, and all else that follows: for a running VM
+ * after the plan's last step, which renames its domain. Only a stopped VM's can
+ * fail. */
+int action_rename_defs(struct plan *p, const struct vm *vm, const char *name,
+    const struct model *m, struct err *err);
+/* These append a line for each thing that keeps the old name, and for each rule of
+ * the configuration that applies to only one of the two names. */
+void action_rename_warn(struct buf *out, const struct vm *vm, const char *name,
     const struct model *m);
+void action_rules_changed(struct buf *out, const struct conf *conf,
+    uint32_t cluster, const char *from, const char *to);
 
 int action_plan_start(struct plan *p, const struct action *a,
     const struct vm *vm, const struct model *m, struct err *err);

@@ -1,50 +1,248 @@
 /* A VM's new name in its definitions, too: else the next start would bring back
- * the old one, and nobody would find it by the new one until then. */
+ * the old one, and nobody would find it by the new one until then. A stopped VM
+ * has nothing else to rename.
+ *
+ * The step that names the VM is REQ_RENAME, or for a stopped VM a REQ_DEF_NOTE
+ * with the new name. By it, the journal hands notices and history on. */
+#include <string.h>
+
 #include "core/actions/action_priv.h"
+#include "core/actions/defplan.h"
+#include "core/base/mem.h"
+#include "core/commands/command.h"
+#include "core/commands/unfinished.h"
+#include "core/model/backupname.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
 #include "core/model/defpending.h"
-#include "core/actions/defplan.h"
-#include "core/base/mem.h"
+#include "core/model/pacemaker.h"
+#include "core/safety/safety.h"
+#include "core/xen/xlpatch.h"
 
-/* Once the VM has its new name. */
-static int
-change(struct plan *p, uint32_t renamed, const struct vm *vm, uint32_t host,
-    const char *name, const struct model *m)
+struct renaming {
+	const struct vm *vm;
+	const char *name;
+	char repository[BACKUPNAME_SIZE];
+	const struct model *m;
+};
+
+/* Two of one name are why one of them is renamed. The other one keeps that
+ * name's backups. */
+static void
+renaming_init(struct renaming *x, const struct vm *vm, const char *name,
+    const struct model *m)
 {
-	const struct def *d = def_of_vm(m, vm, host);
+	*x = (struct renaming){ .vm = vm, .name = name, .m = m };
+	backupname_of(x->repository, m, vm);
+	if (vm->conflict == CONFLICT_NAME && strcmp(x->repository, vm->name) == 0)
+		x->repository[0] = '\0';
+}
+
+/* The VM's own definition on that host; or NULL. */
+static const struct def *
+def_on(const struct renaming *x, uint32_t host)
+{
+	const struct def *d = def_of_vm(x->m, x->vm, host);
+
+	if (d == NULL || model_host(x->m, host)->cluster != x->vm->cluster ||
+	    def_is_another(d, x->vm) ||
+	    (x->vm->conflict == CONFLICT_NAME && host != x->vm->host))
+		return NULL;
+	return d;
+}
+
+static int
+write_def(struct plan *p, const struct renaming *x, uint32_t host,
+    struct err *err)
+{
+	const struct def *d = def_on(x, host);
 	struct arena a = { NULL };
 	struct buf text;
 	int rc;
 
-	if (d == NULL) /* or nobody knows */
-		return model_defs(m, host) != NULL ? 0 : -1;
-	/* Two of one name are why one of them is renamed. */
-	if (def_is_another(d, vm) ||
-	    (vm->conflict == CONFLICT_NAME && host != vm->host))
-		return 0;
 	buf_init(&text, DEFS_FILE_MAX + 1);
-	rc = defedit_rename(&text, defpending_def(&a, m, vm, host), name);
+	rc = defedit_rename_keeping(&text, defpending_def(&a, x->m, x->vm, host),
+	    x->name, x->repository, err);
+	if (rc == 0)
+		rc = defplan_write(p, x->m, x->vm, host, d->path, d, text.p, err);
 	arena_free(&a);
-	if (rc == 0)
-		rc = defplan_write(p, m, vm, host, d->path, d, text.p, NULL);
-	if (rc == 0)
-		plan_after(p, (uint32_t)p->n - 2, renamed);
 	buf_free(&text);
 	return rc;
 }
 
-void
+/* Whether that host may have a definition, and cannot be written now. */
+static bool
+misses(const struct renaming *x, uint32_t host)
+{
+	const struct host *h = model_host(x->m, host);
+
+	return h->cluster == x->vm->cluster && (model_defs(x->m, host) == NULL ||
+	    (h->health != HOST_LIVE && def_on(x, host) != NULL));
+}
+
+/* After the first host's file. The other hosts' changes are pending from then on,
+ * if a UUID tells which of their definitions is meant. */
+static uint32_t
+add_note(struct plan *p, const struct renaming *x, const struct def *d)
+{
+	uint32_t written = (uint32_t)p->n - 1;
+	char uuid[UUID_STR];
+	struct request r;
+	struct buf patch;
+
+	request_init(&r, REQ_DEF_NOTE);
+	r.host = p->steps[written].req.host;
+	r.cluster = x->vm->cluster;
+	r.uuid = x->vm->uuid;
+	r.name = x_strdup(x->vm->name);
+	r.arg = x->vm->ncopies == 0 ? x_strdup(x->name) : NULL;
+	if (!uuid_is_nil(&d->uuid)) {
+		buf_init(&patch, XLPATCH_MAX);
+		xlpatch_text(&patch, "name", x->name);
+		defedit_put_repository(&patch, x->name, x->repository);
+		uuid_format(uuid, &d->uuid);
+		r.arg2 = x_strdup(uuid);
+		r.body = x_strdup(patch.p);
+		buf_free(&patch);
+	}
+	plan_after(p, plan_add(p, &r, NULL), written);
+	return written + 1;
+}
+
+static bool
+needs_note(const struct renaming *x, const struct def *d)
+{
+	for (uint32_t i = 0; i < model_nhosts(x->m); i++)
+		if (misses(x, i) && !uuid_is_nil(&d->uuid))
+			return true;
+	return x->vm->ncopies == 0;
+}
+
+int
 action_rename_defs(struct plan *p, const struct vm *vm, const char *name,
+    const struct model *m, struct err *err)
+{
+	uint32_t renamed = vm->ncopies > 0 ? (uint32_t)p->n - 1 : UINT32_MAX;
+	bool written = false;
+	struct renaming x;
+
+	renaming_init(&x, vm, name, m);
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct def *d = def_on(&x, i);
+
+		if (d == NULL || misses(&x, i))
+			continue;
+		if (write_def(p, &x, i, err) != 0) {
+			if (vm->ncopies == 0)
+				return -1;
+			continue; /* action_rename_warn says so */
+		}
+		if (renamed != UINT32_MAX)
+			plan_after(p, (uint32_t)p->n - 2, renamed);
+		if (!written && needs_note(&x, d))
+			renamed = add_note(p, &x, d);
+		written = true;
+	}
+	if (renamed == UINT32_MAX)
+		return err_set(err, ERR_FAILED, "no reachable host has a "
+		    "definition of %.100s", vm->name);
+	/* The VM has its new name after the step `renamed`. */
+	return 0;
+}
+
+/* --- A stopped VM --------------------------------------------------------- */
+
+/* By the rules for xl rename, as xl must start it by that name. */
+static int
+check_name(const struct vm *vm, const char *name, const struct model *m,
+    struct err *err)
+{
+	const struct vm *other = name == NULL ? NULL :
+	    model_find_vm(m, vm->cluster, &(struct uuid){ { 0 } }, name);
+	struct command c;
+	struct request r;
+	int rc;
+
+	if (other != NULL)
+		return err_set(err, ERR_REFUSED, "a VM named %.100s already exists",
+		    name);
+	action_request(&r, REQ_RENAME, vm,
+	    &(struct vm_copy){ .host = vm->host, .domid = 1 }, m);
+	r.arg = x_strdup(name);
+	rc = command_build(&c, model_conf(m), &r, err);
+	if (rc == 0)
+		command_free(&c);
+	request_free(&r);
+	return rc;
+}
+
+static int
+check_stopped(const struct vm *vm, const struct model *m, struct err *err)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (h->cluster != vm->cluster)
+			continue;
+		if (h->health != HOST_LIVE && !notice_is_down(m, h) &&
+		    !host_rests_empty(h))
+			return err_set(err, ERR_UNREACHABLE, "cannot verify whether "
+			    "%.100s is running: %.100s is not reporting (%s)",
+			    vm->name, h->name, host_health_name(h->health));
+		if (h->health == HOST_LIVE && host_makes_again(h, vm->name))
+			return err_set(err, ERR_REFUSED, "%.100s is restarting on "
+			    "%.100s; rename it once it runs", vm->name, h->name);
+	}
+	return 0;
+}
+
+int
+action_rename_check(const struct vm *vm, const char *name, const struct model *m,
+    struct err *err)
+{
+	if (check_stopped(vm, m, err) != 0 || check_name(vm, name, m, err) != 0 ||
+	    pacemaker_check_unmanaged(m, vm->cluster, vm->name, err) != 0)
+		return -1;
+	return unfinished_check_vm(m, vm->cluster, vm->name, err);
+}
+
+/* --- What keeps the old name ---------------------------------------------- */
+
+static bool
+can_write(const struct renaming *x, uint32_t host)
+{
+	struct plan p;
+	bool can;
+
+	plan_init(&p);
+	can = def_on(x, host) != NULL && write_def(&p, x, host, NULL) == 0;
+	plan_free(&p);
+	return can;
+}
+
+void
+action_rename_warn(struct buf *out, const struct vm *vm, const char *name,
     const struct model *m)
 {
-	uint32_t renamed = (uint32_t)p->n - 1;
+	bool any = false, noted = false;
+	struct renaming x;
 
+	renaming_init(&x, vm, name, m);
+	for (uint32_t i = 0; !any && i < model_nhosts(m); i++) {
+		any = can_write(&x, i);
+		noted = any && !uuid_is_nil(&def_on(&x, i)->uuid);
+	}
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (model_host(m, i)->cluster == vm->cluster &&
-		    change(p, renamed, vm, i, name, m) != 0 &&
-		    p->steps[renamed].why == NULL)
-			p->steps[renamed].why = x_asprintf("a definition "
-			    "on %s keeps the old name: change it there before "
-			    "the next start", model_host(m, i)->name);
+		if (misses(&x, i) && noted)
+			buf_printf(out, "%s is unreachable. It gets the new name "
+			    "before xendeck starts the VM there.\n",
+			    model_host(m, i)->name);
+		else if (misses(&x, i) || (def_on(&x, i) != NULL && !can_write(&x, i)))
+			buf_printf(out, "A definition on %s keeps the old name: change "
+			    "it there before the next start.\n",
+			    model_host(m, i)->name);
+	if (conf_find_backup(model_conf(m), vm->cluster, vm->name) != NULL &&
+	    (!any || x.repository[0] == '\0'))
+		buf_printf(out, "The backups of %s keep that name, and %s starts "
+		    "without any.\n", vm->name, name);
 }

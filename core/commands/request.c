@@ -215,7 +215,8 @@ put_share(char *out, size_t size, const struct request *r, const char *vm)
 void
 request_text(char *out, size_t size, const struct request *r)
 {
-	const struct op *op = &ops[r->op];
+	const struct op *op = &ops[r->op == REQ_DEF_NOTE && r->arg != NULL ?
+	    REQ_RENAME : r->op];
 	const char *vm = r->name != NULL ? r->name : "?";
 	const char *arg = r->arg != NULL ? r->arg : "?";
 	const char *blank = op->rest[0] != '\0' ? " " : "";

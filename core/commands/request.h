@@ -79,7 +79,8 @@ enum request_op {
 	REQ_UNHOLD,
 	REQ_DEF_NOTE,    /* the cluster's other hosts are to get a change to the
 	                  * VM's definition; body: a patch, core/xen/xlpatch.h;
-	                  * arg2: the VM's UUID if its definition has one */
+	                  * arg2: the VM's UUID if its definition has one; arg:
+	                  * a stopped VM's new name, and then body may be NULL */
 	REQ_TASK,        /* arg: what it does; arg2 and body: see task.h */
 	REQ_OPS,
 };
@@ -149,6 +150,13 @@ enum request_op request_op_find(const char *name);
 
 /* Whether it is done to the VM's domain there: REQ_SHUTDOWN to REQ_MIGRATE. */
 bool request_op_on_domain(enum request_op op);
+
+/* Whether its arg, unless NULL, is its VM's new name. */
+static inline bool
+request_op_renames(enum request_op op)
+{
+	return op == REQ_RENAME || op == REQ_DEF_NOTE;
+}
 
 /* Whether it is a step of a task; and whether its command is `xendeck task`. */
 bool request_in_task(const struct request *r);

@@ -134,7 +134,9 @@ put_pending_notices(const struct job_effect *e, const struct model *m,
 		return;
 	if (r->op == REQ_DEF_WRITE || r->op == REQ_START)
 		defpending_withdraw(m, &vm, r->host, to);
-	for (uint32_t i = 0; r->op == REQ_DEF_NOTE && i < model_nhosts(m); i++)
+	if (r->op != REQ_DEF_NOTE || r->body == NULL)
+		return;
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (i != r->host && model_host(m, i)->cluster == r->cluster)
 			defpending_add(m, &vm, r->arg2, i, r->body, to);
 }
@@ -199,6 +201,7 @@ jobs_notices_of(const struct job_effect *e, const struct model *m,
 	n.cluster = model_host(m, r->host)->cluster;
 	put_pending_notices(e, m, to);
 	put_ran_notices(e, m, to);
+	jobs_name_notices(e, m, to);
 	jobs_replica_notices(e, m, to);
 	if (r->op == REQ_FENCE)
 		put_down_notice(n, e, m, to);

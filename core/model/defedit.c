@@ -7,6 +7,7 @@
 #include "core/xen/defread.h"
 #include "core/base/mem.h"
 #include "core/xen/xlcfg.h"
+#include "core/xen/xlpatch.h"
 
 int
 defedit_take(struct def *d, struct arena *a, const struct model *m,
@@ -124,4 +125,38 @@ defedit_rename(struct buf *out, const struct def *d, const char *name)
 	    buf_puts(out, at + strlen(d->name)) != 0)
 		return -1;
 	return is_called(out->p + from, out->len - from, name) ? 0 : -1;
+}
+
+static bool
+needs_setting(const char *name, const char *repository)
+{
+	return repository[0] != '\0' && strcmp(repository, name) != 0;
+}
+
+void
+defedit_put_repository(struct buf *patch, const char *name,
+    const char *repository)
+{
+	xlpatch_text(patch, DEF_BACKUPS,
+	    needs_setting(name, repository) ? repository : NULL);
+}
+
+int
+defedit_rename_keeping(struct buf *out, const struct def *d, const char *name,
+    const char *repository, struct err *err)
+{
+	struct buf patch;
+	int rc;
+
+	if (strcmp(d->name, name) == 0 ? buf_puts(out, d->text) != 0 :
+	    defedit_rename(out, d, name) != 0)
+		return err_set(err, ERR_FAILED, "cannot write the name %.100s into "
+		    "the definition of %.100s", name, d->name);
+	if (d->backups == NULL && !needs_setting(name, repository))
+		return 0;
+	buf_init(&patch, XLPATCH_MAX);
+	defedit_put_repository(&patch, name, repository);
+	rc = xlpatch_apply(out, patch.p, err);
+	buf_free(&patch);
+	return rc;
 }

@@ -27,6 +27,14 @@ int defedit_path(struct buf *out, const struct conf *conf, uint32_t host,
  * not clear, or it would not be read as that. */
 int defedit_rename(struct buf *out, const struct def *d, const char *name);
 
+/* The same for a VM that stays the same VM, into an empty buffer: the text names
+ * its backup repository unless that is "" or the new name. */
+int defedit_rename_keeping(struct buf *out, const struct def *d,
+    const char *name, const char *repository, struct err *err);
+/* That setting, as a statement of core/xen/xlpatch.h. */
+void defedit_put_repository(struct buf *patch, const char *name,
+    const char *repository);
+
 /* Something to begin a new one from, appended. */
 void defedit_template(struct buf *out, const char *name);
 

@@ -7,6 +7,7 @@
 
 #include "core/base/utf8.h"
 #include "core/config/conf_schema.h"
+#include "core/model/backupname.h"
 #include "core/model/model_priv.h"
 #include "core/model/notice.h"
 
@@ -173,12 +174,14 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 	if (strcmp(kind, "template") == 0)
 		inv->templates[inv->ntemplates++] = template_of(f);
 	else if (strcmp(kind, "backup") == 0 && cluster != CONF_NO_CLUSTER)
-		inv->backups[inv->nbackups++] = (struct backup){ cluster, f[1],
-			f[2], f[4], f[5], f[6], number(f[3]) };
+		inv->backups[inv->nbackups++] =
+		    (struct backup){ cluster, f[7][0] != '\0' ? f[7] : f[1],
+			    f[2], f[4], f[5], f[6], number(f[3]), f[1] };
 	else if (strcmp(kind, "chosen") == 0 && cluster != CONF_NO_CLUSTER)
 		*x = (struct manifest){ .found = x->found + 1,
 			.cluster = cluster,
 			.vm = f[1],
+			.repository = f[1],
 			.id = f[2],
 			.rules = "" };
 	else if (strcmp(kind, "update") == 0)
@@ -407,6 +410,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	}
 	take_image_sizes(inv, images, nimages);
 	recall_volumes(inv, m);
+	backupname_label(inv, m);
 	for (size_t i = inv->npools; i-- > 0;)
 		if (inv->pools[i].type == POOL_ISCSI)
 			share_pool(inv, m->conf, i);

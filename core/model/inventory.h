@@ -62,6 +62,7 @@ struct backup {
 	const char *vm, *id, *consistency;
 	const char *verified, *tested; /* "ok DATE", "FAILED DATE" or "" */
 	int64_t kb;
+	const char *repository; /* core/model/backupname.h */
 };
 
 /* The contents of the one backup that was asked for. */
@@ -69,7 +70,7 @@ struct manifest {
 	unsigned found; /* in so many clusters */
 	bool readable;  /* its format is known */
 	uint32_t cluster;
-	const char *vm, *id, *rules, *definition;
+	const char *vm, *repository, *id, *rules, *definition;
 	struct manifest_disk {
 		const char *vdev, *path;
 		int64_t bytes;

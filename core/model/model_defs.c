@@ -95,6 +95,17 @@ apply_def(struct model *m, const struct host_node *h, const struct def *d)
 	}
 }
 
+/* A stopped VM is renamed in its definitions. */
+static void
+follow_name(struct model *m, struct vm_node *v)
+{
+	const struct def *d = !v->vm.defined || v->vm.ncopies > 0 ? NULL :
+	    defs_find(model_defs(m, v->vm.def_host), &v->vm.uuid, NULL);
+
+	if (d != NULL)
+		model_name_stopped(m, v, d->name);
+}
+
 static void
 settle_cluster(struct model *m, uint32_t cluster)
 {
@@ -117,6 +128,9 @@ settle_cluster(struct model *m, uint32_t cluster)
 	for (size_t at = 0; (stranded = model_next_stranded(m, cluster, &at,
 	    &source)) != NULL;)
 		apply_def(m, &m->hosts[source], stranded);
+	for (size_t i = 0; i < m->vms.n; i++)
+		if (m->vms.all[i]->vm.cluster == cluster)
+			follow_name(m, m->vms.all[i]);
 	for (size_t i = m->vms.n; i-- > 0;) {
 		struct vm_node *v = m->vms.all[i];
 

@@ -116,6 +116,8 @@ void model_remove_vm(struct model *m, struct vm_node *v);
 /* Works a VM's state out anew from its copies and their hosts' health. */
 void model_resolve(struct model *m, struct vm_node *v);
 void model_resolve_host(struct model *m, struct host_node *h);
+/* Gives a VM without a domain the name that its definition has. */
+void model_name_stopped(struct model *m, struct vm_node *v, const char *name);
 void model_name_if_unnamed(struct model *m, struct vm_node *v, const char *name);
 void model_set_state(struct model *m, struct vm *vm, enum vm_state s);
 /* The next VM after w, NULL: the first, that has its name and a live domain of

@@ -243,6 +243,13 @@ rename_vm(struct model *m, struct vm_node *v, const char *name)
 }
 
 void
+model_name_stopped(struct model *m, struct vm_node *v, const char *name)
+{
+	if (v->vm.ncopies == 0 && strcmp(v->vm.name, name) != 0)
+		rename_vm(m, v, name);
+}
+
+void
 model_name_if_unnamed(struct model *m, struct vm_node *v, const char *name)
 {
 	if (strcmp(v->vm.name, MODEL_NO_NAME) != 0)

@@ -13,6 +13,8 @@
 #include "core/config/conf_print.h"
 #include "core/config/conf_schema.h"
 #include "core/jobs/ledger.h"
+#include "core/model/backupname.h"
+#include "core/model/defdiff.h"
 #include "core/model/notice.h"
 #include "core/pools/marks.h"
 #include "core/pools/steps.h"
@@ -194,12 +196,20 @@ add_task(struct plan *p, const struct vm *vm, bool live, bool full,
 	uint32_t def_host;
 	const struct def *def = vmdisk_definition(&def_host, vm, m, err);
 	uint32_t host = vm->ncopies > 0 ? vm->host : def_host;
+	char repository[BACKUPNAME_SIZE];
+	const struct vm *owner =
+	    backupname_owner(m, vm->cluster, backupname_of(repository, m, vm));
 	struct buf rules, *args;
 	struct task t;
 	int rc;
 
 	if (def == NULL)
 		return -1;
+	if (owner != NULL && strcmp(owner->name, vm->name) != 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s and %s both name the repository %s; remove " DEF_BACKUPS
+		    " from the copy's definition with xendeck edit",
+		    vm->name, owner->name, repository);
 	if (inventory_of(m)->host_error[host] != NULL)
 		return err_set(err, ERR_UNREACHABLE, "%s: %s",
 		    model_host(m, host)->name,
@@ -207,8 +217,8 @@ add_task(struct plan *p, const struct vm *vm, bool live, bool full,
 	task_init(&t, p, model_conf(m), host);
 	t.vm = live ? NULL : vm->name;
 	task_put(&t.args, "records", "backup");
-	task_put(&t.args, "cluster", model_conf(m)->clusters[vm->cluster].name);
-	task_put(&t.args, "vm", vm->name);
+	backup_put_set(&t,
+	    (struct backup_set){ vm->cluster, vm->name, repository });
 	task_put(&t.args, "full", full ? "yes" : NULL);
 	task_putf(&t.args, "compare_ms", "%" PRId64,
 	    rule_of(t.conf, vm->cluster, vm->name).compare_ms);
@@ -297,45 +307,66 @@ backup_plan(struct plan *p, uint32_t *task, const struct vm *vm,
 }
 
 void
-backup_task(struct task *t, const struct plan *p, uint32_t cluster,
-    const char *vm, const struct conf *conf)
+backup_put_set(struct task *t, struct backup_set s)
+{
+	task_put(&t->args, "cluster", t->conf->clusters[s.cluster].name);
+	task_put(&t->args, "vm", s.vm);
+	task_put(&t->args, "repository",
+	    strcmp(s.repository, s.vm) != 0 ? s.repository : NULL);
+}
+
+void
+backup_task(struct task *t, const struct plan *p, struct backup_set s,
+    const struct conf *conf)
 {
 	uint32_t host = 0;
 
-	while (conf->hosts[host].cluster != cluster)
+	while (conf->hosts[host].cluster != s.cluster)
 		host++;
 	task_init(t, p, conf, host);
-	task_put(&t->args, "cluster", conf->clusters[cluster].name);
-	task_put(&t->args, "vm", vm);
+	backup_put_set(t, s);
 }
 
 uint32_t
-backup_verify(struct plan *p, uint32_t cluster, const char *vm,
-    const struct conf *conf)
+backup_verify(struct plan *p, struct backup_set s, const struct model *m)
 {
 	struct task t;
 
-	backup_task(&t, p, cluster, vm, conf);
+	backup_task(&t, p, s, model_conf(m));
 	task_put(&t.args, "records", "verify");
-	task_step(&t, TASK_FINISH, "verify", "verify the backups of %s", vm);
-	return task_add(p, &t, "verify the backups of %s", vm);
+	task_step(&t, TASK_FINISH, "verify", "verify the backups of %s", s.vm);
+	return task_add(p, &t, "verify the backups of %s", s.vm);
+}
+
+/* The repository may also hold backups of a deleted VM of the same name. */
+static void
+put_owner(struct task *t, struct backup_set s, const struct model *m)
+{
+	const struct vm *vm = backupname_owner(m, s.cluster, s.repository);
+	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
+	char uuid[UUID_STR];
+
+	if (d == NULL)
+		return;
+	uuid_format(uuid, &d->uuid);
+	task_put(&t->args, "owner", uuid);
 }
 
 uint32_t
-backup_prune(struct plan *p, uint32_t cluster, const char *vm,
-    const struct conf *conf)
+backup_prune(struct plan *p, struct backup_set s, const struct model *m)
 {
-	const struct conf_backup c = rule_of(conf, cluster, vm);
+	const struct conf_backup c = rule_of(model_conf(m), s.cluster, s.vm);
 	struct task t;
 
-	backup_task(&t, p, cluster, vm, conf);
+	backup_task(&t, p, s, model_conf(m));
+	put_owner(&t, s, m);
 	task_putf(&t.args, "keep",
 	    "--keep-last=%d --keep-daily=%d --keep-weekly=%d --keep-monthly=%d",
 	    c.keep_last, c.keep_daily, c.keep_weekly, c.keep_monthly);
 	task_step(&t, TASK_FINISH, "prune",
 	    "prune the backups of %s to the last %d, %d daily, %d weekly and "
 	    "%d monthly",
-	    vm, c.keep_last, c.keep_daily, c.keep_weekly, c.keep_monthly);
+	    s.vm, c.keep_last, c.keep_daily, c.keep_weekly, c.keep_monthly);
 	return task_add(p, &t, "%s", t.steps[0].text);
 }
 
@@ -346,6 +377,9 @@ backup_plan_scheduled(struct plan *p, const struct vm *vm,
 	const struct conf *conf = model_conf(m);
 	const struct conf_backup *c =
 	    conf_find_backup(conf, vm->cluster, vm->name);
+	char repository[BACKUPNAME_SIZE];
+	const struct backup_set s = { vm->cluster, vm->name,
+		backupname_of(repository, m, vm) };
 	uint32_t last;
 
 	if (backup_plan(p, &last, vm, (struct backup_how){ .stop = c->stop }, m,
@@ -353,10 +387,9 @@ backup_plan_scheduled(struct plan *p, const struct vm *vm,
 		return -1;
 	if (c->verify_ms > 0 &&
 	    notice_age_ms(m, NOTICE_BACKUP_VERIFIED, vm) >= c->verify_ms) {
-		plan_after(p, backup_verify(p, vm->cluster, vm->name, conf),
-		    last);
+		plan_after(p, backup_verify(p, s, m), last);
 		last = (uint32_t)p->n - 1;
 	}
-	plan_after(p, backup_prune(p, vm->cluster, vm->name, conf), last);
+	plan_after(p, backup_prune(p, s, m), last);
 	return 0;
 }

@@ -14,13 +14,31 @@ struct backup_how {
 int backup_plan(struct plan *p, uint32_t *task, const struct vm *vm,
     struct backup_how how, const struct model *m, struct err *err);
 
-/* Begins a task on that VM's repository, which needs no host. */
-void backup_task(struct task *t, const struct plan *p, uint32_t cluster,
-    const char *vm, const struct conf *conf);
-uint32_t backup_verify(struct plan *p, uint32_t cluster, const char *vm,
+/* The backups of one VM, which need not exist any more. */
+struct backup_set {
+	uint32_t cluster;
+	const char *vm, *repository;
+};
+
+#define BACKUP_SET(b)                                                          \
+	((struct backup_set){ (b)->cluster, (b)->vm, (b)->repository })
+
+/* The arguments by which a step finds them. */
+void backup_put_set(struct task *t, struct backup_set s);
+/* Begins a task on them, which needs no host. */
+void backup_task(struct task *t, const struct plan *p, struct backup_set s,
     const struct conf *conf);
-uint32_t backup_prune(struct plan *p, uint32_t cluster, const char *vm,
-    const struct conf *conf);
+uint32_t
+backup_verify(struct plan *p, struct backup_set s, const struct model *m);
+uint32_t
+backup_prune(struct plan *p, struct backup_set s, const struct model *m);
+
+/* For the step "list": in each cluster where that name's repository is another
+ * one, the arguments `in` and `repository`. vm may be NULL. */
+void backup_put_wanted(struct buf *args, const char *vm, const struct model *m);
+/* The repository that those arguments give for a cluster. */
+const char *
+backup_wanted(char out[TASK_VALUE], const char *args, const char *cluster);
 
 /* When the backup with an ID such as 20261226T023000Z began, in ms since 1970;
  * -1 for another ID. */

@@ -1,7 +1,9 @@
 /* What the inventory says about a backup that someone names. */
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/suggest.h"
+#include "core/model/backupname.h"
 #include "core/storage/backup.h"
 
 static int
@@ -45,13 +47,50 @@ backup_id_ms(const char *id)
 	return (minutes * 60 + number_at(id + 13, 2)) * 1000;
 }
 
+/* What a deleted VM has left is NAME..1 once its name is taken. */
+void
+backup_put_wanted(struct buf *args, const char *vm, const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	size_t n = vm != NULL ? strlen(vm) : 0;
+	char name[BACKUPNAME_SIZE];
+
+	for (uint32_t i = 0; vm != NULL && i < conf->nclusters; i++) {
+		const struct vm *found =
+		    model_find_vm(m, i, &(struct uuid){ { 0 } }, vm);
+
+		if (found != NULL)
+			backupname_of(name, m, found);
+		else if (n > 3 && strcmp(vm + n - 3, "..1") == 0)
+			snprintf(name, sizeof name, "%.*s", (int)n - 3, vm);
+		else
+			continue;
+		if (strcmp(name, vm) != 0) {
+			task_put(args, "in", conf->clusters[i].name);
+			task_put(args, "repository", name);
+		}
+	}
+}
+
+const char *
+backup_wanted(char out[TASK_VALUE], const char *args, const char *cluster)
+{
+	for (const char *at = args; (at = task_get(out, at, "in")) != NULL;)
+		if (strcmp(out, cluster) == 0) {
+			task_get(out, at, "repository");
+			return out;
+		}
+	task_get(out, args, "vm");
+	return out;
+}
+
 int
 backup_refuse_unknown(const struct model *m, const char *vm, const char *id,
     struct err *err)
 {
 	const struct inventory *inv = inventory_of(m);
 	struct suggest near_vm, near_id;
-	const char *newest = NULL;
+	const char *newest = NULL, *heir = NULL;
 	char hint[128];
 
 	if (inv->error != NULL)
@@ -65,11 +104,18 @@ backup_refuse_unknown(const struct model *m, const char *vm, const char *id,
 		if (strcmp(b->vm, vm) == 0) {
 			suggest_offer(&near_id, b->id);
 			newest = b->id;
+		} else if (strcmp(b->repository, vm) == 0) {
+			heir = b->vm;
 		}
 	}
 	for (size_t i = 0; i < model_nvms(m); i++)
 		if (strcmp(model_vm_at(m, i)->name, vm) == 0)
 			near_vm.best = NULL; /* it was no typo */
+	if (newest == NULL && heir != NULL)
+		return err_set(err, ERR_FAILED,
+		    "%.100s has no backup; those made under that name are now "
+		    "listed as %.100s",
+		    vm, heir);
 	if (newest == NULL)
 		return err_set(err, ERR_FAILED, "%.100s has no backup%s", vm,
 		    suggest_text(&near_vm, hint, sizeof hint));

@@ -248,6 +248,7 @@ renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 
 	buf_init(&patch, XLPATCH_MAX);
 	xlpatch_text(&patch, "uuid", n->uuid);
+	xlpatch_text(&patch, DEF_BACKUPS, NULL);
 	xlpatch_text(&patch, "vncdisplay", NULL);
 	xlpatch_text(&patch, "vncunused", NULL);
 	if (serial != NULL && strpbrk(serial, ":/") != NULL)

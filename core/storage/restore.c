@@ -5,6 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/backupname.h"
+#include "core/model/defdiff.h"
+#include "core/model/defedit.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/xen/defread.h"
@@ -15,7 +18,7 @@ restore_manifest(const struct model *m, const char *vm, const char *id,
 {
 	const struct inventory *inv = inventory_of(m);
 
-	if (inv->manifest.found == 0 || strcmp(inv->manifest.vm, vm) != 0)
+	if (!backupname_is_chosen(m, vm))
 		backup_refuse_unknown(m, vm, id, err);
 	else if (inv->manifest.found > 1)
 		err_set(err, ERR_USAGE,
@@ -27,13 +30,28 @@ restore_manifest(const struct model *m, const char *vm, const char *id,
 	return NULL;
 }
 
+bool
+restore_is_foreign(const struct model *m)
+{
+	const struct manifest *x = &inventory_of(m)->manifest;
+	const struct vm *vm = vmdisk_existing(m, x->cluster, x->vm);
+	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
+	struct arena a = { NULL };
+	struct def was;
+	bool foreign = d != NULL &&
+	    def_read(&was, &a, x->definition, strlen(x->definition)) &&
+	    uuid_cmp(&was.uuid, &d->uuid) != 0;
+
+	arena_free(&a);
+	return foreign;
+}
+
 static void
 put_source(struct task *t, const struct model *m)
 {
 	const struct manifest *x = &inventory_of(m)->manifest;
 
-	task_put(&t->args, "cluster", model_conf(m)->clusters[x->cluster].name);
-	task_put(&t->args, "vm", x->vm);
+	backup_put_set(t, BACKUP_SET(x));
 	task_put(&t->args, "backup", x->id);
 }
 
@@ -117,6 +135,34 @@ check_complete(const struct def *d, const struct manifest *x, struct err *err)
 	return 0;
 }
 
+/* The backup may be older than a rename. Only under its present name is the VM
+ * itself restored; under any other, even its old one, it is a copy. */
+static int
+copy_text(struct newvm *n, const struct def *saved, struct arena *a,
+    const struct model *m, struct err *err)
+{
+	const struct manifest *x = &inventory_of(m)->manifest;
+	const struct vm *vm = model_find_vm(m, n->cluster, &saved->uuid, "");
+	struct buf text;
+	struct def d;
+	int rc;
+
+	if (vm != NULL && (vm->defined || vm->ncopies > 0) &&
+	    strcmp(n->name, x->vm) == 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s has the UUID of this backup; restore it as a copy, "
+		    "with --as NAME",
+		    vm->name);
+	buf_init(&text, DEFS_FILE_MAX);
+	rc = defedit_rename_keeping(&text, saved, x->vm, x->repository, err);
+	if (rc == 0) {
+		def_read(&d, a, text.p, text.len);
+		rc = newvm_copy_text(n, &d, m, err);
+	}
+	buf_free(&text);
+	return rc;
+}
+
 static int
 prepare(struct newvm *n, const struct plan *p, const struct model *m,
     struct err *err)
@@ -142,7 +188,7 @@ prepare(struct newvm *n, const struct plan *p, const struct model *m,
 		n->mem_kb = d.mem_kb;
 		if (check_complete(&d, x, err) == 0 &&
 		    newvm_begin(n, p, m, err) == 0)
-			rc = newvm_copy_text(n, &d, m, err);
+			rc = copy_text(n, &d, &a, m, err);
 	}
 	for (size_t i = 0; rc == 0 && i < x->ndisks; i++)
 		rc = add_disk(n, &d, &x->disks[i], home, m, err);

@@ -8,6 +8,9 @@
 /* Its manifest; or NULL and why. id: the one asked for, or NULL. */
 const struct manifest *restore_manifest(const struct model *m, const char *vm,
     const char *id, struct err *err);
+/* Whether a VM has that backup's name, but is not the one that it was made of.
+ */
+bool restore_is_foreign(const struct model *m);
 
 /* As a new VM. The caller frees n. */
 int restore_new(struct plan *p, struct newvm *n, const struct model *m,

@@ -5,6 +5,7 @@
 
 #include "core/config/conf_schema.h"
 #include "core/pools/vmdisk.h"
+#include "core/storage/backup.h"
 
 /* One line, unless it is there already. The lines begin with a newline. */
 static void
@@ -124,6 +125,7 @@ pool_plan_listing(struct plan *p, const struct inventory_want *want,
 		task_put(&t.args, "path", want->path);
 		task_put(&t.args, "clusters", clusters.p);
 		task_put(&t.args, "vm", want->vm);
+		backup_put_wanted(&t.args, want->vm, m);
 		task_put(&t.args, "backup", want->backup);
 	}
 	buf_free(&clusters);

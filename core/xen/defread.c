@@ -162,6 +162,16 @@ read_name(const struct xlcfg *c, struct arena *a)
 	return arena_strndup(a, s, n);
 }
 
+/* It goes into lines with tabs. */
+static const char *
+read_backups(const struct xlcfg *c)
+{
+	const char *s = xlcfg_string(c, DEF_BACKUPS);
+
+	return s != NULL && s[0] != '\0' && strlen(s) <= OBS_NAME_MAX &&
+	    strpbrk(s, "\t\n") == NULL ? s : NULL;
+}
+
 bool
 def_read(struct def *d, struct arena *a, const char *text, size_t len)
 {
@@ -199,6 +209,7 @@ def_read(struct def *d, struct arena *a, const char *text, size_t len)
 	d->priority = s != NULL && *s >= '1' && *s <= '9' && s[1] == '\0' ?
 	    *s - '0' : 0;
 	d->description = xlcfg_string(&c, "xendeck_description");
+	d->backups = read_backups(&c);
 	s = xlcfg_string(&c, "on_poweroff");
 	d->returns = s != NULL && strstr(s, "restart") != NULL;
 	/* With a boot loader, kernel and ramdisk are inside the guest. */

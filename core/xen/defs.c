@@ -92,6 +92,7 @@ put_def(struct place *k, const struct def *d)
 	c.loader = put_str(k, d->loader);
 	c.ramdisk = put_str(k, d->ramdisk);
 	c.description = put_str(k, d->description);
+	c.backups = put_str(k, d->backups);
 	c.text = put(k, d->text, d->len);
 	put(k, "", 1);
 	return c;

@@ -24,6 +24,9 @@ enum {
 	DEFS_BYTES_MAX = 2 * 1024 * 1024, /* together */
 };
 
+/* The setting that names a VM's backup repository: core/model/backupname.h. */
+#define DEF_BACKUPS "xendeck_backups"
+
 /* As a source has read it. */
 struct def_file {
 	const char *path;  /* absolute */
@@ -50,6 +53,7 @@ struct def {
 	bool returns;         /* xl starts it again when it has shut down */
 	int priority;         /* xendeck_priority; 0: none */
 	const char *description; /* xendeck_description; or NULL */
+	const char *backups;  /* DEF_BACKUPS; or NULL */
 	bool pooled;          /* names a CPU pool */
 	const char *loader;   /* boot loader or kernel on the host; or NULL */
 	const char *ramdisk;  /* on the host; or NULL */

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
@@ -222,10 +223,30 @@ free_plan(struct verb_act_plan *p)
 
 /* --- The verb ---------------------------------------------------------------------- */
 
+/* Returns whether there is a warning. */
 static bool
-is_asked(const struct verb_act_plan *p, const struct model *m)
+warn(const struct verb_act_plan *p, const struct model *m)
+{
+	struct buf lines;
+	bool any;
+
+	buf_init(&lines, ACTION_WARNINGS_MAX);
+	for (size_t i = 0; i < p->n; i++)
+		action_warnings(&lines, &p->v[i], m);
+	any = lines.len > 0;
+	for (char *next = lines.p, *line; any &&
+	    (line = strtok_r(next, "\n", &next)) != NULL;)
+		fprintf(stderr, "xendeck: warning: %s\n", line);
+	buf_free(&lines);
+	return any;
+}
+
+/* Scripts rename without --yes, so that asks only on a terminal. */
+static bool
+is_asked(const struct verb_act_plan *p, bool warned, const struct model *m)
 {
 	return p->n > 1 || p->v[0].sworn ||
+	    (warned && p->v[0].kind == ACTION_RENAME && isatty(STDIN_FILENO)) ||
 	    action_danger_now(&p->v[0], m) != DANGER_NONE;
 }
 
@@ -290,6 +311,7 @@ act(const struct verb_ctx *ctx, struct session *s, struct verb_act_args *a,
 		.json = a->json, .timeout_ms = a->hard ? 0 : a->timeout_ms };
 	struct targets t = { 0 };
 	struct verb_act_plan p = { 0 };
+	bool warned;
 	int rc;
 
 	s->brief = a->kind != ACTION_SCHED; /* it needs the CPU pools */
@@ -321,20 +343,13 @@ act(const struct verb_ctx *ctx, struct session *s, struct verb_act_args *a,
 		rc = make_plan(&p, a, v, &t, s);
 	if (rc != 0)
 		goto out;
-	for (size_t i = 0; i < p.n; i++) {
-		char text[400];
-
-		if (action_warning(text, sizeof text, &p.v[i], s->model))
-			fprintf(stderr, "xendeck: warning: %s\n", text);
-	}
+	warned = warn(&p, s->model);
 	if (a->dry_run) {
 		rc = verb_act_apply(s, &p.plan, &how);
 		goto out;
 	}
-	if (a->kind == ACTION_RENAME && p.plan.steps[0].why != NULL)
-		fprintf(stderr, "xendeck: %s\n", p.plan.steps[0].why);
 	rc = verb_act_admit(&p.plan, s, a->yes);
-	if (rc == 0 && !a->yes && is_asked(&p, s->model)) {
+	if (rc == 0 && !a->yes && is_asked(&p, warned, s->model)) {
 		rc = verb_act_confirm(&p, s);
 		if (rc == 0)
 			session_refresh(s);

@@ -59,7 +59,11 @@ const struct verb verb_acts[ACTION_COUNT] = {
 	    .details = "Without PATH, it uses the VM's latest save file.",
 	    .examples = "restore web1"),
 	ROW(ACTION_RENAME, "rename", GROUP_VM, "VM NEW-NAME", .rare = true,
-	    .help = "rename a running VM", .examples = "rename web1 www1"),
+	    .help = "rename a VM",
+	    .details = "It keeps its backups and history. Rules of the "
+		       "configuration match by name: it lists those that "
+		       "stop or start to apply, and then asks on a terminal.",
+	    .examples = "rename web1 www1"),
 	ROW(ACTION_MEMORY, "mem-set", GROUP_DEVICES, "VM SIZE", .rare = true,
 	    .help = "set a VM's memory, until it stops",
 	    .details = "A size without a unit is in MiB.",

@@ -134,7 +134,10 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 
 	if (rc != 0)
 		return rc;
-	if (wants == 0 || (wants & WANT_POOLS) != 0)
+	/* A VM's definition says which backups are its own. */
+	if (wants == 0 ||
+	    (wants &
+		(WANT_POOLS | WANT_BACKUPS | WANT_MANIFEST | WANT_FILES)) != 0)
 		session_await(&s, NEED_DEFS);
 	else
 		wiring_stay_local(&s.wiring);

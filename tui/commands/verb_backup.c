@@ -105,9 +105,9 @@ plan_each(struct verb_result *out, const struct verb_call *call,
 		if (verb_backup_is_meant(b, call) &&
 		    (b == inv->backups || b[-1].cluster != b->cluster ||
 			strcmp(b[-1].vm, b->vm) != 0))
-			(out->harmless ? backup_verify :
-					 backup_prune)(&out->plan, b->cluster,
-			    b->vm, model_conf(m));
+			(out->harmless ?
+				backup_verify :
+				backup_prune)(&out->plan, BACKUP_SET(b), m);
 	if (out->plan.n > 1) {
 		x_free(out->plan.title);
 		out->plan.title = x_asprintf("%s the backups of %zu VMs",
@@ -128,8 +128,8 @@ plan_each(struct verb_result *out, const struct verb_call *call,
 }
 
 static const struct manifest *
-read_restore(struct newvm *n, const struct verb_call *call,
-    const struct model *m, struct err *err)
+read_restore(struct verb_result *out, struct newvm *n,
+    const struct verb_call *call, const struct model *m, struct err *err)
 {
 	const struct manifest *x = verb_call_count(call, 1, err) == 0 ?
 	    restore_manifest(m, verb_call_stored_vm(call, 0),
@@ -138,6 +138,7 @@ read_restore(struct newvm *n, const struct verb_call *call,
 
 	if (x == NULL)
 		return NULL;
+	verb_backup_warn_foreign(out, m);
 	*n = (struct newvm){ .name = x->vm,
 		.cluster = x->cluster,
 		.pool_name = verb_call_option(call, "--pool"),
@@ -153,7 +154,7 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 	const char *as = verb_call_option(call, "--as"),
 		   *vdev = verb_call_option(call, "--disk");
 	struct newvm n;
-	const struct manifest *x = read_restore(&n, call, m, err);
+	const struct manifest *x = read_restore(out, &n, call, m, err);
 	const struct vm *vm;
 	char label[16];
 	int rc;
@@ -169,7 +170,7 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 			    vm->name);
 		snprintf(label, sizeof label, "%06x",
 		    (unsigned)(call->seed & 0xffffff));
-		snprintf(out->warning, sizeof out->warning,
+		verb_warn(out,
 		    "The present disks of %s are set aside until you purge "
 		    "them.",
 		    vm->name);
@@ -179,6 +180,9 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 	if (vdev != NULL)
 		return err_set(err, ERR_USAGE,
 		    "--disk restores into the existing VM");
+	if (as == NULL && strstr(x->vm, "..") != NULL)
+		return err_set(err, ERR_USAGE,
+		    "another VM has its name; add --as NAME");
 	n.name = as != NULL ? as : x->vm;
 	out->plan.title =
 	    x_asprintf("restore %s from backup %s", n.name, x->id);
@@ -206,7 +210,7 @@ plan_test(struct verb_result *out, const struct verb_call *call,
 	struct newvm n;
 	char name[32];
 
-	if (read_restore(&n, call, m, err) == NULL ||
+	if (read_restore(out, &n, call, m, err) == NULL ||
 	    verb_call_number(&seconds, call, "--wait", 86400, err) != 0)
 		return -1;
 	snprintf(name, sizeof name, "backup-test-%06x",
@@ -227,7 +231,7 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 	const char *file = verb_call_option(call, "--to"),
 		   *vdev = verb_call_option(call, "--disk");
 	struct newvm n;
-	const struct manifest *x = read_restore(&n, call, m, err);
+	const struct manifest *x = read_restore(out, &n, call, m, err);
 	const struct manifest_disk *disk;
 	struct task t;
 
@@ -239,7 +243,7 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 		if (++disk == x->disks + x->ndisks)
 			return err_set(err, ERR_FAILED,
 			    "the backup has no disk %s", vdev);
-	backup_task(&t, &out->plan, x->cluster, x->vm, model_conf(m));
+	backup_task(&t, &out->plan, BACKUP_SET(x), model_conf(m));
 	task_put(&t.args, "backup", x->id);
 	task_put(&t.args, "vdev", disk->vdev);
 	task_putf(&t.args, "bytes", "%" PRId64, disk->bytes);
@@ -271,7 +275,7 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		if (strcmp(b->vm, verb_call_stored_vm(call, 0)) != 0 ||
 		    strcmp(b->id, id) != 0)
 			continue;
-		backup_task(&t, &out->plan, b->cluster, b->vm, model_conf(m));
+		backup_task(&t, &out->plan, BACKUP_SET(b), model_conf(m));
 		task_put(&t.args, "backup", id);
 		task_step(&t, TASK_FINISH, "forget", "delete backup %s of %s",
 		    id, b->vm);

@@ -7,6 +7,7 @@
 
 #include "core/base/guestpath.h"
 #include "core/base/mem.h"
+#include "core/model/backupname.h"
 #include "core/storage/backup.h"
 #include "core/storage/restore.h"
 #include "tui/commands/verb_backup_list.h"
@@ -78,7 +79,8 @@ check_listed(const struct verb_call *call, const struct model *m,
 		return err_set(err, ERR_USAGE,
 		    "several clusters have backups of %s; add --cluster",
 		    inv->manifest.vm);
-	if (inv->directory != NULL)
+	if (inv->directory != NULL &&
+	    backupname_is_chosen(m, verb_call_stored_vm(call, 0)))
 		return 0;
 	if (inv->error != NULL)
 		return err_set(err, ERR_FAILED, "%s", inv->error);
@@ -140,7 +142,8 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 	    verb_call_option(call, "--backup"), err);
 	if (x == NULL)
 		return -1;
-	backup_task(&t, &out->plan, x->cluster, x->vm, model_conf(m));
+	verb_backup_warn_foreign(out, m);
+	backup_task(&t, &out->plan, BACKUP_SET(x), model_conf(m));
 	stage = x_asprintf("%s/.xendeck-%08" PRIx32, to, t.token);
 	task_put(&t.args, "backup", x->id);
 	task_put(&t.args, "path", path);

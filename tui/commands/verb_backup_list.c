@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
+#include "core/storage/restore.h"
 #include "tui/commands/verb_offers.h"
 #include "tui/term/text.h"
 
@@ -19,6 +20,18 @@ verb_backup_is_meant(const struct backup *b, const struct verb_call *call)
 		    fnmatch(verb_call_stored_vm(call, i), b->vm, 0) == 0)
 			return true;
 	return call->args.n == 0;
+}
+
+void
+verb_backup_warn_foreign(struct verb_result *out, const struct model *m)
+{
+	const struct manifest *x = &inventory_of(m)->manifest;
+
+	if (restore_is_foreign(m))
+		verb_warn(out,
+		    "Warning: backup %s is of another VM that was called %s: "
+		    "its UUID differs.",
+		    x->id, x->vm);
 }
 
 /* In local time, to the minute; the ID itself if it is no date. */
@@ -39,6 +52,16 @@ has_failed(const struct backup *b)
 {
 	return strncmp(b->verified, "FAILED", 6) == 0 ||
 	    strncmp(b->tested, "FAILED", 6) == 0;
+}
+
+static void
+hint_heir(struct listing *out, const struct backup *b,
+    const struct verb_call *call)
+{
+	if (call->args.n == 1 &&
+	    strcmp(verb_call_stored_vm(call, 0), b->repository) == 0)
+		snprintf(out->hint, sizeof out->hint,
+		    "earlier backups of that name are listed as %.55s", b->vm);
 }
 
 void
@@ -69,8 +92,10 @@ verb_backup_table(struct listing *out, const struct verb_call *call,
 	     b < inv->backups + inv->nbackups; b++) {
 		const char *cluster = model_conf(m)->clusters[b->cluster].name;
 
-		if (!verb_backup_is_meant(b, call))
+		if (!verb_backup_is_meant(b, call)) {
+			hint_heir(out, b, call);
 			continue;
+		}
 		listing_row(out);
 		listing_about(out,
 		    &(struct subject){ .kind = FOR_BACKUP,

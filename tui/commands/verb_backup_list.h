@@ -4,6 +4,8 @@
 #include "tui/commands/verb_form.h"
 
 /* Whether the arguments name its VM, which may be gone; true without any. */
+/* Of the inventory's manifest, if restore_is_foreign. */
+void verb_backup_warn_foreign(struct verb_result *out, const struct model *m);
 bool verb_backup_is_meant(const struct backup *b, const struct verb_call *call);
 void verb_backup_table(struct listing *out, const struct verb_call *call,
     const struct model *m);

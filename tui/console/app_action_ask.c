@@ -21,7 +21,9 @@ is_harmless(const struct act *x, const struct model *m)
 {
 	const struct replan *r = x->planning != NULL ? &x->planning->r : NULL;
 	struct action one;
+	struct buf warnings;
 	char rest[80];
+	bool harmless;
 
 	if (r != NULL)
 		return x->n == 0 && x->admission.verdict == ADMISSION_FINE &&
@@ -32,8 +34,11 @@ is_harmless(const struct act *x, const struct model *m)
 	if (x->n != 1)
 		return false;
 	one = act_action(x, 0, NULL);
-	return action_danger_now(&one, m) == DANGER_NONE &&
-	    !action_warning(rest, sizeof rest, &one, m);
+	buf_init(&warnings, ACTION_WARNINGS_MAX);
+	action_warnings(&warnings, &one, m);
+	harmless = action_danger_now(&one, m) == DANGER_NONE && warnings.len == 0;
+	buf_free(&warnings);
+	return harmless;
 }
 
 /* Who has said yes beforehand meant all of it, as with a verb. */

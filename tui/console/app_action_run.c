@@ -52,6 +52,11 @@ app_action_dry(struct app *a)
 	buf_init(&text, APP_OUTPUT_MAX);
 	if (x->refusals != NULL)
 		buf_printf(&text, "%s\n\n", x->refusals);
+	if (x->n == 1 && x->action.kind == ACTION_RENAME) {
+		struct action one = act_action(x, 0, NULL);
+
+		action_warnings(&text, &one, a->model);
+	}
 	if (x->verbose) {
 		buf_puts(&text, x->commands);
 		plan_scripts(&text, &x->plan, model_conf(a->model));

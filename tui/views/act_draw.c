@@ -136,6 +136,18 @@ sent_to(const struct plan *p, const struct vm *vm)
 	return MODEL_NONE;
 }
 
+static void
+put_warnings(struct doc *d, const struct action *a, const struct model *m)
+{
+	struct buf lines;
+
+	buf_init(&lines, ACTION_WARNINGS_MAX);
+	action_warnings(&lines, a, m);
+	if (lines.len > 0)
+		doc_lines(d, 0, STYLE_ALARM, lines.p);
+	buf_free(&lines);
+}
+
 /* One sentence each, as long as they are few; what becomes of the rest is what
  * the commands below tell. */
 static void
@@ -157,8 +169,7 @@ put_losses(struct doc *d, const struct act *x, const struct model *m)
 			a.to = sent_to(&x->plan, model_vm(m, a.vm));
 		action_loss(text, sizeof text, &a, m);
 		doc_text(d, 0, loss_style(&a, m), text);
-		if (action_warning(text, sizeof text, &a, m))
-			doc_text(d, 0, STYLE_ALARM, text);
+		put_warnings(d, &a, m);
 		told++;
 	}
 	if (x->nplanned > told) {

@@ -18,10 +18,10 @@ void
 act_present(char *out, size_t size, const struct act *x, const struct model *m)
 {
 	const struct vm *vm;
-	const struct vm_copy *c = copy_of(x, m, &vm);
 
+	copy_of(x, m, &vm);
 	out[0] = '\0';
-	if (c == NULL)
+	if (vm == NULL)
 		return;
 	/* A number is typed anew sooner than changed. */
 	if (x->action.kind == ACTION_RENAME)

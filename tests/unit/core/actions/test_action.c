@@ -127,6 +127,17 @@ test_domain(void **state)
 	world_free(&w);
 }
 
+static void
+check_warnings(const struct world *w, const struct action *a, const char *want)
+{
+	struct buf out;
+
+	buf_init(&out, ACTION_WARNINGS_MAX);
+	action_warnings(&out, a, w->model);
+	assert_string_equal(out.len > 0 ? out.p : "", want);
+	buf_free(&out);
+}
+
 /* Else the next start would bring the old name back. */
 static void
 test_rename(void **state)
@@ -149,8 +160,10 @@ test_rename(void **state)
 	    "5 h2: sh -c {script} xendeck /etc/xen/web1.cfg '3798961527 38'  # "
 	    "after 4; the old file is kept as a backup\n");
 	a = make(&w, ACTION_RENAME, "web1", "it's");
-	check(&w, &a, "h0: xl rename 5 'it'\\''s'  # a definition on h0 keeps "
-	    "the old name: change it there before the next start\n");
+	check(&w, &a, "h0: xl rename 5 'it'\\''s'\n");
+	check_warnings(&w, &a, "A definition on h0 keeps the old name: change it "
+	    "there before the next start.\nA definition on h2 keeps the old name: "
+	    "change it there before the next start.\n");
 	/* Another VM of that name keeps it. */
 	for (uint32_t i = 0; i < 3; i += 2)
 		world_undef(&w, i, "web1");
@@ -160,6 +173,78 @@ test_rename(void **state)
 	world_send(&w, 2);
 	a = make(&w, ACTION_RENAME, "web1", "web9");
 	check(&w, &a, "h0: xl rename 5 web9\n");
+	world_free(&w);
+}
+
+static void
+test_rename_stopped(void **state)
+{
+	struct world w;
+	struct action a;
+	struct plan p;
+
+	(void)state;
+	open_world(&w);
+	a = make(&w, ACTION_RENAME, "db1", "orders");
+	assert_true(action_fits(ACTION_RENAME, model_vm(w.model, a.vm)));
+	check_warnings(&w, &a, "");
+	plan_init(&p);
+	assert_int_equal(action_plan(&p, &a, w.model, NULL), 0);
+	assert_int_equal(p.n, 5);
+	assert_int_equal(p.steps[2].req.op, REQ_DEF_NOTE);
+	assert_string_equal(p.steps[2].req.arg, "orders");
+	assert_non_null(strstr(p.steps[4].req.body, "\"orders\""));
+	assert_non_null(strstr(p.steps[4].req.body, "xendeck_backups = \"db1\""));
+	plan_free(&p);
+	a = make(&w, ACTION_RENAME, "db1", "web1");
+	check_bad(&w, &a, ERR_REFUSED, "named web1 already exists");
+	a = make(&w, ACTION_RENAME, "db1", "77");
+	check_bad(&w, &a, ERR_USAGE, "is a number");
+	a = make(&w, ACTION_RENAME, "db1", "it's");
+	check_bad(&w, &a, ERR_FAILED, "cannot write the name");
+	a = make(&w, ACTION_RENAME, "db1", "orders");
+	world_link(&w, 0, LINK_DOWN, "timeout");
+	check_bad(&w, &a, ERR_UNREACHABLE, "cannot verify whether db1 is running");
+	world_free(&w);
+}
+
+static void
+test_rename_names_the_rules(void **state)
+{
+	struct conf_check *check;
+	struct conf_vm *rule;
+	struct world w;
+	struct action a;
+
+	(void)state;
+	open_world(&w);
+	rule = conf_add_vm(&w.conf);
+	rule->match = x_strdup("db*");
+	rule->priority = 1;
+	rule->home = x_strdup("h1");
+	conf_add_vm(&w.conf)->match = x_strdup("*");
+	conf_add_backup(&w.conf)->match = x_strdup("db1");
+	conf_add_replica(&w.conf)->match = x_strdup("ord*");
+	conf_add_group(&w.conf)->vms = x_strdup("db1 db2");
+	conf_add_group(&w.conf)->vms = x_strdup("db1 orders");
+	check = conf_add_check(&w.conf);
+	check->name = x_strdup("sql");
+	check->vms = x_strdup("db*");
+	conf_add_reaction(&w.conf)->match = x_strdup("db?");
+	conf_add_reaction(&w.conf);
+	a = make(&w, ACTION_RENAME, "db1", "orders");
+	check_warnings(&w, &a,
+	    "The vms rule \"db*\" no longer applies to orders: priority = 1; "
+	    "home = \"h1\".\n"
+	    "The backups rule \"db1\" no longer applies to orders: backup settings "
+	    "and retention.\n"
+	    "The vms rule \"*\" will apply to orders: the defaults.\n"
+	    "The replicas rule \"ord*\" will apply to orders: replication.\n"
+	    "The groups rule \"db1 db2\" no longer applies to orders: its VMs are "
+	    "kept apart.\n"
+	    "The checks rule \"db*\" no longer applies to orders: sql.\n"
+	    "The actions rule \"db?\" no longer applies to orders: the reaction to "
+	    "alarms.\n");
 	world_free(&w);
 }
 
@@ -609,6 +694,8 @@ main(void)
 		cmocka_unit_test(test_help_fits),
 		cmocka_unit_test(test_domain),
 		cmocka_unit_test(test_rename),
+		cmocka_unit_test(test_rename_stopped),
+		cmocka_unit_test(test_rename_names_the_rules),
 		cmocka_unit_test(test_domain_later),
 		cmocka_unit_test(test_silent_host),
 		cmocka_unit_test(test_paused),

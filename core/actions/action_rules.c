@@ -1,0 +1,120 @@
+/* The rules of the configuration match VMs by name, so a rename changes which
+ * of them apply. xendeck never writes the configuration; it names them. */
+#include <string.h>
+
+#include "core/actions/action_priv.h"
+#include "core/base/globs.h"
+#include "core/config/conf_print.h"
+
+struct rule {
+	const char *section, *match, *file;
+	int line;
+	const char *effect; /* what it does for its VMs */
+};
+
+struct change {
+	struct buf *out;
+	const struct conf *conf;
+	uint32_t cluster;
+	const char *from, *to;
+};
+
+static void
+put(const struct change *c, struct rule r, bool gained)
+{
+	buf_printf(c->out, "The %s rule \"%s\"", r.section, r.match);
+	if (r.file != NULL)
+		buf_printf(c->out, " (%s:%d)", r.file, r.line);
+	buf_printf(c->out, " %s to %s: %s.\n",
+	    gained ? "will apply" : "no longer applies", c->to, r.effect);
+}
+
+/* The settings of the rule, without its `match`, which is the first. */
+static void
+put_vm(const struct change *c, const struct conf_vm *v, bool gained)
+{
+	struct conf_vm rest = *v;
+	struct buf text;
+	size_t n;
+
+	rest.match = NULL;
+	buf_init(&text, DEFS_FILE_MAX);
+	conf_print_vm(&rest, &text);
+	for (n = text.len; n > 0 && strchr("; ", text.p[n - 1]) != NULL; n--)
+		text.p[n - 1] = '\0';
+	put(c,
+	    (struct rule){ "vms", v->match, v->file, v->line,
+		n > 0 ? text.p + strspn(text.p, " ") : "the defaults" },
+	    gained);
+	buf_free(&text);
+}
+
+/* Of these sections, only the first rule that matches applies. */
+static void
+put_first(const struct change *c, const char *name, const char *other,
+    bool gained)
+{
+	const struct conf_vm *v = conf_find_vm(c->conf, c->cluster, name);
+	const struct conf_backup *b =
+	    conf_find_backup(c->conf, c->cluster, name);
+	const struct conf_replica *r =
+	    conf_find_replica(c->conf, c->cluster, name);
+
+	if (v != NULL && v != conf_find_vm(c->conf, c->cluster, other))
+		put_vm(c, v, gained);
+	if (b != NULL && b != conf_find_backup(c->conf, c->cluster, other))
+		put(c,
+		    (struct rule){ "backups", b->match, b->file, b->line,
+			b->every_ms > 0 ? "scheduled backups and retention" :
+					  "backup settings and retention" },
+		    gained);
+	if (r != NULL && r != conf_find_replica(c->conf, c->cluster, other))
+		put(c,
+		    (struct rule){
+			"replicas", r->match, r->file, r->line, "replication" },
+		    gained);
+}
+
+/* r.match is a list of patterns, or NULL. */
+static void
+put_listed(const struct change *c, const char *cluster, struct rule r)
+{
+	bool gained = globs_match(r.match, c->to);
+
+	if (conf_about(c->conf, cluster, c->cluster) &&
+	    gained != globs_match(r.match, c->from))
+		put(c, r, gained);
+}
+
+void
+action_rules_changed(struct buf *out, const struct conf *conf, uint32_t cluster,
+    const char *from, const char *to)
+{
+	const struct change c = { out, conf, cluster, from, to };
+
+	put_first(&c, from, to, false);
+	put_first(&c, to, from, true);
+	for (size_t i = 0; i < conf->ngroups; i++) {
+		const struct conf_group *g = &conf->groups[i];
+
+		put_listed(&c, g->cluster,
+		    (struct rule){ "groups", g->vms, g->file, g->line,
+			g->keep == KEEP_APART ? "its VMs are kept apart" :
+						"its VMs are kept together" });
+	}
+	for (size_t i = 0; i < conf->nchecks; i++) {
+		const struct conf_check *k = &conf->checks[i];
+
+		put_listed(&c, k->cluster,
+		    (struct rule){
+			"checks", k->vms, k->file, k->line, k->name });
+	}
+	for (size_t i = 0; i < conf->nreactions; i++) {
+		const struct conf_reaction *r = &conf->reactions[i];
+
+		put_listed(&c, r->cluster,
+		    (struct rule){ "actions", r->match, r->file, r->line,
+			r->type <= REACT_BALANCE ? "the reaction to alarms" :
+						   "notification of alarms" });
+	}
+}

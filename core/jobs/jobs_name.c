@@ -1,0 +1,119 @@
+/* Notices about a VM are keyed by its name. They follow it to a new name, and
+ * those that would mislead about the next VM of its name end with its deletion.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/commands/task.h"
+#include "core/jobs/jobs_priv.h"
+#include "core/model/notice.h"
+
+static const struct kind {
+	enum notice_kind kind;
+	const char *after_host; /* in its name; NULL: it is of the VM alone */
+	bool ends;              /* with the deletion */
+} kinds[] = {
+	{ NOTICE_STOPPED, NULL, false },
+	{ NOTICE_RAN, NULL, false },
+	{ NOTICE_UNEXPLAINED, NULL, true },
+	{ NOTICE_LEFT_DOWN, NULL, true },
+	{ NOTICE_BACKUP, NULL, true },
+	{ NOTICE_BACKUP_TRIED, NULL, true },
+	{ NOTICE_BACKUP_VERIFIED, NULL, true },
+	{ NOTICE_BACKUP_TESTED, NULL, true },
+	{ NOTICE_PENDING, "\t", false },
+	{ NOTICE_OUTDATED, "/", false },
+	{ NOTICE_REPLICATED, "/", false },
+	{ NOTICE_REPLICA_TRIED, "/", false },
+};
+
+static void
+withdraw(const struct model *m, enum notice_kind kind, uint32_t cluster,
+    const char *name, const struct notice_sink *to)
+{
+	notice_keep(m, (struct notice){ kind, cluster, name, NULL, 0 }, to);
+}
+
+/* With its time. What an earlier VM of the new name has left goes. */
+static void
+copy(const struct model *m, enum notice_kind kind, uint32_t cluster,
+    const char *old, const char *new, const struct notice_sink *to)
+{
+	const struct notice *n = notice_find(m, kind, cluster, old);
+
+	if (n != NULL)
+		to->put(to->arg,
+		    &(struct notice){
+			kind, cluster, new, n->text, n->until_ms });
+	else
+		withdraw(m, kind, cluster, new, to);
+}
+
+/* The job writes what is pending for a live host. Any other host may come back
+ * with the old name, and its disks are outdated under that too. */
+static void
+move_of_host(const struct model *m, const struct kind *k, const struct host *h,
+    const struct request *r, const struct notice_sink *to)
+{
+	bool live = h->health == HOST_LIVE;
+	char old[NOTICE_KEY], new[NOTICE_KEY];
+
+	if (k->kind == NOTICE_PENDING && live)
+		return;
+	snprintf(old, sizeof old, "%s%s%s", h->name, k->after_host, r->name);
+	snprintf(new, sizeof new, "%s%s%s", h->name, k->after_host, r->arg);
+	copy(m, k->kind, r->cluster, old, new, to);
+	if (k->kind != NOTICE_OUTDATED || live)
+		withdraw(m, k->kind, r->cluster, old, to);
+}
+
+static void
+move(const struct model *m, const struct kind *k, const struct request *r,
+    const struct notice_sink *to)
+{
+	if (k->after_host == NULL) {
+		copy(m, k->kind, r->cluster, r->name, r->arg, to);
+		withdraw(m, k->kind, r->cluster, r->name, to);
+		return;
+	}
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster == r->cluster)
+			move_of_host(m, k, model_host(m, i), r, to);
+}
+
+/* Of two VMs with one name, the other one keeps the notices. */
+static bool
+renames(const struct request *r, const struct model *m)
+{
+	const struct vm *vm;
+
+	if (!request_op_renames(r->op) || r->arg == NULL ||
+	    strcmp(r->arg, r->name) == 0)
+		return false;
+	vm = model_find_vm(m, r->cluster, &(struct uuid){ { 0 } }, r->name);
+	return vm == NULL || vm->ncopies == 0 ||
+	    uuid_cmp(&vm->uuid, &r->uuid) == 0;
+}
+
+/* A deletion that is taken back costs an early backup. */
+void
+jobs_name_notices(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct job_step *s = &e->job->steps[e->step];
+	const struct request *r = &s->plan.req;
+	char value[TASK_VALUE];
+	bool renamed, deleted;
+
+	if (e->record != RECORD_OUTCOME || s->result != STEP_DONE ||
+	    r->name == NULL)
+		return;
+	renamed = renames(r, m);
+	deleted =
+	    r->op == REQ_TASK && task_get(value, r->body, "deletes") != NULL;
+	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+		if (renamed)
+			move(m, &kinds[i], r, to);
+		else if (deleted && kinds[i].ends)
+			withdraw(m, kinds[i].kind, r->cluster, r->name, to);
+}

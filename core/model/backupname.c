@@ -1,0 +1,163 @@
+/* A repository is named after its VM, and cannot be renamed. So a renamed VM's
+ * definition names it, in DEF_BACKUPS, and the next VM of the old name gets
+ * NAME..2, which is no valid name for a VM.
+ *
+ * Backups go by the present name of their VM. Without one, they go by the last
+ * name that the store knows, else by the repository's; and as NAME..1 if a VM
+ * with another repository has taken that. */
+#include "core/model/backupname.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/model/defdiff.h"
+
+static const struct vm *
+vm_called(const struct model *m, uint32_t cluster, const char *name)
+{
+	return model_find_vm(m, cluster, &(struct uuid){ { 0 } }, name);
+}
+
+static const char *
+setting_of(const struct model *m, const struct vm *vm)
+{
+	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+
+	return d != NULL && !def_is_another(d, vm) ? d->backups : NULL;
+}
+
+static bool
+is(const char *setting, const char *name)
+{
+	return setting != NULL && strcmp(setting, name) == 0;
+}
+
+/* The VM whose definition names the repository; or NULL. */
+static const struct vm *
+claimant(const struct model *m, uint32_t cluster, const char *name)
+{
+	for (uint32_t host = 0; host < model_nhosts(m); host++) {
+		const struct defs *defs = model_defs(m, host);
+
+		if (defs == NULL || model_host(m, host)->cluster != cluster)
+			continue;
+		for (size_t i = 0; i < defs->n; i++) {
+			const struct def *d = defs->v[i];
+			const struct vm *vm = is(d->backups, name) ?
+			    model_find_vm(m, cluster, &d->uuid, d->name) :
+			    NULL;
+
+			if (vm != NULL && is(setting_of(m, vm), name))
+				return vm;
+		}
+	}
+	return NULL;
+}
+
+const char *
+backupname_of(char out[BACKUPNAME_SIZE], const struct model *m,
+    const struct vm *vm)
+{
+	const char *setting = setting_of(m, vm);
+
+	snprintf(out, BACKUPNAME_SIZE, "%s",
+	    setting != NULL ? setting : vm->name);
+	for (unsigned n = 2;
+	     setting == NULL && claimant(m, vm->cluster, out) != NULL; n++)
+		snprintf(out, BACKUPNAME_SIZE, "%s..%u", vm->name, n);
+	return out;
+}
+
+static bool
+owns(const struct model *m, const struct vm *vm, const char *name)
+{
+	char own[BACKUPNAME_SIZE];
+
+	return vm != NULL && is(backupname_of(own, m, vm), name);
+}
+
+const struct vm *
+backupname_owner(const struct model *m, uint32_t cluster, const char *name)
+{
+	const struct vm *vm = claimant(m, cluster, name);
+	const char *dots = strstr(name, "..");
+	char stem[BACKUPNAME_SIZE];
+
+	if (vm != NULL)
+		return vm;
+	vm = vm_called(m, cluster, name);
+	if (vm == NULL && dots != NULL) {
+		snprintf(stem, sizeof stem, "%.*s", (int)(dots - name), name);
+		vm = vm_called(m, cluster, stem);
+	}
+	return owns(m, vm, name) ? vm : NULL;
+}
+
+static bool
+is_beside(const struct backup *a, const struct backup *b)
+{
+	return a->cluster == b->cluster && is(a->repository, b->repository);
+}
+
+/* Whether a VM, another repository or a label before `first` has that name. */
+static bool
+is_taken(const struct inventory *inv, const struct backup *first,
+    const char *name, const struct model *m)
+{
+	for (const struct backup *b = inv->backups;
+	     b < inv->backups + inv->nbackups; b++)
+		if (b->cluster == first->cluster && !is_beside(b, first) &&
+		    (is(b->repository, name) || (b < first && is(b->vm, name))))
+			return true;
+	return vm_called(m, first->cluster, name) != NULL;
+}
+
+static const char *
+label_of(struct inventory *inv, const struct backup *first,
+    const struct backup *last, const struct model *m)
+{
+	const char *name = first->repository;
+	const struct vm *vm = backupname_owner(m, first->cluster, name);
+	char former[BACKUPNAME_SIZE];
+
+	if (vm != NULL)
+		return arena_strdup(&inv->mem, vm->name);
+	if (!is(last->vm, name) && !is_taken(inv, first, last->vm, m))
+		return last->vm;
+	if (vm_called(m, first->cluster, name) == NULL)
+		return name;
+	snprintf(former, sizeof former, "%s..1", name);
+	return arena_strdup(&inv->mem, former);
+}
+
+void
+backupname_label(struct inventory *inv, const struct model *m)
+{
+	struct backup *end = inv->backups + inv->nbackups;
+	struct manifest *x = &inv->manifest;
+
+	for (struct backup *b = inv->backups; b < end;) {
+		const struct backup *last = b;
+		const char *label;
+
+		while (last + 1 < end && is_beside(last + 1, b))
+			last++;
+		label = label_of(inv, b, last, m);
+		if (x->found > 0 && x->cluster == b->cluster &&
+		    is(x->repository, b->repository))
+			x->vm = label;
+		for (; b <= last; b++)
+			b->vm = label;
+	}
+}
+
+bool
+backupname_is_chosen(const struct model *m, const char *vm)
+{
+	const struct manifest *x = &inventory_of(m)->manifest;
+
+	return x->found > 0 &&
+	    (is(x->vm, vm) ||
+		(is(x->repository, vm) &&
+		    backupname_owner(m, x->cluster, vm) == NULL));
+}

@@ -1,0 +1,23 @@
+#ifndef CORE_BACKUPNAME_H
+#define CORE_BACKUPNAME_H
+
+#include "core/model/inventory.h"
+
+/* Which repository of the backup store belongs to which VM. */
+
+enum { BACKUPNAME_SIZE = OBS_NAME_MAX + 16 };
+
+/* The VM's repository. Returns out. */
+const char *backupname_of(char out[BACKUPNAME_SIZE], const struct model *m,
+    const struct vm *vm);
+/* The VM that has that repository; NULL if it is deleted or lost. */
+const struct vm *
+backupname_owner(const struct model *m, uint32_t cluster, const char *name);
+
+/* Sets `vm` of the listed backups and of the manifest to the name that commands
+ * know them by. Before, it is the name under which each was made. */
+void backupname_label(struct inventory *inv, const struct model *m);
+/* Whether a command that names this VM means the manifest. */
+bool backupname_is_chosen(const struct model *m, const char *vm);
+
+#endif
