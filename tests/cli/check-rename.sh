@@ -85,7 +85,7 @@ namesake db
 deck 0 c backup restore db --disk xvda --dry-run
 says err 'is of another VM'
 deck 0 c backup run
-in_order 'is stored' 'pruned 0 .*kept 3 .*another VM'
+in_order 'is stored' 'pruned 0 .*kept 3, .*another VM'
 deck 0 c backup create db
 deck 0 c backup prune db --yes
 says out 'pruned 1 '
