@@ -16,6 +16,7 @@
 #include "core/model/defedit.h"
 #include "core/model/defpending.h"
 #include "core/model/pacemaker.h"
+#include "core/pools/copies.h"
 #include "core/safety/safety.h"
 #include "core/xen/xlpatch.h"
 
@@ -52,22 +53,46 @@ def_on(const struct renaming *x, uint32_t host)
 }
 
 static int
+put_renamed(struct buf *text, const struct renaming *x, uint32_t host,
+    struct err *err)
+{
+	struct arena a = { NULL };
+	int rc = defedit_rename_keeping(text,
+	    defpending_def(&a, x->m, x->vm, host), x->name, x->repository, err);
+
+	arena_free(&a);
+	return rc;
+}
+
+static int
 write_def(struct plan *p, const struct renaming *x, uint32_t host,
     struct err *err)
 {
 	const struct def *d = def_on(x, host);
-	struct arena a = { NULL };
 	struct buf text;
 	int rc;
 
 	buf_init(&text, DEFS_FILE_MAX + 1);
-	rc = defedit_rename_keeping(&text, defpending_def(&a, x->m, x->vm, host),
-	    x->name, x->repository, err);
+	rc = put_renamed(&text, x, host, err);
 	if (rc == 0)
 		rc = defplan_write(p, x->m, x->vm, host, d->path, d, text.p, err);
-	arena_free(&a);
 	buf_free(&text);
 	return rc;
+}
+
+/* The records get the definition of the host that has the current disks. */
+static void
+rename_records(struct plan *p, const struct renaming *x, uint32_t after)
+{
+	uint32_t host = current_holder(x->m, x->vm);
+	struct buf text;
+
+	if (host == MODEL_NONE || def_on(x, host) == NULL)
+		return;
+	buf_init(&text, DEFS_FILE_MAX + 1);
+	if (put_renamed(&text, x, host, NULL) == 0)
+		copies_plan_update(p, NULL, x->m, x->vm, text.p, after);
+	buf_free(&text);
 }
 
 /* Whether that host may have a definition, and cannot be written now. */
@@ -126,6 +151,8 @@ action_rename_defs(struct plan *p, const struct vm *vm, const char *name,
 	bool written = false;
 	struct renaming x;
 
+	if (vm->conflict == CONFLICT_NONE && copies_check_rename(m, vm, err) != 0)
+		return -1;
 	renaming_init(&x, vm, name, m);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		const struct def *d = def_on(&x, i);
@@ -146,7 +173,7 @@ action_rename_defs(struct plan *p, const struct vm *vm, const char *name,
 	if (renamed == UINT32_MAX)
 		return err_set(err, ERR_FAILED, "no reachable host has a "
 		    "definition of %.100s", vm->name);
-	/* The VM has its new name after the step `renamed`. */
+	rename_records(p, &x, renamed);
 	return 0;
 }
 
@@ -184,8 +211,7 @@ check_stopped(const struct vm *vm, const struct model *m, struct err *err)
 
 		if (h->cluster != vm->cluster)
 			continue;
-		if (h->health != HOST_LIVE && !notice_is_down(m, h) &&
-		    !host_rests_empty(h))
+		if (h->health != HOST_LIVE && !notice_host_is_down(m, h))
 			return err_set(err, ERR_UNREACHABLE, "cannot verify whether "
 			    "%.100s is running: %.100s is not reporting (%s)",
 			    vm->name, h->name, host_health_name(h->health));

@@ -39,15 +39,6 @@ is_before_period(int64_t age_ms, const struct conf_backup *c,
 	    period_of(now_ms - age_ms, c, ahead) < period_of(now_ms, c, ahead);
 }
 
-/* A time in the future says nothing: the clock was set back. */
-static int64_t
-age_of(const struct model *m, enum notice_kind kind, const struct vm *vm)
-{
-	int64_t ms = notice_age_ms(m, kind, vm);
-
-	return ms < 0 ? INT64_MAX : ms;
-}
-
 bool
 backup_is_due(const struct vm *vm, const struct model *m)
 {
@@ -60,8 +51,8 @@ backup_is_due(const struct vm *vm, const struct model *m)
 	if (c == NULL || c->every_ms == 0 ||
 	    conf->clusters[vm->cluster].read_only)
 		return false;
-	good_ms = age_of(m, NOTICE_BACKUP, vm);
-	tried_ms = age_of(m, NOTICE_BACKUP_TRIED, vm);
+	good_ms = notice_age_ms(m, NOTICE_BACKUP, vm);
+	tried_ms = notice_age_ms(m, NOTICE_BACKUP_TRIED, vm);
 	may_retry = tried_ms >= c->every_ms / 10;
 	if (c->at != NULL)
 		return is_before_period(good_ms, c, m) &&
