@@ -328,17 +328,13 @@ copies_plan_settle(struct plan *p, const struct model *m, const struct vm *vm)
 }
 
 const char *
-copies_keep_content(char out[COPIES_TEXT], const struct model *m,
-    const struct vm *vm)
+copies_keep_content(const struct model *m, const struct vm *vm)
 {
-	out[0] = '\0';
-	for (uint32_t i = 0; out[0] == '\0' && i < model_nhosts(m); i++) {
-		struct replica r;
+	struct replica r;
 
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (is_beside(m, vm, i) && replication_find(&r, m, vm, i))
-			snprintf(out, COPIES_TEXT,
-			    "Its replica keeps its content until the next "
-			    "round, so a failover before that undoes this.");
-	}
-	return out;
+			return "Its replica keeps its content until the next "
+			       "round, so a failover before that undoes this.";
+	return NULL;
 }

@@ -54,9 +54,8 @@ void copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
 bool
 copies_plan_settle(struct plan *p, const struct model *m, const struct vm *vm);
 
-/* For a change to the disks' content: "" or a sentence about the replicas. */
-enum { COPIES_TEXT = 200 };
-const char *copies_keep_content(char out[COPIES_TEXT], const struct model *m,
-    const struct vm *vm);
+/* For a change to the disks' content: a sentence about the replicas; or NULL if
+ * there are none. */
+const char *copies_keep_content(const struct model *m, const struct vm *vm);
 
 #endif

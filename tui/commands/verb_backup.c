@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/storage/restore.h"
@@ -174,6 +175,8 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 		    "The present disks of %s are set aside until you purge "
 		    "them.",
 		    vm->name);
+		if (copies_keep_content(m, vm) != NULL)
+			verb_warn(out, "%s", copies_keep_content(m, vm));
 		snprintf(out->word, sizeof out->word, "%s", vm->name);
 		return restore_over(&out->plan, vm, vdev, label, m, err);
 	}

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
@@ -186,6 +187,8 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 	snprintf(out->word, sizeof out->word, "%s", d.vm->name);
 	begin(&t, out, &d, m);
 	rc = roll_back(out, &t, &d, call->args.v[1], m, err);
+	if (copies_keep_content(m, d.vm) != NULL)
+		verb_warn(out, "%s", copies_keep_content(m, d.vm));
 	task_add(&out->plan, &t, "roll back %s to %s", d.vm->name,
 	    call->args.v[1]);
 	return rc;

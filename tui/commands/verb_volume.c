@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/units.h"
+#include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/steps.h"
 #include "core/pools/vmdisk.h"
@@ -276,6 +277,7 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct volume *snapshot;
+	const struct vm *vm;
 	struct target t;
 	struct task task;
 
@@ -290,6 +292,9 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 	if (check_stopped(&t, err) != 0)
 		return -1;
 	insist(out, &t, snapshot_rollback_cost(t.pool));
+	vm = vmdisk_user(m, t.volume, NULL);
+	if (vm != NULL && copies_keep_content(m, vm) != NULL)
+		verb_warn(out, "%s", copies_keep_content(m, vm));
 	begin_task(&task, out, &t);
 	return finish(snapshot_roll_back(&task, t.volume, snapshot, m, err),
 	    &task, out, "roll back", t.volume->path);
@@ -406,8 +411,8 @@ const struct verb verb_volume_clone = {
 	.options = resizing + 1,
 	.help = "copy a volume",
 	.details = "To read the writes that a failover lost, copy the disk "
-		   "that was set aside as deleted.VM-lost..DISK, and mount the "
-		   "copy on its host.",
+		   "that was set aside as deleted.VM-lost..DISK, and attach "
+		   "the copy to a VM.",
 	.examples = "volume clone scratch scratch2",
 	.plan = plan_clone,
 	.wants = WANT_POOLS,
