@@ -58,6 +58,11 @@ int safety_writable(const struct conf *conf, uint32_t cluster,
 int safety_could_restart(const struct model *m, const struct vm *vm,
     uint32_t from, uint32_t to, struct err *err);
 
+/* For a start that comes after long steps: -1 if an unreachable host will keep
+ * it from being proven safe. */
+int safety_check_absent(const struct model *m, const struct request *r,
+    struct err *err);
+
 /* Of a start and another request of the same plan: -1 if both would start a
  * writer of one disk. */
 int safety_check_pair(const struct model *m, const struct request *r,

@@ -280,6 +280,23 @@ safety_refuse_gaps(const struct question *q, struct err *err)
 	    "nowhere else: %s", q->name, list + 2);
 }
 
+int
+safety_check_absent(const struct model *m, const struct request *r,
+    struct err *err)
+{
+	const struct question q = { m, r->cluster, &r->uuid, r->name, MONO_ZERO,
+		NULL, r->host };
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (h->cluster == r->cluster && h->health != HOST_LIVE &&
+		    is_gap(&q, h, NULL))
+			return safety_refuse_gaps(&q, err);
+	}
+	return 0;
+}
+
 /* What would be a gap then. */
 static const char *
 restart_gap(const struct question *q, const struct host *h, uint32_t from)

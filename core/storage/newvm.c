@@ -18,6 +18,7 @@
 #include "core/pools/lun.h"
 #include "core/pools/precopy.h"
 #include "core/pools/vmdisk.h"
+#include "core/safety/safety.h"
 #include "core/storage/trash.h"
 #include "core/xen/defread.h"
 
@@ -349,6 +350,7 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 	struct vm vm = stand_in(name, n, m);
 	struct request r;
 	struct buf path;
+	struct err why;
 	size_t written;
 	int rc;
 
@@ -371,6 +373,12 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 	r.arg = x_strdup(p->steps[p->n - 1].req.arg);
 	r.value =
 	    room_needed_kb(d->type, d->mem_kb, d->maxmem_kb, d->vcpus_max);
+	if (n->moved == NULL && safety_check_absent(m, &r, &why) != 0) {
+		request_free(&r);
+		return err_set(err, ERR_REFUSED,
+		    "%s. Add --no-start, and then start it with --confirm-down",
+		    why.msg);
+	}
 	written = p->n - 1;
 	connect_for_start(p, &r, d, m);
 	plan_add(p, &r, NULL);

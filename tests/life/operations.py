@@ -157,10 +157,11 @@ def create(walk, _=None, shared=None):
     host = walk.random.choice(walk.world.live_hosts())
     if shared is None:
         shared = walk.random.random() < 0.3
+    stays_off = ["--no-start"] if walk.world.dead_hosts() else []
     return walk.xendeck("create", free_name(walk, None), "--image", str(walk.world.top / "empty.img"),
                         "--setup", "none", "--type", "hvm", "--memory", "128M",
                         "--disk", "4M" if shared else "4M,4M", "--on", host.name,
-                        "--pool", "nas" if shared else pool_of(host), "--yes")
+                        "--pool", "nas" if shared else pool_of(host), *stays_off, "--yes")
 
 
 def clone(walk, vm):
