@@ -7,6 +7,7 @@
 #include "core/actions/action_priv.h"
 #include "core/actions/placement.h"
 #include "core/commands/unfinished.h"
+#include "core/model/current.h"
 
 static const char *
 where(const struct action *a, const struct vm *vm, const struct model *m)
@@ -186,6 +187,28 @@ is_unmonitored(const struct vm *vm, const struct model *m)
 	return false;
 }
 
+/* A start that may fork the history of the VM's disks. */
+static bool
+warn_of_fork(char *out, size_t size, const struct action *a, const struct vm *vm,
+    const struct model *m)
+{
+	uint32_t absent = current_doubt(m, vm), holder = current_holder(m, vm);
+
+	if ((a->kind != ACTION_START && a->kind != ACTION_RESTORE) ||
+	    holder == MODEL_NONE)
+		return false;
+	if (a->other_disk && current_successor(m, vm, a->host) != MODEL_NONE)
+		snprintf(out, size, "The disks of %s on %s are outdated, and what it "
+		    "wrote on %s is given up.", vm->name,
+		    model_host(m, a->host)->name, model_host(m, holder)->name);
+	else if (absent != MODEL_NONE)
+		snprintf(out, size, "%s is unreachable and may have a newer copy of "
+		    "%s.", model_host(m, absent)->name, vm->name);
+	else
+		return false;
+	return true;
+}
+
 bool
 action_warning(char *out, size_t size, const struct action *a,
     const struct model *m)
@@ -196,6 +219,8 @@ action_warning(char *out, size_t size, const struct action *a,
 
 	if (vm == NULL)
 		return false;
+	if (warn_of_fork(out, size, a, vm, m))
+		return true;
 	if (a->kind == ACTION_MEMORY && vm->ncopies > 0 && a->value > 0 &&
 	    a->value < vm_main(vm)->mem_kb / 2) {
 		snprintf(out, size, "%s loses more than half of its memory, and may "

@@ -441,9 +441,13 @@ prepare(struct plan *p, struct request *r, const struct action *a,
 		return -1;
 	}
 	if (!at->promotes && (vm->ncopies == 0 || model_vm_stale(m, vm)) &&
-	    needs_claim(a, vm, at->host, m) &&
-	    copies_plan_claim(p, m, vm, at->host, err) != 0)
-		return -1;
+	    needs_claim(a, vm, at->host, m)) {
+		if (p->title == NULL)
+			p->title = x_asprintf("%s %s on %s", a->kind == ACTION_START ?
+			    "start" : "restore", vm->name, model_host(m, at->host)->name);
+		if (copies_plan_claim(p, m, vm, at->host, err) != 0)
+			return -1;
+	}
 	autostart_disable_others(p, m, vm, at->host);
 	connect_for_start(p, r, at->known != NULL ? at->known :
 	    defpending_def(&mem, m, vm, at->host), m);
