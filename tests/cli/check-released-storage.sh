@@ -13,17 +13,11 @@
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/storage.sh
 . tests/lib/storage.sh
+# shellcheck source=tests/lib/released.sh
+. tests/lib/released.sh
 
 release=tests/fixtures/released/2ed3a0c7
 for part in disks plain encrypted templates; do tar -C "$tmp" -xzf "$release/$part.tar.gz"; done
-
-keeps_rows() { # NAME: the last output has these JSON rows; it may add keys
-	python3 - "$release/$1.out" "$tmp/out" <<'END' || fail "the rows differ from $1.out"
-import json, sys
-old, new = ([json.loads(line) for line in open(name)] for name in sys.argv[1:])
-sys.exit(len(old) != len(new) or not all(any(o.items() <= n.items() for n in new) for o in old))
-END
-}
 
 shows() { # FORMAT FILE DISK; compare alone would accept another size
 	qemu-img compare -q -f "$1" -F raw "$2" "$tmp/disks/$3.raw" &&

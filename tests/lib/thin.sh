@@ -2,6 +2,7 @@
 # For the checks of replicas and incremental backups: the hosts alpha and beta behind
 # a real sshd, each with a thin pool of files (tests/fixtures/storage/thin). The VM db
 # runs on alpha, with the disks root and data. Source it first, for verbs.sh as well.
+# $thin_hosts may list further hosts after these two.
 #
 # Volumes must be under /dev, so the check runs with a /dev and a /run of its own.
 if [ -z "${THIN_INSIDE:-}" ]; then
@@ -31,9 +32,9 @@ mount -t devpts -o newinstance,ptmxmode=666 none /run/dev/pts
 ln -s pts/ptmx /run/dev/ptmx
 mount --rbind /run/dev /dev
 mkdir /run/lock
-for h in alpha beta; do
-	world $h
-	mkdir /dev/$h "$tmp/$h/dm"
+for h in ${thin_hosts:=alpha beta}; do
+	world "$h"
+	mkdir "/dev/$h" "$tmp/$h/dm"
 	echo "$h-pool" >"$tmp/$h/dm/name"
 	echo "{ \"pdev_path\": \"/dev/$h/root\", \"vdev\": \"xvda\", \"readwrite\": 1 }," \
 	    "{ \"pdev_path\": \"/dev/$h/data\", \"vdev\": \"xvdb\", \"readwrite\": 1 }" >"$tmp/$h/disks.db"
@@ -48,14 +49,29 @@ truncate -s 12M /dev/alpha/root
 truncate -s 2560K /dev/alpha/data
 runs alpha db
 set +e
-serve_env="HEALTH_ROOT=/nonexistent XENDOM_CONFIG=/nonexistent" serve alpha beta
+# shellcheck disable=SC2086 # a list
+serve_env="HEALTH_ROOT=/nonexistent XENDOM_CONFIG=/nonexistent" serve $thin_hosts
 
-configure() { # [MORE-SETTINGS]; $alpha_port makes alpha unreachable
-	echo "clusters = ( { name = \"c\"; migration = \"console\"; hosts = (
-	    $(port=${alpha_port:-$port} hosts alpha), $(hosts beta) ); } );
+configure() { # [MORE-SETTINGS]; $alpha_port makes alpha unreachable, and so on
+	local h its_port list=
+	for h in $thin_hosts; do
+		its_port=${h}_port
+		list+=${list:+, }$(port=${!its_port:-$port} hosts "$h")
+	done
+	echo "clusters = ( { name = \"c\"; migration = \"console\"; hosts = ( $list ); } );
 	    storage = { backup_store = \"$tmp/store\"; }; ${1:-}" >"$tmp/c.conf"
 }
 configure ''
+without() { # HOST...: writes no-HOST-HOST.conf, in which these are unreachable
+	local h
+	for h; do local "${h}_port=1"; done
+	cp "$tmp/c.conf" "$tmp/all.conf"
+	configure
+	mv "$tmp/c.conf" "$tmp/$(IFS=- && echo "no-$*").conf"
+	mv "$tmp/all.conf" "$tmp/c.conf"
+}
+stop_all() { rm -f "$tmp/$1"/doms/*; } # HOST
+lose_journal() { rm -r "$XDG_STATE_HOME"; }
 
 put() { dd of="$1" bs=4K seek="$2" count="$3" iflag=fullblock conv=notrunc status=none; } # FILE BLOCK COUNT
 scribble() { put "$@" </dev/urandom; }
