@@ -5,6 +5,7 @@ A command may be refused: the invariants decide whether its result was right.
 If it changes what a VM's disks must hold, it also needs a row in effects.py.
 """
 import json
+import re
 
 from invariants import announces_loss, describe
 from truth import require
@@ -224,6 +225,12 @@ def fail_over(walk, host):
             vm.warned = True
     for vm in due:
         require(running(walk, vm), f"{vm.name} has a replica on a live host, but did not fail over")
+    # No guard or console has seen which VMs on shared disks ran there, so it names them for the operator.
+    named = re.findall(r"\w+", "".join(re.findall(r"defined? (.*), which runs? nowhere now", result.output)))
+    for vm in walk.truth.living():
+        if vm.shared and vm.crashed and vm.name in named:
+            walk.note("as recommended:")
+            walk.xendeck("start", vm.name, "--confirm-down", vm.name, "--yes")
 
 
 def promised_restarts(walk, host):

@@ -9,6 +9,7 @@
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "core/base/words.h"
+#include "core/model/current.h"
 #include "tui/term/loop.h"
 #include "tui/term/text.h"
 
@@ -117,6 +118,7 @@ struct idle {
 	uint32_t cluster;
 	char **names;
 	size_t n, cap;
+	bool known; /* the journal has the host's definitions */
 };
 
 static void
@@ -127,11 +129,26 @@ add_idle(void *arg, const char *name)
 	const struct vm *vm = model_find_vm(x->s->model, x->cluster, &any, name);
 	char clean[OBS_NAME_MAX + 1];
 
+	x->known = true;
 	if (name[0] == '\0' || (vm != NULL && vm->ncopies > 0))
 		return;
 	x->names = x_grow(x->names, x->n, &x->cap, sizeof *x->names);
 	utf8_clean(clean, sizeof clean, name, strlen(name));
 	x->names[x->n++] = x_strdup(clean);
+}
+
+/* Those whose disks are not known to be on another host. */
+static void
+add_defined_elsewhere(struct idle *x)
+{
+	const struct model *m = x->s->model;
+
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (vm->cluster == x->cluster && current_holder(m, vm) == MODEL_NONE)
+			add_idle(x, vm->name);
+	}
 }
 
 static void
@@ -142,6 +159,11 @@ tell_idle(const struct session *s, uint32_t host)
 	wiring_defined(&s->conf, host, add_idle, &x);
 	if (x.n > 0)
 		fprintf(stderr, "xendeck: %s defined ", s->conf.hosts[host].name);
+	if (!x.known) {
+		add_defined_elsewhere(&x);
+		if (x.n > 0)
+			fputs("xendeck: the other hosts define ", stderr);
+	}
 	for (size_t i = 0; i < x.n; i++)
 		fprintf(stderr, "%s%s", words_between(i, x.n), x.names[i]);
 	if (x.n > 0)
