@@ -10,25 +10,6 @@ cleanup() {
 	lab up --fresh alpha beta
 }
 
-directory_of() { if [ "$1" = zfs ]; then echo /dev/zvol/tank; else echo /dev/vgl; fi; }
-pool_ready() { # HOST KIND; also after a power cut
-	if [ "$2" = thin ]; then
-		local_group "$1" vgl
-		on "$1" 'lvs vgl/pool >/dev/null 2>&1 || lvcreate -qq -T -L 400M vgl/pool; sync'
-		return
-	fi
-	on "$1" 'tar -C / --keep-directory-symlink -x' <"$("$lab_dir/zfs")"
-	udev_start "$1"
-	on "$1" 'ldconfig; depmod; modprobe zfs zfs_arc_max=67108864; truncate -s 400M /var/z.img
-	    zpool import -f -d /var/z.img tank 2>/dev/null || zpool create -m none tank /var/z.img; udevadm settle; sync'
-}
-
-# HOST DEVICE COUNT: it has the records from 1 to at least that.
-has_records() {
-	on "$1" "dd if=$2 iflag=direct bs=1M count=16 status=none | tr -d '\\0'" |
-	    awk -v last="$3" '{ has[$2] } END { for (n = 1; n <= last; n++) if (!(n in has)) { print "it lacks " n; exit 1 } }'
-}
-seen() { has_written 10.77.0.141 && cat "$tmp/seen-10.77.0.141"; }
 sent_changes() { xd history --json | grep -qE "sent [0-9.]+[KM] to the replica of check-local on $1\""; }
 is_backed_up() { # HOST DIRECTORY: the newest backup equals its snapshot
 	rm -f "$tmp/image"
