@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/model/current.h"
+#include "core/model/defdiff.h"
 #include "core/model/model_priv.h"
 #include "core/model/replication.h"
 
@@ -57,17 +58,38 @@ has_heard_all(const struct model *m, uint32_t cluster)
 	return true;
 }
 
-/* A later round or report, or a stop, overrules this replica's word. */
+/* Whether a job has taken the VM to that host since its last report. */
+static bool
+has_arrived(const struct model *m, const struct vm *vm, const struct host *h)
+{
+	const struct notice *ran =
+	    notice_find(m, NOTICE_RAN, vm->cluster, vm->name);
+
+	return h->seen && ran != NULL && strcmp(ran->text, h->name) == 0 &&
+	    ran->until_ms - NOTICE_LASTING_MS > h->last_wall_ms;
+}
+
+/* It runs nowhere, but no host or job has seen it stop. */
+static bool
+is_missing(const struct model *m, const struct vm *vm)
+{
+	return vm->ncopies == 0 &&
+	    (vm->seen_on == MODEL_NONE ||
+		is_unobserved(model_host(m, vm->seen_on))) &&
+	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL;
+}
+
+/* A later round or report overrules this replica's word. */
 static bool
 ran_last(const struct model *m, const struct vm *vm, const struct hostcopy *c,
     const struct host *source)
 {
 	struct replica newest;
 
-	return c->r.running && vm->ncopies == 0 && vm->seen_on == MODEL_NONE &&
-	    replication_newest(&newest, m, vm) && newest.record == c &&
-	    (!source->seen || source->last_wall_ms < c->r.ms) &&
-	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL;
+	return c->r.running && replication_newest(&newest, m, vm) &&
+	    newest.record == c &&
+	    (!source->seen || source->last_wall_ms < c->r.ms ||
+		has_arrived(m, vm, source));
 }
 
 static void
@@ -104,8 +126,24 @@ add_replicated(struct model *m, const struct hostcopy *c)
 		model_settle_defs(m);
 	}
 	vm = copyindex_owner(m, c);
-	if (vm != NULL && ran_last(m, vm, c, &h->pub))
+	if (vm != NULL && is_missing(m, vm) && ran_last(m, vm, c, &h->pub))
 		seat(m, h, vm, c->def);
+}
+
+/* The VMs without records. */
+static void
+add_arrived(struct model *m, struct host_node *h)
+{
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+		const struct def *d;
+
+		if (vm->cluster == h->pub.cluster && is_missing(m, vm) &&
+		    has_arrived(m, vm, &h->pub) &&
+		    current_holder(m, vm) == MODEL_NONE &&
+		    (d = def_of_vm(m, vm, MODEL_NONE)) != NULL)
+			seat(m, h, vm, d);
+	}
 }
 
 /* Whether the VM has gone on elsewhere since that host was last heard of. */
@@ -154,5 +192,8 @@ model_settle_stranded(struct model *m)
 		}
 	for (size_t at = 0; any && (c = copyindex_next(m, NULL, &at)) != NULL;)
 		add_replicated(m, c);
+	for (struct host_node *h = m->hosts; h < m->hosts + m->nhosts; h++)
+		if (is_unobserved(&h->pub) && has_heard_all(m, h->pub.cluster))
+			add_arrived(m, h);
 	m->stranded_generation = m->generation;
 }
