@@ -149,6 +149,8 @@ arrival_land(const struct mirror *m, struct err *err)
 	m->t->args = args;
 	target.r.source = m->source;
 	target.r.moved = left;
+	if (!left)
+		copyrecord_add(&target.r.overruled, &m->t->mem, m->source);
 	target.r.disks.n = 0;
 	for (size_t i = 0; i < m->n; i++)
 		copyrecord_add(&target.r.disks, &m->t->mem, m->v[i].name);

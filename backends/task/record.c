@@ -183,10 +183,13 @@ record_raise(struct record *x)
 	x->r.lineage = was.lineage;
 	x->r.source = was.source;
 	x->r.disks = was.disks;
+	x->r.overruled = was.overruled;
 	if (lineage_parse(&known, taskrun_arg(t, "generation")))
 		lineage_merge(&x->r.lineage, &known);
 	lineage_raise(&x->r.lineage, draw_token(t));
 	while ((peer = taskrun_next(t, &at, "peer")) != NULL)
 		copyrecord_set_peer(&x->r, &t->mem, peer, boot_id);
 	record_take_peers(x, &was, boot_id);
+	for (at = t->args; (peer = taskrun_next(t, &at, "overrules")) != NULL;)
+		copyrecord_add(&x->r.overruled, &t->mem, peer);
 }

@@ -33,7 +33,8 @@ void record_take_peers(struct record *x, const struct copyrecord *from,
     const char *boot_id);
 /* Makes it the current copy in a new generation, which outdates its own and the
  * one in the argument `generation`. The argument `peer` lists further peers,
- * and all count as seen in the boot `boot_id`. */
+ * and all count as seen in the boot `boot_id`. `overrules` lists those whose
+ * own disks it outdates. */
 void record_raise(struct record *x);
 
 #endif

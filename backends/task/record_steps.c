@@ -55,7 +55,7 @@ redefine(struct record *x, const char *text, struct err *err)
 	int rc;
 
 	buf_init(&fitted, DEFS_FILE_MAX);
-	rc = replica_def_fit(&fitted, text, &x->r.disks, err);
+	rc = replica_def_fit(&fitted, text, &x->r, err);
 	if (rc == 0)
 		copyrecord_define(&x->r, &x->t->mem, fitted.p);
 	buf_free(&fitted);
@@ -97,7 +97,9 @@ record_step_retire(struct taskrun *t, struct err *err)
 		record_raise(&x);
 	x.r.role = COPYRECORD_GONE;
 	x.r.disks.n = x.r.peers.n = 0;
-	while ((peer = taskrun_next(t, &at, "peer")) != NULL)
+	while ((peer = taskrun_next(t, &at, "peer")) != NULL) {
 		copyrecord_set_peer(&x.r, &t->mem, peer, "");
+		copyrecord_add(&x.r.overruled, &t->mem, peer);
+	}
 	return record_write(&x, err);
 }

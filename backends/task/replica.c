@@ -45,8 +45,16 @@ replica_check_pair(const struct record *source, const struct record *target,
 	if (source->found && from->role != COPYRECORD_CURRENT &&
 	    from->role != COPYRECORD_GONE)
 		return err_set(err, ERR_FAILED,
-		    "%s does not have the current disks of %s", source->host,
-		    vm);
+		    "%s records that its copy of %s is not the current one. If "
+		    "it is, run: xendeck replica choose %s --on %s",
+		    source->host, vm, vm, source->host);
+	if (!source->found && to->mark[0] != '\0')
+		return err_set(err, ERR_FAILED,
+		    "%s has lost its record of %s, so its disks may not be "
+		    "those "
+		    "that were replicated to %s. Choose one copy with: xendeck "
+		    "replica choose %s --on HOST",
+		    source->host, vm, target->host, vm);
 	if (to->role != COPYRECORD_REPLICA && to->role != COPYRECORD_GONE)
 		return err_set(err, ERR_FAILED,
 		    "%s has disks of its own for %s, and they may be newer",
@@ -132,6 +140,14 @@ replica_set_disks(struct record *x, const struct copyrecord_list *disks)
 				    was[k].v[i]);
 }
 
+static int
+remove_marks(struct shelf *s, struct taskrun *t, struct err *err)
+{
+	if (shelf_sweep(s, t, MARKS_ROUND, NULL, NULL, err) != 0)
+		return -1;
+	return shelf_sweep(s, t, MARKS_BACKUP, NULL, NULL, err);
+}
+
 /* Without the replica, the marks of that name may be another volume's. */
 static int
 remove_copy(const struct record *x, const char *disk, struct err *err)
@@ -143,10 +159,37 @@ remove_copy(const struct record *x, const char *disk, struct err *err)
 		return -1;
 	if (shelf_find(&s, copy) == NULL)
 		return 0;
-	if (shelf_sweep(&s, x->t, MARKS_ROUND, NULL, NULL, err) != 0 ||
-	    shelf_sweep(&s, x->t, MARKS_BACKUP, NULL, NULL, err) != 0)
+	if (remove_marks(&s, x->t, err) != 0)
 		return -1;
 	return volume_remove(x->t, x->host, copy, NULL, err);
+}
+
+/* The generation keeps the label apart from those of earlier failovers. */
+int
+replica_keep_spares(const struct record *x, struct err *err)
+{
+	const char *label = taskrun_text(x->t, "%s-lost%" PRId64, x->r.vm,
+	    x->r.lineage.generation);
+
+	for (size_t i = 0; i < x->r.spares.n; i++) {
+		const char *disk = x->r.spares.v[i];
+		const char *copy = replica_path(x, disk);
+		char aside[DISK_PATH_MAX];
+		struct shelf s;
+
+		if (shelf_read(&s, x->t, x->host, disk, err) != 0)
+			return -1;
+		if (shelf_find(&s, copy) == NULL ||
+		    shelf_round(&s, x->r.mark, NULL) == NULL)
+			continue;
+		pool_aside_path(aside, disk, "deleted", label);
+		if (volume_rename(x->t, x->host, copy, aside, NULL, err) != 0 ||
+		    remove_marks(&s, x->t, err) != 0)
+			return -1;
+		printf("the definition no longer has %s, which is kept as %s\n",
+		    disk, aside);
+	}
+	return 0;
 }
 
 int

@@ -40,6 +40,8 @@ void replica_set_disks(struct record *x, const struct copyrecord_list *disks);
 /* These remove the volumes with their marks, and take them out of the record,
  * which they do not write. */
 int replica_remove_spares(struct record *x, struct err *err);
+/* Sets aside those that were part of the last complete round. */
+int replica_keep_spares(const struct record *x, struct err *err);
 int replica_remove_all(struct record *x, struct err *err);
 
 /* `name` is the path that the disk would have on the target, whose record this

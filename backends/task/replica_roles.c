@@ -113,7 +113,7 @@ complete_definition(struct promotion *p, struct err *err)
 	if (rc == 0 && taskrun_has(p->t, "patch"))
 		rc = xlpatch_apply(&patched, taskrun_arg(p->t, "patch"), err);
 	if (rc == 0)
-		rc = replica_def_fit(&fitted, patched.p, &r->disks, err);
+		rc = replica_def_fit(&fitted, patched.p, r, err);
 	if (rc == 0) {
 		copyrecord_define(r, &p->t->mem, fitted.p);
 		used = replica_def_disks(&p->t->mem, r->def_text, &r->disks);
@@ -214,7 +214,8 @@ replica_step_promote(struct taskrun *t, struct err *err)
 	p.x.r.arrival = p.x.r.recovery = "";
 	if (replica_claim(&p.x, "round", err) != 0 || take_names(&p, err) != 0)
 		return -1;
-	if (replica_remove_spares(&p.x, &why) != 0)
+	if (replica_keep_spares(&p.x, &why) != 0 ||
+	    replica_remove_spares(&p.x, &why) != 0)
 		printf("an unused disk of the replica is left: %s\n", why.msg);
 	time = p.x.r.mark;
 	record_raise(&p.x);

@@ -98,6 +98,7 @@ announce(struct round *r, struct err *err)
 	record_identify(&r->here);
 	forget_old_peers(&r->here);
 	copyrecord_set_peer(here, mem, r->target, taskrun_arg(r->t, "boot_id"));
+	copyrecord_drop(&here->overruled, mem, r->target);
 	here->disks.n = 0;
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
 		copyrecord_add(&here->disks, mem, d->r.here.disk);

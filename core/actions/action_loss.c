@@ -192,7 +192,8 @@ static bool
 warn_of_fork(char *out, size_t size, const struct action *a, const struct vm *vm,
     const struct model *m)
 {
-	uint32_t absent = current_doubt(m, vm), holder = current_holder(m, vm);
+	uint32_t absent = current_absent_peer(m, vm);
+	uint32_t holder = current_holder(m, vm);
 
 	if ((a->kind != ACTION_START && a->kind != ACTION_RESTORE) ||
 	    holder == MODEL_NONE)

@@ -306,18 +306,17 @@ host_with_copy(const struct action *a, const struct vm *vm,
 	uint32_t origin = devreach_origin(m, vm);
 	struct replica r;
 
-	if (origin >= model_nhosts(m))
-		return MODEL_NONE;
-	if (!is_live(origin, m) && a->kind == ACTION_START &&
-	    replication_newest(&r, m, vm))
-		return r.host;
-	if (origin != current_holder(m, vm))
+	if (origin >= model_nhosts(m) ||
+	    (current_holder(m, vm) != origin && !replication_newest(&r, m, vm)))
 		return MODEL_NONE;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (i != origin && def_of_vm(m, vm, i) != NULL &&
 		    devreach_of(m, vm, i, NULL) == DEVREACH_SAME)
-			return MODEL_NONE; /* it has since got shared disks */
-	return origin;
+			return MODEL_NONE; /* its disks are shared */
+	if (!is_live(origin, m) && a->kind == ACTION_START &&
+	    replication_newest(&r, m, vm))
+		return r.host;
+	return origin == current_holder(m, vm) ? origin : MODEL_NONE;
 }
 
 static int

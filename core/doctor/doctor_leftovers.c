@@ -17,7 +17,15 @@ host_name(const struct doctor *d, uint32_t host)
 	return model_host(d->m, host)->name;
 }
 
-/* The fix is "xendeck COMMAND SUBJECT --on HOST". */
+static void
+begin_fix(struct buf *fix, const char *command, const char *host)
+{
+	buf_init(fix, TASK_VALUE);
+	buf_printf(fix, "Run `xendeck %s %%s --on ", command);
+	quote_argv(fix, (const char *const[]){ host, NULL });
+	buf_puts(fix, "`");
+}
+
 static void
 report_on_host(struct doctor *d, const struct volume *v, const char *command,
     const char *subject, const char *what)
@@ -25,10 +33,8 @@ report_on_host(struct doctor *d, const struct volume *v, const char *command,
 	const char *host = host_name(d, v->host);
 	struct buf fix;
 
-	buf_init(&fix, TASK_VALUE);
-	buf_printf(&fix, "Run `xendeck %s %%s --on ", command);
-	quote_argv(&fix, (const char *const[]){ host, NULL });
-	buf_puts(&fix, "`.");
+	begin_fix(&fix, command, host);
+	buf_puts(&fix, ".");
 	findings_check(&d->found, true,
 	    &(struct fault){ TOPIC_LEFTOVERS, GRADE_HINT, fix.p }, subject,
 	    "%s on %s is %s.", v->path, host, what);
@@ -66,14 +72,15 @@ check_replica(struct doctor *d, const struct volume *v)
 {
 	uint32_t cluster = model_host(d->m, v->host)->cluster;
 	char label[DISK_PATH_MAX];
+	const struct vm *vm =
+	    vmdisk_existing(d->m, cluster, pool_aside_label(label, v));
 
-	pool_aside_label(label, v);
 	for (uint32_t i = 0; i < model_nhosts(d->m); i++)
 		if (model_host(d->m, i)->cluster == cluster &&
 		    model_host(d->m, i)->health != HOST_LIVE)
 			return;
 	if (!is_recorded(d->m, v, label) &&
-	    vmdisk_existing(d->m, cluster, label) == NULL)
+	    (vm == NULL || current_holder(d->m, vm) == v->host))
 		report_on_host(d, v, "replica delete", label,
 		    "the replica of a VM that no longer exists");
 }
@@ -98,6 +105,21 @@ check_mark(struct doctor *d, const struct volume *mark)
 }
 
 static void
+report_last_copy(struct doctor *d, const struct hostcopy *c)
+{
+	const char *host = host_name(d, c->host);
+	struct buf fix;
+
+	begin_fix(&fix, "replica choose", host);
+	buf_puts(&fix, " to use it, or `xendeck purge %s` to destroy it.");
+	findings_check(&d->found, true,
+	    &(struct fault){ TOPIC_LEFTOVERS, GRADE_PROBLEM, fix.p }, c->r.vm,
+	    "No host defines %s, and its replica on %s may be its last copy.",
+	    c->r.vm, host);
+	buf_free(&fix);
+}
+
+static void
 check_record(struct doctor *d, const struct hostcopy *c)
 {
 	static const struct fault repair = { TOPIC_LEFTOVERS, GRADE_PROBLEM,
@@ -105,9 +127,14 @@ check_record(struct doctor *d, const struct hostcopy *c)
 	char name[OBS_NAME_MAX + 1];
 	const struct vm vm = copyindex_subject(name, d->m, c);
 
-	findings_check(&d->found, trash_is_orphan(c, d->m), &purge, name,
-	    "%s keeps %s of %s, which no longer exists.", host_name(d, c->host),
-	    c->r.role == COPYRECORD_REPLICA ? "a replica" : "a record", name);
+	if (trash_is_orphan(c, d->m) && trash_last_copy(&vm, d->m) != NULL)
+		report_last_copy(d, trash_last_copy(&vm, d->m));
+	else
+		findings_check(&d->found, trash_is_orphan(c, d->m), &purge,
+		    name, "%s keeps %s of %s, which no longer exists.",
+		    host_name(d, c->host),
+		    c->r.role == COPYRECORD_REPLICA ? "a replica" : "a record",
+		    name);
 	findings_check(&d->found, current_arrival(d->m, &vm) == c, &repair,
 	    name, "The move of %s to %s did not finish.", name,
 	    host_name(d, c->host));

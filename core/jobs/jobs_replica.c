@@ -127,6 +127,8 @@ cache_generation(struct news *x, uint32_t host)
 	task_get(boot_id, args, "boot_id");
 	while ((at = task_get(value, at, "peer")) != NULL)
 		copyrecord_set_peer(&r, &a, value, boot_id);
+	for (at = args; (at = task_get(value, at, "overrules")) != NULL;)
+		copyrecord_add(&r.overruled, &a, arena_strdup(&a, value));
 	copyindex_cache(x->m, host, &r, x->to);
 	arena_free(&a);
 }

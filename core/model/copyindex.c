@@ -9,6 +9,7 @@
 #include "core/base/mem.h"
 #include "core/model/model_priv.h"
 #include "core/xen/defread.h"
+#include "core/xen/diskspec.h"
 
 /* --- Keeping --- */
 
@@ -208,6 +209,18 @@ copyindex_on(const struct model *m, const struct vm *vm, uint32_t host)
 			c->r.lineage.generation > best->r.lineage.generation))
 			best = c;
 	return best;
+}
+
+bool
+copyindex_has_disk_of(const struct hostcopy *c, const struct def *d)
+{
+	char path[DISK_PATH_MAX];
+
+	for (size_t i = 0; i < d->ndisks; i++)
+		if (diskspec_path(path, &d->disks[i]) &&
+		    copyrecord_has(&c->r.disks, path))
+			return true;
+	return false;
 }
 
 const struct vm *

@@ -31,6 +31,9 @@ copyindex_on(const struct model *m, const struct vm *vm, uint32_t host);
 const struct hostcopy *
 copyindex_next(const struct model *m, const struct vm *vm, size_t *at);
 
+/* Whether the definition names a disk of that copy. */
+bool copyindex_has_disk_of(const struct hostcopy *c, const struct def *d);
+
 /* The defined or running VM that it belongs to; or NULL. */
 const struct vm *
 copyindex_owner(const struct model *m, const struct hostcopy *c);

@@ -46,6 +46,7 @@ static const struct field {
 	{ "copy\tsource\t", SHAPE_WORD, AT(source) },
 	{ "copy\tmoved\t", SHAPE_FLAG, AT(moved) },
 	{ "copy\tpeer\t", SHAPE_LIST, AT(peers) },
+	{ "copy\toverruled\t", SHAPE_LIST, AT(overruled) },
 	{ "copy\tdisk\t", SHAPE_LIST, AT(disks) },
 	{ "copy\tlabel\t", SHAPE_WORD, AT(label) },
 	{ "copy\tspare\t", SHAPE_LIST, AT(spares) },
@@ -96,6 +97,17 @@ copyrecord_add(struct copyrecord_list *l, struct arena *a, const char *value)
 		v[i] = l->v[i];
 	v[l->n++] = value;
 	l->v = v;
+}
+
+void
+copyrecord_drop(struct copyrecord_list *l, struct arena *a, const char *value)
+{
+	const struct copyrecord_list was = *l;
+
+	*l = (struct copyrecord_list){ .n = 0 };
+	for (size_t i = 0; i < was.n; i++)
+		if (strcmp(was.v[i], value) != 0)
+			copyrecord_add(l, a, was.v[i]);
 }
 
 static const char *

@@ -36,6 +36,8 @@ struct copyrecord {
 	/* "HOST\tBOOT-ID": the other hosts that may have a copy, and the boot
 	 * of this host in which theirs was last known not to be newer. */
 	struct copyrecord_list peers;
+	/* The peers whose own disks are older, even if they have no record. */
+	struct copyrecord_list overruled;
 	struct copyrecord_list disks; /* the paths that the VM uses here */
 	/* Of a replica. */
 	const char *label;             /* the VM's name in its volumes' names */
@@ -70,6 +72,9 @@ bool copyrecord_has(const struct copyrecord_list *l, const char *value);
 /* Borrows the value, unless the list has it or is full. */
 void
 copyrecord_add(struct copyrecord_list *l, struct arena *a, const char *value);
+
+void
+copyrecord_drop(struct copyrecord_list *l, struct arena *a, const char *value);
 
 /* That peer's boot id, which may be ""; NULL if the host is no peer. */
 const char *copyrecord_peer(const struct copyrecord *r, const char *host);

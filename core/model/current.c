@@ -84,18 +84,31 @@ current_holder(const struct model *m, const struct vm *vm)
 	return host != MODEL_NONE && !has_lost(m, vm, host) ? host : MODEL_NONE;
 }
 
-/* A host without a record may have been reinstalled, or has a copy from before
- * there were records. */
+/* Whether that peer of the current copy defines the VM, but has no record. It
+ * was reinstalled, or has a copy from before there were records. */
+static bool
+lacks_record(const struct model *m, const struct vm *vm, uint32_t host,
+    const struct hostcopy *top)
+{
+	const struct def *d;
+
+	if (top == NULL || !is_final(top) || top->host == host ||
+	    copyrecord_peer(&top->r, name_of(m, host)) == NULL ||
+	    !copyindex_is_reported(m, host) ||
+	    copyindex_on(m, vm, host) != NULL)
+		return false;
+	d = def_of_vm(m, vm, host);
+	return d != NULL && !def_is_another(d, vm);
+}
+
 static uint32_t
 successor_without_record(const struct model *m, const struct vm *vm,
     uint32_t host, const struct hostcopy *top)
 {
 	uint32_t noted = replication_noted_successor(m, vm, host);
-	const struct def *d = top != NULL ? def_of_vm(m, vm, host) : NULL;
 
-	if (d != NULL && !def_is_another(d, vm) && is_final(top) &&
-	    top->host != host && copyindex_is_reported(m, host) &&
-	    copyrecord_peer(&top->r, name_of(m, host)) != NULL)
+	if (lacks_record(m, vm, host, top) &&
+	    copyrecord_has(&top->r.overruled, name_of(m, host)))
 		return top->host;
 	return noted != MODEL_NONE && !has_lost(m, vm, noted) ? noted :
 								MODEL_NONE;
@@ -153,6 +166,26 @@ has_split(const struct hostcopy *c, const struct hostcopy *top)
 	    !lineage_follows(&top->r.lineage, &c->r.lineage);
 }
 
+/* Its replica may have been promoted before it lost the record. */
+static int
+check_unrecorded(const struct model *m, const struct vm *vm,
+    const struct hostcopy *top, struct err *err)
+{
+	for (uint32_t i = 0; top != NULL && i < model_nhosts(m); i++)
+		if (lacks_record(m, vm, i, top) &&
+		    successor_without_record(m, vm, i, top) == MODEL_NONE &&
+		    !devreach_is_shared(m, vm, top->host, i))
+			return err_set(err, ERR_REFUSED,
+			    "%.64s defines %.64s but has lost its record, so "
+			    "its "
+			    "disks may be newer than those on %.64s. Choose "
+			    "one "
+			    "copy with: xendeck replica choose %.64s --on HOST",
+			    name_of(m, i), vm->name, name_of(m, top->host),
+			    vm->name);
+	return 0;
+}
+
 int
 current_check_split(const struct model *m, const struct vm *vm, struct err *err)
 {
@@ -171,7 +204,7 @@ current_check_split(const struct model *m, const struct vm *vm, struct err *err)
 			    name_of(m, other != MODEL_NONE ? other : top->host),
 			    vm->name);
 	}
-	return 0;
+	return check_unrecorded(m, vm, top, err);
 }
 
 int

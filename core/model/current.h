@@ -19,7 +19,7 @@ int current_check_confirmed(const struct model *m, const struct vm *vm,
  * has been written too. */
 int current_check_superseded(const struct model *m, const struct vm *vm,
     uint32_t host, struct err *err);
-/* -1 if two copies have both been written. */
+/* -1 if two copies have both been written, or may have been. */
 int current_check_split(const struct model *m, const struct vm *vm,
     struct err *err);
 

@@ -269,7 +269,8 @@ devreach_is_shared(const struct model *m, const struct vm *vm, uint32_t from,
     uint32_t host)
 {
 	return from == host ||
-	    (def_of_vm(m, vm, from) != NULL &&
+	    ((def_of_vm(m, vm, from) != NULL ||
+		 def_of_vm(m, vm, host) != NULL) &&
 		reach_from(m, vm, from, host, NULL) == DEVREACH_SAME);
 }
 
@@ -384,12 +385,20 @@ recorded(const struct model *m, const struct vm *vm, uint32_t host,
 
 /* --- The result --- */
 
+/* Whether the disks that the host seems to share are only its replica. The VM
+ * may have got other disks, which are shared, since the last round. */
 static bool
-has_recorded_replica(const struct model *m, const struct vm *vm, uint32_t host)
+is_only_replica(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t host)
 {
 	const struct hostcopy *c = copyindex_on(m, vm, host);
+	struct def own;
 
-	return c != NULL && c->r.mark[0] != '\0';
+	if (c == NULL || c->r.mark[0] == '\0')
+		return false;
+	own = devices_on(m, vm, from);
+	return def_of_vm(m, vm, MODEL_NONE) == NULL ||
+	    copyindex_has_disk_of(c, &own);
 }
 
 /* A stopped VM has no use for a replica while its own host answers. */
@@ -423,9 +432,8 @@ devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
 	if (from < model_nhosts(m)) {
 		enum devreach reach = reach_from(m, vm, from, host, why);
 
-		/* A replica with a record is never the disks themselves. */
 		if ((reach != DEVREACH_SAME ||
-			has_recorded_replica(m, vm, host)) &&
+			is_only_replica(m, vm, from, host)) &&
 		    has_replica(m, vm, from, host, why))
 			return DEVREACH_REPLICA;
 		return reach;

@@ -6,6 +6,7 @@
 
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
+#include "core/model/devreach.h"
 #include "core/model/model_priv.h"
 #include "core/model/replication.h"
 
@@ -154,8 +155,10 @@ has_moved_on(const struct model *m, const struct vm *vm, const struct host *h)
 	    notice_find(m, NOTICE_RAN, vm->cluster, vm->name);
 	uint32_t holder = current_holder(m, vm);
 
-	if (holder != MODEL_NONE)
-		return holder != h->id;
+	if (holder == h->id)
+		return false;
+	if (holder != MODEL_NONE && !devreach_is_shared(m, vm, holder, h->id))
+		return true;
 	for (size_t i = 0; i < vm->ncopies; i++)
 		if (vm->copies[i].host != h->id &&
 		    model_host(m, vm->copies[i].host)->recalled &&

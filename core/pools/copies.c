@@ -100,6 +100,10 @@ copies_put_raise(struct buf *args, const struct model *m, const struct vm *vm,
 	uint64_t hash = hash_more(HASH_START, name, strlen(name));
 
 	copies_put_known(args, m, vm, host);
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (i != host && is_beside(m, vm, i) &&
+		    current_successor(m, vm, i) != MODEL_NONE)
+			task_put(args, "overrules", name_of(m, i));
 	hash = hash_more(hash, known.tokens, known.n * sizeof *known.tokens);
 	if (copyindex_is_reported(m, host))
 		task_putf(args, "generation_token", "%08" PRIx32,
@@ -142,8 +146,10 @@ put_choice(struct buf *args, const struct model *m, const struct vm *vm,
 			task_put(args, "disk", path);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (is_beside(m, vm, i) && def_of_vm(m, vm, i) != NULL &&
-		    !devreach_is_shared(m, vm, host, i))
+		    !devreach_is_shared(m, vm, host, i)) {
 			task_put(args, "peer", name_of(m, i));
+			task_put(args, "overrules", name_of(m, i));
+		}
 }
 
 int

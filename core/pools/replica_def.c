@@ -24,9 +24,31 @@ counterpart(const struct obs_disk *d, const struct copyrecord_list *disks)
 	return NULL;
 }
 
+/* For a volume that was renamed: the replica's disk that had this vdev, unless
+ * the new definition has that elsewhere. */
+static const char *
+predecessor(const struct obs_disk *d, struct arena *a, const char *text,
+    const struct copyrecord *replica)
+{
+	const struct copyrecord_list used =
+	    replica_def_disks(a, text, &replica->disks);
+	struct def was;
+
+	if (!def_read(&was, a, replica->def_text, strlen(replica->def_text)))
+		return NULL;
+	for (size_t i = 0; i < was.ndisks; i++) {
+		const char *path = counterpart(&was.disks[i], &replica->disks);
+
+		if (path != NULL && strcmp(was.disks[i].vdev, d->vdev) == 0 &&
+		    !copyrecord_has(&used, path))
+			return path;
+	}
+	return NULL;
+}
+
 static void
-fit_disk(struct buf *patch, struct arena *a, const char *spec,
-    const struct copyrecord_list *disks)
+fit_disk(struct buf *patch, struct arena *a, const char *spec, const char *text,
+    const struct copyrecord *replica)
 {
 	const char *path, *at;
 	struct obs_disk d;
@@ -34,7 +56,9 @@ fit_disk(struct buf *patch, struct arena *a, const char *spec,
 
 	if (!diskspec_read(&d, a, spec) || !vmdisk_is_own(&d))
 		return;
-	path = counterpart(&d, disks);
+	path = counterpart(&d, &replica->disks);
+	if (path == NULL)
+		path = predecessor(&d, a, text, replica);
 	at = strstr(spec, d.target);
 	if (path == NULL || at == NULL) {
 		xlpatch_drop(patch, "disk", d.vdev);
@@ -49,7 +73,7 @@ fit_disk(struct buf *patch, struct arena *a, const char *spec,
 
 int
 replica_def_fit(struct buf *out, const char *text,
-    const struct copyrecord_list *disks, struct err *err)
+    const struct copyrecord *replica, struct err *err)
 {
 	const struct xlcfg_setting *specs;
 	struct arena a = { NULL };
@@ -64,7 +88,7 @@ replica_def_fit(struct buf *out, const char *text,
 	xlcfg_read(&cfg, &a, text, strlen(text));
 	specs = xlcfg_find(&cfg, "disk");
 	for (size_t i = 0; specs != NULL && i < specs->n; i++)
-		fit_disk(&patch, &a, specs->v[i], disks);
+		fit_disk(&patch, &a, specs->v[i], text, replica);
 	rc = patch.len > 0 ? xlpatch_apply(out, patch.p, err) : 0;
 	buf_free(&patch);
 	arena_free(&a);

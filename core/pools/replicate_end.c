@@ -28,6 +28,9 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
     const struct replica *r, const struct vm *vm, const struct model *m)
 {
 	const char *host = model_host(m, r->host)->name;
+	const char *source = r->source != MODEL_NONE ?
+	    model_host(m, r->source)->name :
+	    r->record->r.source;
 	char which[REPLICATION_TEXT];
 	struct task t;
 
@@ -35,7 +38,8 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 	replicate_put_subject(&t.args, m, r->host, vm);
 	copies_put_raise(&t.args, m, vm, r->host);
 	put_pending(&t.args, m, vm, r->host);
-	task_put(&t.args, "outdates", model_host(m, r->source)->name);
+	task_put(&t.args, "outdates", source);
+	task_put(&t.args, "overrules", source);
 	task_put(&t.args, "source", host);
 	task_put(&t.args, "target", host);
 	task_putf(&t.args, "replica_ms", "%" PRId64, r->ms);

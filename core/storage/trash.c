@@ -417,11 +417,25 @@ trash_is_orphan(const struct hostcopy *c, const struct model *m)
 	char name[OBS_NAME_MAX + 1];
 	const struct vm vm = copyindex_subject(name, m, c);
 	const struct hostcopy *top = current_newest(m, &vm);
+	uint32_t holder = top != NULL ? current_holder_by(m, top) : MODEL_NONE;
 
 	return !c->cached && copyindex_is_known(m, c->host) &&
 	    copyindex_owner(m, c) == NULL && current_arrival(m, &vm) == NULL &&
-	    (top == NULL || top->r.role == COPYRECORD_GONE ||
-		copyindex_is_known(m, current_holder_by(m, top)));
+	    (holder == MODEL_NONE || top->r.role == COPYRECORD_GONE ||
+		copyindex_is_known(m, holder));
+}
+
+const struct hostcopy *
+trash_last_copy(const struct vm *vm, const struct model *m)
+{
+	const struct hostcopy *top = current_newest(m, vm), *c;
+
+	if (top == NULL || top->r.role == COPYRECORD_GONE)
+		return NULL;
+	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;)
+		if (c->r.mark[0] != '\0')
+			return c;
+	return NULL;
 }
 
 /* The replicas and records of VMs that no longer exist, each VM once. */
@@ -436,7 +450,8 @@ purge_orphans(struct plan *p, struct buf *listed, uint32_t cluster,
 		const struct vm vm = copyindex_subject(name, m, c);
 
 		if (vm.cluster != cluster || !trash_is_orphan(c, m) ||
-		    (label != NULL && strcmp(label, name) != 0) ||
+		    (label != NULL ? strcmp(label, name) != 0 :
+				     trash_last_copy(&vm, m) != NULL) ||
 		    (last != NULL && copyindex_on(m, &vm, last->host) == last))
 			continue;
 		last = c;

@@ -35,5 +35,9 @@ void trash_end_replication(struct plan *p, struct buf *listed,
     const struct vm *vm, const struct model *m);
 /* Whether the record's VM no longer exists, so that trash_purge removes it. */
 bool trash_is_orphan(const struct hostcopy *c, const struct model *m);
+/* Of such a VM that xendeck did not delete: a complete replica; or NULL. Only a
+ * purge by name destroys that. */
+const struct hostcopy *
+trash_last_copy(const struct vm *vm, const struct model *m);
 
 #endif

@@ -70,7 +70,7 @@ round='a VM that was removed by hand'
 stop_all alpha
 rm "$tmp/alpha/etc/db.cfg" /dev/alpha/{root,data,db-*}
 "$build/xendeck" -c "$tmp/c.conf" doctor --json >"$tmp/out"
-says out 'beta keeps a replica of db, which no longer exists.*xendeck purge db'
+says out 'its replica on beta may be its last copy.*xendeck purge db'
 says out 'a snapshot of a disk that no longer exists.*xendeck volume delete /dev/alpha/xdrep.* --on alpha'
 deck 0 c purge db --yes
 has_volumes beta '*'

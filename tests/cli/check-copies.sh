@@ -49,7 +49,7 @@ says err 'outdated since it failed over to beta'
 round='beta is away, and may have a newer copy'
 lose_journal
 deck 4 no-beta start db
-says err 'beta is unreachable and may have a newer copy'
+says err 'add --confirm-down db'
 deck 0 no-beta start db --confirm-down db --yes
 says err 'beta is unreachable and may have a newer copy'
 scribble /dev/alpha/root 200 1

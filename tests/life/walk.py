@@ -146,7 +146,8 @@ class Walk:
             else:
                 self.xendeck("purge", name, "--yes")  # for the hosts that were down the first time
         for args in advice.commands_in(self.xendeck("doctor")):
-            self.insist(*args, "--yes")
+            if args[:2] != ["replica", "choose"]:  # doctor offers that beside a purge
+                self.insist(*args, "--yes")
         self.last = None
         invariants.nothing_is_left(self.world)
 

@@ -90,7 +90,7 @@ vm_state_text(char *out, size_t size, const struct model *m,
 
 	snprintf(out, size, "%s%s", vm_state_name(vm->state),
 	    conflicts[vm->conflict]);
-	if (vm->ncopies != 0 && model_vm_stale(m, vm)) {
+	if (vm->ncopies != 0 && model_vm_stale(m, vm) && h->seen) {
 		size_t n = strlen(out);
 
 		text_age(age, mono_diff_ms(model_now(m), h->last));

@@ -98,7 +98,8 @@ where(struct doc *d, const struct frame *f, const struct vm *vm)
 	    model_host(f->model, vm->host)->last));
 	doc_fact(d, "", STYLE_WARN, "The data below is stale: its host is "
 	    "unreachable, and the VM may or may not be running.");
-	doc_factf(d, "Last answer", "%s ago", age);
+	if (model_host(f->model, vm->host)->seen)
+		doc_factf(d, "Last answer", "%s ago", age);
 }
 
 static const char *
