@@ -152,6 +152,24 @@ backupname_label(struct inventory *inv, const struct model *m)
 }
 
 bool
+backupname_is_plain(const struct model *m, const char *vm)
+{
+	const struct inventory *inv = inventory_of(m);
+	size_t n = strlen(vm);
+	bool found = false;
+
+	for (const struct backup *b = inv->backups;
+	     b < inv->backups + inv->nbackups; b++) {
+		if (is(b->repository, vm) != is(b->vm, vm) ||
+		    (strncmp(b->repository, vm, n) == 0 &&
+			strncmp(b->repository + n, "..", 2) == 0))
+			return false;
+		found |= is(b->vm, vm);
+	}
+	return found;
+}
+
+bool
 backupname_is_chosen(const struct model *m, const char *vm)
 {
 	const struct manifest *x = &inventory_of(m)->manifest;

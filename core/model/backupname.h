@@ -17,6 +17,9 @@ backupname_owner(const struct model *m, uint32_t cluster, const char *name);
 /* Sets `vm` of the listed backups and of the manifest to the name that commands
  * know them by. Before, it is the name under which each was made. */
 void backupname_label(struct inventory *inv, const struct model *m);
+/* Whether the store has backups under that name, and shows no rename to or from
+ * it. */
+bool backupname_is_plain(const struct model *m, const char *vm);
 /* Whether a command that names this VM means the manifest. */
 bool backupname_is_chosen(const struct model *m, const char *vm);
 

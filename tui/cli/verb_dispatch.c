@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/model/backupname.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
 #include "tui/commands/verb_call.h"
@@ -124,28 +125,59 @@ print_listing(const struct session *s, const struct verb_call *call)
 }
 
 static int
-plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
+open_and_list(struct session *s, const struct verb_ctx *ctx,
+    const struct verb_call *call, bool asks_hosts)
 {
-	unsigned wants = verb_call_wants(call).parts;
-	struct verb_result result;
-	struct err err = { 0 };
-	struct session s;
-	int rc = verb_session(ctx, &s, call->verb->plan != NULL);
+	int rc = verb_session(ctx, s, call->verb->plan != NULL);
 
 	if (rc != 0)
 		return rc;
-	/* A VM's definition says which backups are its own. */
-	if (wants == 0 ||
-	    (wants &
-		(WANT_POOLS | WANT_BACKUPS | WANT_MANIFEST | WANT_FILES)) != 0)
-		session_await(&s, NEED_DEFS);
+	if (asks_hosts)
+		session_await(s, NEED_DEFS);
 	else
-		wiring_stay_local(&s.wiring);
-	known_recall_hosts(&s);
+		wiring_stay_local(&s->wiring);
+	known_recall_hosts(s);
 	if (call->verb == &verb_def_copy && !ctx->demo)
-		known_recall(&s, (const char *const *)call->args.v,
-		    call->args.n, NULL);
-	read_inventory(&s, call);
+		known_recall(s, (const char *const *)call->args.v, call->args.n,
+		    NULL);
+	read_inventory(s, call);
+	return 0;
+}
+
+/* A VM's definition says which backups are its own. But a command that only
+ * reads those of a VM that has kept its name must not wait for dead hosts. */
+static int
+open_for(struct session *s, const struct verb_ctx *ctx,
+    const struct verb_call *call)
+{
+	const struct inventory_want want = verb_call_wants(call);
+	int rc;
+
+	if (want.parts == 0 || (want.parts & WANT_POOLS) != 0)
+		return open_and_list(s, ctx, call, true);
+	if ((want.parts & (WANT_BACKUPS | WANT_MANIFEST | WANT_FILES)) == 0)
+		return open_and_list(s, ctx, call, false);
+	if (want.vm != NULL && call->verb != &verb_backup_list &&
+	    call->verb != &verb_backup_prune &&
+	    call->verb != &verb_backup_delete) {
+		rc = open_and_list(s, ctx, call, false);
+		if (rc != 0 || backupname_is_plain(s->model, want.vm))
+			return rc;
+		session_close(s);
+	}
+	return open_and_list(s, ctx, call, true);
+}
+
+static int
+plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	struct verb_result result;
+	struct err err = { 0 };
+	struct session s;
+	int rc = open_for(&s, ctx, call);
+
+	if (rc != 0)
+		return rc;
 	if (call->verb->list != NULL) {
 		if (call->verb == &verb_checks)
 			sharing_read(s.model);
