@@ -2,6 +2,7 @@
  * observers report anyway, so it also holds once the VM's host is dead. */
 #include "core/model/devreach.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/globs.h"
@@ -144,6 +145,23 @@ has_thin_pool(const struct model *m, const struct diskid *id)
 	return false;
 }
 
+/* The location of a thin pool is GROUP/POOL. */
+static bool
+declares_thin_pool(const struct conf *conf, const struct diskid *id)
+{
+	char prefix[DISK_PATH_MAX];
+
+	for (const struct conf_pool *p = conf->pools;
+	     p < conf->pools + conf->npools; p++) {
+		snprintf(prefix, sizeof prefix, "/dev/%.*s/",
+		    (int)strcspn(p->location, "/"), p->location);
+		if (p->type == POOL_THIN &&
+		    strncmp(id->name, prefix, strlen(prefix)) == 0)
+			return true;
+	}
+	return false;
+}
+
 /* No two hosts can share a thin pool or a ZFS pool. */
 static bool
 is_local(const struct model *m, const struct vm *vm, const struct diskid *id)
@@ -152,7 +170,7 @@ is_local(const struct model *m, const struct vm *vm, const struct diskid *id)
 
 	return (record != NULL && copyrecord_has(&record->r.disks, id->name)) ||
 	    strncmp(id->name, "/dev/zvol/", strlen("/dev/zvol/")) == 0 ||
-	    has_thin_pool(m, id) ||
+	    has_thin_pool(m, id) || declares_thin_pool(model_conf(m), id) ||
 	    inventory_was_thin(m, id->host->id, id->name);
 }
 

@@ -29,4 +29,8 @@ deck 6 c outlook
 says out 'shop is tied to alpha: .*has a snapshot'
 deck 1 c plan down alpha
 says out 'shop.*has a snapshot'
+
+# A thin pool is never shared, so it must not be advised to say so.
+expect 6 --demo outlook
+says out 'sandbox2 is tied to zeisig: .* is local to zeisig.*xendeck replicate'
 exit $bad
