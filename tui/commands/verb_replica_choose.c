@@ -15,7 +15,8 @@ check_host(const struct vm *vm, const struct host *h, const struct model *m,
 	if (h->cluster != vm->cluster)
 		return err_set(err, ERR_USAGE, "%s is not in the cluster of %s",
 		    h->name, vm->name);
-	if (!copyindex_is_known(m, h->id))
+	if (!copyindex_is_known(m, h->id) &&
+	    model_conf(m)->hosts[h->id].transport != TRANSPORT_SIM)
 		return err_set(err, ERR_UNREACHABLE,
 		    "%s is unreachable, or does not report its copies; see "
 		    "xendeck doctor",
