@@ -102,8 +102,14 @@ snapshots() {
 	done
 }
 
-# setup PATH...: the paths of the guests' writable disks
+# setup PATH...: the paths of the guests' writable disks. The records come last,
+# so that too many of them cost no other fact.
 setup() {
+	host_facts "$@"
+	copies
+} 2>/dev/null
+
+host_facts() {
 	echo setup
 	health
 	boot_folders
@@ -117,7 +123,6 @@ setup() {
 		fact xl.conf $key "$v"
 	done
 	links
-	copies
 	snapshots
 	while read -r source folder type _; do
 		case $type in

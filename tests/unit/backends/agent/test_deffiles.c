@@ -228,7 +228,7 @@ test_links(void **state)
 	buf_init(&text, HOSTSETUP_MAX);
 	setupfacts_put(&text, f->d.dir, "");
 	assert_string_equal(strstr(text.p, "link"),
-	    "link\tbr1\tbridge\nlink\teth0\tother\n");
+	    "link\tbr1\tbridge\nlink\teth0\tother\ncopies\tlisted\tyes\n");
 	buf_free(&text);
 }
 
@@ -250,7 +250,7 @@ test_snapshots(void **state)
 	buf_init(&text, HOSTSETUP_MAX);
 	setupfacts_put(&text, f->d.dir, "");
 	assert_string_equal(strstr(text.p, "snapshot"),
-	    "snapshot\t/dev/san/shop\tsnap.v1.2..shop\n");
+	    "snapshot\t/dev/san/shop\tsnap.v1.2..shop\ncopies\tlisted\tyes\n");
 	buf_free(&text);
 }
 
