@@ -11,7 +11,6 @@
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/diskid.h"
-#include "core/model/inventory.h"
 #include "core/model/replication.h"
 
 /* A device-mapper UUID is "LVM-", the group's 32 characters and the volume's.
@@ -145,6 +144,26 @@ has_thin_pool(const struct model *m, const struct diskid *id)
 	return false;
 }
 
+/* By the journal, whose line for a volume has its path, size and thin pool. */
+static bool
+was_thin(const struct model *m, const struct diskid *id)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_DISKS, id->host->cluster, id->host->name);
+	size_t length = strlen(id->name);
+
+	for (const char *s = n != NULL ? n->text : ""; *s != '\0';
+	     s += strspn(s, "\n")) {
+		if (strncmp(s, id->name, length) == 0 && s[length] == '\t') {
+			s += length + 1;
+			s += strspn(s, "0123456789");
+			return s[0] == '\t' && s[1] != '\t';
+		}
+		s += strcspn(s, "\n");
+	}
+	return false;
+}
+
 /* The location of a thin pool is GROUP/POOL. */
 static bool
 declares_thin_pool(const struct conf *conf, const struct diskid *id)
@@ -171,7 +190,7 @@ is_local(const struct model *m, const struct vm *vm, const struct diskid *id)
 	return (record != NULL && copyrecord_has(&record->r.disks, id->name)) ||
 	    strncmp(id->name, "/dev/zvol/", strlen("/dev/zvol/")) == 0 ||
 	    has_thin_pool(m, id) || declares_thin_pool(model_conf(m), id) ||
-	    inventory_was_thin(m, id->host->id, id->name);
+	    was_thin(m, id);
 }
 
 static enum devreach

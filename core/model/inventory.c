@@ -331,32 +331,6 @@ recall_volumes(struct inventory *inv, const struct model *m)
 	}
 }
 
-/* Its line in the notice has the path, the size and the thin pool. */
-bool
-inventory_was_thin(const struct model *m, uint32_t host, const char *path)
-{
-	const struct inventory *inv = &m->inventory;
-	const struct host *h = model_host(m, host);
-	const struct notice *n =
-	    notice_find(m, NOTICE_DISKS, h->cluster, h->name);
-	size_t length = strlen(path);
-
-	for (const struct volume *v = inv->volumes;
-	     v < inv->volumes + inv->nvolumes; v++)
-		if (v->host == host && strcmp(v->path, path) == 0)
-			return v->thin[0] != '\0';
-	for (const char *s = n != NULL ? n->text : ""; *s != '\0';
-	     s += strspn(s, "\n")) {
-		if (strncmp(s, path, length) == 0 && s[length] == '\t') {
-			s += length + 1;
-			s += strspn(s, "0123456789");
-			return s[0] == '\t' && s[1] != '\t';
-		}
-		s += strcspn(s, "\n");
-	}
-	return false;
-}
-
 void
 inventory_read(struct model *m, const char *text, size_t len)
 {

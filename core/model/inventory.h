@@ -132,10 +132,6 @@ void inventory_read(struct model *m, const char *text, size_t len);
 void
 inventory_put_volumes(struct buf *out, const struct model *m, uint32_t host);
 
-/* Whether the path is in a thin pool of the host, by the inventory or else by
- * the journal. */
-bool inventory_was_thin(const struct model *m, uint32_t host, const char *path);
-
 /* Whether that host is asked for the pool. */
 bool inventory_lists(const struct conf *conf, const struct conf_pool *p,
     uint32_t host);
