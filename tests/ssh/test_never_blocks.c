@@ -20,6 +20,18 @@ enum {
 	CHUNK = 64 * 1024,
 };
 
+/* libssh2 1.10 forgets memory when a connection ends during its key exchange.
+ */
+/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+const char *__lsan_default_suppressions(void);
+
+const char *
+__lsan_default_suppressions(void)
+{
+	return "leak:libssh2.so\nleak:libcrypto.so\n";
+}
+/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+
 static struct sshcase the;
 static char chunk[CHUNK];
 
