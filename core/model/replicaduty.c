@@ -160,7 +160,13 @@ trouble_on(char out[NOTICE_TEXT], const struct model *m, const struct vm *vm,
 	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
 	int64_t ms = age_on(m, vm, host);
 
-	if (is_outdated(m, vm, host) && h->health == HOST_LIVE)
+	if (is_outdated(m, vm, host) && h->health == HOST_LIVE &&
+	    vm_copy_on(vm, host) != NULL)
+		snprintf(out, NOTICE_TEXT,
+		    "%s runs it on its outdated disks; run: xendeck kill %s "
+		    "--on %s",
+		    h->name, vm->name, h->name);
+	else if (is_outdated(m, vm, host) && h->health == HOST_LIVE)
 		snprintf(out, NOTICE_TEXT,
 		    "%s has its outdated disks; run: xendeck %s %s", h->name,
 		    has_current_copy(m, vm) ? "replicate" : "delete", vm->name);

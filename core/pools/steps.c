@@ -9,6 +9,7 @@
 #include "core/base/units.h"
 #include "core/commands/unfinished.h"
 #include "core/pools/dependants.h"
+#include "core/pools/marks.h"
 #include "core/pools/precopy.h"
 #include "core/pools/stock.h"
 #include "core/pools/vmdisk.h"
@@ -277,9 +278,15 @@ static int
 add_rename(struct task *t, struct buf *listed, const struct volume *v,
     const char *to, const struct model *m, struct err *err)
 {
+	const struct volume *taken = pool_volume(m, v->host, to);
+	char label[DISK_PATH_MAX];
 	struct task_step *s;
 
-	if (pool_volume(m, v->host, to) != NULL)
+	if (taken != NULL && marks_is_kind(taken->name, "deleted"))
+		return err_set(err, ERR_REFUSED,
+		    "%s already exists; first run: xendeck purge %s", to,
+		    pool_aside_label(label, taken));
+	if (taken != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s already exists; purge or rename it first", to);
 	if (unfinished_check_path(m, v->path, err) != 0 ||

@@ -27,6 +27,7 @@ def replicate(truth, vm, result):
         require(all(records in copies for records in vm.content.values()),
                 f"the replica of {vm.name} on {name} lacks its current disks ({describe(vm.content)})")
         vm.replicas[host] = len(vm.history) - 1
+        vm.ran_in_round = truth.domain(vm) is not None
 
 
 def start(truth, vm, result):

@@ -37,7 +37,8 @@ def accept_loss(vm, domain, result):
     found = f"{vm.name} runs on {domain.host.name} with {describe(content)}, but had {describe(vm.content)}"
     require(vm.warned or announces_loss(result), f"{found}, and the plan announced no loss")
     instant = instant_of(vm, content)
-    require(instant is not None, f"{found}; its disks never were like that at one instant")
+    was_chosen = MAY_BE_OLDER in result.output and content in vm.strayed
+    require(instant is not None or was_chosen, f"{found}; its disks never were like that at one instant")
     require(vm.warned or not vm.home.up, f"{found}, although {vm.home.name} is up and has the current disks")
     if result.args[0] == "failover":
         for host, newest in vm.replicas.items():
@@ -65,7 +66,7 @@ def only_current_disks_start(truth, result):
             require(domain.kib == vm.kib, f"{vm.name} started with {domain.kib} KiB, but was set to {vm.kib}")
         truth.seen.add(domain.key)
         vm.home = domain.host
-        vm.saved = vm.crashed = vm.warned = False
+        vm.saved = vm.crashed = vm.warned = vm.ran_in_round = False
         vm.replicas.pop(domain.host, None)
         truth.write(domain)
 

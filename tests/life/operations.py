@@ -223,14 +223,15 @@ def fail_over(walk, host):
     for vm in walk.truth.living():
         if vm.home is host and announces_loss(result) and result.status in (1, 7):
             vm.warned = True
-    for vm in due:
-        require(running(walk, vm), f"{vm.name} has a replica on a live host, but did not fail over")
-    # No guard or console has seen which VMs on shared disks ran there, so it names them for the operator.
+    # No guard or console has seen what ran there. Where no round shows it either, it names the VM for the operator.
     named = re.findall(r"\w+", "".join(re.findall(r"defined? (.*), which runs? nowhere now", result.output)))
+    named += re.findall(r"(\w+) was stopped when last seen", result.output)
     for vm in walk.truth.living():
-        if vm.shared and vm.crashed and vm.name in named:
+        if vm.crashed and vm.home is host and not vm.ran_in_round and vm.name in named:
             walk.note("as recommended:")
             walk.xendeck("start", vm.name, "--confirm-down", vm.name, "--yes")
+    for vm in due:
+        require(running(walk, vm), f"{vm.name} has a replica on a live host, but did not fail over")
 
 
 def promised_restarts(walk, host):

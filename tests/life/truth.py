@@ -31,9 +31,11 @@ class Vm:
     backups: dict = field(default_factory=dict)  # ID: content
     lost: list = field(default_factory=list)  # contents that a failover gave up, until a purge
     rivals: list = field(default_factory=list)  # contents of copies that have both been written
+    strayed: list = field(default_factory=list)  # contents that xendomains has given its outdated disks
     kib: int = None  # the memory that "set" has promised
     shared: bool = False
     saved: bool = False
+    ran_in_round: bool = False  # it has run ever since its last round
     crashed: bool = False  # it ran when its host lost power, and has not run since
     warned: bool = False  # its next start may lose writes: a failover broke, or the operator chose a copy
     deleted: bool = False
@@ -115,8 +117,10 @@ class Truth:
         for volume in domain.disks.values():
             self.records += 1
             world.write_record(volume, self.records)
-        if domain.key not in self.strays:
-            vm = self.by_uuid(domain.uuid)
+        vm = self.by_uuid(domain.uuid)
+        if domain.key in self.strays:
+            vm.strayed.append(domain.content())
+        else:
             known = {*vm.content, *vm.unsure}
             vm.unsure = {}
             # A disk with only this record is new. Any other was removed, but is still attached.

@@ -10,6 +10,7 @@
 #include "core/base/utf8.h"
 #include "core/base/words.h"
 #include "core/model/current.h"
+#include "core/model/replication.h"
 #include "tui/term/loop.h"
 #include "tui/term/text.h"
 
@@ -176,12 +177,31 @@ tell_idle(const struct session *s, uint32_t host)
 	x_free(x.names);
 }
 
+/* They may have been started since their last round. */
+static void
+tell_replicated(const struct model *m, uint32_t host)
+{
+	struct replica r;
+
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (vm->ncopies == 0 && current_holder(m, vm) == host &&
+		    replication_newest(&r, m, vm))
+			fprintf(stderr, "xendeck: %s was stopped when last seen; to "
+			    "start its replica: xendeck start %s --confirm-down %s\n",
+			    vm->name, vm->name, vm->name);
+	}
+}
+
 void
 known_tell(const struct session *s, uint32_t host)
 {
 	const struct host *h = model_host(s->model, host);
 	char age[TEXT_MAX];
 
+	if (!h->seen || h->recalled)
+		tell_replicated(s->model, host);
 	if (!h->seen) {
 		if (h->ncopies > 0)
 			fprintf(stderr, "xendeck: only the VMs with a replica are "
