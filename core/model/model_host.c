@@ -168,6 +168,20 @@ leave_out(const struct model *m, uint32_t cluster, struct obs *o)
 	o->ndoms = n;
 }
 
+/* The definitions on the live hosts are newer than the report. */
+static void
+follow_renames(const struct model *m, uint32_t cluster, struct obs *o)
+{
+	for (struct obs_dom *d = o->doms; d < o->doms + o->ndoms; d++) {
+		const struct vm *vm = model_find_vm(m, cluster, &d->uuid, "");
+		size_t len;
+
+		if (vm != NULL && vm->defined && d->name != NULL &&
+		    copy_role_of(d->name, &len) == COPY_PLAIN)
+			d->name = arena_strdup(&o->mem, vm->name);
+	}
+}
+
 static void
 recall_defs(struct model *m, struct host_node *node, const struct last_word *w)
 {
@@ -200,6 +214,7 @@ model_recall(struct model *m, uint32_t host, const struct last_word *w)
 	h->clock_ms = o.wall_ms;
 	model_judge_host(m, h, false);
 	leave_out(m, h->cluster, &o);
+	follow_renames(m, h->cluster, &o);
 	m->generation++;
 	node->round++;
 	model_apply_doms(m, node, &o, false);

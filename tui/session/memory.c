@@ -1,8 +1,11 @@
 /* See memory.h. */
 #include "tui/session/memory.h"
 
+#include <string.h>
+
 #include "backends/journal/journal.h"
 #include "core/base/mem.h"
+#include "core/commands/request.h"
 #include "tui/term/loop.h"
 
 /* --- Definitions ------------------------------------------------------------------ */
@@ -77,6 +80,19 @@ memory_take(struct memory *m, const struct event *e)
 		return;
 	note_defs(m, e->host, e->u.defs);
 	note_missing(m, e->host, model_defs(m->s->model, e->host), e->u.defs);
+}
+
+void
+memory_written(struct memory *m, const struct request *r)
+{
+	const struct def_file file = { r->arg, r->body, strlen(r->body), -1 };
+	const struct defs *defs;
+
+	if (!m->hosts)
+		return;
+	defs = defs_read(NULL, &file, 1, NULL);
+	note_defs(m, r->host, defs);
+	defs_unref(defs);
 }
 
 /* --- Hosts that died before ------------------------------------------------------- */

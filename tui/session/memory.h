@@ -11,6 +11,7 @@
  * journal when this session has never heard it. */
 
 struct journal;
+struct request;
 
 struct memory {
 	struct session *s;
@@ -26,6 +27,8 @@ void memory_end(struct memory *m);
 
 /* Of each event before the model has it, and once per turn. */
 void memory_take(struct memory *m, const struct event *e);
+/* Of a definition that a job has written: the host may die before it reports it. */
+void memory_written(struct memory *m, const struct request *r);
 void memory_turn(struct memory *m);
 
 #endif

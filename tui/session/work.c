@@ -302,6 +302,14 @@ excuse_step(struct work *w, const struct job_step *s)
 		    &q->uuid, q->name);
 }
 
+static void
+take_outcome(struct work *w, const struct job_step *s)
+{
+	if (s->plan.req.op == REQ_DEF_WRITE && s->result == STEP_DONE)
+		memory_written(&w->memory, &s->plan.req);
+	excuse_step(w, s);
+}
+
 /* --- Effects ------------------------------------------------------------------------ */
 
 static void
@@ -388,7 +396,7 @@ carry_out(struct work *w, const struct job_effect *e)
 		if (e->record == RECORD_INTENT)
 			keep_oath(w, e->job, &e->job->steps[e->step].plan.req);
 		else if (e->record == RECORD_OUTCOME)
-			excuse_step(w, &e->job->steps[e->step]);
+			take_outcome(w, &e->job->steps[e->step]);
 		else if (e->record == RECORD_END)
 			retry(w, e->job);
 		if (!is_task_outcome(e))
