@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/base/quote.h"
+#include "core/commands/unfinished.h"
 #include "core/doctor/doctor.h"
 #include "core/model/current.h"
 #include "core/pools/marks.h"
@@ -104,6 +105,22 @@ check_mark(struct doctor *d, const struct volume *mark)
 	    "a snapshot of a disk that no longer exists");
 }
 
+/* The scratch volumes of an open move may have the VM's data. */
+static void
+check_scratch(struct doctor *d, const struct volume *v)
+{
+	const struct pool *pool = pool_of_volume(d->m, v);
+	const struct hostcopy *c;
+
+	for (size_t at = 0; (c = copyindex_next(d->m, NULL, &at)) != NULL;)
+		if (c->r.arrival[0] != '\0')
+			return;
+	if (pool != NULL && pool_is_first(d->m, pool) &&
+	    unfinished_check_path(d->m, v->path, NULL) == 0)
+		report_on_host(d, v, "volume delete", v->path,
+		    "left by a broken job, unless that job is still running");
+}
+
 static void
 report_last_copy(struct doctor *d, const struct hostcopy *c)
 {
@@ -156,6 +173,8 @@ doctor_leftovers(struct doctor *d)
 			check_replica(d, v);
 		else if (marks_is_kept(v->name))
 			check_mark(d, v);
+		else if (marks_is_kind(v->name, "xdtmp"))
+			check_scratch(d, v);
 	}
 	for (size_t at = 0; (c = copyindex_next(d->m, NULL, &at)) != NULL;)
 		check_record(d, c);

@@ -145,9 +145,11 @@ class Walk:
                 self.insist("purge", name, "--yes")
             else:
                 self.xendeck("purge", name, "--yes")  # for the hosts that were down the first time
-        for args in advice.commands_in(self.xendeck("doctor")):
-            if args[:2] != ["replica", "choose"]:  # doctor offers that beside a purge
-                self.insist(*args, "--yes")
+        # Its first commands may only set volumes aside. It offers "replica choose" beside a purge.
+        for _ in range(2):
+            for args in advice.commands_in(self.xendeck("doctor")):
+                if args[:2] != ["replica", "choose"]:
+                    self.insist(*args, "--yes")
         self.last = None
         invariants.nothing_is_left(self.world)
 
