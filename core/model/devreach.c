@@ -453,6 +453,24 @@ has_replica(const struct model *m, const struct vm *vm, uint32_t from,
 	return true;
 }
 
+/* No failover starts it while that copy runs. */
+static bool
+runs_outdated(const struct model *m, const struct vm *vm, struct err *why)
+{
+	for (size_t i = 0; vm->ncopies > 1 && i < vm->ncopies; i++) {
+		const struct host *h = model_host(m, vm->copies[i].host);
+
+		if (h->health == HOST_LIVE &&
+		    current_successor(m, vm, h->id) != MODEL_NONE) {
+			err_set(why, ERR_REFUSED,
+			    "%.64s also runs it, on its outdated disks",
+			    h->name);
+			return true;
+		}
+	}
+	return false;
+}
+
 enum devreach
 devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *why)
@@ -465,6 +483,8 @@ devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
 		return DEVREACH_NO_BRIDGE;
 	if (current_check_superseded(m, vm, host, why) != 0)
 		return DEVREACH_OTHER;
+	if (runs_outdated(m, vm, why) && vm_copy_on(vm, host) == NULL)
+		return DEVREACH_UNKNOWN;
 	from = devreach_origin(m, vm);
 	if (from < model_nhosts(m)) {
 		enum devreach reach = reach_from(m, vm, from, host, why);
