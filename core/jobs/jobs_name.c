@@ -15,6 +15,7 @@ static const struct kind {
 } kinds[] = {
 	{ NOTICE_STOPPED, NULL, false },
 	{ NOTICE_RAN, NULL, false },
+	{ NOTICE_STARTED, NULL, true },
 	{ NOTICE_UNEXPLAINED, NULL, true },
 	{ NOTICE_LEFT_DOWN, NULL, true },
 	{ NOTICE_BACKUP, NULL, true },

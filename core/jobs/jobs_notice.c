@@ -175,8 +175,11 @@ put_ran_notices(const struct job_effect *e, const struct model *m,
 	const struct vm *vm;
 
 	if (host < model_nhosts(m) &&
-	    (vm = model_find_vm(m, r->cluster, &r->uuid, r->name)) != NULL)
+	    (vm = model_find_vm(m, r->cluster, &r->uuid, r->name)) != NULL) {
 		devreach_note(m, vm, host, to);
+		if (e->record == RECORD_OUTCOME && r->op != REQ_TASK)
+			devreach_note_start(m, vm, host, to);
+	}
 	if (r->op != REQ_FENCE || e->record != RECORD_INTENT)
 		return;
 	for (size_t i = 0; i < model_nvms(m); i++) {

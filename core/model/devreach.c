@@ -378,6 +378,17 @@ devreach_note(const struct model *m, const struct vm *vm, uint32_t host,
 		    to);
 }
 
+void
+devreach_note_start(const struct model *m, const struct vm *vm, uint32_t host,
+    const struct notice_sink *to)
+{
+	if (devices_on(m, vm, host).ndisks > 0)
+		to->put(to->arg,
+		    &(struct notice){ NOTICE_STARTED, vm->cluster, vm->name,
+			model_host(m, host)->name,
+			model_wall_ms(m) + NOTICE_LASTING_MS });
+}
+
 static bool
 lacks_bridge(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *why)

@@ -38,6 +38,9 @@ bool devreach_is_safe(const struct model *m, const struct vm *vm, uint32_t host,
 /* Keeps in the journal that this host has the VM's data, if it has disks. */
 void devreach_note(const struct model *m, const struct vm *vm, uint32_t host,
     const struct notice_sink *to);
+/* Notes the time too, as the host may die before its next report is stored. */
+void devreach_note_start(const struct model *m, const struct vm *vm,
+    uint32_t host, const struct notice_sink *to);
 
 /* Appends a result to a simulated host's set-up. In a rehearsal, devreach_of
  * returns it for that VM and host. */

@@ -59,38 +59,49 @@ has_heard_all(const struct model *m, uint32_t cluster)
 	return true;
 }
 
-/* Whether a job has taken the VM to that host since its last report. */
-static bool
-has_arrived(const struct model *m, const struct vm *vm, const struct host *h)
+/* When a job last started the VM on that host, or moved it there; else 0. */
+static int64_t
+arrived_ms(const struct model *m, const struct vm *vm, const struct host *h)
 {
 	const struct notice *ran =
-	    notice_find(m, NOTICE_RAN, vm->cluster, vm->name);
+	    notice_find(m, NOTICE_STARTED, vm->cluster, vm->name);
 
-	return h->seen && ran != NULL && strcmp(ran->text, h->name) == 0 &&
-	    ran->until_ms - NOTICE_LASTING_MS > h->last_wall_ms;
+	return ran != NULL && strcmp(ran->text, h->name) == 0 ?
+	    ran->until_ms - NOTICE_LASTING_MS :
+	    0;
 }
 
-/* It runs nowhere, but no host or job has seen it stop. */
+/* Whether the VM, which ran on that host at that time, is missing since. A
+ * later report or stop overrules that. */
 static bool
-is_missing(const struct model *m, const struct vm *vm)
+is_missing(const struct model *m, const struct vm *vm, const struct host *h,
+    int64_t ran_ms)
 {
-	return vm->ncopies == 0 &&
+	const struct notice *stop =
+	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name);
+
+	return ran_ms > 0 && vm->ncopies == 0 &&
 	    (vm->seen_on == MODEL_NONE ||
 		is_unobserved(model_host(m, vm->seen_on))) &&
-	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL;
+	    (!h->seen || h->last_wall_ms < ran_ms) &&
+	    (stop == NULL ||
+		(stop->until_ms - NOTICE_LASTING_MS < ran_ms &&
+		    notice_since_ms(m, ran_ms) != INT64_MAX));
 }
 
-/* A later round or report overrules this replica's word. */
-static bool
-ran_last(const struct model *m, const struct vm *vm, const struct hostcopy *c,
-    const struct host *source)
+/* When the VM is last known to have run on its replica's source; or 0. */
+static int64_t
+last_ran_ms(const struct model *m, const struct vm *vm,
+    const struct hostcopy *c, const struct host *source)
 {
+	int64_t ms = arrived_ms(m, vm, source);
 	struct replica newest;
 
-	return c->r.running && replication_newest(&newest, m, vm) &&
-	    newest.record == c &&
-	    (!source->seen || source->last_wall_ms < c->r.ms ||
-		has_arrived(m, vm, source));
+	if (!replication_newest(&newest, m, vm) || newest.record != c)
+		return 0;
+	if (ms > c->r.ms)
+		return ms;
+	return c->r.running ? c->r.ms : 0;
 }
 
 static void
@@ -127,7 +138,8 @@ add_replicated(struct model *m, const struct hostcopy *c)
 		model_settle_defs(m);
 	}
 	vm = copyindex_owner(m, c);
-	if (vm != NULL && is_missing(m, vm) && ran_last(m, vm, c, &h->pub))
+	if (vm != NULL &&
+	    is_missing(m, vm, &h->pub, last_ran_ms(m, vm, c, &h->pub)))
 		seat(m, h, vm, c->def);
 }
 
@@ -139,8 +151,8 @@ add_arrived(struct model *m, struct host_node *h)
 		const struct vm *vm = model_vm_at(m, i);
 		const struct def *d;
 
-		if (vm->cluster == h->pub.cluster && is_missing(m, vm) &&
-		    has_arrived(m, vm, &h->pub) &&
+		if (vm->cluster == h->pub.cluster && h->pub.seen &&
+		    is_missing(m, vm, &h->pub, arrived_ms(m, vm, &h->pub)) &&
 		    current_holder(m, vm) == MODEL_NONE &&
 		    (d = def_of_vm(m, vm, MODEL_NONE)) != NULL)
 			seat(m, h, vm, d);

@@ -28,6 +28,7 @@ static const char *const kinds[NOTICE_KINDS] = {
 	[NOTICE_UNEXPLAINED] = "unexplained",
 	[NOTICE_LEFT_DOWN] = "left-down",
 	[NOTICE_RAN] = "ran",
+	[NOTICE_STARTED] = "started",
 	[NOTICE_OUTDATED] = "outdated",
 	[NOTICE_UNFINISHED] = "unfinished",
 	[NOTICE_DISKS] = "disks",

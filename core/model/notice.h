@@ -26,6 +26,7 @@ enum notice_kind {
 	NOTICE_DISKS,      /* of a host: its lines in the last inventory */
 	NOTICE_REPLICA,    /* of "HOST/VM": core/model/replication.h */
 	NOTICE_COPY,       /* of "HOST\tVM": core/model/copyindex.h */
+	NOTICE_STARTED,    /* of a VM with disks: where a job let it run */
 	NOTICE_PENDING,    /* of "HOST\tVM": core/model/defpending.h */
 	NOTICE_BACKUP,     /* of a VM: its last good backup */
 	/* Of a VM: the last such job, with its error or "". */

@@ -310,7 +310,7 @@ copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
 			    name_of(m, i));
 		}
 	}
-	if (copyindex_is_known(m, keeper) &&
+	if (top != NULL && copyindex_is_known(m, keeper) &&
 	    (peers.len == 0 ? copyindex_on(m, vm, keeper) != NULL :
 			      top->r.role != COPYRECORD_GONE))
 		add_retirement(p, m, vm, keeper, &peers);
