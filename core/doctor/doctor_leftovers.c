@@ -5,6 +5,7 @@
 #include "core/commands/unfinished.h"
 #include "core/doctor/doctor.h"
 #include "core/model/current.h"
+#include "core/model/defdiff.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/trash.h"
@@ -67,6 +68,16 @@ is_recorded(const struct model *m, const struct volume *v, const char *label)
 	return false;
 }
 
+static bool
+has_absent_host(const struct model *m, uint32_t cluster)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster == cluster &&
+		    model_host(m, i)->health != HOST_LIVE)
+			return true;
+	return false;
+}
+
 /* While a host is away, its VMs may be unknown. */
 static void
 check_replica(struct doctor *d, const struct volume *v)
@@ -76,11 +87,7 @@ check_replica(struct doctor *d, const struct volume *v)
 	const struct vm *vm =
 	    vmdisk_existing(d->m, cluster, pool_aside_label(label, v));
 
-	for (uint32_t i = 0; i < model_nhosts(d->m); i++)
-		if (model_host(d->m, i)->cluster == cluster &&
-		    model_host(d->m, i)->health != HOST_LIVE)
-			return;
-	if (!is_recorded(d->m, v, label) &&
+	if (!has_absent_host(d->m, cluster) && !is_recorded(d->m, v, label) &&
 	    (vm == NULL || current_holder(d->m, vm) == v->host))
 		report_on_host(d, v, "replica delete", label,
 		    "the replica of a VM that no longer exists");
@@ -157,6 +164,47 @@ check_record(struct doctor *d, const struct hostcopy *c)
 	    host_name(d, c->host));
 }
 
+/* Whether it names disks, and all of them are missing from that host's pools.
+ */
+static bool
+lacks_disks(const struct model *m, const struct def *def, uint32_t host)
+{
+	char path[DISK_PATH_MAX];
+	bool any = false;
+
+	for (size_t i = 0; i < def->ndisks; i++) {
+		if (!vmdisk_is_own(&def->disks[i]))
+			continue;
+		if (vmdisk_path(path, &def->disks[i], NULL) != 0 ||
+		    !pool_has_directory(m, host, path) ||
+		    vmdisk_volume(m, host, &def->disks[i], NULL) != NULL)
+			return false;
+		any = true;
+	}
+	return any;
+}
+
+/* A host that was away when the VM was deleted still defines it. */
+static void
+check_definitions(struct doctor *d, const struct vm *vm)
+{
+	static const struct fault empty = { TOPIC_LEFTOVERS, GRADE_HINT,
+		"Run `xendeck delete %s`." };
+
+	if (vm->ncopies > 0 || !vm->defined ||
+	    has_absent_host(d->m, vm->cluster) ||
+	    current_newest(d->m, vm) != NULL)
+		return;
+	for (uint32_t i = 0; i < model_nhosts(d->m); i++) {
+		const struct def *def = def_of_vm(d->m, vm, i);
+
+		if (def != NULL && !lacks_disks(d->m, def, i))
+			return;
+	}
+	findings_check(&d->found, true, &empty, vm->name,
+	    "%s is defined, but none of its disks exists.", vm->name);
+}
+
 void
 doctor_leftovers(struct doctor *d)
 {
@@ -178,4 +226,6 @@ doctor_leftovers(struct doctor *d)
 	}
 	for (size_t at = 0; (c = copyindex_next(d->m, NULL, &at)) != NULL;)
 		check_record(d, c);
+	for (size_t i = 0; i < model_nvms(d->m); i++)
+		check_definitions(d, model_vm_at(d->m, i));
 }

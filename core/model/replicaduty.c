@@ -160,6 +160,8 @@ trouble_on(char out[NOTICE_TEXT], const struct model *m, const struct vm *vm,
 	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
 	int64_t ms = age_on(m, vm, host);
 
+	if (!has_current_copy(m, vm) && !is_outdated(m, vm, host))
+		return NULL;
 	if (is_outdated(m, vm, host) && h->health == HOST_LIVE &&
 	    vm_copy_on(vm, host) != NULL)
 		snprintf(out, NOTICE_TEXT,

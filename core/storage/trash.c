@@ -96,9 +96,13 @@ delete_definitions(struct task *t, struct buf *listed, const struct vm *vm,
 		const struct host *h = model_host(m, i);
 		const struct def *d = def_of_vm(m, vm, i);
 
-		if (h->cluster != vm->cluster || h->link != LINK_LIVE)
+		if (h->cluster != vm->cluster)
 			continue;
-		if (replicate_must_demote(m, vm, i))
+		if (h->link != LINK_LIVE)
+			buf_printf(listed,
+			    "\n  not a definition on %s, which is unreachable",
+			    h->name);
+		else if (replicate_must_demote(m, vm, i))
 			rc = delete_outdated(t, listed, vm, i, m, err);
 		else if (d != NULL)
 			rc = delete_definition(t, listed, d, i, label, m, err);

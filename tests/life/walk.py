@@ -69,6 +69,8 @@ class Walk:
 
         That command may ask for another one first. Returns whether there was any advice.
         """
+        result.output = re.sub(r"(replica choose (\w+) --on) HOST",
+                               lambda found: f"{found[1]} {self.truth.named(found[2]).home.name}", result.output)
         commands = advice.commands_in(result)
         if not commands or depth == 0:
             return False
