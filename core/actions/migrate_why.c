@@ -10,6 +10,7 @@
 #include "core/actions/repair.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
+#include "core/model/devreach.h"
 #include "core/model/libvirt.h"
 #include "core/safety/safety.h"
 #include "core/xen/defs.h"
@@ -86,7 +87,9 @@ migrate_judge_here(struct migrate_target *t, const struct passage *p)
 		SAY(BLOCKS, "read-only", "%s.", err.msg);
 	if (libvirt_check(p->m, p->vm->cluster, p->vm->name, &err) != 0)
 		SAY(BLOCKS, "libvirt", "%s.", err.msg);
-	if (p->copy == NULL && !p->live && p->a->with_disks) {
+	if (p->copy == NULL && !p->live && p->a->with_disks &&
+	    (p->a->to == MODEL_NONE ||
+	    devreach_of(p->m, p->vm, p->a->to, NULL) != DEVREACH_SAME)) {
 		SAY(BLOCKS, "not-running", "%s is not running. Its disks move "
 		    "with --pool POOL, or: xendeck relocate %s --to %s.",
 		    p->vm->name, p->vm->name, p->a->to != MODEL_NONE ?

@@ -218,7 +218,8 @@ current_check_superseded(const struct model *m, const struct vm *vm,
 		return -1;
 	if (successor == MODEL_NONE)
 		return 0;
-	if (top != NULL && top->r.role == COPYRECORD_GONE)
+	if (top != NULL &&
+	    (top->r.role == COPYRECORD_GONE || has_lost(m, vm, successor)))
 		return err_set(err, ERR_REFUSED,
 		    "the disks of %.64s on %.64s are outdated; its newer ones "
 		    "on %.64s were deleted or moved",

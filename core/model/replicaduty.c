@@ -6,6 +6,7 @@
 
 #include "core/base/globs.h"
 #include "core/model/current.h"
+#include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 
 enum { RETRY_MS = 60000, GRACE_MS = 60000 };
@@ -144,10 +145,13 @@ late_ms(const struct conf_replica *rule)
 static bool
 has_current_copy(const struct model *m, const struct vm *vm)
 {
-	const struct hostcopy *top = current_newest(m, vm);
-
-	return top == NULL || top->r.role != COPYRECORD_GONE ||
-	    current_successor(m, vm, vm->def_host) == MODEL_NONE;
+	if (current_newest(m, vm) == NULL ||
+	    current_holder(m, vm) != MODEL_NONE)
+		return true;
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (def_of_vm(m, vm, i) != NULL && !is_outdated(m, vm, i))
+			return true;
+	return false;
 }
 
 static const char *

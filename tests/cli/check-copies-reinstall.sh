@@ -16,7 +16,7 @@ again() {
 	round=$1
 	lose_journal
 	for h in alpha beta; do
-		rm -rf /dev/$h/* "$tmp/$h"/{etc,copies,doms/*}
+		rm -rf /dev/"${h:?}"/* "$tmp/${h:?}"/{etc,copies,doms/*}
 		cp -a "$tmp/kept/$h"/* /dev/$h
 		mv /dev/$h/{etc,copies} "$tmp/$h"
 	done

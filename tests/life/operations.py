@@ -229,7 +229,7 @@ def fail_over(walk, host):
     if "what was started or moved there since is unknown" in result.output:
         named += [vm.name for vm in walk.truth.living() if vm.shared]
     if "start its VMs by name" in result.output:
-        named += [vm.name for vm in walk.truth.living()]
+        named += [vm.name for vm in walk.truth.living() if vm.shared or vm.replicas]
     for vm in walk.truth.living():
         if vm.crashed and vm.home is host and not vm.ran_in_round and vm.name in named:
             walk.note("as recommended:")

@@ -144,7 +144,8 @@ class Truth:
         for vm in self.vms:
             found = self.definitions(vm, self.world.live_hosts())
             if vm.deleting:
-                vm.deleted = not found
+                # A host that was away may still define its outdated copy.
+                vm.deleted = not any(host is vm.home or not vm.home.up or vm.shared for host, _, _ in found)
             holders = [(host, definition) for host, _, definition in found
                        if vm.is_current(self.disks_on(vm, host) or {})]
             if holders and vm.home.up and vm.home not in dict(holders):
