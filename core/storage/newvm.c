@@ -409,7 +409,10 @@ add_copy(struct plan *p, struct newvm *n, const struct model *m,
 	struct action a;
 
 	action_init(&a, ACTION_SHUTDOWN, n->moved->id);
-	if (n->moved->ncopies > 0 && action_plan(p, &a, m, err) != 0)
+	if (n->moved->ncopies > 0 &&
+	    (safety_could_restart(m, n->moved, n->moved->host, MODEL_NONE,
+		 err) != 0 ||
+		action_plan(p, &a, m, err) != 0))
 		return -1;
 	if (n->warm)
 		copy_before_shutdown(p, n);
