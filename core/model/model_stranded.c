@@ -165,10 +165,14 @@ has_moved_on(const struct model *m, const struct vm *vm, const struct host *h)
 {
 	const struct notice *ran =
 	    notice_find(m, NOTICE_RAN, vm->cluster, vm->name);
+	const struct hostcopy *top = current_newest(m, vm);
 	uint32_t holder = current_holder(m, vm);
 
 	if (holder == h->id)
 		return false;
+	if (top != NULL && top->r.role == COPYRECORD_GONE &&
+	    copyrecord_has(&top->r.overruled, h->name))
+		return true;
 	if (holder != MODEL_NONE && !devreach_is_shared(m, vm, holder, h->id))
 		return true;
 	for (size_t i = 0; i < vm->ncopies; i++)
