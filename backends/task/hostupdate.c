@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/task/hostcall.h"
+#include "backends/pool/hostcall.h"
 #include "core/base/uuid.h"
 
 enum {

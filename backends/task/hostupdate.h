@@ -1,7 +1,7 @@
 #ifndef BACKENDS_HOSTUPDATE_H
 #define BACKENDS_HOSTUPDATE_H
 
-#include "backends/task/taskrun.h"
+#include "backends/step/taskrun.h"
 
 /* The steps of a rolling update that work on the `host` itself. */
 

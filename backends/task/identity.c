@@ -4,9 +4,9 @@
 
 #include <stdio.h>
 
-#include "backends/task/disk.h"
-#include "backends/task/files.h"
-#include "backends/task/guestsetup.h"
+#include "backends/guestedit/guestsetup.h"
+#include "backends/pool/disk.h"
+#include "backends/step/files.h"
 #include "backends/task/image.h"
 #include "backends/task/patch.h"
 

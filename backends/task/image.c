@@ -10,13 +10,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "backends/task/files.h"
-#include "backends/task/guestfs.h"
-#include "backends/task/guestsetup.h"
-#include "backends/task/seed.h"
-#include "backends/task/sources.h"
+#include "backends/guestedit/guestfs.h"
+#include "backends/guestedit/guestsetup.h"
+#include "backends/guestedit/seed.h"
+#include "backends/source/sources.h"
+#include "backends/step/files.h"
+#include "backends/step/tool.h"
 #include "backends/task/templates.h"
-#include "backends/task/tool.h"
 
 enum {
 	COPY_STALL_MS = 6 * 60 * 60 * 1000, /* a copy reports no progress */

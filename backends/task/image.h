@@ -1,7 +1,7 @@
 #ifndef BACKENDS_IMAGE_H
 #define BACKENDS_IMAGE_H
 
-#include "backends/task/taskrun.h"
+#include "backends/step/taskrun.h"
 
 /* Sparse raw images on the admin machine. */
 

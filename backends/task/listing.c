@@ -7,11 +7,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/task/backups.h"
-#include "backends/task/files.h"
-#include "backends/task/hostcall.h"
+#include "backends/backup/backups.h"
+#include "backends/pool/hostcall.h"
+#include "backends/source/sources.h"
+#include "backends/step/files.h"
 #include "backends/task/hostupdate.h"
-#include "backends/task/sources.h"
 #include "backends/task/templates.h"
 
 enum { AT_ONCE = 32, UNDO_MAX = 4096 };

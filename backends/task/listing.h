@@ -1,7 +1,7 @@
 #ifndef BACKENDS_LISTING_H
 #define BACKENDS_LISTING_H
 
-#include "backends/task/taskrun.h"
+#include "backends/step/taskrun.h"
 
 /* Prints the inventory of core/model/inventory.h: each `list_host` with its
  * `places`, the templates and, if asked for, the backups. */

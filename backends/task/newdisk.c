@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/task/volume.h"
+#include "backends/pool/volume.h"
 #include "backends/task/volumes.h"
 
 int

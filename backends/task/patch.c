@@ -10,8 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/task/disk.h"
-#include "backends/task/files.h"
+#include "backends/pool/disk.h"
+#include "backends/step/files.h"
 #include "backends/task/templates.h"
 #include "core/base/mem.h"
 

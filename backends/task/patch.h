@@ -1,8 +1,8 @@
 #ifndef BACKENDS_PATCH_H
 #define BACKENDS_PATCH_H
 
-#include "backends/task/mover.h"
-#include "backends/task/taskrun.h"
+#include "backends/pool/mover.h"
+#include "backends/step/taskrun.h"
 
 /* Turns a clone of a template into one VM's disk. */
 

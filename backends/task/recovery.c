@@ -8,12 +8,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/task/arrival.h"
-#include "backends/task/files.h"
-#include "backends/task/guests.h"
-#include "backends/task/handover.h"
+#include "backends/backup/boottest.h"
+#include "backends/pool/volume.h"
+#include "backends/replica/arrival.h"
+#include "backends/replica/handover.h"
+#include "backends/step/files.h"
 #include "backends/task/templates.h"
-#include "backends/task/volume.h"
 #include "backends/task/volumes.h"
 #include "core/base/mem.h"
 
@@ -172,7 +172,7 @@ recovery_step_clean(struct taskrun *t, struct err *err)
 	int rc = taskrun_has(t, "mirror") ? mirror_clean(t, err) : 0;
 	const char *path;
 
-	if (guests_end_test(t, err) != 0 || remove_test_disks(t, err) != 0 ||
+	if (boottest_end(t, err) != 0 || remove_test_disks(t, err) != 0 ||
 	    remove_scratch(t, err) != 0 || rc != 0)
 		return -1;
 	path = taskrun_arg(t, "part");

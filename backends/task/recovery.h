@@ -1,7 +1,7 @@
 #ifndef BACKENDS_RECOVERY_H
 #define BACKENDS_RECOVERY_H
 
-#include "backends/task/taskrun.h"
+#include "backends/step/taskrun.h"
 
 /* The steps that end a task. They decide from what the hosts show now, and may
  * run any number of times, at any later date. */

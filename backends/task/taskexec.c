@@ -7,22 +7,22 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "backends/backup/backups.h"
+#include "backends/backup/boottest.h"
 #include "backends/os/groupdir.h"
+#include "backends/pool/snapshots.h"
+#include "backends/replica/handover.h"
+#include "backends/replica/livemove.h"
+#include "backends/replica/record_steps.h"
+#include "backends/replica/replica_steps.h"
 #include "backends/ssh/sshbatch.h"
-#include "backends/task/backups.h"
-#include "backends/task/guests.h"
-#include "backends/task/handover.h"
 #include "backends/task/hostupdate.h"
 #include "backends/task/identity.h"
 #include "backends/task/image.h"
 #include "backends/task/listing.h"
-#include "backends/task/livemove.h"
 #include "backends/task/newdisk.h"
 #include "backends/task/patch.h"
-#include "backends/task/record_steps.h"
 #include "backends/task/recovery.h"
-#include "backends/task/replica_steps.h"
-#include "backends/task/snapshots.h"
 #include "backends/task/templates.h"
 #include "backends/task/volumes.h"
 #include "core/pools/copies.h"
@@ -81,7 +81,7 @@ static const struct row {
 	{ "update_run", hostupdate_step_run, false },
 	{ "update_reboot", hostupdate_step_reboot, false },
 	{ "discard_new", newdisk_step_discard, true },
-	{ "boot", guests_step_boot, false },
+	{ "boot", boottest_step, false },
 	{ TASK_RESUME, snapshots_step_resume, false },
 	{ TASK_SETTLE, recovery_step_settle, true },
 	{ TASK_CLEAN, recovery_step_clean, true },

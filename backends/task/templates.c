@@ -10,14 +10,14 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "backends/backup/permits.h"
+#include "backends/guestedit/guestlook.h"
+#include "backends/guestedit/guestsetup.h"
 #include "backends/os/groupdir.h"
-#include "backends/task/disk.h"
-#include "backends/task/files.h"
-#include "backends/task/guestlook.h"
-#include "backends/task/guestsetup.h"
-#include "backends/task/permits.h"
-#include "backends/task/sources.h"
-#include "backends/task/unpack.h"
+#include "backends/pool/disk.h"
+#include "backends/source/sources.h"
+#include "backends/source/unpack.h"
+#include "backends/step/files.h"
 #include "core/base/hash.h"
 
 enum { INFO_MAX = 4096 };

@@ -1,7 +1,7 @@
 #ifndef BACKENDS_TEMPLATES_H
 #define BACKENDS_TEMPLATES_H
 
-#include "backends/task/taskrun.h"
+#include "backends/step/taskrun.h"
 
 /* Templates: TEMPLATES/NAME/disk.raw, any further disks, and info. A new one is
  * built in the draft directory TEMPLATES/.TOKEN. */

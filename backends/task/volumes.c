@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/task/backups.h"
-#include "backends/task/disk.h"
+#include "backends/backup/backups.h"
+#include "backends/pool/disk.h"
+#include "backends/pool/volume.h"
 #include "backends/task/templates.h"
-#include "backends/task/volume.h"
 
 static struct disk
 disk_of(struct taskrun *t, const char *host, const char *path,

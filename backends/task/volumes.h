@@ -1,7 +1,7 @@
 #ifndef BACKENDS_VOLUMES_H
 #define BACKENDS_VOLUMES_H
 
-#include "backends/task/taskrun.h"
+#include "backends/step/taskrun.h"
 
 /* The steps on the volume `path` of `host`. */
 

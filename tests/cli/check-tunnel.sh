@@ -5,7 +5,7 @@ cd "$(dirname "$0")/../.." || exit 1
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 export GATE_ROOT=$tmp
-tunnel=backends/task/tunnel.sh
+tunnel=backends/replica/tunnel.sh
 bad=0
 
 fail() {

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/task/fstab.h"
+#include "backends/guestedit/fstab.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

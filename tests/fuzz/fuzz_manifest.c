@@ -3,7 +3,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "backends/task/manifest.h"
+#include "backends/backup/manifest.h"
 #include "core/base/mem.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);

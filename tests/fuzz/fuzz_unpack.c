@@ -6,8 +6,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "backends/task/files.h"
-#include "backends/task/unpack.h"
+#include "backends/source/unpack.h"
+#include "backends/step/files.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/task/sniff.h"
-#include "backends/task/vmdk.h"
+#include "backends/source/sniff.h"
+#include "backends/source/vmdk.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/task/xva.h"
+#include "backends/source/xva.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -32,9 +32,9 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "Xen's headers outside the agent"
 	inc 'libssh2' core backends tui | grep -v '^backends/ssh/ssh[a-z]*\.[ch]:' |
 	    complain "libssh2 outside backends/ssh*"
-	inc 'openssl' core backends tui | grep -vE '^backends/(ssh/sshkey|task/digest)\.c:' |
+	inc 'openssl' core backends tui | grep -vE '^backends/(ssh/sshkey|step/digest)\.c:' |
 	    complain "libcrypto outside sshkey.c and digest.c"
-	inc 'xxhash' core backends tui | grep -v '^backends/task/digest\.c:' |
+	inc 'xxhash' core backends tui | grep -v '^backends/step/digest\.c:' |
 	    complain "libxxhash outside digest.c"
 	inc 'libconfig' core backends tui | grep -v '^backends/config/confread\.c:' |
 	    complain "libconfig outside backends/config/confread.c"
@@ -42,14 +42,14 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "SQLite outside backends/journal* and spandb.c"
 	inc 'libpq' core backends tui | grep -v '^backends/monitor/spandb\.c:' |
 	    complain "libpq outside spandb.c"
-	inc 'libxml' core backends tui | grep -vE '^backends/(observe/crmxml|task/xmltree)\.c:' |
+	inc 'libxml' core backends tui | grep -vE '^backends/(observe/crmxml|source/xmltree)\.c:' |
 	    complain "libxml2 outside crmxml.c and xmltree.c"
-	inc 'archive|zlib' core backends tui | grep -vE '^backends/task/(unarchive|guestinitrd)\.c:' |
+	inc 'archive|zlib' core backends tui | grep -vE '^backends/(source/unarchive|guestedit/guestinitrd)\.c:' |
 	    complain "libarchive or zlib outside unarchive.c and guestinitrd.c"
 	inc 'vterm' core backends tui | grep -v '^tui/term/emulator\.c:' |
 	    complain "libvterm outside tui/term/emulator.c"
 	inc 'json' core backends tui | grep -vE '^backends/[a-z]+/(wire|xljson|journal|borg)[a-z_]*\.[ch]:' |
 	    complain "json-c outside backends/wire*, xljson, journal* and borg.c"
-	inc 'libnbd' core backends tui | grep -v '^backends/task/disk_nbd\.c:' |
+	inc 'libnbd' core backends tui | grep -v '^backends/pool/disk_nbd\.c:' |
 	    complain "libnbd outside disk_nbd.c"
 } | { ! grep .; }

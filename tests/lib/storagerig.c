@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "backends/config/confread.h"
-#include "backends/task/files.h"
+#include "backends/step/files.h"
 #include "backends/task/taskexec.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/task/files.h"
+#include "backends/step/files.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/model/defdiff.h"

@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "backends/task/files.h"
+#include "backends/step/files.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/model/notice.h"

@@ -10,8 +10,10 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include "backends/backup/permits.h"
 #include "backends/guest/consremote.h"
 #include "backends/guest/vnctunnel.h"
+#include "backends/guestedit/appliance.h"
 #include "backends/journal/journal.h"
 #include "backends/observe/remote.h"
 #include "backends/os/groupdir.h"
@@ -20,10 +22,8 @@
 #include "backends/sim/simcons.h"
 #include "backends/sim/simpast.h"
 #include "backends/ssh/trust.h"
-#include "backends/task/appliance.h"
-#include "backends/task/permits.h"
+#include "backends/step/tool.h"
 #include "backends/task/taskexec.h"
-#include "backends/task/tool.h"
 #include "backends/wire/wire.h"
 #include "core/base/mem.h"
 #include "core/model/notice.h"

@@ -206,7 +206,7 @@ bool wiring_has_tool(const char *name);
 
 /* Gives the open file to the group of its directory, if that is shared. */
 void wiring_share_file(int fd, const char *path);
-/* Whether this user may use the plan's files: backends/task/permits.h. */
+/* Whether this user may use the plan's files: backends/backup/permits.h. */
 struct plan;
 int wiring_permits(const struct conf *conf, const struct plan *p, bool stores,
     struct err *err);

@@ -10,10 +10,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "backends/task/files.h"
+#include "backends/source/rootfs.h"
+#include "backends/step/files.h"
+#include "backends/step/tool.h"
 #include "backends/task/image.h"
-#include "backends/task/rootfs.h"
-#include "backends/task/tool.h"
 
 #define IMAGE    "task-00000001/disk"
 #define TARBALL  "kind=image\nsource=root.tar\n"

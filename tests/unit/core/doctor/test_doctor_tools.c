@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/task/tool.h"
+#include "backends/step/tool.h"
 #include "core/base/mem.h"
 #include "core/doctor/doctor.h"
 #include "tests/lib/file.h"

@@ -1,0 +1,175 @@
+/* Finds the repositories in a store, which borg itself cannot do. A login that
+ * allows only `borg serve` ignores our command, so the answer counts only
+ * between its two sentinels. */
+#include "backends/backup/backup_browse.h"
+
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backends/backup/permits.h"
+#include "backends/os/argvcopy.h"
+#include "backends/step/files.h"
+
+#define BEGIN "xendeck-begin"
+#define END   "xendeck-end"
+
+enum { BROWSE_MS = 60 * 1000, SSH_FAILED = 255 };
+
+/* A directory that this user may not enter counts as a repository. */
+static int
+browse_local(struct repository_names *vms, struct taskrun *t, const char *top,
+    struct err *err)
+{
+	struct repository_names all = { 0 };
+
+	repository_share_store(t);
+	if (permits_check_read(t, taskrun_store(t), top, err) != 0)
+		return -1;
+	if (access(taskrun_text(t, "%s/.", top), R_OK) != 0 && errno != ENOENT)
+		return files_fail("read", top, err);
+	repository_add_entries(&all, t, top);
+	for (size_t i = 0; i < all.n; i++)
+		if (access(taskrun_text(t, "%s/%s/config", top, all.v[i]),
+			F_OK) == 0 ||
+		    (errno == EACCES && strcmp(all.v[i], "lost+found") != 0))
+			repository_add_name(vms, t, all.v[i]);
+	return 0;
+}
+
+/* Splits as borg does, by Python's shlex: quotes, but no expansions. */
+static char **
+split_command(struct taskrun *t, const char *s)
+{
+	char **argv = argvcopy_new((const char *const[]){ NULL });
+	char *word = arena_alloc(&t->mem, strlen(s) + 1);
+
+	for (s += strspn(s, " \t\n"); *s != '\0'; s += strspn(s, " \t\n")) {
+		char quote = '\0', *end = word;
+
+		for (; *s != '\0' &&
+		     (quote != '\0' || strchr(" \t\n", *s) == NULL);
+		     s++) {
+			if (*s == quote)
+				quote = '\0';
+			else if (quote == '\0' && (*s == '\'' || *s == '"'))
+				quote = *s;
+			else if (*s == '\\' && s[1] != '\0' &&
+			    (quote == '\0' ||
+				(quote == '"' && strchr("\"\\", s[1]) != NULL)))
+				*end++ = *++s;
+			else
+				*end++ = *s;
+		}
+		*end = '\0';
+		argv = argvcopy_add(argv, word);
+	}
+	return argv;
+}
+
+/* For "[USER@]HOST[:PORT]", as borg passes it to ssh. */
+static char **
+add_login(char **argv, char *login)
+{
+	char *colon = strrchr(login, ':'), *end = login;
+
+	if (colon != NULL && strchr(colon, ']') == NULL) {
+		*colon = '\0';
+		argv = argvcopy_add(argvcopy_add(argv, "-p"), colon + 1);
+	}
+	for (const char *s = login; *s != '\0'; s++)
+		if (*s != '[' && *s != ']')
+			*end++ = *s;
+	*end = '\0';
+	return argvcopy_add(argv, login);
+}
+
+static void
+take_answer(struct repository_names *vms, struct taskrun *t, char *text)
+{
+	char *end, *rest;
+
+	text = strstr(text, BEGIN "\n");
+	end = text != NULL ? strstr(text, "\n" END "\n") : NULL;
+	if (end == NULL)
+		return;
+	end[1] = '\0';
+	for (char *line = strtok_r(text + sizeof BEGIN, "\n", &rest);
+	     line != NULL; line = strtok_r(NULL, "\n", &rest)) {
+		char *slash = strchr(line, '/');
+
+		if (slash == NULL || slash == line || line[0] == '.' ||
+		    strcmp(slash, "/config") != 0)
+			continue;
+		*slash = '\0';
+		repository_add_name(vms, t, line);
+	}
+}
+
+/* Whether ls has printed that error. A login may print others. */
+static bool
+is_denial(const char *errors)
+{
+	const char *ls = strstr(errors, "ls: ");
+	const char *cause = ls != NULL ? strstr(ls, "Permission denied") : NULL;
+
+	return cause != NULL && cause < ls + strcspn(ls, "\n");
+}
+
+static int
+browse_remote(struct repository_names *vms, struct taskrun *t, char *login,
+    const char *path, struct err *err)
+{
+	char **argv = add_login(split_command(t, borg_rsh()), login);
+	struct tool ssh;
+	struct buf out;
+	int rc;
+
+	argv = argvcopy_add(argv,
+	    taskrun_text(t,
+		"env LC_ALL=C ls -- '%s' >/dev/null; echo " BEGIN
+		"; cd '%s' && ls -d -- */config; echo " END,
+		path, path));
+	buf_init(&out, TOOL_OUTPUT_MAX);
+	rc = tool_start(&ssh, "the backup store is unreachable",
+	    (const char *const *)argv, SPAWN_PIPES, err);
+	ssh.stall_ms = BROWSE_MS;
+	if (rc == 0 && tool_finish(&ssh, &out, err) != 0 &&
+	    (ssh.status < 0 || ssh.status == SSH_FAILED))
+		rc = -1;
+	if (rc == 0 && ssh.errors.len > 0 && is_denial(ssh.errors.p))
+		rc = err_set(err, ERR_FAILED,
+		    "cannot read the backup store %s: Permission denied",
+		    taskrun_store(t));
+	if (rc == 0 && out.len > 0)
+		take_answer(vms, t, out.p);
+	buf_free(&out);
+	tool_free(&ssh);
+	argvcopy_free(argv);
+	return rc;
+}
+
+int
+backup_browse(struct repository_names *vms, struct taskrun *t,
+    const char *cluster, struct err *err)
+{
+	const char *top = taskrun_text(t, "%s/%s", taskrun_store(t), cluster);
+	const char *login, *path;
+
+	if (top[0] == '/')
+		return browse_local(vms, t, top, err);
+	/* Braces are borg's placeholders, and a quote would end ours. */
+	if (strncmp(top, "ssh://", 6) != 0 || strpbrk(top, "{'") != NULL)
+		return 0;
+	login = top + 6;
+	path = login + strcspn(login, "/");
+	if (login[0] == '-' || path == login)
+		return 0;
+	/* Both of these begin at the home directory. */
+	if (strncmp(path, "/./", 3) == 0 || strncmp(path, "/~/", 3) == 0)
+		top = taskrun_text(t, "./%s", path + 3);
+	else
+		top = path;
+	return browse_remote(vms, t,
+	    arena_strndup(&t->mem, login, (size_t)(path - login)), top, err);
+}

@@ -1,0 +1,292 @@
+/* Decides what a backup must read. The record of the last one is removed before
+ * borg runs and written after the manifest, so any failure costs a full read.
+ */
+#include "backends/backup/backup_changes.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "backends/backup/backup_feed.h"
+#include "backends/backup/backup_read.h"
+#include "backends/pool/changes.h"
+#include "backends/pool/disk.h"
+#include "backends/pool/shelf.h"
+#include "backends/pool/volume.h"
+#include "backends/step/files.h"
+#include "core/base/units.h"
+#include "core/pools/marks.h"
+
+struct store {
+	struct repository *r;
+	struct taskrun *t;
+	const char *id, *host, *path, *vdev;
+	struct look snapshot;
+	struct segments segments;
+	struct ranges read;
+	struct backup_feed feed;
+};
+
+static const char *
+record_of(const struct repository *r, const char *vdev)
+{
+	return repository_cache_file(r, taskrun_text(r->t, "%s.base", vdev));
+}
+
+static int
+load_record(struct store *s, struct err *why)
+{
+	const char *file = record_of(s->r, s->vdev);
+	struct buf text;
+	int rc;
+
+	if (access(file, F_OK) != 0 && errno == ENOENT)
+		return err_set(why, ERR_FAILED,
+		    "this machine has no record of a complete last backup");
+	buf_init(&text, SIZE_MAX / 4);
+	rc = files_read(&text, file, why);
+	if (rc == 0)
+		rc = segments_read(&s->segments, text.len > 0 ? text.p : "",
+		    why);
+	buf_free(&text);
+	return rc;
+}
+
+static int
+list_changes(struct store *s, struct err *why)
+{
+	struct ranges before, after, changed;
+	struct look base;
+	int rc;
+
+	if (taskrun_has(s->t, "full"))
+		return err_set(why, ERR_FAILED, "--full was given");
+	if (load_record(s, why) != 0 ||
+	    volume_look(&base, s->t, s->host, s->segments.mark, "raw", why) !=
+		0)
+		return -1;
+	if (!base.present || !base.valid ||
+	    strcmp(base.id, s->segments.mark_id) != 0)
+		return err_set(why, ERR_FAILED,
+		    "%s lacks the snapshot of the last backup", s->host);
+	if (s->segments.disk_bytes != s->snapshot.bytes)
+		return err_set(why, ERR_FAILED, "its size has changed");
+	segments_data(&before, &s->segments);
+	rc = changes_since(&changed, &after, &before, s->t, s->host, s->path,
+	    s->segments.mark, why);
+	if (rc == 0)
+		segments_cover(&s->read, &s->segments, &changed);
+	ranges_free(&before);
+	ranges_free(&after);
+	ranges_free(&changed);
+	return rc;
+}
+
+/* A time must never come twice, or borg would take new data for old. */
+static int
+feed(struct store *s, struct err *err)
+{
+	int64_t now_s = time(NULL), last_s = segments_newest_s(&s->segments);
+
+	last_s = s->feed.now_s > last_s ? s->feed.now_s : last_s;
+	s->feed.now_s = now_s > last_s ? now_s : last_s + 1;
+	if (unlink(record_of(s->r, s->vdev)) == 0 ?
+		files_sync(s->r->cache, err) != 0 :
+		errno != ENOENT &&
+		    files_fail("remove", record_of(s->r, s->vdev), err) != 0)
+		return -1;
+	return backup_feed(&s->feed, err);
+}
+
+static int
+read_all(struct store *s, const struct err *why, struct err *err)
+{
+	if (segments_newest_s(&s->segments) > s->feed.now_s)
+		s->feed.now_s = segments_newest_s(&s->segments);
+	segments_free(&s->segments);
+	ranges_free(&s->read);
+	if (tool_check_cancel(err) != 0 ||
+	    (s->feed.stored &&
+		repository_run(s->r, TOOL_ARGV("delete", s->feed.archive), NULL,
+		    NULL, BORG_LONG_MS, err) != 0) ||
+	    segments_init(&s->segments, s->snapshot.bytes, err) != 0)
+		return -1;
+	ranges_whole(&s->read, s->snapshot.bytes);
+	s->segments.whole_s = time(NULL);
+	if (feed(s, err) != 0)
+		return -1;
+	printf("read all of %s: %s\n", s->vdev, why->msg);
+	return 0;
+}
+
+/* Both are read in full, each on its own machine. */
+static int
+compare(struct store *s, struct err *err)
+{
+	struct manifest_entry entry = { .bytes = s->segments.disk_bytes };
+	const char *sum =
+	    hostcall_with(s->t, s->host, TOOL_ARGV("sum", s->path),
+		(struct hostcall_how){ .bytes = entry.bytes }, err);
+	time_t since = s->segments.whole_s;
+	char date[32];
+	struct tm tm;
+
+	snprintf(entry.vdev, sizeof entry.vdev, "%s", s->vdev);
+	segments_sum(entry.sum, &s->segments);
+	if (sum == NULL)
+		return -1;
+	if (strcmp(sum + strcspn(sum, " "), strchr(entry.sum, ' ')) != 0)
+		return err_set(err, ERR_FAILED, "%s could not read all of %s",
+		    s->host, s->vdev);
+	if (strcmp(sum, entry.sum) != 0) {
+		strftime(date, sizeof date, "%Y-%m-%d", gmtime_r(&since, &tm));
+		return err_set(err, ERR_FAILED,
+		    "the backup of %s differs from the disk, and so may those "
+		    "since %s; run the backup again, which reads all of it",
+		    s->vdev, date);
+	}
+	s->segments.whole_s = time(NULL);
+	return backup_read_check(s->r, s->id, &entry, err);
+}
+
+static bool
+is_comparison_due(const struct store *s)
+{
+	int64_t every_ms = taskrun_number(s->t, "compare_ms");
+	int64_t age_s = time(NULL) - s->segments.whole_s;
+
+	return every_ms > 0 && (age_s < 0 || age_s * 1000 >= every_ms);
+}
+
+static int
+store(struct store *s, struct err *err)
+{
+	char size[UNITS_TEXT], all[UNITS_TEXT];
+	struct err why;
+
+	if (list_changes(s, &why) != 0)
+		return read_all(s, &why, err);
+	if (feed(s, &why) != 0) {
+		*err = why;
+		return s->feed.forgotten ? read_all(s, &why, err) : -1;
+	}
+	if (is_comparison_due(s) && compare(s, err) != 0)
+		return -1;
+	printf("read the changed %s of %s (%s)\n",
+	    units_text_kb(size, ranges_bytes(&s->read) / 1024), s->vdev,
+	    units_text_kb(all, s->snapshot.bytes / 1024));
+	return 0;
+}
+
+static const char *
+draft_of(struct taskrun *t, const char *vdev, struct err *err)
+{
+	return taskrun_path(t, taskrun_text(t, "base.%s", vdev), err);
+}
+
+static int
+write_draft(struct store *s, struct err *err)
+{
+	const char *file = draft_of(s->t, s->vdev, err);
+	struct buf text;
+	int rc;
+
+	snprintf(s->segments.mark, sizeof s->segments.mark, "%s",
+	    taskrun_arg(s->t, "base"));
+	snprintf(s->segments.mark_id, sizeof s->segments.mark_id, "%s",
+	    s->snapshot.id);
+	buf_init(&text, SIZE_MAX / 4);
+	segments_put(&text, &s->segments);
+	rc = file != NULL ? files_write(file, text.p, text.len, err) : -1;
+	buf_free(&text);
+	return rc;
+}
+
+/* A disk that no guest has open has no snapshot yet. */
+static int
+find_snapshot(struct store *s, struct err *err)
+{
+	const char *disk = taskrun_arg(s->t, "origin");
+
+	if ((taskrun_has(s->t, "unmarked") &&
+		changes_mark(s->t, s->host, disk, s->path, err) != 0) ||
+	    volume_look(&s->snapshot, s->t, s->host, s->path, "raw", err) != 0)
+		return -1;
+	return s->snapshot.present ?
+	    0 :
+	    err_set(err, ERR_FAILED, "the snapshot of %s is missing", disk);
+}
+
+int64_t
+backup_changes_store(struct repository *r, const char *id,
+    const char *const *options, struct mover *m, struct err *err)
+{
+	struct store s = { .r = r,
+		.t = r->t,
+		.id = id,
+		.host = taskrun_arg(r->t, "host"),
+		.path = taskrun_arg(r->t, "path"),
+		.vdev = taskrun_arg(r->t, "vdev") };
+	int64_t bytes = -1;
+
+	s.feed = (struct backup_feed){ .repository = r,
+		.archive = repository_archive(r, id, s.vdev),
+		.options = options,
+		.segments = &s.segments,
+		.read = &s.read };
+	if (find_snapshot(&s, err) == 0 && store(&s, err) == 0 &&
+	    write_draft(&s, err) == 0) {
+		bytes = s.segments.disk_bytes;
+		segments_sum(m->sum, &s.segments);
+		ranges_free(&s.read);
+		segments_data(&s.read, &s.segments);
+		m->data_bytes = ranges_bytes(&s.read);
+	}
+	segments_free(&s.segments);
+	ranges_free(&s.read);
+	return bytes;
+}
+
+/* `base` is "" if the pool is too full for one. */
+static int
+keep(struct repository *r, const char *vdev, const char *disk,
+    const char *snapshot, const char *base, struct err *err)
+{
+	struct taskrun *t = r->t;
+	const char *host = taskrun_arg(t, "host");
+	const char *draft = draft_of(t, vdev, err);
+	struct shelf s;
+
+	if (draft == NULL || shelf_read(&s, t, host, disk, err) != 0 ||
+	    shelf_sweep(&s, t, MARKS_BACKUP, NULL, NULL, err) != 0)
+		return -1;
+	if (base[0] == '\0')
+		return err_set(err, ERR_FAILED, "its pool is over 90 %% full");
+	if (volume_rename(t, host, snapshot, base, NULL, err) != 0)
+		return -1;
+	return rename(draft, record_of(r, vdev)) == 0 ?
+	    0 :
+	    files_fail("keep", draft, err);
+}
+
+const char *
+backup_changes_keep(struct repository *r)
+{
+	const char *at = r->t->args, *vdev, *remark = "";
+
+	while ((vdev = taskrun_next(r->t, &at, "keep")) != NULL) {
+		const char *disk = taskrun_next(r->t, &at, "keep_of");
+		const char *snapshot = taskrun_next(r->t, &at, "keep_from");
+		const char *base = taskrun_next(r->t, &at, "keep_as");
+		struct err why;
+
+		if (base != NULL &&
+		    keep(r, vdev, disk, snapshot, base, &why) != 0)
+			remark = taskrun_text(r->t,
+			    "; the next one reads all of %s: %s", vdev,
+			    why.msg);
+	}
+	return remark;
+}

@@ -1,0 +1,209 @@
+/* A disk of a backup as a source of the mover, and its extraction to a file. */
+#include "backends/backup/backup_read.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <libgen.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "backends/backup/backups.h"
+#include "backends/pool/disk.h"
+#include "backends/step/files.h"
+#include "core/base/mem.h"
+
+struct archive_source {
+	struct source source;
+	struct repository repository;
+	struct tool borg;
+	const char *sum;
+	int64_t got;
+	bool whole; /* borg has succeeded, and the length is right */
+};
+
+static int
+read_failed(struct archive_source *a, struct err *err)
+{
+	borg_explain(&a->borg, &a->repository.fault, err);
+	return err_prefix(err, "cannot read the backup");
+}
+
+static int
+wrong_length(struct archive_source *a, struct err *err)
+{
+	a->repository.fault = BORG_DAMAGED;
+	return err_set(err, ERR_FAILED,
+	    "cannot read the backup: %s does not have the expected %" PRId64
+	    " bytes",
+	    a->source.name, a->source.bytes);
+}
+
+/* Too little data is damage only if borg has succeeded. */
+static int
+reach_end(struct archive_source *a, struct err *err)
+{
+	char extra;
+	ssize_t n;
+
+	if (a->whole)
+		return 0;
+	n = tool_read(&a->borg, &extra, 1, err);
+	if (n < 0 || (n == 0 && tool_finish(&a->borg, NULL, err) != 0))
+		return read_failed(a, err);
+	if (n > 0 || a->got != a->source.bytes)
+		return wrong_length(a, err);
+	a->whole = true;
+	return 0;
+}
+
+static ssize_t
+source_read(struct source *s, int64_t *offset, void *data, size_t n,
+    struct err *err)
+{
+	struct archive_source *a = (struct archive_source *)s;
+	uint64_t left = (uint64_t)(s->bytes - a->got);
+	ssize_t got =
+	    tool_read(&a->borg, data, n < left ? n : (size_t)left, err);
+
+	*offset = a->got;
+	if (got < 0)
+		return read_failed(a, err);
+	a->got += got;
+	return got > 0 ? got : reach_end(a, err);
+}
+
+static int
+source_finish(struct source *s, char sum[CKSUM_TEXT], struct err *err)
+{
+	struct archive_source *a = (struct archive_source *)s;
+
+	snprintf(sum, CKSUM_TEXT, "%s", a->sum);
+	return reach_end(a, err);
+}
+
+static void
+source_free(struct source *s)
+{
+	struct archive_source *a = (struct archive_source *)s;
+
+	tool_free(&a->borg);
+	repository_close(&a->repository);
+	x_free(a);
+}
+
+static struct archive_source *
+source_new(int64_t bytes, const char *sum)
+{
+	struct archive_source *a = x_calloc(1, sizeof *a);
+
+	a->source = (struct source){ .bytes = bytes,
+		.read = source_read,
+		.finish = source_finish,
+		.free = source_free };
+	a->repository.lock = -1;
+	a->borg = TOOL_NONE;
+	a->sum = sum;
+	return a;
+}
+
+static int
+source_start(struct archive_source *a, const char *id, const char *vdev,
+    struct err *err)
+{
+	a->source.name =
+	    taskrun_text(a->repository.t, "%s of backup %s", vdev, id);
+	if (a->source.bytes <= 0)
+		return err_set(err, ERR_FAILED, "the backup has no disk %s",
+		    vdev);
+	return borg_start(&a->borg,
+	    TOOL_ARGV("extract", "--stdout",
+		repository_archive(&a->repository, id, vdev)),
+	    err);
+}
+
+struct source *
+backups_source(struct taskrun *t, struct err *err)
+{
+	struct archive_source *a =
+	    source_new(taskrun_number(t, "bytes"), taskrun_arg(t, "sum"));
+
+	if (repository_open(&a->repository, t, false, err) == 0 &&
+	    source_start(a, taskrun_arg(t, "backup"), taskrun_arg(t, "vdev"),
+		err) == 0)
+		return &a->source;
+	source_free(&a->source);
+	return NULL;
+}
+
+int
+backup_read_check(struct repository *r, const char *id,
+    const struct manifest_entry *d, struct err *err)
+{
+	struct archive_source *a = source_new(d->bytes, d->sum);
+	struct mover m = { 0 };
+	int rc;
+
+	a->repository = (struct repository){
+		.t = r->t, .location = r->location, .lock = -1
+	};
+	rc = source_start(a, id, d->vdev, err);
+	if (rc == 0)
+		rc = mover_copy(&m, &a->source, NULL, err);
+	r->fault = m.mismatch && a->whole ? BORG_DAMAGED : a->repository.fault;
+	source_free(&a->source);
+	return rc;
+}
+
+/* Never replaces the file. Where there are no hard links, as on exFAT, an
+ * exclusive create claims the name. */
+static int
+publish(struct taskrun *t, const char *part, const char *file, struct err *err)
+{
+	int fd = -1, r;
+
+	if (chmod(part, 0400) != 0 && errno != EPERM)
+		return err_set(err, ERR_FAILED, "cannot make %s read-only: %s",
+		    part, strerror(errno));
+	r = link(part, file);
+	if (r == 0)
+		unlink(part);
+	else if (errno != EEXIST &&
+	    (fd = open(file, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0400)) >=
+		0)
+		r = rename(part, file);
+	if (r != 0)
+		files_fail("create", file, err);
+	spawn_close_fd(&fd);
+	return r != 0 ? -1 :
+			files_sync(dirname(arena_strdup(&t->mem, file)), err);
+}
+
+int
+backups_step_extract(struct taskrun *t, struct err *err)
+{
+	const char *file = taskrun_arg(t, "file");
+	const char *part =
+	    taskrun_text(t, "%s.%s", file, taskrun_arg(t, "token"));
+	struct mover m = { .kb_s = t->conf->backup_kb_s };
+	struct source *from;
+	struct sink *to;
+	struct stat st;
+	int rc;
+
+	if (lstat(file, &st) == 0)
+		return err_set(err, ERR_FAILED, "%s exists already", file);
+	from = backups_source(t, err);
+	if (from == NULL)
+		return -1;
+	to = disk_file_sink(part, from->bytes, err);
+	rc = to != NULL ? mover_copy(&m, from, to, err) : -1;
+	mover_free_sink(to);
+	mover_free_source(from);
+	if (rc != 0 || publish(t, part, file, err) != 0)
+		return -1;
+	printf("%s is a read-only image of %s\n", file, taskrun_arg(t, "vdev"));
+	return 0;
+}

@@ -1,0 +1,353 @@
+/* The steps that make a backup: open, store for each disk, and commit. Until
+ * commit has written the manifest, the archives are no backup, and the next
+ * prune deletes them. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "backends/backup/backup_changes.h"
+#include "backends/backup/backup_host.h"
+#include "backends/backup/backups.h"
+#include "backends/backup/manifest.h"
+#include "backends/pool/hostcall.h"
+#include "backends/pool/snapshots.h"
+
+struct archive_sink {
+	struct sink sink;
+	struct tool borg;
+};
+
+static bool
+is_in_use(const struct repository *r, const char *id)
+{
+	for (size_t i = 0; i < r->archives.n; i++)
+		if (strncmp(r->archives.v[i].name, id, strlen(id)) == 0)
+			return true;
+	return false;
+}
+
+static int
+note_id(const struct repository *r, struct err *err)
+{
+	time_t when = time(NULL);
+	char id[32];
+	struct tm tm;
+
+	do {
+		strftime(id, sizeof id, "%Y%m%dT%H%M%SZ", gmtime_r(&when, &tm));
+		when++;
+	} while (is_in_use(r, id));
+	return taskrun_note(r->t, "backup id", id, err);
+}
+
+static int
+note_definition(struct taskrun *t, struct err *err)
+{
+	const char *text = hostcall(t, taskrun_arg(t, "def_host"),
+	    TOOL_ARGV("cat", taskrun_arg(t, "def")), err);
+
+	return text != NULL ? taskrun_note(t, "backup def", text, err) : -1;
+}
+
+int
+backups_step_open(struct taskrun *t, struct err *err)
+{
+	struct repository r;
+	int rc = -1;
+
+	if (repository_open(&r, t, false, err) == 0 &&
+	    repository_prepare(&r, err) == 0 && note_definition(t, err) == 0)
+		rc = note_id(&r, err);
+	repository_close(&r);
+	return rc;
+}
+
+/* The note "backup KEY"; NULL and why. */
+static const char *
+recall(struct taskrun *t, const char *key, struct err *err)
+{
+	const char *value;
+
+	if (taskrun_recall(t, taskrun_text(t, "backup %s", key), &value, err) !=
+	    0)
+		return NULL;
+	if (value == NULL)
+		err_set(err, ERR_FAILED,
+		    "the job has lost its note \"%s\"; run the backup again",
+		    key);
+	return value;
+}
+
+static int
+sink_failed(const struct archive_sink *a, struct err *err)
+{
+	enum borg_fault fault;
+
+	borg_explain(&a->borg, &fault, err);
+	return -1;
+}
+
+static int
+sink_write(struct sink *s, int64_t offset, const void *data, size_t n,
+    struct err *err)
+{
+	struct archive_sink *a = (struct archive_sink *)s;
+
+	(void)offset;
+	return tool_write(&a->borg, data, n, err) == 0 ? 0 :
+							 sink_failed(a, err);
+}
+
+static int
+sink_finish(struct sink *s, char sum[CKSUM_TEXT], struct err *err)
+{
+	struct archive_sink *a = (struct archive_sink *)s;
+
+	sum[0] = '\0';
+	return tool_finish(&a->borg, NULL, err) == 0 ? 0 : sink_failed(a, err);
+}
+
+#define CREATE_OPTIONS(bytes)                                                  \
+	"--lock-wait=30", "--checkpoint-interval=0", "--compression=zstd,3",   \
+	    chunker_for(bytes)
+
+/* Larger chunks keep borg's index small for a large disk. */
+static const char *
+chunker_for(int64_t bytes)
+{
+	return bytes > (int64_t)256 << 30 ? "--chunker-params=fixed,1048576" :
+					    "--chunker-params=fixed,262144";
+}
+
+/* Returns the disk's size; -1 and why. */
+static int64_t
+stream(struct repository *r, const struct disk *d, const char *archive,
+    struct mover *m, struct err *err)
+{
+	struct archive_sink to = {
+		.sink = { .write = sink_write, .finish = sink_finish },
+		.borg = TOOL_NONE,
+	};
+	struct source *from = disk_source(r->t, d, err);
+	int64_t bytes = -1;
+
+	if (from != NULL &&
+	    borg_start(&to.borg,
+		TOOL_ARGV("create", CREATE_OPTIONS(from->bytes), archive, "-"),
+		err) == 0) {
+		to.borg.stall_ms = BORG_CREATE_MS;
+		if (mover_copy(m, from, &to.sink, err) == 0)
+			bytes = from->bytes;
+	}
+	tool_free(&to.borg);
+	mover_free_source(from);
+	return bytes;
+}
+
+/* As stream, by the cheaper way. */
+static int64_t
+copy_disk(struct repository *r, const struct disk *d, const char *archive,
+    struct mover *m, struct err *err)
+{
+	int able = backup_host_is_able(r, d, err);
+	int64_t bytes;
+
+	if (able <= 0)
+		return able < 0 ? -1 : stream(r, d, archive, m, err);
+	bytes = disk_size(r->t, d, err);
+	if (bytes < 0 ||
+	    backup_host_store(r, d, bytes, archive,
+		TOOL_ARGV(CREATE_OPTIONS(bytes)), m->sum, err) != 0)
+		return -1;
+	return bytes;
+}
+
+/* borg reuses a damaged chunk without noticing. */
+static int
+check_reused_chunks(struct repository *r, const char *archive, struct err *err)
+{
+	if (access(repository_cache_file(r, "damaged"), F_OK) != 0 ||
+	    repository_run(r, TOOL_ARGV("extract", "--dry-run", archive), NULL,
+		NULL, BORG_LONG_MS, err) == 0)
+		return 0;
+	if (r->fault == BORG_DAMAGED)
+		err_set(err, ERR_FAILED,
+		    "%s is damaged; run borg check --repair on it",
+		    r->location);
+	return -1;
+}
+
+/* Notes the fields of the disk's two lines in the manifest, after its vdev. */
+static int
+note_disk(struct taskrun *t, int64_t bytes, const struct mover *m,
+    struct err *err)
+{
+	const char *vdev = taskrun_arg(t, "vdev");
+	char *origin = arena_strdup(&t->mem, taskrun_arg(t, "origin"));
+
+	/* Format 1 has no escapes. */
+	for (char *s = origin; (s = strpbrk(s, "\t\n")) != NULL;)
+		*s = '?';
+	if (taskrun_note(t, taskrun_text(t, "backup sum %s", vdev),
+		taskrun_text(t, "%s\t%" PRId64, m->sum, m->data_bytes),
+		err) != 0)
+		return -1;
+	return taskrun_note(t, taskrun_text(t, "backup disk %s", vdev),
+	    taskrun_text(t, "%" PRId64 "\t%s", bytes, origin), err);
+}
+
+static int
+store_disk(struct repository *r, struct err *err)
+{
+	struct taskrun *t = r->t;
+	const struct disk d = { taskrun_arg(t, "host"), taskrun_arg(t, "path"),
+		taskrun_arg(t, "format") };
+	struct mover m = { .kb_s = t->conf->backup_kb_s };
+	const char *id = recall(t, "id", err), *archive;
+	int64_t bytes;
+
+	if (id == NULL)
+		return -1;
+	archive = repository_archive(r, id, taskrun_arg(t, "vdev"));
+	if (taskrun_has(t, "base"))
+		bytes = backup_changes_store(r, id,
+		    TOOL_ARGV(CREATE_OPTIONS(taskrun_number(t, "size") * 1024)),
+		    &m, err);
+	else
+		bytes = copy_disk(r, &d, archive, &m, err);
+	if (bytes == 0)
+		return err_set(err, ERR_FAILED, "%s is empty", d.path);
+	if (bytes < 0 || check_reused_chunks(r, archive, err) != 0)
+		return -1;
+	return note_disk(t, bytes, &m, err);
+}
+
+int
+backups_step_store(struct taskrun *t, struct err *err)
+{
+	struct repository r;
+	struct err cause;
+	int rc = repository_open(&r, t, true, err);
+
+	if (rc == 0)
+		rc = store_disk(&r, err);
+	repository_close(&r);
+	/* A full snapshot shows only as a read error. */
+	if (rc != 0 && tool_check_cancel(NULL) == 0 &&
+	    snapshots_check(t, &cause) != 0)
+		*err = cause;
+	return rc;
+}
+
+/* One line of that kind per disk. A source with holes has no checksum. */
+static int
+put_disks(struct buf *b, const struct repository *r, const char *id,
+    const char *kind, struct err *err)
+{
+	const char *at = r->t->args, *vdev;
+
+	while ((vdev = taskrun_next(r->t, &at, "disk")) != NULL) {
+		const char *fields =
+		    recall(r->t, taskrun_text(r->t, "%s %s", kind, vdev), err);
+
+		if (fields == NULL)
+			return -1;
+		if (!repository_has(r, id, vdev))
+			return err_set(err, ERR_FAILED,
+			    "the archive %s.%s is missing from %s; run the "
+			    "backup again",
+			    id, vdev, r->location);
+		if (fields[0] != '\t' &&
+		    buf_printf(b, "%s\t%s\t%s\n", kind, vdev, fields) != 0)
+			return err_set(err, ERR_FAILED,
+			    "the manifest is too large");
+	}
+	return 0;
+}
+
+static int
+compose_manifest(struct buf *b, const struct repository *r, const char *id,
+    struct err *err)
+{
+	const char *def = recall(r->t, "def", err);
+	int rc;
+
+	if (def == NULL)
+		return -1;
+	rc =
+	    buf_printf(b, "format\t1\nrules\t%s\n", taskrun_arg(r->t, "rules"));
+	while (rc == 0 && *def != '\0') {
+		size_t n = strcspn(def, "\n");
+
+		rc = buf_printf(b, "def\t%.*s\n", (int)n, def);
+		def += n + (def[n] == '\n');
+	}
+	if (rc != 0)
+		return err_set(err, ERR_FAILED, "the manifest is too large");
+	if (put_disks(b, r, id, "disk", err) != 0)
+		return -1;
+	return put_disks(b, r, id, "sum", err);
+}
+
+static int
+write_manifest(struct repository *r, const char *id, const char *text,
+    struct err *err)
+{
+	struct repository_backup b = { .id = id,
+		.consistency = taskrun_arg(r->t, "consistency"),
+		.epoch = repository_epoch(r, id),
+		.vm = taskrun_has(r->t, "repository") ?
+		    repository_encode(r->t, taskrun_arg(r->t, "vm")) :
+		    "" };
+	struct manifest_disks disks;
+	int64_t kb = 0;
+
+	if (manifest_parse(&disks, text, err) != 0)
+		return err_prefix(err, "cannot store backup %s", id);
+	for (size_t i = 0; i < disks.n; i++)
+		kb += disks.v[i].bytes / 1024;
+	b.kb = taskrun_text(r->t, "%" PRId64, kb);
+	if (repository_run(r,
+		TOOL_ARGV("create", "--lock-wait=30", "--comment",
+		    repository_comment(r->t, &b),
+		    repository_archive(r, id, "manifest"), "-"),
+		text, NULL, BORG_CREATE_MS, err) != 0)
+		return -1;
+	/* The backup exists now. Without an index, the next listing asks borg.
+	 */
+	if (repository_add(r, b, NULL) != 0)
+		unlink(repository_cache_file(r, "index"));
+	return 0;
+}
+
+int
+backups_step_commit(struct taskrun *t, struct err *err)
+{
+	const char *id = recall(t, "id", err);
+	struct repository r;
+	struct buf text;
+	int rc = -1;
+
+	if (id == NULL || snapshots_check(t, err) != 0)
+		return -1;
+	buf_init(&text, MANIFEST_MAX);
+	if (repository_open(&r, t, true, err) != 0 ||
+	    repository_refresh(&r, err) != 0 ||
+	    compose_manifest(&text, &r, id, err) != 0)
+		goto out;
+	/* An interrupted run of this step may have written it. */
+	if (!repository_has(&r, id, "manifest") &&
+	    write_manifest(&r, id, text.p, err) != 0)
+		goto out;
+	printf("backup %s of %s is stored (consistency: %s)%s\n", id,
+	    taskrun_arg(t, "vm"), taskrun_arg(t, "consistency"),
+	    backup_changes_keep(&r));
+	rc = 0;
+out:
+	buf_free(&text);
+	repository_close(&r);
+	return rc;
+}

@@ -1,0 +1,289 @@
+/* The steps that delete backups, and the one that exports a repository's key.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "backends/backup/backups.h"
+#include "backends/backup/manifest.h"
+#include "backends/backup/repository.h"
+#include "backends/os/argvcopy.h"
+#include "backends/step/files.h"
+#include "core/storage/backup.h"
+
+/* The ID of an archive that is named like ours; otherwise NULL. */
+static const char *
+id_of(struct taskrun *t, const char *name)
+{
+	int dot = 0, end = 0;
+
+	sscanf(name, "%*[0-9]T%*[0-9]Z%n.%*[a-z0-9]%n", &dot, &end);
+	if (end == 0 || name[end] != '\0')
+		return NULL;
+	return arena_strndup(&t->mem, name, (size_t)dot);
+}
+
+static bool
+is_among(const struct repository_names *ids, const char *id)
+{
+	for (size_t i = 0; i < ids->n; i++)
+		if (strcmp(ids->v[i], id) == 0)
+			return true;
+	return false;
+}
+
+/* The archives of those backups, and those that have no manifest. */
+static struct repository_names
+doomed_archives(const struct repository *r, const struct repository_names *ids)
+{
+	struct repository_names names = { 0 };
+
+	for (size_t i = 0; i < r->archives.n; i++) {
+		const char *id = id_of(r->t, r->archives.v[i].name);
+
+		if (id != NULL &&
+		    (is_among(ids, id) || !repository_has(r, id, "manifest")))
+			repository_add_name(&names, r->t,
+			    r->archives.v[i].name);
+	}
+	return names;
+}
+
+/* One borg delete is one transaction, so no manifest outlives its disks. */
+static int
+delete_archives(struct repository *r, const struct repository_names *names,
+    struct err *err)
+{
+	char **words = argvcopy_new(TOOL_ARGV("delete", r->location));
+	int rc;
+
+	/* The names that backup ls has cached must not outlive their backup. */
+	unlink(repository_cache_file(r, "files"));
+	for (size_t i = 0; i < names->n; i++)
+		words = argvcopy_add(words, names->v[i]);
+	rc = repository_run(r, (const char *const *)words, NULL, NULL,
+	    BORG_LONG_MS, err);
+	argvcopy_free(words);
+	if (rc == 0)
+		rc = repository_refresh(r, err);
+	if (rc != 0) /* it may list what is gone */
+		unlink(repository_cache_file(r, "index"));
+	return rc;
+}
+
+static int
+delete_backups(struct repository *r, const struct repository_names *ids,
+    struct err *err)
+{
+	struct repository_names names = doomed_archives(r, ids);
+
+	if (names.n > 0 && delete_archives(r, &names, err) != 0)
+		return -1;
+	names = doomed_archives(r, ids);
+	if (names.n > 0)
+		return err_set(err, ERR_FAILED,
+		    "borg did not delete %s from %s", names.v[0], r->location);
+	for (size_t i = 0; i < ids->n; i++) {
+		unlink(taskrun_text(r->t, "%s/%s.verified", r->cache,
+		    ids->v[i]));
+		unlink(taskrun_text(r->t, "%s/%s.tested", r->cache, ids->v[i]));
+	}
+	return repository_run(r, TOOL_ARGV("compact", r->location), NULL, NULL,
+	    BORG_LONG_MS, err);
+}
+
+enum rule { KEEP_LAST, KEEP_DAILY, KEEP_WEEKLY, KEEP_MONTHLY, KEEP_RULES };
+enum { PERIOD = 32 };
+
+static void
+name_period(char out[PERIOD], enum rule rule, const struct tm *tm)
+{
+	if (rule == KEEP_LAST)
+		strftime(out, PERIOD, "%F %T %z", tm);
+	else if (rule == KEEP_DAILY)
+		strftime(out, PERIOD, "%F", tm);
+	else if (rule == KEEP_WEEKLY)
+		strftime(out, PERIOD, "%G-%V", tm);
+	else
+		strftime(out, PERIOD, "%Y-%m", tm);
+}
+
+/* A rule of borg-prune(1): it keeps the newest backup of each period, until it
+ * has kept that many which no earlier rule keeps, or else the oldest too. borg
+ * cannot do this itself, because it orders archives by the clock. */
+static void
+apply_rule(bool *kept, const struct repository *r, enum rule rule, long count)
+{
+	char period[PERIOD] = "", last[PERIOD] = "";
+
+	for (size_t i = r->nbackups; count > 0 && i-- > 0;) {
+		time_t when = (time_t)(backup_id_ms(r->backups[i].id) / 1000);
+		struct tm tm;
+
+		name_period(period, rule, localtime_r(&when, &tm));
+		if (!kept[i] && (i == 0 || strcmp(period, last) != 0)) {
+			kept[i] = true;
+			count--;
+		}
+		memcpy(last, period, sizeof last);
+	}
+}
+
+/* The last good backup always stays. */
+static int
+choose_pruned(struct repository_names *ids, struct repository *r,
+    struct err *err)
+{
+	static const char *const options[KEEP_RULES] = { "--keep-last=",
+		"--keep-daily=", "--keep-weekly=", "--keep-monthly=" };
+	const char *good = repository_last_good(r);
+	bool *kept = arena_array(&r->t->mem, r->nbackups + 1, sizeof *kept);
+
+	tzset();
+	for (enum rule i = 0; i < KEEP_RULES; i++) {
+		const char *at = strstr(taskrun_arg(r->t, "keep"), options[i]);
+
+		if (at == NULL)
+			return err_set(err, ERR_USAGE, "missing %s",
+			    options[i]);
+		apply_rule(kept, r, i,
+		    strtol(at + strlen(options[i]), NULL, 10));
+	}
+	for (size_t i = 0; i < r->nbackups; i++)
+		if (!kept[i] && strcmp(r->backups[i].id, good) != 0)
+			repository_add_name(ids, r->t, r->backups[i].id);
+	return 0;
+}
+
+/* *own stays as it is if the manifest is damaged. */
+static int
+check_owner(bool *own, struct repository *r, const char *id,
+    const struct uuid *owner, struct err *err)
+{
+	struct buf text;
+	int rc;
+
+	buf_init(&text, MANIFEST_MAX);
+	rc = repository_read_manifest(r, id, &text, err);
+	if (rc == 0) {
+		struct uuid uuid = manifest_uuid(text.len > 0 ? text.p : "");
+
+		*own = uuid_cmp(&uuid, owner) == 0;
+	}
+	buf_free(&text);
+	return rc == 0 || r->fault == BORG_DAMAGED ? 0 : -1;
+}
+
+/* Takes the backups of other VMs of that name out of the list. While the last
+ * good backup is one of those, the rules have counted the wrong ones, and all
+ * stay. */
+static int
+spare_foreign(struct repository_names *ids, struct repository *r,
+    struct err *err)
+{
+	const char *good = repository_last_good(r);
+	bool current = true;
+	struct uuid owner;
+	size_t n = 0;
+
+	if (ids->n == 0 || uuid_parse(&owner, taskrun_arg(r->t, "owner")) != 0)
+		return 0;
+	if (good[0] != '\0' && check_owner(&current, r, good, &owner, err) != 0)
+		return -1;
+	for (size_t i = 0; current && i < ids->n; i++) {
+		bool own = true;
+
+		if (check_owner(&own, r, ids->v[i], &owner, err) != 0)
+			return -1;
+		if (own)
+			ids->v[n++] = ids->v[i];
+	}
+	ids->n = n;
+	return 0;
+}
+
+int
+backups_step_prune(struct taskrun *t, struct err *err)
+{
+	struct repository_names ids = { 0 };
+	struct repository r;
+	size_t expired;
+	int rc = -1;
+
+	if (repository_open(&r, t, false, err) != 0 ||
+	    repository_refresh(&r, err) != 0 ||
+	    choose_pruned(&ids, &r, err) != 0)
+		goto out;
+	expired = ids.n;
+	if (spare_foreign(&ids, &r, err) != 0 ||
+	    delete_backups(&r, &ids, err) != 0)
+		goto out;
+	printf("pruned %zu of the backups of %s", ids.n, taskrun_arg(t, "vm"));
+	if (expired > ids.n)
+		printf("; kept %zu, because another VM had that name: use "
+		       "backup delete",
+		    expired - ids.n);
+	puts("");
+	rc = 0;
+out:
+	repository_close(&r);
+	return rc;
+}
+
+/* A backup that is gone already is fine: the step may be repeated. */
+int
+backups_step_forget(struct taskrun *t, struct err *err)
+{
+	const char *id = taskrun_arg(t, "backup");
+	struct repository_names ids = { &id, 1 };
+	struct repository r;
+	int rc = -1;
+
+	if (repository_open(&r, t, false, err) == 0 &&
+	    repository_refresh(&r, err) == 0)
+		rc = delete_backups(&r, &ids, err);
+	if (rc == 0)
+		printf("backup %s of %s is deleted\n", id,
+		    taskrun_arg(t, "vm"));
+	repository_close(&r);
+	return rc;
+}
+
+static int
+export_key(struct repository *r, const char *file, struct err *err)
+{
+	struct stat st;
+
+	if (lstat(file, &st) == 0)
+		return err_set(err, ERR_FAILED, "%s exists already", file);
+	/* To borg, "-" is the standard output. */
+	if (repository_run(r,
+		TOOL_ARGV("key", "export", r->location,
+		    file[0] == '/' ? file : taskrun_text(r->t, "./%s", file)),
+		NULL, NULL, TOOL_STALL_MS, err) != 0)
+		return -1;
+	if (stat(file, &st) != 0 || st.st_size == 0)
+		return err_set(err, ERR_FAILED, "borg wrote no key to %s",
+		    file);
+	chmod(file, 0600); /* borg's umask may be that of a shared store */
+	return files_sync(file, err);
+}
+
+int
+backups_step_key(struct taskrun *t, struct err *err)
+{
+	const char *file = taskrun_arg(t, "file");
+	struct repository r;
+	int rc = repository_open(&r, t, false, err);
+
+	if (rc == 0)
+		rc = export_key(&r, file, err);
+	if (rc == 0)
+		printf("the key is in %s; it needs the passphrase as well\n",
+		    file);
+	repository_close(&r);
+	return rc;
+}

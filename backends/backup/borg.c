@@ -1,0 +1,311 @@
+/* The interface to borg. Its exit status 2 stands for damage, a lock and a lost
+ * connection alike, so causes come from the message IDs of --log-json
+ * (borg's "Internals: All about JSON"). */
+#include "backends/backup/borg.h"
+
+#include <json-c/json.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "backends/os/argvcopy.h"
+#include "backends/step/files.h"
+#include "core/base/mem.h"
+
+/* borg ignores the umask that it inherits, and has no variable for --umask. */
+#define SHARED "XENDECK_BORG_SHARED"
+
+/* What a log holds: the first message of each kind. */
+struct causes {
+	char error[TOOL_CAUSE], warning[TOOL_CAUSE], ssh[TOOL_CAUSE];
+	enum borg_fault fault;
+};
+
+const char *
+borg_rsh(void)
+{
+	const char *set = getenv("BORG_RSH");
+
+	if (set != NULL && set[0] != '\0')
+		return set;
+	return "ssh -o BatchMode=yes -o ConnectTimeout=20 "
+	       "-o ServerAliveInterval=15 -o ServerAliveCountMax=4";
+}
+
+void
+borg_set_passphrase(const char *passphrase)
+{
+	char *rsh = x_strdup(borg_rsh());
+
+	setenv("BORG_RSH", rsh, 1);
+	setenv("BORG_PASSPHRASE", passphrase, 1);
+	setenv("BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK", "yes", 1);
+	setenv("BORG_RELOCATED_REPO_ACCESS_IS_OK", "yes", 1);
+	x_free(rsh);
+}
+
+/* As get_cache_dir and get_config_dir in borg's helpers/fs.py. */
+const char *
+borg_directory(struct taskrun *t, enum borg_directory which)
+{
+	static const struct {
+		const char *borg, *xdg, *in_home;
+	} names[] = {
+		[BORG_CACHE] = { "BORG_CACHE_DIR", "XDG_CACHE_HOME", ".cache" },
+		[BORG_CONFIG] = { "BORG_CONFIG_DIR", "XDG_CONFIG_HOME",
+		    ".config" },
+	};
+	const char *set = getenv(names[which].borg);
+	const char *base = getenv("BORG_BASE_DIR");
+
+	if (set != NULL)
+		return set;
+	if (base == NULL || base[0] == '\0') {
+		if ((set = getenv(names[which].xdg)) != NULL)
+			return taskrun_text(t, "%s/borg", set);
+		base = getenv("HOME");
+	}
+	return base != NULL ?
+	    taskrun_text(t, "%s/%s/borg", base, names[which].in_home) :
+	    NULL;
+}
+
+void
+borg_set_shared(struct taskrun *t, bool shared)
+{
+	if (!shared) {
+		unsetenv(SHARED);
+		return;
+	}
+	for (enum borg_directory d = 0; d < BORG_DIRECTORIES; d++) {
+		const char *own = borg_directory(t, d);
+
+		if (own != NULL) /* borg reports a failure itself */
+			files_make_directories(own, NULL);
+	}
+	setenv(SHARED, "yes", 1);
+}
+
+int
+borg_start(struct tool *tool, const char *const *words, struct err *err)
+{
+	char **argv;
+	int rc;
+
+	*tool = TOOL_NONE;
+	if (tool_need("borg", "borgbackup", err) != 0)
+		return -1;
+	argv = argvcopy_new(TOOL_ARGV("borg", "--log-json"));
+	if (getenv(SHARED) != NULL)
+		argv = argvcopy_add(argv, "--umask=007");
+	for (; *words != NULL; words++)
+		argv = argvcopy_add(argv, *words);
+	rc = tool_start(tool, "borg", (const char *const *)argv, SPAWN_PIPES,
+	    err);
+	argvcopy_free(argv);
+	return rc;
+}
+
+static const char *
+text_of(json_object *o, const char *key, const char *otherwise)
+{
+	json_object *value = json_object_object_get(o, key);
+
+	return json_object_is_type(value, json_type_string) ?
+	    json_object_get_string(value) :
+	    otherwise;
+}
+
+/* A traceback names its exception last, before a block about the platform. */
+static void
+keep_first(char out[TOOL_CAUSE], const char *message)
+{
+	const char *end = strstr(message, "\nPlatform:"), *start = message;
+
+	if (out[0] != '\0')
+		return;
+	if (strncmp(message, "Traceback", 9) == 0) {
+		end = end != NULL ? end : message + strlen(message);
+		while (end > message && end[-1] == '\n')
+			end--;
+		for (start = end; start > message && start[-1] != '\n';)
+			start--;
+	}
+	snprintf(out, TOOL_CAUSE, "%.*s", (int)strcspn(start, "\r\n"), start);
+}
+
+/* borg makes its lock with mode 0700 whatever the umask, so another user gets
+ * an exception instead of a timeout. */
+static bool
+is_foreign_lock(const char *message)
+{
+	return strstr(message, "PermissionError") != NULL &&
+	    strstr(message, "/lock.exclusive'") != NULL;
+}
+
+/* An error of a remote borg has the same ID, at times without "Repository.". */
+static enum borg_fault
+fault_of(const char *id, const char *message)
+{
+	if (strcmp(id, "Repository.DoesNotExist") == 0 ||
+	    strcmp(id, "Repository.InvalidRepository") == 0 ||
+	    strcmp(id, "InvalidRepository") == 0)
+		return BORG_ABSENT;
+	if (strcmp(id, "LockTimeout") == 0 || is_foreign_lock(message))
+		return BORG_LOCKED;
+	if (strcmp(id, "IntegrityError") == 0 ||
+	    strcmp(id, "DecompressionError") == 0 ||
+	    strstr(id, "ObjectNotFound") != NULL ||
+	    strstr(message, "has damaged (all-zero) chunks") != NULL ||
+	    strstr(message, "Size inconsistency detected") != NULL)
+		return BORG_DAMAGED;
+	return BORG_OTHER;
+}
+
+/* borg passes on all that ssh prints as "Remote:", a login banner too. */
+static void
+take_message(struct causes *c, json_object *o)
+{
+	const char *message = text_of(o, "message", "");
+	const char *level = text_of(o, "levelname", "");
+
+	if (strncmp(message, "Remote: ", 8) == 0) {
+		if (strncmp(message + 8, "ssh: ", 5) == 0 ||
+		    strstr(message, "Permission denied (") != NULL ||
+		    strstr(message, "Host key verification") != NULL)
+			keep_first(c->ssh, message + 8);
+		return;
+	}
+	if (c->fault == BORG_OTHER)
+		c->fault = fault_of(text_of(o, "msgid", ""), message);
+	if (strcmp(level, "WARNING") == 0)
+		keep_first(c->warning, message);
+	else if ((strcmp(level, "ERROR") == 0 ||
+		     strcmp(level, "CRITICAL") == 0) &&
+	    strcmp(message, "Local Exception") != 0)
+		keep_first(c->error, message);
+}
+
+bool
+borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
+{
+	struct causes c = { .fault = BORG_OTHER };
+	char *log, *rest;
+
+	*fault = BORG_OTHER;
+	if (tool->status <= 0 || tool->errors.len == 0)
+		return false;
+	log = x_strdup(tool->errors.p);
+	for (const char *line = strtok_r(log, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest)) {
+		json_object *o = json_tokener_parse(line);
+
+		if (json_object_is_type(o, json_type_object))
+			take_message(&c, o);
+		json_object_put(o);
+	}
+	x_free(log);
+	if (c.error[0] == '\0' && (tool->status != 1 || c.warning[0] == '\0'))
+		return false;
+	*fault = c.fault;
+	if (is_foreign_lock(c.error))
+		err_set(err, ERR_FAILED,
+		    "the repository is locked by another user; if no backup is "
+		    "running, run the command as root");
+	else if (c.fault == BORG_LOCKED)
+		err_set(err, ERR_FAILED, "the repository is locked: %s",
+		    c.error);
+	else if (c.ssh[0] != '\0')
+		err_set(err, ERR_FAILED, "the backup store is unreachable: %s",
+		    c.ssh);
+	else
+		err_set(err, ERR_FAILED, "borg: %s",
+		    c.error[0] != '\0' ? c.error : c.warning);
+	return true;
+}
+
+int
+borg_parse_listing(struct borg_listing *l, struct arena *mem, const char *json,
+    struct err *err)
+{
+	json_object *top = json_tokener_parse(json);
+	json_object *archives = json_object_object_get(top, "archives");
+	const char *mode =
+	    text_of(json_object_object_get(top, "encryption"), "mode", "");
+
+	if (!json_object_is_type(archives, json_type_array)) {
+		json_object_put(top);
+		return err_set(err, ERR_FAILED,
+		    "borg: its listing is malformed");
+	}
+	/* The modes "none" and "authenticated" store data in the clear. */
+	l->encrypted = strncmp(mode, "repokey", 7) == 0 ||
+	    strncmp(mode, "keyfile", 7) == 0;
+	l->n = json_object_array_length(archives);
+	l->v = arena_array(mem, l->n + 1, sizeof *l->v);
+	for (size_t i = 0; i < l->n; i++) {
+		json_object *a = json_object_array_get_idx(archives, i);
+
+		l->v[i].name = arena_strdup(mem, text_of(a, "name", ""));
+		l->v[i].comment =
+		    arena_strdup(mem, text_of(a, "comment", NULL));
+	}
+	json_object_put(top);
+	return 0;
+}
+
+int64_t
+borg_progress(const struct buf *log)
+{
+	enum { TAIL = 2048 };
+	static const char key[] = "\"original_size\": ";
+	const char *at;
+	int64_t most = 0;
+
+	if (log->len == 0)
+		return 0;
+	at = log->p + (log->len > TAIL ? log->len - TAIL : 0);
+	while ((at = strstr(at, key)) != NULL) {
+		int64_t bytes;
+
+		at += sizeof key - 1;
+		bytes = strtoll(at, NULL, 10);
+		most = bytes > most ? bytes : most;
+	}
+	return most;
+}
+
+static char
+status_in(const char *line)
+{
+	json_object *o = json_tokener_parse(line);
+	char status = '\0';
+
+	if (json_object_is_type(o, json_type_object) &&
+	    strcmp(text_of(o, "type", ""), "file_status") == 0)
+		status = text_of(o, "status", "?")[0];
+	json_object_put(o);
+	return status;
+}
+
+char
+borg_take_status(struct buf *log)
+{
+	char *line = log->p, *end;
+
+	for (; log->len > 0 && (end = strchr(line, '\n')) != NULL;
+	     line = end + 1) {
+		size_t rest = log->len - (size_t)(end + 1 - log->p);
+		char status;
+
+		*end = '\0';
+		status = status_in(line);
+		*end = '\n';
+		if (status == '\0')
+			continue;
+		memmove(line, end + 1, rest + 1);
+		log->len -= (size_t)(end + 1 - line);
+		return status;
+	}
+	return '\0';
+}

@@ -1,0 +1,63 @@
+#ifndef BACKENDS_BORG_H
+#define BACKENDS_BORG_H
+
+#include "backends/step/taskrun.h"
+#include "backends/step/tool.h"
+#include "core/base/arena.h"
+
+/* Runs borg 1.2 or a later 1.x, and reads what it prints. */
+
+/* For commands that read or rewrite a whole repository in silence. */
+enum { BORG_LONG_MS = 48 * 60 * 60 * 1000 };
+
+/* borg create may first have to rebuild its cache, in silence. */
+enum { BORG_CREATE_MS = 30 * 60 * 1000 };
+
+enum borg_fault {
+	BORG_OTHER,   /* no evidence about the data */
+	BORG_ABSENT,  /* there is no repository */
+	BORG_LOCKED,  /* another borg is using it */
+	BORG_DAMAGED, /* stored data is wrong or missing */
+};
+
+enum borg_directory { BORG_CACHE, BORG_CONFIG, BORG_DIRECTORIES };
+
+struct borg_archive {
+	const char *name;
+	const char *comment; /* NULL if it was not asked for */
+};
+
+struct borg_listing {
+	struct borg_archive *v; /* the oldest first */
+	size_t n;
+	bool encrypted;
+};
+
+/* Sets this process's environment for borg. "": no passphrase. */
+void borg_set_passphrase(const char *passphrase);
+/* Whether borg opens its new files to their group from now on. If so, this
+ * creates the user's own directories of borg first, to keep them private. */
+void borg_set_shared(struct taskrun *t, bool shared);
+/* Where borg keeps that for this user; NULL if HOME is not set. */
+const char *borg_directory(struct taskrun *t, enum borg_directory which);
+/* The command that reaches a remote store, as BORG_RSH has it. */
+const char *borg_rsh(void);
+
+/* words: the command and its arguments. Call tool_free in any case. */
+int borg_start(struct tool *tool, const char *const *words, struct err *err);
+/* After a tool_* call has failed: puts the cause that borg logged into err, and
+ * returns whether there was one. */
+bool
+borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err);
+
+/* Reads the output of `borg list --json`. */
+int borg_parse_listing(struct borg_listing *l, struct arena *mem,
+    const char *json, struct err *err);
+/* The bytes that `borg create --progress` has read so far, by its log. */
+int64_t borg_progress(const struct buf *log);
+/* Takes the next file's status out of the log of `borg create --list`, and
+ * leaves all other messages there. Returns its letter; NUL if there is none
+ * yet. */
+char borg_take_status(struct buf *log);
+
+#endif

@@ -1,0 +1,502 @@
+/* The backup store has one borg repository per VM. A backup is one archive per
+ * disk, ID.VDEV, and counts once its last archive, ID.manifest, exists.
+ * Listings and test results are cached on this machine, because a running
+ * backup locks borg. The cache also tells a vanished repository from a new one.
+ */
+#include "backends/backup/repository.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "backends/os/groupdir.h"
+#include "backends/step/files.h"
+
+enum {
+	CACHE_FILE_MAX = 16 << 20,
+	REPOSITORY_LEVELS = 3, /* of directories: VM/data/0 */
+};
+
+const char *
+repository_cache_file(const struct repository *r, const char *name)
+{
+	return taskrun_text(r->t, "%s/%s", r->cache, name);
+}
+
+/* NULL and why. */
+static char *
+read_text(struct taskrun *t, const char *path, struct err *err)
+{
+	char *text = NULL;
+	struct buf b;
+
+	buf_init(&b, CACHE_FILE_MAX);
+	if (files_read(&b, path, err) == 0)
+		text = arena_strdup(&t->mem, b.len > 0 ? b.p : "");
+	buf_free(&b);
+	return text;
+}
+
+static char *
+read_line(struct taskrun *t, const char *path, struct err *err)
+{
+	char *text = read_text(t, path, err);
+
+	if (text != NULL)
+		text[strcspn(text, "\n")] = '\0';
+	return text;
+}
+
+/* A listing changes nothing most of the time, and then costs no fsync. */
+static int
+write_cache(const struct repository *r, const char *name, const char *text,
+    struct err *err)
+{
+	const char *path = repository_cache_file(r, name);
+	const char *old = read_text(r->t, path, NULL);
+
+	if (old != NULL && strcmp(old, text) == 0)
+		return 0;
+	if (files_make_directories(r->cache, err) != 0)
+		return -1;
+	return files_write(path, text, strlen(text), err);
+}
+
+/* The directory stays, because it is the lock. */
+static void
+drop_stale_cache(const struct repository *r)
+{
+	const char *path = repository_cache_file(r, "location");
+	const char *was = read_line(r->t, path, NULL);
+	struct repository_names files = { 0 };
+
+	if (was == NULL || strcmp(was, r->location) == 0)
+		return;
+	repository_add_entries(&files, r->t, r->cache);
+	for (size_t i = 0; i < files.n; i++)
+		if (strcmp(files.v[i], "location") != 0)
+			unlink(repository_cache_file(r, files.v[i]));
+	unlink(path);
+}
+
+/* Earlier versions and a borg that was run by hand leave private files. */
+static void
+share(const struct repository *r, const char *cluster, const char *vm)
+{
+	const char *store = taskrun_store(r->t);
+
+	repository_share_store(r->t);
+	groupdir_share(store, cluster, REPOSITORY_LEVELS + 1);
+	groupdir_share(taskrun_text(r->t, "%s/%s", store, cluster), vm,
+	    REPOSITORY_LEVELS);
+	groupdir_share(r->location, NULL, REPOSITORY_LEVELS - 1);
+	borg_set_shared(r->t, groupdir_is_shared(store));
+}
+
+void
+repository_share_store(struct taskrun *t)
+{
+	if (t->conf->backup_store == NULL)
+		groupdir_share(t->state, "backups", REPOSITORY_LEVELS + 2);
+}
+
+int
+repository_select(struct repository *r, struct taskrun *t, const char *cluster,
+    const char *vm, struct err *err)
+{
+	const char *file = t->conf->backup_passphrase_file;
+	const char *store = taskrun_store(t);
+	int n = (int)strlen(store);
+
+	while (n > 0 && store[n - 1] == '/')
+		n--;
+	*r = (struct repository){
+		.t = t,
+		.location =
+		    taskrun_text(t, "%.*s/%s/%s", n, store, cluster, vm),
+		.cache = taskrun_text(t, "%s/backup-cache/%s/%s", t->state,
+		    cluster, vm),
+		.passphrase = file != NULL ? read_line(t, file, err) : "",
+		.lock = -1,
+	};
+	if (r->passphrase == NULL)
+		return -1;
+	if (file != NULL && r->passphrase[0] == '\0')
+		return err_set(err, ERR_FAILED, "%s is empty", file);
+	borg_set_passphrase(r->passphrase);
+	share(r, cluster, vm);
+	drop_stale_cache(r);
+	return 0;
+}
+
+int
+repository_lock(struct repository *r, bool wait, struct err *err)
+{
+	if (files_make_directories(r->cache, err) != 0)
+		return -1;
+	r->lock = files_lock(r->cache, wait, err);
+	if (r->lock < 0 && err->kind == ERR_REFUSED)
+		err_set(err, ERR_FAILED, "another backup job of %s is running",
+		    taskrun_arg(r->t, "vm"));
+	return r->lock < 0 ? -1 : 0;
+}
+
+int
+repository_select_own(struct repository *r, struct taskrun *t, struct err *err)
+{
+	const char *key = taskrun_has(t, "repository") ? "repository" : "vm";
+
+	return repository_select(r, t,
+	    repository_encode(t, taskrun_arg(t, "cluster")),
+	    repository_encode(t, taskrun_arg(t, key)), err);
+}
+
+int
+repository_open(struct repository *r, struct taskrun *t, bool wait,
+    struct err *err)
+{
+	if (repository_select_own(r, t, err) != 0)
+		return -1;
+	return repository_lock(r, wait, err);
+}
+
+void
+repository_close(struct repository *r)
+{
+	spawn_close_fd(&r->lock);
+}
+
+int
+repository_run(struct repository *r, const char *const *words,
+    const char *input, struct buf *out, int64_t stall_ms, struct err *err)
+{
+	struct tool borg;
+	int rc = borg_start(&borg, words, err);
+
+	r->fault = BORG_OTHER;
+	borg.stall_ms = stall_ms;
+	if (rc == 0)
+		rc = tool_talk(&borg, input, out, err);
+	if (rc != 0)
+		borg_explain(&borg, &r->fault, err);
+	tool_free(&borg);
+	return rc;
+}
+
+const char *
+repository_archive(const struct repository *r, const char *id, const char *part)
+{
+	return taskrun_text(r->t, "%s::%s.%s", r->location, id, part);
+}
+
+bool
+repository_has(const struct repository *r, const char *id, const char *part)
+{
+	const char *name = taskrun_text(r->t, "%s.%s", id, part);
+
+	for (size_t i = 0; i < r->archives.n; i++)
+		if (strcmp(r->archives.v[i].name, name) == 0)
+			return true;
+	return false;
+}
+
+int
+repository_read_manifest(struct repository *r, const char *id, struct buf *out,
+    struct err *err)
+{
+	return repository_run(r,
+	    TOOL_ARGV("extract", "--stdout",
+		repository_archive(r, id, "manifest")),
+	    NULL, out, TOOL_STALL_MS, err);
+}
+
+/* From a comment, "KIB CONSISTENCY [EPOCH [VM]]". */
+static struct repository_backup
+describe(struct taskrun *t, const char *id, const char *comment)
+{
+	char kb[20] = "0", consistency[32] = "unknown", epoch[10] = "0";
+	char vm[800] = "";
+
+	sscanf(comment, "%19[0-9] %31[a-z] %9[0-9] %799[A-Za-z0-9_.%-]", kb,
+	    consistency, epoch, vm);
+	return (struct repository_backup){ id, arena_strdup(&t->mem, kb),
+		arena_strdup(&t->mem, consistency), strtol(epoch, NULL, 10),
+		arena_strdup(&t->mem, vm) };
+}
+
+const char *
+repository_comment(struct taskrun *t, const struct repository_backup *b)
+{
+	if (b->epoch == 0 && b->vm[0] == '\0')
+		return taskrun_text(t, "%s %s", b->kb, b->consistency);
+	return taskrun_text(t, "%s %s %ld%s%s", b->kb, b->consistency, b->epoch,
+	    b->vm[0] != '\0' ? " " : "", b->vm);
+}
+
+long
+repository_epoch(const struct repository *r, const char *id)
+{
+	const struct repository_backup *last;
+
+	if (r->nbackups == 0)
+		return 0;
+	last = &r->backups[r->nbackups - 1];
+	return last->epoch + (strcmp(id, last->id) < 0);
+}
+
+static int
+by_age(const void *x, const void *y)
+{
+	const struct repository_backup *a = x, *b = y;
+
+	if (a->epoch != b->epoch)
+		return a->epoch < b->epoch ? -1 : 1;
+	return strcmp(a->id, b->id);
+}
+
+bool
+repository_load(struct repository *r)
+{
+	char *text = read_text(r->t, repository_cache_file(r, "index"), NULL);
+	size_t lines = 1;
+	char *rest;
+
+	r->nbackups = 0;
+	if (text == NULL)
+		return false;
+	for (const char *s = text; *s != '\0'; s++)
+		lines += *s == '\n';
+	r->backups = arena_array(&r->t->mem, lines, sizeof *r->backups);
+	for (char *line = strtok_r(text, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest)) {
+		char *blank = strchr(line, ' ');
+
+		if (blank == NULL)
+			continue;
+		*blank = '\0';
+		r->backups[r->nbackups++] = describe(r->t, line, blank + 1);
+	}
+	return true;
+}
+
+static int
+save_index(const struct repository *r, struct err *err)
+{
+	struct buf b;
+	int rc = write_cache(r, "location",
+	    taskrun_text(r->t, "%s\n", r->location), err);
+
+	buf_init(&b, CACHE_FILE_MAX);
+	for (size_t i = 0; i < r->nbackups; i++)
+		buf_printf(&b, "%s %s\n", r->backups[i].id,
+		    repository_comment(r->t, &r->backups[i]));
+	if (rc == 0)
+		rc = write_cache(r, "index", b.len > 0 ? b.p : "", err);
+	buf_free(&b);
+	return rc;
+}
+
+int
+repository_add(struct repository *r, struct repository_backup b,
+    struct err *err)
+{
+	r->backups[r->nbackups++] = b; /* index_archives left a place */
+	return save_index(r, err);
+}
+
+/* An archive whose comment could not be read keeps its cached one. */
+static void
+index_archives(struct repository *r)
+{
+	struct repository old = *r;
+
+	repository_load(&old);
+	r->backups =
+	    arena_array(&r->t->mem, r->archives.n + 1, sizeof *r->backups);
+	r->nbackups = 0;
+	for (size_t i = 0; i < r->archives.n; i++) {
+		const struct borg_archive *a = &r->archives.v[i];
+		size_t n = strspn(a->name, "0123456789TZ");
+		struct repository_backup b;
+
+		if (n == 0 || strcmp(a->name + n, ".manifest") != 0)
+			continue;
+		b = describe(r->t, arena_strndup(&r->t->mem, a->name, n),
+		    a->comment != NULL ? a->comment : "");
+		for (size_t j = 0; a->comment == NULL && j < old.nbackups; j++)
+			if (strcmp(old.backups[j].id, b.id) == 0)
+				b = old.backups[j];
+		r->backups[r->nbackups++] = b;
+	}
+	qsort(r->backups, r->nbackups, sizeof *r->backups, by_age);
+}
+
+static int
+list_archives(struct repository *r, const char *format, struct err *err)
+{
+	struct buf out;
+	int rc;
+
+	if (r->location[0] == '/' &&
+	    access(taskrun_text(r->t, "%s/config", r->location), F_OK) != 0 &&
+	    errno == ENOENT) {
+		r->fault = BORG_ABSENT;
+		return err_set(err, ERR_FAILED,
+		    "the repository %s does not exist", r->location);
+	}
+	buf_init(&out, TOOL_OUTPUT_MAX);
+	rc = repository_run(r,
+	    TOOL_ARGV("list", "--json", "--format", format, r->location), NULL,
+	    &out, TOOL_STALL_MS, err);
+	if (rc == 0)
+		rc = borg_parse_listing(&r->archives, &r->t->mem,
+		    out.len > 0 ? out.p : "", err);
+	buf_free(&out);
+	return rc;
+}
+
+/* Earlier releases cached only an index. */
+bool
+repository_is_known(const struct repository *r)
+{
+	return access(repository_cache_file(r, "location"), F_OK) == 0 ||
+	    access(repository_cache_file(r, "index"), F_OK) == 0;
+}
+
+int
+repository_refresh(struct repository *r, struct err *err)
+{
+	int rc = list_archives(r, "{comment}", err);
+
+	/* One damaged archive must not hide the others. */
+	if (rc != 0 && r->fault == BORG_DAMAGED)
+		rc = list_archives(r, "{archive}", err);
+	if (rc != 0 && r->fault == BORG_ABSENT && repository_is_known(r))
+		return err_set(err, ERR_FAILED,
+		    "the repository %s has vanished; mount the backup store, "
+		    "or "
+		    "remove %s to start a new repository",
+		    r->location, r->cache);
+	if (rc != 0)
+		return -1;
+	index_archives(r);
+	return save_index(r, err);
+}
+
+/* An unmounted store looks like a new one, but for the repositories that this
+ * machine has seen in it. One of them is proof enough. */
+static int
+check_store(struct taskrun *t, struct err *err)
+{
+	const char *top = taskrun_text(t, "%s/backup-cache", t->state);
+	struct repository_names clusters = { 0 };
+	bool missed = false;
+
+	repository_add_entries(&clusters, t, top);
+	for (size_t i = 0; i < clusters.n; i++) {
+		struct repository_names vms = { 0 };
+
+		repository_add_entries(&vms, t,
+		    taskrun_text(t, "%s/%s", top, clusters.v[i]));
+		for (size_t j = 0; j < vms.n; j++) {
+			struct repository other;
+
+			if (repository_select(&other, t, clusters.v[i],
+				vms.v[j], err) != 0)
+				return -1;
+			if (!repository_is_known(&other))
+				continue;
+			if (list_archives(&other, "{archive}", err) == 0 ||
+			    other.fault == BORG_LOCKED ||
+			    other.fault == BORG_DAMAGED)
+				return 0;
+			if (other.fault == BORG_ABSENT)
+				missed = true;
+			else if (other.location[0] == '/')
+				return 0; /* its config file is there */
+		}
+	}
+	if (!missed)
+		return tool_check_cancel(err);
+	return err_set(err, ERR_FAILED,
+	    "the backup store %s has vanished; mount it, or remove %s to start "
+	    "a new store",
+	    taskrun_store(t), top);
+}
+
+static int
+create(struct repository *r, struct err *err)
+{
+	const char *store = taskrun_store(r->t);
+	bool encrypt = r->passphrase[0] != '\0';
+
+	if (check_store(r->t, err) != 0 ||
+	    (store[0] == '/' && taskrun_make_store(r->t, store, err) != 0))
+		return -1;
+	borg_set_shared(r->t, groupdir_is_shared(store));
+	if (repository_run(r,
+		TOOL_ARGV("init", "--make-parent-dirs", "-e",
+		    encrypt ? "repokey" : "none", r->location),
+		NULL, NULL, TOOL_STALL_MS, err) != 0)
+		return -1;
+	/* Even deleting needs free space. borg config works only locally. */
+	if (r->location[0] == '/' &&
+	    repository_run(r,
+		TOOL_ARGV("config", r->location, "additional_free_space",
+		    "64M"),
+		NULL, NULL, TOOL_STALL_MS, err) != 0)
+		return -1;
+	r->archives = (struct borg_listing){ .encrypted = encrypt };
+	index_archives(r);
+	return save_index(r, err);
+}
+
+int
+repository_prepare(struct repository *r, struct err *err)
+{
+	if (repository_refresh(r, err) != 0)
+		return r->fault == BORG_ABSENT && !repository_is_known(r) ?
+		    create(r, err) :
+		    -1;
+	if (r->passphrase[0] != '\0' && !r->archives.encrypted)
+		return err_set(err, ERR_FAILED,
+		    "%s is not encrypted; move it away and remove %s to start "
+		    "an encrypted one",
+		    r->location, r->cache);
+	return 0;
+}
+
+int
+repository_record(const struct repository *r, const char *id, const char *what,
+    bool passed, struct err *err)
+{
+	time_t now = time(NULL);
+	char date[16];
+	struct tm tm;
+
+	strftime(date, sizeof date, "%Y-%m-%d", gmtime_r(&now, &tm));
+	return write_cache(r, taskrun_text(r->t, "%s.%s", id, what),
+	    taskrun_text(r->t, "%s %s\n", passed ? "ok" : "FAILED", date), err);
+}
+
+const char *
+repository_result(const struct repository *r, const char *id, const char *what)
+{
+	const char *text = read_line(r->t,
+	    taskrun_text(r->t, "%s/%s.%s", r->cache, id, what), NULL);
+
+	return text != NULL ? text : "";
+}
+
+const char *
+repository_last_good(const struct repository *r)
+{
+	for (size_t i = r->nbackups; i-- > 0;)
+		if (strncmp(repository_result(r, r->backups[i].id, "verified"),
+			"FAILED", 6) != 0)
+			return r->backups[i].id;
+	return "";
+}

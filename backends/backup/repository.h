@@ -1,0 +1,99 @@
+#ifndef BACKENDS_REPOSITORY_H
+#define BACKENDS_REPOSITORY_H
+
+#include "backends/backup/borg.h"
+#include "backends/step/taskrun.h"
+
+/* One VM's borg repository, and what this machine caches about it. Every text
+ * lives in the step's arena. */
+
+struct repository_backup {
+	const char *id;
+	const char *kb, *consistency;
+	/* Rises whenever the clock was set back. IDs order the backups of one
+	 * epoch. */
+	long epoch;
+	const char *vm; /* its name then, encoded; "": the repository's */
+};
+
+struct repository {
+	struct taskrun *t;
+	const char *location, *cache;
+	const char *passphrase; /* "": none */
+	int lock;
+	enum borg_fault fault;        /* of the last failure */
+	struct borg_listing archives; /* after repository_refresh */
+	/* After repository_refresh or repository_load; the oldest first. */
+	struct repository_backup *backups;
+	size_t nbackups;
+};
+
+struct repository_names {
+	const char **v; /* sorted, each once */
+	size_t n;
+};
+
+/* Any name as one harmless part of a path, and back. */
+const char *repository_encode(struct taskrun *t, const char *name);
+const char *repository_decode(struct taskrun *t, const char *name);
+void repository_add_name(struct repository_names *names, struct taskrun *t,
+    const char *name);
+/* Adds the entries of the directory, if it can be read. */
+void repository_add_entries(struct repository_names *names, struct taskrun *t,
+    const char *directory);
+
+/* Opens the default store to the group, if the journal is shared. */
+void repository_share_store(struct taskrun *t);
+
+/* Takes encoded names, and no lock. Drops what is cached about another store.
+ */
+int repository_select(struct repository *r, struct taskrun *t,
+    const char *cluster, const char *vm, struct err *err);
+/* Selects the one of the step's `cluster`, and `repository` or else `vm`. */
+int
+repository_select_own(struct repository *r, struct taskrun *t, struct err *err);
+/* The same, and locks it. Call repository_close in any case. */
+int repository_open(struct repository *r, struct taskrun *t, bool wait,
+    struct err *err);
+int repository_lock(struct repository *r, bool wait, struct err *err);
+void repository_close(struct repository *r);
+
+/* Runs borg to its end, and sets r->fault. input and out may be NULL. */
+int repository_run(struct repository *r, const char *const *words,
+    const char *input, struct buf *out, int64_t stall_ms, struct err *err);
+/* "LOCATION::ID.PART" */
+const char *repository_archive(const struct repository *r, const char *id,
+    const char *part);
+bool
+repository_has(const struct repository *r, const char *id, const char *part);
+int repository_read_manifest(struct repository *r, const char *id,
+    struct buf *out, struct err *err);
+
+/* Lists the archives, and renews the cached index. */
+int repository_refresh(struct repository *r, struct err *err);
+/* As repository_refresh, but creates a repository that has never existed. */
+int repository_prepare(struct repository *r, struct err *err);
+/* Reads the cached index; false if there is none. */
+bool repository_load(struct repository *r);
+/* The epoch that makes a backup with that ID the newest. */
+long repository_epoch(const struct repository *r, const char *id);
+/* What the comment of its manifest's archive says of a backup. */
+const char *
+repository_comment(struct taskrun *t, const struct repository_backup *b);
+/* Adds a new backup to the cached index, after repository_refresh. */
+int repository_add(struct repository *r, struct repository_backup b,
+    struct err *err);
+/* Whether this machine has seen the repository in this store. */
+bool repository_is_known(const struct repository *r);
+
+/* what: "verified" or "tested". */
+int repository_record(const struct repository *r, const char *id,
+    const char *what, bool passed, struct err *err);
+/* "ok DATE", "FAILED DATE" or "". */
+const char *
+repository_result(const struct repository *r, const char *id, const char *what);
+/* The newest backup that has not failed verification, or "". */
+const char *repository_last_good(const struct repository *r);
+const char *repository_cache_file(const struct repository *r, const char *name);
+
+#endif

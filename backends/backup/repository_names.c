@@ -1,0 +1,78 @@
+/* The names of clusters and VMs as directories of the backup store. */
+#include "backends/backup/repository.h"
+
+#include <dirent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+const char *
+repository_encode(struct taskrun *t, const char *name)
+{
+	static const char plain[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+				    "abcdefghijklmnopqrstuvwxyz0123456789_-";
+	char *out = arena_alloc(&t->mem, 3 * strlen(name) + 1), *end = out;
+
+	for (const char *s = name; *s != '\0'; s++) {
+		if (strchr(plain, *s) != NULL || (*s == '.' && s != name))
+			*end++ = *s;
+		else
+			end += snprintf(end, 4, "%%%02X", (unsigned char)*s);
+	}
+	return out;
+}
+
+const char *
+repository_decode(struct taskrun *t, const char *name)
+{
+	char *out = arena_alloc(&t->mem, strlen(name) + 1), *end = out;
+
+	for (const char *s = name; *s != '\0'; s++) {
+		if (*s == '%' && strspn(s + 1, "0123456789ABCDEF") >= 2) {
+			const char hex[] = { s[1], s[2], '\0' };
+
+			*end++ = (char)strtol(hex, NULL, 16);
+			s += 2;
+		} else {
+			*end++ = *s;
+		}
+	}
+	return out;
+}
+
+void
+repository_add_name(struct repository_names *names, struct taskrun *t,
+    const char *name)
+{
+	size_t i = 0, n = names->n;
+
+	while (i < n && strcmp(names->v[i], name) < 0)
+		i++;
+	if (i < n && strcmp(names->v[i], name) == 0)
+		return;
+	if ((n & (n - 1)) == 0) { /* full at every power of two */
+		const char **v = arena_array(&t->mem, 2 * n + 1, sizeof *v);
+
+		for (size_t j = 0; j < n; j++)
+			v[j] = names->v[j];
+		names->v = v;
+	}
+	memmove(names->v + i + 1, names->v + i, (n - i) * sizeof *names->v);
+	names->v[i] = arena_strdup(&t->mem, name);
+	names->n++;
+}
+
+void
+repository_add_entries(struct repository_names *names, struct taskrun *t,
+    const char *directory)
+{
+	DIR *dir = opendir(directory);
+	const struct dirent *e;
+
+	if (dir == NULL)
+		return;
+	while ((e = readdir(dir)) != NULL)
+		if (e->d_name[0] != '.')
+			repository_add_name(names, t, e->d_name);
+	closedir(dir);
+}

@@ -1,0 +1,384 @@
+/* Reads and writes a guest's files with debugfs. That mounts nothing, and no
+ * link in the guest leads out of its image. debugfs exits with 0 after an
+ * error, so its standard error decides. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "backends/guestedit/guestfs_driver.h"
+#include "backends/guestedit/guestmount.h"
+#include "backends/step/files.h"
+#include "backends/step/tool.h"
+
+enum {
+	LINKS_MAX = 8,
+	LINK_BYTES = 1024,
+	CHECK_STALL_MS = 6 * 60 * 60 * 1000,
+	FSCK_REPAIRED = 1,
+};
+
+int
+guestfs_is_bare(const char *image, struct err *err)
+{
+	struct taskrun t = { 0 };
+	struct guestdisk d;
+	int rc = guestdisk_read(&d, &t, image, err);
+
+	if (rc == 0)
+		rc = !d.partitioned && guestdisk_is_ext(d.parts[0].content);
+	arena_free(&t.mem);
+	return rc;
+}
+
+static int
+check(const char *device, struct err *err)
+{
+	int status;
+
+	if (tool_need("e2fsck", "e2fsprogs", err) != 0)
+		return -1;
+	status = tool_status(TOOL_ARGV("e2fsck", "-fp", device), NULL,
+	    CHECK_STALL_MS, err);
+	if (status > FSCK_REPAIRED)
+		return err_set(err, ERR_FAILED,
+		    "the guest's file system is damaged");
+	return status < 0 ? -1 : 0;
+}
+
+int
+guestfs_grow(const char *image, int64_t bytes, struct err *err)
+{
+	if (truncate(image, bytes) != 0)
+		return files_fail("grow", image, err);
+	if (check(image, err) != 0)
+		return -1;
+	if (tool_run(TOOL_ARGV("env", "RESIZE2FS_FORCE_LAZY_ITABLE_INIT=1",
+			 "resize2fs", image),
+		NULL, NULL, CHECK_STALL_MS, err) != 0)
+		return err_prefix(err, "cannot grow the guest's file system");
+	return 0;
+}
+
+/* One word of a debugfs command. */
+static const char *
+quote(struct guestfs *g, const char *word)
+{
+	char *text = arena_alloc(&g->run->mem, 2 * strlen(word) + 3),
+	     *to = text;
+
+	*to++ = '"';
+	for (; *word != '\0'; word++) {
+		if (*word == '"')
+			*to++ = '"';
+		*to++ = *word;
+	}
+	*to = '"';
+	return text;
+}
+
+/* What debugfs printed on its standard error after its version. */
+static const char *
+complaint(const struct tool *tool)
+{
+	const char *text = tool->errors.len > 0 ? tool->errors.p : "";
+
+	if (strncmp(text, "debugfs ", 8) == 0)
+		text += strcspn(text, "\n");
+	return text + strspn(text, "\n");
+}
+
+/* Runs debugfs. Returns 1 and its output, 0 if it found no such file, or -1. */
+static int
+debugfs(struct guestfs *g, const char *const *argv, const char *input,
+    const char **output, struct err *err)
+{
+	struct tool tool;
+	struct buf out;
+	const char *cause;
+	int rc = -1;
+
+	*output = "";
+	buf_init(&out, GUESTFS_FILE_MAX);
+	if (tool_start(&tool, "debugfs", argv, SPAWN_PIPES, err) != 0 ||
+	    tool_talk(&tool, input, &out, err) != 0)
+		goto out;
+	cause = complaint(&tool);
+	if (*cause != '\0') {
+		err_set(err, ERR_FAILED, "debugfs: %.*s",
+		    (int)strcspn(cause, "\n"), cause);
+		if (strstr(cause, ": File not found by ext2_lookup") != NULL)
+			rc = 0;
+	} else if (out.len > 0 && strlen(out.p) != out.len) {
+		err_set(err, ERR_FAILED, "it is not a text file");
+	} else {
+		*output = arena_strdup(&g->run->mem, out.len > 0 ? out.p : "");
+		rc = 1;
+	}
+out:
+	tool_free(&tool);
+	buf_free(&out);
+	return rc;
+}
+
+/* A command that only reads; returns as debugfs does. It ignores checksums:
+ * until the journal is replayed, those of a running VM's snapshot may be wrong.
+ */
+static int
+query(struct guestfs *g, const char *command, const char *path,
+    const char **output, struct err *err)
+{
+	const char *line =
+	    taskrun_text(g->run, "%s %s", command, quote(g, path));
+
+	return debugfs(g, TOOL_ARGV("debugfs", "-n", "-R", line, g->device),
+	    NULL, output, err);
+}
+
+static int
+has(struct guestfs *g, const char *path, struct err *err)
+{
+	const char *inode;
+
+	return query(g, "stat", path, &inode, err);
+}
+
+/* ls prints lines of "/INODE/MODE/UID/GID/NAME/SIZE/". Inode 0 is a gap. */
+static const char **
+names(struct guestfs *g, const char *path, struct err *err)
+{
+	const char *lines, **found;
+	size_t n = 0;
+	char *rest;
+
+	if (query(g, "ls -p", taskrun_text(g->run, "%s/.", path), &lines, err) <
+	    0)
+		return NULL;
+	found = (const char **)arena_array(&g->run->mem, strlen(lines) / 2 + 1,
+	    sizeof *found);
+	for (char *line =
+		 strtok_r(arena_strdup(&g->run->mem, lines), "\n", &rest);
+	     line != NULL; line = strtok_r(NULL, "\n", &rest)) {
+		int start = 0, end = 0;
+
+		sscanf(line, "/%*[1-9]%n", &start);
+		if (start > 0)
+			sscanf(line,
+			    "/%*[0-9]/%*[0-9]/%*[-0-9]/%*[-0-9]/%n%*[^/]%n",
+			    &start, &end);
+		if (end > 0 && line[end] == '/') {
+			line[end] = '\0';
+			found[n++] = line + start;
+		}
+	}
+	return found;
+}
+
+static void
+select_part(struct guestfs *g, const struct guestdisk_part *p)
+{
+	g->device = taskrun_text(g->run, "%s?offset=%lld", g->image,
+	    (long long)p->start * GUESTDISK_SECTOR);
+	g->root_type = g->boot_type = p->content;
+}
+
+int
+guestfs_ext_open(struct guestfs *g, struct err *err)
+{
+	const struct guestdisk_part *fallback = NULL;
+
+	g->driver = &guestfs_ext;
+	for (size_t i = 0; i < g->disk.nparts; i++) {
+		const struct guestdisk_part *p = &g->disk.parts[i];
+
+		if (!guestdisk_is_ext(p->content))
+			continue;
+		if (tool_need("debugfs", "e2fsprogs", err) != 0)
+			return -1;
+		select_part(g, p);
+		if (guestmount_is_root(g))
+			return 1;
+		if (fallback == NULL && has(g, "/etc", NULL) == 1)
+			fallback = p;
+	}
+	/* A better one may be where debugfs cannot look. */
+	if (fallback == NULL || guestdisk_has_volumes(&g->disk) ||
+	    *guestdisk_other_storage(&g->disk) != '\0')
+		return tool_check_cancel(err);
+	select_part(g, fallback);
+	return 1;
+}
+
+int
+guestfs_ext_check(struct guestfs *g, struct err *err)
+{
+	return check(g->device, err);
+}
+
+/* `inode` is the output of stat, where the type comes before any guest text. */
+static bool
+has_type(const char *inode, const char *type)
+{
+	const char *field = strstr(inode, "Type: ");
+
+	return field != NULL && strncmp(field + 6, type, strlen(type)) == 0;
+}
+
+/* The path that a link leads to. A short one is in the inode itself. */
+static const char *
+follow(struct guestfs *g, const char *path, const char *inode, struct err *err)
+{
+	static const char label[] = "Fast link dest: \"";
+	const char *to = strstr(inode, label);
+
+	if (to != NULL) {
+		to += strlen(label);
+		to = arena_strndup(&g->run->mem, to, strlen(to) - 2); /* "\n */
+	} else if (query(g, "cat", path, &to, err) != 1) {
+		return NULL;
+	}
+	if (strlen(to) > LINK_BYTES || strchr(to, '\n') != NULL) {
+		err_set(err, ERR_FAILED, "invalid link");
+		return NULL;
+	}
+	if (*to == '/')
+		return to;
+	return taskrun_text(g->run, "%.*s/%s", (int)(strrchr(path, '/') - path),
+	    path, to);
+}
+
+static const char *
+read_text(struct guestfs *g, const char *path, struct err *err)
+{
+	const char *at = path, *inode, *text;
+
+	for (int links = 0; links <= LINKS_MAX; links++) {
+		int found = query(g, "stat", at, &inode, err);
+
+		if (found < 0)
+			return NULL;
+		if (found == 0 || strcmp(at, "/dev/null") == 0)
+			return "";
+		if (has_type(inode, "regular"))
+			return query(g, "cat", at, &text, err) == 1 ? text :
+								      NULL;
+		if (!has_type(inode, "symlink"))
+			break;
+		at = follow(g, at, inode, err);
+		if (at == NULL)
+			return NULL;
+	}
+	err_set(err, ERR_FAILED, "it is not a regular file");
+	return NULL;
+}
+
+static int
+mode_of(struct guestfs *g, const char *path, struct err *err)
+{
+	const char *inode, *mode;
+
+	if (query(g, "stat", path, &inode, err) != 1)
+		return -1;
+	mode = strstr(inode, "Mode: ");
+	if (mode == NULL || !has_type(inode, "regular"))
+		return 0;
+	return (int)(strtol(mode + 6, NULL, 8) & 0777);
+}
+
+static int
+fetch(struct guestfs *g, const char *path, const char *local, struct err *err)
+{
+	const char *inode, *size, *echo, *line;
+
+	if (query(g, "stat", path, &inode, err) != 1)
+		return -1;
+	size = strstr(inode, "Size: ");
+	if (!has_type(inode, "regular") || size == NULL ||
+	    strtoull(size + 6, NULL, 10) > GUESTFS_FETCH_MAX)
+		return err_set(err, ERR_FAILED,
+		    "it is too large, or not a regular file");
+	line = taskrun_text(g->run, "dump %s", quote(g, path));
+	return query(g, line, local, &echo, err) == 1 ? 0 : -1;
+}
+
+static int
+change(struct guestfs *g, const char *commands, struct err *err)
+{
+	const char *echo;
+	int rc = debugfs(g, TOOL_ARGV("debugfs", "-w", "-f", "-", g->device),
+	    commands, &echo, err);
+
+	return rc == 1 ? 0 : -1;
+}
+
+/* The command that enters the path's directory. Unlike the commands that change
+ * files, it follows a link. */
+static const char *
+enter(struct guestfs *g, const char *path)
+{
+	size_t n = (size_t)(strrchr(path, '/') + 1 - path);
+
+	return taskrun_text(g->run, "cd %s\n",
+	    quote(g, arena_strndup(&g->run->mem, path, n)));
+}
+
+static const char *
+name_of(struct guestfs *g, const char *path)
+{
+	return quote(g, strrchr(path, '/') + 1);
+}
+
+static int
+remove_file(struct guestfs *g, const char *path, struct err *err)
+{
+	/* Without "./", a name such as <2> would mean an inode. */
+	const char *name = taskrun_text(g->run, ".%s", strrchr(path, '/'));
+
+	return change(g,
+	    taskrun_text(g->run, "%srm %s\n", enter(g, path), quote(g, name)),
+	    err);
+}
+
+static int
+make_directory(struct guestfs *g, const char *path, struct err *err)
+{
+	return change(g,
+	    taskrun_text(g->run, "%smkdir %s\n", enter(g, path),
+		name_of(g, path)),
+	    err);
+}
+
+static int
+put(struct guestfs *g, const char *path, const char *local, mode_t mode,
+    struct err *err)
+{
+	if (chmod(local, mode) != 0) /* debugfs copies the mode */
+		return files_fail("write", local, err);
+	return change(g,
+	    taskrun_text(g->run, "%swrite %s %s\n", enter(g, path),
+		quote(g, local), name_of(g, path)),
+	    err);
+}
+
+static int
+make_link(struct guestfs *g, const char *path, const char *target,
+    struct err *err)
+{
+	return change(g,
+	    taskrun_text(g->run, "%ssymlink %s %s\n", enter(g, path),
+		name_of(g, path), quote(g, target)),
+	    err);
+}
+
+const struct guestfs_driver guestfs_ext = {
+	.has = has,
+	.read = read_text,
+	.mode = mode_of,
+	.fetch = fetch,
+	.names = names,
+	.remove = remove_file,
+	.mkdir = make_directory,
+	.put = put,
+	.link = make_link,
+};

@@ -1,0 +1,10 @@
+#ifndef BACKENDS_GUESTGROW_H
+#define BACKENDS_GUESTGROW_H
+
+#include "backends/guestedit/guestfs.h"
+
+/* Grows the root, and the partition and logical volume around it, to the end of
+ * the image. Prints what it did, or why the root keeps its size. */
+int guestgrow_root(struct guestfs *g, struct err *err);
+
+#endif

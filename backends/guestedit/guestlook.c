@@ -1,0 +1,151 @@
+/* Chooses how a disk boots. PVH needs no emulator, so it comes first where the
+ * host's GRUB and the guest's kernel are both known to allow it. HVM means a
+ * BIOS: Debian ships no UEFI firmware that runs under Xen. */
+#include "backends/guestedit/guestlook.h"
+
+#include <string.h>
+
+#include "backends/guestedit/guestboot.h"
+#include "backends/guestedit/guestinitrd.h"
+#include "backends/step/tool.h"
+
+#define ONLY_UEFI                                                              \
+	"the disk boots only by UEFI, which Debian's Xen does not provide"
+
+static void
+choose(struct guestlook *out, const char *type, const char *reason)
+{
+	out->type = type;
+	out->reason = reason;
+}
+
+static void
+look_foreign(struct guestlook *out, struct guestfs *g, const char *why)
+{
+	const struct guestdisk *d = &g->disk;
+	bool other_storage = *guestdisk_other_storage(d) != '\0';
+
+	out->uneditable = arena_strdup(&g->run->mem, why);
+	if (!other_storage &&
+	    (guestdisk_has(d, "ntfs") || guestdisk_has(d, "BitLocker"))) {
+		out->system = "windows";
+		out->types = "hvm";
+		choose(out, "hvm", "it holds Windows");
+		if (d->gpt && d->uefi)
+			out->unbootable = ONLY_UEFI;
+	} else if (d->uefi && !d->bios) {
+		out->unbootable =
+		    taskrun_text(g->run, ONLY_UEFI ", and %s", why);
+	} else if (!d->partitioned && !d->bios && other_storage) {
+		choose(out, "pvh", "it has no boot sector");
+	}
+}
+
+/* Why the host's GRUB cannot boot it; "" if it can. */
+static const char *
+grub_obstacle(struct guestfs *g, const struct guestkernel *k, int menu)
+{
+	if (!k->pvh && !k->pv)
+		return taskrun_text(g->run,
+		    "its kernel %s supports neither PVH nor PV", k->version);
+	if (menu == GUESTBOOT_NONE)
+		return "it has no boot menu that the host's GRUB can read";
+	return "";
+}
+
+static void
+choose_type(struct guestlook *out, struct guestfs *g,
+    const struct guestkernel *k, int menu)
+{
+	const struct guestdisk *d = &g->disk;
+	const char *obstacle = grub_obstacle(g, k, menu);
+	bool grub = *obstacle == '\0';
+	const char *types =
+	    taskrun_text(g->run, "%s%s%s", grub && k->pv ? "|pv" : "",
+		grub && k->pvh ? "|pvh" : "", d->bios ? "|hvm" : "");
+
+	if (*types != '\0')
+		out->types = types + 1;
+	if (!grub) {
+		choose(out, "hvm", obstacle);
+		if (!d->bios && (d->uefi || k->known))
+			out->unbootable = taskrun_text(g->run, "%s, and %s",
+			    d->uefi ? ONLY_UEFI : "the disk has no boot sector",
+			    obstacle);
+	} else if (!d->bios) {
+		choose(out, k->pvh ? "pvh" : "pv",
+		    d->uefi ? "the host's GRUB replaces its UEFI boot loader" :
+			      "it has no boot sector");
+	} else if (k->known && k->pvh && menu == GUESTBOOT_NATIVE &&
+	    guestdisk_is_ext(g->boot_type)) {
+		choose(out, "pvh", "its kernel and boot menu allow it");
+	} else {
+		choose(out, "hvm", "it has its own boot loader");
+	}
+}
+
+static bool
+has_network_system(struct guestfs *g)
+{
+	static const char *const signs[] = { "/etc/network", "/etc/netplan",
+		"/etc/NetworkManager", "/etc/systemd/network",
+		"/etc/sysconfig/network", "/etc/sysconfig/network-scripts" };
+
+	for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
+		if (guestfs_has(g, signs[i], NULL) == 1)
+			return true;
+	return false;
+}
+
+static int
+look_linux(struct guestlook *out, struct guestfs *g, struct err *err)
+{
+	int menu = guestboot_menu(g, err), cloud, disabled;
+	struct guestkernel k;
+
+	if (menu < 0 || guestkernel_read(&k, g, err) != 0)
+		return -1;
+	out->system = "linux";
+	choose_type(out, g, &k, menu);
+	if (*out->unbootable == '\0')
+		out->unbootable = guestinitrd_obstacle(g, &k, err);
+	if (out->unbootable == NULL)
+		return -1;
+	cloud = guestfs_has(g, "/usr/bin/cloud-init", err);
+	disabled = guestfs_has(g, "/etc/cloud/cloud-init.disabled", err);
+	out->cloud_init = cloud == 1 && disabled == 0;
+	out->own_network = has_network_system(g);
+	return cloud < 0 || disabled < 0 ? -1 : 0;
+}
+
+int
+guestlook_disk(struct guestlook *out, struct taskrun *t, const char *image,
+    struct err *err)
+{
+	const struct guestlook unknown = {
+		.system = "",
+		.type = "hvm",
+		.types = "pv|pvh|hvm",
+		.reason = "its system is unknown",
+		.unbootable = "",
+		.uneditable = "",
+	};
+	struct err why = { 0 };
+	struct guestfs g;
+	int rc;
+
+	*out = unknown;
+	rc =
+	    guestfs_open(&g, t, image, GUESTFS_READ_ONLY | GUESTFS_WHOLE, &why);
+	if (rc == 0)
+		rc = look_linux(out, &g, &why);
+	if (rc != 0 && g.disk.nparts > 0) {
+		*out = unknown;
+		look_foreign(out, &g, why.msg);
+		rc = 0;
+	}
+	guestfs_free(&g);
+	if (rc != 0)
+		return err_set(err, why.kind, "%s", why.msg);
+	return tool_check_cancel(err);
+}

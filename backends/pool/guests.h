@@ -1,0 +1,16 @@
+#ifndef BACKENDS_GUESTS_H
+#define BACKENDS_GUESTS_H
+
+#include "backends/step/taskrun.h"
+
+/* Domains, as storage steps need them. */
+
+struct guest {
+	bool present, paused;
+	const char *domid;
+};
+
+int guests_look(struct guest *out, struct taskrun *t, const char *host,
+    const char *name, struct err *err);
+
+#endif

@@ -1,0 +1,49 @@
+#ifndef BACKENDS_HOSTCALL_H
+#define BACKENDS_HOSTCALL_H
+
+#include "backends/step/taskrun.h"
+#include "backends/step/tool.h"
+
+/* One operation of host.sh on a host. words: the operation and its arguments.
+ * An operation on /dev/iscsi/... goes to the storage server. */
+
+/* The command on this machine that runs other words as root on that host, for
+ * argvcopy_free; or NULL and why. */
+char **hostcall_command(struct taskrun *t, const char *host,
+    const char *const *words, struct err *err);
+
+/* For an operation that streams. Call tool_free in any case. */
+int hostcall_start(struct tool *tool, struct taskrun *t, const char *host,
+    const char *const *words, enum spawn_mode mode, struct err *err);
+
+/* A question: its answer without the last newline, or NULL and why. The kind is
+ * ERR_UNREACHABLE if the host's answer was lost. */
+const char *hostcall(struct taskrun *t, const char *host,
+    const char *const *words, struct err *err);
+
+/* A disk that is slower, in bytes per millisecond, counts as stalled. */
+enum { HOSTCALL_BYTES_MS = 1000 };
+
+struct hostcall_how {
+	const char *input; /* or NULL */
+	bool insist;       /* a cancel waits for it */
+	int64_t bytes;     /* that it processes in silence */
+	int64_t more_ms;   /* of other silence */
+};
+
+#define HOSTCALL_INSIST ((struct hostcall_how){ .insist = true })
+
+const char *hostcall_with(struct taskrun *t, const char *host,
+    const char *const *words, struct hostcall_how how, struct err *err);
+
+/* The fields of the step's "layer" line for the directory of that path, after
+ * the directory; absent ones are "". False: it has none. */
+enum { HOSTCALL_FIELDS = 5 };
+bool hostcall_layer(const char *fields[HOSTCALL_FIELDS], struct taskrun *t,
+    const char *path);
+/* The other hosts that share the pool of that path; ends with NULL. */
+const char *const *hostcall_peers(struct taskrun *t, const char *path);
+/* Splits at blanks; ends with NULL. */
+const char *const *hostcall_words(struct taskrun *t, const char *text);
+
+#endif

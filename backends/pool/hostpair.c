@@ -1,0 +1,95 @@
+/* Commands that join two hosts. */
+#include "backends/pool/hostpair.h"
+
+#include <string.h>
+
+#include "backends/os/argvcopy.h"
+#include "backends/pool/hostcall.h"
+#include "core/base/quote.h"
+
+#define UNLIMITED (SIZE_MAX / 4)
+
+static bool
+is_one_host(struct taskrun *t)
+{
+	return strcmp(taskrun_arg(t, "source"), taskrun_arg(t, "target")) == 0;
+}
+
+bool
+hostpair_is_carried(struct taskrun *t)
+{
+	return !is_one_host(t) && !taskrun_has(t, "login");
+}
+
+static size_t
+count(const char *const *words)
+{
+	size_t n = 0;
+
+	while (words[n] != NULL)
+		n++;
+	return n;
+}
+
+const char *const *
+hostpair_join(struct taskrun *t, const char *const *a, const char *const *b)
+{
+	size_t first = count(a), second = count(b);
+	const char **all =
+	    arena_array(&t->mem, first + second + 1, sizeof *all);
+
+	memcpy(all, a, first * sizeof *all);
+	memcpy(all + first, b, second * sizeof *all);
+	return all;
+}
+
+static const char *
+quoted(struct taskrun *t, const char *const *argv,
+    int (*quote)(struct buf *out, const char *const argv[]))
+{
+	struct buf line;
+	const char *text;
+
+	buf_init(&line, UNLIMITED);
+	quote(&line, argv);
+	text = arena_strdup(&t->mem, line.p);
+	buf_free(&line);
+	return text;
+}
+
+const char *
+hostpair_quote(struct taskrun *t, const char *const *argv)
+{
+	return quoted(t, argv, quote_argv);
+}
+
+/* As for xl migrate: no prompt, and a dead link ends it within half a minute.
+ */
+const char *const *
+hostpair_reach(struct taskrun *t, const char *const *argv)
+{
+	const char *const *ssh;
+
+	if (is_one_host(t))
+		return hostpair_join(t, argv, TOOL_ARGV(NULL));
+	ssh = hostpair_join(t,
+	    TOOL_ARGV("ssh", "-T", "-o", "BatchMode=yes", "-o",
+		"ConnectTimeout=30", "-o", "ServerAliveInterval=5", "-o",
+		"ServerAliveCountMax=6"),
+	    hostcall_words(t, taskrun_arg(t, "login")));
+	return hostpair_join(t, ssh,
+	    TOOL_ARGV(quoted(t, argv, quote_for_login)));
+}
+
+const char *
+hostpair_line(struct taskrun *t, const char *host, const char *const *argv,
+    struct err *err)
+{
+	char **words = hostcall_command(t, host, argv, err);
+	const char *line = words != NULL ?
+	    hostpair_quote(t, (const char *const *)words) :
+	    NULL;
+
+	argvcopy_free(words);
+	return line;
+}

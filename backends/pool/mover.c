@@ -1,0 +1,163 @@
+/* The data mover. It keeps two checksums: of all that it read, to compare with
+ * the source's, and of all that it wrote, to compare with the sink's. */
+#include "backends/pool/mover.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+
+enum { GRAIN = 1 << 20 /* of zeros that are not written */ };
+
+struct tally {
+	struct cksum_state read, written;
+	bool apart; /* a sink has missed something, so the two differ */
+};
+
+void
+mover_progress(int64_t *last_ms, int64_t done, int64_t total)
+{
+	if (*last_ms != 0 && tool_now_ms() - *last_ms < 1000)
+		return;
+	*last_ms = tool_now_ms();
+	printf("xendeck-progress: %" PRId64 "/%" PRId64 "\n", done / 1024,
+	    (total + 1023) / 1024);
+	fflush(stdout);
+}
+
+int
+mover_throttle(int64_t began_ms, int64_t bytes, int64_t kb_s, struct err *err)
+{
+	return tool_sleep(kb_s > 0 ?
+		began_ms + bytes / 1024 * 1000 / kb_s - tool_now_ms() :
+		0,
+	    err);
+}
+
+/* The length of the grains at the start that are alike: all zeros, or none. */
+static size_t
+measure_run(const char *p, size_t n, bool *zero)
+{
+	size_t run = 0;
+
+	*zero = mem_is_zero(p, n < GRAIN ? n : GRAIN);
+	do
+		run += n - run < GRAIN ? n - run : GRAIN;
+	while (run < n &&
+	    mem_is_zero(p + run, n - run < GRAIN ? n - run : GRAIN) == *zero);
+	return run;
+}
+
+static int
+put_block(struct mover *m, struct tally *tally, struct sink *to, int64_t offset,
+    const char *p, size_t n, struct err *err)
+{
+	for (size_t run; n > 0; p += run, n -= run, offset += (int64_t)run) {
+		bool zero;
+
+		run = measure_run(p, n, &zero);
+		m->data_bytes += zero ? 0 : (int64_t)run;
+		cksum_add(&tally->read, p, run);
+		if (to == NULL || (zero && to->sparse)) {
+			tally->apart = true;
+			continue;
+		}
+		if (m->room_bytes > 0 && m->data_bytes > m->room_bytes)
+			return err_set(err, ERR_FAILED,
+			    "the pool is too full: it has room for %" PRId64
+			    " MiB of this disk's data",
+			    m->room_bytes >> 20);
+		if (tally->apart)
+			cksum_add(&tally->written, p, run);
+		else
+			tally->written = tally->read;
+		if (to->write(to, offset, p, run, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* *end: the offset that the source has reached. */
+static int
+pump(struct mover *m, struct tally *tally, struct source *from, struct sink *to,
+    int64_t *end, struct err *err)
+{
+	enum { SLOW_KB_S = 4096, SLOW_BLOCK = 64 << 10 };
+	size_t size =
+	    m->kb_s > 0 && m->kb_s < SLOW_KB_S ? SLOW_BLOCK : MOVER_BLOCK;
+	char *block = x_malloc(size);
+	int64_t began = tool_now_ms(), shown = 0;
+	ssize_t n;
+
+	while ((n = from->read(from, end, block, size, err)) > 0) {
+		if (*end + n > from->bytes) {
+			m->mismatch = true;
+			n = err_set(err, ERR_FAILED,
+			    "%s is longer than the expected %" PRId64 " bytes",
+			    from->name, from->bytes);
+			break;
+		}
+		mover_progress(&shown, *end + n, from->bytes);
+		if (put_block(m, tally, to, *end, block, (size_t)n, err) != 0 ||
+		    mover_throttle(began, (int64_t)tally->read.bytes, m->kb_s,
+			err) != 0) {
+			n = -1;
+			break;
+		}
+		*end += n;
+	}
+	x_free(block);
+	return n < 0 ? -1 : 0;
+}
+
+int
+mover_copy(struct mover *m, struct source *from, struct sink *to,
+    struct err *err)
+{
+	char theirs[CKSUM_TEXT] = "", ours[CKSUM_TEXT];
+	struct tally tally = { .apart = false };
+	int64_t end = 0;
+
+	if (pump(m, &tally, from, to, &end, err) != 0 ||
+	    from->finish(from, theirs, err) != 0)
+		return -1;
+	m->sum[0] = '\0';
+	if (tally.read.bytes == (uint64_t)from->bytes)
+		cksum_format(m->sum, &tally.read);
+	m->mismatch = end != from->bytes ||
+	    (theirs[0] != '\0' && strcmp(theirs, m->sum) != 0);
+	if (end != from->bytes)
+		return err_set(err, ERR_FAILED,
+		    "the copy of %s is incomplete: %" PRId64 " of %" PRId64
+		    " bytes",
+		    from->name, end, from->bytes);
+	if (m->mismatch)
+		return err_set(err, ERR_FAILED,
+		    "the data of %s does not match its checksum", from->name);
+	if (to == NULL)
+		return 0;
+	theirs[0] = '\0';
+	if (to->finish(to, theirs, err) != 0)
+		return -1;
+	cksum_format(ours, &tally.written);
+	if (theirs[0] != '\0' && strcmp(theirs, ours) != 0)
+		return err_set(err, ERR_FAILED,
+		    "the copy of %s differs from it when it is read back",
+		    from->name);
+	return 0;
+}
+
+void
+mover_free_source(struct source *s)
+{
+	if (s != NULL)
+		s->free(s);
+}
+
+void
+mover_free_sink(struct sink *s)
+{
+	if (s != NULL)
+		s->free(s);
+}

@@ -1,0 +1,146 @@
+/* Directs copy.pl. One connection serves all disks and rounds, so the last
+ * round needs no login. */
+#include "backends/pool/rangecopy.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "backends/pool/hostpair.h"
+#include "backends/pool/mover.h"
+#include "core/base/mem.h"
+
+enum { PIECE = 1 << 20, SLOW_PIECE = 128 << 10, SLOW_KB_S = 4096 };
+
+extern const char copy_pl[];
+
+/* The variable lets the task's last step find the process. */
+static const char *const *
+command_for(struct taskrun *t, const char *end, const char *const *words)
+{
+	return hostpair_join(t,
+	    TOOL_ARGV("sh", "-c",
+		"XENDECK_COPY=$0 LC_ALL=C exec perl -e \"$@\"",
+		taskrun_arg(t, "token"), copy_pl, end),
+	    words);
+}
+
+int
+rangecopy_open(struct rangecopy *c, struct taskrun *t,
+    const char *const *copies, struct err *err)
+{
+	/* The sender may be idle when the receiver ends. */
+	static const char pipeline[] = "eval \"$0\" | { eval \"$1\"; kill 0; }";
+	const char *const *receive = command_for(t, "receive", copies);
+	const char *source = taskrun_arg(t, "source"), *from, *to;
+	bool carried = hostpair_is_carried(t);
+
+	*c = (struct rangecopy){ .tool = TOOL_NONE };
+	from = hostpair_line(t, source,
+	    command_for(t, "send",
+		carried ? TOOL_ARGV(NULL) : hostpair_reach(t, receive)),
+	    err);
+	to = carried ?
+	    hostpair_line(t, taskrun_arg(t, "target"), receive, err) :
+	    "";
+	if (from == NULL || to == NULL)
+		return -1;
+	return tool_start(&c->tool, "the copy failed",
+	    TOOL_ARGV("sh", "-c", carried ? pipeline : "eval \"exec $0\"", from,
+		to),
+	    SPAWN_PIPES, err);
+}
+
+void
+rangecopy_close(struct rangecopy *c)
+{
+	spawn_close_fd(&c->tool.child.in);
+	tool_free(&c->tool);
+}
+
+void
+rangecopy_begin(struct rangecopy *c, int64_t total)
+{
+	c->total = total;
+	c->done = c->written = c->shown_ms = 0;
+	c->began_ms = tool_now_ms();
+}
+
+static int
+take_answer(struct rangecopy *c, struct err *err)
+{
+	int32_t length = c->lengths[c->answered++ % RANGECOPY_WINDOW];
+	char letter = '\0';
+	ssize_t n = tool_read(&c->tool, &letter, 1, err);
+
+	if (n < 0)
+		return -1;
+	if (n == 0) {
+		tool_finish(&c->tool, NULL, NULL);
+		return c->tool.errors.len > 0 ?
+		    tool_report(&c->tool, err) :
+		    err_set(err, ERR_FAILED, "the copy broke off");
+	}
+	if (letter == '\0' || strchr(length > 0 ? "wz" : "ds", letter) == NULL)
+		return err_set(err, ERR_FAILED,
+		    "the copy got an unknown answer; does a host's login print "
+		    "text?");
+	if (length == 0)
+		return 0;
+	c->done += length;
+	c->written += letter == 'w' ? length : 0;
+	mover_progress(&c->shown_ms, c->done, c->total);
+	if (mover_throttle(c->began_ms, c->written, c->kb_s, err) != 0)
+		return -1;
+	return c->watch != NULL ? c->watch(c->arg, err) : 0;
+}
+
+/* Takes the line over. length: of the data that it moves. */
+static int
+order(struct rangecopy *c, char *line, int32_t length, struct err *err)
+{
+	int rc =
+	    c->sent - c->answered == RANGECOPY_WINDOW ? take_answer(c, err) : 0;
+
+	if (rc == 0) {
+		c->lengths[c->sent++ % RANGECOPY_WINDOW] = length;
+		rc = tool_write(&c->tool, line, strlen(line), err);
+	}
+	x_free(line);
+	return rc;
+}
+
+int
+rangecopy_send(struct rangecopy *c, size_t index, const char *path,
+    const struct ranges *r, bool fresh, struct err *err)
+{
+	int64_t piece = c->kb_s > 0 && c->kb_s < SLOW_KB_S ? SLOW_PIECE : PIECE;
+	int rc = order(c,
+	    x_asprintf("d %zu %" PRId64 " %s\n", index, r->disk_bytes, path), 0,
+	    err);
+
+	for (size_t i = 0; rc == 0 && i < r->n; i++) {
+		int64_t end = r->v[i].offset + r->v[i].bytes;
+
+		for (int64_t at = r->v[i].offset; rc == 0 && at < end;
+		     at += piece) {
+			int32_t n =
+			    (int32_t)(end - at < piece ? end - at : piece);
+
+			rc = order(c,
+			    x_asprintf("%c %" PRId64 " %" PRId32 "\n",
+				fresh ? 'z' : 'w', at, n),
+			    n, err);
+		}
+	}
+	return rc;
+}
+
+int
+rangecopy_sync(struct rangecopy *c, struct err *err)
+{
+	int rc = order(c, x_strdup("s 0 0\n"), 0, err);
+
+	while (rc == 0 && c->answered < c->sent)
+		rc = take_answer(c, err);
+	return rc;
+}

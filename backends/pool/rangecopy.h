@@ -1,0 +1,41 @@
+#ifndef BACKENDS_RANGECOPY_H
+#define BACKENDS_RANGECOPY_H
+
+#include "backends/step/taskrun.h"
+#include "backends/step/tool.h"
+#include "core/base/ranges.h"
+
+/* The data mover between two hosts: it names ranges, and copy.pl on the task's
+ * source sends them to copy.pl on its target, which reads each one back. */
+
+enum { RANGECOPY_WINDOW = 16 }; /* orders that may be unanswered */
+
+struct rangecopy {
+	struct tool tool;
+	int64_t kb_s; /* the rate limit; 0: none */
+	/* It is called after each piece, and may end the copy. Or NULL. */
+	int (*watch)(void *arg, struct err *err);
+	void *arg;
+	/* Since rangecopy_begin, in bytes. */
+	int64_t total, done, written;
+	int64_t began_ms, shown_ms;
+	int32_t lengths[RANGECOPY_WINDOW];
+	uint64_t sent, answered;
+};
+
+/* copies: the volumes on the target, up to a NULL. Call rangecopy_close in any
+ * case. */
+int rangecopy_open(struct rangecopy *c, struct taskrun *t,
+    const char *const *copies, struct err *err);
+void rangecopy_close(struct rangecopy *c);
+
+/* Starts the count for the progress and the rate limit. */
+void rangecopy_begin(struct rangecopy *c, int64_t total);
+/* Copies ranges of `path` to the copy of that index. fresh: the copy reads as
+ * zeros there, so zeros are not sent. */
+int rangecopy_send(struct rangecopy *c, size_t index, const char *path,
+    const struct ranges *r, bool fresh, struct err *err);
+/* Returns once the target has made all durable. */
+int rangecopy_sync(struct rangecopy *c, struct err *err);
+
+#endif

@@ -1,0 +1,133 @@
+/* Takes the place of copy.pl's receiver. */
+#include "backends/pool/rangeread.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "backends/os/argvcopy.h"
+#include "backends/pool/hostcall.h"
+
+enum { WINDOW = 16, FRAME_BYTES = 1 + 8 + 8 + 4 };
+
+extern const char copy_pl[];
+
+static bool
+advance(struct range *piece, struct rangeread_at *at, const struct ranges *all)
+{
+	const struct range *r;
+
+	if (at->index == all->n)
+		return false;
+	r = &all->v[at->index];
+	*piece = (struct range){ r->offset + at->done, r->bytes - at->done };
+	if (piece->bytes > RANGEREAD_PIECE) {
+		piece->bytes = RANGEREAD_PIECE;
+		at->done += RANGEREAD_PIECE;
+	} else {
+		*at = (struct rangeread_at){ at->index + 1, 0 };
+	}
+	return true;
+}
+
+static int
+take(struct rangeread *r, void *data, size_t n, struct err *err)
+{
+	ssize_t got = tool_read(&r->tool, data, n, err);
+
+	if (got < 0)
+		return -1;
+	if ((size_t)got == n)
+		return 0;
+	return tool_finish(&r->tool, NULL, err) != 0 ?
+	    -1 :
+	    err_set(err, ERR_FAILED, "%s sent too little of the disk",
+		r->tool.name);
+}
+
+static uint64_t
+big_endian(const unsigned char *p)
+{
+	uint64_t value = 0;
+
+	for (size_t i = 0; i < 8; i++)
+		value = value << 8 | p[i];
+	return value;
+}
+
+/* The frame must repeat the order. Returns its letter; -1 and why. */
+static int
+take_frame(struct rangeread *r, const char *letters, struct range order,
+    struct err *err)
+{
+	unsigned char frame[FRAME_BYTES];
+
+	if (take(r, frame, sizeof frame, err) != 0)
+		return -1;
+	if (frame[0] == '\0' || strchr(letters, frame[0]) == NULL ||
+	    big_endian(frame + 1) != (uint64_t)order.offset ||
+	    big_endian(frame + 9) != (uint64_t)order.bytes)
+		return err_set(err, ERR_FAILED,
+		    "the stream from %s is damaged; does its login print text?",
+		    r->tool.name);
+	return frame[0];
+}
+
+int
+rangeread_open(struct rangeread *r, struct taskrun *t, const char *host,
+    const char *path, const struct ranges *ranges, struct err *err)
+{
+	const char *line =
+	    taskrun_text(t, "d 0 %" PRId64 " %s\n", ranges->disk_bytes, path);
+	char **argv = hostcall_command(t, host,
+	    TOOL_ARGV("env", "LC_ALL=C", "perl", "-e", copy_pl, "send"), err);
+	int rc = -1;
+
+	*r = (struct rangeread){ .tool = TOOL_NONE, .ranges = ranges };
+	if (argv != NULL &&
+	    tool_start(&r->tool, host, (const char *const *)argv, SPAWN_PIPES,
+		err) == 0 &&
+	    tool_write(&r->tool, line, strlen(line), err) == 0 &&
+	    take_frame(r, "d", (struct range){ 0, ranges->disk_bytes }, err) >=
+		0)
+		rc = 0;
+	argvcopy_free(argv);
+	return rc;
+}
+
+int
+rangeread_next(struct rangeread *r, struct range *piece,
+    char data[RANGEREAD_PIECE], bool *zeros, struct err *err)
+{
+	char line[64];
+	int letter;
+
+	for (; r->ahead < WINDOW && advance(piece, &r->ordered, r->ranges);
+	     r->ahead++) {
+		snprintf(line, sizeof line, "z %" PRId64 " %" PRId64 "\n",
+		    piece->offset, piece->bytes);
+		if (tool_write(&r->tool, line, strlen(line), err) != 0)
+			return -1;
+	}
+	if (!advance(piece, &r->taken, r->ranges))
+		return err_set(err, ERR_FAILED,
+		    "no more of the disk was ordered");
+	r->ahead--;
+	if ((letter = take_frame(r, "wz", *piece, err)) < 0)
+		return -1;
+	*zeros = letter == 'z';
+	return *zeros ? 0 : take(r, data, (size_t)piece->bytes, err);
+}
+
+int
+rangeread_finish(struct rangeread *r, struct err *err)
+{
+	return tool_finish(&r->tool, NULL, err);
+}
+
+void
+rangeread_close(struct rangeread *r)
+{
+	spawn_close_fd(&r->tool.child.in);
+	tool_free(&r->tool);
+}

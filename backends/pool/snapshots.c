@@ -1,0 +1,243 @@
+/* Snapshots of one instant. A note is made before the guest is frozen or
+ * paused, so that a later step can undo either after any crash.
+ *
+ * The other hosts of a shared group keep the disks active, so that a failover
+ * can start the VM at any moment. They write nothing while it runs here, which
+ * snapshots_check verifies. */
+#include "backends/pool/snapshots.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "backends/pool/disk.h"
+#include "backends/pool/guests.h"
+#include "backends/pool/hostpair.h"
+#include "backends/pool/iscsi.h"
+#include "backends/pool/volume.h"
+#include "backends/step/files.h"
+
+/* name: freeze or thaw. A cancel does not interrupt it. */
+static int
+run_hook(struct taskrun *t, const char *name, struct err *err)
+{
+	struct tool hook;
+	int rc;
+
+	setenv("XENDECK_VM", taskrun_arg(t, "vm"), 1);
+	setenv("XENDECK_HOST", taskrun_arg(t, "host"), 1);
+	rc = tool_start(&hook,
+	    taskrun_text(t, "the %s hook of %s failed", name,
+		taskrun_arg(t, "vm")),
+	    TOOL_ARGV("timeout", "-k", "5", "120", "sh", "-c",
+		taskrun_arg(t, name)),
+	    SPAWN_PIPES, err);
+	hook.insist = true;
+	if (rc == 0)
+		rc = tool_finish(&hook, NULL, err);
+	tool_free(&hook);
+	return rc;
+}
+
+/* Whether the domain that the plan was made for is still there. */
+static int
+find_domain(struct guest *g, struct taskrun *t, struct err *err)
+{
+	if (guests_look(g, t, taskrun_arg(t, "host"), taskrun_arg(t, "vm"),
+		err) != 0)
+		return -1;
+	g->present = strcmp(g->domid, taskrun_arg(t, "domid")) == 0;
+	return 0;
+}
+
+static int
+unpause(struct taskrun *t, struct err *err)
+{
+	const char *host = taskrun_arg(t, "host"), *paused;
+	struct guest g;
+
+	if (taskrun_recall(t, "paused", &paused, err) != 0)
+		return -1;
+	if (paused == NULL)
+		return 0;
+	if (hostcall_with(t, host, TOOL_ARGV("wait"), HOSTCALL_INSIST, err) ==
+		NULL ||
+	    find_domain(&g, t, err) != 0)
+		return -1;
+	if (g.present && g.paused &&
+	    (hostcall_with(t, host, TOOL_ARGV("unpause", g.domid),
+		 HOSTCALL_INSIST, err) == NULL ||
+		find_domain(&g, t, err) != 0))
+		return -1;
+	if (g.present && g.paused)
+		return err_set(err, ERR_FAILED, "%s is still paused",
+		    taskrun_arg(t, "vm"));
+	taskrun_forget(t, "paused");
+	return 0;
+}
+
+/* The hook may fail for ever, as after a thaw by hand, so a repair tries it
+ * only once. */
+static int
+thaw(struct taskrun *t, struct err *err)
+{
+	const char *frozen;
+	struct err why;
+
+	if (taskrun_recall(t, "frozen", &frozen, err) != 0)
+		return -1;
+	if (frozen == NULL)
+		return 0;
+	if (taskrun_has(t, "repair"))
+		taskrun_forget(t, "frozen");
+	if (run_hook(t, "thaw", &why) != 0)
+		return err_set(err, ERR_FAILED,
+		    "%.400s; it may still be frozen", why.msg);
+	taskrun_forget(t, "frozen");
+	return 0;
+}
+
+/* The guest may be reachable for its hook although its host is not. */
+int
+snapshots_step_resume(struct taskrun *t, struct err *err)
+{
+	int rc = unpause(t, err);
+
+	return thaw(t, rc == 0 ? err : NULL) != 0 ? -1 : rc;
+}
+
+/* A hook that failed half way may have frozen something, or nothing. */
+static int
+freeze(struct taskrun *t, struct err *err)
+{
+	if (taskrun_note(t, "frozen", "", err) != 0)
+		return -1;
+	if (run_hook(t, "freeze", err) == 0)
+		return 0;
+	run_hook(t, "thaw", NULL);
+	taskrun_forget(t, "frozen");
+	return -1;
+}
+
+/* Where a storage server takes some, the pause cannot end by itself. */
+static int
+take_one_by_one(struct taskrun *t, const char *const *pairs,
+    const char *percent, struct err *err)
+{
+	const char *host = taskrun_arg(t, "host");
+
+	if (taskrun_has(t, "pause") &&
+	    hostcall_with(t, host, TOOL_ARGV("pause", taskrun_arg(t, "domid")),
+		HOSTCALL_INSIST, err) == NULL)
+		return -1;
+	for (; *pairs != NULL; pairs += 2)
+		if (hostcall_with(t, host,
+			TOOL_ARGV("snapshot", pairs[0], pairs[1], percent),
+			HOSTCALL_INSIST, err) == NULL)
+			return -1;
+	return 0;
+}
+
+static int
+take_all(struct taskrun *t, const char *const *pairs, struct err *err)
+{
+	const char *percent = taskrun_text(t, "%d", t->conf->snapshot_percent);
+	bool pause = taskrun_has(t, "pause");
+	const char *const *words = hostpair_join(t,
+	    TOOL_ARGV("snapshot_all", taskrun_arg(t, "domid"),
+		pause ? "pause" : "run", percent),
+	    pairs);
+
+	if (pause && taskrun_note(t, "paused", "", err) != 0)
+		return -1;
+	for (const char *const *path = pairs; *path != NULL; path += 2)
+		if (iscsi_vm(t, *path) != NULL)
+			return take_one_by_one(t, pairs, percent, err);
+	return hostcall_with(t, taskrun_arg(t, "host"), words, HOSTCALL_INSIST,
+		   err) != NULL ?
+	    0 :
+	    -1;
+}
+
+static const char *
+job_of(struct taskrun *t)
+{
+	if (taskrun_has(t, "replica_on"))
+		return "round";
+	return taskrun_has(t, "cloned") ? "copy" : "backup";
+}
+
+/* The ID of a domain that is gone may be another VM's by now. */
+static int
+check_domain(struct taskrun *t, struct err *err)
+{
+	struct guest g;
+
+	if (find_domain(&g, t, err) != 0)
+		return -1;
+	return g.present ?
+	    0 :
+	    err_set(err, ERR_FAILED, "%s restarted or moved during the %s",
+		taskrun_arg(t, "vm"), job_of(t));
+}
+
+/* The lock is held from before the freeze until after the thaw, so that no
+ * other job's long change can come between them. */
+int
+snapshots_take(struct taskrun *t, const char *const *pairs, struct err *err)
+{
+	int lock, rc;
+
+	if ((lock = files_lock(t->state, true, err)) < 0)
+		return -1;
+	rc = taskrun_has(t, "pause") ? check_domain(t, err) : 0;
+	if (rc == 0 && (taskrun_has(t, "freeze") || taskrun_has(t, "thaw")))
+		rc = freeze(t, err);
+	if (rc == 0)
+		rc = take_all(t, pairs, err);
+	if (snapshots_step_resume(t, rc == 0 ? err : NULL) != 0)
+		rc = -1;
+	spawn_close_fd(&lock);
+	return rc;
+}
+
+int
+snapshots_step_take(struct taskrun *t, struct err *err)
+{
+	const char *const *pairs = TOOL_ARGV(NULL);
+	const char *at = t->args, *path;
+
+	while ((path = taskrun_next(t, &at, "assumed_raw")) != NULL)
+		if (hostcall(t, taskrun_arg(t, "host"),
+			TOOL_ARGV("is_raw", path), err) == NULL)
+			return -1;
+	for (at = t->args; (path = taskrun_next(t, &at, "snap_of")) != NULL;)
+		pairs = hostpair_join(t, pairs,
+		    TOOL_ARGV(path, taskrun_next(t, &at, "snap")));
+	return snapshots_take(t, pairs, err);
+}
+
+int
+snapshots_check(struct taskrun *t, struct err *err)
+{
+	const char *host = taskrun_arg(t, "host"), *at = t->args, *path;
+	struct look v;
+
+	if (tool_check_cancel(err) != 0)
+		return -1;
+	while ((path = taskrun_next(t, &at, "idle")) != NULL)
+		if (disk_check_idle(t, &(struct disk){ host, path, "raw" },
+			err) != 0)
+			return -1;
+	for (at = t->args; (path = taskrun_next(t, &at, "snap")) != NULL;) {
+		if (volume_look(&v, t, host, path, "raw", err) != 0)
+			return -1;
+		if (!v.present)
+			return err_set(err, ERR_FAILED,
+			    "%s vanished during the %s", path, job_of(t));
+		if (!v.valid)
+			return err_set(err, ERR_FAILED,
+			    "the snapshot of this disk overflowed; raise "
+			    "snapshot_percent, or free space in its pool");
+	}
+	return taskrun_has(t, "domid") ? check_domain(t, err) : 0;
+}

@@ -1,0 +1,212 @@
+/* Changes of volumes. A volume group that several hosts see is destroyed by two
+ * writers of its metadata, or by a host that keeps an outdated mapping. */
+#include "backends/pool/volume.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "backends/pool/drbd.h"
+#include "backends/pool/iscsi.h"
+#include "backends/step/files.h"
+
+enum {
+	LOOK_FIELDS = 6,
+	LOCK_MS = 60 * 60 * 1000, /* that host.sh waits for another change */
+};
+
+static bool
+is(const char *a, const char *b)
+{
+	return strcmp(a, b) == 0;
+}
+
+static int
+look_on(struct look *out, struct taskrun *t, const char *host, const char *path,
+    const char *format, struct err *err)
+{
+	const char *f[LOOK_FIELDS];
+	const char *s = hostcall_with(t, host, TOOL_ARGV("look", path, format),
+	    (struct hostcall_how){ .insist = true, .more_ms = LOCK_MS }, err);
+
+	*out = (struct look){ .id = "", .origin = "", .dependant = "" };
+	if (s == NULL)
+		return -1;
+	if (is(s, "absent"))
+		return 0;
+	for (size_t i = 0; i < LOOK_FIELDS; i++) {
+		size_t n = strcspn(s, "\t");
+
+		f[i] = arena_strndup(&t->mem, s, n);
+		s += n + (s[n] == '\t');
+	}
+	if (!is(f[0], "present"))
+		return err_set(err, ERR_FAILED,
+		    "%s did not report whether %s exists", host, path);
+	*out = (struct look){ true, strtoll(f[1], NULL, 10), f[2], f[3],
+		is(f[4], "ok"), f[5] };
+	return 0;
+}
+
+/* A DRBD resource is there as long as one host of its pair has it. */
+int
+volume_look(struct look *out, struct taskrun *t, const char *host,
+    const char *path, const char *format, struct err *err)
+{
+	const char *partner = drbd_partner(t, host, path);
+
+	if (look_on(out, t, host, path, format, err) != 0)
+		return -1;
+	if (out->present || partner == NULL)
+		return 0;
+	return look_on(out, t, partner, path, format, err);
+}
+
+/* The hosts activate those paths again, with a fresh mapping. */
+static int
+adopt(struct taskrun *t, const char *host, const char *path, const char *other,
+    struct err *err)
+{
+	const char *const *words = TOOL_ARGV("adopt", path, other);
+	const char *const *peer = hostcall_peers(t, path);
+	int rc = 0;
+
+	if (*peer != NULL &&
+	    hostcall_with(t, host, words, HOSTCALL_INSIST, err) == NULL)
+		rc = -1;
+	for (; *peer != NULL; peer++)
+		if (!is(*peer, host) &&
+		    hostcall_with(t, *peer, words, HOSTCALL_INSIST,
+			rc == 0 ? err : NULL) == NULL)
+			rc = -1;
+	return rc;
+}
+
+/* For "DIRECTORY/KIND.LABEL..NAME", which may be a snapshot, its origin. */
+static const char *
+origin_by_name(struct taskrun *t, const char *path)
+{
+	const char *name = strrchr(path, '/') + 1, *dots = strstr(name, "..");
+
+	return dots == NULL ?
+	    NULL :
+	    taskrun_text(t, "%.*s%s", (int)(name - path), path, dots + 2);
+}
+
+static int
+change_shared(struct taskrun *t, const char *host, const char *const *words,
+    struct hostcall_how how, struct err *err)
+{
+	const char *op = words[0], *path = words[1];
+	int rc = 0;
+
+	if (is(op, "create") || is(op, "cow"))
+		return hostcall_with(t, host, words, how, err) != NULL ? 0 : -1;
+	for (const char *const *peer = hostcall_peers(t, path);
+	     rc == 0 && *peer != NULL && !is(op, "grow"); peer++)
+		if (!is(*peer, host) &&
+		    hostcall_with(t, *peer, TOOL_ARGV("release", path),
+			HOSTCALL_INSIST, err) == NULL)
+			rc = -1;
+	if (rc == 0 && hostcall_with(t, host, words, how, err) == NULL)
+		rc = -1;
+	if (adopt(t, host, path,
+		is(op, "rename")     ? words[2] :
+		    is(op, "remove") ? origin_by_name(t, path) :
+				       NULL,
+		rc == 0 ? err : NULL) != 0)
+		rc = -1;
+	return rc;
+}
+
+/* Any other pool has the lock of its one host. */
+static bool
+is_shared(struct taskrun *t, const char *host, const char *path)
+{
+	return *hostcall_peers(t, path) != NULL ||
+	    drbd_partner(t, host, path) != NULL || iscsi_vm(t, path) != NULL;
+}
+
+int
+volume_change(struct taskrun *t, const char *host, const char *const *words,
+    struct hostcall_how how, struct err *err)
+{
+	int lock = -1, rc;
+
+	if (is_shared(t, host, words[1]) &&
+	    (lock = files_lock(t->state, true, err)) < 0)
+		return -1;
+	how.more_ms += LOCK_MS;
+	if (drbd_partner(t, host, words[1]) != NULL)
+		rc = drbd_change(t, host, words, how, err);
+	else if (iscsi_vm(t, words[1]) != NULL)
+		rc = iscsi_change(t, host, words, how, err);
+	else
+		rc = change_shared(t, host, words, how, err);
+	spawn_close_fd(&lock);
+	return rc;
+}
+
+int
+volume_reattach(struct taskrun *t, const char *host, const char *path,
+    struct err *err)
+{
+	int lock = files_lock(t->state, true, err), rc = 0;
+
+	if (lock < 0)
+		return -1;
+	if (iscsi_vm(t, path) != NULL)
+		rc = iscsi_export(t, path, err);
+	else if (drbd_partner(t, host, path) == NULL)
+		rc = adopt(t, host, path, origin_by_name(t, path), err);
+	spawn_close_fd(&lock);
+	return rc;
+}
+
+int
+volume_check_identity(const struct look *v, const char *path, const char *id,
+    struct err *err)
+{
+	if (id == NULL || is(v->id, id))
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "%s is no longer the volume that this job was planned for", path);
+}
+
+int
+volume_rename(struct taskrun *t, const char *host, const char *path,
+    const char *to, const char *id, struct err *err)
+{
+	struct look v;
+
+	if (volume_change(t, host, TOOL_ARGV("rename", path, to),
+		HOSTCALL_INSIST, err) != 0 ||
+	    volume_look(&v, t, host, to, "raw", err) != 0)
+		return -1;
+	if (!v.present)
+		return err_set(err, ERR_FAILED, "%s was not renamed", path);
+	return volume_check_identity(&v, to, id, err);
+}
+
+int
+volume_remove(struct taskrun *t, const char *host, const char *path,
+    const char *id, struct err *err)
+{
+	struct look v;
+
+	if (volume_look(&v, t, host, path, "raw", err) != 0)
+		return -1;
+	if (!v.present)
+		return 0;
+	if (volume_check_identity(&v, path, id, err) != 0)
+		return -1;
+	if (v.dependant[0] != '\0')
+		return err_set(err, ERR_FAILED,
+		    "removing %s would destroy %s too", path, v.dependant);
+	if (volume_change(t, host, TOOL_ARGV("remove", path), HOSTCALL_INSIST,
+		err) != 0 ||
+	    volume_look(&v, t, host, path, "raw", err) != 0)
+		return -1;
+	return v.present ?
+	    err_set(err, ERR_FAILED, "%s was not removed", path) :
+	    0;
+}

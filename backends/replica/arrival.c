@@ -1,0 +1,194 @@
+/* The target's record has all that the recovery of the move needs, so that
+ * works without the journal too. */
+#include "backends/replica/arrival.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "backends/replica/record.h"
+#include "backends/replica/replica.h"
+#include "core/commands/task.h"
+
+/* What the landing needs of the source's record, as that host may be down then.
+ * These lines come first, so they count. */
+static const char *
+describe(const struct mirror *m, const struct record *source)
+{
+	struct taskrun *t = m->t;
+	char name[COPYRECORD_HOST], text[LINEAGE_TEXT];
+	struct lineage known;
+	const char *all;
+	struct buf args;
+
+	buf_init(&args, COPYRECORD_MAX);
+	task_put(&args, "host", m->target);
+	task_put(&args, "source_generation",
+	    lineage_format(text, &source->r.lineage));
+	if (!lineage_parse(&known, taskrun_arg(t, "generation")))
+		known = source->r.lineage;
+	lineage_merge(&known, &source->r.lineage);
+	task_put(&args, "generation", lineage_format(text, &known));
+	for (size_t i = 0; i < source->r.peers.n; i++)
+		task_put(&args, "peer",
+		    copyrecord_peer_name(name, source->r.peers.v[i]));
+	for (size_t i = 0; !m->to_replica && i < m->n; i++)
+		task_put(&args, "scratch", m->v[i].scratch);
+	all = taskrun_text(t, "%s%s", args.p, t->args);
+	buf_free(&args);
+	return all;
+}
+
+int
+arrival_open(const struct mirror *m, struct err *err)
+{
+	const char *token = taskrun_arg(m->t, "token");
+	struct record source, target;
+
+	if (record_read(&source, m->t, m->source, err) != 0 ||
+	    record_read(&target, m->t, m->target, err) != 0 ||
+	    replica_check_pair(&source, &target, err) != 0)
+		return -1;
+	if (target.r.mark[0] == '\0')
+		target.r.source = m->source;
+	target.r.role = COPYRECORD_REPLICA;
+	target.r.arrival = token;
+	target.r.recovery = describe(m, &source);
+	return record_write(&target, err);
+}
+
+static bool
+is_ours(const struct record *target)
+{
+	return strcmp(target->r.arrival, taskrun_arg(target->t, "token")) == 0;
+}
+
+/* The source's disks have the content of the replica's last round as marks,
+ * unless a full pool or a rollback has cost them those. */
+static int
+turn_round(struct record *source, const struct mirror *m,
+    const struct copyrecord *replica, struct err *err)
+{
+	struct taskrun *t = m->t;
+	struct copyrecord *r = &source->r;
+	bool marked = replica->mark[0] != '\0';
+
+	copyrecord_init(r, r->vm, &r->uuid);
+	record_identify(source);
+	r->source = m->target;
+	r->label = taskrun_arg(t, "about");
+	for (const struct mirror_disk *d = m->v; d < m->v + m->n; d++) {
+		struct shelf s;
+
+		if (shelf_read(&s, t, m->source, d->path, err) != 0)
+			return -1;
+		marked &= shelf_round(&s, replica->mark, m->target) != NULL;
+		copyrecord_add(&r->spares, &t->mem, d->path);
+	}
+	if (marked && taskrun_has(t, "def_old_text")) {
+		r->disks = r->spares;
+		r->spares.n = 0;
+		r->lineage = replica->lineage;
+		r->mark = replica->mark;
+		r->ms = replica->ms;
+		r->running = replica->running;
+		r->def_path = taskrun_arg(t, "def_old");
+		copyrecord_define(r, &t->mem, taskrun_arg(t, "def_old_text"));
+		record_take_peers(source, replica, "");
+	}
+	return record_write(source, err);
+}
+
+static int
+leave_source(const struct mirror *m, const struct copyrecord *replica,
+    struct err *err)
+{
+	struct record source;
+
+	if (record_read(&source, m->t, m->source, err) != 0)
+		return -1;
+	if (!m->to_replica)
+		return record_remove(&source, err);
+	if (source.found && source.r.role == COPYRECORD_REPLICA)
+		return 0;
+	return turn_round(&source, m, replica, err);
+}
+
+/* Those that the move has not used. */
+static int
+remove_old_copies(struct record *target, const struct mirror *m,
+    struct err *err)
+{
+	struct copyrecord_list used = { .n = 0 };
+
+	for (size_t i = 0; m->to_replica && i < m->n; i++)
+		copyrecord_add(&used, &m->t->mem, m->v[i].name);
+	replica_set_disks(target, &used);
+	return replica_remove_spares(target, err);
+}
+
+/* A source that is down keeps its record, and is outdated when it returns. */
+int
+arrival_land(const struct mirror *m, struct err *err)
+{
+	const char *args = m->t->args;
+	struct record target;
+	struct err why;
+	bool left;
+
+	if (record_read(&target, m->t, m->target, err) != 0)
+		return -1;
+	if (!is_ours(&target))
+		return 0;
+	left = leave_source(m, &target.r, &why) == 0;
+	if (!left)
+		printf("the old record is still on %s\n", why.msg);
+	if (remove_old_copies(&target, m, err) != 0)
+		return -1;
+	m->t->args = target.r.recovery;
+	record_raise(&target);
+	m->t->args = args;
+	target.r.source = m->source;
+	target.r.moved = left;
+	if (!left)
+		copyrecord_add(&target.r.overruled, &m->t->mem, m->source);
+	target.r.disks.n = 0;
+	for (size_t i = 0; i < m->n; i++)
+		copyrecord_add(&target.r.disks, &m->t->mem, m->v[i].name);
+	copyrecord_set_peer(&target.r, &m->t->mem, m->source,
+	    m->to_replica || !left ? taskrun_arg(m->t, "boot_id") : NULL);
+	return record_write(&target, err);
+}
+
+int
+arrival_cancel(const struct mirror *m, struct err *err)
+{
+	struct record target;
+
+	if (record_read(&target, m->t, m->target, err) != 0)
+		return -1;
+	if (!is_ours(&target))
+		return 0;
+	if (target.r.disks.n + target.r.spares.n + target.r.peers.n == 0)
+		return record_remove(&target, err);
+	target.r.arrival = target.r.recovery = target.r.writer = "";
+	return record_write(&target, err);
+}
+
+int
+arrival_resume(bool *open, bool *same, struct taskrun *t, struct err *err)
+{
+	char text[LINEAGE_TEXT];
+	struct record x;
+
+	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0)
+		return -1;
+	*open = x.r.arrival[0] != '\0';
+	*same = true;
+	if (!*open)
+		return 0;
+	t->args = x.r.recovery;
+	if (record_read(&x, t, taskrun_arg(t, "source"), NULL) == 0)
+		*same = strcmp(lineage_format(text, &x.r.lineage),
+			    taskrun_arg(t, "source_generation")) == 0;
+	return 0;
+}

@@ -1,0 +1,298 @@
+/* At most one set of a VM's volumes has the real names, and it is the current
+ * one. The source's lose them before the guest can run elsewhere, and the
+ * target's get them only when it cannot resume on the source. */
+#include "backends/replica/handover.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "backends/pool/guests.h"
+#include "backends/pool/volume.h"
+#include "backends/replica/arrival.h"
+
+/* The note of that key is made before the source's volumes are renamed, changed
+ * before the guest may run on the target, and again when the source's evidence
+ * is no longer needed. */
+static const char stage_key[] = "handover";
+static const char setting_aside[] = "aside", departed[] = "departed",
+		  landing[] = "landing";
+
+static int
+rename_open(struct taskrun *t, const char *host, const char *const *words,
+    struct err *err)
+{
+	return hostcall_with(t, host, words, HOSTCALL_INSIST, err) != NULL ? 0 :
+									     -1;
+}
+
+/* Renames the volume, unless that was done. id may be "". */
+static int
+ensure_name(struct taskrun *t, const char *host, const char *from,
+    const char *to, const char *id, struct err *err)
+{
+	struct look was, v;
+
+	if (volume_look(&was, t, host, from, "raw", err) != 0)
+		return -1;
+	if (was.present &&
+	    (volume_check_identity(&was, from, id[0] != '\0' ? id : NULL,
+		 err) != 0 ||
+		rename_open(t, host, TOOL_ARGV("rename_open", from, to), err) !=
+		    0))
+		return -1;
+	if (volume_look(&v, t, host, to, "raw", err) != 0)
+		return -1;
+	if (!v.present || (was.present && strcmp(was.id, v.id) != 0))
+		return err_set(err, ERR_FAILED, "%s was not renamed on %s",
+		    from, host);
+	return 0;
+}
+
+/* The guest may be suspended, so this is one call. The target
+ * must still be there afterwards. */
+int
+handover_depart(struct mirror *m, struct err *err)
+{
+	const char **words =
+	    arena_array(&m->t->mem, 2 * m->n + 2, sizeof *words);
+	const char *answer;
+
+	words[0] = "rename_open";
+	for (size_t i = 0; i < m->n; i++) {
+		words[2 * i + 1] = m->v[i].path;
+		words[2 * i + 2] = m->v[i].aside;
+	}
+	if (taskrun_note(m->t, stage_key, setting_aside, err) != 0)
+		return -1;
+	answer = hostcall_with(m->t, m->source, words, HOSTCALL_INSIST, err);
+	if (answer == NULL)
+		return -1;
+	if (strcmp(answer, "renamed") != 0)
+		return err_set(err, ERR_FAILED,
+		    "%s did not set the old volumes aside", m->source);
+	if (rangecopy_sync(&m->copy, err) != 0)
+		return -1;
+	return taskrun_note(m->t, stage_key, departed, err);
+}
+
+/* Only the target's xl gives the domain its name there. */
+static bool
+runs_on_target(const struct mirror *m)
+{
+	struct guest g;
+
+	return guests_look(&g, m->t, m->target, taskrun_arg(m->t, "about"),
+		   NULL) == 0 &&
+	    g.present;
+}
+
+static int
+is_at_stage(bool *is, struct taskrun *t, const char *name, struct err *err)
+{
+	const char *stage;
+
+	if (taskrun_recall(t, stage_key, &stage, err) != 0)
+		return -1;
+	*is = stage != NULL && strcmp(stage, name) == 0;
+	return 0;
+}
+
+int
+handover_has_left(bool *left, struct mirror *m, struct err *err)
+{
+	struct taskrun *t = m->t;
+	const char *answer = NULL;
+	bool open;
+
+	if (is_at_stage(&open, t, departed, err) != 0)
+		return -1;
+	if (open && taskrun_has(t, "domid"))
+		answer = hostcall_with(t, m->source,
+		    TOOL_ARGV("migrate_outcome", taskrun_arg(t, "token"),
+			taskrun_arg(t, "domid"), taskrun_arg(t, "about")),
+		    HOSTCALL_INSIST, err);
+	/* Another job's recovery may have decided it, and cleaned up. */
+	if (is_at_stage(&open, t, departed, err) != 0)
+		return -1;
+	if (!open)
+		return is_at_stage(left, t, landing, err);
+	*left = answer == NULL || strcmp(answer, "stayed") != 0;
+	if (!*left)
+		return taskrun_note(t, stage_key, setting_aside, err);
+	if (!taskrun_has(t, "domid") ||
+	    (answer != NULL && strcmp(answer, "left") == 0) ||
+	    runs_on_target(m))
+		return taskrun_note(t, stage_key, landing, err);
+	return answer == NULL ?
+	    -1 :
+	    err_set(err, ERR_FAILED, "%s did not report whether %s has left",
+		m->source, taskrun_arg(t, "about"));
+}
+
+int
+handover_define(struct taskrun *t, const char *host, const char *path,
+    const char *text, struct err *err)
+{
+	const char *answer = hostcall_with(t, host,
+	    TOOL_ARGV("define", path, taskrun_text(t, "%zu", strlen(text))),
+	    (struct hostcall_how){ .input = text, .insist = true }, err);
+
+	if (answer == NULL)
+		return -1;
+	if (strncmp(answer, text, strlen(text) - 1) != 0)
+		return err_set(err, ERR_FAILED, "%s was not written on %s",
+		    path, host);
+	return 0;
+}
+
+/* The old one goes first, as the hosts may share their folder of definitions.
+ * One that stays is harmless: its volumes have no names. */
+int
+handover_move_definition(struct taskrun *t, struct err *err)
+{
+	struct err why;
+
+	if (taskrun_has(t, "def_old") &&
+	    hostcall_with(t, taskrun_arg(t, "source"),
+		TOOL_ARGV("retire", taskrun_arg(t, "def_old"),
+		    taskrun_arg(t, "def_aside")),
+		HOSTCALL_INSIST, &why) == NULL)
+		printf("the old definition is still on %s\n", why.msg);
+	if (!taskrun_has(t, "def_text"))
+		return 0;
+	return handover_define(t, taskrun_arg(t, "target"),
+	    taskrun_arg(t, "def_path"), taskrun_arg(t, "def_text"), err);
+}
+
+int
+handover_land(struct mirror *m, struct err *err)
+{
+	for (const struct mirror_disk *d = m->v; d < m->v + m->n; d++)
+		if (ensure_name(m->t, m->target, d->scratch, d->name, "",
+			err) != 0)
+			return -1;
+	if (handover_move_definition(m->t, err) != 0)
+		return -1;
+	return arrival_land(m, err);
+}
+
+const char *
+handover_fate(const struct mirror *m)
+{
+	if (m->to_replica)
+		return taskrun_text(m->t, "the old disks on %s are its replica",
+		    m->source);
+	return taskrun_text(m->t,
+	    "the old disks are kept until: xendeck purge %s",
+	    taskrun_arg(m->t, "label"));
+}
+
+int
+handover_step_switch(struct taskrun *t, struct err *err)
+{
+	struct mirror m;
+	int rc = -1;
+
+	if (mirror_open(&m, t, err) == 0 && mirror_complete(&m, err) == 0 &&
+	    arrival_open(&m, err) == 0 && handover_depart(&m, err) == 0)
+		rc = handover_land(&m, err);
+	if (rc == 0)
+		printf("the disks are on %s now; %s\n", m.target,
+		    handover_fate(&m));
+	mirror_close(&m);
+	return rc;
+}
+
+int
+handover_settle(struct taskrun *t, struct err *err)
+{
+	const char *stage;
+	struct mirror m;
+	bool left;
+
+	mirror_read(&m, t);
+	if (handover_has_left(&left, &m, err) != 0 ||
+	    taskrun_recall(t, stage_key, &stage, err) != 0)
+		return -1;
+	if (left && handover_land(&m, err) != 0)
+		return -1;
+	for (size_t i = 0; !left && stage != NULL && i < m.n; i++)
+		if (ensure_name(t, m.source, m.v[i].aside, m.v[i].path,
+			m.v[i].id, err) != 0)
+			return -1;
+	printf("the disks of %s are on %s\n", taskrun_arg(t, "about"),
+	    left ? m.target : m.source);
+	return 0;
+}
+
+/* The stage that the volumes show. The source's last one is set aside last. */
+static int
+find_stage(const char **stage, const struct mirror *m, bool same,
+    struct err *err)
+{
+	const struct mirror_disk *last = &m->v[m->n - 1];
+	struct look v;
+
+	if (volume_look(&v, m->t, m->target, m->v->name, "raw", err) != 0)
+		return -1;
+	*stage = v.present ? landing : NULL;
+	if (v.present || !same)
+		return 0;
+	*stage = departed;
+	if (volume_look(&v, m->t, m->source, last->path, "raw", err) != 0)
+		return runs_on_target(m) ? 0 : -1;
+	if (v.present)
+		*stage = setting_aside;
+	return 0;
+}
+
+int
+handover_reconstruct(struct taskrun *t, bool same, struct err *err)
+{
+	const char *stage;
+	struct mirror m;
+
+	mirror_read(&m, t);
+	if (m.n == 0)
+		return err_set(err, ERR_FAILED,
+		    "the record of the move names no disk");
+	if (taskrun_recall(t, stage_key, &stage, err) != 0 ||
+	    (stage == NULL && find_stage(&stage, &m, same, err) != 0))
+		return -1;
+	return stage != NULL ? taskrun_note(t, stage_key, stage, err) : 0;
+}
+
+/* A volume that still has its scratch name shows that the guest did not arrive.
+ * Else the processes with the task's token belong to the running guest. */
+int
+handover_clean(struct taskrun *t, struct err *err)
+{
+	struct mirror m;
+	struct guest g;
+	struct look v;
+
+	mirror_read(&m, t);
+	if (volume_look(&v, t, m.target, m.v->scratch, "raw", err) != 0)
+		return -1;
+	if (!v.present)
+		return 0;
+	if (hostcall(t, m.target,
+		TOOL_ARGV("end_copy", taskrun_arg(t, "token")), err) == NULL ||
+	    arrival_cancel(&m, err) != 0)
+		return -1;
+	if (!taskrun_has(t, "domid"))
+		return 0;
+	if (guests_look(&g, t, m.target,
+		taskrun_text(t, "%s--incoming", taskrun_arg(t, "about")),
+		err) != 0 ||
+	    (g.present &&
+		hostcall(t, m.target, TOOL_ARGV("destroy", g.domid), err) ==
+		    NULL))
+		return -1;
+	for (const struct mirror_disk *d = m.v; d < m.v + m.n; d++)
+		if (hostcall(t, m.target,
+			TOOL_ARGV("remove_link", d->name, d->scratch),
+			err) == NULL)
+			return -1;
+	return 0;
+}

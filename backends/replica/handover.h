@@ -1,0 +1,36 @@
+#ifndef BACKENDS_HANDOVER_H
+#define BACKENDS_HANDOVER_H
+
+#include "backends/replica/mirror.h"
+
+/* Gives a VM's names to the copies of its disks:
+ * share/doc/internals/local-disks.md. */
+
+/* Once the copies are complete: sets the source's volumes aside. After that,
+ * the copies count unless the source shows that the guest has stayed. */
+int handover_depart(struct mirror *m, struct err *err);
+/* Whether the copies count. It waits for xl migrate to end. */
+int handover_has_left(bool *left, struct mirror *m, struct err *err);
+/* Names the copies and moves the definition. It can be repeated. */
+int handover_land(struct mirror *m, struct err *err);
+/* That part alone: sets `def_old` aside on the source, if the task has one, and
+ * writes `def_text` on the target. */
+int handover_move_definition(struct taskrun *t, struct err *err);
+/* Writes a definition, which is not empty. An older file is kept beside it. */
+int handover_define(struct taskrun *t, const char *host, const char *path,
+    const char *text, struct err *err);
+/* What has become of the source's disks, for the step's last line. */
+const char *handover_fate(const struct mirror *m);
+
+/* Both, for a guest that was shut down. */
+taskrun_step handover_step_switch;
+/* The task's recovery: lands, or gives the source's volumes their names back.
+ */
+int handover_settle(struct taskrun *t, struct err *err);
+/* For a task whose notes are lost: notes again how far it came. `same` is as
+ * for arrival_resume. */
+int handover_reconstruct(struct taskrun *t, bool same, struct err *err);
+/* Frees the scratch volumes on the target of what a failure left there. */
+int handover_clean(struct taskrun *t, struct err *err);
+
+#endif

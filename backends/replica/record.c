@@ -1,0 +1,195 @@
+/* Every change compares the record's checksum on the host first. So of two jobs
+ * with different journals only one succeeds. */
+#include "backends/replica/record.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+
+#include "backends/backup/repository.h"
+#include "backends/pool/hostcall.h"
+#include "core/base/hash.h"
+
+static const char absent[] = "-"; /* as the checksum */
+
+static struct uuid
+uuid_of(struct taskrun *t)
+{
+	struct uuid uuid;
+
+	if (uuid_parse(&uuid, taskrun_arg(t, "copy_uuid")) != 0)
+		uuid = (struct uuid){ { 0 } };
+	return uuid;
+}
+
+/* The hash keeps long names apart. */
+static const char *
+file_of(struct taskrun *t, const char *vm, const struct uuid *uuid)
+{
+	char text[UUID_STR];
+
+	uuid_format(text, uuid);
+	if (!uuid_is_nil(uuid))
+		return arena_strdup(&t->mem, text);
+	return taskrun_text(t, "name.%.100s.%016" PRIx64,
+	    repository_encode(t, vm), hash_more(HASH_START, vm, strlen(vm)));
+}
+
+static int
+parse(struct record *x, const char *answer, struct err *err)
+{
+	size_t n = strcspn(answer, "\n");
+	const char *text;
+
+	if (answer[n] == '\0')
+		return err_set(err, ERR_FAILED,
+		    "%s did not report its record of %s", x->host, x->r.vm);
+	x->found = true;
+	x->file = arena_strndup(&x->t->mem, answer, n);
+	text = taskrun_text(x->t, "%s\n", answer + n + 1);
+	cksum_text(x->sum, text, strlen(text));
+	if (copyrecord_read(&x->r, &x->t->mem, &text) > 0)
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "the record %.120s in /var/lib/xendeck-copies on %s is damaged, or "
+	    "needs a newer xendeck",
+	    x->file, x->host);
+}
+
+/* A definition may have got its UUID since the record was made. */
+int
+record_read(struct record *out, struct taskrun *t, const char *host,
+    struct err *err)
+{
+	const char *vm = taskrun_arg(t, "about"), *answer;
+	const struct uuid uuid = uuid_of(t);
+
+	*out = (struct record){
+		.t = t, .host = host, .file = file_of(t, vm, &uuid)
+	};
+	copyrecord_init(&out->r, vm, &uuid);
+	memcpy(out->sum, absent, sizeof absent);
+	answer = hostcall_with(t, host,
+	    TOOL_ARGV("record_get", out->file,
+		file_of(t, vm, &(struct uuid){ { 0 } })),
+	    HOSTCALL_INSIST, err);
+	if (answer == NULL)
+		return -1;
+	return strcmp(answer, "absent") == 0 ? 0 : parse(out, answer, err);
+}
+
+static int
+change(struct record *x, const char *const *words, const char *input,
+    const char *expected, struct err *err)
+{
+	const char *answer = hostcall_with(x->t, x->host, words,
+	    (struct hostcall_how){ .input = input, .insist = true }, err);
+
+	if (answer == NULL)
+		return -1;
+	if (strcmp(answer, expected) != 0)
+		return err_set(err, ERR_FAILED,
+		    "%s did not change its record of %s", x->host, x->r.vm);
+	return 0;
+}
+
+int
+record_write(struct record *x, struct err *err)
+{
+	const char *file = file_of(x->t, x->r.vm, &x->r.uuid);
+	char sum[CKSUM_TEXT];
+	struct buf text;
+	int rc = 0;
+
+	buf_init(&text, COPYRECORD_MAX);
+	if (copyrecord_write(&text, &x->r) != 0)
+		rc = err_set(err, ERR_FAILED, "the record of %s is too long",
+		    x->r.vm);
+	cksum_text(sum, text.p, text.len);
+	if (rc == 0 && strcmp(sum, x->sum) != 0)
+		rc = change(x,
+		    TOOL_ARGV("record_put", x->file, x->sum, file, sum), text.p,
+		    "written", err);
+	buf_free(&text);
+	if (rc != 0)
+		return -1;
+	x->found = true;
+	x->file = file;
+	memcpy(x->sum, sum, sizeof sum);
+	return 0;
+}
+
+int
+record_remove(struct record *x, struct err *err)
+{
+	if (x->found &&
+	    change(x, TOOL_ARGV("record_remove", x->file, x->sum), NULL,
+		"removed", err) != 0)
+		return -1;
+	x->found = false;
+	memcpy(x->sum, absent, sizeof absent);
+	return 0;
+}
+
+void
+record_identify(struct record *x)
+{
+	x->r.vm = taskrun_arg(x->t, "about");
+	x->r.uuid = uuid_of(x->t);
+}
+
+void
+record_take_peers(struct record *x, const struct copyrecord *from,
+    const char *boot_id)
+{
+	const struct copyrecord was = *from; /* it may be x's own */
+	char name[COPYRECORD_HOST];
+
+	for (size_t i = 0; i < was.peers.n; i++) {
+		copyrecord_peer_name(name, was.peers.v[i]);
+		copyrecord_set_peer(&x->r, &x->t->mem, name,
+		    boot_id != NULL ? boot_id : copyrecord_peer(&was, name));
+	}
+	copyrecord_set_peer(&x->r, &x->t->mem, x->host, NULL);
+}
+
+/* The plan names the token if it has the journal cache the result. */
+static uint32_t
+draw_token(struct taskrun *t)
+{
+	uint32_t token = (uint32_t)tool_now_ms();
+
+	if (taskrun_has(t, "generation_token"))
+		return (uint32_t)strtoul(taskrun_arg(t, "generation_token"),
+		    NULL, 16);
+	while (getrandom(&token, sizeof token, 0) < 0 &&
+	    tool_check_cancel(NULL) == 0)
+		token++;
+	return token;
+}
+
+void
+record_raise(struct record *x)
+{
+	struct taskrun *t = x->t;
+	const char *boot_id = taskrun_arg(t, "boot_id"), *at = t->args, *peer;
+	const struct copyrecord was = x->r;
+	struct lineage known;
+
+	copyrecord_init(&x->r, was.vm, &was.uuid);
+	record_identify(x);
+	x->r.role = COPYRECORD_CURRENT;
+	x->r.lineage = was.lineage;
+	x->r.source = was.source;
+	x->r.disks = was.disks;
+	x->r.overruled = was.overruled;
+	if (lineage_parse(&known, taskrun_arg(t, "generation")))
+		lineage_merge(&x->r.lineage, &known);
+	lineage_raise(&x->r.lineage, draw_token(t));
+	while ((peer = taskrun_next(t, &at, "peer")) != NULL)
+		copyrecord_set_peer(&x->r, &t->mem, peer, boot_id);
+	record_take_peers(x, &was, boot_id);
+	for (at = t->args; (peer = taskrun_next(t, &at, "overrules")) != NULL;)
+		copyrecord_add(&x->r.overruled, &t->mem, peer);
+}

@@ -1,0 +1,105 @@
+/* Each of these steps can be repeated after a failure. */
+#include "backends/replica/record_steps.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "backends/pool/volume.h"
+#include "backends/replica/record.h"
+#include "core/pools/replica_def.h"
+
+/* A host may have the definition without the disks. */
+static int
+find_disks(struct copyrecord_list *disks, const struct record *x,
+    struct err *err)
+{
+	const char *at = x->t->args, *path;
+	struct look v;
+
+	while ((path = taskrun_next(x->t, &at, "disk")) != NULL) {
+		if (volume_look(&v, x->t, x->host, path, "raw", err) != 0)
+			return -1;
+		if (!v.present)
+			return err_set(err, ERR_FAILED,
+			    "%s does not exist on %s", path, x->host);
+		copyrecord_add(disks, &x->t->mem, path);
+	}
+	return 0;
+}
+
+int
+record_step_claim(struct taskrun *t, struct err *err)
+{
+	struct copyrecord_list disks = { .n = 0 };
+	struct record x;
+
+	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0 ||
+	    find_disks(&disks, &x, err) != 0)
+		return -1;
+	if (disks.n > 0)
+		x.r.disks = disks;
+	else if (x.found && x.r.role != COPYRECORD_CURRENT)
+		return err_set(err, ERR_FAILED,
+		    "%s no longer has the current disks of %s", x.host, x.r.vm);
+	record_raise(&x);
+	if (record_write(&x, err) != 0)
+		return -1;
+	printf("%s has the current disks of %s\n", x.host, x.r.vm);
+	return 0;
+}
+
+static int
+redefine(struct record *x, const char *text, struct err *err)
+{
+	struct buf fitted;
+	int rc;
+
+	buf_init(&fitted, DEFS_FILE_MAX);
+	rc = replica_def_fit(&fitted, text, &x->r, err);
+	if (rc == 0)
+		copyrecord_define(&x->r, &x->t->mem, fitted.p);
+	buf_free(&fitted);
+	return rc;
+}
+
+int
+record_step_update(struct taskrun *t, struct err *err)
+{
+	struct record x;
+
+	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0)
+		return -1;
+	if (!x.found)
+		return 0;
+	x.r.vm = taskrun_arg(t, "new_name");
+	if (uuid_parse(&x.r.uuid, taskrun_arg(t, "new_uuid")) != 0)
+		x.r.uuid = (struct uuid){ { 0 } };
+	if ((x.r.mark[0] != '\0' &&
+		redefine(&x, taskrun_arg(t, "def_text"), err) != 0) ||
+	    record_write(&x, err) != 0)
+		return -1;
+	printf("the record of %s on %s is up to date\n", x.r.vm, x.host);
+	return 0;
+}
+
+/* A copy on a host that is away would count as current again without it. */
+int
+record_step_retire(struct taskrun *t, struct err *err)
+{
+	const char *at = t->args, *peer;
+	struct record x;
+
+	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0)
+		return -1;
+	if (!taskrun_has(t, "peer"))
+		return record_remove(&x, err);
+	if (x.r.role != COPYRECORD_GONE)
+		record_raise(&x);
+	x.r.role = COPYRECORD_GONE;
+	x.r.disks.n = x.r.peers.n = 0;
+	while ((peer = taskrun_next(t, &at, "peer")) != NULL) {
+		copyrecord_set_peer(&x.r, &t->mem, peer, "");
+		copyrecord_add(&x.r.overruled, &t->mem, peer);
+	}
+	return record_write(&x, err);
+}

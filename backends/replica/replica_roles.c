@@ -1,0 +1,420 @@
+/* A replica becomes a VM's disk, an outdated disk becomes a replica, or a
+ * replica goes. Each of these steps can be repeated after a failure. */
+#include <stdio.h>
+#include <string.h>
+
+#include "backends/pool/changes.h"
+#include "backends/pool/disk.h"
+#include "backends/pool/rangecopy.h"
+#include "backends/pool/volume.h"
+#include "backends/replica/handover.h"
+#include "backends/replica/replica.h"
+#include "backends/replica/replica_steps.h"
+#include "core/pools/replica_def.h"
+#include "core/storage/backup.h"
+#include "core/xen/xlpatch.h"
+
+static int
+with_lock(struct taskrun *t, taskrun_step *step, struct err *err)
+{
+	int lock = replica_lock(t, err);
+	int rc = lock < 0 ? -1 : step(t, err);
+
+	spawn_close_fd(&lock);
+	return rc;
+}
+
+/* --- Promotion --- */
+
+struct promotion {
+	struct taskrun *t;
+	const char *host;
+	struct record x;
+	struct shelf *v; /* one for each of the record's disks */
+};
+
+static int
+survey(struct promotion *p, struct err *err)
+{
+	const struct copyrecord_list *disks = &p->x.r.disks;
+
+	p->v = arena_array(&p->t->mem, disks->n + 1, sizeof *p->v);
+	for (size_t i = 0; i < disks->n; i++) {
+		const char *disk = disks->v[i];
+		const char *copy = replica_path(&p->x, disk);
+		bool named;
+
+		if (shelf_read(&p->v[i], p->t, p->host, disk, err) != 0)
+			return -1;
+		named = shelf_find(&p->v[i], disk) != NULL;
+		if (named == (shelf_find(&p->v[i], copy) != NULL))
+			return err_set(err, ERR_FAILED, "%s %s on %s",
+			    named ? disk : copy,
+			    named ? "exists already" : "does not exist",
+			    p->host);
+	}
+	return 0;
+}
+
+static bool
+has_marks(const struct promotion *p, const char *time)
+{
+	for (size_t i = 0; i < p->x.r.disks.n; i++)
+		if (shelf_round(&p->v[i], time, NULL) == NULL)
+			return false;
+	return true;
+}
+
+/* For a replica that only the journal knows: the newest time of which all disks
+ * have a mark, but none older than the plan has promised. */
+static void
+choose_time(struct promotion *p)
+{
+	int64_t promised_ms = taskrun_number(p->t, "replica_ms") / 1000 * 1000;
+	char time[MARKS_TIME];
+
+	for (size_t i = p->v->n; p->x.r.mark[0] == '\0' && i-- > 0;)
+		if (has_marks(p, marks_time(time, p->v->v[i].name)) &&
+		    backup_id_ms(time) >= promised_ms) {
+			p->x.r.mark = arena_strdup(&p->t->mem, time);
+			p->x.r.ms = backup_id_ms(time);
+		}
+}
+
+static void
+take_arguments(struct promotion *p)
+{
+	struct copyrecord_list disks = { .n = 0 };
+	const char *at = p->t->args, *disk;
+
+	while ((disk = taskrun_next(p->t, &at, "disk")) != NULL)
+		copyrecord_add(&disks, &p->t->mem, disk);
+	replica_set_disks(&p->x, &disks);
+	p->x.r.source = taskrun_arg(p->t, "outdates");
+	p->x.r.def_path = taskrun_arg(p->t, "def_path");
+	copyrecord_define(&p->x.r, &p->t->mem, taskrun_arg(p->t, "def_text"));
+}
+
+/* With the changes that the host has missed, and without the disks that the VM
+ * no longer has. */
+static int
+complete_definition(struct promotion *p, struct err *err)
+{
+	struct copyrecord *r = &p->x.r;
+	struct copyrecord_list used;
+	struct buf patched, fitted;
+	int rc = 0;
+
+	buf_init(&patched, DEFS_FILE_MAX);
+	buf_init(&fitted, DEFS_FILE_MAX);
+	if (r->def_text[0] == '\0' || buf_puts(&patched, r->def_text) != 0)
+		rc = err_set(err, ERR_FAILED,
+		    "%s has no complete replica of %s", p->host, r->vm);
+	if (rc == 0 && taskrun_has(p->t, "patch"))
+		rc = xlpatch_apply(&patched, taskrun_arg(p->t, "patch"), err);
+	if (rc == 0)
+		rc = replica_def_fit(&fitted, patched.p, r, err);
+	if (rc == 0) {
+		copyrecord_define(r, &p->t->mem, fitted.p);
+		used = replica_def_disks(&p->t->mem, r->def_text, &r->disks);
+		replica_set_disks(&p->x, &used);
+	}
+	buf_free(&patched);
+	buf_free(&fitted);
+	return rc;
+}
+
+static int
+find_replica(struct promotion *p, struct err *err)
+{
+	struct copyrecord *r = &p->x.r;
+
+	if (r->role != COPYRECORD_REPLICA && r->role != COPYRECORD_PROMOTING)
+		return err_set(err, ERR_FAILED, "%s has no replica of %s",
+		    p->host, r->vm);
+	if (r->mark[0] == '\0')
+		take_arguments(p);
+	if (complete_definition(p, err) != 0 || survey(p, err) != 0)
+		return -1;
+	choose_time(p);
+	if (r->mark[0] != '\0' && has_marks(p, r->mark))
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "the snapshots of the replica of %s are missing on %s", r->vm,
+	    p->host);
+}
+
+/* Takes back what a broken round has written. */
+static int
+rewind_copy(const struct promotion *p, const struct shelf *s, struct err *err)
+{
+	const struct shelved *mark = shelf_round(s, p->x.r.mark, NULL);
+	const char *copy = replica_path(&p->x, s->disk);
+	struct rangecopy back = { .tool = TOOL_NONE };
+	struct ranges strays = { .v = NULL };
+	int rc =
+	    disk_check_idle(p->t, &(struct disk){ p->host, copy, "raw" }, err);
+
+	if (rc == 0)
+		rc = replica_strays(&strays, p->t, p->host, copy, mark, err);
+	if (rc == 0 && strays.n > 0) {
+		rc = rangecopy_open(&back, p->t, TOOL_ARGV(copy), err);
+		rangecopy_begin(&back, ranges_bytes(&strays));
+		if (rc == 0)
+			rc = rangecopy_send(&back, 0, mark->path, &strays,
+			    false, err);
+		if (rc == 0)
+			rc = rangecopy_sync(&back, err);
+	}
+	rangecopy_close(&back);
+	ranges_free(&strays);
+	return rc;
+}
+
+/* No disk gets its name before all are rewound, and one that has it is never
+ * written to. */
+static int
+take_names(struct promotion *p, struct err *err)
+{
+	const struct shelf *end = p->v + p->x.r.disks.n;
+
+	for (const struct shelf *s = p->v; s < end; s++)
+		if (shelf_find(s, s->disk) == NULL &&
+		    rewind_copy(p, s, err) != 0)
+			return -1;
+	if (handover_define(p->t, p->host, p->x.r.def_path, p->x.r.def_text,
+		err) != 0)
+		return -1;
+	for (const struct shelf *s = p->v; s < end; s++)
+		if (shelf_find(s, s->disk) == NULL &&
+		    volume_rename(p->t, p->host, replica_path(&p->x, s->disk),
+			s->disk, NULL, err) != 0)
+			return -1;
+	return 0;
+}
+
+/* It takes no lock, as a round may hang on to that with the dead host. The
+ * claim ends such a round here, and keeps it from completing. */
+int
+replica_step_promote(struct taskrun *t, struct err *err)
+{
+	struct promotion p = { .t = t, .host = taskrun_arg(t, "host") };
+	const char *time;
+	struct err why;
+
+	if (record_read(&p.x, t, p.host, err) != 0)
+		return -1;
+	if (p.x.r.role == COPYRECORD_CURRENT) {
+		printf("%s has the disks of %s already\n", p.host, p.x.r.vm);
+		return 0;
+	}
+	if (find_replica(&p, err) != 0)
+		return -1;
+	p.x.r.role = COPYRECORD_PROMOTING;
+	p.x.r.arrival = p.x.r.recovery = "";
+	if (replica_claim(&p.x, "round", err) != 0 || take_names(&p, err) != 0)
+		return -1;
+	if (replica_keep_spares(&p.x, &why) != 0 ||
+	    replica_remove_spares(&p.x, &why) != 0)
+		printf("an unused disk of the replica is left: %s\n", why.msg);
+	time = p.x.r.mark;
+	record_raise(&p.x);
+	p.x.r.source = taskrun_arg(t, "outdates");
+	copyrecord_set_peer(&p.x.r, &t->mem, p.x.r.source,
+	    taskrun_arg(t, "boot_id"));
+	if (record_write(&p.x, err) != 0)
+		return -1;
+	printf("%s has the disks of its replica of %s\n", p.x.r.vm, time);
+	return 0;
+}
+
+/* --- Demotion --- */
+
+/* Generations only rise, so what the plan knew still holds. A copy without a
+ * record is outdated on the plan's word. */
+static int
+check_outdated(const struct record *x, struct err *err)
+{
+	struct taskrun *t = x->t;
+	struct lineage known;
+	struct record other;
+
+	if (!x->found || x->r.role != COPYRECORD_CURRENT)
+		return 0;
+	if (record_read(&other, t, taskrun_arg(t, "target"), err) != 0)
+		return -1;
+	if (lineage_outdates(&other.r.lineage, &x->r.lineage) ||
+	    (lineage_parse(&known, taskrun_arg(t, "generation")) &&
+		lineage_outdates(&known, &x->r.lineage)))
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "the disks of %s on %s are not older than those on %s", x->r.vm,
+	    x->host, other.host);
+}
+
+/* Its snapshots go with the one that keeps its content. */
+static int
+set_snapshots_aside(struct taskrun *t, struct err *err)
+{
+	const char *at = t->args, *path, *aside;
+
+	while ((path = taskrun_next(t, &at, "snapshot")) != NULL &&
+	    (aside = taskrun_next(t, &at, "snapshot_aside")) != NULL)
+		if (volume_rename(t, taskrun_arg(t, "host"), path, aside, NULL,
+			err) != 0)
+			return -1;
+	return 0;
+}
+
+static int
+demote_disk(const struct record *x, const char *disk, const char *id,
+    const char *aside, struct err *err)
+{
+	struct taskrun *t = x->t;
+	const char *host = x->host;
+	struct look v;
+
+	if (volume_look(&v, t, host, disk, "raw", err) != 0 ||
+	    volume_check_identity(&v, disk, id, err) != 0 ||
+	    disk_check_idle(t, &(struct disk){ host, disk, "raw" }, err) != 0 ||
+	    changes_mark(t, host, disk, aside, err) != 0 ||
+	    volume_look(&v, t, host, aside, "raw", err) != 0)
+		return -1;
+	if (!v.present)
+		return err_set(err, ERR_FAILED, "%s did not create %s", host,
+		    aside);
+	return volume_rename(t, host, disk, replica_path(x, disk), id, err);
+}
+
+/* A promotion that broke off leaves the replica as complete as it was. */
+static int
+begin_demotion(struct record *x, struct err *err)
+{
+	const char *at = x->t->args, *disk;
+
+	if (x->r.role == COPYRECORD_PROMOTING)
+		return 0;
+	x->r.role = COPYRECORD_OUTDATED;
+	x->r.source = taskrun_arg(x->t, "target");
+	x->r.moved = false;
+	if (x->r.label[0] == '\0')
+		x->r.label = taskrun_arg(x->t, "vm");
+	while ((disk = taskrun_next(x->t, &at, "disk")) != NULL)
+		copyrecord_add(&x->r.disks, &x->t->mem, disk);
+	return record_write(x, err);
+}
+
+/* The definition goes last, as a repetition finds the disks by it. */
+static int
+demote(struct taskrun *t, struct err *err)
+{
+	const char *at = t->args, *disk;
+	struct record x;
+
+	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0)
+		return -1;
+	if (x.found && x.r.role == COPYRECORD_REPLICA)
+		return 0;
+	if (check_outdated(&x, err) != 0 || begin_demotion(&x, err) != 0 ||
+	    set_snapshots_aside(t, err) != 0)
+		return -1;
+	while ((disk = taskrun_next(t, &at, "disk")) != NULL) {
+		const char *id = taskrun_next(t, &at, "disk_id");
+		const char *aside = taskrun_next(t, &at, "disk_aside");
+
+		if (aside == NULL)
+			return err_set(err, ERR_FAILED,
+			    "the step lacks a disk");
+		if (demote_disk(&x, disk, id, aside, err) != 0)
+			return -1;
+	}
+	x.r.role = COPYRECORD_REPLICA;
+	x.r.writer = "";
+	if (handover_move_definition(t, err) != 0 || record_write(&x, err) != 0)
+		return -1;
+	if (taskrun_has(t, "disk"))
+		printf("what %s last wrote on %s is kept until: xendeck purge "
+		       "%s\n",
+		    taskrun_arg(t, "vm"), x.host, taskrun_arg(t, "label"));
+	return 0;
+}
+
+int
+replica_step_demote(struct taskrun *t, struct err *err)
+{
+	return with_lock(t, demote, err);
+}
+
+/* --- Removal --- */
+
+static int
+drop_listed(struct taskrun *t, struct err *err)
+{
+	const char *at = t->args, *host, *path;
+
+	while ((host = taskrun_next(t, &at, "drop_on")) != NULL &&
+	    (path = taskrun_next(t, &at, "drop")) != NULL)
+		if (volume_remove(t, host, path, NULL, err) != 0)
+			return -1;
+	return 0;
+}
+
+/* With `ends`, the plan has set the host's own disks aside. */
+static int
+begin_drop(struct record *x, struct err *err)
+{
+	bool is_replica = x->r.role == COPYRECORD_REPLICA ||
+	    x->r.role == COPYRECORD_PROMOTING;
+
+	if (!is_replica && !taskrun_has(x->t, "ends"))
+		return err_set(err, ERR_FAILED,
+		    "the copy of %s on %s is no longer a replica", x->r.vm,
+		    x->host);
+	return x->found ? replica_remove_all(x, err) : 0;
+}
+
+static int
+forget_peer(struct taskrun *t, const char *peer, struct err *err)
+{
+	const char *at = t->args, *host;
+	struct record x;
+
+	while ((host = taskrun_next(t, &at, "peer_of")) != NULL) {
+		if (record_read(&x, t, host, err) != 0)
+			return -1;
+		copyrecord_set_peer(&x.r, &t->mem, peer, NULL);
+		if (x.found && record_write(&x, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int
+drop(struct taskrun *t, struct err *err)
+{
+	const char *host = taskrun_arg(t, "replica_on");
+	bool recorded = !taskrun_has(t, "volumes_only");
+	struct record x = { .found = false };
+
+	if (taskrun_has(t, "cause"))
+		return drop_listed(t, err) != 0 ?
+		    -1 :
+		    err_set(err, ERR_FAILED, "%s", taskrun_arg(t, "cause"));
+	if (recorded &&
+	    (record_read(&x, t, host, err) != 0 || begin_drop(&x, err) != 0))
+		return -1;
+	if (drop_listed(t, err) != 0 ||
+	    (recorded &&
+		(record_remove(&x, err) != 0 ||
+		    forget_peer(t, host, err) != 0)))
+		return -1;
+	printf("the replica of %s on %s is deleted\n", taskrun_arg(t, "vm"),
+	    host);
+	return 0;
+}
+
+int
+replica_step_drop(struct taskrun *t, struct err *err)
+{
+	return with_lock(t, drop, err);
+}

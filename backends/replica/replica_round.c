@@ -1,0 +1,460 @@
+/* One round: marks all disks, makes their replicas equal to the marks, and
+ * marks those. The older marks go last, so a complete set is there at every
+ * moment.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "backends/pool/changes.h"
+#include "backends/pool/disk.h"
+#include "backends/pool/rangecopy.h"
+#include "backends/pool/snapshots.h"
+#include "backends/pool/volume.h"
+#include "backends/replica/replica.h"
+#include "backends/replica/replica_steps.h"
+#include "core/base/units.h"
+#include "core/storage/backup.h"
+
+enum { CHECK_MS = 15000 };
+
+struct round_disk {
+	struct replica_disk r;
+	const char *thin;
+	int64_t room; /* bytes that its pool on the target may take */
+	const char *mark, *twin; /* the new marks: here and there */
+	struct ranges ranges, data;
+};
+
+struct round {
+	struct taskrun *t;
+	const char *source, *target;
+	struct record here, there;
+	const char *def_text;  /* the replica's, when the round began */
+	int64_t ms, before_ms; /* of this round and the last, by the clock */
+	struct round_disk *v;
+	size_t n;
+	char time[MARKS_TIME];
+	struct rangecopy copy;
+	int64_t checked_ms;
+	int64_t sent, repaired; /* bytes */
+};
+
+static int
+survey(struct round *r, struct err *err)
+{
+	struct taskrun *t = r->t;
+	const char *at = t->args, *path;
+	size_t most = 0;
+
+	if (record_read(&r->here, t, r->source, err) != 0 ||
+	    record_read(&r->there, t, r->target, err) != 0 ||
+	    replica_check_pair(&r->here, &r->there, err) != 0)
+		return -1;
+	while (taskrun_next(t, &at, "disk") != NULL)
+		most++;
+	r->v = arena_array(&t->mem, most + 1, sizeof *r->v);
+	for (at = t->args; (path = taskrun_next(t, &at, "disk")) != NULL;) {
+		struct round_disk *d = &r->v[r->n++];
+		const char *name = taskrun_next(t, &at, "disk_name"), *room;
+
+		d->thin = taskrun_next(t, &at, "disk_thin");
+		room = taskrun_next(t, &at, "disk_room");
+		if (room == NULL)
+			return err_set(err, ERR_FAILED,
+			    "the step lacks a disk");
+		d->room = strtoll(room, NULL, 10) * 1024;
+		if (replica_survey(&d->r, &r->there, path, name, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* A peer that the configuration no longer has was renamed or removed. */
+static void
+forget_old_peers(struct record *x)
+{
+	const struct copyrecord_list was = x->r.peers;
+	char name[COPYRECORD_HOST];
+
+	for (size_t i = 0; i < was.n; i++)
+		if (conf_find_host(x->t->conf,
+			copyrecord_peer_name(name, was.v[i])) == CONF_NO_HOST)
+			copyrecord_set_peer(&x->r, &x->t->mem, name, NULL);
+}
+
+/* Each host has recorded what it will get before it gets it. */
+static int
+announce(struct round *r, struct err *err)
+{
+	struct copyrecord *here = &r->here.r, *there = &r->there.r;
+	struct arena *mem = &r->t->mem;
+
+	if (here->role != COPYRECORD_CURRENT) {
+		lineage_merge(&here->lineage, &there->lineage);
+		record_raise(&r->here);
+	}
+	record_identify(&r->here);
+	forget_old_peers(&r->here);
+	copyrecord_set_peer(here, mem, r->target, taskrun_arg(r->t, "boot_id"));
+	copyrecord_drop(&here->overruled, mem, r->target);
+	here->disks.n = 0;
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		copyrecord_add(&here->disks, mem, d->r.here.disk);
+		if (!copyrecord_has(&there->disks, d->r.there.disk))
+			copyrecord_add(&there->spares, mem, d->r.there.disk);
+	}
+	r->def_text = there->def_text;
+	if (record_write(&r->here, err) != 0)
+		return -1;
+	return replica_claim(&r->there, "round", err);
+}
+
+static void
+pass_time(int64_t *ms, const char *time)
+{
+	if (backup_id_ms(time) >= *ms)
+		*ms = backup_id_ms(time) + 1000;
+}
+
+static void
+pass_marks(int64_t *ms, const struct shelf *s)
+{
+	char time[MARKS_TIME];
+
+	for (size_t i = 0; i < s->n; i++)
+		pass_time(ms, marks_time(time, s->v[i].name));
+}
+
+/* TIME orders the rounds, so it never goes back with the clock. */
+static void
+choose_time(struct round *r)
+{
+	struct timespec now;
+	struct tm tm;
+	int64_t ms;
+
+	clock_gettime(CLOCK_REALTIME, &now);
+	r->ms = (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+	r->before_ms = r->there.r.ms;
+	ms = (int64_t)now.tv_sec * 1000;
+	pass_time(&ms, taskrun_arg(r->t, "newest_mark"));
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		pass_marks(&ms, &d->r.here);
+		pass_marks(&ms, &d->r.there);
+	}
+	now.tv_sec = (time_t)(ms / 1000);
+	strftime(r->time, sizeof r->time, "%Y%m%dT%H%M%SZ",
+	    gmtime_r(&now.tv_sec, &tm));
+}
+
+static int
+prepare(struct round *r, struct err *err)
+{
+	char path[DISK_PATH_MAX];
+
+	for (struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		if (shelf_sweep(&d->r.here, r->t, MARKS_ROUND, r->target,
+			d->r.base_here, err) != 0 ||
+		    replica_prepare(&d->r, r->t, d->thin, err) != 0)
+			return -1;
+		marks_round_path(path, d->r.here.disk, r->time, r->target);
+		d->mark = arena_strdup(&r->t->mem, path);
+		marks_round_path(path, d->r.there.disk, r->time, r->source);
+		d->twin = arena_strdup(&r->t->mem, path);
+	}
+	return 0;
+}
+
+/* The disks of a VM that has started since the plan were not paused. */
+static int
+mark_disks(struct round *r, struct err *err)
+{
+	const char **pairs =
+	    arena_array(&r->t->mem, 2 * r->n + 1, sizeof *pairs);
+
+	for (size_t i = 0; i < r->n; i++) {
+		pairs[2 * i] = r->v[i].r.here.disk;
+		pairs[2 * i + 1] = r->v[i].mark;
+	}
+	if (snapshots_take(r->t, pairs, err) != 0)
+		return -1;
+	if (r->n == 1 || taskrun_has(r->t, "domid"))
+		return 0;
+	return disk_check_idle(r->t,
+	    &(struct disk){ r->source, r->v->r.here.disk, "raw" }, err);
+}
+
+/* A pool that fills up would stall its guests, on either host. */
+static int
+watch(void *arg, struct err *err)
+{
+	struct round *r = arg;
+	int64_t rewritten = 0;
+
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		rewritten += d->r.own_bytes > 0 ? d->r.own_bytes : 0;
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		if (r->sent + r->copy.written - rewritten > d->room)
+			return err_set(err, ERR_FAILED,
+			    "the replica's pool on %s is 90 %% full; free some "
+			    "space",
+			    r->target);
+	if (tool_now_ms() - r->checked_ms < CHECK_MS)
+		return 0;
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		if (changes_check(r->t, r->source, d->mark, err) != 0 ||
+		    changes_check(r->t, r->target, d->r.copy, err) != 0)
+			return -1;
+	r->checked_ms = tool_now_ms();
+	return 0;
+}
+
+static int
+send_ranges(struct round *r, struct err *err)
+{
+	const char **copies = arena_array(&r->t->mem, r->n + 1, sizeof *copies);
+	int64_t total = 0;
+	int rc;
+
+	for (size_t i = 0; i < r->n; i++) {
+		copies[i] = r->v[i].r.copy;
+		total += ranges_bytes(&r->v[i].ranges);
+	}
+	if (total == 0)
+		return 0;
+	rc = rangecopy_open(&r->copy, r->t, copies, err);
+	r->copy.kb_s = taskrun_number(r->t, "kb_s");
+	r->copy.watch = watch;
+	r->copy.arg = r;
+	r->checked_ms = tool_now_ms();
+	rangecopy_begin(&r->copy, total);
+	for (size_t i = 0; rc == 0 && i < r->n; i++)
+		if (r->v[i].ranges.n > 0)
+			rc = rangecopy_send(&r->copy, i, r->v[i].mark,
+			    &r->v[i].ranges, r->v[i].r.fresh, err);
+	if (rc == 0)
+		rc = rangecopy_sync(&r->copy, err);
+	r->sent += r->copy.written;
+	rangecopy_close(&r->copy);
+	return rc;
+}
+
+/* A hand goes round the disk once in verify_ms. This is the block that it
+ * points at, counted on through all its turns. */
+static int64_t
+hand_at(int64_t ms, int64_t blocks, int64_t verify_ms)
+{
+	return (int64_t)((long double)ms / (long double)verify_ms *
+	    (long double)blocks);
+}
+
+/* Compares the blocks that the hand has passed since the last round. */
+static int
+check_part(bool *agree, struct round *r, const struct round_disk *d,
+    struct err *err)
+{
+	int64_t verify_ms = taskrun_number(r->t, "verify_ms");
+	int64_t bytes = d->ranges.disk_bytes, at = 0;
+	int64_t blocks = (bytes + RANGES_SUM_BYTES - 1) / RANGES_SUM_BYTES;
+	int64_t left = blocks, before_ms = r->before_ms;
+	char time[MARKS_TIME];
+
+	*agree = true;
+	if (verify_ms == 0 || blocks == 0 || d->r.base_here == NULL)
+		return 0;
+	if (before_ms == 0) /* the replica has had no record */
+		before_ms =
+		    backup_id_ms(marks_time(time, d->r.base_here->name));
+	if (llabs(r->ms - before_ms) < verify_ms) {
+		at = hand_at(before_ms, blocks, verify_ms);
+		left = hand_at(r->ms, blocks, verify_ms) - at;
+		at %= blocks;
+	}
+	for (; *agree && left > 0; at = 0) {
+		int64_t n = left < blocks - at ? left : blocks - at;
+		int64_t end =
+		    at + n < blocks ? (at + n) * RANGES_SUM_BYTES : bytes;
+
+		if (changes_agree(agree, r->t, r->source, d->mark, r->target,
+			d->r.copy,
+			(struct range){ at * RANGES_SUM_BYTES,
+			    end - at * RANGES_SUM_BYTES },
+			err) != 0)
+			return -1;
+		left -= n;
+	}
+	return 0;
+}
+
+/* After one difference, the whole disk is compared and repaired. */
+static int
+verify(struct round *r, struct err *err)
+{
+	for (struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		int64_t bytes = d->ranges.disk_bytes;
+		bool agree;
+
+		if (check_part(&agree, r, d, err) != 0)
+			return -1;
+		ranges_free(&d->ranges);
+		d->r.fresh = false;
+		if (!agree &&
+		    changes_compare(&d->ranges, r->t, r->source, d->mark,
+			r->target, d->r.copy, bytes, err) != 0)
+			return -1;
+		r->repaired += ranges_bytes(&d->ranges);
+	}
+	return send_ranges(r, err);
+}
+
+static int
+copy_changes(struct round *r, struct err *err)
+{
+	if (mark_disks(r, err) != 0)
+		return -1;
+	for (struct round_disk *d = r->v; d < r->v + r->n; d++)
+		if (replica_lacks(&d->ranges, &d->data, r->t, &d->r, d->mark,
+			err) != 0)
+			return -1;
+	return send_ranges(r, err) != 0 ? -1 : verify(r, err);
+}
+
+static int
+seal(struct round *r, struct err *err)
+{
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		struct look v;
+
+		if (changes_mark(r->t, r->target, d->r.copy, d->twin, err) !=
+			0 ||
+		    volume_look(&v, r->t, r->target, d->twin, "raw", err) != 0)
+			return -1;
+		if (!v.present)
+			return err_set(err, ERR_FAILED, "%s did not create %s",
+			    r->target, d->twin);
+	}
+	return 0;
+}
+
+/* From here on the new marks are the replica. A change that `set` has made to
+ * its definition meanwhile is newer than this plan. */
+static int
+commit(struct round *r, struct err *err)
+{
+	struct copyrecord *there = &r->there.r;
+	struct copyrecord_list disks = { .n = 0 };
+	const char *lines = taskrun_arg(r->t, "record"), *at = lines;
+	const char *text = taskrun_next(r->t, &at, "def_text");
+	const char *path = taskrun_next(r->t, &lines, "def_path");
+
+	if (text == NULL || path == NULL)
+		return err_set(err, ERR_FAILED, "the step lacks a definition");
+	if (replica_check_claim(&r->there, "round", err) != 0)
+		return -1;
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		copyrecord_add(&disks, &r->t->mem, d->r.there.disk);
+	replica_set_disks(&r->there, &disks);
+	if (strcmp(there->def_text, r->def_text) == 0) {
+		record_identify(&r->there);
+		copyrecord_define(there, &r->t->mem, text);
+	}
+	there->def_path = path;
+	there->lineage = r->here.r.lineage;
+	there->source = r->source;
+	there->mark = r->time;
+	there->ms = r->ms;
+	there->running = taskrun_has(r->t, "domid");
+	there->writer = "";
+	there->peers.n = 0;
+	record_take_peers(&r->there, &r->here.r, "");
+	return record_write(&r->there, err);
+}
+
+/* The shelves are from before this round, so they lack its marks. */
+static int
+sweep(struct round *r, struct err *err)
+{
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		const struct shelved *base = d->r.base_here;
+
+		replica_remember(r->t, &d->r, d->mark, &d->data);
+		if (shelf_sweep(&d->r.there, r->t, MARKS_ROUND, NULL, NULL,
+			err) != 0 ||
+		    shelf_sweep(&d->r.there, r->t, MARKS_BACKUP, NULL, NULL,
+			err) != 0 ||
+		    (base != NULL &&
+			volume_remove(r->t, r->source, base->path, NULL, err) !=
+			    0))
+			return -1;
+	}
+	if (replica_remove_spares(&r->there, err) != 0)
+		return -1;
+	return record_write(&r->there, err);
+}
+
+/* The next round would remove them too, but they take space until then. */
+static void
+drop_marks(struct round *r, const struct err *why)
+{
+	for (size_t i = 0; why->kind != ERR_UNREACHABLE && i < r->n; i++)
+		volume_remove(r->t, r->source, r->v[i].mark, NULL, NULL);
+}
+
+static void
+report(const struct round *r)
+{
+	char size[UNITS_TEXT];
+
+	printf("sent %s to the replica of %s on %s",
+	    units_text_kb(size, r->sent / 1024), taskrun_arg(r->t, "vm"),
+	    r->target);
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		if (d->r.doubt != NULL)
+			printf("; compared all of %s: %s", d->r.here.disk,
+			    d->r.doubt);
+	putchar('\n');
+}
+
+static int
+run_round(struct round *r, struct err *err)
+{
+	char size[UNITS_TEXT];
+
+	if (survey(r, err) != 0 || announce(r, err) != 0)
+		return -1;
+	choose_time(r);
+	if (prepare(r, err) != 0)
+		return -1;
+	if (copy_changes(r, err) != 0) {
+		drop_marks(r, err);
+		return -1;
+	}
+	if (seal(r, err) != 0 || commit(r, err) != 0 || sweep(r, err) != 0)
+		return -1;
+	if (r->repaired > 0)
+		return err_set(err, ERR_FAILED,
+		    "its replica on %s differed within %s, and is repaired; "
+		    "check the disks of both hosts",
+		    r->target, units_text_kb(size, r->repaired / 1024));
+	report(r);
+	return 0;
+}
+
+int
+replica_step_round(struct taskrun *t, struct err *err)
+{
+	struct round r = { .t = t,
+		.source = taskrun_arg(t, "source"),
+		.target = taskrun_arg(t, "target") };
+	int lock = replica_lock(t, err);
+	int rc = lock < 0 ? -1 : run_round(&r, err);
+
+	for (size_t i = 0; i < r.n; i++) {
+		ranges_free(&r.v[i].ranges);
+		ranges_free(&r.v[i].data);
+	}
+	spawn_close_fd(&lock);
+	return rc;
+}

@@ -1,0 +1,151 @@
+/* Files on the admin machine. */
+#include "backends/step/files.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <libgen.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "backends/os/groupdir.h"
+#include "backends/step/tool.h"
+#include "core/base/mem.h"
+
+int
+files_fail(const char *action, const char *path, struct err *err)
+{
+	return err_set(err, ERR_FAILED, "cannot %s %s: %s", action, path,
+	    strerror(errno));
+}
+
+int
+files_read(struct buf *out, const char *path, struct err *err)
+{
+	int fd = open(path, O_RDONLY | O_CLOEXEC), rc = 0;
+	char block[16384];
+	ssize_t n;
+
+	if (fd < 0)
+		return files_fail("read", path, err);
+	while (rc == 0 && (n = read(fd, block, sizeof block)) != 0) {
+		if (n < 0)
+			rc = files_fail("read", path, err);
+		else if (buf_add(out, block, (size_t)n) != 0)
+			rc = err_set(err, ERR_FAILED, "%s is too large", path);
+	}
+	close(fd);
+	return rc;
+}
+
+int
+files_sync(const char *path, struct err *err)
+{
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	int rc = fd >= 0 && fsync(fd) == 0 ? 0 : files_fail("write", path, err);
+
+	spawn_close_fd(&fd);
+	return rc;
+}
+
+int
+files_write(const char *path, const void *data, size_t n, struct err *err)
+{
+	char *new = x_asprintf("%s.%ld", path, (long)getpid());
+	int fd = open(new, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+	int rc;
+
+	if (fd >= 0)
+		groupdir_share_file(fd, new);
+	errno = fd >= 0 ? ENOSPC : errno; /* the cause of a short write */
+	if (fd >= 0 && write(fd, data, n) == (ssize_t)n && fsync(fd) == 0 &&
+	    rename(new, path) == 0) {
+		rc = files_sync(dirname(new), err);
+	} else {
+		rc = files_fail("write", path, err);
+		unlink(new);
+	}
+	spawn_close_fd(&fd);
+	x_free(new);
+	return rc;
+}
+
+int
+files_make_directories(const char *path, struct err *err)
+{
+	char *copy = x_asprintf("%s/", path);
+	int rc = 0;
+
+	for (char *s = strchr(copy + 1, '/'); rc == 0 && s != NULL;
+	     s = strchr(s + 1, '/')) {
+		*s = '\0';
+		if (groupdir_make(copy) != 0 && errno != EEXIST)
+			rc = files_fail("create", copy, err);
+		*s = '/';
+	}
+	x_free(copy);
+	return rc;
+}
+
+/* An unpacked guest has directories that even their owner may not enter. */
+static int
+remove_entry(int parent, const char *name, dev_t device)
+{
+	const struct dirent *e;
+	struct stat st;
+	DIR *dir;
+	int fd;
+
+	if (fstatat(parent, name, &st, AT_SYMLINK_NOFOLLOW) != 0)
+		return errno == ENOENT ? 0 : -1;
+	if (!S_ISDIR(st.st_mode))
+		return unlinkat(parent, name, 0);
+	if (parent != AT_FDCWD && st.st_dev != device)
+		return -1;
+	if ((st.st_mode & S_IRWXU) != S_IRWXU &&
+	    fchmodat(parent, name, 0700, 0) != 0)
+		return -1;
+	fd = openat(parent, name,
+	    O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	if (fd < 0 || (dir = fdopendir(fd)) == NULL) {
+		spawn_close_fd(&fd);
+		return -1;
+	}
+	while ((e = readdir(dir)) != NULL)
+		if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
+			remove_entry(fd, e->d_name, st.st_dev);
+	closedir(dir);
+	return unlinkat(parent, name, AT_REMOVEDIR);
+}
+
+int
+files_remove_tree(const char *path, struct err *err)
+{
+	return remove_entry(AT_FDCWD, path, 0) == 0 ?
+	    0 :
+	    files_fail("remove", path, err);
+}
+
+int
+files_lock(const char *directory, bool wait, struct err *err)
+{
+	int fd = open(directory, O_RDONLY | O_CLOEXEC), rc = 0;
+
+	if (fd < 0)
+		return files_fail("lock", directory, err);
+	while (rc == 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
+		if (errno != EWOULDBLOCK)
+			rc = files_fail("lock", directory, err);
+		else if (!wait)
+			rc = err_set(err, ERR_REFUSED, "%s is locked",
+			    directory);
+		else
+			rc = tool_sleep(20, err);
+	}
+	if (rc != 0)
+		spawn_close_fd(&fd);
+	return fd;
+}

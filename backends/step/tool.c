@@ -1,0 +1,337 @@
+/* Outside programs of a step. A step is a process of its own, so it may block.
+ * Each wait also reads the program's standard error, which would otherwise fill
+ * its pipe and stop it. */
+#include "backends/step/tool.h"
+
+#include <errno.h>
+#include <glob.h>
+#include <poll.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "core/base/mem.h"
+
+enum { TICK_MS = 200, ERRORS_MAX = 1 << 20, BLOCK = 16384, GRACE_MS = 3000 };
+
+static volatile sig_atomic_t cancelled;
+
+static void
+on_signal(int number)
+{
+	(void)number;
+	cancelled = 1;
+}
+
+void
+tool_catch_signals(void)
+{
+	const struct sigaction action = { .sa_handler = on_signal,
+		.sa_flags = SA_RESTART };
+
+	sigaction(SIGTERM, &action, NULL);
+	sigaction(SIGINT, &action, NULL);
+	sigaction(SIGHUP, &action, NULL);
+	signal(SIGPIPE, SIG_IGN);
+}
+
+int
+tool_check_cancel(struct err *err)
+{
+	return cancelled ? err_set(err, ERR_FAILED, "cancelled") : 0;
+}
+
+int64_t
+tool_now_ms(void)
+{
+	struct timespec now;
+
+	clock_gettime(CLOCK_MONOTONIC, &now);
+	return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+}
+
+int
+tool_sleep(int64_t ms, struct err *err)
+{
+	int64_t end = tool_now_ms() + ms;
+
+	for (; ms > 0 && !cancelled; ms = end - tool_now_ms())
+		poll(NULL, 0, ms < TICK_MS ? (int)ms : TICK_MS);
+	return tool_check_cancel(err);
+}
+
+static bool
+has_match(const char *pattern)
+{
+	glob_t found = { 0 };
+	bool any = glob(pattern, GLOB_NOSORT, NULL, &found) == 0;
+
+	globfree(&found);
+	return any;
+}
+
+bool
+tool_exists(const char *name)
+{
+	char *in_sbin;
+	bool found;
+
+	if (name[0] == '/')
+		return has_match(name);
+	in_sbin = x_asprintf("/usr/sbin/%s", name);
+	found = spawn_which(name) || access(in_sbin, X_OK) == 0;
+	x_free(in_sbin);
+	return found;
+}
+
+int
+tool_need(const char *program, const char *package, struct err *err)
+{
+	if (spawn_which(program))
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "%s is missing on this machine; install the package %s", program,
+	    package);
+}
+
+int
+tool_start(struct tool *t, const char *name, const char *const *argv,
+    enum spawn_mode mode, struct err *err)
+{
+	*t = TOOL_NONE;
+	t->name = name;
+	t->stall_ms = TOOL_STALL_MS;
+	buf_init(&t->errors, ERRORS_MAX);
+	return spawn_exec(&t->child, argv, mode, err);
+}
+
+void
+tool_hear(struct tool *t)
+{
+	char block[BLOCK];
+	ssize_t n = -1;
+
+	for (int i = 0; i < 16 && t->child.err >= 0 &&
+	     (n = read(t->child.err, block, sizeof block)) > 0;
+	     i++) {
+		if (t->errors.len + (size_t)n > ERRORS_MAX)
+			buf_drop(&t->errors, ERRORS_MAX / 2);
+		buf_add(&t->errors, block, (size_t)n);
+	}
+	if (n == 0)
+		spawn_close_fd(&t->child.err);
+}
+
+int
+tool_check_stall(const struct tool *t, int64_t since, struct err *err)
+{
+	if (!t->insist && tool_check_cancel(err) != 0)
+		return -1;
+	if (tool_now_ms() - since < t->stall_ms)
+		return 0;
+	return err_set(err, ERR_UNREACHABLE, "%s: no progress for %lld s",
+	    t->name, (long long)t->stall_ms / 1000);
+}
+
+/* Until `in` can be written or `out` read; -1 stands for neither. */
+static int
+await(struct tool *t, int in, int out, struct err *err)
+{
+	int64_t since = tool_now_ms();
+
+	while (tool_check_stall(t, since, err) == 0) {
+		struct pollfd p[] = { { in, POLLOUT, 0 }, { out, POLLIN, 0 },
+			{ t->child.err, POLLIN, 0 } };
+
+		poll(p, 3, TICK_MS);
+		if (p[2].revents != 0)
+			tool_hear(t);
+		if (p[0].revents != 0 || p[1].revents != 0)
+			return 0;
+	}
+	return -1;
+}
+
+ssize_t
+tool_read(struct tool *t, void *data, size_t n, struct err *err)
+{
+	size_t got = 0;
+
+	while (got < n) {
+		ssize_t more;
+
+		if (await(t, -1, t->child.out, err) != 0)
+			return -1;
+		more = read(t->child.out, (char *)data + got, n - got);
+		if (more > 0)
+			got += (size_t)more;
+		else if (more == 0 || errno != EAGAIN)
+			break;
+	}
+	return (ssize_t)got;
+}
+
+int
+tool_write(struct tool *t, const void *data, size_t n, struct err *err)
+{
+	for (size_t put = 0; put < n;) {
+		ssize_t more;
+
+		if (await(t, t->child.in, -1, err) != 0)
+			return -1;
+		more = write(t->child.in, (const char *)data + put, n - put);
+		if (more >= 0)
+			put += (size_t)more;
+		else if (errno != EAGAIN)
+			return tool_finish(t, NULL, err) != 0 ?
+			    -1 :
+			    err_set(err, ERR_FAILED,
+				"%s: it ended before it had all data", t->name);
+	}
+	return 0;
+}
+
+static bool
+has_ended(struct tool *t)
+{
+	int status;
+
+	if (t->status < 0 && spawn_reap(&t->child, &status))
+		t->status = WIFSIGNALED(status) ? 128 + WTERMSIG(status) :
+						  WEXITSTATUS(status);
+	return t->status >= 0;
+}
+
+int
+tool_report(const struct tool *t, struct err *err)
+{
+	size_t end = t->errors.len, start;
+
+	while (end > 0 && strchr("\r\n ", t->errors.p[end - 1]) != NULL)
+		end--;
+	for (start = end; start > 0 && t->errors.p[start - 1] != '\n';)
+		start--;
+	if (end == 0)
+		return err_set(err, ERR_FAILED, "%s: it exited with %d",
+		    t->name, t->status);
+	return err_set(err, ERR_FAILED, "%s: %.*s", t->name,
+	    (int)(end - start < TOOL_CAUSE ? end - start : TOOL_CAUSE),
+	    t->errors.p + start);
+}
+
+static int
+take_output(struct tool *t, struct buf *out, struct err *err)
+{
+	char block[BLOCK];
+	ssize_t n = read(t->child.out, block, sizeof block);
+
+	if (n == 0 || (n < 0 && errno != EAGAIN))
+		spawn_close_fd(&t->child.out);
+	if (n <= 0 || out == NULL || buf_add(out, block, (size_t)n) == 0)
+		return 0;
+	return err_set(err, ERR_FAILED, "%s: its output is too long", t->name);
+}
+
+static void
+close_input(struct tool *t)
+{
+	if (t->child.in == t->child.out) /* one socket */
+		t->child.out = -1;
+	spawn_close_fd(&t->child.in);
+}
+
+/* A daemon that it started may keep its output open, so its end counts. */
+int
+tool_talk(struct tool *t, const char *input, struct buf *out, struct err *err)
+{
+	size_t left = input != NULL ? strlen(input) : 0;
+	int64_t since = tool_now_ms();
+
+	for (;;) {
+		bool ended = has_ended(t);
+		struct pollfd p[4];
+
+		if (left == 0)
+			close_input(t);
+		p[0] = (struct pollfd){ t->child.in, POLLOUT, 0 };
+		p[1] = (struct pollfd){ t->child.out, POLLIN, 0 };
+		p[2] = (struct pollfd){ t->child.err, POLLIN, 0 };
+		p[3] = (struct pollfd){ t->child.pidfd, POLLIN, 0 };
+		poll(p, ended ? 3 : 4, ended ? 0 : p[3].fd >= 0 ? TICK_MS : 5);
+		tool_hear(t);
+		if (p[0].revents != 0) {
+			ssize_t n = write(t->child.in, input, left);
+
+			input += n > 0 ? n : 0;
+			left = n >= 0       ? left - (size_t)n :
+			    errno == EAGAIN ? left :
+					      0;
+		}
+		if (p[1].revents != 0 && take_output(t, out, err) != 0)
+			return -1;
+		if (ended && p[1].revents == 0)
+			return t->status == 0 ? 0 : tool_report(t, err);
+		if (p[0].revents != 0 || p[1].revents != 0)
+			since = tool_now_ms();
+		if (tool_check_stall(t, since, err) != 0)
+			return -1;
+	}
+}
+
+int
+tool_finish(struct tool *t, struct buf *out, struct err *err)
+{
+	return tool_talk(t, NULL, out, err);
+}
+
+/* SIGTERM first: borg then releases its lock. A change on this machine's own
+ * dom0 ignores it, and is left to run to its end. Its input closes last, or it
+ * would take half of the data for all of it. */
+void
+tool_free(struct tool *t)
+{
+	int64_t end = tool_now_ms() + GRACE_MS;
+
+	if (t->child.pid > 0)
+		spawn_kill(&t->child, SIGTERM);
+	if (t->child.out != t->child.in)
+		spawn_close_fd(&t->child.out);
+	while (t->child.pid > 0 && !has_ended(t) && tool_now_ms() < end)
+		poll(NULL, 0, 10);
+	spawn_leave(&t->child);
+	buf_free(&t->errors);
+}
+
+int
+tool_run(const char *const *argv, const char *input, struct buf *out,
+    int64_t stall_ms, struct err *err)
+{
+	struct tool t;
+	int rc = tool_start(&t, argv[0], argv, SPAWN_PIPES, err);
+
+	if (stall_ms > 0)
+		t.stall_ms = stall_ms;
+	if (rc == 0)
+		rc = tool_talk(&t, input, out, err);
+	tool_free(&t);
+	return rc;
+}
+
+int
+tool_status(const char *const *argv, struct buf *out, int64_t stall_ms,
+    struct err *err)
+{
+	struct tool tool;
+	int status = -1;
+
+	if (tool_start(&tool, argv[0], argv, SPAWN_PIPES, err) == 0) {
+		if (stall_ms > 0)
+			tool.stall_ms = stall_ms;
+		if (tool_finish(&tool, out, err) == 0 || tool.status > 0)
+			status = tool.status;
+	}
+	tool_free(&tool);
+	return status;
+}
