@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/commands/argv.h"
+#include "core/config/poolkind.h"
 
 enum { VG, ONE, ONE_ADDRESS, TWO, TWO_ADDRESS };
 
@@ -19,7 +20,7 @@ drbd_partner(struct taskrun *t, const char *host, const char *path)
 {
 	const char *layer[HOSTCALL_FIELDS];
 
-	if (strncmp(path, "/dev/drbd/", 10) != 0 ||
+	if (pooldriver_of(path)->access != POOL_MIRRORED ||
 	    !hostcall_layer(layer, t, path))
 		return NULL;
 	return layer[strcmp(layer[ONE], host) == 0 ? TWO : ONE];

@@ -7,6 +7,7 @@
 #include "backends/observe/link.h"
 #include "backends/os/argvcopy.h"
 #include "backends/ssh/sshbatch.h"
+#include "core/config/poolkind.h"
 
 enum { SSH_FAILED = 255 };
 
@@ -14,7 +15,11 @@ extern const char connect_sh[], host_drbd_sh[], host_iscsi_sh[], host_lvm_sh[],
     host_file_sh[], host_zfs_sh[], host_data_sh[], host_lvm_changes_sh[],
     host_move_sh[], host_record_sh[], host_update_sh[], host_sh[];
 
-static const char iscsi[] = "/dev/iscsi/";
+static bool
+is_served(const char *path)
+{
+	return pooldriver_of(path)->access == POOL_SERVED;
+}
 
 /* What follows "DIRECTORY\t" in a line of that key; or NULL. */
 static const char *
@@ -71,7 +76,7 @@ add_words(char **argv, struct taskrun *t, const char *vg,
 {
 	for (; *words != NULL; words++)
 		argv = argvcopy_add(argv,
-		    vg != NULL && strncmp(*words, iscsi, strlen(iscsi)) == 0 ?
+		    vg != NULL && is_served(*words) ?
 			taskrun_text(t, "/dev/%s/xdlun.%s", vg,
 			    strrchr(*words, '/') + 1) :
 			*words);
@@ -128,7 +133,7 @@ hostcall_start(struct tool *tool, struct taskrun *t, const char *host,
 	int rc;
 
 	*tool = TOOL_NONE;
-	if (words[1] != NULL && strncmp(words[1], iscsi, strlen(iscsi)) == 0) {
+	if (words[1] != NULL && is_served(words[1])) {
 		if (!hostcall_layer(layer, t, words[1]))
 			return err_set(err, ERR_FAILED,
 			    "no storage server offers %s", words[1]);

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "core/config/poolkind.h"
+
 enum { VG, SERVER, INITIATORS, STANDBYS };
 
 const char *
@@ -11,7 +13,7 @@ iscsi_vm(struct taskrun *t, const char *path)
 {
 	const char *name, *dash;
 
-	if (strncmp(path, "/dev/iscsi/", 11) != 0)
+	if (pooldriver_of(path)->access != POOL_SERVED)
 		return NULL;
 	name = strrchr(path, '/') + 1;
 	dash = strrchr(name, '-');
@@ -41,7 +43,7 @@ static int
 log_out(struct taskrun *t, const char *host, const char *path,
     const char **gone, struct err *err)
 {
-	const char *portal = path + strlen("/dev/iscsi/");
+	const char *portal = path + strlen(pooldriver_of(path)->prefix);
 	const char *name = hostcall_with(t, host,
 	    TOOL_ARGV("iscsi_logout", iscsi_vm(t, path),
 		arena_strndup(&t->mem, portal, strcspn(portal, "/"))),

@@ -13,6 +13,7 @@
 #include "backends/pool/disk.h"
 #include "backends/pool/volume.h"
 #include "backends/step/files.h"
+#include "core/config/poolkind.h"
 
 enum { RESEND_BYTES = 64 << 20, RESEND_SHARE = 20 };
 
@@ -316,15 +317,10 @@ replica_prepare(struct replica_disk *d, struct taskrun *t, const char *thin,
 /* --- What differs --- */
 
 static bool
-is_on_zfs(const char *path)
-{
-	return strncmp(path, "/dev/zvol/", strlen("/dev/zvol/")) == 0;
-}
-
-static bool
 needs_data(const struct replica_disk *d)
 {
-	return is_on_zfs(d->here.disk) || is_on_zfs(d->copy);
+	return pooldriver_of(d->here.disk)->old_holes ||
+	    pooldriver_of(d->copy)->old_holes;
 }
 
 /* The marks of a round have one content on both hosts, and so one file. */
@@ -456,7 +452,7 @@ replica_strays(struct ranges *out, struct taskrun *t, const char *host,
 {
 	struct ranges before = { .v = NULL };
 	struct err why;
-	int rc = is_on_zfs(copy) ?
+	int rc = pooldriver_of(copy)->old_holes ?
 	    recall_data(&before, t, host, mark->path, &why) :
 	    0;
 

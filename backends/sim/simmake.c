@@ -78,7 +78,7 @@ make_disk(struct simworld *w, const struct simvm *v, const char *vdev,
     const char *suffix)
 {
 	const struct simpool *p = simpool_for(&w->hosts[v->home], v->conf->name);
-	bool drbd = p->type == POOL_DRBD;
+	bool drbd = simpool_kind(p)->driver->access == POOL_MIRRORED;
 	char path[DISK_PATH_MAX];
 
 	snprintf(path, sizeof path, "%s/%s%s", p->directory, v->conf->name,
@@ -256,7 +256,8 @@ share(struct simworld *w, const struct def_file *all, struct hostfiles *hosts)
 		uint32_t at = w->vms[i].home;
 		size_t n = reach(&rings[w->hosts[at].cluster]);
 
-		if (simpool_for(&w->hosts[at], w->vms[i].name)->type == POOL_THIN)
+		if (simpool_kind(simpool_for(&w->hosts[at],
+		    w->vms[i].name))->exclusive)
 			n = 1;
 		for (; n > 0; n--, at = next[at]) {
 			struct hostfiles *h = &hosts[at];

@@ -11,12 +11,24 @@
 
 /* simdemo.c declares these; only the first exists outside the demo. */
 static const struct simpool pools[SIMPOOLS_MAX] = {
-	{ POOL_LVM, "vgs", "/dev/vgs", "*", "*", GIB(4096) },
-	{ POOL_DRBD, "vg0", "/dev/drbd/by-res", "spatz zeisig", "ci test-db",
+	{ "lvm", "vgs", "/dev/vgs", "*", "*", GIB(4096) },
+	{ "drbd", "vg0", "/dev/drbd/by-res", "spatz zeisig", "ci test-db",
 	    GIB(500) },
-	{ POOL_THIN, "ssd/thin", "/dev/ssd", "spatz zeisig",
-	    "sandbox2 test-mail", GIB(200) },
+	{ "thin", "ssd/thin", "/dev/ssd", "spatz zeisig", "sandbox2 test-mail",
+	    GIB(200) },
 };
+
+const struct poolkind *
+simpool_kind(const struct simpool *p)
+{
+	return poolkind_named(p->word);
+}
+
+bool
+simpool_has_locks(const struct simpool *p)
+{
+	return simpool_kind(p)->driver->groups && !simpool_kind(p)->exclusive;
+}
 
 void
 simpool_attach(struct simhost *h, const struct conf *conf)
@@ -58,7 +70,7 @@ simpool_of(const struct simhost *h, const char *path)
 uint64_t
 simpool_id(const struct simhost *h, const struct simpool *p)
 {
-	return prng_hash(p->type == POOL_THIN ? h->seed : h->cluster,
+	return prng_hash(simpool_kind(p)->exclusive ? h->seed : h->cluster,
 	    (uint64_t)(p - pools));
 }
 

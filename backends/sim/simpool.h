@@ -2,12 +2,13 @@
 #define BACKENDS_SIMPOOL_H
 
 #include "backends/sim/simworld.h"
+#include "core/config/poolkind.h"
 
 /* Where simulated disks live. Every cluster shares one volume group, vgs. The
  * demo also has a DRBD pair and a host with a pool of its own. */
 
 struct simpool {
-	enum pool_type type;
+	const char *word;      /* of its kind */
 	const char *location;  /* as in the configuration */
 	const char *directory; /* of its volumes */
 	const char *hosts;     /* patterns of those that have it */
@@ -15,6 +16,9 @@ struct simpool {
 	int64_t kb;
 };
 
+const struct poolkind *simpool_kind(const struct simpool *p);
+/* Whether it is the volume group that a cluster shares through lvmlockd. */
+bool simpool_has_locks(const struct simpool *p);
 /* Fills h->pools. */
 void simpool_attach(struct simhost *h, const struct conf *conf);
 /* The pool for the disks of a VM that this host has from the beginning. */

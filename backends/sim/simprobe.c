@@ -134,14 +134,14 @@ disk(struct question *q)
 	simstore_stock(q->w);
 	volume = simstore_volume(q->w, q->p->host, path);
 	snprintf(id, sizeof id, "%s:%016llx",
-	    pool->type == POOL_DRBD ? "drbd" : "lvm",
+	    simpool_kind(pool)->driver->groups ? "lvm" : pool->word,
 	    (unsigned long long)simpool_volume_id(h, pool, path));
-	if (pool->type == POOL_THIN && volume == NULL) {
+	if (simpool_kind(pool)->sparse && volume == NULL) {
 		say(q, "no", "is missing");
 	} else if (!has_disk(h, path)) {
 		snprintf(text, sizeof text, "inactive %s", id);
 		say(q, "no", text);
-	} else if (pool->type == POOL_LVM && volume != NULL &&
+	} else if (simpool_has_locks(pool) && volume != NULL &&
 	    simstore_has_snapshot(q->w, volume)) {
 		say(q, "no", "has a snapshot, which only this host keeps current");
 	} else if (strncmp(q->arg, "-", want) != 0 &&

@@ -80,7 +80,7 @@ put_disks(struct buf *out, const struct simworld *w, const struct simhost *h,
 		if (!diskspec_path(path, &d->disks[i]) ||
 		    (p = simpool_of(h, path)) == NULL)
 			continue;
-		if (p->type == POOL_DRBD)
+		if (simpool_kind(p)->driver->access == POOL_MIRRORED)
 			put_drbd(out, w, h, path);
 		else if (put_snapshots(out, w, h, p, path))
 			buf_printf(out,

@@ -129,7 +129,7 @@ static int64_t
 taken_kb(const struct simworld *w, const struct simpool *p,
     const struct simstored *s)
 {
-	if (p->type == POOL_THIN)
+	if (simpool_kind(p)->sparse)
 		return s->origin > 0 ? 0 : s->kb * THIN_USED_PERCENT / 100;
 	return s->origin > 0 ? s->kb * w->conf->snapshot_percent / 100 : s->kb;
 }
@@ -140,7 +140,7 @@ list_volume(struct buf *out, const struct simworld *w, const char *host,
     const struct simpool *p, const struct simstored *s)
 {
 	const char *origin = s->origin > 0 ? w->stored[s->origin - 1].name : "";
-	bool thin = p->type == POOL_THIN;
+	bool thin = simpool_kind(p)->nested;
 
 	buf_printf(out,
 	    "%s\tvolume\t%s\t%" PRId64 "\t%s\t%s\tsim%td\t%" PRId64 "\n", host,
@@ -168,9 +168,6 @@ static void
 list_pool(struct buf *out, const struct simworld *w, const struct simhost *h,
     const struct simpool *p)
 {
-	static const char *const types[] = {
-		[POOL_LVM] = "lvm", [POOL_THIN] = "thin", [POOL_DRBD] = "drbd"
-	};
 	struct named *v = x_calloc(w->nstored, sizeof *v);
 	uint64_t id = simpool_id(h, p);
 	int64_t free_kb = p->kb;
@@ -187,8 +184,8 @@ list_pool(struct buf *out, const struct simworld *w, const struct simhost *h,
 	}
 	buf_printf(out,
 	    "%s\tpool\t%s\t%s\t%" PRId64 "\t%" PRId64 "\t%" PRIx64 "\t%s\n",
-	    h->conf->name, types[p->type], p->location, p->kb, free_kb, id,
-	    p->type == POOL_LVM ? "sanlock" : "");
+	    h->conf->name, p->word, p->location, p->kb, free_kb, id,
+	    simpool_has_locks(p) ? "sanlock" : "");
 	x_free(v);
 }
 

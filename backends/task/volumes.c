@@ -11,6 +11,7 @@
 #include "backends/pool/disk.h"
 #include "backends/pool/volume.h"
 #include "backends/task/templates.h"
+#include "core/config/poolkind.h"
 
 static struct disk
 disk_of(struct taskrun *t, const char *host, const char *path,
@@ -304,10 +305,10 @@ volumes_step_rollback(struct taskrun *t, struct err *err)
 	if (look_at(&v, t, &d, taskrun_arg(t, "id"), err) != 0 ||
 	    look_at(&s, t, &snapshot, "", err) != 0)
 		return -1;
-	if (strncmp(d.path, "/dev/", 5) == 0 &&
+	if (!pooldriver_of(d.path)->files &&
 	    (s.origin[0] == '\0' ||
 		strcmp(strrchr(s.origin, '/') +
-			(strncmp(d.path, "/dev/iscsi/", 11) == 0 ?
+			(pooldriver_of(d.path)->access == POOL_SERVED ?
 				strlen("/xdlun.") :
 				1),
 		    strrchr(d.path, '/') + 1) != 0))

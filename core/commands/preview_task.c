@@ -5,25 +5,7 @@
 #include <string.h>
 
 #include "core/commands/task.h"
-
-enum driver { DRIVER_LVM, DRIVER_ZFS, DRIVER_DRBD, DRIVER_FILE, DRIVERS };
-
-static bool
-begins(const char *s, const char *prefix)
-{
-	return strncmp(s, prefix, strlen(prefix)) == 0;
-}
-
-/* As drive() in host.sh. On its server, a LUN is an LV. */
-static enum driver
-driver_of(const char *path)
-{
-	if (begins(path, "/dev/zvol/"))
-		return DRIVER_ZFS;
-	if (begins(path, "/dev/drbd/by-res/"))
-		return DRIVER_DRBD;
-	return begins(path, "/dev/") ? DRIVER_LVM : DRIVER_FILE;
-}
+#include "core/config/poolkind.h"
 
 static bool
 has(const char *args, const char *key)
@@ -48,69 +30,54 @@ is_raw(const char *args, const char *key)
 	return !has(args, key) || has_value(args, key, "raw");
 }
 
-static enum driver
+static const struct pooldriver *
 driver_for(const char *args, const char *key)
 {
 	char path[TASK_VALUE];
 
 	task_get(path, args, key);
-	return driver_of(path);
+	return pooldriver_of(path);
 }
 
-/* The option and its value, unless an image decides the size later. */
+/* Without a size if an image decides it later. */
 static void
-put_size(struct buf *out, const char *args, const char *option,
-    const char *unit)
+put_sized(struct buf *out, const char *args,
+    const struct pooldriver_command *command)
 {
 	char kb[TASK_VALUE];
 
 	task_get(kb, args, "kb");
-	if (kb[0] != '\0' && strcmp(kb, "0") != 0)
-		buf_printf(out, " %s%s%s", option, kb, unit);
+	buf_puts(out, command->words);
+	if (command->size_option != NULL && kb[0] != '\0' &&
+	    strcmp(kb, "0") != 0)
+		buf_printf(out, " %s%s%s", command->size_option, kb,
+		    command->size_unit);
 	buf_puts(out, " ...");
 }
 
 static void
 put_create(struct buf *out, const char *args)
 {
-	enum driver driver = driver_for(args, "path");
+	const struct pooldriver *d = driver_for(args, "path");
 
-	if (driver == DRIVER_ZFS) {
-		buf_puts(out, "zfs create -s");
-		put_size(out, args, "-V ", "K");
-	} else if (driver == DRIVER_DRBD) {
-		buf_puts(out, "lvcreate ...; drbdadm up ...");
-	} else if (driver == DRIVER_LVM) {
-		buf_puts(out, "lvcreate");
-		put_size(out, args,
-		    has_value(args, "thin", "-") ? "-L " : "-V ", "k");
-	} else if (is_raw(args, "format")) {
-		buf_puts(out, "truncate");
-		put_size(out, args, "-s ", "K");
-	} else {
+	if (d->files && !is_raw(args, "format"))
 		buf_puts(out, "qemu-img create ...");
-	}
+	else if (d->create_sparse.words != NULL &&
+	    !has_value(args, "thin", "-"))
+		put_sized(out, args, &d->create_sparse);
+	else
+		put_sized(out, args, &d->create);
 }
 
 static void
 put_resize(struct buf *out, const char *args)
 {
-	enum driver driver = driver_for(args, "path");
+	const struct pooldriver *d = driver_for(args, "path");
 
-	if (driver == DRIVER_ZFS) {
-		buf_puts(out, "zfs set");
-		put_size(out, args, "volsize=", "K");
-	} else if (driver == DRIVER_DRBD) {
-		buf_puts(out, "lvresize ...; drbdadm resize ...");
-	} else if (driver == DRIVER_LVM) {
-		buf_puts(out, "lvresize");
-		put_size(out, args, "-L ", "k");
-	} else if (is_raw(args, "format")) {
-		buf_puts(out, "truncate");
-		put_size(out, args, "-s ", "K");
-	} else {
+	if (d->files && !is_raw(args, "format"))
 		buf_puts(out, "qemu-img resize ...");
-	}
+	else
+		put_sized(out, args, &d->resize);
 }
 
 static void
@@ -135,49 +102,63 @@ put_prepare(struct buf *out, const char *args)
 		buf_puts(out, "mkswap ...");
 }
 
-static const char *const removes[DRIVERS] = { "lvremove ...", "zfs destroy ...",
-	"drbdadm down ...; lvremove ...", "rm ..." };
-
-/* The snapshot of a DRBD resource is one of the LV below it. */
 static void
 put_clean(struct buf *out, const char *args)
 {
-	enum driver driver = driver_for(args, "snap");
-
 	if (has(args, "snap"))
-		buf_puts(out,
-		    removes[driver == DRIVER_DRBD ? DRIVER_LVM : driver]);
+		buf_puts(out, driver_for(args, "snap")->remove_snapshot);
 }
 
-static const char *const renames[DRIVERS] = { "lvrename ...", "zfs rename ...",
-	"drbdadm down ...; drbdadm up ...", "mv -T ..." };
-static const char *const snapshots[DRIVERS] = { "lvcreate -s ...",
-	"zfs snapshot ...", "lvcreate -s ...", "cp --reflink=always ..." };
-static const char *const rollbacks[DRIVERS] = { "lvconvert --merge ...",
-	"zfs rollback ...", "", "mv -T ..." };
+static void
+put_snapshot(struct buf *out, const char *args)
+{
+	buf_puts(out, driver_for(args, "path")->snapshot);
+}
 
-/* Each row has a function, or one command, or one per driver of that key. */
+static void
+put_snapshots(struct buf *out, const char *args)
+{
+	buf_puts(out, driver_for(args, "snap_of")->snapshot);
+}
+
+static void
+put_rename(struct buf *out, const char *args)
+{
+	buf_puts(out, driver_for(args, "path")->rename);
+}
+
+static void
+put_remove(struct buf *out, const char *args)
+{
+	buf_puts(out, driver_for(args, "path")->remove);
+}
+
+static void
+put_rollback(struct buf *out, const char *args)
+{
+	buf_puts(out, driver_for(args, "path")->rollback);
+}
+
+/* Each row has a function or one command. */
 static const struct row {
 	const char *step;
 	void (*put)(struct buf *out, const char *args);
 	const char *command;
-	const char *key;
-	const char *const *by_driver;
 } rows[] = {
 	{ "prepare", .put = put_prepare },
 	{ "create", .put = put_create },
 	{ "copy", .put = put_copy },
 	{ "resize", .put = put_resize },
 	{ TASK_CLEAN, .put = put_clean },
-	{ "clone", .key = "path", .by_driver = snapshots },
-	{ "snapshot", .key = "path", .by_driver = snapshots },
-	{ "snapshot_vm", .key = "snap_of", .by_driver = snapshots },
-	{ "rename", .key = "path", .by_driver = renames },
-	{ "keep", .key = "path", .by_driver = renames },
+	{ "clone", .put = put_snapshot },
+	{ "snapshot", .put = put_snapshot },
+	{ "snapshot_vm", .put = put_snapshots },
+	{ "rename", .put = put_rename },
+	{ "keep", .put = put_rename },
 	{ "patch", .command = "dd ...; cksum" },
 	{ "identity", .put = put_copy },
-	{ "remove", .key = "path", .by_driver = removes },
-	{ "rollback", .key = "path", .by_driver = rollbacks },
+	{ "remove", .put = put_remove },
+	{ "rollback", .put = put_rollback },
 	{ "store", .command = "borg create ..." },
 	{ "commit", .command = "borg create ..." },
 	{ "verify", .command = "borg check ..." },
@@ -200,8 +181,6 @@ preview_task_tool(struct buf *out, const struct request *r)
 		return;
 	if (row->put != NULL)
 		row->put(out, r->body);
-	else if (row->command != NULL)
-		buf_puts(out, row->command);
 	else
-		buf_puts(out, row->by_driver[driver_for(r->body, row->key)]);
+		buf_puts(out, row->command);
 }

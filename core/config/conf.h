@@ -170,13 +170,9 @@ struct conf_group {
 	int line;
 };
 
-enum pool_type {
-	POOL_LVM, POOL_THIN, POOL_DIR, POOL_QCOW2, POOL_ZFS, POOL_DRBD, POOL_ISCSI,
-};
-
 struct conf_pool {
 	char *name;        /* NULL: its location */
-	int type;          /* enum pool_type */
+	int type;          /* for poolkind_of */
 	char *location;
 	char *cluster;     /* that it is only about, or NULL */
 	bool sole_writer;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/config/poolkind.h"
 #include "core/xen/obs.h"
 
 enum {
@@ -84,17 +85,6 @@ static const struct conf_word moves[] = {
 static const struct conf_word ready_elses[] = {
 	{ "continue", READY_ELSE_CONTINUE },
 	{ "stop", READY_ELSE_STOP },
-	{ NULL, 0 },
-};
-
-const struct conf_word conf_pool_types[] = {
-	{ "lvm", POOL_LVM },
-	{ "thin", POOL_THIN },
-	{ "dir", POOL_DIR },
-	{ "qcow2", POOL_QCOW2 },
-	{ "zfs", POOL_ZFS },
-	{ "drbd", POOL_DRBD },
-	{ "iscsi", POOL_ISCSI },
 	{ NULL, 0 },
 };
 
@@ -452,7 +442,7 @@ static const struct conf_setting storage[] = {
 };
 
 static const struct conf_setting pool[] = {
-	{ "type", CONF_WORD, true, AT(conf_pool, type), .words = conf_pool_types,
+	{ "type", CONF_WORD, true, AT(conf_pool, type), .words = poolkind_words,
 	    .doc = "The driver; dir holds raw files." },
 	{ "location", CONF_NAME, true, AT(conf_pool, location), TEXT(128),
 	    .doc = "VG (also for drbd), VG/THINPOOL, a directory, a ZFS "

@@ -110,7 +110,6 @@ bool conf_is_text(const struct conf_setting *s);
 enum { CONF_STYLE_SELECTED = 0x80 };
 extern const struct conf_word conf_style_words[];
 
-extern const struct conf_word conf_pool_types[];
 /* conf_schema_monitor.c */
 extern const struct conf_word conf_reaction_types[];
 extern const struct conf_setting conf_check_settings[], conf_reaction_settings[];

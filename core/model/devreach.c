@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/config/poolkind.h"
 #include "core/model/bridge.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
@@ -174,7 +175,7 @@ declares_thin_pool(const struct conf *conf, const struct diskid *id)
 	     p < conf->pools + conf->npools; p++) {
 		snprintf(prefix, sizeof prefix, "/dev/%.*s/",
 		    (int)strcspn(p->location, "/"), p->location);
-		if (p->type == POOL_THIN &&
+		if (poolkind_of(p)->nested &&
 		    strncmp(id->name, prefix, strlen(prefix)) == 0)
 			return true;
 	}
@@ -188,9 +189,8 @@ is_local(const struct model *m, const struct vm *vm, const struct diskid *id)
 	const struct hostcopy *record = copyindex_on(m, vm, id->host->id);
 
 	return (record != NULL && copyrecord_has(&record->r.disks, id->name)) ||
-	    strncmp(id->name, "/dev/zvol/", strlen("/dev/zvol/")) == 0 ||
-	    has_thin_pool(m, id) || declares_thin_pool(model_conf(m), id) ||
-	    was_thin(m, id);
+	    pooldriver_of(id->name)->exclusive || has_thin_pool(m, id) ||
+	    declares_thin_pool(model_conf(m), id) || was_thin(m, id);
 }
 
 static enum devreach

@@ -25,59 +25,68 @@ bool
 inventory_lists(const struct conf *conf, const struct conf_pool *p,
     uint32_t host)
 {
+	bool served = poolkind_of(p)->driver->access == POOL_SERVED;
+
 	if (conf_is_server(conf, host))
-		return p->type == POOL_ISCSI;
-	return p->type != POOL_ISCSI &&
+		return served;
+	return !served &&
 	    conf_about(conf, p->cluster, conf->hosts[host].cluster);
+}
+
+/* The paths of served volumes name only the portal, and those of mirrored ones
+ * nothing of the location. */
+static const char *
+directory_of(struct arena *mem, const struct pooldriver *d,
+    const char *location)
+{
+	char path[OBS_TEXT_MAX + 32];
+	size_t n = strlen(location);
+
+	if (d->access == POOL_MIRRORED)
+		return arena_strndup(mem, d->prefix, strlen(d->prefix) - 1);
+	if (d->groups || d->access == POOL_SERVED)
+		n = strcspn(location, "/");
+	snprintf(path, sizeof path, "%s%.*s", d->prefix, (int)n, location);
+	return arena_strdup(mem, path);
 }
 
 static void
 add_pool(struct inventory *inv, const struct conf *conf, uint32_t host,
     const char *const *f)
 {
-	const struct conf_word *type = conf_pool_types;
 	const char *slash = strchr(f[1], '/');
 	struct pool p = { .host = host,
+		.kind = poolkind_named(f[0]),
 		.server = host,
 		.name = f[1],
-		.thin = "",
 		.id = f[4],
 		.real = f[6],
 		.unzeroed = strcmp(f[5], "unzeroed") == 0,
 		.size_kb = number(f[2]),
 		.free_kb = number(f[3]) };
-	char directory[OBS_TEXT_MAX + 16];
+	const struct pooldriver *driver;
 
-	while (type->word != NULL && strcmp(type->word, f[0]) != 0)
-		type++;
-	p.type = (enum pool_type)type->value;
-	if (type->word == NULL || (p.type == POOL_THIN && slash == NULL))
+	if (p.kind == NULL || (p.kind->nested && slash == NULL))
 		return;
-	if (p.type == POOL_DRBD) {
-		snprintf(directory, sizeof directory, "/dev/drbd/by-res");
+	driver = p.kind->driver;
+	if (driver->access == POOL_MIRRORED)
 		p.id = conf->clusters[conf->hosts[host].cluster].name;
-	} else if (p.type <= POOL_THIN || p.type == POOL_ISCSI)
-		snprintf(directory, sizeof directory, "/dev/%s%.*s",
-		    p.type == POOL_ISCSI ? "iscsi/" : "",
-		    (int)strcspn(f[1], "/"), f[1]);
-	else
-		snprintf(directory, sizeof directory, "%s%s",
-		    p.type == POOL_ZFS ? "/dev/zvol/" : "", f[1]);
-	p.directory = arena_strdup(&inv->mem, directory);
-	p.thin = p.type == POOL_THIN ? slash + 1 : "";
-	p.writable_shared = p.type > POOL_THIN ||
-	    strcmp(f[5], "sanlock") == 0 || strcmp(f[5], "dlm") == 0;
+	p.directory = directory_of(&inv->mem, driver, f[1]);
+	p.thin = p.kind->nested ? slash + 1 : "";
+	p.writable_shared = !driver->groups || strcmp(f[5], "sanlock") == 0 ||
+	    strcmp(f[5], "dlm") == 0;
 	for (size_t i = 0; i < conf->npools; i++) {
 		const struct conf_pool *c = &conf->pools[i];
 
-		if (c->type != type->value || strcmp(c->location, f[1]) != 0 ||
+		if (poolkind_of(c) != p.kind ||
+		    strcmp(c->location, f[1]) != 0 ||
 		    !inventory_lists(conf, c, host))
 			continue;
 		p.name = c->name != NULL ? c->name : f[1];
 		p.declared = c;
 		p.writable_shared |= c->sole_writer;
 	}
-	if (p.declared != NULL || p.type < POOL_DRBD)
+	if (p.declared != NULL || driver->access == POOL_DIRECT)
 		inv->pools[inv->npools++] = p;
 }
 
@@ -386,7 +395,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	recall_volumes(inv, m);
 	backupname_label(inv, m);
 	for (size_t i = inv->npools; i-- > 0;)
-		if (inv->pools[i].type == POOL_ISCSI)
+		if (inv->pools[i].kind->driver->access == POOL_SERVED)
 			share_pool(inv, m->conf, i);
 	if (!inv->known) /* the last line that is no record says why */
 		inv->error = why;

@@ -2,6 +2,7 @@
 #define CORE_INVENTORY_H
 
 #include "core/base/buf.h"
+#include "core/config/poolkind.h"
 #include "core/model/model.h"
 #include "core/model/sourceinfo.h"
 
@@ -13,7 +14,7 @@ enum { INVENTORY_MAX = 32 << 20, MANIFEST_DISKS = 64 };
 
 struct pool {
 	uint32_t host;
-	enum pool_type type;
+	const struct poolkind *kind;
 	uint32_t server; /* the host that has its data */
 	const char *name;
 	const char *directory; /* of its volumes: "/dev/vg0" */

@@ -39,7 +39,7 @@ local_volume(const struct model *m, const struct obs_disk *d, uint32_t from,
 	    vmdisk_is_own(d) ? vmdisk_volume(m, from, d, NULL) : NULL;
 	const struct pool *p = v != NULL ? pool_of_volume(m, v) : NULL;
 
-	if (p == NULL || p->type >= POOL_DRBD || d->script != NULL ||
+	if (p == NULL || pool_access(p) != POOL_DIRECT || d->script != NULL ||
 	    globs_match(conf->clusters[conf->hosts[from].cluster].shared_paths,
 		v->path))
 		return NULL;
@@ -148,7 +148,7 @@ find_replica(struct haul *h)
 static int64_t
 data_kb(const struct haul_disk *d)
 {
-	return d->from->type == POOL_LVM ? d->volume->kb : d->volume->used_kb;
+	return d->from->kind->sparse ? d->volume->used_kb : d->volume->kb;
 }
 
 static int64_t
@@ -193,7 +193,7 @@ limit_kb_s(const struct haul *h)
 static bool
 is_own_pool(const struct model *m, const struct pool *p)
 {
-	return p->type < POOL_DRBD && pool_count_hosts(m, p) == 1;
+	return pool_access(p) == POOL_DIRECT && pool_count_hosts(m, p) == 1;
 }
 
 /* One of the same name, else of the same type, else the one with most space. */
@@ -205,7 +205,7 @@ choose_pool(const struct haul *h, const struct haul_disk *d)
 
 	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
 	     p++) {
-		bool alike = p->type == d->from->type;
+		bool alike = p->kind == d->from->kind;
 
 		if (p->host != h->to || !is_own_pool(h->m, p))
 			continue;
@@ -214,7 +214,7 @@ choose_pool(const struct haul *h, const struct haul_disk *d)
 		if (pool_has_files(p) && p->declared == NULL)
 			continue;
 		if (best == NULL ||
-		    (alike != (best->type == d->from->type) ?
+		    (alike != (best->kind == d->from->kind) ?
 			    alike :
 			    p->free_kb > best->free_kb))
 			best = p;

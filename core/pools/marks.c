@@ -70,8 +70,7 @@ marks_time(char out[MARKS_TIME], const char *name)
 bool
 marks_suit(const struct model *m, const struct pool *p)
 {
-	return p != NULL && (p->type == POOL_THIN || p->type == POOL_ZFS) &&
-	    pool_count_hosts(m, p) == 1;
+	return p != NULL && p->kind->keeps_marks && pool_count_hosts(m, p) == 1;
 }
 
 int64_t

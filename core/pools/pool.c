@@ -207,7 +207,7 @@ pool_count_hosts(const struct model *m, const struct pool *p)
 const char *
 pool_thin(const struct pool *p)
 {
-	return p != NULL && p->type == POOL_THIN ? p->thin : "-";
+	return p != NULL && p->kind->nested ? p->thin : "-";
 }
 
 int
@@ -230,30 +230,40 @@ pool_check_name(const char *name, struct err *err)
 bool
 pool_has_files(const struct pool *p)
 {
-	return p->type == POOL_DIR || p->type == POOL_QCOW2;
+	return p->kind->driver->files;
+}
+
+enum pool_access
+pool_access(const struct pool *p)
+{
+	return p->kind->driver->access;
+}
+
+bool
+pool_has_fixed_snapshots(const struct pool *p)
+{
+	return p->kind->driver->groups && !p->kind->sparse;
 }
 
 bool
 pool_is_sparse(const struct pool *p)
 {
-	return p->type != POOL_LVM && p->type < POOL_DRBD && !p->unzeroed;
+	return p->kind->sparse && !p->unzeroed;
 }
 
 /* A pool that allocates on demand stalls all its VMs when it is full. */
 int64_t
 pool_room_kb(const struct pool *p)
 {
-	return p->free_kb -
-	    (p->type == POOL_LVM || p->type >= POOL_DRBD ? 0 : p->size_kb / 50);
+	return p->free_kb - (p->kind->sparse ? p->size_kb / 50 : 0);
 }
 
 int64_t
 pool_snapshot_kb(const struct model *m, const struct pool *p,
     const struct volume *v)
 {
-	return p->type == POOL_LVM || p->type >= POOL_DRBD ?
-	    v->kb / 100 * model_conf(m)->snapshot_percent :
-	    0;
+	return p->kind->sparse ? 0 :
+				 v->kb / 100 * model_conf(m)->snapshot_percent;
 }
 
 int
@@ -272,7 +282,7 @@ pool_check_space(const struct pool *p, int64_t kb, struct err *err)
 const char *
 pool_format(const struct pool *p)
 {
-	return p->type == POOL_QCOW2 ? "qcow2" : "raw";
+	return p->kind->format;
 }
 
 int
@@ -290,7 +300,7 @@ pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
 
 	snprintf(out, DISK_PATH_MAX, "%s/%.*s%s", p->directory, (int)n, name,
 	    suffix);
-	if (p->type == POOL_ISCSI && !lun_device(device, out))
+	if (pool_access(p) == POOL_SERVED && !lun_device(device, out))
 		return err_set(err, ERR_USAGE,
 		    "an iSCSI volume is called VM-root, VM-swap or VM-xvda to "
 		    "VM-xvdz, in lower case and without _; not %s",
@@ -352,7 +362,7 @@ pool_route(struct task *t, const struct model *m, uint32_t host,
 {
 	const struct pool *p = pool_of(m, host, path);
 
-	if (p != NULL && p->type == POOL_ISCSI)
+	if (p != NULL && pool_access(p) == POOL_SERVED)
 		put_iscsi(t, m, p);
 }
 
@@ -401,14 +411,14 @@ pool_permit(struct task *t, const struct model *m, const struct pool *p,
 	if (shared && !pool_has_files(p))
 		task_share(t, "peers", peers.p);
 	buf_free(&peers);
-	if (p->type == POOL_DRBD)
+	if (pool_access(p) == POOL_MIRRORED)
 		return put_drbd(t, m, p, err);
-	if (p->type == POOL_ISCSI) {
+	if (pool_access(p) == POOL_SERVED) {
 		put_iscsi(t, m, p);
 		return pool_check_hosts(m, model_host(m, p->server)->cluster,
 		    err);
 	}
-	if (shared && p->type == POOL_THIN)
+	if (shared && p->kind->exclusive)
 		return err_set(err, ERR_REFUSED,
 		    "thin pool %s is in a shared volume group, where two hosts "
 		    "would corrupt it",

@@ -69,6 +69,10 @@ const char *pool_thin(const struct pool *p);
 /* Whether it can name a VM, volume or template in every driver. */
 int pool_check_name(const char *name, struct err *err);
 bool pool_has_files(const struct pool *p);
+enum pool_access pool_access(const struct pool *p);
+/* A snapshot takes a fixed share of the volume group, and ties its volume to
+ * one host. */
+bool pool_has_fixed_snapshots(const struct pool *p);
 /* Whether a new volume takes only the space of its data. */
 bool pool_is_sparse(const struct pool *p);
 const char *pool_format(const struct pool *p); /* of its new volumes */

@@ -33,7 +33,7 @@ has_thin_pool(const struct model *m, const struct pool *p)
 
 	for (const struct pool *o = inv->pools; o < inv->pools + inv->npools;
 	     o++)
-		if (o->type == POOL_THIN && strcmp(o->id, p->id) == 0)
+		if (o->kind->exclusive && strcmp(o->id, p->id) == 0)
 			return true;
 	return false;
 }
@@ -56,9 +56,8 @@ may_reach(const struct model *m, const struct pool *p, const struct host *h)
 {
 	if (p->id[0] == '\0')
 		return false;
-	if ((p->type != POOL_LVM && p->type != POOL_THIN) ||
-	    p->writable_shared || pool_count_hosts(m, p) > 1 ||
-	    had_group(m, p, h->id))
+	if (!p->kind->driver->groups || p->writable_shared ||
+	    pool_count_hosts(m, p) > 1 || had_group(m, p, h->id))
 		return true;
 	return !has_thin_pool(m, p) &&
 	    (notice_find(m, NOTICE_DISKS, h->cluster, h->name) == NULL ||

@@ -12,7 +12,7 @@ precopy_check_marks(const struct model *m, const struct volume *v,
 {
 	const struct pool *p = pool_of_volume(m, v);
 
-	if (pool_has_files(p) || p->type >= POOL_DRBD ||
+	if (pool_has_files(p) || pool_access(p) != POOL_DIRECT ||
 	    pool_count_hosts(m, p) > 1 || dependants_next(m, v, NULL) != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "it is no plain volume of the host's own");

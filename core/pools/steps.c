@@ -248,7 +248,7 @@ steps_fill(char scratch[DISK_PATH_MAX], struct task *t,
     const struct new_volume *v, const struct model *m, struct err *err)
 {
 	steps_scratch(scratch, t, v->path);
-	if (v->clone && v->pool->type != POOL_LVM && v->pool->type < POOL_DRBD)
+	if (v->clone && v->pool->kind->sparse)
 		return add_clone(t, v, scratch, m, err);
 	if (v->image != NULL)
 		steps_prepare(t, v, scratch);

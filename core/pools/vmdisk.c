@@ -226,7 +226,7 @@ vmdisk_path(char out[DISK_PATH_MAX], const struct obs_disk *d, struct err *err)
 bool
 vmdisk_is_file(const char *path)
 {
-	return strncmp(path, "/dev/", 5) != 0;
+	return pooldriver_of(path)->files;
 }
 
 const char *
@@ -249,7 +249,7 @@ vmdisk_put_target(struct buf *out, const struct pool *p, const char *path,
 {
 	char device[DISK_PATH_MAX];
 
-	if (p->type == POOL_DRBD)
+	if (pool_access(p) == POOL_MIRRORED)
 		buf_printf(out, "script=block-drbd,%s,%s",
 		    strrchr(path, '/') + 1, format);
 	else

@@ -42,13 +42,12 @@ check_snapshot(struct task *t, const char *path, const struct model *m,
 	const struct pool *pool = pool_of(m, t->host, path);
 	const struct volume *v = pool_volume(m, t->host, path);
 
-	if (vmdisk_is_file(path) ||
-	    globs_match("/dev/zvol/* /dev/drbd/by-res/* /dev/iscsi/*", path))
+	if (!pooldriver_of(path)->groups)
 		return 0;
 	if (pool == NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s has no safe snapshot; use --mode stop", path);
-	if (v != NULL && pool->type == POOL_LVM &&
+	if (v != NULL && pool_has_fixed_snapshots(pool) &&
 	    pool_check_space(pool, pool_snapshot_kb(m, pool, v), err) != 0)
 		return -1;
 	return pool_permit(t, m, pool, POOL_ADDS, err);

@@ -63,7 +63,7 @@ survey_disks(struct cloning *k, uint32_t host, struct err *err)
 		if ((v = vmdisk_volume(k->m, host, d, err)) == NULL)
 			return -1;
 		k->n->pool = pool_of_volume(k->m, v);
-		if (k->live && k->n->pool->type >= POOL_DRBD)
+		if (k->live && pool_access(k->n->pool) != POOL_DIRECT)
 			return err_set(err, ERR_REFUSED,
 			    "%s is running, and on DRBD or iSCSI only a "
 			    "stopped VM can be cloned; shut it down first",

@@ -271,8 +271,8 @@ newvm_disk_name(char out[DISK_PATH_MAX], const struct newvm *n,
 {
 	const char *name = strrchr(old_path, '/') + 1;
 
-	if (n->pool->type == POOL_ISCSI &&
-	    strncmp(old_path, "/dev/iscsi/", 11) != 0)
+	if (pool_access(n->pool) == POOL_SERVED &&
+	    pooldriver_of(old_path)->access != POOL_SERVED)
 		snprintf(out, DISK_PATH_MAX, "%s-%s", n->name,
 		    lun_suffix((char[5]){ 0 }, name, n->ndisks));
 	else if (strncmp(name, old_vm, strlen(old_vm)) == 0 &&

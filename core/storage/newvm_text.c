@@ -97,7 +97,8 @@ newvm_retarget(struct newvm *n, const struct obs_disk *d, const char *path,
     const char *format, struct err *err)
 {
 	bool alike = d->target[0] == '/' && d->script == NULL &&
-	    n->pool->type < POOL_DRBD && strcmp(d->format, format) == 0;
+	    pool_access(n->pool) == POOL_DIRECT &&
+	    strcmp(d->format, format) == 0;
 
 	return alike ? replace_word(n, d->target, path, err) :
 		       respecify(n, d, path, format, err);

@@ -58,7 +58,7 @@ can_copy_warm(const struct newvm *n, const struct def *d, uint32_t from,
 	bool any = false;
 
 	if (n->moved->ncopies == 0 || n->moved->host != from ||
-	    n->pool->type >= POOL_DRBD ||
+	    pool_access(n->pool) != POOL_DIRECT ||
 	    strcmp(pool_format(n->pool), "raw") != 0)
 		return false;
 	for (const struct obs_disk *o = d->disks; o < d->disks + d->ndisks;
@@ -68,7 +68,8 @@ can_copy_warm(const struct newvm *n, const struct def *d, uint32_t from,
 		if (!vmdisk_is_own(o))
 			continue;
 		v = vmdisk_volume(m, from, o, NULL);
-		if (v == NULL || pool_of_volume(m, v)->type >= POOL_DRBD ||
+		if (v == NULL ||
+		    pool_access(pool_of_volume(m, v)) != POOL_DIRECT ||
 		    strcmp(vmdisk_copy_format(v->path, o->format), "raw") != 0)
 			return false;
 		any = true;

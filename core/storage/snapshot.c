@@ -52,10 +52,10 @@ snapshot_take(struct task *t, const struct volume *v, const char *label,
 	pool_aside_path(path, v->path, "snap", label);
 	if (pool_volume(m, v->host, path) != NULL)
 		return err_set(err, ERR_FAILED, "%s already exists", path);
-	if (p->type == POOL_DRBD)
+	if (pool_access(p) == POOL_MIRRORED)
 		return err_set(err, ERR_REFUSED,
-		    "xendeck cannot snapshot a DRBD volume; back it up "
-		    "instead");
+		    "xendeck cannot snapshot a %s volume; back it up instead",
+		    p->kind->driver->title);
 	if (pool_permit(t, m, p, POOL_ALTERS, err) != 0)
 		return -1;
 	return steps_snapshot(t, v, path, m, err);
@@ -80,7 +80,7 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 const char *
 snapshot_rollback_cost(const struct pool *p)
 {
-	return p->type == POOL_THIN ?
+	return p->kind->rollback_orphans ?
 	    "all changes since the snapshot are lost, the snapshot is used "
 	    "up, and the volume's other snapshots can then only be cloned." :
 	    "all changes since the snapshot are lost, and the snapshot is "

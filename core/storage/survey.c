@@ -66,7 +66,7 @@ put_host(struct task *t, const struct model *m, const struct host *h)
 	for (size_t i = 0; i < conf->npools; i++)
 		if (inventory_lists(conf, &conf->pools[i], h->id))
 			put_place(&places,
-			    conf_word_of(conf_pool_types, conf->pools[i].type),
+			    poolkind_word(poolkind_of(&conf->pools[i])),
 			    conf->pools[i].location,
 			    strlen(conf->pools[i].location));
 	for (const char *s = conf_definitions(conf, h->id); *s != '\0';

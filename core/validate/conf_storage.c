@@ -5,6 +5,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/window.h"
+#include "core/config/poolkind.h"
 
 static void
 check_cluster(const struct conf *c, const char *name, const char *file,
@@ -15,30 +16,30 @@ check_cluster(const struct conf *c, const char *name, const char *file,
 		    name);
 }
 
+static enum pool_access
+access_of(const struct conf_pool *p)
+{
+	return poolkind_of(p)->driver->access;
+}
+
 static void
 check_location(const struct conf_pool *p, struct conf_errors *errs)
 {
-	static const char *const examples[] = { [POOL_LVM] = "vg0",
-		[POOL_THIN] = "vg0/pool",
-		[POOL_DIR] = "/srv/xen",
-		[POOL_QCOW2] = "/srv/xen",
-		[POOL_ZFS] = "tank/vms",
-		[POOL_DRBD] = "vg0",
-		[POOL_ISCSI] = "192.0.2.9/vg0" };
+	const struct poolkind *kind = poolkind_of(p);
 	const char *s = p->location, *slash = strrchr(s, '/');
 
 	if (*s != '\0' &&
-	    ((*s == '/') != (*examples[p->type] == '/') ||
-		(p->type == POOL_ISCSI &&
+	    ((*s == '/') != (*kind->example == '/') ||
+		(access_of(p) == POOL_SERVED &&
 		    s + strspn(s, "0123456789.") != slash) ||
 		strpbrk(s, ",\"'\\") != NULL || strncmp(s, "/dev/", 5) == 0 ||
-		(slash != NULL ? slash[1] == '\0' ||
-			    strchr(examples[p->type], '/') == NULL :
-				 p->type == POOL_THIN)))
+		(slash != NULL ?
+			slash[1] == '\0' || strchr(kind->example, '/') == NULL :
+			kind->nested)))
 		conf_errors_add(errs, p->file, p->line,
 		    "this pool's location must look like \"%s\", with no slash "
 		    "at the end",
-		    examples[p->type]);
+		    kind->example);
 }
 
 /* The paths of DRBD and iSCSI volumes do not name their volume group. */
@@ -49,12 +50,12 @@ check_unique(const struct conf *c, const struct conf_pool *p,
 	for (const struct conf_pool *o = c->pools; o < p; o++) {
 		if (o->type != p->type)
 			continue;
-		if (p->type == POOL_DRBD &&
+		if (access_of(p) == POOL_MIRRORED &&
 		    (o->cluster == NULL || p->cluster == NULL ||
 			strcmp(o->cluster, p->cluster) == 0))
 			conf_errors_add(errs, p->file, p->line,
 			    "a cluster can have only one DRBD pool");
-		if (p->type == POOL_ISCSI &&
+		if (access_of(p) == POOL_SERVED &&
 		    strncmp(o->location, p->location,
 			strcspn(p->location, "/") + 1) == 0)
 			conf_errors_add(errs, p->file, p->line,
@@ -67,7 +68,7 @@ check_initiators(const struct conf_pool *p, struct conf_errors *errs)
 {
 	const char *s = p->initiators != NULL ? p->initiators : "";
 
-	if (p->type == POOL_ISCSI &&
+	if (access_of(p) == POOL_SERVED &&
 	    (*s == '\0' || s[strspn(s, "0123456789./ ")] != '\0'))
 		conf_errors_add(errs, p->file, p->line,
 		    "an iSCSI pool needs initiators, such as [ "

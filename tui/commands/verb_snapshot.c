@@ -108,7 +108,7 @@ has_shared_lvm(const struct disks *d, const struct model *m)
 	for (size_t i = 0; i < d->n; i++) {
 		const struct pool *p = pool_of_volume(m, d->v[i]);
 
-		if (p->type == POOL_LVM && pool_count_hosts(m, p) > 1)
+		if (pool_has_fixed_snapshots(p) && pool_count_hosts(m, p) > 1)
 			return true;
 	}
 	return false;

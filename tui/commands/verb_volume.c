@@ -88,11 +88,12 @@ finish(int rc, struct task *task, struct verb_result *out, const char *verb,
 }
 
 static int
-check_no_drbd(const struct target *t, const char *verb, struct err *err)
+check_not_mirrored(const struct target *t, const char *verb, struct err *err)
 {
-	return t->pool->type != POOL_DRBD ?
+	return pool_access(t->pool) != POOL_MIRRORED ?
 	    0 :
-	    err_set(err, ERR_REFUSED, "xendeck cannot %s a DRBD volume", verb);
+	    err_set(err, ERR_REFUSED, "xendeck cannot %s a %s volume", verb,
+		t->pool->kind->driver->title);
 }
 
 static int
@@ -215,7 +216,7 @@ plan_resize(struct verb_result *out, const struct verb_call *call,
 		    "%s is less than the %s of %s; +%s grows it, and --shrink "
 		    "cuts its end off",
 		    to, from, t.volume->name, to);
-	if (check_no_drbd(&t, "shrink", err) != 0 ||
+	if (check_not_mirrored(&t, "shrink", err) != 0 ||
 	    check_stopped(&t, err) != 0 ||
 	    dependants_check(m, t.volume, DEPENDANTS_BY_DATA, err) != 0)
 		return -1;
@@ -247,7 +248,7 @@ plan_snapshot(struct verb_result *out, const struct verb_call *call,
 
 	if (find_target(&t, 2, call, m, err) != 0)
 		return -1;
-	if (t.pool->type == POOL_LVM)
+	if (pool_has_fixed_snapshots(t.pool))
 		verb_warn(out,
 		    "While the snapshot exists, only %s can use the volume.",
 		    model_host(m, t.pool->host)->name);

@@ -53,7 +53,7 @@ static void
 put_pool(struct listing *out, const struct pool *p, const struct model *m)
 {
 	const struct subject about = subject_of(p, m);
-	const char *type = conf_word_of(conf_pool_types, (int)p->type);
+	const char *type = poolkind_word(p->kind);
 	int64_t used = p->size_kb > p->free_kb ? p->size_kb - p->free_kb : 0;
 	int64_t percent = p->size_kb > 0 ? used * 100 / p->size_kb : 0;
 	char use[24], size[UNITS_TEXT], left[UNITS_TEXT], heading[1024];
@@ -130,7 +130,7 @@ list_pool(struct listing *out, const struct pool *p,
 		listing_size(out, v->kb);
 		listing_text(out, "");
 		listing_text(out, user_of(v, index, m));
-		if (p->type == POOL_DRBD)
+		if (pool_access(p) == POOL_MIRRORED)
 			put_health(out, m, p->host, v->name);
 	}
 }
