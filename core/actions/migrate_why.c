@@ -88,8 +88,8 @@ migrate_judge_here(struct migrate_target *t, const struct passage *p)
 	if (libvirt_check(p->m, p->vm->cluster, p->vm->name, &err) != 0)
 		SAY(BLOCKS, "libvirt", "%s.", err.msg);
 	if (p->copy == NULL && !p->live && p->a->with_disks &&
-	    (p->a->to == MODEL_NONE ||
-	    devreach_of(p->m, p->vm, p->a->to, NULL) != DEVREACH_SAME)) {
+	    (p->a->to == MODEL_NONE || !p->vm->defined ||
+	    !devreach_is_shared(p->m, p->vm, p->vm->def_host, p->a->to))) {
 		SAY(BLOCKS, "not-running", "%s is not running. Its disks move "
 		    "with --pool POOL, or: xendeck relocate %s --to %s.",
 		    p->vm->name, p->vm->name, p->a->to != MODEL_NONE ?
