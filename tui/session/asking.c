@@ -232,10 +232,21 @@ take_inventory(struct asked *a)
 }
 
 static void
+take_reply(struct asked *a)
+{
+	answer_clean(a->reply->text, a->output.p, a->output.len);
+	if (!a->overflowed)
+		return;
+	buf_printf(a->reply->text, "(cut off: the answer is longer than %d "
+	    "KiB)\n", RUN_OUTPUT_MAX >> 10);
+	a->reply->succeeded = false;
+}
+
+static void
 take_answers(struct asking *q, struct asked *a, struct mono now)
 {
 	if (a->reply != NULL)
-		answer_clean(a->reply->text, a->output.p, a->output.len);
+		take_reply(a);
 	else if (a->model != NULL && a->number == q->listing)
 		take_inventory(a);
 	else if (a->about != REQUEST_NO_HOST)
@@ -268,7 +279,9 @@ asking_news(struct asking *q, const struct run_news *n, struct mono now)
 		a->reply->succeeded = n->what == RUN_ENDED && n->status == 0;
 	if (a->probe && !a->late)
 		a->until = mono_add_ms(now, ANSWER_MS + q->extra_ms);
-	if (n->what == RUN_OUTPUT && buf_add(&a->output, n->text, n->n) != 0)
+	/* What follows a gap would be joined to the line before it. */
+	if (n->what == RUN_OUTPUT && !a->overflowed &&
+	    buf_add(&a->output, n->text, n->n) != 0)
 		a->overflowed = true;
 	if (n->what != RUN_OUTPUT && n->what != RUN_STARTED)
 		end(q, a, now);

@@ -224,6 +224,35 @@ a_failed_listing_keeps_its_reason(void **state)
 	    "out of memory");
 }
 
+/* Its output is "start", too much, and "end". */
+static void
+an_overlong_reply_is_no_success(void **state)
+{
+	struct asker *a = *state;
+	char *middle = x_calloc(1, RUN_OUTPUT_MAX + 1), op[] = "diff";
+	const char *parts[] = { "start", memset(middle, 'x', RUN_OUTPUT_MAX),
+		"end\n" };
+	struct run_news n = { .id = "key-p1", .what = RUN_OUTPUT };
+	struct buf text;
+	struct asking_reply reply = { .text = &text };
+
+	buf_init(&text, 1 << 20);
+	asking_request(&a->q, &a->g.conf, &(struct request){
+	    .op = REQ_PACEMAKER, .arg2 = op, .body = op }, &reply, a->g.now);
+	for (size_t i = 0; i < 3; i++) {
+		n.text = parts[i];
+		n.n = strlen(parts[i]);
+		assert_true(asking_news(&a->q, &n, a->g.now));
+	}
+	n.what = RUN_ENDED;
+	assert_true(asking_news(&a->q, &n, a->g.now));
+	assert_false(reply.succeeded);
+	assert_null(strstr(text.p, "startend"));
+	assert_non_null(strstr(text.p, "cut off"));
+	buf_free(&text);
+	x_free(middle);
+}
+
 #define TEST(fn) cmocka_unit_test_setup_teardown(fn, setup, teardown)
 
 int
@@ -236,6 +265,7 @@ main(void)
 		TEST(one_that_hangs),
 		TEST(the_host_is_gone),
 		TEST(an_overlong_listing_is_refused),
+		TEST(an_overlong_reply_is_no_success),
 		TEST(a_listing_that_breaks_off_says_so),
 		TEST(a_failed_listing_keeps_its_reason),
 	};
