@@ -34,7 +34,7 @@ struct runlocal {
 	struct runner base;
 	const struct conf *conf;
 	char *prefix;
-	char *sockets; /* where its tasks share their logins; or NULL */
+	char **sockets; /* see runlocal_new */
 	struct run_sink sink;
 	struct follow *v;
 	size_t n, cap;
@@ -143,10 +143,10 @@ share_logins(char out[PATH_MAX], struct runlocal *r)
 {
 	char directory[] = "/tmp/xendeck-ssh-XXXXXX";
 
-	if (r->sockets == NULL || access(r->sockets, W_OK) != 0)
-		x_replace(&r->sockets, mkdtemp(directory));
+	if (*r->sockets == NULL || access(*r->sockets, W_OK) != 0)
+		x_replace(r->sockets, mkdtemp(directory));
 	snprintf(out, PATH_MAX, "%s=%s", SSHBATCH_DIRECTORY,
-	    r->sockets != NULL ? r->sockets : "");
+	    *r->sockets != NULL ? *r->sockets : "");
 	return out;
 }
 
@@ -286,16 +286,23 @@ op_free(struct runner *base)
 
 	for (size_t i = 0; i < r->n; i++)
 		spawn_close_fd(&r->v[i].fd);
-	if (r->sockets != NULL && r->n == 0) /* else they end when idle */
-		sshbatch_close(r->sockets);
-	x_free(r->sockets);
+	if (r->n > 0) /* its tasks go on, and the logins end when idle */
+		x_replace(r->sockets, NULL);
 	x_free(r->v);
 	x_free(r->prefix);
 	x_free(r);
 }
 
+void
+runlocal_end_logins(char **sockets)
+{
+	if (*sockets != NULL)
+		sshbatch_close(*sockets);
+	x_replace(sockets, NULL);
+}
+
 struct runner *
-runlocal_new(const struct conf *conf, const char *prefix,
+runlocal_new(const struct conf *conf, const char *prefix, char **sockets,
     const struct run_sink *sink)
 {
 	static const struct runner_ops ops = {
@@ -313,6 +320,7 @@ runlocal_new(const struct conf *conf, const char *prefix,
 	*r = (struct runlocal){ .base = { &ops },
 		.conf = conf,
 		.prefix = x_strdup(prefix),
+		.sockets = sockets,
 		.sink = *sink };
 	return &r->base;
 }

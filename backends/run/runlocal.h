@@ -5,8 +5,11 @@
 #include "core/config/conf.h"
 
 /* The runner of local runs, for all hosts that are not simulated. Its records
- * are files named PREFIX-run-ID. */
+ * are files named PREFIX-run-ID. *sockets, which begins as NULL, gets the
+ * directory in which tasks share their logins. It outlasts the runner. */
 struct runner *runlocal_new(const struct conf *conf, const char *prefix,
-    const struct run_sink *sink);
+    char **sockets, const struct run_sink *sink);
+/* Ends those logins, after the last runner. */
+void runlocal_end_logins(char **sockets);
 
 #endif

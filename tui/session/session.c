@@ -77,6 +77,7 @@ session_close(struct session *s)
 {
 	archive_close(&s->archive, &s->wiring);
 	wiring_close(&s->wiring);
+	wiring_end_logins(&s->sockets);
 	for (size_t i = 0; s->last != NULL && i < s->conf.nhosts; i++)
 		obs_free(&s->last[i]);
 	x_free(s->last);

@@ -20,6 +20,7 @@ struct session {
 	struct conf conf;
 	struct model *model;
 	struct wiring wiring;
+	char *sockets;              /* of its tasks' logins; or NULL */
 	struct archive archive;
 	struct tape *tape;          /* NULL: nothing is kept, */
 	struct err tape_err;        /* because, if it was asked for */

@@ -19,6 +19,7 @@
 #include "backends/os/groupdir.h"
 #include "backends/replay/recording.h"
 #include "backends/replay/tape.h"
+#include "backends/run/runlocal.h"
 #include "backends/sim/simcons.h"
 #include "backends/sim/simpast.h"
 #include "backends/ssh/trust.h"
@@ -498,6 +499,12 @@ wiring_task(const struct conf *conf, char *const *argv, struct err *err)
 
 	x_free(journal);
 	return code;
+}
+
+void
+wiring_end_logins(char **sockets)
+{
+	runlocal_end_logins(sockets);
 }
 
 void

@@ -206,6 +206,8 @@ bool wiring_has_tool(const char *name);
 
 /* Gives the open file to the group of its directory, if that is shared. */
 void wiring_share_file(int fd, const char *path);
+/* As runlocal_end_logins. */
+void wiring_end_logins(char **sockets);
 /* Whether this user may use the plan's files: backends/backup/permits.h. */
 struct plan;
 int wiring_permits(const struct conf *conf, const struct plan *p, bool stores,

@@ -460,7 +460,8 @@ make_runners(struct work *w)
 	char *path = wiring_journal_path(&w->s->conf, NULL);
 
 	if (path != NULL)
-		w->runners.v[w->runners.n++] = runlocal_new(&w->s->conf, path, &sink);
+		w->runners.v[w->runners.n++] = runlocal_new(&w->s->conf, path,
+		    &w->s->sockets, &sink);
 	x_free(path);
 
 	for (size_t i = 0; i < wiring->loop.nbackends; i++) {
