@@ -57,7 +57,7 @@ load_record(struct store *s, struct err *why)
 static int
 list_changes(struct store *s, struct err *why)
 {
-	struct ranges before, after, changed;
+	struct ranges before, changed;
 	struct look base;
 	int rc;
 
@@ -74,12 +74,11 @@ list_changes(struct store *s, struct err *why)
 	if (s->segments.disk_bytes != s->snapshot.bytes)
 		return err_set(why, ERR_FAILED, "its size has changed");
 	segments_data(&before, &s->segments);
-	rc = changes_since(&changed, &after, &before, s->t, s->host, s->path,
+	rc = changes_since(&changed, NULL, &before, s->t, s->host, s->path,
 	    s->segments.mark, why);
 	if (rc == 0)
 		segments_cover(&s->read, &s->segments, &changed);
 	ranges_free(&before);
-	ranges_free(&after);
 	ranges_free(&changed);
 	return rc;
 }

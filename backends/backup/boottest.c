@@ -43,7 +43,7 @@ boottest_end(struct taskrun *t, struct err *err)
 
 	if (name[0] == '\0')
 		return 0;
-	if (hostcall(t, host, TOOL_ARGV("wait"), err) == NULL ||
+	if (hostcall(t, host, TOOL_ARGV("await_domain", name), err) == NULL ||
 	    guests_look(&g, t, host, name, err) != 0)
 		return -1;
 	if (g.present &&

@@ -2,9 +2,14 @@
 #include "backends/pool/changes.h"
 
 #include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
 
 #include "backends/pool/hostcall.h"
 #include "backends/step/files.h"
+#include "core/config/poolkind.h"
+
+enum { CHUNK_MAX = 1 << 30, LINE_MAX_BYTES = 64 };
 
 int
 changes_mark(struct taskrun *t, const char *host, const char *path,
@@ -18,33 +23,53 @@ changes_mark(struct taskrun *t, const char *host, const char *path,
 	    -1;
 }
 
-/* The answer may be large and is asked for often, so it avoids the arena. */
-static int
-hear(struct buf *out, struct tool *tool, struct err *err)
+static const char *
+next_line(void *shell)
 {
-	return tool_finish(tool, out, err) != 0 ? -1 : buf_puts(out, "");
+	return hostshell_line(shell);
 }
 
+static struct ranges_input
+lines_of(struct hostshell *s)
+{
+	return (struct ranges_input){ next_line, s };
+}
+
+/* A host's own complaint says more than that its list is incomplete. */
 int
 changes_since(struct ranges *out, struct ranges *after,
     const struct ranges *before, struct taskrun *t, const char *host,
     const char *path, const char *base, struct err *err)
 {
-	struct tool tool;
-	struct buf text;
+	struct hostshell *s = hostcall_ask(t, host,
+	    TOOL_ARGV("changes", path, base), (struct hostcall_how){ 0 }, err);
 	int rc;
 
-	*out = *after = (struct ranges){ .v = NULL };
-	buf_init(&text, TOOL_OUTPUT_MAX);
-	rc = hostcall_start(&tool, t, host, TOOL_ARGV("changes", path, base),
-	    SPAWN_PIPES, err);
-	if (rc == 0)
-		rc = hear(&text, &tool, err);
-	if (rc == 0)
-		rc = ranges_read(out, after, before, text.p, err);
-	tool_free(&tool);
-	buf_free(&text);
-	return rc;
+	*out = (struct ranges){ .v = NULL };
+	if (after != NULL)
+		*after = *out;
+	if (s == NULL)
+		return -1;
+	rc = ranges_read(out, after, before, lines_of(s), err);
+	return hostshell_finish(s, err) != 0 ? -1 : rc;
+}
+
+int64_t
+changes_grain(struct taskrun *t, const char *host, const char *path,
+    struct err *err)
+{
+	const char *answer;
+	int64_t bytes;
+
+	if (!pooldriver_of(path)->chunks)
+		return RANGES_GRAIN;
+	if ((answer = hostcall(t, host, TOOL_ARGV("grain", path), err)) == NULL)
+		return -1;
+	if (ranges_number(&bytes, answer, '\0') != NULL && bytes > 0 &&
+	    bytes <= CHUNK_MAX && bytes % RANGES_GRAIN == 0)
+		return bytes;
+	return err_set(err, ERR_FAILED,
+	    "%s did not report the size of the chunks of %s", host, path);
 }
 
 int
@@ -55,42 +80,43 @@ changes_check(struct taskrun *t, const char *host, const char *mark,
 									     -1;
 }
 
+/* After a failure, a host that is still reading its disk is not waited for. */
+static int
+finish_sums(struct hostshell *s, int rc, struct err *err)
+{
+	if (s == NULL)
+		return -1;
+	if (rc == 0 || !hostshell_is_answering(s))
+		return hostshell_finish(s, err) != 0 ? -1 : rc;
+	hostshell_abandon(s);
+	return -1;
+}
+
 /* The words are those of the operation `sums`, for each host. */
 static int
 compare(struct ranges *out, struct taskrun *t, const char *host,
     const char *const *words, const char *copy_host,
-    const char *const *copy_words, int64_t bytes, struct err *err)
+    const char *const *copy_words, struct err *err)
 {
-	struct tool here, there = TOOL_NONE;
-	struct buf ours, theirs;
+	const struct hostcall_how how = { 0 };
+	struct hostshell *here = hostcall_ask(t, host, words, how, err);
+	struct hostshell *there = here != NULL ?
+	    hostcall_ask(t, copy_host, copy_words, how, err) :
+	    NULL;
 	int rc = -1;
 
 	*out = (struct ranges){ .v = NULL };
-	buf_init(&ours, TOOL_OUTPUT_MAX);
-	buf_init(&theirs, TOOL_OUTPUT_MAX);
-	if (hostcall_start(&here, t, host, words, SPAWN_PIPES, err) != 0 ||
-	    hostcall_start(&there, t, copy_host, copy_words, SPAWN_PIPES,
-		err) != 0)
-		goto out;
-	here.stall_ms += bytes / HOSTCALL_BYTES_MS;
-	there.stall_ms += bytes / HOSTCALL_BYTES_MS;
-	if (hear(&ours, &here, err) == 0 && hear(&theirs, &there, err) == 0)
-		rc = ranges_compare(out, ours.p, theirs.p, err);
-out:
-	tool_free(&here);
-	tool_free(&there);
-	buf_free(&ours);
-	buf_free(&theirs);
-	return rc;
+	if (there != NULL)
+		rc = ranges_compare(out, lines_of(here), lines_of(there), err);
+	return finish_sums(there, finish_sums(here, rc, err), err);
 }
 
 int
 changes_compare(struct ranges *out, struct taskrun *t, const char *host,
-    const char *path, const char *copy_host, const char *copy, int64_t bytes,
-    struct err *err)
+    const char *path, const char *copy_host, const char *copy, struct err *err)
 {
 	return compare(out, t, host, TOOL_ARGV("sums", path), copy_host,
-	    TOOL_ARGV("sums", copy), bytes, err);
+	    TOOL_ARGV("sums", copy), err);
 }
 
 int
@@ -101,9 +127,9 @@ changes_agree(bool *agree, struct taskrun *t, const char *host,
 	const char *offset = taskrun_text(t, "%" PRId64, part.offset);
 	const char *bytes = taskrun_text(t, "%" PRId64, part.bytes);
 	struct ranges differ;
-	int rc = compare(&differ, t, host,
-	    TOOL_ARGV("sums", path, offset, bytes), copy_host,
-	    TOOL_ARGV("sums", copy, offset, bytes), part.bytes, err);
+	int rc =
+	    compare(&differ, t, host, TOOL_ARGV("sums", path, offset, bytes),
+		copy_host, TOOL_ARGV("sums", copy, offset, bytes), err);
 
 	*agree = differ.n == 0;
 	ranges_free(&differ);
@@ -111,37 +137,53 @@ changes_agree(bool *agree, struct taskrun *t, const char *host,
 }
 
 /* In the format of a host's answer, which shows when it is cut short. */
+static void
+put_ranges(FILE *out, const void *arg)
+{
+	const struct ranges *r = arg;
+
+	fprintf(out, "%" PRId64 "\n", r->disk_bytes);
+	for (size_t i = 0; i < r->n; i++)
+		fprintf(out, "%" PRId64 " %" PRId64 "\n", r->v[i].offset,
+		    r->v[i].bytes);
+	fputs("end\n", out);
+}
+
 int
 changes_save(const struct ranges *r, const char *file, struct err *err)
 {
-	struct buf text;
-	int rc;
+	return files_write_with(file, put_ranges, r, err);
+}
 
-	buf_init(&text, SIZE_MAX / 4);
-	buf_printf(&text, "%" PRId64 "\n", r->disk_bytes);
-	for (size_t i = 0; i < r->n; i++)
-		buf_printf(&text, "%" PRId64 " %" PRId64 "\n", r->v[i].offset,
-		    r->v[i].bytes);
-	buf_puts(&text, "end\n");
-	rc = files_write(file, text.p, text.len, err);
-	buf_free(&text);
-	return rc;
+struct saved {
+	FILE *in;
+	char line[LINE_MAX_BYTES];
+};
+
+static const char *
+next_saved(void *arg)
+{
+	struct saved *s = arg;
+
+	if (fgets(s->line, sizeof s->line, s->in) == NULL)
+		return NULL;
+	s->line[strcspn(s->line, "\n")] = '\0';
+	return s->line;
 }
 
 int
 changes_load(struct ranges *r, const char *file, struct err *err)
 {
-	struct ranges widened = { .v = NULL };
-	struct buf text;
+	struct saved saved = { .in = fopen(file, "re") };
+	struct ranges widened;
 	int rc;
 
-	*r = widened;
-	buf_init(&text, SIZE_MAX / 4);
-	rc = files_read(&text, file, err);
-	if (rc == 0)
-		rc = ranges_read(&widened, r, &(struct ranges){ .v = NULL },
-		    text.len > 0 ? text.p : "", err);
+	*r = (struct ranges){ .v = NULL };
+	if (saved.in == NULL)
+		return files_fail("read", file, err);
+	rc = ranges_read(&widened, r, &(struct ranges){ .v = NULL },
+	    (struct ranges_input){ next_saved, &saved }, err);
 	ranges_free(&widened);
-	buf_free(&text);
+	fclose(saved.in);
 	return rc;
 }

@@ -18,15 +18,19 @@ int changes_since(struct ranges *out, struct ranges *after,
     const struct ranges *before, struct taskrun *t, const char *host,
     const char *path, const char *base, struct err *err);
 
-/* Fails if the mark has overflowed, or its pool is about to be full. */
+/* The size of the blocks in which that volume must be written; -1 and why. */
+int64_t changes_grain(struct taskrun *t, const char *host, const char *path,
+    struct err *err);
+
+/* Fails if the volume's pool is about to be full, or it is a mark that has
+ * overflowed. */
 int changes_check(struct taskrun *t, const char *host, const char *mark,
     struct err *err);
 
 /* Without a mark: reads both volumes, side by side, for the ranges in which the
  * copy differs. */
 int changes_compare(struct ranges *out, struct taskrun *t, const char *host,
-    const char *path, const char *copy_host, const char *copy, int64_t bytes,
-    struct err *err);
+    const char *path, const char *copy_host, const char *copy, struct err *err);
 /* Likewise, whether they are equal in that part. */
 int changes_agree(bool *agree, struct taskrun *t, const char *host,
     const char *path, const char *copy_host, const char *copy,

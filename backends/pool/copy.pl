@@ -6,13 +6,13 @@
 #   d INDEX BYTES PATH    the disk that the next lines are about
 #   w OFFSET LENGTH       copy that range
 #   z OFFSET LENGTH       the same, unless it is all zeros
-#   s 0 0                 make all durable, and close the disks
+#   s 0 0                 make all durable, and close the disks; ranges must not overlap before it
 # receive PATH... applies the frames, and answers each with its letter.
 use strict;
 use Fcntl qw(O_RDONLY O_RDWR O_DIRECT);
 use IO::Handle;
 
-use constant { PIECE => 1 << 20, PAGE => 4096, BLKSSZGET => 0x1268, FRAME => "a Q> Q> L>" };
+use constant { PIECE => 1 << 20, BATCH => 16 << 20, PAGE => 4096, BLKSSZGET => 0x1268, FRAME => "a Q> Q> L>" };
 
 my ($data, $check) = ("", "");
 my $zeros = "\0" x PIECE;
@@ -92,8 +92,20 @@ sub open_copy {
 	return $disk;
 }
 
+# Reads back [HANDLE, NAME, OFFSET, DATA]... A hard disk would need a seek and a
+# rotation to do that after each piece.
+sub read_back {
+	for (@_) {
+		my ($disk, $name, $offset, $length) = (@$_[0 .. 2], length $_->[3]);
+
+		sysseek $disk, $offset, 0 and fill($disk, $check, $length, $check_at)
+		    and $_->[3] eq substr($check, $check_at, $length)
+		    or die "$name differs from what was written at byte $offset\n";
+	}
+}
+
 sub receive_frames {
-	my ($frame, $disk, $name, @open) = ("");
+	my ($frame, $unchecked, $disk, $name, @open, @written) = ("", 0);
 
 	while (fill(*STDIN, $frame, length pack(FRAME, "", 0, 0, 0), 0)) {
 		my ($letter, $offset, $length, $sector) = unpack FRAME, $frame;
@@ -103,10 +115,13 @@ sub receive_frames {
 		} elsif ($letter eq "w" && $disk && $length <= PIECE) {
 			fill(*STDIN, $data, $length, $at) or last;
 			sysseek $disk, $offset, 0 and drain($disk, $data, $length, $at) or die "cannot write $name: $!\n";
-			sysseek $disk, $offset, 0 and fill($disk, $check, $length, $check_at)
-			    and substr($data, $at, $length) eq substr($check, $check_at, $length)
-			    or die "$name differs from what was written at byte $offset\n";
+			push @written, [ $disk, $name, $offset, substr($data, $at, $length) ];
+			if (($unchecked += $length) >= BATCH) {
+				read_back(splice @written);
+				$unchecked = 0;
+			}
 		} elsif ($letter eq "s") {
+			read_back(splice @written);
 			$_->sync && close $_ or die "cannot flush the copy: $!\n" for splice @open;
 			undef $disk;
 		} elsif ($letter ne "z") {

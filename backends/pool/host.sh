@@ -1,12 +1,13 @@
 # shellcheck shell=sh disable=SC2154
-# One storage operation on a host: OPERATION PATH [ARGUMENT...]. The path selects
-# the driver, and the drivers' files come before this one. Sizes are in KiB.
+# Storage operations on a host: OPERATION PATH [ARGUMENT...], or serve for many. The
+# path selects the driver, and the drivers' files come before this one. Sizes are in KiB.
 # Any exit code but 0 is an error, never a "no". Nothing here mounts or unpacks a
 # guest's data.
 set -eu
 umask 077
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL=C LVM_SUPPRESS_FD_WARNINGS=1
+tab='	'
 
 die() {
 	printf '%s\n' "$1" >&2
@@ -14,18 +15,27 @@ die() {
 }
 need() { command -v "$1" >/dev/null || die "$1 is missing on the host; install the package $2"; }
 
-drive() { # OPERATION PATH [ARGUMENT...]
-	case $2 in
+# PATH: sets driver, as pooldriver_of does. A LUN is an LV on its server.
+choose_driver() {
+	case $1 in
 	/dev/zvol/*) need zfs zfsutils-linux && driver=zfs ;;
 	/dev/drbd/by-res/*) need drbdadm drbd-utils && driver=drbd ;;
 	/dev/*) need lvs lvm2 && driver=lvm ;;
 	*) driver='file' ;;
 	esac
+}
+
+drive() { # OPERATION PATH [ARGUMENT...]
+	choose_driver "$2"
 	call=${driver}_$1
 	shift
-	case $call in zfs_clear | zfs_adopt | zfs_release | file_clear | file_adopt | file_release) ;;
-	*) "$call" "$@" ;;
-	esac
+	"$call" "$@"
+}
+
+# The same for an operation that only some drivers need.
+drive_if_needed() {
+	choose_driver "$2"
+	! command -v "${driver}_$1" >/dev/null || drive "$@"
 }
 
 # The answer of a driver's "look", unless it is "absent".
@@ -59,23 +69,54 @@ idle() {
 	case $1 in /dev/*) case $(dmsetup info -c --noheadings -o open "$1" 2>/dev/null) in *[1-9]*) die "$1 is in use" ;; esac ;; esac
 }
 
+# PATH [IDENTITY]: removes it, unless it is another volume or has a dependant. Either
+# way, it answers as "look" does afterwards.
+remove_alone() {
+	answer=$(drive look "$1" raw) || exit 1
+	identity=${answer#*"$tab"*"$tab"} dependant=${answer##*"$tab"}
+	identity=${identity%%"$tab"*}
+	if [ "$answer" = absent ] || [ -n "$dependant" ] || [ "$identity" != "${2-$identity}" ]; then
+		printf '%s\n' "$answer"
+		return
+	fi
+	idle "$1"
+	drive remove "$1"
+	drive look "$1" raw
+}
+
 size_of() { # PATH FORMAT
 	if is_drbd "$1"; then drbd_size "$1"; elif [ -b "$1" ]; then blockdev --getsize64 "$1"; else file_size "$@"; fi
 }
 
-# DOMID pause|run PERCENT (PATH SNAPSHOT)...: the pause ends even if the
-# connection does.
-snapshot_all() {
-	domid=$1 percent=$3
-	if [ "$2" = pause ]; then
-		trap 'xl unpause "$domid"' EXIT
-		xl pause "$domid"
-	fi
-	shift 3
+each_pair() { # COMMAND (PATH SNAPSHOT)...
+	pair_command=$1
+	shift
 	while [ $# -gt 0 ]; do
-		drive snapshot "$1" "$2" "$percent"
+		"$pair_command" "$1" "$2"
 		shift 2
 	done
+}
+prepare_snapshot() { drive_if_needed prepare_snapshot "$1"; }
+take_snapshot() { lock_pool "$1" "$2" && drive snapshot "$1" "$2" "$percent"; }
+
+# DOMID pause|run PERCENT (PATH SNAPSHOT)...: all waits and questions come before
+# the pause, and it ends even if the connection does.
+snapshot_all() {
+	domid=$1 mode=$2 percent=$3
+	shift 3
+	[ "$mode" = run ] || lock_domain "$domid"
+	[ "$mode" = run ] || trap unlock_domain EXIT
+	lock_pool "$@"
+	if zfs_is_one_pool "$@"; then
+		zfs_snapshot_together "$@"
+		return
+	fi
+	each_pair prepare_snapshot "$@"
+	if [ "$mode" = pause ]; then
+		trap 'xl unpause "$domid"; unlock_domain' EXIT
+		xl pause "$domid"
+	fi
+	each_pair take_snapshot "$@"
 }
 
 # NAME: prints its domain's ID and state, or "absent".
@@ -89,12 +130,13 @@ domain() {
 # NAME SECONDS, with the definition on standard input. A guest that has mounted
 # its root writes to it. QEMU's disks have no counters: there it must attach them.
 boot_test() {
+	lock_domain "$1"
 	file=$(mktemp)
 	trap 'rm -f "$file"' EXIT
 	cat >"$file"
 	connect_definition <"$file"
-	xl create -q "$file" </dev/null >/dev/null 9<&-
-	exec 9<&-
+	xl create -q "$file" </dev/null >/dev/null 6>&-
+	unlock_domain
 	domid=$(xl domid "$1") end=$(($(date +%s) + $2))
 	until grep -qsvx 0 /sys/bus/xen-backend/devices/vbd-"$domid"-*/statistics/wr_sect ||
 	    xenstore-ls "backend/qdisk/$domid" 2>/dev/null | grep -q ' state = "4"'; do
@@ -126,38 +168,65 @@ list() {
 	echo listed
 }
 
-op=$1
-shift
 # A change runs to its end, and whoever looks after a lost connection waits for it.
-case $op in create | cow | snapshot | track | snapshot_all | rename | rename_open | remove | grow | shrink | rollback | look | wait | boot_test)
-	[ "$op" = boot_test ] || trap '' HUP PIPE TERM
-	exec 9</
-	flock -w 3600 9
-	;;
-esac
-case $op in
-wait) ;;
-look) drive look "$@" ;;
-create) vacant "$1" && drive create "$@" ;;
-cow | snapshot | track) vacant "$2" && drive "$op" "$@" ;;
-remove) ! exists "$1" || { idle "$1" && drive remove "$1"; } ;;
-rename) # the other host of a pair may be ahead
-	exists "$1" || ! exists "$2" || exit 0
-	vacant "$2" && idle "$1" && drive rename "$@"
-	;;
-grow | clear | headroom) drive "$op" "$@" ;;
-shrink | release) idle "$1" && drive "$op" "$@" ;;
-rollback) idle "$1" && idle "$2" && drive rollback "$@" ;;
-adopt) for path; do drive adopt "$path"; done ;;
-is_raw) ! is_attached "$1" '[^/]*qcow2?:|[^/]*vhd:|[^/]*qed:' || die "$1 is not raw; add it to the VM's definition" ;;
-borg_version) ! command -v borg >/dev/null || borg --version ;;
-cat) cat -- "$1" ;;
-pause | unpause | destroy) xl "$op" "$1" ;;
-read | write | copy | nbd | sum) "data_$op" "$@" ;;
-drbd_node | drbd_finish | iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
-idle | size_of | snapshot_all | read_into_borg | domain | boot_test | list) "$op" "$@" ;;
-changes | sums | names | rename_open | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
-record_get | record_put | record_remove) "$op" "$@" ;;
-boot_id | update | update_mark | update_note | apt_holder | restart) "$op" "$@" ;;
-*) die "unknown operation $op" ;;
-esac
+operate() {
+	op=$1
+	shift
+	case $op in create | cow | snapshot | track | snapshot_all | rename | rename_open | remove | remove_alone | grow | shrink | rollback | look)
+		trap '' HUP PIPE TERM
+		;;
+	esac
+	case $op in
+	create | remove | remove_alone | grow | shrink | look) lock_pool "$1" ;;
+	cow | snapshot | track | rename | rollback) lock_pool "$1" "$2" ;;
+	esac
+	case $op in
+	look | grow | headroom | grain) drive "$op" "$@" ;;
+	create) vacant "$1" && drive create "$@" ;;
+	cow | snapshot | track) vacant "$2" && drive "$op" "$@" ;;
+	remove) ! exists "$1" || { idle "$1" && drive remove "$1"; } ;;
+	rename) # the other host of a pair may be ahead
+		exists "$1" || ! exists "$2" || exit 0
+		vacant "$2" && idle "$1" && drive rename "$@"
+		;;
+	clear) drive_if_needed clear "$@" ;;
+	shrink) idle "$1" && drive shrink "$@" ;;
+	release) idle "$1" && drive_if_needed release "$@" ;;
+	rollback) idle "$1" && idle "$2" && drive rollback "$@" ;;
+	adopt) for path; do drive_if_needed adopt "$path"; done ;;
+	is_raw) ! is_attached "$1" '[^/]*qcow2?:|[^/]*vhd:|[^/]*qed:' || die "$1 is not raw; add it to the VM's definition" ;;
+	borg_version) ! command -v borg >/dev/null || borg --version ;;
+	cat) cat -- "$1" ;;
+	pause | unpause | destroy) xl "$op" "$1" ;;
+	read | write | copy | nbd | sum) "data_$op" "$@" ;;
+	drbd_node | drbd_finish | iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
+	idle | remove_alone | size_of | snapshot_all | read_into_borg | domain | await_domain | boot_test | list) "$op" "$@" ;;
+	changes | sums | names | rename_open | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
+	record_get | record_put | record_remove) "$op" "$@" ;;
+	boot_id | update | update_mark | update_note | apt_holder | restart) "$op" "$@" ;;
+	*) die "unknown operation $op" ;;
+	esac
+}
+
+# MARK: takes the requests of hostshell.c. Each is a line with the number of words,
+# one with the input, and one for each word, in the notation of printf's %b. One
+# that is cut short does not run.
+serve() {
+	end_mark=$1
+	while read -r count && IFS= read -r input; do
+		set --
+		while [ $# -lt "$count" ]; do
+			IFS= read -r word || exit 1
+			case $word in *\\*) word=$(printf %b. "$word") && word=${word%.} ;; esac
+			set -- "$@" "$word"
+		done
+		set +e
+		printf %b "$input" 2>/dev/null | (set -e; operate "$@")
+		status=$?
+		set -e
+		[ $status = 0 ] || printf '\n%s\n' "$end_mark" >&2
+		echo "$end_mark $status"
+	done
+}
+
+if [ "$1" = serve ]; then serve "$2"; else operate "$@"; fi

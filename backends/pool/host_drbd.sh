@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2034
 # The DRBD driver, for /dev/drbd/by-res/NAME. Our resources have a file each, and
 # two LVs named after the minor. A name that is no resource is a backup's snapshot
 # of the LV below one. drbd.c runs each change on both hosts.
@@ -7,7 +7,6 @@ drbd_file() { echo "/etc/drbd.d/xendeck-${1##*/}.res"; }
 drbd_device() { drbdadm sh-dev "${1##*/}" 2>/dev/null; }
 drbd_ours() { [ -e "$(drbd_file "$1")" ] || die "xendeck did not create $1, and does not change it"; }
 drbd_meta_size() { echo $(($1 / 32768 + 1024))k; }
-drbd_clear() { :; } # drbd_create has zeroed it
 
 # The identity is the LV below, which a rename leaves alone.
 drbd_look() {
@@ -58,7 +57,7 @@ drbd_node() {
 }
 
 drbd_create() { # PATH KIB VG MINOR NODE ADDRESS NODE ADDRESS
-	lv=/dev/$3/xdrbd.$4
+	lv=/dev/$3/xdrbd.$4 slow_path=$1
 	! lvm_exists "$lv" || die "$lv exists already"
 	cat >"$(drbd_file "$1")" <<-END
 	resource "${1##*/}" {
@@ -118,7 +117,7 @@ drbd_rename() {
 # The metadata's last extent may have room already.
 drbd_grow() {
 	drbd_ours "$1"
-	lv=$(drbd_below "$1") meta=$(drbd_meta_size "$2")
+	lv=$(drbd_below "$1") meta=$(drbd_meta_size "$2") slow_path=$1
 	[ "$(size_of "$lv.md" raw)" -ge $((${meta%k} * 1024)) ] || lvm_grow "$lv.md" "${meta%k}"
 	[ "$(size_of "$lv" raw)" -ge $(($2 * 1024)) ] || lvm_grow "$lv" "$2"
 }

@@ -22,6 +22,7 @@ file_look() { # PATH FORMAT
 }
 
 file_cow() {
+	go_slowly "$2"
 	cp --reflink=always -- "$1" "$2" 2>/dev/null || { cp --sparse=auto -- "$1" "$2" && cmp -- "$1" "$2" >&2; } && sync "$2" && return
 	rm -f -- "$2"
 	exit 1
@@ -49,6 +50,11 @@ file_shrink() { # PATH KIB FORMAT
 	raw) truncate -s "$2K" "$1" ;;
 	*) need qemu-img qemu-utils && qemu-img resize -q -f "$3" --shrink "$1" "$2K" ;;
 	esac
+}
+
+file_headroom() {
+	df -Pk -- "${1%/*}/" | awk 'NR > 1 && $4 > $2 * 0.02 { fine = 1 } END { exit !fine }' ||
+	    die "the file system of $1 is nearly full; free some space"
 }
 
 file_size() { # PATH FORMAT

@@ -2,8 +2,18 @@
 # The LVM driver, thick and thin. host.sh describes the operations.
 
 lvm_field() { lvs --noheadings -o "$1" "$2" | tr -d ' '; }
-lvm_remove() { lvremove -qq -y "$1"; }
-lvm_rename() { lvrename -qq "$1" "$2"; }
+lvm_attr() { attr=$(lvs --noheadings -o lv_attr "$1") && echo "${attr#"${attr%%[! ]*}"}"; }
+lvm_remove() { lvm_unarchived "$1" lvremove -qq -y "$1"; }
+lvm_rename() { lvm_unarchived "$1" lvrename -qq "$1" "$2"; }
+
+# PATH COMMAND...: LVM archives the group's metadata before each change, for 30 days.
+# The marks of rounds and backups would fill the root file system with that.
+lvm_unarchived() {
+	case ${1##*/} in
+	xdrep.* | xdbase.* | xdtmp.*) program=$2 && shift 2 && "$program" --config backup/archive=0 "$@" ;;
+	*) shift && "$@" ;;
+	esac
+}
 
 # LVM 2.03.17 and later refuse to cut a file system, and so need the volume active.
 lvm_shrink() {
@@ -15,12 +25,15 @@ lvm_shrink() {
 # that of an open one: lvconvert then hides the snapshot, and exits with 0.
 lvm_rollback() {
 	lvchange -qq -y -ay "$1"
+	go_slowly "$1"
 	lvconvert -qq -i 1 --merge "$2"
 	vg=${1#/dev/}
 	rows=$(lvm_rows -a "${vg%/*}")
 	case $rows in *"|[${2##*/}]|"*) die "LVM has put the rollback off until $1 is next activated; do not start its VM before: lvchange --refresh $1" ;; esac
 }
 
+# The seventh attribute of a thin volume is "t". A cached volume has a pool and a
+# hidden origin too.
 lvm_rows() { # [-a] [VG]
 	lvs --noheadings --nosuffix --units k --separator '|' \
 	    -o vg_name,lv_name,lv_size,lv_attr,pool_lv,data_percent,vg_uuid,origin,lv_uuid "$@"
@@ -32,6 +45,8 @@ lvm_look() {
 	vg=${1#/dev/}
 	rows=$(lvm_rows "${vg%/*}") || exit 1
 	printf '%s\n' "$rows" | name=${1##*/} directory=${1%/*}/ awk -F '|' '
+	    $4 !~ /^......t/ { $5 = "" }
+	    $8 ~ /^\[/ { $8 = "" }
 	    $2 "" == ENVIRON["name"] { found = 1; kib = $3; attr = $4; pool = $5; origin = $8; id = $9 }
 	    $8 "" == ENVIRON["name"] { child[$2] = $5 }
 	    END {
@@ -48,10 +63,10 @@ lvm_exists() {
 }
 
 # PATH [OFFSET]: new extents still hold the data of earlier guests, except in a
-# thin pool that zeroes them.
+# thin pool that zeroes them. slow_path: the volume that is on this LV.
 lvm_clear() {
-	pool=$(lvm_field pool_lv "$1")
-	case ${pool:+$(lvm_field lv_attr "${1%/*}/$pool")} in t??????z*) return 0 ;; esac
+	case $(lvm_attr "$1") in ??????tz*) return 0 ;; esac
+	go_slowly "${slow_path:-$1}"
 	blkdiscard -f -z -o "${2:-0}" "$1" 2>/dev/null || die "cannot zero $1 from byte ${2:-0} on"
 }
 
@@ -72,14 +87,28 @@ lvm_create() {
 	fi
 }
 
-lvm_cow() { lvcreate -qq -s -kn -n "${2##*/}" "$1"; }
+lvm_cow() { lvm_unarchived "$2" lvcreate -qq -s -kn -n "${2##*/}" "$1"; }
 
-lvm_snapshot() {
-	pool=$(lvs --noheadings -o pool_lv "$1") || exit 1
-	case $pool in
-	*[!\ ]*) lvm_cow "$1" "$2" ;;
-	*) lvcreate -qq -s -l "$3%ORIGIN" -n "${2##*/}" "$1" ;;
+# PATH: asks ahead, so that a paused guest does not wait for the answer.
+lvm_prepare_snapshot() {
+	attr=$(lvm_attr "$1") || exit 1
+	case $attr in
+	??????t*) thin_paths="${thin_paths:-} $1 " ;;
+	*) thick_paths="${thick_paths:-} $1 " ;;
 	esac
+}
+
+lvm_is_thin() {
+	case ${thin_paths:-}${thick_paths:-} in *" $1 "*) ;; *) lvm_prepare_snapshot "$1" ;; esac
+	case ${thin_paths:-} in *" $1 "*) ;; *) return 1 ;; esac
+}
+
+lvm_snapshot() { # PATH SNAPSHOT PERCENT [CHUNK-SIZE]
+	if lvm_is_thin "$1"; then
+		lvm_cow "$1" "$2"
+	else
+		lvm_unarchived "$2" lvcreate -qq -s ${4:+-c "$4"} -l "$3%ORIGIN" -n "${2##*/}" "$1"
+	fi
 }
 
 # Before another host of a shared group changes the volume. It fails while the
@@ -110,6 +139,8 @@ lvm_list() {
 	    printf "pool\tlvm\t%s\t%.0f\t%.0f\t%s\t%s\n", $1, $2, $3, $4, $5 }'
 	echo "$volumes" | awk -F '|' '{ sub(/^ */, "") }
 	    $2 ~ /^xd(rbd|lun)\./ || !NF { next }
+	    $4 !~ /^......t/ { $5 = "" }
+	    $8 ~ /^\[/ { $8 = "" }
 	    $4 ~ /^t/ { printf "pool\tthin\t%s/%s\t%.0f\t%.0f\t%s\t%s\n", $1, $2, $3, $3 * (100 - $6) / 100, $7,
 	        $4 ~ /^.......z/ ? "" : "unzeroed"; next }
 	    { path = "/dev/" $1 "/" $2; pool[path] = $5; if ($8 != "") origin[path] = "/dev/" $1 "/" $8

@@ -1,13 +1,7 @@
 # shellcheck shell=sh
 # The LVM driver's change tracking. host.sh describes the operations.
 
-lvm_track() { # PATH SNAPSHOT PERCENT
-	pool=$(lvs --noheadings -o pool_lv "$1") || exit 1
-	case $pool in
-	*[!\ ]*) lvm_cow "$1" "$2" ;;
-	*) lvcreate -qq -s -c 64k -l "$3%ORIGIN" -n "${2##*/}" "$1" ;;
-	esac
-}
+lvm_track() { lvm_snapshot "$1" "$2" "$3" 64k; } # PATH SNAPSHOT PERCENT
 
 lvm_names() {
 	vg=${1#/dev/}
@@ -25,7 +19,7 @@ dm_table() {
 	END
 }
 
-dm_name() { cat "/sys/dev/block/$1/dm/name"; } # MAJOR:MINOR
+dm_name() { read -r mapping <"/sys/dev/block/$1/dm/name" && echo "$mapping"; } # MAJOR:MINOR
 
 lvm_changes() { # PATH BASE
 	dm_table "${2:-$1}"
@@ -59,8 +53,22 @@ classic_changes() {
 	[ $status = 0 ] || die "cannot read the snapshot's table in $1"
 }
 
-# POOL TOOL OPTION...: the ranges in that tool's XML. A pool has one snapshot of
-# its metadata at a time, and one that a crash has left is released.
+# POOL-NAME MAJOR:MINOR of its metadata. A pool has one snapshot of that at a time. One
+# that a crash has left is released, but not one that another program has open.
+reserve_metadata() {
+	tries=0
+	until dmsetup message "$1" 0 reserve_metadata_snap 2>/dev/null; do
+		[ $((tries += 1)) -le 60 ] || die "another program is reading the metadata of $1"
+		sleep 2
+		opened=$(dmsetup info -c --noheadings -o open -j "${2%:*}" -m "${2#*:}") || exit 1
+		[ $((opened)) -le 1 ] || continue
+		dmsetup message "$1" 0 release_metadata_snap 2>/dev/null || true
+		dmsetup message "$1" 0 reserve_metadata_snap || exit 1
+		return
+	done
+}
+
+# POOL TOOL OPTION...: the ranges in that tool's XML.
 thin_ranges() (
 	name=$(dm_name "$1") || exit 1
 	shift
@@ -70,9 +78,7 @@ thin_ranges() (
 	trap '' HUP PIPE TERM
 	exec 8>"/run/xendeck-thin.$name"
 	flock -w 600 8 || die "the metadata of $name is busy"
-	dmsetup message "$name" 0 reserve_metadata_snap 2>/dev/null || {
-		dmsetup message "$name" 0 release_metadata_snap && dmsetup message "$name" 0 reserve_metadata_snap
-	} || exit 1
+	reserve_metadata "$name" "$first"
 	trap 'dmsetup message "$name" 0 release_metadata_snap' EXIT
 	"$@" -m "/dev/dm-${first#*:}" | awk -F '"' -v bytes=$((third * 512)) '
 	    function value(key, i) { for (i = 1; i < NF; i += 2) if ($i ~ " " key "=$") return $(i + 1); exit 1 }
@@ -85,7 +91,20 @@ thin_ranges() (
 	    END { put(); exit !whole }'
 )
 
-lvm_headroom() { # SNAPSHOT
+# PATH: the bytes that must be written together. In a pool that does not zero, the
+# first write to a chunk uncovers old data in the rest of it.
+lvm_grain() {
+	sectors=128
+	dm_table "$1"
+	if [ "$target" = thin ]; then
+		name=$(dm_name "$first") || exit 1
+		dm_table "$name"
+		[ "$third" = $sectors ] || case $(lvm_attr "$1") in ???????z*) ;; *) sectors=$third ;; esac
+	fi
+	echo $((sectors * 512))
+}
+
+lvm_headroom() { # PATH
 	dm_table "$1"
 	if [ "$target" = snapshot ]; then
 		case $(dmsetup status "$1") in
@@ -93,6 +112,7 @@ lvm_headroom() { # SNAPSHOT
 		*) die "the snapshot that tracks the disk's changes overflowed; raise snapshot_percent" ;;
 		esac
 	fi
+	[ "$target" = thin ] || return 0
 	dmsetup status "$(dm_name "$first")" | awk -F '[ /]' '
 	    $3 == "thin-pool" && $5 < $6 * 0.98 && $7 < $8 * 0.98 { fine = 1 } END { exit !fine }' ||
 	    die "the thin pool of $1 is nearly full; free some space"

@@ -27,13 +27,42 @@ await_device() {
 	die "udev has not made $1"
 }
 
+zfs_cow() { zfs_snapshot_together "$1" "$2"; }
+
+zfs_is_one_pool() { # PATH...
+	zpool=${1#/dev/zvol/}
+	for path; do
+		case $path in "/dev/zvol/${zpool%%/*}/"*) ;; *) return 1 ;; esac
+	done
+}
+
+# (PATH SNAPSHOT)...: one command takes all snapshots at the same instant. ZFS allows
+# no line break in a name.
+zfs_snapshot_together() {
+	need zfs zfsutils-linux
+	each_pair zfs_name_snapshot "$@" | xargs -d '\n' zfs snapshot || exit 1
+	cloned=yes
+	each_pair zfs_clone "$@"
+	[ $cloned = yes ] || exit 1
+	each_pair zfs_await_clone "$@"
+}
+
+zfs_await_clone() { await_device "$2"; }
+zfs_name_snapshot() { printf '%s@%s\n' "${1#/dev/zvol/}" "${2##*/}"; }
+
 # The deferred destroy removes the snapshot together with its clone. A mark gets no
 # partitions, in which dom0 might find and open the guest's own volumes.
-zfs_cow() {
-	snapshot=$(dataset "$1")@${2##*/} mode=
-	case ${2##*/} in xdrep.* | deleted.*) mode=volmode=dev ;; esac
-	zfs snapshot "$snapshot" && zfs clone ${mode:+-o "$mode"} "$snapshot" "$(dataset "$2")" && zfs destroy -d "$snapshot" || exit 1
-	await_device "$2"
+zfs_clone() {
+	snapshot=$(zfs_name_snapshot "$1" "$2") volmode=
+	case ${2##*/} in xdrep.* | deleted.*) volmode=volmode=dev ;; esac
+	zfs clone ${volmode:+-o "$volmode"} "$snapshot" "$(dataset "$2")" || cloned=no
+	zfs destroy -d "$snapshot" || cloned=no
+}
+
+# PATH of a mark: a tool such as zrepl holds the snapshots that it takes of it.
+zfs_release_holds() {
+	zfs list -H -t snapshot -o name "$(dataset "$1")" | xargs -rd '\n' zfs holds -H |
+	    while IFS='	' read -r held tag _; do zfs release "$tag" "$held" || exit 1; done
 }
 
 # The newest clone inherits the snapshots that all clones depend on.
@@ -42,7 +71,10 @@ zfs_remove() {
 	heir=$(printf '%s\n' "$clones" | grep -m 1 /) || heir=
 	[ -z "$heir" ] || zfs promote "${heir%%,*}"
 	case ${1##*/} in
-	xdtmp.* | xdrep.* | xdbase.* | replica.*) zfs destroy -r "$(dataset "$1")" ;; # with any automatic snapshots
+	xdtmp.* | xdrep.* | xdbase.*) # with any automatic snapshots
+		zfs destroy -r "$(dataset "$1")" 2>/dev/null || { zfs_release_holds "$1" && zfs destroy -r "$(dataset "$1")"; }
+		;;
+	replica.*) zfs destroy -r "$(dataset "$1")" ;;
 	*) zfs destroy "$(dataset "$1")" ;;
 	esac
 }

@@ -1,5 +1,6 @@
 /* Operations on hosts. They go through OpenSSH's ssh, apart from the console's
- * own connections, and share one login per host. */
+ * own connections, and share one login per host. A step sends the drivers
+ * once, to a shell that then takes its requests. */
 #include "backends/pool/hostcall.h"
 
 #include <string.h>
@@ -9,11 +10,10 @@
 #include "backends/ssh/sshbatch.h"
 #include "core/config/poolkind.h"
 
-enum { SSH_FAILED = 255 };
-
 extern const char connect_sh[], host_drbd_sh[], host_iscsi_sh[], host_lvm_sh[],
     host_file_sh[], host_zfs_sh[], host_data_sh[], host_lvm_changes_sh[],
-    host_move_sh[], host_record_sh[], host_update_sh[], host_sh[];
+    host_move_sh[], host_record_sh[], host_update_sh[], host_lock_sh[],
+    host_sh[];
 
 static bool
 is_served(const char *path)
@@ -107,16 +107,17 @@ hostcall_command(struct taskrun *t, const char *host, const char *const *words,
 }
 
 static char **
-command_for(struct taskrun *t, const char *host, const char *vg,
-    const char *const *words, struct err *err)
+command_for(struct taskrun *t, const char *host, const char *const *words,
+    struct err *err)
 {
-	const char *script = taskrun_text(t, "%s%s%s%s%s%s%s%s%s%s%s%s",
-	    connect_sh, host_drbd_sh, host_iscsi_sh, host_lvm_sh,
-	    host_lvm_changes_sh, host_file_sh, host_zfs_sh, host_data_sh,
-	    host_move_sh, host_record_sh, host_update_sh, host_sh);
+	const char *script =
+	    taskrun_text(t, "%s%s%s%s%s%s%s%s%s%s%s%s%s", connect_sh,
+		host_drbd_sh, host_iscsi_sh, host_lvm_sh, host_lvm_changes_sh,
+		host_file_sh, host_zfs_sh, host_data_sh, host_move_sh,
+		host_record_sh, host_update_sh, host_lock_sh, host_sh);
 	char **there = add_words(argvcopy_new(TOOL_ARGV("sh", "-c", script,
 				     "xendeck-host")),
-	    t, vg, words);
+	    t, NULL, words);
 	char **argv =
 	    hostcall_command(t, host, (const char *const *)there, err);
 
@@ -124,50 +125,108 @@ command_for(struct taskrun *t, const char *host, const char *vg,
 	return argv;
 }
 
+/* Returns the words for the host that does the operation, which becomes *host.
+ * For argvcopy_free; or NULL and why. */
+static char **
+route(struct taskrun *t, const char **host, const char *const *words,
+    struct err *err)
+{
+	const char *layer[HOSTCALL_FIELDS] = { NULL };
+
+	if (words[1] != NULL && is_served(words[1])) {
+		if (!hostcall_layer(layer, t, words[1])) {
+			err_set(err, ERR_FAILED, "no storage server offers %s",
+			    words[1]);
+			return NULL;
+		}
+		*host = layer[1];
+	}
+	return add_words(argvcopy_new(TOOL_ARGV(NULL)), t, layer[0], words);
+}
+
 int
 hostcall_start(struct tool *tool, struct taskrun *t, const char *host,
     const char *const *words, enum spawn_mode mode, struct err *err)
 {
-	const char *layer[HOSTCALL_FIELDS] = { NULL };
-	char **argv;
-	int rc;
+	char **routed = route(t, &host, words, err), **argv = NULL;
+	int rc = -1;
 
 	*tool = TOOL_NONE;
-	if (words[1] != NULL && is_served(words[1])) {
-		if (!hostcall_layer(layer, t, words[1]))
-			return err_set(err, ERR_FAILED,
-			    "no storage server offers %s", words[1]);
-		host = layer[1];
-	}
-	argv = command_for(t, host, layer[0], words, err);
-	if (argv == NULL)
-		return -1;
-	rc = tool_start(tool, host, (const char *const *)argv, mode, err);
+	if (routed != NULL)
+		argv = command_for(t, host, (const char *const *)routed, err);
+	if (argv != NULL)
+		rc = tool_start(tool, host, (const char *const *)argv, mode,
+		    err);
 	argvcopy_free(argv);
+	argvcopy_free(routed);
 	return rc;
+}
+
+static struct hostshell *
+shell_on(struct taskrun *t, const char *host, struct err *err)
+{
+	struct hostshell *s = hostshell_idle(host);
+	char mark[HOSTSHELL_MARK], **argv;
+
+	if (s != NULL)
+		return s;
+	hostshell_draw_mark(mark);
+	argv = command_for(t, host, TOOL_ARGV("serve", mark), err);
+	if (argv != NULL)
+		s = hostshell_start(host, mark, (const char *const *)argv, err);
+	argvcopy_free(argv);
+	return s;
+}
+
+static void
+release(void *lock)
+{
+	poollock_release(lock);
+}
+
+struct hostshell *
+hostcall_ask(struct taskrun *t, const char *host, const char *const *words,
+    struct hostcall_how how, struct err *err)
+{
+	char **routed = route(t, &host, words, err);
+	struct hostshell *s = routed != NULL ? shell_on(t, host, err) : NULL;
+
+	if (s != NULL)
+		hostshell_send(s,
+		    &(struct hostshell_request){
+			.words = (const char *const *)routed,
+			.input = how.input,
+			.insist = how.insist,
+			.stall_ms = TOOL_STALL_MS + how.more_ms +
+			    how.bytes / HOSTCALL_BYTES_MS,
+			.on_slow = how.lock != NULL ? release : NULL,
+			.arg = how.lock });
+	argvcopy_free(routed);
+	return s;
 }
 
 const char *
 hostcall_with(struct taskrun *t, const char *host, const char *const *words,
     struct hostcall_how how, struct err *err)
 {
-	const char *answer = NULL;
-	struct tool tool;
+	struct hostshell *s = hostcall_ask(t, host, words, how, err);
+	const char *answer = NULL, *line;
 	struct buf out;
+	int rc = 0;
 
+	if (s == NULL)
+		return NULL;
 	buf_init(&out, TOOL_OUTPUT_MAX);
-	if (hostcall_start(&tool, t, host, words, SPAWN_PIPES, err) == 0) {
-		tool.insist = how.insist;
-		tool.stall_ms += how.more_ms + how.bytes / HOSTCALL_BYTES_MS;
-		if (tool_talk(&tool, how.input, &out, err) == 0)
-			answer = out.len == 0 ?
-			    "" :
-			    arena_strndup(&t->mem, out.p,
-				out.len - (out.p[out.len - 1] == '\n'));
-		else if (err != NULL && tool.status == SSH_FAILED)
-			err->kind = ERR_UNREACHABLE;
+	while (rc == 0 && (line = hostshell_line(s)) != NULL)
+		rc = buf_printf(&out, "%s\n", line);
+	if (rc != 0) {
+		hostshell_abandon(s);
+		err_set(err, ERR_FAILED, "%s: its output is too long", host);
+	} else if (hostshell_finish(s, err) == 0) {
+		answer = out.len == 0 ?
+		    "" :
+		    arena_strndup(&t->mem, out.p, out.len - 1);
 	}
-	tool_free(&tool);
 	buf_free(&out);
 	return answer;
 }

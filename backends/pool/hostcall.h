@@ -1,6 +1,8 @@
 #ifndef BACKENDS_HOSTCALL_H
 #define BACKENDS_HOSTCALL_H
 
+#include "backends/pool/hostshell.h"
+#include "backends/pool/poollock.h"
 #include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
 
@@ -12,7 +14,8 @@
 char **hostcall_command(struct taskrun *t, const char *host,
     const char *const *words, struct err *err);
 
-/* For an operation that streams. Call tool_free in any case. */
+/* For an operation that streams data, in a shell of its own. Call tool_free in
+ * any case. */
 int hostcall_start(struct tool *tool, struct taskrun *t, const char *host,
     const char *const *words, enum spawn_mode mode, struct err *err);
 
@@ -23,17 +26,26 @@ const char *hostcall(struct taskrun *t, const char *host,
 
 /* A disk that is slower, in bytes per millisecond, counts as stalled. */
 enum { HOSTCALL_BYTES_MS = 1000 };
+/* How long a host waits for another change. */
+enum { HOSTCALL_LOCK_MS = 60 * 60 * 1000 };
 
 struct hostcall_how {
 	const char *input; /* or NULL */
 	bool insist;       /* a cancel waits for it */
 	int64_t bytes;     /* that it processes in silence */
 	int64_t more_ms;   /* of other silence */
+	/* It is released while the host zeroes or copies data. Or NULL. */
+	struct poollock *lock;
 };
 
 #define HOSTCALL_INSIST ((struct hostcall_how){ .insist = true })
 
 const char *hostcall_with(struct taskrun *t, const char *host,
+    const char *const *words, struct hostcall_how how, struct err *err);
+
+/* For an answer that grows with a disk: read it from the shell, as
+ * hostshell.h says. NULL and why. */
+struct hostshell *hostcall_ask(struct taskrun *t, const char *host,
     const char *const *words, struct hostcall_how how, struct err *err);
 
 /* The fields of the step's "layer" line for the directory of that path, after

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "backends/pool/changes.h"
 #include "backends/pool/hostpair.h"
 #include "backends/pool/mover.h"
 #include "core/base/mem.h"
@@ -24,6 +25,22 @@ command_for(struct taskrun *t, const char *end, const char *const *words)
 	    words);
 }
 
+static int
+ask_grains(struct rangecopy *c, struct taskrun *t, const char *const *copies,
+    struct err *err)
+{
+	size_t n = 0;
+
+	while (copies[n] != NULL)
+		n++;
+	c->grains = arena_array(&t->mem, n + 1, sizeof *c->grains);
+	for (size_t i = 0; i < n; i++)
+		if ((c->grains[i] = changes_grain(t, taskrun_arg(t, "target"),
+			 copies[i], err)) < 0)
+			return -1;
+	return 0;
+}
+
 int
 rangecopy_open(struct rangecopy *c, struct taskrun *t,
     const char *const *copies, struct err *err)
@@ -35,6 +52,8 @@ rangecopy_open(struct rangecopy *c, struct taskrun *t,
 	bool carried = hostpair_is_carried(t);
 
 	*c = (struct rangecopy){ .tool = TOOL_NONE };
+	if (ask_grains(c, t, copies, err) != 0)
+		return -1;
 	from = hostpair_line(t, source,
 	    command_for(t, "send",
 		carried ? TOOL_ARGV(NULL) : hostpair_reach(t, receive)),
@@ -111,13 +130,16 @@ order(struct rangecopy *c, char *line, int32_t length, struct err *err)
 
 int
 rangecopy_send(struct rangecopy *c, size_t index, const char *path,
-    const struct ranges *r, bool fresh, struct err *err)
+    struct ranges *r, bool fresh, struct err *err)
 {
 	int64_t piece = c->kb_s > 0 && c->kb_s < SLOW_KB_S ? SLOW_PIECE : PIECE;
 	int rc = order(c,
 	    x_asprintf("d %zu %" PRId64 " %s\n", index, r->disk_bytes, path), 0,
 	    err);
 
+	c->total -= ranges_bytes(r);
+	ranges_widen(r, c->grains[index]);
+	c->total += ranges_bytes(r);
 	for (size_t i = 0; rc == 0 && i < r->n; i++) {
 		int64_t end = r->v[i].offset + r->v[i].bytes;
 

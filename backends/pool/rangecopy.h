@@ -12,7 +12,8 @@ enum { RANGECOPY_WINDOW = 16 }; /* orders that may be unanswered */
 
 struct rangecopy {
 	struct tool tool;
-	int64_t kb_s; /* the rate limit; 0: none */
+	int64_t *grains; /* of each copy: see changes_grain */
+	int64_t kb_s;    /* the rate limit; 0: none */
 	/* It is called after each piece, and may end the copy. Or NULL. */
 	int (*watch)(void *arg, struct err *err);
 	void *arg;
@@ -31,10 +32,10 @@ void rangecopy_close(struct rangecopy *c);
 
 /* Starts the count for the progress and the rate limit. */
 void rangecopy_begin(struct rangecopy *c, int64_t total);
-/* Copies ranges of `path` to the copy of that index. fresh: the copy reads as
- * zeros there, so zeros are not sent. */
+/* Copies ranges of `path` to the copy of that index, after widening them to its
+ * grain. fresh: the copy reads as zeros there, so zeros are not sent. */
 int rangecopy_send(struct rangecopy *c, size_t index, const char *path,
-    const struct ranges *r, bool fresh, struct err *err);
+    struct ranges *r, bool fresh, struct err *err);
 /* Returns once the target has made all durable. */
 int rangecopy_sync(struct rangecopy *c, struct err *err);
 

@@ -14,7 +14,6 @@
 #include "backends/pool/hostpair.h"
 #include "backends/pool/iscsi.h"
 #include "backends/pool/volume.h"
-#include "backends/step/files.h"
 
 /* name: freeze or thaw. A cancel does not interrupt it. */
 static int
@@ -59,8 +58,9 @@ unpause(struct taskrun *t, struct err *err)
 		return -1;
 	if (paused == NULL)
 		return 0;
-	if (hostcall_with(t, host, TOOL_ARGV("wait"), HOSTCALL_INSIST, err) ==
-		NULL ||
+	if (hostcall_with(t, host,
+		TOOL_ARGV("await_domain", taskrun_arg(t, "domid")),
+		HOSTCALL_INSIST, err) == NULL ||
 	    find_domain(&g, t, err) != 0)
 		return -1;
 	if (g.present && g.paused &&
@@ -180,23 +180,67 @@ check_domain(struct taskrun *t, struct err *err)
 		taskrun_arg(t, "vm"), job_of(t));
 }
 
-/* The lock is held from before the freeze until after the thaw, so that no
- * other job's long change can come between them. */
-int
-snapshots_take(struct taskrun *t, const char *const *pairs, struct err *err)
+/* No other job's long change may keep the guest frozen. */
+static int
+await_volumes(struct taskrun *t, const char *const *pairs, struct err *err)
 {
-	int lock, rc;
+	struct look v;
 
-	if ((lock = files_lock(t->state, true, err)) < 0)
-		return -1;
-	rc = taskrun_has(t, "pause") ? check_domain(t, err) : 0;
-	if (rc == 0 && (taskrun_has(t, "freeze") || taskrun_has(t, "thaw")))
+	for (; *pairs != NULL; pairs += 2)
+		if (volume_look(&v, t, taskrun_arg(t, "host"), *pairs, "raw",
+			err) != 0)
+			return -1;
+	return 0;
+}
+
+static int
+take_locked(struct taskrun *t, const char *const *pairs, struct err *err)
+{
+	bool hooks = taskrun_has(t, "freeze") || taskrun_has(t, "thaw");
+	int rc = hooks ? await_volumes(t, pairs, err) : 0;
+
+	if (rc == 0 && taskrun_has(t, "pause"))
+		rc = check_domain(t, err);
+	if (rc == 0 && hooks)
 		rc = freeze(t, err);
 	if (rc == 0)
 		rc = take_all(t, pairs, err);
-	if (snapshots_step_resume(t, rc == 0 ? err : NULL) != 0)
-		rc = -1;
-	spawn_close_fd(&lock);
+	return snapshots_step_resume(t, rc == 0 ? err : NULL) != 0 ? -1 : rc;
+}
+
+static int
+by_path(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+/* The pools are locked in one order, so that two jobs cannot block each other.
+ */
+int
+snapshots_take(struct taskrun *t, const char *const *pairs, struct err *err)
+{
+	const char **pools;
+	struct poollock *locks;
+	size_t n = 0, held = 0;
+	int rc = 0;
+
+	while (pairs[2 * n] != NULL)
+		n++;
+	pools = arena_array(&t->mem, n + 1, sizeof *pools);
+	locks = arena_array(&t->mem, n + 1, sizeof *locks);
+	for (size_t i = 0; i < n; i++)
+		pools[i] = arena_strndup(&t->mem, pairs[2 * i],
+		    (size_t)(strrchr(pairs[2 * i], '/') + 1 - pairs[2 * i]));
+	qsort(pools, n, sizeof *pools, by_path);
+	for (size_t i = 0; rc == 0 && i < n; i++)
+		if (i == 0 || strcmp(pools[i], pools[i - 1]) != 0) {
+			locks[held] = POOLLOCK_NONE;
+			rc = poollock_take(&locks[held++], t, pools[i], err);
+		}
+	if (rc == 0)
+		rc = take_locked(t, pairs, err);
+	while (held > 0)
+		poollock_release(&locks[--held]);
 	return rc;
 }
 

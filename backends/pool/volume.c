@@ -7,12 +7,8 @@
 
 #include "backends/pool/drbd.h"
 #include "backends/pool/iscsi.h"
-#include "backends/step/files.h"
 
-enum {
-	LOOK_FIELDS = 6,
-	LOCK_MS = 60 * 60 * 1000, /* that host.sh waits for another change */
-};
+enum { LOOK_FIELDS = 6 };
 
 static bool
 is(const char *a, const char *b)
@@ -20,13 +16,12 @@ is(const char *a, const char *b)
 	return strcmp(a, b) == 0;
 }
 
+/* s: the driver's answer; NULL if there is none. */
 static int
-look_on(struct look *out, struct taskrun *t, const char *host, const char *path,
-    const char *format, struct err *err)
+read_look(struct look *out, struct taskrun *t, const char *host,
+    const char *path, const char *s, struct err *err)
 {
 	const char *f[LOOK_FIELDS];
-	const char *s = hostcall_with(t, host, TOOL_ARGV("look", path, format),
-	    (struct hostcall_how){ .insist = true, .more_ms = LOCK_MS }, err);
 
 	*out = (struct look){ .id = "", .origin = "", .dependant = "" };
 	if (s == NULL)
@@ -47,6 +42,18 @@ look_on(struct look *out, struct taskrun *t, const char *host, const char *path,
 	return 0;
 }
 
+/* Runs an operation that answers as `look` does. */
+static int
+ask_look(struct look *out, struct taskrun *t, const char *host,
+    const char *const *words, struct err *err)
+{
+	const struct hostcall_how how = { .insist = true,
+		.more_ms = HOSTCALL_LOCK_MS };
+
+	return read_look(out, t, host, words[1],
+	    hostcall_with(t, host, words, how, err), err);
+}
+
 /* A DRBD resource is there as long as one host of its pair has it. */
 int
 volume_look(struct look *out, struct taskrun *t, const char *host,
@@ -54,11 +61,11 @@ volume_look(struct look *out, struct taskrun *t, const char *host,
 {
 	const char *partner = drbd_partner(t, host, path);
 
-	if (look_on(out, t, host, path, format, err) != 0)
+	if (ask_look(out, t, host, TOOL_ARGV("look", path, format), err) != 0)
 		return -1;
 	if (out->present || partner == NULL)
 		return 0;
-	return look_on(out, t, partner, path, format, err);
+	return ask_look(out, t, partner, TOOL_ARGV("look", path, format), err);
 }
 
 /* The hosts activate those paths again, with a fresh mapping. */
@@ -92,13 +99,17 @@ origin_by_name(struct taskrun *t, const char *path)
 	    taskrun_text(t, "%.*s%s", (int)(name - path), path, dots + 2);
 }
 
+/* The end of a merge changes the group's metadata, so that keeps the lock. */
 static int
 change_shared(struct taskrun *t, const char *host, const char *const *words,
     struct hostcall_how how, struct err *err)
 {
 	const char *op = words[0], *path = words[1];
+	struct poollock *lock = how.lock;
 	int rc = 0;
 
+	if (is(op, "rollback"))
+		how.lock = NULL;
 	if (is(op, "create") || is(op, "cow"))
 		return hostcall_with(t, host, words, how, err) != NULL ? 0 : -1;
 	for (const char *const *peer = hostcall_peers(t, path);
@@ -109,7 +120,8 @@ change_shared(struct taskrun *t, const char *host, const char *const *words,
 			rc = -1;
 	if (rc == 0 && hostcall_with(t, host, words, how, err) == NULL)
 		rc = -1;
-	if (adopt(t, host, path,
+	if (poollock_take(lock, t, path, rc == 0 ? err : NULL) != 0 ||
+	    adopt(t, host, path,
 		is(op, "rename")     ? words[2] :
 		    is(op, "remove") ? origin_by_name(t, path) :
 				       NULL,
@@ -118,31 +130,24 @@ change_shared(struct taskrun *t, const char *host, const char *const *words,
 	return rc;
 }
 
-/* Any other pool has the lock of its one host. */
-static bool
-is_shared(struct taskrun *t, const char *host, const char *path)
-{
-	return *hostcall_peers(t, path) != NULL ||
-	    drbd_partner(t, host, path) != NULL || iscsi_vm(t, path) != NULL;
-}
-
 int
 volume_change(struct taskrun *t, const char *host, const char *const *words,
     struct hostcall_how how, struct err *err)
 {
-	int lock = -1, rc;
+	struct poollock lock = POOLLOCK_NONE;
+	int rc;
 
-	if (is_shared(t, host, words[1]) &&
-	    (lock = files_lock(t->state, true, err)) < 0)
-		return -1;
-	how.more_ms += LOCK_MS;
-	if (drbd_partner(t, host, words[1]) != NULL)
+	how.more_ms += HOSTCALL_LOCK_MS;
+	how.lock = &lock;
+	if (poollock_take(&lock, t, words[1], err) != 0)
+		rc = -1;
+	else if (drbd_partner(t, host, words[1]) != NULL)
 		rc = drbd_change(t, host, words, how, err);
 	else if (iscsi_vm(t, words[1]) != NULL)
 		rc = iscsi_change(t, host, words, how, err);
 	else
 		rc = change_shared(t, host, words, how, err);
-	spawn_close_fd(&lock);
+	poollock_release(&lock);
 	return rc;
 }
 
@@ -150,15 +155,14 @@ int
 volume_reattach(struct taskrun *t, const char *host, const char *path,
     struct err *err)
 {
-	int lock = files_lock(t->state, true, err), rc = 0;
+	struct poollock lock = POOLLOCK_NONE;
+	int rc = poollock_take(&lock, t, path, err);
 
-	if (lock < 0)
-		return -1;
-	if (iscsi_vm(t, path) != NULL)
+	if (rc == 0 && iscsi_vm(t, path) != NULL)
 		rc = iscsi_export(t, path, err);
-	else if (drbd_partner(t, host, path) == NULL)
+	else if (rc == 0 && drbd_partner(t, host, path) == NULL)
 		rc = adopt(t, host, path, origin_by_name(t, path), err);
-	spawn_close_fd(&lock);
+	poollock_release(&lock);
 	return rc;
 }
 
@@ -187,26 +191,47 @@ volume_rename(struct taskrun *t, const char *host, const char *path,
 	return volume_check_identity(&v, to, id, err);
 }
 
+static int
+check_removable(const struct look *v, const char *path, const char *id,
+    struct err *err)
+{
+	if (volume_check_identity(v, path, id, err) != 0)
+		return -1;
+	if (v->dependant[0] != '\0')
+		return err_set(err, ERR_FAILED,
+		    "removing %s would destroy %s too", path, v->dependant);
+	return 0;
+}
+
+/* *after: the volume as it is then. */
+static int
+remove_shared(struct look *after, struct taskrun *t, const char *host,
+    const char *path, const char *id, struct err *err)
+{
+	if (volume_look(after, t, host, path, "raw", err) != 0)
+		return -1;
+	if (!after->present)
+		return 0;
+	if (check_removable(after, path, id, err) != 0 ||
+	    volume_change(t, host, TOOL_ARGV("remove", path), HOSTCALL_INSIST,
+		err) != 0)
+		return -1;
+	return volume_look(after, t, host, path, "raw", err);
+}
+
+/* Where no other host takes part, one request checks, removes and looks. */
 int
 volume_remove(struct taskrun *t, const char *host, const char *path,
     const char *id, struct err *err)
 {
 	struct look v;
+	int rc = poollock_is_needed(t, path) ?
+	    remove_shared(&v, t, host, path, id, err) :
+	    ask_look(&v, t, host, TOOL_ARGV("remove_alone", path, id), err);
 
-	if (volume_look(&v, t, host, path, "raw", err) != 0)
+	if (rc != 0 || !v.present)
+		return rc;
+	if (check_removable(&v, path, id, err) != 0)
 		return -1;
-	if (!v.present)
-		return 0;
-	if (volume_check_identity(&v, path, id, err) != 0)
-		return -1;
-	if (v.dependant[0] != '\0')
-		return err_set(err, ERR_FAILED,
-		    "removing %s would destroy %s too", path, v.dependant);
-	if (volume_change(t, host, TOOL_ARGV("remove", path), HOSTCALL_INSIST,
-		err) != 0 ||
-	    volume_look(&v, t, host, path, "raw", err) != 0)
-		return -1;
-	return v.present ?
-	    err_set(err, ERR_FAILED, "%s was not removed", path) :
-	    0;
+	return err_set(err, ERR_FAILED, "%s was not removed", path);
 }

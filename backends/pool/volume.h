@@ -24,8 +24,8 @@ int volume_check_identity(const struct look *v, const char *path,
     const char *id, struct err *err);
 
 /* An operation of host.sh that changes metadata: words are OPERATION PATH
- * [ARGUMENT...]. One runs at a time on a host. So it does in all shared pools,
- * whose other hosts are kept in step. */
+ * [ARGUMENT...]. One runs at a time in a pool, except while it zeroes, merges
+ * or copies data. The other hosts of a shared pool are kept in step. */
 int volume_change(struct taskrun *t, const char *host, const char *const *words,
     struct hostcall_how how, struct err *err);
 /* After a change that broke off: gives the volume back to those hosts. */

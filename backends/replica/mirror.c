@@ -14,6 +14,7 @@
 #include "backends/pool/volume.h"
 #include "backends/replica/replica.h"
 #include "core/base/units.h"
+#include "core/config/poolkind.h"
 
 enum {
 	SMALL_BYTES = 4 << 20, /* a round cannot usefully be smaller */
@@ -21,6 +22,7 @@ enum {
 	STAGNANT_ROUNDS = 3,
 	ROUNDS_MAX = 30,
 	CHECK_MS = 15000, /* between looks at the marks */
+	PACE_MS = 30000,  /* of the first round, before its pace is judged */
 };
 
 static const char *
@@ -143,6 +145,62 @@ check_marks(const struct mirror *m, int64_t round, struct err *err)
 	return 0;
 }
 
+static int
+check_copies(const struct mirror *m, struct err *err)
+{
+	for (const struct mirror_disk *d = m->v; d < m->v + m->n; d++)
+		if (d->room > 0 &&
+		    changes_check(m->t, m->target, d->scratch, err) != 0)
+			return -1;
+	return 0;
+}
+
+static int
+changed_bytes(int64_t *bytes, const struct mirror *m, struct err *err)
+{
+	*bytes = 0;
+	for (const struct mirror_disk *d = m->v; d < m->v + m->n; d++) {
+		struct ranges changed = { .v = NULL };
+		int rc = !d->tracked ?
+		    0 :
+		    changes_since(&changed, NULL, &(struct ranges){ .v = NULL },
+			m->t, m->source, d->path, mark_of(m, d, 0), err);
+
+		*bytes += ranges_bytes(&changed);
+		ranges_free(&changed);
+		if (rc != 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* A guest that changes more than is copied in some time does so in any shorter
+ * time too, so no round could end within the limit. This tells that once, while
+ * most of the first round is still ahead. */
+static int
+check_pace(struct mirror *m, struct err *err)
+{
+	int64_t limit_ms = taskrun_number(m->t, "max_downtime_ms");
+	int64_t ms = tool_now_ms() - m->copy.began_ms, changed;
+	char written[UNITS_TEXT], copied[UNITS_TEXT];
+	const char *vm = taskrun_arg(m->t, "about");
+
+	if (m->pace_judged || m->rounds > 0 || limit_ms == 0 || ms < PACE_MS ||
+	    ms < limit_ms || m->copy.done > m->copy.total / 2)
+		return 0;
+	m->pace_judged = true;
+	if (changed_bytes(&changed, m, err) != 0)
+		return -1;
+	if (changed <= m->copy.done)
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "%s writes faster than its disks can be copied: it changed %s "
+	    "while %s were copied. Try again when it is quieter, or use: "
+	    "xendeck move %s --with-disks",
+	    vm, units_text_kb(written, changed / 1024),
+	    units_text_kb(copied, m->copy.done / 1024), vm);
+}
+
 /* A pool that fills up would stall its other guests, on either host. */
 static int
 watch(void *arg, struct err *err)
@@ -163,7 +221,9 @@ watch(void *arg, struct err *err)
 	if (tool_now_ms() - m->checked_ms < CHECK_MS)
 		return 0;
 	m->checked_ms = tool_now_ms();
-	return check_marks(m, m->rounds, err);
+	if (check_marks(m, m->rounds, err) != 0 || check_copies(m, err) != 0)
+		return -1;
+	return check_pace(m, err);
 }
 
 /* No round of replication may come between the steps. */
@@ -245,13 +305,14 @@ list_changes(struct mirror *m, struct mirror_disk *d, bool marked,
 		return list_for_replica(m, d, err);
 	if (m->rounds > 0 && !d->tracked)
 		return changes_compare(&d->ranges, m->t, m->source, d->path,
-		    m->target, d->scratch, d->bytes, err);
+		    m->target, d->scratch, err);
 	if (m->rounds == 0 && !d->tracked)
 		return ranges_whole(&d->ranges,
 		    disk_size(m->t, &(struct disk){ m->source, d->path, "raw" },
 			err));
-	return changes_since(&d->ranges, &d->next, &d->data, m->t, m->source,
-	    origin_of(m, d, marked),
+	return changes_since(&d->ranges,
+	    pooldriver_of(d->path)->old_holes ? &d->next : NULL, &d->data, m->t,
+	    m->source, origin_of(m, d, marked),
 	    m->rounds > 0 ? mark_of(m, d, m->rounds - 1) : NULL, err);
 }
 

@@ -36,6 +36,7 @@ struct mirror {
 	/* Of the round under way. */
 	int64_t round_ms; /* without making and removing snapshots */
 	int64_t checked_ms;
+	bool pace_judged;
 	/* When this descriptor can be read, the guest is suspended; or -1. */
 	int suspension;
 	int64_t suspended_ms; /* when a round noticed that; else 0 */

@@ -372,13 +372,12 @@ static int64_t
 add_changes(struct ranges *out, const struct ranges *before, struct taskrun *t,
     const char *host, const char *copy, const char *base, struct err *err)
 {
-	struct ranges own, after;
-	int rc = changes_since(&own, &after, before, t, host, copy, base, err);
+	struct ranges own;
+	int rc = changes_since(&own, NULL, before, t, host, copy, base, err);
 	int64_t bytes = rc == 0 ? ranges_bytes(&own) : -1;
 
 	ranges_unite(out, &own);
 	ranges_free(&own);
-	ranges_free(&after);
 	return bytes;
 }
 
@@ -397,8 +396,8 @@ list_by_marks(struct ranges *out, struct ranges *data, struct taskrun *t,
 		rc = recall_data(&before, t, d->here.host, d->base_here->path,
 		    err);
 	if (rc == 0)
-		rc = changes_since(out, data, &before, t, d->here.host, mark,
-		    d->base_here->path, err);
+		rc = changes_since(out, needs_data(d) ? data : NULL, &before, t,
+		    d->here.host, mark, d->base_here->path, err);
 	if (rc == 0 && out->disk_bytes != d->base_here->bytes)
 		rc = err_set(err, ERR_FAILED, "its size has changed");
 	if (rc == 0)
@@ -432,8 +431,9 @@ replica_lacks(struct ranges *out, struct ranges *data, struct taskrun *t,
 
 	*out = *data = (struct ranges){ .v = NULL };
 	if (d->fresh)
-		return changes_since(out, data, &(struct ranges){ .v = NULL },
-		    t, d->here.host, mark, NULL, err);
+		return changes_since(out, needs_data(d) ? data : NULL,
+		    &(struct ranges){ .v = NULL }, t, d->here.host, mark, NULL,
+		    err);
 	if (list_by_marks(out, data, t, d, mark, &why) == 0)
 		return 0;
 	ranges_free(out);
@@ -443,7 +443,7 @@ replica_lacks(struct ranges *out, struct ranges *data, struct taskrun *t,
 	    (needs_data(d) && list_data(data, t, d->here.host, mark, err) != 0))
 		return -1;
 	return changes_compare(out, t, d->here.host, mark, d->there.host,
-	    d->copy, shelf_find(&d->here, d->here.disk)->bytes, err);
+	    d->copy, err);
 }
 
 int
@@ -466,6 +466,5 @@ replica_strays(struct ranges *out, struct taskrun *t, const char *host,
 	ranges_free(out);
 	if (!may_compare(&why, err))
 		return -1;
-	return changes_compare(out, t, host, mark->path, host, copy,
-	    mark->bytes, err);
+	return changes_compare(out, t, host, mark->path, host, copy, err);
 }

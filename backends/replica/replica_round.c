@@ -293,7 +293,6 @@ static int
 verify(struct round *r, struct err *err)
 {
 	for (struct round_disk *d = r->v; d < r->v + r->n; d++) {
-		int64_t bytes = d->ranges.disk_bytes;
 		bool agree;
 
 		if (check_part(&agree, r, d, err) != 0)
@@ -302,7 +301,7 @@ verify(struct round *r, struct err *err)
 		d->r.fresh = false;
 		if (!agree &&
 		    changes_compare(&d->ranges, r->t, r->source, d->mark,
-			r->target, d->r.copy, bytes, err) != 0)
+			r->target, d->r.copy, err) != 0)
 			return -1;
 		r->repaired += ranges_bytes(&d->ranges);
 	}

@@ -52,25 +52,52 @@ files_sync(const char *path, struct err *err)
 }
 
 int
-files_write(const char *path, const void *data, size_t n, struct err *err)
+files_write_with(const char *path, void (*put)(FILE *out, const void *arg),
+    const void *arg, struct err *err)
 {
 	char *new = x_asprintf("%s.%ld", path, (long)getpid());
 	int fd = open(new, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+	FILE *out = fd >= 0 ? fdopen(fd, "w") : NULL;
 	int rc;
 
-	if (fd >= 0)
+	if (out != NULL) {
 		groupdir_share_file(fd, new);
-	errno = fd >= 0 ? ENOSPC : errno; /* the cause of a short write */
-	if (fd >= 0 && write(fd, data, n) == (ssize_t)n && fsync(fd) == 0 &&
+		put(out, arg);
+	}
+	if (out != NULL && fflush(out) == 0 && !ferror(out) && fsync(fd) == 0 &&
 	    rename(new, path) == 0) {
 		rc = files_sync(dirname(new), err);
 	} else {
 		rc = files_fail("write", path, err);
 		unlink(new);
 	}
-	spawn_close_fd(&fd);
+	if (out != NULL)
+		fclose(out);
+	else
+		spawn_close_fd(&fd);
 	x_free(new);
 	return rc;
+}
+
+struct bytes {
+	const void *data;
+	size_t n;
+};
+
+static void
+put_bytes(FILE *out, const void *arg)
+{
+	const struct bytes *b = arg;
+
+	if (b->n > 0)
+		fwrite(b->data, 1, b->n, out);
+}
+
+int
+files_write(const char *path, const void *data, size_t n, struct err *err)
+{
+	return files_write_with(path, put_bytes, &(struct bytes){ data, n },
+	    err);
 }
 
 int
@@ -130,22 +157,33 @@ files_remove_tree(const char *path, struct err *err)
 }
 
 int
+files_try_lock(const char *directory, enum files_lock_mode mode,
+    struct err *err)
+{
+	int fd = open(directory, O_RDONLY | O_CLOEXEC);
+
+	if (fd >= 0 &&
+	    flock(fd, (mode == FILES_SHARED ? LOCK_SH : LOCK_EX) | LOCK_NB) ==
+		0)
+		return fd;
+	if (errno == EWOULDBLOCK)
+		err_set(err, ERR_REFUSED, "%s is locked", directory);
+	else
+		files_fail("lock", directory, err);
+	spawn_close_fd(&fd);
+	return -1;
+}
+
+int
 files_lock(const char *directory, bool wait, struct err *err)
 {
-	int fd = open(directory, O_RDONLY | O_CLOEXEC), rc = 0;
+	struct err why;
+	int fd;
 
-	if (fd < 0)
-		return files_fail("lock", directory, err);
-	while (rc == 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
-		if (errno != EWOULDBLOCK)
-			rc = files_fail("lock", directory, err);
-		else if (!wait)
-			rc = err_set(err, ERR_REFUSED, "%s is locked",
-			    directory);
-		else
-			rc = tool_sleep(20, err);
-	}
-	if (rc != 0)
-		spawn_close_fd(&fd);
+	while ((fd = files_try_lock(directory, FILES_EXCLUSIVE, &why)) < 0 &&
+	    wait && why.kind == ERR_REFUSED && tool_sleep(20, &why) == 0)
+		continue;
+	if (fd < 0 && err != NULL)
+		*err = why;
 	return fd;
 }

@@ -107,6 +107,35 @@ tool_start(struct tool *t, const char *name, const char *const *argv,
 	return spawn_exec(&t->child, argv, mode, err);
 }
 
+static void
+pass_notices(struct tool *t)
+{
+	while (t->notice != NULL && t->noticed < t->errors.len) {
+		char *line = t->errors.p + t->noticed;
+		size_t left = t->errors.len - t->noticed, n;
+		char *newline = memchr(line, '\n', left);
+
+		if (newline == NULL)
+			return;
+		n = (size_t)(newline - line) + 1;
+		*newline = '\0';
+		if (t->notice(t->arg, line)) {
+			memmove(line, line + n, left - n + 1);
+			t->errors.len -= n;
+		} else {
+			*newline = '\n';
+			t->noticed += n;
+		}
+	}
+}
+
+void
+tool_forget_errors(struct tool *t)
+{
+	buf_clear(&t->errors);
+	t->noticed = 0;
+}
+
 void
 tool_hear(struct tool *t)
 {
@@ -116,9 +145,12 @@ tool_hear(struct tool *t)
 	for (int i = 0; i < 16 && t->child.err >= 0 &&
 	     (n = read(t->child.err, block, sizeof block)) > 0;
 	     i++) {
-		if (t->errors.len + (size_t)n > ERRORS_MAX)
+		if (t->errors.len + (size_t)n > ERRORS_MAX) {
 			buf_drop(&t->errors, ERRORS_MAX / 2);
+			t->noticed = 0;
+		}
 		buf_add(&t->errors, block, (size_t)n);
+		pass_notices(t);
 	}
 	if (n == 0)
 		spawn_close_fd(&t->child.err);
@@ -155,20 +187,31 @@ await(struct tool *t, int in, int out, struct err *err)
 }
 
 ssize_t
+tool_read_some(struct tool *t, void *data, size_t n, struct err *err)
+{
+	while (await(t, -1, t->child.out, err) == 0) {
+		ssize_t got = read(t->child.out, data, n);
+
+		if (got >= 0 || errno != EAGAIN)
+			return got > 0 ? got : 0;
+	}
+	return -1;
+}
+
+ssize_t
 tool_read(struct tool *t, void *data, size_t n, struct err *err)
 {
 	size_t got = 0;
 
 	while (got < n) {
-		ssize_t more;
+		ssize_t more =
+		    tool_read_some(t, (char *)data + got, n - got, err);
 
-		if (await(t, -1, t->child.out, err) != 0)
+		if (more < 0)
 			return -1;
-		more = read(t->child.out, (char *)data + got, n - got);
-		if (more > 0)
-			got += (size_t)more;
-		else if (more == 0 || errno != EAGAIN)
+		if (more == 0)
 			break;
+		got += (size_t)more;
 	}
 	return (ssize_t)got;
 }
@@ -207,6 +250,12 @@ has_ended(struct tool *t)
 int
 tool_report(const struct tool *t, struct err *err)
 {
+	return tool_report_status(t, t->status, err);
+}
+
+int
+tool_report_status(const struct tool *t, int status, struct err *err)
+{
 	size_t end = t->errors.len, start;
 
 	while (end > 0 && strchr("\r\n ", t->errors.p[end - 1]) != NULL)
@@ -215,7 +264,7 @@ tool_report(const struct tool *t, struct err *err)
 		start--;
 	if (end == 0)
 		return err_set(err, ERR_FAILED, "%s: it exited with %d",
-		    t->name, t->status);
+		    t->name, status);
 	return err_set(err, ERR_FAILED, "%s: %.*s", t->name,
 	    (int)(end - start < TOOL_CAUSE ? end - start : TOOL_CAUSE),
 	    t->errors.p + start);

@@ -22,6 +22,10 @@ struct tool {
 	bool insist;       /* a cancel does not interrupt it */
 	int status;        /* as a shell reports it; -1 until it has ended */
 	struct buf errors; /* the end of its standard error */
+	/* It sees each line of that, and returns true to drop it. Or NULL. */
+	bool (*notice)(void *arg, const char *line);
+	void *arg;
+	size_t noticed; /* bytes of errors that it has seen */
 };
 
 #define TOOL_NONE ((struct tool){ .child = SPAWN_NONE, .status = -1 })
@@ -43,9 +47,12 @@ int tool_start(struct tool *t, const char *name, const char *const *argv,
     enum spawn_mode mode, struct err *err);
 /* Fewer than n bytes only at the end of its output. */
 ssize_t tool_read(struct tool *t, void *data, size_t n, struct err *err);
+/* As many as there are, but at least one; 0 at the end of its output. */
+ssize_t tool_read_some(struct tool *t, void *data, size_t n, struct err *err);
 int tool_write(struct tool *t, const void *data, size_t n, struct err *err);
 /* Adds what is waiting on its standard error to t->errors; never blocks. */
 void tool_hear(struct tool *t);
+void tool_forget_errors(struct tool *t);
 /* -1 if the step is cancelled, or it has been silent for too long since then.
  */
 int tool_check_stall(const struct tool *t, int64_t since, struct err *err);
@@ -55,6 +62,8 @@ int tool_check_stall(const struct tool *t, int64_t since, struct err *err);
 int tool_finish(struct tool *t, struct buf *out, struct err *err);
 /* Always -1: that error, whatever its exit code. */
 int tool_report(const struct tool *t, struct err *err);
+/* The same for a part of its work, which ended with that status. */
+int tool_report_status(const struct tool *t, int status, struct err *err);
 /* Feeds it the input (or NULL), then as tool_finish. */
 int
 tool_talk(struct tool *t, const char *input, struct buf *out, struct err *err);

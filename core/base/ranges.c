@@ -25,7 +25,7 @@ ranges_number(int64_t *out, const char *s, char separator)
 static bool
 is_end(const char *s)
 {
-	return strcmp(s, "end") == 0 || strcmp(s, "end\n") == 0;
+	return s != NULL && strcmp(s, "end") == 0;
 }
 
 static int
@@ -60,6 +60,16 @@ by_offset(const void *x, const void *y)
 	return (a->offset > b->offset) - (a->offset < b->offset);
 }
 
+static bool
+is_sorted(const struct ranges *r)
+{
+	for (size_t i = 1; i < r->n; i++)
+		if (r->v[i].offset < r->v[i - 1].offset)
+			return false;
+	return true;
+}
+
+/* qsort needs the list's memory once more, and most lists come sorted. */
 static void
 merge(struct ranges *r)
 {
@@ -67,7 +77,8 @@ merge(struct ranges *r)
 
 	if (r->n == 0)
 		return;
-	qsort(r->v, r->n, sizeof *r->v, by_offset);
+	if (!is_sorted(r))
+		qsort(r->v, r->n, sizeof *r->v, by_offset);
 	for (size_t i = 1; i < r->n; i++) {
 		struct range *kept = &r->v[last];
 		int64_t end = end_of(&r->v[i]);
@@ -107,82 +118,97 @@ split(struct ranges *within, struct ranges *outside, const struct ranges *data,
 		}
 }
 
-static void
-widen_to_grain(struct ranges *r)
+void
+ranges_widen(struct ranges *r, int64_t grain)
 {
 	for (size_t i = 0; i < r->n; i++) {
-		int64_t from = r->v[i].offset / RANGES_GRAIN * RANGES_GRAIN;
-		int64_t to = (end_of(&r->v[i]) + RANGES_GRAIN - 1) /
-		    RANGES_GRAIN * RANGES_GRAIN;
+		int64_t from = r->v[i].offset / grain * grain;
+		int64_t to = (end_of(&r->v[i]) + grain - 1) / grain * grain;
 
 		r->v[i] = (struct range){ from,
 			(to < r->disk_bytes ? to : r->disk_bytes) - from };
 	}
+	merge(r);
+}
+
+static bool
+read_size(int64_t *bytes, struct ranges_input in)
+{
+	return ranges_number(bytes, in.next(in.arg), '\0') != NULL;
+}
+
+/* `line` is the one after the last of the list. */
+static bool
+has_ended(const char *line, struct ranges_input in)
+{
+	return is_end(line) && in.next(in.arg) == NULL;
+}
+
+static bool
+take_range(struct ranges *written, struct ranges *holes, const char *line)
+{
+	static const char hole_mark[] = "free ";
+	bool hole = strncmp(line, hole_mark, strlen(hole_mark)) == 0;
+	int64_t offset, bytes;
+
+	line =
+	    ranges_number(&offset, line + (hole ? strlen(hole_mark) : 0), ' ');
+	if (ranges_number(&bytes, line, '\0') == NULL)
+		return false;
+	ranges_append(hole ? holes : written, offset, bytes);
+	return true;
 }
 
 int
 ranges_read(struct ranges *r, struct ranges *after, const struct ranges *before,
-    const char *text, struct err *err)
+    struct ranges_input in, struct err *err)
 {
-	static const char hole_mark[] = "free ";
-	struct ranges holes = { .v = NULL };
+	struct ranges holes = { .v = NULL }, unwanted;
+	const char *line = read_size(&holes.disk_bytes, in) ? "" : NULL;
+	size_t n = 0;
 
-	text = ranges_number(&holes.disk_bytes, text, '\n');
-	*r = *after = holes;
-	while (text != NULL && !is_end(text)) {
-		bool hole = strncmp(text, hole_mark, strlen(hole_mark)) == 0;
-		int64_t offset = 0, bytes = 0;
-
-		text = ranges_number(&offset,
-		    text + (hole ? strlen(hole_mark) : 0), ' ');
-		text = ranges_number(&bytes, text, '\n');
-		add(hole ? &holes : r, offset, offset + bytes);
-		if (!hole)
-			add(after, offset, offset + bytes);
-	}
+	*r = unwanted = holes;
+	while (line != NULL && (line = in.next(in.arg)) != NULL &&
+	    n <= RANGES_MAX && take_range(r, &holes, line))
+		n = r->n + holes.n;
 	merge(&holes);
-	split(r, after, before, &holes);
+	if (after != NULL) {
+		*after = unwanted;
+		ranges_unite(after, r);
+	}
+	split(r, after != NULL ? after : &unwanted, before, &holes);
 	ranges_free(&holes);
-	widen_to_grain(r);
-	merge(r);
-	merge(after);
-	return text != NULL ? 0 : incomplete(err);
-}
-
-/* The length of the line with its newline; 0 at the end. */
-static size_t
-line_length(const char *s)
-{
-	const char *newline = strchr(s, '\n');
-
-	return newline == NULL || is_end(s) ? 0 : (size_t)(newline - s) + 1;
+	ranges_free(&unwanted);
+	ranges_widen(r, RANGES_GRAIN);
+	if (after != NULL)
+		merge(after);
+	if (n > RANGES_MAX)
+		return err_set(err, ERR_FAILED,
+		    "the host lists over %d changed ranges", RANGES_MAX);
+	return has_ended(line, in) ? 0 : incomplete(err);
 }
 
 int
-ranges_compare(struct ranges *r, const char *source, const char *copy,
-    struct err *err)
+ranges_compare(struct ranges *r, struct ranges_input source,
+    struct ranges_input copy, struct err *err)
 {
 	int64_t copy_bytes;
+	bool copy_goes_on = true;
 
 	*r = (struct ranges){ .v = NULL };
-	source = ranges_number(&r->disk_bytes, source, '\n');
-	copy = ranges_number(&copy_bytes, copy, '\n');
-	if (source == NULL || copy == NULL)
+	if (!read_size(&r->disk_bytes, source) || !read_size(&copy_bytes, copy))
 		return incomplete(err);
 	for (int64_t at = 0; at < r->disk_bytes; at += RANGES_SUM_BYTES) {
-		size_t n = line_length(source), other = line_length(copy);
+		const char *sum = source.next(source.arg);
+		const char *other = copy_goes_on ? copy.next(copy.arg) : "";
 
-		if (n == 0)
+		if (sum == NULL || is_end(sum) || other == NULL)
 			return incomplete(err);
-		if (n != other || memcmp(source, copy, n) != 0)
-			add(r, at, at + RANGES_SUM_BYTES);
-		source += n;
-		copy += other;
+		copy_goes_on = copy_goes_on && !is_end(other);
+		if (!copy_goes_on || strcmp(sum, other) != 0)
+			ranges_append(r, at, RANGES_SUM_BYTES);
 	}
-	if (!is_end(source))
-		return incomplete(err);
-	merge(r);
-	return 0;
+	return has_ended(source.next(source.arg), source) ? 0 : incomplete(err);
 }
 
 int

@@ -13,6 +13,7 @@
 enum {
 	RANGES_GRAIN = 64 << 10,
 	RANGES_SUM_BYTES = 4 << 20, /* the block of one checksum */
+	RANGES_MAX = 1 << 27,       /* in one answer; they take 2 GiB */
 };
 
 struct range {
@@ -25,18 +26,29 @@ struct ranges {
 	size_t n, cap;
 };
 
-/* These read a host's answer: the disk's size, its lines, then "end". Call
- * ranges_free in any case. */
+/* A host's answer, which may be too large for memory: the disk's size, its
+ * lines, then "end". */
+struct ranges_input {
+	/* The next line without its newline; NULL after the last. */
+	const char *(*next)(void *arg);
+	void *arg;
+};
+
+/* After these two, call ranges_free in any case. */
 
 /* Each line is "OFFSET LENGTH" for written data or "free OFFSET LENGTH" for a
  * hole, in any order. ZFS lists old holes too, so a hole counts as a change
- * only where `before` had data. `after` gets where the disk has data now. */
+ * only where `before` had data. `after`, unless it is NULL, gets where the disk
+ * has data now. */
 int ranges_read(struct ranges *r, struct ranges *after,
-    const struct ranges *before, const char *text, struct err *err);
+    const struct ranges *before, struct ranges_input in, struct err *err);
 /* Each line is the checksum of a block. The result has the blocks of `source`
- * that differ in `copy`, or that it lacks. */
-int ranges_compare(struct ranges *r, const char *source, const char *copy,
-    struct err *err);
+ * that differ in `copy`, or that it lacks. Both are read in turn. */
+int ranges_compare(struct ranges *r, struct ranges_input source,
+    struct ranges_input copy, struct err *err);
+
+/* Makes each range whole blocks of that size. */
+void ranges_widen(struct ranges *r, int64_t grain);
 
 /* The whole disk; -1 if its size is negative, as after a failed question. */
 int ranges_whole(struct ranges *r, int64_t disk_bytes);

@@ -54,8 +54,8 @@ struct job_step {
 	int status;            /* of the command; -1: none */
 	char *words;           /* the end of what it printed, clean; or NULL */
 	char *outcome;         /* one sentence when it is over; or NULL */
-	char *awaits;          /* WAITING: why it has not begun for a while; or
-	                        * NULL */
+	char *awaits;          /* WAITING: why it has not begun for a while;
+	                        * RUNNING: why it stands still; or NULL */
 	int progress_pm;       /* -1: unknown */
 	int reached_pm;        /* the most that it was: each round of a
 	                        * migration's copying begins with 0 */

@@ -38,6 +38,8 @@ show(struct jobs_at *a)
 	a->s->left_s = a->s->kb_s > 0 ? a->r->said.left_kb / a->s->kb_s : 0;
 	x_replace(&a->s->words,
 	    a->r->said.nwords != 0 ? a->r->said.words : NULL);
+	x_replace(&a->s->awaits,
+	    a->r->said.waits[0] != '\0' ? a->r->said.waits : NULL);
 	a->j->generation++;
 }
 

@@ -122,6 +122,20 @@ take_meter(struct progress *p)
 	return true;
 }
 
+/* A task's "xendeck-waiting: REASON". Without a reason it goes on. */
+static bool
+take_wait(struct progress *p)
+{
+	static const char mark[] = "xendeck-waiting:";
+	const char *why = p->line + sizeof mark - 1;
+
+	if (strncmp(p->line, mark, sizeof mark - 1) != 0)
+		return false;
+	why += *why == ' ';
+	utf8_clean(p->waits, sizeof p->waits, why, strlen(why));
+	return true;
+}
+
 static void
 take_line(struct progress *p)
 {
@@ -137,7 +151,7 @@ take_line(struct progress *p)
 	if (p->nline == 0)
 		return;
 	p->nline = 0;
-	if (take_meter(p))
+	if (take_meter(p) || take_wait(p))
 		return;
 	if (progress_parse(p->line, &pm, &round, &frames)) {
 		count(p, frames);

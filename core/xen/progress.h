@@ -20,6 +20,7 @@ struct progress {
 	int64_t left_kb;  /* of the disk that a task copies */
 	bool handshake; /* a migration broke where nobody knows who has the VM */
 	bool handing;   /* the target has all of it: a migration's last moment */
+	char waits[PROGRESS_LINE]; /* why a task stands still; or "" */
 	char line[PROGRESS_LINE];
 	size_t nline;
 	char words[PROGRESS_WORDS + 1]; /* whole lines of clean text */

@@ -6,6 +6,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/ranges.h"
+#include "tests/lib/rangetext.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
@@ -32,17 +33,18 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 
 	if (n > 0)
 		memcpy(text, data, n);
-	if (ranges_read(&r, &first, &(struct ranges){ .v = NULL }, text,
-		NULL) == 0)
+	if (ranges_read(&r, &first, &(struct ranges){ .v = NULL },
+		RANGETEXT(text), NULL) == 0)
 		check(&r);
 	ranges_free(&r);
-	if (ranges_read(&r, &second, &first, text + strlen(text) + 1, NULL) ==
-	    0)
+	if (ranges_read(&r, &second, &first, RANGETEXT(text + strlen(text) + 1),
+		NULL) == 0)
 		check(&r);
 	ranges_free(&r);
 	ranges_free(&first);
 	ranges_free(&second);
-	if (ranges_compare(&r, text, text + strlen(text) + 1, NULL) == 0)
+	if (ranges_compare(&r, RANGETEXT(text),
+		RANGETEXT(text + strlen(text) + 1), NULL) == 0)
 		check(&r);
 	ranges_free(&r);
 	x_free(text);

@@ -74,6 +74,7 @@ struct verb_act_tell {
 	enum step_state *told; /* per step */
 	size_t n;
 	int64_t progress_s;    /* when it was last shown */
+	bool wait_told;        /* of a step that stands still */
 	bool shown;            /* on the terminal's last line */
 	const struct conf *conf;
 };

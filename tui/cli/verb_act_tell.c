@@ -207,6 +207,21 @@ show_progress(struct verb_act_tell *t, const struct job *job, int64_t now_s)
 	}
 }
 
+static void
+tell_wait(struct verb_act_tell *t, const struct job *job)
+{
+	const char *why = NULL;
+
+	for (size_t i = 0; why == NULL && i < job->nsteps; i++)
+		if (job->steps[i].state == STEP_RUNNING)
+			why = job->steps[i].awaits;
+	if (why != NULL && !t->wait_told) {
+		wipe(t);
+		fprintf(stderr, "xendeck: waiting, because %s\n", why);
+	}
+	t->wait_told = why != NULL;
+}
+
 void
 verb_act_tell_turn(struct verb_act_tell *t, const struct job *job, struct mono now)
 {
@@ -222,6 +237,7 @@ verb_act_tell_turn(struct verb_act_tell *t, const struct job *job, struct mono n
 		tell_step(t, job, i);
 	}
 	fflush(stdout);
+	tell_wait(t, job);
 	show_progress(t, job, now.ns / 1000000000);
 }
 

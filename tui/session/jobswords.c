@@ -90,12 +90,13 @@ step_words(char *out, size_t size, const struct job_step *s)
 		snprintf(out, size, "%s", name);
 }
 
-/* Why its next step has not begun for a while, or NULL. */
+/* Why a step has not begun for a while, or stands still; or NULL. */
 static const char *
 held_up_by(const struct job *job)
 {
 	for (size_t i = 0; i < job->nsteps && !job_over(job); i++)
-		if (job->steps[i].state == STEP_WAITING &&
+		if ((job->steps[i].state == STEP_WAITING ||
+		    job->steps[i].state == STEP_RUNNING) &&
 		    job->steps[i].awaits != NULL)
 			return job->steps[i].awaits;
 	return NULL;

@@ -1,5 +1,6 @@
 /* A host's lists of changed blocks. */
 #include "core/base/ranges.h"
+#include "tests/lib/rangetext.h"
 #include "tests/lib/unit.h"
 
 enum { K64 = 65536, M4 = 4 << 20 };
@@ -16,8 +17,8 @@ static int
 read_first(struct ranges *r, const char *text)
 {
 	struct ranges data;
-	int rc =
-	    ranges_read(r, &data, &(struct ranges){ .v = NULL }, text, NULL);
+	int rc = ranges_read(r, &data, &(struct ranges){ .v = NULL },
+	    RANGETEXT(text), NULL);
 
 	ranges_free(&data);
 	return rc;
@@ -52,10 +53,13 @@ a_hole_counts_once_and_only_where_data_was(void **state)
 
 	(void)state;
 	assert_int_equal(ranges_read(&r, &first,
-			     &(struct ranges){ .v = had, .n = 3 }, holes, NULL),
+			     &(struct ranges){ .v = had, .n = 3 },
+			     RANGETEXT(holes), NULL),
 	    0);
 	expect(&r, sent, 3);
-	assert_int_equal(ranges_read(&r, &second, &first, holes, NULL), 0);
+	assert_int_equal(ranges_read(&r, &second, &first, RANGETEXT(holes),
+			     NULL),
+	    0);
 	assert_int_equal(r.n, 0);
 	expect(&first, left, 2);
 	expect(&second, left, 2);
@@ -86,12 +90,13 @@ checksums_give_the_blocks_that_differ(void **state)
 	struct ranges r;
 
 	(void)state;
-	assert_int_equal(ranges_compare(&r, "9000000\na\nb\nc\nend\n",
-			     "5000000\na\nx\nend\n", NULL),
+	assert_int_equal(ranges_compare(&r,
+			     RANGETEXT("9000000\na\nb\nc\nend\n"),
+			     RANGETEXT("5000000\na\nx\nend\n"), NULL),
 	    0);
 	expect(&r, want, 1);
-	assert_int_equal(ranges_compare(&r, "9000000\na\nb\nend\n",
-			     "9000000\na\nb\nend\n", NULL),
+	assert_int_equal(ranges_compare(&r, RANGETEXT("9000000\na\nb\nend\n"),
+			     RANGETEXT("9000000\na\nb\nend\n"), NULL),
 	    -1);
 	ranges_free(&r);
 }
@@ -112,6 +117,34 @@ a_union_is_merged_and_clipped(void **state)
 	expect(&r, want, 2);
 }
 
+/* It would be taken for a shorter copy, and all the rest sent again. */
+static void
+a_broken_list_of_the_copy_is_refused(void **state)
+{
+	struct ranges r;
+
+	(void)state;
+	assert_int_equal(ranges_compare(&r,
+			     RANGETEXT("9000000\na\nb\nc\nend\n"),
+			     RANGETEXT("9000000\na\n"), NULL),
+	    -1);
+	ranges_free(&r);
+}
+
+static void
+widened_ranges_are_whole_chunks_within_the_disk(void **state)
+{
+	const struct range want[] = { { 0, 2 << 20 }, { M4, 5000000 - M4 } };
+	struct ranges r;
+
+	(void)state;
+	assert_int_equal(read_first(&r,
+			     "5000000\n70000 1\n2000000 1\n4999999 1\nend\n"),
+	    0);
+	ranges_widen(&r, 1 << 20);
+	expect(&r, want, 2);
+}
+
 int
 main(void)
 {
@@ -120,6 +153,9 @@ main(void)
 		cmocka_unit_test(a_union_is_merged_and_clipped),
 		cmocka_unit_test(a_hole_counts_once_and_only_where_data_was),
 		cmocka_unit_test(broken_lists_are_refused),
+		cmocka_unit_test(a_broken_list_of_the_copy_is_refused),
+		cmocka_unit_test(
+		    widened_ranges_are_whole_chunks_within_the_disk),
 		cmocka_unit_test(checksums_give_the_blocks_that_differ),
 	};
 

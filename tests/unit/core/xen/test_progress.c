@@ -216,6 +216,23 @@ test_unforeseen(void **state)
 	assert_true(why[0] != '\0');
 }
 
+static void
+test_waiting(void **state)
+{
+	static const char begins[] = "xendeck-waiting: it is \033locked\n";
+	static const char ends[] = "xendeck-waiting:\n";
+	struct progress p;
+
+	(void)state;
+	progress_init(&p);
+	progress_feed(&p, begins, strlen(begins));
+	assert_non_null(strstr(p.waits, "locked"));
+	assert_null(strchr(p.waits, '\033'));
+	progress_feed(&p, ends, strlen(ends));
+	assert_string_equal(p.waits, "");
+	assert_int_equal(p.nwords, 0);
+}
+
 int
 main(void)
 {
@@ -226,6 +243,7 @@ main(void)
 		cmocka_unit_test(test_warnings_stay),
 		cmocka_unit_test(test_moments),
 		cmocka_unit_test(test_words),
+		cmocka_unit_test(test_waiting),
 		cmocka_unit_test(test_unforeseen),
 	};
 

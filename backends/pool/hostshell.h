@@ -1,0 +1,45 @@
+#ifndef BACKENDS_HOSTSHELL_H
+#define BACKENDS_HOSTSHELL_H
+
+#include "backends/step/tool.h"
+
+/* A shell on a host that has the drivers, and lasts as long as the step. It
+ * runs one operation at a time: see serve() in host.sh. */
+
+enum { HOSTSHELL_MARK = 33 };
+
+struct hostshell;
+
+struct hostshell_request {
+	const char *const *words;
+	const char *input; /* or NULL */
+	bool insist;       /* a cancel waits for it */
+	int64_t stall_ms;
+	/* It is called when only the slow part of a change is left. Or NULL. */
+	void (*on_slow)(void *arg);
+	void *arg;
+};
+
+/* One of that host that is alive and has no request; or NULL. */
+struct hostshell *hostshell_idle(const char *host);
+/* A text that no answer contains, for the command of a new shell. */
+void hostshell_draw_mark(char mark[HOSTSHELL_MARK]);
+/* NULL and why. */
+struct hostshell *hostshell_start(const char *host, const char *mark,
+    const char *const *argv, struct err *err);
+
+/* Each request is followed by hostshell_finish, which reports any failure. */
+void hostshell_send(struct hostshell *s, const struct hostshell_request *r);
+/* The answer's next line without its newline, until the next call; NULL after
+ * the last, or after a failure. */
+const char *hostshell_line(struct hostshell *s);
+bool hostshell_is_answering(const struct hostshell *s);
+/* Drops the rest of the answer. -1 unless the operation has succeeded; the kind
+ * is ERR_UNREACHABLE if the answer was lost. */
+int hostshell_finish(struct hostshell *s, struct err *err);
+/* Instead of that, if the answer is no longer wanted. */
+void hostshell_abandon(struct hostshell *s);
+
+void hostshell_end_all(void);
+
+#endif

@@ -1,0 +1,25 @@
+#!/bin/bash
+# A VM's disk is a thick LV with an SSD cache (lvconvert --type cache). It is a volume of
+# the host's own group like any other, so a backup and a move with disks must be planned.
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+
+# The fields are those that LVM 2.03.16 prints for such a volume.
+mv "$tmp/alpha/bin/lvs" "$tmp/lvs"
+cat >"$tmp/alpha/bin/lvs" <<X
+#!/bin/sh
+answer=\$("$tmp/lvs" "\$@") || exit
+printf '%s\n' "\$answer" | sed '/alpha|root|/s/Vwi-a-tz--|pool|50|vg-alpha||/Cwi-aoC---|[fast_cpool]|12.00|vg-alpha|[root_corig]|/'
+X
+sed 's/|2097152|0|/|2097152|1048576|/' tests/fixtures/storage/thin >"$tmp/vgs"
+ln -sf "$tmp/vgs" "$tmp/alpha/bin/vgs"
+chmod +x "$tmp/alpha/bin/lvs" "$tmp/vgs"
+
+deck 0 c backup create db --dry-run
+deck 0 c move db --to beta --with-disks --dry-run
+
+# Stopped, it cannot start on beta, so the refusal names what takes its disks there.
+stop_all alpha
+deck 4 c move db --to beta --with-disks --dry-run
+says err 'xendeck relocate db --to beta'
+exit $bad

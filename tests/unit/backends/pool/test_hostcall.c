@@ -1,0 +1,182 @@
+/* Requests to a host's lasting shell, with the real drivers on this machine. */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backends/config/confread.h"
+#include "backends/pool/hostcall.h"
+#include "backends/step/files.h"
+#include "core/base/mem.h"
+#include "tests/lib/unit.h"
+
+static struct conf conf;
+static struct taskrun t;
+static char top[] = "/tmp/hostcall.XXXXXX";
+
+static const char *
+path_of(const char *name)
+{
+	return taskrun_text(&t, "%s/%s", top, name);
+}
+
+static void
+put(const char *name, const char *text)
+{
+	assert_int_equal(files_write(path_of(name), text, strlen(text), NULL),
+	    0);
+}
+
+/* The host's xl is that script. */
+static void
+set_xl(const char *script)
+{
+	put("xl", taskrun_text(&t, "#!/bin/sh\n%s\n", script));
+	assert_int_equal(tool_run(TOOL_ARGV("chmod", "+x", path_of("xl")), NULL,
+			     NULL, 0, NULL),
+	    0);
+}
+
+static const char *
+ask(const char *op, const char *word, struct err *err)
+{
+	return hostcall(&t, "h", TOOL_ARGV(op, word), err);
+}
+
+static int
+setup(void **state)
+{
+	static const char text[] =
+	    "clusters = ( { name = \"c\"; hosts = ( { name = \"h\"; "
+	    "transport = \"local\"; sudo = \"no\"; } ); } );";
+	struct conf_errors errors;
+	int rc;
+
+	(void)state;
+	conf_init(&conf);
+	conf_errors_init(&errors);
+	rc = confread_text("test", text, strlen(text), &conf, &errors);
+	conf_errors_free(&errors);
+	t = (struct taskrun){ .conf = &conf, .state = top, .args = "\n" };
+	if (rc != 0 || mkdtemp(top) == NULL)
+		return -1;
+	tool_catch_signals();
+	return setenv("PATH", taskrun_text(&t, "%s:/usr/bin:/bin", top), 1);
+}
+
+static int
+teardown(void **state)
+{
+	(void)state;
+	hostshell_end_all();
+	arena_free(&t.mem);
+	conf_free(&conf);
+	return files_remove_tree(top, NULL);
+}
+
+static void
+words_and_input_stay_text(void **state)
+{
+	static const char odd[] = " a\\nb\\c\n$(id) '\"* \\\n";
+	const char *bytes = taskrun_text(&t, "%zu", strlen(odd));
+
+	(void)state;
+	assert_non_null(hostcall_with(&t, "h",
+	    TOOL_ARGV("define", path_of(odd), bytes),
+	    (struct hostcall_how){ .input = odd }, NULL));
+	assert_int_equal(access(path_of(odd), F_OK), 0);
+	assert_string_equal(taskrun_text(&t, "%s\n",
+				ask("cat", path_of(odd), NULL)),
+	    odd);
+	put("unended", "one\n\ntwo");
+	assert_string_equal(ask("cat", path_of("unended"), NULL), "one\n\ntwo");
+}
+
+/* An operation's parent is a subshell, whose parent is the lasting one. */
+#define SHELL_PID "$(cut -d ' ' -f 4 /proc/$PPID/stat)"
+
+static void
+a_failure_has_its_own_words_and_keeps_the_shell(void **state)
+{
+	const char *shell;
+	struct err err;
+
+	(void)state;
+	set_xl("echo " SHELL_PID "; echo a warning >&2; [ $2 = 1 ] || "
+	       "{ printf 'no such domain' >&2; exit 3; }");
+	shell = ask("pause", "1", NULL);
+	assert_null(ask("pause", "2", &err));
+	assert_string_equal(err.msg, "h: no such domain");
+	assert_int_equal(err.kind, ERR_FAILED);
+	assert_string_equal(ask("pause", "1", NULL), shell);
+}
+
+static void
+an_operation_cannot_read_the_next_request(void **state)
+{
+	(void)state;
+	set_xl("cat; echo done");
+	assert_string_equal(ask("pause", "1", NULL), "done");
+}
+
+static void
+half_an_answer_is_a_failure_and_a_new_shell_follows(void **state)
+{
+	(void)state;
+	set_xl("echo half; [ $2 = 1 ] || kill -KILL " SHELL_PID);
+	assert_null(ask("pause", "2", NULL));
+	assert_string_equal(ask("pause", "1", NULL), "half");
+}
+
+static void
+a_hung_operation_is_unknown_and_its_answer_never_arrives(void **state)
+{
+	const struct hostcall_how briefly = { .more_ms = 100 - TOOL_STALL_MS };
+	struct err err;
+
+	(void)state;
+	set_xl("echo $2; [ $2 = 1 ] || exec sleep 600");
+	assert_null(hostcall_with(&t, "h", TOOL_ARGV("pause", "2"), briefly,
+	    &err));
+	assert_int_equal(err.kind, ERR_UNREACHABLE);
+	assert_string_equal(ask("pause", "1", NULL), "1");
+}
+
+static void
+another_volume_of_that_name_is_not_removed(void **state)
+{
+	const char *path = path_of("disk.img"), *look;
+
+	(void)state;
+	set_xl("true");
+	put("xenstore-ls", "#!/bin/sh\n");
+	assert_int_equal(tool_run(TOOL_ARGV("chmod", "+x",
+				      path_of("xenstore-ls")),
+			     NULL, NULL, 0, NULL),
+	    0);
+	put("disk.img", "data");
+	look = hostcall(&t, "h", TOOL_ARGV("look", path, "raw"), NULL);
+	assert_string_equal(hostcall(&t, "h",
+				TOOL_ARGV("remove_alone", path, "1"), NULL),
+	    look);
+	assert_int_equal(access(path, F_OK), 0);
+	assert_string_equal(ask("remove_alone", path, NULL), "absent");
+	assert_int_equal(access(path, F_OK), -1);
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(words_and_input_stay_text),
+		cmocka_unit_test(
+		    a_failure_has_its_own_words_and_keeps_the_shell),
+		cmocka_unit_test(an_operation_cannot_read_the_next_request),
+		cmocka_unit_test(
+		    half_an_answer_is_a_failure_and_a_new_shell_follows),
+		cmocka_unit_test(
+		    a_hung_operation_is_unknown_and_its_answer_never_arrives),
+		cmocka_unit_test(another_volume_of_that_name_is_not_removed),
+	};
+
+	return cmocka_run_group_tests(tests, setup, teardown);
+}
