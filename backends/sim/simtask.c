@@ -9,6 +9,7 @@
 
 #include "backends/sim/simbackup.h"
 #include "backends/sim/simdef.h"
+#include "core/commands/taskstep.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
 #include "core/storage/backup.h"
@@ -456,41 +457,64 @@ update(const struct simtask *t)
 	return 1;
 }
 
-/* The other steps only handle data. */
-static const struct {
-	const char *name;
-	int (*run)(const struct simtask *t);
-} steps[] = {
-	{ "list", list },
-	{ "create", create },
-	{ "clone", create },
-	{ "keep", keep },
-	{ "rename", move },
-	{ "remove", move },
-	{ "resize", resize },
-	{ "snapshot", snapshot },
-	{ "rollback", roll_back },
-	{ "open", open_backup },
-	{ "store", store },
-	{ "commit", commit },
-	{ "verify", maintain },
-	{ "boot", maintain },
-	{ "forget", maintain },
-	{ "prune", prune },
-	{ "extract", read_backup },
-	{ "get_files", read_backup },
-	{ "key", read_backup },
-	{ "template_publish", add_template },
-	{ "template_delete", delete_template },
-	{ "switch", hand_over },
-	{ "migrate", migrate },
-	{ REPLICATE_ROUND, replicate },
-	{ REPLICATE_PROMOTE, change_role },
-	{ REPLICATE_DEMOTE, change_role },
-	{ REPLICATE_DROP, drop_replica },
-	{ "update_empty", update },
-	{ TASK_CLEAN, clean },
-};
+static int
+run(const struct simtask *t, enum taskstep_id id)
+{
+	switch (id) {
+	case TASKSTEP_LIST: return list(t);
+	case TASKSTEP_CREATE:
+	case TASKSTEP_CLONE: return create(t);
+	case TASKSTEP_KEEP: return keep(t);
+	case TASKSTEP_RENAME:
+	case TASKSTEP_REMOVE: return move(t);
+	case TASKSTEP_RESIZE: return resize(t);
+	case TASKSTEP_SNAPSHOT: return snapshot(t);
+	case TASKSTEP_ROLLBACK: return roll_back(t);
+	case TASKSTEP_TEMPLATE_PUBLISH: return add_template(t);
+	case TASKSTEP_TEMPLATE_DELETE: return delete_template(t);
+	case TASKSTEP_OPEN: return open_backup(t);
+	case TASKSTEP_STORE: return store(t);
+	case TASKSTEP_COMMIT: return commit(t);
+	case TASKSTEP_VERIFY:
+	case TASKSTEP_FORGET:
+	case TASKSTEP_BOOT: return maintain(t);
+	case TASKSTEP_PRUNE: return prune(t);
+	case TASKSTEP_EXTRACT:
+	case TASKSTEP_GET_FILES:
+	case TASKSTEP_KEY: return read_backup(t);
+	case TASKSTEP_SWITCH: return hand_over(t);
+	case TASKSTEP_MIGRATE: return migrate(t);
+	case TASKSTEP_REPLICATE: return replicate(t);
+	case TASKSTEP_PROMOTE:
+	case TASKSTEP_DEMOTE: return change_role(t);
+	case TASKSTEP_REPLICA_DROP: return drop_replica(t);
+	case TASKSTEP_UPDATE_EMPTY: return update(t);
+	case TASKSTEP_CLEAN: return clean(t);
+	case TASKSTEP_PREPARE:
+	case TASKSTEP_COPY:
+	case TASKSTEP_PATCH:
+	case TASKSTEP_IDENTITY:
+	case TASKSTEP_SNAPSHOT_CHECK:
+	case TASKSTEP_DISCARD_NEW:
+	case TASKSTEP_TEMPLATE_BUILD:
+	case TASKSTEP_SNAPSHOT_VM:
+	case TASKSTEP_PRECOPY:
+	case TASKSTEP_CATCH_UP:
+	case TASKSTEP_COPY_CLAIM:
+	case TASKSTEP_COPY_UPDATE:
+	case TASKSTEP_COPY_RETIRE:
+	case TASKSTEP_COPY_SETTLE:
+	case TASKSTEP_UPDATE_MARK:
+	case TASKSTEP_UPDATE_RUN:
+	case TASKSTEP_UPDATE_REBOOT:
+	case TASKSTEP_UPDATE_CHECK:
+	case TASKSTEP_UPDATE_RETURN:
+	case TASKSTEP_UPDATE_REPORT:
+	case TASKSTEP_RESUME:
+	case TASKSTEP_SETTLE: break; /* the demo has neither data nor records */
+	}
+	return 0;
+}
 
 int
 simtask_run(struct simworld *w, uint32_t host, char *const *argv,
@@ -499,16 +523,19 @@ simtask_run(struct simworld *w, uint32_t host, char *const *argv,
 	struct simtask t = { w, host, w->hosts[host].cluster, argv[0], NULL,
 		out };
 	struct buf args;
-	int status = 0;
+	const struct taskstep *step;
+	struct err err;
+	int status = 1;
 
 	simstore_stock(w);
 	buf_init(&args, (size_t)2 * TASK_MAX);
 	while (*++argv != NULL)
 		buf_printf(&args, "%s\n", *argv);
 	t.args = args.p;
-	for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++)
-		if (strcmp(steps[i].name, t.name) == 0)
-			status = steps[i].run(&t);
+	if ((step = taskstep_check(t.name, t.args, &err)) != NULL)
+		status = run(&t, taskstep_id(step));
+	else
+		buf_printf(out, "%s\n", err.msg);
 	buf_free(&args);
 	return status;
 }

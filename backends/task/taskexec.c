@@ -1,4 +1,4 @@
-/* The table of storage steps, and the start of the process that runs one. */
+/* The code of each storage step, and the start of the process that runs one. */
 #include "backends/task/taskexec.h"
 
 #include <locale.h>
@@ -10,6 +10,7 @@
 #include "backends/backup/backups.h"
 #include "backends/backup/boottest.h"
 #include "backends/os/groupdir.h"
+#include "backends/pool/hostshell.h"
 #include "backends/pool/snapshots.h"
 #include "backends/replica/handover.h"
 #include "backends/replica/livemove.h"
@@ -25,85 +26,90 @@
 #include "backends/task/recovery.h"
 #include "backends/task/templates.h"
 #include "backends/task/volumes.h"
-#include "core/pools/copies.h"
-#include "core/pools/replicate.h"
+#include "core/commands/task.h"
+#include "core/commands/taskstep.h"
 
 enum {
 	EXIT_UNKNOWN = 255, /* the job engine takes it as it does a signal */
 	RETRY_MS = 2000,
 };
 
-static const struct row {
-	const char *name;
-	taskrun_step *run;
-	bool retried; /* once, since a fault may be brief */
-} rows[] = {
-	{ "list", listing_step, false },
-	{ "prepare", image_step_prepare, false },
-	{ "create", volumes_step_create, false },
-	{ "copy", volumes_step_copy, false },
-	{ "clone", volumes_step_clone, false },
-	{ "keep", volumes_step_keep, false },
-	{ "patch", patch_step, false },
-	{ "identity", identity_step, false },
-	{ "snapshot_check", snapshots_check, false },
-	{ "rename", volumes_step_rename, false },
-	{ "remove", volumes_step_remove, false },
-	{ "resize", volumes_step_resize, false },
-	{ "snapshot", volumes_step_snapshot, false },
-	{ "rollback", volumes_step_rollback, false },
-	{ "template_build", templates_step_build, false },
-	{ "template_publish", templates_step_publish, false },
-	{ "template_delete", templates_step_delete, false },
-	{ "open", backups_step_open, false },
-	{ "snapshot_vm", snapshots_step_take, false },
-	{ "store", backups_step_store, false },
-	{ "commit", backups_step_commit, false },
-	{ "verify", backups_step_verify, false },
-	{ "prune", backups_step_prune, false },
-	{ "forget", backups_step_forget, false },
-	{ "extract", backups_step_extract, false },
-	{ "get_files", backups_step_get, false },
-	{ "key", backups_step_key, false },
-	{ "precopy", mirror_step_precopy, false },
-	{ "catch_up", mirror_step_catch_up, false },
-	{ "switch", handover_step_switch, false },
-	{ "migrate", livemove_step, false },
-	{ REPLICATE_ROUND, replica_step_round, false },
-	{ REPLICATE_PROMOTE, replica_step_promote, false },
-	{ REPLICATE_DEMOTE, replica_step_demote, false },
-	{ REPLICATE_DROP, replica_step_drop, false },
-	{ COPIES_CLAIM, record_step_claim, false },
-	{ COPIES_UPDATE, record_step_update, false },
-	{ COPIES_RETIRE, record_step_retire, false },
-	{ COPIES_SETTLE, recovery_step_arrival, false },
-	{ "update_mark", hostupdate_step_mark, false },
-	{ "update_run", hostupdate_step_run, false },
-	{ "update_reboot", hostupdate_step_reboot, false },
-	{ "discard_new", newdisk_step_discard, true },
-	{ "boot", boottest_step, false },
-	{ TASK_RESUME, snapshots_step_resume, false },
-	{ TASK_SETTLE, recovery_step_settle, true },
-	{ TASK_CLEAN, recovery_step_clean, true },
-};
+/* NULL: tui/cli/update_steps.c runs it, as it needs a session. */
+static taskrun_step *
+code_of(enum taskstep_id id)
+{
+	switch (id) {
+	case TASKSTEP_LIST: return listing_step;
+	case TASKSTEP_PREPARE: return image_step_prepare;
+	case TASKSTEP_CREATE: return volumes_step_create;
+	case TASKSTEP_COPY: return volumes_step_copy;
+	case TASKSTEP_CLONE: return volumes_step_clone;
+	case TASKSTEP_KEEP: return volumes_step_keep;
+	case TASKSTEP_PATCH: return patch_step;
+	case TASKSTEP_IDENTITY: return identity_step;
+	case TASKSTEP_SNAPSHOT_CHECK: return snapshots_check;
+	case TASKSTEP_RENAME: return volumes_step_rename;
+	case TASKSTEP_REMOVE: return volumes_step_remove;
+	case TASKSTEP_RESIZE: return volumes_step_resize;
+	case TASKSTEP_SNAPSHOT: return volumes_step_snapshot;
+	case TASKSTEP_ROLLBACK: return volumes_step_rollback;
+	case TASKSTEP_DISCARD_NEW: return newdisk_step_discard;
+	case TASKSTEP_TEMPLATE_BUILD: return templates_step_build;
+	case TASKSTEP_TEMPLATE_PUBLISH: return templates_step_publish;
+	case TASKSTEP_TEMPLATE_DELETE: return templates_step_delete;
+	case TASKSTEP_OPEN: return backups_step_open;
+	case TASKSTEP_SNAPSHOT_VM: return snapshots_step_take;
+	case TASKSTEP_STORE: return backups_step_store;
+	case TASKSTEP_COMMIT: return backups_step_commit;
+	case TASKSTEP_VERIFY: return backups_step_verify;
+	case TASKSTEP_PRUNE: return backups_step_prune;
+	case TASKSTEP_FORGET: return backups_step_forget;
+	case TASKSTEP_EXTRACT: return backups_step_extract;
+	case TASKSTEP_GET_FILES: return backups_step_get;
+	case TASKSTEP_KEY: return backups_step_key;
+	case TASKSTEP_BOOT: return boottest_step;
+	case TASKSTEP_PRECOPY: return mirror_step_precopy;
+	case TASKSTEP_CATCH_UP: return mirror_step_catch_up;
+	case TASKSTEP_SWITCH: return handover_step_switch;
+	case TASKSTEP_MIGRATE: return livemove_step;
+	case TASKSTEP_REPLICATE: return replica_step_round;
+	case TASKSTEP_PROMOTE: return replica_step_promote;
+	case TASKSTEP_DEMOTE: return replica_step_demote;
+	case TASKSTEP_REPLICA_DROP: return replica_step_drop;
+	case TASKSTEP_COPY_CLAIM: return record_step_claim;
+	case TASKSTEP_COPY_UPDATE: return record_step_update;
+	case TASKSTEP_COPY_RETIRE: return record_step_retire;
+	case TASKSTEP_COPY_SETTLE: return recovery_step_arrival;
+	case TASKSTEP_UPDATE_MARK: return hostupdate_step_mark;
+	case TASKSTEP_UPDATE_RUN: return hostupdate_step_run;
+	case TASKSTEP_UPDATE_REBOOT: return hostupdate_step_reboot;
+	case TASKSTEP_RESUME: return snapshots_step_resume;
+	case TASKSTEP_SETTLE: return recovery_step_settle;
+	case TASKSTEP_CLEAN: return recovery_step_clean;
+	case TASKSTEP_UPDATE_EMPTY:
+	case TASKSTEP_UPDATE_CHECK:
+	case TASKSTEP_UPDATE_RETURN:
+	case TASKSTEP_UPDATE_REPORT: break;
+	}
+	return NULL;
+}
 
 static int
 run(struct taskrun *t, const char *name, struct err *err)
 {
-	for (const struct row *r = rows; r < rows + sizeof rows / sizeof *r;
-	     r++) {
-		if (strcmp(r->name, name) != 0)
-			continue;
-		if (r->run(t, err) == 0)
-			return 0;
-		if (!r->retried || err->kind == ERR_UNREACHABLE ||
-		    tool_sleep(RETRY_MS, NULL) != 0)
-			return -1;
-		return r->run(t, err);
-	}
-	return err_set(err, ERR_FAILED,
-	    "another version of xendeck planned this job; run its command "
-	    "again");
+	const struct taskstep *step = taskstep_check(name, t->args, err);
+	taskrun_step *code = step != NULL ? code_of(taskstep_id(step)) : NULL;
+
+	if (step == NULL)
+		return -1;
+	if (code == NULL)
+		return err_set(err, ERR_FAILED, "%s is no storage step", name);
+	if (code(t, err) == 0)
+		return 0;
+	if (!step->retried || err->kind == ERR_UNREACHABLE ||
+	    tool_sleep(RETRY_MS, NULL) != 0)
+		return -1;
+	return code(t, err);
 }
 
 static void
@@ -154,6 +160,7 @@ taskexec_run(const struct conf *conf, const char *state, char *const *argv)
 	t.args = args.p;
 	set_up(&t);
 	rc = run(&t, argv[0], &err);
+	hostshell_end_all();
 	/* Another administrator's console may run the next step. */
 	groupdir_share(taskrun_directory(&t), NULL, 0);
 	fflush(stdout);

@@ -9,6 +9,7 @@
 #include "core/base/units.h"
 #include "core/base/utf8.h"
 #include "core/commands/task.h"
+#include "core/commands/taskstep.h"
 #include "core/xen/defread.h"
 
 enum {
@@ -103,14 +104,10 @@ preview_words(char out[PREVIEW_WORDS], const struct step *s,
 static bool
 runs_here(const struct request *r)
 {
-	static const char *const names[] = { "prepare", "template_build",
-		"template_publish", "template_delete", "open", "commit",
-		"verify", "prune", "forget", "extract", "get_files", "key" };
+	const struct taskstep *step =
+	    r->op == REQ_TASK ? taskstep_named(r->arg2) : NULL;
 
-	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-		if (r->op == REQ_TASK && same(r->arg2, names[i]))
-			return true;
-	return r->op == REQ_DEF_NOTE;
+	return step != NULL ? step->here : r->op == REQ_DEF_NOTE;
 }
 
 const char *

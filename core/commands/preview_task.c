@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/commands/task.h"
+#include "core/commands/taskstep.h"
 #include "core/config/poolkind.h"
 
 static bool
@@ -110,77 +111,80 @@ put_clean(struct buf *out, const char *args)
 }
 
 static void
-put_snapshot(struct buf *out, const char *args)
+put_tool(struct buf *out, enum taskstep_id id, const char *args)
 {
-	buf_puts(out, driver_for(args, "path")->snapshot);
+	switch (id) {
+	case TASKSTEP_PREPARE: put_prepare(out, args); break;
+	case TASKSTEP_CREATE: put_create(out, args); break;
+	case TASKSTEP_COPY:
+	case TASKSTEP_IDENTITY: put_copy(out, args); break;
+	case TASKSTEP_CLONE:
+	case TASKSTEP_SNAPSHOT:
+		buf_puts(out, driver_for(args, "path")->snapshot);
+		break;
+	case TASKSTEP_KEEP:
+	case TASKSTEP_RENAME:
+		buf_puts(out, driver_for(args, "path")->rename);
+		break;
+	case TASKSTEP_PATCH: buf_puts(out, "dd ...; cksum"); break;
+	case TASKSTEP_REMOVE:
+		buf_puts(out, driver_for(args, "path")->remove);
+		break;
+	case TASKSTEP_RESIZE: put_resize(out, args); break;
+	case TASKSTEP_ROLLBACK:
+		buf_puts(out, driver_for(args, "path")->rollback);
+		break;
+	case TASKSTEP_SNAPSHOT_VM:
+		buf_puts(out, driver_for(args, "snap_of")->snapshot);
+		break;
+	case TASKSTEP_STORE:
+	case TASKSTEP_COMMIT: buf_puts(out, "borg create ..."); break;
+	case TASKSTEP_VERIFY: buf_puts(out, "borg check ..."); break;
+	case TASKSTEP_PRUNE:
+	case TASKSTEP_FORGET: buf_puts(out, "borg delete ..."); break;
+	case TASKSTEP_EXTRACT:
+		buf_puts(out, "borg extract --stdout ...");
+		break;
+	case TASKSTEP_GET_FILES: buf_puts(out, "borg mount ..."); break;
+	case TASKSTEP_KEY: buf_puts(out, "borg key export ..."); break;
+	case TASKSTEP_BOOT: buf_puts(out, "xl create ..."); break;
+	case TASKSTEP_CLEAN: put_clean(out, args); break;
+	case TASKSTEP_LIST:
+	case TASKSTEP_SNAPSHOT_CHECK:
+	case TASKSTEP_DISCARD_NEW:
+	case TASKSTEP_TEMPLATE_BUILD:
+	case TASKSTEP_TEMPLATE_PUBLISH:
+	case TASKSTEP_TEMPLATE_DELETE:
+	case TASKSTEP_OPEN:
+	case TASKSTEP_PRECOPY:
+	case TASKSTEP_CATCH_UP:
+	case TASKSTEP_SWITCH:
+	case TASKSTEP_MIGRATE:
+	case TASKSTEP_REPLICATE:
+	case TASKSTEP_PROMOTE:
+	case TASKSTEP_DEMOTE:
+	case TASKSTEP_REPLICA_DROP:
+	case TASKSTEP_COPY_CLAIM:
+	case TASKSTEP_COPY_UPDATE:
+	case TASKSTEP_COPY_RETIRE:
+	case TASKSTEP_COPY_SETTLE:
+	case TASKSTEP_UPDATE_MARK:
+	case TASKSTEP_UPDATE_EMPTY:
+	case TASKSTEP_UPDATE_RUN:
+	case TASKSTEP_UPDATE_REBOOT:
+	case TASKSTEP_UPDATE_CHECK:
+	case TASKSTEP_UPDATE_RETURN:
+	case TASKSTEP_UPDATE_REPORT:
+	case TASKSTEP_RESUME:
+	case TASKSTEP_SETTLE: break;
+	}
 }
-
-static void
-put_snapshots(struct buf *out, const char *args)
-{
-	buf_puts(out, driver_for(args, "snap_of")->snapshot);
-}
-
-static void
-put_rename(struct buf *out, const char *args)
-{
-	buf_puts(out, driver_for(args, "path")->rename);
-}
-
-static void
-put_remove(struct buf *out, const char *args)
-{
-	buf_puts(out, driver_for(args, "path")->remove);
-}
-
-static void
-put_rollback(struct buf *out, const char *args)
-{
-	buf_puts(out, driver_for(args, "path")->rollback);
-}
-
-/* Each row has a function or one command. */
-static const struct row {
-	const char *step;
-	void (*put)(struct buf *out, const char *args);
-	const char *command;
-} rows[] = {
-	{ "prepare", .put = put_prepare },
-	{ "create", .put = put_create },
-	{ "copy", .put = put_copy },
-	{ "resize", .put = put_resize },
-	{ TASK_CLEAN, .put = put_clean },
-	{ "clone", .put = put_snapshot },
-	{ "snapshot", .put = put_snapshot },
-	{ "snapshot_vm", .put = put_snapshots },
-	{ "rename", .put = put_rename },
-	{ "keep", .put = put_rename },
-	{ "patch", .command = "dd ...; cksum" },
-	{ "identity", .put = put_copy },
-	{ "remove", .put = put_remove },
-	{ "rollback", .put = put_rollback },
-	{ "store", .command = "borg create ..." },
-	{ "commit", .command = "borg create ..." },
-	{ "verify", .command = "borg check ..." },
-	{ "prune", .command = "borg delete ..." },
-	{ "forget", .command = "borg delete ..." },
-	{ "extract", .command = "borg extract --stdout ..." },
-	{ "get_files", .command = "borg mount ..." },
-	{ "key", .command = "borg key export ..." },
-	{ "boot", .command = "xl create ..." },
-};
 
 void
 preview_task_tool(struct buf *out, const struct request *r)
 {
-	const struct row *row = rows, *end = rows + sizeof rows / sizeof *rows;
+	const struct taskstep *step = taskstep_named(r->arg2);
 
-	while (row < end && strcmp(row->step, r->arg2) != 0)
-		row++;
-	if (row == end)
-		return;
-	if (row->put != NULL)
-		row->put(out, r->body);
-	else
-		buf_puts(out, row->command);
+	if (step != NULL)
+		put_tool(out, taskstep_id(step), r->body);
 }

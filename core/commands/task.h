@@ -7,7 +7,7 @@
 /* A task is a run of storage steps in a plan that succeed or fail together,
  * followed by its recovery steps. Each step is a REQ_TASK: arg2 is its name,
  * the body its KEY=VALUE lines, and the value the task's token.
- * share/doc/internals/storage.md lists the steps. */
+ * taskstep.h lists the steps. */
 
 enum { TASK_MAX = 1 << 20, TASK_VALUE = 1024 };
 

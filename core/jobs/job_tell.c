@@ -7,6 +7,7 @@
 
 #include "core/base/units.h"
 #include "core/commands/task.h"
+#include "core/commands/taskstep.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/planner/reorg.h"
 
@@ -59,19 +60,11 @@ job_step_is_long(const struct job_step *s)
 		[REQ_CONNECT] = true,
 		[REQ_PACEMAKER] = true,
 		[REQ_FENCE] = true };
-	static const char *const tasks[] = { "prepare", "create", "copy",
-		"clone", "template_build", "open", "snapshot_vm", "store",
-		"verify", "prune", "extract", "boot", "precopy", "catch_up",
-		"switch", "update_empty", "update_run", "update_reboot",
-		"update_check", "update_return", "replicate", "promote",
-		"get_files" };
 	const struct request *r = &s->plan.req;
+	const struct taskstep *step =
+	    r->op == REQ_TASK ? taskstep_named(r->arg2) : NULL;
 
-	for (size_t i = 0; i < sizeof tasks / sizeof tasks[0]; i++)
-		if (r->op == REQ_TASK && r->arg2 != NULL &&
-		    strcmp(r->arg2, tasks[i]) == 0)
-			return true;
-	return ops[r->op];
+	return step != NULL ? step->slow : ops[r->op];
 }
 
 /* A title begins with a verb in the imperative. */

@@ -59,6 +59,9 @@ run(struct fixture *f, const char *host, const char *const *words)
 	char **argv = argvcopy_new(words);
 	int status;
 
+	argv = argvcopy_add(argv, "host=any");
+	argv = argvcopy_add(argv, "token=1");
+	argv = argvcopy_add(argv, "thin=-");
 	buf_clear(&f->out);
 	status = simtask_run(f->w, simworld_host(f->w, host), argv, &f->out);
 	argvcopy_free(argv);
@@ -90,7 +93,20 @@ a_volume_is_seen_by_the_hosts_of_its_pool(void **state)
 	assert_true(lists(f, "zeisig\tvolume\t/dev/ssd/new\t1024\tthin\t"));
 	assert_false(lists(f, "spatz\tvolume\t/dev/ssd/new"));
 	assert_true(lists(f, "spatz\tvolume\t/dev/drbd/by-res/new"));
-	assert_int_equal(RUN(f, "adler", "create", "path=/dev/ssd/new"), 1);
+	assert_int_equal(RUN(f, "adler", "create", "path=/dev/ssd/new", "kb=1"),
+	    1);
+}
+
+static void
+an_unknown_step_or_a_missing_key_fails(void **state)
+{
+	struct fixture *f = *state;
+
+	assert_int_equal(RUN(f, "adler", "polish", "path=/dev/vgs/web1"), 1);
+	assert_non_null(strstr(f->out.p, "another version of xendeck"));
+	assert_int_equal(RUN(f, "adler", "resize", "path=/dev/vgs/web1"), 1);
+	assert_string_equal(f->out.p,
+	    "the step resize lacks its value for kb\n");
 }
 
 static void
@@ -123,9 +139,9 @@ backups_are_dated_and_pruned(void **state)
 	struct fixture *f = *state;
 
 	STEP(f, "adler", "open", "token=1", "def_host=adler",
-	    "def=/etc/xen/web1.cfg");
+	    "def=/etc/xen/web1.cfg", "vm=web1");
 	STEP(f, "adler", "store", "token=1", "vdev=xvda",
-	    "origin=/dev/vgs/web1");
+	    "origin=/dev/vgs/web1", "vm=web1");
 	STEP(f, "adler", "commit", "token=1", "vm=web1", "consistency=crash");
 	assert_true(lists(f, "\tchosen\tberlin\tweb1\t20260131T120000Z\n"));
 	assert_true(lists(f, "\tdef\tname = \"web1\"\n"));
@@ -168,6 +184,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_volume_is_seen_by_the_hosts_of_its_pool),
+		TEST(an_unknown_step_or_a_missing_key_fails),
 		TEST(a_rollback_undoes_growth_and_uses_the_snapshot_up),
 		TEST(a_snapshot_follows_its_renamed_origin),
 		TEST(backups_are_dated_and_pruned),
