@@ -216,7 +216,16 @@ find_newline(const struct hostshell *s)
 	return memchr(s->unread.p + s->taken, '\n', s->unread.len - s->taken);
 }
 
-/* The mark follows the last line directly if that has no newline. */
+/* It follows the last line directly if that has no newline. A damaged file may
+ * put NUL bytes before it. */
+static char *
+find_mark(const struct hostshell *s, const char *line, char *end)
+{
+	while (end > line && end[-1] != '\0')
+		end--;
+	return strstr(end, s->mark);
+}
+
 const char *
 hostshell_line(struct hostshell *s)
 {
@@ -229,7 +238,7 @@ hostshell_line(struct hostshell *s)
 	line = s->unread.p + s->taken;
 	*newline = '\0';
 	s->taken = (size_t)(newline + 1 - s->unread.p);
-	if ((mark = strstr(line, s->mark)) == NULL)
+	if ((mark = find_mark(s, line, newline)) == NULL)
 		return line;
 	s->state = ANSWERED;
 	s->status = (int)strtol(mark + strlen(s->mark), NULL, 10);

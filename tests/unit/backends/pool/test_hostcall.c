@@ -89,6 +89,8 @@ words_and_input_stay_text(void **state)
 	    odd);
 	put("unended", "one\n\ntwo");
 	assert_string_equal(ask("cat", path_of("unended"), NULL), "one\n\ntwo");
+	assert_int_equal(files_write(path_of("zeros"), "a\0\0", 3, NULL), 0);
+	assert_string_equal(ask("cat", path_of("zeros"), NULL), "a");
 }
 
 /* An operation's parent is a subshell, whose parent is the lasting one. */
