@@ -13,6 +13,12 @@
 /* The database, for the child that writes and for verbs that read. Whatever
  * fails is one sentence about the journal in err. */
 
+/* Of a row of `job`: it is a round of replication that has succeeded. */
+#define JOURNAL_DB_IS_ROUND \
+	"(job.state = 'done' AND (SELECT min(op = 'task' AND arg2 IN" \
+	" ('replicate', 'resume', 'clean')) AND max(arg2 = 'replicate')" \
+	" FROM step WHERE step.job = job.key))"
+
 struct journal_db {
 	sqlite3 *db;        /* NULL: not open */
 	char *path;

@@ -22,10 +22,8 @@ used_bytes(struct journal_db *d, int64_t *bytes, struct err *err)
 /* The keys of the oldest that ended before ?1. With ?3, only rounds of
  * replication that succeeded. */
 #define OLDEST \
-	"(SELECT key FROM job j WHERE ended_ms > 0 AND ended_ms < ?1 AND" \
-	" (NOT ?3 OR (state = 'done' AND (SELECT min(op = 'task' AND arg2 IN" \
-	" ('replicate', 'resume', 'clean')) AND max(arg2 = 'replicate')" \
-	" FROM step WHERE job = j.key))) ORDER BY ended_ms, id LIMIT ?2)"
+	"(SELECT key FROM job WHERE ended_ms > 0 AND ended_ms < ?1 AND" \
+	" (NOT ?3 OR " JOURNAL_DB_IS_ROUND ") ORDER BY ended_ms, id LIMIT ?2)"
 
 /* Drops those; how many, -1. The steps show which jobs they are, so the jobs
  * are noted first. */

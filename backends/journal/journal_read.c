@@ -171,6 +171,8 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	"  (step.vm = f.vm AND job.id > f.since" \
 	"  OR step.uuid = f.uuid AND f.uuid <> ''))" \
 	"  OR " goal " || ' ' GLOB '* ' || ?3 || ' *')" \
+	" AND (?5 OR NOT (" JOURNAL_DB_IS_ROUND " AND EXISTS (SELECT 1 FROM step" \
+	"  WHERE step.job = job.key AND instr(body, char(10) || 'scheduled='))))" \
 	" ORDER BY id DESC LIMIT ?4"
 
 int
@@ -179,9 +181,9 @@ journal_db_read(struct journal_db *d, const struct ledger_filter *f,
 {
 	sqlite3_stmt *st = journal_db_prepare(d, err,
 	    d->version >= JOURNAL_DB_GOAL ? SELECT_JOBS("goal", "partly") :
-	    SELECT_JOBS("NULL", "0"), "sisi", f->key, f->since_ms, f->word,
+	    SELECT_JOBS("NULL", "0"), "sisii", f->key, f->since_ms, f->word,
 	    (int64_t)(f->limit > 0 && f->limit < READ_MAX ? f->limit :
-		READ_MAX));
+		READ_MAX), (int64_t)(f->rounds || f->key != NULL));
 	int rc = -1;
 
 	while (st != NULL && (rc = journal_db_step(d, st, err)) == 1) {

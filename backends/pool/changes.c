@@ -16,11 +16,15 @@ changes_mark(struct taskrun *t, const char *host, const char *path,
     const char *mark, struct err *err)
 {
 	const char *percent = taskrun_text(t, "%d", t->conf->snapshot_percent);
+	const char *answer = hostcall_with(t, host,
+	    TOOL_ARGV("track", path, mark, percent), HOSTCALL_INSIST, err);
 
-	return hostcall_with(t, host, TOOL_ARGV("track", path, mark, percent),
-		   HOSTCALL_INSIST, err) != NULL ?
-	    0 :
-	    -1;
+	if (answer == NULL)
+		return -1;
+	if (strcmp(answer, "marked") != 0)
+		return err_set(err, ERR_FAILED, "%s did not create %s", host,
+		    mark);
+	return 0;
 }
 
 static const char *
@@ -61,7 +65,7 @@ changes_grain(struct taskrun *t, const char *host, const char *path,
 	const char *answer;
 	int64_t bytes;
 
-	if (!pooldriver_of(path)->chunks)
+	if (!pooldriver_of(path)->chunks || taskrun_has(t, "zeroed"))
 		return RANGES_GRAIN;
 	if ((answer = hostcall(t, host, TOOL_ARGV("grain", path), err)) == NULL)
 		return -1;

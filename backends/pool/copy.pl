@@ -1,13 +1,14 @@
 # Both ends of a copy between hosts, which rangecopy.c directs. It needs only
 # perl-base. Direct I/O is essential: dom0's cache does not see what guests write.
 #
-# send [COMMAND...] reads lines of LETTER A B [PATH], and writes frames to the
+# send TAG [COMMAND...] reads lines of LETTER A B [PATH], and writes frames to the
 # command, or else to standard output:
 #   d INDEX BYTES PATH    the disk that the next lines are about
 #   w OFFSET LENGTH       copy that range
 #   z OFFSET LENGTH       the same, unless it is all zeros
 #   s 0 0                 make all durable, and close the disks; ranges must not overlap before it
-# receive PATH... applies the frames, and answers each with its letter.
+# receive TAG PATH... applies the frames, and answers each with its letter.
+# The tag, NAME=VALUE, is for those who look for the process or its command.
 use strict;
 use Fcntl qw(O_RDONLY O_RDWR O_DIRECT);
 use IO::Handle;
@@ -131,4 +132,6 @@ sub receive_frames {
 	}
 }
 
-shift eq "send" ? send_frames(@ARGV) : receive_frames(@ARGV);
+my ($end, $tag, @words) = @ARGV;
+%ENV = (%ENV, split /=/, $tag, 2);
+$end eq "send" ? send_frames(@words) : receive_frames(@words);

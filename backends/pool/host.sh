@@ -8,12 +8,30 @@ umask 077
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL=C LVM_SUPPRESS_FD_WARNINGS=1
 tab='	'
+newline='
+'
 
 die() {
 	printf '%s\n' "$1" >&2
 	exit 1
 }
 need() { command -v "$1" >/dev/null || die "$1 is missing on the host; install the package $2"; }
+
+# FUNCTION SEPARATOR TEXT: calls it with the fields of each line. That needs no
+# process, nor a system call for each byte as read does.
+# shellcheck disable=SC2086 # it splits
+each_row() {
+	row_function=$1 row_separator=$2 IFS=$newline
+	set -f
+	for row in $3; do
+		row=$row$row_separator IFS=$row_separator
+		set -- $row
+		unset IFS
+		"$row_function" "$@"
+	done
+	unset IFS
+	set +f
+}
 
 # PATH: sets driver, as pooldriver_of does. A LUN is an LV on its server.
 choose_driver() {
@@ -49,18 +67,37 @@ vacant() { ! exists "$1" || die "$1 exists already"; }
 
 is_drbd() { [ "${1%/*}" = /dev/drbd/by-res ]; }
 
-# PATH [PREFIX]: whether a VM has it, with a format that matches PREFIX.
-# xenstore-ls escapes bytes in the notation of coreutils' printf.
+# PATH: whether it is a snapshot that stays from one round or backup to the next.
+is_mark() { case ${1##*/} in xdrep.* | xdbase.*) ;; *) return 1 ;; esac }
+
+# LINE of xenstore-ls, which escapes bytes in the notation of coreutils' printf.
+# shellcheck disable=SC3013 # dash and busybox have -ef
+take_backend() {
+	case ${1%% *} in */params) ;; *) return 0 ;; esac
+	params=${1#* = \"}
+	params=${params%\"*}
+	backing=/${params#*/}
+	case $backing in *\\*) backing=$(env printf %b "$backing") || die 'cannot resolve the attached disks' ;; esac
+	if [ "$backing" = "$sought" ] || [ "$backing" -ef "$sought" ]; then
+		attached_as="$attached_as ${params%%/*}"
+	fi
+}
+
+# PATH: whether a VM has it. attached_as gets the formats that stand before the path.
 is_attached() {
+	sought=$1 attached_as=
 	[ -e /proc/xen ] || command -v xl >/dev/null || return 1 # a storage server
 	backends=$(xenstore-ls -f /local/domain/0) || die 'cannot read xenstore'
 	if is_drbd "$1"; then
 		case $backends in *"/params = \"${1##*/}\""* | *"/params = \"drbd:${1##*/}\""*) return 0 ;; esac
 	fi
-	real=$(readlink -m -- "$1") || die "cannot resolve $1"
-	attached=$(printf '%s\n' "$backends" | sed -nE "s,^[^ ]*/params = \"(${2:-[^/]*})(/.*)\".*,\\2,p" |
-	    xargs -rd '\n' printf '%b\0' | xargs -r0 readlink -m --) || die 'cannot resolve the attached disks'
-	printf '%s\n' "$attached" | grep -qxF -- "$real"
+	each_row take_backend "$newline" "$backends"
+	[ -n "$attached_as" ]
+}
+
+is_raw() { # PATH
+	is_attached "$1" || return 0
+	case $attached_as in *qcow:* | *qcow2:* | *vhd:* | *qed:*) die "$1 is not raw; add it to the VM's definition" ;; esac
 }
 
 idle() {
@@ -72,6 +109,11 @@ idle() {
 # PATH [IDENTITY]: removes it, unless it is another volume or has a dependant. Either
 # way, it answers as "look" does afterwards.
 remove_alone() {
+	if [ $# = 1 ] && is_mark "$1"; then
+		answer=$(drive_if_needed remove_mark "$1") || exit 1
+		[ -z "$answer" ] || { printf '%s\n' "$answer" && return; }
+	fi
+	lock_pool "$1"
 	answer=$(drive look "$1" raw) || exit 1
 	identity=${answer#*"$tab"*"$tab"} dependant=${answer##*"$tab"}
 	identity=${identity%%"$tab"*}
@@ -82,6 +124,14 @@ remove_alone() {
 	idle "$1"
 	drive remove "$1"
 	drive look "$1" raw
+}
+
+# PATH SNAPSHOT PERCENT: prints "marked" if the snapshot is there afterwards. A mark
+# has a new name.
+track() {
+	is_mark "$2" || vacant "$2"
+	drive track "$@" >&2
+	if [ -e "$2" ] || exists "$2"; then echo marked; fi
 }
 
 size_of() { # PATH FORMAT
@@ -96,7 +146,7 @@ each_pair() { # COMMAND (PATH SNAPSHOT)...
 		shift 2
 	done
 }
-prepare_snapshot() { drive_if_needed prepare_snapshot "$1"; }
+prepare_snapshot() { is_mark "$2" || drive_if_needed prepare_snapshot "$1"; }
 take_snapshot() { lock_pool "$1" "$2" && drive snapshot "$1" "$2" "$percent"; }
 
 # DOMID pause|run PERCENT (PATH SNAPSHOT)...: all waits and questions come before
@@ -150,15 +200,15 @@ boot_test() {
 # Input: lines of TYPE:LOCATION, after those of image:FORMAT:PATH for the files
 # whose names do not tell their format.
 list() {
+	raw_files=$newline # definitions call these raw, whatever their names say
 	! command -v vgs >/dev/null || lvm_list
 	while IFS= read -r pool; do
 		case $pool in
 		dir:* | qcow2:*) file_list "${pool%%:*}" "${pool#*:}" ;;
 		zfs:* | drbd:* | iscsi:*) "${pool%%:*}_list" "${pool#*:}" ;;
 		definitions:*)
-			[ -d "${pool#*:}" ] || continue
-			file_volumes "${pool#*:}" 'deleted.*.disabled'
-			file_volumes "${pool#*:}" '*.~[0-9]*~'
+			file_volumes_if_any "${pool#*:}" 'deleted.*.disabled'
+			file_volumes_if_any "${pool#*:}" '*.~[0-9]*~'
 			;;
 		image:raw:*) raw_files=$raw_files${pool#*:*:}$newline ;;
 		image:*) pool=${pool#*:} && file_describe "${pool#*:}" "${pool%%:*}" ;;
@@ -177,13 +227,13 @@ operate() {
 		;;
 	esac
 	case $op in
-	create | remove | remove_alone | grow | shrink | look) lock_pool "$1" ;;
+	create | remove | grow | shrink | look) lock_pool "$1" ;;
 	cow | snapshot | track | rename | rollback) lock_pool "$1" "$2" ;;
 	esac
 	case $op in
 	look | grow | headroom | grain) drive "$op" "$@" ;;
 	create) vacant "$1" && drive create "$@" ;;
-	cow | snapshot | track) vacant "$2" && drive "$op" "$@" ;;
+	cow | snapshot) vacant "$2" && drive "$op" "$@" ;;
 	remove) ! exists "$1" || { idle "$1" && drive remove "$1"; } ;;
 	rename) # the other host of a pair may be ahead
 		exists "$1" || ! exists "$2" || exit 0
@@ -194,13 +244,12 @@ operate() {
 	release) idle "$1" && drive_if_needed release "$@" ;;
 	rollback) idle "$1" && idle "$2" && drive rollback "$@" ;;
 	adopt) for path; do drive_if_needed adopt "$path"; done ;;
-	is_raw) ! is_attached "$1" '[^/]*qcow2?:|[^/]*vhd:|[^/]*qed:' || die "$1 is not raw; add it to the VM's definition" ;;
 	borg_version) ! command -v borg >/dev/null || borg --version ;;
 	cat) cat -- "$1" ;;
 	pause | unpause | destroy) xl "$op" "$1" ;;
 	read | write | copy | nbd | sum) "data_$op" "$@" ;;
 	drbd_node | drbd_finish | iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
-	idle | remove_alone | size_of | snapshot_all | read_into_borg | domain | await_domain | boot_test | list) "$op" "$@" ;;
+	idle | is_raw | remove_alone | track | size_of | snapshot_all | read_into_borg | domain | await_domain | boot_test | list) "$op" "$@" ;;
 	changes | sums | names | rename_open | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
 	record_get | record_put | record_remove) "$op" "$@" ;;
 	boot_id | update | update_mark | update_note | apt_holder | restart) "$op" "$@" ;;

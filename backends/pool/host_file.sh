@@ -1,10 +1,6 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154
 # The driver for a directory of files. The caller names the format: a guest can
 # write a qcow2 header into its raw disk, so contents are never probed.
-
-newline='
-'
-raw_files=$newline # definitions call these raw, whatever their names say
 
 file_remove() { rm -- "$1" && sync "${1%/*}/"; }
 file_rename() { mv -T -- "$1" "$2" && sync "${2%/*}/"; }
@@ -69,6 +65,12 @@ file_volumes() {
 	files=$(find -L "$1/" -mindepth 1 -maxdepth 1 -type f -name "$2" ! -name "$(printf '*[\t\n]*')" -printf '%f\t%s\t%k\n') || exit 1
 	printf '%s\n' "$files" | directory=$1 awk -F '\t' 'NF {
 	    printf "volume\t%s/%s\t%.0f\t\t\t\t%s\n", ENVIRON["directory"], $1, int($2 / 1024), $3 }'
+}
+
+file_volumes_if_any() { # DIRECTORY PATTERN
+	for first in "$1"/$2; do
+		[ ! -e "$first" ] || { file_volumes "$@" && return; }
+	done
 }
 
 # PATH FORMAT: the size that its guest sees, and every file below it.

@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154
 # The LVM driver, thick and thin. host.sh describes the operations.
 
 lvm_field() { lvs --noheadings -o "$1" "$2" | tr -d ' '; }
@@ -32,29 +32,55 @@ lvm_rollback() {
 	case $rows in *"|[${2##*/}]|"*) die "LVM has put the rollback off until $1 is next activated; do not start its VM before: lvchange --refresh $1" ;; esac
 }
 
-# The seventh attribute of a thin volume is "t". A cached volume has a pool and a
-# hidden origin too.
 lvm_rows() { # [-a] [VG]
 	lvs --noheadings --nosuffix --units k --separator '|' \
 	    -o vg_name,lv_name,lv_size,lv_attr,pool_lv,data_percent,vg_uuid,origin,lv_uuid "$@"
 }
 
+# FUNCTION ROWS: calls it for each LV, with its fields in the variables lv_*.
+each_lv() {
+	lv_function=$1
+	each_row take_lv '|' "$2"
+}
+
+# The seventh attribute of a thin volume is "t". A cached volume has a pool and a
+# hidden origin too.
+take_lv() {
+	lv_group=${1##* } lv_name=$2 lv_kib=${3%.*} lv_attr=$4 lv_pool=$5 lv_percent=${6:-0} lv_group_id=$7 lv_origin=$8 lv_id=$9
+	case $lv_attr in ??????t*) ;; *) lv_pool= ;; esac
+	case $lv_origin in \[*) lv_origin= ;; esac
+	"$lv_function"
+}
+
+find_lv() { [ "$lv_name" != "$sought" ] || found=yes kib=$lv_kib attr=$lv_attr pool=$lv_pool origin=$lv_origin id=$lv_id; }
+
+find_dependant() {
+	[ "$lv_origin" = "$sought" ] || return 0
+	[ -n "$lv_pool" ] && [ "$lv_pool" = "$pool" ] || dependant=/dev/$lv_group/$lv_name
+}
+
 # lvs fails alike for a missing LV and for a group that it cannot read, so this
 # lists the whole group. lvremove would take a dependant along.
 lvm_look() {
-	vg=${1#/dev/}
+	vg=${1#/dev/} sought=${1##*/} found=no dependant=
 	rows=$(lvm_rows "${vg%/*}") || exit 1
-	printf '%s\n' "$rows" | name=${1##*/} directory=${1%/*}/ awk -F '|' '
-	    $4 !~ /^......t/ { $5 = "" }
-	    $8 ~ /^\[/ { $8 = "" }
-	    $2 "" == ENVIRON["name"] { found = 1; kib = $3; attr = $4; pool = $5; origin = $8; id = $9 }
-	    $8 "" == ENVIRON["name"] { child[$2] = $5 }
-	    END {
-		if (!found) { print "absent"; exit }
-		for (lv in child) if (child[lv] == "" || child[lv] != pool) dependant = ENVIRON["directory"] lv
-		printf "present\t%.0f\t%s\t%s\t%s\t%s\n", kib * 1024, id, origin == "" ? "" : ENVIRON["directory"] origin,
-		    attr ~ /^....a...-.$/ ? "ok" : attr ~ /^....-/ ? "inactive" : "invalid", dependant
-	    }'
+	each_lv find_lv "$rows"
+	[ $found = yes ] || { echo absent && return; }
+	each_lv find_dependant "$rows"
+	case $attr in ????a???-?) state=ok ;; ????-*) state=inactive ;; *) state=invalid ;; esac
+	present $((kib * 1024)) "$id" "${origin:+${1%/*}/$origin}" $state "$dependant"
+}
+
+# PATH: removes it without a look first, and answers as lvm_look does afterwards. LVM
+# itself refuses one that is open. There is no answer for one that is inactive, or that
+# may have a classic snapshot, whose origin has a device NAME-real.
+lvm_remove_mark() {
+	for origin in /dev/mapper/*-xdrep.*-real /dev/mapper/*-xdbase.*-real; do
+		[ ! -e "$origin" ] || return 0
+	done
+	[ -e "$1" ] || return 0
+	lvm_remove "$1" >&2 || exit 1
+	if [ -e "$1" ]; then lvm_look "$1"; else echo absent; fi
 }
 
 lvm_exists() {
@@ -104,7 +130,7 @@ lvm_is_thin() {
 }
 
 lvm_snapshot() { # PATH SNAPSHOT PERCENT [CHUNK-SIZE]
-	if lvm_is_thin "$1"; then
+	if is_mark "$2" || lvm_is_thin "$1"; then
 		lvm_cow "$1" "$2"
 	else
 		lvm_unarchived "$2" lvcreate -qq -s ${4:+-c "$4"} -l "$3%ORIGIN" -n "${2##*/}" "$1"
@@ -132,21 +158,44 @@ lvm_adopt() {
 	esac
 }
 
+list_group() { printf 'pool\tlvm\t%s\t%s\t%s\t%s\t%s\n' "${1##* }" "${2%.*}" "${3%.*}" "$4" "$5"; }
+
+# Sets used to the KiB that lv_percent of the LV are. The 1 keeps "08" decimal.
+count_used() {
+	case $lv_percent in *.??) ;; *) lv_percent=$lv_percent.00 ;; esac
+	used=$((lv_kib * (${lv_percent%.*} * 100 + 1${lv_percent#*.} - 100) / 10000))
+}
+
+list_lv() {
+	path=/dev/$lv_group/$lv_name
+	count_used
+	case $lv_attr:$lv_name in
+	*:xdrbd.* | *:xdlun.*) ;;
+	t*)
+		case $lv_attr in ???????z*) zeroing= ;; *) zeroing=unzeroed ;; esac
+		printf 'pool\tthin\t%s\t%s\t%s\t%s\t%s\n' "$lv_group/$lv_name" "$lv_kib" $((lv_kib - used)) "$lv_group_id" "$zeroing"
+		;;
+	??????t*)
+		printf 'volume\t%s\t%s\t%s\t\t%s\t%s\n' "$path" "$lv_kib" "$lv_pool" "$lv_id" $used
+		thin_lvs="$thin_lvs$path:$lv_pool "
+		;;
+	*) printf 'volume\t%s\t%s\t\t%s\t%s\t0\n' "$path" "$lv_kib" "$lv_origin" "$lv_id" ;;
+	esac
+}
+
+list_origin() {
+	case $lv_origin:$lv_name in :* | *:xdrbd.* | *:xdlun.*) return 0 ;; esac
+	case $thin_lvs in *" /dev/$lv_group/$lv_origin:$lv_pool "*) kind=clone ;; *) kind=snapshot ;; esac
+	printf 'depends\t%s\t%s\t%s\n' "/dev/$lv_group/$lv_name" "/dev/$lv_group/$lv_origin" $kind
+}
+
 lvm_list() {
 	groups=$(vgs --noheadings --nosuffix --units k --separator '|' -o vg_name,vg_size,vg_free,vg_uuid,vg_locktype)
 	volumes=$(lvm_rows)
-	echo "$groups" | awk -F '|' 'NF { sub(/^ */, "")
-	    printf "pool\tlvm\t%s\t%.0f\t%.0f\t%s\t%s\n", $1, $2, $3, $4, $5 }'
-	echo "$volumes" | awk -F '|' '{ sub(/^ */, "") }
-	    $2 ~ /^xd(rbd|lun)\./ || !NF { next }
-	    $4 !~ /^......t/ { $5 = "" }
-	    $8 ~ /^\[/ { $8 = "" }
-	    $4 ~ /^t/ { printf "pool\tthin\t%s/%s\t%.0f\t%.0f\t%s\t%s\n", $1, $2, $3, $3 * (100 - $6) / 100, $7,
-	        $4 ~ /^.......z/ ? "" : "unzeroed"; next }
-	    { path = "/dev/" $1 "/" $2; pool[path] = $5; if ($8 != "") origin[path] = "/dev/" $1 "/" $8
-	      printf "volume\t%s\t%.0f\t%s\t%s\t%s\t%.0f\n", path, $3, $5, $5 == "" ? $8 : "", $9, $5 == "" ? 0 : $3 * $6 / 100 }
-	    END { for (path in origin) printf "depends\t%s\t%s\t%s\n", path, origin[path],
-	        pool[path] == "" || pool[path] != pool[origin[path]] ? "snapshot" : "clone" }'
+	thin_lvs=' '
+	each_row list_group '|' "$groups"
+	each_lv list_lv "$volumes"
+	each_lv list_origin "$volumes"
 }
 
 lvm_list_as() { # TYPE LOCATION VG: the group as another driver's pool

@@ -1,39 +1,60 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154
 # The LVM driver's change tracking. host.sh describes the operations.
 
 lvm_track() { lvm_snapshot "$1" "$2" "$3" 64k; } # PATH SNAPSHOT PERCENT
 
+name_lv() { printf '%s %s ' "$lv_name" $((lv_kib * 1024)); }
+
 lvm_names() {
 	vg=${1#/dev/}
 	rows=$(lvm_rows "${vg%/*}") || exit 1
-	printf '%s\n' "$rows" | awk -F '|' 'NF { printf "%s %.0f ", $2, $3 * 1024 }'
+	each_lv name_lv "$rows"
 }
 
-# PATH: sets the fields of its device-mapper table. A classic snapshot has its
-# origin, its store, "P" and its chunk size. A thin volume has its pool, its ID
+# TABLE of device-mapper: sets the fields of its first line. A classic snapshot has
+# its origin, its store, "P" and its chunk size. A thin volume has its pool, its ID
 # and any external origin.
-dm_table() {
-	table=$(dmsetup table "$1") || exit 1
-	read -r _ _ target first second third fourth _ <<-END
-	$table
+dm_fields() {
+	read -r _ length target first second third fourth _ <<-END
+	$1
 	END
+}
+
+dm_table() { # PATH
+	table=$(dmsetup table "$1") || exit 1
+	dm_fields "$table"
 }
 
 dm_name() { read -r mapping <"/sys/dev/block/$1/dm/name" && echo "$mapping"; } # MAJOR:MINOR
 
-lvm_changes() { # PATH BASE
-	dm_table "${2:-$1}"
-	case $target:$2 in
-	snapshot:?*) classic_changes "/dev/dm-${second#*:}" $((fourth * 512)) && lvm_headroom "$2" ;;
-	thin:?*)
+lvm_data() { # PATH
+	begin_changes "$1"
+	dm_table "$1"
+	if [ "$target" = thin ] && [ -z "$third" ]; then
+		thin_ranges "$first" thin_dump --dev-id "$second"
+	else
+		everything
+	fi
+}
+
+# PATH BASE. For several devices, dmsetup puts its name before each line.
+lvm_changes() {
+	[ -n "$2" ] || { lvm_data "$1"; return; }
+	tables=$(dmsetup table "$2" "$1") || exit 1
+	dm_fields "${tables#"$2: "}"
+	case $target in
+	snapshot)
+		begin_changes "$1"
+		classic_changes "/dev/dm-${second#*:}" $((fourth * 512)) && lvm_headroom "$2"
+		;;
+	thin)
 		base=$second pool=$first
-		dm_table "$1"
+		dm_fields "${tables##*"$1: "}"
 		[ "$target $first" = "thin $pool" ] || die "$1 is no longer in the thin pool of its snapshot"
+		begin_changes "$1" $((length * 512))
 		thin_ranges "$pool" thin_delta --snap1 "$base" --snap2 "$second"
 		;;
-	*:?*) die "$2 is not a snapshot" ;;
-	thin:) if [ -n "$third" ]; then everything; else thin_ranges "$first" thin_dump --dev-id "$second"; fi ;;
-	*) everything ;;
+	*) die "$2 is not a snapshot" ;;
 	esac
 }
 

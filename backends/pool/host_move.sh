@@ -5,13 +5,16 @@ everything() { echo "0 $disk_bytes"; }
 
 # PATH [BASE]: its size, each range that has changed since that snapshot, and
 # "end". Without a base, each range that may hold data. QEMU's emulated disks
-# write into dom0's cache.
+# write into dom0's cache, but no guest has a mark or a replica.
 changes() {
-	disk_bytes=$(size_of "$1" raw)
-	echo "$disk_bytes"
-	sync "$1"
+	is_mark "$1" || case ${1##*/} in replica.*..*) ;; *) sync "$1" ;; esac
 	drive changes "$1" "${2:-}" || exit 1
 	echo end
+}
+
+begin_changes() { # PATH [BYTES]
+	disk_bytes=${2:-$(size_of "$1" raw)} || exit 1
+	echo "$disk_bytes"
 }
 
 # PATH [OFFSET LENGTH]: its size or that length, the checksum of each 4 MiB, and
@@ -76,9 +79,10 @@ migrate_outcome() {
 	if [ -e "$XENDECK_GATE/passed" ]; then echo left; else echo stayed; fi
 }
 
-# TOKEN: ends the copy's processes here, which a broken link may have left.
+# TOKEN: ends the copy's processes here, which a broken link may have left. The
+# brackets keep grep from finding itself.
 end_copy() {
-	grep -lsxz "XENDECK_COPY=$1" /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null || true
+	grep -lsxz "XENDECK_[C]OPY=$1" /proc/[0-9]*/environ /proc/[0-9]*/cmdline | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null || true
 	rm -rf "${GATE_ROOT:-/var/lib/xendeck-migrate}/$1"
 }
 

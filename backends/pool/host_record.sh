@@ -1,60 +1,79 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154
 # The records of a host's copies: share/doc/internals/replication.md. Beside each
 # record, FILE.public has the lines that observers report. Tests set COPIES_DIR.
 
 records=${COPIES_DIR:-/var/lib/xendeck-copies}
 
+record_load() { # PATH: sets text, to "-" if the file is missing
+	text=-
+	[ -e "$1" ] || return 0
+	text=
+	while IFS= read -r line || [ -n "$line" ]; do text=$text$line$newline; done <"$1"
+}
+
+take_public() { case $1 in private*) ;; *) public=$public$1$newline ;; esac }
+
+record_filter() { # TEXT: sets public
+	public=
+	each_row take_public "$newline" "$1"
+}
+
 # FILE...: the name and the text of the first that exists, or "absent". A power
 # cut in record_put may have left its public part behind.
 record_get() {
 	for file; do
-		[ -e "$records/$file" ] || continue
-		grep -av '^private' "$records/$file" | cmp -s - "$records/$file.public" ||
-		    (record_lock "$file" "$(cksum <"$records/$file")" && record_publish "$file") || exit 1
-		echo "$file"
-		cat -- "$records/$file"
+		record_load "$records/$file"
+		[ "$text" != - ] || continue
+		record=$text
+		record_filter "$record"
+		record_load "$records/$file.public"
+		[ "$text" = "$public" ] || (record_republish "$file" "$record") || exit 1
+		printf '%s\n%s' "$file" "$record"
 		return
 	done
 	echo absent
 }
 
-# FILE SUM: locks the records, and fails unless that one still has this checksum,
-# or for "-" is missing.
+# FILE TEXT: locks the records, and fails unless that one still has this text.
 record_lock() {
 	trap '' HUP PIPE TERM
 	[ -d "$records" ] || { mkdir -p "$records" && chmod 755 "$records" && sync "$records/.."; }
 	cd "$records" || exit 1
 	exec 8<.
 	flock -w 120 8 || die "$records is locked"
-	sum=-
-	[ ! -e "$1" ] || sum=$(cksum <"$1")
-	[ "$sum" = "$2" ] || die 'another job has changed the record of this copy; try again'
+	record_load "$1"
+	[ "$text" = "$2" ] || die 'another job has changed the record of this copy; try again'
 }
 
-record_publish() { # FILE
-	grep -av '^private' "$1" >.public
-	chmod 644 .public
-	sync .public
-	mv -fT .public "$1.public"
+record_stage() { # FILE TEXT UMASK
+	[ -d .staged ] || mkdir .staged
+	(umask "$3" && printf %s "$2" >".staged/$1") || die "cannot write to $records"
 }
 
-# FILE SUM NEW-FILE NEW-SUM, with the new text on standard input.
-record_put() {
-	text=$(cat)
+record_install() { # STAGED-FILE...: in that order
+	sync "$@" && mv -f -t . "$@" && [ ! -e "$1" ] || die "cannot write to $records"
+}
+
+record_republish() { # FILE TEXT
 	record_lock "$1" "$2"
-	printf '%s\n' "$text" >.new
-	[ "$(cksum <.new)" = "$4" ] || die "cannot write to $records"
-	sync .new
-	mv -fT .new "$3"
-	record_publish "$3"
+	record_stage "$1.public" "$public" 022
+	record_install ".staged/$1.public"
+}
+
+record_put() { # FILE TEXT NEW-FILE NEW-TEXT
+	record_lock "$1" "$2"
+	record_filter "$4"
+	record_stage "$3" "$4" 077
+	record_stage "$3.public" "$public" 022
+	record_install ".staged/$3" ".staged/$3.public"
 	[ "$1" = "$3" ] || rm -f -- "$1.public" "$1"
 	sync .
 	echo written
 }
 
-record_remove() { # FILE SUM
+record_remove() { # FILE TEXT
 	record_lock "$1" "$2"
-	rm -f -- "$1.public" "$1"
+	rm -f -- "$1.public" "$1" ".staged/$1.public" ".staged/$1"
 	sync .
 	echo removed
 }

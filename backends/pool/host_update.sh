@@ -10,7 +10,7 @@ require_empty() {
 	[ -z "$guest" ] || die "$guest still runs there"
 }
 
-boot_id() { cat "${UPDATE_ROOT:-}/proc/sys/kernel/random/boot_id"; }
+boot_id() { read -r id <"${UPDATE_ROOT:-}/proc/sys/kernel/random/boot_id" && echo "$id"; }
 
 # HOSTNAME TEXT: writes the mark of an unfinished update; no text removes it.
 update_mark() {

@@ -6,10 +6,14 @@ dataset() { echo "${1#/dev/zvol/}"; }
 zfs_origin() { zfs get -Ho value origin "$(dataset "$1")"; }
 zfs_grow() { zfs set "volsize=$2K" "$(dataset "$1")"; }
 zfs_shrink() { zfs_grow "$@"; }
-zfs_create() { zfs create -s -V "$2K" "$(dataset "$1")" && await_device "$1"; }
 zfs_rename() { zfs rename "$(dataset "$1")" "$(dataset "$2")" && await_device "$2"; }
 zfs_rollback() { zfs rollback "$(zfs_origin "$2")" && zfs_remove "$2"; }
 zfs_snapshot() { zfs_cow "$1" "$2"; }
+
+zfs_create() { # PATH KIB BLOCK-SIZE
+	block=${3#-}
+	zfs create -s ${block:+-b "$block"} -V "$2K" "$(dataset "$1")" && await_device "$1"
+}
 
 # zfs fails alike for a missing volume and for a pool that is not imported.
 zfs_look() {
@@ -21,7 +25,7 @@ zfs_look() {
 
 await_device() {
 	for _ in $(seq 150); do
-		[ ! -b "$1" ] || return 0
+		[ ! -e "$1" ] || return 0
 		sleep 0.2
 	done
 	die "udev has not made $1"
@@ -79,15 +83,19 @@ zfs_remove() {
 	esac
 }
 
-# A pool that this host lacks is left out.
+# A pool that this host lacks is left out. A snapshot of a volume with a reservation
+# renews the part of that which is used up.
 zfs_list() {
 	command -v zfs >/dev/null || return 0
-	if ! rows=$(zfs list -Hp -d 1 -o name,type,used,available,volsize,guid,logicalreferenced,origin "$1" 2>&1); then
+	fields=name,type,used,available,volsize,guid,logicalreferenced,origin,refreservation,usedbyrefreservation,volblocksize,encryption
+	if ! rows=$(zfs list -Hp -d 1 -o $fields "$1" 2>&1); then
 		case $rows in *'does not exist'* | *'modules are not loaded'* | *'modules cannot be auto-loaded'*) return 0 ;; *) die "$rows" ;; esac
 	fi
 	printf '%s\n' "$rows" | awk -F '\t' '
-	    NR == 1 { printf "pool\tzfs\t%s\t%.0f\t%.0f\t\t\n", $1, ($3 + $4) / 1024, $4 / 1024 }
-	    $2 == "volume" { printf "volume\t/dev/zvol/%s\t%.0f\t\t\t%s\t%.0f\n", $1, $5 / 1024, $6, $7 / 1024
+	    { traits = $12 == "off" ? "" : "encrypted" }
+	    NR == 1 { printf "pool\tzfs\t%s\t%.0f\t%.0f\t\t%s\n", $1, ($3 + $4) / 1024, $4 / 1024, traits }
+	    $2 == "volume" { printf "volume\t/dev/zvol/%s\t%.0f\t\t\t%s\t%.0f\t%.0f\t%s\t%s%s\n", $1, $5 / 1024, $6, $7 / 1024,
+	            ($9 - $10) / 1024, $11, traits, ($9 > 0 ? " reserved" : "")
 	        if (sub(/@.*/, "", $8)) printf "depends\t/dev/zvol/%s\t/dev/zvol/%s\tclone\n", $1, $8 }'
 }
 
@@ -102,6 +110,7 @@ zfs_names() {
 # reaches to the end.
 zfs_changes() (
 	need zstream zfsutils-linux
+	begin_changes "$1"
 	base=
 	[ -z "$2" ] || base=$(zfs_origin "$2") || exit 1
 	case ${1##*/} in

@@ -8,6 +8,7 @@
 #include "backends/observe/link.h"
 #include "backends/os/argvcopy.h"
 #include "backends/ssh/sshbatch.h"
+#include "core/base/quote.h"
 #include "core/config/poolkind.h"
 
 extern const char connect_sh[], host_drbd_sh[], host_iscsi_sh[], host_lvm_sh[],
@@ -106,6 +107,19 @@ hostcall_command(struct taskrun *t, const char *host, const char *const *words,
 	return ssh;
 }
 
+/* As one line, it needs no further shell to decode it after the login. */
+const char *
+hostcall_script(struct taskrun *t, const char *text, const char *lead)
+{
+	struct buf line;
+
+	buf_init(&line, TOOL_OUTPUT_MAX);
+	quote_as_line(&line, text, lead);
+	text = arena_strdup(&t->mem, line.p);
+	buf_free(&line);
+	return text;
+}
+
 static char **
 command_for(struct taskrun *t, const char *host, const char *const *words,
     struct err *err)
@@ -115,9 +129,12 @@ command_for(struct taskrun *t, const char *host, const char *const *words,
 		host_drbd_sh, host_iscsi_sh, host_lvm_sh, host_lvm_changes_sh,
 		host_file_sh, host_zfs_sh, host_data_sh, host_move_sh,
 		host_record_sh, host_update_sh, host_lock_sh, host_sh);
-	char **there = add_words(argvcopy_new(TOOL_ARGV("sh", "-c", script,
-				     "xendeck-host")),
-	    t, NULL, words);
+	char **there =
+	    add_words(argvcopy_new(TOOL_ARGV("sh", "-c",
+			  taskrun_text(t, "eval \"$(printf %%b '%s')\"",
+			      hostcall_script(t, script, "\\0")),
+			  "xendeck-host")),
+		t, NULL, words);
 	char **argv =
 	    hostcall_command(t, host, (const char *const *)there, err);
 

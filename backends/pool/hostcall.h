@@ -14,6 +14,10 @@
 char **hostcall_command(struct taskrun *t, const char *host,
     const char *const *words, struct err *err);
 
+/* A script for such a command, as quote_as_line writes it. */
+const char *
+hostcall_script(struct taskrun *t, const char *text, const char *lead);
+
 /* For an operation that streams data, in a shell of its own. Call tool_free in
  * any case. */
 int hostcall_start(struct tool *tool, struct taskrun *t, const char *host,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "backends/pool/changes.h"
+#include "backends/pool/hostcall.h"
 #include "backends/pool/hostpair.h"
 #include "backends/pool/mover.h"
 #include "core/base/mem.h"
@@ -14,14 +15,17 @@ enum { PIECE = 1 << 20, SLOW_PIECE = 128 << 10, SLOW_KB_S = 4096 };
 
 extern const char copy_pl[];
 
-/* The variable lets the task's last step find the process. */
+/* The token lets the task's last step find the process. */
 static const char *const *
 command_for(struct taskrun *t, const char *end, const char *const *words)
 {
+	const char *script = taskrun_text(t,
+	    "eval('%s' =~ s/\\\\(...)/chr oct $1/ger); die $@ if $@",
+	    hostcall_script(t, copy_pl, "\\"));
+
 	return hostpair_join(t,
-	    TOOL_ARGV("sh", "-c",
-		"XENDECK_COPY=$0 LC_ALL=C exec perl -e \"$@\"",
-		taskrun_arg(t, "token"), copy_pl, end),
+	    TOOL_ARGV("perl", "-e", script, end,
+		taskrun_text(t, "XENDECK_COPY=%s", taskrun_arg(t, "token"))),
 	    words);
 }
 

@@ -1,4 +1,4 @@
-/* Every change compares the record's checksum on the host first. So of two jobs
+/* Every change compares the record's text on the host first. So of two jobs
  * with different journals only one succeeds. */
 #include "backends/replica/record.h"
 
@@ -11,7 +11,7 @@
 #include "backends/pool/hostcall.h"
 #include "core/base/hash.h"
 
-static const char absent[] = "-"; /* as the checksum */
+static const char absent[] = "-"; /* as the text */
 
 static struct uuid
 uuid_of(struct taskrun *t)
@@ -47,8 +47,7 @@ parse(struct record *x, const char *answer, struct err *err)
 		    "%s did not report its record of %s", x->host, x->r.vm);
 	x->found = true;
 	x->file = arena_strndup(&x->t->mem, answer, n);
-	text = taskrun_text(x->t, "%s\n", answer + n + 1);
-	cksum_text(x->sum, text, strlen(text));
+	x->text = text = taskrun_text(x->t, "%s\n", answer + n + 1);
 	if (copyrecord_read(&x->r, &x->t->mem, &text) > 0)
 		return 0;
 	return err_set(err, ERR_FAILED,
@@ -65,11 +64,11 @@ record_read(struct record *out, struct taskrun *t, const char *host,
 	const char *vm = taskrun_arg(t, "about"), *answer;
 	const struct uuid uuid = uuid_of(t);
 
-	*out = (struct record){
-		.t = t, .host = host, .file = file_of(t, vm, &uuid)
-	};
+	*out = (struct record){ .t = t,
+		.host = host,
+		.file = file_of(t, vm, &uuid),
+		.text = absent };
 	copyrecord_init(&out->r, vm, &uuid);
-	memcpy(out->sum, absent, sizeof absent);
 	answer = hostcall_with(t, host,
 	    TOOL_ARGV("record_get", out->file,
 		file_of(t, vm, &(struct uuid){ { 0 } })),
@@ -80,11 +79,11 @@ record_read(struct record *out, struct taskrun *t, const char *host,
 }
 
 static int
-change(struct record *x, const char *const *words, const char *input,
-    const char *expected, struct err *err)
+change(struct record *x, const char *const *words, const char *expected,
+    struct err *err)
 {
-	const char *answer = hostcall_with(x->t, x->host, words,
-	    (struct hostcall_how){ .input = input, .insist = true }, err);
+	const char *answer =
+	    hostcall_with(x->t, x->host, words, HOSTCALL_INSIST, err);
 
 	if (answer == NULL)
 		return -1;
@@ -98,7 +97,6 @@ int
 record_write(struct record *x, struct err *err)
 {
 	const char *file = file_of(x->t, x->r.vm, &x->r.uuid);
-	char sum[CKSUM_TEXT];
 	struct buf text;
 	int rc = 0;
 
@@ -106,29 +104,28 @@ record_write(struct record *x, struct err *err)
 	if (copyrecord_write(&text, &x->r) != 0)
 		rc = err_set(err, ERR_FAILED, "the record of %s is too long",
 		    x->r.vm);
-	cksum_text(sum, text.p, text.len);
-	if (rc == 0 && strcmp(sum, x->sum) != 0)
+	if (rc == 0 && strcmp(text.p, x->text) != 0)
 		rc = change(x,
-		    TOOL_ARGV("record_put", x->file, x->sum, file, sum), text.p,
+		    TOOL_ARGV("record_put", x->file, x->text, file, text.p),
 		    "written", err);
+	if (rc == 0) {
+		x->found = true;
+		x->file = file;
+		x->text = arena_strdup(&x->t->mem, text.p);
+	}
 	buf_free(&text);
-	if (rc != 0)
-		return -1;
-	x->found = true;
-	x->file = file;
-	memcpy(x->sum, sum, sizeof sum);
-	return 0;
+	return rc;
 }
 
 int
 record_remove(struct record *x, struct err *err)
 {
 	if (x->found &&
-	    change(x, TOOL_ARGV("record_remove", x->file, x->sum), NULL,
-		"removed", err) != 0)
+	    change(x, TOOL_ARGV("record_remove", x->file, x->text), "removed",
+		err) != 0)
 		return -1;
 	x->found = false;
-	memcpy(x->sum, absent, sizeof absent);
+	x->text = absent;
 	return 0;
 }
 

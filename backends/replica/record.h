@@ -2,7 +2,6 @@
 #define BACKENDS_RECORD_H
 
 #include "backends/step/taskrun.h"
-#include "core/base/cksum.h"
 #include "core/model/copyrecord.h"
 
 /* A host's record of the task's VM, which the arguments `about` and `copy_uuid`
@@ -14,8 +13,7 @@ struct record {
 	bool found;
 	struct copyrecord r; /* empty if it was not found */
 	/* As the host has it. */
-	const char *file;
-	char sum[CKSUM_TEXT];
+	const char *file, *text;
 };
 
 int record_read(struct record *out, struct taskrun *t, const char *host,

@@ -323,17 +323,9 @@ copy_changes(struct round *r, struct err *err)
 static int
 seal(struct round *r, struct err *err)
 {
-	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
-		struct look v;
-
-		if (changes_mark(r->t, r->target, d->r.copy, d->twin, err) !=
-			0 ||
-		    volume_look(&v, r->t, r->target, d->twin, "raw", err) != 0)
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		if (changes_mark(r->t, r->target, d->r.copy, d->twin, err) != 0)
 			return -1;
-		if (!v.present)
-			return err_set(err, ERR_FAILED, "%s did not create %s",
-			    r->target, d->twin);
-	}
 	return 0;
 }
 

@@ -63,6 +63,19 @@ quote_argv(struct buf *out, const char *const argv[])
 }
 
 int
+quote_as_line(struct buf *out, const char *text, const char *lead)
+{
+	int rc = 0;
+
+	for (; rc == 0 && *text != '\0'; text++)
+		if (strchr("\n!'\\", *text) != NULL)
+			rc = buf_printf(out, "%s%03o", lead, (unsigned)*text);
+		else
+			rc = buf_add(out, text, 1);
+	return rc;
+}
+
+int
 quote_for_login(struct buf *out, const char *const argv[])
 {
 	struct buf line;
@@ -75,11 +88,8 @@ quote_for_login(struct buf *out, const char *const argv[])
 		return quote_argv(out, argv);
 	}
 	rc = buf_puts(out, "exec sh -c 'eval \"exec $(printf %b \"$1\")\"' sh '");
-	for (const char *s = line.p; rc == 0 && *s != '\0'; s++)
-		if (strchr("\n!'\\", *s) != NULL)
-			rc = buf_printf(out, "\\0%03o", (unsigned)*s);
-		else
-			rc = buf_add(out, s, 1);
+	if (rc == 0)
+		rc = quote_as_line(out, line.p, "\\0");
 	buf_free(&line);
 	return rc != 0 ? rc : buf_puts(out, "'");
 }

@@ -12,7 +12,11 @@ enum { QUOTE_MAX = 32 * 1024 };
  * reserved word. -1 when out is full. */
 int quote_argv(struct buf *out, const char *const argv[]);
 
-/* The same for a login shell, which may be csh: there a newline or '!' does not
+/* Appends the text with each byte that quotes or a login shell would mistake as
+ * `lead` and three octal digits. */
+int quote_as_line(struct buf *out, const char *text, const char *lead);
+
+/* As quote_argv, for a login shell, which may be csh: there a newline or '!' does not
  * survive single quotes. */
 int quote_for_login(struct buf *out, const char *const argv[]);
 

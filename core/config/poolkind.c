@@ -26,7 +26,8 @@ static const struct pooldriver zfs = { .title = "ZFS",
 	.remove = "zfs destroy ...",
 	.snapshot = "zfs snapshot ...",
 	.remove_snapshot = "zfs destroy ...",
-	.rollback = "zfs rollback ..." };
+	.rollback = "zfs rollback ...",
+	.unreserve = "zfs set refreservation=none" };
 
 /* A snapshot is one of the LV below the resource. */
 static const struct pooldriver drbd = { .title = "DRBD",

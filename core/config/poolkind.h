@@ -30,6 +30,8 @@ struct pooldriver {
 		const char *words, *size_option, *size_unit;
 	} create, create_sparse, resize;
 	const char *rename, *remove, *snapshot, *remove_snapshot, *rollback;
+	/* Before a volume's name: it gives up its reserved space. Or NULL. */
+	const char *unreserve;
 };
 
 struct poolkind {

@@ -62,6 +62,7 @@ struct ledger_filter {
 	int64_t since_ms;   /* made then or later; 0 */
 	uint32_t limit;     /* the newest so many; 0: all that there are, up to
 	                     * a thousand */
+	bool rounds;        /* also guard's rounds of replication that succeeded */
 };
 
 /* Initialised by zeroes. */

@@ -11,7 +11,7 @@
 #include "core/model/model_priv.h"
 #include "core/model/notice.h"
 
-enum { FIELDS = 10 };
+enum { FIELDS = 11 };
 
 static int64_t
 number(const char *s)
@@ -62,6 +62,7 @@ add_pool(struct inventory *inv, const struct conf *conf, uint32_t host,
 		.id = f[4],
 		.real = f[6],
 		.unzeroed = strcmp(f[5], "unzeroed") == 0,
+		.encrypted = strcmp(f[5], "encrypted") == 0,
 		.size_kb = number(f[2]),
 		.free_kb = number(f[3]) };
 	const struct pooldriver *driver;
@@ -94,7 +95,9 @@ static struct volume
 volume_of(uint32_t host, const char *const *f)
 {
 	return (struct volume){ host, f[0], strrchr(f[0], '/') + 1, f[2], f[3],
-		number(f[1]), f[4], number(f[5]) };
+		number(f[1]), f[4], number(f[5]), number(f[6]),
+		number(f[7]) > 0 ? f[7] : "", strstr(f[8], "encrypted") != NULL,
+		strstr(f[8], "reserved") != NULL };
 }
 
 static void

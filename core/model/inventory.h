@@ -24,6 +24,7 @@ struct pool {
 	const struct conf_pool *declared; /* NULL: it was discovered */
 	const char *real; /* the directory without symbolic links; or "" */
 	bool unzeroed;    /* a thin pool that hands out chunks as they are */
+	bool encrypted;   /* by itself, as are its new volumes */
 	bool writable_shared; /* by lvmlockd or sole_writer */
 };
 
@@ -34,6 +35,9 @@ struct volume {
 	int64_t kb;                /* as its guest sees it */
 	const char *id;            /* stays through a rename; or "" */
 	int64_t used_kb;           /* of a sparse volume; else 0 */
+	int64_t snapshot_kb;       /* that its next snapshot reserves at once */
+	const char *block;         /* its own block size in bytes; or "" */
+	bool encrypted, reserved;  /* by its pool; all of its space */
 };
 
 /* The volume at `path` needs `base`. */

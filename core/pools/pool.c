@@ -205,9 +205,28 @@ pool_count_hosts(const struct model *m, const struct pool *p)
 }
 
 const char *
-pool_thin(const struct pool *p)
+pool_layout(const struct pool *p, const struct volume *from)
 {
-	return p != NULL && p->kind->nested ? p->thin : "-";
+	if (p != NULL && p->kind->nested)
+		return p->thin;
+	if (p != NULL && from != NULL && from->block != NULL &&
+	    from->block[0] != '\0' &&
+	    pooldriver_of(from->path) == p->kind->driver)
+		return from->block;
+	return "-";
+}
+
+const char *
+pool_losses(const struct pool *p, const struct volume *from)
+{
+	bool open = from != NULL && from->encrypted && !p->encrypted;
+	bool sparse = from != NULL && from->reserved && p->kind->sparse;
+
+	if (open && sparse)
+		return ", without its encryption and its reserved space";
+	if (open)
+		return ", without its encryption";
+	return sparse ? ", without its reserved space" : "";
 }
 
 int

@@ -63,8 +63,11 @@ size_t pool_count_hosts(const struct model *m, const struct pool *p);
 
 /* Of a shared pool's entries, whether this is the first. */
 bool pool_is_first(const struct model *m, const struct pool *p);
-/* Its THIN-POOL field for a task. p may be NULL. */
-const char *pool_thin(const struct pool *p);
+/* The field `thin` of a step that creates a volume there: the thin pool, the
+ * block size of the volume that it copies, or "-". Both may be NULL. */
+const char *pool_layout(const struct pool *p, const struct volume *from);
+/* What a copy of that volume lacks there, to end a sentence with; or "". */
+const char *pool_losses(const struct pool *p, const struct volume *from);
 
 /* Whether it can name a VM, volume or template in every driver. */
 int pool_check_name(const char *name, struct err *err);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/units.h"
 #include "core/commands/unfinished.h"
 #include "core/config/conf_schema.h"
 #include "core/model/defdiff.h"
@@ -21,6 +22,7 @@
 struct round {
 	const struct model *m;
 	struct conf_replica rule;
+	bool scheduled;
 	struct haul h;
 	const struct def *def;
 	/* The target's own disks of the VM, which become the replica. */
@@ -182,6 +184,30 @@ add_relief(struct plan *p, const struct round *r, const struct pool *full)
 	    full->name);
 	task_add(p, &t, "replicate %s to %s", r->h.vm->name,
 	    name_of(r, r->h.to));
+}
+
+/* Marks that took the room would only be dropped by the next round. */
+static int
+check_reservations(const struct round *r, struct err *err)
+{
+	char size[UNITS_TEXT];
+	int64_t kb = 0;
+
+	for (const struct haul_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
+		const struct pooldriver *driver = d->from->kind->driver;
+
+		kb += d->volume->snapshot_kb;
+		if (d->volume->snapshot_kb > 0 && driver->unreserve != NULL &&
+		    kb >= marks_room_kb(d->from))
+			return err_set(err, ERR_REFUSED,
+			    "its snapshots would reserve %s more, and fill "
+			    "pool %s "
+			    "over 90 %%; free some space, or run on %s: %s %s",
+			    units_text_kb(size, kb), d->from->name,
+			    name_of(r, r->h.from), driver->unreserve,
+			    d->volume->path + strlen(driver->prefix));
+	}
+	return 0;
 }
 
 /* --- The target --- */
@@ -475,12 +501,30 @@ put_record(struct buf *args, const struct round *r, struct err *err)
 static void
 put_disks(struct buf *args, const struct round *r)
 {
+	bool zeroed = true;
+
 	for (const struct haul_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
+		zeroed &= !d->to->unzeroed;
 		task_put(args, "disk", d->volume->path);
 		task_put(args, "disk_name", d->path);
-		task_put(args, "disk_thin", pool_thin(d->to));
+		task_put(args, "disk_thin", pool_layout(d->to, d->volume));
 		task_putf(args, "disk_room", "%" PRId64, marks_room_kb(d->to));
 	}
+	task_put(args, "zeroed", zeroed ? "yes" : NULL);
+}
+
+/* Those of a new replica; a lost encryption matters most. */
+static const char *
+losses_of(const struct round *r)
+{
+	const char *text = "";
+
+	for (const struct haul_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
+		if (d->replica == NULL &&
+		    (text[0] == '\0' ||
+			(d->volume->encrypted && !d->to->encrypted)))
+			text = pool_losses(d->to, d->volume);
+	return text;
 }
 
 /* Several disks are marked during a pause, as for a backup. */
@@ -495,8 +539,8 @@ add_round(struct plan *p, const struct round *r, struct err *err)
 
 	task_init(&t, p, conf, r->h.from);
 	args = &task_step(&t, TASK_MOVE, REPLICATE_ROUND,
-	    "replicate %s to %s (pool %s)", vm->name, name_of(r, r->h.to),
-	    r->h.v->to->name)
+	    "replicate %s to %s (pool %s%s)", vm->name, name_of(r, r->h.to),
+	    r->h.v->to->name, losses_of(r))
 		    ->args;
 	if (put_record(args, r, err) != 0) {
 		task_free(&t);
@@ -510,6 +554,7 @@ add_round(struct plan *p, const struct round *r, struct err *err)
 		    c->migration_ssh != NULL ? c->migration_ssh : "",
 		    conf_migration_address(&conf->hosts[r->h.to]));
 	task_putf(args, "kb_s", "%" PRId64, r->rule.kb_s);
+	task_put(args, "scheduled", r->scheduled ? "yes" : NULL);
 	task_putf(args, "verify_ms", "%" PRId64, r->rule.verify_ms);
 	replicate_put_subject(&t.args, r->m, r->h.to, vm);
 	copies_put_known(&t.args, r->m, vm, r->h.from);
@@ -534,7 +579,8 @@ plan_round(struct plan *p, struct round *r, struct err *err)
 			add_relief(p, r, d->from);
 			return 0;
 		}
-	if (check_listed(r, r->h.to, err) != 0)
+	if (check_reservations(r, err) != 0 ||
+	    check_listed(r, r->h.to, err) != 0)
 		return -1;
 	for (struct haul_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
 		if (place_disk(r, d, err) != 0)
@@ -557,6 +603,7 @@ replicate_plan(struct plan *p, const struct replicate *want,
 		r.rule = *rule;
 	else
 		conf_section_defaults(CONF_REPLICA, &r.rule);
+	r.scheduled = want->scheduled;
 	r.h.pool = want->pool != NULL ? want->pool : r.rule.pool;
 	r.rule.kb_s = want->kb_s > 0 ? want->kb_s : r.rule.kb_s;
 	r.rule.verify_ms = want->verify ? 1 : r.rule.verify_ms;

@@ -182,15 +182,16 @@ add_create(struct task *t, const struct new_volume *v, const char *scratch,
 	char size[UNITS_TEXT];
 	struct buf *args;
 
-	args =
-	    &task_step(t, TASK_PREPARE, "create", "allocate %s%s%s in pool %s",
-		size_of(v) > 0 ? units_text_kb(size, size_of(v)) : "",
-		size_of(v) > 0 ? " for " : "", name_of(v->path), v->pool->name)
-		 ->args;
+	args = &task_step(t, TASK_PREPARE, "create",
+	    "allocate %s%s%s in pool %s%s",
+	    size_of(v) > 0 ? units_text_kb(size, size_of(v)) : "",
+	    size_of(v) > 0 ? " for " : "", name_of(v->path), v->pool->name,
+	    pool_losses(v->pool, v->from))
+		    ->args;
 	task_put(args, "path", scratch);
 	task_put(args, "format", v->format);
 	task_putf(args, "kb", "%" PRId64, v->kb);
-	task_put(args, "thin", pool_thin(v->pool));
+	task_put(args, "thin", pool_layout(v->pool, v->from));
 	task_put(args, "file", name_of(scratch));
 	return claim(t, v->pool, needed_kb(v), m, err);
 }

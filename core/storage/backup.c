@@ -95,7 +95,7 @@ put_base(struct task *t, struct buf *args, const struct volume *v,
 	task_put(&t->args, "keep_of", v->path);
 	task_put(&t->args, "keep_from", snapshot);
 	task_put(&t->args, "keep_as",
-	    marks_room_kb(pool_of_volume(m, v)) > 0 ? base : "");
+	    marks_room_kb(pool_of_volume(m, v)) > v->snapshot_kb ? base : "");
 }
 
 static int

@@ -117,6 +117,7 @@ parse(struct args *a, const struct verb_call *call)
 	if (verb_call_number(&count, call, "-n", COUNT_MAX, &err) != 0)
 		return verb_usage(call->verb, "%s", err.msg);
 	a->filter.limit = (uint32_t)count;
+	a->filter.rounds = verb_call_flag(call, "--rounds");
 	a->filter.word = call->args.n > 0 ? call->args.v[0] : NULL;
 	if (key != NULL) {
 		snprintf(a->key, sizeof a->key, "%s", key);
@@ -216,8 +217,9 @@ const struct verb verb_history = {
 	.args = "[VM|HOST]",
 	.options = OPTIONS({ "-n", NULL, "COUNT", "at most so many jobs (50)" },
 	    { "--since", NULL, "TIME", "such as 2h (ago), 14:05 or 2026-11-20" },
-	    { "--job", NULL, "KEY", "one job, with its steps" }, OPTION_JSON,
-	    OPTION_FORMAT),
+	    { "--job", NULL, "KEY", "one job, with its steps" },
+	    { "--rounds", NULL, NULL, "also guard's successful replication" },
+	    OPTION_JSON, OPTION_FORMAT),
 	.help = "list past actions, their operators and results",
 	.examples = "history web1\n"
 	    "history --since 7d -n 50",
