@@ -137,14 +137,18 @@ host_facts() {
 	done <"${LINKS_ROOT:-}/proc/net/arp"
 	[ $# -gt 0 ] || return 0
 	# The limit is for a file server that hangs.
-	${T:+timeout -s KILL 5} readlink -m -- "$@" | for path; do
+	limit=
+	for path; do
+		case $path in /dev/*) ;; *) limit=$T ;; esac
+	done
+	${limit:+timeout -s KILL 5} readlink -m -- "$@" | for path; do
 		IFS= read -r real || break
 		case $path in
 		/dev/drbd/by-res/*) [ ! -b "$path/0" ] || real=$(readlink -f "$path/0") ;;
 		esac
 		[ "$real" = "$path" ] || fact real "$path" "$real"
 	done
-	${T:+timeout -s KILL 5} stat -Lc '%t %T %n' -- "$@" | while read -r major minor path; do
+	${limit:+timeout -s KILL 5} stat -Lc '%t %T %n' -- "$@" | while read -r major minor path; do
 		[ "$major" = 0 ] || device_id "$path" "/sys/dev/block/$((0x$major)):$((0x$minor))"
 	done
 	return 0

@@ -312,6 +312,13 @@ on_down(struct link *l)
 	char why[sizeof l->why];
 
 	memcpy(why, l->why, sizeof why);
+	/* The preferred way may do better, or explain it as usual. */
+	if (l->shared && l->down_fault != FAULT_UNREACHABLE &&
+	    l->down_fault != FAULT_LOST) {
+		close_all(l);
+		l->retry = l->now;
+		return;
+	}
 	switch (l->down_fault) {
 	case FAULT_UNREACHABLE:
 	case FAULT_LOST:
@@ -513,6 +520,16 @@ link_is_due(const struct link *l, struct mono now)
 	return l->phase == LINK_PHASE_WAITING && mono_reached(l->retry, now);
 }
 
+/* After a fault, a shared login may linger without working. */
+static bool
+may_share(const struct link *l)
+{
+	return l->terms.logins[0] != '\0' && l->tries == 0 &&
+	    !link_is_local(l->conf) &&
+	    (l->conf->transport == TRANSPORT_AUTO ||
+	    l->conf->transport == TRANSPORT_OPENSSH);
+}
+
 void
 link_connect(struct link *l, struct mono now, int64_t wall_ms)
 {
@@ -522,8 +539,11 @@ link_connect(struct link *l, struct mono now, int64_t wall_ms)
 	l->wall_ms = wall_ms;
 	l->phase = LINK_PHASE_CONNECTING;
 	tell(l, LINK_CONNECTING, NULL);
+	l->shared = may_share(l);
 	l->tries++;
-	l->transport = l->transport_ops->open(l->conf, &cb, l, now);
+	l->transport = l->shared ?
+	    transport_open_shared(l->conf, l->terms.logins, &cb, l, now) :
+	    l->transport_ops->open(l->conf, &cb, l, now);
 }
 
 void

@@ -44,6 +44,7 @@ struct link {
 	uint64_t tries;    /* transports so far */
 
 	const struct transport_ops *transport_ops;
+	bool shared; /* this try uses OpenSSH instead: see terms.logins */
 	const struct observer_ops *observer_ops;
 	struct transport *transport; /* NULL while waiting */
 	struct observer *observer;   /* NULL unless starting or working */

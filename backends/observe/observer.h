@@ -41,6 +41,12 @@ struct observer_cb {
 struct observer_terms {
 	bool brief;          /* nobody reads exact CPU metrics or the topology */
 	int64_t patience_ms; /* a slow host gets this long for each step; or 0 */
+	/* Nothing waits for metrics or for a domain, so that only news bring a
+	 * list sooner than this; or 0. */
+	int64_t calm_ms;
+	/* Storage steps will follow, and look for logins in this directory; or
+	 * "". */
+	char logins[32];
 };
 
 struct observer;

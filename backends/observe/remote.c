@@ -168,8 +168,13 @@ remote_set_terms(struct backend *b, struct observer_terms terms)
 {
 	struct remote *r = (struct remote *)b;
 
-	for (size_t i = 0; b->ops == &remote_ops && i < r->nlinks; i++)
-		r->links[i].terms = terms;
+	for (size_t i = 0; b->ops == &remote_ops && i < r->nlinks; i++) {
+		struct link *l = &r->links[i];
+
+		l->terms = terms;
+		if (l->observer != NULL)
+			l->observer->terms.calm_ms = terms.calm_ms;
+	}
 }
 
 static const struct link *

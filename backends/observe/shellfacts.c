@@ -208,10 +208,11 @@ facts_sync(struct facts *f, const struct obs_dom *doms, size_t n,
 
 /* --- What to ask ---------------------------------------------------------- */
 
+/* If the list of all has lacked dom0, nobody has given it a configuration. */
 static bool
 wants_config(const struct entry *e)
 {
-	return e->complete_name && !e->configured;
+	return e->complete_name && !e->configured && e->domid != 0;
 }
 
 /* dom0 has no entries of interest. */

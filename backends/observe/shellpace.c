@@ -30,11 +30,15 @@ struct mono
 shellpace_next_list(const struct shellobs *o)
 {
 	struct mono next = o->list_due, rest = o->list_rest,
-		    soon = mono_add_ms(o->list_asked, SHELL_GAP_MS);
+		    soon = mono_add_ms(o->list_asked, SHELL_GAP_MS),
+		    calm = mono_add_ms(o->list_asked, o->base.terms.calm_ms);
 
 	if (!o->emitted && o->list_good && !shellslow_settled(o) &&
 	    !mono_reached(o->first_by, o->now))
 		return o->first_by;
+	if (o->list_good && !o->list_again && o->defs.stage == DEFS_REPORTED &&
+	    mono_before(next, calm))
+		return calm;
 	/* Rates need the second list, and xl counts CPU time in tenths of a
 	 * second. */
 	if (o->seq == 1 && o->list_good && !o->list_wanted)

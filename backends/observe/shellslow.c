@@ -435,7 +435,7 @@ shellslow_listed(struct shellobs *o, bool changed)
 	struct mono due = mono_add_ms(o->now, TOPOLOGY_AFTER_MS);
 	struct mono gap = mono_add_ms(o->topology.asked, TOPOLOGY_GAP_MS);
 
-	if (!changed)
+	if (!changed || (!o->emitted && o->base.terms.calm_ms > 0))
 		return;
 	mono_lower(&o->info.again, mono_add_ms(o->now, INFO_AFTER_MS));
 	if (o->topology.asked.ns != 0)

@@ -107,12 +107,14 @@ shelltools_init(struct shellobs *o)
 }
 
 /* Both wait for the shell: what keeps it from starting would keep them. A brief
- * visit needs xentop only for the counters that sysfs lacks. */
+ * visit needs xentop only for the counters that sysfs lacks, and one for storage
+ * not even for those. */
 static bool
 wants_top(const struct shellobs *o)
 {
 	return o->ready && (!o->base.terms.brief || o->top.c != NULL ||
-	    o->trouble[TROUBLE_SYSFS] != NULL);
+	    (o->trouble[TROUBLE_SYSFS] != NULL &&
+	    o->base.terms.logins[0] == '\0'));
 }
 
 /* Most brief visits are over before a watch has paid for its channel. */

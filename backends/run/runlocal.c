@@ -138,13 +138,19 @@ make_parents(char *path)
 }
 
 /* In /tmp, because a socket's path has at most 107 bytes. */
-static const char *
-share_logins(char out[PATH_MAX], struct runlocal *r)
+void
+runlocal_begin_logins(char **sockets)
 {
 	char directory[] = "/tmp/xendeck-ssh-XXXXXX";
 
-	if (*r->sockets == NULL || access(*r->sockets, W_OK) != 0)
-		x_replace(r->sockets, mkdtemp(directory));
+	if (*sockets == NULL || access(*sockets, W_OK) != 0)
+		x_replace(sockets, mkdtemp(directory));
+}
+
+static const char *
+share_logins(char out[PATH_MAX], struct runlocal *r)
+{
+	runlocal_begin_logins(r->sockets);
 	snprintf(out, PATH_MAX, "%s=%s", SSHBATCH_DIRECTORY,
 	    *r->sockets != NULL ? *r->sockets : "");
 	return out;

@@ -6,7 +6,10 @@
  * there is the proof that the link is up. Each command is one more ssh that
  * asks the master by the socket, and so is each connection to a port; those read
  * no configuration and could not connect by themselves. All of them are our children, and end with us. One
- * more looks up the key that a host had before, when it shows another one. */
+ * more looks up the key that a host had before, when it shows another one.
+ *
+ * A master that storage steps share must outlive us as they do, so it detaches.
+ * A connection to its socket then keeps it, and tells of its end. */
 #define _DEFAULT_SOURCE
 #include <dirent.h>
 #include <errno.h>
@@ -14,6 +17,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
+#include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -45,6 +50,8 @@ struct openssh {
 	enum state state;
 	char *dir, *socket;
 	struct spawn master;
+	bool shared;
+	int tether;          /* to a shared master; else -1 */
 	struct buf text;     /* what the master said */
 	char where[OPENSSH_WHERE]; /* the key that was another one; */
 	struct spawn reader; /* and who reads it */
@@ -114,7 +121,10 @@ start_master(struct openssh *o, const struct conf_host *host)
 	struct sshargs a;
 
 	sshargs_init(&a);
-	sshargs_add(&a, "-M", NULL);
+	if (o->shared)
+		sshargs_lasting(&a); /* the first value of an option counts */
+	else
+		sshargs_add(&a, "-M", NULL);
 	sshargs_add(&a, "-N", "-T");
 	sshargs_add(&a, "-S", o->socket);
 	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
@@ -148,9 +158,9 @@ verdict(const struct transport *t, int wstatus, const char *tail,
 	    "killed", o->name);
 }
 
-static struct transport *
-openssh_open(const struct conf_host *host, const struct transport_cb *cb,
-    void *arg, struct mono now)
+struct transport *
+transport_open_shared(const struct conf_host *host, const char *directory,
+    const struct transport_cb *cb, void *arg, struct mono now)
 {
 	struct openssh *o = x_calloc(1, sizeof *o);
 
@@ -162,6 +172,9 @@ openssh_open(const struct conf_host *host, const struct transport_cb *cb,
 	o->arg = arg;
 	o->name = x_strdup(host->name);
 	o->master = o->reader = SPAWN_NONE;
+	o->socket = sshargs_socket(directory, host);
+	o->shared = o->socket != NULL;
+	o->tether = -1;
 	o->look = mono_add_ms(now, LOOK_MS);
 	o->deadline = mono_add_ms(now, LOGIN_MS);
 	buf_init(&o->text, TEXT_MAX);
@@ -171,11 +184,18 @@ openssh_open(const struct conf_host *host, const struct transport_cb *cb,
 		err_set(&o->err, ERR_FAILED,
 		    "%s needs the program ssh, which is not in PATH: install "
 		    "openssh-client", o->name);
-	} else if (make_dir(o) != 0)
+	} else if (!o->shared && make_dir(o) != 0)
 		o->cannot = true;
 	else
 		start_master(o, host);
 	return &o->t;
+}
+
+static struct transport *
+openssh_open(const struct conf_host *host, const struct transport_cb *cb,
+    void *arg, struct mono now)
+{
+	return transport_open_shared(host, NULL, cb, arg, now);
 }
 
 /* --- Commands ------------------------------------------------------------- */
@@ -234,6 +254,7 @@ stop(struct openssh *o)
 	procs_kill(&o->procs);
 	spawn_end(&o->master);
 	spawn_end(&o->reader);
+	spawn_close_fd(&o->tether);
 }
 
 static void
@@ -315,6 +336,43 @@ read_stored(struct openssh *o, struct mono now)
 	explain(o, false, clean);
 }
 
+/* --- A shared master ------------------------------------------------------ */
+
+static int
+tie(const char *path)
+{
+	struct sockaddr_un to = { .sun_family = AF_UNIX };
+	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+
+	snprintf(to.sun_path, sizeof to.sun_path, "%s", path);
+	if (fd >= 0 && connect(fd, (struct sockaddr *)&to, sizeof to) != 0)
+		spawn_close_fd(&fd);
+	return fd;
+}
+
+/* The ssh that we started succeeds once it has logged in and detached. */
+static bool
+has_detached(struct openssh *o, int status)
+{
+	if (!o->shared || status != 0 || (o->tether = tie(o->socket)) < 0)
+		return false;
+	spawn_close_fd(&o->master.out);
+	o->state = UP;
+	o->cb.up(o->arg);
+	return true;
+}
+
+/* It says nothing but its greeting. */
+static void
+check_tether(struct openssh *o)
+{
+	char greeting[256];
+	ssize_t n = read(o->tether, greeting, sizeof greeting);
+
+	if (n == 0 || (n < 0 && errno != EAGAIN && errno != EINTR))
+		explain(o, true, "?");
+}
+
 /* --- The loop's turns --------------------------------------------------------- */
 
 static void
@@ -337,7 +395,9 @@ openssh_prepoll(struct transport *t, struct pollset *ps, struct mono now,
 	if (o->master.pidfd >= 0)
 		pollset_add(ps, o->master.pidfd, POLLIN);
 	/* Once up, its pipe's end tells as well as a pidfd. */
-	if (o->state == STARTING ||
+	if (o->tether >= 0)
+		pollset_add(ps, o->tether, POLLIN);
+	else if (o->state == STARTING ||
 	    (o->master.out < 0 && o->master.pidfd < 0))
 		mono_lower(deadline, o->look);
 	procs_prepoll(&o->procs, ps, now, deadline);
@@ -363,15 +423,20 @@ openssh_postpoll(struct transport *t, const struct pollset *ps,
 	read_text(o);
 	/* Commands first: what they still said before the end counts. */
 	procs_postpoll(&o->procs, ps, now);
+	if (o->tether >= 0) {
+		check_tether(o);
+		return;
+	}
 	if (spawn_reap(&o->master, &status)) {
 		read_text(o);
-		on_master_end(o, now);
+		if (!has_detached(o, status))
+			on_master_end(o, now);
 		return;
 	}
 	if (!mono_reached(o->look, now))
 		return;
 	o->look = mono_add_ms(now, LOOK_MS);
-	if (o->state == STARTING && access(o->socket, F_OK) == 0) {
+	if (o->state == STARTING && !o->shared && access(o->socket, F_OK) == 0) {
 		o->state = UP;
 		o->cb.up(o->arg);
 	} else if (o->state == STARTING && mono_reached(o->deadline, now)) {

@@ -60,6 +60,28 @@ sshargs_address(struct sshargs *a, const struct conf_host *host)
 }
 
 char *
+sshargs_socket(const char *directory, const struct conf_host *host)
+{
+	enum { NAMES_MAX = 70 }; /* of the 108 bytes of a socket's path */
+
+	if (directory == NULL ||
+	    strlen(directory) + strlen(host->name) > NAMES_MAX ||
+	    strpbrk(directory, "%$") != NULL ||
+	    strpbrk(host->name, "%$/") != NULL)
+		return NULL;
+	return x_asprintf("%s/ssh.%s", directory, host->name);
+}
+
+void
+sshargs_lasting(struct sshargs *a)
+{
+	sshargs_add(a, "-o", "ControlMaster=auto");
+	sshargs_add(a, "-o", "ControlPersist=150");
+	sshargs_add(a, "-o", "ServerAliveInterval=10");
+	sshargs_add(a, "-o", "ServerAliveCountMax=6");
+}
+
+char *
 sshargs_path(const char *option, const char *path)
 {
 	return x_asprintf("%s=\"%s\"", option, path);

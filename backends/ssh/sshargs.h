@@ -8,7 +8,7 @@
 /* The arguments of one run of OpenSSH's ssh, which is asked for its settings,
  * for a host's key, and to carry a connection. */
 
-enum { SSHARGS_MAX = 64, SSHARGS_OWNED = 8 };
+enum { SSHARGS_MAX = 72, SSHARGS_OWNED = 8 };
 
 struct sshargs {
 	const char *v[SSHARGS_MAX + 1]; /* ended by NULL; borrowed strings */
@@ -29,6 +29,13 @@ void sshargs_add_owned(struct sshargs *a, const char *flag, char *value);
 void sshargs_route(struct sshargs *a, const struct conf_host *host);
 /* The end: the address, safe from being taken for a flag. */
 void sshargs_address(struct sshargs *a, const struct conf_host *host);
+
+/* The socket in that directory through which runs share a login; owned. NULL if
+ * ssh could not use it. */
+char *sshargs_socket(const char *directory, const struct conf_host *host);
+/* Makes the run the master of such a login, unless there is one. It outlives
+ * the run, and bears a minute of silence. */
+void sshargs_lasting(struct sshargs *a);
 
 /* A path in ssh's syntax for values of -o; owned. */
 char *sshargs_path(const char *option, const char *path);

@@ -15,28 +15,20 @@
 static char **
 through_ssh(const struct conf_host *h, const char *directory, const char *line)
 {
-	enum {
-		SOCKET_DIRECTORY_MAX = 70
-	}; /* of the 108 bytes of a socket's path */
 	static const char *const options[] = { "BatchMode=yes",
 		"StrictHostKeyChecking=yes", "ConnectTimeout=30",
 		"ServerAliveInterval=10", "ServerAliveCountMax=6",
 		"ClearAllForwardings=yes", "ForwardAgent=no", "ForwardX11=no",
 		"RequestTTY=no", "RemoteCommand=none", "LogLevel=ERROR" };
+	char *socket = sshargs_socket(directory, h), **argv;
 	struct sshargs a;
-	char **argv;
 
 	sshargs_init(&a);
 	for (size_t i = 0; i < sizeof options / sizeof options[0]; i++)
 		sshargs_add(&a, "-o", options[i]);
-	if (directory != NULL &&
-	    strlen(directory) + strlen(h->name) <= SOCKET_DIRECTORY_MAX &&
-	    strpbrk(directory, "%$") == NULL &&
-	    strpbrk(h->name, "%$/") == NULL) {
-		sshargs_add(&a, "-o", "ControlMaster=auto");
-		sshargs_add(&a, "-o", "ControlPersist=30");
-		sshargs_add_owned(&a, "-S",
-		    x_asprintf("%s/ssh.%s", directory, h->name));
+	if (socket != NULL) {
+		sshargs_lasting(&a);
+		sshargs_add_owned(&a, "-S", socket);
 	}
 	if (h->key != NULL)
 		sshargs_add(&a, "-i", h->key);

@@ -41,6 +41,24 @@ is_left(struct running *r)
 	return false;
 }
 
+/* Such a step asks the hosts itself, and needs no polls. */
+static bool
+runs_only_storage(const struct job *job)
+{
+	bool any = job->state == JOB_NOTING;
+
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct job_step *step = &job->steps[i];
+
+		if (step->state == STEP_WAITING || step_over(step))
+			continue;
+		if (step->plan.req.op != REQ_TASK || step->state == STEP_SETTLING)
+			return false;
+		any = true;
+	}
+	return any;
+}
+
 static int
 see_through(struct running *r, struct verb_act_tell *tell)
 {
@@ -63,6 +81,7 @@ see_through(struct running *r, struct verb_act_tell *tell)
 			    job->title);
 			return ERR_UNKNOWN;
 		}
+		session_set_calm(r->s, runs_only_storage(job));
 		session_turn(r->s, next);
 	}
 }

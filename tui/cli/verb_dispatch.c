@@ -132,6 +132,9 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 
 	if (rc != 0)
 		return rc;
+	if (asks_hosts && !ctx->demo &&
+	    (verb_call_wants(call).parts & WANT_POOLS) != 0)
+		session_expect_storage(s);
 	if (asks_hosts)
 		session_await(s, NEED_DEFS);
 	else

@@ -209,13 +209,24 @@ source_of(const struct verb_call *call)
 	return verb_call_option(call, "--image");
 }
 
+static unsigned
+parts_of(const struct verb_call *call)
+{
+	const char *const *option = call->verb->wants_with;
+
+	while (option != NULL && *option != NULL &&
+	    verb_call_option(call, *option) == NULL)
+		option++;
+	return option == NULL || *option != NULL ? call->verb->wants : 0;
+}
+
 struct inventory_want
 verb_call_wants(const struct verb_call *call)
 {
 	bool has_path =
 	    call->args.n == 2 && strstr(call->verb->args, "PATH") != NULL;
 
-	return (struct inventory_want){ call->verb->wants |
+	return (struct inventory_want){ parts_of(call) |
 		    (call->verb->wants != 0 &&
 				verb_call_option(call, "--vm") != NULL ?
 			    WANT_POOLS :
@@ -260,7 +271,7 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 	*out = (struct verb_result){ .word = "" };
 	plan_init(&out->plan);
 	out->plan.seed = call->seed;
-	if (call->verb->wants != 0 && !inventory_of(m)->known)
+	if (parts_of(call) != 0 && !inventory_of(m)->known)
 		return err_set(err, ERR_FAILED, "%s", why_unlisted(m));
 	if (call->verb->changes_vm && call->args.n > 0 &&
 	    (vm = verb_call_find_vm(call->args.v[0], m, NULL)) != NULL &&
@@ -277,7 +288,7 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 		    (r->flags & REQUEST_RECOVERY) == 0)
 			rc = unfinished_check_vm(m, r->cluster, r->name, err);
 	}
-	if (rc == 0 && (call->verb->wants & WANT_POOLS) != 0)
+	if (rc == 0 && (parts_of(call) & WANT_POOLS) != 0)
 		leftovers_add(&out->plan, m);
 	if (rc == 0 && out->plan.n == 0 && out->warning[0] == '\0')
 		strcpy(out->warning, "Nothing to do.");

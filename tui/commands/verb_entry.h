@@ -121,6 +121,8 @@ struct verb {
 	void (*list)(struct listing *out, const struct verb_call *call,
 	    const struct model *m);
 	unsigned wants; /* enum inventory_part: read before plan or list */
+	/* It wants them only with one of these options; NULL: always. */
+	const char *const *wants_with;
 	/* An action of core/actions, on any number of VMs. */
 	const struct action_info *action;
 	/* Prints what the model implies, and returns the exit code. The console

@@ -31,6 +31,9 @@ static const struct verb_option options[] = {
 	{ .name = NULL },
 };
 
+static const char *const disk_options[] = { "--add-disk", "--grow-disk",
+	"--remove-disk", NULL };
+
 static const struct {
 	char letter; /* xl.cfg(5) */
 	const char *words[3];
@@ -219,6 +222,7 @@ const struct verb verb_set = {
 	.fits = fits,
 	.search = "hardware memory ram vcpus add resize grow disks nics",
 	.wants = WANT_POOLS,
+	.wants_with = disk_options,
 	.subjects = FOR_VM,
 	.fields = &verb_set_form,
 };

@@ -110,6 +110,7 @@ read_inventory(struct app *a)
 
 	name_wanted(s->read, sizeof s->read, s);
 	a->fx.inventory = verb_call_wants(&s->form.call);
+	a->fx.inventory.parts |= s->form.call.verb->wants; /* for any field */
 	if (a->fx.inventory.source != NULL) /* the next key frees the call */
 		a->fx.inventory.source = s->read;
 	s->waits = a->fx.inventory.parts != 0;

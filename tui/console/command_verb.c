@@ -47,7 +47,7 @@ begin(struct app *a, struct verb_call *call, bool insist, bool form)
 	x->dry = verb_call_option(call, "--dry-run") != NULL;
 	x->verbose = verb_call_flag(call, "--verbose");
 	x->insist = insist;
-	if (v->wants == 0) {
+	if (verb_call_wants(call).parts == 0) {
 		app_action_ask(a);
 		return;
 	}

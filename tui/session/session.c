@@ -94,6 +94,32 @@ session_close(struct session *s)
 }
 
 void
+session_tell_terms(struct session *s)
+{
+	if (!s->frozen)
+		wiring_set_terms(&s->wiring,
+		    &(struct wiring_terms){ s->brief, s->patience_ms,
+			s->calm ? s->conf.stale_ms / 2 : 0,
+			s->stores ? s->sockets : NULL });
+}
+
+void
+session_expect_storage(struct session *s)
+{
+	wiring_begin_logins(&s->sockets);
+	s->stores = s->calm = true;
+}
+
+void
+session_set_calm(struct session *s, bool calm)
+{
+	if (!s->stores || s->calm == calm)
+		return;
+	s->calm = calm;
+	session_tell_terms(s);
+}
+
+void
 session_keep_tape(struct session *s)
 {
 	s->tape = wiring_tape_open(&s->conf, &s->tape_err);
@@ -271,6 +297,7 @@ session_refresh(struct session *s)
 	struct mono since = loop_now(), end = mono_add_ms(since, FRESH_MS);
 	bool waits = true;
 
+	session_set_calm(s, false);
 	while (waits && mono_before(loop_now(), end)) {
 		session_turn(s, end);
 		waits = false;

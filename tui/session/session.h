@@ -33,6 +33,9 @@ struct session {
 	struct event_sink also;
 	int64_t timeout_ms;         /* the operator's for slow hosts; or 0 */
 	bool brief;                 /* as observer_terms; set before waiting */
+	bool stores;                /* see session_expect_storage */
+	bool calm;                  /* see session_set_calm */
+	int64_t patience_ms;        /* of the last wait */
 	bool verbose;               /* plans show exact commands and scripts */
 	bool reads_journal; /* at its start, and not as it changes */
 	unsigned *nobs;             /* observations, per host */
@@ -43,6 +46,15 @@ struct session {
 
 /* Takes conf over, whatever it returns. */
 void session_open(struct session *s, struct conf *conf);
+
+/* For a command whose storage steps will log in to the hosts: the observers use
+ * the same logins, and begin calm. Call it before the first turn. */
+void session_expect_storage(struct session *s);
+/* In such a session: whether hosts are polled only to keep them from going
+ * stale. */
+void session_set_calm(struct session *s, bool calm);
+/* Tells the observers what this session needs now. */
+void session_tell_terms(struct session *s);
 int session_open_replay(struct session *s, const char *path,
     struct err *err);
 void session_close(struct session *s);

@@ -29,9 +29,8 @@ waiting_begin(struct waiting *w, struct session *s, int64_t limit_ms)
 		w->patience = w->limit = mono_add_ms(now, limit_ms);
 	w->show = mono_add_ms(now,
 	    isatty(STDERR_FILENO) ? TERMINAL_FIRST_MS : LOG_EVERY_MS);
-	if (!s->frozen)
-		wiring_set_terms(&s->wiring, s->brief,
-		    limit_ms > patience_ms ? limit_ms : patience_ms);
+	s->patience_ms = limit_ms > patience_ms ? limit_ms : patience_ms;
+	session_tell_terms(s);
 }
 
 void

@@ -46,11 +46,15 @@ wiring_control(void *arg, uint32_t host, enum backend_control what,
 }
 
 void
-wiring_set_terms(struct wiring *w, bool brief, int64_t patience_ms)
+wiring_set_terms(struct wiring *w, const struct wiring_terms *t)
 {
+	struct observer_terms terms = { .brief = t->brief,
+		.patience_ms = t->patience_ms, .calm_ms = t->calm_ms };
+
+	snprintf(terms.logins, sizeof terms.logins, "%s",
+	    t->logins != NULL ? t->logins : "");
 	for (size_t i = 0; i < w->loop.nbackends; i++)
-		remote_set_terms(w->backends[i],
-		    (struct observer_terms){ brief, patience_ms });
+		remote_set_terms(w->backends[i], terms);
 }
 
 bool
@@ -499,6 +503,12 @@ wiring_task(const struct conf *conf, char *const *argv, struct err *err)
 
 	x_free(journal);
 	return code;
+}
+
+void
+wiring_begin_logins(char **sockets)
+{
+	runlocal_begin_logins(sockets);
 }
 
 void

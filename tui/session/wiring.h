@@ -45,7 +45,12 @@ int wiring_control(void *arg, uint32_t host, enum backend_control what,
     struct mono now);
 
 /* As remote_set_terms, remote_is_connected and remote_awaited. */
-void wiring_set_terms(struct wiring *w, bool brief, int64_t patience_ms);
+struct wiring_terms {
+	bool brief;
+	int64_t patience_ms, calm_ms;
+	const char *logins; /* or NULL */
+};
+void wiring_set_terms(struct wiring *w, const struct wiring_terms *t);
 bool wiring_is_connected(const struct wiring *w, uint32_t host);
 const char *wiring_awaited(const struct wiring *w, uint32_t host,
     struct mono *since);
@@ -207,6 +212,7 @@ bool wiring_has_tool(const char *name);
 /* Gives the open file to the group of its directory, if that is shared. */
 void wiring_share_file(int fd, const char *path);
 /* As runlocal_end_logins. */
+void wiring_begin_logins(char **sockets);
 void wiring_end_logins(char **sockets);
 /* Whether this user may use the plan's files: backends/backup/permits.h. */
 struct plan;
