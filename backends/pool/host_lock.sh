@@ -1,12 +1,12 @@
 # shellcheck shell=sh
 # A host's locks. A pool's is held while its metadata changes. A change that goes
 # on to zero, merge or copy data gives it up, and holds its volume's instead.
-# Pools or volumes of the same name share a lock.
+# Pools or volumes of the same name share a lock. Tests set LOCKS_DIR.
 
-lock_folder=/run/xendeck-locks
+lock_folder=${LOCKS_DIR:-/run/xendeck-locks}
 
 make_lock_folder() {
-	[ -w /run ] || lock_folder=${TMPDIR:-/tmp}/xendeck-locks.$(id -u)
+	[ -w "${lock_folder%/*}" ] || lock_folder=${TMPDIR:-/tmp}/xendeck-locks.$(id -u)
 	[ -d "$lock_folder" ] || mkdir -p "$lock_folder"
 }
 

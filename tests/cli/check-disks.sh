@@ -133,7 +133,7 @@ deck 0 c template add plain "$tmp/root.tar" --setup none
 deck 0 c backup verify web
 [ "$(logins)" = "$before" ] || fail 'work on this machine contacted a host'
 deck 0 c volume create last 1M --pool raw
-[ "$(logins)" = $((before + 2)) ] || fail "$(($(logins) - before)) logins, not one to observe and one to list and act"
+[ "$(logins)" = $((before + 1)) ] || fail "$(($(logins) - before)) logins, not one to observe, list and act"
 
 round='a host that is down'
 unserve

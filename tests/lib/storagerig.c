@@ -1,6 +1,6 @@
-/* See storagerig.h. The engine's time is virtual, and only one step runs at
- * once. A fault strikes at a numbered call and never after a delay, so a run
- * can be repeated. */
+/* See storagerig.h. The engine's time is virtual, and only one of its steps
+ * runs at once. A fault strikes at a numbered call and never after a delay, so
+ * a run can be repeated. Meanwhile a second job works in the same pool. */
 #include "tests/lib/storagerig.h"
 
 #include <fcntl.h>
@@ -92,7 +92,7 @@ storagerig_enter(struct storagerig *g, uint32_t nhosts)
 	storagerig_sh(
 	    "tool=$PWD/tests/fixtures/storage/tool; test -x \"$tool\"\n"
 	    "mkdir \"$RIG\"; cd \"$RIG/..\"; mkdir bin memo\n"
-	    "for name in ssh borg xl xenstore-ls cp flock sync vgs lvs; do\n"
+	    "for name in ssh borg xl xenstore-ls cp sync vgs lvs; do\n"
 	    "ln -s \"$tool\" bin/$name; done; ln -s \"${tool%/*}/guest\" bin");
 	assert_int_equal(chdir(g->host), 0);
 }
@@ -242,11 +242,11 @@ set_variable(const char *name, char *value)
 	x_free(value);
 }
 
-static _Noreturn void
-be_step(struct storagerig *g, char *const *argv, struct fault f)
+static void
+enter_step(struct storagerig *g, const char *output, struct fault f)
 {
 	static const int fatal[] = { SIGSEGV, SIGBUS, SIGILL, SIGFPE };
-	int out = open("output", O_WRONLY | O_CREAT | O_TRUNC, 0600);
+	int out = open(output, O_WRONLY | O_CREAT | O_TRUNC, 0600);
 
 	for (size_t i = 0; i < sizeof fatal / sizeof fatal[0]; i++)
 		signal(fatal[i], SIG_DFL); /* cmocka would go on in this copy */
@@ -261,9 +261,59 @@ be_step(struct storagerig *g, char *const *argv, struct fault f)
 	set_variable("RIG_CALL", x_asprintf("%u", f.call));
 	set_variable("RIG_STEP", x_asprintf("%d", (int)getpid()));
 	set_variable("GATE_ROOT", x_asprintf("%s/gates", g->host));
+	set_variable("LOCKS_DIR", x_asprintf("%s/locks", g->top));
 	setenv("RIG_FAULT", storagerig_fault_name(f.kind), 1);
 	alarm(HANG_S);
-	_exit(taskexec_run(&g->w.conf, x_asprintf("%s/state", g->host), argv));
+}
+
+static int
+execute(struct storagerig *g, char *const *argv)
+{
+	return taskexec_run(&g->w.conf, x_asprintf("%s/state", g->host), argv);
+}
+
+/* The second job takes a snapshot of a volume that the tests do not see. It
+ * must succeed, whatever becomes of the first. */
+static _Noreturn void
+be_neighbour(struct storagerig *g)
+{
+	char step[] = "snapshot", host[] = "host=h0";
+	char *path = x_asprintf("path=%s/a/.neighbour", g->host);
+	char *to = x_asprintf("to=%s/a/.snapshot", g->host);
+
+	enter_step(g, "../neighbour", (struct fault){ 0 });
+	set_variable("RIG_CALLS",
+	    x_asprintf("%s/call.beside.%u", g->host, g->runs));
+	setenv("RIG_NEIGHBOUR", "yes", 1);
+	_exit(execute(g, (char *[]){ step, host, path, to, NULL }));
+}
+
+static pid_t
+start_neighbour(struct storagerig *g)
+{
+	pid_t pid;
+
+	assert_int_equal(files_write("a/.neighbour", "data\n", 5, NULL), 0);
+	if ((pid = fork()) == 0)
+		be_neighbour(g);
+	return pid;
+}
+
+static void
+check_neighbour(pid_t pid)
+{
+	char *copy;
+	int status;
+
+	assert_int_equal(waitpid(pid, &status, 0), pid);
+	if (status != 0)
+		fail_msg("the second job failed: %s",
+		    file_text("../neighbour"));
+	copy = file_text("a/.snapshot");
+	assert_string_equal(copy, "data\n");
+	x_free(copy);
+	unlink("a/.snapshot");
+	unlink("a/.neighbour");
 }
 
 /* Returns its status, and leaves what it printed in the file output. */
@@ -271,14 +321,20 @@ static int
 run_task(struct storagerig *g, const struct request *r, struct fault f)
 {
 	struct command c = { 0 };
+	pid_t pid, neighbour = 0;
 	int status;
-	pid_t pid;
 
 	assert_int_equal(command_build(&c, &g->w.conf, r, NULL), 0);
 	g->runs++;
 	fflush(NULL);
-	if ((pid = fork()) == 0)
-		be_step(g, c.argv + TASK_WORD, f);
+	if (f.call > 0)
+		neighbour = start_neighbour(g);
+	if ((pid = fork()) == 0) {
+		enter_step(g, "output", f);
+		_exit(execute(g, c.argv + TASK_WORD));
+	}
+	if (neighbour > 0)
+		check_neighbour(neighbour);
 	status = await_all(pid);
 	command_free(&c);
 	if (status > 128 && status != 128 + SIGKILL && status != 255)
