@@ -88,6 +88,12 @@ rangecopy_begin(struct rangecopy *c, int64_t total)
 	c->began_ms = tool_now_ms();
 }
 
+static bool
+is_slow(const struct rangecopy *c)
+{
+	return c->kb_s > 0 && c->kb_s < SLOW_KB_S;
+}
+
 static int
 take_answer(struct rangecopy *c, struct err *err)
 {
@@ -109,6 +115,7 @@ take_answer(struct rangecopy *c, struct err *err)
 		    "text?");
 	if (length == 0)
 		return 0;
+	c->flying -= length;
 	c->done += length;
 	c->written += letter == 'w' ? length : 0;
 	mover_progress(&c->shown_ms, c->done, c->total);
@@ -117,14 +124,25 @@ take_answer(struct rangecopy *c, struct err *err)
 	return c->watch != NULL ? c->watch(c->arg, err) : 0;
 }
 
+/* A limit of the bandwidth acts only on the answers, so it keeps them close. */
+static bool
+is_full(const struct rangecopy *c)
+{
+	return c->sent - c->answered == RANGECOPY_WINDOW ||
+	    c->flying >=
+	    (is_slow(c) ? 16 * SLOW_PIECE : RANGECOPY_WINDOW_BYTES);
+}
+
 /* Takes the line over. length: of the data that it moves. */
 static int
 order(struct rangecopy *c, char *line, int32_t length, struct err *err)
 {
-	int rc =
-	    c->sent - c->answered == RANGECOPY_WINDOW ? take_answer(c, err) : 0;
+	int rc = 0;
 
+	while (rc == 0 && is_full(c))
+		rc = take_answer(c, err);
 	if (rc == 0) {
+		c->flying += length;
 		c->lengths[c->sent++ % RANGECOPY_WINDOW] = length;
 		rc = tool_write(&c->tool, line, strlen(line), err);
 	}
@@ -136,7 +154,7 @@ int
 rangecopy_send(struct rangecopy *c, size_t index, const char *path,
     struct ranges *r, bool fresh, struct err *err)
 {
-	int64_t piece = c->kb_s > 0 && c->kb_s < SLOW_KB_S ? SLOW_PIECE : PIECE;
+	int64_t piece = is_slow(c) ? SLOW_PIECE : PIECE;
 	int rc = order(c,
 	    x_asprintf("d %zu %" PRId64 " %s\n", index, r->disk_bytes, path), 0,
 	    err);

@@ -8,7 +8,8 @@
 /* The data mover between two hosts: it names ranges, and copy.pl on the task's
  * source sends them to copy.pl on its target, which reads each one back. */
 
-enum { RANGECOPY_WINDOW = 16 }; /* orders that may be unanswered */
+/* What may be unanswered. */
+enum { RANGECOPY_WINDOW = 256, RANGECOPY_WINDOW_BYTES = 16 << 20 };
 
 struct rangecopy {
 	struct tool tool;
@@ -21,6 +22,7 @@ struct rangecopy {
 	int64_t total, done, written;
 	int64_t began_ms, shown_ms;
 	int32_t lengths[RANGECOPY_WINDOW];
+	int64_t flying; /* their sum */
 	uint64_t sent, answered;
 };
 
