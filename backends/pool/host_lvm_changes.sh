@@ -102,12 +102,12 @@ thin_ranges() (
 	reserve_metadata "$name" "$first"
 	trap 'dmsetup message "$name" 0 release_metadata_snap' EXIT
 	"$@" -m "/dev/dm-${first#*:}" | awk -F '"' -v bytes=$((third * 512)) '
-	    function value(key, i) { for (i = 1; i < NF; i += 2) if ($i ~ " " key "=$") return $(i + 1); exit 1 }
+	    function value(key, i) { for (i = 1; i < NF; i += 2) if (index($i, key)) return $(i + 1); exit 1 }
 	    function put() { if (to > from) printf "%.0f %.0f\n", from * bytes, (to - from) * bytes }
 	    function range(begin, blocks) { if (begin + 0 != to) { put(); from = begin + 0 } to = begin + blocks }
-	    /<(different|left_only|right_only) / { range(value("begin"), value("length")) }
-	    /<range_mapping / { range(value("origin_begin"), value("length")) }
-	    /<single_mapping / { range(value("origin_block"), 1) }
+	    /<(different|left_only|right_only) / { range(value(" begin="), value(" length=")) }
+	    /<range_mapping / { range(value(" origin_begin="), value(" length=")) }
+	    /<single_mapping / { range(value(" origin_block="), 1) }
 	    /<\/superblock>/ { whole = 1 }
 	    END { put(); exit !whole }'
 )
