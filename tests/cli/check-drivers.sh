@@ -1,0 +1,281 @@
+#!/bin/bash
+# One contract for all pool drivers: the script that hostcall.c sends to a host, run
+# against the mocks in tests/fixtures/storage. The lab checks the real tools. The drivers
+# write under /dev, /etc and /run and read /sys, so the check has its own of each.
+if [ -z "${DRIVERS_INSIDE:-}" ]; then
+	[ "$(id -u)" = 0 ] || as_user=(--map-current-user --keep-caps)
+	DRIVERS_INSIDE=1 exec unshare --mount "${as_user[@]}" "$0" "$@"
+fi
+XENDECK_BUILD=. # no program is needed
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+
+set -e
+mount -t tmpfs none /run
+mkdir /run/{dev,etc,sys}
+for node in null zero urandom; do
+	: >/run/dev/$node
+	mount --bind /dev/$node /run/dev/$node
+done
+ln -s /proc/self/fd /run/dev/fd
+cp -RP /etc/{alternatives,ld.so.cache,passwd,group} /run/etc
+for top in dev etc sys; do mount --rbind /run/$top /$top; done
+mkdir -p /dev/{vg,zvol/tank,drbd/by-res,disk/by-path} /etc/{drbd.d,tgt/conf.d} /sys/{block,dev/block}
+
+export FAKE=$tmp/host THIN_GROUP=vg LOCKS_DIR=/run/locks UPDATE_ROOT=$tmp
+mkdir -p "$FAKE"/{dm,tank} "$tmp"/{bin,broken} /run/images
+echo vg-pool >"$FAKE/dm/name"
+mock() { for tool in "${@:2}"; do ln -s "$PWD/tests/fixtures/storage/$1" "$tmp/bin/$tool"; done; }
+mock lvm vgs lvs lvcreate lvremove lvrename lvresize lvchange lvconvert blkdiscard
+mock thin dmsetup thin_delta thin_dump
+mock zfs zfs zstream
+mock drbd drbdadm drbdsetup modprobe udevadm
+mock tgt tgtadm tgt-admin
+mock host xenstore-ls xl ip
+PATH=$tmp/bin:$PATH
+# In the order of command_for in hostcall.c.
+script=$(cat core/commands/connect.sh backends/pool/host{_{drbd,iscsi,lvm,lvm_changes,file,zfs,data,move,record,update,lock},}.sh)
+set +e
+
+t=$'\t' small=4096 large=8192 # KiB
+
+run() { name=$* && sh -c "$script" xendeck-host "$@" >"$tmp/out" 2>"$tmp/err"; }
+ok() { run "$@" || fail "exit code $?"; }
+refused() { # REGEX OPERATION...
+	! run "${@:2}" || fail 'it succeeded'
+	says err "$1"
+}
+answers() { [ "$(<"$tmp/out")" = "$1" ] || fail "the answer is not: $1"; }
+is_absent() { ok look "$1" "$format" && answers absent; }
+is_present() { # PATH KIB [IDENTITY]: sets identity
+	ok look "$1" "$format"
+	says out "^present$t$(($2 * 1024))$t${3:-[^$t]+}${t}[^$t]*${t}ok$t"
+	identity=$(cut -f 3 "$tmp/out")
+}
+listing() { ok list <<<"$pool" && says out '^listed$'; }
+
+# As drbd.c does it: each resource has its own minor, and drbd_finish follows a change.
+minor=100
+finish() { [ "$driver" != drbd ] || ok drbd_finish "$@"; }
+create_words() {
+	words=("$1" "$small" "$option" "$format")
+	[ "$driver" != drbd ] || words=("$1" "$small" vg $((minor++)) alpha 192.0.2.1 beta 192.0.2.2)
+}
+create() { create_words "$1" && ok create "${words[@]}" && finish "$1" create; }
+
+scribble() { dd if=/dev/urandom of="$1" bs=64K seek="$2" count=1 conv=notrunc,nocreat status=none; } # PATH BLOCK
+keep() { cp "$1" /run/kept; }
+is_kept() { cmp -s -n "$(stat -c %s /run/kept)" /run/kept "$1" || fail "$1 has other data"; }
+is_zero() { # PATH FROM-KIB
+	[ "$format" != raw ] || cmp -s -i "$2K:0" -n $((small * 1024)) "$1" /dev/zero || fail "$1 has old data"
+}
+
+creates() {
+	is_absent "$disk"
+	create "$disk"
+	ok clear "$disk"
+	is_zero "$disk" 0
+	is_present "$disk" $small
+	id=$identity
+	listing
+	says out "^pool$t$listed_pool${t}[1-9][0-9]*${t}[1-9]"
+	case $driver in
+	qcow2) says out "^image$t$disk$t$small\$" && says out "^volume$t$disk$t" ;;
+	iscsi) says out "^volume$t/dev/iscsi/192.0.2.9/db-root$t$small$t" && lacks out xdlun ;;
+	*) says out "^volume$t$disk$t$small$t" && lacks out xdrbd ;;
+	esac
+	scribble "$disk" 16
+	keep "$disk"
+	create_words "$disk"
+	refused 'exists already' create "${words[@]}"
+	is_kept "$disk"
+}
+
+grows() {
+	ok grow "$disk" $large "$format"
+	finish "$disk" grow
+	is_present "$disk" $large "$id"
+	[ "$format" != raw ] || is_kept "$disk"
+	is_zero "$disk" $small
+}
+
+renames() {
+	create "$other"
+	refused 'exists already' rename "$disk" "$other"
+	is_present "$other" $small
+	[ "$identity" != "$id" ] || fail 'two volumes have one identity'
+	ok remove "$other"
+	ok rename "$disk" "$other"
+	finish "$other" rename
+	is_absent "$disk"
+	is_present "$other" $large "$id"
+	ok rename "$disk" "$other" # a repeat after a lost connection
+	ok rename "$other" "$disk"
+	finish "$disk" rename
+}
+
+spares_attached() {
+	echo "$disk" >"$FAKE/attached"
+	refused 'in use by a VM' rename "$disk" "$other"
+	refused 'in use by a VM' remove "$disk"
+	rm "$FAKE/attached"
+	broken xenstore-ls 'cannot read xenstore' remove "$disk"
+	is_present "$disk" $large "$id"
+}
+
+snapshots() {
+	local snapshot=${prefix}snap.one..db-root
+	keep "$disk"
+	ok snapshot "$disk" "$snapshot" 20
+	is_present "$snapshot" $large
+	scribble "$disk" 16
+	refused 'exists already' snapshot "$disk" "$snapshot" 20
+	if [ "$driver" = drbd ]; then # no rollback, and the snapshot is of the LV below
+		is_kept "/dev/vg/${snapshot##*/}"
+		ok remove "$snapshot"
+	else
+		ok rollback "$disk" "$snapshot"
+		is_kept "$disk"
+	fi
+	is_absent "$snapshot"
+	is_present "$disk" $large
+}
+
+broken() { # TOOL REGEX OPERATION...: is refused while that tool fails
+	printf '#!/bin/sh\necho "Input/output error" >&2\nexit 5\n' >"$tmp/broken/$1"
+	chmod +x "$tmp/broken/$1"
+	PATH=$tmp/broken:$PATH refused "${@:2}"
+	rm "$tmp/broken/$1"
+	lacks out 'absent|present'
+}
+
+reports_failures() {
+	broken "$query" Input/output look "$disk" "$format"
+	broken "$query" Input/output look "$other" "$format"
+	broken "$query" Input/output remove "$disk"
+	[ "$format" = raw ] || broken qemu-img Input/output look "$disk" "$format"
+}
+
+removes() {
+	ok remove "$disk"
+	is_absent "$disk"
+	ok remove "$disk"
+	listing
+	lacks out '^volume'
+	left=$(find /dev/{vg,zvol/tank,drbd/by-res} /etc/{drbd.d,tgt/conf.d} /sys/block /run/images "$FAKE/tank" -mindepth 1)
+	[ -z "$left" ] || fail "left behind: $left"
+}
+
+changes_are() { # PATH BASE RANGES
+	ok changes "$1" "$2"
+	sed -i "/^free $((large * 1024)) /d" "$tmp/out" # beyond the end
+	answers "$((large * 1024))"$'\n'"$3"$'\nend'
+}
+
+marks() {
+	local old=${prefix}xdrep.1..db-root new=${prefix}xdrep.2..db-root
+	ok track "$disk" "$old" 20 && answers marked
+	scribble "$disk" 2 && scribble "$disk" 3 && scribble "$disk" 40
+	changes_are "$disk" "$old" $'131072 131072\n2621440 65536'
+	ok track "$disk" "$new" 20 && answers marked
+	scribble "$disk" 50
+	changes_are "$new" "$old" $'131072 131072\n2621440 65536'
+	changes_are "$old" '' '1048576 65536'
+	ok names "$disk"
+	for volume in "$disk" "$old" "$new"; do says out "(^| )${volume##*/} $((large * 1024)) "; done
+	ok remove_alone "$old" another-identity && says out ^present
+	is_present "$old" $large
+	ok remove_alone "$old" "$identity" && answers absent
+	ok remove_alone "$new" && answers absent
+	ok remove_alone "$new" && answers absent
+}
+
+zfs_traits() {
+	ok create "$other" $small 16384 raw
+	listing
+	says out "^volume$t$other$t.*${t}0${t}16384$t\$"
+	echo $((5 << 20)) >"$FAKE/tank/db-swap/refreservation"
+	echo $((2 << 20)) >"$FAKE/tank/db-swap/usedbyrefreservation"
+	echo aes-256-gcm >"$FAKE/tank/db-swap/encryption"
+	listing
+	says out "^volume$t$other$t.*${t}3072${t}16384${t}encrypted reserved\$"
+}
+
+zfs_together() {
+	local one=${prefix}xdtmp.1..db-root two=${prefix}xdtmp.1..db-swap
+	: >"$FAKE/calls"
+	ok snapshot_all 3 pause 20 "$disk" "$one" "$other" "$two"
+	[ "$(grep -E '^(zfs snapshot|xl) ' "$FAKE/calls")" = "zfs snapshot tank/db-root@${one##*/} tank/db-swap@${two##*/}" ] ||
+	    fail "not one snapshot without a pause: $(<"$FAKE/calls")"
+	is_present "$one" $large
+	is_present "$two" $small
+	for volume in "$one" "$two" "$other"; do ok remove "$volume"; done
+}
+
+zfs_hold() {
+	local mark=${prefix}xdrep.3..db-root
+	ok track "$disk" "$mark" 20
+	zfs snapshot "tank/${mark##*/}@auto" && zfs hold 'a tag' "tank/${mark##*/}@auto" || fail 'no hold'
+	ok remove_alone "$mark" && answers absent
+}
+
+drbd_pair() {
+	[ "$(drbdadm role db-root)" = Secondary/Secondary ] || fail 'grow left it Primary'
+	: >"$FAKE/alone"
+	refused 'does not connect to its peer' drbd_finish "$disk" rename
+	refused disconnected snapshot "$disk" "${prefix}xdtmp.1..db-root" 20
+	rm "$FAKE/alone"
+}
+
+iscsi_target() {
+	local iqn=iqn.2026-12.invalid.xendeck:db file=/etc/tgt/conf.d/xendeck-db.conf text
+	ok iscsi_describe none vg 192.0.2.1 && answers ''
+	ok iscsi_describe db vg '192.0.2.1 192.0.2.2'
+	in_order "^<target $iqn>" "<backing-store $disk>" ' lun 1$' 'scsi_id [0-9a-f]{16}$' 'bsoflags direct' \
+	    'initiator-address 192.0.2.1$' 'initiator-address 192.0.2.2$' '^</target>'
+	text=$(<"$tmp/out")
+	ok iscsi_store db "$text" standby
+	[ "$(<$file)" = "$text" ] && [ ! -e "$FAKE/target" ] || fail 'not just stored'
+	ok iscsi_store db "$text" active
+	says host/target "^$iqn\$"
+
+	echo iqn.alpha >"$FAKE/session.1"
+	echo iqn.beta >"$FAKE/session.2"
+	refused 'still active' iscsi_withdraw db iqn.alpha
+	says host/session.2 iqn.beta
+	broken tgtadm Input/output iscsi_withdraw db iqn.beta
+	ok iscsi_withdraw db 'iqn.alpha iqn.beta'
+	[ ! -e "$FAKE/target" ] || fail 'the target is still there'
+	ok iscsi_withdraw db ''
+	ok iscsi_store db '' active
+
+	ln -s "$disk" "/dev/disk/by-path/ip-192.0.2.9:3260-iscsi-$iqn-lun-1"
+	ok iscsi_idle db
+	echo /dev/disk/by-path/* >"$FAKE/attached"
+	refused 'is in use' iscsi_idle db
+	rm "$FAKE/attached"
+	pool=iscsi:192.0.2.90/vg listing # another server has that portal
+	lacks out iscsi
+}
+
+# DRIVER PREFIX FORMAT CREATE-OPTION POOL QUERY-TOOL [STEP...]. It stops at the first
+# step that fails, as the later ones and the next driver build on what it leaves.
+contract() {
+	driver=$1 prefix=$2 format=$3 option=$4 pool=$5 query=$6
+	listed_pool=${pool/:/$t} disk=${prefix}db-root other=${prefix}db-swap
+	[ "$format" = raw ] || disk+=.$format other+=.$format
+	for step in creates grows renames spares_attached snapshots reports_failures "${@:7}" removes; do
+		round="$driver $step"
+		$step
+		[ ! -e "$FAKE/unknown" ] || fail "a mock does not know: $(<"$FAKE/unknown")"
+		[ $bad = 0 ] || exit 1
+	done
+}
+
+contract thick /dev/vg/          raw   -    lvm:vg             lvs
+contract thin  /dev/vg/          raw   pool thin:vg/pool       lvs     marks
+contract dir   /run/images/      raw   -    dir:/run/images    stat
+contract qcow2 /run/images/      qcow2 -    qcow2:/run/images  stat
+contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold
+contract drbd  /dev/drbd/by-res/ raw   -    drbd:vg            drbdadm drbd_pair
+contract iscsi /dev/vg/xdlun.    raw   -    iscsi:192.0.2.9/vg lvs     iscsi_target
