@@ -10,11 +10,14 @@ make_lock_folder() {
 	[ -d "$lock_folder" ] || mkdir -p "$lock_folder"
 }
 
+# LINE for hostshell.c. A change goes on when the connection is lost.
+notify() { printf '%s\n' "$1" >&2 || true; }
+
 await_lock() { # DESCRIPTOR WHAT
 	! flock -w 2 "$1" || return 0
-	printf 'xendeck-waits: %s\n' "$2" >&2
+	notify "xendeck-waits: $2"
 	flock -w 3600 "$1" || die "another job has been changing $2 for an hour"
-	echo xendeck-goes-on >&2
+	notify xendeck-goes-on
 }
 
 # PATH...: locks the pool of the first, once no slow change has any of them. It
@@ -56,7 +59,7 @@ go_slowly() { # PATH
 	exec 7>>"$lock_folder/volume.${1##*/}"
 	flock 7
 	unlock_pool
-	echo xendeck-slow >&2
+	notify xendeck-slow
 }
 
 # NAME: held while an operation may still pause or create that domain.

@@ -91,8 +91,17 @@ creates() {
 	is_kept "$disk"
 }
 
+# Nobody reads its standard error, as after a lost connection.
+unheard() {
+	name="$* without a listener"
+	exec 5> >(:)
+	wait $!
+	sh -c "$script" xendeck-host "$@" >"$tmp/out" 2>&5 || fail "exit code $?"
+	exec 5>&-
+}
+
 grows() {
-	ok grow "$disk" $large "$format"
+	unheard grow "$disk" $large "$format"
 	finish "$disk" grow
 	is_present "$disk" $large "$id"
 	[ "$format" != raw ] || is_kept "$disk"
