@@ -9,9 +9,9 @@
  * directory in which tasks share their logins. It outlasts the runner. */
 struct runner *runlocal_new(const struct conf *conf, const char *prefix,
     char **sockets, const struct run_sink *sink);
-/* Ends those logins, after the last runner. */
 /* Makes that directory ahead of the first task. */
 void runlocal_begin_logins(char **sockets);
+/* Ends those logins, after the last runner. */
 void runlocal_end_logins(char **sockets);
 
 #endif
