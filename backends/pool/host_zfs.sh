@@ -78,7 +78,7 @@ zfs_remove() {
 	xdtmp.* | xdrep.* | xdbase.*) # with any automatic snapshots
 		zfs destroy -r "$(dataset "$1")" 2>/dev/null || { zfs_release_holds "$1" && zfs destroy -r "$(dataset "$1")"; }
 		;;
-	replica.*) zfs destroy -r "$(dataset "$1")" ;;
+	replica.* | snap.*..* | xdtpl.*) zfs destroy -r "$(dataset "$1")" ;;
 	*) zfs destroy "$(dataset "$1")" ;;
 	esac
 }
