@@ -147,7 +147,7 @@ each_pair() { # COMMAND (PATH SNAPSHOT)...
 	done
 }
 prepare_snapshot() { is_mark "$2" || drive_if_needed prepare_snapshot "$1"; }
-take_snapshot() { lock_pool "$1" "$2" && drive snapshot "$1" "$2" "$percent"; }
+take_snapshot() { drive snapshot "$1" "$2" "$percent"; }
 
 # DOMID pause|run PERCENT (PATH SNAPSHOT)...: all waits and questions come before
 # the pause, and it ends even if the connection does.
@@ -156,7 +156,10 @@ snapshot_all() {
 	shift 3
 	[ "$mode" = run ] || lock_domain "$domid"
 	[ "$mode" = run ] || trap unlock_domain EXIT
-	lock_pool "$@"
+	with_pools snapshot_locked "$@"
+}
+
+snapshot_locked() {
 	if zfs_is_one_pool "$@"; then
 		zfs_snapshot_together "$@"
 		return
@@ -175,6 +178,23 @@ domain() {
 	printf '%s\n' "$domains" | name=$1 awk 'BEGIN { n = split(ENVIRON["name"], words) }
 	    index($0, ENVIRON["name"] " ") == 1 && $(n + 4) ~ /^[r-][b-][p-][s-][c-][d-]$/ { found = $(n + 1) " " $(n + 4) }
 	    END { print found == "" ? "absent" : found }'
+}
+
+# NAME DOMID: the same, while no other request has paused that domain.
+domain_alone() {
+	lock_domain "$2"
+	trap unlock_domain EXIT
+	found=$(domain "$1")
+	echo "$found"
+}
+
+# NAME DOMID: the same, after it has unpaused that domain.
+resume() {
+	domain_alone "$@" >/dev/null
+	case $found in
+	"$2 "??p*) xl unpause "$2" >&2 && domain "$1" ;;
+	*) echo "$found" ;;
+	esac
 }
 
 # NAME SECONDS, with the definition on standard input. A guest that has mounted
@@ -246,11 +266,13 @@ operate() {
 	adopt) for path; do drive_if_needed adopt "$path"; done ;;
 	borg_version) ! command -v borg >/dev/null || borg --version ;;
 	cat) cat -- "$1" ;;
-	pause | unpause | destroy) xl "$op" "$1" ;;
+	pause | destroy) xl "$op" "$1" ;;
+	rename_open) with_pools rename_open "$@" ;;
+	domain | domain_alone | resume | await_domain | boot_test) "$op" "$@" ;;
 	read | write | copy | nbd | sum) "data_$op" "$@" ;;
 	drbd_node | drbd_finish | iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
-	idle | is_raw | remove_alone | track | size_of | snapshot_all | read_into_borg | domain | await_domain | boot_test | list) "$op" "$@" ;;
-	changes | sums | names | rename_open | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
+	idle | is_raw | remove_alone | track | size_of | snapshot_all | read_into_borg | list) "$op" "$@" ;;
+	changes | sums | names | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
 	record_get | record_put | record_remove) "$op" "$@" ;;
 	boot_id | update | update_mark | update_note | apt_holder | restart) "$op" "$@" ;;
 	*) die "unknown operation $op" ;;

@@ -32,7 +32,6 @@ names() { drive names "$1" && echo end; }
 # arrive.sh made.
 rename_open() {
 	while [ $# -gt 0 ]; do
-		lock_pool "$1" "$2"
 		[ -L "$2" ] || [ ! -e "$2" ] || die "$2 exists already"
 		drive rename "$1" "$2" || exit 1
 		shift 2

@@ -3,11 +3,13 @@
  * once, to a shell that then takes its requests. */
 #include "backends/pool/hostcall.h"
 
+#include <poll.h>
 #include <string.h>
 
 #include "backends/observe/link.h"
 #include "backends/os/argvcopy.h"
 #include "backends/ssh/sshbatch.h"
+#include "backends/step/stepwait.h"
 #include "core/base/quote.h"
 #include "core/config/poolkind.h"
 
@@ -15,6 +17,8 @@ extern const char connect_sh[], host_drbd_sh[], host_iscsi_sh[], host_lvm_sh[],
     host_file_sh[], host_zfs_sh[], host_data_sh[], host_lvm_changes_sh[],
     host_move_sh[], host_record_sh[], host_update_sh[], host_lock_sh[],
     host_sh[];
+
+enum { RETRY_MS = 1000 };
 
 static bool
 is_served(const char *path)
@@ -120,26 +124,50 @@ hostcall_script(struct taskrun *t, const char *text, const char *lead)
 	return text;
 }
 
-static char **
-command_for(struct taskrun *t, const char *host, const char *const *words,
-    struct err *err)
+static bool
+uses_sudo(const struct taskrun *t, const char *host)
+{
+	uint32_t i = conf_find_host(t->conf, host);
+
+	return i != CONF_NO_HOST && conf_wants_sudo(&t->conf->hosts[i]);
+}
+
+/* sudo logs its command line, so there the drivers lead standard input. That
+ * costs a process. A script that is cut short only defines functions. */
+static int
+start_drivers(struct tool *tool, struct taskrun *t, const char *host,
+    const char *const *words, enum spawn_mode mode, struct err *err)
 {
 	const char *script =
 	    taskrun_text(t, "%s%s%s%s%s%s%s%s%s%s%s%s%s", connect_sh,
 		host_drbd_sh, host_iscsi_sh, host_lvm_sh, host_lvm_changes_sh,
 		host_file_sh, host_zfs_sh, host_data_sh, host_move_sh,
 		host_record_sh, host_update_sh, host_lock_sh, host_sh);
-	char **there =
-	    add_words(argvcopy_new(TOOL_ARGV("sh", "-c",
-			  taskrun_text(t, "eval \"$(printf %%b '%s')\"",
-			      hostcall_script(t, script, "\\0")),
-			  "xendeck-host")),
-		t, NULL, words);
+	bool as_input = uses_sudo(t, host);
+	const char *loader = as_input ?
+	    taskrun_text(t,
+		"eval \"$(dd bs=%zu count=1 iflag=fullblock status=none)\"",
+		strlen(script)) :
+	    taskrun_text(t, "eval \"$(printf %%b '%s')\"",
+		hostcall_script(t, script, "\\0"));
+	char **there = add_words(argvcopy_new(TOOL_ARGV("sh", "-c", loader,
+				     "xendeck-host")),
+	    t, NULL, words);
 	char **argv =
 	    hostcall_command(t, host, (const char *const *)there, err);
+	int rc = -1;
 
+	if (argv != NULL)
+		rc = tool_start(tool, host, (const char *const *)argv, mode,
+		    err);
+	/* The recovery after a cancel needs its shell too. */
+	tool->insist = true;
+	if (rc == 0 && as_input)
+		rc = tool_write(tool, script, strlen(script), err);
+	tool->insist = false;
+	argvcopy_free(argv);
 	argvcopy_free(there);
-	return argv;
+	return rc;
 }
 
 /* Returns the words for the host that does the operation, which becomes *host.
@@ -165,16 +193,13 @@ int
 hostcall_start(struct tool *tool, struct taskrun *t, const char *host,
     const char *const *words, enum spawn_mode mode, struct err *err)
 {
-	char **routed = route(t, &host, words, err), **argv = NULL;
+	char **routed = route(t, &host, words, err);
 	int rc = -1;
 
 	*tool = TOOL_NONE;
 	if (routed != NULL)
-		argv = command_for(t, host, (const char *const *)routed, err);
-	if (argv != NULL)
-		rc = tool_start(tool, host, (const char *const *)argv, mode,
-		    err);
-	argvcopy_free(argv);
+		rc = start_drivers(tool, t, host, (const char *const *)routed,
+		    mode, err);
 	argvcopy_free(routed);
 	return rc;
 }
@@ -183,16 +208,17 @@ static struct hostshell *
 shell_on(struct taskrun *t, const char *host, struct err *err)
 {
 	struct hostshell *s = hostshell_idle(host);
-	char mark[HOSTSHELL_MARK], **argv;
+	struct tool tool = TOOL_NONE;
+	char mark[HOSTSHELL_MARK];
 
 	if (s != NULL)
 		return s;
 	hostshell_draw_mark(mark);
-	argv = command_for(t, host, TOOL_ARGV("serve", mark), err);
-	if (argv != NULL)
-		s = hostshell_start(host, mark, (const char *const *)argv, err);
-	argvcopy_free(argv);
-	return s;
+	if (start_drivers(&tool, t, host, TOOL_ARGV("serve", mark), SPAWN_PIPES,
+		err) == 0)
+		return hostshell_new(host, mark, &tool);
+	tool_free(&tool);
+	return NULL;
 }
 
 static void
@@ -222,29 +248,43 @@ hostcall_ask(struct taskrun *t, const char *host, const char *const *words,
 	return s;
 }
 
-const char *
-hostcall_with(struct taskrun *t, const char *host, const char *const *words,
-    struct hostcall_how how, struct err *err)
+/* Returns as hostshell_finish does. */
+static int
+read_answer(const char **answer, struct taskrun *t, const char *host,
+    struct hostshell *s, struct err *err)
 {
-	struct hostshell *s = hostcall_ask(t, host, words, how, err);
-	const char *answer = NULL, *line;
+	const char *line;
 	struct buf out;
 	int rc = 0;
 
-	if (s == NULL)
-		return NULL;
 	buf_init(&out, TOOL_OUTPUT_MAX);
 	while (rc == 0 && (line = hostshell_line(s)) != NULL)
 		rc = buf_printf(&out, "%s\n", line);
 	if (rc != 0) {
 		hostshell_abandon(s);
 		err_set(err, ERR_FAILED, "%s: its output is too long", host);
-	} else if (hostshell_finish(s, err) == 0) {
-		answer = out.len == 0 ?
+	} else if ((rc = hostshell_finish(s, err)) == 0) {
+		*answer = out.len == 0 ?
 		    "" :
 		    arena_strndup(&t->mem, out.p, out.len - 1);
 	}
 	buf_free(&out);
+	return rc;
+}
+
+const char *
+hostcall_with(struct taskrun *t, const char *host, const char *const *words,
+    struct hostcall_how how, struct err *err)
+{
+	int64_t end = tool_now_ms() + HOSTCALL_LOCK_MS;
+	const char *answer = NULL;
+	struct hostshell *s;
+
+	while ((s = hostcall_ask(t, host, words, how, err)) != NULL &&
+	    read_answer(&answer, t, host, s, err) == HOSTSHELL_BUSY &&
+	    tool_now_ms() < end)
+		poll(NULL, 0, RETRY_MS);
+	stepwait_end();
 	return answer;
 }
 

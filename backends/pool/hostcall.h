@@ -30,7 +30,7 @@ const char *hostcall(struct taskrun *t, const char *host,
 
 /* A disk that is slower, in bytes per millisecond, counts as stalled. */
 enum { HOSTCALL_BYTES_MS = 1000 };
-/* How long a host waits for another change. */
+/* How long a request is repeated while another change has its lock. */
 enum { HOSTCALL_LOCK_MS = 60 * 60 * 1000 };
 
 struct hostcall_how {

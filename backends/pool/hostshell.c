@@ -14,7 +14,7 @@
 #include "backends/step/stepwait.h"
 #include "core/base/mem.h"
 
-enum { SSH_FAILED = 255, BLOCK = 16384, REQUEST_MAX = 16 << 20, TICK_MS = 5 };
+enum { BLOCK = 16384, REQUEST_MAX = 16 << 20, TICK_MS = 5 };
 
 enum state { IDLE, ANSWERING, ANSWERED, BROKEN };
 
@@ -31,8 +31,9 @@ struct hostshell {
 	void (*on_slow)(void *arg);
 	void *arg;
 	int status;
+	bool busy;       /* it found a lock taken, and changed nothing */
 	bool complained; /* all of its standard error has arrived */
-	struct err why;  /* it is BROKEN */
+	struct err why;  /* it is BROKEN or busy */
 };
 
 static struct hostshell *shells;
@@ -99,18 +100,21 @@ hostshell_draw_mark(char mark[HOSTSHELL_MARK])
 static bool
 take_notice(void *arg, const char *line)
 {
-	static const char waits[] = "xendeck-waits: ";
+	static const char busy[] = "xendeck-busy: ";
 	struct hostshell *s = arg;
 
 	if (strcmp(line, s->mark) == 0) {
 		s->complained = true;
 	} else if (strcmp(line, "xendeck-slow") == 0) {
+		stepwait_end();
 		if (s->on_slow != NULL)
 			s->on_slow(s->arg);
-	} else if (strcmp(line, "xendeck-goes-on") == 0) {
-		stepwait_end();
-	} else if (strncmp(line, waits, strlen(waits)) == 0) {
-		stepwait_begin(line + strlen(waits), s->host);
+	} else if (strncmp(line, busy, strlen(busy)) == 0) {
+		s->busy = true;
+		stepwait_begin(line + strlen(busy), s->host);
+		err_set(&s->why, ERR_FAILED,
+		    "another job is still changing %s on %s",
+		    line + strlen(busy), s->host);
 	} else {
 		return false;
 	}
@@ -118,8 +122,7 @@ take_notice(void *arg, const char *line)
 }
 
 struct hostshell *
-hostshell_start(const char *host, const char *mark, const char *const *argv,
-    struct err *err)
+hostshell_new(const char *host, const char *mark, const struct tool *started)
 {
 	struct hostshell *s = x_calloc(1, sizeof *s);
 
@@ -129,10 +132,8 @@ hostshell_start(const char *host, const char *mark, const char *const *argv,
 	s->host = x_strdup(host);
 	snprintf(s->mark, sizeof s->mark, "%s", mark);
 	buf_init(&s->unread, TOOL_OUTPUT_MAX);
-	if (tool_start(&s->tool, s->host, argv, SPAWN_PIPES, err) != 0) {
-		end(s);
-		return NULL;
-	}
+	s->tool = *started;
+	s->tool.name = s->host;
 	s->tool.notice = take_notice;
 	s->tool.arg = s;
 	return s;
@@ -177,7 +178,7 @@ hostshell_send(struct hostshell *s, const struct hostshell_request *r)
 	s->state = BROKEN;
 	s->on_slow = r->on_slow;
 	s->arg = r->arg;
-	s->complained = false;
+	s->complained = s->busy = false;
 	s->tool.insist = r->insist;
 	s->tool.stall_ms = r->stall_ms;
 	tool_forget_errors(&s->tool);
@@ -269,9 +270,8 @@ hostshell_finish(struct hostshell *s, struct err *err)
 {
 	while (s->state == ANSWERING)
 		hostshell_line(s);
-	stepwait_end();
 	if (s->state == BROKEN) {
-		if (s->tool.status == SSH_FAILED)
+		if (s->tool.status == TOOL_SSH_FAILED)
 			s->why.kind = ERR_UNREACHABLE;
 		if (err != NULL)
 			*err = s->why;
@@ -283,7 +283,11 @@ hostshell_finish(struct hostshell *s, struct err *err)
 	if (s->status == 0)
 		return 0;
 	await_complaint(s);
-	return tool_report_status(&s->tool, s->status, err);
+	if (!s->busy)
+		return tool_report_status(&s->tool, s->status, err);
+	if (err != NULL)
+		*err = s->why;
+	return HOSTSHELL_BUSY;
 }
 
 void

@@ -6,7 +6,7 @@
 /* A shell on a host that has the drivers, and lasts as long as the step. It
  * runs one operation at a time: see serve() in host.sh. */
 
-enum { HOSTSHELL_MARK = 33 };
+enum { HOSTSHELL_MARK = 33, HOSTSHELL_BUSY = 1 };
 
 struct hostshell;
 
@@ -24,9 +24,9 @@ struct hostshell_request {
 struct hostshell *hostshell_idle(const char *host);
 /* A text that no answer contains, for the command of a new shell. */
 void hostshell_draw_mark(char mark[HOSTSHELL_MARK]);
-/* NULL and why. */
-struct hostshell *hostshell_start(const char *host, const char *mark,
-    const char *const *argv, struct err *err);
+/* Takes over the tool that runs that command. */
+struct hostshell *
+hostshell_new(const char *host, const char *mark, const struct tool *started);
 
 /* Each request is followed by hostshell_finish, which reports any failure. */
 void hostshell_send(struct hostshell *s, const struct hostshell_request *r);
@@ -34,8 +34,9 @@ void hostshell_send(struct hostshell *s, const struct hostshell_request *r);
  * the last, or after a failure. */
 const char *hostshell_line(struct hostshell *s);
 bool hostshell_is_answering(const struct hostshell *s);
-/* Drops the rest of the answer. -1 unless the operation has succeeded; the kind
- * is ERR_UNREACHABLE if the answer was lost. */
+/* Drops the rest of the answer. -1 if the operation has failed; the kind is
+ * ERR_UNREACHABLE if the answer was lost. HOSTSHELL_BUSY if it has found a lock
+ * taken: the step then counts as waiting until stepwait_end. */
 int hostshell_finish(struct hostshell *s, struct err *err);
 /* Instead of that, if the answer is no longer wanted. */
 void hostshell_abandon(struct hostshell *s);

@@ -113,6 +113,9 @@ iscsi_change(struct taskrun *t, const char *host, const char *const *words,
 		strcmp(words[0], "rename") == 0 ? words[2] : NULL };
 	int rc = 0;
 
+	/* Else another job could export the target during this change. */
+	if (is_exported(paths[0]))
+		how.lock = NULL;
 	if (withdraw(t, host, paths[0], err) != 0 ||
 	    withdraw(t, host, paths[1], err) != 0 ||
 	    hostcall_with(t, host, words, how, err) == NULL)

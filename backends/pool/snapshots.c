@@ -37,11 +37,13 @@ run_hook(struct taskrun *t, const char *name, struct err *err)
 	return rc;
 }
 
-/* Whether the domain that the plan was made for is still there. */
+/* Whether the domain that the plan was made for is still there after that
+ * operation. */
 static int
-find_domain(struct guest *g, struct taskrun *t, struct err *err)
+find_domain(struct guest *g, struct taskrun *t, const char *op, struct err *err)
 {
-	if (guests_look(g, t, taskrun_arg(t, "host"), taskrun_arg(t, "vm"),
+	if (guests_ask(g, t, taskrun_arg(t, "host"),
+		TOOL_ARGV(op, taskrun_arg(t, "vm"), taskrun_arg(t, "domid")),
 		err) != 0)
 		return -1;
 	g->present = strcmp(g->domid, taskrun_arg(t, "domid")) == 0;
@@ -51,22 +53,14 @@ find_domain(struct guest *g, struct taskrun *t, struct err *err)
 static int
 unpause(struct taskrun *t, struct err *err)
 {
-	const char *host = taskrun_arg(t, "host"), *paused;
+	const char *paused;
 	struct guest g;
 
 	if (taskrun_recall(t, "paused", &paused, err) != 0)
 		return -1;
 	if (paused == NULL)
 		return 0;
-	if (hostcall_with(t, host,
-		TOOL_ARGV("await_domain", taskrun_arg(t, "domid")),
-		HOSTCALL_INSIST, err) == NULL ||
-	    find_domain(&g, t, err) != 0)
-		return -1;
-	if (g.present && g.paused &&
-	    (hostcall_with(t, host, TOOL_ARGV("unpause", g.domid),
-		 HOSTCALL_INSIST, err) == NULL ||
-		find_domain(&g, t, err) != 0))
+	if (find_domain(&g, t, "resume", err) != 0)
 		return -1;
 	if (g.present && g.paused)
 		return err_set(err, ERR_FAILED, "%s is still paused",
@@ -120,12 +114,12 @@ freeze(struct taskrun *t, struct err *err)
 
 /* Where a storage server takes some, the pause cannot end by itself. */
 static int
-take_one_by_one(struct taskrun *t, const char *const *pairs,
+take_one_by_one(struct taskrun *t, const char *const *pairs, bool pause,
     const char *percent, struct err *err)
 {
 	const char *host = taskrun_arg(t, "host");
 
-	if (taskrun_has(t, "pause") &&
+	if (pause &&
 	    hostcall_with(t, host, TOOL_ARGV("pause", taskrun_arg(t, "domid")),
 		HOSTCALL_INSIST, err) == NULL)
 		return -1;
@@ -138,10 +132,10 @@ take_one_by_one(struct taskrun *t, const char *const *pairs,
 }
 
 static int
-take_all(struct taskrun *t, const char *const *pairs, struct err *err)
+take_all(struct taskrun *t, const char *const *pairs, bool pause,
+    struct err *err)
 {
 	const char *percent = taskrun_text(t, "%d", t->conf->snapshot_percent);
-	bool pause = taskrun_has(t, "pause");
 	const char *const *words = hostpair_join(t,
 	    TOOL_ARGV("snapshot_all", taskrun_arg(t, "domid"),
 		pause ? "pause" : "run", percent),
@@ -151,7 +145,7 @@ take_all(struct taskrun *t, const char *const *pairs, struct err *err)
 		return -1;
 	for (const char *const *path = pairs; *path != NULL; path += 2)
 		if (iscsi_vm(t, *path) != NULL)
-			return take_one_by_one(t, pairs, percent, err);
+			return take_one_by_one(t, pairs, pause, percent, err);
 	return hostcall_with(t, taskrun_arg(t, "host"), words, HOSTCALL_INSIST,
 		   err) != NULL ?
 	    0 :
@@ -168,43 +162,51 @@ job_of(struct taskrun *t)
 
 /* The ID of a domain that is gone may be another VM's by now. */
 static int
-check_domain(struct taskrun *t, struct err *err)
+check_domain(struct guest *g, struct taskrun *t, const char *op,
+    struct err *err)
 {
-	struct guest g;
-
-	if (find_domain(&g, t, err) != 0)
+	if (find_domain(g, t, op, err) != 0)
 		return -1;
-	return g.present ?
+	return g->present ?
 	    0 :
 	    err_set(err, ERR_FAILED, "%s restarted or moved during the %s",
 		taskrun_arg(t, "vm"), job_of(t));
 }
 
-/* No other job's long change may keep the guest frozen. */
+static bool
+has_hooks(struct taskrun *t)
+{
+	return taskrun_has(t, "freeze") || taskrun_has(t, "thaw");
+}
+
+/* No other job's long change may keep the guest frozen, or a pool locked. */
 static int
 await_volumes(struct taskrun *t, const char *const *pairs, struct err *err)
 {
 	struct look v;
 
 	for (; *pairs != NULL; pairs += 2)
-		if (volume_look(&v, t, taskrun_arg(t, "host"), *pairs, "raw",
+		if ((has_hooks(t) || poollock_is_needed(t, *pairs)) &&
+		    volume_look(&v, t, taskrun_arg(t, "host"), *pairs, "raw",
 			err) != 0)
 			return -1;
 	return 0;
 }
 
+/* A guest that the operator has paused stays so. The plan cannot tell, as it
+ * may have seen the pause of another job. */
 static int
 take_locked(struct taskrun *t, const char *const *pairs, struct err *err)
 {
-	bool hooks = taskrun_has(t, "freeze") || taskrun_has(t, "thaw");
-	int rc = hooks ? await_volumes(t, pairs, err) : 0;
+	struct guest g = { .present = false };
+	int rc = 0;
 
-	if (rc == 0 && taskrun_has(t, "pause"))
-		rc = check_domain(t, err);
-	if (rc == 0 && hooks)
+	if (taskrun_has(t, "pause"))
+		rc = check_domain(&g, t, "domain_alone", err);
+	if (rc == 0 && has_hooks(t))
 		rc = freeze(t, err);
 	if (rc == 0)
-		rc = take_all(t, pairs, err);
+		rc = take_all(t, pairs, g.present && !g.paused, err);
 	return snapshots_step_resume(t, rc == 0 ? err : NULL) != 0 ? -1 : rc;
 }
 
@@ -222,7 +224,7 @@ snapshots_take(struct taskrun *t, const char *const *pairs, struct err *err)
 	const char **pools;
 	struct poollock *locks;
 	size_t n = 0, held = 0;
-	int rc = 0;
+	int rc = await_volumes(t, pairs, err);
 
 	while (pairs[2 * n] != NULL)
 		n++;
@@ -264,6 +266,7 @@ int
 snapshots_check(struct taskrun *t, struct err *err)
 {
 	const char *host = taskrun_arg(t, "host"), *at = t->args, *path;
+	struct guest g;
 	struct look v;
 
 	if (tool_check_cancel(err) != 0)
@@ -283,5 +286,5 @@ snapshots_check(struct taskrun *t, struct err *err)
 			    "the snapshot of this disk overflowed; raise "
 			    "snapshot_percent, or free space in its pool");
 	}
-	return taskrun_has(t, "domid") ? check_domain(t, err) : 0;
+	return taskrun_has(t, "domid") ? check_domain(&g, t, "domain", err) : 0;
 }

@@ -47,11 +47,8 @@ static int
 ask_look(struct look *out, struct taskrun *t, const char *host,
     const char *const *words, struct err *err)
 {
-	const struct hostcall_how how = { .insist = true,
-		.more_ms = HOSTCALL_LOCK_MS };
-
 	return read_look(out, t, host, words[1],
-	    hostcall_with(t, host, words, how, err), err);
+	    hostcall_with(t, host, words, HOSTCALL_INSIST, err), err);
 }
 
 /* A DRBD resource is there as long as one host of its pair has it. */

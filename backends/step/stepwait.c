@@ -9,6 +9,8 @@ static bool waits;
 void
 stepwait_begin(const char *what, const char *host)
 {
+	if (waits)
+		return;
 	printf("xendeck-waiting: another job is changing %.120s%s%s\n", what,
 	    host != NULL ? " on " : "", host != NULL ? host : "");
 	fflush(stdout);

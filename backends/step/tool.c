@@ -103,6 +103,7 @@ tool_start(struct tool *t, const char *name, const char *const *argv,
 	*t = TOOL_NONE;
 	t->name = name;
 	t->stall_ms = TOOL_STALL_MS;
+	t->is_ssh = strcmp(argv[0], "ssh") == 0;
 	buf_init(&t->errors, ERRORS_MAX);
 	return spawn_exec(&t->child, argv, mode, err);
 }
@@ -262,6 +263,9 @@ tool_report_status(const struct tool *t, int status, struct err *err)
 		end--;
 	for (start = end; start > 0 && t->errors.p[start - 1] != '\n';)
 		start--;
+	if (end == 0 && t->is_ssh && status == TOOL_SSH_FAILED)
+		return err_set(err, ERR_FAILED, "%s: the connection was closed",
+		    t->name);
 	if (end == 0)
 		return err_set(err, ERR_FAILED, "%s: it exited with %d",
 		    t->name, status);
@@ -343,7 +347,10 @@ tool_free(struct tool *t)
 {
 	int64_t end = tool_now_ms() + GRACE_MS;
 
-	if (t->child.pid > 0)
+	/* The proxy of an ssh may carry a login that other steps share. */
+	if (t->child.pid > 0 && t->is_ssh)
+		kill(t->child.pid, SIGTERM);
+	else
 		spawn_kill(&t->child, SIGTERM);
 	if (t->child.out != t->child.in)
 		spawn_close_fd(&t->child.out);

@@ -13,13 +13,15 @@ enum {
 	TOOL_STALL_MS = 5 * 60 * 1000,
 	TOOL_OUTPUT_MAX = 32 << 20,
 	TOOL_CAUSE = 400,
+	TOOL_SSH_FAILED = 255,
 };
 
 struct tool {
 	struct spawn child;
-	const char *name;  /* begins its error messages */
-	int64_t stall_ms;  /* the longest silence */
-	bool insist;       /* a cancel does not interrupt it */
+	const char *name; /* begins its error messages */
+	int64_t stall_ms; /* the longest silence */
+	bool insist;      /* a cancel does not interrupt it */
+	bool is_ssh;
 	int status;        /* as a shell reports it; -1 until it has ended */
 	struct buf errors; /* the end of its standard error */
 	/* It sees each line of that, and returns true to drop it. Or NULL. */

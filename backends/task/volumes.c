@@ -280,6 +280,8 @@ volumes_step_snapshot(struct taskrun *t, struct err *err)
 	const struct disk to = disk_of(t, "host", "to", "");
 	struct look v;
 
+	if (look_at(&v, t, &d, "", err) != 0)
+		return -1;
 	if (volume_change(t, d.host,
 		TOOL_ARGV("snapshot", d.path, to.path,
 		    taskrun_text(t, "%d", t->conf->snapshot_percent)),

@@ -560,7 +560,7 @@ add_round(struct plan *p, const struct round *r, struct err *err)
 	copies_put_known(&t.args, r->m, vm, r->h.from);
 	if (vm->ncopies > 0)
 		task_putf(&t.args, "domid", "%" PRIu32, vm_main(vm)->domid);
-	if (vm->ncopies > 0 && vm->state != VM_PAUSED && r->h.n > 1) {
+	if (vm->ncopies > 0 && r->h.n > 1) {
 		task_put(&t.args, "pause", "yes");
 		task_recovery(&t, TASK_THEN_RESUME);
 		task_recovery(&t, TASK_THEN_CLEAN);

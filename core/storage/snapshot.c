@@ -99,8 +99,7 @@ snapshot_add_live(struct task *t, const struct vm *vm)
 	bool several = first != NULL && task_get(path, first, "snap") != NULL;
 
 	task_putf(&t->args, "domid", "%u", vm_main(vm)->domid);
-	task_put(&t->args, "pause",
-	    several && vm->state != VM_PAUSED ? "yes" : NULL);
+	task_put(&t->args, "pause", several ? "yes" : NULL);
 	if (first == NULL)
 		return;
 	task_put(&t->args, "freeze", c != NULL ? c->freeze : NULL);

@@ -33,7 +33,7 @@ mock drbd drbdadm drbdsetup modprobe udevadm
 mock tgt tgtadm tgt-admin
 mock host xenstore-ls xl ip
 PATH=$tmp/bin:$PATH
-# In the order of command_for in hostcall.c.
+# In the order of start_drivers in hostcall.c.
 script=$(cat core/commands/connect.sh backends/pool/host{_{drbd,iscsi,lvm,lvm_changes,file,zfs,data,move,record,update,lock},}.sh)
 set +e
 
@@ -228,6 +228,31 @@ zfs_hold() {
 	ok remove_alone "$mark" && answers absent
 }
 
+# A tool such as sanoid snapshots every dataset, and so the operator's snapshots too.
+zfs_foreign() {
+	local snapshot=${prefix}snap.two..db-root
+	ok snapshot "$disk" "$snapshot" 20
+	zfs snapshot "tank/${snapshot##*/}@auto" || fail 'no snapshot'
+	ok rollback "$disk" "$snapshot"
+	is_absent "$snapshot"
+}
+
+# A guest is not paused while the pool of its second disk is busy.
+zfs_beside_lvm() {
+	local pairs=(/dev/vg/{,xdtmp.1..}boot "$disk" "${prefix}xdtmp.1..db-root")
+	ok create /dev/vg/boot $small pool raw
+	: >"$FAKE/calls"
+	name='snapshot_all in a busy pool'
+	! flock -o $LOCKS_DIR/pool.tank timeout -s KILL 60 sh -c "$script" xendeck-host snapshot_all 3 pause 20 "${pairs[@]}" \
+	    2>"$tmp/err" || fail 'it succeeded'
+	says err '^xendeck-busy: /dev/zvol/tank$'
+	lacks host/calls '^xl'
+	is_absent "${pairs[1]}"
+	ok snapshot_all 3 pause 20 "${pairs[@]}"
+	says host/calls '^xl unpause'
+	for volume in "${pairs[1]}" "${pairs[3]}" /dev/vg/boot; do ok remove "$volume"; done
+}
+
 drbd_pair() {
 	[ "$(drbdadm role db-root)" = Secondary/Secondary ] || fail 'grow left it Primary'
 	: >"$FAKE/alone"
@@ -285,6 +310,6 @@ contract thick /dev/vg/          raw   -    lvm:vg             lvs
 contract thin  /dev/vg/          raw   pool thin:vg/pool       lvs     marks
 contract dir   /run/images/      raw   -    dir:/run/images    stat
 contract qcow2 /run/images/      qcow2 -    qcow2:/run/images  stat
-contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold
+contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold zfs_foreign zfs_beside_lvm
 contract drbd  /dev/drbd/by-res/ raw   -    drbd:vg            drbdadm drbd_pair
 contract iscsi /dev/vg/xdlun.    raw   -    iscsi:192.0.2.9/vg lvs     iscsi_target

@@ -23,6 +23,17 @@ scribble /dev/alpha/root 0 256
 costs 2 6 replicate db --to beta
 same /dev/{alpha/,beta/replica.db..}root
 
+# sudo logs each command line, so the drivers are not part of it.
+rm "$tmp/alpha/bin/sudo"
+printf '#!/bin/sh\necho "$*" >>%s/sudo.log\nshift\n[ "$1" = -l ] || exec "$@"\n' "$tmp" >"$tmp/alpha/bin/sudo"
+chmod +x "$tmp/alpha/bin/sudo"
+sed 's/sudo = "no"/sudo = "yes"/g' "$tmp/c.conf" >"$tmp/sudo.conf"
+deck 0 sudo backup create db --full
+keep_state alpha "$(backup_id)"
+backup_is_whole "$(backup_id)"
+says sudo.log 'xendeck-host serve'
+lacks sudo.log lvcreate
+
 # A step outlives the command whose login it uses.
 scribble /dev/alpha/root 0 256
 : >"$tmp/hold"
