@@ -54,6 +54,8 @@ class Walk:
         self.log.append("xendeck " + " ".join(args) + ("" if result.ok else f"  # exit {result.status}"))
         if self.verbose:
             print(f"{self.log[-1]}  # {time.monotonic() - began:.1f} s\n{indent(result.output)}", flush=True)
+        if result.status == FAILED:
+            self.log[-1] += "".join(re.findall(r"^xendeck(: (?!Warning).*)", result.output, re.MULTILINE)[:1])
         if args[0] in READ_ONLY or "--dry-run" in args or result.status in REFUSED:
             self.idle.add(len(self.log) - 1)
         # A broken round is no excuse: nothing may have to wait for its repair.
