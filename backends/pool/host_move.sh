@@ -94,11 +94,11 @@ remove_link() { [ ! -L "$1" ] || [ "$(readlink -f -- "$1")" != "$(readlink -f --
 # PATH ASIDE: a definition, once.
 retire() { [ -e "$2" ] || [ ! -e "$1" ] || file_rename "$1" "$2"; }
 
-# PATH BYTES, with its text on standard input. It prints what the file holds now.
+# PATH BYTES MODE, with its text on standard input. It prints what the file holds now.
 define() {
 	cat >"$1.new"
 	[ "$(wc -c <"$1.new")" = "$2" ] || { rm -- "$1.new" && die 'the definition arrived incomplete'; }
-	chmod 644 "$1.new"
+	chmod "$3" "$1.new"
 	sync "$1.new"
 	if cmp -s -- "$1" "$1.new"; then rm -- "$1.new"; else mv -T --backup=numbered -- "$1.new" "$1"; fi
 	sync "${1%/*}/"

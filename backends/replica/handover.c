@@ -9,6 +9,7 @@
 #include "backends/pool/guests.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/arrival.h"
+#include "core/xen/defs.h"
 
 /* The note of that key is made before the source's volumes are renamed, changed
  * before the guest may run on the target, and again when the source's evidence
@@ -129,12 +130,27 @@ handover_has_left(bool *left, struct mirror *m, struct err *err)
 		m->source, taskrun_arg(t, "about"));
 }
 
+/* Passwords are for root alone. */
+static const char *
+mode_for(const char *text)
+{
+	struct buf shown;
+	bool is_public;
+
+	buf_init(&shown, TOOL_OUTPUT_MAX);
+	is_public = def_redact(&shown, text, strlen(text)) == 0 &&
+	    shown.len > 0 && strcmp(shown.p, text) == 0;
+	buf_free(&shown);
+	return is_public ? "644" : "600";
+}
+
 int
 handover_define(struct taskrun *t, const char *host, const char *path,
     const char *text, struct err *err)
 {
 	const char *answer = hostcall_with(t, host,
-	    TOOL_ARGV("define", path, taskrun_text(t, "%zu", strlen(text))),
+	    TOOL_ARGV("define", path, taskrun_text(t, "%zu", strlen(text)),
+		mode_for(text)),
 	    (struct hostcall_how){ .input = text, .insist = true }, err);
 
 	if (answer == NULL)

@@ -48,6 +48,26 @@ record_step_claim(struct taskrun *t, struct err *err)
 	return 0;
 }
 
+/* Another job may have chosen this copy since. */
+int
+record_step_outdate(struct taskrun *t, struct err *err)
+{
+	struct record x, successor;
+
+	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0 ||
+	    record_read(&successor, t, taskrun_arg(t, "successor"), err) != 0)
+		return -1;
+	if (x.r.role != COPYRECORD_CURRENT)
+		return 0;
+	if (!lineage_outdates(&successor.r.lineage, &x.r.lineage))
+		return err_set(err, ERR_FAILED,
+		    "another job has chosen a copy of %s meanwhile", x.r.vm);
+	x.r.role = COPYRECORD_OUTDATED;
+	x.r.source = successor.host;
+	x.r.moved = false;
+	return record_write(&x, err);
+}
+
 static int
 redefine(struct record *x, const char *text, struct err *err)
 {

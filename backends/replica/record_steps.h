@@ -5,6 +5,7 @@
 
 /* The steps that change only a host's record. core/pools/copies.h plans them.
  */
-taskrun_step record_step_claim, record_step_update, record_step_retire;
+taskrun_step record_step_claim, record_step_outdate, record_step_update,
+    record_step_retire;
 
 #endif

@@ -48,10 +48,12 @@ survey(struct promotion *p, struct err *err)
 			return -1;
 		named = shelf_find(&p->v[i], disk) != NULL;
 		if (named == (shelf_find(&p->v[i], copy) != NULL))
-			return err_set(err, ERR_FAILED, "%s %s on %s",
+			return err_set(err, ERR_FAILED,
+			    "%s %s on %s; correct that, or start %s on another "
+			    "host with a replica",
 			    named ? disk : copy,
 			    named ? "exists already" : "does not exist",
-			    p->host);
+			    p->host, p->x.r.vm);
 	}
 	return 0;
 }
@@ -134,6 +136,8 @@ find_replica(struct promotion *p, struct err *err)
 		    p->host, r->vm);
 	if (r->mark[0] == '\0')
 		take_arguments(p);
+	if (taskrun_has(p->t, "def_file"))
+		r->def_path = taskrun_arg(p->t, "def_file");
 	if (complete_definition(p, err) != 0 || survey(p, err) != 0)
 		return -1;
 	choose_time(p);

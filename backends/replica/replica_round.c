@@ -90,6 +90,7 @@ announce(struct round *r, struct err *err)
 {
 	struct copyrecord *here = &r->here.r, *there = &r->there.r;
 	struct arena *mem = &r->t->mem;
+	const char *at = r->t->args, *volume;
 
 	if (here->role != COPYRECORD_CURRENT) {
 		lineage_merge(&here->lineage, &there->lineage);
@@ -99,7 +100,9 @@ announce(struct round *r, struct err *err)
 	forget_old_peers(&r->here);
 	copyrecord_set_peer(here, mem, r->target, taskrun_arg(r->t, "boot_id"));
 	copyrecord_drop(&here->overruled, mem, r->target);
-	here->disks.n = 0;
+	here->disks.n = here->volumes.n = 0;
+	while ((volume = taskrun_next(r->t, &at, "disk_volume")) != NULL)
+		copyrecord_add(&here->volumes, mem, volume);
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
 		copyrecord_add(&here->disks, mem, d->r.here.disk);
 		if (!copyrecord_has(&there->disks, d->r.there.disk))

@@ -501,6 +501,7 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_PRECOPY:
 	case TASKSTEP_CATCH_UP:
 	case TASKSTEP_COPY_CLAIM:
+	case TASKSTEP_COPY_OUTDATE:
 	case TASKSTEP_COPY_UPDATE:
 	case TASKSTEP_COPY_RETIRE:
 	case TASKSTEP_COPY_SETTLE:

@@ -77,6 +77,7 @@ code_of(enum taskstep_id id)
 	case TASKSTEP_DEMOTE: return replica_step_demote;
 	case TASKSTEP_REPLICA_DROP: return replica_step_drop;
 	case TASKSTEP_COPY_CLAIM: return record_step_claim;
+	case TASKSTEP_COPY_OUTDATE: return record_step_outdate;
 	case TASKSTEP_COPY_UPDATE: return record_step_update;
 	case TASKSTEP_COPY_RETIRE: return record_step_retire;
 	case TASKSTEP_COPY_SETTLE: return recovery_step_arrival;

@@ -153,6 +153,8 @@ action_rename_defs(struct plan *p, const struct vm *vm, const char *name,
 
 	if (vm->conflict == CONFLICT_NONE && copies_check_rename(m, vm, err) != 0)
 		return -1;
+	if (copyindex_check_name(m, vm->cluster, name, err) != 0)
+		return -1;
 	renaming_init(&x, vm, name, m);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		const struct def *d = def_on(&x, i);

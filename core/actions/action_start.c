@@ -446,6 +446,8 @@ prepare(struct plan *p, struct request *r, const struct action *a,
 			    "start" : "restore", vm->name, model_host(m, at->host)->name);
 		if (copies_plan_claim(p, m, vm, at->host, err) != 0)
 			return -1;
+		if (a->other_disk)
+			copies_plan_outdate(p, m, vm, at->host);
 	}
 	autostart_disable_others(p, m, vm, at->host);
 	connect_for_start(p, r, at->known != NULL ? at->known :

@@ -165,6 +165,7 @@ put_tool(struct buf *out, enum taskstep_id id, const char *args)
 	case TASKSTEP_DEMOTE:
 	case TASKSTEP_REPLICA_DROP:
 	case TASKSTEP_COPY_CLAIM:
+	case TASKSTEP_COPY_OUTDATE:
 	case TASKSTEP_COPY_UPDATE:
 	case TASKSTEP_COPY_RETIRE:
 	case TASKSTEP_COPY_SETTLE:

@@ -57,6 +57,7 @@ static const struct taskstep steps[] = {
 	[TASKSTEP_DEMOTE] = { "demote", "host vm" },
 	[TASKSTEP_REPLICA_DROP] = { "replica_drop", "host" },
 	[TASKSTEP_COPY_CLAIM] = { "copy_claim", "host about" },
+	[TASKSTEP_COPY_OUTDATE] = { "copy_outdate", "host about successor" },
 	[TASKSTEP_COPY_UPDATE] = { "copy_update", "host about" },
 	[TASKSTEP_COPY_RETIRE] = { "copy_retire", "host about" },
 	[TASKSTEP_COPY_SETTLE] = { "copy_settle", "host about" },

@@ -235,6 +235,26 @@ copyindex_owner(const struct model *m, const struct hostcopy *c)
 								   NULL;
 }
 
+int
+copyindex_check_name(const struct model *m, uint32_t cluster, const char *name,
+    struct err *err)
+{
+	const struct hostcopy *c;
+
+	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;) {
+		const struct host *h = &m->hosts[c->host].pub;
+
+		if (h->cluster == cluster && uuid_is_nil(&c->r.uuid) &&
+		    c->r.mark[0] != '\0' && strcmp(c->r.vm, name) == 0 &&
+		    copyindex_owner(m, c) == NULL)
+			return err_set(err, ERR_REFUSED,
+			    "%s has the replica of an earlier VM called %s; "
+			    "xendeck doctor shows how to use or destroy it",
+			    h->name, name);
+	}
+	return 0;
+}
+
 struct vm
 copyindex_subject(char name[OBS_NAME_MAX + 1], const struct model *m,
     const struct hostcopy *c)

@@ -1,6 +1,7 @@
 #ifndef CORE_COPYINDEX_H
 #define CORE_COPYINDEX_H
 
+#include "core/base/err.h"
 #include "core/model/copyrecord.h"
 #include "core/model/notice.h"
 #include "core/xen/defs.h"
@@ -37,6 +38,9 @@ bool copyindex_has_disk_of(const struct hostcopy *c, const struct def *d);
 /* The defined or running VM that it belongs to; or NULL. */
 const struct vm *
 copyindex_owner(const struct model *m, const struct hostcopy *c);
+/* -1 if a VM that got this name would inherit another's replica. */
+int copyindex_check_name(const struct model *m, uint32_t cluster,
+    const char *name, struct err *err);
 /* Enough of a VM for finding its other records, whether or not it exists. The
  * name goes into `name`. */
 struct vm copyindex_subject(char name[OBS_NAME_MAX + 1], const struct model *m,

@@ -48,6 +48,7 @@ static const struct field {
 	{ "copy\tpeer\t", SHAPE_LIST, AT(peers) },
 	{ "copy\toverruled\t", SHAPE_LIST, AT(overruled) },
 	{ "copy\tdisk\t", SHAPE_LIST, AT(disks) },
+	{ "copy\tvolume\t", SHAPE_LIST, AT(volumes) },
 	{ "copy\tlabel\t", SHAPE_WORD, AT(label) },
 	{ "copy\tspare\t", SHAPE_LIST, AT(spares) },
 	{ "copy\tmark\t", SHAPE_WORD, AT(mark) },
@@ -111,23 +112,29 @@ copyrecord_drop(struct copyrecord_list *l, struct arena *a, const char *value)
 }
 
 static const char *
-boot_id_in(const char *entry, const char *host)
+value_in(const char *entry, const char *key)
 {
 	size_t n = strcspn(entry, "\t");
 
-	if (n != strlen(host) || strncmp(entry, host, n) != 0)
+	if (n != strlen(key) || strncmp(entry, key, n) != 0)
 		return NULL;
 	return entry + n + (entry[n] == '\t');
 }
 
 const char *
+copyrecord_value(const struct copyrecord_list *l, const char *key)
+{
+	const char *value = NULL;
+
+	for (size_t i = 0; value == NULL && i < l->n; i++)
+		value = value_in(l->v[i], key);
+	return value;
+}
+
+const char *
 copyrecord_peer(const struct copyrecord *r, const char *host)
 {
-	const char *boot_id = NULL;
-
-	for (size_t i = 0; boot_id == NULL && i < r->peers.n; i++)
-		boot_id = boot_id_in(r->peers.v[i], host);
-	return boot_id;
+	return copyrecord_value(&r->peers, host);
 }
 
 void
@@ -142,7 +149,7 @@ copyrecord_set_peer(struct copyrecord *r, struct arena *a, const char *host,
 		return;
 	r->peers = (struct copyrecord_list){ .n = 0 };
 	for (size_t i = 0; i < was.n; i++)
-		if (boot_id_in(was.v[i], host) == NULL)
+		if (value_in(was.v[i], host) == NULL)
 			copyrecord_add(&r->peers, a, was.v[i]);
 	if (boot_id == NULL)
 		return;

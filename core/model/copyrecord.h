@@ -14,7 +14,7 @@ enum { COPYRECORD_MAX = 4 << 20, COPYRECORD_LIST_MAX = 256 };
 enum copyrecord_role {
 	COPYRECORD_REPLICA,
 	COPYRECORD_PROMOTING, /* a replica that may have the VM's names */
-	COPYRECORD_OUTDATED,  /* it is being made a replica */
+	COPYRECORD_OUTDATED,  /* it is to become a replica */
 	COPYRECORD_CURRENT,
 	COPYRECORD_GONE, /* no disks; it outdates the copies on its peers */
 	COPYRECORD_ROLES,
@@ -39,6 +39,8 @@ struct copyrecord {
 	/* The peers whose own disks are older, even if they have no record. */
 	struct copyrecord_list overruled;
 	struct copyrecord_list disks; /* the paths that the VM uses here */
+	/* "PATH\tIDENTITY" of those that the last round has read. */
+	struct copyrecord_list volumes;
 	/* Of a replica. */
 	const char *label;             /* the VM's name in its volumes' names */
 	struct copyrecord_list spares; /* as disks, but not part of it */
@@ -75,6 +77,9 @@ copyrecord_add(struct copyrecord_list *l, struct arena *a, const char *value);
 
 void
 copyrecord_drop(struct copyrecord_list *l, struct arena *a, const char *value);
+
+/* Of the entry "KEY\tVALUE"; or NULL. */
+const char *copyrecord_value(const struct copyrecord_list *l, const char *key);
 
 /* That peer's boot id, which may be ""; NULL if the host is no peer. */
 const char *copyrecord_peer(const struct copyrecord *r, const char *host);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/hash.h"
+#include "core/base/mem.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/pools/replicate.h"
@@ -133,10 +134,8 @@ copies_are_several(const struct model *m, const struct vm *vm)
 	return current_newest(m, vm) != NULL;
 }
 
-/* A host that defines the VM with other disks may have a copy too. */
 static void
-put_choice(struct buf *args, const struct model *m, const struct vm *vm,
-    uint32_t host, const struct def *d)
+put_disks(struct buf *args, const struct def *d)
 {
 	char path[DISK_PATH_MAX];
 
@@ -144,6 +143,14 @@ put_choice(struct buf *args, const struct model *m, const struct vm *vm,
 		if (vmdisk_is_own(&d->disks[i]) &&
 		    vmdisk_path(path, &d->disks[i], NULL) == 0)
 			task_put(args, "disk", path);
+}
+
+/* A host that defines the VM with other disks may have a copy too. */
+static void
+put_choice(struct buf *args, const struct model *m, const struct vm *vm,
+    uint32_t host, const struct def *d)
+{
+	put_disks(args, d);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (is_beside(m, vm, i) && def_of_vm(m, vm, i) != NULL &&
 		    !devreach_is_shared(m, vm, host, i)) {
@@ -178,7 +185,139 @@ copies_plan_claim(struct plan *p, const struct model *m, const struct vm *vm,
 	return 0;
 }
 
+void
+copies_plan_outdate(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t chosen)
+{
+	uint32_t choice = (uint32_t)p->n - 1;
+	const struct hostcopy *c;
+
+	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;) {
+		struct task t;
+
+		if (c->host == chosen || c->r.role != COPYRECORD_CURRENT ||
+		    !copyindex_is_known(m, c->host))
+			continue;
+		begin(&t, p, m, vm, c->host);
+		task_put(&t.args, "successor", name_of(m, chosen));
+		task_step(&t, TASK_FINISH, COPIES_OUTDATE,
+		    "record that the disks of %s on %s are outdated", vm->name,
+		    name_of(m, c->host));
+		task_add(p, &t, "%s", t.steps[0].text);
+		plan_after(p, (uint32_t)p->n - 1, choice);
+	}
+}
+
+void
+copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
+    uint32_t host)
+{
+	char name[OBS_NAME_MAX + 1];
+	const struct vm vm = { .cluster = model_host(m, host)->cluster,
+		.uuid = d->uuid,
+		.name = name };
+	bool any = false;
+	struct task t;
+
+	snprintf(name, sizeof name, "%s", d->name);
+	task_init(&t, p, model_conf(m), host);
+	task_put(&t.args, "vm", name);
+	put_uuid(&t.args, "copy_uuid", &d->uuid);
+	copies_put_known(&t.args, m, &vm, host);
+	put_disks(&t.args, d);
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (is_beside(m, &vm, i) &&
+		    model_host(m, i)->health != HOST_LIVE) {
+			task_put(&t.args, "peer", name_of(m, i));
+			any = true;
+		}
+	if (!any) {
+		task_free(&t);
+		return;
+	}
+	task_step(&t, TASK_FINISH, COPIES_CLAIM,
+	    "record that an unreachable host may have other disks of %s", name);
+	task_add(p, &t, "restore %s", name);
+	plan_after(p, (uint32_t)p->n - 1, (uint32_t)p->n - 2);
+}
+
+/* --- Volumes that were replaced --- */
+
+static bool
+has_volume(const struct model *m, uint32_t host, const char *id)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++)
+		if (v->host == host && strcmp(v->id, id) == 0)
+			return true;
+	return false;
+}
+
+/* A restore keeps the old volume under another name. */
+int
+copies_check_volumes(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *err)
+{
+	const struct hostcopy *c = copyindex_on(m, vm, host);
+	const struct def *d = def_of_vm(m, vm, host);
+	char path[DISK_PATH_MAX];
+	struct replica newest;
+
+	if (c == NULL || d == NULL || !replication_newest(&newest, m, vm))
+		return 0;
+	for (size_t i = 0; i < d->ndisks; i++) {
+		const char *id = vmdisk_path(path, &d->disks[i], NULL) == 0 ?
+		    copyrecord_value(&c->r.volumes, path) :
+		    NULL;
+
+		if (id != NULL && !has_volume(m, host, id))
+			return err_set(err, ERR_REFUSED,
+			    "%s on %s is missing, or is not the volume that "
+			    "was "
+			    "replicated. Choose one copy with: xendeck replica "
+			    "choose %s --on HOST",
+			    path, name_of(m, host), vm->name);
+	}
+	return 0;
+}
+
 /* --- A changed definition --- */
+
+static bool
+defines_another(const struct def *d, const struct vm *vm)
+{
+	if (d == NULL)
+		return false;
+	if (uuid_is_nil(&d->uuid) || uuid_is_nil(&vm->uuid))
+		return strcmp(d->name, vm->name) != 0;
+	return uuid_cmp(&d->uuid, &vm->uuid) != 0;
+}
+
+char *
+copies_definition_path(const struct model *m, const struct vm *vm,
+    uint32_t host, const char *wanted)
+{
+	const struct conf *conf = model_conf(m);
+	const char *stem =
+	    pool_check_name(vm->name, NULL) == 0 ? vm->name : "vm";
+	char *path = conf_definition_path(conf, host, wanted);
+
+	for (unsigned n = 1;
+	     defines_another(defs_at_path(model_defs(m, host), path), vm);
+	     n++) {
+		char file[OBS_NAME_MAX + 32];
+
+		if (n == 1)
+			snprintf(file, sizeof file, "/%s.cfg", stem);
+		else
+			snprintf(file, sizeof file, "/%s-%u.cfg", stem, n);
+		x_free(path);
+		path = conf_definition_path(conf, host, file);
+	}
+	return path;
+}
 
 static bool
 needs_update(const struct hostcopy *c, const struct def *d)

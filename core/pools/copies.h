@@ -8,10 +8,11 @@
  * share/doc/internals/replication.md. */
 
 /* The names of their steps, which the journal stores. */
-#define COPIES_CLAIM  "copy_claim"
-#define COPIES_UPDATE "copy_update"
-#define COPIES_RETIRE "copy_retire"
-#define COPIES_SETTLE "copy_settle"
+#define COPIES_CLAIM   "copy_claim"
+#define COPIES_OUTDATE "copy_outdate"
+#define COPIES_UPDATE  "copy_update"
+#define COPIES_RETIRE  "copy_retire"
+#define COPIES_SETTLE  "copy_settle"
 
 /* The argument by which a step finds the VM's records, beside its name. */
 void
@@ -31,6 +32,25 @@ bool copies_are_several(const struct model *m, const struct vm *vm);
  * others outdated. */
 int copies_plan_claim(struct plan *p, const struct model *m,
     const struct vm *vm, uint32_t host, struct err *err);
+/* After the plan's last step, which chooses that host's copy: adds the tasks
+ * that tell the other reachable hosts. No reboot gives them a reason to doubt
+ * theirs. */
+void copies_plan_outdate(struct plan *p, const struct model *m,
+    const struct vm *vm, uint32_t chosen);
+/* After the plan's last step, which restores a lost VM to local disks: adds the
+ * task that records the unreachable hosts, which may return with its old ones.
+ */
+void copies_plan_restored(struct plan *p, const struct model *m,
+    const struct def *d, uint32_t host);
+
+/* -1 if the host has lost a volume that the VM's replica is a copy of. */
+int copies_check_volumes(const struct model *m, const struct vm *vm,
+    uint32_t host, struct err *err);
+
+/* The file for a replica's definition on that host: the wanted one, unless that
+ * defines another VM. For x_free. */
+char *copies_definition_path(const struct model *m, const struct vm *vm,
+    uint32_t host, const char *wanted);
 
 /* Adds the tasks that give the records a changed definition, which may have
  * another name or UUID. They follow the step `after`, unless that is

@@ -264,7 +264,8 @@ place_disk(const struct haul *h, struct haul_disk *d, struct err *err)
 		if (strcmp(o->path, d->path) == 0)
 			return err_set(err, ERR_REFUSED,
 			    "two of its disks would both become %s", d->path);
-	return 0;
+	return marks_check_path(h->m, h->to, d->path,
+	    replicate_label(h->m, h->vm, h->to), err);
 }
 
 static int

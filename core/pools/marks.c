@@ -40,6 +40,25 @@ marks_disk_path(char out[DISK_PATH_MAX], const struct volume *v)
 	return name[0] != '\0';
 }
 
+int
+marks_check_path(const struct model *m, uint32_t host, const char *path,
+    const char *own, struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+	char disk[DISK_PATH_MAX], label[DISK_PATH_MAX];
+
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++)
+		if (v->host == host && marks_is_kind(v->name, MARKS_REPLICA) &&
+		    marks_disk_path(disk, v) && strcmp(disk, path) == 0 &&
+		    (own == NULL ||
+			strcmp(pool_aside_label(label, v), own) != 0))
+			return err_set(err, ERR_REFUSED,
+			    "the replica %s needs the name %s for a failover",
+			    v->path, path);
+	return 0;
+}
+
 void
 marks_replica_path(char out[DISK_PATH_MAX], const char *path, const char *vm)
 {

@@ -42,4 +42,9 @@ int64_t marks_room_kb(const struct pool *p);
 /* Adds steps that remove the volume's marks. */
 void marks_drop(struct task *t, const struct volume *v, const struct model *m);
 
+/* For a new volume: -1 if a replica would get that path in a failover, unless
+ * it has the label `own`, which may be NULL. */
+int marks_check_path(const struct model *m, uint32_t host, const char *path,
+    const char *own, struct err *err);
+
 #endif

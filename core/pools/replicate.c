@@ -145,7 +145,8 @@ find_disks(struct round *r, struct err *err)
 {
 	const struct vm *vm = r->h.vm;
 
-	if (check_disks(r, r->def->disks, r->def->ndisks, err) != 0 ||
+	if (copies_check_volumes(r->m, vm, r->h.from, err) != 0 ||
+	    check_disks(r, r->def->disks, r->def->ndisks, err) != 0 ||
 	    (vm->ncopies > 0 &&
 		check_disks(r, vm->detail.disks, vm->detail.ndisks, err) != 0))
 		return -1;
@@ -478,19 +479,13 @@ static int
 put_record(struct buf *args, const struct round *r, struct err *err)
 {
 	const struct def *there = def_of_vm(r->m, r->h.vm, r->h.to);
-	char *path = there != NULL ?
-	    x_strdup(there->path) :
-	    conf_definition_path(model_conf(r->m), r->h.to, r->def->path);
-	const struct def *taken = defs_at_path(model_defs(r->m, r->h.to), path);
+	char *path = copies_definition_path(r->m, r->h.vm, r->h.to,
+	    there != NULL ? there->path : r->def->path);
 	struct buf text;
 	int rc;
 
 	buf_init(&text, DEFS_FILE_MAX);
-	if (taken != NULL && taken != there)
-		rc = err_set(err, ERR_REFUSED, "%s on %s defines another VM",
-		    path, name_of(r, r->h.to));
-	else
-		rc = haul_definition(&text, &r->h, r->def, err);
+	rc = haul_definition(&text, &r->h, r->def, err);
 	if (rc == 0)
 		haul_put_record(args, &r->h, r->h.from, text.p, path);
 	buf_free(&text);
@@ -509,6 +504,8 @@ put_disks(struct buf *args, const struct round *r)
 		task_put(args, "disk_name", d->path);
 		task_put(args, "disk_thin", pool_layout(d->to, d->volume));
 		task_putf(args, "disk_room", "%" PRId64, marks_room_kb(d->to));
+		task_putf(args, "disk_volume", "%s\t%s", d->volume->path,
+		    d->volume->id);
 	}
 	task_put(args, "zeroed", zeroed ? "yes" : NULL);
 }

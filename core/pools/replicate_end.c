@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/pools/copies.h"
@@ -31,7 +32,7 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 	const char *source = r->source != MODEL_NONE ?
 	    model_host(m, r->source)->name :
 	    r->record->r.source;
-	char which[REPLICATION_TEXT];
+	char which[REPLICATION_TEXT], *file;
 	struct task t;
 
 	task_init(&t, p, model_conf(m), r->host);
@@ -48,6 +49,10 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 		snprintf(path, TASK_VALUE, "%s", r->record->r.def_path);
 	else
 		task_get(path, r->lines, "def_path");
+	file = copies_definition_path(m, vm, r->host, path);
+	snprintf(path, TASK_VALUE, "%s", file);
+	task_put(&t.args, "def_file", file);
+	x_free(file);
 	replication_put_time(which, m, r);
 	task_step(&t, TASK_SWITCH, REPLICATE_PROMOTE,
 	    "give %s the disks of %s; its later writes are lost", vm->name,

@@ -12,6 +12,7 @@
 #include "core/commands/argv.h"
 #include "core/commands/probe.h"
 #include "core/model/defdiff.h"
+#include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/hardware_priv.h"
 #include "core/storage/newvm.h"
@@ -153,7 +154,8 @@ make_volume(struct hardware *h, const struct pool *pool, const char *vdev,
 	snprintf(name, sizeof name, "%s-%s", h->vm->name, vdev);
 	if (pool_check_name(name, err) != 0)
 		return err_prefix(err, "cannot call the volume %s", name);
-	if (pool_new_path(h->new_path, h->m, pool, name, v.format, err) != 0)
+	if (pool_new_path(h->new_path, h->m, pool, name, v.format, err) != 0 ||
+	    marks_check_path(h->m, pool->host, h->new_path, NULL, err) != 0)
 		return -1;
 	task_init(task, h->p, model_conf(h->m), pool->host);
 	if (pool_permit(task, h->m, pool, POOL_ADDS, err) != 0 ||

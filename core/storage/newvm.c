@@ -16,7 +16,9 @@
 #include "core/model/defedit.h"
 #include "core/model/room.h"
 #include "core/pools/lun.h"
+#include "core/pools/marks.h"
 #include "core/pools/precopy.h"
+#include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
 #include "core/safety/safety.h"
 #include "core/storage/trash.h"
@@ -140,7 +142,8 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 
 	buf_init(&n->text, (size_t)2 * DEFS_FILE_MAX);
 	buf_init(&n->told, TASK_MAX);
-	if (pool_check_name(n->name, err) != 0)
+	if (pool_check_name(n->name, err) != 0 ||
+	    copyindex_check_name(m, n->cluster, n->name, err) != 0)
 		return -1;
 	if (vm != NULL && vm != n->moved)
 		return err_set(err, ERR_REFUSED,
@@ -247,6 +250,11 @@ newvm_path(char path[DISK_PATH_MAX], struct newvm *n, const char *name,
 	snprintf(other, sizeof other, "%s-disk%d", n->name, n->ndisks + 1);
 	if (strstr(n->paths.p, line) != NULL &&
 	    pool_new_path(path, m, n->pool, other, format, err) != 0)
+		return -1;
+	if (marks_check_path(m, n->pool->host, path,
+		n->moved != NULL ? replicate_label(m, n->moved, n->pool->host) :
+				   NULL,
+		err) != 0)
 		return -1;
 	buf_printf(&n->paths, "%s\n", path);
 	n->used[n->ndisks++] = n->pool;

@@ -8,6 +8,7 @@
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
+#include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/xen/defread.h"
@@ -198,11 +199,28 @@ prepare(struct newvm *n, const struct plan *p, const struct model *m,
 	return rc;
 }
 
+/* The hosts that share a pool may be away. */
+static bool
+is_local(const struct pool *p, const struct model *m)
+{
+	return pool_count_hosts(m, p) == 1 &&
+	    (p->id[0] == '\0' || !p->writable_shared);
+}
+
 int
 restore_new(struct plan *p, struct newvm *n, const struct model *m,
     struct err *err)
 {
-	return prepare(n, p, m, err) != 0 ? -1 : newvm_finish(p, n, m, err);
+	struct arena a = { NULL };
+	struct def d;
+
+	if (prepare(n, p, m, err) != 0 || newvm_finish(p, n, m, err) != 0)
+		return -1;
+	if (strcmp(n->name, inventory_of(m)->manifest.vm) == 0 &&
+	    is_local(n->pool, m) && def_read(&d, &a, n->text.p, n->text.len))
+		copies_plan_restored(p, m, &d, n->host);
+	arena_free(&a);
+	return 0;
 }
 
 int

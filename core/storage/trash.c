@@ -256,8 +256,8 @@ static int
 check_not_lost(const struct volume *v, const char *path, const struct model *m,
     struct err *err)
 {
-	const struct inventory *inv = inventory_of(m);
-	char label[DISK_PATH_MAX], owner[DISK_PATH_MAX], disk[DISK_PATH_MAX];
+	char label[DISK_PATH_MAX], owner[DISK_PATH_MAX];
+	struct err why;
 	size_t n = owner_in(pool_aside_label(label, v), "lost");
 
 	snprintf(owner, sizeof owner, "%.*s", (int)n, label);
@@ -268,16 +268,10 @@ check_not_lost(const struct volume *v, const char *path, const struct model *m,
 		    "To read its disks, copy them: see xendeck volume clone "
 		    "--help",
 		    label, owner);
-	for (const struct volume *o = inv->volumes;
-	     o < inv->volumes + inv->nvolumes; o++)
-		if (o->host == v->host &&
-		    marks_is_kind(o->name, MARKS_REPLICA) &&
-		    marks_disk_path(disk, o) && strcmp(disk, path) == 0)
-			return err_set(err, ERR_REFUSED,
-			    "the replica %s needs the name %s for a failover. "
-			    "To read %s, copy it: see xendeck volume clone "
-			    "--help",
-			    o->path, path, v->name);
+	if (marks_check_path(m, v->host, path, NULL, &why) != 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s. To read %s, copy it: see xendeck volume clone --help",
+		    why.msg, v->name);
 	return 0;
 }
 
@@ -388,6 +382,8 @@ is_remnant(const struct volume *v, const char *vm, const struct model *m)
 		n = owner_in(label, "moved");
 	if (fnmatch("replaced.*", v->name, 0) != 0)
 		return n == strlen(vm) && strncmp(label, vm, n) == 0;
+	if (owner_in(vm, "lost") > 0 || owner_in(vm, "moved") > 0)
+		return false;
 	snprintf(path, sizeof path, "%.*s%s", (int)(v->name - v->path), v->path,
 	    name);
 	for (const struct volume *o = inv->volumes;

@@ -45,6 +45,12 @@ check(const struct vmsave *save, const struct vm *vm,
 {
 	bool named = a->text[0] != '\0';
 
+	if (!save->stale && strcmp(save->name, vm->name) != 0) {
+		fprintf(stderr, "xendeck: %s was saved as %s, and would get that "
+		    "name back; first run: xendeck rename %s %s\n", vm->name,
+		    save->name, vm->name, save->name);
+		return ERR_REFUSED;
+	}
 	if (!save->stale || vm->ncopies > 0)
 		return 0;
 	fprintf(stderr, "xendeck: %s has run since it was saved to %s on %s, "

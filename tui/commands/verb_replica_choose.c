@@ -26,7 +26,9 @@ check_host(const struct vm *vm, const struct host *h, const struct model *m,
 		if (c->host != h->id &&
 		    model_host(m, c->host)->health == HOST_LIVE)
 			return err_set(err, ERR_REFUSED,
-			    "%s runs on %s; shut it down there first", vm->name,
+			    "%s runs on %s; shut it down there first, or run: "
+			    "xendeck kill %s --on %s",
+			    vm->name, model_host(m, c->host)->name, vm->name,
 			    model_host(m, c->host)->name);
 	if (current_arrival(m, vm) != NULL)
 		return err_set(err, ERR_REFUSED,
@@ -125,6 +127,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	if ((replica != NULL ? plan_promotion(out, vm, replica, m, err) :
 			       plan_claim(out, vm, on, m, err)) != 0)
 		return -1;
+	copies_plan_outdate(&out->plan, m, vm, on);
 	verb_warn(out,
 	    "The next round sets the VM's disks on other hosts aside, and "
 	    "overwrites its replicas.");

@@ -5,6 +5,7 @@
 #include "core/base/units.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
+#include "core/pools/marks.h"
 #include "core/pools/steps.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/leftovers.h"
@@ -128,7 +129,8 @@ provide(struct verb_result *out, const struct target *t, const char *name,
 	int rc;
 
 	if (pool_check_name(name, err) != 0 ||
-	    pool_new_path(path, t->m, t->pool, name, format, err) != 0)
+	    pool_new_path(path, t->m, t->pool, name, format, err) != 0 ||
+	    marks_check_path(t->m, t->pool->host, path, NULL, err) != 0)
 		return -1;
 	rc = begin(&task, out, t, POOL_ADDS, err);
 	if (rc == 0)
@@ -234,7 +236,8 @@ plan_rename(struct verb_result *out, const struct verb_call *call,
 	    dependants_check_unused(m, t.volume, err) != 0 ||
 	    pool_check_name(call->args.v[1], err) != 0 ||
 	    pool_new_path(path, m, t.pool, call->args.v[1],
-		vmdisk_format(m, t.volume), err) != 0)
+		vmdisk_format(m, t.volume), err) != 0 ||
+	    marks_check_path(m, t.pool->host, path, NULL, err) != 0)
 		return -1;
 	return rename_to(out, &t, path, err);
 }

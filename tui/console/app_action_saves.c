@@ -86,6 +86,8 @@ app_action_saves_look_up(struct app *a)
 		snprintf(x->save_hint, sizeof x->save_hint, "Saved on %.60s."
 		    "%s%s", model_host(a->model, v->host)->name, v->stale ?
 		    " It has run since, or got other disks." :
+		    strcmp(v->name, model_vm(a->model, x->v[0].vm)->name) != 0 ?
+		    " It gets its old name back." :
 		    "", saves.n > 1 ? " Up and Down show the others." : "");
 		return;
 	}

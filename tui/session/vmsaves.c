@@ -102,7 +102,7 @@ add(struct vmsaves *s, const struct request *save, int64_t began_ms, bool stale)
 {
 	if (s->n < VMSAVES_MAX)
 		s->v[s->n++] = (struct vmsave){ save->arg, save->host,
-			s->ran || began_ms < s->ran_ms || stale };
+			s->ran || began_ms < s->ran_ms || stale, save->name };
 }
 
 static bool

@@ -16,6 +16,7 @@ struct vmsave {
 	const char *path; /* the job's, or of vmpast */
 	uint32_t host;    /* that has it */
 	bool stale;       /* the VM has run since: its disks are not as then */
+	const char *name; /* that the VM had, and that xl restore gives it */
 };
 
 enum { VMSAVES_MAX = 16 };
