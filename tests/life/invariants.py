@@ -45,7 +45,8 @@ def accept_loss(vm, domain, result):
             require(not host.up or instant >= newest, f"{found}, although {host.name} has a newer replica")
     if MAY_BE_OLDER in result.output:
         vm.rivals.append(vm.content)
-    vm.lost.append(vm.content)
+    # Writes that an earlier failover gave up may be the VM's own again.
+    vm.lost = [past for past in vm.lost if past != content] + [vm.content]
     vm.acknowledge(content)
     vm.replicas = {}
 
