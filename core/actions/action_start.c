@@ -281,6 +281,8 @@ check_devices(const struct action *a, const struct vm *vm, uint32_t host,
 		    "its host is down, use xendeck failover", vm->name, why.msg);
 	if (a->other_disk)
 		return 0;
+	if (devreach_check_complete(m, vm, host, err) != 0)
+		return -1;
 	if (reach == DEVREACH_OTHER && current_check_split(m, vm, NULL) == 0)
 		return err_set(err, ERR_REFUSED, "cannot start %.64s: %.340s. To use "
 		    "that volume, add --other-disk", vm->name, why.msg);

@@ -165,6 +165,7 @@ judge_definition(struct migrate_target *t, const struct passage *p)
 {
 	const struct def *there = migrate_def_on(p, p->to->id);
 	const struct def *known = migrate_def_known(p);
+	struct err why;
 
 	if (!p->live && there != NULL && known != there &&
 	    def_is_another(there, p->vm)) {
@@ -175,6 +176,9 @@ judge_definition(struct migrate_target *t, const struct passage *p)
 	} else if (there != NULL && p->hauls) {
 		SAY(MENDED, "definition", "The definition on %s is replaced, and "
 		    "kept as a backup.", p->to->name);
+	} else if (!p->live &&
+	    devreach_check_complete(p->m, p->vm, p->to->id, &why) != 0) {
+		SAY(BLOCKS, "definition", "%s", why.msg);
 	} else if (there != NULL) {
 		if (known != there && (known == NULL ||
 		    known->len != there->len ||

@@ -365,6 +365,56 @@ devreach_origin(const struct model *m, const struct vm *vm)
 	return successor != MODEL_NONE ? successor : host;
 }
 
+/* Whether it has all disks of `own` that can be written, and another one. */
+static bool
+has_more_disks(const struct def *other, const struct def *own)
+{
+	bool more = false;
+
+	for (size_t i = 0; i < own->ndisks; i++) {
+		const struct obs_disk *d = &own->disks[i];
+		const struct obs_disk *same = counterpart(other, d);
+
+		if (is_written(d) &&
+		    (same == NULL || !is_written(same) ||
+			strcmp(same->target, d->target) != 0))
+			return false;
+	}
+	for (size_t i = 0; i < other->ndisks; i++)
+		more |= is_written(&other->disks[i]) &&
+		    counterpart(own, &other->disks[i]) == NULL;
+	return more;
+}
+
+int
+devreach_check_complete(const struct model *m, const struct vm *vm,
+    uint32_t host, struct err *err)
+{
+	const struct def *own = def_of_vm(m, vm, host);
+	uint32_t origin = devreach_origin(m, vm);
+	const char *name = model_host(m, host)->name;
+
+	if (own == NULL || origin == host || defpending_is(m, vm, host))
+		return 0;
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+		const struct def *other = def_of_vm(m, vm, i);
+
+		if (other != NULL && h->cluster == vm->cluster &&
+		    h->health == HOST_LIVE &&
+		    (i == origin || vm->ncopies == 0) &&
+		    !defpending_is(m, vm, i) && has_more_disks(other, own))
+			return err_set(err, ERR_REFUSED,
+			    "the definition of %.64s on %.64s lacks a disk "
+			    "that "
+			    "it has on %.64s. If it needs that disk, run: "
+			    "xendeck "
+			    "def-copy %.64s --from %.64s --to %.64s",
+			    vm->name, name, h->name, vm->name, h->name, name);
+	}
+	return 0;
+}
+
 void
 devreach_note(const struct model *m, const struct vm *vm, uint32_t host,
     const struct notice_sink *to)

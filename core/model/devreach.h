@@ -30,6 +30,12 @@ bool devreach_is_shared(const struct model *m, const struct vm *vm,
 /* The host that has the VM's data, as far as is known; or no host's index. */
 uint32_t devreach_origin(const struct model *m, const struct vm *vm);
 
+/* -1 if the host's definition lacks a disk that another host's has, unless the
+ * VM last ran there. Only the journal that added the disk knows that it was
+ * missed. */
+int devreach_check_complete(const struct model *m, const struct vm *vm,
+    uint32_t host, struct err *err);
+
 /* For a manager that may start the VM on any host that passes. If the VM's last
  * host is unknown, all hosts that define it must share its disks. */
 bool devreach_is_safe(const struct model *m, const struct vm *vm, uint32_t host,

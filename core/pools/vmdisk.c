@@ -71,6 +71,8 @@ vmdisk_definition(uint32_t *host, const struct vm *vm, const struct model *m,
 {
 	const struct def *d = vmdisk_any_definition(host, vm, m, err);
 
+	if (d != NULL && devreach_check_complete(m, vm, *host, err) != 0)
+		return NULL;
 	if (d == NULL || !defpending_lacks(m, vm, *host))
 		return d;
 	err_set(err, ERR_REFUSED,
@@ -317,12 +319,25 @@ vmdisk_index_free(struct vmdisk_index *x)
 	arena_free(&x->mem);
 }
 
+/* Hosts may have local groups of one name. */
+static bool
+has_namesake(const struct vmdisk_use *u, const struct model *m,
+    const struct volume *v, const struct pool *p)
+{
+	return p != NULL && !pool_has_files(p) &&
+	    pool_on(m, p, u->host) == NULL &&
+	    pool_volume(m, u->host, v->path) != NULL &&
+	    def_of_vm(m, u->vm, v->host) == NULL &&
+	    vm_copy_on(u->vm, v->host) == NULL;
+}
+
 static bool
 is_use_of(const struct vmdisk_use *u, const struct model *m,
     const struct volume *v, const struct pool *p)
 {
 	return (strcmp(u->name, v->path) == 0 ||
 		   strcmp(u->real, v->path) == 0) &&
+	    !has_namesake(u, m, v, p) &&
 	    (diskid_shares_paths(model_conf(m), u->vm->cluster,
 		 model_host(m, v->host)->cluster) ||
 		(p != NULL && pool_on(m, p, u->host) != NULL));

@@ -82,6 +82,18 @@ says err 'xendeck rename orders db'
 deck 0 c rename orders db --yes
 deck 0 c restore db --yes
 
+again 'a host has missed a new shared disk, and the journal is lost'
+truncate -s 1M "$tmp"/{root,data}
+sed -i "s#/dev/alpha/#$tmp/#g" "$tmp/alpha/etc/db.cfg"
+cp "$tmp"/{alpha,beta}/etc/db.cfg
+sed -i "s#, '$tmp/data[^']*'##" "$tmp/alpha/etc/db.cfg"
+sed "s#migration = #shared_paths = [ \"$tmp/*\" ]; &#" "$tmp/c.conf" >"$tmp/shared.conf"
+deck 4 shared start db --on alpha --yes
+says err 'lacks a disk.*xendeck def-copy db --from beta --to alpha'
+deck 0 shared start db --on beta --yes
+deck 4 shared move db --to alpha --yes
+says err 'lacks a disk'
+
 again "the purge of a move spares what a restore has set aside"
 truncate -s 1M /dev/beta/{deleted.db-moved,replaced.1}..root
 deck 0 c purge db-moved --yes
