@@ -1,5 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # A guest that keeps writing migrates from thick LVM to another host's thin pool.
+# DEFAULT_DOWNTIME=1 keeps the default max_downtime, which a busy machine may exceed.
 guests=check-local
 cleanup() {
 	xendeck_done
@@ -9,7 +10,7 @@ cleanup() {
 }
 
 xendeck_ready
-sed -i 's/name = "lab";/& max_downtime = "60 s";/' "$conf"
+[ -n "${DEFAULT_DOWNTIME:-}" ] || sed -i 's/name = "lab";/& max_downtime = "60 s";/' "$conf"
 echo 'storage = { snapshot_percent = 100; };' >>"$conf"
 local_group alpha vga
 local_group beta vgb

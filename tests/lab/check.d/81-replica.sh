@@ -10,7 +10,7 @@ cleanup() {
 	lab up --fresh alpha beta
 }
 
-sent_changes() { xd history --json | grep -qE "sent [0-9.]+[KM] to the replica of check-local on $1\""; }
+sent_changes() { xd history --rounds --json | grep -qE "sent [0-9.]+[KM] to the replica of check-local on $1\""; }
 is_backed_up() { # HOST DIRECTORY: the newest backup equals its snapshot
 	rm -f "$tmp/image"
 	xd backup extract check-local --to "$tmp/image" &&
