@@ -270,9 +270,13 @@ take_stats(struct shellobs *o, const struct shell_answer *a)
 static void
 emit_first(struct shellobs *o)
 {
-	if (!o->emitted && o->list_good && !o->listing && first_is_due(o) &&
-	    mono_diff_ms(o->now, o->list.at) < SHELL_FIRST_MS)
-		shellbuild_emit(o);
+	if (o->emitted || !o->list_good || o->listing || !first_is_due(o) ||
+	    mono_diff_ms(o->now, o->list.at) >= SHELL_FIRST_MS)
+		return;
+	/* Only this observation has waited for another list. */
+	if (o->base.terms.calm_ms > 0 && o->watch.c == NULL && !o->list_wanted)
+		o->list_again = false;
+	shellbuild_emit(o);
 }
 
 /* "lrwx------ ... /proc/7/fd/1 -> /var/log/xen/xl-web1.log" */

@@ -342,8 +342,11 @@ void
 shellslow_answer(struct shellobs *o, const struct shell_answer *a)
 {
 	o->slow.busy = false;
-	if (a->id == ASK_CONFIG || a->id == ASK_STORE || a->id == ASK_DISKS)
+	if (a->id == ASK_CONFIG || a->id == ASK_DISKS)
 		facts_asked(o->facts, &o->slow.want, o->now);
+	if (a->id == ASK_STORE) /* no storage step needs addresses or VNC ports */
+		facts_asked(o->facts, &o->slow.want,
+		    mono_add_ms(o->now, o->base.terms.calm_ms));
 	if (a->id == ASK_ALL)
 		o->slow.all_done = true;
 	if (timed_out(a)) {
