@@ -81,7 +81,7 @@ words_and_input_stay_text(void **state)
 
 	(void)state;
 	assert_non_null(hostcall_with(&t, "h",
-	    TOOL_ARGV("define", path_of(odd), bytes),
+	    TOOL_ARGV("define", path_of(odd), bytes, "644"),
 	    (struct hostcall_how){ .input = odd }, NULL));
 	assert_int_equal(access(path_of(odd), F_OK), 0);
 	assert_string_equal(taskrun_text(&t, "%s\n",
