@@ -32,11 +32,11 @@ qemu_args() {
 	[ "$dom0_memory" = all ] || xen+=" dom0_mem=${dom0_memory}M,max:${dom0_memory}M"
 	xen+=" dom0_max_vcpus=1 spec-ctrl=no,eager-fpu bootscrub=off ${XENDECK_LAB_XEN_ARGS:-}"
 	linux="console=hvc0 quiet loglevel=4 mitigations=off swiotlb=2048"
-	linux+=" rodata=off lsm=capability 8250.nr_uarts=0 cryptomgr.notests"
+	linux+=" rodata=off lsm=capability 8250.nr_uarts=0 cryptomgr.notests norandmaps init_on_alloc=0"
 	printf '%s\0' \
 		-name "$h" -pidfile "$run/$h/pid" -daemonize -nodefaults \
 		-display none -machine q35 -accel tcg,thread=multi,tb-size=256 \
-		-cpu max,-smap,-rdtscp -m "$host_memory" -smp "$host_cpus" \
+		-cpu max,-smap,-rdtscp,-erms -m "$host_memory" -smp "$host_cpus" \
 		-chardev "socket,id=console,path=$run/$h/console,server=on,wait=off,logfile=$dir/console.log" \
 		-serial chardev:console \
 		-monitor "unix:$run/$h/monitor,server=on,wait=off" \
