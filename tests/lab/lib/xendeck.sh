@@ -27,6 +27,7 @@
 
 xendeck_ready() {
 	drop_all
+	drop_records
 	build=$(cd "$lab_dir/../.." && cd "${B:-build}" && pwd)
 	tmp=$(mktemp -d)
 	conf=$tmp/xendeck.conf
@@ -166,6 +167,15 @@ drop_all() {
 			drop_guest $h "$g--incoming"
 			drop_guest $h "$g"
 		done
+	done
+}
+
+# Checks remove their guests' disks by hand, and the hosts outlive a run.
+drop_records() {
+	local h names
+	names=$(xargs <<<"$guests" | tr ' ' '|')
+	for h in alpha beta; do
+		on $h "grep -lsE '^copy.vm.($names)\$' /var/lib/xendeck-copies/* | xargs rm -f"
 	done
 }
 
