@@ -322,6 +322,7 @@ check_live(const struct haul *h, const struct haul_disk *d, struct err *err)
 static int
 check_vm(const struct haul *h, struct err *err)
 {
+	const struct hostcopy *there = copyindex_on(h->m, h->vm, h->to);
 	const char *name = h->vm->name;
 
 	for (const struct notice *n = NULL;
@@ -347,6 +348,14 @@ check_vm(const struct haul *h, struct err *err)
 		    "%s has its outdated disks; first run: xendeck replicate "
 		    "%s",
 		    model_host(h->m, h->to)->name, name);
+	if (there != NULL && there->r.role == COPYRECORD_CURRENT &&
+	    h->vm->host == h->from)
+		return err_set(err, ERR_REFUSED,
+		    "%s records disks of its own for %s. If those on %s are "
+		    "the right ones, run: xendeck replica choose %s --on %s",
+		    model_host(h->m, h->to)->name, name,
+		    model_host(h->m, h->from)->name, name,
+		    model_host(h->m, h->from)->name);
 	if (h->vm->host != h->from)
 		return err_set(err, ERR_REFUSED,
 		    "one plan cannot copy the disks of %s twice", name);
