@@ -173,6 +173,19 @@ continues_number(const char *unit)
 	    isdigit((unsigned char)unit[1]);
 }
 
+/* "ms", "%", "KB/s", or with a sign such as that for degrees. */
+static bool
+is_unit(const char *text, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		unsigned char c = (unsigned char)text[i];
+
+		if (c < 0x80 && !isalpha(c) && c != '%' && c != '/')
+			return false;
+	}
+	return true;
+}
+
 bool
 check_next_value(struct check_value *v, const char **perfdata)
 {
@@ -191,7 +204,8 @@ check_next_value(struct check_value *v, const char **perfdata)
 		label_length = (size_t)(equals - label) - (equals[-1] == '\'');
 		unit_length = strcspn(unit, "; ");
 		if (label_length >= sizeof v->label ||
-		    unit_length >= sizeof v->unit)
+		    unit_length >= sizeof v->unit ||
+		    !is_unit(unit, unit_length))
 			continue;
 		utf8_clean(v->label, sizeof v->label, label, label_length);
 		utf8_clean(v->unit, sizeof v->unit, unit, unit_length);

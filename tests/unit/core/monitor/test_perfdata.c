@@ -37,8 +37,8 @@ no_value_is_cut(void **state)
 static void
 doubtful_values_are_skipped(void **state)
 {
-	const char *rest =
-	    "a=1,5s b=12:30 c=1.2.3 d=U e= 5 f=-1.5packets/s;2;3";
+	const char *rest = "a=1,5s b=12:30 c=1.2.3 d=U e= 5 g=1s,h=2 i=3\"} "
+			   "f=-1.5packets/s;2;3";
 	char wide[400];
 	struct check_value v;
 
