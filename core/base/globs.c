@@ -118,3 +118,12 @@ globs_match(const char *list, const char *name)
 			return true;
 	return false;
 }
+
+bool
+globs_covers(const char *a, const char *b)
+{
+	if (strcmp(a, b) == 0)
+		return true;
+	return (strpbrk(a, "?[\\") == NULL || !globs_is_pattern(b)) &&
+	    fnmatch(a, b, 0) == 0;
+}

@@ -51,4 +51,8 @@ bool globs_match(const char *list, const char *name);
 bool globs_begin_next(struct globs_scan *s, const struct globs *g,
     const char **list);
 
+/* Whether all that b fits is a's already. Certain only while a has no other
+ * wildcard than *, or b has none. */
+bool globs_covers(const char *a, const char *b);
+
 #endif

@@ -150,17 +150,10 @@ covers_cluster(const struct conf_vm *a, const struct conf_vm *b)
 	    (b->cluster != NULL && strcmp(a->cluster, b->cluster) == 0);
 }
 
-/* Whether all that b fits is a's already. Certain only while a has no other
- * wildcard than *, or b has none. */
 static bool
 covers(const struct conf_vm *a, const struct conf_vm *b)
 {
-	if (!covers_cluster(a, b))
-		return false;
-	if (strcmp(a->match, b->match) == 0)
-		return true;
-	return (strpbrk(a->match, "?[\\") == NULL ||
-	    !globs_is_pattern(b->match)) && fnmatch(a->match, b->match, 0) == 0;
+	return covers_cluster(a, b) && globs_covers(a->match, b->match);
 }
 
 static void
