@@ -339,6 +339,8 @@ finish(struct conftext *text, const char *name, int rc, struct conf *conf,
 {
 	if (rc == 0)
 		rc = read_tree(text, name, conf, errs);
+	conftext_stamp(conf->stamp, text);
+	conf->check = errs->check;
 	if (errs->n > 0) {
 		conf_errors_sort(errs);
 		conf_free(conf);
@@ -369,6 +371,44 @@ confread_text(const char *name, const char *p, size_t n, struct conf *conf,
 	conftext_init(&text);
 	rc = conftext_take(&text, name, p, n, errs);
 	return finish(&text, name, rc, conf, errs);
+}
+
+int
+confread_doc(const struct confdoc *d, struct conf *conf, struct conf_errors *errs)
+{
+	const struct confdoc_file *f = d->files;
+	struct conftext text;
+	int rc;
+
+	conftext_init(&text);
+	text.drafts = d;
+	rc = conftext_take(&text, f->path, f->text, strlen(f->text), errs);
+	return finish(&text, f->path, rc, conf, errs);
+}
+
+int
+confread_again(const struct conf *c, struct conf *conf, struct conf_errors *errs)
+{
+	struct conftext text;
+	int rc;
+
+	conftext_init(&text);
+	rc = conftext_reread(&text, c, errs);
+	return finish(&text, c->file != NULL ? c->file : "demo", rc, conf, errs);
+}
+
+void
+confread_stamp(char out[CKSUM_TEXT], const struct conf *c)
+{
+	struct conf_errors errs;
+	struct conftext text;
+
+	conf_errors_init(&errs);
+	conftext_init(&text);
+	conftext_reread(&text, c, &errs);
+	conftext_stamp(out, &text);
+	conftext_free(&text);
+	conf_errors_free(&errs);
 }
 
 static char *

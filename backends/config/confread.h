@@ -5,6 +5,7 @@
 
 #include "core/config/conf.h"
 #include "core/config/conf_errors.h"
+#include "core/config/confdoc.h"
 
 /* Reads a configuration file into conf, which is as conf_init left it, and
  * adds all that is wrong with it to errs, which is initialised. 0, or -1; then
@@ -24,5 +25,13 @@ char *confread_default_path(void);
 /* The same with a text in memory; name stands for its file. */
 int confread_text(const char *name, const char *p, size_t n,
     struct conf *conf, struct conf_errors *errs);
+
+/* The same with edited texts in place of their files. */
+int confread_doc(const struct confdoc *d, struct conf *conf,
+    struct conf_errors *errs);
+/* The same with whatever c was read from; and only the stamp that it would get. */
+int confread_again(const struct conf *c, struct conf *conf,
+    struct conf_errors *errs);
+void confread_stamp(char out[CKSUM_TEXT], const struct conf *c);
 
 #endif

@@ -80,6 +80,32 @@ slurp(struct confscan *l, const char *path, size_t *n, const char **why)
 	return p;
 }
 
+/* A copy; or NULL. */
+static char *
+draft_of(const struct conftext *t, const char *path, size_t *n)
+{
+	for (size_t i = 0; t->drafts != NULL && i < t->drafts->nfiles; i++)
+		if (strcmp(t->drafts->files[i].path, path) == 0) {
+			*n = strlen(t->drafts->files[i].text);
+			return x_strdup(t->drafts->files[i].text);
+		}
+	return NULL;
+}
+
+static void
+scan(struct confscan *l, const char *path, const char *p, size_t n)
+{
+	if (l->t->copies != NULL) {
+		char *text = x_strndup(p, n);
+
+		if (strlen(text) != n)
+			conf_errors_add(l->errs, path, 0, "it has a NUL byte");
+		confdoc_add_file(l->t->copies, path, text);
+		x_free(text);
+	}
+	confscan_text(l, path, p, n);
+}
+
 static void
 read_file(struct confscan *l, const char *path,
     const struct conftext_place *from)
@@ -92,7 +118,7 @@ read_file(struct confscan *l, const char *path,
 		why = "includes are nested too deeply, or form a loop";
 	else if (l->t->nfiles == CONFTEXT_FILES_MAX)
 		why = "there are too many files";
-	else
+	else if ((p = draft_of(l->t, path, &n)) == NULL)
 		p = slurp(l, path, &n, &why);
 	if (p == NULL) {
 		conf_errors_add(l->errs, from != NULL ? from->file : path,
@@ -102,7 +128,7 @@ read_file(struct confscan *l, const char *path,
 		return;
 	}
 	l->includes++;
-	confscan_text(l, path, p, n);
+	scan(l, path, p, n);
 	l->includes--;
 	x_free(p);
 }
@@ -127,9 +153,23 @@ conftext_take(struct conftext *t, const char *name, const char *p, size_t n,
 		conf_errors_add(errs, name, 0, "it is larger than 4 MiB");
 		return -1;
 	}
-	confscan_text(&l, name, p, n);
+	scan(&l, name, p, n);
 	confscan_finish(&l);
 	return l.fatal ? -1 : 0;
+}
+
+int
+conftext_reread(struct conftext *t, const struct conf *c, struct conf_errors *errs)
+{
+	if (c->text != NULL)
+		return conftext_take(t, "demo", c->text, strlen(c->text), errs);
+	return conftext_read(t, c->file != NULL ? c->file : "", errs);
+}
+
+void
+conftext_stamp(char out[CKSUM_TEXT], const struct conftext *t)
+{
+	cksum_text(out, t->text.p != NULL ? t->text.p : "", t->text.len);
 }
 
 struct conftext_place

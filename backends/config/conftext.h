@@ -5,7 +5,9 @@
 #include <stdint.h>
 
 #include "core/base/buf.h"
+#include "core/config/conf.h"
 #include "core/config/conf_errors.h"
+#include "core/config/confdoc.h"
 
 /* The text of a configuration, made safe for libconfig: one text with every
  * @include replaced by what it names, and a table that tells which line of
@@ -35,6 +37,8 @@ struct conftext {
 	char **files;
 	size_t nfiles, files_cap;
 	size_t bytes; /* read so far */
+	struct confdoc *copies;       /* gets each file as it is; or NULL */
+	const struct confdoc *drafts; /* read in place of the files; or NULL */
 };
 
 void conftext_init(struct conftext *t);
@@ -47,6 +51,11 @@ int conftext_read(struct conftext *t, const char *path,
 /* The same with a text in memory; its includes are relative to name. */
 int conftext_take(struct conftext *t, const char *name, const char *p,
     size_t n, struct conf_errors *errs);
+
+/* The same with whatever c was read from. */
+int conftext_reread(struct conftext *t, const struct conf *c,
+    struct conf_errors *errs);
+void conftext_stamp(char out[CKSUM_TEXT], const struct conftext *t);
 
 /* Of a line of the text, from 1; the nearest there is for any other. */
 struct conftext_place conftext_place(const struct conftext *t, int line);

@@ -43,7 +43,8 @@ wrong_type(const struct confvalue *v, const struct conf_setting *s,
 		buf_printf(&words, "\"%s\"%s", w->word,
 		    w[1].word != NULL ? ", " : " or ");
 	conf_errors_add(errs, v->at.file, v->at.line, "\"%s\" must be %s%s%s",
-	    s->name, words.p, wants[s->type],
+	    s->name, words.p, s->per_second ? "a rate in quotes, such as "
+	    "\"10 MB/s\" or \"100 Mbit/s\"" : wants[s->type],
 	    (s->type == CONF_MS || s->type == CONF_KB) &&
 	    v->text != NULL && strchr(v->text, ',') != NULL ?
 	    "; a comma is ambiguous, write 1.5 or 1500" : "");
@@ -88,18 +89,6 @@ out_of_range(const struct confvalue *v, const struct conf_setting *s,
 	buf_free(&b);
 }
 
-static bool
-parse_duration(int64_t *ms, const struct conf_setting *s, const char *text)
-{
-	for (const struct conf_word *w = s->words;
-	    w != NULL && w->word != NULL; w++)
-		if (strcasecmp(w->word, text) == 0) {
-			*ms = w->value;
-			return true;
-		}
-	return units_parse_ms(ms, text) == 0;
-}
-
 static void
 set_number(const struct confvalue *v, const struct conf_setting *s, void *at,
     struct conf_errors *errs)
@@ -110,7 +99,9 @@ set_number(const struct confvalue *v, const struct conf_setting *s, void *at,
 	if (s->type == CONF_INT)
 		right = v->kind == CONFVALUE_INT;
 	else if (s->type == CONF_MS)
-		right = right && parse_duration(&value, s, v->text);
+		right = right && conf_parse_duration(&value, s->words, v->text);
+	else if (s->per_second)
+		right = right && units_parse_rate(&value, v->text) == 0;
 	else
 		right = right && units_parse_kb(&value, v->text) == 0;
 	if (!right)
@@ -236,13 +227,21 @@ set_text(const struct confvalue *v, const struct conf_setting *s, void *at,
 	*conf_text(s, at) = value;
 }
 
+/* One name may stand alone. "a, b" would be taken for two other names. */
+static bool
+is_list(const struct confvalue *v)
+{
+	return v->kind == CONFVALUE_LIST ||
+	    (v->kind == CONFVALUE_TEXT && strpbrk(v->text, " ,") == NULL);
+}
+
 void
 confvalue_set(const struct confvalue *v, const struct conf_setting *s,
     void *at, struct conf_errors *errs)
 {
 	if (v->text != NULL && strcmp(v->text, CONFTEXT_BAD) == 0)
 		return;
-	if ((v->kind == CONFVALUE_LIST) != (s->type == CONF_LIST)) {
+	if (s->type == CONF_LIST ? !is_list(v) : v->kind == CONFVALUE_LIST) {
 		wrong_type(v, s, errs);
 		return;
 	}

@@ -480,6 +480,9 @@ answer_query(struct child *c, const struct frame *f)
 	const struct ledger_filter filter = {
 		.word = f->owned[0],
 		.key = f->owned[1],
+		.by = f->owned[2],
+		.until_ms = f->owned[3] != NULL ? strtoll(f->owned[3], NULL, 10) : 0,
+		.rounds = f->owned[4] != NULL,
 		.since_ms = f->value,
 		.limit = f->step,
 	};

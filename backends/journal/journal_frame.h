@@ -25,7 +25,7 @@ enum frame_type {
 	                * since: frame_maintenance */
 	FRAME_HEARD,   /* cluster, host, an observation; when */
 	/* Answered under their numbers. */
-	FRAME_QUERY,   /* word, key; since, limit: FRAME_ROW and _ROWS_END */
+	FRAME_QUERY,   /* a struct ledger_filter: FRAME_ROW and _ROWS_END */
 	FRAME_ASK_HEARD, /* cluster, host; its index: FRAME_HELD and _THE_HEARD */
 	/* From the child. */
 	FRAME_ACK,     /* error, NULL: it is on the disk */

@@ -156,6 +156,17 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	"  UNION SELECT s.* FROM span s JOIN former f ON s.cluster = f.cluster" \
 	"  AND s.new = f.vm AND s.id < f.id AND s.id > f.since) "
 
+/* The first value of a key in a step's lines, and what follows it; or NULL. */
+#define FROM_KEY(key) \
+	"substr(body, nullif(instr(char(10) || body, char(10) || '" key "='), 0)" \
+	" + length('" key "='))"
+#define VALUE_OF(key) \
+	"substr(" FROM_KEY(key) ", 1, instr(" FROM_KEY(key) ", char(10)) - 1)"
+/* A storage step has a VM in its row only if that must stay stopped. */
+#define TASK_IS_FOR(test) \
+	"(op = 'task' AND (" VALUE_OF("about") " " test \
+	" OR " VALUE_OF("subject") " " test "))"
+
 /* A host that has died does nothing itself: what was done for it has it in its goal,
  * "down alpha beta". */
 #define SELECT_JOBS(goal, partly) \
@@ -163,12 +174,16 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	"SELECT key, console, title, operator, state, outcome," \
 	" adopted, made_ms, ended_ms, " goal ", " partly " FROM job" \
 	" WHERE (?1 IS NULL OR key = ?1) AND made_ms >= ?2" \
+	" AND (?6 = 0 OR made_ms < ?6)" \
+	" AND (?7 IS NULL OR operator = ?7 OR instr(operator, ?7 || ' (') = 1)" \
 	" AND (?3 IS NULL OR EXISTS (SELECT 1 FROM step" \
 	"  WHERE step.job = job.key AND (vm = ?3 OR host = ?3" \
-	"  OR host_to = ?3 OR vm GLOB ?3 OR host GLOB ?3))" \
+	"  OR host_to = ?3 OR vm GLOB ?3 OR host GLOB ?3" \
+	"  OR op = 'configure' AND body GLOB '*[./]' || ?3 || '[.' || char(10) || ']*'" \
+	"  OR " TASK_IS_FOR("GLOB ?3") "))" \
 	"  OR EXISTS (SELECT 1 FROM former f JOIN step ON step.job = job.key" \
 	"  AND step.cluster = f.cluster WHERE job.id <= f.id AND" \
-	"  (step.vm = f.vm AND job.id > f.since" \
+	"  ((step.vm = f.vm OR " TASK_IS_FOR("= f.vm") ") AND job.id > f.since" \
 	"  OR step.uuid = f.uuid AND f.uuid <> ''))" \
 	"  OR " goal " || ' ' GLOB '* ' || ?3 || ' *')" \
 	" AND (?5 OR NOT (" JOURNAL_DB_IS_ROUND " AND EXISTS (SELECT 1 FROM step" \
@@ -181,9 +196,10 @@ journal_db_read(struct journal_db *d, const struct ledger_filter *f,
 {
 	sqlite3_stmt *st = journal_db_prepare(d, err,
 	    d->version >= JOURNAL_DB_GOAL ? SELECT_JOBS("goal", "partly") :
-	    SELECT_JOBS("NULL", "0"), "sisii", f->key, f->since_ms, f->word,
+	    SELECT_JOBS("NULL", "0"), "sisiiis", f->key, f->since_ms, f->word,
 	    (int64_t)(f->limit > 0 && f->limit < READ_MAX ? f->limit :
-		READ_MAX), (int64_t)(f->rounds || f->key != NULL));
+		READ_MAX), (int64_t)(f->rounds || f->key != NULL), f->until_ms,
+	    f->by);
 	int rc = -1;
 
 	while (st != NULL && (rc = journal_db_step(d, st, err)) == 1) {

@@ -1,5 +1,6 @@
 /* What the console gives to the journal, and asks of it. */
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "backends/journal/journal_int.h"
@@ -156,10 +157,13 @@ journal_maintain(struct journal *j, const struct maintenance_record *r)
 uint32_t
 journal_query(struct journal *j, const struct ledger_filter *filter)
 {
+	char until[24];
 	struct frame f = { .type = FRAME_QUERY, .step = filter->limit,
 		.value = filter->since_ms,
-		.text = { filter->word, filter->key } };
+		.text = { filter->word, filter->key, filter->by, until,
+		    filter->rounds ? "rounds" : NULL } };
 
+	snprintf(until, sizeof until, "%lld", (long long)filter->until_ms);
 	return (uint32_t)journal_link_put(j, &f, NULL, NULL);
 }
 

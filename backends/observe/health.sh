@@ -84,6 +84,7 @@ health_bond() { # SYSFS-FOLDER
 health_raid() { # SYSFS-FOLDER
 	read -r lost <"$1/md/degraded" && read -r disks _ <"$1/md/raid_disks" && read -r state <"$1/md/sync_action" || return
 	case $lost:$state in 0:*) level=ok ;; *:recover) level=warning ;; *) level=critical ;; esac
+	[ "$state" != recover ] || state='rebuilding; see /proc/mdstat'
 	row "raid ${1##*/}" "$level" "$((disks - lost)) of $disks disks, $state"
 }
 

@@ -4,6 +4,7 @@
 #include "backends/sim/sim.h"
 
 #include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "backends/sim/siminside.h"
@@ -301,7 +302,7 @@ sim_new(const struct conf *conf, const struct event_sink *sink,
 	s->start = start;
 	s->w = simworld_new(conf, take_note, s);
 	s->l = simlinks_new(s->w, conf, &s->sink, start);
-	for (size_t i = 0; i < conf->sim.nfaults; i++)
+	for (size_t i = 0; i < conf->sim.nfaults && !simworld_is_quiet(); i++)
 		simtimer_set(&s->script, SIM_EPOCH + conf->sim.faults[i].at_ms,
 		    0, (uint32_t)i, 0);
 	return &s->base;

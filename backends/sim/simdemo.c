@@ -7,6 +7,7 @@
 
 #include "backends/config/confread.h"
 #include "core/base/buf.h"
+#include "core/base/mem.h"
 
 #define VM(name, host, memory, vcpus, load, more) \
 	"{ name = \"" name "\"; host = \"" host "\"; memory = \"" memory \
@@ -39,6 +40,11 @@ static const char *const demo[] = {
 "  { match = \"web*\"; priority = 3; description = \"front end\"; },\n"
 "  { match = \"sandbox2\"; description = \"on a local disk\"; },\n"
 "  { match = \"test-*\"; priority = 9; }\n"
+");\n"
+"backups = (\n"
+"  { match = \"db*\"; at = \"02:30\"; },\n"
+"  { match = \"mail\"; at = \"02:30\"; },\n"
+"  { match = \"web1\"; at = \"02:30\"; }\n"
 ");\n"
 "pools = (\n"
 "  { type = \"lvm\"; location = \"vgs\"; },\n"
@@ -149,6 +155,7 @@ sim_demo_conf(struct conf *c)
 	for (size_t i = 0; i < sizeof demo / sizeof demo[0]; i++)
 		buf_puts(&text, demo[i]);
 	rc = confread_text("demo", text.p, text.len, c, &errs);
+	c->text = x_strdup(text.p);
 	c->simulated = c->sim.demo = true;
 	buf_free(&text);
 	conf_errors_free(&errs);

@@ -18,6 +18,7 @@ struct pending {
 	uint32_t host;
 	char **argv; /* NULL: an attach to a run that was lost */
 	struct mono due;
+	bool begun;
 };
 
 struct simlocal {
@@ -59,10 +60,11 @@ fence(struct backend *sim, const struct pending *p, struct buf *out,
 		    on ? "yes" : "no");
 	else
 		buf_printf(out, "power is %s\n", on ? "on" : "off");
-	return on && strcmp(action, "verify") == 0;
+	return strcmp(action, on ? "verify" : "test") == 0;
 }
 
-static void
+/* False: it is not over yet. */
+static bool
 finish(const struct simlocal *r, const struct pending *p, struct mono now)
 {
 	struct run_news n = { .what =
@@ -71,9 +73,10 @@ finish(const struct simlocal *r, const struct pending *p, struct mono now)
 		.host = p->host };
 	struct buf out;
 
-	r->sink.news(r->sink.arg, &n);
+	if (!p->begun)
+		r->sink.news(r->sink.arg, &n);
 	if (p->argv == NULL)
-		return;
+		return true;
 	/* The reader of the output sets the limit. */
 	buf_init(&out, (size_t)2 * INVENTORY_MAX);
 	if (strcmp(p->argv[0], "xendeck") == 0)
@@ -87,8 +90,10 @@ finish(const struct simlocal *r, const struct pending *p, struct mono now)
 	if (n.n > 0)
 		r->sink.news(r->sink.arg, &n);
 	n.what = RUN_ENDED;
-	r->sink.news(r->sink.arg, &n);
+	if (n.status != SIMTASK_AGAIN)
+		r->sink.news(r->sink.arg, &n);
 	buf_free(&out);
+	return n.status != SIMTASK_AGAIN;
 }
 
 static int
@@ -146,8 +151,14 @@ op_tick(struct runner *base, struct mono now, struct mono *deadline)
 		if (!mono_reached(p.due, now) || !sim_has_begun(r->sim))
 			continue;
 		r->v[i] = r->v[--r->n];
-		finish(r, &p, now);
-		argvcopy_free(p.argv);
+		if (finish(r, &p, now)) {
+			argvcopy_free(p.argv);
+			continue;
+		}
+		p.begun = true;
+		p.due = mono_add_ms(now, STEP_MS);
+		r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
+		r->v[r->n++] = p;
 	}
 }
 

@@ -192,6 +192,8 @@ matches(const struct ledger_job *l, const struct ledger_filter *f)
 		    (s->to != NULL && strcmp(f->word, s->to) == 0);
 	}
 	return named && l->made_ms >= f->since_ms &&
+	    (f->until_ms == 0 || l->made_ms < f->until_ms) &&
+	    (f->by == NULL || strcmp(f->by, l->operator) == 0) &&
 	    (f->key == NULL || strcmp(f->key, l->key) == 0);
 }
 

@@ -18,7 +18,8 @@ static const struct {
 	{ "adler bussard falke habicht", "multipath san",
 	    "ok 2 of 2 paths active" },
 	{ "adler bussard falke", "raid md0", "ok 2 of 2 disks, idle" },
-	{ "habicht", "raid md0", "warning 1 of 2 disks, recover" },
+	{ "habicht", "raid md0",
+	    "warning 1 of 2 disks, rebuilding; see /proc/mdstat" },
 };
 
 static bool

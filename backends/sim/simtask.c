@@ -9,6 +9,7 @@
 
 #include "backends/sim/simbackup.h"
 #include "backends/sim/simdef.h"
+#include "backends/sim/simupdate.h"
 #include "core/commands/taskstep.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
@@ -452,6 +453,8 @@ drop_replica(const struct simtask *t)
 static int
 update(const struct simtask *t)
 {
+	if (t->w->conf->sim.demo)
+		return simupdate_empty(t->w, t->host, t->args, t->out);
 	buf_puts(t->out,
 	    "simulated hosts cannot be updated; --dry-run shows the steps\n");
 	return 1;
@@ -489,6 +492,8 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_DEMOTE: return change_role(t);
 	case TASKSTEP_REPLICA_DROP: return drop_replica(t);
 	case TASKSTEP_UPDATE_EMPTY: return update(t);
+	case TASKSTEP_UPDATE_RETURN:
+		return simupdate_return(t->w, t->host, t->out);
 	case TASKSTEP_CLEAN: return clean(t);
 	case TASKSTEP_PREPARE:
 	case TASKSTEP_COPY:
@@ -509,7 +514,6 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_UPDATE_RUN:
 	case TASKSTEP_UPDATE_REBOOT:
 	case TASKSTEP_UPDATE_CHECK:
-	case TASKSTEP_UPDATE_RETURN:
 	case TASKSTEP_UPDATE_REPORT:
 	case TASKSTEP_RESUME:
 	case TASKSTEP_SETTLE: break; /* the demo has neither data nor records */

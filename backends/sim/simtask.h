@@ -10,4 +10,7 @@
 int simtask_run(struct simworld *w, uint32_t host, char *const *argv,
     struct buf *out);
 
+/* In place of a status: the step goes on, and is to be run again. */
+enum { SIMTASK_AGAIN = -1 };
+
 #endif

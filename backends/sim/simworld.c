@@ -10,6 +10,7 @@
 #include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
@@ -147,6 +148,8 @@ reshare(struct simworld *w, struct simhost *h)
 		    mean * w->vms[d->vm].conf->load_pc + MILLION / 1000;
 		d->load.cap = each * d->vcpus;
 		d->load.mean = mean < d->load.cap ? mean : d->load.cap;
+		if (simworld_is_quiet())
+			d->load.cap = d->load.mean;
 	}
 }
 
@@ -477,4 +480,10 @@ simhost_uses_disk(const struct simworld *w, const struct simhost *h,
 				return true;
 	}
 	return false;
+}
+
+bool
+simworld_is_quiet(void)
+{
+	return getenv("XENDECK_SIM_QUIET") != NULL;
 }

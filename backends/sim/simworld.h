@@ -166,6 +166,7 @@ struct simvm {
 	uint64_t seed;
 	uint32_t home;   /* simulated host */
 	bool hung;       /* the guest hears nothing */
+	bool evicted;    /* for the update of its host */
 	bool stubborn;   /* the guest hears, and stays */
 	const char *path; /* of its definition */
 	/* What observations say of its devices. */
@@ -342,5 +343,8 @@ void simmig_phase_over(struct simworld *w, uint32_t op);
 void simmig_host_died(struct simworld *w, uint32_t op, uint32_t host);
 void simworld_note(struct simworld *w, uint32_t host, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
+
+/* For tests: loads are steady, and no scripted fault happens. */
+bool simworld_is_quiet(void);
 
 #endif

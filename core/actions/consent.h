@@ -18,4 +18,10 @@ const char *consent_production(const struct action *v, size_t n,
 void consent_word(char *out, size_t size, const struct action *v, size_t n,
     const struct model *m);
 
+/* The same two for any plan, by the VMs that it stops and the hosts that it reboots.
+ * For hosts in production, the word is their cluster's name. */
+const char *consent_plan_production(const struct plan *p, const struct conf *conf);
+void consent_plan_word(char *out, size_t size, const struct plan *p,
+    const struct conf *conf);
+
 #endif

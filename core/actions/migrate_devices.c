@@ -6,6 +6,7 @@
 #include "core/actions/migrate_priv.h"
 #include "core/commands/probe.h"
 #include "core/model/bridge.h"
+#include "core/model/protection.h"
 
 #define SAY(weight, code, ...)                                                 \
 	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
@@ -92,6 +93,8 @@ advice(const struct passage *p, bool readonly)
 {
 	if (readonly)
 		return "";
+	if (protection_tying_snapshot(p->m, p->vm) != NULL)
+		return " Delete its snapshot first.";
 	return p->a->with_disks ?
 	    " Only volumes of a pool can be copied; see xendeck volume list." :
 	    " To copy it, add --with-disks.";

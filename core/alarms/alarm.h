@@ -35,6 +35,7 @@ enum alarm_kind {
 	ALARM_SERVICE,      /* a check fails */
 	ALARM_HEALTH,       /* storage, a bond or Pacemaker has failed */
 	ALARM_DEGRADED,     /* or has lost its redundancy */
+	ALARM_SNAPSHOT,     /* an old one ties its VM to a host */
 	ALARM_NKINDS,
 };
 

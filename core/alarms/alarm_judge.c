@@ -7,6 +7,7 @@
 #include "core/alarms/alarm_priv.h"
 #include "core/model/health.h"
 #include "core/model/notice.h"
+#include "core/model/protection.h"
 #include "core/model/replicaduty.h"
 #include "core/model/room.h"
 #include "core/base/utf8.h"
@@ -175,7 +176,7 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 	const char *backup = notice_backup_trouble(m, vm);
 	const struct notice *down = vm->state == VM_RUNNING ? NULL :
 	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name);
-	char replica[NOTICE_TEXT];
+	char replica[NOTICE_TEXT], snapshot[NOTICE_TEXT];
 	const struct host *h;
 
 	if (vm->host >= model_nhosts(m))
@@ -204,6 +205,10 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 	if (replicaduty_trouble(replica, m, vm, MODEL_NONE) != NULL)
 		alarms_note(a, &(struct finding){ .kind = ALARM_REPLICA,
 		    .level = NOTE_WARNING, .host = h, .vm = vm, .why = replica,
+		    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
+	if (protection_snapshot_trouble(snapshot, m, vm) != NULL)
+		alarms_note(a, &(struct finding){ .kind = ALARM_SNAPSHOT,
+		    .level = NOTE_WARNING, .host = h, .vm = vm, .why = snapshot,
 		    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
 	judge_vm_cpu(a, h, vm);
 }
@@ -384,6 +389,7 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 	case ALARM_DEGRADED:
 	case ALARM_BACKUP:
 	case ALARM_REPLICA:
+	case ALARM_SNAPSHOT:
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:
 	case ALARM_HA_HOLD:

@@ -26,6 +26,7 @@ static const struct {
 	[ALARM_DEGRADED] = { "health-warning", "DEGRADED" },
 	[ALARM_BACKUP] = { "backup", "BACKUP" },
 	[ALARM_REPLICA] = { "replica", "REPLICA" },
+	[ALARM_SNAPSHOT] = { "snapshot", "SNAPSHOT" },
 	[ALARM_MONITORING] = { "monitoring", "MONITORING" },
 	[ALARM_SERVICE] = { "service", "SERVICE" },
 };
@@ -110,6 +111,7 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_DEGRADED:
 	case ALARM_BACKUP:
 	case ALARM_REPLICA:
+	case ALARM_SNAPSHOT:
 		snprintf(out, size, "%s: %s", x->name, why);
 		return;
 	case ALARM_VM_CRASHED:

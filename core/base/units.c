@@ -4,6 +4,7 @@
 #include "core/base/units.h"
 
 #include <inttypes.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <string.h>
@@ -132,6 +133,44 @@ units_parse_kb(int64_t *kb, const char *s)
 	return 0;
 }
 
+/* Whether the text ends so, in any case of letters; it is cut there then. */
+static bool
+cut_suffix(char *text, const char *suffix)
+{
+	size_t n = strlen(text), length = strlen(suffix);
+
+	if (n <= length || strcasecmp(text + n - length, suffix) != 0)
+		return false;
+	text[n - length] = '\0';
+	return true;
+}
+
+/* In "Mb/s" and "Mbps" the small b means bits. "mb/s" could be either. */
+int
+units_parse_rate(int64_t *kb_s, const char *s)
+{
+	static const struct unit bits[] = { { "k", 1000 }, { "M", 1000000 },
+		{ "G", 1000000000 }, { NULL, 0 } };
+	enum { KIB_BITS = 8192 };
+	char text[64];
+	bool in_bits;
+	int64_t value;
+
+	if (snprintf(text, sizeof text, "%s", s) >= (int)sizeof text ||
+	    strstr(text, "mb/") != NULL || strstr(text, "gb/") != NULL)
+		return -1;
+	in_bits = (cut_suffix(text, "/s") || cut_suffix(text, "/sec") ||
+	    cut_suffix(text, "ps")) && text[strlen(text) - 1] == 'b' &&
+	    cut_suffix(text, "b");
+	if (!in_bits && !cut_suffix(text, "bit") && !cut_suffix(text, "bits"))
+		return units_parse_kb(kb_s, text);
+	s = text;
+	if (take(&value, &s, bits) == NULL || *s != '\0')
+		return -1;
+	*kb_s = value / KIB_BITS + (value > 0 && value < KIB_BITS);
+	return 0;
+}
+
 int
 units_put_ms(struct buf *out, int64_t ms)
 {
@@ -159,5 +198,16 @@ units_text_kb(char out[UNITS_TEXT], int64_t kb)
 	else
 		snprintf(out, UNITS_TEXT, "%" PRId64 ".%d%c", kb / unit + tenths / 10,
 		    (int)(tenths % 10), letters[i]);
+	return out;
+}
+
+const char *
+units_text_age(char out[UNITS_TEXT], int64_t ms)
+{
+	const struct unit *u = durations;
+
+	while (u->factor > 1000 && ms < 2 * u->factor)
+		u++;
+	snprintf(out, UNITS_TEXT, "%" PRId64 " %s", ms / u->factor, u->name);
 	return out;
 }

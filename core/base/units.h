@@ -12,6 +12,9 @@
 
 int units_parse_ms(int64_t *ms, const char *s); /* 0 or -1; all of s */
 int units_parse_kb(int64_t *kb, const char *s);
+/* KiB per second: "50M", "10 MB/s", "100 Mbit/s", "1 Gbps". Bits count in powers
+ * of 1000. */
+int units_parse_rate(int64_t *kb_s, const char *s);
 
 /* In the largest unit that keeps the value exact. */
 int units_put_ms(struct buf *out, int64_t ms);
@@ -20,5 +23,7 @@ int units_put_kb(struct buf *out, int64_t kb);
 /* For people, rounded: "512M", "1.5G", "20G". Returns out. */
 enum { UNITS_TEXT = 32 };
 const char *units_text_kb(char out[UNITS_TEXT], int64_t kb);
+/* "48 s", "7 h". */
+const char *units_text_age(char out[UNITS_TEXT], int64_t ms);
 
 #endif

@@ -58,6 +58,7 @@ static const struct op_row {
 	[REQ_DEF_NOTE] = { command_hold, 0, NEEDS_VM },
 	[REQ_TASK] = { command_task, 48 * HOUR, NEEDS_BODY },
 	[REQ_HOLD] = { command_hold, 0, NEEDS_HOST },
+	[REQ_CONFIGURE] = { command_hold, 0, NEEDS_HOST },
 	[REQ_UNHOLD] = { command_hold, 0, NEEDS_HOST },
 };
 

@@ -5,6 +5,7 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/commands/command_priv.h"
+#include "core/commands/task.h"
 #include "core/validate/conf_fence.h"
 
 extern const char connect_sh[], fence_sh[], fence_sbd_sh[], pacemaker_sh[];
@@ -29,6 +30,27 @@ add_fence_script(struct argv *w)
 	x_free(script);
 }
 
+/* Of a device that is not in the configuration yet. */
+static int
+add_fence_test(struct argv *w)
+{
+	static const char *const keys[] = { "agent", "seconds", "options",
+		"password_file", "secrets_file" };
+	struct buf value;
+
+	add_fence_script(w);
+	argv_add(w, "1");
+	buf_init(&value, TASK_MAX);
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+		buf_clear(&value);
+		task_read(&value, w->r->body, keys[i]);
+		argv_add(w, value.len > 0 ? value.p : "");
+	}
+	buf_free(&value);
+	w->c->limit_ms += w->r->value;
+	return 0;
+}
+
 int
 command_fence(struct argv *w)
 {
@@ -39,6 +61,8 @@ command_fence(struct argv *w)
 		argv_add(w, "confirmed down");
 		return 0;
 	}
+	if (w->r->arg != NULL && strcmp(w->r->arg, "test") == 0)
+		return add_fence_test(w);
 	if (h->nfences == 0)
 		return err_set(w->err, ERR_FAILED,
 		    "%s has no fence device in the configuration", h->name);

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Drives fence agents. $1 is off, verify, on, status, or tell, which prints the
+# Drives fence agents. $1 is off, verify, on, status, test, or tell, which prints the
 # status as a probe answer. $2 names the peer that this runs on, or is empty.
 # $3 is for fence_sbd.sh: "wait", or "waited" if the host is proven off already,
 # then its slots; or "pacemaker" where that judges the answer.
@@ -143,8 +143,12 @@ tell:maybe) printf 'xendeck-probe:power:maybe\t-\t%s\n' "$errors" ;;
 tell:off) printf 'xendeck-probe:power:no\t-\t%s\n' "$errors" ;;
 tell:*) printf 'xendeck-probe:power:cannot\t-\t%s\n' "$errors" ;;
 on:on) printf '%s\n' "${remark:-power is on}" ;;
+test:off)
+	echo 'the device reports off, but the host is up; is it that of another host?'
+	exit 1
+	;;
 *:off) printf 'power is off%s\n' "${errors:+ ($errors)}" ;;
-status:on | status:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}" ;;
+status:on | status:maybe | test:on | test:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}" ;;
 verify:maybe)
 	printf 'it is not proven off; fence it too, or use --confirm-down%s\n' "${errors:+ ($errors)}"
 	exit 1

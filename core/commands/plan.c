@@ -32,6 +32,8 @@ plan_free(struct plan *p)
 	plan_cut(p, 0);
 	x_free(p->steps);
 	x_free(p->title);
+	x_free(p->password_file);
+	x_free(p->password);
 	goal_drop(p->goal);
 	plan_init(p);
 }

@@ -38,6 +38,9 @@ struct plan {
 	int64_t ms;       /* that it takes, an estimate; 0: none */
 	bool partly;      /* its goal is not reached with that: the title says so */
 	struct plan_mark mark;
+	/* A file to create before the first step, and its text; or NULL. No job has
+	 * them, and so no journal. */
+	char *password_file, *password;
 	uint64_t seed;    /* for the tokens of its tasks; set it before the first */
 };
 

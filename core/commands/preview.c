@@ -52,6 +52,7 @@ describe_fence(const char *action)
 {
 	return same(action, "off") ? "cut its power and verify that it is off" :
 	    same(action, "verify") ? "verify that its power is off" :
+	    same(action, "test")   ? "test the new fence device" :
 	    same(action, "on")     ? "power it on" :
 	    same(action, "confirm") ? "record that you confirm it is off" :
 				      "ask for its power status";
@@ -107,7 +108,8 @@ runs_here(const struct request *r)
 	const struct taskstep *step =
 	    r->op == REQ_TASK ? taskstep_named(r->arg2) : NULL;
 
-	return step != NULL ? step->here : r->op == REQ_DEF_NOTE;
+	return step != NULL ? step->here :
+			      r->op == REQ_DEF_NOTE || r->op == REQ_CONFIGURE;
 }
 
 const char *

@@ -123,7 +123,8 @@ put_command(struct buf *out, const struct request *r, const struct conf *conf,
 		argv += SUDO_WORDS;
 	if (r->op == REQ_TASK)
 		preview_task_tool(out, r);
-	else if (r->op == REQ_FENCE && strcmp(r->arg, "confirm") != 0)
+	else if (r->op == REQ_FENCE && r->body == NULL &&
+	    strcmp(r->arg, "confirm") != 0)
 		put_fence(out, &conf->hosts[r->host]);
 	else if (r->op == REQ_MIGRATE && (r->flags & REQUEST_PACEMAKER) == 0)
 		put_migrate(out, r);

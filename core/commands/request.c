@@ -67,6 +67,7 @@ static const struct op {
 	[REQ_FENCE] = { "fence", "run fence", "", TAIL_ARG },
 	[REQ_DEF_NOTE] = { "def-note", "record the change to",
 	    "for the other hosts", TAIL_VM },
+	[REQ_CONFIGURE] = { "configure", "save the settings", "", TAIL_NONE },
 	[REQ_TASK] = { "task", NULL, "", TAIL_NONE },
 	[REQ_HOLD] = { "hold", "put HA on hold", "", TAIL_NONE },
 	[REQ_UNHOLD] = { "unhold", "resume HA", "", TAIL_NONE },

@@ -73,7 +73,9 @@ enum request_op {
 	REQ_FENCE,       /* arg: off, on, status, or verify, which fails unless
 	                  * it is off; or confirm, which only records the
 	                  * operator's word; DEAD: only while it is unreachable;
-	                  * to: the peer that runs it; arg2: see fence.sh */
+	                  * to: the peer that runs it; arg2: see fence.sh.
+	                  * Or test, which fails unless the one device in body
+	                  * reports on */
 	REQ_HOLD,        /* puts HA on hold in the host's cluster; value: seconds
 	                  * until that expires, if positive */
 	REQ_UNHOLD,
@@ -81,6 +83,8 @@ enum request_op {
 	                  * VM's definition; body: a patch, core/xen/xlpatch.h;
 	                  * arg2: the VM's UUID if its definition has one; arg:
 	                  * a stopped VM's new name, and then body may be NULL */
+	REQ_CONFIGURE,   /* saves settings; arg: the file, arg2: its stamp, body:
+	                  * changes, core/config/confedit.h */
 	REQ_TASK,        /* arg: what it does; arg2 and body: see task.h */
 	REQ_OPS,
 };

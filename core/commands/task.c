@@ -281,6 +281,26 @@ task_add(struct plan *p, struct task *t, const char *fmt, ...)
 	return (uint32_t)p->n - 1;
 }
 
+void
+task_name_subject(struct plan *p, const char *vm)
+{
+	for (size_t i = 0; i < p->n; i++) {
+		struct request *r = &p->steps[i].req;
+		struct buf args;
+
+		if (r->op == REQ_CONFIGURE)
+			x_replace(&r->name, vm);
+		if (r->op != REQ_TASK)
+			continue;
+		buf_init(&args, UNLIMITED);
+		buf_puts(&args, r->body);
+		task_put(&args, "subject", vm);
+		x_replace(&r->body, args.p);
+		buf_free(&args);
+		return;
+	}
+}
+
 bool
 task_is_same(const struct request *a, const struct request *b)
 {

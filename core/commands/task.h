@@ -85,6 +85,9 @@ struct buf *task_recovery(struct task *t, enum task_phase phase);
 uint32_t task_add(struct plan *p, struct task *t, const char *fmt, ...)
     __attribute__((format(printf, 3, 4)));
 
+/* Makes the plan part of that VM's history, if it has a task. */
+void task_name_subject(struct plan *p, const char *vm);
+
 /* Whether two requests are steps of one task. */
 bool task_is_same(const struct request *a, const struct request *b);
 

@@ -150,6 +150,7 @@ conf_free(struct conf *c)
 	x_free(c->sim.hosts);
 	x_free(c->sim.vms);
 	x_free(c->sim.faults);
+	x_free(c->text);
 	conf_init(c);
 }
 

@@ -5,6 +5,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "core/base/cksum.h"
+
 /* The configuration as data. core/config/conf_schema.h lists every setting with its
  * limits and default; backends/config/confread.c fills this from a file. All strings
  * are owned by the struct conf; paths are absolute. */
@@ -375,6 +377,8 @@ enum { CONF_THEMES = 5 };
 extern const char *const conf_theme_names[CONF_THEMES + 1];
 bool conf_theme_built_in(const char *theme);
 
+struct conf_errors;
+
 struct conf {
 	struct conf_cluster *clusters;
 	size_t nclusters;
@@ -431,6 +435,12 @@ struct conf {
 	int columns_line;
 	bool mouse;
 	char *file;              /* that it was read from; NULL: none */
+	char *text;              /* of the demo, in place of a file; else NULL */
+	char stamp[CKSUM_TEXT];  /* of what was read, without its comments */
+	const char *fixed;       /* why it cannot be changed; or NULL */
+	bool kept_read_only;     /* by the command line, whatever the file says */
+	/* That it was read with: core/config/conf_errors.h. */
+	void (*check)(const struct conf *c, struct conf_errors *e);
 	/* Local time, by which move_window goes: core/base/window.h. Set by whoever
 	 * knows it; NULL: UTC. */
 	int32_t (*ahead_s)(int64_t wall_ms);

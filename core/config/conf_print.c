@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "core/config/conf_schema.h"
@@ -29,15 +30,15 @@ put_quoted(struct buf *out, const char *s, size_t n)
 	buf_puts(out, "\"");
 }
 
-static void
-put_string(struct buf *out, const char *s)
+void
+conf_print_string(struct buf *out, const char *s)
 {
 	put_quoted(out, s, strlen(s));
 }
 
 /* "a b" as [ "a", "b" ]. */
-static void
-put_words(struct buf *out, const char *s)
+void
+conf_print_words(struct buf *out, const char *s)
 {
 	const char *between = " ";
 
@@ -53,8 +54,8 @@ put_words(struct buf *out, const char *s)
 	buf_puts(out, " ]");
 }
 
-static bool
-is_default(const struct conf_setting *s, const void *at)
+bool
+conf_print_is_default(const struct conf_setting *s, const void *at)
 {
 	const char *text;
 
@@ -86,17 +87,40 @@ put_value(struct buf *out, const struct conf_setting *s, const void *at)
 		buf_puts(out, "\"");
 		break;
 	case CONF_WORD:
-		put_string(out, conf_word_of(s->words, conf_get(s, at)));
+		conf_print_string(out, conf_word_of(s->words, conf_get(s, at)));
 		break;
 	case CONF_LIST:
-		put_words(out, conf_get_text(s, at));
+		conf_print_words(out, conf_get_text(s, at));
 		break;
 	case CONF_TEXT:
 	case CONF_NAME:
 	case CONF_PATH:
-		put_string(out, conf_get_text(s, at));
+		conf_print_string(out, conf_get_text(s, at));
 		break;
 	}
+}
+
+/* A default outside the range stands for none. */
+const char *
+conf_print_value(char out[CONF_PRINT_VALUE], const struct conf_setting *s,
+    const void *at)
+{
+	const char *text = NULL;
+	struct buf value;
+
+	buf_init(&value, CONF_PRINT_VALUE);
+	if (conf_is_text(s)) {
+		text = conf_get_text(s, at);
+	} else if (s->type == CONF_WORD) {
+		text = conf_word_of(s->words, conf_get(s, at));
+	} else if (conf_get(s, at) >= s->min) {
+		put_value(&value, s, at);
+		text = value.p + (value.p[0] == '"');
+		value.p[1 + strcspn(value.p + 1, "\"")] = '\0';
+	}
+	snprintf(out, CONF_PRINT_VALUE, "%s", text != NULL ? text : "");
+	buf_free(&value);
+	return out;
 }
 
 /* One setting to a line (depth >= 0), or all on the present one. */
@@ -108,7 +132,7 @@ put_settings(struct buf *out, enum conf_section_id id, const void *at,
 	const char *between = "";
 
 	for (; s->name != NULL; s++) {
-		if (!s->required && is_default(s, at) && (!in_full ||
+		if (!s->required && conf_print_is_default(s, at) && (!in_full ||
 		    (conf_is_text(s) && conf_get_text(s, at) == NULL)))
 			continue;
 		if (conf_is_text(s) && conf_get_text(s, at) == NULL)
@@ -163,7 +187,7 @@ put_keys(struct buf *out, const struct conf *c)
 	buf_printf(out, "%s = {\n", conf_sections[CONF_KEYS].key);
 	for (size_t i = 0; i < c->nkeys; i++) {
 		buf_printf(out, "\t%s = ", c->keys[i].action);
-		put_string(out, c->keys[i].keys);
+		conf_print_string(out, c->keys[i].keys);
 		buf_puts(out, ";\n");
 	}
 	buf_puts(out, "};\n");

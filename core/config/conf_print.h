@@ -4,7 +4,7 @@
 #include <stdbool.h>
 
 #include "core/base/buf.h"
-#include "core/config/conf.h"
+#include "core/config/conf_schema.h"
 
 /* The configuration in effect, as a file that reads back to the same: the
  * settings for everything in full, of the rest what differs from the default.
@@ -16,5 +16,15 @@ bool conf_equal(const struct conf *a, const struct conf *b);
 
 /* One entry of vms, on one line. */
 void conf_print_vm(const struct conf_vm *v, struct buf *out);
+
+/* In the file's syntax: a string, and "a b" as a list of strings. */
+void conf_print_string(struct buf *out, const char *s);
+void conf_print_words(struct buf *out, const char *s);
+
+bool conf_print_is_default(const struct conf_setting *s, const void *at);
+/* As `config set` takes it; "" if it has none. Returns out. */
+enum { CONF_PRINT_VALUE = 4096 };
+const char *conf_print_value(char out[CONF_PRINT_VALUE],
+    const struct conf_setting *s, const void *at);
 
 #endif

@@ -6,8 +6,10 @@
 #include <assert.h>
 #include <stddef.h>
 #include <string.h>
+#include <strings.h>
 
 #include "core/base/mem.h"
+#include "core/base/units.h"
 #include "core/config/poolkind.h"
 #include "core/xen/obs.h"
 
@@ -233,8 +235,8 @@ static const struct conf_setting cluster[] = {
 	{ "name", CONF_TEXT, true, AT(conf_cluster, name), TEXT(64),
 	    .doc = "Unique name of the cluster." },
 	{ "production", CONF_BOOL, AT(conf_cluster, production),
-	    .doc = "Interrupting a VM requires typing its name, and a plan "
-	    "requires the cluster's name; see xendeck(1)." },
+	    .doc = "Interruptions are confirmed by typing a name; see "
+	    "CONFIRMATIONS in xendeck(1)." },
 	{ "read_only", CONF_BOOL, AT(conf_cluster, read_only),
 	    .doc = "Refuse every action on this cluster." },
 	{ "definitions", CONF_LIST, AT(conf_cluster, definitions), TEXT(1023),
@@ -321,6 +323,7 @@ static const struct conf_setting cluster[] = {
 	    .doc = "Evacuation, maintenance, failback and balancing copy local "
 	    "disks, as with --with-disks." },
 	{ "migration_bandwidth", CONF_KB, AT(conf_cluster, migration_kb_s),
+	    .per_second = true,
 	    .max = TIB, .doc = "Limit per second for copying the local disks of "
 	    "each VM; 0: none." },
 	{ "max_downtime", CONF_MS, AT(conf_cluster, max_downtime_ms),
@@ -431,8 +434,8 @@ static const struct conf_setting storage[] = {
 	    "repository per VM; else beside the journal." },
 	{ "backup_passphrase_file", CONF_PATH, AT(conf, backup_passphrase_file),
 	    TEXT(1023), .doc = "Its first line encrypts new repositories." },
-	{ "backup_bandwidth", CONF_KB, AT(conf, backup_kb_s), .max = TIB,
-	    .doc = "Limit per second for each backup or restore; 0: none." },
+	{ "backup_bandwidth", CONF_KB, AT(conf, backup_kb_s), .per_second = true,
+	    .max = TIB, .doc = "Limit per second for each backup or restore; 0: none." },
 	{ "backup_on_host", CONF_BOOL, AT(conf, backup_on_host), .def = 1,
 	    .doc = "Use borg on hosts that have it. They then see the passphrase." },
 	{ "snapshot_percent", CONF_INT, AT(conf, snapshot_percent), .min = 1,
@@ -462,8 +465,8 @@ static const struct conf_setting pool[] = {
 	AT(conf_backup, field), .min = (least), .max = 10000, .def = (usual), \
 	.doc = (text) }
 
-static const struct conf_word intervals[] = {
-	{ "daily", DAY }, { "weekly", 7 * DAY }, { NULL, 0 },
+const struct conf_word conf_intervals[] = {
+	{ "hourly", HOUR }, { "daily", DAY }, { "weekly", 7 * DAY }, { NULL, 0 },
 };
 
 static const struct conf_setting backup[] = {
@@ -472,13 +475,13 @@ static const struct conf_setting backup[] = {
 	{ "cluster", CONF_TEXT, AT(conf_backup, cluster), TEXT(64),
 	    .doc = "Limits it to one cluster; default: all." },
 	{ "every", CONF_MS, AT(conf_backup, every_ms), .max = INT64_C(3660) * DAY,
-	    .words = intervals,
+	    .words = conf_intervals,
 	    .doc = "How often guard or backup run backs it up; 0 s: never." },
 	{ "at", CONF_TEXT, AT(conf_backup, at), TEXT(64), .doc = "Local time of "
 	    "day, such as 02:30. The interval must then be whole days, and is "
 	    "daily by default; weekly means on Sundays." },
 	{ "verify_every", CONF_MS, AT(conf_backup, verify_ms),
-	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = intervals,
+	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = conf_intervals,
 	    .doc = "How often they also verify its backups; 0 s: never." },
 	KEEP(keep_last, 1, 3, "Pruning keeps this many of the newest backups."),
 	KEEP(keep_daily, 0, 7, "And one for each of this many days."),
@@ -495,7 +498,7 @@ static const struct conf_setting backup[] = {
 	    .doc = "On thin LVM and ZFS, keep the last backup's snapshot, and "
 	    "read only what has changed since." },
 	{ "compare_every", CONF_MS, AT(conf_backup, compare_ms),
-	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = intervals,
+	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = conf_intervals,
 	    .doc = "How often such a backup is compared with the whole disk; "
 	    "0 s: never." },
 	{ .name = NULL },
@@ -513,15 +516,15 @@ static const struct conf_setting replica[] = {
 	    .doc = "The pool for a new replica; default: one of the same name, "
 	    "else the thin or ZFS pool with most space." },
 	{ "every", CONF_MS, AT(conf_replica, every_ms), .min = 10000,
-	    .max = INT64_C(30) * DAY, .def = 15 * 60000, .words = intervals,
+	    .max = INT64_C(30) * DAY, .def = 15 * 60000, .words = conf_intervals,
 	    .doc = "How often guard sends the changes." },
 	{ "max_loss", CONF_MS, AT(conf_replica, max_loss_ms),
 	    .max = INT64_C(3660) * DAY, .doc = "Guard fails over to a replica "
 	    "that is at most so old; 0 s: only an operator does." },
-	{ "bandwidth", CONF_KB, AT(conf_replica, kb_s), .max = TIB,
-	    .doc = "Limit per second for each VM; 0: none." },
+	{ "bandwidth", CONF_KB, AT(conf_replica, kb_s), .per_second = true,
+	    .max = TIB, .doc = "Limit per second for each VM; 0: none." },
 	{ "verify_every", CONF_MS, AT(conf_replica, verify_ms),
-	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = intervals,
+	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = conf_intervals,
 	    .doc = "Each round compares a part of the disks with the replica, "
 	    "and all of them within this time; 0 s: never." },
 	{ .name = NULL },
@@ -969,4 +972,16 @@ sim_what_wants(enum sim_what what)
 	};
 
 	return wants[what];
+}
+
+bool
+conf_parse_duration(int64_t *ms, const struct conf_word *words, const char *text)
+{
+	for (const struct conf_word *w = words;
+	    w != NULL && w->word != NULL; w++)
+		if (strcasecmp(w->word, text) == 0) {
+			*ms = w->value;
+			return true;
+		}
+	return units_parse_ms(ms, text) == 0;
 }

@@ -38,6 +38,7 @@ struct conf_setting {
 	const char *text;    /* a text's default, or NULL */
 	const struct conf_word *words; /* a duration may have some too */
 	const char *doc;     /* one line for the manual */
+	bool per_second;     /* CONF_KB: it is a rate */
 };
 
 enum conf_section_id {
@@ -113,6 +114,12 @@ extern const struct conf_word conf_style_words[];
 /* conf_schema_monitor.c */
 extern const struct conf_word conf_reaction_types[];
 extern const struct conf_setting conf_check_settings[], conf_reaction_settings[];
+
+/* "hourly", "daily" and "weekly". */
+extern const struct conf_word conf_intervals[];
+/* A duration, or one of those words, which may be NULL. */
+bool conf_parse_duration(int64_t *ms, const struct conf_word *words,
+    const char *text);
 
 /* NULL when no word has that value. */
 const char *conf_word_of(const struct conf_word *words, int64_t value);

@@ -109,8 +109,8 @@ check_backup(struct doctor *d, const struct vm *vm)
 		"Run `xendeck backup create %s`. Schedules need xendeck guard, "
 		"or `xendeck backup run` from cron." };
 	static const struct fault none = { TOPIC_BACKUPS, GRADE_HINT,
-		"Add backups = ( { match = \"*\"; every = \"1d\"; } ); to the "
-		"configuration." };
+		"`xendeck protection` names them, and `xendeck protect VM "
+		"--backup daily` adds one." };
 	const struct conf *conf = model_conf(d->m);
 	const char *cluster = conf->clusters[vm->cluster].name;
 	const char *why = notice_backup_trouble(d->m, vm);

@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/commands/task.h"
+#include "core/config/conf_schema.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/validate/conf_fence.h"
@@ -76,10 +78,9 @@ sbd_argument(const struct model *m, const struct host *h)
 	return text;
 }
 
-void
-fencing_prepare(struct request *r, const struct model *m)
+static void
+prepare(struct request *r, const struct conf_host *c, const struct model *m)
 {
-	const struct conf_host *c = &model_conf(m)->hosts[r->host];
 	const struct host *h = model_host(m, r->host);
 
 	r->to = REQUEST_NO_HOST;
@@ -90,6 +91,12 @@ fencing_prepare(struct request *r, const struct model *m)
 		r->to = peer_of(m, h);
 	if (conf_fence_count_sbd(c) > 0)
 		r->arg2 = sbd_argument(m, h);
+}
+
+void
+fencing_prepare(struct request *r, const struct model *m)
+{
+	prepare(r, &model_conf(m)->hosts[r->host], m);
 }
 
 const char *
@@ -103,4 +110,89 @@ fencing_obstacle(const struct model *m, const struct host *h)
 	    !pacemaker_is_declared(m, h->cluster))
 		return sbd_fault(m, h->id);
 	return NULL;
+}
+
+/* --- New devices --- */
+
+static bool
+has_device(const struct conf *conf, uint32_t host, const struct conf_fence *f)
+{
+	for (size_t i = 0;
+	     host != CONF_NO_HOST && i < conf->hosts[host].nfences; i++)
+		if (conf_section_equal(CONF_FENCE, &conf->hosts[host].fences[i],
+			f))
+			return true;
+	return false;
+}
+
+static void
+add_test(struct plan *p, uint32_t host, const struct conf_host *c,
+    const struct conf_fence *f, const struct model *m)
+{
+	struct request r;
+	struct buf device;
+
+	buf_init(&device, TASK_MAX);
+	task_put(&device, "agent", f->agent);
+	task_putf(&device, "seconds", "%d", f->timeout_ms / 1000);
+	task_put(&device, "options", f->options);
+	task_put(&device, "password_file", f->password_file);
+	task_put(&device, "secrets_file", f->secrets_file);
+	task_put(&device, "new_file", p->password_file);
+	request_init(&r, REQ_FENCE);
+	r.host = host;
+	r.cluster = model_host(m, host)->cluster;
+	r.arg = x_strdup("test");
+	r.body = x_strdup(device.p);
+	r.value = f->timeout_ms;
+	prepare(&r, c, m);
+	plan_add(p, &r, NULL);
+	buf_free(&device);
+}
+
+/* A device that reports off proves nothing while its host is unreachable. */
+static int
+check_testable(uint32_t host, const struct conf_host *c,
+    const struct conf *after, const struct model *m, struct err *err)
+{
+	const struct conf_host *twin = conf_fence_twin(after, c);
+
+	if (twin != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s has the same fence device; each host needs its own "
+		    "address or outlet",
+		    twin->name);
+	if (host == CONF_NO_HOST)
+		return err_set(err, ERR_REFUSED,
+		    "add the host %s first, and then its fence device",
+		    c->name);
+	if (model_host(m, host)->health != HOST_LIVE)
+		return err_set(err, ERR_UNREACHABLE,
+		    "%s is unreachable, so its new fence device cannot be "
+		    "tested",
+		    c->name);
+	if (conf_fence_on_peer(c) &&
+	    peer_of(m, model_host(m, host)) == REQUEST_NO_HOST)
+		return err_set(err, ERR_UNREACHABLE,
+		    "%s has no reachable peer to run its fence agent", c->name);
+	return 0;
+}
+
+int
+fencing_plan_tests(struct plan *p, const struct conf *after,
+    const struct model *m, struct err *err)
+{
+	for (size_t i = 0; i < after->nhosts; i++) {
+		const struct conf_host *c = &after->hosts[i];
+		uint32_t host = conf_find_host(model_conf(m), c->name);
+
+		for (size_t k = 0; k < c->nfences; k++) {
+			if (has_device(model_conf(m), host, &c->fences[k]))
+				continue;
+			if (check_testable(host, c, after, m, err) != 0)
+				return -1;
+			add_test(p, host, c, &c->fences[k], m);
+		}
+	}
+	return 0;
 }

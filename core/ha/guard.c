@@ -454,7 +454,12 @@ guard_turn(struct guard *g, bool asking)
 	guard_judge_hosts(g);
 	waiting = guard_watch_vms(g);
 	lost = report_hosts(g) > 0;
-	guard_publish(g, NOTICE_GUARD, "", g->unarmed);
+	/* For readers with another configuration. */
+	guard_publish(g, NOTICE_GUARD, "",
+	    g->conf->on_host_down == ON_AUTO ?
+		g->unarmed :
+		"guard runs without on_host_down = \"auto\"");
+	g->waiting = waiting;
 	urgent = waiting || lost || busy.recovery;
 	if (!urgent)
 		g->failure[0] = '\0';
@@ -482,4 +487,10 @@ guard_balance(struct guard *g)
 		return false;
 	begin_draft(g, &(struct goal){ .kind = REORG_BALANCE });
 	return true;
+}
+
+bool
+guard_owes_start(const struct guard *g)
+{
+	return g->waiting;
 }

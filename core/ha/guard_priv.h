@@ -54,6 +54,7 @@ struct guard {
 	struct mono draft_until;
 	struct mono recover_again, tidy_again;
 	bool fencing;              /* a fence step is under way */
+	bool waiting;              /* a VM is yet to be started */
 	bool refused;              /* the journal refused the last recovery */
 	uint64_t job;              /* the last recovery */
 	char failure[NOTICE_TEXT]; /* why that did not restore all VMs */

@@ -109,6 +109,10 @@ put_down_notice(struct notice n, const struct job_effect *e,
 	n.kind = NOTICE_DOWN;
 	n.name = model_host(m, r->host)->name;
 	n.text = request_proves_off(r) ? NOTICE_OFF : NOTICE_CONFIRMED;
+	if (done && strcmp(r->arg, "on") == 0)
+		to->put(to->arg,
+		    &(struct notice){ NOTICE_POWERED, n.cluster, n.name, "",
+			model_wall_ms(m) + NOTICE_POWERED_MS });
 	if (strcmp(r->arg, "on") == 0)
 		n.until_ms = 0;
 	else if (!done ||

@@ -2,6 +2,7 @@
  * wait until all its other steps are over, and run whatever became of the job.
  * What they leave undone goes into the journal as a notice. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
@@ -178,9 +179,48 @@ put_backup_notices(const struct job *job, size_t step, const struct model *m,
 		n.kind = NOTICE_BACKUP_TRIED + i;
 		to->put(to->arg, &n);
 		n.kind = NOTICE_BACKUP;
+		n.text = notice_store(model_conf(m));
 		if (i == 0 && s->result == STEP_DONE)
 			to->put(to->arg, &n);
 	}
+	if (s->result == STEP_DONE &&
+	    task_get(text, s->plan.req.body, "newest_left_ms") != NULL) {
+		n.kind = NOTICE_BACKUP;
+		n.text = notice_store(model_conf(m));
+		n.until_ms = strtoll(text, NULL, 10);
+		if (n.until_ms != 0)
+			n.until_ms += NOTICE_LASTING_MS;
+		to->put(to->arg, &n);
+	}
+}
+
+/* Hosts do not report when a snapshot was taken. */
+static void
+put_snapshot_notice(const struct job_step *s, const struct model *m,
+    const struct notice_sink *to)
+{
+	static const struct {
+		const char *step, *key;
+		bool takes;
+	} uses[] = { { "snapshot", "to", true },
+		{ "rollback", "snapshot", false },
+		{ "remove", "path", false } };
+	const struct request *r = &s->plan.req;
+	char path[TASK_VALUE];
+	const char *name;
+
+	for (size_t i = 0; s->result == STEP_DONE && r->op == REQ_TASK &&
+	     i < sizeof uses / sizeof *uses;
+	     i++)
+		if (strcmp(r->arg2, uses[i].step) == 0 &&
+		    task_get(path, r->body, uses[i].key) != NULL &&
+		    (name = strstr(path, "/snap.")) != NULL)
+			to->put(to->arg,
+			    &(struct notice){ NOTICE_SNAPSHOT,
+				model_host(m, r->host)->cluster, name + 1, "",
+				uses[i].takes ?
+				    model_wall_ms(m) + NOTICE_LASTING_MS :
+				    0 });
 }
 
 void
@@ -191,4 +231,5 @@ jobs_task_notices(const struct job_effect *e, const struct model *m,
 		return;
 	put_unfinished(e->job, e->step, m, to);
 	put_backup_notices(e->job, e->step, m, to);
+	put_snapshot_notice(&e->job->steps[e->step], m, to);
 }

@@ -183,6 +183,7 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 	if (request_is_local(r) && r->op != REQ_MIGRATE) {
 		add(out, "%s", r->op == REQ_HOLD ? "HA is on hold" :
 		    r->op == REQ_UNHOLD ? "HA is resumed" :
+		    r->op == REQ_CONFIGURE ? "the settings are saved" :
 		    r->op == REQ_DEF_NOTE ? "the change is in the journal" :
 		    jobs_host_name(a->j, r->host));
 		add_words(out, a);
@@ -210,7 +211,7 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 	if (r->op == REQ_RESUME && host_xen_release(model_host(m, r->host)) < 420)
 		add(out, "; before Xen 4.20 its next reboot leaves it down");
 	if (r->op == REQ_SHUTDOWN && jobs_sight_left(m, r))
-		add(out, "; its stopped domain is left there, kill it to "
+		add(out, "; if its stopped domain is left there, kill it to "
 		    "remove it");
 	if (a->r->gone) {
 		add(out, ", though the host has rebooted");
@@ -226,6 +227,7 @@ void
 jobs_text_failed(char *out, const struct jobs_at *a)
 {
 	const struct request *r = &a->s->plan.req;
+	char *estimate; /* of the time, from the preview */
 
 	out[0] = '\0';
 	if (jobs_text_ready(out, a))
@@ -236,6 +238,8 @@ jobs_text_failed(char *out, const struct jobs_at *a)
 	} else {
 		add(out, "%s ", a->r->cancelled ? "cancelled:" : "could not");
 		add_what(out, a);
+		if (r->op == REQ_TASK && (estimate = strstr(out, ", about ")) != NULL)
+			*estimate = '\0';
 	}
 	if (a->r->never)
 		add(out, ": it never started");

@@ -57,9 +57,11 @@ struct ledger_job {
 
 /* What to read of it. */
 struct ledger_filter {
-	char *word;         /* a VM's or host's name; NULL: whatever */
-	char *key;          /* of one job; NULL */
+	const char *word;   /* a VM's or host's name; NULL: whatever */
+	const char *key;    /* of one job; NULL */
+	const char *by;     /* its operator, also through sudo; NULL */
 	int64_t since_ms;   /* made then or later; 0 */
+	int64_t until_ms;   /* made before then; 0 */
 	uint32_t limit;     /* the newest so many; 0: all that there are, up to
 	                     * a thousand */
 	bool rounds;        /* also guard's rounds of replication that succeeded */

@@ -217,7 +217,8 @@ compare(const struct model *m, const struct vm *vm, const struct obs_disk *d,
 	    hostsetup_get(model_setup(m, from), "snapshot", own.name) != NULL &&
 	    (is_declared(model_conf(m), &own) || has_group(m, to, &own))) {
 		err_set(why, ERR_REFUSED,
-		    "its disk %.200s has a snapshot, and is not active on "
+		    "its disk %.200s" DEVREACH_HAS_SNAPSHOT
+		    "and is not active on "
 		    "%.64s",
 		    own.name, there.host->name);
 		return DEVREACH_UNKNOWN;
@@ -409,7 +410,7 @@ devreach_check_complete(const struct model *m, const struct vm *vm,
 			    "that "
 			    "it has on %.64s. If it needs that disk, run: "
 			    "xendeck "
-			    "def-copy %.64s --from %.64s --to %.64s",
+			    "def copy %.64s --from %.64s --to %.64s",
 			    vm->name, name, h->name, vm->name, h->name, name);
 	}
 	return 0;

@@ -330,6 +330,24 @@ model_vm(const struct model *m, uint32_t id)
 	return v != NULL ? &v->vm : NULL;
 }
 
+void
+model_reconfigure(struct model *m)
+{
+	for (size_t i = 0; i < model_nvms(m); i++)
+		model_configure(m, &m->vms.all[i]->vm);
+	m->generation++;
+	m->shape++;
+}
+
+void
+model_set_refuge(struct model *m, uint32_t vm, struct vm_refuge refuge)
+{
+	struct vm_node *v = vmindex_by_id(&m->vms, vm);
+
+	if (v != NULL)
+		v->vm.refuge = refuge;
+}
+
 const struct vm *
 model_vm_alike(const struct model *m, uint32_t cluster,
     const struct uuid *uuid, const char *name)

@@ -156,6 +156,12 @@ enum vm_conflict {
 	CONFLICT_NAME,  /* another VM in the cluster runs by the same name */
 };
 
+/* Where the planner would start a VM if the host `from` failed. */
+struct vm_refuge {
+	bool known;
+	uint32_t from, to; /* to: MODEL_NONE if it fits nowhere */
+};
+
 struct vm {
 	uint32_t id;
 	uint32_t cluster;
@@ -190,6 +196,7 @@ struct vm {
 	                         * is or was, or the first that has one */
 	const struct conf_vm *conf; /* NULL: nothing configured */
 	uint32_t home;              /* MODEL_NONE: none configured */
+	struct vm_refuge refuge;
 	struct obs_dom detail;  /* devices of the main copy; in detail_mem */
 	struct arena detail_mem;
 	/* One value per observation of the main copy's host. */
@@ -430,5 +437,10 @@ const struct vm_copy *vm_copy_on(const struct vm *vm, uint32_t host);
 
 /* The host's set-up as last reported; empty if it has reported none. */
 const struct hostsetup *model_setup(const struct model *m, uint32_t host);
+
+/* After the configuration's rules have changed. */
+void model_reconfigure(struct model *m);
+/* Nothing happens if that VM is gone. */
+void model_set_refuge(struct model *m, uint32_t vm, struct vm_refuge refuge);
 
 #endif

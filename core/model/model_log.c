@@ -129,7 +129,7 @@ model_log_state(struct model *m, const struct vm *vm, enum vm_state was,
 			    vm->name, host, took);
 		else if (was == VM_PAUSED)
 			model_logf(m, NOTE_INFO, vm->host, vm->id,
-			    "%s: runs again on %s after a pause of %s",
+			    "%s: runs on %s, unpaused after %s",
 			    vm->name, host, took);
 		else if (was == VM_CRASHED)
 			model_logf(m, NOTE_INFO, vm->host, vm->id,

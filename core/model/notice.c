@@ -41,6 +41,9 @@ static const char *const kinds[NOTICE_KINDS] = {
 	[NOTICE_BACKUP_TESTED] = "backup-tested",
 	[NOTICE_REPLICATED] = "replicated",
 	[NOTICE_REPLICA_TRIED] = "replica-tried",
+	[NOTICE_SNAPSHOT] = "snapshot",
+	[NOTICE_GUARD_FILE] = "guard-file",
+	[NOTICE_POWERED] = "powered",
 };
 
 void
@@ -263,6 +266,12 @@ notice_age_ms(const struct model *m, enum notice_kind kind, const struct vm *vm)
 }
 
 const char *
+notice_store(const struct conf *conf)
+{
+	return conf->backup_store != NULL ? conf->backup_store : "-";
+}
+
+const char *
 notice_backup_trouble(const struct model *m, const struct vm *vm)
 {
 	const struct conf_backup *c =
@@ -280,6 +289,15 @@ notice_backup_trouble(const struct model *m, const struct vm *vm)
 	    notice_age_ms(m, NOTICE_BACKUP, vm) > c->every_ms * 3 / 2)
 		return "its backup is overdue";
 	return NULL;
+}
+
+bool
+notice_is_booting(const struct model *m, const struct host *h)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_POWERED, h->cluster, h->name);
+
+	return n != NULL && h->last_wall_ms < n->until_ms - NOTICE_POWERED_MS;
 }
 
 int64_t

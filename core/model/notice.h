@@ -35,6 +35,9 @@ enum notice_kind {
 	NOTICE_BACKUP_TESTED,
 	NOTICE_REPLICATED,    /* of "HOST/VM": the source of its replica */
 	NOTICE_REPLICA_TRIED, /* of the same: the last round's error, or "" */
+	NOTICE_SNAPSHOT,      /* of its volume's name: it was taken */
+	NOTICE_GUARD_FILE,    /* of the cluster: guard's configuration */
+	NOTICE_POWERED,       /* of a host: it was just switched on */
 	NOTICE_KINDS,
 };
 
@@ -49,7 +52,7 @@ enum notice_kind {
 /* The life of a notice that stays until it is withdrawn. */
 #define NOTICE_LASTING_MS (INT64_C(20) * 365 * 86400000)
 
-enum { NOTICE_KEY = 400, NOTICE_TEXT = 400 };
+enum { NOTICE_KEY = 400, NOTICE_TEXT = 400, NOTICE_POWERED_MS = 300000 };
 
 struct notice {
 	enum notice_kind kind;
@@ -103,6 +106,8 @@ int64_t notice_since_ms(const struct model *m, int64_t wall_ms);
  * unknown. */
 int64_t notice_age_ms(const struct model *m, enum notice_kind kind,
     const struct vm *vm);
+/* The text of NOTICE_BACKUP. Earlier releases left it empty. */
+const char *notice_store(const struct conf *conf);
 /* Why the VM's backups need attention; NULL if they do not. */
 const char *notice_backup_trouble(const struct model *m, const struct vm *vm);
 
@@ -119,6 +124,8 @@ notice_is_down_as(const struct model *m, const struct host *h, const char *why);
 /* Whether the host is known to be down, by any of these proofs, and so uses no
  * storage. Starting one of its VMs elsewhere takes a new proof. */
 bool notice_host_is_down(const struct model *m, const struct host *h);
+/* Whether it was just switched on, and has not answered since. */
+bool notice_is_booting(const struct model *m, const struct host *h);
 /* Withdraws such proofs that the model contradicts. */
 void notice_review_down(const struct model *m, const struct notice_sink *to);
 

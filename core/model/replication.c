@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/units.h"
 #include "core/base/window.h"
 #include "core/model/current.h"
 
@@ -141,21 +142,15 @@ void
 replication_put_age(char out[REPLICATION_TEXT], const struct model *m,
     const struct replica *r)
 {
-	static const struct {
-		int64_t seconds;
-		const char *name;
-	} units[] = { { 86400, "d" }, { 3600, "h" }, { 60, "min" },
-		{ 1, "s" } };
-	int64_t ms = replication_loss_ms(m, r), seconds = ms / 1000;
-	size_t i = 0, n;
+	int64_t ms = replication_loss_ms(m, r);
+	char age[UNITS_TEXT];
+	size_t n;
 
-	while (units[i].seconds > 1 && seconds < 2 * units[i].seconds)
-		i++;
 	replication_put_time(out, m, r);
 	n = strlen(out);
 	if (ms == INT64_MAX)
 		snprintf(out + n, REPLICATION_TEXT - n, ", of unknown age");
 	else
-		snprintf(out + n, REPLICATION_TEXT - n, ", %" PRId64 " %s old",
-		    seconds / units[i].seconds, units[i].name);
+		snprintf(out + n, REPLICATION_TEXT - n, ", %s old",
+		    units_text_age(age, ms));
 }

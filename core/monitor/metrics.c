@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/model/protection.h"
 #include "core/model/replicaduty.h"
 #include "core/monitor/check.h"
 
@@ -162,6 +163,27 @@ put_replica(struct buf *out, size_t k, const struct model *m,
 	    k == 0 ? (double)ms / 1e3 : late);
 }
 
+static void
+put_protection(struct buf *out, const struct model *m)
+{
+	static const struct family family = { "vm_protected",
+		"Whether it has a current backup and automatic failover." };
+	char uuid[UUID_STR];
+
+	put_head(out, &family);
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		uuid_format(uuid, &vm->uuid);
+		if (vm->defined || vm->ncopies > 0)
+			put_sample(out, &family,
+			    (const char *const[]){ "cluster",
+				model_conf(m)->clusters[vm->cluster].name, "vm",
+				vm->name, "uuid", uuid, NULL },
+			    !protection_has_gap(m, vm));
+	}
+}
+
 /* Prometheus rejects a whole file that has a series twice. */
 static bool
 has_label(const char *perfdata, const char *label)
@@ -229,6 +251,8 @@ metrics_put(struct buf *out, const struct model *m, const struct alarms *a)
 		for (size_t i = 0; i < model_nvms(m); i++)
 			put_replica(out, k, m, model_vm_at(m, i));
 	}
+	if (notice_is_followed(m))
+		put_protection(out, m);
 	for (size_t k = 0; k < sizeof service_families / sizeof alarms; k++) {
 		put_head(out, &service_families[k]);
 		for (size_t i = 0; i < services_of(m)->n; i++)

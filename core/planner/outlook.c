@@ -87,7 +87,7 @@ kill_host(struct death *d, struct seats *s)
 }
 
 static void
-guess(struct outlook *o, struct seats *s, struct death *d)
+guess(struct outlook *o, uint32_t *to, struct seats *s, struct death *d)
 {
 	size_t mark = seats_mark(s);
 	long work = PACKING_WORK;
@@ -98,6 +98,8 @@ guess(struct outlook *o, struct seats *s, struct death *d)
 		o->rough = true;
 		make_room(o, s, d);
 	}
+	for (size_t i = 0; to != NULL && i < d->n; i++)
+		to[d->vms[i]] = s->at[d->vms[i]];
 	seats_undo(s, mark);
 	seats_revive(s, d->host);
 }
@@ -105,7 +107,7 @@ guess(struct outlook *o, struct seats *s, struct death *d)
 /* --- A plan ----------------------------------------------------------------------- */
 
 static void
-plan(struct outlook *o, const struct fleet *f, uint32_t host)
+plan(struct outlook *o, uint32_t *to, const struct fleet *f, uint32_t host)
 {
 	const struct reorg_want want = { .goal = REORG_DOWN, .hosts = &host,
 		.nhosts = 1 };
@@ -117,6 +119,12 @@ plan(struct outlook *o, const struct fleet *f, uint32_t host)
 	memcpy(then.hosts, f->hosts, f->nhosts * sizeof *then.hosts);
 	then.hosts[host].use = FLEET_DOWN;
 	reorg_solve(&r, &then, &want);
+	for (size_t i = 0; to != NULL && i < f->nvms; i++)
+		if (f->vms[i].at == host)
+			to[i] = FLEET_NONE;
+	for (size_t i = 0; to != NULL && i < r.n; i++)
+		if (f->vms[r.v[i].vm].at == host)
+			to[r.v[i].vm] = r.v[i].to;
 	o->lost = o->stopped = 0;
 	o->first = FLEET_NONE;
 	for (size_t i = 0; i < r.nleft; i++) {
@@ -169,7 +177,7 @@ find_worst(const struct fleet *f, const struct outlook *v, bool rough)
 }
 
 uint32_t
-outlook_each(const struct fleet *f, struct outlook *v, bool quick)
+outlook_each_to(const struct fleet *f, struct outlook *v, uint32_t *to, bool quick)
 {
 	struct death d = {
 		.vms = x_malloc((f->nvms + 1) * sizeof *d.vms) };
@@ -177,20 +185,28 @@ outlook_each(const struct fleet *f, struct outlook *v, bool quick)
 	size_t looked = 0;
 	struct seats s;
 
+	for (size_t i = 0; to != NULL && i < f->nvms; i++)
+		to[i] = FLEET_NONE;
 	seats_init(&s, f);
 	for (d.host = 0; d.host < f->nhosts; d.host++) {
 		v[d.host] = (struct outlook){ .first = FLEET_NONE };
 		if (f->hosts[d.host].use != FLEET_DOWN)
-			guess(&v[d.host], &s, &d);
+			guess(&v[d.host], to, &s, &d);
 	}
 	seats_free(&s);
 	x_free(d.vms);
 	while (!quick && looked < PLANS_VMS &&
 	    (worst = find_worst(f, v, true)) != FLEET_NONE) {
-		plan(&v[worst], f, worst);
+		plan(&v[worst], to, f, worst);
 		looked += f->nvms;
 	}
 	worst = find_worst(f, v, false);
 	return worst != FLEET_NONE && v[worst].lost + v[worst].wait > 0 ?
 	    worst : FLEET_NONE;
+}
+
+uint32_t
+outlook_each(const struct fleet *f, struct outlook *v, bool quick)
+{
+	return outlook_each_to(f, v, NULL, quick);
 }

@@ -25,4 +25,8 @@ struct outlook { /* of one host's death */
  * who is lost, then by who has to wait; FLEET_NONE: none hurts. */
 uint32_t outlook_each(const struct fleet *f, struct outlook *v, bool quick);
 
+/* Also a host for each VM, on which it fits if its own dies; or FLEET_NONE. */
+uint32_t outlook_each_to(const struct fleet *f, struct outlook *v, uint32_t *to,
+    bool quick);
+
 #endif

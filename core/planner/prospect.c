@@ -24,7 +24,26 @@ prospects_free(struct prospects *p)
 {
 	x_free(p->hosts);
 	x_free(p->clusters);
+	x_free(p->vms);
 	*p = (struct prospects){ .hosts = NULL };
+}
+
+/* A rough look that finds no room proves nothing. */
+static void
+add_refuges(struct prospects *p, const struct fleet *f, const struct outlook *v,
+    const uint32_t *to)
+{
+	for (size_t i = 0; i < f->nvms; i++) {
+		uint32_t at = f->vms[i].at;
+		bool fits = to[i] != FLEET_NONE;
+
+		if (at == FLEET_NONE)
+			continue;
+		p->vms = x_grow(p->vms, p->nvms, &p->vms_cap, sizeof *p->vms);
+		p->vms[p->nvms++] = (struct prospect_vm){ f->vms[i].id,
+			{ fits || (!v[at].rough && f->hosts[at].use != FLEET_DOWN),
+			f->hosts[at].id, fits ? f->hosts[to[i]].id : MODEL_NONE } };
+	}
 }
 
 static void
@@ -34,13 +53,17 @@ look_at(struct prospects *p, const struct model *m, uint32_t cluster,
 	struct prospect_cluster *c = &p->clusters[cluster];
 	struct outlook *v;
 	struct fleet f;
-	uint32_t worst;
+	uint32_t worst, *to;
 
 	fleet_of_model(&f, m, cluster);
 	fleet_devices_require(&f, m, DEVREACH_REPLICA);
 	supposed_apply(s, &f, cluster, NULL);
 	v = x_calloc(f.nhosts + 1, sizeof *v);
-	worst = outlook_each(&f, v, quick);
+	to = x_calloc(f.nvms + 1, sizeof *to);
+	worst = outlook_each_to(&f, v, to, quick);
+	if (s->n == 0)
+		add_refuges(p, &f, v, to);
+	x_free(to);
 	for (size_t i = 0; i < f.nhosts; i++) {
 		if (v[i].first != FLEET_NONE)
 			v[i].first = f.vms[v[i].first].id;
@@ -69,8 +92,27 @@ void
 prospects_look(struct prospects *p, const struct model *m,
     const struct supposed *s, bool quick)
 {
+	p->nvms = 0;
 	for (uint32_t i = 0; i < p->nclusters; i++)
 		look_at(p, m, i, s, quick);
+}
+
+void
+prospects_note(const struct prospects *p, struct model *m)
+{
+	for (size_t i = 0; i < p->nvms; i++)
+		model_set_refuge(m, p->vms[i].id, p->vms[i].refuge);
+}
+
+void
+prospects_note_now(struct model *m)
+{
+	struct prospects p;
+
+	prospects_init(&p, model_conf(m));
+	prospects_look(&p, m, &(struct supposed){ .n = 0 }, false);
+	prospects_note(&p, m);
+	prospects_free(&p);
 }
 
 /* --- In words ---------------------------------------------------------------- */

@@ -25,10 +25,16 @@ struct prospect_cluster {
 	uint32_t worst;     /* the host whose death hurts most, or MODEL_NONE */
 };
 
+struct prospect_vm {
+	uint32_t id;
+	struct vm_refuge refuge;
+};
+
 struct prospects {
 	struct prospect *hosts;
 	struct prospect_cluster *clusters;
-	size_t nhosts, nclusters;
+	struct prospect_vm *vms; /* none while anything is supposed */
+	size_t nhosts, nclusters, nvms, vms_cap;
 };
 
 /* Nothing is known yet. */
@@ -39,6 +45,10 @@ void prospects_free(struct prospects *p);
  * core/planner/outlook.h has it. */
 void prospects_look(struct prospects *p, const struct model *m,
     const struct supposed *s, bool quick);
+
+/* Gives the model the VMs' refuges. The second works them out first. */
+void prospects_note(const struct prospects *p, struct model *m);
+void prospects_note_now(struct model *m);
 
 /* One sentence: "6 VMs restart elsewhere, 1 waits for room, 1 is lost: db3."; empty
  * when nothing is known. */

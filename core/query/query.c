@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/protection.h"
 #include "core/query/query_priv.h"
 
 /* Ordered: and is the least, or the greatest of two, not turns them round. */
@@ -160,6 +161,9 @@ ask_words(const struct query_words *w, const struct query_facts *f)
 {
 	if (f->is_host)
 		return ask_host_words(w, f);
+	if ((w->is & QUERY_UNPROTECTED) != 0 && f->vm != NULL &&
+	    protection_has_gap(f->model, f->vm))
+		return YES;
 	return yes((w->states >> f->vm_state & 1) != 0 ||
 	    (w->is & f->is) != 0);
 }

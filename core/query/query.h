@@ -71,6 +71,7 @@ enum query_number {
 	QUERY_UP,     /* ms */
 	QUERY_RX, QUERY_TX, QUERY_NET, /* bytes/s */
 	QUERY_RD, QUERY_WR, QUERY_DISK,
+	QUERY_BACKUP, /* its age in ms; without one, very high */
 	QUERY_NUMBERS,
 };
 
@@ -82,6 +83,7 @@ enum query_is {
 	QUERY_MARKED = 1 << 3,
 	QUERY_AWAY = 1 << 4,  /* runs elsewhere than at home */
 	QUERY_TWICE = 1 << 5,
+	QUERY_UNPROTECTED = 1 << 6, /* found out only when it is asked for */
 };
 
 /* What there is to know of one VM, or one host, in its place. Borrowed; NULL,
@@ -98,6 +100,8 @@ struct query_facts {
 	enum host_health host_health; /* hosts */
 	unsigned is;              /* enum query_is */
 	int64_t n[QUERY_NUMBERS];
+	const struct model *model; /* and its VM; or NULL */
+	const struct vm *vm;
 };
 
 /* Of a VM at a host (MODEL_NONE: nowhere) where copy, or NULL, stands for it.

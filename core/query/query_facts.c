@@ -2,6 +2,7 @@
  * live said last counts, as it is what is shown. */
 #include <string.h>
 
+#include "core/model/notice.h"
 #include "core/query/query.h"
 
 #include "core/model/vmaddress.h"
@@ -81,6 +82,8 @@ query_facts_vm(struct query_facts *f, const struct model *m,
 	    NULL;
 
 	unknown(f);
+	f->model = m;
+	f->vm = vm;
 	f->name = vm->name;
 	f->host = h != NULL ? h->name : NULL;
 	f->cluster = cluster_name(m, vm->cluster);
@@ -98,6 +101,11 @@ query_facts_vm(struct query_facts *f, const struct model *m,
 		f->n[QUERY_VCPUS] = vm->def_vcpus;
 	}
 	add_conf(f, m, vm);
+	if (notice_is_followed(m)) {
+		int64_t age_ms = notice_age_ms(m, NOTICE_BACKUP, vm);
+
+		f->n[QUERY_BACKUP] = age_ms != INT64_MAX ? age_ms : NOTICE_LASTING_MS;
+	}
 	f->is = vm_is(vm, host, h, copy);
 }
 

@@ -48,6 +48,7 @@ static const struct query_key keys[] = {
 	NUMBER("rd", "read", QUERY_RD, UNIT_RATE, false, true, "rd>10m"),
 	NUMBER("wr", "write", QUERY_WR, UNIT_RATE, false, true, "wr>10m"),
 	NUMBER("disk", NULL, QUERY_DISK, UNIT_RATE, false, true, "disk>10m"),
+	NUMBER("backup", NULL, QUERY_BACKUP, UNIT_MS, false, true, "backup>1d"),
 #undef NUMBER
 };
 
@@ -144,6 +145,7 @@ static const struct {
 	{ "stale", QUERY_STALE }, { "troubled", QUERY_TROUBLED },
 	{ "alarm", QUERY_ALARM }, { "marked", QUERY_MARKED },
 	{ "away", QUERY_AWAY }, { "twice", QUERY_TWICE },
+	{ "unprotected", QUERY_UNPROTECTED },
 };
 
 enum { NIS = sizeof is_words / sizeof is_words[0] };

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/actions/action.h"
+#include "core/actions/downtime.h"
 #include "core/base/globs.h"
 #include "core/base/units.h"
 #include "core/commands/argv.h"
@@ -252,31 +253,13 @@ static int
 plan_stopped(struct plan *p, uint32_t *task, const struct vm *vm, bool full,
     const struct model *m, struct err *err)
 {
-	uint32_t first = (uint32_t)p->n, shutdown;
-	struct action a;
+	struct downtime down;
 
-	action_init(&a, ACTION_SHUTDOWN, vm->id);
-	if (safety_could_restart(m, vm, vm->host, MODEL_NONE, err) != 0 ||
-	    action_plan(p, &a, m, err) != 0)
-		return -1;
-	shutdown = (uint32_t)p->n - 1;
-	if (add_task(p, vm, false, full, m, err) != 0)
+	if (downtime_begin(&down, p, vm, m, err) != 0 ||
+	    add_task(p, vm, false, full, m, err) != 0)
 		return -1;
 	*task = (uint32_t)p->n - 1;
-	plan_chain(p, first);
-	if (first > 0) /* it is not to wait for its turn while it is down */
-		plan_behind(p, first, first - 1);
-	action_init(&a, ACTION_START, vm->id);
-	a.host = vm->host;
-	a.later = true;
-	if (action_plan(p, &a, m, err) != 0)
-		return -1;
-	for (uint32_t i = *task + 1; i < p->n; i++)
-		if (p->steps[i].req.op == REQ_START) {
-			plan_after(p, i, shutdown);
-			plan_behind(p, i, *task);
-		}
-	return 0;
+	return downtime_end(&down, p, true, m, err);
 }
 
 int

@@ -308,7 +308,7 @@ restore_over(struct plan *p, const struct vm *vm, const char *vdev,
 	struct task t;
 	int rc = 0;
 
-	if (d == NULL || vmdisk_check_stopped(vm, m, err) != 0)
+	if (d == NULL || (p->n == 0 && vmdisk_check_stopped(vm, m, err) != 0))
 		return -1;
 	def_read(&was, &a, x->definition, strlen(x->definition));
 	task_init(&t, p, model_conf(m), host);

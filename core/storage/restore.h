@@ -18,8 +18,8 @@ int restore_new(struct plan *p, struct newvm *n, const struct model *m,
 /* The same without a network, only to see that it boots within that time. */
 int restore_test(struct plan *p, struct newvm *n, int64_t seconds,
     const struct model *m, struct err *err);
-/* Into a stopped VM: that disk, or all for NULL. The old volumes are set aside
- * under the label. */
+/* Into a stopped VM, unless the plan begins with its shutdown: that disk, or
+ * all for NULL. The old volumes are set aside under the label. */
 int restore_over(struct plan *p, const struct vm *vm, const char *vdev,
     const char *label, const struct model *m, struct err *err);
 

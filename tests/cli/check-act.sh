@@ -215,9 +215,10 @@ if command -v script > /dev/null; then
 	says out 'nothing was done'
 	ask 0 yes -c "$tmp/two.conf" kill web1 --dry-run
 	ask 4 yes -c "$tmp/two.conf" kill web1
-	says out 'production cluster: type its name'
+	says out 'is a production cluster'
+	says out 'Type web1 to confirm'
 	ask 4 yes --demo kill dns1 dns2
-	says out 'Type 2 to kill these 2 VMs'
+	says out 'Type 2 to confirm'
 fi
 
 # Other consoles are not alarmed about what was taken away on purpose.

@@ -89,7 +89,7 @@ cp "$tmp"/{alpha,beta}/etc/db.cfg
 sed -i "s#, '$tmp/data[^']*'##" "$tmp/alpha/etc/db.cfg"
 sed "s#migration = #shared_paths = [ \"$tmp/*\" ]; &#" "$tmp/c.conf" >"$tmp/shared.conf"
 deck 4 shared start db --on alpha --yes
-says err 'lacks a disk.*xendeck def-copy db --from beta --to alpha'
+says err 'lacks a disk.*xendeck def copy db --from beta --to alpha'
 deck 0 shared start db --on beta --yes
 deck 4 shared move db --to alpha --yes
 says err 'lacks a disk'

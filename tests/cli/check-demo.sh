@@ -33,4 +33,8 @@ done
 expect 0 --demo backup create ci sandbox2
 expect 0 --demo backup restore web4 --yes
 expect 0 --demo backup restore db1 --as copy --yes
+expect 1 --demo update adler --yes
+says err 'dns1 cannot migrate live, so the job would stop at adler'
+expect 0 --demo update --cluster berlin --cold --yes
+says out '^Updated 4 hosts'
 exit $bad

@@ -17,8 +17,8 @@ says err 'there is no job 7f3a2c91-12 in the journal'
 expect 2 history -n 0
 says err "-n needs a number from 1 to 1000, not '0'"
 expect 2 history -n
-expect 2 history --since yesterday
-says err 'yesterday.* is not a time such as 2h'
+expect 2 history --since lately
+says err 'lately.* is not a time such as 2h'
 expect 2 history web1 web2
 expect 2 history --yesterday
 for time in 12:00 '2026-11-20 14:05' 2026-11-20 -10min 2h '3 d'; do

@@ -197,7 +197,7 @@ lacks out 'kept empty|in maintenance'
 says out '^  s1: maintenance, not empty: 2 VMs stay there$'
 if command -v script > /dev/null; then
 	ask 4 no -c "$tmp/tight.conf" maintenance s1 on
-	says out '^a1 and a2 stay on s1: type yes to mark it anyway'
+	in_order '^a1 and a2 stay on s1' '^Type yes to mark it anyway'
 	deck 0 tight maintenance s1
 	says out '^s1 is in service'
 	ask 1 yes -c "$tmp/tight.conf" maintenance s1 on

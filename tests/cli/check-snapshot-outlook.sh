@@ -29,6 +29,10 @@ deck 6 c outlook
 says out 'shop is tied to alpha: .*has a snapshot'
 deck 1 c plan down alpha
 says out 'shop.*has a snapshot'
+deck 0 c protection shop
+says out 'a snapshot ties it to its host .*xendeck snapshot delete shop v1.2'
+"$build/xendeck" -c "$tmp/c.conf" alarms >"$tmp/out"
+says out 'shop.*its snapshot v1.2 blocks migration and failover'
 
 # A thin pool is never shared, so it must not be advised to say so.
 expect 6 --demo outlook

@@ -22,7 +22,7 @@ alarm_services conf_schema_monitor services span spandb spanpipe sharing simchec
 bytes oath conf_storage notice conf_fence defname diskspec hostsetup hostsetup_sh
 crmxml defdiff health health_sh libvirt pacemaker replica replicaduty replication serverobs
 diskid bridge devreach fleet_devices defpending xlpatch xledit
-poolkind copyindex copyrecord current lineage model_stranded
+poolkind copyindex copyrecord current lineage model_stranded cksum confdoc protection
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts

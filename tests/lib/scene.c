@@ -501,8 +501,8 @@ answer(struct scene *s)
 	const struct replan *p = &s->app.ui.planning.r;
 	struct action a;
 
-	for (size_t i = 0; s->app.fx.probe && i < x->n; i++) {
-		a = act_action(x, i, NULL);
+	for (size_t i = 0; s->app.fx.probe && i < x->order.n; i++) {
+		a = order_action(&x->order, i, NULL);
 		answers_take(&s->probes, &a, s->model, true, s->now);
 	}
 	for (size_t i = 0; s->app.fx.ask_moves && i < p->reorg.n; i++) {
@@ -533,7 +533,7 @@ scene_serve(struct scene *s)
 	s->app.fx.solve = solves; /* for who looks at it */
 	app_action_follow(&s->app);
 	if (s->app.ui.act.stage == ACT_LOOK) {
-		admission_look(&found, &s->app.ui.act.plan, s->model);
+		admission_look(&found, &s->app.ui.act.order.plan, s->model);
 		app_admission_came(&s->app, &found);
 	}
 	if (s->app.fx.maintain) {

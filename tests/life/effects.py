@@ -169,6 +169,7 @@ def purge(truth, result):
 EFFECTS = {
     "start": start,
     "replicate": replicate,
+    "protect": replicate,
     "replica delete": forget_replicas,
     "replica choose": choose,
     "move": forget_replicas,

@@ -203,7 +203,7 @@ menu_takes_what_is_typed(void **state)
 	scene_press(&s, "<Esc>xQQ<Enter>"); /* Q quits elsewhere */
 	assert_false(s.app.fx.quit);
 	assert_true(scene_shows(&s, "No action matches"));
-	scene_press(&s, "<BkSp><BkSp><Enter>");
+	scene_press(&s, "<BkSp><BkSp><Down><Enter>");
 	assert_true(scene_shows(&s, "Shut down web1"));
 }
 
@@ -353,7 +353,7 @@ options_are_taken(void **state)
 	scene_command(&s, "shutdown web1 --cold", "Unknown option "
 	    "'--cold'");
 	scene_command(&s, "shutdown web1 --timeout 9s", "does not wait");
-	scene_command(&s, "migrate web1 --to nowhere", "No host is called \"nowhere\"");
+	scene_command(&s, "migrate web1 --to nowhere", "There is no host 'nowhere'");
 	scene_command(&s, "start web1 --sworn web2", "--confirm-down needs the "
 	    "VM's name: web1");
 	assert_null(s.app.fx.plan);

@@ -90,7 +90,7 @@ host_is_back(void **state)
 	/* One that was rebooted in its maintenance stays empty until that is over. */
 	s.conf.clusters[0].on_host_back = ON_SUGGEST;
 	assert_true(advice_about(&a, s.model, BETA, false));
-	scene_press(&s, "<Esc>:maintenance beta on<Enter><Enter>y");
+	scene_press(&s, "<Esc>:maintenance beta on<Enter><Enter>prod<Enter>");
 	assert_false(advice_about(&a, s.model, BETA, false));
 }
 

@@ -222,7 +222,7 @@ jump_to_a_dormant_one(void **state)
 	assert_true(s.app.ui.sel.kind == ROW_VM);
 	assert_string_equal(model_vm(s.model, s.app.ui.sel.id)->name,
 	    "db-primary");
-	assert_true(scene_shows(&s, "dormant"));
+	assert_true(scene_shows(&s, "stopped"));
 }
 
 /* Tab finds rows whose state is well, and the status line says what it is. */

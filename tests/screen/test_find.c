@@ -180,7 +180,7 @@ marks_are_told_from_the_cursor(void **state)
 	scene_press(&s, "<Esc><Esc>Ux");
 	assert_true(scene_shows(&s, ": actions"));
 	scene_press(&s, "d<Enter>"); /* the key that stands before it */
-	assert_int_equal(x->action.kind, ACTION_SHUTDOWN);
+	assert_int_equal(x->order.action.kind, ACTION_SHUTDOWN);
 	assert_string_equal(x->apart, "");
 }
 
@@ -192,7 +192,7 @@ marks_are_unpaused(void **state)
 	scene_find(&s, BETA, "mail")->flags = DOM_PAUSED;
 	scene_pass(&s, 3, 0xf);
 	scene_press(&s, "/mail<Enter> <Esc>/web1<Enter>F");
-	assert_int_equal(s.app.ui.act.action.kind, ACTION_UNPAUSE);
+	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_UNPAUSE);
 	assert_int_equal(s.app.ui.act.stage, ACT_CONFIRM);
 	assert_string_equal(s.app.ui.act.word, "mail");
 }
@@ -211,27 +211,27 @@ marks_mean_domains_there(void **state)
 	scene_press(&s, " ");
 	SAYS("2 of them have domains on several hosts: using those on gamma.");
 	scene_press(&s, "K");
-	assert_null(x->refusals);
-	assert_int_equal(x->nplanned, s.app.ui.marks.n);
-	for (size_t i = 0; i < x->plan.n; i++)
-		assert_int_equal(x->plan.steps[i].req.host, GAMMA);
+	assert_null(x->order.refusals);
+	assert_int_equal(x->order.nplanned, s.app.ui.marks.n);
+	for (size_t i = 0; i < x->order.plan.n; i++)
+		assert_int_equal(x->order.plan.steps[i].req.host, GAMMA);
 	/* The mark goes to the row that is marked last: never are both ended. */
 	scene_press(&s, "<Esc>U");
 	scene_go_to(&s, "web1");
 	scene_press(&s, " K");
-	assert_int_equal(x->plan.n, 1);
-	assert_int_equal(x->plan.steps[0].req.host, ALPHA);
+	assert_int_equal(x->order.plan.n, 1);
+	assert_int_equal(x->order.plan.steps[0].req.host, ALPHA);
 	/* Where nothing says which, a host can be named. */
 	scene_press(&s, "<Esc>U/web1 or web2<Enter>*K");
 	assert_int_equal(x->stage, ACT_REFUSED);
 	scene_press(&s, "<Esc>:kill --on gamma<Enter>");
-	assert_int_equal(x->nplanned, 2);
-	assert_int_equal(x->plan.steps[0].req.host, GAMMA);
+	assert_int_equal(x->order.nplanned, 2);
+	assert_int_equal(x->order.plan.steps[0].req.host, GAMMA);
 	scene_press(&s, "<Esc>:kill web2 --on alpha<Enter>");
-	assert_int_equal(x->plan.n, 1);
-	assert_int_equal(x->plan.steps[0].req.host, ALPHA);
+	assert_int_equal(x->order.plan.n, 1);
+	assert_int_equal(x->order.plan.steps[0].req.host, ALPHA);
 	scene_press(&s, "<Esc>:kill web2 --on nowhere<Enter>");
-	SAYS("No host is called \"nowhere\"");
+	SAYS("There is no host 'nowhere'");
 }
 
 /* A filter that asks for marks follows them. */
@@ -381,7 +381,7 @@ completes(void **state)
 	scene_press(&s, "/<Tab>");
 	assert_true(s.app.ui.line.found.n > 10);
 	scene_press(&s, "<Tab>");
-	assert_string_equal(s.app.ui.line.text, "cluster:");
+	assert_string_equal(s.app.ui.line.text, "backup>");
 	scene_press(&s, "<S-Tab>");
 	assert_string_equal(s.app.ui.line.text, "wr>");
 }

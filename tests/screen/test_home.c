@@ -30,7 +30,7 @@ static void
 dormant_fold(void **state)
 {
 	(void)state;
-	assert_true(scene_shows(&s, "dormant (2)") && scene_shows(&s, "dormant (1)"));
+	assert_true(scene_shows(&s, "stopped (2)") && scene_shows(&s, "stopped (1)"));
 	assert_false(scene_shows(&s, "old-mail"));
 	scene_press(&s, "D");
 	assert_true(scene_shows(&s, "old-mail") && scene_shows(&s, "template"));
@@ -51,7 +51,7 @@ dormant_fold(void **state)
 	scene_press(&s, "<Left>");
 	assert_false(scene_shows(&s, "archive"));
 	scene_press(&s, "t");
-	assert_true(scene_shows(&s, "dormant (4)"));
+	assert_true(scene_shows(&s, "stopped (4)"));
 	assert_false(scene_shows(&s, "archive"));
 	scene_press(&s, "D");
 	assert_true(scene_shows(&s, "archive") && scene_shows(&s, "template"));
@@ -79,7 +79,7 @@ dormant_comes(void **state)
 	scene_pass(&s, 120, 0xf);
 	assert_int_equal(s.app.ui.sel.kind, ROW_DORMANT);
 	assert_int_equal(s.app.ui.sel.id, GAMMA);
-	assert_true(scene_shows(&s, "dormant (3)"));
+	assert_true(scene_shows(&s, "stopped (3)"));
 }
 
 static void

@@ -243,7 +243,7 @@ shows_def(void)
 static bool
 edits_def(void)
 {
-	const struct vm *vm = model_vm(s.app.model, s.app.fx.vm);
+	const struct vm *vm = model_vm(s.app.model, s.app.editing.vm);
 
 	return s.app.fx.edit && vm != NULL && strcmp(vm->name, "web1") == 0;
 }
@@ -350,32 +350,32 @@ EXPECT(time_typed, s.app.ui.command_typing &&
     strcmp(s.app.ui.line.text, "goto ") == 0)
 EXPECT(copied, s.app.fx.copy != NULL && s.app.fx.copy[0] != '\0')
 EXPECT(copy_menu, s.app.ui.menu == MENU_COPY)
-EXPECT(begins_start, s.app.ui.act.action.kind == ACTION_START &&
+EXPECT(begins_start, s.app.ui.act.order.action.kind == ACTION_START &&
     s.app.ui.act.stage == ACT_REFUSED)
-EXPECT(begins_shutdown, s.app.ui.act.action.kind == ACTION_SHUTDOWN &&
-    s.app.ui.act.stage == ACT_CONFIRM && s.app.ui.act.nplanned == 1)
-EXPECT(begins_kill, s.app.ui.act.action.kind == ACTION_KILL &&
+EXPECT(begins_shutdown, s.app.ui.act.order.action.kind == ACTION_SHUTDOWN &&
+    s.app.ui.act.stage == ACT_CONFIRM && s.app.ui.act.order.nplanned == 1)
+EXPECT(begins_kill, s.app.ui.act.order.action.kind == ACTION_KILL &&
     s.app.ui.act.stage == ACT_CONFIRM &&
     strcmp(s.app.ui.act.word, "web1") == 0)
-EXPECT(begins_reboot, s.app.ui.act.action.kind == ACTION_REBOOT &&
+EXPECT(begins_reboot, s.app.ui.act.order.action.kind == ACTION_REBOOT &&
     s.app.ui.act.stage == ACT_CONFIRM)
-EXPECT(begins_pause, s.app.ui.act.action.kind == ACTION_PAUSE &&
+EXPECT(begins_pause, s.app.ui.act.order.action.kind == ACTION_PAUSE &&
     s.app.ui.act.stage == ACT_CONFIRM)
-EXPECT(begins_migrate, s.app.ui.act.action.kind == ACTION_MIGRATE &&
+EXPECT(begins_migrate, s.app.ui.act.order.action.kind == ACTION_MIGRATE &&
     s.app.ui.act.stage != ACT_NONE)
 EXPECT(actions_menu, s.app.ui.menu == MENU_ACTIONS && s.app.ui.actions.n > 5)
 EXPECT(form_open, view() == VIEW_FORM)
 EXPECT(does_it, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan != NULL &&
     s.app.fx.plan->n == 1)
 EXPECT(host_chosen, s.app.ui.act.stage == ACT_ASK &&
-    s.app.ui.act.action.to == BETA)
-EXPECT(carried, s.app.ui.act.stage == ACT_HOST && s.app.ui.act.action.carried)
+    s.app.ui.act.order.action.to == BETA)
+EXPECT(carried, s.app.ui.act.stage == ACT_HOST && s.app.ui.act.order.action.carried)
 EXPECT(goes_cold, s.app.ui.act.stage == ACT_HOST &&
-    s.app.ui.act.action.kind == ACTION_MOVE)
+    s.app.ui.act.order.action.kind == ACTION_MOVE)
 EXPECT(dry_run, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan == NULL &&
     view() == VIEW_OUTPUT)
 EXPECT(swears, s.app.ui.act.stage == ACT_CONFIRM &&
-    s.app.ui.act.action.sworn && strcmp(s.app.ui.act.word, "spare") == 0)
+    s.app.ui.act.order.action.sworn && strcmp(s.app.ui.act.word, "spare") == 0)
 EXPECT(action_left, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan == NULL)
 EXPECT(word_taken, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan != NULL)
 EXPECT(jobs_open, view() == VIEW_JOBS)
@@ -384,6 +384,10 @@ EXPECT(pools_asked, s.app.fx.inventory.parts == WANT_POOLS)
 EXPECT(backups_asked, s.app.fx.inventory.parts == WANT_BACKUPS)
 EXPECT(checks_listed, view() == VIEW_LIST &&
     strcmp(s.app.ui.list.call.verb->name, "checks") == 0)
+EXPECT(protection_listed, view() == VIEW_LIST &&
+    strcmp(s.app.ui.list.call.verb->name, "protection") == 0)
+EXPECT(settings_listed, view() == VIEW_LIST &&
+    strcmp(s.app.ui.list.call.verb->name, "settings") == 0)
 EXPECT(plan_menu, s.app.ui.menu == MENU_GOALS &&
     s.app.ui.menu_host == ALPHA)
 EXPECT(left_out, s.app.ui.planning.r.nedits == 1 &&
@@ -395,7 +399,7 @@ EXPECT(planned_anew, s.app.fx.solve)
 EXPECT(plan_copies_disks, s.app.fx.solve && s.app.ui.planning.r.with_disks)
 EXPECT(line_begun, s.app.ui.command_typing &&
     strcmp(s.app.ui.line.text, "if ") == 0)
-EXPECT(plan_asked, s.app.ui.act.planning == &s.app.ui.planning &&
+EXPECT(plan_asked, s.app.ui.act.order.planning == &s.app.ui.planning &&
     s.app.ui.act.stage != ACT_NONE)
 EXPECT(history_asked, s.app.fx.history)
 EXPECT(job_open, view() == VIEW_JOB)
@@ -466,6 +470,8 @@ static const struct expectation {
 	{ CMD_HELP_SEARCH, CTX_ANY, "", line_begun_help },
 	{ CMD_STORAGE, CTX_ANY, "", pools_asked },
 	{ CMD_BACKUPS, CTX_ANY, "", backups_asked },
+	{ CMD_PROTECTION, CTX_ANY, "", protection_listed },
+	{ CMD_SETTINGS, CTX_ANY, "", settings_listed },
 	{ CMD_SERVICES, CTX_ANY, "", checks_listed },
 	{ CMD_PLAN_LEAVE_OUT, CTX_PLAN, "", left_out },
 	{ CMD_PLAN_ELSEWHERE, CTX_PLAN, "", places_menu },

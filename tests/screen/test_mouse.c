@@ -121,7 +121,7 @@ triangles_fold(void **state)
 	assert_false(s.app.ui.host_folded[BETA]);
 	assert_int_equal(s.app.rows.n, n);
 	assert_int_equal(view(), VIEW_HOME);
-	click("\xe2\x96\xb8" "dormant");
+	click("\xe2\x96\xb8" "stopped");
 	assert_int_equal(s.app.rows.n, n + 1);
 }
 
@@ -392,7 +392,7 @@ rows_are_copied(void **state)
 	copies_not("Yj<Enter>", "has no UUID");
 	click("build-agent");
 	copies_not("Yjj<Enter>", "has no IP address");
-	click("dormant");
+	click("stopped");
 	copies_not("y", "has no name");
 }
 

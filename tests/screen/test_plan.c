@@ -593,7 +593,7 @@ nothing_migrates_unasked(void **state)
 		assert_null(s.app.fx.plan);
 		assert_int_equal(s.app.ui.act.stage, ACT_ASKING);
 		answer_now();
-		assert_int_equal(s.app.ui.act.nplanned, i == 2 ? 2 : 1);
+		assert_int_equal(s.app.ui.act.order.nplanned, i == 2 ? 2 : 1);
 		assert_true(scene_shows(&s, i == 3 ? "cut off" : "xl migrate"));
 		scene_press(&s, "<Esc>");
 		assert_null(s.app.fx.plan);
@@ -695,10 +695,10 @@ host_that_nobody_can_leave_is_not_empty(void **state)
 	assert_false(scene_shows(&s, "No VM has to be moved"));
 	assert_true(scene_shows(&s, "maintenance, not empty: 2 VMs stay there"));
 	scene_press(&s, "<Enter>");
-	assert_int_equal(s.app.ui.act.stage, ACT_ASK);
+	assert_int_equal(s.app.ui.act.stage, ACT_CONFIRM);
 	assert_true(scene_shows(&s, "stay on gamma"));
 	assert_false(host_kept_empty(model_host(s.model, GAMMA)));
-	scene_press(&s, "y");
+	scene_press(&s, "prod<Enter>");
 	assert_true(host_kept_empty(model_host(s.model, GAMMA)));
 }
 

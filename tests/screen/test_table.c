@@ -20,7 +20,7 @@ static const char shell_only[] = " init guard record replay rehearse watch "
 
 /* They change the view, or need a file or a name that no row has. */
 static const char without_row[] =
-    " set filter save-filter sort help if theme keep stop-time goto speed "
+    " set filter find save-filter sort help if theme keep stop-time goto speed "
     "list top run apply ";
 
 static bool
@@ -86,8 +86,25 @@ menu_of_a_vm_has_the_everyday(void **state)
 	(void)state;
 	scene_press(&s, ":old-mail<Enter>x");
 	assert_offered((const char *const[]){ "start", "create", "clone",
-	    "backup create", "backup restore", "snapshot", "rollback", "set",
-	    "edit", "delete", NULL });
+	    "backup create", "backup restore", "snapshot", "snapshot rollback",
+	    "set", "edit", "delete", NULL });
+}
+
+static void
+first_screen_has_the_most_used(void **state)
+{
+	static const char *const rows[] = { " console ", " shutdown ",
+		" migrate ", " snapshot ", " backup create ", " protect ",
+		" set ", " clone ", " delete " };
+
+	(void)state;
+	scene_press(&s, ":old-mail<Enter>x");
+	assert_true(scene_shows(&s, " start "));
+	for (size_t i = 3; i < sizeof rows / sizeof *rows; i++)
+		assert_true(scene_shows(&s, rows[i]));
+	scene_press(&s, "<Esc>:web1<Enter>x");
+	for (size_t i = 0; i < 3; i++)
+		assert_true(scene_shows(&s, rows[i]));
 }
 
 static void
@@ -112,7 +129,7 @@ menu_is_grouped_and_filtered(void **state)
 {
 	(void)state;
 	scene_press(&s, ":web1<Enter>x");
-	assert_true(scene_shows(&s, "Control VMs"));
+	assert_true(scene_shows(&s, "Most used"));
 	assert_true(scene_shows(&s, "Type to filter"));
 	assert_false(scene_shows(&s, "sysrq"));
 	for (size_t i = 0; i < 2 * s.app.ui.actions.n; i++) {
@@ -124,7 +141,7 @@ menu_is_grouped_and_filtered(void **state)
 	assert_true(scene_shows(&s, "Filter: power cut"));
 	assert_int_equal(s.app.ui.actions.nshown, 1);
 	scene_press(&s, "<Enter>");
-	assert_int_equal(s.app.ui.act.action.kind, ACTION_KILL);
+	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_KILL);
 	assert_null(s.app.fx.plan);
 }
 
@@ -287,6 +304,7 @@ main(void)
 		SCENE_TEST(every_command_is_in_a_menu, &s),
 		SCENE_TEST(menu_of_a_vm_has_the_everyday, &s),
 		SCENE_TEST(menu_is_grouped_and_filtered, &s),
+		SCENE_TEST(first_screen_has_the_most_used, &s),
 		SCENE_TEST(everyday_words_find_set, &s),
 		SCENE_TEST(rows_supply_arguments, &s),
 		SCENE_TEST(namesakes_are_told_apart, &s),

@@ -18,7 +18,7 @@ start 80 24
 # --- What the configuration wants, and what is changed by hand.
 run "$xendeck -c $work/xendeck.conf"
 wait_for '^NAME[^ ]* +STATE +MAC +vCPU *$'
-wait_for 'dormant \(1\)'
+wait_for 'stopped \(1\)'
 keys F2
 wait_for 'Columns'
 keys Down '>' '>'

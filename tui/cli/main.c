@@ -51,10 +51,17 @@ print_help(void)
 	    "A console for clusters of plain Xen hosts. Without a command, it opens the\n"
 	    "full screen. For options and examples, run: xendeck COMMAND --help\n"
 	    "To begin, try: xendeck --demo, or xendeck -H root@HOST\n");
+	printf("\nMost used:\n");
+	for (size_t k = 0; verb_everyday[k] != NULL; k++)
+		for (size_t i = 0; verbs[i] != NULL; i++)
+			if (verb_is_public(verbs[i]) &&
+			    strcmp(verbs[i]->name, verb_everyday[k]) == 0)
+				print_verb(stdout, verbs[i]);
 	for (unsigned group = 0; group < GROUP_COUNT; group++) {
 		printf("\n%s:\n", verb_group_titles[group]);
 		for (size_t i = 0; verbs[i] != NULL; i++)
-			if (verb_is_public(verbs[i]) && verbs[i]->group == group)
+			if (verb_is_public(verbs[i]) && verbs[i]->group == group &&
+			    !verb_is_everyday(verbs[i]))
 				print_verb(stdout, verbs[i]);
 	}
 	printf("\nOptions:\n");
@@ -152,6 +159,7 @@ dispatch(const struct verb *v, struct verb_ctx ctx, int argc, char **argv)
 	if (path == NULL)
 		return verb_alarms_cannot_start(verb_fail(&err), argc, argv);
 	ctx.conf_path = path;
+	ctx.generated = true;
 	if (v != &verb_trust)
 		verb_trust_unknown(&ctx);
 	rc = verb_dispatch(v, &ctx, argc, argv);

@@ -281,13 +281,13 @@ put_default(struct buf *out, const struct conf_setting *s)
 }
 
 static const char *
-type_name(enum conf_type type)
+type_name(const struct conf_setting *s)
 {
-	switch (type) {
+	switch (s->type) {
 	case CONF_BOOL: return "true or false";
 	case CONF_INT: return "number";
 	case CONF_MS: return "duration";
-	case CONF_KB: return "memory";
+	case CONF_KB: return s->per_second ? "rate" : "memory";
 	case CONF_WORD: return "word";
 	case CONF_TEXT: return "text";
 	case CONF_NAME: return "name";
@@ -302,7 +302,7 @@ put_setting(struct buf *out, const struct conf_setting *s)
 {
 	char tag[128];
 
-	snprintf(tag, sizeof tag, "%s = %s", s->name, type_name(s->type));
+	snprintf(tag, sizeof tag, "%s = %s", s->name, type_name(s));
 	put_item(out, tag);
 	put_line(out, s->doc);
 	if (s->words != NULL)

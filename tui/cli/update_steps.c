@@ -54,11 +54,15 @@ solve(struct replan *r, struct update_step *u, enum reorg_goal kind)
 static int
 carry_out(const struct replan *r, struct update_step *u)
 {
-	const struct verb_plan_how how = {
-		.verb = &verb_update, .yes = true, .cold = true
-	};
+	struct verb_plan v = { .verb = &verb_update,
+		.s = &u->s,
+		.planning = { .r = *r, .yes = true, .cold = true } };
+	int rc = verb_plan_steps(&v);
 
-	return verb_plan_carry_out(&how, r, &u->s);
+	if (rc == 0)
+		rc = verb_plan_carry_out(&v);
+	order_free(&v.order); /* the planning is only borrowed */
+	return rc;
 }
 
 /* The least important VM that goes to another release of Xen; or NULL. */
@@ -184,7 +188,7 @@ restore_saved(struct update_step *u)
 	plan_init(&p);
 	for (size_t i = 0; rc == 0 && i < model_naway(m); i++) {
 		const struct away *away = model_away(m, i);
-		char *path = NULL;
+		struct order_target t = { .host = MODEL_NONE };
 		struct action a;
 
 		if (away->host != u->host->id ||
@@ -193,13 +197,15 @@ restore_saved(struct update_step *u)
 		action_init(&a, ACTION_RESTORE,
 		    model_vm_alike(m, away->cluster, &away->uuid, away->name)
 			->id);
-		if (verb_act_saved(&a, &path, &none, &u->s) == 0) {
-			a.arg = path;
+		t.vm = a.vm;
+		if (verb_act_saved(&t, &none, &u->s) == 0) {
+			a.host = t.host;
+			a.arg = t.path;
 			if (action_plan(&p, &a, m, &err) != 0)
 				rc = fail(&err);
 		}
 		autostart_enable(&p, m, model_vm(m, a.vm), u->host->id);
-		x_free(path);
+		x_free(t.path);
 	}
 	if (rc == 0 && p.n > 0)
 		rc = verb_act_carry_out(&u->s, &p, true, 0, NULL);

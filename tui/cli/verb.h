@@ -19,6 +19,8 @@ enum show { SHOW_NOTHING, SHOW_VERSION, SHOW_HELP };
 struct verb_ctx {
 	const char *conf_path; /* -c, or NULL */
 	const char *hosts;     /* -H, or NULL */
+	bool generated;        /* conf_path was made for -H, or for this dom0 */
+	bool restarted;        /* the console, for changed settings */
 	bool demo;
 	bool read_only;
 	bool verbose;
@@ -44,6 +46,9 @@ extern const struct verb verb_backup_create, verb_backup_run, verb_backup_list,
     verb_backup_verify, verb_backup_prune, verb_backup_delete;
 extern const struct verb verb_create, verb_clone, verb_import, verb_convert;
 extern const struct verb verb_set;
+extern const struct verb verb_settings, verb_config_cluster, verb_config_host,
+    verb_config_get, verb_config_set, verb_config_unset, verb_fence_add;
+extern const struct verb verb_protect, verb_protection, verb_unprotect;
 extern const struct verb verb_delete, verb_undelete, verb_purge;
 extern const struct verb verb_snapshot, verb_rollback, verb_snapshot_delete;
 extern const struct verb verb_task, verb_volume_repair;
@@ -131,6 +136,9 @@ void verb_open(const struct verb_ctx *ctx, struct session *s, struct conf *conf)
  * one is refused before any host is asked. 0, or the exit code after having said
  * what is wrong: then there is no session. */
 int verb_session(const struct verb_ctx *ctx, struct session *s, bool acts);
+
+/* Renews the model's inventory, and waits for that. */
+void verb_read_inventory(struct session *s, struct inventory_want want);
 
 /* The same for one that only looks: lets body work with it, and returns what that
  * returned. */

@@ -9,61 +9,37 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "core/actions/mass.h"
 #include "core/base/mem.h"
 #include "core/actions/repair.h"
 #include "tui/cli/takeover.h"
 #include "tui/cli/verb_act.h"
+#include "tui/cli/verb_order.h"
 #include "tui/session/known.h"
+#include "tui/session/order_consent.h"
 #include "tui/term/loop.h"
 #include "tui/session/target.h"
 #include "tui/cli/verb.h"
 #include "tui/session/work.h"
 
-/* --- Who is meant --------------------------------------------------------------- */
-
-static void
-tell_left_out(struct buf *left)
-{
-	char *next = left->p, *line;
-
-	while (left->len > 0 && (line = strtok_r(next, "\n", &next)) != NULL)
-		fprintf(stderr, "xendeck: %s\n", line);
-	buf_free(left);
-}
-
-/* xl migrate takes the host behind the VM. */
-static void
-take_host(struct verb_act_args *a, const struct session *s)
-{
-	const char *last = a->nnames > 1 ? a->names[a->nnames - 1] : "";
-	char hint[400];
-
-	if (action_infos[a->kind].arg != ARG_HOST || a->to != NULL ||
-	    conf_find_host(&s->conf, last) == CONF_NO_HOST)
-		return;
-	if (target_count(s->model, last, hint, sizeof hint) == 0)
-		a->to = a->names[--a->nnames];
-	else
-		fprintf(stderr, "xendeck: %s is both a VM and a host, and is "
-		    "read as the VM; for the host, use --to %s\n", last, last);
-}
+/* --- The order -------------------------------------------------------------------- */
 
 static int
-find_targets(struct targets *t, const struct verb_act_args *a,
+read_order(struct order *o, struct verb_act_args *a, const struct verb *v,
     const struct session *s)
 {
-	enum { LEFT_MAX = 1 << 20 };
 	struct err err = { 0 };
-	struct buf left;
+	struct buf notes;
 	size_t missing;
 	int rc;
 
-	buf_init(&left, LEFT_MAX);
-	rc = verb_act_whom(t, a, s->model, &left, &err);
-	tell_left_out(&left);
+	buf_init(&notes, ACTION_WARNINGS_MAX);
+	rc = verb_act_order(o, a, s->model, &notes, &err);
+	verb_order_print_lines("", notes.p);
+	buf_free(&notes);
 	if (rc == 0)
-		return 0;
+		return a->nnames > 0 ? 0 : verb_usage(v, "missing VM name");
+	if (err.kind == ERR_USAGE)
+		return verb_usage(v, "%s", err.msg);
 	missing = session_complain(s);
 	session_report_files(s);
 	fprintf(stderr, "xendeck: %s%s\n", err.msg, missing != 0 ?
@@ -72,183 +48,58 @@ find_targets(struct targets *t, const struct verb_act_args *a,
 	    (int)err.kind;
 }
 
-/* --- The plan -------------------------------------------------------------------- */
-
 static int
-find_host(uint32_t *host, const struct verb *v, const struct session *s,
-    const char *name)
-{
-	char hint[128];
-
-	*host = MODEL_NONE;
-	if (name == NULL)
-		return 0;
-	*host = conf_find_host(&s->conf, name);
-	if (*host != CONF_NO_HOST)
-		return 0;
-	return verb_usage(v, "there is no host '%s'%s", name,
-	    conf_suggest_host(&s->conf, name, hint, sizeof hint));
-}
-
-static int
-check_oath(const struct verb_act_args *a, const struct verb *v,
-    const struct targets *t, const struct session *s)
-{
-	struct err err = { 0 };
-
-	return verb_act_check_oath(a, t, s->model, &err) == 0 ? 0 :
-	    verb_usage(v, "%s", err.msg);
-}
-
-/* saved: see verb_act_saved. */
-static int
-fill(struct action *action, char **saved, const struct verb_act_args *a,
-    const struct verb *v, const struct session *s, uint32_t vm)
+read_argument(struct order *o, const struct verb_act_args *a,
+    const struct session *s)
 {
 	struct err err = { 0 };
 	int rc = 0;
 
-	action_init(action, a->kind, vm);
-	if (find_host(&action->host, v, s, a->on) != 0)
-		return ERR_USAGE;
-	if (a->kind == ACTION_RESTORE)
-		rc = verb_act_saved(action, saved, a, s);
-	if (rc != 0)
-		return rc;
-	if (action_set_arg(action, s->model, *saved != NULL ? *saved : a->text,
-	    &err) != 0)
-		return verb_fail(&err);
-	if (find_host(&action->to, v, s, a->to) != 0)
-		return ERR_USAGE;
-	verb_act_options(action, a);
-	return 0;
-}
-
-/* Where only the operator's word is missing; whether it is. */
-static bool
-hint_oath(const struct verb *v, struct action a, const struct session *s)
-{
-	struct plan p;
-	bool missing;
-
-	if (a.sworn || !verb_has_option(v, "--confirm-down"))
-		return false;
-	a.sworn = true;
-	plan_init(&p);
-	missing = action_plan(&p, &a, s->model, NULL) == 0;
-	if (missing)
-		fprintf(stderr, "xendeck: if you know that it runs nowhere%s, "
-		    "add --confirm-down %s\n",
-		    a.kind == ACTION_MOVE ? " else" : "",
-		    model_vm(s->model, a.vm)->name);
-	plan_free(&p);
-	return missing;
-}
-
-static int
-fill_all(struct verb_act_plan *p, const struct verb_act_args *a,
-    const struct verb *v, const struct targets *t, const struct session *s)
-{
-	p->saved = x_calloc(t->n, sizeof *p->saved);
-	p->nsaved = t->n;
-	for (size_t i = 0; i < t->n; i++) {
-		int rc;
-
-		p->v = x_grow(p->v, p->n, &p->cap, sizeof *p->v);
-		rc = fill(&p->v[p->n], &p->saved[i], a, v, s, t->v[i]);
-		if (rc != 0)
-			return rc;
-		p->n++;
-	}
-	return 0;
-}
-
-/* All that is wrong is told at once. */
-static int
-plan_all(struct verb_act_plan *p, const struct verb *v,
-    const struct session *s)
-{
-	bool *silent = x_calloc(s->conf.nclusters, sizeof *silent);
-	struct err *errs = x_calloc(p->n, sizeof *errs);
-	int worst = 0;
-
-	mass_plan(&p->plan, p->v, p->n, s->model, errs);
-	for (size_t i = 0; i < p->n; i++) {
-		int rc;
-
-		if (errs[i].kind == ERR_NONE)
-			continue;
-		rc = verb_fail(&errs[i]);
-		if (hint_oath(v, p->v[i], s) || rc == ERR_UNREACHABLE)
-			silent[model_vm(s->model, p->v[i].vm)->cluster] = true;
-		worst = worst == 0 ? rc : worst;
-	}
-	/* That a host is silent is half of it: what could be done about it? */
-	for (uint32_t i = 0; i < s->conf.nclusters; i++)
-		if (silent[i])
-			session_complain_of(s, i);
-	x_free(silent);
-	x_free(errs);
-	if (worst != 0 && p->n > 1)
-		fprintf(stderr, "xendeck: nothing was done\n");
-	return worst;
-}
-
-static int
-make_plan(struct verb_act_plan *p, const struct verb_act_args *a,
-    const struct verb *v, const struct targets *t, struct session *s)
-{
-	struct work *asked = NULL;
-	int rc = fill_all(p, a, v, t, s);
-
-	if (rc == 0 && (a->kind == ACTION_MIGRATE || a->kind == ACTION_MOVE))
-		rc = verb_act_look(&asked, p, s);
-	if (rc == 0)
-		rc = plan_all(p, v, s);
-	for (size_t i = 0; i < p->n; i++)
-		p->v[i].probes = NULL;
-	work_close(asked);
+	for (size_t i = 0; rc == 0 && a->kind == ACTION_RESTORE && i < o->n; i++)
+		rc = verb_act_saved(&o->v[i], a, s);
+	if (rc == 0 && verb_act_takes_one(a->kind) && action_set_arg(&o->action,
+	    s->model, o->v->path != NULL ? o->v->path : a->text, &err) != 0)
+		rc = verb_fail(&err);
 	return rc;
 }
 
-static void
-free_plan(struct verb_act_plan *p)
+/* A VM that looks stopped may be running on a host that did not answer. */
+static int
+check_sources(const struct order *o, const struct session *s)
 {
-	x_free(p->v);
-	for (size_t i = 0; i < p->nsaved; i++)
-		x_free(p->saved[i]);
-	x_free(p->saved);
-	plan_free(&p->plan);
-}
+	for (size_t i = 0; o->action.kind == ACTION_MIGRATE && i < o->n; i++) {
+		const struct vm *vm = model_vm(s->model, o->v[i].vm);
 
-/* --- The verb ---------------------------------------------------------------------- */
-
-/* Returns whether there is a warning. */
-static bool
-warn(const struct verb_act_plan *p, const struct model *m)
-{
-	struct buf lines;
-	bool any;
-
-	buf_init(&lines, ACTION_WARNINGS_MAX);
-	for (size_t i = 0; i < p->n; i++)
-		action_warnings(&lines, &p->v[i], m);
-	any = lines.len > 0;
-	for (char *next = lines.p, *line; any &&
-	    (line = strtok_r(next, "\n", &next)) != NULL;)
-		fprintf(stderr, "xendeck: warning: %s\n", line);
-	buf_free(&lines);
-	return any;
+		if (vm->ncopies > 0 || session_complain_of(s, vm->cluster) == 0)
+			continue;
+		fprintf(stderr, "xendeck: %s is not running on the hosts that "
+		    "answered\n", vm->name);
+		return ERR_UNREACHABLE;
+	}
+	return 0;
 }
 
 /* Scripts rename without --yes, so that asks only on a terminal. */
-static bool
-is_asked(const struct verb_act_plan *p, bool warned, const struct model *m)
+static int
+plan_and_confirm(struct order *o, const struct verb_act_args *a,
+    const struct verb *v, struct session *s)
 {
-	return p->n > 1 || p->v[0].sworn ||
-	    (warned && p->v[0].kind == ACTION_RENAME && isatty(STDIN_FILENO)) ||
-	    action_danger_now(&p->v[0], m) != DANGER_NONE;
+	bool asks;
+	int rc;
+
+	if ((rc = read_argument(o, a, s)) != 0 || (rc = check_sources(o, s)) != 0 ||
+	    (rc = verb_order_plan(o, v, s)) != 0)
+		return rc;
+	asks = verb_order_warn(o, s) && a->kind == ACTION_RENAME &&
+	    isatty(STDIN_FILENO);
+	if (a->dry_run || (rc = verb_order_admit(o, s, a->yes)) != 0)
+		return rc;
+	if (a->yes || (!asks && order_is_harmless(o, s->model)))
+		return 0;
+	return verb_order_confirm(o, v, s);
 }
+
+/* --- Repairs ---------------------------------------------------------------------- */
 
 /* Whoever has just come cannot tell whether a migration still goes on. */
 static void
@@ -291,6 +142,25 @@ shows_no_damage(const struct session *s, const struct targets *t)
 	return true;
 }
 
+/* Returns whether finishing abandoned jobs has left nothing to repair. */
+static bool
+prepare_repair(struct session *s, const struct order *o, bool finishes)
+{
+	struct targets t = { .v = x_calloc(o->n, sizeof *t.v), .n = o->n };
+	bool done;
+
+	for (size_t i = 0; i < o->n; i++)
+		t.v[i] = o->v[i].vm;
+	done = finishes && shows_no_damage(s, &t) && takeover_finish(s, &t) &&
+	    shows_no_damage(s, &t);
+	if (!done)
+		watch(s, &t);
+	targets_free(&t);
+	return done;
+}
+
+/* --- The verb --------------------------------------------------------------------- */
+
 static bool
 wants_defs(enum action_kind kind)
 {
@@ -309,9 +179,7 @@ act(const struct verb_ctx *ctx, struct session *s, struct verb_act_args *a,
 {
 	const struct verb_act_how how = { .keep = !ctx->demo, .dry = a->dry_run,
 		.json = a->json, .timeout_ms = a->hard ? 0 : a->timeout_ms };
-	struct targets t = { 0 };
-	struct verb_act_plan p = { 0 };
-	bool warned;
+	struct order o = { .v = NULL };
 	int rc;
 
 	s->brief = a->kind != ACTION_SCHED; /* it needs the CPU pools */
@@ -320,45 +188,17 @@ act(const struct verb_ctx *ctx, struct session *s, struct verb_act_args *a,
 	session_await(s, wants_defs(a->kind) ? NEED_DEFS : NEED_WORD);
 	if (a->kind == ACTION_START && !ctx->demo)
 		known_recall(s, (const char *const *)a->names, a->nnames, NULL);
-	plan_init(&p.plan);
-	take_host(a, s);
-	rc = find_targets(&t, a, s);
-	if (rc == 0 && t.n == 0) {
+	rc = read_order(&o, a, v, s);
+	if (rc == 0 && o.n == 0)
 		fprintf(stderr, "xendeck: there is nothing to do\n");
-		rc = verb_act_apply(s, &p.plan, &how);
-		goto out;
-	}
-	if (rc == 0 && a->kind == ACTION_REPAIR && how.keep && !how.dry &&
-	    shows_no_damage(s, &t) && takeover_finish(s, &t) &&
-	    shows_no_damage(s, &t)) {
+	else if (rc == 0 && a->kind == ACTION_REPAIR &&
+	    prepare_repair(s, &o, how.keep && !how.dry))
 		fprintf(stderr, "xendeck: nothing else is left to repair\n");
-		rc = verb_act_apply(s, &p.plan, &how);
-		goto out;
-	}
-	if (rc == 0 && a->kind == ACTION_REPAIR)
-		watch(s, &t);
+	else if (rc == 0)
+		rc = plan_and_confirm(&o, a, v, s);
 	if (rc == 0)
-		rc = check_oath(a, v, &t, s);
-	if (rc == 0)
-		rc = make_plan(&p, a, v, &t, s);
-	if (rc != 0)
-		goto out;
-	warned = warn(&p, s->model);
-	if (a->dry_run) {
-		rc = verb_act_apply(s, &p.plan, &how);
-		goto out;
-	}
-	rc = verb_act_admit(&p.plan, s, a->yes);
-	if (rc == 0 && !a->yes && is_asked(&p, warned, s->model)) {
-		rc = verb_act_confirm(&p, s);
-		if (rc == 0)
-			session_refresh(s);
-	}
-	if (rc == 0)
-		rc = verb_act_apply(s, &p.plan, &how);
-out:
-	targets_free(&t);
-	free_plan(&p);
+		rc = verb_act_apply(s, &o.plan, &how);
+	order_free(&o);
 	return rc;
 }
 

@@ -25,47 +25,13 @@ void verb_act_print_steps(FILE *to, const struct plan *p,
 /* Runs a command that has an action. */
 int verb_act_main(const struct verb_ctx *ctx, const struct verb_call *call);
 
-/* --- Asking (verb_act_ask.c) ------------------------------------------------------ */
-
-/* What the plan is about: one action per VM, in the order of the plan. */
-struct verb_act_plan {
-	struct action *v;
-	size_t n, cap;
-	char **saved; /* restore: the file of each */
-	size_t nsaved;
-	struct plan plan;
-};
-
-/* Shows what is lost and wants it typed: yes, or the word of core/actions/consent.h. 0,
- * or the exit code after having said why not. */
-int verb_act_confirm(const struct verb_act_plan *p, const struct session *s);
-
-/* Says what the plan would take from the cluster, if anything, and notes that in its
- * title; where the configuration is strict a word has to be typed. */
-int verb_act_admit(struct plan *p, const struct session *s, bool yes);
-/* Whether there is anybody to be asked: 0, else ERR_REFUSED, and says what that verb
- * wants instead. */
-int verb_act_check_asked(const char *verb);
-/* Reads a line: 0 when it is that word, else ERR_REFUSED, and says so. */
-int verb_act_read_word(const char *word);
-
-/* --- Looking first (verb_act_look.c) ---------------------------------------------- */
-
-/* For actions that take VMs to another host: asks the hosts, gives the answers
- * to the actions, and to those that do not say where to the best host, told with
- * the reason. The answers belong to *asked, for the caller to close; only one
- * may be open at a time. 0, or the exit code after having said why. */
-struct work;
-int verb_act_look(struct work **asked, struct verb_act_plan *p,
-    struct session *s);
-
 /* --- What is restored (verb_act_saved.c) ------------------------------------------ */
 
-/* The file that is named, else what the VM was saved to last: *path, to be freed. Its
+/* The file that is named, else what the VM was saved to last, into the target. Its
  * host, too, as far as the journal knows it. 0, or the exit code after having said why
  * the VM does not go on from there. */
-int verb_act_saved(struct action *action, char **path,
-    const struct verb_act_args *a, const struct session *s);
+int verb_act_saved(struct order_target *t, const struct verb_act_args *a,
+    const struct session *s);
 
 /* --- Telling (verb_act_tell.c) ---------------------------------------------------- */
 

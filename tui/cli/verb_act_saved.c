@@ -63,27 +63,27 @@ check(const struct vmsave *save, const struct vm *vm,
 }
 
 int
-verb_act_saved(struct action *action, char **path,
-    const struct verb_act_args *a, const struct session *s)
+verb_act_saved(struct order_target *t, const struct verb_act_args *a,
+    const struct session *s)
 {
-	const struct vm *vm = model_vm(s->model, action->vm);
+	const struct vm *vm = model_vm(s->model, t->vm);
 	struct vmpast past = { .n = 0 };
 	const struct vmsave *save;
 	struct vmsaves saves;
 	int rc = look_up(&past, vm, s);
 
-	vmsaves_find(&saves, NULL, &past, s->model, action->vm);
+	vmsaves_find(&saves, NULL, &past, s->model, t->vm);
 	save = find(&saves, a->text);
 	if (save != NULL) {
 		rc = check(save, vm, a, s);
-		if (action->host == MODEL_NONE)
-			action->host = save->host;
+		if (t->host == MODEL_NONE)
+			t->host = save->host;
 	} else if (rc == 0 && a->text[0] == '\0') {
 		fprintf(stderr, "xendeck: the journal has no save file for %s: "
 		    "name the file\n", vm->name);
 		rc = ERR_USAGE;
 	}
-	*path = x_strdup(save != NULL ? save->path : a->text);
+	t->path = x_strdup(save != NULL ? save->path : a->text);
 	vmpast_free(&past);
 	return rc;
 }

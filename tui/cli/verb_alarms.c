@@ -9,6 +9,7 @@
 #include "core/alarms/alarm.h"
 #include "core/base/mem.h"
 #include "core/monitor/metrics.h"
+#include "core/planner/prospect.h"
 #include "tui/session/sharing.h"
 #include "tui/term/jsonout.h"
 #include "tui/session/session.h"
@@ -194,6 +195,7 @@ print_metrics(struct session *s, const struct verb_call *call)
 	(void)call;
 	a = verb_alarms_now(s);
 	buf_init(&text, METRICS_MAX);
+	prospects_note_now(s->model);
 	metrics_put(&text, s->model, a);
 	verb_print(&text);
 	alarms_free(a);

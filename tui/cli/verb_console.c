@@ -57,6 +57,8 @@ run_screen(const struct verb_ctx *ctx, struct session *s, const struct vm *vm,
 		.vm_alone = vm != NULL,
 		.vm_log = log,
 		.title = s->conf.rehearsal ? "REHEARSAL" : ctx->demo ? "demo" : NULL,
+		.greeting = ctx->restarted ? "The changed settings are in effect." :
+		    NULL,
 		.demo = ctx->demo,
 		.read_only = s->conf.read_only,
 		.state_path = path,
@@ -126,7 +128,7 @@ run_vm(const struct verb_ctx *ctx, struct session *s, const struct args *a,
 /* --- Both -------------------------------------------------------------------- */
 
 static int
-run(const struct verb_ctx *ctx, const struct verb_call *call)
+run_once(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	bool screen = isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
 	struct session s;
@@ -153,6 +155,17 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	rc = a.vm != NULL ? run_vm(ctx, &s, &a, screen && a.for_ms == 0) :
 	    run_screen(ctx, &s, NULL, false);
 	session_close(&s);
+	return rc;
+}
+
+static int
+run(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	struct verb_ctx each = *ctx;
+	int rc;
+
+	while ((rc = run_once(&each, call)) == CONSOLE_RESTART)
+		each.restarted = true;
 	return rc;
 }
 
@@ -199,6 +212,7 @@ rehearse(const struct verb_ctx *ctx, const struct verb_call *call)
 	known_recall_hosts(&s);
 	omitted = rehearsal_make(&copy, s.model);
 	session_close(&s);
+	copy.fixed = "a rehearsal changes no settings";
 	session_open(&s, &copy);
 	session_keep_tape(&s);
 	if (omitted > 0)

@@ -144,7 +144,7 @@ const struct verb verb_def = {
 	    OPTION_JSON),
 	.help = "show or compare a VM's definition (xl.cfg)",
 	.details = "With --diff, it exits with 1 if they differ. With --copy, it is "
-	    "def-copy.",
+	    "def copy.",
 	.examples = "def web1\n"
 	    "def --diff web1",
 	.group = GROUP_VM,

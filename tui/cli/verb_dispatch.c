@@ -6,55 +6,57 @@
 #include <unistd.h>
 
 #include "core/model/backupname.h"
+#include "core/planner/prospect.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
+#include "tui/cli/verb_order.h"
 #include "tui/commands/verb_call.h"
 #include "tui/session/known.h"
+#include "tui/session/order_consent.h"
 #include "tui/session/preflight.h"
 #include "tui/session/sharing.h"
+#include "tui/term/password.h"
 #include "tui/term/signals.h"
 
 static int
-confirm(const struct verb_result *r, const struct verb *v, struct session *s)
+confirm(struct order *o, const struct verb_call *call, struct session *s)
 {
-	const char *word = r->word[0] != '\0' ? r->word : "yes";
-	int rc = verb_act_check_asked(v->name);
+	bool yes = verb_call_flag(call, "--yes");
+	struct err err = { 0 };
+	int rc;
 
-	if (rc != 0)
+	if (wiring_permits(&s->conf, &o->plan, true, &err) != 0)
+		return verb_fail(&err);
+	verb_order_warn(o, s);
+	if (o->plan.n == 0 || verb_call_flag(call, "--dry-run"))
+		return 0;
+	rc = verb_order_admit(o, s, yes);
+	if (rc != 0 || yes || order_is_harmless(o, s->model))
 		return rc;
-	verb_act_print_steps(stderr, &r->plan, s);
-	fprintf(stderr, "Type \"%s\" to %s: ", word, r->plan.title);
-	rc = verb_act_read_word(word);
-	if (rc == 0)
-		session_refresh(s);
-	return rc;
+	return verb_order_confirm(o, call->verb, s);
 }
 
 static int
-apply(struct verb_result *r, const struct verb_call *call, struct session *s,
-    bool demo)
+apply(const struct verb_call *call, struct session *s, bool demo)
 {
-	bool yes = r->harmless || verb_call_option(call, "--yes") != NULL;
-	bool dry =
-	    r->plan.n == 0 || verb_call_option(call, "--dry-run") != NULL;
-	struct err err = { 0 };
-	int rc = 0;
+	const struct verb_act_how how = { .keep = !demo,
+		.dry = verb_call_flag(call, "--dry-run"),
+		.json = verb_call_flag(call, "--json") };
+	struct order o = { .v = NULL };
+	int rc;
 
-	if (wiring_permits(&s->conf, &r->plan, true, &err) != 0)
-		return verb_fail(&err);
-	if (r->warning[0] != '\0')
-		fprintf(stderr, "%s\n", r->warning);
-	if (!dry)
-		rc = verb_act_admit(&r->plan, s,
-		    verb_call_option(call, "--yes") != NULL);
-	if (rc == 0 && !dry && !yes)
-		rc = confirm(r, call->verb, s);
-	if (rc != 0)
-		return rc;
-	return verb_act_apply(s, &r->plan,
-	    &(struct verb_act_how){ .keep = !demo,
-		.dry = dry,
-		.json = verb_call_option(call, "--json") != NULL });
+	verb_call_order(&o, call);
+	rc = verb_order_plan(&o, call->verb, s);
+	if (rc == 0)
+		rc = confirm(&o, call, s);
+	if (rc == 0)
+		rc = verb_act_apply(s, &o.plan, &how);
+	if (rc == 0 && how.dry && call->verb->forecast != NULL)
+		call->verb->forecast(&o.plan, s);
+	if (rc == 0 && o.built.incomplete)
+		rc = ERR_FAILED;
+	order_free(&o);
+	return rc;
 }
 
 /* The step runs detached and may take hours, so a signal must cancel it first.
@@ -88,10 +90,9 @@ await_source(struct session *s, struct work *w, const char *source)
 	}
 }
 
-static void
-read_inventory(struct session *s, const struct verb_call *call)
+void
+verb_read_inventory(struct session *s, struct inventory_want want)
 {
-	struct inventory_want want = verb_call_wants(call);
 	struct work *w =
 	    want.parts != 0 ? work_open(s, false, NULL, NULL) : NULL;
 
@@ -143,7 +144,7 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 	if (call->verb == &verb_def_copy && !ctx->demo)
 		known_recall(s, (const char *const *)call->args.v, call->args.n,
 		    NULL);
-	read_inventory(s, call);
+	verb_read_inventory(s, verb_call_wants(call));
 	return 0;
 }
 
@@ -157,7 +158,7 @@ open_for(struct session *s, const struct verb_ctx *ctx,
 	int rc;
 
 	if (want.parts == 0 || (want.parts & WANT_POOLS) != 0)
-		return open_and_list(s, ctx, call, true);
+		return open_and_list(s, ctx, call, !call->verb->offline);
 	if ((want.parts & (WANT_BACKUPS | WANT_MANIFEST | WANT_FILES)) == 0)
 		return open_and_list(s, ctx, call, false);
 	if (want.vm != NULL && call->verb != &verb_backup_list &&
@@ -174,8 +175,6 @@ open_for(struct session *s, const struct verb_ctx *ctx,
 static int
 plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 {
-	struct verb_result result;
-	struct err err = { 0 };
 	struct session s;
 	int rc = open_for(&s, ctx, call);
 
@@ -184,18 +183,11 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 	if (call->verb->list != NULL) {
 		if (call->verb == &verb_checks)
 			sharing_read(s.model);
+		if (call->verb == &verb_protection)
+			prospects_note_now(s.model);
 		rc = print_listing(&s, call);
-	} else if (verb_call_plan(&result, call, s.model, &err) == 0) {
-		rc = apply(&result, call, &s, ctx->demo);
-		if (rc == 0 && call->verb->forecast != NULL &&
-		    verb_call_flag(call, "--dry-run"))
-			call->verb->forecast(&result.plan, &s);
-		rc = rc == 0 && result.incomplete ? ERR_FAILED : rc;
-		plan_free(&result.plan);
-	} else if (err.kind == ERR_USAGE) {
-		rc = verb_usage(call->verb, "%s", err.msg);
 	} else {
-		rc = verb_fail(&err);
+		rc = apply(call, &s, ctx->demo);
 	}
 	session_close(&s);
 	return rc;
@@ -226,7 +218,10 @@ verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
 	int rc;
 
 	if (verb_call_read(&call, v, argc - 1, argv + 1, &err) != 0 ||
-	    (counted && verb_call_operands(&call, &err) != 0)) {
+	    (counted && verb_call_operands(&call, &err) != 0) ||
+	    (verb_call_flag(&call, "--password") &&
+		password_read(call.password, sizeof call.password, &err) !=
+		    0)) {
 		rc = verb_alarms_cannot_start(verb_usage(v, "%s", err.msg),
 		    argc, argv);
 	} else {

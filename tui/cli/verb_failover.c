@@ -1,109 +1,47 @@
 /* failover: fences hosts and starts their VMs elsewhere. */
 #include <stdio.h>
 
-#include "core/base/mem.h"
-#include "core/ha/failover.h"
-#include "tui/cli/verb.h"
-#include "tui/cli/verb_act.h"
 #include "tui/cli/verb_plan.h"
-#include "tui/commands/verb_call.h"
-#include "tui/console/command_plan.h"
 #include "tui/session/known.h"
 #include "tui/session/preflight.h"
 
-struct failover {
-	struct verb_plan_args args;
-	struct session s;
-	struct replan r;
-	enum proof *proofs;
-	struct plan plan;
-};
-
 static int
-find_proofs(struct failover *f, struct err *err)
+make_plan(struct verb_plan *f, const struct verb_call *call)
 {
-	const struct model *m = f->s.model;
-	uint32_t host;
-
-	f->proofs = failover_proofs(f->r.cluster, &f->r.goal, m);
-	for (size_t i = 0; i < f->r.want.nhosts; i++) {
-		const struct host *h =
-		    model_host(m, f->r.fleet.hosts[f->r.want.hosts[i]].id);
-
-		if (h->health == HOST_LIVE)
-			return err_set(err, ERR_REFUSED,
-			    "%s is up; to empty it, use xendeck evacuate %s",
-			    h->name, h->name);
-		known_tell(&f->s, h->id);
-	}
-	for (size_t i = 0; i < f->args.how.nsworn; i++) {
-		if (verb_call_host(&host, f->args.how.sworn[i], m, err) != 0)
-			return -1;
-		if (f->proofs[host] != PROOF_NEEDLESS)
-			f->proofs[host] = PROOF_CONFIRMED;
-	}
-	return 0;
-}
-
-static int
-make_plan(struct failover *f, struct goal *goal, struct err *err)
-{
-	const struct model *m = f->s.model;
-	struct work *asked;
+	struct replan *r = &f->planning.r;
+	struct err err = { 0 };
 	int rc;
 
-	session_await(&f->s, NEED_DEFS);
-	known_recall_hosts(&f->s);
-	f->r.failover = true;
-	if (verb_plan_leave_out(&f->r, &f->args, m, err) != 0 ||
-	    replan_begin(&f->r, goal, f->args.cluster, m, err) != 0 ||
-	    find_proofs(f, err) != 0)
-		return -1;
-	preflight_solve(&f->r, &f->s);
-	asked = work_open(&f->s, false, NULL, err);
-	if (asked == NULL)
-		return -1;
-	preflight_ask_moves(asked, &f->r.reorg, &f->r.fleet, m);
-	preflight_wait(asked, &f->s);
-	rc = failover_plan(&f->plan, &f->r, f->proofs, m, work_probes(asked),
-	    err);
-	work_close(asked);
-	return rc != 0 ? rc : wiring_permits(&f->s.conf, &f->plan, true, err);
-}
-
-static int
-confirm(struct failover *f)
-{
-	const char *word = f->args.words[1];
-	int rc;
-
-	if (f->args.how.yes || f->args.how.dry_run || f->plan.n == 0)
-		return 0;
-	rc = verb_act_check_asked("failover");
-	if (rc != 0)
-		return rc;
-	fprintf(stderr, "Type %s to fail it over: ", word);
-	rc = verb_act_read_word(word);
-	session_refresh(&f->s);
+	session_await(f->s, NEED_DEFS);
+	known_recall_hosts(f->s);
+	if (verb_plan_read(&f->planning, call, f->s->model, &err) != 0)
+		return verb_fail(&err);
+	for (size_t i = 0; i < r->want.nhosts; i++)
+		known_tell(f->s, r->fleet.hosts[r->want.hosts[i]].id);
+	preflight_solve(r, f->s);
+	rc = verb_plan_steps(f);
+	if (rc == 0 &&
+	    wiring_permits(&f->s->conf, &f->order.plan, true, &err) != 0)
+		rc = verb_fail(&err);
 	return rc;
 }
 
 /* Names the VMs that were to start and do not run. */
 static int
-report(const struct failover *f)
+report(const struct verb_plan *f)
 {
 	const struct uuid any = { { 0 } };
-	int rc = reorg_cost_misses(&f->r.reorg.cost) ? ERR_FAILED : 0;
+	int rc = reorg_cost_misses(&f->planning.r.reorg.cost) ? ERR_FAILED : 0;
 
-	for (size_t i = 0; !f->args.how.dry_run && i < f->plan.n; i++) {
-		const struct request *r = &f->plan.steps[i].req;
+	for (size_t i = 0; !f->planning.dry && i < f->order.plan.n; i++) {
+		const struct request *r = &f->order.plan.steps[i].req;
 		const struct vm *vm;
 
 		if (r->op != REQ_START)
 			continue;
-		vm = model_vm_alike(f->s.model, r->cluster, &any, r->name);
+		vm = model_vm_alike(f->s->model, r->cluster, &any, r->name);
 		if (vm == NULL || !vm_runs(vm) ||
-		    model_vm_stale(f->s.model, vm)) {
+		    model_vm_stale(f->s->model, vm)) {
 			fprintf(stderr, "xendeck: %s is not running\n",
 			    r->name);
 			rc = ERR_FAILED;
@@ -113,33 +51,26 @@ report(const struct failover *f)
 }
 
 static int
-apply(struct failover *f, bool keep)
+apply(struct verb_plan *f)
 {
-	const struct verb_plan_how *how = &f->args.how;
+	const struct plan *p = &f->order.plan;
 	int rc, missing;
 
-	if (!how->json)
-		verb_plan_tell(&(struct verb_plan_how){ .verb = how->verb },
-		    &f->r, &f->s);
-	for (size_t i = 0; i < f->s.conf.nhosts; i++)
-		if (f->proofs[i] != PROOF_NEEDLESS)
-			fprintf(how->json ? stderr : stdout, "Fence %s: %s.\n",
-			    f->s.conf.hosts[i].name,
-			    failover_proof_text(f->proofs[i]));
-	rc = confirm(f);
-	if (rc != 0)
+	if (!f->json)
+		verb_plan_tell(f);
+	for (size_t i = 0; i < p->n && p->steps[i].req.op == REQ_FENCE; i++)
+		fprintf(f->json ? stderr : stdout, "Fence %s: %s.\n",
+		    f->s->conf.hosts[p->steps[i].req.host].name,
+		    p->steps[i].why);
+	if ((rc = verb_plan_ask(f)) != 0)
 		return rc;
-	if (how->json) {
+	if (f->json) {
 		printf("{ \"plan\": ");
-		verb_plan_tell(how, &f->r, &f->s);
-		printf(", ");
-		rc = verb_act_json(&f->s, &f->plan, keep, how->dry_run);
-		printf(" }\n");
-	} else if (how->dry_run) {
-		verb_act_print_steps(stdout, &f->plan, &f->s);
-	} else if (f->plan.n > 0) {
-		rc = verb_act_carry_out(&f->s, &f->plan, keep, 0, NULL);
+		verb_plan_tell(f);
 	}
+	rc = verb_plan_apply(f);
+	if (f->json)
+		printf(" }\n");
 	missing = report(f);
 	return rc != 0 ? rc : missing;
 }
@@ -147,26 +78,17 @@ apply(struct failover *f, bool keep)
 static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
-	struct failover f = { .proofs = NULL };
-	struct goal goal = { .names = NULL };
-	struct err err = { 0 };
-	int rc;
+	struct verb_plan f;
+	struct session s;
+	int rc = verb_session(ctx, &s, !verb_call_flag(call, "--dry-run"));
 
-	if (verb_plan_read(&f.args, call, &err) != 0 ||
-	    goal_parse(&goal, f.args.words, f.args.nwords, &err) != 0)
-		rc = verb_usage(&verb_failover, "%s", err.msg);
-	else
-		rc = verb_session(ctx, &f.s, !f.args.how.dry_run);
-	if (rc == 0) {
-		rc = make_plan(&f, &goal, &err) == 0 ? apply(&f, !ctx->demo) :
-						       verb_fail(&err);
-		session_close(&f.s);
-	}
-	plan_free(&f.plan);
-	x_free(f.proofs);
-	replan_free(&f.r);
-	goal_free(&goal);
-	verb_plan_args_free(&f.args);
+	if (rc != 0)
+		return rc;
+	verb_plan_init(&f, ctx, call, &s);
+	if ((rc = make_plan(&f, call)) == 0)
+		rc = apply(&f);
+	verb_plan_free(&f);
+	session_close(&s);
 	return rc;
 }
 
@@ -181,5 +103,5 @@ const struct verb verb_failover = {
 		    "failover adler --confirm-down adler",
 	.run = run,
 	.subjects = FOR_HOST,
-	.open = command_failover,
+	.goal = verb_plan_read,
 };

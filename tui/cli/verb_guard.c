@@ -4,17 +4,15 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "core/actions/restart.h"
 #include "core/base/cksum.h"
 #include "core/base/mem.h"
 #include "core/ha/guard.h"
 #include "core/safety/safety.h"
-#include "core/storage/backup.h"
-#include "core/storage/leftovers.h"
-#include "core/storage/replicator.h"
 #include "tui/cli/verb.h"
+#include "tui/session/foresight.h"
+#include "tui/session/guarding.h"
 #include "tui/session/monitoring.h"
-#include "tui/session/preflight.h"
+#include "tui/session/settings.h"
 #include "tui/session/work.h"
 #include "tui/term/jsonout.h"
 #include "tui/term/service.h"
@@ -23,7 +21,6 @@
 #include "tui/wall/wall_journal.h"
 
 struct guarded {
-	struct guard *guard; /* NULL: the cluster is only monitored */
 	uint32_t cluster;
 	int lock;
 	char state[NOTICE_TEXT]; /* as last logged */
@@ -33,6 +30,7 @@ struct settings {
 	const struct verb_ctx *ctx;
 	const char *only; /* this cluster; or NULL */
 	bool monitor_only;
+	bool reloaded; /* read_only is then no error: it only monitors */
 };
 
 struct daemon {
@@ -43,14 +41,12 @@ struct daemon {
 	struct alarms *alarms;
 	struct guarded *v;
 	size_t n;
-	uint64_t backups; /* their job */
-	struct mono backups_due;
-	bool listing; /* the storage, for them */
-	struct mono replicas_due;
-	bool listing_replicas;
-	bool reload;      /* SIGHUP came: no new round of replication starts */
-	uint64_t logged;  /* of the model's log */
-	uint64_t alarmed; /* the last alarm that was logged */
+	struct guarding guarding;
+	bool outdated; /* only a reload takes all of the configuration over */
+	struct mono reload_by; /* even if a VM still waits for its restart */
+	struct foresight foresight; /* for the metrics */
+	uint64_t logged;            /* of the model's log */
+	uint64_t alarmed;           /* the last alarm that was logged */
 };
 
 static void
@@ -98,184 +94,11 @@ log_news(struct daemon *d)
 	}
 }
 
-static uint64_t
-apply(void *arg, const struct plan *p)
-{
-	const struct daemon *d = arg;
-
-	log_line("begin", p->title);
-	for (size_t i = 0; i < p->n; i++) {
-		const struct request *r = &p->steps[i].req;
-
-		if (r->op == REQ_FENCE && strcmp(r->arg, "off") == 0)
-			log_line("fencing",
-			    model_host(d->s.model, r->host)->name);
-	}
-	return work_add(d->work, p);
-}
-
-static void
-ask(void *arg, uint32_t host, const char *lines)
-{
-	work_probe(((struct daemon *)arg)->work, host, lines);
-}
-
-static void
-ask_power(void *arg, uint32_t host)
-{
-	work_probe_power(((struct daemon *)arg)->work, host);
-}
-
-static void
-ask_moves(void *arg, const struct replan *r)
-{
-	const struct daemon *d = arg;
-
-	preflight_ask_moves(d->work, &r->reorg, &r->fleet, d->s.model);
-}
-
-static void
-notice(void *arg, const struct notice *n)
-{
-	const struct daemon *d = arg;
-	const struct notice *was =
-	    notice_find(d->s.model, n->kind, n->cluster, n->name);
-
-	if ((n->kind == NOTICE_TROUBLE || n->kind == NOTICE_LEFT_DOWN) &&
-	    n->until_ms != 0 &&
-	    (was == NULL || strcmp(was->text, n->text) != 0))
-		log_line("alarm", n->text);
-	if (n->kind == NOTICE_STOPPED && n->until_ms != 0 &&
-	    notice_find(d->s.model, NOTICE_UNEXPLAINED, n->cluster, n->name) ==
-		NULL)
-		log_line(n->name, "stopped on purpose, so it stays down");
-	work_notice(d->work, n);
-}
-
 static void
 take_alarm(void *arg, const struct alarm_record *r)
 {
 	alarms_heard(((struct daemon *)arg)->alarms, r, loop_now(),
 	    loop_wall_ms());
-}
-
-static struct guard *
-guard_of(const struct daemon *d, uint32_t cluster)
-{
-	for (size_t i = 0; i < d->n; i++)
-		if (d->v[i].cluster == cluster)
-			return d->v[i].guard;
-	return NULL;
-}
-
-static int
-act(void *arg, enum reaction_type type, const struct alarm *x, struct err *err)
-{
-	struct daemon *d = arg;
-	const struct vm *vm = model_vm(d->s.model, x->vm);
-	struct plan p;
-	int rc;
-
-	if (type == REACT_BALANCE)
-		return guard_balance(guard_of(d, x->cluster)) ?
-		    0 :
-		    err_set(err, ERR_REFUSED,
-			"the cluster is busy, or a host is unreachable");
-	if (vm == NULL)
-		return err_set(err, ERR_FAILED, "the alarm is not about a VM");
-	plan_init(&p);
-	rc = restart_plan(&p, vm, d->s.model, err);
-	if (rc == 0)
-		apply(d, &p);
-	plan_free(&p);
-	return rc;
-}
-
-static bool
-wants_backup(const struct daemon *d, const struct vm *vm)
-{
-	return guard_of(d, vm->cluster) != NULL &&
-	    backup_is_due(vm, d->s.model) &&
-	    notice_find(d->s.model, NOTICE_HOLD, vm->cluster, "") == NULL;
-}
-
-/* Once a minute: lists the storage if a backup is due, then plans all that are.
- */
-static void
-schedule_backups(struct daemon *d)
-{
-	enum { EVERY_MS = 60000 };
-	const struct job *job = jobs_find(work_jobs(d->work), d->backups);
-	const struct model *m = d->s.model;
-	bool listed = d->listing && inventory_of(m)->known, any = false;
-	struct err err;
-	struct plan p;
-
-	if ((job != NULL && !job_over(job)) || work_probing(d->work) > 0 ||
-	    (!d->listing && !mono_reached(d->backups_due, loop_now())))
-		return;
-	d->backups_due = mono_add_ms(loop_now(), EVERY_MS);
-	plan_init(&p);
-	p.title = x_strdup("scheduled backups");
-	p.seed = (uint64_t)loop_wall_ms() ^ (uint64_t)loop_now().ns;
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
-		if (!wants_backup(d, vm))
-			continue;
-		any = true;
-		if (listed && backup_plan_scheduled(&p, vm, m, &err) != 0)
-			work_notice(d->work,
-			    &(struct notice){ NOTICE_BACKUP_TRIED, vm->cluster,
-				vm->name, err.msg,
-				loop_wall_ms() + NOTICE_LASTING_MS });
-	}
-	leftovers_add(&p, m);
-	d->listing = any && !d->listing;
-	if (d->listing)
-		work_inventory(d->work,
-		    &(struct inventory_want){ .parts = WANT_POOLS });
-	else if (p.n > 0)
-		d->backups = apply(d, &p);
-	plan_free(&p);
-}
-
-static struct guard_io
-io_of(struct daemon *d)
-{
-	return (struct guard_io){ d->s.model, work_jobs(d->work),
-		work_probes(d->work), d->alarms, apply, ask, ask_power,
-		ask_moves, notice, d };
-}
-
-/* As for backups: the storage is listed first. */
-static void
-schedule_replicas(struct daemon *d)
-{
-	enum { EVERY_MS = 2000, UNLISTED_MS = 30000 };
-	const struct guard_io io = io_of(d);
-	bool listed = d->listing_replicas;
-
-	if (d->reload || work_probing(d->work) > 0 ||
-	    !mono_reached(d->replicas_due, loop_now()))
-		return;
-	d->listing_replicas = false;
-	if (listed && !inventory_of(io.model)->known) {
-		log_line("warning", "cannot list the storage for replication");
-		d->replicas_due = mono_add_ms(loop_now(), UNLISTED_MS);
-		return;
-	}
-	for (const struct guarded *g = d->v; g < d->v + d->n; g++)
-		if (g->guard != NULL && listed)
-			replicator_run(&io, g->cluster);
-		else if (g->guard != NULL)
-			d->listing_replicas |=
-			    replicator_is_due(&io, g->cluster);
-	if (d->listing_replicas)
-		work_inventory(d->work,
-		    &(struct inventory_want){ .parts = WANT_POOLS });
-	else
-		d->replicas_due = mono_add_ms(loop_now(), EVERY_MS);
 }
 
 /* The name's checksum keeps any cluster name out of the path. */
@@ -308,7 +131,7 @@ static int
 open_guards(struct daemon *d, const struct settings *o, struct err *err)
 {
 	const struct conf *conf = &d->s.conf;
-	bool useful = o->monitor_only;
+	bool useful = o->monitor_only || o->reloaded;
 
 	d->v = x_calloc(conf->nclusters, sizeof *d->v);
 	for (uint32_t i = 0; i < conf->nclusters; i++) {
@@ -316,16 +139,14 @@ open_guards(struct daemon *d, const struct settings *o, struct err *err)
 
 		if (!conf_about(conf, o->only, i))
 			continue;
-		*g = (struct guarded){ NULL, i, -1, "" };
+		*g = (struct guarded){ i, -1, "" };
 		if (!o->ctx->demo && (g->lock = lock_cluster(conf, i, err)) < 0)
 			return -1;
 		d->n++;
 		if (d->work != NULL && !conf->clusters[i].read_only) {
-			const struct guard_io io = io_of(d);
-
-			g->guard = guard_new(i, &io);
+			guarding_add(&d->guarding, i);
+			useful = true;
 		}
-		useful |= g->guard != NULL;
 	}
 	return useful ?
 	    0 :
@@ -339,7 +160,9 @@ open_daemon(struct daemon *d, const struct settings *o, struct err *err)
 {
 	d->alarms = alarms_new(&d->s.conf);
 	d->monitoring = (struct monitoring){ &d->s, d->alarms, o->only,
-		log_line, o->monitor_only ? NULL : act, .arg = d };
+		log_line, o->monitor_only ? NULL : guarding_act,
+		.arg = &d->guarding };
+	foresight_open(&d->foresight, &d->s.wiring, d->s.model);
 	monitoring_open(&d->monitoring);
 	wall_journal_init(&d->onlooker, d->s.model, d->alarms, NULL);
 	if (!o->ctx->demo &&
@@ -355,6 +178,8 @@ open_daemon(struct daemon *d, const struct settings *o, struct err *err)
 
 		wiring_onlook(&d->s.wiring, &ears);
 	}
+	d->guarding =
+	    (struct guarding){ &d->s, d->work, d->alarms, .log = log_line };
 	return open_guards(d, o, err);
 }
 
@@ -364,16 +189,11 @@ close_daemon(struct daemon *d)
 	enum { ACTIONS_MS = 10000 };
 
 	monitoring_close(&d->monitoring, ACTIONS_MS);
-	for (size_t i = 0; i < d->n; i++) {
-		if (d->v[i].guard != NULL) {
-			work_notice(d->work,
-			    &(struct notice){
-				NOTICE_GUARD, d->v[i].cluster, "", "", 0 });
-			guard_free(d->v[i].guard);
-		}
+	guarding_close(&d->guarding);
+	foresight_close(&d->foresight);
+	for (size_t i = 0; i < d->n; i++)
 		if (d->v[i].lock >= 0)
 			close(d->v[i].lock);
-	}
 	x_free(d->v);
 	wall_journal_free(&d->onlooker);
 	work_close(d->work);
@@ -392,12 +212,39 @@ read_conf(const struct settings *o, struct conf *conf)
 	if (rc == 0 && only != NULL &&
 	    conf_find_cluster(conf, only) == CONF_NO_CLUSTER)
 		rc = verb_usage(&verb_guard, "no cluster is called '%s'", only);
-	if (rc == 0 && conf->read_only && !o->monitor_only &&
+	if (rc == 0 && conf->read_only && !o->monitor_only && !o->reloaded &&
 	    safety_writable(conf, 0, &err) != 0)
 		rc = verb_fail(&err);
 	if (rc != 0)
 		conf_free(conf);
 	return rc;
+}
+
+/* What guard knows of a fence device does not hold for a new one. */
+static void
+follow_settings(struct daemon *d)
+{
+	enum { RECOVERY_MS = 300000 };
+	struct err why;
+
+	switch (settings_follow(&d->s, false, &why)) {
+	case SETTINGS_SAME: break;
+	case SETTINGS_TAKEN:
+		log_line("info", "the changed configuration is in effect");
+		guarding_renewed(&d->guarding);
+		break;
+	case SETTINGS_RESTART:
+		log_line("info",
+		    "the configuration has changed; reloading it once no job "
+		    "runs");
+		guarding_renewed(&d->guarding);
+		d->reload_by = mono_add_ms(loop_now(), RECOVERY_MS);
+		d->outdated = true;
+		break;
+	case SETTINGS_INVALID:
+		log_line("warning: keeping the old configuration", why.msg);
+		break;
+	}
 }
 
 static void
@@ -415,16 +262,21 @@ turn(struct daemon *d)
 			    (struct span){ "ack", .subject = r.what },
 			    r.until_ms);
 	wall_journal_turn(&d->onlooker, loop_now());
-	for (size_t i = 0; i < d->n; i++)
-		if (d->v[i].guard != NULL)
-			guard_turn(d->v[i].guard, work_probing(d->work) > 0);
-	if (d->work != NULL && session_knows(&d->s, NEED_DEFS)) {
-		schedule_backups(d);
-		schedule_replicas(d);
-	}
+	follow_settings(d);
+	guarding_turn(&d->guarding, true);
+	if (d->s.conf.metrics_file != NULL)
+		foresight_turn(&d->foresight, loop_now(), &next);
 	log_news(d);
 	monitoring_turn(&d->monitoring);
 	service_notify("WATCHDOG=1");
+}
+
+static bool
+wants_reload(const struct daemon *d)
+{
+	return d->outdated &&
+	    (!guarding_owes_start(&d->guarding) ||
+		mono_reached(d->reload_by, loop_now()));
 }
 
 /* Returns the signal that ended it. SIGHUP waits until no job runs. */
@@ -433,15 +285,19 @@ serve(struct daemon *d, struct signals *signals)
 {
 	struct mono due = mono_add_ms(loop_now(), GUARD_TURN_MS);
 
+	d->guarding.ending_ms = 0;
+	d->outdated = false;
 	service_notify("READY=1");
 	for (;;) {
 		int end = signals_took_end(signals);
 		struct mono next;
 
-		d->reload |= end == SIGHUP;
+		if (d->guarding.ending_ms == 0 &&
+		    (end == SIGHUP || wants_reload(d)))
+			d->guarding.ending_ms = loop_wall_ms();
 		if (end != 0 && end != SIGHUP)
 			return end;
-		if (d->reload &&
+		if (d->guarding.ending_ms != 0 &&
 		    (d->work == NULL || jobs_running(work_jobs(d->work)) == 0))
 			return SIGHUP;
 		if (mono_reached(due, loop_now())) {
@@ -457,15 +313,20 @@ serve(struct daemon *d, struct signals *signals)
 
 /* Takes conf over, and fills it again for a reload. */
 static int
-run_with(const struct settings *o, struct conf *conf, struct signals *signals)
+run_with(struct settings *o, struct conf *conf, struct signals *signals)
 {
 	struct daemon d = { .work = NULL };
+	struct settings now = *o;
 	struct err err = { 0 };
 	int rc = 0;
 
+	if (conf->read_only && !o->monitor_only)
+		log_line("warning", "read_only is set, so guard only monitors");
+	now.monitor_only |= conf->read_only;
+	o->reloaded = true;
 	session_open(&d.s, conf);
 	conf_init(conf);
-	if (open_daemon(&d, o, &err) != 0)
+	if (open_daemon(&d, &now, &err) != 0)
 		rc = verb_fail(&err);
 	wiring_add(&d.s.wiring, &signals->base);
 	while (rc == 0 && serve(&d, signals) == SIGHUP &&
@@ -481,7 +342,7 @@ static int
 run_guard(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	struct settings o = { ctx, verb_call_option(call, "--cluster"),
-		verb_call_flag(call, "--monitor-only") };
+		.monitor_only = verb_call_flag(call, "--monitor-only") };
 	struct err err = { 0 };
 	struct signals signals;
 	struct conf conf;

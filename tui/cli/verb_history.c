@@ -6,20 +6,16 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/base/units.h"
+#include "tui/commands/history_query.h"
 #include "tui/console/app_cmd.h"
 #include "tui/term/jsonout.h"
 #include "tui/term/loop.h"
 #include "tui/views/report.h"
 #include "tui/cli/verb.h"
-#include "tui/term/when.h"
 #include "tui/session/wiring.h"
-
-enum { COUNT = 50, COUNT_MAX = 1000 };
 
 struct args {
 	struct ledger_filter filter;
-	char key[80]; /* filter.key */
 	bool json;
 };
 
@@ -79,53 +75,6 @@ put_json(const struct ledger_job *l)
 	printf(" ] }\n");
 }
 
-/* --- The command line -------------------------------------------------------- */
-
-static int
-take_since(struct args *a, const char *text)
-{
-	const struct when_span span = { .last = loop_wall_ms(),
-		.at = loop_wall_ms() };
-	char why[200], day[64];
-	int64_t ago;
-
-	if (units_parse_ms(&ago, text) == 0) {
-		a->filter.since_ms = span.at - ago;
-		return 0;
-	}
-	/* A date alone is its first minute. */
-	snprintf(day, sizeof day, "%.32s 00:00", text);
-	if (when_parse(&span, text, &a->filter.since_ms, why,
-		sizeof why) != 0 && when_parse(&span, day,
-		&a->filter.since_ms, why, sizeof why) != 0)
-		return verb_usage(&verb_history, "--since: '%.64s' is not a "
-		    "time such as 2h (ago), 14:05, 2026-11-20 or 2026-11-20 "
-		    "14:05",
-		    text);
-	return 0;
-}
-
-static int
-parse(struct args *a, const struct verb_call *call)
-{
-	const char *since = verb_call_option(call, "--since");
-	const char *key = verb_call_option(call, "--job");
-	struct err err = { 0 };
-	int count = COUNT;
-
-	*a = (struct args){ .json = verb_call_flag(call, "--json") };
-	if (verb_call_number(&count, call, "-n", COUNT_MAX, &err) != 0)
-		return verb_usage(call->verb, "%s", err.msg);
-	a->filter.limit = (uint32_t)count;
-	a->filter.rounds = verb_call_flag(call, "--rounds");
-	a->filter.word = call->args.n > 0 ? call->args.v[0] : NULL;
-	if (key != NULL) {
-		snprintf(a->key, sizeof a->key, "%s", key);
-		a->filter.key = a->key;
-	}
-	return since != NULL ? take_since(a, since) : 0;
-}
-
 /* --- The verb ---------------------------------------------------------------- */
 
 static int
@@ -141,7 +90,8 @@ none(const struct args *a)
 	}
 	if (!a->json)
 		fprintf(stderr, "xendeck: the journal has no job%s\n",
-		    a->filter.word != NULL || a->filter.since_ms != 0 ?
+		    a->filter.word != NULL || a->filter.since_ms != 0 ||
+		    a->filter.by != NULL ?
 		    " that matches" : " yet");
 	return 0;
 }
@@ -188,13 +138,13 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	struct ledger_job *v = NULL;
 	struct conf conf;
-	struct args a;
+	struct args a = { .json = verb_call_flag(call, "--json") };
 	struct err err;
 	size_t n = 0;
-	int rc = parse(&a, call);
+	int rc;
 
-	if (rc != 0)
-		return rc;
+	if (history_query(&a.filter, call, loop_wall_ms(), &err) != 0)
+		return verb_usage(call->verb, "%s", err.msg);
 	conf_init(&conf);
 	/* Where the journal is, is all that matters of the configuration. */
 	rc = ctx->demo ? verb_conf(ctx, &conf) : verb_conf_console(ctx, &conf);
@@ -217,12 +167,15 @@ const struct verb verb_history = {
 	.args = "[VM|HOST]",
 	.options = OPTIONS({ "-n", NULL, "COUNT", "at most so many jobs (50)" },
 	    { "--since", NULL, "TIME", "such as 2h (ago), 14:05 or 2026-11-20" },
+	    { "--day", NULL, "DAY", "only today, yesterday or such as 2026-11-20" },
+	    { "--by", NULL, "OPERATOR", "only the jobs of this user" },
 	    { "--job", NULL, "KEY", "one job, with its steps" },
 	    { "--rounds", NULL, NULL, "also guard's successful replication" },
 	    OPTION_JSON, OPTION_FORMAT),
 	.help = "list past actions, their operators and results",
 	.examples = "history web1\n"
-	    "history --since 7d -n 50",
+	    "history --since 7d -n 50\n"
+	    "history --day yesterday --by alice",
 	.run = run,
 	.subjects = FOR_CLUSTER | FOR_HOST | FOR_VM,
 	.key = "history",

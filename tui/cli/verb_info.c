@@ -1,6 +1,7 @@
 /* info: all that is known of one host or VM. */
 #include <stdio.h>
 
+#include "core/planner/prospect.h"
 #include "tui/console/command.h"
 #include "tui/console/command_view.h"
 #include "tui/session/known.h"
@@ -22,6 +23,10 @@ info_session(struct session *s, const struct verb_call *call)
 	if (session_gather(s, 0) != 0)
 		return ERR_USAGE;
 	known_recall_hosts(s);
+	if (s->reel == NULL && target_count(s->model, name, hint, sizeof hint) > 0) {
+		verb_read_inventory(s, (struct inventory_want){ .parts = WANT_POOLS });
+		prospects_note_now(s->model);
+	}
 	buf_init(&out, REPORT_MAX);
 	found = report_info(json ? NULL : &out, s->model, name);
 	verb_print(&out);

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
+#include "core/planner/prospect.h"
 #include "core/query/query.h"
 #include "core/base/units.h"
 #include "tui/console/command_complete.h"
@@ -219,18 +220,16 @@ list_text(const struct session *s, const struct args *a)
 static int
 parse_args(struct args *a, const struct verb_call *call)
 {
-	const char *first = call->args.n > 0 ? call->args.v[0] : "";
 	struct err err = { 0 };
-	bool kind;
 
 	*a = (struct args){ .format = call->format,
 		.json = verb_call_flag(call, "--json") };
 	/* Scripts rely on the released columns, the last one too. */
 	a->wide = verb_call_flag(call, "--wide") || isatty(STDOUT_FILENO);
-	if (verb_call_time(&a->timeout_ms, call, "--timeout", &err) != 0)
+	if (verb_call_time(&a->timeout_ms, call, "--timeout", &err) != 0 ||
+	    report_list_read(&a->hosts, a->text, call, &err) != 0)
 		return verb_usage(call->verb, "%s", err.msg);
-	kind = report_kind(first, strlen(first), &a->hosts);
-	return verb_query_words(a->text, call, kind ? 1 : 0);
+	return 0;
 }
 
 int
@@ -252,6 +251,8 @@ list_session(struct session *s, const struct verb_call *call)
 		query_free(a.query);
 		return rc;
 	}
+	if (strstr(a.text, "unp") != NULL) /* is:unprotected needs free memory */
+		prospects_note_now(s->model);
 	if (a.json) {
 		rc = list_json(s, &a);
 	} else {

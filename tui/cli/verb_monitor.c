@@ -193,12 +193,6 @@ run_notify(const struct verb_ctx *ctx, const struct verb_call *call)
 	return session_verb(ctx, call, notify);
 }
 
-static void
-offer_test(struct app *a)
-{
-	app_command_line(a, "notify --test");
-}
-
 const struct verb verb_availability = {
 	.name = "availability",
 	.args = "[VM|HOST|CHECK]",
@@ -245,5 +239,4 @@ const struct verb verb_notify = {
 	.subjects = FOR_CLUSTER,
 	.rare = true,
 	.spawn = SPAWN_OUTPUT,
-	.choose = offer_test,
 };

@@ -9,7 +9,6 @@
 #include "core/base/quote.h"
 #include "core/model/stray.h"
 #include "tui/console/command_complete.h"
-#include "tui/console/command_plan.h"
 #include "tui/session/known.h"
 #include "tui/session/preflight.h"
 #include "tui/session/target.h"
@@ -35,20 +34,20 @@ tell_left(const struct replan *r)
 
 /* VMs that are left are no success, though all that could be done was. */
 static int
-tell_and_do(const struct verb_plan_args *a, const struct replan *r, struct session *s,
-    bool only_tell)
+tell_and_do(struct verb_plan *v)
 {
-	bool wrapped = a->how.json && !only_tell;
+	const struct replan *r = &v->planning.r;
+	bool acts = v->verb != &verb_plan;
 	int rc;
 
-	if (wrapped)
+	if (v->json && acts)
 		printf("{ \"plan\": ");
-	rc = verb_plan_tell(&a->how, r, s);
-	if (rc == 0 && !only_tell)
-		rc = verb_plan_carry_out(&a->how, r, s);
-	if (wrapped)
+	rc = acts ? verb_plan_present(v) : verb_plan_tell(v);
+	if (rc == 0 && acts)
+		rc = verb_plan_carry_out(v);
+	if (v->json && acts)
 		printf(" }\n");
-	if (a->how.dry_run && !a->how.json && r->reorg.n > 0)
+	if (v->planning.dry && !v->json && r->reorg.n > 0)
 		tell_left(r);
 	return rc == 0 && reorg_cost_misses(&r->reorg.cost) ? ERR_FAILED : rc;
 }
@@ -71,7 +70,7 @@ tell_known(const struct replan *r, const struct session *s)
 /* No verb fails a host over at once: somebody swears that it is dead, to a plan that he
  * has seen. */
 static void
-tell_apply(const struct verb_plan_args *a, const struct replan *r)
+tell_apply(const struct verb_plan *a, const struct replan *r)
 {
 	const struct goal *g = &r->goal;
 	const char **words = x_calloc(2 * g->n + 4, sizeof *words);
@@ -81,7 +80,7 @@ tell_apply(const struct verb_plan_args *a, const struct replan *r)
 
 	words[n++] = "xendeck";
 	words[n++] = "apply";
-	words[n++] = a->how.out != NULL ? a->how.out : "FILE";
+	words[n++] = a->out != NULL ? a->out : "FILE";
 	for (size_t i = 0; i < g->n; i++) {
 		words[n++] = "--confirm-down";
 		words[n++] = g->names[i];
@@ -90,21 +89,10 @@ tell_apply(const struct verb_plan_args *a, const struct replan *r)
 	quote_argv(&line, words);
 	goal_names(names, sizeof names, g);
 	fprintf(stderr, "xendeck: nothing was done; if %s %s down%s: %s\n", names,
-	    g->n == 1 ? "is" : "are", a->how.out != NULL ? "" :
+	    g->n == 1 ? "is" : "are", a->out != NULL ? "" :
 	    ", add -o FILE, then", line.p);
 	buf_free(&line);
 	x_free(words);
-}
-
-static bool
-is_about_dead(const struct replan *r, const struct model *m)
-{
-	bool dead = r->goal.kind == REORG_DOWN && r->supposed.n == 0;
-
-	for (size_t i = 0; dead && i < r->want.nhosts; i++)
-		dead = model_host(m, r->fleet.hosts[r->want.hosts[i]].id)
-		    ->health != HOST_LIVE;
-	return dead;
 }
 
 static void
@@ -120,63 +108,76 @@ tell_stray(const struct session *s, uint32_t cluster)
 }
 
 static int
-reach_goal(const struct verb_plan_args *a, struct session *s, bool only_tell)
+reach_goal(struct verb_plan *v, const struct verb_call *call)
 {
-	struct replan r = { .with_disks = a->how.with_disks };
-	struct goal g;
+	struct replan *r = &v->planning.r;
+	struct session *s = v->s;
 	struct err err = { 0 };
-	int rc = 0;
+	int rc;
 
-	if (goal_parse(&g, a->words, a->nwords, &err) != 0) {
-		goal_free(&g);
-		return verb_usage(a->how.verb, "%s", err.msg);
-	}
-	s->brief &= g.kind != REORG_BALANCE;
-	session_await(s, NEED_DEFS);
-	if (g.kind == REORG_BALANCE) /* CPU load takes a second poll */
-		session_gather(s, 0);
-	known_recall_hosts(s);
-	for (size_t i = 0; rc == 0 && i < a->nifs; i++)
-		rc = supposed_add(&r.supposed, FLEET_NONE, a->ifs[i], &err);
-	if (rc != 0 || verb_plan_leave_out(&r, a, s->model, &err) != 0 ||
-	    replan_begin(&r, &g, a->cluster, s->model, &err) != 0) {
+	if (verb_plan_read(&v->planning, call, s->model, &err) != 0) {
 		rc = verb_fail(&err);
-		if (rc == ERR_UNREACHABLE && !a->how.demo)
-			tell_known(&r, s);
+		if (rc == ERR_UNREACHABLE && !v->demo)
+			tell_known(r, s);
 		/* One that does not answer may have the VM. */
-		if (rc == ERR_FAILED && session_complain(s) > 0)
-			rc = ERR_UNREACHABLE;
-		replan_free(&r);
-		return rc;
+		return rc == ERR_FAILED && session_complain(s) > 0 ?
+		    ERR_UNREACHABLE : rc;
 	}
-	preflight_solve(&r, s);
-	session_complain_of(s, r.cluster);
-	tell_stray(s, r.cluster);
-	tell_known(&r, s);
-	rc = tell_and_do(a, &r, s, only_tell);
-	if (r.reorg.n > 0 && !a->how.json && is_about_dead(&r, s->model))
-		tell_apply(a, &r);
-	replan_free(&r);
+	preflight_solve(r, s);
+	session_complain_of(s, r->cluster);
+	tell_stray(s, r->cluster);
+	tell_known(r, s);
+	rc = tell_and_do(v);
+	if (r->reorg.n > 0 && !v->json && r->goal.kind == REORG_DOWN &&
+	    r->supposed.n == 0 && planning_live_host(&v->planning, s->model) == NULL)
+		tell_apply(v, r);
 	return rc;
+}
+
+static int
+plan_each_cluster(struct verb_plan *v, const struct verb_call *call)
+{
+	int worst = 0;
+
+	for (size_t i = 0; i < v->s->conf.nclusters && worst != ERR_USAGE; i++) {
+		struct verb_call one = { .verb = call->verb };
+		int rc;
+
+		words_append(&one.args, call->args.v[0]);
+		for (size_t k = 0; k < call->options.n; k++)
+			words_append(&one.options, call->options.v[k]);
+		words_append(&one.options, "--cluster");
+		words_append(&one.options, v->s->conf.clusters[i].name);
+		rc = reach_goal(v, &one);
+		worst = rc > worst ? rc : worst;
+		verb_plan_free(v);
+		verb_call_free(&one);
+	}
+	return worst;
 }
 
 /* A goal that names no host or VM is planned for each cluster. */
 static int
-plan_each(struct verb_plan_args *a, struct session *s)
+plan_goal(struct verb_plan *v, const struct verb_call *call)
 {
-	int worst = 0;
+	struct goal g = { .names = NULL };
+	struct err err = { 0 };
+	int rc = verb_plan_goal(&g, call, &err);
+	bool balances = g.kind == REORG_BALANCE;
 
-	if (a->nwords != 1 || a->cluster != NULL || a->how.out != NULL ||
-	    a->nifs + a->nwithout > 0)
-		return reach_goal(a, s, true);
-	for (size_t i = 0; i < s->conf.nclusters && worst != ERR_USAGE; i++) {
-		int rc;
-
-		a->cluster = s->conf.clusters[i].name;
-		rc = reach_goal(a, s, true);
-		worst = rc > worst ? rc : worst;
-	}
-	return worst;
+	goal_free(&g);
+	if (rc != 0)
+		return verb_usage(v->verb, "%s", err.msg);
+	v->s->brief &= !balances;
+	session_await(v->s, NEED_DEFS);
+	if (balances) /* CPU load takes a second poll */
+		session_gather(v->s, 0);
+	known_recall_hosts(v->s);
+	if (v->verb == &verb_plan && call->args.n == 1 && v->out == NULL &&
+	    !verb_call_flag(call, "--cluster") && !verb_call_flag(call, "--if") &&
+	    !verb_call_flag(call, "--without"))
+		return plan_each_cluster(v, call);
+	return reach_goal(v, call);
 }
 
 /* --- Files ---------------------------------------------------------------------------------- */
@@ -246,17 +247,33 @@ replan_file(struct replan *r, struct planfile *file, const struct session *s,
 	return planfile_plan(&r->reorg, file, &r->fleet, &r->want, err);
 }
 
+/* Nobody confirms by a slip of the finger: each host that is dead is named. */
 static int
-apply(const struct verb_plan_args *a, struct session *s)
+check_confirmed(const struct planning *p, const struct conf *conf)
 {
-	struct replan r = { .with_disks = a->how.with_disks };
+	bool right = p->r.goal.kind == REORG_DOWN;
+
+	for (size_t i = 0; right && i < p->r.goal.n; i++)
+		right = planning_is_confirmed(p, conf_find_host(conf,
+		    p->r.goal.names[i]));
+	for (size_t i = 0; right && i < p->ndown; i++)
+		right = conf->hosts[p->down[i]].cluster == p->r.cluster;
+	return p->ndown == 0 || p->r.reorg.n == 0 || right ? 0 :
+	    verb_usage(&verb_apply, "--confirm-down is for a failover plan and "
+	    "must name each failed host; it may also name other unreachable hosts");
+}
+
+static int
+apply(struct verb_plan *a, const struct verb_call *call)
+{
+	struct session *s = a->s;
 	struct planfile file = { .cluster = NULL };
 	struct err err = { 0 };
 	struct buf text;
 	int rc;
 
 	buf_init(&text, PLANFILE_MAX);
-	rc = read_text(&text, a->words[0]);
+	rc = read_text(&text, call->args.v[0]);
 	if (rc == 0 && planfile_read(&file, text.len > 0 ? text.p : "",
 	    text.len, &err) != 0)
 		rc = verb_fail(&err);
@@ -264,16 +281,17 @@ apply(const struct verb_plan_args *a, struct session *s)
 	if (rc == 0) {
 		session_await(s, NEED_DEFS);
 		known_recall_hosts(s);
-		if (file.goal.kind == REORG_DOWN && !a->how.demo)
+		if (file.goal.kind == REORG_DOWN && !a->demo)
 			recall(&file, s);
-		if (verb_plan_leave_out(&r, a, s->model, &err) != 0 ||
-		    replan_file(&r, &file, s, &err) != 0)
+		if (verb_plan_options(&a->planning, call, s->model, &err) != 0 ||
+		    replan_file(&a->planning.r, &file, s, &err) != 0)
 			rc = verb_fail(&err);
 	}
 	if (rc == 0)
-		rc = tell_and_do(a, &r, s, false);
+		rc = check_confirmed(&a->planning, &s->conf);
+	if (rc == 0)
+		rc = tell_and_do(a);
 	planfile_free(&file);
-	replan_free(&r);
 	return rc;
 }
 
@@ -282,24 +300,17 @@ apply(const struct verb_plan_args *a, struct session *s)
 static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
-	const struct verb *verb = call->verb;
-	struct verb_plan_args a;
+	struct verb_plan v;
 	struct session s;
-	struct err err = { 0 };
-	bool only_tell = verb == &verb_plan;
-	int rc;
+	int rc = verb_session(ctx, &s, call->verb != &verb_plan &&
+	    !verb_call_flag(call, "--dry-run"));
 
-	rc = verb_plan_read(&a, call, &err) == 0 ? 0 :
-	    verb_usage(verb, "%s", err.msg);
-	a.how.demo = ctx->demo;
-	if (rc == 0)
-		rc = verb_session(ctx, &s, !only_tell && !a.how.dry_run);
-	if (rc == 0) {
-		rc = verb == &verb_apply ? apply(&a, &s) :
-		    only_tell ? plan_each(&a, &s) : reach_goal(&a, &s, false);
-		session_close(&s);
-	}
-	verb_plan_args_free(&a);
+	if (rc != 0)
+		return rc;
+	verb_plan_init(&v, ctx, call, &s);
+	rc = call->verb == &verb_apply ? apply(&v, call) : plan_goal(&v, call);
+	verb_plan_free(&v);
+	session_close(&s);
 	return rc;
 }
 
@@ -314,7 +325,7 @@ VERB(plan, "plan", "GOAL [NAME...]",
     .help = "show the steps to a goal, without applying them",
     .details = "The goals are: down HOST, evacuate HOST, return HOST, balance, "
 	"start-all, place VM.",
-    .subjects = FOR_CLUSTER | FOR_HOST, .key = "plan", .open = command_plan,
+    .subjects = FOR_CLUSTER | FOR_HOST, .key = "plan", .goal = verb_plan_read,
     .line_args = "evacuate|return|down HOST, balance, start-all or place VM",
     .complete = command_complete_plan,
     .examples = "plan down adler\nplan balance --cluster berlin -o sunday.plan");
@@ -328,17 +339,17 @@ VERB(evacuate, "evacuate", "HOST...",
     .options = OPTIONS(OPTION_YES, OPTION_COLD, OPTION_DRY_RUN, OPTION_JSON,
 	OPTION_WITHOUT, OPTION_WITH_DISKS),
     .help = "move all VMs off hosts",
-    .subjects = FOR_HOST, .open = command_evacuate,
+    .subjects = FOR_HOST, .goal = verb_plan_read,
     .examples = "evacuate adler --without db1");
 VERB(return, "return", "HOST...",
     .options = OPTIONS(OPTION_YES, OPTION_COLD, OPTION_DRY_RUN, OPTION_JSON,
 	OPTION_WITHOUT, OPTION_WITH_DISKS),
-    .help = "move VMs back to their home hosts",
-    .subjects = FOR_HOST, .open = command_return,
+    .help = "bring back the VMs that left a host, or belong there",
+    .subjects = FOR_HOST, .goal = verb_plan_read,
     .examples = "return adler");
 VERB(balance, "balance", "",
     .options = OPTIONS(OPTION_CLUSTER, OPTION_YES, OPTION_DRY_RUN, OPTION_JSON,
 	OPTION_WITHOUT, OPTION_WITH_DISKS),
     .help = "balance the hosts' load by live migration",
-    .subjects = FOR_CLUSTER, .open = command_balance,
+    .subjects = FOR_CLUSTER, .goal = verb_plan_read,
     .examples = "balance --cluster berlin --dry-run");

@@ -12,10 +12,26 @@
 #include "core/planner/reorg_plan.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
-#include "tui/session/preflight.h"
+#include "tui/session/order_consent.h"
 #include "tui/term/jsonout.h"
 
 enum { TEXT_MAX = 1 << 26 };
+
+void
+verb_plan_init(struct verb_plan *v, const struct verb_ctx *ctx,
+    const struct verb_call *call, struct session *s)
+{
+	*v = (struct verb_plan){ .verb = call->verb, .s = s, .demo = ctx->demo,
+		.json = verb_call_flag(call, "--json"),
+		.out = verb_call_option(call, "-o") };
+}
+
+void
+verb_plan_free(struct verb_plan *v)
+{
+	order_free(&v->order);
+	planning_close(&v->planning);
+}
 
 /* --- Telling ---------------------------------------------------------------------- */
 
@@ -152,68 +168,15 @@ write_file(const struct replan *r, const struct session *s, const char *path)
 }
 
 int
-verb_plan_tell(const struct verb_plan_how *a, const struct replan *r,
-    const struct session *s)
+verb_plan_tell(const struct verb_plan *v)
 {
-	if (a->json)
-		print_json(r, s);
-	else if (!a->dry_run || r->reorg.n == 0)
-		print_text(r, s);
-	return a->out != NULL ? write_file(r, s, a->out) : 0;
-}
-
-/* --- The oath ---------------------------------------------------------------------- */
-
-static bool
-is_sworn(const struct verb_plan_how *a, const char *host)
-{
-	for (size_t i = 0; i < a->nsworn; i++)
-		if (strcmp(a->sworn[i], host) == 0)
-			return true;
-	return false;
-}
-
-/* Nobody swears by a slip of the finger: each host that is dead is named, and so is one
- * that is off for maintenance, since a verb has not seen that it is empty. */
-static int
-read_oath(struct reorg_want *sworn, uint32_t hosts[VERB_PLAN_SWORN],
-    const struct verb_plan_how *a, const struct replan *r)
-{
-	bool right = r->goal.kind == REORG_DOWN;
-
-	*sworn = (struct reorg_want){ .goal = REORG_DOWN, .hosts = hosts,
-		.vm = FLEET_NONE };
-	for (size_t i = 0; right && i < r->goal.n; i++)
-		right = is_sworn(a, r->goal.names[i]);
-	for (size_t i = 0; right && i < a->nsworn; i++) {
-		uint32_t h = fleet_find_host(&r->fleet, a->sworn[i]);
-
-		right = h != FLEET_NONE;
-		hosts[sworn->nhosts++] = h;
-	}
-	return a->nsworn == 0 || right ? 0 : verb_usage(a->verb, "--confirm-down "
-	    "is for a failover plan and must name each failed host; it may "
-	    "also name other unreachable hosts");
-}
-
-/* Where the operator's word is missing. */
-static void
-hint_oath(const struct verb_plan_how *a, const struct replan *r,
-    const struct model *m)
-{
-	if (r->goal.kind != REORG_DOWN ||
-	    !verb_has_option(a->verb, "--confirm-down"))
-		return;
-	for (uint32_t i = 0; i < r->fleet.nhosts; i++) {
-		const struct host *h = model_host(m, r->fleet.hosts[i].id);
-		bool off = host_kept_empty(h) && !reorg_names_host(&r->want, i);
-
-		if (h->health != HOST_LIVE && !is_sworn(a, h->name))
-			fprintf(stderr, "xendeck: if you know that %s is %s, "
-			    "add --confirm-down %s\n",
-			    h->name, off ? "off" : "down",
-			    h->name);
-	}
+	if (v->planning.dry && !v->json)
+		verb_act_print_scripts(&v->order.plan, v->s);
+	if (v->json)
+		print_json(&v->planning.r, v->s);
+	else
+		print_text(&v->planning.r, v->s);
+	return v->out != NULL ? write_file(&v->planning.r, v->s, v->out) : 0;
 }
 
 /* --- Carrying out -------------------------------------------------------------------- */
@@ -244,12 +207,13 @@ put_cut_off(struct buf *out, const struct replan *r, enum move_kind kind,
  * and expects what a plan does as a rule: live migrations. A file says what it
  * does. */
 static int
-check_cold(const struct verb_plan_how *a, const struct replan *r)
+check_cold(const struct verb_plan *a)
 {
+	const struct replan *r = &a->planning.r;
 	struct buf who;
 	int rc = 0;
 
-	if (a->cold || !verb_has_option(a->verb, "--cold"))
+	if (a->planning.cold || !verb_has_option(a->verb, "--cold"))
 		return 0;
 	buf_init(&who, 1024);
 	put_cut_off(&who, r, MOVE_COLD, "started elsewhere");
@@ -263,165 +227,64 @@ check_cold(const struct verb_plan_how *a, const struct replan *r)
 	return rc;
 }
 
-/* Who is not where he is wanted when the plan is done, or stays since there is none. */
-static bool
-find_rest(char *out, size_t size, const struct plan *p, const struct replan *r)
+int
+verb_plan_steps(struct verb_plan *v)
 {
-	const struct reorg none = { .goal = r->goal.kind };
-
-	return reorg_rest(out, size, p->n > 0 ? &r->reorg : &none, &r->fleet,
-	    &r->want);
+	order_reorganise(&v->order, &v->planning);
+	return verb_order_plan(&v->order, v->verb, v->s);
 }
 
-/* How many VMs, or in production the cluster's name. */
-static int
-confirm(const struct verb_plan_how *a, const struct plan *p,
-    const struct replan *r, const struct session *s)
+/* A dry run begins with its long scripts, so that the moves stay in sight. */
+int
+verb_plan_present(struct verb_plan *v)
 {
-	const struct conf_cluster *c = &s->conf.clusters[r->cluster];
-	char word[100], rest[400];
-	bool stay = find_rest(rest, sizeof rest, p, r);
-	int rc;
+	int planned = v->planning.dry ? verb_plan_steps(v) : 0;
+	int rc = verb_plan_tell(v);
 
-	if (p->n == 0 && (a->yes || !stay || !p->mark.empty))
-		return 0;
-	if (a->yes)
-		return check_cold(a, r);
-	rc = verb_act_check_asked(a->verb->name);
 	if (rc != 0)
 		return rc;
-	snprintf(word, sizeof word, "%zu", r->reorg.n);
-	if (c->production)
-		snprintf(word, sizeof word, "%s", c->name);
-	else if (p->n == 0)
-		snprintf(word, sizeof word, "yes");
-	if (p->n == 0) {
-		fprintf(stderr, "%s: type %s to mark it anyway: ", rest,
-		    word);
-		return verb_act_read_word(word);
-	}
-	if (stay)
-		fprintf(stderr, "However, %s.\n", rest);
-	fprintf(stderr, c->production ? "This is a production cluster: type %s "
-	    "to apply these %zu steps: " : "Type %s to apply these %zu "
-	    "steps: ", word, r->reorg.n);
-	return verb_act_read_word(word);
+	return v->planning.dry ? planned : verb_plan_steps(v);
 }
 
-/* What the hosts have to be asked before VMs go to them. */
-static int
-ask_hosts(struct work **asked, const struct replan *r, struct session *s)
+int
+verb_plan_ask(struct verb_plan *v)
 {
-	struct err err = { 0 };
+	const struct plan *p = &v->order.plan;
+	int rc;
 
-	*asked = work_open(s, false, NULL, &err);
-	if (*asked == NULL)
-		return verb_fail(&err);
-	preflight_ask_moves(*asked, &r->reorg, &r->fleet, s->model);
-	preflight_wait(*asked, s);
-	return 0;
-}
-
-/* Not in the middle of the night: which one it is, and the rest of the plan. */
-static void
-hint_without(const struct verb_plan_how *a, uint32_t stuck,
-    const struct model *m, struct err *err)
-{
-	const struct vm *vm = model_vm(m, stuck); /* it may be gone by now */
-	size_t n = strlen(err->msg);
-
-	if (vm != NULL && verb_has_option(a->verb, "--without"))
-		snprintf(err->msg + n, sizeof err->msg - n, "; --without "
-		    "%.100s applies the rest of the plan", vm->name);
-}
-
-static int
-make_steps(struct plan *p, const struct verb_plan_how *a, const struct replan *r,
-    struct session *s)
-{
-	uint32_t hosts[VERB_PLAN_SWORN];
-	struct reorg_want sworn;
-	struct err err = { 0 };
-	struct work *asked;
-	uint32_t stuck;
-	int rc = read_oath(&sworn, hosts, a, r);
-
-	if (rc == 0)
-		rc = ask_hosts(&asked, r, s);
-	if (rc != 0)
+	if (v->planning.dry || (p->n == 0 && !p->mark.set))
+		return 0;
+	if (!v->planning.r.failover &&
+	    (rc = verb_order_admit(&v->order, v->s, v->planning.yes)) != 0)
 		return rc;
-	goal_entitle(p, &r->goal, &r->reorg, &r->fleet, &r->want);
-	rc = reorg_plan(p, &r->reorg, &r->fleet, s->model, work_probes(asked),
-	    a->nsworn > 0 ? &sworn : NULL, &stuck, &err);
-	if (a->dry_run && !a->json) {
-		if (rc == 0)
-			verb_act_print_scripts(p, s);
-		print_text(r, s);
-	}
-	if (rc != 0) {
-		if (r->goal.kind != REORG_DOWN || a->nsworn > 0)
-			hint_without(a, stuck, s->model, &err);
-		rc = verb_fail(&err);
-		hint_oath(a, r, s->model);
-	}
-	work_close(asked);
-	return rc;
-}
-
-int
-verb_plan_steps(struct plan *p, const struct verb_plan_how *a,
-    const struct replan *r, struct session *s)
-{
-	int rc;
-
-	if (r->reorg.n == 0)
+	if (v->planning.yes)
+		return p->n > 0 ? check_cold(v) : 0;
+	if (p->n == 0 && (!p->mark.empty || v->order.planning == NULL ||
+	    order_is_harmless(&v->order, v->s->model)))
 		return 0;
-	rc = make_steps(p, a, r, s);
-	if (rc != 0) {
-		plan_free(p); /* half a plan is none */
-	} else if (a->dry_run && !a->json) {
-		verb_act_print_steps(stdout, p, s);
-	}
-	return rc;
+	return verb_order_confirm(&v->order, v->verb, v->s);
 }
 
 int
-verb_plan_ask(struct plan *p, const struct verb_plan_how *a,
-    const struct replan *r, struct session *s)
+verb_plan_apply(const struct verb_plan *v)
 {
-	int rc;
+	const struct plan *p = &v->order.plan;
 
-	if (p->n == 0 && !p->mark.set)
-		return 0;
-	rc = verb_act_admit(p, s, a->yes);
-	return rc != 0 ? rc : confirm(a, p, r, s);
-}
-
-int
-verb_plan_apply(const struct plan *p, const struct verb_plan_how *a,
-    struct session *s)
-{
-	if (a->json) {
+	if (v->json) {
 		printf(", ");
-		return verb_act_json(s, p, !a->demo, a->dry_run);
+		return verb_act_json(v->s, p, !v->demo, v->planning.dry);
 	}
-	return p->n == 0 || a->dry_run ? 0 :
-	    verb_act_carry_out(s, p, !a->demo, 0, NULL);
+	if (v->planning.dry) {
+		verb_act_print_steps(stdout, p, v->s);
+		return 0;
+	}
+	return verb_act_apply(v->s, p, &(struct verb_act_how){ .keep = !v->demo });
 }
 
 int
-verb_plan_carry_out(const struct verb_plan_how *a, const struct replan *r,
-    struct session *s)
+verb_plan_carry_out(struct verb_plan *v)
 {
-	struct plan p;
-	int rc;
+	int rc = verb_plan_ask(v);
 
-	plan_init(&p);
-	rc = verb_plan_steps(&p, a, r, s);
-	if (rc == 0 && p.n > 0 && !a->dry_run)
-		rc = verb_plan_ask(&p, a, r, s);
-	if (rc == 0)
-		rc = verb_plan_apply(&p, a, s);
-	plan_free(&p);
-	return rc;
+	return rc != 0 ? rc : verb_plan_apply(v);
 }

@@ -19,11 +19,13 @@
 
 const struct verb *const verbs[] = {
 	/* Only in the console. The first, so that its set hides the shell's. */
-	&screen_set, &screen_open, &screen_filter, &screen_save_filter,
+	&screen_set, &screen_open, &screen_filter, &screen_find, &screen_save_filter,
 	&screen_sort, &screen_reconnect, &screen_help, &screen_if, &screen_theme,
 	&screen_keep, &screen_stop_time, &screen_goto, &screen_speed,
 
-	&verb_init, &verb_doctor,
+	&verb_init, &verb_doctor, &verb_settings,
+	&verb_config_cluster, &verb_config_host,
+	&verb_config_get, &verb_config_set, &verb_config_unset,
 	&verb_console,
 	&verb_watch,
 	&verb_list,
@@ -72,7 +74,7 @@ const struct verb *const verbs[] = {
 	&verb_plan,
 	&verb_apply,
 	&verb_failover,
-	&verb_fence,
+	&verb_fence, &verb_fence_add,
 	&verb_guard,
 	&verb_guard_status,
 	&verb_guard_hold,
@@ -90,6 +92,7 @@ const struct verb *const verbs[] = {
 	&verb_volume_list, &verb_volume_create, &verb_volume_resize,
 	&verb_volume_rename, &verb_volume_snapshot, &verb_volume_rollback,
 	&verb_volume_clone, &verb_volume_delete, &verb_volume_repair,
+	&verb_protection, &verb_protect, &verb_unprotect,
 	&verb_backup_create, &verb_backup_list, &verb_backup_restore,
 	&verb_backup_ls, &verb_backup_get,
 	&verb_backup_verify, &verb_backup_test, &verb_backup_prune,
@@ -200,7 +203,10 @@ read_conf(const struct verb_ctx *ctx, struct conf *conf, bool optional)
 	int rc = wiring_load_conf(&from, conf);
 
 	if (rc == 0 && ctx->read_only)
-		conf->read_only = true;
+		conf->read_only = conf->kept_read_only = true;
+	if (ctx->generated)
+		conf->fixed = "there is no configuration file yet; create one "
+		    "with: xendeck init root@HOST";
 	if (rc == 0 && !ctx->demo && wiring_journal_is_remote(conf))
 		fprintf(stderr, "xendeck: warning: the journal is on a network "
 		    "file system, where SQLite can corrupt it; set \"journal\" "
@@ -260,20 +266,14 @@ verb_looks(const struct verb_ctx *ctx, const struct conf *conf,
 	    0 : no_such_theme(conf, o->theme);
 }
 
-/* Words that the shell took apart are one query. */
 int
 verb_query_words(char text[QUERY_TEXT_MAX + 1], const struct verb_call *call,
     size_t first)
 {
-	for (size_t i = first; i < call->args.n; i++) {
-		size_t n = strlen(text), room = QUERY_TEXT_MAX + 1 - n;
+	struct err err;
 
-		if ((size_t)snprintf(text + n, room, "%s%s", n > 0 ? " " : "",
-		    call->args.v[i]) >= room)
-			return verb_usage(call->verb, "the filter is longer than "
-			    "%d bytes", QUERY_TEXT_MAX);
-	}
-	return 0;
+	return verb_call_filter(text, call, first, &err) == 0 ? 0 :
+	    verb_usage(call->verb, "%s", err.msg);
 }
 
 int
@@ -324,6 +324,8 @@ verb_session(const struct verb_ctx *ctx, struct session *s, bool acts)
 	s->brief = acts;
 	s->verbose = ctx->verbose;
 	s->reads_journal = !ctx->demo;
+	if (ctx->demo)
+		wiring_demo_past(s->model);
 	/* The simulator's hosts are as new as it is. Who acts is told of a bad journal
 	 * by not being let. */
 	if (!ctx->demo && wiring_maintenance(&s->conf, s->model, &err) != 0 &&

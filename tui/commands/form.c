@@ -24,7 +24,7 @@ is_flag(const struct form *f, size_t field)
 {
 	const struct verb_option *o = option_of(f, field);
 
-	return o != NULL && o->value == NULL;
+	return o != NULL && o->value == NULL && !form_is_secret(f, field);
 }
 
 static void
@@ -91,10 +91,11 @@ void
 form_enter(struct form *f, size_t field, const char *text)
 {
 	struct form_value *v = &f->values[field];
+	bool trims = !form_is_secret(f, field);
 	size_t n;
 
-	text += strspn(text, " ");
-	for (n = strlen(text); n > 0 && text[n - 1] == ' ';)
+	text += trims ? strspn(text, " ") : 0;
+	for (n = strlen(text); trims && n > 0 && text[n - 1] == ' ';)
 		n--;
 	snprintf(v->text, sizeof v->text, "%.*s", (int)n, text);
 	v->entered = n > 0 || proposes(&f->fields[field]) ||
@@ -119,6 +120,9 @@ form_call(struct verb_call *out, const struct form *f)
 			gap |= !v->given;
 			if (!gap)
 				words_add(&out->args, v->text);
+		} else if (form_is_secret(f, i)) {
+			snprintf(out->password, sizeof out->password, "%s",
+			    v->text);
 		} else if (v->given) {
 			add_option(out, f->fields[i].option,
 			    is_flag(f, i) ? "" : v->text);
@@ -150,6 +154,7 @@ ask(struct field_offer *out, const struct form *f, size_t i,
 	struct verb_call call;
 
 	out->n = 0;
+	out->field = field;
 	field_initial(out, "%s", field->initial != NULL ? field->initial : "");
 	if (is_flag(f, i)) {
 		field_initial(out, "no");

@@ -42,4 +42,10 @@ const char *form_help(const struct form *f, size_t field);
 /* The field whose option is the text's first word; f->n if there is none. */
 size_t form_field_of(const struct form *f, const char *text);
 
+static inline bool
+form_is_secret(const struct form *f, size_t field)
+{
+	return (f->fields[field].flags & FIELD_SECRET) != 0;
+}
+
 #endif

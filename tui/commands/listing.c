@@ -2,6 +2,7 @@
 #include "tui/commands/listing.h"
 
 #include <ctype.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -31,6 +32,18 @@ listing_heading(struct listing *l, const char *text)
 }
 
 void
+listing_detail(struct listing *l, const char *fmt, ...)
+{
+	char text[2048];
+	va_list ap;
+
+	va_start(ap, fmt);
+	vsnprintf(text, sizeof text, fmt, ap);
+	va_end(ap);
+	l->rows[l->n - 1].detail = arena_strdup(&l->mem, text);
+}
+
+void
 listing_about(struct listing *l, const struct subject *about)
 {
 	l->rows[l->n - 1].about = (struct subject){
@@ -43,6 +56,8 @@ listing_about(struct listing *l, const struct subject *about)
 		.volume = arena_strdup(&l->mem, about->volume),
 		.backup = arena_strdup(&l->mem, about->backup),
 		.file = arena_strdup(&l->mem, about->file),
+		.job = arena_strdup(&l->mem, about->job),
+		.setting = arena_strdup(&l->mem, about->setting),
 		.opens = about->opens,
 	};
 }

@@ -20,6 +20,9 @@ struct listing_row {
 	bool alert;
 	size_t n;
 	const char *heading; /* the console shows it instead; or NULL */
+	const char
+	    *detail; /* the console shows it for the selected row; or NULL */
+	const char *opens; /* in place of the table's; or NULL */
 	struct subject about;
 };
 
@@ -35,6 +38,8 @@ struct listing {
 	const char *const
 	    *on_screen; /* the console's columns; NULL: the same */
 	const struct listing_key *keys; /* or NULL */
+	const char *opens; /* the command that Enter runs; or NULL */
+	bool one_value;    /* as text, the shell prints only the last cell */
 	struct listing_row *rows;
 	size_t n, cap;
 	int widths[LISTING_COLUMNS];
@@ -50,6 +55,8 @@ void listing_free(struct listing *l);
 /* Begins a row, to which the next cells go. */
 void listing_row(struct listing *l);
 void listing_heading(struct listing *l, const char *text);
+void listing_detail(struct listing *l, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
 /* What the row stands for, to the console's commands. Copies the names. */
 void listing_about(struct listing *l, const struct subject *about);
 void listing_text(struct listing *l, const char *text);

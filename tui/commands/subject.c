@@ -18,6 +18,7 @@ name_for(const struct subject *s, const char *placeholder)
 		{ "CLUSTER", s->cluster },
 		{ "VOLUME", s->volume },
 		{ "TEMPLATE", s->template },
+		{ "KEY", s->setting },
 	};
 
 	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
@@ -46,6 +47,7 @@ subject_is_operand(const struct verb *v)
 		.host = "",
 		.vm = "",
 		.template = "",
+		.setting = "",
 		.volume = "" };
 
 	return subject_operand(&any, v) != NULL;

@@ -5,19 +5,21 @@
 
 /* What a row on a screen stands for, by name. Unknown names are NULL. */
 struct subject {
-	unsigned kind; /* one of enum verb_subject; 0: nothing */
+	unsigned kind; /* of enum verb_subject; 0: nothing */
 	const char *cluster, *host, *vm, *pool, *template;
-	const char *volume; /* its path */
-	const char *backup; /* its ID */
-	const char *file;   /* its path in that backup */
-	bool opens;         /* that may be a directory */
+	const char *volume;  /* its path */
+	const char *backup;  /* its ID */
+	const char *file;    /* its path in that backup */
+	const char *job;     /* its key in the journal */
+	const char *setting; /* its key, as `config` takes it */
+	bool opens;          /* that may be a directory */
 };
 
 struct verb;
 struct verb_call;
 
 /* The name that the command's first operand asks for, or NULL. That operand is
- * called VM, RESOURCE, HOST, CLUSTER, VOLUME or TEMPLATE in its usage. */
+ * called VM, RESOURCE, HOST, CLUSTER, VOLUME, TEMPLATE or KEY in its usage. */
 const char *subject_operand(const struct subject *s, const struct verb *v);
 /* Whether any row could supply it; else it names something new. */
 bool subject_is_operand(const struct verb *v);

@@ -66,10 +66,10 @@ read_copy_options(struct verb_act_args *a, const struct verb_call *call,
 	a->with_disks = a->pool != NULL || verb_call_flag(call, "--with-disks");
 	if (a->pool != NULL && strlen(a->pool) >= sizeof (struct action){ 0 }.pool)
 		return err_set(err, ERR_USAGE, "--pool: the name is too long");
-	if (bandwidth != NULL && (units_parse_kb(&a->kb_s, bandwidth) != 0 ||
+	if (bandwidth != NULL && (units_parse_rate(&a->kb_s, bandwidth) != 0 ||
 	    a->kb_s <= 0))
-		return err_set(err, ERR_USAGE, "--bandwidth: expected a size per "
-		    "second, such as 50M");
+		return err_set(err, ERR_USAGE, "--bandwidth: expected a rate, "
+		    "such as 50MB/s or 100Mbit/s");
 	if (verb_call_time(&a->pause_ms, call, "--max-downtime", err) != 0)
 		return -1;
 	if (a->pause_ms > DOWNTIME_MAX_S * 1000)

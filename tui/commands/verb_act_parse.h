@@ -9,10 +9,10 @@ struct verb_act_args {
 	enum action_kind kind;
 	char **names; /* as typed, borrowed */
 	size_t nnames;
-	char text[1200];     /* the action's argument; "": none */
-	const char *on, *to; /* hosts, or NULL */
-	const char *sworn;   /* or NULL */
-	int64_t timeout_ms;  /* 0: as long as it takes */
+	char text[ORDER_ARGUMENT]; /* the action's argument; "": none */
+	const char *on, *to;       /* hosts, or NULL */
+	const char *sworn;         /* or NULL */
+	int64_t timeout_ms;        /* 0: as long as it takes */
 	bool yes, dry_run, hard, paused, other_disk, carried, json, verbose;
 	bool with_disks;
 	const char *pool;
@@ -31,14 +31,10 @@ void verb_act_options(struct action *action, const struct verb_act_args *a);
 
 /* --- Whom it is about (verb_act_whom.c) -------------------------*/
 
-/* Adds the VMs that are named, in the order in which it is done to them. A
- * pattern leaves those out to which it cannot be done: why goes to left, a line
- * each. -1: as targets_add. */
-int verb_act_whom(struct targets *t, const struct verb_act_args *a,
-    const struct model *m, struct buf *left, struct err *err);
-
-/* -1: --sworn does not name the one VM that it is about. */
-int verb_act_check_oath(const struct verb_act_args *a, const struct targets *t,
-    const struct model *m, struct err *err);
+/* Fills an empty order, all but its argument. A pattern skips the VMs to which
+ * it cannot be done, with a line in notes for each. Free the order in any case.
+ */
+int verb_act_order(struct order *o, struct verb_act_args *a,
+    const struct model *m, struct buf *notes, struct err *err);
 
 #endif

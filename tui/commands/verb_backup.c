@@ -72,8 +72,6 @@ plan_create(struct verb_result *out, const struct verb_call *call,
 		else if (stop && vm->ncopies > 0)
 			out->harmless = false;
 	}
-	if (!out->harmless)
-		strcpy(out->word, "stop");
 	targets_free(&t);
 	return out->plan.n > 0 ? rc : -1;
 }
@@ -157,6 +155,7 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 	struct newvm n;
 	const struct manifest *x = read_restore(out, &n, call, m, err);
 	const struct vm *vm;
+	struct downtime down;
 	char label[16];
 	int rc;
 
@@ -178,7 +177,10 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 		if (copies_keep_content(m, vm) != NULL)
 			verb_warn(out, "%s", copies_keep_content(m, vm));
 		snprintf(out->word, sizeof out->word, "%s", vm->name);
-		return restore_over(&out->plan, vm, vdev, label, m, err);
+		if (verb_stop(&down, out, call, vm, m, err) != 0 ||
+		    restore_over(&out->plan, vm, vdev, label, m, err) != 0)
+			return -1;
+		return verb_restart(&down, out, m, err);
 	}
 	if (vdev != NULL)
 		return err_set(err, ERR_USAGE,
@@ -261,6 +263,23 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 	return 0;
 }
 
+/* Without its newest backup, a VM is only as safe as by the one before. */
+static void
+put_newest_left(struct task *t, const struct backup *gone,
+    const struct inventory *inv)
+{
+	int64_t newest_ms = 0;
+
+	for (const struct backup *b = inv->backups;
+	     b < inv->backups + inv->nbackups; b++)
+		if (b != gone && b->cluster == gone->cluster &&
+		    strcmp(b->vm, gone->vm) == 0 &&
+		    backup_id_ms(b->id) > newest_ms)
+			newest_ms = backup_id_ms(b->id);
+	if (newest_ms < backup_id_ms(gone->id))
+		task_putf(&t->args, "newest_left_ms", "%" PRId64, newest_ms);
+}
+
 /* It must work without the manifest, which may be the damaged part. */
 static int
 plan_delete(struct verb_result *out, const struct verb_call *call,
@@ -280,6 +299,7 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 			continue;
 		backup_task(&t, &out->plan, BACKUP_SET(b), model_conf(m));
 		task_put(&t.args, "backup", id);
+		put_newest_left(&t, b, inv);
 		task_step(&t, TASK_FINISH, "forget", "delete backup %s of %s",
 		    id, b->vm);
 		task_add(&out->plan, &t, "delete backup %s of %s", id, b->vm);
@@ -320,6 +340,7 @@ static const struct verb_option creating[] = {
 static const struct verb_option restoring[] = {
 	{ "--as", NULL, "NAME", "as another VM, with a new UUID and MAC" },
 	{ "--disk", NULL, "VDEV", "only this disk, such as xvda" },
+	OPTION_STOP,
 	WHICH,
 	WHERE,
 	{ .name = NULL },

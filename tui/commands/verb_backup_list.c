@@ -69,9 +69,9 @@ verb_backup_table(struct listing *out, const struct verb_call *call,
     const struct model *m)
 {
 	static const char *const columns[] = { "cluster", "vm", "backup",
-		"size", "kind", "verified", "tested", "date", NULL };
+		"size", "kind", "verified", "tested", "date", "taken", NULL };
 	static const char *const on_screen[] = { "cluster", "vm", "date",
-		"size", "kind", "verified", "tested", NULL };
+		"size", "taken", "verified", "tested", NULL };
 	static const struct listing_key keys[] = {
 		{ 'n', "New", "backup create" },
 		{ 'r', "Restore", "backup restore" },
@@ -87,6 +87,7 @@ verb_backup_table(struct listing *out, const struct verb_call *call,
 
 	out->columns = columns;
 	out->on_screen = on_screen;
+	out->shown = 8;
 	out->keys = keys;
 	for (const struct backup *b = inv->backups;
 	     b < inv->backups + inv->nbackups; b++) {
@@ -111,6 +112,9 @@ verb_backup_table(struct listing *out, const struct verb_call *call,
 		listing_text(out, b->verified);
 		listing_text(out, b->tested);
 		listing_text(out, date_of(date, b));
+		listing_text(out,
+		    strcmp(b->consistency, "crash") == 0 ? "live" :
+							   b->consistency);
 	}
 }
 
@@ -230,6 +234,7 @@ static const struct verb_field restore_fields[] = {
 	    FIELD_PROPOSES, .offer = offer_name },
 	{ "Pool", "--pool", .flags = FIELD_MORE, .offer = offer_pools },
 	{ "Host", "--on", .flags = FIELD_MORE, .offer = offer_hosts },
+	{ "Stop the VM", "--stop", .flags = FIELD_MORE },
 	{ "Only disk", "--disk", .flags = FIELD_MORE, .offer = offer_disks },
 	{ .label = NULL },
 };
@@ -271,15 +276,17 @@ static const struct verb_field delete_fields[] = {
 	{ .label = NULL },
 };
 
-const struct verb_form verb_backup_create_form = { "Back up", create_fields };
+const struct verb_form verb_backup_create_form = { "Back up",
+	.fields = create_fields };
 const struct verb_form verb_backup_restore_form = { "Restore a backup",
-	restore_fields };
-const struct verb_form verb_backup_test_form = { "Test a backup", test_fields };
+	.fields = restore_fields };
+const struct verb_form verb_backup_test_form = { "Test a backup",
+	.fields = test_fields };
 const struct verb_form verb_backup_extract_form = { "Extract a disk",
-	extract_fields };
+	.fields = extract_fields };
 const struct verb_form verb_backup_get_form = { "Copy out of a backup",
-	get_fields };
+	.fields = get_fields };
 const struct verb_form verb_backup_key_form = { "Export a backup key",
-	key_fields };
+	.fields = key_fields };
 const struct verb_form verb_backup_delete_form = { "Delete a backup",
-	delete_fields };
+	.fields = delete_fields };

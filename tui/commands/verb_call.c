@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/random.h>
 
+#include "core/base/mem.h"
 #include "core/base/suggest.h"
 #include "core/base/units.h"
 #include "core/base/utf8.h"
@@ -241,8 +242,13 @@ verb_call_wants(const struct verb_call *call)
 void
 verb_call_print(const struct verb_call *call, const struct listing *l)
 {
-	listing_print(l,
-	    verb_call_flag(call, "--json") ? FORMAT_JSON : call->format, true);
+	enum listing_format format =
+	    verb_call_flag(call, "--json") ? FORMAT_JSON : call->format;
+
+	if (l->one_value && format == FORMAT_TEXT)
+		printf("%s\n", l->rows->cells[l->rows->n - 1]);
+	else
+		listing_print(l, format, true);
 }
 
 void
@@ -288,6 +294,10 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 		    (r->flags & REQUEST_RECOVERY) == 0)
 			rc = unfinished_check_vm(m, r->cluster, r->name, err);
 	}
+	if (rc == 0 && call->args.n > 0 &&
+	    strncmp(call->verb->args, "VM", 2) == 0 &&
+	    (vm = verb_call_find_vm(call->args.v[0], m, NULL)) != NULL)
+		task_name_subject(&out->plan, vm->name);
 	if (rc == 0 && (parts_of(call) & WANT_POOLS) != 0)
 		leftovers_add(&out->plan, m);
 	if (rc == 0 && out->plan.n == 0 && out->warning[0] == '\0')
@@ -295,6 +305,13 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 	if (rc != 0)
 		plan_free(&out->plan);
 	return rc;
+}
+
+void
+verb_call_order(struct order *o, const struct verb_call *call)
+{
+	o->call = call;
+	o->build = verb_call_plan;
 }
 
 bool
@@ -327,6 +344,23 @@ verb_call_find_vm(const char *word, const struct model *m, struct err *err)
 	}
 	targets_free(&t);
 	return vm;
+}
+
+int
+verb_call_targets(struct targets *t, struct plan *p,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	bool many;
+
+	for (size_t i = 0; i < call->args.n; i++)
+		if (targets_add(t, m, call->args.v[i], &many, err) != 0)
+			return -1;
+	if (t->n == 0)
+		return err_set(err, ERR_USAGE, "expected VMs or patterns");
+	p->title = t->n == 1 ?
+	    x_asprintf("%s %s", call->verb->name, model_vm(m, t->v[0])->name) :
+	    x_asprintf("%s %zu VMs", call->verb->name, t->n);
+	return 0;
 }
 
 int
@@ -467,4 +501,20 @@ verb_call_choice(const char **out, const struct verb_call *call,
 	}
 	return err_set(err, ERR_USAGE, "%s needs one of %s, not '%.40s'", name,
 	    choices, text);
+}
+
+int
+verb_call_filter(char text[QUERY_TEXT_MAX + 1], const struct verb_call *call,
+    size_t first, struct err *err)
+{
+	for (size_t i = first; i < call->args.n; i++) {
+		size_t n = strlen(text), room = QUERY_TEXT_MAX + 1 - n;
+
+		if ((size_t)snprintf(text + n, room, "%s%s", n > 0 ? " " : "",
+			call->args.v[i]) >= room)
+			return err_set(err, ERR_USAGE,
+			    "the filter is longer than %d bytes",
+			    QUERY_TEXT_MAX);
+	}
+	return 0;
 }

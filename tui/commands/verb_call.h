@@ -2,7 +2,9 @@
 #define TUI_VERB_CALL_H
 
 #include "core/pools/pool.h"
+#include "core/query/query.h"
 #include "tui/commands/verb_entry.h"
+#include "tui/session/target.h"
 #include "tui/term/words.h"
 
 /* One use of a command. It owns copies of all its words. */
@@ -12,6 +14,7 @@ struct verb_call {
 	struct words options; /* pairs: long name, value ("" for a flag) */
 	enum listing_format format; /* of --format */
 	bool by_alias;              /* it was called by another name */
+	char password[512];         /* that --password asks for; or "" */
 	uint64_t seed; /* random, so that planning again gives the same plan */
 };
 
@@ -35,11 +38,17 @@ verb_call_value(const struct verb_call *call, const char *name, size_t i);
 int verb_call_plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err);
 
+/* Makes that the order's builder. The order borrows the call. */
+void verb_call_order(struct order *o, const struct verb_call *call);
+
 /* The VM that the only argument names; or NULL and why. */
 const struct vm *verb_call_vm(const struct verb_call *call,
     const struct model *m, struct err *err);
 const struct vm *
 verb_call_find_vm(const char *word, const struct model *m, struct err *err);
+/* Adds the VMs that all arguments name, at least one, and titles the plan. */
+int verb_call_targets(struct targets *t, struct plan *p,
+    const struct verb_call *call, const struct model *m, struct err *err);
 /* The host of that name; MODEL_NONE for NULL. */
 int verb_call_host(uint32_t *host, const char *name, const struct model *m,
     struct err *err);
@@ -60,6 +69,10 @@ int verb_call_time(int64_t *ms, const struct verb_call *call, const char *name,
 /* choices: "pv|pvh|hvm", in lower case; the value is lowered to match. */
 int verb_call_choice(const char **out, const struct verb_call *call,
     const char *name, const char *choices, struct err *err);
+
+/* Appends the operands from that one on to a filter's text. */
+int verb_call_filter(char text[QUERY_TEXT_MAX + 1],
+    const struct verb_call *call, size_t first, struct err *err);
 
 /* For an entry's fits: the VM has a domain. */
 bool verb_fits_domain(const struct vm *vm, const struct model *m);

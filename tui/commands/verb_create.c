@@ -6,11 +6,29 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/storage/clone.h"
+#include "core/xen/defread.h"
 #include "tui/commands/verb_create_check.h"
 #include "tui/commands/verb_create_file.h"
 #include "tui/commands/verb_create_form.h"
 #include "tui/commands/verb_create_read.h"
 #include "tui/commands/verb_offers.h"
+
+static void
+sum_up(struct verb_result *out, const struct newvm *n, const struct model *m)
+{
+	struct arena mem = { NULL };
+	struct def d = { .ndisks = 0 };
+	char memory[UNITS_TEXT];
+
+	def_read(&d, &mem, n->text.p, n->text.len);
+	snprintf(out->summary, sizeof out->summary,
+	    "Create %s on %s in %s: %s, %d vCPU%s, %zu disk%s in %s.", n->name,
+	    model_host(m, n->host)->name,
+	    model_conf(m)->clusters[n->cluster].name,
+	    units_text_kb(memory, d.mem_kb), d.vcpus, d.vcpus != 1 ? "s" : "",
+	    d.ndisks, d.ndisks != 1 ? "s" : "", n->pool->name);
+	arena_free(&mem);
+}
 
 enum { CLONES_MAX = 100 };
 
@@ -22,6 +40,7 @@ describe(struct verb_result *out, const struct newvm *n, const struct model *m)
 	if (n->told.len > 0)
 		verb_warn(out, "%s", n->told.p);
 	verb_create_warn_gateways(out, &n->net);
+	sum_up(out, n, m);
 	verb_preview(out, "On %s in cluster %s; pool %s has %s free.\n\n%s",
 	    model_host(m, n->host)->name,
 	    model_conf(m)->clusters[n->cluster].name, n->pool->name,

@@ -273,6 +273,9 @@ static const struct verb_field clone_fields[] = {
 	{ .label = NULL },
 };
 
-const struct verb_form verb_create_form = { "Create a VM", create_fields };
-const struct verb_form verb_import_form = { "Import a VM", import_fields };
-const struct verb_form verb_clone_form = { "Clone a VM", clone_fields };
+const struct verb_form verb_create_form = { "Create a VM",
+	.fields = create_fields };
+const struct verb_form verb_import_form = { "Import a VM",
+	.fields = import_fields };
+const struct verb_form verb_clone_form = { "Clone a VM",
+	.fields = clone_fields };

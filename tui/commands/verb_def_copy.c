@@ -1,4 +1,4 @@
-/* def-copy, which is also def --copy. The plan holds for the difference that
+/* def copy, which is also def --copy. The plan holds for the difference that
  * was shown: if the file has changed by then, the host does not write. */
 #include <stdio.h>
 #include <string.h>
@@ -64,7 +64,8 @@ plan(struct verb_result *out, const struct verb_call *call,
 }
 
 const struct verb verb_def_copy = {
-	.name = "def-copy",
+	.name = "def copy",
+	.former = "def-copy",
 	.replaces = "def",
 	.with_option = "--copy",
 	.group = GROUP_VM,
@@ -73,7 +74,7 @@ const struct verb verb_def_copy = {
 	    { "--to", NULL, "HOST", "the host that gets it" },
 	    { "--copy", NULL, NULL, "ignored: def --copy is this command" }),
 	.help = "copy a VM's definition from one host to another",
-	.examples = "def-copy web1 --from adler --to falke",
+	.examples = "def copy web1 --from adler --to falke",
 	.subjects = FOR_VM,
 	.rare = true,
 	.plan = plan,

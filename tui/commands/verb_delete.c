@@ -126,7 +126,8 @@ const struct verb verb_undelete = {
 	.plan = plan_undelete,
 	.wants = WANT_POOLS,
 	.subjects = FOR_CLUSTER | FOR_POOL | FOR_VOLUME,
-	.fields = &(const struct verb_form){ "Undelete", deleted_fields },
+	.fields =
+	    &(const struct verb_form){ "Undelete", .fields = deleted_fields },
 };
 
 const struct verb verb_purge = {
@@ -139,5 +140,6 @@ const struct verb verb_purge = {
 	.plan = plan_purge,
 	.wants = WANT_POOLS,
 	.subjects = FOR_CLUSTER | FOR_POOL | FOR_VOLUME,
-	.fields = &(const struct verb_form){ "Purge", deleted_fields },
+	.fields =
+	    &(const struct verb_form){ "Purge", .fields = deleted_fields },
 };

@@ -12,9 +12,13 @@ const char *const verb_group_titles[GROUP_COUNT] = {
 	[GROUP_CLUSTER] = "Migrate and balance",
 	[GROUP_HA] = "Handle host failures",
 	[GROUP_STORAGE] = "Create VMs and manage storage",
-	[GROUP_BACKUP] = "Back up and restore",
+	[GROUP_BACKUP] = "Protect, back up and restore",
 	[GROUP_SETUP] = "Set up and diagnose",
 };
+
+const char *const verb_everyday[] = { "list", "console", "start", "shutdown",
+	"migrate", "snapshot", "backup create", "protect", "set", "clone",
+	"delete", "create", "protection", "maintenance", "settings", NULL };
 
 static const struct verb_option list_options[] = {
 	{ "--json", NULL, NULL, "the same as --format json" },
@@ -64,6 +68,15 @@ replacement(const struct verb *const *table, const struct verb *v,
 }
 
 bool
+verb_is_everyday(const struct verb *v)
+{
+	for (size_t i = 0; verb_everyday[i] != NULL; i++)
+		if (strcmp(verb_everyday[i], v->name) == 0)
+			return true;
+	return false;
+}
+
+bool
 verb_in_shell(const struct verb *v)
 {
 	return v->plan != NULL || v->list != NULL || v->action != NULL ||
@@ -74,7 +87,7 @@ bool
 verb_in_console(const struct verb *v)
 {
 	return v->run == NULL || v->spawn != SPAWN_NEVER || v->key != NULL ||
-	    v->open != NULL;
+	    v->open != NULL || v->goal != NULL;
 }
 
 bool
@@ -94,6 +107,8 @@ match(const struct verb *const *table, const char *line, size_t *length,
 		const char *const *alias = (*table)->aliases;
 		size_t n = leads((*table)->name, line);
 
+		if (n == 0 && (*table)->former != NULL)
+			n = leads((*table)->former, line);
 		while (n == 0 && alias != NULL && *alias != NULL)
 			n = leads(*alias++, line);
 		if (n > longest && (!shell || verb_in_shell(*table))) {

@@ -8,6 +8,7 @@
 #include "core/commands/plan.h"
 #include "core/model/model.h"
 #include "tui/commands/listing.h"
+#include "tui/session/order.h"
 
 /* A command's table entry. The shell, the `:` line, the menu, help, completion
  * and the manual all read it: see share/doc/internals/architecture.md. */
@@ -36,6 +37,7 @@ enum verb_subject {
 	FOR_TEMPLATE = 1 << 5,
 	FOR_BACKUP = 1 << 6,
 	FOR_FILE = 1 << 7, /* in a backup */
+	FOR_SETTING = 1 << 8,
 };
 
 struct verb_option {
@@ -54,6 +56,7 @@ struct verb_option {
 #define OPTION_CLUSTER { "--cluster", NULL, "NAME", "only this cluster" }
 #define OPTION_IF { "--if", NULL, "WHAT", "assume a change, such as 'down adler'" }
 #define OPTION_WITHOUT { "--without", NULL, "VM", "skip this VM; can be repeated" }
+#define OPTION_STOP { "--stop", NULL, NULL, "shut a running VM down for this, and start it again" }
 #define OPTION_COLD { "--cold", NULL, NULL, "allow --yes to shut down VMs" }
 #define OPTION_WITH_DISKS { "--with-disks", NULL, NULL, "copy local disks to the other host" }
 #define OPTION_TIMEOUT { "--timeout", NULL, "TIME", "how long to wait for the hosts" }
@@ -62,16 +65,6 @@ struct verb_option {
 /* A table of options, for an entry's initialiser. */
 #define OPTIONS(...) ((const struct verb_option[]){ __VA_ARGS__, { .name = NULL } })
 /* clang-format on */
-
-/* What a plan builder returns. */
-struct verb_result {
-	struct plan plan;            /* without steps: nothing to do */
-	char warning[1024];          /* shown before the confirmation */
-	char word[OBS_NAME_MAX + 1]; /* to be typed; "": yes is enough */
-	char preview[2048];          /* for the console's form */
-	bool incomplete;             /* the warning says what it leaves out */
-	bool harmless;               /* it needs no confirmation */
-};
 
 /* How the console starts a shell command, as a process of its own. */
 enum verb_spawn {
@@ -91,6 +84,8 @@ struct words;
 struct verb {
 	const char *name; /* "list", or with a subcommand "backup list" */
 	const char *const *aliases; /* ends with NULL; or NULL */
+	const char *
+	    former; /* an earlier name, which works but is not shown; or NULL */
 	/* It replaces that other command when given this option; or NULL. */
 	const char *replaces, *with_option;
 	enum verb_group group;
@@ -109,7 +104,7 @@ struct verb {
 	const char *search;             /* more words that find it; or NULL */
 	const struct verb_form *fields; /* what its form asks for; or NULL */
 
-	/* --- In shell and console: one of these four --- */
+	/* --- In shell and console: one of these five --- */
 	/* Builds the steps from the model, without side effects. The command
 	 * takes --yes and --dry-run. */
 	int (*plan)(struct verb_result *out, const struct verb_call *call,
@@ -120,11 +115,16 @@ struct verb {
 	/* Fills an empty table. The command takes --json. */
 	void (*list)(struct listing *out, const struct verb_call *call,
 	    const struct model *m);
+	bool offline;   /* its list needs no host */
 	unsigned wants; /* enum inventory_part: read before plan or list */
 	/* It wants them only with one of these options; NULL: always. */
 	const char *const *wants_with;
 	/* An action of core/actions, on any number of VMs. */
 	const struct action_info *action;
+	/* Begins a reorganisation, which the caller solves and closes. The
+	 * shell shows it through run. */
+	int (*goal)(struct planning *out, const struct verb_call *call,
+	    const struct model *m, struct err *err);
 	/* Prints what the model implies, and returns the exit code. The console
 	 * calls it in a child process, on a frozen session. */
 	int (*report)(struct session *s, const struct verb_call *call);
@@ -146,9 +146,11 @@ struct verb {
 	 * returned byte on. NULL: names and options. */
 	size_t (*complete)(const struct app *a, const char *args, size_t n,
 	    struct words *out);
-	/* What the menu calls instead of open; or NULL. */
-	void (*choose)(struct app *a);
 };
+
+/* The names of what people do most, in that order; ends with NULL. */
+extern const char *const verb_everyday[];
+bool verb_is_everyday(const struct verb *v);
 
 bool verb_in_shell(const struct verb *v);
 bool verb_in_console(const struct verb *v);

@@ -1,6 +1,13 @@
 /* What commands use to fill their forms. */
 #include "tui/commands/verb_form.h"
 
+#include "core/base/mem.h"
+#include "core/config/conf_print.h"
+#include "core/config/confkey.h"
+#include "core/model/notice.h"
+#include "core/pools/vmdisk.h"
+#include "tui/session/settings.h"
+
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -81,4 +88,90 @@ verb_read_size(int64_t *kb, const char *option, const char *text, bool memory,
 	if (verb_call_size(kb, text, err) != 0)
 		return err_prefix(err, "%s", option);
 	return 0;
+}
+
+void
+field_offer_setting(struct field_offer *out, const char *key,
+    const struct conf *conf)
+{
+	char value[CONF_PRINT_VALUE];
+	const void *entry;
+	struct confkey k;
+
+	if (confkey_parse(&k, key, NULL) != 0 || k.setting == NULL)
+		return;
+	if ((entry = confkey_entry(&k, conf)) != NULL)
+		field_initial(out, "%s",
+		    conf_print_value(value, k.setting, entry));
+	if (k.setting->type == CONF_BOOL) {
+		field_choice(out, "false", "%s", "");
+		field_choice(out, "true", "%s", "");
+	}
+	for (const struct conf_word *w = k.setting->words;
+	     w != NULL && w->word != NULL; w++)
+		field_choice(out, w->word, "%s", "");
+}
+
+/* A guard of an earlier release names no file, and reads none again by itself.
+ */
+bool
+verb_warn_unguarded(struct verb_result *out, uint32_t cluster,
+    const struct model *m)
+{
+	const struct notice *reads =
+	    notice_find(m, NOTICE_GUARD_FILE, cluster, "");
+	const char *name = model_conf(m)->clusters[cluster].name;
+	char *file = settings_file(model_conf(m));
+	bool unguarded = true;
+
+	if (notice_find(m, NOTICE_GUARD, cluster, "") == NULL)
+		verb_warn(out,
+		    "No guard runs for %s, so nothing keeps this up. Start it "
+		    "with: systemctl enable --now xendeck-guard",
+		    name);
+	else if (reads == NULL)
+		verb_warn(out,
+		    "Guard needs a restart for this: systemctl restart "
+		    "xendeck-guard");
+	else if (strcmp(reads->text, file) != 0)
+		verb_warn(out,
+		    "Guard reads %s, so it will not see this. Use that file "
+		    "with -c.",
+		    reads->text);
+	else if (notice_find(m, NOTICE_HOLD, cluster, "") != NULL)
+		verb_warn(out,
+		    "Guard is on hold until: xendeck guard resume %s", name);
+	else
+		unguarded = false;
+	x_free(file);
+	return unguarded;
+}
+
+int
+verb_stop(struct downtime *d, struct verb_result *out,
+    const struct verb_call *call, const struct vm *vm, const struct model *m,
+    struct err *err)
+{
+	*d = (struct downtime){ .vm = NULL };
+	if (vm->ncopies != 1)
+		return vmdisk_check_stopped(vm, m, err);
+	if (!verb_call_flag(call, "--stop"))
+		return err_set(err, ERR_REFUSED,
+		    "--stop: %s is running on %s; shut it down first, or let "
+		    "this option stop and restart it",
+		    vm->name, model_host(m, vm->host)->name);
+	if (downtime_begin(d, &out->plan, vm, m, err) != 0)
+		return -1;
+	x_replace(&out->plan.title, NULL); /* the change gives it one */
+	verb_warn(out,
+	    "%s is shut down first, and started again after the change.",
+	    vm->name);
+	return 0;
+}
+
+int
+verb_restart(const struct downtime *d, struct verb_result *out,
+    const struct model *m, struct err *err)
+{
+	return d->vm != NULL ? downtime_end(d, &out->plan, false, m, err) : 0;
 }

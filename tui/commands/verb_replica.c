@@ -49,6 +49,9 @@ add_round(struct verb_result *out, const struct replicate *r,
 		    "Send the changes of %s to its replica on %s.", r->vm->name,
 		    host);
 	}
+	if (!replicaduty_wants(m, r->vm, r->to))
+		verb_preview(out,
+		    "This copies once. Protect keeps a replica current.");
 }
 
 /* Returns how many hosts it is meant for. */
@@ -81,9 +84,10 @@ read_options(struct replicate *r, const struct verb_call *call,
 	if (call->args.n == 0)
 		return err_set(err, ERR_USAGE, "expected VMs or patterns");
 	if (bandwidth != NULL &&
-	    (units_parse_kb(&r->kb_s, bandwidth) != 0 || r->kb_s <= 0))
+	    (units_parse_rate(&r->kb_s, bandwidth) != 0 || r->kb_s <= 0))
 		return err_set(err, ERR_USAGE,
-		    "--bandwidth: expected bytes per second, such as 50M");
+		    "--bandwidth: expected a rate, such as 50MB/s or "
+		    "100Mbit/s");
 	return verb_call_host(&r->to, verb_call_option(call, "--to"), m, err);
 }
 
@@ -94,14 +98,9 @@ plan_replicate(struct verb_result *out, const struct verb_call *call,
 	struct targets t = { .v = NULL };
 	struct replicate r;
 	int rc = read_options(&r, call, m, err);
-	bool many;
 
-	for (size_t i = 0; rc == 0 && i < call->args.n; i++)
-		rc = targets_add(&t, m, call->args.v[i], &many, err);
 	if (rc == 0)
-		out->plan.title = t.n == 1 ?
-		    x_asprintf("replicate %s", model_vm(m, t.v[0])->name) :
-		    x_asprintf("replicate %zu VMs", t.n);
+		rc = verb_call_targets(&t, &out->plan, call, m, err);
 	out->harmless = true;
 	for (size_t i = 0; rc == 0 && i < t.n; i++) {
 		r.vm = model_vm(m, t.v[i]);
@@ -147,23 +146,24 @@ static const struct verb_field replicate_fields[] = {
 
 const struct verb verb_replicate = {
 	.name = "replicate",
-	.group = GROUP_HA,
+	.group = GROUP_BACKUP,
 	.args = "VM...",
 	.options = OPTIONS({ "--to", NULL, "HOST",
 			       "by default all hosts with its replica" },
 	    { "--pool", NULL, "NAME", "the pool for a new replica" },
 	    { "--bandwidth", NULL, "SIZE", "the limit per second" },
 	    { "--verify", NULL, NULL, "compare the replica with the disks" }),
-	.help = "copy a VM's changes to its replica on another host",
-	.details = "For local disks on thin LVM or ZFS. Guard does this by the "
-		   "setting replicas.",
+	.help = "copy a VM's changes to a replica on another host, once",
+	.details = "For local disks on thin LVM or ZFS. To keep the replica "
+		   "current, use protect.",
 	.examples = "replicate sandbox2 --to spatz",
 	.plan = plan_replicate,
 	.changes_vm = true,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,
-	.fields = &(const struct verb_form){ "Replicate", replicate_fields },
+	.fields = &(const struct verb_form){ "Replicate",
+	    .fields = replicate_fields },
 };
 
 /* --- replica list --- */
@@ -298,7 +298,7 @@ list_replicas(struct listing *out, const struct verb_call *call,
 
 const struct verb verb_replica_list = {
 	.name = "replica list",
-	.group = GROUP_HA,
+	.group = GROUP_BACKUP,
 	.args = "[VM...]",
 	.help = "list the replicas and their age",
 	.examples = "replica list",
@@ -394,7 +394,7 @@ has_replica(const struct vm *vm, const struct model *m)
 
 const struct verb verb_replica_delete = {
 	.name = "replica delete",
-	.group = GROUP_HA,
+	.group = GROUP_BACKUP,
 	.args = "VM",
 	.options = OPTIONS({ "--on", NULL, "HOST", "only that host's replica" },
 	    OPTION_CLUSTER),
@@ -404,6 +404,6 @@ const struct verb verb_replica_delete = {
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = has_replica,
-	.fields =
-	    &(const struct verb_form){ "Delete a replica", delete_fields },
+	.fields = &(const struct verb_form){ "Delete a replica",
+	    .fields = delete_fields },
 };

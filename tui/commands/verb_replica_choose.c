@@ -188,6 +188,6 @@ const struct verb verb_replica_choose = {
 	.plan = plan,
 	.subjects = FOR_VM,
 	.fits = needs_choice,
-	.fields =
-	    &(const struct verb_form){ "Choose the current copy", fields },
+	.fields = &(const struct verb_form){ "Choose the current copy",
+	    .fields = fields },
 };

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/base/mem.h"
 #include "core/storage/hardware.h"
 #include "tui/commands/verb_set_form.h"
 
@@ -160,6 +161,31 @@ describe(struct verb_result *out, const struct hardware_result *r,
 		snprintf(out->word, sizeof out->word, "%s", vm->name);
 }
 
+/* "change web1 (memory 8G)". */
+static void
+entitle(struct plan *p, const struct verb_call *call, const struct vm *vm)
+{
+	const char *gap = " (";
+	struct buf title;
+
+	buf_init(&title, OBS_TEXT_MAX);
+	buf_printf(&title, "change %s", vm->name);
+	for (const struct verb_option *o = call->verb->options; o->name != NULL;
+	     o++) {
+		const char *value = verb_call_option(call, o->name);
+
+		if (value == NULL)
+			continue;
+		buf_printf(&title, "%s%s%s%s", gap, o->name + 2,
+		    value[0] != '\0' ? " " : "", value);
+		gap = ", ";
+	}
+	if (gap[0] == ',')
+		buf_puts(&title, ")");
+	x_replace(&p->title, title.p);
+	buf_free(&title);
+}
+
 static int
 plan_set(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -189,8 +215,10 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 	buf_init(&r.told, TASK_MAX);
 	buf_init(&r.text, DEFS_FILE_MAX);
 	rc = hardware_plan(&out->plan, &r, &c, vm, m, err);
-	if (rc == 0)
+	if (rc == 0) {
 		describe(out, &r, vm, m);
+		entitle(&out->plan, call, vm);
+	}
 	buf_free(&r.told);
 	buf_free(&r.text);
 	return rc;

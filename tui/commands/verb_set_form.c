@@ -216,4 +216,4 @@ static const struct verb_field fields[] = {
 	{ .label = NULL },
 };
 
-const struct verb_form verb_set_form = { "Change hardware", fields };
+const struct verb_form verb_set_form = { "Change hardware", .fields = fields };

@@ -1,4 +1,4 @@
-/* snapshot, rollback and snapshot-delete: for all writable disks of a VM. */
+/* snapshot, and its rollback and delete: for all writable disks of a VM. */
 #include <stdio.h>
 #include <string.h>
 
@@ -177,21 +177,23 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	struct disks d;
+	struct downtime down;
 	struct task t;
 	int rc;
 
 	if (read_call(&d, call, m, err) != 0 ||
 	    check_label(&d, call->args.v[1], m, err) != 0 ||
-	    vmdisk_check_stopped(d.vm, m, err) != 0)
+	    verb_stop(&down, out, call, d.vm, m, err) != 0)
 		return -1;
 	snprintf(out->word, sizeof out->word, "%s", d.vm->name);
 	begin(&t, out, &d, m);
+	t.vm = d.vm->name;
 	rc = roll_back(out, &t, &d, call->args.v[1], m, err);
 	if (copies_keep_content(m, d.vm) != NULL)
 		verb_warn(out, "%s", copies_keep_content(m, d.vm));
 	task_add(&out->plan, &t, "roll back %s to %s", d.vm->name,
 	    call->args.v[1]);
-	return rc;
+	return rc != 0 ? rc : verb_restart(&down, out, m, err);
 }
 
 static int
@@ -272,6 +274,14 @@ static const struct verb_field old_fields[] = {
 	{ .label = NULL },
 };
 
+static const struct verb_field rollback_fields[] = {
+	{ "VM", .offer = offer_vms },
+	{ "Snapshot", .help = "one of the VM's snapshots",
+	    .offer = offer_labels },
+	{ "Stop the VM", .option = "--stop" },
+	{ .label = NULL },
+};
+
 const struct verb verb_snapshot = {
 	.name = "snapshot",
 	.group = GROUP_STORAGE,
@@ -285,32 +295,38 @@ const struct verb verb_snapshot = {
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,
-	.fields = &(const struct verb_form){ "Take a snapshot", new_fields },
+	.fields = &(const struct verb_form){ "Take a snapshot",
+	    .fields = new_fields },
 };
 
 const struct verb verb_rollback = {
-	.name = "rollback",
+	.name = "snapshot rollback",
+	.former = "rollback",
 	.group = GROUP_STORAGE,
 	.args = "VM LABEL",
-	.help = "return a stopped VM's disks to a snapshot",
-	.examples = "rollback test-mail before-upgrade",
+	.options = OPTIONS(OPTION_STOP),
+	.help = "return a VM's disks to a snapshot",
+	.examples = "snapshot rollback test-mail before-upgrade",
 	.plan = plan_rollback,
 	.changes_vm = true,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,
-	.fields = &(const struct verb_form){ "Roll back", old_fields },
+	.fields =
+	    &(const struct verb_form){ "Roll back", .fields = rollback_fields },
 };
 
 const struct verb verb_snapshot_delete = {
-	.name = "snapshot-delete",
+	.name = "snapshot delete",
+	.former = "snapshot-delete",
 	.group = GROUP_STORAGE,
 	.args = "VM LABEL",
 	.help = "delete a snapshot of a VM",
-	.examples = "snapshot-delete test-mail before-upgrade",
+	.examples = "snapshot delete test-mail before-upgrade",
 	.plan = plan_delete,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,
-	.fields = &(const struct verb_form){ "Delete a snapshot", old_fields },
+	.fields = &(const struct verb_form){ "Delete a snapshot",
+	    .fields = old_fields },
 };

@@ -317,7 +317,8 @@ const struct verb verb_template_add = {
 	.plan = plan_add_template,
 	.wants = WANT_TEMPLATES,
 	.subjects = FOR_TEMPLATE,
-	.fields = &(const struct verb_form){ "Add a template", fields },
+	.fields =
+	    &(const struct verb_form){ "Add a template", .fields = fields },
 };
 
 const struct verb verb_template_list = {

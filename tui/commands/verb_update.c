@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/planner/fleet_model.h"
 #include "core/storage/update.h"
 #include "tui/commands/update_moves.h"
 #include "tui/commands/verb_form.h"
@@ -80,6 +81,32 @@ describe(struct verb_result *out, const struct update *u, const struct model *m)
 	buf_free(&text);
 }
 
+/* As far as is known without asking the hosts. */
+static void
+warn_of_stuck(struct verb_result *out, const struct update *u, uint32_t cluster,
+    const struct model *m)
+{
+	enum { NAMED = 5 };
+	size_t n = 0;
+	struct fleet f;
+
+	fleet_of_model(&f, m, cluster);
+	for (size_t i = 0; i < f.nvms; i++) {
+		const struct fleet_vm *vm = &f.vms[i];
+
+		if (vm->at != FLEET_NONE && u->chosen[f.hosts[vm->at].id] &&
+		    !vm->live && !(u->cold && vm->cold) && n++ < NAMED)
+			verb_warn(out,
+			    "%s cannot migrate live, so the job would stop at "
+			    "%s.",
+			    vm->name, f.hosts[vm->at].name);
+	}
+	if (n > 0)
+		verb_warn(out, "For %zu such VM%s, use --cold or --stuck.", n,
+		    n > 1 ? "s" : "");
+	fleet_free(&f);
+}
+
 static int
 plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -95,6 +122,10 @@ plan(struct verb_result *out, const struct verb_call *call,
 	}
 	if (rc == 0)
 		describe(out, &u, m);
+	for (uint32_t i = 0;
+	     rc == 0 && out->plan.n > 0 && i < model_conf(m)->nclusters; i++)
+		if (strcmp(u.stuck, "block") == 0)
+			warn_of_stuck(out, &u, i, m);
 	x_free(chosen);
 	return rc;
 }
@@ -134,5 +165,5 @@ const struct verb verb_update = {
 	.forecast = update_moves_forecast,
 	.wants = WANT_POOLS,
 	.subjects = FOR_CLUSTER | FOR_HOST,
-	.fields = &(const struct verb_form){ "Update hosts", fields },
+	.fields = &(const struct verb_form){ "Update hosts", .fields = fields },
 };

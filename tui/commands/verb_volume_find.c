@@ -186,14 +186,14 @@ static const struct verb_field rollback_fields[] = {
 };
 
 const struct verb_form verb_volume_create_form = { "Create a volume",
-	create_fields };
+	.fields = create_fields };
 const struct verb_form verb_volume_resize_form = { "Resize a volume",
-	resize_fields };
+	.fields = resize_fields };
 const struct verb_form verb_volume_rename_form = { "Rename a volume",
-	naming_fields };
+	.fields = naming_fields };
 const struct verb_form verb_volume_snapshot_form = { "Snapshot a volume",
-	snapshot_fields };
+	.fields = snapshot_fields };
 const struct verb_form verb_volume_rollback_form = { "Roll back a volume",
-	rollback_fields };
+	.fields = rollback_fields };
 const struct verb_form verb_volume_clone_form = { "Clone a volume",
-	naming_fields };
+	.fields = naming_fields };

@@ -1,4 +1,5 @@
 /* volume list: pools and their volumes. */
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -179,6 +180,31 @@ list_remembered(struct listing *out, const struct vmdisk_index *index,
 	}
 }
 
+/* Keeps the volumes of the VMs that match, each below its pool. */
+static void
+keep_vms(struct listing *out, const char *pattern)
+{
+	enum { VM_COLUMN = 5 };
+	const struct listing_row *pool = NULL;
+	size_t n = 0;
+
+	for (size_t i = 0; i < out->n; i++) {
+		const struct listing_row *row = &out->rows[i];
+
+		if (row->heading != NULL) {
+			pool = row;
+		} else if (fnmatch(pattern, row->cells[VM_COLUMN], 0) == 0) {
+			if (pool != NULL)
+				out->rows[n++] = *pool;
+			out->rows[n++] = *row;
+			pool = NULL;
+		}
+	}
+	if ((out->n = n) == 0)
+		snprintf(out->note, sizeof out->note,
+		    "no volume belongs to a VM called '%.100s'", pattern);
+}
+
 static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
@@ -201,7 +227,6 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	const struct inventory *inv = inventory_of(m);
 	struct vmdisk_index index;
 
-	(void)call;
 	out->columns = columns;
 	out->keys = keys;
 	out->on_screen = on_screen;
@@ -211,6 +236,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 			list_pool(out, &inv->pools[i], &index, m);
 	list_remembered(out, &index, m);
 	vmdisk_index_free(&index);
+	if (call->args.n > 0)
+		keep_vms(out, call->args.v[0]);
 	if (notice_next(m, NOTICE_UNFINISHED, NULL) != NULL ||
 	    inv->undo_logs[0] != '\0')
 		snprintf(out->hint, sizeof out->hint,
@@ -226,9 +253,10 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 const struct verb verb_volume_list = {
 	.name = "volume list",
 	.group = GROUP_STORAGE,
-	.args = "",
+	.args = "[VM]",
 	.help = "list pools, free space, and each volume's VM",
-	.examples = "volume list",
+	.examples = "volume list\n"
+		    "volume list test-mail",
 	.list = list,
 	.wants = WANT_POOLS,
 	.subjects = FOR_CLUSTER | FOR_HOST,

@@ -70,6 +70,7 @@ app_free(struct app *a)
 	verb_call_free(&a->ui.list.outer);
 	listing_free(&a->ui.list.table);
 	plan_free(&a->acted);
+	verb_call_free(&a->past_call);
 	plan_free(&a->maintaining.plan);
 	lineedit_free(&a->ui.line);
 	words_free(&a->history);

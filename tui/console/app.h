@@ -8,6 +8,7 @@
 #include "core/base/buf.h"
 #include "core/model/model.h"
 #include "core/model/vmcommand.h"
+#include "tui/session/editing.h"
 #include "tui/term/canvas.h"
 #include "tui/term/input.h"
 #include "tui/views/keymap.h"
@@ -21,6 +22,8 @@
 
 /* The console without terminal, clock and backends: keys and time in, a canvas
  * and effects out. */
+
+enum { APP_HISTORY_JOBS = 500 };
 
 /* Where to in time. */
 enum time_wish {
@@ -49,8 +52,7 @@ struct effects {
 	char when[64]; /* WISH_GOTO */
 	int speed;     /* WISH_SPEED, per cent */
 	const struct plan *plan; /* to be carried out; the app's, or NULL */
-	bool edit;     /* the definition of that VM, in an editor: */
-	uint32_t vm;
+	bool edit;     /* what app.editing says, in an editor */
 	bool write;    /* what was made of it there, */
 	bool discard;  /* or forget it */
 	const struct vmcommand *lend; /* the terminal to that; or NULL */
@@ -61,7 +63,7 @@ struct effects {
 	bool paused;     /* or to resume it */
 	uint64_t go_on;  /* that job waits for no VM any longer; 0: none */
 	struct inventory_want inventory; /* read it, if it has parts */
-	bool history;    /* ask the journal, for history_word or _key */
+	bool history;    /* ask the journal, for app.past_filter */
 	bool probe;      /* ask hosts what ui.act depends on */
 	bool supposed;   /* ui.supposed has changed */
 	bool solve;      /* work ui.planning out, for app_plan_came */
@@ -100,8 +102,9 @@ struct app {
 	size_t probing;        /* so many questions are on their way */
 	uint32_t looks;        /* at what ui.act takes: the last is for ACT_LOOK */
 	const char *no_work;   /* why nothing can be done; NULL: it can */
-	char history_word[OBS_NAME_MAX + 1]; /* what it was asked for */
-	char history_key[80];
+	struct verb_call past_call;       /* the last one of `history`, */
+	struct ledger_filter past_filter; /* and what it asks for */
+	struct editing_want editing;
 	struct plan acted;     /* fx.plan, until the next key */
 	struct vmcommand lent; /* fx.lend */
 	char report[LINEEDIT_MAX + 40]; /* the last one's command line */

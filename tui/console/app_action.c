@@ -50,13 +50,13 @@ cmd_vm_migrate(struct app *a)
 static bool
 are_paused(const struct app *a, const struct act *x)
 {
-	for (size_t i = 0; i < x->n; i++) {
-		const struct vm *vm = model_vm(a->model, x->v[i].vm);
+	for (size_t i = 0; i < x->order.n; i++) {
+		const struct vm *vm = model_vm(a->model, x->order.v[i].vm);
 
 		if (vm == NULL || vm->state != VM_PAUSED)
 			return false;
 	}
-	return x->n > 0;
+	return x->order.n > 0;
 }
 
 /* The other way round for those that are paused already. */
@@ -67,7 +67,7 @@ cmd_vm_pause(struct app *a)
 	bool paused;
 
 	act_close(x);
-	action_init(&x->action, ACTION_PAUSE, MODEL_NONE);
+	action_init(&x->order.action, ACTION_PAUSE, MODEL_NONE);
 	paused = app_action_whom(a) && are_paused(a, x);
 	act_close(x);
 	app_action(a, paused ? ACTION_UNPAUSE : ACTION_PAUSE);
@@ -98,8 +98,8 @@ may_act(struct app *a)
 	struct act *x = &a->ui.act;
 	struct err err;
 
-	for (size_t i = 0; i < x->n; i++) {
-		const struct vm *vm = model_vm(a->model, x->v[i].vm);
+	for (size_t i = 0; i < x->order.n; i++) {
+		const struct vm *vm = model_vm(a->model, x->order.v[i].vm);
 
 		if (vm != NULL && safety_writable(model_conf(a->model),
 		    vm->cluster, &err) != 0) {
@@ -122,9 +122,9 @@ begin(struct app *a, const char *arg)
 	if (!may_act(a))
 		return;
 	a->ui.menu = MENU_NONE;
-	switch (action_infos[x->action.kind].arg) {
+	switch (action_infos[x->order.action.kind].arg) {
 	case ARG_NONE:
-		if (x->action.kind == ACTION_START)
+		if (x->order.action.kind == ACTION_START)
 			app_action_saves_tell(a);
 		app_action_ask(a);
 		break;
@@ -142,36 +142,36 @@ begin(struct app *a, const char *arg)
 
 /* Who names no VM sees which one it is before anything is done to it. */
 void
-app_action_said(struct app *a, const struct act_said *s)
+app_action_said(struct app *a, struct order *o, const struct verb_act_args *w)
 {
 	struct act *x = &a->ui.act;
+	bool named = o->n > 0;
 
 	if (!app_can_act(a))
 		return;
 	act_close(x);
-	x->action = s->action;
-	if (s->n > 0) {
-		app_action_whom_named(a, s->vms, s->n);
-	} else if (!app_action_whom(a)) {
+	x->order = *o;
+	*o = (struct order){ .v = NULL };
+	if (!named && !app_action_whom(a)) {
 		act_close(x);
 		return;
 	}
-	for (size_t i = 0; s->host != MODEL_NONE && i < x->n; i++)
-		x->v[i].host = s->host;
-	x->yes = s->yes && s->n > 0;
-	x->dry = s->dry;
-	x->verbose = s->verbose;
-	x->insist = s->n == 0 && s->arg[0] != '\0';
-	begin(a, s->arg);
+	for (size_t i = 0; w->on != NULL && i < x->order.n; i++)
+		x->order.v[i].host = x->order.action.host;
+	x->yes = w->yes && named;
+	x->dry = w->dry_run;
+	x->verbose = w->verbose;
+	x->insist = !named && w->text[0] != '\0';
+	begin(a, w->text);
 }
 
 void
 app_action(struct app *a, enum action_kind kind)
 {
-	struct act_said s = { .host = MODEL_NONE, .arg = "" };
+	struct order o = { .v = NULL };
 
-	action_init(&s.action, kind, MODEL_NONE);
-	app_action_said(a, &s);
+	action_init(&o.action, kind, MODEL_NONE);
+	app_action_said(a, &o, &(struct verb_act_args){ .kind = kind });
 }
 
 void
@@ -181,11 +181,10 @@ app_action_plan(struct app *a)
 	struct act *x = &a->ui.act;
 
 	act_close(x);
-	action_init(&x->action, ACTION_MIGRATE, MODEL_NONE);
-	x->planning = p;
+	order_reorganise(&x->order, p);
+	x->order.swears = true;
 	x->yes = p->yes && (p->cold || !replan_cuts_off(&p->r));
 	p->yes = false;
-	app_action_whom_planned(a);
 	if (may_act(a))
 		app_action_ask(a);
 }

@@ -14,31 +14,19 @@
 
 /* --- Whether it is asked ---------------------------------------------------------- */
 
-/* Neither to a VM nor to the others: that needs no question. Who has a host marked
- * that VMs stay on has to know of them. */
+/* Here a warning would be gone before it is read, so it is a question too. */
 static bool
-is_harmless(const struct act *x, const struct model *m)
+is_harmless(const struct order *o, const struct model *m)
 {
-	const struct replan *r = x->planning != NULL ? &x->planning->r : NULL;
-	struct action one;
 	struct buf warnings;
-	char rest[80];
-	bool harmless;
+	bool warns;
 
-	if (r != NULL)
-		return x->n == 0 && x->admission.verdict == ADMISSION_FINE &&
-		    !reorg_rest(rest, sizeof rest, &r->reorg, &r->fleet,
-		    &r->want);
-	if (x->call.verb != NULL)
-		return x->built.harmless && x->built.warning[0] == '\0';
-	if (x->n != 1)
-		return false;
-	one = act_action(x, 0, NULL);
 	buf_init(&warnings, ACTION_WARNINGS_MAX);
-	action_warnings(&warnings, &one, m);
-	harmless = action_danger_now(&one, m) == DANGER_NONE && warnings.len == 0;
+	order_warnings(&warnings, o, m);
+	warns = warnings.len > 0 ||
+	    (o->planning != NULL && o->admission.verdict != ADMISSION_FINE);
 	buf_free(&warnings);
-	return harmless;
+	return !warns && order_is_harmless(o, m);
 }
 
 /* Who has said yes beforehand meant all of it, as with a verb. */
@@ -47,9 +35,9 @@ is_question(const struct act *x, const struct model *m)
 {
 	if (x->insist)
 		return true;
-	if (x->yes && x->refusals == NULL)
+	if (x->yes && x->order.refusals == NULL)
 		return false;
-	return x->word[0] != '\0' || !is_harmless(x, m);
+	return x->word[0] != '\0' || !is_harmless(&x->order, m);
 }
 
 /* --- The question ----------------------------------------------------------------- */
@@ -78,8 +66,8 @@ set_terms(struct act *x, const struct model *m)
 	char word[sizeof x->word];
 
 	memcpy(word, x->word, sizeof word);
-	act_word(x->word, sizeof x->word, x, m);
-	x->shown = x->admission.verdict;
+	act_word(x->word, x, m);
+	x->shown = x->order.admission.verdict;
 	return x->shown == shown && strcmp(x->word, word) == 0;
 }
 
@@ -90,12 +78,12 @@ admitted(struct app *a)
 	struct act *x = &a->ui.act;
 	bool again = x->agreed, same;
 
-	admission_mark(&x->plan, &x->admission, a->model);
+	admission_mark(&x->order.plan, &x->order.admission, a->model);
 	same = set_terms(x, a->model);
 	x->agreed = false;
 	if ((again && same) || !is_question(x, a->model)) {
-		if (x->admission.why[0] != '\0' && !again)
-			app_say(a, STYLE_WARN, "%s", x->admission.why);
+		if (x->order.admission.why[0] != '\0' && !again)
+			app_say(a, STYLE_WARN, "%s", x->order.admission.why);
 		app_action_run(a);
 		return;
 	}
@@ -111,11 +99,11 @@ look(struct app *a)
 {
 	struct act *x = &a->ui.act;
 
-	admission_begin(&x->admission, &x->plan, a->model);
-	if (x->admission.verdict == ADMISSION_OPEN && x->agreed &&
+	admission_begin(&x->order.admission, &x->order.plan, a->model);
+	if (x->order.admission.verdict == ADMISSION_OPEN && x->agreed &&
 	    x->shown == ADMISSION_UNKNOWN)
-		admission_give_up(&x->admission);
-	if (x->admission.verdict != ADMISSION_OPEN) {
+		admission_give_up(&x->order.admission);
+	if (x->order.admission.verdict != ADMISSION_OPEN) {
 		admitted(a);
 		return;
 	}
@@ -128,7 +116,7 @@ app_admission_came(struct app *a, const struct admission *found)
 {
 	if (a->ui.act.stage != ACT_LOOK)
 		return;
-	a->ui.act.admission = *found;
+	a->ui.act.order.admission = *found;
 	admitted(a);
 }
 
@@ -139,7 +127,7 @@ app_action_ask(struct app *a)
 
 	x->top = 0;
 	x->agreed = false;
-	x->action.asked_ms = a->wall_ms;
+	x->order.action.asked_ms = a->wall_ms;
 	if (!act_plan(x, a->model, a->probes))
 		x->stage = ACT_REFUSED;
 	else if (x->dry)
@@ -192,8 +180,8 @@ cmd_act_swear(struct app *a)
 {
 	struct act *x = &a->ui.act;
 
-	if (x->stage != ACT_REFUSED || !x->may_swear)
+	if (x->stage != ACT_REFUSED || !x->order.may_swear)
 		return;
-	x->action.sworn = true;
+	x->order.action.sworn = true;
 	app_action_ask(a);
 }

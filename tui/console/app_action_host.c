@@ -46,15 +46,15 @@ void
 app_action_host(struct app *a)
 {
 	struct act *x = &a->ui.act;
-	const struct vm *vm = x->n == 1 ? model_vm(a->model, x->v[0].vm) : NULL;
+	const struct vm *vm = x->order.n == 1 ? model_vm(a->model, x->order.v[0].vm) : NULL;
 
-	if (vm != NULL && x->action.to == MODEL_NONE && !x->yes && !x->dry) {
+	if (vm != NULL && x->order.action.to == MODEL_NONE && !x->yes && !x->dry) {
 		if (cannot_leave(a, vm)) {
 			act_close(x);
 			return;
 		}
 		x->stage = ACT_HOST;
-		x->action.with_disks = true; /* the box says what would be copied */
+		x->order.action.with_disks = true; /* the box says what would be copied */
 		select_best(a);
 		return;
 	}
@@ -83,7 +83,7 @@ take_selected(struct app *a)
 		app_say(a, STYLE_WARN, "%s", why);
 		return false;
 	}
-	x->action.to = x->to;
+	x->order.action.to = x->to;
 	return true;
 }
 
@@ -96,8 +96,8 @@ app_action_host_plan(struct app *a)
 		return false;
 	if (act_plan(x, a->model, a->probes))
 		return true;
-	app_say(a, STYLE_WARN, "%s", x->refusals);
-	x->action.to = MODEL_NONE;
+	app_say(a, STYLE_WARN, "%s", x->order.refusals);
+	x->order.action.to = MODEL_NONE;
 	act_unplan(x);
 	return false;
 }
@@ -118,9 +118,9 @@ cmd_act_carry(struct app *a)
 {
 	struct act *x = &a->ui.act;
 
-	if (x->stage != ACT_HOST || x->action.kind != ACTION_MIGRATE)
+	if (x->stage != ACT_HOST || x->order.action.kind != ACTION_MIGRATE)
 		return;
-	x->action.carried = !x->action.carried;
+	x->order.action.carried = !x->order.action.carried;
 	a->fx.probe = true;
 }
 
@@ -132,8 +132,8 @@ cmd_act_cold(struct app *a)
 
 	if (x->stage != ACT_HOST)
 		return;
-	x->action.kind = x->action.kind == ACTION_MIGRATE ? ACTION_MOVE :
+	x->order.action.kind = x->order.action.kind == ACTION_MIGRATE ? ACTION_MOVE :
 	    ACTION_MIGRATE;
-	x->action.carried = false;
+	x->order.action.carried = false;
 	select_best(a); /* others may be better */
 }

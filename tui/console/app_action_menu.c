@@ -14,8 +14,8 @@
 #include "tui/term/input.h"
 #include "tui/views/view.h"
 
-static const enum verb_group order[GROUP_COUNT] = { GROUP_VM, GROUP_DEVICES,
-	GROUP_CLUSTER, GROUP_HA, GROUP_STORAGE, GROUP_BACKUP, GROUP_VIEW,
+static const enum verb_group order[GROUP_COUNT] = { GROUP_VM, GROUP_BACKUP,
+	GROUP_DEVICES, GROUP_CLUSTER, GROUP_HA, GROUP_STORAGE, GROUP_VIEW,
 	GROUP_SETUP };
 
 /* --- What it offers ---------------------------------------------------------------- */
@@ -67,20 +67,35 @@ name_key(char out[16], struct app *a, const struct verb *v)
 }
 
 static void
+add_line(struct app *a, const struct command_row *row, const char *heading,
+    const struct verb *v)
+{
+	struct action_line line = { .name = v->name, .help = v->help, .verb = v };
+
+	if (!fits(a, v, row))
+		return;
+	name_key(line.key, a, v);
+	action_menu_add(&a->ui.actions, heading, &line);
+}
+
+static void
+add_everyday(struct app *a, const struct command_row *row)
+{
+	for (size_t i = 0; verb_everyday[i] != NULL; i++)
+		for (const struct verb *const *v = a->verbs; *v != NULL; v++)
+			if (strcmp((*v)->name, verb_everyday[i]) == 0)
+				add_line(a, row, "Most used", *v);
+}
+
+static void
 add_group(struct app *a, const struct command_row *row, enum verb_group group,
     bool rare)
 {
-	for (const struct verb *const *v = a->verbs; *v != NULL; v++) {
-		struct action_line line = { .name = (*v)->name,
-			.help = (*v)->help, .verb = *v };
-
-		if ((*v)->group != group || (*v)->rare != rare ||
-		    !fits(a, *v, row))
-			continue;
-		name_key(line.key, a, *v);
-		action_menu_add(&a->ui.actions,
-		    rare ? "Advanced" : verb_group_titles[group], &line);
-	}
+	for (const struct verb *const *v = a->verbs; *v != NULL; v++)
+		if ((*v)->group == group && (*v)->rare == rare &&
+		    !verb_is_everyday(*v))
+			add_line(a, row, rare ? "Advanced" :
+			    verb_group_titles[group], *v);
 }
 
 static void
@@ -113,6 +128,8 @@ name_whom(char *out, size_t size, const struct app *a,
 
 	if (row->marks)
 		name_marked(out, size, a);
+	else if (s->setting != NULL)
+		snprintf(out, size, "%s", s->setting);
 	else if (s->kind == FOR_FILE)
 		snprintf(out, size, "%s", s->file);
 	else if (s->kind == FOR_BACKUP)
@@ -165,6 +182,7 @@ cmd_vm_actions(struct app *a)
 
 	command_row(a, &row);
 	ui->actions = (struct action_menu){ .n = 0 };
+	add_everyday(a, &row);
 	for (size_t i = 0; i < GROUP_COUNT; i++)
 		add_group(a, &row, order[i], false);
 	if (row.vm != NULL && vm_main(row.vm) != NULL)

@@ -28,15 +28,15 @@ app_action_run(struct app *a)
 {
 	struct act *x = &a->ui.act;
 
-	if (x->plan.mark.set)
-		app_maintain_agreed(a, &x->plan);
+	if (x->order.plan.mark.set)
+		app_maintain_agreed(a, &x->order.plan);
 	else
-		app_carry_out(a, &x->plan);
+		app_carry_out(a, &x->order.plan);
 	if (app_layer(a)->view == VIEW_FORM)
 		app_form_close(a);
-	if (x->planning != NULL)
+	if (x->order.planning != NULL)
 		app_home(a);
-	if (x->planning != NULL && x->n > 0)
+	if (x->order.planning != NULL && x->order.n > 0)
 		cmd_jobs(a);
 	close_box(a);
 }
@@ -50,18 +50,16 @@ app_action_dry(struct app *a)
 	char title[300];
 
 	buf_init(&text, APP_OUTPUT_MAX);
-	if (x->refusals != NULL)
-		buf_printf(&text, "%s\n\n", x->refusals);
-	if (x->n == 1 && x->action.kind == ACTION_RENAME) {
-		struct action one = act_action(x, 0, NULL);
-
-		action_warnings(&text, &one, a->model);
-	}
+	if (x->order.refusals != NULL)
+		buf_printf(&text, "%s\n\n", x->order.refusals);
+	order_warnings(&text, &x->order, a->model);
+	if (x->order.built.explains)
+		buf_printf(&text, "%s\n", x->order.built.preview);
 	if (x->verbose) {
 		buf_puts(&text, x->commands);
-		plan_scripts(&text, &x->plan, model_conf(a->model));
+		plan_scripts(&text, &x->order.plan, model_conf(a->model));
 	} else {
-		preview_plan(&text, &x->plan, model_conf(a->model), a->w - 2);
+		preview_plan(&text, &x->order.plan, model_conf(a->model), a->w - 2);
 	}
 	act_title(title, sizeof title, x, a->model);
 	close_box(a);

@@ -19,12 +19,12 @@ app_action_saves_tell(struct app *a)
 	struct vmsave save = { .path = NULL };
 	struct vmsaves saves;
 
-	for (size_t i = x->n; i-- > 0;) {
-		vmsaves_find(&saves, a->jobs, &a->past, a->model, x->v[i].vm);
+	for (size_t i = x->order.n; i-- > 0;) {
+		vmsaves_find(&saves, a->jobs, &a->past, a->model, x->order.v[i].vm);
 		if (vmsaves_fresh(&saves) == NULL)
 			continue;
 		save = *vmsaves_fresh(&saves);
-		name = model_vm(a->model, x->v[i].vm)->name;
+		name = model_vm(a->model, x->order.v[i].vm)->name;
 		n++;
 	}
 	if (n == 0)
@@ -48,7 +48,7 @@ app_action_saves_tell(struct app *a)
 static bool
 is_for_one(const struct act *x)
 {
-	return x->action.kind == ACTION_RESTORE && x->n == 1;
+	return x->order.action.kind == ACTION_RESTORE && x->order.n == 1;
 }
 
 void
@@ -59,8 +59,8 @@ app_action_saves_offer(struct app *a, char *out, size_t size)
 
 	if (!is_for_one(x))
 		return;
-	x->row_host = x->v[0].host;
-	vmsaves_find(&saves, a->jobs, &a->past, a->model, x->v[0].vm);
+	x->row_host = x->order.v[0].host;
+	vmsaves_find(&saves, a->jobs, &a->past, a->model, x->order.v[0].vm);
 	if (vmsaves_fresh(&saves) != NULL)
 		snprintf(out, size, "%s", vmsaves_fresh(&saves)->path);
 }
@@ -75,18 +75,18 @@ app_action_saves_look_up(struct app *a)
 	x->save_hint[0] = '\0';
 	if (!is_for_one(x))
 		return;
-	x->v[0].host = x->row_host;
-	vmsaves_find(&saves, a->jobs, &a->past, a->model, x->v[0].vm);
+	x->order.v[0].host = x->row_host;
+	vmsaves_find(&saves, a->jobs, &a->past, a->model, x->order.v[0].vm);
 	for (size_t i = 0; i < saves.n; i++) {
 		const struct vmsave *v = &saves.v[i];
 
 		if (strcmp(v->path, a->ui.line.text) != 0)
 			continue;
-		x->v[0].host = v->host;
+		x->order.v[0].host = v->host;
 		snprintf(x->save_hint, sizeof x->save_hint, "Saved on %.60s."
 		    "%s%s", model_host(a->model, v->host)->name, v->stale ?
 		    " It has run since, or got other disks." :
-		    strcmp(v->name, model_vm(a->model, x->v[0].vm)->name) != 0 ?
+		    strcmp(v->name, model_vm(a->model, x->order.v[0].vm)->name) != 0 ?
 		    " It gets its old name back." :
 		    "", saves.n > 1 ? " Up and Down show the others." : "");
 		return;
@@ -103,7 +103,7 @@ app_action_saves_choose(struct app *a, long by)
 
 	if (x->stage != ACT_TYPE || !is_for_one(x))
 		return false;
-	vmsaves_find(&saves, a->jobs, &a->past, a->model, x->v[0].vm);
+	vmsaves_find(&saves, a->jobs, &a->past, a->model, x->order.v[0].vm);
 	if (saves.n == 0)
 		return false;
 	while (at < saves.n && strcmp(saves.v[at].path, a->ui.line.text) != 0)

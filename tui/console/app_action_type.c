@@ -13,16 +13,16 @@ static bool
 set_argument(struct app *a)
 {
 	struct act *x = &a->ui.act;
-	struct action was = x->action;
+	struct action was = x->order.action;
 	struct err err;
 
-	snprintf(x->arg, sizeof x->arg, "%s", a->ui.line.text);
+	snprintf(x->order.arg, sizeof x->order.arg, "%s", a->ui.line.text);
 	x->error[0] = '\0';
-	action_init(&x->action, was.kind, MODEL_NONE);
-	x->action.sworn = was.sworn;
-	x->action.paused = was.paused;
+	action_init(&x->order.action, was.kind, MODEL_NONE);
+	x->order.action.sworn = was.sworn;
+	x->order.action.paused = was.paused;
 	app_action_saves_look_up(a);
-	if (action_set_arg(&x->action, a->model, x->arg, &err) == 0)
+	if (action_set_arg(&x->order.action, a->model, x->order.arg, &err) == 0)
 		return true;
 	snprintf(x->error, sizeof x->error, "%s", err.msg);
 	return false;
@@ -60,12 +60,12 @@ app_action_type(struct app *a, const char *arg)
 	char text[LINEEDIT_MAX] = "";
 
 	x->stage = ACT_TYPE;
-	act_present(text, sizeof text, x, a->model);
 	app_action_saves_offer(a, text, sizeof text);
 	lineedit_start(&a->ui.line, text, sizeof a->ui.line.text);
 	app_action_typed(a);
 	if (arg[0] == '\0' && !x->yes && !x->dry)
 		return;
-	lineedit_start(&a->ui.line, arg, sizeof a->ui.line.text);
+	if (arg[0] != '\0' || x->order.action.kind != ACTION_RESTORE)
+		lineedit_start(&a->ui.line, arg, sizeof a->ui.line.text);
 	app_action_type_done(a);
 }

@@ -10,44 +10,16 @@
 #include "core/base/mem.h"
 #include "tui/console/app_cmd.h"
 
-static void
-add(struct act *x, uint32_t vm, uint32_t host)
-{
-	x->v = x_reallocarray(x->v, x->n + 1, sizeof *x->v);
-	x->v[x->n++] = (struct act_target){ .vm = vm, .host = host };
-}
-
 /* A row says where the VM is. Where it starts is another matter when that host does not
  * answer. */
 static void
 add_row(struct app *a, struct act *x, uint32_t vm, uint32_t host)
 {
-	bool gone = x->action.kind == ACTION_START &&
+	bool gone = x->order.action.kind == ACTION_START &&
 	    host < model_nhosts(a->model) &&
 	    model_host(a->model, host)->health != HOST_LIVE;
 
-	add(x, vm, gone ? MODEL_NONE : host);
-}
-
-void
-app_action_whom_named(struct app *a, const uint32_t *vms, size_t n)
-{
-	struct act *x = &a->ui.act;
-	const struct vm *vm = n == 1 ? model_vm(a->model, vms[0]) : NULL;
-
-	if (vm != NULL)
-		add_row(a, x, vm->id, vm->host);
-	for (size_t i = 0; n > 1 && i < n; i++)
-		add(x, vms[i], MODEL_NONE);
-}
-
-void
-app_action_whom_planned(struct app *a)
-{
-	const struct replan *r = &a->ui.act.planning->r;
-
-	for (size_t i = 0; i < r->reorg.n; i++)
-		add(&a->ui.act, r->fleet.vms[r->reorg.v[i].vm].id, MODEL_NONE);
+	order_add(&x->order, vm, gone ? MODEL_NONE : host);
 }
 
 /* --- The cursor ------------------------------------------------------------------- */
@@ -89,9 +61,9 @@ add_marked(struct app *a, struct act *x)
 		if (marks_has(&a->ui.marks, vm->id))
 			vms[n++] = vm->id;
 	}
-	mass_sort(vms, n, x->action.kind, a->model);
+	mass_sort(vms, n, x->order.action.kind, a->model);
 	for (size_t i = 0; i < n; i++)
-		add(x, vms[i], marks_host(&a->ui.marks,
+		order_add(&x->order, vms[i], marks_host(&a->ui.marks,
 		    model_vm(a->model, vms[i])));
 	x_free(vms);
 }
@@ -117,10 +89,10 @@ tell_many_apart(struct act *x, const struct vm *under, size_t hidden)
 	if (under != NULL)
 		n = (size_t)snprintf(x->apart, sizeof x->apart, "Applies to "
 		    "the %zu marked VMs, not %.100s under the cursor. ",
-		    x->n, under->name);
+		    x->order.n, under->name);
 	if (hidden > 0)
 		snprintf(x->apart + n, sizeof x->apart - n, "%zu of the %zu "
-		    "marked VMs %s not shown now.", hidden, x->n,
+		    "marked VMs %s not shown now.", hidden, x->order.n,
 		    hidden == 1 ? "is" : "are");
 }
 
@@ -129,12 +101,12 @@ tell_apart(struct app *a, struct act *x)
 {
 	struct row_id id = at_hand(a);
 	size_t shown = rows_marked(&a->rows, &a->ui.marks);
-	size_t hidden = x->n > shown ? x->n - shown : 0;
+	size_t hidden = x->order.n > shown ? x->order.n - shown : 0;
 	const struct vm *under = id.kind == ROW_VM &&
 	    !marks_has(&a->ui.marks, id.id) ? model_vm(a->model, id.id) : NULL;
 
-	if (x->n == 1)
-		tell_one_apart(x, model_vm(a->model, x->v[0].vm)->name, under,
+	if (x->order.n == 1)
+		tell_one_apart(x, model_vm(a->model, x->order.v[0].vm)->name, under,
 		    hidden > 0);
 	else
 		tell_many_apart(x, under, hidden);
@@ -163,10 +135,10 @@ app_action_whom(struct app *a)
 		add_marked(a, x);
 	else
 		add_selected(a, x);
-	if (x->n == 0)
+	if (x->order.n == 0)
 		app_say(a, STYLE_WARN, "Select a VM, or mark several with "
 		    "Space.");
 	else if (are_marks_meant(a))
 		tell_apart(a, x);
-	return x->n > 0;
+	return x->order.n > 0;
 }

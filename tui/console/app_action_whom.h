@@ -15,10 +15,4 @@ bool app_action_whom(struct app *a);
 /* Whether any is. */
 bool app_action_whom_any(struct app *a);
 
-/* What a command line names, in that order. */
-void app_action_whom_named(struct app *a, const uint32_t *vms, size_t n);
-
-/* What the steps of its plan are about. */
-void app_action_whom_planned(struct app *a);
-
 #endif

@@ -74,12 +74,6 @@ app_browser_key(struct app *a, const struct binding *b, uint32_t key)
 	} else if (key == KEYC_BACKSPACE ||
 	    (b != NULL && b->cmd == CMD_SIDE_LEFT)) {
 		go_up(a);
-	} else if (b != NULL && (b->cmd == CMD_CLOSE || b->cmd == CMD_BACK) &&
-	    s->outer.verb != NULL) {
-		struct verb_call outer = s->outer;
-
-		s->outer = (struct verb_call){ .verb = NULL };
-		app_list_show(a, &outer);
 	} else {
 		return false;
 	}

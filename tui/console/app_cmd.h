@@ -47,21 +47,17 @@ void app_alarms_move(struct app *a, long rows);
 bool app_alarms_click(struct app *a, int line);
 /* What the menu before leaving offers. */
 void app_leave_choose(struct app *a, size_t i);
-/* Plans a reorganisation and shows it. r: what is supposed and edited; it is taken
- * over. False: why not is said. */
-struct replan;
-bool app_plan_with(struct app *a, struct replan *r, struct goal *g,
-    const char *cluster);
-/* About that host; mark: for its maintenance, or the end of that; or NULL. */
-void app_plan_host(struct app *a, enum reorg_goal kind, uint32_t host,
-    const struct plan_mark *mark);
-/* Plans the host's maintenance, or the end of that, and shows the plan. */
-void app_maintain(struct app *a, uint32_t host, bool empty, const char *why);
+/* Takes a reorganisation over, and shows its plan. False: why not is said. */
+bool app_plan_open(struct app *a, struct planning *read);
+/* The same for a host's maintenance, or the end of that. */
+void app_maintain(struct app *a, struct planning *p);
 /* It was agreed to: notes the plan's mark, then hands its steps over. Takes the
  * plan over. */
 void app_maintain_agreed(struct app *a, struct plan *p);
-void app_maintenance(struct app *a, const char *args); /* of the command */
-void app_maintenance_toggle(struct app *a); /* of the selected host */
+/* On the `:` line the host may be the selected one, and a reason may follow. */
+void app_maintenance_supply(struct app *a, struct verb_call *call);
+void app_maintenance_show(struct app *a, uint32_t host);
+void app_maintenance_toggle(struct app *a, uint32_t host);
 /* The host that the selected row or the view is about; or MODEL_NONE. */
 uint32_t app_host_meant(struct app *a);
 /* That the selected row or the view is about; else the first. */
@@ -117,6 +113,7 @@ void cmd_act_swear(struct app *a);
 void cmd_act_yes(struct app *a);
 void cmd_def(struct app *a);
 void cmd_edit_def(struct app *a);
+void app_edit_def(struct app *a, const char *args);
 void app_history(struct app *a, const char *args);
 size_t app_history_complete(const struct app *a, const char *args, size_t n,
     struct words *out);

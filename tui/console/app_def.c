@@ -1,5 +1,6 @@
 /* The definition of a VM: shown, with where the cluster's hosts differ; or asked
  * for to be edited, which the outside does, since it has the terminal. */
+#include "tui/commands/verb_edit_parse.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_cmd.h"
 
@@ -9,6 +10,7 @@
 #include "core/model/defdiff.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
+#include "tui/console/command_words.h"
 #include "tui/session/deftext.h"
 #include "tui/views/menu.h"
 #include "tui/views/view.h"
@@ -42,7 +44,24 @@ cmd_edit_def(struct app *a)
 	if (vm == NULL || !app_can_act(a))
 		return;
 	a->fx.edit = true;
-	a->fx.vm = vm->id;
+	a->editing = (struct editing_want){ .vm = vm->id, .host = MODEL_NONE };
+}
+
+void
+app_edit_def(struct app *a, const char *args)
+{
+	struct verb_call call;
+	struct err err;
+
+	if (args[0] == '\0') {
+		cmd_edit_def(a);
+	} else if (app_can_act(a) &&
+	    command_read(a, &call, verb_match(a->verbs, "edit", NULL), args)) {
+		a->fx.edit = verb_edit_read(&a->editing, &call, a->model, &err) == 0;
+		if (!a->fx.edit)
+			command_say(a, &err);
+		verb_call_free(&call);
+	}
 }
 
 /* Nothing is written that was not shown; whoever types ahead keeps his text. */
@@ -53,7 +72,7 @@ app_edited(struct app *a, uint32_t vm, const struct buf *told, bool can)
 	char title[OBS_NAME_MAX + 40];
 
 	snprintf(title, sizeof title, "The definition of %s", v != NULL ?
-	    v->name : "a VM that is gone");
+	    v->name : vm == MODEL_NONE ? a->editing.name : "a VM that is gone");
 	app_output(a, title, told, true);
 	a->ui.menu = MENU_EDITED;
 	a->ui.menu_vm = vm;
@@ -68,7 +87,6 @@ app_edited_choose(struct app *a, size_t i)
 
 	if (app_layer(a)->view == VIEW_OUTPUT)
 		a->ui.nlayers--;
-	a->fx.vm = a->ui.menu_vm;
 	a->fx.edit = what == EDITED_AGAIN;
 	a->fx.write = what == EDITED_WRITE;
 	a->fx.discard = what == EDITED_DROP;
@@ -101,7 +119,7 @@ static void
 put_copy(struct buf *out, const struct vm *vm, const char *from)
 {
 	buf_printf(out, "\nThis copies the definition on %s to another host:\n:", from);
-	quote_argv(out, (const char *const[]){ "def-copy",
+	quote_argv(out, (const char *const[]){ "def", "copy",
 	    vm->name, "--from", from, "--to", "HOST", NULL });
 	buf_puts(out, "\n");
 }

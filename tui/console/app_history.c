@@ -4,23 +4,53 @@
 #include <string.h>
 
 #include "core/jobs/jobs.h"
+#include "tui/commands/history_query.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_sheet.h"
 #include "tui/console/command.h"
+#include "tui/console/command_row.h"
+#include "tui/console/command_words.h"
 #include "tui/views/report.h"
 
+/* Takes the call over. */
 static void
-want(struct app *a, const char *word, const char *key)
+ask(struct app *a, struct verb_call *call)
 {
+	struct ledger_filter filter;
+	struct err err;
+
 	if (a->jobs == NULL) {
 		app_say(a, STYLE_WARN, "There is no journal here%s%s",
 		    a->no_work != NULL ? ": " : ".",
 		    a->no_work != NULL ? a->no_work : "");
+	} else if (command_check_output(call, &err) != 0 ||
+	    history_query(&filter, call, a->wall_ms, &err) != 0) {
+		command_say(a, &err);
+	} else {
+		verb_call_free(&a->past_call);
+		a->past_call = *call;
+		a->past_filter = filter;
+		if (!verb_call_flag(call, "-n")) /* a screen scrolls */
+			a->past_filter.limit = APP_HISTORY_JOBS;
+		a->fx.history = true;
+		app_say(a, STYLE_STATUS, "Reading the journal ...");
 		return;
 	}
-	snprintf(a->history_word, sizeof a->history_word, "%s", word);
-	snprintf(a->history_key, sizeof a->history_key, "%s", key);
-	a->fx.history = true;
-	app_say(a, STYLE_STATUS, "Reading the journal ...");
+	verb_call_free(call);
+}
+
+static void
+want(struct app *a, const char *word, const char *key)
+{
+	struct verb_call call = { .verb = verb_match(a->verbs, "history", NULL) };
+
+	if (word[0] != '\0')
+		words_append(&call.args, word);
+	if (key[0] != '\0') {
+		words_append(&call.options, "--job");
+		words_append(&call.options, key);
+	}
+	ask(a, &call);
 }
 
 static const char *
@@ -50,9 +80,14 @@ cmd_history(struct app *a)
 	const struct layer *l = app_layer(a);
 	const struct job *job = l->view == VIEW_JOB && a->jobs != NULL ?
 	    jobs_find(a->jobs, l->about.id) : NULL;
+	struct command_row row;
 
+	command_row(a, &row);
 	if (job != NULL)
 		want(a, "", job->key);
+	else if (l->view == VIEW_LIST)
+		want(a, row.about.vm != NULL ? row.about.vm : "",
+		    row.about.job != NULL ? row.about.job : "");
 	else if (l->view == VIEW_DETAIL)
 		want(a, name_of(a, l->about), "");
 	else if (app_home_top(a) && a->rows.n > 0)
@@ -61,23 +96,13 @@ cmd_history(struct app *a)
 		want(a, "", "");
 }
 
-/* "7f3a2c91-12": as jobs are called in the journal. */
-static bool
-is_key(const char *s)
-{
-	size_t hex = strspn(s, "0123456789abcdef");
-	size_t n = s[hex] == '-' ? strspn(s + hex + 1, "0123456789") : 0;
-
-	return hex >= 8 && n > 0 && s[hex + 1 + n] == '\0';
-}
-
 void
 app_history(struct app *a, const char *args)
 {
-	if (is_key(args))
-		want(a, "", args);
-	else
-		want(a, args, "");
+	struct verb_call call;
+
+	if (command_read(a, &call, verb_match(a->verbs, "history", NULL), args))
+		ask(a, &call);
 }
 
 /* Jobs are called by their keys while a list of them is read: those come first. */
@@ -85,47 +110,62 @@ size_t
 app_history_complete(const struct app *a, const char *args, size_t n,
     struct words *out)
 {
-	const char *p = a->ui.layer[a->ui.nlayers - 1].view == VIEW_OUTPUT ?
-	    a->ui.output : "";
-	char word[40];
+	const struct listing *t = &a->ui.list.table;
+	bool shown = a->ui.layer[a->ui.nlayers - 1].view == VIEW_LIST;
 
-	for (size_t len; *p != '\0'; p += len + (p[len] != '\0')) {
-		len = strcspn(p, " \n");
-		snprintf(word, sizeof word, "%.*s", (int)len, p);
-		if (is_key(word))
-			words_offer(out, args, n, word);
-	}
+	for (size_t i = 0; shown && i < t->n; i++)
+		if (t->rows[i].about.job != NULL)
+			words_offer(out, args, n, t->rows[i].about.job);
 	if (n > 0 || out->n == 0)
 		name_offer(a->model, args, n, true, out);
 	return 0;
+}
+
+static void
+show_job(struct app *a, const struct ledger_job *job)
+{
+	char title[200];
+	struct buf out;
+
+	buf_init(&out, APP_OUTPUT_MAX);
+	report_job(&out, job, a->wall_ms);
+	snprintf(title, sizeof title, "history %s", a->past_filter.key);
+	app_output(a, title, &out, true);
+	buf_free(&out);
+}
+
+/* In the shell's order, with the cursor on the newest. */
+static void
+show_jobs(struct app *a, const struct ledger_job *v, size_t n)
+{
+	struct verb_call call = { .verb = verb_match(a->verbs, "history", NULL) };
+
+	if (a->past_filter.word != NULL)
+		words_append(&call.args, a->past_filter.word);
+	app_list_open(a, &call);
+	report_jobs_table(&a->ui.list.table, v, n);
+	a->ui.list.row = n - 1;
 }
 
 void
 app_history_came(struct app *a, const struct ledger_job *v, size_t n,
     const char *error)
 {
-	const char *of = a->history_key[0] != '\0' ? a->history_key :
-	    a->history_word;
-	char title[400];
-	struct buf out;
+	const struct ledger_filter *f = &a->past_filter;
 
-	if (error != NULL || n == 0) {
-		app_say(a, STYLE_WARN, "%s%s%s", error != NULL ? error :
-		    "The journal has no record of anything done",
-		    error == NULL && of[0] != '\0' ? " to " : "",
-		    error == NULL ? of : "");
-		return;
-	}
-	buf_init(&out, APP_OUTPUT_MAX);
-	if (a->history_key[0] != '\0')
-		report_job(&out, &v[0], a->wall_ms);
-	else
-		report_jobs_newest(&out, v, n);
-	snprintf(title, sizeof title, "history%s%s; :history KEY shows one in "
-	    "full", of[0] != '\0' ? " " : "", of);
 	a->ui.msg[0] = '\0';
-	app_output(a, title, &out, true);
-	buf_free(&out);
+	if (error != NULL)
+		app_say(a, STYLE_WARN, "%s", error);
+	else if (n == 0 && (a->past_call.options.n > 0 || f->key != NULL))
+		app_say(a, STYLE_WARN, "The journal has no job that matches.");
+	else if (n == 0)
+		app_say(a, STYLE_WARN, "The journal has no record of anything "
+		    "done%s%s", f->word != NULL ? " to " : "",
+		    f->word != NULL ? f->word : "");
+	else if (f->key != NULL)
+		show_job(a, v);
+	else
+		show_jobs(a, v, n);
 	reader_touch(a, true);
 }
 

@@ -6,11 +6,10 @@
 
 #include "core/jobs/maintenance.h"
 #include "core/base/mem.h"
-#include "core/safety/safety.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
-#include "tui/session/target.h"
+#include "tui/console/command_plan.h"
 #include "tui/term/text.h"
 
 static void
@@ -48,15 +47,14 @@ note_stays(struct app *a, uint32_t host)
 }
 
 static void
-show_plan(struct app *a, const struct plan_mark *mark)
+show_plan(struct app *a, struct planning *p)
 {
-	const char *name = model_host(a->model, mark->host)->name;
+	const struct plan_mark *mark = &a->ui.planning.r.mark;
+	const char *name = model_host(a->model, p->r.mark.host)->name;
 	char key[KEYMAP_NAME];
 
-	app_plan_host(a, mark->empty ? REORG_EVACUATE : REORG_RETURN,
-	    mark->host, mark);
-	if (app_layer(a)->view != VIEW_PLAN)
-		return; /* why has been said */
+	if (!app_plan_open(a, p))
+		return;
 	if (!mark->empty)
 		note_stays(a, mark->host);
 	keymap_first(key, &a->keys, "carry-out");
@@ -68,14 +66,10 @@ show_plan(struct app *a, const struct plan_mark *mark)
 }
 
 void
-app_maintain(struct app *a, uint32_t host, bool empty, const char *why)
+app_maintain(struct app *a, struct planning *p)
 {
-	const struct host *h = model_host(a->model, host);
-	/* Who marked it, and why, stays so; there may be VMs left on it. */
-	const struct plan_mark mark = { .host = host, .empty = empty,
-		.set = !empty || !host_kept_empty(h) };
-	struct plan only = { .mark = mark };
-	struct err err;
+	const struct host *h = model_host(a->model, p->r.mark.host);
+	struct plan only = { .mark = p->r.mark };
 
 	if (!app_can_act(a))
 		return;
@@ -84,28 +78,27 @@ app_maintain(struct app *a, uint32_t host, bool empty, const char *why)
 		    "returns to the real state.");
 		return;
 	}
-	if (safety_writable(model_conf(a->model), h->cluster, &err) != 0) {
-		app_say(a, STYLE_WARN, "%s.", err.msg);
-		return;
-	}
 	snprintf(a->maintaining.why, sizeof a->maintaining.why, "%s",
-	    why != NULL ? why : "");
-	if (h->health == HOST_LIVE)
-		show_plan(a, &mark);
-	else if (mark.set) /* there is nothing that could be planned */
+	    p->reason != NULL ? p->reason : "");
+	if (p->state != PLANNING_NONE)
+		show_plan(a, p);
+	else if (p->dry)
+		app_say(a, STYLE_WARN, "%s is unreachable: no VM would move.",
+		    h->name);
+	else if (only.mark.set) /* there is nothing that could be planned */
 		app_maintain_agreed(a, &only);
 	else
-		say_so(a, h, empty);
+		say_so(a, h, only.mark.empty);
 }
 
 void
-app_maintenance_toggle(struct app *a)
+app_maintenance_toggle(struct app *a, uint32_t host)
 {
-	uint32_t host = app_host_meant(a);
+	const struct host *h = host != MODEL_NONE ? model_host(a->model, host) : NULL;
 
-	if (host != MODEL_NONE)
-		app_maintain(a, host, !host_kept_empty(model_host(a->model,
-		    host)), NULL);
+	if (h != NULL)
+		command_plan_words(a, "maintenance", (const char *const[]){ h->name,
+		    host_kept_empty(h) ? "off" : "on", NULL });
 }
 
 void
@@ -144,8 +137,8 @@ app_maintained(struct app *a, const char *error)
 
 /* --- ":maintenance adler on new disks" ------------------------------------------------ */
 
-static void
-show(struct app *a, uint32_t host)
+void
+app_maintenance_show(struct app *a, uint32_t host)
 {
 	char date[TEXT_MAX], title[200];
 	struct buf out;
@@ -159,42 +152,28 @@ show(struct app *a, uint32_t host)
 	buf_free(&out);
 }
 
-static bool
-next_is(const char **args, const char *word)
-{
-	size_t n = strlen(word);
-
-	if (strncmp(*args, word, n) != 0 || ((*args)[n] != '\0' &&
-	    (*args)[n] != ' '))
-		return false;
-	*args += n;
-	*args += strspn(*args, " ");
-	return true;
-}
-
 void
-app_maintenance(struct app *a, const char *args)
+app_maintenance_supply(struct app *a, struct verb_call *call)
 {
-	const struct layer *l = app_layer(a);
-	uint32_t host = MODEL_NONE;
-	bool on;
+	struct words typed = call->args;
+	uint32_t host = app_host_meant(a);
+	struct buf reason;
 
-	for (uint32_t i = 0; i < model_nhosts(a->model); i++)
-		if (next_is(&args, model_host(a->model, i)->name)) {
-			host = i;
-			break;
-		}
-	if (host == MODEL_NONE && (a->rows.n > 0 || l->view == VIEW_DETAIL))
-		host = app_host_of(a, l->view == VIEW_DETAIL ? l->about :
-		    a->ui.sel);
-	on = next_is(&args, "on");
-	if (host >= model_nhosts(a->model))
-		app_say(a, STYLE_WARN, "Missing host name.");
-	else if (on || next_is(&args, "off"))
-		app_maintain(a, host, on, args);
-	else if (args[0] == '\0')
-		show(a, host);
-	else
-		app_say(a, STYLE_WARN, "\"%.60s\" is neither a host nor on nor "
-		    "off.", args);
+	call->args = (struct words){ .v = NULL };
+	if (typed.n > 0 && host != MODEL_NONE &&
+	    (strcmp(typed.v[0], "on") == 0 || strcmp(typed.v[0], "off") == 0))
+		words_append(&call->args, model_host(a->model, host)->name);
+	buf_init(&reason, LINEEDIT_MAX);
+	for (size_t i = 0; i < typed.n; i++)
+		if (call->args.n < 2)
+			words_append(&call->args, typed.v[i]);
+		else
+			buf_printf(&reason, "%s%s", reason.len > 0 ? " " : "",
+			    typed.v[i]);
+	if (reason.len > 0) {
+		words_append(&call->options, "--reason");
+		words_append(&call->options, reason.p);
+	}
+	buf_free(&reason);
+	words_free(&typed);
 }

@@ -351,6 +351,6 @@ cmd_dormant(struct app *a)
 	for (size_t i = 0; i < n; i++)
 		a->ui.dormant_folded[i] = fold;
 	app_remake(a);
-	app_say(a, STYLE_STATUS, fold ? "Dormant VMs are folded away." :
-	    "Dormant VMs are shown.");
+	app_say(a, STYLE_STATUS, fold ? "Stopped VMs are folded away." :
+	    "Stopped VMs are shown.");
 }

@@ -6,9 +6,12 @@
 
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
+#include "core/model/notice.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/command.h"
+#include "tui/console/command_plan.h"
 #include "tui/console/command_words.h"
 #include "tui/views/menu.h"
 #include "tui/views/planview.h"
@@ -92,78 +95,75 @@ is_under_way(struct app *a, const struct goal *g, uint32_t cluster)
 	return job != NULL;
 }
 
+/* A failover is always confirmed here. */
 bool
-app_plan_with(struct app *a, struct replan *r, struct goal *g,
-    const char *cluster)
+app_plan_open(struct app *a, struct planning *read)
 {
 	struct planning *p = &a->ui.planning;
-	struct err err = { 0 };
-	uint32_t where;
 
-	if (goal_cluster(&where, g, cluster, a->model, NULL) == 0 &&
-	    is_under_way(a, g, where)) {
-		replan_free(r);
+	if (is_under_way(a, &read->r.goal, read->r.cluster))
 		return false;
-	}
-	if (replan_begin(r, g, cluster, a->model, &err) != 0) {
-		command_say(a, &err);
-		replan_free(r);
-		return false;
-	}
 	planning_close(p);
-	p->r = *r;
+	*p = *read;
+	*read = (struct planning){ .state = PLANNING_NONE };
 	p->vm = MODEL_NONE;
-	make(a);
+	p->yes &= !p->dry && !p->r.failover;
+	a->fx.solve = true;
 	app_push(a, VIEW_PLAN, a->ui.sel);
 	return true;
 }
 
+/* For that host, or for that cluster if the goal names no host. */
 static void
-open_plan(struct app *a, struct goal *g, const char *cluster,
-    const struct plan_mark *mark)
+open_goal(struct app *a, enum reorg_goal kind, uint32_t host, uint32_t cluster)
 {
-	struct replan r = { .supposed = a->ui.supposed };
+	const char *words[] = { goal_infos[kind].word, "--cluster",
+		model_conf(a->model)->clusters[cluster].name,
+		goal_infos[kind].args[0] != '\0' ?
+		    model_host(a->model, host)->name : NULL, NULL };
 
-	if (mark != NULL) {
-		r.mark = *mark;
-		r.only_away = !mark->empty;
-	}
-	app_plan_with(a, &r, g, cluster);
+	command_plan_words(a, "plan", words);
 }
 
-void
-app_plan_host(struct app *a, enum reorg_goal kind, uint32_t host,
-    const struct plan_mark *mark)
+/* After a failover, the next step is to switch the host on again. */
+static void
+offer_power(struct app *a)
 {
-	const char *words[] = { goal_infos[kind].word,
-		model_host(a->model, host)->name };
-	struct err err = { 0 };
-	struct goal g;
+	char line[LINEEDIT_MAX];
 
-	if (goal_parse(&g, words, 2, &err) == 0)
-		open_plan(a, &g, NULL, mark);
-	goal_free(&g);
+	for (uint32_t i = 0; i < model_nhosts(a->model); i++) {
+		const struct host *h = model_host(a->model, i);
+
+		if (notice_is_down_as(a->model, h, NOTICE_OFF)) {
+			snprintf(line, sizeof line, "fence %s on", h->name);
+			command_run(a, line);
+			return;
+		}
+	}
+	app_say(a, STYLE_STATUS, "No host needs a failover or a failback.");
 }
 
 void
 cmd_failover(struct app *a)
 {
-	struct replan r = { .supposed = a->ui.supposed, .failover = true };
-	struct goal g = { .kind = REORG_BALANCE };
+	struct words hosts = { .v = NULL };
+	struct goal g = { .names = NULL };
 	struct advice x;
 	uint32_t cluster;
 
 	if (!advise_offer(&x, a->model, a->jobs)) {
-		app_say(a, STYLE_STATUS, "No host needs a failover or a failback.");
+		offer_power(a);
 		return;
 	}
 	cluster = model_host(a->model, x.host)->cluster;
-	if (x.goal == REORG_RETURN)
-		app_plan_host(a, REORG_RETURN, x.host, NULL);
-	else if (x.goal == REORG_BALANCE)
-		open_plan(a, &g, model_conf(a->model)->clusters[cluster].name, NULL);
-	else if (failover_goal(&g, cluster, a->model))
-		app_plan_with(a, &r, &g, NULL);
+	if (x.goal == REORG_RETURN || x.goal == REORG_BALANCE) {
+		open_goal(a, x.goal, x.host, cluster);
+	} else if (failover_goal(&g, cluster, a->model)) {
+		for (size_t i = 0; i < g.n; i++)
+			words_append(&hosts, g.names[i]);
+		command_plan_words(a, "failover", (const char *const *)hosts.v);
+	}
+	words_free(&hosts);
 	goal_free(&g);
 }
 
@@ -237,23 +237,12 @@ cmd_plan(struct app *a)
 void
 app_goal_choose(struct app *a, size_t i)
 {
-	const struct conf *conf = model_conf(a->model);
-	uint32_t host = a->ui.menu_host;
 	enum reorg_goal kind = menu_goal(&a->ui, i);
-	struct err err = { 0 };
-	struct goal g;
 
-	if (kind == MENU_MAINTENANCE) {
-		app_maintain(a, host, !host_kept_empty(model_host(a->model,
-		    host)), NULL);
-	} else if (goal_infos[kind].args[0] != '\0') {
-		app_plan_host(a, kind, host, NULL);
-	} else {
-		if (goal_parse(&g, &goal_infos[kind].word, 1, &err) == 0)
-			open_plan(a, &g, conf->
-			    clusters[a->ui.menu_cluster].name, NULL);
-		goal_free(&g);
-	}
+	if (kind == MENU_MAINTENANCE)
+		app_maintenance_toggle(a, a->ui.menu_host);
+	else
+		open_goal(a, kind, a->ui.menu_host, a->ui.menu_cluster);
 }
 
 /* --- Changing it --------------------------------------------------------------------- */
@@ -325,7 +314,7 @@ cmd_plan_leave_out(struct app *a)
 void
 cmd_plan_without(struct app *a)
 {
-	uint32_t vm = a->ui.act.stuck;
+	uint32_t vm = a->ui.act.order.stuck;
 
 	if (a->ui.act.stage != ACT_REFUSED || vm == MODEL_NONE)
 		return;

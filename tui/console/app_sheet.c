@@ -7,6 +7,7 @@
 #include "core/model/services.h"
 #include "tui/console/app_browser.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/command_row.h"
 #include "tui/console/command_verb.h"
 #include "tui/term/text.h"
 #include "tui/views/view.h"
@@ -25,6 +26,18 @@ void
 cmd_backups(struct app *a)
 {
 	command_verb(a, "backup list");
+}
+
+void
+cmd_protection(struct app *a)
+{
+	command_verb(a, "protection");
+}
+
+void
+cmd_settings(struct app *a)
+{
+	command_verb(a, "settings");
 }
 
 void
@@ -49,6 +62,7 @@ is_same_subject(const struct subject *a, const struct subject *b)
 	    is_same_name(a->template, b->template) &&
 	    is_same_name(a->volume, b->volume) &&
 	    is_same_name(a->backup, b->backup) &&
+	    is_same_name(a->setting, b->setting) &&
 	    is_same_name(a->file, b->file);
 }
 
@@ -59,6 +73,9 @@ fill_list(struct app *a)
 	struct sheet_list *s = &a->ui.list;
 	struct listing old = s->table;
 
+	s->waits = false;
+	if (s->call.verb->list == NULL) /* the history fills its own */
+		return;
 	verb_call_list(&s->table, &s->call, a->model);
 	for (size_t i = 0; s->row < old.n && i < s->table.n; i++)
 		if (is_same_subject(&old.rows[s->row].about,
@@ -67,8 +84,11 @@ fill_list(struct app *a)
 			break;
 		}
 	listing_free(&old);
+	for (size_t i = 0; s->vm[0] != '\0' && i < s->table.n; i++)
+		if (is_same_name(s->table.rows[i].about.vm, s->vm))
+			s->row = i;
+	s->vm[0] = '\0';
 	app_browser_settle(s);
-	s->waits = false;
 	app_list_move(a, 0);
 }
 
@@ -132,22 +152,28 @@ app_list_show(struct app *a, struct verb_call *call)
 	read_list(a);
 }
 
-/* The browser takes the place of the list that it is opened from. */
+/* It takes the place of a list that it is opened from, until it is closed. */
 void
 app_list_open(struct app *a, struct verb_call *call)
 {
 	struct sheet_list *s = &a->ui.list;
-	bool inner = app_layer(a)->view == VIEW_LIST && sheet_is_browser(call);
+	bool inner =
+	    app_layer(a)->view == VIEW_LIST && s->call.verb->list != NULL;
+	bool deeper = inner && s->call.verb != call->verb;
+	struct command_row row;
 
-	if (!inner || !sheet_is_browser(&s->call)) {
+	command_row(a, &row);
+	if (!inner || deeper) {
 		verb_call_free(&s->outer);
 		s->outer = (struct verb_call){ .verb = NULL };
 	}
-	if (inner && !sheet_is_browser(&s->call)) {
+	if (deeper) {
 		s->outer = s->call;
 		s->call = (struct verb_call){ .verb = NULL };
 	}
 	app_list_show(a, call);
+	if (row.vm != NULL && !sheet_is_browser(&s->call))
+		snprintf(s->vm, sizeof s->vm, "%s", row.vm->name);
 	if (!inner)
 		app_push(a, VIEW_LIST, a->ui.sel);
 }
@@ -163,15 +189,73 @@ app_list_move(struct app *a, long by)
 }
 
 static bool
+has_words(const struct listing *t, const struct listing_row *row,
+    const char *words)
+{
+	struct buf line;
+	bool has;
+
+	buf_init(&line, APP_OUTPUT_MAX);
+	listing_line(&line, t, row);
+	buf_printf(&line, " %s", row->heading != NULL ? row->heading : "");
+	has = words_occur(words, line.p);
+	buf_free(&line);
+	return has;
+}
+
+void
+app_list_find(struct app *a, const char *words)
+{
+	struct sheet_list *s = &a->ui.list;
+
+	if (app_layer(a)->view != VIEW_LIST) {
+		app_say(a, STYLE_WARN,
+		    "This searches a list, such as that of the backups.");
+		return;
+	}
+	if (words[0] != '\0')
+		snprintf(s->sought, sizeof s->sought, "%s", words);
+	for (size_t i = 1; i <= s->table.n; i++) {
+		size_t row = (s->row + i) % s->table.n;
+
+		if (has_words(&s->table, &s->table.rows[row], s->sought)) {
+			s->row = row;
+			return;
+		}
+	}
+	app_say(a, STYLE_WARN, "No row has \"%s\".", s->sought);
+}
+
+static bool
 list_key(struct app *a, uint32_t key)
 {
-	const struct listing_key *k = a->ui.list.table.keys;
+	const struct listing *t = &a->ui.list.table;
+	const char *command = key == KEYC_ENTER ? t->opens : NULL;
 
-	while (k != NULL && k->key != 0 && (uint32_t)k->key != key)
-		k++;
-	if (k == NULL || k->key == 0)
+	if (command != NULL && a->ui.list.row < t->n &&
+	    t->rows[a->ui.list.row].opens != NULL)
+		command = t->rows[a->ui.list.row].opens;
+	for (const struct listing_key *k = t->keys; k != NULL && k->key != 0;
+	     k++)
+		if ((uint32_t)k->key == key)
+			command = k->command;
+	if (command != NULL)
+		command_choose(a, verb_match(a->verbs, command, NULL));
+	else if (key == '/')
+		app_command_line(a, "find ");
+	return command != NULL || key == '/';
+}
+
+static bool
+close_inner(struct app *a, const struct binding *b)
+{
+	struct verb_call outer = a->ui.list.outer;
+
+	if (b == NULL || (b->cmd != CMD_CLOSE && b->cmd != CMD_BACK) ||
+	    outer.verb == NULL)
 		return false;
-	command_choose(a, verb_match(a->verbs, k->command, NULL));
+	a->ui.list.outer = (struct verb_call){ .verb = NULL };
+	app_list_show(a, &outer);
 	return true;
 }
 
@@ -182,7 +266,8 @@ app_sheet_key(struct app *a, const struct binding *b, uint32_t key)
 		return app_form_key(a, b, key);
 	return app_layer(a)->view == VIEW_LIST &&
 	    ui_context(&a->ui) == CTX_OUTPUT &&
-	    (app_browser_key(a, b, key) || list_key(a, key));
+	    (app_browser_key(a, b, key) || close_inner(a, b) ||
+		list_key(a, key));
 }
 
 static bool

@@ -15,9 +15,14 @@ bool app_sheet_follow(struct app *a);
 
 void cmd_storage(struct app *a);
 void cmd_backups(struct app *a);
+void cmd_protection(struct app *a);
+void cmd_settings(struct app *a);
 void cmd_services(struct app *a);
 /* Before each frame: renews a table that comes from the model alone, and opens
  * guard's pop-ups. */
 void app_sheet_tick(struct app *a);
+
+/* Selects the next row that has the words; without any, those of last time. */
+void app_list_find(struct app *a, const char *words);
 
 #endif

@@ -12,6 +12,8 @@ app_push(struct app *a, enum view_id view, struct row_id about)
 	const struct log_entry *newest = model_log(a->model, 0);
 	struct layer *l;
 
+	if (view == VIEW_DETAIL && about.kind == ROW_VM && a->ui.time.mode == TIME_NOW)
+		a->fx.inventory.parts = WANT_POOLS; /* for its disks */
 	if (app_layer(a)->view == view) {
 		app_layer(a)->about = about;
 		app_layer(a)->top = 0;

@@ -15,27 +15,6 @@
 
 /* --- What is meant ------------------------------------------------------------ */
 
-/* *name: as it is spelt, from then on. */
-static int
-find_host(struct app *a, const char **name, uint32_t *host)
-{
-	struct row_id id;
-	char hint[128];
-
-	*host = MODEL_NONE;
-	if (*name == NULL)
-		return 0;
-	if (!name_find(a->model, *name, &id) || id.kind != ROW_HOST) {
-		app_say(a, STYLE_WARN, "No host is called \"%.80s\"%s", *name,
-		    conf_suggest_host(model_conf(a->model), *name, hint,
-		    sizeof hint));
-		return -1;
-	}
-	*host = id.id;
-	*name = model_host(a->model, id.id)->name;
-	return 0;
-}
-
 static size_t
 count_words(const char *s)
 {
@@ -80,64 +59,32 @@ take_argument(const struct app *a, struct verb_act_args *w)
 	w->nnames = 0;
 }
 
-/* ":migrate web1 beta": here the host may stand alone. */
-static void
-take_host(const struct app *a, struct verb_act_args *w)
-{
-	struct row_id id;
-
-	if (action_infos[w->kind].arg == ARG_HOST && w->to == NULL &&
-	    w->nnames > 0 && name_find(a->model, w->names[w->nnames - 1],
-	    &id) && id.kind == ROW_HOST)
-		w->to = w->names[--w->nnames];
-}
-
 /* --- Doing it ------------------------------------------------------------------- */
-
-static int
-find_vms(struct app *a, const struct verb_act_args *w, struct targets *t)
-{
-	enum { LEFT_MAX = 1 << 16 };
-	struct err err = { 0 };
-	struct buf left;
-	int rc;
-
-	buf_init(&left, LEFT_MAX);
-	rc = verb_act_whom(t, w, a->model, &left, &err);
-	if (rc == 0 && w->nnames > 0)
-		rc = verb_act_check_oath(w, t, a->model, &err);
-	if (rc != 0)
-		command_say(a, &err);
-	else if (left.len > 0)
-		app_say(a, STYLE_WARN, "%.*s%s", (int)strcspn(left.p, "\n"),
-		    left.p, strchr(left.p, '\n')[1] != '\0' ?
-		    "; and so are others." : ".");
-	buf_free(&left);
-	return rc;
-}
 
 static void
 act(struct app *a, struct verb_act_args *w)
 {
-	struct act_said said = { .arg = w->text, .yes = w->yes,
-		.dry = w->dry_run, .verbose = w->verbose };
-	struct targets t = { .v = NULL };
+	struct order o = { .v = NULL };
+	struct err err = { 0 };
+	struct buf notes;
 
 	take_argument(a, w);
-	take_host(a, w);
-	action_init(&said.action, w->kind, MODEL_NONE);
-	verb_act_options(&said.action, w);
-	if (w->timeout_ms > 0 && !w->hard)
+	buf_init(&notes, APP_OUTPUT_MAX);
+	if (w->timeout_ms > 0 && !w->hard) {
 		app_say(a, STYLE_WARN, "--timeout is for the shell: the "
 		    "console does not wait, and J shows the progress.");
-	else if (find_host(a, &w->on, &said.host) == 0 &&
-	    find_host(a, &w->to, &said.action.to) == 0 &&
-	    find_vms(a, w, &t) == 0 && (t.n > 0 || w->nnames == 0)) {
-		said.vms = t.v;
-		said.n = t.n;
-		app_action_said(a, &said);
+	} else if (verb_act_order(&o, w, a->model, &notes, &err) != 0) {
+		command_say(a, &err);
+	} else {
+		if (notes.len > 0)
+			app_say(a, STYLE_WARN, "%.*s%s", (int)strcspn(notes.p, "\n"),
+			    notes.p, strchr(notes.p, '\n')[1] != '\0' ?
+			    "; and so are others." : ".");
+		if (o.n > 0 || w->nnames == 0)
+			app_action_said(a, &o, w);
 	}
-	targets_free(&t);
+	buf_free(&notes);
+	order_free(&o);
 }
 
 void

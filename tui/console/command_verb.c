@@ -6,12 +6,14 @@
 #include <string.h>
 
 #include "tui/commands/verb_act_parse.h"
+#include "tui/commands/verb_plan_parse.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_action_ask.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_report.h"
 #include "tui/console/app_sheet.h"
 #include "tui/console/command.h"
+#include "tui/console/command_plan.h"
 #include "tui/console/command_row.h"
 #include "tui/console/command_words.h"
 
@@ -19,6 +21,15 @@ static bool
 lacks_operands(const struct verb_call *call)
 {
 	return call->args.n < verb_operands(call->verb).least;
+}
+
+/* A password is typed only into a form. Without any option, such a command
+ * would change nothing. */
+static bool
+lacks_form_values(const struct verb_call *call)
+{
+	return lacks_operands(call) || verb_call_flag(call, "--password") ||
+	    (call->verb->fields->needs_option && call->options.n == 0);
 }
 
 /* Takes the call over. insist: the operator has not typed its operand. */
@@ -37,7 +48,7 @@ begin(struct app *a, struct verb_call *call, bool insist, bool form)
 		app_list_open(a, call);
 		return;
 	}
-	if (v->fields != NULL && (form || lacks_operands(call))) {
+	if (v->fields != NULL && (form || lacks_form_values(call))) {
 		app_form_open(a, call);
 		verb_call_free(call);
 		return;
@@ -117,10 +128,16 @@ command_choose(struct app *a, const struct verb *v)
 	struct err err = { 0 };
 	struct verb_call call;
 
-	if (v->choose != NULL) {
-		v->choose(a);
+	if (v->goal == verb_plan_read_maintenance) {
+		app_maintenance_toggle(a, app_host_meant(a));
+	} else if (strcmp(v->name, "notify") == 0) {
+		app_command_line(a, "notify --test");
+	} else if (v->open == app_history) {
+		cmd_history(a);
 	} else if (v->action != NULL) {
 		app_action(a, verb_act_kind(v));
+	} else if (v->key != NULL && v->list != NULL) {
+		command_verb(a, v->name);
 	} else if (v->key != NULL) {
 		app_act(a, keymap_named(&a->keys, v->key));
 	} else if (verb_call_read(&call, v, 0, NULL, &err) != 0) {
@@ -179,6 +196,8 @@ command_call(struct app *a, const struct verb *v, const char *args)
 		app_report(a, v, args);
 	else if (args[0] != '\0' && args[0] != '-' && o.n == 0)
 		return false;
+	else if (v->goal != NULL)
+		command_plan(a, v, args);
 	else if (v->open != NULL)
 		v->open(a, args);
 	else

@@ -6,6 +6,7 @@
 
 #include "core/base/suggest.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_sheet.h"
 #include "tui/console/command.h"
 #include "tui/console/command_complete.h"
 #include "tui/console/command_verb.h"
@@ -93,14 +94,10 @@ command_info(struct app *a, const char *args)
 	buf_free(&out);
 }
 
-void
-command_list(struct app *a, const char *args)
+static void
+show_list(struct app *a, bool hosts, const char *text)
 {
-	size_t n = strcspn(args, " "), found;
-	bool hosts;
-	const char *text = report_kind(args, n, &hosts) ?
-	    args + n + strspn(args + n, " ") :
-	    args;
+	size_t found;
 	struct filter filter = { 0 };
 	struct buf out;
 	char title[200];
@@ -115,11 +112,29 @@ command_list(struct app *a, const char *args)
 	found = report_list(&out, FORMAT_TEXT,
 	    hosts ? REPORT_HOSTS : REPORT_VMS_WIDE, a->model, filter.query);
 	filter_free(&filter);
-	snprintf(title, sizeof title, "%zu %s%s%s%s", found,
+	snprintf(title, sizeof title, "%zu %s%s%s%.160s", found,
 	    hosts ? "host" : "VM", found == 1 ? "" : "s",
 	    text[0] != '\0' ? ": " : "", text);
 	app_output(a, title, &out, false);
 	buf_free(&out);
+}
+
+void
+command_list(struct app *a, const char *args)
+{
+	char text[QUERY_TEXT_MAX + 1] = "";
+	struct verb_call call;
+	struct err err;
+	bool hosts;
+
+	if (!command_read(a, &call, verb_match(a->verbs, "list", NULL), args))
+		return;
+	if (command_check_output(&call, &err) != 0 ||
+	    report_list_read(&hosts, text, &call, &err) != 0)
+		command_say(a, &err);
+	else
+		show_list(a, hosts, text);
+	verb_call_free(&call);
 }
 
 void
@@ -189,6 +204,13 @@ const struct verb screen_filter = {
 	.help = "show only matching rows; no argument shows all",
 	.open = run_filter,
 	.complete = command_complete_filter,
+};
+
+const struct verb screen_find = {
+	.name = "find",
+	.args = "[WORD...]",
+	.help = "go to the next row of a list that has these words",
+	.open = app_list_find,
 };
 
 const struct verb screen_save_filter = {

@@ -4,7 +4,7 @@
 #include "tui/commands/verb_entry.h"
 
 /* The commands that only the console has. */
-extern const struct verb screen_set, screen_open, screen_filter,
+extern const struct verb screen_set, screen_open, screen_filter, screen_find,
     screen_save_filter, screen_sort, screen_reconnect, screen_help, screen_if,
     screen_theme, screen_keep, screen_stop_time, screen_goto, screen_speed;
 

@@ -74,12 +74,25 @@ command_read(struct app *a, struct verb_call *call, const struct verb *v,
 	return false;
 }
 
+int
+command_check_output(const struct verb_call *call, struct err *err)
+{
+	static const char *const options[] = { "--json", "--format", "-o" };
+
+	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+		if (verb_call_flag(call, options[i]))
+			return err_set(err, ERR_USAGE, "%s is for the shell",
+			    options[i]);
+	return 0;
+}
+
 void
 command_say(struct app *a, const struct err *err)
 {
 	size_t n = strlen(err->msg);
 
-	app_say(a, STYLE_WARN, "%c%s%s", toupper((unsigned char)err->msg[0]),
+	app_say(a, err->kind == ERR_NONE ? STYLE_STATUS : STYLE_WARN, "%c%s%s",
+	    toupper((unsigned char)err->msg[0]),
 	    n > 0 ? err->msg + 1 : "", n > 0 && err->msg[n - 1] == '?' ? "" :
 	    ".");
 }

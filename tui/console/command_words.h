@@ -24,4 +24,7 @@ size_t command_vm_length(const struct model *m, const char *s);
 /* A verb's complaint as a sentence on the screen. */
 void command_say(struct app *a, const struct err *err);
 
+/* -1 if the call has an option for output that only the shell can give. */
+int command_check_output(const struct verb_call *call, struct err *err);
+
 #endif

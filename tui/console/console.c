@@ -137,6 +137,9 @@ begin(struct console *c, struct err *e)
 		come_to_vm(c);
 	if (o->work != NULL)
 		console_work_listen(c);
+	console_settings_open(c);
+	if (o->greeting != NULL)
+		app_say(&c->app, STYLE_STATUS, "%s", o->greeting);
 	return 0;
 }
 
@@ -259,6 +262,8 @@ turn(struct console *c)
 	handle_signals(c);
 	admit(c, now, wall_ms);
 	handle_keys(c, now, wall_ms);
+	if (c->end == 0)
+		console_settings_turn(c, now);
 	if (c->end != 0)
 		return;
 	travel_turn(&c->travel, now, wall_ms, &deadline);
@@ -331,6 +336,7 @@ leave(struct console *c)
 {
 	if (c->o->work != NULL)
 		work_listen(c->o->work, NULL);
+	guarding_close(&c->guarding);
 	term_close(c->term);
 	signals_close(&c->signals);
 	mem_set_oom_hook(NULL);

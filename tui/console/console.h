@@ -49,6 +49,7 @@ struct console_opts {
 	struct work *work; /* to do things with; NULL: nothing can be done, */
 	const char *no_work; /* because */
 	const struct verb *const *verbs; /* the program's commands */
+	const char *greeting; /* the first message; or NULL */
 	const char *title; /* of the header; NULL: the clusters' names */
 	bool demo;         /* the simulator's fault keys exist */
 	bool read_only;
@@ -67,5 +68,8 @@ struct console_opts {
 /* Returns the exit code. The locale is the caller's to set. *e is filled when
  * the terminal cannot be used; the terminal is as it was in any case. */
 int console_run(const struct console_opts *o, struct err *e);
+
+/* From console_run, in place of an exit code: the settings need a new session. */
+enum { CONSOLE_RESTART = 256 };
 
 #endif

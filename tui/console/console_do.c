@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "core/base/quote.h"
+#include "tui/console/command_words.h"
 #include "tui/console/console_int.h"
 #include "tui/term/lend.h"
 
@@ -93,21 +94,24 @@ behind(void *arg)
 static void
 edit(struct console *c)
 {
+	const struct editing_want *want = &c->app.editing;
+	enum editing_result result;
 	struct err say = { 0 };
 	struct buf told;
-	uint32_t vm = c->app.fx.vm;
-	int rc;
 
 	buf_init(&told, 2 * DEFS_FILE_MAX);
 	term_leave(c->term);
-	rc = editing_run(&c->editing, &told, c->o->model, vm, behind, c, &say);
+	result = editing_run(&c->editing, &told, c->o->model, want, behind, c, &say);
 	term_enter(c->term);
 	console_resize(c);
-	if (rc == 0)
-		app_edited(&c->app, vm, &told, c->editing.plan.n > 0);
+	if (result == EDITING_ABORTED || result == EDITING_INVALID)
+		buf_printf(&told, "It %s written: %s.\n",
+		    result == EDITING_ABORTED ? "is not" : "cannot be", say.msg);
+	if (told.len > 0)
+		app_edited(&c->app, want->vm, &told,
+		    result == EDITING_PLANNED && !want->dry);
 	else
-		app_say(&c->app, rc < 0 ? STYLE_WARN : STYLE_STATUS, "%s",
-		    say.msg);
+		command_say(&c->app, &say);
 	buf_free(&told);
 }
 

@@ -7,6 +7,7 @@
 #include "core/alarms/alarm.h"
 #include "tui/session/admitting.h"
 #include "tui/console/app.h"
+#include "tui/session/guarding.h"
 #include "tui/session/sharing.h"
 #include "tui/term/canvas.h"
 #include "tui/console/console.h"
@@ -32,6 +33,9 @@ struct console {
 	struct foresight foresight;
 	struct sharing sharing;
 	struct admitting admitting;
+	struct guarding guarding; /* of the demo */
+	struct mono guard_due;
+	bool outdated;            /* the settings need a new session */
 	struct beside *planner, *reporter;
 	struct canvas canvas;
 	struct mono last_key, last_frame;
@@ -82,5 +86,9 @@ void console_work_alarms(struct console *c, struct mono now, int64_t wall_ms,
 bool console_due(struct console *c, struct mono now, int64_t wall_ms,
     struct mono *when);
 void console_show(struct console *c, struct mono now, int64_t wall_ms);
+
+/* console_settings.c */
+void console_settings_open(struct console *c);
+void console_settings_turn(struct console *c, struct mono now);
 
 #endif

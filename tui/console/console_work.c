@@ -8,7 +8,7 @@
 #include "tui/session/preflight.h"
 #include "tui/term/output.h"
 
-enum { HISTORY_JOBS = 500, PLAN_BYTES = 256 * 1024 * 1024 };
+enum { PLAN_BYTES = 256 * 1024 * 1024 };
 
 /* --- What jobs and the journal say ----------------------------------------------- */
 
@@ -55,36 +55,10 @@ console_work_listen(struct console *c)
 	work_listen(c->o->work, &(struct work_sink){ .tell = take_word,
 	    .rows = take_rows, .alarm = take_alarm, .arg = c });
 	c->past = work_query(c->o->work, &(struct ledger_filter){ .limit =
-	    HISTORY_JOBS });
+	    APP_HISTORY_JOBS });
 }
 
 /* --- What keys want of them ------------------------------------------------------ */
-
-/* What must be known of the hosts that the VMs might go to. */
-static void
-probe(struct console *c)
-{
-	const struct act *x = &c->app.ui.act;
-	struct action *v = x_calloc(x->n, sizeof *v);
-
-	for (size_t i = 0; i < x->n; i++)
-		v[i] = act_action(x, i, c->app.probes);
-	preflight_ask(c->o->work, v, x->n, c->app.model);
-	x_free(v);
-}
-
-static void
-ask_journal(struct console *c)
-{
-	struct app *a = &c->app;
-	const struct ledger_filter f = {
-		.word = a->history_word[0] != '\0' ? a->history_word : NULL,
-		.key = a->history_key[0] != '\0' ? a->history_key : NULL,
-		.limit = HISTORY_JOBS,
-	};
-
-	c->query = work_query(c->o->work, &f);
-}
 
 static void
 begin(struct console *c, const struct plan *p)
@@ -125,9 +99,9 @@ console_work_do(struct console *c)
 		work_maintain(c->o->work, fx->host, fx->empty, fx->why);
 	read_inventory(c);
 	if (fx->probe)
-		probe(c);
+		order_ask(&c->app.ui.act.order, c->o->work, c->app.model);
 	if (fx->history)
-		ask_journal(c);
+		c->query = work_query(c->o->work, &c->app.past_filter);
 	if (fx->cancel != 0)
 		work_cancel(c->o->work, fx->cancel);
 	if (fx->pause != 0)

@@ -45,7 +45,7 @@ look(void *arg, int fd)
 	const struct admitting *x = arg;
 	struct admission a;
 
-	admission_look(&a, &x->app->ui.act.plan, x->app->model);
+	admission_look(&a, &x->app->ui.act.order.plan, x->app->model);
 	output_write_all(fd, &a, sizeof a);
 }
 

@@ -13,73 +13,110 @@
 #include "core/base/words.h"
 #include "core/model/libvirt.h"
 #include "core/safety/safety.h"
+#include "tui/session/deftext.h"
+
+static void
+end(struct editing *e, bool keep)
+{
+	plan_free(&e->plan);
+	if (e->open)
+		editor_close(&e->editor, keep);
+	defs_unref(e->defs);
+	arena_free(&e->mem);
+	*e = (struct editing){ .open = false };
+}
 
 char *
 editing_close(struct editing *e)
 {
-	char *path = NULL;
+	char *path = e->open ? x_strdup(e->editor.path) : NULL;
 
-	if (!e->open)
-		return NULL;
-	path = x_strdup(e->editor.path);
-	plan_free(&e->plan);
-	editor_close(&e->editor, true);
-	defs_unref(e->defs);
-	arena_free(&e->mem);
-	*e = (struct editing){ .open = false };
+	end(e, true);
 	return path;
 }
 
 void
 editing_drop(struct editing *e)
 {
-	if (!e->open)
-		return;
-	plan_free(&e->plan);
-	editor_close(&e->editor, false);
-	defs_unref(e->defs);
-	arena_free(&e->mem);
-	*e = (struct editing){ .open = false };
+	end(e, false);
 }
 
 static bool
-is_of(const struct editing *e, const struct vm *vm)
+is_wanted(const struct editing *e, const struct editing_want *w,
+    const struct model *m)
 {
-	return e->open && e->cluster == vm->cluster &&
-	    uuid_cmp(&e->uuid, &vm->uuid) == 0 &&
-	    strcmp(e->name, vm->name) == 0;
+	const struct vm *vm = model_vm(m, w->vm);
+
+	if (e->want.host != w->host)
+		return false;
+	if (vm == NULL)
+		return e->was == NULL && strcmp(e->vm.name, w->name) == 0;
+	return e->vm.cluster == vm->cluster &&
+	    uuid_cmp(&e->vm.uuid, &vm->uuid) == 0 &&
+	    strcmp(e->vm.name, vm->name) == 0;
 }
 
 static int
-start(struct editing *e, const struct model *m, const struct vm *vm,
-    struct err *say)
+find_new(struct editing *e, const struct model *m, struct err *say)
 {
-	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
-	const struct host *h;
+	struct def *d = arena_alloc(&e->mem, sizeof *d);
+	const char *name = e->want.name;
+	struct buf text;
+	int rc;
 
-	if (safety_writable(model_conf(m), vm->cluster, say) != 0 ||
-	    libvirt_check(m, vm->cluster, vm->name, say) != 0)
+	e->vm = (struct vm){ .id = MODEL_NONE, .name = arena_strdup(&e->mem, name),
+		.cluster = model_host(m, e->host)->cluster };
+	if (model_find_vm(m, e->vm.cluster, &e->vm.uuid, name) != NULL)
+		return err_set(say, ERR_REFUSED, "a VM named %s already exists",
+		    name);
+	buf_init(&text, DEFS_FILE_MAX);
+	rc = defedit_path(&text, model_conf(m), e->host, name, say);
+	e->path = arena_strdup(&e->mem, text.p);
+	buf_clear(&text);
+	defedit_template(&text, name);
+	d->text = arena_strdup(&e->mem, text.p);
+	d->len = text.len;
+	e->first = d;
+	buf_free(&text);
+	return rc;
+}
+
+static int
+find_old(struct editing *e, const struct model *m, struct err *say)
+{
+	const struct vm *vm = model_vm(m, e->want.vm);
+
+	if (vm == NULL)
+		return err_set(say, ERR_FAILED, "the VM no longer exists");
+	if (libvirt_check(m, vm->cluster, vm->name, say) != 0 ||
+	    deftext_def(m, vm, e->host, say) == NULL)
 		return -1;
-	if (d == NULL)
-		return err_set(say, ERR_FAILED, "No host that has answered "
-		    "defines %.100s.", vm->name);
-	h = model_host(m, vm->def_host);
-	if (h->health != HOST_LIVE)
-		return err_set(say, ERR_UNREACHABLE, "%s is unreachable: "
-		    "nothing can be written there.", h->name);
-	*e = (struct editing){ .cluster = vm->cluster, .host = vm->def_host,
-		.uuid = vm->uuid, .defs = defs_ref(model_defs(m,
-		vm->def_host)) };
-	snprintf(e->name, sizeof e->name, "%s", vm->name);
+	e->vm = (struct vm){ .id = vm->id, .cluster = vm->cluster,
+		.uuid = vm->uuid, .name = arena_strdup(&e->mem, vm->name) };
+	if (e->host == MODEL_NONE)
+		e->host = vm->def_host;
+	e->defs = defs_ref(model_defs(m, e->host));
 	e->was = defs_find(e->defs, &vm->uuid, vm->name);
+	e->path = e->was->path;
 	e->first = defpending_def(&e->mem, m, vm, e->host);
-	e->open = editor_open(&e->editor, strrchr(e->was->path, '/') + 1,
+	return 0;
+}
+
+/* What would be refused anyway is so before anything is typed. */
+static int
+start(struct editing *e, const struct model *m, struct err *say)
+{
+	e->host = e->want.host;
+	if ((e->want.vm == MODEL_NONE ? find_new(e, m, say) :
+	    find_old(e, m, say)) != 0 ||
+	    safety_writable(model_conf(m), e->vm.cluster, say) != 0 ||
+	    libvirt_check(m, e->vm.cluster, e->vm.name, say) != 0)
+		return -1;
+	if (model_host(m, e->host)->health != HOST_LIVE)
+		return err_set(say, ERR_UNREACHABLE, "%s is unreachable: "
+		    "nothing can be written there", model_host(m, e->host)->name);
+	e->open = editor_open(&e->editor, strrchr(e->path, '/') + 1,
 	    e->first->text, e->first->len, say) == 0;
-	if (!e->open) {
-		arena_free(&e->mem);
-		defs_unref(e->defs);
-		e->defs = NULL;
-	}
 	return e->open ? 0 : -1;
 }
 
@@ -122,36 +159,48 @@ put_hosts(struct buf *out, const struct plan *p, const struct model *m)
 			    model_host(m, p->steps[i].req.host)->name);
 }
 
-/* As it came out of the editor, into a plan. */
-static void
-take(struct editing *e, struct buf *told, const struct buf *text,
-    const struct model *m, const struct vm *vm)
+static int
+make_plan(struct editing *e, struct buf *missed, const char *text,
+    const struct model *m, const struct vm *vm, struct err *err)
 {
+	struct defplan_change c = { .host = e->host, .was = e->was, .text = text };
+
+	if (e->want.host == MODEL_NONE) {
+		e->plan.title = x_asprintf("write the definition of %s", vm->name);
+		return defplan_edit(&e->plan, missed, &c, e->first->text, m, vm, err);
+	}
+	e->plan.title = x_asprintf("write the definition of %s on %s", vm->name,
+	    model_host(m, e->host)->name);
+	return defplan_write(&e->plan, m, vm, e->host, e->path, e->was, text, err);
+}
+
+/* As it came out of the editor, into a plan. */
+static enum editing_result
+take(struct editing *e, struct buf *told, const struct buf *text,
+    const struct model *m, struct err *err)
+{
+	const struct vm *vm = e->was != NULL ? model_vm(m, e->want.vm) : &e->vm;
 	struct arena mem = { NULL };
-	struct err err = { 0 };
-	struct defplan_change c = { .host = e->host, .was = e->was,
-		.text = text->p };
 	struct buf missed;
 	struct def d;
-	int rc = defedit_take(&d, &mem, m, vm, text->p != NULL ? text->p : "",
-	    text->len, &err);
 
 	buf_init(&missed, DEFS_FILE_MAX);
-	if (rc == 0)
-		rc = defplan_edit(&e->plan, &missed, &c, e->first->text, m, vm, &err);
-	if (rc == 0) {
-		x_free(e->plan.title);
-		e->plan.title = x_asprintf("write the definition of %s", vm->name);
-		tell_changes(told, e, &d, vm);
+	if (vm == NULL) {
+		err_set(err, ERR_FAILED, "the VM no longer exists");
+	} else if (defedit_take(&d, &mem, m, vm, text->p != NULL ? text->p : "",
+	    text->len, err) != 0 ||
+	    make_plan(e, &missed, text->p, m, vm, err) != 0) {
+		plan_free(&e->plan);
+	} else {
+		if (e->was != NULL)
+			tell_changes(told, e, &d, vm);
 		buf_puts(told, "\nIt will be written on ");
 		put_hosts(told, &e->plan, m);
 		buf_printf(told, ".\n%s", missed.len > 0 ? missed.p : "");
-	} else {
-		plan_free(&e->plan);
-		buf_printf(told, "It cannot be written: %s.\n", err.msg);
 	}
 	buf_free(&missed);
 	arena_free(&mem);
+	return e->plan.n > 0 ? EDITING_PLANNED : EDITING_INVALID;
 }
 
 static bool
@@ -161,55 +210,51 @@ is_as_it_was(const struct editing *e, const struct buf *text)
 	    memcmp(text->p, e->first->text, text->len) == 0;
 }
 
-/* The sentence, and where the text is. */
-static void
-add_place(const struct editing *e, struct err *say)
+static enum editing_result
+drop_unchanged(struct editing *e, bool failed, struct err *say)
 {
-	struct err was = *say;
-
-	err_set(say, was.kind, "%.300s; your text is in %.150s", was.msg,
-	    e->editor.path);
+	if (!failed && e->was == NULL)
+		err_set(say, ERR_NONE, "nothing was written: the text is unchanged");
+	else if (!failed)
+		err_set(say, ERR_NONE, "the definition of %.100s is unchanged",
+		    e->vm.name);
+	editing_drop(e);
+	return failed ? EDITING_REFUSED : EDITING_UNCHANGED;
 }
 
-int
+enum editing_result
 editing_run(struct editing *e, struct buf *told, const struct model *m,
-    uint32_t id, void (*turn)(void *arg), void *arg, struct err *say)
+    const struct editing_want *want, void (*turn)(void *arg), void *arg,
+    struct err *say)
 {
-	const struct vm *vm = model_vm(m, id);
+	enum editing_result result = EDITING_ABORTED;
 	struct buf text;
-	int rc, ran;
+	bool failed;
 
-	if (vm == NULL)
-		return err_set(say, ERR_FAILED, "The VM no longer exists.");
-	if (e->open && e->job != 0)
-		return err_set(say, ERR_FAILED, "The definition of %.100s is "
-		    "still being written.", e->name);
-	if (e->open && !is_of(e, vm))
-		x_free(editing_close(e));
-	if (!e->open && start(e, m, vm, say) != 0)
-		return -1;
+	if (e->open && e->job != 0) {
+		err_set(say, ERR_FAILED, "the definition of %.100s is still being "
+		    "written", e->vm.name);
+		return EDITING_REFUSED;
+	}
+	if (e->open && !is_wanted(e, want, m))
+		end(e, true);
+	e->want = *want;
+	if (!e->open && start(e, m, say) != 0) {
+		end(e, false);
+		return EDITING_REFUSED;
+	}
 	plan_free(&e->plan);
 	plan_init(&e->plan);
 	buf_init(&text, 2 * DEFS_FILE_MAX);
-	ran = editor_run(&e->editor, turn, arg, say);
-	vm = model_vm(m, id); /* time has passed */
-	rc = vm == NULL ? err_set(say, ERR_FAILED, "The VM no longer "
-	    "exists") : editor_read(&e->editor, &text, ran == 0 ? say : NULL);
-	if (rc < 0) {
-		add_place(e, say);
-	} else if (is_as_it_was(e, &text)) {
-		if (ran == 0)
-			err_set(say, ERR_NONE, "The definition of %.100s is "
-			    "unchanged.", vm->name);
-		editing_drop(e);
-		rc = ran == 0 ? 1 : -1;
-	} else if (ran != 0) { /* as with :cq, which means no */
-		buf_printf(told, "It is not written: %s.\n", say->msg);
-	} else {
-		take(e, told, &text, m, vm);
+	failed = editor_run(&e->editor, turn, arg, say) != 0; /* as by :cq */
+	if (editor_read(&e->editor, &text, failed ? NULL : say) == 0) {
+		if (is_as_it_was(e, &text))
+			result = drop_unchanged(e, failed, say);
+		else if (!failed)
+			result = take(e, told, &text, m, say);
 	}
 	buf_free(&text);
-	return rc;
+	return result;
 }
 
 /* --- Afterwards ------------------------------------------------------------------ */
@@ -242,17 +287,17 @@ editing_turn(struct editing *e, const struct jobs *jobs,
 	if (*kind != ERR_NONE && (job == NULL || job->nsteps < 2 ||
 	    job->steps[1].state != STEP_DONE)) {
 		snprintf(text, size, "%.80s: not written; E reopens your text. "
-		    "%.200s", e->name, why(job));
+		    "%.200s", e->vm.name, why(job));
 		return true;
 	}
 	buf_init(&hosts, size);
 	put_hosts(&hosts, &e->plan, m);
 	if (*kind == ERR_NONE)
 		snprintf(text, size, "Saved %.100s on %s; the old files are kept.",
-		    e->name, hosts.len > 0 ? hosts.p : "its host");
+		    e->vm.name, hosts.len > 0 ? hosts.p : "its host");
 	else
 		snprintf(text, size, "Saved %.80s on %s, but not on every host: "
-		    "%.200s", e->name, model_host(m, e->host)->name, why(job));
+		    "%.200s", e->vm.name, model_host(m, e->host)->name, why(job));
 	buf_free(&hosts);
 	editing_drop(e);
 	return true;

@@ -12,29 +12,46 @@
 #include "core/commands/plan.h"
 #include "tui/term/editor.h"
 
-/* A definition in the editor, for the full screen: one at a time, kept until
+/* A definition in the editor, for shell and console: one at a time, kept until
  * the job that writes it has ended well. */
+
+/* What is to be edited. */
+struct editing_want {
+	uint32_t vm;                 /* MODEL_NONE: a new one, */
+	char name[OBS_NAME_MAX + 1]; /* of that name */
+	uint32_t host;               /* the only one to write; or MODEL_NONE */
+	bool dry;                    /* it is not written */
+};
 
 struct editing {
 	bool open;
+	struct editing_want want;
 	struct editor editor;
-	uint32_t cluster, host;
-	struct uuid uuid;
-	char name[OBS_NAME_MAX + 1];
+	uint32_t host;
+	struct vm vm;            /* its cluster, UUID and name, in mem */
+	const char *path;
 	const struct defs *defs; /* of the host as they were read */
-	const struct def *was;   /* among them */
+	const struct def *was;   /* among them; NULL: a new one */
 	const struct def *first; /* that with its pending changes, in mem */
 	struct arena mem;
 	struct plan plan;        /* that would write it as it is now, or empty */
 	uint64_t job;            /* that writes it; 0: none */
 };
 
-/* Lets the operator edit the VM's definition, or go on with what was not taken
- * the last time; turn as editor_run. 0: *told says what is to be written, or why it
- * cannot be, and it is for the operator to say what becomes of it; 1: there is
- * nothing to write, -1: nor can it be; both with a sentence that says so. */
-int editing_run(struct editing *e, struct buf *told, const struct model *m,
-    uint32_t vm, void (*turn)(void *arg), void *arg, struct err *say);
+enum editing_result {
+	EDITING_REFUSED,   /* there is no text to go on with */
+	EDITING_UNCHANGED,
+	EDITING_ABORTED,   /* the editor failed; the text is kept */
+	EDITING_INVALID,   /* it cannot be written; the text is kept */
+	EDITING_PLANNED,
+};
+
+/* Lets the operator edit a definition, or go on with what was not taken the last
+ * time; turn as editor_run. *told says what a plan writes, and *say why there is
+ * none. */
+enum editing_result editing_run(struct editing *e, struct buf *told,
+    const struct model *m, const struct editing_want *want,
+    void (*turn)(void *arg), void *arg, struct err *say);
 
 /* The text is not wanted any more. */
 void editing_drop(struct editing *e);

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "tui/term/loop.h"
 #include "tui/term/output.h"
 
@@ -13,7 +14,7 @@ enum {
 };
 
 void
-foresight_open(struct foresight *f, struct wiring *w, const struct model *m)
+foresight_open(struct foresight *f, struct wiring *w, struct model *m)
 {
 	*f = (struct foresight){ .beside = wiring_beside(w), .model = m,
 		.next = loop_now(), .anew = true };
@@ -42,6 +43,7 @@ look(void *arg, int fd)
 	prospects_look(p, f->model, &f->supposed, f->quick);
 	output_write_all(fd, p->hosts, p->nhosts * sizeof *p->hosts);
 	output_write_all(fd, p->clusters, p->nclusters * sizeof *p->clusters);
+	output_write_all(fd, p->vms, p->nvms * sizeof *p->vms);
 }
 
 static void
@@ -56,10 +58,15 @@ take(void *arg, const void *data, size_t n, bool ok)
 
 	f->busy = false;
 	f->next = mono_add_ms(now, rest > REST_MS ? rest : REST_MS);
-	if (!ok || n != hosts + clusters || n == 0)
+	if (!ok || n < hosts + clusters || n == 0)
 		return;
 	memcpy(p->hosts, data, hosts);
 	memcpy(p->clusters, (const char *)data + hosts, clusters);
+	p->nvms = p->vms_cap = (n - hosts - clusters) / sizeof *p->vms;
+	x_free(p->vms);
+	p->vms = x_copyarray((const char *)data + hosts + clusters, p->nvms,
+	    sizeof *p->vms);
+	prospects_note(p, f->model);
 	f->changes++;
 }
 

@@ -11,7 +11,7 @@ struct foresight {
 	struct prospects prospects; /* the latest; at first nothing is known */
 	uint64_t changes;           /* so many times there were others */
 	struct beside *beside;      /* the wiring's */
-	const struct model *model;
+	struct model *model;
 	struct supposed supposed;   /* what is otherwise than in the model */
 	bool anew;                  /* as soon as can be: a quick look, */
 	bool quick;                 /* and a better one after it */
@@ -21,7 +21,7 @@ struct foresight {
 };
 
 void foresight_open(struct foresight *f, struct wiring *w,
-    const struct model *m);
+    struct model *m);
 void foresight_close(struct foresight *f);
 void foresight_suppose(struct foresight *f, const struct supposed *s);
 

@@ -10,7 +10,31 @@ planning_close(struct planning *p)
 {
 	replan_free(&p->r);
 	x_free(p->stays);
+	x_free(p->down);
+	x_free(p->reason);
 	*p = (struct planning){ .state = PLANNING_NONE };
+}
+
+bool
+planning_is_confirmed(const struct planning *p, uint32_t host)
+{
+	for (size_t i = 0; i < p->ndown; i++)
+		if (p->down[i] == host)
+			return true;
+	return false;
+}
+
+const struct host *
+planning_live_host(const struct planning *p, const struct model *m)
+{
+	for (size_t i = 0; i < p->r.want.nhosts; i++) {
+		const struct host *h = model_host(m,
+		    p->r.fleet.hosts[p->r.want.hosts[i]].id);
+
+		if (h->health == HOST_LIVE)
+			return h;
+	}
+	return NULL;
 }
 
 static size_t

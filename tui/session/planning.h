@@ -30,7 +30,10 @@ struct planning {
 	int top;
 	bool asked;       /* hosts were asked what the steps depend on, */
 	bool heard;       /* and what they have against them is known */
-	bool unfenced;    /* of a failover: the operator confirms instead */
+	uint32_t *down;   /* the model's hosts that --confirm-down names */
+	size_t ndown;
+	char *reason;     /* for a maintenance; or NULL */
+	bool dry;         /* it is only to be shown */
 	bool wants_run;   /* as soon as they have answered */
 	bool yes;         /* it was said beforehand that it is wanted; */
 	bool cold;        /* even when VMs are shut down for it */
@@ -57,6 +60,11 @@ struct planning_line {
 };
 
 void planning_close(struct planning *p);
+
+bool planning_is_confirmed(const struct planning *p, uint32_t host);
+/* A host of the goal that answers; or NULL. */
+const struct host *planning_live_host(const struct planning *p,
+    const struct model *m);
 
 size_t planning_count(const struct planning *p);
 struct planning_line planning_line(const struct planning *p, size_t i);

@@ -52,6 +52,7 @@ session_open(struct session *s, struct conf *conf)
 	*s = (struct session){ .conf = *conf };
 	*conf = (struct conf){ 0 };
 	s->conf.ahead_s = text_ahead_s;
+	memcpy(s->conf_seen, s->conf.stamp, sizeof s->conf_seen);
 	s->model = model_new(&s->conf);
 	s->nobs = x_calloc(s->conf.nhosts, sizeof *s->nobs);
 	wiring_open(&s->wiring, &s->conf, &sink);
@@ -90,6 +91,9 @@ session_close(struct session *s)
 		reading_close(&s->reading);
 		s->reel->ops->free(s->reel);
 	}
+	for (size_t i = 0; i < s->nretired; i++)
+		conf_free(&s->retired[i]);
+	x_free(s->retired);
 	conf_free(&s->conf);
 }
 

@@ -18,6 +18,12 @@
 
 struct session {
 	struct conf conf;
+	/* For settings_follow. Plans and lists may still point into old rules. */
+	struct conf *retired;
+	size_t nretired;
+	char conf_seen[CKSUM_TEXT];
+	char conf_polled[CKSUM_TEXT]; /* at the last look */
+	struct mono conf_due;
 	struct model *model;
 	struct wiring wiring;
 	char *sockets;              /* of its tasks' logins; or NULL */

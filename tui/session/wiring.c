@@ -291,6 +291,13 @@ wiring_history(const struct conf *conf, const struct ledger_filter *f,
 }
 
 void
+wiring_demo_past(struct model *m)
+{
+	notice_follow(m);
+	simpast_notices(m, loop_wall_ms());
+}
+
+void
 wiring_history_free(struct ledger_job *v, size_t n)
 {
 	journal_read_free(v, n);

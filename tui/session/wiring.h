@@ -222,4 +222,7 @@ int wiring_permits(const struct conf *conf, const struct plan *p, bool stores,
 /* Runs one storage step. Returns its exit code; or -1 and why it could not. */
 int wiring_task(const struct conf *conf, char *const *argv, struct err *err);
 
+/* What the demo's journal would know, such as its backups. */
+void wiring_demo_past(struct model *m);
+
 #endif

@@ -25,6 +25,7 @@
 #include "tui/session/asking.h"
 #include "tui/session/background.h"
 #include "tui/session/memory.h"
+#include "tui/session/settings.h"
 
 struct work {
 	struct session *s;
@@ -328,6 +329,29 @@ begin(struct work *w, const struct job_effect *e,
 }
 
 static void
+configure(struct work *w, const struct job_effect *e)
+{
+	char id[RUN_ID_MAX + 1];
+	struct run_news n = { .what = RUN_STARTED, .id = id, .host = e->run.host };
+	struct buf words;
+	int rc;
+
+	snprintf(id, sizeof id, "%s", e->run.id);
+	buf_init(&words, TASK_MAX);
+	rc = settings_save(&words, &e->job->steps[e->step].plan.req, w->s);
+	take_news(w, &n);
+	n.what = RUN_OUTPUT;
+	n.text = words.p;
+	n.n = words.len;
+	if (n.n > 0)
+		take_news(w, &n);
+	n.what = RUN_ENDED;
+	n.status = rc != 0;
+	take_news(w, &n);
+	buf_free(&words);
+}
+
+static void
 retry(struct work *w, const struct job *job)
 {
 	struct plan p;
@@ -399,6 +423,8 @@ carry_out(struct work *w, const struct job_effect *e)
 			take_outcome(w, &e->job->steps[e->step]);
 		else if (e->record == RECORD_END)
 			retry(w, e->job);
+		if (e->record == RECORD_END)
+			settings_end(e->job, &w->s->conf);
 		if (!is_task_outcome(e))
 			jobs_notices_of(e, w->s->model, &notices);
 		break;
@@ -406,7 +432,10 @@ carry_out(struct work *w, const struct job_effect *e)
 		if (w->keep && e->job->steps[e->step].plan.req.op == REQ_TASK &&
 		    w->s->conf.hosts[e->run.host].transport != TRANSPORT_SIM)
 			background_watch(&w->watch, &w->s->conf);
-		begin(w, e, runners_start);
+		if (e->job->steps[e->step].plan.req.op == REQ_CONFIGURE)
+			configure(w, e);
+		else
+			begin(w, e, runners_start);
 		break;
 	case JOB_ATTACH:
 		begin(w, e, runners_attach);
@@ -566,6 +595,11 @@ work_close(struct work *w)
 uint64_t
 work_add(struct work *w, const struct plan *p)
 {
+	struct err err;
+
+	/* The step that needs the password fails then. */
+	if (settings_begin(p, &w->s->conf, &err) != 0)
+		tell(w, NOTE_WARNING, NULL, 0, err.msg);
 	maintenance_leave(p, w->s->model, loop_wall_ms(),
 	    &(struct maintenance_sink){ put_maintained, w });
 	return jobs_add(w->jobs, p, w->operator, loop_now(), loop_wall_ms());

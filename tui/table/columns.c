@@ -44,7 +44,7 @@ row_name(const struct item *it)
 	case ROW_SERVICE:
 		return it->service != NULL ? it->service->check->name : "";
 	case ROW_DORMANT:
-		return "dormant";
+		return "stopped";
 	case ROW_VM:
 		break;
 	}

@@ -99,6 +99,8 @@ column_backup(const struct item *it, struct cell_text *out)
 	int64_t ms = it->vm != NULL ?
 	    notice_age_ms(it->f->model, NOTICE_BACKUP, it->vm) : INT64_MAX;
 
+	if (ms == INT64_MAX && it->vm != NULL && notice_is_followed(it->f->model))
+		column_say(out, "never", STYLE_FAINT);
 	if (ms == INT64_MAX)
 		return;
 	text_age(out->buf, ms);

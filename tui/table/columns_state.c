@@ -99,7 +99,7 @@ old_state(const struct item *it, struct cell_text *out)
 		[VM_RUNNING] = "run", [VM_PAUSED] = "paus",
 		[VM_SHUTDOWN] = "shut", [VM_CRASHED] = "crsh",
 		[VM_DYING] = "dyin", [VM_MIGRATING] = "migr",
-		[VM_GONE] = "gone", [VM_DORMANT] = "dorm",
+		[VM_GONE] = "gone", [VM_DORMANT] = "stop",
 	};
 	char age[TEXT_MAX];
 
@@ -132,6 +132,9 @@ vm_state(const struct item *it, struct cell_text *out)
 		column_say(out, "! 2 NAMES", STYLE_ALARM);
 	else if (it->vm->state == VM_MIGRATING)
 		migration(it, out);
+	else if (it->vm->state == VM_DORMANT ||
+	    (it->vm->state == VM_GONE && it->vm->end.shut_down))
+		column_say(out, "stopped", STYLE_FAINT);
 	else if (it->vm->state == VM_CRASHED)
 		column_say(out, "CRASHED", STYLE_ALARM);
 	else

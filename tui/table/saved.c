@@ -30,6 +30,7 @@ saved_init(struct saved *s, const struct conf *conf)
 		{ "away from home", "home:away" },
 		{ "old figures", "is:stale" },
 		{ "marked", "is:marked" },
+		{ "unprotected", "is:unprotected" },
 	};
 
 	*s = (struct saved){ 0 };

@@ -2,6 +2,8 @@
  * are in table_fit.c. */
 #include "tui/table/table.h"
 
+#include "core/model/notice.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -66,6 +68,10 @@ instead_of_figures(const struct item *it, enum style *style)
 	if (it->row->id.kind != ROW_HOST)
 		return NULL;
 	*style = STYLE_WARN;
+	if (h->health == HOST_DOWN && notice_is_down_as(it->f->model, h, NOTICE_OFF))
+		return "fenced, off";
+	if (h->health == HOST_DOWN && notice_is_booting(it->f->model, h))
+		return "powered on, booting";
 	switch (h->health) {
 	case HOST_DOWN:
 	case HOST_REFUSED:

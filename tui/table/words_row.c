@@ -258,7 +258,7 @@ words_row(char *out, size_t size, const struct item *it, bool figures)
 			    service_word(it->f->model, it->service));
 		break;
 	case ROW_DORMANT:
-		say(&o, "%u dormant", it->row->count);
+		say(&o, "%u stopped", it->row->count);
 		if (it->host != NULL)
 			say(&o, " on %s", it->host->name);
 		say_alarm(&o, it);

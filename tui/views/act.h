@@ -10,6 +10,7 @@
 #include "core/commands/plan.h"
 #include "core/planner/admission.h"
 #include "tui/commands/verb_call.h"
+#include "tui/session/order_consent.h"
 #include "tui/term/canvas.h"
 #include "tui/widgets/lineedit.h"
 
@@ -28,42 +29,23 @@ enum act_stage {
 	ACT_REFUSED, /* nothing can be done: why */
 };
 
-struct act_target {
-	uint32_t vm, host; /* host: of the row, or MODEL_NONE */
-	bool planned;
-};
-
 struct act {
 	enum act_stage stage;
-	struct action action;       /* vm and host are each target's */
-	/* A whole plan instead, whose steps are the targets; or NULL. */
-	const struct planning *planning;
-	/* Or a command with a plan builder, if call.verb is set. */
-	struct verb_call call;
-	struct verb_result built;   /* its steps move to plan */
-	struct act_target *v;
-	size_t n;
+	struct order order;
+	struct verb_call call;      /* of the order, if its verb is set */
 	char apart[400];            /* that these are not what the cursor is on,
 	                             * a sentence; or "" */
 	bool afresh;                /* or that a saved state is left behind */
 	char save_hint[200];        /* restore: about the file that is typed */
 	uint32_t row_host;          /* and where any other one is looked for */
-	char arg[LINEEDIT_MAX];
-	struct plan plan;           /* of all targets that it can be done to */
-	size_t nplanned;            /* so many */
 	char *commands;             /* what would run, as text */
-	char *refusals;             /* a sentence a line; or NULL */
-	struct admission admission; /* what it would take from the cluster, */
-	enum admission_verdict shown; /* and what that was in the question */
+	enum admission_verdict shown; /* the order's, in the question */
 	bool agreed;                /* ACT_LOOK: if nothing has changed */
 	bool insist;                /* something has: it is asked in any case */
 	bool yes;                   /* it was said beforehand */
 	bool dry;                   /* what would run is all that is wanted */
 	bool verbose;               /* as exact commands, with their scripts */
 	char error[512];            /* what is wrong with what was typed */
-	bool may_swear;             /* a typed name is all that is missing */
-	uint32_t stuck;             /* of a plan: the VM because of which nothing
-	                             * of it can be done; or MODEL_NONE */
 	char word[OBS_NAME_MAX + 1]; /* ACT_CONFIRM: that must be typed */
 	int top;                    /* first line shown */
 	uint32_t to;                /* ACT_HOST: the selected one */
@@ -80,32 +62,17 @@ void act_close(struct act *x);
 void act_title(char *out, size_t size, const struct act *x,
     const struct model *m);
 
-/* What is to be done to that target. */
-struct action act_action(const struct act *x, size_t i,
-    const struct probes *probes);
-
 /* Makes the plan anew from the model as it is; whether it can do anything. */
 bool act_plan(struct act *x, const struct model *m,
     const struct probes *probes);
-
-/* Whether the plan that it has can do anything. */
-bool act_can(const struct act *x);
 
 /* Forgets it again. */
 void act_unplan(struct act *x);
 
 /* The word that has to be typed before it is done; "": y is enough. */
-void act_word(char *out, size_t size, const struct act *x,
-    const struct model *m);
+void act_word(char out[ORDER_WORD], const struct act *x, const struct model *m);
 
-/* The production cluster of which it interrupts VMs; or NULL. Not for a whole
- * plan. */
-const char *act_production(const struct act *x, const struct model *m);
-
-/* ACT_TYPE: what the argument is now, to begin with; what it may be, a
- * sentence. Empty where nothing is known. */
-void act_present(char *out, size_t size, const struct act *x,
-    const struct model *m);
+/* ACT_TYPE: what the argument may be, a sentence. Empty where nothing is known. */
 void act_hint(char *out, size_t size, const struct act *x,
     const struct model *m);
 

@@ -76,7 +76,7 @@ static void
 put_plan(struct doc *d, const struct act *x, const struct frame *f)
 {
 	const struct model *m = f->model;
-	const struct replan *r = &x->planning->r;
+	const struct replan *r = &x->order.planning->r;
 	char text[500], rest[480], why[160];
 	bool stays = reorg_rest(rest, sizeof rest, &r->reorg, &r->fleet,
 	    &r->want);
@@ -97,14 +97,14 @@ put_plan(struct doc *d, const struct act *x, const struct frame *f)
 		    model_host(m, r->mark.host)->name);
 		doc_text(d, 0, STYLE_NORMAL, text);
 	}
-	for (const struct step *s = x->plan.steps; s != NULL &&
-	    s < x->plan.steps + x->plan.n && s->req.op == REQ_FENCE; s++) {
+	for (const struct step *s = x->order.plan.steps; s != NULL &&
+	    s < x->order.plan.steps + x->order.plan.n && s->req.op == REQ_FENCE; s++) {
 		snprintf(text, sizeof text, "Fence %s: %s.",
 		    model_host(m, s->req.host)->name, s->why);
 		doc_text(d, 0, STYLE_ALARM, text);
 	}
 	put_lost_writes(d, r);
-	if (x->action.sworn)
+	if (x->order.action.sworn)
 		act_oath_build(d, r, m);
 	for (size_t i = 0; i < r->reorg.n; i++) {
 		const struct move *v = &r->reorg.v[i];
@@ -119,21 +119,6 @@ put_plan(struct doc *d, const struct act *x, const struct frame *f)
 		    why[0] != '\0' ? "." : "");
 		doc_text(d, 0, STYLE_ALARM, text);
 	}
-}
-
-/* Where the plan takes that VM when nobody has said where; or MODEL_NONE. */
-static uint32_t
-sent_to(const struct plan *p, const struct vm *vm)
-{
-	for (size_t i = 0; vm != NULL && i < p->n; i++) {
-		const struct request *r = &p->steps[i].req;
-
-		if (r->name != NULL && strcmp(r->name, vm->name) == 0 &&
-		    uuid_cmp(&r->uuid, &vm->uuid) == 0 &&
-		    (r->op == REQ_MIGRATE || r->op == REQ_START))
-			return r->op == REQ_MIGRATE ? r->to : r->host;
-	}
-	return MODEL_NONE;
 }
 
 static void
@@ -158,26 +143,22 @@ put_losses(struct doc *d, const struct act *x, const struct model *m)
 	size_t told = 0;
 	char text[400];
 
-	for (size_t i = 0; i < x->n && told < MOST; i++) {
-		struct action a = x->action;
+	for (size_t i = 0; i < x->order.n && told < MOST; i++) {
+		struct action a = order_planned_action(&x->order, i, m);
 
-		if (!x->v[i].planned)
+		if (!x->order.v[i].planned)
 			continue;
-		a.vm = x->v[i].vm;
-		a.host = x->v[i].host;
-		if (a.to == MODEL_NONE)
-			a.to = sent_to(&x->plan, model_vm(m, a.vm));
 		action_loss(text, sizeof text, &a, m);
 		doc_text(d, 0, loss_style(&a, m), text);
 		put_warnings(d, &a, m);
 		told++;
 	}
-	if (x->nplanned > told) {
+	if (x->order.nplanned > told) {
 		snprintf(text, sizeof text, "... and likewise %zu more.",
-		    x->nplanned - told);
-		doc_text(d, 0, loss_style(&x->action, m), text);
+		    x->order.nplanned - told);
+		doc_text(d, 0, loss_style(&x->order.action, m), text);
 	}
-	production = act_production(x, m);
+	production = order_production(&x->order, m);
 	if (production != NULL) {
 		snprintf(text, sizeof text, "%s is a production cluster.",
 		    production);
@@ -210,10 +191,10 @@ put_commands(struct doc *d, const struct act *x, const struct model *m)
 	struct preview pv;
 	int column;
 
-	if (x->nplanned == 0)
+	if (x->order.nplanned == 0)
 		return;
 	doc_blank(d);
-	preview_make(&pv, &x->plan, model_conf(m));
+	preview_make(&pv, &x->order.plan, model_conf(m));
 	column = preview_column(&pv, d->c.w);
 	for (size_t i = 0; i < pv.n; i++)
 		put_step(d, &pv.v[i], column);
@@ -221,29 +202,37 @@ put_commands(struct doc *d, const struct act *x, const struct model *m)
 }
 
 static void
-put_refusals(struct doc *d, const struct act *x)
+put_refusals(struct doc *d, const struct act *x, const struct model *m)
 {
-	char text[80];
+	const struct vm *stuck = model_vm(m, x->order.stuck);
+	char text[200];
 
-	if (x->refusals == NULL)
+	if (x->order.refusals == NULL)
 		return;
-	if (x->nplanned > 0) {
+	if (x->order.nplanned > 0) {
 		snprintf(text, sizeof text, "%zu of %zu cannot be done:",
-		    x->n - x->nplanned, x->n);
+		    x->order.n - x->order.nplanned, x->order.n);
 		doc_blank(d);
 		doc_text(d, 0, STYLE_WARN, text);
 	}
-	doc_lines(d, x->nplanned > 0 ? 1 : 0, STYLE_WARN, x->refusals);
+	doc_lines(d, x->order.nplanned > 0 ? 1 : 0, STYLE_WARN, x->order.refusals);
+	if (stuck != NULL) {
+		snprintf(text, sizeof text, "The plan cannot be applied while it "
+		    "includes %.100s.", stuck->name);
+		doc_text(d, 0, STYLE_WARN, text);
+	}
 }
 
 /* What it is about, what may be typed, and what that would do. */
 static void
 build_type(struct doc *d, const struct act *x, const struct frame *f)
 {
-	const struct action_info *i = &action_infos[x->action.kind];
+	const struct action_info *i = &action_infos[x->order.action.kind];
 	char text[400];
 
-	snprintf(text, sizeof text, "%s: %s.", i->args, i->help);
+	snprintf(text, sizeof text, "%c%s%s%s.", toupper((unsigned char)i->help[0]),
+	    i->help + 1, strpbrk(i->args, " |") != NULL ? ": " : "",
+	    strpbrk(i->args, " |") != NULL ? i->args : "");
 	doc_text(d, 0, STYLE_FAINT, text);
 	act_hint(text, sizeof text, x, f->model);
 	if (text[0] != '\0')
@@ -254,9 +243,9 @@ build_type(struct doc *d, const struct act *x, const struct frame *f)
 		return;
 	}
 	put_commands(d, x, f->model);
-	if (x->nplanned < x->n && x->refusals != NULL) {
+	if (x->order.nplanned < x->order.n && x->order.refusals != NULL) {
 		doc_blank(d);
-		put_refusals(d, x);
+		put_refusals(d, x, f->model);
 	}
 }
 
@@ -276,23 +265,26 @@ build(struct doc *d, const struct act *x, const struct frame *f)
 		doc_text(d, 0, STYLE_FAINT, "Checking prerequisites on the "
 		    "hosts ...");
 	if (x->call.verb != NULL)
-		doc_lines(d, 0, STYLE_WARN, x->built.warning);
-	else if (x->planning != NULL && act_can(x))
+		doc_lines(d, 0, STYLE_WARN, x->order.built.warning);
+	else if (x->order.planning != NULL && order_can(&x->order))
 		put_plan(d, x, f);
-	else if (x->nplanned > 0)
+	else if (x->order.nplanned > 0)
 		put_losses(d, x, f->model);
+	if (x->order.nplanned > 0)
+		doc_lines(d, 0, STYLE_NORMAL, x->order.built.explains ?
+		    x->order.built.preview : x->order.built.summary);
 	if (x->stage == ACT_LOOK) {
 		doc_blank(d);
 		doc_text(d, 0, STYLE_FAINT, "Checking whether all VMs still "
 		    "fit elsewhere if a host fails.");
 	}
-	if (x->admission.why[0] != '\0') {
+	if (x->order.admission.why[0] != '\0') {
 		doc_blank(d);
-		doc_text(d, 0, STYLE_WARN, x->admission.why);
+		doc_text(d, 0, STYLE_WARN, x->order.admission.why);
 	}
-	put_refusals(d, x);
+	put_refusals(d, x, f->model);
 	/* A plan's steps are what the box is over. */
-	if (x->planning == NULL)
+	if (x->order.planning == NULL)
 		put_commands(d, x, f->model);
 	return x->top;
 }
@@ -342,7 +334,7 @@ static void
 question(char *out, size_t size, const struct frame *f)
 {
 	const struct act *x = &f->ui->act;
-	const struct action_info *i = &action_infos[x->action.kind];
+	const struct action_info *i = &action_infos[x->order.action.kind];
 	char why[600];
 	bool can;
 
@@ -353,11 +345,11 @@ question(char *out, size_t size, const struct frame *f)
 		    i->arg_label : i->args);
 		return;
 	case ACT_CONFIRM:
-		snprintf(out, size, x->planning != NULL && x->action.sworn ?
+		snprintf(out, size, x->order.planning != NULL && x->order.action.sworn ?
 		    strchr(x->word, ' ') != NULL ?
 		    "Type %s to confirm that they are powered off: " :
 		    "Type %s to confirm that it is powered off: " :
-		    x->action.sworn ?
+		    x->order.action.sworn ?
 		    "Type %s to confirm that it runs nowhere else: " :
 		    "Type %s to confirm: ", x->word);
 		return;
@@ -365,13 +357,13 @@ question(char *out, size_t size, const struct frame *f)
 		add_key(out, size, f, "do-it", "confirms");
 		break;
 	case ACT_REFUSED:
-		if (x->may_swear)
-			add_key(out, size, f, "confirm-down", x->planning != NULL ?
-			    x->planning->r.goal.n > 1 ?
+		if (x->order.may_swear)
+			add_key(out, size, f, "confirm-down", x->order.planning != NULL ?
+			    x->order.planning->r.goal.n > 1 ?
 			    "confirms that the hosts are down" :
 			    "confirms that the host is down" :
 			    "confirms that it runs nowhere else");
-		if (x->stuck != MODEL_NONE)
+		if (x->order.stuck != MODEL_NONE)
 			add_key(out, size, f, "plan-without", "plans without "
 			    "that VM");
 		break;
@@ -379,12 +371,12 @@ question(char *out, size_t size, const struct frame *f)
 		can = act_host_can(x, f->model, f->probes, why, sizeof why);
 		if (can)
 			add_key(out, size, f, "there", "chooses");
-		if (x->action.kind == ACTION_MOVE)
+		if (x->order.action.kind == ACTION_MOVE)
 			add_key(out, size, f, "cold", "live instead");
 		else if (!can && act_host_can_cold(x, f->model, f->probes))
 			add_key(out, size, f, "cold", "moves it cold");
 		else if (can)
-			add_key(out, size, f, "via-console", x->action.carried ?
+			add_key(out, size, f, "via-console", x->order.action.carried ?
 			    "by ssh" : "via console");
 		break;
 	case ACT_ASKING:

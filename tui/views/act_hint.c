@@ -10,22 +10,8 @@
 static const struct vm_copy *
 copy_of(const struct act *x, const struct model *m, const struct vm **vm)
 {
-	*vm = x->n == 1 ? model_vm(m, x->v[0].vm) : NULL;
+	*vm = x->order.n == 1 ? model_vm(m, x->order.v[0].vm) : NULL;
 	return *vm != NULL ? vm_main(*vm) : NULL;
-}
-
-void
-act_present(char *out, size_t size, const struct act *x, const struct model *m)
-{
-	const struct vm *vm;
-
-	copy_of(x, m, &vm);
-	out[0] = '\0';
-	if (vm == NULL)
-		return;
-	/* A number is typed anew sooner than changed. */
-	if (x->action.kind == ACTION_RENAME)
-		snprintf(out, size, "%s", vm->name);
 }
 
 /* Joins the devices that it has. */
@@ -83,7 +69,7 @@ act_hint(char *out, size_t size, const struct act *x, const struct model *m)
 {
 	const struct vm *vm;
 	const struct vm_copy *c = copy_of(x, m, &vm);
-	enum action_kind kind = x->action.kind;
+	enum action_kind kind = x->order.action.kind;
 
 	snprintf(out, size, "%s", x->save_hint);
 	if (c == NULL)

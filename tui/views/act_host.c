@@ -14,7 +14,7 @@ static void
 find_targets(struct migrate_targets *t, const struct act *x,
     const struct model *m, const struct probes *probes)
 {
-	struct action a = act_action(x, 0, probes);
+	struct action a = order_action(&x->order, 0, probes);
 
 	a.choosing = true;
 	migrate_targets(t, &a, m);
@@ -74,7 +74,7 @@ bool
 act_host_can_cold(const struct act *x, const struct model *m,
     const struct probes *probes)
 {
-	struct action a = act_action(x, 0, probes);
+	struct action a = order_action(&x->order, 0, probes);
 	struct migrate_targets t;
 	bool can;
 

@@ -52,10 +52,11 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "its escalation.",
 	[ALARM_HEALTH] = "xendeck repairs nothing by itself. :health and :pacemaker "
 	    "status show every item, and so do the host's details.",
-	[ALARM_DEGRADED] = "One more fault may stop VMs. :health and :pacemaker "
-	    "status show every item.",
+	[ALARM_DEGRADED] = "Wait for a rebuild to end, or replace the failed part: one "
+	    "more fault may stop VMs. :health shows every item.",
 	[ALARM_BACKUP] = ":backup list %N shows its backups. The alarm ends when the "
 	    "job that failed or is overdue succeeds.",
+	[ALARM_SNAPSHOT] = "If you no longer need it, :snapshot delete removes it.",
 	[ALARM_REPLICA] = "A failover would lose more than planned. :replica list "
 	    "shows all replicas, and :replicate %N runs a round now.",
 	[ALARM_VM_NAME] = "Commands that use the name may hit the wrong VM. "

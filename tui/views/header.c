@@ -185,7 +185,8 @@ static bool
 totals(struct canvas *c, struct rect *r, const struct frame *f)
 {
 	const struct sum *s = &f->rows->all;
-	char text[96], a[TEXT_MAX];
+	enum { GAPS = 4 };
+	char text[96], room[96], a[TEXT_MAX];
 	bool all = true;
 
 	if (s->unsure > 0)
@@ -193,9 +194,13 @@ totals(struct canvas *c, struct rect *r, const struct frame *f)
 		    s->unsure, s->vms);
 	else
 		snprintf(text, sizeof text, "VMs %u/%u", s->running, s->vms);
-	all &= part(c, r, STYLE_HEADER, text);
-	room_text(text, sizeof text, f->prospects);
-	all &= part(c, r, STYLE_HEADER_WARN, text);
+	room_text(room, sizeof room, f->prospects);
+	/* Where only one of them fits, the warning matters more. */
+	if (room[0] != '\0' && utf8_columns(text) + utf8_columns(room) + GAPS > r->w)
+		all = false;
+	else
+		all &= part(c, r, STYLE_HEADER, text);
+	all &= part(c, r, STYLE_HEADER_WARN, room);
 	if (s->cpus > 0) {
 		text_percent(a, s->cpu_pm / s->cpus);
 		snprintf(text, sizeof text, "CPU %s%%", a);

@@ -72,9 +72,9 @@ is_of_stage(const struct frame *f, const struct binding *b)
 	    b->cmd == CMD_ACT_DRY ? x->commands != NULL ||
 	    can_go_there(f) :
 	    b->cmd == CMD_ACT_SWEAR ? x->stage == ACT_REFUSED &&
-	    x->may_swear :
+	    x->order.may_swear :
 	    b->cmd == CMD_PLAN_WITHOUT ? x->stage == ACT_REFUSED &&
-	    x->stuck != MODEL_NONE : true;
+	    x->order.stuck != MODEL_NONE : true;
 }
 
 /* What one wants in a hurry, beside what shows the details. */

@@ -5,6 +5,7 @@
 #include <stddef.h>
 
 #include "core/base/buf.h"
+#include "core/base/err.h"
 #include "core/jobs/ledger.h"
 #include "core/model/model.h"
 #include "core/query/query.h"
@@ -18,6 +19,10 @@ enum { REPORT_MAX = 1 << 26 }; /* bytes: tens of thousands of VMs */
 
 /* Whether the n bytes say which of the two is meant: "hosts", "vm". */
 bool report_kind(const char *word, size_t n, bool *hosts);
+/* Reads the operands of `list`; text begins empty. */
+struct verb_call;
+int report_list_read(bool *hosts, char text[QUERY_TEXT_MAX + 1],
+    const struct verb_call *call, struct err *err);
 /* Every host and VM of that name or UUID. */
 /* With out NULL, it prints one JSON object for each on standard output. */
 size_t report_info(struct buf *out, const struct model *m, const char *name);
@@ -31,8 +36,7 @@ size_t report_list(struct buf *out, enum listing_format format, enum report_rows
 /* Jobs of the journal, the newest first in v, told the oldest first: a line
  * each; and one with all of its steps. wall_ms: now. */
 void report_jobs(struct buf *out, const struct ledger_job *v, size_t n);
-void report_jobs_newest(struct buf *out, const struct ledger_job *v,
-    size_t n); /* the newest first */
+void report_jobs_table(struct listing *out, const struct ledger_job *v, size_t n);
 void report_job(struct buf *out, const struct ledger_job *l, int64_t wall_ms);
 /* "done"; "running"; "left", by a console that is gone. */
 const char *report_job_state(const struct ledger_job *l);

@@ -1,13 +1,18 @@
 /* All that is known of one host or VM as text, a line for each fact, for people
  * and for grep. */
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "core/base/units.h"
 #include "core/model/defdiff.h"
 #include "core/model/libvirt.h"
+#include "core/model/protection.h"
 #include "core/model/room.h"
+#include "core/storage/vmsummary.h"
 #include "tui/term/jsonout.h"
 #include "tui/term/text.h"
 #include "tui/views/report.h"
@@ -68,6 +73,32 @@ first_line(struct buf *out, const char *key, const char *name)
 		jsonout_open(key, name);
 }
 
+/* JSON has them in an object, as some of their names are taken. */
+static void
+summary_lines(struct buf *out, const struct model *m, const struct vm *vm)
+{
+	if (!notice_is_followed(m))
+		return;
+	if (out == NULL)
+		json_key("protection", "");
+	first_line(out, "protected", protection_has_gap(m, vm) ? "no" : "yes");
+	for (enum vmsummary_line i = 0; i < VMSUMMARY_LINES; i++) {
+		const char *label = vmsummary_labels[i];
+		struct buf text;
+		char key[32];
+
+		snprintf(key, sizeof key, "%c%s", tolower((unsigned char)label[0]),
+		    label + 1);
+		buf_init(&text, VMSUMMARY_MAX);
+		vmsummary_put(&text, i, "xendeck ", vm, m);
+		if (text.len > 0)
+			line(out, key, "%s", text.p);
+		buf_free(&text);
+	}
+	if (out == NULL)
+		printf(" }");
+}
+
 /* Returns whether the output is JSON. Negative numbers are unknown. */
 static bool
 json_number(const struct buf *out, const char *key, const char *suffix, int64_t v)
@@ -86,11 +117,18 @@ text_line(struct buf *out, const char *key, const char *s)
 		line(out, key, "%s", s);
 }
 
+/* Scripts read memory in KiB, and people on a terminal rounded. */
 static void
 number_line(struct buf *out, const char *key, int64_t v, const char *unit)
 {
-	if (!json_number(out, key, strcmp(unit, " KiB") == 0 ? "_kb" : "", v) &&
-	    v >= 0)
+	bool memory = strcmp(unit, " KiB") == 0;
+	char size[UNITS_TEXT];
+
+	if (json_number(out, key, memory ? "_kb" : "", v) || v < 0)
+		return;
+	if (memory && isatty(STDOUT_FILENO))
+		line(out, key, "%s", v > 0 ? units_text_kb(size, v) : "0");
+	else
 		line(out, key, "%" PRId64 "%s", v, unit);
 }
 
@@ -340,6 +378,7 @@ show_vm(struct buf *out, const struct model *m, const struct vm *vm)
 
 	uuid_format(uuid, &vm->uuid);
 	first_line(out, "vm", vm->name);
+	summary_lines(out, m, vm);
 	if (!uuid_is_nil(&vm->uuid))
 		line(out, "uuid", "%s", uuid);
 	line(out, "cluster", "%s", model_conf(m)->clusters[vm->cluster].name);

@@ -68,10 +68,28 @@ report_jobs(struct buf *out, const struct ledger_job *v, size_t n)
 }
 
 void
-report_jobs_newest(struct buf *out, const struct ledger_job *v, size_t n)
+report_jobs_table(struct listing *out, const struct ledger_job *v, size_t n)
 {
-	for (size_t i = 0; i < n; i++)
-		put_line(out, &v[i]);
+	static const char *const columns[] = { "when", "who", "result", "what",
+		NULL };
+	enum { MONTH = 5, SECONDS = 16 }; /* in the text of a moment */
+
+	*out = (struct listing){ .columns = columns, .opens = "history" };
+	while (n-- > 0) {
+		const struct ledger_job *l = &v[n];
+		char when[32] = "", key[512], text[512];
+
+		moment(when, sizeof when, l->made_ms);
+		when[SECONDS] = '\0';
+		listing_row(out);
+		listing_text(out, when + MONTH);
+		listing_text(out, clean(text, l->operator));
+		listing_text(out, is_partly_done(l) ? "partly" : report_job_state(l));
+		listing_text(out, clean(text, l->title));
+		listing_alert(out, l->ended_ms != 0 && l->state != JOB_DONE);
+		listing_about(out, &(struct subject){ .job = clean(key, l->key) });
+		listing_detail(out, "%s  %s", key, clean(text, l->outcome));
+	}
 }
 
 /* --- One, with its steps ------------------------------------------------------ */

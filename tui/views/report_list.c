@@ -7,6 +7,7 @@
 #include "core/base/utf8.h"
 #include "core/model/libvirt.h"
 #include "core/model/vmaddress.h"
+#include "tui/commands/verb_call.h"
 #include "tui/views/report.h"
 #include "tui/term/text.h"
 
@@ -252,4 +253,14 @@ report_list(struct buf *out, enum listing_format format, enum report_rows rows,
 	n = t.n;
 	listing_free(&t);
 	return n;
+}
+
+int
+report_list_read(bool *hosts, char text[QUERY_TEXT_MAX + 1],
+    const struct verb_call *call, struct err *err)
+{
+	const char *first = call->args.n > 0 ? call->args.v[0] : "";
+
+	return verb_call_filter(text, call,
+	    report_kind(first, strlen(first), hosts) ? 1 : 0, err);
 }

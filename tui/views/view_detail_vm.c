@@ -8,7 +8,9 @@
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/libvirt.h"
+#include "core/model/protection.h"
 #include "core/model/vmaddress.h"
+#include "core/storage/vmsummary.h"
 #include "tui/table/graph.h"
 #include "tui/table/rows.h"
 #include "tui/term/text.h"
@@ -299,6 +301,27 @@ events(struct doc *d, const struct frame *f, uint32_t host, uint32_t vm)
 }
 
 static void
+summary(struct doc *d, const struct frame *f, const struct vm *vm)
+{
+	struct buf text;
+
+	if (!notice_is_followed(f->model))
+		return;
+	doc_title(d, protection_has_gap(f->model, vm) ? "Not protected" :
+	    "Protected");
+	for (enum vmsummary_line i = 0; i < VMSUMMARY_LINES; i++) {
+		bool warns;
+
+		buf_init(&text, VMSUMMARY_MAX);
+		warns = vmsummary_put(&text, i, ":", vm, f->model);
+		if (text.len > 0)
+			doc_fact(d, vmsummary_labels[i],
+			    warns ? STYLE_WARN : STYLE_NORMAL, text.p);
+		buf_free(&text);
+	}
+}
+
+static void
 detail_vm(struct doc *d, const struct frame *f, struct row_id id)
 {
 	const struct vm *vm = model_vm(f->model, id.id);
@@ -308,6 +331,7 @@ detail_vm(struct doc *d, const struct frame *f, struct row_id id)
 		    "has no domain and no definition on any reachable host.");
 		return;
 	}
+	summary(d, f, vm);
 	doc_title(d, "VM");
 	who(d, f, vm);
 	where(d, f, vm);
@@ -374,7 +398,7 @@ detail_title(char *out, size_t size, const struct frame *f,
 		snprintf(out, size, "Check");
 		break;
 	case ROW_DORMANT:
-		snprintf(out, size, "Dormant VMs%s%s",
+		snprintf(out, size, "Stopped VMs%s%s",
 		    l->about.host < model_nhosts(f->model) ? " of " : "",
 		    l->about.host < model_nhosts(f->model) ?
 		    host_name(f, l->about.host) : "");

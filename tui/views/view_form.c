@@ -15,7 +15,14 @@ draw_value(struct canvas *c, struct rect r, const struct ui *ui, size_t field,
 	const struct sheet_form *s = &ui->form;
 	const struct form_value *v = &s->form.values[field];
 
-	if (selected && s->editing) {
+	if (form_is_secret(&s->form, field)) {
+		unsigned style =
+		    selected && s->editing ? STYLE_INPUT : STYLE_NORMAL;
+
+		canvas_fill(c, r, style, ' ');
+		r.w = utf8_columns(v->text) < r.w ? utf8_columns(v->text) : r.w;
+		canvas_fill(c, r, style, '*');
+	} else if (selected && s->editing) {
 		canvas_fill(c, r, STYLE_INPUT, ' ');
 		lineedit_draw(&ui->line, c, r, STYLE_INPUT);
 		if (ui->line.len == 0)

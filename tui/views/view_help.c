@@ -127,7 +127,7 @@ states(struct help *h)
 		{ "->host", "the VM is migrating to that host" },
 		{ "gone", "it vanished a moment ago: reboots, moves or "
 		    "stopped" },
-		{ "dormant", "defined on that host, not running" },
+		{ "stopped", "defined on that host, not running" },
 		{ "!! TWICE", "two domains claim its UUID: it runs twice, and "
 		    "its disks may be in danger" },
 		{ "! TWICE?", "the same, but one host's metrics are old" },

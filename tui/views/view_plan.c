@@ -310,7 +310,7 @@ draw_evidence(struct canvas *c, struct rect r, const struct frame *f,
 	    h->name, age, h->reason != NULL ? h->reason :
 	    host_health_name(h->health));
 	canvas_printf(c, r.x, r.y + 1, r.w, STYLE_WARN, "Fence: %s",
-	    failover_proof_text(p->unfenced ? PROOF_CONFIRMED :
+	    failover_proof_text(planning_is_confirmed(p, h->id) ? PROOF_CONFIRMED :
 	    failover_proof(h, &p->r.goal, f->model)));
 	if (n != NULL || bootentry_warning(text, sizeof text, f->model, h->id, true))
 		canvas_text(c, r.x, r.y + 2, r.w, STYLE_WARN,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "tui/views/view.h"
+#include "tui/widgets/doc.h"
 
 size_t
 sheet_first_row(size_t at, size_t n, int h)
@@ -96,6 +97,26 @@ note_of(const struct sheet_list *s)
 	return t->note;
 }
 
+/* Above the line y; returns its height. That is the same for every row. */
+static int
+draw_detail(struct canvas *c, struct rect r, int y, const struct sheet_list *s)
+{
+	enum { MOST = 5 };
+	const struct listing *t = &s->table;
+	int h = r.h / 2 - 1 < MOST ? r.h / 2 - 1 : MOST;
+	struct doc d;
+
+	if (s->row >= t->n || t->rows[s->row].detail == NULL || h < 2)
+		return 0;
+	doc_init(&d, r.w - 2, c->ascii);
+	doc_lines(&d, 0, STYLE_NORMAL, t->rows[s->row].detail);
+	canvas_fill(c, (struct rect){ r.x, y - h, r.w, 1 }, STYLE_FAINT, '-');
+	canvas_blit(c, (struct rect){ r.x + 1, y - h + 1, r.w - 2, h - 1 },
+	    &d.c, 0);
+	doc_free(&d);
+	return h;
+}
+
 static void
 draw_list(struct canvas *c, const struct layout *l, const struct frame *f)
 {
@@ -104,7 +125,7 @@ draw_list(struct canvas *c, const struct layout *l, const struct frame *f)
 	const char *note = note_of(s);
 	struct rect r = l->body;
 	int h = r.h - 1 - (note[0] != '\0') - (t->place[0] != '\0'), x = r.x;
-	size_t top = sheet_first_row(s->row, t->n, h);
+	size_t top;
 
 	canvas_fill(c, l->titles, STYLE_COLUMNS, ' ');
 	canvas_text(c, r.x + 1, r.y + (t->n > 0 ? h : 0), r.w - 2, STYLE_WARN,
@@ -115,6 +136,10 @@ draw_list(struct canvas *c, const struct layout *l, const struct frame *f)
 		    "Up");
 	if (t->columns == NULL)
 		return;
+	if (t->opens != NULL)
+		x = draw_key(c, r, x, "Enter", "Open");
+	h -= draw_detail(c, r, r.y + h, s);
+	top = sheet_first_row(s->row, t->n, h);
 	draw_row(c, l->titles, t, NULL);
 	for (int y = 0; y < h && top < t->n; y++, top++) {
 		struct rect line = { r.x, r.y + y, r.w, 1 };

@@ -110,6 +110,15 @@ draw_foot(struct canvas *c, const struct frame *f)
 	doc_free(&d);
 }
 
+static bool
+is_blank(const struct canvas *c)
+{
+	for (int i = c->w; i < c->w * c->h; i++)
+		if (c->cell[i].cp[0] > ' ')
+			return false;
+	return true;
+}
+
 void
 vmconsole_draw(struct canvas *c, const struct frame *f)
 {
@@ -118,6 +127,9 @@ vmconsole_draw(struct canvas *c, const struct frame *f)
 	if (e != NULL && c->h > 1)
 		emulator_draw(e, c, (struct rect){ 0, 1, c->w, c->h - 1 },
 		    f->vmcon->back);
+	if (f->vmcon->state == VMCON_LIVE && is_blank(c))
+		canvas_text(c, 1, c->h - 1, c->w - 1, STYLE_FAINT,
+		    "Connected. Press Enter for the guest's prompt.");
 	draw_head(c, f);
 	draw_foot(c, f);
 }

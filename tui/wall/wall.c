@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "core/model/protection.h"
 #include "tui/widgets/big.h"
 #include "tui/term/text.h"
 #include "tui/wall/wall_int.h"
@@ -295,6 +296,20 @@ draw_ha(struct canvas *c, struct rect r, const struct model *m)
 	return (struct rect){ r.x + used, r.y, r.w - used, r.h };
 }
 
+/* Returns what is left of the line. */
+static struct rect
+draw_gaps(struct canvas *c, struct rect r, const struct model *m)
+{
+	unsigned gaps = protection_count_gaps(m);
+	int used;
+
+	if (gaps == 0)
+		return r;
+	used = 2 + canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_WARN,
+	    "%u unprotected", gaps);
+	return (struct rect){ r.x + used, r.y, r.w - used, r.h };
+}
+
 static void
 draw_footer(struct canvas *c, struct rect r, const struct wall *w,
     const struct wall_view *v, size_t pages)
@@ -310,6 +325,8 @@ draw_footer(struct canvas *c, struct rect r, const struct wall *w,
 
 	canvas_fill(c, r, STYLE_STATUS, ' ');
 	r = draw_ha(c, r, w->model);
+	if (w->journal != ONLOOK_BLIND)
+		r = draw_gaps(c, r, w->model);
 	text_age(age, mono_diff_ms(w->now, v->newest));
 	used = canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_STATUS,
 	    "%c newest metrics %s old", wall_beat(w), age);
@@ -318,7 +335,7 @@ draw_footer(struct canvas *c, struct rect r, const struct wall *w,
 		    STYLE_STATUS, "page %zu/%zu, the next in %llds",
 		    w->page + 1, pages, (long long)(mono_diff_ms(w->turn,
 		    w->now) + 999) / 1000);
-	if (r.w >= 76)
+	if (r.w >= 76 || (w->w >= 76 && pages <= 1 && r.w >= 48))
 		canvas_right(c, r.x, r.y, r.w - 1, STYLE_STATUS,
 		    journal[w->journal]);
 }

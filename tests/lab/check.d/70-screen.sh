@@ -37,7 +37,7 @@ check "definitions of a PVH guest and two PV guests" eval '
 	lab guest beta check-f --memory 88 --tick 0 --no-start'
 
 screen_ready
-check "D shows what could be started" eval 'screen_keys D && eventually 120 rows_say dormant'
+check "D shows what could be started" eval 'screen_keys D && eventually 120 rows_say stopped'
 check "three are marked" screen_keys U ':check-d' Enter Space ':check-e' Enter Space ':check-f' Enter Space
 check "u shows what would be done, their number does it" screen_does 'beta: start check-f' u
 check "they run" eventually 300 rows_say running
@@ -55,7 +55,7 @@ check "memory" screen_does 'xl mem-set' ':mem-set check-e 80MiB' Enter
 check "xl says so" eventually 120 memory_is beta check-e 80
 check "save" screen_does 'xl save' ":save check-f $saved" Enter
 check "it is gone" eventually 180 not guest_runs beta check-f
-check "so says the row" eventually 120 row_says check-f dormant
+check "so says the row" eventually 120 row_says check-f stopped
 check "restore" screen_does 'xl restore' ":restore check-f $saved" Enter
 check "it runs" eventually 180 row_says check-f running
 check "so says xl" guest_runs beta check-f

@@ -522,14 +522,13 @@ reading(void **state)
 			"aa-3 aa-2 aa-1 aa-0 ", "", "aa-1 ", "aa-1 ", "" };
 		uint32_t q;
 
-		x_replace(&f.word, words[i]);
+		f.word = words[i];
 		f.limit = i == 0 ? 2 : 0;
 		q = journal_query(c.j, &f);
 		CASE_UNTIL(&c, c.query == q);
 		assert_string_equal(c.rows, want[i]);
 	}
 	case_close(&c);
-	x_free(f.word);
 }
 
 static void

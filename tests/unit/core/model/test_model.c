@@ -650,7 +650,7 @@ ends_of_trouble_tell_how_long(void **state)
 	world_pass(&w, 1500);
 	d->flags = DOM_BLOCKED;
 	world_send(&w, 0);
-	expect_log("web1: runs again on h0 after a pause of 1.5 s");
+	expect_log("web1: runs on h0, unpaused after 1.5 s");
 	d->flags = DOM_SHUTDOWN;
 	d->reason = REASON_CRASH;
 	world_send(&w, 0);

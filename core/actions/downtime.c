@@ -1,0 +1,45 @@
+/* A shutdown before a storage task, and the start after it. */
+#include "core/actions/downtime.h"
+
+#include "core/safety/safety.h"
+
+int
+downtime_begin(struct downtime *d, struct plan *p, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	struct action a;
+
+	*d = (struct downtime){ .vm = vm, .first = (uint32_t)p->n };
+	action_init(&a, ACTION_SHUTDOWN, vm->id);
+	if (safety_could_restart(m, vm, vm->host, MODEL_NONE, err) != 0 ||
+	    action_plan(p, &a, m, err) != 0)
+		return -1;
+	d->shutdown = (uint32_t)p->n - 1;
+	return 0;
+}
+
+int
+downtime_end(const struct downtime *d, struct plan *p, bool always,
+    const struct model *m, struct err *err)
+{
+	uint32_t last = (uint32_t)p->n - 1;
+	struct action a;
+
+	plan_chain(p, d->first);
+	if (d->first > 0) /* it is not to wait for its turn while it is down */
+		plan_behind(p, d->first, d->first - 1);
+	action_init(&a, ACTION_START, d->vm->id);
+	a.host = d->vm->host;
+	a.later = true;
+	if (action_plan(p, &a, m, err) != 0)
+		return -1;
+	for (uint32_t i = last + 1; i < p->n; i++) {
+		if (!always) {
+			plan_after(p, i, last);
+		} else if (p->steps[i].req.op == REQ_START) {
+			plan_after(p, i, d->shutdown);
+			plan_behind(p, i, last);
+		}
+	}
+	return 0;
+}

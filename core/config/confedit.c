@@ -1,0 +1,463 @@
+/* Finds the place of a key in a configuration's text, and changes it there. */
+#include "core/config/confedit.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "core/base/globs.h"
+#include "core/base/mem.h"
+#include "core/config/conf_print.h"
+
+/* In place of a token's index. */
+#define ABSENT SIZE_MAX
+
+struct edit {
+	struct confdoc *d;
+	struct confkey key;
+	bool creates; /* what is absent */
+	struct err err;
+};
+
+void
+confedit_add(struct buf *changes, const char *key, const char *setting,
+    const char *value)
+{
+	buf_printf(changes, "%s%s%s%s%s\n", key, setting != NULL ? "." : "",
+	    setting != NULL ? setting : "", value != NULL ? "\t" : "",
+	    value != NULL ? value : "");
+}
+
+bool
+confedit_touches(const char *changes, const char *settings)
+{
+	char *lines = x_strdup(changes), *rest = lines, *line;
+	bool found = false;
+	struct confkey k;
+
+	while (!found && (line = strtok_r(rest, "\n", &rest)) != NULL) {
+		line[strcspn(line, "\t")] = '\0';
+		found = confkey_parse(&k, line, NULL) == 0 &&
+		    k.setting != NULL &&
+		    fnmatch(settings, k.setting->name, 0) == 0;
+	}
+	x_free(lines);
+	return found;
+}
+
+/* --- Finding an entry. Each returns its opening bracket, or ABSENT. --- */
+
+static bool
+has_string(const struct confdoc *d, size_t group, const char *setting,
+    const char *value)
+{
+	char text[CONFKEY_NAME];
+
+	confdoc_string(text, sizeof text, d, group, setting);
+	return strcmp(text, value) == 0;
+}
+
+static size_t
+find_section(const struct confdoc *d, size_t group, enum conf_section_id id)
+{
+	size_t item = group != ABSENT ?
+	    confdoc_member(d, group, conf_sections[id].key) :
+	    0;
+
+	if (item == 0 || d->v[confdoc_value(d, item)].close == 0)
+		return ABSENT;
+	return confdoc_value(d, item);
+}
+
+static size_t
+reach_section(struct edit *e, size_t group, enum conf_section_id id)
+{
+	const char *gap = group == 0 ? "\n" : " ";
+	char *text;
+
+	if (group != ABSENT && e->creates &&
+	    find_section(e->d, group, id) == ABSENT) {
+		text = x_asprintf(conf_sections[id].form == FORM_LIST ?
+			"%s = (%s);" :
+			"%s = {%s};",
+		    conf_sections[id].key, gap);
+		if (confdoc_insert(e->d, group, 0, text, &e->err) != 0)
+			group = ABSENT;
+		x_free(text);
+	}
+	return find_section(e->d, group, id);
+}
+
+/* The list's entry after that one, or for 0 its first. */
+static size_t
+next_entry(const struct confdoc *d, size_t list, size_t entry)
+{
+	if (list == ABSENT)
+		return ABSENT;
+	entry =
+	    entry == 0 ? confdoc_first(d, list) : confdoc_next(d, list, entry);
+	return entry != 0 && d->v[entry].kind == '{' ? entry : ABSENT;
+}
+
+static size_t
+find_named(const struct confdoc *d, size_t list, const char *name)
+{
+	size_t entry = next_entry(d, list, 0);
+
+	while (entry != ABSENT && !has_string(d, entry, "name", name))
+		entry = next_entry(d, list, entry);
+	return entry;
+}
+
+static void
+put_string_setting(struct buf *out, const char *setting, const char *value)
+{
+	buf_printf(out, " %s = ", setting);
+	conf_print_string(out, value);
+	buf_puts(out, ";");
+}
+
+static void
+put_inherited(struct buf *out, const struct confdoc *d, size_t rule)
+{
+	size_t match = confdoc_member(d, rule, "match");
+	size_t cluster = confdoc_member(d, rule, "cluster");
+
+	for (size_t i = confdoc_first(d, rule); i != 0;
+	     i = confdoc_next(d, rule, i))
+		if (i != match && i != cluster) {
+			buf_puts(out, " ");
+			confdoc_put_member(out, d, i);
+		}
+}
+
+/* At the list's end; or before the rule `wider`, with its settings. */
+static size_t
+create_entry(struct edit *e, size_t list, size_t wider)
+{
+	const struct confkey *k = &e->key;
+	size_t at;
+	struct buf text;
+	int rc;
+
+	if (!e->creates || list == ABSENT)
+		return ABSENT;
+	at = wider != 0 ? wider : e->d->v[list].close;
+	buf_init(&text, CONFEDIT_MAX);
+	buf_puts(&text, "{");
+	if (k->kind->named_by != NULL)
+		put_string_setting(&text, k->kind->named_by, k->name);
+	if (k->cluster[0] != '\0' && k->kind->section != CONF_HOST)
+		put_string_setting(&text, "cluster", k->cluster);
+	if (wider != 0)
+		put_inherited(&text, e->d, wider);
+	buf_puts(&text, " }");
+	rc = confdoc_insert(e->d, list, wider, text.p, &e->err);
+	buf_free(&text);
+	if (rc != 0 || at + 1 >= e->d->n)
+		return ABSENT;
+	at += e->d->v[at].kind == ',';
+	return e->d->v[at].kind == '{' ? at : ABSENT;
+}
+
+static size_t
+refuse_hidden(struct edit *e, size_t by)
+{
+	char own[CONFKEY_TEXT], first[CONFKEY_TEXT];
+	struct confkey k = e->key;
+
+	k.setting = NULL;
+	confkey_text(own, &k);
+	confdoc_string(k.name, sizeof k.name, e->d, by, "match");
+	confdoc_string(k.cluster, sizeof k.cluster, e->d, by, "cluster");
+	err_set(&e->err, ERR_FAILED,
+	    "the rule %.150s comes first, and hides %.150s; %s",
+	    confkey_text(first, &k), own,
+	    k.cluster[0] != '\0' && e->key.cluster[0] == '\0' ?
+		"put the cluster into the key" :
+		"remove the hidden one with config unset");
+	return ABSENT;
+}
+
+/* Only the first rule that matches a VM counts. */
+static size_t
+reach_rule(struct edit *e, size_t list)
+{
+	const struct confkey *k = &e->key;
+	char match[CONFKEY_NAME];
+	size_t wider = 0, of_cluster = 0;
+
+	for (size_t rule = 0;
+	     (rule = next_entry(e->d, list, rule)) != ABSENT;) {
+		bool same_cluster =
+		    has_string(e->d, rule, "cluster", k->cluster);
+
+		confdoc_string(match, sizeof match, e->d, rule, "match");
+		if (same_cluster && strcmp(match, k->name) == 0)
+			return wider != 0 && e->creates ?
+			    refuse_hidden(e, wider) :
+			    rule;
+		if (wider != 0 || !globs_covers(match, k->name))
+			continue;
+		if (same_cluster || has_string(e->d, rule, "cluster", ""))
+			wider = rule;
+		else if (k->cluster[0] == '\0' && of_cluster == 0)
+			of_cluster = rule;
+	}
+	if (of_cluster != 0 && e->creates)
+		return refuse_hidden(e, of_cluster);
+	return create_entry(e, list, wider);
+}
+
+static size_t
+reach_numbered(struct edit *e, size_t list)
+{
+	size_t n = 0;
+
+	for (size_t entry = 0;
+	     (entry = next_entry(e->d, list, entry)) != ABSENT;)
+		if (++n == e->key.number)
+			return entry;
+	return n + 1 == e->key.number ? create_entry(e, list, 0) : ABSENT;
+}
+
+static size_t
+find_host(const struct edit *e)
+{
+	size_t clusters = find_section(e->d, 0, CONF_CLUSTER), host = ABSENT;
+
+	for (size_t c = 0;
+	     host == ABSENT && (c = next_entry(e->d, clusters, c)) != ABSENT;)
+		if (e->key.cluster[0] == '\0' ||
+		    has_string(e->d, c, "name", e->key.cluster))
+			host = find_named(e->d,
+			    find_section(e->d, c, CONF_HOST), e->key.name);
+	return host;
+}
+
+/* A new host needs its cluster in the key, so that a typing error makes none.
+ */
+static size_t
+reach_host(struct edit *e)
+{
+	size_t host = find_host(e), cluster;
+
+	if (host != ABSENT || !e->creates)
+		return host;
+	cluster = find_named(e->d, find_section(e->d, 0, CONF_CLUSTER),
+	    e->key.cluster);
+	if (e->key.cluster[0] == '\0')
+		err_set(&e->err, ERR_USAGE,
+		    "there is no host '%.64s'; for a new one, write "
+		    "host.CLUSTER/%.64s",
+		    e->key.name, e->key.name);
+	else if (cluster == ABSENT)
+		err_set(&e->err, ERR_USAGE, "there is no cluster '%.64s'",
+		    e->key.cluster);
+	return create_entry(e, reach_section(e, cluster, CONF_HOST), 0);
+}
+
+static size_t
+reach_entry(struct edit *e)
+{
+	const struct confkind *kind = e->key.kind;
+	size_t list, entry;
+
+	if (kind->section == CONF_TOP)
+		return 0;
+	if (kind->section == CONF_HOST)
+		return reach_host(e);
+	list = reach_section(e, kind->section == CONF_FENCE ? find_host(e) : 0,
+	    kind->section);
+	if (conf_sections[kind->section].form != FORM_LIST)
+		return list;
+	if (kind->named_by == NULL)
+		return reach_numbered(e, list);
+	if (kind->in_cluster)
+		return reach_rule(e, list);
+	entry = find_named(e->d, list, e->key.name);
+	return entry != ABSENT ? entry : create_entry(e, list, 0);
+}
+
+/* --- Changing it --- */
+
+static bool
+is_number(const char *text)
+{
+	size_t sign = text[0] == '-',
+	       digits = strspn(text + sign, "0123456789");
+
+	return digits > 0 && digits < 10 && text[sign + digits] == '\0';
+}
+
+/* Whatever is not plainly of its type is a string, for the reader to judge. */
+static void
+put_value(struct buf *out, const struct conf_setting *s, const char *value)
+{
+	if (s->type == CONF_INT && is_number(value))
+		buf_printf(out, "%ld", strtol(value, NULL, 10));
+	else if (s->type == CONF_BOOL &&
+	    (strcasecmp(value, "true") == 0 || strcasecmp(value, "yes") == 0))
+		buf_puts(out, "true");
+	else if (s->type == CONF_BOOL &&
+	    (strcasecmp(value, "false") == 0 || strcasecmp(value, "no") == 0))
+		buf_puts(out, "false");
+	else if (s->type == CONF_LIST)
+		conf_print_words(out, value);
+	else
+		conf_print_string(out, value);
+}
+
+static int
+set(struct edit *e, size_t entry, const char *value)
+{
+	size_t item = confdoc_member(e->d, entry, e->key.setting->name);
+	struct buf text;
+	int rc;
+
+	buf_init(&text, (size_t)8 * CONFEDIT_MAX);
+	if (item != 0) {
+		put_value(&text, e->key.setting, value);
+		rc = confdoc_replace_value(e->d, item, text.p, &e->err);
+	} else {
+		buf_printf(&text, "%s = ", e->key.setting->name);
+		put_value(&text, e->key.setting, value);
+		buf_puts(&text, ";");
+		/* A cluster's own settings read better before its hosts. */
+		item = e->key.kind->section == CONF_CLUSTER ?
+		    confdoc_member(e->d, entry, "hosts") :
+		    0;
+		rc = confdoc_insert(e->d, entry, item, text.p, &e->err);
+	}
+	buf_free(&text);
+	return rc;
+}
+
+static int
+unset(struct edit *e, size_t entry)
+{
+	const struct conf_section *section =
+	    &conf_sections[e->key.kind->section];
+	size_t item = entry;
+
+	if (e->key.setting != NULL)
+		item = confdoc_member(e->d, entry, e->key.setting->name);
+	else if (section->form != FORM_LIST)
+		item = confdoc_member(e->d, 0, section->key);
+	return item != 0 ? confdoc_remove(e->d, item, &e->err) : 0;
+}
+
+/* It cuts the line. */
+static int
+apply_line(struct edit *e, char *line)
+{
+	char *value = strchr(line, '\t'), text[CONFKEY_TEXT];
+	size_t entry;
+
+	if (value != NULL)
+		*value++ = '\0';
+	e->creates = value != NULL;
+	if (confkey_parse(&e->key, line, &e->err) != 0 ||
+	    (value != NULL && confkey_check_setting(&e->key, &e->err) != 0))
+		return -1;
+	if ((entry = reach_entry(e)) != ABSENT)
+		return value != NULL ? set(e, entry, value) : unset(e, entry);
+	if (e->err.kind != ERR_NONE)
+		return -1;
+	if (value == NULL &&
+	    conf_sections[e->key.kind->section].form != FORM_LIST)
+		return 0;
+	e->key.setting = NULL;
+	return err_set(&e->err, ERR_FAILED,
+	    "the configuration has no %.300s; see: xendeck config get",
+	    confkey_text(text, &e->key));
+}
+
+int
+confedit_apply(struct confdoc *d, const char *changes, struct err *err)
+{
+	struct edit e = { .d = d };
+	char *lines = x_strdup(changes), *rest = lines, *line;
+	int rc = confdoc_scan(d, &e.err);
+
+	while (rc == 0 && (line = strtok_r(rest, "\n", &rest)) != NULL)
+		rc = apply_line(&e, line);
+	x_free(lines);
+	if (rc != 0)
+		*err = e.err;
+	return rc;
+}
+
+/* --- The difference --- */
+
+struct lines {
+	const char **v; /* each ends with a newline or the text */
+	size_t n, cap;
+};
+
+static struct lines
+lines_of(const char *text)
+{
+	struct lines l = { .v = NULL };
+
+	for (size_t n; *text != '\0'; text += n + (text[n] == '\n')) {
+		n = strcspn(text, "\n");
+		l.v = x_grow(l.v, l.n, &l.cap, sizeof *l.v);
+		l.v[l.n++] = text;
+	}
+	return l;
+}
+
+/* The ends of both count as equal lines. */
+static bool
+are_equal(const struct lines *a, size_t i, const struct lines *b, size_t k)
+{
+	if (i >= a->n || k >= b->n)
+		return i == a->n && k == b->n;
+	return strncmp(a->v[i], b->v[k], strcspn(a->v[i], "\n") + 1) == 0;
+}
+
+static void
+put_lines(struct buf *out, char sign, const struct lines *l, size_t from,
+    size_t count)
+{
+	for (size_t i = from; i < from + count && i < l->n; i++) {
+		const char *line = l->v[i] + strspn(l->v[i], " \t");
+
+		buf_printf(out, "%c %.*s\n", sign, (int)strcspn(line, "\r\n"),
+		    line);
+	}
+}
+
+/* After a difference, the nearest pair of equal lines ends it. */
+static void
+put_file_difference(struct buf *out, const struct confdoc_file *f)
+{
+	struct lines a = lines_of(f->before), b = lines_of(f->text);
+
+	for (size_t i = 0, k = 0; i <= a.n; i++, k++) {
+		size_t gone = 0, both = 0;
+
+		while (!are_equal(&a, i + gone, &b, k + both - gone))
+			if (gone++ == both) {
+				gone = 0;
+				both++;
+			}
+		if (both > 0)
+			buf_printf(out, "%s, line %zu:\n", f->path, i + 1);
+		put_lines(out, '-', &a, i, gone);
+		put_lines(out, '+', &b, k, both - gone);
+		i += gone;
+		k += both - gone;
+	}
+	x_free(a.v);
+	x_free(b.v);
+}
+
+void
+confedit_put_difference(struct buf *out, const struct confdoc *d)
+{
+	for (size_t i = 0; i < d->nfiles; i++)
+		put_file_difference(out, &d->files[i]);
+}

@@ -1,0 +1,258 @@
+/* Between the keys of `config` and the entries of a configuration. */
+#include "core/config/confkey.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/suggest.h"
+
+const struct confkind confkinds[] = {
+	{ "", CONF_TOP, NULL, false },
+	{ "storage", CONF_STORAGE, NULL, false },
+	{ "alarms", CONF_ALARMS, NULL, false },
+	{ "cluster", CONF_CLUSTER, "name", false },
+	{ "host", CONF_HOST, "name", true },
+	{ "fence", CONF_FENCE, NULL, false },
+	{ "vm", CONF_VM, "match", true },
+	{ "backup", CONF_BACKUP, "match", true },
+	{ "replica", CONF_REPLICA, "match", true },
+	{ "group", CONF_GROUP, "name", false },
+	{ "pool", CONF_POOL, NULL, false },
+	{ "check", CONF_CHECK, NULL, false },
+	{ "action", CONF_REACTION, NULL, false },
+	{ "filter", CONF_FILTER, "name", false },
+	{ "command", CONF_COMMAND, "name", false },
+	{ .word = NULL },
+};
+
+static bool
+is_list(const struct confkind *kind)
+{
+	return conf_sections[kind->section].form == FORM_LIST;
+}
+
+static const struct conf_setting *
+find_setting(const struct confkind *kind, const char *name)
+{
+	const struct conf_setting *s = conf_sections[kind->section].settings;
+
+	while (s->name != NULL && strcmp(s->name, name) != 0)
+		s++;
+	return s->name != NULL ? s : NULL;
+}
+
+/* Always -1. */
+static int
+refuse_setting(const struct confkind *kind, const char *name, struct err *err)
+{
+	const struct conf_section *section = &conf_sections[kind->section];
+	struct suggest guess;
+	char hint[128];
+
+	suggest_start(&guess, name);
+	for (const struct conf_setting *s = section->settings; s->name != NULL;
+	     s++)
+		suggest_offer(&guess, s->name);
+	for (size_t i = 1; kind == confkinds && confkinds[i].word != NULL; i++)
+		suggest_offer(&guess, confkinds[i].word);
+	return err_set(err, ERR_USAGE, "'%.64s' is not a setting of %s%s", name,
+	    section->what, suggest_text(&guess, hint, sizeof hint));
+}
+
+static int
+parse_number(struct confkey *k, const char *text, struct err *err)
+{
+	size_t digits = strspn(text, "0123456789");
+
+	k->number = strtoul(text, NULL, 10);
+	if (text[digits] == '\0' && digits < 6 && k->number > 0)
+		return 0;
+	return err_set(err, ERR_USAGE,
+	    "expected the number of %s, from 1, not '%.40s'",
+	    conf_sections[k->kind->section].what, text);
+}
+
+/* It cuts the text. */
+static int
+parse_name(struct confkey *k, char *text, struct err *err)
+{
+	char *slash = strrchr(text, '/');
+
+	if (k->kind->section == CONF_FENCE) {
+		if (parse_number(k, slash != NULL ? slash + 1 : "1", err) != 0)
+			return -1;
+		if (slash != NULL)
+			*slash = '\0';
+	} else if (k->kind->named_by == NULL) {
+		return parse_number(k, text, err);
+	} else if (k->kind->in_cluster && slash != NULL) {
+		snprintf(k->cluster, sizeof k->cluster, "%.*s",
+		    (int)(slash - text), text);
+		text = slash + 1;
+	}
+	if (text[0] == '\0' || strlen(text) >= sizeof k->name)
+		return err_set(err, ERR_USAGE, "expected %s.NAME.SETTING",
+		    k->kind->word);
+	memcpy(k->name, text, strlen(text) + 1);
+	return 0;
+}
+
+/* A name may have dots, so its last part is a setting only if there is such. */
+int
+confkey_parse(struct confkey *k, const char *text, struct err *err)
+{
+	size_t n = strcspn(text, ".");
+	char rest[CONFKEY_TEXT], *dot;
+
+	*k = (struct confkey){ .kind = confkinds };
+	if (strlen(text) >= sizeof rest)
+		return err_set(err, ERR_USAGE, "the key is too long");
+	for (const struct confkind *kind = confkinds + 1; kind->word != NULL;
+	     kind++)
+		if (strlen(kind->word) == n &&
+		    strncmp(kind->word, text, n) == 0)
+			k->kind = kind;
+	if (k->kind == confkinds) {
+		snprintf(rest, sizeof rest, "%.*s", (int)n, text);
+		k->setting = find_setting(k->kind, text);
+		return k->setting != NULL ? 0 :
+					    refuse_setting(k->kind, rest, err);
+	}
+	snprintf(rest, sizeof rest, "%s", text + n + (text[n] == '.'));
+	if (!is_list(k->kind)) {
+		k->setting = find_setting(k->kind, rest);
+		return k->setting != NULL || rest[0] == '\0' ?
+		    0 :
+		    refuse_setting(k->kind, rest, err);
+	}
+	if ((dot = strrchr(rest, '.')) != NULL &&
+	    (k->setting = find_setting(k->kind, dot + 1)) != NULL)
+		*dot = '\0';
+	return parse_name(k, rest, err);
+}
+
+int
+confkey_check_setting(const struct confkey *k, struct err *err)
+{
+	const char *dot = strrchr(k->name, '.');
+	char text[CONFKEY_TEXT];
+
+	if (k->setting != NULL)
+		return 0;
+	if (dot != NULL)
+		return refuse_setting(k->kind, dot + 1, err);
+	return err_set(err, ERR_USAGE, "expected a setting after '%.300s.'",
+	    confkey_text(text, k));
+}
+
+const char *
+confkey_text(char out[CONFKEY_TEXT], const struct confkey *k)
+{
+	char number[24] = "";
+
+	if (k->kind->section == CONF_FENCE && k->number > 1)
+		snprintf(number, sizeof number, "/%zu", k->number);
+	else if (k->kind->section != CONF_FENCE && k->number > 0)
+		snprintf(number, sizeof number, "%zu", k->number);
+	snprintf(out, CONFKEY_TEXT, "%s%s%s%s%s%s%s%s", k->kind->word,
+	    is_list(k->kind) ? "." : "", k->cluster,
+	    k->cluster[0] != '\0' ? "/" : "", k->name, number,
+	    k->setting != NULL && k->kind != confkinds ? "." : "",
+	    k->setting != NULL ? k->setting->name : "");
+	return out;
+}
+
+static const void *
+fence_at(struct confkey *k, const struct conf *c, size_t i)
+{
+	for (size_t host = 0; host < c->nhosts; host++) {
+		const struct conf_host *h = &c->hosts[host];
+
+		if (i < h->nfences) {
+			snprintf(k->name, sizeof k->name, "%s", h->name);
+			k->number = i + 1;
+			return &h->fences[i];
+		}
+		i -= h->nfences;
+	}
+	return NULL;
+}
+
+static const void *
+element_at(const struct conf *c, enum conf_section_id section, size_t i)
+{
+#define LIST(v)                                                                \
+	{                                                                      \
+		c->v, c->n##v, sizeof *c->v                                    \
+	}
+	const struct {
+		const void *v;
+		size_t n, size;
+	} lists[CONF_NSECTIONS] = {
+		[CONF_CLUSTER] = LIST(clusters),
+		[CONF_HOST] = LIST(hosts),
+		[CONF_VM] = LIST(vms),
+		[CONF_BACKUP] = LIST(backups),
+		[CONF_REPLICA] = LIST(replicas),
+		[CONF_GROUP] = LIST(groups),
+		[CONF_POOL] = LIST(pools),
+		[CONF_CHECK] = LIST(checks),
+		[CONF_REACTION] = LIST(reactions),
+		[CONF_FILTER] = LIST(filters),
+		[CONF_COMMAND] = LIST(commands),
+	};
+#undef LIST
+
+	if (i >= lists[section].n)
+		return NULL;
+	return (const char *)lists[section].v + i * lists[section].size;
+}
+
+static void
+copy_setting(char out[CONFKEY_NAME], const struct confkind *kind,
+    const char *name, const void *entry)
+{
+	const struct conf_setting *s = find_setting(kind, name);
+	const char *text = s != NULL ? conf_get_text(s, entry) : NULL;
+
+	snprintf(out, CONFKEY_NAME, "%s", text != NULL ? text : "");
+}
+
+const void *
+confkey_entry_at(struct confkey *k, const struct conf *c,
+    const struct confkind *kind, size_t i)
+{
+	const void *entry;
+
+	*k = (struct confkey){ .kind = kind };
+	if (!is_list(kind))
+		return i == 0 ? c : NULL;
+	if (kind->section == CONF_FENCE)
+		return fence_at(k, c, i);
+	if ((entry = element_at(c, kind->section, i)) == NULL)
+		return NULL;
+	if (kind->named_by != NULL)
+		copy_setting(k->name, kind, kind->named_by, entry);
+	else
+		k->number = i + 1;
+	if (kind->in_cluster)
+		copy_setting(k->cluster, kind, "cluster", entry);
+	return entry;
+}
+
+const void *
+confkey_entry(const struct confkey *k, const struct conf *c)
+{
+	struct confkey other;
+	const void *entry;
+
+	for (size_t i = 0;
+	     (entry = confkey_entry_at(&other, c, k->kind, i)) != NULL; i++)
+		if (strcmp(other.name, k->name) == 0 &&
+		    other.number == k->number &&
+		    (k->kind->section == CONF_HOST ||
+			strcmp(other.cluster, k->cluster) == 0))
+			break;
+	return entry;
+}

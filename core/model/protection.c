@@ -1,0 +1,434 @@
+/* Judges a VM's backups and its failover. Each names its first gap, in the
+ * order in which an operator would close them. */
+#include "core/model/protection.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/quote.h"
+#include "core/base/units.h"
+#include "core/base/window.h"
+#include "core/model/defdiff.h"
+#include "core/model/devreach.h"
+#include "core/model/diskid.h"
+#include "core/model/libvirt.h"
+#include "core/model/pacemaker.h"
+#include "core/model/replicaduty.h"
+#include "core/xen/hostsetup.h"
+
+#define WORDS(...) ((const char *const[]){ __VA_ARGS__, NULL })
+
+enum { HOUR_MS = 3600000, LABEL = 256 };
+
+static void note_gap(struct protection *p, const char *const *fix,
+    const char *fmt, ...) __attribute__((format(printf, 3, 4)));
+
+/* The first one stays. fix may be NULL. */
+static void
+note_gap(struct protection *p, const char *const *fix, const char *fmt, ...)
+{
+	struct buf line;
+	va_list ap;
+
+	if (p->gap[0] != '\0')
+		return;
+	va_start(ap, fmt);
+	vsnprintf(p->gap, sizeof p->gap, fmt, ap);
+	va_end(ap);
+	buf_init(&line, sizeof p->fix - 1);
+	if (fix != NULL && quote_argv(&line, fix) == 0)
+		snprintf(p->fix, sizeof p->fix, "%s", line.p);
+	buf_free(&line);
+}
+
+/* --- Backups --- */
+
+const char *
+protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
+    const char *at)
+{
+	struct buf text;
+
+	buf_init(&text, PROTECTION_SCHEDULE - 1);
+	if (every_ms == 0) {
+		buf_puts(&text, "no schedule");
+	} else if (every_ms == HOUR_MS) {
+		buf_puts(&text, "hourly");
+	} else if (every_ms == WINDOW_DAY_MS) {
+		buf_puts(&text, "daily");
+	} else if (every_ms == INT64_C(7) * WINDOW_DAY_MS) {
+		buf_puts(&text, "weekly");
+	} else {
+		buf_puts(&text, "every ");
+		units_put_ms(&text, every_ms);
+	}
+	if (every_ms > 0 && at != NULL)
+		buf_printf(&text, " at %s", at);
+	snprintf(out, PROTECTION_SCHEDULE, "%s", text.p);
+	buf_free(&text);
+	return out;
+}
+
+static const char *
+backup_trouble(const struct model *m, const struct vm *vm)
+{
+	const struct notice *last =
+	    notice_find(m, NOTICE_BACKUP, vm->cluster, vm->name);
+
+	if (last != NULL && last->text[0] != '\0' &&
+	    strcmp(last->text, notice_store(model_conf(m))) != 0)
+		return "its last backup is in another store";
+	return notice_backup_trouble(m, vm);
+}
+
+/* Cron may make the backups, so a missing guard shows only once one is overdue.
+ */
+void
+protection_backup(struct protection *p, const struct model *m,
+    const struct vm *vm)
+{
+	const struct conf_backup *rule =
+	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
+	const struct notice *tried =
+	    notice_find(m, NOTICE_BACKUP_TRIED, vm->cluster, vm->name);
+	bool guarded = notice_find(m, NOTICE_GUARD, vm->cluster, "") != NULL;
+	int64_t age_ms = notice_age_ms(m, NOTICE_BACKUP, vm);
+	int64_t every_ms = rule != NULL ? rule->every_ms : 0;
+	const char *trouble = backup_trouble(m, vm);
+	char age[UNITS_TEXT], schedule[PROTECTION_SCHEDULE];
+
+	*p = (struct protection){ .brief = "never" };
+	if (age_ms != INT64_MAX)
+		snprintf(p->brief, sizeof p->brief, "%s ago",
+		    units_text_age(age, age_ms));
+	snprintf(p->text, sizeof p->text, "%s, %s", p->brief,
+	    protection_schedule(schedule, every_ms,
+		rule != NULL ? rule->at : NULL));
+	p->evident = every_ms == 0;
+	if (every_ms == 0)
+		note_gap(p, WORDS("protect", vm->name, "--backup", "daily"),
+		    "no backup schedule");
+	else if (trouble != NULL)
+		note_gap(p, WORDS("backup", "create", vm->name), "%s%s",
+		    age_ms == INT64_MAX && tried == NULL ? "no backup yet" :
+							   trouble,
+		    guarded ? "" : "; guard is not running");
+}
+
+/* --- Snapshots --- */
+
+static bool
+is_peer(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	return host != vm->host && model_host(m, host)->cluster == vm->cluster;
+}
+
+const char *
+protection_tying_snapshot(const struct model *m, const struct vm *vm)
+{
+	const struct def *d =
+	    vm->ncopies > 0 ? def_of_vm(m, vm, vm->host) : NULL;
+	const struct obs_disk *disks = d != NULL ? d->disks : vm->detail.disks;
+	size_t n = d != NULL ? d->ndisks : vm->detail.ndisks;
+	const char *volume = NULL;
+	struct diskid id;
+	struct err why;
+
+	for (size_t i = 0; volume == NULL && vm->ncopies > 0 && i < n; i++) {
+		if (disks[i].target == NULL)
+			continue;
+		diskid_of(&id, m, vm->host, &disks[i]);
+		volume = hostsetup_get(model_setup(m, vm->host), "snapshot",
+		    id.name);
+	}
+	for (uint32_t i = 0; volume != NULL && i < model_nhosts(m); i++)
+		if (is_peer(m, vm, i) &&
+		    devreach_of(m, vm, i, &why) == DEVREACH_UNKNOWN &&
+		    strstr(why.msg, DEVREACH_HAS_SNAPSHOT) != NULL)
+			return volume;
+	return NULL;
+}
+
+int64_t
+protection_snapshot_age_ms(const struct model *m, const struct vm *vm,
+    const char *volume)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_SNAPSHOT, vm->cluster, volume);
+
+	return n != NULL ? notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) :
+			   INT64_MAX;
+}
+
+/* Of "snap.LABEL..VOLUME". Returns out. */
+static const char *
+label_of(char out[LABEL], const char *volume)
+{
+	const char *dot = strchr(volume, '.');
+	char *end;
+
+	snprintf(out, LABEL, "%s", dot != NULL ? dot + 1 : volume);
+	if ((end = strstr(out, "..")) != NULL)
+		*end = '\0';
+	return out;
+}
+
+const char *
+protection_snapshot_trouble(char out[NOTICE_TEXT], const struct model *m,
+    const struct vm *vm)
+{
+	const char *volume =
+	    notice_is_followed(m) ? protection_tying_snapshot(m, vm) : NULL;
+	char label[LABEL];
+
+	if (volume == NULL ||
+	    protection_snapshot_age_ms(m, vm, volume) < WINDOW_DAY_MS)
+		return NULL;
+	snprintf(out, NOTICE_TEXT,
+	    "its snapshot %s blocks migration and failover",
+	    label_of(label, volume));
+	return out;
+}
+
+/* --- Failover --- */
+
+/* What the other hosts of its cluster offer to a VM. */
+struct peers {
+	size_t count, live;
+	uint32_t able;  /* one with its disks or a replica; or MODEL_NONE */
+	struct err why; /* a live one has neither */
+	enum devreach reach;
+};
+
+static void
+survey(struct peers *p, const struct model *m, const struct vm *vm)
+{
+	*p = (struct peers){ .able = MODEL_NONE };
+	for (uint32_t i = 0; p->able == MODEL_NONE && i < model_nhosts(m);
+	     i++) {
+		if (!is_peer(m, vm, i))
+			continue;
+		p->count++;
+		if (model_host(m, i)->health != HOST_LIVE ||
+		    host_kept_empty(model_host(m, i)))
+			continue;
+		p->live++;
+		if ((p->reach = devreach_of(m, vm, i, &p->why)) <=
+		    DEVREACH_REPLICA)
+			p->able = i;
+	}
+}
+
+static void
+explain_no_host(struct protection *p, const struct peers *peers,
+    const struct model *m, const struct vm *vm)
+{
+	const char *snapshot = protection_tying_snapshot(m, vm);
+	char label[LABEL], trouble[NOTICE_TEXT];
+
+	if (peers->live == 0)
+		note_gap(p, NULL, "no other host is available");
+	else if (peers->able != MODEL_NONE)
+		note_gap(p,
+		    WORDS("plan", "down", model_host(m, vm->host)->name),
+		    "it fits on no other host");
+	else if (snapshot != NULL)
+		note_gap(p,
+		    WORDS("snapshot", "delete", vm->name,
+			label_of(label, snapshot)),
+		    "a snapshot ties it to its host");
+	else if (peers->reach == DEVREACH_NO_BRIDGE)
+		note_gap(p, WORDS("doctor"), "%s", peers->why.msg);
+	else if (conf_find_replica(model_conf(m), vm->cluster, vm->name) ==
+	    NULL)
+		note_gap(p, WORDS("protect", vm->name, "--replica", "auto"),
+		    "no other host is known to have its disks");
+	else
+		note_gap(p, WORDS("replicate", vm->name), "%s",
+		    replicaduty_trouble(trouble, m, vm, MODEL_NONE) != NULL ?
+			trouble :
+			"no replica yet");
+}
+
+/* As guard decides it, once the host has been unreachable for fence_delay. */
+static void
+judge_replica(struct protection *p, const struct model *m, const struct vm *vm,
+    int64_t loss_ms)
+{
+	const struct conf_replica *rule =
+	    conf_find_replica(model_conf(m), vm->cluster, vm->name);
+	int64_t delay_ms = model_conf(m)->clusters[vm->cluster].fence_delay_ms;
+
+	if (rule == NULL)
+		note_gap(p, WORDS("protect", vm->name, "--replica", "auto"),
+		    "nothing keeps its replica current");
+	else if (rule->max_loss_ms == 0)
+		note_gap(p, WORDS("protect", vm->name, "--max-loss", "auto"),
+		    "guard uses no replica without max_loss");
+	else if (loss_ms > rule->max_loss_ms - delay_ms)
+		note_gap(p, WORDS("replicate", vm->name),
+		    "its replica is too old for max_loss");
+}
+
+static void
+judge_guard(struct protection *p, const struct model *m, const struct vm *vm)
+{
+	const struct conf_cluster *c = &model_conf(m)->clusters[vm->cluster];
+	const struct conf_host *h = &model_conf(m)->hosts[vm->host];
+	char text[NOTICE_TEXT];
+
+	p->evident =
+	    p->gap[0] == '\0' && h->nfences > 0 && c->on_host_down != ON_AUTO;
+	if (h->nfences == 0)
+		note_gap(p, WORDS("fence", "add", h->name),
+		    "%s has no fence device", h->name);
+	else if (c->on_host_down != ON_AUTO)
+		note_gap(p,
+		    WORDS("config", "cluster", c->name, "--on-host-down",
+			"auto"),
+		    "failover is manual");
+	else if (notice_ha(text, m, vm->cluster) != HA_ARMED)
+		note_gap(p, WORDS("guard", "status"), "%s",
+		    text[0] != '\0' ? text : "no guard acts on its cluster");
+}
+
+static void
+judge_refuge(struct protection *p, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	char age[UNITS_TEXT], from[100] = "";
+	struct replica r;
+
+	if (devreach_of(m, vm, host, NULL) == DEVREACH_REPLICA &&
+	    replication_find(&r, m, vm, host)) {
+		int64_t loss_ms = replication_loss_ms(m, &r);
+
+		if (loss_ms == INT64_MAX)
+			snprintf(from, sizeof from,
+			    ", from a replica of unknown age");
+		else
+			snprintf(from, sizeof from, ", from a replica %s old",
+			    units_text_age(age, loss_ms));
+		judge_replica(p, m, vm, loss_ms);
+	}
+	judge_guard(p, m, vm);
+	snprintf(p->brief, sizeof p->brief, "to %.64s, %s",
+	    model_host(m, host)->name,
+	    p->gap[0] == '\0' ? "automatic" : "manual");
+	snprintf(p->text, sizeof p->text, "%s%s", p->brief, from);
+}
+
+static void
+describe(struct protection *p, const char *brief, const char *text)
+{
+	snprintf(p->brief, sizeof p->brief, "%s", brief);
+	snprintf(p->text, sizeof p->text, "%s", text);
+}
+
+static void
+judge_pacemaker(struct protection *p, const struct model *m,
+    const struct vm *vm, uint32_t to)
+{
+	uint32_t via = pacemaker_host(m, vm->cluster);
+
+	if (devreach_of(m, vm, to, NULL) == DEVREACH_REPLICA)
+		note_gap(p, NULL, "Pacemaker cannot use a replica");
+	else if (via != MODEL_NONE && pacemaker_managed(m, via, vm->name))
+		describe(p, "by Pacemaker", "by Pacemaker");
+	else
+		note_gap(p, WORDS("pacemaker", "status"),
+		    "Pacemaker does not manage it");
+}
+
+/* The planner's host counts while it is still able. */
+static uint32_t
+refuge_of(const struct peers *peers, const struct model *m, const struct vm *vm)
+{
+	uint32_t to = vm->refuge.to;
+
+	if (!vm->refuge.known || vm->refuge.from != vm->host)
+		return peers->able;
+	if (to == MODEL_NONE ||
+	    (model_host(m, to)->health == HOST_LIVE &&
+		devreach_of(m, vm, to, NULL) <= DEVREACH_REPLICA))
+		return to;
+	return peers->able;
+}
+
+static void
+judge_stopped(struct protection *p, const struct model *m, const struct vm *vm)
+{
+	if (vm->cut_off ||
+	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name) != NULL)
+		note_gap(p, WORDS("start", vm->name),
+		    "it is down after a failure");
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (h->cluster == vm->cluster && !h->seen &&
+		    !conf_is_server(model_conf(m), i) &&
+		    !notice_host_is_down(m, h))
+			note_gap(p, WORDS("doctor"),
+			    "it may run on %s, which has not answered",
+			    h->name);
+	}
+	if (p->gap[0] == '\0')
+		describe(p, "stopped", "not needed while it is stopped");
+}
+
+void
+protection_failover(struct protection *p, const struct model *m,
+    const struct vm *vm)
+{
+	struct peers peers;
+	uint32_t to;
+
+	*p = (struct protection){ .brief = "none", .text = "none" };
+	if (vm->ncopies == 0) {
+		judge_stopped(p, m, vm);
+		return;
+	}
+	survey(&peers, m, vm);
+	if (peers.count == 0)
+		describe(p, "one host", "none: its cluster has one host");
+	else if (model_host(m, vm->host)->health == HOST_DOWN)
+		note_gap(p, WORDS("failover", model_host(m, vm->host)->name),
+		    "its host is unreachable");
+	else if (libvirt_manages(m, vm))
+		note_gap(p, NULL, "libvirt manages it");
+	else if ((to = refuge_of(&peers, m, vm)) == MODEL_NONE)
+		explain_no_host(p, &peers, m, vm);
+	else if (pacemaker_is_declared(m, vm->cluster))
+		judge_pacemaker(p, m, vm, to);
+	else
+		judge_refuge(p, m, vm, to);
+}
+
+/* --- Both --- */
+
+bool
+protection_has_gap(const struct model *m, const struct vm *vm)
+{
+	const struct conf_backup *rule =
+	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
+	struct protection p;
+
+	if (!notice_is_followed(m) || (vm->ncopies == 0 && !vm->defined))
+		return false;
+	if (rule == NULL || rule->every_ms == 0 ||
+	    backup_trouble(m, vm) != NULL)
+		return true;
+	protection_failover(&p, m, vm);
+	return p.gap[0] != '\0';
+}
+
+unsigned
+protection_count_gaps(const struct model *m)
+{
+	unsigned n = 0;
+
+	for (size_t i = 0; i < model_nvms(m); i++)
+		n += protection_has_gap(m, model_vm_at(m, i));
+	return n;
+}

@@ -1,0 +1,196 @@
+/* Finds a VM's rules, and a host for its replica. */
+#include "core/storage/protect.h"
+
+#include <fnmatch.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/actions/placement.h"
+#include "core/base/mem.h"
+#include "core/model/devreach.h"
+#include "core/model/replicaduty.h"
+#include "core/pools/marks.h"
+#include "core/pools/replicate.h"
+#include "core/pools/vmdisk.h"
+
+/* A pattern that matches only that name. */
+static void
+escape(char out[CONFKEY_NAME], const char *name)
+{
+	size_t n = 0;
+
+	for (; *name != '\0' && n + 2 < CONFKEY_NAME; name++) {
+		if (strchr("*?[\\", *name) != NULL)
+			out[n++] = '\\';
+		out[n++] = *name;
+	}
+	out[n] = '\0';
+}
+
+bool
+protect_has_namesake(const struct vm *vm, const struct model *m)
+{
+	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++)
+		if (i != vm->cluster &&
+		    model_vm_alike(m, i, &(struct uuid){ { 0 } }, vm->name) !=
+			NULL)
+			return true;
+	return false;
+}
+
+bool
+protect_key(char out[CONFKEY_TEXT], enum conf_section_id section,
+    const struct vm *vm, const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	const char *cluster = conf->clusters[vm->cluster].name;
+	struct confkey own = { .kind = confkinds }, rule;
+	bool found = false;
+
+	while (own.kind->section != section)
+		own.kind++;
+	escape(own.name, vm->name);
+	for (size_t i = 0;
+	     !found && confkey_entry_at(&rule, conf, own.kind, i) != NULL; i++)
+		found = fnmatch(rule.name, vm->name, 0) == 0 &&
+		    (rule.cluster[0] == '\0' ||
+			strcmp(rule.cluster, cluster) == 0);
+	if (found && strcmp(rule.name, own.name) == 0 &&
+	    (rule.cluster[0] != '\0' || !protect_has_namesake(vm, m))) {
+		confkey_text(out, &rule);
+		return true;
+	}
+	if (conf->nclusters > 1 || (found && rule.cluster[0] != '\0'))
+		snprintf(own.cluster, sizeof own.cluster, "%s", cluster);
+	confkey_text(out, &own);
+	return false;
+}
+
+static bool
+is_peer(const struct vm *vm, uint32_t host, const struct model *m)
+{
+	return model_host(m, host)->cluster == vm->cluster &&
+	    host != devreach_origin(m, vm);
+}
+
+bool
+protect_is_shared(const struct vm *vm, const struct model *m)
+{
+	uint32_t from = devreach_origin(m, vm);
+
+	if (from >= model_nhosts(m))
+		from = vm->def_host;
+	for (uint32_t i = 0; from < model_nhosts(m) && i < model_nhosts(m); i++)
+		if (i != from && is_peer(vm, i, m) &&
+		    devreach_is_shared(m, vm, from, i))
+			return true;
+	return false;
+}
+
+/* The one with most space; or NULL. */
+static const struct pool *
+pool_for_replicas(uint32_t host, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	const struct pool *best = NULL;
+
+	for (size_t i = 0; i < inv->npools; i++) {
+		const struct pool *p = &inv->pools[i];
+
+		if (p->host == host && marks_suit(m, p) &&
+		    (best == NULL || p->free_kb > best->free_kb))
+			best = p;
+	}
+	return best;
+}
+
+const struct pool *
+protect_better_pool(const struct vm *vm, const struct model *m)
+{
+	uint32_t host;
+	const struct def *d = vmdisk_definition(&host, vm, m, NULL);
+
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
+		const struct volume *v = vmdisk_is_own(&d->disks[i]) ?
+		    vmdisk_volume(m, host, &d->disks[i], NULL) :
+		    NULL;
+
+		if (v != NULL && !marks_suit(m, pool_of_volume(m, v)))
+			return pool_for_replicas(host, m);
+	}
+	return NULL;
+}
+
+int64_t *
+protect_promised_kb(const struct model *m)
+{
+	int64_t *kb = x_calloc(model_nhosts(m), sizeof *kb);
+
+	for (size_t i = 0; model_conf(m)->nreplicas > 0 && i < model_nvms(m);
+	     i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		for (uint32_t host = 0; host < model_nhosts(m); host++)
+			if (is_peer(vm, host, m) &&
+			    replicaduty_wants(m, vm, host))
+				kb[host] += vm->def_mem_kb;
+	}
+	return kb;
+}
+
+static int
+check_host(struct plan *before, const struct replicate *r,
+    const struct model *m, struct err *err)
+{
+	size_t n;
+	int rc;
+
+	if (before == NULL && pool_for_replicas(r->to, m) == NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s has no thin LVM or ZFS pool",
+		    model_host(m, r->to)->name);
+	if (before == NULL)
+		return 0;
+	n = before->n;
+	rc = replicate_plan(before, r, m, err);
+	plan_cut(before, n);
+	return rc;
+}
+
+/* An existing replica outweighs the placement rules, and those any memory. */
+static int64_t
+merit_of(const struct vm *vm, uint32_t host, int64_t promised_kb,
+    const struct model *m)
+{
+	const int64_t rank = INT64_C(1) << 50;
+	int64_t merit = model_host(m, host)->facts.free_kb - promised_kb;
+	char rule[300] = "";
+
+	placement_objects(rule, sizeof rule, m, vm, host, NULL);
+	if (rule[0] == '\0' && !host_kept_empty(model_host(m, host)))
+		merit += rank;
+	if (replicaduty_time_ms(m, vm, host) != 0)
+		merit += 2 * rank;
+	return merit;
+}
+
+uint32_t
+protect_choose_host(int64_t *promised_kb, struct plan *before,
+    const struct vm *vm, const char *pool, const struct model *m,
+    struct err *err)
+{
+	struct replicate r = { .vm = vm, .pool = pool };
+	uint32_t best = MODEL_NONE;
+
+	err_set(err, ERR_FAILED, "its cluster has no other host for a replica");
+	for (r.to = 0; r.to < model_nhosts(m); r.to++)
+		if (is_peer(vm, r.to, m) &&
+		    (best == MODEL_NONE ||
+			merit_of(vm, r.to, promised_kb[r.to], m) >
+			    merit_of(vm, best, promised_kb[best], m)) &&
+		    check_host(before, &r, m, err) == 0)
+			best = r.to;
+	if (best != MODEL_NONE)
+		promised_kb[best] += vm->def_mem_kb;
+	return best;
+}

@@ -1,0 +1,89 @@
+#!/bin/bash
+# A VM becomes protected by keys alone, and a console follows its file.
+# shellcheck source=tests/tmux/lib.sh
+. "$(dirname "$0")/lib.sh"
+DEADLINE=90
+export HOME=$work EDITOR=/bin/false XENDECK_SIM_QUIET=1
+
+confirm() { # TEXT of the question
+	keys Enter
+	wait_for 'y confirms'
+	wait_for "$1"
+	keys y
+	wait_gone 'y confirms'
+}
+
+start 80 24
+run "$xendeck --demo"
+wait_for 'hosts 6/6'
+keys / 'is:unprotected sand' Enter
+wait_for sandbox2
+keys Escape
+wait_for build2
+keys p
+wait_for PROTECTED
+keys / sandbox2 Enter
+wait_for 'its disks. Run :protect sandbox2'
+shows 'sandbox2 +no +never +none' || fail 'sandbox2 is not unprotected'
+keys p
+wait_for 'Replicate sandbox2 to spatz'
+confirm 'Back up sandbox2 daily at 02:30'
+wait_for 'sandbox2 +no +[0-9]+ s ago +to spatz, manual'
+
+keys s
+wait_for 'KIND +NAME'
+keys / 'host zeisig' Enter f
+wait_for 'Add a fence device'
+keys fence_apc Tab 10.0.9.1 Tab admin Tab s3cret Tab 3
+wait_for 'Password +\*{6} '
+wait_for 'plug=3'
+confirm 'test the new fence device'
+wait_for 'zeisig/2 +fence_apc ip=10.0.9.1 username=admin plug=3'
+
+keys / 'cluster lab' Enter Enter
+wait_for 'Cluster settings'
+keys auto
+confirm 'on_host_down = "auto"'
+wait_for 'lab +automatic failover, HA armed'
+keys Escape
+wait_for PROTECTED
+keys / sandbox2 Enter
+wait_for 'sandbox2 +yes .* to spatz, automatic'
+
+keys ':history sandbox2 --since 7d' Enter
+wait_for 'done +protect sandbox2'
+keys Home Enter
+wait_for 'save the settings'
+keys ':open sandbox2' Enter
+wait_for 'Failover +to spatz, automatic, from a replica .* old'
+wait_for 'Disks +xvda .*G in local \(local\)'
+keys ':update --cluster berlin' Enter
+wait_for 'Type berlin'
+keys Escape
+wait_gone 'Type berlin'
+keys ':fence spatz off --yes' Enter
+keys :spatz Enter
+wait_for 'spatz .*fenced, off'
+keys ':fence spatz on --yes' Enter
+wait_for 'spatz .*powered on, booting'
+keys :quit Enter
+wait_for 'ended:0'
+
+echo 'clusters = ( { name = "c"; hosts = ( { name = "a"; transport = "sim"; } ); } );
+simulator = { hosts = ( { name = "a"; } ); vms = ( { name = "db"; host = "a"; } ); };' >"$work/conf"
+run "clear; $xendeck -c $work/conf"
+wait_for 'hosts 1/1'
+echo 'nonsense = 1;' >>"$work/conf"
+wait_for 'Keeping the old settings'
+sed -i /nonsense/d "$work/conf"
+wait_for 'settings are in effect'
+keys ':config host b --address 127.0.0.1 --port 1'
+confirm 'Add the host b'
+wait_for 'hosts 1/2'
+keys q
+wait_for 'ended:0'
+
+run "clear; $xendeck-watch -c $work/conf --quit-key q"
+wait_for '1 unprotected'
+keys q
+wait_for 'ended:0'

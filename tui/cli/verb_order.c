@@ -1,0 +1,277 @@
+/* Prints what became of an order, and asks for its confirmation. */
+#include "tui/cli/verb_order.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/actions/migrate.h"
+#include "core/base/mem.h"
+#include "tui/cli/verb.h"
+#include "tui/cli/verb_act.h"
+#include "tui/session/order_consent.h"
+#include "tui/session/preflight.h"
+
+void
+verb_order_print_lines(const char *lead, const char *lines)
+{
+	while (lines != NULL && *lines != '\0') {
+		size_t n = strcspn(lines, "\n");
+
+		fprintf(stderr, "xendeck: %s%.*s\n", lead, (int)n, lines);
+		lines += n + (lines[n] == '\n');
+	}
+}
+
+/* --- Planning --- */
+
+/* Why the best host is that, or why no host will do. */
+static void
+explain_choice(const struct action *a, const struct model *m)
+{
+	const struct migrate_target *best;
+	struct migrate_targets t;
+	struct buf out;
+
+	buf_init(&out, ACTION_WARNINGS_MAX);
+	migrate_targets(&t, a, m);
+	best = migrate_best(&t, m);
+	if (best != NULL && !host_kept_empty(model_host(m, best->host)))
+		buf_printf(&out, "xendeck: %s goes to %s%s%s\n",
+		    model_vm(m, a->vm)->name, model_host(m, best->host)->name,
+		    best->merit != NULL ? ": " : "",
+		    best->merit != NULL ? best->merit : "");
+	else if (best == NULL && t.here.can)
+		migrate_text(&out, &t, a, m);
+	fputs(out.len > 0 ? out.p : "", stderr);
+	buf_free(&out);
+	migrate_targets_free(&t);
+}
+
+static void
+explain_choices(const struct order *o, const struct model *m,
+    const struct probes *probes)
+{
+	struct plan before;
+
+	plan_init(&before);
+	for (size_t i = 0; i < o->n; i++) {
+		struct action a = order_action(o, i, probes);
+
+		a.before = &before;
+		explain_choice(&a, m);
+		action_plan(&before, &a, m, NULL);
+	}
+	plan_free(&before);
+}
+
+static void
+advise_on_targets(const struct order *o, const struct verb *v,
+    const struct session *s)
+{
+	bool *silent = x_calloc(s->conf.nclusters, sizeof *silent);
+
+	for (const struct order_target *t = o->v; t < o->v + o->n; t++) {
+		const struct vm *vm = model_vm(s->model, t->vm);
+		bool helps =
+		    t->may_swear && verb_has_option(v, "--confirm-down");
+
+		if (vm == NULL)
+			continue;
+		if (helps)
+			fprintf(stderr,
+			    "xendeck: if you know that it runs nowhere%s, add "
+			    "--confirm-down %s\n",
+			    o->action.kind == ACTION_MOVE ? " else" : "",
+			    vm->name);
+		silent[vm->cluster] |= helps || t->refused == ERR_UNREACHABLE;
+	}
+	for (uint32_t i = 0; i < s->conf.nclusters; i++)
+		if (silent[i])
+			session_complain_of(s, i);
+	x_free(silent);
+	if (o->n > 1)
+		fprintf(stderr, "xendeck: nothing was done\n");
+}
+
+static void
+advise_on_hosts(const struct planning *p, const struct model *m)
+{
+	for (uint32_t i = 0; i < p->r.fleet.nhosts; i++) {
+		const struct host *h = model_host(m, p->r.fleet.hosts[i].id);
+		bool off =
+		    host_kept_empty(h) && !reorg_names_host(&p->r.want, i);
+
+		if (h->health != HOST_LIVE && !planning_is_confirmed(p, h->id))
+			fprintf(stderr,
+			    "xendeck: if you know that %s is %s, add "
+			    "--confirm-down %s\n",
+			    h->name, off ? "off" : "down", h->name);
+	}
+}
+
+static int
+print_refusals(const struct order *o, const struct verb *v,
+    const struct session *s)
+{
+	const struct vm *stuck = model_vm(s->model, o->stuck);
+	const struct planning *p = o->planning;
+
+	if (o->call != NULL && o->refused == ERR_USAGE)
+		return verb_usage(v, "%s", o->refusals);
+	if (o->call != NULL)
+		fprintf(stderr, "xendeck: %s\n", o->refusals);
+	else if (stuck != NULL && verb_has_option(v, "--without"))
+		fprintf(stderr,
+		    "xendeck: %s; --without %s applies the rest of the plan\n",
+		    o->refusals, stuck->name);
+	else
+		verb_order_print_lines("", o->refusals);
+	if (p == NULL && o->n > 0)
+		advise_on_targets(o, v, s);
+	else if (p != NULL && p->r.goal.kind == REORG_DOWN && !p->r.failover)
+		advise_on_hosts(p, s->model);
+	return (int)o->refused;
+}
+
+/* Without the journal: a command that may yet be refused takes no jobs over. */
+int
+verb_order_plan(struct order *o, const struct verb *v, struct session *s)
+{
+	struct work *asked = NULL;
+	struct err err = { 0 };
+
+	if (order_has_questions(o)) {
+		if ((asked = work_open(s, false, NULL, &err)) == NULL)
+			return verb_fail(&err);
+		order_ask(o, asked, s->model);
+		preflight_wait(asked, s);
+		if (o->planning == NULL && o->action.to == MODEL_NONE)
+			explain_choices(o, s->model, work_probes(asked));
+	}
+	order_plan(o, s->model, asked != NULL ? work_probes(asked) : NULL);
+	work_close(asked);
+	return o->refusals != NULL ? print_refusals(o, v, s) : 0;
+}
+
+/* --- Confirming --- */
+
+bool
+verb_order_warn(const struct order *o, const struct session *s)
+{
+	struct buf lines;
+	bool any;
+
+	if (o->built.explains && o->built.preview[0] != '\0')
+		fprintf(stderr, "%s\n", o->built.preview);
+	buf_init(&lines, ACTION_WARNINGS_MAX);
+	order_warnings(&lines, o, s->model);
+	any = lines.len > 0;
+	if (any && o->call != NULL)
+		fputs(lines.p, stderr);
+	else
+		verb_order_print_lines("warning: ", lines.p);
+	buf_free(&lines);
+	return any;
+}
+
+int
+verb_order_check_terminal(const struct verb *v)
+{
+	if (isatty(STDIN_FILENO))
+		return 0;
+	fprintf(stderr,
+	    "xendeck: %s: no terminal to confirm on: add --yes, or "
+	    "--dry-run to see what it would do\n",
+	    v->name);
+	return ERR_REFUSED;
+}
+
+static int
+read_word(const char *word)
+{
+	char line[2 * ORDER_WORD];
+
+	if (fgets(line, sizeof line, stdin) == NULL)
+		line[0] = '\0';
+	line[strcspn(line, "\n")] = '\0';
+	if (strcmp(line, word) == 0)
+		return 0;
+	fprintf(stderr, "xendeck: nothing was done\n");
+	return ERR_REFUSED;
+}
+
+int
+verb_order_admit(struct order *o, const struct session *s, bool yes)
+{
+	struct admission *a = &o->admission;
+
+	admission_begin(a, &o->plan, s->model);
+	if (a->verdict == ADMISSION_OPEN)
+		admission_look(a, &o->plan, s->model);
+	if (a->verdict == ADMISSION_FINE)
+		return 0;
+	fprintf(stderr, "xendeck: %s\n", a->why);
+	admission_mark(&o->plan, a, s->model);
+	if (yes || !admission_is_strict(&o->plan, s->model))
+		return 0;
+	if (!isatty(STDIN_FILENO)) {
+		fprintf(stderr,
+		    "xendeck: no terminal to confirm on: add --yes to do it "
+		    "anyway\n");
+		return ERR_REFUSED;
+	}
+	fprintf(stderr, "Type %s to do it anyway: ", admission_word);
+	return read_word(admission_word);
+}
+
+/* A reorganisation's moves are on the screen already. */
+static void
+print_stakes(const struct order *o, const struct session *s)
+{
+	const char *production = order_production(o, s->model);
+	char text[500];
+
+	if (o->planning != NULL) {
+		const struct replan *r = &o->planning->r;
+		const struct reorg none = { .goal = r->goal.kind };
+
+		if (reorg_rest(text, sizeof text,
+			o->nplanned > 0 ? &r->reorg : &none, &r->fleet,
+			&r->want))
+			fprintf(stderr, "%s%s.\n",
+			    o->nplanned > 0 ? "However, " : "", text);
+	} else {
+		for (size_t i = 0; i < o->n; i++) {
+			struct action a = order_planned_action(o, i, s->model);
+
+			action_loss(text, sizeof text, &a, s->model);
+			fprintf(stderr, "%s\n", text);
+		}
+		if (o->built.summary[0] != '\0')
+			fprintf(stderr, "%s\n", o->built.summary);
+		verb_act_print_steps(stderr, &o->plan, s);
+	}
+	if (production != NULL)
+		fprintf(stderr, "%s is a production cluster.\n", production);
+}
+
+int
+verb_order_confirm(const struct order *o, const struct verb *v,
+    struct session *s)
+{
+	char word[ORDER_WORD];
+	int rc = verb_order_check_terminal(v);
+
+	if (rc != 0)
+		return rc;
+	order_word(word, o, s->model);
+	if (word[0] == '\0')
+		strcpy(word, "yes");
+	print_stakes(o, s);
+	fprintf(stderr, "Type %s to %s: ", word,
+	    o->plan.n > 0 ? "confirm" : "mark it anyway");
+	if ((rc = read_word(word)) == 0)
+		session_refresh(s);
+	return rc;
+}

@@ -1,0 +1,25 @@
+#ifndef TUI_VERB_ORDER_H
+#define TUI_VERB_ORDER_H
+
+#include "tui/commands/verb_entry.h"
+#include "tui/session/order.h"
+#include "tui/session/session.h"
+
+/* The shell's side of an order. Each returns 0, or the exit code after it has
+ * printed the reason. */
+
+/* Asks the hosts and plans it. One refusal refuses all of it. */
+int verb_order_plan(struct order *o, const struct verb *v, struct session *s);
+/* Prints its warnings, and returns whether there are any. */
+bool verb_order_warn(const struct order *o, const struct session *s);
+/* Reports the spare capacity that it takes; a strict cluster asks about that.
+ */
+int verb_order_admit(struct order *o, const struct session *s, bool yes);
+/* Shows it, and reads the word that confirms it. */
+int verb_order_confirm(const struct order *o, const struct verb *v,
+    struct session *s);
+int verb_order_check_terminal(const struct verb *v);
+/* Prints each line on standard error, after "xendeck: " and the lead. */
+void verb_order_print_lines(const char *lead, const char *lines);
+
+#endif

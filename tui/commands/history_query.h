@@ -1,0 +1,11 @@
+#ifndef TUI_HISTORY_QUERY_H
+#define TUI_HISTORY_QUERY_H
+
+#include "core/jobs/ledger.h"
+#include "tui/commands/verb_call.h"
+
+/* Reads a call of `history`. The filter borrows its words. */
+int history_query(struct ledger_filter *f, const struct verb_call *call,
+    int64_t wall_ms, struct err *err);
+
+#endif

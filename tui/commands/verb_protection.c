@@ -1,0 +1,249 @@
+/* protection and unprotect. */
+#include <fnmatch.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/config/confedit.h"
+#include "core/model/protection.h"
+#include "core/safety/safety.h"
+#include "core/storage/protect.h"
+#include "tui/commands/verb_form.h"
+#include "tui/session/settings.h"
+#include "tui/session/target.h"
+
+/* --- protection --- */
+
+enum { BOTH = 2 * NOTICE_TEXT + 40 };
+
+/* Those that are not empty. Returns out. */
+static const char *
+join(char out[BOTH], const char *lead, const char *a, const char *b)
+{
+	bool first = a[0] != '\0', second = b[0] != '\0';
+
+	snprintf(out, BOTH, "%s%s%s%s%s", first ? lead : "", a,
+	    first && second ? "; " : "", second ? lead : "", b);
+	return out;
+}
+
+static const char *
+detail_of(char out[BOTH], const struct protection *p)
+{
+	snprintf(out, BOTH, "%s%s%s", p->gap[0] != '\0' ? p->gap : p->text,
+	    p->fix[0] != '\0' ? ". Run :" : "", p->fix);
+	return out;
+}
+
+static void
+add_row(struct listing *out, const struct vm *vm, const struct model *m)
+{
+	const char *cluster = model_conf(m)->clusters[vm->cluster].name;
+	bool gap = protection_has_gap(m, vm);
+	struct protection backup, failover;
+	char a[BOTH], b[BOTH];
+
+	protection_backup(&backup, m, vm);
+	protection_failover(&failover, m, vm);
+	listing_row(out);
+	listing_text(out, vm->name);
+	listing_text(out, gap ? "no" : "yes");
+	listing_text(out, backup.brief);
+	listing_text(out, failover.brief);
+	listing_text(out, join(a, "", backup.gap, failover.gap));
+	listing_text(out, join(a, "xendeck ", backup.fix, failover.fix));
+	listing_text(out, cluster);
+	listing_alert(out, gap);
+	listing_detail(out, "Backup: %s\nFailover: %s", detail_of(a, &backup),
+	    detail_of(b, &failover));
+	snprintf(a, sizeof a, "%s", vm->name);
+	if (protect_has_namesake(vm, m))
+		snprintf(a, sizeof a, "%s/%s", cluster, vm->name);
+	listing_about(out, &(struct subject){ FOR_VM, cluster, .vm = a });
+}
+
+static bool
+is_meant(const struct vm *vm, const struct verb_call *call,
+    const struct model *m)
+{
+	bool named = call->args.n == 0;
+
+	for (size_t i = 0; i < call->args.n; i++)
+		named |=
+		    fnmatch(verb_call_stored_vm(call, i), vm->name, 0) == 0;
+	return named && (vm->defined || vm->ncopies > 0) &&
+	    conf_about(model_conf(m), verb_call_option(call, "--cluster"),
+		vm->cluster);
+}
+
+static int
+compare_rows(const void *p, const void *q)
+{
+	const struct listing_row *a = p, *b = q;
+
+	return strcmp(a->about.vm, b->about.vm);
+}
+
+static void
+list(struct listing *out, const struct verb_call *call, const struct model *m)
+{
+	static const char *const columns[] = { "vm", "protected", "backup",
+		"failover", "gap", "fix", "cluster", NULL };
+	static const struct listing_key keys[] = { { 'p', "Protect",
+						       "protect" },
+		{ 'u', "Unprotect", "unprotect" },
+		{ 's', "Settings", "settings" }, { .key = 0 } };
+	static const char *const on_screen[] = { "vm", "protected", "backup",
+		"failover", "gap", NULL };
+	size_t meant = 0;
+
+	if (!notice_is_followed(m)) {
+		snprintf(out->note, sizeof out->note,
+		    "without the journal, protection is unknown");
+		return;
+	}
+	*out = (struct listing){ columns, .shown = 6, .on_screen = on_screen,
+		.keys = keys };
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (!is_meant(vm, call, m))
+			continue;
+		meant++;
+		if (!verb_call_flag(call, "--gaps") ||
+		    protection_has_gap(m, vm))
+			add_row(out, vm, m);
+	}
+	if (out->n > 0)
+		qsort(out->rows, out->n, sizeof *out->rows, compare_rows);
+	if (meant == 0 &&
+	    (call->args.n > 0 || verb_call_flag(call, "--cluster")))
+		snprintf(out->note, sizeof out->note, "no VM matches");
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (!model_host(m, i)->seen &&
+		    !conf_is_server(model_conf(m), i))
+			snprintf(out->note, sizeof out->note,
+			    "%s has not answered, so its VMs may be missing",
+			    model_host(m, i)->name);
+}
+
+/* --- unprotect --- */
+
+/* The rule stays: manual backups and pruning use its hooks and its retention.
+ */
+static void
+end_backups(struct verb_result *out, struct buf *changes, const struct vm *vm,
+    const struct model *m)
+{
+	const struct conf_backup *rule =
+	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
+	char key[CONFKEY_TEXT];
+
+	if (rule == NULL || rule->every_ms == 0)
+		return;
+	protect_key(key, CONF_BACKUP, vm, m);
+	confedit_add(changes, key, "every", "0 s");
+	confedit_add(changes, key, "at", NULL);
+	verb_preview(out,
+	    "End the scheduled backups of %s. Those that exist stay.",
+	    vm->name);
+}
+
+static int
+end_replica(struct verb_result *out, struct buf *changes, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+	const struct conf_replica *rule =
+	    conf_find_replica(conf, vm->cluster, vm->name);
+	char key[CONFKEY_TEXT];
+
+	if (rule == NULL)
+		return 0;
+	if (protect_key(key, CONF_REPLICA, vm, m))
+		rule++;
+	for (; rule < conf->replicas + conf->nreplicas; rule++)
+		if (conf_about(conf, rule->cluster, vm->cluster) &&
+		    fnmatch(rule->match, vm->name, 0) == 0)
+			return err_set(err, ERR_FAILED,
+			    "the rule for '%s' replicates %s; change its match "
+			    "or remove it with xendeck config",
+			    rule->match, vm->name);
+	confedit_add(changes, key, NULL, NULL);
+	verb_preview(out,
+	    "End the replication of %s. Its replica takes space on both hosts "
+	    "until: xendeck replica delete %s",
+	    vm->name, vm->name);
+	return 0;
+}
+
+static int
+plan(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	bool backup = verb_call_flag(call, "--backup"),
+	     replica = verb_call_flag(call, "--replica");
+	struct targets t = { .v = NULL };
+	struct buf changes;
+	int rc = verb_call_targets(&t, &out->plan, call, m, err);
+
+	buf_init(&changes, CONFEDIT_MAX);
+	for (size_t i = 0; rc == 0 && i < t.n; i++) {
+		const struct vm *vm = model_vm(m, t.v[i]);
+
+		rc = safety_writable(model_conf(m), vm->cluster, err);
+		if (backup || !replica)
+			end_backups(out, &changes, vm, m);
+		if (rc == 0 && (replica || !backup))
+			rc = end_replica(out, &changes, vm, m, err);
+	}
+	if (rc == 0 && changes.len > 0)
+		rc = settings_plan(out, changes.p, model_vm(m, t.v[0])->host, m,
+		    err);
+	buf_free(&changes);
+	targets_free(&t);
+	return rc;
+}
+
+static bool
+has_rule(const struct vm *vm, const struct model *m)
+{
+	const struct conf_backup *rule =
+	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
+
+	return (rule != NULL && rule->every_ms > 0) ||
+	    conf_find_replica(model_conf(m), vm->cluster, vm->name) != NULL;
+}
+
+const struct verb verb_protection = {
+	.name = "protection",
+	.group = GROUP_BACKUP,
+	.args = "[VM...]",
+	.options = OPTIONS(OPTION_CLUSTER,
+	    { "--gaps", NULL, NULL, "only the VMs that are not protected" }),
+	.help = "show which VMs are protected, and how to close each gap",
+	.details = "A VM is protected if its scheduled backup is current, and "
+		   "it would restart on another host without an operator.",
+	.search = "safe schedules unprotected",
+	.examples = "protection\n"
+		    "protection --gaps --json",
+	.list = list,
+	.subjects = FOR_CLUSTER | FOR_HOST | FOR_VM,
+	.key = "protection",
+};
+
+const struct verb verb_unprotect = {
+	.name = "unprotect",
+	.group = GROUP_BACKUP,
+	.args = "VM...",
+	.options = OPTIONS({ "--backup", NULL, NULL, "only the backups" },
+	    { "--replica", NULL, NULL, "only the replication" }),
+	.help = "end the scheduled backups and replication of VMs",
+	.details =
+	    "It deletes no backup and no replica, and leaves the priority.",
+	.examples = "unprotect web1",
+	.plan = plan,
+	.subjects = FOR_VM,
+	.fits = has_rule,
+};

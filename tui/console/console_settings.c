@@ -1,0 +1,87 @@
+/* The console takes over a changed configuration, and runs the demo's guard. */
+#include "tui/console/app_cmd.h"
+#include "tui/console/console_int.h"
+#include "tui/session/settings.h"
+#include "tui/views/view.h"
+
+/* Whether a new console would take nothing from the operator. */
+static bool
+may_restart(struct console *c)
+{
+	struct app *a = &c->app;
+
+	return (a->jobs == NULL || jobs_running(a->jobs) == 0) &&
+	    a->ui.time.mode == TIME_NOW &&
+	    (ui_context(&a->ui) & (CTX_HOME | CTX_OUTPUT)) != 0 &&
+	    a->vmcon.state == VMCON_CLOSED && a->vncs.n == 0 &&
+	    !c->editing.open;
+}
+
+static void
+follow(struct console *c)
+{
+	struct err why;
+	enum settings_news news = settings_follow(c->o->session, true, &why);
+
+	switch (news) {
+	case SETTINGS_SAME: return;
+	case SETTINGS_TAKEN:
+		app_say(&c->app, STYLE_STATUS,
+		    "The changed settings are in effect.");
+		guarding_renewed(&c->guarding);
+		break;
+	case SETTINGS_RESTART:
+		app_say(&c->app, STYLE_WARN,
+		    c->o->demo ? "The demo cannot take that change over: it "
+				 "would need a new simulation." :
+				 "The settings have changed. The console "
+				 "reconnects once no job or dialog is open.");
+		break;
+	case SETTINGS_INVALID:
+		app_say(&c->app, STYLE_WARN, "Keeping the old settings: %s",
+		    why.msg);
+		session_note(c->o->session, EVENT_NO_HOST, NOTE_WARNING,
+		    why.msg);
+		break;
+	}
+	c->outdated = news == SETTINGS_RESTART && !c->o->demo;
+	c->dirty = true;
+}
+
+/* Forms, questions and lists of storage keep the one inventory for themselves.
+ */
+static bool
+uses_inventory(struct app *a)
+{
+	enum view_id view = app_layer(a)->view;
+
+	return a->ui.act.stage != ACT_NONE || view == VIEW_FORM ||
+	    (view == VIEW_LIST && a->ui.list.waits);
+}
+
+void
+console_settings_open(struct console *c)
+{
+	struct session *s = c->o->session;
+
+	if (s == NULL || !s->conf.sim.demo || s->conf.rehearsal ||
+	    c->o->work == NULL)
+		return;
+	c->guarding = (struct guarding){ s, c->o->work, .alarms = c->alarms };
+	for (uint32_t i = 0; i < s->conf.nclusters; i++)
+		guarding_add(&c->guarding, i);
+}
+
+void
+console_settings_turn(struct console *c, struct mono now)
+{
+	if (c->o->session == NULL || c->o->model == NULL || c->o->vm_alone)
+		return;
+	follow(c);
+	if (c->outdated && may_restart(c))
+		c->end = CONSOLE_RESTART + 1;
+	if (mono_reached(c->guard_due, now)) {
+		c->guard_due = mono_add_ms(now, GUARD_TURN_MS);
+		guarding_turn(&c->guarding, !uses_inventory(&c->app));
+	}
+}

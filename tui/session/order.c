@@ -1,0 +1,296 @@
+/* From an order to its plan, or to the reasons against it. */
+#include "tui/session/order.h"
+
+#include <string.h>
+
+#include "core/actions/crm.h"
+#include "core/actions/mass.h"
+#include "core/base/mem.h"
+#include "core/ha/failover.h"
+#include "core/planner/reorg_plan.h"
+#include "tui/session/preflight.h"
+
+void
+order_free(struct order *o)
+{
+	order_unplan(o);
+	for (size_t i = 0; i < o->n; i++)
+		x_free(o->v[i].path);
+	x_free(o->v);
+	*o = (struct order){ .v = NULL };
+}
+
+void
+order_add(struct order *o, uint32_t vm, uint32_t host)
+{
+	o->v = x_reallocarray(o->v, o->n + 1, sizeof *o->v);
+	o->v[o->n++] = (struct order_target){ .vm = vm, .host = host };
+}
+
+void
+order_reorganise(struct order *o, const struct planning *p)
+{
+	action_init(&o->action, ACTION_MIGRATE, MODEL_NONE);
+	o->planning = p;
+	for (size_t i = 0; i < p->r.reorg.n; i++)
+		order_add(o, p->r.fleet.vms[p->r.reorg.v[i].vm].id, MODEL_NONE);
+}
+
+struct action
+order_action(const struct order *o, size_t i, const struct probes *probes)
+{
+	struct action a = o->action;
+
+	a.vm = o->v[i].vm;
+	a.host = o->v[i].host;
+	a.probes = probes;
+	if (o->v[i].path != NULL)
+		a.arg = o->v[i].path;
+	return a;
+}
+
+struct action
+order_planned_action(const struct order *o, size_t i, const struct model *m)
+{
+	struct action a = order_action(o, i, NULL);
+	const struct vm *vm = model_vm(m, a.vm);
+
+	for (size_t k = 0; vm != NULL && a.to == MODEL_NONE && k < o->plan.n;
+	     k++) {
+		const struct request *r = &o->plan.steps[k].req;
+
+		if (r->name != NULL && strcmp(r->name, vm->name) == 0 &&
+		    uuid_cmp(&r->uuid, &vm->uuid) == 0 &&
+		    (r->op == REQ_MIGRATE || r->op == REQ_START))
+			a.to = r->op == REQ_MIGRATE ? r->to : r->host;
+	}
+	return a;
+}
+
+/* One for each target; to be freed. */
+static struct action *
+all_actions(const struct order *o, const struct probes *probes)
+{
+	struct action *v = x_calloc(o->n + 1, sizeof *v);
+
+	for (size_t i = 0; i < o->n; i++)
+		v[i] = order_action(o, i, probes);
+	return v;
+}
+
+/* --- Questions for the hosts --- */
+
+bool
+order_has_questions(const struct order *o)
+{
+	return o->n > 0 && action_infos[o->action.kind].arg == ARG_HOST;
+}
+
+void
+order_ask(const struct order *o, struct work *w, const struct model *m)
+{
+	struct action *v;
+
+	if (o->planning != NULL) {
+		preflight_ask_moves(w, &o->planning->r.reorg,
+		    &o->planning->r.fleet, m);
+		return;
+	}
+	v = all_actions(o, work_probes(w));
+	preflight_ask(w, v, o->n, m);
+	x_free(v);
+}
+
+/* --- The plan --- */
+
+static void
+refuse(struct order *o, const struct err *err)
+{
+	char *earlier = o->refusals;
+
+	if (earlier == NULL) {
+		o->refused = err->kind;
+		o->refusals = x_strdup(err->msg);
+	} else {
+		o->refusals = x_asprintf("%s\n%s", earlier, err->msg);
+		x_free(earlier);
+	}
+}
+
+static bool
+oath_helps(struct action a, const struct model *m)
+{
+	struct plan p;
+	bool helps;
+
+	if (a.sworn)
+		return false;
+	a.sworn = true;
+	plan_init(&p);
+	helps = action_plan(&p, &a, m, NULL) == 0;
+	plan_free(&p);
+	return helps;
+}
+
+/* As many as can be done. */
+static void
+plan_actions(struct order *o, const struct model *m,
+    const struct probes *probes)
+{
+	struct action *v = all_actions(o, probes);
+	struct err *errs = x_calloc(o->n + 1, sizeof *errs);
+
+	o->nplanned = mass_plan(&o->plan, v, o->n, m, errs);
+	for (size_t i = 0; i < o->n; i++) {
+		struct order_target *t = &o->v[i];
+
+		t->refused = errs[i].kind;
+		t->planned = t->refused == ERR_NONE;
+		t->may_swear = !t->planned && oath_helps(v[i], m);
+		if (!t->planned)
+			refuse(o, &errs[i]);
+	}
+	o->may_swear =
+	    o->n == 1 && o->refused == ERR_REFUSED && o->v->may_swear;
+	x_free(errs);
+	x_free(v);
+}
+
+uint32_t *
+order_dead_hosts(const struct replan *r, const struct model *m, size_t *n)
+{
+	uint32_t *hosts = x_calloc(r->fleet.nhosts + 1, sizeof *hosts);
+
+	*n = 0;
+	for (uint32_t i = 0; i < r->fleet.nhosts; i++)
+		if (reorg_wants_oath(&r->want, i, &r->fleet, m))
+			hosts[(*n)++] = i;
+	return hosts;
+}
+
+/* By typing their names, or else by --confirm-down; to be freed. */
+static uint32_t *
+confirmed_hosts(const struct order *o, const struct model *m, size_t *n)
+{
+	const struct fleet *f = &o->planning->r.fleet;
+	uint32_t *hosts;
+
+	if (o->action.sworn)
+		return order_dead_hosts(&o->planning->r, m, n);
+	hosts = x_calloc(f->nhosts + 1, sizeof *hosts);
+	*n = 0;
+	for (uint32_t i = 0; i < f->nhosts; i++)
+		if (planning_is_confirmed(o->planning, f->hosts[i].id))
+			hosts[(*n)++] = i;
+	return hosts;
+}
+
+/* All steps, or none. */
+static int
+plan_moves(struct order *o, const struct model *m, const struct probes *probes,
+    struct err *err)
+{
+	const struct replan *r = &o->planning->r;
+	struct reorg_want down = r->want;
+	uint32_t *hosts = confirmed_hosts(o, m, &down.nhosts);
+	int rc = 0;
+
+	down.hosts = hosts;
+	goal_entitle(&o->plan, &r->goal, &r->reorg, &r->fleet, &r->want);
+	o->plan.mark = r->mark;
+	if (r->reorg.n > 0)
+		rc = reorg_plan(&o->plan, &r->reorg, &r->fleet, m, probes,
+		    down.nhosts > 0 ? &down : NULL, &o->stuck, err);
+	x_free(hosts);
+	if (rc == 0 && crm_maintain(&o->plan, m, err) == 0)
+		return 0;
+	o->may_swear = r->goal.kind == REORG_DOWN && down.nhosts == 0 &&
+	    err->kind == ERR_REFUSED &&
+	    planning_live_host(o->planning, m) == NULL;
+	if (o->may_swear)
+		o->stuck = MODEL_NONE;
+	return -1;
+}
+
+static int
+plan_failover(struct order *o, const struct model *m,
+    const struct probes *probes, struct err *err)
+{
+	const struct replan *r = &o->planning->r;
+	enum proof *proofs = failover_proofs(r->cluster, &r->goal, m);
+	int rc;
+
+	o->action.sworn = false;
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if ((proofs[i] == PROOF_MISSING && o->swears) ||
+		    (proofs[i] != PROOF_NEEDLESS &&
+			planning_is_confirmed(o->planning, i))) {
+			proofs[i] = PROOF_CONFIRMED;
+			o->action.sworn = true;
+		}
+	rc = failover_plan(&o->plan, r, proofs, m, probes, err);
+	x_free(proofs);
+	return rc;
+}
+
+static void
+plan_goal(struct order *o, const struct model *m, const struct probes *probes)
+{
+	struct err err = { 0 };
+	int rc = o->planning->r.failover ? plan_failover(o, m, probes, &err) :
+					   plan_moves(o, m, probes, &err);
+
+	if (rc == 0) {
+		o->nplanned = o->n;
+		return;
+	}
+	plan_free(&o->plan);
+	refuse(o, &err);
+}
+
+static void
+plan_call(struct order *o, const struct model *m)
+{
+	struct err err = { 0 };
+
+	if (o->build(&o->built, o->call, m, &err) != 0) {
+		refuse(o, &err);
+		return;
+	}
+	o->plan = o->built.plan;
+	plan_init(&o->built.plan);
+	o->nplanned = o->plan.n;
+}
+
+bool
+order_plan(struct order *o, const struct model *m, const struct probes *probes)
+{
+	order_unplan(o);
+	if (o->call != NULL)
+		plan_call(o, m);
+	else if (o->planning != NULL)
+		plan_goal(o, m, probes);
+	else
+		plan_actions(o, m, probes);
+	return order_can(o);
+}
+
+/* A plan may do no more than mark a host. */
+bool
+order_can(const struct order *o)
+{
+	return o->nplanned > 0 || (o->plan.mark.set && o->refusals == NULL);
+}
+
+void
+order_unplan(struct order *o)
+{
+	plan_free(&o->plan);
+	plan_init(&o->plan);
+	o->nplanned = 0;
+	o->refused = ERR_NONE;
+	o->may_swear = false;
+	o->stuck = MODEL_NONE;
+	o->admission = (struct admission){ .verdict = ADMISSION_FINE };
+	x_replace(&o->refusals, NULL);
+}

@@ -1,0 +1,325 @@
+/* A change of settings is a step of a job, so it is previewed, confirmed and in
+ * the history like any other. This process does it, because it takes no time.
+ */
+#include "tui/session/settings.h"
+
+#include <inttypes.h>
+#include <libgen.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backends/config/confread.h"
+#include "backends/config/confwrite.h"
+#include "core/base/mem.h"
+#include "core/commands/task.h"
+#include "core/config/confrenew.h"
+#include "core/ha/fencing.h"
+#include "core/model/notice.h"
+
+enum { FOLLOW_MS = 1000 };
+
+char *
+settings_file(const struct conf *conf)
+{
+	char real[PATH_MAX];
+
+	return x_strdup(conf->file != NULL &&
+		    realpath(conf->file, real) != NULL ?
+		real :
+		"");
+}
+
+/* --- Planning --- */
+
+/* A step needs a host, and must not belong to a read-only cluster. */
+static uint32_t
+any_host(const struct conf *conf)
+{
+	for (uint32_t i = 0; i < conf->nhosts; i++)
+		if (!conf->clusters[conf->hosts[i].cluster].read_only)
+			return i;
+	return 0;
+}
+
+static void
+add_step(struct plan *p, const char *changes, uint32_t host,
+    const struct conf *conf)
+{
+	struct request r;
+	uint32_t step;
+
+	request_init(&r, REQ_CONFIGURE);
+	r.host = host != MODEL_NONE ? host : any_host(conf);
+	r.cluster = conf->hosts[r.host].cluster;
+	r.arg = settings_file(conf);
+	r.arg2 = x_strdup(conf->stamp);
+	r.body = x_strdup(changes);
+	step = plan_add(p, &r, NULL);
+	for (uint32_t i = 0; i < step; i++) {
+		unsigned flags = p->steps[i].req.flags;
+
+		/* Recovery runs only after a failure. */
+		if ((flags & REQUEST_RECOVERY) == 0)
+			plan_after(p, step, i);
+		else
+			plan_behind(p, step, i);
+	}
+}
+
+/* As many whole lines as fit. */
+static void
+append_lines(char *out, size_t size, const char *lines)
+{
+	static const char more[] = "... and more lines";
+	size_t at = strlen(out), n = strlen(lines);
+
+	while (n > 0 && (at + n + sizeof more >= size || lines[n - 1] != '\n'))
+		n--;
+	snprintf(out + at, size - at, "%s%.*s%s", at > 0 ? "\n" : "",
+	    (int)n - (lines[n] == '\0'), lines, lines[n] != '\0' ? more : "");
+}
+
+static void
+refuse(struct verb_result *out, const struct err *why, const char *lines)
+{
+	snprintf(out->warning, sizeof out->warning,
+	    "Cannot save the settings: %s. Make these changes yourself%s:",
+	    why->msg,
+	    out->plan.password != NULL ?
+		", and put the password into its file" :
+		"");
+	append_lines(out->warning, sizeof out->warning, lines);
+	out->preview[0] = '\0';
+	out->incomplete = true;
+}
+
+/* Its VMs could be started a second time, as nothing would look for them there.
+ */
+static int
+check_removal(const struct host *h, const struct model *m, struct err *err)
+{
+	if (notice_host_is_down(m, h))
+		return 0;
+	if (h->health != HOST_LIVE)
+		return err_set(err, ERR_REFUSED,
+		    "%s is unreachable, and may run VMs. First run: xendeck "
+		    "failover %s",
+		    h->name, h->name);
+	if (h->ncopies > 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s has VMs. First run: xendeck evacuate %s", h->name,
+		    h->name);
+	return 0;
+}
+
+static int
+check_cluster(const struct conf_cluster *was, const struct conf_cluster *is,
+    struct err *err)
+{
+	if (strcmp(was->name, is->name) != 0)
+		return err_set(err, ERR_REFUSED,
+		    "the backups and the journal know the cluster as %s, so it "
+		    "keeps that name",
+		    was->name);
+	if (was->read_only && !is->read_only)
+		return err_set(err, ERR_REFUSED,
+		    "%s is read-only; only an editor can change that",
+		    was->name);
+	return 0;
+}
+
+static int
+check_hosts_kept(const struct conf *after, const struct model *m,
+    struct err *err)
+{
+	int rc = 0;
+
+	for (uint32_t i = 0; rc == 0 && i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+		uint32_t kept = conf_find_host(after, h->name);
+
+		if (kept == CONF_NO_HOST)
+			rc = check_removal(h, m, err);
+		else
+			rc = check_cluster(&model_conf(m)->clusters[h->cluster],
+			    &after->clusters[after->hosts[kept].cluster], err);
+	}
+	return rc;
+}
+
+/* A change of these settings needs a confirmation. */
+static void
+warn_of_risks(struct verb_result *out, const char *changes)
+{
+	static const struct {
+		const char *settings, *risk; /* a pattern */
+	} risks[] = {
+		{ "keep_*",
+		    "Pruning deletes the backups that are no longer kept.\n" },
+		{ "match",
+		    "The VMs that it no longer matches lose this rule.\n" },
+		{ "backup_store",
+		    "The existing backups stay in the old store.\n" },
+		{ "*passphrase*",
+		    "The existing backups need the old passphrase.\n" },
+		{ "read_only",
+		    "Guard does not act where read_only is set, and only an "
+		    "editor can remove it.\n" },
+		{ "production", "That decides what must be confirmed.\n" },
+		{ "journal",
+		    "A new journal has no history, holds or maintenance "
+		    "marks.\n" },
+	};
+
+	for (size_t i = 0; i < sizeof risks / sizeof *risks; i++)
+		if (confedit_touches(changes, risks[i].settings)) {
+			append_lines(out->warning, sizeof out->warning,
+			    risks[i].risk);
+			out->harmless = false;
+		}
+}
+
+int
+settings_plan(struct verb_result *out, const char *changes, uint32_t host,
+    const struct model *m, struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+	struct confdraft d;
+	struct buf lines;
+	int rc = confwrite_draft(&d, conf, conf->stamp, changes, err);
+
+	buf_init(&lines, CONFEDIT_MAX);
+	if (rc == 0 && (rc = check_hosts_kept(&d.conf, m, err)) == 0)
+		confedit_put_difference(&lines, &d.doc);
+	out->explains = true;
+	if (lines.len > 0 && d.obstacle.kind != ERR_NONE) {
+		refuse(out, &d.obstacle, lines.p);
+	} else if (lines.len > 0 &&
+	    (rc = fencing_plan_tests(&out->plan, &d.conf, m, err)) == 0) {
+		append_lines(out->preview, sizeof out->preview, lines.p);
+		if (out->harmless)
+			warn_of_risks(out, changes);
+		add_step(&out->plan, changes, host, conf);
+	}
+	buf_free(&lines);
+	confwrite_free(&d);
+	return rc;
+}
+
+const char *
+settings_plan_password(struct plan *p, const char *password,
+    const struct conf *conf)
+{
+	char *file = settings_file(conf);
+
+	p->password = x_strdup(password);
+	p->password_file = x_asprintf("%s/fence-%08" PRIx32 ".password",
+	    file[0] != '\0' ? dirname(file) : XENDECK_SYSCONFDIR "/xendeck",
+	    (uint32_t)p->seed);
+	x_free(file);
+	return p->password_file;
+}
+
+/* --- Saving --- */
+
+int
+settings_begin(const struct plan *p, const struct conf *conf, struct err *err)
+{
+	if (p->password == NULL || conf->simulated)
+		return 0;
+	return confwrite_secret(p->password_file, p->password, err);
+}
+
+/* A xendeck that takes the job over may have another configuration. */
+int
+settings_save(struct buf *words, const struct request *r, struct session *s)
+{
+	char *file = settings_file(&s->conf);
+	struct buf lines;
+	struct err err;
+	int rc;
+
+	buf_init(&lines, CONFEDIT_MAX);
+	if (r->arg2 == NULL || r->body == NULL ||
+	    strcmp(file, r->arg != NULL ? r->arg : "") != 0)
+		rc = err_set(&err, ERR_REFUSED,
+		    "they were meant for another file");
+	else
+		rc = confwrite_save(&s->conf, r->arg2, r->body, &lines, &err);
+	if (rc != 0)
+		buf_printf(words, "%s%s\n", lines.len > 0 ? lines.p : "",
+		    err.msg);
+	s->conf_due = loop_now();
+	confread_stamp(s->conf_polled, &s->conf);
+	buf_free(&lines);
+	x_free(file);
+	return rc;
+}
+
+/* The password of a device that was certainly not saved is of no use. */
+void
+settings_end(const struct job *job, const struct conf *conf)
+{
+	const struct job_step *last =
+	    job->nsteps > 0 ? &job->steps[job->nsteps - 1] : NULL;
+	char path[TASK_VALUE];
+
+	if (last == NULL || last->plan.req.op != REQ_CONFIGURE ||
+	    conf->simulated || job->adopted || last->state == STEP_DONE ||
+	    last->state == STEP_UNKNOWN)
+		return;
+	if (job->steps->plan.req.op == REQ_FENCE &&
+	    task_get(path, job->steps->plan.req.body, "new_file") != NULL)
+		unlink(path);
+}
+
+/* --- Taking over --- */
+
+static enum settings_news
+take_over(struct session *s, bool with_fences, struct err *why)
+{
+	struct conf_errors errs;
+	struct conf fresh;
+	bool whole;
+
+	conf_init(&fresh);
+	conf_errors_init(&errs);
+	errs.check = s->conf.check;
+	if (confread_again(&s->conf, &fresh, &errs) != 0) {
+		err_set(why, ERR_CONF, "%s:%d: %s",
+		    errs.v->file != NULL ? errs.v->file : "", errs.v->line,
+		    errs.v->text);
+		conf_errors_free(&errs);
+		return SETTINGS_INVALID;
+	}
+	fresh.read_only |= s->conf.kept_read_only;
+	whole = confrenew(&s->conf, &fresh, with_fences);
+	s->retired =
+	    x_reallocarray(s->retired, s->nretired + 1, sizeof *s->retired);
+	s->retired[s->nretired++] = fresh;
+	model_reconfigure(s->model);
+	return whole ? SETTINGS_TAKEN : SETTINGS_RESTART;
+}
+
+enum settings_news
+settings_follow(struct session *s, bool with_fences, struct err *why)
+{
+	char stamp[CKSUM_TEXT];
+
+	if (s->conf.fixed != NULL || !mono_reached(s->conf_due, loop_now()))
+		return SETTINGS_SAME;
+	s->conf_due = mono_add_ms(loop_now(), FOLLOW_MS);
+	confread_stamp(stamp, &s->conf);
+	if (strcmp(stamp, s->conf_seen) == 0)
+		return SETTINGS_SAME;
+	/* An editor may be writing still. */
+	if (strcmp(stamp, s->conf_polled) != 0) {
+		memcpy(s->conf_polled, stamp, sizeof stamp);
+		return SETTINGS_SAME;
+	}
+	memcpy(s->conf_seen, stamp, sizeof stamp);
+	return take_over(s, with_fences, why);
+}

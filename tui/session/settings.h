@@ -1,0 +1,42 @@
+#ifndef TUI_SETTINGS_H
+#define TUI_SETTINGS_H
+
+#include "core/jobs/jobs.h"
+#include "tui/session/order.h"
+#include "tui/session/session.h"
+
+/* Changes to the configuration: how they are planned, saved and taken over. */
+
+/* Adds the steps that test new fence devices and save the
+ * changes of core/config/confedit.h. `host` is one of their cluster, or
+ * MODEL_NONE. There are no steps if nothing changes, or if the file cannot be
+ * written: the result is then incomplete, and has the lines to paste. */
+int settings_plan(struct verb_result *out, const char *changes, uint32_t host,
+    const struct model *m, struct err *err);
+/* Gives the plan a password, and returns the file that will hold it. */
+const char *settings_plan_password(struct plan *p, const char *password,
+    const struct conf *conf);
+
+/* For the jobs: before a plan begins, as its REQ_CONFIGURE, and at its end. */
+int
+settings_begin(const struct plan *p, const struct conf *conf, struct err *err);
+int
+settings_save(struct buf *words, const struct request *r, struct session *s);
+void settings_end(const struct job *job, const struct conf *conf);
+
+/* The configuration's file without symbolic links, or ""; to be freed. */
+char *settings_file(const struct conf *conf);
+
+enum settings_news {
+	SETTINGS_SAME,
+	SETTINGS_TAKEN,
+	SETTINGS_RESTART, /* only a new session can use them */
+	SETTINGS_INVALID, /* why has the first error */
+};
+
+/* Looks at the files every few seconds, and reports each change once.
+ * with_fences: new fence devices need no new session. */
+enum settings_news
+settings_follow(struct session *s, bool with_fences, struct err *why);
+
+#endif
