@@ -37,4 +37,8 @@ expect 1 --demo update adler --yes
 says err 'dns1 cannot migrate live, so the job would stop at adler'
 expect 0 --demo update --cluster berlin --cold --yes
 says out '^Updated 4 hosts'
+expect 1 --demo migrate adler
+says err 'adler is a host; expected a VM'
+expect 4 --demo --read-only maintenance adler on --dry-run --json
+says out '"host": "adler"'
 exit $bad

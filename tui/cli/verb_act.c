@@ -36,8 +36,12 @@ read_order(struct order *o, struct verb_act_args *a, const struct verb *v,
 	rc = verb_act_order(o, a, s->model, &notes, &err);
 	verb_order_print_lines("", notes.p);
 	buf_free(&notes);
-	if (rc == 0)
-		return a->nnames > 0 ? 0 : verb_usage(v, "missing VM name");
+	if (rc == 0 && a->nnames > 0)
+		return 0;
+	if (rc == 0) { /* its only operand was taken for the destination */
+		err_set(&err, ERR_FAILED, "%s is a host; expected a VM", a->names[0]);
+		return verb_fail(&err);
+	}
 	if (err.kind == ERR_USAGE)
 		return verb_usage(v, "%s", err.msg);
 	missing = session_complain(s);

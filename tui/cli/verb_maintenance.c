@@ -169,6 +169,15 @@ run_json(struct verb_plan *v, const struct host *h, bool changes)
 	return rc;
 }
 
+/* With --json, a refusal has the host's state too. */
+static int
+refuse(struct verb_plan *v, const struct err *err)
+{
+	if (v->json && err->kind == ERR_REFUSED)
+		run_json(v, model_host(v->s->model, v->planning.r.mark.host), false);
+	return verb_fail(err);
+}
+
 /* --- The verb ------------------------------------------------------------------------ */
 
 static int
@@ -191,7 +200,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	verb_plan_init(&v, ctx, call, &s);
 	session_await(&s, NEED_DEFS);
 	if (verb_plan_read_maintenance(&v.planning, call, s.model, &err) != 0)
-		rc = verb_fail(&err);
+		rc = refuse(&v, &err);
 	else if (v.json)
 		rc = run_json(&v, model_host(s.model, v.planning.r.mark.host),
 		    changes);
