@@ -87,6 +87,9 @@ says err 'Pruning deletes'
 sed 's|{ name = "a"; transport = "sim"; },|& { name = "gone"; address = "127.0.0.1"; port = 1; },|' "$tmp/real.conf" >"$tmp/gone.conf"
 deck 4 gone config unset host.gone --yes
 says err 'may run VMs'
+sed -i 's/name = "db1";/& dormant = true;/' "$tmp/gone.conf"
+deck 1 gone protection
+says out 'it may run on gone'
 
 round='a rule that would never be used'
 echo 'backups = ( { match = "db?"; every = "daily"; }, { match = "db1"; },

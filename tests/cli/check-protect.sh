@@ -75,6 +75,17 @@ says err 'Guard starts the copies'
 scribble /dev/alpha/root 0 16
 until_true 120 cmp -s /dev/{alpha/,beta/replica.db..}root || fail 'guard does not replicate'
 deck 0 c unprotect db --yes
+
+round='a reload waits for a job, but the rules do not'
+logs() { until_true 120 grep -q "$1" "$tmp/log" || fail "guard did not log: $1"; }
+deck 0 c config set backup.db.every 10s backup.db.thaw true \
+    backup.db.freeze "touch $tmp/frozen; until [ -e $tmp/go ]; do sleep 1; done"
+until_true 120 test -e "$tmp/frozen" || fail 'no backup began'
+deck 0 c config set mouse false backup.db.every 0s cluster.c.on_host_down nothing
+logs 'no automatic failover'
+[ "$(grep -c 'configuration loaded' "$tmp/log")" = 1 ] || fail 'it has reloaded'
+touch "$tmp/go"
+until_true 120 awk '/configuration loaded/ { n++ } END { exit n != 2 }' "$tmp/log" || fail 'it did not reload'
 kill "$pid"
 ends 0
 
