@@ -61,12 +61,16 @@ keys ':update --cluster berlin' Enter
 wait_for 'Type berlin'
 keys Escape
 wait_gone 'Type berlin'
+keys ':guard hold lab --yes' Enter # or guard would fail spatz over
+wait_for 'hosts 6/6 +HA on hold'
 keys ':fence spatz off --yes' Enter
 keys :spatz Enter
 wait_for 'spatz .*fenced, off'
 keys ':fence spatz on --yes' Enter
 wait_for 'spatz .*powered on, booting'
 keys :quit Enter
+wait_for 'ended:0|Jobs are in progress'
+shows 'ended:0' || keys Down Enter # wait for them
 wait_for 'ended:0'
 
 echo 'clusters = ( { name = "c"; hosts = ( { name = "a"; transport = "sim"; } ); } );

@@ -498,7 +498,7 @@ from_an_older_xendeck(void **state)
 static void
 reading(void **state)
 {
-	struct ledger_filter f = { .word = x_strdup("web*"), .limit = 2 };
+	struct ledger_filter f = { .word = "web*", .limit = 2 };
 	struct journalcase c;
 
 	(void)state;
