@@ -101,16 +101,6 @@ read_value(struct reader *r, const config_setting_t *x,
 	buf_free(&words);
 }
 
-static const struct conf_setting *
-find_setting(enum conf_section_id id, const char *name)
-{
-	const struct conf_setting *s = conf_sections[id].settings;
-
-	while (s->name != NULL && strcmp(s->name, name) != 0)
-		s++;
-	return s->name != NULL ? s : NULL;
-}
-
 static bool
 is_below(enum conf_section_id id, enum conf_section_id below)
 {
@@ -216,7 +206,7 @@ read_group(struct reader *r, enum conf_section_id id,
 		const config_setting_t *x =
 		    config_setting_get_elem(group, (unsigned)i);
 
-		s = find_setting(id, config_setting_name(x));
+		s = conf_find_setting(id, config_setting_name(x));
 		if (s != NULL)
 			read_value(r, x, s, at);
 		else if (!find_section(id, config_setting_name(x)))

@@ -4,7 +4,6 @@
 #include "backends/sim/sim.h"
 
 #include <stdbool.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "backends/sim/siminside.h"

@@ -985,3 +985,13 @@ conf_parse_duration(int64_t *ms, const struct conf_word *words, const char *text
 		}
 	return units_parse_ms(ms, text) == 0;
 }
+
+const struct conf_setting *
+conf_find_setting(enum conf_section_id id, const char *name)
+{
+	const struct conf_setting *s = conf_sections[id].settings;
+
+	while (s->name != NULL && strcmp(s->name, name) != 0)
+		s++;
+	return s->name != NULL ? s : NULL;
+}

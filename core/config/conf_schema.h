@@ -115,6 +115,10 @@ extern const struct conf_word conf_style_words[];
 extern const struct conf_word conf_reaction_types[];
 extern const struct conf_setting conf_check_settings[], conf_reaction_settings[];
 
+/* NULL if the section has none of that name. */
+const struct conf_setting *conf_find_setting(enum conf_section_id id,
+    const char *name);
+
 /* "hourly", "daily" and "weekly". */
 extern const struct conf_word conf_intervals[];
 /* A duration, or one of those words, which may be NULL. */

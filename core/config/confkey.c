@@ -32,16 +32,6 @@ is_list(const struct confkind *kind)
 	return conf_sections[kind->section].form == FORM_LIST;
 }
 
-static const struct conf_setting *
-find_setting(const struct confkind *kind, const char *name)
-{
-	const struct conf_setting *s = conf_sections[kind->section].settings;
-
-	while (s->name != NULL && strcmp(s->name, name) != 0)
-		s++;
-	return s->name != NULL ? s : NULL;
-}
-
 /* Always -1. */
 static int
 refuse_setting(const struct confkind *kind, const char *name, struct err *err)
@@ -115,19 +105,19 @@ confkey_parse(struct confkey *k, const char *text, struct err *err)
 			k->kind = kind;
 	if (k->kind == confkinds) {
 		snprintf(rest, sizeof rest, "%.*s", (int)n, text);
-		k->setting = find_setting(k->kind, text);
+		k->setting = conf_find_setting(k->kind->section, text);
 		return k->setting != NULL ? 0 :
 					    refuse_setting(k->kind, rest, err);
 	}
 	snprintf(rest, sizeof rest, "%s", text + n + (text[n] == '.'));
 	if (!is_list(k->kind)) {
-		k->setting = find_setting(k->kind, rest);
+		k->setting = conf_find_setting(k->kind->section, rest);
 		return k->setting != NULL || rest[0] == '\0' ?
 		    0 :
 		    refuse_setting(k->kind, rest, err);
 	}
 	if ((dot = strrchr(rest, '.')) != NULL &&
-	    (k->setting = find_setting(k->kind, dot + 1)) != NULL)
+	    (k->setting = conf_find_setting(k->kind->section, dot + 1)) != NULL)
 		*dot = '\0';
 	return parse_name(k, rest, err);
 }
@@ -213,7 +203,7 @@ static void
 copy_setting(char out[CONFKEY_NAME], const struct confkind *kind,
     const char *name, const void *entry)
 {
-	const struct conf_setting *s = find_setting(kind, name);
+	const struct conf_setting *s = conf_find_setting(kind->section, name);
 	const char *text = s != NULL ? conf_get_text(s, entry) : NULL;
 
 	snprintf(out, CONFKEY_NAME, "%s", text != NULL ? text : "");

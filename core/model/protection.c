@@ -9,6 +9,7 @@
 #include "core/base/quote.h"
 #include "core/base/units.h"
 #include "core/base/window.h"
+#include "core/config/conf_schema.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
@@ -19,7 +20,7 @@
 
 #define WORDS(...) ((const char *const[]){ __VA_ARGS__, NULL })
 
-enum { HOUR_MS = 3600000, LABEL = 256 };
+enum { LABEL = 256 };
 
 static void note_gap(struct protection *p, const char *const *fix,
     const char *fmt, ...) __attribute__((format(printf, 3, 4)));
@@ -48,17 +49,14 @@ const char *
 protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
     const char *at)
 {
+	const char *word = conf_word_of(conf_intervals, every_ms);
 	struct buf text;
 
 	buf_init(&text, PROTECTION_SCHEDULE - 1);
 	if (every_ms == 0) {
 		buf_puts(&text, "no schedule");
-	} else if (every_ms == HOUR_MS) {
-		buf_puts(&text, "hourly");
-	} else if (every_ms == WINDOW_DAY_MS) {
-		buf_puts(&text, "daily");
-	} else if (every_ms == INT64_C(7) * WINDOW_DAY_MS) {
-		buf_puts(&text, "weekly");
+	} else if (word != NULL) {
+		buf_puts(&text, word);
 	} else {
 		buf_puts(&text, "every ");
 		units_put_ms(&text, every_ms);

@@ -348,17 +348,16 @@ check_vm(const struct haul *h, struct err *err)
 		    "%s has its outdated disks; first run: xendeck replicate "
 		    "%s",
 		    model_host(h->m, h->to)->name, name);
-	if (there != NULL && there->r.role == COPYRECORD_CURRENT &&
-	    h->vm->host == h->from)
+	if (h->vm->host != h->from)
+		return err_set(err, ERR_REFUSED,
+		    "one plan cannot copy the disks of %s twice", name);
+	if (there != NULL && there->r.role == COPYRECORD_CURRENT)
 		return err_set(err, ERR_REFUSED,
 		    "%s records disks of its own for %s. If those on %s are "
 		    "the right ones, run: xendeck replica choose %s --on %s",
 		    model_host(h->m, h->to)->name, name,
 		    model_host(h->m, h->from)->name, name,
 		    model_host(h->m, h->from)->name);
-	if (h->vm->host != h->from)
-		return err_set(err, ERR_REFUSED,
-		    "one plan cannot copy the disks of %s twice", name);
 	return pacemaker_check_unmanaged(h->m, h->vm->cluster, name, err);
 }
 

@@ -466,11 +466,10 @@ offer_present(struct field_offer *out, const struct verb_call *call,
 		section = CONF_VM;
 	else if (strcmp(name, "every") == 0 || strcmp(name, "max_loss") == 0)
 		section = CONF_REPLICA;
-	for (const struct conf_setting *s = conf_sections[section].settings;
-	     rules[section] != NULL && s->name != NULL; s++)
-		if (strcmp(s->name, name) == 0)
-			field_initial(out, "%s",
-			    conf_print_value(value, s, rules[section]));
+	if (rules[section] != NULL)
+		field_initial(out, "%s",
+		    conf_print_value(value, conf_find_setting(section, name),
+			rules[section]));
 }
 
 static const struct verb_field fields[] = {
@@ -520,7 +519,7 @@ const struct verb verb_protect = {
 	    { "--move", NULL, NULL,
 		"first move disks from thick LVM or files into a thin pool" },
 	    { "--priority", NULL, "1-9",
-		"who gets memory first after a failure; 1 is the highest" }),
+		"which VM gets memory first after a failure; 1 is highest" }),
 	.help = "schedule backups and a replica for VMs",
 	.details = "It saves a rule for each VM, and starts the first copies. "
 		   "Guard keeps them up. The accepted loss is three intervals "

@@ -40,12 +40,13 @@ static void
 add_row(struct listing *out, const struct vm *vm, const struct model *m)
 {
 	const char *cluster = model_conf(m)->clusters[vm->cluster].name;
-	bool gap = protection_has_gap(m, vm);
 	struct protection backup, failover;
 	char a[BOTH], b[BOTH];
+	bool gap;
 
 	protection_backup(&backup, m, vm);
 	protection_failover(&failover, m, vm);
+	gap = backup.gap[0] != '\0' || failover.gap[0] != '\0';
 	listing_row(out);
 	listing_text(out, vm->name);
 	listing_text(out, gap ? "no" : "yes");
