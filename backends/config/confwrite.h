@@ -10,7 +10,7 @@ struct confdraft {
 	struct err obstacle; /* why it cannot be saved; or ERR_NONE */
 };
 
-/* Reads c's files anew and applies the changes of confedit.h in memory. stamp:
+/* Rereads c's files and applies the changes of confedit.h in memory. stamp:
  * of the configuration for which they were planned. Free the draft in any case.
  */
 int confwrite_draft(struct confdraft *d, const struct conf *c,

@@ -69,12 +69,12 @@ static void
 advise_on_targets(const struct order *o, const struct verb *v,
     const struct session *s)
 {
-	bool *silent = x_calloc(s->conf.nclusters, sizeof *silent);
+	bool *unreachable = x_calloc(s->conf.nclusters, sizeof *unreachable);
 
 	for (const struct order_target *t = o->v; t < o->v + o->n; t++) {
 		const struct vm *vm = model_vm(s->model, t->vm);
 		bool helps =
-		    t->may_swear && verb_has_option(v, "--confirm-down");
+		    t->may_confirm_down && verb_has_option(v, "--confirm-down");
 
 		if (vm == NULL)
 			continue;
@@ -84,12 +84,13 @@ advise_on_targets(const struct order *o, const struct verb *v,
 			    "--confirm-down %s\n",
 			    o->action.kind == ACTION_MOVE ? " else" : "",
 			    vm->name);
-		silent[vm->cluster] |= helps || t->refused == ERR_UNREACHABLE;
+		unreachable[vm->cluster] |=
+		    helps || t->refused == ERR_UNREACHABLE;
 	}
 	for (uint32_t i = 0; i < s->conf.nclusters; i++)
-		if (silent[i])
+		if (unreachable[i])
 			session_complain_of(s, i);
-	x_free(silent);
+	x_free(unreachable);
 	if (o->n > 1)
 		fprintf(stderr, "xendeck: nothing was done\n");
 }

@@ -182,7 +182,7 @@ app_action_plan(struct app *a)
 
 	act_close(x);
 	order_reorganise(&x->order, p);
-	x->order.swears = true;
+	x->order.manual_fence = true;
 	x->yes = p->yes && (p->cold || !replan_cuts_off(&p->r));
 	p->yes = false;
 	if (may_act(a))

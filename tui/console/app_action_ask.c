@@ -180,7 +180,7 @@ cmd_act_swear(struct app *a)
 {
 	struct act *x = &a->ui.act;
 
-	if (x->stage != ACT_REFUSED || !x->order.may_swear)
+	if (x->stage != ACT_REFUSED || !x->order.may_confirm_down)
 		return;
 	x->order.action.sworn = true;
 	app_action_ask(a);

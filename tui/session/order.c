@@ -118,7 +118,7 @@ refuse(struct order *o, const struct err *err)
 }
 
 static bool
-oath_helps(struct action a, const struct model *m)
+confirmation_helps(struct action a, const struct model *m)
 {
 	struct plan p;
 	bool helps;
@@ -146,12 +146,13 @@ plan_actions(struct order *o, const struct model *m,
 
 		t->refused = errs[i].kind;
 		t->planned = t->refused == ERR_NONE;
-		t->may_swear = !t->planned && oath_helps(v[i], m);
+		t->may_confirm_down =
+		    !t->planned && confirmation_helps(v[i], m);
 		if (!t->planned)
 			refuse(o, &errs[i]);
 	}
-	o->may_swear =
-	    o->n == 1 && o->refused == ERR_REFUSED && o->v->may_swear;
+	o->may_confirm_down =
+	    o->n == 1 && o->refused == ERR_REFUSED && o->v->may_confirm_down;
 	x_free(errs);
 	x_free(v);
 }
@@ -204,10 +205,10 @@ plan_moves(struct order *o, const struct model *m, const struct probes *probes,
 	x_free(hosts);
 	if (rc == 0 && crm_maintain(&o->plan, m, err) == 0)
 		return 0;
-	o->may_swear = r->goal.kind == REORG_DOWN && down.nhosts == 0 &&
+	o->may_confirm_down = r->goal.kind == REORG_DOWN && down.nhosts == 0 &&
 	    err->kind == ERR_REFUSED &&
 	    planning_live_host(o->planning, m) == NULL;
-	if (o->may_swear)
+	if (o->may_confirm_down)
 		o->stuck = MODEL_NONE;
 	return -1;
 }
@@ -222,7 +223,7 @@ plan_failover(struct order *o, const struct model *m,
 
 	o->action.sworn = false;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if ((proofs[i] == PROOF_MISSING && o->swears) ||
+		if ((proofs[i] == PROOF_MISSING && o->manual_fence) ||
 		    (proofs[i] != PROOF_NEEDLESS &&
 			planning_is_confirmed(o->planning, i))) {
 			proofs[i] = PROOF_CONFIRMED;
@@ -289,7 +290,7 @@ order_unplan(struct order *o)
 	plan_init(&o->plan);
 	o->nplanned = 0;
 	o->refused = ERR_NONE;
-	o->may_swear = false;
+	o->may_confirm_down = false;
 	o->stuck = MODEL_NONE;
 	o->admission = (struct admission){ .verdict = ADMISSION_FINE };
 	x_replace(&o->refusals, NULL);

@@ -31,7 +31,7 @@ struct order_target {
 	uint32_t vm, host; /* host: the one that is meant, or MODEL_NONE */
 	char *path;        /* of a restore, in place of the argument; or NULL */
 	bool planned;
-	bool may_swear; /* it lacks only a confirmation that it is down */
+	bool may_confirm_down; /* only --confirm-down is missing */
 	enum err_kind refused;
 };
 
@@ -43,7 +43,9 @@ struct order {
 	size_t n;
 	/* Or a solved reorganisation, whose moves are the targets. */
 	const struct planning *planning;
-	bool swears; /* typing a host's name may replace its fence device */
+	/* The operator may confirm that a host without a fence device is down.
+	 */
+	bool manual_fence;
 	/* Or a command with a plan builder. */
 	const struct verb_call *call;
 	int (*build)(struct verb_result *out, const struct verb_call *call,
@@ -55,7 +57,7 @@ struct order {
 	struct verb_result built; /* its steps have moved to plan */
 	char *refusals;           /* a sentence per line; or NULL */
 	enum err_kind refused;    /* the kind of the first */
-	bool may_swear; /* it lacks only a confirmation that hosts are down */
+	bool may_confirm_down;    /* only --confirm-down is missing */
 	uint32_t stuck; /* the VM that blocks a reorganisation; or MODEL_NONE */
 	struct admission admission; /* for the caller to fill in */
 };

@@ -357,7 +357,7 @@ question(char *out, size_t size, const struct frame *f)
 		add_key(out, size, f, "do-it", "confirms");
 		break;
 	case ACT_REFUSED:
-		if (x->order.may_swear)
+		if (x->order.may_confirm_down)
 			add_key(out, size, f, "confirm-down", x->order.planning != NULL ?
 			    x->order.planning->r.goal.n > 1 ?
 			    "confirms that the hosts are down" :

@@ -72,7 +72,7 @@ is_of_stage(const struct frame *f, const struct binding *b)
 	    b->cmd == CMD_ACT_DRY ? x->commands != NULL ||
 	    can_go_there(f) :
 	    b->cmd == CMD_ACT_SWEAR ? x->stage == ACT_REFUSED &&
-	    x->order.may_swear :
+	    x->order.may_confirm_down :
 	    b->cmd == CMD_PLAN_WITHOUT ? x->stage == ACT_REFUSED &&
 	    x->order.stuck != MODEL_NONE : true;
 }
