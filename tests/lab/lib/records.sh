@@ -17,8 +17,10 @@ writer_start() {
 	done
 	[ "$type" != hvm ] || memory=160
 	echo 0 >"$tmp/seen-$address"
-	lab guest "$host" "$name" --type "$type" --memory $memory --tick 0 --ip "$address" --extra "disk = [ $list]" &&
-	    writer_resume "$host" "$name" "$address"
+	lab guest "$host" "$name" --type "$type" --memory $memory --tick 0 --ip "$address" --extra "disk = [ $list]" || return
+	# An HVM guest boots for minutes, and each login to its console takes the host's one CPU from it.
+	[ "$type" != hvm ] || eventually 600 in_lan ping -qc 1 -W 5 "$address" >/dev/null || return
+	writer_resume "$host" "$name" "$address"
 }
 
 writer_resume() {
