@@ -440,6 +440,23 @@ pastes(void **state)
 	assert_true(scene_shows(&s, "Too long to be pasted"));
 }
 
+static void
+refusals_outlast_routine_news(void **state)
+{
+	(void)state;
+	run("no-such");
+	app_job_told(&s.app, NOTE_INFO, "web1 is backed up");
+	assert_non_null(strstr(s.app.ui.msg, "is not a command"));
+	app_job_told(&s.app, NOTE_WARNING, "web2 does not answer");
+	assert_string_equal(s.app.ui.msg, "web2 does not answer");
+	app_job_told(&s.app, NOTE_INFO, "web2 is ready");
+	assert_string_equal(s.app.ui.msg, "web2 is ready");
+	run("no-such");
+	scene_press(&s, "<Down>");
+	app_job_told(&s.app, NOTE_INFO, "web1 is backed up");
+	assert_string_equal(s.app.ui.msg, "web1 is backed up");
+}
+
 int
 main(void)
 {
@@ -461,6 +478,7 @@ main(void)
 		TEST(remembers),
 		TEST(pastes),
 		TEST(any_line),
+		TEST(refusals_outlast_routine_news),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -323,5 +323,6 @@ app_say(struct app *a, enum style style, const char *fmt, ...)
 	vsnprintf(a->ui.msg, sizeof a->ui.msg, fmt, ap);
 	va_end(ap);
 	a->ui.msg_style = style;
+	a->ui.msg_is_news = false;
 	a->ui.msg_until = mono_add_ms(a->now, MSG_MS);
 }

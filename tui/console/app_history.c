@@ -169,9 +169,16 @@ app_history_came(struct app *a, const struct ledger_job *v, size_t n,
 	reader_touch(a, true);
 }
 
+/* A refusal is shown nowhere else, so routine news must not replace it. */
 void
 app_job_told(struct app *a, enum note_level level, const char *text)
 {
+	bool shows_refusal = a->ui.msg[0] != '\0' && !a->ui.msg_is_news &&
+	    a->ui.msg_style == STYLE_WARN;
+
+	if (level < NOTE_WARNING && shows_refusal)
+		return;
 	app_say(a, level == NOTE_ALARM ? STYLE_ALARM :
 	    level == NOTE_WARNING ? STYLE_WARN : STYLE_STATUS, "%s", text);
+	a->ui.msg_is_news = true;
 }

@@ -158,6 +158,7 @@ struct ui {
 	char msg[256];   /* answer to the last key */
 	enum style msg_style;
 	struct mono msg_until;
+	bool msg_is_news; /* of a job, and no answer */
 
 	bool guest_keys; /* a VM's console is open, and keys are the VM's */
 
