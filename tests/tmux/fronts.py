@@ -3,6 +3,7 @@
 
     fronts.py XENDECK TMUX-SOCKET
 """
+import itertools
 import os
 import re
 import shlex
@@ -63,6 +64,8 @@ def steps(text):
 
 
 class Console:
+    resets = itertools.count()
+
     def screen(self):
         return tmux("capture-pane", "-p")
 
@@ -90,17 +93,21 @@ class Console:
         return False
 
     def reset(self, cluster):
+        """Each has a word of its own, which shows that the console has read all keys so far."""
+        word = f"no-such-{next(self.resets)}"
+        tmux("send-keys", "Escape")  # for a box that is not drawn yet
         self.until(self.goes_home)
         self.type(cluster)
-        self.type("no-such")
-        return self.until(lambda screen: "is not a command" in screen)
+        self.type(word)
+        return self.until(lambda screen: f'"{word}" is not a command' in screen)
+
+    def hold_guard(self):
+        self.reset("lab")
+        self.type("guard hold lab --force --yes")
+        self.until(lambda screen: "HA on hold" in screen and "HA is on hold" in screen)
 
     def agrees(self, words, result):
         wanted = steps(result.stdout)
-        if words[0] == "protect":  # the shell's demo has no guard to make the first copies
-            self.reset("lab")
-            self.type("guard hold lab --force --yes")
-            self.until(lambda screen: "HA on hold" in screen.split("\n")[0])
         # The selected row supplies the cluster that the shell finds or chooses.
         if not self.reset("berlin" if words[0] == "undelete" else "lab"):
             return False
@@ -125,7 +132,7 @@ class Console:
 
 
 def main():
-    console, plans, refusals, failed = Console(), 0, 0, 0
+    console, plans, refusals, failed = Console(), 0, 0, []
     last = None
     for words in cases():
         if os.environ.get("FRONTS") and not re.match(os.environ["FRONTS"], " ".join(words)):
@@ -136,13 +143,15 @@ def main():
         refusals += not steps(result.stdout)
         if words[0] != last and last in (None, "protect"):
             console.restart()
+        if words[0] == "protect" != last:  # the shell's demo has no guard to make the first copies
+            console.hold_guard()
         last = words[0]
         if not console.agrees(words, result):
-            failed += 1
+            failed.append(shlex.join(words))
             print("FAILED:", shlex.join(words), "\n" + result.stdout + result.stderr,
                   re.sub(r"\n\s*\n", "\n", console.screen()), flush=True)
-    print(plans, "plans,", refusals, "refusals,", failed, "differ")
-    sys.exit(failed > 0 or plans < 150)
+    print(plans, "plans,", refusals, "refusals,", len(failed), "differ", *(f"\n[  ERROR   ] {line}" for line in failed))
+    sys.exit(bool(failed) or plans < 150)
 
 
 main()
