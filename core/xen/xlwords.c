@@ -84,6 +84,11 @@ static const struct row {
 	{ "connect to host ", ":",
 	    "the source cannot reach % by SSH: check the network, or configure "
 	    "the target's migration address" },
+	{ "killing execution of ", " ",
+	    "the hotplug script % timed out: its dom0 is too busy, or the "
+	    "device hangs" },
+	{ "Timeout, server ", " ",
+	    "% stopped answering by SSH: check that host and the network" },
 };
 
 static void
@@ -148,7 +153,11 @@ is_noise(const char *line, size_t n)
 		"Unable to destroy guest", "Destruction of domain failed",
 		"exited with error status", "died due to fatal signal",
 		"cannot (re-)build domain", "Parsing config from",
-		"libxl: info:", "xc: info:", "libxl: notice:", NULL };
+		"libxl: info:", "xc: info:", "libxl: notice:",
+		"Domain creation failed (code", "reading ready message",
+		"resuming at sender", "failed to suspend at sender",
+		"libxl_domain_suspend failed", " not suspended: ",
+		"xc_domain_resume failed", NULL };
 
 	return has_any(line, n, noise);
 }

@@ -216,6 +216,40 @@ test_unforeseen(void **state)
 	assert_true(why[0] != '\0');
 }
 
+/* xl's lines about giving a migration up come last, and tell no cause. */
+static void
+test_cause_of_failed_migration(void **state)
+{
+	static const char aftermath[] =
+	    "migration target: Domain creation failed (code -3).\n"
+	    "libxl: error: libxl_utils.c:505:libxl_read_exactly: file/stream "
+	    "truncated reading ready message from migration receiver stream\n"
+	    "Migration failed, resuming at sender.\n"
+	    "xc: error: Dom 4 not suspended: (shutdown 0, reason 255)\n"
+	    "libxl: error: f: Domain 4:xc_domain_resume failed: Invalid "
+	    "argument\n";
+	static const struct {
+		const char *cause, *want;
+	} v[] = {
+		{ "libxl: error: libxl_x.c:12:f: Domain 5:the moon is full",
+		    "the moon is full" },
+		{ "libxl: error: f: killing execution of /etc/xen/scripts/block "
+		    "add because of timeout",
+		    "script /etc/xen/scripts/block timed out" },
+		{ "Timeout, server beta not responding.",
+		    "beta stopped answering" },
+	};
+	char words[1024], why[512];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof v / sizeof v[0]; i++) {
+		snprintf(words, sizeof words, "%s\n%s", v[i].cause, aftermath);
+		assert_true(xlwords_explain(why, sizeof why, words));
+		if (strstr(why, v[i].want) == NULL)
+			fail_msg("%s: %s", v[i].cause, why);
+	}
+}
+
 static void
 test_waiting(void **state)
 {
@@ -243,6 +277,7 @@ main(void)
 		cmocka_unit_test(test_warnings_stay),
 		cmocka_unit_test(test_moments),
 		cmocka_unit_test(test_words),
+		cmocka_unit_test(test_cause_of_failed_migration),
 		cmocka_unit_test(test_waiting),
 		cmocka_unit_test(test_unforeseen),
 	};
