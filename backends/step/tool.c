@@ -7,6 +7,7 @@
 #include <glob.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -254,24 +255,38 @@ tool_report(const struct tool *t, struct err *err)
 	return tool_report_status(t, t->status, err);
 }
 
+/* The last line of its errors. busybox follows the cause with its usage. */
+static void
+find_cause(char out[TOOL_CAUSE + 1], const struct buf *errors)
+{
+	const char *text = errors->len > 0 ? errors->p : "";
+	const char *usage = strstr(text, "\nBusyBox v");
+	size_t end = usage != NULL ? (size_t)(usage - text) : errors->len;
+	size_t start;
+
+	while (end > 0 && strchr("\r\n\t ", text[end - 1]) != NULL)
+		end--;
+	for (start = end; start > 0 && text[start - 1] != '\n';)
+		start--;
+	snprintf(out, TOOL_CAUSE + 1, "%.*s", (int)(end - start), text + start);
+	/* A cause travels on as one field of a listing. */
+	while ((out = strchr(out, '\t')) != NULL)
+		*out = ' ';
+}
+
 int
 tool_report_status(const struct tool *t, int status, struct err *err)
 {
-	size_t end = t->errors.len, start;
+	char cause[TOOL_CAUSE + 1];
 
-	while (end > 0 && strchr("\r\n ", t->errors.p[end - 1]) != NULL)
-		end--;
-	for (start = end; start > 0 && t->errors.p[start - 1] != '\n';)
-		start--;
-	if (end == 0 && t->is_ssh && status == TOOL_SSH_FAILED)
+	find_cause(cause, &t->errors);
+	if (cause[0] == '\0' && t->is_ssh && status == TOOL_SSH_FAILED)
 		return err_set(err, ERR_FAILED, "%s: the connection was closed",
 		    t->name);
-	if (end == 0)
+	if (cause[0] == '\0')
 		return err_set(err, ERR_FAILED, "%s: it exited with %d",
 		    t->name, status);
-	return err_set(err, ERR_FAILED, "%s: %.*s", t->name,
-	    (int)(end - start < TOOL_CAUSE ? end - start : TOOL_CAUSE),
-	    t->errors.p + start);
+	return err_set(err, ERR_FAILED, "%s: %s", t->name, cause);
 }
 
 static int
