@@ -16,3 +16,4 @@ for n in 1 2 3; do
 	timed thin xd volume clone thin clone$n
 done
 beside 'thin clone' thin 'ssh lvcreate -s' peer
+steps 1
