@@ -229,7 +229,8 @@ answer(struct question *q)
 		    "there is no such bridge");
 	else if (strcmp(q->ask, "file") == 0)
 		file(q);
-	else if (strcmp(q->ask, "unused") == 0 || strcmp(q->ask, "dual") == 0)
+	else if (strcmp(q->ask, "unused") == 0 || strcmp(q->ask, "dual") == 0 ||
+	    strcmp(q->ask, "tool") == 0)
 		say(q, "yes", "");
 	else if (strcmp(q->ask, "ping") == 0)
 		say(q, answers_ping(q) ? "yes" : "no", "");

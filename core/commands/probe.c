@@ -30,6 +30,7 @@ static const struct {
 	[PROBE_CRASHED] = { "crashed", false },
 	[PROBE_DUAL] = { "dual", false },
 	[PROBE_SILENT] = { "silent", true },
+	[PROBE_TOOL] = { "tool", true },
 	[PROBE_POWER] = { "power", true },
 };
 

@@ -30,6 +30,7 @@ enum probe_ask {
 	PROBE_POWER,    /* -: it has power; its fence devices answer this */
 	PROBE_DUAL,     /* PATH: this DRBD device allows two primaries */
 	PROBE_SILENT,   /* ADDRESS: this fenced host does not answer */
+	PROBE_TOOL,     /* NAME: that program is there, and is not busybox */
 	PROBE_ASKS,
 };
 

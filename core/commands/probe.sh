@@ -213,12 +213,24 @@ crashed() {
 		say cannot "cannot read /var/log/xen/xl-$2.log"
 	fi
 }
+# A busybox shell names its own applets without a path.
+# shellcheck disable=SC3013 # dash and busybox have -ef
+tool() {
+	if ! p=$(command -v "$1"); then
+		say no 'is missing'
+	elif [ "$p" = "$1" ] || [ "$p" -ef "$(command -v busybox)" ]; then
+		say no "is only busybox's"
+	else
+		say yes ''
+	fi
+}
 for q; do
 	ask=${q%% *} arg=${q#* }
 	case $ask in
 	disk) disk "${arg%% *}" "${arg#* }" ;;
 	bridge) bridge "$arg" ;;
 	dual) dual "$arg" ;;
+	tool) tool "$arg" ;;
 	file) if [ -f "$arg" ] && [ -r "$arg" ]; then say yes ''
 	    elif [ "${arg%/*}" = /usr/lib/grub-xen ]; then say no 'is missing; install the package grub-xen-host'
 	    else say no 'is not a readable file'; fi ;;

@@ -4,6 +4,7 @@
 
 #include "core/actions/migrate_audit.h"
 #include "core/doctor/doctor.h"
+#include "core/doctor/doctor_host_tools.h"
 #include "core/model/bootentry.h"
 #include "core/model/health.h"
 #include "core/model/room.h"
@@ -36,6 +37,7 @@ void
 doctor_ask_host(struct buf *lines, const struct model *m, const struct host *h)
 {
 	probe_line(&lines[h->id], PROBE_CPU, "-", NULL);
+	doctor_host_tools_ask(&lines[h->id]);
 	for (size_t i = 0; i < AGENT_PATHS; i++)
 		probe_line(&lines[h->id], PROBE_FILE, agent_paths[i], NULL);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
@@ -243,7 +245,10 @@ void
 doctor_host(struct doctor *d, const struct host *h)
 {
 	check_fencing(d, h);
-	if (!check_link(d, h) || conf_is_server(model_conf(d->m), h->id))
+	if (!check_link(d, h))
+		return;
+	doctor_host_tools(d, h);
+	if (conf_is_server(model_conf(d->m), h->id))
 		return;
 	check_sudo(d, h);
 	check_agent(d, h);

@@ -22,6 +22,18 @@ mkdir "$tmp/lib" && touch "$tmp/lib/libguestfs.so.0"
 LD_LIBRARY_PATH=$tmp/lib doctor 0
 says out '"libguestfs", "result": "hint".*apt install libguestfs0'
 
+lacks out 'other tools'
+mkdir "$c/h2/bin"
+cat > "$c/h2/bin/busybox" <<'X'
+#!/bin/sh
+PATH=/usr/bin:/bin exec "${0##*/}" "$@"
+X
+chmod +x "$c/h2/bin/busybox"
+for applet in dd flock; do ln -s busybox "$c/h2/bin/$applet"; done
+doctor 0
+says out '"tools", "result": "hint", "subject": "h2".*dd is only busybox.*packages: coreutils util-linux"'
+lacks out 'other tools on h1'
+
 echo 'vcpus = 2' >> "$c/h2/etc/web.cfg"
 cp "$c/h2/etc/web.cfg" "$c/h2/auto"
 echo 'XENDOMAINS_AUTO=@CASE@/h2/auto' > "$c/h2/xendomains"
@@ -38,6 +50,7 @@ finds bridges "missing0.*xendeck edit 'old db'"
 finds storage missing.img
 finds capacity 'N\+1'
 finds backups 'backup create web'
+finds tools 'On h2, install'
 
 cat > "$tmp/ha.conf" <<'X'
 clusters = ( { name = "c"; on_host_down = "auto"; hosts = (
