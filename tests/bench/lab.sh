@@ -12,6 +12,10 @@ if [ "$(id -u)" != 0 ] || [ ! -e tests/lab/run ] ||
 	exit 0
 fi
 work=$(mktemp -d)
+# The hosts' records of VMs outlive a benchmark, and the next uses the same names.
+for h in alpha beta; do
+	$lab ssh $h "grep -ls '^copy.vm.bench-' /var/lib/xendeck-copies/* | xargs rm -f"
+done
 
 ms() { date +%s%3N; }
 median() { sort -n "$work/$1" | awk '{ v[NR] = $1 } END { print v[int((NR + 1) / 2)] }'; }
