@@ -84,6 +84,9 @@ static const struct row {
 	{ "connect to host ", ":",
 	    "the source cannot reach % by SSH: check the network, or configure "
 	    "the target's migration address" },
+	{ "/block add because of timeout", "",
+	    "unable to add disk devices: their hotplug script timed out. The "
+	    "dom0 is too busy, or a disk hangs" },
 	{ "killing execution of ", " ",
 	    "the hotplug script % timed out: its dom0 is too busy, or the "
 	    "device hangs" },

@@ -235,7 +235,10 @@ test_cause_of_failed_migration(void **state)
 		    "the moon is full" },
 		{ "libxl: error: f: killing execution of /etc/xen/scripts/block "
 		    "add because of timeout",
-		    "script /etc/xen/scripts/block timed out" },
+		    "add disk devices: their hotplug script timed out" },
+		{ "libxl: error: f: killing execution of /etc/xen/scripts/vif-nat "
+		    "online because of timeout",
+		    "script /etc/xen/scripts/vif-nat timed out" },
 		{ "Timeout, server beta not responding.",
 		    "beta stopped answering" },
 	};
