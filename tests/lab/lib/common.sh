@@ -20,6 +20,8 @@ host_memory=${XENDECK_LAB_MEM:-1024}     # MiB, the machine
 dom0_memory=${XENDECK_LAB_DOM0:-512}     # MiB of it for dom0
 host_cpus=${XENDECK_LAB_CPUS:-1}
 
+is_plain() { [ "${XENDECK_LAB_PROFILE:-}" = plain ]; }
+
 say() { printf 'lab: %s\n' "$*" >&2; }
 die() { say "$*"; exit 1; }
 

@@ -7,12 +7,18 @@
 # own_disk HOST: belongs to one image for good, for an overlay's lower layer must
 # not change.  A host stays with its image until `lab up` renews it.
 own_disk() {
-	local dir=$state/hosts/$1 seed
+	local dir=$state/hosts/$1
 	if [ -e "$dir/own.raw" ] && [ -e "$dir/image/root.ext4" ]; then
 		return
 	fi
 	image_ready
 	mkdir -p "$dir"
+	if is_plain; then plain_disks "$1"; else overlay_disk "$1"; fi
+	ln -sfn "$image" "$dir/image"
+}
+
+overlay_disk() {
+	local dir=$state/hosts/$1 seed
 	seed=$(mktemp -d "$state/seed.XXXXXX")
 	write_identity "$1" "$seed/upper"
 	mkdir "$seed/work"
@@ -21,7 +27,35 @@ own_disk() {
 		-E assume_storage_prezeroed=1,root_owner=0:0 \
 		-d "$seed" "$dir/own.raw" 4G >/dev/null
 	rm -rf "$seed"
-	ln -sfn "$image" "$dir/image"
+}
+
+# As Debian's installer writes them. beta uses DHCP.
+plain_interfaces() {
+	printf '%s\n' 'source /etc/network/interfaces.d/*' '' 'auto lo' 'iface lo inet loopback' '' \
+		'# The primary network interface' 'allow-hotplug enp0s3'
+	if [ "$1" = beta ]; then
+		echo 'iface enp0s3 inet dhcp'
+	else
+		printf 'iface enp0s3 inet static\n\taddress %s/24\n\tgateway 10.77.0.254\n' "$(host_address "$1")"
+	fi
+}
+
+# plain_disks HOST: one that boots, and a blank one. It knows nothing of its peers.
+plain_disks() {
+	local dir=$state/hosts/$1
+	cp "$image/grub" "$dir/own.raw"
+	dd if="$image/root.ext4" of="$dir/own.raw" bs=1M seek=1 conv=sparse,notrunc status=none
+	truncate -s 4G "$dir/own.raw" "$dir/blank.raw"
+	echo 'start=2048, bootable' | sfdisk -q "$dir/own.raw" >/dev/null 2>&1
+	echo "$1" >"$dir/hostname"
+	plain_interfaces "$1" >"$dir/interfaces"
+	debugfs -w -f - "$dir/own.raw?offset=1048576" >/dev/null 2>&1 <<-END
+	write "$dir/hostname" /etc/hostname
+	write "$dir/interfaces" /etc/network/interfaces
+	write "$state/hostkeys/$1" /etc/ssh/ssh_host_ed25519_key
+	write "$state/hostkeys/$1.pub" /etc/ssh/ssh_host_ed25519_key.pub
+	write "$state/id_ed25519.pub" /root/.ssh/authorized_keys
+	END
 }
 
 # outdated HOST: its disk belongs to another image than the recipe's

@@ -24,22 +24,15 @@ monitor() {
 	printf '%s\n' "$2" | socat -t 0.5 - "UNIX-CONNECT:$run/$1/monitor" 2>/dev/null
 }
 
-# qemu_args HOST, NUL-separated.  README.md says what each odd flag is for.
-qemu_args() {
-	local h=$1 dir=$state/hosts/$1 n xen linux
-	n=$(host_number "$h")
+# xen_args DIR, grub_args DIR: how the machine boots, and its disks
+xen_args() {
+	local dir=$1 xen linux
 	xen="com1=115200,8n1 console=com1"
 	[ "$dom0_memory" = all ] || xen+=" dom0_mem=${dom0_memory}M,max:${dom0_memory}M"
 	xen+=" dom0_max_vcpus=1 spec-ctrl=no,eager-fpu bootscrub=off ${XENDECK_LAB_XEN_ARGS:-}"
 	linux="console=hvc0 quiet loglevel=4 mitigations=off swiotlb=2048"
 	linux+=" rodata=off lsm=capability 8250.nr_uarts=0 cryptomgr.notests norandmaps init_on_alloc=0"
 	printf '%s\0' \
-		-name "$h" -pidfile "$run/$h/pid" -daemonize -nodefaults \
-		-display none -machine q35 -accel tcg,thread=multi,tb-size=256 \
-		-cpu max,-smap,-rdtscp,-erms -m "$host_memory" -smp "$host_cpus" \
-		-chardev "socket,id=console,path=$run/$h/console,server=on,wait=off,logfile=$dir/console.log" \
-		-serial chardev:console \
-		-monitor "unix:$run/$h/monitor,server=on,wait=off" \
 		-kernel "$dir/image/xen" -append "$xen" \
 		-initrd "$dir/image/vmlinux $linux,$dir/image/initrd" \
 		-drive "if=none,id=base,file=$dir/image/root.ext4,format=raw,readonly=on" \
@@ -47,7 +40,29 @@ qemu_args() {
 		-drive "if=none,id=own,file=$dir/own.raw,format=raw,cache=unsafe" \
 		-device virtio-blk-pci,drive=own \
 		-drive "if=none,id=shared,file=$state/shared.raw,format=raw,cache=none,file.locking=off" \
-		-device virtio-blk-pci,drive=shared,share-rw=on \
+		-device virtio-blk-pci,drive=shared,share-rw=on
+}
+
+grub_args() {
+	printf '%s\0' \
+		-drive "if=none,id=own,file=$1/own.raw,format=raw,cache=unsafe" \
+		-device virtio-blk-pci,drive=own,bootindex=0 \
+		-drive "if=none,id=blank,file=$1/blank.raw,format=raw,cache=unsafe" \
+		-device virtio-blk-pci,drive=blank
+}
+
+# qemu_args HOST, NUL-separated.  README.md says what each odd flag is for.
+qemu_args() {
+	local h=$1 dir=$state/hosts/$1 n
+	n=$(host_number "$h")
+	if is_plain; then grub_args "$dir"; else xen_args "$dir"; fi
+	printf '%s\0' \
+		-name "$h" -pidfile "$run/$h/pid" -daemonize -nodefaults \
+		-display none -machine q35 -accel tcg,thread=multi,tb-size=256 \
+		-cpu max,-smap,-rdtscp,-erms -m "$host_memory" -smp "$host_cpus" \
+		-chardev "socket,id=console,path=$run/$h/console,server=on,wait=off,logfile=$dir/console.log" \
+		-serial chardev:console \
+		-monitor "unix:$run/$h/monitor,server=on,wait=off" \
 		-netdev "tap,id=lan,ifname=$h,script=no,downscript=no" \
 		-device "virtio-net-pci,netdev=lan,romfile=,mac=52:54:00:77:00:0$n" \
 		-device virtio-rng-pci
@@ -89,7 +104,7 @@ power_reset() {
 
 host_is_ready() {
 	host_is_on "$1" || die "$1 lost power while booting, see $state/hosts/$1/console.log"
-	grep -aq '^lab: ready' "$state/hosts/$1/console.log"
+	grep -aq 'lab: ready' "$state/hosts/$1/console.log"
 }
 
 # host_wait HOST: until dom0 has booted

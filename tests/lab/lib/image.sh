@@ -8,7 +8,7 @@ image_stamp() {
 		{
 			echo "${XENDECK_LAB_SUITE:-}"
 			grep ^VERSION_CODENAME /etc/os-release
-			find . -path ./stock -prune -o -type f -print | sort | xargs sha256sum
+			find . -path ./stock -prune -o -path ./plain -prune -o -type f -print | sort | xargs sha256sum
 			[ -z "${XENDECK_LAB_PROFILE:-}" ] || sha256sum "$XENDECK_LAB_PROFILE"/*
 		} | sha256sum | cut -c1-12
 	)
@@ -26,11 +26,12 @@ image_ready() {
 }
 
 image_build() {
-	local start=$SECONDS
+	local start=$SECONDS build=$lab_dir/image/build
+	! is_plain || build=$lab_dir/image/plain/build
 	say "building the image, once"
 	rm -rf "$cache/image.new"
 	mkdir "$cache/image.new"
-	"$lab_dir/image/build" "$cache/image.new" "$cache/debs" >"$cache/image.log" 2>&1 || {
+	"$build" "$cache/image.new" "$cache/debs" >"$cache/image.log" 2>&1 || {
 		tail -n 20 "$cache/image.log" >&2
 		die "the image could not be built, see $cache/image.log"
 	}

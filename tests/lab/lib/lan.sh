@@ -23,7 +23,19 @@ lan_port() {
 	ip -n "$netns" link set "$1" master lan up
 }
 
-# Whatever still runs in the namespace came there through `lab exec`.
+# For plain hosts: the package mirror and DHCP. Both end with the namespace.
+lan_serve() {
+	lan_up
+	[ ! -e "$run/dhcp.conf" ] || return 0
+	: >"$run/leases"
+	printf '%s\n' 'interface lan' 'start 10.77.0.200' 'end 10.77.0.209' 'max_leases 10' "lease_file $run/leases" \
+		"pidfile $run/dhcp.pid" 'option subnet 255.255.255.0' 'option router 10.77.0.254' \
+		'static_lease 52:54:00:77:00:02 10.77.0.2' >"$run/dhcp.conf"
+	in_lan "$image/busybox" udhcpd "$run/dhcp.conf"
+	in_lan "$image/busybox" httpd -p 10.77.0.254:80 -h "$image/mirror"
+} </dev/null >/dev/null 2>&1
+
+# Whatever still runs in the namespace came there through `lab exec` or lan_serve.
 lan_down() {
 	local pids
 	lan_exists || return 0
