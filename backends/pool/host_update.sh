@@ -47,14 +47,14 @@ apt_holder() {
 
 update_note() { printf '%s: %s\n' "$(date)" "$1" >>"$update_log"; } # TEXT
 
-# COMMAND LOCK-SECONDS: it survives a lost connection, and a second one waits for it.
+# COMMAND LOCK-SECONDS empty|any: it survives a lost connection, and a second one waits for it.
 # DPKG_FORCE replaces dpkg's defaults, so it repeats them. With confdef, dpkg would
 # ignore a --force-confnew of the command. apt(8) has a lock timeout of its own.
 update() {
 	trap '' HUP PIPE
 	exec 9>>"$update_log"
 	flock -w 7200 9 || die 'an earlier update is still running'
-	require_empty
+	[ "${3:-}" = any ] || require_empty
 	update_note "$1"
 	settings=$(mktemp)
 	trap 'rm -f "$settings"' EXIT

@@ -515,6 +515,9 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_UPDATE_REBOOT:
 	case TASKSTEP_UPDATE_CHECK:
 	case TASKSTEP_UPDATE_REPORT:
+	case TASKSTEP_HOST_SETUP:
+	case TASKSTEP_HOST_TRUST:
+	case TASKSTEP_HOST_REVOKE:
 	case TASKSTEP_RESUME:
 	case TASKSTEP_SETTLE: break; /* the demo has neither data nor records */
 	}

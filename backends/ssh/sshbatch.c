@@ -20,12 +20,16 @@ through_ssh(const struct conf_host *h, const char *directory, const char *line)
 		"ServerAliveInterval=10", "ServerAliveCountMax=6",
 		"ClearAllForwardings=yes", "ForwardAgent=no", "ForwardX11=no",
 		"RequestTTY=no", "RemoteCommand=none", "LogLevel=ERROR" };
-	char *socket = sshargs_socket(directory, h), **argv;
+	bool unshared =
+	    directory != NULL && strcmp(directory, SSHBATCH_UNSHARED) == 0;
+	char *socket = unshared ? NULL : sshargs_socket(directory, h), **argv;
 	struct sshargs a;
 
 	sshargs_init(&a);
 	for (size_t i = 0; i < sizeof options / sizeof options[0]; i++)
 		sshargs_add(&a, "-o", options[i]);
+	if (unshared)
+		sshargs_add(&a, "-o", "ControlPath=none");
 	if (socket != NULL) {
 		sshargs_lasting(&a);
 		sshargs_add_owned(&a, "-S", socket);

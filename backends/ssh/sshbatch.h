@@ -10,6 +10,9 @@
 char **sshbatch_argv(const struct conf_host *h, const char *directory,
     const char *const *argv, struct err *err);
 
+/* In place of the directory: a new login, whatever ssh_config says. */
+#define SSHBATCH_UNSHARED "none"
+
 /* The environment variable that gives a step that directory. */
 #define SSHBATCH_DIRECTORY "XENDECK_SSH_SOCKETS"
 

@@ -8,10 +8,10 @@
 #include <unistd.h>
 
 #include "backends/backup/backups.h"
+#include "backends/hosts/hostupdate.h"
 #include "backends/pool/hostcall.h"
 #include "backends/source/sources.h"
 #include "backends/step/files.h"
-#include "backends/task/hostupdate.h"
 #include "backends/task/templates.h"
 
 enum { AT_ONCE = 32, UNDO_MAX = 4096 };

@@ -9,6 +9,9 @@
 
 #include "backends/backup/backups.h"
 #include "backends/backup/boottest.h"
+#include "backends/hosts/hostupdate.h"
+#include "backends/hosts/peering.h"
+#include "backends/hosts/serversetup.h"
 #include "backends/os/groupdir.h"
 #include "backends/pool/hostshell.h"
 #include "backends/pool/snapshots.h"
@@ -17,7 +20,6 @@
 #include "backends/replica/record_steps.h"
 #include "backends/replica/replica_steps.h"
 #include "backends/ssh/sshbatch.h"
-#include "backends/task/hostupdate.h"
 #include "backends/task/identity.h"
 #include "backends/task/image.h"
 #include "backends/task/listing.h"
@@ -84,6 +86,9 @@ code_of(enum taskstep_id id)
 	case TASKSTEP_UPDATE_MARK: return hostupdate_step_mark;
 	case TASKSTEP_UPDATE_RUN: return hostupdate_step_run;
 	case TASKSTEP_UPDATE_REBOOT: return hostupdate_step_reboot;
+	case TASKSTEP_HOST_SETUP: return serversetup_step;
+	case TASKSTEP_HOST_TRUST: return peering_step_trust;
+	case TASKSTEP_HOST_REVOKE: return peering_step_revoke;
 	case TASKSTEP_RESUME: return snapshots_step_resume;
 	case TASKSTEP_SETTLE: return recovery_step_settle;
 	case TASKSTEP_CLEAN: return recovery_step_clean;

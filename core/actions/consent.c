@@ -2,6 +2,8 @@
  * row, a mark that was forgotten, the shell of another cluster. */
 #include "core/actions/consent.h"
 
+#include "core/commands/task.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -33,7 +35,13 @@ consent_word(char *out, size_t size, const struct action *v, size_t n,
 static bool
 reboots_host(const struct request *r)
 {
-	return r->op == REQ_TASK && strcmp(r->arg2, "update_reboot") == 0;
+	char part[TASK_VALUE];
+
+	if (r->op != REQ_TASK)
+		return false;
+	task_get(part, r->body, "part");
+	return strcmp(r->arg2, "update_reboot") == 0 ||
+	    (strcmp(r->arg2, "host_setup") == 0 && strcmp(part, "reboot") == 0);
 }
 
 static bool

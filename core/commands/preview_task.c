@@ -176,6 +176,9 @@ put_tool(struct buf *out, enum taskstep_id id, const char *args)
 	case TASKSTEP_UPDATE_CHECK:
 	case TASKSTEP_UPDATE_RETURN:
 	case TASKSTEP_UPDATE_REPORT:
+	case TASKSTEP_HOST_SETUP:
+	case TASKSTEP_HOST_TRUST:
+	case TASKSTEP_HOST_REVOKE:
 	case TASKSTEP_RESUME:
 	case TASKSTEP_SETTLE: break;
 	}

@@ -60,6 +60,9 @@ enum taskstep_id {
 	TASKSTEP_UPDATE_CHECK,
 	TASKSTEP_UPDATE_RETURN,
 	TASKSTEP_UPDATE_REPORT,
+	TASKSTEP_HOST_SETUP,
+	TASKSTEP_HOST_TRUST,
+	TASKSTEP_HOST_REVOKE,
 	TASKSTEP_RESUME,
 	TASKSTEP_SETTLE,
 	TASKSTEP_CLEAN,
@@ -71,6 +74,7 @@ struct taskstep {
 	bool slow;        /* so its beginning is announced */
 	bool here;        /* only the admin machine works */
 	bool retried;     /* once, since a fault may be brief */
+	bool attended;    /* only the xendeck that planned it starts it */
 };
 
 /* NULL for an unknown name, or for NULL. */

@@ -158,6 +158,9 @@ put_host(struct buf *out, const struct starter_host *h, bool last)
 		buf_printf(out, " port = %d;", h->port);
 	if (h->user[0] != '\0')
 		buf_printf(out, " user = \"%s\";", h->user);
+	if (h->migration_address != NULL)
+		buf_printf(out, " migration_address = \"%s\";",
+		    h->migration_address);
 	buf_puts(out, last ? " }\n" : " },\n");
 }
 

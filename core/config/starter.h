@@ -17,6 +17,7 @@ struct starter_host {
 	char user[STARTER_NAME];       /* "": the one in ssh_config */
 	int port;                      /* 0: the one in ssh_config */
 	char comment[160];             /* one line, or "" */
+	const char *migration_address; /* numeric and borrowed; or NULL */
 };
 
 /* Starts zeroed. */

@@ -88,6 +88,7 @@ static const char *const past[][2] = {
 	{ "purge ", "Purged " },
 	{ "reboot ", "Rebooted " },
 	{ "recover ", "Recovered " },
+	{ "remove the host ", "Removed the host " },
 	{ "rename ", "Renamed " },
 	{ "repair ", "Repaired " },
 	{ "replicate ", "Replicated " },

@@ -62,7 +62,7 @@ serve() {
 			ListenAddress 127.0.0.1:$port
 			HostKey $tmp/host
 			AuthorizedKeysFile $tmp/authorized
-			PermitUserEnvironment FAKE,COPIES_DIR
+			PermitUserEnvironment FAKE,COPIES_DIR,UPDATE_ROOT
 			StrictModes no
 			PidFile none
 			UsePAM no

@@ -148,7 +148,7 @@ dispatch(const struct verb *v, struct verb_ctx ctx, int argc, char **argv)
 	char *path = NULL;
 	int rc;
 
-	if (v == &verb_init || (ctx.hosts == NULL &&
+	if (v == &verb_init || v == &verb_host_add || (ctx.hosts == NULL &&
 	    !(lacks_conf(v, &ctx) && adhoc_add_dom0(&hosts))))
 		return verb_dispatch(v, &ctx, argc, argv);
 	if (ctx.demo || ctx.conf_path != NULL)

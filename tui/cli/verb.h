@@ -72,6 +72,7 @@ extern const struct verb verb_fit;
 extern const struct verb verb_guard, verb_guard_hold, verb_guard_resume,
     verb_guard_status;
 extern const struct verb verb_history;
+extern const struct verb verb_host_add, verb_host_remove;
 extern const struct verb verb_info;
 extern const struct verb verb_list;
 extern const struct verb verb_maintenance, verb_update;
@@ -104,6 +105,7 @@ void verb_print_help(const struct verb *v);
 void verb_print_wrapped(const char *s, int column, int indent);
 /* On a terminal, offers to trust each host key that is unknown. */
 void verb_trust_unknown(const struct verb_ctx *ctx);
+void verb_trust_offer(const struct conf_host *host);
 /* "xendeck: list: what is wrong (xendeck list --help)" on stderr. Returns
  * ERR_USAGE. */
 int verb_usage(const struct verb *v, const char *fmt, ...)

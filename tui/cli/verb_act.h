@@ -73,6 +73,7 @@ int verb_act_json(struct session *s, const struct plan *plan, bool keep, bool dr
 
 struct verb_act_how {
 	bool keep, dry, json;
+	struct verb_act_end *end; /* initialised, or NULL */
 	int64_t timeout_ms;
 };
 

@@ -177,7 +177,7 @@ print_jobs(struct session *s, const struct plan *plan,
 		job_free(job);
 	} else if (plan->n > 0) {
 		rc = carry_out((struct running){ .s = s, .json = true }, plan,
-		    how->keep, how->timeout_ms, NULL);
+		    how->keep, how->timeout_ms, how->end);
 	}
 	printf("]");
 	return rc;
@@ -202,7 +202,7 @@ verb_act_apply(struct session *s, const struct plan *plan,
 	} else if (plan->n > 0 && how->dry) {
 		verb_act_print(plan, s);
 	} else if (plan->n > 0) {
-		rc = verb_act_carry_out(s, plan, how->keep, how->timeout_ms, NULL);
+		rc = verb_act_carry_out(s, plan, how->keep, how->timeout_ms, how->end);
 	}
 	return rc;
 }

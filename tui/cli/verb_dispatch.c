@@ -12,46 +12,23 @@
 #include "tui/cli/verb_order.h"
 #include "tui/commands/verb_call.h"
 #include "tui/session/known.h"
-#include "tui/session/order_consent.h"
 #include "tui/session/preflight.h"
 #include "tui/session/sharing.h"
 #include "tui/term/password.h"
 #include "tui/term/signals.h"
 
 static int
-confirm(struct order *o, const struct verb_call *call, struct session *s)
-{
-	bool yes = verb_call_flag(call, "--yes");
-	struct err err = { 0 };
-	int rc;
-
-	if (wiring_permits(&s->conf, &o->plan, true, &err) != 0)
-		return verb_fail(&err);
-	verb_order_warn(o, s);
-	if (o->plan.n == 0 || verb_call_flag(call, "--dry-run"))
-		return 0;
-	rc = verb_order_admit(o, s, yes);
-	if (rc != 0 || yes || order_is_harmless(o, s->model))
-		return rc;
-	return verb_order_confirm(o, call->verb, s);
-}
-
-static int
 apply(const struct verb_call *call, struct session *s, bool demo)
 {
-	const struct verb_act_how how = { .keep = !demo,
-		.dry = verb_call_flag(call, "--dry-run"),
-		.json = verb_call_flag(call, "--json") };
 	struct order o = { .v = NULL };
 	int rc;
 
 	verb_call_order(&o, call);
 	rc = verb_order_plan(&o, call->verb, s);
 	if (rc == 0)
-		rc = confirm(&o, call, s);
-	if (rc == 0)
-		rc = verb_act_apply(s, &o.plan, &how);
-	if (rc == 0 && how.dry && call->verb->forecast != NULL)
+		rc = verb_order_apply(&o, s, demo, NULL);
+	if (rc == 0 && verb_call_flag(call, "--dry-run") &&
+	    call->verb->forecast != NULL)
 		call->verb->forecast(&o.plan, s);
 	if (rc == 0 && o.built.incomplete)
 		rc = ERR_FAILED;

@@ -1,7 +1,5 @@
 /* init: connects to hosts and writes a first configuration. It never replaces
  * one. */
-#include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -12,8 +10,6 @@
 #include "tui/session/adhoc.h"
 #include "tui/session/session.h"
 #include "tui/term/jsonout.h"
-#include "tui/term/output.h"
-#include "tui/term/statefile.h"
 
 static int
 read_hosts(struct starter *hosts, const struct verb_ctx *ctx,
@@ -75,33 +71,13 @@ probe(struct starter *hosts, struct verb_ctx ctx)
 }
 
 static int
-create_file(const char *path, const struct buf *text, struct err *err)
-{
-	int fd;
-	bool written;
-
-	if (statefile_make_dirs(path, err) != 0)
-		return -1;
-	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	if (fd < 0)
-		return err_set(err, ERR_FAILED, "cannot create %s: %s", path,
-		    strerror(errno));
-	written = output_write_all(fd, text->p, text->len);
-	if (close(fd) == 0 && written)
-		return 0;
-	err_set(err, ERR_FAILED, "cannot write %s: %s", path, strerror(errno));
-	unlink(path);
-	return -1;
-}
-
-static int
 save(const struct starter *hosts, const char *path, bool dry, bool json)
 {
 	struct err err = { 0 };
 	struct buf text;
 
 	starter_text(&text, hosts);
-	if (!dry && create_file(path, &text, &err) != 0) {
+	if (!dry && adhoc_save(path, hosts, &err) != 0) {
 		verb_fail(&err);
 	} else if (json) {
 		jsonout_open("text", text.p);

@@ -276,3 +276,34 @@ verb_order_confirm(const struct order *o, const struct verb *v,
 		session_refresh(s);
 	return rc;
 }
+
+static int
+confirm(struct order *o, const struct verb_call *call, struct session *s)
+{
+	bool yes = verb_call_flag(call, "--yes");
+	struct err err = { 0 };
+	int rc;
+
+	if (wiring_permits(&s->conf, &o->plan, true, &err) != 0)
+		return verb_fail(&err);
+	verb_order_warn(o, s);
+	if (o->plan.n == 0 || verb_call_flag(call, "--dry-run"))
+		return 0;
+	rc = verb_order_admit(o, s, yes);
+	if (rc != 0 || yes || order_is_harmless(o, s->model))
+		return rc;
+	return verb_order_confirm(o, call->verb, s);
+}
+
+int
+verb_order_apply(struct order *o, struct session *s, bool demo,
+    struct verb_act_end *end)
+{
+	const struct verb_act_how how = { .keep = !demo,
+		.end = end,
+		.dry = verb_call_flag(o->call, "--dry-run"),
+		.json = verb_call_flag(o->call, "--json") };
+	int rc = confirm(o, o->call, s);
+
+	return rc != 0 ? rc : verb_act_apply(s, &o->plan, &how);
+}

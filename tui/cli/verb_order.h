@@ -5,6 +5,8 @@
 #include "tui/session/order.h"
 #include "tui/session/session.h"
 
+struct verb_act_end;
+
 /* The shell's side of an order. Each returns 0, or the exit code after it has
  * printed the reason. */
 
@@ -19,6 +21,10 @@ int verb_order_admit(struct order *o, const struct session *s, bool yes);
 int verb_order_confirm(const struct order *o, const struct verb *v,
     struct session *s);
 int verb_order_check_terminal(const struct verb *v);
+/* All of that for the planned order of a call, and then its job. end may be
+ * NULL. */
+int verb_order_apply(struct order *o, struct session *s, bool demo,
+    struct verb_act_end *end);
 /* Prints each line on standard error, after "xendeck: " and the lead. */
 void verb_order_print_lines(const char *lead, const char *lines);
 

@@ -2,10 +2,28 @@
  * share/doc/internals/storage.md. */
 #include <string.h>
 
+#include "core/commands/task.h"
 #include "core/safety/safety.h"
 #include "tui/cli/update_steps.h"
 #include "tui/cli/verb.h"
+#include "tui/session/settings.h"
 #include "tui/session/wiring.h"
+
+/* A step of host add works on hosts that are not saved yet. */
+static int
+apply_draft(struct conf *conf, const struct verb_call *call, struct err *err)
+{
+	struct buf changes;
+	int rc = 0;
+
+	buf_init(&changes, TASK_MAX);
+	for (size_t i = 1; i < call->args.n; i++)
+		task_read(&changes, call->args.v[i], "draft");
+	if (changes.len > 0)
+		rc = settings_draft(conf, conf, changes.p, err);
+	buf_free(&changes);
+	return rc;
+}
 
 static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
@@ -22,6 +40,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	rc = verb_conf(ctx, &conf);
 	if (rc == 0 && conf.read_only && strcmp(call->args.v[0], "list") != 0)
 		rc = safety_writable(&conf, 0, &err);
+	if (rc == 0)
+		rc = apply_draft(&conf, call, &err);
 	if (rc == 0)
 		rc = wiring_task(&conf, call->args.v, &err);
 	conf_free(&conf);

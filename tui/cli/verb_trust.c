@@ -72,27 +72,38 @@ trust(const struct conf_host *host, bool yes, bool json)
 	return rc;
 }
 
-/* The session that follows reports any failure. */
+static bool
+can_ask(void)
+{
+	return isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
+}
+
+/* The login that follows reports any failure. */
+void
+verb_trust_offer(const struct conf_host *host)
+{
+	struct key_offer key;
+	struct err err;
+
+	if (!can_ask() || host->transport == TRANSPORT_LOCAL)
+		return;
+	fprintf(stderr, "Connecting to %s...\n", host->name);
+	if (key_fetch(&key, host, &err) == KEY_NEW)
+		offer(stderr, host->name, &key, false);
+	key_free(&key);
+}
+
 void
 verb_trust_unknown(const struct verb_ctx *ctx)
 {
 	struct conf conf;
 
-	if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
+	if (!can_ask())
 		return;
 	conf_init(&conf);
 	verb_conf(ctx, &conf);
-	for (size_t i = 0; i < conf.nhosts; i++) {
-		struct key_offer key;
-		struct err err;
-
-		if (conf.hosts[i].transport == TRANSPORT_LOCAL)
-			continue;
-		fprintf(stderr, "Connecting to %s...\n", conf.hosts[i].name);
-		if (key_fetch(&key, &conf.hosts[i], &err) == KEY_NEW)
-			offer(stderr, conf.hosts[i].name, &key, false);
-		key_free(&key);
-	}
+	for (size_t i = 0; i < conf.nhosts; i++)
+		verb_trust_offer(&conf.hosts[i]);
 	conf_free(&conf);
 }
 

@@ -80,6 +80,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		NULL };
 	static const struct listing_key keys[] = { { 'f', "Add fence",
 						       "fence add" },
+		{ 'h', "Add host", "host add" },
 		{ 'a', "All settings", "config get" },
 		{ 'd', "Remove", "config unset" }, { .key = 0 } };
 	const struct conf *conf = model_conf(m);

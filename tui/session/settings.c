@@ -17,7 +17,7 @@
 #include "core/commands/task.h"
 #include "core/config/confrenew.h"
 #include "core/ha/fencing.h"
-#include "core/model/notice.h"
+#include "core/hosts/leaving.h"
 
 enum { FOLLOW_MS = 1000 };
 
@@ -96,25 +96,6 @@ refuse(struct verb_result *out, const struct err *why, const char *lines)
 	out->incomplete = true;
 }
 
-/* Its VMs could be started a second time, as nothing would look for them there.
- */
-static int
-check_removal(const struct host *h, const struct model *m, struct err *err)
-{
-	if (notice_host_is_down(m, h))
-		return 0;
-	if (h->health != HOST_LIVE)
-		return err_set(err, ERR_REFUSED,
-		    "%s is unreachable, and may run VMs. First run: xendeck "
-		    "failover %s",
-		    h->name, h->name);
-	if (h->ncopies > 0)
-		return err_set(err, ERR_REFUSED,
-		    "%s has VMs. First run: xendeck evacuate %s", h->name,
-		    h->name);
-	return 0;
-}
-
 static int
 check_cluster(const struct conf_cluster *was, const struct conf_cluster *is,
     struct err *err)
@@ -142,7 +123,7 @@ check_hosts_kept(const struct conf *after, const struct model *m,
 		uint32_t kept = conf_find_host(after, h->name);
 
 		if (kept == CONF_NO_HOST)
-			rc = check_removal(h, m, err);
+			rc = leaving_check_idle(h, m, err);
 		else
 			rc = check_cluster(&model_conf(m)->clusters[h->cluster],
 			    &after->clusters[after->hosts[kept].cluster], err);
@@ -223,6 +204,26 @@ settings_plan_password(struct plan *p, const char *password,
 	return p->password_file;
 }
 
+int
+settings_draft(struct conf *out, const struct conf *saved, const char *changes,
+    struct err *err)
+{
+	struct confdraft d;
+	int rc = confwrite_draft(&d, saved, saved->stamp, changes, err);
+
+	if (rc == 0) {
+		struct conf drafted = d.conf;
+
+		x_replace(&drafted.file, saved->file);
+		memcpy(drafted.stamp, saved->stamp, sizeof drafted.stamp);
+		drafted.read_only |= saved->read_only;
+		d.conf = *out;
+		*out = drafted;
+	}
+	confwrite_free(&d);
+	return rc;
+}
+
 /* --- Saving --- */
 
 int
@@ -231,6 +232,19 @@ settings_begin(const struct plan *p, const struct conf *conf, struct err *err)
 	if (p->password == NULL || conf->simulated)
 		return 0;
 	return confwrite_secret(p->password_file, p->password, err);
+}
+
+/* A VM may have started on a leaving host since the plan was made. */
+static int
+check_again(const struct request *r, const struct session *s, struct err *err)
+{
+	struct confdraft d;
+	int rc = confwrite_draft(&d, &s->conf, r->arg2, r->body, err);
+
+	if (rc == 0 && d.obstacle.kind == ERR_NONE)
+		rc = check_hosts_kept(&d.conf, s->model, err);
+	confwrite_free(&d);
+	return rc;
 }
 
 /* A xendeck that takes the job over may have another configuration. */
@@ -247,7 +261,7 @@ settings_save(struct buf *words, const struct request *r, struct session *s)
 	    strcmp(file, r->arg != NULL ? r->arg : "") != 0)
 		rc = err_set(&err, ERR_REFUSED,
 		    "they were meant for another file");
-	else
+	else if ((rc = check_again(r, s, &err)) == 0)
 		rc = confwrite_save(&s->conf, r->arg2, r->body, &lines, &err);
 	if (rc != 0)
 		buf_printf(words, "%s%s\n", lines.len > 0 ? lines.p : "",

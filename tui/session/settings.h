@@ -17,6 +17,11 @@ int settings_plan(struct verb_result *out, const char *changes, uint32_t host,
 const char *settings_plan_password(struct plan *p, const char *password,
     const struct conf *conf);
 
+/* Replaces *out, which may be *saved, by what the files would say with the
+ * changes. Those can still be planned and saved for it. */
+int settings_draft(struct conf *out, const struct conf *saved,
+    const char *changes, struct err *err);
+
 /* For the jobs: before a plan begins, as its REQ_CONFIGURE, and at its end. */
 int
 settings_begin(const struct plan *p, const struct conf *conf, struct err *err);

@@ -14,6 +14,9 @@
 #include "backends/guest/consremote.h"
 #include "backends/guest/vnctunnel.h"
 #include "backends/guestedit/appliance.h"
+#include "backends/hosts/hostupdate.h"
+#include "backends/hosts/peering.h"
+#include "backends/hosts/servercall.h"
 #include "backends/journal/journal.h"
 #include "backends/observe/remote.h"
 #include "backends/os/groupdir.h"
@@ -510,6 +513,31 @@ wiring_task(const struct conf *conf, char *const *argv, struct err *err)
 
 	x_free(journal);
 	return code;
+}
+
+int
+wiring_survey(struct member *x, struct arena *mem, const struct conf *conf,
+    struct err *err)
+{
+	struct taskrun t = { .conf = conf, .mem = *mem };
+	int rc = servercall_survey(&x->server, &t, conf->hosts[x->host].name, err);
+
+	*mem = t.mem;
+	x->is_this_machine = rc == 0 &&
+	    hostupdate_is_own_boot(server_fact(&x->server, "machine", "boot"));
+	return rc;
+}
+
+int
+wiring_try_login(enum peer_login *out, const struct conf *conf, uint32_t from,
+    uint32_t to, struct err *err)
+{
+	struct taskrun t = { .conf = conf };
+	int rc = peering_try(out, &t, conf->hosts[from].name, conf->hosts[to].name,
+	    err);
+
+	arena_free(&t.mem);
+	return rc;
 }
 
 void

@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "core/hosts/joining.h"
 #include "core/model/backend.h"
 #include "core/base/buf.h"
 #include "core/config/conf.h"
@@ -224,5 +225,11 @@ int wiring_task(const struct conf *conf, char *const *argv, struct err *err);
 
 /* What the demo's journal would know, such as its backups. */
 void wiring_demo_past(struct model *m);
+
+/* The questions of host add. They block. */
+int wiring_survey(struct member *x, struct arena *mem, const struct conf *conf,
+    struct err *err);
+int wiring_try_login(enum peer_login *out, const struct conf *conf, uint32_t from,
+    uint32_t to, struct err *err);
 
 #endif

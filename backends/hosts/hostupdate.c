@@ -1,5 +1,5 @@
 /* Updating and rebooting an empty host. */
-#include "backends/task/hostupdate.h"
+#include "backends/hosts/hostupdate.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -89,16 +89,17 @@ await_apt(struct taskrun *t, struct err *err)
 }
 
 /* A package manager must not be interrupted. */
-int
-hostupdate_step_run(struct taskrun *t, struct err *err)
+static int
+run_apt(struct taskrun *t, const char *command, bool needs_empty,
+    struct err *err)
 {
 	const char *answer;
 
 	if (await_apt(t, err) != 0)
 		return -1;
 	answer = hostcall_with(t, taskrun_arg(t, "host"),
-	    TOOL_ARGV("update", taskrun_arg(t, "command"),
-		taskrun_text(t, "%d", LOCK_S)),
+	    TOOL_ARGV("update", command, taskrun_text(t, "%d", LOCK_S),
+		needs_empty ? "empty" : "any"),
 	    (struct hostcall_how){ .insist = true, .more_ms = COMMAND_MS },
 	    err);
 	if (answer == NULL)
@@ -106,6 +107,27 @@ hostupdate_step_run(struct taskrun *t, struct err *err)
 	if (strcmp(answer, "updated") != 0)
 		return err_set(err, ERR_FAILED, "the command gave no result");
 	return 0;
+}
+
+int
+hostupdate_step_run(struct taskrun *t, struct err *err)
+{
+	return run_apt(t, taskrun_arg(t, "command"), true, err);
+}
+
+int
+hostupdate_install(struct taskrun *t, const char *command, struct err *err)
+{
+	return run_apt(t, command, false, err);
+}
+
+bool
+hostupdate_is_own_boot(const char *id)
+{
+	char own[UUID_STR];
+
+	read_uuid_file(own, own_boot_id);
+	return strcmp(id, own) == 0;
 }
 
 static const char *
@@ -126,12 +148,10 @@ hostupdate_step_reboot(struct taskrun *t, struct err *err)
 {
 	const char *before = boot_id(t, err), *now = NULL;
 	int64_t began = tool_now_ms();
-	char own[UUID_STR];
 
 	if (before == NULL)
 		return -1;
-	read_uuid_file(own, own_boot_id);
-	if (strcmp(before, own) == 0)
+	if (hostupdate_is_own_boot(before))
 		return err_set(err, ERR_REFUSED,
 		    "xendeck runs on it and cannot outlast its reboot; run "
 		    "this on another machine");

@@ -1,0 +1,164 @@
+/* Root's logins between hosts. All keys travel through the connections that
+ * this machine has verified. Each line that it writes ends with the peer's
+ * name. */
+#include "backends/hosts/peering.h"
+
+#include <string.h>
+
+#include "backends/hosts/servercall.h"
+#include "backends/os/argvcopy.h"
+#include "backends/pool/hostcall.h"
+
+#define ALNUM "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+
+/* An operation that takes the arguments of xl migrate's ssh. */
+static const char *
+ask_about(struct taskrun *t, const char *from, const char *operation,
+    const char *to, struct err *err)
+{
+	uint32_t host = conf_find_host(t->conf, to);
+	const struct conf_host *h;
+	const char *options, *answer;
+	char **words;
+
+	if (host == CONF_NO_HOST) {
+		err_set(err, ERR_FAILED, "there is no host %s", to);
+		return NULL;
+	}
+	h = &t->conf->hosts[host];
+	options = t->conf->clusters[h->cluster].migration_ssh;
+	words = argvcopy_new(hostcall_words(t,
+	    taskrun_text(t, "%s %s --", operation,
+		options != NULL ? options : "")));
+	words = argvcopy_add(words, conf_migration_address(h));
+	answer = servercall(t, from, (const char *const *)words, err);
+	argvcopy_free(words);
+	return answer;
+}
+
+int
+peering_try(enum peer_login *out, struct taskrun *t, const char *from,
+    const char *to, struct err *err)
+{
+	const char *answer = ask_about(t, from, "login", to, err);
+
+	*out = PEER_LOGIN_FAILS;
+	if (answer == NULL)
+		return -1;
+	if (strcmp(answer, "works") == 0) {
+		*out = PEER_LOGIN_WORKS;
+		return 0;
+	}
+	if (strstr(answer, "Could not resolve hostname") != NULL)
+		*out = PEER_LOGIN_NO_ADDRESS;
+	err_set(err, ERR_FAILED,
+	    "root cannot log in to %s (%.200s). Check its PermitRootLogin, and "
+	    "the settings migration_address and migration_ssh",
+	    to, answer);
+	return 0;
+}
+
+/* "TYPE BASE64", with no room for options. */
+static bool
+is_key(const char *line)
+{
+	const char *data = line + strspn(line, ALNUM "-");
+
+	return (strncmp(line, "ssh-", strlen("ssh-")) == 0 ||
+		   strncmp(line, "ecdsa-", strlen("ecdsa-")) == 0) &&
+	    data[0] == ' ' && data[1 + strspn(data + 1, ALNUM "+/=")] == '\0';
+}
+
+struct key_lines {
+	const char *host, *file; /* that gets them */
+	const char *peer;
+	const char *lead; /* of each line */
+	const char *keys; /* one per line; "" only removes the peer's lines */
+};
+
+static int
+store(struct taskrun *t, struct key_lines l, struct err *err)
+{
+	char **words = argvcopy_new(TOOL_ARGV("mark_lines", l.file,
+	    taskrun_text(t, "xendeck-peer=%s", l.peer)));
+	char *rest = arena_strdup(&t->mem, l.keys);
+	const char *key, *count = NULL;
+	size_t n = 0;
+
+	for (; (key = strtok_r(rest, "\n", &rest)) != NULL && is_key(key); n++)
+		words =
+		    argvcopy_add(words, taskrun_text(t, "%s %s", l.lead, key));
+	if (key == NULL)
+		count = servercall(t, l.host, (const char *const *)words, err);
+	else
+		err_set(err, ERR_FAILED, "%s reports an invalid key", l.peer);
+	argvcopy_free(words);
+	if (count != NULL && strcmp(count, taskrun_text(t, "%zu", n)) != 0)
+		return err_set(err, ERR_FAILED,
+		    "root's %s on %s did not change", l.file, l.host);
+	return count != NULL ? 0 : -1;
+}
+
+static int
+introduce(struct taskrun *t, const char *from, const char *to, struct err *err)
+{
+	struct key_lines l = { from, "known_hosts", .peer = to };
+
+	if ((l.lead = ask_about(t, from, "known_name", to, err)) == NULL ||
+	    (l.keys = servercall(t, to, TOOL_ARGV("host_keys"), err)) == NULL)
+		return -1;
+	return store(t, l, err);
+}
+
+static int
+authorise(struct taskrun *t, const char *from, const char *to, struct err *err)
+{
+	struct key_lines l = { to, "authorized_keys", .peer = from };
+	char *addresses = arena_strdup(&t->mem,
+	    servercall(t, from, TOOL_ARGV("addresses"), err));
+
+	if (addresses == NULL ||
+	    (l.keys = servercall(t, from, TOOL_ARGV("user_key"), err)) == NULL)
+		return -1;
+	if (addresses[0] == '\0' ||
+	    addresses[strspn(addresses, "0123456789abcdef.:\n")] != '\0')
+		return err_set(err, ERR_FAILED, "%s reports no valid address",
+		    from);
+	for (char *c = addresses; (c = strchr(c, '\n')) != NULL;)
+		*c = ',';
+	l.lead = taskrun_text(t, "from=\"%s\"", addresses);
+	return store(t, l, err);
+}
+
+int
+peering_step_trust(struct taskrun *t, struct err *err)
+{
+	const char *from = taskrun_arg(t, "host"), *to = taskrun_arg(t, "peer");
+	enum peer_login login;
+
+	if (peering_try(&login, t, from, to, err) != 0)
+		return -1;
+	if (login == PEER_LOGIN_WORKS)
+		return 0;
+	if (introduce(t, from, to, err) != 0 ||
+	    authorise(t, from, to, err) != 0 ||
+	    peering_try(&login, t, from, to, err) != 0)
+		return -1;
+	return login == PEER_LOGIN_WORKS ? 0 : -1;
+}
+
+int
+peering_step_revoke(struct taskrun *t, struct err *err)
+{
+	static const char *const files[] = { "authorized_keys", "known_hosts" };
+	struct key_lines l = { taskrun_arg(t, "host"), .lead = "", .keys = "" };
+	const char *at = t->args;
+
+	while ((l.peer = taskrun_next(t, &at, "peer")) != NULL)
+		for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+			l.file = files[i];
+			if (store(t, l, err) != 0)
+				return -1;
+		}
+	return 0;
+}

@@ -1,0 +1,140 @@
+# shellcheck shell=sh disable=SC2154
+# What a server reports before and during its set-up: see core/hosts/server.h.
+# It changes nothing. A query that fails ends the survey.
+
+survey_machine() {
+	fact machine boot "$(cat "$root/proc/sys/kernel/random/boot_id")"
+	fact machine name "$(cat "$root/proc/sys/kernel/hostname")"
+	fact machine memory "$(awk '$1 == "MemTotal:" { print $2 }' "$root/proc/meminfo")"
+	# shellcheck disable=SC1091
+	fact machine system "$(. "$root/etc/os-release" && echo "$ID ${VERSION_ID:-testing}") $(uname -m)"
+	has dpkg-query || return 0
+	# shellcheck disable=SC2016
+	packages=$(dpkg-query -W -f '${db:Status-Status} ${Package} ${Provides}\n')
+	printf '%s\n' "$packages" | awk '$1 == "installed" { print "package\t" $2 "\tyes" }
+	    $1 == "installed" && / time-daemon/ { print "package\ttime-daemon\tyes" }'
+}
+
+survey_fitness() {
+	! has libvirtd && ! has pveversion ||
+	    fact obstacle manager 'libvirt or Proxmox is installed, and its VMs would not start under Xen'
+	[ -f "$root/boot/grub/grub.cfg" ] || fact obstacle loader 'it does not boot through GRUB'
+	! grep -qs '^deb.* cdrom:' "$root/etc/apt/sources.list" ||
+	    fact obstacle apt 'apt would ask for the installation disc; remove its line from /etc/apt/sources.list'
+	# The value follows four bytes of attributes.
+	case $(od -An -tu1 "$root"/sys/firmware/efi/efivars/SecureBoot-* 2>/dev/null) in
+	*' 1') fact obstacle firmware 'Xen does not boot with Secure Boot; switch that off in the firmware' ;;
+	esac
+	grep -qwE 'vmx|svm' "$root/proc/cpuinfo" ||
+	    fact caveat cpu 'has no VT-x or AMD-V enabled, so it can only run PV guests'
+	! grep -qs '^[^#]' "$root/etc/crypttab" || fact caveat crypt 'may ask for a passphrase at boot'
+}
+
+survey_xen() {
+	fact xen next "$(grep -sm 1 '^[[:space:]]*multiboot' "$root/boot/grub/grub.cfg" | tr '\t' ' ')"
+	fact setting autoballoon "$(setting /etc/xen/xl.conf autoballoon)"
+	for key in XENDOMAINS_SAVE XENDOMAINS_AUTO; do
+		folder=$(setting /etc/default/xendomains $key)
+		fact setting $key "$folder"
+		for file in ${folder:+"$root$folder"/*}; do
+			[ ! -f "$file" ] || fact autostart file "$file"
+		done
+	done
+	if ! grep -qsx xen "$root/sys/hypervisor/type"; then
+		survey_fitness
+		return
+	fi
+	if ! info=$(timeout 60 xl info) || ! domains=$(timeout 60 xl list); then
+		die 'it runs under Xen, but xl does not work there'
+	fi
+	printf '%s\n' "$info" | sed -n "s/^\([a-z_]*\) *: /xen$tab\1$tab/p"
+	printf '%s\n' "$domains" | awk 'NR > 2 { print "guest\t" $1 "\tyes" }'
+}
+
+setting() { # FILE KEY
+	[ ! -f "$root$1" ] ||
+	    sed -n "s/#.*//; s/^[[:space:]]*$2[[:space:]]*=//p" "$root$1" | tail -n 1 | tr -d "\"'; \t"
+}
+
+survey_storage() {
+	! has lsblk || lsblk -dnro WWN | awk 'NF { print "wwn\t" $1 "\tyes" }'
+	has vgs || return 0
+	groups=$(vgs --noheadings --nosuffix --units k -o vg_name,vg_uuid,vg_free)
+	volumes=$(lvs --noheadings -o lv_full_name,lv_attr)
+	printf '%s\n' "$groups" | awk 'NF { print "group\t" $1 "\t" $2; print "free\t" $1 "\t" $3 }'
+	printf '%s\n' "$volumes" | awk 'NF { print "volume\t" $1 "\t" $2 }'
+}
+
+# DEVICE. A guest's disk, or an encrypted one, may hold data without a signature.
+survey_disk() {
+	if ! tree=$(lsblk -nro TYPE "$1" 2>/dev/null); then
+		fact disk used 'there is no such disk'
+		return
+	fi
+	signatures=$(wipefs --noheadings -O TYPE "$1")
+	bytes=$(lsblk -bdnro SIZE "$1") number=$(lsblk -dnro MAJ:MIN "$1")
+	fact disk wwn "$(lsblk -dnro WWN "$1")"
+	if [ -n "$signatures" ]; then
+		fact disk used "it holds data (${signatures%%[!A-Za-z0-9_]*})"
+	elif [ "$(printf '%s\n' "$tree" | wc -l)" != 1 ]; then
+		fact disk used 'it has partitions, or another device uses it'
+	elif is_guest_disk "$1" "$number"; then
+		fact disk used 'a VM uses it'
+	elif lsblk -nrso TRAN "$1" | grep -qxE 'iscsi|fc|fcoe'; then
+		fact disk used 'it is on a SAN, which other hosts may share'
+	elif ! cmp -s -n 1048576 "$root$1" /dev/zero; then
+		fact disk used 'its first MiB is not zero, so it may hold data; if it does not, zero that'
+	else
+		fact disk blank $((bytes / 1024))
+	fi
+}
+
+is_guest_disk() { # DEVICE MAJOR:MINOR
+	grep -qsx "$(printf %x:%x "${2%:*}" "${2#*:}")" "$root"/sys/bus/xen-backend/devices/vbd-*/physical_device ||
+	    grep -qsRwF --include='*.cfg' -e "$1" -e "$(readlink -m "$1")" "$root/etc/xen"
+}
+
+survey_bridges() {
+	for link in "$root"/sys/class/net/*; do
+		case ${link##*/} in
+		docker* | virbr* | lx[cd]br* | br-????????????) ;;
+		ovs-system) fact bridge ovs-system yes ;;
+		*) [ ! -d "$link/bridge" ] || fact bridge "${link##*/}" yes ;;
+		esac
+	done
+	[ ! -d "$trial" ] || [ -e "$trial/result" ] || fact uplink trial yes
+}
+
+# The NIC of the default route. It sets $interfaces to a file that names it.
+survey_uplink() {
+	nic=$({ ip -4 route show default; ip -6 route show default; } | sed -n '1s/.* dev \([^ ]*\).*/\1/p')
+	[ -n "$nic" ] || return 0
+	fact uplink name "$nic"
+	fact uplink address "$(addresses dev "$nic" | sed -n 1p)"
+	set -- "$root/sys/class/net/$nic"/upper_*
+	if [ ! -e "$root/sys/class/net/$nic/device" ] || [ -e "$root/sys/class/net/$nic/wireless" ] || [ -e "$1" ]; then
+		fact uplink unusual 'is not a plain Ethernet NIC'
+	elif ! ifquery --state "$nic" >/dev/null 2>&1; then
+		fact uplink unusual 'is not managed by ifupdown'
+	elif { nft list ruleset || :; iptables-save || :; ip6tables-save; } 2>/dev/null | grep -qwF "$nic"; then
+		fact uplink unusual 'is named in firewall rules, which would no longer apply'
+	fi
+	for file in "$root"/etc/network/interfaces "$root"/etc/network/interfaces.d/*; do
+		grep -sv '^[[:space:]]*#' "$file" | grep -qwF "$nic" || continue
+		fact interfaces file "$file"
+		interfaces=$file
+	done
+}
+
+survey() { # DEVICE or ""
+	[ -w "$root/etc" ] || die 'the login is not root; give the host as root@HOST, or as USER@HOST for sudo'
+	interfaces=/dev/null
+	survey_machine
+	survey_xen
+	survey_storage
+	[ -z "$1" ] || survey_disk "$1"
+	survey_bridges
+	survey_uplink
+	echo surveyed
+	cat "$interfaces"
+}

@@ -1,0 +1,459 @@
+/* Chooses each server's goal, and plans what it lacks. Servers are set up side
+ * by side, and get their peers' keys only when all of them are ready. */
+#include "core/hosts/joining.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/units.h"
+#include "core/commands/task.h"
+#include "core/hosts/provision.h"
+#include "core/hosts/thinpool.h"
+
+enum {
+	MIB = 1024,
+	DOM0_LEAST_KB = 512 * MIB,
+	/* Without --dom0-memory. borg and QEMU run there too. */
+	DOM0_SHARE = 8,
+	DOM0_LOW_KB = 2048 * MIB,
+	DOM0_HIGH_KB = 8192 * MIB,
+};
+
+#define NO_STEP UINT32_MAX
+
+struct builder {
+	struct plan *p;
+	struct joining *j;
+	const struct model *m;
+	uint32_t last_pool; /* the step that creates it, or NO_STEP */
+	struct err *err;
+	bool bridge_refused;
+};
+
+static const char *
+name_of(const struct builder *b, const struct member *x)
+{
+	return model_host(b->m, x->host)->name;
+}
+
+/* --- The goal --- */
+
+static int
+choose_memory(struct server *s, struct err *err)
+{
+	int64_t total_kb = server_runs_xen(s) ?
+	    server_number(s, "xen", "total_memory") * MIB :
+	    server_number(s, "machine", "memory");
+	int64_t kb = total_kb / DOM0_SHARE;
+	char total[UNITS_TEXT];
+
+	if (s->goal.dom0_kb != 0 &&
+	    (s->goal.dom0_kb < DOM0_LEAST_KB || s->goal.dom0_kb >= total_kb))
+		return err_set(err, ERR_USAGE,
+		    "--dom0-memory: expected at least 512M, and less than %s",
+		    units_text_kb(total, total_kb));
+	if (s->goal.dom0_kb != 0 || provision_limits_dom0(s))
+		return 0;
+	kb = kb < DOM0_LOW_KB ? DOM0_LOW_KB : kb;
+	kb = kb > DOM0_HIGH_KB ? DOM0_HIGH_KB : kb;
+	kb = kb > total_kb / 2 ? total_kb / 2 : kb;
+	s->goal.dom0_kb =
+	    (kb + DOM0_LEAST_KB - 1) / DOM0_LEAST_KB * DOM0_LEAST_KB;
+	return 0;
+}
+
+/* A VM can only move to a bridge of the same name. NULL: no host has one. */
+static const char *
+common_bridge(const struct joining *j)
+{
+	for (const struct member *x = j->members; x < j->members + j->n; x++) {
+		const char *uplink = server_fact(&x->server, "uplink", "name");
+
+		if (server_has(&x->server, "bridge", uplink) &&
+		    server_is_name(uplink, PROVISION_NIC_MAX))
+			return uplink;
+	}
+	return NULL;
+}
+
+static const char *
+choose_bridge(const struct joining *j, const struct server *s)
+{
+	if (j->asked.bridge != NULL)
+		return strcmp(j->asked.bridge, "none") != 0 ? j->asked.bridge :
+							      NULL;
+	if (server_has(s, "bridge", NULL))
+		return NULL;
+	return common_bridge(j) != NULL ? common_bridge(j) : "xenbr0";
+}
+
+/* Debian's installer names the group after the host. */
+static int
+choose_group(struct server *s, struct err *err)
+{
+	const struct setup_fact *only =
+	    hostsetup_next(&s->facts, "group", NULL, NULL);
+	char groups[SERVER_LIST];
+
+	if (s->goal.group == NULL || strcmp(s->goal.group, "auto") != 0)
+		return 0;
+	if (only == NULL || server_count(s, "group") > 1)
+		return err_set(err, ERR_REFUSED,
+		    "--pool auto needs one volume group, and it has %s",
+		    server_list(groups, s, "group"));
+	s->goal.group = only->key;
+	return 0;
+}
+
+/* --- Checks --- */
+
+static bool
+is_declared_shared(const struct builder *b, const struct member *x)
+{
+	const struct conf *conf = model_conf(b->m);
+
+	for (size_t i = 0; i < conf->npools; i++) {
+		const struct conf_pool *pool = &conf->pools[i];
+
+		if (pool->sole_writer &&
+		    strcmp(pool->location, x->server.goal.group) == 0 &&
+		    conf_about(conf, pool->cluster,
+			conf->hosts[x->host].cluster))
+			return true;
+	}
+	return false;
+}
+
+/* Under two names, each of its VMs would seem to run twice. */
+static int
+check_peers(const struct builder *b, const struct member *x)
+{
+	const struct server *s = &x->server;
+
+	if (thinpool_is_missing(s) && is_declared_shared(b, x))
+		return err_set(b->err, ERR_REFUSED,
+		    "%s is a shared pool, and a thin pool must belong to one "
+		    "host",
+		    s->goal.group);
+	for (size_t i = 0; i < b->j->n; i++) {
+		const struct member *peer = &b->j->members[i];
+
+		if (peer == x)
+			continue;
+		if (strcmp(server_fact(s, "machine", "boot"),
+			server_fact(&peer->server, "machine", "boot")) == 0)
+			return err_set(b->err, ERR_REFUSED,
+			    "it is the same machine as %s", name_of(b, peer));
+		if (thinpool_is_missing(s) &&
+		    thinpool_is_shared(s, &peer->server))
+			return err_set(b->err, ERR_REFUSED,
+			    "%s sees the same storage, and a thin pool must "
+			    "belong to one host",
+			    name_of(b, peer));
+	}
+	return 0;
+}
+
+static void
+suggest_stanza(struct buf *out, const struct server *s)
+{
+	const char *nic = server_has(s, "uplink", "name") ?
+	    server_fact(s, "uplink", "name") :
+	    "NIC";
+
+	if (server_has(s, "uplink", "trial"))
+		return;
+	buf_printf(out,
+	    "Add --bridge none, or create the bridge yourself. For ifupdown:\n"
+	    "    iface %s inet manual\n"
+	    "    auto %s\n"
+	    "    iface %s inet static\n"
+	    "        # the address, gateway and other options of %s\n"
+	    "        bridge_ports %s\n"
+	    "        bridge_hw %s\n",
+	    nic, s->goal.bridge, s->goal.bridge, nic, nic, nic);
+}
+
+static int
+check_part(struct builder *b, const struct member *x, enum provision_part part)
+{
+	if (x->is_this_machine &&
+	    (part == PROVISION_BRIDGE || part == PROVISION_REBOOT))
+		return err_set(b->err, ERR_REFUSED,
+		    "xendeck runs on it, so it can neither test its network "
+		    "nor outlast its reboot; run this on another machine");
+	if (provision_check(&x->server, part, b->err) == 0)
+		return 0;
+	b->bridge_refused = part == PROVISION_BRIDGE;
+	return -1;
+}
+
+/* NULL if there is no reason. Guard would take a reboot for a failure. */
+static const char *
+why_skipped(const struct builder *b, const struct member *x,
+    enum provision_part part)
+{
+	if (!server_runs_xen(&x->server))
+		return NULL;
+	if (!server_is_supported(&x->server))
+		return "does not run Debian 12 or 13";
+	if (!provision_disturbs(part))
+		return NULL;
+	if (server_has(&x->server, "guest", NULL))
+		return "runs VMs";
+	if (server_has(&x->server, "autostart", NULL))
+		return "starts VMs at boot";
+	if (!x->is_new && !host_kept_empty(model_host(b->m, x->host)))
+		return "is not in maintenance";
+	return NULL;
+}
+
+static bool
+was_asked_for(const struct joining *j, enum provision_part part)
+{
+	return part == PROVISION_POOL ||
+	    (part == PROVISION_BRIDGE && j->asked.bridge != NULL) ||
+	    ((part == PROVISION_MEMORY || part == PROVISION_REBOOT) &&
+		j->asked.dom0_kb > 0);
+}
+
+/* --- Words --- */
+
+static void
+describe_pool(char out[TASK_VALUE], const struct server *s)
+{
+	char size[UNITS_TEXT];
+	struct thinpool pool;
+	bool on_disk =
+	    thinpool_lay_out(&pool, s, NULL) == 0 && pool.needs_group;
+
+	snprintf(out, TASK_VALUE, "create the thin pool %s/%s of %s %s%s",
+	    s->goal.group, s->goal.pool, units_text_kb(size, pool.data_kb),
+	    on_disk ? "on " : "in free space", on_disk ? s->goal.disk : "");
+}
+
+static void
+describe(char out[TASK_VALUE], const struct server *s, enum provision_part part)
+{
+	char text[PROVISION_TEXT];
+
+	switch (part) {
+	case PROVISION_PACKAGES:
+		snprintf(out, TASK_VALUE, "install %s",
+		    provision_packages(text, s));
+		break;
+	case PROVISION_MEMORY:
+		snprintf(out, TASK_VALUE, "limit dom0 to %s of memory",
+		    units_text_kb(text, s->goal.dom0_kb));
+		break;
+	case PROVISION_BALLOON:
+		snprintf(out, TASK_VALUE, "switch autoballooning off");
+		break;
+	case PROVISION_XENDOMAINS:
+		snprintf(out, TASK_VALUE,
+		    "make xendomains shut VMs down, not save them");
+		break;
+	case PROVISION_POOL: describe_pool(out, s); break;
+	case PROVISION_BRIDGE:
+		snprintf(out, TASK_VALUE,
+		    "move the addresses of %.15s to the bridge %s",
+		    server_fact(s, "uplink", "name"),
+		    s->goal.bridge != NULL ? s->goal.bridge : "");
+		break;
+	case PROVISION_REBOOT:
+		snprintf(out, TASK_VALUE, "reboot into Xen");
+		break;
+	}
+}
+
+static void
+warn_of_part(const struct builder *b, const struct member *x,
+    enum provision_part part)
+{
+	const struct server *s = &x->server;
+	struct buf *out = &b->j->warnings;
+
+	if (part == PROVISION_BRIDGE)
+		buf_printf(out,
+		    "%s undoes the bridge unless xendeck logs in again within "
+		    "%d minutes.\n",
+		    name_of(b, x), PROVISION_TRIAL_S / 60);
+	if (part == PROVISION_REBOOT)
+		buf_printf(out,
+		    "%s reboots. If it does not come back, you need its "
+		    "console.\n",
+		    name_of(b, x));
+	if (part == PROVISION_POOL && !server_has(s, "group", s->goal.group)) {
+		buf_printf(out, "%s gives its blank disk %s to LVM.\n",
+		    name_of(b, x), s->goal.disk);
+		b->j->takes_disk = true;
+	}
+}
+
+static void
+warn_of_server(const struct builder *b, const struct member *x)
+{
+	const struct server *s = &x->server;
+	const char *system = server_fact(s, "machine", "system");
+	const char *bridge = common_bridge(b->j);
+	const struct setup_fact *f = NULL;
+	struct buf *out = &b->j->warnings;
+
+	while ((f = hostsetup_next(&s->facts, "caveat", NULL, f)) != NULL)
+		buf_printf(out, "%s %s.\n", name_of(b, x), f->value);
+	if (s->goal.bridge == NULL && bridge != NULL &&
+	    !server_has(s, "bridge", bridge))
+		buf_printf(out,
+		    "%s lacks the bridge %s, whose VMs cannot move to it.\n",
+		    name_of(b, x), bridge);
+	if (s->goal.group == NULL && !server_runs_xen(s))
+		buf_printf(out,
+		    "%s gets no thin pool for replicas without --pool.\n",
+		    name_of(b, x));
+	for (size_t i = 0; i < b->j->n; i++) {
+		const struct member *peer = &b->j->members[i];
+
+		if ((peer->named && peer > x) ||
+		    strcmp(system,
+			server_fact(&peer->server, "machine", "system")) == 0)
+			continue;
+		buf_printf(out,
+		    "%s runs another release than %s. VMs cannot migrate to an "
+		    "older Xen.\n",
+		    name_of(b, x), name_of(b, peer));
+		break;
+	}
+}
+
+/* --- Steps --- */
+
+static void
+put_goal(struct buf *args, const struct server_goal *g)
+{
+	task_putf(args, "dom0_kb", "%" PRId64, g->dom0_kb);
+	task_put(args, "bridge", g->bridge);
+	task_put(args, "group", g->group);
+	task_put(args, "pool_name", g->pool);
+	task_put(args, "device", g->disk);
+	task_putf(args, "pool_kb", "%" PRId64, g->pool_kb);
+}
+
+static int
+add_part(struct builder *b, struct task *t, const struct member *x,
+    enum provision_part part)
+{
+	const char *why = why_skipped(b, x, part);
+	char text[TASK_VALUE];
+
+	describe(text, &x->server, part);
+	if (why != NULL) {
+		if (part != PROVISION_PACKAGES)
+			buf_printf(&b->j->warnings, "Skipped, as %s %s: %s.\n",
+			    name_of(b, x), why, text);
+		b->j->incomplete |= was_asked_for(b->j, part);
+		return 0;
+	}
+	if (check_part(b, x, part) != 0)
+		return -1;
+	warn_of_part(b, x, part);
+	if (part == PROVISION_POOL)
+		b->last_pool = (uint32_t)(b->p->n + t->n);
+	task_put(&task_step(t, TASK_PREPARE, "host_setup", "%s", text)->args,
+	    "part", provision_names[part]);
+	return 0;
+}
+
+static int
+choose_goal(const struct builder *b, struct member *x)
+{
+	struct server *s = &x->server;
+
+	s->goal = b->j->asked;
+	if (s->goal.bridge != NULL ||
+	    why_skipped(b, x, PROVISION_BRIDGE) == NULL)
+		s->goal.bridge = choose_bridge(b->j, s);
+	if (choose_memory(s, b->err) != 0 || choose_group(s, b->err) != 0)
+		return -1;
+	if (s->goal.group != NULL && s->goal.pool == NULL)
+		s->goal.pool = thinpool_default_name(s);
+	return 0;
+}
+
+/* Pools are created in turn, so that a shared disk without an identity is blank
+ * only for the first host. */
+static int
+add_server(struct builder *b, struct member *x)
+{
+	uint32_t earlier_pool = b->last_pool;
+	struct task t;
+	int rc = 0;
+
+	if (choose_goal(b, x) != 0 || check_peers(b, x) != 0)
+		return -1;
+	task_init(&t, b->p, model_conf(b->m), x->host);
+	task_put(&t.args, "draft", b->j->draft);
+	put_goal(&t.args, &x->server.goal);
+	for (enum provision_part part = 0; rc == 0 && part <= PROVISION_REBOOT;
+	     part++)
+		if (provision_lacks(&x->server, part))
+			rc = add_part(b, &t, x, part);
+	if (rc == 0)
+		warn_of_server(b, x);
+	if (rc != 0 || t.n == 0) {
+		task_free(&t);
+		return rc;
+	}
+	task_add(b->p, &t, "set up %s", name_of(b, x));
+	if (earlier_pool != NO_STEP && b->last_pool != earlier_pool)
+		plan_behind(b->p, b->last_pool, earlier_pool);
+	return 0;
+}
+
+static void
+add_logins(const struct builder *b)
+{
+	const struct joining *j = b->j;
+	uint32_t first = (uint32_t)b->p->n;
+	struct task t;
+
+	task_init(&t, b->p, model_conf(b->m), j->members->host);
+	task_put(&t.args, "draft", j->draft);
+	for (const struct member *x = j->members; x < j->members + j->n; x++)
+		for (size_t i = 0; i < j->n; i++) {
+			const char *peer = name_of(b, &j->members[i]);
+			struct task_step *s;
+
+			if (x->logins[i] == PEER_LOGIN_WORKS)
+				continue;
+			s = task_step(&t, TASK_PREPARE, "host_trust",
+			    "let root log in to %s, for migrations", peer);
+			s->host = x->host;
+			task_put(&s->args, "peer", peer);
+		}
+	if (t.n == 0) {
+		task_free(&t);
+		return;
+	}
+	task_add(b->p, &t, "set up SSH between the hosts");
+	for (uint32_t i = 0; i < first; i++)
+		plan_after(b->p, first, i);
+}
+
+int
+joining_plan(struct plan *p, struct joining *j, const struct model *m,
+    struct err *err)
+{
+	struct builder b = { p, j, m, NO_STEP, .err = err };
+
+	for (struct member *x = j->members; x < j->members + j->n; x++) {
+		if (!x->named || add_server(&b, x) == 0)
+			continue;
+		buf_clear(&j->warnings);
+		if (b.bridge_refused)
+			suggest_stanza(&j->warnings, &x->server);
+		return err_prefix(err, "%s", name_of(&b, x));
+	}
+	add_logins(&b);
+	return 0;
+}

@@ -1,0 +1,164 @@
+/* A host leaves only when no VM depends on it: nothing looks there afterwards.
+ */
+#include "core/hosts/leaving.h"
+
+#include "core/commands/task.h"
+#include "core/model/bootentry.h"
+#include "core/model/current.h"
+#include "core/model/devreach.h"
+#include "core/model/pacemaker.h"
+#include "core/model/replicaduty.h"
+
+static bool
+is_peer(const struct host *peer, const struct host *h)
+{
+	return peer != h && peer->cluster == h->cluster;
+}
+
+/* One that is away for maintenance may be only rebooting. */
+static bool
+is_dead(const struct host *h, const struct model *m)
+{
+	return notice_is_down_as(m, h, NOTICE_OFF) ||
+	    notice_is_down_as(m, h, NOTICE_CONFIRMED);
+}
+
+static bool
+defines(uint32_t host, const struct vm *vm, const struct model *m)
+{
+	const struct defs *defs = model_defs(m, host);
+
+	return defs != NULL && defs_find(defs, &vm->uuid, vm->name) != NULL;
+}
+
+static bool
+can_do_without(const struct vm *vm, const struct host *h, const struct model *m)
+{
+	uint32_t origin = devreach_origin(m, vm);
+
+	if (vm->ncopies > 0 && vm->host != h->id)
+		return true;
+	if (current_holder(m, vm) == h->id)
+		return false;
+	if (!defines(h->id, vm, m))
+		return true;
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (is_peer(model_host(m, i), h) && defines(i, vm, m) &&
+		    (i == origin || devreach_is_safe(m, vm, i, NULL)))
+			return true;
+	return false;
+}
+
+static int
+check_vm(const struct vm *vm, const struct host *h, const struct model *m,
+    struct err *err)
+{
+	const char *entry = bootentry_find(m, h->id, vm->name);
+
+	if (!can_do_without(vm, h, m))
+		return err_set(err, ERR_REFUSED,
+		    "%s still needs its disks or its definition on %s; move "
+		    "that VM away, or delete it",
+		    vm->name, h->name);
+	if (entry != NULL && !is_dead(h, m))
+		return err_set(err, ERR_REFUSED,
+		    "%s would start a second copy of %s at boot; remove %s "
+		    "there",
+		    h->name, vm->name, entry);
+	if (h->health == HOST_LIVE && replicaduty_time_ms(m, vm, h->id) != 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s has a replica of %s. First run: xendeck replica delete "
+		    "%s --on %s",
+		    h->name, vm->name, vm->name, h->name);
+	return 0;
+}
+
+static int
+check_peers(const struct host *h, const struct model *m, struct err *err)
+{
+	size_t reachable = 0;
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *peer = model_host(m, i);
+
+		if (!is_peer(peer, h) || notice_host_is_down(m, peer))
+			continue;
+		if (peer->health != HOST_LIVE)
+			return err_set(err, ERR_UNREACHABLE,
+			    "%s is unreachable, and would keep the key of %s",
+			    peer->name, h->name);
+		reachable++;
+	}
+	if (reachable == 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s is the last host of its cluster", h->name);
+	return 0;
+}
+
+static int
+check_host(const struct host *h, const struct model *m, struct err *err)
+{
+	if (pacemaker_is_declared(m, h->cluster))
+		return err_set(err, ERR_REFUSED,
+		    "Pacemaker could start VMs on %s. Remove that node, then "
+		    "run: xendeck config unset host.%s",
+		    h->name, h->name);
+	if (h->health == HOST_LIVE && model_defs(m, h->id) == NULL &&
+	    !conf_is_server(model_conf(m), h->id))
+		return err_set(err, ERR_UNREACHABLE,
+		    "%s has not sent its guest files yet", h->name);
+	for (size_t i = 0; i < model_nvms(m); i++)
+		if (model_vm_at(m, i)->cluster == h->cluster &&
+		    check_vm(model_vm_at(m, i), h, m, err) != 0)
+			return -1;
+	return 0;
+}
+
+int
+leaving_check_idle(const struct host *h, const struct model *m, struct err *err)
+{
+	if (notice_host_is_down(m, h))
+		return 0;
+	if (h->health != HOST_LIVE)
+		return err_set(err, ERR_REFUSED,
+		    "%s is unreachable, and may run VMs. First run: xendeck "
+		    "failover %s",
+		    h->name, h->name);
+	if (h->ncopies > 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s has VMs. First run: xendeck evacuate %s", h->name,
+		    h->name);
+	return 0;
+}
+
+int
+leaving_plan(struct plan *p, const struct host *h, const struct model *m,
+    struct err *err)
+{
+	struct task_step *s;
+	struct task t;
+
+	if (leaving_check_idle(h, m, err) != 0 || check_peers(h, m, err) != 0 ||
+	    check_host(h, m, err) != 0)
+		return -1;
+	task_init(&t, p, model_conf(m), h->id);
+	if (h->health == HOST_LIVE) {
+		s = task_step(&t, TASK_PREPARE, "host_revoke",
+		    "remove the SSH keys of the other hosts");
+		for (uint32_t i = 0; i < model_nhosts(m); i++)
+			if (is_peer(model_host(m, i), h))
+				task_put(&s->args, "peer",
+				    model_host(m, i)->name);
+	}
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		if (!is_peer(model_host(m, i), h) ||
+		    model_host(m, i)->health != HOST_LIVE)
+			continue;
+		s = task_step(&t, TASK_PREPARE, "host_revoke",
+		    "remove the SSH keys of %s", h->name);
+		s->host = i;
+		task_put(&s->args, "peer", h->name);
+	}
+	task_add(p, &t, "remove the host %s", h->name);
+	return 0;
+}

@@ -1,0 +1,225 @@
+/* Compares a server's survey with its goal. */
+#include "core/hosts/provision.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/hosts/ifupdown.h"
+#include "core/hosts/thinpool.h"
+
+const char *const provision_names[PROVISION_PARTS] = {
+	[PROVISION_PACKAGES] = "packages",
+	[PROVISION_MEMORY] = "memory",
+	[PROVISION_BALLOON] = "balloon",
+	[PROVISION_XENDOMAINS] = "xendomains",
+	[PROVISION_POOL] = "pool",
+	[PROVISION_BRIDGE] = "bridge",
+	[PROVISION_REBOOT] = "reboot",
+};
+
+/* A host that runs Xen may have it from elsewhere, and gets only what a new
+ * pool or bridge needs. */
+static const struct {
+	const char *name;
+	const char *or_any; /* that provides this; or NULL */
+	enum provision_part needed_by;
+} packages[] = {
+	{ "xen-system-amd64", NULL, PROVISION_REBOOT },
+	{ "grub-xen-host", NULL, PROVISION_REBOOT },
+	{ "qemu-system-xen", NULL, PROVISION_REBOOT },
+	{ "qemu-utils", NULL, PROVISION_REBOOT },
+	{ "systemd-timesyncd", "time-daemon", PROVISION_REBOOT },
+	{ "bridge-utils", NULL, PROVISION_BRIDGE },
+	{ "lvm2", NULL, PROVISION_POOL },
+	{ "thin-provisioning-tools", NULL, PROVISION_POOL },
+};
+
+static bool
+lacks_bridge(const struct server *s)
+{
+	return server_has(s, "uplink", "trial") ||
+	    (s->goal.bridge != NULL &&
+		!server_has(s, "bridge", s->goal.bridge));
+}
+
+static bool
+needs_tools_of(const struct server *s, enum provision_part part)
+{
+	return !server_runs_xen(s) ||
+	    (part == PROVISION_BRIDGE && lacks_bridge(s)) ||
+	    (part == PROVISION_POOL && thinpool_is_missing(s));
+}
+
+const char *
+provision_packages(char out[PROVISION_TEXT], const struct server *s)
+{
+	size_t n = 0;
+
+	out[0] = '\0';
+	for (size_t i = 0; i < sizeof packages / sizeof *packages; i++) {
+		const char *sought = packages[i].or_any != NULL ?
+		    packages[i].or_any :
+		    packages[i].name;
+
+		if (needs_tools_of(s, packages[i].needed_by) &&
+		    !server_has(s, "package", sought))
+			n += (size_t)snprintf(out + n, PROVISION_TEXT - n,
+			    "%s%s", n > 0 ? " " : "", packages[i].name);
+	}
+	return out;
+}
+
+/* --- dom0's memory --- */
+
+const char *
+provision_memory_option(char out[PROVISION_TEXT], const struct server *s)
+{
+	int64_t mib = s->goal.dom0_kb / 1024;
+
+	snprintf(out, PROVISION_TEXT, "dom0_mem=%" PRId64 "M,max:%" PRId64 "M",
+	    mib, mib);
+	return out;
+}
+
+/* The last one counts. line: "xen_commandline", or GRUB's "next". NULL: none.
+ */
+static const char *
+find_limit(const struct server *s, const char *line)
+{
+	const char *last = NULL;
+
+	for (const char *at = server_fact(s, "xen", line);
+	     (at = strstr(at, "dom0_mem=")) != NULL; at++)
+		last = at;
+	return last;
+}
+
+bool
+provision_limits_dom0(const struct server *s)
+{
+	return find_limit(s, "xen_commandline") != NULL ||
+	    find_limit(s, "next") != NULL;
+}
+
+static bool
+lacks_limit(const struct server *s, const char *line)
+{
+	const char *found = find_limit(s, line);
+	char wanted[PROVISION_TEXT];
+
+	provision_memory_option(wanted, s);
+	return found == NULL ||
+	    (s->goal.dom0_kb > 0 &&
+		strncmp(found, wanted, strlen(wanted)) != 0);
+}
+
+/* xl.conf(5): "auto" means off if Xen has a dom0_mem. */
+static bool
+balloons(const struct server *s)
+{
+	const char *value = server_fact(s, "setting", "autoballoon");
+
+	if (value[0] == '\0' || strcmp(value, "auto") == 0)
+		return find_limit(s, "xen_commandline") == NULL;
+	return strcmp(value, "off") != 0 && strcmp(value, "0") != 0;
+}
+
+/* --- The parts --- */
+
+static bool
+saves_guests(const struct server *s)
+{
+	/* The package's file is yet to come. */
+	if (!server_runs_xen(s) &&
+	    !server_has(s, "package", "xen-system-amd64"))
+		return true;
+	return server_has(s, "setting", "XENDOMAINS_SAVE");
+}
+
+bool
+provision_lacks(const struct server *s, enum provision_part part)
+{
+	char missing[PROVISION_TEXT];
+
+	switch (part) {
+	case PROVISION_PACKAGES:
+		return provision_packages(missing, s)[0] != '\0';
+	case PROVISION_MEMORY:
+		return s->goal.dom0_kb > 0 && lacks_limit(s, "next");
+	case PROVISION_BALLOON: return balloons(s);
+	case PROVISION_XENDOMAINS: return saves_guests(s);
+	case PROVISION_POOL: return thinpool_is_missing(s);
+	case PROVISION_BRIDGE: return lacks_bridge(s);
+	case PROVISION_REBOOT: break;
+	}
+	return !server_runs_xen(s) || lacks_limit(s, "xen_commandline");
+}
+
+bool
+provision_disturbs(enum provision_part part)
+{
+	return part != PROVISION_PACKAGES && part != PROVISION_POOL;
+}
+
+int
+provision_interfaces(struct buf *out, const struct server *s, struct err *err)
+{
+	const char *nic = server_fact(s, "uplink", "name");
+
+	if (!server_is_name(nic, PROVISION_NIC_MAX))
+		return err_set(err, ERR_REFUSED, "there is no default route");
+	if (server_has(s, "uplink", "unusual"))
+		return err_set(err, ERR_REFUSED, "%s %s", nic,
+		    server_fact(s, "uplink", "unusual"));
+	if (server_count(s, "interfaces") != 1)
+		return err_set(err, ERR_REFUSED,
+		    "%zu files of ifupdown name %s",
+		    server_count(s, "interfaces"), nic);
+	return ifupdown_add_bridge(out, s->interfaces, nic, s->goal.bridge,
+	    err);
+}
+
+static int
+check_bridge(const struct server *s, struct err *err)
+{
+	struct buf text;
+	int rc;
+
+	if (server_has(s, "uplink", "trial"))
+		return err_set(err, ERR_REFUSED,
+		    "an interrupted change of its network is about to undo "
+		    "itself; try again in %d minutes",
+		    PROVISION_TRIAL_S / 60);
+	buf_init(&text, IFUPDOWN_MAX);
+	rc = provision_interfaces(&text, s, err);
+	buf_free(&text);
+	return rc == 0 ? 0 :
+			 err_prefix(err, "cannot create %s", s->goal.bridge);
+}
+
+int
+provision_check(const struct server *s, enum provision_part part,
+    struct err *err)
+{
+	struct thinpool pool;
+
+	if (!server_is_supported(s))
+		return err_set(err, ERR_REFUSED,
+		    "it runs \"%.60s\", and only Debian 12 and 13 on amd64 can "
+		    "be set up. Install Xen yourself, then add the host",
+		    server_fact(s, "machine", "system"));
+	if (server_has(s, "obstacle", NULL) && !server_runs_xen(s))
+		return err_set(err, ERR_REFUSED, "%s",
+		    server_fact(s, "obstacle", NULL));
+	if (provision_disturbs(part) && server_has(s, "guest", NULL))
+		return err_set(err, ERR_REFUSED, "it runs VMs");
+	if (provision_disturbs(part) && server_has(s, "autostart", NULL))
+		return err_set(err, ERR_REFUSED,
+		    "its reboot would start %.200s, which may run elsewhere; "
+		    "move that file away",
+		    server_fact(s, "autostart", NULL));
+	if (part == PROVISION_POOL)
+		return thinpool_lay_out(&pool, s, err);
+	return part == PROVISION_BRIDGE ? check_bridge(s, err) : 0;
+}

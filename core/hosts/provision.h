@@ -1,0 +1,50 @@
+#ifndef CORE_PROVISION_H
+#define CORE_PROVISION_H
+
+#include "core/hosts/server.h"
+
+/* What a server lacks of its goal. The preview asks here, and so does each
+ * step, before and after its change. */
+
+/* In the order of the steps. A disk may have another name after the reboot. */
+enum provision_part {
+	PROVISION_PACKAGES,
+	PROVISION_MEMORY,
+	PROVISION_BALLOON,
+	PROVISION_XENDOMAINS,
+	PROVISION_POOL,
+	PROVISION_BRIDGE,
+	PROVISION_REBOOT,
+};
+
+enum {
+	PROVISION_PARTS = PROVISION_REBOOT + 1,
+	PROVISION_NIC_MAX = 15,
+	/* For a login through a new bridge. */
+	PROVISION_TRIAL_S = 180,
+	PROVISION_TEXT = 300,
+};
+
+/* The journal stores these. */
+extern const char *const provision_names[PROVISION_PARTS];
+
+bool provision_lacks(const struct server *s, enum provision_part part);
+/* Whether the part is only for a host that is out of service. */
+bool provision_disturbs(enum provision_part part);
+/* -1 if a lacking part cannot be set up. */
+int provision_check(const struct server *s, enum provision_part part,
+    struct err *err);
+
+/* Whether Xen has a dom0_mem, now or from the next boot on. */
+bool provision_limits_dom0(const struct server *s);
+/* These return out. The missing packages, with blanks between them: */
+const char *
+provision_packages(char out[PROVISION_TEXT], const struct server *s);
+/* Xen's option for the goal's memory: */
+const char *
+provision_memory_option(char out[PROVISION_TEXT], const struct server *s);
+/* Appends the new text of s->interfaces. */
+int
+provision_interfaces(struct buf *out, const struct server *s, struct err *err);
+
+#endif
