@@ -392,7 +392,7 @@ add_server(struct builder *b, struct member *x)
 	if (choose_goal(b, x) != 0 || check_peers(b, x) != 0)
 		return -1;
 	task_init(&t, b->p, model_conf(b->m), x->host);
-	task_put(&t.args, "draft", b->j->draft);
+	task_put(&t.args, "new_hosts", b->j->draft);
 	put_goal(&t.args, &x->server.goal);
 	for (enum provision_part part = 0; rc == 0 && part <= PROVISION_REBOOT;
 	     part++)
@@ -418,7 +418,7 @@ add_logins(const struct builder *b)
 	struct task t;
 
 	task_init(&t, b->p, model_conf(b->m), j->members->host);
-	task_put(&t.args, "draft", j->draft);
+	task_put(&t.args, "new_hosts", j->draft);
 	for (const struct member *x = j->members; x < j->members + j->n; x++)
 		for (size_t i = 0; i < j->n; i++) {
 			const char *peer = name_of(b, &j->members[i]);

@@ -18,7 +18,7 @@ apply_draft(struct conf *conf, const struct verb_call *call, struct err *err)
 
 	buf_init(&changes, TASK_MAX);
 	for (size_t i = 1; i < call->args.n; i++)
-		task_read(&changes, call->args.v[i], "draft");
+		task_read(&changes, call->args.v[i], "new_hosts");
 	if (changes.len > 0)
 		rc = settings_draft(conf, conf, changes.p, err);
 	buf_free(&changes);
