@@ -119,7 +119,7 @@ child_exec(const char *const argv[])
 	memcpy(&av, &argv, sizeof av);
 	execvp(argv[0], av);
 	why = strerror(errno);
-	if (write(2, argv[0], strlen(argv[0])) < 0 || write(2, ": ", 2) < 0 ||
+	if (write(2, argv[0], strnlen(argv[0], 1024)) < 0 || write(2, ": ", 2) < 0 ||
 	    write(2, why, strlen(why)) < 0 || write(2, "\n", 1) < 0)
 		_exit(126);
 	_exit(errno == ENOENT ? 127 : 126);
@@ -135,25 +135,39 @@ open_pidfd(pid_t pid)
 #endif
 }
 
+/* fork would copy the page tables, which takes longer than most programs run. No
+ * signal handler may run in the child, as it shares our memory. */
+static pid_t __attribute__((noinline))
+start_program(const char *const argv[], int in, int out, int err)
+{
+	pid_t parent = getpid(), pid;
+	sigset_t all, was;
+
+	sigfillset(&all);
+	sigprocmask(SIG_SETMASK, &all, &was);
+	if ((pid = vfork()) == 0) {
+		child_setup(parent);
+		child_fds(in, out, err);
+		child_exec(argv);
+	}
+	sigprocmask(SIG_SETMASK, &was, NULL);
+	return pid;
+}
+
 int
 spawn_exec(struct spawn *s, const char *const argv[], enum spawn_mode mode,
     struct err *err)
 {
 	int fds[3][2] = { { -1, -1 }, { -1, -1 }, { -1, -1 } };
-	pid_t parent = getpid(), pid;
+	pid_t pid;
 
 	*s = SPAWN_NONE;
-	if (make_ends(fds, mode) != 0 || (pid = fork()) < 0) {
+	if (make_ends(fds, mode) != 0 || (pid = start_program(argv, fds[0][1],
+	    mode == SPAWN_SOCKET ? fds[0][1] : fds[1][1], fds[2][1])) < 0) {
 		err_set(err, ERR_FAILED, "cannot start %s: %s", argv[0],
 		    strerror(errno));
 		close_ends(fds);
 		return -1;
-	}
-	if (pid == 0) {
-		child_setup(parent);
-		child_fds(fds[0][1],
-		    mode == SPAWN_SOCKET ? fds[0][1] : fds[1][1], fds[2][1]);
-		child_exec(argv);
 	}
 	for (int i = 0; i < 3; i++)
 		spawn_close_fd(&fds[i][1]);
