@@ -95,6 +95,9 @@ borg_start(struct tool *tool, const char *const *words, struct err *err)
 	*tool = TOOL_NONE;
 	if (tool_need("borg", "borgbackup", err) != 0)
 		return -1;
+	/* Loading FUSE's modules takes a quarter of borg's start. */
+	setenv("BORG_FUSE_IMPL",
+	    strcmp(words[0], "mount") == 0 ? "pyfuse3,llfuse" : "none", 1);
 	argv = argvcopy_new(TOOL_ARGV("borg", "--log-json"));
 	if (getenv(SHARED) != NULL)
 		argv = argvcopy_add(argv, "--umask=007");
