@@ -61,6 +61,7 @@ serve() {
 		cat > "$tmp/sshd_config" <<-X
 			ListenAddress 127.0.0.1:$port
 			HostKey $tmp/host
+			KexAlgorithms curve25519-sha256
 			AuthorizedKeysFile $tmp/authorized
 			PermitUserEnvironment FAKE,COPIES_DIR,UPDATE_ROOT
 			StrictModes no

@@ -235,6 +235,7 @@ class World:
             EDITOR=f"{self.top}/editor",
             LIFE_WORLD=str(self.top),
             BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK="yes",
+            BORG_SELFTEST="disabled",
             LC_ALL="C.UTF-8",
             TZ="UTC",
         )
