@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -427,12 +428,28 @@ check_store(struct taskrun *t, struct err *err)
 	    taskrun_store(t), top);
 }
 
+/* There, backups would fill dom0's disk and die with it. */
+static bool
+is_on_host_root(const struct taskrun *t, const char *store)
+{
+	struct stat own, its;
+
+	return conf_self(t->conf) != CONF_NO_HOST && store[0] == '/' &&
+	    stat(t->state, &own) == 0 &&
+	    (stat(store, &its) != 0 || its.st_dev == own.st_dev);
+}
+
 static int
 create(struct repository *r, struct err *err)
 {
 	const char *store = taskrun_store(r->t);
 	bool encrypt = r->passphrase[0] != '\0';
 
+	if (is_on_host_root(r->t, store))
+		return err_set(err, ERR_REFUSED,
+		    "backups must outlive this host, but %s is no folder on a "
+		    "mount; set storage.backup_store to one, or to ssh://",
+		    store);
 	if (check_store(r->t, err) != 0 ||
 	    (store[0] == '/' && taskrun_make_store(r->t, store, err) != 0))
 		return -1;

@@ -7,9 +7,11 @@
 #include <errno.h>
 #include <libconfig.h>
 #include <stdbool.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "backends/config/conftext.h"
 #include "backends/config/confvalue.h"
@@ -298,6 +300,25 @@ parse_error(struct reader *r, const config_t *cfg)
 		    config_error_text(cfg), near);
 }
 
+static void
+find_self(struct conf *conf, const char *file)
+{
+	const char *slash = strrchr(file, '/');
+	char *path = x_asprintf("%.*s" CONF_HA_SELF,
+	    slash != NULL ? (int)(slash - file) + 1 : 0, file);
+	FILE *f = fopen(path, "re");
+	uint32_t host;
+	char name[256];
+
+	x_free(path);
+	if (f == NULL)
+		return;
+	if (fscanf(f, "%255s", name) == 1 &&
+	    (host = conf_find_host(conf, name)) != CONF_NO_HOST)
+		conf->hosts[host].is_self = true;
+	fclose(f);
+}
+
 static int
 read_tree(struct conftext *text, const char *name, struct conf *conf,
     struct conf_errors *errs)
@@ -320,6 +341,11 @@ read_tree(struct conftext *text, const char *name, struct conf *conf,
 		    r.generate_at.line);
 	conf_complete(conf);
 	conf_check(conf, name, errs);
+	if (errs->n == 0)
+		find_self(conf, name);
+	if (conf->journal != NULL && conf_self(conf) != CONF_NO_HOST)
+		conf_errors_add(errs, name, 0, "the hosts' shared settings cannot "
+		    "have \"journal\"");
 	return 0;
 }
 
@@ -423,6 +449,7 @@ is_there(const char *path)
 }
 
 #define SYSTEM_FILE XENDECK_SYSCONFDIR "/xendeck/xendeck.conf"
+#define CLUSTER_FILE CONF_HA_FOLDER "/" CONF_HA_FILE
 
 char *
 confread_default_path(void)
@@ -431,6 +458,9 @@ confread_default_path(void)
 
 	if (path == NULL || (!is_there(path) && is_there(SYSTEM_FILE)))
 		x_replace(&path, SYSTEM_FILE);
+	if (access(CONF_HA_FOLDER "/.preferred", F_OK) == 0 ||
+	    (!is_there(path) && is_there(CLUSTER_FILE)))
+		x_replace(&path, CLUSTER_FILE);
 	return path;
 }
 

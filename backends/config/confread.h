@@ -14,7 +14,8 @@ int confread_file(const char *path, struct conf *conf,
     struct conf_errors *errs);
 
 /* The same with the file that is there: the user's (XDG_CONFIG_HOME, else
- * ~/.config), else the system's. *path becomes the name of the file that was
+ * ~/.config), else the system's; but before both, the one that ha enable has
+ * given this host. *path becomes the name of the file that was
  * read, for x_free, or NULL when there is none. */
 int confread_default(char **path, struct conf *conf,
     struct conf_errors *errs);

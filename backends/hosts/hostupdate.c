@@ -115,10 +115,16 @@ hostupdate_step_run(struct taskrun *t, struct err *err)
 	return run_apt(t, taskrun_arg(t, "command"), true, err);
 }
 
+/* dpkg first finishes what a power cut has interrupted. */
 int
-hostupdate_install(struct taskrun *t, const char *command, struct err *err)
+hostupdate_install(struct taskrun *t, const char *packages, struct err *err)
 {
-	return run_apt(t, command, false, err);
+	return run_apt(t,
+	    taskrun_text(t,
+		"dpkg --configure -a; apt-get update && apt-get -y --no-remove "
+		"install %s",
+		packages),
+	    false, err);
 }
 
 bool

@@ -10,8 +10,9 @@ taskrun_step hostupdate_step_mark;
 /* Waits for apt's locks, and runs the shell line `command` there, to its end.
  * It refuses a host that has guests. */
 taskrun_step hostupdate_step_run;
-/* The same for a command that needs neither Xen nor an empty host. */
-int hostupdate_install(struct taskrun *t, const char *command, struct err *err);
+/* On the step's host, which may run VMs. packages: words for apt-get. */
+int
+hostupdate_install(struct taskrun *t, const char *packages, struct err *err);
 /* Reboots it, waits until it accepts a login after a new boot, and writes
  * `mark`. It refuses a host that has guests, or that is this machine. */
 taskrun_step hostupdate_step_reboot;

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# One operation of a server's set-up: OPERATION [ARGUMENT...]. survey.sh comes
+# One operation of a server's set-up: OPERATION [ARGUMENT...]. survey.sh and ha.sh come
 # before this file. Tests set UPDATE_ROOT.
 set -eu
 umask 022
@@ -151,7 +151,7 @@ mark_lines() {
 
 case $1 in
 survey | addresses | login | known_name | host_keys) "$@" ;;
-assign | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | user_key | mark_lines)
+assign | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | user_key | mark_lines | ha_*)
 	trap '' HUP PIPE
 	"$@"
 	;;

@@ -5,14 +5,15 @@
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
 
-extern const char survey_sh[], server_sh[];
+extern const char survey_sh[], ha_sh[], server_sh[];
 
 static char **
 command_for(struct taskrun *t, const char *host, const char *const *words,
     struct err *err)
 {
 	char **there = argvcopy_new(TOOL_ARGV("sh", "-c",
-	    taskrun_text(t, "%s%s", survey_sh, server_sh), "xendeck-setup"));
+	    taskrun_text(t, "%s%s%s", survey_sh, ha_sh, server_sh),
+	    "xendeck-setup"));
 	char **argv;
 
 	for (; *words != NULL; words++)
@@ -23,8 +24,8 @@ command_for(struct taskrun *t, const char *host, const char *const *words,
 }
 
 const char *
-servercall(struct taskrun *t, const char *host, const char *const *words,
-    struct err *err)
+servercall_with(struct taskrun *t, const char *host, const char *const *words,
+    const void *input, size_t n, struct err *err)
 {
 	char **argv = command_for(t, host, words, err);
 	struct tool tool = TOOL_NONE;
@@ -35,6 +36,7 @@ servercall(struct taskrun *t, const char *host, const char *const *words,
 	if (argv != NULL &&
 	    tool_start(&tool, host, (const char *const *)argv, SPAWN_PIPES,
 		err) == 0 &&
+	    (n == 0 || tool_write(&tool, input, n, err) == 0) &&
 	    tool_finish(&tool, &out, err) == 0)
 		answer = out.len == 0 ?
 		    "" :
@@ -48,16 +50,37 @@ servercall(struct taskrun *t, const char *host, const char *const *words,
 	return answer;
 }
 
-int
-servercall_survey(struct server *s, struct taskrun *t, const char *host,
+const char *
+servercall(struct taskrun *t, const char *host, const char *const *words,
     struct err *err)
 {
-	const char *disk = s->goal.disk != NULL ? s->goal.disk : "";
-	const char *text = servercall(t, host, TOOL_ARGV("survey", disk), err);
+	return servercall_with(t, host, words, NULL, 0, err);
+}
+
+static int
+survey(struct server *s, struct taskrun *t, const char *host,
+    const char *const *words, struct err *err)
+{
+	const char *text = servercall(t, host, words, err);
 
 	if (text == NULL)
 		return -1;
 	if (server_read(s, &t->mem, taskrun_text(t, "%s\n", text), err) != 0)
 		return err_prefix(err, "%s", host);
 	return 0;
+}
+
+int
+servercall_survey(struct server *s, struct taskrun *t, const char *host,
+    struct err *err)
+{
+	return survey(s, t, host,
+	    TOOL_ARGV("survey", s->goal.disk != NULL ? s->goal.disk : ""), err);
+}
+
+int
+servercall_survey_ha(struct server *s, struct taskrun *t, const char *host,
+    const char *peer, struct err *err)
+{
+	return survey(s, t, host, TOOL_ARGV("ha_survey", peer), err);
 }

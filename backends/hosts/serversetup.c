@@ -49,17 +49,12 @@ number(const struct setup *u, int64_t n)
 	return taskrun_text(u->t, "%" PRId64, n);
 }
 
-/* dpkg first finishes what a power cut has interrupted. */
 static int
 install(const struct setup *u)
 {
 	char missing[PROVISION_TEXT];
 
-	return hostupdate_install(u->t,
-	    taskrun_text(u->t,
-		"dpkg --configure -a; apt-get update && "
-		"apt-get -y --no-remove install %s",
-		provision_packages(missing, &u->server)),
+	return hostupdate_install(u->t, provision_packages(missing, &u->server),
 	    u->err);
 }
 

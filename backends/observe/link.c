@@ -45,14 +45,14 @@ is_this_machine(const struct conf_host *h)
 bool
 link_is_local(const struct conf_host *h)
 {
-	return h->transport == TRANSPORT_LOCAL ||
+	return h->is_self || h->transport == TRANSPORT_LOCAL ||
 	    (h->transport == TRANSPORT_AUTO && is_this_machine(h));
 }
 
 static void
 choose_preferred(struct link *l)
 {
-	switch (l->conf->transport) {
+	switch (l->conf->is_self ? TRANSPORT_LOCAL : l->conf->transport) {
 	case TRANSPORT_AUTO:
 		l->transport_ops = is_this_machine(l->conf) ? &transport_local :
 		    &transport_libssh2;

@@ -518,6 +518,8 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_HOST_SETUP:
 	case TASKSTEP_HOST_TRUST:
 	case TASKSTEP_HOST_REVOKE:
+	case TASKSTEP_HA_SETUP:
+	case TASKSTEP_UPDATE_HAND_OVER:
 	case TASKSTEP_RESUME:
 	case TASKSTEP_SETTLE: break; /* the demo has neither data nor records */
 	}

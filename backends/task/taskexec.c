@@ -9,6 +9,7 @@
 
 #include "backends/backup/backups.h"
 #include "backends/backup/boottest.h"
+#include "backends/ha/hasetup.h"
 #include "backends/hosts/hostupdate.h"
 #include "backends/hosts/peering.h"
 #include "backends/hosts/serversetup.h"
@@ -89,6 +90,8 @@ code_of(enum taskstep_id id)
 	case TASKSTEP_HOST_SETUP: return serversetup_step;
 	case TASKSTEP_HOST_TRUST: return peering_step_trust;
 	case TASKSTEP_HOST_REVOKE: return peering_step_revoke;
+	case TASKSTEP_HA_SETUP: return hasetup_step;
+	case TASKSTEP_UPDATE_HAND_OVER: return hasetup_step_hand_over;
 	case TASKSTEP_RESUME: return snapshots_step_resume;
 	case TASKSTEP_SETTLE: return recovery_step_settle;
 	case TASKSTEP_CLEAN: return recovery_step_clean;

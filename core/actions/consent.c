@@ -41,6 +41,7 @@ reboots_host(const struct request *r)
 		return false;
 	task_get(part, r->body, "part");
 	return strcmp(r->arg2, "update_reboot") == 0 ||
+	    strcmp(r->arg2, "update_hand_over") == 0 ||
 	    (strcmp(r->arg2, "host_setup") == 0 && strcmp(part, "reboot") == 0);
 }
 

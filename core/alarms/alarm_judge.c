@@ -279,12 +279,13 @@ judge_guard(struct alarms *a, const struct model *m, const struct host *h)
 }
 
 static void
-judge_unfinished(struct alarms *a, const struct model *m, const struct host *h)
+judge_unfinished(struct alarms *a, const struct model *m, const struct host *h,
+    enum notice_kind kind)
 {
 	char why[NOTICE_TEXT];
 
 	for (const struct notice *n = NULL;
-	    (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;) {
+	    (n = notice_next(m, kind, n)) != NULL;) {
 		if (n->cluster != h->cluster)
 			continue;
 		utf8_clean(why, sizeof why, n->text, strcspn(n->text, "\n"));
@@ -301,7 +302,8 @@ judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 
 	if (h->id == 0 || model_host(m, h->id - 1)->cluster != h->cluster) {
 		judge_guard(a, m, h);
-		judge_unfinished(a, m, h);
+		judge_unfinished(a, m, h, NOTICE_UNFINISHED);
+		judge_unfinished(a, m, h, NOTICE_LOST_JOBS);
 	}
 	if (n != NULL)
 		note_text(a, ALARM_HA_TROUBLE, NOTE_ALARM, h, n->text);

@@ -8,7 +8,25 @@
 #include "core/commands/task.h"
 #include "core/validate/conf_fence.h"
 
-extern const char connect_sh[], fence_sh[], fence_sbd_sh[], pacemaker_sh[];
+extern const char connect_sh[], fence_sh[], fence_sbd_sh[], pacemaker_sh[],
+    stonith_sh[];
+
+static bool
+has_moving_guard(const struct argv *w)
+{
+	return conf_ha_cluster(w->conf) == w->conf->hosts[w->r->host].cluster;
+}
+
+static void
+add_stonith_script(struct argv *w, const char *operation)
+{
+	enum { PACEMAKER_MS = 900000 };
+
+	argv_add_script_as(w, stonith_sh, "xendeck-stonith");
+	argv_add(w, operation);
+	argv_add(w, w->conf->hosts[w->r->host].name);
+	w->c->limit_ms += PACEMAKER_MS;
+}
 
 /* The words of fence.sh that precede the devices. */
 static void
@@ -23,6 +41,10 @@ add_fence_script(struct argv *w)
 		argv_add(w, "sudo");
 		argv_add(w, "-n");
 	}
+	if (has_moving_guard(w) && r->arg2 != NULL &&
+	    strcmp(r->arg, "off") == 0)
+		add_stonith_script(w,
+		    (r->flags & REQUEST_DEAD) != 0 ? "lost" : "off");
 	argv_add_script_as(w, script, "xendeck-fence");
 	argv_add(w, r->arg);
 	argv_add(w, peer != NULL ? peer->name : "");
@@ -57,6 +79,8 @@ command_fence(struct argv *w)
 	const struct conf_host *h = &w->conf->hosts[w->r->host];
 
 	if (w->r->arg != NULL && strcmp(w->r->arg, "confirm") == 0) {
+		if (has_moving_guard(w) && conf_self(w->conf) != CONF_NO_HOST)
+			add_stonith_script(w, "confirm");
 		argv_add(w, "echo");
 		argv_add(w, "confirmed down");
 		return 0;

@@ -179,6 +179,8 @@ put_tool(struct buf *out, enum taskstep_id id, const char *args)
 	case TASKSTEP_HOST_SETUP:
 	case TASKSTEP_HOST_TRUST:
 	case TASKSTEP_HOST_REVOKE:
+	case TASKSTEP_HA_SETUP:
+	case TASKSTEP_UPDATE_HAND_OVER:
 	case TASKSTEP_RESUME:
 	case TASKSTEP_SETTLE: break;
 	}

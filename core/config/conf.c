@@ -529,3 +529,30 @@ conf_is_at(const struct conf *c, uint32_t host, const char *site)
 	return host < c->nhosts && c->hosts[host].site != NULL &&
 	    strcmp(c->hosts[host].site, site) == 0 && !conf_is_server(c, host);
 }
+
+uint32_t
+conf_ha_cluster(const struct conf *c)
+{
+	for (uint32_t i = 0; i < c->nclusters; i++)
+		if (c->clusters[i].ha == HA_ON_HOSTS)
+			return i;
+	return CONF_NO_CLUSTER;
+}
+
+uint32_t
+conf_self(const struct conf *c)
+{
+	for (uint32_t i = 0; i < c->nhosts; i++)
+		if (c->hosts[i].is_self)
+			return i;
+	return CONF_NO_HOST;
+}
+
+bool
+conf_notifies(const struct conf *c)
+{
+	for (size_t i = 0; i < c->nreactions; i++)
+		if (c->reactions[i].type > REACT_BALANCE)
+			return true;
+	return false;
+}

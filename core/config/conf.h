@@ -89,13 +89,21 @@ struct conf_host {
 	int memory_alarm;  /* per cent; 0: none, -1: conf_alarms' */
 	int cpu_alarm;
 	uint32_t cluster;
+	bool is_self;      /* no setting: CONF_HA_SELF names it */
 	struct conf_fence *fences;
 	size_t nfences;
 	char *file;        /* where it was defined, for messages */
 	int line;
 };
 
-enum conf_ha { HA_BY_XENDECK, HA_BY_PACEMAKER };
+enum conf_ha { HA_BY_XENDECK, HA_BY_PACEMAKER, HA_ON_HOSTS };
+
+/* With HA_ON_HOSTS, each host has the cluster's settings in this folder. A file
+ * there names the host itself. */
+#define CONF_HA_FOLDER "/etc/xendeck/ha"
+#define CONF_HA_FILE "xendeck.conf"
+#define CONF_HA_SELF ".host"
+
 enum conf_role { ROLE_XEN, ROLE_STORAGE };
 
 struct conf_cluster {
@@ -519,6 +527,13 @@ conf_is_server(const struct conf *c, uint32_t host)
 
 /* The one cluster of Xen hosts; CONF_NO_CLUSTER if there are more, or none. */
 uint32_t conf_only_cluster(const struct conf *c);
+
+/* The cluster that has HA_ON_HOSTS, or CONF_NO_CLUSTER. */
+uint32_t conf_ha_cluster(const struct conf *c);
+/* Whether some action sends alarms away. */
+bool conf_notifies(const struct conf *c);
+/* The host that has is_self, or CONF_NO_HOST. */
+uint32_t conf_self(const struct conf *c);
 
 /* The address by which other hosts reach it. */
 static inline const char *

@@ -93,6 +93,7 @@ static const struct conf_word ready_elses[] = {
 static const struct conf_word managers[] = {
 	{ "xendeck", HA_BY_XENDECK },
 	{ "pacemaker", HA_BY_PACEMAKER },
+	{ "hosts", HA_ON_HOSTS },
 	{ NULL, 0 },
 };
 
@@ -255,7 +256,8 @@ static const struct conf_setting cluster[] = {
 	    "it." },
 	{ "ha", CONF_WORD, AT(conf_cluster, ha), .words = managers,
 	    .doc = "What recovers its VMs. With pacemaker, xendeck starts, "
-	    "stops and migrates them through Pacemaker." },
+	    "stops and migrates them through Pacemaker. With hosts, which "
+	    "xendeck ha enable sets, guard runs on one of the hosts." },
 	{ "role", CONF_WORD, AT(conf_cluster, role), .words = roles,
 	    .doc = "storage: its hosts are storage servers without Xen." },
 	{ "handover", CONF_WORD, AT(conf_cluster, handover),

@@ -4,6 +4,7 @@
 #include "core/doctor/doctor.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
+#include "core/model/pacemaker.h"
 #include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
 #include "core/planner/survive.h"
@@ -14,15 +15,51 @@ check_guard(struct doctor *d, uint32_t cluster, const char *name)
 	static const struct fault unarmed = { TOPIC_GUARD, GRADE_PROBLEM,
 		"Run `systemctl enable --now xendeck-guard`. If it is running, "
 		"read `journalctl -u xendeck-guard`." };
+	static const struct fault stack = { TOPIC_GUARD, GRADE_PROBLEM,
+		"Run `xendeck ha status`, and read `journalctl -u "
+		"xendeck-ha-guard` on the hosts." };
 	static const struct fault held = { TOPIC_GUARD, GRADE_PROBLEM,
 		"Run `xendeck guard resume %s`." };
+	const struct fault *fault =
+	    pacemaker_has_guard(d->m, cluster) ? &stack : &unarmed;
 	char text[NOTICE_TEXT];
 	enum ha_state state = notice_ha(text, d->m, cluster);
 
 	if (state != HA_UNUSED)
 		findings_check(&d->found, state != HA_ARMED,
-		    state == HA_HOLD ? &held : &unarmed, name, "%s: %s", name,
+		    state == HA_HOLD ? &held : fault, name, "%s: %s", name,
 		    text);
+}
+
+static void
+check_on_hosts(struct doctor *d, uint32_t cluster, const char *name)
+{
+	static const struct fault no_store = { TOPIC_BACKUPS, GRADE_PROBLEM,
+		"Run `xendeck config set storage.backup_store "
+		"ssh://USER@SERVER/PATH`." };
+	static const struct fault folder = { TOPIC_BACKUPS, GRADE_HINT,
+		"Mount it from another machine on every host, or use ssh://." };
+	static const struct fault mute = { TOPIC_GUARD, GRADE_HINT,
+		"Add a mail or webhook to \"actions\"." };
+	static const struct fault one_device = { TOPIC_FENCING, GRADE_HINT,
+		"If it is a BMC, add a PDU with `xendeck fence add %s`." };
+	const struct conf *conf = model_conf(d->m);
+
+	if (conf->nbackups > 0)
+		findings_check(&d->found,
+		    conf->backup_store == NULL || conf->backup_store[0] == '/',
+		    conf->backup_store == NULL ? &no_store : &folder, name,
+		    "Backups need a store that outlives a host.");
+	findings_check(&d->found, !conf_notifies(conf), &mute, name,
+	    "No alarm reaches a person, not even that of a failed fence.");
+	for (const struct conf_host *h = conf->hosts;
+	     h < conf->hosts + conf->nhosts; h++)
+		findings_check(&d->found,
+		    h->cluster == cluster && h->nfences == 1, &one_device,
+		    h->name,
+		    "If the fence device of %s loses power too, the failover "
+		    "needs an operator.",
+		    h->name);
 }
 
 static bool
@@ -61,6 +98,8 @@ doctor_cluster(struct doctor *d, uint32_t cluster)
 	const char *name = model_conf(d->m)->clusters[cluster].name;
 
 	check_guard(d, cluster, name);
+	if (pacemaker_has_guard(d->m, cluster))
+		check_on_hosts(d, cluster, name);
 	if (is_complete(d->m, cluster))
 		check_capacity(d, cluster, name);
 }

@@ -494,3 +494,11 @@ guard_owes_start(const struct guard *g)
 {
 	return g->waiting;
 }
+
+void
+guard_set_unsynced(struct guard *g, uint32_t host, const char *why)
+{
+	g->hosts[host].unsynced[0] = '\0';
+	if (why != NULL)
+		guard_say(g->hosts[host].unsynced, "%s", why);
+}

@@ -180,12 +180,16 @@ learn_from_unreachable(struct guard *g, const struct host *h)
 }
 
 /* systemd takes SSH and the network away together, so no ping shows its reboot.
- * But xendomains has shut all guests down just before. */
+ * But xendomains has shut all guests down just before. Where Pacemaker runs
+ * guard, it powers a crashed host off, so one that stays on has left in order.
+ */
 static bool
 was_shutting_down(const struct guard *g, const struct host *h)
 {
 	enum { LAST_GUEST_MS = 120000 };
 
+	if (g->conf->ha == HA_ON_HOSTS)
+		return true;
 	for (size_t i = 0; h->ncopies == 0 && i < model_nvms(g->m); i++) {
 		const struct vm_end *end = &model_vm_at(g->m, i)->end;
 
@@ -216,6 +220,7 @@ guard_follow_host(struct guard *g, const struct host *h)
 	if (live && fenced_ms == 0)
 		s->grace = g->now;
 	else if (fenced || guard_is_off(g, h) || !g->quorate ||
+	    (g->conf->ha == HA_ON_HOSTS && s->grace.ns == 0) ||
 	    (s->was_live && !live && was_shutting_down(g, h)))
 		s->grace = mono_add_ms(g->now, g->conf->boot_grace_ms);
 	s->was_live = live;

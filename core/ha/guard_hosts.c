@@ -8,6 +8,7 @@
 #include "core/ha/fencing.h"
 #include "core/ha/guard_priv.h"
 #include "core/model/bootentry.h"
+#include "core/model/pacemaker.h"
 
 enum { FRESH_MS = 30000 }; /* an older ping proves nothing */
 
@@ -89,6 +90,26 @@ has_quorum(unsigned live, unsigned voters)
 	return live > 0 && 2 * live >= voters;
 }
 
+/* Pacemaker may choose any host for the next guard. Unlike guard, it needs a
+ * majority, unless the hosts are a pair. */
+static void
+judge_successors(char why[NOTICE_TEXT], const struct guard *g)
+{
+	unsigned all = g->end - g->first;
+	struct err err;
+
+	if (all > 2 && 2 * (g->live - 1) <= all)
+		guard_say(why,
+		    "Pacemaker would lose quorum with one more host");
+	for (uint32_t i = g->first; i < g->end; i++) {
+		if (model_host(g->m, i)->health != HOST_LIVE)
+			continue;
+		if (pacemaker_check_guard(g->m, i, &err) != 0)
+			guard_say(why, "%s", err.msg);
+		guard_say(why, "%s", g->hosts[i].unsynced);
+	}
+}
+
 /* Sets why this reachable host would not be failed over if it died now. */
 static void
 judge_live(struct guard *g, const struct host *h)
@@ -100,6 +121,8 @@ judge_live(struct guard *g, const struct host *h)
 	if (guard_has_device(g, h) && g->live < 2)
 		guard_say(s->unfit, "no other host can take over from %s",
 		    h->name);
+	if (g->conf->ha == HA_ON_HOSTS)
+		judge_successors(s->unfit, g);
 	obstacle(s->unfit, g, h, &t);
 	if (!has_quorum(g->live - 1, g->voters))
 		guard_say(s->unfit, "guard would lose quorum with %s", h->name);
@@ -130,6 +153,12 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 		guard_say(why, "other hosts still reach it or its guests");
 	else if (obstacle(why, g, h, t))
 		return true;
+	else if (g->conf->ha == HA_ON_HOSTS &&
+	    guard_device_says(g, h, PROBE_CANNOT))
+		guard_say(why,
+		    "its fence device fails; if it is off, run xendeck "
+		    "failover %s --confirm-down %s",
+		    h->name, h->name);
 	else if (!mono_reached(g->hosts[h->id].grace, g->now))
 		guard_say(why, "it may be booting (boot_grace)");
 	else if (!t->unreachable)
@@ -185,6 +214,13 @@ stays_down(const struct guard *g, const struct host *h)
 		    !guard_device_shows_life(g, h)));
 }
 
+/* Pacemaker has usually powered it off before this guard began. */
+static bool
+awaits_device(const struct guard *g, const struct host *h)
+{
+	return g->conf->ha == HA_ON_HOSTS && guard_power_of(g, h) == NULL;
+}
+
 static enum proof
 judge_suspect(struct guard *g, const struct host *h)
 {
@@ -208,7 +244,7 @@ judge_suspect(struct guard *g, const struct host *h)
 		return PROOF_MISSING;
 	if (overdue)
 		t = guard_hear_witnesses(g, h, fresh);
-	else if (t.incomplete)
+	else if (t.incomplete || awaits_device(g, h))
 		return PROOF_MISSING;
 	return objection(why, g, h, &t) ? block(g, h, why) : PROOF_FENCE;
 }

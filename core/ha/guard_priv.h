@@ -16,9 +16,10 @@ struct guard_host {
 	struct mono advise_again;
 	int64_t fenced_ms; /* of the last fence that was noticed */
 	bool was_live;
-	bool owed_power;           /* by power_on_after_fence */
-	char trouble[NOTICE_TEXT]; /* found in this turn */
-	char unfit[NOTICE_TEXT];   /* why it would not be failed over */
+	bool owed_power;            /* by power_on_after_fence */
+	char trouble[NOTICE_TEXT];  /* found in this turn */
+	char unfit[NOTICE_TEXT];    /* why it would not be failed over */
+	char unsynced[NOTICE_TEXT]; /* why it lacks guard's state */
 };
 
 /* An autostart VM, or one that guard has started. */

@@ -98,11 +98,6 @@ check_peers(const struct host *h, const struct model *m, struct err *err)
 static int
 check_host(const struct host *h, const struct model *m, struct err *err)
 {
-	if (pacemaker_is_declared(m, h->cluster))
-		return err_set(err, ERR_REFUSED,
-		    "Pacemaker could start VMs on %s. Remove that node, then "
-		    "run: xendeck config unset host.%s",
-		    h->name, h->name);
 	if (h->health == HOST_LIVE && model_defs(m, h->id) == NULL &&
 	    !conf_is_server(model_conf(m), h->id))
 		return err_set(err, ERR_UNREACHABLE,
@@ -114,8 +109,8 @@ check_host(const struct host *h, const struct model *m, struct err *err)
 	return 0;
 }
 
-int
-leaving_check_idle(const struct host *h, const struct model *m, struct err *err)
+static int
+check_idle(const struct host *h, const struct model *m, struct err *err)
 {
 	if (notice_host_is_down(m, h))
 		return 0;
@@ -132,15 +127,26 @@ leaving_check_idle(const struct host *h, const struct model *m, struct err *err)
 }
 
 int
+leaving_check(const struct host *h, const struct model *m, struct err *err)
+{
+	return check_idle(h, m, err) == 0 ? check_host(h, m, err) : -1;
+}
+
+int
 leaving_plan(struct plan *p, const struct host *h, const struct model *m,
     struct err *err)
 {
 	struct task_step *s;
 	struct task t;
 
-	if (leaving_check_idle(h, m, err) != 0 || check_peers(h, m, err) != 0 ||
+	if (check_idle(h, m, err) != 0 || check_peers(h, m, err) != 0 ||
 	    check_host(h, m, err) != 0)
 		return -1;
+	if (pacemaker_is_declared(m, h->cluster))
+		return err_set(err, ERR_REFUSED,
+		    "Pacemaker could start VMs on %s. Remove that node, then "
+		    "run: xendeck config unset host.%s",
+		    h->name, h->name);
 	task_init(&t, p, model_conf(m), h->id);
 	if (h->health == HOST_LIVE) {
 		s = task_step(&t, TASK_PREPARE, "host_revoke",

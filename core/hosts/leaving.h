@@ -5,9 +5,8 @@
 #include "core/commands/plan.h"
 #include "core/model/model.h"
 
-/* -1 unless it is known to run no VM. */
-int leaving_check_idle(const struct host *h, const struct model *m,
-    struct err *err);
+/* -1 unless it is known to run no VM, and no VM needs it. */
+int leaving_check(const struct host *h, const struct model *m, struct err *err);
 
 /* Adds the steps that revoke a host's keys before it leaves its cluster. -1 if
  * a VM still needs it, or if it could start a second copy of one. */

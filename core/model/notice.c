@@ -27,6 +27,7 @@ static const char *const kinds[NOTICE_KINDS] = {
 	[NOTICE_FORECAST] = "forecast",
 	[NOTICE_UNEXPLAINED] = "unexplained",
 	[NOTICE_LEFT_DOWN] = "left-down",
+	[NOTICE_LOST_JOBS] = "lost-jobs",
 	[NOTICE_RAN] = "ran",
 	[NOTICE_STARTED] = "started",
 	[NOTICE_OUTDATED] = "outdated",

@@ -19,6 +19,7 @@ enum notice_kind {
 	NOTICE_FORECAST,   /* of a host: what guard would do if it failed now */
 	NOTICE_UNEXPLAINED, /* of a VM: why it is unknown whether it crashed */
 	NOTICE_LEFT_DOWN,   /* of a VM: why guard does not start it */
+	NOTICE_LOST_JOBS,   /* what a move of guard has left undone */
 	NOTICE_RAN,         /* of a VM with disks: the host where it ran last */
 	NOTICE_OUTDATED,    /* of "HOST/VM": the host that took the VM over */
 	/* These five hold lines of any length, which are not cleaned. */

@@ -160,3 +160,52 @@ pacemaker_check_unmanaged(const struct model *m, uint32_t cluster,
 	    "or first run: xendeck pacemaker unmanage %s",
 	    vm, id);
 }
+
+bool
+pacemaker_has_guard(const struct model *m, uint32_t cluster)
+{
+	return model_conf(m)->clusters[cluster].ha == HA_ON_HOSTS;
+}
+
+static bool
+is_started(const char *status)
+{
+	return status != NULL &&
+	    strncmp(status, "ok Started", strlen("ok Started")) == 0 &&
+	    strstr(status, ", unmanaged") == NULL;
+}
+
+int
+pacemaker_check_guard(const struct model *m, uint32_t host, struct err *err)
+{
+	const char *name = model_host(m, host)->name, *state;
+	const struct setup_fact *f = NULL;
+	char key[300];
+
+	snprintf(key, sizeof key, "node %s", name);
+	if ((state = fact(m, host, "crm-status", key)) == NULL)
+		return err_set(err, ERR_FAILED, "Pacemaker does not run on %s",
+		    name);
+	if (!has_quorum(m, host))
+		return err_set(err, ERR_FAILED, "Pacemaker has no quorum on %s",
+		    name);
+	if (strcmp(state, "ok online") != 0)
+		return err_set(err, ERR_FAILED, "Pacemaker's state of %s is%s",
+		    name, state + strcspn(state, " "));
+	if (fact(m, host, "crm-status", "fencing") != NULL ||
+	    !is_started(fact(m, host, "crm-status",
+		"resource " PACEMAKER_POWER)))
+		return err_set(err, ERR_FAILED,
+		    "Pacemaker's fencing is not active");
+	if (!is_started(fact(m, host, "crm-status",
+		"resource " PACEMAKER_GUARD)))
+		return err_set(err, ERR_FAILED,
+		    "Pacemaker is not in control of guard");
+	while ((f = hostsetup_next(model_setup(m, host), "crm-status", NULL,
+		    f)) != NULL)
+		if (strstr(f->key, "cli-ban-" PACEMAKER_GUARD) != NULL)
+			return err_set(err, ERR_FAILED,
+			    "guard is banned from a host; run crm_resource "
+			    "--clear -r " PACEMAKER_GUARD);
+	return 0;
+}

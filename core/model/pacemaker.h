@@ -28,4 +28,14 @@ pacemaker_managed(const struct model *m, uint32_t via, const char *vm);
 int pacemaker_check_unmanaged(const struct model *m, uint32_t cluster,
     const char *vm, struct err *err);
 
+/* The resources of ha = "hosts". */
+#define PACEMAKER_GUARD "xd-.guard"
+#define PACEMAKER_POWER "xd-.power"
+
+bool pacemaker_has_guard(const struct model *m, uint32_t cluster);
+/* -1 unless Pacemaker, as that host reports it, would fence a lost host and
+ * could run guard on this one. */
+int
+pacemaker_check_guard(const struct model *m, uint32_t host, struct err *err);
+
 #endif

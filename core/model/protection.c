@@ -380,7 +380,7 @@ protection_failover(struct protection *p, const struct model *m,
     const struct vm *vm)
 {
 	struct peers peers;
-	uint32_t to;
+	uint32_t to = MODEL_NONE;
 
 	*p = (struct protection){ .brief = "none", .text = "none" };
 	if (vm->ncopies == 0) {
@@ -401,6 +401,7 @@ protection_failover(struct protection *p, const struct model *m,
 		judge_pacemaker(p, m, vm, to);
 	else
 		judge_refuge(p, m, vm, to);
+	p->has_refuge = to != MODEL_NONE;
 }
 
 /* --- Both --- */

@@ -11,6 +11,7 @@ struct protection {
 	char text[NOTICE_TEXT]; /* how things are */
 	char gap[NOTICE_TEXT];  /* why that is not enough; or "" */
 	bool evident;           /* the text implies the gap */
+	bool has_refuge;        /* of a failover: another host could run it */
 	char fix[NOTICE_TEXT];  /* the words of the command for that; or "" */
 };
 

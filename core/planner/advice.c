@@ -178,7 +178,7 @@ advice_about(struct advice *a, const struct model *m, uint32_t host,
 		return false;
 	if (h->health == HOST_DOWN)
 		return alarmed && h->seen && c->on_host_down != ON_NOTHING &&
-		    c->ha == HA_BY_XENDECK &&
+		    c->ha != HA_BY_PACEMAKER &&
 		    (n = count_lost(m, h)) > 0 &&
 		    advise(a, c->on_host_down, REORG_DOWN, n, "is down");
 	/* Nothing may come to one that is kept empty, nor is it in need of help. */

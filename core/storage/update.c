@@ -148,20 +148,47 @@ is_needed(const struct host *h, const struct model *m)
 	    hostsetup_needs_reboot(model_setup(m, h->id));
 }
 
+/* Guard's host is updated by another one, which takes guard over first. */
+static bool
+is_handed_over(const struct host *h, const struct model *m)
+{
+	return pacemaker_has_guard(m, h->cluster) &&
+	    model_conf(m)->hosts[h->id].is_self;
+}
+
+static const struct host *
+find_successor(const struct host *h, const struct model *m)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (i != h->id && model_host(m, i)->health == HOST_LIVE &&
+		    pacemaker_check_guard(m, i, NULL) == 0)
+			return model_host(m, i);
+	return NULL;
+}
+
 /* One at which an earlier update stopped comes first: the others may need it
  * for their VMs. */
+enum turn { TURN_FIRST, TURN_NEXT, TURN_LAST };
+
+static enum turn
+turn_of(const struct host *h, const struct update *u, const struct model *m)
+{
+	if (is_handed_over(h, m) && !only_returns(h, u, m))
+		return TURN_LAST;
+	return update_holds(h) || read_mark(h, u, m).rebooted ? TURN_FIRST :
+								TURN_NEXT;
+}
+
 static size_t
 order_hosts(uint32_t *hosts, const struct update *u, const struct model *m)
 {
 	size_t n = 0;
 
-	for (int pass = 0; pass < 2; pass++)
+	for (enum turn turn = TURN_FIRST; turn <= TURN_LAST; turn++)
 		for (uint32_t i = 0; i < model_nhosts(m); i++) {
 			const struct host *h = model_host(m, i);
-			bool first =
-			    update_holds(h) || read_mark(h, u, m).rebooted;
 
-			if (u->chosen[i] && first == (pass == 0) &&
+			if (u->chosen[i] && turn_of(h, u, m) == turn &&
 			    (!u->if_needed || is_needed(h, m)))
 				hosts[n++] = i;
 		}
@@ -184,7 +211,12 @@ check_host(const struct host *h, const struct update *u, const struct model *m,
 		    h->name);
 	if (libvirt_check_host(m, h->id, err) != 0)
 		return err_prefix(err, "cannot empty %s", h->name);
-	if (is_this_machine(h, m))
+	if (is_handed_over(h, m) && find_successor(h, m) == NULL)
+		return err_set(err, ERR_REFUSED,
+		    "no host can take guard over from %s; see xendeck ha "
+		    "status",
+		    h->name);
+	if (is_this_machine(h, m) && !is_handed_over(h, m))
 		return err_set(err, ERR_REFUSED,
 		    "xendeck runs on %s and cannot outlast its reboot; run "
 		    "this on another machine",
@@ -313,9 +345,34 @@ add_host(struct plan *p, const struct update *u, const struct host *h,
 }
 
 static void
+add_hand_over(struct plan *p, const struct update *u, const struct host *h,
+    const struct model *m)
+{
+	const struct host *successor = find_successor(h, m);
+	const char *peer = successor != NULL ? successor->name : "";
+	uint32_t first = (uint32_t)p->n;
+	struct task t;
+
+	task_init(&t, p, model_conf(m), h->id);
+	task_put(&t.args, "peer", peer);
+	task_putf(&t.args, "word", "--stuck=%s", u->stuck);
+	if (u->with_disks)
+		task_put(&t.args, "word", "--with-disks");
+	if (u->cold)
+		task_put(&t.args, "word", "--cold");
+	if (u->command != NULL)
+		task_putf(&t.args, "word", "--run=%s", u->command);
+	task_step(&t, TASK_PREPARE, "update_hand_over",
+	    "let %s take guard over, then update and reboot it", peer);
+	task_add(p, &t, "hand %s over", h->name);
+	plan_after(p, first, first - 1);
+}
+
+static void
 add_hosts(struct plan *p, const struct update *u, const uint32_t *hosts,
     size_t n, const struct model *m)
 {
+	const struct host *last = model_host(m, hosts[n - 1]);
 	struct buf names;
 
 	p->title = n > 1 ?
@@ -326,7 +383,12 @@ add_hosts(struct plan *p, const struct update *u, const uint32_t *hosts,
 		task_put(&names, "update", model_host(m, hosts[i])->name);
 	add_marks(p, u, hosts, n, m);
 	for (size_t i = 0; i < n; i++)
-		add_host(p, u, model_host(m, hosts[i]), names.p, m);
+		if (turn_of(model_host(m, hosts[i]), u, m) != TURN_LAST)
+			add_host(p, u, model_host(m, hosts[i]), names.p, m);
+	if (turn_of(last, u, m) == TURN_LAST) {
+		add_hand_over(p, u, last, m);
+		x_replace(&p->title, "start the rolling update");
+	}
 	buf_free(&names);
 }
 

@@ -327,6 +327,7 @@ conf_check(const struct conf *c, const char *file, struct conf_errors *errs)
 	conf_names_free(&k.commands);
 	conf_names_free(&k.sim_hosts);
 	conf_names_free(&k.sim_vms);
+	conf_fence_check_ha(c, errs);
 }
 
 static void

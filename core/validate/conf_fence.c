@@ -143,3 +143,24 @@ conf_fence_check(const struct conf_host *h, struct conf_errors *errs)
 			    h->name);
 	}
 }
+
+void
+conf_fence_check_ha(const struct conf *c, struct conf_errors *errs)
+{
+	uint32_t cluster = conf_ha_cluster(c);
+
+	if (cluster == CONF_NO_CLUSTER)
+		return;
+	if (conf_only_cluster(c) != cluster)
+		conf_errors_add(errs, c->clusters[cluster].file,
+		    c->clusters[cluster].line,
+		    "with ha = \"hosts\", a Xen cluster needs a configuration "
+		    "file of its own");
+	for (const struct conf_host *h = c->hosts; h < c->hosts + c->nhosts;
+	     h++)
+		if (h->cluster == cluster && conf_fence_count_sbd(h) > 0)
+			conf_errors_add(errs, h->file, h->line,
+			    "with ha = \"hosts\", \"%s\" needs a fence device "
+			    "that switches its power, and cannot use SBD",
+			    h->name);
+}

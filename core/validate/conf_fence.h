@@ -17,4 +17,7 @@ bool conf_fence_on_peer(const struct conf_host *h);
 /* How many of its devices use fence_sbd. */
 size_t conf_fence_count_sbd(const struct conf_host *h);
 
+/* What ha = "hosts" needs of the rest. */
+void conf_fence_check_ha(const struct conf *c, struct conf_errors *errs);
+
 #endif

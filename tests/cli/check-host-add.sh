@@ -110,6 +110,8 @@ says err 'evacuate alpha'
 guest gamma only
 remove 4 gamma
 says err 'only still needs'
+deck 4 c config unset host.gamma --yes
+says err 'only still needs'
 mv "$tmp/gamma/etc/only.cfg" "$tmp/alpha/etc"
 echo "XENDOMAINS_AUTO=$tmp/alpha/etc" >"$tmp/xendomains"
 remove 4 gamma

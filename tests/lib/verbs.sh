@@ -40,6 +40,7 @@ fail() { # WHY
 	    "${round:+$round, }$name" "$*"
 	head -vc 3000 "$tmp"/{out,err,history} "$tmp"/*/acts 2> /dev/null
 	bad=1
+	[ -z "${stop_at_failure:-}" ] || exit 1
 }
 
 expect() { # CODE ARGS...

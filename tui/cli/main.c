@@ -9,6 +9,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
+#include "tui/cli/forward.h"
 #include "tui/session/adhoc.h"
 #include "tui/session/wiring.h"
 #include "tui/cli/options.h"
@@ -136,7 +137,7 @@ lacks_conf(const struct verb *v, const struct verb_ctx *ctx)
 
 	x_free(path);
 	return missing && !ctx->demo && ctx->conf_path == NULL &&
-	    v != &verb_guard && v != &verb_check_config;
+	    v != &verb_guard && v != &verb_check_config && v != &verb_ha_node;
 }
 
 /* With -H or on an unconfigured dom0, it runs on a generated configuration. */
@@ -167,8 +168,24 @@ dispatch(const struct verb *v, struct verb_ctx ctx, int argc, char **argv)
 	return rc;
 }
 
-int
-main(int argc, char **argv)
+/* line: the arguments as they were typed. */
+static int
+run_anywhere(const struct verb *v, struct verb_ctx ctx, const struct words *line,
+    int argc, char **argv)
+{
+	char *file;
+	int rc = forward_command(v, &ctx, line, &file);
+
+	if (file != NULL)
+		ctx.conf_path = file;
+	if (rc < 0)
+		rc = dispatch(v, ctx, argc, argv);
+	x_free(file);
+	return rc;
+}
+
+static int
+run(const struct words *line, int argc, char **argv)
 {
 	static char console[] = "console";
 	static struct output streams[2];
@@ -197,12 +214,25 @@ main(int argc, char **argv)
 		return finish(0);
 	}
 	if (n == 0)
-		return dispatch(&verb_console, ctx, 1, no_verb);
+		return run_anywhere(&verb_console, ctx, line, 1, no_verb);
 	if (strcmp(argv[first], "help") == 0)
 		return help_about(n - 1, argv + first + 1);
 	if (v == NULL)
 		return verb_alarms_cannot_start(unknown_verb(n, argv + first),
 		    argc, argv);
-	return finish(dispatch(v, ctx, n + 1 - (int)used,
+	return finish(run_anywhere(v, ctx, line, n + 1 - (int)used,
 	    argv + first + used - 1));
+}
+
+int
+main(int argc, char **argv)
+{
+	struct words line = { 0 };
+	int rc;
+
+	for (int i = 1; i < argc; i++)
+		words_append(&line, argv[i]);
+	rc = run(&line, argc, argv);
+	words_free(&line);
+	return rc;
 }

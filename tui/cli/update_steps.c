@@ -9,6 +9,7 @@
 #include "core/actions/autostart.h"
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
+#include "core/model/pacemaker.h"
 #include "core/storage/update.h"
 #include "tui/cli/verb_act.h"
 #include "tui/cli/verb_plan.h"
@@ -274,6 +275,9 @@ check_host(struct update_step *u, struct err *err)
 		if (hostsetup_get(model_setup(m, h->id), "link", name) == NULL)
 			return err_set(err, ERR_FAILED,
 			    "its bridge %.64s is missing", name);
+	if (pacemaker_has_guard(m, h->cluster) &&
+	    pacemaker_check_guard(m, h->id, err) != 0)
+		return -1;
 	list_pools(u);
 	for (const char *at = u->args;
 	     (at = task_get(name, at, "expected_pool")) != NULL;)

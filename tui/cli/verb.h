@@ -71,6 +71,8 @@ extern const struct verb verb_failover, verb_fence, verb_rehearse;
 extern const struct verb verb_fit;
 extern const struct verb verb_guard, verb_guard_hold, verb_guard_resume,
     verb_guard_status;
+extern const struct verb verb_ha_enable, verb_ha_disable, verb_ha_status,
+    verb_ha_sync, verb_ha_node;
 extern const struct verb verb_history;
 extern const struct verb verb_host_add, verb_host_remove;
 extern const struct verb verb_info;
@@ -164,5 +166,19 @@ int verb_alarms_cannot_start(int rc, int argc, char **argv);
 /* The bodies of the verbs that work on a recording as well. */
 int list_session(struct session *s, const struct verb_call *call);
 int info_session(struct session *s, const struct verb_call *call);
+
+/* What verb_conf checks beyond the file's own rules. */
+void verb_check_conf(const struct conf *conf, struct conf_errors *errs);
+
+enum guard_role {
+	GUARD_PLAIN,
+	GUARD_RESOURCE, /* of Pacemaker: it copies its state to the other hosts */
+	GUARD_STAND_IN, /* it only raises alarms, until that one runs again */
+};
+
+int verb_guard_run(const struct verb_ctx *ctx, enum guard_role role);
+
+/* Adds the changes of ha enable or ha disable. */
+void verb_ha_switch(struct buf *changes, const struct conf_cluster *c, bool on);
 
 #endif

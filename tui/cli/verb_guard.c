@@ -11,10 +11,10 @@
 #include "tui/cli/verb.h"
 #include "tui/session/foresight.h"
 #include "tui/session/guarding.h"
+#include "tui/session/hanode.h"
 #include "tui/session/monitoring.h"
 #include "tui/session/settings.h"
 #include "tui/session/work.h"
-#include "tui/term/jsonout.h"
 #include "tui/term/service.h"
 #include "tui/term/signals.h"
 #include "tui/term/text.h"
@@ -31,6 +31,8 @@ struct settings {
 	const char *only; /* this cluster; or NULL */
 	bool monitor_only;
 	bool reloaded; /* read_only is then no error: it only monitors */
+	enum guard_role role;
+	int64_t rank; /* for GUARD_STAND_IN: of this host, when it began */
 };
 
 struct daemon {
@@ -42,6 +44,7 @@ struct daemon {
 	struct guarded *v;
 	size_t n;
 	struct guarding guarding;
+	struct backend **copies; /* for GUARD_RESOURCE; else NULL */
 	bool outdated; /* only a reload takes all of the configuration over */
 	struct mono reload_by; /* even if a VM still waits for its restart */
 	struct foresight foresight; /* for the metrics */
@@ -140,7 +143,8 @@ open_guards(struct daemon *d, const struct settings *o, struct err *err)
 		if (!conf_about(conf, o->only, i))
 			continue;
 		*g = (struct guarded){ i, -1, "" };
-		if (!o->ctx->demo && (g->lock = lock_cluster(conf, i, err)) < 0)
+		if (!o->ctx->demo && o->role != GUARD_STAND_IN &&
+		    (g->lock = lock_cluster(conf, i, err)) < 0)
 			return -1;
 		d->n++;
 		if (d->work != NULL && !conf->clusters[i].read_only) {
@@ -180,6 +184,8 @@ open_daemon(struct daemon *d, const struct settings *o, struct err *err)
 	}
 	d->guarding =
 	    (struct guarding){ &d->s, d->work, d->alarms, .log = log_line };
+	if (o->role == GUARD_RESOURCE)
+		d->copies = hanode_begin_copies(&d->s);
 	return open_guards(d, o, err);
 }
 
@@ -197,6 +203,7 @@ close_daemon(struct daemon *d)
 	x_free(d->v);
 	wall_journal_free(&d->onlooker);
 	work_close(d->work);
+	hanode_end_copies(d->copies, &d->s);
 	alarms_free(d->alarms);
 	session_close(&d->s);
 }
@@ -263,6 +270,7 @@ turn(struct daemon *d)
 			    r.until_ms);
 	wall_journal_turn(&d->onlooker, loop_now());
 	follow_settings(d);
+	hanode_report_copies(d->copies, &d->guarding);
 	guarding_turn(&d->guarding, true);
 	if (d->s.conf.metrics_file != NULL)
 		foresight_turn(&d->foresight, loop_now(), &next);
@@ -281,7 +289,7 @@ wants_reload(const struct daemon *d)
 
 /* Returns the signal that ended it. SIGHUP waits until no job runs. */
 static int
-serve(struct daemon *d, struct signals *signals)
+serve(struct daemon *d, const struct settings *o, struct signals *signals)
 {
 	struct mono due = mono_add_ms(loop_now(), GUARD_TURN_MS);
 
@@ -303,6 +311,9 @@ serve(struct daemon *d, struct signals *signals)
 		if (mono_reached(due, loop_now())) {
 			due = mono_add_ms(loop_now(), GUARD_TURN_MS);
 			turn(d);
+			if (o->role == GUARD_STAND_IN &&
+			    hanode_rank() != o->rank)
+				return SIGTERM;
 		}
 		next = due;
 		if (d->work != NULL)
@@ -320,6 +331,14 @@ run_with(struct settings *o, struct conf *conf, struct signals *signals)
 	struct err err = { 0 };
 	int rc = 0;
 
+	if (conf_ha_cluster(conf) != CONF_NO_CLUSTER &&
+	    o->role == GUARD_PLAIN) {
+		conf_free(conf);
+		err_set(&err, ERR_REFUSED,
+		    "Pacemaker runs this cluster's guard; see xendeck ha "
+		    "status");
+		return verb_fail(&err);
+	}
 	if (conf->read_only && !o->monitor_only)
 		log_line("warning", "read_only is set, so guard only monitors");
 	now.monitor_only |= conf->read_only;
@@ -329,7 +348,7 @@ run_with(struct settings *o, struct conf *conf, struct signals *signals)
 	if (open_daemon(&d, &now, &err) != 0)
 		rc = verb_fail(&err);
 	wiring_add(&d.s.wiring, &signals->base);
-	while (rc == 0 && serve(&d, signals) == SIGHUP &&
+	while (rc == 0 && serve(&d, o, signals) == SIGHUP &&
 	    read_conf(o, conf) != 0)
 		log_line("warning",
 		    "the new configuration has errors; keeping the old one");
@@ -339,10 +358,8 @@ run_with(struct settings *o, struct conf *conf, struct signals *signals)
 }
 
 static int
-run_guard(const struct verb_ctx *ctx, const struct verb_call *call)
+run(struct settings o)
 {
-	struct settings o = { ctx, verb_call_option(call, "--cluster"),
-		.monitor_only = verb_call_flag(call, "--monitor-only") };
 	struct err err = { 0 };
 	struct signals signals;
 	struct conf conf;
@@ -360,70 +377,21 @@ run_guard(const struct verb_ctx *ctx, const struct verb_call *call)
 	return rc;
 }
 
-/* A forecast is as current as the guard that made it. */
-static void
-print_forecasts(const struct session *s, uint32_t cluster, bool json)
+int
+verb_guard_run(const struct verb_ctx *ctx, enum guard_role role)
 {
-	const char *comma = "";
+	bool stands_in = role == GUARD_STAND_IN;
 
-	if (notice_find(s->model, NOTICE_GUARD, cluster, "") == NULL ||
-	    notice_find(s->model, NOTICE_HOLD, cluster, "") != NULL)
-		return;
-	for (size_t i = 0; i < s->conf.nhosts; i++) {
-		const struct notice *n = notice_find(s->model, NOTICE_FORECAST,
-		    cluster, s->conf.hosts[i].name);
-
-		if (n != NULL && json) {
-			printf("%s{ \"host\": ", comma);
-			jsonout_string(n->name);
-			jsonout_member("text", n->text);
-			printf(" }");
-			comma = ", ";
-		} else if (n != NULL) {
-			printf("  if %s fails: %s\n", n->name, n->text);
-		}
-	}
+	return run((struct settings){ ctx, .monitor_only = stands_in,
+	    .reloaded = true, .role = role,
+	    .rank = stands_in ? hanode_rank() : 0 });
 }
 
 static int
-print_status(struct session *s, const struct verb_call *call)
+run_guard(const struct verb_ctx *ctx, const struct verb_call *call)
 {
-	static const char *const states[] = { [HA_UNUSED] = "manual",
-		[HA_ARMED] = "armed",
-		[HA_HOLD] = "hold",
-		[HA_UNARMED] = "not-armed" };
-	bool json = verb_call_flag(call, "--json");
-	struct mono next = MONO_NEVER;
-	int rc = 0;
-
-	model_tick(s->model, loop_now(), loop_wall_ms(), &next);
-	for (uint32_t i = 0; i < s->conf.nclusters; i++) {
-		char text[NOTICE_TEXT];
-		enum ha_state state = notice_ha(text, s->model, i);
-		bool pacemaker = s->conf.clusters[i].ha == HA_BY_PACEMAKER;
-
-		if (state == HA_UNUSED && pacemaker)
-			snprintf(text, sizeof text,
-			    "Pacemaker fails over; see xendeck pacemaker "
-			    "status");
-		if (json) {
-			printf("{ \"state\": \"%s\"", states[state]);
-			jsonout_member("cluster", s->conf.clusters[i].name);
-			jsonout_member("text", text);
-			jsonout_member("ha", pacemaker ? "pacemaker" : "guard");
-			printf(", \"hosts\": [");
-		} else {
-			printf("%s: %s\n", s->conf.clusters[i].name,
-			    text[0] == '\0' ? "failover is manual" : text);
-		}
-		if (state != HA_UNUSED)
-			print_forecasts(s, i, json);
-		if (json)
-			printf("] }\n");
-		if (state > HA_ARMED)
-			rc = ERR_ALARM;
-	}
-	return rc;
+	return run((struct settings){ ctx, verb_call_option(call, "--cluster"),
+	    .monitor_only = verb_call_flag(call, "--monitor-only") });
 }
 
 const struct verb verb_guard = {
@@ -437,17 +405,4 @@ const struct verb verb_guard = {
 	.examples = "guard\n"
 		    "guard --monitor-only",
 	.run = run_guard,
-};
-
-const struct verb verb_guard_status = {
-	.name = "guard status",
-	.group = GROUP_HA,
-	.args = "",
-	.options = OPTIONS(OPTION_JSON),
-	.help = "show whether HA is armed",
-	.details = "Also shows which VMs would restart if a host failed now. "
-		   "Exits with 6 if HA is not armed.",
-	.examples = "guard status",
-	.subjects = FOR_CLUSTER,
-	.report = print_status,
 };

@@ -34,6 +34,8 @@ verb_maintenance_mark(struct session *s, uint32_t host, bool on, const char *rea
 
 	if (host_kept_empty(model_host(s->model, host)) && on)
 		return 0; /* who marked it, and why, stays so */
+	if (wiring_is_with_guard(&s->conf, &err) != 0)
+		return verb_fail(&err);
 	w = work_open(s, !demo, NULL, &err);
 	if (w == NULL)
 		return verb_fail(&err);

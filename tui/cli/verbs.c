@@ -75,6 +75,8 @@ const struct verb *const verbs[] = {
 	&verb_apply,
 	&verb_failover,
 	&verb_fence, &verb_fence_add,
+	&verb_ha_enable, &verb_ha_status, &verb_ha_sync, &verb_ha_disable,
+	&verb_ha_node,
 	&verb_guard,
 	&verb_guard_status,
 	&verb_guard_hold,
@@ -174,8 +176,8 @@ check_viewer(const struct conf *conf, struct conf_errors *errs)
 }
 
 /* core knows of no keys and no columns. */
-static void
-check(const struct conf *conf, struct conf_errors *errs)
+void
+verb_check_conf(const struct conf *conf, struct conf_errors *errs)
 {
 	struct colset cs;
 	char why[256];
@@ -197,7 +199,7 @@ read_conf(const struct verb_ctx *ctx, struct conf *conf, bool optional)
 		.path = ctx->conf_path,
 		.demo = ctx->demo,
 		.optional = optional,
-		.check = check,
+		.check = verb_check_conf,
 		.report = ctx->report,
 	};
 	int rc = wiring_load_conf(&from, conf);

@@ -92,7 +92,8 @@ check_guards(const struct plan *p, const struct model *m, struct err *err)
 		const struct conf_cluster *c =
 		    &model_conf(m)->clusters[cluster];
 
-		if (notice_find(m, NOTICE_GUARD, cluster, "") != NULL)
+		if (notice_find(m, NOTICE_GUARD, cluster, "") != NULL ||
+		    c->ha == HA_ON_HOSTS)
 			any = true;
 		else if (missing == NULL || c->on_host_down == ON_AUTO)
 			missing = c;

@@ -126,9 +126,10 @@ verb_warn_unguarded(struct verb_result *out, uint32_t cluster,
 
 	if (notice_find(m, NOTICE_GUARD, cluster, "") == NULL)
 		verb_warn(out,
-		    "No guard runs for %s, so nothing keeps this up. Start it "
-		    "with: systemctl enable --now xendeck-guard",
-		    name);
+		    "No guard runs for %s, so nothing keeps this up. %s", name,
+		    conf_ha_cluster(model_conf(m)) == cluster ?
+			"See xendeck ha status" :
+			"Start it with: systemctl enable --now xendeck-guard");
 	else if (reads == NULL)
 		verb_warn(out,
 		    "Guard needs a restart for this: systemctl restart "

@@ -92,10 +92,13 @@ console_work_do(struct console *c)
 {
 	const struct effects *fx = &c->app.fx;
 	const struct jobs *jobs = work_jobs(c->o->work);
+	struct err err;
 
 	if (fx->plan != NULL)
 		begin(c, fx->plan);
-	if (fx->maintain)
+	if (fx->maintain && wiring_is_with_guard(model_conf(c->app.model), &err) != 0)
+		app_say(&c->app, STYLE_WARN, "%s", err.msg);
+	else if (fx->maintain)
 		work_maintain(c->o->work, fx->host, fx->empty, fx->why);
 	read_inventory(c);
 	if (fx->probe)

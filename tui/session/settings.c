@@ -17,6 +17,7 @@
 #include "core/commands/task.h"
 #include "core/config/confrenew.h"
 #include "core/ha/fencing.h"
+#include "core/hosts/hastack.h"
 #include "core/hosts/leaving.h"
 
 enum { FOLLOW_MS = 1000 };
@@ -105,6 +106,9 @@ check_cluster(const struct conf_cluster *was, const struct conf_cluster *is,
 		    "the backups and the journal know the cluster as %s, so it "
 		    "keeps that name",
 		    was->name);
+	if ((was->ha == HA_ON_HOSTS) != (is->ha == HA_ON_HOSTS))
+		return err_set(err, ERR_REFUSED,
+		    "use xendeck ha enable or xendeck ha disable for that");
 	if (was->read_only && !is->read_only)
 		return err_set(err, ERR_REFUSED,
 		    "%s is read-only; only an editor can change that",
@@ -116,14 +120,14 @@ static int
 check_hosts_kept(const struct conf *after, const struct model *m,
     struct err *err)
 {
-	int rc = 0;
+	int rc = hastack_check_nodes(model_conf(m), after, err);
 
 	for (uint32_t i = 0; rc == 0 && i < model_nhosts(m); i++) {
 		const struct host *h = model_host(m, i);
 		uint32_t kept = conf_find_host(after, h->name);
 
 		if (kept == CONF_NO_HOST)
-			rc = leaving_check_idle(h, m, err);
+			rc = leaving_check(h, m, err);
 		else
 			rc = check_cluster(&model_conf(m)->clusters[h->cluster],
 			    &after->clusters[after->hosts[kept].cluster], err);
@@ -190,17 +194,24 @@ settings_plan(struct verb_result *out, const char *changes, uint32_t host,
 	return rc;
 }
 
+char *
+settings_password_file(const struct conf *conf, uint64_t seed)
+{
+	char *file = settings_file(conf);
+	char *path = x_asprintf("%s/fence-%08" PRIx32 ".password",
+	    file[0] != '\0' ? dirname(file) : XENDECK_SYSCONFDIR "/xendeck",
+	    (uint32_t)seed);
+
+	x_free(file);
+	return path;
+}
+
 const char *
 settings_plan_password(struct plan *p, const char *password,
     const struct conf *conf)
 {
-	char *file = settings_file(conf);
-
 	p->password = x_strdup(password);
-	p->password_file = x_asprintf("%s/fence-%08" PRIx32 ".password",
-	    file[0] != '\0' ? dirname(file) : XENDECK_SYSCONFDIR "/xendeck",
-	    (uint32_t)p->seed);
-	x_free(file);
+	p->password_file = settings_password_file(conf, p->seed);
 	return p->password_file;
 }
 
@@ -211,7 +222,7 @@ settings_draft(struct conf *out, const struct conf *saved, const char *changes,
 	struct confdraft d;
 	int rc = confwrite_draft(&d, saved, saved->stamp, changes, err);
 
-	if (rc == 0) {
+	if (rc == 0 && (rc = hastack_check_nodes(saved, &d.conf, err)) == 0) {
 		struct conf drafted = d.conf;
 
 		x_replace(&drafted.file, saved->file);

@@ -13,6 +13,8 @@
  * written: the result is then incomplete, and has the lines to paste. */
 int settings_plan(struct verb_result *out, const char *changes, uint32_t host,
     const struct model *m, struct err *err);
+/* A new file beside the configuration; to be freed. */
+char *settings_password_file(const struct conf *conf, uint64_t seed);
 /* Gives the plan a password, and returns the file that will hold it. */
 const char *settings_plan_password(struct plan *p, const char *password,
     const struct conf *conf);

@@ -14,6 +14,7 @@
 #include "backends/guest/consremote.h"
 #include "backends/guest/vnctunnel.h"
 #include "backends/guestedit/appliance.h"
+#include "backends/ha/hastate.h"
 #include "backends/hosts/hostupdate.h"
 #include "backends/hosts/peering.h"
 #include "backends/hosts/servercall.h"
@@ -30,6 +31,7 @@
 #include "backends/task/taskexec.h"
 #include "backends/wire/wire.h"
 #include "core/base/mem.h"
+#include "core/commands/taskstep.h"
 #include "core/model/notice.h"
 
 int
@@ -494,6 +496,24 @@ wiring_share_file(int fd, const char *path)
 }
 
 int
+wiring_is_with_guard(const struct conf *conf, struct err *err)
+{
+	if (conf_ha_cluster(conf) == CONF_NO_CLUSTER || conf_self(conf) == CONF_NO_HOST)
+		return 0;
+	return hastate_admit(err);
+}
+
+/* That may be done from any host. */
+static bool
+sets_up_hosts(const struct plan *p)
+{
+	const struct taskstep *first = p->n > 0 && p->steps->req.op == REQ_TASK ?
+	    taskstep_named(p->steps->req.arg2) : NULL;
+
+	return first != NULL && first->attended;
+}
+
+int
 wiring_permits(const struct conf *conf, const struct plan *p, bool stores,
     struct err *err)
 {
@@ -502,7 +522,7 @@ wiring_permits(const struct conf *conf, const struct plan *p, bool stores,
 	    permits_check_plan(p, conf, dirname(journal), stores, err) : 0;
 
 	x_free(journal);
-	return rc;
+	return rc != 0 || sets_up_hosts(p) ? rc : wiring_is_with_guard(conf, err);
 }
 
 int

@@ -21,7 +21,7 @@
  * configuration calls for, and passes the few other things through that verbs
  * want of a backend. */
 
-enum { WIRING_BACKENDS = 16 };
+enum { WIRING_BACKENDS = 48 }; /* guard has one for each node of Corosync */
 
 struct wiring {
 	struct backend *backends[WIRING_BACKENDS];
@@ -231,5 +231,8 @@ int wiring_survey(struct member *x, struct arena *mem, const struct conf *conf,
     struct err *err);
 int wiring_try_login(enum peer_login *out, const struct conf *conf, uint32_t from,
     uint32_t to, struct err *err);
+
+/* As hastate_admit on a host with ha = "hosts"; else 0. */
+int wiring_is_with_guard(const struct conf *conf, struct err *err);
 
 #endif

@@ -6,18 +6,6 @@ cleanup() {
 	rm -rf "$tmp"
 }
 
-# A volume group on a loop device, which is set up again at each boot.
-lasting_group() { # HOST VG
-	local_group "$1" "$2"
-	on "$1" 'cat >/etc/systemd/system/group.service; systemctl -q enable group; touch /run/reboot-required' <<-END
-	[Service]
-	Type=oneshot
-	ExecStart=/bin/sh -c 'losetup /dev/loop6 /var/$2.img && vgchange -ay $2'
-	[Install]
-	WantedBy=multi-user.target
-	END
-}
-
 stock_ready
 xendeck_ready
 sed -i 's/name = "lab";/& max_downtime = "120 s";/' "$conf"

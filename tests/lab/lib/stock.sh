@@ -24,3 +24,15 @@ has_rebooted() {
 	id=$(on "$1" 'systemctl -q is-active multi-user.target && cat /proc/sys/kernel/random/boot_id' 2>/dev/null) &&
 	    [ "$id" != "$2" ]
 }
+
+# A volume group on a loop device, which is set up again at each boot.
+lasting_group() { # HOST VG
+	local_group "$1" "$2"
+	on "$1" 'cat >/etc/systemd/system/group.service; systemctl -q enable group; touch /run/reboot-required' <<-END
+	[Service]
+	Type=oneshot
+	ExecStart=/bin/sh -c 'losetup /dev/loop6 /var/$2.img && vgchange -ay $2'
+	[Install]
+	WantedBy=multi-user.target
+	END
+}

@@ -1,0 +1,11 @@
+#ifndef BACKENDS_HAMOVE_H
+#define BACKENDS_HAMOVE_H
+
+#include "backends/ha/hastate.h"
+
+/* Asks Pacemaker to move guard to this host, once no job runs, and waits until
+ * it has. */
+int
+hamove_here(const struct hastate *s, const struct conf *conf, struct err *err);
+
+#endif

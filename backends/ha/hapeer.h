@@ -1,0 +1,43 @@
+#ifndef BACKENDS_HAPEER_H
+#define BACKENDS_HAPEER_H
+
+#include "backends/ha/hastate.h"
+#include "backends/step/taskrun.h"
+#include "backends/step/tool.h"
+
+/* A connection to `xendeck ha-node serve` on a host. All calls block, and their
+ * errors name the host. */
+
+#define HAPEER_PROTOCOL "1"
+
+struct hapeer {
+	struct tool tool;
+	struct buf request, answer;
+};
+
+/* Starts `xendeck ha-node WORD...` there. Call tool_free in any case. */
+int hapeer_start(struct tool *tool, struct taskrun *t, const char *host,
+    const char *const *words, struct err *err);
+
+/* Close it in any case. */
+int hapeer_open(struct hapeer *p, struct taskrun *t, const char *host,
+    struct err *err);
+void hapeer_close(struct hapeer *p);
+
+int hapeer_rank(struct hapeer *p, int64_t *rank, struct err *err);
+/* That of its settings, to be freed; or NULL and why. */
+char *hapeer_history(struct hapeer *p, struct err *err);
+int hapeer_get_files(struct hapeer *p, struct hafiles *f, struct err *err);
+/* As hafiles_store. */
+int hapeer_put_files(struct hapeer *p, const struct hafiles *f,
+    const char *expected, struct err *err);
+int
+hapeer_get_journal(struct hapeer *p, struct journal_copy *to, struct err *err);
+/* Sends what has changed, with a rank in that term. */
+int hapeer_put_journal(struct hapeer *p, struct journal_copy *from,
+    int64_t term, struct err *err);
+
+/* The other end, on standard input and output. */
+int hapeer_serve(const struct hastate *s, struct err *err);
+
+#endif

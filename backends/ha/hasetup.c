@@ -1,0 +1,353 @@
+/* The steps that put xendeck, Corosync and Pacemaker on the hosts. */
+#include "backends/ha/hasetup.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backends/ha/hapeer.h"
+#include "backends/ha/hasettings.h"
+#include "backends/hosts/hostupdate.h"
+#include "backends/hosts/servercall.h"
+#include "backends/os/argvcopy.h"
+#include "backends/pool/hostcall.h"
+#include "backends/step/files.h"
+
+extern const char fence_xendeck_sh[], ocf_guard_sh[];
+
+enum {
+	PROGRAM_MAX = 256 << 20,
+	RETRY_MS = 3000,
+	SETTLE_MS = 6 * 60 * 1000,
+	FENCES_MS = 30 * 60 * 1000
+};
+
+#define UNITS "/etc/systemd/system/"
+
+/* Guard starts VMs as its own children, so only guard itself may be killed.
+ * Pacemaker must start after Xen, the disks and SSH, and stop before them. */
+static const struct {
+	const char *path, *text;
+} units[] = {
+	{ UNITS "xendeck-ha-guard.service",
+	    "[Unit]\n"
+	    "Description=xendeck guard, which only Pacemaker starts\n"
+	    "After=network.target\n"
+	    "StartLimitIntervalSec=0\n"
+	    "[Service]\n"
+	    "Type=notify\n"
+	    "User=root\n"
+	    "ExecStart=/usr/bin/env xendeck ha-node guard\n"
+	    "SyslogIdentifier=xendeck-guard\n"
+	    "KillMode=process\n"
+	    "WatchdogSec=120\n"
+	    "TimeoutStartSec=240\n"
+	    "TimeoutStopSec=60\n" },
+	{ UNITS "xendeck-ha-watch.service",
+	    "[Unit]\n"
+	    "Description=xendeck alarms while no guard runs\n"
+	    "After=network-online.target\n"
+	    "[Service]\n"
+	    "User=root\n"
+	    "ExecStart=/usr/bin/env xendeck ha-node watch\n"
+	    "SyslogIdentifier=xendeck-watch\n"
+	    "Restart=always\n"
+	    "RestartSec=10\n"
+	    "[Install]\n"
+	    "WantedBy=multi-user.target\n" },
+	{ UNITS "pacemaker.service.d/xendeck-ha.conf",
+	    "[Unit]\n"
+	    "After=ssh.service xen.service xendomains.service\n"
+	    "After=drbd.service open-iscsi.service remote-fs.target\n" },
+};
+
+/* On the step's host. input may be "". */
+static int
+call(struct taskrun *t, const char *const *words, const char *input,
+    struct err *err)
+{
+	return servercall_with(t, taskrun_arg(t, "host"), words, input,
+		   strlen(input), err) != NULL ?
+	    0 :
+	    -1;
+}
+
+/* The names of the Xen hosts; ends with NULL. */
+static const char *const *
+nodes_of(struct taskrun *t, size_t *n)
+{
+	const char **names =
+	    arena_array(&t->mem, t->conf->nhosts + 1, sizeof *names);
+
+	*n = 0;
+	for (uint32_t i = 0; i < t->conf->nhosts; i++)
+		if (!conf_is_server(t->conf, i))
+			names[(*n)++] = t->conf->hosts[i].name;
+	return names;
+}
+
+/* --- Software --- */
+
+static int
+install_packages(struct taskrun *t, struct err *err)
+{
+	const char *packages = taskrun_arg(t, "packages");
+	struct server s = { .interfaces = NULL };
+
+	if (hostupdate_install(t, packages, err) != 0 ||
+	    servercall_survey_ha(&s, t, taskrun_arg(t, "host"), "localhost",
+		err) != 0)
+		return -1;
+	for (const char *const *name = hostcall_words(t, packages);
+	     *name != NULL; name++)
+		if (!server_has(&s, "package", *name))
+			return err_set(err, ERR_FAILED,
+			    "apt did not install %s", *name);
+	return 0;
+}
+
+static int
+install_agent(struct taskrun *t, const char *path, const char *script,
+    struct err *err)
+{
+	return call(t, TOOL_ARGV("ha_put", path, "755"),
+	    taskrun_text(t, "#!/bin/sh\n%s", script), err);
+}
+
+static int
+install_services(struct taskrun *t, struct err *err)
+{
+	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
+		if (call(t, TOOL_ARGV("ha_put", units[i].path, "644"),
+			units[i].text, err) != 0)
+			return -1;
+	if (install_agent(t, "/usr/sbin/fence_xendeck", fence_xendeck_sh,
+		err) != 0 ||
+	    install_agent(t, "/usr/lib/ocf/resource.d/xendeck/guard",
+		ocf_guard_sh, err) != 0)
+		return -1;
+	return call(t, TOOL_ARGV("ha_name", taskrun_arg(t, "host")), "", err);
+}
+
+static int
+use_package(struct taskrun *t, struct err *err)
+{
+	return call(t, TOOL_ARGV("ha_remove_programs"), "", err) == 0 ?
+	    install_services(t, err) :
+	    -1;
+}
+
+static int
+send_program(struct taskrun *t, const char *path, const char *name,
+    struct err *err)
+{
+	const char *answer = NULL;
+	char sum[CKSUM_TEXT];
+	struct buf code;
+
+	buf_init(&code, PROGRAM_MAX);
+	if (files_read(&code, path, err) == 0) {
+		cksum_text(sum, code.p, code.len);
+		answer = servercall_with(t, taskrun_arg(t, "host"),
+		    TOOL_ARGV("ha_put_program", name, sum), code.p, code.len,
+		    err);
+	}
+	buf_free(&code);
+	return answer != NULL ? 0 : -1;
+}
+
+static int
+install_program(struct taskrun *t, struct err *err)
+{
+	char self[PATH_MAX];
+	const char *wall;
+
+	if (realpath("/proc/self/exe", self) == NULL)
+		return files_fail("read", "/proc/self/exe", err);
+	wall = taskrun_text(t, "%s-watch", self);
+	if (send_program(t, self, "xendeck", err) != 0 ||
+	    (access(wall, R_OK) == 0 &&
+		send_program(t, wall, "xendeck-watch", err) != 0))
+		return -1;
+	return install_services(t, err);
+}
+
+static int
+check_peers(struct taskrun *t, struct err *err)
+{
+	struct tool tool;
+	struct buf out;
+	int rc = hapeer_start(&tool, t, taskrun_arg(t, "host"),
+	    TOOL_ARGV("check"), err);
+
+	buf_init(&out, TOOL_OUTPUT_MAX);
+	tool.stall_ms = FENCES_MS;
+	if (rc == 0 && (rc = tool_finish(&tool, &out, err)) == 0 &&
+	    (out.len == 0 || strcmp(out.p, "works\n") != 0))
+		rc = err_set(err, ERR_FAILED, "the test gave no result");
+	buf_free(&out);
+	tool_free(&tool);
+	return rc;
+}
+
+/* --- The stack --- */
+
+/* Repeats the operation until it prints that, or anything for NULL. Returns the
+ * answer; or NULL, with `failure` as the reason. */
+static const char *
+await(struct taskrun *t, const char *operation, const char *expected,
+    const char *failure, struct err *err)
+{
+	int64_t end = tool_now_ms() + SETTLE_MS;
+
+	do {
+		const char *answer = servercall(t, taskrun_arg(t, "host"),
+		    TOOL_ARGV(operation), err);
+
+		if (answer != NULL &&
+		    (expected != NULL ? strcmp(answer, expected) == 0 :
+					answer[0] != '\0'))
+			return answer;
+		if (tool_sleep(RETRY_MS, err) != 0)
+			return NULL;
+	} while (tool_now_ms() < end);
+	err_set(err, ERR_FAILED, "%s", failure);
+	return NULL;
+}
+
+/* A host that is a node already has the file and the key for the others. */
+static int
+find_cluster(const char **text, const char **key, struct taskrun *t,
+    struct err *err)
+{
+	size_t n;
+
+	for (const char *const *node = nodes_of(t, &n); *node != NULL; node++) {
+		if ((*text = servercall(t, *node, TOOL_ARGV("ha_corosync"),
+			 err)) == NULL)
+			return -1;
+		if (**text != '\0')
+			return (*key = servercall(t, *node, TOOL_ARGV("ha_key"),
+				    err)) != NULL ?
+			    0 :
+			    -1;
+	}
+	*text = taskrun_arg(t, "corosync");
+	*key =
+	    servercall(t, taskrun_arg(t, "host"), TOOL_ARGV("ha_new_key"), err);
+	return *key != NULL ? 0 : -1;
+}
+
+static int
+join(struct taskrun *t, struct err *err)
+{
+	const char *text, *key;
+	size_t n;
+
+	if (find_cluster(&text, &key, t, err) != 0)
+		return -1;
+	for (const char *const *node = nodes_of(t, &n); *node != NULL; node++)
+		if (servercall_with(t, *node, TOOL_ARGV("ha_join", text), key,
+			strlen(key), err) == NULL)
+			return -1;
+	if (await(t, "ha_joined", taskrun_text(t, "%zu", n),
+		"not all hosts have joined. Allow UDP ports 5405 and 5406 "
+		"between them, and see journalctl -u corosync",
+		err) == NULL)
+		return -1;
+	return 0;
+}
+
+static int
+configure(struct taskrun *t, struct err *err)
+{
+	return call(t, TOOL_ARGV("ha_configure", taskrun_arg(t, "cib")), "",
+	    err);
+}
+
+static int
+start_guard(struct taskrun *t, struct err *err)
+{
+	const char *host;
+	size_t n;
+
+	if (configure(t, err) != 0 ||
+	    (host = await(t, "ha_locate", NULL,
+		 "guard did not start; see journalctl -u xendeck-ha-guard on "
+		 "the hosts",
+		 err)) == NULL)
+		return -1;
+	for (const char *const *node = nodes_of(t, &n); *node != NULL; node++)
+		if (servercall(t, *node, TOOL_ARGV("ha_finish"), err) == NULL)
+			return -1;
+	printf("guard runs on %.100s\n", host);
+	return 0;
+}
+
+static int
+leave(struct taskrun *t, struct err *err)
+{
+	return call(t, TOOL_ARGV("ha_leave"), "", err);
+}
+
+int
+hasetup_step(struct taskrun *t, struct err *err)
+{
+	static const struct {
+		const char *name;
+		taskrun_step *run;
+	} parts[] = {
+		{ "packages", install_packages },
+		{ "program", install_program },
+		{ "services", use_package },
+		{ "settings", hasettings_step_send },
+		{ "complete", hasettings_step_complete },
+		{ "choose", hasettings_step_choose },
+		{ "check", check_peers },
+		{ "corosync", join },
+		{ "guard", start_guard },
+		{ "stop", configure },
+		{ "leave", leave },
+	};
+
+	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+		if (strcmp(parts[i].name, taskrun_arg(t, "part")) == 0)
+			return parts[i].run(t, err);
+	return err_set(err, ERR_FAILED,
+	    "another version of xendeck planned this job");
+}
+
+/* systemd would expand $NAME in a unit's arguments. */
+static char **
+add_literally(char **words, struct taskrun *t, const char *word)
+{
+	char *text = arena_alloc(&t->mem, 2 * strlen(word) + 1), *end = text;
+
+	for (; *word != '\0'; word++) {
+		*end++ = *word;
+		if (*word == '$')
+			*end++ = '$';
+	}
+	*end = '\0';
+	return argvcopy_add(words, text);
+}
+
+int
+hasetup_step_hand_over(struct taskrun *t, struct err *err)
+{
+	char **words = argvcopy_new(TOOL_ARGV("ha_update",
+	    taskrun_arg(t, "host"), "--yes"));
+	const char *peer = taskrun_arg(t, "peer"), *at = t->args, *word,
+		   *answer;
+
+	while ((word = taskrun_next(t, &at, "word")) != NULL)
+		words = add_literally(words, t, word);
+	answer = servercall(t, peer, (const char *const *)words, err);
+	argvcopy_free(words);
+	if (answer == NULL)
+		return -1;
+	printf("%s updates it next; follow that there with journalctl -fu "
+	       "xendeck-update\n",
+	    peer);
+	return 0;
+}

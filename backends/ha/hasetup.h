@@ -1,0 +1,13 @@
+#ifndef BACKENDS_HASETUP_H
+#define BACKENDS_HASETUP_H
+
+#include "backends/step/taskrun.h"
+
+/* One "part" of ha enable, ha disable or ha sync: see core/hosts/haplan.c. */
+taskrun_step hasetup_step;
+
+/* Lets "peer" take guard and update the step's host, with each "word" as an
+ * option. */
+taskrun_step hasetup_step_hand_over;
+
+#endif

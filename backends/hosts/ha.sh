@@ -1,0 +1,121 @@
+# shellcheck shell=sh disable=SC2154
+# The operations of server.sh on Corosync, Pacemaker and xendeck itself.
+
+# Prints ours, foreign, or nothing. Debian starts a cluster of one node at
+# installation, which is nobody's while it has no resource.
+stack_owner() {
+	conf=$root/etc/corosync/corosync.conf
+	# shellcheck disable=SC2016
+	if grep -qsx '# Written by xendeck ha enable.' "$conf"; then
+		echo ours
+	elif grep -qs '<primitive ' "$root/var/lib/pacemaker/cib/cib.xml"; then
+		echo foreign
+	elif [ -e "$conf" ] && ! dpkg-query -W -f '${Conffiles}\n' corosync | grep -qF "corosync.conf $(md5sum <"$conf" | cut -c 1-32)"; then
+		echo foreign
+	fi
+}
+
+survey_links() { # PEER-ADDRESS
+	peer=$({ getent ahostsv4 "$1" || getent ahostsv6 "$1"; } | sed -n '1s/ .*//p')
+	own=$(ip -o route get "$peer" 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
+	fact link address "$own"
+	! ip -o address show dynamic | grep -qF " $own/" || fact link dynamic yes
+	ip -o -4 route show proto kernel scope link | sed -n "/linkdown/d; s/^\([^ ]*\) .* src \([^ ]*\).*/network$tab\1$tab\2/p"
+	gateway=$({ ip -4 route show default; ip -6 route show default; } | sed -n '1s/.* via \([^ ]*\).*/\1/p')
+	[ -z "$gateway" ] || ! ping -c 1 -w 5 "$gateway" >/dev/null 2>&1 || fact link gateway "$gateway"
+}
+
+ha_survey() { # PEER-ADDRESS
+	[ -w "$root/etc" ] || die 'the login is not root, and sudo does not make it so'
+	survey_machine
+	survey_links "$1"
+	fact stack owner "$(stack_owner)"
+	sed -n "s/^$tab${tab}name: \(.*\)/node$tab\1${tab}yes/p" "$root/etc/corosync/corosync.conf" 2>/dev/null || :
+	[ "$(stack_owner)" != ours ] || ! systemctl -q is-active pacemaker || fact stack running yes
+	! systemctl -q is-enabled xendeck-guard 2>/dev/null || fact stack guard yes
+	[ ! -e "$root/etc/xendeck/ha/.history" ] || fact stack versions "$(wc -l <"$root/etc/xendeck/ha/.history")"
+	echo surveyed
+}
+
+ha_put() { # PATH MODE, with input
+	mkdir -p "$root${1%/*}"
+	(umask 077 && replace "$root$1" cat)
+	chmod "$2" "$root$1"
+}
+
+# NAME CKSUM, with input. One that does not run here replaces nothing.
+ha_put_program() {
+	program=/usr/local/bin/$1
+	ha_put "$program.new" 755
+	trap 'rm -f "$root$program.new"' EXIT
+	[ "$(cksum <"$root$program.new")" = "$2" ] || die "$1 did not arrive whole"
+	"$root$program.new" --version >/dev/null 2>&1 ||
+	    die "this machine's $1 does not run there; install a package that was built on that release of Debian"
+	mv -f "$root$program.new" "$root$program"
+}
+
+ha_remove_programs() { rm -f "$root/usr/local/bin/xendeck" "$root/usr/local/bin/xendeck-watch"; }
+
+ha_name() { # HOST
+	echo "$1" | ha_put /etc/xendeck/ha/.host 600
+	chmod 700 "$root/etc/xendeck/ha"
+}
+
+# These two print nothing unless it is a node already.
+ha_corosync() { [ "$(stack_owner)" != ours ] || cat "$root/etc/corosync/corosync.conf"; }
+ha_key() { [ "$(stack_owner)" != ours ] || base64 "$root/etc/corosync/authkey"; }
+ha_new_key() { head -c 256 /dev/urandom | base64; }
+
+# COROSYNC.CONF, with the key as input. A node keeps what it has.
+ha_join() {
+	key=$(cat)
+	case $(stack_owner) in
+	ours) ;;
+	foreign) die 'it belongs to another Corosync cluster' ;;
+	*)
+		systemctl stop pacemaker corosync
+		rm -f "$root"/var/lib/pacemaker/cib/*
+		printf '%s\n' "$key" | base64 -d | ha_put /etc/corosync/authkey 400
+		printf '%s\n' "$1" | ha_put /etc/corosync/corosync.conf 644
+		;;
+	esac
+	# Debian enables sbd at installation, and Pacemaker then needs it to start.
+	! systemctl -q is-enabled sbd 2>/dev/null || systemctl disable sbd
+	systemctl daemon-reload
+	systemctl enable --now corosync pacemaker
+	sync
+}
+
+ha_joined() { timeout 60 cibadmin -Q -o status | grep -c '<node_state .* join="member"' || :; }
+ha_configure() { cibadmin --modify --allow-create -o configuration --xml-text "$1"; }
+ha_locate() { timeout 60 crm_resource --resource=xd-.guard --locate -Q; }
+
+ha_finish() {
+	systemctl enable --no-reload xendeck-ha-watch
+	systemctl restart xendeck-ha-watch
+	ha_put /etc/xendeck/ha/.preferred 600 </dev/null
+	sync
+}
+
+ha_leave() {
+	[ "$(stack_owner)" != foreign ] || die 'it belongs to another Corosync cluster'
+	units=$root/etc/systemd/system
+	if [ "$(stack_owner)" = ours ]; then
+		systemctl disable --now xendeck-ha-watch pacemaker corosync
+		systemctl stop xendeck-ha-guard
+		! systemctl -q is-active pacemaker corosync xendeck-ha-guard || die 'Pacemaker, Corosync or guard did not stop'
+		rm -f "$root"/var/lib/pacemaker/cib/* "$root/etc/corosync/corosync.conf" "$root/etc/corosync/authkey"
+	fi
+	rm -f "$units"/xendeck-ha-*.service "$units/pacemaker.service.d/xendeck-ha.conf" \
+	    "$root/usr/sbin/fence_xendeck" "$root/usr/lib/ocf/resource.d/xendeck/guard"
+	systemctl daemon-reload
+	[ ! -e "$root/etc/xendeck/ha/xendeck.conf" ] || xendeck ha-node release
+	sync
+}
+
+# WORD...: of the update that this host runs once it has guard. A guest's
+# processes must outlive the unit.
+ha_update() {
+	systemd-run --quiet --collect --unit=xendeck-update -p User=root -p KillMode=process env xendeck ha-node update "$@"
+	systemctl -q is-active xendeck-update || die 'it did not begin; see journalctl -u xendeck-update there'
+}

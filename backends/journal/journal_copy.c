@@ -1,0 +1,318 @@
+/* A table travels whole whenever it has changed, so a copy needs no history.
+ * Each value is a text, and the columns' types turn numbers back. */
+#include "backends/journal/journal_copy.h"
+
+#include <string.h>
+
+#include "backends/journal/journal_db.h"
+#include "core/base/hash.h"
+#include "core/base/mem.h"
+
+/* A storage job's recovery needs the notes beside its own journal. */
+#define IS_SHARED "alarm NOT GLOB 'notice\tunfinished\t*'"
+
+/* A copied job has this in place of its console. */
+#define RUNNING "'running elsewhere'"
+#define ENDED   "'ended elsewhere'"
+
+#define RECENT_JOBS                                                            \
+	"(SELECT key FROM job WHERE (ended_ms = 0 OR id > (SELECT max(id) - "  \
+	"100 FROM job)) AND EXISTS (SELECT 1 FROM step WHERE step.job = "      \
+	"job.key AND coalesce(arg2, '') NOT IN ('replicate', 'resume', "       \
+	"'clean')))"
+
+#define NEXT_CHANGE(table)                                                     \
+	"(SELECT coalesce(max(change), 0) + 1 FROM " table ")"
+
+#define SAME_FILE(a, b)                                                        \
+	"(" a ".cluster, " a ".host, " a ".path) = (" b ".cluster, " b         \
+	".host, " b ".path)"
+
+#define MAINTENANCE                                                            \
+	"SELECT cluster, what, host, vm, uuid, was, now, who, why, since_ms "  \
+	"FROM maintenance"
+
+/* merge finds the rows of select in the table "copied". Readers follow
+ * `change`, so a row that has gone is marked as over. */
+static const struct table {
+	const char *select, *merge;
+} tables[] = {
+	{ "SELECT alarm, until_ms, who FROM ready WHERE until_ms > 0 "
+	  "AND " IS_SHARED,
+
+	    "UPDATE ready SET until_ms = 0, change = " NEXT_CHANGE(
+		"ready") " WHERE until_ms > 0 AND " IS_SHARED
+			 " AND alarm NOT IN (SELECT alarm FROM copied);"
+			 "REPLACE INTO ready SELECT *, " NEXT_CHANGE(
+			     "ready") " FROM (SELECT * FROM copied EXCEPT "
+				      "SELECT alarm, until_ms, who FROM "
+				      "ready)" },
+	{ MAINTENANCE " WHERE since_ms > 0",
+
+	    "UPDATE maintenance SET since_ms = 0, change = " NEXT_CHANGE(
+		"maintenance") " WHERE since_ms > 0 AND (cluster, what) NOT IN "
+			       "(SELECT cluster, what FROM copied);"
+			       "REPLACE INTO maintenance SELECT "
+			       "*, " NEXT_CHANGE(
+				   "maintenance") " FROM (SELECT * FROM copied "
+						  "EXCEPT " MAINTENANCE ")" },
+	{ "SELECT cluster, host, obs, heard_ms FROM heard",
+	    "REPLACE INTO heard SELECT * FROM copied" },
+	{ "SELECT cluster, host, path, name, uuid, body, hash, since_ms, "
+	  "mtime_ms, seen_ms FROM def LEFT JOIN text ON text.id = def.text"
+	  " WHERE since_ms = (SELECT max(since_ms) FROM def AS d "
+	  "WHERE " SAME_FILE("d", "def") ")",
+
+	    "CREATE INDEX temp.copied_file ON copied (cluster, host, path);"
+	    "DELETE FROM def WHERE NOT EXISTS (SELECT 1 FROM copied "
+	    "WHERE " SAME_FILE("copied",
+		"def") " AND copied.since_ms > def.since_ms)"
+		       " OR 19 < (SELECT count(*) FROM def AS d "
+		       "WHERE " SAME_FILE("d",
+			   "def") " AND d.since_ms > def.since_ms);"
+				  "INSERT INTO text (body, hash) SELECT "
+				  "DISTINCT body, hash FROM copied WHERE body "
+				  "NOT NULL AND NOT EXISTS"
+				  " (SELECT 1 FROM text WHERE hash = "
+				  "copied.hash AND body = copied.body);"
+				  "INSERT INTO def SELECT cluster, host, path, "
+				  "name, uuid, coalesce(id, 0), since_ms, "
+				  "mtime_ms, seen_ms FROM copied LEFT JOIN "
+				  "text USING (hash, body);"
+				  "DELETE FROM text WHERE NOT EXISTS (SELECT 1 "
+				  "FROM def WHERE def.text = text.id)" },
+	/* The copy may lag behind, so nobody may continue a job from it. */
+	{ "SELECT key, title, operator, state, outcome, adopted, made_ms, "
+	  "CAST(iif(console = " RUNNING
+	  ", 0, ended_ms) AS INTEGER) AS ended_ms, goal, partly FROM job WHERE "
+	  "key IN " RECENT_JOBS " ORDER BY id",
+
+	    "UPDATE job SET console = " ENDED " WHERE console = " RUNNING
+	    " AND id > (SELECT max(id) - 1000 FROM job);"
+	    "INSERT INTO job SELECT NULL, key, iif(ended_ms, " ENDED
+	    ", " RUNNING "), title, operator, iif(ended_ms, state, 'unknown'),"
+	    " iif(ended_ms, outcome, 'it ran on another host, which has not "
+	    "reported its end'), adopted, made_ms, max(ended_ms, made_ms, 1), "
+	    "goal, partly"
+	    " FROM copied WHERE true ON CONFLICT (key) DO UPDATE SET console = "
+	    "excluded.console, state = excluded.state, outcome = "
+	    "excluded.outcome, ended_ms = excluded.ended_ms"
+	    " WHERE console IN (" RUNNING ", " ENDED ")" },
+	{ "SELECT job, i, op, host, host_to, cluster, vm, uuid, domid, "
+	  "boot_id, value, cap, flags, arg, arg2, body, why, after, state, "
+	  "run_id, tries, NULL AS command, status, words, outcome, began_ms, "
+	  "ended_ms FROM step WHERE job IN " RECENT_JOBS,
+
+	    "REPLACE INTO step SELECT copied.* FROM copied JOIN job ON job.key "
+	    "= copied.job WHERE console IN (" RUNNING ", " ENDED ")" },
+};
+
+enum {
+	TABLES = sizeof tables / sizeof *tables,
+	JOB_TABLES = 2,
+	COLUMNS_MAX = 40
+};
+
+struct journal_copy {
+	struct journal_db d;
+	uint32_t ntables;      /* that are read */
+	int64_t version;       /* SQLite's, at the last read */
+	uint64_t sums[TABLES]; /* of what that gave */
+};
+
+struct journal_copy *
+journal_copy_open(const char *path, struct err *err)
+{
+	struct journal_copy *c = x_calloc(1, sizeof *c);
+
+	c->d.path = x_strdup(path);
+	c->ntables = TABLES;
+	if (journal_db_open(&c->d, err) == 0 &&
+	    journal_db_exec(&c->d, "PRAGMA temp_store = MEMORY", err) == 0)
+		return c;
+	journal_copy_close(c);
+	return NULL;
+}
+
+void
+journal_copy_close(struct journal_copy *c)
+{
+	if (c != NULL)
+		journal_db_close(&c->d);
+	x_free(c);
+}
+
+static int
+finish(struct journal_db *d, int rc, struct err *err)
+{
+	if (rc == 0 && journal_db_exec(d, "COMMIT", err) == 0)
+		return 0;
+	journal_db_exec(d, "ROLLBACK", NULL);
+	return -1;
+}
+
+/* --- Reading --- */
+
+void
+journal_copy_omit_jobs(struct journal_copy *c)
+{
+	c->ntables = TABLES - JOB_TABLES;
+}
+
+/* Its number, each row after a 1, and a 0. */
+static int
+read_table(struct journal_copy *c, uint32_t table, struct buf *out,
+    struct err *err)
+{
+	sqlite3_stmt *st =
+	    journal_db_prepare(&c->d, err, tables[table].select, "");
+	size_t start = out->len;
+	int full = bytes_put_u32(out, table), rc = -1;
+	uint64_t sum;
+
+	while (st != NULL && (rc = journal_db_step(&c->d, st, err)) == 1) {
+		full |= bytes_put_u32(out, 1);
+		for (int i = 0; i < sqlite3_column_count(st); i++)
+			full |= bytes_put_text(out,
+			    (const char *)sqlite3_column_text(st, i));
+	}
+	sqlite3_finalize(st);
+	if (full != 0 || bytes_put_u32(out, 0) != 0)
+		return err_set(err, ERR_FAILED,
+		    "the journal's state is too large to copy");
+	sum = hash_more(HASH_START, out->p + start, out->len - start);
+	if (sum == c->sums[table])
+		out->len = start;
+	c->sums[table] = sum;
+	return rc;
+}
+
+int
+journal_copy_read(struct journal_copy *c, struct buf *out, int64_t *serial,
+    struct err *err)
+{
+	int64_t was = c->version;
+	int rc =
+	    journal_db_number(&c->d, "PRAGMA data_version", &c->version, err);
+
+	if (rc != 0 || c->version == was)
+		return rc;
+	if (journal_db_exec(&c->d, "BEGIN", err) != 0)
+		return -1;
+	if (c->ntables == TABLES)
+		rc = journal_db_number(&c->d, "SELECT max(change) FROM ready",
+		    serial, err);
+	for (uint32_t i = 0; rc == 0 && i < c->ntables; i++)
+		rc = read_table(c, i, out, err);
+	return finish(&c->d, rc, err);
+}
+
+/* --- Writing --- */
+
+/* Creates "copied", and returns the statement that adds a row; or NULL. */
+static sqlite3_stmt *
+begin_table(struct journal_db *d, const struct table *t, struct err *err)
+{
+	char *sql = x_asprintf("DROP TABLE IF EXISTS temp.copied; CREATE TEMP "
+			       "TABLE copied AS %s LIMIT 0",
+	    t->select);
+	char insert[64 + 2 * COLUMNS_MAX] = "INSERT INTO copied VALUES (?";
+	int rc = journal_db_exec(d, sql, err);
+	int64_t columns;
+
+	x_free(sql);
+	if (rc != 0 ||
+	    journal_db_number(d,
+		"SELECT count(*) FROM pragma_table_info('copied')", &columns,
+		err) != 0)
+		return NULL;
+	for (int i = 1; i < columns && i < COLUMNS_MAX; i++)
+		strcat(insert, ",?");
+	return journal_db_prepare(d, err, strcat(insert, ")"), "");
+}
+
+static int
+write_table(struct journal_db *d, struct bytes_in *in, struct err *err)
+{
+	uint32_t table = bytes_u32(in);
+	sqlite3_stmt *st =
+	    table < TABLES ? begin_table(d, &tables[table], err) : NULL;
+	int rc = st != NULL ? 0 : -1;
+
+	while (rc == 0 && bytes_u32(in) != 0) {
+		for (int i = 1; i <= sqlite3_bind_parameter_count(st); i++)
+			sqlite3_bind_text(st, i, bytes_text(in), -1, x_free);
+		rc = journal_db_step(d, st, err);
+		sqlite3_reset(st);
+	}
+	sqlite3_finalize(st);
+	if (in->bad || table >= TABLES)
+		return err_set(err, ERR_FAILED,
+		    "the journal's copy is damaged");
+	return rc == 0 ? journal_db_exec(d, tables[table].merge, err) : -1;
+}
+
+/* Otherwise a guard that returns here after weeks would continue them. */
+static int
+close_orphans(struct journal_db *d, struct err *err)
+{
+	sqlite3_stmt *st = journal_db_prepare(d, err,
+	    "SELECT key, console FROM job WHERE ended_ms = 0 ORDER BY +id", "");
+	int rc = st != NULL ? 0 : -1;
+
+	while (rc == 0 && (rc = journal_db_step(d, st, err)) == 1) {
+		const char *key = (const char *)sqlite3_column_text(st, 0);
+		const char *console = (const char *)sqlite3_column_text(st, 1);
+
+		rc = journal_db_alive(d, console) ?
+		    0 :
+		    journal_db_put_unknown(d, key,
+			"guard has moved to another host since", err);
+	}
+	sqlite3_finalize(st);
+	return rc;
+}
+
+int
+journal_copy_write(struct journal_copy *c, struct bytes_in *in, struct err *err)
+{
+	int rc;
+
+	if (journal_db_exec(&c->d, "BEGIN IMMEDIATE", err) != 0)
+		return -1;
+	rc = close_orphans(&c->d, err);
+	while (rc == 0 && in->n > 0)
+		rc = write_table(&c->d, in, err);
+	return finish(&c->d, rc, err);
+}
+
+/* --- Jobs of another host --- */
+
+int64_t
+journal_copy_running(struct journal_copy *c, struct err *err)
+{
+	int64_t n;
+
+	return journal_db_number(&c->d,
+		   "SELECT count(*) FROM job WHERE console = " RUNNING, &n,
+		   err) == 0 ?
+	    n :
+	    -1;
+}
+
+int
+journal_copy_abandon(struct journal_copy *c, const char *key, struct err *err)
+{
+	static const char note[] =
+	    "REPLACE INTO ready SELECT ?, unixepoch('now', '+1 day') * 1000,"
+	    " 'guard moved during: ' || substr(group_concat(title, '; '), 1, "
+	    "250) || '. Run xendeck doctor', " NEXT_CHANGE(
+		"ready") " FROM job WHERE console = " RUNNING
+			 " GROUP BY console";
+
+	if (journal_db_run(&c->d,
+		journal_db_prepare(&c->d, err, note, "s", key), err) != 0)
+		return -1;
+	return journal_db_exec(&c->d,
+	    "UPDATE job SET console = " ENDED " WHERE console = " RUNNING, err);
+}

@@ -1,0 +1,272 @@
+/* Nothing can be fenced before each host has shown that it reaches its peers
+ * and their fence devices. Each step can be repeated. */
+#include "core/hosts/haplan.h"
+
+#include <string.h>
+
+#include "core/commands/task.h"
+#include "core/model/protection.h"
+#include "core/validate/conf_fence.h"
+
+enum { UNCHANGED_VERSIONS = 2, NAMED_VMS = 100 };
+
+static const char *
+name_of(const struct haplan *h, size_t node)
+{
+	return hastack_host(&h->stack, node)->name;
+}
+
+static struct buf *
+add_step(struct task *t, const struct haplan *h, size_t node, const char *part,
+    const char *text)
+{
+	struct task_step *s =
+	    task_step(t, TASK_PREPARE, "ha_setup", "%s", text);
+
+	s->host = h->stack.first + (uint32_t)node;
+	task_put(&s->args, "part", part);
+	return &s->args;
+}
+
+/* --- Checks --- */
+
+static bool
+keeps_settings(const struct haplan *h)
+{
+	for (size_t i = 0; h->was_enabled && !h->replace && i < h->stack.n; i++)
+		if (server_has(&h->stack.nodes[i], "stack", "versions"))
+			return true;
+	return false;
+}
+
+static int
+check_settings(const struct haplan *h, size_t node, struct err *err)
+{
+	const struct conf_host *c = hastack_host(&h->stack, node);
+	const struct conf_host *twin = conf_fence_twin(h->stack.conf, c);
+
+	if (c->nfences == 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s has no fence device. Run this on a terminal, or first: "
+		    "xendeck fence add %s",
+		    c->name, c->name);
+	if (twin != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s and %s have the same fence device", c->name,
+		    twin->name);
+	if (!h->replace && conf_self(h->stack.conf) == CONF_NO_HOST &&
+	    server_number(&h->stack.nodes[node], "stack", "versions") >
+		UNCHANGED_VERSIONS)
+		return err_set(err, ERR_REFUSED,
+		    "%s has settings in " CONF_HA_FOLDER
+		    " that were changed there. To keep them, run this on %s; "
+		    "otherwise add --replace-settings",
+		    c->name, c->name);
+	return 0;
+}
+
+static int
+check_enable(const struct haplan *h, const struct model *m, struct err *err)
+{
+	if (!h->was_enabled && conf_self(h->stack.conf) == CONF_NO_HOST &&
+	    notice_find(m, NOTICE_GUARD, h->stack.cluster, "") != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "a guard runs for this cluster. First run: systemctl "
+		    "disable --now xendeck-guard");
+	for (size_t i = 0; i < h->stack.n; i++) {
+		if (model_host(m, h->stack.first + (uint32_t)i)->health !=
+		    HOST_LIVE)
+			return err_set(err, ERR_UNREACHABLE,
+			    "%s does not report its VMs", name_of(h, i));
+		if (!keeps_settings(h) && check_settings(h, i, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* --- Warnings --- */
+
+static void
+warn_of_vms(struct buf *out, const struct model *m)
+{
+	size_t n = 0;
+
+	buf_puts(out,
+	    "Pacemaker powers off a host that it loses, whatever runs "
+	    "there.\n");
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+		struct protection p;
+
+		protection_failover(&p, m, vm);
+		if (vm->ncopies > 0 && !p.has_refuge && n++ < NAMED_VMS)
+			buf_printf(out, "%s%.40s",
+			    n > 1 ? ", " :
+				    "These VMs could not restart elsewhere: ",
+			    vm->name);
+	}
+	if (n > 0)
+		buf_printf(out, "%s. See xendeck protection.\n",
+		    n > NAMED_VMS ? " and more" : "");
+}
+
+static void
+warn_of_network(struct buf *out, const struct hastack *s)
+{
+	if (hastack_second_link(s) == NULL)
+		buf_puts(out,
+		    "The hosts share only one network, so its failure can "
+		    "power one off.\n");
+	if (s->n == 2 && hastack_gateway(s) == NULL)
+		buf_printf(out,
+		    "No common gateway answers pings, so %s wins a split even "
+		    "without a network.\n",
+		    hastack_host(s, 0)->name);
+	for (size_t i = 0; i < s->n; i++)
+		if (server_has(&s->nodes[i], "link", "dynamic"))
+			buf_printf(out,
+			    "%s leases its address, which must never change.\n",
+			    hastack_host(s, i)->name);
+}
+
+static void
+warn_of_settings(struct buf *out, const struct conf *conf)
+{
+	if (!conf_notifies(conf))
+		buf_puts(out,
+		    "No alarm reaches a person yet. Add a mail or webhook to "
+		    "\"actions\".\n");
+	if (conf_self(conf) != CONF_NO_HOST)
+		return;
+	buf_puts(out,
+	    "Commands will run on guard's host, with the settings in "
+	    "its " CONF_HA_FOLDER ".\n"
+	    "This machine's templates, scripts and backups are not copied.\n");
+	if (conf->nbackups > 0 &&
+	    (conf->backup_store == NULL || conf->backup_store[0] == '/'))
+		buf_puts(out,
+		    "Backups fail unless backup_store is ssh://, or is mounted "
+		    "on every host.\n");
+}
+
+/* --- Steps --- */
+
+static void
+add_software(struct task *t, const struct haplan *h, size_t node)
+{
+	struct buf text;
+
+	buf_init(&text, TASK_MAX);
+	hastack_packages(&text, &h->stack, node);
+	if (text.len > 0)
+		task_put(add_step(t, h, node, "packages",
+			     "install Corosync, Pacemaker and guard's tools"),
+		    "packages", text.p);
+	buf_free(&text);
+	if (server_has(&h->stack.nodes[node], "package", "xendeck"))
+		add_step(t, h, node, "services",
+		    "run guard from the package, not /usr/local");
+	else
+		add_step(t, h, node, "program",
+		    "install this xendeck and guard's services");
+}
+
+static void
+add_logins(struct task *t, const struct haplan *h, size_t node)
+{
+	for (size_t i = 0; i < h->stack.n; i++) {
+		struct task_step *s;
+
+		if (i == node)
+			continue;
+		s = task_step(t, TASK_PREPARE, "host_trust",
+		    "let root log in to %s", name_of(h, i));
+		s->host = h->stack.first + (uint32_t)node;
+		task_put(&s->args, "peer", name_of(h, i));
+	}
+}
+
+static void
+add_stack(struct task *t, const struct haplan *h)
+{
+	struct buf text;
+
+	buf_init(&text, TASK_MAX);
+	hastack_corosync(&text, &h->stack);
+	task_put(add_step(t, h, 0, "corosync",
+		     hastack_second_link(&h->stack) != NULL ?
+			 "join all hosts with Corosync, over two links" :
+			 "join all hosts with Corosync"),
+	    "corosync", text.p);
+	buf_clear(&text);
+	hastack_cib(&text, &h->stack);
+	task_put(add_step(t, h, 0, "guard",
+		     "let Pacemaker fence hosts and run guard"),
+	    "cib", text.p);
+	buf_free(&text);
+}
+
+int
+haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
+    struct err *err)
+{
+	struct task t;
+
+	if (check_enable(h, m, err) != 0)
+		return -1;
+	warn_of_vms(&h->warnings, m);
+	warn_of_network(&h->warnings, &h->stack);
+	task_init(&t, p, h->stack.conf, h->stack.first);
+	task_put(&t.args, "new_hosts", h->draft);
+	for (size_t i = 0; i < h->stack.n; i++) {
+		add_software(&t, h, i);
+		add_logins(&t, h, i);
+	}
+	if (keeps_settings(h)) {
+		add_step(&t, h, 0, "complete",
+		    "copy the hosts' settings to any that lacks them");
+	} else {
+		add_step(&t, h, 0, "settings",
+		    "give all hosts the settings, passwords and holds");
+		warn_of_settings(&h->warnings, h->stack.conf);
+	}
+	for (size_t i = 0; i < h->stack.n; i++)
+		add_step(&t, h, i, "check",
+		    "test the fence devices of its peers");
+	add_stack(&t, h);
+	task_add(p, &t, "set up HA on the hosts");
+	return 0;
+}
+
+int
+haplan_disable(struct plan *p, struct haplan *h, struct err *err)
+{
+	struct buf cib;
+	struct task t;
+
+	for (size_t i = 0; i < h->stack.n; i++)
+		if (hastack_check_owner(&h->stack, i, err) != 0)
+			return -1;
+	buf_init(&cib, TASK_MAX);
+	hastack_idle_cib(&cib);
+	task_init(&t, p, h->stack.conf, h->stack.first);
+	for (size_t i = 0; i < h->stack.n; i++)
+		if (server_has(&h->stack.nodes[i], "stack", "running"))
+			task_put(add_step(&t, h, i, "stop",
+				     "stop guard and Pacemaker's fencing"),
+			    "cib", cib.p);
+	for (size_t i = 0; i < h->stack.n; i++)
+		if (server_has(&h->stack.nodes[i], "machine", "boot"))
+			add_step(&t, h, i, "leave",
+			    "switch Corosync and Pacemaker off");
+	task_add(p, &t, "remove HA from the hosts");
+	buf_free(&cib);
+	buf_puts(&h->warnings,
+	    "The VMs keep running, but nothing fails over, replicates or backs "
+	    "them up.\n");
+	if (conf_self(h->stack.conf) == CONF_NO_HOST)
+		buf_puts(&h->warnings,
+		    "The settings and maintenance marks made since ha enable "
+		    "stay on the hosts.\n");
+	return 0;
+}

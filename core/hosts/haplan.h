@@ -1,0 +1,25 @@
+#ifndef CORE_HAPLAN_H
+#define CORE_HAPLAN_H
+
+#include "core/commands/plan.h"
+#include "core/hosts/hastack.h"
+#include "core/model/model.h"
+
+/* The plans of ha enable and ha disable. The model has the configuration as it
+ * will be afterwards. */
+
+struct haplan {
+	struct hastack stack;
+	const char *draft; /* the changes that are not saved yet */
+	bool was_enabled;  /* by this machine's configuration */
+	bool replace;      /* the hosts' settings, even if they have changed */
+	struct buf warnings; /* lines */
+};
+
+/* Each node has passed hastack_check. */
+int haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
+    struct err *err);
+/* It leaves out a node without a survey. */
+int haplan_disable(struct plan *p, struct haplan *h, struct err *err);
+
+#endif

@@ -1,0 +1,354 @@
+/* The packages and configuration of the cluster stack. Names and addresses are
+ * checked before they enter a file, so nothing needs escaping. */
+#include "core/hosts/hastack.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/globs.h"
+#include "core/model/pacemaker.h"
+
+enum {
+	NODE_NAME_MAX = 63,
+	TOKEN_LEAST_MS = 3000,
+	TOKEN_MOST_MS = 120000,
+	HEAD_START_S = 15, /* for a fence agent to cut the power */
+};
+
+int
+hastack_init(struct hastack *h, const struct conf *conf, struct err *err)
+{
+	*h = (struct hastack){ conf, .cluster = conf_only_cluster(conf) };
+	if (h->cluster == CONF_NO_CLUSTER)
+		return err_set(err, ERR_REFUSED,
+		    "the hosts get this configuration, so it must have only "
+		    "one Xen cluster");
+	for (uint32_t i = 0; i < conf->nhosts; i++) {
+		h->first += conf->hosts[i].cluster < h->cluster;
+		h->n += conf->hosts[i].cluster == h->cluster;
+	}
+	if (h->n < 2 || h->n > HASTACK_NODES_MAX)
+		return err_set(err, ERR_REFUSED,
+		    "HA needs 2 to %d hosts; see xendeck host add",
+		    HASTACK_NODES_MAX);
+	return 0;
+}
+
+const struct conf_host *
+hastack_host(const struct hastack *h, size_t node)
+{
+	return &h->conf->hosts[h->first + node];
+}
+
+/* --- Checks --- */
+
+/* The fact must be an address that no earlier node has. */
+static bool
+is_own_address(const struct hastack *h, size_t node, const char *kind,
+    const char *key)
+{
+	const char *address = server_fact(&h->nodes[node], kind, key);
+
+	for (size_t i = 0; i < node; i++)
+		if (strcmp(address, server_fact(&h->nodes[i], kind, key)) == 0)
+			return false;
+	return address[0] != '\0' &&
+	    address[strspn(address, "0123456789abcdef.:")] == '\0';
+}
+
+int
+hastack_check_owner(const struct hastack *h, size_t node, struct err *err)
+{
+	const struct server *s = &h->nodes[node];
+	bool ours = strcmp(server_fact(s, "stack", "owner"), "ours") == 0 &&
+	    server_count(s, "node") == h->n;
+
+	for (size_t i = 0; i < h->n; i++)
+		ours &= server_has(s, "node", hastack_host(h, i)->name);
+	if (ours || !server_has(s, "stack", "owner"))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "%s belongs to another Corosync cluster; see its "
+	    "/etc/corosync/corosync.conf",
+	    hastack_host(h, node)->name);
+}
+
+int
+hastack_check(const struct hastack *h, size_t node, struct err *err)
+{
+	const char *name = hastack_host(h, node)->name;
+	const struct server *s = &h->nodes[node];
+
+	if (!server_is_name(name, NODE_NAME_MAX))
+		return err_set(err, ERR_REFUSED,
+		    "Pacemaker does not take the host name %s", name);
+	if (!server_is_supported(s))
+		return err_set(err, ERR_REFUSED,
+		    "%s does not run Debian 12 or 13", name);
+	if (server_has(s, "stack", "guard"))
+		return err_set(err, ERR_REFUSED,
+		    "%s has a guard of its own. Run there: systemctl disable "
+		    "--now xendeck-guard",
+		    name);
+	if (!is_own_address(h, node, "link", "address"))
+		return err_set(err, ERR_REFUSED,
+		    "%s has no route to %s; check migration_address", name,
+		    conf_migration_address(hastack_host(h, (node + 1) % h->n)));
+	return hastack_check_owner(h, node, err);
+}
+
+static bool
+has_nodes_of(const struct conf *a, const struct conf *b)
+{
+	for (uint32_t i = 0; i < b->nhosts; i++)
+		if (!conf_is_server(b, i) &&
+		    conf_find_host(a, b->hosts[i].name) == CONF_NO_HOST)
+			return false;
+	return true;
+}
+
+int
+hastack_check_nodes(const struct conf *was, const struct conf *is,
+    struct err *err)
+{
+	if (conf_ha_cluster(was) == CONF_NO_CLUSTER ||
+	    (has_nodes_of(was, is) && has_nodes_of(is, was)))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "Corosync has a fixed list of hosts. On a host, run xendeck ha "
+	    "disable, this command, and xendeck ha enable");
+}
+
+/* --- Packages --- */
+
+static void
+add_packages(struct buf *out, const struct server *s, const char *names)
+{
+	char name[GLOBS_WORD];
+
+	while (globs_word(&names, name))
+		if (!server_has(s, "package", name))
+			buf_printf(out, "%s%s", out->len > 0 ? " " : "", name);
+}
+
+/* apt adds what they recommend, such as the fence agents' tools. */
+void
+hastack_packages(struct buf *out, const struct hastack *h, size_t node)
+{
+	const struct server *s = &h->nodes[node];
+
+	add_packages(out, s,
+	    "corosync pacemaker pacemaker-cli-utils fence-agents ipmitool "
+	    "iputils-ping borgbackup curl");
+	/* What xendeck links. */
+	add_packages(out, s,
+	    "libjson-c5 libnbd0 libncursesw6 libpq5 libsqlite3-0 libvterm0 "
+	    "libxml2 libxxhash0");
+	if (strstr(server_fact(s, "machine", "system"), " 12 ") != NULL)
+		add_packages(out, s, "libarchive13 libconfig9 libssh2-1");
+	else
+		add_packages(out, s,
+		    "libarchive13t64 libconfig11 libssh2-1t64");
+}
+
+/* --- Corosync --- */
+
+static bool
+is_second_link(const struct hastack *h, const char *network)
+{
+	for (size_t i = 0; i < h->n; i++)
+		if (!is_own_address(h, i, "network", network) ||
+		    strcmp(server_fact(&h->nodes[i], "network", network),
+			server_fact(&h->nodes[i], "link", "address")) == 0)
+			return false;
+	return true;
+}
+
+const char *
+hastack_second_link(const struct hastack *h)
+{
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(&h->nodes->facts, "network", NULL, f)) !=
+	    NULL)
+		if (is_second_link(h, f->key))
+			return f->key;
+	return NULL;
+}
+
+static int
+token_ms(const struct hastack *h)
+{
+	int ms = h->conf->clusters[h->cluster].fence_delay_ms;
+
+	if (ms < TOKEN_LEAST_MS)
+		return TOKEN_LEAST_MS;
+	return ms < TOKEN_MOST_MS ? ms : TOKEN_MOST_MS;
+}
+
+/* ha.sh reads the first line and the names. Without wait_for_all, a host that
+ * boots slowly after a power cut would be fenced. */
+void
+hastack_corosync(struct buf *out, const struct hastack *h)
+{
+	const char *second = hastack_second_link(h);
+
+	buf_printf(out,
+	    "# Written by xendeck ha enable.\n"
+	    "totem {\n"
+	    "\tversion: 2\n"
+	    "\tcluster_name: xendeck\n"
+	    "\tcrypto_cipher: aes256\n"
+	    "\tcrypto_hash: sha256\n"
+	    "\ttoken: %d\n"
+	    "}\n"
+	    "logging {\n"
+	    "\tto_syslog: yes\n"
+	    "}\n"
+	    "quorum {\n"
+	    "\tprovider: corosync_votequorum\n"
+	    "\ttwo_node: %d\n"
+	    "\twait_for_all: 1\n"
+	    "}\n"
+	    "nodelist {\n",
+	    token_ms(h), h->n == 2);
+	for (size_t i = 0; i < h->n; i++) {
+		buf_printf(out,
+		    "\tnode {\n"
+		    "\t\tname: %s\n"
+		    "\t\tnodeid: %zu\n"
+		    "\t\tring0_addr: %s\n",
+		    hastack_host(h, i)->name, i + 1,
+		    server_fact(&h->nodes[i], "link", "address"));
+		if (second != NULL)
+			buf_printf(out, "\t\tring1_addr: %s\n",
+			    server_fact(&h->nodes[i], "network", second));
+		buf_puts(out, "\t}\n");
+	}
+	buf_puts(out, "}");
+}
+
+/* --- Pacemaker --- */
+
+const char *
+hastack_gateway(const struct hastack *h)
+{
+	const char *gateway = server_fact(h->nodes, "link", "gateway");
+
+	if (h->n != 2 || !is_own_address(h, 0, "link", "gateway") ||
+	    strcmp(gateway, server_fact(&h->nodes[1], "link", "gateway")) != 0)
+		return NULL;
+	return gateway;
+}
+
+static void __attribute__((format(printf, 4, 5)))
+pair(struct buf *out, const char *id, const char *name, const char *fmt, ...)
+{
+	char value[HASTACK_NODES_MAX * (NODE_NAME_MAX + 1)];
+	va_list ap;
+
+	va_start(ap, fmt);
+	vsnprintf(value, sizeof value, fmt, ap);
+	va_end(ap);
+	buf_printf(out, "<nvpair id='%s.%s' name='%s' value='%s'/>", id, name,
+	    name, value);
+}
+
+/* A fenced host stays off, as that is guard's proof. */
+static void
+put_options(struct buf *out, bool active)
+{
+	buf_puts(out, "<crm_config><cluster_property_set id='xd-.options'>");
+	pair(out, "xd-", "stop-all-resources", "%s", active ? "false" : "true");
+	pair(out, "xd-", "stonith-enabled", "%s", active ? "true" : "false");
+	pair(out, "xd-", "stonith-action", "off");
+	pair(out, "xd-", "cluster-recheck-interval", "2min");
+	buf_puts(out, "</cluster_property_set></crm_config>");
+}
+
+/* Ends a primitive. A stop that fails must not cost the host its power. */
+static void
+put_care(struct buf *out, const char *id, int monitor_s)
+{
+	buf_printf(out, "<meta_attributes id='%s.-meta'>", id);
+	pair(out, id, "resource-stickiness", "1000");
+	pair(out, id, "migration-threshold", "3");
+	pair(out, id, "failure-timeout", "2min");
+	buf_printf(out,
+	    "</meta_attributes><operations>"
+	    "<op id='%s.op.start' name='start' interval='0' timeout='300s'/>"
+	    "<op id='%s.op.stop' name='stop' interval='0' timeout='180s' "
+	    "on-fail='block'/>"
+	    "<op id='%s.op.monitor' name='monitor' interval='%ds' "
+	    "timeout='120s'/>"
+	    "</operations></primitive>",
+	    id, id, id, monitor_s);
+}
+
+/* Pacemaker takes the first name that the target begins with. */
+static void
+put_head_start(struct buf *out, const struct hastack *h, int delay_s)
+{
+	const char *first = hastack_host(h, 0)->name,
+		   *second = hastack_host(h, 1)->name;
+
+	if (strlen(first) >= strlen(second))
+		pair(out, PACEMAKER_POWER, "pcmk_delay_base", "%s:%ds;%s:0s",
+		    first, delay_s, second);
+	else
+		pair(out, PACEMAKER_POWER, "pcmk_delay_base", "%s:0s;%s:%ds",
+		    second, first, delay_s);
+}
+
+/* When a pair is cut apart, each fences the other. The first host has a head
+ * start, which it loses without the gateway. */
+static void
+put_power(struct buf *out, const struct hastack *h)
+{
+	int delay_s = token_ms(h) / 1000 > HEAD_START_S ? token_ms(h) / 1000 :
+							  HEAD_START_S;
+	const char *id = PACEMAKER_POWER, *gateway = hastack_gateway(h);
+	struct buf names;
+
+	buf_init(&names, out->max);
+	for (size_t i = 0; i < h->n; i++)
+		buf_printf(&names, "%s%s", i > 0 ? " " : "",
+		    hastack_host(h, i)->name);
+	buf_printf(out,
+	    "<primitive id='%s' class='stonith' "
+	    "type='fence_xendeck'><instance_attributes id='%s.-params'>",
+	    id, id);
+	pair(out, id, "pcmk_host_list", "%s", names.p);
+	pair(out, id, "pcmk_host_argument", "plug");
+	pair(out, id, "pcmk_off_timeout", "900s");
+	if (h->n == 2) {
+		put_head_start(out, h, delay_s);
+		pair(out, id, "gateway", "%s", gateway != NULL ? gateway : "");
+		pair(out, id, "penalty", "%d", 3 * delay_s);
+	}
+	buf_puts(out, "</instance_attributes>");
+	put_care(out, id, 3600);
+	buf_free(&names);
+}
+
+void
+hastack_cib(struct buf *out, const struct hastack *h)
+{
+	buf_puts(out, "<configuration>");
+	put_options(out, true);
+	buf_puts(out,
+	    "<resources><primitive id='" PACEMAKER_GUARD
+	    "' class='ocf' provider='xendeck' type='guard'>");
+	put_care(out, PACEMAKER_GUARD, 10);
+	put_power(out, h);
+	buf_puts(out, "</resources></configuration>");
+}
+
+void
+hastack_idle_cib(struct buf *out)
+{
+	buf_puts(out, "<configuration>");
+	put_options(out, false);
+	buf_puts(out, "</configuration>");
+}

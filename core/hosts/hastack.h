@@ -1,0 +1,44 @@
+#ifndef CORE_HASTACK_H
+#define CORE_HASTACK_H
+
+#include "core/base/buf.h"
+#include "core/config/conf.h"
+#include "core/hosts/server.h"
+
+/* Corosync and Pacemaker, as ha = "hosts" sets them up. */
+
+enum { HASTACK_NODES_MAX = 32 }; /* Corosync's limit */
+
+struct hastack {
+	const struct conf *conf;
+	uint32_t cluster;
+	uint32_t first; /* node i is the host first + i */
+	size_t n;
+	struct server nodes[HASTACK_NODES_MAX]; /* by ha_survey of ha.sh */
+};
+
+/* Without the surveys. */
+int hastack_init(struct hastack *h, const struct conf *conf, struct err *err);
+const struct conf_host *hastack_host(const struct hastack *h, size_t node);
+
+/* -1 if the node's Corosync belongs to another cluster. */
+int hastack_check_owner(const struct hastack *h, size_t node, struct err *err);
+/* -1 if a change of settings would add or remove a node. */
+int hastack_check_nodes(const struct conf *was, const struct conf *is,
+    struct err *err);
+/* -1 unless it can be a node. */
+int hastack_check(const struct hastack *h, size_t node, struct err *err);
+
+/* Appends those that it lacks, between blanks. */
+void hastack_packages(struct buf *out, const struct hastack *h, size_t node);
+/* Another network that all nodes are in; or NULL. */
+const char *hastack_second_link(const struct hastack *h);
+/* Of a pair, if both have the same one and it answers pings; or NULL. */
+const char *hastack_gateway(const struct hastack *h);
+
+void hastack_corosync(struct buf *out, const struct hastack *h);
+/* A <configuration> to merge: one that runs guard, and one that ends it. */
+void hastack_cib(struct buf *out, const struct hastack *h);
+void hastack_idle_cib(struct buf *out);
+
+#endif

@@ -1,0 +1,84 @@
+#!/bin/bash
+# ha enable and ha disable: refusals, faults, and what they leave on the hosts.
+# shellcheck source=tests/lib/ha.sh
+. "$(dirname "$0")/../lib/ha.sh"
+
+corosync=root/etc/corosync
+is_untouched() {
+	says "beta/$corosync/corosync.conf" '^debian$'
+	lacks c.conf '"hosts"|fence_mock'
+	[ -z "$(find "$tmp" -maxdepth 1 -name '*.password')" ] || fail 'a password is left'
+}
+
+round=refusals
+deck 4 c ha enable --yes
+says err 'alpha has no fence device'
+deck 4 c config set cluster.c.ha hosts --yes
+echo theirs >"$tmp/beta/$corosync/corosync.conf"
+for command in enable disable; do
+	deck 4 c ha $command --yes
+	says err 'beta belongs to another Corosync cluster'
+done
+echo debian >"$tmp/beta/$corosync/corosync.conf"
+echo '<primitive id="theirs"/>' >"$tmp/beta/root/var/lib/pacemaker/cib/cib.xml"
+deck 4 c ha enable --yes
+says err 'another Corosync cluster'
+rm "$tmp/beta/root/var/lib/pacemaker/cib/cib.xml"
+
+round=faults
+touch "$tmp/alpha/idle.apt-get"
+enable_ha 1
+says out 'apt did not install corosync'
+rm "$tmp/alpha/idle.apt-get"
+enable_ha 1 wrong
+says out 'fence device of beta .*login failed'
+is_untouched
+touch "$tmp/beta/fail.systemctl"
+enable_ha 1
+says out 'systemctl is broken'
+is_untouched
+lacks cib.xml primitive
+rm "$tmp/beta/fail.systemctl"
+
+round='the same command finishes it'
+sed -i '/ xendeck$/d' "$tmp/beta/packages"
+deck 0 c guard hold --force
+enable_ha 0
+says out 'could not restart elsewhere: db'
+same "$build/xendeck" "$tmp/beta/root/usr/local/bin/xendeck"
+echo 'installed xendeck' >>"$tmp/beta/packages"
+for file in authkey corosync.conf; do same "$tmp"/{alpha,beta}/$corosync/$file; done
+says "alpha/$corosync/corosync.conf" 'ring1_addr: 10.0.0.2$'
+crm_verify -x "$tmp/cib.xml" || fail 'the CIB is invalid'
+[ -z "$(find "$tmp"/*/root/etc/{xendeck/ha,corosync/authkey} -perm /077)" ] || fail 'a secret is not private'
+! grep -rq secret- "$tmp"/{cib.xml,c.conf,state} || fail 'a password has leaked'
+status_says 'HA on hold'
+deck 4 c guard
+says err 'Pacemaker runs'
+deck 4 c config host gamma --address 192.0.2.3 --yes
+says err 'fixed list of hosts'
+deck 4 c --read-only guard resume
+
+round='a second run keeps the settings of the hosts, and refills an empty one'
+deck 0 c config set cluster.c.restart_limit 7 --yes
+rm -r "$tmp/beta/root/etc/xendeck"
+deck 0 c ha enable --yes
+grep -q 'restart_limit = 7' "$(settings beta)" || fail 'beta lacks the change'
+echo 'mouse = false;' >>"$tmp/c.conf"
+deck 0 c list
+says err 'edits to .* do not reach the hosts'
+
+round=disable
+touch "$tmp/beta/off"
+deck 5 c ha disable --yes
+says err 'add --confirm-down beta'
+power_on beta
+deck 0 c ha disable --yes
+[ -z "$(find "$tmp"/*/root -name '*.service' -o -name authkey -o -name fence_xendeck)" ] || fail 'files are left'
+! grep -q '"hosts"' "$tmp/c.conf" "$(settings beta)" || fail 'HA is still set'
+[ "$(domains alpha)" = 'db -b----,' ] || fail 'db has stopped'
+deck 4 c ha enable --yes
+says err 'changed there.*--replace-settings'
+on beta 0 ha enable --yes
+grep -q '"hosts"' "$(settings alpha)" && grep -q 'restart_limit = 7' "$(settings alpha)" || fail 'alpha has other settings'
+exit $bad

@@ -1,0 +1,97 @@
+#!/bin/bash
+# The life of a VM while a real guard moves between two mock hosts.
+# shellcheck source=tests/lib/ha.sh
+. "$(dirname "$0")/../lib/ha.sh"
+
+both_have() { until_true 120 grep -qs "$1" "$(settings alpha)" && until_true 120 cmp -s "$(settings alpha)" "$(settings beta)" || fail "not on both hosts: $1"; }
+# shellcheck disable=SC2317 # until_true calls it
+runs_on() { [ "$(domains "$1")" = 'db -b----,' ]; }
+pacemaker_fences() { ssh -n "$1" stonith_admin --fence="$2" 2>"$tmp/err"; } # FROM HOST
+
+enable_ha 0
+start_guard alpha
+scribble /dev/alpha/root 0 16
+deck 0 c protect db --replica auto --every 1h --max-loss 5h --yes
+status_says 'alpha fails: db .*would restart'
+says out 'guard runs on alpha'
+both_have max_loss
+deck 1 c backup create db
+says err 'backups must outlive this host'
+
+round='settings are edited on the other host'
+echo 'nonsense' >>"$(settings beta)"
+status_says 'not armed: beta: .*xendeck.conf:[0-9]+'
+printf '#!/bin/sh\nenv >>%s\n' "$tmp/alarms" | install /dev/fd/0 "$(settings beta alarm)"
+sed -i "s|^nonsense|actions = ( { type = \"script\"; command = \"$(settings alpha alarm)\"; } );|" "$(settings beta)"
+both_have actions
+
+round='a hold follows guard, and stops Pacemaker'
+on beta 0 guard hold
+reaches beta "ready WHERE alarm GLOB '*hold*' AND until_ms"
+! pacemaker_fences beta alpha || fail 'alpha is fenced'
+says err 'Corosync reaches alpha'
+touch "$tmp/alpha/cut"
+! pacemaker_fences beta alpha || fail 'alpha is fenced'
+says err 'HA is on hold'
+rm "$tmp/alpha/cut"
+! ssh -n beta env XENDECK_FORWARDED_BY=host xendeck guard resume 2>"$tmp/err" || fail 'a second journal acts'
+says err 'guard runs on another host'
+on beta 1 ha-node guard
+says err 'guard runs on alpha already'
+stop_guard alpha
+
+round='what is decided without guard reaches the next one'
+deck 0 c guard resume
+deck 0 c maintenance beta on --yes
+echo '# here' >>"$(settings alpha)"
+echo '# there' >>"$(settings beta)"
+start_guard beta
+status_says 'not armed: the settings were changed both'
+deck 0 c ha sync alpha --yes
+both_have '# here'
+grep -q '# there' "$(settings beta xendeck.conf.old)" || fail 'an edit is lost'
+deck 0 c list hosts
+says out '^beta .*maint'
+deck 0 c maintenance beta off --yes
+stop_guard beta
+start_guard alpha
+status_says 'alpha fails: db .*would restart'
+
+round='update hands the host of guard over'
+# shellcheck disable=SC2016
+deck 0 c update alpha --run 'echo $HOME' --yes
+says beta/acts 'ha-node update alpha --yes .*--run=echo [$][$]HOME'
+
+round='the host of guard dies during a job'
+touch "$tmp/alpha/hang.reboot"
+begin -c "$tmp/c.conf" reboot db --yes
+reaches beta "job WHERE title GLOB 'reboot*'"
+power_off alpha
+ends 7
+echo typo >>"$(settings beta)"
+pacemaker_fences beta alpha || fail 'alpha is not fenced'
+grep -q typo "$(settings beta xendeck.conf.invalid.old)" || fail 'an edit is lost'
+start_guard beta
+until_true 240 runs_on beta || fail "no failover: $(tail -n 5 "$tmp/beta/guard.log")"
+same /dev/{alpha,beta}/root
+deck 0 c history
+says out 'unknown .*reboot db'
+until_true 120 grep -q 'guard moved during: reboot db' "$tmp/beta/guard.log" || fail 'no alarm names the job'
+
+round='beta dies too, and alpha boots alone'
+scribble /dev/beta/root 0 16
+reaches beta "job WHERE title GLOB 'fail over*' AND state = 'done'"
+power_off beta
+cat /proc/sys/kernel/random/uuid >"$tmp/boot_id"
+mount --bind "$tmp/boot_id" /proc/sys/kernel/random/boot_id
+power_on alpha
+start_unit alpha watch
+status_says 'failover beta --confirm-down beta'
+until_true 240 grep -qs 'guard is not running' "$tmp/alarms" || fail 'no alarm was sent'
+prints . failover beta --confirm-down beta --yes
+says alpha/acts 'stonith_admin --confirm=beta'
+start_guard alpha
+deck 0 c config set vm.db.autostart yes --yes
+until_true 120 grep -q 'may have a newer copy' "$tmp/alpha/guard.log" || fail "guard has no doubt: $(tail -n 5 "$tmp/alpha/guard.log")"
+[ -z "$(domains alpha)" ] || fail 'the old copy runs'
+exit $bad

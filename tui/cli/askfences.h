@@ -1,0 +1,23 @@
+#ifndef TUI_ASKFENCES_H
+#define TUI_ASKFENCES_H
+
+#include "core/hosts/hastack.h"
+#include "tui/term/words.h"
+
+/* Asks on the terminal for the fence device of each host that has none. */
+
+/* Starts zeroed. */
+struct askfences {
+	struct words files, passwords;
+};
+
+/* Appends changes of core/config/confedit.h. The seed names the files. */
+int askfences_ask(struct askfences *a, struct buf *changes,
+    const struct hastack *h, uint64_t seed, struct err *err);
+/* Creates the password files. */
+int askfences_store(const struct askfences *a, const struct conf *conf,
+    struct err *err);
+/* Removes them again, unless they are kept. */
+void askfences_free(struct askfences *a, bool keep);
+
+#endif

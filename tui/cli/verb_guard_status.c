@@ -1,0 +1,144 @@
+/* guard status and ha status: what guard has published in the journal. */
+#include <stdio.h>
+
+#include "core/model/notice.h"
+#include "core/model/pacemaker.h"
+#include "tui/cli/verb.h"
+#include "tui/session/hanode.h"
+#include "tui/term/jsonout.h"
+
+/* A forecast is as current as the guard that made it. */
+static void
+print_forecasts(const struct session *s, uint32_t cluster, bool json)
+{
+	const char *comma = "";
+
+	if (notice_find(s->model, NOTICE_GUARD, cluster, "") == NULL ||
+	    notice_find(s->model, NOTICE_HOLD, cluster, "") != NULL)
+		return;
+	for (size_t i = 0; i < s->conf.nhosts; i++) {
+		const struct notice *n = notice_find(s->model, NOTICE_FORECAST,
+		    cluster, s->conf.hosts[i].name);
+
+		if (n != NULL && json) {
+			printf("%s{ \"host\": ", comma);
+			jsonout_string(n->name);
+			jsonout_member("text", n->text);
+			printf(" }");
+			comma = ", ";
+		} else if (n != NULL) {
+			printf("  if %s fails: %s\n", n->name, n->text);
+		}
+	}
+}
+
+static int
+print_status(struct session *s, const struct verb_call *call)
+{
+	static const char *const states[] = { [HA_UNUSED] = "manual",
+		[HA_ARMED] = "armed",
+		[HA_HOLD] = "hold",
+		[HA_UNARMED] = "not-armed" };
+	bool json = verb_call_flag(call, "--json");
+	struct mono next = MONO_NEVER;
+	int rc = 0;
+
+	model_tick(s->model, loop_now(), loop_wall_ms(), &next);
+	/* This would run on guard's host if that answered, so a copy of its
+	 * last promise is void. */
+	if (conf_ha_cluster(&s->conf) != CONF_NO_CLUSTER &&
+	    !hanode_runs_guard())
+		notice_apply(s->model,
+		    &(struct notice){
+			NOTICE_GUARD, conf_ha_cluster(&s->conf), "", "", 0 });
+	for (uint32_t i = 0; i < s->conf.nclusters; i++) {
+		char text[NOTICE_TEXT];
+		enum ha_state state = notice_ha(text, s->model, i);
+		bool pacemaker = s->conf.clusters[i].ha == HA_BY_PACEMAKER;
+
+		if (state == HA_UNUSED && pacemaker)
+			snprintf(text, sizeof text,
+			    "Pacemaker fails over; see xendeck pacemaker "
+			    "status");
+		if (json) {
+			printf("{ \"state\": \"%s\"", states[state]);
+			jsonout_member("cluster", s->conf.clusters[i].name);
+			jsonout_member("text", text);
+			jsonout_member("ha", pacemaker ? "pacemaker" : "guard");
+			printf(", \"hosts\": [");
+		} else {
+			printf("%s: %s\n", s->conf.clusters[i].name,
+			    text[0] == '\0' ? "failover is manual" : text);
+		}
+		if (state != HA_UNUSED)
+			print_forecasts(s, i, json);
+		if (json)
+			printf("] }\n");
+		if (state > HA_ARMED)
+			rc = ERR_ALARM;
+	}
+	return rc;
+}
+
+static void
+print_way_out(const struct session *s, const struct host *h)
+{
+	struct err err;
+
+	if (h->health != HOST_LIVE)
+		printf("  %s is unreachable. Power it on, or make sure that it "
+		       "is off and run:\n"
+		       "    xendeck failover %s --confirm-down %s\n",
+		    h->name, h->name, h->name);
+	else if (pacemaker_check_guard(s->model, h->id, &err) != 0)
+		printf("  %s\n", err.msg);
+}
+
+static int
+print_ha_status(struct session *s, const struct verb_call *call)
+{
+	uint32_t cluster = conf_ha_cluster(&s->conf),
+		 self = conf_self(&s->conf);
+	int rc = print_status(s, call);
+
+	if (verb_call_flag(call, "--json"))
+		return rc;
+	if (cluster == CONF_NO_CLUSTER || self == CONF_NO_HOST) {
+		puts("Guard does not run on the hosts; see xendeck ha enable.");
+	} else if (hanode_runs_guard()) {
+		printf("  guard runs on %s\n", s->conf.hosts[self].name);
+	} else {
+		session_await(s, NEED_DEFS);
+		for (uint32_t i = 0; i < s->conf.nhosts; i++)
+			if (s->conf.hosts[i].cluster == cluster)
+				print_way_out(s, model_host(s->model, i));
+	}
+	return rc;
+}
+
+const struct verb verb_guard_status = {
+	.name = "guard status",
+	.group = GROUP_HA,
+	.args = "",
+	.options = OPTIONS(OPTION_JSON),
+	.help = "show whether HA is armed",
+	.details = "Also shows which VMs would restart if a host failed now. "
+		   "Exits with 6 if HA is not armed.",
+	.examples = "guard status",
+	.subjects = FOR_CLUSTER,
+	.report = print_status,
+};
+
+const struct verb verb_ha_status = {
+	.name = "ha status",
+	.group = GROUP_HA,
+	.args = "",
+	.options = OPTIONS(OPTION_JSON),
+	.help = "show whether any host may fail now",
+	.details = "As guard status, and also where guard runs or what keeps "
+		   "it from starting. Exits with 6 if HA is not armed.",
+	.examples = "ha status",
+	.subjects = FOR_CLUSTER,
+	.rare = true,
+	.report = print_ha_status,
+};

@@ -1,0 +1,199 @@
+/* ha-node: the hidden command that Pacemaker, systemd and other hosts run on a
+ * host. See share/doc/internals/ha.md. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/base/mem.h"
+#include "core/config/confedit.h"
+#include "tui/cli/verb.h"
+#include "tui/session/hanode.h"
+
+struct node {
+	struct verb_ctx ctx;
+	struct conf conf;
+	char **words; /* the first is the operation */
+	struct err err;
+};
+
+/* Each returns an exit code, or -1 with n->err. */
+
+static int
+print_rank(struct node *n)
+{
+	(void)n;
+	printf("%" PRId64 "\n", hanode_rank());
+	return 0;
+}
+
+static int
+serve(struct node *n)
+{
+	return hanode_serve(n->words[1], verb_check_conf, &n->err);
+}
+
+static int
+check(struct node *n)
+{
+	if (hanode_check(&n->conf, &n->err) != 0)
+		return -1;
+	puts("works");
+	return 0;
+}
+
+static int
+fence(struct node *n)
+{
+	return hanode_fence(&n->conf, n->words[1], &n->err);
+}
+
+static int
+guard(struct node *n)
+{
+	if (hanode_take_over(&n->conf, &n->err) != 0)
+		return -1;
+	return verb_guard_run(&n->ctx, GUARD_RESOURCE);
+}
+
+/* Without quorum, or while a fence fails, Pacemaker starts no guard. */
+static int
+watch(struct node *n)
+{
+	enum { LOOK_S = 5, LEAST_S = 30, FENCE_DELAYS = 8 };
+	int delay_s =
+	    n->conf.clusters[conf_ha_cluster(&n->conf)].fence_delay_ms / 1000;
+	int64_t rank = hanode_rank();
+
+	for (int silent_s = 0; silent_s < LEAST_S + FENCE_DELAYS * delay_s;) {
+		int64_t was = rank;
+
+		sleep(LOOK_S);
+		rank = hanode_rank();
+		silent_s =
+		    rank != was || hanode_runs_guard() ? 0 : silent_s + LOOK_S;
+	}
+	hanode_rescue(verb_check_conf);
+	return verb_guard_run(&n->ctx, GUARD_STAND_IN);
+}
+
+static int
+release(struct node *n)
+{
+	uint32_t cluster = conf_ha_cluster(&n->conf);
+	struct buf changes;
+	int rc;
+
+	if (cluster == CONF_NO_CLUSTER)
+		return 0;
+	buf_init(&changes, CONFEDIT_MAX);
+	verb_ha_switch(&changes, &n->conf.clusters[cluster], false);
+	rc = hanode_save(&n->conf, changes.p, &n->err);
+	buf_free(&changes);
+	return rc;
+}
+
+/* The operator's command has ended long ago. */
+static void
+raise_alarm(struct node *n)
+{
+	enum { DAY_MS = 86400000 };
+	char text[NOTICE_TEXT];
+	struct session s;
+	struct work *w;
+
+	snprintf(text, sizeof text,
+	    "the update of %s has failed; see journalctl -u xendeck-update on "
+	    "%s",
+	    n->words[1], n->conf.hosts[conf_self(&n->conf)].name);
+	if (verb_session(&n->ctx, &s, false) != 0)
+		return;
+	if ((w = work_open(&s, true, NULL, NULL)) != NULL)
+		work_notice(w,
+		    &(struct notice){ NOTICE_LOST_JOBS,
+			conf_ha_cluster(&s.conf), n->words[1], text,
+			loop_wall_ms() + DAY_MS });
+	work_close(w);
+	session_close(&s);
+}
+
+static int
+update(struct node *n)
+{
+	enum { BUSY_HOSTS_MS = 180000 };
+	int argc = 0, rc;
+
+	if (hanode_fetch_guard(&n->conf, &n->err) != 0)
+		return -1;
+	while (n->words[argc] != NULL)
+		argc++;
+	n->ctx.timeout_ms = BUSY_HOSTS_MS;
+	if ((rc = verb_dispatch(&verb_update, &n->ctx, argc, n->words)) != 0)
+		raise_alarm(n);
+	return rc;
+}
+
+static const struct operation {
+	const char *name;
+	size_t operands; /* at least */
+	enum { NEEDS_NOTHING, NEEDS_SETTINGS, NEEDS_HA } needs;
+	int (*run)(struct node *n);
+} operations[] = {
+	{ "rank", 0, NEEDS_NOTHING, print_rank },
+	{ "serve", 1, NEEDS_NOTHING, serve },
+	{ "release", 0, NEEDS_SETTINGS, release },
+	{ "check", 0, NEEDS_HA, check },
+	{ "fence", 1, NEEDS_HA, fence },
+	{ "guard", 0, NEEDS_HA, guard },
+	{ "watch", 0, NEEDS_HA, watch },
+	{ "update", 1, NEEDS_HA, update },
+};
+
+static int
+run_operation(const struct operation *op, struct node *n)
+{
+	int rc = op->needs != NEEDS_NOTHING ? verb_conf(&n->ctx, &n->conf) : 0;
+
+	if (rc != 0)
+		return rc;
+	if (op->needs == NEEDS_HA &&
+	    (conf_self(&n->conf) == CONF_NO_HOST ||
+		conf_ha_cluster(&n->conf) == CONF_NO_CLUSTER))
+		return err_set(&n->err, ERR_REFUSED,
+		    "HA is switched off in " CONF_HA_FOLDER
+		    "; run xendeck ha enable on this host");
+	return op->run(n);
+}
+
+static int
+run(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	const struct operation *op = operations,
+			       *end = op + sizeof operations / sizeof *op;
+	struct node n = { *ctx, .words = call->args.v };
+	char *file;
+	int rc;
+
+	while (op < end &&
+	    (call->args.n <= op->operands || strcmp(op->name, n.words[0]) != 0))
+		op++;
+	if (op == end || ctx->demo || ctx->read_only)
+		return verb_usage(&verb_ha_node, "is for xendeck's own use");
+	n.ctx.conf_path = file = hanode_file();
+	if (op->needs == NEEDS_HA)
+		hanode_rescue(verb_check_conf);
+	conf_init(&n.conf);
+	if ((rc = run_operation(op, &n)) < 0) {
+		fprintf(stderr, "%s\n", n.err.msg);
+		rc = ERR_FAILED;
+	}
+	conf_free(&n.conf);
+	x_free(file);
+	return rc;
+}
+
+const struct verb verb_ha_node = { .name = "ha-node",
+	.args = "[WORD...]",
+	.run = run,
+	.raw = true,
+	.exact = true };

@@ -1,0 +1,198 @@
+/* Connects commands and guard to backends/ha. */
+#include "tui/session/hanode.h"
+
+#include <string.h>
+
+#include "backends/config/confwrite.h"
+#include "backends/ha/hafence.h"
+#include "backends/ha/haforward.h"
+#include "backends/ha/hamove.h"
+#include "backends/ha/hapeer.h"
+#include "backends/ha/hasync.h"
+#include "backends/hosts/servercall.h"
+#include "backends/monitor/spanpipe.h"
+#include "core/base/mem.h"
+
+int
+hanode_survey(struct hastack *h, size_t node, struct arena *mem,
+    struct err *err)
+{
+	struct taskrun t = { .conf = h->conf, .mem = *mem };
+	int rc = servercall_survey_ha(&h->nodes[node], &t,
+	    hastack_host(h, node)->name,
+	    conf_migration_address(hastack_host(h, (node + 1) % h->n)), err);
+
+	*mem = t.mem;
+	return rc;
+}
+
+uint32_t
+hanode_find(const struct conf *conf, struct err *err)
+{
+	if (conf_self(conf) != CONF_NO_HOST && hanode_runs_guard())
+		return conf_self(conf);
+	return haforward_find(conf, err);
+}
+
+int
+hanode_forward(const struct conf *conf, uint32_t host, const char *const *words,
+    bool reads, struct err *err)
+{
+	return haforward_run(conf, host, words, reads, err);
+}
+
+/* --- On a host --- */
+
+char *
+hanode_file(void)
+{
+	struct hastate s;
+
+	return x_strdup(hastate_init(&s, NULL) == 0 ? s.file :
+						      CONF_HA_FOLDER
+		"/" CONF_HA_FILE);
+}
+
+int64_t
+hanode_rank(void)
+{
+	struct hastate s;
+
+	return hastate_init(&s, NULL) == 0 ? hastate_rank(&s) : 0;
+}
+
+bool
+hanode_runs_guard(void)
+{
+	return hanode_rank() == HASTATE_GUARD;
+}
+
+int
+hanode_serve(const char *protocol,
+    void (*check)(const struct conf *c, struct conf_errors *e), struct err *err)
+{
+	struct hastate s;
+
+	if (strcmp(protocol, HAPEER_PROTOCOL) != 0)
+		return err_set(err, ERR_FAILED,
+		    "it has another version of xendeck");
+	if (hastate_init(&s, err) != 0)
+		return -1;
+	s.folder.check = check;
+	return hapeer_serve(&s, err);
+}
+
+void
+hanode_rescue(void (*check)(const struct conf *c, struct conf_errors *e))
+{
+	struct hastate s;
+
+	if (hastate_init(&s, NULL) == 0)
+		hafiles_rescue(&(struct hafolder){ s.path, check });
+}
+
+int
+hanode_check(const struct conf *conf, struct err *err)
+{
+	struct taskrun t = { .conf = conf };
+	int rc = 0;
+
+	for (uint32_t i = 0; rc == 0 && i < conf->nhosts; i++) {
+		struct hapeer p;
+
+		if (conf_is_server(conf, i) &&
+		    servercall(&t, conf->hosts[i].name, TOOL_ARGV("addresses"),
+			err) == NULL)
+			rc = err_prefix(err,
+			    "root needs a login on each storage server");
+		if (conf->hosts[i].is_self || conf_is_server(conf, i))
+			continue;
+		if (hapeer_open(&p, &t, conf->hosts[i].name, err) != 0 ||
+		    hapeer_rank(&p, &(int64_t){ 0 }, err) != 0 ||
+		    hafence_test(conf, i, err) != 0)
+			rc = -1;
+		hapeer_close(&p);
+	}
+	arena_free(&t.mem);
+	return rc;
+}
+
+int
+hanode_fence(const struct conf *conf, const char *host, struct err *err)
+{
+	struct hastate s;
+
+	return hastate_init(&s, err) == 0 ?
+	    hafence_off(conf, s.journal, host, err) :
+	    -1;
+}
+
+int
+hanode_save(struct conf *conf, const char *changes, struct err *err)
+{
+	struct buf lines;
+	int rc;
+
+	buf_init(&lines, CONFEDIT_MAX);
+	rc = confwrite_save(conf, conf->stamp, changes, &lines, err);
+	buf_free(&lines);
+	return rc;
+}
+
+int
+hanode_fetch_guard(const struct conf *conf, struct err *err)
+{
+	struct hastate s;
+
+	return hastate_init(&s, err) == 0 ? hamove_here(&s, conf, err) : -1;
+}
+
+/* --- In guard --- */
+
+int
+hanode_take_over(const struct conf *conf, struct err *err)
+{
+	struct hastate s;
+
+	if (hastate_init(&s, err) != 0)
+		return -1;
+	s.folder.check = conf->check;
+	return hasync_take_over(&s, conf, err);
+}
+
+struct backend **
+hanode_begin_copies(struct session *s)
+{
+	struct backend **copies = x_calloc(s->conf.nhosts, sizeof *copies);
+
+	for (uint32_t i = 0; i < s->conf.nhosts; i++) {
+		if (s->conf.hosts[i].is_self || conf_is_server(&s->conf, i))
+			continue;
+		copies[i] = hasync_new(&s->conf, i);
+		wiring_add(&s->wiring, copies[i]);
+	}
+	return copies;
+}
+
+void
+hanode_report_copies(struct backend *const *copies, struct guarding *g)
+{
+	const struct conf *conf = &g->s->conf;
+
+	for (uint32_t i = 0;
+	     copies != NULL && g->guards != NULL && i < conf->nhosts; i++) {
+		struct guard *guard = g->guards[conf->hosts[i].cluster];
+
+		if (copies[i] != NULL && guard != NULL)
+			guard_set_unsynced(guard, i,
+			    spanpipe_trouble(copies[i]));
+	}
+}
+
+void
+hanode_end_copies(struct backend **copies, struct session *s)
+{
+	for (uint32_t i = 0; copies != NULL && i < s->conf.nhosts; i++)
+		wiring_end(&s->wiring, copies[i]);
+	x_free(copies);
+}

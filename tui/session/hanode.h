@@ -1,0 +1,51 @@
+#ifndef TUI_HANODE_H
+#define TUI_HANODE_H
+
+#include "core/hosts/hastack.h"
+#include "tui/session/guarding.h"
+
+/* The wiring of ha = "hosts": see share/doc/internals/ha.md. */
+
+/* --- On any machine --- */
+
+/* The facts live in the arena. */
+int hanode_survey(struct hastack *h, size_t node, struct arena *mem,
+    struct err *err);
+/* As in backends/ha/haforward.h. */
+uint32_t hanode_find(const struct conf *conf, struct err *err);
+int hanode_forward(const struct conf *conf, uint32_t host,
+    const char *const *words, bool reads, struct err *err);
+
+/* --- On a host --- */
+
+/* Its copy of the cluster's configuration; to be freed. */
+char *hanode_file(void);
+/* As hastate_rank. It changes every few seconds while another host runs guard.
+ */
+int64_t hanode_rank(void);
+bool hanode_runs_guard(void);
+
+int hanode_serve(const char *protocol,
+    void (*check)(const struct conf *c, struct conf_errors *e),
+    struct err *err);
+/* As hafiles_rescue. */
+void hanode_rescue(void (*check)(const struct conf *c, struct conf_errors *e));
+/* -1 unless it reaches xendeck on each peer, and each peer's fence devices. */
+int hanode_check(const struct conf *conf, struct err *err);
+int hanode_fence(const struct conf *conf, const char *host, struct err *err);
+/* Saves changes of core/config/confedit.h. */
+int hanode_save(struct conf *conf, const char *changes, struct err *err);
+/* Asks Pacemaker for guard, and waits for it. */
+int hanode_fetch_guard(const struct conf *conf, struct err *err);
+
+/* --- In guard --- */
+
+int hanode_take_over(const struct conf *conf, struct err *err);
+
+/* The children that copy its state, by host. */
+struct backend **hanode_begin_copies(struct session *s);
+/* Passes their errors on to guard. Both take NULL. */
+void hanode_report_copies(struct backend *const *copies, struct guarding *g);
+void hanode_end_copies(struct backend **copies, struct session *s);
+
+#endif
