@@ -41,7 +41,7 @@ add_fence_script(struct argv *w)
 		argv_add(w, "sudo");
 		argv_add(w, "-n");
 	}
-	if (has_moving_guard(w) && r->arg2 != NULL &&
+	if (has_moving_guard(w) && r->arg != NULL && r->arg2 != NULL &&
 	    strcmp(r->arg, "off") == 0)
 		add_stonith_script(w,
 		    (r->flags & REQUEST_DEAD) != 0 ? "lost" : "off");
