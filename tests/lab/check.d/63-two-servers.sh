@@ -112,5 +112,5 @@ lab up beta
 check "beta returns, and the guest runs there alone" soon only_on beta alpha check-local
 
 check "HA is disabled" ends 0 . xd ha disable --yes
-for h in alpha beta; do check "$h runs no stack" not on $h 'pgrep "corosync|pacemaker"'; done
+for h in alpha beta; do check "$h runs no stack" not on $h 'pgrep corosync || pgrep pacemaker'; done
 check "and the guest runs on" guest_runs beta check-local
