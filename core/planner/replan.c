@@ -132,6 +132,24 @@ only_away(struct replan *r)
 	}
 }
 
+/* Another host of its cluster, if none of them answers; else NULL. */
+static const struct host *
+find_unreachable_peer(const struct host *h, const struct model *m)
+{
+	const struct host *found = NULL;
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *peer = model_host(m, i);
+
+		if (peer == h || peer->cluster != h->cluster)
+			continue;
+		if (peer->seen || peer->reason == NULL)
+			return NULL;
+		found = peer;
+	}
+	return found;
+}
+
 /* --- The plan
  * ------------------------------------------------------------------- */
 
@@ -143,10 +161,18 @@ check_seen(const struct replan *r, const struct model *m, struct err *err)
 		uint32_t id = r->fleet.hosts[r->want.hosts[i]].id;
 		const struct host *h =
 		    id < model_nhosts(m) ? model_host(m, id) : NULL;
+		const struct host *peer;
 
 		/* Its VMs' replicas show what ran there, too. */
 		if (h != NULL && h->ncopies > 0 && r->goal.kind == REORG_DOWN)
 			continue;
+		if (!r->told && h != NULL && !h->seen &&
+		    r->goal.kind == REORG_DOWN &&
+		    (peer = find_unreachable_peer(h, m)) != NULL)
+			return err_set(err, ERR_UNREACHABLE,
+			    "it is unknown what ran on %.64s, and %.64s is "
+			    "unreachable too: %.300s",
+			    h->name, peer->name, peer->reason);
 		if (!r->told && h != NULL &&
 		    (!h->seen || (h->recalled && r->goal.kind != REORG_DOWN)))
 			return err_set(err, ERR_UNREACHABLE,
