@@ -505,6 +505,10 @@ anything_prints_back(void **state)
 
 		prng_init(&r, seed);
 		make_up(&r, &f->c);
+		for (uint32_t i = 0; i < f->c.nclusters; i++)
+			if (f->c.clusters[i].ha == HA_ON_HOSTS &&
+			    conf_only_cluster(&f->c) != i)
+				f->c.clusters[i].ha = HA_BY_XENDECK;
 		assert_prints_back(f, &f->c);
 		conf_free(&f->c);
 	}
