@@ -16,7 +16,11 @@ off | reboot)
 	# Of two hosts that fence each other, one without its network must lose.
 	[ -z "$gateway" ] || ping -c 1 -w 5 "$gateway" >/dev/null 2>&1 || sleep "$penalty"
 	# The network may have come back during the delays.
-	case " $(timeout 20 crm_node -p) " in
+	if ! members=$(timeout 60 crm_node -p) || [ -z "$members" ]; then
+		echo "Corosync's members are unknown, so $plug keeps its power" >&2
+		exit 1
+	fi
+	case " $members " in
 	*" $plug "*) echo "Corosync reaches $plug, so it keeps its power" >&2 && exit 1 ;;
 	esac
 	exec xendeck ha-node fence "$plug"

@@ -81,12 +81,6 @@ sbd_argument(const struct model *m, const struct host *h)
 /* Where guard moves between the hosts, a peer would fence a host, so a peer
  * tests its device. Only a new device's password is not there yet. Pacemaker
  * cuts the power, but not during a hold. */
-static bool
-is_moving(const struct model *m, const struct host *h)
-{
-	return pacemaker_has_guard(m, h->cluster);
-}
-
 static void
 prepare(struct request *r, const struct conf_host *c, const struct model *m)
 {
@@ -97,9 +91,9 @@ prepare(struct request *r, const struct conf_host *c, const struct model *m)
 	if (c->transport == TRANSPORT_SIM || strcmp(r->arg, "confirm") == 0)
 		return;
 	if (conf_fence_on_peer(c) ||
-	    (is_moving(m, h) && strcmp(r->arg, "test") != 0))
+	    (pacemaker_has_guard(m, h->cluster) && strcmp(r->arg, "test") != 0))
 		r->to = peer_of(m, h);
-	if (is_moving(m, h) &&
+	if (pacemaker_has_guard(m, h->cluster) &&
 	    notice_find(m, NOTICE_HOLD, h->cluster, "") == NULL)
 		r->arg2 = x_strdup("pacemaker");
 	if (conf_fence_count_sbd(c) > 0)
