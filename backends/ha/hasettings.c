@@ -211,6 +211,9 @@ send_all(struct peers *p, struct taskrun *t, struct err *err)
 	if (hastate_init(&s, err) != 0 || gather(&p->files, &s, t, err) != 0 ||
 	    put_everywhere(p, err) != 0)
 		return -1;
+	/* Among the hosts' own journals, guard finds the newest. */
+	if (conf_self(t->conf) != CONF_NO_HOST)
+		return 0;
 	return send_decisions(p,
 	    t->conf->journal != NULL ? t->conf->journal : s.journal, err);
 }

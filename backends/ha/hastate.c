@@ -105,6 +105,12 @@ is_being_copied(const struct hastate *s, int64_t rank)
 	    llabs(time(NULL) - st.st_mtime) < SILENCE_S;
 }
 
+static bool
+leads_term(int64_t rank)
+{
+	return rank == HASTATE_GUARD || rank % HASTATE_TERM == 0;
+}
+
 int
 hastate_admit(struct err *err)
 {
@@ -114,12 +120,24 @@ hastate_admit(struct err *err)
 	if (hastate_init(&s, err) != 0)
 		return -1;
 	rank = hastate_rank(&s);
-	if (rank == HASTATE_GUARD || rank % HASTATE_TERM == 0)
-		return 0;
-	if (is_being_copied(&s, rank))
+	if (!leads_term(rank) && is_being_copied(&s, rank))
 		return err_set(err, ERR_REFUSED,
 		    "guard runs on another host, or did until a moment ago; "
 		    "start xendeck again");
+	return 0;
+}
+
+int
+hastate_begin_term(struct err *err)
+{
+	struct hastate s;
+	int64_t rank;
+
+	if (hastate_init(&s, err) != 0)
+		return -1;
+	rank = hastate_rank(&s);
+	if (leads_term(rank))
+		return 0;
 	return hastate_set_rank(&s, (rank / HASTATE_TERM + 1) * HASTATE_TERM,
 	    err);
 }

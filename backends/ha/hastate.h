@@ -32,8 +32,9 @@ int hastate_set_rank(const struct hastate *s, int64_t rank, struct err *err);
 /* Guard runs here until this process ends. */
 int hastate_claim(const struct hastate *s, struct err *err);
 
-/* Before a job of an operator: -1 if guard would not see it. Without a guard,
- * this journal begins a term, so that it outranks the last guard's. */
+/* Before an operator's decision: -1 if guard would not see it. */
 int hastate_admit(struct err *err);
+/* With that decision, so that this journal outranks the last guard's. */
+int hastate_begin_term(struct err *err);
 
 #endif

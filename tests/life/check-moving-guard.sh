@@ -30,6 +30,10 @@ on beta 0 guard hold
 reaches beta "ready WHERE alarm GLOB '*hold*' AND until_ms"
 ! pacemaker_fences beta alpha || fail 'alpha is fenced'
 says err 'Corosync reaches alpha'
+touch "$tmp/beta/fail.crm_node"
+! pacemaker_fences beta alpha || fail 'alpha is fenced'
+says err 'members are unknown'
+rm "$tmp/beta/fail.crm_node"
 touch "$tmp/alpha/cut"
 ! pacemaker_fences beta alpha || fail 'alpha is fenced'
 says err 'HA is on hold'
@@ -41,6 +45,9 @@ says err 'guard runs on alpha already'
 stop_guard alpha
 
 round='what is decided without guard reaches the next one'
+ranks=$(cat "$tmp"/*/state/xendeck/*-ha-rank)
+deck 0 c reboot db --dry-run
+[ "$(cat "$tmp"/*/state/xendeck/*-ha-rank)" = "$ranks" ] || fail 'a dry run has begun a term'
 deck 0 c guard resume
 deck 0 c maintenance beta on --yes
 echo '# here' >>"$(settings alpha)"

@@ -118,7 +118,13 @@ edit(struct console *c)
 static void
 write_edited(struct console *c)
 {
-	if (c->editing.open && c->editing.plan.n > 0)
+	struct err err;
+
+	if (!c->editing.open || c->editing.plan.n == 0)
+		return;
+	if (wiring_is_with_guard(model_conf(c->app.model), &err) != 0)
+		app_say(&c->app, STYLE_WARN, "%s", err.msg);
+	else
 		c->editing.job = work_add(c->o->work, &c->editing.plan);
 }
 

@@ -514,6 +514,14 @@ sets_up_hosts(const struct plan *p)
 }
 
 int
+wiring_note_decision(const struct conf *conf, const struct plan *p, struct err *err)
+{
+	if (conf_self(conf) == CONF_NO_HOST || (p != NULL && sets_up_hosts(p)))
+		return 0;
+	return hastate_begin_term(err);
+}
+
+int
 wiring_permits(const struct conf *conf, const struct plan *p, bool stores,
     struct err *err)
 {

@@ -242,7 +242,10 @@ void
 work_maintain(struct work *w, uint32_t host, bool empty, const char *why)
 {
 	const struct maintenance_sink to = { put_maintained, w };
+	struct err err;
 
+	if (wiring_note_decision(&w->s->conf, NULL, &err) != 0)
+		tell(w, NOTE_WARNING, NULL, 0, err.msg);
 	if (empty)
 		maintenance_begin(w->s->model, host, loop_wall_ms(),
 		    w->operator, why, &to);
@@ -597,6 +600,8 @@ work_add(struct work *w, const struct plan *p)
 {
 	struct err err;
 
+	if (wiring_note_decision(&w->s->conf, p, &err) != 0)
+		tell(w, NOTE_WARNING, NULL, 0, err.msg);
 	/* The step that needs the password fails then. */
 	if (settings_begin(p, &w->s->conf, &err) != 0)
 		tell(w, NOTE_WARNING, NULL, 0, err.msg);
