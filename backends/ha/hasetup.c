@@ -58,7 +58,9 @@ static const struct {
 	{ UNITS "pacemaker.service.d/xendeck-ha.conf",
 	    "[Unit]\n"
 	    "After=ssh.service xen.service xendomains.service\n"
-	    "After=drbd.service open-iscsi.service remote-fs.target\n" },
+	    "After=drbd.service iscsid.service open-iscsi.service\n"
+	    "After=multipathd.service openvswitch-switch.service\n"
+	    "After=remote-fs.target\n" },
 };
 
 /* On the step's host. input may be "". */

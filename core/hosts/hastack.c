@@ -139,17 +139,20 @@ hastack_packages(struct buf *out, const struct hastack *h, size_t node)
 	const struct server *s = &h->nodes[node];
 
 	add_packages(out, s,
-	    "corosync pacemaker pacemaker-cli-utils fence-agents ipmitool "
-	    "iputils-ping borgbackup curl");
+	    "corosync pacemaker pacemaker-cli-utils ipmitool iputils-ping "
+	    "borgbackup curl monitoring-plugins-basic qemu-utils e2fsprogs "
+	    "genisoimage");
 	/* What xendeck links. */
 	add_packages(out, s,
 	    "libjson-c5 libnbd0 libncursesw6 libpq5 libsqlite3-0 libvterm0 "
 	    "libxml2 libxxhash0");
 	if (strstr(server_fact(s, "machine", "system"), " 12 ") != NULL)
-		add_packages(out, s, "libarchive13 libconfig9 libssh2-1");
-	else
 		add_packages(out, s,
-		    "libarchive13t64 libconfig11 libssh2-1t64");
+		    "libarchive13 libconfig9 libssh2-1 fence-agents");
+	else /* pacemaker recommends the other agents */
+		add_packages(out, s,
+		    "libarchive13t64 libconfig11 libssh2-1t64 "
+		    "fence-agents-ipmilan");
 }
 
 /* --- Corosync --- */

@@ -11,6 +11,7 @@ is_untouched() {
 }
 
 round=refusals
+cp "$tmp/c.conf" "$tmp/first.conf"
 deck 4 c ha enable --yes
 says err 'alpha has no fence device'
 deck 4 c config set cluster.c.ha hosts --yes
@@ -45,6 +46,7 @@ sed -i '/ xendeck$/d' "$tmp/beta/packages"
 deck 0 c guard hold --force
 enable_ha 0
 says out 'could not restart elsewhere: db'
+says beta/packages genisoimage
 same "$build/xendeck" "$tmp/beta/root/usr/local/bin/xendeck"
 echo 'installed xendeck' >>"$tmp/beta/packages"
 for file in authkey corosync.conf; do same "$tmp"/{alpha,beta}/$corosync/$file; done
@@ -79,6 +81,18 @@ deck 0 c ha disable --yes
 [ "$(domains alpha)" = 'db -b----,' ] || fail 'db has stopped'
 deck 4 c ha enable --yes
 says err 'changed there.*--replace-settings'
+on alpha 0 maintenance beta on --yes
 on beta 0 ha enable --yes
+journal_has alpha maintenance || fail 'an older journal has replaced that of alpha'
 grep -q '"hosts"' "$(settings alpha)" && grep -q 'restart_limit = 7' "$(settings alpha)" || fail 'alpha has other settings'
+
+round='a configuration that cannot be saved'
+deck 0 c ha disable --yes
+rm "$tmp"/*.password
+mv "$tmp/first.conf" "$tmp/c.conf"
+mount --bind -r "$tmp/c.conf" "$tmp/c.conf"
+enable_ha 1 secret-beta --replace-settings
+umount "$tmp/c.conf"
+says out 'password_file'
+[ "$(cat "$tmp"/*.password | grep -c secret)" = 2 ] || fail 'the lines to paste name files that are gone'
 exit $bad

@@ -59,8 +59,8 @@ cibadmin --empty | sed "1s|>| have-quorum='1' dc-uuid='1'>|; s|<nodes/>|<nodes>$
 
 settings() { echo "$tmp/$1/root/etc/xendeck/ha/${2:-xendeck.conf}"; } # HOST [FILE]
 
-enable_ha() { # CODE [PASSWORD-OF-BETA]
-	ask "$1" "$(printf '%s\n' fence_mock alpha admin '' secret-alpha '' beta '' '' "${2:-secret-beta}")" -c "$tmp/c.conf" ha enable --yes
+enable_ha() { # CODE [PASSWORD-OF-BETA OPTION...]
+	ask "$1" "$(printf '%s\n' fence_mock alpha admin '' secret-alpha '' beta '' '' "${2:-secret-beta}")" -c "$tmp/c.conf" ha enable --yes "${@:3}"
 }
 
 on() { # HOST CODE ARGS...: as deck

@@ -21,6 +21,7 @@ struct switching {
 	const struct verb_call *call;
 	bool on;
 	struct haplan ha;
+	bool unsaved; /* the user must paste the settings */
 	struct askfences fences;
 	struct buf changes;
 	struct arena mem;
@@ -154,6 +155,7 @@ apply(struct switching *w, const struct verb_ctx *ctx, struct conf *conf)
 		    stderr);
 	else if (rc == 0 && o.built.incomplete)
 		rc = ERR_FAILED;
+	w->unsaved = o.built.incomplete;
 	order_free(&o);
 	session_close(&s);
 	return rc;
@@ -181,7 +183,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	done = rc == 0 && !verb_call_flag(call, "--dry-run");
 	if (done && (w.ha.replace || !w.ha.was_enabled))
 		forward_note_settings(ctx);
-	askfences_free(&w.fences, done || (on_host && rc != 0));
+	askfences_free(&w.fences, done || w.unsaved || (on_host && rc != 0));
 	buf_free(&w.ha.warnings);
 	buf_free(&w.changes);
 	arena_free(&w.mem);
