@@ -6,17 +6,9 @@ cleanup() {
 	rm -rf "$tmp"
 }
 
-build=$(cd "$lab_dir/../.." && cd "${B:-build}" && pwd)
 tmp=$(mktemp -d)
 conf=$tmp/xendeck.conf
-lab down
-export XENDECK_LAB_PROFILE=plain XENDECK_LAB_BOOT_TIMEOUT=400
-lab up --fresh alpha beta
-
-# In place of the user's ~/.ssh/config.
-printf '#!/bin/sh\nexec %q -F %q "$@"\n' "$(command -v ssh)" "$state/ssh_config" >"$tmp/ssh"
-chmod +x "$tmp/ssh"
-PATH=$tmp:$PATH
+plain_ready
 
 add() { xd host add root@alpha beta --pool vg0 --disk /dev/vdb --yes; }
 peer_login() { on "$1" ssh -o BatchMode=yes "${@:3}" "$(host_address "$2")" true; }

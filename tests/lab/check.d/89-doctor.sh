@@ -34,7 +34,7 @@ check "a guest is defined" definition web1 --type pvh --memory 88 --tick 0
 while read -r line; do
 	check "$line" typed "$line"
 	[[ $line != *start* ]] || check "it boots" booted </dev/null
-done < <(sed -n 's/adler/cs1/g; s/falke/cs2/g; s/^    xendeck/xendeck/p' "$lab_dir/../../share/doc/getting-started.md")
+done < <(sed -n '1,/^## Hosts that/d; s/adler/cs1/g; s/falke/cs2/g; s/^    xendeck/xendeck/p' "$lab_dir/../../share/doc/getting-started.md")
 
 # The image lacks the console's libraries.
 ldd "$tmp/bin/xendeck" | grep -o '/[^ ]*' | tar -chP --transform 's|.*/||' -T - "$tmp/bin/xendeck" |

@@ -35,14 +35,19 @@ bmc_start() { # HOST
 	chmod +x "$dir/chassis"
 	nsenter --net="/run/netns/$netns" ipmi_sim -c "$dir/lan.conf" -f "$dir/bmc.emu" -s "$dir" -n >/dev/null 2>&1 &
 	bmcs+=($!)
+}
+
+bmc_add() { # HOST
+	local port=$((9000 + $(host_number "$1")))
+	bmc_start "$1"
 	sed -i "s|name = \"$1\";|& fence = ( { agent = \"fence_ipmilan\"; password_file = \"password\"; options = \
 	    [ \"ip=10.77.0.254\", \"ipport=$port\", \"username=fence\", \"lanplus=1\", \"cipher=3\" ]; } );|" "$conf"
 }
 
 bmcs_ready() {
 	echo labonly >"$tmp/password"
-	bmc_start alpha
-	bmc_start beta
+	bmc_add alpha
+	bmc_add beta
 	sed -i "s|name = \"lab\";|& $1|" "$conf"
 }
 

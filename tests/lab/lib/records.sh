@@ -26,7 +26,7 @@ writer_start() {
 writer_resume() {
 	local first
 	first=$(cat "$tmp/seen-$3")
-	console_says "$1" "$2" "n=$first; "'[ -e /lib/n ] || { echo $n >/lib/n; (while sleep 2; do n=$((n + 1)); for d in /dev/xvd?; do echo rec $n | dd of=$d bs=4096 seek=$((n * 17 % 4096)) conv=sync,fsync 2>/dev/null || exit; done; echo $n >/lib/n; done) & }; echo writes-$((40 + 2))' writes-42
+	console_says "$1" "$2" "n=$first; w='${writer_disks:-/dev/xvd?}'; "'[ -e /lib/n ] || { echo $n >/lib/n; (while sleep 2; do n=$((n + 1)); for d in $w; do echo rec $n | dd of=$d bs=4096 seek=$((n * 17 % 4096)) conv=sync,fsync 2>/dev/null || exit; done; echo $n >/lib/n; done) & }; echo writes-$((40 + 2))' writes-42
 }
 
 acknowledged() {

@@ -2,6 +2,7 @@
 # The stock profile: dom0 as Debian ships it, with systemd, udev and xendomains.
 #
 #   stock_ready     before xendeck_ready: replaces both hosts by stock ones
+#   plain_ready     in place of both, with $tmp: by Debian without Xen
 #   stock_done      last in cleanup: brings the usual hosts back
 #   boot_id HOST, has_rebooted HOST OLD-ID
 
@@ -9,6 +10,17 @@ stock_ready() {
 	lab down
 	export XENDECK_LAB_PROFILE=stock XENDECK_LAB_BOOT_TIMEOUT=400
 	lab up --fresh alpha beta
+}
+
+# shellcheck disable=SC2034 # xd uses it
+plain_ready() {
+	build=$(cd "$lab_dir/../.." && cd "${B:-build}" && pwd)
+	lab down
+	export XENDECK_LAB_PROFILE=plain XENDECK_LAB_BOOT_TIMEOUT=400
+	lab up --fresh alpha beta
+	# In place of the user's ~/.ssh/config.
+	printf '#!/bin/sh\nexec %q -F %q "$@"\n' "$(command -v ssh)" "$state/ssh_config" | install -D /dev/stdin "$tmp/bin/ssh"
+	PATH=$tmp/bin:$PATH
 }
 
 stock_done() {

@@ -124,11 +124,15 @@ screen_does() { # REGEX KEY...
 # from /etc/network/interfaces.
 storage_ready() {
 	echo 'pools = ( { type = "lvm"; location = "vgs"; sole_writer = true; } );' >>"$conf"
+	tiny_root
+	check "a template is added" ends 0 added xd template add tiny "$tmp/tiny.tar" --setup debian
+}
+
+tiny_root() {
 	mkdir -p "$tmp"/tiny/{boot,etc}
 	on alpha cat /boot/guest/vmlinuz >"$tmp/tiny/boot/vmlinuz-1"
 	on alpha cat /boot/guest/initrd >"$tmp/tiny/boot/initrd.img-1"
 	tar -C "$tmp/tiny" -cf "$tmp/tiny.tar" .
-	check "a template is added" ends 0 added xd template add tiny "$tmp/tiny.tar" --setup debian
 }
 
 storage_done() {

@@ -1,0 +1,78 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# Optional profile: the commands of getting-started.md are typed for two plain
+# Debian servers. Then each host loses power, and one boots alone.
+guests=web1 disk=/dev/vg0/web1-xvdb address=10.77.0.141 writer_disks=/dev/xvdb
+cleanup() {
+	kill "${bmcs[@]}"
+	tmux -L "$screen" kill-server
+	unset XENDECK_LAB_MEM
+	stock_done
+	rm -rf "$tmp"
+}
+
+# Only the example's names, addresses, files and sizes differ.
+commands() {
+	sed -n '/^## From two/,/^## Hosts/ s/^    xendeck/xendeck/p' "$lab_dir/../../share/doc/getting-started.md" |
+	    sed "s/adler/alpha/; s/falke/beta/; s/192.0.2.30/$address/; s/192.0.2.1/10.77.0.254/
+	        s/debian-[^ ]*/tiny.tar/; s|~/.ssh|$state|; s/-r 2G -f 20G/-r 160M -f 64M,32M/"
+}
+
+# Answers the question on the screen. Succeeds when the command has ended.
+answer() {
+	local shown last host word
+	shown=$(tmux -L "$screen" capture-pane -pJ -S - | grep .)
+	last=$(tail -n 1 <<<"$shown" | sed 's/ *$//')
+	host=$(sed -n 's/.*the power of \(.*\)?.*/\1/p' <<<"$shown" | tail -n 1)
+	case $last in
+	'exit code '*) echo "$shown" && return ;;
+	Agent*:) word= ;;
+	Address:) word=10.77.0.254 ;;
+	User*:) word=fence ;;
+	Options*:) word="lanplus=1 cipher=3 ipport=900$(host_number "$host")" ;;
+	Password*:) word=labonly ;;
+	*'[y/N]') word=y ;;
+	*Type*'to confirm:') word=${last##*Type } word=${word%% *} ;;
+	*) return 1 ;;
+	esac
+	screen_keys "${word//\"/}" Enter
+	return 1
+}
+
+typed() {
+	tmux -L "$screen" respawn-pane -k "$1; echo exit code \$?; cat" \; clear-history
+	says '^exit code 0' eventually 2400 answer
+}
+
+export XENDECK_LAB_MEM=2048
+tmp=$(mktemp -d)
+tiny_root
+plain_ready
+conf=$tmp/xendeck/xendeck.conf screen=xendeck-lab-$BASHPID
+ln -s "$build/xendeck" "$tmp/bin"
+in_lan env SHELL=/bin/sh XDG_CONFIG_HOME="$tmp" XDG_STATE_HOME="$tmp/state" \
+    tmux -L "$screen" -f /dev/null new-session -d -c "$tmp" -x 200 cat >/dev/null 2>&1
+for h in alpha beta; do
+	eventually 120 on $h 'vgcreate -qq vg0 /dev/vdb'
+	bmc_start $h
+done
+pair_package
+
+mapfile -t lines < <(commands)
+check "the guide has five commands" test ${#lines[@]} = 5
+for line in "${lines[@]}"; do
+	check "$line" typed "$line"
+	case $line in
+	*'host add'*) ssh_forget alpha; ssh_forget beta; pair_settings ;;
+	*import*) echo 0 >"$tmp/seen-$address"; check "the guest writes" writer_resume alpha web1 $address ;;
+	*protect*) check "the guest is protected" is_protected alpha ;;
+	esac
+done
+check "rounds get rarer" ends 0 . xd protect web1 --replica auto --every 30m --max-loss 2h --yes
+
+loses_power alpha beta
+check "alpha returns" is_back alpha beta
+moves_to alpha
+moves_to beta
+loses_power beta alpha
+boots_alone beta alpha
+moves_to beta
