@@ -268,8 +268,13 @@ judge_guard(struct alarms *a, const struct model *m, const struct host *h)
 	char why[2 * NOTICE_TEXT];
 
 	if (unarmed != NULL) {
-		snprintf(why, sizeof why, "HA not armed: %s", unarmed);
-		note_text(a, ALARM_HA_UNARMED, NOTE_WARNING, h, why);
+		/* Pacemaker would have started one: VMs may be waiting. */
+		bool stuck = c->ha == HA_ON_HOSTS &&
+		    notice_find(m, NOTICE_GUARD, h->cluster, "") == NULL;
+
+		snprintf(why, sizeof why, "HA not armed: %s%s", unarmed,
+		    stuck ? "; see xendeck ha status" : "");
+		note_text(a, ALARM_HA_UNARMED, stuck ? NOTE_ALARM : NOTE_WARNING, h, why);
 	}
 	if (hold != NULL) {
 		snprintf(why, sizeof why, "HA of %s is on hold, by %s", c->name,

@@ -94,7 +94,7 @@ mount --bind "$tmp/boot_id" /proc/sys/kernel/random/boot_id
 power_on alpha
 start_unit alpha watch
 status_says 'failover beta --confirm-down beta'
-until_true 240 grep -qs 'guard is not running' "$tmp/alarms" || fail 'no alarm was sent'
+until_true 240 grep -qs 'alarm] .*guard is not running' "$tmp/alarms" || fail 'no alarm was sent'
 prints . failover beta --confirm-down beta --yes
 says alpha/acts 'stonith_admin --confirm=beta'
 start_guard alpha
