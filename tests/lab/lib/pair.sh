@@ -96,7 +96,7 @@ print_failover() { # HOST
 	on "$1" python3 - <<-'END'
 	import sqlite3
 	db = sqlite3.connect("/var/lib/xendeck/journal.db")
-	job = "SELECT key FROM job WHERE title GLOB 'fail over*' ORDER BY id DESC LIMIT 1"
+	job = "SELECT key FROM job WHERE key IN (SELECT job FROM step WHERE arg2 = 'promote') ORDER BY id DESC LIMIT 1"
 	steps = db.execute(f"SELECT began_ms, ended_ms, outcome FROM step WHERE job = ({job}) AND began_ms ORDER BY 1").fetchall()
 	for began, ended, text in steps: print(f"# {(began - steps[0][1]) / 1000:6.1f} to {(ended - steps[0][1]) / 1000:6.1f} s after the fence: {text}")
 	END
