@@ -21,6 +21,8 @@ commands() {
 answer() {
 	local shown last host word
 	shown=$(tmux -L "$screen" capture-pane -pJ -S - | grep .)
+	[ "$shown" != "${answered:-}" ] || return
+	answered=$shown
 	last=$(tail -n 1 <<<"$shown" | sed 's/ *$//')
 	host=$(sed -n 's/.*the power of \(.*\)?.*/\1/p' <<<"$shown" | tail -n 1)
 	case $last in
