@@ -65,14 +65,24 @@ canonical(struct backup_tree *b, const char *device)
 }
 
 /* xen-tools gives a guest each partition as a disk of its own. libguestfs
- * finds no such partition, and passes on the name from fstab. */
+ * finds no such partition, and passes on fstab's /dev/xvda3, or /dev/sda3. */
+static bool
+is_partition_disk(struct backup_tree *b, const char *device, const char *vdev)
+{
+	const char *d = strchr(vdev, 'd');
+
+	if (d == NULL || letter_of(vdev) >= 0)
+		return false;
+	return strcmp(device, taskrun_text(b->t, "/dev/%s", vdev)) == 0 ||
+	    strcmp(device, taskrun_text(b->t, "/dev/s%s", d)) == 0;
+}
+
 static const char *
 device_in_fstab(struct backup_tree *b, const char *device)
 {
 	for (size_t i = 0; i < BACKUP_MOUNT_DISKS; i++)
-		if (b->vdevs[i] != NULL && letter_of(b->vdevs[i]) < 0 &&
-		    strcmp(device,
-			taskrun_text(b->t, "/dev/%s", b->vdevs[i])) == 0)
+		if (b->vdevs[i] != NULL &&
+		    is_partition_disk(b, device, b->vdevs[i]))
 			return taskrun_text(b->t, "/dev/sd%c", (int)('a' + i));
 	return canonical(b, device);
 }
