@@ -98,6 +98,32 @@ reattach(struct taskrun *t, const struct move *m, struct err *err)
 	return m->to[0] != '\0' ? volume_reattach(t, m->host, m->to, err) : 0;
 }
 
+/* For the old disks of a VM that has moved: under their own names, nothing
+ * would show that they are left over. A repair may come much later, so it needs
+ * the identities from the plan. */
+static void
+try_forward(struct taskrun *t, const struct move *v, size_t n)
+{
+	const char *at = t->args, *id;
+	struct err ignored;
+	struct look old;
+
+	for (const struct move *m = v;
+	     m < v + n && (id = taskrun_next(t, &at, "forward")) != NULL; m++) {
+		if (volume_look(&old, t, m->host, m->from, "raw", &ignored) !=
+		    0)
+			return;
+		if (!old.present)
+			continue;
+		if (id[0] != '\0' ? strcmp(id, old.id) != 0 :
+				    taskrun_has(t, "repair"))
+			return;
+		if (volumes_rename(t, m->host, m->from, m->to, old.id,
+			&ignored) != 0)
+			return;
+	}
+}
+
 /* The renames ran in order, so the last one shows whether all did. */
 static int
 settle_renames(struct taskrun *t, struct err *err)
@@ -108,6 +134,7 @@ settle_renames(struct taskrun *t, struct err *err)
 	const char *id;
 	int rc = 0;
 
+	try_forward(t, v, n);
 	while (last > 0 && v[last - 1].to[0] == '\0')
 		last--;
 	if (last > 0)

@@ -204,6 +204,15 @@ rename_key(struct taskrun *t, const char *host, const char *path)
 }
 
 int
+volumes_rename(struct taskrun *t, const char *host, const char *path,
+    const char *to, const char *id, struct err *err)
+{
+	if (taskrun_note(t, rename_key(t, host, path), id, err) != 0)
+		return -1;
+	return volume_rename(t, host, path, to, id, err);
+}
+
+int
 volumes_renamed(struct taskrun *t, const char *host, const char *path,
     const char **id, struct err *err)
 {
@@ -222,8 +231,7 @@ volumes_step_rename(struct taskrun *t, struct err *err)
 	    (v.present || !taskrun_has(t, "shared") ||
 		look_at(&v, t, &to, "", NULL) != 0))
 		return -1;
-	if (taskrun_note(t, rename_key(t, d.host, d.path), v.id, err) != 0 ||
-	    volume_rename(t, d.host, d.path, to.path, v.id, err) != 0)
+	if (volumes_rename(t, d.host, d.path, to.path, v.id, err) != 0)
 		return -1;
 	if (taskrun_has(t, "new"))
 		printf("created %s\n", to.path);

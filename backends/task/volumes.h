@@ -15,5 +15,8 @@ taskrun_step volumes_step_keep;
  * path; NULL in *id if none did. */
 int volumes_renamed(struct taskrun *t, const char *host, const char *path,
     const char **id, struct err *err);
+/* Notes that identity, then renames. */
+int volumes_rename(struct taskrun *t, const char *host, const char *path,
+    const char *to, const char *id, struct err *err);
 
 #endif

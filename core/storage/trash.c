@@ -122,6 +122,20 @@ is_only_outdated(const struct vm *vm, const struct model *m)
 	    vmdisk_any_definition(&host, vm, m, NULL) == NULL;
 }
 
+/* After a failure, its renames are tried again before they are taken back. */
+static void
+settle_forward(struct task *t)
+{
+	char id[TASK_VALUE];
+
+	for (size_t i = 0; i < t->n; i++)
+		if (t->steps[i].phase == TASK_ASIDE) {
+			task_get(id, t->steps[i].args.p, "id");
+			task_put(task_recovery(t, TASK_THEN_SETTLE), "forward",
+			    id);
+		}
+}
+
 static int
 set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
     unsigned parts, const char *label, const struct model *m, struct err *err)
@@ -149,6 +163,8 @@ set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
 			    err);
 	if (definitions && rc == 0)
 		rc = delete_definitions(&t, listed, vm, label, m, err);
+	if (!definitions)
+		settle_forward(&t);
 	task_add(p, &t, "%s %s",
 	    !disks           ? "set aside the old definitions of" :
 		!definitions ? "set aside the old disks of" :
