@@ -1,5 +1,6 @@
-/* Reads OVF as VMware and VirtualBox write it. Real descriptors omit much of
- * what the standard requires, so only a disk is mandatory. */
+/* Reads OVF as VMware, VirtualBox, XenCenter and oVirt write it. Real
+ * descriptors omit much of what the standard requires, so only a disk is
+ * mandatory. */
 #include "backends/source/ovf.h"
 
 #include <stdio.h>
@@ -19,10 +20,11 @@ enum {
 	ITEM_DVD = 16,
 	ITEM_DISK = 17,
 	ITEM_EXTENT = 19,
+	ITEM_HYPERV_DISK = 21,
 	ITEM_LOGICAL_DISK = 31,
 };
 
-enum { VCPUS_MAX = 4096, LISTED_MAX = 256 };
+enum { VCPUS_MAX = 4096, LISTED_MAX = 256, REFERENCE_MAX = 512 };
 
 #define BYTES_MAX (INT64_C(1) << 60)
 
@@ -38,9 +40,10 @@ struct reader {
 	struct sourceinfo *info;
 	const struct xmltree *files, *disks; /* the first File and Disk */
 	const struct xmltree *hardware;
-	const struct xmltree *adapter; /* VirtualBox's next one */
-	const char *configuration;     /* the default deployment option */
-	const char *boot;              /* the boot disk's InstanceID; or "" */
+	const struct xmltree *products; /* the first ProductSection */
+	const struct xmltree *adapter;  /* VirtualBox's next one */
+	const char *configuration;      /* the default deployment option */
+	const char *boot;               /* the boot disk's InstanceID; or "" */
 	struct drive drives[SOURCE_DISKS]; /* sorted */
 	size_t ndrives;
 };
@@ -124,11 +127,51 @@ add_file(struct reader *r, const char *id, struct err *err)
 	    err);
 }
 
+/* Whether the text is "${CLASS.KEY.INSTANCE}"; the outer parts are optional. */
+static bool
+refers_to(const char *text, const struct xmltree *property, const char *class,
+    const char *instance)
+{
+	char own[REFERENCE_MAX];
+
+	snprintf(own, sizeof own, "${%.150s%s%.150s%s%.150s}", class,
+	    *class != '\0' ? "." : "", xmltree_text(property, "@key"),
+	    *instance != '\0' ? "." : "", instance);
+	return strcmp(text, own) == 0;
+}
+
+static const char *
+default_of(const struct reader *r, const struct xmltree *property)
+{
+	const struct xmltree *special =
+	    xmltree_with(xmltree_find(property, "Value"), "@configuration",
+		r->configuration);
+
+	return xmltree_text(special != NULL ? special : property, "@value");
+}
+
+/* The default of the property that the text refers to; else the text. */
+static const char *
+resolve(const struct reader *r, const char *text)
+{
+	for (const struct xmltree *s = r->products; s != NULL;
+	     s = xmltree_next(s)) {
+		const char *class = xmltree_text(s, "@class");
+		const char *instance = xmltree_text(s, "@instance");
+
+		for (const struct xmltree *p = xmltree_find(s, "Property");
+		     p != NULL; p = xmltree_next(p))
+			if (refers_to(text, p, class, instance))
+				return default_of(r, p);
+	}
+	return text;
+}
+
 static int
 add_listed(struct reader *r, const struct xmltree *disk, struct err *err)
 {
 	const char *id = xmltree_text(disk, "@diskId");
-	int64_t bytes = bytes_of(xmltree_text(disk, "@capacity"),
+	int64_t bytes = bytes_of(resolve(r, xmltree_text(disk, "@capacity")),
 	    xmltree_text(disk, "@capacityAllocationUnits"), "byte");
 
 	if (!xmltree_is(disk, "@parentRef", ""))
@@ -144,12 +187,17 @@ add_listed(struct reader *r, const struct xmltree *disk, struct err *err)
 	return add_disk(r, (struct ovf_disk){ .bytes = bytes }, err);
 }
 
-/* The ID in an item's "ovf:/disk/ID". VirtualBox omits the "ovf:". */
+/* The ID in an item's "ovf:/disk/ID". VirtualBox omits the "ovf:", and an old
+ * oVirt the first slash. */
 static const char *
 resource(const struct xmltree *item, const char *kind)
 {
-	const char *at = strstr(xmltree_text(item, "HostResource"), kind);
+	const char *text = xmltree_text(item, "HostResource");
+	const char *at = strstr(text, kind);
 
+	if (strncmp(text, "ovf:", 4) == 0 &&
+	    strncmp(text + 4, kind + 1, strlen(kind) - 1) == 0)
+		return strchr(text, '/') + 1;
 	return at != NULL ? at + strlen(kind) : NULL;
 }
 
@@ -223,20 +271,35 @@ add_drive(struct reader *r, const struct xmltree *item, struct err *err)
 	return 0;
 }
 
+/* VMware names the item; oVirt and XenCenter mark its disk. */
+static bool
+is_for_booting(const struct reader *r, const struct xmltree *item)
+{
+	const char *id = resource(item, "/disk/");
+	const struct xmltree *disk =
+	    id != NULL ? xmltree_with(r->disks, "@diskId", id) : NULL;
+
+	if (*r->boot != '\0')
+		return xmltree_is(item, "InstanceID", r->boot);
+	return xmltree_is(disk, "@boot", "true") ||
+	    xmltree_is(disk, "@isBootable", "true");
+}
+
 /* The boot disk changes places with the first. */
 static int
 read_drives(struct reader *r, struct err *err)
 {
-	for (size_t i = 1; *r->boot != '\0' && i < r->ndrives; i++) {
-		struct drive d = r->drives[i];
+	size_t boot = 0;
 
-		if (!xmltree_is(d.item, "InstanceID", r->boot))
-			continue;
-		r->drives[i] = r->drives[0];
+	while (boot < r->ndrives && !is_for_booting(r, r->drives[boot].item))
+		boot++;
+	if (boot > 0 && boot < r->ndrives) {
+		struct drive d = r->drives[boot];
+
+		r->drives[boot] = r->drives[0];
 		r->drives[0] = d;
-		r->info->disk_letter[i] = 'a';
-		r->info->disk_letter[0] = (char)('a' + i);
-		break;
+		r->info->disk_letter[boot] = 'a';
+		r->info->disk_letter[0] = (char)('a' + boot);
 	}
 	for (size_t i = 0; i < r->ndrives; i++)
 		if (read_drive(r, r->drives[i].item, err) != 0)
@@ -245,14 +308,16 @@ read_drives(struct reader *r, struct err *err)
 }
 
 /* VirtualBox has the MAC addresses only in its own section, in the same order.
- */
+ * oVirt's Address is that on the bus. */
 static int
 read_nic(struct reader *r, const struct xmltree *item, struct err *err)
 {
 	const struct xmltree *own =
 	    xmltree_with(r->adapter, "@enabled", "true");
-	const char *mac = xmltree_text(item, "Address");
+	const char *mac = xmltree_text(item, "MACAddress");
 
+	if (*mac == '\0')
+		mac = xmltree_text(item, "Address");
 	r->adapter = xmltree_next(own);
 	if (sourceinfo_add_nic(r->info,
 		*mac != '\0' ? mac : xmltree_text(own, "@MACAddress"),
@@ -296,6 +361,7 @@ read_item(struct reader *r, const struct xmltree *item, struct err *err)
 		return 0;
 	case ITEM_DISK:
 	case ITEM_EXTENT:
+	case ITEM_HYPERV_DISK:
 	case ITEM_LOGICAL_DISK: return add_drive(r, item, err);
 	default: return 0;
 	}
@@ -394,6 +460,32 @@ is_uefi(const struct xmltree *system)
 	    strncmp(virtualbox, "EFI", 3) == 0;
 }
 
+/* oVirt's export domains have the structure of OVF 0.9, so they come first. */
+static int
+check_dialect(const struct xmltree *root, struct err *err)
+{
+	bool old = xmltree_find(root, "Content") != NULL &&
+	    xmltree_find(root, "DiskSection") == NULL;
+
+	if (old && xmltree_is(root, "Content/@id", "out"))
+		return err_set(err, ERR_FAILED,
+		    "it is from an oVirt export domain; export the VM as an "
+		    "OVA");
+	if (old)
+		return err_set(err, ERR_FAILED,
+		    "it is OVF 0.9; export the VM as OVF 1 or 2");
+	if (xmltree_find(root, "SecuritySection/Security/EncryptionMethod") !=
+	    NULL)
+		return err_set(err, ERR_FAILED,
+		    "XenCenter has encrypted it; export the VM without a "
+		    "password");
+	if (xmltree_is(root, "VirtualSystem/Machine/Platform/@architecture",
+		"ARM"))
+		return err_set(err, ERR_FAILED,
+		    "it is a VirtualBox VM for ARM");
+	return 0;
+}
+
 int
 ovf_read(struct ovf *o, struct sourceinfo *info, struct arena *a,
     const char *text, size_t n, struct err *err)
@@ -409,6 +501,7 @@ ovf_read(struct ovf *o, struct sourceinfo *info, struct arena *a,
 		.files = xmltree_find(root, "References/File"),
 		.disks = xmltree_find(root, "DiskSection/Disk"),
 		.hardware = xmltree_find(system, "VirtualHardwareSection"),
+		.products = xmltree_find(system, "ProductSection"),
 		.adapter =
 		    xmltree_find(system, "Machine/Hardware/Network/Adapter"),
 		.configuration = default_configuration(root),
@@ -424,6 +517,8 @@ ovf_read(struct ovf *o, struct sourceinfo *info, struct arena *a,
 	    xmltree_find(group, "VirtualSystemCollection") != NULL)
 		return err_set(err, ERR_FAILED,
 		    "it describes several VMs; export each on its own");
+	if (check_dialect(root, err) != 0)
+		return -1;
 	info->uefi = is_uefi(system);
 	return read_hardware(&r, err);
 }

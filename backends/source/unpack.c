@@ -58,6 +58,14 @@ keep_member(struct unpack *u, struct bundle *b, struct unarchive *archive,
 	return unarchive_save(archive, file->path, err);
 }
 
+/* oVirt aligns each disk of an OVA with one. */
+static bool
+is_filler(const struct bundle *b, const char *name)
+{
+	return strcmp(name, "pad") == 0 &&
+	    (has_member(b, "vm.ovf") || has_member(b, "template.ovf"));
+}
+
 /* A root directory may begin with any number of other files, and repeat them.
  */
 static int
@@ -74,7 +82,7 @@ read_members(struct unpack *u, struct bundle *b, struct unarchive *archive,
 	while ((rc = unarchive_next(archive, &m, err)) == 1) {
 		if (belongs_to_root(m.name))
 			return PEELED_TREE;
-		if (!m.regular)
+		if (!m.regular || is_filler(b, m.name))
 			continue;
 		if (b->n == 0 && strcmp(m.name, "ova.xml") == 0)
 			return unpack_xva(u, archive, err) == 0 ? PEELED_ALL :

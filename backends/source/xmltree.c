@@ -84,6 +84,19 @@ ignore_message(void *context, const char *format, ...)
 	(void)format;
 }
 
+/* XenCenter declares UTF-16 and writes UTF-8. In real UTF-16, these bytes
+ * cannot follow each other. */
+static bool
+is_mislabelled(const char *text, size_t n)
+{
+	char head[64] = "";
+
+	if (n > 0)
+		memcpy(head, text, n < sizeof head ? n : sizeof head - 1);
+	head[strcspn(head, ">")] = '\0';
+	return strstr(head, "utf-16") != NULL || strstr(head, "UTF-16") != NULL;
+}
+
 const struct xmltree *
 xmltree_read(struct arena *a, const char *text, size_t n, struct err *err)
 {
@@ -100,7 +113,8 @@ xmltree_read(struct arena *a, const char *text, size_t n, struct err *err)
 	parser->sax->internalSubset = stop_at_doctype;
 	doc = xmlCtxtReadMemory(parser, n > 0 ? text : "", (int)n, NULL, NULL,
 	    XML_PARSE_NONET | XML_PARSE_NOCDATA | XML_PARSE_NOERROR |
-		XML_PARSE_NOWARNING);
+		XML_PARSE_NOWARNING |
+		(is_mislabelled(text, n) ? XML_PARSE_IGNORE_ENC : 0));
 	if (xmlDocGetRootElement(doc) != NULL)
 		root = copy(a, xmlDocGetRootElement(doc));
 	else
