@@ -17,6 +17,7 @@
 #include "backends/pool/volume.h"
 #include "backends/step/files.h"
 #include "core/base/units.h"
+#include "core/config/confstore.h"
 #include "core/pools/marks.h"
 
 struct store {
@@ -248,6 +249,39 @@ backup_changes_store(struct repository *r, const char *id,
 	return bytes;
 }
 
+/* Whether another store of the VM's rule needs that mark. */
+static bool
+is_for_other_store(struct taskrun *t, const char *mark)
+{
+	uint32_t cluster =
+	    conf_find_cluster(t->conf, taskrun_arg(t, "cluster"));
+	char store[32] = CONFSTORE_MAIN;
+	struct confstore_list stores;
+
+	if (cluster == CONF_NO_CLUSTER)
+		return false;
+	stores = confstore_of(t->conf,
+	    conf_find_backup(t->conf, cluster, taskrun_arg(t, "vm")));
+	sscanf(mark, MARKS_BACKUP ".%*[^.].%31[^.]", store);
+	return strcmp(store, taskrun_store_name(t)) != 0 &&
+	    confstore_has(&stores, store);
+}
+
+static int
+drop_marks(struct taskrun *t, const char *disk, struct err *err)
+{
+	struct shelf s;
+
+	if (shelf_read(&s, t, taskrun_arg(t, "host"), disk, err) != 0)
+		return -1;
+	for (const struct shelved *v = s.v; v < s.v + s.n; v++)
+		if (marks_is_kind(v->name, MARKS_BACKUP) &&
+		    !is_for_other_store(t, v->name) &&
+		    volume_remove(t, s.host, v->path, NULL, err) != 0)
+			return -1;
+	return 0;
+}
+
 /* `base` is "" if the pool is too full for one. */
 static int
 keep(struct repository *r, const char *vdev, const char *disk,
@@ -256,10 +290,8 @@ keep(struct repository *r, const char *vdev, const char *disk,
 	struct taskrun *t = r->t;
 	const char *host = taskrun_arg(t, "host");
 	const char *draft = draft_of(t, vdev, err);
-	struct shelf s;
 
-	if (draft == NULL || shelf_read(&s, t, host, disk, err) != 0 ||
-	    shelf_sweep(&s, t, MARKS_BACKUP, NULL, NULL, err) != 0)
+	if (draft == NULL || drop_marks(t, disk, err) != 0)
 		return -1;
 	if (base[0] == '\0')
 		return err_set(err, ERR_FAILED, "its pool is over 90 %% full");
@@ -273,13 +305,17 @@ keep(struct repository *r, const char *vdev, const char *disk,
 const char *
 backup_changes_keep(struct repository *r)
 {
-	const char *at = r->t->args, *vdev, *remark = "";
+	const char *at = r->t->args, *vdev, *omitted, *remark = "";
+	struct err why;
 
+	while ((omitted = taskrun_next(r->t, &at, "untrack")) != NULL)
+		if (drop_marks(r->t, omitted, &why) != 0)
+			remark = taskrun_text(r->t, "; %s", why.msg);
+	at = r->t->args;
 	while ((vdev = taskrun_next(r->t, &at, "keep")) != NULL) {
 		const char *disk = taskrun_next(r->t, &at, "keep_of");
 		const char *snapshot = taskrun_next(r->t, &at, "keep_from");
 		const char *base = taskrun_next(r->t, &at, "keep_as");
-		struct err why;
 
 		if (base != NULL &&
 		    keep(r, vdev, disk, snapshot, base, &why) != 0)

@@ -6,14 +6,56 @@
 #include "backends/backup/backup_browse.h"
 #include "backends/backup/backup_ls.h"
 #include "backends/backup/backups.h"
+#include "backends/backup/catalog.h"
 #include "backends/backup/manifest.h"
 #include "backends/backup/permits.h"
+#include "backends/os/groupdir.h"
 #include "core/storage/backup.h"
 
+/* A store that hangs must leave time to list the others. */
+enum { AMONG_OTHERS_MS = 45000 };
+
+/* One store's part of a cluster. */
+struct store {
+	struct taskrun t; /* whose `store` it is */
+	bool down;
+	struct repository_names seen, all;
+	struct catalog catalog;
+};
+
+struct stores {
+	struct store v[CONFSTORE_MAX];
+	size_t n;
+};
+
+/* The backup that a command means. */
+struct choice {
+	struct repository r;
+	const char *repository, *id; /* NULL: there is none */
+	const char *vm;              /* its VM's last name, encoded */
+	bool deleted;
+};
+
 static void
-print_error(const struct err *err)
+print_error(struct taskrun *t, const struct err *err)
 {
-	printf("\terror\t%.*s\n", (int)strcspn(err->msg, "\n"), err->msg);
+	printf("\terror\t%s%.*s\n",
+	    t->conf->nstores > 0 ?
+		taskrun_text(t, "store %s: ", taskrun_store_name(t)) :
+		"",
+	    (int)strcspn(err->msg, "\n"), err->msg);
+}
+
+/* Returns whether it hangs. If so, it is not asked again. */
+static bool
+give_up(struct store *s, struct err *err)
+{
+	if (err->kind != ERR_UNREACHABLE)
+		return false;
+	if (taskrun_has(&s->t, "stall_ms"))
+		err_prefix(err, "skipped; --store waits longer");
+	s->down = true;
+	return true;
 }
 
 /* The backup that was asked for, else the last good one; or NULL. */
@@ -31,17 +73,17 @@ chosen_id(const struct repository *r)
 }
 
 static void
-print_files(struct repository *r, const char *names, const char *id)
+print_files(struct repository *r, const char *heading, const char *id)
 {
 	struct err err;
 
-	printf("\tchosen\t%s\t%s\n", names, id);
+	puts(heading);
 	if (backup_ls(r, id, &err) != 0)
-		print_error(&err);
+		print_error(r->t, &err);
 }
 
 static void
-print_manifest(struct repository *r, const char *names, const char *id)
+print_manifest(struct repository *r, const char *heading, const char *id)
 {
 	struct buf text;
 	struct err err;
@@ -49,9 +91,9 @@ print_manifest(struct repository *r, const char *names, const char *id)
 	buf_init(&text, MANIFEST_MAX);
 	if (repository_read_manifest(r, id, &text, &err) != 0) {
 		err_prefix(&err, "cannot read backup %s", id);
-		print_error(&err);
+		print_error(r->t, &err);
 	} else if (text.len > 0) {
-		printf("\tchosen\t%s\t%s\n", names, id);
+		puts(heading);
 		for (const char *s = text.p; *s != '\0';) {
 			size_t n = strcspn(s, "\n");
 
@@ -71,108 +113,214 @@ check_readable(const struct repository *r, struct err *err)
 	    permits_check_read(t, taskrun_store(t),
 		taskrun_text(t, "%s/config", r->location), err) != 0)
 		return -1;
-	return permits_check_read(t,
-	    taskrun_text(t, "%s/backup-cache", t->state),
+	return permits_check_read(t, taskrun_store_cache(t),
 	    repository_cache_file(r, "index"), err);
 }
 
 /* Whether there is an index to show. A running backup locks borg; that is an
  * error only if the cache cannot stand in. */
 static bool
-find_index(struct repository *r, bool cache_will_do)
+find_index(struct repository *r, struct store *s, bool cache_will_do)
 {
 	struct err err;
 
 	if (check_readable(r, &err) != 0) {
-		print_error(&err);
+		print_error(r->t, &err);
 		return false;
 	}
 	if ((cache_will_do && repository_load(r)) ||
 	    repository_refresh(r, &err) == 0 ||
 	    (r->fault == BORG_LOCKED && repository_load(r)))
 		return true;
-	if (r->fault != BORG_ABSENT || repository_is_known(r))
-		print_error(&err);
+	if (give_up(s, &err) || r->fault != BORG_ABSENT ||
+	    repository_is_known(r))
+		print_error(r->t, &err);
 	return false;
 }
 
 static void
-print_chosen(struct repository *r, const char *cluster, const char *vm)
+print_chosen(struct choice *c, const char *cluster)
 {
-	const char *names = taskrun_text(r->t, "%s\t%s", cluster, vm);
-	const char *wanted = taskrun_arg(r->t, "backups"), *id = chosen_id(r);
+	struct taskrun *t = c->r.t;
+	const char *wanted, *heading;
 
-	if (id != NULL && strcmp(wanted, "manifest") == 0)
-		print_manifest(r, names, id);
-	else if (id != NULL && strcmp(wanted, "files") == 0)
-		print_files(r, names, id);
+	if (c->id == NULL)
+		return;
+	borg_set_shared(t, groupdir_is_shared(taskrun_store(t)));
+	wanted = taskrun_arg(t, "backups");
+	heading = taskrun_text(t, "\tchosen\t%s\t%s\t%s\t%s\t%s", cluster,
+	    c->repository, c->id, taskrun_store_name(t),
+	    c->deleted ? "deleted" : "");
+	if (strcmp(wanted, "files") == 0)
+		print_files(&c->r, heading, c->id);
+	else if (strcmp(wanted, "index") != 0)
+		print_manifest(&c->r, heading, c->id);
 }
 
-/* Returns the VM's name in the newest backup, if it had been renamed; or "". */
 static const char *
-list_repository(struct repository *r, const char *cluster, const char *vm,
-    bool cache_will_do)
+field_of(struct taskrun *t, const char *encoded)
 {
-	const char *then = "";
+	const char *text = repository_decode(t, encoded != NULL ? encoded : "");
 
-	if (!find_index(r, cache_will_do)) {
-		r->nbackups = 0;
-		return then;
-	}
-	for (size_t i = 0; i < r->nbackups; i++) {
-		const struct repository_backup *b = &r->backups[i];
+	return arena_strndup(&t->mem, text, strcspn(text, "\t\n"));
+}
 
-		then = repository_decode(r->t, b->vm);
-		printf("\tbackup\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%.*s\n", cluster,
-		    vm, b->id, b->kb, b->consistency,
+static void
+print_backups(const struct repository *r, const char *cluster, const char *vm)
+{
+	for (const struct repository_backup *b = r->backups;
+	     b < r->backups + r->nbackups; b++) {
+		printf("\tbackup\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s", cluster, vm,
+		    b->id, b->kb, b->consistency,
 		    repository_result(r, b->id, "verified"),
 		    repository_result(r, b->id, "tested"),
-		    (int)strcspn(then, "\t\n"), then);
+		    field_of(r->t, b->vm));
+		printf("\t%s\t%s%s\t%s\t%s\n", taskrun_store_name(r->t),
+		    b->partial ? "partial " : "", b->note != NULL ? "kept" : "",
+		    field_of(r->t, b->note),
+		    repository_result(r, b->id, "verdict"));
 	}
-	return then;
+}
+
+/* Lists one VM's repository in every store. The newest good backup is chosen,
+ * and of equal ones that of the first store. */
+static int
+list_repository(struct choice *c, struct stores *stores, const char *cluster,
+    const char *name, bool afresh, struct err *err)
+{
+	*c = (struct choice){ .repository = NULL };
+	for (struct store *s = stores->v; s < stores->v + stores->n; s++) {
+		struct repository r;
+		const char *id;
+
+		if (s->down || !repository_has_name(&s->all, name))
+			continue;
+		if (tool_check_cancel(err) != 0 ||
+		    repository_select(&r, &s->t,
+			repository_encode(&s->t, cluster), name, err) != 0)
+			return -1;
+		if (!find_index(&r, s,
+			!afresh && repository_has_name(&s->seen, name)) ||
+		    r.nbackups == 0)
+			continue;
+		c->repository = field_of(&s->t, name);
+		print_backups(&r, cluster, c->repository);
+		id = chosen_id(&r);
+		if (c->id != NULL && (id == NULL || strcmp(id, c->id) <= 0))
+			continue;
+		c->r = r;
+		c->id = id;
+		c->vm = r.backups[r.nbackups - 1].vm[0] != '\0' ?
+		    r.backups[r.nbackups - 1].vm :
+		    name;
+		c->deleted = repository_has_name(&s->catalog.deleted, c->vm);
+	}
+	return 0;
+}
+
+static void
+add_names(struct repository_names *to, struct taskrun *t,
+    const struct repository_names *names)
+{
+	for (size_t i = 0; i < names->n; i++)
+		repository_add_name(to, t, names->v[i]);
+}
+
+static bool
+wants_all(struct taskrun *t)
+{
+	return strcmp(taskrun_arg(t, "backups"), "all") == 0;
+}
+
+/* A login that allows only certain repositories has no catalog. */
+static void
+find_repositories(struct store *s, const char *cluster, const char *wanted)
+{
+	struct taskrun *t = &s->t;
+	struct err err;
+
+	s->seen = s->all = (struct repository_names){ 0 };
+	catalog_parse(&s->catalog, t, "");
+	if (!s->down && backup_browse(&s->seen, t, cluster, &err) != 0) {
+		print_error(t, &err);
+		s->down = true;
+	}
+	if (s->down)
+		return;
+	if ((wants_all(t) || (s->seen.n == 0 && taskrun_store(t)[0] != '/')) &&
+	    catalog_fetch(&s->catalog, t, cluster, &err) != 0 &&
+	    (give_up(s, &err) || wants_all(t)))
+		print_error(t, &err);
+	add_names(&s->all, t, &s->seen);
+	add_names(&s->all, t, &s->catalog.repositories);
+	repository_add_entries(&s->all, t,
+	    taskrun_text(t, "%s/%s", taskrun_store_cache(t), cluster));
+	if (wanted[0] != '\0')
+		repository_add_name(&s->all, t, wanted);
 }
 
 /* Only the store knows the repository of a VM that was renamed and then lost.
  */
 static int
-list_cluster(struct taskrun *t, const char *cluster, struct err *err)
+list_cluster(struct taskrun *t, struct stores *stores, const char *cluster,
+    struct err *err)
 {
-	const char *encoded = repository_encode(t, cluster);
-	struct repository_names seen = { 0 }, all = { 0 };
-	char wanted[TASK_VALUE];
-	const char *chosen = NULL;
-	struct repository found;
-	size_t next = 0;
+	char name[TASK_VALUE];
+	const char *wanted =
+	    repository_encode(t, backup_wanted(name, t->args, cluster));
+	struct choice chosen = { .repository = NULL }, c;
+	struct repository_names all = { 0 };
 
-	if (backup_browse(&seen, t, encoded, err) != 0)
-		return -1;
-	for (size_t i = 0; i < seen.n; i++)
-		repository_add_name(&all, t, seen.v[i]);
-	repository_add_entries(&all, t,
-	    taskrun_text(t, "%s/backup-cache/%s", t->state, encoded));
-	if (*backup_wanted(wanted, t->args, cluster) != '\0')
-		repository_add_name(&all, t, repository_encode(t, wanted));
-	for (size_t i = 0; i < all.n; i++) {
-		bool is_seen =
-		    next < seen.n && strcmp(seen.v[next], all.v[i]) == 0;
-		const char *vm = repository_decode(t, all.v[i]), *then;
-		bool named = strcmp(vm, wanted) == 0;
-		struct repository r;
-
-		next += is_seen;
-		if (tool_check_cancel(err) != 0 ||
-		    repository_select(&r, t, encoded, all.v[i], err) != 0)
-			return -1;
-		then = list_repository(&r, cluster, vm, is_seen && !named);
-		if (named ? r.nbackups > 0 :
-			    chosen == NULL && then[0] != '\0' &&
-			    strcmp(then, wanted) == 0) {
-			chosen = vm;
-			found = r;
-		}
+	for (size_t i = 0; i < stores->n; i++) {
+		find_repositories(&stores->v[i], repository_encode(t, cluster),
+		    wanted);
+		add_names(&all, t, &stores->v[i].all);
 	}
-	if (chosen != NULL)
-		print_chosen(&found, cluster, chosen);
+	for (size_t i = 0; i < all.n; i++) {
+		bool named = strcmp(all.v[i], wanted) == 0;
+
+		if (list_repository(&c, stores, cluster, all.v[i],
+			named || wants_all(t), err) != 0)
+			return -1;
+		if (c.repository == NULL)
+			continue;
+		if (wants_all(t) && c.id == NULL)
+			printf("\terror\t%s has no intact backup\n",
+			    c.repository);
+		else if (wants_all(t))
+			print_chosen(&c, cluster);
+		else if (named ||
+		    (chosen.repository == NULL && strcmp(c.vm, wanted) == 0))
+			chosen = c;
+	}
+	print_chosen(&chosen, cluster);
+	return 0;
+}
+
+static int
+open_stores(struct stores *stores, struct taskrun *t, struct err *err)
+{
+	struct confstore_list names = confstore_all(t->conf);
+	struct buf args;
+
+	if (taskrun_has(t, "only_store"))
+		names = (struct confstore_list){
+			{ confstore_resolve(t->conf,
+			    taskrun_arg(t, "only_store"), err) },
+			1
+		};
+	if (names.v[0] == NULL)
+		return -1;
+	for (stores->n = 0; stores->n < names.n; stores->n++) {
+		buf_init(&args, TASK_MAX);
+		task_put(&args, "store", names.v[stores->n]);
+		if (names.n > 1)
+			task_putf(&args, "stall_ms", "%d", AMONG_OTHERS_MS);
+		stores->v[stores->n].t = (struct taskrun){ t->conf, t->state,
+			t->ssh,
+			.args = taskrun_text(t, "\n%s%s", args.p, t->args) };
+		buf_free(&args);
+	}
 	return 0;
 }
 
@@ -181,13 +329,15 @@ backups_list(struct taskrun *t)
 {
 	char *clusters = arena_strdup(&t->mem, taskrun_arg(t, "clusters")),
 	     *rest;
+	struct stores stores = { .n = 0 };
 	struct err err;
+	int rc = open_stores(&stores, t, &err);
 
-	for (const char *name = strtok_r(clusters, "\n", &rest); name != NULL;
-	     name = strtok_r(NULL, "\n", &rest)) {
-		if (list_cluster(t, name, &err) != 0) {
-			print_error(&err);
-			return;
-		}
-	}
+	for (const char *name = strtok_r(clusters, "\n", &rest);
+	     rc == 0 && name != NULL; name = strtok_r(NULL, "\n", &rest))
+		rc = list_cluster(t, &stores, name, &err);
+	if (rc != 0)
+		printf("\terror\t%.*s\n", (int)strcspn(err.msg, "\n"), err.msg);
+	for (size_t i = 0; i < stores.n; i++)
+		arena_free(&stores.v[i].t.mem);
 }

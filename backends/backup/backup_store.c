@@ -11,6 +11,7 @@
 #include "backends/backup/backup_changes.h"
 #include "backends/backup/backup_host.h"
 #include "backends/backup/backups.h"
+#include "backends/backup/catalog.h"
 #include "backends/backup/manifest.h"
 #include "backends/pool/hostcall.h"
 #include "backends/pool/snapshots.h"
@@ -52,6 +53,39 @@ note_definition(struct taskrun *t, struct err *err)
 	return text != NULL ? taskrun_note(t, "backup def", text, err) : -1;
 }
 
+/* Format 1 has no escapes. */
+static const char *
+as_field(struct taskrun *t, const char *text)
+{
+	char *field = arena_strdup(&t->mem, text);
+
+	for (char *s = field; (s = strpbrk(s, "\t\n")) != NULL;)
+		*s = '?';
+	return field;
+}
+
+/* The manifest's lines about the disks that are left out. */
+static int
+note_omitted(struct taskrun *t, struct err *err)
+{
+	const char *at = t->args, *lines = "", *vdev;
+
+	while ((vdev = taskrun_next(t, &at, "omit")) != NULL) {
+		struct disk d = { .host = taskrun_arg(t, "host") };
+		int64_t bytes;
+
+		d.path = taskrun_next(t, &at, "omit_path");
+		d.format = taskrun_next(t, &at, "omit_format");
+		if ((bytes = disk_size(t, &d, err)) < 0)
+			return -1;
+		lines = taskrun_text(t, "%somitted\t%s\t%" PRId64 "\t%s\n",
+		    lines, as_field(t, vdev), bytes, as_field(t, d.path));
+	}
+	return lines[0] != '\0' ?
+	    taskrun_note(t, "backup omitted", lines, err) :
+	    0;
+}
+
 int
 backups_step_open(struct taskrun *t, struct err *err)
 {
@@ -59,7 +93,8 @@ backups_step_open(struct taskrun *t, struct err *err)
 	int rc = -1;
 
 	if (repository_open(&r, t, false, err) == 0 &&
-	    repository_prepare(&r, err) == 0 && note_definition(t, err) == 0)
+	    repository_prepare(&r, err) == 0 && note_definition(t, err) == 0 &&
+	    note_omitted(t, err) == 0)
 		rc = note_id(&r, err);
 	repository_close(&r);
 	return rc;
@@ -186,11 +221,8 @@ note_disk(struct taskrun *t, int64_t bytes, const struct mover *m,
     struct err *err)
 {
 	const char *vdev = taskrun_arg(t, "vdev");
-	char *origin = arena_strdup(&t->mem, taskrun_arg(t, "origin"));
+	const char *origin = as_field(t, taskrun_arg(t, "origin"));
 
-	/* Format 1 has no escapes. */
-	for (char *s = origin; (s = strpbrk(s, "\t\n")) != NULL;)
-		*s = '?';
 	if (taskrun_note(t, taskrun_text(t, "backup sum %s", vdev),
 		taskrun_text(t, "%s\t%" PRId64, m->sum, m->data_bytes),
 		err) != 0)
@@ -273,12 +305,15 @@ compose_manifest(struct buf *b, const struct repository *r, const char *id,
     struct err *err)
 {
 	const char *def = recall(r->t, "def", err);
+	const char *omitted =
+	    taskrun_has(r->t, "omit") ? recall(r->t, "omitted", err) : "";
 	int rc;
 
-	if (def == NULL)
+	if (def == NULL || omitted == NULL)
 		return -1;
-	rc =
-	    buf_printf(b, "format\t1\nrules\t%s\n", taskrun_arg(r->t, "rules"));
+	rc = buf_printf(b, "format\t1\nrules\t%s\n%s%s",
+	    taskrun_arg(r->t, "rules"),
+	    taskrun_has(r->t, "off") ? "state\toff\n" : "", omitted);
 	while (rc == 0 && *def != '\0') {
 		size_t n = strcspn(def, "\n");
 
@@ -298,6 +333,7 @@ write_manifest(struct repository *r, const char *id, const char *text,
 {
 	struct repository_backup b = { .id = id,
 		.consistency = taskrun_arg(r->t, "consistency"),
+		.partial = taskrun_has(r->t, "omit"),
 		.epoch = repository_epoch(r, id),
 		.vm = taskrun_has(r->t, "repository") ?
 		    repository_encode(r->t, taskrun_arg(r->t, "vm")) :
@@ -323,6 +359,22 @@ write_manifest(struct repository *r, const char *id, const char *text,
 	return 0;
 }
 
+/* The backup counts, whatever becomes of the rest. The next one tries again. */
+static void
+finish(struct repository *r, const char *id)
+{
+	struct taskrun *t = r->t;
+	const char *remark = backup_changes_keep(r);
+	struct err why;
+
+	if (catalog_update(t, &why) != 0)
+		remark = taskrun_text(t, "%s; the settings are not stored: %s",
+		    remark, why.msg);
+	printf("%sbackup %s of %s is stored (consistency: %s)%s\n",
+	    taskrun_has(t, "omit") ? "partial " : "", id, repository_subject(t),
+	    taskrun_arg(t, "consistency"), remark);
+}
+
 int
 backups_step_commit(struct taskrun *t, struct err *err)
 {
@@ -342,9 +394,7 @@ backups_step_commit(struct taskrun *t, struct err *err)
 	if (!repository_has(&r, id, "manifest") &&
 	    write_manifest(&r, id, text.p, err) != 0)
 		goto out;
-	printf("backup %s of %s is stored (consistency: %s)%s\n", id,
-	    taskrun_arg(t, "vm"), taskrun_arg(t, "consistency"),
-	    backup_changes_keep(&r));
+	finish(&r, id);
 	rc = 0;
 out:
 	buf_free(&text);

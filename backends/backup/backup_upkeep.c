@@ -1,4 +1,5 @@
-/* The steps that delete backups, and the one that exports a repository's key.
+/* The steps that delete or keep backups, and the one that exports a
+ * repository's key.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,15 +27,6 @@ id_of(struct taskrun *t, const char *name)
 	return arena_strndup(&t->mem, name, (size_t)dot);
 }
 
-static bool
-is_among(const struct repository_names *ids, const char *id)
-{
-	for (size_t i = 0; i < ids->n; i++)
-		if (strcmp(ids->v[i], id) == 0)
-			return true;
-	return false;
-}
-
 /* The archives of those backups, and those that have no manifest. */
 static struct repository_names
 doomed_archives(const struct repository *r, const struct repository_names *ids)
@@ -45,7 +37,8 @@ doomed_archives(const struct repository *r, const struct repository_names *ids)
 		const char *id = id_of(r->t, r->archives.v[i].name);
 
 		if (id != NULL &&
-		    (is_among(ids, id) || !repository_has(r, id, "manifest")))
+		    (repository_has_name(ids, id) ||
+			!repository_has(r, id, "manifest")))
 			repository_add_name(&names, r->t,
 			    r->archives.v[i].name);
 	}
@@ -80,6 +73,12 @@ delete_backups(struct repository *r, const struct repository_names *ids,
 {
 	struct repository_names names = doomed_archives(r, ids);
 
+	for (size_t i = 0; i < ids->n; i++)
+		if (repository_has(r, ids->v[i], "keep"))
+			return err_set(err, ERR_REFUSED,
+			    "backup %s is kept; see xendeck backup keep "
+			    "--release",
+			    ids->v[i]);
 	if (names.n > 0 && delete_archives(r, &names, err) != 0)
 		return -1;
 	names = doomed_archives(r, ids);
@@ -90,6 +89,8 @@ delete_backups(struct repository *r, const struct repository_names *ids,
 		unlink(taskrun_text(r->t, "%s/%s.verified", r->cache,
 		    ids->v[i]));
 		unlink(taskrun_text(r->t, "%s/%s.tested", r->cache, ids->v[i]));
+		unlink(taskrun_text(r->t, "%s/%s.verdict", r->cache,
+		    ids->v[i]));
 	}
 	return repository_run(r, TOOL_ARGV("compact", r->location), NULL, NULL,
 	    BORG_LONG_MS, err);
@@ -153,7 +154,8 @@ choose_pruned(struct repository_names *ids, struct repository *r,
 		    strtol(at + strlen(options[i]), NULL, 10));
 	}
 	for (size_t i = 0; i < r->nbackups; i++)
-		if (!kept[i] && strcmp(r->backups[i].id, good) != 0)
+		if (!kept[i] && r->backups[i].note == NULL &&
+		    strcmp(r->backups[i].id, good) != 0)
 			repository_add_name(ids, r->t, r->backups[i].id);
 	return 0;
 }
@@ -221,7 +223,7 @@ backups_step_prune(struct taskrun *t, struct err *err)
 	if (spare_foreign(&ids, &r, err) != 0 ||
 	    delete_backups(&r, &ids, err) != 0)
 		goto out;
-	printf("pruned %zu of the backups of %s", ids.n, taskrun_arg(t, "vm"));
+	printf("pruned %zu of the backups of %s", ids.n, repository_subject(t));
 	if (expired > ids.n)
 		printf("; kept %zu, because another VM had that name: use "
 		       "backup delete",
@@ -247,7 +249,55 @@ backups_step_forget(struct taskrun *t, struct err *err)
 		rc = delete_backups(&r, &ids, err);
 	if (rc == 0)
 		printf("backup %s of %s is deleted\n", id,
-		    taskrun_arg(t, "vm"));
+		    repository_subject(t));
+	repository_close(&r);
+	return rc;
+}
+
+/* The note is encoded, as borg would expand braces in it. It changes in place,
+ * so that the backup is never without its mark. */
+static int
+change_pin(struct repository *r, const char *id, bool keep, struct err *err)
+{
+	const char *archive = repository_archive(r, id, "keep");
+	const char *comment = taskrun_text(r->t, "--comment=%s",
+	    repository_encode(r->t, taskrun_arg(r->t, "note")));
+	bool kept = repository_has(r, id, "keep");
+
+	if (!repository_has(r, id, "manifest"))
+		return err_set(err, ERR_FAILED, "backup %s is gone", id);
+	if (keep && !kept)
+		return repository_run(r,
+		    TOOL_ARGV("create", comment, archive, "-"), NULL, NULL,
+		    BORG_CREATE_MS, err);
+	if (keep && taskrun_has(r->t, "note"))
+		return repository_run(r,
+		    TOOL_ARGV("recreate", comment, archive), NULL, NULL,
+		    BORG_CREATE_MS, err);
+	if (!keep && kept)
+		return repository_run(r, TOOL_ARGV("delete", archive), NULL,
+		    NULL, BORG_CREATE_MS, err);
+	return 0;
+}
+
+int
+backups_step_pin(struct taskrun *t, struct err *err)
+{
+	const char *id = taskrun_arg(t, "backup");
+	bool keep = !taskrun_has(t, "release");
+	struct repository r;
+	int rc = -1;
+
+	if (repository_open(&r, t, true, err) == 0 &&
+	    repository_refresh(&r, err) == 0 &&
+	    change_pin(&r, id, keep, err) == 0)
+		rc = repository_refresh(&r, err);
+	if (rc == 0 && repository_has(&r, id, "keep") != keep)
+		rc = err_set(err, ERR_FAILED, "borg did not change %s",
+		    r.location);
+	if (rc == 0)
+		printf("backup %s of %s is %skept\n", id, repository_subject(t),
+		    keep ? "" : "no longer ");
 	repository_close(&r);
 	return rc;
 }

@@ -85,7 +85,7 @@ read_backups(struct repository *r, const char **bad, struct err *err)
 			return err_set(err, ERR_FAILED, "%s",
 			    taskrun_text(r->t,
 				"cannot verify backup %s of %s: %s", id,
-				taskrun_arg(r->t, "vm"), err->msg));
+				repository_subject(r->t), err->msg));
 		if (repository_record(r, id, "verified", v == INTACT, err) !=
 			0 ||
 		    (v == DAMAGED && mark_damaged(r, err) != 0))
@@ -99,7 +99,7 @@ read_backups(struct repository *r, const char **bad, struct err *err)
 static int
 verify(struct repository *r, struct err *err)
 {
-	const char *vm = taskrun_arg(r->t, "vm"), *bad = "";
+	const char *vm = repository_subject(r->t), *bad = "";
 	enum verdict v;
 
 	if (repository_refresh(r, err) != 0) {
@@ -143,11 +143,15 @@ backups_step_verify(struct taskrun *t, struct err *err)
 
 /* It takes no lock, so that another job cannot make it lose the result. */
 int
-backups_record_test(struct taskrun *t, bool passed, struct err *err)
+backups_record_test(struct taskrun *t, bool passed, const char *verdict,
+    struct err *err)
 {
 	struct repository r;
 
-	if (repository_select_own(&r, t, err) != 0)
+	if (repository_select_own(&r, t, err) != 0 ||
+	    repository_write_cache(&r,
+		taskrun_text(t, "%s.verdict", taskrun_arg(t, "backup")),
+		verdict, err) != 0)
 		return -1;
 	return repository_record(&r, taskrun_arg(t, "backup"), "tested", passed,
 	    err);

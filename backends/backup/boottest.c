@@ -1,56 +1,349 @@
-/* Boots a restored backup for a test. */
+/* Boots a restored copy, and judges it. A cancel, a lost host or a test that
+ * has to give way shows nothing about the backup, and has no verdict. */
 #include "backends/backup/boottest.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "backends/backup/backups.h"
+#include "backends/backup/repository.h"
+#include "backends/backup/testchecks.h"
 #include "backends/pool/guests.h"
-#include "backends/pool/hostcall.h"
+#include "backends/pool/shelf.h"
+#include "backends/pool/volume.h"
+#include "core/base/units.h"
+#include "core/model/testvm.h"
+#include "core/pools/marks.h"
 
-/* A cancel or a lost host shows nothing about the backup. */
-int
-boottest_step(struct taskrun *t, struct err *err)
+enum { POLL_MS = 3000 };
+
+/* `word` may be NULL. */
+static const char *
+call(struct taskrun *t, const char *operation, const char *word,
+    struct err *err)
 {
-	const char *answer = hostcall_with(t, taskrun_arg(t, "host"),
-	    TOOL_ARGV("boot_test", taskrun_arg(t, "test_vm"),
-		taskrun_arg(t, "seconds")),
-	    (struct hostcall_how){ .input = taskrun_arg(t, "text"),
-		.more_ms = taskrun_number(t, "seconds") * 1000 },
-	    err);
+	return hostcall(t, taskrun_arg(t, "host"),
+	    TOOL_ARGV(operation, taskrun_arg(t, "test_vm"), word), err);
+}
 
-	if (answer == NULL) {
-		if (err->kind == ERR_FAILED && tool_check_cancel(NULL) == 0)
-			backups_record_test(t, false, NULL);
-		return -1;
+/* --- The beginning --- */
+
+/* A round marks the copies only when all are whole. */
+static int
+find_round(char time[MARKS_TIME], const struct shelf *v, size_t n,
+    struct err *err)
+{
+	for (size_t i = v->n; i-- > 0;) {
+		size_t have = 0;
+
+		marks_time(time, v->v[i].name);
+		while (have < n && shelf_round(&v[have], time, NULL) != NULL)
+			have++;
+		if (have == n)
+			return 0;
 	}
-	if (strcmp(answer, "boots") != 0)
-		return err_set(err, ERR_FAILED, "the test gave no result");
-	if (backups_record_test(t, true, err) != 0)
+	return err_set(err, ERR_FAILED, "the replica has no complete round");
+}
+
+/* If a round removes a mark meanwhile, the step is repeated. */
+static int
+clone_replica(struct taskrun *t, struct err *err)
+{
+	const char *host = taskrun_arg(t, "host"), *at = t->args, *path;
+	struct shelf v[OBS_DEVICES_MAX];
+	char time[MARKS_TIME];
+	size_t n = 0;
+
+	while (n < OBS_DEVICES_MAX &&
+	    (path = taskrun_next(t, &at, "clone_of")) != NULL)
+		if (shelf_read(&v[n++], t, host, path, err) != 0)
+			return -1;
+	if (n > 0 && find_round(time, v, n, err) != 0)
 		return -1;
-	printf("backup %s of %s boots\n", taskrun_arg(t, "backup"),
-	    taskrun_arg(t, "vm"));
+	at = t->args;
+	for (size_t i = 0; i < n; i++) {
+		path = taskrun_next(t, &at, "clone_as");
+		if (volume_remove(t, host, path, NULL, err) != 0 ||
+		    volume_change(t, host,
+			TOOL_ARGV("cow", shelf_round(&v[i], time, NULL)->path,
+			    path),
+			HOSTCALL_INSIST, err) != 0)
+			return -1;
+	}
 	return 0;
 }
 
-/* The first call waits for an xl create that is still under way. */
+int
+boottest_step_begin(struct taskrun *t, struct err *err)
+{
+	if (taskrun_note(t, "test began",
+		taskrun_text(t, "%lld", (long long)time(NULL)), err) != 0)
+		return -1;
+	return clone_replica(t, err);
+}
+
+/* --- The end --- */
+
+/* The domain may end by itself meanwhile, so only the last look counts. */
+static int
+destroy(struct taskrun *t, struct err *err)
+{
+	const char *name = taskrun_arg(t, "test_vm"),
+		   *host = taskrun_arg(t, "host");
+	struct err why = { .msg = "xl reported no error" };
+	struct guest g;
+
+	if (guests_look(&g, t, host, name, err) != 0)
+		return -1;
+	if (!g.present)
+		return 0;
+	hostcall(t, host, TOOL_ARGV("destroy", g.domid), &why);
+	if (guests_look(&g, t, host, name, err) != 0)
+		return -1;
+	return g.present ? err_set(err, ERR_FAILED, "%s was not destroyed: %s",
+			       name, why.msg) :
+			   0;
+}
+
+/* The step "boot" must find it closed, not ended, or it would blame the guest.
+ * The NICs leave their namespace only with the domain. */
 int
 boottest_end(struct taskrun *t, struct err *err)
 {
-	const char *name = taskrun_arg(t, "test_vm");
-	const char *host = taskrun_arg(t, "host");
-	struct guest g;
+	const char *answer;
 
-	if (name[0] == '\0')
+	if (!taskrun_has(t, "test_vm"))
 		return 0;
-	if (hostcall(t, host, TOOL_ARGV("await_domain", name), err) == NULL ||
-	    guests_look(&g, t, host, name, err) != 0)
+	if (call(t, "test_close", NULL, err) == NULL || destroy(t, err) != 0 ||
+	    (answer = call(t, "test_remove", NULL, err)) == NULL)
 		return -1;
-	if (g.present &&
-	    (hostcall(t, host, TOOL_ARGV("destroy", g.domid), err) == NULL ||
-		guests_look(&g, t, host, name, err) != 0))
+	return strcmp(answer, "removed") == 0 ?
+	    0 :
+	    err_set(err, ERR_FAILED, "the network namespace %s was not removed",
+		taskrun_arg(t, "test_vm"));
+}
+
+int
+boottest_step_end(struct taskrun *t, struct err *err)
+{
+	const char *at = t->args, *path;
+	int rc = boottest_end(t, err);
+
+	while (rc == 0 && (path = taskrun_next(t, &at, "leftover")) != NULL)
+		rc = volume_remove(t, taskrun_arg(t, "host"), path, NULL, err);
+	return rc;
+}
+
+/* --- The verdict --- */
+
+/* The bytes of a control sequence (ECMA-48, 5.4) at s; or 0. */
+static size_t
+sequence_length(const char *s)
+{
+	size_t n = 2;
+
+	if (s[0] != '\033' || s[1] != '[')
+		return 0;
+	n += strspn(s + n, "0123456789;:<=>?! ");
+	return n + (s[n] != '\0');
+}
+
+const char *
+boottest_tail(char out[BOOTTEST_TAIL], const char *console)
+{
+	const char *gap = "";
+	struct buf line;
+
+	buf_init(&line, SIZE_MAX / 4);
+	buf_puts(&line, "");
+	for (const char *s = console; *s != '\0'; s++) {
+		if (sequence_length(s) > 0) {
+			s += sequence_length(s) - 1;
+		} else if (*s > ' ' && *s <= '~') {
+			buf_printf(&line, "%s%c", line.len > 0 ? gap : "", *s);
+			gap = "";
+		} else if (*s == '\n' || gap[0] == '\0') {
+			gap = *s == '\n' ? " | " : " ";
+		}
+	}
+	if (line.len >= BOOTTEST_TAIL)
+		buf_drop(&line, line.len - BOOTTEST_TAIL + 1);
+	snprintf(out, BOOTTEST_TAIL, "%s", line.p);
+	buf_free(&line);
+	return out;
+}
+
+static const char *
+subject_of(struct taskrun *t)
+{
+	if (!taskrun_has(t, "backup"))
+		return taskrun_text(t, "the replica of %s",
+		    taskrun_arg(t, "vm"));
+	return taskrun_text(t, "backup %s of %s", taskrun_arg(t, "backup"),
+	    repository_subject(t));
+}
+
+/* Always -1, as are the next two. */
+static int
+record_failure(struct taskrun *t, const char *verdict, struct err *err)
+{
+	if (taskrun_has(t, "backup"))
+		backups_record_test(t, false, verdict, NULL);
+	return err_set(err, ERR_FAILED, TESTVM_LEAD "%s", verdict);
+}
+
+static int
+fail_to_start(struct taskrun *t, struct err *err)
+{
+	if (err->kind != ERR_FAILED || tool_check_cancel(err) != 0)
 		return -1;
-	return g.present ?
-	    err_set(err, ERR_FAILED, "%s was not destroyed", name) :
-	    0;
+	return record_failure(t,
+	    taskrun_text(t, "failed: the copy did not start: %.*s",
+		(int)strcspn(err->msg, "\t\n"), err->msg),
+	    err);
+}
+
+static int
+fail(struct taskrun *t, const char *why, struct err *err)
+{
+	const char *console =
+	    destroy(t, err) == 0 ? call(t, "test_console", NULL, err) : NULL;
+	const char *verdict = taskrun_text(t, "failed: %.200s", why);
+	char tail[BOOTTEST_TAIL];
+
+	if (console == NULL)
+		return -1;
+	if (*boottest_tail(tail, console) != '\0')
+		verdict =
+		    taskrun_text(t, "%s; its console ends: %s", verdict, tail);
+	return record_failure(t, verdict, err);
+}
+
+static const char *
+duration_of(struct taskrun *t)
+{
+	char text[UNITS_TEXT];
+	const char *began;
+	int64_t seconds;
+
+	if (taskrun_recall(t, "test began", &began, NULL) != 0 || began == NULL)
+		return "";
+	seconds = time(NULL) - strtoll(began, NULL, 10);
+	return seconds < 0 ?
+	    "" :
+	    taskrun_text(t, ", in %s", units_text_age(text, seconds * 1000));
+}
+
+static int
+conclude(struct taskrun *t, const struct testchecks *c, struct err *err)
+{
+	const char *answered = testchecks_names(c, TESTCHECK_ANSWERED),
+		   *unusable = testchecks_names(c, TESTCHECK_UNUSABLE);
+	const char *made = taskrun_has(t, "backup") ? "restored" : "cloned",
+		   *verdict;
+
+	/* That is no fault of the backup, so the store is not told. */
+	if (answered[0] == '\0' && c->missing != NULL)
+		return err_set(err, ERR_FAILED,
+		    TESTVM_LEAD "failed: %s lacks the plugin of the check %s; "
+				"install it there",
+		    taskrun_arg(t, "host"), c->missing);
+	if (answered[0] != '\0')
+		verdict = taskrun_text(t, "passed: %s and answered %.150s%s",
+		    made, answered, duration_of(t));
+	else
+		verdict = taskrun_text(t,
+		    "started: %s and used its disk%s; it has no known address "
+		    "to ask",
+		    made, duration_of(t));
+	if (unusable[0] != '\0')
+		verdict = taskrun_text(t, "%s; could not ask %.100s", verdict,
+		    unusable);
+	if (taskrun_has(t, "backup") &&
+	    backups_record_test(t, true, verdict, err) != 0)
+		return -1;
+	printf("%s boots; " TESTVM_LEAD "%s\n", subject_of(t), verdict);
+	return 0;
+}
+
+/* For a copy that may never have been reached. */
+static const char *
+hint_of(const struct testchecks *c, const struct testcheck *open)
+{
+	if (testchecks_find(c, TESTCHECK_ANSWERED) != NULL ||
+	    strstr(open->last.output, "refused") != NULL)
+		return "";
+	return c->net.lacks_dhcp ?
+	    "; DHCP needs dnsmasq-base, a routed guest xendeck_gateway" :
+	    "; a routed guest needs xendeck_gateway";
+}
+
+static const char *
+why_late(struct taskrun *t, const struct testchecks *c)
+{
+	const struct testcheck *open = testchecks_find(c, TESTCHECK_OPEN);
+
+	if (open == NULL)
+		return taskrun_text(t,
+		    "the copy gave no sign of life within %s s",
+		    taskrun_arg(t, "seconds"));
+	return taskrun_text(t,
+	    "the copy did not answer %.50s within %s s (%.60s)%s",
+	    testchecks_names(c, TESTCHECK_OPEN), taskrun_arg(t, "seconds"),
+	    open->last.output, hint_of(c, open));
+}
+
+static int
+judge(struct taskrun *t, struct testchecks *c, const char *domid,
+    struct err *err)
+{
+	int64_t end = tool_now_ms() + taskrun_number(t, "seconds") * 1000;
+
+	do {
+		const char *state = testchecks_run(c, err) == 0 ?
+		    call(t, "test_state", domid, err) :
+		    NULL;
+
+		if (state == NULL)
+			return -1;
+		if (strcmp(state, "ended") == 0)
+			return fail(t, "the copy crashed or stopped", err);
+		if (strcmp(state, "closed") == 0)
+			return err_set(err, ERR_FAILED,
+			    "the test gave way to a failover or to "
+			    "maintenance");
+		if (strcmp(state, "runs") != 0 && strcmp(state, "writes") != 0)
+			return err_set(err, ERR_FAILED,
+			    "the test gave no result");
+		if (testchecks_find(c, TESTCHECK_OPEN) == NULL &&
+		    (testchecks_find(c, TESTCHECK_ANSWERED) != NULL ||
+			c->missing != NULL || strcmp(state, "writes") == 0))
+			return conclude(t, c, err);
+		if (tool_now_ms() >= end)
+			return fail(t, why_late(t, c), err);
+	} while (tool_sleep(POLL_MS, err) == 0);
+	return -1;
+}
+
+int
+boottest_step(struct taskrun *t, struct err *err)
+{
+	const char *nics =
+		       taskrun_has(t, "nics") ? taskrun_arg(t, "nics") : "0",
+		   *domid;
+	struct testchecks checks;
+
+	testchecks_init(&checks, t);
+	domid = hostcall_with(t, taskrun_arg(t, "host"),
+	    TOOL_ARGV("test_boot", taskrun_arg(t, "test_vm"), nics),
+	    (struct hostcall_how){ .input = taskrun_arg(t, "text") }, err);
+	if (domid == NULL)
+		return fail_to_start(t, err);
+	if (domid[0] == '\0')
+		return err_set(err, ERR_FAILED, "the copy did not start");
+	if (checks.net.n > 0 && testnet_configure(&checks.net, err) != 0)
+		return -1;
+	return judge(t, &checks, domid, err);
 }

@@ -160,8 +160,7 @@ check_backup(struct taskrun *t, bool stores, struct err *err)
 	const char *store = taskrun_store(t);
 
 	if (check_secret(t, t->conf->backup_passphrase_file, err) != 0 ||
-	    check_of_vm(t, taskrun_text(t, "%s/backup-cache", t->state), 1,
-		err) != 0)
+	    check_of_vm(t, taskrun_store_cache(t), 1, err) != 0)
 		return -1;
 	for (enum borg_directory d = 0; stores && d < BORG_DIRECTORIES; d++) {
 		const char *own = borg_directory(t, d);
@@ -206,7 +205,7 @@ check_task(struct taskrun *t, const char *step, bool stores, struct err *err)
 		    taskrun_text(t, "%s/replica-cache", t->state), 1, err);
 	if (is_one_of(step,
 		TOOL_ARGV("open", "verify", "prune", "forget", "extract",
-		    "get_files", "key")) ||
+		    "get_files", "key", "pin")) ||
 	    (strcmp(step, "copy") == 0 && taskrun_has(t, "backup")))
 		return check_backup(t, stores, err);
 	if (stores &&

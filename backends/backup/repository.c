@@ -16,6 +16,9 @@
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
 
+#define PARTIAL " +partial"
+#define KEPT    " +kept="
+
 enum {
 	CACHE_FILE_MAX = 16 << 20,
 	REPOSITORY_LEVELS = 3, /* of directories: VM/data/0 */
@@ -51,10 +54,16 @@ read_line(struct taskrun *t, const char *path, struct err *err)
 	return text;
 }
 
+char *
+repository_read_cache(const struct repository *r, const char *name)
+{
+	return read_text(r->t, repository_cache_file(r, name), NULL);
+}
+
 /* A listing changes nothing most of the time, and then costs no fsync. */
-static int
-write_cache(const struct repository *r, const char *name, const char *text,
-    struct err *err)
+int
+repository_write_cache(const struct repository *r, const char *name,
+    const char *text, struct err *err)
 {
 	const char *path = repository_cache_file(r, name);
 	const char *old = read_text(r->t, path, NULL);
@@ -118,11 +127,15 @@ repository_select(struct repository *r, struct taskrun *t, const char *cluster,
 		.t = t,
 		.location =
 		    taskrun_text(t, "%.*s/%s/%s", n, store, cluster, vm),
-		.cache = taskrun_text(t, "%s/backup-cache/%s/%s", t->state,
+		.cache = taskrun_text(t, "%s/%s/%s", taskrun_store_cache(t),
 		    cluster, vm),
 		.passphrase = file != NULL ? read_line(t, file, err) : "",
 		.lock = -1,
 	};
+	if (store[0] == '\0')
+		return err_set(err, ERR_FAILED,
+		    "the store %s is no longer configured",
+		    taskrun_store_name(t));
 	if (r->passphrase == NULL)
 		return -1;
 	if (file != NULL && r->passphrase[0] == '\0')
@@ -178,7 +191,9 @@ repository_run(struct repository *r, const char *const *words,
 	int rc = borg_start(&borg, words, err);
 
 	r->fault = BORG_OTHER;
-	borg.stall_ms = stall_ms;
+	borg.stall_ms = taskrun_has(r->t, "stall_ms") ?
+	    taskrun_number(r->t, "stall_ms") :
+	    stall_ms;
 	if (rc == 0)
 		rc = tool_talk(&borg, input, out, err);
 	if (rc != 0)
@@ -193,15 +208,33 @@ repository_archive(const struct repository *r, const char *id, const char *part)
 	return taskrun_text(r->t, "%s::%s.%s", r->location, id, part);
 }
 
-bool
-repository_has(const struct repository *r, const char *id, const char *part)
+static const struct borg_archive *
+find_archive(const struct repository *r, const char *id, const char *part)
 {
 	const char *name = taskrun_text(r->t, "%s.%s", id, part);
 
 	for (size_t i = 0; i < r->archives.n; i++)
 		if (strcmp(r->archives.v[i].name, name) == 0)
-			return true;
-	return false;
+			return &r->archives.v[i];
+	return NULL;
+}
+
+bool
+repository_has(const struct repository *r, const char *id, const char *part)
+{
+	return find_archive(r, id, part) != NULL;
+}
+
+/* Someone may have written the comment by hand. */
+static const char *
+note_of(const struct repository *r, const char *id)
+{
+	const struct borg_archive *a = find_archive(r, id, "keep");
+
+	if (a == NULL)
+		return NULL;
+	return repository_encode(r->t,
+	    repository_decode(r->t, a->comment != NULL ? a->comment : ""));
 }
 
 int
@@ -214,27 +247,33 @@ repository_read_manifest(struct repository *r, const char *id, struct buf *out,
 	    NULL, out, TOOL_STALL_MS, err);
 }
 
-/* From a comment, "KIB CONSISTENCY [EPOCH [VM]]". */
+/* From a comment, "KIB CONSISTENCY [EPOCH [VM]] [+partial]". The index adds the
+ * note. */
 static struct repository_backup
 describe(struct taskrun *t, const char *id, const char *comment)
 {
 	char kb[20] = "0", consistency[32] = "unknown", epoch[10] = "0";
 	char vm[800] = "";
+	const char *kept = strstr(comment, KEPT);
 
 	sscanf(comment, "%19[0-9] %31[a-z] %9[0-9] %799[A-Za-z0-9_.%-]", kb,
 	    consistency, epoch, vm);
 	return (struct repository_backup){ id, arena_strdup(&t->mem, kb),
 		arena_strdup(&t->mem, consistency), strtol(epoch, NULL, 10),
-		arena_strdup(&t->mem, vm) };
+		arena_strdup(&t->mem, vm), strstr(comment, PARTIAL) != NULL,
+		kept != NULL ? kept + strlen(KEPT) : NULL };
 }
 
 const char *
 repository_comment(struct taskrun *t, const struct repository_backup *b)
 {
+	const char *partial = b->partial ? PARTIAL : "";
+
 	if (b->epoch == 0 && b->vm[0] == '\0')
-		return taskrun_text(t, "%s %s", b->kb, b->consistency);
-	return taskrun_text(t, "%s %s %ld%s%s", b->kb, b->consistency, b->epoch,
-	    b->vm[0] != '\0' ? " " : "", b->vm);
+		return taskrun_text(t, "%s %s%s", b->kb, b->consistency,
+		    partial);
+	return taskrun_text(t, "%s %s %ld%s%s%s", b->kb, b->consistency,
+	    b->epoch, b->vm[0] != '\0' ? " " : "", b->vm, partial);
 }
 
 long
@@ -261,7 +300,7 @@ by_age(const void *x, const void *y)
 bool
 repository_load(struct repository *r)
 {
-	char *text = read_text(r->t, repository_cache_file(r, "index"), NULL);
+	char *text = repository_read_cache(r, "index");
 	size_t lines = 1;
 	char *rest;
 
@@ -287,15 +326,18 @@ static int
 save_index(const struct repository *r, struct err *err)
 {
 	struct buf b;
-	int rc = write_cache(r, "location",
+	int rc = repository_write_cache(r, "location",
 	    taskrun_text(r->t, "%s\n", r->location), err);
 
 	buf_init(&b, CACHE_FILE_MAX);
-	for (size_t i = 0; i < r->nbackups; i++)
-		buf_printf(&b, "%s %s\n", r->backups[i].id,
-		    repository_comment(r->t, &r->backups[i]));
+	for (const struct repository_backup *x = r->backups;
+	     x < r->backups + r->nbackups; x++)
+		buf_printf(&b, "%s %s%s%s\n", x->id,
+		    repository_comment(r->t, x), x->note != NULL ? KEPT : "",
+		    x->note != NULL ? x->note : "");
 	if (rc == 0)
-		rc = write_cache(r, "index", b.len > 0 ? b.p : "", err);
+		rc = repository_write_cache(r, "index", b.len > 0 ? b.p : "",
+		    err);
 	buf_free(&b);
 	return rc;
 }
@@ -330,6 +372,7 @@ index_archives(struct repository *r)
 		for (size_t j = 0; a->comment == NULL && j < old.nbackups; j++)
 			if (strcmp(old.backups[j].id, b.id) == 0)
 				b = old.backups[j];
+		b.note = note_of(r, b.id);
 		r->backups[r->nbackups++] = b;
 	}
 	qsort(r->backups, r->nbackups, sizeof *r->backups, by_age);
@@ -392,7 +435,7 @@ repository_refresh(struct repository *r, struct err *err)
 static int
 check_store(struct taskrun *t, struct err *err)
 {
-	const char *top = taskrun_text(t, "%s/backup-cache", t->state);
+	const char *top = taskrun_store_cache(t);
 	struct repository_names clusters = { 0 };
 	bool missed = false;
 
@@ -448,7 +491,7 @@ create(struct repository *r, struct err *err)
 	if (is_on_host_root(r->t, store))
 		return err_set(err, ERR_REFUSED,
 		    "backups must outlive this host, but %s is no folder on a "
-		    "mount; set storage.backup_store to one, or to ssh://",
+		    "mount; use one, or ssh://, as the backup store",
 		    store);
 	if (check_store(r->t, err) != 0 ||
 	    (store[0] == '/' && taskrun_make_store(r->t, store, err) != 0))
@@ -495,7 +538,7 @@ repository_record(const struct repository *r, const char *id, const char *what,
 	struct tm tm;
 
 	strftime(date, sizeof date, "%Y-%m-%d", gmtime_r(&now, &tm));
-	return write_cache(r, taskrun_text(r->t, "%s.%s", id, what),
+	return repository_write_cache(r, taskrun_text(r->t, "%s.%s", id, what),
 	    taskrun_text(r->t, "%s %s\n", passed ? "ok" : "FAILED", date), err);
 }
 

@@ -14,6 +14,9 @@ struct repository_backup {
 	 * epoch. */
 	long epoch;
 	const char *vm; /* its name then, encoded; "": the repository's */
+	bool partial;
+	const char
+	    *note; /* encoded, from the archive ID.keep; NULL: it has none */
 };
 
 struct repository {
@@ -38,9 +41,14 @@ const char *repository_encode(struct taskrun *t, const char *name);
 const char *repository_decode(struct taskrun *t, const char *name);
 void repository_add_name(struct repository_names *names, struct taskrun *t,
     const char *name);
+bool
+repository_has_name(const struct repository_names *names, const char *name);
 /* Adds the entries of the directory, if it can be read. */
 void repository_add_entries(struct repository_names *names, struct taskrun *t,
     const char *directory);
+
+/* The step's VM and store, as backup_label has them. */
+const char *repository_subject(struct taskrun *t);
 
 /* Opens the default store to the group, if the journal is shared. */
 void repository_share_store(struct taskrun *t);
@@ -89,6 +97,11 @@ bool repository_is_known(const struct repository *r);
 /* what: "verified" or "tested". */
 int repository_record(const struct repository *r, const char *id,
     const char *what, bool passed, struct err *err);
+/* Replaces that file of the cache. */
+int repository_write_cache(const struct repository *r, const char *name,
+    const char *text, struct err *err);
+/* NULL if it cannot be read. */
+char *repository_read_cache(const struct repository *r, const char *name);
 /* "ok DATE", "FAILED DATE" or "". */
 const char *
 repository_result(const struct repository *r, const char *id, const char *what);

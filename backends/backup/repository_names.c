@@ -1,5 +1,6 @@
 /* The names of clusters and VMs as directories of the backup store. */
 #include "backends/backup/repository.h"
+#include "core/storage/backup.h"
 
 #include <dirent.h>
 #include <stdio.h>
@@ -75,4 +76,22 @@ repository_add_entries(struct repository_names *names, struct taskrun *t,
 		if (e->d_name[0] != '.')
 			repository_add_name(names, t, e->d_name);
 	closedir(dir);
+}
+
+bool
+repository_has_name(const struct repository_names *names, const char *name)
+{
+	for (size_t i = 0; i < names->n; i++)
+		if (strcmp(names->v[i], name) == 0)
+			return true;
+	return false;
+}
+
+const char *
+repository_subject(struct taskrun *t)
+{
+	const struct backup_set s = { .vm = taskrun_arg(t, "vm"),
+		.store = taskrun_store_name(t) };
+
+	return backup_label(arena_alloc(&t->mem, BACKUP_LABEL), s, t->conf);
 }

@@ -157,6 +157,7 @@ add_item(struct reader *r, enum conf_section_id id, struct conftext_place p)
 	case CONF_GROUP: ITEM(conf_group, conf_add_group)
 	case CONF_POOL: ITEM(conf_pool, conf_add_pool)
 	case CONF_BACKUP: ITEM(conf_backup, conf_add_backup)
+	case CONF_STORE: ITEM(conf_store, conf_add_store)
 	case CONF_REPLICA: ITEM(conf_replica, conf_add_replica)
 	case CONF_CHECK: ITEM(conf_check, conf_add_check)
 	case CONF_REACTION: ITEM(conf_reaction, conf_add_reaction)
@@ -216,9 +217,10 @@ read_group(struct reader *r, enum conf_section_id id,
 	}
 	for (s = conf_sections[id].settings; s->name != NULL; s++)
 		check_required(r, group, s, at);
-	if (id == CONF_BACKUP && config_setting_get_member(group, "at") != NULL &&
+	if ((id == CONF_BACKUP || id == CONF_STORE) &&
+	    config_setting_get_member(group, "at") != NULL &&
 	    config_setting_get_member(group, "every") == NULL)
-		((struct conf_backup *)at)->every_ms = WINDOW_DAY_MS;
+		conf_set(conf_find_setting(id, "every"), at, WINDOW_DAY_MS);
 	for (unsigned i = 0; i < CONF_NSECTIONS; i++) {
 		const config_setting_t *x;
 

@@ -197,26 +197,6 @@ resume() {
 	esac
 }
 
-# NAME SECONDS, with the definition on standard input. A guest that has mounted
-# its root writes to it. QEMU's disks have no counters: there it must attach them.
-boot_test() {
-	lock_domain "$1"
-	file=$(mktemp)
-	trap 'rm -f "$file"' EXIT
-	cat >"$file"
-	connect_definition <"$file"
-	xl create -q "$file" </dev/null >/dev/null 6>&-
-	unlock_domain
-	domid=$(xl domid "$1") end=$(($(date +%s) + $2))
-	until grep -qsvx 0 /sys/bus/xen-backend/devices/vbd-"$domid"-*/statistics/wr_sect ||
-	    xenstore-ls "backend/qdisk/$domid" 2>/dev/null | grep -q ' state = "4"'; do
-		[ "$(date +%s)" -lt $end ] || die "the restored VM gave no sign of life within $2 s"
-		sleep 2
-		xl domid "$1" >/dev/null 2>&1 || die 'the restored VM crashed or stopped'
-	done
-	echo boots
-}
-
 # Input: lines of TYPE:LOCATION, after those of image:FORMAT:PATH for the files
 # whose names do not tell their format.
 list() {
@@ -268,7 +248,8 @@ operate() {
 	cat) cat -- "$1" ;;
 	pause | destroy) xl "$op" "$1" ;;
 	rename_open) with_pools rename_open "$@" ;;
-	domain | domain_alone | resume | await_domain | boot_test) "$op" "$@" ;;
+	domain | domain_alone | resume) "$op" "$@" ;;
+	test_boot | test_address | test_dhcp | test_state | test_run | test_console | test_close | test_remove) "$op" "$@" ;;
 	read | write | copy | nbd | sum) "data_$op" "$@" ;;
 	drbd_node | drbd_finish | iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
 	idle | is_raw | remove_alone | track | size_of | snapshot_all | read_into_borg | list) "$op" "$@" ;;

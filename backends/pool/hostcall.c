@@ -16,7 +16,7 @@
 extern const char connect_sh[], host_drbd_sh[], host_iscsi_sh[], host_lvm_sh[],
     host_file_sh[], host_zfs_sh[], host_data_sh[], host_lvm_changes_sh[],
     host_move_sh[], host_record_sh[], host_update_sh[], host_lock_sh[],
-    host_sh[];
+    host_test_sh[], host_sh[];
 
 enum { RETRY_MS = 1000 };
 
@@ -138,11 +138,11 @@ static int
 start_drivers(struct tool *tool, struct taskrun *t, const char *host,
     const char *const *words, enum spawn_mode mode, struct err *err)
 {
-	const char *script =
-	    taskrun_text(t, "%s%s%s%s%s%s%s%s%s%s%s%s%s", connect_sh,
-		host_drbd_sh, host_iscsi_sh, host_lvm_sh, host_lvm_changes_sh,
-		host_file_sh, host_zfs_sh, host_data_sh, host_move_sh,
-		host_record_sh, host_update_sh, host_lock_sh, host_sh);
+	const char *script = taskrun_text(t, "%s%s%s%s%s%s%s%s%s%s%s%s%s%s",
+	    connect_sh, host_drbd_sh, host_iscsi_sh, host_lvm_sh,
+	    host_lvm_changes_sh, host_file_sh, host_zfs_sh, host_data_sh,
+	    host_move_sh, host_record_sh, host_update_sh, host_lock_sh,
+	    host_test_sh, host_sh);
 	bool as_input = uses_sudo(t, host);
 	const char *loader = as_input ?
 	    taskrun_text(t,

@@ -6,6 +6,7 @@
  * snapshots_check verifies. */
 #include "backends/pool/snapshots.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,6 +15,8 @@
 #include "backends/pool/hostpair.h"
 #include "backends/pool/iscsi.h"
 #include "backends/pool/volume.h"
+#include "backends/step/files.h"
+#include "core/base/hash.h"
 
 /* name: freeze or thaw. A cancel does not interrupt it. */
 static int
@@ -193,21 +196,39 @@ await_volumes(struct taskrun *t, const char *const *pairs, struct err *err)
 	return 0;
 }
 
+/* One job's thaw must not end another's freeze. Returns the descriptor. */
+static int
+lock_hooks(struct taskrun *t, struct err *err)
+{
+	const char *vm = taskrun_arg(t, "vm");
+	const char *lock = taskrun_text(t, "%s/pool-locks/hooks.%016" PRIx64,
+	    t->state, hash_more(HASH_START, vm, strlen(vm)));
+
+	return files_make_directories(lock, err) == 0 ?
+	    files_lock(lock, true, err) :
+	    -1;
+}
+
 /* A guest that the operator has paused stays so. The plan cannot tell, as it
  * may have seen the pause of another job. */
 static int
 take_locked(struct taskrun *t, const char *const *pairs, struct err *err)
 {
 	struct guest g = { .present = false };
-	int rc = 0;
+	int rc = 0, lock = -1;
 
+	if (has_hooks(t) && (lock = lock_hooks(t, err)) < 0)
+		return -1;
 	if (taskrun_has(t, "pause"))
 		rc = check_domain(&g, t, "domain_alone", err);
 	if (rc == 0 && has_hooks(t))
 		rc = freeze(t, err);
 	if (rc == 0)
 		rc = take_all(t, pairs, g.present && !g.paused, err);
-	return snapshots_step_resume(t, rc == 0 ? err : NULL) != 0 ? -1 : rc;
+	if (snapshots_step_resume(t, rc == 0 ? err : NULL) != 0)
+		rc = -1;
+	spawn_close_fd(&lock);
+	return rc;
 }
 
 static int

@@ -38,7 +38,7 @@ simbackup_open(struct simworld *w, const char *draft, const struct def *def)
 
 bool
 simbackup_add_disk(struct simworld *w, const char *draft, uint32_t host,
-    const char *vdev, const char *path)
+    const char *kind, const char *vdev, const char *path)
 {
 	struct simstored *s = simstore_find(w, STORED_DRAFT, 0, draft);
 	const struct simstored *volume = simstore_volume(w, host, path);
@@ -46,28 +46,28 @@ simbackup_add_disk(struct simworld *w, const char *draft, uint32_t host,
 
 	if (s == NULL || volume == NULL)
 		return false;
-	line = x_asprintf("\tdisk\t%s\t%" PRId64 "\t%s\n", vdev,
+	line = x_asprintf("\t%s\t%s\t%" PRId64 "\t%s\n", kind, vdev,
 	    volume->kb * 1024, path);
 	extend(w, s, line);
-	s->kb += volume->kb;
+	s->kb += strcmp(kind, "disk") == 0 ? volume->kb : 0;
 	x_free(line);
 	return true;
 }
 
 bool
-simbackup_is(const struct simstored *s, uint32_t cluster, const char *vm,
-    const char *id)
+simbackup_is(const struct simstored *s, struct simbackup_key k)
 {
-	return s->kind == STORED_BACKUP && s->where == cluster &&
-	    strcmp(s->vm, vm) == 0 && (*id == '\0' || strcmp(id, s->name) == 0);
+	return s->kind == STORED_BACKUP && s->where == k.cluster &&
+	    (k.vm == NULL || strcmp(s->vm, k.vm) == 0) &&
+	    (k.store == NULL || strcmp(s->store, k.store) == 0) &&
+	    (*k.id == '\0' || strcmp(k.id, s->name) == 0);
 }
 
 static const struct simstored *
-newest(const struct simworld *w, uint32_t cluster, const char *vm,
-    const char *id)
+newest(const struct simworld *w, struct simbackup_key k)
 {
 	for (size_t i = w->nstored; i-- > 0;)
-		if (simbackup_is(&w->stored[i], cluster, vm, id))
+		if (simbackup_is(&w->stored[i], k))
 			return &w->stored[i];
 	return NULL;
 }
@@ -83,8 +83,8 @@ utc(int64_t wall_ms)
 }
 
 struct simstored *
-simbackup_commit(struct simworld *w, const char *draft, uint32_t cluster,
-    const char *vm, int64_t wall_ms)
+simbackup_commit(struct simworld *w, const char *draft, struct simbackup_key k,
+    int64_t wall_ms)
 {
 	struct simstored *s = simstore_find(w, STORED_DRAFT, 0, draft);
 	char id[TIME_TEXT];
@@ -95,13 +95,15 @@ simbackup_commit(struct simworld *w, const char *draft, uint32_t cluster,
 		struct tm tm = utc(s->made_ms);
 
 		strftime(id, sizeof id, "%Y%m%dT%H%M%SZ", &tm);
-		if (newest(w, cluster, vm, id) == NULL)
+		k.id = id;
+		if (newest(w, k) == NULL)
 			break;
 	}
 	s->kind = STORED_BACKUP;
-	s->where = cluster;
+	s->where = k.cluster;
+	s->store = k.store;
 	s->name = simworld_text(w, id);
-	s->vm = simworld_text(w, vm);
+	s->vm = simworld_text(w, k.vm);
 	s->consistency = "crash";
 	return s;
 }
@@ -136,8 +138,7 @@ period(const struct simstored *s, enum rule rule)
 /* Each rule keeps the newest backup of a period. One that an earlier rule keeps
  * does not count for it. */
 size_t
-simbackup_prune(struct simworld *w, uint32_t cluster, const char *vm,
-    const char *keep)
+simbackup_prune(struct simworld *w, struct simbackup_key k, const char *keep)
 {
 	int64_t last[KEEP_RULES] = { 0 };
 	long left[KEEP_RULES] = { 0 };
@@ -149,7 +150,7 @@ simbackup_prune(struct simworld *w, uint32_t cluster, const char *vm,
 		struct simstored *s = &w->stored[i];
 		bool kept = false;
 
-		if (!simbackup_is(s, cluster, vm, ""))
+		if (!simbackup_is(s, k))
 			continue;
 		for (enum rule r = 0; r < KEEP_RULES; r++) {
 			if (!kept && left[r] > 0 && period(s, r) != last[r]) {
@@ -158,7 +159,7 @@ simbackup_prune(struct simworld *w, uint32_t cluster, const char *vm,
 			}
 			last[r] = period(s, r);
 		}
-		if (!kept) {
+		if (!kept && s->note == NULL) {
 			s->kind = STORED_GONE;
 			removed++;
 		}
@@ -172,30 +173,43 @@ by_vm(const void *x, const void *y)
 	const struct simstored *a = x, *b = y;
 	int order = strcmp(a->vm, b->vm);
 
-	return order != 0 ? order : strcmp(a->name, b->name);
+	if (order == 0)
+		order = strcmp(a->name, b->name);
+	return order != 0 ? order : strcmp(a->store, b->store);
 }
 
 void
-simbackup_list(struct buf *out, const struct simworld *w, uint32_t cluster,
-    const char *vm, const char *id)
+simbackup_list(struct buf *out, const struct simworld *w,
+    struct simbackup_key k)
 {
-	const char *name = w->conf->clusters[cluster].name;
-	const struct simstored *chosen = newest(w, cluster, vm, id);
+	const char *name = w->conf->clusters[k.cluster].name;
 	struct simstored *v = x_calloc(w->nstored, sizeof *v);
+	const struct simstored *chosen = NULL;
 	size_t n = 0;
 
 	for (size_t i = 0; i < w->nstored; i++)
-		if (w->stored[i].kind == STORED_BACKUP &&
-		    w->stored[i].where == cluster)
+		if (simbackup_is(&w->stored[i],
+			(struct simbackup_key){ k.cluster, NULL, k.store, "" }))
 			v[n++] = w->stored[i];
 	qsort(v, n, sizeof *v, by_vm);
-	for (const struct simstored *s = v; s < v + n; s++)
+	for (const struct simstored *s = v; s < v + n; s++) {
 		buf_printf(out,
-		    "\tbackup\t%s\t%s\t%s\t%" PRId64 "\t%s\t%s\t%s\n", name,
+		    "\tbackup\t%s\t%s\t%s\t%" PRId64 "\t%s\t%s\t%s\t", name,
 		    s->vm, s->name, s->kb, s->consistency, s->verified,
 		    s->tested);
-	if (chosen != NULL)
-		buf_printf(out, "\tchosen\t%s\t%s\t%s\n%s", name, vm,
-		    chosen->name, chosen->text);
+		buf_printf(out, "\t%s\t%s%s\t%s\t%s\n", s->store,
+		    strstr(s->text, "\n\tomitted\t") != NULL ? "partial " : "",
+		    s->note != NULL ? "kept" : "",
+		    s->note != NULL ? s->note : "", s->verdict);
+		if (simbackup_is(s, k) &&
+		    (chosen == NULL || strcmp(chosen->name, s->name) != 0))
+			chosen = s;
+		if (chosen != NULL &&
+		    (s + 1 == v + n || strcmp(s[1].vm, s->vm) != 0)) {
+			buf_printf(out, "\tchosen\t%s\t%s\t%s\t%s\n%s", name,
+			    s->vm, chosen->name, chosen->store, chosen->text);
+			chosen = NULL;
+		}
+	}
 	x_free(v);
 }

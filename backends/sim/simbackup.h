@@ -5,32 +5,38 @@
 
 /* Simulated backups. Each has a real manifest, and no data. */
 
+/* Which backups are meant. */
+struct simbackup_key {
+	uint32_t cluster;
+	const char *vm;
+	const char *store; /* "": the main one; NULL: any */
+	const char *id;    /* "": any */
+};
+
 /* A backup begins as a draft with that name, which gets its disks one by one.
  * def may be NULL. */
 void
 simbackup_open(struct simworld *w, const char *draft, const struct def *def);
-/* False if the volume does not exist. */
+/* kind: "disk" or "omitted". False if the volume does not exist. */
 bool simbackup_add_disk(struct simworld *w, const char *draft, uint32_t host,
-    const char *vdev, const char *path);
+    const char *kind, const char *vdev, const char *path);
 /* Completes it as a backup of that VM and time. NULL without such a draft. */
 struct simstored *simbackup_commit(struct simworld *w, const char *draft,
-    uint32_t cluster, const char *vm, int64_t wall_ms);
+    struct simbackup_key k, int64_t wall_ms);
 
 /* "ok DATE", for a backup's verified and tested. */
 const char *simbackup_passed(struct simworld *w, int64_t wall_ms);
 
-/* Whether the record is a backup of that VM, with that ID unless it is "". */
-bool simbackup_is(const struct simstored *s, uint32_t cluster, const char *vm,
-    const char *id);
+bool simbackup_is(const struct simstored *s, struct simbackup_key k);
 
 /* keep: borg's --keep-last, -daily, -weekly and -monthly. Returns how many
  * were removed. */
-size_t simbackup_prune(struct simworld *w, uint32_t cluster, const char *vm,
-    const char *keep);
+size_t
+simbackup_prune(struct simworld *w, struct simbackup_key k, const char *keep);
 
 /* Appends the cluster's part of the inventory, and the manifest of the newest
- * backup that simbackup_is finds. */
-void simbackup_list(struct buf *out, const struct simworld *w, uint32_t cluster,
-    const char *vm, const char *id);
+ * backup that simbackup_is finds; for a vm of NULL, that of each VM. */
+void simbackup_list(struct buf *out, const struct simworld *w,
+    struct simbackup_key k);
 
 #endif

@@ -8,9 +8,10 @@
 #include "backends/sim/simbackup.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
-#include "core/model/notice.h"
+#include "core/model/backupduty.h"
 
 #define NIGHTLY    "db1 db2 mail web1"
+#define VERDICT    "passed: restored and answered on port 25, in 6 min"
 #define AT(h, min) ((h)*60 + (min))
 
 enum { STEP_MS = 41000, SCRATCH_KB = 20 << 20 };
@@ -82,8 +83,15 @@ host_of(const struct conf *conf, const struct pastjob *j, const char *vm)
 	return &conf->hosts[conf_find_host(conf, host)];
 }
 
+static bool
+is_tested(const struct conf *conf, uint32_t cluster, const char *vm)
+{
+	return confstore_vm_rule(conf, cluster, vm, CONFSTORE_MAIN).test_ms > 0;
+}
+
 static void
-stock_backup(struct simworld *w, const struct simvm *v, const struct pastjob *j)
+stock_in(struct simworld *w, const struct simvm *v, const struct pastjob *j,
+    const char *store)
 {
 	const struct simhost *h = &w->hosts[v->home];
 	int64_t when = began_ms(j, w->wall_ms);
@@ -91,13 +99,32 @@ stock_backup(struct simworld *w, const struct simvm *v, const struct pastjob *j)
 
 	simbackup_open(w, "past", defs_at_path(h->defs, v->path));
 	for (size_t i = 0; i < v->ndisks; i++)
-		simbackup_add_disk(w, "past", v->home, v->disks[i].vdev,
+		simbackup_add_disk(w, "past", v->home, "disk", v->disks[i].vdev,
 		    v->disks[i].target);
-	s = simbackup_commit(w, "past", h->cluster, v->conf->name, when);
+	s = simbackup_commit(w, "past",
+	    (struct simbackup_key){ h->cluster, v->conf->name, store, "" },
+	    when);
+	if (j->days == 0 && store[0] == '\0' &&
+	    is_tested(w->conf, h->cluster, s->vm)) {
+		s->tested = simbackup_passed(w, when);
+		s->verdict = VERDICT;
+	}
 	if (v->conf->dormant)
 		s->consistency = "stopped";
 	if (j->days > 0)
 		s->verified = simbackup_passed(w, began_ms(jobs, w->wall_ms));
+}
+
+static void
+stock_backup(struct simworld *w, const struct simvm *v, const struct pastjob *j)
+{
+	const struct confstore_list l = confstore_of(w->conf,
+	    conf_find_backup(w->conf, w->hosts[v->home].cluster,
+		v->conf->name));
+
+	for (size_t i = 0; i < l.n; i++)
+		stock_in(w, v, j,
+		    confstore_is_main(l.v[i]) ? "" : simworld_text(w, l.v[i]));
 }
 
 static void
@@ -214,6 +241,25 @@ simpast_jobs(const struct conf *conf, const struct ledger_filter *f,
 	}
 }
 
+static void
+note_backup(struct model *m, uint32_t cluster, const char *vm, int64_t ms)
+{
+	const struct conf *conf = model_conf(m);
+	const struct confstore_list l =
+	    confstore_of(conf, conf_find_backup(conf, cluster, vm));
+	char name[NOTICE_KEY];
+
+	for (size_t i = 0; i < l.n; i++)
+		notice_apply(m,
+		    &(struct notice){ NOTICE_BACKUP, cluster,
+			backupduty_name(name, l.v[i], vm), "",
+			ms + NOTICE_LASTING_MS });
+	if (is_tested(conf, cluster, vm))
+		notice_apply(m,
+		    &(struct notice){ NOTICE_VERDICT, cluster, vm, VERDICT,
+			ms + NOTICE_LASTING_MS });
+}
+
 void
 simpast_notices(struct model *m, int64_t wall_ms)
 {
@@ -225,9 +271,7 @@ simpast_notices(struct model *m, int64_t wall_ms)
 
 		for (const char *s = j->vms;
 		     is_backup(j) && globs_word(&s, vm);)
-			notice_apply(m,
-			    &(struct notice){ NOTICE_BACKUP,
-				host_of(conf, j, vm)->cluster, vm, "",
-				began_ms(j, wall_ms) + NOTICE_LASTING_MS });
+			note_backup(m, host_of(conf, j, vm)->cluster, vm,
+			    began_ms(j, wall_ms));
 	}
 }

@@ -27,7 +27,9 @@ simstore_add(struct simworld *w, enum simstored_kind kind, uint64_t where,
 		.name = simworld_text(w, name),
 		.text = simworld_text(w, text),
 		.verified = "",
-		.tested = "" };
+		.tested = "",
+		.store = "",
+		.verdict = "" };
 	return &w->stored[w->nstored++];
 }
 

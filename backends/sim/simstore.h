@@ -27,6 +27,8 @@ struct simstored {
 	const char *text;  /* a file's; a template's settings; a manifest */
 	/* Of a backup. */
 	const char *vm, *consistency, *verified, *tested;
+	const char *store;          /* "": the main one */
+	const char *verdict, *note; /* as in struct backup */
 	int64_t made_ms;
 };
 

@@ -11,6 +11,7 @@
 #include "backends/sim/simdef.h"
 #include "backends/sim/simupdate.h"
 #include "core/commands/taskstep.h"
+#include "core/model/testvm.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
 #include "core/storage/backup.h"
@@ -37,11 +38,51 @@ repository(const struct simtask *t)
 	return arg(t, *arg(t, "repository") != '\0' ? "repository" : "vm");
 }
 
+static struct simbackup_key
+key_of(const struct simtask *t)
+{
+	return (struct simbackup_key){ t->cluster, repository(t),
+		arg(t, "store"), arg(t, "backup") };
+}
+
+static const char *
+subject(const struct simtask *t)
+{
+	const struct backup_set s = { .vm = arg(t, "vm"),
+		.store = *arg(t, "store") != '\0' ? arg(t, "store") :
+						    CONFSTORE_MAIN };
+	char label[BACKUP_LABEL];
+
+	return simworld_text(t->w, backup_label(label, s, t->w->conf));
+}
+
 static int
 missing(const struct simtask *t, const char *key)
 {
 	buf_printf(t->out, "%s does not exist\n", arg(t, key));
 	return 1;
+}
+
+static void
+list_backups(const struct simtask *t, const char *cluster)
+{
+	const char *only = arg(t, "only_store");
+	char wanted[TASK_VALUE];
+	struct simbackup_key k = { conf_find_cluster(t->w->conf, cluster),
+		.id = arg(t, "backup") };
+	struct err err;
+
+	if (*only != '\0' &&
+	    (k.store = confstore_resolve(t->w->conf, only, &err)) == NULL) {
+		buf_printf(t->out, "\terror\t%s\n", err.msg);
+		return;
+	}
+	if (k.store != NULL && confstore_is_main(k.store))
+		k.store = "";
+	if (strcmp(arg(t, "backups"), "all") != 0)
+		k.vm = backup_wanted(wanted, t->args, cluster);
+	if (k.cluster != CONF_NO_CLUSTER)
+		simbackup_list(t->out, t->w, k);
 }
 
 static int
@@ -57,16 +98,9 @@ list(const struct simtask *t)
 	simstore_list_templates(t->out, t->w);
 	for (const char *s = arg(t, "clusters"); *s != '\0';
 	     s += strspn(s, "\n")) {
-		uint32_t cluster;
-
 		snprintf(name, sizeof name, "%.*s", (int)strcspn(s, "\n"), s);
 		s += strlen(name);
-		cluster = conf_find_cluster(t->w->conf, name);
-		if (cluster != CONF_NO_CLUSTER)
-			simbackup_list(t->out, t->w, cluster,
-			    backup_wanted((char[TASK_VALUE]){ 0 }, t->args,
-				name),
-			    arg(t, "backup"));
+		list_backups(t, name);
 	}
 	if (strcmp(arg(t, "backups"), "files") == 0)
 		buf_puts(t->out, "\terror\tsimulated backups hold no data\n");
@@ -215,18 +249,25 @@ static int
 open_backup(const struct simtask *t)
 {
 	uint32_t host = simworld_host(t->w, arg(t, "def_host"));
+	char vdev[TASK_VALUE], path[TASK_VALUE];
 
 	if (host == SIM_NONE)
 		return missing(t, "def_host");
 	simbackup_open(t->w, arg(t, "token"),
 	    defs_at_path(t->w->hosts[host].defs, arg(t, "def")));
+	for (const char *at = t->args;
+	     (at = task_get(vdev, at, "omit")) != NULL;) {
+		task_get(path, at, "omit_path");
+		simbackup_add_disk(t->w, arg(t, "token"), t->host, "omitted",
+		    vdev, path);
+	}
 	return 0;
 }
 
 static int
 store(const struct simtask *t)
 {
-	return simbackup_add_disk(t->w, arg(t, "token"), t->host,
+	return simbackup_add_disk(t->w, arg(t, "token"), t->host, "disk",
 		   arg(t, "vdev"), arg(t, "origin")) ?
 	    0 :
 	    missing(t, "origin");
@@ -235,58 +276,74 @@ store(const struct simtask *t)
 static int
 commit(const struct simtask *t)
 {
-	struct simstored *s = simbackup_commit(t->w, arg(t, "token"),
-	    t->cluster, repository(t), simworld_wall_ms(t->w));
+	struct simstored *s = simbackup_commit(t->w, arg(t, "token"), key_of(t),
+	    simworld_wall_ms(t->w));
 
 	if (s == NULL)
 		return missing(t, "token");
 	s->consistency = arg(t, "consistency");
 	buf_printf(t->out, "backup %s of %s is stored (consistency: %s)\n",
-	    s->name, arg(t, "vm"), s->consistency);
+	    s->name, subject(t), s->consistency);
 	return 0;
 }
 
-/* verify, boot and forget. */
-static int
-maintain(const struct simtask *t)
+/* A simulated guest answers whatever it is asked. */
+#define VERDICT "passed: the simulated copy answered"
+
+static void
+maintain_one(const struct simtask *t, struct simstored *s, enum taskstep_id id)
 {
-	const char *passed = simbackup_passed(t->w, simworld_wall_ms(t->w));
-	const char *vm = arg(t, "vm"), *id = arg(t, "backup");
-	bool verify = strcmp(t->name, "verify") == 0;
-	bool forget = strcmp(t->name, "forget") == 0;
+	const char *passed = simbackup_passed(t->w, simworld_wall_ms(t->w)),
+		   *result;
+
+	if (id == TASKSTEP_VERIFY) {
+		s->verified = passed;
+		return;
+	}
+	if (id == TASKSTEP_FORGET) {
+		s->kind = STORED_GONE;
+		result = "is deleted";
+	} else if (id == TASKSTEP_PIN) {
+		s->note = *arg(t, "release") == '\0' ? arg(t, "note") : NULL;
+		result = s->note != NULL ? "is kept" : "is no longer kept";
+	} else {
+		s->tested = passed;
+		s->verdict = VERDICT;
+		result = "boots; " TESTVM_LEAD VERDICT;
+	}
+	buf_printf(t->out, "backup %s of %s %s\n", s->name, subject(t), result);
+}
+
+static int
+maintain(const struct simtask *t, enum taskstep_id id)
+{
+	const struct simbackup_key k = key_of(t);
 	size_t found = 0;
 
-	for (size_t i = 0; i < t->w->nstored; i++) {
-		struct simstored *s = &t->w->stored[i];
-
-		if (!simbackup_is(s, t->cluster, repository(t), id))
-			continue;
-		found++;
-		if (forget)
-			s->kind = STORED_GONE;
-		else if (verify)
-			s->verified = passed;
-		else
-			s->tested = passed;
-	}
+	if (id == TASKSTEP_BOOT && *k.id == '\0')
+		return buf_printf(t->out,
+		    "the replica of %s boots; " TESTVM_LEAD VERDICT "\n", k.vm);
+	for (size_t i = 0; i < t->w->nstored; i++)
+		if (simbackup_is(&t->w->stored[i], k)) {
+			maintain_one(t, &t->w->stored[i], id);
+			found++;
+		}
 	if (found == 0)
-		buf_printf(t->out, "%s has no such backup\n", vm);
-	else if (verify)
-		buf_printf(t->out, "all backups of %s are intact\n", vm);
-	else if (forget)
-		buf_printf(t->out, "backup %s of %s is deleted\n", id, vm);
+		buf_printf(t->out, "%s has no such backup\n", subject(t));
+	else if (id == TASKSTEP_VERIFY)
+		buf_printf(t->out, "all backups of %s are intact\n",
+		    subject(t));
 	return found == 0;
 }
 
 static int
 prune(const struct simtask *t)
 {
-	size_t n =
-	    simbackup_prune(t->w, t->cluster, repository(t), arg(t, "keep"));
+	size_t n = simbackup_prune(t->w, key_of(t), arg(t, "keep"));
 
 	if (n > 0)
 		buf_printf(t->out, "pruned %zu of the backups of %s\n", n,
-		    arg(t, "vm"));
+		    subject(t));
 	return 0;
 }
 
@@ -480,10 +537,13 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_COMMIT: return commit(t);
 	case TASKSTEP_VERIFY:
 	case TASKSTEP_FORGET:
-	case TASKSTEP_BOOT: return maintain(t);
+	case TASKSTEP_PIN:
+	case TASKSTEP_BOOT: return maintain(t, id);
+	case TASKSTEP_TEST_END: remove_each(t, "leftover"); break;
 	case TASKSTEP_PRUNE: return prune(t);
 	case TASKSTEP_EXTRACT:
 	case TASKSTEP_GET_FILES:
+	case TASKSTEP_GET_SETTINGS:
 	case TASKSTEP_KEY: return read_backup(t);
 	case TASKSTEP_SWITCH: return hand_over(t);
 	case TASKSTEP_MIGRATE: return migrate(t);
@@ -495,6 +555,7 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_UPDATE_RETURN:
 		return simupdate_return(t->w, t->host, t->out);
 	case TASKSTEP_CLEAN: return clean(t);
+	case TASKSTEP_TEST_BEGIN:
 	case TASKSTEP_PREPARE:
 	case TASKSTEP_COPY:
 	case TASKSTEP_PATCH:

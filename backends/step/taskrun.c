@@ -14,6 +14,7 @@
 #include "backends/step/files.h"
 #include "core/base/hash.h"
 #include "core/commands/task.h"
+#include "core/config/confstore.h"
 
 const char *
 taskrun_next(struct taskrun *t, const char **at, const char *key)
@@ -141,11 +142,36 @@ taskrun_templates(struct taskrun *t)
 }
 
 const char *
+taskrun_store_name(struct taskrun *t)
+{
+	return taskrun_has(t, "store") ? taskrun_arg(t, "store") :
+					 CONFSTORE_MAIN;
+}
+
+const char *
 taskrun_store(struct taskrun *t)
 {
-	return t->conf->backup_store != NULL ?
-	    t->conf->backup_store :
-	    taskrun_text(t, "%s/backups", t->state);
+	const char *name = taskrun_store_name(t);
+	const char *location = confstore_location(t->conf, name);
+
+	if (location != NULL)
+		return location;
+	return confstore_is_main(name) ?
+	    taskrun_text(t, "%s/backups", t->state) :
+	    "";
+}
+
+const char *
+taskrun_store_cache(struct taskrun *t)
+{
+	const char *name = taskrun_store_name(t);
+
+	if (confstore_is_main(name))
+		return taskrun_text(t, "%s/backup-cache", t->state);
+	if (confstore_is_location(name))
+		name = taskrun_text(t, "_%016" PRIx64,
+		    hash_more(HASH_START, name, strlen(name)));
+	return taskrun_text(t, "%s/backup-cache.%s", t->state, name);
 }
 
 int

@@ -51,8 +51,13 @@ void taskrun_forget(struct taskrun *t, const char *key);
 
 /* The directories that the configuration names, or their defaults. */
 const char *taskrun_templates(struct taskrun *t);
-const char *taskrun_store(struct taskrun *t);
+const char *
+taskrun_store(struct taskrun *t); /* of `store`; "" if it has none */
 /* Creates one of them if it is missing, shared if the journal is. */
 int taskrun_make_store(struct taskrun *t, const char *path, struct err *err);
+
+/* That backup store as in confstore.h, and this machine's cache of it. */
+const char *taskrun_store_name(struct taskrun *t);
+const char *taskrun_store_cache(struct taskrun *t);
 
 #endif

@@ -9,6 +9,7 @@
 
 #include "backends/backup/backups.h"
 #include "backends/backup/boottest.h"
+#include "backends/backup/catalog.h"
 #include "backends/ha/hasetup.h"
 #include "backends/hosts/hostupdate.h"
 #include "backends/hosts/peering.h"
@@ -71,6 +72,10 @@ code_of(enum taskstep_id id)
 	case TASKSTEP_GET_FILES: return backups_step_get;
 	case TASKSTEP_KEY: return backups_step_key;
 	case TASKSTEP_BOOT: return boottest_step;
+	case TASKSTEP_TEST_BEGIN: return boottest_step_begin;
+	case TASKSTEP_TEST_END: return boottest_step_end;
+	case TASKSTEP_PIN: return backups_step_pin;
+	case TASKSTEP_GET_SETTINGS: return catalog_step_get_settings;
 	case TASKSTEP_PRECOPY: return mirror_step_precopy;
 	case TASKSTEP_CATCH_UP: return mirror_step_catch_up;
 	case TASKSTEP_SWITCH: return handover_step_switch;

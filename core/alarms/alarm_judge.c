@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_priv.h"
+#include "core/model/backupduty.h"
 #include "core/model/health.h"
 #include "core/model/notice.h"
 #include "core/model/protection.h"
@@ -173,7 +174,7 @@ judge_copies(struct alarms *a, const struct model *m, const struct host *h,
 static void
 judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 {
-	const char *backup = notice_backup_trouble(m, vm);
+	const char *backup = backupduty_trouble(m, vm);
 	const struct notice *down = vm->state == VM_RUNNING ? NULL :
 	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name);
 	char replica[NOTICE_TEXT], snapshot[NOTICE_TEXT];

@@ -142,6 +142,7 @@ put_tool(struct buf *out, enum taskstep_id id, const char *args)
 	case TASKSTEP_VERIFY: buf_puts(out, "borg check ..."); break;
 	case TASKSTEP_PRUNE:
 	case TASKSTEP_FORGET: buf_puts(out, "borg delete ..."); break;
+	case TASKSTEP_GET_SETTINGS:
 	case TASKSTEP_EXTRACT:
 		buf_puts(out, "borg extract --stdout ...");
 		break;
@@ -149,6 +150,9 @@ put_tool(struct buf *out, enum taskstep_id id, const char *args)
 	case TASKSTEP_KEY: buf_puts(out, "borg key export ..."); break;
 	case TASKSTEP_BOOT: buf_puts(out, "xl create ..."); break;
 	case TASKSTEP_CLEAN: put_clean(out, args); break;
+	case TASKSTEP_TEST_END: buf_puts(out, "xl destroy ..."); break;
+	case TASKSTEP_TEST_BEGIN:
+	case TASKSTEP_PIN:
 	case TASKSTEP_LIST:
 	case TASKSTEP_SNAPSHOT_CHECK:
 	case TASKSTEP_DISCARD_NEW:

@@ -91,6 +91,10 @@ conf_free(struct conf *c)
 		conf_section_free(CONF_POOL, &c->pools[i]);
 		x_free(c->pools[i].file);
 	}
+	for (size_t i = 0; i < c->nstores; i++) {
+		conf_section_free(CONF_STORE, &c->stores[i]);
+		x_free(c->stores[i].file);
+	}
 	for (size_t i = 0; i < c->nbackups; i++) {
 		conf_section_free(CONF_BACKUP, &c->backups[i]);
 		x_free(c->backups[i].file);
@@ -140,6 +144,7 @@ conf_free(struct conf *c)
 	x_free(c->groups);
 	x_free(c->pools);
 	x_free(c->backups);
+	x_free(c->stores);
 	x_free(c->replicas);
 	x_free(c->checks);
 	x_free(c->reactions);
@@ -251,6 +256,15 @@ conf_add_pool(struct conf *c)
 	c->pools[c->npools] = (struct conf_pool){ 0 };
 	conf_section_defaults(CONF_POOL, &c->pools[c->npools]);
 	return &c->pools[c->npools++];
+}
+
+struct conf_store *
+conf_add_store(struct conf *c)
+{
+	c->stores = grow(c->stores, c->nstores, sizeof *c->stores);
+	c->stores[c->nstores] = (struct conf_store){ 0 };
+	conf_section_defaults(CONF_STORE, &c->stores[c->nstores]);
+	return &c->stores[c->nstores++];
 }
 
 struct conf_backup *

@@ -198,7 +198,19 @@ struct conf_backup {
 	int keep_last, keep_daily, keep_weekly, keep_monthly;
 	char *freeze, *thaw; /* commands, or NULL */
 	bool stop, incremental;
-	int64_t compare_ms; /* 0: never */
+	int64_t compare_ms, test_ms; /* 0: never */
+	int test_wait_ms;
+	char *stores;  /* "NAME NAME ...", or NULL; see confstore.h */
+	char *exclude; /* "GLOB ...", or NULL */
+	char *file;
+	int line;
+};
+
+struct conf_store {
+	char *name, *location;
+	int64_t every_ms; /* 0: the schedule is the rule's */
+	char *at;
+	int keep_last, keep_daily, keep_weekly, keep_monthly;
 	char *file;
 	int line;
 };
@@ -400,6 +412,8 @@ struct conf {
 	size_t npools;
 	struct conf_backup *backups;
 	size_t nbackups;
+	struct conf_store *stores;
+	size_t nstores;
 	struct conf_replica *replicas;
 	size_t nreplicas;
 	struct conf_check *checks;
@@ -470,6 +484,7 @@ struct conf_vm *conf_add_vm(struct conf *c);
 struct conf_group *conf_add_group(struct conf *c);
 struct conf_pool *conf_add_pool(struct conf *c);
 struct conf_backup *conf_add_backup(struct conf *c);
+struct conf_store *conf_add_store(struct conf *c);
 struct conf_replica *conf_add_replica(struct conf *c);
 struct conf_check *conf_add_check(struct conf *c);
 struct conf_reaction *conf_add_reaction(struct conf *c);

@@ -285,6 +285,7 @@ conf_print(const struct conf *c, struct buf *out)
 	    sizeof *c->commands, 0);
 	put_group(&whole, CONF_STORAGE, c);
 	put_list(&whole, CONF_POOL, c->pools, c->npools, sizeof *c->pools, 0);
+	put_list(&whole, CONF_STORE, c->stores, c->nstores, sizeof *c->stores, 0);
 	put_list(&whole, CONF_BACKUP, c->backups, c->nbackups,
 	    sizeof *c->backups, 0);
 	put_list(&whole, CONF_REPLICA, c->replicas, c->nreplicas,
@@ -359,6 +360,8 @@ conf_equal(const struct conf *a, const struct conf *b)
 	    conf_section_equal(CONF_STORAGE, a, b) &&
 	    lists_equal(CONF_POOL, a->pools, a->npools, b->pools, b->npools,
 	    sizeof *a->pools) &&
+	    lists_equal(CONF_STORE, a->stores, a->nstores, b->stores, b->nstores,
+	    sizeof *a->stores) &&
 	    lists_equal(CONF_BACKUP, a->backups, a->nbackups, b->backups,
 	    b->nbackups, sizeof *a->backups) &&
 	    lists_equal(CONF_REPLICA, a->replicas, a->nreplicas, b->replicas,

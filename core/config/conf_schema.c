@@ -196,7 +196,8 @@ static const struct conf_setting top[] = {
 	    "always recorded." },
 	{ "read_only", CONF_BOOL, AT(conf, read_only),
 	    .doc = "Refuse every action, on all clusters." },
-	{ "history", CONF_TEXT, AT(conf, history), TEXT(1023), .doc = "A "
+	{ "history", CONF_TEXT, AT(conf, history), TEXT(1023), .secret = true,
+	    .doc = "A "
 	    "postgresql:// URL, to share alarms and history between machines." },
 	{ "history_keep", CONF_MS, AT(conf, history_keep_ms), .min = SECOND,
 	    .max = INT64_C(36600) * DAY, .def = INT64_C(400) * DAY,
@@ -215,6 +216,7 @@ static const struct conf_setting top[] = {
 	    .doc = "Whether the console uses the mouse; if not, the terminal's "
 	    "own selection needs no Shift." },
 	{ "vnc_viewer", CONF_TEXT, AT(conf, vnc_viewer), TEXT(1000),
+	    .secret = true,
 	    .doc = "The program that shows a VM's screen, and its arguments, "
 	    "as in commands; {port} is the screen's port on 127.0.0.1. "
 	    "Default: the first installed of vncviewer, remote-viewer, krdc "
@@ -319,7 +321,8 @@ static const struct conf_setting cluster[] = {
 	    "needs root login on the target; or through the console, which is "
 	    "slower and needs no trust between them." },
 	{ "migration_ssh", CONF_TEXT, AT(conf_cluster, migration_ssh),
-	    TEXT(255), .doc = "More options for that ssh: \"-p 2222 -i "
+	    TEXT(255), .secret = true,
+	    .doc = "More options for that ssh: \"-p 2222 -i "
 	    "/root/.ssh/migrate -c aes128-gcm@openssh.com\"." },
 	{ "move_disks", CONF_BOOL, AT(conf_cluster, move_disks),
 	    .doc = "Evacuation, maintenance, failback and balancing copy local "
@@ -463,9 +466,15 @@ static const struct conf_setting pool[] = {
 	{ .name = NULL },
 };
 
-#define KEEP(field, least, usual, text) { #field, CONF_INT, \
-	AT(conf_backup, field), .min = (least), .max = 10000, .def = (usual), \
+#define KEEP(type, field, least, usual, text) { #field, CONF_INT, \
+	AT(type, field), .min = (least), .max = 10000, .def = (usual), \
 	.doc = (text) }
+
+#define RETENTION(type) \
+	KEEP(type, keep_last, 1, 3, "Pruning keeps this many of the newest backups."), \
+	KEEP(type, keep_daily, 0, 7, "And one for each of this many days."), \
+	KEEP(type, keep_weekly, 0, 4, "And one for each of this many weeks."), \
+	KEEP(type, keep_monthly, 0, 6, "And one for each of this many months.")
 
 const struct conf_word conf_intervals[] = {
 	{ "hourly", HOUR }, { "daily", DAY }, { "weekly", 7 * DAY }, { NULL, 0 },
@@ -485,14 +494,13 @@ static const struct conf_setting backup[] = {
 	{ "verify_every", CONF_MS, AT(conf_backup, verify_ms),
 	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = conf_intervals,
 	    .doc = "How often they also verify its backups; 0 s: never." },
-	KEEP(keep_last, 1, 3, "Pruning keeps this many of the newest backups."),
-	KEEP(keep_daily, 0, 7, "And one for each of this many days."),
-	KEEP(keep_weekly, 0, 4, "And one for each of this many weeks."),
-	KEEP(keep_monthly, 0, 6, "And one for each of this many months."),
-	{ "freeze", CONF_TEXT, AT(conf_backup, freeze), TEXT(1000), .doc = "Shell "
+	RETENTION(conf_backup),
+	{ "freeze", CONF_TEXT, AT(conf_backup, freeze), TEXT(1000), .secret = true,
+	    .doc = "Shell "
 	    "command on this machine before the snapshot; it gets $XENDECK_VM and "
 	    "$XENDECK_HOST." },
 	{ "thaw", CONF_TEXT, AT(conf_backup, thaw), TEXT(1000),
+	    .secret = true,
 	    .doc = "The same after the snapshot, even if that failed." },
 	{ "stop", CONF_BOOL, AT(conf_backup, stop),
 	    .doc = "Shut the VM down for the backup, as with --mode stop." },
@@ -503,6 +511,33 @@ static const struct conf_setting backup[] = {
 	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = conf_intervals,
 	    .doc = "How often such a backup is compared with the whole disk; "
 	    "0 s: never." },
+	{ "stores", CONF_LIST, AT(conf_backup, stores), TEXT(255),
+	    .doc = "Where its backups go: names of stores, or main for "
+	    "backup_store, which is the default." },
+	{ "exclude", CONF_LIST, AT(conf_backup, exclude), TEXT(1000),
+	    .doc = "Disks to leave out: devices such as xvdb, or patterns for "
+	    "their volumes such as *-swap." },
+	{ "test_every", CONF_MS, AT(conf_backup, test_ms),
+	    .max = INT64_C(3660) * DAY, .words = conf_intervals,
+	    .doc = "How often guard restores and boots the newest backup of its "
+	    "first store; 0 s: never." },
+	{ "test_wait", CONF_MS, AT(conf_backup, test_wait_ms), .min = 1000,
+	    .max = DAY, .def = 300000,
+	    .doc = "How long that copy may take from its start until it answers." },
+	{ .name = NULL },
+};
+
+static const struct conf_setting store[] = {
+	{ "name", CONF_NAME, true, AT(conf_store, name), TEXT(16),
+	    .doc = "For a rule's stores, and for --store." },
+	{ "location", CONF_TEXT, true, AT(conf_store, location), TEXT(1023),
+	    .doc = "An absolute directory, or ssh://USER@HOST/PATH." },
+	{ "every", CONF_MS, AT(conf_store, every_ms), .max = INT64_C(3660) * DAY,
+	    .words = conf_intervals,
+	    .doc = "How often a scheduled VM is backed up there; 0 s: as its rule says." },
+	{ "at", CONF_TEXT, AT(conf_store, at), TEXT(64),
+	    .doc = "Local time of day, as in backups." },
+	RETENTION(conf_store),
 	{ .name = NULL },
 };
 
@@ -695,6 +730,7 @@ static const struct conf_setting command[] = {
 	{ "name", CONF_NAME, true, AT(conf_command, name), TEXT(64),
 	    .doc = "Unique name of the command." },
 	{ "command", CONF_TEXT, true, AT(conf_command, command), TEXT(1000),
+	    .secret = true,
 	    .doc = "A program and its arguments; quotes preserve spaces, and "
 	    "no shell is used. {ip}, {name} and {host} stand for the VM's "
 	    "address, its name, and the address of the host where it runs." },
@@ -795,6 +831,8 @@ const struct conf_section conf_sections[CONF_NSECTIONS] = {
 	    "Where disks are created. Volume groups are found without this." },
 	[CONF_BACKUP] = { "backups", "an entry of backups", CONF_TOP, FORM_LIST,
 	    backup, "Backup schedules and retention, by VM." },
+	[CONF_STORE] = { "stores", "a store", CONF_TOP, FORM_LIST, store,
+	    "Further backup stores, each with its own schedule and retention." },
 	[CONF_REPLICA] = { "replicas", "an entry of replicas", CONF_TOP,
 	    FORM_LIST, replica, "Replication of local disks, by VM." },
 	[CONF_FILTER] = { "filters", "a filter", CONF_TOP, FORM_LIST, filter,

@@ -39,6 +39,7 @@ struct conf_setting {
 	const struct conf_word *words; /* a duration may have some too */
 	const char *doc;     /* one line for the manual */
 	bool per_second;     /* CONF_KB: it is a rate */
+	bool secret;         /* a text that may hold a password */
 };
 
 enum conf_section_id {
@@ -51,6 +52,7 @@ enum conf_section_id {
 	CONF_STORAGE,
 	CONF_POOL,
 	CONF_BACKUP,
+	CONF_STORE,
 	CONF_REPLICA,
 	CONF_CHECK,
 	CONF_REACTION,

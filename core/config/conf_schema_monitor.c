@@ -58,7 +58,7 @@ const struct conf_setting conf_check_settings[] = {
 	{ "service", CONF_NAME, CHECK(service), TEXT(128),
 	    .doc = "The systemd unit or init script, for service and "
 		   "restart-service." },
-	{ "command", CONF_TEXT, CHECK(command), TEXT(1000),
+	{ "command", CONF_TEXT, CHECK(command), TEXT(1000), .secret = true,
 	    .doc = "For plugin; it may use {address}, {name} and {host}." },
 	{ "run_on", CONF_WORD, CHECK(run_on), .words = places,
 	    .doc =
@@ -104,9 +104,9 @@ const struct conf_setting conf_reaction_settings[] = {
 	    .doc = "Also notify when the alarm ends." },
 	{ "to", CONF_TEXT, ACTION(to), TEXT(500),
 	    .doc = "For mail: addresses, separated by commas." },
-	{ "url", CONF_TEXT, ACTION(url), TEXT(1023),
+	{ "url", CONF_TEXT, ACTION(url), TEXT(1023), .secret = true,
 	    .doc = "For webhook: receives a POST with JSON." },
-	{ "command", CONF_TEXT, ACTION(command), TEXT(1000),
+	{ "command", CONF_TEXT, ACTION(command), TEXT(1000), .secret = true,
 	    .doc = "For script: a shell command, which gets XENDECK_* "
 		   "variables." },
 	{ .name = NULL },

@@ -55,6 +55,8 @@ swap_rules(struct conf *a, struct conf *b, bool with_fences)
 	SWAP(ngroups);
 	SWAP(backups);
 	SWAP(nbackups);
+	SWAP(stores);
+	SWAP(nstores);
 	SWAP(replicas);
 	SWAP(nreplicas);
 	SWAP(stamp);

@@ -1,6 +1,7 @@
 /* Doctor's checks across hosts: guard, spare capacity, pools and alarms. */
 #include <string.h>
 
+#include "core/config/confstore.h"
 #include "core/doctor/doctor.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
@@ -31,6 +32,25 @@ check_guard(struct doctor *d, uint32_t cluster, const char *name)
 		    text);
 }
 
+/* Of the stores that rules name: the location of one that is not remote, with
+ * "" for the journal's directory; or NULL. */
+static const char *
+local_store(const struct conf *conf)
+{
+	for (size_t i = 0; i < conf->nbackups; i++) {
+		const struct confstore_list l =
+		    confstore_of(conf, &conf->backups[i]);
+
+		for (size_t k = 0; k < l.n; k++) {
+			const char *location = confstore_location(conf, l.v[k]);
+
+			if (location == NULL || location[0] == '/')
+				return location != NULL ? location : "";
+		}
+	}
+	return NULL;
+}
+
 static void
 check_on_hosts(struct doctor *d, uint32_t cluster, const char *name)
 {
@@ -44,12 +64,12 @@ check_on_hosts(struct doctor *d, uint32_t cluster, const char *name)
 	static const struct fault one_device = { TOPIC_FENCING, GRADE_HINT,
 		"If it is a BMC, add a PDU with `xendeck fence add %s`." };
 	const struct conf *conf = model_conf(d->m);
+	const char *local = local_store(conf);
 
 	if (conf->nbackups > 0)
-		findings_check(&d->found,
-		    conf->backup_store == NULL || conf->backup_store[0] == '/',
-		    conf->backup_store == NULL ? &no_store : &folder, name,
-		    "Backups need a store that outlives a host.");
+		findings_check(&d->found, local != NULL,
+		    local != NULL && local[0] == '\0' ? &no_store : &folder,
+		    name, "Backups need a store that outlives a host.");
 	findings_check(&d->found, !conf_notifies(conf), &mute, name,
 	    "No alarm reaches a person, not even that of a failed fence.");
 	for (const struct conf_host *h = conf->hosts;

@@ -6,6 +6,7 @@
 
 #include "core/commands/task.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/model/backupduty.h"
 #include "core/model/notice.h"
 
 static const struct kind {
@@ -18,9 +19,7 @@ static const struct kind {
 	{ NOTICE_STARTED, NULL, true },
 	{ NOTICE_UNEXPLAINED, NULL, true },
 	{ NOTICE_LEFT_DOWN, NULL, true },
-	{ NOTICE_BACKUP, NULL, true },
-	{ NOTICE_BACKUP_TRIED, NULL, true },
-	{ NOTICE_BACKUP_VERIFIED, NULL, true },
+	{ NOTICE_VERDICT, NULL, true },
 	{ NOTICE_BACKUP_TESTED, NULL, true },
 	{ NOTICE_PENDING, "\t", false },
 	{ NOTICE_OUTDATED, "/", false },
@@ -82,6 +81,32 @@ move(const struct model *m, const struct kind *k, const struct request *r,
 			move_of_host(m, k, model_host(m, i), r, to);
 }
 
+/* Without a new name, they end. */
+static void
+move_of_stores(const struct model *m, const struct request *r, const char *vm,
+    const struct notice_sink *to)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+	char old[NOTICE_KEY], new[NOTICE_KEY];
+
+	for (size_t i = 0; i < all.n; i++) {
+		backupduty_name(old, all.v[i], r->name);
+		if (vm == NULL &&
+		    notice_find(m, NOTICE_BACKUP, r->cluster, old) != NULL)
+			notice_keep(m,
+			    (struct notice){
+				NOTICE_DELETED, r->cluster, r->name, "", 0 },
+			    to);
+		for (enum notice_kind k = NOTICE_BACKUP;
+		     k <= NOTICE_BACKUP_VERIFIED; k++) {
+			if (vm != NULL)
+				copy(m, k, r->cluster, old,
+				    backupduty_name(new, all.v[i], vm), to);
+			withdraw(m, k, r->cluster, old, to);
+		}
+	}
+}
+
 /* Of two VMs with one name, the other one keeps the notices. */
 static bool
 renames(const struct request *r, const struct model *m)
@@ -112,6 +137,8 @@ jobs_name_notices(const struct job_effect *e, const struct model *m,
 	renamed = renames(r, m);
 	deleted =
 	    r->op == REQ_TASK && task_get(value, r->body, "deletes") != NULL;
+	if (renamed || deleted)
+		move_of_stores(m, r, renamed ? r->arg : NULL, to);
 	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
 		if (renamed)
 			move(m, &kinds[i], r, to);

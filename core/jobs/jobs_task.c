@@ -8,6 +8,8 @@
 #include "core/base/mem.h"
 #include "core/commands/unfinished.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/model/backupduty.h"
+#include "core/model/testvm.h"
 
 /* Its steps: from first to before end, the recovery from `recovery` on. */
 struct extent {
@@ -148,46 +150,71 @@ put_unfinished(const struct job *job, size_t step, const struct model *m,
 }
 
 /* A task's result is that of its step that failed, or else of its last one. */
+static bool
+is_result(const struct job *job, size_t step)
+{
+	const struct job_step *s = &job->steps[step];
+
+	return !step_recovers(s) && s->result != STEP_SKIPPED &&
+	    (s->result != STEP_DONE ||
+		step + 1 == extent_of(job, step).recovery);
+}
+
 static void
-put_backup_notices(const struct job *job, size_t step, const struct model *m,
+put_attempt(struct notice n, enum notice_kind kind, const struct job_step *s,
     const struct notice_sink *to)
 {
-	static const char *const kinds[] = { "backup", "verify", "test" };
-	const struct job_step *s = &job->steps[step];
-	char kind[TASK_VALUE], vm[TASK_VALUE], title[TASK_VALUE];
-	char text[2 * TASK_VALUE] = "";
-	struct notice n = { .cluster = model_host(m, s->plan.req.host)->cluster,
-		.name = vm,
-		.text = text,
-		.until_ms = job->made_ms + NOTICE_LASTING_MS };
+	char title[TASK_VALUE], text[2 * TASK_VALUE] = "";
 
-	if (step_recovers(s) || s->result == STEP_SKIPPED ||
-	    (s->result == STEP_DONE &&
-		step + 1 != extent_of(job, step).recovery))
-		return;
-	task_get(kind, s->plan.req.body, "records");
-	task_get(vm, s->plan.req.body, "vm");
 	task_get(title, s->plan.req.body, "title");
-	if (s->result != STEP_DONE && strstr(s->outcome, title) != NULL)
+	if (s->result != STEP_DONE &&
+	    (strstr(s->outcome, title) != NULL ||
+		testvm_verdict(s->outcome) != NULL))
 		snprintf(text, sizeof text, "%s", s->outcome);
 	else if (s->result != STEP_DONE)
 		snprintf(text, sizeof text, "could not %s: %s", title,
 		    s->outcome);
-	for (unsigned i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-		if (strcmp(kind, kinds[i]) != 0)
-			continue;
-		n.kind = NOTICE_BACKUP_TRIED + i;
-		to->put(to->arg, &n);
-		n.kind = NOTICE_BACKUP;
-		n.text = notice_store(model_conf(m));
-		if (i == 0 && s->result == STEP_DONE)
+	else if (strstr(s->outcome, BACKUPDUTY_STALE) != NULL)
+		snprintf(text, sizeof text, "%s",
+		    strstr(s->outcome, BACKUPDUTY_STALE));
+	n.kind = kind;
+	n.text = text;
+	to->put(to->arg, &n);
+}
+
+static void
+put_backup_notices(const struct job *job, size_t step, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct job_step *s = &job->steps[step];
+	const char *args = s->plan.req.body;
+	char value[TASK_VALUE], vm[TASK_VALUE], store[TASK_VALUE],
+	    name[NOTICE_KEY];
+	struct notice n = { NOTICE_BACKUP,
+		model_host(m, s->plan.req.host)->cluster,
+		.until_ms = job->made_ms + NOTICE_LASTING_MS };
+
+	task_get(vm, args, "vm");
+	if (task_get(store, args, "store") == NULL)
+		strcpy(store, CONFSTORE_MAIN);
+	n.name = backupduty_name(name, store, vm);
+	n.text = backupduty_place(model_conf(m), store);
+	task_get(value, args, "records");
+	if (strcmp(value, "backup") == 0) {
+		put_attempt(n, NOTICE_BACKUP_TRIED, s, to);
+		if (s->result == STEP_DONE)
 			to->put(to->arg, &n);
-	}
-	if (s->result == STEP_DONE &&
-	    task_get(text, s->plan.req.body, "newest_left_ms") != NULL) {
-		n.kind = NOTICE_BACKUP;
-		n.text = notice_store(model_conf(m));
-		n.until_ms = strtoll(text, NULL, 10);
+	} else if (strcmp(value, "verify") == 0) {
+		put_attempt(n, NOTICE_BACKUP_VERIFIED, s, to);
+	} else if (strcmp(value, "test") == 0) {
+		n = (struct notice){ NOTICE_VERDICT, n.cluster, vm,
+			testvm_verdict(s->outcome), n.until_ms };
+		put_attempt(n, NOTICE_BACKUP_TESTED, s, to);
+		if (n.text != NULL)
+			to->put(to->arg, &n);
+	} else if (s->result == STEP_DONE &&
+	    task_get(value, args, "newest_left_ms") != NULL) {
+		n.until_ms = strtoll(value, NULL, 10);
 		if (n.until_ms != 0)
 			n.until_ms += NOTICE_LASTING_MS;
 		to->put(to->arg, &n);
@@ -230,6 +257,7 @@ jobs_task_notices(const struct job_effect *e, const struct model *m,
 	if (e->record != RECORD_OUTCOME)
 		return;
 	put_unfinished(e->job, e->step, m, to);
-	put_backup_notices(e->job, e->step, m, to);
+	if (is_result(e->job, e->step))
+		put_backup_notices(e->job, e->step, m, to);
 	put_snapshot_notice(&e->job->steps[e->step], m, to);
 }

@@ -130,11 +130,18 @@ label_of(struct inventory *inv, const struct backup *first,
 	return arena_strdup(&inv->mem, former);
 }
 
+static void
+label_manifest(struct manifest *x, const struct backup *b, const char *label)
+{
+	if (x->found > 0 && x->cluster == b->cluster &&
+	    is(x->repository, b->repository))
+		x->vm = label;
+}
+
 void
 backupname_label(struct inventory *inv, const struct model *m)
 {
 	struct backup *end = inv->backups + inv->nbackups;
-	struct manifest *x = &inv->manifest;
 
 	for (struct backup *b = inv->backups; b < end;) {
 		const struct backup *last = b;
@@ -143,9 +150,9 @@ backupname_label(struct inventory *inv, const struct model *m)
 		while (last + 1 < end && is_beside(last + 1, b))
 			last++;
 		label = label_of(inv, b, last, m);
-		if (x->found > 0 && x->cluster == b->cluster &&
-		    is(x->repository, b->repository))
-			x->vm = label;
+		label_manifest(&inv->manifest, b, label);
+		for (size_t i = 0; i < inv->nmanifests; i++)
+			label_manifest(&inv->manifests[i], b, label);
 		for (; b <= last; b++)
 			b->vm = label;
 	}

@@ -7,11 +7,12 @@
 
 #include "core/base/utf8.h"
 #include "core/config/conf_schema.h"
+#include "core/config/confstore.h"
 #include "core/model/backupname.h"
 #include "core/model/model_priv.h"
 #include "core/model/notice.h"
 
-enum { FIELDS = 11 };
+enum { FIELDS = 14 };
 
 static int64_t
 number(const char *s)
@@ -176,6 +177,83 @@ static struct template template_of(const char *const *f)
 	return t;
 }
 
+static const char *
+store_of(const char *field)
+{
+	return field[0] != '\0' ? field : CONFSTORE_MAIN;
+}
+
+/* Each store lists its own in their order, which the clock may contradict. So
+ * a backup passes only the later ones of other stores. */
+static bool
+goes_before(const struct backup *a, const struct backup *b)
+{
+	return a->cluster == b->cluster &&
+	    strcmp(a->repository, b->repository) == 0 &&
+	    strcmp(a->store, b->store) != 0 && strcmp(a->id, b->id) < 0;
+}
+
+static void
+add_backup(struct inventory *inv, uint32_t cluster, const char *const *f)
+{
+	const struct backup b = { .cluster = cluster,
+		.repository = f[1],
+		.id = f[2],
+		.kb = number(f[3]),
+		.consistency = f[4],
+		.verified = f[5],
+		.tested = f[6],
+		.vm = f[7][0] != '\0' ? f[7] : f[1],
+		.store = store_of(f[8]),
+		.partial = strstr(f[9], "partial") != NULL,
+		.note = strstr(f[9], "kept") != NULL ? f[10] : NULL,
+		.verdict = f[11] };
+	size_t at = inv->nbackups++;
+
+	for (; at > 0 && goes_before(&b, &inv->backups[at - 1]); at--)
+		inv->backups[at] = inv->backups[at - 1];
+	inv->backups[at] = b;
+}
+
+static void
+take_disk(struct manifest_disk *v, size_t *n, const char *const *f)
+{
+	if (*n < MANIFEST_DISKS && f[2][0] == '/')
+		v[(*n)++] =
+		    (struct manifest_disk){ f[0], f[2], number(f[1]), NULL, 0 };
+}
+
+/* False: it is of another kind. */
+static bool
+take_manifest_line(struct manifest *x, const char *kind, const char *const *f)
+{
+	if (strcmp(kind, "format") == 0)
+		x->readable = strcmp(f[0], "1") == 0;
+	else if (strcmp(kind, "rules") == 0)
+		x->rules = f[0];
+	else if (strcmp(kind, "state") == 0)
+		x->was_off = strcmp(f[0], "off") == 0;
+	else if (strcmp(kind, "disk") == 0)
+		take_disk(x->disks, &x->ndisks, f);
+	else if (strcmp(kind, "omitted") == 0)
+		take_disk(x->omitted, &x->nomitted, f);
+	else if (strcmp(kind, "sum") == 0)
+		take_sum(x, f);
+	else
+		return false;
+	return true;
+}
+
+static void
+end_manifest(struct inventory *inv, struct buf *definition)
+{
+	inv->manifest.definition =
+	    arena_strdup(&inv->mem, definition->len > 0 ? definition->p : "");
+	buf_clear(definition);
+	if (inv->manifest.found > inv->nmanifests)
+		inv->manifests[inv->nmanifests++] = inv->manifest;
+}
+
 static void
 take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
     const char *const *f)
@@ -186,29 +264,19 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 	if (strcmp(kind, "template") == 0)
 		inv->templates[inv->ntemplates++] = template_of(f);
 	else if (strcmp(kind, "backup") == 0 && cluster != CONF_NO_CLUSTER)
-		inv->backups[inv->nbackups++] =
-		    (struct backup){ cluster, f[7][0] != '\0' ? f[7] : f[1],
-			    f[2], f[4], f[5], f[6], number(f[3]), f[1] };
+		add_backup(inv, cluster, f);
 	else if (strcmp(kind, "chosen") == 0 && cluster != CONF_NO_CLUSTER)
 		*x = (struct manifest){ .found = x->found + 1,
 			.cluster = cluster,
 			.vm = f[1],
 			.repository = f[1],
 			.id = f[2],
+			.store = store_of(f[3]),
+			.deleted = strcmp(f[4], "deleted") == 0,
 			.rules = "" };
 	else if (strcmp(kind, "update") == 0)
 		inv->update_facts[inv->nupdate_facts++] =
 		    (struct update_fact){ MODEL_NONE, f[0], f[1], f[2] };
-	else if (strcmp(kind, "format") == 0)
-		x->readable = strcmp(f[0], "1") == 0;
-	else if (strcmp(kind, "rules") == 0)
-		x->rules = f[0];
-	else if (strcmp(kind, "disk") == 0 && x->ndisks < MANIFEST_DISKS &&
-	    f[2][0] == '/')
-		x->disks[x->ndisks++] =
-		    (struct manifest_disk){ f[0], f[2], number(f[1]), NULL, 0 };
-	else if (strcmp(kind, "sum") == 0)
-		take_sum(x, f);
 	else if (strcmp(kind, "directory") == 0)
 		take_directory(inv, f);
 	else if (strcmp(kind, "file") == 0)
@@ -221,7 +289,7 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 		inv->template_error = f[0];
 	else if (strcmp(kind, "listed") == 0)
 		inv->known = true;
-	else
+	else if (!take_manifest_line(x, kind, f))
 		sourceinfo_take(&inv->source, kind, f);
 }
 
@@ -368,6 +436,8 @@ inventory_read(struct model *m, const char *text, size_t len)
 	    room_for(&inv->mem, copy, "depends", sizeof *inv->dependencies);
 	inv->update_facts =
 	    room_for(&inv->mem, copy, "update", sizeof *inv->update_facts);
+	inv->manifests =
+	    room_for(&inv->mem, copy, "chosen", sizeof *inv->manifests);
 	inv->files = room_for(&inv->mem, copy, "file", sizeof *inv->files);
 	images = room_for(&inv->mem, copy, "image", sizeof *images);
 	inv->host_error =
@@ -381,6 +451,8 @@ inventory_read(struct model *m, const char *text, size_t len)
 		uint32_t host;
 
 		split(f, &inv->mem, line);
+		if (strncmp(line, "\tchosen\t", 8) == 0)
+			end_manifest(inv, &definition);
 		if (strncmp(line, "\tdef\t", 5) == 0)
 			buf_printf(&definition, "%s\n", line + 5);
 		else if (strncmp(line, "\tundo\t", 6) == 0)
@@ -394,6 +466,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 		else
 			take_host_line(inv, m->conf, host, f[1], f + 2);
 	}
+	end_manifest(inv, &definition);
 	take_image_sizes(inv, images, nimages);
 	recall_volumes(inv, m);
 	backupname_label(inv, m);
@@ -402,8 +475,6 @@ inventory_read(struct model *m, const char *text, size_t len)
 			share_pool(inv, m->conf, i);
 	if (!inv->known) /* the last line that is no record says why */
 		inv->error = why;
-	inv->manifest.definition =
-	    arena_strdup(&inv->mem, definition.len > 0 ? definition.p : "");
 	inv->undo_logs =
 	    arena_strdup(&inv->mem, undo_logs.len > 0 ? undo_logs.p : "");
 	buf_free(&definition);

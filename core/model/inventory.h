@@ -68,21 +68,27 @@ struct backup {
 	const char *verified, *tested; /* "ok DATE", "FAILED DATE" or "" */
 	int64_t kb;
 	const char *repository; /* core/model/backupname.h */
+	const char *store;      /* core/config/confstore.h */
+	const char *verdict;    /* of its test; or "" */
+	const char *note;       /* why it is kept; NULL: it is not */
+	bool partial;
 };
 
-/* The contents of the one backup that was asked for. */
+/* The contents of a backup that was asked for. */
 struct manifest {
 	unsigned found; /* in so many clusters */
 	bool readable;  /* its format is known */
 	uint32_t cluster;
-	const char *vm, *repository, *id, *rules, *definition;
+	const char *vm, *repository, *store, *id, *rules, *definition;
+	bool was_off; /* and not just for the backup */
+	bool deleted; /* its VM was, afterwards */
 	struct manifest_disk {
 		const char *vdev, *path;
 		int64_t bytes;
 		const char *sum;    /* of cksum(1); NULL in older backups */
 		int64_t data_bytes; /* not zeros; 0: unknown */
-	} disks[MANIFEST_DISKS];
-	size_t ndisks;
+	} disks[MANIFEST_DISKS], omitted[MANIFEST_DISKS];
+	size_t ndisks, nomitted;
 };
 
 /* A file in that backup. Names are text: core/base/guestpath.h. */
@@ -109,7 +115,9 @@ struct inventory {
 	struct template *templates;
 	struct backup *backups; /* each VM's oldest first */
 	size_t npools, nvolumes, ntemplates, nbackups;
-	struct manifest manifest;
+	struct manifest *manifests;
+	size_t nmanifests;
+	struct manifest manifest; /* the last of those */
 	const char *directory; /* that holds the files; NULL: none is listed */
 	struct saved_file *files;
 	size_t nfiles;

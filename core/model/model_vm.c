@@ -10,6 +10,7 @@
 
 #include "core/base/mem.h"
 #include "core/model/model_priv.h"
+#include "core/model/testvm.h"
 
 /* --- Names and identity --------------------------------------------------- */
 
@@ -340,10 +341,14 @@ model_apply_doms(struct model *m, struct host_node *h, const struct obs *o,
 
 	h->seats = x_calloc(o->ndoms, sizeof *h->seats);
 	h->nseats = 0;
+	h->pub.test = 0;
 	for (size_t i = 0; i < o->ndoms; i++) {
 		const struct obs_dom *d = &o->doms[i];
+		uint32_t test = testvm_id(&d->uuid);
 
-		if (d->domid == 0 || d->stubdom_of >= 0)
+		if (test != 0)
+			h->pub.test = test;
+		if (d->domid == 0 || d->stubdom_of >= 0 || test != 0)
 			continue;
 		h->seats[h->nseats++] = (struct seat){
 			.domid = d->domid,

@@ -45,6 +45,8 @@ static const char *const kinds[NOTICE_KINDS] = {
 	[NOTICE_SNAPSHOT] = "snapshot",
 	[NOTICE_GUARD_FILE] = "guard-file",
 	[NOTICE_POWERED] = "powered",
+	[NOTICE_VERDICT] = "verdict",
+	[NOTICE_DELETED] = "deleted",
 };
 
 void
@@ -264,32 +266,6 @@ notice_age_ms(const struct model *m, enum notice_kind kind, const struct vm *vm)
 
 	return n != NULL ? notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) :
 			   INT64_MAX;
-}
-
-const char *
-notice_store(const struct conf *conf)
-{
-	return conf->backup_store != NULL ? conf->backup_store : "-";
-}
-
-const char *
-notice_backup_trouble(const struct model *m, const struct vm *vm)
-{
-	const struct conf_backup *c =
-	    conf_find_backup(m->conf, vm->cluster, vm->name);
-
-	for (enum notice_kind k = NOTICE_BACKUP_TRIED;
-	     m->nnotices > 0 && k <= NOTICE_BACKUP_TESTED; k++) {
-		const struct notice *n =
-		    notice_find(m, k, vm->cluster, vm->name);
-
-		if (n != NULL && n->text[0] != '\0')
-			return n->text;
-	}
-	if (m->follows_notices && c != NULL && c->every_ms > 0 &&
-	    notice_age_ms(m, NOTICE_BACKUP, vm) > c->every_ms * 3 / 2)
-		return "its backup is overdue";
-	return NULL;
 }
 
 bool

@@ -29,7 +29,7 @@ enum notice_kind {
 	NOTICE_COPY,       /* of "HOST\tVM": core/model/copyindex.h */
 	NOTICE_STARTED,    /* of a VM with disks: where a job let it run */
 	NOTICE_PENDING,    /* of "HOST\tVM": core/model/defpending.h */
-	NOTICE_BACKUP,     /* of a VM: its last good backup */
+	NOTICE_BACKUP,     /* the last good one; see backupduty.h */
 	/* Of a VM: the last such job, with its error or "". */
 	NOTICE_BACKUP_TRIED,
 	NOTICE_BACKUP_VERIFIED,
@@ -39,6 +39,8 @@ enum notice_kind {
 	NOTICE_SNAPSHOT,      /* of its volume's name: it was taken */
 	NOTICE_GUARD_FILE,    /* of the cluster: guard's configuration */
 	NOTICE_POWERED,       /* of a host: it was just switched on */
+	NOTICE_VERDICT,       /* of a VM: that of its last restore test */
+	NOTICE_DELETED,       /* of a VM that had backups */
 	NOTICE_KINDS,
 };
 
@@ -107,10 +109,6 @@ int64_t notice_since_ms(const struct model *m, int64_t wall_ms);
  * unknown. */
 int64_t notice_age_ms(const struct model *m, enum notice_kind kind,
     const struct vm *vm);
-/* The text of NOTICE_BACKUP. Earlier releases left it empty. */
-const char *notice_store(const struct conf *conf);
-/* Why the VM's backups need attention; NULL if they do not. */
-const char *notice_backup_trouble(const struct model *m, const struct vm *vm);
 
 /* When the host was proven off, by the wall clock; 0 if it never was or has
  * answered since. */

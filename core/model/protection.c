@@ -10,6 +10,7 @@
 #include "core/base/units.h"
 #include "core/base/window.h"
 #include "core/config/conf_schema.h"
+#include "core/model/backupduty.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
@@ -71,13 +72,77 @@ protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
 static const char *
 backup_trouble(const struct model *m, const struct vm *vm)
 {
-	const struct notice *last =
-	    notice_find(m, NOTICE_BACKUP, vm->cluster, vm->name);
+	const struct confstore_list stores = backupduty_stores(m, vm);
 
-	if (last != NULL && last->text[0] != '\0' &&
-	    strcmp(last->text, notice_store(model_conf(m))) != 0)
-		return "its last backup is in another store";
-	return notice_backup_trouble(m, vm);
+	for (size_t i = 0; i < stores.n; i++) {
+		const struct notice *last =
+		    backupduty_notice(m, NOTICE_BACKUP, vm, stores.v[i]);
+
+		if (last != NULL && last->text[0] != '\0' &&
+		    strcmp(last->text,
+			backupduty_place(model_conf(m), stores.v[i])) != 0)
+			return "its last backup is in another store";
+	}
+	return backupduty_trouble(m, vm);
+}
+
+/* "3 h ago" or "never". Returns out. */
+static const char *
+ago(char out[PROTECTION_SCHEDULE], int64_t ms)
+{
+	char age[UNITS_TEXT];
+
+	if (ms == INT64_MAX)
+		snprintf(out, PROTECTION_SCHEDULE, "never");
+	else
+		snprintf(out, PROTECTION_SCHEDULE, "%s ago",
+		    units_text_age(age, ms));
+	return out;
+}
+
+static void
+describe_stores(struct protection *p, const struct conf_backup *rule,
+    const struct model *m, const struct vm *vm)
+{
+	const struct confstore_list stores = confstore_of(model_conf(m), rule);
+	char age[PROTECTION_SCHEDULE], schedule[PROTECTION_SCHEDULE];
+	struct buf text;
+
+	buf_init(&text, sizeof p->text - 1);
+	for (size_t i = 0; i < stores.n; i++) {
+		const struct conf_backup b =
+		    confstore_rule(model_conf(m), rule, stores.v[i]);
+
+		buf_puts(&text, i > 0 ? "; " : "");
+		if (i > 0 || !confstore_is_main(stores.v[i]))
+			buf_printf(&text, "in %s ", stores.v[i]);
+		buf_printf(&text, "%s, %s",
+		    ago(age,
+			backupduty_age_ms(m, NOTICE_BACKUP, vm, stores.v[i])),
+		    protection_schedule(schedule, b.every_ms, b.at));
+	}
+	if (rule != NULL && rule->exclude != NULL && rule->exclude[0] != '\0')
+		buf_printf(&text, "; without %.60s", rule->exclude);
+	snprintf(p->text, sizeof p->text, "%s", text.p);
+	buf_free(&text);
+}
+
+bool
+protection_test(struct protection *p, const struct model *m,
+    const struct vm *vm)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_VERDICT, vm->cluster, vm->name);
+	char age[PROTECTION_SCHEDULE];
+
+	*p = (struct protection){ .brief = "never", .text = "never" };
+	if (n == NULL)
+		return false;
+	snprintf(p->brief, sizeof p->brief, "%.*s", (int)strcspn(n->text, ":"),
+	    n->text);
+	snprintf(p->text, sizeof p->text, "%.20s, %.350s",
+	    ago(age, notice_age_ms(m, NOTICE_VERDICT, vm)), n->text);
+	return true;
 }
 
 /* Cron may make the backups, so a missing guard shows only once one is overdue.
@@ -88,27 +153,24 @@ protection_backup(struct protection *p, const struct model *m,
 {
 	const struct conf_backup *rule =
 	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
-	const struct notice *tried =
-	    notice_find(m, NOTICE_BACKUP_TRIED, vm->cluster, vm->name);
+	const struct notice *tried = backupduty_notice(m, NOTICE_BACKUP_TRIED,
+	    vm, backupduty_stores(m, vm).v[0]);
 	bool guarded = notice_find(m, NOTICE_GUARD, vm->cluster, "") != NULL;
-	int64_t age_ms = notice_age_ms(m, NOTICE_BACKUP, vm);
+	int64_t age_ms = backupduty_newest_ms(m, vm);
 	int64_t every_ms = rule != NULL ? rule->every_ms : 0;
 	const char *trouble = backup_trouble(m, vm);
-	char age[UNITS_TEXT], schedule[PROTECTION_SCHEDULE];
+	bool of_test = trouble == backupduty_test_trouble(m, vm);
 
-	*p = (struct protection){ .brief = "never" };
-	if (age_ms != INT64_MAX)
-		snprintf(p->brief, sizeof p->brief, "%s ago",
-		    units_text_age(age, age_ms));
-	snprintf(p->text, sizeof p->text, "%s, %s", p->brief,
-	    protection_schedule(schedule, every_ms,
-		rule != NULL ? rule->at : NULL));
-	p->evident = every_ms == 0;
+	*p = (struct protection){ .evident = every_ms == 0 };
+	ago(p->brief, age_ms);
+	describe_stores(p, rule, m, vm);
 	if (every_ms == 0)
 		note_gap(p, WORDS("protect", vm->name, "--backup", "daily"),
 		    "no backup schedule");
 	else if (trouble != NULL)
-		note_gap(p, WORDS("backup", "create", vm->name), "%s%s",
+		note_gap(p,
+		    WORDS("backup", of_test ? "test" : "create", vm->name),
+		    "%s%s",
 		    age_ms == INT64_MAX && tried == NULL ? "no backup yet" :
 							   trouble,
 		    guarded ? "" : "; guard is not running");

@@ -17,6 +17,9 @@ struct protection {
 
 void protection_backup(struct protection *p, const struct model *m,
     const struct vm *vm);
+/* Its last restore test. That has no gap of its own. False: it had none. */
+bool protection_test(struct protection *p, const struct model *m,
+    const struct vm *vm);
 /* It knows about free memory only after prospects_note. */
 void protection_failover(struct protection *p, const struct model *m,
     const struct vm *vm);

@@ -63,6 +63,32 @@ add_script(struct errand *e, const char *type, const char *first,
 		first, second, NULL });
 }
 
+int
+check_add_command(struct errand *e, const struct conf_check *c,
+    const struct vmcommand_about *about, bool remote, struct err *err)
+{
+	struct vmcommand words;
+	char port[16];
+
+	e->port = c->port;
+	switch (c->type) {
+	case CHECK_PING: add_script(e, "ping", about->address, NULL); break;
+	case CHECK_TCP:
+		snprintf(port, sizeof port, "%d", c->port);
+		if (remote)
+			add_script(e, "tcp", about->address, port);
+		break;
+	case CHECK_SERVICE: add_script(e, "status", c->service, NULL); break;
+	case CHECK_PLUGIN:
+		if (vmcommand_make(&words, c->command, about, err) != 0)
+			return -1;
+		add_script(e, remote ? "remote-plugin" : "plugin", NULL, NULL);
+		errand_add(e, words.argv);
+		break;
+	}
+	return 0;
+}
+
 struct errand *
 check_errand(const struct model *m, const struct service *s, struct err *err)
 {
@@ -74,31 +100,13 @@ check_errand(const struct model *m, const struct service *s, struct err *err)
 	const struct vmcommand_about about = { s->subject,
 		h != NULL ? model_conf(m)->hosts[h->id].address : NULL,
 		e->address, NULL, e->address };
-	struct vmcommand words;
-	char port[16];
 
 	e->service = s->id;
-	e->port = c->port;
-	switch (c->type) {
-	case CHECK_PING: add_script(e, "ping", e->address, NULL); break;
-	case CHECK_TCP:
-		snprintf(port, sizeof port, "%d", c->port);
-		if (c->run_on != RUN_ON_GUARD)
-			add_script(e, "tcp", e->address, port);
-		break;
-	case CHECK_SERVICE: add_script(e, "status", c->service, NULL); break;
-	case CHECK_PLUGIN:
-		if (vmcommand_make(&words, c->command, &about, err) != 0) {
-			errand_free(e);
-			return NULL;
-		}
-		add_script(e,
-		    c->run_on == RUN_ON_GUARD ? "plugin" : "remote-plugin",
-		    NULL, NULL);
-		errand_add(e, words.argv);
-		break;
-	}
-	return e;
+	if (check_add_command(e, c, &about, c->run_on != RUN_ON_GUARD, err) ==
+	    0)
+		return e;
+	errand_free(e);
+	return NULL;
 }
 
 struct errand *

@@ -7,6 +7,10 @@
 /* NULL and why: the command cannot be made. */
 struct errand *
 check_errand(const struct model *m, const struct service *s, struct err *err);
+/* Only its words. A remote one has its own time limit, and is always a command.
+ */
+int check_add_command(struct errand *e, const struct conf_check *c,
+    const struct vmcommand_about *about, bool remote, struct err *err);
 /* For a check that has a service. */
 struct errand *
 check_restart_errand(const struct model *m, const struct service *s);

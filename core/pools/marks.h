@@ -8,7 +8,8 @@
  *
  *	replica.VM..NAME        the copy that replication writes to
  *	xdrep.TIME.PEER..NAME   a mark with the same content as one on that host
- *	xdbase.TOKEN..NAME      the mark of the last backup
+ *	xdbase.TOKEN..NAME      the mark of the last backup in the main store
+ *	xdbase.TOKEN.STORE..NAME   the same for another store
  */
 
 #define MARKS_REPLICA "replica"

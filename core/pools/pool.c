@@ -278,6 +278,12 @@ pool_room_kb(const struct pool *p)
 }
 
 int64_t
+pool_test_room_kb(const struct pool *p)
+{
+	return p->free_kb - p->size_kb * (p->kind->keeps_marks ? 15 : 5) / 100;
+}
+
+int64_t
 pool_snapshot_kb(const struct model *m, const struct pool *p,
     const struct volume *v)
 {

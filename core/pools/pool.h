@@ -15,6 +15,7 @@ enum inventory_part {
 	WANT_MANIFEST = 1 << 3,
 	WANT_SOURCE = 1 << 4, /* of --image, or of the operand SOURCE */
 	WANT_FILES = 1 << 5,  /* of a backup */
+	WANT_ALL = 1 << 6,    /* the manifest of each VM */
 };
 
 struct inventory_want {
@@ -22,13 +23,15 @@ struct inventory_want {
 	const char *cluster, *vm, *backup; /* whose backups; each may be NULL */
 	const char *source;                /* to examine; or NULL */
 	const char *path;                  /* in that backup; NULL: its root */
+	const char *store;                 /* a name or location; NULL: all */
 };
 
 /* It may take minutes or hours, and so it can be cancelled. */
 static inline bool
 inventory_want_is_slow(const struct inventory_want *want)
 {
-	return want->source != NULL || (want->parts & WANT_FILES) != 0;
+	return want->source != NULL ||
+	    (want->parts & (WANT_FILES | WANT_ALL)) != 0;
 }
 
 /* A plan of the one task that prints the inventory. */
@@ -80,6 +83,8 @@ bool pool_has_fixed_snapshots(const struct pool *p);
 bool pool_is_sparse(const struct pool *p);
 const char *pool_format(const struct pool *p); /* of its new volumes */
 int64_t pool_room_kb(const struct pool *p);
+/* The same for a restore test, which leaves more to the VMs and their marks. */
+int64_t pool_test_room_kb(const struct pool *p);
 /* What a snapshot of the volume takes at once. */
 int64_t pool_snapshot_kb(const struct model *m, const struct pool *p,
     const struct volume *v);

@@ -82,6 +82,8 @@ claim(struct task *t, const struct pool *p, int64_t kb, const struct model *m,
 			all += needs_of(t->plan->steps[i].req.body, pool);
 	for (size_t i = 0; i < t->n; i++)
 		all += needs_of(t->steps[i].args.p, pool);
+	if (task_get(pool, t->args.p, "test_vm") != NULL)
+		all += pool_room_kb(p) - pool_test_room_kb(p);
 	return pool_check_space(p, all, err);
 }
 
@@ -155,7 +157,9 @@ add_copy(struct task *t, const struct new_volume *v, const char *scratch,
 	task_put(args, "format", v->format);
 	task_put(args, "pool", pool);
 	if (pool_is_sparse(v->pool))
-		task_putf(args, "room", "%" PRId64, pool_room_kb(v->pool));
+		task_putf(args, "room", "%" PRId64,
+		    v->for_test ? pool_test_room_kb(v->pool) :
+				  pool_room_kb(v->pool));
 	if (v->from != NULL) {
 		task_put(args, "from_host",
 		    v->clone ? t->conf->hosts[t->host].name :

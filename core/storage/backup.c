@@ -12,7 +12,6 @@
 #include "core/base/units.h"
 #include "core/commands/argv.h"
 #include "core/config/conf_print.h"
-#include "core/config/conf_schema.h"
 #include "core/jobs/ledger.h"
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
@@ -75,11 +74,7 @@ add_store(struct task *t, const char *path, const struct model *m)
 static struct conf_backup
 rule_of(const struct conf *conf, uint32_t cluster, const char *vm)
 {
-	const struct conf_backup *c = conf_find_backup(conf, cluster, vm);
-	struct conf_backup usual = { .match = NULL };
-
-	conf_section_defaults(CONF_BACKUP, &usual);
-	return c != NULL ? *c : usual;
+	return confstore_vm_rule(conf, cluster, vm, CONFSTORE_MAIN);
 }
 
 /* The snapshot becomes the base of the next backup, if its pool has room. */
@@ -87,10 +82,12 @@ static void
 put_base(struct task *t, struct buf *args, const struct volume *v,
     const char *vdev, const char *snapshot, const struct model *m)
 {
-	char token[16], base[DISK_PATH_MAX];
+	char store[TASK_VALUE], label[32], base[DISK_PATH_MAX];
 
-	snprintf(token, sizeof token, "%08" PRIx32, t->token);
-	pool_aside_path(base, v->path, MARKS_BACKUP, token);
+	task_get(store, t->args.p, "store");
+	snprintf(label, sizeof label, "%08" PRIx32 "%s%.16s", t->token,
+	    store[0] != '\0' ? "." : "", store);
+	pool_aside_path(base, v->path, MARKS_BACKUP, label);
 	task_put(args, "base", base);
 	task_put(&t->args, "keep", vdev);
 	task_put(&t->args, "keep_of", v->path);
@@ -149,6 +146,36 @@ put_disk(struct task *t, const struct obs_disk *d, const struct def *def,
 	return snapped ? check_snapshot(t, path, m, err) : 0;
 }
 
+bool
+backup_excludes(const char *exclude, const struct obs_disk *d)
+{
+	char path[DISK_PATH_MAX];
+
+	return exclude != NULL && d->vdev != NULL &&
+	    vmdisk_path(path, d, NULL) == 0 &&
+	    (globs_match(exclude, d->vdev) || globs_match(exclude, path) ||
+		globs_match(exclude, strrchr(path, '/') + 1));
+}
+
+static void
+put_omitted(struct task *t, const struct obs_disk *d, const struct def *def,
+    const struct model *m)
+{
+	char path[DISK_PATH_MAX];
+	const struct volume *v;
+	const char *format;
+
+	vmdisk_path(path, d, NULL);
+	format = vmdisk_copy_format(path, defined_format(def, path));
+	pool_route(t, m, t->host, path);
+	task_put(&t->args, "omit", d->vdev);
+	task_put(&t->args, "omit_path", path);
+	task_put(&t->args, "omit_format", format != NULL ? format : "raw");
+	v = pool_volume(m, t->host, path);
+	if (v != NULL && marks_suit(m, pool_of_volume(m, v)))
+		task_put(&t->args, "untrack", v->path);
+}
+
 static bool
 has_vdev(const struct obs_dom *dom, const char *vdev)
 {
@@ -163,9 +190,10 @@ has_vdev(const struct obs_dom *dom, const char *vdev)
  * no snapshot. */
 static int
 put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
-    const struct model *m, struct err *err)
+    const char *exclude, const struct model *m, struct err *err)
 {
-	size_t attached = vm->ncopies > 0 ? vm->detail.ndisks : 0, n = 0;
+	size_t attached = vm->ncopies > 0 ? vm->detail.ndisks : 0, n = 0,
+	       omitted = 0;
 
 	for (size_t i = 0; i < attached + def->ndisks; i++) {
 		const struct obs_disk *d = i < attached ?
@@ -176,30 +204,67 @@ put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
 		    (attached > 0 && i >= attached &&
 			has_vdev(&vm->detail, d->vdev)))
 			continue;
+		if (backup_excludes(exclude, d)) {
+			put_omitted(t, d, def, m);
+			omitted++;
+			continue;
+		}
 		if (put_disk(t, d, def, live && (attached == 0 || i < attached),
 			m, err) != 0)
 			return -1;
 		n++;
 	}
+	if (n == 0 && omitted > 0)
+		return err_set(err, ERR_FAILED,
+		    "its rule excludes every disk of %s", vm->name);
 	return n > 0 && n <= MANIFEST_DISKS ?
 	    0 :
 	    err_set(err, ERR_FAILED, "%s has %zu writable disks", vm->name, n);
 }
 
-static int
-add_task(struct plan *p, const struct vm *vm, bool live, bool full,
-    const struct model *m, struct err *err)
+/* The store learns of deleted VMs, so that none returns with the others. */
+static void
+add_commit(struct task *t, const struct vm *vm, bool live,
+    const struct model *m)
 {
-	const struct conf_backup *c =
-	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
-	const char *store = model_conf(m)->backup_store;
+	bool frozen = rule_of(t->conf, vm->cluster, vm->name).freeze != NULL;
+	struct buf rules,
+	    *args = &task_step(t, TASK_FINISH, "commit",
+		"complete the backup of %s", vm->name)
+			 ->args;
+
+	buf_init(&rules, TASK_MAX);
+	if (vm->conf != NULL)
+		conf_print_vm(vm->conf, &rules);
+	task_put(args, "rules", rules.p);
+	task_put(args, "consistency",
+	    !live      ? "stopped" :
+		frozen ? "frozen" :
+			 "crash");
+	task_put(args, "off", vm->ncopies == 0 ? "yes" : NULL);
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_DELETED, n)) != NULL;)
+		if (n->cluster == vm->cluster)
+			task_put(args,
+			    vmdisk_existing(m, n->cluster, n->name) == NULL ?
+				"deleted_vm" :
+				"undeleted_vm",
+			    n->name);
+	buf_free(&rules);
+}
+
+static int
+add_task(struct plan *p, const struct vm *vm, struct backup_set s,
+    const struct backup_how *how, const struct model *m, struct err *err)
+{
+	const char *store = confstore_location(model_conf(m), s.store);
+	bool live = vm->ncopies > 0 && !how->stop;
 	uint32_t def_host;
 	const struct def *def = vmdisk_definition(&def_host, vm, m, err);
 	uint32_t host = vm->ncopies > 0 ? vm->host : def_host;
-	char repository[BACKUPNAME_SIZE];
-	const struct vm *owner =
-	    backupname_owner(m, vm->cluster, backupname_of(repository, m, vm));
-	struct buf rules, *args;
+	const struct vm *owner = backupname_owner(m, vm->cluster, s.repository);
+	char label[BACKUP_LABEL];
+	struct buf *args;
 	struct task t;
 	int rc;
 
@@ -209,7 +274,7 @@ add_task(struct plan *p, const struct vm *vm, bool live, bool full,
 		return err_set(err, ERR_REFUSED,
 		    "%s and %s both name the repository %s; remove " DEF_BACKUPS
 		    " from the copy's definition with xendeck edit",
-		    vm->name, owner->name, repository);
+		    vm->name, owner->name, s.repository);
 	if (inventory_of(m)->host_error[host] != NULL)
 		return err_set(err, ERR_UNREACHABLE, "%s: %s",
 		    model_host(m, host)->name,
@@ -217,9 +282,8 @@ add_task(struct plan *p, const struct vm *vm, bool live, bool full,
 	task_init(&t, p, model_conf(m), host);
 	t.vm = live ? NULL : vm->name;
 	task_put(&t.args, "records", "backup");
-	backup_put_set(&t,
-	    (struct backup_set){ vm->cluster, vm->name, repository });
-	task_put(&t.args, "full", full ? "yes" : NULL);
+	backup_put_set(&t, s);
+	task_put(&t.args, "full", how->full ? "yes" : NULL);
 	task_putf(&t.args, "compare_ms", "%" PRId64,
 	    rule_of(t.conf, vm->cluster, vm->name).compare_ms);
 	args = &task_step(&t, TASK_PREPARE, "open",
@@ -228,64 +292,99 @@ add_task(struct plan *p, const struct vm *vm, bool live, bool full,
 		    ->args;
 	task_put(args, "def_host", model_host(m, def_host)->name);
 	task_put(args, "def", def->path);
-	rc = put_disks(&t, vm, def, live, m, err);
+	rc = put_disks(&t, vm, def, live, how->exclude, m, err);
 	if (live)
 		snapshot_add_live(&t, vm);
-	buf_init(&rules, TASK_MAX);
-	if (vm->conf != NULL)
-		conf_print_vm(vm->conf, &rules);
-	args = &task_step(&t, TASK_FINISH, "commit",
-	    "complete the backup of %s", vm->name)
-		    ->args;
-	task_put(args, "rules", rules.p);
-	task_put(args, "consistency",
-	    !live                              ? "stopped" :
-		c != NULL && c->freeze != NULL ? "frozen" :
-						 "crash");
-	buf_free(&rules);
+	add_commit(&t, vm, live, m);
 	task_recovery(&t, TASK_THEN_CLEAN);
-	task_add(p, &t, "back up %s", vm->name);
+	task_add(p, &t, "back up %s", backup_label(label, s, t.conf));
 	return rc;
 }
 
-/* The start follows whether or not the backup succeeds. */
+/* The start follows whether or not the backups succeed. last[i] gets the last
+ * step for store i. */
 static int
-plan_stopped(struct plan *p, uint32_t *task, const struct vm *vm, bool full,
-    const struct model *m, struct err *err)
+add_tasks(struct plan *p, uint32_t *last, const struct vm *vm,
+    struct backup_set s, const struct backup_how *how, const struct model *m,
+    struct err *err)
 {
-	struct downtime down;
+	bool stops = how->stop && vm->ncopies > 0;
+	struct downtime down = { .vm = vm };
 
-	if (downtime_begin(&down, p, vm, m, err) != 0 ||
-	    add_task(p, vm, false, full, m, err) != 0)
+	if (stops && downtime_begin(&down, p, vm, m, err) != 0)
 		return -1;
-	*task = (uint32_t)p->n - 1;
-	return downtime_end(&down, p, true, m, err);
+	for (size_t i = 0; i < how->stores.n; i++) {
+		s.store = how->stores.v[i];
+		if (add_task(p, vm, s, how, m, err) != 0)
+			return -1;
+		last[i] = (uint32_t)p->n - 1;
+	}
+	if (stops && downtime_end(&down, p, true, m, err) != 0)
+		return -1;
+	for (size_t i = 0; i + 1 < how->stores.n; i++) {
+		plan_behind(p, last[i] + 1, last[i]);
+		if (stops) /* in place of the store before */
+			p->steps[last[i] + 1].after[0] = down.shutdown;
+	}
+	return 0;
+}
+
+static void
+add_upkeep(struct plan *p, uint32_t last, const struct vm *vm,
+    struct backup_set s, const struct model *m)
+{
+	int64_t verify_ms = rule_of(model_conf(m), s.cluster, s.vm).verify_ms;
+
+	if (verify_ms > 0 &&
+	    backupduty_age_ms(m, NOTICE_BACKUP_VERIFIED, vm, s.store) >=
+		verify_ms) {
+		plan_after(p, backup_verify(p, s, m), last);
+		last = (uint32_t)p->n - 1;
+	}
+	plan_after(p, backup_prune(p, s, m), last);
 }
 
 int
-backup_plan(struct plan *p, uint32_t *task, const struct vm *vm,
-    struct backup_how how, const struct model *m, struct err *err)
+backup_plan(struct plan *p, const struct vm *vm, struct backup_how how,
+    const struct model *m, struct err *err)
 {
+	char repository[BACKUPNAME_SIZE];
+	struct backup_set s = { vm->cluster, vm->name,
+		backupname_of(repository, m, vm), NULL };
+	uint32_t last[CONFSTORE_MAX] = { 0 };
 	size_t before = p->n;
-	int rc;
 
-	*task = (uint32_t)before;
-	if (before > LEDGER_STEPS_MAX - 2 * MANIFEST_DISKS)
+	if (how.exclude == NULL)
+		how.exclude = rule_of(model_conf(m), s.cluster, s.vm).exclude;
+	if (how.stores.n == 0)
+		how.stores = backupduty_stores(m, vm);
+	if (before + how.stores.n * 2 * MANIFEST_DISKS > LEDGER_STEPS_MAX)
 		return err_set(err, ERR_FAILED, "this job has too many steps");
 	if (vm->ncopies > 1)
 		return err_set(err, ERR_REFUSED,
 		    "%s is migrating, or runs twice", vm->name);
 	if (vm->ncopies == 0 && vmdisk_check_stopped(vm, m, err) != 0)
 		return -1;
-	if (how.stop && vm->ncopies > 0) {
-		rc = plan_stopped(p, task, vm, how.full, m, err);
-	} else {
-		rc = add_task(p, vm, vm->ncopies > 0, how.full, m, err);
-		*task = (uint32_t)p->n - 1;
-	}
-	if (rc != 0)
+	if (add_tasks(p, last, vm, s, &how, m, err) != 0) {
 		plan_cut(p, before);
-	return rc;
+		return -1;
+	}
+	for (size_t i = 0; how.upkeep && i < how.stores.n; i++) {
+		s.store = how.stores.v[i];
+		add_upkeep(p, last[i], vm, s, m);
+	}
+	return 0;
+}
+
+const char *
+backup_label(char out[BACKUP_LABEL], struct backup_set s,
+    const struct conf *conf)
+{
+	if (conf->nstores == 0 && confstore_is_main(s.store))
+		snprintf(out, BACKUP_LABEL, "%s", s.vm);
+	else
+		snprintf(out, BACKUP_LABEL, "%s in %s", s.vm, s.store);
+	return out;
 }
 
 void
@@ -293,6 +392,8 @@ backup_put_set(struct task *t, struct backup_set s)
 {
 	task_put(&t->args, "cluster", t->conf->clusters[s.cluster].name);
 	task_put(&t->args, "vm", s.vm);
+	task_put(&t->args, "store",
+	    confstore_is_main(s.store) ? NULL : s.store);
 	task_put(&t->args, "repository",
 	    strcmp(s.repository, s.vm) != 0 ? s.repository : NULL);
 }
@@ -312,12 +413,14 @@ backup_task(struct task *t, const struct plan *p, struct backup_set s,
 uint32_t
 backup_verify(struct plan *p, struct backup_set s, const struct model *m)
 {
+	char label[BACKUP_LABEL];
 	struct task t;
 
 	backup_task(&t, p, s, model_conf(m));
 	task_put(&t.args, "records", "verify");
-	task_step(&t, TASK_FINISH, "verify", "verify the backups of %s", s.vm);
-	return task_add(p, &t, "verify the backups of %s", s.vm);
+	task_step(&t, TASK_FINISH, "verify", "verify the backups of %s",
+	    backup_label(label, s, t.conf));
+	return task_add(p, &t, "%s", t.steps[0].text);
 }
 
 /* The repository may also hold backups of a deleted VM of the same name. */
@@ -337,7 +440,9 @@ put_owner(struct task *t, struct backup_set s, const struct model *m)
 uint32_t
 backup_prune(struct plan *p, struct backup_set s, const struct model *m)
 {
-	const struct conf_backup c = rule_of(model_conf(m), s.cluster, s.vm);
+	const struct conf_backup c =
+	    confstore_vm_rule(model_conf(m), s.cluster, s.vm, s.store);
+	char label[BACKUP_LABEL];
 	struct task t;
 
 	backup_task(&t, p, s, model_conf(m));
@@ -348,30 +453,20 @@ backup_prune(struct plan *p, struct backup_set s, const struct model *m)
 	task_step(&t, TASK_FINISH, "prune",
 	    "prune the backups of %s to the last %d, %d daily, %d weekly and "
 	    "%d monthly",
-	    s.vm, c.keep_last, c.keep_daily, c.keep_weekly, c.keep_monthly);
+	    backup_label(label, s, t.conf), c.keep_last, c.keep_daily,
+	    c.keep_weekly, c.keep_monthly);
 	return task_add(p, &t, "%s", t.steps[0].text);
 }
 
 int
 backup_plan_scheduled(struct plan *p, const struct vm *vm,
-    const struct model *m, struct err *err)
+    struct confstore_list stores, const struct model *m, struct err *err)
 {
-	const struct conf *conf = model_conf(m);
-	const struct conf_backup *c =
-	    conf_find_backup(conf, vm->cluster, vm->name);
-	char repository[BACKUPNAME_SIZE];
-	const struct backup_set s = { vm->cluster, vm->name,
-		backupname_of(repository, m, vm) };
-	uint32_t last;
+	const struct backup_how how = {
+		.stop = rule_of(model_conf(m), vm->cluster, vm->name).stop,
+		.upkeep = true,
+		.stores = stores
+	};
 
-	if (backup_plan(p, &last, vm, (struct backup_how){ .stop = c->stop }, m,
-		err) != 0)
-		return -1;
-	if (c->verify_ms > 0 &&
-	    notice_age_ms(m, NOTICE_BACKUP_VERIFIED, vm) >= c->verify_ms) {
-		plan_after(p, backup_verify(p, s, m), last);
-		last = (uint32_t)p->n - 1;
-	}
-	plan_after(p, backup_prune(p, s, m), last);
-	return 0;
+	return backup_plan(p, vm, how, m, err);
 }

@@ -1,27 +1,40 @@
 #ifndef CORE_BACKUP_H
 #define CORE_BACKUP_H
 
+#include "core/model/backupduty.h"
 #include "core/pools/pool.h"
 
 /* Plans that make and maintain backups. */
 
 struct backup_how {
-	bool stop; /* shut it down meanwhile, instead of taking snapshots */
-	bool full; /* read unchanged blocks too */
+	bool stop;   /* shut it down meanwhile, instead of taking snapshots */
+	bool full;   /* read unchanged blocks too */
+	bool upkeep; /* then verify if that is due, and prune */
+	struct confstore_list stores; /* empty: those of its rule */
+	const char *exclude;          /* NULL: as its rule says */
 };
 
-/* *task: the step that stores it. After -1 the plan is as it was. */
-int backup_plan(struct plan *p, uint32_t *task, const struct vm *vm,
-    struct backup_how how, const struct model *m, struct err *err);
+/* A store that fails stops no other. After -1 the plan is as it was. */
+int backup_plan(struct plan *p, const struct vm *vm, struct backup_how how,
+    const struct model *m, struct err *err);
 
 /* The backups of one VM, which need not exist any more. */
 struct backup_set {
 	uint32_t cluster;
-	const char *vm, *repository;
+	const char *vm, *repository, *store;
 };
 
 #define BACKUP_SET(b)                                                          \
-	((struct backup_set){ (b)->cluster, (b)->vm, (b)->repository })
+	((struct backup_set){                                                  \
+	    (b)->cluster, (b)->vm, (b)->repository, (b)->store })
+
+/* "db1", or "db1 in vault" where there is more than the main store. Returns
+ * out. */
+enum { BACKUP_LABEL = 400 };
+const char *backup_label(char out[BACKUP_LABEL], struct backup_set s,
+    const struct conf *conf);
+/* Whether the rule's `exclude` names that disk. */
+bool backup_excludes(const char *exclude, const struct obs_disk *d);
 
 /* The arguments by which a step finds them. */
 void backup_put_set(struct task *t, struct backup_set s);
@@ -47,9 +60,11 @@ int64_t backup_id_ms(const char *id);
 int backup_refuse_unknown(const struct model *m, const char *vm, const char *id,
     struct err *err);
 
-bool backup_is_due(const struct vm *vm, const struct model *m);
-/* A backup, a verification if that is due, and pruning. */
+/* Those of its stores in which a backup is due. */
+struct confstore_list backup_due(const struct vm *vm, const struct model *m);
+bool backup_test_is_due(const struct vm *vm, const struct model *m);
+/* A backup with its upkeep, as its rule says. */
 int backup_plan_scheduled(struct plan *p, const struct vm *vm,
-    const struct model *m, struct err *err);
+    struct confstore_list stores, const struct model *m, struct err *err);
 
 #endif

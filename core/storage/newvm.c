@@ -159,6 +159,7 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 	buf_puts(&n->paths, "\n");
 	n->task.vm = n->name;
 	task_put(args, "name", n->name);
+	task_put(args, "test_vm", n->for_test ? n->name : NULL);
 	task_put(args, "uuid", n->uuid);
 	task_put(args, "key", n->key_file);
 	task_put(args, "user_data", n->user_data);

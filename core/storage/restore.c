@@ -1,7 +1,6 @@
 /* A restore always fills new volumes, so a failure loses nothing. */
 #include "core/storage/restore.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -47,11 +46,18 @@ restore_is_foreign(const struct model *m)
 	return foreign;
 }
 
-static void
-put_source(struct task *t, const struct model *m)
+const char *
+restore_label(char out[BACKUP_LABEL], const struct manifest *x,
+    const struct model *m)
 {
-	const struct manifest *x = &inventory_of(m)->manifest;
+	return backup_label(out,
+	    (struct backup_set){ .vm = x->id, .store = x->store },
+	    model_conf(m));
+}
 
+static void
+put_source(struct task *t, const struct manifest *x)
+{
 	backup_put_set(t, BACKUP_SET(x));
 	task_put(&t->args, "backup", x->id);
 }
@@ -85,15 +91,59 @@ volume_for(const struct manifest_disk *saved, const char *format)
 		.saved = saved };
 }
 
+static struct new_volume
+empty_volume(const struct manifest_disk *omitted, const char *format)
+{
+	struct new_volume v = volume_for(omitted, format);
+
+	v.saved = NULL;
+	if (vmdisk_is_swap(&(struct obs_disk){ .target = omitted->path }))
+		v.image = "swap";
+	return v;
+}
+
+static bool
+has_vdev(const struct manifest_disk *v, size_t n, const char *vdev)
+{
+	for (size_t i = 0; i < n; i++)
+		if (strcmp(v[i].vdev, vdev) == 0)
+			return true;
+	return false;
+}
+
+/* The path of a volume that is gone does not tell whether it was thin. Thin
+ * is preferred, since replicas and backups of changes need it. */
+static const struct pool *
+home_of(const struct model *m, uint32_t host, const char *path,
+    const struct manifest_disk *saved)
+{
+	const struct inventory *inv = inventory_of(m);
+	const struct pool *home = pool_of(m, host, path);
+
+	if (home == NULL || pool_volume(m, host, path) != NULL)
+		return home;
+	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
+	     p++)
+		if (p->host == host && p->thin[0] != '\0' &&
+		    strcmp(p->directory, home->directory) == 0 &&
+		    (p->free_kb > home->free_kb ||
+			(home->thin[0] == '\0' &&
+			    p->free_kb > saved->bytes / 1024)))
+			home = p;
+	return home;
+}
+
 /* Unless a pool was named, each disk returns to its own. */
 static int
-add_disk(struct newvm *n, const struct def *def,
+add_disk(struct newvm *n, const struct manifest *x, const struct def *def,
     const struct manifest_disk *saved, bool home, const struct model *m,
     struct err *err)
 {
 	const struct obs_disk *d = disk_of(def, saved->vdev);
-	const struct pool *was = home ? pool_of(m, n->host, saved->path) : NULL;
-	bool verbatim = d != NULL && is_verbatim(saved, d->format);
+	const struct pool *was =
+	    home ? home_of(m, n->host, saved->path, saved) : NULL;
+	bool omitted = has_vdev(x->omitted, x->nomitted, saved->vdev);
+	bool verbatim = d != NULL && !omitted && is_verbatim(saved, d->format);
 	char name[DISK_PATH_MAX], path[DISK_PATH_MAX];
 	struct new_volume v;
 	const char *format;
@@ -109,7 +159,8 @@ add_disk(struct newvm *n, const struct def *def,
 		    "grow; restore it into a directory pool",
 		    saved->vdev, d->format);
 	format = verbatim ? d->format : pool_format(n->pool);
-	v = volume_for(saved, verbatim ? "raw" : format);
+	v = omitted ? empty_volume(saved, format) :
+		      volume_for(saved, verbatim ? "raw" : format);
 	v.for_test = n->for_test;
 	newvm_disk_name(name, n, def->name, saved->path, saved->vdev);
 	if (newvm_disk(path, n, name, format, v, m, err) != 0)
@@ -122,16 +173,15 @@ static int
 check_complete(const struct def *d, const struct manifest *x, struct err *err)
 {
 	for (size_t i = 0; i < d->ndisks; i++) {
-		size_t k = 0;
+		const char *vdev = d->disks[i].vdev;
 
-		while (k < x->ndisks &&
-		    strcmp(x->disks[k].vdev, d->disks[i].vdev) != 0)
-			k++;
-		if (k == x->ndisks && vmdisk_is_own(&d->disks[i]))
+		if (vmdisk_is_own(&d->disks[i]) &&
+		    !has_vdev(x->disks, x->ndisks, vdev) &&
+		    !has_vdev(x->omitted, x->nomitted, vdev))
 			return err_set(err, ERR_FAILED,
 			    "the backup lacks disk %s of its definition; use "
 			    "backup extract",
-			    d->disks[i].vdev);
+			    vdev);
 	}
 	return 0;
 }
@@ -139,15 +189,16 @@ check_complete(const struct def *d, const struct manifest *x, struct err *err)
 /* The backup may be older than a rename. Only under its present name is the VM
  * itself restored; under any other, even its old one, it is a copy. */
 static int
-copy_text(struct newvm *n, const struct def *saved, struct arena *a,
-    const struct model *m, struct err *err)
+copy_text(struct newvm *n, const struct manifest *x, const struct def *saved,
+    struct arena *a, const struct model *m, struct err *err)
 {
-	const struct manifest *x = &inventory_of(m)->manifest;
 	const struct vm *vm = model_find_vm(m, n->cluster, &saved->uuid, "");
 	struct buf text;
 	struct def d;
 	int rc;
 
+	if (n->for_test) /* it keeps its addresses */
+		return buf_puts(&n->text, saved->text);
 	if (vm != NULL && (vm->defined || vm->ncopies > 0) &&
 	    strcmp(n->name, x->vm) == 0)
 		return err_set(err, ERR_REFUSED,
@@ -164,18 +215,18 @@ copy_text(struct newvm *n, const struct def *saved, struct arena *a,
 	return rc;
 }
 
-static int
-prepare(struct newvm *n, const struct plan *p, const struct model *m,
-    struct err *err)
+int
+restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
+    const struct model *m, struct err *err)
 {
-	const struct manifest *x = &inventory_of(m)->manifest;
 	struct arena a = { NULL };
 	bool home = n->pool_name == NULL;
 	struct def d;
 	int rc = -1;
 
 	for (uint32_t i = 0; n->pool_name == NULL && i < model_nhosts(m); i++) {
-		const struct pool *was = pool_of(m, i, x->disks[0].path);
+		const struct pool *was =
+		    home_of(m, i, x->disks[0].path, x->disks);
 
 		if (was != NULL && model_host(m, i)->cluster == n->cluster &&
 		    (n->host == MODEL_NONE || n->host == i))
@@ -189,12 +240,14 @@ prepare(struct newvm *n, const struct plan *p, const struct model *m,
 		n->mem_kb = d.mem_kb;
 		if (check_complete(&d, x, err) == 0 &&
 		    newvm_begin(n, p, m, err) == 0)
-			rc = copy_text(n, &d, &a, m, err);
+			rc = copy_text(n, x, &d, &a, m, err);
 	}
 	for (size_t i = 0; rc == 0 && i < x->ndisks; i++)
-		rc = add_disk(n, &d, &x->disks[i], home, m, err);
+		rc = add_disk(n, x, &d, &x->disks[i], home, m, err);
+	for (size_t i = 0; rc == 0 && i < x->nomitted; i++)
+		rc = add_disk(n, x, &d, &x->omitted[i], home, m, err);
 	if (rc == 0)
-		put_source(&n->task, m);
+		put_source(&n->task, x);
 	arena_free(&a);
 	return rc;
 }
@@ -208,49 +261,19 @@ is_local(const struct pool *p, const struct model *m)
 }
 
 int
-restore_new(struct plan *p, struct newvm *n, const struct model *m,
-    struct err *err)
+restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
+    const struct model *m, struct err *err)
 {
 	struct arena a = { NULL };
 	struct def d;
 
-	if (prepare(n, p, m, err) != 0 || newvm_finish(p, n, m, err) != 0)
+	if (restore_prepare(n, x, p, m, err) != 0 ||
+	    newvm_finish(p, n, m, err) != 0)
 		return -1;
-	if (strcmp(n->name, inventory_of(m)->manifest.vm) == 0 &&
-	    is_local(n->pool, m) && def_read(&d, &a, n->text.p, n->text.len))
+	if (strcmp(n->name, x->vm) == 0 && is_local(n->pool, m) &&
+	    def_read(&d, &a, n->text.p, n->text.len))
 		copies_plan_restored(p, m, &d, n->host);
 	arena_free(&a);
-	return 0;
-}
-
-int
-restore_test(struct plan *p, struct newvm *n, int64_t seconds,
-    const struct model *m, struct err *err)
-{
-	/* Of two settings of one name, xl takes the last. */
-	static const char isolated[] =
-	    "\nvif = []\npci = []\nusbdev = []\nusbdevice = []\np9 = []\nvfb = "
-	    "[]\nvnc = 0\nspice = 0\n"
-	    "on_crash = 'destroy'\non_reboot = 'destroy'\non_poweroff = "
-	    "'destroy'\non_watchdog = 'destroy'\n";
-	const struct manifest *x = &inventory_of(m)->manifest;
-	struct task_step *boot;
-	struct buf text;
-
-	n->for_test = true;
-	if (prepare(n, p, m, err) != 0)
-		return -1;
-	buf_init(&text, n->text.max + sizeof isolated);
-	def_redact(&text, n->text.p, n->text.len);
-	buf_puts(&text, isolated);
-	task_put(&n->task.args, "records", "test");
-	task_put(&n->task.args, "test_vm", n->name);
-	boot = task_step(&n->task, TASK_FINISH, "boot",
-	    "boot %s without a network", n->name);
-	task_put(&boot->args, "text", text.p);
-	task_putf(&boot->args, "seconds", "%" PRId64, seconds);
-	task_add(p, &n->task, "test backup %s of %s", x->id, x->vm);
-	buf_free(&text);
 	return 0;
 }
 
@@ -279,7 +302,7 @@ replace_disk(struct task *t, const struct vm *vm, const struct obs_disk *d,
 		    "disk %s of %s has another format than in the backup; use "
 		    "--as",
 		    saved->vdev, vm->name);
-	if ((v.pool = pool_of(m, t->host, path)) == NULL)
+	if ((v.pool = home_of(m, t->host, path, saved)) == NULL)
 		return err_set(err, ERR_FAILED,
 		    "%s is in no storage pool; declare one, or use --as", path);
 	if (pool_permit(t, m, v.pool, POOL_ALTERS, err) != 0)
@@ -295,6 +318,26 @@ replace_disk(struct task *t, const struct vm *vm, const struct obs_disk *d,
 	return steps_make(t, &v, m, err);
 }
 
+/* A disk that the backup lacks stays as it is, unless its volume is gone. */
+static int
+supply_omitted(struct task *t, const struct obs_disk *d,
+    const struct manifest_disk *omitted, const struct model *m, struct err *err)
+{
+	char path[DISK_PATH_MAX];
+	struct new_volume v;
+
+	if (d == NULL || vmdisk_path(path, d, NULL) != 0 ||
+	    pool_volume(m, t->host, path) != NULL)
+		return 0;
+	v = empty_volume(omitted, vmdisk_copy_format(path, d->format));
+	v.path = path;
+	if ((v.pool = home_of(m, t->host, path, omitted)) == NULL)
+		return 0;
+	if (pool_permit(t, m, v.pool, POOL_ADDS, err) != 0)
+		return -1;
+	return steps_make(t, &v, m, err);
+}
+
 int
 restore_over(struct plan *p, const struct vm *vm, const char *vdev,
     const char *label, const struct model *m, struct err *err)
@@ -304,6 +347,7 @@ restore_over(struct plan *p, const struct vm *vm, const char *vdev,
 	const struct def *d = vmdisk_definition(&host, vm, m, err);
 	struct arena a = { NULL };
 	struct def was = { .ndisks = 0 };
+	char source[BACKUP_LABEL];
 	bool any = false;
 	struct task t;
 	int rc = 0;
@@ -313,7 +357,7 @@ restore_over(struct plan *p, const struct vm *vm, const char *vdev,
 	def_read(&was, &a, x->definition, strlen(x->definition));
 	task_init(&t, p, model_conf(m), host);
 	t.vm = vm->name;
-	put_source(&t, m);
+	put_source(&t, x);
 	for (const struct manifest_disk *s = x->disks;
 	     rc == 0 && s < x->disks + x->ndisks; s++)
 		if (vdev == NULL || strcmp(vdev, s->vdev) == 0) {
@@ -321,7 +365,11 @@ restore_over(struct plan *p, const struct vm *vm, const char *vdev,
 			    disk_of(&was, s->vdev), s, label, m, err);
 			any = true;
 		}
-	task_add(p, &t, "restore %s from backup %s", vm->name, x->id);
+	for (size_t i = 0; rc == 0 && vdev == NULL && i < x->nomitted; i++)
+		rc = supply_omitted(&t, disk_of(d, x->omitted[i].vdev),
+		    &x->omitted[i], m, err);
+	task_add(p, &t, "restore %s from backup %s", vm->name,
+	    restore_label(source, x, m));
 	arena_free(&a);
 	return any ? rc :
 		     err_set(err, ERR_FAILED, "the backup has no such disk");

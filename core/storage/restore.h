@@ -1,6 +1,7 @@
 #ifndef CORE_RESTORE_H
 #define CORE_RESTORE_H
 
+#include "core/storage/backup.h"
 #include "core/storage/newvm.h"
 
 /* Plans that bring back the backup of the inventory's manifest. */
@@ -12,12 +13,16 @@ const struct manifest *restore_manifest(const struct model *m, const char *vm,
  */
 bool restore_is_foreign(const struct model *m);
 
+/* Its ID, with the store as in backup_label. */
+const char *restore_label(char out[BACKUP_LABEL], const struct manifest *x,
+    const struct model *m);
+
 /* As a new VM. The caller frees n. */
-int restore_new(struct plan *p, struct newvm *n, const struct model *m,
-    struct err *err);
-/* The same without a network, only to see that it boots within that time. */
-int restore_test(struct plan *p, struct newvm *n, int64_t seconds,
+int restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
     const struct model *m, struct err *err);
+/* Only its text, and the task that makes its disks. */
+int restore_prepare(struct newvm *n, const struct manifest *x,
+    const struct plan *p, const struct model *m, struct err *err);
 /* Into a stopped VM, unless the plan begins with its shutdown: that disk, or
  * all for NULL. The old volumes are set aside under the label. */
 int restore_over(struct plan *p, const struct vm *vm, const char *vdev,

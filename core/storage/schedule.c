@@ -39,24 +39,68 @@ is_before_period(int64_t age_ms, const struct conf_backup *c,
 	    period_of(now_ms - age_ms, c, ahead) < period_of(now_ms, c, ahead);
 }
 
-bool
-backup_is_due(const struct vm *vm, const struct model *m)
+static bool
+is_due(const struct conf_backup *c, int64_t good_ms, int64_t tried_ms,
+    const struct model *m)
 {
-	const struct conf *conf = model_conf(m);
-	const struct conf_backup *c =
-	    conf_find_backup(conf, vm->cluster, vm->name);
-	int64_t good_ms, tried_ms;
-	bool may_retry;
+	bool may_retry = tried_ms >= c->every_ms / 10;
 
-	if (c == NULL || c->every_ms == 0 ||
-	    conf->clusters[vm->cluster].read_only)
+	if (c->every_ms == 0)
 		return false;
-	good_ms = notice_age_ms(m, NOTICE_BACKUP, vm);
-	tried_ms = notice_age_ms(m, NOTICE_BACKUP_TRIED, vm);
-	may_retry = tried_ms >= c->every_ms / 10;
 	if (c->at != NULL)
 		return is_before_period(good_ms, c, m) &&
 		    (may_retry || is_before_period(tried_ms, c, m));
 	/* Early by a little, so that a daily cron job does not skip a day. */
 	return good_ms >= c->every_ms - c->every_ms / 200 && may_retry;
+}
+
+static const struct conf_backup *
+rule_of(const struct vm *vm, const struct conf *conf)
+{
+	return conf->clusters[vm->cluster].read_only ?
+	    NULL :
+	    conf_find_backup(conf, vm->cluster, vm->name);
+}
+
+struct confstore_list
+backup_due(const struct vm *vm, const struct model *m)
+{
+	const struct conf_backup *rule = rule_of(vm, model_conf(m));
+	const struct confstore_list all = confstore_of(model_conf(m), rule);
+	struct confstore_list due = { .n = 0 };
+
+	for (size_t i = 0; rule != NULL && i < all.n; i++) {
+		const struct conf_backup c =
+		    confstore_rule(model_conf(m), rule, all.v[i]);
+
+		if (is_due(&c,
+			backupduty_age_ms(m, NOTICE_BACKUP, vm, all.v[i]),
+			backupduty_age_ms(m, NOTICE_BACKUP_TRIED, vm, all.v[i]),
+			m))
+			due.v[due.n++] = all.v[i];
+	}
+	return due;
+}
+
+/* A test follows the backup of its time of day. It is repeated early only if
+ * it came to no verdict. */
+bool
+backup_test_is_due(const struct vm *vm, const struct model *m)
+{
+	const struct conf_backup *rule = rule_of(vm, model_conf(m));
+	struct confstore_list backups;
+	struct conf_backup c;
+	const char *store;
+
+	if (rule == NULL || rule->test_ms == 0)
+		return false;
+	store = confstore_of(model_conf(m), rule).v[0];
+	backups = backup_due(vm, m);
+	c = confstore_rule(model_conf(m), rule, store);
+	c.every_ms = rule->test_ms;
+	if (c.every_ms % WINDOW_DAY_MS != 0)
+		c.at = NULL;
+	return !confstore_has(&backups, store) &&
+	    is_due(&c, notice_age_ms(m, NOTICE_VERDICT, vm),
+		notice_age_ms(m, NOTICE_BACKUP_TESTED, vm), m);
 }

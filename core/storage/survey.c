@@ -94,6 +94,8 @@ put_host(struct task *t, const struct model *m, const struct host *h)
 static const char *
 backups_wanted(const struct inventory_want *want)
 {
+	if ((want->parts & WANT_ALL) != 0)
+		return "all";
 	if ((want->parts & WANT_FILES) != 0)
 		return "files";
 	if ((want->parts & WANT_MANIFEST) != 0)
@@ -123,6 +125,7 @@ pool_plan_listing(struct plan *p, const struct inventory_want *want,
 	if (backups_wanted(want) != NULL && clusters.len > 0) {
 		task_put(&t.args, "backups", backups_wanted(want));
 		task_put(&t.args, "path", want->path);
+		task_put(&t.args, "only_store", want->store);
 		task_put(&t.args, "clusters", clusters.p);
 		task_put(&t.args, "vm", want->vm);
 		backup_put_wanted(&t.args, want->vm, m);

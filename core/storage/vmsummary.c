@@ -17,6 +17,7 @@ enum { OVERHEAD_KB = 32 << 10 };
 
 const char *const vmsummary_labels[VMSUMMARY_LINES] = {
 	[VMSUMMARY_BACKUP] = "Backup",
+	[VMSUMMARY_TESTED] = "Tested",
 	[VMSUMMARY_FAILOVER] = "Failover",
 	[VMSUMMARY_DISKS] = "Disks",
 	[VMSUMMARY_SNAPSHOTS] = "Snapshots",
@@ -174,6 +175,10 @@ vmsummary_put(struct buf *out, enum vmsummary_line line, const char *prompt,
 	case VMSUMMARY_BACKUP:
 		protection_backup(&p, m, vm);
 		return put_protection(out, &p, prompt);
+	case VMSUMMARY_TESTED:
+		if (protection_test(&p, m, vm))
+			buf_puts(out, p.text);
+		break;
 	case VMSUMMARY_FAILOVER:
 		protection_failover(&p, m, vm);
 		return put_protection(out, &p, prompt);

@@ -5,6 +5,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/window.h"
+#include "core/config/confstore.h"
 #include "core/config/poolkind.h"
 
 static void
@@ -93,6 +94,51 @@ check_schedule(const struct conf_backup *b, struct conf_errors *errs)
 		    "remove \"at\"");
 }
 
+/* Its name becomes part of the names of snapshots. */
+static void
+check_store(const struct conf *c, const struct conf_store *s,
+    struct conf_errors *errs)
+{
+	static const char plain[] = "abcdefghijklmnopqrstuvwxyz0123456789-";
+	const char *owner = confstore_resolve(c, s->location, NULL);
+
+	if (s - c->stores >= CONFSTORE_MAX - 1)
+		conf_errors_add(errs, s->file, s->line,
+		    "there can be at most %d further stores",
+		    CONFSTORE_MAX - 1);
+	else if (s->name[strspn(s->name, plain)] != '\0')
+		conf_errors_add(errs, s->file, s->line,
+		    "a store's name may have only a to z, digits and \"-\"");
+	else if (confstore_is_main(s->name) || confstore_find(c, s->name) != s)
+		conf_errors_add(errs, s->file, s->line,
+		    "another store is called \"%s\"", s->name);
+	else if (owner == NULL || !confstore_is_location(s->location))
+		conf_errors_add(errs, s->file, s->line,
+		    "a store's location must begin with \"/\" or \"ssh://\"");
+	else if (owner != s->name)
+		conf_errors_add(errs, s->file, s->line,
+		    "the store \"%s\" has that location already", owner);
+	check_schedule(&(struct conf_backup){ .every_ms = s->every_ms,
+			   .at = s->at,
+			   .file = s->file,
+			   .line = s->line },
+	    errs);
+}
+
+static void
+check_backup(const struct conf *c, const struct conf_backup *b,
+    struct conf_errors *errs)
+{
+	char name[GLOBS_WORD];
+
+	check_cluster(c, b->cluster, b->file, b->line, errs);
+	check_schedule(b, errs);
+	for (const char *list = b->stores; globs_word(&list, name);)
+		if (!confstore_is_main(name) && confstore_find(c, name) == NULL)
+			conf_errors_add(errs, b->file, b->line,
+			    "no store is called \"%s\"", name);
+}
+
 static void
 check_replica(const struct conf *c, const struct conf_replica *r,
     struct conf_errors *errs)
@@ -126,8 +172,7 @@ conf_storage_check(const struct conf *c, const char *file,
 {
 	const char *store = c->backup_store;
 
-	if (store != NULL && store[0] != '/' &&
-	    strncmp(store, "ssh://", 6) != 0)
+	if (store != NULL && !confstore_is_location(store))
 		conf_errors_add(errs, file, 0,
 		    "backup_store must begin with \"/\" or \"ssh://\"");
 	for (size_t i = 0; i < c->npools; i++) {
@@ -137,11 +182,10 @@ conf_storage_check(const struct conf *c, const char *file,
 		check_unique(c, &c->pools[i], errs);
 		check_initiators(&c->pools[i], errs);
 	}
-	for (size_t i = 0; i < c->nbackups; i++) {
-		check_cluster(c, c->backups[i].cluster, c->backups[i].file,
-		    c->backups[i].line, errs);
-		check_schedule(&c->backups[i], errs);
-	}
+	for (size_t i = 0; i < c->nstores; i++)
+		check_store(c, &c->stores[i], errs);
+	for (size_t i = 0; i < c->nbackups; i++)
+		check_backup(c, &c->backups[i], errs);
 	for (size_t i = 0; i < c->nreplicas; i++)
 		check_replica(c, &c->replicas[i], errs);
 }

@@ -1,12 +1,33 @@
 /* Any bytes as a backup's manifest: each disk it accepts has a name and size.
- */
+ * Also as a store's catalog, and as the console of a test. */
 #include <stdint.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "backends/backup/boottest.h"
+#include "backends/backup/catalog.h"
 #include "backends/backup/manifest.h"
 #include "core/base/mem.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
+
+static void
+try_others(const char *text)
+{
+	struct taskrun t = { .args = "" };
+	char tail[BOOTTEST_TAIL];
+	struct catalog c;
+
+	catalog_parse(&c, &t, text);
+	for (size_t i = 0; i < c.repositories.n; i++)
+		if (c.repositories.v[i][0] == '.' ||
+		    strpbrk(c.repositories.v[i], "/:{") != NULL)
+			abort();
+	for (const char *s = boottest_tail(tail, text); *s != '\0'; s++)
+		if (*s < ' ' || *s > '~')
+			abort();
+	arena_free(&t.mem);
+}
 
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
@@ -18,6 +39,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 		for (size_t i = 0; i < m.n; i++)
 			if (m.v[i].vdev[0] == '\0' || m.v[i].bytes <= 0)
 				abort();
+	try_others(text);
 	x_free(text);
 	return 0;
 }

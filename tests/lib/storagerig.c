@@ -92,7 +92,8 @@ storagerig_enter(struct storagerig *g, uint32_t nhosts)
 	storagerig_sh(
 	    "tool=$PWD/tests/fixtures/storage/tool; test -x \"$tool\"\n"
 	    "mkdir \"$RIG\"; cd \"$RIG/..\"; mkdir bin memo\n"
-	    "for name in ssh borg xl xenstore-ls cp sync vgs lvs; do\n"
+	    "for name in ssh borg xl xenstore-ls cp sync vgs lvs "
+	    "ip xenstore-write; do\n"
 	    "ln -s \"$tool\" bin/$name; done; ln -s \"${tool%/*}/guest\" bin");
 	assert_int_equal(chdir(g->host), 0);
 }

@@ -55,6 +55,7 @@ listing_about(struct listing *l, const struct subject *about)
 		.template = arena_strdup(&l->mem, about->template),
 		.volume = arena_strdup(&l->mem, about->volume),
 		.backup = arena_strdup(&l->mem, about->backup),
+		.store = arena_strdup(&l->mem, about->store),
 		.file = arena_strdup(&l->mem, about->file),
 		.job = arena_strdup(&l->mem, about->job),
 		.setting = arena_strdup(&l->mem, about->setting),

@@ -18,6 +18,7 @@ name_for(const struct subject *s, const char *placeholder)
 		{ "CLUSTER", s->cluster },
 		{ "VOLUME", s->volume },
 		{ "TEMPLATE", s->template },
+		{ "STORE", s->store },
 		{ "KEY", s->setting },
 	};
 
@@ -79,4 +80,5 @@ subject_options(struct verb_call *call, const struct subject *s)
 	add(call, "--pool", s->pool);
 	add(call, "--template", s->template);
 	add(call, "--backup", s->backup);
+	add(call, "--store", s->store);
 }

@@ -7,8 +7,9 @@
 struct subject {
 	unsigned kind; /* of enum verb_subject; 0: nothing */
 	const char *cluster, *host, *vm, *pool, *template;
-	const char *volume;  /* its path */
-	const char *backup;  /* its ID */
+	const char *volume; /* its path */
+	const char *backup; /* its ID */
+	const char *store;
 	const char *file;    /* its path in that backup */
 	const char *job;     /* its key in the journal */
 	const char *setting; /* its key, as `config` takes it */
@@ -19,12 +20,13 @@ struct verb;
 struct verb_call;
 
 /* The name that the command's first operand asks for, or NULL. That operand is
- * called VM, RESOURCE, HOST, CLUSTER, VOLUME, TEMPLATE or KEY in its usage. */
+ * called VM, RESOURCE, HOST, CLUSTER, VOLUME, TEMPLATE, STORE or KEY in its
+ * usage. */
 const char *subject_operand(const struct subject *s, const struct verb *v);
 /* Whether any row could supply it; else it names something new. */
 bool subject_is_operand(const struct verb *v);
-/* Adds those of --on, --cluster, --pool, --template and --backup that the
- * command takes, unless the call already says where it applies. */
+/* Adds those of --on, --cluster, --pool, --template, --backup and --store that
+ * the command takes, unless the call already says where it applies. */
 void subject_options(struct verb_call *call, const struct subject *s);
 
 #endif

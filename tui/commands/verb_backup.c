@@ -43,6 +43,24 @@ find_vms(struct targets *t, const struct verb_call *call, const struct model *m,
 	return 0;
 }
 
+/* Only a store of the configuration has a retention, and marks on the hosts. */
+static int
+read_store(struct confstore_list *l, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *store = verb_call_option(call, "--store");
+
+	*l = (struct confstore_list){ .n = store != NULL };
+	if (store == NULL)
+		return 0;
+	if ((l->v[0] = confstore_resolve(model_conf(m), store, err)) == NULL)
+		return -1;
+	if (confstore_is_location(l->v[0]))
+		return err_set(err, ERR_USAGE,
+		    "--store: first give it a name, with xendeck config store");
+	return 0;
+}
+
 static int
 plan_create(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -50,8 +68,10 @@ plan_create(struct verb_result *out, const struct verb_call *call,
 	struct targets t = { .v = NULL };
 	const char *mode = NULL;
 	int rc = verb_call_choice(&mode, call, "--mode", "snapshot|stop", err);
-	uint32_t task;
+	struct backup_how how = { .full = verb_call_flag(call, "--full") };
 
+	if (rc == 0)
+		rc = read_store(&how.stores, call, m, err);
 	if (rc == 0)
 		rc = find_vms(&t, call, m, err);
 	out->plan.title = t.n == 1 ?
@@ -62,14 +82,12 @@ plan_create(struct verb_result *out, const struct verb_call *call,
 		const struct vm *vm = model_vm(m, t.v[i]);
 		const struct conf_backup *c =
 		    conf_find_backup(model_conf(m), vm->cluster, vm->name);
-		bool stop = mode != NULL ? strcmp(mode, "stop") == 0 :
-					   c != NULL && c->stop;
-		const struct backup_how how = { stop,
-			verb_call_flag(call, "--full") };
 
-		if (backup_plan(&out->plan, &task, vm, how, m, err) != 0)
+		how.stop = mode != NULL ? strcmp(mode, "stop") == 0 :
+					  c != NULL && c->stop;
+		if (backup_plan(&out->plan, vm, how, m, err) != 0)
 			leave_out(out, vm, err);
-		else if (stop && vm->ncopies > 0)
+		else if (how.stop && vm->ncopies > 0)
 			out->harmless = false;
 	}
 	targets_free(&t);
@@ -84,12 +102,25 @@ plan_run(struct verb_result *out, const struct verb_call *call,
 	out->harmless = true;
 	for (size_t i = 0; i < model_nvms(m); i++) {
 		const struct vm *vm = model_vm_at(m, i);
+		const struct confstore_list due = backup_due(vm, m);
 
-		if (backup_is_due(vm, m) &&
-		    backup_plan_scheduled(&out->plan, vm, m, err) != 0)
+		if (due.n > 0 &&
+		    backup_plan_scheduled(&out->plan, vm, due, m, err) != 0)
 			leave_out(out, vm, err);
 	}
 	return verb_call_count(call, 0, err);
+}
+
+/* Of its VM; in that store, unless that is NULL. */
+static bool
+is_first(const struct backup *b, const char *store, const struct inventory *inv)
+{
+	for (const struct backup *o = b; o > inv->backups &&
+	     o[-1].cluster == b->cluster && strcmp(o[-1].vm, b->vm) == 0;
+	     o--)
+		if (store == NULL || strcmp(o[-1].store, store) == 0)
+			return false;
+	return true;
 }
 
 static int
@@ -97,22 +128,29 @@ plan_each(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct inventory *inv = inventory_of(m);
+	struct confstore_list named;
+	size_t vms = 0;
 
 	out->harmless = strcmp(call->verb->name, "backup verify") == 0;
+	if (!out->harmless && read_store(&named, call, m, err) != 0)
+		return -1;
 	for (const struct backup *b = inv->backups;
-	     b < inv->backups + inv->nbackups; b++)
-		if (verb_backup_is_meant(b, call) &&
-		    (b == inv->backups || b[-1].cluster != b->cluster ||
-			strcmp(b[-1].vm, b->vm) != 0))
-			(out->harmless ?
-				backup_verify :
-				backup_prune)(&out->plan, BACKUP_SET(b), m);
+	     b < inv->backups + inv->nbackups; b++) {
+		if (!verb_backup_is_meant(b, call) ||
+		    !is_first(b, b->store, inv))
+			continue;
+		(out->harmless ? backup_verify : backup_prune)(&out->plan,
+		    BACKUP_SET(b), m);
+		vms += is_first(b, NULL, inv);
+	}
 	if (out->plan.n > 1) {
 		x_free(out->plan.title);
-		out->plan.title = x_asprintf("%s the backups of %zu VMs",
-		    out->harmless ? "verify" : "prune", out->plan.n);
+		out->plan.title = x_asprintf("%s the backups of %zu VM%s",
+		    out->harmless ? "verify" : "prune", vms,
+		    vms > 1 ? "s" : "");
 	}
-	if (inv->error != NULL && call->args.n != 1) {
+	if (inv->error != NULL &&
+	    (call->args.n != 1 || model_conf(m)->nstores > 0)) {
 		snprintf(out->warning, sizeof out->warning,
 		    "Not all backups could be listed: %s", inv->error);
 		out->incomplete = true;
@@ -137,7 +175,7 @@ read_restore(struct verb_result *out, struct newvm *n,
 
 	if (x == NULL)
 		return NULL;
-	verb_backup_warn_foreign(out, m);
+	verb_backup_warn(out, m);
 	*n = (struct newvm){ .name = x->vm,
 		.cluster = x->cluster,
 		.pool_name = verb_call_option(call, "--pool"),
@@ -156,7 +194,7 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 	const struct manifest *x = read_restore(out, &n, call, m, err);
 	const struct vm *vm;
 	struct downtime down;
-	char label[16];
+	char label[16], source[BACKUP_LABEL];
 	int rc;
 
 	if (x == NULL)
@@ -189,40 +227,20 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 		return err_set(err, ERR_USAGE,
 		    "another VM has its name; add --as NAME");
 	n.name = as != NULL ? as : x->vm;
-	out->plan.title =
-	    x_asprintf("restore %s from backup %s", n.name, x->id);
+	out->plan.title = x_asprintf("restore %s from backup %s", n.name,
+	    restore_label(source, x, m));
 	out->harmless = true;
 	if (x->rules[0] != '\0' &&
 	    conf_find_vm(model_conf(m), n.cluster, n.name) == NULL)
 		verb_warn(out, "No rule matches %s. Its rule was: %s", n.name,
 		    x->rules);
 	verb_create_warn_name(out, &n, m);
-	rc = restore_new(&out->plan, &n, m, err);
+	rc = restore_new(&out->plan, &n, x, m, err);
 	if (rc == 0)
 		verb_preview(out,
 		    "Restore backup %s as %s on %s, in pool %s. It is not "
 		    "started.",
-		    x->id, n.name, model_host(m, n.host)->name, n.pool->name);
-	newvm_free(&n);
-	return rc;
-}
-
-static int
-plan_test(struct verb_result *out, const struct verb_call *call,
-    const struct model *m, struct err *err)
-{
-	int seconds = 300, rc;
-	struct newvm n;
-	char name[32];
-
-	if (read_restore(out, &n, call, m, err) == NULL ||
-	    verb_call_number(&seconds, call, "--wait", 86400, err) != 0)
-		return -1;
-	snprintf(name, sizeof name, "backup-test-%06x",
-	    (unsigned)(call->seed & 0xffffff));
-	n.name = name;
-	n.start = out->harmless = true;
-	rc = restore_test(&out->plan, &n, seconds, m, err);
+		    source, n.name, model_host(m, n.host)->name, n.pool->name);
 	newvm_free(&n);
 	return rc;
 }
@@ -263,58 +281,6 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 	return 0;
 }
 
-/* Without its newest backup, a VM is only as safe as by the one before. */
-static void
-put_newest_left(struct task *t, const struct backup *gone,
-    const struct inventory *inv)
-{
-	int64_t newest_ms = 0;
-
-	for (const struct backup *b = inv->backups;
-	     b < inv->backups + inv->nbackups; b++)
-		if (b != gone && b->cluster == gone->cluster &&
-		    strcmp(b->vm, gone->vm) == 0 &&
-		    backup_id_ms(b->id) > newest_ms)
-			newest_ms = backup_id_ms(b->id);
-	if (newest_ms < backup_id_ms(gone->id))
-		task_putf(&t->args, "newest_left_ms", "%" PRId64, newest_ms);
-}
-
-/* It must work without the manifest, which may be the damaged part. */
-static int
-plan_delete(struct verb_result *out, const struct verb_call *call,
-    const struct model *m, struct err *err)
-{
-	const struct inventory *inv = inventory_of(m);
-	const char *id = verb_call_option(call, "--backup");
-	struct task t;
-
-	if (call->args.n != 1 || id == NULL)
-		return err_set(err, ERR_USAGE,
-		    "expected one VM and --backup ID");
-	for (const struct backup *b = inv->backups;
-	     b < inv->backups + inv->nbackups; b++) {
-		if (strcmp(b->vm, verb_call_stored_vm(call, 0)) != 0 ||
-		    strcmp(b->id, id) != 0)
-			continue;
-		backup_task(&t, &out->plan, BACKUP_SET(b), model_conf(m));
-		task_put(&t.args, "backup", id);
-		put_newest_left(&t, b, inv);
-		task_step(&t, TASK_FINISH, "forget", "delete backup %s of %s",
-		    id, b->vm);
-		task_add(&out->plan, &t, "delete backup %s of %s", id, b->vm);
-	}
-	snprintf(out->word, sizeof out->word, "%s",
-	    verb_call_stored_vm(call, 0));
-	if (out->plan.n == 0)
-		return backup_refuse_unknown(m, verb_call_stored_vm(call, 0),
-		    id, err);
-	if (out->plan.n > 1)
-		return err_set(err, ERR_FAILED,
-		    "several clusters have that backup; add --cluster");
-	return 0;
-}
-
 #define CLUSTER                                                                \
 	{                                                                      \
 		"--cluster", NULL, "NAME",                                     \
@@ -323,7 +289,7 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 #define WHICH                                                                  \
 	{ "--backup", NULL, "ID",                                              \
 		"by default the newest that is not damaged" },                 \
-	    CLUSTER
+	    CLUSTER, OPTION_STORE
 #define WHERE                                                                  \
 	{ "--on", NULL, "HOST", "restore on this host" },                      \
 	{                                                                      \
@@ -335,6 +301,7 @@ static const struct verb_option creating[] = {
 	    "snapshot, or stop to shut the VM down meanwhile" },
 	{ "--full", NULL, NULL, "read unchanged blocks too" },
 	{ "--cluster", NULL, "NAME", "the cluster of the VMs" },
+	{ "--store", NULL, "STORE", "in place of the stores of their rules" },
 	{ .name = NULL },
 };
 static const struct verb_option restoring[] = {
@@ -345,21 +312,15 @@ static const struct verb_option restoring[] = {
 	WHERE,
 	{ .name = NULL },
 };
-static const struct verb_option testing[] = {
-	{ "--wait", NULL, "SECONDS", "for a sign of life; by default 300" },
-	WHICH,
-	WHERE,
-	{ .name = NULL },
-};
 static const struct verb_option exporting[] = {
 	{ "--disk", NULL, "VDEV", "by default the first disk" },
 	{ "--to", NULL, "FILE", "a new file on this machine" },
 	WHICH,
 	{ .name = NULL },
 };
-static const struct verb_option deleting[] = {
-	{ "--backup", NULL, "ID", "the one to delete" },
+static const struct verb_option selecting[] = {
 	CLUSTER,
+	OPTION_STORE,
 	{ .name = NULL },
 };
 
@@ -382,28 +343,22 @@ VERB(run, "", NULL, plan_run, WANT_POOLS, FOR_BACKUP, NULL,
 VERB(restore, "VM", restoring, plan_restore, WANT_POOLS | WANT_MANIFEST,
     FOR_VM | FOR_BACKUP, &verb_backup_restore_form,
     "restore a VM from its backup", "backup restore web1 --as web1-copy");
-VERB(test, "VM", testing, plan_test, WANT_POOLS | WANT_MANIFEST, FOR_BACKUP,
-    &verb_backup_test_form, "boot a backup without a network",
-    "backup test web1");
 VERB(extract, "VM", exporting, plan_export, WANT_MANIFEST, FOR_BACKUP,
     &verb_backup_extract_form, "write a backed-up disk to a read-only image",
     "backup extract web1 --to web1.img");
 VERB(key, "VM", exporting + 1, plan_export, WANT_MANIFEST, FOR_BACKUP,
     &verb_backup_key_form, "export a repository's encryption key",
     "backup key web1 --to web1.key");
-VERB(verify, "[VM...]", deleting + 1, plan_each, WANT_BACKUPS, FOR_BACKUP, NULL,
+VERB(verify, "[VM...]", selecting, plan_each, WANT_BACKUPS, FOR_BACKUP, NULL,
     "read and check all backed-up data", "backup verify web1");
-VERB(prune, "[VM...]", deleting + 1, plan_each, WANT_BACKUPS, FOR_BACKUP, NULL,
+VERB(prune, "[VM...]", selecting, plan_each, WANT_BACKUPS, FOR_BACKUP, NULL,
     "delete old backups by the retention rules", "backup prune --dry-run");
-VERB(delete, "VM", deleting, plan_delete, WANT_BACKUPS, FOR_BACKUP,
-    &verb_backup_delete_form, "delete one backup",
-    "backup delete web1 --backup ID");
 
 const struct verb verb_backup_list = {
 	.name = "backup list",
 	.group = GROUP_BACKUP,
 	.args = "[VM...]",
-	.options = deleting + 1,
+	.options = selecting,
 	.help = "list the backups",
 	.examples = "backup list 'db*'",
 	.list = verb_backup_table,

@@ -55,6 +55,7 @@ add_file(struct listing *out, const struct saved_file *f, const struct model *m)
 		.cluster = model_conf(m)->clusters[inv->manifest.cluster].name,
 		.vm = inv->manifest.vm,
 		.backup = inv->manifest.id,
+		.store = inv->manifest.store,
 		.file = path,
 		.opens = S_ISDIR(f->mode) || S_ISLNK(f->mode) });
 	add_mode(out, f->mode);
@@ -142,7 +143,7 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 	    verb_call_option(call, "--backup"), err);
 	if (x == NULL)
 		return -1;
-	verb_backup_warn_foreign(out, m);
+	verb_backup_warn(out, m);
 	backup_task(&t, &out->plan, BACKUP_SET(x), model_conf(m));
 	stage = x_asprintf("%s/.xendeck-%08" PRIx32, to, t.token);
 	task_put(&t.args, "backup", x->id);
@@ -165,6 +166,7 @@ static const struct verb_option options[] = {
 	{ "--to", NULL, "DIR", "a directory on this machine" },
 	{ "--backup", NULL, "ID", "by default the newest that is not damaged" },
 	{ "--cluster", NULL, "NAME", "the cluster that the backup is from" },
+	OPTION_STORE,
 	{ .name = NULL },
 };
 

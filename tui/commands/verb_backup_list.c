@@ -23,7 +23,7 @@ verb_backup_is_meant(const struct backup *b, const struct verb_call *call)
 }
 
 void
-verb_backup_warn_foreign(struct verb_result *out, const struct model *m)
+verb_backup_warn(struct verb_result *out, const struct model *m)
 {
 	const struct manifest *x = &inventory_of(m)->manifest;
 
@@ -32,6 +32,13 @@ verb_backup_warn_foreign(struct verb_result *out, const struct model *m)
 		    "Warning: backup %s is of another VM that was called %s: "
 		    "its UUID differs.",
 		    x->id, x->vm);
+	for (size_t i = 0; i < x->nomitted; i++)
+		verb_warn(out,
+		    "This backup is partial: it lacks the data of %s.",
+		    x->omitted[i].vdev);
+	if (inventory_of(m)->error != NULL && model_conf(m)->nstores > 0)
+		verb_warn(out, "A newer backup may exist; %s",
+		    inventory_of(m)->error);
 }
 
 /* In local time, to the minute; the ID itself if it is no date. */
@@ -64,19 +71,49 @@ hint_heir(struct listing *out, const struct backup *b,
 		    "earlier backups of that name are listed as %.55s", b->vm);
 }
 
+static const char *
+marks_of(const struct backup *b)
+{
+	if (b->note != NULL)
+		return b->partial ? "kept,partial" : "kept";
+	return b->partial ? "partial" : "";
+}
+
+static void
+add_later_columns(struct listing *out, const struct backup *b)
+{
+	const char *note = b->note != NULL ? b->note : "";
+	const char *taken =
+	    strcmp(b->consistency, "crash") == 0 ? "live" : b->consistency;
+
+	listing_text(out, taken);
+	listing_text(out, b->store);
+	listing_text(out, marks_of(b));
+	listing_text(out, note);
+	listing_text(out, b->verdict);
+	listing_detail(out, "Taken %s%s%s%s.\nTest: %s", taken,
+	    b->partial ? ", without some disks" : "",
+	    note[0] != '\0' ? ". Kept: " : "", note,
+	    b->verdict[0] != '\0'    ? b->verdict :
+		b->tested[0] != '\0' ? b->tested :
+				       "none");
+}
+
 void
 verb_backup_table(struct listing *out, const struct verb_call *call,
     const struct model *m)
 {
 	static const char *const columns[] = { "cluster", "vm", "backup",
-		"size", "kind", "verified", "tested", "date", "taken", NULL };
+		"size", "kind", "verified", "tested", "date", "taken", "store",
+		"marks", "note", "verdict", NULL };
 	static const char *const on_screen[] = { "cluster", "vm", "date",
-		"size", "taken", "verified", "tested", NULL };
+		"size", "store", "marks", "tested", "verified", NULL };
 	static const struct listing_key keys[] = {
 		{ 'n', "New", "backup create" },
 		{ 'r', "Restore", "backup restore" },
 		{ 'f', "Files", "backup ls" },
 		{ 't', "Test", "backup test" },
+		{ 'K', "Keep", "backup keep" },
 		{ 'v', "Verify", "backup verify" },
 		{ 'p', "Prune", "backup prune" },
 		{ 'd', "Delete", "backup delete" },
@@ -102,7 +139,8 @@ verb_backup_table(struct listing *out, const struct verb_call *call,
 		    &(struct subject){ .kind = FOR_BACKUP,
 			.cluster = cluster,
 			.vm = b->vm,
-			.backup = b->id });
+			.backup = b->id,
+			.store = b->store });
 		listing_alert(out, has_failed(b));
 		listing_text(out, cluster);
 		listing_text(out, b->vm);
@@ -112,9 +150,9 @@ verb_backup_table(struct listing *out, const struct verb_call *call,
 		listing_text(out, b->verified);
 		listing_text(out, b->tested);
 		listing_text(out, date_of(date, b));
-		listing_text(out,
-		    strcmp(b->consistency, "crash") == 0 ? "live" :
-							   b->consistency);
+		add_later_columns(out, b);
+		if (!confstore_is_main(b->store) || marks_of(b)[0] != '\0')
+			out->shown = 12;
 	}
 }
 
@@ -171,6 +209,22 @@ offer_backups(struct field_offer *out, const struct verb_call *call,
 		field_initial(out, "newest");
 }
 
+void
+verb_backup_offer_stores(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+
+	(void)call;
+	for (size_t i = 0; i < all.n; i++) {
+		const char *location =
+		    confstore_location(model_conf(m), all.v[i]);
+
+		field_choice(out, all.v[i], "%s",
+		    location != NULL ? location : "beside the journal");
+	}
+}
+
 static void
 offer_disks(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
@@ -220,10 +274,13 @@ offer_mode(struct field_offer *out, const struct verb_call *call,
 		field_initial(out, c != NULL && c->stop ? "stop" : "snapshot");
 }
 
+#define STORE .flags = FIELD_MORE, .offer = verb_backup_offer_stores
+
 static const struct verb_field create_fields[] = {
 	{ "VM", .help = "a VM, or a pattern such as web*", .offer = offer_vms },
 	{ "Mode", "--mode", .offer = offer_mode },
 	{ "Read all", "--full", .flags = FIELD_MORE },
+	{ "Store", "--store", STORE },
 	{ .label = NULL },
 };
 
@@ -236,6 +293,7 @@ static const struct verb_field restore_fields[] = {
 	{ "Host", "--on", .flags = FIELD_MORE, .offer = offer_hosts },
 	{ "Stop the VM", "--stop", .flags = FIELD_MORE },
 	{ "Only disk", "--disk", .flags = FIELD_MORE, .offer = offer_disks },
+	{ "Store", "--store", STORE },
 	{ .label = NULL },
 };
 
@@ -244,7 +302,9 @@ static const struct verb_field test_fields[] = {
 	{ "Backup", "--backup", .offer = offer_backups },
 	{ "Pool", "--pool", .flags = FIELD_MORE, .offer = offer_pools },
 	{ "Host", "--on", .flags = FIELD_MORE, .offer = offer_hosts },
-	{ "Seconds", "--wait", .flags = FIELD_MORE, .initial = "300" },
+	{ "Seconds", "--wait", .flags = FIELD_MORE },
+	{ "Force", "--force", .flags = FIELD_MORE },
+	{ "Store", "--store", STORE },
 	{ .label = NULL },
 };
 
@@ -253,6 +313,7 @@ static const struct verb_field extract_fields[] = {
 	{ "Backup", "--backup", .offer = offer_backups },
 	{ "Disk", "--disk", .offer = offer_disks },
 	{ "File", "--to", .flags = FIELD_REQUIRED },
+	{ "Store", "--store", STORE },
 	{ .label = NULL },
 };
 
@@ -261,21 +322,35 @@ static const struct verb_field get_fields[] = {
 	{ "Path", .help = "in the guest; f on the backup screen browses" },
 	{ "Into", "--to", .flags = FIELD_REQUIRED },
 	{ "Backup", "--backup", .offer = offer_backups },
+	{ "Store", "--store", STORE },
 	{ .label = NULL },
 };
 
 static const struct verb_field key_fields[] = {
 	{ "VM", .offer = offer_saved_vms },
 	{ "File", "--to", .flags = FIELD_REQUIRED },
+	{ "Store", "--store", STORE },
 	{ .label = NULL },
 };
 
 static const struct verb_field delete_fields[] = {
 	{ "VM", .offer = offer_saved_vms },
 	{ "Backup", "--backup", .flags = FIELD_REQUIRED, .offer = offer_ids },
+	{ "Store", "--store", STORE },
 	{ .label = NULL },
 };
 
+static const struct verb_field keep_fields[] = {
+	{ "VM", .offer = offer_saved_vms },
+	{ "Backup", "--backup", .offer = offer_backups },
+	{ "Note", .option = "--note" },
+	{ "Release", .option = "--release" },
+	{ "Store", "--store", STORE },
+	{ .label = NULL },
+};
+
+const struct verb_form verb_backup_keep_form = { "Keep a backup",
+	.fields = keep_fields };
 const struct verb_form verb_backup_create_form = { "Back up",
 	.fields = create_fields };
 const struct verb_form verb_backup_restore_form = { "Restore a backup",

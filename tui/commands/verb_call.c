@@ -226,17 +226,21 @@ verb_call_wants(const struct verb_call *call)
 {
 	bool has_path =
 	    call->args.n == 2 && strstr(call->verb->args, "PATH") != NULL;
+	bool has_id =
+	    call->args.n == 2 && strstr(call->verb->args, "[ID]") != NULL;
+	struct inventory_want want = { parts_of(call),
+		.cluster = verb_call_option(call, "--cluster"),
+		.backup = has_id ? call->args.v[1] :
+				   verb_call_option(call, "--backup"),
+		.source = source_of(call),
+		.path = has_path ? call->args.v[1] : NULL,
+		.store = verb_call_option(call, "--store") };
 
-	return (struct inventory_want){ parts_of(call) |
-		    (call->verb->wants != 0 &&
-				verb_call_option(call, "--vm") != NULL ?
-			    WANT_POOLS :
-			    0),
-		verb_call_option(call, "--cluster"),
-		call->args.n == 1 || has_path ? verb_call_stored_vm(call, 0) :
-						NULL,
-		verb_call_option(call, "--backup"), source_of(call),
-		has_path ? call->args.v[1] : NULL };
+	if (call->args.n == 1 || has_path || has_id)
+		want.vm = verb_call_stored_vm(call, 0);
+	if (call->verb->wants != 0 && verb_call_flag(call, "--vm"))
+		want.parts |= WANT_POOLS;
+	return want;
 }
 
 void

@@ -54,6 +54,7 @@ struct verb_option {
 #define OPTION_JSON { "--json", NULL, NULL, "print JSON" }
 #define OPTION_FORMAT { "--format", NULL, "json|csv", "print one JSON object or CSV record per row" }
 #define OPTION_CLUSTER { "--cluster", NULL, "NAME", "only this cluster" }
+#define OPTION_STORE { "--store", NULL, "STORE", "only this backup store: a name, a directory or a URL" }
 #define OPTION_IF { "--if", NULL, "WHAT", "assume a change, such as 'down adler'" }
 #define OPTION_WITHOUT { "--without", NULL, "VM", "skip this VM; can be repeated" }
 #define OPTION_STOP { "--stop", NULL, NULL, "shut a running VM down for this, and start it again" }

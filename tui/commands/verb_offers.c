@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/config/conf_schema.h"
 #include "core/model/defdiff.h"
+#include "core/model/replicaduty.h"
 #include "core/model/room.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
@@ -232,4 +233,10 @@ offer_fits_defined(const struct vm *vm, const struct model *m)
 {
 	(void)m;
 	return vm->defined;
+}
+
+bool
+offer_fits_replicated(const struct vm *vm, const struct model *m)
+{
+	return replicaduty_age_ms(m, vm, MODEL_NONE) != INT64_MAX;
 }

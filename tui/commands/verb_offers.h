@@ -38,4 +38,6 @@ void offer_free_label(struct field_offer *out, const struct volume *const *v,
 /* For verb.fits. */
 bool offer_fits_defined(const struct vm *vm, const struct model *m);
 
+bool offer_fits_replicated(const struct vm *vm, const struct model *m);
+
 #endif

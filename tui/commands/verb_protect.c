@@ -6,22 +6,21 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/base/window.h"
-#include "core/config/conf_print.h"
 #include "core/config/confedit.h"
 #include "core/model/devreach.h"
 #include "core/model/libvirt.h"
 #include "core/model/protection.h"
 #include "core/model/replicaduty.h"
 #include "core/pools/replicate.h"
+#include "core/pools/vmdisk.h"
 #include "core/safety/safety.h"
 #include "core/storage/backup.h"
 #include "core/storage/protect.h"
 #include "core/storage/relocate.h"
 #include "tui/commands/verb_offers.h"
+#include "tui/commands/verb_protect_form.h"
 #include "tui/session/settings.h"
 #include "tui/session/target.h"
-
-#define NIGHT "02:30"
 
 /* By default a failover may lose this many intervals, and a minute for fencing.
  */
@@ -30,9 +29,9 @@ enum { LOSS_ROUNDS = 3, LOSS_MARGIN_MS = 60000, VMS_MAX = 500 };
 /* What is to be done for one VM, once the settings are saved. */
 struct first {
 	const struct vm *vm;
-	bool backup;
-	uint32_t replica;        /* or MODEL_NONE */
-	const struct pool *move; /* its disks go there instead; or NULL */
+	struct backup_how backup; /* without stores: none */
+	uint32_t replica;         /* or MODEL_NONE */
+	const struct pool *move;  /* its disks go there instead; or NULL */
 };
 
 struct protect {
@@ -40,7 +39,8 @@ struct protect {
 	const struct model *m;
 	struct verb_result *out;
 	struct buf changes;
-	struct plan trial; /* shows that the copies can be made */
+	char *stores, *exclude; /* those options, with blanks; or NULL */
+	struct plan trial;      /* shows that the copies can be made */
 	int64_t *promised_kb;
 	struct err *err;
 };
@@ -87,53 +87,114 @@ read_interval(int64_t *ms, const struct protect *p, const char *name)
 
 /* --- The backup --- */
 
-static struct conf_backup
-backup_rule(const struct vm *vm, const struct model *m)
+/* To be freed. */
+static char *
+read_list(const struct protect *p, const char *name)
 {
-	const struct conf_backup *found =
-	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
-	struct conf_backup rule = { .match = NULL };
+	char *list = x_strdup(option(p, name));
 
-	if (found != NULL)
-		return *found;
-	conf_section_defaults(CONF_BACKUP, &rule);
-	return rule;
+	for (char *s = list; s != NULL && (s = strchr(s, ',')) != NULL;)
+		*s = ' ';
+	return list;
+}
+
+/* Returns whether the option was given. The word `end` removes the setting. */
+static bool
+pass_or_end(struct protect *p, const char *key, const char *value,
+    const char *setting, const char *end)
+{
+	if (value != NULL)
+		confedit_add(&p->changes, key, setting,
+		    strcasecmp(value, end) == 0 ? NULL : value);
+	return value != NULL;
+}
+
+static int
+explain_extras(const struct protect *p, const struct vm *vm)
+{
+	char schedule[PROTECTION_SCHEDULE];
+	uint32_t host;
+	const struct def *d = vmdisk_any_definition(&host, vm, p->m, NULL);
+	size_t excluded = 0;
+	int64_t test_ms = 0;
+
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++)
+		if (backup_excludes(p->exclude, &d->disks[i])) {
+			verb_preview(p->out, "Leave out %s, %s.",
+			    d->disks[i].vdev, d->disks[i].target);
+			excluded++;
+		}
+	if (p->exclude != NULL && excluded == 0)
+		verb_preview(p->out, "Leave out no disk that it has now.");
+	if (option(p, "--test") == NULL ||
+	    strcasecmp(option(p, "--test"), "never") == 0)
+		return 0;
+	if (read_interval(&test_ms, p, "--test") != 0)
+		return -1;
+	verb_preview(p->out,
+	    "Restore, boot and check a copy %s, in a network of its own.",
+	    protection_schedule(schedule, test_ms, NULL));
+	return 0;
 }
 
 static void
 explain_backup(const struct protect *p, const struct vm *vm,
-    const struct conf_backup *rule, const char *at)
+    const struct conf_backup *rule, const char *store)
 {
 	const int kept[RETENTION] = { rule->keep_last, rule->keep_daily,
 		rule->keep_weekly, rule->keep_monthly };
 	char schedule[PROTECTION_SCHEDULE], n[RETENTION][16];
+	bool own = confstore_is_main(store);
 
 	for (size_t i = 0; i < RETENTION; i++)
-		if (option(p, retention[i].option) != NULL)
+		if (own && option(p, retention[i].option) != NULL)
 			snprintf(n[i], sizeof n[i], "%s",
 			    option(p, retention[i].option));
 		else
 			snprintf(n[i], sizeof n[i], "%d", kept[i]);
 	verb_preview(p->out,
-	    "Back up %s %s. Keep the last %s, %s daily, %s weekly and %s "
+	    "Back up %s %s%s%s. Keep the last %s, %s daily, %s weekly and %s "
 	    "monthly ones; delete the others.",
-	    vm->name, protection_schedule(schedule, rule->every_ms, at), n[0],
-	    n[1], n[2], n[3]);
+	    vm->name, protection_schedule(schedule, rule->every_ms, rule->at),
+	    own ? "" : " in ", own ? "" : store, n[0], n[1], n[2], n[3]);
+}
+
+/* By the rule as it will be. */
+static void
+find_stores(const struct protect *p, struct first *f,
+    const struct conf_backup *rule)
+{
+	const struct confstore_list all = confstore_of(model_conf(p->m), rule);
+
+	f->backup =
+	    (struct backup_how){ .stop = rule->stop, .exclude = p->exclude };
+	for (size_t i = 0; i < all.n; i++) {
+		const struct conf_backup there =
+		    confstore_rule(model_conf(p->m), rule, all.v[i]);
+
+		explain_backup(p, f->vm, &there, all.v[i]);
+		if (backupduty_age_ms(p->m, NOTICE_BACKUP, f->vm, all.v[i]) >
+		    there.every_ms)
+			f->backup.stores.v[f->backup.stores.n++] = all.v[i];
+	}
 }
 
 static int
 set_backup(struct protect *p, struct first *f)
 {
-	struct conf_backup rule = backup_rule(f->vm, p->m);
+	struct conf_backup rule = backupduty_rule(p->m, f->vm);
 	const char *at =
 	    option(p, "--at") != NULL ? option(p, "--at") : rule.at;
 	bool was_scheduled = rule.every_ms > 0, wanted;
-	char key[CONFKEY_TEXT];
-	uint32_t task;
+	char key[CONFKEY_TEXT], time[16];
 
 	protect_key(key, CONF_BACKUP, f->vm, p->m);
 	wanted = pass_on(p, key, "--backup", "every");
 	wanted |= pass_on(p, key, "--at", "at");
+	wanted |= pass_or_end(p, key, p->stores, "stores", CONFSTORE_MAIN);
+	wanted |= pass_or_end(p, key, p->exclude, "exclude", "nothing");
+	wanted |=
+	    pass_or_end(p, key, option(p, "--test"), "test_every", "never");
 	for (size_t i = 0; i < RETENTION; i++)
 		wanted |=
 		    pass_on(p, key, retention[i].option, retention[i].setting);
@@ -146,15 +207,19 @@ set_backup(struct protect *p, struct first *f)
 		    "--backup: %s has no schedule yet", f->vm->name);
 	if (option(p, "--at") == NULL &&
 	    (rule.every_ms % WINDOW_DAY_MS != 0 || !was_scheduled)) {
-		at = rule.every_ms % WINDOW_DAY_MS == 0 ? NIGHT : NULL;
+		at = rule.every_ms % WINDOW_DAY_MS == 0 ? PROTECT_NIGHT : NULL;
 		confedit_add(&p->changes, key, "at", at);
 	}
-	explain_backup(p, f->vm, &rule, at);
-	f->backup = notice_age_ms(p->m, NOTICE_BACKUP, f->vm) > rule.every_ms;
-	if (f->move != NULL || (was_scheduled && !f->backup))
+	snprintf(time, sizeof time, "%s", at != NULL ? at : "");
+	rule.at = at != NULL ? time : NULL;
+	rule.stores = p->stores != NULL ? p->stores : rule.stores;
+	find_stores(p, f, &rule);
+	if (explain_extras(p, f->vm) != 0)
+		return -1;
+	if (f->move != NULL ||
+	    (was_scheduled && f->backup.stores.n == 0 && p->exclude == NULL))
 		return 0;
-	return backup_plan(&p->trial, &task, f->vm,
-	    (struct backup_how){ .stop = rule.stop }, p->m, p->err);
+	return backup_plan(&p->trial, f->vm, f->backup, p->m, p->err);
 }
 
 /* --- The replica --- */
@@ -301,20 +366,19 @@ add_move(const struct protect *p, const struct first *f)
 static int
 add_copies(const struct protect *p, const struct first *f)
 {
-	const struct backup_how how = { .stop = backup_rule(f->vm, p->m).stop };
 	const struct replicate r = { f->vm, f->replica,
 		.pool = option(p, "--pool") };
 	struct plan *plan = &p->out->plan;
-	uint32_t task, backup;
+	uint32_t backup;
 
 	if (f->replica != MODEL_NONE &&
 	    replicate_plan(plan, &r, p->m, p->err) != 0)
 		return -1;
 	backup = (uint32_t)plan->n;
-	if (f->backup &&
-	    backup_plan(plan, &task, f->vm, how, p->m, p->err) != 0)
+	if (f->backup.stores.n > 0 &&
+	    backup_plan(plan, f->vm, f->backup, p->m, p->err) != 0)
 		return -1;
-	if (f->backup && f->replica != MODEL_NONE)
+	if (f->backup.stores.n > 0 && f->replica != MODEL_NONE)
 		plan_behind(plan, backup, backup - 1);
 	return 0;
 }
@@ -332,7 +396,8 @@ add_steps(struct protect *p, const struct first *v, size_t n)
 		if (v[i].move != NULL && add_move(p, &v[i]) != 0)
 			return -1;
 		if (guarded &&
-		    (v[i].backup || v[i].replica != MODEL_NONE ||
+		    (v[i].backup.stores.n > 0 || option(p, "--test") != NULL ||
+			v[i].replica != MODEL_NONE ||
 			option(p, "--backup") != NULL))
 			guarded = !verb_warn_unguarded(p->out, v[i].vm->cluster,
 			    p->m);
@@ -388,6 +453,8 @@ plan(struct verb_result *out, const struct verb_call *call,
 
 	buf_init(&p.changes, CONFEDIT_MAX);
 	plan_init(&p.trial);
+	p.stores = read_list(&p, "--store");
+	p.exclude = read_list(&p, "--exclude");
 	if (rc == 0 && t.n > VMS_MAX)
 		rc = err_set(err, ERR_USAGE,
 		    "that is more than %d VMs; give their pattern a rule with "
@@ -397,104 +464,12 @@ plan(struct verb_result *out, const struct verb_call *call,
 		rc = plan_targets(&p, &t);
 	plan_free(&p.trial);
 	buf_free(&p.changes);
+	x_free(p.stores);
+	x_free(p.exclude);
 	x_free(p.promised_kb);
 	targets_free(&t);
 	return rc;
 }
-
-/* --- The form --- */
-
-static const struct vm *
-first_vm(const struct verb_call *call, const struct model *m)
-{
-	return call->args.n > 0 ? verb_call_find_vm(call->args.v[0], m, NULL) :
-				  NULL;
-}
-
-static void
-offer_backup(struct field_offer *out, const struct verb_call *call,
-    const struct model *m)
-{
-	const struct vm *vm = first_vm(call, m);
-	char text[PROTECTION_SCHEDULE];
-
-	if (vm == NULL || backup_rule(vm, m).every_ms == 0)
-		return;
-	protection_schedule(text, backup_rule(vm, m).every_ms, NULL);
-	field_initial(out, "%s",
-	    strchr(text, ' ') != NULL ? strchr(text, ' ') + 1 : text);
-}
-
-static void
-offer_replica(struct field_offer *out, const struct verb_call *call,
-    const struct model *m)
-{
-	const struct vm *vm = first_vm(call, m);
-
-	for (uint32_t i = 0; vm != NULL && i < model_nhosts(m); i++) {
-		if (model_host(m, i)->cluster != vm->cluster ||
-		    i == devreach_origin(m, vm))
-			continue;
-		field_choice(out, model_host(m, i)->name, "%s",
-		    replicaduty_time_ms(m, vm, i) != 0 ? "has a replica" : "");
-		if (!protect_is_shared(vm, m))
-			field_initial(out, "auto");
-	}
-}
-
-/* What the VM's rule has now, if it has one. */
-static void
-offer_present(struct field_offer *out, const struct verb_call *call,
-    const struct model *m)
-{
-	const struct vm *vm = first_vm(call, m);
-	const void *rules[CONF_NSECTIONS] = { NULL };
-	enum conf_section_id section = CONF_BACKUP;
-	char name[32], value[CONF_PRINT_VALUE];
-
-	if (vm == NULL)
-		return;
-	rules[CONF_VM] = vm->conf;
-	rules[CONF_BACKUP] =
-	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
-	rules[CONF_REPLICA] =
-	    conf_find_replica(model_conf(m), vm->cluster, vm->name);
-	snprintf(name, sizeof name, "%s", out->field->option + 2);
-	for (char *c = name; *c != '\0'; c++)
-		*c = *c == '-' ? '_' : *c;
-	if (strcmp(name, "priority") == 0)
-		section = CONF_VM;
-	else if (strcmp(name, "every") == 0 || strcmp(name, "max_loss") == 0)
-		section = CONF_REPLICA;
-	if (rules[section] != NULL)
-		field_initial(out, "%s",
-		    conf_print_value(value, conf_find_setting(section, name),
-			rules[section]));
-}
-
-static const struct verb_field fields[] = {
-	{ "VM", .offer = offer_vms },
-	{ "Backup", "--backup", .flags = FIELD_PROPOSES, .initial = "daily",
-	    .words = "daily|hourly|weekly|none", .offer = offer_backup },
-	{ "At", "--at", .initial = NIGHT, .offer = offer_present },
-	{ "Replica", "--replica", .flags = FIELD_PROPOSES, .initial = "none",
-	    .words = "auto|none", .offer = offer_replica },
-	{ "Every", "--every", .initial = "15 min", .offer = offer_present },
-	{ "Max. loss", "--max-loss", .initial = "auto",
-	    .offer = offer_present },
-	{ "Priority", "--priority", .offer = offer_present },
-	{ "Move to thin", .option = "--move" },
-	{ "Keep last", "--keep-last", .flags = FIELD_MORE,
-	    .offer = offer_present },
-	{ "Keep daily", "--keep-daily", .flags = FIELD_MORE,
-	    .offer = offer_present },
-	{ "Keep weekly", "--keep-weekly", .flags = FIELD_MORE,
-	    .offer = offer_present },
-	{ "Keep monthly", "--keep-monthly", .flags = FIELD_MORE,
-	    .offer = offer_present },
-	{ "Replica pool", "--pool", .flags = FIELD_MORE, .offer = offer_pools },
-	{ .label = NULL },
-};
 
 const struct verb verb_protect = {
 	.name = "protect",
@@ -504,11 +479,18 @@ const struct verb verb_protect = {
 	    { "--backup", NULL, "INTERVAL",
 		"hourly, daily, weekly or such as 6h; none changes nothing" },
 	    { "--at", NULL, "TIME",
-		"the time of day of a daily or weekly backup (" NIGHT ")" },
+		"the time of day of a daily or weekly backup (" PROTECT_NIGHT
+		")" },
 	    { "--keep-last", NULL, "N", "keep the newest N backups" },
 	    { "--keep-daily", NULL, "N", "and one for each of N days" },
 	    { "--keep-weekly", NULL, "N", "and one for each of N weeks" },
 	    { "--keep-monthly", NULL, "N", "and one for each of N months" },
+	    { "--store", NULL, "STORE,...",
+		"where the backups go; config store adds one beside main" },
+	    { "--exclude", NULL, "DISK,...",
+		"leave out disks, such as xvdb or *-swap; or nothing" },
+	    { "--test", NULL, "INTERVAL",
+		"how often guard boots and checks a backup; or never" },
 	    { "--replica", NULL, "HOST|auto",
 		"keep a copy of its local disks there; none changes nothing" },
 	    { "--every", NULL, "INTERVAL",
@@ -532,5 +514,5 @@ const struct verb verb_protect = {
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,
-	.fields = &(const struct verb_form){ "Protect", fields, true },
+	.fields = &verb_protect_form,
 };

@@ -40,12 +40,13 @@ static void
 add_row(struct listing *out, const struct vm *vm, const struct model *m)
 {
 	const char *cluster = model_conf(m)->clusters[vm->cluster].name;
-	struct protection backup, failover;
+	struct protection backup, failover, test;
 	char a[BOTH], b[BOTH];
 	bool gap;
 
 	protection_backup(&backup, m, vm);
 	protection_failover(&failover, m, vm);
+	protection_test(&test, m, vm);
 	gap = backup.gap[0] != '\0' || failover.gap[0] != '\0';
 	listing_row(out);
 	listing_text(out, vm->name);
@@ -55,9 +56,11 @@ add_row(struct listing *out, const struct vm *vm, const struct model *m)
 	listing_text(out, join(a, "", backup.gap, failover.gap));
 	listing_text(out, join(a, "xendeck ", backup.fix, failover.fix));
 	listing_text(out, cluster);
+	listing_text(out, test.brief);
+	listing_text(out, test.text);
 	listing_alert(out, gap);
-	listing_detail(out, "Backup: %s\nFailover: %s", detail_of(a, &backup),
-	    detail_of(b, &failover));
+	listing_detail(out, "Backup: %s\nFailover: %s\nTested: %s",
+	    detail_of(a, &backup), detail_of(b, &failover), test.text);
 	snprintf(a, sizeof a, "%s", vm->name);
 	if (protect_has_namesake(vm, m))
 		snprintf(a, sizeof a, "%s/%s", cluster, vm->name);
@@ -90,13 +93,13 @@ static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "vm", "protected", "backup",
-		"failover", "gap", "fix", "cluster", NULL };
+		"failover", "gap", "fix", "cluster", "test", "tested", NULL };
 	static const struct listing_key keys[] = { { 'p', "Protect",
 						       "protect" },
 		{ 'u', "Unprotect", "unprotect" },
 		{ 's', "Settings", "settings" }, { .key = 0 } };
 	static const char *const on_screen[] = { "vm", "protected", "backup",
-		"failover", "gap", NULL };
+		"test", "failover", "gap", NULL };
 	size_t meant = 0;
 
 	if (!notice_is_followed(m)) {
@@ -146,6 +149,7 @@ end_backups(struct verb_result *out, struct buf *changes, const struct vm *vm,
 	protect_key(key, CONF_BACKUP, vm, m);
 	confedit_add(changes, key, "every", "0 s");
 	confedit_add(changes, key, "at", NULL);
+	confedit_add(changes, key, "test_every", NULL);
 	verb_preview(out,
 	    "End the scheduled backups of %s. Those that exist stay.",
 	    vm->name);

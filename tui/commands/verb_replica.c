@@ -386,12 +386,6 @@ static const struct verb_field delete_fields[] = {
 	{ .label = NULL },
 };
 
-static bool
-has_replica(const struct vm *vm, const struct model *m)
-{
-	return replicaduty_age_ms(m, vm, MODEL_NONE) != INT64_MAX;
-}
-
 const struct verb verb_replica_delete = {
 	.name = "replica delete",
 	.group = GROUP_BACKUP,
@@ -403,7 +397,7 @@ const struct verb verb_replica_delete = {
 	.plan = plan_delete,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
-	.fits = has_replica,
+	.fits = offer_fits_replicated,
 	.fields = &(const struct verb_form){ "Delete a replica",
 	    .fields = delete_fields },
 };

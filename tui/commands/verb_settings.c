@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/config/confedit.h"
+#include "core/config/confstore.h"
 #include "core/model/notice.h"
 #include "tui/commands/verb_offers.h"
 #include "tui/session/settings.h"
@@ -74,6 +75,17 @@ add_host(struct listing *out, const struct conf_host *h,
 }
 
 static void
+add_store(struct listing *out, const struct conf_store *s)
+{
+	char key[CONFKEY_TEXT];
+
+	snprintf(key, sizeof key, "store.%s", s->name);
+	add_row(out, s->name, s->location,
+	    &(struct subject){ FOR_SETTING, .store = s->name, .setting = key },
+	    "config store");
+}
+
+static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "kind", "name", "settings",
@@ -81,6 +93,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	static const struct listing_key keys[] = { { 'f', "Add fence",
 						       "fence add" },
 		{ 'h', "Add host", "host add" },
+		{ 'b', "Store", "config store" },
 		{ 'a', "All settings", "config get" },
 		{ 'd', "Remove", "config unset" }, { .key = 0 } };
 	const struct conf *conf = model_conf(m);
@@ -99,6 +112,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	    conf->backup_store != NULL ? conf->backup_store :
 					 "beside the journal",
 	    &(struct subject){ FOR_SETTING, .setting = "storage" }, NULL);
+	for (size_t i = 0; i < conf->nstores; i++)
+		add_store(out, &conf->stores[i]);
 }
 
 /* --- From options to settings --- */
@@ -134,7 +149,7 @@ add_options(struct buf *changes, const char *entry,
 	}
 }
 
-/* For "config cluster" and "config host". */
+/* For "config cluster", "config host" and "config store". */
 static void
 offer_present(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
@@ -242,6 +257,42 @@ plan_host(struct verb_result *out, const struct verb_call *call,
 	}
 	add_options(&changes, entry, call);
 	rc = settings_plan(out, changes.p, host, m, err);
+	buf_free(&changes);
+	return rc;
+}
+
+/* --- config store --- */
+
+static int
+plan_store(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	char entry[CONFKEY_TEXT];
+	struct buf changes;
+	bool exists;
+	int rc;
+
+	if (verb_call_count(call, 1, err) != 0)
+		return -1;
+	exists = confstore_find(model_conf(m), call->args.v[0]) != NULL;
+	if (!exists && !verb_call_flag(call, "--location"))
+		return err_set(err, ERR_USAGE,
+		    "--location: needed for the new store '%.64s'",
+		    call->args.v[0]);
+	snprintf(entry, sizeof entry, "store.%s", call->args.v[0]);
+	out->plan.title = x_asprintf("%s the store %s",
+	    exists ? "change" : "add", call->args.v[0]);
+	out->harmless = !exists || !verb_call_flag(call, "--location");
+	if (!out->harmless)
+		verb_warn(out,
+		    "The existing backups stay in the old location.");
+	if (!exists)
+		verb_preview(out,
+		    "To use it, run: xendeck protect VM --store main,%s",
+		    call->args.v[0]);
+	buf_init(&changes, CONFEDIT_MAX);
+	add_options(&changes, entry, call);
+	rc = settings_plan(out, changes.p, 0, m, err);
 	buf_free(&changes);
 	return rc;
 }
@@ -360,6 +411,18 @@ static const struct verb_field host_fields[] = {
 	{ .label = NULL },
 };
 
+static const struct verb_field store_fields[] = {
+	{ "Store", .help = "a new name adds a store" },
+	{ "Location", "--location", SETTING },
+	{ "Every", "--every", SETTING },
+	{ "At", "--at", SETTING },
+	{ "Keep last", "--keep-last", SETTING },
+	{ "Keep daily", "--keep-daily", SETTING },
+	{ "Keep weekly", "--keep-weekly", SETTING },
+	{ "Keep monthly", "--keep-monthly", SETTING },
+	{ .label = NULL },
+};
+
 static const struct verb_field fence_fields[] = {
 	{ "Host", .offer = offer_all_hosts },
 	{ "Agent", "--agent", .flags = FIELD_PROPOSES | FIELD_REQUIRED,
@@ -470,4 +533,29 @@ const struct verb verb_fence_add = {
 	.subjects = FOR_HOST,
 	.fields = &(const struct verb_form){ "Add a fence device", fence_fields,
 	    true },
+};
+
+const struct verb verb_config_store = {
+	.name = "config store",
+	.group = GROUP_SETUP,
+	.args = "STORE",
+	.options =
+	    OPTIONS({ "--location", NULL, "DIR|URL",
+			"an absolute directory, or ssh://USER@HOST/PATH" },
+		{ "--every", NULL, "INTERVAL",
+		    "such as daily; 0 s: as each VM's rule says" },
+		{ "--at", NULL, "TIME", "the time of day, such as 03:30" },
+		{ "--keep-last", NULL, "N", "keep the newest N backups" },
+		{ "--keep-daily", NULL, "N", "and one for each of N days" },
+		{ "--keep-weekly", NULL, "N", "and one for each of N weeks" },
+		{ "--keep-monthly", NULL, "N",
+		    "and one for each of N months" }),
+	.help = "add or change a further backup store",
+	.search = "offsite second copy",
+	.examples = "config store attic --location /mnt/attic --at 03:30",
+	.plan = plan_store,
+	.subjects = FOR_CLUSTER | FOR_SETTING,
+	.rare = true,
+	.fields =
+	    &(const struct verb_form){ "Backup store", store_fields, true },
 };

@@ -67,8 +67,8 @@ name_wanted(char *out, size_t size, const struct sheet_form *s)
 	struct inventory_want w = verb_call_wants(&s->form.call);
 
 	if ((w.parts & WANT_MANIFEST) != 0)
-		snprintf(out, size, "%s\t%s\t%s", or_empty(w.cluster),
-		    or_empty(w.vm), or_empty(w.backup));
+		snprintf(out, size, "%s\t%s\t%s\t%s", or_empty(w.store),
+		    or_empty(w.cluster), or_empty(w.vm), or_empty(w.backup));
 	else
 		snprintf(out, size, "%s", or_empty(w.source));
 }

@@ -62,6 +62,7 @@ is_same_subject(const struct subject *a, const struct subject *b)
 	    is_same_name(a->template, b->template) &&
 	    is_same_name(a->volume, b->volume) &&
 	    is_same_name(a->backup, b->backup) &&
+	    is_same_name(a->store, b->store) &&
 	    is_same_name(a->setting, b->setting) &&
 	    is_same_name(a->file, b->file);
 }

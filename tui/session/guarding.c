@@ -5,8 +5,6 @@
 
 #include "core/actions/restart.h"
 #include "core/base/mem.h"
-#include "core/storage/backup.h"
-#include "core/storage/leftovers.h"
 #include "core/storage/replicator.h"
 #include "tui/session/preflight.h"
 #include "tui/session/settings.h"
@@ -16,14 +14,6 @@ log_line(const struct guarding *d, const char *lead, const char *text)
 {
 	if (d->log != NULL)
 		d->log(lead, text);
-}
-
-static bool
-is_backing_up(const struct guarding *d)
-{
-	const struct job *job = jobs_find(work_jobs(d->work), d->backups);
-
-	return job != NULL && !job_over(job);
 }
 
 static uint64_t
@@ -110,54 +100,6 @@ guarding_act(void *arg, enum reaction_type type, const struct alarm *x,
 	return rc;
 }
 
-static bool
-wants_backup(const struct guarding *d, const struct vm *vm)
-{
-	return guard_of(d, vm->cluster) != NULL &&
-	    backup_is_due(vm, d->s->model) &&
-	    notice_find(d->s->model, NOTICE_HOLD, vm->cluster, "") == NULL;
-}
-
-/* Once a minute: lists the storage if a backup is due, then plans all that are.
- */
-static void
-schedule_backups(struct guarding *d)
-{
-	enum { EVERY_MS = 60000 };
-	const struct model *m = d->s->model;
-	bool listed = d->listing && inventory_of(m)->known, any = false;
-	struct err err;
-	struct plan p;
-
-	if (is_backing_up(d) || work_probing(d->work) > 0 ||
-	    (!d->listing && !mono_reached(d->backups_due, loop_now())))
-		return;
-	d->backups_due = mono_add_ms(loop_now(), EVERY_MS);
-	plan_init(&p);
-	p.title = x_strdup("scheduled backups");
-	p.seed = (uint64_t)loop_wall_ms() ^ (uint64_t)loop_now().ns;
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
-		if (!wants_backup(d, vm))
-			continue;
-		any = true;
-		if (listed && backup_plan_scheduled(&p, vm, m, &err) != 0)
-			work_notice(d->work,
-			    &(struct notice){ NOTICE_BACKUP_TRIED, vm->cluster,
-				vm->name, err.msg,
-				loop_wall_ms() + NOTICE_LASTING_MS });
-	}
-	leftovers_add(&p, m);
-	d->listing = any && !d->listing;
-	if (d->listing)
-		work_inventory(d->work,
-		    &(struct inventory_want){ .parts = WANT_POOLS });
-	else if (p.n > 0)
-		d->backups = apply(d, &p);
-	plan_free(&p);
-}
-
 static struct guard_io
 io_of(struct guarding *d)
 {
@@ -173,7 +115,7 @@ yields_to_reload(const struct guarding *d)
 {
 	const struct jobs *jobs = work_jobs(d->work);
 
-	if (d->ending_ms == 0 || is_backing_up(d))
+	if (d->ending_ms == 0 || backupduties_are_running(jobs))
 		return false;
 	for (size_t i = 0; i < jobs_count(jobs); i++)
 		if (!job_over(jobs_at(jobs, i)) &&
@@ -242,15 +184,20 @@ guarding_close(struct guarding *d)
 void
 guarding_turn(struct guarding *d, bool copies)
 {
+	struct backupduties_io io;
+
 	if (d->guards == NULL)
 		return;
+	io = (struct backupduties_io){ io_of(d), d->work, d->guards };
+	backupduties_give_way(&d->backups, &io);
 	for (size_t i = 0; i < d->s->conf.nclusters; i++)
 		if (d->guards[i] != NULL)
 			guard_turn(d->guards[i], work_probing(d->work) > 0);
 	if (!copies) {
-		d->listing = d->listing_replicas = false;
+		d->backups.listing_backups = d->backups.listing_test = false;
+		d->listing_replicas = false;
 	} else if (session_knows(d->s, NEED_DEFS)) {
-		schedule_backups(d);
+		backupduties_turn(&d->backups, &io);
 		schedule_replicas(d);
 	}
 }
@@ -258,7 +205,7 @@ guarding_turn(struct guarding *d, bool copies)
 void
 guarding_renewed(struct guarding *d)
 {
-	d->backups_due = loop_now();
+	d->backups.backups_due = loop_now();
 }
 
 bool

@@ -2,6 +2,7 @@
 #define TUI_GUARDING_H
 
 #include "core/ha/guard.h"
+#include "tui/session/backupduties.h"
 #include "tui/session/work.h"
 
 /* Guard's work in a session: failover, scheduled backups and replication. The
@@ -15,9 +16,9 @@ struct guarding {
 
 	int64_t ending_ms;     /* a reload has waited since then; or 0 */
 	struct guard **guards; /* by cluster; NULL: it is not guarded */
-	uint64_t backups;      /* their job */
-	struct mono backups_due, replicas_due;
-	bool listing, listing_replicas; /* the storage, for them */
+	struct backupduties backups;
+	struct mono replicas_due;
+	bool listing_replicas; /* the storage, for them */
 };
 
 void guarding_add(struct guarding *d, uint32_t cluster);

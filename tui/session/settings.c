@@ -148,6 +148,11 @@ warn_of_risks(struct verb_result *out, const char *changes)
 		    "The VMs that it no longer matches lose this rule.\n" },
 		{ "backup_store",
 		    "The existing backups stay in the old store.\n" },
+		{ "stores",
+		    "The backups in a store that is no longer named stay "
+		    "there.\n" },
+		{ "exclude",
+		    "The data of an excluded disk is in no new backup.\n" },
 		{ "*passphrase*",
 		    "The existing backups need the old passphrase.\n" },
 		{ "read_only",

@@ -99,7 +99,7 @@ runs(struct rig *r, const char *until, const char *expected)
 		struct tm tm;
 
 		model_tick(r->model, next, r->now_ms, &next);
-		if (!backup_is_due(&vm, r->model))
+		if (backup_due(&vm, r->model).n == 0)
 			continue;
 		back_up(r);
 		n += strftime(log + n, sizeof log - n,

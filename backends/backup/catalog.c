@@ -1,0 +1,197 @@
+/* The repository STORE/CLUSTER/.xendeck has an archive for each version of one
+ * text: the configuration without its secrets, after the names as comments.
+ * Repositories are only ever added, so a machine that knows few hides none. */
+#include "backends/backup/catalog.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "backends/step/files.h"
+#include "core/config/conf_print.h"
+#include "core/model/backupduty.h"
+
+#define FOLDER     ".xendeck"
+#define REPOSITORY "# repository "
+#define DELETED    "# deleted "
+
+/* A name becomes part of a path, so it must be as repository_encode made it. */
+static void
+take_name(struct repository_names *names, struct taskrun *t, const char *line,
+    const char *lead)
+{
+	const char *name;
+
+	if (strncmp(line, lead, strlen(lead)) != 0)
+		return;
+	line += strlen(lead);
+	name = arena_strndup(&t->mem, line, strcspn(line, "\n"));
+	if (name[0] != '\0' &&
+	    strcmp(name, repository_encode(t, repository_decode(t, name))) == 0)
+		repository_add_name(names, t, name);
+}
+
+void
+catalog_parse(struct catalog *c, struct taskrun *t, const char *text)
+{
+	*c = (struct catalog){ .text = arena_strdup(&t->mem, text) };
+	for (; *text == '#'; text += strspn(text, "\n")) {
+		take_name(&c->repositories, t, text, REPOSITORY);
+		take_name(&c->deleted, t, text, DELETED);
+		text += strcspn(text, "\n");
+	}
+}
+
+/* Archives are numbered from 1, as the clock may be wrong. */
+static long
+newest_number(const struct repository *r)
+{
+	long newest = 0;
+
+	for (size_t i = 0; i < r->archives.n; i++) {
+		const char *name = r->archives.v[i].name;
+
+		if (strspn(name, "0123456789") == 8 &&
+		    strtol(name, NULL, 10) > newest)
+			newest = strtol(name, NULL, 10);
+	}
+	return newest;
+}
+
+static const char *
+archive_of(const struct repository *r, long number)
+{
+	return repository_archive(r, taskrun_text(r->t, "%08ld", number),
+	    "settings");
+}
+
+static int
+read_newest(struct catalog *c, struct repository *r, struct err *err)
+{
+	struct buf text;
+	int rc = 0;
+
+	buf_init(&text, TOOL_OUTPUT_MAX);
+	if (newest_number(r) > 0)
+		rc = repository_run(r,
+		    TOOL_ARGV("extract", "--stdout",
+			archive_of(r, newest_number(r))),
+		    NULL, &text, TOOL_STALL_MS, err);
+	catalog_parse(c, r->t, rc == 0 && text.len > 0 ? text.p : "");
+	buf_free(&text);
+	return rc;
+}
+
+int
+catalog_fetch(struct catalog *c, struct taskrun *t, const char *cluster,
+    struct err *err)
+{
+	struct repository r;
+	int rc;
+
+	catalog_parse(c, t, "");
+	if (repository_select(&r, t, cluster, FOLDER, err) != 0 ||
+	    repository_lock(&r, true, err) != 0)
+		return -1;
+	if (repository_refresh(&r, err) == 0)
+		rc = read_newest(c, &r, err);
+	else
+		rc = r.fault == BORG_ABSENT ? 0 : -1;
+	repository_close(&r);
+	return rc;
+}
+
+/* The text that follows this one. */
+static const char *
+successor(struct catalog *c, struct taskrun *t)
+{
+	const char *vm = repository_encode(t, taskrun_arg(t, "vm"));
+	const char *at = t->args, *name, *result;
+	struct repository_names living = { 0 };
+	struct buf text;
+
+	repository_add_name(&c->repositories, t,
+	    taskrun_has(t, "repository") ?
+		repository_encode(t, taskrun_arg(t, "repository")) :
+		vm);
+	while ((name = taskrun_next(t, &at, "deleted_vm")) != NULL)
+		repository_add_name(&c->deleted, t, repository_encode(t, name));
+	repository_add_name(&living, t, vm);
+	for (at = t->args;
+	     (name = taskrun_next(t, &at, "undeleted_vm")) != NULL;)
+		repository_add_name(&living, t, repository_encode(t, name));
+	buf_init(&text, SIZE_MAX / 4);
+	for (size_t i = 0; i < c->repositories.n; i++)
+		buf_printf(&text, REPOSITORY "%s\n", c->repositories.v[i]);
+	for (size_t i = 0; i < c->deleted.n; i++)
+		if (!repository_has_name(&living, c->deleted.v[i]))
+			buf_printf(&text, DELETED "%s\n", c->deleted.v[i]);
+	conf_print_public(t->conf, &text);
+	result = arena_strdup(&t->mem, text.p);
+	buf_free(&text);
+	return result;
+}
+
+static int
+update(struct repository *r, struct err *err)
+{
+	const char *text = repository_read_cache(r, "settings");
+	struct catalog c;
+
+	catalog_parse(&c, r->t, text != NULL ? text : "");
+	if (strcmp(successor(&c, r->t), c.text) == 0)
+		return 0;
+	if (repository_prepare(r, err) != 0 || read_newest(&c, r, err) != 0)
+		return -1;
+	text = successor(&c, r->t);
+	if (strcmp(text, c.text) != 0 &&
+	    repository_run(r,
+		TOOL_ARGV("create", "--lock-wait=30",
+		    archive_of(r, newest_number(r) + 1), "-"),
+		text, NULL, TOOL_STALL_MS, err) != 0)
+		return -1;
+	return repository_write_cache(r, "settings", text, err);
+}
+
+int
+catalog_update(struct taskrun *t, struct err *err)
+{
+	struct repository r;
+	int rc;
+
+	if (repository_select(&r, t,
+		repository_encode(t, taskrun_arg(t, "cluster")), FOLDER,
+		err) != 0 ||
+	    repository_lock(&r, true, err) != 0)
+		return -1;
+	rc = update(&r, err);
+	if (rc != 0 && repository_read_cache(&r, "settings") != NULL)
+		err_prefix(err, BACKUPDUTY_STALE);
+	repository_close(&r);
+	return rc;
+}
+
+int
+catalog_step_get_settings(struct taskrun *t, struct err *err)
+{
+	const char *file = taskrun_arg(t, "file"),
+		   *cluster = taskrun_arg(t, "cluster");
+	struct catalog c;
+	struct stat st;
+
+	if (lstat(file, &st) == 0)
+		return err_set(err, ERR_FAILED, "%s exists already", file);
+	if (catalog_fetch(&c, t, repository_encode(t, cluster), err) != 0)
+		return -1;
+	if (c.text[0] == '\0')
+		return err_set(err, ERR_FAILED,
+		    "%s has no settings of a cluster called %s",
+		    taskrun_store(t), cluster);
+	if (files_write(file, c.text, strlen(c.text), err) != 0)
+		return -1;
+	printf("the settings are in %s; add the password files, and fill in "
+	       "each \"REMOVED\"\n",
+	    file);
+	return 0;
+}

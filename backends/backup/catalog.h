@@ -1,0 +1,23 @@
+#ifndef BACKENDS_CATALOG_H
+#define BACKENDS_CATALOG_H
+
+#include "backends/backup/repository.h"
+
+/* What a new machine needs from a store besides the backups: the settings, and
+ * the names of the repositories, which `borg serve` does not reveal. */
+
+struct catalog {
+	struct repository_names repositories, deleted; /* encoded */
+	const char *text; /* "": the store has none */
+};
+
+void catalog_parse(struct catalog *c, struct taskrun *t, const char *text);
+/* The newest one of the step's store. The cluster's name is encoded. */
+int catalog_fetch(struct catalog *c, struct taskrun *t, const char *cluster,
+    struct err *err);
+/* After the step's backup. It runs borg only if something has changed. */
+int catalog_update(struct taskrun *t, struct err *err);
+
+taskrun_step catalog_step_get_settings;
+
+#endif

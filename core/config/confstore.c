@@ -1,0 +1,148 @@
+/* Which stores a backup rule has, and what applies in each. */
+#include "core/config/confstore.h"
+
+#include <string.h>
+
+#include "core/base/globs.h"
+#include "core/config/conf_schema.h"
+
+bool
+confstore_is_main(const char *store)
+{
+	return strcmp(store, CONFSTORE_MAIN) == 0;
+}
+
+bool
+confstore_is_location(const char *text)
+{
+	return text[0] == '/' || strncmp(text, "ssh://", 6) == 0;
+}
+
+const struct conf_store *
+confstore_find(const struct conf *c, const char *name)
+{
+	for (size_t i = 0; i < c->nstores; i++)
+		if (strcmp(c->stores[i].name, name) == 0)
+			return &c->stores[i];
+	return NULL;
+}
+
+const char *
+confstore_location(const struct conf *c, const char *store)
+{
+	const struct conf_store *s = confstore_find(c, store);
+
+	if (confstore_is_main(store))
+		return c->backup_store;
+	if (s != NULL)
+		return s->location;
+	return confstore_is_location(store) ? store : NULL;
+}
+
+/* But for slashes at the end. */
+static bool
+is_same_place(const char *a, const char *b)
+{
+	while (*a != '\0' && *a == *b) {
+		a++;
+		b++;
+	}
+	return a[strspn(a, "/")] == '\0' && b[strspn(b, "/")] == '\0';
+}
+
+const char *
+confstore_resolve(const struct conf *c, const char *text, struct err *err)
+{
+	enum { LOCATION_MAX = 1000 };
+	const struct confstore_list all = confstore_all(c);
+
+	for (size_t i = 0; i < all.n; i++) {
+		const char *location = confstore_location(c, all.v[i]);
+
+		if (strcmp(all.v[i], text) == 0 ||
+		    (location != NULL && is_same_place(location, text)))
+			return all.v[i];
+	}
+	if (confstore_is_location(text) && strlen(text) <= LOCATION_MAX &&
+	    strpbrk(text, "\t\n") == NULL)
+		return text;
+	err_set(err, ERR_USAGE,
+	    "--store: '%.64s' is neither a store, an absolute directory nor an "
+	    "ssh:// URL; see xendeck settings",
+	    text);
+	return NULL;
+}
+
+bool
+confstore_has(const struct confstore_list *l, const char *store)
+{
+	for (size_t i = 0; i < l->n; i++)
+		if (strcmp(l->v[i], store) == 0)
+			return true;
+	return false;
+}
+
+static void
+add(struct confstore_list *l, const char *store)
+{
+	if (l->n < CONFSTORE_MAX && !confstore_has(l, store))
+		l->v[l->n++] = store;
+}
+
+struct confstore_list
+confstore_all(const struct conf *c)
+{
+	struct confstore_list l = { { CONFSTORE_MAIN }, 1 };
+
+	for (size_t i = 0; i < c->nstores; i++)
+		add(&l, c->stores[i].name);
+	return l;
+}
+
+struct confstore_list
+confstore_of(const struct conf *c, const struct conf_backup *rule)
+{
+	const char *names = rule != NULL ? rule->stores : NULL;
+	struct confstore_list l = { .n = 0 };
+	char name[GLOBS_WORD];
+
+	while (globs_word(&names, name)) {
+		const struct conf_store *s = confstore_find(c, name);
+
+		add(&l, s != NULL ? s->name : CONFSTORE_MAIN);
+	}
+	if (l.n == 0)
+		add(&l, CONFSTORE_MAIN);
+	return l;
+}
+
+struct conf_backup
+confstore_rule(const struct conf *c, const struct conf_backup *rule,
+    const char *store)
+{
+	const struct conf_store *s = confstore_find(c, store);
+	struct conf_backup b = { .match = NULL };
+
+	if (rule != NULL)
+		b = *rule;
+	else
+		conf_section_defaults(CONF_BACKUP, &b);
+	if (s == NULL)
+		return b;
+	if (b.every_ms > 0 && s->every_ms > 0) {
+		b.every_ms = s->every_ms;
+		b.at = s->at;
+	}
+	b.keep_last = s->keep_last;
+	b.keep_daily = s->keep_daily;
+	b.keep_weekly = s->keep_weekly;
+	b.keep_monthly = s->keep_monthly;
+	return b;
+}
+
+struct conf_backup
+confstore_vm_rule(const struct conf *c, uint32_t cluster, const char *vm,
+    const char *store)
+{
+	return confstore_rule(c, conf_find_backup(c, cluster, vm), store);
+}

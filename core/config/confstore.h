@@ -1,0 +1,44 @@
+#ifndef CORE_CONFSTORE_H
+#define CORE_CONFSTORE_H
+
+#include "core/base/err.h"
+#include "core/config/conf.h"
+
+/* Backup stores. A store goes by its name; one that the configuration lacks, by
+ * its location. */
+
+#define CONFSTORE_MAIN "main" /* storage.backup_store */
+
+enum { CONFSTORE_MAX = 8 };
+
+struct confstore_list {
+	const char *v[CONFSTORE_MAX]; /* the configuration owns them */
+	size_t n;
+};
+
+bool confstore_is_main(const char *store);
+bool confstore_is_location(const char *text);
+/* NULL for the main store too. */
+const struct conf_store *confstore_find(const struct conf *c, const char *name);
+/* NULL for an unknown name, and for a main store beside the journal. */
+const char *confstore_location(const struct conf *c, const char *store);
+/* The store that a user means by that name or location; or NULL and why. */
+const char *
+confstore_resolve(const struct conf *c, const char *text, struct err *err);
+
+/* The main store comes first. */
+struct confstore_list confstore_all(const struct conf *c);
+/* At least one. The rule may be NULL. */
+struct confstore_list
+confstore_of(const struct conf *c, const struct conf_backup *rule);
+bool confstore_has(const struct confstore_list *l, const char *store);
+
+/* The rule, or the defaults for NULL, with that store's schedule and retention.
+ * It borrows their texts. */
+struct conf_backup confstore_rule(const struct conf *c,
+    const struct conf_backup *rule, const char *store);
+/* The same for a VM's rule. */
+struct conf_backup confstore_vm_rule(const struct conf *c, uint32_t cluster,
+    const char *vm, const char *store);
+
+#endif

@@ -1,0 +1,135 @@
+/* Compares the journal's notices about a VM's backups with its rule. */
+#include "core/model/backupduty.h"
+
+#include <stdio.h>
+
+const char *
+backupduty_name(char out[NOTICE_KEY], const char *store, const char *vm)
+{
+	if (confstore_is_main(store))
+		snprintf(out, NOTICE_KEY, "%.255s", vm);
+	else
+		snprintf(out, NOTICE_KEY, "%.40s/%.255s", store, vm);
+	return out;
+}
+
+const char *
+backupduty_place(const struct conf *conf, const char *store)
+{
+	const char *location = confstore_location(conf, store);
+
+	return location != NULL ? location : "-";
+}
+
+const struct notice *
+backupduty_notice(const struct model *m, enum notice_kind kind,
+    const struct vm *vm, const char *store)
+{
+	char name[NOTICE_KEY];
+
+	return notice_find(m, kind, vm->cluster,
+	    confstore_is_main(store) ? vm->name :
+				       backupduty_name(name, store, vm->name));
+}
+
+int64_t
+backupduty_age_ms(const struct model *m, enum notice_kind kind,
+    const struct vm *vm, const char *store)
+{
+	const struct notice *n = backupduty_notice(m, kind, vm, store);
+
+	return n != NULL ? notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) :
+			   INT64_MAX;
+}
+
+int64_t
+backupduty_newest_ms(const struct model *m, const struct vm *vm)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+	int64_t least = INT64_MAX;
+
+	for (size_t i = 0; i < all.n; i++) {
+		int64_t ms = backupduty_age_ms(m, NOTICE_BACKUP, vm, all.v[i]);
+
+		least = ms < least ? ms : least;
+	}
+	return least;
+}
+
+static const struct conf_backup *
+rule_of(const struct model *m, const struct vm *vm)
+{
+	return conf_find_backup(model_conf(m), vm->cluster, vm->name);
+}
+
+struct conf_backup
+backupduty_rule(const struct model *m, const struct vm *vm)
+{
+	return confstore_rule(model_conf(m), rule_of(m, vm), CONFSTORE_MAIN);
+}
+
+struct confstore_list
+backupduty_stores(const struct model *m, const struct vm *vm)
+{
+	return confstore_of(model_conf(m), rule_of(m, vm));
+}
+
+static bool
+is_overdue(const struct model *m, int64_t age_ms, int64_t every_ms)
+{
+	return notice_is_followed(m) && every_ms > 0 &&
+	    age_ms > every_ms * 3 / 2;
+}
+
+static const char *
+store_trouble(const struct model *m, const struct vm *vm,
+    const struct conf_backup *rule, const char *store)
+{
+	for (enum notice_kind k = NOTICE_BACKUP_TRIED;
+	     k <= NOTICE_BACKUP_VERIFIED; k++) {
+		const struct notice *n = backupduty_notice(m, k, vm, store);
+
+		if (n != NULL && n->text[0] != '\0')
+			return n->text;
+	}
+	if (rule == NULL ||
+	    !is_overdue(m, backupduty_age_ms(m, NOTICE_BACKUP, vm, store),
+		confstore_rule(model_conf(m), rule, store).every_ms))
+		return NULL;
+	return confstore_is_main(store) ?
+	    "its backup is overdue" :
+	    "its backup in a further store is overdue";
+}
+
+static const char *
+test_trouble(const struct model *m, const struct vm *vm,
+    const struct conf_backup *rule)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster, vm->name);
+
+	if (n != NULL && n->text[0] != '\0')
+		return n->text;
+	if (rule != NULL &&
+	    is_overdue(m, notice_age_ms(m, NOTICE_VERDICT, vm), rule->test_ms))
+		return "its restore test is overdue";
+	return NULL;
+}
+
+const char *
+backupduty_test_trouble(const struct model *m, const struct vm *vm)
+{
+	return test_trouble(m, vm, rule_of(m, vm));
+}
+
+const char *
+backupduty_trouble(const struct model *m, const struct vm *vm)
+{
+	const struct conf_backup *rule = rule_of(m, vm);
+	const struct confstore_list stores = confstore_of(model_conf(m), rule);
+	const char *trouble = NULL;
+
+	for (size_t i = 0; trouble == NULL && i < stores.n; i++)
+		trouble = store_trouble(m, vm, rule, stores.v[i]);
+	return trouble != NULL ? trouble : test_trouble(m, vm, rule);
+}

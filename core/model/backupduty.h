@@ -1,0 +1,36 @@
+#ifndef CORE_BACKUPDUTY_H
+#define CORE_BACKUPDUTY_H
+
+#include "core/config/confstore.h"
+#include "core/model/notice.h"
+
+/* How a VM's backups and their tests stand, by the journal. */
+
+/* NOTICE_BACKUP, _TRIED and _VERIFIED are named "STORE/VM", or "VM" for the
+ * main store. Returns out. */
+const char *
+backupduty_name(char out[NOTICE_KEY], const char *store, const char *vm);
+/* The text of NOTICE_BACKUP. The first releases left it empty. */
+const char *backupduty_place(const struct conf *conf, const char *store);
+const struct notice *backupduty_notice(const struct model *m,
+    enum notice_kind kind, const struct vm *vm, const char *store);
+/* As notice_age_ms. */
+int64_t backupduty_age_ms(const struct model *m, enum notice_kind kind,
+    const struct vm *vm, const char *store);
+/* The same for its newest backup in any store. */
+int64_t backupduty_newest_ms(const struct model *m, const struct vm *vm);
+
+/* Its rule, or else the defaults. */
+struct conf_backup backupduty_rule(const struct model *m, const struct vm *vm);
+struct confstore_list
+backupduty_stores(const struct model *m, const struct vm *vm);
+
+/* Why its backups or their tests need attention; NULL if they do not. */
+const char *backupduty_trouble(const struct model *m, const struct vm *vm);
+/* The same for the tests alone. */
+const char *backupduty_test_trouble(const struct model *m, const struct vm *vm);
+
+/* In the result of a backup that is whole, but needs an alarm. */
+#define BACKUPDUTY_STALE "restore --all may miss VMs"
+
+#endif

@@ -1,0 +1,63 @@
+/* Names, UUIDs and verdicts of restore tests. */
+#include "core/model/testvm.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { MARK_BYTES = 13 };
+
+static const struct uuid mark = { { 0x7e, 0x57, 0xc0, 0x4d, 0x91, 0x3a, 0x4b,
+    0x6e, 0x8f, 0x25, 0xd7, 0x0c, 0x68 } };
+
+uint32_t
+testvm_draw(uint64_t seed)
+{
+	return (uint32_t)(seed % TESTVM_IDS) + 1;
+}
+
+const char *
+testvm_name(char out[TESTVM_NAME], uint32_t id)
+{
+	snprintf(out, TESTVM_NAME, "backup-test-%06" PRIx32, id);
+	return out;
+}
+
+struct uuid
+testvm_uuid(uint32_t id)
+{
+	struct uuid u = mark;
+
+	for (size_t i = sizeof u.b; i-- > MARK_BYTES; id >>= 8)
+		u.b[i] = (uint8_t)id;
+	return u;
+}
+
+uint32_t
+testvm_id(const struct uuid *u)
+{
+	uint32_t id = 0;
+
+	if (memcmp(u->b, mark.b, MARK_BYTES) != 0)
+		return 0;
+	for (size_t i = MARK_BYTES; i < sizeof u->b; i++)
+		id = id << 8 | u->b[i];
+	return id;
+}
+
+/* A failure comes first, as it quotes the guest. */
+const char *
+testvm_verdict(const char *outcome)
+{
+	static const char *const leads[] = { TESTVM_LEAD "failed: ",
+		TESTVM_LEAD "passed: ", TESTVM_LEAD "started: " };
+
+	for (size_t i = 0; outcome != NULL && i < sizeof leads / sizeof *leads;
+	     i++) {
+		const char *at = strstr(outcome, leads[i]);
+
+		if (at != NULL)
+			return at + strlen(TESTVM_LEAD);
+	}
+	return NULL;
+}

@@ -1,0 +1,10 @@
+#ifndef TUI_VERB_PROTECT_FORM_H
+#define TUI_VERB_PROTECT_FORM_H
+
+#include "tui/commands/verb_form.h"
+
+#define PROTECT_NIGHT "02:30"
+
+extern const struct verb_form verb_protect_form;
+
+#endif

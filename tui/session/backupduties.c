@@ -1,0 +1,347 @@
+/* Each store has a job of its own, so that a slow one holds up no other. What
+ * is under way is read from the jobs, which an earlier guard may have begun.
+ *
+ * Guard tests one VM at a time, always under the same ID. So whatever has that
+ * ID while it runs no test is left over, perhaps by a guard on a dead host. */
+#include "tui/session/backupduties.h"
+
+#include <string.h>
+
+#include "core/base/hash.h"
+#include "core/base/mem.h"
+#include "core/ha/failover.h"
+#include "core/model/testvm.h"
+#include "core/storage/backup.h"
+#include "core/storage/leftovers.h"
+#include "core/storage/restore.h"
+#include "core/storage/trial.h"
+
+#define BACKUPS "scheduled backups"
+#define TEST    "scheduled restore test"
+
+enum { BACKUPS_MS = 60000, TEST_MS = 20000, DOUBLINGS = 8 };
+
+/* --- What is under way --- */
+
+static bool
+is_open(const struct job *job, const char *lead)
+{
+	return !job_over(job) && strncmp(job->title, lead, strlen(lead)) == 0;
+}
+
+/* The open job whose title begins so; or NULL. */
+static const struct job *
+find_job(const struct jobs *jobs, const char *lead)
+{
+	for (size_t i = 0; i < jobs_count(jobs); i++)
+		if (is_open(jobs_at(jobs, i), lead))
+			return jobs_at(jobs, i);
+	return NULL;
+}
+
+bool
+backupduties_are_running(const struct jobs *jobs)
+{
+	return find_job(jobs, BACKUPS) != NULL || find_job(jobs, TEST) != NULL;
+}
+
+/* Whether a step has yet to use that store; for that VM, unless it is NULL. */
+static bool
+will_use(const struct job_step *s, const char *store, const struct vm *vm)
+{
+	const struct request *r = &s->plan.req;
+	char value[TASK_VALUE];
+
+	if (step_over(s) || r->op != REQ_TASK)
+		return false;
+	if (task_get(value, r->body, "store") == NULL ?
+		!confstore_is_main(store) :
+		strcmp(value, store) != 0)
+		return false;
+	task_get(value, r->body, "vm");
+	return vm == NULL ||
+	    (r->cluster == vm->cluster && strcmp(value, vm->name) == 0);
+}
+
+/* The same for the jobs whose titles begin so. borg admits one at a time. */
+static bool
+is_in_use(const struct jobs *jobs, const char *lead, const char *store,
+    const struct vm *vm)
+{
+	for (size_t k = 0; k < jobs_count(jobs); k++) {
+		const struct job *job = jobs_at(jobs, k);
+
+		for (size_t i = 0; is_open(job, lead) && i < job->nsteps; i++)
+			if (will_use(&job->steps[i], store, vm))
+				return true;
+	}
+	return false;
+}
+
+static bool
+may_act(const struct backupduties_io *io, uint32_t cluster)
+{
+	return io->guards[cluster] != NULL &&
+	    notice_find(io->guard.model, NOTICE_HOLD, cluster, "") == NULL;
+}
+
+static void
+begin_plan(struct plan *p, char *title)
+{
+	plan_init(p);
+	p->title = title;
+	p->seed = (uint64_t)loop_wall_ms() ^ (uint64_t)loop_now().ns;
+}
+
+/* Frees it. Returns whether it had a step. */
+static bool
+apply(const struct backupduties_io *io, struct plan *p)
+{
+	bool any = p->n > 0;
+
+	if (any)
+		io->guard.apply(io->guard.arg, p);
+	plan_free(p);
+	return any;
+}
+
+static void
+note_failure(const struct backupduties_io *io, enum notice_kind kind,
+    const struct vm *vm, const char *store, const char *why)
+{
+	char name[NOTICE_KEY];
+
+	work_notice(io->work,
+	    &(struct notice){ kind, vm->cluster,
+		backupduty_name(name, store, vm->name), why,
+		loop_wall_ms() + NOTICE_LASTING_MS });
+}
+
+/* --- Backups --- */
+
+static bool
+wants_backup(const struct backupduties_io *io, const struct vm *vm,
+    const char *store)
+{
+	const struct confstore_list due = backup_due(vm, io->guard.model);
+	size_t step;
+
+	return confstore_has(&due, store) && may_act(io, vm->cluster) &&
+	    jobs_of_vm(io->guard.jobs, vm->cluster, &vm->uuid, vm->name,
+		&step) == NULL &&
+	    !is_in_use(io->guard.jobs, TEST, store, vm);
+}
+
+/* A VM that stops for its backups does so once, for all stores. */
+static struct confstore_list
+stores_with(const char *store, const struct vm *vm, const struct model *m)
+{
+	if (confstore_vm_rule(model_conf(m), vm->cluster, vm->name, store).stop)
+		return backup_due(vm, m);
+	return (struct confstore_list){ { store }, 1 };
+}
+
+/* Returns whether any is due. They are made only with the inventory. */
+static bool
+back_up(const struct backupduties_io *io, const char *store, bool listed)
+{
+	const struct model *m = io->guard.model;
+	bool any = false;
+	struct err err;
+	struct plan p;
+
+	if (is_in_use(io->guard.jobs, BACKUPS, store, NULL))
+		return false;
+	begin_plan(&p,
+	    confstore_is_main(store) ? x_strdup(BACKUPS) :
+				       x_asprintf(BACKUPS " in %s", store));
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (!wants_backup(io, vm, store))
+			continue;
+		any = true;
+		if (listed &&
+		    backup_plan_scheduled(&p, vm, stores_with(store, vm, m), m,
+			&err) != 0)
+			note_failure(io, NOTICE_BACKUP_TRIED, vm, store,
+			    err.msg);
+	}
+	if (!backupduties_are_running(io->guard.jobs))
+		leftovers_add(&p, m);
+	apply(io, &p);
+	return any;
+}
+
+static void
+schedule_backups(struct backupduties *d, const struct backupduties_io *io)
+{
+	const struct confstore_list all =
+	    confstore_all(model_conf(io->guard.model));
+	bool listed =
+		 d->listing_backups && inventory_of(io->guard.model)->known,
+	     any = false;
+
+	d->backups_due = mono_add_ms(loop_now(), BACKUPS_MS);
+	for (size_t i = 0; i < all.n; i++)
+		any |= back_up(io, all.v[i], listed);
+	d->listing_backups = any && !d->listing_backups;
+	if (d->listing_backups)
+		work_inventory(io->work,
+		    &(struct inventory_want){ .parts = WANT_POOLS });
+}
+
+/* --- Tests --- */
+
+static uint32_t
+own_id(const struct model *m, uint32_t cluster)
+{
+	const char *name = model_conf(m)->clusters[cluster].name;
+
+	return testvm_draw(hash_more(HASH_START, name, strlen(name)));
+}
+
+static size_t
+count_lost(const struct model *m, uint32_t cluster)
+{
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		n += model_host(m, i)->cluster == cluster &&
+		    failover_is_due(model_host(m, i));
+	return n;
+}
+
+/* The one that has gone untested longest; or NULL. */
+static const struct vm *
+next_to_test(const struct backupduties_io *io)
+{
+	const struct model *m = io->guard.model;
+	const struct vm *next = NULL;
+
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (backup_test_is_due(vm, m) &&
+		    (vm->defined || vm->ncopies > 0) &&
+		    may_act(io, vm->cluster) &&
+		    count_lost(m, vm->cluster) == 0 &&
+		    (next == NULL ||
+			notice_age_ms(m, NOTICE_BACKUP_TESTED, vm) >
+			    notice_age_ms(m, NOTICE_BACKUP_TESTED, next)) &&
+		    !is_in_use(io->guard.jobs, BACKUPS,
+			backupduty_stores(m, vm).v[0], vm))
+			next = vm;
+	}
+	return next;
+}
+
+/* Returns whether there are any. Hosts may share them, so they take turns. */
+static bool
+remove_leftovers(const struct backupduties_io *io, bool volumes)
+{
+	const struct model *m = io->guard.model;
+	struct plan p;
+
+	begin_plan(&p, x_strdup(TEST ": remove what is left"));
+	for (uint32_t i = 0; p.n == 0 && i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (may_act(io, h->cluster))
+			trial_plan_end(&p, own_id(m, h->cluster), h, volumes,
+			    m);
+	}
+	return apply(io, &p);
+}
+
+static void
+test(const struct backupduties_io *io, const struct vm *vm)
+{
+	const struct model *m = io->guard.model;
+	struct trial t = { .id = own_id(m, vm->cluster), .host = MODEL_NONE };
+	struct err err;
+	const struct manifest *x = restore_manifest(m, vm->name, NULL, &err);
+	struct plan p;
+
+	begin_plan(&p, x_asprintf(TEST " of %s", vm->name));
+	if (x == NULL || trial_plan_backup(&p, &t, x, m, &err) != 0) {
+		err_prefix(&err, "its restore test was skipped");
+		note_failure(io, NOTICE_BACKUP_TESTED, vm, CONFSTORE_MAIN,
+		    err.msg);
+	}
+	apply(io, &p);
+}
+
+static void
+schedule_test(struct backupduties *d, const struct backupduties_io *io)
+{
+	const struct model *m = io->guard.model;
+	bool listed = d->listing_test;
+	const struct vm *vm;
+
+	d->listing_test = false;
+	d->test_due = mono_add_ms(loop_now(), TEST_MS);
+	if (find_job(io->guard.jobs, TEST) != NULL)
+		return;
+	if (remove_leftovers(io, listed)) {
+		d->test_due =
+		    mono_add_ms(loop_now(), (int64_t)TEST_MS << d->removals);
+		d->removals += d->removals < DOUBLINGS;
+	} else if ((vm = next_to_test(io)) != NULL && !listed) {
+		d->listing_test = true;
+		d->test_vm = vm->id;
+		work_inventory(io->work,
+		    &(struct inventory_want){ WANT_POOLS | WANT_MANIFEST,
+			model_conf(m)->clusters[vm->cluster].name, vm->name,
+			.store = backupduty_stores(m, vm).v[0] });
+	} else if (vm != NULL && vm->id == d->test_vm) {
+		d->removals = 0;
+		test(io, vm);
+	}
+}
+
+static bool
+hinders_maintenance(const struct host *h)
+{
+	return h->test != 0 && host_kept_empty(h);
+}
+
+void
+backupduties_give_way(struct backupduties *d, const struct backupduties_io *io)
+{
+	const struct model *m = io->guard.model;
+	const struct job *own = find_job(io->guard.jobs, TEST " of");
+	size_t before = d->urgent_hosts;
+	struct plan p;
+
+	d->urgent_hosts = 0;
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		d->urgent_hosts += failover_is_due(model_host(m, i)) ||
+		    hinders_maintenance(model_host(m, i));
+	if (d->urgent_hosts <= before)
+		return;
+	if (own != NULL && count_lost(m, own->steps->plan.req.cluster) > 0)
+		work_cancel(io->work, own->id);
+	begin_plan(&p, x_strdup("end the restore tests that are in the way"));
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (h->test != 0 && may_act(io, h->cluster) &&
+		    (count_lost(m, h->cluster) > 0 || hinders_maintenance(h)))
+			trial_plan_end(&p, h->test, h, false, m);
+	}
+	apply(io, &p);
+}
+
+/* A listing for a test is used before another replaces it. */
+void
+backupduties_turn(struct backupduties *d, const struct backupduties_io *io)
+{
+	if (work_probing(io->work) > 0)
+		return;
+	if (!d->listing_test &&
+	    (d->listing_backups || mono_reached(d->backups_due, loop_now())))
+		schedule_backups(d, io);
+	else if (d->listing_test || mono_reached(d->test_due, loop_now()))
+		schedule_test(d, io);
+}
