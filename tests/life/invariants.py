@@ -98,7 +98,17 @@ def no_write_is_gone(truth):
                 f"the writes that {vm.name} lost in a failover were destroyed without a purge")
 
 
+def tests_leave_nothing(truth):
+    for host in truth.world.live_hosts():
+        copies = host.domains(of_tests=True)
+        require(all("backup-test-" in str(disk) for copy in copies for disk in copy.disks.values()),
+                f"a restore test on {host.name} has a disk that is not its own")
+        left = [*copies, *host.top.glob("netns.*"), *host.pool.glob("*backup-test-*")]
+        require(truth.broken or not left, f"a restore test has left {left}")
+
+
 def after_step(truth, result):
+    tests_leave_nothing(truth)
     only_current_disks_start(truth, result)
     at_most_one_copy_runs(truth)
     no_write_is_gone(truth)
@@ -108,7 +118,7 @@ def after_step(truth, result):
 def nothing_is_left(mocks):
     left = list(mocks.nas.iterdir())
     for host in mocks.hosts:
-        left += host.pool.iterdir()
+        left += [*host.pool.iterdir(), *host.top.glob("netns.*"), *host.top.glob("doms/[0-9]*")]
         for folder in ("etc", "copies", "gates"):
             left += [path for path in (host.top / folder).rglob("*") if path.is_file() and path.stat().st_size]
     names = " ".join(str(path.relative_to(mocks.top)) for path in sorted(left))

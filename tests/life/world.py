@@ -19,6 +19,7 @@ import xl
 HERE = Path(__file__).resolve().parent
 FIXTURES = HERE.parent / "fixtures"
 HOST_TOOLS = {
+    HERE.parent / "fixtures/storage/netns": "ip xenstore-write",
     FIXTURES / "bin/dom0": "xl xentop xenstore-read xenstore-ls xenstore-watch ssh",
     FIXTURES / "storage/thin": "vgs lvs lvcreate lvremove lvrename lvresize lvchange lvconvert "
                                "dmsetup thin_delta thin_dump perl",
@@ -124,8 +125,8 @@ class Host:
         os.kill(init, signal.SIGKILL)
         self.process.communicate()
         self.process = None
-        for domain in (self.top / "doms").iterdir():
-            domain.unlink()
+        for path in [*self.top.glob("doms/*"), *self.top.glob("netns.*")]:
+            path.unlink()
 
     def xl(self, *args):
         """Runs xl behind xendeck's back."""
@@ -142,7 +143,7 @@ class Host:
     def definitions(self):
         return {path: xl.parse_definition(path.read_text()) for path in sorted(self.top.glob("etc/*.cfg"))}
 
-    def domains(self):
+    def domains(self, of_tests=False):
         by_inode = {path.stat().st_ino: path for path in self.volumes() + self.world.shared_volumes()}
         found = []
         for path in sorted(self.top.glob("doms/[0-9]*")):
@@ -150,7 +151,7 @@ class Host:
             lines = (self.top / f"open.{identity}").read_text().splitlines()
             disks = {vdev: by_inode.get(int(inode)) for vdev, inode, _ in map(str.split, lines)}
             found.append(Domain(self, int(path.name), name, int(kib), state, identity, disks))
-        return found
+        return [domain for domain in found if domain.name.startswith("backup-test-") == of_tests]
 
 
 class World:
@@ -195,6 +196,7 @@ class World:
                             shared_paths = [ "{self.nas}/*" ]; }} );
             pools = ( {{ name = "nas"; type = "dir"; location = "{self.nas}"; }} );
             storage = {{ backup_store = "{self.top}/store"; }};
+            stores = ( {{ name = "vault"; location = "{self.top}/store-vault"; }} );
         """)
 
     def host(self, name):
@@ -290,7 +292,7 @@ class World:
 
     def backed_up_records(self, backup, vdev):
         """From the repository that was written last, whatever its VM is called now."""
-        index = max(self.top.glob("store/c/*/index.*"), key=lambda path: path.stat().st_mtime_ns)
+        index = max(self.top.glob("store*/c/[!.]*/index.*"), key=lambda path: path.stat().st_mtime_ns)
         archive = f"{index.parent}::{backup}.{vdev}"
         data = subprocess.check_output(["borg", "extract", "--stdout", archive], env=self.environment())
         return records_in(data)

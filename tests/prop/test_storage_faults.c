@@ -27,8 +27,9 @@ extern const struct verb verb_create, verb_clone, verb_import, verb_relocate,
     verb_volume_clone, verb_volume_rename, verb_volume_resize,
     verb_volume_snapshot, verb_volume_rollback, verb_volume_delete,
     verb_template_add, verb_template_delete, verb_backup_create,
-    verb_backup_restore, verb_backup_test, verb_backup_verify,
-    verb_backup_prune, verb_backup_extract;
+    verb_backup_restore, verb_backup_test, verb_backup_keep,
+    verb_backup_restore_all, verb_backup_verify, verb_backup_prune,
+    verb_backup_extract;
 
 enum { DISK_BYTES = 64 * 1024, MIB = 1 << 20, STAMP = 32 };
 enum { STORED = 2 };        /* backups before each job; pruning keeps one */
@@ -77,6 +78,7 @@ enum trait {
 	BACKS_UP = 1 << 2,
 	RUNNING = 1 << 3,
 	THROWAWAY = 1 << 4, /* no guest keeps data on its volumes */
+	LOST = 1 << 5,      /* db has no definition */
 };
 
 static const struct kind {
@@ -155,6 +157,12 @@ static const struct kind {
 	    .traits = READS_STORE },
 	{ "backup test", &verb_backup_test, "db",
 	    .traits = READS_STORE | THROWAWAY },
+	{ "restore all", &verb_backup_restore_all, "--pool b",
+	    .result = { { "b/db-root.img", SAVED_ROOT, 0 },
+		{ "b/db-data.img", SAVED_DATA, 0 },
+		{ "etc/db.cfg", OTHER, 0 } },
+	    .traits = READS_STORE | LOST },
+	{ "keep", &verb_backup_keep, "db", .traits = WRITES_STORE },
 	{ "verify", &verb_backup_verify, "db", .traits = READS_STORE },
 	{ "prune", &verb_backup_prune, "db", .traits = WRITES_STORE },
 	{ "extract", &verb_backup_extract, "db --to extracted",
@@ -209,9 +217,10 @@ put_definition(const char *path, const char *vm, unsigned uuid)
 {
 	char *text = x_asprintf(
 	    "name = \"%s\"\nuuid = \"00000000-0000-0000-0000-%012x\"\n"
+	    "vif = [ 'ip=192.0.2.%u' ]\n"
 	    "memory = 128\ndisk = [ 'file:%s/a/%s-root.img,xvda,w',\n"
 	    "  'file:%s/a/%s-data.img,xvdb,w' ]\n",
-	    vm, uuid, rig.host, vm, rig.host, vm);
+	    vm, uuid, uuid, rig.host, vm, rig.host, vm);
 
 	assert_int_equal(files_write(path, text, strlen(text), NULL), 0);
 	x_free(text);
@@ -229,7 +238,8 @@ furnish(unsigned traits)
 		storagerig_sh(": >running");
 	for (size_t i = 0; i < sizeof initial / sizeof initial[0]; i++)
 		put_disk(initial[i].path, initial[i].content);
-	put_definition("etc/db.cfg", "db", 1);
+	put_definition((traits & LOST) != 0 ? "etc/db.cfg.lost" : "etc/db.cfg",
+	    "db", 1);
 	put_definition("etc/deleted.old..old.cfg.disabled", "old", 2);
 	storagerig_reset(&rig);
 }
@@ -389,7 +399,7 @@ static const char *
 litter(void)
 {
 	static const char *const patterns[] = { "paused", "frozen", "booted",
-		"[ab]/xdtmp.*", "state/task-*", "templates/.[!.]*",
+		"netns.*", "[ab]/xdtmp.*", "state/task-*", "templates/.[!.]*",
 		"extracted?*", ".extracted*" };
 
 	for (size_t i = 0; i < sizeof patterns / sizeof patterns[0]; i++)
@@ -429,7 +439,9 @@ static void
 check_store(const struct kind *k, bool done)
 {
 	bool backs_up = (k->traits & BACKS_UP) != 0;
-	size_t n, wanted = backs_up ? STORED + 1 : 1;
+	size_t n,
+	    wanted =
+		k->verb == &verb_backup_prune ? 1 : (size_t)STORED + backs_up;
 	enum content root;
 
 	command(&verb_backup_restore, "db --as check");
