@@ -5,7 +5,7 @@ guests=web1 disk=/dev/vg0/web1-xvdb address=10.77.0.141 writer_disks=/dev/xvdb
 cleanup() {
 	kill "${bmcs[@]}"
 	tmux -L "$screen" kill-server
-	unset XENDECK_LAB_MEM
+	unset XENDECK_LAB_MEM XENDECK_LAB_SSH_WAIT
 	stock_done
 	rm -rf "$tmp"
 }
@@ -45,7 +45,8 @@ typed() {
 	says '^exit code 0' eventually 2400 answer
 }
 
-export XENDECK_LAB_MEM=2048
+# Logins that time out and are repeated would swamp a host whose guest boots.
+export XENDECK_LAB_MEM=2048 XENDECK_LAB_SSH_WAIT=60
 tmp=$(mktemp -d)
 tiny_root
 plain_ready

@@ -34,8 +34,8 @@ ssh_config_text() {
 		StrictHostKeyChecking yes
 		Ciphers ^aes128-gcm@openssh.com
 		KexAlgorithms curve25519-sha256,curve25519-sha256@libssh.org,ecdh-sha2-nistp256
-		ConnectTimeout 5
-		ServerAliveInterval 5
+		ConnectTimeout ${XENDECK_LAB_SSH_WAIT:-5}
+		ServerAliveInterval ${XENDECK_LAB_SSH_WAIT:-5}
 	END
 }
 
