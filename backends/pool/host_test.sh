@@ -38,7 +38,7 @@ test_boot() {
 	trap 'rm -f "$file"; unlock_domain' EXIT
 	cat >"$file"
 	connect_definition <"$file"
-	xl create -q "$file" -p </dev/null >/dev/null 6>&-
+	xl create -qp "$file" </dev/null >/dev/null 6>&-
 	domid=$(xl domid "$1")
 	[ "$2" = 0 ] || take_nics "$1" "$domid" "$2"
 	record_console "$1" "$domid"
