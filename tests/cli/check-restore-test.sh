@@ -28,6 +28,7 @@ ip netns delete guest 2>/dev/null
 END
 install /dev/fd/0 "$tmp/xl.create" <<'END'
 #!/bin/sh
+[ $# = 2 ] || exit 2 # as xl does for an option after the file
 ! cat fail.create >&2 2>/dev/null || exit 1
 ../end_guest
 cp "$2" ../booted

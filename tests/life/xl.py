@@ -89,7 +89,7 @@ def build(guest, state):
 
 
 def state_of(args):
-    return PAUSED if "-p" in args else RUNNING
+    return PAUSED if {"-p", "-qp"} & set(args) else RUNNING
 
 
 def create(args):
