@@ -9,7 +9,6 @@
 #include "core/commands/task.h"
 #include "core/commands/taskstep.h"
 #include "core/jobs/jobs_priv.h"
-#include "core/model/testvm.h"
 #include "core/planner/reorg.h"
 
 static bool
@@ -132,19 +131,6 @@ stored_kb(const struct job *job)
 	return kb;
 }
 
-/* Of a restore test; or NULL. */
-static const char *
-verdict_of(const struct job *job)
-{
-	for (size_t i = 0; i < job->nsteps; i++) {
-		const char *outcome = job->steps[i].outcome;
-
-		if (outcome != NULL && testvm_verdict(outcome) != NULL)
-			return testvm_verdict(outcome);
-	}
-	return NULL;
-}
-
 void
 job_success(char *out, size_t size, const struct job *job)
 {
@@ -152,10 +138,6 @@ job_success(char *out, size_t size, const struct job *job)
 	char took[REORG_TIME], stored[UNITS_TEXT] = "";
 	int64_t kb = stored_kb(job), ms = job->ended_ms - job->made_ms;
 
-	if (verdict_of(job) != NULL) {
-		snprintf(out, size, "%s: %s", title, verdict_of(job));
-		return;
-	}
 	reorg_time_text(took, ms > 0 ? ms : 1);
 	if (kb > 0)
 		units_text_kb(stored, kb);

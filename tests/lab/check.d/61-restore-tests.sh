@@ -58,7 +58,7 @@ wait $!
 
 on alpha 'setsid -f tcpdump -Z root -U -i xenbr0 -w /var/bridge.pcap not port 22 >/dev/null 2>&1'
 guard_start
-check "guard's test passes" eventually 900 serves_until 'check-good: passed: restored and answered on port 5432'
+check "guard's test passes" eventually 900 serves_until 'check-good .*passed: restored and answered on port 5432'
 check "the original served all the while" not test -e "$tmp/gaps"
 check "the real bridge has its packets" says "$good.5432 >" on alpha tcpdump -Z root -nr /var/bridge.pcap
 check "and none of the copy" not says 10.77.0.99 on alpha tcpdump -Z root -nr /var/bridge.pcap
