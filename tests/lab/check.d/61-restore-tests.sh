@@ -36,14 +36,20 @@ pools_ready() {
 	wait $!
 }
 
+# It listens in the lab's network, which `lab down` removes.
+vault_start() {
+	mkdir -p /run/sshd
+	nsenter --net="/run/netns/$netns" /usr/sbin/sshd -D -f none -h "$state/hostkeys/alpha" -o ListenAddress=10.77.0.254 \
+	    -o AuthorizedKeysFile="$tmp/authorized" -o StrictModes=no -o PidFile=none -o PasswordAuthentication=no &
+	vault=$!
+}
+
 xendeck_ready
 pools_ready
 cp "$conf" "$tmp/bare.conf"
 echo "restrict,command=\"env HOME=$tmp borg serve --append-only --restrict-to-path $tmp/vault\" $(cat "$state/id_ed25519.pub")" >"$tmp/authorized"
-mkdir -p /run/sshd
-nsenter --net="/run/netns/$netns" /usr/sbin/sshd -D -f none -h "$state/hostkeys/alpha" -o ListenAddress=10.77.0.254 \
-    -o AuthorizedKeysFile="$tmp/authorized" -o StrictModes=no -o PidFile=none -o PasswordAuthentication=no &
-vault=$! url=ssh://10.77.0.254$tmp/vault
+vault_start
+url=ssh://10.77.0.254$tmp/vault
 export BORG_BASE_DIR=$tmp/state BORG_RSH="ssh -F none -i $state/id_ed25519 -o UserKnownHostsFile=$state/known_hosts -o HostKeyAlias=10.77.0.1"
 cat >>"$conf" <<END
 refresh = "5 s"; stale = "60 s";
@@ -72,13 +78,15 @@ check "a guest is replicated" ends 0 . xd replicate check-good --to beta
 check "its replica passes too" ends 0 'passed: cloned and answered on port 5432' xd replica test check-good
 check "and leaves nothing" is_clean
 
+kill "$vault"
 lab down
 lab up --fresh alpha beta
+vault_start
 rm -r "$tmp/state"
 cp "$tmp/bare.conf" "$conf"
 for h in alpha beta; do agent_to $h; done
 pools_ready
-check "fresh hosts get both guests from the second store" ends 0 'Restored 2 VMs' xd backup restore --all --store "$url" --start --yes
+check "fresh hosts get both guests from the second store" ends 0 '2 of 2 VMs run' xd backup restore --all --store "$url" --start --yes
 check "as thin volumes" not says '^ *-' eval 'for h in alpha beta; do on $h lvs --noheadings -o attr vgl; done'
 check "one serves again" eventually 200 serves
 check "and the other answers" answers $bad
