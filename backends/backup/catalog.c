@@ -8,11 +8,12 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "backends/os/groupdir.h"
 #include "backends/step/files.h"
 #include "core/config/conf_print.h"
 #include "core/model/backupduty.h"
 
-#define FOLDER     ".xendeck"
+#define FOLDER     GROUPDIR_OWN
 #define REPOSITORY "# repository "
 #define DELETED    "# deleted "
 

@@ -6,6 +6,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <libgen.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -127,7 +128,7 @@ share_entries(int directory, gid_t group, int depth)
 		return;
 	}
 	while ((e = readdir(dir)) != NULL)
-		if (e->d_name[0] != '.')
+		if (e->d_name[0] != '.' || strcmp(e->d_name, GROUPDIR_OWN) == 0)
 			share_entry(fd, e->d_name, group, depth);
 	closedir(dir);
 }

@@ -23,4 +23,7 @@ void groupdir_share_file(int fd, const char *path);
  * It follows no link, and leaves what this user may not change. */
 void groupdir_share(const char *directory, const char *name, int depth);
 
+/* The only hidden name that groupdir_share does not skip. */
+#define GROUPDIR_OWN ".xendeck"
+
 #endif
