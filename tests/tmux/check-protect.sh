@@ -24,11 +24,11 @@ keys p
 wait_for PROTECTED
 keys / sandbox2 Enter
 wait_for 'its disks. Run :protect sandbox2'
-shows 'sandbox2 +no +never +none' || fail 'sandbox2 is not unprotected'
+shows 'sandbox2 +no +never +never +none' || fail 'sandbox2 is not unprotected'
 keys p
 wait_for 'Replicate sandbox2 to spatz'
 confirm 'Back up sandbox2 daily at 02:30'
-wait_for 'sandbox2 +no +[0-9]+ s ago +to spatz, manual'
+wait_for 'sandbox2 +no +[0-9]+ s ago +never +to spatz, manual'
 
 keys s
 wait_for 'KIND +NAME'
