@@ -143,7 +143,7 @@ backups_are_dated_and_pruned(void **state)
 	STEP(f, "adler", "store", "token=1", "vdev=xvda",
 	    "origin=/dev/vgs/web1", "vm=web1");
 	STEP(f, "adler", "commit", "token=1", "vm=web1", "consistency=crash");
-	assert_true(lists(f, "\tchosen\tberlin\tweb1\t20260131T120000Z\n"));
+	assert_true(lists(f, "\tchosen\tberlin\tweb1\t20260131T120000Z\t\n"));
 	assert_true(lists(f, "\tdef\tname = \"web1\"\n"));
 	assert_true(lists(f, "web1\t20260131T023000Z"));
 	STEP(f, "adler", "prune", "vm=web1",
