@@ -151,18 +151,30 @@ warn_of_settings(struct buf *out, const struct conf *conf)
 
 /* --- Steps --- */
 
+/* A task of its own, so that the hosts install side by side. */
 static void
-add_software(struct task *t, const struct haplan *h, size_t node)
+add_packages(struct plan *p, const struct haplan *h, size_t node)
 {
 	struct buf text;
+	struct task t;
 
 	buf_init(&text, TASK_MAX);
 	hastack_packages(&text, &h->stack, node);
-	if (text.len > 0)
-		task_put(add_step(t, h, node, "packages",
+	if (text.len > 0) {
+		task_init(&t, p, h->stack.conf,
+		    h->stack.first + (uint32_t)node);
+		task_put(&t.args, "new_hosts", h->draft);
+		task_put(add_step(&t, h, node, "packages",
 			     "install Corosync, Pacemaker and guard's tools"),
 		    "packages", text.p);
+		task_add(p, &t, "set up HA on the hosts");
+	}
 	buf_free(&text);
+}
+
+static void
+add_software(struct task *t, const struct haplan *h, size_t node)
+{
 	if (server_has(&h->stack.nodes[node], "package", "xendeck"))
 		add_step(t, h, node, "services",
 		    "run guard from the package, not /usr/local");
@@ -210,12 +222,16 @@ int
 haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
     struct err *err)
 {
+	size_t installed;
 	struct task t;
 
 	if (check_enable(h, m, err) != 0)
 		return -1;
 	warn_of_vms(&h->warnings, m);
 	warn_of_network(&h->warnings, &h->stack);
+	for (size_t i = 0; i < h->stack.n; i++)
+		add_packages(p, h, i);
+	installed = p->n;
 	task_init(&t, p, h->stack.conf, h->stack.first);
 	task_put(&t.args, "new_hosts", h->draft);
 	for (size_t i = 0; i < h->stack.n; i++) {
@@ -235,6 +251,7 @@ haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
 		    "test the fence devices of its peers");
 	add_stack(&t, h);
 	task_add(p, &t, "set up HA on the hosts");
+	plan_require(p, installed);
 	return 0;
 }
 
