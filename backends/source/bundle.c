@@ -13,7 +13,13 @@ static bool
 is_neighbour(const char *name)
 {
 	static const char *const patterns[] = { "*.vmdk*", "*.vhd*", "*.vdi*",
-		"*.qcow*", "*.img*", "*.raw*", "*.mf" };
+		"*.qcow*", "*.img*", "*.raw*", "*.mf",
+		/* oVirt's UUIDs */
+		"[0-9a-f]???????"
+		"-????"
+		"-????"
+		"-????"
+		"-????????????" };
 
 	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
 		if (fnmatch(patterns[i], name, FNM_PATHNAME | FNM_PERIOD) == 0)

@@ -187,11 +187,12 @@ sniff_open_file(struct sniff *out, int fd)
 	*out = sniff_bytes(head, (size_t)n);
 	if (strcmp(out->name, "VDI") == 0 && vdi_length(head) > (uint64_t)bytes)
 		out->refusal = "it is damaged or incomplete: it ends early";
-	if (out->kind <= SNIFF_RAW && bytes > SECTOR) {
-		if (pread(fd, head, SECTOR, bytes - SECTOR) != SECTOR)
-			return -1;
-		if (memcmp(head, "conectix", 8) == 0)
+	if (bytes > SECTOR && pread(fd, head, SECTOR, bytes - SECTOR) != SECTOR)
+		return -1;
+	if (bytes > SECTOR && memcmp(head, "conectix", 8) == 0) {
+		if (out->kind <= SNIFF_RAW)
 			*out = sniff_bytes(head, SECTOR);
+		out->has_footer = strcmp(out->name, "VHD") == 0;
 	}
 	out->bytes = bytes;
 	return 0;

@@ -1,6 +1,7 @@
 #ifndef BACKENDS_SNIFF_H
 #define BACKENDS_SNIFF_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -32,7 +33,9 @@ struct sniff {
 	const char *driver;  /* qemu-img's name for a disk; else NULL */
 	const char *refusal; /* why it cannot be used; or NULL */
 	const char *option;  /* that the driver needs: "KEY=VALUE"; or NULL */
-	int64_t bytes;       /* from sniff_file */
+	/* From sniff_file. */
+	int64_t bytes;
+	bool has_footer; /* of a VHD, which shows that it is whole */
 };
 
 /* By the first SNIFF_HEAD bytes, or all if there are fewer. */

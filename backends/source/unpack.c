@@ -96,7 +96,9 @@ read_members(struct unpack *u, struct bundle *b, struct unarchive *archive,
 			return -1;
 	}
 	if (rc == 0 && repeated != NULL)
-		return err_set(err, ERR_FAILED, "it has two members called %s",
+		return err_set(err, ERR_FAILED,
+		    "it has two members called %s; if they are disks, rename "
+		    "one and export again",
 		    repeated);
 	if (rc == 0 && too_many)
 		return err_set(err, ERR_FAILED,

@@ -140,9 +140,10 @@ add_image(const struct package *p, const struct ovf_disk *d,
 	if (sniff_file(&format, file->path, err) != 0)
 		return -1;
 	/* qemu-img reads the missing end of some formats as zeros. A checksum
-	 * overrides the size, which some exporters get wrong. */
-	if (d != NULL && format.kind != SNIFF_COMPRESSED &&
-	    format.bytes < d->file_bytes)
+	 * or a footer overrides the size: XenCenter gives the space in its
+	 * pool. */
+	if (d != NULL && !format.has_footer &&
+	    format.kind != SNIFF_COMPRESSED && format.bytes < d->file_bytes)
 		return err_set(err, ERR_FAILED,
 		    "it is incomplete: it has %lld of %lld bytes",
 		    (long long)format.bytes, (long long)d->file_bytes);

@@ -40,8 +40,8 @@ sourceinfo_put(struct buf *out, const struct sourceinfo *s)
 	}
 	put_line(out, "source", 2,
 	    (const char *[]){ kinds[s->kind], s->format });
-	buf_printf(out, "\tsource_vm\t%" PRId64 "\t%d\t%s\n", s->mem_kb,
-	    s->vcpus, s->uefi ? "uefi" : "");
+	buf_printf(out, "\tsource_vm\t%" PRId64 "\t%d\t%s%s\n", s->mem_kb,
+	    s->vcpus, s->uefi ? "uefi" : "", s->was_pv ? "\tpv" : "");
 	for (size_t i = 0; i < s->ndisks; i++)
 		buf_printf(out, "\tsource_disk\t%" PRId64 "\t%.1s\n",
 		    s->disk_kb[i], &s->disk_letter[i]);
@@ -87,6 +87,7 @@ sourceinfo_take(struct sourceinfo *s, const char *kind, const char *const *f)
 		s->mem_kb = number(f[0], most_kb);
 		s->vcpus = (int)number(f[1], INT16_MAX);
 		s->uefi = strcmp(f[2], "uefi") == 0;
+		s->was_pv = strcmp(f[3], "pv") == 0;
 	} else if (strcmp(kind, "source_disk") == 0) {
 		if (s->ndisks == SOURCE_DISKS)
 			return true;

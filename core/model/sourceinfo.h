@@ -31,7 +31,7 @@ struct sourceinfo {
 	/* From an export's definition; 0 if it has none. */
 	int64_t mem_kb;
 	int vcpus;
-	bool uefi;
+	bool uefi, was_pv;
 	struct sourceinfo_nic {
 		char mac[SOURCE_MAC]; /* in lower case; or "" */
 		const char *network;  /* its name in the export; or "" */

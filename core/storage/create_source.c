@@ -94,6 +94,32 @@ check_boots(const struct create *c, struct err *err)
 	return 0;
 }
 
+static bool
+has_type(const char *types, const char *type)
+{
+	for (; *types != '\0'; types += strspn(types, "|")) {
+		size_t n = strcspn(types, "|");
+
+		if (n == strlen(type) && strncmp(types, type, n) == 0)
+			return true;
+		types += n;
+	}
+	return false;
+}
+
+/* If the exported VM did not use its disk's boot sector, that may be stale. */
+static const char *
+best_type(const struct sourceinfo *s)
+{
+	if (!is(s->type, "hvm") || (!s->uefi && !s->was_pv))
+		return s->type;
+	if (s->uefi && has_type(s->types, "pvh"))
+		return "pvh";
+	if (has_type(s->types, "pv") || (s->was_pv && s->uneditable != NULL))
+		return "pv";
+	return s->type;
+}
+
 static int
 take_image(struct create *c, struct newvm *n, const struct model *m,
     struct err *err)
@@ -116,7 +142,7 @@ take_image(struct create *c, struct newvm *n, const struct model *m,
 		c->setup =
 		    c->windows || s->uneditable != NULL ? "none" : "import";
 	if (c->type == NULL && s->type != NULL && !is(c->setup, "windows"))
-		c->type = s->type;
+		c->type = best_type(s);
 	if (c->type == NULL)
 		c->type =
 		    is_tree(c) && !is(c->setup, "windows") ? "pvh" : "hvm";
@@ -250,19 +276,6 @@ check_setup(struct newvm *n, const struct create *c, struct err *err)
 	return 0;
 }
 
-static bool
-has_type(const char *types, const char *type)
-{
-	for (; *types != '\0'; types += strspn(types, "|")) {
-		size_t n = strcspn(types, "|");
-
-		if (n == strlen(type) && strncmp(types, type, n) == 0)
-			return true;
-		types += n;
-	}
-	return false;
-}
-
 static void
 tell_boot(struct newvm *n, const struct create *c)
 {
@@ -272,11 +285,15 @@ tell_boot(struct newvm *n, const struct create *c)
 		newvm_tell(n, "Warning: it will probably not boot: %s.",
 		    s->unbootable);
 	else if (c->kernel == NULL && s->types != NULL && s->type != NULL &&
-	    !has_type(s->types, c->type))
+	    !has_type(s->types, c->type) && !(s->was_pv && is(c->type, "pv")))
 		newvm_tell(n,
 		    "Warning: it will probably not boot as %s, but as %s%s%s.",
 		    c->type, s->type, s->why != NULL ? ": " : "",
 		    s->why != NULL ? s->why : "");
+	else if (c->kernel == NULL && s->uefi && is(c->type, "hvm"))
+		newvm_tell(n,
+		    "Warning: the exported VM used UEFI, and this one has a "
+		    "BIOS, so it may not boot.");
 	if (is(c->setup, "cloud-init") && s->system != NULL && !s->cloud_init &&
 	    s->uneditable == NULL)
 		newvm_tell(n,
