@@ -8,6 +8,7 @@
 
 #include "backends/guestedit/guestedit.h"
 #include "backends/guestedit/guestnet_files.h"
+#include "backends/guestedit/guestnet_stale.h"
 
 #define COUNT(array)   (sizeof(array) / sizeof((array)[0]))
 #define RESOLV_CONF    "/etc/resolv.conf"
@@ -212,6 +213,7 @@ replace(struct guestfs *g, struct guestnet_files *f, struct guestnet_new *n,
 	if (guestnet_files_set_aside(g, f, err) != 0 ||
 	    guestnet_files_write(g, f->system, n, err) != 0 ||
 	    write_globals(g, f, &n->net, err) != 0 ||
+	    guestnet_stale(g, &f->old, &n->net, err) != 0 ||
 	    set_resolver(g, f, &n->net, err) != 0)
 		return -1;
 	if (f->idle_networkd != NULL &&
@@ -241,12 +243,18 @@ report_nics(const struct guestnet_old *old, const struct guestnet_new *n)
 		else if (nic->slot >= 0)
 			printf("NIC %d is %s, with the settings of %s\n",
 			    nic->slot + 1, n->names[nic->slot], name);
+		if (nic->guessed && nic->slot < n->net.nnics)
+			printf("warning: no MAC address shows that NIC %d was "
+			       "%s of %s; check its network\n",
+			    nic->slot + 1, name, nic->file);
 	}
 	if (old->mentions == 0)
-		puts("found no settings for a NIC in the guest; --address "
+		puts("warning: found no settings for a NIC in the guest; "
+		     "--address "
 		     "writes some");
 	if (old->by_hardware)
-		puts("the guest selects a NIC by its driver or bus address, "
+		puts("warning: the guest selects a NIC by its driver or bus "
+		     "address, "
 		     "which differ under Xen; --address replaces its settings");
 }
 
@@ -355,6 +363,7 @@ guestnet_reset(struct guestfs *g, struct err *err)
 
 	if (f == NULL || guestnet_files_set_aside(g, f, err) != 0 ||
 	    write_globals(g, f, &nothing, err) != 0 ||
+	    guestnet_stale(g, &f->old, &nothing, err) != 0 ||
 	    write_guards(g, false, err) != 0)
 		return -1;
 	return start_cloud_init(g, err);

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define WANTS        "/etc/systemd/system/multi-user.target.wants/"
 #define ASIDE        "/etc/xendeck/old-network"
@@ -17,8 +19,7 @@ static const struct place {
 	mode_t mode;
 	const char *directory, *patterns[3];
 } places[] = {
-	{ GUESTNET_UDEV, 0644, "/etc/udev/rules.d",
-	    { "70-persistent-net.rules", "70-xendeck-net.rules" } },
+	{ GUESTNET_UDEV, 0644, "/etc/udev/rules.d", { "*.rules" } },
 	{ GUESTNET_LINK, 0644, "/etc/systemd/network", { "*.link" } },
 	{ GUESTNET_NETPLAN, 0600, "/etc/netplan", { "*.yaml" } },
 	{ GUESTNET_KEYFILE, 0600, "/etc/NetworkManager/system-connections",
@@ -139,7 +140,6 @@ read_place(struct guestnet_files *f, struct guestfs *g,
 	for (; *name != NULL; name++) {
 		struct guestnet_file file = { .format = place->format,
 			.mode = place->mode };
-		int mentions = f->old.mentions;
 
 		if (!is_setting(place, *name))
 			continue;
@@ -152,11 +152,32 @@ read_place(struct guestnet_files *f, struct guestfs *g,
 		    taskrun_text(g->run, "%s/%s", place->directory, *name);
 		if ((file.text = guestfs_read(g, file.path, err)) == NULL)
 			return -1;
-		guestnet_read(&f->old, place->format, *name, file.text);
-		file.configures = f->old.mentions > mentions;
+		file.stays = place->format == GUESTNET_LINK ||
+		    (place->format == GUESTNET_UDEV &&
+			!globs_match(
+			    "70-persistent-net.rules 70-xendeck-net.rules",
+			    *name));
+		file.profile =
+		    guestnet_read_profile(place->format, *name, file.text);
 		f->v[f->n++] = file;
 	}
 	return 0;
+}
+
+static void
+parse_if_active(struct guestnet_files *f, struct guestnet_file *file)
+{
+	int mentions = f->old.mentions;
+
+	for (int i = 0; i < f->n; i++)
+		if (guestnet_outranks(&f->v[i].profile, &file->profile))
+			return;
+	guestnet_read(&f->old, file->format, strrchr(file->path, '/') + 1,
+	    file->text);
+	file->configures = f->old.mentions > mentions;
+	for (int i = 0; i < f->old.nnics; i++)
+		if (f->old.nics[i].configured && f->old.nics[i].file == NULL)
+			f->old.nics[i].file = file->path;
 }
 
 /* The first system that configures a NIC, else the first that runs. */
@@ -189,6 +210,8 @@ guestnet_files_read(struct guestfs *g, struct err *err)
 		if (f->runs[places[i].format] &&
 		    read_place(f, g, &places[i], err) != 0)
 			return NULL;
+	for (int i = 0; i < f->n; i++)
+		parse_if_active(f, &f->v[i]);
 	f->system = choose_system(f);
 	return f;
 }
@@ -218,7 +241,7 @@ guestnet_files_set_aside(struct guestfs *g, const struct guestnet_files *f,
 	     file++) {
 		bool main_file = strcmp(file->path, INTERFACES) == 0;
 
-		if (file->format == GUESTNET_LINK || file->text[0] == '\0' ||
+		if (file->stays || file->text[0] == '\0' ||
 		    (main_file && !file->configures &&
 			f->system != GUESTNET_IFUPDOWN))
 			continue;
@@ -281,7 +304,7 @@ guestnet_files_translate(struct guestfs *g, const struct guestnet_files *f,
 	for (int i = 0; i < n; i++) {
 		const struct guestnet_file *file = &f->v[i];
 
-		if (file->format != GUESTNET_UDEV &&
+		if ((file->format != GUESTNET_UDEV || file->stays) &&
 		    (paths[i][0] != '\0' ||
 			!is_path_taken(paths, n, file->path)))
 			continue;

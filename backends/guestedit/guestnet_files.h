@@ -13,6 +13,8 @@ struct guestnet_file {
 	enum guestnet_format format;
 	mode_t mode;
 	bool configures; /* a NIC */
+	bool stays;      /* it names NICs, but may have other uses */
+	struct guestnet_profile profile;
 };
 
 struct guestnet_files {

@@ -90,12 +90,31 @@ guestnet_note(struct guestnet_old *old, const char *name, const char *mac,
 	return nic;
 }
 
+/* VMware fills its four PCIe bridges in turn: ens160, ens192, ens224, ens256,
+ * then ens161. Returns the name that the NIC would have in that order. */
+static const char *
+name_in_order(char out[GUESTNET_NAME], const char *name)
+{
+	enum { FIRST = 160, BRIDGES = 4, SLOTS = 32 };
+	long slot = matches("ens[12][0-9][0-9]", name) ?
+	    strtol(name + 3, NULL, 10) - FIRST :
+	    -1;
+
+	if (slot < 0 || slot / SLOTS >= BRIDGES)
+		return name;
+	snprintf(out, GUESTNET_NAME, "ens%d",
+	    (int)(FIRST + slot % SLOTS * BRIDGES + slot / SLOTS));
+	return out;
+}
+
 /* By name, with ens9 before ens10; then patterns, and NICs without a name. */
 static int
 compare(const void *left, const void *right)
 {
 	const struct guestnet_nic *x = left, *y = right;
-	const char *a = x->name, *b = y->name;
+	char names[2][GUESTNET_NAME];
+	const char *a = name_in_order(names[0], x->name);
+	const char *b = name_in_order(names[1], y->name);
 
 	if ((x->pattern || *a == '\0') != (y->pattern || *b == '\0'))
 		return x->pattern || *a == '\0' ? 1 : -1;
@@ -142,7 +161,7 @@ give_slots(struct guestnet_old *old, const struct netspec *net)
 {
 	struct guestnet_nic *const end = old->nics + old->nnics;
 	bool positions_fit = true;
-	int next = 0;
+	int next = 0, waiting = 0, vacant = 0;
 
 	for (struct guestnet_nic *nic = old->nics; nic < end; nic++) {
 		for (int i = 0; is_waiting(nic) && i < net->nnics; i++)
@@ -157,12 +176,17 @@ give_slots(struct guestnet_old *old, const struct netspec *net)
 		    position(nic->name) >= 0 &&
 		    !is_taken(old, position(nic->name)))
 			nic->slot = position(nic->name);
+	for (const struct guestnet_nic *nic = old->nics; nic < end; nic++)
+		waiting += is_waiting(nic) && !nic->pattern;
+	for (int i = 0; i < net->nnics; i++)
+		vacant += !is_taken(old, i);
 	for (struct guestnet_nic *nic = old->nics; nic < end; nic++) {
 		if (!is_waiting(nic) || nic->pattern)
 			continue;
 		while (is_taken(old, next))
 			next++;
 		nic->slot = next;
+		nic->guessed = waiting > 1 || vacant > 1;
 	}
 }
 

@@ -43,9 +43,11 @@ struct guestnet_nic {
 	bool configured; /* it has settings, and not only a name */
 	bool pattern;    /* the name is a prefix, as in "en*" */
 	bool ifupdown;
+	const char *file; /* the first with its settings; or NULL */
 	/* From guestnet_assign. */
 	int slot; /* the VM's NIC; past the last if the VM has too few */
 	char new_name[GUESTNET_NAME];
+	bool guessed; /* only the order of the names has chosen the slot */
 };
 
 /* What a guest's files contain. All zeros is empty. */
@@ -53,7 +55,9 @@ struct guestnet_old {
 	struct guestnet_nic nics[GUESTNET_OLD_NICS];
 	int nnics;
 	int mentions; /* grows with each file that configures a NIC */
-	char gateways[GUESTNET_LINE], dns[GUESTNET_LINE]; /* unchecked lists */
+	/* Unchecked lists. */
+	char addresses[GUESTNET_LINE], gateways[GUESTNET_LINE],
+	    dns[GUESTNET_LINE];
 	bool via_network_manager;
 	bool by_hardware; /* a NIC is selected by its driver or bus address */
 };
@@ -83,6 +87,19 @@ bool guestnet_write_cloud_init(struct buf *out, const struct guestnet_new *n);
  * without the directory. Files that name NICs must come first. */
 void guestnet_read(struct guestnet_old *old, enum guestnet_format format,
     const char *name, const char *text);
+
+/* What decides between NetworkManager's profiles for one NIC. */
+struct guestnet_profile {
+	char name[GUESTNET_NAME], mac[NETSPEC_MAC];
+	bool connects; /* a wired NIC, by itself */
+	long long priority, used_s;
+};
+
+struct guestnet_profile guestnet_read_profile(enum guestnet_format format,
+    const char *name, const char *text);
+/* Whether a is activated instead of b: nm-settings(5), autoconnect-priority. */
+bool guestnet_outranks(const struct guestnet_profile *a,
+    const struct guestnet_profile *b);
 
 /* guestnet_nics.c */
 

@@ -3,6 +3,7 @@
  * addresses by netspec_inherit. */
 #include <fnmatch.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -21,6 +22,7 @@ struct reader {
 	char name[GUESTNET_LINE], mac[WORD];
 	char id[WORD], set_name[WORD]; /* netplan's */
 	bool is_nic, off;
+	long long priority, used_s;
 	/* The route that is being described. */
 	char to[WORD], via[WORD];
 };
@@ -134,6 +136,8 @@ read_netplan_setting(struct reader *r, const char *key, const char *subkey,
 {
 	if (matches("gateway[46]", key))
 		add_words(r->old->gateways, value);
+	else if (is(key, "addresses"))
+		add_words(r->old->addresses, value);
 	else if (is(key, "nameservers") && is(subkey, "addresses"))
 		add_words(r->old->dns, value);
 	else if (is(key, "routes") && is(subkey, "to"))
@@ -187,6 +191,8 @@ read_ifupdown(struct reader *r, const char *key, const char *value)
 	else if (is(key, "iface") && next_word(name, &value) &&
 	    strstr(value, "manual") == NULL)
 		note_names(r, name, true);
+	else if (is(key, "address"))
+		add_words(r->old->addresses, value);
 	else if (is(key, "gateway"))
 		add_words(r->old->gateways, value);
 	else if (matches("dns[-_]nameserver*", key))
@@ -204,6 +210,8 @@ read_networkd(struct reader *r, const char *key, const char *value)
 			first_word(r->mac, value);
 		else if (is(key, "Driver") || is(key, "Path"))
 			r->old->by_hardware = true;
+	} else if (is(key, "Address")) {
+		add_words(r->old->addresses, value);
 	} else if (is(key, "DNS") && is(r->section, "Network")) {
 		add_words(r->old->dns, value);
 	} else if (is(key, "Gateway") && is(r->section, "Network")) {
@@ -234,13 +242,22 @@ read_keyfile(struct reader *r, const char *key, const char *value)
 	bool connection = is(r->section, "connection");
 	bool ip = matches("ipv[46]", r->section);
 	const char *comma = strchr(value, ',');
+	char address[WORD];
 
+	if (ip && matches("address*", key)) {
+		first_word(address, value);
+		add_words(r->old->addresses, address);
+	}
 	if (connection && is(key, "type"))
 		r->is_nic = strstr(value, "ethernet") != NULL;
 	else if (connection && is(key, "interface-name"))
 		first_word(r->name, value);
 	else if (connection && is(key, "autoconnect"))
 		r->off = strstr(value, "false") != NULL;
+	else if (connection && is(key, "autoconnect-priority"))
+		r->priority = strtoll(value, NULL, 10);
+	else if (connection && is(key, "timestamp"))
+		r->used_s = strtoll(value, NULL, 10);
 	else if (matches("*ethernet", r->section) && is(key, "mac-address"))
 		first_word(r->mac, value);
 	else if (ip && is(key, "gateway"))
@@ -263,6 +280,10 @@ read_sysconfig(struct reader *r, const char *key, const char *value)
 		first_word(r->name, value);
 	else if (is(key, "HWADDR"))
 		first_word(r->mac, value);
+	else if (is(key, "AUTOCONNECT_PRIORITY"))
+		r->priority = strtoll(word, NULL, 10);
+	else if (matches("IPADDR*", key) || is(key, "IPV6ADDR"))
+		add_words(r->old->addresses, value);
 	else if (is(key, "ONBOOT") || is(key, "STARTMODE"))
 		r->off = strcasecmp(word, "no") == 0 || is(word, "off");
 	else if (matches("BONDING_SLAVE*", key) || is(key, "BRIDGE_PORTS") ||
@@ -283,14 +304,16 @@ read_sysconfig(struct reader *r, const char *key, const char *value)
 static void
 read_udev(struct reader *r, const char *key, const char *value)
 {
-	static const char mac[] = "{address}==", name[] = "NAME=\"";
+	static const char mac[] = "{address}==";
 	const char *at = strstr(value, mac);
 
-	(void)key;
-	if (at != NULL)
+	if (matches("*{address}", key))
+		first_word(r->mac, value);
+	else if (at != NULL)
 		first_word(r->mac, at + strlen(mac));
-	if ((at = strstr(value, name)) != NULL) {
-		first_word(r->name, at + strlen(name));
+	if ((at = strstr(value, "NAME=\"")) != NULL ||
+	    (at = strstr(value, "NAME:=\"")) != NULL) {
+		first_word(r->name, at + strcspn(at, "\""));
 		r->is_nic = true;
 	}
 	end_nic(r, false);
@@ -331,12 +354,32 @@ read_line(struct reader *r, enum guestnet_format format, char *line)
 	}
 }
 
+static void
+read_lines(struct reader *r, enum guestnet_format format, const char *name,
+    const char *text)
+{
+	char line[GUESTNET_LINE];
+
+	if (format != GUESTNET_IFUPDOWN && matches("ifcfg-*", name)) {
+		first_word(r->name, name + strlen("ifcfg-"));
+		r->is_nic = true;
+	}
+	while (*text != '\0') {
+		size_t n = strcspn(text, "\n");
+
+		snprintf(line, sizeof line, "%.*s", (int)n, text);
+		read_line(r, format, line);
+		text += n + (text[n] == '\n');
+	}
+	end_route(r);
+}
+
 void
 guestnet_read(struct guestnet_old *old, enum guestnet_format format,
     const char *name, const char *text)
 {
 	struct reader r = { .old = old };
-	char line[GUESTNET_LINE];
+	size_t gateways = strlen(old->gateways), dns = strlen(old->dns);
 
 	if (format == GUESTNET_NETPLAN) {
 		guestnet_yaml_walk(text, visit_netplan, &r);
@@ -344,17 +387,40 @@ guestnet_read(struct guestnet_old *old, enum guestnet_format format,
 		end_netplan_nic(&r);
 		return;
 	}
-	if (format != GUESTNET_IFUPDOWN && matches("ifcfg-*", name)) {
-		first_word(r.name, name + strlen("ifcfg-"));
-		r.is_nic = true;
-	}
-	while (*text != '\0') {
-		size_t n = strcspn(text, "\n");
-
-		snprintf(line, sizeof line, "%.*s", (int)n, text);
-		read_line(&r, format, line);
-		text += n + (text[n] == '\n');
-	}
-	end_route(&r);
+	read_lines(&r, format, name, text);
+	if (r.off)
+		old->gateways[gateways] = old->dns[dns] = '\0';
 	end_nic(&r, format < GUESTNET_SYSTEMS);
+}
+
+struct guestnet_profile
+guestnet_read_profile(enum guestnet_format format, const char *name,
+    const char *text)
+{
+	struct guestnet_old unused = { .nnics = 0 };
+	struct guestnet_profile p = { .connects = false };
+	struct reader r = { .old = &unused };
+
+	if (format != GUESTNET_KEYFILE && format != GUESTNET_IFCFG)
+		return p;
+	read_lines(&r, format, name, text);
+	snprintf(p.name, sizeof p.name, "%.*s", GUESTNET_NAME - 1, r.name);
+	netspec_read_mac(p.mac, r.mac);
+	p.connects = r.is_nic && !r.off;
+	p.priority = r.priority;
+	p.used_s = r.used_s;
+	return p;
+}
+
+bool
+guestnet_outranks(const struct guestnet_profile *a,
+    const struct guestnet_profile *b)
+{
+	bool same_nic = (a->name[0] != '\0' && is(a->name, b->name)) ||
+	    (a->mac[0] != '\0' && is(a->mac, b->mac));
+
+	if (!same_nic || !a->connects)
+		return false;
+	return a->priority != b->priority ? a->priority > b->priority :
+					    a->used_s > b->used_s;
 }
