@@ -294,7 +294,7 @@ backup_tree_open(struct backup_tree *b, struct repository *r, const char *id,
 	};
 	if (appliance_need(err) != 0 ||
 	    backup_mount_open(&b->store, r, id, err) != 0 ||
-	    appliance_open(&b->vm, err) != 0 || add_disks(b, err) != 0)
+	    appliance_open(&b->vm, b->t, err) != 0 || add_disks(b, err) != 0)
 		return -1;
 	if (appliance_launch(&b->vm, err) != 0) {
 		backup_mount_check(&b->store, err);

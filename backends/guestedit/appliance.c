@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/guestedit/kvm.h"
 #include "backends/step/tool.h"
 
 /* From guestfs.h. */
@@ -36,6 +37,8 @@ static struct {
 	int (*set_event_callback)(struct guestfs_h *g, event_handler *fn,
 	    uint64_t events, int flags, void *arg);
 	int (*set_backend)(struct guestfs_h *g, const char *name);
+	int (*set_backend_setting)(struct guestfs_h *g, const char *name,
+	    const char *value);
 	int (*add_drive_opts)(struct guestfs_h *g, const char *path, ...);
 	int (*launch)(struct guestfs_h *g);
 	int (*get_pid)(struct guestfs_h *g);
@@ -56,6 +59,7 @@ static const struct symbol {
 	SYMBOL(own, set_error_handler),
 	SYMBOL(own, set_event_callback),
 	SYMBOL(own, set_backend),
+	SYMBOL(own, set_backend_setting),
 	SYMBOL(own, add_drive_opts),
 	SYMBOL(own, launch),
 	SYMBOL(own, get_pid),
@@ -184,7 +188,7 @@ watch(void *arg)
 }
 
 int
-appliance_open(struct appliance *a, struct err *err)
+appliance_open(struct appliance *a, struct taskrun *t, struct err *err)
 {
 	*a = (struct appliance){ .call = &calls, .stall_ms = TOOL_STALL_MS };
 	if (appliance_need(err) != 0)
@@ -195,6 +199,8 @@ appliance_open(struct appliance *a, struct err *err)
 	own.set_error_handler(a->g, NULL, NULL);
 	/* Only this backend's VM is a child that we can end. */
 	if (own.set_backend(a->g, "direct") != 0 ||
+	    (kvm_is_broken(t) &&
+		own.set_backend_setting(a->g, "force_tcg", "1") != 0) ||
 	    own.set_event_callback(a->g, hear, EVENT_ENTER | EVENT_PROGRESS, 0,
 		a) < 0)
 		return appliance_fail(a, err);

@@ -99,7 +99,7 @@ int appliance_check(struct err *err);
 
 /* Call appliance_close in any case. The struct must not move. A cancel or a
  * hang before the VM is up ends this process, with a message. */
-int appliance_open(struct appliance *a, struct err *err);
+int appliance_open(struct appliance *a, struct taskrun *t, struct err *err);
 /* The disks become /dev/sda, /dev/sdb and so on. What the VM writes to a
  * read-only one, such as a replayed journal, is thrown away. */
 int appliance_add_file(struct appliance *a, const char *path,

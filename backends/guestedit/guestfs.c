@@ -24,7 +24,7 @@ guestfs_use_appliance(struct guestfs *g, struct err *err)
 		return 0;
 	g->appliance = arena_alloc(&g->run->mem, sizeof *g->appliance);
 	g->driver = &guestfs_lib;
-	if (appliance_open(g->appliance, err) != 0 ||
+	if (appliance_open(g->appliance, g->run, err) != 0 ||
 	    appliance_add_file(g->appliance, g->image, "raw",
 		(g->flags & GUESTFS_READ_ONLY) != 0, err) != 0 ||
 	    appliance_launch(g->appliance, err) != 0) {
