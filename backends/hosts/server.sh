@@ -9,6 +9,8 @@ root=${UPDATE_ROOT:-}
 home=~root
 keys=$root$home/.ssh
 trial=$root/run/xendeck-bridge
+hook=$root/etc/xen/scripts/vif-post.d/xendeck.hook
+sysctl=$root/etc/sysctl.d/99-xendeck.conf
 # shellcheck disable=SC2034
 tab='	'
 
@@ -92,6 +94,16 @@ bridge_keep() {
 	[ ! -e "$trial/result" ] || cat "$trial/result"
 }
 
+# --- Routed and NAT guests: see vif_hook.sh ---
+
+forward() { # HOOK-TEXT
+	mkdir -p "${hook%/*}" "${sysctl%/*}"
+	replace "$hook" printf '%s\n' '# Written by xendeck host add.' "$1"
+	chmod 755 "$hook"
+	replace "$sysctl" echo 'net.ipv4.ip_forward = 1'
+	echo 1 >"$root/proc/sys/net/ipv4/ip_forward"
+}
+
 # --- SSH between hosts ---
 
 # OPTION... ADDRESS: prints "works", or why not.
@@ -151,7 +163,7 @@ mark_lines() {
 
 case $1 in
 survey | addresses | login | known_name | host_keys) "$@" ;;
-assign | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | user_key | mark_lines | ha_*)
+assign | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_*)
 	trap '' HUP PIPE
 	"$@"
 	;;

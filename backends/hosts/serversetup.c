@@ -15,7 +15,7 @@
 #include "core/hosts/provision.h"
 #include "core/hosts/thinpool.h"
 
-extern const char bridge_trial_sh[];
+extern const char bridge_trial_sh[], vif_hook_sh[];
 
 enum {
 	RETRY_MS = 2000,
@@ -125,6 +125,18 @@ create_bridge(const struct setup *u)
 	    "network settings");
 }
 
+static int
+enable_forwarding(const struct setup *u)
+{
+	if (!server_has(&u->server, "forwarding", "address") &&
+	    call(u,
+		TOOL_ARGV("assign", "/etc/xen/xl.conf",
+		    "vif.default.gatewaydev",
+		    server_fact(&u->server, "uplink", "name"))) != 0)
+		return -1;
+	return call(u, TOOL_ARGV("forward", vif_hook_sh));
+}
+
 /* An initramfs without the thin tools claims the group, and leaves its pool
  * off. */
 static int
@@ -181,6 +193,7 @@ change(struct setup *u, enum provision_part part)
 			"XENDOMAINS_SAVE", ""));
 	case PROVISION_POOL: return create_pool(u);
 	case PROVISION_BRIDGE: return create_bridge(u);
+	case PROVISION_FORWARDING: return enable_forwarding(u);
 	case PROVISION_REBOOT: break;
 	}
 	return reboot_into_xen(u);
@@ -233,6 +246,7 @@ serversetup_step(struct taskrun *t, struct err *err)
 	u.server.goal = (struct server_goal){
 		.dom0_kb = taskrun_number(t, "dom0_kb"),
 		.bridge = optional(t, "bridge"),
+		.forwarding = taskrun_has(t, "forwarding"),
 		.group = optional(t, "group"),
 		.pool = taskrun_arg(t, "pool_name"),
 		.disk = optional(t, "device"),

@@ -126,6 +126,14 @@ survey_uplink() {
 	done
 }
 
+survey_forwarding() {
+	if [ -x "$hook" ] && [ -f "$sysctl" ] && grep -qsx 1 "$root/proc/sys/net/ipv4/ip_forward"; then
+		fact forwarding on yes
+	fi
+	nic=$(setting /etc/xen/xl.conf vif.default.gatewaydev)
+	[ -z "$nic" ] || fact forwarding address "$(addresses dev "$nic" 2>/dev/null | sed -n 1p)"
+}
+
 survey() { # DEVICE or ""
 	[ -w "$root/etc" ] || die 'the login is not root; give the host as root@HOST, or as USER@HOST for sudo'
 	interfaces=/dev/null
@@ -135,6 +143,7 @@ survey() { # DEVICE or ""
 	[ -z "$1" ] || survey_disk "$1"
 	survey_bridges
 	survey_uplink
+	survey_forwarding
 	echo surveyed
 	cat "$interfaces"
 }

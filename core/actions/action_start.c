@@ -273,7 +273,8 @@ check_devices(const struct action *a, const struct vm *vm, uint32_t host,
 		return err_set(err, ERR_REFUSED, "cannot start %.64s: %.200s. "
 		    "Create it, or choose another host with --on", vm->name,
 		    why.msg);
-	if (reach == DEVREACH_AMBIGUOUS && a->host == MODEL_NONE)
+	if (reach == DEVREACH_TIED ||
+	    (reach == DEVREACH_AMBIGUOUS && a->host == MODEL_NONE))
 		return err_set(err, ERR_REFUSED, "cannot start %.64s: %.340s",
 		    vm->name, why.msg);
 	if (reach == DEVREACH_REPLICA)

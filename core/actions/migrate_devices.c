@@ -5,8 +5,10 @@
 
 #include "core/actions/migrate_priv.h"
 #include "core/commands/probe.h"
+#include "core/config/confnet.h"
 #include "core/model/bridge.h"
 #include "core/model/protection.h"
+#include "core/model/ties.h"
 
 #define SAY(weight, code, ...)                                                 \
 	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
@@ -36,6 +38,23 @@ boot_file(const struct passage *p, int i)
 	return i == 0 ? d->loader : d->ramdisk;
 }
 
+/* The script of a NIC in a named routed or NAT network; else NULL. Its address
+ * is the definition's, as a guest can report any. */
+static const char *
+forwarding_script(const struct passage *p, const struct obs_nic *nic)
+{
+	const struct def *d = migrate_def_known(p);
+
+	for (size_t i = 0; d != NULL && i < d->nnics; i++) {
+		const struct conf_network *n =
+		    bridge_forwarded(p->m, p->from->id, &d->nics[i]);
+
+		if (n != NULL && n->type == bridge_type(p->m, p->from->id, nic))
+			return confnet_script(n->type);
+	}
+	return NULL;
+}
+
 int
 migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
     struct err *err)
@@ -57,6 +76,9 @@ migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
 	for (size_t i = 0; there && d != NULL && i < d->nnics; i++)
 		if (bridge_name(name, p->m, p->from->id, &d->nics[i]))
 			rc |= probe_line(out, PROBE_BRIDGE, name, err);
+		else if (forwarding_script(p, &d->nics[i]) != NULL)
+			rc |= probe_line(out, PROBE_FORWARDS,
+			    forwarding_script(p, &d->nics[i]), err);
 	for (int i = 0; there && i < BOOT_FILES; i++) {
 		const char *file = boot_file(p, i);
 
@@ -191,12 +213,30 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 }
 
 static void
+judge_forwarding(struct migrate_target *t, const struct passage *p,
+    const char *script)
+{
+	const struct probe_answer *a =
+	    probes_find(p->a->probes, p->to->id, PROBE_FORWARDS, script);
+
+	if (a == NULL)
+		migrate_say_unasked(t, p, p->to, "forwarding",
+		    "whether %s works there", script);
+	else if (a->said != PROBE_YES)
+		SAY(BLOCKS, "forwarding", "%s: %s.", p->to->name, a->text);
+}
+
+static void
 judge_nic(struct migrate_target *t, const struct passage *p,
     const struct obs_nic *nics, size_t i)
 {
 	char bridge[DISK_PATH_MAX], other[DISK_PATH_MAX];
 	const struct probe_answer *a;
 
+	if (forwarding_script(p, &nics[i]) != NULL) {
+		judge_forwarding(t, p, forwarding_script(p, &nics[i]));
+		return;
+	}
 	if (!bridge_name(bridge, p->m, p->from->id, &nics[i])) {
 		SAY(WARNS, "unchecked",
 		    "Not checked: whether the network reaches %s through %s on "
@@ -223,7 +263,13 @@ migrate_judge_devices(struct migrate_target *t, const struct passage *p)
 {
 	const struct obs_dom *d = passage_devices(p);
 	const struct def *known = migrate_def_known(p);
+	struct err why;
 
+	if (ties_check(p->m, known, p->to->id, &why) != 0) {
+		SAY(BLOCKS, "tied", "%s cannot move: %s.", p->vm->name,
+		    why.msg);
+		return;
+	}
 	/* xl lists a domain before its devices. */
 	if (d == NULL ||
 	    (d->ndisks == 0 && known != NULL && known->ndisks > 0)) {

@@ -31,6 +31,7 @@ static const struct {
 	[PROBE_DUAL] = { "dual", false },
 	[PROBE_SILENT] = { "silent", true },
 	[PROBE_TOOL] = { "tool", true },
+	[PROBE_FORWARDS] = { "forwards", true },
 	[PROBE_POWER] = { "power", true },
 };
 

@@ -31,6 +31,7 @@ enum probe_ask {
 	PROBE_DUAL,     /* PATH: this DRBD device allows two primaries */
 	PROBE_SILENT,   /* ADDRESS: this fenced host does not answer */
 	PROBE_TOOL,     /* NAME: that program is there, and is not busybox */
+	PROBE_FORWARDS, /* SCRIPT: guests of that hotplug script reach the network */
 	PROBE_ASKS,
 };
 

@@ -224,6 +224,23 @@ tool() {
 		say yes ''
 	fi
 }
+# vif-route takes the address of gatewaydev, and vif-nat translates nothing itself.
+forwards() {
+	r=${UPDATE_ROOT:-} fix='; see xendeck host add --forwarding'
+	nic=$(sed -n "s/^[[:space:]]*vif.default.gatewaydev[[:space:]]*=[ \"']*\([^\"']*\).*/\1/p" "$r/etc/xen/xl.conf" 2>/dev/null | tail -n 1)
+	if ! grep -qsx 1 "$r/proc/sys/net/ipv4/ip_forward"; then
+		say no "IP forwarding is off$fix"
+	elif [ "$1" = vif-route ] && ! command -v ifconfig >/dev/null; then
+		say no "ifconfig is missing$fix"
+	elif [ "$1" = vif-route ] && [ -z "$(ip -4 -o address show dev "${nic:-eth0}" 2>/dev/null)" ]; then
+		say no "the gatewaydev of xl.conf, ${nic:-eth0}, has no address$fix"
+	elif [ "$1" = vif-nat ] && [ ! -x "$r/etc/xen/scripts/vif-post.d/xendeck.hook" ] &&
+	    ! { nft list ruleset; iptables-save; } 2>/dev/null | grep -qiwE 'masquerade|snat'; then
+		say no "no rule translates addresses$fix"
+	else
+		say yes ''
+	fi
+}
 for q; do
 	ask=${q%% *} arg=${q#* }
 	case $ask in
@@ -231,6 +248,7 @@ for q; do
 	bridge) bridge "$arg" ;;
 	dual) dual "$arg" ;;
 	tool) tool "$arg" ;;
+	forwards) forwards "$arg" ;;
 	file) if [ -f "$arg" ] && [ -r "$arg" ]; then say yes ''
 	    elif [ "${arg%/*}" = /usr/lib/grub-xen ]; then say no 'is missing; install the package grub-xen-host'
 	    else say no 'is not a readable file'; fi ;;

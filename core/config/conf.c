@@ -95,6 +95,10 @@ conf_free(struct conf *c)
 		conf_section_free(CONF_STORE, &c->stores[i]);
 		x_free(c->stores[i].file);
 	}
+	for (size_t i = 0; i < c->nnetworks; i++) {
+		conf_section_free(CONF_NETWORK, &c->networks[i]);
+		x_free(c->networks[i].file);
+	}
 	for (size_t i = 0; i < c->nbackups; i++) {
 		conf_section_free(CONF_BACKUP, &c->backups[i]);
 		x_free(c->backups[i].file);
@@ -145,6 +149,7 @@ conf_free(struct conf *c)
 	x_free(c->pools);
 	x_free(c->backups);
 	x_free(c->stores);
+	x_free(c->networks);
 	x_free(c->replicas);
 	x_free(c->checks);
 	x_free(c->reactions);
@@ -265,6 +270,15 @@ conf_add_store(struct conf *c)
 	c->stores[c->nstores] = (struct conf_store){ 0 };
 	conf_section_defaults(CONF_STORE, &c->stores[c->nstores]);
 	return &c->stores[c->nstores++];
+}
+
+struct conf_network *
+conf_add_network(struct conf *c)
+{
+	c->networks = grow(c->networks, c->nnetworks, sizeof *c->networks);
+	c->networks[c->nnetworks] = (struct conf_network){ 0 };
+	conf_section_defaults(CONF_NETWORK, &c->networks[c->nnetworks]);
+	return &c->networks[c->nnetworks++];
 }
 
 struct conf_backup *

@@ -206,6 +206,17 @@ struct conf_backup {
 	int line;
 };
 
+enum network_type { NETWORK_BRIDGE, NETWORK_ROUTED, NETWORK_NAT };
+
+struct conf_network {
+	char *name, *bridge;
+	enum network_type type;
+	int vlan;
+	char *subnet, *range, *gateway, *dns, *hosts;
+	char *file;
+	int line;
+};
+
 struct conf_store {
 	char *name, *location;
 	int64_t every_ms; /* 0: the schedule is the rule's */
@@ -414,6 +425,8 @@ struct conf {
 	size_t nbackups;
 	struct conf_store *stores;
 	size_t nstores;
+	struct conf_network *networks;
+	size_t nnetworks;
 	struct conf_replica *replicas;
 	size_t nreplicas;
 	struct conf_check *checks;
@@ -485,6 +498,7 @@ struct conf_group *conf_add_group(struct conf *c);
 struct conf_pool *conf_add_pool(struct conf *c);
 struct conf_backup *conf_add_backup(struct conf *c);
 struct conf_store *conf_add_store(struct conf *c);
+struct conf_network *conf_add_network(struct conf *c);
 struct conf_replica *conf_add_replica(struct conf *c);
 struct conf_check *conf_add_check(struct conf *c);
 struct conf_reaction *conf_add_reaction(struct conf *c);

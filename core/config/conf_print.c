@@ -286,6 +286,8 @@ conf_print(const struct conf *c, struct buf *out)
 	put_group(&whole, CONF_STORAGE, c);
 	put_list(&whole, CONF_POOL, c->pools, c->npools, sizeof *c->pools, 0);
 	put_list(&whole, CONF_STORE, c->stores, c->nstores, sizeof *c->stores, 0);
+	put_list(&whole, CONF_NETWORK, c->networks, c->nnetworks,
+	    sizeof *c->networks, 0);
 	put_list(&whole, CONF_BACKUP, c->backups, c->nbackups,
 	    sizeof *c->backups, 0);
 	put_list(&whole, CONF_REPLICA, c->replicas, c->nreplicas,
@@ -362,6 +364,8 @@ conf_equal(const struct conf *a, const struct conf *b)
 	    sizeof *a->pools) &&
 	    lists_equal(CONF_STORE, a->stores, a->nstores, b->stores, b->nstores,
 	    sizeof *a->stores) &&
+	    lists_equal(CONF_NETWORK, a->networks, a->nnetworks, b->networks,
+	    b->nnetworks, sizeof *a->networks) &&
 	    lists_equal(CONF_BACKUP, a->backups, a->nbackups, b->backups,
 	    b->nbackups, sizeof *a->backups) &&
 	    lists_equal(CONF_REPLICA, a->replicas, a->nreplicas, b->replicas,

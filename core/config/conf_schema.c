@@ -541,6 +541,35 @@ static const struct conf_setting store[] = {
 	{ .name = NULL },
 };
 
+static const struct conf_word network_types[] = {
+	{ "bridge", NETWORK_BRIDGE },
+	{ "routed", NETWORK_ROUTED },
+	{ "nat", NETWORK_NAT },
+	{ NULL, 0 },
+};
+
+static const struct conf_setting network[] = {
+	{ "name", CONF_NAME, true, AT(conf_network, name), TEXT(32),
+	    .doc = "For create --network and set --add-nic." },
+	{ "type", CONF_WORD, AT(conf_network, type), .words = network_types,
+	    .doc = "With routed and nat, the host forwards its guests' packets." },
+	{ "bridge", CONF_NAME, AT(conf_network, bridge), TEXT(15),
+	    .doc = "Its bridge; default: that of xl.conf." },
+	{ "vlan", CONF_INT, AT(conf_network, vlan), .max = 4094,
+	    .doc = "Needs Open vSwitch or Xen 4.20; 0: none." },
+	{ "subnet", CONF_TEXT, AT(conf_network, subnet), TEXT(64),
+	    .doc = "IPv4, such as 192.0.2.0/24. Without it, guests use DHCP." },
+	{ "range", CONF_TEXT, AT(conf_network, range), TEXT(64),
+	    .doc = "The addresses for new VMs, such as 192.0.2.100-192.0.2.199." },
+	{ "gateway", CONF_NAME, AT(conf_network, gateway), TEXT(64),
+	    .doc = "The guests' default route; for routed, a host's address." },
+	{ "dns", CONF_LIST, AT(conf_network, dns), TEXT(400),
+	    .doc = "The guests' name servers." },
+	{ "only_on", CONF_LIST, AT(conf_network, hosts), TEXT(4000),
+	    .doc = "For routed and nat: the hosts on which its addresses work." },
+	{ .name = NULL },
+};
+
 static const struct conf_setting replica[] = {
 	{ "match", CONF_TEXT, true, AT(conf_replica, match), TEXT(255),
 	    .doc = "Name of the VM, or a pattern; the first match counts." },
@@ -833,6 +862,8 @@ const struct conf_section conf_sections[CONF_NSECTIONS] = {
 	    backup, "Backup schedules and retention, by VM." },
 	[CONF_STORE] = { "stores", "a store", CONF_TOP, FORM_LIST, store,
 	    "Further backup stores, each with its own schedule and retention." },
+	[CONF_NETWORK] = { "networks", "a network", CONF_TOP, FORM_LIST, network,
+	    "Named networks for the NICs of VMs." },
 	[CONF_REPLICA] = { "replicas", "an entry of replicas", CONF_TOP,
 	    FORM_LIST, replica, "Replication of local disks, by VM." },
 	[CONF_FILTER] = { "filters", "a filter", CONF_TOP, FORM_LIST, filter,

@@ -57,6 +57,8 @@ swap_rules(struct conf *a, struct conf *b, bool with_fences)
 	SWAP(nbackups);
 	SWAP(stores);
 	SWAP(nstores);
+	SWAP(networks);
+	SWAP(nnetworks);
 	SWAP(replicas);
 	SWAP(nreplicas);
 	SWAP(stamp);

@@ -3,9 +3,11 @@
 #include <string.h>
 
 #include "core/actions/migrate_audit.h"
+#include "core/config/confnet.h"
 #include "core/doctor/doctor.h"
 #include "core/doctor/doctor_host_tools.h"
 #include "core/model/bootentry.h"
+#include "core/model/bridge.h"
 #include "core/model/health.h"
 #include "core/model/room.h"
 #include "core/validate/conf_fence.h"
@@ -33,11 +35,40 @@ logs_in(const struct model *m, const struct host *from, const struct host *to)
 	    MIGRATION_BY_CONSOLE;
 }
 
+/* The question of PROBE_FORWARDS for that type; NULL if the host has no use for
+ * it. A hand-written vif may have its own device and rules, and needs only "-".
+ */
+static const char *
+forwarding_needed(const struct model *m, const struct host *h,
+    enum network_type type)
+{
+	const struct conf *conf = model_conf(m);
+	const struct defs *defs = model_defs(m, h->id);
+
+	for (size_t i = 0; i < conf->nnetworks; i++)
+		if (conf->networks[i].type == type &&
+		    confnet_works_on(&conf->networks[i], h->name))
+			return confnet_script(type);
+	for (size_t i = 0; defs != NULL && i < defs->n; i++)
+		for (size_t k = 0; k < defs->v[i]->nnics; k++) {
+			const struct obs_nic *nic = &defs->v[i]->nics[k];
+
+			if (bridge_type(m, h->id, nic) == type &&
+			    bridge_forwarded(m, h->id, nic) == NULL)
+				return "-";
+		}
+	return NULL;
+}
+
 void
 doctor_ask_host(struct buf *lines, const struct model *m, const struct host *h)
 {
 	probe_line(&lines[h->id], PROBE_CPU, "-", NULL);
 	doctor_host_tools_ask(&lines[h->id]);
+	for (enum network_type t = NETWORK_ROUTED; t <= NETWORK_NAT; t++)
+		if (forwarding_needed(m, h, t) != NULL)
+			probe_line(&lines[h->id], PROBE_FORWARDS,
+			    forwarding_needed(m, h, t), NULL);
 	for (size_t i = 0; i < AGENT_PATHS; i++)
 		probe_line(&lines[h->id], PROBE_FILE, agent_paths[i], NULL);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
@@ -205,6 +236,22 @@ check_setup(struct doctor *d, const struct host *h)
 }
 
 static void
+check_forwarding(struct doctor *d, const struct host *h, enum network_type type)
+{
+	static const struct fault unprepared = { TOPIC_BRIDGES, GRADE_PROBLEM,
+		"Run `xendeck host add %s --forwarding`." };
+	const char *asked = forwarding_needed(d->m, h, type);
+	const struct probe_answer *a = asked != NULL ?
+	    probes_find(d->probes, h->id, PROBE_FORWARDS, asked) :
+	    NULL;
+
+	if (a != NULL)
+		findings_check(&d->found, !is_yes(a), &unprepared, h->name,
+		    "Routed or NAT guests have no network on %s: %.*s.",
+		    h->name, (int)strcspn(a->text, ";"), a->text);
+}
+
+static void
 check_fencing(struct doctor *d, const struct host *h)
 {
 	static const struct fault none = { TOPIC_FENCING, GRADE_HINT,
@@ -254,6 +301,8 @@ doctor_host(struct doctor *d, const struct host *h)
 	check_agent(d, h);
 	check_clock(d, h);
 	check_setup(d, h);
+	check_forwarding(d, h, NETWORK_ROUTED);
+	check_forwarding(d, h, NETWORK_NAT);
 	for (uint32_t i = 0; i < model_nhosts(d->m); i++)
 		if (logs_in(d->m, h, model_host(d->m, i)))
 			check_trust(d, h, model_host(d->m, i));

@@ -64,6 +64,10 @@ check_devices(struct doctor *d, const struct vm *vm, const struct host *h)
 
 		if (r->weight != MIGRATE_BLOCKS && r->weight != MIGRATE_UNASKED)
 			continue;
+		/* A tie is intended, and the host's check covers forwarding. */
+		if (strcmp(r->code, "tied") == 0 ||
+		    strcmp(r->code, "forwarding") == 0)
+			continue;
 		/* Sharing and snapshots only matter between two hosts. */
 		if (t.here.host == h->id ? strcmp(r->code, "not-shared") != 0 &&
 			    strstr(r->text, "has a snapshot") == NULL :

@@ -83,7 +83,7 @@ choose_bridge(const struct joining *j, const struct server *s)
 	if (j->asked.bridge != NULL)
 		return strcmp(j->asked.bridge, "none") != 0 ? j->asked.bridge :
 							      NULL;
-	if (server_has(s, "bridge", NULL))
+	if (server_has(s, "bridge", NULL) || j->asked.forwarding)
 		return NULL;
 	return common_bridge(j) != NULL ? common_bridge(j) : "xenbr0";
 }
@@ -212,7 +212,7 @@ why_skipped(const struct builder *b, const struct member *x,
 static bool
 was_asked_for(const struct joining *j, enum provision_part part)
 {
-	return part == PROVISION_POOL ||
+	return part == PROVISION_POOL || part == PROVISION_FORWARDING ||
 	    (part == PROVISION_BRIDGE && j->asked.bridge != NULL) ||
 	    ((part == PROVISION_MEMORY || part == PROVISION_REBOOT) &&
 		j->asked.dom0_kb > 0);
@@ -261,6 +261,10 @@ describe(char out[TASK_VALUE], const struct server *s, enum provision_part part)
 		    server_fact(s, "uplink", "name"),
 		    s->goal.bridge != NULL ? s->goal.bridge : "");
 		break;
+	case PROVISION_FORWARDING:
+		snprintf(out, TASK_VALUE,
+		    "forward packets for routed and NAT guests");
+		break;
 	case PROVISION_REBOOT:
 		snprintf(out, TASK_VALUE, "reboot into Xen");
 		break;
@@ -279,6 +283,11 @@ warn_of_part(const struct builder *b, const struct member *x,
 		    "%s undoes the bridge unless xendeck logs in again within "
 		    "%d minutes.\n",
 		    name_of(b, x), PROVISION_TRIAL_S / 60);
+	if (part == PROVISION_FORWARDING)
+		buf_printf(out,
+		    "%s will route between all its networks, unless a firewall "
+		    "limits that.\n",
+		    name_of(b, x));
 	if (part == PROVISION_REBOOT)
 		buf_printf(out,
 		    "%s reboots. If it does not come back, you need its "
@@ -333,6 +342,7 @@ put_goal(struct buf *args, const struct server_goal *g)
 {
 	task_putf(args, "dom0_kb", "%" PRId64, g->dom0_kb);
 	task_put(args, "bridge", g->bridge);
+	task_put(args, "forwarding", g->forwarding ? "yes" : NULL);
 	task_put(args, "group", g->group);
 	task_put(args, "pool_name", g->pool);
 	task_put(args, "device", g->disk);

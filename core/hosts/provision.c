@@ -15,6 +15,7 @@ const char *const provision_names[PROVISION_PARTS] = {
 	[PROVISION_XENDOMAINS] = "xendomains",
 	[PROVISION_POOL] = "pool",
 	[PROVISION_BRIDGE] = "bridge",
+	[PROVISION_FORWARDING] = "forwarding",
 	[PROVISION_REBOOT] = "reboot",
 };
 
@@ -31,6 +32,8 @@ static const struct {
 	{ "qemu-utils", NULL, PROVISION_REBOOT },
 	{ "systemd-timesyncd", "time-daemon", PROVISION_REBOOT },
 	{ "bridge-utils", NULL, PROVISION_BRIDGE },
+	{ "net-tools", NULL, PROVISION_FORWARDING },
+	{ "nftables", NULL, PROVISION_FORWARDING },
 	{ "lvm2", NULL, PROVISION_POOL },
 	{ "thin-provisioning-tools", NULL, PROVISION_POOL },
 };
@@ -43,9 +46,20 @@ lacks_bridge(const struct server *s)
 		!server_has(s, "bridge", s->goal.bridge));
 }
 
+/* A new bridge takes the address that vif-route needs. */
+static bool
+lacks_forwarding(const struct server *s)
+{
+	return s->goal.forwarding &&
+	    (lacks_bridge(s) || !server_has(s, "forwarding", "on") ||
+		!server_has(s, "forwarding", "address"));
+}
+
 static bool
 needs_tools_of(const struct server *s, enum provision_part part)
 {
+	if (part == PROVISION_FORWARDING)
+		return s->goal.forwarding;
 	return !server_runs_xen(s) ||
 	    (part == PROVISION_BRIDGE && lacks_bridge(s)) ||
 	    (part == PROVISION_POOL && thinpool_is_missing(s));
@@ -151,6 +165,7 @@ provision_lacks(const struct server *s, enum provision_part part)
 	case PROVISION_XENDOMAINS: return saves_guests(s);
 	case PROVISION_POOL: return thinpool_is_missing(s);
 	case PROVISION_BRIDGE: return lacks_bridge(s);
+	case PROVISION_FORWARDING: return lacks_forwarding(s);
 	case PROVISION_REBOOT: break;
 	}
 	return !server_runs_xen(s) || lacks_limit(s, "xen_commandline");
@@ -159,7 +174,8 @@ provision_lacks(const struct server *s, enum provision_part part)
 bool
 provision_disturbs(enum provision_part part)
 {
-	return part != PROVISION_PACKAGES && part != PROVISION_POOL;
+	return part != PROVISION_PACKAGES && part != PROVISION_POOL &&
+	    part != PROVISION_FORWARDING;
 }
 
 int
@@ -219,6 +235,11 @@ provision_check(const struct server *s, enum provision_part part,
 		    "its reboot would start %.200s, which may run elsewhere; "
 		    "move that file away",
 		    server_fact(s, "autostart", NULL));
+	if (part == PROVISION_FORWARDING &&
+	    !server_is_name(server_fact(s, "uplink", "name"),
+		PROVISION_NIC_MAX))
+		return err_set(err, ERR_REFUSED,
+		    "it has no default route to forward to");
 	if (part == PROVISION_POOL)
 		return thinpool_lay_out(&pool, s, err);
 	return part == PROVISION_BRIDGE ? check_bridge(s, err) : 0;

@@ -10,6 +10,7 @@
 struct server_goal {
 	int64_t dom0_kb;
 	const char *bridge;
+	bool forwarding; /* for routed and NAT guests */
 	const char *group, *pool;
 	const char *disk; /* for the group, if that is missing */
 	int64_t pool_kb;  /* 0: most of the group's free space */

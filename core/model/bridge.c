@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/config/confnet.h"
+
 static const char *
 xl_default(const struct model *m, uint32_t host, const char *key,
     const char *otherwise)
@@ -70,4 +72,33 @@ bridge_is_missing(char out[DISK_PATH_MAX], const struct model *m, uint32_t host,
 		    has_bridge(m, i, out, ovs))
 			return true;
 	return false;
+}
+
+enum network_type
+bridge_type(const struct model *m, uint32_t host, const struct obs_nic *nic)
+{
+	const char *script = bridge_script(m, host, nic);
+
+	if (strstr(script, confnet_script(NETWORK_ROUTED)) != NULL)
+		return NETWORK_ROUTED;
+	return strstr(script, confnet_script(NETWORK_NAT)) != NULL ?
+	    NETWORK_NAT :
+	    NETWORK_BRIDGE;
+}
+
+const struct conf_network *
+bridge_forwarded(const struct model *m, uint32_t host,
+    const struct obs_nic *nic)
+{
+	const struct conf *conf = model_conf(m);
+
+	for (size_t i = 0; i < conf->nnetworks; i++) {
+		const struct conf_network *n = &conf->networks[i];
+
+		if (n->type != NETWORK_BRIDGE &&
+		    n->type == bridge_type(m, host, nic) &&
+		    confnet_has(n, nic->ip))
+			return n;
+	}
+	return NULL;
 }

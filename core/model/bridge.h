@@ -17,4 +17,12 @@ bool bridge_name(char out[DISK_PATH_MAX], const struct model *m, uint32_t host,
 bool bridge_is_missing(char out[DISK_PATH_MAX], const struct model *m,
     uint32_t host, const struct obs_nic *nic);
 
+/* By that script. Any unknown one counts as a bridge's. */
+enum network_type
+bridge_type(const struct model *m, uint32_t host, const struct obs_nic *nic);
+
+/* The routed or NAT network that a definition's interface is in; or NULL. */
+const struct conf_network *bridge_forwarded(const struct model *m,
+    uint32_t host, const struct obs_nic *nic);
+
 #endif

@@ -13,6 +13,7 @@
 #include "core/model/defpending.h"
 #include "core/model/diskid.h"
 #include "core/model/replication.h"
+#include "core/model/ties.h"
 
 /* A device-mapper UUID is "LVM-", the group's 32 characters and the volume's.
  */
@@ -440,6 +441,20 @@ devreach_note_start(const struct model *m, const struct vm *vm, uint32_t host,
 			model_wall_ms(m) + NOTICE_LASTING_MS });
 }
 
+/* The other hosts' definitions may have missed a change. */
+static bool
+is_tied(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why)
+{
+	struct def d;
+
+	if ((vm->defined && !vm->pinned && model_conf(m)->nnetworks == 0) ||
+	    vm_copy_on(vm, host) != NULL)
+		return false;
+	d = devices_on(m, vm, vm->defined ? vm->def_host : host);
+	return ties_check(m, &d, host, why) != 0;
+}
+
 static bool
 lacks_bridge(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *why)
@@ -541,6 +556,8 @@ devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
 
 	if (model_conf(m)->rehearsal)
 		return recorded(m, vm, host, why);
+	if (is_tied(m, vm, host, why))
+		return DEVREACH_TIED;
 	if (lacks_bridge(m, vm, host, why))
 		return DEVREACH_NO_BRIDGE;
 	if (current_check_superseded(m, vm, host, why) != 0)

@@ -14,6 +14,7 @@ enum devreach {
 	DEVREACH_AMBIGUOUS,
 	DEVREACH_OTHER,     /* it has another volume by the same name */
 	DEVREACH_NO_BRIDGE, /* it lacks a bridge */
+	DEVREACH_TIED, /* the VM's address or PCI device is another host's */
 };
 
 /* In the reason, if only a snapshot keeps a shared disk from the host. */

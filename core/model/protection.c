@@ -298,6 +298,8 @@ explain_no_host(struct protection *p, const struct peers *peers,
 		    WORDS("snapshot", "delete", vm->name,
 			label_of(label, snapshot)),
 		    "a snapshot ties it to its host");
+	else if (peers->reach == DEVREACH_TIED)
+		note_gap(p, NULL, "%s", peers->why.msg);
 	else if (peers->reach == DEVREACH_NO_BRIDGE)
 		note_gap(p, WORDS("doctor"), "%s", peers->why.msg);
 	else if (conf_find_replica(model_conf(m), vm->cluster, vm->name) ==

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "core/model/bridge.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
 #include "core/xen/xlcfg.h"
@@ -98,15 +99,26 @@ put_changes(struct buf *patch, const struct newvm *n, const struct def *d)
 }
 
 static int
-take_hardware(struct newvm *n, const struct def *d, struct err *err)
+take_hardware(const struct cloning *k, struct err *err)
 {
+	const struct def *d = k->def;
+	struct newvm *n = k->n;
+
 	if (n->nnics > (int)d->nnics)
 		return err_set(err, ERR_USAGE, "%s has no NIC %d", d->name,
 		    n->nnics);
 	n->nnics = d->nnics < NETSPEC_NICS ? (int)d->nnics : NETSPEC_NICS;
-	for (int i = 0; i < n->nnics; i++)
-		if (n->nics[i].bridge == NULL)
+	for (int i = 0; i < n->nnics; i++) {
+		const struct conf_network *net =
+		    bridge_forwarded(k->m, k->c->origin->host, &d->nics[i]);
+
+		if (n->nics[i].network_name != NULL)
+			continue;
+		if (net != NULL)
+			n->nics[i].network_name = net->name;
+		else if (n->nics[i].bridge == NULL)
 			n->nics[i].bridge = d->nics[i].bridge;
+	}
 	n->type = d->type;
 	n->mem_kb = n->mem_kb > 0 ? n->mem_kb : d->mem_kb;
 	n->vcpus = n->vcpus > 0 ? n->vcpus : d->vcpus;
@@ -176,7 +188,6 @@ choose_setup(struct cloning *k, struct err *err)
 	struct newvm *n = k->n;
 	bool windows = k->seed != NULL && k->seed->vdev[0] == 'h';
 
-	k->asked = guest_option(n);
 	if (n->user_data != NULL && (k->seed == NULL || windows))
 		return err_set(err, ERR_USAGE,
 		    "--user-data: %s has no cloud-init disk", k->def->name);
@@ -374,8 +385,9 @@ plan_all(struct plan *p, struct cloning *k, struct buf *patch, struct err *err)
 	struct newvm *n = k->n;
 
 	put_changes(patch, n, k->def);
-	if (take_hardware(n, k->def, err) != 0 ||
-	    newvm_begin(n, p, k->m, err) != 0 || choose_setup(k, err) != 0)
+	k->asked = guest_option(n);
+	if (take_hardware(k, err) != 0 || newvm_begin(n, p, k->m, err) != 0 ||
+	    choose_setup(k, err) != 0)
 		return -1;
 	inherit_routes(k);
 	newvm_put_routes(patch, &n->net);

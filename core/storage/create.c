@@ -25,35 +25,6 @@ put_setting(struct buf *out, const char *key, const char *value)
 }
 
 static int
-put_vif(struct buf *spec, const struct newvm *n, int i, const struct model *m,
-    struct err *err)
-{
-	const struct hostsetup *setup = model_setup(m, n->host);
-	const struct newvm_nic *nic = &n->nics[i];
-	const char *bridge = nic->bridge != NULL ?
-	    nic->bridge :
-	    hostsetup_get(setup, "xl.conf", "vif.default.bridge");
-	const char *script =
-	    hostsetup_get(setup, "xl.conf", "vif.default.script");
-	bool ovs = script != NULL && strstr(script, "openvswitch") != NULL;
-
-	if (nic->vlan > 0 && !ovs &&
-	    host_xen_release(model_host(m, n->host)) < 420)
-		return err_set(err, ERR_USAGE,
-		    "--vlan needs Open vSwitch or Xen 4.20; name the VLAN's "
-		    "own bridge with --bridge");
-	buf_printf(spec, "mac=%s", n->net.nics[i].mac);
-	if (script == NULL || ovs || strstr(script, "bridge") != NULL ||
-	    nic->bridge != NULL)
-		buf_printf(spec, ",bridge=%s",
-		    bridge != NULL ? bridge : "xenbr0");
-	if (nic->vlan > 0)
-		buf_printf(spec, "%s%d", ovs ? "." : ",vlan=", nic->vlan);
-	newvm_put_addresses(spec, &n->net.nics[i]);
-	return 0;
-}
-
-static int
 put_nics(struct newvm *n, const struct model *m, struct err *err)
 {
 	struct buf spec;
@@ -63,8 +34,10 @@ put_nics(struct newvm *n, const struct model *m, struct err *err)
 	buf_puts(&n->text, "vif = [");
 	for (int i = 0; i < n->nnics; i++) {
 		buf_clear(&spec);
-		if ((rc = put_vif(&spec, n, i, m, err)) != 0)
+		buf_printf(&spec, "mac=%s", n->net.nics[i].mac);
+		if ((rc = newvm_put_link(&spec, n, i, m, err)) != 0)
 			break;
+		newvm_put_addresses(&spec, &n->net.nics[i]);
 		buf_puts(&n->text, i > 0 ? ", " : " ");
 		xledit_quote(&n->text, spec.p);
 	}

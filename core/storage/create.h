@@ -27,6 +27,8 @@ struct create {
 	size_t nsource;
 	const char *template_setup; /* what it was added with; or NULL */
 	bool windows;
+	const char
+	    *guest_option; /* the first that must reach the guest; or NULL */
 };
 
 /* Fills in what the source implies, in both. Call it once, before the others.
@@ -40,5 +42,8 @@ int create_plan(struct plan *p, struct newvm *n, const struct create *c,
 /* For create_plan, after newvm_begin: refuses the options that cannot take
  * effect, and adds to n->told what the operator may not expect. */
 int create_check(struct newvm *n, const struct create *c, struct err *err);
+
+/* Whether it takes an SSH key, and may have no login without one. */
+bool create_needs_key(const struct create *c);
 
 #endif

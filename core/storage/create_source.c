@@ -181,6 +181,19 @@ measure(const struct create *c, struct newvm *n)
 		n->disk_kb += c->blank_kb[i];
 }
 
+/* The first option that only the guest's own system could apply; or NULL. */
+static const char *
+guest_option(const struct newvm *n)
+{
+	char list[NETSPEC_LIST];
+
+	if (n->gateways != NULL || *netspec_gateways(list, &n->net) != '\0')
+		return "--gateway";
+	if (n->net.ndns > 0)
+		return "--dns";
+	return n->key_file != NULL ? "--ssh-key" : NULL;
+}
+
 int
 create_defaults(struct create *c, struct newvm *n, const struct model *m,
     struct err *err)
@@ -188,6 +201,7 @@ create_defaults(struct create *c, struct newvm *n, const struct model *m,
 	static const struct sourceinfo none;
 
 	c->facts = &none;
+	c->guest_option = guest_option(n);
 	c->nsource = 1;
 	if (c->template != NULL && take_template(c, m, err) != 0)
 		return -1;
@@ -203,19 +217,6 @@ create_defaults(struct create *c, struct newvm *n, const struct model *m,
 	return newvm_check_limits(n, err);
 }
 
-/* The first option that only the guest's own system could apply; or NULL. */
-static const char *
-guest_option(const struct newvm *n)
-{
-	char list[NETSPEC_LIST];
-
-	if (*netspec_gateways(list, &n->net) != '\0')
-		return "--gateway";
-	if (n->net.ndns > 0)
-		return "--dns";
-	return n->key_file != NULL ? "--ssh-key" : NULL;
-}
-
 /* An address alone still serves dom0: it is the vif's ip=. */
 static int
 check_untouched(struct newvm *n, const struct create *c, struct err *err)
@@ -228,9 +229,9 @@ check_untouched(struct newvm *n, const struct create *c, struct err *err)
 		why = c->facts->uneditable;
 	else if (is(c->facts->system, "windows"))
 		why = "an installed Windows cannot be changed";
-	if (guest_option(n) != NULL)
+	if (c->guest_option != NULL)
 		return err_set(err, ERR_REFUSED,
-		    "%s: cannot be applied, because %s", guest_option(n), why);
+		    "%s: cannot be applied, because %s", c->guest_option, why);
 	if (n->net.addressed)
 		newvm_tell(n,
 		    "Warning: the address is only recorded in the definition, "
@@ -337,12 +338,38 @@ tell_nics(struct newvm *n, const struct create *c)
 			    "NIC %zu gets a new MAC address, because another "
 			    "VM has %s.",
 			    i + 1, s->nics[i].mac);
-		if (i > 0 && n->nics[i].bridge == NULL)
+		if (i > 0 && n->nics[i].bridge == NULL &&
+		    n->nics[i].network == NULL)
 			newvm_tell(n,
 			    "Warning: NIC %zu (network \"%.40s\") is on the "
 			    "default bridge; give --bridge for each NIC.",
 			    i + 1, s->nics[i].network);
 	}
+}
+
+bool
+create_needs_key(const struct create *c)
+{
+	if (c->iso != NULL || c->windows || is(c->setup, "none"))
+		return false;
+	return c->template != NULL || c->facts->cloud_init ||
+	    is(c->setup, "cloud-init") ||
+	    strncmp(c->image, "debootstrap:", 12) == 0;
+}
+
+/* A guest that is edited may have a gateway of its own, so its step warns. */
+static void
+tell_access(struct newvm *n, const struct create *c)
+{
+	if (create_needs_key(c) && n->key_file == NULL && n->user_data == NULL)
+		newvm_tell(n,
+		    "Warning: without an SSH key, nobody can log in unless the "
+		    "image has a login.");
+	if ((is(c->setup, "cloud-init") || is(c->setup, "windows")) &&
+	    c->iso == NULL && netspec_unrouted(&n->net) == NETSPEC_V4)
+		newvm_tell(n,
+		    "Warning: without a gateway, only its own subnet can reach "
+		    "it.");
 }
 
 int
@@ -351,6 +378,7 @@ create_check(struct newvm *n, const struct create *c, struct err *err)
 	if (check_setup(n, c, err) != 0)
 		return -1;
 	tell_boot(n, c);
+	tell_access(n, c);
 	tell_template(n, c);
 	for (size_t i = 0; i < c->facts->nnotes; i++)
 		newvm_tell(n, "%s", c->facts->notes[i]);

@@ -1,29 +1,42 @@
-/* Adds, grows and removes a VM's disks and NICs. */
-#include <ctype.h>
+/* Adds, grows and removes a VM's disks. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "core/actions/connect.h"
 #include "core/base/mem.h"
-#include "core/base/suggest.h"
 #include "core/base/units.h"
-#include "core/commands/argv.h"
-#include "core/commands/probe.h"
 #include "core/model/defdiff.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/hardware_priv.h"
 #include "core/storage/newvm.h"
-#include "core/xen/defread.h"
 #include "core/xen/vdev.h"
-#include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
 
+int
+hardware_probe(struct hardware *h, enum probe_ask ask, const char *arg,
+    const char *why, struct err *err)
+{
+	struct request r;
+	struct buf line;
+	int rc;
+
+	buf_init(&line, PROBE_ARG_MAX);
+	rc = probe_line(&line, ask, arg, err);
+	if (rc == 0) {
+		request_init(&r, REQ_PROBE);
+		r.host = h->host;
+		r.arg = x_strdup(line.p);
+		plan_add(&h->checks, &r, why);
+	}
+	buf_free(&line);
+	return rc;
+}
+
 /* Xen must confirm it before a definition changes. */
-static int
-detach(struct hardware *h, enum action_kind kind, const char *device,
+int
+hardware_detach(struct hardware *h, enum action_kind kind, const char *device,
     struct err *err)
 {
 	struct action a;
@@ -287,7 +300,7 @@ remove_disk(struct hardware *h, struct err *err)
 	if (d->readonly && h->d->type == VM_TYPE_HVM && !vmdisk_is_own(d))
 		attached = false;
 	if (h->vm->ncopies > 0 && attached &&
-	    detach(h, ACTION_DISK_DETACH, d->vdev, err) != 0)
+	    hardware_detach(h, ACTION_DISK_DETACH, d->vdev, err) != 0)
 		return -1;
 	xlpatch_drop(&h->patch, "disk", d->vdev);
 	buf_printf(&h->out->told, "disk %s: remove%s\n", d->vdev,
@@ -342,184 +355,6 @@ hardware_set_aside(struct hardware *h, struct err *err)
 	return rc;
 }
 
-/* --- NICs ----------------------------------------------------------------- */
-
-static bool
-is_mac(const char *s)
-{
-	for (size_t i = 0; i < NEWVM_MAC - 1; i++)
-		if (i % 3 == 2 ? s[i] != ':' : !isxdigit((unsigned char)s[i]))
-			return false;
-	return s[NEWVM_MAC - 1] == '\0';
-}
-
-/* An Open vSwitch bridge has its VLAN after a dot, and is no interface. */
-static int
-probe_bridge(struct hardware *h, const char *bridge, struct err *err)
-{
-	struct request r;
-	struct buf line;
-	int rc;
-
-	if (bridge == NULL || strchr(bridge, '.') != NULL)
-		return 0;
-	buf_init(&line, PROBE_ARG_MAX);
-	rc = probe_line(&line, PROBE_BRIDGE, bridge, err);
-	if (rc == 0) {
-		request_init(&r, REQ_PROBE);
-		r.host = h->host;
-		r.arg = x_strdup(line.p);
-		plan_add(&h->checks, &r, "the bridge must exist");
-	}
-	buf_free(&line);
-	return rc;
-}
-
-/* xl ignores a setting that it does not know (xl_parse.c, parse_nic_config). */
-static int
-check_nic_keys(const char *spec, struct err *err)
-{
-	static const char *const keys[] = { "type", "mac", "bridge", "netdev",
-		"gatewaydev", "ip", "script", "backend", "vifname", "model",
-		"rate", "forwarddev", "accel", "devid", "mtu", "vlan",
-		"trusted", "untrusted" };
-
-	for (const char *s = spec; *s != '\0'; s += *s == ',') {
-		char key[40], hint[128];
-		struct suggest near;
-		bool known = false;
-
-		snprintf(key, sizeof key, "%.*s", (int)strcspn(s, "=,"), s);
-		suggest_start(&near, key);
-		for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
-			known |= strcmp(key, keys[i]) == 0;
-			suggest_offer(&near, keys[i]);
-		}
-		if (!known)
-			return err_set(err, ERR_USAGE,
-			    "a NIC has no setting '%s'%s", key,
-			    suggest_text(&near, hint, sizeof hint));
-		s += strcspn(s, ",");
-	}
-	return 0;
-}
-
-/* It always gets a MAC address, which names it on every host. */
-static int
-add_nic(struct hardware *h, struct err *err)
-{
-	const char *given = h->c->add_nic;
-	char mac[NEWVM_MAC], spec[OBS_TEXT_MAX + 40];
-	struct obs_nic nic = { .mac = NULL };
-	struct prng random;
-	struct action a;
-
-	if (*given == '\0' ||
-	    given[strspn(given,
-		ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.:=,/@-")] != '\0')
-		return err_set(err, ERR_USAGE,
-		    "'%.100s' is not a bridge, or settings such as "
-		    "bridge=xenbr0,ip=192.0.2.7",
-		    given);
-	def_read_nic(&nic, &h->mem, given);
-	if (nic.mac != NULL && !is_mac(nic.mac))
-		return err_set(err, ERR_USAGE, "'%.100s' is not a MAC address",
-		    nic.mac);
-	if (nic.mac != NULL &&
-	    newvm_check_address(h->m, h->vm->cluster, nic.mac, err) != 0)
-		return -1;
-	prng_init(&random, h->p->seed);
-	newvm_draw_mac(mac, &random, h->m);
-	snprintf(spec, sizeof spec, "%s%s%s%s%s", nic.mac == NULL ? "mac=" : "",
-	    nic.mac == NULL ? mac : "", nic.mac == NULL ? "," : "",
-	    given[strcspn(given, "=,")] != '=' ? "bridge=" : "", given);
-	if (check_nic_keys(spec, err) != 0)
-		return -1;
-	def_read_nic(&nic, &h->mem, spec);
-	xlpatch_put(&h->patch, "vif", spec);
-	action_init(&a, ACTION_NIC_ATTACH, h->vm->id);
-	a.arg = spec;
-	buf_printf(&h->out->told, "NIC: add %s%s\n", spec,
-	    hardware_live(h, &a));
-	return probe_bridge(h, nic.bridge, err);
-}
-
-/* The running NIC that the definition's has become; or NULL. Without a MAC
- * address only its position tells, while the two lists agree. */
-static const struct obs_nic *
-running_nic(const struct hardware *h, size_t index)
-{
-	const struct obs_nic *nic = &h->d->nics[index];
-	const struct obs_dom *dom = &h->vm->detail;
-
-	for (size_t i = 0; h->vm->ncopies > 0 && i < dom->nnics; i++) {
-		const struct obs_nic *r = &dom->nics[i];
-
-		if (r->mac == NULL)
-			continue;
-		if (nic->mac != NULL ? strcasecmp(nic->mac, r->mac) == 0 :
-				       i == index && dom->nnics == h->d->nnics)
-			return r;
-	}
-	return NULL;
-}
-
-static bool
-is_nic_called(const struct hardware *h, size_t index, const char *name)
-{
-	const struct obs_nic *nic = running_nic(h, index);
-	char number[24];
-
-	if (nic == NULL)
-		nic = &h->d->nics[index];
-	snprintf(number, sizeof number, "%zu", index);
-	return strcmp(name, number) == 0 ||
-	    (nic->mac != NULL && strcasecmp(name, nic->mac) == 0);
-}
-
-/* Without a MAC address it has no name, so all hosts get this host's list. */
-static void
-drop_nic(struct hardware *h, size_t index)
-{
-	struct buf text;
-	struct xlcfg c;
-
-	if (h->d->nics[index].mac != NULL) {
-		xlpatch_drop(&h->patch, "vif", h->d->nics[index].mac);
-		return;
-	}
-	buf_init(&text, DEFS_FILE_MAX);
-	buf_puts(&text, h->d->text);
-	xlcfg_locate(&c, &h->mem, text.p, text.len);
-	if (c.error == NULL && xledit_item(&text, &c, "vif", index, NULL) == 0)
-		xlpatch_diff(&h->patch, h->d->text, text.p);
-	buf_free(&text);
-}
-
-static int
-remove_nic(struct hardware *h, struct err *err)
-{
-	const struct obs_nic *running;
-	size_t i = 0;
-
-	while (i < h->d->nnics && !is_nic_called(h, i, h->c->remove_nic))
-		i++;
-	if (i == h->d->nnics)
-		return err_set(err, ERR_USAGE,
-		    "%s has no NIC '%.100s'; its definition has %zu, counted "
-		    "from 0",
-		    h->vm->name, h->c->remove_nic, h->d->nnics);
-	running = running_nic(h, i);
-	if (running != NULL &&
-	    detach(h, ACTION_NIC_DETACH, running->mac, err) != 0)
-		return -1;
-	drop_nic(h, i);
-	buf_printf(&h->out->told, "NIC %zu: remove%s\n", i,
-	    running != NULL ? ", now" : hardware_later(h));
-	h->out->doubtful = true;
-	return 0;
-}
-
 /* What takes something from the guest comes last, but a NIC's removal may set
  * the whole list. */
 int
@@ -534,8 +369,8 @@ hardware_devices(struct hardware *h, struct err *err)
 		    h->d->path, model_host(h->m, h->host)->name, h->d->error);
 	if ((c->grow != NULL && grow_disk(h, err) != 0) ||
 	    (c->add_kb > 0 && add_disk(h, err) != 0) ||
-	    (c->remove_nic != NULL && remove_nic(h, err) != 0) ||
-	    (c->add_nic != NULL && add_nic(h, err) != 0))
+	    (c->remove_nic != NULL && hardware_remove_nic(h, err) != 0) ||
+	    (c->add_nic != NULL && hardware_add_nic(h, err) != 0))
 		return -1;
 	return c->remove_disk != NULL ? remove_disk(h, err) : 0;
 }

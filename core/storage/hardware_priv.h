@@ -2,10 +2,11 @@
 #define CORE_HARDWARE_PRIV_H
 
 #include "core/actions/action.h"
+#include "core/commands/probe.h"
 #include "core/pools/pool.h"
 #include "core/storage/hardware.h"
 
-/* What hardware.c and hardware_devices.c share. */
+/* What hardware.c and the files for its devices share. */
 
 struct hardware {
 	const struct hardware_change *c;
@@ -34,5 +35,14 @@ const char *hardware_later(const struct hardware *h);
 int hardware_devices(struct hardware *h, struct err *err);
 /* Once the definitions no longer have the removed disk. */
 int hardware_set_aside(struct hardware *h, struct err *err);
+
+int hardware_detach(struct hardware *h, enum action_kind kind,
+    const char *device, struct err *err);
+/* Adds a question that h->host must answer with yes before any change. */
+int hardware_probe(struct hardware *h, enum probe_ask ask, const char *arg,
+    const char *why, struct err *err);
+
+int hardware_add_nic(struct hardware *h, struct err *err);
+int hardware_remove_nic(struct hardware *h, struct err *err);
 
 #endif

@@ -267,6 +267,7 @@ read_addresses(struct netspec *n, const char *list, struct err *err)
 			i = 0;
 		if (i >= n->nnics)
 			n->nnics = i + 1;
+		n->named |= 1U << i;
 		if (strcasecmp(item, "dhcp") == 0)
 			n->nics[i].dhcp = true;
 		else if (strcasecmp(item, "none") == 0)
@@ -377,19 +378,37 @@ read_dns(struct netspec *n, const char *list, struct err *err)
 }
 
 int
-netspec_read(struct netspec *out, const char *address, const char *gateway,
-    const char *dns, struct err *err)
+netspec_add_address(struct netspec *n, int i, const char *address,
+    struct err *err)
+{
+	while (n->nnics <= i)
+		n->nics[n->nnics++].dhcp = true;
+	n->nics[i].dhcp = false;
+	n->addressed = true;
+	return add_address(n, &n->nics[i], address, err);
+}
+
+int
+netspec_add_gateways(struct netspec *n, const char *list, struct err *err)
 {
 	char item[ITEM_MAX];
 	int nic;
 
-	*out = (struct netspec){ .addressed = address != NULL };
-	if (read_addresses(out, address, err) != 0)
-		return -1;
-	while (gateway != NULL)
-		if (next_item(item, &nic, &gateway, "--gateway", err) != 0 ||
-		    add_gateway(out, nic, item, err) != 0)
+	while (list != NULL)
+		if (next_item(item, &nic, &list, "--gateway", err) != 0 ||
+		    add_gateway(n, nic, item, err) != 0)
 			return -1;
+	return 0;
+}
+
+int
+netspec_read(struct netspec *out, const char *address, const char *gateway,
+    const char *dns, struct err *err)
+{
+	*out = (struct netspec){ .addressed = address != NULL };
+	if (read_addresses(out, address, err) != 0 ||
+	    netspec_add_gateways(out, gateway, err) != 0)
+		return -1;
 	return dns != NULL ? read_dns(out, dns, err) : 0;
 }
 

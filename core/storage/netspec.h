@@ -33,6 +33,7 @@ struct netspec_nic {
 /* All zeros is valid: nothing was asked for. */
 struct netspec {
 	bool addressed; /* --address was given, if only as "dhcp" */
+	unsigned named; /* a bit for each NIC that it names */
 	int nnics;
 	struct netspec_nic nics[NETSPEC_NICS];
 	int ndns;
@@ -45,6 +46,11 @@ struct netspec {
  * The error names the option. */
 int netspec_read(struct netspec *out, const char *address, const char *gateway,
     const char *dns, struct err *err);
+/* These add to settings that were read. NIC i is counted from 0. */
+int netspec_add_address(struct netspec *n, int i, const char *address,
+    struct err *err);
+int netspec_add_gateways(struct netspec *n, const char *list, struct err *err);
+
 /* Gives the settings their VM's NICs; a MAC may be NULL. A NIC that no address
  * names uses DHCP. Fails if an address names a NIC that the VM lacks. */
 int netspec_set_nics(struct netspec *n, const char *const *macs, int count,

@@ -12,9 +12,12 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/commands/probe.h"
+#include "core/config/confnet.h"
+#include "core/model/bridge.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
 #include "core/model/room.h"
+#include "core/model/ties.h"
 #include "core/pools/lun.h"
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
@@ -148,6 +151,8 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 	if (vm != NULL && vm != n->moved)
 		return err_set(err, ERR_REFUSED,
 		    "a VM called %s already exists", n->name);
+	if (newvm_join(n, m, err) != 0)
+		return -1;
 	for (int i = 0; address_at(ip, &n->net, i); i++)
 		if (newvm_check_address(m, n->cluster, ip, err) != 0)
 			return -1;
@@ -232,6 +237,16 @@ newvm_network(struct newvm *n, const struct model *m, struct err *err)
 	    check_macs(n, m, err) != 0)
 		return -1;
 	netspec_put(&n->task.args, &n->net);
+	for (int i = 0; i < n->nnics; i++) {
+		char text[TASK_VALUE];
+
+		if (n->nics[i].network == NULL)
+			continue;
+		newvm_tell(n, "NIC %d has %s.", i + 1,
+		    newvm_nic_text(text, n, i));
+		if (newvm_nic_warning(n, i) != NULL)
+			newvm_tell(n, "%s", newvm_nic_warning(n, i));
+	}
 	return 0;
 }
 
@@ -296,7 +311,7 @@ newvm_disk_name(char out[DISK_PATH_MAX], const struct newvm *n,
 /* Before the long copy: what the start will need. */
 static void
 add_checks(struct plan *p, const struct newvm *n, const struct def *d,
-    const struct conf *conf)
+    const struct model *m)
 {
 	struct request r;
 	struct buf lines;
@@ -305,7 +320,7 @@ add_checks(struct plan *p, const struct newvm *n, const struct def *d,
 	request_init(&r, REQ_DEF_CHECK);
 	r.host = n->host;
 	snprintf(file, sizeof file, "/%s.cfg", n->name);
-	r.arg = conf_definition_path(conf, n->host, file);
+	r.arg = conf_definition_path(model_conf(m), n->host, file);
 	r.body = x_strdup(n->text.p);
 	plan_add(p, &r, "before any disk is made");
 	buf_init(&lines, TASK_MAX);
@@ -317,6 +332,12 @@ add_checks(struct plan *p, const struct newvm *n, const struct def *d,
 		if (d->nics[i].bridge != NULL &&
 		    strchr(d->nics[i].bridge, '.') == NULL)
 			probe_line(&lines, PROBE_BRIDGE, d->nics[i].bridge,
+			    NULL);
+	for (size_t i = 0; n->start && i < d->nnics; i++)
+		if (bridge_forwarded(m, n->host, &d->nics[i]) != NULL)
+			probe_line(&lines, PROBE_FORWARDS,
+			    confnet_script(bridge_type(m, n->host,
+				&d->nics[i])),
 			    NULL);
 	for (size_t i = 0; n->start && i < d->ndisks; i++)
 		if (d->disks[i].target != NULL &&
@@ -374,6 +395,11 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 	plan_after(p, (uint32_t)p->n - 2, after);
 	if (host != n->host || !n->start)
 		return 0;
+	if (ties_check(m, d, host, &why) != 0)
+		return err_set(err, ERR_REFUSED,
+		    "cannot start %s: %s. Choose another host, or leave it "
+		    "stopped",
+		    n->name, why.msg);
 	request_init(&r, REQ_START);
 	r.host = host;
 	r.cluster = n->cluster;
@@ -450,7 +476,7 @@ newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
 	int rc = 0;
 
 	def_read(&d, &a, n->text.p, n->text.len);
-	add_checks(p, n, &d, model_conf(m));
+	add_checks(p, n, &d, m);
 	if (n->moved != NULL)
 		rc = add_copy(p, n, m, err);
 	else

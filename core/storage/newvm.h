@@ -14,12 +14,17 @@ enum { NEWVM_MAC = NETSPEC_MAC };
 struct newvm_nic {
 	const char *bridge, *mac;
 	int vlan;
+	const char *network_name;
+	const struct conf_network *network; /* from newvm_join */
 };
 
 struct newvm {
 	const char *name, *description;
 	const char *key_file, *user_data; /* files on the admin machine */
 	struct netspec net;
+	const char *gateways; /* for the addresses that its networks supply */
+	const char *series;   /* the name that numbered clones share */
+	int nth;              /* of those, from 0 */
 	struct newvm_nic nics[NETSPEC_NICS];
 	int nnics;
 	uint32_t cluster;
@@ -60,6 +65,21 @@ void newvm_tell(struct newvm *n, const char *fmt, ...)
 /* Gives each of n->nics its MAC address in n->net, and the task the settings
  * that the guest gets. */
 int newvm_network(struct newvm *n, const struct model *m, struct err *err);
+
+/* --- newvm_join.c --- */
+
+/* Gives each NIC what its named network has, and the options have not set.
+ * newvm_begin calls it. */
+int newvm_join(struct newvm *n, const struct model *m, struct err *err);
+
+/* "192.0.2.30/24 in office, gateway 192.0.2.1" for such a NIC. Returns out. */
+const char *newvm_nic_text(char out[TASK_VALUE], const struct newvm *n, int i);
+/* What the operator must know of that NIC; or NULL. */
+const char *newvm_nic_warning(const struct newvm *n, int i);
+
+/* Appends ",bridge=" or ",script=" and what belongs to it, for n->host. */
+int newvm_put_link(struct buf *spec, const struct newvm *n, int i,
+    const struct model *m, struct err *err);
 
 /* --- newvm_place.c --- */
 

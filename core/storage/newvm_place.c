@@ -6,6 +6,7 @@
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/config/confnet.h"
 #include "core/model/bridge.h"
 #include "core/model/room.h"
 #include "core/planner/newcomer.h"
@@ -49,6 +50,10 @@ static bool
 is_allowed(const struct newvm *n, const struct host *h, const struct plan *p,
     const struct model *m)
 {
+	for (int i = 0; i < n->nnics; i++)
+		if (n->nics[i].network != NULL &&
+		    !confnet_works_on(n->nics[i].network, h->name))
+			return false;
 	return h->cluster == n->cluster && !host_kept_empty(h) &&
 	    pool_for(n, m, h->id) != NULL &&
 	    !is_ruled_out(NULL, 0, n, h->id, p, m);
@@ -61,7 +66,9 @@ is_equipped(const struct newvm *n, uint32_t host, const struct model *m)
 	char bridge[DISK_PATH_MAX];
 
 	for (int i = 0; i < n->nnics; i++)
-		if (bridge_is_missing(bridge, m, host,
+		if ((n->nics[i].network == NULL ||
+			n->nics[i].network->type == NETWORK_BRIDGE) &&
+		    bridge_is_missing(bridge, m, host,
 			&(struct obs_nic){ .bridge = n->nics[i].bridge }))
 			return false;
 	return pool_room_kb(pool) > (pool_is_sparse(pool) ? 0 : n->disk_kb - 1);

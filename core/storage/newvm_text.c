@@ -175,7 +175,7 @@ put_vifname(struct buf *out, const char *spec, const char *old_vm,
 		    new_vm, at + strlen(old_vm));
 }
 
-static void
+static int
 put_vif(struct buf *out, struct newvm *n, size_t i, const char *spec,
     const char *old_vm, const struct model *m)
 {
@@ -185,14 +185,23 @@ put_vif(struct buf *out, struct newvm *n, size_t i, const char *spec,
 
 	newvm_draw_mac(mac, &n->random, m);
 	buf_printf(out, "mac=%s", known ? n->net.nics[i].mac : mac);
-	if (bridge != NULL)
-		buf_printf(out, ",bridge=%s", bridge);
-	put_others(out, spec,
-	    (const char *[]){ "mac", "ip", "vifname",
-		bridge != NULL ? "bridge" : NULL, NULL });
+	if (known && n->nics[i].network != NULL) {
+		if (newvm_put_link(out, n, (int)i, m, NULL) != 0)
+			return -1;
+		put_others(out, spec,
+		    (const char *[]){ "mac", "ip", "vifname", "bridge", "vlan",
+			"script", NULL });
+	} else {
+		if (bridge != NULL)
+			buf_printf(out, ",bridge=%s", bridge);
+		put_others(out, spec,
+		    (const char *[]){ "mac", "ip", "vifname",
+			bridge != NULL ? "bridge" : NULL, NULL });
+	}
 	put_vifname(out, spec, old_vm, n->name);
 	if (known)
 		newvm_put_addresses(out, &n->net.nics[i]);
+	return 0;
 }
 
 /* Item i of that list of the text. An empty `spec` has no bytes yet. */
@@ -225,8 +234,9 @@ renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
 	buf_init(&spec, DEFS_FILE_MAX);
 	for (size_t i = 0; rc == 0 && vif != NULL && i < vif->n; i++) {
 		buf_clear(&spec);
-		put_vif(&spec, n, i, vif->v[i], old_vm, m);
-		rc = replace_item(n, "vif", i, &spec);
+		rc = put_vif(&spec, n, i, vif->v[i], old_vm, m);
+		if (rc == 0)
+			rc = replace_item(n, "vif", i, &spec);
 	}
 	for (size_t i = 0; rc == 0 && vfb != NULL && i < vfb->n; i++) {
 		buf_clear(&spec);

@@ -14,6 +14,7 @@
 #include "core/query/query.h"
 #include "core/validate/conf_fence.h"
 #include "core/validate/conf_names.h"
+#include "core/validate/conf_networks.h"
 #include "core/validate/conf_rules.h"
 #include "core/validate/conf_storage.h"
 
@@ -312,6 +313,7 @@ conf_check(const struct conf *c, const char *file, struct conf_errors *errs)
 		check_host(&k, &c->hosts[i]);
 	check_rules(&k);
 	conf_storage_check(c, file, errs);
+	conf_networks_check(c, errs);
 	check_filters(&k);
 	check_alarms(&k, file);
 	check_themes(&k, file);

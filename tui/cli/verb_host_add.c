@@ -45,6 +45,7 @@ read_goal(struct newhosts *h, const struct verb_call *call, struct err *err)
 	struct server_goal *g = &h->joining.asked;
 
 	g->bridge = verb_call_option(call, "--bridge");
+	g->forwarding = verb_call_flag(call, "--forwarding");
 	g->disk = verb_call_option(call, "--disk");
 	/* To ifupdown, a name with a dot is a VLAN. */
 	if (g->bridge != NULL &&
@@ -215,6 +216,8 @@ const struct verb verb_host_add = {
 		"by default an eighth of the memory, from 2G to 8G" },
 	    { "--bridge", NULL, "NAME|none",
 		"by default that of the other hosts, or xenbr0" },
+	    { "--forwarding", NULL, NULL,
+		"for routed and NAT guests; no bridge without --bridge" },
 	    { "--cluster", NULL, "NAME", "the cluster that they join" },
 	    OPTION_YES, OPTION_DRY_RUN, OPTION_JSON),
 	.help = "set up Debian servers as Xen hosts, and add them",

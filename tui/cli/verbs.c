@@ -25,6 +25,7 @@ const struct verb *const verbs[] = {
 
 	&verb_init, &verb_host_add, &verb_host_remove, &verb_doctor, &verb_settings,
 	&verb_config_cluster, &verb_config_host, &verb_config_store,
+	&verb_config_network,
 	&verb_config_get, &verb_config_set, &verb_config_unset,
 	&verb_console,
 	&verb_watch,

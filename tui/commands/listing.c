@@ -56,6 +56,7 @@ listing_about(struct listing *l, const struct subject *about)
 		.volume = arena_strdup(&l->mem, about->volume),
 		.backup = arena_strdup(&l->mem, about->backup),
 		.store = arena_strdup(&l->mem, about->store),
+		.network = arena_strdup(&l->mem, about->network),
 		.file = arena_strdup(&l->mem, about->file),
 		.job = arena_strdup(&l->mem, about->job),
 		.setting = arena_strdup(&l->mem, about->setting),

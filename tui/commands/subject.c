@@ -19,6 +19,7 @@ name_for(const struct subject *s, const char *placeholder)
 		{ "VOLUME", s->volume },
 		{ "TEMPLATE", s->template },
 		{ "STORE", s->store },
+		{ "NETWORK", s->network },
 		{ "KEY", s->setting },
 	};
 

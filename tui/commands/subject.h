@@ -9,7 +9,7 @@ struct subject {
 	const char *cluster, *host, *vm, *pool, *template;
 	const char *volume; /* its path */
 	const char *backup; /* its ID */
-	const char *store;
+	const char *store, *network;
 	const char *file;    /* its path in that backup */
 	const char *job;     /* its key in the journal */
 	const char *setting; /* its key, as `config` takes it */
@@ -20,8 +20,7 @@ struct verb;
 struct verb_call;
 
 /* The name that the command's first operand asks for, or NULL. That operand is
- * called VM, RESOURCE, HOST, CLUSTER, VOLUME, TEMPLATE, STORE or KEY in its
- * usage. */
+ * named in its usage as in name_for of subject.c: VM, HOST and so on. */
 const char *subject_operand(const struct subject *s, const struct verb *v);
 /* Whether any row could supply it; else it names something new. */
 bool subject_is_operand(const struct verb *v);

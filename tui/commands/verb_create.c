@@ -39,7 +39,9 @@ describe(struct verb_result *out, const struct newvm *n, const struct model *m)
 
 	if (n->told.len > 0)
 		verb_warn(out, "%s", n->told.p);
-	verb_create_warn_gateways(out, &n->net);
+	if (n->nics[0].network == NULL ||
+	    n->nics[0].network->type != NETWORK_ROUTED)
+		verb_create_warn_gateways(out, &n->net);
 	sum_up(out, n, m);
 	verb_preview(out, "On %s in cluster %s; pool %s has %s free.\n\n%s",
 	    model_host(m, n->host)->name,
@@ -60,6 +62,8 @@ add_clones(struct verb_result *out, const struct newvm *first, struct clone *c,
 		struct newvm n = *first;
 
 		n.seed += (uint64_t)i;
+		n.series = first->name;
+		n.nth = i;
 		if (count > 1) {
 			snprintf(name, sizeof name, "%.200s%d", first->name,
 			    i + 1);
@@ -115,6 +119,15 @@ check_templates(const struct verb_call *call, const struct model *m,
 	    "--image or --iso. To boot an existing VM, use start");
 }
 
+static bool
+gets_address(const struct newvm *n, const struct model *m)
+{
+	struct newvm joined = *n;
+
+	/* The plan reports a failure. */
+	return newvm_join(&joined, m, NULL) != 0 || joined.net.addressed;
+}
+
 static int
 create_from(const char *image, struct arena *a, struct verb_result *out,
     const struct verb_call *call, const struct model *m, struct err *err)
@@ -130,7 +143,7 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 	    verb_create_check(out, &n, m, err) != 0)
 		return -1;
 	if (image != NULL && strncmp(image, "ssh://", 6) == 0 && n.start &&
-	    !n.net.addressed)
+	    !gets_address(&n, m))
 		return err_set(err, ERR_REFUSED,
 		    "the copy would start with the running machine's address; "
 		    "add --address or --no-start");
@@ -173,6 +186,8 @@ static const struct verb_option options[] = {
 	{ "--max-vcpus", NULL, "N", "how many it can get while it runs" },
 	{ "--description", "-d", "TEXT", "shown beside the VM" },
 	{ "--priority", NULL, "N", "1 is the most important, 9 the least" },
+	{ "--network", NULL, "NAME,...",
+	    "for each NIC; it supplies the address, gateway and DNS" },
 	{ "--bridge", NULL, "NAME,...",
 	    "one for each NIC; by default that of xl.conf" },
 	{ "--mac", NULL, "MAC,...", "for each NIC; new: not an export's" },

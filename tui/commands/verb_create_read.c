@@ -57,6 +57,16 @@ read_bridge(struct newvm_nic *nic, char *text, struct err *err)
 }
 
 static int
+read_network_name(struct newvm_nic *nic, char *text, struct err *err)
+{
+	nic->network_name = text;
+	return strpbrk(text, "/:") == NULL ?
+	    0 :
+	    err_set(err, ERR_USAGE,
+		"expected a network's name; an address goes into --address");
+}
+
+static int
 read_vlan(struct newvm_nic *nic, char *text, struct err *err)
 {
 	char *end;
@@ -120,14 +130,17 @@ read_network(struct newvm *n, struct arena *a, const struct verb_call *call,
 		const char *option;
 		int (*read)(struct newvm_nic *, char *, struct err *);
 	} lists[] = { { "--bridge", read_bridge }, { "--vlan", read_vlan },
-		{ "--mac", read_mac } };
+		{ "--mac", read_mac }, { "--network", read_network_name } };
 
 	for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
 		if (read_nics(n, joined(a, call, lists[i].option),
 			lists[i].read, err) != 0)
 			return err_prefix(err, "%s", lists[i].option);
+	if (verb_call_flag(call, "--network"))
+		n->gateways = joined(a, call, "--gateway");
 	return netspec_read(&n->net, joined(a, call, "--address"),
-	    joined(a, call, "--gateway"), joined(a, call, "--dns"), err);
+	    n->gateways == NULL ? joined(a, call, "--gateway") : NULL,
+	    joined(a, call, "--dns"), err);
 }
 
 /* A second file would not be added to the first, but replace it. */

@@ -7,6 +7,7 @@
 
 #include "core/base/units.h"
 #include "core/config/conf_schema.h"
+#include "core/config/confnet.h"
 #include "core/model/defdiff.h"
 #include "core/model/replicaduty.h"
 #include "core/model/room.h"
@@ -146,6 +147,19 @@ offer_bridges(struct field_offer *out, const struct verb_call *call,
 	uint32_t host, cluster = offer_place(&host, call, m);
 
 	offer_bridges_in(out, cluster, host, m);
+}
+
+void
+offer_networks(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	char text[CONFNET_SUMMARY];
+
+	(void)call;
+	for (size_t i = 0; i < conf->nnetworks; i++)
+		field_choice(out, conf->networks[i].name, "%s",
+		    confnet_summary(text, &conf->networks[i]));
 }
 
 static int

@@ -23,7 +23,7 @@ static const struct verb_option options[] = {
 	{ "--remove-disk", NULL, "DISK",
 	    "its volume is set aside, not destroyed" },
 	{ "--add-nic", NULL, "BRIDGE",
-	    "or settings: bridge=xenbr0,ip=192.0.2.7" },
+	    "or a network, or settings: bridge=xenbr0,ip=192.0.2.7" },
 	{ "--remove-nic", NULL, "MAC|NUMBER", "NICs are numbered from 0" },
 	{ "--description", "-d", "TEXT", "an empty text removes it" },
 	{ "--priority", NULL, "N", "from 1 to 9, as in the rules" },

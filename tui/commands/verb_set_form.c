@@ -143,6 +143,7 @@ static void
 offer_new_nic(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
 {
+	offer_networks(out, call, m);
 	offer_bridges(out, call, m);
 	out->initial[0] = '\0';
 }
@@ -199,7 +200,7 @@ static const struct verb_field fields[] = {
 	    "the size of a new, empty disk, such as 20G", .flags = 0 },
 	{ "Grow disk", "--grow-disk", .offer = offer_growth },
 	{ "Remove disk", "--remove-disk", .offer = offer_disks },
-	{ "Add NIC", "--add-nic", "the bridge of a new network interface",
+	{ "Add NIC", "--add-nic", "the network or bridge of a new interface",
 	    .offer = offer_new_nic },
 	{ "Remove NIC", "--remove-nic", .offer = offer_nics },
 	{ "Description", "--description", "shown in the tree and the details",

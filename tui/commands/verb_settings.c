@@ -5,9 +5,11 @@
 
 #include "core/base/mem.h"
 #include "core/config/confedit.h"
+#include "core/config/confnet.h"
 #include "core/config/confstore.h"
 #include "core/model/notice.h"
 #include "tui/commands/verb_offers.h"
+#include "tui/commands/verb_settings_options.h"
 #include "tui/session/settings.h"
 
 /* --- The screen --- */
@@ -86,6 +88,18 @@ add_store(struct listing *out, const struct conf_store *s)
 }
 
 static void
+add_network(struct listing *out, const struct conf_network *n)
+{
+	char key[CONFKEY_TEXT], text[CONFNET_SUMMARY];
+
+	snprintf(key, sizeof key, "network.%s", n->name);
+	add_row(out, n->name, confnet_summary(text, n),
+	    &(struct subject){
+		FOR_SETTING, .network = n->name, .setting = key },
+	    "config network");
+}
+
+static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "kind", "name", "settings",
@@ -94,6 +108,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 						       "fence add" },
 		{ 'h', "Add host", "host add" },
 		{ 'b', "Store", "config store" },
+		{ 'n', "Network", "config network" },
 		{ 'a', "All settings", "config get" },
 		{ 'd', "Remove", "config unset" }, { .key = 0 } };
 	const struct conf *conf = model_conf(m);
@@ -114,54 +129,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	    &(struct subject){ FOR_SETTING, .setting = "storage" }, NULL);
 	for (size_t i = 0; i < conf->nstores; i++)
 		add_store(out, &conf->stores[i]);
-}
-
-/* --- From options to settings --- */
-
-/* "--fence-delay" of "cluster.a" is "cluster.a.fence_delay". Returns out. */
-static const char *
-key_of(char out[CONFKEY_TEXT], const char *entry, const char *option)
-{
-	snprintf(out, CONFKEY_TEXT, "%.600s.%s", entry, option + 2);
-	for (char *c = out + strlen(out); *c != '.'; c--)
-		*c = *c == '-' ? '_' : *c;
-	return out;
-}
-
-/* An empty value returns a setting to its default. */
-static void
-add_options(struct buf *changes, const char *entry,
-    const struct verb_call *call)
-{
-	char key[CONFKEY_TEXT];
-	struct confkey k;
-
-	buf_puts(changes, "\n");
-	for (const struct verb_option *o = call->verb->options; o->name != NULL;
-	     o++) {
-		const char *value = verb_call_option(call, o->name);
-
-		if (value != NULL &&
-		    confkey_parse(&k, key_of(key, entry, o->name), NULL) == 0 &&
-		    k.setting != NULL)
-			confedit_add(changes, key, NULL,
-			    value[0] != '\0' ? value : NULL);
-	}
-}
-
-/* For "config cluster", "config host" and "config store". */
-static void
-offer_present(struct field_offer *out, const struct verb_call *call,
-    const struct model *m)
-{
-	char entry[CONFKEY_TEXT], key[CONFKEY_TEXT];
-
-	if (call->args.n == 0)
-		return;
-	snprintf(entry, sizeof entry, "%s.%s",
-	    verb_subcommand(call->verb, "config"), call->args.v[0]);
-	field_offer_setting(out, key_of(key, entry, out->field->option),
-	    model_conf(m));
+	for (size_t i = 0; i < conf->nnetworks; i++)
+		add_network(out, &conf->networks[i]);
 }
 
 /* --- config cluster --- */
@@ -210,7 +179,7 @@ plan_cluster(struct verb_result *out, const struct verb_call *call,
 	out->harmless = true;
 	snprintf(entry, sizeof entry, "cluster.%s", call->args.v[0]);
 	buf_init(&changes, CONFEDIT_MAX);
-	add_options(&changes, entry, call);
+	verb_settings_changes(&changes, entry, call);
 	rc = settings_plan(out, changes.p, host, m, err);
 	buf_free(&changes);
 	return rc;
@@ -255,7 +224,7 @@ plan_host(struct verb_result *out, const struct verb_call *call,
 		    "without a confirmation.",
 		    call->args.v[0], conf->clusters[cluster].name);
 	}
-	add_options(&changes, entry, call);
+	verb_settings_changes(&changes, entry, call);
 	rc = settings_plan(out, changes.p, host, m, err);
 	buf_free(&changes);
 	return rc;
@@ -291,7 +260,7 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 		    "To use it, run: xendeck protect VM --store main,%s",
 		    call->args.v[0]);
 	buf_init(&changes, CONFEDIT_MAX);
-	add_options(&changes, entry, call);
+	verb_settings_changes(&changes, entry, call);
 	rc = settings_plan(out, changes.p, 0, m, err);
 	buf_free(&changes);
 	return rc;
@@ -361,7 +330,7 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	snprintf(entry, sizeof entry, "fence.%s/%zu", call->args.v[0],
 	    conf->hosts[host].nfences + 1);
 	buf_init(&changes, CONFEDIT_MAX);
-	add_options(&changes, entry, call);
+	verb_settings_changes(&changes, entry, call);
 	if (has_password)
 		confedit_add(&changes, entry, "password_file",
 		    settings_plan_password(&out->plan, call->password, conf));
@@ -384,8 +353,6 @@ offer_all_hosts(struct field_offer *out, const struct verb_call *call,
 }
 
 /* --- The entries --- */
-
-#define SETTING .flags = FIELD_ERASABLE, .offer = offer_present
 
 static const struct verb_field cluster_fields[] = {
 	{ "Cluster", .offer = offer_clusters },

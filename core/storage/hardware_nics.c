@@ -1,0 +1,251 @@
+/* Adds and removes a VM's NICs. */
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "core/base/mem.h"
+#include "core/base/suggest.h"
+#include "core/commands/argv.h"
+#include "core/commands/probe.h"
+#include "core/config/confnet.h"
+#include "core/storage/hardware_priv.h"
+#include "core/storage/newvm.h"
+#include "core/xen/defread.h"
+#include "core/xen/xledit.h"
+#include "core/xen/xlpatch.h"
+
+static bool
+is_mac(const char *s)
+{
+	for (size_t i = 0; i < NEWVM_MAC - 1; i++)
+		if (i % 3 == 2 ? s[i] != ':' : !isxdigit((unsigned char)s[i]))
+			return false;
+	return s[NEWVM_MAC - 1] == '\0';
+}
+
+/* An Open vSwitch bridge has its VLAN after a dot, and is no interface. */
+static int
+probe_bridge(struct hardware *h, const char *bridge, struct err *err)
+{
+	if (bridge == NULL || strchr(bridge, '.') != NULL)
+		return 0;
+	return hardware_probe(h, PROBE_BRIDGE, bridge, "the bridge must exist",
+	    err);
+}
+
+/* `ip` is NULL for a free address. */
+static int
+choose_address(struct newvm *n, struct hardware *h,
+    const struct conf_network *net, const char *ip, struct err *err)
+{
+	char address[TASK_VALUE];
+	struct confnet_span span;
+
+	if (ip != NULL && confnet_subnet(&span, net)) {
+		snprintf(address, sizeof address, "%s/%d", ip, span.prefix);
+		if (netspec_read(&n->net, address, NULL, NULL, err) != 0)
+			return -1;
+	}
+	if (newvm_join(n, h->m, err) != 0)
+		return -1;
+	if (n->net.nics[0].naddresses == 0)
+		return 0;
+	ip = n->net.nics[0].addresses[0];
+	ip = arena_strndup(&h->mem, ip, strcspn(ip, "/"));
+	if (newvm_check_address(h->m, h->vm->cluster, ip, err) != 0)
+		return -1;
+	return hardware_probe(h, PROBE_UNUSED, ip, "the address must be free",
+	    err);
+}
+
+/* Replaces a network's name at the start of *given by its settings. */
+static int
+expand_network(const char **given, struct hardware *h, const char *ip,
+    struct err *err)
+{
+	const char *name = arena_strndup(&h->mem, *given, strcspn(*given, ","));
+	const struct conf_network *net =
+	    confnet_find(model_conf(h->m), name, NULL);
+	struct newvm n = { .name = h->vm->name,
+		.host = h->host,
+		.type = h->d->type,
+		.nics = { { .network_name = name } },
+		.nnics = 1 };
+	char text[TASK_VALUE];
+	struct buf spec;
+	int rc;
+
+	if (net == NULL)
+		return 0;
+	if (ip != NULL && strchr(ip, '/') != NULL)
+		return err_set(err, ERR_USAGE,
+		    "--add-nic: give ip= without a prefix length");
+	if (choose_address(&n, h, net, ip, err) != 0)
+		return -1;
+	buf_init(&spec, XLPATCH_MAX);
+	rc = newvm_put_link(&spec, &n, 0, h->m, err);
+	if (ip == NULL)
+		newvm_put_addresses(&spec, &n.net.nics[0]);
+	buf_puts(&spec, *given + strlen(name));
+	*given = arena_strdup(&h->mem, spec.len > 0 ? spec.p + 1 : "");
+	buf_free(&spec);
+	buf_printf(&h->out->told, "Set this inside the guest: %s\n",
+	    newvm_nic_text(text, &n, 0));
+	if (newvm_nic_warning(&n, 0) != NULL)
+		buf_printf(&h->out->told, "%s\n", newvm_nic_warning(&n, 0));
+	if (rc != 0 || net->type == NETWORK_BRIDGE)
+		return rc;
+	if (net->hosts != NULL)
+		buf_printf(&h->out->told, "%s can then run only on: %s\n",
+		    h->vm->name, net->hosts);
+	return hardware_probe(h, PROBE_FORWARDS, confnet_script(net->type),
+	    "the host must forward its packets", err);
+}
+
+/* xl ignores a setting that it does not know (xl_parse.c, parse_nic_config). */
+static int
+check_nic_keys(const char *spec, struct err *err)
+{
+	static const char *const keys[] = { "type", "mac", "bridge", "netdev",
+		"gatewaydev", "ip", "script", "backend", "vifname", "model",
+		"rate", "forwarddev", "accel", "devid", "mtu", "vlan",
+		"trusted", "untrusted" };
+
+	for (const char *s = spec; *s != '\0'; s += *s == ',') {
+		char key[40], hint[128];
+		struct suggest near;
+		bool known = false;
+
+		snprintf(key, sizeof key, "%.*s", (int)strcspn(s, "=,"), s);
+		suggest_start(&near, key);
+		for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+			known |= strcmp(key, keys[i]) == 0;
+			suggest_offer(&near, keys[i]);
+		}
+		if (!known)
+			return err_set(err, ERR_USAGE,
+			    "a NIC has no setting '%s'%s", key,
+			    suggest_text(&near, hint, sizeof hint));
+		s += strcspn(s, ",");
+	}
+	return 0;
+}
+
+/* It always gets a MAC address, which names it on every host. */
+int
+hardware_add_nic(struct hardware *h, struct err *err)
+{
+	const char *given = h->c->add_nic;
+	char mac[NEWVM_MAC], spec[OBS_TEXT_MAX + 40];
+	struct obs_nic nic = { .mac = NULL };
+	struct prng random;
+	struct action a;
+
+	if (*given == '\0' ||
+	    given[strspn(given,
+		ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.:=,/@-")] != '\0')
+		return err_set(err, ERR_USAGE,
+		    "'%.100s' is not a bridge, or settings such as "
+		    "bridge=xenbr0,ip=192.0.2.7",
+		    given);
+	def_read_nic(&nic, &h->mem, given);
+	if (nic.mac != NULL && !is_mac(nic.mac))
+		return err_set(err, ERR_USAGE, "'%.100s' is not a MAC address",
+		    nic.mac);
+	if (nic.mac != NULL &&
+	    newvm_check_address(h->m, h->vm->cluster, nic.mac, err) != 0)
+		return -1;
+	if (expand_network(&given, h, nic.ip, err) != 0)
+		return -1;
+	prng_init(&random, h->p->seed);
+	newvm_draw_mac(mac, &random, h->m);
+	snprintf(spec, sizeof spec, "%s%s%s%s%s", nic.mac == NULL ? "mac=" : "",
+	    nic.mac == NULL ? mac : "", nic.mac == NULL ? "," : "",
+	    given[strcspn(given, "=,")] != '=' ? "bridge=" : "", given);
+	if (check_nic_keys(spec, err) != 0)
+		return -1;
+	def_read_nic(&nic, &h->mem, spec);
+	xlpatch_put(&h->patch, "vif", spec);
+	action_init(&a, ACTION_NIC_ATTACH, h->vm->id);
+	a.arg = spec;
+	buf_printf(&h->out->told, "NIC: add %s%s\n", spec,
+	    hardware_live(h, &a));
+	return probe_bridge(h, nic.bridge, err);
+}
+
+/* The running NIC that the definition's has become; or NULL. Without a MAC
+ * address only its position tells, while the two lists agree. */
+static const struct obs_nic *
+running_nic(const struct hardware *h, size_t index)
+{
+	const struct obs_nic *nic = &h->d->nics[index];
+	const struct obs_dom *dom = &h->vm->detail;
+
+	for (size_t i = 0; h->vm->ncopies > 0 && i < dom->nnics; i++) {
+		const struct obs_nic *r = &dom->nics[i];
+
+		if (r->mac == NULL)
+			continue;
+		if (nic->mac != NULL ? strcasecmp(nic->mac, r->mac) == 0 :
+				       i == index && dom->nnics == h->d->nnics)
+			return r;
+	}
+	return NULL;
+}
+
+static bool
+is_nic_called(const struct hardware *h, size_t index, const char *name)
+{
+	const struct obs_nic *nic = running_nic(h, index);
+	char number[24];
+
+	if (nic == NULL)
+		nic = &h->d->nics[index];
+	snprintf(number, sizeof number, "%zu", index);
+	return strcmp(name, number) == 0 ||
+	    (nic->mac != NULL && strcasecmp(name, nic->mac) == 0);
+}
+
+/* Without a MAC address it has no name, so all hosts get this host's list. */
+static void
+drop_nic(struct hardware *h, size_t index)
+{
+	struct buf text;
+	struct xlcfg c;
+
+	if (h->d->nics[index].mac != NULL) {
+		xlpatch_drop(&h->patch, "vif", h->d->nics[index].mac);
+		return;
+	}
+	buf_init(&text, DEFS_FILE_MAX);
+	buf_puts(&text, h->d->text);
+	xlcfg_locate(&c, &h->mem, text.p, text.len);
+	if (c.error == NULL && xledit_item(&text, &c, "vif", index, NULL) == 0)
+		xlpatch_diff(&h->patch, h->d->text, text.p);
+	buf_free(&text);
+}
+
+int
+hardware_remove_nic(struct hardware *h, struct err *err)
+{
+	const struct obs_nic *running;
+	size_t i = 0;
+
+	while (i < h->d->nnics && !is_nic_called(h, i, h->c->remove_nic))
+		i++;
+	if (i == h->d->nnics)
+		return err_set(err, ERR_USAGE,
+		    "%s has no NIC '%.100s'; its definition has %zu, counted "
+		    "from 0",
+		    h->vm->name, h->c->remove_nic, h->d->nnics);
+	running = running_nic(h, i);
+	if (running != NULL &&
+	    hardware_detach(h, ACTION_NIC_DETACH, running->mac, err) != 0)
+		return -1;
+	drop_nic(h, i);
+	buf_printf(&h->out->told, "NIC %zu: remove%s\n", i,
+	    running != NULL ? ", now" : hardware_later(h));
+	h->out->doubtful = true;
+	return 0;
+}

@@ -1,0 +1,88 @@
+/* config network. */
+#include <stdio.h>
+#include <strings.h>
+
+#include "core/base/mem.h"
+#include "core/config/confedit.h"
+#include "core/config/confkey.h"
+#include "core/config/confnet.h"
+#include "tui/commands/verb_offers.h"
+#include "tui/commands/verb_settings_options.h"
+#include "tui/session/settings.h"
+
+static int
+plan(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *type = verb_call_option(call, "--type"), *name;
+	char entry[CONFKEY_TEXT];
+	struct buf changes;
+	bool exists;
+	int rc;
+
+	if (verb_call_count(call, 1, err) != 0)
+		return -1;
+	name = call->args.v[0];
+	exists = confnet_find(model_conf(m), name, NULL) != NULL;
+	out->plan.title =
+	    x_asprintf("%s the network %s", exists ? "change" : "add", name);
+	out->harmless = true;
+	if (exists)
+		verb_preview(out, "Its VMs keep their NICs and addresses.");
+	if (type != NULL && strcasecmp(type, "bridge") != 0)
+		verb_preview(out,
+		    "Prepare each host with: xendeck host add HOST "
+		    "--forwarding");
+	snprintf(entry, sizeof entry, "network.%s", name);
+	buf_init(&changes, CONFEDIT_MAX);
+	verb_settings_changes(&changes, entry, call);
+	rc = settings_plan(out, changes.p, 0, m, err);
+	buf_free(&changes);
+	return rc;
+}
+
+static const struct verb_option options[] = {
+	{ "--type", NULL, "bridge|routed|nat",
+	    "routed and nat need no bridge" },
+	{ "--bridge", NULL, "NAME", "by default that of xl.conf" },
+	{ "--vlan", NULL, "N", "needs Open vSwitch or Xen 4.20" },
+	{ "--subnet", NULL, "IP/N",
+	    "such as 192.0.2.0/24; by default guests use DHCP" },
+	{ "--range", NULL, "IP-IP",
+	    "the addresses for new VMs; by default all" },
+	{ "--gateway", NULL, "IP",
+	    "the default route; for routed, a host's address" },
+	{ "--dns", NULL, "IP,...", "name servers" },
+	{ "--only-on", NULL, "HOST,...", "where routed or NAT addresses work" },
+	{ .name = NULL },
+};
+
+static const struct verb_field fields[] = {
+	{ "Network", .help = "a new name adds a network",
+	    .offer = offer_networks },
+	{ "Type", "--type", .initial = "bridge", SETTING },
+	{ "Bridge", "--bridge", SETTING },
+	{ "VLAN", "--vlan", SETTING },
+	{ "Subnet", "--subnet", SETTING },
+	{ "Range", "--range", SETTING },
+	{ "Gateway", "--gateway", SETTING },
+	{ "DNS", "--dns", SETTING },
+	{ "Only on", "--only-on", SETTING },
+	{ .label = NULL },
+};
+
+const struct verb verb_config_network = {
+	.name = "config network",
+	.group = GROUP_SETUP,
+	.args = "NETWORK",
+	.options = options,
+	.help = "add or change a named network for VMs",
+	.search = "subnet vlan routed nat",
+	.examples =
+	    "config network dmz --subnet 192.0.2.0/24 --gateway 192.0.2.1\n"
+	    "config network inner --type nat --subnet 10.8.0.0/24",
+	.plan = plan,
+	.subjects = FOR_CLUSTER | FOR_SETTING,
+	.rare = true,
+	.fields = &(const struct verb_form){ "Network", fields, true },
+};
