@@ -16,7 +16,7 @@
 extern const char connect_sh[], host_drbd_sh[], host_iscsi_sh[], host_lvm_sh[],
     host_file_sh[], host_zfs_sh[], host_data_sh[], host_lvm_changes_sh[],
     host_move_sh[], host_record_sh[], host_update_sh[], host_lock_sh[],
-    host_test_sh[], host_sh[];
+    host_test_sh[], host_iso_sh[], host_sh[];
 
 enum { RETRY_MS = 1000 };
 
@@ -132,17 +132,32 @@ uses_sudo(const struct taskrun *t, const char *host)
 	return i != CONF_NO_HOST && conf_wants_sudo(&t->conf->hosts[i]);
 }
 
+static const char *
+join_drivers(struct taskrun *t)
+{
+	static const char *const parts[] = { connect_sh, host_drbd_sh,
+		host_iscsi_sh, host_lvm_sh, host_lvm_changes_sh, host_file_sh,
+		host_zfs_sh, host_data_sh, host_move_sh, host_record_sh,
+		host_update_sh, host_lock_sh, host_test_sh, host_iso_sh,
+		host_sh };
+	const char *script;
+	struct buf all;
+
+	buf_init(&all, TOOL_OUTPUT_MAX);
+	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+		buf_puts(&all, parts[i]);
+	script = arena_strdup(&t->mem, all.p);
+	buf_free(&all);
+	return script;
+}
+
 /* sudo logs its command line, so there the drivers lead standard input. That
  * costs a process. A script that is cut short only defines functions. */
 static int
 start_drivers(struct tool *tool, struct taskrun *t, const char *host,
     const char *const *words, enum spawn_mode mode, struct err *err)
 {
-	const char *script = taskrun_text(t, "%s%s%s%s%s%s%s%s%s%s%s%s%s%s",
-	    connect_sh, host_drbd_sh, host_iscsi_sh, host_lvm_sh,
-	    host_lvm_changes_sh, host_file_sh, host_zfs_sh, host_data_sh,
-	    host_move_sh, host_record_sh, host_update_sh, host_lock_sh,
-	    host_test_sh, host_sh);
+	const char *script = join_drivers(t);
 	bool as_input = uses_sudo(t, host);
 	const char *loader = as_input ?
 	    taskrun_text(t,

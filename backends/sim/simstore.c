@@ -122,6 +122,9 @@ simstore_stock(struct simworld *w)
 			if (diskspec_path(path, &v->disks[i]))
 				simstore_add_volume(w, v->home, path,
 				    first_size_kb(v, i));
+	for (uint32_t i = 0; w->conf->sim.demo && i < w->nhosts; i++)
+		simstore_add(w, STORED_ISO, i,
+		    CONF_ISOS "/debian-13-netinst.iso", "");
 	if (w->conf->sim.demo)
 		simpast_stock(w);
 }
@@ -203,6 +206,12 @@ simstore_list_host(struct buf *out, struct simworld *w, uint32_t host)
 		    w->stored[i].where == host)
 			buf_printf(out, "%s\tvolume\t%s\t0\n", h->conf->name,
 			    w->stored[i].name);
+	for (size_t i = 0; i < w->nstored; i++)
+		if (w->stored[i].kind == STORED_ISO &&
+		    w->stored[i].where == host)
+			buf_printf(out, "%s\tiso\t%d\t%s\n", h->conf->name,
+			    SIMSTORE_ISO_BYTES,
+			    strrchr(w->stored[i].name, '/') + 1);
 	buf_printf(out, "%s\tlisted\n", h->conf->name);
 }
 

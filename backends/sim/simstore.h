@@ -11,6 +11,7 @@ enum simstored_kind {
 	STORED_VOLUME,
 	STORED_FILE, /* a definition that was set aside */
 	STORED_TEMPLATE,
+	STORED_ISO,
 	STORED_DRAFT, /* of a backup */
 	STORED_BACKUP
 };
@@ -32,7 +33,11 @@ struct simstored {
 	int64_t made_ms;
 };
 
-enum { SIMSTORE_DISK_KB = 8 << 20, SIMSTORE_TEMPLATE_KB = 2 << 20 };
+enum {
+	SIMSTORE_DISK_KB = 8 << 20,
+	SIMSTORE_TEMPLATE_KB = 2 << 20,
+	SIMSTORE_ISO_BYTES = 754 << 20,
+};
 
 /* Fills the store at the first call; call it before the others. */
 void simstore_stock(struct simworld *w);

@@ -387,6 +387,27 @@ delete_template(const struct simtask *t)
 	return 0;
 }
 
+static int
+copy_iso(const struct simtask *t)
+{
+	simstore_add(t->w, STORED_ISO, t->host, arg(t, "path"), "");
+	return buf_printf(t->out, "%s has %s\n", arg(t, "host"),
+	    arg(t, "path"));
+}
+
+static int
+delete_iso(const struct simtask *t)
+{
+	struct simstored *s =
+	    simstore_find(t->w, STORED_ISO, t->host, arg(t, "path"));
+
+	if (s == NULL)
+		return missing(t, "path");
+	s->kind = STORED_GONE;
+	return buf_printf(t->out, "removed %s from %s\n", s->name,
+	    arg(t, "host"));
+}
+
 /* As handover_move_definition. */
 static void
 move_definition(const struct simtask *t)
@@ -532,6 +553,8 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_ROLLBACK: return roll_back(t);
 	case TASKSTEP_TEMPLATE_PUBLISH: return add_template(t);
 	case TASKSTEP_TEMPLATE_DELETE: return delete_template(t);
+	case TASKSTEP_ISO_COPY: return copy_iso(t);
+	case TASKSTEP_ISO_DELETE: return delete_iso(t);
 	case TASKSTEP_OPEN: return open_backup(t);
 	case TASKSTEP_STORE: return store(t);
 	case TASKSTEP_COMMIT: return commit(t);
@@ -563,6 +586,7 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_SNAPSHOT_CHECK:
 	case TASKSTEP_DISCARD_NEW:
 	case TASKSTEP_TEMPLATE_BUILD:
+	case TASKSTEP_ISO_FETCH:
 	case TASKSTEP_SNAPSHOT_VM:
 	case TASKSTEP_PRECOPY:
 	case TASKSTEP_CATCH_UP:

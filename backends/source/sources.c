@@ -348,23 +348,36 @@ download(const char *url, const char *path, const char *directory,
 	    directory, err);
 }
 
-/* Nothing reads the file's content before its checksum is verified. */
-static int
-fetch_file(struct sourceinfo *info, struct taskrun *t, const char *source,
-    const char *directory, struct err *err)
+const char *
+sources_obtain(struct taskrun *t, const char *source, const char *directory,
+    struct err *err)
 {
 	bool checked = is_url(source) || taskrun_has(t, "checksum");
 	const char *file =
 	    is_url(source) ? taskrun_text(t, "%s/download", directory) : source;
 	struct checksum sum;
+
+	if (checked &&
+	    checksum_read(&sum, taskrun_arg(t, "checksum"), err) != 0) {
+		err_prefix(err, "--checksum");
+		return NULL;
+	}
+	if ((is_url(source) && download(source, file, directory, err) != 0) ||
+	    (checked && digest_check_file(file, "it", &sum, err) != 0))
+		return NULL;
+	return file;
+}
+
+/* Nothing reads the file's content before its checksum is verified. */
+static int
+fetch_file(struct sourceinfo *info, struct taskrun *t, const char *source,
+    const char *directory, struct err *err)
+{
+	const char *file = sources_obtain(t, source, directory, err);
 	struct buf stamps;
 	int rc;
 
-	if (checked &&
-	    checksum_read(&sum, taskrun_arg(t, "checksum"), err) != 0)
-		return err_prefix(err, "--checksum");
-	if ((is_url(source) && download(source, file, directory, err) != 0) ||
-	    (checked && digest_check_file(file, "it", &sum, err) != 0))
+	if (file == NULL)
 		return -1;
 	buf_init(&stamps, TEXT_MAX);
 	rc = unpack_file(info, &stamps, t, file, directory, err);

@@ -20,4 +20,9 @@ int sources_take(struct taskrun *t, const char *source, size_t index,
 int sources_fetch(struct sourceinfo *info, struct taskrun *t,
     const char *source, const char *directory, struct err *err);
 
+/* Only the download into an existing directory, and that check. Returns the
+ * file; NULL and why. */
+const char *sources_obtain(struct taskrun *t, const char *source,
+    const char *directory, struct err *err);
+
 #endif

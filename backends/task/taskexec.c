@@ -24,6 +24,7 @@
 #include "backends/ssh/sshbatch.h"
 #include "backends/task/identity.h"
 #include "backends/task/image.h"
+#include "backends/task/isos.h"
 #include "backends/task/listing.h"
 #include "backends/task/newdisk.h"
 #include "backends/task/patch.h"
@@ -61,6 +62,9 @@ code_of(enum taskstep_id id)
 	case TASKSTEP_TEMPLATE_BUILD: return templates_step_build;
 	case TASKSTEP_TEMPLATE_PUBLISH: return templates_step_publish;
 	case TASKSTEP_TEMPLATE_DELETE: return templates_step_delete;
+	case TASKSTEP_ISO_FETCH: return isos_step_fetch;
+	case TASKSTEP_ISO_COPY: return isos_step_copy;
+	case TASKSTEP_ISO_DELETE: return isos_step_delete;
 	case TASKSTEP_OPEN: return backups_step_open;
 	case TASKSTEP_SNAPSHOT_VM: return snapshots_step_take;
 	case TASKSTEP_STORE: return backups_step_store;

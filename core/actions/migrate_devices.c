@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/actions/migrate_priv.h"
+#include "core/base/globs.h"
 #include "core/commands/probe.h"
 #include "core/config/confnet.h"
 #include "core/model/bridge.h"
@@ -193,6 +194,12 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 		SAY(MENDED, "iscsi",
 		    "%s will log in to the iSCSI target of %s.", p->to->name,
 		    d->vdev);
+	else if (there->said == PROBE_NO && d->readonly &&
+	    p->copy->type == VM_TYPE_HVM && globs_match("*.[Ii][Ss][Oo]", path))
+		SAY(BLOCKS, "disk",
+		    "%s lacks its CD %s. Copy that, or eject it with: xendeck "
+		    "set %s --cd none",
+		    p->to->name, path, p->vm->name);
 	else if (there->said == PROBE_NO && probe_disk_id(there)[0] == '\0')
 		SAY(BLOCKS, "disk", "%s: %s %s.%s", p->to->name, path,
 		    there->text[0] != '\0' ? there->text : "is missing",

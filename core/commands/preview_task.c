@@ -159,6 +159,9 @@ put_tool(struct buf *out, enum taskstep_id id, const char *args)
 	case TASKSTEP_TEMPLATE_BUILD:
 	case TASKSTEP_TEMPLATE_PUBLISH:
 	case TASKSTEP_TEMPLATE_DELETE:
+	case TASKSTEP_ISO_FETCH:
+	case TASKSTEP_ISO_COPY:
+	case TASKSTEP_ISO_DELETE:
 	case TASKSTEP_OPEN:
 	case TASKSTEP_PRECOPY:
 	case TASKSTEP_CATCH_UP:

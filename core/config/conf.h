@@ -206,6 +206,8 @@ struct conf_backup {
 	int line;
 };
 
+#define CONF_ISOS "/var/lib/xendeck-isos"
+
 enum network_type { NETWORK_BRIDGE, NETWORK_ROUTED, NETWORK_NAT };
 
 struct conf_network {
@@ -437,6 +439,7 @@ struct conf {
 	int64_t history_keep_ms;
 	char *metrics_file;
 	char *templates, *backup_store; /* NULL: beside the journal */
+	char *isos;                     /* on the hosts; NULL: CONF_ISOS */
 	char *backup_passphrase_file;   /* NULL: no encryption */
 	int64_t backup_kb_s;
 	bool backup_on_host;

@@ -434,6 +434,8 @@ static const struct conf_setting storage[] = {
 	{ "templates", CONF_PATH, AT(conf, templates), TEXT(1023), .doc =
 	    "Directory of templates on this machine; default: beside the "
 	    "journal." },
+	{ "isos", CONF_NAME, AT(conf, isos), TEXT(200), .doc =
+	    "Directory of ISOs on each host; default: " CONF_ISOS "." },
 	{ "backup_store", CONF_TEXT, AT(conf, backup_store), TEXT(1023), .doc =
 	    "An absolute directory or ssh://USER@HOST/PATH, for one borg "
 	    "repository per VM; else beside the journal." },

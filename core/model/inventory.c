@@ -150,6 +150,9 @@ take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
 		add_pool(inv, conf, host, f);
 	else if (strcmp(kind, "volume") == 0 && f[0][0] == '/')
 		inv->volumes[inv->nvolumes++] = volume_of(host, f);
+	else if (strcmp(kind, "iso") == 0 && strchr(f[1], '/') == NULL)
+		inv->isos[inv->nisos++] =
+		    (struct iso){ host, f[1], number(f[0]) };
 	else if (strcmp(kind, "depends") == 0 && f[0][0] == '/')
 		add_dependency(inv, host, f);
 	else if (strcmp(kind, "update") == 0)
@@ -438,6 +441,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	    room_for(&inv->mem, copy, "update", sizeof *inv->update_facts);
 	inv->manifests =
 	    room_for(&inv->mem, copy, "chosen", sizeof *inv->manifests);
+	inv->isos = room_for(&inv->mem, copy, "iso", sizeof *inv->isos);
 	inv->files = room_for(&inv->mem, copy, "file", sizeof *inv->files);
 	images = room_for(&inv->mem, copy, "image", sizeof *images);
 	inv->host_error =

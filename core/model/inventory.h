@@ -62,6 +62,13 @@ struct template
 	size_t nmore;
 };
 
+/* One host's copy. */
+struct iso {
+	uint32_t host;
+	const char *name;
+	int64_t bytes;
+};
+
 struct backup {
 	uint32_t cluster;
 	const char *vm, *id, *consistency;
@@ -115,6 +122,8 @@ struct inventory {
 	struct template *templates;
 	struct backup *backups; /* each VM's oldest first */
 	size_t npools, nvolumes, ntemplates, nbackups;
+	struct iso *isos;
+	size_t nisos;
 	struct manifest *manifests;
 	size_t nmanifests;
 	struct manifest manifest; /* the last of those */

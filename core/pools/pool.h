@@ -16,6 +16,8 @@ enum inventory_part {
 	WANT_SOURCE = 1 << 4, /* of --image, or of the operand SOURCE */
 	WANT_FILES = 1 << 5,  /* of a backup */
 	WANT_ALL = 1 << 6,    /* the manifest of each VM */
+	/* These need WANT_POOLS too. */
+	WANT_ISOS = 1 << 7,
 };
 
 struct inventory_want {

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/pools/stock.h"
+#include "core/storage/iso.h"
 #include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
 
@@ -185,14 +186,20 @@ add_blank_disks(struct newvm *n, const struct create *c, uint32_t *taken,
 }
 
 static void
-put_installer(struct newvm *n, const char *iso, char letter)
+put_installer(struct newvm *n, const char *iso, char letter,
+    const struct model *m)
 {
-	char spec[2 * OBS_TEXT_MAX];
+	char spec[2 * OBS_TEXT_MAX], path[DISK_PATH_MAX];
+	const char *skipped;
 
 	snprintf(spec, sizeof spec, "vdev=hd%c,devtype=cdrom,target=%s", letter,
-	    iso);
+	    iso_path(path, model_conf(m), iso));
 	buf_puts(&n->text, ", ");
 	xledit_quote(&n->text, spec);
+	n->brings_iso = iso[0] != '/';
+	if (n->brings_iso &&
+	    (skipped = iso_spread(&n->task, iso, n->cluster, m)) != NULL)
+		newvm_tell(n, ISO_SKIPPED, skipped, iso);
 }
 
 /* A CD drive is one of four IDE devices, and hdc is the same one as xvdc. */
@@ -222,7 +229,7 @@ put_disks(struct newvm *n, const struct create *c, const struct model *m,
 	    add_blank_disks(n, c, &taken, m, err) != 0)
 		return -1;
 	if (c->iso != NULL)
-		put_installer(n, c->iso, role.letter);
+		put_installer(n, c->iso, role.letter, m);
 	else if (role.letter != 0 && add_disk(n, c, role, seed, m, err) != 0)
 		return -1;
 	return buf_puts(&n->text, " ]\n");
@@ -264,9 +271,10 @@ put_rest(struct newvm *n, const struct create *c)
 		    "boot = \"cd\"\nserial = \"pty\"\nvnc = 1\nvnclisten = "
 		    "\"127.0.0.1\"\n");
 	if (c->windows)
+		buf_puts(text, "viridian = 1\nlocaltime = 1\n");
+	if (c->windows || c->iso != NULL)
 		buf_puts(text,
-		    "viridian = 1\nlocaltime = 1\nvga = \"stdvga\"\nusb = "
-		    "1\nusbdevice = [ \"tablet\" ]\n");
+		    "vga = \"stdvga\"\nusb = 1\nusbdevice = [ \"tablet\" ]\n");
 	put_setting(text, "xendeck_description", n->description);
 	if (n->priority > 0)
 		xlpatch_number(text, "xendeck_priority", n->priority);

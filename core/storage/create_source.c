@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/storage/create.h"
+#include "core/storage/iso.h"
 
 enum { INSTALL_KB = 20 << 20, NETBIOS_MAX = 15 };
 
@@ -207,6 +208,9 @@ create_defaults(struct create *c, struct newvm *n, const struct model *m,
 		return -1;
 	if (c->image != NULL && take_image(c, n, m, err) != 0)
 		return -1;
+	if (c->iso != NULL && c->iso[0] != '/' &&
+	    iso_find(m, MODEL_NONE, c->iso, err) == NULL)
+		return err_prefix(err, "--iso");
 	if (c->iso != NULL)
 		take_installer(c);
 	c->windows |= is(c->setup, "windows");

@@ -369,6 +369,7 @@ hardware_devices(struct hardware *h, struct err *err)
 		    h->d->path, model_host(h->m, h->host)->name, h->d->error);
 	if ((c->grow != NULL && grow_disk(h, err) != 0) ||
 	    (c->add_kb > 0 && add_disk(h, err) != 0) ||
+	    (c->cd != NULL && hardware_change_cd(h, err) != 0) ||
 	    (c->remove_nic != NULL && hardware_remove_nic(h, err) != 0) ||
 	    (c->add_nic != NULL && hardware_add_nic(h, err) != 0))
 		return -1;

@@ -339,7 +339,7 @@ add_checks(struct plan *p, const struct newvm *n, const struct def *d,
 			    confnet_script(bridge_type(m, n->host,
 				&d->nics[i])),
 			    NULL);
-	for (size_t i = 0; n->start && i < d->ndisks; i++)
+	for (size_t i = 0; n->start && !n->brings_iso && i < d->ndisks; i++)
 		if (d->disks[i].target != NULL &&
 		    !vmdisk_is_own(&d->disks[i]) &&
 		    strncmp(d->disks[i].target, "/dev/", 5) != 0)

@@ -48,6 +48,7 @@ struct newvm {
 	const struct pool *used[OBS_DEVICES_MAX]; /* the pool of each disk */
 	struct buf paths; /* of the disks, each between newlines */
 	struct task task;
+	bool brings_iso; /* that task supplies its CD */
 	struct buf text; /* the caller writes the definition here */
 	struct buf told; /* lines for the operator */
 };

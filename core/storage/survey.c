@@ -6,6 +6,7 @@
 #include "core/config/conf_schema.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
+#include "core/storage/iso.h"
 
 /* One line, unless it is there already. The lines begin with a newline. */
 static void
@@ -53,7 +54,8 @@ put_files(struct buf *images, struct buf *places, const struct conf *conf,
 }
 
 static void
-put_host(struct task *t, const struct model *m, const struct host *h)
+put_host(struct task *t, const struct model *m, const struct host *h,
+    unsigned parts)
 {
 	const struct conf *conf = model_conf(m);
 	const struct defs *defs = model_defs(m, h->id);
@@ -84,6 +86,8 @@ put_host(struct task *t, const struct model *m, const struct host *h)
 			put_files(&images, &places, conf, h->id,
 			    vm->detail.disks, vm->detail.ndisks);
 	}
+	if ((parts & WANT_ISOS) != 0 && !conf_is_server(conf, h->id))
+		buf_printf(&places, "isos:%s\n", iso_directory(conf));
 	buf_puts(&images, places.p + 1);
 	task_put(&t->args, "list_host", h->name);
 	task_put(&t->args, "places", images.p + 1);
@@ -115,7 +119,7 @@ pool_plan_listing(struct plan *p, const struct inventory_want *want,
 	for (uint32_t i = 0;
 	     (want->parts & WANT_POOLS) != 0 && i < conf->nhosts; i++)
 		if (model_host(m, i)->link == LINK_LIVE)
-			put_host(&t, m, model_host(m, i));
+			put_host(&t, m, model_host(m, i), want->parts);
 	buf_init(&clusters, TASK_MAX);
 	for (uint32_t i = 0; i < conf->nclusters; i++)
 		if (conf_about(conf, want->cluster, i))

@@ -175,6 +175,11 @@ conf_storage_check(const struct conf *c, const char *file,
 	if (store != NULL && !confstore_is_location(store))
 		conf_errors_add(errs, file, 0,
 		    "backup_store must begin with \"/\" or \"ssh://\"");
+	if (c->isos != NULL &&
+	    globs_match("[!/]* */ *[!A-Za-z0-9_./+-]*", c->isos))
+		conf_errors_add(errs, file, 0,
+		    "\"isos\" must look like \"/srv/iso\", with no slash at "
+		    "the end");
 	for (size_t i = 0; i < c->npools; i++) {
 		check_cluster(c, c->pools[i].cluster, c->pools[i].file,
 		    c->pools[i].line, errs);

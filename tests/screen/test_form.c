@@ -72,15 +72,16 @@ create_shows_defaults_and_choices(void **state)
 	(void)state;
 	open_with(":create --cluster prod<Enter>");
 	SHOWS("Create a VM in prod");
-	SHOWS("Template     debian12");
+	SHOWS("Source       debian12");
 	SHOWS("Disk         2G");
 	SHOWS("Pool         san");
 	assert_false(scene_shows(&s, "Ramdisk"));
 	assert_null(given("--memory"));
-	scene_press(&s, "new<Down><Right>");
+	scene_press(&s, "<Right>");
 	SHOWS("(*) win11");
 	SHOWS("Disk         20G");
-	scene_press(&s, "<Down>2048<Down><Down><Down><Down>");
+	scene_press(&s,
+	    "<Down>new<Down>2048<Down><Down><Down><Down><Down><Down><Down>");
 	SHOWS("memory = 2048");
 	SHOWS("lvm, 75G free, shared");
 	assert_false(scene_shows(&s, "vg0"));
@@ -138,7 +139,7 @@ static void
 enter_waits_for_the_listing(void **state)
 {
 	(void)state;
-	scene_press(&s, ":create --cluster prod<Enter>new<Enter>");
+	scene_press(&s, ":create --cluster prod<Enter><Down>new<Enter>");
 	assert_int_equal(s.app.ui.act.stage, ACT_NONE);
 	answer(STORAGE);
 	assert_int_not_equal(s.app.ui.act.stage, ACT_NONE);

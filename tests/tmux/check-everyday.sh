@@ -54,7 +54,7 @@ wait_for 'alpha +live'
 wait_for 'A Create'
 
 keys A
-wait_for 'Template +base'
+wait_for 'Source +base'
 field Name shop
 field Memory 512
 field Pool raw

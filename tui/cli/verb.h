@@ -48,6 +48,8 @@ extern const struct verb verb_backup_create, verb_backup_run, verb_backup_list,
     verb_replica_test, verb_config_store, verb_config_network;
 extern const struct verb verb_create, verb_clone, verb_import, verb_convert;
 extern const struct verb verb_set;
+extern const struct verb verb_iso_add, verb_iso_copy, verb_iso_list,
+    verb_iso_delete;
 extern const struct verb verb_settings, verb_config_cluster, verb_config_host,
     verb_config_get, verb_config_set, verb_config_unset, verb_fence_add;
 extern const struct verb verb_protect, verb_protection, verb_unprotect;

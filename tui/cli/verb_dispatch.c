@@ -30,6 +30,14 @@ apply(const struct verb_call *call, struct session *s, bool demo)
 	if (rc == 0 && verb_call_flag(call, "--dry-run") &&
 	    call->verb->forecast != NULL)
 		call->verb->forecast(&o.plan, s);
+	if (rc == 0 && o.built.installs[0] != '\0' &&
+	    !verb_call_flag(call, "--dry-run")) {
+		fflush(stdout);
+		fprintf(stderr,
+		    "To see its installer, run: xendeck vnc %s (or console, "
+		    "for its serial port)\n",
+		    o.built.installs);
+	}
 	if (rc == 0 && o.built.incomplete)
 		rc = ERR_FAILED;
 	order_free(&o);

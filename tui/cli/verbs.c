@@ -92,6 +92,7 @@ const struct verb *const verbs[] = {
 	&verb_snapshot, &verb_rollback, &verb_snapshot_delete,
 	&verb_delete, &verb_undelete, &verb_purge,
 	&verb_template_add, &verb_template_list, &verb_template_delete,
+	&verb_iso_add, &verb_iso_list, &verb_iso_copy, &verb_iso_delete,
 	&verb_volume_list, &verb_volume_create, &verb_volume_resize,
 	&verb_volume_rename, &verb_volume_snapshot, &verb_volume_rollback,
 	&verb_volume_clone, &verb_volume_delete, &verb_volume_repair,

@@ -5,6 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/base/globs.h"
+
 static const struct verb_option *
 option_of(const struct form *f, size_t field)
 {
@@ -48,8 +50,11 @@ take_option(struct form *f, const char *name, const char *value)
 			form_enter(f, i, list);
 		else
 			add_option(&f->fixed, name, value);
-	} else if (i < f->n) {
+	} else if (i < f->n &&
+	    (!f->values[i].entered || f->fields[i].others == NULL)) {
 		form_enter(f, i, is_flag(f, i) ? "yes" : value);
+		snprintf(f->values[i].option, sizeof f->values[i].option, "%s",
+		    name);
 	} else {
 		add_option(&f->fixed, name, value);
 	}
@@ -101,6 +106,15 @@ form_enter(struct form *f, size_t field, const char *text)
 	v->entered = n > 0 || proposes(&f->fields[field]) ||
 	    (f->fields[field].flags & FIELD_ERASABLE) != 0;
 	v->given = n > 0;
+	v->option[0] = '\0';
+}
+
+static const char *
+option_for(const struct verb_field *field, const struct form_value *v)
+{
+	if (field->option_for == NULL)
+		return field->option;
+	return v->option[0] != '\0' ? v->option : field->option_for(v->text);
 }
 
 /* Arguments count by position, so they end at the first that is missing. */
@@ -124,7 +138,7 @@ form_call(struct verb_call *out, const struct form *f)
 			snprintf(out->password, sizeof out->password, "%s",
 			    v->text);
 		} else if (v->given) {
-			add_option(out, f->fields[i].option,
+			add_option(out, option_for(&f->fields[i], v),
 			    is_flag(f, i) ? "" : v->text);
 		}
 	}
@@ -257,12 +271,12 @@ form_help(const struct form *f, size_t field)
 size_t
 form_field_of(const struct form *f, const char *text)
 {
-	size_t n = strcspn(text, ": ");
+	char word[GLOBS_WORD];
 
+	snprintf(word, sizeof word, "%.*s", (int)strcspn(text, ": "), text);
 	for (size_t i = 0; i < f->n; i++)
-		if (f->fields[i].option != NULL &&
-		    strlen(f->fields[i].option) == n &&
-		    strncmp(f->fields[i].option, text, n) == 0)
+		if (globs_match(f->fields[i].option, word) ||
+		    globs_match(f->fields[i].others, word))
 			return i;
 	return f->n;
 }

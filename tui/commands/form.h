@@ -12,6 +12,7 @@ struct form_value {
 	bool entered;
 	bool given; /* the call has it */
 	char initial[FORM_VALUE];
+	char option[32]; /* that it came from, until it is edited; or "" */
 };
 
 struct form {

@@ -19,6 +19,7 @@ name_for(const struct subject *s, const char *placeholder)
 		{ "VOLUME", s->volume },
 		{ "TEMPLATE", s->template },
 		{ "STORE", s->store },
+		{ "ISO", s->iso },
 		{ "NETWORK", s->network },
 		{ "KEY", s->setting },
 	};
@@ -49,6 +50,7 @@ subject_is_operand(const struct verb *v)
 		.host = "",
 		.vm = "",
 		.template = "",
+		.iso = "",
 		.setting = "",
 		.volume = "" };
 
@@ -80,6 +82,7 @@ subject_options(struct verb_call *call, const struct subject *s)
 		add(call, "--cluster", s->cluster);
 	add(call, "--pool", s->pool);
 	add(call, "--template", s->template);
+	add(call, "--iso", s->iso);
 	add(call, "--backup", s->backup);
 	add(call, "--store", s->store);
 }

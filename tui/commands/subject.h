@@ -9,7 +9,7 @@ struct subject {
 	const char *cluster, *host, *vm, *pool, *template;
 	const char *volume; /* its path */
 	const char *backup; /* its ID */
-	const char *store, *network;
+	const char *store, *network, *iso;
 	const char *file;    /* its path in that backup */
 	const char *job;     /* its key in the journal */
 	const char *setting; /* its key, as `config` takes it */

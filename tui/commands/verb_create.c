@@ -150,6 +150,8 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 	verb_create_warn_name(out, &n, m);
 	out->plan.title = x_asprintf("create %s", n.name);
 	out->harmless = true;
+	if (c.iso != NULL && n.start)
+		snprintf(out->installs, sizeof out->installs, "%s", n.name);
 	rc = create_plan(&out->plan, &n, &c, m, err);
 	if (rc == 0)
 		describe(out, &n, m);
@@ -165,7 +167,8 @@ static const struct verb_option options[] = {
 	{ "--clone", NULL, "VM", "source: a VM" },
 	{ "--image", NULL, "FILE",
 	    "source: an image, tarball or export on this machine" },
-	{ "--iso", NULL, "PATH", "source: an installer ISO on the host" },
+	{ "--iso", NULL, "ISO",
+	    "source: an installer from iso list, or a path on the host" },
 	[SOURCES] = { "--disk", "-f", "SIZE,...",
 	    "the root disk, by default as large as its source; then empty "
 	    "disks" },
@@ -274,8 +277,9 @@ const struct verb verb_create = {
 	.examples = "create -t debian12 -i 192.0.2.30/24 -r 512M -f 10G web5\n"
 		    "create /etc/xen/web4.cfg --on adler",
 	.plan = plan_new,
-	.wants = WANT_POOLS | WANT_SOURCE,
-	.subjects = FOR_CLUSTER | FOR_HOST | FOR_VM | FOR_POOL | FOR_TEMPLATE,
+	.wants = WANT_POOLS | WANT_SOURCE | WANT_ISOS,
+	.subjects =
+	    FOR_CLUSTER | FOR_HOST | FOR_VM | FOR_POOL | FOR_TEMPLATE | FOR_ISO,
 	.fields = &verb_create_form,
 };
 

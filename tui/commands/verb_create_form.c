@@ -1,14 +1,27 @@
 /* The forms of create, import and clone. */
 #include "tui/commands/verb_create_form.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
 #include "core/base/units.h"
+#include "core/model/defdiff.h"
+#include "core/xen/xlcfg.h"
+#include "tui/commands/verb_create_check.h"
 #include "tui/commands/verb_create_read.h"
 #include "tui/commands/verb_offers.h"
 
+static const char *
+source_option(const char *value)
+{
+	if (globs_match("*.[Ii][Ss][Oo]", value))
+		return "--iso";
+	return strpbrk(value, "/:") != NULL ? "--image" : "--template";
+}
+
 static void
-offer_templates(struct field_offer *out, const struct verb_call *call,
+offer_sources(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
@@ -18,9 +31,8 @@ offer_templates(struct field_offer *out, const struct verb_call *call,
 	     t < inv->templates + inv->ntemplates; t++)
 		field_choice(out, t->name, "%s, %s, %s",
 		    units_text_kb(size, t->kb), t->type, t->setup);
-	if (out->n > 0 && verb_call_option(call, "--iso") == NULL &&
-	    verb_call_option(call, "--image") == NULL &&
-	    verb_call_option(call, "--clone") == NULL)
+	offer_isos(out, call, m);
+	if (out->n > 0 && !verb_call_flag(call, "--clone"))
 		field_initial(out, "%s", out->choices[0].value);
 }
 
@@ -115,15 +127,101 @@ offer_setup(struct field_offer *out, const struct verb_call *call,
 		field_initial(out, "%s", c.setup);
 }
 
+/* With the addresses of its networks. False if the fields are not valid yet. */
+static bool
+read_joined(struct newvm *n, struct arena *a, const struct verb_call *call,
+    const struct model *m)
+{
+	struct err ignored;
+	uint32_t host;
+
+	return call->args.n == verb_operands(call->verb).n &&
+	    verb_create_read_vm(n, a, offer_place(&host, call, m), call, m,
+		&ignored) == 0 &&
+	    newvm_join(n, m, &ignored) == 0;
+}
+
 /* An imported guest keeps its own settings. */
 static void
 offer_address(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
 {
-	(void)m;
-	if (strcmp(call->verb->name, "import") != 0 &&
+	struct arena a = { NULL };
+	char list[NETSPEC_LIST];
+	struct newvm n;
+
+	if (read_joined(&n, &a, call, m) && n.net.addressed)
+		field_initial(out, "%s", netspec_addresses(list, &n.net));
+	else if (strcmp(call->verb->name, "import") != 0 &&
 	    !verb_call_flag(call, "--image"))
 		field_initial(out, "dhcp");
+	arena_free(&a);
+}
+
+/* Takes the gateway that a network or another VM has in the same subnet. */
+static void
+borrow_gateway(struct newvm *n, const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	struct arena a = { NULL };
+	struct xlcfg c;
+
+	for (size_t i = 0; i < conf->nnetworks; i++)
+		netspec_inherit(&n->net, conf->networks[i].gateway, NULL);
+	for (size_t i = 0;
+	     i < model_nvms(m) && netspec_unrouted(&n->net) != NETSPEC_FAMILIES;
+	     i++) {
+		const struct vm *vm = model_vm_at(m, i);
+		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+
+		if (d == NULL || vm->cluster != n->cluster ||
+		    strstr(d->text, NEWVM_GATEWAY) == NULL)
+			continue;
+		arena_reset(&a);
+		xlcfg_read(&c, &a, d->text, d->len);
+		netspec_inherit(&n->net, xlcfg_string(&c, NEWVM_GATEWAY), NULL);
+	}
+	arena_free(&a);
+}
+
+static void
+offer_gateway(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	struct arena a = { NULL };
+	char list[NETSPEC_LIST];
+	struct create c;
+	struct newvm n;
+
+	if (read_defaults(&c, &n, call, m) && c.iso == NULL &&
+	    strcmp(c.setup, "none") != 0 && read_joined(&n, &a, call, m)) {
+		borrow_gateway(&n, m);
+		field_initial(out, "%s", netspec_gateways(list, &n.net));
+	}
+	arena_free(&a);
+}
+
+static void
+offer_key(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	static const char *const types[] = { "ed25519", "ed25519_sk", "ecdsa",
+		"ecdsa_sk", "rsa" };
+	char name[OBS_NAME_MAX], path[VERB_PATH_MAX];
+	struct create c;
+	struct newvm n;
+
+	for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
+		snprintf(name, sizeof name, "~/.ssh/id_%s.pub", types[i]);
+		if (verb_create_source(path, name, "", NULL) == 0)
+			field_choice(out, name, "your key");
+	}
+	if (out->n > 0 && read_defaults(&c, &n, call, m) &&
+	    create_needs_key(&c))
+		field_initial(out, "%s", out->choices[0].value);
+	if (verb_create_source(path, "~/.ssh/authorized_keys", "", NULL) == 0)
+		field_choice(out, "~/.ssh/authorized_keys",
+		    "all who can log in here");
 }
 
 /* Where the plan would put it; false if nowhere. Once the other fields are
@@ -142,7 +240,8 @@ place(struct newvm *n, struct arena *a, const struct verb_call *call,
 	    (verb_create_read(&typed, a, c.image, call, &ignored) != 0 ||
 		verb_create_read_vm(n, a, CONF_NO_CLUSTER, call, m, &ignored) !=
 		    0 ||
-		create_defaults(&typed, n, m, &ignored) != 0))
+		create_defaults(&typed, n, m, &ignored) != 0 ||
+		newvm_join(n, m, &ignored) != 0))
 		read_defaults(&c, n, call, m);
 	return n->cluster != CONF_NO_CLUSTER &&
 	    newvm_place(n, &none, m, &ignored) == 0;
@@ -186,6 +285,8 @@ offer_clone_name(struct field_offer *out, const struct verb_call *call,
 #define NAME_HELP "letters and digits, with . _ or - between them"
 #define MORE_LIST (FIELD_MORE | FIELD_LIST)
 #define ADDRESS \
+	{ "Network", "--network", "a named network; config network adds one", \
+	    FIELD_LIST, .offer = offer_networks }, \
 	{ "Address", "--address", .flags = FIELD_LIST, .offer = offer_address }
 #define HARDWARE \
 	{ "Memory", "--memory", "such as 512M or 4G", .initial = "1G", \
@@ -195,12 +296,13 @@ offer_clone_name(struct field_offer *out, const struct verb_call *call,
 	{ "Disk", "--disk", "the root disk's size; \"10G, 50G\" adds an empty disk", \
 	    FIELD_LIST, .offer = offer_disk }, \
 	ADDRESS, \
+	{ "Gateway", "--gateway", .flags = FIELD_LIST | FIELD_PROPOSES, \
+	    .offer = offer_gateway }, \
+	{ "SSH key", "--ssh-key", .flags = FIELD_PROPOSES, .offer = offer_key }, \
 	{ "Pool", "--pool", .flags = FIELD_FIRM, .offer = offer_new_pool }, \
 	{ "Host", "--on", .flags = FIELD_FIRM, .offer = offer_new_host }
 #define MORE_NETWORK \
-	{ "Gateway", "--gateway", .flags = MORE_LIST }, \
 	{ "DNS", "--dns", .flags = MORE_LIST }, \
-	{ "SSH key", "--ssh-key", .flags = FIELD_MORE }, \
 	{ "User data", "--user-data", "a file with your own data for cloud-init", \
 	    .flags = FIELD_MORE }, \
 	{ "Do not start", "--no-start", .flags = FIELD_MORE }
@@ -229,16 +331,13 @@ offer_clone_name(struct field_offer *out, const struct verb_call *call,
 /* clang-format on */
 
 static const struct verb_field create_fields[] = {
+	{ "Source", "--template",
+	    "a template, an ISO from iso add, or an image's path",
+	    FIELD_PROPOSES, .offer = offer_sources, .others = "--iso --image",
+	    .option_for = source_option },
 	{ "Name", .help = NAME_HELP },
-	{ "Template", "--template",
-	    "the root disk is a copy of it; More has ISO and Image",
-	    FIELD_PROPOSES, .offer = offer_templates },
 	HARDWARE,
 	MORE_SETTINGS,
-	{ "ISO", "--iso", "instead of a template: an installer on the host",
-	    .flags = FIELD_MORE },
-	{ "Image", "--image", "instead of a template: a file on this machine",
-	    .flags = FIELD_MORE },
 	{ .label = NULL },
 };
 
@@ -259,6 +358,8 @@ static const struct verb_field clone_fields[] = {
 	{ "Count", "--count", .initial = "1" },
 	ADDRESS,
 	{ "Host", "--on", .offer = offer_hosts },
+	{ "Gateway", "--gateway", .flags = MORE_LIST },
+	{ "SSH key", "--ssh-key", .flags = FIELD_MORE, .offer = offer_key },
 	MORE_NETWORK,
 	{ "Memory", "--memory", "by default the original's",
 	    .flags = FIELD_MORE },

@@ -262,9 +262,6 @@ verb_create_read(struct create *c, struct arena *a, const char *image,
 		return err_set(err, ERR_USAGE,
 		    "expected one source: --template, --clone, --image or "
 		    "--iso. To boot an existing VM, use start");
-	if (c->iso != NULL && c->iso[0] != '/')
-		return err_set(err, ERR_USAGE,
-		    "--iso: expected an absolute path on the host");
 	if (read_disks(c, arena_strdup(a, verb_call_option(call, "--disk")),
 		err) != 0 ||
 	    verb_read_size(&c->swap_kb, "--swap",

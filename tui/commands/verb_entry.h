@@ -38,6 +38,7 @@ enum verb_subject {
 	FOR_BACKUP = 1 << 6,
 	FOR_FILE = 1 << 7, /* in a backup */
 	FOR_SETTING = 1 << 8,
+	FOR_ISO = 1 << 9,
 };
 
 struct verb_option {

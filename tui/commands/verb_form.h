@@ -49,6 +49,10 @@ struct verb_field {
 	 * fields, and the proposals of earlier ones; it may lack arguments. */
 	void (*offer)(struct field_offer *out, const struct verb_call *call,
 	    const struct model *m);
+	/* If it stands for further options: these, with blanks between them,
+	 * and which of all a value is for. */
+	const char *others;
+	const char *(*option_for)(const char *value);
 };
 
 struct verb_form {

@@ -162,6 +162,19 @@ offer_networks(struct field_offer *out, const struct verb_call *call,
 		    confnet_summary(text, &conf->networks[i]));
 }
 
+void
+offer_isos(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	char size[UNITS_TEXT];
+
+	(void)call;
+	for (size_t i = 0; i < inv->nisos; i++)
+		field_choice(out, inv->isos[i].name, "%s, ISO",
+		    units_text_kb(size, inv->isos[i].bytes / 1024));
+}
+
 static int
 by_value(const void *a, const void *b)
 {

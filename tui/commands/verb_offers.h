@@ -22,6 +22,8 @@ void offer_bridges(struct field_offer *out, const struct verb_call *call,
     const struct model *m);
 void offer_networks(struct field_offer *out, const struct verb_call *call,
     const struct model *m);
+void offer_isos(struct field_offer *out, const struct verb_call *call,
+    const struct model *m);
 void offer_vms(struct field_offer *out, const struct verb_call *call,
     const struct model *m);
 void offer_stopped_vms(struct field_offer *out, const struct verb_call *call,

@@ -22,6 +22,7 @@ static const struct verb_option options[] = {
 	    "such as xvda=40G or xvdb=+10G" },
 	{ "--remove-disk", NULL, "DISK",
 	    "its volume is set aside, not destroyed" },
+	{ "--cd", NULL, "ISO|none", "the disc in an HVM guest's drive" },
 	{ "--add-nic", NULL, "BRIDGE",
 	    "or a network, or settings: bridge=xenbr0,ip=192.0.2.7" },
 	{ "--remove-nic", NULL, "MAC|NUMBER", "NICs are numbered from 0" },
@@ -32,8 +33,8 @@ static const struct verb_option options[] = {
 	{ .name = NULL },
 };
 
-static const char *const disk_options[] = { "--add-disk", "--grow-disk",
-	"--remove-disk", NULL };
+static const char *const listed_options[] = { "--add-disk", "--grow-disk",
+	"--remove-disk", "--cd", NULL };
 
 static const struct {
 	char letter; /* xl.cfg(5) */
@@ -197,6 +198,7 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 		.description = verb_call_option(call, "--description"),
 		.pool = verb_call_option(call, "--pool"),
 		.remove_disk = verb_call_option(call, "--remove-disk"),
+		.cd = verb_call_option(call, "--cd"),
 		.add_nic = verb_call_option(call, "--add-nic"),
 		.remove_nic = verb_call_option(call, "--remove-nic") };
 	struct hardware_result r = { .doubtful = false };
@@ -249,8 +251,8 @@ const struct verb verb_set = {
 	.changes_vm = true,
 	.fits = fits,
 	.search = "hardware memory ram vcpus add resize grow disks nics",
-	.wants = WANT_POOLS,
-	.wants_with = disk_options,
+	.wants = WANT_POOLS | WANT_ISOS,
+	.wants_with = listed_options,
 	.subjects = FOR_VM,
 	.fields = &verb_set_form,
 };

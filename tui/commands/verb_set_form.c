@@ -166,6 +166,14 @@ offer_nics(struct field_offer *out, const struct verb_call *call,
 }
 
 static void
+offer_cd(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	field_choice(out, "none", "eject the disc");
+	offer_isos(out, call, m);
+}
+
+static void
 offer_boot(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
 {
@@ -213,6 +221,7 @@ static const struct verb_field fields[] = {
 	    .offer = offer_pool },
 	{ "Priority", "--priority", .flags = FIELD_MORE,
 	    .offer = offer_priority },
+	{ "CD", "--cd", .flags = FIELD_MORE, .offer = offer_cd },
 	{ "Boot order", "--boot", .flags = FIELD_MORE, .offer = offer_boot },
 	{ .label = NULL },
 };

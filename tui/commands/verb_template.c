@@ -2,7 +2,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/base/checksum.h"
 #include "core/pools/dependants.h"
 #include "core/pools/stock.h"
 #include "core/pools/vmdisk.h"
@@ -119,26 +118,6 @@ begin_here(struct task *t, const struct plan *p, const struct conf *conf)
 	task_init(t, p, conf, host);
 }
 
-/* A download is trusted only by its checksum. */
-static int
-read_file(char file[VERB_PATH_MAX], const char *source, const char *checksum,
-    struct err *err)
-{
-	struct checksum sum;
-
-	if (checksum != NULL && checksum_read(&sum, checksum, err) != 0)
-		return err_prefix(err, "--checksum");
-	if (strncmp(source, "http://", 7) != 0 &&
-	    strncmp(source, "https://", 8) != 0)
-		return verb_create_source(file, source, "the image", err);
-	snprintf(file, VERB_PATH_MAX, "%s", source);
-	return checksum != NULL ?
-	    0 :
-	    err_set(err, ERR_USAGE,
-		"--checksum: a URL needs the one that its publisher gives, "
-		"such as sha256:HEX");
-}
-
 static int
 check_source(const struct verb_call *call, struct err *err)
 {
@@ -176,7 +155,7 @@ plan_add_template(struct verb_result *out, const struct verb_call *call,
 		return err_set(err, ERR_REFUSED, "template %s already exists",
 		    call->args.v[0]);
 	if (call->args.n == 2 &&
-	    read_file(file, call->args.v[1], checksum, err) != 0)
+	    verb_create_download(file, call->args.v[1], checksum, err) != 0)
 		return -1;
 	if (!verb_call_flag(call, "--vm")) {
 		begin_here(&t, &out->plan, model_conf(m));

@@ -120,6 +120,8 @@ struct app {
 	struct words history;    /* of the command line */
 	size_t history_ran;      /* lines of this run, at its end */
 	bool mouse;              /* is wanted */
+	char installing[OBS_NAME_MAX + 1]; /* its job has begun; or "" */
+	bool awaiting;           /* and no key was pressed since */
 	bool clicked;            /* the selection was, and no key since */
 	uint64_t generation;     /* of the model when rows were last made or */
 	uint64_t shape;          /* summed, and when they were last made */
@@ -207,6 +209,8 @@ bool app_alarm_news(struct app *a);
 
 /* For app_*.c. */
 struct frame app_frame(const struct app *a);
+/* Offers the screen of a new VM whose installer this job has started. */
+void app_offer_installer(struct app *a, const struct job *job);
 void app_select(struct app *a, size_t row);
 void app_remake(struct app *a); /* rows as the ui now wants them */
 void app_settle(struct app *a); /* finds the selection in rows just made */

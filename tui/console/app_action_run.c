@@ -3,6 +3,8 @@
  * the jobs (tui/console/console_work.c). */
 #include "tui/console/app_action_run.h"
 
+#include <string.h>
+
 #include "core/commands/preview.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_form.h"
@@ -28,6 +30,10 @@ app_action_run(struct app *a)
 {
 	struct act *x = &a->ui.act;
 
+	if (x->order.built.installs[0] != '\0') {
+		strcpy(a->installing, x->order.built.installs);
+		a->awaiting = true;
+	}
 	if (x->order.plan.mark.set)
 		app_maintain_agreed(a, &x->order.plan);
 	else

@@ -28,7 +28,7 @@ put_error(struct sheet_form *s, const struct err *err)
 	if (s->wrong < f->n)
 		snprintf(s->notice, sizeof s->notice, "%s%s",
 		    f->fields[s->wrong].label,
-		    err->msg + strlen(f->fields[s->wrong].option));
+		    err->msg + strcspn(err->msg, ": "));
 	else
 		snprintf(s->notice, sizeof s->notice, "%s", err->msg);
 }

@@ -366,7 +366,7 @@ app_key(struct app *a, uint32_t key)
 	const struct binding *b = keymap_find(&a->keys, ctx, key, a->demo);
 
 	memset(&a->fx, 0, sizeof a->fx);
-	a->clicked = false;
+	a->clicked = a->awaiting = false;
 	a->ui.leaving = false;
 	/* The answer to the last key has been read. */
 	a->ui.msg[0] = '\0';

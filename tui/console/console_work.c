@@ -32,9 +32,10 @@ take_word(void *arg, enum note_level level, const struct job *job,
 {
 	struct console *c = arg;
 
-	(void)job;
 	(void)step;
 	app_job_told(&c->app, level, text);
+	if (job != NULL && job->state == JOB_DONE)
+		app_offer_installer(&c->app, job);
 	c->dirty = true;
 	if (level >= NOTE_WARNING && model_conf(c->app.model)->alarms.bell)
 		term_bell(c->term);

@@ -25,6 +25,7 @@ struct verb_result {
 	char summary[512]; /* one sentence before the question; or "" */
 	bool explains;     /* the preview is always shown, not only in a form */
 	bool harmless;     /* it needs no confirmation */
+	char installs[OBS_NAME_MAX + 1]; /* its screen is offered then; or "" */
 };
 
 struct order_target {

@@ -1,0 +1,123 @@
+/* Finds ISOs, and plans their copies. */
+#include "core/storage/iso.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/globs.h"
+#include "core/model/defdiff.h"
+
+enum { NAME_LONGEST = 120 };
+
+const char *
+iso_directory(const struct conf *conf)
+{
+	return conf->isos != NULL ? conf->isos : CONF_ISOS;
+}
+
+int
+iso_check_name(const char *name, struct err *err)
+{
+	if (strlen(name) <= NAME_LONGEST &&
+	    globs_match("[A-Za-z0-9]*.[Ii][Ss][Oo]", name) &&
+	    !globs_match("*[!A-Za-z0-9_.+-]*", name))
+		return 0;
+	return err_set(err, ERR_USAGE,
+	    "'%.60s' is not an ISO's name: use letters, digits and . _ + -, "
+	    "and end with .iso",
+	    name);
+}
+
+const char *
+iso_path(char out[DISK_PATH_MAX], const struct conf *conf, const char *name)
+{
+	if (name[0] == '/')
+		snprintf(out, DISK_PATH_MAX, "%s", name);
+	else
+		snprintf(out, DISK_PATH_MAX, "%s/%s", iso_directory(conf),
+		    name);
+	return out;
+}
+
+const struct iso *
+iso_find(const struct model *m, uint32_t host, const char *name,
+    struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < inv->nisos; i++)
+		if ((host == MODEL_NONE || inv->isos[i].host == host) &&
+		    strcmp(inv->isos[i].name, name) == 0)
+			return &inv->isos[i];
+	err_set(err, ERR_USAGE,
+	    "no reachable host has the ISO '%.120s'; see xendeck iso list and "
+	    "iso add",
+	    name);
+	return NULL;
+}
+
+bool
+iso_belongs_on(const struct model *m, uint32_t host, uint32_t cluster)
+{
+	const struct conf *conf = model_conf(m);
+	uint32_t own = conf->hosts[host].cluster;
+
+	return (cluster == CONF_NO_CLUSTER || cluster == own) &&
+	    !conf_is_server(conf, host) && !conf->clusters[own].read_only;
+}
+
+const char *
+iso_spread(struct task *t, const char *name, uint32_t cluster,
+    const struct model *m)
+{
+	const struct iso *from = iso_find(m, MODEL_NONE, name, NULL);
+	const char *skipped = NULL;
+	char path[DISK_PATH_MAX];
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		struct task_step *s;
+
+		if (!iso_belongs_on(m, i, cluster) ||
+		    iso_find(m, i, name, NULL) != NULL)
+			continue;
+		if (inventory_of(m)->host_error[i] != NULL) {
+			skipped = model_host(m, i)->name;
+			continue;
+		}
+		s = task_step(t, TASK_PREPARE, "iso_copy", "store a copy of %s",
+		    name);
+		s->host = i;
+		task_put(&s->args, "path", iso_path(path, t->conf, name));
+		if (from != NULL)
+			task_put(&s->args, "iso_host",
+			    model_host(m, from->host)->name);
+	}
+	return skipped;
+}
+
+static bool
+has_target(const struct obs_disk *v, size_t n, const char *path)
+{
+	for (size_t i = 0; i < n; i++)
+		if (v[i].target != NULL && strcmp(v[i].target, path) == 0)
+			return true;
+	return false;
+}
+
+const struct vm *
+iso_user(const struct model *m, const char *name)
+{
+	char path[DISK_PATH_MAX];
+
+	iso_path(path, model_conf(m), name);
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+
+		if ((d != NULL && has_target(d->disks, d->ndisks, path)) ||
+		    (vm->ncopies > 0 &&
+			has_target(vm->detail.disks, vm->detail.ndisks, path)))
+			return vm;
+	}
+	return NULL;
+}
