@@ -211,6 +211,7 @@ list() {
 			file_volumes_if_any "${pool#*:}" '*.~[0-9]*~'
 			;;
 		isos:*) iso_list "${pool#*:}" ;;
+		pci:) pci_list ;;
 		image:raw:*) raw_files=$raw_files${pool#*:*:}$newline ;;
 		image:*) pool=${pool#*:} && file_describe "${pool#*:}" "${pool%%:*}" ;;
 		esac </dev/null
@@ -256,6 +257,7 @@ operate() {
 	idle | is_raw | remove_alone | track | size_of | snapshot_all | read_into_borg | list) "$op" "$@" ;;
 	changes | sums | names | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
 	iso_begin | iso_publish | iso_remove) "$op" "$@" ;;
+	pci_list | pci_reserve | pci_release | pci_attach | pci_detach | pci_keep | pci_forget) "$op" "$@" ;;
 	record_get | record_put | record_remove) "$op" "$@" ;;
 	boot_id | update | update_mark | update_note | apt_holder | restart) "$op" "$@" ;;
 	*) die "unknown operation $op" ;;

@@ -16,7 +16,7 @@
 extern const char connect_sh[], host_drbd_sh[], host_iscsi_sh[], host_lvm_sh[],
     host_file_sh[], host_zfs_sh[], host_data_sh[], host_lvm_changes_sh[],
     host_move_sh[], host_record_sh[], host_update_sh[], host_lock_sh[],
-    host_test_sh[], host_iso_sh[], host_sh[];
+    host_test_sh[], host_iso_sh[], host_pci_sh[], host_sh[];
 
 enum { RETRY_MS = 1000 };
 
@@ -139,7 +139,7 @@ join_drivers(struct taskrun *t)
 		host_iscsi_sh, host_lvm_sh, host_lvm_changes_sh, host_file_sh,
 		host_zfs_sh, host_data_sh, host_move_sh, host_record_sh,
 		host_update_sh, host_lock_sh, host_test_sh, host_iso_sh,
-		host_sh };
+		host_pci_sh, host_sh };
 	const char *script;
 	struct buf all;
 

@@ -194,6 +194,21 @@ list_pool(struct buf *out, const struct simworld *w, const struct simhost *h,
 	x_free(v);
 }
 
+static void
+list_devices(struct buf *out, const char *host)
+{
+	static const char *const lines[] = {
+		"0000:01:00.0\t1000:005d\tmegaraid_sas\tthe host uses its disk "
+		"sda\t\tMegaRAID SAS-3 3108",
+		"0000:02:00.0\t8086:1521\tigb\tthe host uses its NIC "
+		"eno1\t\tI350 Gigabit Network",
+		"0000:03:00.0\t1912:0014\txhci_hcd\t\t\tuPD720201 USB 3.0",
+	};
+
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
+		buf_printf(out, "%s\tpci\t%s\n", host, lines[i]);
+}
+
 void
 simstore_list_host(struct buf *out, struct simworld *w, uint32_t host)
 {
@@ -212,6 +227,8 @@ simstore_list_host(struct buf *out, struct simworld *w, uint32_t host)
 			buf_printf(out, "%s\tiso\t%d\t%s\n", h->conf->name,
 			    SIMSTORE_ISO_BYTES,
 			    strrchr(w->stored[i].name, '/') + 1);
+	if (w->conf->sim.demo)
+		list_devices(out, h->conf->name);
 	buf_printf(out, "%s\tlisted\n", h->conf->name);
 }
 

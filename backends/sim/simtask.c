@@ -587,6 +587,7 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_DISCARD_NEW:
 	case TASKSTEP_TEMPLATE_BUILD:
 	case TASKSTEP_ISO_FETCH:
+	case TASKSTEP_PCI:
 	case TASKSTEP_SNAPSHOT_VM:
 	case TASKSTEP_PRECOPY:
 	case TASKSTEP_CATCH_UP:

@@ -27,6 +27,7 @@
 #include "backends/task/isos.h"
 #include "backends/task/listing.h"
 #include "backends/task/newdisk.h"
+#include "backends/task/passthrough.h"
 #include "backends/task/patch.h"
 #include "backends/task/recovery.h"
 #include "backends/task/templates.h"
@@ -65,6 +66,7 @@ code_of(enum taskstep_id id)
 	case TASKSTEP_ISO_FETCH: return isos_step_fetch;
 	case TASKSTEP_ISO_COPY: return isos_step_copy;
 	case TASKSTEP_ISO_DELETE: return isos_step_delete;
+	case TASKSTEP_PCI: return passthrough_step;
 	case TASKSTEP_OPEN: return backups_step_open;
 	case TASKSTEP_SNAPSHOT_VM: return snapshots_step_take;
 	case TASKSTEP_STORE: return backups_step_store;

@@ -162,6 +162,7 @@ put_tool(struct buf *out, enum taskstep_id id, const char *args)
 	case TASKSTEP_ISO_FETCH:
 	case TASKSTEP_ISO_COPY:
 	case TASKSTEP_ISO_DELETE:
+	case TASKSTEP_PCI:
 	case TASKSTEP_OPEN:
 	case TASKSTEP_PRECOPY:
 	case TASKSTEP_CATCH_UP:

@@ -34,6 +34,7 @@ static const struct taskstep steps[] = {
 	    .here = true },
 	[TASKSTEP_ISO_COPY] = { "iso_copy", "token host path", .slow = true },
 	[TASKSTEP_ISO_DELETE] = { "iso_delete", "host path" },
+	[TASKSTEP_PCI] = { "pci", "host device change" },
 	[TASKSTEP_OPEN] = { "open", "token vm def_host def", .slow = true,
 	    .here = true },
 	[TASKSTEP_SNAPSHOT_VM] = { "snapshot_vm", "token host snap_of snap",

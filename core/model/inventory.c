@@ -153,6 +153,9 @@ take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
 	else if (strcmp(kind, "iso") == 0 && strchr(f[1], '/') == NULL)
 		inv->isos[inv->nisos++] =
 		    (struct iso){ host, f[1], number(f[0]) };
+	else if (strcmp(kind, "pci") == 0)
+		inv->devices[inv->ndevices++] = (struct pci_device){ host, f[0],
+			f[1], f[2], f[3], f[4], f[5] };
 	else if (strcmp(kind, "depends") == 0 && f[0][0] == '/')
 		add_dependency(inv, host, f);
 	else if (strcmp(kind, "update") == 0)
@@ -442,6 +445,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	inv->manifests =
 	    room_for(&inv->mem, copy, "chosen", sizeof *inv->manifests);
 	inv->isos = room_for(&inv->mem, copy, "iso", sizeof *inv->isos);
+	inv->devices = room_for(&inv->mem, copy, "pci", sizeof *inv->devices);
 	inv->files = room_for(&inv->mem, copy, "file", sizeof *inv->files);
 	images = room_for(&inv->mem, copy, "image", sizeof *images);
 	inv->host_error =

@@ -69,6 +69,15 @@ struct iso {
 	int64_t bytes;
 };
 
+struct pci_device {
+	uint32_t host;
+	const char *address, *id,
+	    *driver;          /* "0000:03:00.0", "8086:10fb", "ixgbe" */
+	const char *obstacle; /* why no VM can have it; or "" */
+	const char *domain;   /* that has it now; or "" */
+	const char *name;
+};
+
 struct backup {
 	uint32_t cluster;
 	const char *vm, *id, *consistency;
@@ -124,6 +133,8 @@ struct inventory {
 	size_t npools, nvolumes, ntemplates, nbackups;
 	struct iso *isos;
 	size_t nisos;
+	struct pci_device *devices;
+	size_t ndevices;
 	struct manifest *manifests;
 	size_t nmanifests;
 	struct manifest manifest; /* the last of those */

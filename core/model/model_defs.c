@@ -47,10 +47,16 @@ model_keeps_dormant(const struct model *m, const struct vm_node *v)
 static int
 rank(const struct model *m, const struct vm *vm, uint32_t host)
 {
+	const struct def *d = vm->pinned ?
+	    defs_find(model_defs(m, host), &vm->uuid, vm->name) : NULL;
+
 	if (current_successor(m, vm, host) != MODEL_NONE)
 		return -2;
 	if (defpending_is(m, vm, host))
 		return -1;
+	if (d != NULL && d->pci_host != NULL &&
+	    strcmp(d->pci_host, model_host(m, host)->name) == 0)
+		return 3;
 	return host == vm->home ? 2 : host == vm->host;
 }
 

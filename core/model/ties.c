@@ -14,6 +14,9 @@ ties_check(const struct model *m, const struct def *d, uint32_t host,
 
 	if (d == NULL)
 		return 0;
+	if (d->pci_host != NULL && strcmp(d->pci_host, name) != 0)
+		return err_set(err, ERR_REFUSED, "it has a PCI device of %.64s",
+		    d->pci_host);
 	for (size_t i = 0; i < d->nnics; i++) {
 		const struct conf_network *n =
 		    bridge_forwarded(m, host, &d->nics[i]);

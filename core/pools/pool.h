@@ -18,6 +18,7 @@ enum inventory_part {
 	WANT_ALL = 1 << 6,    /* the manifest of each VM */
 	/* These need WANT_POOLS too. */
 	WANT_ISOS = 1 << 7,
+	WANT_PCI = 1 << 8,
 };
 
 struct inventory_want {

@@ -254,7 +254,8 @@ tell_shared(const struct cloning *k)
 		const struct xlcfg_setting *s =
 		    xlcfg_find(&k->settings, keys[i]);
 
-		if (s != NULL && s->n > 0)
+		if (s != NULL && s->n > 0 &&
+		    (strcmp(keys[i], "pci") != 0 || k->def->pci_host == NULL))
 			newvm_tell(k->n,
 			    "Warning: it has the same \"%s\" as %s; edit that "
 			    "before both run.",

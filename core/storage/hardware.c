@@ -24,6 +24,7 @@
 #include "core/model/room.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/hardware_priv.h"
+#include "core/storage/pci.h"
 #include "core/xen/xlcfg.h"
 #include "core/xen/xlpatch.h"
 
@@ -198,6 +199,13 @@ change_amounts(struct hardware *h, const struct xlcfg *cfg, struct err *err)
 	    change_amount(h, &vcpus, cfg, err) != 0 || check_sizes(h, err) != 0)
 		return -1;
 	/* xl.cfg(5), "Guest Memory Allocation": populate on demand. */
+	if (h->d->type == VM_TYPE_HVM &&
+	    (c->add_pci != NULL || (h->d->npci > 0 && memory.now > 0)) &&
+	    (memory.now > 0 ? memory.now < memory.now_max :
+			      memory.was < memory.was_max))
+		return err_set(err, ERR_REFUSED,
+		    "with a PCI device, an HVM guest needs --max-memory equal "
+		    "to its memory");
 	if (h->d->type != VM_TYPE_PV && memory.now < memory.now_max &&
 	    h->d->mem_kb == h->d->maxmem_kb) {
 		buf_puts(&h->out->told,
@@ -387,6 +395,12 @@ add_steps(struct hardware *h, struct err *err)
 	c.recorded = add_definitions(h, &defs);
 	plan_free(&defs);
 	add_then(h, c.recorded);
+	if (h->attached != NULL)
+		plan_after(p, pci_plan(p, PCI_ATTACH, h->attached, h->vm, h->m),
+		    c.recorded);
+	if (h->released != NULL)
+		plan_after(p, pci_plan(p, PCI_RELEASE, h->released, NULL, h->m),
+		    c.recorded);
 	first = p->n;
 	if (hardware_set_aside(h, err) != 0)
 		return -1;
@@ -417,7 +431,9 @@ build(struct hardware *h, struct err *err)
 	h->d = defpending_def(&h->mem, h->m, vm, h->host);
 	xlcfg_read(&cfg, &h->mem, h->d->text, h->d->len);
 	if (change_amounts(h, &cfg, err) != 0 ||
-	    change_settings(h, &cfg, err) != 0 || hardware_devices(h, err) != 0)
+	    change_settings(h, &cfg, err) != 0 ||
+	    hardware_devices(h, err) != 0 ||
+	    hardware_change_pci(h, &cfg, err) != 0)
 		return -1;
 	if (told->len > 0 && strstr(told->p, next_start) != NULL)
 		buf_printf(told,

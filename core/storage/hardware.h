@@ -23,8 +23,9 @@ struct hardware_change {
 	int64_t grow_kb;
 	bool grow_by;            /* grow_kb is added to its size */
 	const char *remove_disk; /* as grow */
-	const char *cd;      /* an ISO's name, a path on the host, or "none" */
-	const char *add_nic; /* a network, a bridge, or a vif's settings */
+	const char *cd; /* an ISO's name, a path on the host, or "none" */
+	const char *add_pci, *remove_pci; /* for pci_read */
+	const char *add_nic;    /* a network, a bridge, or a vif's settings */
 	const char *remove_nic; /* a MAC address or number */
 };
 

@@ -5,6 +5,7 @@
 #include "core/commands/probe.h"
 #include "core/pools/pool.h"
 #include "core/storage/hardware.h"
+#include "core/xen/xlcfg.h"
 
 /* What hardware.c and the files for its devices share. */
 
@@ -23,6 +24,8 @@ struct hardware {
 	struct plan commit; /* detachments, then the first definition */
 	struct plan then;   /* hot-plugs, which keep their order */
 	char new_path[DISK_PATH_MAX]; /* of that volume */
+	/* After the definitions; each may be NULL. */
+	const struct pci_device *attached, *released;
 	struct arena mem;
 };
 
@@ -46,5 +49,8 @@ int hardware_add_nic(struct hardware *h, struct err *err);
 int hardware_remove_nic(struct hardware *h, struct err *err);
 
 int hardware_change_cd(struct hardware *h, struct err *err);
+
+int hardware_change_pci(struct hardware *h, const struct xlcfg *cfg,
+    struct err *err);
 
 #endif

@@ -262,6 +262,11 @@ renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 	xlpatch_text(&patch, DEF_BACKUPS, NULL);
 	xlpatch_text(&patch, "vncdisplay", NULL);
 	xlpatch_text(&patch, "vncunused", NULL);
+	if (xlcfg_find(was, DEF_PCI_HOST) != NULL) {
+		xlpatch_text(&patch, "pci", NULL);
+		xlpatch_text(&patch, DEF_PCI_HOST, NULL);
+		newvm_tell(n, "The copy does not get the PCI devices.");
+	}
 	if (serial != NULL && strpbrk(serial, ":/") != NULL)
 		xlpatch_text(&patch, "serial", "pty");
 	rc = xlpatch_apply(&n->text, patch.p, err);

@@ -88,6 +88,8 @@ put_host(struct task *t, const struct model *m, const struct host *h,
 	}
 	if ((parts & WANT_ISOS) != 0 && !conf_is_server(conf, h->id))
 		buf_printf(&places, "isos:%s\n", iso_directory(conf));
+	if ((parts & WANT_PCI) != 0 && !conf_is_server(conf, h->id))
+		buf_puts(&places, "pci:\n");
 	buf_puts(&images, places.p + 1);
 	task_put(&t->args, "list_host", h->name);
 	task_put(&t->args, "places", images.p + 1);

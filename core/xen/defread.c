@@ -148,6 +148,18 @@ is_pinned(const struct xlcfg *c)
 	    xlcfg_number(c, "driver_domain") > 0;
 }
 
+static void
+read_pci(struct def *d, const struct xlcfg *c)
+{
+	const struct xlcfg_setting *s = xlcfg_find(c, "pci");
+
+	if (s == NULL || !s->list || s->n == 0)
+		return;
+	d->pci = s->v;
+	d->npci = s->n;
+	d->pci_host = xlcfg_string(c, DEF_PCI_HOST);
+}
+
 /* Without the blanks at its end, which `xl list` does not show. */
 static const char *
 read_name(const struct xlcfg *c, struct arena *a)
@@ -205,6 +217,7 @@ def_read(struct def *d, struct arena *a, const char *text, size_t len)
 	read_disks(d, a, xlcfg_find(&c, "disk"));
 	read_nics(d, a, xlcfg_find(&c, "vif"));
 	d->pinned = is_pinned(&c);
+	read_pci(d, &c);
 	s = xlcfg_string(&c, "xendeck_priority");
 	d->priority = s != NULL && *s >= '1' && *s <= '9' && s[1] == '\0' ?
 	    *s - '0' : 0;

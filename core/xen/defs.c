@@ -63,8 +63,10 @@ put_str(struct place *k, const char *s)
 static struct def
 put_def(struct place *k, const struct def *d)
 {
+	const char **pci = put(k, d->pci, d->npci * sizeof *d->pci);
 	struct def c = *d;
 
+	c.pci = pci;
 	c.nics = put(k, d->nics, d->nnics * sizeof *d->nics);
 	c.disks = put(k, d->disks, d->ndisks * sizeof *d->disks);
 	for (size_t i = 0; i < d->nnics; i++) {
@@ -86,6 +88,13 @@ put_def(struct place *k, const struct def *d)
 		if (k->p != NULL)
 			c.disks[i] = disk;
 	}
+	for (size_t i = 0; i < d->npci; i++) {
+		const char *spec = put_str(k, d->pci[i]);
+
+		if (k->p != NULL)
+			pci[i] = spec;
+	}
+	c.pci_host = put_str(k, d->pci_host);
 	c.path = put_str(k, d->path);
 	c.name = put_str(k, d->name);
 	c.error = put_str(k, d->error);

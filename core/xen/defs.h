@@ -26,6 +26,8 @@ enum {
 
 /* The setting that names a VM's backup repository: core/model/backupname.h. */
 #define DEF_BACKUPS "xendeck_backups"
+/* And the one that names the host whose PCI devices it has. */
+#define DEF_PCI_HOST "xendeck_pci_host"
 
 /* As a source has read it. */
 struct def_file {
@@ -50,6 +52,9 @@ struct def {
 	struct obs_disk *disks;
 	size_t ndisks;
 	bool pinned;          /* has a PCI or USB device of the host */
+	const char *const *pci; /* for pcispec_read */
+	size_t npci;
+	const char *pci_host; /* DEF_PCI_HOST; or NULL */
 	bool returns;         /* xl starts it again when it has shut down */
 	int priority;         /* xendeck_priority; 0: none */
 	const char *description; /* xendeck_description; or NULL */

@@ -7,6 +7,7 @@
 
 #include "core/xen/defread.h"
 #include "core/xen/diskspec.h"
+#include "core/xen/pcispec.h"
 #include "core/xen/xledit.h"
 
 /* --- Statements ----------------------------------------------------------- */
@@ -53,8 +54,11 @@ static const char *
 name_of(struct arena *a, const char *key, const char *spec)
 {
 	struct obs_nic nic = { .mac = NULL };
+	char address[PCISPEC_ADDRESS];
 	struct obs_disk disk;
 
+	if (strcmp(key, "pci") == 0 && pcispec_read(address, spec))
+		return arena_strdup(a, address);
 	if (strcmp(key, "disk") == 0)
 		return diskspec_read(&disk, a, spec) ? disk.vdev : NULL;
 	if (strcmp(key, "vif") == 0)

@@ -15,8 +15,9 @@
  *	put.disk = "SPEC"       adds a device, or replaces the one of that name
  *	drop.vif = "NAME"       removes a device
  *
- * A disk's name is its virtual device, and a NIC's its MAC address. Applying a
- * patch again changes no setting, and two patches in a row are a patch. */
+ * A disk's name is its virtual device, a NIC's its MAC address, and a PCI
+ *device's its address. Applying a patch again changes no setting, and two
+ *patches in a row are a patch. */
 
 enum { XLPATCH_MAX = 256 * 1024 };
 

@@ -47,7 +47,7 @@ const struct verb *const verbs[] = {
 	&verb_acts[ACTION_SAVE],
 	&verb_acts[ACTION_RESTORE],
 	&verb_acts[ACTION_RENAME],
-	&verb_set,
+	&verb_set, &verb_pci_list, &verb_pci_release,
 	&verb_acts[ACTION_MEMORY],
 	&verb_acts[ACTION_VCPUS],
 	&verb_acts[ACTION_PIN],

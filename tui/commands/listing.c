@@ -58,6 +58,7 @@ listing_about(struct listing *l, const struct subject *about)
 		.store = arena_strdup(&l->mem, about->store),
 		.network = arena_strdup(&l->mem, about->network),
 		.iso = arena_strdup(&l->mem, about->iso),
+		.device = arena_strdup(&l->mem, about->device),
 		.file = arena_strdup(&l->mem, about->file),
 		.job = arena_strdup(&l->mem, about->job),
 		.setting = arena_strdup(&l->mem, about->setting),

@@ -19,6 +19,7 @@ name_for(const struct subject *s, const char *placeholder)
 		{ "VOLUME", s->volume },
 		{ "TEMPLATE", s->template },
 		{ "STORE", s->store },
+		{ "HOST/ADDRESS", s->device },
 		{ "ISO", s->iso },
 		{ "NETWORK", s->network },
 		{ "KEY", s->setting },
@@ -50,6 +51,7 @@ subject_is_operand(const struct verb *v)
 		.host = "",
 		.vm = "",
 		.template = "",
+		.device = "",
 		.iso = "",
 		.setting = "",
 		.volume = "" };

@@ -10,6 +10,7 @@ struct subject {
 	const char *volume; /* its path */
 	const char *backup; /* its ID */
 	const char *store, *network, *iso;
+	const char *device;  /* HOST/ADDRESS */
 	const char *file;    /* its path in that backup */
 	const char *job;     /* its key in the journal */
 	const char *setting; /* its key, as `config` takes it */

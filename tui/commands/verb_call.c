@@ -240,6 +240,10 @@ verb_call_wants(const struct verb_call *call)
 		want.vm = verb_call_stored_vm(call, 0);
 	if (call->verb->wants != 0 && verb_call_flag(call, "--vm"))
 		want.parts |= WANT_POOLS;
+	if (call->verb->wants_with != NULL &&
+	    !verb_call_flag(call, "--add-pci") &&
+	    !verb_call_flag(call, "--remove-pci"))
+		want.parts &= ~(unsigned)WANT_PCI;
 	return want;
 }
 

@@ -39,6 +39,7 @@ enum verb_subject {
 	FOR_FILE = 1 << 7, /* in a backup */
 	FOR_SETTING = 1 << 8,
 	FOR_ISO = 1 << 9,
+	FOR_DEVICE = 1 << 10,
 };
 
 struct verb_option {

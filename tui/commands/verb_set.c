@@ -26,6 +26,9 @@ static const struct verb_option options[] = {
 	{ "--add-nic", NULL, "BRIDGE",
 	    "or a network, or settings: bridge=xenbr0,ip=192.0.2.7" },
 	{ "--remove-nic", NULL, "MAC|NUMBER", "NICs are numbered from 0" },
+	{ "--add-pci", NULL, "[HOST/]ADDRESS",
+	    "a device from pci list; it ties the VM to that host" },
+	{ "--remove-pci", NULL, "ADDRESS", "the device goes back to its host" },
 	{ "--description", "-d", "TEXT", "an empty text removes it" },
 	{ "--priority", NULL, "N", "from 1 to 9, as in the rules" },
 	{ "--boot", NULL, "ORDER",
@@ -34,7 +37,7 @@ static const struct verb_option options[] = {
 };
 
 static const char *const listed_options[] = { "--add-disk", "--grow-disk",
-	"--remove-disk", "--cd", NULL };
+	"--remove-disk", "--cd", "--add-pci", "--remove-pci", NULL };
 
 static const struct {
 	char letter; /* xl.cfg(5) */
@@ -199,6 +202,8 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 		.pool = verb_call_option(call, "--pool"),
 		.remove_disk = verb_call_option(call, "--remove-disk"),
 		.cd = verb_call_option(call, "--cd"),
+		.add_pci = verb_call_option(call, "--add-pci"),
+		.remove_pci = verb_call_option(call, "--remove-pci"),
 		.add_nic = verb_call_option(call, "--add-nic"),
 		.remove_nic = verb_call_option(call, "--remove-nic") };
 	struct hardware_result r = { .doubtful = false };
@@ -250,8 +255,9 @@ const struct verb verb_set = {
 	.plan = plan_set,
 	.changes_vm = true,
 	.fits = fits,
-	.search = "hardware memory ram vcpus add resize grow disks nics",
-	.wants = WANT_POOLS | WANT_ISOS,
+	.search =
+	    "hardware memory ram vcpus add resize grow disks nics pci iso",
+	.wants = WANT_POOLS | WANT_ISOS | WANT_PCI,
 	.wants_with = listed_options,
 	.subjects = FOR_VM,
 	.fields = &verb_set_form,

@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/hardware.h"
+#include "core/storage/pci.h"
 #include "core/xen/xlcfg.h"
 #include "tui/commands/verb_offers.h"
 
@@ -174,6 +175,39 @@ offer_cd(struct field_offer *out, const struct verb_call *call,
 }
 
 static void
+offer_new_pci(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	char value[OBS_NAME_MAX + 1];
+	uint32_t host = MODEL_NONE;
+
+	definition(&host, call, m);
+	for (size_t i = 0; i < inv->ndevices; i++) {
+		const struct pci_device *d = &inv->devices[i];
+
+		if (d->host != host || d->obstacle[0] != '\0' ||
+		    pci_owner(d, "", m) != NULL)
+			continue;
+		snprintf(value, sizeof value, "%s/%s",
+		    model_host(m, host)->name, d->address);
+		field_choice(out, value, "%s", d->name);
+	}
+}
+
+static void
+offer_pci(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct def *d = definition(NULL, call, m);
+	char address[PCISPEC_ADDRESS];
+
+	for (size_t i = 0; i < d->npci; i++)
+		if (pcispec_read(address, d->pci[i]))
+			field_choice(out, address, "%s", "");
+}
+
+static void
 offer_boot(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
 {
@@ -223,6 +257,9 @@ static const struct verb_field fields[] = {
 	    .offer = offer_priority },
 	{ "CD", "--cd", .flags = FIELD_MORE, .offer = offer_cd },
 	{ "Boot order", "--boot", .flags = FIELD_MORE, .offer = offer_boot },
+	{ "Add PCI", "--add-pci", .flags = FIELD_MORE, .offer = offer_new_pci },
+	{ "Remove PCI", "--remove-pci", .flags = FIELD_MORE,
+	    .offer = offer_pci },
 	{ .label = NULL },
 };
 

@@ -1,0 +1,9 @@
+#ifndef BACKENDS_PASSTHROUGH_H
+#define BACKENDS_PASSTHROUGH_H
+
+#include "backends/step/taskrun.h"
+
+/* The step of pci_plan in core/storage/pci.h. */
+taskrun_step passthrough_step;
+
+#endif
