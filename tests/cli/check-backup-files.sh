@@ -3,7 +3,11 @@
 # shell and in the console. tests/guests has the other file systems and the faults.
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
-export LIBGUESTFS_BACKEND_SETTINGS=force_tcg
+
+# This machine's KVM seems to hang. libguestfs itself does not search the PATH.
+printf '#!/bin/sh\necho >>%s/kvm/tried\nexec sleep 600\n' "$tmp" | install -D /dev/stdin "$tmp/kvm/qemu-system-x86_64"
+PATH=$tmp/kvm:$PATH
+unset LIBGUESTFS_BACKEND_SETTINGS
 
 tm() { tmux -S "$tmp/tmux" -f /dev/null "$@"; }
 shows() { tm capture-pane -p | grep -qE -- "$1"; }
@@ -35,6 +39,9 @@ says err 'nobody has no backup'
 # libguestfs builds and boots its VM in emulation, beside the other checks.
 patience=500 deck 0 c backup ls db /srv/
 says out '^drwxr-xr-x .* site *$'
+deck 0 c backup get db /srv/site/large --to "$tmp/single"
+says out '^warning: KVM does not work'
+[ "$(wc -l <"$tmp/kvm/tried")" = 1 ] || fail 'KVM was not tried just once'
 deck 0 c backup ls db srv/site --json
 says out '"size_bytes": 3145728,.*"name": "large"'
 says out '"name": "tab\\\\x09here\\\\xff"'

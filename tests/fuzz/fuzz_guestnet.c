@@ -30,8 +30,12 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	char *text = x_strndup(n > 0 ? (const char *)data : "", n);
 	struct guestnet_old old = { .nnics = 0 };
 	struct guestnet_new new = { .via_network_manager = false };
+	const struct guestnet_profile p =
+	    guestnet_read_profile(GUESTNET_KEYFILE, "", text);
 	struct buf out;
 
+	if (guestnet_outranks(&p, &p))
+		abort();
 	for (int format = GUESTNET_FORMATS; format-- > 0;)
 		guestnet_read(&old, (enum guestnet_format)format, "ifcfg-em1",
 		    text);

@@ -54,7 +54,7 @@ def change(truth, vm, result):
     if memory:
         reached_all = result.ok and not truth.world.dead_hosts()
         vm.kib = int(memory.rstrip("M")) * 1024 if reached_all else None
-    else:
+    elif not result.option("--cd"):
         vm.replicas = {}
     if removed and result.ok:
         vm.acknowledge({vdev: records for vdev, records in vm.content.items() if vdev != removed})

@@ -170,6 +170,21 @@ def clone(walk, vm):
         command("clone $vm $name --keep-identity --no-start --yes")(walk, vm)
 
 
+def insert_cd(walk, vm):
+    """One host loses its copy first. Later starts and failovers there need it."""
+    if walk.world.dead_hosts():
+        return
+    image = walk.world.top / "disc.iso"
+    if not image.exists():
+        image.write_bytes(bytes(32768) + b"\1CD001".ljust(2048, b"\0"))
+        require(walk.xendeck("iso", "add", str(image)).ok, "the ISO cannot be added")
+    copies = [host.top / "lib/xendeck-isos/disc.iso" for host in walk.world.hosts]
+    walk.random.choice(copies).unlink()
+    if not walk.xendeck("set", vm.name, "--cd", image.name, "--yes").ok:
+        walk.xendeck("iso", "copy", image.name)
+    require(all(copy.exists() and copy.read_bytes() == image.read_bytes() for copy in copies), "a host lacks the ISO")
+
+
 def purge_lost(walk, vm):
     walk.xendeck("purge", f"{vm.name}-lost", "--yes")
 
@@ -360,6 +375,8 @@ OPERATIONS = [
     (1, living, command("set $vm --add-disk 4M --yes")),
     (1, several_disks, command("set $vm --remove-disk $disk --yes")),
     (1, living, command("set $vm --grow-disk xvda=+4M --yes")),
+    (4, living, insert_cd),
+    (1, living, command("set $vm --cd none --yes")),
     (1, living, command("edit $vm")),
     (2, living, command("rename $vm $name --yes")),
     (2, living, command("snapshot $vm $label --yes")),

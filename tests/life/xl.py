@@ -45,7 +45,8 @@ def parse_definition(text):
         "name": setting("name"),
         "uuid": setting("uuid"),
         "kib": int(setting("memory") or 128) * 1024,
-        "disks": [parse_disk(spec) for spec in specs],
+        "disks": [parse_disk(spec) for spec in specs if "cdrom" not in spec],
+        "isos": re.findall(r"cdrom,target=(\S+)", " ".join(specs)),
     }
 
 
@@ -81,6 +82,8 @@ def build(guest, state):
         if other["name"] == guest["name"] or other["uuid"] == guest["uuid"]:
             sys.exit(f"libxl: error: libxl_domain.c:81:libxl__domain_rename: "
                      f"Domain with name \"{guest['name']}\" already exists.")
+    for path in guest.get("isos", []):
+        open_line({"pdev_path": path, "vdev": "hdd"})
     write(f"open.{guest['uuid']}", "".join(map(open_line, guest["disks"])))
     domid = int(read("next")) + 1
     write("next", f"{domid}\n")
