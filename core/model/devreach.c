@@ -86,7 +86,7 @@ counterpart(const struct def *def, const struct obs_disk *d)
 		if (o->vdev != NULL && d->vdev != NULL &&
 		    strcmp(o->vdev, d->vdev) == 0)
 			return o;
-		if (strcmp(o->target, d->target) == 0)
+		if (d->target != NULL && strcmp(o->target, d->target) == 0)
 			same_path = o;
 	}
 	return same_path;
@@ -448,11 +448,11 @@ is_tied(const struct model *m, const struct vm *vm, uint32_t host,
 {
 	struct def d;
 
-	if ((vm->defined && !vm->pinned && model_conf(m)->nnetworks == 0) ||
-	    vm_copy_on(vm, host) != NULL)
+	if (vm->defined && !vm->pinned && model_conf(m)->nnetworks == 0)
 		return false;
 	d = devices_on(m, vm, vm->defined ? vm->def_host : host);
-	return ties_check(m, &d, host, why) != 0;
+	return ties_check(m, &d, host, why) != 0 &&
+	    vm_copy_on(vm, host) == NULL;
 }
 
 static bool

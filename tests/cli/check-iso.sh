@@ -41,6 +41,13 @@ says err 'set shop --cd none'
 
 deck 0 c set shop --cd none --yes
 lacks alpha/etc/shop.cfg one.iso
+deck 0 c create --iso one.iso -f 4M --on alpha --no-start unused
+deck 0 c set unused --cd none
+for words in start 'backup create' delete; do
+	# shellcheck disable=SC2086
+	deck 0 c $words unused --dry-run
+done
+deck 0 c clone unused twin --keep-identity --no-start --yes
 everywhere old 'type = "hvm"'
 deck 0 c set old --cd one.iso
 says beta/etc/old.cfg 'vdev=hdd.*one.iso'
