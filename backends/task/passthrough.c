@@ -80,6 +80,10 @@ reserve(struct device *d)
 	if (!has(d, OBSTACLE, ""))
 		return err_set(d->err, ERR_FAILED, "%s cannot be assigned: %s",
 		    d->address, d->seen[OBSTACLE]);
+	/* After a failed quarantine, libxl leaves it bound to pciback. */
+	if (has(d, DRIVER, "pciback") && has(d, DOMAIN, "") &&
+	    call(d, "pci_reserve") != 0)
+		return -1;
 	if (ensure(d, "pci_reserve", DRIVER, "pciback", true) != 0)
 		return -1;
 	return call(d, "pci_keep");

@@ -20,7 +20,7 @@ for h in alpha beta; do
 	device $h 01 0x010400 block sda # it cannot be opened
 	device $h 02 0x020000 net eno1
 	device $h 03 0x010700 block sdb
-	program $h/xl.pci-assignable-add "ln -s pciback $driver"
+	program $h/xl.pci-assignable-add "ln -sf pciback $driver"
 	program $h/xl.pci-assignable-remove "rm $driver"
 	program $h/xl.pci-attach 'echo "/local/domain/0/backend/pci/$1/0/dev-0 = \"$2\"" >xenstore'
 	program $h/xl.pci-detach 'rm xenstore'
@@ -49,7 +49,7 @@ refuses 2 'expected a device' nas beta/03:00.0,seize=1
 refuses 4 'is PVH' modern beta/03:00.0
 refuses 4 max-memory balloon beta/03:00.0
 mv "$tmp/beta/xl.pci-assignable-add" "$tmp/works"
-for round in 'echo quarantine >&2; exit 1' true; do
+for round in true "ln -s pciback $driver; echo quarantine >&2; exit 1" 'echo quarantine >&2; exit 1'; do
 	program beta/xl.pci-assignable-add "$round"
 	refuses 1 'quarantine|did not reserve' nas beta/03:00.0
 	[ ! -e "$tmp/beta/$unit" ] || fail 'it is reserved at boot'
@@ -76,7 +76,7 @@ says out 'nas has 0000:03:00.0'
 deck 4 c migrate nas --to alpha --yes
 deck 0 c protection
 says out '^nas .*no'
-deck 0 c outlook
+deck 6 c outlook
 says out '^beta .*nas'
 mv "$tmp/beta/xl.pci-detach" "$tmp/works"
 program beta/xl.pci-detach true
