@@ -114,6 +114,11 @@ take_hardware(const struct cloning *k, struct err *err)
 
 		if (n->nics[i].network_name != NULL)
 			continue;
+		if (net != NULL && n->nics[i].bridge != NULL)
+			return err_set(err, ERR_USAGE,
+			    "--bridge: NIC %d is in the network %s; choose "
+			    "another with --network",
+			    i + 1, net->name);
 		if (net != NULL)
 			n->nics[i].network_name = net->name;
 		else if (n->nics[i].bridge == NULL)

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/bridge.h"
 #include "core/model/defedit.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/newvm.h"
@@ -287,6 +288,13 @@ newvm_copy_text(struct newvm *n, const struct def *from, const struct model *m,
 	if (defedit_rename(&n->text, from, n->name) != 0)
 		return err_set(err, ERR_FAILED,
 		    "cannot find the name in the definition of %s", from->name);
+	for (size_t i = (size_t)n->net.nnics; i < from->nnics; i++)
+		if (bridge_type(m, n->host, &from->nics[i]) != NETWORK_BRIDGE)
+			newvm_tell(n,
+			    "Warning: NIC %zu loses its address, without which "
+			    "it is not routed. Replace it with set --add-nic "
+			    "NETWORK.",
+			    i + 1);
 	xlcfg_read(&was, &a, from->text, from->len);
 	rc = renew_settings(n, &was, err);
 	if (rc == 0 && renew_devices(n, &was, from->name, m) != 0)

@@ -31,7 +31,7 @@ for line in 'address 192.0.2.4/24' 'gateway 192.0.2.1' '192.0.2.2 192.0.2.53'; d
 create 4 two --network office
 says err 'no free address'
 create 0 two --network office -i dhcp --dry-run
-for wrong in '-i 10.0.0.1/24' '-i 192.0.2.1/24' '--bridge br0' '--network nowhere' '--network inner -i dhcp,2=10.8.0.200/24'; do
+for wrong in '-i 10.0.0.1/24' '-i 192.0.2.1/24' '--bridge br0' '-i dhcp --network nowhere' '--network inner -i dhcp,2=10.8.0.200/24'; do
 	# shellcheck disable=SC2086
 	create 2 two --network office $wrong
 done
@@ -48,8 +48,8 @@ ln -sf "$PWD/tests/fixtures/bin/dom0" "$tmp/alpha/bin/ssh"
 add 0 alpha beta --forwarding
 holds beta/root/etc/xen/xl.conf '^vif.default.gatewaydev="eth0"'
 holds beta/packages net-tools
-add 0 beta --forwarding
-says err 'Nothing to do'
+add 0 beta --forwarding --dry-run
+silent out
 
 round=routed
 create 0 two --network public
@@ -57,6 +57,11 @@ says beta/etc/two.cfg 'script=vif-route,ip=198.51.100.'
 deck 0 c shutdown two --yes
 deck 0 c clone two twin --count 2 --no-start --yes
 [ "$(for vm in two twin1 twin2; do address_of $vm; done | sort -u | grep -c =198.51.100)" = 3 ] || fail 'no three addresses'
+deck 2 c clone two other --bridge br7
+says err 'is in the network public'
+deck 0 c backup create two
+deck 0 c backup restore two --as copy --dry-run
+says err 'NIC 1 loses its address'
 everywhere mail "vif = [ 'script=vif-route,ip=198.51.100.8' ]"
 deck 4 c start mail --on alpha
 says err 'does not work on alpha'

@@ -236,6 +236,8 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 		    x->rules);
 	verb_create_warn_name(out, &n, m);
 	rc = restore_new(&out->plan, &n, x, m, err);
+	if (rc == 0 && n.told.len > 0)
+		verb_warn(out, "%s", n.told.p);
 	if (rc == 0)
 		verb_preview(out,
 		    "Restore backup %s as %s on %s, in pool %s. It is not "
