@@ -1,5 +1,6 @@
 /* A replica becomes a VM's disk, an outdated disk becomes a replica, or a
  * replica goes. Each of these steps can be repeated after a failure. */
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -256,15 +257,21 @@ check_outdated(const struct record *x, struct err *err)
 	    x->host, other.host);
 }
 
-/* Its snapshots go with the one that keeps its content. */
+/* A disk's snapshots go with the volume that keeps its content. That must exist
+ * first: a repetition has another label, and purge finds them only through it.
+ */
 static int
-set_snapshots_aside(struct taskrun *t, struct err *err)
+set_snapshots_aside(struct taskrun *t, const char *kept, struct err *err)
 {
 	const char *at = t->args, *path, *aside;
+	const char *slash = strrchr(kept, '/');
+	const char *pattern = taskrun_text(t, "%.*s/snap.*..%s",
+	    (int)(slash - kept), kept, slash + 1);
 
 	while ((path = taskrun_next(t, &at, "snapshot")) != NULL &&
 	    (aside = taskrun_next(t, &at, "snapshot_aside")) != NULL)
-		if (volume_rename(t, taskrun_arg(t, "host"), path, aside, NULL,
+		if (fnmatch(pattern, aside, 0) == 0 &&
+		    volume_rename(t, taskrun_arg(t, "host"), path, aside, NULL,
 			err) != 0)
 			return -1;
 	return 0;
@@ -287,6 +294,8 @@ demote_disk(const struct record *x, const char *disk, const char *id,
 	if (!v.present)
 		return err_set(err, ERR_FAILED, "%s did not create %s", host,
 		    aside);
+	if (set_snapshots_aside(t, aside, err) != 0)
+		return -1;
 	return volume_rename(t, host, disk, replica_path(x, disk), id, err);
 }
 
@@ -319,8 +328,7 @@ demote(struct taskrun *t, struct err *err)
 		return -1;
 	if (x.found && x.r.role == COPYRECORD_REPLICA)
 		return 0;
-	if (check_outdated(&x, err) != 0 || begin_demotion(&x, err) != 0 ||
-	    set_snapshots_aside(t, err) != 0)
+	if (check_outdated(&x, err) != 0 || begin_demotion(&x, err) != 0)
 		return -1;
 	while ((disk = taskrun_next(t, &at, "disk")) != NULL) {
 		const char *id = taskrun_next(t, &at, "disk_id");
