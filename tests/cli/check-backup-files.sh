@@ -5,7 +5,9 @@
 . "$(dirname "$0")/../lib/thin.sh"
 
 # This machine's KVM seems to hang. libguestfs itself does not search the PATH.
-printf '#!/bin/sh\necho >>%s/kvm/tried\nexec sleep 600\n' "$tmp" | install -D /dev/stdin "$tmp/kvm/qemu-system-x86_64"
+mkdir "$tmp/kvm"
+printf '#!/bin/sh\necho >>%s/kvm/tried\nexec sleep 600\n' "$tmp" >"$tmp/kvm/qemu-system-x86_64"
+chmod +x "$tmp"/kvm/*
 PATH=$tmp/kvm:$PATH
 unset LIBGUESTFS_BACKEND_SETTINGS
 
