@@ -13,7 +13,12 @@ refused() { # CODE TEXT ARGS...
 }
 new=(create -t debian12 --cluster berlin new)
 
-try 0 "${new[@]}" --verbose -r 2048 -i '192.0.2.30/255.255.255.0' --dns '192.0.2.1, 192.0.2.2'
+try 0 "${new[@]}" -i 192.0.2.30/24
+says err 'without an SSH key'
+says err 'without a gateway'
+echo 'ssh-ed25519 AAAA' >"$tmp/own.pub"
+try 0 "${new[@]}" --verbose -r 2048 -i '192.0.2.30/255.255.255.0' --dns '192.0.2.1, 192.0.2.2' \
+    --gateway 192.0.2.1 --ssh-key "$tmp/own.pub"
 says out 'address=192.0.2.30/24'
 says out 'dns=192.0.2.1,192.0.2.2'
 silent err
