@@ -14,7 +14,7 @@ cleanup() {
 commands() {
 	sed -n '/^## From two/,/^## Hosts/ s/^    xendeck/xendeck/p' "$lab_dir/../../share/doc/getting-started.md" |
 	    sed "s/adler/alpha/; s/falke/beta/; s/192.0.2.30/$address/; s/192.0.2.1/10.77.0.254/
-	        s/debian-[^ ]*/tiny.tar/; s|~/.ssh|$state|; s/-r 2G -f 20G/-r 160M -f 64M,32M/"
+	        s/debian-[^ ]*/tiny.tar/; s|~/.ssh|$state|; s/-r 2G -f 20G/-r 224M -f 64M,32M/"
 }
 
 # Answers the question on the screen. Succeeds when the command has ended.
