@@ -203,8 +203,8 @@ warn_of_fork(char *out, size_t size, const struct action *a, const struct vm *vm
 		    "wrote on %s is given up.", vm->name,
 		    model_host(m, a->host)->name, model_host(m, holder)->name);
 	else if (absent != MODEL_NONE)
-		snprintf(out, size, "%s is unreachable and may have a newer copy of "
-		    "%s.", model_host(m, absent)->name, vm->name);
+		snprintf(out, size, "%s %s and may have a newer copy of %s.",
+		    model_host(m, absent)->name, current_why_absent(m, absent), vm->name);
 	else
 		return false;
 	return true;

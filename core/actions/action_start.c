@@ -253,8 +253,9 @@ check_current(const struct action *a, const struct vm *vm, uint32_t host,
 
 	if (current_check_confirmed(m, vm, host, err) != 0)
 		return -1;
-	return doubt == MODEL_NONE ? 0 : err_set(err, ERR_REFUSED, "%.64s is "
-	    "unreachable and may have a newer copy", model_host(m, doubt)->name);
+	return doubt == MODEL_NONE ? 0 : err_set(err, ERR_REFUSED, "%.64s %s "
+	    "and may have a newer copy", model_host(m, doubt)->name,
+	    current_why_absent(m, doubt));
 }
 
 /* Earlier steps of a larger plan may bring the disks there. */

@@ -122,7 +122,7 @@ plan_release(struct plan *p, uint32_t start, const struct conf *conf)
 	r.name = x_strdup(made->name);
 	r.boot_id = x_strdup(made->boot_id);
 	r.domid = REQUEST_LATER_DOMID;
-	r.flags = made->flags & (REQUEST_SWORN | REQUEST_DEAD);
+	r.flags = made->flags & (REQUEST_SWORN | REQUEST_DEAD | REQUEST_CHOSEN);
 	step = plan_add(p, &r, "when no other host has it");
 	plan_after(p, step, start);
 	return step;

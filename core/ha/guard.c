@@ -224,9 +224,10 @@ refuse_doubtful(const struct guard *g, struct replan *r, const struct vm *vm)
 	if (doubt == MODEL_NONE)
 		return;
 	guard_say(why,
-	    "%s is unreachable and may have a newer copy; to start it anyway, "
+	    "%s %s and may have a newer copy; to start it anyway, "
 	    "run xendeck start %s --confirm-down %s",
-	    model_host(g->m, doubt)->name, vm->name, vm->name);
+	    model_host(g->m, doubt)->name, current_why_absent(g->m, doubt),
+	    vm->name, vm->name);
 	for (uint32_t i = g->first; i < g->end; i++)
 		refusals_add(&r->refused, vm->id, i, why);
 }

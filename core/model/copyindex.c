@@ -149,8 +149,7 @@ copyindex_is_reported(const struct model *m, uint32_t host)
 bool
 copyindex_is_known(const struct model *m, uint32_t host)
 {
-	return copyindex_is_reported(m, host) &&
-	    m->hosts[host].pub.health == HOST_LIVE;
+	return copyindex_is_reported(m, host) && model_has_fresh_defs(m, host);
 }
 
 /* The first record of that identity from `from` on; else ncopies. */

@@ -20,7 +20,7 @@ struct hostcopy {
 /* Whether the host's last report had all its records. An older agent and the
  * simulator report none. */
 bool copyindex_is_reported(const struct model *m, uint32_t host);
-/* The same, and the host is reachable now. */
+/* The same, and that report is from the host's present connection. */
 bool copyindex_is_known(const struct model *m, uint32_t host);
 
 /* A record with a UUID belongs to the VM that has it, any other to the VM of

@@ -53,7 +53,7 @@ host_called(const struct model *m, const struct hostcopy *c, const char *name)
 	for (host = 0; host < model_nhosts(m); host++)
 		if (host != c->host &&
 		    model_host(m, host)->cluster == cluster &&
-		    model_host(m, host)->health != HOST_LIVE)
+		    !model_has_fresh_defs(m, host))
 			return host;
 	return MODEL_NONE;
 }
@@ -68,9 +68,8 @@ current_holder_by(const struct model *m, const struct hostcopy *c)
 static bool
 has_lost(const struct model *m, const struct vm *vm, uint32_t host)
 {
-	return model_host(m, host)->health == HOST_LIVE &&
-	    model_defs(m, host) != NULL && def_of_vm(m, vm, host) == NULL &&
-	    vm_copy_on(vm, host) == NULL;
+	return model_has_fresh_defs(m, host) &&
+	    def_of_vm(m, vm, host) == NULL && vm_copy_on(vm, host) == NULL;
 }
 
 uint32_t
@@ -270,6 +269,24 @@ has_stayed_up(const struct model *m, const struct hostcopy *top,
 	    strcmp(now, then) == 0;
 }
 
+/* Another VM's damaged record does not hide this one's. */
+static bool
+has_answered(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct hostcopy *c = copyindex_on(m, vm, host);
+
+	return copyindex_is_known(m, host) ||
+	    (model_has_fresh_defs(m, host) && c != NULL && !c->cached);
+}
+
+const char *
+current_why_absent(const struct model *m, uint32_t host)
+{
+	return model_host(m, host)->health == HOST_LIVE ?
+	    "has not reported its copies" :
+	    "is unreachable";
+}
+
 static uint32_t
 find_absent(const struct model *m, const struct vm *vm, bool doubtful)
 {
@@ -281,7 +298,7 @@ find_absent(const struct model *m, const struct vm *vm, bool doubtful)
 		    copyrecord_peer_name(name, top->r.peers.v[i]));
 
 		if (host != MODEL_NONE && host != current_holder_by(m, top) &&
-		    model_host(m, host)->health != HOST_LIVE &&
+		    !has_answered(m, vm, host) &&
 		    !(doubtful && has_stayed_up(m, top, name)))
 			return host;
 	}
@@ -308,9 +325,10 @@ current_check_doubt(const struct model *m, const struct vm *vm, struct err *err)
 	if (host == MODEL_NONE || holder == MODEL_NONE)
 		return 0;
 	return err_set(err, ERR_REFUSED,
-	    "%.64s is unreachable and may have a newer copy of %.64s. If it "
+	    "%.64s %s and may have a newer copy of %.64s. If it "
 	    "has none, run: xendeck replica choose %.64s --on %.64s",
-	    name_of(m, host), vm->name, vm->name, name_of(m, holder));
+	    name_of(m, host), current_why_absent(m, host), vm->name, vm->name,
+	    name_of(m, holder));
 }
 
 int

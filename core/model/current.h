@@ -41,10 +41,13 @@ current_arrival(const struct model *m, const struct vm *vm);
 int current_check_doubt(const struct model *m, const struct vm *vm,
     struct err *err);
 
-/* A host that is unreachable, and may have a copy. */
+/* A host that may have a copy, and whose records are not known. */
 uint32_t current_absent_peer(const struct model *m, const struct vm *vm);
 /* The same, if the VM may have failed over to it unnoticed: its own host has
  * been down since that copy was last seen. */
 uint32_t current_doubt(const struct model *m, const struct vm *vm);
+
+/* Words that follow the name of such a host, such as "is unreachable". */
+const char *current_why_absent(const struct model *m, uint32_t host);
 
 #endif

@@ -189,6 +189,8 @@ apply_link(struct model *m, struct host_node *node,
 		h->link = l->state;
 		h->since = at;
 	}
+	if (l->state != LINK_LIVE)
+		node->defs_are_fresh = false;
 	/* LIVE again with another note is no news. */
 	if (was != LINK_LIVE || l->state != LINK_LIVE)
 		log_link(m, node, l);

@@ -275,6 +275,9 @@ struct last_word {
 /* For a host that does not answer; nothing is changed when it has said something
  * since. What runs elsewhere by now is left out. */
 void model_recall(struct model *m, uint32_t host, const struct last_word *w);
+/* The same for its definitions alone. */
+void model_recall_defs(struct model *m, uint32_t host, const struct def_file *files,
+    size_t n);
 
 /* Somebody gave his word at that moment, by the wall clock, that the host is dead and
  * runs that VM no more, so that it can be started elsewhere. Once it runs there, what the
@@ -304,6 +307,9 @@ const struct conf *model_conf(const struct model *m);
 size_t model_nhosts(const struct model *m);
 /* What the host can start, as it said last; NULL: it has not said so far. */
 const struct defs *model_defs(const struct model *m, uint32_t host);
+/* Whether the host is live, and has reported them since it was connected. They may
+ * come long after its first figures. */
+bool model_has_fresh_defs(const struct model *m, uint32_t host);
 const struct host *model_host(const struct model *m, uint32_t id);
 
 /* VMs in no particular order: i from 0 to model_nvms - 1. */

@@ -13,13 +13,36 @@
 void
 model_apply_defs(struct model *m, struct host_node *h, const struct defs *d)
 {
-	if (h->defs != NULL && defs_equal(h->defs, d))
+	if (h->defs_are_fresh && defs_equal(h->defs, d))
 		return;
 	defs_unref(h->defs);
 	h->defs = defs_ref(d);
+	h->defs_are_fresh = true;
 	model_take_copies(m, h);
 	m->stale_defs[h->pub.cluster] = true;
 	m->generation++;
+}
+
+void
+model_recall_defs(struct model *m, uint32_t host, const struct def_file *files,
+    size_t n)
+{
+	struct host_node *h = &m->hosts[host];
+	const struct defs *defs;
+
+	if (n == 0 || h->defs != NULL)
+		return;
+	defs = defs_read(NULL, files, n, NULL);
+	model_apply_defs(m, h, defs);
+	h->defs_are_fresh = false;
+	defs_unref(defs);
+}
+
+bool
+model_has_fresh_defs(const struct model *m, uint32_t host)
+{
+	return host < m->nhosts && m->hosts[host].defs_are_fresh &&
+	    m->hosts[host].pub.health == HOST_LIVE;
 }
 
 const struct defs *

@@ -182,18 +182,6 @@ follow_renames(const struct model *m, uint32_t cluster, struct obs *o)
 	}
 }
 
-static void
-recall_defs(struct model *m, struct host_node *node, const struct last_word *w)
-{
-	const struct defs *defs;
-
-	if (w->ndefs == 0 || node->defs != NULL)
-		return;
-	defs = defs_read(NULL, w->defs, w->ndefs, NULL);
-	model_apply_defs(m, node, defs);
-	defs_unref(defs);
-}
-
 void
 model_recall(struct model *m, uint32_t host, const struct last_word *w)
 {
@@ -220,7 +208,7 @@ model_recall(struct model *m, uint32_t host, const struct last_word *w)
 	model_apply_doms(m, node, &o, false);
 	obs_free(&o);
 	model_sum_host(node);
-	recall_defs(m, node, w);
+	model_recall_defs(m, host, w->defs, w->ndefs);
 	model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s: had %u VM%s when last "
 	    "seen, %s ago", h->name, h->ncopies, h->ncopies == 1 ? "" :
 	    "s", model_took(took, ago));

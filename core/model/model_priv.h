@@ -23,6 +23,7 @@ struct host_node {
 	struct seat *seats; /* by domid */
 	size_t nseats;
 	const struct defs *defs; /* a reference; NULL: it has not said */
+	bool defs_are_fresh;     /* they came over its present connection */
 	bool reports_copies;     /* they came with all its records */
 	uint64_t copies_report;  /* the model's count at the last of them */
 };

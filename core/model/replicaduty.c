@@ -203,8 +203,24 @@ is_in_doubt(const struct model *m, const struct vm *vm)
 	uint32_t host = current_doubt(m, vm), holder = current_holder(m, vm);
 
 	return host != MODEL_NONE && holder != MODEL_NONE &&
-	    model_host(m, host)->link == LINK_DOWN &&
+	    (model_host(m, host)->link == LINK_DOWN ||
+		model_has_fresh_defs(m, host)) &&
 	    model_host(m, holder)->health == HOST_LIVE;
+}
+
+static bool
+runs_outdated(char out[NOTICE_TEXT], const struct model *m, const struct vm *vm)
+{
+	uint32_t newer = current_successor(m, vm, vm->host);
+
+	if (newer == MODEL_NONE || vm->ncopies != 1 ||
+	    !model_has_fresh_defs(m, vm->host))
+		return false;
+	snprintf(out, NOTICE_TEXT,
+	    "it runs on %.64s from outdated disks; stop it, and start it on "
+	    "%.64s",
+	    model_host(m, vm->host)->name, model_host(m, newer)->name);
+	return true;
 }
 
 const char *
@@ -221,6 +237,8 @@ replicaduty_trouble(char out[NOTICE_TEXT], const struct model *m,
 		snprintf(out, NOTICE_TEXT, "%.*s", NOTICE_TEXT - 1, why.msg);
 		return out;
 	}
+	if (runs_outdated(out, m, vm))
+		return out;
 	if (host != MODEL_NONE)
 		return trouble_on(out, m, vm, host);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {

@@ -389,9 +389,10 @@ copies_check_rename(const struct model *m, const struct vm *vm, struct err *err)
 
 	if (absent != MODEL_NONE && uuid_is_nil(&top->r.uuid))
 		return err_set(err, ERR_UNREACHABLE,
-		    "%s has no UUID, so its copy on %s, which is unreachable, "
+		    "%s has no UUID, so its copy on %s, which %s, "
 		    "is known only by its name",
-		    vm->name, name_of(m, absent));
+		    vm->name, name_of(m, absent),
+		    current_why_absent(m, absent));
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		if (current_successor(m, vm, i) != MODEL_NONE ||
 		    (copyindex_is_reported(m, i) &&

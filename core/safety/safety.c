@@ -57,14 +57,21 @@ check_definition(const struct model *m, const struct request *r,
 	    d->name, r->name);
 }
 
-/* Another job may have promoted a copy since this was planned. */
+/* Since this was planned, another job may have promoted a copy, or a host may have
+ * returned whose records are still on their way. */
 static int
 check_disks(const struct model *m, const struct request *r, struct err *err)
 {
 	const struct vm *vm = model_find_vm(m, r->cluster, &r->uuid, r->name);
+	uint32_t doubt;
 
 	if (vm == NULL || (r->flags & REQUEST_CHOSEN) != 0)
 		return 0;
+	doubt = (r->flags & REQUEST_SWORN) != 0 ? MODEL_NONE : current_doubt(m, vm);
+	if (doubt != MODEL_NONE && model_host(m, doubt)->health == HOST_LIVE &&
+	    !model_has_fresh_defs(m, doubt))
+		return err_set(err, ERR_REFUSED, "%.64s has not reported its copies of "
+		    "%.64s yet; try again", model_host(m, doubt)->name, vm->name);
 	return current_check_superseded(m, vm, r->host, err);
 }
 
@@ -280,7 +287,7 @@ check_unpause(const struct model *m, const struct request *r,
 		    s->vm->name, other.copy->domid,
 		    host_name(m, other.copy->host), safety_copy_state(other.copy));
 	if (is_first_run(r, since, s->copy))
-		return check_proof(&q, r, err);
+		return check_disks(m, r, err) != 0 ? -1 : check_proof(&q, r, err);
 	/* What an operator has paused he may let go on while a host is silent;
 	 * not so what a migration has left. */
 	if ((r->flags & REQUEST_SWORN) != 0 || (r->op == REQ_UNPAUSE &&
@@ -309,7 +316,7 @@ check_release(const struct model *m, const struct request *r,
 		return err_set(err, ERR_REFUSED, "%.100s has %.100s as well, "
 		    "domain %u%s", host_name(m, other.copy->host), r->name,
 		    other.copy->domid, safety_copy_state(other.copy));
-	if (safety_refuse_return(&q, err) != 0)
+	if (check_disks(m, r, err) != 0 || safety_refuse_return(&q, err) != 0)
 		return -1;
 	return check_proof(&q, r, err);
 }

@@ -87,7 +87,7 @@ bool
 safety_may_yet_start(const struct question *q, const struct host *h)
 {
 	/* A host that lists its autostart entries needs no guess. */
-	if (h->health == HOST_LIVE && !h->facts.starting &&
+	if (model_has_fresh_defs(q->m, h->id) && !h->facts.starting &&
 	    model_setup(q->m, h->id)->text != NULL &&
 	    bootentry_find(q->m, h->id, q->name) == NULL &&
 	    mono_reached(h->sure_at, h->last))

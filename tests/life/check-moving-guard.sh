@@ -101,4 +101,10 @@ start_guard alpha
 deck 0 c config set vm.db.autostart yes --yes
 until_true 120 grep -q 'may have a newer copy' "$tmp/alpha/guard.log" || fail "guard has no doubt: $(tail -n 5 "$tmp/alpha/guard.log")"
 [ -z "$(domains alpha)" ] || fail 'the old copy runs'
+
+round='beta returns, and its records follow its first figures'
+power_on beta
+until_true 240 grep -q 'beta: connected' "$tmp/alpha/guard.log" || fail 'beta does not return'
+until_true 300 runs_on beta || fail "no start on beta: $(tail -n 9 "$tmp/alpha/guard.log")"
+! grep -q 'db: started on alpha' "$tmp/alpha/guard.log" || fail 'the old copy was started'
 exit $bad

@@ -132,8 +132,8 @@ plan(struct verb_result *out, const struct verb_call *call,
 	    "The next round sets the VM's disks on other hosts aside, and "
 	    "overwrites its replicas.");
 	if ((absent = current_absent_peer(m, vm)) != MODEL_NONE)
-		verb_warn(out, "%s is unreachable and may have a newer copy.",
-		    model_host(m, absent)->name);
+		verb_warn(out, "%s %s and may have a newer copy.",
+		    model_host(m, absent)->name, current_why_absent(m, absent));
 	snprintf(out->word, sizeof out->word, "%s", vm->name);
 	return 0;
 }

@@ -27,20 +27,11 @@ static void
 tell_model(struct session *s, uint32_t host, const struct def_file *files,
     size_t n)
 {
-	const struct defs *defs = defs_read(NULL, files, n, NULL);
 	struct mono next = MONO_NEVER;
-	const struct event e = {
-		.type = EVENT_DEFS,
-		.host = host,
-		.at = loop_now(),
-		.wall_ms = loop_wall_ms(),
-		.u.defs = defs,
-	};
 
 	/* Not by the session's sinks: nobody has heard it now. */
-	model_apply(s->model, &e);
+	model_recall_defs(s->model, host, files, n);
 	model_tick(s->model, loop_now(), loop_wall_ms(), &next);
-	defs_unref(defs);
 }
 
 /* All at once: what a host has said once is not asked for again. */

@@ -1,0 +1,199 @@
+/* db has failed over from h0 to h1, h1 has died, and h0 has booted alone. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "core/base/mem.h"
+#include "core/model/current.h"
+#include "core/model/replicaduty.h"
+#include "core/safety/safety.h"
+#include "tests/lib/world.h"
+
+#define RECORD(role, generation, other)                                        \
+	"copy\tformat\t1\ncopy\tvm\tdb\ncopy\trole\t" role "\n"                \
+	"copy\tgeneration\t" generation "\ncopy\tsource\t" other "\n"          \
+	"copy\tpeer\t" other "\tan-earlier-boot\ncopy\tend\t1\n"               \
+	"copies\tlisted\tyes\n"
+
+static const char original[] = RECORD("current", "1 00000001", "h1");
+static const char replica[] = RECORD("replica", "1 00000001", "h0");
+static const char promoted[] = RECORD("current", "2 00000002 00000001", "h0");
+
+static struct world w;
+
+static void
+report(uint32_t host, const char *setup)
+{
+	static const char def[] = "name='db'\ndisk=['/dev/v/a,raw,xvda,w']\n";
+	const struct def_file files[] = {
+		{ "/etc/xen/db.cfg", def, strlen(def), -1 },
+		{ HOSTSETUP_PATH, setup, strlen(setup), -1 },
+	};
+	size_t first = setup == original || setup == promoted ? 0 : 1;
+	const struct defs *d = defs_read(NULL, files + first, 2 - first, NULL);
+
+	model_apply(w.model,
+	    &(struct event){
+		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
+	defs_unref(d);
+	world_pass(&w, 1);
+}
+
+static const struct vm *
+db(void)
+{
+	return model_find_vm(w.model, 0, &(struct uuid){ { 0 } }, "db");
+}
+
+static int
+set_up(void **state)
+{
+	(void)state;
+	world_init(&w, 1, 2);
+	w.hold_defs = true;
+	notice_follow(w.model);
+	world_send(&w, 0);
+	report(0, original);
+	return 0;
+}
+
+static int
+tear_down(void **state)
+{
+	(void)state;
+	world_free(&w);
+	return 0;
+}
+
+/* Asks about db on h0, once both hosts have been heard for a while. */
+static void
+expect(enum request_op op, const char *refusal)
+{
+	struct err err = { 0 };
+	struct request r;
+
+	for (int i = 0; i < 30; i++) {
+		world_pass(&w, 1000);
+		world_send(&w, 0);
+		world_send(&w, 1);
+	}
+	request_init(&r, op);
+	r.host = r.cluster = 0;
+	r.name = x_strdup("db");
+	r.uuid = db()->uuid;
+	r.domid = 5;
+	assert_int_equal(safety_check(w.model, &r, MONO_ZERO, &err),
+	    refusal != NULL ? -1 : 0);
+	assert_true(refusal == NULL || strstr(err.msg, refusal) != NULL);
+	request_free(&r);
+}
+
+static void
+doubt_lasts_until_the_records_arrive(void **state)
+{
+	(void)state;
+	world_send(&w, 1);
+	assert_int_equal(current_doubt(w.model, db()), 1);
+	expect(REQ_START, "h1 has not reported its copies");
+	report(1, promoted);
+	assert_int_equal(current_doubt(w.model, db()), MODEL_NONE);
+	expect(REQ_START, "outdated since it failed over to h1");
+}
+
+static void
+reconnect(void)
+{
+	world_send(&w, 1);
+	report(1, replica);
+	world_link(&w, 1, LINK_DOWN, "no route");
+	world_link(&w, 1, LINK_CONNECTING, NULL);
+}
+
+static void
+records_of_the_last_connection_do_not_count(void **state)
+{
+	reconnect();
+	doubt_lasts_until_the_records_arrive(state);
+}
+
+static void
+records_from_the_journal_do_not_count(void **state)
+{
+	struct def_file file = { HOSTSETUP_PATH, replica, strlen(replica), -1 };
+
+	model_recall(w.model, 1,
+	    &(struct last_word){ .obs = &w.obs[1], .defs = &file, .ndefs = 1 });
+	assert_non_null(copyindex_on(w.model, db(), 1));
+	doubt_lasts_until_the_records_arrive(state);
+}
+
+/* An agent may send them before its first figures. */
+static void
+unchanged_records_end_the_doubt(void **state)
+{
+	(void)state;
+	reconnect();
+	report(1, replica);
+	expect(REQ_START, NULL);
+	assert_int_equal(current_check(w.model, db(), 0, NULL), 0);
+}
+
+static void
+unreadable_records_leave_the_doubt(void **state)
+{
+	(void)state;
+	world_send(&w, 1);
+	report(1, "link\txenbr0\tbridge\n");
+	assert_int_equal(current_doubt(w.model, db()), 1);
+}
+
+static void
+an_outdated_copy_stays_paused(void **state)
+{
+	struct obs_dom *d = world_dom(&w, 0, 5, 1, "db");
+
+	(void)state;
+	d->flags = DOM_PAUSED;
+	d->cpu_ns = 0;
+	report(1, replica);
+	expect(REQ_RELEASE, NULL);
+	report(1, promoted);
+	expect(REQ_RELEASE, "outdated");
+	expect(REQ_UNPAUSE, "outdated");
+}
+
+static void
+an_outdated_copy_that_runs_is_an_alarm(void **state)
+{
+	char text[NOTICE_TEXT] = "";
+
+	(void)state;
+	world_dom(&w, 0, 5, 1, "db");
+	world_send(&w, 0);
+	world_send(&w, 1);
+	report(1, promoted);
+	replicaduty_trouble(text, w.model, db(), MODEL_NONE);
+	assert_non_null(strstr(text, "it runs on h0 from outdated disks"));
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(doubt_lasts_until_the_records_arrive),
+		TEST(records_of_the_last_connection_do_not_count),
+		TEST(records_from_the_journal_do_not_count),
+		TEST(unchanged_records_end_the_doubt),
+		TEST(unreadable_records_leave_the_doubt),
+		TEST(an_outdated_copy_stays_paused),
+		TEST(an_outdated_copy_that_runs_is_an_alarm),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
