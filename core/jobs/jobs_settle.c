@@ -184,6 +184,9 @@ jobs_judge(const struct jobs_at *a, const struct model *m)
 	if (sight == SIGHT_YES && !is_half_made(a) &&
 	    (well || (rules & ZERO_NEEDED) == 0))
 		return VERDICT_DONE;
+	/* The domain went down with its host, so nothing makes it again. */
+	if (r->op == REQ_REBOOT && a->r->gone)
+		return VERDICT_FAILED;
 	/* What ended well is never called failed. */
 	return sight == SIGHT_NO && jobs_is_final(a) ? VERDICT_FAILED :
 	    VERDICT_NOT_YET;
