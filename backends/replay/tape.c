@@ -48,6 +48,7 @@ struct told {
 	const struct defs *defs; /* a reference, or NULL */
 	struct mono defs_at;     /* when they came */
 	int64_t defs_wall_ms;
+	bool reconnected;       /* since then, so a reader waits for the next ones */
 	struct event kept;      /* that it is kept empty: type says so */
 	char *kept_why;
 	struct sworn *sworn;    /* about it, since it was heard last */
@@ -298,6 +299,7 @@ take_link(struct told *h, const struct event *e)
 		link_clear(&h->now);
 		return;
 	}
+	h->reconnected = true;
 	/* A failure that a later one explains better is not the first any
 	 * more; since when there is trouble stays. */
 	if (!h->trouble.set) {
@@ -360,8 +362,9 @@ take_defs(struct tape *t, struct told *h, const struct event *e)
 	h->defs = defs_ref(e->u.defs);
 	h->defs_at = e->at;
 	h->defs_wall_ms = e->wall_ms;
-	if (was == NULL || !defs_equal(was, h->defs))
+	if (was == NULL || h->reconnected || !defs_equal(was, h->defs))
 		put_defs(t, h);
+	h->reconnected = false;
 	defs_unref(was);
 }
 

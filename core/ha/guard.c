@@ -223,11 +223,15 @@ refuse_doubtful(const struct guard *g, struct replan *r, const struct vm *vm)
 
 	if (doubt == MODEL_NONE)
 		return;
-	guard_say(why,
-	    "%s %s and may have a newer copy; to start it anyway, "
-	    "run xendeck start %s --confirm-down %s",
-	    model_host(g->m, doubt)->name, current_why_absent(g->m, doubt),
-	    vm->name, vm->name);
+	if (doubt == current_awaited(g->m, vm))
+		guard_say(why, "%s has not reported its copies yet",
+		    model_host(g->m, doubt)->name);
+	else
+		guard_say(why,
+		    "%s %s and may have a newer copy; to start it anyway, "
+		    "run xendeck start %s --confirm-down %s",
+		    model_host(g->m, doubt)->name,
+		    current_why_absent(g->m, doubt), vm->name, vm->name);
 	for (uint32_t i = g->first; i < g->end; i++)
 		refusals_add(&r->refused, vm->id, i, why);
 }

@@ -149,6 +149,13 @@ copyindex_is_reported(const struct model *m, uint32_t host)
 bool
 copyindex_is_known(const struct model *m, uint32_t host)
 {
+	return copyindex_is_reported(m, host) &&
+	    m->hosts[host].pub.health == HOST_LIVE;
+}
+
+bool
+copyindex_is_fresh(const struct model *m, uint32_t host)
+{
 	return copyindex_is_reported(m, host) && model_has_fresh_defs(m, host);
 }
 
@@ -191,7 +198,7 @@ copyindex_next(const struct model *m, const struct vm *vm, size_t *at)
 		c = &m->copies[(*at)++];
 		if ((vm == NULL ||
 			m->hosts[c->host].pub.cluster == vm->cluster) &&
-		    !(c->cached && copyindex_is_known(m, c->host)))
+		    !(c->cached && copyindex_is_fresh(m, c->host)))
 			return c;
 	}
 	return NULL;
@@ -320,7 +327,7 @@ copyindex_review(const struct model *m, uint64_t *seen,
 	for (const struct hostcopy *c = m->copies; c < m->copies + m->ncopies;
 	     c++) {
 		if (m->hosts[c->host].copies_report <= *seen ||
-		    !copyindex_is_known(m, c->host) ||
+		    !copyindex_is_fresh(m, c->host) ||
 		    (c->cached && has_reported(m, c)))
 			continue;
 		v[n] = (struct change){ c->host, c->r };

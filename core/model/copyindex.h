@@ -20,8 +20,10 @@ struct hostcopy {
 /* Whether the host's last report had all its records. An older agent and the
  * simulator report none. */
 bool copyindex_is_reported(const struct model *m, uint32_t host);
-/* The same, and that report is from the host's present connection. */
+/* The same, and the host is reachable now. */
 bool copyindex_is_known(const struct model *m, uint32_t host);
+/* The same, and that report came over its present connection. */
+bool copyindex_is_fresh(const struct model *m, uint32_t host);
 
 /* A record with a UUID belongs to the VM that has it, any other to the VM of
  * its name. These return NULL if there is none. Of the VM, only cluster, UUID

@@ -275,20 +275,36 @@ has_answered(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	const struct hostcopy *c = copyindex_on(m, vm, host);
 
-	return copyindex_is_known(m, host) ||
+	return copyindex_is_fresh(m, host) ||
 	    (model_has_fresh_defs(m, host) && c != NULL && !c->cached);
 }
 
 const char *
 current_why_absent(const struct model *m, uint32_t host)
 {
-	return model_host(m, host)->health == HOST_LIVE ?
-	    "has not reported its copies" :
-	    "is unreachable";
+	if (model_host(m, host)->health != HOST_LIVE)
+		return "is unreachable";
+	return model_has_fresh_defs(m, host) ?
+	    "has an old agent or unreadable records" :
+	    "has not reported its copies";
+}
+
+/* An awaited peer is in doubt too, and one in doubt is absent. */
+enum absence { PEER_PRESENT, PEER_ABSENT, PEER_IN_DOUBT, PEER_AWAITED };
+
+static enum absence
+judge_peer(const struct model *m, const struct vm *vm, uint32_t host,
+    bool stayed_up)
+{
+	if (model_host(m, host)->health != HOST_LIVE)
+		return stayed_up ? PEER_ABSENT : PEER_IN_DOUBT;
+	if (stayed_up || has_answered(m, vm, host))
+		return PEER_PRESENT;
+	return model_has_fresh_defs(m, host) ? PEER_IN_DOUBT : PEER_AWAITED;
 }
 
 static uint32_t
-find_absent(const struct model *m, const struct vm *vm, bool doubtful)
+find_peer(const struct model *m, const struct vm *vm, enum absence least)
 {
 	const struct hostcopy *top = current_newest(m, vm);
 	char name[COPYRECORD_HOST];
@@ -298,8 +314,8 @@ find_absent(const struct model *m, const struct vm *vm, bool doubtful)
 		    copyrecord_peer_name(name, top->r.peers.v[i]));
 
 		if (host != MODEL_NONE && host != current_holder_by(m, top) &&
-		    !has_answered(m, vm, host) &&
-		    !(doubtful && has_stayed_up(m, top, name)))
+		    judge_peer(m, vm, host, has_stayed_up(m, top, name)) >=
+			least)
 			return host;
 	}
 	return MODEL_NONE;
@@ -308,13 +324,19 @@ find_absent(const struct model *m, const struct vm *vm, bool doubtful)
 uint32_t
 current_absent_peer(const struct model *m, const struct vm *vm)
 {
-	return find_absent(m, vm, false);
+	return find_peer(m, vm, PEER_ABSENT);
 }
 
 uint32_t
 current_doubt(const struct model *m, const struct vm *vm)
 {
-	return find_absent(m, vm, true);
+	return find_peer(m, vm, PEER_IN_DOUBT);
+}
+
+uint32_t
+current_awaited(const struct model *m, const struct vm *vm)
+{
+	return find_peer(m, vm, PEER_AWAITED);
 }
 
 int

@@ -46,6 +46,8 @@ uint32_t current_absent_peer(const struct model *m, const struct vm *vm);
 /* The same, if the VM may have failed over to it unnoticed: its own host has
  * been down since that copy was last seen. */
 uint32_t current_doubt(const struct model *m, const struct vm *vm);
+/* The same, if it has returned and its records are on their way. */
+uint32_t current_awaited(const struct model *m, const struct vm *vm);
 
 /* Words that follow the name of such a host, such as "is unreachable". */
 const char *current_why_absent(const struct model *m, uint32_t host);

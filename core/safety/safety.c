@@ -63,15 +63,18 @@ static int
 check_disks(const struct model *m, const struct request *r, struct err *err)
 {
 	const struct vm *vm = model_find_vm(m, r->cluster, &r->uuid, r->name);
-	uint32_t doubt;
+	uint32_t peer;
 
 	if (vm == NULL || (r->flags & REQUEST_CHOSEN) != 0)
 		return 0;
-	doubt = (r->flags & REQUEST_SWORN) != 0 ? MODEL_NONE : current_doubt(m, vm);
-	if (doubt != MODEL_NONE && model_host(m, doubt)->health == HOST_LIVE &&
-	    !model_has_fresh_defs(m, doubt))
+	if ((peer = current_awaited(m, vm)) != MODEL_NONE)
 		return err_set(err, ERR_REFUSED, "%.64s has not reported its copies of "
-		    "%.64s yet; try again", model_host(m, doubt)->name, vm->name);
+		    "%.64s yet; try again", model_host(m, peer)->name, vm->name);
+	/* The proof that follows deals with hosts that are not live. */
+	if ((r->flags & REQUEST_SWORN) == 0 &&
+	    model_has_fresh_defs(m, current_doubt(m, vm)) &&
+	    current_check_doubt(m, vm, err) != 0)
+		return -1;
 	return current_check_superseded(m, vm, r->host, err);
 }
 

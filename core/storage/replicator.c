@@ -58,7 +58,7 @@ next_target(const struct guard_io *io, const struct vm *vm)
 	const struct hostcopy *own = copyindex_on(m, vm, origin);
 
 	/* After a move, the record on its host may not be reported yet. */
-	if (vm->ncopies > 1 ||
+	if (vm->ncopies > 1 || current_awaited(m, vm) != MODEL_NONE ||
 	    (own != NULL && own->r.role == COPYRECORD_REPLICA) ||
 	    (origin < model_nhosts(m) &&
 		model_host(m, origin)->health != HOST_LIVE))

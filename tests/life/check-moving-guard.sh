@@ -102,9 +102,13 @@ deck 0 c config set vm.db.autostart yes --yes
 until_true 120 grep -q 'may have a newer copy' "$tmp/alpha/guard.log" || fail "guard has no doubt: $(tail -n 5 "$tmp/alpha/guard.log")"
 [ -z "$(domains alpha)" ] || fail 'the old copy runs'
 
-round='beta returns, and its records follow its first figures'
+round='beta returns, and its records come late'
+mkfifo "$tmp/beta/copies/late.public"
+exec 8<>"$tmp/beta/copies/late.public"
 power_on beta
-until_true 240 grep -q 'beta: connected' "$tmp/alpha/guard.log" || fail 'beta does not return'
-until_true 300 runs_on beta || fail "no start on beta: $(tail -n 9 "$tmp/alpha/guard.log")"
-! grep -q 'db: started on alpha' "$tmp/alpha/guard.log" || fail 'the old copy was started'
+until_true 120 grep -qE 'has not reported its copies|db: started on alpha' "$tmp/alpha/guard.log" || fail "guard does not wait: $(tail "$tmp/alpha/guard.log")"
+rm "$tmp/beta/copies/late.public"
+exec 8>&-
+[ -z "$(domains alpha)" ] || fail 'the old copy runs'
+until_true 120 runs_on beta || fail "no start on beta: $(tail "$tmp/alpha/guard.log")"
 exit $bad

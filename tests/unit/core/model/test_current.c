@@ -24,6 +24,7 @@ static const char replica[] = RECORD("replica", "1 00000001", "h0");
 static const char promoted[] = RECORD("current", "2 00000002 00000001", "h0");
 
 static struct world w;
+static unsigned flags;
 
 static void
 report(uint32_t host, const char *setup)
@@ -55,6 +56,7 @@ set_up(void **state)
 	(void)state;
 	world_init(&w, 1, 2);
 	w.hold_defs = true;
+	flags = 0;
 	notice_follow(w.model);
 	world_send(&w, 0);
 	report(0, original);
@@ -86,6 +88,7 @@ expect(enum request_op op, const char *refusal)
 	r.name = x_strdup("db");
 	r.uuid = db()->uuid;
 	r.domid = 5;
+	r.flags = flags;
 	assert_int_equal(safety_check(w.model, &r, MONO_ZERO, &err),
 	    refusal != NULL ? -1 : 0);
 	assert_true(refusal == NULL || strstr(err.msg, refusal) != NULL);
@@ -102,6 +105,22 @@ doubt_lasts_until_the_records_arrive(void **state)
 	report(1, promoted);
 	assert_int_equal(current_doubt(w.model, db()), MODEL_NONE);
 	expect(REQ_START, "outdated since it failed over to h1");
+}
+
+static void
+no_oath_covers_a_host_that_has_returned(void **state)
+{
+	flags = REQUEST_SWORN;
+	doubt_lasts_until_the_records_arrive(state);
+}
+
+static void
+a_holder_that_stayed_up_does_not_wait(void **state)
+{
+	(void)state;
+	w.obs[0].host.boot_id = "an-earlier-boot";
+	expect(REQ_START, NULL);
+	assert_int_equal(current_absent_peer(w.model, db()), MODEL_NONE);
 }
 
 static void
@@ -149,6 +168,9 @@ unreadable_records_leave_the_doubt(void **state)
 	world_send(&w, 1);
 	report(1, "link\txenbr0\tbridge\n");
 	assert_int_equal(current_doubt(w.model, db()), 1);
+	expect(REQ_START, "h1 has an old agent or unreadable records");
+	flags = REQUEST_SWORN;
+	expect(REQ_START, NULL);
 }
 
 static void
@@ -187,6 +209,8 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(doubt_lasts_until_the_records_arrive),
+		TEST(no_oath_covers_a_host_that_has_returned),
+		TEST(a_holder_that_stayed_up_does_not_wait),
 		TEST(records_of_the_last_connection_do_not_count),
 		TEST(records_from_the_journal_do_not_count),
 		TEST(unchanged_records_end_the_doubt),
