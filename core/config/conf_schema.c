@@ -739,9 +739,9 @@ static const struct conf_setting style[] = {
 	    .words = conf_style_words, .doc = "The screen element to style." },
 	{ "fg", CONF_INT, AT(conf_style, fg), .min = -1, .max = 255,
 	    .def = -2, .doc = "Foreground colour in xterm's palette of 256; "
-	    "-1: the terminal's own." },
+	    "-1: the terminal's own; default: as in base." },
 	{ "bg", CONF_INT, AT(conf_style, bg), .min = -1, .max = 255,
-	    .def = -2, .doc = "Background colour." },
+	    .def = -2, .doc = "Background colour, in the same way as fg." },
 	ATTRIBUTE(bold, "Whether it is bold."),
 	ATTRIBUTE(dim, "Whether it is dim."),
 	ATTRIBUTE(underline, "Whether it is underlined."),

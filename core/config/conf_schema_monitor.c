@@ -54,7 +54,8 @@ const struct conf_setting conf_check_settings[] = {
 	{ "address", CONF_NAME, CHECK(address), TEXT(255),
 	    .doc = "Default: the ip= of a VM's vif, a host's address, or the "
 		   "name." },
-	{ "port", CONF_INT, CHECK(port), .max = 65535, .doc = "For tcp." },
+	{ "port", CONF_INT, CHECK(port), .max = 65535,
+	    .doc = "The port that a tcp check connects to; 0: none." },
 	{ "service", CONF_NAME, CHECK(service), TEXT(128),
 	    .doc = "The systemd unit or init script, for service and "
 		   "restart-service." },

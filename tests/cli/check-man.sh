@@ -42,6 +42,14 @@ while read -r setting; do
 	    fail "the setting $setting is not in xendeck.conf(5)"
 done < <(sort -u "$tmp/settings")
 
+# No internal values: a default is one that can be written.
+name='internal values'
+grep -E '^Default: (-[0-9]|\\&$)|[0-9]{12}|^titled |\(null\)' "$build"/man/xendeck{.1,.conf.5} &&
+    fail 'a page shows one'
+grep -A1 '^From [1-9]' "$build/man/xendeck.conf.5" | grep '^Default: 0' &&
+    fail 'a default is outside its range'
+in_page 'cpu +\(CPU%\)' xendeck.1 || fail 'the columns lack their titles'
+
 # The example of keys can be copied.
 grep -oE 'keys = \{.*".*\}' "$tmp/xendeck.conf.5" >"$tmp/keys"
 [ -s "$tmp/keys" ] || fail "xendeck.conf(5) has no example of keys"

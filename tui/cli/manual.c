@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "core/config/conf_schema.h"
 #include "core/query/query.h"
@@ -108,9 +109,13 @@ put_columns(struct buf *out)
 {
 	put_list(out);
 	for (size_t i = 0; i < table_ncolumns; i++) {
-		put_item(out, table_columns[i].id);
-		buf_printf(out, "titled %s: ", table_columns[i].title);
-		put_line(out, table_columns[i].name);
+		char tag[128];
+
+		snprintf(tag, sizeof tag, "%s (%s)", table_columns[i].id,
+		    table_columns[i].title);
+		put_item(out, tag);
+		if (strcasecmp(table_columns[i].name, table_columns[i].id) != 0)
+			put_line(out, table_columns[i].name);
 	}
 	put_end(out);
 }
@@ -227,7 +232,9 @@ put_options(struct buf *out)
 static void
 put_number(struct buf *out, const struct conf_setting *s, int64_t v)
 {
-	if (s->type == CONF_MS)
+	if (s->type == CONF_MS && v == 0)
+		buf_puts(out, "0 s");
+	else if (s->type == CONF_MS)
 		units_put_ms(out, v);
 	else if (s->type == CONF_KB)
 		units_put_kb(out, v);
@@ -262,12 +269,15 @@ put_default(struct buf *out, const struct conf_setting *s)
 		return;
 	}
 	if (conf_is_text(s)) {
-		if (s->text != NULL) {
+		if (s->text != NULL && s->text[0] != '\0') {
 			buf_puts(out, "Default: ");
 			put_line(out, s->text);
 		}
 		return;
 	}
+	/* A default that cannot be written means "not set": the doc explains. */
+	if (has_range(s) && (s->def < s->min || s->def > s->max))
+		return;
 	buf_puts(out, "Default: ");
 	if (s->type == CONF_BOOL) {
 		put_text(out, s->def != 0 ? "true" : "false");
@@ -310,8 +320,12 @@ put_setting(struct buf *out, const struct conf_setting *s)
 	if (has_range(s)) {
 		buf_puts(out, "From ");
 		put_number(out, s, s->min);
-		buf_puts(out, " to ");
-		put_number(out, s, s->max);
+		if (s->max == INT64_MAX) {
+			buf_puts(out, " up");
+		} else {
+			buf_puts(out, " to ");
+			put_number(out, s, s->max);
+		}
 		buf_puts(out, ".\n");
 	}
 	put_default(out, s);
