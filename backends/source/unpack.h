@@ -5,7 +5,7 @@
 #include "core/model/sourceinfo.h"
 
 /* Turns a source file of any format into raw disks in a directory:
- * share/doc/sources.md. Errors do not name the file. */
+ * share/doc/create.md. Errors do not name the file. */
 
 /* The directory exists and has no disks. `info` gets all but the facts from
  * inside the guest, with texts in the step's arena. `stamps` gets the

@@ -8,7 +8,7 @@
 #include "core/planner/replan.h"
 
 /* The decisions of `xendeck guard` for one cluster, by the model's clock.
- * share/doc/failover.md states the rules. */
+ * share/doc/internals/fencing.md states the rules. */
 
 struct guard_io {
 	const struct model *model;

@@ -14,7 +14,7 @@ lacks_xen() {
 }
 
 # Pacemaker has fenced a peer that is gone, and DRBD's fencing policy decides
-# whether this side is current. See pacemaker.md.
+# whether this side is current. See failover-other.md.
 connect_disks() {
 	connect_definition <"$file" || return
 	sed 's/#.*//; s,drbd:,/dev/drbd/by-res/,g' "$file" | grep -oE '/dev/drbd([0-9]+|/by-res/[A-Za-z0-9_.+-]+)' |

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The examples of the guides, manual pages and --help that demo.md says run on
+# The examples of the guides, manual pages and --help that index.md says run on
 # the demo. One behind a "$ " prompt must also print the lines below it;
 # GENERATE=1 puts in what it prints now.
 # shellcheck source=tests/lib/verbs.sh
@@ -11,9 +11,9 @@ unset COLUMNS
 mkdir "$tmp/cwd" && cd "$tmp/cwd" || exit 1
 mkdir ~/.ssh && echo 'ssh-ed25519 AAAA reader' > ~/.ssh/id_ed25519.pub
 
-# The commands in those rows of demo.md's last table, as a regular expression.
+# The commands in those rows of index.md's last table, as a regular expression.
 listed() { # REGEX
-	sed -n '/^## Examples/,$p' "$root/share/doc/demo.md" | grep -E "^\| \`.*$1" |
+	sed -n '/^## Examples/,$p' "$root/share/doc/index.md" | grep -E "^\| \`.*$1" |
 	    cut -d'|' -f2 | grep -oE '`[^`]+`' | tr -d '`' | paste -sd'|'
 }
 unserved="^($(listed ''))"
@@ -63,13 +63,15 @@ done
 
 # Copies the page with the present output below each prompt.
 with_output() { # PAGE
-	local line below=
+	local line code below=
 	while IFS= read -r line; do
 		if [[ $line == '    $ xendeck --demo '* ]]; then
 			name=${line#*\$ } below=yes
 			printf '%s\n' "$line"
-			timeout 60 bash -o pipefail -c "$name" > "$tmp/out" 2>&1 < /dev/null ||
-			    fail "exit code $?" >&2
+			timeout 60 bash -o pipefail -c "$name" > "$tmp/out" 2>&1 < /dev/null
+			code=$?
+			[[ $code = 0 || $code:$name == '6:xendeck --demo doctor'* ]] ||
+			    fail "exit code $code" >&2
 			sed 's/^/    /; s/ *$//; /^$/d' "$tmp/out"
 		elif [[ -z $below || $line != '    '* ]]; then
 			below=

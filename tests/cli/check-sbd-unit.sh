@@ -3,7 +3,7 @@
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 
-sed -n '/^       \[Unit\]/,/WantedBy/s/^       //p' share/doc/fencing-sbd.md >"$tmp/unit"
+sed -n '/^       \[Unit\]/,/WantedBy/s/^       //p' share/doc/failover-other.md >"$tmp/unit"
 says unit '^RefuseManualStop=true'
 says unit '^TimeoutStopSec=infinity'
 says unit '^After=.* xen.service'

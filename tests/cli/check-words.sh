@@ -27,7 +27,8 @@ plain "$tmp/strings"
 ! grep -E -e '--sworn|sworn to' "$tmp/strings" || fail 'expected --confirm-down'
 
 name='screens and documentation'
-plain README share/doc/*.md share/{man,examples,completion} tests/screen/{golden,wall}
+plain README share/doc/*.md share/doc/internals/{fencing,guests}.md \
+    share/{man,examples,completion} tests/screen/{golden,wall}
 
 expect 0 --help
 plain "$tmp/out"

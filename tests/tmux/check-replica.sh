@@ -1,5 +1,5 @@
 #!/bin/bash
-# The rehearsal of replication.md, in the demo.
+# failover.md's rehearsal with a replica, in the demo.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 

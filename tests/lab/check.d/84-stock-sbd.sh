@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154,SC2016
-# Optional profile: stock hosts without a BMC, set up as fencing-sbd.md says. Then
+# Optional profile: stock hosts without a BMC, set up as failover-other.md says. Then
 # the package's guard under systemd. Run `make deb` first.
 guests='check-one'
 cleanup() {
@@ -10,7 +10,7 @@ cleanup() {
 
 # The unit of the manual's step 3.
 sbd_unit() {
-	sed -n '/^       \[Unit\]/,/WantedBy/s/^       //p' "$lab_dir/../../share/doc/fencing-sbd.md" | sed 's|/dev/shared/|/dev/vgs/|'
+	sed -n '/^       \[Unit\]/,/WantedBy/s/^       //p' "$lab_dir/../../share/doc/failover-other.md" | sed 's|/dev/shared/|/dev/vgs/|'
 }
 
 stock_ready
