@@ -79,10 +79,11 @@ pci_attach() { pci_plug pci-attach "$@"; }
 pci_detach() { pci_plug pci-detach "$@"; }
 
 # ADDRESS: reserves it at each boot, before anything can start a VM. A new card can
-# change the addresses, so only the same kind of device is taken.
+# change the addresses, so only the same kind of device behind the same port is taken.
 pci_keep() {
 	unit=$pci_root/etc/systemd/system/xendeck-pci-$1.service
-	read -r kind <"$pci_root/sys/bus/pci/devices/$1/modalias"
+	place=$(readlink -e "$pci_root/sys/bus/pci/devices/$1/modalias")
+	read -r kind <"$place"
 	umask 022
 	cat >"$unit" <<-END
 	[Unit]
@@ -93,7 +94,7 @@ pci_keep() {
 	Type=oneshot
 	RemainAfterExit=yes
 	TimeoutStartSec=60
-	ExecStart=grep -qxF $kind /sys/bus/pci/devices/$1/modalias
+	ExecStart=grep -qxF $kind $place
 	ExecStart=modprobe xen-pciback
 	ExecStart=xl pci-assignable-add $1
 	[Install]

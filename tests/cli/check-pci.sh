@@ -59,6 +59,7 @@ mv "$tmp/works" "$tmp/beta/xl.pci-assignable-add"
 round=stopped
 deck 0 c set nas --add-pci beta/3:0.0 --yes
 holds "beta/$unit" 'pci-assignable-add 0000:03:00.0'
+holds "beta/$unit" 'grep .*/sys/devices/0000:03:00.0/modalias'
 refuses 4 'nas has' other beta/03:00.0
 deck 4 c pci release beta/03:00.0 --yes
 deck 0 c pci list
