@@ -128,19 +128,29 @@ appliance_need(struct err *err)
 	return 0;
 }
 
+bool
+appliance_kernel(char out[PATH_MAX])
+{
+	const char *kernel = getenv("SUPERMIN_KERNEL");
+	glob_t found = { 0 };
+
+	glob("/boot/vmlinuz-*", 0, NULL, &found);
+	for (size_t i = 0; kernel == NULL && i < found.gl_pathc; i++)
+		if (access(found.gl_pathv[i], R_OK) == 0)
+			kernel = found.gl_pathv[i];
+	snprintf(out, PATH_MAX, "%s", kernel != NULL ? kernel : "");
+	globfree(&found);
+	return out[0] != '\0';
+}
+
 int
 appliance_check(struct err *err)
 {
-	bool readable = getenv("SUPERMIN_KERNEL") != NULL;
-	glob_t kernels = { 0 };
+	char kernel[PATH_MAX];
 
 	if (appliance_need(NULL) != 0)
 		return err_set(err, ERR_FAILED, "libguestfs is not installed");
-	glob("/boot/vmlinuz-*", 0, NULL, &kernels);
-	for (size_t i = 0; i < kernels.gl_pathc; i++)
-		readable |= access(kernels.gl_pathv[i], R_OK) == 0;
-	globfree(&kernels);
-	if (!readable)
+	if (!appliance_kernel(kernel))
 		return err_set(err, ERR_FAILED,
 		    "libguestfs finds no kernel in /boot that this user can "
 		    "read");

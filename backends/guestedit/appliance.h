@@ -1,6 +1,7 @@
 #ifndef BACKENDS_APPLIANCE_H
 #define BACKENDS_APPLIANCE_H
 
+#include <limits.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdint.h>
@@ -96,6 +97,8 @@ struct appliance {
 int appliance_need(struct err *err);
 /* Also whether there is a kernel for its VM, which is not started. */
 int appliance_check(struct err *err);
+/* Finds a kernel for it that this user can read. */
+bool appliance_kernel(char out[PATH_MAX]);
 
 /* Call appliance_close in any case. The struct must not move. A cancel or a
  * hang before the VM is up ends this process, with a message. */

@@ -2,34 +2,19 @@
  * for ever. The test boots a kernel without a root, whose panic ends QEMU. */
 #include "backends/guestedit/kvm.h"
 
-#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/guestedit/appliance.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 
 #define QEMU "qemu-system-x86_64"
 
 enum { BOOT_MS = 15 * 1000, VERDICT_S = 60 * 60 };
-
-/* NULL if none can be read. */
-static const char *
-find_kernel(struct taskrun *t)
-{
-	const char *kernel = getenv("SUPERMIN_KERNEL");
-	glob_t found = { 0 };
-
-	glob("/boot/vmlinuz-*-amd64", 0, NULL, &found);
-	for (size_t i = 0; kernel == NULL && i < found.gl_pathc; i++)
-		if (access(found.gl_pathv[i], R_OK) == 0)
-			kernel = arena_strdup(&t->mem, found.gl_pathv[i]);
-	globfree(&found);
-	return kernel;
-}
 
 /* QEMU exits with 1 if there is no KVM, which libguestfs notices by itself. */
 static bool
@@ -64,11 +49,11 @@ is_recent(const char *path)
 bool
 kvm_is_broken(struct taskrun *t)
 {
-	const char *kernel = find_kernel(t);
+	char kernel[PATH_MAX];
 	bool broken = is_recent(verdict_file(t, true));
 
-	if (getenv("LIBGUESTFS_BACKEND_SETTINGS") != NULL || kernel == NULL ||
-	    !tool_exists(QEMU))
+	if (getenv("LIBGUESTFS_BACKEND_SETTINGS") != NULL ||
+	    !appliance_kernel(kernel) || !tool_exists(QEMU))
 		return false;
 	if (!broken && !is_recent(verdict_file(t, false))) {
 		broken = fails_to_boot(kernel);
