@@ -19,6 +19,8 @@ static const struct {
 	int ms;
 	const char *end;
 } limits[SSH_DOWN + 1] = {
+	/* A slower agent answers while the connection is made. */
+	[SSH_LISTING_KEYS] = { 500, NULL },
 	[SSH_CONNECTING] = { 10000, "a connection was made" },
 	[SSH_HANDSHAKE] = { 15000, "SSH's handshake was done" },
 	/* Somebody may have to confirm a key's use. */
@@ -105,6 +107,21 @@ step_resolve(struct ssh *s, const struct pollset *ps, struct mono now)
 		    s->r->incapable, s->name);
 		return go_down(s, FAULT_INCAPABLE, &err);
 	}
+	s->auth = sshauth_new(&s->link, s->r, s->name, now);
+	return enter(s, SSH_LISTING_KEYS, now);
+}
+
+/* Since OpenSSH 9.8, logins that are given up earn their address a ban. */
+static bool
+step_keys(struct ssh *s, struct mono now)
+{
+	struct err err;
+	int rc = sshauth_check_keys(s->auth, &err);
+
+	if (rc < 0 && s->r->nknown > 0) /* else its host key is wanted first */
+		return go_down(s, FAULT_INCAPABLE, &err);
+	if (rc == 0 && !mono_reached(s->deadline, now))
+		return false;
 	enter(s, SSH_CONNECTING, now);
 	sshlink_start(&s->link, s->r, now, s->deadline);
 	return true;
@@ -201,19 +218,17 @@ step_handshake(struct ssh *s, struct mono now)
 	if (sshhost_check(s->r->known, s->r->nknown, s->name, s->r->known_as,
 		(const uint8_t *)key, n, &fault, &err) != 0)
 		return go_down(s, fault, &err);
-	s->auth = sshauth_new(s->session, &s->link, s->r, s->name, now);
 	return enter(s, SSH_AUTH, now);
 }
 
 static bool
-step_auth(struct ssh *s, const struct pollset *ps, struct mono now)
+step_auth(struct ssh *s, struct mono now)
 {
 	enum link_fault fault;
 	struct err err;
 	int rc;
 
-	sshauth_postpoll(s->auth, ps, now);
-	rc = sshauth_step(s->auth, now, &fault, &err);
+	rc = sshauth_step(s->auth, s->session, now, &fault, &err);
 	if (rc < 0)
 		return go_down(s, fault, &err);
 	if (rc == 0)
@@ -248,9 +263,10 @@ step(struct ssh *s, const struct pollset *ps, bool readable, struct mono now)
 {
 	switch (s->state) {
 	case SSH_RESOLVING: return step_resolve(s, ps, now);
+	case SSH_LISTING_KEYS: return step_keys(s, now);
 	case SSH_CONNECTING: return step_connect(s, ps, now);
 	case SSH_HANDSHAKE: return step_handshake(s, now);
-	case SSH_AUTH: return step_auth(s, ps, now);
+	case SSH_AUTH: return step_auth(s, now);
 	case SSH_UP: return step_up(s, readable);
 	case SSH_DOWN: return false;
 	}
@@ -298,8 +314,9 @@ ssh_prepoll(struct transport *t, struct pollset *ps, struct mono now,
 		resolve_prepoll(s->resolve, ps, deadline);
 		return;
 	}
-	sshlink_prepoll(&s->link, ps, s->auth != NULL &&
-	    sshauth_waits(s->auth), deadline);
+	if (s->state != SSH_LISTING_KEYS)
+		sshlink_prepoll(&s->link, ps, s->auth != NULL &&
+		    sshauth_waits(s->auth), deadline);
 	if (s->auth != NULL)
 		sshauth_prepoll(s->auth, ps, deadline);
 	if (s->kick)
@@ -315,6 +332,8 @@ ssh_postpoll(struct transport *t, const struct pollset *ps, struct mono now)
 	if (s->state == SSH_DOWN)
 		return;
 	any = sshlink_postpoll(&s->link, ps);
+	if (s->auth != NULL)
+		sshauth_postpoll(s->auth, ps, now);
 	if (s->state != SSH_UP || any || s->kick)
 		while (step(s, ps, any, now))
 			;

@@ -37,12 +37,11 @@ struct sshauth {
 };
 
 struct sshauth *
-sshauth_new(LIBSSH2_SESSION *session, const struct sshlink *link,
-    const struct resolved *r, const char *host, struct mono now)
+sshauth_new(const struct sshlink *link, const struct resolved *r,
+    const char *host, struct mono now)
 {
 	struct sshauth *a = x_calloc(1, sizeof *a);
 
-	a->session = session;
 	a->link = link;
 	a->r = r;
 	a->host = host;
@@ -159,7 +158,7 @@ add_file(struct sshauth *a, const struct resolved_key *key)
 		return;
 	if (key->text != NULL && !key->file.encrypted)
 		add(a, (struct candidate){ .file = key });
-	else if (held != NULL)
+	else if (held != NULL && usable(a, key->file.kind, true))
 		add(a, (struct candidate){ .agent = held });
 	else if (key->text != NULL)
 		a->encrypted = key->path;
@@ -191,15 +190,33 @@ add_agents(struct sshauth *a)
 	}
 }
 
-static void
+/* False while ssh-agent has not listed its keys. */
+static bool
 build(struct sshauth *a)
 {
+	if (a->built)
+		return true;
+	if (a->agent != NULL && sshagent_state(a->agent) == SSHAGENT_WAITING)
+		return false;
 	a->built = true;
 	if (a->r->key_configured && a->r->nkeys > 0)
 		add_file(a, &a->r->keys[0]);
 	add_agents(a);
 	for (size_t i = a->r->key_configured; i < a->r->nkeys; i++)
 		add_file(a, &a->r->keys[i]);
+	return true;
+}
+
+int
+sshauth_check_keys(struct sshauth *a, struct err *err)
+{
+	if (!build(a))
+		return 0;
+	if (a->ncands > 0 || a->unusable == NULL)
+		return 1;
+	return err_set(err, ERR_FAILED,
+	    "libssh2 %s cannot use %s, and there is no other key for %s",
+	    libssh2_version(0), a->unusable, a->host);
 }
 
 /* --- The verdict ---------------------------------------------------------- */
@@ -368,22 +385,19 @@ report_broken(const struct sshauth *a, enum link_fault *fault, struct err *err)
 }
 
 int
-sshauth_step(struct sshauth *a, struct mono now, enum link_fault *fault,
-    struct err *err)
+sshauth_step(struct sshauth *a, LIBSSH2_SESSION *session, struct mono now,
+    enum link_fault *fault, struct err *err)
 {
 	int rc;
 
+	a->session = session;
 	a->now = now;
 	if (!a->listed && (rc = list_methods(a)) != 2)
 		return rc < 0 ? report_broken(a, fault, err) : rc;
 	if (sshauth_waits(a) && is_broken(a))
 		return report_gone(a, fault, err);
-	if (!a->built) {
-		if (a->agent != NULL &&
-		    sshagent_state(a->agent) == SSHAGENT_WAITING)
-			return 0;
-		build(a);
-	}
+	if (!build(a))
+		return 0;
 	for (; a->at < a->ncands; a->at++) {
 		a->asked = a->asked && a->cands[a->at].agent != NULL;
 		rc = try_one(a, &a->cands[a->at]);

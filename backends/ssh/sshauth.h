@@ -14,9 +14,8 @@
 struct sshauth;
 
 /* All arguments are borrowed for its life. Never NULL. */
-struct sshauth *sshauth_new(LIBSSH2_SESSION *session,
-    const struct sshlink *link, const struct resolved *r, const char *host,
-    struct mono now);
+struct sshauth *sshauth_new(const struct sshlink *link,
+    const struct resolved *r, const char *host, struct mono now);
 void sshauth_free(struct sshauth *a);
 
 /* Nothing the host says is of interest until ssh-agent has answered. */
@@ -25,8 +24,11 @@ void sshauth_prepoll(struct sshauth *a, struct pollset *ps,
     struct mono *deadline);
 void sshauth_postpoll(struct sshauth *a, const struct pollset *ps,
     struct mono now);
+/* It needs no connection. 1: a login is worth trying; 0: ssh-agent has not answered;
+ * -1: only ssh can use the keys. */
+int sshauth_check_keys(struct sshauth *a, struct err *err);
 /* 1 accepted, 0 not yet, -1: *fault and why. */
-int sshauth_step(struct sshauth *a, struct mono now, enum link_fault *fault,
-    struct err *err);
+int sshauth_step(struct sshauth *a, LIBSSH2_SESSION *session, struct mono now,
+    enum link_fault *fault, struct err *err);
 
 #endif

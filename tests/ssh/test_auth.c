@@ -268,6 +268,29 @@ test_agent_rsa_only(void **state)
 	agent_stop(&a);
 }
 
+/* The server would count the attempt against this address. With the file named,
+ * libssh2 1.11 would also have the agent sign with SHA-1. */
+static void
+test_no_login_without_a_usable_key(void **state)
+{
+	struct conf_host h = host_with_key(NULL);
+	struct agent a;
+	char *lines;
+
+	(void)state;
+	agent_start(&a);
+	agent_add(&a, "id_rsa");
+	sshd_sh("cd %s && cp id_rsa.pub locked_rsa.pub && cp id_rsa locked_rsa && "
+	    "ssh-keygen -q -p -N secret -f locked_rsa >/dev/null", the.dir.path);
+	lines = x_asprintf("IdentityFile %s/locked_rsa\nIdentityAgent %s\n"
+	    "ProxyCommand false", the.dir.path, a.path);
+	h.ssh_config = config(lines);
+	sshcase_down(&transport_libssh2, &h, FAULT_INCAPABLE, "RSA", NULL);
+	x_free(h.ssh_config);
+	x_free(lines);
+	agent_stop(&a);
+}
+
 /* The configured key is encrypted, and the agent has it. */
 static void
 test_agent_unlocks(void **state)
@@ -427,6 +450,7 @@ main(void)
 		cmocka_unit_test(test_only_passwords),
 		cmocka_unit_test(test_agent),
 		cmocka_unit_test(test_agent_rsa_only),
+		cmocka_unit_test(test_no_login_without_a_usable_key),
 		cmocka_unit_test(test_agent_unlocks),
 		cmocka_unit_test(test_agent_silent),
 		cmocka_unit_test(test_agent_silent_host_gone),
