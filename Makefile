@@ -1,4 +1,5 @@
 # make            xendeck, and xendeck-agent where the Xen headers are
+# make quick      the unit and screen tests, without sanitizers
 # make check      everything but the real-Xen lab, with ASan and UBSan
 # make demo       the console on a simulated cluster
 # make bench      what it costs and how fast it is, against others
@@ -238,9 +239,19 @@ FUZZ_PROGS = $(patsubst %.c,$(B)/%,$(FUZZ_SRC))
 # An archive: a test that needs little of it is linked with little.
 $(TEST_LIB): $(call objs,$(sort $(wildcard tests/lib/*.c)) $(TEST_AGENT))
 
-$(TEST_PROGS): $(B)/%: $(B)/%.o $(TEST_LIB) $(ARCHIVES)
+# With SHARED, an edit links one library again, and not every test.
+ifdef SHARED
+TEST_SHARED = $(abspath $(B))/libxendeck.so
+$(TEST_SHARED): $(call objs,$(CORE) $(BACKENDS) $(TUI))
+	@$(info $()  LD    $(B)/$(@F))
+	@$(CC) -shared $(LDFLAGS) -o $@ $^ $(LIBS)
+else
+TEST_STATIC = $(ARCHIVES)
+endif
+
+$(TEST_PROGS): $(B)/%: $(B)/%.o $(TEST_LIB) $(TEST_STATIC) | $(TEST_SHARED)
 	@$(info $()  LD    $@)
-	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
+	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $| $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
 
 # Compares our parsers with Xen's own.
 $(B)/tests/prop/test_xlutil: PKGS_TESTS += xlutil xenlight
@@ -270,6 +281,13 @@ check:
 	    CFLAGS='-O1 -g1' check-build
 	@tests/run build/check $(ONLY)
 
+# It takes ONLY too.
+quick: ONLY = unit/ screen/
+quick:
+	@$(MAKE) --no-print-directory $(ALL_CORES) B=build/quick SHARED=yes WERROR=yes \
+	    CFLAGS='-Og -g1 -fPIC -fno-semantic-interposition' ONLY='$(ONLY)' check-build
+	@tests/run build/quick $(ONLY)
+
 CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS)
 check-build: all $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
     p,$(CHECK_PROGS),$(if $(findstring $w,$p),$p))),$(CHECK_PROGS) $(BENCH_PROGS))
@@ -293,5 +311,5 @@ lab-check: all
 clean:
 	rm -rf build
 
-.PHONY: all bench demo install uninstall check check-build fuzz lint clean \
+.PHONY: all bench demo install uninstall quick check check-build fuzz lint clean \
         deb dist lab-up lab-down lab-ssh lab-check
