@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "backends/ha/hapast.h"
+#include "backends/monitor/spanwrite.h"
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
 #include "core/base/mem.h"
@@ -16,7 +18,10 @@ enum operation {
 	GET_FILES,
 	PUT_FILES,
 	GET_JOURNAL,
-	PUT_JOURNAL
+	PUT_JOURNAL,
+	GET_CURSOR,
+	GET_PAST,
+	PUT_PAST
 };
 
 enum {
@@ -241,11 +246,41 @@ hapeer_put_journal(struct hapeer *p, struct journal_copy *from, int64_t term,
 	return rc;
 }
 
+int
+hapeer_get_past(struct hapeer *p, struct spandb *to, const char *source,
+    struct err *err)
+{
+	struct bytes_in in;
+
+	bytes_put_u32(begin(&p->request), GET_PAST);
+	if (hapast_pack_cursor(&p->request, to, source, err) != 0 ||
+	    call(p, &in, err) != 0)
+		return -1;
+	return hapast_store_batch(to, &in, err);
+}
+
+int
+hapeer_put_past(struct hapeer *p, struct spandb *from, const char *source,
+    struct err *err)
+{
+	struct bytes_in in;
+	int more;
+
+	bytes_put_u32(begin(&p->request), GET_CURSOR);
+	bytes_put_text(&p->request, source);
+	if (call(p, &in, err) != 0)
+		return -1;
+	bytes_put_u32(begin(&p->request), PUT_PAST);
+	more = hapast_pack_batch(&p->request, from, &in, err);
+	return more < 0 || call(p, &in, err) != 0 ? -1 : more;
+}
+
 /* --- The host --- */
 
 struct server {
 	const struct hastate *state;
 	struct journal_copy *journal;
+	struct spandb history;
 	struct buf request, answer;
 	struct hafiles files; /* of this request */
 };
@@ -275,6 +310,24 @@ take_journal(struct server *s, struct bytes_in *in, struct err *err)
 }
 
 static int
+answer_past(struct server *s, enum operation op, struct bytes_in *in,
+    struct err *err)
+{
+	char *source = op == GET_CURSOR ? bytes_text(in) : NULL;
+	int rc;
+
+	spanwrite_open(&s->history, s->state->history);
+	if (op == GET_CURSOR)
+		rc = hapast_pack_cursor(&s->answer, &s->history, source, err);
+	else if (op == GET_PAST)
+		rc = hapast_pack_batch(&s->answer, &s->history, in, err);
+	else
+		rc = hapast_store_batch(&s->history, in, err);
+	x_free(source);
+	return rc < 0 ? -1 : 0;
+}
+
+static int
 answer(struct server *s, struct err *err)
 {
 	struct bytes_in in = body_of(&s->request);
@@ -292,6 +345,9 @@ answer(struct server *s, struct err *err)
 		return journal_copy_read(s->journal, &s->answer,
 		    &(int64_t){ 0 }, err);
 	case PUT_JOURNAL: return take_journal(s, &in, err);
+	case GET_CURSOR:
+	case GET_PAST:
+	case PUT_PAST: return answer_past(s, op, &in, err);
 	}
 	return err_set(err, ERR_FAILED, "its xendeck is too old");
 }
@@ -332,6 +388,7 @@ hapeer_serve(const struct hastate *state, struct err *err)
 		spawn_tell(STDOUT_FILENO, s.answer.p, s.answer.len);
 	}
 	journal_copy_close(s.journal);
+	spandb_close(&s.history);
 	buf_free(&s.request);
 	buf_free(&s.answer);
 	return 0;

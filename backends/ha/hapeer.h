@@ -2,6 +2,7 @@
 #define BACKENDS_HAPEER_H
 
 #include "backends/ha/hastate.h"
+#include "backends/monitor/spancopy.h"
 #include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
 
@@ -36,6 +37,13 @@ hapeer_get_journal(struct hapeer *p, struct journal_copy *to, struct err *err);
 /* Sends what has changed, with a rank in that term. */
 int hapeer_put_journal(struct hapeer *p, struct journal_copy *from,
     int64_t term, struct err *err);
+
+/* One batch of the history each: backends/monitor/spancopy.h. `source` is the
+ * sender's name. They return 1 if there may be more, 0, or -1. */
+int hapeer_get_past(struct hapeer *p, struct spandb *to, const char *source,
+    struct err *err);
+int hapeer_put_past(struct hapeer *p, struct spandb *from, const char *source,
+    struct err *err);
 
 /* The other end, on standard input and output. */
 int hapeer_serve(const struct hastate *s, struct err *err);

@@ -28,6 +28,7 @@ hastate_init(struct hastate *s, struct err *err)
 	    root != NULL ? root : "");
 	snprintf(s->file, sizeof s->file, "%s/" CONF_HA_FILE, s->path);
 	snprintf(s->journal, sizeof s->journal, "%s", journal);
+	snprintf(s->history, sizeof s->history, "%s-history", journal);
 	x_free(journal);
 	return 0;
 }

@@ -13,6 +13,7 @@ struct hastate {
 	char path[PATH_MAX / 2]; /* of that */
 	char file[PATH_MAX];     /* the configuration in it */
 	char journal[PATH_MAX / 2];
+	char history[PATH_MAX];
 };
 
 /* The journal is the default one. Tests set UPDATE_ROOT. */

@@ -49,10 +49,10 @@ spandb_open(struct spandb *d, const char *place, bool write)
 	enum { BUSY_MS = 20000 };
 
 	*d = (struct spandb){ .lite = NULL };
-	if (place[0] != '/')
+	if (place[0] != '/' && strcmp(place, SPANDB_MEMORY) != 0)
 		return open_postgresql(d, place);
 	if (!write && access(place, F_OK) != 0 && errno == ENOENT)
-		place = ":memory:";
+		place = SPANDB_MEMORY;
 	if (sqlite3_open_v2(place, &d->lite,
 		write ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY,
 		NULL) != SQLITE_OK)
@@ -165,13 +165,19 @@ spandb_number(struct spandb *d, const char *sql, const char *param)
 }
 
 bool
+spandb_has_table(struct spandb *d, const char *name)
+{
+	return spandb_number(d,
+		   d->pg != NULL ?
+		       "SELECT count(to_regclass($1))" :
+		       "SELECT count(*) FROM sqlite_master WHERE name = $1",
+		   name) > 0;
+}
+
+bool
 spandb_is_set_up(struct spandb *d)
 {
-	if (spandb_number(d,
-		d->pg != NULL ?
-		    "SELECT count(to_regclass($1))" :
-		    "SELECT count(*) FROM sqlite_master WHERE name = $1",
-		"xendeck_meta") == 0)
+	if (!spandb_has_table(d, "xendeck_meta"))
 		return false;
 	if (spandb_number(d, "SELECT value FROM xendeck_meta WHERE name = $1",
 		"format") > 1)

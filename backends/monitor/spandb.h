@@ -16,7 +16,7 @@ struct spandb {
 	struct {
 		const char *sql;
 		struct sqlite3_stmt *statement;
-	} prepared[24];
+	} prepared[48];
 	struct err
 	    err; /* after a failure, every call fails until it is closed */
 };
@@ -25,8 +25,10 @@ enum { SPANDB_ROW_MAX = 12 };
 
 typedef void spandb_row(void *arg, const char *const *fields);
 
-/* Each returns 0 or -1. place is an absolute path or a URL. Close it either
- * way. */
+#define SPANDB_MEMORY ":memory:"
+
+/* Each returns 0 or -1. place is an absolute path, a URL or SPANDB_MEMORY.
+ * Close it either way. */
 int spandb_open(struct spandb *d, const char *place, bool write);
 void spandb_close(struct spandb *d);
 /* sql must be a constant. params ends with NULL; it and row may be NULL. Rows
@@ -35,6 +37,7 @@ int spandb_query(struct spandb *d, const char *sql, const char *const *params,
     spandb_row *row, void *arg);
 /* The first field of the last row; 0 without one. */
 int64_t spandb_number(struct spandb *d, const char *sql, const char *param);
+bool spandb_has_table(struct spandb *d, const char *name);
 /* Whether it has the tables. An unknown format is an error. */
 bool spandb_is_set_up(struct spandb *d);
 /* Passes on each subject's latest span that was written after *cursor. */

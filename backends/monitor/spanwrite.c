@@ -8,12 +8,15 @@
 #include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/monitor/spancopy.h"
 #include "backends/monitor/spandb.h"
+#include "backends/monitor/statswrite.h"
 #include "core/base/cksum.h"
 #include "core/base/mem.h"
 
@@ -38,12 +41,22 @@ static const char supersede[] =
     "UPDATE xendeck_history SET latest = 0 WHERE latest = 1 AND kind = $1 AND "
     "cluster = $2 AND subject = $3 AND name = $4 AND since_ms <> $5";
 
+#define UPSERT(latest)                                                         \
+	"INSERT INTO xendeck_history AS h VALUES ($1, $2, $3, $4, $5, $6, "    \
+	"$7, $8, "                                                             \
+	"$9, (SELECT coalesce(max(seq), 0) + 1 FROM xendeck_history), " latest \
+	") ON "                                                                \
+	"CONFLICT (" SUBJECT                                                   \
+	", since_ms) DO UPDATE SET state = $5, text = $6, "                    \
+	"data = $7, seen_ms = $9, seq = excluded.seq"
+
 static const char upsert[] =
-    "INSERT INTO xendeck_history AS h VALUES ($1, $2, $3, $4, $5, $6, $7, $8, "
-    "$9, (SELECT coalesce(max(seq), 0) + 1 FROM xendeck_history), 1) ON "
-    "CONFLICT (" SUBJECT
-    ", since_ms) DO UPDATE SET state = $5, text = $6, data = $7, seen_ms = $9, "
-    "seq = excluded.seq, latest = 1 WHERE excluded.seen_ms >= h.seen_ms";
+    UPSERT("1") ", latest = 1 WHERE excluded.seen_ms >= h.seen_ms";
+/* A span that comes back from a peer changes nothing. */
+static const char adopt[] = UPSERT("0") " WHERE excluded.seen_ms > h.seen_ms";
+
+static const char advance[] = "INSERT INTO xendeck_meta VALUES ($1, $2) ON "
+			      "CONFLICT (name) DO UPDATE SET value = $2";
 
 static int
 execute(struct spandb *d, const char *sql)
@@ -78,9 +91,8 @@ create_file(const char *path)
 	x_free(journal);
 }
 
-/* Opens it, unless it is open and well. */
-static void
-ensure_open(struct spandb *d, const char *place)
+void
+spanwrite_open(struct spandb *d, const char *place)
 {
 	if (d->err.kind == ERR_NONE && (d->lite != NULL || d->pg != NULL))
 		return;
@@ -92,29 +104,51 @@ ensure_open(struct spandb *d, const char *place)
 	if (!spandb_is_set_up(d))
 		for (size_t i = 0; i < sizeof schema / sizeof schema[0]; i++)
 			execute(d, schema[i]);
+	if (d->lite != NULL)
+		statswrite_set_up(d);
 	execute(d, "COMMIT");
 }
 
-static int
-write_lines(struct spandb *d, const char *text, size_t n)
+static void
+write_line(struct statswrite *w, char *line, enum spanwrite_origin origin)
+{
+	const char *f[SPAN_FIELDS + 1] = { NULL };
+	struct span s;
+
+	span_split(f, line);
+	s = span_of(f);
+	if (statswrite_span(w, &s))
+		return;
+	if (span_is(&s, "cursor")) {
+		spandb_query(w->db, advance,
+		    (const char *const[]){ s.name, f[8], NULL }, NULL, NULL);
+	} else if (origin == SPANWRITE_PEER) {
+		spandb_query(w->db, adopt, f, NULL, NULL);
+	} else {
+		spandb_query(w->db, supersede,
+		    (const char *const[]){ f[0], f[1], f[2], f[3], f[7], NULL },
+		    NULL, NULL);
+		spandb_query(w->db, upsert, f, NULL, NULL);
+	}
+}
+
+int
+spanwrite_lines(struct spandb *d, const char *text, size_t n,
+    enum spanwrite_origin origin)
 {
 	char *copy = x_strndup(text, n), *rest = NULL;
-	const char *f[SPAN_FIELDS + 1] = { NULL };
+	struct statswrite w = { .db = d };
 
 	begin(d);
 	for (char *line = strtok_r(copy, "\n", &rest); line != NULL;
-	     line = strtok_r(NULL, "\n", &rest)) {
-		span_split(f, line);
-		spandb_query(d, supersede,
-		    (const char *const[]){ f[0], f[1], f[2], f[3], f[7], NULL },
-		    NULL, NULL);
-		spandb_query(d, upsert, f, NULL, NULL);
-	}
+	     line = strtok_r(NULL, "\n", &rest))
+		write_line(&w, line, origin);
 	x_free(copy);
 	return execute(d, "COMMIT");
 }
 
-/* The newest row stays, so that seq never falls. */
+/* The newest row stays, so that seq never falls. So do renames, which lead to
+ * a VM's older statistics. */
 static void
 prune(struct spandb *d, const struct conf *conf, time_t *due)
 {
@@ -127,7 +161,8 @@ prune(struct spandb *d, const struct conf *conf, time_t *due)
 	    (int64_t)time(NULL) * 1000 - conf->history_keep_ms);
 	spandb_number(d,
 	    "DELETE FROM xendeck_history WHERE seen_ms < $1 AND seq < (SELECT "
-	    "max(seq) FROM xendeck_history)",
+	    "max(seq) FROM xendeck_history) AND (kind, name) <> ('mark', "
+	    "'rename')",
 	    before);
 }
 
@@ -149,13 +184,13 @@ spanwrite_store(const struct spanpipe_job *job, int fd)
 		const char *end = strrchr(in.p, '\n');
 		size_t whole = end != NULL ? (size_t)(end + 1 - in.p) : 0;
 
-		ensure_open(&d, job->place);
-		while (write_lines(&d, in.p, whole) != 0 &&
+		spanwrite_open(&d, job->place);
+		while (spanwrite_lines(&d, in.p, whole, SPANWRITE_OWN) != 0 &&
 		    getppid() == parent) {
 			spanpipe_report(fd, d.err.msg);
 			spandb_close(&d);
 			sleep(1);
-			ensure_open(&d, job->place);
+			spanwrite_open(&d, job->place);
 		}
 		buf_drop(&in, whole);
 		prune(&d, job->conf, &due);
@@ -192,11 +227,32 @@ forward(struct spandb *from, struct spandb *to, const char *cursor)
 	    "xendeck_meta WHERE name = $1), 0) ORDER BY seq LIMIT 1000",
 	    (const char *const[]){ cursor, NULL }, add_to_batch, &b);
 	copied = b.lines.len > 0 &&
-	    write_lines(to, b.lines.p, b.lines.len) == 0 &&
+	    spanwrite_lines(to, b.lines.p, b.lines.len, SPANWRITE_OWN) == 0 &&
 	    spandb_query(from, "REPLACE INTO xendeck_meta VALUES ($1, $2)",
 		(const char *const[]){ cursor, b.last, NULL }, NULL, NULL) == 0;
 	buf_free(&b.lines);
 	return copied;
+}
+
+/* One batch, so that no alarm waits for a long copy. Returns whether there may
+ * be more. */
+static bool
+forward_stats(struct spandb *from, struct spandb *to, const char *source)
+{
+	struct spancopy_cursor cursor = spancopy_cursor(to, source);
+	struct buf lines;
+	bool more;
+
+	/* Only here, so that a role without that right still shares its alarms.
+	 */
+	statswrite_set_up(to);
+	cursor.seq = -1;
+	buf_init(&lines, BATCH_MAX);
+	more = spancopy_read(&lines, from, source, &cursor);
+	if (from->err.kind == ERR_NONE)
+		spanwrite_lines(to, lines.p, lines.len, SPANWRITE_OWN);
+	buf_free(&lines);
+	return more || to->err.kind != ERR_NONE;
 }
 
 void
@@ -204,17 +260,23 @@ spanwrite_forward(const struct spanpipe_job *job, int fd)
 {
 	struct spandb from = { .lite = NULL }, to = from;
 	const char *url = job->conf->history;
-	char cursor[CKSUM_TEXT];
-	time_t due = 0;
+	char cursor[CKSUM_TEXT], machine[256] = "", source[SPAN_TEXT_MAX / 2];
+	time_t due = 0, copied = 0;
 
 	cksum_text(cursor, url, strlen(url));
+	gethostname(machine, sizeof machine - 1);
+	snprintf(source, sizeof source, "%s:%s", machine, job->place);
 	for (bool more = true; more;) {
 		more = spanpipe_rest(fd, REST_MS);
-		ensure_open(&from, job->place);
-		ensure_open(&to, url);
+		spanwrite_open(&from, job->place);
+		spanwrite_open(&to, url);
 		while (to.err.kind == ERR_NONE && forward(&from, &to, cursor))
 			;
 		prune(&to, job->conf, &due);
+		if (to.err.kind == ERR_NONE &&
+		    (!more || llabs(time(NULL) - copied) >= STATS_MINUTE) &&
+		    !forward_stats(&from, &to, source))
+			copied = time(NULL);
 		spanpipe_report(fd,
 		    to.err.kind != ERR_NONE ? to.err.msg : from.err.msg);
 	}

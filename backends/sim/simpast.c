@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "backends/sim/simbackup.h"
+#include "backends/sim/simstats.h"
+#include "backends/sim/simstory.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/model/backupduty.h"
@@ -57,13 +59,10 @@ static const struct pastjob jobs[] = {
 
 enum { NJOBS = sizeof jobs / sizeof jobs[0] };
 
-/* Last night's backups are over by 03:00. */
 static int64_t
 began_ms(const struct pastjob *j, int64_t wall_ms)
 {
-	int64_t day = (wall_ms - AT(3, 0) * INT64_C(60000)) / SIM_DAY_MS;
-
-	return (day - j->days) * SIM_DAY_MS + j->minute * INT64_C(60000);
+	return simstory_moment(wall_ms / 1000, j->days, j->minute) * 1000;
 }
 
 static bool
@@ -260,12 +259,31 @@ note_backup(struct model *m, uint32_t cluster, const char *vm, int64_t ms)
 			ms + NOTICE_LASTING_MS });
 }
 
+static void
+note_forecast(struct model *m, int64_t now)
+{
+	struct timeline *t =
+	    timeline_new(&(struct timeline_want){ STATS_OF_POOL, 0, "adler/vgs",
+			     now - TIMELINE_TREND, now, .unmarked = true },
+		now);
+	char days[STATS_NUMBER];
+
+	simstats_fill(t, model_conf(m), now);
+	notice_apply(m,
+	    &(struct notice){ NOTICE_FULL, 0, t->want.name,
+		stats_number(days, timeline_days_left(t)),
+		now * 1000 + NOTICE_LASTING_MS });
+	x_free(t);
+}
+
 void
 simpast_notices(struct model *m, int64_t wall_ms)
 {
 	const struct conf *conf = model_conf(m);
 	char vm[GLOBS_WORD];
 
+	if (conf->sim.demo)
+		note_forecast(m, wall_ms / 1000);
 	for (size_t i = NJOBS; conf->sim.demo && i-- > 0;) {
 		const struct pastjob *j = &jobs[i];
 

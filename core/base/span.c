@@ -27,6 +27,12 @@ span_format(struct buf *out, const struct span *s)
 }
 
 void
+span_collect(void *out, const struct span *s)
+{
+	span_format(out, s);
+}
+
+void
 span_split(const char *fields[SPAN_FIELDS], char *line)
 {
 	for (size_t i = 0; i < SPAN_FIELDS; i++) {

@@ -25,6 +25,8 @@ struct span_sink {
 /* Appends one line of clean text, with tabs between the fields; NULL is "".
  * -1: the buffer is full. */
 int span_format(struct buf *out, const struct span *s);
+/* The same, for a sink whose arg is the buffer. */
+void span_collect(void *out, const struct span *s);
 /* Cuts such a line in place. Missing fields are empty. */
 void span_split(const char *fields[SPAN_FIELDS], char *line);
 struct span span_of(const char *const fields[SPAN_FIELDS]);

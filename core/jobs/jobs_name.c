@@ -137,6 +137,10 @@ jobs_name_notices(const struct job_effect *e, const struct model *m,
 	renamed = renames(r, m);
 	deleted =
 	    r->op == REQ_TASK && task_get(value, r->body, "deletes") != NULL;
+	if (renamed)
+		to->put(to->arg,
+		    &(struct notice){ NOTICE_RENAMED, r->cluster, r->arg,
+			r->name, model_wall_ms(m) + NOTICE_RENAMED_MS });
 	if (renamed || deleted)
 		move_of_stores(m, r, renamed ? r->arg : NULL, to);
 	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)

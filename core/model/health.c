@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/model/pacemaker.h"
+#include "core/model/poolforecast.h"
 
 bool
 health_next(struct health_row *row, const struct model *m, uint32_t host,
@@ -66,6 +67,7 @@ health_faults(const struct model *m, uint32_t host, health_found *found,
 	bool runs = pacemaker_runs(m, host);
 
 	find_faults(m, host, HEALTH_OF_HOST, "", found, arg);
+	poolforecast_faults(m, host, found, arg);
 	if (runs && pacemaker_host(m, cluster) == host)
 		find_faults(m, host, HEALTH_OF_PACEMAKER, "Pacemaker ", found,
 		    arg);

@@ -47,6 +47,8 @@ static const char *const kinds[NOTICE_KINDS] = {
 	[NOTICE_POWERED] = "powered",
 	[NOTICE_VERDICT] = "verdict",
 	[NOTICE_DELETED] = "deleted",
+	[NOTICE_RENAMED] = "renamed",
+	[NOTICE_FULL] = "full",
 };
 
 void

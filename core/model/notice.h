@@ -41,6 +41,8 @@ enum notice_kind {
 	NOTICE_POWERED,       /* of a host: it was just switched on */
 	NOTICE_VERDICT,       /* of a VM: that of its last restore test */
 	NOTICE_DELETED,       /* of a VM that had backups */
+	NOTICE_RENAMED,       /* of a VM: its former name */
+	NOTICE_FULL,          /* of "HOST/POOL": core/model/poolforecast.h */
 	NOTICE_KINDS,
 };
 
@@ -54,6 +56,8 @@ enum notice_kind {
 
 /* The life of a notice that stays until it is withdrawn. */
 #define NOTICE_LASTING_MS (INT64_C(20) * 365 * 86400000)
+/* As long as there are statistics under the former name. */
+#define NOTICE_RENAMED_MS (INT64_C(370) * 86400000)
 
 enum { NOTICE_KEY = 400, NOTICE_TEXT = 400, NOTICE_POWERED_MS = 300000 };
 

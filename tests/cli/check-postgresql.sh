@@ -54,7 +54,7 @@ soon prints 'DROP TABLE' checks history
 guard_stop
 
 grep -v '^history' "$tmp/c.conf" >"$tmp/local.conf"
-for report in availability 'checks history' 'alarms history'; do
+for report in 'top --since 1h' 'top --since 300d' availability 'checks history' 'alarms history'; do
 	read -ra words <<<"$report --json"
 	deck 0 local "${words[@]}"
 	mv "$tmp/out" "$tmp/local"
@@ -62,4 +62,6 @@ for report in availability 'checks history' 'alarms history'; do
 	diff "$tmp/local" "$tmp/out" || fail 'the databases differ'
 done
 counts 2 out service/app || fail 'not two alarms'
+deck 0 c stats web
+says out '^ ! .*web: app is critical'
 exit $bad

@@ -43,6 +43,8 @@ says err 'guard runs on another host'
 on beta 1 ha-node guard
 says err 'guard runs on alpha already'
 stop_guard alpha
+deck 0 c stats db --format csv
+recorded=$(grep -m1 'Z,60,.*[0-9],' "$tmp/out" | cut -d, -f1)
 
 round='what is decided without guard reaches the next one'
 ranks=$(cat "$tmp"/*/state/xendeck/*-ha-rank)
@@ -54,6 +56,8 @@ echo '# here' >>"$(settings alpha)"
 echo '# there' >>"$(settings beta)"
 start_guard beta
 status_says 'not armed: the settings were changed both'
+pause=1 until_true 120 prints "^$recorded,60,.*[0-9]" stats db --format csv || fail 'the past has not followed guard'
+pause=1 until_true 120 grep -qa 'from alpha 60' "$tmp"/beta/state/xendeck/*-history || fail 'beta has no copy of the history'
 deck 0 c ha sync alpha --yes
 both_have '# here'
 grep -q '# there' "$(settings beta xendeck.conf.old)" || fail 'an edit is lost'
@@ -84,6 +88,7 @@ same /dev/{alpha,beta}/root
 deck 0 c history
 says out 'unknown .*reboot db'
 until_true 120 grep -q 'guard moved during: reboot db' "$tmp/beta/guard.log" || fail 'no alarm names the job'
+pause=1 until_true 120 prints 'db failed over from alpha to beta' stats db || fail 'the graph has no mark'
 
 round='beta dies too, and alpha boots alone'
 scribble /dev/beta/root 0 16
@@ -92,9 +97,12 @@ power_off beta
 cat /proc/sys/kernel/random/uuid >"$tmp/boot_id"
 mount --bind "$tmp/boot_id" /proc/sys/kernel/random/boot_id
 power_on alpha
+booted=$(date '+%F %T')
 start_unit alpha watch
 status_says 'failover beta --confirm-down beta'
 until_true 240 grep -qs 'alarm] .*guard is not running' "$tmp/alarms" || fail 'no alarm was sent'
+deck 0 c availability --since "$booted"
+lacks out db
 prints . failover beta --confirm-down beta --yes
 says alpha/acts 'stonith_admin --confirm=beta'
 start_guard alpha

@@ -14,6 +14,7 @@
 #include <cmocka.h>
 
 #include "core/alarms/alarm.h"
+#include "core/base/mem.h"
 #include "core/jobs/jobs.h"
 #include "core/base/prng.h"
 #include "core/base/utf8.h"
@@ -23,6 +24,7 @@
 #include "tests/lib/scene_look.h"
 #include "tests/lib/shot.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_stats.h"
 #include "tui/term/input.h"
 #include "tui/views/alarms.h"
 #include "tui/views/menu.h"
@@ -120,6 +122,8 @@ pos(void)
 		return s.app.ui.act.top;
 	if (view() == VIEW_ALARMS)
 		return (long)s.app.ui.alarm_row;
+	if (view() == VIEW_STATS)
+		return (long)s.app.ui.stats.selected;
 	if (view() == VIEW_JOBS)
 		return (long)s.app.ui.job_row;
 	if (view() == VIEW_PLAN)
@@ -144,6 +148,8 @@ last(void)
 	}
 	if (view() == VIEW_ALARMS)
 		return (long)alarms_shown(&f, v) - 1;
+	if (view() == VIEW_STATS)
+		return STATS_DISK;
 	if (view() == VIEW_JOBS)
 		return (long)jobs_count(jobs) - 1;
 	if (view() == VIEW_PLAN)
@@ -379,6 +385,15 @@ EXPECT(swears, s.app.ui.act.stage == ACT_CONFIRM &&
 EXPECT(action_left, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan == NULL)
 EXPECT(word_taken, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan != NULL)
 EXPECT(jobs_open, view() == VIEW_JOBS)
+EXPECT(graphs_open, view() == VIEW_STATS &&
+    strcmp(s.app.ui.stats.want.name, "web1") == 0)
+EXPECT(week_shown, strcmp(s.app.ui.stats.period, "week") == 0)
+EXPECT(hour_shown, strcmp(s.app.ui.stats.period, "hour") == 0)
+#define CURSOR timeline_slot(s.app.ui.stats.timeline, s.app.ui.stats.cursor)
+EXPECT(at_peak, CURSOR == 500)
+EXPECT(before_peak, CURSOR < 500 && CURSOR > 470)
+EXPECT(after_peak, CURSOR > 500 && CURSOR < 530)
+EXPECT(at_mark, CURSOR == 100)
 EXPECT(failover_planned, s.app.ui.planning.r.failover)
 EXPECT(pools_asked, s.app.fx.inventory.parts == WANT_POOLS)
 EXPECT(backups_asked, s.app.fx.inventory.parts == WANT_BACKUPS)
@@ -481,6 +496,14 @@ static const struct expectation {
 	{ CMD_PLAN_DISKS, CTX_PLAN, "", plan_copies_disks },
 	{ CMD_SUPPOSE, CTX_PLAN, "", line_begun },
 	{ CMD_PLAN_RUN, CTX_PLAN, "", plan_asked },
+	{ CMD_STATS, CTX_DETAIL, "", graphs_open },
+	{ CMD_STATS_LONGER, CTX_STATS, "", week_shown },
+	{ CMD_STATS_SHORTER, CTX_STATS, "", hour_shown },
+	{ CMD_STATS_PEAK, CTX_STATS, "", at_peak },
+	{ CMD_STATS_LEFT, CTX_STATS, "p", before_peak },
+	{ CMD_STATS_RIGHT, CTX_STATS, "p", after_peak },
+	{ CMD_STATS_MARK, CTX_STATS, "", at_mark },
+	{ CMD_PAGE_DOWN, CTX_STATS, "g", at_last },
 	{ CMD_HISTORY, CTX_ANY, "", history_asked },
 	{ CMD_JOB_OPEN, CTX_ANY, "", job_open },
 	{ CMD_JOB_CANCEL, CTX_ANY, "", job_cancelled },
@@ -627,6 +650,7 @@ static const struct {
 	{ CTX_ACT_LINE, "Kweb1 x<Left><Left><Left><Left>" },
 	{ CTX_PLAN, "P<Enter>j" },
 	{ CTX_JOBS, "Jj" },
+	{ CTX_STATS, "<Enter>tjj" },
 	{ CTX_JOB, "J<Enter>jj" },
 	{ CTX_VMCONSOLE, "c" },
 	{ CTX_VMCONSOLE_IDLE, "c" },
@@ -660,6 +684,18 @@ keys_to(enum context ctx)
 }
 
 static void
+answer_stats(void)
+{
+	struct timeline *t = timeline_new(app_stats_want(&s.app, s.now,
+	    s.wall_ms), s.wall_ms / 1000);
+
+	stats_sample(&t->slots[500][STATS_NETWORK], 9);
+	t->marks[t->nmarks++].at = timeline_time(t, 100);
+	app_stats_came(&s.app, t);
+	x_free(t);
+}
+
+static void
 go_to(enum context ctx, const char *first)
 {
 	/* Hosts that say nothing hold a plan up. */
@@ -676,6 +712,8 @@ go_to(enum context ctx, const char *first)
 	scene_press(&s, keys_to(ctx));
 	if (is_console(ctx))
 		come_to_console(ctx);
+	if (ctx == CTX_STATS)
+		answer_stats();
 	scene_press(&s, first);
 	assert_int_equal(ui_context(&s.app.ui), ctx);
 }

@@ -304,7 +304,7 @@ type_text(struct monkey *m, uint64_t r)
 		"0123456789", ":set \t\r", "/prio<=3\r", "/re:[a-z]+$\r",
 		"dy", "Ky", "Fy", ":mail\rRy", "uy", "*dy", "2", "web1\r",
 		":web2\rd", "xpause\r", "y", "J\r", "c", "\035", "S",
-		":create\r" };
+		":create\r", ":stats web1\r" };
 	const char *text = texts[r % (sizeof texts / sizeof texts[0])];
 
 	keys_come(m, text, strlen(text));

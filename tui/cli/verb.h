@@ -92,7 +92,7 @@ extern const struct verb verb_preflight;
 extern const struct verb verb_record;
 extern const struct verb verb_replay;
 extern const struct verb verb_return;
-extern const struct verb verb_top;
+extern const struct verb verb_top, verb_stats, verb_busiest;
 extern const struct verb verb_run;
 extern const struct verb verb_trust;
 extern const struct verb verb_vnc;

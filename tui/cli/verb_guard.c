@@ -13,6 +13,7 @@
 #include "tui/session/guarding.h"
 #include "tui/session/hanode.h"
 #include "tui/session/monitoring.h"
+#include "tui/session/poolwatch.h"
 #include "tui/session/settings.h"
 #include "tui/session/work.h"
 #include "tui/term/service.h"
@@ -45,6 +46,8 @@ struct daemon {
 	size_t n;
 	struct guarding guarding;
 	struct backend **copies; /* for GUARD_RESOURCE; else NULL */
+	struct backend *mirror;  /* likewise */
+	struct poolwatch pools;
 	bool outdated; /* only a reload takes all of the configuration over */
 	struct mono reload_by; /* even if a VM still waits for its restart */
 	struct foresight foresight; /* for the metrics */
@@ -60,6 +63,14 @@ log_line(const char *lead, const char *text)
 	text_when(when, loop_wall_ms(), loop_wall_ms());
 	printf("%s %s: %s\n", when, lead, text);
 	fflush(stdout);
+}
+
+static void
+log_mirror(void *arg, const struct span *trouble)
+{
+	(void)arg;
+	if (trouble->text[0] != '\0')
+		log_line("warning: cannot copy the history", trouble->text);
 }
 
 static void
@@ -165,7 +176,7 @@ open_daemon(struct daemon *d, const struct settings *o, struct err *err)
 	d->alarms = alarms_new(&d->s.conf);
 	d->monitoring = (struct monitoring){ &d->s, d->alarms, o->only,
 		log_line, o->monitor_only ? NULL : guarding_act,
-		.arg = &d->guarding };
+		o->role == GUARD_STAND_IN, .arg = &d->guarding };
 	foresight_open(&d->foresight, &d->s.wiring, d->s.model);
 	monitoring_open(&d->monitoring);
 	wall_journal_init(&d->onlooker, d->s.model, d->alarms, NULL);
@@ -184,8 +195,12 @@ open_daemon(struct daemon *d, const struct settings *o, struct err *err)
 	}
 	d->guarding =
 	    (struct guarding){ &d->s, d->work, d->alarms, .log = log_line };
-	if (o->role == GUARD_RESOURCE)
+	d->pools = (struct poolwatch){ &d->s, d->work, .cluster = o->only };
+	if (o->role == GUARD_RESOURCE) {
 		d->copies = hanode_begin_copies(&d->s);
+		d->mirror = hanode_begin_mirror(&d->s,
+		    &(struct span_sink){ log_mirror, NULL });
+	}
 	return open_guards(d, o, err);
 }
 
@@ -195,6 +210,7 @@ close_daemon(struct daemon *d)
 	enum { ACTIONS_MS = 10000 };
 
 	monitoring_close(&d->monitoring, ACTIONS_MS);
+	timelines_stop(&d->pools.reader);
 	guarding_close(&d->guarding);
 	foresight_close(&d->foresight);
 	for (size_t i = 0; i < d->n; i++)
@@ -204,6 +220,7 @@ close_daemon(struct daemon *d)
 	wall_journal_free(&d->onlooker);
 	work_close(d->work);
 	hanode_end_copies(d->copies, &d->s);
+	wiring_end(&d->s.wiring, d->mirror);
 	alarms_free(d->alarms);
 	session_close(&d->s);
 }
@@ -272,6 +289,8 @@ turn(struct daemon *d)
 	follow_settings(d);
 	hanode_report_copies(d->copies, &d->guarding);
 	guarding_turn(&d->guarding, true);
+	if (d->work != NULL)
+		poolwatch_turn(&d->pools);
 	if (d->s.conf.metrics_file != NULL)
 		foresight_turn(&d->foresight, loop_now(), &next);
 	log_news(d);

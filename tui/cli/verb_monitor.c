@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/base/units.h"
 #include "tui/cli/verb.h"
+#include "tui/commands/history_query.h"
 #include "tui/commands/verb_call.h"
 #include "tui/console/app_cmd.h"
 #include "tui/session/monitoring.h"
@@ -12,8 +12,9 @@
 #include "tui/term/text.h"
 
 static const struct verb_option period_options[] = {
-	{ "--since", NULL, "TIME", "how long ago the period starts (30d)" },
-	{ "--until", NULL, "TIME", "how long ago it ends (0s)" },
+	{ "--since", NULL, "TIME",
+	    "the period's start: 7d, yesterday, a date (30d)" },
+	{ "--until", NULL, "TIME", "its end (now)" },
 	{ "--json", NULL, NULL, "the same as --format json" },
 	OPTION_FORMAT,
 	{ NULL, NULL, NULL, NULL },
@@ -72,16 +73,13 @@ add_availability(void *arg, const char *const *fields)
 
 static int
 read_moment(char out[TEXT_MAX], const struct verb_call *call,
-    const char *option, const char *usual, struct err *err)
+    const char *option, int64_t usual_days, struct err *err)
 {
-	const char *text = verb_call_option(call, option);
-	int64_t ms;
+	int64_t ms = loop_wall_ms() - usual_days * 86400000;
+	int rc = history_query_time(&ms, call, option, loop_wall_ms(), err);
 
-	if (units_parse_ms(&ms, text != NULL ? text : usual) != 0)
-		return err_set(err, ERR_USAGE, "%s: expected a time such as 7d",
-		    option);
-	snprintf(out, TEXT_MAX, "%" PRId64, loop_wall_ms() - ms);
-	return 0;
+	snprintf(out, TEXT_MAX, "%" PRId64, ms);
+	return rc;
 }
 
 static int
@@ -95,13 +93,13 @@ print_report(const struct report *r, const struct verb_ctx *ctx,
 	int rc;
 
 	conf_init(&conf);
-	if (read_moment(since, call, "--since", "30d", &err) != 0 ||
-	    read_moment(until, call, "--until", "0s", &err) != 0)
+	if (read_moment(since, call, "--since", 30, &err) != 0 ||
+	    read_moment(until, call, "--until", 0, &err) != 0)
 		rc = verb_usage(call->verb, "%s", err.msg);
 	else
 		rc = verb_conf(ctx, &conf);
 	if (rc == 0 &&
-	    sharing_query(&conf, r->sql,
+	    archive_query(&conf, r->sql,
 		(const char *const[]){ since, until,
 		    call->args.n > 0 ? call->args.v[0] : "", NULL },
 		r->row, &table, &err) != 0)

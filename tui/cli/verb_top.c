@@ -268,6 +268,7 @@ const struct verb verb_top = {
 	    { "-d", NULL, "SECONDS", "the time between blocks (2)" }, OPTION_JSON,
 	    OPTION_FORMAT),
 	.help = "print VM metrics repeatedly, for pipes and logs",
+	.details = "With --since, it ranks the VMs by their past load: see busiest.",
 	.examples = "top -n 3 -d 5 'web*'",
 	.run = run,
 	.open = command_top,

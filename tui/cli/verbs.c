@@ -30,7 +30,7 @@ const struct verb *const verbs[] = {
 	&verb_console,
 	&verb_watch,
 	&verb_list,
-	&verb_top,
+	&verb_top, &verb_stats, &verb_busiest,
 	&verb_alarms,
 	&verb_alarms_history, &verb_checks, &verb_checks_history,
 	&verb_availability, &verb_metrics, &verb_notify,

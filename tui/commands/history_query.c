@@ -26,12 +26,15 @@ midnight(int64_t wall_ms, int days)
 	return (int64_t)mktime(&day) * 1000;
 }
 
+/* A time of day that is still to come means yesterday's. */
 static bool
 parse_moment(int64_t *ms, const char *text, int64_t wall_ms)
 {
-	const struct when_span span = { .last = wall_ms, .at = wall_ms };
+	struct when_span span = { .last = wall_ms, .at = wall_ms };
 	char why[200];
 
+	if (strchr(text, ':') != NULL && strchr(text, '-') == NULL)
+		span.first = midnight(wall_ms, -1);
 	return when_parse(&span, text, ms, why, sizeof why) == 0;
 }
 
@@ -50,13 +53,32 @@ parse_day(int64_t *ms, const char *text, int64_t wall_ms)
 	return text[0] != '\0' && parse_moment(ms, first_minute, wall_ms);
 }
 
+int
+history_query_time(int64_t *ms, const struct verb_call *call,
+    const char *option, int64_t wall_ms, struct err *err)
+{
+	const char *text = verb_call_option(call, option);
+	int64_t ago;
+
+	if (text == NULL)
+		return 0;
+	if (units_parse_ms(&ago, text) == 0)
+		*ms = wall_ms - ago;
+	else if (!parse_moment(ms, text, wall_ms) &&
+	    !parse_day(ms, text, wall_ms))
+		return err_set(err, ERR_USAGE,
+		    "%s: '%.64s' is not a time such as 2h (ago), 14:05, "
+		    "yesterday, 2026-11-20 or 2026-11-20 14:05",
+		    option, text);
+	return 0;
+}
+
 static int
 read_times(struct ledger_filter *f, const struct verb_call *call,
     int64_t wall_ms, struct err *err)
 {
 	const char *since = verb_call_option(call, "--since");
 	const char *day = verb_call_option(call, "--day");
-	int64_t ago;
 
 	if (since != NULL && day != NULL)
 		return err_set(err, ERR_USAGE,
@@ -68,17 +90,7 @@ read_times(struct ledger_filter *f, const struct verb_call *call,
 		    day);
 	if (day != NULL)
 		f->until_ms = midnight(f->since_ms, 1);
-	if (since == NULL)
-		return 0;
-	if (units_parse_ms(&ago, since) == 0)
-		f->since_ms = wall_ms - ago;
-	else if (!parse_moment(&f->since_ms, since, wall_ms) &&
-	    !parse_day(&f->since_ms, since, wall_ms))
-		return err_set(err, ERR_USAGE,
-		    "--since: '%.64s' is not a time such as 2h (ago), 14:05, "
-		    "yesterday, 2026-11-20 or 2026-11-20 14:05",
-		    since);
-	return 0;
+	return history_query_time(&f->since_ms, call, "--since", wall_ms, err);
 }
 
 /* "7f3a2c91-12". */

@@ -8,4 +8,8 @@
 int history_query(struct ledger_filter *f, const struct verb_call *call,
     int64_t wall_ms, struct err *err);
 
+/* A past moment, as for --since. It leaves *ms alone without that option. */
+int history_query_time(int64_t *ms, const struct verb_call *call,
+    const char *option, int64_t wall_ms, struct err *err);
+
 #endif

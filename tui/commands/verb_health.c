@@ -3,6 +3,7 @@
 
 #include "core/model/health.h"
 #include "core/model/pacemaker.h"
+#include "core/model/poolforecast.h"
 #include "tui/commands/verb_call.h"
 
 static void
@@ -19,6 +20,24 @@ add_rows(struct listing *out, const struct model *m, const struct host *h,
 	}
 }
 
+struct host_rows {
+	struct listing *out;
+	const struct host *host;
+};
+
+static void
+add_forecast(void *arg, const struct health_fault *f)
+{
+	const struct host_rows *r = arg;
+
+	listing_row(r->out);
+	listing_alert(r->out, true);
+	listing_text(r->out, r->host->name);
+	listing_text(r->out, f->item);
+	listing_text(r->out, "warning");
+	listing_text(r->out, f->text);
+}
+
 static void
 list_health(struct listing *out, const struct verb_call *call,
     const struct model *m)
@@ -32,6 +51,8 @@ list_health(struct listing *out, const struct verb_call *call,
 		const struct host *h = model_host(m, i);
 
 		add_rows(out, m, h, h->name, HEALTH_OF_HOST);
+		poolforecast_faults(m, i, add_forecast,
+		    &(struct host_rows){ out, h });
 		if (h->health != HOST_LIVE || model_defs(m, i) == NULL)
 			snprintf(out->note, sizeof out->note,
 			    "%s does not report its health", h->name);

@@ -8,6 +8,7 @@
 #include "core/config/conf_schema.h"
 #include "core/model/health.h"
 #include "core/model/notice.h"
+#include "core/model/poolforecast.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
 #include "core/pools/stock.h"
@@ -58,6 +59,8 @@ put_pool(struct listing *out, const struct pool *p, const struct model *m)
 	int64_t used = p->size_kb > p->free_kb ? p->size_kb - p->free_kb : 0;
 	int64_t percent = p->size_kb > 0 ? used * 100 / p->size_kb : 0;
 	char use[24], size[UNITS_TEXT], left[UNITS_TEXT], heading[1024];
+	int64_t days = poolforecast_days(m, p->host, p->name);
+	char full[POOLFORECAST_TEXT] = "";
 	const char *health;
 	struct buf hosts;
 
@@ -79,11 +82,15 @@ put_pool(struct listing *out, const struct pool *p, const struct model *m)
 	listing_text(out, type);
 	listing_number(out, use, "_percent", (double)percent);
 	listing_text(out, hosts.len > 0 ? hosts.p : "");
+	if (days >= 0)
+		poolforecast_text(full, days);
+	listing_number(out, full, "_days", (double)days);
 	snprintf(heading, sizeof heading,
-	    "%s/%s  %s  %s of %s used, %s free  %s%son %s", about.cluster,
+	    "%s/%s  %s  %s of %s used, %s free%s%s  %s%son %s", about.cluster,
 	    p->name, type, use, units_text_kb(size, p->size_kb),
-	    units_text_kb(left, p->free_kb), health,
-	    health[0] != '\0' ? "  " : "", hosts.len > 0 ? hosts.p : "");
+	    units_text_kb(left, p->free_kb), days >= 0 ? ", " : "", full,
+	    health, health[0] != '\0' ? "  " : "",
+	    hosts.len > 0 ? hosts.p : "");
 	listing_heading(out, heading);
 	buf_free(&hosts);
 }
@@ -209,7 +216,8 @@ static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "host", "pool", "volume", "size",
-		"free", "vm", "health", "type", "use", "hosts", NULL };
+		"free", "vm", "health", "type", "use", "hosts", "forecast",
+		NULL };
 	static const char *const on_screen[] = { "volume", "size", "vm",
 		"health", NULL };
 	static const struct listing_key keys[] = {
@@ -221,6 +229,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		{ 'c', "Clone", "volume clone" },
 		{ 'd', "Delete", "volume delete" },
 		{ 'h', "Health", "health" },
+		{ 't', "Graph", "stats" },
 		{ 'r', "Repair", "volume repair" },
 		{ .key = 0 },
 	};

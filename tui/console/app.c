@@ -75,6 +75,7 @@ app_free(struct app *a)
 	lineedit_free(&a->ui.line);
 	words_free(&a->history);
 	vmpast_free(&a->past);
+	x_free(a->ui.stats.timeline);
 	x_free(a->clip);
 	x_free(a->ui.output);
 	x_free(a->ui.output_title);

@@ -6,6 +6,7 @@
 #include "tui/console/app_action_menu.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_sheet.h"
+#include "tui/console/app_stats.h"
 #include "tui/console/command_verb.h"
 #include "tui/table/table.h"
 #include "tui/views/menu.h"
@@ -286,6 +287,13 @@ static void (*const commands[CMD_COUNT])(struct app *a) = {
 	[CMD_PROTECTION] = cmd_protection,
 	[CMD_SETTINGS] = cmd_settings,
 	[CMD_SERVICES] = cmd_services,
+	[CMD_STATS] = cmd_stats,
+	[CMD_STATS_LONGER] = cmd_stats_longer,
+	[CMD_STATS_SHORTER] = cmd_stats_shorter,
+	[CMD_STATS_LEFT] = cmd_stats_left,
+	[CMD_STATS_RIGHT] = cmd_stats_right,
+	[CMD_STATS_PEAK] = cmd_stats_peak,
+	[CMD_STATS_MARK] = cmd_stats_mark,
 	[CMD_PLAN_LEAVE_OUT] = cmd_plan_leave_out,
 	[CMD_PLAN_WITHOUT] = cmd_plan_without,
 	[CMD_PLAN_ELSEWHERE] = cmd_plan_elsewhere,

@@ -4,6 +4,7 @@
 #include "tui/console/app_action_menu.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_sheet.h"
+#include "tui/console/app_stats.h"
 #include "tui/views/menu.h"
 #include "tui/views/view.h"
 
@@ -50,6 +51,10 @@ app_move(struct app *a, long by)
 	}
 	if (a->ui.menu == MENU_NONE && app_layer(a)->view == VIEW_PLAN) {
 		app_plan_move(a, by);
+		return;
+	}
+	if (a->ui.menu == MENU_NONE && app_layer(a)->view == VIEW_STATS) {
+		app_stats_move(a, by);
 		return;
 	}
 	if (a->ui.menu == MENU_NONE && !app_home_top(a)) {

@@ -12,6 +12,7 @@
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_report.h"
 #include "tui/console/app_sheet.h"
+#include "tui/console/app_stats.h"
 #include "tui/console/command.h"
 #include "tui/console/command_plan.h"
 #include "tui/console/command_row.h"
@@ -134,6 +135,8 @@ command_choose(struct app *a, const struct verb *v)
 		app_command_line(a, "notify --test");
 	} else if (v->open == app_history) {
 		cmd_history(a);
+	} else if (v->open == app_stats) {
+		cmd_stats(a);
 	} else if (v->action != NULL) {
 		app_action(a, verb_act_kind(v));
 	} else if (v->key != NULL && v->list != NULL) {

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
+#include "tui/console/app_stats.h"
 #include "tui/console/console_int.h"
 #include "tui/widgets/histfile.h"
 
@@ -231,6 +232,34 @@ foresee(struct console *c, struct mono now, struct mono *deadline)
 	c->shown_prospects = changes;
 }
 
+static void
+take_timeline(void *arg, const struct timeline *t)
+{
+	struct console *c = arg;
+
+	app_stats_came(&c->app, t);
+	c->dirty = true;
+}
+
+static void
+read_stats(struct console *c, struct mono now, int64_t wall_ms)
+{
+	const struct timeline_want *want = app_stats_want(&c->app, now, wall_ms);
+	struct timeline *none;
+
+	if (want == NULL)
+		return;
+	if (c->o->wiring != NULL && c->o->model != NULL) {
+		timelines_start(&c->timelines, c->o->wiring, want, 1,
+		    &(struct timeline_sink){ take_timeline, c });
+		return;
+	}
+	none = timeline_new(want, want->to);
+	err_set(&none->err, ERR_FAILED, "A recording has no statistics.");
+	take_timeline(c, none);
+	x_free(none);
+}
+
 /* Whether nobody waits for what hosts send but the next frame, whose time is
  * set already. That ends a rest, as does every other deadline. */
 static bool
@@ -271,6 +300,7 @@ turn(struct console *c)
 	admitting_turn(&c->admitting, now, &deadline);
 	console_work_alarms(c, now, wall_ms, &deadline);
 	foresee(c, now, &deadline);
+	read_stats(c, now, wall_ms);
 	serve_guest(c, now, &deadline);
 	c->dirty |= app_vnc_turn(&c->app, c->o->model);
 	if (!admitting_holds(&c->admitting, now) &&
@@ -345,6 +375,7 @@ leave(struct console *c)
 	end_keeping(c);
 	if (c->app.prospects != NULL)
 		foresight_close(&c->foresight);
+	timelines_stop(&c->timelines);
 	sharing_close(&c->sharing);
 	travel_free(&c->travel);
 	app_free(&c->app);

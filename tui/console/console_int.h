@@ -9,6 +9,7 @@
 #include "tui/console/app.h"
 #include "tui/session/guarding.h"
 #include "tui/session/sharing.h"
+#include "tui/session/timelines.h"
 #include "tui/term/canvas.h"
 #include "tui/console/console.h"
 #include "tui/session/editing.h"
@@ -32,6 +33,7 @@ struct console {
 	struct travel travel;
 	struct foresight foresight;
 	struct sharing sharing;
+	struct timelines timelines;
 	struct admitting admitting;
 	struct guarding guarding; /* of the demo */
 	struct mono guard_due;

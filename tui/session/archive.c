@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "backends/monitor/spanwrite.h"
+#include "backends/sim/simstory.h"
 #include "core/base/mem.h"
 #include "tui/session/sharing.h"
 
@@ -72,4 +73,38 @@ archive_close(struct archive *a, struct wiring *w)
 	wiring_end(w, a->store);
 	wiring_end(w, a->forward);
 	x_free(a->file);
+}
+
+static void
+open_demo(struct spandb *d, const struct conf *conf)
+{
+	const struct simstory story = simstory(conf, loop_wall_ms() / 1000);
+	struct buf lines;
+
+	buf_init(&lines, 1 << 20);
+	simstory_spans(&story, &(struct span_sink){ span_collect, &lines });
+	spanwrite_open(d, SPANDB_MEMORY);
+	spanwrite_lines(d, lines.p, lines.len, SPANWRITE_OWN);
+	buf_free(&lines);
+}
+
+int
+archive_query(const struct conf *conf, const char *sql,
+    const char *const *params,
+    void (*row)(void *arg, const char *const *fields), void *arg,
+    struct err *err)
+{
+	char *place = sharing_place(conf);
+	struct spandb d = { .lite = NULL };
+
+	if (conf->sim.demo)
+		open_demo(&d, conf);
+	else
+		spandb_open(&d, place != NULL ? place : SPANDB_MEMORY, false);
+	if (spandb_is_set_up(&d))
+		spandb_query(&d, sql, params, row, arg);
+	spandb_close(&d);
+	x_free(place);
+	*err = d.err;
+	return err->kind == ERR_NONE ? 0 : -1;
 }

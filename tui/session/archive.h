@@ -19,4 +19,10 @@ const char *archive_trouble(const struct archive *a);
 /* Waits a few seconds for the last spans to be written. */
 void archive_close(struct archive *a, struct wiring *w);
 
+/* As spandb_query, on the database for reports or on the demo's past. */
+int archive_query(const struct conf *conf, const char *sql,
+    const char *const *params,
+    void (*row)(void *arg, const char *const *fields), void *arg,
+    struct err *err);
+
 #endif

@@ -6,6 +6,7 @@
 #include "backends/config/confwrite.h"
 #include "backends/ha/hafence.h"
 #include "backends/ha/haforward.h"
+#include "backends/ha/hamirror.h"
 #include "backends/ha/hamove.h"
 #include "backends/ha/hapeer.h"
 #include "backends/ha/hasync.h"
@@ -195,4 +196,16 @@ hanode_end_copies(struct backend **copies, struct session *s)
 	for (uint32_t i = 0; copies != NULL && i < s->conf.nhosts; i++)
 		wiring_end(&s->wiring, copies[i]);
 	x_free(copies);
+}
+
+struct backend *
+hanode_begin_mirror(struct session *s, const struct span_sink *sink)
+{
+	struct backend *b;
+
+	if (s->conf.history != NULL)
+		return NULL;
+	b = hamirror_new(&s->conf, sink);
+	wiring_add(&s->wiring, b);
+	return b;
 }

@@ -48,4 +48,9 @@ struct backend **hanode_begin_copies(struct session *s);
 void hanode_report_copies(struct backend *const *copies, struct guarding *g);
 void hanode_end_copies(struct backend **copies, struct session *s);
 
+/* Mirrors the history too, unless PostgreSQL has it: then it returns NULL.
+ * Errors go to the sink. End it with wiring_end. */
+struct backend *
+hanode_begin_mirror(struct session *s, const struct span_sink *sink);
+
 #endif

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "backends/monitor/errands.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/config/conf_schema.h"
 #include "core/model/notice.h"
@@ -16,9 +17,10 @@
 static void
 put_span(void *arg, const struct span *span)
 {
-	struct session *s = ((struct monitoring *)arg)->s;
+	const struct monitoring *o = arg;
 
-	archive_put(&s->archive, &s->wiring, span);
+	if (!o->stands_in || !globs_match("vm *-check mark", span->kind))
+		archive_put(&o->s->archive, &o->s->wiring, span);
 }
 
 static void
@@ -187,6 +189,8 @@ monitoring_open(struct monitoring *o)
 		.run = run_check };
 	o->escalation = (struct escalation){ s->model, o->alarms, o->cluster,
 		&o->quotas, { put_span, o }, .react = react };
+	o->sampler = (struct sampler){ s->model, o->cluster,
+		.history = { put_span, o } };
 	o->quotas = (struct quotas){ .history = { put_span, o } };
 	o->outbox = (struct outbox){ s->model, { put_span, o },
 		.send = run_action, .dropped = report_dropped };
@@ -236,6 +240,7 @@ monitoring_turn(struct monitoring *o)
 	services_apply(s->model, &(struct span){ "trouble", .text = trouble });
 	if (!s->conf.simulated)
 		checker_turn(&o->checker);
+	sampler_turn(&o->sampler);
 	escalation_turn(&o->escalation);
 	outbox_turn(&o->outbox);
 	if (s->conf.metrics_file != NULL &&
@@ -278,6 +283,7 @@ monitoring_close(struct monitoring *o, int64_t wait_ms)
 		o->log("warning", "an action was cut off");
 	wiring_end(&o->s->wiring, o->actions);
 	sharing_close(&o->sharing);
+	sampler_close(&o->sampler);
 	checker_free(&o->checker);
 	escalation_free(&o->escalation);
 	outbox_free(&o->outbox);

@@ -5,6 +5,7 @@
 #include "core/monitor/escalation.h"
 #include "core/monitor/outbox.h"
 #include "core/monitor/quota.h"
+#include "core/monitor/sampler.h"
 #include "tui/session/session.h"
 #include "tui/session/sharing.h"
 
@@ -18,9 +19,13 @@ struct monitoring {
 	/* Does restart-vm and balance. NULL: nothing may be changed. */
 	int (*act)(void *arg, enum reaction_type type, const struct alarm *x,
 	    struct err *err);
+	/* Its host may be cut off while guard runs elsewhere, so what it sees
+	 * must not count for availability. */
+	bool stands_in;
 	void *arg;
 
 	struct checker checker;
+	struct sampler sampler;
 	struct escalation escalation;
 	struct outbox outbox;
 	struct quotas quotas;

@@ -18,6 +18,15 @@ sharing_file(const struct conf *conf)
 	return file;
 }
 
+char *
+sharing_place(const struct conf *conf)
+{
+	if (conf->simulated)
+		return NULL;
+	return conf->history != NULL ? x_strdup(conf->history) :
+				       sharing_file(conf);
+}
+
 static void
 take_local(void *arg, const struct span *span)
 {
@@ -120,21 +129,4 @@ sharing_read(struct model *m)
 		&(struct span_sink){ take_remote, &s }, &err) != 0)
 		services_apply(m, &(struct span){ "trouble", .text = err.msg });
 	x_free(s.file);
-}
-
-int
-sharing_query(const struct conf *conf, const char *sql,
-    const char *const *params,
-    void (*row)(void *arg, const char *const *fields), void *arg,
-    struct err *err)
-{
-	char *place = conf->history != NULL ? x_strdup(conf->history) :
-					      sharing_file(conf);
-	struct spandb d = { .lite = NULL };
-
-	if (place != NULL && !conf->simulated &&
-	    spandb_open(&d, place, false) == 0 && spandb_is_set_up(&d))
-		spandb_query(&d, sql, params, row, arg);
-	x_free(place);
-	return finish(&d, err);
 }

@@ -21,15 +21,12 @@ void sharing_close(struct sharing *s);
 
 /* The SQLite file, to be freed; NULL if there is no place for it. */
 char *sharing_file(const struct conf *conf);
+/* The same of the database for reports: PostgreSQL, if it is configured. */
+char *sharing_place(const struct conf *conf);
 /* Passes on the latest spans of one database, and blocks meanwhile. */
 int sharing_read_from(const char *place, const struct span_sink *to,
     struct err *err);
 /* Fills the model once, for a command. Errors become the services' trouble. */
 void sharing_read(struct model *m);
-/* As spandb_query, on PostgreSQL if it is configured. */
-int sharing_query(const struct conf *conf, const char *sql,
-    const char *const *params,
-    void (*row)(void *arg, const char *const *fields), void *arg,
-    struct err *err);
 
 #endif

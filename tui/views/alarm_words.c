@@ -53,7 +53,8 @@ static const char *const advice[ALARM_NKINDS] = {
 	[ALARM_HEALTH] = "xendeck repairs nothing by itself. :health and :pacemaker "
 	    "status show every item, and so do the host's details.",
 	[ALARM_DEGRADED] = "Wait for a rebuild to end, or replace the failed part: one "
-	    "more fault may stop VMs. :health shows every item.",
+	    "more fault may stop VMs. Extend a pool that fills up. :health shows "
+	    "every item.",
 	[ALARM_BACKUP] = ":backup list %N shows its backups. The alarm ends when the "
 	    "job that failed or is overdue succeeds.",
 	[ALARM_SNAPSHOT] = "If you no longer need it, :snapshot delete removes it.",

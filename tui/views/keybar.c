@@ -162,6 +162,8 @@ place(const struct binding *b)
 		return -1;
 	if (is_way_out(b))
 		return 2000;
+	if (b->cmd >= CMD_STATS && b->cmd <= CMD_STATS_MARK)
+		return 40;
 	if (deed(b) >= 0)
 		return 31 + deed(b);
 	return is_f(b->key[0]) ? 10 * (int)(b->key[0] - KEYC_F1) : 1000;

@@ -20,6 +20,7 @@ const struct view *const views[VIEW_COUNT] = {
 	[VIEW_JOBS] = &view_jobs,
 	[VIEW_JOB] = &view_job,
 	[VIEW_PLAN] = &view_plan,
+	[VIEW_STATS] = &view_stats,
 	[VIEW_LIST] = &view_list,
 	[VIEW_FORM] = &view_form,
 };

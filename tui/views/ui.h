@@ -16,6 +16,7 @@
 #include "tui/views/act.h"
 #include "tui/views/action_menu.h"
 #include "tui/views/sheet.h"
+#include "tui/views/statsview.h"
 #include "tui/widgets/lineedit.h"
 
 /* All that the console remembers besides the model, as plain data: what is
@@ -40,7 +41,7 @@ struct row_id {
 
 enum view_id {
 	VIEW_HOME, VIEW_DETAIL, VIEW_LOG, VIEW_HELP, VIEW_OUTPUT, VIEW_ALARMS,
-	VIEW_XENLOG, VIEW_VMCONSOLE, VIEW_JOBS, VIEW_JOB, VIEW_PLAN,
+	VIEW_XENLOG, VIEW_VMCONSOLE, VIEW_JOBS, VIEW_JOB, VIEW_PLAN, VIEW_STATS,
 	VIEW_LIST, VIEW_FORM,
 	VIEW_COUNT
 };
@@ -143,6 +144,7 @@ struct ui {
 	struct supposed supposed; /* for plans and prospects */
 	struct planning planning; /* a reorganisation that is looked at */
 
+	struct statsview stats;
 	struct sheet_list list;
 	struct sheet_form form;
 

@@ -35,6 +35,7 @@ extern const struct view view_vmconsole;
 extern const struct view view_jobs;
 extern const struct view view_job;
 extern const struct view view_plan;
+extern const struct view view_stats;
 extern const struct view view_list, view_form;
 
 /* Where keys go now. */

@@ -219,6 +219,8 @@ draw_alarms(struct canvas *c, struct rect r, const struct wall *w,
 	shown = v->nalarms <= room ? v->nalarms : room > 1 ? room - 1 : 1;
 	for (size_t i = 0; i < shown && i < room; i++)
 		draw_alarm(c, r, r.y + (int)i, w, v->alarms[i]);
+	if (v->nalarms < room)
+		wall_busiest(c, (struct rect){ r.x, r.y + r.h - 1, r.w, 1 }, w);
 	if (shown < v->nloud && room > 1)
 		canvas_printf(c, r.x + 8, r.y + r.h - 1, r.w - 8,
 		    STYLE_HEADER_WARN, " and %zu more alarms ",

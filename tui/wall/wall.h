@@ -18,6 +18,7 @@ struct wall {
 	const struct model *model;
 	const struct alarms *alarms;
 	const struct prospects *prospects; /* if hosts die; NULL: not known */
+	struct history *hours; /* each host's CPU by the minute; or NULL */
 	bool demo, ascii;
 	enum onlook_state journal; /* of what operators do */
 	int64_t page_ms;     /* how long a page is shown */

@@ -87,6 +87,8 @@ void wall_tile(struct canvas *c, struct rect r, enum wall_size size,
 /* As many of its VMs as there is room for. */
 void wall_vms(struct canvas *c, struct rect r, const struct wall *w,
     const struct wall_host *h);
+/* The busiest VMs of all hosts, on the first line of r. */
+void wall_busiest(struct canvas *c, struct rect r, const struct wall *w);
 /* "CPU ███··· 58%": a bar with its label and figure. */
 void wall_bar(struct canvas *c, struct rect r, unsigned style,
     const char *label, int64_t part, int64_t whole, const char *figure,

@@ -280,25 +280,44 @@ draw_wrapped(struct pen *p, int h, unsigned style, const char *text)
 	}
 }
 
-static void
-draw_history(struct pen *p, const struct host *h)
+/* Of the value at `first`, and those up to before `end`. */
+static uint32_t
+highest(const struct history *h, int first, int end)
 {
-	int n = p->r.w - LABEL_W;
+	uint32_t most = history_get(h, (size_t)first);
 
-	if (p->r.h < 4)
-		return;
-	canvas_text(p->c, p->r.x, p->r.y, LABEL_W, STYLE_LABEL, "was");
-	for (int i = 0; i < n; i++) {
-		uint32_t v = i < HISTORY_LEN ? history_get(&h->cpu,
-		    (size_t)i) : HISTORY_GAP;
+	for (int i = first + 1; i < end; i++) {
+		uint32_t v = history_get(h, (size_t)i);
 
-		for (int k = 0; k < 2 && v != HISTORY_GAP; k++)
-			canvas_put(p->c, p->r.x + p->r.w - 1 - i,
-			    p->r.y + 1 - k, p->old ? STYLE_STALE :
-			    level_style(v, 1000),
-			    text_spark((int64_t)v - 500 * k, 500));
+		if (most == HISTORY_GAP || (v != HISTORY_GAP && v > most))
+			most = v;
 	}
-	line(p, 3);
+	return most;
+}
+
+/* Guard's last hour, or else the last polls. */
+static void
+draw_history(struct pen *p, const struct wall *w, const struct host *h)
+{
+	bool hour = w->hours != NULL && w->hours[h->id].n > 0;
+	const struct history *cpu = hour ? &w->hours[h->id] : &h->cpu;
+	int n = p->r.w - LABEL_W, rows = p->r.h >= 6 ? 2 : 1, step = 1000 / rows;
+
+	if (p->r.h < 2)
+		return;
+	canvas_text(p->c, p->r.x, p->r.y, LABEL_W, STYLE_LABEL,
+	    hour ? "1 h" : "was");
+	for (int i = 0; i < n; i++) {
+		uint32_t v = hour ? highest(cpu, i * cpu->n / n,
+		    (i + 1) * cpu->n / n) : history_get(cpu, (size_t)i);
+
+		for (int k = 0; k < rows && v != HISTORY_GAP; k++)
+			canvas_put(p->c, p->r.x + p->r.w - 1 - i,
+			    p->r.y + rows - 1 - k, p->old ? STYLE_STALE :
+			    level_style(v, 1000),
+			    text_spark((int64_t)(v > 0 ? v : 1) - step * k, step));
+	}
+	line(p, rows);
 }
 
 static void
@@ -350,14 +369,15 @@ wall_tile(struct canvas *c, struct rect r, enum wall_size size,
 	}
 	if (worst_text(text, sizeof text, h, &style))
 		draw_wrapped(&p, size >= WALL_LARGE ? 3 : 1, style, text);
-	if (size >= WALL_LARGE && h->host->seen) {
-		if (p.r.h > 6)
-			line(&p, 1);
-		draw_history(&p, h->host);
+	if (!h->host->seen)
+		return;
+	if (p.r.h > 10)
+		line(&p, 1);
+	draw_history(&p, w, h->host);
+	if (size >= WALL_LARGE)
 		draw_facts(&p, w, h->host);
-		if (p.r.h > 2)
-			line(&p, 1);
-		if (p.r.h >= 2)
-			wall_vms(c, p.r, w, h);
-	}
+	if (p.r.h > 6)
+		line(&p, 1);
+	if (p.r.h >= 1)
+		wall_vms(c, p.r, w, h);
 }

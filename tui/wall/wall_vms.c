@@ -1,6 +1,7 @@
 /* The VMs in a tile: what is wrong first, then the busiest, in as many columns
  * as there is room for. One that runs twice is in both hosts' tiles, each with
  * what it does there. */
+#include "core/base/utf8.h"
 #include "tui/wall/wall_int.h"
 
 #include <stdio.h>
@@ -19,6 +20,7 @@ struct wall_vm {
 	const struct vm *vm;
 	const struct vm_copy *copy; /* the domain on this host */
 	bool bad;
+	const struct alarm *alarm; /* its worst, if its state is fine; or NULL */
 	bool known; /* somebody takes care of it */
 	int64_t replica_ms; /* its age; INT64_MAX: it has none */
 };
@@ -121,6 +123,10 @@ draw_vm(struct canvas *c, int x, int y, int w, const struct wall_vm *v,
 	char cpu[TEXT_MAX], mem[TEXT_MAX], state[16];
 
 	state_word(state, sizeof state, v->vm, old);
+	if (v->alarm != NULL)
+		snprintf(state, sizeof state, "%s", alarm_word(v->alarm->kind));
+	if (v->alarm != NULL && v->alarm->level != NOTE_ALARM && !v->known)
+		style = STYLE_WARN;
 	text_percent(cpu, v->copy->cpu_pm);
 	text_kib(mem, v->copy->mem_kb);
 	if (w >= FULL_W) {
@@ -162,6 +168,9 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 		v[i] = (struct wall_vm){ .vm = vm, .copy = copy_on(vm,
 		    h->host->id), .bad = is_bad(vm),
 		    .replica_ms = replicaduty_age_ms(w->model, vm, MODEL_NONE) };
+		if (!v[i].bad)
+			v[i].alarm = alarms_about(w->alarms, vm->host, vm->id);
+		v[i].bad |= v[i].alarm != NULL;
 		v[i].known = v[i].bad && wall_is_known(w, vm->host, vm->id);
 	}
 	if (n > 1)
@@ -174,5 +183,34 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 	if (n == 0)
 		canvas_text(c, r.x, r.y, r.w, STYLE_FAINT, old ?
 		    "No VM ran here." : "No VM runs here.");
+	x_free(v);
+}
+
+void
+wall_busiest(struct canvas *c, struct rect r, const struct wall *w)
+{
+	struct wall_vm *v = x_calloc(model_nvms(w->model) + 1, sizeof *v);
+	size_t n = 0;
+	int x = 1;
+
+	for (size_t i = 0; i < model_nvms(w->model); i++) {
+		const struct vm *vm = model_vm_at(w->model, i);
+
+		if (vm_is_up(vm) && !model_vm_stale(w->model, vm) &&
+		    vm_main(vm)->cpu_pm > 0)
+			v[n++] = (struct wall_vm){ .vm = vm, .copy = vm_main(vm) };
+	}
+	qsort(v, n, sizeof *v, compare);
+	if (n > 0)
+		x += canvas_text(c, r.x + x, r.y, r.w - x, STYLE_LABEL, "Busiest");
+	for (size_t i = 0; i < n; i++) {
+		char cpu[TEXT_MAX], text[OBS_NAME_MAX + 2 * TEXT_MAX];
+
+		text_percent(cpu, v[i].copy->cpu_pm);
+		snprintf(text, sizeof text, "   %s %s%%", v[i].vm->name, cpu);
+		if (i > 0 && x + utf8_columns(text) >= r.w)
+			break;
+		x += canvas_text(c, r.x + x, r.y, r.w - x, STYLE_NORMAL, text);
+	}
 	x_free(v);
 }

@@ -21,6 +21,7 @@
 #include "tui/term/style.h"
 #include "tui/term/term.h"
 #include "tui/wall/wall.h"
+#include "tui/wall/wall_hour.h"
 #include "tui/wall/wall_journal.h"
 #include "tui/session/wiring.h"
 
@@ -41,6 +42,7 @@ struct watch {
 	struct wall_journal journal;
 	struct sharing sharing;
 	unsigned shown_news; /* of it */
+	struct wall_hour hour;
 	struct backend *backends[WIRING_BACKENDS + 1];
 	struct signals signals;
 	struct terminal *term;
@@ -249,6 +251,7 @@ turn(struct watch *w)
 	w->dirty |= w->journal.news != w->shown_news;
 	w->shown_news = w->journal.news;
 	foresight_turn(&w->foresight, now, &deadline);
+	wall_hour_turn(&w->hour, now, wall_ms);
 	show(w, now, wall_ms, &deadline);
 	term_deadline(w->term, &deadline);
 	revents = loop_turn(&w->loop, term_fd(w->term), term_events(w->term),
@@ -288,6 +291,8 @@ open_hosts(struct watch *w, bool demo)
 		wiring_onlook(&w->wiring, &ears);
 	w->sharing = (struct sharing){ w->model, w->alarms, .wiring = &w->wiring };
 	sharing_open(&w->sharing);
+	w->hour = (struct wall_hour){ &w->wall, &w->wiring,
+		.reader.child = wiring_beside(&w->wiring) };
 	n = w->wiring.loop.nbackends;
 	for (size_t i = 0; i < n; i++)
 		w->backends[i] = w->wiring.loop.backends[i];
@@ -300,6 +305,7 @@ static void
 close_hosts(struct watch *w)
 {
 	foresight_close(&w->foresight);
+	wall_hour_close(&w->hour);
 	sharing_close(&w->sharing);
 	wiring_close(&w->wiring);
 	wall_journal_free(&w->journal);

@@ -1,0 +1,32 @@
+#ifndef BACKENDS_SIMSTORY_H
+#define BACKENDS_SIMSTORY_H
+
+#include "core/base/span.h"
+#include "core/config/conf.h"
+
+/* What the demo's guard has seen. Times are Unix seconds. */
+
+struct simstory_time {
+	int64_t from, to;
+};
+
+#define SIMSTORY_RUSHED "db1"
+#define SIMSTORY_FAILED "habicht"
+
+struct simstory {
+	const struct conf *conf;
+	int64_t began, now;
+	struct simstory_time rush;    /* last night, of SIMSTORY_RUSHED */
+	struct simstory_time failure; /* of SIMSTORY_FAILED */
+};
+
+struct simstory simstory(const struct conf *conf, int64_t now);
+/* That minute in UTC, so many days before last night. */
+int64_t simstory_moment(int64_t now, int days, int minute);
+/* When that VM did not run; empty if it always did. */
+struct simstory_time
+simstory_downtime(const struct simstory *s, const struct conf_sim_vm *vm);
+/* Its alarms, marks, uptimes and check results. */
+void simstory_spans(const struct simstory *s, const struct span_sink *to);
+
+#endif
