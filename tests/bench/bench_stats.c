@@ -1,0 +1,67 @@
+/* bench_stats FILE: gives 1,000 VMs a year of statistics there. Each slot is
+ * written in the order of time, once. The last hour is then recorded as guard
+ * does it. */
+#include <stdio.h>
+#include <time.h>
+
+#include "backends/monitor/spanwrite.h"
+#include "core/base/prng.h"
+#include "core/monitor/stats.h"
+
+enum { VMS = 1000, SAMPLES_PER_S = 2 };
+
+static struct spandb db;
+static struct buf lines;
+
+static void
+write_slot(const char *kind, int64_t step, int64_t at)
+{
+	static const uint64_t most[STATS_METRICS] = { 4000, 16 << 20, 100 << 20,
+		200 << 20 };
+	char name[16];
+
+	for (int vm = 0; vm < VMS; vm++) {
+		snprintf(name, sizeof name, "vm%d", vm);
+		for (int k = 0; k < STATS_METRICS; k++) {
+			int64_t series = stats_series(STATS_OF_VM, "c", name);
+			int64_t peak = (int64_t)(prng_hash((uint64_t)series,
+						     (uint64_t)at) %
+			    most[k]);
+
+			stats_put(&(struct span_sink){ span_collect, &lines },
+			    kind,
+			    &(struct stats_row){ step, at, series, k,
+				{ step * SAMPLES_PER_S, step * peak, peak } });
+		}
+	}
+	spanwrite_lines(&db, lines.p, lines.len, SPANWRITE_OWN);
+	buf_clear(&lines);
+}
+
+int
+main(int argc, char **argv)
+{
+	const int64_t now = time(NULL) / STATS_MINUTE * STATS_MINUTE;
+	int64_t at = now - INT64_C(400) * STATS_DAY;
+	clock_t began;
+
+	if (argc != 2)
+		return 2;
+	buf_init(&lines, 16 << 20);
+	spanwrite_open(&db, argv[1]);
+	spandb_query(&db, "PRAGMA synchronous = OFF", NULL, NULL, NULL);
+	for (; at < now - STATS_HOUR; at += STATS_MINUTE)
+		for (const struct stats_tier *t = stats_tiers;
+		     t < stats_tiers + STATS_TIERS; t++)
+			if (at % t->step == 0 && at > now - t->keep * 21 / 20)
+				write_slot(STATS_COPY, t->step, at);
+	spandb_query(&db, "PRAGMA synchronous = FULL", NULL, NULL, NULL);
+	for (began = clock(); at < now; at += STATS_MINUTE)
+		write_slot(STATS_NEW, STATS_MINUTE, at);
+	printf("storing: %.2f %% of a core\n",
+	    100.0 * (double)(clock() - began) / CLOCKS_PER_SEC / STATS_HOUR);
+	fputs(db.err.msg, stderr);
+	spandb_close(&db);
+	buf_free(&lines);
+	return db.err.kind != ERR_NONE;
+}
