@@ -11,6 +11,8 @@ while read -ra words; do
 	in_order '^Examples:' "^  xendeck ${words[*]}"
 done < <(grep -oE '^  [a-z][a-z-]+( [a-z]+)?' "$tmp/out" | sort)
 [ "$(grep -c sworn "$build/man/xendeck.1")" = 1 ] || fail 'the manual must list --sworn once'
+expect 0 backup --help
+says out '^  backup create '
 
 name=zsh
 zsh -fc 'compadd() { print -l ${(P)2} }; words=("$@") CURRENT=$#

@@ -217,6 +217,8 @@ run(const struct words *line, int argc, char **argv)
 		return run_anywhere(&verb_console, ctx, line, 1, no_verb);
 	if (strcmp(argv[first], "help") == 0)
 		return help_about(n - 1, argv + first + 1);
+	if (v == NULL && n == 2 && strcmp(argv[first + 1], "--help") == 0)
+		return help_about(1, argv + first);
 	if (v == NULL)
 		return verb_alarms_cannot_start(unknown_verb(n, argv + first),
 		    argc, argv);
