@@ -118,7 +118,8 @@ step_keys(struct ssh *s, struct mono now)
 	struct err err;
 	int rc = sshauth_check_keys(s->auth, &err);
 
-	if (rc < 0 && s->r->nknown > 0) /* else its host key is wanted first */
+	/* Connect to an unknown host anyway, to show the user its host key. */
+	if (rc < 0 && s->r->nknown > 0)
 		return go_down(s, FAULT_INCAPABLE, &err);
 	if (rc == 0 && !mono_reached(s->deadline, now))
 		return false;
