@@ -34,11 +34,14 @@ HARDEN = -fPIE -D_FORTIFY_SOURCE=2 -fstack-protector-strong \
          -fstack-clash-protection
 HARDEN_LD = -pie -Wl,-z,relro,-z,now
 else
-# The checks start thousands of programs. Without relocations, and without most
-# of what a shared libasan has for the search for leaks to read, that takes half
-# the time.
-SAN = -fsanitize=address,undefined -fno-sanitize-recover=undefined \
-      -fno-omit-frame-pointer -fno-pie
+# The checks start thousands of programs, so these flags make a start cheap:
+# - no relocations, and a static libasan, which leaves less to search for leaks;
+# - undefined behaviour traps, and ASan prints where. UBSan's own messages are
+#   10 MB of data, which ASan registers at each start and searches at each exit;
+# - with sibling calls, ASan stores one stack for all files' constructors.
+UBSAN = -fsanitize-undefined-trap-on-error
+SAN = -fsanitize=address,undefined -fno-sanitize-recover=undefined $(UBSAN) \
+      -fno-omit-frame-pointer -foptimize-sibling-calls -fno-pie
 HARDEN_LD = -no-pie $(SAN_LD)
 QUICK = -O0
 # Some distributions have these in packages of their own. gold, which comes with
