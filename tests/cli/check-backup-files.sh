@@ -41,7 +41,7 @@ says err 'nobody has no backup'
 # libguestfs builds and boots its VM in emulation, beside the other checks.
 patience=500 deck 0 c backup ls db /srv/
 says out '^drwxr-xr-x .* site *$'
-deck 0 c backup get db /srv/site/large --to "$tmp/single"
+patience=500 deck 0 c backup get db /srv/site/large --to "$tmp/single"
 says out '^warning: KVM does not work'
 [ "$(wc -l <"$tmp/kvm/tried")" = 1 ] || fail 'KVM was not tried just once'
 deck 0 c backup ls db srv/site --json
