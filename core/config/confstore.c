@@ -106,7 +106,7 @@ confstore_of(const struct conf *c, const struct conf_backup *rule)
 	struct confstore_list l = { .n = 0 };
 	char name[GLOBS_WORD];
 
-	while (globs_word(&names, name)) {
+	while (names != NULL && globs_word(&names, name)) {
 		const struct conf_store *s = confstore_find(c, name);
 
 		add(&l, s != NULL ? s->name : CONFSTORE_MAIN);

@@ -283,7 +283,9 @@ seat(struct model *m, struct host_node *h, const struct obs *o,
 		role = copy_role_of(d->name, &len);
 		while (len > 1 && d->name[len - 1] == ' ')
 			len--; /* as `xl list` and definitions have it */
-		snprintf(name, sizeof name, "%.*s", (int)len, d->name);
+		len = len < sizeof name ? len : sizeof name - 1;
+		memcpy(name, d->name, len);
+		name[len] = '\0';
 	}
 	v = identify(m, host, d, d->name != NULL ? name : NULL);
 	c = find_copy(&v->vm, host->id, d->domid);

@@ -184,24 +184,38 @@ is_peer(const struct model *m, const struct vm *vm, uint32_t host)
 	return host != vm->host && model_host(m, host)->cluster == vm->cluster;
 }
 
-const char *
-protection_tying_snapshot(const struct model *m, const struct vm *vm)
+/* A snapshot of one of its disks on its host, or NULL. */
+static const char *
+any_snapshot(const struct model *m, const struct vm *vm)
 {
-	const struct def *d =
-	    vm->ncopies > 0 ? def_of_vm(m, vm, vm->host) : NULL;
+	const struct def *d = def_of_vm(m, vm, vm->host);
 	const struct obs_disk *disks = d != NULL ? d->disks : vm->detail.disks;
 	size_t n = d != NULL ? d->ndisks : vm->detail.ndisks;
 	const char *volume = NULL;
 	struct diskid id;
-	struct err why;
 
-	for (size_t i = 0; volume == NULL && vm->ncopies > 0 && i < n; i++) {
+	for (size_t i = 0; volume == NULL && i < n; i++) {
 		if (disks[i].target == NULL)
 			continue;
 		diskid_of(&id, m, vm->host, &disks[i]);
 		volume = hostsetup_get(model_setup(m, vm->host), "snapshot",
 		    id.name);
 	}
+	return volume;
+}
+
+const char *
+protection_tying_snapshot(const struct model *m, const struct vm *vm)
+{
+	const char *volume;
+	struct err why;
+
+	/* The alarms ask for every VM at each look; most hosts have none. */
+	if (vm->ncopies == 0 ||
+	    hostsetup_next(model_setup(m, vm->host), "snapshot", NULL, NULL) ==
+		NULL)
+		return NULL;
+	volume = any_snapshot(m, vm);
 	for (uint32_t i = 0; volume != NULL && i < model_nhosts(m); i++)
 		if (is_peer(m, vm, i) &&
 		    devreach_of(m, vm, i, &why) == DEVREACH_UNKNOWN &&
