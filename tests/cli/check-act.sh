@@ -219,6 +219,9 @@ if command -v script > /dev/null; then
 	says out 'Type web1 to confirm'
 	ask 4 yes --demo kill dns1 dns2
 	says out 'Type 2 to confirm'
+	# A question has no line end, which an ASCII terminal must not wait for.
+	LC_ALL=C ask 0 2 --demo kill dns1 dns2
+	in_order 'Type 2 to confirm' 'Killed 2 VMs'
 fi
 
 # Other consoles are not alarmed about what was taken away on purpose.

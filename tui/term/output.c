@@ -101,7 +101,8 @@ output_start(struct output streams[2], bool exact)
 
 	if (strcmp(nl_langinfo(CODESET), "UTF-8") == 0)
 		return;
-	f = rewriting(&streams[0], STDERR_FILENO, _IOLBF);
+	/* Unbuffered like the real one: a question has no line end. */
+	f = rewriting(&streams[0], STDERR_FILENO, _IONBF);
 	if (f != NULL)
 		stderr = f;
 	f = exact ? NULL : rewriting(&streams[1], STDOUT_FILENO,
