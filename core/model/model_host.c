@@ -54,6 +54,9 @@ model_sum_host(struct host_node *node)
 			h->disk_wr = obs_sum(h->disk_wr, c->disk_wr);
 		}
 	}
+	/* The domains' counters are not read at one instant. */
+	if (h->facts.cpus > 0 && h->cpu_pm / h->facts.cpus >= 1000)
+		h->cpu_pm = 1000 * h->facts.cpus;
 }
 
 static void

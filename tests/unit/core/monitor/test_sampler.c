@@ -154,12 +154,42 @@ the_warning_comes_two_weeks_before_and_does_not_flap(void **state)
 	}
 }
 
+/* Its domains' counters are not read at one instant. */
+static void
+take_host_cpu(void *arg, const struct span *span)
+{
+	struct stats_row row;
+
+	if (stats_parse(&row, span->data) && row.metric == STATS_CPU &&
+	    row.series == stats_series(STATS_OF_HOST, "prod", "alpha"))
+		stats_add(arg, &row.sum);
+}
+
+static void
+a_host_uses_at_most_all_its_cpus(void **state)
+{
+	struct stats_sum cpu = { 0 };
+	struct obs_dom *d = scene_dom(&s, ALPHA, 90, 900, "busy");
+
+	(void)state;
+	sampler = (struct sampler){ s.model,
+		.history = { .put = take_host_cpu, .arg = &cpu } };
+	d->vcpus = d->vcpus_max = model_host(s.model, ALPHA)->facts.cpus;
+	for (int i = 0; i < 5; i++) {
+		d->cpu_ns += d->vcpus * INT64_C(1000000000);
+		pass(1, ALL);
+	}
+	sampler_close(&sampler);
+	assert_int_equal(cpu.peak, 1000);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		SCENE_TEST(a_vm_keeps_its_series_and_a_lost_host_leaves_a_gap,
 		    &s),
+		SCENE_TEST(a_host_uses_at_most_all_its_cpus, &s),
 		cmocka_unit_test(only_steady_growth_fills_a_pool),
 		SCENE_TEST(the_warning_comes_two_weeks_before_and_does_not_flap,
 		    &s),
