@@ -417,6 +417,17 @@ recall_volumes(struct inventory *inv, const struct model *m)
 	}
 }
 
+static const char *
+why_unlisted(struct arena *mem, const struct host *h)
+{
+	char text[NOTICE_TEXT];
+
+	if (h->link == LINK_LIVE || h->reason == NULL)
+		return "it is unreachable";
+	snprintf(text, sizeof text, "it is unreachable: %s", h->reason);
+	return arena_strdup(mem, text);
+}
+
 void
 inventory_read(struct model *m, const char *text, size_t len)
 {
@@ -450,8 +461,8 @@ inventory_read(struct model *m, const char *text, size_t len)
 	images = room_for(&inv->mem, copy, "image", sizeof *images);
 	inv->host_error =
 	    arena_array(&inv->mem, m->nhosts + 1, sizeof *inv->host_error);
-	for (size_t i = 0; i < m->nhosts; i++)
-		inv->host_error[i] = "it is unreachable";
+	for (uint32_t i = 0; i < m->nhosts; i++)
+		inv->host_error[i] = why_unlisted(&inv->mem, model_host(m, i));
 	buf_init(&definition, INVENTORY_MAX);
 	buf_init(&undo_logs, INVENTORY_MAX);
 	for (char *line = strtok_r(copy, "\n", &rest); line != NULL;

@@ -303,6 +303,8 @@ explain_no_host(struct protection *p, const struct peers *peers,
 
 	if (peers->live == 0)
 		note_gap(p, NULL, "no other host is available");
+	else if (peers->able != MODEL_NONE && model_defs(m, vm->host) == NULL)
+		note_gap(p, NULL, "its definition is not read yet");
 	else if (peers->able != MODEL_NONE)
 		note_gap(p,
 		    WORDS("plan", "down", model_host(m, vm->host)->name),

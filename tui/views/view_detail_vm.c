@@ -72,6 +72,7 @@ who(struct doc *d, const struct frame *f, const struct vm *vm)
 		    " (it is away from home)" : "");
 	if (!vm->defined)
 		doc_fact(d, "Definition", STYLE_NORMAL,
+		    model_defs(f->model, vm->host) == NULL ? "not read yet" :
 		    "none was found on any host");
 }
 
