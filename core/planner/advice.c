@@ -211,8 +211,8 @@ advice_text(char *out, size_t size, const struct advice *a,
 	bool later = a->later[0] != '\0';
 
 	if (a->goal == REORG_DOWN)
-		snprintf(out, size, "%s %s: its %u VM%s could start elsewhere",
-		    h->name, a->why, a->vms, s);
+		snprintf(out, size, "%s %s with %u VM%s", h->name, a->why,
+		    a->vms, s);
 	else if (a->goal == REORG_RETURN)
 		snprintf(out, size, "%s %s: %u VM%s can fail back%s%s%s", h->name,
 		    a->why, a->vms, s, later ? " from " : "", a->later, later ?

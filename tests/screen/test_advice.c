@@ -35,7 +35,7 @@ dead_host(void **state)
 	assert_true(advice_about(&a, s.model, BETA, true));
 	assert_int_equal(a.goal, REORG_DOWN);
 	assert_int_equal(a.vms, 3);
-	assert_true(scene_shows(&s, "beta is down: its 3 VMs could start"));
+	assert_true(scene_shows(&s, "beta is down with 3 VMs"));
 	scene_press(&s, ":beta<Enter>P");
 	assert_int_equal(chosen(), REORG_DOWN);
 	scene_press(&s, "<Esc><Home>P");

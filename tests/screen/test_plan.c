@@ -73,12 +73,12 @@ what_is_under_way_is_not_begun_again(void **state)
 {
 	(void)state;
 	kill_host(BETA, 0xf & ~(1u << BETA));
-	assert_true(scene_shows(&s, "beta is down: its 3 VMs could start"));
+	assert_true(scene_shows(&s, "beta is down with 3 VMs"));
 	scene_press(&s, DOWN "<Enter>!beta<Enter>");
 	s.app.jobs = s.jobs = jobs_new(&s.conf, "7f3a2c91");
 	jobs_add(s.jobs, s.app.fx.plan, "anna", s.now, s.wall_ms);
 	scene_press(&s, "<Esc><Home>");
-	assert_false(scene_shows(&s, "could start elsewhere"));
+	assert_false(scene_shows(&s, "is down with 3 VMs"));
 	scene_press(&s, ":plan down beta<Enter>");
 	assert_false(scene_shows(&s, "Plan: fail over beta"));
 	assert_true(scene_shows(&s, "J shows what is already in progress: fail "
