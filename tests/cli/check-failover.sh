@@ -105,6 +105,9 @@ says out 'on hold'
 deck 0 c guard resume
 deck 6 c guard status
 says out 'if beta fails: no failover: beta has no fence device'
+lacks out 'Start it with'
+deck 6 c ha status
+says out '^Guard runs on an admin machine'
 deck 6 c guard status --json
 python3 -c 'import json, sys; assert "beta" in [h["host"] for h in json.load(sys.stdin)["hosts"]]' \
     <"$tmp/out" || fail 'no forecast'
@@ -124,6 +127,7 @@ kill "$pid"
 ends 0
 deck 6 c guard status
 says out 'guard is not running'
+says out '^  Start it with: systemctl enable --now xendeck-guard'
 
 # Debian's script restores with any value.
 printf 'XENDOMAINS_SAVE=/nonexistent\nXENDOMAINS_RESTORE=false\n' >"$tmp/xendomains"

@@ -7,13 +7,19 @@
 #include "tui/session/hanode.h"
 #include "tui/term/jsonout.h"
 
+static bool
+has_guard(const struct session *s, uint32_t cluster)
+{
+	return notice_find(s->model, NOTICE_GUARD, cluster, "") != NULL;
+}
+
 /* A forecast is as current as the guard that made it. */
 static void
 print_forecasts(const struct session *s, uint32_t cluster, bool json)
 {
 	const char *comma = "";
 
-	if (notice_find(s->model, NOTICE_GUARD, cluster, "") == NULL ||
+	if (!has_guard(s, cluster) ||
 	    notice_find(s->model, NOTICE_HOLD, cluster, "") != NULL)
 		return;
 	for (size_t i = 0; i < s->conf.nhosts; i++) {
@@ -74,6 +80,10 @@ print_status(struct session *s, const struct verb_call *call)
 			print_forecasts(s, i, json);
 		if (json)
 			printf("] }\n");
+		else if (state == HA_UNARMED && !has_guard(s, i) &&
+		    conf_ha_cluster(&s->conf) != i)
+			puts("  Start it with: systemctl enable --now "
+			     "xendeck-guard, or run xendeck guard");
 		if (state > HA_ARMED)
 			rc = ERR_ALARM;
 	}
@@ -100,10 +110,15 @@ print_ha_status(struct session *s, const struct verb_call *call)
 	uint32_t cluster = conf_ha_cluster(&s->conf),
 		 self = conf_self(&s->conf);
 	int rc = print_status(s, call);
+	bool is_guarded = false;
 
 	if (verb_call_flag(call, "--json"))
 		return rc;
-	if (cluster == CONF_NO_CLUSTER || self == CONF_NO_HOST) {
+	for (uint32_t i = 0; i < s->conf.nclusters; i++)
+		is_guarded |= has_guard(s, i);
+	if (cluster == CONF_NO_CLUSTER && is_guarded) {
+		puts("Guard runs on an admin machine, not on the hosts.");
+	} else if (cluster == CONF_NO_CLUSTER || self == CONF_NO_HOST) {
 		puts("Guard does not run on the hosts; see xendeck ha enable.");
 	} else if (hanode_runs_guard()) {
 		printf("  guard runs on %s\n", s->conf.hosts[self].name);
