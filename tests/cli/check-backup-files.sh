@@ -43,6 +43,7 @@ patience=500 deck 0 c backup ls db /srv/
 says out '^drwxr-xr-x .* site *$'
 patience=500 deck 0 c backup get db /srv/site/large --to "$tmp/single"
 says out '^warning: KVM does not work'
+says out 'copy /srv/site/large from backup [0-9]{8}T[0-9]{6}Z'
 [ "$(wc -l <"$tmp/kvm/tried")" = 1 ] || fail 'KVM was not tried just once'
 deck 0 c backup ls db srv/site --json
 says out '"size_bytes": 3145728,.*"name": "large"'

@@ -150,7 +150,8 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 	task_put(&t.args, "path", path);
 	task_put(&t.args, "to", to);
 	task_put(&t.args, "stage", stage);
-	task_step(&t, TASK_FINISH, "get_files", "copy %s to %s", path, to);
+	task_step(&t, TASK_FINISH, "get_files", "copy %s from backup %s to %s",
+	    path, x->id, to);
 	task_put(task_recovery(&t, TASK_THEN_CLEAN), "part", stage);
 	task_add(&out->plan, &t, "get %s of %s", path, x->vm);
 	x_free(stage);
