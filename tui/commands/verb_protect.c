@@ -503,9 +503,10 @@ const struct verb verb_protect = {
 	    { "--priority", NULL, "1-9",
 		"which VM gets memory first after a failure; 1 is highest" }),
 	.help = "schedule backups and a replica for VMs",
-	.details = "It saves a rule for each VM, and starts the first copies. "
-		   "Guard keeps them up. The accepted loss is three intervals "
-		   "and a minute by default.",
+	.details =
+	    "It saves a rule for each VM, and starts the first copies. "
+	    "Guard keeps them up. The accepted loss is three intervals "
+	    "and a minute by default, or more with a longer fence_delay.",
 	.search = "nightly replication ha priority retention",
 	.examples =
 	    "protect 'db*' --backup daily --keep-daily 14 --priority 1\n"
