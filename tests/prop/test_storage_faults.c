@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "backends/step/files.h"
@@ -19,6 +18,7 @@
 #include "core/model/notice.h"
 #include "core/safety/safety.h"
 #include "core/storage/leftovers.h"
+#include "tests/lib/shares.h"
 #include "tests/lib/storagerig.h"
 #include "tests/lib/unit.h"
 
@@ -610,40 +610,21 @@ tear_down(void **state)
 	return 0;
 }
 
-enum { SHARES = 4 };
-
-static int
-run_share(size_t share)
-{
-	struct CMUnitTest tests[KINDS];
-	struct kind copies[KINDS]; /* cmocka's state is not const */
-	size_t n = 0;
-
-	for (size_t i = share; i < KINDS; i += SHARES, n++) {
-		copies[n] = kinds[i];
-		tests[n] = (struct CMUnitTest){ .name = kinds[i].name,
-			.test_func = test_kind,
-			.initial_state = &copies[n] };
-	}
-	if (getenv("FAULTS_JOB") != NULL)
-		cmocka_set_test_filter(getenv("FAULTS_JOB"));
-	return _cmocka_run_group_tests("faults", tests, n, set_up, tear_down);
-}
-
 /* In one process it would come close to the time limit of a check. */
 int
 main(void)
 {
-	int status, failed = 0;
+	struct CMUnitTest tests[KINDS];
+	struct kind copies[KINDS]; /* cmocka's state is not const */
 
-	for (size_t share = 0; share < SHARES; share++) {
-		pid_t pid = fork();
-
-		if (pid == 0)
-			return run_share(share) != 0;
-		failed |= pid < 0;
+	for (size_t i = 0; i < KINDS; i++) {
+		copies[i] = kinds[i];
+		tests[i] = (struct CMUnitTest){ .name = kinds[i].name,
+			.test_func = test_kind,
+			.initial_state = &copies[i] };
 	}
-	while (wait(&status) > 0)
-		failed |= status != 0;
-	return failed;
+	if (getenv("FAULTS_JOB") != NULL)
+		cmocka_set_test_filter(getenv("FAULTS_JOB"));
+	return shares_run(&(struct shares){
+	    "faults", tests, KINDS, set_up, tear_down });
 }

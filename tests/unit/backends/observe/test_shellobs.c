@@ -11,6 +11,7 @@
 #include <cmocka.h>
 
 #include "tests/lib/fakedom0.h"
+#include "tests/lib/shares.h"
 
 /* A tool that does; what is left of it ends with its dom0. */
 #define HANGS "while [ -e \"$FAKE\" ]; do sleep 0.1; done\n"
@@ -1274,5 +1275,7 @@ main(void)
 		cmocka_unit_test(a_broken_connection_ends_the_tools),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	/* They mostly wait. */
+	return shares_run(&(struct shares){ .name = "shellobs", .tests = tests,
+		.ntests = sizeof tests / sizeof tests[0] });
 }
