@@ -28,7 +28,7 @@ struct advice {
 bool advice_about(struct advice *a, const struct model *m, uint32_t host,
     bool alarmed);
 
-/* "beta is down: its 3 VMs could start elsewhere" */
+/* "beta is down with 3 VMs" */
 void advice_text(char *out, size_t size, const struct advice *a,
     const struct model *m);
 

@@ -127,7 +127,11 @@ kill "$pid"
 ends 0
 deck 6 c guard status
 says out 'guard is not running'
-says out '^  Start it with: systemctl enable --now xendeck-guard'
+# With another journal, a guard started by hand would run beside the service.
+says out '^  Start it with: systemctl enable --now xendeck-guard$'
+says out 'If it runs already'
+deck 6 c ha status
+says out '^To run guard on the hosts instead'
 
 # Debian's script restores with any value.
 printf 'XENDOMAINS_SAVE=/nonexistent\nXENDOMAINS_RESTORE=false\n' >"$tmp/xendomains"

@@ -83,7 +83,9 @@ print_status(struct session *s, const struct verb_call *call)
 		else if (state == HA_UNARMED && !has_guard(s, i) &&
 		    conf_ha_cluster(&s->conf) != i)
 			puts("  Start it with: systemctl enable --now "
-			     "xendeck-guard, or run xendeck guard");
+			     "xendeck-guard\n"
+			     "  If it runs already, join the group xendeck, or "
+			     "use guard's \"journal\".");
 		if (state > HA_ARMED)
 			rc = ERR_ALARM;
 	}
@@ -118,6 +120,9 @@ print_ha_status(struct session *s, const struct verb_call *call)
 		is_guarded |= has_guard(s, i);
 	if (cluster == CONF_NO_CLUSTER && is_guarded) {
 		puts("Guard runs on an admin machine, not on the hosts.");
+	} else if (cluster == CONF_NO_CLUSTER && rc == ERR_ALARM) {
+		puts("To run guard on the hosts instead, see xendeck ha "
+		     "enable.");
 	} else if (cluster == CONF_NO_CLUSTER || self == CONF_NO_HOST) {
 		puts("Guard does not run on the hosts; see xendeck ha enable.");
 	} else if (hanode_runs_guard()) {
