@@ -15,7 +15,7 @@ without alpha
 without alpha gamma
 
 round='the clock is set back'
-LD_PRELOAD=$tmp/clock.so LIFE_CLOCK=7200 ASAN_OPTIONS=verify_asan_link_order=0 deck 0 c replicate db --to beta
+LD_PRELOAD=$tmp/clock.so LIFE_CLOCK=7200 ASAN_OPTIONS=handle_sigill=2:verify_asan_link_order=0 deck 0 c replicate db --to beta
 deck 6 c alarms
 says out 'age of its replica on beta is unknown'
 scribble /dev/alpha/root 0 16

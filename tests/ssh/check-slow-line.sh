@@ -90,7 +90,7 @@ done
 
 # --- The console -------------------------------------------------------------------
 
-env="HOME=$tmp/home LC_ALL=C.UTF-8 TZ=UTC ASAN_OPTIONS=detect_leaks=0"
+env="HOME=$tmp/home LC_ALL=C.UTF-8 TZ=UTC ASAN_OPTIONS=detect_leaks=0:handle_sigill=2"
 # shellcheck disable=SC2086 # words
 "$term" --until "hosts 6/6" --settle 10 --for 10 --keys 16 --burst 12 -- \
     $login -t root@10.99.0.2 "env $env $build/xendeck --demo" \

@@ -81,7 +81,7 @@ class Console:
         tmux("send-keys", "-l", f":{line}\r")
 
     def restart(self):
-        tmux("respawn-pane", "-k", f"ASAN_OPTIONS=detect_leaks=0 exec {PROGRAM} --demo")
+        tmux("respawn-pane", "-k", f"ASAN_OPTIONS=detect_leaks=0:handle_sigill=2 exec {PROGRAM} --demo")
         self.until(lambda screen: "hosts 6/6" in screen and "VMs 35/41" in screen)
         self.until(lambda screen: "1 WARNING" in screen)  # by then, it knows the loads
 

@@ -108,7 +108,7 @@ ended() {
 # threads, and the SIGCONT of a terminal that goes may undo that; then it waits for ever.
 terminal_goes() {
 	local pid
-	run "ASAN_OPTIONS=detect_leaks=0 $2"
+	run "ASAN_OPTIONS=detect_leaks=0:handle_sigill=2 $2"
 	wait_for "$3"
 	pid=$($1)
 	tm kill-server
