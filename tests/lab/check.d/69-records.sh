@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # Optional profile: the hosts alone know which copy of a writing guest is current. No
 # guard runs, and the journal is deleted before each command that must know.
+# CASES=failover ends before the old host returns.
 guests=check-local
 cleanup() {
 	ha_done
@@ -33,6 +34,7 @@ check "it runs on beta" guest_runs beta check-local
 check "with every record up to the replica's time" has_records beta $disk "$replicated"
 echo "$replicated" >"$tmp/seen-10.77.0.141"
 check "it writes on" writer_resume beta check-local 10.77.0.141
+[ "${CASES:-}" != failover ] || return 0
 check "it is backed up there" ends 0 'read all of xvda' fresh backup create check-local
 written=$(eventually 120 seen)
 check "it is stopped" ends 0 . xd kill check-local --yes
