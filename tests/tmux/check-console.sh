@@ -68,8 +68,7 @@ keys q
 wait_for 'NAME.*STATE'
 
 # --- Ends by key, and by each signal.
-keys q
-wait_for 'ended:0'
+quit_demo q
 sane "q"
 for sig in TERM HUP INT QUIT SEGV ABRT; do
 	run "(ulimit -c 0; exec $xendeck --demo) 2>$work/stderr"
@@ -92,8 +91,7 @@ sane "an unknown terminal"
 # --- Plain terminals.
 run "LC_ALL=C TERM=vt100 $xendeck --demo"
 wait_for '^[ >]+-[a-z]+ '
-keys q
-wait_for 'ended:0'
+quit_demo q
 sane "a vt100"
 
 terminal_goes console_pid "$xendeck --demo" 'hosts ([0-9]+)/\1 '

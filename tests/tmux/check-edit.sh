@@ -52,6 +52,5 @@ wait_for 'memory: "?512"? becomes "?1024'
 keys y
 wait_for 'Saved dns1 on .* and '
 kept && fail "a text that was written stays"
-keys q
-wait_for 'ended:0'
+quit_demo q
 echo "all well"

@@ -70,6 +70,5 @@ run "$xendeck --demo"
 wait_for '^NAME.*STATE +CPU%'
 keys e
 wait_for 'Last events'
-keys q
-wait_for 'ended:0'
+quit_demo q
 cmp "$kept" "$work/before" || fail "the demo was kept"

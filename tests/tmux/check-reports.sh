@@ -35,5 +35,4 @@ wait_for 'Failover'
 enter ':outlook'
 wait_for '^xendeck: .*(no answer|adler)'
 
-keys Q
-wait_for 'ended:0'
+quit_demo Q

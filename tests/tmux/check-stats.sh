@@ -27,6 +27,7 @@ wait_gone postgresql
 press '^>Disk .*peak 180M/s' End p
 for size in '60 15' '200 60' '80 24'; do
 	resize "${size% *}" "${size#* }"
+	wait_for "^.{$((${size% *} - 9))}..:..:..$" # the clock, drawn at the new edge
 	wait_for '^>Disk .*peak 180M/s'
 done
 for period in month year hour day; do press "last $period .* to " t; done
@@ -38,7 +39,7 @@ press '^>CPU +no data' Left
 press 'guard' ':stats win-old' Enter
 press 'berlin/vgs .*full in 28[89] days' q q S
 press 'Pool adler/vgs, last month .* to ' t
-press ended:0 Q
+quit_demo Q
 
 run "clear; $xendeck --demo watch --quit-key q"
 resize 132 43

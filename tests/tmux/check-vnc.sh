@@ -57,8 +57,7 @@ keys V
 wait_for 'Its screen is closed'
 wait_gone '1 VNC'
 until_true listens_not || fail "port $port is still open"
-keys q
-wait_for 'ended:0'
+quit_demo q
 
 run "clear; DISPLAY=:99 PATH=$work/bin:\$PATH $xendeck --demo"
 wait_for 'hosts 6/6'

@@ -81,13 +81,26 @@ run() {
 	keys Enter
 }
 
+# From 02:30 to 03:00, the demo's guard is busy with the night's backups.
+quit_demo() { # KEY
+	keys "$1"
+	wait_for 'ended:0|Jobs are in progress'
+	shows 'ended:0' || keys Down Down Enter # they end with the demo
+	wait_for 'ended:0'
+}
+
 pane_is() { # FORMAT VALUE
 	[ "$(tm display-message -p "#{$1}")" = "$2" ]
 }
 
+terminal_is() { # WIDTH HEIGHT
+	[ "$(stty -F "$(tm display-message -p '#{pane_tty}')" size)" = "$2 $1" ]
+}
+
+# tmux tells the pane of a new size a moment later, and keys would overtake that.
 resize() {
 	tm resize-window -x "$1" -y "$2"
-	until_true pane_is pane_width "$1" || fail "tmux does not resize"
+	until_true terminal_is "$1" "$2" || fail "tmux does not resize"
 }
 
 # The process that runs in the pane besides its shell.
