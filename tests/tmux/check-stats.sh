@@ -32,8 +32,13 @@ for size in '60 15' '200 60' '80 24'; do
 done
 for period in month year hour day; do press "last $period .* to " t; done
 
-press '─FM?─' ':stats wiki --since 30d' Enter
+# One column has both events, and one line is left to read them.
+resize 70 15
+press '─FM?─' ':stats wiki --since 300d' Enter
+wait_for 'wiki moved from falke to habicht'
 press 'wiki failed over from habicht to falke' e e
+press 'wiki moved from falke to habicht' e
+resize 80 24
 press 'VM web4 .* to ' ':stats web4 --since 7d' Enter
 press '^>CPU +no data' Left
 press 'guard' ':stats win-old' Enter

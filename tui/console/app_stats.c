@@ -196,17 +196,17 @@ cmd_stats_peak(struct app *a)
 void
 cmd_stats_mark(struct app *a)
 {
-	const struct timeline *t = a->ui.stats.timeline;
+	struct statsview *v = &a->ui.stats;
+	const struct timeline *t = v->timeline;
 	size_t i = t != NULL ? t->nmarks : 0;
 
 	if (i == 0) {
 		app_say(a, STYLE_STATUS, "This period has no events.");
 		return;
 	}
-	while (i > 0 &&
-	    timeline_slot(t, t->marks[i - 1].at) >= cursor_slots(a).first)
+	while (i > 0 && v->cursor != 0 && t->marks[i - 1].at >= v->cursor)
 		i--;
-	a->ui.stats.cursor = t->marks[(i > 0 ? i : t->nmarks) - 1].at;
+	v->cursor = t->marks[(i > 0 ? i : t->nmarks) - 1].at;
 }
 
 void

@@ -278,6 +278,9 @@ chart_put_marks(struct doc *d, const struct chart *c, size_t most)
 
 	while (end > 0 && timeline_slot(t, t->marks[end - 1].at) >= r.end)
 		end--;
+	for (size_t i = 0; i + most < end; i++)
+		if (t->marks[i].at == c->cursor)
+			end = i + most;
 	for (first = end; first > 0 && end - first < most; first--)
 		if (timeline_slot(t, t->marks[first - 1].at) < r.first)
 			break;
@@ -286,8 +289,9 @@ chart_put_marks(struct doc *d, const struct chart *c, size_t most)
 		doc_need(d, 1);
 		canvas_put(&d->c, 1, d->y, events[m->event].style,
 		    (uint32_t)events[m->event].letter);
-		canvas_printf(&d->c, 3, d->y, c->width - 3, STYLE_NORMAL,
-		    "%s  %s", date_of(when, m->at) + MONTH_AT, m->text);
+		canvas_printf(&d->c, 3, d->y, c->width - 3,
+		    m->at == c->cursor ? STYLE_MID : STYLE_NORMAL, "%s  %s",
+		    date_of(when, m->at) + MONTH_AT, m->text);
 		doc_blank(d);
 	}
 }

@@ -43,7 +43,8 @@ void chart_subject(char *out, size_t size, const struct timeline_want *w);
 
 /* Each graph has a caption. Then come two lines for the axis. */
 void chart_put(struct doc *d, const struct chart *c);
-/* A line for each of the last `most` marks in chart_range. */
+/* A line for each of the last `most` marks in chart_range, or of earlier ones
+ * if the cursor is on one of those. */
 void chart_put_marks(struct doc *d, const struct chart *c, size_t most);
 void chart_put_legend(struct doc *d);
 
