@@ -329,6 +329,7 @@ volumes_step_rollback(struct taskrun *t, struct err *err)
 		TOOL_ARGV("rollback", d.path, snapshot.path),
 		(struct hostcall_how){ .insist = true, .bytes = v.bytes },
 		err) != 0 ||
+	    look_at(&v, t, &d, "", err) != 0 ||
 	    volume_look(&s, t, d.host, snapshot.path, "raw", err) != 0)
 		return doubt(err);
 	if (s.present)

@@ -56,4 +56,13 @@ until_true 60 grep -q 'another job is changing /dev/gamma/archive on gamma' "$tm
 rm "$tmp/zeroing"
 wait $waiting || fail 'it does not go on'
 [ ! -e /dev/gamma/archive ] || fail 'it has removed nothing'
+
+# A merge holds its volume's lock too, and the step leaves no file of it behind.
+ln -s /bin/true "$bin/lvchange"
+printf '#!/bin/sh\nrm /dev/beta/snap.a..spare\n' | install /dev/fd/0 "$bin/lvconvert"
+truncate -s 4M /dev/beta/spare
+deck 0 down volume snapshot /dev/beta/spare a --yes
+deck 0 down volume rollback /dev/beta/spare a --yes
+locks=$(ls /run/xendeck-locks)
+[[ $locks == *pool.beta* && $locks != *volume.* ]] || fail "wrong locks are left: $locks"
 exit $bad
