@@ -41,6 +41,8 @@ check "a small change is sent as a whole chunk" ends 0 'sent 1(\.0)?M to the rep
 before=$(archives)
 on beta 'for mark in $(zfs list -H -o name | grep xdrep); do zfs snapshot $mark@auto; zfs hold other $mark@auto; done'
 scribble beta /dev/zvol/tank/one 1030
+# Zeros over the last round's change. With compression, ZFS sends them as a hole.
+on beta 'dd if=/dev/zero of=/dev/zvol/tank/one bs=64K seek=32 count=1 oflag=direct conv=fsync status=none'
 reserve
 check "a round gets past a held snapshot, and one of the metadata that a crash has left" round
 check "and the replica agrees" agree
