@@ -1,0 +1,44 @@
+# shellcheck shell=bash disable=SC2034
+# Places and small tools for all parts of the rig. Its processes share their
+# state through files in $R, a tmpfs that only the sandbox sees:
+#
+#   hosts, failures, fences   one line for each
+#   layer/                    what all machines have on top of the image
+#   xen/                      /xen in every machine
+#   xen/alarms                the alarms that xendeck has delivered
+#   xen/HOST/                 the state of the mock xl; see tests/fixtures/bin/dom0
+#   HOST/root/                its root file system, also while it is off
+#   HOST/vg0/                 its thin volumes
+#   HOST/number               the last byte of its addresses
+#   HOST/on                   exists while it has power
+#   HOST/running              exists until its last process has ended
+#   HOST/pid                  the parent of its init
+#   HOST/log                  errors from starting the container
+#   HOST/bmc-dead             its BMC does not answer while this exists
+
+rig=$(realpath "$(dirname "${BASH_SOURCE[0]}")/..")
+project=${rig%/tests/cluster}
+R=/run/rig
+
+# A prefix for all that runs in a container. It keeps services away from the
+# kernel, the clock and the devices. systemd needs sys_admin, so this prevents
+# accidents and is no jail.
+dropped=-sys_boot,-sys_module,-sys_time,-sys_nice,-sys_rawio,-mknod,-syslog
+dropped+=,-ipc_lock,-wake_alarm,-audit_control,-audit_read
+confined=(
+	/usr/bin/env -i --default-signal PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin
+	setpriv --bounding-set "$dropped"
+)
+
+say() { echo "== $(date +%T) +${SECONDS}s $*"; }
+
+not() { ! "$@"; }
+
+# Polls until the command succeeds; $pause is the interval in seconds.
+wait_for() { # SECONDS COMMAND...
+	local deadline=$((SECONDS + $1))
+	until "${@:2}" >/dev/null 2>&1; do
+		[ $SECONDS -lt $deadline ] || return 1
+		sleep "${pause:-2}"
+	done
+}

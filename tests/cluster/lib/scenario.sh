@@ -1,0 +1,178 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# The words of a scenario: results, questions about the cluster, and set-up steps.
+
+# shellcheck source=tests/cluster/lib/power.sh
+. "$rig/lib/power.sh"
+# shellcheck source=tests/cluster/lib/install.sh
+. "$rig/lib/install.sh"
+
+hosts=()
+
+# --- Results ---
+
+# The scenario goes on, and the supervisor fails it at the end.
+fail() { say "FAIL: $*" | tee -a "$R/failures"; }
+
+# For a step without which the rest would mean nothing.
+must() { # COMMAND...
+	"$@" && return
+	fail "cannot continue after: $*"
+	exit 2
+}
+
+finish() {
+	[ ! -s "$R/failures" ] || exit 1
+	show
+	exit 0
+}
+
+show() {
+	local host state vms
+	for host in "${hosts[@]}"; do
+		state=off
+		is_on "$host" && state=on
+		has_guard "$host" && state+=', has guard'
+		vms=$(vms_of "$host" | xargs)
+		say "$host is $state, VMs: ${vms:-none}"
+	done
+	tail -n 4 "$R/fences"
+	tail -n 6 "$R/xen/alarms"
+}
+
+# --- Questions ---
+
+deck() { # ARG...
+	say "xendeck $*"
+	on laptop timeout 600 xendeck "$@" </dev/null
+}
+
+vms_of() { cut -d ' ' -f 1 "$R/xen/$1"/doms/* 2>/dev/null; } # HOST
+
+# Prints the host of each running copy.
+hosts_of() { # VM
+	local host vm
+	for host in "${hosts[@]}"; do
+		for vm in $(vms_of "$host"); do
+			[ "$vm" != "$1" ] || echo "$host"
+		done
+	done
+}
+
+runs() { hosts_of "$1" | grep -qx "${2:-.*}"; } # VM [HOST]
+runs_only() { [ "$(hosts_of "$1")" = "$2" ]; }  # VM HOST
+
+# How often the VM was started on any host, including by "vm".
+starts_of() { # VM
+	local host
+	for host in "${hosts[@]}"; do
+		grep -s " end create $1\$" "$R/xen/$host/acts"
+	done | wc -l
+}
+
+# systemctl would hang on a frozen host.
+has_guard() { # HOST
+	! is_frozen "$1" && on "$1" systemctl -q is-active xendeck-ha-guard 2>/dev/null
+}
+
+# Sets $guard to guard's host, and $peer to another.
+find_guard() {
+	local host
+	guard='' peer=''
+	for host in "${hosts[@]}"; do
+		if has_guard "$host"; then
+			guard=$host
+		else
+			peer=$host
+		fi
+	done
+	[ -n "$guard" ]
+}
+
+is_booted() { on "$1" systemctl -q is-active ssh; } # HOST
+alarmed() { grep -qE "$1" "$R/xen/alarms"; }        # REGEX
+nobody_fenced() { [ ! -s "$R/fences" ]; }
+
+# "ha status" is expensive: poll these two with wait_slowly.
+is_armed() { deck ha status; }
+status_says() { deck ha status | grep -E -- "$1"; } # REGEX
+wait_slowly() { pause=6 wait_for "$@"; }            # SECONDS COMMAND...
+
+# Reads that host's copy of xendeck's journal.
+count_rows() { # HOST 'TABLE [WHERE ...]'
+	on "$1" sqlite3 -readonly /var/lib/xendeck/journal.db "SELECT count(*) FROM $2"
+}
+
+knows_all_hosts() { [ "$(count_rows "$1" heard)" = ${#hosts[@]} ]; } # HOST
+
+# --- Set-up: any failure stops the scenario ---
+
+boot() { # HOST...
+	local - host
+	set -e
+	create_layer
+	create_switches
+	start_bmcs
+	install_laptop
+	power_on laptop
+	for host; do
+		install_host "$host"
+		power_on "$host"
+	done
+	configure_xendeck
+	for host; do
+		must wait_for 200 is_booted "$host"
+	done
+	must wait_for 60 on laptop true
+	must deck --version
+}
+
+# Starts a VM that every host can run. With "thin", only HOST has its definition
+# and its disk, $R/HOST/vg0/NAME, which holds random data.
+vm() { # NAME HOST [thin]
+	local - host definition=$R/$2/root/etc/xen/$1.cfg
+	set -e
+	cat >"$definition" <<-END
+		name = "$1"
+		uuid = "$(</proc/sys/kernel/random/uuid)"
+		memory = 128
+	END
+	if [ "${3:-}" = thin ]; then
+		add_disk "$1" "$2"
+	else
+		for host in "${hosts[@]}"; do
+			[ "$host" = "$2" ] || cp "$definition" "$R/$host/root/etc/xen/"
+		done
+	fi
+	must on "$2" xl create "/etc/xen/$1.cfg"
+}
+
+add_disk() { # VM HOST
+	local host path=/dev/vg0/$1
+	head -c 1M /dev/urandom >"$R/$2/vg0/$1"
+	echo "disk = [ '$path,raw,xvda,rw' ]" >>"$R/$2/root/etc/xen/$1.cfg"
+	# The mock xl does not parse that line.
+	for host in "${hosts[@]}"; do
+		printf '{ "pdev_path": "%s", "vdev": "xvda", "readwrite": 1 }\n' "$path" \
+		    >"$R/xen/$host/disks.$1"
+	done
+}
+
+# The status can say "armed" before the journals know where the VMs run, so
+# this waits for both.
+enable_ha() {
+	local host
+	must deck ha enable --yes
+	for host in "${hosts[@]}"; do
+		must wait_for 300 knows_all_hosts "$host"
+	done
+	must wait_slowly 400 is_armed
+	must find_guard
+	say "armed; guard runs on $guard"
+}
+
+# Returns when xendeck promises to restart the VM from its replica.
+protect() { # VM
+	must deck protect "$1" --replica auto --yes
+	must wait_slowly 300 status_says "fails: .*\b$1\b.*would restart"
+	deck ha status
+}
