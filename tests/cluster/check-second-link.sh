@@ -1,0 +1,58 @@
+#!/bin/bash
+# ha enable must give Corosync the second network. When a host loses either link,
+# Corosync must carry on over the other: nobody is fenced, and no VM restarts.
+# shellcheck source=tests/cluster/rig.sh
+. "$(dirname "$0")/rig.sh"
+
+# Whether Corosync on alpha reaches beta, which is node 2.
+is_connected() { # LINK
+	on alpha corosync-cmapctl -m stats -g "stats.knet.node2.link$1.connected" | grep -q '= 1$'
+}
+
+# How often beta has joined, and whether it is a member now.
+membership() {
+	on alpha corosync-cmapctl -g runtime.members.2.{join_count,status}
+}
+
+guard_was_refused() {
+	on alpha journalctl -u xendeck-ha-guard | grep -q 'Corosync still reaches beta'
+}
+
+# Pulls beta's cable for longer than the 22 s after which Corosync drops a host.
+lose_link() { # LINK [CONDITION TO WAIT FOR]
+	local before
+	before=$(membership)
+	must grep -q joined <<<"$before"
+	link_cable "$1" down beta
+	must wait_for 120 not is_connected "$1"
+	sleep 30
+	must wait_for 200 "${2:-true}"
+	deck ha status
+	must nobody_fenced
+	[ "$(membership)" = "$before" ] || fail "Corosync lost beta without link $1"
+	link_cable "$1" up beta
+	must wait_for 120 is_connected "$1"
+}
+
+# By default, guard would wait five minutes before it tries to fence beta.
+cluster_more='boot_grace = "10 s";'
+boot alpha beta
+vm web alpha
+vm mail beta
+enable_ha
+must has_guard alpha
+must grep "ring1_addr: $net1.2" $R/alpha/root/etc/corosync/corosync.conf
+must wait_for 120 is_connected 0
+must wait_for 120 is_connected 1
+
+lose_link 1
+# Now guard also loses its SSH to beta, and still reaches the BMC.
+lose_link 0 guard_was_refused
+
+wait_slowly 300 is_armed || fail 'HA is not armed with both links back'
+nobody_fenced || fail 'a host was fenced'
+for name in web mail; do
+	runs $name || fail "$name is down"
+	[ "$(starts_of $name)" = 1 ] || fail "$name was started again"
+done
+finish
