@@ -1,15 +1,15 @@
 #!/bin/bash
 # A VM has moved to beta, and was put back on alpha by hand. Beta's record
 # refuses the next move, before anything is copied.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
 deck 0 c move db --to beta --with-disks --yes
-records=$(dirname "$(find "$tmp/beta" -name '*.public')")
-cp -a "$records" "$tmp/records"
+cp -a "$tmp/beta/copies" "$tmp/records"
 deck 0 c move db --to alpha --with-disks --yes
-rm "${records/beta/alpha}"/*
-cp -a "$tmp"/records/* "$records"
+rm "$tmp"/alpha/copies/*
+cp -a "$tmp"/records/* "$tmp/beta/copies"
 
 deck 4 c move db --to beta --with-disks --yes
 says err 'beta records disks of its own.*replica choose db --on alpha'
