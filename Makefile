@@ -53,8 +53,9 @@ SAN_LD := $(foreach l,asan ubsan,$(if $(findstring /,$(shell $(CC) \
 endif
 endif
 
-PKGS_BACKENDS = libconfig libssh2 libcrypto json-c sqlite3 libpq libxml-2.0 libnbd \
-                libarchive zlib libxxhash
+PKGS_BACKENDS = libconfig libssh2 libcrypto json-c sqlite3 zlib libxxhash
+# Only their headers: backends/os/library.c loads them when they are needed.
+PKGS_LOADED   = libpq libxml-2.0 libnbd libarchive
 PKGS_TUI      = ncursesw vterm
 PKGS_AGENT    = xenlight xenstat xencontrol xenstore xentoollog
 PKGS_TESTS    = cmocka
@@ -63,7 +64,7 @@ PKGS_TESTS    = cmocka
 pkg_cflags = $(filter-out -D_XOPEN_SOURCE=% -D_DEFAULT_SOURCE,$(shell $(PKG_CONFIG) --cflags $(1) 2>/dev/null))
 pkg_libs   = $(shell $(PKG_CONFIG) --libs $(1) 2>/dev/null)
 # Asked once, not for every file.
-CFLAGS_BACKENDS := $(call pkg_cflags,$(PKGS_BACKENDS))
+CFLAGS_BACKENDS := $(call pkg_cflags,$(PKGS_BACKENDS) $(PKGS_LOADED))
 CFLAGS_TUI      := $(call pkg_cflags,$(PKGS_TUI))
 LIBS            := $(call pkg_libs,$(PKGS_BACKENDS) $(PKGS_TUI)) -lm
 

@@ -1,7 +1,6 @@
 /* Loads libguestfs, and keeps its VM within a step's limits. */
 #include "backends/guestedit/appliance.h"
 
-#include <dlfcn.h>
 #include <glob.h>
 #include <poll.h>
 #include <signal.h>
@@ -11,6 +10,7 @@
 #include <unistd.h>
 
 #include "backends/guestedit/kvm.h"
+#include "backends/os/library.h"
 #include "backends/step/tool.h"
 
 /* From guestfs.h. */
@@ -50,10 +50,7 @@ static struct {
 		"guestfs_" #name, &(table).name                                \
 	}
 
-static const struct symbol {
-	const char *name;
-	void *slot;
-} symbols[] = {
+static const struct library_symbol symbols[] = {
 	SYMBOL(own, create),
 	SYMBOL(own, close),
 	SYMBOL(own, set_error_handler),
@@ -103,29 +100,13 @@ static const struct symbol {
 	SYMBOL(calls, resize2fs),
 	SYMBOL(calls, xfs_growfs),
 	SYMBOL(calls, btrfs_filesystem_resize),
+	{ NULL, NULL },
 };
 
 int
 appliance_need(struct err *err)
 {
-	static void *library;
-
-	if (library == NULL)
-		library = dlopen("libguestfs.so.0", RTLD_NOW);
-	if (library == NULL)
-		return err_set(err, ERR_FAILED,
-		    "this needs libguestfs; install " APPLIANCE_PACKAGES
-		    " on this machine");
-	for (size_t i = 0; i < sizeof symbols / sizeof symbols[0]; i++) {
-		void *address = dlsym(library, symbols[i].name);
-
-		if (address == NULL)
-			return err_set(err, ERR_FAILED,
-			    "libguestfs is too old: it lacks %s",
-			    symbols[i].name);
-		memcpy(symbols[i].slot, &address, sizeof address);
-	}
-	return 0;
+	return library_load(LIBRARY_GUESTFS, symbols, err);
 }
 
 bool

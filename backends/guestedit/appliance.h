@@ -12,8 +12,6 @@
  * kernel of ours has to. It is optional, and so it is loaded when needed. Its
  * ABI is stable; guestfs(3) describes each call. */
 
-#define APPLIANCE_PACKAGES "libguestfs0, libguestfs-xfs and a kernel"
-
 struct guestfs_h;
 
 /* libguestfs's struct guestfs_statns. */

@@ -12,8 +12,27 @@
 
 #include "backends/guestedit/appliance.h"
 #include "backends/guestedit/guestedit.h"
+#include "backends/os/library.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
+
+#define CALLS(X)                                                               \
+	X(archive_entry_pathname)                                              \
+	X(archive_entry_size)                                                  \
+	X(archive_filter_bytes)                                                \
+	X(archive_filter_count)                                                \
+	X(archive_read_free)                                                   \
+	X(archive_read_new)                                                    \
+	X(archive_read_next_header)                                            \
+	X(archive_read_open_fd)                                                \
+	X(archive_read_support_filter_bzip2)                                   \
+	X(archive_read_support_filter_gzip)                                    \
+	X(archive_read_support_filter_lz4)                                     \
+	X(archive_read_support_filter_lzma)                                    \
+	X(archive_read_support_filter_xz)                                      \
+	X(archive_read_support_filter_zstd)                                    \
+	X(archive_read_support_format_cpio)
+LIBRARY_IMPORT(CALLS);
 
 #define UNPACKED_MAX ((int64_t)4 << 30)
 
@@ -26,43 +45,43 @@ enum verdict { PRESENT, ABSENT, UNREADABLE };
 static enum verdict
 search_archive(int fd, off_t *offset)
 {
-	struct archive *a = archive_read_new();
+	struct archive *a = lib.archive_read_new();
 	enum verdict verdict = UNREADABLE;
 	struct archive_entry *entry;
 	int64_t room = UNPACKED_MAX;
 	int rc = ARCHIVE_FATAL;
 
-	archive_read_support_filter_gzip(a);
-	archive_read_support_filter_bzip2(a);
-	archive_read_support_filter_lzma(a);
-	archive_read_support_filter_xz(a);
-	archive_read_support_filter_lz4(a);
-	archive_read_support_filter_zstd(a);
-	archive_read_support_format_cpio(a);
+	lib.archive_read_support_filter_gzip(a);
+	lib.archive_read_support_filter_bzip2(a);
+	lib.archive_read_support_filter_lzma(a);
+	lib.archive_read_support_filter_xz(a);
+	lib.archive_read_support_filter_lz4(a);
+	lib.archive_read_support_filter_zstd(a);
+	lib.archive_read_support_format_cpio(a);
 	if (lseek(fd, *offset, SEEK_SET) >= 0)
-		rc = archive_read_open_fd(a, fd, BLOCK);
+		rc = lib.archive_read_open_fd(a, fd, BLOCK);
 	for (int n = 0; rc >= ARCHIVE_WARN && n < MEMBERS_MAX && room >= 0;
 	     n++) {
 		const char *name;
 
-		rc = archive_read_next_header(a, &entry);
+		rc = lib.archive_read_next_header(a, &entry);
 		if (rc == ARCHIVE_EOF)
 			verdict = ABSENT;
 		if (rc == ARCHIVE_EOF || rc < ARCHIVE_WARN)
 			break;
-		name = archive_entry_pathname(entry);
+		name = lib.archive_entry_pathname(entry);
 		if (name != NULL &&
 		    fnmatch("*/xen[-_]blkfront.ko*", name, 0) == 0) {
 			verdict = PRESENT;
 			break;
 		}
-		room -= archive_entry_size(entry);
+		room -= lib.archive_entry_size(entry);
 	}
-	if (verdict == ABSENT && archive_filter_count(a) == 1)
-		*offset += archive_filter_bytes(a, 0);
+	if (verdict == ABSENT && lib.archive_filter_count(a) == 1)
+		*offset += lib.archive_filter_bytes(a, 0);
 	else
 		*offset = -1;
-	archive_read_free(a);
+	lib.archive_read_free(a);
 	return verdict;
 }
 
@@ -104,6 +123,8 @@ look(struct guestfs *g, const struct guestkernel *k, struct err *err)
 
 	if (!k->as_module || *k->initrd == '\0')
 		return PRESENT;
+	if (library_load(LIBRARY_ARCHIVE, lib_symbols, err) != 0)
+		return -1;
 	local = taskrun_path(g->run, "guest-initrd", err);
 	if (local == NULL || guestfs_fetch(g, k->initrd, local, err) != 0)
 		return -1;

@@ -10,13 +10,29 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/os/library.h"
 #include "core/base/utf8.h"
+
+#define CALLS(X)                                                               \
+	X(PQclear)                                                             \
+	X(PQconnectdbParams)                                                   \
+	X(PQconninfoFree)                                                      \
+	X(PQconninfoParse)                                                     \
+	X(PQerrorMessage)                                                      \
+	X(PQexecParams)                                                        \
+	X(PQfinish)                                                            \
+	X(PQgetvalue)                                                          \
+	X(PQnfields)                                                           \
+	X(PQntuples)                                                           \
+	X(PQresultStatus)                                                      \
+	X(PQstatus)
+LIBRARY_IMPORT(CALLS);
 
 static int
 fail(struct spandb *d)
 {
 	const char *why =
-	    d->pg != NULL ? PQerrorMessage(d->pg) : sqlite3_errmsg(d->lite);
+	    d->pg != NULL ? lib.PQerrorMessage(d->pg) : sqlite3_errmsg(d->lite);
 
 	return err_set(&d->err, ERR_FAILED, "history (%s): %.*s",
 	    d->pg != NULL ? "PostgreSQL" : "SQLite", (int)strcspn(why, "\n"),
@@ -30,17 +46,20 @@ open_postgresql(struct spandb *d, const char *url)
 	static const char *const keys[] = { "connect_timeout",
 		"keepalives_idle", "tcp_user_timeout", "application_name",
 		"dbname", "client_encoding", NULL };
-	PQconninfoOption *options = PQconninfoParse(url, NULL);
+	PQconninfoOption *options;
 
+	if (library_load(LIBRARY_PQ, lib_symbols, &d->err) != 0)
+		return -1;
+	options = lib.PQconninfoParse(url, NULL);
 	if (options == NULL) /* libpq's message would quote the password */
 		return err_set(&d->err, ERR_CONF,
 		    "\"history\" is not a valid PostgreSQL URL");
-	PQconninfoFree(options);
-	d->pg = PQconnectdbParams(keys,
+	lib.PQconninfoFree(options);
+	d->pg = lib.PQconnectdbParams(keys,
 	    (const char *const[]){
 		"5", "10", "30000", "xendeck", url, "UTF8", NULL },
 	    1);
-	return PQstatus(d->pg) == CONNECTION_OK ? 0 : fail(d);
+	return lib.PQstatus(d->pg) == CONNECTION_OK ? 0 : fail(d);
 }
 
 int
@@ -67,7 +86,8 @@ spandb_close(struct spandb *d)
 	for (size_t i = 0; d->prepared[i].sql != NULL; i++)
 		sqlite3_finalize(d->prepared[i].statement);
 	sqlite3_close(d->lite);
-	PQfinish(d->pg);
+	if (d->pg != NULL)
+		lib.PQfinish(d->pg);
 	*d = (struct spandb){ .err = d->err };
 }
 
@@ -134,17 +154,17 @@ spandb_query(struct spandb *d, const char *sql, const char *const *params,
 		n++;
 	if (d->lite != NULL)
 		return query_sqlite(d, sql, params, n, row, arg);
-	result = PQexecParams(d->pg, sql, n, NULL, params, NULL, NULL, 0);
-	if (PQresultStatus(result) != PGRES_COMMAND_OK &&
-	    PQresultStatus(result) != PGRES_TUPLES_OK)
+	result = lib.PQexecParams(d->pg, sql, n, NULL, params, NULL, NULL, 0);
+	if (lib.PQresultStatus(result) != PGRES_COMMAND_OK &&
+	    lib.PQresultStatus(result) != PGRES_TUPLES_OK)
 		rc = fail(d);
-	for (int k = 0; k < PQntuples(result); k++) {
-		for (int i = 0; i < PQnfields(result) && i < SPANDB_ROW_MAX;
+	for (int k = 0; k < lib.PQntuples(result); k++) {
+		for (int i = 0; i < lib.PQnfields(result) && i < SPANDB_ROW_MAX;
 		     i++)
-			fields[i] = PQgetvalue(result, k, i);
+			fields[i] = lib.PQgetvalue(result, k, i);
 		pass_row(fields, row, arg);
 	}
-	PQclear(result);
+	lib.PQclear(result);
 	return rc;
 }
 

@@ -6,8 +6,16 @@
 #include <string.h>
 #include <strings.h>
 
+#include "backends/os/library.h"
 #include "backends/os/scan.h"
 #include "core/xen/hostsetup.h"
+
+#define CALLS(X)                                                               \
+	X(xmlDocGetRootElement)                                                \
+	X(xmlFreeDoc)                                                          \
+	X(xmlHasProp)                                                          \
+	X(xmlReadMemory)
+LIBRARY_IMPORT(CALLS);
 
 static bool
 is(const xmlNode *e, const char *name)
@@ -20,7 +28,7 @@ is(const xmlNode *e, const char *name)
 static const char *
 get(const xmlNode *e, const char *name)
 {
-	const xmlAttr *a = xmlHasProp(e, (const xmlChar *)name);
+	const xmlAttr *a = lib.xmlHasProp(e, (const xmlChar *)name);
 	const char *s = a != NULL && a->children != NULL ?
 	    (const char *)a->children->content :
 	    NULL;
@@ -183,9 +191,9 @@ put_document(struct buf *out, const struct buf *xml)
 {
 	xmlDoc *doc = strncmp(xml->p, "<all>", 5) != 0 ?
 	    NULL :
-	    xmlReadMemory(xml->p, (int)xml->len, NULL, "UTF-8",
+	    lib.xmlReadMemory(xml->p, (int)xml->len, NULL, "UTF-8",
 		XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
-	const xmlNode *root = xmlDocGetRootElement(doc);
+	const xmlNode *root = lib.xmlDocGetRootElement(doc);
 	struct buf facts;
 
 	buf_init(&facts, (size_t)4 * HOSTSETUP_MAX);
@@ -194,7 +202,7 @@ put_document(struct buf *out, const struct buf *xml)
 	if (facts.len > 0)
 		buf_add(out, facts.p, facts.len);
 	buf_free(&facts);
-	xmlFreeDoc(doc);
+	lib.xmlFreeDoc(doc);
 }
 
 void
@@ -202,6 +210,7 @@ crmxml_digest(struct buf *out, const char *text, size_t len)
 {
 	static const char mark[] = "crm-xml\t";
 	const size_t skip = sizeof mark - 1;
+	struct err err = { 0 };
 	bool whole = true;
 	const char *line;
 	struct buf xml;
@@ -213,7 +222,9 @@ crmxml_digest(struct buf *out, const char *text, size_t len)
 			whole &= buf_add(&xml, line + skip, n - skip) == 0;
 		else
 			buf_printf(out, "%.*s\n", (int)n, line);
-	if (whole && xml.len > 0)
+	if (xml.len > 0 && library_load(LIBRARY_XML, lib_symbols, &err) != 0)
+		buf_printf(out, "crm\tunreadable\t%s\n", err.msg);
+	else if (whole && xml.len > 0)
 		put_document(out, &xml);
 	buf_free(&xml);
 }

@@ -7,8 +7,26 @@
 #include <libnbd.h>
 #include <string.h>
 
+#include "backends/os/library.h"
 #include "backends/pool/hostcall.h"
 #include "core/base/mem.h"
+
+#define CALLS(X)                                                               \
+	X(nbd_aio_command_completed)                                           \
+	X(nbd_aio_connect_socket)                                              \
+	X(nbd_aio_disconnect)                                                  \
+	X(nbd_aio_flush)                                                       \
+	X(nbd_aio_is_connecting)                                               \
+	X(nbd_aio_is_processing)                                               \
+	X(nbd_aio_is_ready)                                                    \
+	X(nbd_aio_pread)                                                       \
+	X(nbd_aio_pwrite)                                                      \
+	X(nbd_close)                                                           \
+	X(nbd_create)                                                          \
+	X(nbd_get_error)                                                       \
+	X(nbd_get_size)                                                        \
+	X(nbd_poll)
+LIBRARY_IMPORT(CALLS);
 
 enum { TICK_MS = 200 };
 
@@ -34,13 +52,13 @@ struct image_sink {
 static int
 fail(struct link *l, struct err *err)
 {
-	const char *why = nbd_get_error();
+	const char *why = lib.nbd_get_error();
 
 	err_set(err, ERR_FAILED, "%s: %s: %s", l->tool.name, l->path,
 	    why != NULL ? why : "the NBD connection ended");
-	if (l->nbd != NULL && !nbd_aio_is_ready(l->nbd) &&
-	    !nbd_aio_is_processing(l->nbd)) {
-		nbd_close(l->nbd);
+	if (l->nbd != NULL && !lib.nbd_aio_is_ready(l->nbd) &&
+	    !lib.nbd_aio_is_processing(l->nbd)) {
+		lib.nbd_close(l->nbd);
 		l->nbd = NULL;
 		if (tool_finish(&l->tool, NULL, err) == 0 &&
 		    l->tool.errors.len > 0)
@@ -53,7 +71,7 @@ fail(struct link *l, struct err *err)
 static int
 turn(struct link *l, int64_t *heard, struct err *err)
 {
-	int rc = nbd_poll(l->nbd, TICK_MS);
+	int rc = lib.nbd_poll(l->nbd, TICK_MS);
 
 	tool_hear(&l->tool);
 	if (tool_check_cancel(err) != 0)
@@ -72,7 +90,7 @@ complete(struct link *l, int64_t cookie, struct err *err)
 	int rc = cookie < 0 ? -1 : 0;
 
 	while (rc == 0 &&
-	    (rc = nbd_aio_command_completed(l->nbd, (uint64_t)cookie)) == 0)
+	    (rc = lib.nbd_aio_command_completed(l->nbd, (uint64_t)cookie)) == 0)
 		if (turn(l, &heard, err) != 0)
 			return -1;
 	return rc > 0 ? 0 : fail(l, err);
@@ -89,21 +107,21 @@ link_open(struct link *l, struct taskrun *t, const struct disk *d,
 		TOOL_ARGV("nbd", d->path, d->format, option), SPAWN_SOCKET,
 		err) != 0)
 		return -1;
-	if ((l->nbd = nbd_create()) == NULL ||
-	    nbd_aio_connect_socket(l->nbd,
+	if ((l->nbd = lib.nbd_create()) == NULL ||
+	    lib.nbd_aio_connect_socket(l->nbd,
 		fcntl(l->tool.child.in, F_DUPFD_CLOEXEC, 0)) != 0)
 		return fail(l, err);
-	while (nbd_aio_is_connecting(l->nbd))
+	while (lib.nbd_aio_is_connecting(l->nbd))
 		if (turn(l, &heard, err) != 0)
 			return -1;
-	return nbd_aio_is_ready(l->nbd) ? 0 : fail(l, err);
+	return lib.nbd_aio_is_ready(l->nbd) ? 0 : fail(l, err);
 }
 
 static void
 link_free(struct link *l)
 {
 	if (l->nbd != NULL)
-		nbd_close(l->nbd);
+		lib.nbd_close(l->nbd);
 	tool_free(&l->tool);
 }
 
@@ -111,8 +129,8 @@ link_free(struct link *l)
 static int
 link_finish(struct link *l, struct err *err)
 {
-	nbd_aio_disconnect(l->nbd, 0);
-	nbd_close(l->nbd);
+	lib.nbd_aio_disconnect(l->nbd, 0);
+	lib.nbd_close(l->nbd);
 	l->nbd = NULL;
 	return tool_finish(&l->tool, NULL, err);
 }
@@ -121,7 +139,7 @@ static int
 link_read(struct link *l, int64_t offset, void *data, size_t n, struct err *err)
 {
 	return complete(l,
-	    nbd_aio_pread(l->nbd, data, n, (uint64_t)offset,
+	    lib.nbd_aio_pread(l->nbd, data, n, (uint64_t)offset,
 		NBD_NULL_COMPLETION, 0),
 	    err);
 }
@@ -156,13 +174,16 @@ source_free(struct source *s)
 struct source *
 disk_nbd_source(struct taskrun *t, const struct disk *d, struct err *err)
 {
-	struct image_source *s = x_calloc(1, sizeof *s);
+	struct image_source *s;
 
+	if (library_load(LIBRARY_NBD, lib_symbols, err) != 0)
+		return NULL;
+	s = x_calloc(1, sizeof *s);
 	if (link_open(&s->link, t, d, "--read-only", err) != 0) {
 		source_free(&s->base);
 		return NULL;
 	}
-	s->base = (struct source){ d->path, nbd_get_size(s->link.nbd),
+	s->base = (struct source){ d->path, lib.nbd_get_size(s->link.nbd),
 		source_read, source_finish, source_free };
 	return &s->base;
 }
@@ -174,7 +195,7 @@ sink_write(struct sink *base, int64_t offset, const void *data, size_t n,
 	struct image_sink *s = (struct image_sink *)(void *)base;
 
 	if (complete(&s->link,
-		nbd_aio_pwrite(s->link.nbd, data, n, (uint64_t)offset,
+		lib.nbd_aio_pwrite(s->link.nbd, data, n, (uint64_t)offset,
 		    NBD_NULL_COMPLETION, 0),
 		err) != 0 ||
 	    link_read(&s->link, offset, s->block, n, err) != 0)
@@ -190,7 +211,8 @@ sink_finish(struct sink *base, char sum[CKSUM_TEXT], struct err *err)
 
 	cksum_format(sum, &s->read_back);
 	if (complete(&s->link,
-		nbd_aio_flush(s->link.nbd, NBD_NULL_COMPLETION, 0), err) != 0)
+		lib.nbd_aio_flush(s->link.nbd, NBD_NULL_COMPLETION, 0),
+		err) != 0)
 		return -1;
 	return link_finish(&s->link, err);
 }
@@ -208,8 +230,11 @@ sink_free(struct sink *base)
 struct sink *
 disk_nbd_sink(struct taskrun *t, const struct disk *d, struct err *err)
 {
-	struct image_sink *s = x_calloc(1, sizeof *s);
+	struct image_sink *s;
 
+	if (library_load(LIBRARY_NBD, lib_symbols, err) != 0)
+		return NULL;
+	s = x_calloc(1, sizeof *s);
 	s->base = (struct sink){ true, sink_write, sink_finish, sink_free };
 	s->block = x_malloc(MOVER_BLOCK);
 	if (link_open(&s->link, t, d, "", err) == 0)

@@ -11,9 +11,37 @@
 #include <unistd.h>
 #include <zlib.h>
 
+#include "backends/os/library.h"
 #include "backends/source/spool.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
+
+#define CALLS(X)                                                               \
+	X(archive_entry_filetype)                                              \
+	X(archive_entry_hardlink)                                              \
+	X(archive_entry_is_encrypted)                                          \
+	X(archive_entry_pathname)                                              \
+	X(archive_entry_size)                                                  \
+	X(archive_error_string)                                                \
+	X(archive_filter_code)                                                 \
+	X(archive_read_data)                                                   \
+	X(archive_read_data_block)                                             \
+	X(archive_read_free)                                                   \
+	X(archive_read_new)                                                    \
+	X(archive_read_next_header)                                            \
+	X(archive_read_open)                                                   \
+	X(archive_read_open_fd)                                                \
+	X(archive_read_support_filter_bzip2)                                   \
+	X(archive_read_support_filter_compress)                                \
+	X(archive_read_support_filter_lz4)                                     \
+	X(archive_read_support_filter_lzip)                                    \
+	X(archive_read_support_filter_lzma)                                    \
+	X(archive_read_support_filter_xz)                                      \
+	X(archive_read_support_filter_zstd)                                    \
+	X(archive_read_support_format_raw)                                     \
+	X(archive_read_support_format_tar)                                     \
+	X(archive_read_support_format_zip_seekable)
+LIBRARY_IMPORT(CALLS);
 
 enum { BLOCK = 256 << 10 };
 
@@ -44,7 +72,7 @@ fail(struct unarchive *u, struct err *err)
 {
 	if (u->broken.kind != ERR_NONE)
 		return err_set(err, u->broken.kind, "%s", u->broken.msg);
-	return damaged(archive_error_string(u->members), err);
+	return damaged(lib.archive_error_string(u->members), err);
 }
 
 static ssize_t
@@ -70,8 +98,8 @@ decompress(struct unarchive *u, struct err *err)
 		n = read(u->fd, u->block, BLOCK);
 		return n >= 0 ? n : files_fail("read", "it", err);
 	}
-	n = archive_read_data(u->filter, u->block, BLOCK);
-	return n >= 0 ? n : damaged(archive_error_string(u->filter), err);
+	n = lib.archive_read_data(u->filter, u->block, BLOCK);
+	return n >= 0 ? n : damaged(lib.archive_error_string(u->filter), err);
 }
 
 /* The next block of the stream; 0 at its end. */
@@ -117,19 +145,19 @@ open_filter(struct unarchive *u, struct err *err)
 		u->fd = -1;
 		return 0;
 	}
-	a = u->filter = archive_read_new();
-	archive_read_support_filter_xz(a);
-	archive_read_support_filter_zstd(a);
-	archive_read_support_filter_bzip2(a);
-	archive_read_support_filter_lz4(a);
-	archive_read_support_filter_lzip(a);
-	archive_read_support_filter_lzma(a);
-	archive_read_support_filter_compress(a);
-	archive_read_support_format_raw(a);
-	if (archive_read_open_fd(a, u->fd, BLOCK) != ARCHIVE_OK ||
-	    archive_read_next_header(a, &entry) != ARCHIVE_OK)
-		return damaged(archive_error_string(a), err);
-	if (archive_filter_code(a, 0) == ARCHIVE_FILTER_NONE)
+	a = u->filter = lib.archive_read_new();
+	lib.archive_read_support_filter_xz(a);
+	lib.archive_read_support_filter_zstd(a);
+	lib.archive_read_support_filter_bzip2(a);
+	lib.archive_read_support_filter_lz4(a);
+	lib.archive_read_support_filter_lzip(a);
+	lib.archive_read_support_filter_lzma(a);
+	lib.archive_read_support_filter_compress(a);
+	lib.archive_read_support_format_raw(a);
+	if (lib.archive_read_open_fd(a, u->fd, BLOCK) != ARCHIVE_OK ||
+	    lib.archive_read_next_header(a, &entry) != ARCHIVE_OK)
+		return damaged(lib.archive_error_string(a), err);
+	if (lib.archive_filter_code(a, 0) == ARCHIVE_FILTER_NONE)
 		return damaged("its header is not valid", err);
 	return 0;
 }
@@ -142,9 +170,9 @@ open_members(struct unarchive *u, struct err *err)
 
 	u->inner = u->outer;
 	if (u->outer.kind == SNIFF_ZIP) {
-		u->members = archive_read_new();
-		archive_read_support_format_zip_seekable(u->members);
-		status = archive_read_open_fd(u->members, u->fd, BLOCK);
+		u->members = lib.archive_read_new();
+		lib.archive_read_support_format_zip_seekable(u->members);
+		status = lib.archive_read_open_fd(u->members, u->fd, BLOCK);
 		return status == ARCHIVE_OK ? 0 : fail(u, err);
 	}
 	u->waiting = decompress(u, err);
@@ -153,9 +181,9 @@ open_members(struct unarchive *u, struct err *err)
 	u->inner = sniff_bytes(u->block, (size_t)u->waiting);
 	if (u->inner.kind != SNIFF_TAR)
 		return 0;
-	u->members = archive_read_new();
-	archive_read_support_format_tar(u->members);
-	status = archive_read_open(u->members, u, NULL, feed, NULL);
+	u->members = lib.archive_read_new();
+	lib.archive_read_support_format_tar(u->members);
+	status = lib.archive_read_open(u->members, u, NULL, feed, NULL);
 	return status == ARCHIVE_OK ? 0 : fail(u, err);
 }
 
@@ -163,9 +191,12 @@ struct unarchive *
 unarchive_open(const char *path, const struct unarchive_tee *tee,
     struct err *err)
 {
-	struct unarchive *u = x_malloc(sizeof *u);
+	struct unarchive *u;
 	int rc;
 
+	if (library_load(LIBRARY_ARCHIVE, lib_symbols, err) != 0)
+		return NULL;
+	u = x_malloc(sizeof *u);
 	*u = (struct unarchive){
 		.fd = -1, .tee = tee, .block = x_malloc(BLOCK)
 	};
@@ -185,8 +216,8 @@ unarchive_close(struct unarchive *u)
 {
 	if (u == NULL)
 		return;
-	archive_read_free(u->members);
-	archive_read_free(u->filter);
+	lib.archive_read_free(u->members);
+	lib.archive_read_free(u->filter);
 	if (u->gzip != NULL)
 		gzclose(u->gzip);
 	spawn_close_fd(&u->fd);
@@ -239,7 +270,7 @@ unarchive_next(struct unarchive *u, struct unarchive_member *m, struct err *err)
 	*m = (struct unarchive_member){ "", true };
 	if (u->members == NULL)
 		return u->count++ == 0 ? 1 : drain(u, err);
-	status = archive_read_next_header(u->members, &entry);
+	status = lib.archive_read_next_header(u->members, &entry);
 	if (status == ARCHIVE_EOF)
 		return drain(u, err);
 	/* A warning is about a name's character set, or an attribute. */
@@ -248,18 +279,18 @@ unarchive_next(struct unarchive *u, struct unarchive_member *m, struct err *err)
 	if (++u->count > UNARCHIVE_MEMBERS)
 		return err_set(err, ERR_FAILED, "it has more than %d members",
 		    UNARCHIVE_MEMBERS);
-	if (archive_entry_is_encrypted(entry))
+	if (lib.archive_entry_is_encrypted(entry))
 		return err_set(err, ERR_FAILED, "it is encrypted");
-	u->bytes = archive_entry_size(entry);
+	u->bytes = lib.archive_entry_size(entry);
 	if (spool_check_size(u->bytes, err) != 0 ||
 	    spool_check_size(u->declared += u->bytes, err) != 0)
 		return -1;
-	if (archive_entry_pathname(entry) != NULL)
-		m->name = archive_entry_pathname(entry);
+	if (lib.archive_entry_pathname(entry) != NULL)
+		m->name = lib.archive_entry_pathname(entry);
 	while (m->name[0] == '/' || strncmp(m->name, "./", 2) == 0)
 		m->name++;
-	m->regular = archive_entry_filetype(entry) == AE_IFREG &&
-	    archive_entry_hardlink(entry) == NULL;
+	m->regular = lib.archive_entry_filetype(entry) == AE_IFREG &&
+	    lib.archive_entry_hardlink(entry) == NULL;
 	return check_name(m->name, err) == 0 ? 1 : -1;
 }
 
@@ -278,7 +309,7 @@ read_data(struct unarchive *u, const void **data, size_t *n, la_int64_t *offset,
 		*n = got > 0 ? (size_t)got : 0;
 		return got > 0 ? 1 : (int)got;
 	}
-	status = archive_read_data_block(u->members, data, n, offset);
+	status = lib.archive_read_data_block(u->members, data, n, offset);
 	if (status == ARCHIVE_EOF)
 		return 0;
 	/* A zip's wrong CRC is only a warning. */

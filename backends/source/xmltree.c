@@ -6,6 +6,18 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/os/library.h"
+
+#define CALLS(X)                                                               \
+	X(xmlCtxtReadMemory)                                                   \
+	X(xmlDocGetRootElement)                                                \
+	X(xmlFreeDoc)                                                          \
+	X(xmlFreeParserCtxt)                                                   \
+	X(xmlNewParserCtxt)                                                    \
+	X(xmlSetGenericErrorFunc)                                              \
+	X(xmlStopParser)
+LIBRARY_IMPORT(CALLS);
+
 #define BLANKS " \t\r\n"
 
 /* The text of a node's children, unless one of them is an element. */
@@ -74,7 +86,7 @@ stop_at_doctype(void *parser, const xmlChar *name, const xmlChar *public,
 	(void)name;
 	(void)public;
 	(void)system;
-	xmlStopParser(parser);
+	lib.xmlStopParser(parser);
 }
 
 static void
@@ -97,31 +109,41 @@ is_mislabelled(const char *text, size_t n)
 	return strstr(head, "utf-16") != NULL || strstr(head, "UTF-16") != NULL;
 }
 
+int
+xmltree_need(struct err *err)
+{
+	return library_load(LIBRARY_XML, lib_symbols, err);
+}
+
 const struct xmltree *
 xmltree_read(struct arena *a, const char *text, size_t n, struct err *err)
 {
-	xmlParserCtxt *parser = n <= XMLTREE_MAX ? xmlNewParserCtxt() : NULL;
+	xmlParserCtxt *parser;
 	const struct xmltree *root = NULL;
 	xmlDoc *doc;
 
+	if (xmltree_need(err) != 0)
+		return NULL;
+	parser = n <= XMLTREE_MAX ? lib.xmlNewParserCtxt() : NULL;
 	if (parser == NULL) {
 		err_set(err, ERR_FAILED, "its XML is larger than %d MiB",
 		    XMLTREE_MAX >> 20);
 		return NULL;
 	}
-	xmlSetGenericErrorFunc(NULL, ignore_message);
+	lib.xmlSetGenericErrorFunc(NULL, ignore_message);
 	parser->sax->internalSubset = stop_at_doctype;
-	doc = xmlCtxtReadMemory(parser, n > 0 ? text : "", (int)n, NULL, NULL,
-	    XML_PARSE_NONET | XML_PARSE_NOCDATA | XML_PARSE_NOERROR |
-		XML_PARSE_NOWARNING |
-		(is_mislabelled(text, n) ? XML_PARSE_IGNORE_ENC : 0));
-	if (xmlDocGetRootElement(doc) != NULL)
-		root = copy(a, xmlDocGetRootElement(doc));
+	doc =
+	    lib.xmlCtxtReadMemory(parser, n > 0 ? text : "", (int)n, NULL, NULL,
+		XML_PARSE_NONET | XML_PARSE_NOCDATA | XML_PARSE_NOERROR |
+		    XML_PARSE_NOWARNING |
+		    (is_mislabelled(text, n) ? XML_PARSE_IGNORE_ENC : 0));
+	if (lib.xmlDocGetRootElement(doc) != NULL)
+		root = copy(a, lib.xmlDocGetRootElement(doc));
 	else
 		err_set(err, ERR_FAILED,
 		    "its XML is not well-formed, or has a DOCTYPE");
-	xmlFreeDoc(doc);
-	xmlFreeParserCtxt(parser);
+	lib.xmlFreeDoc(doc);
+	lib.xmlFreeParserCtxt(parser);
 	return root;
 }
 

@@ -23,6 +23,9 @@ struct xmltree {
 const struct xmltree *
 xmltree_read(struct arena *a, const char *text, size_t n, struct err *err);
 
+/* Whether libxml2 is installed; -1 names its package. */
+int xmltree_need(struct err *err);
+
 /* Follows a path such as "Hardware/Firmware/@type", by the first child of each
  * name. NULL if there is none. */
 const struct xmltree *xmltree_find(const struct xmltree *x, const char *path);

@@ -142,7 +142,7 @@ hastack_packages(struct buf *out, const struct hastack *h, size_t node)
 	    "corosync pacemaker pacemaker-cli-utils ipmitool iputils-ping "
 	    "borgbackup curl monitoring-plugins-basic qemu-utils e2fsprogs "
 	    "genisoimage");
-	/* What xendeck links. */
+	/* What xendeck links or loads. */
 	add_packages(out, s,
 	    "libjson-c5 libnbd0 libncursesw6 libpq5 libsqlite3-0 libvterm0 "
 	    "libxml2 libxxhash0");

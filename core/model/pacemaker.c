@@ -46,9 +46,25 @@ pacemaker_host(const struct model *m, uint32_t cluster)
 	return found;
 }
 
+/* -1 if the host's report has come, but this machine cannot parse it. */
+static int
+check_readable(const struct model *m, uint32_t host, struct err *err)
+{
+	const char *why = fact(m, host, "crm", "unreadable");
+
+	if (why == NULL)
+		return 0;
+	return err_set(err, ERR_FAILED, "cannot read Pacemaker's state: %s",
+	    why);
+}
+
 static int
 unknown(const struct model *m, uint32_t cluster, struct err *err)
 {
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster == cluster &&
+		    check_readable(m, i, err) != 0)
+			return -1;
 	return err_set(err, ERR_UNREACHABLE,
 	    "no host of %s reports Pacemaker's state. Check that crm_mon works "
 	    "there "
@@ -182,6 +198,8 @@ pacemaker_check_guard(const struct model *m, uint32_t host, struct err *err)
 	const struct setup_fact *f = NULL;
 	char key[300];
 
+	if (check_readable(m, host, err) != 0)
+		return -1;
 	snprintf(key, sizeof key, "node %s", name);
 	if ((state = fact(m, host, "crm-status", key)) == NULL)
 		return err_set(err, ERR_FAILED, "Pacemaker does not run on %s",

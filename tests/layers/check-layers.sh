@@ -42,7 +42,7 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "SQLite outside backends/journal* and spandb.c"
 	inc 'libpq' core backends tui | grep -v '^backends/monitor/spandb\.c:' |
 	    complain "libpq outside spandb.c"
-	inc 'libxml' core backends tui | grep -vE '^backends/(observe/crmxml|source/xmltree)\.c:' |
+	inc 'libxml' core backends tui | grep -vE '^backends/((observe/crmxml|source/xmltree)\.c:|os/library\.c:.*xmlversion)' |
 	    complain "libxml2 outside crmxml.c and xmltree.c"
 	inc 'archive|zlib' core backends tui | grep -vE '^backends/(source/unarchive|guestedit/guestinitrd)\.c:' |
 	    complain "libarchive or zlib outside unarchive.c and guestinitrd.c"

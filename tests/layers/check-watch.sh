@@ -20,7 +20,7 @@ reorg_check_time reorg_cost reorg_hold reorg_left reorg_schedule reorg_whom rout
 seats_rules settle settle_room spread
 alarm_services conf_schema_monitor services span spandb spanpipe sharing simchecks
 bytes oath conf_storage notice conf_fence defname diskspec hostsetup hostsetup_sh
-crmxml defdiff health health_sh libvirt pacemaker replica replicaduty replication serverobs
+crmxml defdiff health health_sh library libvirt pacemaker replica replicaduty replication serverobs
 diskid bridge devreach fleet_devices defpending xlpatch xledit
 poolkind copyindex copyrecord current lineage model_stranded cksum confdoc protection
 backupduty confstore confnet conf_networks ties pcispec testvm
