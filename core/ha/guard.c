@@ -469,7 +469,7 @@ guard_turn(struct guard *g, bool asking)
 	if (!urgent)
 		g->failure[0] = '\0';
 	guard_forecast(g, !g->drafting && !busy.recovery);
-	if (!g->quorate || has_proof(g, PROOF_MISSING) ||
+	if (g->io.quiet || !g->quorate || has_proof(g, PROOF_MISSING) ||
 	    notice_find(g->m, NOTICE_HOLD, g->cluster, "") != NULL) {
 		drop_draft(g);
 		g->recover_again = g->now;

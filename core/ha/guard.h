@@ -22,6 +22,7 @@ struct guard_io {
 	void (*ask_moves)(void *arg, const struct replan *r);
 	void (*notice)(void *arg, const struct notice *n);
 	void *arg;
+	bool quiet; /* guard reports, but starts no job */
 };
 
 enum { GUARD_TURN_MS = 500 };

@@ -15,6 +15,7 @@
 #include "tui/cli/options.h"
 #include "tui/term/output.h"
 #include "tui/cli/verb.h"
+#include "tui/term/loop.h"
 
 static void
 print_verb(FILE *out, const struct verb *v)
@@ -213,6 +214,8 @@ run(const struct words *line, int argc, char **argv)
 		printf("xendeck " XENDECK_VERSION "\n");
 		return finish(0);
 	}
+	if (ctx.demo)
+		loop_set_demo_clock();
 	if (n == 0)
 		return run_anywhere(&verb_console, ctx, line, 1, no_verb);
 	if (strcmp(argv[first], "help") == 0)

@@ -1,4 +1,7 @@
 /* The console takes over a changed configuration, and runs the demo's guard. */
+#include <stdlib.h>
+#include <string.h>
+
 #include "tui/console/app_cmd.h"
 #include "tui/console/console_int.h"
 #include "tui/session/settings.h"
@@ -63,11 +66,13 @@ void
 console_settings_open(struct console *c)
 {
 	struct session *s = c->o->session;
+	const char *mode = getenv("XENDECK_DEMO_GUARD");
 
 	if (s == NULL || !s->conf.sim.demo || s->conf.rehearsal ||
 	    c->o->work == NULL)
 		return;
 	c->guarding = (struct guarding){ s, c->o->work, .alarms = c->alarms };
+	c->guarding.quiet = mode != NULL && strcmp(mode, "quiet") == 0;
 	for (uint32_t i = 0; i < s->conf.nclusters; i++)
 		guarding_add(&c->guarding, i);
 }

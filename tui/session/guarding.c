@@ -105,7 +105,7 @@ io_of(struct guarding *d)
 {
 	return (struct guard_io){ d->s->model, work_jobs(d->work),
 		work_probes(d->work), d->alarms, apply, ask, ask_power,
-		ask_moves, notice, d };
+		ask_moves, notice, d, d->quiet };
 }
 
 /* Rounds that overlap would put a reload off for ever. But they go on beside
@@ -193,7 +193,7 @@ guarding_turn(struct guarding *d, bool copies)
 	for (size_t i = 0; i < d->s->conf.nclusters; i++)
 		if (d->guards[i] != NULL)
 			guard_turn(d->guards[i], work_probing(d->work) > 0);
-	if (!copies) {
+	if (!copies || d->quiet) {
 		d->backups.listing_backups = d->backups.listing_test = false;
 		d->listing_replicas = false;
 	} else if (session_knows(d->s, NEED_DEFS)) {

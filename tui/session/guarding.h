@@ -19,6 +19,7 @@ struct guarding {
 	struct backupduties backups;
 	struct mono replicas_due;
 	bool listing_replicas; /* the storage, for them */
+	bool quiet;            /* for tests of the demo: it starts no job */
 };
 
 void guarding_add(struct guarding *d, uint32_t cluster);

@@ -3,11 +3,13 @@
 #include "tui/term/loop.h"
 
 #include <limits.h>
+#include <stdlib.h>
 #include <time.h>
 
 /* Only a loop with a speed adds to it. The wall clock is shared with other
  * processes through the journal, so it never skips. */
 static int64_t skipped_ns;
+static int64_t wall_shift_ms;
 
 static int64_t
 read_clock_ns(clockid_t id)
@@ -33,7 +35,17 @@ loop_now(void)
 int64_t
 loop_wall_ms(void)
 {
-	return read_clock_ns(CLOCK_REALTIME) / 1000000;
+	return read_clock_ns(CLOCK_REALTIME) / 1000000 + wall_shift_ms;
+}
+
+void
+loop_set_demo_clock(void)
+{
+	const char *text = getenv("XENDECK_DEMO_TIME");
+	int64_t seconds = text != NULL ? strtoll(text, NULL, 10) : 0;
+
+	if (seconds > 0 && seconds <= UINT32_MAX)
+		wall_shift_ms += seconds * 1000 - loop_wall_ms();
 }
 
 void

@@ -33,5 +33,8 @@ void loop_poll(struct pollset *ps, struct mono now, struct mono deadline);
 /* The clocks; the only place of the console that reads them. */
 struct mono loop_now(void);
 int64_t loop_wall_ms(void);
+/* For tests: the wall clock goes on from $XENDECK_DEMO_TIME, in seconds since
+ * 1970. Only the demo may call it, as it shares no journal. */
+void loop_set_demo_clock(void);
 
 #endif

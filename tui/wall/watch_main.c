@@ -135,7 +135,7 @@ parse(struct options *o, int argc, char **argv)
 		case 'c': o->conf_path = optarg; break;
 		case PAGE: rc = parse_page(o, optarg); break;
 		case KEY: rc = parse_key(o, optarg); break;
-		case DEMO: o->demo = true; break;
+		case DEMO: o->demo = true; loop_set_demo_clock(); break;
 		case ASCII: o->ascii = true; break;
 		case THEME: o->theme = optarg; break;
 		case MONO: o->theme = "mono"; break;
