@@ -1,6 +1,8 @@
 # make            xendeck, and xendeck-agent where the Xen headers are
 # make quick      the unit and screen tests, without sanitizers
-# make check      everything but the real-Xen lab, with ASan and UBSan
+# make check      those, and the main story of every feature
+# make check-all  every case and the long seeds, with ASan and UBSan
+# make check-cluster     real Pacemaker in containers, as root: tests/cluster
 # make demo       the console on a simulated cluster
 # make bench      what it costs and how fast it is, against others
 # make lab-up lab-down lab-ssh lab-check     real Xen in emulation: tests/lab
@@ -111,9 +113,19 @@ $(B)/%.a:
 
 ARCHIVES = $(B)/tui.a $(B)/backends.a $(B)/core.a
 
-$(B)/xendeck: $(B)/tui/cli/main.o $(ARCHIVES)
+# The build of make check notes which commands and steps run: see tests/reach.
+ifdef SHARED
+REACH    = $(B)/tests/reach/record.o
+REACH_LD = -Wl,--wrap=verb_dispatch,--wrap=command_call,--wrap=taskexec_run \
+           -Wl,--wrap=update_steps_run
+QUICK    = -O0
+endif
+REACH_LOG = -DREACH_LOG='"$(abspath $(B))/logs/reached"'
+$(B)/tests/reach/record.o: EXTRA += $(REACH_LOG)
+
+$(B)/xendeck: $(B)/tui/cli/main.o $(REACH) $(ARCHIVES)
 	@$(info $()  LD    $@)
-	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
+	@$(CC) $(ALL_LDFLAGS) $(REACH_LD) -o $@ $^ $(LIBS)
 
 # What is linked into it is what its few files ask for; the map tells what that
 # was, and tests/layers/check-watch.sh reads it.
@@ -246,25 +258,25 @@ $(TEST_LIB): $(call objs,$(sort $(wildcard tests/lib/*.c)) $(TEST_AGENT))
 # With SHARED, an edit links one library again, and not every test.
 ifdef SHARED
 TEST_SHARED = $(abspath $(B))/libxendeck.so
-$(TEST_SHARED): $(call objs,$(CORE) $(BACKENDS) $(TUI))
+$(TEST_SHARED): $(call objs,$(CORE) $(BACKENDS) $(TUI)) $(REACH)
 	@$(info $()  LD    $(B)/$(@F))
-	@$(CC) -shared $(LDFLAGS) -o $@ $^ $(LIBS)
+	@$(CC) -shared $(LDFLAGS) $(REACH_LD) -o $@ $^ $(LIBS)
 else
 TEST_STATIC = $(ARCHIVES)
 endif
 
-$(TEST_PROGS): $(B)/%: $(B)/%.o $(TEST_LIB) $(TEST_STATIC) | $(TEST_SHARED)
+$(TEST_PROGS) $(B)/tests/reach/tables: $(B)/%: $(B)/%.o $(TEST_LIB) $(TEST_STATIC) | $(TEST_SHARED)
 	@$(info $()  LD    $@)
-	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $| $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
+	@$(CC) $(ALL_LDFLAGS) $(REACH_LD) -o $@ $^ $| $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
 
 # Compares our parsers with Xen's own.
 $(B)/tests/prop/test_xlutil: PKGS_TESTS += xlutil xenlight
 
-# The same fuzz target is driven by a seeded mutator (here, in make check) or
+# The same fuzz target is driven by a seeded mutator (in make check-all) or
 # by libFuzzer (make fuzz FUZZ=name).
-$(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(ARCHIVES)
+$(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(TEST_STATIC) | $(TEST_SHARED)
 	@$(info $()  LD    $@)
-	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
+	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $| $(LIBS)
 
 # Programs that the benchmarks need, and nobody else.
 BENCH_PROGS = $(patsubst %.c,$(B)/%,$(sort $(wildcard tests/bench/*.c)))
@@ -279,28 +291,40 @@ bench: all $(BENCH_PROGS)
 
 .SECONDARY:
 
-# make check ONLY='test_jobs ssh/': those whose names have one of these words.
-check:
-	@$(MAKE) --no-print-directory $(ALL_CORES) B=build/check SANITIZE=yes WERROR=yes \
-	    CFLAGS='-O1 -g1' check-build
-	@tests/run build/check $(ONLY)
+SUBMAKE     = $(MAKE) --no-print-directory $(ALL_CORES) WERROR=yes
+QUICK_BUILD = B=build/quick SHARED=yes CFLAGS='-Og -g1 -fPIC -fno-semantic-interposition'
 
-# It takes ONLY too.
-quick: ONLY = unit/ screen/
+# Each of these takes ONLY='test_jobs ssh/': the tests with one of these words in their paths.
+check:
+	+@$(SUBMAKE) $(QUICK_BUILD) check-build
+	@TIER=main tests/run build/quick $(ONLY)
+
+check-all:
+	+@$(SUBMAKE) B=build/check SANITIZE=yes CFLAGS='-O1 -g1' check-build
+	@TIER=all tests/run build/check $(ONLY)
+
+# The tests that ONLY names run whole.
 quick:
-	@$(MAKE) --no-print-directory $(ALL_CORES) B=build/quick SHARED=yes WERROR=yes \
-	    CFLAGS='-Og -g1 -fPIC -fno-semantic-interposition' ONLY='$(ONLY)' check-build
-	@tests/run build/quick $(ONLY)
+	+@$(SUBMAKE) $(QUICK_BUILD) ONLY='$(or $(ONLY),unit/ screen/)' check-build
+	@TIER=$(if $(ONLY),all,main) tests/run build/quick $(or $(ONLY),unit/ screen/)
+
+# Here ONLY names scenarios, such as failover. They mostly wait.
+check-cluster:
+	+@$(SUBMAKE) $(B)/xendeck
+	@tests/cluster/image
+	@JOBS=$(or $(JOBS),8) SKIPS= tests/run $(B) $(or $(addprefix cluster/check-,$(ONLY)),cluster/)
 
 CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS)
-check-build: all $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
-    p,$(CHECK_PROGS),$(if $(findstring $w,$p),$p))),$(CHECK_PROGS) $(BENCH_PROGS))
+# ssh/check-slow-line.sh runs bench_term.
+check-build: all $(B)/tests/bench/bench_term $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
+    p,$(CHECK_PROGS),$(if $(findstring $w,$p),$p))),$(CHECK_PROGS) \
+    $(if $(SHARED),$(B)/tests/reach/tables,$(BENCH_PROGS)))
 
 fuzz:
 	@tests/fuzz/run-libfuzzer '$(FUZZ)'
 
 lint:
-	@tests/lint $(filter -std=% -D% -I%,$(ALL_CFLAGS)) -O1 $(CFLAGS_BACKENDS) $(CFLAGS_TUI)
+	@tests/lint $(filter -std=% -D% -I%,$(ALL_CFLAGS)) -O1 $(CFLAGS_BACKENDS) $(CFLAGS_TUI) $(REACH_LOG)
 
 lab-up: all
 	@tests/lab/lab up
@@ -316,4 +340,4 @@ clean:
 	rm -rf build
 
 .PHONY: all bench demo install uninstall quick check check-build fuzz lint clean \
-        deb dist lab-up lab-down lab-ssh lab-check
+        check-all check-cluster deb dist lab-up lab-down lab-ssh lab-check

@@ -102,6 +102,12 @@ taskstep_named(const char *name)
 	return NULL;
 }
 
+const struct taskstep *
+taskstep_at(size_t i)
+{
+	return i < sizeof steps / sizeof *steps ? &steps[i] : NULL;
+}
+
 enum taskstep_id
 taskstep_id(const struct taskstep *step)
 {

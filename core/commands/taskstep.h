@@ -2,6 +2,7 @@
 #define CORE_TASKSTEP_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 #include "core/base/err.h"
 
@@ -89,6 +90,8 @@ struct taskstep {
 
 /* NULL for an unknown name, or for NULL. */
 const struct taskstep *taskstep_named(const char *name);
+/* Row i of the table; NULL after the last. */
+const struct taskstep *taskstep_at(size_t i);
 enum taskstep_id taskstep_id(const struct taskstep *step);
 
 /* As taskstep_named, for a step that is about to run with these KEY=VALUE

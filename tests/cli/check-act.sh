@@ -209,7 +209,7 @@ expect 7 --demo save db1 --yes --timeout 1s
 says err 'still in progress'
 
 # --- The question
-if command -v script > /dev/null; then
+if have script; then
 	ask 4 no --demo kill dns1
 	says out 'unwritten data is lost'
 	says out 'nothing was done'

@@ -1,6 +1,8 @@
 #!/bin/bash
 # Several administrators share a journal. Only root can change the user, so
 # for anybody else this checks the modes of the files, and no second user.
+# tier: all
+export LOGINS=real # a second user logs in
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
@@ -66,10 +68,7 @@ deck 0 c backup list
 rm "$shared"/backup-cache/{symbolic,hard}
 all_shared "$shared"/{replica-cache,backup-cache,backups,templates}
 
-if [ "$(id -u)" != 0 ]; then
-	echo 'skipped: the second user, which needs root'
-	exit $bad
-fi
+need root
 chmod 755 "$tmp" /dev
 install -d -o nobody "$tmp/member"
 for h in alpha beta; do install -o nobody -m 600 "$tmp/$h/key" "$tmp/member/$h.key"; done

@@ -14,20 +14,23 @@ back_up() { # REGEX
 }
 
 # More segments than wait for borg at once.
-truncate -s 300M /dev/alpha/root
+far=70000
+if exhaustive; then truncate -s 300M /dev/alpha/root; else far=2000; fi
 scribble /dev/alpha/root 0 1024
 scribble /dev/alpha/data 630 10
 back_up 'read all of xvda: this machine has no record'
 first=$id
 
 rm "$tmp"/alpha/doms/*
-scribble /dev/alpha/root 70000 1
+scribble /dev/alpha/root $far 1
 discard /dev/alpha/root 256 256
 back_up 'read the changed 2M of xvda'
 deck 0 c backup delete db --backup "$first" --yes
 deck 0 c backup restore db --as copy
 same /dev/*/copy-xvda /dev/alpha/root
 rm /dev/*/copy-* "$tmp"/*/etc/copy.cfg
+
+exhaustive || exit 0
 
 # Without its cache, borg would store zeros for all unchanged segments.
 rm -r "$tmp/.cache/borg"

@@ -1,8 +1,10 @@
 #!/bin/bash
 # Single files of a backup in segments, with the real borg and libguestfs, from the
 # shell and in the console. tests/guests has the other file systems and the faults.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
+need fuse
 
 # This machine's KVM seems to hang. libguestfs itself does not search the PATH.
 mkdir "$tmp/kvm"

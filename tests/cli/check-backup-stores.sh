@@ -1,9 +1,10 @@
 #!/bin/bash
 # A second store whose login allows only borg serve --append-only, disks that are
 # left out, kept backups, and a total loss.
+# tier: all
+export LOGINS=real # borg has a restricted key
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
-stop_at_failure=yes
 
 ssh-keygen -q -t ed25519 -N '' -f "$tmp/borg.key"
 echo "restrict,command=\"env HOME=$tmp BORG_SELFTEST=disabled borg serve --append-only --restrict-to-path $tmp/vault\" $(cat "$tmp/borg.key.pub")" >>"$tmp/authorized"

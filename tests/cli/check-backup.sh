@@ -51,6 +51,14 @@ deck 0 c backup extract db --to "$tmp/image"
 cmp "$tmp/second" "$tmp/image" || fail 'the image differs'
 deck 0 c backup key db --to "$tmp/exported"
 says exported BORG_KEY
+deck 0 c backup settings --to "$tmp/old.conf"
+says old.conf 'name = "alpha"'
+deck 0 c backup keep db "${ids[0]}"
+deck 0 c backup prune --yes
+says out 'pruned 0 '
+deck 0 c backup keep db "${ids[0]}" --release --yes
+
+exhaustive || exit 0
 
 echo wrong >"$tmp/secret"
 deck 1 c backup create db

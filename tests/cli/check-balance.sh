@@ -12,4 +12,6 @@ simulator = {
 END
 deck 0 busy plan balance
 says out 'migrate busy[12] from a to b'
+deck 0 busy balance --yes
+says out 'busy[12] .* on b'
 exit $bad

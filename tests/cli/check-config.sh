@@ -131,7 +131,9 @@ XENDECK_SIM_SPEED=1 setsid "$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/log" 2
 pid=$!
 logs 'no automatic failover'
 sed 's/name = "c";/& on_host_down = "auto";/' "$tmp/real.conf" >"$tmp/other.conf"
-deck 6 other guard status
+# shellcheck disable=SC2317 # until_true calls it
+is_seen() { deck 6 other guard status && ! grep -q 'guard is not running' "$tmp/out"; }
+pause=0.4 until_true 60 is_seen || fail 'the journal has no sign of guard'
 says out 'guard runs without on_host_down'
 deck 0 c config cluster c --on-host-down auto
 says err 'a has no fence device yet'

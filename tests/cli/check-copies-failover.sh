@@ -1,5 +1,6 @@
 #!/bin/bash
 # Failovers among three hosts, with reports in the journal that are out of date.
+# tier: all
 thin_hosts='alpha beta gamma'
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # A host loses its records, or db's disks are changed behind xendeck's back.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

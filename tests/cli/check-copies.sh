@@ -75,6 +75,8 @@ same /dev/beta/root "$tmp/was/current/root"
 same /dev/{beta/,alpha/replica.db..}root
 deck 0 c alarms
 
+exhaustive || exit 0
+
 round='the lost writes'
 deck 4 c undelete db-lost --yes
 says err 'volume clone'

@@ -3,6 +3,7 @@
 # after each write into its journal, and anywhere in between; then another one
 # comes. Nothing is lost (what was done is in the journal, its outcome is what
 # the host shows), nothing is done twice. SEED=N begins elsewhere.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh

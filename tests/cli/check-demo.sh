@@ -3,9 +3,8 @@
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 
-night=$(date -ud '3 hours ago' +%Y%m%d)T023000Z
 expect 0 --demo backup list web1 --json
-says out "$night"
+says out 20990616T023000Z
 expect 0 --demo history web1
 in_order 'migrate web1 to adler' 'back up 4 VMs'
 lacks out win-print

@@ -1,5 +1,6 @@
 #!/bin/bash
 # What the model knows of disks: formats, dependants, space, and hosts that are down.
+export LOGINS=real # it counts them
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/storage.sh
@@ -35,6 +36,8 @@ deck 0 c move web --pool raw --yes
 shows raw "$tmp/raw/web-root.img"
 says alpha/etc/web.cfg 'web-root.img,raw'
 clear_all
+
+exhaustive || exit 0
 
 round='a raw disk called .qcow2, whose guest wrote a header'
 qemu-img create -qf qcow2 -F raw -b "$tmp/data" "$tmp/qcow/sly-root.qcow2"

@@ -22,6 +22,8 @@ mkdir "$tmp/lib" && touch "$tmp/lib/libguestfs.so.0"
 LD_LIBRARY_PATH=$tmp/lib doctor 0
 says out '"libguestfs", "result": "hint".*apt install libguestfs0'
 
+exhaustive || exit 0
+
 lacks out 'other tools'
 mkdir "$c/h2/bin"
 cat > "$c/h2/bin/busybox" <<'X'

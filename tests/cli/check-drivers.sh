@@ -2,10 +2,9 @@
 # One contract for all pool drivers: the script that hostcall.c sends to a host, run
 # against the mocks in tests/fixtures/storage. The lab checks the real tools. The drivers
 # write under /dev, /etc and /run and read /sys, so the check has its own of each.
-if [ -z "${DRIVERS_INSIDE:-}" ]; then
-	[ "$(id -u)" = 0 ] || as_user=(--map-current-user --keep-caps)
-	DRIVERS_INSIDE=1 exec unshare --mount "${as_user[@]}" "$0" "$@"
-fi
+# shellcheck source=tests/lib/need.sh
+. "$(dirname "$0")/../lib/need.sh"
+isolate "$0" "$@"
 XENDECK_BUILD=. # no program is needed
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
@@ -302,7 +301,6 @@ contract() {
 		round="$driver $step"
 		$step
 		[ ! -e "$FAKE/unknown" ] || fail "a mock does not know: $(<"$FAKE/unknown")"
-		[ $bad = 0 ] || exit 1
 	done
 }
 

@@ -53,6 +53,8 @@ while read -r example; do
 done < "$tmp/examples"
 [ ${#ran[@]} -gt 80 ] || fail "only ${#ran[@]} examples"
 
+exhaustive || exit 0
+
 for page in "$root"/{README,share/doc/*.md,share/man/*.in}; do
 	round=${page##*/}
 	while read -r example; do

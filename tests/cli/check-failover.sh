@@ -22,10 +22,10 @@ outlet() { # NAME [SETTINGS]
 	printf on >"$tmp/$1"
 	echo "{ agent = \"fence_dummy\"; options = [ \"status_file=$tmp/$1\" ]; ${2:-} }"
 }
-script() { # NAME BODY
+script() { # NAME BODY [TIMEOUT]
 	printf '#!/bin/sh\n%s\n' "$2" >"$tmp/$1"
 	chmod +x "$tmp/$1"
-	echo "{ agent = \"$tmp/$1\"; timeout = \"1s\"; password_file = \"password\"; }"
+	echo "{ agent = \"$tmp/$1\"; timeout = \"${3:-60s}\"; password_file = \"password\"; }"
 }
 configure() { # ALPHA'S-DEVICES; $alpha_port makes it unreachable
 	echo "clusters = ( { name = \"c\"; on_host_down = \"auto\"; hosts = (
@@ -119,10 +119,12 @@ until_true 30 grep -q 'keeping the old' "$tmp/log" || fail 'no refused reload'
 configure ''
 kill -HUP "$pid"
 until_true 60 grep -q 'alpha has no fence device' "$tmp/log" || fail 'no reload'
-# A host that hangs delays a command for longer than guard's sign of life lasts.
-touch "$tmp/gamma/hang.list"
-deck 0 c --timeout 31s guard hold --dry-run
-rm "$tmp/gamma/hang.list"
+if exhaustive; then
+	# A host that hangs delays a command for longer than guard's sign of life lasts.
+	touch "$tmp/gamma/hang.list"
+	deck 0 c --timeout 31s guard hold --dry-run
+	rm "$tmp/gamma/hang.list"
+fi
 kill "$pid"
 ends 0
 deck 6 c guard status
@@ -150,22 +152,24 @@ guard_end() {
 	ends 0
 }
 
-# A failed start is retried soon. An end without a log is an alarm.
-guest alpha cron
-guest alpha cron2
-for h in alpha beta gamma; do echo 'unable to add disk devices' >"$tmp/$h/fail.create"; done
-sed -i 's/vms = (/& { match = "cron*"; autostart = "yes"; },/' "$tmp/c.conf"
-guard_begin
-logs 'alarm: cannot start cron'
-rm "$tmp"/*/fail.create
-logs '2 VMs started'
-grep -lE '^cron2? ' "$tmp"/*/doms/* | xargs rm
-for vm in cron cron2; do logs "alarm: $vm is down, and it is unknown whether it crashed"; done
-deck 6 c alarms --json
-for vm in cron cron2; do says out "ha-blocked.*$vm is down"; done
-guard_end
-rm "$tmp"/*/etc/cron*.cfg
-for h in alpha beta gamma; do : >"$tmp/$h/acts"; done
+if exhaustive; then
+	# A failed start is retried soon. An end without a log is an alarm.
+	guest alpha cron
+	guest alpha cron2
+	for h in alpha beta gamma; do echo 'unable to add disk devices' >"$tmp/$h/fail.create"; done
+	sed -i 's/vms = (/& { match = "cron*"; autostart = "yes"; },/' "$tmp/c.conf"
+	guard_begin
+	logs 'alarm: cannot start cron'
+	rm "$tmp"/*/fail.create
+	logs '2 VMs started'
+	grep -lE '^cron2? ' "$tmp"/*/doms/* | xargs rm
+	for vm in cron cron2; do logs "alarm: $vm is down, and it is unknown whether it crashed"; done
+	deck 6 c alarms --json
+	for vm in cron cron2; do says out "ha-blocked.*$vm is down"; done
+	guard_end
+	rm "$tmp"/*/etc/cron*.cfg
+	for h in alpha beta gamma; do : >"$tmp/$h/acts"; done
+fi
 
 alpha_port=1
 configure ''
@@ -173,16 +177,20 @@ deck 4 c failover alpha --yes
 says err 'confirm-down alpha'
 deck 0 c failover alpha --confirm-down alpha --dry-run
 
-# None of these is proof.
-for body in 'exit 0' 'grep -q =status && exit 2; exit 0' 'sleep 30' 'grep password; exit 1'; do
-	round=$body
-	configure "$(script agent "$body")"
-	deck 1 c failover alpha --yes
-	says err 'web is not running'
-	[ -z "$(domains beta)$(domains gamma)" ] || fail 'started without a fence'
-	! grep -rq swordfish "$tmp"/{out,err,state} || fail 'the password leaks'
-done
-round=
+if exhaustive; then
+	# None of these is proof.
+	for body in 'exit 0' 'grep -q =status && exit 2; exit 0' 'sleep 30' 'grep password; exit 1'; do
+		round=$body
+		limit=60s
+		[ "$body" != 'sleep 30' ] || limit=1s
+		configure "$(script agent "$body" $limit)"
+		deck 1 c failover alpha --yes
+		says err 'web is not running'
+		[ -z "$(domains beta)$(domains gamma)" ] || fail 'started without a fence'
+		! grep -rq swordfish "$tmp"/{out,err,state} || fail 'the password leaks'
+	done
+	round=
+fi
 
 # Nor is a device's "off", while the host answers pings.
 configure "$(outlet left)"
@@ -200,6 +208,8 @@ python3 -c 'import json, sys; assert [j["state"] for j in json.load(sys.stdin)["
 says stdin '^password=swordfish$'
 says left off
 [ "$(count gamma 'end unpause')" = 2 ] || fail "gamma has $(domains gamma)"
+
+exhaustive || exit 0
 
 # A host that answers pings is not off. One that is confirmed down blocks nothing.
 ln -sf /bin/true "$tmp/alpha/bin/ping"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # No guess about a guest's network is silent.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 . tests/lib/storage.sh

@@ -1,5 +1,6 @@
 #!/bin/bash
 # What a step could not do inside a guest reaches the operator.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/storage.sh

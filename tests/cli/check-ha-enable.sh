@@ -70,6 +70,12 @@ echo 'mouse = false;' >>"$tmp/c.conf"
 deck 0 c list
 says err 'edits to .* do not reach the hosts'
 
+round='the settings of one host replace those of the other'
+echo '# here' >>"$(settings alpha)"
+echo '# there' >>"$(settings beta)"
+deck 0 c ha sync alpha --yes
+grep -q '# here' "$(settings beta)" || fail 'beta has its own settings'
+
 round=disable
 touch "$tmp/beta/off"
 deck 5 c ha disable --yes
@@ -85,6 +91,8 @@ on alpha 0 maintenance beta on --yes
 on beta 0 ha enable --yes
 journal_has alpha maintenance || fail 'an older journal has replaced that of alpha'
 grep -q '"hosts"' "$(settings alpha)" && grep -q 'restart_limit = 7' "$(settings alpha)" || fail 'alpha has other settings'
+
+exhaustive || exit 0
 
 round='a configuration that cannot be saved'
 deck 0 c ha disable --yes

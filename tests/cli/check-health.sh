@@ -1,5 +1,6 @@
 #!/bin/bash
 # Health and DRBD's rules, from output captured in the lab (tests/fixtures/health).
+export LOGINS=real # a key is restricted on the way
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
@@ -49,6 +50,8 @@ says out 'health-warning +store: bond b1'
 cp $captured/dmesg "$tmp/alpha"
 deck 6 c alarms
 lacks out 'split brain'
+
+exhaustive || exit 0
 
 round='which side is current'
 deck 4 c start web --on beta --yes

@@ -1,5 +1,7 @@
 #!/bin/bash
 # Each change of host add fails, and then does nothing. The next run goes on there.
+# tier: all
+export LOGINS=real # it sets them up
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/servers.sh

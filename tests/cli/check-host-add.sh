@@ -1,5 +1,6 @@
 #!/bin/bash
 # host add and host remove: what they refuse, and what they leave on the hosts.
+export LOGINS=real # it sets them up
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/servers.sh
@@ -17,6 +18,11 @@ refuses() { # REGEX FILE TEXT ARGUMENT...: while alpha has that file
 	[ ! -e "$tmp/aside" ] || mv "$tmp/aside" "$file"
 }
 
+observe_worlds() {
+	sed -i -E "s|\{ name = \"([a-z]+)\";|& sudo = \"no\"; observer = \"shell\"; definitions = [ \"$tmp/\1/etc\" ];|" "$tmp/c.conf"
+}
+remove() { deck "$1" c host remove "$2" --yes; }
+
 round='bad input'
 for option in --pool={-f,a/b/c,'a;b',} --bridge={'a b',br.5,sixteen-letters-x} --disk=/dev/sdb \
     --dom0-memory={64M,1T,x} --cluster=x 'a;b' alpha; do
@@ -26,29 +32,31 @@ add 4 alpha --read-only
 deck 4 c host add alpha
 says err 'no terminal'
 
-round=refusals
-disk=(--pool new --disk /dev/sdb)
-refuses 'only Debian 12 and 13' root/etc/os-release 'ID=alpine\n'
-refuses 'Secure Boot' root/sys/firmware/efi/efivars/SecureBoot-8be4 '\6\0\0\0\01'
-refuses 'does not rewrite the line "up ' root/etc/network/interfaces 'iface eth0 inet dhcp\n up route add x\n'
-says err '^ +bridge_ports eth0'
-refuses 'installation disc' root/etc/apt/sources.list 'deb cdrom:[Debian]/ bookworm main\n'
-refuses 'firewall rules' rules 'iifname "eth0" drop\n'
-refuses 'no volume group vg0 \(it has alpha-vg\)' groups 'alpha-vg id 99999999\n' --pool vg0
-refuses 'shrinks nothing' groups 'alpha-vg id 0\n' --pool auto
-refuses 'beta sees the same storage' groups 'vg0 uuid-beta 99999999\n' beta --pool vg0
-refuses 'is no thin pool' volumes 'vg0/pool -wi-ao----\n' --pool vg0
-refuses 'holds data \(ext4\)' signatures 'ext4\n' "${disk[@]}"
-refuses 'not zero' root/dev/sdb secret "${disk[@]}"
-refuses 'a VM uses it' root/etc/xen/db.cfg 'disk = ["phy:/dev/sdb,xvda,w"]' "${disk[@]}"
-refuses 'xendeck runs on it' root/proc/sys/kernel/random/boot_id "$(cat /proc/sys/kernel/random/boot_id)"
-add 4 alpha alpha.example
-says err 'same machine'
-ask 4 yes -c "$tmp/c.conf" host add alpha "${disk[@]}"
-says out 'Type /dev/sdb to confirm'
-add 0 alpha --pool auto --dry-run
-in_order 'install xen-system' 'limit dom0 to 4G' 'vg0/pool of 90G' 'eth0 to the bridge xenbr0' 'reboot into Xen'
-if [ "$(changes)" != 0 ] || [ -e "$tmp/c.conf" ]; then fail 'something has changed'; fi
+if exhaustive; then
+	round=refusals
+	disk=(--pool new --disk /dev/sdb)
+	refuses 'only Debian 12 and 13' root/etc/os-release 'ID=alpine\n'
+	refuses 'Secure Boot' root/sys/firmware/efi/efivars/SecureBoot-8be4 '\6\0\0\0\01'
+	refuses 'does not rewrite the line "up ' root/etc/network/interfaces 'iface eth0 inet dhcp\n up route add x\n'
+	says err '^ +bridge_ports eth0'
+	refuses 'installation disc' root/etc/apt/sources.list 'deb cdrom:[Debian]/ bookworm main\n'
+	refuses 'firewall rules' rules 'iifname "eth0" drop\n'
+	refuses 'no volume group vg0 \(it has alpha-vg\)' groups 'alpha-vg id 99999999\n' --pool vg0
+	refuses 'shrinks nothing' groups 'alpha-vg id 0\n' --pool auto
+	refuses 'beta sees the same storage' groups 'vg0 uuid-beta 99999999\n' beta --pool vg0
+	refuses 'is no thin pool' volumes 'vg0/pool -wi-ao----\n' --pool vg0
+	refuses 'holds data \(ext4\)' signatures 'ext4\n' "${disk[@]}"
+	refuses 'not zero' root/dev/sdb secret "${disk[@]}"
+	refuses 'a VM uses it' root/etc/xen/db.cfg 'disk = ["phy:/dev/sdb,xvda,w"]' "${disk[@]}"
+	refuses 'xendeck runs on it' root/proc/sys/kernel/random/boot_id "$(cat /proc/sys/kernel/random/boot_id)"
+	add 4 alpha alpha.example
+	says err 'same machine'
+	ask 4 yes -c "$tmp/c.conf" host add alpha "${disk[@]}"
+	says out 'Type /dev/sdb to confirm'
+	add 0 alpha --pool auto --dry-run
+	in_order 'install xen-system' 'limit dom0 to 4G' 'vg0/pool of 90G' 'eth0 to the bridge xenbr0' 'reboot into Xen'
+	if [ "$(changes)" != 0 ] || [ -e "$tmp/c.conf" ]; then fail 'something has changed'; fi
+fi
 
 round='a new cluster'
 touch "$tmp/beta/fail.ssh"
@@ -66,6 +74,13 @@ add 0 alpha beta --pool vg0
 says err 'Nothing to do'
 add 1 alpha --dom0-memory 6G
 says err 'Skipped, as alpha is not in maintenance: limit dom0 to 6G'
+
+if ! exhaustive; then
+	observe_worlds
+	remove 0 beta
+	! grep beta "$tmp/c.conf" "$tmp"/alpha/root/root/.ssh/* || fail 'beta is still known'
+	exit 0
+fi
 
 round='hosts that are set up, and run VMs'
 guest alpha web
@@ -103,8 +118,7 @@ holds gamma/uplink '^lan$'
 holds beta/root/root/.ssh/known_hosts '^192.0.2.3 .* xendeck-peer=gamma$'
 
 round='host remove'
-sed -i -E "s|\{ name = \"([a-z]+)\";|& sudo = \"no\"; observer = \"shell\"; definitions = [ \"$tmp/\1/etc\" ];|" "$tmp/c.conf"
-remove() { deck "$1" c host remove "$2" --yes; }
+observe_worlds
 remove 4 alpha
 says err 'evacuate alpha'
 guest gamma only

@@ -24,6 +24,27 @@ guest() { # FILE NAME [LINE]
 	printf 'name = "%s"\nmemory = 512\n%s\n' "$2" "${3:-}" > "$c/$1"
 }
 
+# --- xendomains ---
+use xen-4.11
+mkdir "$tmp/auto"
+echo 'name = "web" # note' > "$tmp/auto/10-shop"
+echo "XENDOMAINS_AUTO=$tmp/auto" > "$c/h1/xendomains"
+run 0 evacuate --dry-run --verbose h1
+in_order 'disables the autostart entry' "xendeck-autostart disable $tmp/auto/10-shop" 'xl .*migrate'
+run 0 plan down h1
+says out 'When h1 boots, xendomains starts a second copy of web'
+mv "$c/h1/xendomains" "$c/h2/"
+run 6 alarms
+says out 'vm-autostart .*h2 starts a second copy'
+run 0 autostart disable web --yes
+[ -f "$tmp/auto.disabled/10-shop" ] || fail 'the entry was not set aside'
+run 4 autostart enable web --on h2 --yes
+mv "$c/h2/xendomains" "$c/h1/"
+run 0 autostart enable web --yes
+[ -f "$tmp/auto/10-shop" ] || fail 'the entry is not back'
+
+exhaustive || exit 0
+
 # --- One writer per disk ---
 for kind in control cdrom-first double-slash mapper unknown-sxp drbd; do
 	use disk-$kind
@@ -124,25 +145,6 @@ guest h1/etc/db.cfg db
 echo 'groups = ( { name = "g"; vms = [ "*" ]; keep = "apart"; hard = true; } );' > "$c/extra.conf"
 run 0 start --dry-run db
 says out 'h2.*xl create'
-
-# --- xendomains ---
-use xen-4.11
-mkdir "$tmp/auto"
-echo 'name = "web" # note' > "$tmp/auto/10-shop"
-echo "XENDOMAINS_AUTO=$tmp/auto" > "$c/h1/xendomains"
-run 0 evacuate --dry-run --verbose h1
-in_order 'disables the autostart entry' "xendeck-autostart disable $tmp/auto/10-shop" 'xl .*migrate'
-run 0 plan down h1
-says out 'When h1 boots, xendomains starts a second copy of web'
-mv "$c/h1/xendomains" "$c/h2/"
-run 6 alarms
-says out 'vm-autostart .*h2 starts a second copy'
-run 0 autostart disable web --yes
-[ -f "$tmp/auto.disabled/10-shop" ] || fail 'the entry was not set aside'
-run 4 autostart enable web --on h2 --yes
-mv "$c/h2/xendomains" "$c/h1/"
-run 0 autostart enable web --yes
-[ -f "$tmp/auto/10-shop" ] || fail 'the entry is not back'
 
 # --- Values as people type them ---
 use conf-units

@@ -14,15 +14,17 @@ says err checksum
 deck 1 c iso add "$tmp/one.iso" --checksum "sha256:$(sha256sum <"$tmp/payload" | cut -c 1-64)"
 deck 1 c iso add "$tmp/payload" --name text.iso
 says err 'not an ISO'
-for round in 'dd:exit 1' 'dd:exit 0' 'mv:exit 0' 'stat:echo 1000'; do
-	tool=${round%:*}
-	program "alpha/bin/$tool" "case \$* in *xdpart* | -fc*/isos) ${round#*:} ;; *) exec /bin/$tool \"\$@\" ;; esac"
-	deck 1 c iso add "$tmp/one.iso"
-	rm "$tmp/alpha/bin/$tool"
-	is_empty
-done
-says err '95 % full'
-round=
+if exhaustive; then
+	for round in 'dd:exit 1' 'dd:exit 0' 'mv:exit 0' 'stat:echo 1000'; do
+		tool=${round%:*}
+		program "alpha/bin/$tool" "case \$* in *xdpart* | -fc*/isos) ${round#*:} ;; *) exec /bin/$tool \"\$@\" ;; esac"
+		deck 1 c iso add "$tmp/one.iso"
+		rm "$tmp/alpha/bin/$tool"
+		is_empty
+	done
+	says err '95 % full'
+	round=
+fi
 
 touch -d yesterday "$tmp/isos/killed.iso.1.xdpart"
 deck 0 c iso add "$tmp/one.iso"
@@ -41,19 +43,21 @@ says err 'set shop --cd none'
 
 deck 0 c set shop --cd none --yes
 lacks alpha/etc/shop.cfg one.iso
-deck 0 c create --iso one.iso -f 4M --on alpha --no-start unused
-deck 0 c set unused --cd none
-for words in start 'backup create' delete; do
-	# shellcheck disable=SC2086
-	deck 0 c $words unused --dry-run
-done
-deck 0 c clone unused twin --keep-identity --no-start --yes
-everywhere old 'type = "hvm"'
-deck 0 c set old --cd one.iso
-says beta/etc/old.cfg 'vdev=hdd.*one.iso'
-deck 0 c set old --cd none
-deck 1 c set old --cd /no/such.iso
-lacks beta/etc/old.cfg iso
+if exhaustive; then
+	deck 0 c create --iso one.iso -f 4M --on alpha --no-start unused
+	deck 0 c set unused --cd none
+	for words in start 'backup create' delete; do
+		# shellcheck disable=SC2086
+		deck 0 c $words unused --dry-run
+	done
+	deck 0 c clone unused twin --keep-identity --no-start --yes
+	everywhere old 'type = "hvm"'
+	deck 0 c set old --cd one.iso
+	says beta/etc/old.cfg 'vdev=hdd.*one.iso'
+	deck 0 c set old --cd none
+	deck 1 c set old --cd /no/such.iso
+	lacks beta/etc/old.cfg iso
+fi
 deck 0 c iso delete one.iso --yes
 is_empty
 exit $bad

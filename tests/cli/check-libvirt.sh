@@ -23,6 +23,8 @@ for h in alpha beta; do
 done
 ln -s "$tmp/beta" "$tmp/alpha/peers/beta"
 ln -s /bin/false "$tmp/alpha/bin/ping"
+exhaustive || exit 0
+
 for vm in shop bare web mail converted; do
 	guest alpha "$vm"
 	cp "$tmp/alpha/etc/$vm.cfg" "$tmp/beta/etc"
@@ -41,10 +43,6 @@ printf 'libvirt\t%s\t%s\n' '.a b' running bare running mail autostart shop autos
     cmp -s - "$tmp/out" || fail 'other facts'
 
 serve alpha beta
-sed -i -E 's#^environment="FAKE=([^"]*)"#&,environment="LIBVIRT_ROOT=\1"#' "$tmp/authorized"
-sed -i 's/^PermitUserEnvironment FAKE/&,LIBVIRT_ROOT/' "$tmp/sshd_config"
-unserve
-serve_again
 configure() { echo "clusters = ( { name = \"c\"; hosts = ( $(port=${1:-$port} hosts alpha), $(hosts beta) ); } );" >"$tmp/c.conf"; }
 configure 1
 mv "$tmp"/{c,down}.conf

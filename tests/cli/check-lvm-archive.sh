@@ -2,6 +2,7 @@
 # LVM keeps a copy of a group's metadata in /etc/lvm/archive for 30 days before each
 # change, unless the command turns that off. Rounds of replication run up to every
 # minute for ever, so their snapshots must not add such files to dom0's root file system.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

@@ -1,6 +1,7 @@
 #!/bin/bash
 # A VM's disk is a thick LV with an SSD cache (lvconvert --type cache). It is a volume of
 # the host's own group like any other, so a backup and a move with disks must be planned.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

@@ -2,6 +2,7 @@
 # While a VM's disks are copied to another host, that host's thin pool reaches 99 %,
 # because its own guests write. The move must stop and leave the VM where it was, as
 # it does when the source's pool fills: a full pool stalls all of its guests.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

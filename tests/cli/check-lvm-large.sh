@@ -1,6 +1,7 @@
 #!/bin/bash
 # A replicated VM has a disk of 2 TiB, which is then grown by 4 MiB. The next round
 # compares both copies, and must succeed as it does for a small disk.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

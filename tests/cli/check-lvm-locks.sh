@@ -2,11 +2,11 @@
 # A thick volume is being grown on a third host, and zeroing its new part takes long
 # (about 90 minutes for 1 TiB on hard disks). Meanwhile alpha fails. The failover of its
 # VM to the replica on beta has nothing to do with that volume, and must not wait for it.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
 unserve
-rm "$tmp"/host{,.pub} "$tmp"/{alpha,beta}/key{,.pub}
 world gamma
 mkdir /dev/gamma
 truncate -s 4M /dev/gamma/{archive,other}

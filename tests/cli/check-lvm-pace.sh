@@ -1,6 +1,7 @@
 #!/bin/bash
 # A guest changes more of its disk than a migration copies meanwhile. It is told so
 # during the first copy, which would take over three minutes here.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

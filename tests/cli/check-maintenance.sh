@@ -38,7 +38,7 @@ deck 0 before maintenance cs1 on --dry-run
 says out 'cs1: migrate .* xl migrate '
 deck 0 before maintenance cs1
 says out '^cs1 is in service'
-if command -v script > /dev/null; then
+if have script; then
 	ask 4 no -c "$tmp/before.conf" maintenance cs1 on
 	says out 'nothing was done'
 	deck 0 before maintenance cs1
@@ -101,7 +101,7 @@ deck 0 during maintenance cs1 off --dry-run
 says out 'cs3: migrate .* xl migrate '
 deck 0 during maintenance cs1
 says out '^cs1 is in maintenance'
-if command -v script > /dev/null; then
+if have script; then
 	ask 4 no -c "$tmp/during.conf" maintenance cs1 off
 	says out 'nothing was done'
 	deck 0 during maintenance cs1
@@ -168,7 +168,7 @@ lacks err 'survive'
 deck 0 idle maintenance a on --yes
 silent err
 deck 0 idle maintenance a off --yes
-if command -v script > /dev/null; then
+if have script; then
 	for conf in some full spare; do
 		ask 4 no -c "$tmp/$conf.conf" maintenance a on
 		says out "$lost"
@@ -195,7 +195,7 @@ CONF
 deck 1 tight maintenance s1 on --dry-run
 lacks out 'kept empty|in maintenance'
 says out '^  s1: maintenance, not empty: 2 VMs stay there$'
-if command -v script > /dev/null; then
+if have script; then
 	ask 4 no -c "$tmp/tight.conf" maintenance s1 on
 	in_order '^a1 and a2 stay on s1' '^Type yes to mark it anyway'
 	deck 0 tight maintenance s1

@@ -42,6 +42,8 @@ soon prints 'port +stale' checks
 deck 6 c alarms
 says out 'monitoring .*stale'
 
+exhaustive || exit 0
+
 round=escalation
 rm -r "$tmp/state"
 text=$'it\'s "ä" \\n $(touch '$tmp$'/ran); =?x'

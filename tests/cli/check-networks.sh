@@ -36,6 +36,8 @@ for wrong in '-i 10.0.0.1/24' '-i 192.0.2.1/24' '--bridge br0' '-i dhcp --networ
 	create 2 two --network office $wrong
 done
 
+exhaustive || exit 0
+
 round=unprepared
 create 4 two --network public --on alpha
 create 1 two --network public

@@ -4,12 +4,16 @@
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
+power_cut() {
+	mapfile -t ours < <(pgrep -f -- "-c $tmp/c.conf")
+	kill -KILL "${ours[@]}"
+	ends 137
+}
+
 scribble /dev/alpha/root 0 1024
 begin -c "$tmp/c.conf" move db --to beta --with-disks --bandwidth 16K --yes
 until_true 60 sh -c 'ls /dev/alpha/xdtmp.*data.0' >/dev/null 2>&1 || fail 'no copy'
-mapfile -t ours < <(pgrep -f -- "-c $tmp/c.conf")
-kill -KILL "${ours[@]}"
-ends 137
+power_cut
 
 deck 0 c repair db --yes
 has_volumes alpha 'data root'
@@ -17,4 +21,24 @@ has_volumes beta '*'
 [ "$(domains alpha)/$(domains beta)" = 'db -b----,/' ] || fail 'db does not run on alpha alone'
 deck 4 c repair db --yes
 says err 'no failed migration'
+
+round='in the handover, and the journal is lost too'
+keep_state alpha before
+mv "$tmp"/{alpha/bin/,}lvrename
+install /dev/fd/0 "$tmp/alpha/bin/lvrename" <<END
+#!/bin/sh
+[ "\$FAKE" = $tmp/beta ] && mkdir $tmp/held 2>/dev/null || exec $tmp/lvrename "\$@"
+while [ -d $tmp/held ] && [ ! -e $tmp/held/over ]; do sleep 0.1; done
+exit 1
+END
+begin -c "$tmp/c.conf" move db --to beta --with-disks --yes
+until_true 60 test -d "$tmp/held" || fail 'no handover'
+power_cut
+touch "$tmp/held/over"
+lose_journal
+deck 0 c repair db --yes
+has_volumes beta 'data root'
+same /dev/beta/root "$tmp/was/before/root"
+deck 0 c start db
+[ "$(domains alpha)/$(domains beta)" = '/db -b----,' ] || fail 'db does not run on beta alone'
 exit $bad

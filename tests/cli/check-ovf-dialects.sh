@@ -1,5 +1,6 @@
 #!/bin/bash
 # Descriptors as XenCenter, oVirt and the makers of appliances write them.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 . tests/lib/storage.sh

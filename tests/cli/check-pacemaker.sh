@@ -91,38 +91,40 @@ deck 0 c pacemaker apply --yes
 ! grep -q rsc_colocation "$CIB_file" || fail 'a dropped rule is still there'
 [ ! -e "$tmp/root/etc" ] || fail 'a unit was installed without systemd'
 
-round='what the configuration no longer has'
-usual=$devices
-devices='{ agent = "fence_dummy"; options = [ "delay=30", "pcmk_delay_max=3" ]; timeout = "90 s"; }, { agent = "fence_dummy"; }'
-configure 'ha = "pacemaker";' ''
-mkdir -p "$tmp/root/run/systemd/system"
-printf '#!/bin/sh\necho "$*" >%s\n' "$tmp/systemctl" >"$tmp/alpha/bin/systemctl"
-chmod +x "$tmp/alpha/bin/systemctl"
-deck 0 c pacemaker apply --yes
-says root/etc/systemd/system/pacemaker.service.d/xendeck.conf '^After=xen.service'
-says systemctl '^daemon-reload$'
-cib_has 'name="pcmk_off_timeout" value="90"'
-cib_has 'name="pcmk_delay_max" value="3"'
-cib_has 'name="failure-timeout"'
-cib_lacks 'name="(plug|password_script)"'
-crm_resource -r xd-.fence1.alpha -p snmp_priv_passwd -v by-hand >/dev/null
-devices=$usual
-configure 'ha = "pacemaker";' ''
-rm "$tmp/alpha/etc/a.b&c.cfg"
-mv "$tmp/alpha/etc/web.cfg" "$tmp" # it runs, so its resource must stay
-deck 0 c pacemaker diff
-says out '^-.*primitive id="xd-.fence2.alpha"'
-says err 'a.b&c no longer exists'
-deck 0 c pacemaker apply --yes
-mv "$tmp/web.cfg" "$tmp/alpha/etc"
-cib_lacks 'fence2|name="(delay|pcmk_off_timeout)"|xd-a__2eb'
-for kept in by-hand 'primitive id="'{xd-web,xd-db,pdu,legacy}; do cib_has "$kept"; done
-devices='{ agent = "fence_other"; }'
-configure 'ha = "pacemaker";' ''
-deck 0 c pacemaker apply --yes
-cib_lacks by-hand
-deck 0 c pacemaker diff
-says out 'up to date'
+if exhaustive; then
+	round='what the configuration no longer has'
+	usual=$devices
+	devices='{ agent = "fence_dummy"; options = [ "delay=30", "pcmk_delay_max=3" ]; timeout = "90 s"; }, { agent = "fence_dummy"; }'
+	configure 'ha = "pacemaker";' ''
+	mkdir -p "$tmp/root/run/systemd/system"
+	printf '#!/bin/sh\necho "$*" >%s\n' "$tmp/systemctl" >"$tmp/alpha/bin/systemctl"
+	chmod +x "$tmp/alpha/bin/systemctl"
+	deck 0 c pacemaker apply --yes
+	says root/etc/systemd/system/pacemaker.service.d/xendeck.conf '^After=xen.service'
+	says systemctl '^daemon-reload$'
+	cib_has 'name="pcmk_off_timeout" value="90"'
+	cib_has 'name="pcmk_delay_max" value="3"'
+	cib_has 'name="failure-timeout"'
+	cib_lacks 'name="(plug|password_script)"'
+	crm_resource -r xd-.fence1.alpha -p snmp_priv_passwd -v by-hand >/dev/null
+	devices=$usual
+	configure 'ha = "pacemaker";' ''
+	rm "$tmp/alpha/etc/a.b&c.cfg"
+	mv "$tmp/alpha/etc/web.cfg" "$tmp" # it runs, so its resource must stay
+	deck 0 c pacemaker diff
+	says out '^-.*primitive id="xd-.fence2.alpha"'
+	says err 'a.b&c no longer exists'
+	deck 0 c pacemaker apply --yes
+	mv "$tmp/web.cfg" "$tmp/alpha/etc"
+	cib_lacks 'fence2|name="(delay|pcmk_off_timeout)"|xd-a__2eb'
+	for kept in by-hand 'primitive id="'{xd-web,xd-db,pdu,legacy}; do cib_has "$kept"; done
+	devices='{ agent = "fence_other"; }'
+	configure 'ha = "pacemaker";' ''
+	deck 0 c pacemaker apply --yes
+	cib_lacks by-hand
+	deck 0 c pacemaker diff
+	says out 'up to date'
+fi
 
 round='a VM that no node can take'
 deck 0 c pacemaker status
@@ -160,35 +162,43 @@ deck 0 c pacemaker status
 says out "resource portal +ok +Started on $target"
 deck 0 c pacemaker clear portal --yes
 
-round='a monitor that stays pending for ever'
-pending() { # OPERATION-KEY: what the CIB records of it has no result yet
-	sed -i "/<lrm_rsc_op .*operation_key=\"$1/s/rc-code=\"[0-9]*\" op-status=\"0\"/rc-code=\"193\" op-status=\"-1\"/" "$CIB_file"
-	cib_has "$1.* rc-code=\"193\""
-}
-cp "$CIB_file" "$tmp/before.xml"
-# A start that crm_simulate plays lacks the parameters, so these would restart for ever.
-for h in alpha beta; do crm_resource -r xd-.fence1.$h --meta -p target-role -v Stopped >/dev/null; done
-play
-pending 'xd-web_monitor_[1-9]'
-target=$([ "$(crm_resource -r portal -W -Q)" = beta ] && echo alpha || echo beta)
-touch "$tmp/slow" # the first wait ends before the move
-deck 0 c pacemaker move portal "$target" --yes
-deck 0 c pacemaker status
-says out "resource portal +ok +Started on $target"
+if exhaustive; then
+	round='a monitor that stays pending for ever'
+	pending() { # OPERATION-KEY: what the CIB records of it has no result yet
+		sed -i "/<lrm_rsc_op .*operation_key=\"$1/s/rc-code=\"[0-9]*\" op-status=\"0\"/rc-code=\"193\" op-status=\"-1\"/" "$CIB_file"
+		cib_has "$1.* rc-code=\"193\""
+	}
+	cp "$CIB_file" "$tmp/before.xml"
+	# A start that crm_simulate plays lacks the parameters, so these would restart for ever.
+	for h in alpha beta; do crm_resource -r xd-.fence1.$h --meta -p target-role -v Stopped >/dev/null; done
+	play
+	pending 'xd-web_monitor_[1-9]'
+	target=$([ "$(crm_resource -r portal -W -Q)" = beta ] && echo alpha || echo beta)
+	touch "$tmp/slow" # the first wait ends before the move
+	deck 0 c pacemaker move portal "$target" --yes
+	deck 0 c pacemaker status
+	says out "resource portal +ok +Started on $target"
 
-round='a probe that never ends'
-pending xd-db_monitor_0
-touch "$tmp/stuck"
-deck 1 c pacemaker cleanup --yes
-says err 'Pacemaker is still busy'
-rm "$tmp/stuck"
-cp "$tmp/before.xml" "$CIB_file"
+	round='a probe that never ends'
+	pending xd-db_monitor_0
+	touch "$tmp/stuck"
+	deck 1 c pacemaker cleanup --yes
+	says err 'Pacemaker is still busy'
+	rm "$tmp/stuck"
+	cp "$tmp/before.xml" "$CIB_file"
+fi
 
 round='fence and unmanage'
 deck 0 c fence beta off --dry-run --verbose
 says out '^alpha: .*xendeck-pacemaker fence beta'
 deck 0 c pacemaker unmanage web --yes
 deck 0 c kill web --dry-run
+deck 0 c pacemaker manage web --yes
+deck 4 c save web --dry-run
+says err 'Pacemaker manages web'
+deck 0 c pacemaker unmanage web --yes
+
+exhaustive || exit 0
 
 round='no quorum'
 sed -i '1s/have-quorum="[^"]*"/have-quorum="0"/' "$CIB_file"

@@ -71,6 +71,8 @@ lacks beta/etc/twin.cfg pci
 deck 0 c start nas
 says out 'runs on beta'
 
+exhaustive || exit 0
+
 round=running
 deck 0 c set nas --add-pci 03:00.0 --yes
 says out 'nas has 0000:03:00.0'
@@ -92,7 +94,7 @@ deck 0 c set other --add-pci 03:00.0 --yes
 says err 'at the next start'
 
 round='its host is lost'
-: >"$tmp/beta/key"
+sed -i -E 's/(name = "beta"; address = "127.0.0.1"; port =) [0-9]+/\1 1/' "$tmp/c.conf"
 deck 0 c set other --remove-pci 03:00.0 --yes
 says err 'stays reserved'
 deck 0 c start other --on alpha --confirm-down other --yes

@@ -60,6 +60,8 @@ add_fence 0 beta 2
 [ ! -e "$tmp/agent.switched" ] || fail 'the test switched the power'
 gap 'failover is manual'
 
+exhaustive || exit 0
+
 round='with guard'
 deck 0 c config cluster c --on-host-down auto
 gap 'guard is not running'

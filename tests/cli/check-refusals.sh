@@ -118,8 +118,8 @@ fi
 conf /proc/xendeck/journal.db '' 'sudo = "no";'
 no 4 '/proc/xendeck' start web1
 mkdir "$tmp/full"
-if [ "$(id -u)" = 0 ] &&
-    mount -t tmpfs -o size=256k tmpfs "$tmp/full" 2>/dev/null; then
+if have root mountns; then
+	mount -t tmpfs -o size=256k tmpfs "$tmp/full" || fail 'cannot mount'
 	full=$tmp/full
 	mkdir "$full/ro" # as root, nothing but a file system is read-only
 	head -c 1000000 /dev/zero > "$full/fill" 2>/dev/null

@@ -54,6 +54,8 @@ deck 0 c kill db --yes
 deck 4 c start db --on alpha
 says err 'outdated since it failed over to beta'
 
+exhaustive || exit 0
+
 round='backups'
 unpack
 deck 0 c backup list --json

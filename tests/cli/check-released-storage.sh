@@ -61,6 +61,8 @@ deck 0 c backup verify
 for vm in raw qcow img; do says out "$vm .*intact"; done
 
 extract raw && image_is raw-xvda
+exhaustive || exit 0
+
 extract raw --disk xvdb && image_is raw-xvdb
 extract raw --backup "$older" && image_is raw-old
 extract qcow && image_is qcow-xvda

@@ -1,5 +1,7 @@
 #!/bin/bash
 # rename reaches every host's definition, also that of a host which is away.
+# tier: all
+export LOGINS=real # a key is refused
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh

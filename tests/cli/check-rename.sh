@@ -33,6 +33,8 @@ says err 'warning: .*vms rule .*c.conf:[0-9]+.* no longer applies.*priority = 1'
 deck 0 c backup run
 says err 'Nothing to do'
 
+exhaustive || exit 0
+
 round='a stopped VM'
 deck 0 c shutdown shop --yes
 deck 0 c rename shop orders

@@ -81,11 +81,13 @@ forecast() { # SETTINGS REGEX
 }
 printf '#!/bin/sh\necho Status: ON\n' >"$tmp/fence"
 chmod +x "$tmp/fence"
-forecast 'every = "1 h"; max_loss = "2 h";' 'db \(from its replica of [0-9:]{8}, [0-9]+ s old\) would restart'
-forecast 'every = "1 h";' 'db would stay down.*has no max_loss; to use it, run xendeck failover alpha'
-forecast 'every = "10 s"; max_loss = "10001 ms";' 'db would stay down.*exceeds max_loss'
-# The last guard may have begun a round. It outlives guard, and must break too.
-pause=1 until_true 200 no_step_runs || fail 'a round does not end'
+if exhaustive; then
+	forecast 'every = "1 h"; max_loss = "2 h";' 'db \(from its replica of [0-9:]{8}, [0-9]+ s old\) would restart'
+	forecast 'every = "1 h";' 'db would stay down.*has no max_loss; to use it, run xendeck failover alpha'
+	forecast 'every = "10 s"; max_loss = "10001 ms";' 'db would stay down.*exceeds max_loss'
+	# The last guard may have begun a round. It outlives guard, and must break too.
+	pause=1 until_true 200 no_step_runs || fail 'a round does not end'
+fi
 configure "$rule"
 rm "$tmp/cut"
 ! cmp -s /dev/beta/replica.db..root "$tmp/was/replicated/root" || fail 'the broken round has written nothing'

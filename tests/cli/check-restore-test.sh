@@ -1,14 +1,13 @@
 #!/bin/bash
 # Restore tests with real namespaces. A copy is a namespace behind a veth, with an
 # sshd on port 5432 unless its disk says "broken". The original always answers.
-if [ -z "${THIN_INSIDE:-}" ]; then
-	[ "$(id -u)" = 0 ] || as_user=(--map-current-user --keep-caps)
-	THIN_INSIDE=1 exec unshare --mount --net "${as_user[@]}" "$0"
-fi
+export LOGINS=real # a check logs in to the guest
+# shellcheck source=tests/lib/need.sh
+. "$(dirname "$0")/../lib/need.sh"
+isolate --net "$0"
 ip link set lo up && ip address add 192.0.2.30 dev lo || exit 1
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
-stop_at_failure=yes
 
 sed 's/^ListenAddress.*/ListenAddress 192.0.2.30:5432/' "$tmp/sshd_config" >"$tmp/guest_sshd"
 /usr/sbin/sshd -D -f "$tmp/guest_sshd" &
@@ -70,14 +69,16 @@ says booted 'dm_restrict = 1'
 lacks booted "xenbr0|db0|vif-nat|/root|\"db\"|$(grep uuid "$tmp/alpha/etc/db.cfg")"
 leaves_nothing
 
-round='xl refuses the copy, and an older backup does not make up for that'
-deck 0 c backup create db
-echo 'no kernel' >"$tmp/alpha/fail.create"
-deck 1 c backup test db
-rm "$tmp/alpha/fail.create"
-deck 0 c backup test db --backup "$first"
-deck 6 c alarms
-says out 'test failed: the copy did not start.*no kernel'
+if exhaustive; then
+	round='xl refuses the copy, and an older backup does not make up for that'
+	deck 0 c backup create db
+	echo 'no kernel' >"$tmp/alpha/fail.create"
+	deck 1 c backup test db
+	rm "$tmp/alpha/fail.create"
+	deck 0 c backup test db --backup "$first"
+	deck 6 c alarms
+	says out 'test failed: the copy did not start.*no kernel'
+fi
 
 round='its checks'
 configure "checks = ( $(plugin absent 'check_absent {address}') );"
@@ -97,6 +98,8 @@ echo broken | put /dev/beta/replica.db..root 0 1
 deck 0 c replica test db --wait 20
 says out 'passed: cloned and answered on port 5432'
 leaves_nothing
+
+exhaustive || exit 0
 
 round='no room'
 echo 86 | tee "$tmp/alpha/used" >"$tmp/beta/used"

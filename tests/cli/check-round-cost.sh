@@ -1,5 +1,7 @@
 #!/bin/bash
 # What routine work costs the hosts and the journal.
+# tier: all
+export LOGINS=real # it counts them
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

@@ -79,6 +79,8 @@ edit() { # SED-SCRIPT ARGS...
 }
 
 configure "$port"
+exhaustive || exit 0
+
 # One host's xl rejects its file.
 mv "$tmp/alpha/bin/xl" "$tmp/xl"
 printf '#!/bin/sh\ncase $FAKE:$1 in */gamma:-N) exit 1 ;; esac\nexec %s/xl "$@"\n' "$tmp" >"$tmp/alpha/bin/xl"

@@ -6,7 +6,6 @@
 . tests/lib/storage.sh
 
 unserve
-rm "$tmp"/host* "$tmp"/alpha/key*
 world beta
 serve alpha beta
 echo "clusters = ( { name = \"east\"; hosts = ( $(hosts alpha) ); }, { name = \"west\"; hosts = ( $(hosts beta) ); } );

@@ -68,6 +68,8 @@ tar --hard-dereference -cf file README README -C tree etc
 look file
 says out 'source	tree	root directory in tar$'
 
+exhaustive || exit 0
+
 round='a VHD has the size that its creator means'
 vhd() { # CREATOR SUBFORMAT: of 8 MiB, with a geometry of 7,650 KiB
 	qemu-img convert -f raw -O vpc -o "subformat=$2,force_size" disk a,b.vhd

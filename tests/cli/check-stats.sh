@@ -22,7 +22,7 @@ expect 0 --demo availability db1
 says out 'postgresql +99.9'
 expect 0 --demo alarms history --since 2d
 says out '^db1 +service/postgresql'
-expect 0 --demo stats adler --since "$(date -d '+2 hours' +%H:%M)" --format csv
+expect 0 --demo stats adler --since 16:00 --format csv # yesterday
 says out 'Z,60,'
 for wrong in '--since soon' '--since 1h --until 2h' '--pool vgs' extra; do
 	read -ra words <<<"$wrong"

@@ -1,9 +1,11 @@
 #!/bin/bash
 # The two ends of a migration's tunnel through the console, on the source host.
 set -u
-cd "$(dirname "$0")/../.." || exit 1
-tmp=$(mktemp -d)
+# shellcheck source=tests/lib/scratch.sh
+. "$(dirname "$0")/../lib/scratch.sh"
+tmp=$(mktemp -d) || exit 1
 trap 'rm -rf "$tmp"' EXIT
+enter_scratch "$tmp/.top"
 export GATE_ROOT=$tmp
 tunnel=backends/replica/tunnel.sh
 bad=0

@@ -1,5 +1,7 @@
 #!/bin/bash
 # Two jobs meet at one guest, one volume or one login.
+# tier: all
+export LOGINS=real # jobs share them
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

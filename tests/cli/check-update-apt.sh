@@ -1,6 +1,7 @@
 #!/bin/bash
 # Any --run keeps changed configuration files and waits for apt's locks. apt and
 # dpkg are the real ones, on a root of their own.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/update.sh

@@ -1,5 +1,6 @@
 #!/bin/bash
 # An update goes on where it stopped, also without its journal.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/update.sh

@@ -24,7 +24,6 @@ cat /proc/sys/kernel/random/boot_id >"$boot_id"
 update 4 alpha --dry-run
 says err 'xendeck runs on alpha'
 deck 0 c task update_run host=beta "command=$command"
-[ $bad = 0 ] || exit 1
 deck 1 c task update_reboot host=beta
 says err 'xendeck runs on'
 ran beta reboot 0
@@ -59,6 +58,8 @@ ran alpha reboot 1
 ran beta 'reboot with 0 domains' 1
 deck 0 c maintenance beta
 says out '^beta is in service'
+
+exhaustive || exit 0
 
 runs alpha pinned
 update 0 alpha --dry-run

@@ -4,7 +4,10 @@
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 
-at() { date -d "$1" +%H:%M; }
+now=$(date '+%F %T %z')
+zone() { echo "XYZ$(($(date -ud "$now" +%-H) - $1))"; } # HOUR: where it is that hour now
+TZ=$(zone 12)
+at() { date -d "$now $1" +%H:%M; }
 opens=$(at '+2 hours')
 
 conf() { # NAME WINDOW HOST-OF-WEB
@@ -46,7 +49,7 @@ says out "\"why\": \"may be moved from $opens on\""
 deck 0 shut balance --dry-run
 says out 'migrate free .*balances hosts'
 says out "(web|mail) .*stays for now: may be moved from $opens on$"
-TZ=XYZ-2:30 deck 0 shut plan return cs1
+TZ=$(zone 14) deck 0 shut plan return cs1
 says out 'migrate db from cs2 to cs1'
 
 # A plan of when it was open.

@@ -1,5 +1,5 @@
 /* Drives a libFuzzer-style target without libFuzzer, so that every `make
- * check` fuzzes a little with any compiler: first the corpus as it is, then a
+ * check-all` fuzzes a little with any compiler: first the corpus, then a
  * bounded number of seeded mutations of it. `make fuzz` uses libFuzzer. */
 #include <dirent.h>
 #include <inttypes.h>

@@ -3,8 +3,12 @@
 # root, and cloud-init, netplan.io, ifupdown and network-manager; TOOLS may name
 # a directory into which those packages were unpacked. The tools run without a
 # network, and with an empty /run.
-[ -n "${OFFLINE:-}" ] || OFFLINE=1 exec unshare --net --mount "$0"
+# shellcheck source=tests/lib/need.sh
+. "$(dirname "$0")/../lib/need.sh"
+need root
+isolate --net "$0"
 mount -t tmpfs none /run || exit 1
+# shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 TOOLS=${TOOLS:-}
 PATH=$TOOLS/usr/bin:$TOOLS/sbin:$TOOLS/usr/sbin:$PATH:/usr/sbin:/sbin

@@ -46,13 +46,50 @@ domains() {
 	done | sort | tr '\n' ',' 
 }
 
-# serve WORLD...: a real sshd on loopback that is all of them, told apart by
-# their keys; sets $port and $sshd, to be killed.
+# serve WORLD...: makes them reachable; sets $port, and $sshd for unserve. A login has
+# $serve_env, and UPDATE_ROOT if its world has a folder "root". tests/run sets
+# LOGINS=mock; a check that is about SSH sets LOGINS=real first.
 serve() {
+	if [ "${LOGINS:-real}" = real ]; then serve_sshd "$@"; else serve_mock "$@"; fi ||
+	    { echo "FAILED: cannot serve $*"; exit 1; }
+}
+
+# tests/fixtures/bin/ssh comes first in PATH. As behind an sshd, a command has a
+# session and an environment of its own.
+serve_mock() {
 	local w
-	ssh-keygen -q -t ed25519 -N '' -f "$tmp/host"
+	mkdir -p "$tmp/masters" "$tmp/mock"
+	install /dev/fd/0 "$tmp/login" <<-X || return
+		#!/bin/sh
+		cd "\$1" || exit 255
+		root=
+		[ ! -d root ] || root=UPDATE_ROOT=\$1/root
+		exec setsid -w env -i --default-signal HOME="\$1" USER=$(id -un) FAKE="\$1" \\
+		    COPIES_DIR="\$1/copies" LIBVIRT_ROOT="\$1" \$root MOCK_HOSTS="$tmp" \\
+		    PATH="$tmp/$1/bin:$PATH" ${serve_env:-HEALTH_ROOT=/nonexistent} sh -c "\$2"
+	X
+	ln -sf "$PWD/tests/fixtures/bin/ssh" "$tmp/mock"
+	export MOCK_HOSTS=$tmp PATH=$tmp/mock:$PATH
+	{
+		flock 9
+		sleep infinity &
+	} 9> "$tmp/power"
+	sshd=$! port=22 mock_transport='transport = "openssh"; '
 	for w; do
-		ssh-keygen -q -t ed25519 -N '' -f "$tmp/$w/key"
+		ln -f "$tmp/power" "$tmp/$w/power"
+		: > "$tmp/$w/key"
+	done
+	: > "$tmp/known"
+}
+
+# A real sshd on loopback that is all of them, told apart by their keys.
+serve_sshd() {
+	local w
+	[ -e "$tmp/host" ] || ssh-keygen -q -t ed25519 -N '' -f "$tmp/host"
+	for w; do
+		[ -e "$tmp/$w/key" ] || ssh-keygen -q -t ed25519 -N '' -f "$tmp/$w/key"
+		[ ! -d "$tmp/$w/root" ] || printf 'environment="UPDATE_ROOT=%s",' "$tmp/$w/root"
+		printf 'environment="LIBVIRT_ROOT=%s",' "$tmp/$w"
 		echo "environment=\"FAKE=$tmp/$w\",environment=\"COPIES_DIR=$tmp/$w/copies\" $(cat "$tmp/$w/key.pub")"
 	done > "$tmp/authorized"
 	[ "$(id -u)" != 0 ] || mkdir -p /run/sshd
@@ -63,7 +100,7 @@ serve() {
 			HostKey $tmp/host
 			KexAlgorithms curve25519-sha256
 			AuthorizedKeysFile $tmp/authorized
-			PermitUserEnvironment FAKE,COPIES_DIR,UPDATE_ROOT
+			PermitUserEnvironment FAKE,COPIES_DIR,UPDATE_ROOT,LIBVIRT_ROOT
 			StrictModes no
 			PidFile none
 			UsePAM no
@@ -75,13 +112,14 @@ serve() {
 		! serve_again || break
 	done
 	sed "s/^/[127.0.0.1]:$port /" "$tmp/host.pub" > "$tmp/known"
+	kill -0 $sshd
 }
 
 serve_again() { # on the same port
 	: > "$tmp/sshd.log"
 	/usr/sbin/sshd -D -e -f "$tmp/sshd_config" 2> "$tmp/sshd.log" &
 	sshd=$!
-	for _ in $(seq 200); do
+	for _ in $(seq 1200); do
 		! grep -q 'Server listening' "$tmp/sshd.log" || return 0
 		kill -0 $sshd 2>/dev/null || return 1
 		sleep 0.05
@@ -100,8 +138,9 @@ hang_up() {
 
 # unserve: nor will be.
 unserve() {
-	local last=$sshd
+	local last=${sshd:-}
 	[ -n "$last" ] || return 0
+	[ -z "${MOCK_HOSTS:-}" ] || rm -f "$tmp"/*/power
 	kill -STOP "$last"
 	hang_up
 	kill -9 "$last"
@@ -115,7 +154,7 @@ hosts() {
 	for w; do
 		printf '%s{ name = "%s"; address = "127.0.0.1"; port = %s; user = "%s"; sudo = "no"; observer = "shell"; key = "%s"; known_hosts = "%s"; definitions = [ "%s" ]; migration_address = "%s"; %s }' \
 		    "$comma" "$w" "$port" "$(id -un)" "$tmp/$w/key" \
-		    "$tmp/known" "$tmp/$w/etc" "$w" "${host_more:-}"
+		    "$tmp/known" "$tmp/$w/etc" "$w" "${mock_transport:-}${host_more:-}"
 		comma=', '
 	done
 }

@@ -3,7 +3,7 @@
 # own tools work on a file: see tests/fixtures/bin/stack.
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "${BASH_SOURCE[0]}")/thin.sh"
-patience=400 stop_at_failure=yes
+patience=400
 # shellcheck disable=SC2317 # the exit trap calls it
 at_end() {
 	unserve
@@ -32,9 +32,8 @@ END
 chmod +x "$tmp/bin/ssh" "$bin/xendeck"
 ln -sf "$tmp/bin/ssh" "$bin/ssh"
 unserve
-sed -i "s|HEALTH_ROOT=/nonexistent|HEALTH_ROOT=$tmp/health|" "$tmp/sshd_config"
-sed -i -E 's|^environment="FAKE=([^"]*)"|environment="UPDATE_ROOT=\1/root",&|' "$tmp/authorized"
-serve_again
+mkdir "$tmp"/{alpha,beta}/root
+serve_env="HEALTH_ROOT=$tmp/health XENDOM_CONFIG=/nonexistent" serve alpha beta
 PATH=$tmp/bin:$PATH
 
 list='' nodes='' states='' number=0
@@ -83,13 +82,17 @@ stop_guard() {
 power_off() {
 	local pids
 	touch "$tmp/$1/off"
+	rm -f "$tmp/$1/power"
 	while pids=$(grep -lzsx "FAKE=$tmp/$1" /proc/[0-9]*/environ | cut -d / -f 3) && [ -n "$pids" ]; do
 		# shellcheck disable=SC2086
 		kill -KILL $pids 2>/dev/null
 	done
 	stop_all "$1"
 }
-power_on() { rm "$tmp/$1/off"; }
+power_on() {
+	[ -z "${MOCK_HOSTS:-}" ] || ln -f "$tmp/power" "$tmp/$1/power"
+	rm "$tmp/$1/off"
+}
 
 # shellcheck disable=SC2317 # until_true calls it
 prints() { # REGEX ARGS...

@@ -3,12 +3,13 @@
 #
 #	need root netns            skips the rest of the check without these
 #	if have root; then ...     skips only that part
-#	exhaustive || exit $bad    the rest runs only in make check-all
+#	exhaustive || exit 0       the rest runs only in make check-all
+#	# tier: all                at the top: so does the whole check
 #
-# tests/run counts a check as skipped if it prints a line "skipped: REASON".
+# tests/run counts a check as skipped if it prints a line "SKIPPED: REASON".
 
 skip() { # REASON
-	echo "skipped: $*"
+	echo "SKIPPED: $*"
 	[ "${bad:-0}" = 0 ] || exit 1
 	exit 77
 }
@@ -48,20 +49,20 @@ have() { # NEED...
 	local need lack
 	for need; do
 		lack=$(missing "$need" 2>/dev/null)
-		[ -z "$lack" ] || { echo "skipped: needs $lack" && return 1; }
+		[ -z "$lack" ] || { echo "SKIPPED: needs $lack" && return 1; }
 	done
 }
 
 need() { # NEED...
 	local line
-	line=$(have "$@") || skip "${line#skipped: }"
+	line=$(have "$@") || skip "${line#SKIPPED: }"
 }
 
 # Starts the check again in namespaces of its own, unless it has them.
-isolate() { # UNSHARE-OPTION...
+isolate() { # [--net] "$0" ARGUMENT...
 	[ -z "${CHECK_ISOLATED:-}" ] || return 0
 	need mountns
-	[[ $* != *--net* ]] || need netns
+	[ "$1" != --net ] || need netns
 	CHECK_ISOLATED=yes exec unshare "${unshare_options[@]}" --mount "$@"
 }
 

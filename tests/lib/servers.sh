@@ -37,7 +37,6 @@ servers() { # NAME...
 		ln -sf "$PWD/tests/fixtures/bin/server" "$tmp/$1/bin/$tool" # in every host's PATH
 	done
 	serve "$@"
-	sed -i -E 's|^environment="FAKE=([^"]*)"|environment="UPDATE_ROOT=\1/root",&|' "$tmp/authorized"
 	for h; do printf 'Host %s %s.*\nIdentityFile %s\n' "$h" "$h" "$tmp/$h/key"; done >"$tmp/ssh_config"
 	printf '%s\n' 'Host *' 'HostName 127.0.0.1' "Port $port" "UserKnownHostsFile $tmp/known" 'IdentitiesOnly yes' >>"$tmp/ssh_config"
 	mkdir "$tmp/bin"

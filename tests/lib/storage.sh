@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# For the checks of create and backup: one fake dom0 behind a real sshd, with two
+# For the checks of create and backup: one fake dom0, with two
 # pools of real files. All tools but Xen's are the real ones.
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh

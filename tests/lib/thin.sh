@@ -1,14 +1,13 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# For the checks of replicas and incremental backups: the hosts alpha and beta behind
-# a real sshd, each with a thin pool of files (tests/fixtures/storage/thin). The VM db
+# For the checks of replicas and incremental backups: the hosts alpha and beta,
+# each with a thin pool of files (tests/fixtures/storage/thin). The VM db
 # runs on alpha, with the disks root and data. Source it first, for verbs.sh as well.
 # $thin_hosts may list further hosts after these two.
 #
 # Volumes must be under /dev, so the check runs with a /dev and a /run of its own.
-if [ -z "${THIN_INSIDE:-}" ]; then
-	[ "$(id -u)" = 0 ] || as_user=(--map-current-user --keep-caps)
-	THIN_INSIDE=1 exec unshare --mount "${as_user[@]}" "$0" "$@"
-fi
+# shellcheck source=tests/lib/need.sh
+. "$(dirname "${BASH_SOURCE[0]}")/need.sh"
+isolate "$0" "$@"
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "${BASH_SOURCE[0]}")/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
@@ -18,9 +17,10 @@ at_end() { unserve; }
 PATH=$PATH:/usr/sbin:/sbin
 
 set -e
-mount -t tmpfs none /run
+# In a sticky folder, as a tmpfs is by default, a user cannot write to root's /dev/null.
+mount -t tmpfs -o mode=755 none /run
 mkdir /run/dev
-mount -t tmpfs none /run/dev
+mount -t tmpfs -o mode=755 none /run/dev
 for node in null zero urandom tty fuse; do
 	[ -e /dev/$node ] || continue
 	: >/run/dev/$node

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034
 # xendeck as a script sees it: what the checks of its verbs share. They source
-# this first, are at the top of the source then, and made of such lines:
+# this first, and are made of such lines. The first that fails ends the check.
 #
 #	expect 0 --demo list          xendeck ends with 0; what it said is
 #	says out '^web1 .*running'    in $tmp/out and $tmp/err, and has that,
@@ -18,12 +18,19 @@
 # $tmp is an empty directory that goes away in the end, and HOME; $build has the
 # programs. Nothing is configured, and nobody is there to be asked.
 set -u
-cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 1
-build=$(cd "${XENDECK_BUILD:-build}" && pwd) || exit 1
+# shellcheck source=tests/lib/scratch.sh
+. "$(dirname "${BASH_SOURCE[0]}")/scratch.sh"
+# shellcheck source=tests/lib/need.sh
+. "$source_top/tests/lib/need.sh"
+build=$(cd "$source_top" && cd "${XENDECK_BUILD:-build}" && pwd) || exit 1
 tmp=$(mktemp -dt xendeck-XXXXXX) || exit 1
 pid=
 at_end() { :; } # what else a check has to clean up
 trap '[ -z "$pid" ] || kill -9 -- "-$pid"; at_end; rm -rf "$tmp"' EXIT
+trap 'exit 1' USR1 # a subshell has failed
+enter_scratch "$tmp/.top"
+# shellcheck source=tests/lib/demo.sh
+. tests/lib/demo.sh
 export HOME=$tmp XDG_CONFIG_HOME=$tmp/none XDG_STATE_HOME=$tmp/state TZ=UTC
 export SSH_AUTH_SOCK=''
 # Applies only if all hosts are simulated.
@@ -39,8 +46,8 @@ fail() { # WHY
 	printf 'FAILED in line %s, %s: %s\n' "${BASH_LINENO[-2]}" \
 	    "${round:+$round, }$name" "$*"
 	head -vc 3000 "$tmp"/{out,err,history} "$tmp"/*/acts 2> /dev/null
-	bad=1
-	[ -z "${stop_at_failure:-}" ] || exit 1
+	[ $BASHPID = $$ ] || kill -USR1 $$
+	exit 1
 }
 
 expect() { # CODE ARGS...

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The life of a VM while a real guard moves between two mock hosts.
+# tier: all
 # shellcheck source=tests/lib/ha.sh
 . "$(dirname "$0")/../lib/ha.sh"
 

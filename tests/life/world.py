@@ -121,6 +121,7 @@ class Host:
 
     def power_off(self):
         init = int((self.top / "init").read_text())
+        (self.top / "power").unlink()
         (self.top / "init").unlink()
         os.kill(init, signal.SIGKILL)
         self.process.communicate()
@@ -131,7 +132,7 @@ class Host:
     def xl(self, *args):
         """Runs xl behind xendeck's back."""
         command = [self.world.top / "admin-bin/ssh", self.name, "xl", *args]
-        subprocess.run(command, env={**os.environ, "LIFE_WORLD": str(self.world.top)}, check=True)
+        subprocess.run(command, env={**os.environ, "MOCK_HOSTS": str(self.world.top)}, check=True)
 
     def volumes(self):
         return sorted(path for path in self.pool.iterdir() if not path.is_symlink())
@@ -176,7 +177,9 @@ class World:
             copy = shutil.copy(source, self.top / f"mock-{source.name}")
             for name in names.split():
                 (self.top / "host-bin" / name).symlink_to(copy)
-        shutil.copy(HERE / "bin/ssh", self.top / "admin-bin")
+        shutil.copy(FIXTURES / "bin/ssh", self.top / "admin-bin")
+        shutil.copy(HERE / "bin/login", self.top)
+        (self.top / "masters").mkdir()
         (self.top / "admin-bin/ping").symlink_to("/bin/false")
         (self.top / "empty.img").write_bytes(bytes(4 << 20))
         scripts = {
@@ -235,7 +238,7 @@ class World:
             XDG_RUNTIME_DIR=f"{self.top}/run",
             XDG_STATE_HOME=f"{self.top}/journals/{self.journal}",
             EDITOR=f"{self.top}/editor",
-            LIFE_WORLD=str(self.top),
+            MOCK_HOSTS=str(self.top),
             BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK="yes",
             BORG_SELFTEST="disabled",
             LC_ALL="C.UTF-8",
@@ -249,7 +252,7 @@ class World:
 
     def kill_admin(self):
         """Ends xendeck and its steps. /proc shows only this walk's processes."""
-        mark = f"\0LIFE_WORLD={self.top}\0".encode()
+        mark = f"\0MOCK_HOSTS={self.top}\0".encode()
         for process in Path("/proc").glob("[0-9]*"):
             try:
                 if mark in (process / "environ").read_bytes():

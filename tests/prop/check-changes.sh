@@ -2,6 +2,7 @@
 # Random writes, discards, resizes, interruptions, prunes and cache losses. Every
 # replica and every backup must equal the disks as they were at its time.
 # CHANGES=N plays N turns, and CHANGES_SEED=N others.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 RANDOM=${CHANGES_SEED:-1}
@@ -62,7 +63,7 @@ back_up() {
 }
 
 replicated=
-for ((turn = 1; turn <= ${CHANGES:-14} && !bad; turn++)); do
+for ((turn = 1; turn <= ${CHANGES:-14}; turn++)); do
 	round="seed ${CHANGES_SEED:-1}, turn $turn"
 	for _ in 1 2 3; do change_disk; done
 	case $((RANDOM % 8)) in

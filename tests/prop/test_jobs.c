@@ -17,6 +17,7 @@
 #include "core/base/prng.h"
 #include "tests/lib/deskjournal.h"
 #include "tests/lib/world.h"
+#include "tests/lib/need.h"
 
 enum { SEEDS = 1500, HOSTS = 3, VMS = 5, RUNS = 2000, JOBS = 6, STEPS_MAX = 4,
 	NEWS = 256, TICK_MS = 500, FAULTS_MS = 300000,
@@ -831,7 +832,7 @@ test_adversary(void **state)
 {
 	const char *only = getenv("SEED");
 	uint64_t first = only != NULL ? strtoull(only, NULL, 10) : 1;
-	uint64_t last = only != NULL ? first : SEEDS;
+	uint64_t last = only != NULL ? first : cases_of(SEEDS);
 	unsigned sum[5] = { 0 };
 
 	(void)state;
@@ -845,7 +846,7 @@ test_adversary(void **state)
 		return;
 	/* He leaves something of everything. */
 	for (size_t i = 0; i < 5; i++)
-		assert_true(sum[i] > SEEDS / 20);
+		assert_true(sum[i] > last / 20);
 }
 
 int

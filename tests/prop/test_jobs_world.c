@@ -16,6 +16,7 @@
 #include <cmocka.h>
 
 #include "tests/lib/jobworld.h"
+#include "tests/lib/need.h"
 
 enum { SCHEDULES = 300 };
 
@@ -79,7 +80,7 @@ static void
 test_guests_reboot(void **state)
 {
 	uint64_t first = first_seed();
-	uint64_t n = setting("JOBS_WORLD", SCHEDULES) / 3 + 1;
+	uint64_t n = setting("JOBS_WORLD", cases_of(SCHEDULES)) / 3 + 1;
 
 	(void)state;
 	for (uint64_t seed = first; seed < first + n; seed++) {
@@ -94,7 +95,7 @@ static void
 test_hosts_are_rebooted(void **state)
 {
 	uint64_t first = first_seed();
-	uint64_t n = setting("JOBS_WORLD", SCHEDULES) / 6 + 1;
+	uint64_t n = setting("JOBS_WORLD", cases_of(SCHEDULES)) / 6 + 1;
 	size_t reboots = 0, restored = 0;
 
 	(void)state;
@@ -142,7 +143,7 @@ static void
 test_odd_things_happen(void **state)
 {
 	uint64_t first = first_seed();
-	uint64_t n = setting("JOBS_WORLD", SCHEDULES) / 3 + 1;
+	uint64_t n = setting("JOBS_WORLD", cases_of(SCHEDULES)) / 3 + 1;
 
 	(void)state;
 	for (uint64_t seed = first; seed < first + n; seed++) {
@@ -161,7 +162,7 @@ static void
 test_all_goes_wrong(void **state)
 {
 	uint64_t first = first_seed();
-	uint64_t n = setting("JOBS_WORLD", SCHEDULES);
+	uint64_t n = setting("JOBS_WORLD", cases_of(SCHEDULES));
 	size_t ends[STEP_STATES] = { 0 }, actions[ACTION_COUNT] = { 0 };
 	size_t mended = 0;
 
@@ -196,7 +197,7 @@ static void
 test_two_consoles(void **state)
 {
 	uint64_t first = first_seed();
-	uint64_t n = setting("JOBS_WORLD", SCHEDULES / 4);
+	uint64_t n = setting("JOBS_WORLD", cases_of(SCHEDULES) / 4);
 	size_t ends[STEP_STATES] = { 0 }, races = 0;
 
 	(void)state;
@@ -219,7 +220,7 @@ test_two_consoles(void **state)
 static void
 test_guard_fails_over(void **state)
 {
-	uint64_t first = first_seed(), n = setting("JOBS_WORLD", SCHEDULES);
+	uint64_t first = first_seed(), n = setting("JOBS_WORLD", cases_of(SCHEDULES));
 	size_t fences = 0;
 
 	(void)state;
@@ -254,7 +255,7 @@ test_guard_needs_the_fence(void **state)
 static void
 test_guard_keeps_its_promises(void **state)
 {
-	uint64_t first = first_seed(), n = setting("JOBS_WORLD", SCHEDULES / 3);
+	uint64_t first = first_seed(), n = setting("JOBS_WORLD", cases_of(SCHEDULES) / 3);
 	size_t restarted = 0, tied = 0;
 
 	(void)state;

@@ -17,6 +17,7 @@
 #include "core/pools/haul.h"
 #include "core/storage/leftovers.h"
 #include "tests/lib/file.h"
+#include "tests/lib/need.h"
 #include "tests/lib/storagerig.h"
 #include "tests/lib/unit.h"
 
@@ -267,6 +268,8 @@ test_way(void **state)
 	size_t handover = 0;
 
 	try_fault(way, (struct fault){ 0 }, calls);
+	if (!exhaustive())
+		return;
 	for (size_t i = 0; i < STORAGERIG_STEPS; i++)
 		if (calls[i] > calls[handover])
 			handover = i;

@@ -13,6 +13,7 @@
 #include "tests/lib/exhaust.h"
 #include "tests/lib/fleets.h"
 #include "tests/lib/planlaws.h"
+#include "tests/lib/need.h"
 
 enum { TEXT_MAX = 1 << 22 };
 
@@ -35,7 +36,7 @@ static void
 holds(const struct property *p)
 {
 	uint64_t first = setting("SEED", 1);
-	uint64_t n = p->fleets * setting("FLEETS", 1);
+	uint64_t n = cases_of((unsigned)p->fleets) * setting("FLEETS", 1);
 
 	for (uint64_t seed = first; seed < first + n; seed++) {
 		struct err err = { .kind = ERR_NONE };

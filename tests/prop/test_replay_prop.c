@@ -17,6 +17,7 @@
 #include "core/base/prng.h"
 #include "core/replay/reading.h"
 #include "tests/lib/record.h"
+#include "tests/lib/need.h"
 
 enum { SECONDS = 600, SEEDS = 3, SEEKS = 25 };
 
@@ -189,7 +190,7 @@ static void
 test_seeks(void **state)
 {
 	(void)state;
-	for (uint64_t seed = 2; seed < 2 + SEEDS; seed++) {
+	for (uint64_t seed = 2; seed < 2 + cases_of(SEEDS); seed++) {
 		struct fixture f;
 		struct player *p;
 

@@ -18,6 +18,7 @@
 #include "core/model/notice.h"
 #include "core/safety/safety.h"
 #include "core/storage/leftovers.h"
+#include "tests/lib/need.h"
 #include "tests/lib/shares.h"
 #include "tests/lib/storagerig.h"
 #include "tests/lib/unit.h"
@@ -580,7 +581,7 @@ test_kind(void **state)
 	try_fault(k, &listing, (struct fault){ .kind = FAULT_REHEARSAL },
 	    calls);
 	for (size_t i = 0; i < STORAGERIG_STEPS; i++)
-		if (calls[i] >= 0)
+		if (calls[i] >= 0 && exhaustive())
 			try_step(k, &listing, i, (unsigned)calls[i]);
 	buf_free(&listing);
 }
@@ -616,15 +617,20 @@ main(void)
 {
 	struct CMUnitTest tests[KINDS];
 	struct kind copies[KINDS]; /* cmocka's state is not const */
+	size_t n = 0;
 
 	for (size_t i = 0; i < KINDS; i++) {
+		/* borg is slow, and make check has it in tests/cli. */
+		if (!exhaustive() &&
+		    (kinds[i].traits & (READS_STORE | WRITES_STORE)) != 0)
+			continue;
 		copies[i] = kinds[i];
-		tests[i] = (struct CMUnitTest){ .name = kinds[i].name,
+		tests[n++] = (struct CMUnitTest){ .name = kinds[i].name,
 			.test_func = test_kind,
 			.initial_state = &copies[i] };
 	}
 	if (getenv("FAULTS_JOB") != NULL)
 		cmocka_set_test_filter(getenv("FAULTS_JOB"));
 	return shares_run(&(struct shares){
-	    "faults", tests, KINDS, set_up, tear_down });
+	    "faults", tests, n, set_up, tear_down });
 }

@@ -33,6 +33,7 @@
 #include "tui/widgets/layout.h"
 #include "tui/console/travel.h"
 #include "tui/views/view.h"
+#include "tests/lib/need.h"
 
 enum {
 	STEPS = 20000,   /* MONKEY=100000 in CI */
@@ -752,7 +753,7 @@ setting(const char *name, long otherwise)
 static void
 monkey(void **state)
 {
-	size_t n = (size_t)setting("MONKEY", STEPS), at = 0;
+	size_t n = (size_t)setting("MONKEY", cases_of(STEPS)), at = 0;
 	uint64_t seed = (uint64_t)setting("MONKEY_SEED", 1);
 	uint64_t *steps = x_calloc(n, sizeof *steps);
 	const char *wrong;

@@ -3,6 +3,7 @@
 # behind a real sshd, and the real program. Connections are cut, a host goes and
 # comes back, a console is killed while a VM moves. In the end all of it is
 # known, and nothing was done twice.
+export LOGINS=real
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
@@ -50,6 +51,8 @@ cat > "$tmp/c.conf" <<X
 journal = "$tmp/journal.db"
 clusters = ( { name = "c"; hosts = ( $(hosts h1 h2) ); } );
 X
+
+exhaustive || exit 0
 
 round='cut while it starts'
 : > "$tmp/h1/hang.create"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # -H and init, against a real sshd on loopback.
+export LOGINS=real
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh

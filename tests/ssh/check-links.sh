@@ -2,6 +2,7 @@
 # Whole links, as an operator meets them: the built xendeck, a real sshd on
 # loopback, a dom0 made of scripts. Each host has another thing wrong with it;
 # what works must work, and what does not must say why.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 sshd=
@@ -190,8 +191,4 @@ deck 1 links trust no-host
 deck 5 links info unknown
 says out '^state +live'
 
-if [ $bad != 0 ]; then
-	cat "$tmp/hosts" "$tmp/why"
-	tail -n 20 "$tmp/sshd.log"
-fi
 exit $bad

@@ -1,6 +1,7 @@
 #!/bin/bash
 # A VM that starts when another one answers, with the script that waits on the far
 # side of a real sshd, and a real port: it waits through a link that breaks.
+export LOGINS=real
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh

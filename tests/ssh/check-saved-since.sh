@@ -1,6 +1,8 @@
 #!/bin/bash
 # What a VM was saved to is only offered as long as it has not run since, whoever
 # started it: its memory would destroy the disks.
+# tier: all
+export LOGINS=real
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh

@@ -4,15 +4,16 @@
 # alone while nobody types, answer keys without a flood in front of them, and
 # end a burst of keys on the right row. Judged in bytes and in what is on the
 # screen; times are only bounded where a queue would show as many seconds.
+# tier: all
 set -u
-cd "$(dirname "$0")/../.." || exit 1
+# shellcheck source=tests/lib/need.sh
+. "$(dirname "$0")/../lib/need.sh"
+need root netns
+isolate "$0"
+mount -t tmpfs -o mode=755 none /run || exit 1
 build=${XENDECK_BUILD:-$PWD/build}
 term=$build/tests/bench/bench_term
 
-if [ "$(id -u)" != 0 ]; then
-	echo "skipped: needs root to make network namespaces"
-	exit 0
-fi
 id=$$-$RANDOM
 here=xds-$id there=xdt-$id
 tmp=$(mktemp -d /tmp/xendeck-slow-XXXXXX)
@@ -25,10 +26,7 @@ cleanup() {
 	rm -rf "$tmp"
 }
 trap cleanup EXIT
-if ! { ip netns add "$here" && ip netns add "$there"; } 2>"$tmp/netns"; then
-	echo "skipped: no network namespaces here: $(cat "$tmp/netns")"
-	exit 0
-fi
+ip netns add "$here" && ip netns add "$there" || exit 1
 
 bad=0
 fail() {
@@ -85,12 +83,15 @@ $login -M -N -o ControlPersist=yes root@10.99.0.2 2> "$tmp/login" ||
 for ns in "$here" "$there"; do
 	tc -n "$ns" qdisc add dev slow root tbf rate 9600bit burst 400 \
 	    limit 20000 2> "$tmp/tc" ||
-	    { echo "skipped: this kernel cannot throttle: $(cat "$tmp/tc")"; exit 0; }
+	    skip "needs a kernel with sch_tbf: $(cat "$tmp/tc")"
 done
 
 # --- The console -------------------------------------------------------------------
 
+# shellcheck source=tests/lib/demo.sh
+. tests/lib/demo.sh
 env="HOME=$tmp/home LC_ALL=C.UTF-8 TZ=UTC ASAN_OPTIONS=detect_leaks=0:handle_sigill=2"
+env+=" XENDECK_DEMO_TIME=$XENDECK_DEMO_TIME XENDECK_DEMO_GUARD=$XENDECK_DEMO_GUARD"
 # shellcheck disable=SC2086 # words
 "$term" --until "hosts 6/6" --settle 10 --for 10 --keys 16 --burst 12 -- \
     $login -t root@10.99.0.2 "env $env $build/xendeck --demo" \

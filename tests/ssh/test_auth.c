@@ -1,4 +1,5 @@
 /* Which key lets us in, and what is said when none does. */
+/* tier: all */
 #define _GNU_SOURCE
 #include <setjmp.h>
 #include <signal.h>

@@ -1,6 +1,7 @@
 /* A host that vanishes without a word, as when a cable is pulled: the link is
  * given up within seconds, whether anything was being sent or not. In a network
  * namespace of its own, whose loopback goes down. */
+/* tier: all */
 #define _GNU_SOURCE
 #include <sched.h>
 #include <setjmp.h>
@@ -9,10 +10,12 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
 #include "tests/lib/sshcase.h"
+#include "tests/lib/need.h"
 
 enum { NLINKS = 3, LIMIT_MS = 20000 };
 
@@ -63,12 +66,10 @@ main(void)
 	const struct CMUnitTest tests[] = { cmocka_unit_test(test_pulled) };
 	int rc;
 
-	/* Needs root, or user namespaces, which containers may refuse. */
-	if (unshare(CLONE_NEWNET) != 0 ||
-	    sshd_sh("ip link set lo up") != 0) {
-		puts("no network namespace to be had: not tested");
-		return 0;
-	}
+	if (!have(geteuid() == 0, "root") ||
+	    !have(unshare(CLONE_NEWNET) == 0 &&
+	    sshd_sh("ip link set lo up") == 0, "network namespaces"))
+		return EXIT_SKIPPED;
 	sshcase_make(&the);
 	rc = cmocka_run_group_tests(tests, NULL, NULL);
 	sshcase_remove(&the);

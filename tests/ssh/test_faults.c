@@ -1,4 +1,5 @@
 /* What hosts and networks do on a bad day. */
+/* tier: all */
 #define _GNU_SOURCE
 #include <setjmp.h>
 #include <signal.h>

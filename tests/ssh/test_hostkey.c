@@ -1,4 +1,5 @@
 /* Whether the host is the one it was, and how an unknown one is trusted. */
+/* tier: all */
 #define _GNU_SOURCE
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,7 @@
 /* No call of a transport waits for its peer. The peers here answer only between
  * those calls, or never, so a call that waits for one does not return, on a
  * fast machine or a slow one. tests/bench/turn.sh times the calls. */
+/* tier: all */
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <stdio.h>

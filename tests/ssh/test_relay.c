@@ -1,6 +1,7 @@
 /* A migration that the console carries between hosts that do not know each
  * other: the real commands over real connections, with a false xl that talks as
  * xl's two ends do and counts what it gets. What breaks is really broken. */
+/* tier: all */
 #define _GNU_SOURCE
 #include <setjmp.h>
 #include <signal.h>

@@ -1,5 +1,6 @@
 /* Runs on a real host's link: this machine as a dom0, over every transport,
  * with a few false tools. What breaks in the middle is really killed. */
+/* tier: all */
 #define _GNU_SOURCE
 #include <setjmp.h>
 #include <signal.h>
@@ -20,6 +21,7 @@
 #include "core/base/mem.h"
 #include "core/commands/request.h"
 #include "tests/lib/sshdom0.h"
+#include "tests/lib/need.h"
 
 enum { OUT_MAX = 4 * 1024 * 1024 };
 
@@ -898,8 +900,8 @@ test_clock_put_forward(void **state)
 	struct heard *h;
 
 	(void)state;
-	if (sshd_sh("[ $(cut -d. -f1 /proc/uptime) -lt 604800 ]") != 0)
-		skip();
+	need(sshd_sh("[ $(cut -d. -f1 /proc/uptime) -lt 604800 ]") == 0,
+	    "an uptime below a week");
 	rig_open(&g, TRANSPORT_LOCAL);
 	RUN_SH(&g, id, "exit 3");
 	snprintf(old, sizeof old, "%s", id);

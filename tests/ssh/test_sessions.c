@@ -1,5 +1,6 @@
 /* Sessions: idle, with too many commands, with new keys under load; and hosts
  * that are reached by way of another. */
+/* tier: all */
 #define _GNU_SOURCE
 #include <poll.h>
 #include <setjmp.h>

@@ -1,8 +1,11 @@
 /* A VM's console on a real host's link: this machine as a dom0, over every
  * transport, with a false xenconsole that takes the lock as the real one does. */
+/* tier: all */
+#define _GNU_SOURCE
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <poll.h>
+#include <sched.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -10,6 +13,7 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/mount.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -21,6 +25,7 @@
 #include "core/base/buf.h"
 #include "core/base/mem.h"
 #include "tests/lib/sshdom0.h"
+#include "tests/lib/need.h"
 
 struct rig {
 	struct conf conf;
@@ -419,12 +424,13 @@ test_log_of_a_migrated_one(void **state)
 
 	(void)state;
 	snprintf(name, sizeof name, "web-%u", domid);
+	need(geteuid() == 0, "root");
+	need(unshare(CLONE_NEWNS) == 0 &&
+	    mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0 &&
+	    mount("none", "/var/log", "tmpfs", 0, NULL) == 0, "mount namespaces");
 	mkdir("/var/log/xen", 0755);
 	mkdir(LOGS, 0755);
-	if (!write_log(name, "--incoming", "came", 2000)) {
-		drop_logs(name);
-		skip();
-	}
+	assert_true(write_log(name, "--incoming", "came", 2000));
 	rig_open(&g, TRANSPORT_LOCAL);
 	check_log(&g, name, "came");
 	write_log(name, "", "was here once", 1000);

@@ -1,6 +1,7 @@
 /* A VM's screen on this machine, over every transport: this machine as a dom0
  * whose xenstore is a directory, a small server in the place of VNC's, and
  * viewers that say much, read slowly, or leave. */
+/* tier: all */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <setjmp.h>
@@ -23,6 +24,7 @@
 #include "core/model/vmcommand.h"
 #include "tests/lib/answerer.h"
 #include "tests/lib/sshdom0.h"
+#include "tests/lib/need.h"
 
 enum { DOMID = 7, MEGS = 3, WAIT_MS = 3 * SSHCASE_WAIT };
 
@@ -456,8 +458,7 @@ test_stranger(void **state)
 	pid_t pid;
 
 	(void)state;
-	if (getuid() != 0)
-		skip();
+	need(getuid() == 0, "root");
 	answerer_start(&vnc, ANSWERER_ECHO);
 	store_all(vnc.port);
 	rig_open(&g, &dom0.server, TRANSPORT_LOCAL);
@@ -494,8 +495,7 @@ test_stranger_in_passing(void **state)
 	pid_t pid;
 
 	(void)state;
-	if (getuid() != 0)
-		skip();
+	need(getuid() == 0, "root");
 	answerer_start(&vnc, ANSWERER_ECHO);
 	store_all(vnc.port);
 	rig_open(&g, &dom0.server, TRANSPORT_LOCAL);

@@ -5,7 +5,6 @@
 # knows what became of all of it.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-cd "$(dirname "$0")/../.." || exit 1
 # shellcheck disable=SC2034,SC2154
 tmp=$work
 # shellcheck source=tests/lib/dom0.sh

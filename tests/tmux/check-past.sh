@@ -6,7 +6,7 @@
 
 mkdir "$work/tapes"
 cat > "$work/x.conf" <<'CONF'
-refresh = "500 ms"; stale = "3 s";
+refresh = "500 ms"; stale = "60 s"; tape_interval = "1500 ms";
 simulator = {
 	hosts = ( { name = "h1"; }, { name = "h2"; } );
 	vms = ( { name = "web1"; host = "h1"; }, { name = "db1"; host = "h2"; } );

@@ -4,6 +4,7 @@
 . "$(dirname "$0")/lib.sh"
 DEADLINE=90
 export HOME=$work EDITOR=/bin/false XENDECK_SIM_QUIET=1
+unset XENDECK_DEMO_GUARD # it makes the first copies
 
 confirm() { # TEXT of the question
 	keys Enter

@@ -10,7 +10,6 @@ press() { # REGEX KEY...: the screen then shows that
 	wait_for "$1"
 }
 
-# Shortly before 03:00, the demo's last night is a day ago; the week always has it.
 start 80 24
 run "TZ=UTC $xendeck --demo"
 wait_for 'hosts 6/6'

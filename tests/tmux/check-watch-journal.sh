@@ -2,6 +2,7 @@
 # A wall beside a console: what the operator knows, keeps empty and swears is seen there a
 # moment later, by the journal alone, which it never touches.
 DEADLINE=${DEADLINE:-60} # three hosts, two who look, and shells for each
+export LOGINS=real # an sshd dies
 # shellcheck source=dom0.sh
 . "$(dirname "$0")/dom0.sh"
 wall() { tmux -L "$socket-wall" -f /dev/null "$@"; }

@@ -2,7 +2,6 @@
 # lib.sh, and hosts for the console to reach: tests/lib/dom0.sh's, their worlds in $work.
 # shellcheck source=lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
-cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 1
 tmp=$work
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh

@@ -8,9 +8,11 @@
 # is no failure; on success nothing waits longer than it must.
 set -u
 DEADLINE=${DEADLINE:-30}
-work=$(mktemp -d)
+# shellcheck source=tests/lib/scratch.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../lib/scratch.sh"
+work=$(mktemp -dt XXX) || exit 1 # short, as its paths must fit on the screen
 socket=xendeck-check-$$-$RANDOM
-xendeck=${XENDECK_BUILD:?}/xendeck
+xendeck=$(realpath "${XENDECK_BUILD:?}")/xendeck
 export TERM=xterm-256color
 export XDG_STATE_HOME=$work/state
 unset TMUX NO_COLOR
@@ -24,6 +26,11 @@ cleanup() {
 	rm -rf "$work"
 }
 trap cleanup EXIT
+enter_scratch "$work/.top"
+# shellcheck source=tests/lib/need.sh
+. tests/lib/need.sh
+# shellcheck source=tests/lib/demo.sh
+. tests/lib/demo.sh
 
 fail() {
 	echo "FAILED: $*"
@@ -81,11 +88,8 @@ run() {
 	keys Enter
 }
 
-# From 02:30 to 03:00, the demo's guard is busy with the night's backups.
 quit_demo() { # KEY
 	keys "$1"
-	wait_for 'ended:0|Jobs are in progress'
-	shows 'ended:0' || keys Down Down Enter # they end with the demo
 	wait_for 'ended:0'
 }
 

@@ -3,10 +3,9 @@
 # the lab's: it must say why in one line and end with the right status.
 set -u
 agent=${XENDECK_BUILD:?}/xendeck-agent
-if [ ! -x "$agent" ]; then
-	echo "no Xen headers here, no agent"
-	exit 0
-fi
+# shellcheck source=tests/lib/need.sh
+. "$(dirname "$0")/../lib/need.sh"
+[ -x "$agent" ] || skip "needs Xen's headers, to build the agent"
 export ASAN_OPTIONS=${ASAN_OPTIONS:-}:handle_segv=0
 failed=0
 

@@ -1,9 +1,11 @@
 #!/bin/bash
 # core/commands/probe.sh on a host whose peer is slow, and with odd output.
 set -u
-cd "$(dirname "$0")/../.." || exit 1
-tmp=$(mktemp -d)
+# shellcheck source=tests/lib/scratch.sh
+. "$(dirname "$0")/../lib/scratch.sh"
+tmp=$(mktemp -d) || exit 1
 trap 'rm -rf "$tmp"' EXIT
+enter_scratch "$tmp/.top"
 bad=0
 
 tool() { # NAME SCRIPT

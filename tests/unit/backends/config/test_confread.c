@@ -237,8 +237,8 @@ all_settings_arrive(void **state)
 	assert_int_equal(h->port, 2222);
 	assert_string_equal(h->user, "admin");
 	assert_string_equal(h->key, "/home/me/.ssh/id");
-	assert_non_null(getcwd(cwd, sizeof cwd));
-	want = x_asprintf("%s/tests/fixtures/conf/good/kh", cwd);
+	assert_non_null(realpath("tests", cwd));
+	want = x_asprintf("%s/fixtures/conf/good/kh", cwd);
 	assert_string_equal(h->known_hosts, want);
 	x_free(want);
 	assert_string_equal(h->ssh_config, "/etc/ssh/other");

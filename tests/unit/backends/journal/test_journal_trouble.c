@@ -23,6 +23,7 @@
 #include "core/base/prng.h"
 #include "tests/lib/drive.h"
 #include "tests/lib/journalcase.h"
+#include "tests/lib/need.h"
 
 static struct conf conf;
 static char *dir, *path;
@@ -214,7 +215,7 @@ full_but_for_ends(void **state)
 	char *reserve = x_asprintf("%s-reserve", path), *dump;
 
 	(void)state;
-	if (!mount_small()) {
+	if (!have(mount_small(), "mount namespaces")) {
 		x_free(reserve);
 		job_free(job);
 		skip();

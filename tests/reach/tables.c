@@ -1,0 +1,16 @@
+/* Prints every command and step, as record.c would note it. */
+#include <stdio.h>
+
+#include "core/commands/taskstep.h"
+#include "tui/cli/verb.h"
+
+int
+main(void)
+{
+	for (const struct verb *const *v = verbs; *v != NULL; v++)
+		printf("%s %s\n", verb_in_shell(*v) ? "command" : "console",
+		    (*v)->name);
+	for (size_t i = 0; taskstep_at(i) != NULL; i++)
+		printf("step %s\n", taskstep_at(i)->name);
+	return 0;
+}
