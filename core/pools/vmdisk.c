@@ -36,10 +36,37 @@ vmdisk_existing(const struct model *m, uint32_t cluster, const char *name)
 	return found;
 }
 
+static bool
+has_root_volume(const struct vm *vm, uint32_t host, const struct model *m)
+{
+	const struct def *d = def_of_vm(m, vm, host);
+	const struct obs_disk *root = d != NULL ? vmdisk_root(d) : NULL;
+
+	return model_host(m, host)->cluster == vm->cluster && root != NULL &&
+	    vmdisk_volume(m, host, root, NULL) != NULL;
+}
+
+/* The host of a stopped VM is only the first that reported a definition. */
+static uint32_t
+host_of_disks(const struct vm *vm, const struct model *m)
+{
+	uint32_t origin = devreach_origin(m, vm);
+
+	if (origin < model_nhosts(m))
+		return origin;
+	if (has_root_volume(vm, vm->host, m))
+		return vm->host;
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (has_root_volume(vm, i, m))
+			return i;
+	return vm->host;
+}
+
 const struct def *
 vmdisk_any_definition(uint32_t *host, const struct vm *vm,
     const struct model *m, struct err *err)
 {
+	uint32_t first = host_of_disks(vm, m);
 	struct err why = { 0 };
 
 	if (vm->ncopies > 0 && !model_vm_stale(m, vm) &&
@@ -47,7 +74,7 @@ vmdisk_any_definition(uint32_t *host, const struct vm *vm,
 		return NULL;
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		const struct host *h =
-		    model_host(m, (vm->host + i) % (uint32_t)model_nhosts(m));
+		    model_host(m, (first + i) % (uint32_t)model_nhosts(m));
 
 		*host = h->id;
 		if (h->cluster == vm->cluster && h->link == LINK_LIVE &&

@@ -8,7 +8,8 @@
 /* The VM of that name, if it is defined or running. */
 const struct vm *
 vmdisk_existing(const struct model *m, uint32_t cluster, const char *name);
-/* Its definition, preferably on the host where it is; or NULL and why. */
+/* Its definition, preferably on the host that has its disks; or NULL and why.
+ */
 const struct def *vmdisk_definition(uint32_t *host, const struct vm *vm,
     const struct model *m, struct err *err);
 /* The same, even if it lacks a change that the journal has. */
