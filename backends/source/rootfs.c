@@ -105,7 +105,11 @@ pack(struct taskrun *t, const char *image, const char *file,
     const char *const *sender, struct err *err)
 {
 	const char *tree = taskrun_text(t, "%s.tree", image);
-	const char *const argv[] = { "fakeroot", "sh", "-c", rootfs_pack_sh,
+	const char *const plain[] = { "sh", "-c", rootfs_pack_sh, "sh", tree,
+		image, NULL };
+	/* If SIGTERM ended fakeroot itself, its daemon would stay for ever. */
+	const char *const faked[] = { "env", "--ignore-signal=TERM", "fakeroot",
+		"env", "--default-signal=TERM", "sh", "-c", rootfs_pack_sh,
 		"sh", tree, image, NULL };
 	bool root = geteuid() == 0;
 	struct tool packer;
@@ -117,7 +121,7 @@ pack(struct taskrun *t, const char *image, const char *file,
 	    files_write(image, "", 0, err) != 0) /* for a private mode */
 		return -1;
 	rc = start(&packer, "cannot create the file system",
-	    root ? argv + 1 : argv, err);
+	    root ? plain : faked, err);
 	if (rc == 0)
 		rc = sender != NULL ? relay(&packer, image, sender, err) :
 				      relay_file(&packer, image, file, err);
