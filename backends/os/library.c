@@ -32,8 +32,9 @@ library_load(enum library which, const struct library_symbol *symbols,
 		handles[which] = dlopen(libraries[which].soname, RTLD_NOW);
 	if (handles[which] == NULL)
 		return err_set(err, ERR_FAILED,
-		    "this needs %s; install %s on this machine",
-		    libraries[which].name, libraries[which].packages);
+		    "this needs %s; install %s on this machine (%s)",
+		    libraries[which].name, libraries[which].packages,
+		    dlerror());
 	for (const struct library_symbol *s = symbols; s->name != NULL; s++) {
 		void *address = dlsym(handles[which], s->name);
 
