@@ -46,14 +46,16 @@ has_root_volume(const struct vm *vm, uint32_t host, const struct model *m)
 	    vmdisk_volume(m, host, root, NULL) != NULL;
 }
 
-/* The host of a stopped VM is only the first that reported a definition. */
+/* The host of a stopped VM is only its home, or the first that reported a
+ * definition. */
 static uint32_t
 host_of_disks(const struct vm *vm, const struct model *m)
 {
 	uint32_t origin = devreach_origin(m, vm);
 
 	if (origin < model_nhosts(m))
-		return origin;
+		return devreach_is_shared(m, vm, origin, vm->host) ? vm->host :
+								     origin;
 	if (has_root_volume(vm, vm->host, m))
 		return vm->host;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)

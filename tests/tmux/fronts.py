@@ -101,6 +101,11 @@ class Console:
         self.type(word)
         return self.until(lambda screen: f'"{word}" is not a command' in screen)
 
+    def hold_guard(self):
+        self.reset("lab")
+        self.type("guard hold lab --force --yes")
+        self.until(lambda screen: "HA on hold" in screen and "HA is on hold" in screen)
+
     def agrees(self, words, result):
         wanted = steps(result.stdout)
         # The selected row supplies the cluster that the shell finds or chooses.
@@ -138,6 +143,8 @@ def main():
         refusals += not steps(result.stdout)
         if words[0] != last and last in (None, "protect"):
             console.restart()
+        if words[0] == "protect" != last:  # the shell's demo has no guard to make the first copies
+            console.hold_guard()
         last = words[0]
         if not console.agrees(words, result):
             failed.append(shlex.join(words))
