@@ -14,13 +14,13 @@ PATH=$tmp/kvm:$PATH
 unset LIBGUESTFS_BACKEND_SETTINGS
 
 tm() { tmux -S "$tmp/tmux" -f /dev/null "$@"; }
+# shellcheck disable=SC2317 # the exit trap calls it
+at_end() { tm kill-server 2>/dev/null; unserve; }
 shows() { tm capture-pane -p | grep -qE -- "$1"; }
 press() { # REGEX KEY...: the screen then shows that
 	tm send-keys "${@:2}"
 	until_true "${patience:-30}" shows "$1" && return
 	fail "never shown: $1"$'\n'"$(tm capture-pane -p)"
-	tm kill-server
-	exit 1
 }
 
 site=$tmp/tree/srv/site

@@ -66,7 +66,8 @@ says err 'backing file'
 tar -C "$tmp/tree" -Pcf "$tmp/up.tar" ../outside
 create 1 --image "$tmp/up.tar" bad
 says err 'leaves its root'
-create 1 -t base --ssh-key "$tmp/alpha/key" bad
+ssh-keygen -q -t ed25519 -N '' -f "$tmp/private"
+create 1 -t base --ssh-key "$tmp/private" bad
 says err 'no public SSH key'
 ln -s /bin/false "$tmp/alpha/bin/dd"
 create 1 -t base bad

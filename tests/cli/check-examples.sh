@@ -26,7 +26,7 @@ declare -A ran
 run() { # ARGUMENTS
 	local code yes='' wanted
 	name=$1
-	[ -z "${ran[$1]:-}" ] || return
+	[ -z "${ran[$1]:-}" ] || return 0
 	ran[$1]=yes
 	while :; do
 		bash -c "timeout 60 xendeck --demo $1 $yes" > "$tmp/out" 2> "$tmp/err"

@@ -26,6 +26,7 @@ if exhaustive; then
 	round=
 fi
 
+mkdir -p "$tmp/isos"
 touch -d yesterday "$tmp/isos/killed.iso.1.xdpart"
 deck 0 c iso add "$tmp/one.iso"
 cmp "$tmp/one.iso" "$tmp"/isos/* || fail 'the copy differs, or is not alone'

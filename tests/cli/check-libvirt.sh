@@ -23,8 +23,6 @@ for h in alpha beta; do
 done
 ln -s "$tmp/beta" "$tmp/alpha/peers/beta"
 ln -s /bin/false "$tmp/alpha/bin/ping"
-exhaustive || exit 0
-
 for vm in shop bare web mail converted; do
 	guest alpha "$vm"
 	cp "$tmp/alpha/etc/$vm.cfg" "$tmp/beta/etc"
@@ -67,6 +65,9 @@ until_true 30 eval '! shows web' || fail 'the filter is not applied'
 tm send-keys Enter
 until_true 30 shows 'Manager +libvirt on alpha' || fail "the details lack the manager: $(tm capture-pane -p)"
 tm kill-server
+
+refused kill shop --yes
+exhaustive || exit 0
 
 for vm in shop bare; do
 	refused migrate $vm --to beta --yes

@@ -26,13 +26,19 @@ configure "metrics_file = \"$tmp/prom\"; checks = (
     { name = \"ping\"; type = \"ping\"; hosts = [ \"h\" ]; address = \"127.0.0.1\"; } );"
 guard_start --monitor-only --read-only
 for line in 'hang +critical .*timed out' 'shop +web +http +ok .*HTTP OK' 'tcp +ok .*TCP OK' 'flood +unknown .*cut off' \
-    'noisy +warning .*a�\[2Jb�$' 'absent +unknown .*not found' 'port +ok' 'soft +pending .*retry' 'localhost +named +ok' 'h +ping +ok'; do
+    'noisy +warning .*a�\[2Jb�$' 'absent +unknown .*not found' 'port +ok' 'soft +pending .*retry' 'localhost +named +ok'; do
 	grep -qE "$line" "$tmp/out" || soon prints "$line" checks
 done
+warnings=3
+if have ping; then
+	soon prints 'h +ping +ok' checks
+else
+	warnings='[34]'
+fi
 deck 0 c checks shop --json
 counts 1 out '"perfdata": "time=' || fail 'not one row'
 deck 2 c alarms --nagios
-says out '^XENDECK CRITICAL - web: hang is critical.*\|alarms=1 warnings=3$'
+says out '^XENDECK CRITICAL - web: hang is critical.*\|alarms=1 warnings='"$warnings\$"
 deck 0 c metrics
 says out '^xendeck_check_value.*label="z",unit=""} 3$'
 counts 1 out 'label="x\\"y"' || fail 'a series is there twice'

@@ -2,6 +2,9 @@
 # Verbs that act, on what cannot be done: the exit code, one sentence, and
 # nothing has changed. On a dom0 of scripts; the real journal, broken in every
 # way.
+# shellcheck source=tests/lib/need.sh
+. "$(dirname "$0")/../lib/need.sh"
+! have root mountns > /dev/null || isolate "$0"
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
@@ -122,7 +125,7 @@ if have root mountns; then
 	mount -t tmpfs -o size=256k tmpfs "$tmp/full" || fail 'cannot mount'
 	full=$tmp/full
 	mkdir "$full/ro" # as root, nothing but a file system is read-only
-	head -c 1000000 /dev/zero > "$full/fill" 2>/dev/null
+	! head -c 1000000 /dev/zero > "$full/fill" 2>/dev/null || fail 'it is not full'
 	conf "$full/journal.db" '' 'sudo = "no";'
 	no 4 'full/journal.db.*disk is full' start web1
 	rm "$full/fill"

@@ -55,7 +55,7 @@ serve() {
 }
 
 # tests/fixtures/bin/ssh comes first in PATH. As behind an sshd, a command has a
-# session and an environment of its own.
+# session and an environment of its own. The port is one that no real sshd has.
 serve_mock() {
 	local w
 	mkdir -p "$tmp/masters" "$tmp/mock"
@@ -74,7 +74,7 @@ serve_mock() {
 		flock 9
 		sleep infinity &
 	} 9> "$tmp/power"
-	sshd=$! port=22 mock_transport='transport = "openssh"; '
+	sshd=$! port=2 mock_transport='transport = "openssh"; '
 	for w; do
 		ln -f "$tmp/power" "$tmp/$w/power"
 		: > "$tmp/$w/key"

@@ -36,6 +36,9 @@ missing() { # NEED
 	fuse)
 		unshare "${unshare_options[@]}" --mount true 3<>/dev/fuse || echo FUSE
 		;;
+	ping)
+		ping -c 1 127.0.0.1 >/dev/null || echo 'the right to ping'
+		;;
 	cgroup2)
 		[ -w "$(findmnt -nfo TARGET -t cgroup2)" ] || echo 'a writable cgroup2'
 		;;

@@ -32,6 +32,8 @@ mount -t devpts -o newinstance,ptmxmode=666 none /run/dev/pts
 ln -s pts/ptmx /run/dev/ptmx
 mount --rbind /run/dev /dev
 mkdir /run/lock
+# In a user namespace, root's files belong to nobody, and ssh refuses to include them.
+[ ! -d /etc/ssh/ssh_config.d ] || mount -t tmpfs -o mode=755 none /etc/ssh/ssh_config.d
 for h in ${thin_hosts:=alpha beta}; do
 	world "$h"
 	mkdir "/dev/$h" "$tmp/$h/dm"

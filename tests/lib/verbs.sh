@@ -23,10 +23,10 @@ set -u
 # shellcheck source=tests/lib/need.sh
 . "$source_top/tests/lib/need.sh"
 build=$(cd "$source_top" && cd "${XENDECK_BUILD:-build}" && pwd) || exit 1
-tmp=$(mktemp -dt xendeck-XXXXXX) || exit 1
+tmp=$(mktemp -dt XXX) || exit 1 # short, as its paths must fit on a screen
 pid=
 at_end() { :; } # what else a check has to clean up
-trap '[ -z "$pid" ] || kill -9 -- "-$pid"; at_end; rm -rf "$tmp"' EXIT
+trap 'trap - ERR; [ -z "$pid" ] || kill -9 -- "-$pid"; at_end; rm -rf "$tmp"' EXIT
 trap 'exit 1' USR1 # a subshell has failed
 enter_scratch "$tmp/.top"
 # shellcheck source=tests/lib/demo.sh
@@ -49,6 +49,7 @@ fail() { # WHY
 	[ $BASHPID = $$ ] || kill -USR1 $$
 	exit 1
 }
+stop_at_errors
 
 expect() { # CODE ARGS...
 	local code=$1 got

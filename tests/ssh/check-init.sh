@@ -10,6 +10,13 @@ at_end() { unserve; }
 world a
 guest a web
 runs a web
+# -H uses sudo unless the user is root.
+rm "$tmp/a/bin/sudo"
+install /dev/fd/0 "$tmp/a/bin/sudo" <<'END'
+#!/bin/sh
+shift
+[ "$1" = -l ] || exec env "$@"
+END
 serve a
 # ssh ignores HOME, so a wrapper keeps it away from the user's own files.
 mkdir "$tmp/path"

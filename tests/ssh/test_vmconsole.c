@@ -2,7 +2,6 @@
  * transport, with a false xenconsole that takes the lock as the real one does. */
 /* tier: all */
 #define _GNU_SOURCE
-#define _GNU_SOURCE
 #include <fcntl.h>
 #include <poll.h>
 #include <sched.h>

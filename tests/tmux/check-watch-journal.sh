@@ -7,7 +7,7 @@ export LOGINS=real # an sshd dies
 . "$(dirname "$0")/dom0.sh"
 wall() { tmux -L "$socket-wall" -f /dev/null "$@"; }
 others=''
-trap 'wall kill-server 2> /dev/null; unserve; sshd=$others unserve; cleanup' EXIT
+trap 'trap - ERR; wall kill-server 2> /dev/null; unserve; sshd=$others unserve; cleanup' EXIT
 
 on_wall() { wall capture-pane -p | grep -qE -- "$1"; }
 wall_fails() {

@@ -38,6 +38,7 @@ fail() {
 	tm capture-pane -p 2>/dev/null
 	exit 1
 }
+stop_at_errors
 
 # start WIDTH HEIGHT: a shell without habits of its own.
 start() {

@@ -208,6 +208,8 @@ waits_for_a_slow_check(void **state)
 	struct work *w;
 
 	session_await(&t->s, NEED_DEFS);
+	/* A run keeps its records where its real user may write. */
+	fakedom0_file(&t->dom0, "id.sh", "exec /usr/bin/id \"$@\"\n");
 	fakedom0_file(&t->dom0, "xl_info.sh", GATED("xl_info"));
 	t->gates = 1;
 	t->gate_ms = 41000;
