@@ -17,6 +17,7 @@
 
 #include "tests/lib/jobworld.h"
 #include "tests/lib/need.h"
+#include "tests/lib/shares.h"
 
 enum { SCHEDULES = 300 };
 
@@ -289,5 +290,6 @@ main(void)
 
 	if (getenv("JOBS_WORLD_TEST") != NULL)
 		cmocka_set_test_filter(getenv("JOBS_WORLD_TEST"));
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return shares_run(&(struct shares){ .name = "worlds", .tests = tests,
+	    .ntests = sizeof tests / sizeof tests[0] });
 }
