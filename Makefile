@@ -292,7 +292,7 @@ bench: all $(BENCH_PROGS)
 .SECONDARY:
 
 SUBMAKE     = $(MAKE) --no-print-directory $(ALL_CORES) WERROR=yes
-QUICK_BUILD = B=build/quick SHARED=yes CFLAGS='-Og -g1 -fPIC -fno-semantic-interposition'
+QUICK_BUILD = B=build/quick SHARED=yes CFLAGS='-Og -pipe -fPIC -fno-semantic-interposition'
 
 # Each of these takes ONLY='test_jobs ssh/': the tests with one of these words in their paths.
 check:

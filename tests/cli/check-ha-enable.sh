@@ -26,20 +26,22 @@ deck 4 c ha enable --yes
 says err 'another Corosync cluster'
 rm "$tmp/beta/root/var/lib/pacemaker/cib/cib.xml"
 
-round=faults
-touch "$tmp/alpha/idle.apt-get"
-enable_ha 1
-says out 'apt did not install corosync'
-rm "$tmp/alpha/idle.apt-get"
-enable_ha 1 wrong
-says out 'fence device of beta .*login failed'
-is_untouched
-touch "$tmp/beta/fail.systemctl"
-enable_ha 1
-says out 'systemctl is broken'
-is_untouched
-lacks cib.xml primitive
-rm "$tmp/beta/fail.systemctl"
+if exhaustive; then
+	round=faults
+	touch "$tmp/alpha/idle.apt-get"
+	enable_ha 1
+	says out 'apt did not install corosync'
+	rm "$tmp/alpha/idle.apt-get"
+	enable_ha 1 wrong
+	says out 'fence device of beta .*login failed'
+	is_untouched
+	touch "$tmp/beta/fail.systemctl"
+	enable_ha 1
+	says out 'systemctl is broken'
+	is_untouched
+	lacks cib.xml primitive
+	rm "$tmp/beta/fail.systemctl"
+fi
 
 round='the same command finishes it'
 sed -i '/ xendeck$/d' "$tmp/beta/packages"
@@ -85,14 +87,14 @@ deck 0 c ha disable --yes
 [ -z "$(find "$tmp"/*/root -name '*.service' -o -name authkey -o -name fence_xendeck)" ] || fail 'files are left'
 ! grep -q '"hosts"' "$tmp/c.conf" "$(settings beta)" || fail 'HA is still set'
 [ "$(domains alpha)" = 'db -b----,' ] || fail 'db has stopped'
+exhaustive || exit 0
+
 deck 4 c ha enable --yes
 says err 'changed there.*--replace-settings'
 on alpha 0 maintenance beta on --yes
 on beta 0 ha enable --yes
 journal_has alpha maintenance || fail 'an older journal has replaced that of alpha'
 grep -q '"hosts"' "$(settings alpha)" && grep -q 'restart_limit = 7' "$(settings alpha)" || fail 'alpha has other settings'
-
-exhaustive || exit 0
 
 round='a configuration that cannot be saved'
 deck 0 c ha disable --yes

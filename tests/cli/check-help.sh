@@ -1,5 +1,6 @@
 #!/bin/bash
 # The help fits 80 columns and has examples; zsh completes.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 
