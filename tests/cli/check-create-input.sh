@@ -1,6 +1,7 @@
 #!/bin/bash
 # Values for new VMs, volumes and backups as people type them, and those that
 # cannot be meant.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 

@@ -59,20 +59,22 @@ says out 'fixed /etc/fstab'
 says out 'fixed /etc/mdadm/mdadm.conf'
 qemu-img check -q "$tmp/qcow/old-root.qcow2" || fail 'no qcow2'
 
-# Each of these fails and leaves nothing.
-qemu-img create -qf qcow2 -F raw -b "$tmp/outside" "$tmp/backed.qcow2" 1M
-create 1 --image "$tmp/backed.qcow2" bad
-says err 'backing file'
-tar -C "$tmp/tree" -Pcf "$tmp/up.tar" ../outside
-create 1 --image "$tmp/up.tar" bad
-says err 'leaves its root'
-ssh-keygen -q -t ed25519 -N '' -f "$tmp/private"
-create 1 -t base --ssh-key "$tmp/private" bad
-says err 'no public SSH key'
-ln -s /bin/false "$tmp/alpha/bin/dd"
-create 1 -t base bad
-rm "$tmp/alpha/bin/dd"
-pool_has raw 'one-root.img one-swap.img'
+if exhaustive; then
+	# Each of these fails and leaves nothing.
+	qemu-img create -qf qcow2 -F raw -b "$tmp/outside" "$tmp/backed.qcow2" 1M
+	create 1 --image "$tmp/backed.qcow2" bad
+	says err 'backing file'
+	tar -C "$tmp/tree" -Pcf "$tmp/up.tar" ../outside
+	create 1 --image "$tmp/up.tar" bad
+	says err 'leaves its root'
+	ssh-keygen -q -t ed25519 -N '' -f "$tmp/private"
+	create 1 -t base --ssh-key "$tmp/private" bad
+	says err 'no public SSH key'
+	ln -s /bin/false "$tmp/alpha/bin/dd"
+	create 1 -t base bad
+	rm "$tmp/alpha/bin/dd"
+	pool_has raw 'one-root.img one-swap.img'
+fi
 
 # A task removes its directory, even parts that nobody may enter, as an unpacked guest has.
 # shellcheck disable=SC2016

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Both hosts define a stopped VM, whose disks are on alpha. Commands must find them
 # there, also when beta answers first.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

@@ -45,32 +45,34 @@ says err 'alpha and beta have the same fence device'
 deck 6 c doctor
 says out 'alpha and beta have the same fence device'
 
-# An agent may word its answer freely, but a script with a syntax error has none.
-configure "$(script agent 'echo outlet 3 is off; exit 2')"
-deck 0 c fence alpha
-says out 'power is off'
-configure "$(script agent 'echo connecting
-fi')"
-deck 1 c fence alpha
+if exhaustive; then
+	# An agent may word its answer freely, but a script with a syntax error has none.
+	configure "$(script agent 'echo outlet 3 is off; exit 2')"
+	deck 0 c fence alpha
+	says out 'power is off'
+	configure "$(script agent 'echo connecting
+	fi')"
+	deck 1 c fence alpha
 
-# The BMC outweighs one outlet of two.
-configure "$(script bmc 'grep -q =status'), $(outlet left)"
-deck 1 c fence alpha off --yes
-says err 'still reports power on'
-deck 0 c fence alpha
-says out 'power is on'
+	# The BMC outweighs one outlet of two.
+	configure "$(script bmc 'grep -q =status'), $(outlet left)"
+	deck 1 c fence alpha off --yes
+	says err 'still reports power on'
+	deck 0 c fence alpha
+	says out 'power is on'
 
-# So does a later device, which a fence then switches off too.
-configure "$(outlet left), $(outlet right)"
-printf off >"$tmp/left"
-deck 0 c fence alpha
-says out 'power is on'
-deck 0 c fence alpha off --yes
-says right off
-rm -r "$tmp/state" # that fence would count against max_fences
-configure "$(outlet left), $(script stuck 'exit 0')"
-deck 1 c fence alpha off --yes
-says err 'still reports power on'
+	# So does a later device, which a fence then switches off too.
+	configure "$(outlet left), $(outlet right)"
+	printf off >"$tmp/left"
+	deck 0 c fence alpha
+	says out 'power is on'
+	deck 0 c fence alpha off --yes
+	says right off
+	rm -r "$tmp/state" # that fence would count against max_fences
+	configure "$(outlet left), $(script stuck 'exit 0')"
+	deck 1 c fence alpha off --yes
+	says err 'still reports power on'
+fi
 
 configure "$(outlet left 'level = 1;'), $(outlet right 'level = 1;')"
 printf off >"$tmp/left"

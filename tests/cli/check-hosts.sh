@@ -29,10 +29,12 @@ use xen-4.11
 mkdir "$tmp/auto"
 echo 'name = "web" # note' > "$tmp/auto/10-shop"
 echo "XENDOMAINS_AUTO=$tmp/auto" > "$c/h1/xendomains"
-run 0 evacuate --dry-run --verbose h1
-in_order 'disables the autostart entry' "xendeck-autostart disable $tmp/auto/10-shop" 'xl .*migrate'
-run 0 plan down h1
-says out 'When h1 boots, xendomains starts a second copy of web'
+if exhaustive; then
+	run 0 evacuate --dry-run --verbose h1
+	in_order 'disables the autostart entry' "xendeck-autostart disable $tmp/auto/10-shop" 'xl .*migrate'
+	run 0 plan down h1
+	says out 'When h1 boots, xendomains starts a second copy of web'
+fi
 mv "$c/h1/xendomains" "$c/h2/"
 run 6 alarms
 says out 'vm-autostart .*h2 starts a second copy'

@@ -45,22 +45,24 @@ END
 chmod +x "$tmp/alpha/bin/crm_resource"
 serve_env="CIB_file=$CIB_file HEALTH_ROOT=$tmp/root OCF_ROOT=$tmp/ocf" serve alpha beta
 
-round='not declared'
-configure '' ''
-deck 0 c pacemaker status
-in_order 'cluster +ok +has quorum, DC alpha' 'node beta +ok +online' 'resource legacy +ok +Started on alpha'
-for verb in shutdown kill reboot save migrate; do
-	deck 4 c $verb old --yes
-	says err 'Pacemaker manages old.*ha = "pacemaker"'
-done
-deck 0 c shutdown web --dry-run
-says out 'xl shutdown'
+if exhaustive; then
+	round='not declared'
+	configure '' ''
+	deck 0 c pacemaker status
+	in_order 'cluster +ok +has quorum, DC alpha' 'node beta +ok +online' 'resource legacy +ok +Started on alpha'
+	for verb in shutdown kill reboot save migrate; do
+		deck 4 c $verb old --yes
+		says err 'Pacemaker manages old.*ha = "pacemaker"'
+	done
+	deck 0 c shutdown web --dry-run
+	says out 'xl shutdown'
 
-round='unknown output'
-ln -s /bin/echo "$tmp/alpha/bin/crm_mon"
-deck 5 c shutdown web --yes
-says err 'crm_mon'
-rm "$tmp/alpha/bin/crm_mon"
+	round='unknown output'
+	ln -s /bin/echo "$tmp/alpha/bin/crm_mon"
+	deck 5 c shutdown web --yes
+	says err 'crm_mon'
+	rm "$tmp/alpha/bin/crm_mon"
+fi
 
 round='rules'
 rules='vms = ( { match = "db"; home = "beta"; start_order = 1; ready = "delay:5"; }, { match = "a*"; forbidden_hosts = [ "beta" ]; } );

@@ -1,5 +1,6 @@
 #!/bin/bash
 # A snapshot of a shared volume ties its VM to one host, also in forecasts.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh

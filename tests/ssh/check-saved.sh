@@ -1,7 +1,6 @@
 #!/bin/bash
 # restore knows the file that a VM was saved to, and its host; and that one which has
 # run since must not go on from there.
-# tier: all
 export LOGINS=real
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # A host has died before anybody looks: what ran there is known all the same, from a
 # console that saw it, and is started elsewhere by one plan, by keys and by the verb.
+# tier: all
 # shellcheck source=dom0.sh
 . "$(dirname "$0")/dom0.sh"
 

@@ -1,6 +1,7 @@
 #!/bin/bash
 # A wall beside a console: what the operator knows, keeps empty and swears is seen there a
 # moment later, by the journal alone, which it never touches.
+# tier: all
 DEADLINE=${DEADLINE:-60} # three hosts, two who look, and shells for each
 export LOGINS=real # an sshd dies
 # shellcheck source=dom0.sh
