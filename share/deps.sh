@@ -3,10 +3,10 @@
 #
 #   deps.sh build   what building and running xendeck needs
 #   deps.sh deb     that, and what make deb needs
-#   deps.sh         that of build, and what make check needs
+#   deps.sh         that of build, and what make check and check-all need
 #
-# "lint" adds what make lint needs to the last, "lab" is for tests/lab and
-# tests/bare, and "bench" for the peers of make bench.
+# "lint" adds what make lint needs to the last, "lab" is for tests/lab,
+# tests/bare and make check-cluster, and "bench" for the peers of make bench.
 set -eu
 
 build="make gcc libc6-dev pkg-config libncurses-dev libconfig-dev libssh2-1-dev
