@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/commands/task.h"
+#include "core/hosts/hacib.h"
 #include "core/model/protection.h"
 #include "core/validate/conf_fence.h"
 
@@ -211,7 +212,7 @@ add_stack(struct task *t, const struct haplan *h)
 			 "join all hosts with Corosync"),
 	    "corosync", text.p);
 	buf_clear(&text);
-	hastack_cib(&text, &h->stack);
+	hacib_write(&text, &h->stack);
 	task_put(add_step(t, h, 0, "guard",
 		     "let Pacemaker fence hosts and run guard"),
 	    "cib", text.p);
@@ -265,7 +266,7 @@ haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 		if (hastack_check_owner(&h->stack, i, err) != 0)
 			return -1;
 	buf_init(&cib, TASK_MAX);
-	hastack_idle_cib(&cib);
+	hacib_write_idle(&cib);
 	task_init(&t, p, h->stack.conf, h->stack.first);
 	for (size_t i = 0; i < h->stack.n; i++)
 		if (server_has(&h->stack.nodes[i], "stack", "running"))

@@ -2,18 +2,13 @@
  * checked before they enter a file, so nothing needs escaping. */
 #include "core/hosts/hastack.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "core/base/globs.h"
-#include "core/model/pacemaker.h"
 
 enum {
-	NODE_NAME_MAX = 63,
 	TOKEN_LEAST_MS = 3000,
 	TOKEN_MOST_MS = 120000,
-	HEAD_START_S = 15, /* for a fence agent to cut the power */
 };
 
 int
@@ -80,7 +75,7 @@ hastack_check(const struct hastack *h, size_t node, struct err *err)
 	const char *name = hastack_host(h, node)->name;
 	const struct server *s = &h->nodes[node];
 
-	if (!server_is_name(name, NODE_NAME_MAX))
+	if (!server_is_name(name, HASTACK_NAME_MAX))
 		return err_set(err, ERR_REFUSED,
 		    "Pacemaker does not take the host name %s", name);
 	if (!server_is_supported(s))
@@ -180,8 +175,8 @@ hastack_second_link(const struct hastack *h)
 	return NULL;
 }
 
-static int
-token_ms(const struct hastack *h)
+int
+hastack_token_ms(const struct hastack *h)
 {
 	int ms = h->conf->clusters[h->cluster].fence_delay_ms;
 
@@ -215,7 +210,7 @@ hastack_corosync(struct buf *out, const struct hastack *h)
 	    "\twait_for_all: 1\n"
 	    "}\n"
 	    "nodelist {\n",
-	    token_ms(h), h->n == 2);
+	    hastack_token_ms(h), h->n == 2);
 	for (size_t i = 0; i < h->n; i++) {
 		buf_printf(out,
 		    "\tnode {\n"
@@ -232,8 +227,6 @@ hastack_corosync(struct buf *out, const struct hastack *h)
 	buf_puts(out, "}");
 }
 
-/* --- Pacemaker --- */
-
 const char *
 hastack_gateway(const struct hastack *h)
 {
@@ -243,115 +236,4 @@ hastack_gateway(const struct hastack *h)
 	    strcmp(gateway, server_fact(&h->nodes[1], "link", "gateway")) != 0)
 		return NULL;
 	return gateway;
-}
-
-static void __attribute__((format(printf, 4, 5)))
-pair(struct buf *out, const char *id, const char *name, const char *fmt, ...)
-{
-	char value[HASTACK_NODES_MAX * (NODE_NAME_MAX + 1)];
-	va_list ap;
-
-	va_start(ap, fmt);
-	vsnprintf(value, sizeof value, fmt, ap);
-	va_end(ap);
-	buf_printf(out, "<nvpair id='%s.%s' name='%s' value='%s'/>", id, name,
-	    name, value);
-}
-
-/* A fenced host stays off, as that is guard's proof. */
-static void
-put_options(struct buf *out, bool active)
-{
-	buf_puts(out, "<crm_config><cluster_property_set id='xd-.options'>");
-	pair(out, "xd-", "stop-all-resources", "%s", active ? "false" : "true");
-	pair(out, "xd-", "stonith-enabled", "%s", active ? "true" : "false");
-	pair(out, "xd-", "stonith-action", "off");
-	pair(out, "xd-", "cluster-recheck-interval", "2min");
-	buf_puts(out, "</cluster_property_set></crm_config>");
-}
-
-/* Ends a primitive. A stop that fails must not cost the host its power. */
-static void
-put_care(struct buf *out, const char *id, int monitor_s)
-{
-	buf_printf(out, "<meta_attributes id='%s.-meta'>", id);
-	pair(out, id, "resource-stickiness", "1000");
-	pair(out, id, "migration-threshold", "3");
-	pair(out, id, "failure-timeout", "2min");
-	buf_printf(out,
-	    "</meta_attributes><operations>"
-	    "<op id='%s.op.start' name='start' interval='0' timeout='300s'/>"
-	    "<op id='%s.op.stop' name='stop' interval='0' timeout='180s' "
-	    "on-fail='block'/>"
-	    "<op id='%s.op.monitor' name='monitor' interval='%ds' "
-	    "timeout='120s'/>"
-	    "</operations></primitive>",
-	    id, id, id, monitor_s);
-}
-
-/* Pacemaker takes the first name that the target begins with. */
-static void
-put_head_start(struct buf *out, const struct hastack *h, int delay_s)
-{
-	const char *first = hastack_host(h, 0)->name,
-		   *second = hastack_host(h, 1)->name;
-
-	if (strlen(first) >= strlen(second))
-		pair(out, PACEMAKER_POWER, "pcmk_delay_base", "%s:%ds;%s:0s",
-		    first, delay_s, second);
-	else
-		pair(out, PACEMAKER_POWER, "pcmk_delay_base", "%s:0s;%s:%ds",
-		    second, first, delay_s);
-}
-
-/* When a pair is cut apart, each fences the other. The first host has a head
- * start, which it loses without the gateway. */
-static void
-put_power(struct buf *out, const struct hastack *h)
-{
-	int delay_s = token_ms(h) / 1000 > HEAD_START_S ? token_ms(h) / 1000 :
-							  HEAD_START_S;
-	const char *id = PACEMAKER_POWER, *gateway = hastack_gateway(h);
-	struct buf names;
-
-	buf_init(&names, out->max);
-	for (size_t i = 0; i < h->n; i++)
-		buf_printf(&names, "%s%s", i > 0 ? " " : "",
-		    hastack_host(h, i)->name);
-	buf_printf(out,
-	    "<primitive id='%s' class='stonith' "
-	    "type='fence_xendeck'><instance_attributes id='%s.-params'>",
-	    id, id);
-	pair(out, id, "pcmk_host_list", "%s", names.p);
-	pair(out, id, "pcmk_host_argument", "plug");
-	pair(out, id, "pcmk_off_timeout", "900s");
-	if (h->n == 2) {
-		put_head_start(out, h, delay_s);
-		pair(out, id, "gateway", "%s", gateway != NULL ? gateway : "");
-		pair(out, id, "penalty", "%d", 3 * delay_s);
-	}
-	buf_puts(out, "</instance_attributes>");
-	put_care(out, id, 3600);
-	buf_free(&names);
-}
-
-void
-hastack_cib(struct buf *out, const struct hastack *h)
-{
-	buf_puts(out, "<configuration>");
-	put_options(out, true);
-	buf_puts(out,
-	    "<resources><primitive id='" PACEMAKER_GUARD
-	    "' class='ocf' provider='xendeck' type='guard'>");
-	put_care(out, PACEMAKER_GUARD, 10);
-	put_power(out, h);
-	buf_puts(out, "</resources></configuration>");
-}
-
-void
-hastack_idle_cib(struct buf *out)
-{
-	buf_puts(out, "<configuration>");
-	put_options(out, false);
-	buf_puts(out, "</configuration>");
 }

@@ -7,7 +7,10 @@
 
 /* Corosync and Pacemaker, as ha = "hosts" sets them up. */
 
-enum { HASTACK_NODES_MAX = 32 }; /* Corosync's limit */
+enum {
+	HASTACK_NODES_MAX = 32, /* Corosync's limit */
+	HASTACK_NAME_MAX = 63,
+};
 
 struct hastack {
 	const struct conf *conf;
@@ -36,9 +39,7 @@ const char *hastack_second_link(const struct hastack *h);
 /* Of a pair, if both have the same one and it answers pings; or NULL. */
 const char *hastack_gateway(const struct hastack *h);
 
+int hastack_token_ms(const struct hastack *h);
 void hastack_corosync(struct buf *out, const struct hastack *h);
-/* A <configuration> to merge: one that runs guard, and one that ends it. */
-void hastack_cib(struct buf *out, const struct hastack *h);
-void hastack_idle_cib(struct buf *out);
 
 #endif

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/hosts/hastack.h"
+#include "core/hosts/hacib.h"
 #include "tests/lib/unit.h"
 
 static bool
@@ -20,7 +20,7 @@ writes(const char *expected, const char *const *names)
 	assert_int_equal(hastack_init(&h, &conf, NULL), 0);
 	buf_init(&out, 1 << 16);
 	hastack_corosync(&out, &h);
-	hastack_cib(&out, &h);
+	hacib_write(&out, &h);
 	found = strstr(out.p, expected) != NULL;
 	buf_free(&out);
 	conf_free(&conf);
