@@ -156,6 +156,15 @@ share_logins(char out[PATH_MAX], struct runlocal *r)
 	return out;
 }
 
+/* The file may have been replaced, by another version or by a broken one. */
+static const char *
+own_program(char out[PATH_MAX])
+{
+	if (realpath("/proc/self/exe", out) == NULL)
+		snprintf(out, PATH_MAX, "/proc/%ld/exe", (long)getpid());
+	return out;
+}
+
 static int
 op_start(struct runner *base, const struct run *run, struct mono now)
 {
@@ -177,8 +186,8 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 	}
 	for (size_t i = 0; i < ARGV_MAX && run->argv[i] != NULL; i++)
 		argv[first + i] = run->argv[i];
-	if (first > 4 && realpath("/proc/self/exe", program) != NULL)
-		argv[first] = program;
+	if (first > 4)
+		argv[first] = own_program(program);
 	make_parents(r->prefix);
 	fd = open(path_of(path, r, run->id, ""),
 	    O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0640);

@@ -103,12 +103,18 @@ has_nodes_of(const struct conf *a, const struct conf *b)
 	return true;
 }
 
+bool
+hastack_has_same_nodes(const struct conf *a, const struct conf *b)
+{
+	return has_nodes_of(a, b) && has_nodes_of(b, a);
+}
+
 int
 hastack_check_nodes(const struct conf *was, const struct conf *is,
     struct err *err)
 {
 	if (conf_ha_cluster(was) == CONF_NO_CLUSTER ||
-	    (has_nodes_of(was, is) && has_nodes_of(is, was)))
+	    hastack_has_same_nodes(was, is))
 		return 0;
 	return err_set(err, ERR_REFUSED,
 	    "Corosync has a fixed list of hosts. On a host, run xendeck ha "

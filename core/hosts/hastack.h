@@ -10,6 +10,9 @@
 enum {
 	HASTACK_NODES_MAX = 32, /* Corosync's limit */
 	HASTACK_NAME_MAX = 63,
+	/* Of the units, the agents and the CIB. Raise it when a cluster needs
+	 * another ha enable. The first release did not record its 1. */
+	HASTACK_REVISION = 2,
 };
 
 struct hastack {
@@ -26,6 +29,7 @@ const struct conf_host *hastack_host(const struct hastack *h, size_t node);
 
 /* -1 if the node's Corosync belongs to another cluster. */
 int hastack_check_owner(const struct hastack *h, size_t node, struct err *err);
+bool hastack_has_same_nodes(const struct conf *a, const struct conf *b);
 /* -1 if a change of settings would add or remove a node. */
 int hastack_check_nodes(const struct conf *was, const struct conf *is,
     struct err *err);

@@ -15,6 +15,7 @@
 #include "tui/session/monitoring.h"
 #include "tui/session/poolwatch.h"
 #include "tui/session/settings.h"
+#include "tui/session/upgrade.h"
 #include "tui/session/work.h"
 #include "tui/term/service.h"
 #include "tui/term/signals.h"
@@ -34,6 +35,7 @@ struct settings {
 	bool reloaded; /* read_only is then no error: it only monitors */
 	enum guard_role role;
 	int64_t rank; /* for GUARD_STAND_IN: of this host, when it began */
+	struct upgrade *upgrade;
 };
 
 struct daemon {
@@ -49,10 +51,11 @@ struct daemon {
 	struct backend *mirror;  /* likewise */
 	struct poolwatch pools;
 	bool outdated; /* only a reload takes all of the configuration over */
-	struct mono reload_by; /* even if a VM still waits for its restart */
-	struct foresight foresight; /* for the metrics */
-	uint64_t logged;            /* of the model's log */
-	uint64_t alarmed;           /* the last alarm that was logged */
+	bool has_other_hosts;              /* that configuration has */
+	char upgrade_trouble[NOTICE_TEXT]; /* as last logged */
+	struct foresight foresight;        /* for the metrics */
+	uint64_t logged;                   /* of the model's log */
+	uint64_t alarmed;                  /* the last alarm that was logged */
 };
 
 static void
@@ -248,7 +251,6 @@ read_conf(const struct settings *o, struct conf *conf)
 static void
 follow_settings(struct daemon *d)
 {
-	enum { RECOVERY_MS = 300000 };
 	struct err why;
 
 	switch (settings_follow(&d->s, false, &why)) {
@@ -262,13 +264,37 @@ follow_settings(struct daemon *d)
 		    "the configuration has changed; reloading it once no job "
 		    "runs");
 		guarding_renewed(&d->guarding);
-		d->reload_by = mono_add_ms(loop_now(), RECOVERY_MS);
+		d->has_other_hosts = settings_have_other_hosts(&d->s);
 		d->outdated = true;
 		break;
 	case SETTINGS_INVALID:
 		log_line("warning: keeping the old configuration", why.msg);
 		break;
 	}
+}
+
+/* Pacemaker fences with the installed program, so a broken one disarms HA. */
+static void
+follow_program(struct daemon *d, const struct settings *o)
+{
+	uint32_t cluster = conf_ha_cluster(&d->s.conf),
+		 self = conf_self(&d->s.conf);
+	struct guard *const *guards = d->guarding.guards;
+	const char *trouble;
+
+	if (upgrade_is_ready(o->upgrade) && !d->outdated) {
+		log_line("info",
+		    "a new xendeck is installed; changing to it once no job "
+		    "runs");
+		d->outdated = true;
+	}
+	trouble = upgrade_trouble(o->upgrade);
+	if (trouble[0] != '\0' && strcmp(trouble, d->upgrade_trouble) != 0)
+		log_line("warning", trouble);
+	snprintf(d->upgrade_trouble, sizeof d->upgrade_trouble, "%s", trouble);
+	if (cluster != CONF_NO_CLUSTER && self != CONF_NO_HOST &&
+	    guards != NULL && guards[cluster] != NULL)
+		guard_set_unsynced(guards[cluster], self, trouble);
 }
 
 static void
@@ -298,37 +324,32 @@ turn(struct daemon *d)
 	service_notify("WATCHDOG=1");
 }
 
-static bool
-wants_reload(const struct daemon *d)
-{
-	return d->outdated &&
-	    (!guarding_owes_start(&d->guarding) ||
-		mono_reached(d->reload_by, loop_now()));
-}
-
-/* Returns the signal that ended it. SIGHUP waits until no job runs. */
+/* Returns the signal that ended it. SIGHUP waits until no job runs, unless a VM
+ * could meanwhile start on a host that this guard does not know. */
 static int
 serve(struct daemon *d, const struct settings *o, struct signals *signals)
 {
 	struct mono due = mono_add_ms(loop_now(), GUARD_TURN_MS);
 
 	d->guarding.ending_ms = 0;
-	d->outdated = false;
+	d->outdated = d->has_other_hosts = false;
 	service_notify("READY=1");
 	for (;;) {
 		int end = signals_took_end(signals);
 		struct mono next;
 
 		if (d->guarding.ending_ms == 0 &&
-		    (end == SIGHUP || wants_reload(d)))
+		    (end == SIGHUP || d->outdated))
 			d->guarding.ending_ms = loop_wall_ms();
 		if (end != 0 && end != SIGHUP)
 			return end;
 		if (d->guarding.ending_ms != 0 &&
-		    (d->work == NULL || jobs_running(work_jobs(d->work)) == 0))
+		    (d->work == NULL || d->has_other_hosts ||
+			jobs_running(work_jobs(d->work)) == 0))
 			return SIGHUP;
 		if (mono_reached(due, loop_now())) {
 			due = mono_add_ms(loop_now(), GUARD_TURN_MS);
+			follow_program(d, o);
 			turn(d);
 			if (o->role == GUARD_STAND_IN &&
 			    hanode_rank() != o->rank)
@@ -368,9 +389,13 @@ run_with(struct settings *o, struct conf *conf, struct signals *signals)
 		rc = verb_fail(&err);
 	wiring_add(&d.s.wiring, &signals->base);
 	while (rc == 0 && serve(&d, o, signals) == SIGHUP &&
-	    read_conf(o, conf) != 0)
+	    read_conf(o, conf) != 0) {
 		log_line("warning",
 		    "the new configuration has errors; keeping the old one");
+		/* A new program must pass its test again. */
+		upgrade_free(o->upgrade);
+		o->upgrade = upgrade_new(d.s.conf.file);
+	}
 	wiring_drop(&d.s.wiring, &signals->base);
 	close_daemon(&d);
 	return rc;
@@ -388,10 +413,21 @@ run(struct settings o)
 		return verb_fail(&err);
 	conf_init(&conf);
 	rc = read_conf(&o, &conf);
+	o.upgrade = upgrade_new(conf.file);
 	while (conf.nhosts > 0) {
+		int end = signals_took_end(&signals);
+
+		if (end != 0 && end != SIGHUP)
+			break;
+		if (upgrade_is_ready(o.upgrade)) {
+			service_notify("WATCHDOG=1");
+			upgrade_exec(o.upgrade);
+		}
 		log_line("info", "configuration loaded");
 		rc = run_with(&o, &conf, &signals);
 	}
+	conf_free(&conf);
+	upgrade_free(o.upgrade);
 	signals_close(&signals);
 	return rc;
 }

@@ -353,3 +353,9 @@ settings_follow(struct session *s, bool with_fences, struct err *why)
 	memcpy(s->conf_seen, stamp, sizeof stamp);
 	return take_over(s, with_fences, why);
 }
+
+bool
+settings_have_other_hosts(const struct session *s)
+{
+	return !hastack_has_same_nodes(&s->conf, &s->retired[s->nretired - 1]);
+}

@@ -45,5 +45,7 @@ enum settings_news {
  * with_fences: new fence devices need no new session. */
 enum settings_news
 settings_follow(struct session *s, bool with_fences, struct err *why);
+/* After SETTINGS_RESTART: whether a host was added or removed. */
+bool settings_have_other_hosts(const struct session *s);
 
 #endif
