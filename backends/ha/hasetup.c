@@ -7,60 +7,20 @@
 
 #include "backends/ha/hapeer.h"
 #include "backends/ha/hasettings.h"
+#include "backends/ha/haunits.h"
 #include "backends/hosts/hostupdate.h"
 #include "backends/hosts/servercall.h"
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
 #include "backends/step/files.h"
-
-extern const char fence_xendeck_sh[], ocf_guard_sh[];
+#include "core/hosts/hastack.h"
 
 enum {
 	PROGRAM_MAX = 256 << 20,
 	RETRY_MS = 3000,
+	UPGRADE_MS = 60000,
 	SETTLE_MS = 6 * 60 * 1000,
 	FENCES_MS = 30 * 60 * 1000
-};
-
-#define UNITS "/etc/systemd/system/"
-
-/* Guard starts VMs as its own children, so only guard itself may be killed.
- * Pacemaker must start after Xen, the disks and SSH, and stop before them. */
-static const struct {
-	const char *path, *text;
-} units[] = {
-	{ UNITS "xendeck-ha-guard.service",
-	    "[Unit]\n"
-	    "Description=xendeck guard, which only Pacemaker starts\n"
-	    "After=network.target\n"
-	    "StartLimitIntervalSec=0\n"
-	    "[Service]\n"
-	    "Type=notify\n"
-	    "User=root\n"
-	    "ExecStart=/usr/bin/env xendeck ha-node guard\n"
-	    "SyslogIdentifier=xendeck-guard\n"
-	    "KillMode=process\n"
-	    "WatchdogSec=120\n"
-	    "TimeoutStartSec=240\n"
-	    "TimeoutStopSec=60\n" },
-	{ UNITS "xendeck-ha-watch.service",
-	    "[Unit]\n"
-	    "Description=xendeck alarms while no guard runs\n"
-	    "After=network-online.target\n"
-	    "[Service]\n"
-	    "User=root\n"
-	    "ExecStart=/usr/bin/env xendeck ha-node watch\n"
-	    "SyslogIdentifier=xendeck-watch\n"
-	    "Restart=always\n"
-	    "RestartSec=10\n"
-	    "[Install]\n"
-	    "WantedBy=multi-user.target\n" },
-	{ UNITS "pacemaker.service.d/xendeck-ha.conf",
-	    "[Unit]\n"
-	    "After=ssh.service xen.service xendomains.service\n"
-	    "After=drbd.service iscsid.service open-iscsi.service\n"
-	    "After=multipathd.service openvswitch-switch.service\n"
-	    "After=remote-fs.target\n" },
 };
 
 /* On the step's host. input may be "". */
@@ -109,24 +69,9 @@ install_packages(struct taskrun *t, struct err *err)
 }
 
 static int
-install_agent(struct taskrun *t, const char *path, const char *script,
-    struct err *err)
-{
-	return call(t, TOOL_ARGV("ha_put", path, "755"),
-	    taskrun_text(t, "#!/bin/sh\n%s", script), err);
-}
-
-static int
 install_services(struct taskrun *t, struct err *err)
 {
-	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
-		if (call(t, TOOL_ARGV("ha_put", units[i].path, "644"),
-			units[i].text, err) != 0)
-			return -1;
-	if (install_agent(t, "/usr/sbin/fence_xendeck", fence_xendeck_sh,
-		err) != 0 ||
-	    install_agent(t, "/usr/lib/ocf/resource.d/xendeck/guard",
-		ocf_guard_sh, err) != 0)
+	if (haunits_install(t, err) != 0)
 		return -1;
 	return call(t, TOOL_ARGV("ha_name", taskrun_arg(t, "host")), "", err);
 }
@@ -267,10 +212,31 @@ configure(struct taskrun *t, struct err *err)
 	    err);
 }
 
+/* Guard changes to a new program by itself, once no job runs. */
+static const char *
+await_upgrade(struct taskrun *t, const char *host, struct err *err)
+{
+	int64_t end = tool_now_ms() + UPGRADE_MS;
+
+	do {
+		const char *answer =
+		    servercall(t, host, TOOL_ARGV("ha_guard_program"), err);
+
+		if (answer == NULL)
+			return NULL;
+		if (strcmp(answer, "old") != 0)
+			return "";
+		if (tool_sleep(RETRY_MS, err) != 0)
+			return NULL;
+	} while (tool_now_ms() < end);
+	return ", and changes to the new xendeck when its jobs have ended";
+}
+
 static int
 start_guard(struct taskrun *t, struct err *err)
 {
-	const char *host;
+	const char *revision = taskrun_text(t, "%d", HASTACK_REVISION);
+	const char *host, *remark;
 	size_t n;
 
 	if (configure(t, err) != 0 ||
@@ -280,9 +246,12 @@ start_guard(struct taskrun *t, struct err *err)
 		 err)) == NULL)
 		return -1;
 	for (const char *const *node = nodes_of(t, &n); *node != NULL; node++)
-		if (servercall(t, *node, TOOL_ARGV("ha_finish"), err) == NULL)
+		if (servercall(t, *node, TOOL_ARGV("ha_finish", revision),
+			err) == NULL)
 			return -1;
-	printf("guard runs on %.100s\n", host);
+	if ((remark = await_upgrade(t, host, err)) == NULL)
+		return -1;
+	printf("guard runs on %.100s%s\n", host, remark);
 	return 0;
 }
 

@@ -51,7 +51,7 @@ ha_put_program() {
 	[ "$(cksum <"$root$program.new")" = "$2" ] || die "$1 did not arrive whole"
 	"$root$program.new" --version >/dev/null 2>&1 ||
 	    die "this machine's $1 does not run there; install a package that was built on that release of Debian"
-	mv -f "$root$program.new" "$root$program"
+	[ -x "$root$program" ] && cmp -s "$root$program.new" "$root$program" || mv -f "$root$program.new" "$root$program"
 }
 
 ha_remove_programs() { rm -f "$root/usr/local/bin/xendeck" "$root/usr/local/bin/xendeck-watch"; }
@@ -90,10 +90,26 @@ ha_joined() { timeout 60 cibadmin -Q -o status | grep -c '<node_state .* join="m
 ha_configure() { cibadmin --modify --allow-create -o configuration --xml-text "$1"; }
 ha_locate() { timeout 60 crm_resource --resource=xd-.guard --locate -Q; }
 
+# Revision 1 lacks that operation, which is a usage error.
+ha_program_revision() { xendeck ha-node revision 2>/dev/null || { [ $? = 2 ] && echo 1; }; }
+
+# Prints "old" if guard runs here, from another file than the installed one.
+ha_guard_program() {
+	running=/proc/$(systemctl show -P MainPID xendeck-ha-guard)/exe
+	[ ! -e "$running" ] || cmp -s "$running" "$(command -v xendeck)" || echo old
+}
+
+# REVISION. The guard of revision 1 does not change its program by itself. Its
+# steps outlive the restart, and the new guard continues its jobs.
 ha_finish() {
-	systemctl enable --no-reload xendeck-ha-watch
-	systemctl restart xendeck-ha-watch
+	if [ ! -e "$root/etc/xendeck/ha/.revision" ] && [ "$(ha_guard_program)" = old ]; then
+		systemctl try-restart xendeck-ha-guard
+		[ "$(ha_guard_program)" != old ] || die 'the old guard still runs; see systemctl status xendeck-ha-guard'
+	fi
+	systemctl enable --no-reload xendeck-ha-watch xendeck-ha-reserve
+	systemctl restart xendeck-ha-watch xendeck-ha-reserve
 	ha_put /etc/xendeck/ha/.preferred 600 </dev/null
+	echo "$1" | ha_put /etc/xendeck/ha/.revision 600
 	sync
 }
 
@@ -106,7 +122,9 @@ ha_leave() {
 		! systemctl -q is-active pacemaker corosync xendeck-ha-guard || die 'Pacemaker, Corosync or guard did not stop'
 		rm -f "$root"/var/lib/pacemaker/cib/* "$root/etc/corosync/corosync.conf" "$root/etc/corosync/authkey"
 	fi
-	rm -f "$units"/xendeck-ha-*.service "$units/pacemaker.service.d/xendeck-ha.conf" \
+	[ ! -e "$units/xendeck-ha-reserve.service" ] || systemctl disable --now xendeck-ha-reserve
+	for folder in '' /var /var/lib /var/lib/xendeck /var/log; do rm -rf "$root$folder/.xendeck-reserve"; done
+	rm -f "$units"/xendeck-ha-*.service "$units"/*.service.d/xendeck-ha.conf "$root/etc/xendeck/ha/.revision" \
 	    "$root/usr/sbin/fence_xendeck" "$root/usr/lib/ocf/resource.d/xendeck/guard"
 	systemctl daemon-reload
 	[ ! -e "$root/etc/xendeck/ha/xendeck.conf" ] || xendeck ha-node release

@@ -84,7 +84,7 @@ deck 5 c ha disable --yes
 says err 'add --confirm-down beta'
 power_on beta
 deck 0 c ha disable --yes
-[ -z "$(find "$tmp"/*/root -name '*.service' -o -name authkey -o -name fence_xendeck)" ] || fail 'files are left'
+[ -z "$(find "$tmp"/*/root -name '*.service' -o -name xendeck-ha.conf -o -name authkey -o -name fence_xendeck)" ] || fail 'files are left'
 ! grep -q '"hosts"' "$tmp/c.conf" "$(settings beta)" || fail 'HA is still set'
 [ "$(domains alpha)" = 'db -b----,' ] || fail 'db has stopped'
 exhaustive || exit 0

@@ -1,0 +1,100 @@
+/* What ha_leave in ha.sh removes again. */
+#include "backends/ha/haunits.h"
+
+#include <string.h>
+
+#include "backends/hosts/servercall.h"
+#include "backends/step/tool.h"
+
+extern const char fence_xendeck_sh[], ocf_guard_sh[];
+
+#define UNITS "/etc/systemd/system/"
+
+/* Guard starts VMs as its own children, so only guard itself may be killed.
+ * Pacemaker must start after Xen, the disks and SSH, and stop before them.
+ * systemd stops guard by itself at a shutdown, so that needs the order too.
+ * Pacemaker's unit requires Corosync's, and restarts with it. It ends with 100
+ * when it hears of its own fence after the host has rejoined. */
+static const struct {
+	const char *path, *text;
+} units[] = {
+	{ UNITS "xendeck-ha-guard.service",
+	    "[Unit]\n"
+	    "Description=xendeck guard, which only Pacemaker starts\n"
+	    "After=network.target ssh.service xendomains.service\n"
+	    "StartLimitIntervalSec=0\n"
+	    "[Service]\n"
+	    "Type=notify\n"
+	    "User=root\n"
+	    "ExecStart=/usr/bin/env xendeck ha-node guard\n"
+	    "SyslogIdentifier=xendeck-guard\n"
+	    "KillMode=process\n"
+	    "WatchdogSec=120\n"
+	    "TimeoutStartSec=240\n"
+	    "TimeoutStopSec=60\n" },
+	{ UNITS "xendeck-ha-watch.service",
+	    "[Unit]\n"
+	    "Description=xendeck alarms while no guard runs\n"
+	    "After=network-online.target\n"
+	    "[Service]\n"
+	    "User=root\n"
+	    "ExecStart=/usr/bin/env xendeck ha-node watch\n"
+	    "SyslogIdentifier=xendeck-watch\n"
+	    "Restart=always\n"
+	    "RestartSec=10\n"
+	    "[Install]\n"
+	    "WantedBy=multi-user.target\n" },
+	{ UNITS "xendeck-ha-reserve.service",
+	    "[Unit]\n"
+	    "Description=xendeck disk space reserve for a failover\n"
+	    "Before=corosync.service pacemaker.service\n"
+	    "[Service]\n"
+	    "ExecStart=/usr/bin/env xendeck ha-node reserve\n"
+	    "SyslogIdentifier=xendeck-reserve\n"
+	    "RuntimeDirectory=xendeck-reserve\n"
+	    "Restart=always\n"
+	    "RestartSec=5\n"
+	    "[Install]\n"
+	    "WantedBy=multi-user.target\n" },
+	{ UNITS "corosync.service.d/xendeck-ha.conf",
+	    "[Service]\n"
+	    "Restart=on-failure\n" },
+	{ UNITS "pacemaker.service.d/xendeck-ha.conf",
+	    "[Unit]\n"
+	    "After=ssh.service xen.service xendomains.service\n"
+	    "After=drbd.service iscsid.service open-iscsi.service\n"
+	    "After=multipathd.service openvswitch-switch.service\n"
+	    "After=remote-fs.target\n"
+	    "[Service]\n"
+	    "RestartForceExitStatus=100\n" },
+};
+
+static int
+put(struct taskrun *t, const char *path, const char *mode, const char *text,
+    struct err *err)
+{
+	const char *answer = servercall_with(t, taskrun_arg(t, "host"),
+	    TOOL_ARGV("ha_put", path, mode), text, strlen(text), err);
+
+	return answer != NULL ? 0 : -1;
+}
+
+static int
+put_agent(struct taskrun *t, const char *path, const char *script,
+    struct err *err)
+{
+	return put(t, path, "755", taskrun_text(t, "#!/bin/sh\n%s", script),
+	    err);
+}
+
+int
+haunits_install(struct taskrun *t, struct err *err)
+{
+	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
+		if (put(t, units[i].path, "644", units[i].text, err) != 0)
+			return -1;
+	if (put_agent(t, "/usr/sbin/fence_xendeck", fence_xendeck_sh, err) != 0)
+		return -1;
+	return put_agent(t, "/usr/lib/ocf/resource.d/xendeck/guard",
+	    ocf_guard_sh, err);
+}
