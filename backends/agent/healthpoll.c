@@ -43,6 +43,15 @@ start(struct healthpoll *p, struct mono now)
 	x_free(script);
 }
 
+/* n: the result of the last read. */
+static const char *
+ending_of(ssize_t n)
+{
+	if (n < 0)
+		return "\nlate\tpoll\tyes\n";
+	return n > 0 ? "\nhealth\tpoll\twarning it printed too much\n" : "";
+}
+
 bool
 healthpoll_turn(struct healthpoll *p, struct mono now)
 {
@@ -66,9 +75,7 @@ healthpoll_turn(struct healthpoll *p, struct mono now)
 	spawn_end(&p->child);
 	p->due = mono_add_ms(now, EVERY_MS);
 	text = x_asprintf("%s%s", p->coming.len > 0 ? p->coming.p : "",
-	    n != 0 ?
-		"\nhealth\tpoll\twarning it timed out or printed too much\n" :
-		"");
+	    ending_of(n));
 	changed = x_replace(&p->text, text) != 0;
 	x_free(text);
 	return changed;

@@ -140,8 +140,9 @@ journal_note_heard(struct journal *j, uint32_t host, const struct obs *o,
 	x = &j->heard_of[host];
 	if (x->first_ms == 0)
 		x->first_ms = wall_ms;
-	/* A wall clock may go back. */
-	if (wall_ms - x->first_ms < FIRST_MS && wall_ms >= x->first_ms)
+	/* A wall clock may go back. On a host, the next guard depends on it. */
+	if (conf_self(j->conf) == CONF_NO_HOST &&
+	    wall_ms - x->first_ms < FIRST_MS && wall_ms >= x->first_ms)
 		return;
 	hash = hash_of(o);
 	if (x->hash == hash && wall_ms - x->put_ms < AGAIN_MS &&

@@ -8,6 +8,7 @@
 
 #include "backends/os/library.h"
 #include "backends/os/scan.h"
+#include "core/model/pacemaker.h"
 #include "core/xen/hostsetup.h"
 
 #define CALLS(X)                                                               \
@@ -81,10 +82,10 @@ put_options(struct buf *out, const xmlNode *e)
 static void
 put_node(struct buf *out, const xmlNode *e)
 {
-	const char *state = "ok online";
+	const char *state = PACEMAKER_ONLINE;
 
 	if (has(e, "unclean", "true"))
-		state = "critical lost and not yet fenced";
+		state = PACEMAKER_UNCLEAN;
 	else if (has(e, "standby", "true"))
 		state = "ok standby";
 	else if (!has(e, "online", "true"))

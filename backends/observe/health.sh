@@ -6,10 +6,19 @@
 row() { printf 'health\t%s\t%s %s\n' "$@"; } # SUBJECT LEVEL TEXT
 briefly() { timeout -s KILL 10 "$@"; }
 
+# TOOL ARG...: sets state to its output. Fails only if it timed out, which is no
+# fault: see core/xen/lastknown.h.
+health_query() {
+	state=$(briefly "$@")
+	[ $? = 137 ] || return 0
+	printf 'late\t%s\tyes\n' "$1"
+	return 1
+}
+
 # events2 has one format in DRBD 8.4.6 and later, and in 9. Only the kernel's log
 # tells a split brain from a disconnect by hand.
 health_drbd() {
-	state=$(briefly drbdsetup events2 --now --statistics all)
+	health_query drbdsetup events2 --now --statistics all || return
 	case $state in
 	*StandAlone*) state="$(dmesg | grep -E 'drbd.*(Split-Brain detected but unres|(conn|repl)\( [A-Za-z]* -> (WFBitMap|Established))')
 $state" ;;
@@ -49,7 +58,8 @@ $state" ;;
 }
 
 health_mapper() {
-	briefly dmsetup status --noflush | awk '
+	health_query dmsetup status --noflush || return
+	printf '%s\n' "$state" | awk '
 	{ sub(/:$/, "", $1) }
 	$4 == "multipath" {
 		good = gsub(/[0-9]:[0-9]+ A /, ""); bad = gsub(/[0-9]:[0-9]+ F /, "")
@@ -88,15 +98,56 @@ health_raid() { # SYSFS-FOLDER
 	row "raid ${1##*/}" "$level" "$((disks - lost)) of $disks disks, $state"
 }
 
+# A host that is away on all links has its own alarm.
+health_corosync() {
+	health_query corosync-cfgtool -s || return
+	printf '%s\n' "$state" | awk '
+	$1 == "LINK" { link = $3 }
+	$1 == "addr" { address[link] = $3 }
+	$1 ~ /^nodeid/ && $3 == "connected" { reached[$2 + 0] = 1 }
+	$1 ~ /^nodeid/ && $3 == "disconnected" { down[link, $2 + 0] = 1 }
+	END {
+		for (link in address) {
+			lost = ""
+			for (node in reached) if ((link, node) in down) lost = lost " " node
+			if (lost != "") printf "health\tcorosync link %s\twarning %s does not reach node%s; check that network, and corosync-cfgtool -s\n", link, address[link], lost
+		}
+	}'
+}
+
+# backends/ha/hareserve.c writes the facts, and pads them with an unended line.
+health_reserve() { # ROOT
+	if [ -r "$1/run/xendeck-reserve/facts" ]; then
+		while IFS= read -r item; do printf '%s\n' "$item"; done <"$1/run/xendeck-reserve/facts"
+	elif [ -L "$1/etc/systemd/system/multi-user.target.wants/xendeck-ha-reserve.service" ] && [ ! -d "$1/run/xendeck-reserve" ]; then
+		row 'disk reserve' warning 'not kept; run systemctl restart xendeck-ha-reserve'
+	fi
+}
+
+# pacemakerd wakes every second to check one of its daemons, and restarts one that
+# hangs. So Pacemaker is not frozen while that process keeps waking.
+pacemaker_wakes() {
+	item=$(grep -lsx pacemakerd "${HEALTH_ROOT:-}"/proc/[0-9]*/comm)
+	item=${item%%/comm*}/status
+	before=$(grep '^voluntary_ctxt' "$item") && sleep 2 &&
+	    after=$(grep '^voluntary_ctxt' "$item") && [ "$before" != "$after" ]
+}
+
 # For crmxml.c. The query leaves out the fence devices and their secrets; status
 # 105 means that nothing matches it.
+pacemaker_xml() {
+	briefly crm_mon --output-as=xml --inactive --exclude=all --include=dc,options,nodes,resources,failures ||
+	    return $(($? == 105 ? 1 : $?))
+	briefly cibadmin -Q --xpath '//primitive[@type="Xen" or @type="xenvm"]|//rsc_location[starts-with(@id,"cli-")]'
+}
+
+# Status 124 is Pacemaker's own time-out.
 health_pacemaker() {
-	{
-		echo '<all>'
-		briefly crm_mon --output-as=xml --inactive --exclude=all --include=dc,options,nodes,resources,failures &&
-		    { briefly cibadmin -Q --xpath '//primitive[@type="Xen" or @type="xenvm"]|//rsc_location[starts-with(@id,"cli-")]' ||
-			[ $? = 105 ]; } && echo '</all>'
-	} | sed '/^ *<op .*\/>$/d; s/^ */crm-xml	/'
+	state=$(pacemaker_xml)
+	case $? in
+	0 | 105) printf '<all>\n%s\n</all>\n' "$state" | sed '/^ *<op .*\/>$/d; s/^ */crm-xml	/' ;;
+	124 | 137) pacemaker_wakes && printf 'busy\tcrm_mon\tyes\n' ;;
+	esac
 }
 
 # The daemon's children name their slots in their process titles.
@@ -155,7 +206,9 @@ health() {
 	if [ -d "${HEALTH_ROOT:-}/var/lib/pacemaker" ] && grep -q cib_ro "${HEALTH_ROOT:-}/proc/net/unix"; then
 		pacemaker=yes
 		printf 'crm\trunning\tyes\n'
+		read -r item <"${HEALTH_ROOT:-}/proc/sys/kernel/random/boot_id" && printf 'crm\tboot\t%s\n' "$item"
 	fi
+	health_reserve "${HEALTH_ROOT:-}"
 	health_libvirt "${LIBVIRT_ROOT:-}/run/libvirt/libxl" running
 	health_libvirt "${LIBVIRT_ROOT:-}/etc/libvirt/libxl/autostart" autostart
 	health_libvirt_closed "${LIBVIRT_ROOT:-}"
@@ -167,5 +220,6 @@ health() {
 	for item in "$sys"/class/net/*/bonding; do health_bond "${item%/*}"; done
 	for item in "$sys"/block/md*; do health_raid "$item"; done
 	[ -z "$pacemaker" ] || health_pacemaker
+	[ -z "$pacemaker" ] || [ ! -d "${HEALTH_ROOT:-}/etc/xendeck/ha" ] || health_corosync
 	return 0
 } 2>/dev/null

@@ -14,6 +14,7 @@
 #include "core/base/answer.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
+#include "core/xen/lastknown.h"
 
 enum {
 	FIRST_PAUSE_MS = 1000,
@@ -398,6 +399,8 @@ read_defs(struct link *l, const struct def_file *files, size_t n, const char *no
 		crmxml_digest(&setup, files[n - 1].text, files[n - 1].len);
 		if (l->with_setup != NULL)
 			hostsetup_keep_sbd(&setup, &l->with_setup->setup);
+		lastknown_keep(&setup, l->with_setup != NULL ?
+		    &l->with_setup->setup : NULL, l->wall_ms);
 		copy[n - 1].text = setup.len > 0 ? setup.p : "";
 		copy[n - 1].len = setup.len;
 	}

@@ -3,6 +3,7 @@
 #define _DEFAULT_SOURCE
 #include "backends/ssh/resolve.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +15,7 @@
 enum {
 	ANSWER_MAX = 1024 * 1024,
 	TIMEOUT_MS = 12000, /* DNS gives up after 10 s by default */
+	NUMERIC_MS = 60000, /* only a busy machine delays that */
 };
 
 struct resolve {
@@ -23,6 +25,7 @@ struct resolve {
 	size_t slot;
 	char *name;
 	struct resolved result;
+	bool numeric;
 	bool done;
 };
 
@@ -35,6 +38,15 @@ fail(struct resolve *r, enum link_fault fault, const char *text)
 	err_set(&r->result.err, ERR_UNREACHABLE, "%s", text);
 }
 
+static bool
+is_numeric(const char *address)
+{
+	struct in6_addr parsed;
+
+	return inet_pton(AF_INET, address, &parsed) == 1 ||
+	    inet_pton(AF_INET6, address, &parsed) == 1;
+}
+
 struct resolve *
 resolve_start(const struct conf_host *host, struct mono now)
 {
@@ -44,7 +56,9 @@ resolve_start(const struct conf_host *host, struct mono now)
 
 	buf_init(&r->in, ANSWER_MAX);
 	r->name = x_strdup(host->name);
-	r->deadline = mono_add_ms(now, TIMEOUT_MS);
+	r->numeric = is_numeric(host->address != NULL ? host->address :
+	    host->name);
+	r->deadline = mono_add_ms(now, r->numeric ? NUMERIC_MS : TIMEOUT_MS);
 	if (spawn_fork(&r->child, resolve_child, &copy, &err) != 0)
 		fail(r, FAULT_SETUP, err.msg);
 	return r;
@@ -200,8 +214,11 @@ resolve_postpoll(struct resolve *r, const struct pollset *ps, struct mono now)
 	if (!r->done && pollset_revents(ps, r->slot, r->child.out) != 0)
 		gather(r);
 	if (!r->done && mono_reached(r->deadline, now)) {
-		text = x_asprintf("the name of %s could not be looked up "
-				  "within %d s: is the name server reachable?",
+		text = r->numeric ?
+		    x_asprintf("reading the SSH settings for %s took over %d s: "
+		    "is this machine overloaded?", r->name, NUMERIC_MS / 1000) :
+		    x_asprintf("the name of %s could not be looked up "
+		    "within %d s: is the name server reachable?",
 		    r->name, TIMEOUT_MS / 1000);
 		fail(r, FAULT_UNREACHABLE, text);
 		x_free(text);

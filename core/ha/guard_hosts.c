@@ -8,9 +8,14 @@
 #include "core/ha/fencing.h"
 #include "core/ha/guard_priv.h"
 #include "core/model/bootentry.h"
+#include "core/model/health.h"
 #include "core/model/pacemaker.h"
 
-enum { FRESH_MS = 30000 }; /* an older ping proves nothing */
+enum {
+	FRESH_MS = 30000, /* an older ping proves nothing */
+	COPIED_MS =
+	    4000, /* a host's first report takes to the other journals */
+};
 
 void
 guard_say(char out[NOTICE_TEXT], const char *fmt, ...)
@@ -102,11 +107,17 @@ judge_successors(char why[NOTICE_TEXT], const struct guard *g)
 		guard_say(why,
 		    "Pacemaker would lose quorum with one more host");
 	for (uint32_t i = g->first; i < g->end; i++) {
-		if (model_host(g->m, i)->health != HOST_LIVE)
+		const struct host *h = model_host(g->m, i);
+
+		if (h->health != HOST_LIVE)
 			continue;
-		if (pacemaker_check_guard(g->m, i, &err) != 0)
+		if (health_check_space(g->m, i, &err) != 0 ||
+		    pacemaker_check_armed(g->m, i, &err) != 0)
 			guard_say(why, "%s", err.msg);
 		guard_say(why, "%s", g->hosts[i].unsynced);
+		if (mono_diff_ms(g->now, h->since) < COPIED_MS)
+			guard_say(why,
+			    "copying guard's state to the other hosts");
 	}
 }
 
@@ -140,6 +151,34 @@ judge_live(struct guard *g, const struct host *h)
 		mono_lower(&s->ask_again, mono_add_ms(s->asked, GUARD_OFF_MS));
 }
 
+/* Pacemaker has usually powered it off before this guard began. */
+static bool
+awaits_device(const struct guard *g, const struct host *h)
+{
+	return g->conf->ha == HA_ON_HOSTS && guard_power_of(g, h) == NULL;
+}
+
+static bool
+pacemaker_says(const struct guard *g, const struct host *h,
+    enum pacemaker_view view)
+{
+	return g->conf->ha == HA_ON_HOSTS &&
+	    pacemaker_view_of(g->m, h->id) == view;
+}
+
+/* During boot_grace, guard still acts as soon as the host is proven off. */
+static const char *
+why_waiting(const struct guard *g, const struct host *h)
+{
+	if (awaits_device(g, h))
+		return "waiting for its fence device to answer";
+	if (guard_is_off(g, h))
+		return "it is off; waiting for another host to ping it";
+	if (pacemaker_says(g, h, PACEMAKER_FENCING))
+		return "waiting for Pacemaker to power it off";
+	return "it may be booting (boot_grace)";
+}
+
 /* Returns whether an unreachable host that has power must keep it. */
 static bool
 objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
@@ -153,6 +192,10 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 		guard_say(why, "other hosts still reach it or its guests");
 	else if (obstacle(why, g, h, t))
 		return true;
+	else if (pacemaker_says(g, h, PACEMAKER_MEMBER) && !guard_is_off(g, h))
+		guard_say(why,
+		    "it is still a member of Corosync; check its network and "
+		    "SSH");
 	else if (g->conf->ha == HA_ON_HOSTS &&
 	    guard_device_says(g, h, PROBE_CANNOT))
 		guard_say(why,
@@ -160,7 +203,7 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 		    "failover %s --confirm-down %s",
 		    h->name, h->name);
 	else if (!mono_reached(g->hosts[h->id].grace, g->now))
-		guard_say(why, "it may be booting (boot_grace)");
+		guard_say(why, "%s", why_waiting(g, h));
 	else if (!t->unreachable)
 		guard_say(why, "no other host confirms that it is down");
 	return why[0] != '\0';
@@ -212,13 +255,6 @@ stays_down(const struct guard *g, const struct host *h)
 		guard_device_says(g, h, PROBE_CANNOT) ||
 		(guard_device_says(g, h, PROBE_MAYBE) &&
 		    !guard_device_shows_life(g, h)));
-}
-
-/* Pacemaker has usually powered it off before this guard began. */
-static bool
-awaits_device(const struct guard *g, const struct host *h)
-{
-	return g->conf->ha == HA_ON_HOSTS && guard_power_of(g, h) == NULL;
 }
 
 static enum proof

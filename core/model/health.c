@@ -6,6 +6,7 @@
 
 #include "core/model/pacemaker.h"
 #include "core/model/poolforecast.h"
+#include "core/xen/lastknown.h"
 
 bool
 health_next(struct health_row *row, const struct model *m, uint32_t host,
@@ -57,6 +58,26 @@ find_faults(const struct model *m, uint32_t host, const char *kind,
 	}
 }
 
+static void
+find_overdue(const struct model *m, uint32_t host, health_found *found,
+    void *arg)
+{
+	const struct hostsetup *setup = model_setup(m, host);
+	const struct setup_fact *f = NULL;
+	char text[200];
+
+	while ((f = hostsetup_next(setup, LASTKNOWN_SINCE, NULL, f)) != NULL) {
+		if (!lastknown_is_overdue(setup, f->key, model_wall_ms(m)))
+			continue;
+		snprintf(text, sizeof text,
+		    "%.60s: no answer for over %d minutes, so its health rows "
+		    "are old",
+		    f->key, LASTKNOWN_MINUTES);
+		found(arg,
+		    &(struct health_fault){ NOTE_WARNING, f->key, text });
+	}
+}
+
 void
 health_faults(const struct model *m, uint32_t host, health_found *found,
     void *arg)
@@ -67,11 +88,26 @@ health_faults(const struct model *m, uint32_t host, health_found *found,
 	bool runs = pacemaker_runs(m, host);
 
 	find_faults(m, host, HEALTH_OF_HOST, "", found, arg);
+	find_overdue(m, host, found, arg);
 	poolforecast_faults(m, host, found, arg);
-	if (runs && pacemaker_host(m, cluster) == host)
+	if (runs && pacemaker_reporter(m, cluster) == host)
 		find_faults(m, host, HEALTH_OF_PACEMAKER, "Pacemaker ", found,
 		    arg);
 	if (!runs && pacemaker_is_declared(m, cluster) &&
 	    model_defs(m, host) != NULL)
 		found(arg, &stopped);
+}
+
+int
+health_check_space(const struct model *m, uint32_t host, struct err *err)
+{
+	const struct setup_fact *f =
+	    hostsetup_next(model_setup(m, host), "disk-full", NULL, NULL);
+
+	if (f == NULL)
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "the disk %.60s of %s is full, beyond its reserve; free some space "
+	    "there",
+	    f->key, model_host(m, host)->name);
 }

@@ -1,6 +1,7 @@
 #ifndef CORE_HEALTH_H
 #define CORE_HEALTH_H
 
+#include "core/base/err.h"
 #include "core/model/model.h"
 #include "core/xen/hostsetup.h"
 
@@ -33,5 +34,8 @@ typedef void health_found(void *arg, const struct health_fault *f);
  * cluster. */
 void health_faults(const struct model *m, uint32_t host, health_found *found,
     void *arg);
+
+/* -1 if a disk of the host is so full that it could not take VMs over. */
+int health_check_space(const struct model *m, uint32_t host, struct err *err);
 
 #endif

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "core/xen/hostsetup.h"
+#include "core/xen/lastknown.h"
 
 static const char *
 fact(const struct model *m, uint32_t host, const char *kind, const char *key)
@@ -46,6 +47,29 @@ pacemaker_host(const struct model *m, uint32_t cluster)
 	return found;
 }
 
+static bool
+had_quorum(const struct model *m, uint32_t host)
+{
+	const char *row = fact(m, host, "crm-status", "cluster");
+
+	return row != NULL && strncmp(row, "ok ", strlen("ok ")) == 0;
+}
+
+uint32_t
+pacemaker_reporter(const struct model *m, uint32_t cluster)
+{
+	uint32_t found = MODEL_NONE;
+
+	for (uint32_t i = 0; i < model_nhosts(m) && !had_quorum(m, found); i++)
+		if (model_host(m, i)->cluster == cluster &&
+		    model_host(m, i)->health == HOST_LIVE &&
+		    fact(m, i, "crm-status", "cluster") != NULL &&
+		    !lastknown_is_overdue(model_setup(m, i),
+			LASTKNOWN_PACEMAKER, model_wall_ms(m)))
+			found = i;
+	return found != MODEL_NONE ? found : pacemaker_host(m, cluster);
+}
+
 /* -1 if the host's report has come, but this machine cannot parse it. */
 static int
 check_readable(const struct model *m, uint32_t host, struct err *err)
@@ -58,8 +82,8 @@ check_readable(const struct model *m, uint32_t host, struct err *err)
 	    why);
 }
 
-static int
-unknown(const struct model *m, uint32_t cluster, struct err *err)
+int
+pacemaker_unknown(const struct model *m, uint32_t cluster, struct err *err)
 {
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == cluster &&
@@ -82,7 +106,7 @@ pacemaker_usable(const struct model *m, uint32_t cluster, struct err *err)
 		err_set(err, ERR_REFUSED,
 		    "cluster %s lacks the setting ha = \"pacemaker\"", name);
 	else if (via == MODEL_NONE)
-		unknown(m, cluster, err);
+		pacemaker_unknown(m, cluster, err);
 	else if (!has_quorum(m, via))
 		err_set(err, ERR_REFUSED,
 		    "Pacemaker has no quorum in %s; see xendeck pacemaker "
@@ -161,8 +185,11 @@ pacemaker_check_unmanaged(const struct model *m, uint32_t cluster,
 		    model_host(m, i)->cluster == cluster;
 	if (!runs)
 		return 0;
+	/* The Pacemaker that ha enable has set up runs only guard. */
 	if ((via = pacemaker_host(m, cluster)) == MODEL_NONE)
-		return unknown(m, cluster, err);
+		return pacemaker_has_guard(m, cluster) ?
+		    0 :
+		    pacemaker_unknown(m, cluster, err);
 	if ((id = pacemaker_managed(m, via, vm)) == NULL)
 		return 0;
 	if (!declared)
@@ -191,23 +218,42 @@ is_started(const char *status)
 	    strstr(status, ", unmanaged") == NULL;
 }
 
-int
-pacemaker_check_guard(const struct model *m, uint32_t host, struct err *err)
+static const char *
+node_state(const struct model *m, uint32_t via, uint32_t host)
 {
-	const char *name = model_host(m, host)->name, *state;
-	const struct setup_fact *f = NULL;
 	char key[300];
 
-	if (check_readable(m, host, err) != 0)
-		return -1;
-	snprintf(key, sizeof key, "node %s", name);
-	if ((state = fact(m, host, "crm-status", key)) == NULL)
+	snprintf(key, sizeof key, "node %s", model_host(m, host)->name);
+	return fact(m, via, "crm-status", key);
+}
+
+enum pacemaker_view
+pacemaker_view_of(const struct model *m, uint32_t host)
+{
+	const char *state = node_state(m,
+	    pacemaker_host(m, model_host(m, host)->cluster), host);
+
+	if (state != NULL && strcmp(state, PACEMAKER_ONLINE) == 0)
+		return PACEMAKER_MEMBER;
+	if (state != NULL && strcmp(state, PACEMAKER_UNCLEAN) == 0)
+		return PACEMAKER_FENCING;
+	return PACEMAKER_ABSENT;
+}
+
+static int
+check_rows(const struct model *m, uint32_t host, struct err *err)
+{
+	const char *name = model_host(m, host)->name;
+	const char *state = node_state(m, host, host);
+	const struct setup_fact *f = NULL;
+
+	if (state == NULL)
 		return err_set(err, ERR_FAILED, "Pacemaker does not run on %s",
 		    name);
-	if (!has_quorum(m, host))
+	if (!had_quorum(m, host))
 		return err_set(err, ERR_FAILED, "Pacemaker has no quorum on %s",
 		    name);
-	if (strcmp(state, "ok online") != 0)
+	if (strcmp(state, PACEMAKER_ONLINE) != 0)
 		return err_set(err, ERR_FAILED, "Pacemaker's state of %s is%s",
 		    name, state + strcspn(state, " "));
 	if (fact(m, host, "crm-status", "fencing") != NULL ||
@@ -226,4 +272,35 @@ pacemaker_check_guard(const struct model *m, uint32_t host, struct err *err)
 			    "guard is banned from a host; run crm_resource "
 			    "--clear -r " PACEMAKER_GUARD);
 	return 0;
+}
+
+int
+pacemaker_check_guard(const struct model *m, uint32_t host, struct err *err)
+{
+	const char *name = model_host(m, host)->name;
+
+	if (check_readable(m, host, err) != 0)
+		return -1;
+	if (model_setup(m, host)->text == NULL)
+		return err_set(err, ERR_FAILED,
+		    "%s has not reported Pacemaker's state yet", name);
+	if (pacemaker_runs(m, host) && fact(m, host, "crm", "quorum") == NULL)
+		return err_set(err, ERR_FAILED,
+		    "Pacemaker does not answer on %s; see systemctl status "
+		    "pacemaker there",
+		    name);
+	return check_rows(m, host, err);
+}
+
+int
+pacemaker_check_armed(const struct model *m, uint32_t host, struct err *err)
+{
+	if (lastknown_is_overdue(model_setup(m, host), LASTKNOWN_PACEMAKER,
+		model_wall_ms(m)))
+		return pacemaker_check_guard(m, host, err);
+	if (node_state(m, host, host) != NULL)
+		return check_rows(m, host, err);
+	if (fact(m, host, "busy", LASTKNOWN_PACEMAKER) != NULL)
+		return 0;
+	return pacemaker_check_guard(m, host, err);
 }

@@ -12,9 +12,14 @@ bool pacemaker_runs(const struct model *m, uint32_t host);
 /* A live host that reports Pacemaker's whole state, preferably one with quorum;
  * or MODEL_NONE. */
 uint32_t pacemaker_host(const struct model *m, uint32_t cluster);
-/* The same if xendeck may act through it; else MODEL_NONE and why not. */
+/* The same by the hosts' last answers, so that a slow query moves no alarm. */
+uint32_t pacemaker_reporter(const struct model *m, uint32_t cluster);
+/* As pacemaker_host if xendeck may act through it; else MODEL_NONE and why not.
+ */
 uint32_t
 pacemaker_usable(const struct model *m, uint32_t cluster, struct err *err);
+/* Returns -1, and why pacemaker_host found none. */
+int pacemaker_unknown(const struct model *m, uint32_t cluster, struct err *err);
 
 /* These go by what the host `via` reports, and return NULL if there is none. */
 const char *pacemaker_node(const struct model *m, uint32_t via, uint32_t host);
@@ -24,7 +29,7 @@ pacemaker_resource(const struct model *m, uint32_t via, const char *vm);
 const char *
 pacemaker_managed(const struct model *m, uint32_t via, const char *vm);
 
-/* -1 if Pacemaker manages the VM, or if that is unknown. */
+/* -1 if Pacemaker manages the VM, or if that is unknown and possible. */
 int pacemaker_check_unmanaged(const struct model *m, uint32_t cluster,
     const char *vm, struct err *err);
 
@@ -37,5 +42,21 @@ bool pacemaker_has_guard(const struct model *m, uint32_t cluster);
  * could run guard on this one. */
 int
 pacemaker_check_guard(const struct model *m, uint32_t host, struct err *err);
+/* The same by its last answer, while Pacemaker is merely slow. */
+int
+pacemaker_check_armed(const struct model *m, uint32_t host, struct err *err);
+
+enum pacemaker_view {
+	PACEMAKER_ABSENT, /* or unknown */
+	PACEMAKER_MEMBER,
+	PACEMAKER_FENCING,
+};
+
+/* What the reachable hosts' Pacemaker makes of that host now. */
+enum pacemaker_view pacemaker_view_of(const struct model *m, uint32_t host);
+
+/* The values of a node's row, which crmxml.c writes. */
+#define PACEMAKER_ONLINE  "ok online"
+#define PACEMAKER_UNCLEAN "critical lost and not yet fenced"
 
 #endif

@@ -10,6 +10,7 @@ enable_ha
 say 'guard hangs'
 must on alpha systemctl kill --kill-who=main -s STOP xendeck-ha-guard
 wait_slowly 120 status_says 'not armed' || fail 'HA is armed with a hung guard'
+! status_says 'guard is not running|guard runs on' || fail 'the status does not say that guard hangs'
 
 say 'power cut'
 power_off beta

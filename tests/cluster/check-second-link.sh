@@ -14,9 +14,9 @@ membership() {
 	on alpha corosync-cmapctl -g runtime.members.2.{join_count,status}
 }
 
-guard_was_refused() {
-	on alpha journalctl -u xendeck-ha-guard | grep -q 'Corosync still reaches beta'
-}
+guard_logged() { on alpha journalctl -u xendeck-ha-guard | grep -qE "$1"; } # REGEX
+guard_spares_beta() { guard_logged 'beta is not fenced: it is still a member of Corosync'; }
+link_is_alarmed() { alarmed 'corosync link 1'; }
 
 # Pulls beta's cable for longer than the 22 s after which Corosync drops a host.
 lose_link() { # LINK [CONDITION TO WAIT FOR]
@@ -45,9 +45,11 @@ must grep "ring1_addr: $net1.2" $R/alpha/root/etc/corosync/corosync.conf
 must wait_for 120 is_connected 0
 must wait_for 120 is_connected 1
 
-lose_link 1
+! alarmed 'corosync link' || fail 'an alarm names a link that works'
+lose_link 1 link_is_alarmed
 # Now guard also loses its SSH to beta, and still reaches the BMC.
-lose_link 0 guard_was_refused
+lose_link 0 guard_spares_beta
+! guard_logged 'fencing: beta|may be booting' || fail 'guard took a member for dead'
 
 wait_slowly 300 is_armed || fail 'HA is not armed with both links back'
 nobody_fenced || fail 'a host was fenced'

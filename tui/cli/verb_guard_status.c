@@ -1,6 +1,8 @@
 /* guard status and ha status: what guard has published in the journal. */
 #include <stdio.h>
 
+#include "core/ha/mains.h"
+#include "core/model/health.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "tui/cli/verb.h"
@@ -66,6 +68,10 @@ print_status(struct session *s, const struct verb_call *call)
 			snprintf(text, sizeof text,
 			    "Pacemaker fails over; see xendeck pacemaker "
 			    "status");
+		if (state == HA_UNARMED && !has_guard(s, i) &&
+		    conf_ha_cluster(&s->conf) == i && hanode_runs_guard())
+			snprintf(text, sizeof text,
+			    "HA not armed: guard does not respond");
 		if (json) {
 			printf("{ \"state\": \"%s\"", states[state]);
 			jsonout_member("cluster", s->conf.clusters[i].name);
@@ -102,8 +108,26 @@ print_way_out(const struct session *s, const struct host *h)
 		       "is off and run:\n"
 		       "    xendeck failover %s --confirm-down %s\n",
 		    h->name, h->name, h->name);
-	else if (pacemaker_check_guard(s->model, h->id, &err) != 0)
+	else if (health_check_space(s->model, h->id, &err) != 0 ||
+	    pacemaker_check_guard(s->model, h->id, &err) != 0)
 		printf("  %s\n", err.msg);
+}
+
+static void
+print_mains(const struct session *s)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < s->conf.nhosts; i++) {
+		const struct conf_host *h = &s->conf.hosts[i];
+
+		if (has_guard(s, h->cluster) && mains_loss_needs_operator(h))
+			printf("%s%s", n++ == 0 ? "  only a BMC fences " : ", ",
+			    h->name);
+	}
+	if (n > 0)
+		puts(":\n    a host that loses its mains needs a PDU, or one "
+		     "confirmation that it is off");
 }
 
 static int
@@ -125,14 +149,19 @@ print_ha_status(struct session *s, const struct verb_call *call)
 		     "enable.");
 	} else if (cluster == CONF_NO_CLUSTER || self == CONF_NO_HOST) {
 		puts("Guard does not run on the hosts; see xendeck ha enable.");
-	} else if (hanode_runs_guard()) {
+	} else if (hanode_runs_guard() && has_guard(s, cluster)) {
 		printf("  guard runs on %s\n", s->conf.hosts[self].name);
 	} else {
+		if (hanode_runs_guard())
+			printf("  guard on %s is starting or hangs; systemd "
+			       "ends a hung one after 2 minutes\n",
+			    s->conf.hosts[self].name);
 		session_await(s, NEED_DEFS);
 		for (uint32_t i = 0; i < s->conf.nhosts; i++)
 			if (s->conf.hosts[i].cluster == cluster)
 				print_way_out(s, model_host(s->model, i));
 	}
+	print_mains(s);
 	return rc;
 }
 

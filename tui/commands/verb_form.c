@@ -6,6 +6,7 @@
 #include "core/config/confkey.h"
 #include "core/model/notice.h"
 #include "core/pools/vmdisk.h"
+#include "tui/session/hanode.h"
 #include "tui/session/settings.h"
 
 #include <stdarg.h>
@@ -124,7 +125,10 @@ verb_warn_unguarded(struct verb_result *out, uint32_t cluster,
 	char *file = settings_file(model_conf(m));
 	bool unguarded = true;
 
-	if (notice_find(m, NOTICE_GUARD, cluster, "") == NULL)
+	/* On a busy host, guard's notices can come late. */
+	if (conf_ha_cluster(model_conf(m)) == cluster && hanode_runs_guard())
+		unguarded = false;
+	else if (notice_find(m, NOTICE_GUARD, cluster, "") == NULL)
 		verb_warn(out,
 		    "No guard runs for %s, so nothing keeps this up. %s", name,
 		    conf_ha_cluster(model_conf(m)) == cluster ?

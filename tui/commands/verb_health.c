@@ -76,7 +76,9 @@ list_pacemaker(struct listing *out, const struct verb_call *call,
 			add_rows(out, m, model_host(m, via),
 			    model_conf(m)->clusters[i].name,
 			    HEALTH_OF_PACEMAKER);
-		else if (pacemaker_check_unmanaged(m, i, "", &err) != 0)
+		else if (pacemaker_check_unmanaged(m, i, "", &err) != 0 ||
+		    (pacemaker_has_guard(m, i) &&
+			pacemaker_unknown(m, i, &err) != 0))
 			snprintf(out->note, sizeof out->note, "%.399s",
 			    err.msg);
 	}

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/pacemaker.h"
 #include "core/safety/safety.h"
 #include "tui/session/target.h"
 
@@ -68,6 +69,9 @@ verb_plan_options(struct planning *p, const struct verb_call *call,
 	while ((word = verb_call_value(call, "--confirm-down", p->ndown)) != NULL)
 		if (verb_call_host(&p->down[p->ndown++], word, m, err) != 0)
 			return -1;
+	/* Pacemaker starts no guard without this, whatever the host ran. */
+	p->r.told |= p->ndown > 0 &&
+	    pacemaker_has_guard(m, model_host(m, p->down[0])->cluster);
 	return leave_out(&p->r, call, m, err);
 }
 
