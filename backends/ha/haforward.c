@@ -14,9 +14,10 @@
 #include "backends/ha/hapeer.h"
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
+#include "backends/ssh/sshbatch.h"
 #include "core/base/mem.h"
 
-enum { ANSWER_MS = 90000 };
+enum { PATIENT_MS = 90000, BRISK_MS = 8000 };
 
 /* -1 and why if it gives none. */
 static int64_t
@@ -26,15 +27,27 @@ read_rank(struct tool *tool, struct err *err)
 	struct buf text;
 
 	buf_init(&text, TOOL_CAUSE);
+	tool->stall_ms = BRISK_MS;
 	if (tool_finish(tool, &text, err) == 0 && text.len > 0)
 		rank = strtoll(text.p, NULL, 10);
 	buf_free(&text);
 	return rank;
 }
 
-static uint32_t
-await_ranks(struct tool *tools, size_t n, struct err *err)
+static bool
+await_any(struct pollfd *fds, size_t n, int64_t until)
 {
+	int64_t left = until - tool_now_ms();
+
+	return poll(fds, n, left > 0 ? (int)left : 0) > 0;
+}
+
+/* Waits `least_ms` for guard's host, and `most_ms` for any. */
+static uint32_t
+await_ranks(struct tool *tools, size_t n, int least_ms, int most_ms,
+    struct err *err)
+{
+	int64_t began = tool_now_ms();
 	struct pollfd *fds = x_calloc(n, sizeof *fds);
 	uint32_t best = CONF_NO_HOST;
 	int64_t highest = 0;
@@ -45,7 +58,8 @@ await_ranks(struct tool *tools, size_t n, struct err *err)
 		waiting += fds[i].fd >= 0;
 	}
 	while (waiting > 0 && highest != HASTATE_GUARD &&
-	    poll(fds, n, ANSWER_MS) > 0)
+	    await_any(fds, n,
+		began + (best != CONF_NO_HOST ? least_ms : most_ms)))
 		for (uint32_t i = 0; i < n; i++) {
 			int64_t rank;
 
@@ -63,12 +77,21 @@ await_ranks(struct tool *tools, size_t n, struct err *err)
 	return best;
 }
 
+/* A shared connection has its own time limits, and may be dead. */
+static struct taskrun
+caller(const struct conf *conf, enum haforward_pace pace)
+{
+	return (struct taskrun){ .conf = conf,
+		.ssh = pace != HAFORWARD_PATIENT ? SSHBATCH_UNSHARED : NULL };
+}
+
 uint32_t
-haforward_find(const struct conf *conf, struct err *err)
+haforward_choose(const struct conf *conf, enum haforward_pace pace,
+    struct err *err)
 {
 	struct tool *tools = x_calloc(conf->nhosts, sizeof *tools);
 	struct err why = { ERR_FAILED, "timed out" };
-	struct taskrun t = { .conf = conf };
+	struct taskrun t = caller(conf, pace);
 	uint32_t host;
 
 	for (uint32_t i = 0; i < conf->nhosts; i++) {
@@ -77,7 +100,9 @@ haforward_find(const struct conf *conf, struct err *err)
 			hapeer_start(&tools[i], &t, conf->hosts[i].name,
 			    TOOL_ARGV("rank"), &why);
 	}
-	host = await_ranks(tools, conf->nhosts, &why);
+	host = await_ranks(tools, conf->nhosts,
+	    pace == HAFORWARD_PATIENT ? PATIENT_MS : BRISK_MS,
+	    pace == HAFORWARD_URGENT ? BRISK_MS : PATIENT_MS, &why);
 	if (host == CONF_NO_HOST)
 		err_set(err, ERR_UNREACHABLE,
 		    "commands run on the hosts, and none of them answers: %s",
@@ -89,9 +114,10 @@ haforward_find(const struct conf *conf, struct err *err)
 	return host;
 }
 
-/* ssh would use up the input of a script's loop. */
+/* ssh would use up the input of a script's loop. Of two values for an option,
+ * it takes the first. It gives up one interval after the last probe. */
 static char **
-with_streams(char *const *argv, bool reads)
+with_streams(char *const *argv, bool reads, enum haforward_pace pace)
 {
 	char **out = argvcopy_new(TOOL_ARGV(argv[0]));
 
@@ -100,6 +126,12 @@ with_streams(char *const *argv, bool reads)
 		out = argvcopy_add(out, "-t");
 	else if (strcmp(argv[0], "ssh") == 0 && !reads)
 		out = argvcopy_add(out, "-n");
+	if (strcmp(argv[0], "ssh") == 0 && pace != HAFORWARD_PATIENT) {
+		out = argvcopy_add(out, "-oServerAliveInterval=1");
+		out = argvcopy_add(out, "-oServerAliveCountMax=7");
+	}
+	if (strcmp(argv[0], "ssh") == 0 && pace == HAFORWARD_URGENT)
+		out = argvcopy_add(out, "-oConnectTimeout=8");
 	while (*++argv != NULL)
 		out = argvcopy_add(out, *argv);
 	return out;
@@ -123,18 +155,19 @@ run_attached(char *const *argv)
 }
 
 int
-haforward_run(const struct conf *conf, uint32_t host, const char *const *words,
-    bool reads, struct err *err)
+haforward_attach(const struct conf *conf, uint32_t host,
+    const char *const *words, bool reads, enum haforward_pace pace,
+    struct err *err)
 {
 	const char *name = conf->hosts[host].name;
-	struct taskrun t = { .conf = conf };
+	struct taskrun t = caller(conf, pace);
 	char **plain = hostcall_command(&t, name, words, err), **argv;
 	int status;
 
 	arena_free(&t.mem);
 	if (plain == NULL)
 		return -1;
-	argv = with_streams(plain, reads);
+	argv = with_streams(plain, reads, pace);
 	status = run_attached(argv);
 	argvcopy_free(argv);
 	argvcopy_free(plain);
@@ -144,4 +177,18 @@ haforward_run(const struct conf *conf, uint32_t host, const char *const *words,
 		    "done",
 		    name);
 	return status;
+}
+
+uint32_t
+haforward_find(const struct conf *conf, struct err *err)
+{
+	return haforward_choose(conf, HAFORWARD_PATIENT, err);
+}
+
+int
+haforward_run(const struct conf *conf, uint32_t host, const char *const *words,
+    bool reads, struct err *err)
+{
+	return haforward_attach(conf, host, words, reads, HAFORWARD_PATIENT,
+	    err);
 }

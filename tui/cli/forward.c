@@ -13,6 +13,7 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "tui/session/hanode.h"
+#include "tui/session/hop.h"
 
 /* Its value is "host" or "outside". */
 #define FORWARDED "XENDECK_FORWARDED_BY"
@@ -131,19 +132,18 @@ add_program(struct words *out, const struct conf *conf)
 }
 
 static int
-run_on(const struct conf *conf, uint32_t host, const struct words *line,
-    struct err *err)
+run_on(const struct hop *hop, const struct words *line, struct err *err)
 {
 	struct words all = { 0 };
 	bool reads = false;
 	int rc;
 
-	add_program(&all, conf);
+	add_program(&all, hop->conf);
 	for (size_t i = 0; i < line->n; i++) {
 		words_append(&all, line->v[i]);
 		reads |= globs_match("- --password */dev/stdin", line->v[i]);
 	}
-	rc = hanode_forward(conf, host, (const char *const *)all.v, reads, err);
+	rc = hop_run(hop, (const char *const *)all.v, reads, err);
 	words_free(&all);
 	return rc;
 }
@@ -156,22 +156,29 @@ follow_guard(const struct verb *v, const struct conf *conf,
 	bool is_screen =
 	    (v == &verb_console || v == &verb_watch) && isatty(STDOUT_FILENO);
 	struct err err = { 0 };
-	uint32_t host;
+	struct hop hop = { conf, .is_screen = is_screen,
+		.is_urgent = v->works_alone };
 
 	warn_of_edits(conf);
-	while ((host = hanode_find(conf, &err)) != CONF_NO_HOST) {
+	while (hop_find(&hop, &err) == 0) {
 		int rc;
 
-		if (conf->hosts[host].is_self)
+		if (conf->hosts[hop.host].is_self)
 			return -1;
-		if ((rc = run_on(conf, host, line, &err)) >= 0)
+		if ((rc = run_on(&hop, line, &err)) >= 0)
 			return rc;
 		if (!is_screen || err.kind != ERR_UNKNOWN)
 			break;
 		/* Its last screen and its mouse modes are still on. */
 		printf("\033cLost %s. Looking for guard ...\n",
-		    conf->hosts[host].name);
+		    conf->hosts[hop.host].name);
 		sleep(1);
+	}
+	if (v->works_alone) {
+		fprintf(stderr,
+		    "xendeck: guard's host is unreachable; continuing on this "
+		    "machine\n");
+		return -1;
 	}
 	return verb_alarms_cannot_start(verb_fail(&err), (int)line->n, line->v);
 }

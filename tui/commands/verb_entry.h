@@ -49,6 +49,23 @@ struct verb_option {
 	const char *help;
 };
 
+enum verb_file_kind {
+	FILE_NONE,      /* ends the table */
+	FILE_TEXT,      /* is read */
+	FILE_KEY,       /* is read, and gives access to a VM */
+	FILE_IMAGE,     /* is read with the files that it names; or is a URL */
+	FILE_NEW,       /* is written, and must not exist */
+	FILE_REPLACED,  /* is written */
+	FILE_DIRECTORY, /* gets the guest's file that the last operand names */
+	FILE_SETTING,   /* its name is saved, and the hosts read it later */
+};
+
+struct verb_file {
+	enum verb_file_kind kind;
+	const char *option; /* NULL: an operand */
+	size_t operand;     /* from 0 */
+};
+
 /* Options that mean the same wherever they appear. */
 /* clang-format off */
 #define OPTION_YES { "--yes", NULL, NULL, "do not ask for confirmation" }
@@ -67,6 +84,7 @@ struct verb_option {
 	"powered off. If it is not, its VMs' disks will be corrupted" }
 /* A table of options, for an entry's initialiser. */
 #define OPTIONS(...) ((const struct verb_option[]){ __VA_ARGS__, { .name = NULL } })
+#define FILES(...) ((const struct verb_file[]){ __VA_ARGS__, { .kind = FILE_NONE } })
 /* clang-format on */
 
 /* How the console starts a shell command, as a process of its own. */
@@ -97,6 +115,12 @@ struct verb {
 	const char *help;     /* at most 59 columns; NULL hides the command */
 	const char *details;  /* sentences for --help and the manual; or NULL */
 	const char *examples; /* one per line, without "xendeck " */
+
+	/* --- With ha = "hosts", it runs on guard's host --- */
+	/* But it runs where it was typed if no host answers within seconds, or
+	 * if the connection is lost. So it must be safe to repeat. */
+	bool works_alone;
+	const struct verb_file *files; /* the words that name files; or NULL */
 
 	/* --- The menu --- */
 	unsigned subjects; /* enum verb_subject */

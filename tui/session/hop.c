@@ -1,0 +1,30 @@
+/* Connects forwarded commands to backends/ha. */
+#include "tui/session/hop.h"
+
+#include "backends/ha/haforward.h"
+#include "tui/session/hanode.h"
+
+static enum haforward_pace
+pace_of(const struct hop *h)
+{
+	if (h->is_urgent)
+		return HAFORWARD_URGENT;
+	return h->is_screen ? HAFORWARD_BRISK : HAFORWARD_PATIENT;
+}
+
+int
+hop_find(struct hop *h, struct err *err)
+{
+	h->host = conf_self(h->conf);
+	if (h->host == CONF_NO_HOST || !hanode_runs_guard())
+		h->host = haforward_choose(h->conf, pace_of(h), err);
+	return h->host != CONF_NO_HOST ? 0 : -1;
+}
+
+int
+hop_run(const struct hop *h, const char *const *words, bool reads,
+    struct err *err)
+{
+	return haforward_attach(h->conf, h->host, words, reads, pace_of(h),
+	    err);
+}

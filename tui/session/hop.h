@@ -1,0 +1,20 @@
+#ifndef TUI_HOP_H
+#define TUI_HOP_H
+
+#include "core/base/err.h"
+#include "core/config/conf.h"
+
+/* The way of a command to guard's host: see backends/ha/haforward.h. */
+
+struct hop {
+	const struct conf *conf;
+	bool is_screen; /* it must not freeze */
+	bool is_urgent; /* it cannot wait for a host */
+	uint32_t host;  /* set by hop_find; it may be this machine */
+};
+
+int hop_find(struct hop *h, struct err *err);
+int hop_run(const struct hop *h, const char *const *words, bool reads,
+    struct err *err);
+
+#endif
