@@ -36,17 +36,23 @@ add_fence_script(struct argv *w)
 	const struct conf_host *peer =
 	    request_on_peer(r) ? &w->conf->hosts[r->to] : NULL;
 	char *script = x_asprintf("%s%s", fence_sbd_sh, fence_sh);
+	const char *action = r->arg;
 
 	if (peer != NULL && conf_wants_sudo(peer)) {
 		argv_add(w, "sudo");
 		argv_add(w, "-n");
 	}
 	if (has_moving_guard(w) && r->arg != NULL && r->arg2 != NULL &&
-	    strcmp(r->arg, "off") == 0)
-		add_stonith_script(w,
-		    (r->flags & REQUEST_DEAD) != 0 ? "lost" : "off");
+	    strcmp(r->arg, "off") == 0) {
+		bool by_guard =
+		    (r->flags & (REQUEST_DEAD | REQUEST_HARD)) == REQUEST_DEAD;
+
+		add_stonith_script(w, by_guard ? "lost" : "off");
+		if (by_guard)
+			action = "verify";
+	}
 	argv_add_script_as(w, script, "xendeck-fence");
-	argv_add(w, r->arg);
+	argv_add(w, action);
 	argv_add(w, peer != NULL ? peer->name : "");
 	argv_add(w, r->arg2 != NULL ? r->arg2 : "");
 	x_free(script);

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Lets Pacemaker act first: off|lost|confirm NODE COMMAND... The command then
-# gives the result. "lost" is off for a node that is taken for dead.
+# gives the result. "off" is an operator's order. "lost" is guard's, which spares a
+# member, and whose command only verifies.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 op=$1 node=$2
@@ -15,11 +16,16 @@ systemctl -q is-active corosync || exec "$@"
 members=$(timeout 60 crm_node -p) || die 'Pacemaker does not answer yet; see systemctl status pacemaker'
 case "$op $members " in
 off*" $node "*) exec "$@" ;; # Pacemaker's agent spares members
-*" $node "*) die "Corosync still reaches $node, so it is not down" ;;
+*" $node "*) die "Corosync still reaches $node, so it is not down. To cut its power, run xendeck failover $node" ;;
 confirm*) stonith_admin --confirm="$node" ;;
 *) stonith_admin --fence="$node" --timeout=900 || die "Pacemaker could not fence $node; see xendeck fence $node" ;;
 esac
 # With quorum, Pacemaker fences every other absent node before it starts guard.
 corosync-quorumtool -s >/dev/null || corosync-cmapctl -s quorum.cancel_wait_for_all u8 1
 corosync-quorumtool -s >/dev/null || corosync-quorumtool -e "$(echo "$members" | wc -w)"
+# The host is off by now, so one timeout on a busy dom0 must not fail the step.
+if answer=$("$@"); then
+	printf '%s\n' "$answer"
+	exit
+fi
 exec "$@"

@@ -197,9 +197,16 @@ failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
 {
 	if (begin_plan(p, r, proofs, m, err) != 0)
 		return -1;
-	for (uint32_t i = 0, n = (uint32_t)p->n; i < n; i++)
-		if (request_proves_off(&p->steps[i].req))
+	for (uint32_t i = 0, n = (uint32_t)p->n; i < n; i++) {
+		struct request *fence = &p->steps[i].req;
+
+		/* An operator may fence a host that hangs, but is a member. */
+		if (proofs[fence->host] == PROOF_FENCE &&
+		    pacemaker_has_guard(m, r->cluster))
+			fence->flags |= REQUEST_HARD;
+		if (request_proves_off(fence))
 			witness_add_steps(p, i, m);
+	}
 	return add_moves(p, r, m, probes, err);
 }
 

@@ -41,7 +41,8 @@ int failover_add_proofs(struct plan *p, const enum proof *proofs,
 int
 failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
     const struct model *m, const struct probes *probes, struct err *err);
-/* The same without the pings, for a caller whose own pings got no reply. */
+/* The same for guard, whose own pings got no reply. Its fences spare a host
+ * that Corosync reaches. */
 int failover_plan_pinged(struct plan *p, const struct replan *r,
     const enum proof *proofs, const struct model *m,
     const struct probes *probes, struct err *err);
