@@ -6,10 +6,18 @@
 
 /* Runs a host's fence devices from this one, as Pacemaker's agent does. */
 
-/* Cuts its power and verifies that. During a hold, or with read_only, it only
- * verifies. */
-int hafence_off(const struct conf *conf, const char *journal, const char *host,
-    struct err *err);
+/* The agent's parameters: see core/hosts/hacib.c. */
+struct hafence_call {
+	const char *host;
+	const char *token;   /* "": an older agent or CIB has done the delays */
+	const char *first;   /* the host with the head start, or "" */
+	const char *gateway; /* or "" */
+};
+
+/* Waits as core/ha/fencewait.h says, cuts its power and verifies that. During a
+ * hold, or with read_only, it only verifies. */
+int hafence_off(const struct conf *conf, const char *journal,
+    const struct hafence_call *call, struct err *err);
 /* -1 unless they report it on. */
 int hafence_test(const struct conf *conf, uint32_t host, struct err *err);
 

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Drives fence agents. $1 is off, verify, on, status, test, or tell, which prints the
+# Drives fence agents. $1 is off, verify, on, status, quick, test, or tell, which prints the
 # status as a probe answer. $2 names the peer that this runs on, or is empty.
 # $3 is for fence_sbd.sh: "wait", or "waited" if the host is proven off already,
 # then its slots; or "pacemaker" where that judges the answer.
@@ -121,6 +121,12 @@ if [ "$action" = on ]; then
 	fed_by=0
 	for n in 9 8 7 6 5 4 3 2 1; do level $n on "$@"; done
 	[ -n "$errors" ] || state=on
+elif [ "$action" = quick ]; then
+	# A status that ends at the first "on". An outlet answers while its BMC is dead.
+	for n in 9 8 7 6 5 4 3 2 1; do
+		! level $n status "$@" || state=off
+		[ -z "$powered" ] || { state=on && break; }
+	done
 else
 	for n in 1 2 3 4 5 6 7 8 9; do
 		[ "$action" != off ] || level $n off "$@" || continue
@@ -148,7 +154,7 @@ test:off)
 	exit 1
 	;;
 *:off) printf 'power is off%s\n' "${errors:+ ($errors)}" ;;
-status:on | status:maybe | test:on | test:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}" ;;
+quick:on | status:on | status:maybe | test:on | test:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}" ;;
 verify:maybe)
 	printf 'it is not proven off; fence it too, or use --confirm-down%s\n' "${errors:+ ($errors)}"
 	exit 1

@@ -24,28 +24,44 @@ witness_choose(uint32_t v[WITNESSES], const struct model *m,
 	return n;
 }
 
-size_t
-witness_addresses(const char *v[WITNESS_OWN_ADDRESSES], const struct model *m,
-    const struct host *h)
+static size_t
+addresses_of(const char *v[WITNESS_OWN_ADDRESSES], const struct conf_host *c)
 {
-	const struct conf_host *c = &model_conf(m)->hosts[h->id];
-
 	v[0] = c->address != NULL ? c->address : c->name;
 	v[1] = c->migration_address;
 	return v[1] != NULL ? 2 : 1;
 }
 
+size_t
+witness_addresses(const char *v[WITNESS_OWN_ADDRESSES], const struct model *m,
+    const struct host *h)
+{
+	return addresses_of(v, &model_conf(m)->hosts[h->id]);
+}
+
 /* As a gateway's is, which forwards one port to each host. */
 static bool
-is_shared(const char *address, const struct model *m, const struct host *h)
+is_shared(const char *address, const struct conf *conf, uint32_t host)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const char *other = model_conf(m)->hosts[i].address;
+	for (uint32_t i = 0; i < conf->nhosts; i++) {
+		const char *other = conf->hosts[i].address;
 
-		if (i != h->id && other != NULL && strcmp(other, address) == 0)
+		if (i != host && other != NULL && strcmp(other, address) == 0)
 			return true;
 	}
 	return false;
+}
+
+size_t
+witness_unique_addresses(const char *v[WITNESS_OWN_ADDRESSES],
+    const struct conf *conf, uint32_t host)
+{
+	size_t all = addresses_of(v, &conf->hosts[host]), n = 0;
+
+	for (size_t i = 0; i < all; i++)
+		if (!is_shared(v[i], conf, host))
+			v[n++] = v[i];
+	return n;
 }
 
 void
@@ -53,7 +69,8 @@ witness_add_steps(struct plan *p, uint32_t fence, const struct model *m)
 {
 	const struct host *h = model_host(m, p->steps[fence].req.host);
 	const char *addresses[WITNESS_OWN_ADDRESSES];
-	size_t naddresses = witness_addresses(addresses, m, h);
+	size_t naddresses =
+	    witness_unique_addresses(addresses, model_conf(m), h->id);
 	uint32_t witnesses[WITNESSES];
 	size_t n = witness_choose(witnesses, m, h);
 	char *why = x_asprintf("%s must not answer pings", h->name);
@@ -61,8 +78,7 @@ witness_add_steps(struct plan *p, uint32_t fence, const struct model *m)
 
 	buf_init(&lines, (size_t)WITNESS_OWN_ADDRESSES * 2 * PROBE_ARG_MAX);
 	for (size_t i = 0; i < naddresses; i++)
-		if (!is_shared(addresses[i], m, h))
-			probe_line(&lines, PROBE_SILENT, addresses[i], NULL);
+		probe_line(&lines, PROBE_SILENT, addresses[i], NULL);
 	for (size_t i = 0; lines.len > 0 && i < n; i++) {
 		struct request r;
 

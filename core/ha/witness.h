@@ -14,6 +14,9 @@ size_t witness_choose(uint32_t v[WITNESSES], const struct model *m,
 size_t witness_addresses(const char *v[WITNESS_OWN_ADDRESSES],
     const struct model *m, const struct host *h);
 
+/* Those of them that no other host has. */
+size_t witness_unique_addresses(const char *v[WITNESS_OWN_ADDRESSES],
+    const struct conf *conf, uint32_t host);
 /* Adds steps that follow this fence step, and fail if its host answers a ping.
  */
 void witness_add_steps(struct plan *p, uint32_t fence, const struct model *m);

@@ -4,11 +4,11 @@
 
 #include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 
+#include "core/ha/fencewait.h"
 #include "core/model/pacemaker.h"
 
-enum { HEAD_START_S = 15 }; /* for a fence agent to cut the power */
+enum { DEVICES_S = 900 }; /* for a host's fence devices to cut its power */
 
 static void __attribute__((format(printf, 4, 5)))
 pair(struct buf *out, const char *id, const char *name, const char *fmt, ...)
@@ -23,7 +23,8 @@ pair(struct buf *out, const char *id, const char *name, const char *fmt, ...)
 	    name, value);
 }
 
-/* A fenced host stays off, as that is guard's proof. */
+/* A fenced host stays off, as that is guard's proof. A pause in the attempts
+ * to fence would delay a failover, and undo the head start in a pair. */
 static void
 put_options(struct buf *out, bool active)
 {
@@ -31,6 +32,7 @@ put_options(struct buf *out, bool active)
 	pair(out, "xd-", "stop-all-resources", "%s", active ? "false" : "true");
 	pair(out, "xd-", "stonith-enabled", "%s", active ? "true" : "false");
 	pair(out, "xd-", "stonith-action", "off");
+	pair(out, "xd-", "stonith-max-attempts", "1000000");
 	pair(out, "xd-", "cluster-recheck-interval", "2min");
 	buf_puts(out, "</cluster_property_set></crm_config>");
 }
@@ -54,29 +56,14 @@ put_care(struct buf *out, const char *id, int monitor_s)
 	    id, id, id, monitor_s);
 }
 
-/* Pacemaker takes the first name that the target begins with. */
-static void
-put_head_start(struct buf *out, const struct hastack *h, int delay_s)
-{
-	const char *first = hastack_host(h, 0)->name,
-		   *second = hastack_host(h, 1)->name;
-
-	if (strlen(first) >= strlen(second))
-		pair(out, PACEMAKER_POWER, "pcmk_delay_base", "%s:%ds;%s:0s",
-		    first, delay_s, second);
-	else
-		pair(out, PACEMAKER_POWER, "pcmk_delay_base", "%s:0s;%s:%ds",
-		    second, first, delay_s);
-}
-
-/* When a pair is cut apart, each fences the other. The first host has a head
- * start, which it loses without the gateway. */
+/* The agent does all the waiting. A merge removes no parameter, so each one is
+ * written for any number of hosts. */
 static void
 put_power(struct buf *out, const struct hastack *h)
 {
-	int delay_s = hastack_token_ms(h) / 1000 > HEAD_START_S ?
-	    hastack_token_ms(h) / 1000 :
-	    HEAD_START_S;
+	int token_ms = hastack_token_ms(h);
+	int wait_s =
+	    (int)(FENCEWAIT_TURNS * fencewait_turn_ms(token_ms) / 1000);
 	const char *id = PACEMAKER_POWER, *gateway = hastack_gateway(h);
 	struct buf names;
 
@@ -90,12 +77,11 @@ put_power(struct buf *out, const struct hastack *h)
 	    id, id);
 	pair(out, id, "pcmk_host_list", "%s", names.p);
 	pair(out, id, "pcmk_host_argument", "plug");
-	pair(out, id, "pcmk_off_timeout", "900s");
-	if (h->n == 2) {
-		put_head_start(out, h, delay_s);
-		pair(out, id, "gateway", "%s", gateway != NULL ? gateway : "");
-		pair(out, id, "penalty", "%d", 3 * delay_s);
-	}
+	pair(out, id, "pcmk_off_timeout", "%ds", wait_s + DEVICES_S);
+	pair(out, id, "pcmk_delay_base", "0s");
+	pair(out, id, "token", "%dms", token_ms);
+	pair(out, id, "first", "%s", h->n == 2 ? hastack_host(h, 0)->name : "");
+	pair(out, id, "gateway", "%s", gateway != NULL ? gateway : "");
 	buf_puts(out, "</instance_attributes>");
 	put_care(out, id, 3600);
 	buf_free(&names);

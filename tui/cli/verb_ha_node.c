@@ -9,6 +9,7 @@
 #include "core/config/confedit.h"
 #include "tui/cli/verb.h"
 #include "tui/session/hanode.h"
+#include "tui/session/upgrade.h"
 
 struct node {
 	struct verb_ctx ctx;
@@ -28,6 +29,14 @@ print_rank(struct node *n)
 }
 
 static int
+print_revision(struct node *n)
+{
+	(void)n;
+	printf("%d\n", HASTACK_REVISION);
+	return 0;
+}
+
+static int
 serve(struct node *n)
 {
 	return hanode_serve(n->words[1], verb_check_conf, &n->err);
@@ -42,10 +51,32 @@ check(struct node *n)
 	return 0;
 }
 
+/* For the fence_xendeck of earlier releases, which has its own delays. */
 static int
 fence(struct node *n)
 {
-	return hanode_fence(&n->conf, n->words[1], &n->err);
+	return hanode_fence(&n->conf, n->words[1], "", "", "", &n->err);
+}
+
+static int
+agent(struct node *n)
+{
+	return hanode_fence(&n->conf, n->words[1], n->words[2], n->words[3],
+	    n->words[4], &n->err);
+}
+
+static int
+restore_quorum(struct node *n)
+{
+	return hanode_restore_quorum(&n->conf, &n->err);
+}
+
+static int
+keep_reserve(struct node *n)
+{
+	(void)n;
+	hanode_keep_reserve();
+	return 0;
 }
 
 static int
@@ -64,15 +95,22 @@ watch(struct node *n)
 	int delay_s =
 	    n->conf.clusters[conf_ha_cluster(&n->conf)].fence_delay_ms / 1000;
 	int64_t rank = hanode_rank();
+	struct upgrade *upgrade;
 
+	if (hanode_watch_quorum(&n->err) != 0)
+		return -1;
+	upgrade = upgrade_new(n->conf.file);
 	for (int silent_s = 0; silent_s < LEAST_S + FENCE_DELAYS * delay_s;) {
 		int64_t was = rank;
 
 		sleep(LOOK_S);
+		if (upgrade_is_ready(upgrade))
+			upgrade_exec(upgrade);
 		rank = hanode_rank();
 		silent_s =
 		    rank != was || hanode_runs_guard() ? 0 : silent_s + LOOK_S;
 	}
+	upgrade_free(upgrade);
 	hanode_rescue(verb_check_conf);
 	return verb_guard_run(&n->ctx, GUARD_STAND_IN);
 }
@@ -95,7 +133,7 @@ release(struct node *n)
 
 /* The operator's command has ended long ago. */
 static void
-raise_alarm(struct node *n)
+raise_alarm(struct node *n, const char *what)
 {
 	enum { DAY_MS = 86400000 };
 	char text[NOTICE_TEXT];
@@ -103,9 +141,9 @@ raise_alarm(struct node *n)
 	struct work *w;
 
 	snprintf(text, sizeof text,
-	    "the update of %s has failed; see journalctl -u xendeck-update on "
+	    "the %s of %s has failed; see journalctl -u xendeck-update on "
 	    "%s",
-	    n->words[1], n->conf.hosts[conf_self(&n->conf)].name);
+	    what, n->words[1], n->conf.hosts[conf_self(&n->conf)].name);
 	if (verb_session(&n->ctx, &s, false) != 0)
 		return;
 	if ((w = work_open(&s, true, NULL, NULL)) != NULL)
@@ -117,8 +155,9 @@ raise_alarm(struct node *n)
 	session_close(&s);
 }
 
+/* Takes guard over, and then runs a command about its former host. */
 static int
-update(struct node *n)
+run_with_guard(struct node *n, const struct verb *verb, const char *what)
 {
 	enum { BUSY_HOSTS_MS = 180000 };
 	int argc = 0, rc;
@@ -128,9 +167,21 @@ update(struct node *n)
 	while (n->words[argc] != NULL)
 		argc++;
 	n->ctx.timeout_ms = BUSY_HOSTS_MS;
-	if ((rc = verb_dispatch(&verb_update, &n->ctx, argc, n->words)) != 0)
-		raise_alarm(n);
+	if ((rc = verb_dispatch(verb, &n->ctx, argc, n->words)) != 0)
+		raise_alarm(n, what);
 	return rc;
+}
+
+static int
+update(struct node *n)
+{
+	return run_with_guard(n, &verb_update, "update");
+}
+
+static int
+remove_host(struct node *n)
+{
+	return run_with_guard(n, &verb_host_remove, "removal");
 }
 
 static const struct operation {
@@ -140,14 +191,28 @@ static const struct operation {
 	int (*run)(struct node *n);
 } operations[] = {
 	{ "rank", 0, NEEDS_NOTHING, print_rank },
+	{ "revision", 0, NEEDS_NOTHING, print_revision },
+	{ "reserve", 0, NEEDS_NOTHING, keep_reserve },
 	{ "serve", 1, NEEDS_NOTHING, serve },
 	{ "release", 0, NEEDS_SETTINGS, release },
 	{ "check", 0, NEEDS_HA, check },
 	{ "fence", 1, NEEDS_HA, fence },
+	{ "agent", 4, NEEDS_HA, agent },
+	{ "quorum", 0, NEEDS_HA, restore_quorum },
 	{ "guard", 0, NEEDS_HA, guard },
 	{ "watch", 0, NEEDS_HA, watch },
 	{ "update", 1, NEEDS_HA, update },
+	{ "remove", 1, NEEDS_HA, remove_host },
 };
+
+static const struct operation *
+find_operation(const char *name)
+{
+	for (size_t i = 0; i < sizeof operations / sizeof *operations; i++)
+		if (strcmp(operations[i].name, name) == 0)
+			return &operations[i];
+	return NULL;
+}
 
 static int
 run_operation(const struct operation *op, struct node *n)
@@ -168,16 +233,14 @@ run_operation(const struct operation *op, struct node *n)
 static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
-	const struct operation *op = operations,
-			       *end = op + sizeof operations / sizeof *op;
+	const struct operation *op =
+	    call->args.n > 0 ? find_operation(call->args.v[0]) : NULL;
 	struct node n = { *ctx, .words = call->args.v };
 	char *file;
 	int rc;
 
-	while (op < end &&
-	    (call->args.n <= op->operands || strcmp(op->name, n.words[0]) != 0))
-		op++;
-	if (op == end || ctx->demo || ctx->read_only)
+	if (op == NULL || call->args.n <= op->operands || ctx->demo ||
+	    ctx->read_only)
 		return verb_usage(&verb_ha_node, "is for xendeck's own use");
 	n.ctx.conf_path = file = hanode_file();
 	if (op->needs == NEEDS_HA)

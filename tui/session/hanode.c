@@ -9,6 +9,8 @@
 #include "backends/ha/hamirror.h"
 #include "backends/ha/hamove.h"
 #include "backends/ha/hapeer.h"
+#include "backends/ha/haquorum.h"
+#include "backends/ha/hareserve.h"
 #include "backends/ha/hasync.h"
 #include "backends/hosts/servercall.h"
 #include "backends/monitor/spanpipe.h"
@@ -119,13 +121,37 @@ hanode_check(const struct conf *conf, struct err *err)
 }
 
 int
-hanode_fence(const struct conf *conf, const char *host, struct err *err)
+hanode_fence(const struct conf *conf, const char *host, const char *token,
+    const char *first, const char *gateway, struct err *err)
+{
+	const struct hafence_call call = { host, token, first, gateway };
+	struct hastate s;
+
+	if (hastate_init(&s, err) != 0)
+		return -1;
+	return hafence_off(conf, s.journal, &call, err);
+}
+
+int
+hanode_watch_quorum(struct err *err)
+{
+	return haquorum_watch(err);
+}
+
+int
+hanode_restore_quorum(const struct conf *conf, struct err *err)
 {
 	struct hastate s;
 
-	return hastate_init(&s, err) == 0 ?
-	    hafence_off(conf, s.journal, host, err) :
-	    -1;
+	if (hastate_init(&s, err) != 0)
+		return -1;
+	return haquorum_restore(conf, s.journal, err);
+}
+
+void
+hanode_keep_reserve(void)
+{
+	hareserve_keep();
 }
 
 int

@@ -32,7 +32,12 @@ int hanode_serve(const char *protocol,
 void hanode_rescue(void (*check)(const struct conf *c, struct conf_errors *e));
 /* -1 unless it reaches xendeck on each peer, and each peer's fence devices. */
 int hanode_check(const struct conf *conf, struct err *err);
-int hanode_fence(const struct conf *conf, const char *host, struct err *err);
+/* As in hafence.h, haquorum.h and hareserve.h of backends/ha. */
+int hanode_fence(const struct conf *conf, const char *host, const char *token,
+    const char *first, const char *gateway, struct err *err);
+int hanode_watch_quorum(struct err *err);
+int hanode_restore_quorum(const struct conf *conf, struct err *err);
+void hanode_keep_reserve(void);
 /* Saves changes of core/config/confedit.h. */
 int hanode_save(struct conf *conf, const char *changes, struct err *err);
 /* Asks Pacemaker for guard, and waits for it. */

@@ -29,14 +29,18 @@ writes(const char *expected, const char *const *names)
 
 #define HOSTS(...) ((const char *const[]){ __VA_ARGS__, NULL })
 
-/* Pacemaker matches the names as prefixes. */
+/* A merge must also overwrite the values of an earlier size or release. */
 static void
 test_only_the_first_host_is_spared(void **state)
 {
 	(void)state;
-	assert_true(writes("'xen2:0s;xen:15s'", HOSTS("xen", "xen2")));
-	assert_true(writes("'xen2:15s;xen:0s'", HOSTS("xen2", "xen")));
-	assert_false(writes("pcmk_delay_base", HOSTS("a", "b", "c")));
+	assert_true(writes("'first' value='xen'", HOSTS("xen", "xen2")));
+	assert_true(writes("'first' value='xen2'", HOSTS("xen2", "xen")));
+	assert_true(writes("'first' value=''", HOSTS("a", "b", "c")));
+	assert_true(writes("'gateway' value=''", HOSTS("a", "b", "c")));
+	assert_true(writes("'pcmk_delay_base' value='0s'", HOSTS("a", "b")));
+	assert_true(writes("'pcmk_delay_base' value='0s'",
+	    HOSTS("a", "b", "c")));
 }
 
 static void

@@ -1,0 +1,135 @@
+/* The devices run with the same script and settings as guard tests, so a new
+ * one needs no change to the CIB. */
+#include "backends/ha/haprobe.h"
+
+#include <string.h>
+#include <time.h>
+
+#include "backends/journal/journal.h"
+#include "backends/step/tool.h"
+#include "core/base/globs.h"
+#include "core/base/mem.h"
+#include "core/commands/command.h"
+#include "core/ha/witness.h"
+#include "core/model/notice.h"
+#include "core/safety/safety.h"
+#include "core/validate/conf_fence.h"
+
+enum { MEMBERS_MS = 60000, PING_MS = 5000 };
+
+int
+haprobe_member(const struct conf *conf, uint32_t host, struct err *err)
+{
+	struct buf out;
+	int rc;
+
+	buf_init(&out, TOOL_OUTPUT_MAX);
+	buf_puts(&out, "");
+	rc = tool_run(TOOL_ARGV("crm_node", "-p"), NULL, &out, MEMBERS_MS, err);
+	out.p[strcspn(out.p, "\n")] = '\0';
+	if (rc == 0 && out.p[0] == '\0')
+		rc = err_set(err, ERR_FAILED, "crm_node lists none");
+	if (rc == 0)
+		rc = globs_match(out.p, conf->hosts[host].name);
+	else
+		err_prefix(err, "Corosync's members are unknown");
+	buf_free(&out);
+	return rc;
+}
+
+/* With a deadline, ping repeats until the first reply. */
+bool
+haprobe_ping(const char *address)
+{
+	return tool_run(TOOL_ARGV("ping", "-n", "-c", "1", "-i", "0.2", "-w",
+			    "1", "--", address),
+		   NULL, NULL, PING_MS, NULL) == 0;
+}
+
+bool
+haprobe_answers(const struct conf *conf, uint32_t host)
+{
+	const char *addresses[WITNESS_OWN_ADDRESSES];
+	size_t n = witness_unique_addresses(addresses, conf, host);
+
+	for (size_t i = 0; i < n; i++)
+		if (haprobe_ping(addresses[i]))
+			return true;
+	return false;
+}
+
+static enum fence_power
+read_power(const char *answer)
+{
+	static const char on[] = "power is on", off[] = "power is off";
+
+	if (strncmp(answer, on, strlen(on)) == 0)
+		return POWER_ON;
+	if (strncmp(answer, off, strlen(off)) == 0)
+		return POWER_OFF;
+	return POWER_UNKNOWN;
+}
+
+enum fence_power
+haprobe_power(const struct conf *conf, uint32_t host, const char *action,
+    struct err *err)
+{
+	struct command c = { .argv = NULL };
+	enum fence_power power;
+	struct request r;
+	struct buf out;
+	int rc;
+
+	request_init(&r, REQ_FENCE);
+	r.host = host;
+	r.to = conf_self(conf);
+	r.arg = x_strdup(action);
+	buf_init(&out, TOOL_OUTPUT_MAX);
+	buf_puts(&out, "");
+	rc = command_build(&c, conf, &r, err);
+	if (rc == 0)
+		rc = tool_status((const char *const *)c.argv, &out, c.limit_ms,
+		    err);
+	if (rc >= 0)
+		err_set(err, ERR_FAILED, "the fence device of %s reports: %.*s",
+		    conf->hosts[host].name, (int)strcspn(out.p, "\n"), out.p);
+	power = rc == 0 ? read_power(out.p) : POWER_UNKNOWN;
+	buf_free(&out);
+	command_free(&c);
+	request_free(&r);
+	return power;
+}
+
+struct reader {
+	const struct conf *conf;
+	const char *host;
+	struct haprobe_notes notes;
+};
+
+static void
+read_notice(void *arg, const char *key, int64_t until_ms, const char *text)
+{
+	struct reader *r = arg;
+	struct notice n;
+
+	if (!notice_read(&n, r->conf, key, until_ms, text) ||
+	    n.cluster != conf_ha_cluster(r->conf) ||
+	    until_ms / 1000 <= time(NULL))
+		return;
+	r->notes.held |= n.kind == NOTICE_HOLD;
+	if (strcmp(n.name, r->host) != 0)
+		return;
+	r->notes.distrusted |= n.kind == NOTICE_DISTRUSTED;
+	r->notes.down |= n.kind == NOTICE_DOWN;
+}
+
+struct haprobe_notes
+haprobe_notes(const struct conf *conf, const char *journal, uint32_t host)
+{
+	struct reader r = { conf, .host = conf->hosts[host].name };
+
+	r.notes.held = safety_writable(conf, conf_ha_cluster(conf), NULL) != 0;
+	r.notes.distrusted = conf_fence_twin(conf, &conf->hosts[host]) != NULL;
+	journal_read_ready(journal, read_notice, &r, NULL);
+	return r.notes;
+}

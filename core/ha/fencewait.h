@@ -1,0 +1,56 @@
+#ifndef CORE_FENCEWAIT_H
+#define CORE_FENCEWAIT_H
+
+#include "core/base/mono.h"
+
+/* When a host that Corosync has lost may lose its power. The caller polls, and
+ * does what fencewait_next() returns. */
+
+enum {
+	FENCEWAIT_PAUSE_MS = 1000, /* before each FENCEWAIT_POLL */
+	FENCEWAIT_TURNS = 8,       /* no wait is longer than so many turns */
+};
+
+enum fence_power { POWER_UNASKED, POWER_UNKNOWN, POWER_ON, POWER_OFF };
+
+/* The device is asked first, so that the other facts are fresh. */
+struct fence_poll {
+	enum fence_power power;
+	int64_t power_ms; /* how long that answer took */
+	bool answers;     /* the target replies to a ping */
+	bool isolated;    /* there is a gateway, and it does not reply */
+	bool held;
+	bool member;
+};
+
+enum fencewait_step {
+	FENCEWAIT_POLL, /* without the device */
+	FENCEWAIT_ASK,  /* poll with the device */
+	/* These end the wait. */
+	FENCEWAIT_CUT,
+	FENCEWAIT_IS_OFF,
+	FENCEWAIT_IS_MEMBER,
+	FENCEWAIT_BLOCKED,
+};
+
+/* Set the first three members, and zero the rest. */
+struct fencewait {
+	int64_t token_ms; /* Corosync's; 0 if the caller has waited already */
+	bool yields;      /* the target has the head start */
+	struct mono began;
+
+	struct fence_poll last;
+	bool polled;
+	bool had_outage;
+	bool counting;    /* the device works, and nothing has changed since */
+	struct mono due;  /* of the next question to the device */
+	int64_t power_ms; /* of the answer that began the count */
+};
+
+enum fencewait_step fencewait_next(struct fencewait *w,
+    const struct fence_poll *p, struct mono now);
+
+/* The time that one host gets to cut the other's power. */
+int64_t fencewait_turn_ms(int64_t token_ms);
+
+#endif
