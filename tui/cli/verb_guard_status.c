@@ -7,6 +7,7 @@
 #include "core/model/pacemaker.h"
 #include "tui/cli/verb.h"
 #include "tui/session/hanode.h"
+#include "tui/session/harevision.h"
 #include "tui/term/jsonout.h"
 
 static bool
@@ -48,6 +49,7 @@ print_status(struct session *s, const struct verb_call *call)
 		[HA_HOLD] = "hold",
 		[HA_UNARMED] = "not-armed" };
 	bool json = verb_call_flag(call, "--json");
+	const char *upgrade = harevision_advice(&s->conf);
 	struct mono next = MONO_NEVER;
 	int rc = 0;
 
@@ -77,6 +79,8 @@ print_status(struct session *s, const struct verb_call *call)
 			jsonout_member("cluster", s->conf.clusters[i].name);
 			jsonout_member("text", text);
 			jsonout_member("ha", pacemaker ? "pacemaker" : "guard");
+			if (upgrade != NULL)
+				jsonout_member("upgrade", upgrade);
 			printf(", \"hosts\": [");
 		} else {
 			printf("%s: %s\n", s->conf.clusters[i].name,
@@ -95,6 +99,8 @@ print_status(struct session *s, const struct verb_call *call)
 		if (state > HA_ARMED)
 			rc = ERR_ALARM;
 	}
+	if (upgrade != NULL && !json)
+		printf("  %s\n", upgrade);
 	return rc;
 }
 

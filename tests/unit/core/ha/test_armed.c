@@ -40,7 +40,10 @@ report(const char *facts, int minutes)
 		    &(struct def_file){ HOSTSETUP_PATH, text.p, text.len, -1 },
 		    1, NULL);
 		model_apply(w.model,
-		    &(struct event){ .type = EVENT_DEFS, .u.defs = d });
+		    &(struct event){ .type = EVENT_DEFS,
+			.at = w.now,
+			.wall_ms = model_wall_ms(w.model),
+			.u.defs = d });
 		defs_unref(d);
 		buf_free(&text);
 	}
