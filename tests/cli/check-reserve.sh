@@ -6,7 +6,7 @@
 isolate "$0" "$@"
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
-root=$tmp/root keeper=
+root=$tmp/root count=0 keeper=
 mkdir -p "$root" "$tmp/bin"
 printf '#!/bin/sh\ncat "%s"\n' "$tmp/links" >"$tmp/bin/corosync-cfgtool"
 chmod +x "$tmp/bin/corosync-cfgtool"
