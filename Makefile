@@ -3,6 +3,7 @@
 # make check      those, and the main story of every feature
 # make check-all  every case and the long seeds, with ASan and UBSan
 # make check-cluster     real Pacemaker in containers, as root: tests/cluster
+# make storm      300 random faults and commands in those containers
 # make demo       the console on a simulated cluster
 # make bench      what it costs and how fast it is, against others
 # make lab-up lab-down lab-ssh lab-check     real Xen in emulation: tests/lab
@@ -314,6 +315,11 @@ check-cluster:
 	@tests/cluster/image
 	@JOBS=$(or $(JOBS),8) SKIPS= tests/run $(B) $(or $(addprefix cluster/check-,$(ONLY)),cluster/)
 
+# STORM has options for run.py, such as --events 40 --rigs 2.
+storm:
+	+@$(SUBMAKE) $(B)/xendeck
+	@XENDECK_BUILD=$(B) tests/cluster/storm/run.py $(STORM)
+
 CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS)
 # ssh/check-slow-line.sh runs bench_term.
 check-build: all $(B)/tests/bench/bench_term $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
@@ -340,4 +346,4 @@ clean:
 	rm -rf build
 
 .PHONY: all bench demo install uninstall quick check check-build fuzz lint clean \
-        check-all check-cluster deb dist lab-up lab-down lab-ssh lab-check
+        check-all check-cluster storm deb dist lab-up lab-down lab-ssh lab-check

@@ -3,9 +3,11 @@
 # state through files in $R, a tmpfs that only the sandbox sees:
 #
 #   hosts, failures, fences   one line for each
+#   victims                   "SENDER HOST" for each fence of a host that had power
 #   layer/                    what all machines have on top of the image
 #   xen/                      /xen in every machine
 #   xen/alarms                the alarms that xendeck has delivered
+#   xen/alarms.tsv            the same as event, kind, subject and text
 #   xen/HOST/                 the state of the mock xl; see tests/fixtures/bin/dom0
 #   HOST/root/                its root file system, also while it is off
 #   HOST/vg0/                 its thin volumes

@@ -47,7 +47,7 @@ add_libconfig() {
 create_layer() {
 	cp -r "$rig/files" "$layer"
 	chmod -R go=rX "$layer" # whatever the checkout's umask was
-	mkdir "$layer"/{xen,etc/xen}
+	mkdir -p "$layer"/{xen,etc/xen,var/log/xen}
 	touch "$layer"/etc/{machine-id,resolv.conf}
 	add_mock bin/dom0 xl xentop xenstore-{read,ls,watch}
 	add_mock storage/thin vgs lvs lv{create,remove,rename,resize,change} dmsetup thin_{delta,dump}

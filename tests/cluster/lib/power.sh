@@ -22,6 +22,7 @@ run_machine() { # MACHINE
 	set +e
 	while is_on "$1"; do
 		: >"$R/$1/root/ended"
+		[ "$1" = laptop ] || echo 0 >"$R/xen/$1/next" # domain IDs begin again
 		set_nics up "$1"
 		run_container "$1"
 		set_nics down "$1"

@@ -143,6 +143,10 @@ vm() { # NAME HOST [thin]
 			[ "$host" = "$2" ] || cp "$definition" "$R/$host/root/etc/xen/"
 		done
 	fi
+	# The mock xl writes no log, which guard reads to tell a stop from a crash.
+	for host in "${hosts[@]}"; do
+		touch "$R/$host/root/var/log/xen/xl-$1.log"
+	done
 	must on "$2" xl create "/etc/xen/$1.cfg"
 }
 

@@ -1,0 +1,108 @@
+"""The invariants. Only "HA is armed" is a question to xendeck."""
+import re
+import time
+
+from guest import RUNNING, Guest
+from rig import R, Host, deck, require, say, wait_for
+
+ALARM_S = 180
+SETTLE_S = 360
+LOOK_S = 0.3
+EXECUTING = "-b----"
+
+
+class Referee:
+    def __init__(self):
+        self.hosts = [Host(name) for name in (R / "hosts").read_text().split()]
+        self.guests = sorted(map(Guest, self.domains()), key=str)
+        self.alarm_log = open(R / "xen/alarms.tsv")
+        self.fence_log = open(R / "victims")
+        self.alarms = {}  # the text of each that stands, by its kind and subject
+        self.silent_since = {}  # by guest
+        self.fenced = {}  # the boot that a BMC has ended, by host
+        self.unhealthy = set()  # the hosts that may be fenced in this round
+        self.complaint = ""
+
+    def domains(self):
+        return {domain for host in self.hosts for domain in host.domains() if domain.state == EXECUTING}
+
+    def missing(self):
+        return [guest for guest in self.guests if guest.wanted == RUNNING and not guest.domain]
+
+    # --- At all times ---
+
+    def watch(self):
+        while True:
+            self.check_copies()
+            self.check_fences()
+            self.check_alarms()
+            time.sleep(LOOK_S)
+
+    def check_copies(self):
+        domains = self.domains()
+        for guest in self.guests:
+            copies = {domain for domain in domains if domain.uuid == guest.uuid}
+            if len(copies) > 1:
+                copies &= self.domains()  # it may have moved between the looks at two hosts
+            require(len(copies) < 2, f"{guest} runs twice: on {' and '.join(str(copy.host) for copy in copies)}")
+            guest.follow(copies.pop() if copies else None)
+
+    def check_fences(self):
+        for line in self.fence_log.readlines():
+            sender, name = line.split()
+            host = next(host for host in self.hosts if host.name == name)
+            say(f"  {sender} cuts the power of {host}")
+            require(host in self.unhealthy, f"{host} was healthy, and {sender} has fenced it")
+            self.fenced[host] = host.boot()
+        self.fenced = {host: boot for host, boot in self.fenced.items() if host.boot() in ("", boot)}
+        require(len(self.fenced) < len(self.hosts), "all hosts are fenced")
+
+    def check_alarms(self):
+        for line in self.alarm_log.readlines():
+            event, kind, subject, text = line.rstrip("\n").split("\t", 3)
+            if event in ("recovery", "ended"):
+                self.alarms.pop((kind, subject), None)
+            else:
+                self.alarms[kind, subject] = text
+        now = time.monotonic()
+        can_alarm = any(host.is_connected() for host in self.hosts)
+        self.silent_since = {guest: self.silent_since.get(guest, now) for guest in self.missing()
+                             if can_alarm and not self.alarms_about(guest)}
+        for guest, since in self.silent_since.items():
+            require(now - since < ALARM_S, f"{guest} has been down for {ALARM_S} s without an alarm")
+
+    def alarms_about(self, guest):
+        """An alarm about the whole cluster or a host counts only while a fault lasts."""
+        names_it = re.compile(rf"\b{guest}\b").search
+        has_fault = any(+host.faults or not host.boot() for host in self.hosts)
+        return [text for (kind, _), text in list(self.alarms.items())
+                if kind in ("ha-blocked", "ha-not-armed") and (names_it(text) or has_fault)]
+
+    # --- Once the faults have ended ---
+
+    def find_complaint(self):
+        for guest in self.guests:
+            if not guest.is_as_wanted():
+                return f"{guest} is not {guest.wanted}"
+        for host in self.hosts:
+            if not host.run("systemctl is-system-running | grep -qv stopping && "
+                            f"crmadmin -S {host} 2>&1 | grep -qE 'S_IDLE|S_NOT_DC' && "
+                            f"[ $(crm_node -p | wc -w) = {len(self.hosts)} ]").ok:
+                return f"{host} has not joined the others"
+        if not any(host.run("systemctl -q is-active xendeck-ha-guard").ok for host in self.hosts):
+            return "no guard runs"
+        status = deck("ha", "status", quiet=True)
+        return "" if status.ok else f"HA is not armed: {status.output}"
+
+    def is_settled(self):
+        for host in self.hosts:
+            host.power_on()
+        self.complaint = self.find_complaint()
+        return not self.complaint
+
+    def settle(self):
+        settled = wait_for(SETTLE_S, self.is_settled, pause=4)
+        require(settled, f"{SETTLE_S} s after the last fault, {self.complaint}")
+        self.unhealthy.clear()
+        self.alarms.clear()
+        say("  settled")

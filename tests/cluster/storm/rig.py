@@ -1,0 +1,126 @@
+"""The rig as the storm sees it. tests/cluster/lib/common.sh describes the files."""
+import os
+import subprocess
+import threading
+import time
+from collections import Counter, namedtuple
+from contextlib import contextmanager
+from pathlib import Path
+
+R = Path("/run/rig")
+CALL = Path(__file__).resolve().parent.parent / "bin/call"
+LINKS = range(int(os.environ.get("links", 2)))
+
+Domain = namedtuple("Domain", "host boot id name state uuid")
+Result = namedtuple("Result", "ok output")
+
+
+class Violation(Exception):
+    """xendeck has broken a promise."""
+
+
+def require(condition, complaint):
+    if not condition:
+        raise Violation(complaint)
+
+
+def say(text):
+    print(f"{time.strftime('%T')} {text}\n", end="")
+
+
+def wait_for(seconds, condition, pause=1):
+    deadline = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(pause)
+    return True
+
+
+def read(path):
+    try:
+        return path.read_text()
+    except FileNotFoundError:
+        return ""
+
+
+def call(*words):
+    done = subprocess.run([CALL, *map(str, words)], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True, errors="replace")
+    return Result(done.returncode == 0, done.stdout.strip())
+
+
+def deck(*words, machine="laptop", quiet=False):
+    result = call("on", machine, "timeout", "-k", 5, 240, "xendeck", *words)
+    if not quiet:
+        outcome = "ok" if result.ok else "failed\n" + result.output
+        say(f"  {machine}: xendeck {' '.join(map(str, words))}: {outcome}".replace("\n", "\n\t\t"))
+    return result
+
+
+class Host:
+    def __init__(self, name):
+        self.name = name
+        self.folder = R / name
+        self.xen = R / "xen" / name
+        self.faults = Counter()
+        self.lock = threading.RLock()
+
+    def __str__(self):
+        return self.name
+
+    def is_on(self):
+        return (self.folder / "on").exists()
+
+    def boot(self):
+        """Identifies the present boot; empty if the host is down."""
+        return read(self.folder / "pid") if self.is_on() else ""
+
+    def is_connected(self):
+        return bool(self.boot()) and not self.faults["link 0"]
+
+    def run(self, script):
+        return call("on", self, "timeout", "-k", 5, 60, "sh", "-c", script)
+
+    def domains(self):
+        boot = self.boot()
+        for domid in filter(str.isdigit, os.listdir(self.xen / "doms")):
+            fields = read(self.xen / "doms" / domid).split()
+            if boot and fields:
+                yield Domain(self, boot, domid, fields[0], fields[3], fields[4])
+
+    def power_on(self):
+        with self.lock:
+            if not self.faults["power"] and not (self.folder / "running").exists():
+                call("power_on", self)
+
+    def set_frozen(self, frozen):
+        Path(os.environ["RIG_CGROUP"], self.name, "cgroup.freeze").write_text(str(int(frozen)))
+
+    @contextmanager
+    def fault(self, name, begin, end):
+        """Faults of one name may overlap. The last one ends it."""
+        with self.lock:
+            self.faults[name] += 1
+            if self.faults[name] == 1:
+                begin()
+        yield
+        with self.lock:
+            self.faults[name] -= 1
+            if self.faults[name] == 0:
+                end()
+
+    def without_power(self):
+        return self.fault("power", lambda: call("power_off", self), self.power_on)
+
+    def without_link(self, link):
+        return self.fault(f"link {link}", lambda: call("link_cable", link, "down", self),
+                          lambda: call("link_cable", link, "up", self))
+
+    def without_bmc(self):
+        mark = self.folder / "bmc-dead"
+        return self.fault("bmc", mark.touch, mark.unlink)
+
+    def without_space(self):
+        filler = self.folder / "disk/filler"
+        return self.fault("space", lambda: call("cp", "--sparse=never", "/dev/zero", filler), filler.unlink)

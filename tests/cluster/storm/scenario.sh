@@ -1,0 +1,37 @@
+#!/bin/bash
+# scenario.sh HOSTS LINKS short|default OPTION...: sets up one cluster, and hands
+# it to walk.py with the options. run.py starts this.
+# shellcheck source=tests/cluster/rig.sh
+. "$(dirname "$0")/../rig.sh"
+
+install_xl() {
+	local host command
+	cp "$project/tests/life/xl.py" $R/xen/life_xl.py
+	cp "$rig/storm/xl.py" $R/xen
+	for host in "${hosts[@]}"; do
+		for command in create migrate migrate-receive; do
+			ln -s ../xl.py "$R/xen/$host/xl.$command"
+		done
+	done
+}
+
+names=(alpha beta gamma)
+export links=$2
+conf_more='
+	vms = ( { match = "dns"; autostart = "yes"; } );
+	replicas = ( { match = "db*"; to = [ "alpha", "beta" ]; every = "1 min"; max_loss = "1 h"; } );'
+if [ "$3" = short ]; then
+	export post_s=4
+	cluster_more='fence_delay = "3 s"; boot_grace = "1 min"; fence_interval = "30 s";'
+	conf_more+='refresh = "4 s";' # saves CPU
+fi
+
+boot "${names[@]:0:$1}"
+install_xl
+vm db1 alpha thin
+vm db2 beta thin
+vm web alpha
+vm dns "${hosts[-1]}"
+must deck ha enable --yes
+python3 -Bu "$rig/storm/walk.py" --timers "$3" "${@:4}" || exit 1
+finish

@@ -1,0 +1,119 @@
+"""One seed's storm, inside the rig that scenario.sh has set up.
+
+In each round the operator works, then faults overlap, and then the cluster must
+settle. The seed alone decides the events and their times.
+"""
+import argparse
+import inspect
+import os
+import random
+import threading
+import time
+import traceback
+
+import events
+from guest import EITHER, RUNNING
+from referee import Referee
+from rig import LINKS, R, Violation, deck, require, say, wait_for
+
+LONGEST_FAULT_S = {"short": 45, "default": 120}
+INCIDENT_CHANCE = 0.2
+
+
+class Walk:
+    def __init__(self, options):
+        self.options = options
+        self.random = random.Random(options.seed)
+        self.longest = LONGEST_FAULT_S[options.timers]
+        self.referee = Referee()
+        self.count = 0
+
+    def choose(self, table, guest=None, calm=False):
+        """Returns a thread for one of the table's events, or None if there is none left."""
+        allowed = [event for event in table if self.is_allowed(event.__name__)]
+        if not allowed or self.count == self.options.events:
+            return None
+        self.count += 1
+        event, = self.random.choices(allowed, [table[event] for event in allowed])
+        pick = self.random.choice
+        offers = {"referee": self.referee, "calm": calm, "guest": guest or pick(self.referee.guests),
+                  "host": pick(self.referee.hosts), "link": pick(LINKS), "daemon": pick(events.DAEMONS),
+                  "seconds": self.random.randint(2, self.longest), "stop": pick(["shutdown", "kill"]),
+                  "switch": pick(["dead", "alive"])}
+        arguments = {name: offers[name] for name in inspect.signature(event).parameters}
+        delay = 0 if calm else self.random.uniform(0, self.longest / 3)
+        return threading.Timer(delay, play, [self.count, event, arguments])
+
+    def is_allowed(self, name):
+        return name in (self.options.only or [name]) and name not in self.options.skip
+
+    def play_round(self):
+        guests = self.random.sample(self.referee.guests, self.random.randint(0, 2))
+        side_by_side([self.choose(events.OPERATIONS, guest, calm=True) for guest in guests])
+        if self.random.random() < INCIDENT_CHANCE:
+            side_by_side([self.choose(events.INCIDENTS, calm=True)])
+        else:
+            tables = [events.FAULTS] * self.random.randint(1, 4) + [events.OPERATIONS] * self.random.randint(0, 1)
+            side_by_side([self.choose(table) for table in tables])
+
+    def end_doubts(self):
+        """Where either result was right, the operator now wants the VM to run."""
+        for guest in self.referee.guests:
+            if guest.wanted == EITHER:
+                started = wait_for(120, lambda: guest.domain or deck("start", guest, "--yes").ok, pause=5)
+                require(started, f"{guest} cannot be started")
+                guest.wanted = RUNNING
+                wait_for(2, guest.is_as_wanted, pause=0.2)
+
+    def run(self):
+        self.referee.check_copies()
+        threading.Thread(target=self.referee.watch, daemon=True).start()
+        self.referee.settle()
+        events.await_replicas(self.referee)
+        while self.count < self.options.events:
+            before = self.count
+            self.play_round()
+            if self.count > before:
+                self.referee.settle()
+                self.end_doubts()
+        time.sleep(20)  # for a late start or fence
+        self.referee.settle()
+
+
+def play(number, event, arguments):
+    details = " ".join(f"{name}={value}" for name, value in arguments.items() if name != "referee")
+    say(f"event {number}: {event.__name__} {details}")
+    event(**arguments)
+    say(f"  end of event {number}")
+
+
+def side_by_side(threads):
+    for thread in filter(None, threads):
+        thread.start()
+    for thread in filter(None, threads):
+        thread.join()
+
+
+def fail(failure):
+    """Any thread's exception ends the storm at once, with the faults in place."""
+    if failure.exc_type is not Violation:
+        traceback.print_exception(failure.exc_value)
+    say(f"FAIL: {failure.exc_value}")
+    (R / "failures").write_text(f"{failure.exc_value}\n")
+    os._exit(1)
+
+
+def main():
+    names = [event.__name__ for event in {**events.FAULTS, **events.OPERATIONS, **events.INCIDENTS}]
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--seed", type=int, required=True)
+    parser.add_argument("--events", type=int, required=True)
+    parser.add_argument("--timers", choices=LONGEST_FAULT_S, required=True)
+    parser.add_argument("--only", nargs="*", choices=names, default=[])
+    parser.add_argument("--skip", nargs="*", choices=names, default=[])
+    threading.excepthook = fail
+    side_by_side([threading.Thread(target=Walk(parser.parse_args()).run)])
+
+
+if __name__ == "__main__":
+    main()
