@@ -34,6 +34,20 @@ case_power() {
 	check "beta returns" is_back beta alpha
 }
 
+# It comes before case_split, which gives the guest autostart.
+case_blackout() {
+	replicated=$(eventually 120 seen)
+	check "the guest has written records" test "${replicated:-0}" -gt 0
+	for h in beta alpha; do lab power $h off; done
+	check "both hosts lose power, and boot again" lab up alpha beta
+	check "the guest returns with no command" eventually 900 spaced guest_runs alpha "$guests"
+	check "with every record that it had acknowledged" has_records alpha "$disk" "$replicated"
+	check "only there" on beta "xl list && ! xl domid $guests"
+	check "and writes on" writer_resume alpha "$guests" "$address"
+	check "without a gap" records_whole "$address" alpha "$disk"
+	check "and is protected again" is_protected alpha
+}
+
 case_update() {
 	alpha=$(boot_id alpha) beta=$(boot_id beta)
 	check "an update begins on alpha" ends 0 'beta updates it next' on alpha "xendeck update --with-disks --run 'f=/var/updated; touch \$f' --yes"
@@ -72,12 +86,13 @@ pair_package
 on alpha 'lvcreate -qq -V 32M -T vgl/pool -n local'
 on beta 'systemctl start corosync' # as Debian does at installation
 check "a guest writes to a local disk" writer_start alpha check-local $address pvh $disk
+on alpha sync # its definition must survive a power cut
 
 check "HA is enabled, with a warning" ends 0 'could not restart elsewhere: check-local' xd ha enable --yes
 check "the guest gets a replica" ends 0 . xd protect '*' --replica auto --every 10m --max-loss 2h --yes
 check "and is protected" is_protected alpha
 
-for name in ${CASES:-power update split}; do "case_$name"; done
+for name in ${CASES:-power blackout update split}; do "case_$name"; done
 
 check "HA is disabled" ends 0 . xd ha disable --yes
 for h in alpha beta; do check "$h runs no stack" not on $h 'pgrep corosync || pgrep pacemaker'; done
