@@ -3,13 +3,13 @@
 #include "backends/replica/record.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
 
 #include "backends/backup/repository.h"
 #include "backends/pool/hostcall.h"
 #include "core/base/hash.h"
+#include "core/pools/generation.h"
 
 static const char absent[] = "-"; /* as the text */
 
@@ -140,26 +140,14 @@ void
 record_take_peers(struct record *x, const struct copyrecord *from,
     const char *boot_id)
 {
-	const struct copyrecord was = *from; /* it may be x's own */
-	char name[COPYRECORD_HOST];
-
-	for (size_t i = 0; i < was.peers.n; i++) {
-		copyrecord_peer_name(name, was.peers.v[i]);
-		copyrecord_set_peer(&x->r, &x->t->mem, name,
-		    boot_id != NULL ? boot_id : copyrecord_peer(&was, name));
-	}
-	copyrecord_set_peer(&x->r, &x->t->mem, x->host, NULL);
+	generation_take_peers(&x->r, &x->t->mem, x->host, from, boot_id);
 }
 
-/* The plan names the token if it has the journal cache the result. */
 static uint32_t
-draw_token(struct taskrun *t)
+draw_token(void)
 {
 	uint32_t token = (uint32_t)tool_now_ms();
 
-	if (taskrun_has(t, "generation_token"))
-		return (uint32_t)strtoul(taskrun_arg(t, "generation_token"),
-		    NULL, 16);
 	while (getrandom(&token, sizeof token, 0) < 0 &&
 	    tool_check_cancel(NULL) == 0)
 		token++;
@@ -169,24 +157,6 @@ draw_token(struct taskrun *t)
 void
 record_raise(struct record *x)
 {
-	struct taskrun *t = x->t;
-	const char *boot_id = taskrun_arg(t, "boot_id"), *at = t->args, *peer;
-	const struct copyrecord was = x->r;
-	struct lineage known;
-
-	copyrecord_init(&x->r, was.vm, &was.uuid);
 	record_identify(x);
-	x->r.role = COPYRECORD_CURRENT;
-	x->r.lineage = was.lineage;
-	x->r.source = was.source;
-	x->r.disks = was.disks;
-	x->r.overruled = was.overruled;
-	if (lineage_parse(&known, taskrun_arg(t, "generation")))
-		lineage_merge(&x->r.lineage, &known);
-	lineage_raise(&x->r.lineage, draw_token(t));
-	while ((peer = taskrun_next(t, &at, "peer")) != NULL)
-		copyrecord_set_peer(&x->r, &t->mem, peer, boot_id);
-	record_take_peers(x, &was, boot_id);
-	for (at = t->args; (peer = taskrun_next(t, &at, "overrules")) != NULL;)
-		copyrecord_add(&x->r.overruled, &t->mem, peer);
+	generation_raise(&x->r, &x->t->mem, x->host, x->t->args, draw_token());
 }

@@ -25,14 +25,9 @@ int record_remove(struct record *x, struct err *err);
 
 /* Gives it the task's name and UUID of the VM. */
 void record_identify(struct record *x);
-/* Gives it the peers of another record too, except its own host. NULL as the
- * boot id keeps theirs. */
+/* See core/pools/generation.h for these two. */
 void record_take_peers(struct record *x, const struct copyrecord *from,
     const char *boot_id);
-/* Makes it the current copy in a new generation, which outdates its own and the
- * one in the argument `generation`. The argument `peer` lists further peers,
- * and all count as seen in the boot `boot_id`. `overrules` lists those whose
- * own disks it outdates. */
 void record_raise(struct record *x);
 
 #endif

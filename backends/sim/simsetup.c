@@ -90,6 +90,17 @@ put_disks(struct buf *out, const struct simworld *w, const struct simhost *h,
 	}
 }
 
+/* The demo's definitions have no passwords, so the private lines may stay. */
+static void
+put_records(struct buf *out, const struct simworld *w, uint32_t host)
+{
+	for (size_t i = 0; i < w->nstored; i++)
+		if (w->stored[i].kind == STORED_RECORD &&
+		    w->stored[i].where == host)
+			buf_puts(out, w->stored[i].text);
+	buf_puts(out, "copies\tlisted\tyes\n");
+}
+
 static void
 replace_setup(struct simworld *w, struct simhost *h, const struct buf *text)
 {
@@ -122,6 +133,7 @@ simsetup_refresh(struct simworld *w, uint32_t host)
 			    hardware[i].state);
 	for (size_t i = 0; i < h->defs->n; i++)
 		put_disks(&text, w, h, h->defs->v[i]);
+	put_records(&text, w, host);
 	if (h->defs->setup.text == NULL ||
 	    strcmp(h->defs->setup.text, text.p) != 0)
 		replace_setup(w, h, &text);

@@ -9,7 +9,8 @@
 enum simstored_kind {
 	STORED_GONE,
 	STORED_VOLUME,
-	STORED_FILE, /* a definition that was set aside */
+	STORED_FILE,   /* a definition that was set aside */
+	STORED_RECORD, /* of a copy: simrecord.h */
 	STORED_TEMPLATE,
 	STORED_ISO,
 	STORED_DRAFT, /* of a backup */
@@ -18,12 +19,13 @@ enum simstored_kind {
 
 struct simstored {
 	enum simstored_kind kind;
-	/* Of a volume, simpool_id; of a file, the host; of a backup, the
-	 * cluster. */
+	/* Of a volume, simpool_id; of a file or a record, the host; of a
+	 * backup, the cluster. */
 	uint64_t where;
 	const char *name; /* path, template, or backup's ID */
 	int64_t kb;
-	size_t origin;     /* of a snapshot: its index plus 1; else 0 */
+	int64_t content; /* for tests: it goes with the data to another host */
+	size_t origin;   /* of a snapshot: its index plus 1; else 0 */
 	uint32_t taken_on; /* of a snapshot: the host */
 	const char *text;  /* a file's; a template's settings; a manifest */
 	/* Of a backup. */

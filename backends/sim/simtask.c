@@ -9,6 +9,7 @@
 
 #include "backends/sim/simbackup.h"
 #include "backends/sim/simdef.h"
+#include "backends/sim/simrecord.h"
 #include "backends/sim/simupdate.h"
 #include "core/commands/taskstep.h"
 #include "core/model/testvm.h"
@@ -444,6 +445,7 @@ hand_over(const struct simtask *t)
 		old->name = simworld_text(t->w, name);
 		task_get(name, at, "disk_name");
 		copy->name = simworld_text(t->w, name);
+		copy->content = old->content;
 	}
 	move_definition(t);
 	if (*arg(t, "replica_on") != '\0')
@@ -489,6 +491,10 @@ replicate(const struct simtask *t)
 		marks_replica_path(copy, name, arg(t, "vm"));
 		if (simstore_volume(t->w, to, copy) == NULL)
 			simstore_add_volume(t->w, to, copy, s->kb);
+		if (simstore_volume(t->w, to, copy) == NULL)
+			return missing(t, "disk_name");
+		simstore_volume(t->w, to, copy)->content =
+		    simstore_volume(t->w, t->host, path)->content;
 	}
 	buf_printf(t->out, "sent the changes to the replica of %s on %s\n",
 	    arg(t, "vm"), arg(t, "target"));
@@ -607,9 +613,37 @@ run(const struct simtask *t, enum taskstep_id id)
 	case TASKSTEP_HA_SETUP:
 	case TASKSTEP_UPDATE_HAND_OVER:
 	case TASKSTEP_RESUME:
-	case TASKSTEP_SETTLE: break; /* the demo has neither data nor records */
+	case TASKSTEP_SETTLE: break; /* the demo has no data */
 	}
 	return 0;
+}
+
+/* A host that is away must not get a record. */
+static bool
+reaches(const struct simtask *t, const char *key)
+{
+	uint32_t host = simworld_host(t->w, arg(t, key));
+
+	if (host == SIM_NONE ||
+	    (t->w->hosts[host].power == SIM_POWER_ON &&
+		!t->w->hosts[host].isolated))
+		return true;
+	buf_printf(t->out, "%s is unreachable\n", arg(t, key));
+	return false;
+}
+
+static int
+run_and_record(const struct simtask *t, enum taskstep_id id)
+{
+	int status;
+
+	if (!simrecord_follows(id))
+		return run(t, id);
+	if (!reaches(t, "host") || !reaches(t, "target"))
+		return 1;
+	if ((status = run(t, id)) == 0)
+		simrecord_step(t->w, t->host, id, t->args);
+	return status;
 }
 
 int
@@ -627,9 +661,11 @@ simtask_run(struct simworld *w, uint32_t host, char *const *argv,
 	buf_init(&args, (size_t)2 * TASK_MAX);
 	while (*++argv != NULL)
 		buf_printf(&args, "%s\n", *argv);
+	if (strcmp(t.name, REPLICATE_PROMOTE) == 0)
+		simrecord_complete_promotion(&args, w, host);
 	t.args = args.p;
 	if ((step = taskstep_check(t.name, t.args, &err)) != NULL)
-		status = run(&t, taskstep_id(step));
+		status = run_and_record(&t, taskstep_id(step));
 	else
 		buf_printf(out, "%s\n", err.msg);
 	buf_free(&args);

@@ -1,0 +1,60 @@
+/* The part of replication's steps that the simulator shares with real hosts. */
+#include "core/pools/generation.h"
+
+#include <stdlib.h>
+
+#include "core/commands/task.h"
+
+void
+generation_take_peers(struct copyrecord *r, struct arena *a, const char *host,
+    const struct copyrecord *from, const char *boot_id)
+{
+	const struct copyrecord was = *from; /* it may be r */
+	char name[COPYRECORD_HOST];
+
+	for (size_t i = 0; i < was.peers.n; i++) {
+		copyrecord_peer_name(name, was.peers.v[i]);
+		copyrecord_set_peer(r, a, name,
+		    boot_id != NULL ? boot_id : copyrecord_peer(&was, name));
+	}
+	copyrecord_set_peer(r, a, host, NULL);
+}
+
+static void
+raise_lineage(struct lineage *l, const char *args, uint32_t token)
+{
+	char value[TASK_VALUE];
+	struct lineage known;
+
+	task_get(value, args, "generation");
+	if (lineage_parse(&known, value))
+		lineage_merge(l, &known);
+	/* The plan names the token if it has the journal cache the result. */
+	task_get(value, args, "generation_token");
+	if (value[0] != '\0')
+		token = (uint32_t)strtoul(value, NULL, 16);
+	lineage_raise(l, token);
+}
+
+void
+generation_raise(struct copyrecord *r, struct arena *a, const char *host,
+    const char *args, uint32_t token)
+{
+	const struct copyrecord was = *r;
+	char boot_id[TASK_VALUE], peer[TASK_VALUE];
+	const char *at;
+
+	copyrecord_init(r, was.vm, &was.uuid);
+	r->role = COPYRECORD_CURRENT;
+	r->lineage = was.lineage;
+	r->source = was.source;
+	r->disks = was.disks;
+	r->overruled = was.overruled;
+	raise_lineage(&r->lineage, args, token);
+	task_get(boot_id, args, "boot_id");
+	for (at = args; (at = task_get(peer, at, "peer")) != NULL;)
+		copyrecord_set_peer(r, a, peer, boot_id);
+	generation_take_peers(r, a, host, &was, boot_id);
+	for (at = args; (at = task_get(peer, at, "overrules")) != NULL;)
+		copyrecord_add(&r->overruled, a, arena_strdup(a, peer));
+}
