@@ -7,25 +7,7 @@
 #include "core/commands/task.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/backupduty.h"
-#include "core/model/notice.h"
-
-static const struct kind {
-	enum notice_kind kind;
-	const char *after_host; /* in its name; NULL: it is of the VM alone */
-	bool ends;              /* with the deletion */
-} kinds[] = {
-	{ NOTICE_STOPPED, NULL, false },
-	{ NOTICE_RAN, NULL, false },
-	{ NOTICE_STARTED, NULL, true },
-	{ NOTICE_UNEXPLAINED, NULL, true },
-	{ NOTICE_LEFT_DOWN, NULL, true },
-	{ NOTICE_VERDICT, NULL, true },
-	{ NOTICE_BACKUP_TESTED, NULL, true },
-	{ NOTICE_PENDING, "\t", false },
-	{ NOTICE_OUTDATED, "/", false },
-	{ NOTICE_REPLICATED, "/", false },
-	{ NOTICE_REPLICA_TRIED, "/", false },
-};
+#include "core/model/noticekind.h"
 
 static void
 withdraw(const struct model *m, enum notice_kind kind, uint32_t cluster,
@@ -52,33 +34,35 @@ copy(const struct model *m, enum notice_kind kind, uint32_t cluster,
 /* The job writes what is pending for a live host. Any other host may come back
  * with the old name, and its disks are outdated under that too. */
 static void
-move_of_host(const struct model *m, const struct kind *k, const struct host *h,
+move_of_host(const struct model *m, enum notice_kind kind, const struct host *h,
     const struct request *r, const struct notice_sink *to)
 {
+	const char *between =
+	    noticekinds[kind].subject == ABOUT_COPY ? "/" : "\t";
 	bool live = h->health == HOST_LIVE;
 	char old[NOTICE_KEY], new[NOTICE_KEY];
 
-	if (k->kind == NOTICE_PENDING && live)
+	if (kind == NOTICE_PENDING && live)
 		return;
-	snprintf(old, sizeof old, "%s%s%s", h->name, k->after_host, r->name);
-	snprintf(new, sizeof new, "%s%s%s", h->name, k->after_host, r->arg);
-	copy(m, k->kind, r->cluster, old, new, to);
-	if (k->kind != NOTICE_OUTDATED || live)
-		withdraw(m, k->kind, r->cluster, old, to);
+	snprintf(old, sizeof old, "%s%s%s", h->name, between, r->name);
+	snprintf(new, sizeof new, "%s%s%s", h->name, between, r->arg);
+	copy(m, kind, r->cluster, old, new, to);
+	if (kind != NOTICE_OUTDATED || live)
+		withdraw(m, kind, r->cluster, old, to);
 }
 
 static void
-move(const struct model *m, const struct kind *k, const struct request *r,
+move(const struct model *m, enum notice_kind kind, const struct request *r,
     const struct notice_sink *to)
 {
-	if (k->after_host == NULL) {
-		copy(m, k->kind, r->cluster, r->name, r->arg, to);
-		withdraw(m, k->kind, r->cluster, r->name, to);
+	if (noticekinds[kind].subject == ABOUT_VM) {
+		copy(m, kind, r->cluster, r->name, r->arg, to);
+		withdraw(m, kind, r->cluster, r->name, to);
 		return;
 	}
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == r->cluster)
-			move_of_host(m, k, model_host(m, i), r, to);
+			move_of_host(m, kind, model_host(m, i), r, to);
 }
 
 /* Without a new name, they end. */
@@ -97,8 +81,9 @@ move_of_stores(const struct model *m, const struct request *r, const char *vm,
 			    (struct notice){
 				NOTICE_DELETED, r->cluster, r->name, "", 0 },
 			    to);
-		for (enum notice_kind k = NOTICE_BACKUP;
-		     k <= NOTICE_BACKUP_VERIFIED; k++) {
+		for (enum notice_kind k = 0; k < NOTICE_KINDS; k++) {
+			if (noticekinds[k].subject != ABOUT_BACKUPS)
+				continue;
 			if (vm != NULL)
 				copy(m, k, r->cluster, old,
 				    backupduty_name(new, all.v[i], vm), to);
@@ -143,9 +128,12 @@ jobs_name_notices(const struct job_effect *e, const struct model *m,
 			r->name, model_wall_ms(m) + NOTICE_RENAMED_MS });
 	if (renamed || deleted)
 		move_of_stores(m, r, renamed ? r->arg : NULL, to);
-	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
-		if (renamed)
-			move(m, &kinds[i], r, to);
-		else if (deleted && kinds[i].ends)
-			withdraw(m, kinds[i].kind, r->cluster, r->name, to);
+	for (enum notice_kind k = 0; k < NOTICE_KINDS; k++) {
+		if (noticekinds[k].subject == ABOUT_BACKUPS)
+			continue;
+		if (renamed && noticekinds[k].bond != KEEPS_NAME)
+			move(m, k, r, to);
+		else if (deleted && noticekinds[k].bond == ENDS_WITH_VM)
+			withdraw(m, k, r->cluster, r->name, to);
+	}
 }

@@ -38,8 +38,7 @@ backupduty_age_ms(const struct model *m, enum notice_kind kind,
 {
 	const struct notice *n = backupduty_notice(m, kind, vm, store);
 
-	return n != NULL ? notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) :
-			   INT64_MAX;
+	return n != NULL ? notice_since_ms(m, notice_at_ms(n)) : INT64_MAX;
 }
 
 int64_t

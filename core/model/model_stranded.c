@@ -67,7 +67,7 @@ arrived_ms(const struct model *m, const struct vm *vm, const struct host *h)
 	    notice_find(m, NOTICE_STARTED, vm->cluster, vm->name);
 
 	return ran != NULL && strcmp(ran->text, h->name) == 0 ?
-	    ran->until_ms - NOTICE_LASTING_MS :
+	    notice_at_ms(ran) :
 	    0;
 }
 
@@ -85,7 +85,7 @@ is_missing(const struct model *m, const struct vm *vm, const struct host *h,
 		is_unobserved(model_host(m, vm->seen_on))) &&
 	    (!h->seen || h->last_wall_ms < ran_ms) &&
 	    (stop == NULL ||
-		(stop->until_ms - NOTICE_LASTING_MS < ran_ms &&
+		(notice_at_ms(stop) < ran_ms &&
 		    notice_since_ms(m, ran_ms) != INT64_MAX));
 }
 
@@ -183,7 +183,7 @@ has_moved_on(const struct model *m, const struct vm *vm, const struct host *h)
 			return true;
 	return ran != NULL && strcmp(ran->text, h->name) != 0 &&
 	    conf_find_host(m->conf, ran->text) != CONF_NO_HOST &&
-	    ran->until_ms - NOTICE_LASTING_MS > h->last_wall_ms;
+	    notice_at_ms(ran) > h->last_wall_ms;
 }
 
 static void

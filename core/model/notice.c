@@ -8,6 +8,7 @@
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "core/model/model_priv.h"
+#include "core/model/noticekind.h"
 
 struct notice_node {
 	struct notice notice;
@@ -15,48 +16,27 @@ struct notice_node {
 	struct mono changed; /* MONO_ZERO: before the first observation */
 };
 
-static const char *const kinds[NOTICE_KINDS] = {
-	[NOTICE_GUARD] = "guard",
-	[NOTICE_HOLD] = "hold",
-	[NOTICE_TROUBLE] = "trouble",
-	[NOTICE_FENCED] = "fenced",
-	[NOTICE_STOPPED] = "stopped",
-	[NOTICE_DOWN] = "down",
-	[NOTICE_DISTRUSTED] = "distrusted",
-	[NOTICE_PINGED] = "pinged",
-	[NOTICE_FORECAST] = "forecast",
-	[NOTICE_UNEXPLAINED] = "unexplained",
-	[NOTICE_LEFT_DOWN] = "left-down",
-	[NOTICE_LOST_JOBS] = "lost-jobs",
-	[NOTICE_RAN] = "ran",
-	[NOTICE_STARTED] = "started",
-	[NOTICE_OUTDATED] = "outdated",
-	[NOTICE_UNFINISHED] = "unfinished",
-	[NOTICE_DISKS] = "disks",
-	[NOTICE_REPLICA] = "replica",
-	[NOTICE_COPY] = "copy",
-	[NOTICE_PENDING] = "pending",
-	[NOTICE_BACKUP] = "backup",
-	[NOTICE_BACKUP_TRIED] = "backup-tried",
-	[NOTICE_BACKUP_VERIFIED] = "backup-verified",
-	[NOTICE_BACKUP_TESTED] = "backup-tested",
-	[NOTICE_REPLICATED] = "replicated",
-	[NOTICE_REPLICA_TRIED] = "replica-tried",
-	[NOTICE_SNAPSHOT] = "snapshot",
-	[NOTICE_GUARD_FILE] = "guard-file",
-	[NOTICE_POWERED] = "powered",
-	[NOTICE_VERDICT] = "verdict",
-	[NOTICE_DELETED] = "deleted",
-	[NOTICE_RENAMED] = "renamed",
-	[NOTICE_FULL] = "full",
-};
+struct notice
+notice_now(const struct model *m, enum notice_kind kind, uint32_t cluster,
+    const char *name, const char *text)
+{
+	return (struct notice){ kind, cluster, name, text,
+		m->wall_ms + noticekinds[kind].life_ms };
+}
+
+int64_t
+notice_at_ms(const struct notice *n)
+{
+	return n->until_ms - noticekinds[n->kind].life_ms;
+}
 
 void
 notice_key(char out[NOTICE_KEY], const struct conf *conf,
     const struct notice *n)
 {
-	snprintf(out, NOTICE_KEY, "notice\t%s\t%s\t%s", kinds[n->kind],
-	    conf->clusters[n->cluster].name, n->name);
+	snprintf(out, NOTICE_KEY, "notice\t%s\t%s\t%s",
+	    noticekinds[n->kind].name, conf->clusters[n->cluster].name,
+	    n->name);
 }
 
 static bool
@@ -78,7 +58,8 @@ notice_read(struct notice *n, const struct conf *conf, const char *key,
 		.text = text != NULL ? text : "" };
 	if (key == NULL || !skip_field(&key, "notice"))
 		return false;
-	while (n->kind < NOTICE_KINDS && !skip_field(&key, kinds[n->kind]))
+	while (n->kind < NOTICE_KINDS &&
+	    !skip_field(&key, noticekinds[n->kind].name))
 		n->kind++;
 	while (n->cluster < conf->nclusters &&
 	    !skip_field(&key, conf->clusters[n->cluster].name))
@@ -87,19 +68,12 @@ notice_read(struct notice *n, const struct conf *conf, const char *key,
 	return n->kind < NOTICE_KINDS && n->cluster < conf->nclusters;
 }
 
-static bool
-is_shared(enum notice_kind kind)
-{
-	return kind == NOTICE_GUARD || kind == NOTICE_TROUBLE ||
-	    kind == NOTICE_LEFT_DOWN || kind >= NOTICE_BACKUP;
-}
-
 bool
 notice_to_span(struct span *s, const struct conf *conf, const struct notice *n)
 {
 	*s = (struct span){ "notice", conf->clusters[n->cluster].name, n->name,
-		kinds[n->kind], .text = n->text };
-	return is_shared(n->kind);
+		noticekinds[n->kind].name, .text = n->text };
+	return noticekinds[n->kind].shared;
 }
 
 bool
@@ -108,10 +82,11 @@ notice_from_span(struct notice *n, const struct conf *conf,
 {
 	*n = (struct notice){ 0, conf_find_cluster(conf, s->cluster),
 		s->subject, s->text, span_number(s->data) };
-	while (n->kind < NOTICE_KINDS && strcmp(kinds[n->kind], s->name) != 0)
+	while (n->kind < NOTICE_KINDS &&
+	    strcmp(noticekinds[n->kind].name, s->name) != 0)
 		n->kind++;
 	return span_is(s, "notice") && n->kind < NOTICE_KINDS &&
-	    is_shared(n->kind) && n->cluster != CONF_NO_CLUSTER;
+	    noticekinds[n->kind].shared && n->cluster != CONF_NO_CLUSTER;
 }
 
 static int
@@ -172,10 +147,7 @@ notice_apply(struct model *m, const struct notice *n)
 	node = &m->notices[at];
 	if (node->notice.until_ms != n->until_ms)
 		node->changed = m->now;
-	x_replace(&node->text,
-	    n->kind >= NOTICE_UNFINISHED && n->kind <= NOTICE_PENDING ?
-		n->text :
-		text);
+	x_replace(&node->text, noticekinds[n->kind].verbatim ? n->text : text);
 	if (n->kind == NOTICE_PENDING) /* another definition may count now */
 		m->stale_defs[n->cluster] = true;
 	node->notice = (struct notice){ n->kind, n->cluster, node->name,
@@ -236,6 +208,17 @@ notice_next(const struct model *m, enum notice_kind kind,
 	return NULL;
 }
 
+bool
+notice_step(const struct model *m, struct notice *n)
+{
+	const struct notice *next = notice_next(m, n->kind, n);
+
+	if (next == NULL || next->cluster != n->cluster)
+		return false;
+	*n = *next;
+	return true;
+}
+
 void
 notice_keep(const struct model *m, struct notice n,
     const struct notice_sink *to)
@@ -266,8 +249,7 @@ notice_age_ms(const struct model *m, enum notice_kind kind, const struct vm *vm)
 {
 	const struct notice *n = notice_find(m, kind, vm->cluster, vm->name);
 
-	return n != NULL ? notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) :
-			   INT64_MAX;
+	return n != NULL ? notice_since_ms(m, notice_at_ms(n)) : INT64_MAX;
 }
 
 bool
@@ -276,7 +258,7 @@ notice_is_booting(const struct model *m, const struct host *h)
 	const struct notice *n =
 	    notice_find(m, NOTICE_POWERED, h->cluster, h->name);
 
-	return n != NULL && h->last_wall_ms < n->until_ms - NOTICE_POWERED_MS;
+	return n != NULL && h->last_wall_ms < notice_at_ms(n);
 }
 
 int64_t
@@ -284,7 +266,7 @@ notice_fenced_ms(const struct model *m, const struct host *h)
 {
 	const struct notice *n =
 	    notice_find(m, NOTICE_FENCED, h->cluster, h->name);
-	int64_t ms = n != NULL ? n->until_ms - NOTICE_LASTING_MS : 0;
+	int64_t ms = n != NULL ? notice_at_ms(n) : 0;
 
 	if (notice_since_ms(m, ms) == INT64_MAX)
 		return 0;
@@ -296,7 +278,7 @@ static bool
 is_contradicted(const struct model *m, const struct notice *n,
     const struct host *h)
 {
-	int64_t ms = n->until_ms - NOTICE_LASTING_MS;
+	int64_t ms = notice_at_ms(n);
 
 	if (strcmp(n->text, NOTICE_EMPTY) == 0)
 		return !host_kept_empty(h) || h->kept_ms > ms || h->ncopies > 0;

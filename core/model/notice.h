@@ -5,7 +5,7 @@
 #include "core/model/model.h"
 
 /* Small facts that guard, consoles and walls share through the journal, beside
- * alarm acknowledgements. Each expires. */
+ * alarm acknowledgements. Each expires. noticekind.c has their traits. */
 
 enum notice_kind {
 	NOTICE_GUARD,   /* of the cluster: why HA is not armed, or "" */
@@ -22,14 +22,13 @@ enum notice_kind {
 	NOTICE_LOST_JOBS,   /* what a move of guard has left undone */
 	NOTICE_RAN,         /* of a VM with disks: the host where it ran last */
 	NOTICE_OUTDATED,    /* of "HOST/VM": the host that took the VM over */
-	/* These five hold lines of any length, which are not cleaned. */
-	NOTICE_UNFINISHED, /* of a token: core/commands/unfinished.h */
-	NOTICE_DISKS,      /* of a host: its lines in the last inventory */
-	NOTICE_REPLICA,    /* of "HOST/VM": core/model/replication.h */
-	NOTICE_COPY,       /* of "HOST\tVM": core/model/copyindex.h */
-	NOTICE_STARTED,    /* of a VM with disks: where a job let it run */
-	NOTICE_PENDING,    /* of "HOST\tVM": core/model/defpending.h */
-	NOTICE_BACKUP,     /* the last good one; see backupduty.h */
+	NOTICE_UNFINISHED,  /* of a token: core/commands/unfinished.h */
+	NOTICE_DISKS,       /* of a host: its lines in the last inventory */
+	NOTICE_REPLICA,     /* of "HOST/VM": core/model/replication.h */
+	NOTICE_COPY,        /* of "HOST\tVM": core/model/copyindex.h */
+	NOTICE_STARTED,     /* of a VM with disks: where a job let it run */
+	NOTICE_PENDING,     /* of "HOST\tVM": core/model/defpending.h */
+	NOTICE_BACKUP,      /* the last good one; see backupduty.h */
 	/* Of a VM: the last such job, with its error or "". */
 	NOTICE_BACKUP_TRIED,
 	NOTICE_BACKUP_VERIFIED,
@@ -43,11 +42,22 @@ enum notice_kind {
 	NOTICE_DELETED,       /* of a VM that had backups */
 	NOTICE_RENAMED,       /* of a VM: its former name */
 	NOTICE_FULL,          /* of "HOST/POOL": core/model/poolforecast.h */
+	NOTICE_WANTED,        /* of a VM: core/model/wanted.h */
+	NOTICE_RESTARTS,      /* of a VM: how often guard has started it */
+	NOTICE_STOP_DUE,      /* of a VM: another journal had it stopped */
+	NOTICE_HALT,    /* of a host: its boot ID; dated at the deadline */
+	NOTICE_DECIDED, /* core/model/decision.h */
 	NOTICE_KINDS,
 };
 
+/* The texts of NOTICE_STOPPED. With a boot ID, it holds until that host reboots
+ * or is down. */
 #define NOTICE_BY_OPERATOR "operator"
 #define NOTICE_PREEMPTED   "preempted"
+#define NOTICE_INTERRUPTED "interrupted" /* a job did not start it again */
+
+/* The text of a NOTICE_HOLD that ends when the hosts are back. */
+#define NOTICE_BY_HALT "cluster stop"
 
 /* The texts of NOTICE_DOWN. */
 #define NOTICE_OFF       "off"
@@ -58,8 +68,17 @@ enum notice_kind {
 #define NOTICE_LASTING_MS (INT64_C(20) * 365 * 86400000)
 /* As long as there are statistics under the former name. */
 #define NOTICE_RENAMED_MS (INT64_C(370) * 86400000)
+/* As long as a host may stay away. */
+#define NOTICE_DECIDED_MS (INT64_C(370) * 86400000)
 
-enum { NOTICE_KEY = 400, NOTICE_TEXT = 400, NOTICE_POWERED_MS = 300000 };
+enum {
+	NOTICE_RENEWED_MS = 30000, /* then others take guard for dead */
+	NOTICE_POWERED_MS = 300000,
+	NOTICE_RESTARTS_MS = 3600000,
+	NOTICE_LOST_MS = 86400000,
+};
+
+enum { NOTICE_KEY = 400, NOTICE_TEXT = 400 };
 
 struct notice {
 	enum notice_kind kind;
@@ -73,6 +92,12 @@ struct notice_sink {
 	void (*put)(void *arg, const struct notice *n);
 	void *arg;
 };
+
+/* One that begins now, with the life of its kind. It borrows the texts. */
+struct notice notice_now(const struct model *m, enum notice_kind kind,
+    uint32_t cluster, const char *name, const char *text);
+/* When it began, by the wall clock. Its kind must have a fixed life. */
+int64_t notice_at_ms(const struct notice *n);
 
 void notice_key(char out[NOTICE_KEY], const struct conf *conf,
     const struct notice *n);
@@ -101,6 +126,9 @@ bool notice_is_recent(const struct model *m, const struct notice *n);
 /* The notice of that kind after another one, or the first for NULL. */
 const struct notice *notice_next(const struct model *m, enum notice_kind kind,
     const struct notice *after);
+/* Moves n, whose name is "" at first, to a copy of the next one of its kind and
+ * cluster. Notices may be written between the calls. False after the last. */
+bool notice_step(const struct model *m, struct notice *n);
 
 /* Writes a lasting notice if that changes it. A text of NULL withdraws it. */
 void notice_keep(const struct model *m, struct notice n,

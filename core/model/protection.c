@@ -231,8 +231,7 @@ protection_snapshot_age_ms(const struct model *m, const struct vm *vm,
 	const struct notice *n =
 	    notice_find(m, NOTICE_SNAPSHOT, vm->cluster, volume);
 
-	return n != NULL ? notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) :
-			   INT64_MAX;
+	return n != NULL ? notice_since_ms(m, notice_at_ms(n)) : INT64_MAX;
 }
 
 /* Of "snap.LABEL..VOLUME". Returns out. */

@@ -20,8 +20,7 @@ rule_of(const struct model *m, const struct vm *vm)
 static int64_t
 age_of(const struct model *m, const struct notice *n)
 {
-	return n != NULL ? notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) :
-			   INT64_MAX;
+	return n != NULL ? notice_since_ms(m, notice_at_ms(n)) : INT64_MAX;
 }
 
 static bool
@@ -97,7 +96,7 @@ replicaduty_time_ms(const struct model *m, const struct vm *vm, uint32_t host)
 		return 0;
 	origin = devreach_origin(m, vm);
 	if (n != NULL && conf_find_host(model_conf(m), n->text) == origin)
-		ms = n->until_ms - NOTICE_LASTING_MS;
+		ms = notice_at_ms(n);
 	if (replication_find(&r, m, vm, host) && r.source == origin)
 		return r.ms > ms || notice_since_ms(m, ms) == INT64_MAX ? r.ms :
 									  ms;

@@ -53,8 +53,8 @@ find_noted(struct replica *r, const struct model *m, const struct vm *vm,
 
 	if (newline == NULL)
 		return false;
-	*r = (struct replica){ host, host_in(m, n),
-		n->until_ms - NOTICE_LASTING_MS, NULL, newline + 1 };
+	*r = (struct replica){ host, host_in(m, n), notice_at_ms(n), NULL,
+		newline + 1 };
 	return r->source != MODEL_NONE;
 }
 

@@ -42,8 +42,7 @@ tried_ms(const struct model *m, const struct vm *vm, uint32_t host)
 	const struct notice *n =
 	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
 
-	if (n == NULL ||
-	    notice_since_ms(m, n->until_ms - NOTICE_LASTING_MS) == INT64_MAX)
+	if (n == NULL || notice_since_ms(m, notice_at_ms(n)) == INT64_MAX)
 		return 0;
 	return n->until_ms;
 }
