@@ -21,7 +21,8 @@ enum operation {
 	PUT_JOURNAL,
 	GET_CURSOR,
 	GET_PAST,
-	PUT_PAST
+	PUT_PAST,
+	GET_OLD_JOBS
 };
 
 enum {
@@ -215,12 +216,21 @@ hapeer_put_files(struct hapeer *p, const struct hafiles *f,
 }
 
 int
-hapeer_get_journal(struct hapeer *p, struct journal_copy *to, struct err *err)
+hapeer_get_journal(struct hapeer *p, struct journal_copy *to,
+    journal_copy_take *take, struct err *err)
 {
 	struct bytes_in in;
 
-	return ask(p, GET_JOURNAL, &in, err) == 0 ?
-	    journal_copy_write(to, &in, err) :
+	return ask(p, GET_JOURNAL, &in, err) == 0 ? take(to, &in, err) : -1;
+}
+
+int
+hapeer_get_old_jobs(struct hapeer *p, struct journal_copy *to, struct err *err)
+{
+	struct bytes_in in;
+
+	return ask(p, GET_OLD_JOBS, &in, err) == 0 ?
+	    journal_copy_absorb(to, &in, err) :
 	    -1;
 }
 
@@ -280,6 +290,7 @@ hapeer_put_past(struct hapeer *p, struct spandb *from, const char *source,
 struct server {
 	const struct hastate *state;
 	struct journal_copy *journal;
+	int64_t rank; /* when the caller last had all of it; or 0 */
 	struct spandb history;
 	struct buf request, answer;
 	struct hafiles files; /* of this request */
@@ -304,8 +315,12 @@ take_journal(struct server *s, struct bytes_in *in, struct err *err)
 
 	if (hastate_rank(s->state) == HASTATE_GUARD)
 		return err_set(err, ERR_REFUSED, "another guard runs there");
+	/* The caller then connects again, and begins by fetching them. */
+	if (s->rank != 0 && s->rank != hastate_stored_rank(s->state))
+		return err_set(err, ERR_REFUSED, "it has new decisions");
 	if (journal_copy_write(s->journal, in, err) != 0)
 		return -1;
+	s->rank = rank;
 	return hastate_set_rank(s->state, rank, err);
 }
 
@@ -341,7 +356,10 @@ answer(struct server *s, struct err *err)
 	case GET_HISTORY: return bytes_put_text(&s->answer, s->files.history);
 	case GET_FILES: return pack_files(&s->answer, &s->files, err);
 	case PUT_FILES: return take_files(s, &in, err);
+	case GET_OLD_JOBS:
+		return journal_copy_read_old_jobs(s->journal, &s->answer, err);
 	case GET_JOURNAL:
+		s->rank = hastate_stored_rank(s->state);
 		return journal_copy_read(s->journal, &s->answer,
 		    &(int64_t){ 0 }, err);
 	case PUT_JOURNAL: return take_journal(s, &in, err);

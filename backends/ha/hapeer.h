@@ -32,8 +32,10 @@ int hapeer_get_files(struct hapeer *p, struct hafiles *f, struct err *err);
 /* As hafiles_store. */
 int hapeer_put_files(struct hapeer *p, const struct hafiles *f,
     const char *expected, struct err *err);
+int hapeer_get_journal(struct hapeer *p, struct journal_copy *to,
+    journal_copy_take *take, struct err *err);
 int
-hapeer_get_journal(struct hapeer *p, struct journal_copy *to, struct err *err);
+hapeer_get_old_jobs(struct hapeer *p, struct journal_copy *to, struct err *err);
 /* Sends what has changed, with a rank in that term. */
 int hapeer_put_journal(struct hapeer *p, struct journal_copy *from,
     int64_t term, struct err *err);

@@ -78,11 +78,12 @@ catch_up(struct hapeer *p, const struct hastate *s,
 	if (theirs >= HASTATE_GUARD / 2)
 		return err_set(err, ERR_REFUSED, "guard runs on %s already",
 		    p->tool.name);
-	if (theirs > *rank) {
-		if (hapeer_get_journal(p, journal, err) != 0)
-			return -1;
+	if (hapeer_get_journal(p, journal,
+		theirs > *rank ? journal_copy_catch_up : journal_copy_absorb,
+		err) != 0)
+		return -1;
+	if (theirs > *rank)
 		*rank = theirs;
-	}
 	return sync_settings(p, s, err);
 }
 
@@ -142,6 +143,19 @@ hasync_take_over(const struct hastate *s, const struct conf *conf,
 
 /* --- While guard runs --- */
 
+/* Before this journal replaces the host's. That deletes no job, so the older
+ * ones can wait for the next time. */
+static int
+meet(struct hapeer *p, struct journal_copy *journal, struct err *err)
+{
+	if (hapeer_get_journal(p, journal, journal_copy_absorb, err) != 0)
+		return -1;
+	if (hapeer_get_old_jobs(p, journal, err) == 0)
+		return 0;
+	fprintf(stderr, "xendeck: warning: older jobs stay on %s\n", err->msg);
+	return err->kind == ERR_UNREACHABLE ? -1 : 0;
+}
+
 /* It makes one more round when guard ends. */
 static int
 make_rounds(struct hapeer *p, const struct hastate *s,
@@ -177,6 +191,8 @@ follow(const struct spanpipe_job *job, int fd, struct err *err)
 		return -1;
 	s.folder.check = job->conf->check;
 	rc = hapeer_open(&p, &t, job->place, err);
+	if (rc == 0)
+		rc = meet(&p, journal, err);
 	if (rc == 0)
 		rc = make_rounds(&p, &s, journal, fd, err);
 	hapeer_close(&p);

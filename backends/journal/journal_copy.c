@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "backends/journal/journal_absorb.h"
 #include "backends/journal/journal_db.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
@@ -11,15 +12,16 @@
 /* A storage job's recovery needs the notes beside its own journal. */
 #define IS_SHARED "alarm NOT GLOB 'notice\tunfinished\t*'"
 
-/* A copied job has this in place of its console. */
-#define RUNNING "'running elsewhere'"
-#define ENDED   "'ended elsewhere'"
+#define RUNNING JOURNAL_RUNNING
+#define ENDED   JOURNAL_ENDED
 
+/* Most jobs are rounds of replication, which stay. */
 #define RECENT_JOBS                                                            \
-	"(SELECT key FROM job WHERE (ended_ms = 0 OR id > (SELECT max(id) - "  \
-	"100 FROM job)) AND EXISTS (SELECT 1 FROM step WHERE step.job = "      \
-	"job.key AND coalesce(arg2, '') NOT IN ('replicate', 'resume', "       \
-	"'clean')))"
+	"(SELECT key FROM job WHERE (ended_ms = 0 OR id > (SELECT max(id) "    \
+	"FROM job) - (SELECT jobs FROM depth)) AND EXISTS (SELECT 1 FROM "     \
+	"step "                                                                \
+	"WHERE step.job = job.key AND coalesce(arg2, '') NOT IN "              \
+	"('replicate', 'resume', 'clean')) ORDER BY +id DESC LIMIT 1000)"
 
 #define NEXT_CHANGE(table)                                                     \
 	"(SELECT coalesce(max(change), 0) + 1 FROM " table ")"
@@ -36,6 +38,7 @@
  * `change`, so a row that has gone is marked as over. */
 static const struct table {
 	const char *select, *merge;
+	const char *absorb; /* or NULL */
 } tables[] = {
 	{ "SELECT alarm, until_ms, who FROM ready WHERE until_ms > 0 "
 	  "AND " IS_SHARED,
@@ -46,7 +49,8 @@ static const struct table {
 			 "REPLACE INTO ready SELECT *, " NEXT_CHANGE(
 			     "ready") " FROM (SELECT * FROM copied EXCEPT "
 				      "SELECT alarm, until_ms, who FROM "
-				      "ready)" },
+				      "ready)",
+	    journal_absorb_notices },
 	{ MAINTENANCE " WHERE since_ms > 0",
 
 	    "UPDATE maintenance SET since_ms = 0, change = " NEXT_CHANGE(
@@ -55,9 +59,10 @@ static const struct table {
 			       "REPLACE INTO maintenance SELECT "
 			       "*, " NEXT_CHANGE(
 				   "maintenance") " FROM (SELECT * FROM copied "
-						  "EXCEPT " MAINTENANCE ")" },
+						  "EXCEPT " MAINTENANCE ")",
+	    journal_absorb_maintenance },
 	{ "SELECT cluster, host, obs, heard_ms FROM heard",
-	    "REPLACE INTO heard SELECT * FROM copied" },
+	    "REPLACE INTO heard SELECT * FROM copied", NULL },
 	{ "SELECT cluster, host, path, name, uuid, body, hash, since_ms, "
 	  "mtime_ms, seen_ms FROM def LEFT JOIN text ON text.id = def.text"
 	  " WHERE since_ms = (SELECT max(since_ms) FROM def AS d "
@@ -80,7 +85,8 @@ static const struct table {
 				  "mtime_ms, seen_ms FROM copied LEFT JOIN "
 				  "text USING (hash, body);"
 				  "DELETE FROM text WHERE NOT EXISTS (SELECT 1 "
-				  "FROM def WHERE def.text = text.id)" },
+				  "FROM def WHERE def.text = text.id)",
+	    NULL },
 	/* The copy may lag behind, so nobody may continue a job from it. */
 	{ "SELECT key, title, operator, state, outcome, adopted, made_ms, "
 	  "CAST(iif(console = " RUNNING
@@ -97,19 +103,23 @@ static const struct table {
 	    " FROM copied WHERE true ON CONFLICT (key) DO UPDATE SET console = "
 	    "excluded.console, state = excluded.state, outcome = "
 	    "excluded.outcome, ended_ms = excluded.ended_ms"
-	    " WHERE console IN (" RUNNING ", " ENDED ")" },
+	    " WHERE console IN (" RUNNING ", " ENDED ")",
+	    journal_absorb_jobs },
 	{ "SELECT job, i, op, host, host_to, cluster, vm, uuid, domid, "
 	  "boot_id, value, cap, flags, arg, arg2, body, why, after, state, "
 	  "run_id, tries, NULL AS command, status, words, outcome, began_ms, "
 	  "ended_ms FROM step WHERE job IN " RECENT_JOBS,
 
 	    "REPLACE INTO step SELECT copied.* FROM copied JOIN job ON job.key "
-	    "= copied.job WHERE console IN (" RUNNING ", " ENDED ")" },
+	    "= copied.job WHERE console IN (" RUNNING ", " ENDED ")",
+	    journal_absorb_steps },
 };
 
 enum {
 	TABLES = sizeof tables / sizeof *tables,
-	JOB_TABLES = 2,
+	DECISION_TABLES = 2, /* the first ones */
+	JOB_TABLES = 2,      /* the last ones */
+	DECISIONS_MAX = 64 << 20,
 	COLUMNS_MAX = 40
 };
 
@@ -128,7 +138,10 @@ journal_copy_open(const char *path, struct err *err)
 	c->d.path = x_strdup(path);
 	c->ntables = TABLES;
 	if (journal_db_open(&c->d, err) == 0 &&
-	    journal_db_exec(&c->d, "PRAGMA temp_store = MEMORY", err) == 0)
+	    journal_db_exec(&c->d,
+		"PRAGMA temp_store = MEMORY;"
+		"CREATE TEMP TABLE depth AS SELECT 100 AS jobs",
+		err) == 0)
 		return c;
 	journal_copy_close(c);
 	return NULL;
@@ -207,6 +220,19 @@ journal_copy_read(struct journal_copy *c, struct buf *out, int64_t *serial,
 	return finish(&c->d, rc, err);
 }
 
+int
+journal_copy_read_old_jobs(struct journal_copy *c, struct buf *out,
+    struct err *err)
+{
+	int rc = journal_db_exec(&c->d, "BEGIN; UPDATE depth SET jobs = 100000",
+	    err);
+
+	for (uint32_t i = TABLES - JOB_TABLES; rc == 0 && i < TABLES; i++)
+		rc = read_table(c, i, out, err);
+	journal_db_exec(&c->d, "ROLLBACK", NULL);
+	return rc;
+}
+
 /* --- Writing --- */
 
 /* Creates "copied", and returns the statement that adds a row; or NULL. */
@@ -232,12 +258,14 @@ begin_table(struct journal_db *d, const struct table *t, struct err *err)
 }
 
 static int
-write_table(struct journal_db *d, struct bytes_in *in, struct err *err)
+write_table(struct journal_db *d, struct bytes_in *in, bool absorbs,
+    struct err *err)
 {
 	uint32_t table = bytes_u32(in);
 	sqlite3_stmt *st =
 	    table < TABLES ? begin_table(d, &tables[table], err) : NULL;
 	int rc = st != NULL ? 0 : -1;
+	const char *sql;
 
 	while (rc == 0 && bytes_u32(in) != 0) {
 		for (int i = 1; i <= sqlite3_bind_parameter_count(st); i++)
@@ -249,7 +277,10 @@ write_table(struct journal_db *d, struct bytes_in *in, struct err *err)
 	if (in->bad || table >= TABLES)
 		return err_set(err, ERR_FAILED,
 		    "the journal's copy is damaged");
-	return rc == 0 ? journal_db_exec(d, tables[table].merge, err) : -1;
+	if (rc != 0)
+		return -1;
+	sql = absorbs ? tables[table].absorb : tables[table].merge;
+	return sql != NULL ? journal_db_exec(d, sql, err) : 0;
 }
 
 /* Otherwise a guard that returns here after weeks would continue them. */
@@ -273,16 +304,56 @@ close_orphans(struct journal_db *d, struct err *err)
 	return rc;
 }
 
+static int
+write_tables(struct journal_db *d, struct bytes_in *in, bool absorbs,
+    struct err *err)
+{
+	int rc = absorbs ? journal_db_exec(d, journal_absorb_begin, err) :
+			   close_orphans(d, err);
+
+	while (rc == 0 && in->n > 0)
+		rc = write_table(d, in, absorbs, err);
+	return rc;
+}
+
 int
 journal_copy_write(struct journal_copy *c, struct bytes_in *in, struct err *err)
 {
-	int rc;
+	if (journal_db_exec(&c->d, "BEGIN IMMEDIATE", err) != 0)
+		return -1;
+	return finish(&c->d, write_tables(&c->d, in, false, err), err);
+}
+
+int
+journal_copy_absorb(struct journal_copy *c, struct bytes_in *in,
+    struct err *err)
+{
+	if (journal_db_exec(&c->d, "BEGIN IMMEDIATE", err) != 0)
+		return -1;
+	return finish(&c->d, write_tables(&c->d, in, true, err), err);
+}
+
+int
+journal_copy_catch_up(struct journal_copy *c, struct bytes_in *in,
+    struct err *err)
+{
+	struct buf own;
+	int rc = 0;
 
 	if (journal_db_exec(&c->d, "BEGIN IMMEDIATE", err) != 0)
 		return -1;
-	rc = close_orphans(&c->d, err);
-	while (rc == 0 && in->n > 0)
-		rc = write_table(&c->d, in, err);
+	buf_init(&own, DECISIONS_MAX);
+	memset(c->sums, 0, sizeof c->sums);
+	for (uint32_t i = 0; rc == 0 && i < DECISION_TABLES; i++)
+		rc = read_table(c, i, &own, err);
+	if (rc == 0)
+		rc = write_tables(&c->d, in, false, err);
+	if (rc == 0)
+		rc = write_tables(&c->d,
+		    &(struct bytes_in){
+			(const unsigned char *)own.p, own.len, false },
+		    true, err);
+	buf_free(&own);
 	return finish(&c->d, rc, err);
 }
 

@@ -19,9 +19,19 @@ void journal_copy_omit_jobs(struct journal_copy *c);
  * each notice. */
 int journal_copy_read(struct journal_copy *c, struct buf *out, int64_t *serial,
     struct err *err);
-/* Takes such bytes, whole or not at all. */
-int journal_copy_write(struct journal_copy *c, struct bytes_in *in,
+/* Appends more jobs than that does, for a host that was away for long. */
+int journal_copy_read_old_jobs(struct journal_copy *c, struct buf *out,
     struct err *err);
+
+/* Each takes such bytes, whole or not at all. */
+typedef int
+journal_copy_take(struct journal_copy *c, struct bytes_in *in, struct err *err);
+/* They replace what this journal has. */
+journal_copy_take journal_copy_write;
+/* The same, but its own later decisions stay. */
+journal_copy_take journal_copy_catch_up;
+/* Only their later decisions, and the jobs that this journal lacks. */
+journal_copy_take journal_copy_absorb;
 
 /* How many jobs were running elsewhere at the last copy, or -1. */
 int64_t journal_copy_running(struct journal_copy *c, struct err *err);

@@ -27,6 +27,7 @@ take_journal(struct bytes_in in)
 
 	if (c == NULL)
 		c = journal_copy_open(":memory:", NULL);
+	journal_copy_absorb(c, &(struct bytes_in){ in.p, in.n, false }, NULL);
 	journal_copy_write(c, &in, NULL);
 	if (journal_copy_write(c, &(struct bytes_in){ .n = 0 }, NULL) != 0)
 		abort();

@@ -22,6 +22,7 @@
 #include "core/jobs/maintenance.h"
 #include "core/jobs/oath.h"
 #include "core/model/copyindex.h"
+#include "core/model/decision.h"
 #include "tui/session/asking.h"
 #include "tui/session/background.h"
 #include "tui/session/memory.h"
@@ -149,9 +150,17 @@ take_notice(struct work *w, const struct notice *n)
 	jobs_notice(w->jobs, n, loop_now(), loop_wall_ms());
 }
 
+static void
+put_notice(void *arg, const struct notice *n)
+{
+	work_notice(arg, n);
+}
+
 void
 work_notice(struct work *w, const struct notice *n)
 {
+	const struct notice copy = *n; /* n may be the model's, which moves */
+	bool decides = decision_is_new(w->s->model, n);
 	char key[NOTICE_KEY];
 	struct span shared;
 
@@ -160,12 +169,8 @@ work_notice(struct work *w, const struct notice *n)
 	notice_key(key, &w->s->conf, n);
 	journal_acknowledge(w->journal, key, n->until_ms, n->text);
 	take_notice(w, n);
-}
-
-static void
-put_notice(void *arg, const struct notice *n)
-{
-	work_notice(arg, n);
+	if (decides)
+		decision_stamp(w->s->model, &copy, &(struct notice_sink){ put_notice, w });
 }
 
 static void
@@ -251,6 +256,8 @@ work_maintain(struct work *w, uint32_t host, bool empty, const char *why)
 		    w->operator, why, &to);
 	else
 		maintenance_end(w->s->model, host, &to);
+	decision_stamp_maintenance(w->s->model, host,
+	    &(struct notice_sink){ put_notice, w });
 }
 
 bool
