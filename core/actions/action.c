@@ -17,6 +17,7 @@
 #include "core/actions/migrate.h"
 #include "core/safety/safety.h"
 #include "core/commands/unfinished.h"
+#include "core/model/wanted.h"
 
 const struct action_info action_infos[ACTION_COUNT] = {
 	[ACTION_START] = { "start", "start", "", "start it on its usual host, "
@@ -465,6 +466,23 @@ plan_rename(struct plan *p, const struct action *a, const struct vm *vm,
 	return 0;
 }
 
+/* The shutdown of a VM that is down already, but should run. */
+static int
+plan_stop_note(struct plan *p, const struct vm *vm)
+{
+	struct request r;
+
+	request_init(&r, REQ_STOP_NOTE);
+	r.host = vm->host;
+	r.cluster = vm->cluster;
+	r.uuid = vm->uuid;
+	r.name = x_strdup(vm->name);
+	plan_add(p, &r, NULL);
+	if (p->title == NULL)
+		p->title = x_asprintf("keep %s stopped", vm->name);
+	return 0;
+}
+
 int
 action_plan(struct plan *p, const struct action *a, const struct model *m,
     struct err *err)
@@ -492,6 +510,8 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 		return migrate_plan(p, a, m, err);
 	if (a->kind == ACTION_RENAME)
 		return plan_rename(p, a, vm, m, err);
+	if (a->kind == ACTION_SHUTDOWN && !a->later && wanted_is_missing(m, vm))
+		return plan_stop_note(p, vm);
 	rc = a->kind == ACTION_START || a->kind == ACTION_RESTORE ?
 	    action_plan_start(p, a, vm, m, err) :
 	    plan_domain(p, a, vm, m, err);

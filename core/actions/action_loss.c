@@ -8,6 +8,7 @@
 #include "core/actions/placement.h"
 #include "core/commands/unfinished.h"
 #include "core/model/current.h"
+#include "core/model/wanted.h"
 
 static const char *
 where(const struct action *a, const struct vm *vm, const struct model *m)
@@ -166,6 +167,8 @@ action_loss(char *out, size_t size, const struct action *a,
 	}
 	if (a->kind == ACTION_RENAME && vm->ncopies == 0)
 		s = "Renames %s in its definitions.";
+	if (a->kind == ACTION_SHUTDOWN && wanted_is_missing(m, vm))
+		s = "%s is down. Guard will no longer start it or report that.";
 	for (const struct notice *n = NULL; a->kind == ACTION_REPAIR &&
 	    (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
 		if (unfinished_is_of(n, vm->cluster, vm->name))

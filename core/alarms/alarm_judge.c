@@ -175,8 +175,6 @@ static void
 judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 {
 	const char *backup = backupduty_trouble(m, vm);
-	const struct notice *down = vm->state == VM_RUNNING ? NULL :
-	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name);
 	char replica[NOTICE_TEXT], snapshot[NOTICE_TEXT];
 	const struct host *h;
 
@@ -193,11 +191,6 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 		alarms_note(a, &(struct finding){ .kind = ALARM_VM_MISSING,
 		    .level = NOTE_ALARM, .host = h, .vm = vm,
 		    .since = vm->gone_since, .value = -1, .limit = -1,
-		    .truth = TRUTH_YES });
-	if (down != NULL)
-		alarms_note(a, &(struct finding){ .kind = ALARM_HA_TROUBLE,
-		    .level = NOTE_ALARM, .host = h, .why = down->text,
-		    .item = vm->name, .since = a->now, .value = -1, .limit = -1,
 		    .truth = TRUTH_YES });
 	if (backup != NULL)
 		alarms_note(a, &(struct finding){ .kind = ALARM_BACKUP,
@@ -301,6 +294,26 @@ judge_unfinished(struct alarms *a, const struct model *m, const struct host *h,
 	}
 }
 
+/* A VM that no host defines is reported on the cluster's first host. */
+static void
+judge_left_down(struct alarms *a, const struct model *m, const struct host *first)
+{
+	struct notice n = { NOTICE_LEFT_DOWN, first->cluster, .name = "" };
+
+	while (notice_step(m, &n)) {
+		const struct vm *vm = model_find_vm(m, n.cluster,
+		    &(struct uuid){ { 0 } }, n.name);
+		const struct host *h = vm != NULL && vm->host < model_nhosts(m) ?
+		    model_host(m, vm->host) : first;
+
+		if (vm == NULL || vm->state != VM_RUNNING || model_vm_stale(m, vm))
+			alarms_note(a, &(struct finding){ .kind = ALARM_HA_TROUBLE,
+			    .level = NOTE_ALARM, .host = h, .why = n.text,
+			    .item = n.name, .since = a->now, .value = -1,
+			    .limit = -1, .truth = TRUTH_YES });
+	}
+}
+
 static void
 judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 {
@@ -308,6 +321,7 @@ judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 
 	if (h->id == 0 || model_host(m, h->id - 1)->cluster != h->cluster) {
 		judge_guard(a, m, h);
+		judge_left_down(a, m, h);
 		judge_unfinished(a, m, h, NOTICE_UNFINISHED);
 		judge_unfinished(a, m, h, NOTICE_LOST_JOBS);
 	}

@@ -109,7 +109,8 @@ runs_here(const struct request *r)
 	    r->op == REQ_TASK ? taskstep_named(r->arg2) : NULL;
 
 	return step != NULL ? step->here :
-			      r->op == REQ_DEF_NOTE || r->op == REQ_CONFIGURE;
+			      r->op == REQ_DEF_NOTE || r->op == REQ_STOP_NOTE ||
+		r->op == REQ_CONFIGURE;
 }
 
 const char *

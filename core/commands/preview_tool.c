@@ -94,6 +94,10 @@ put_scripted(struct buf *out, const struct request *r, char *const *args)
 		buf_puts(out, "xl -N create ...");
 	} else if (r->op == REQ_AUTOSTART_OFF || r->op == REQ_AUTOSTART_ON) {
 		buf_puts(out, "mv ...");
+	} else if (r->op == REQ_HALT_GUESTS) {
+		buf_puts(out, "xl shutdown -F ...");
+	} else if (r->op == REQ_HALT_TIMER || r->op == REQ_HALT_OFF) {
+		buf_puts(out, "systemd-run ... poweroff");
 	} else if (r->op == REQ_CONNECT) {
 		buf_puts(out,
 		    strncmp(r->arg, "/dev/drbd", strlen("/dev/drbd")) == 0 ?

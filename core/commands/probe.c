@@ -256,7 +256,8 @@ add_line(struct probes *p, uint32_t host, const char *s, size_t n,
 		return false;
 	ask = find_word(s, (size_t)(colon - s), false);
 	said = find_word(colon + 1, (size_t)(tab - colon - 1), true);
-	if (ask < 0 || said < 0 || (said == PROBE_MAYBE && ask != PROBE_POWER) ||
+	if (ask < 0 || said < 0 || (said == PROBE_MAYBE && ask != PROBE_POWER &&
+	    ask != PROBE_CRASHED) ||
 	    !is_clean(tab + 1, (size_t)(tab2 - tab - 1)))
 		return false;
 	memcpy(arg, tab + 1, (size_t)(tab2 - tab - 1));

@@ -203,9 +203,23 @@ reaches() {
 		case $e in *'100% packet loss'*) say no 'no reply' ;; *) say cannot "$e" ;; esac
 	fi
 }
+# D-Bus may have stopped already. Without root, systemctl then prints no state.
+is_stopping() {
+	if [ -d "${UPDATE_ROOT:-}/run/systemd/system" ]; then
+		case $(timeout 20 systemctl is-system-running 2>/dev/null) in
+		running | degraded | starting | initializing | maintenance) return 1 ;;
+		stopping) return 0 ;;
+		esac
+		[ -e "${UPDATE_ROOT:-}/run/nologin" ]
+	else
+		case $(runlevel 2>/dev/null) in *' '[06]) ;; *) return 1 ;; esac
+	fi
+}
 # Reason 3 is a crash and 4 the watchdog (xen/include/public/sched.h).
 crashed() {
-	if grep -qs "Domain $1 has shut down, reason code [34] " "/var/log/xen/xl-$2.log" "/var/log/xen/xl-$2--incoming.log"; then
+	if is_stopping; then
+		say maybe 'the host is shutting down'
+	elif grep -qs "Domain $1 has shut down, reason code [34] " "/var/log/xen/xl-$2.log" "/var/log/xen/xl-$2--incoming.log"; then
 		say yes ''
 	elif [ -r "/var/log/xen/xl-$2.log" ] || [ -r "/var/log/xen/xl-$2--incoming.log" ]; then
 		say no 'did not crash'

@@ -69,6 +69,10 @@ enum request_op {
 	REQ_CONNECT,     /* arg: a DRBD or iSCSI disk, arg2: see connect.sh */
 	REQ_PACEMAKER,   /* arg: what it does; arg2: the words of pacemaker.sh;
 	                  * body: its input, or NULL */
+	REQ_HALT_TIMER,  /* begins `cluster stop`; value: seconds until it powers off */
+	REQ_HALT_GUESTS, /* arg: their names; arg2: their domain IDs */
+	REQ_HALT_OFF,    /* the same of the guests to destroy, or NULL */
+	REQ_HALT_CANCEL,
 	/* About the host, but run on the admin machine or a peer. */
 	REQ_FENCE,       /* arg: off, on, status, or verify, which fails unless
 	                  * it is off; or confirm, which only records the
@@ -83,6 +87,7 @@ enum request_op {
 	                  * VM's definition; body: a patch, core/xen/xlpatch.h;
 	                  * arg2: the VM's UUID if its definition has one; arg:
 	                  * a stopped VM's new name, and then body may be NULL */
+	REQ_STOP_NOTE,   /* a VM that is down is no longer wanted */
 	REQ_CONFIGURE,   /* saves settings; arg: the file, arg2: its stamp, body:
 	                  * changes, core/config/confedit.h */
 	REQ_TASK,        /* arg: what it does; arg2 and body: see task.h */

@@ -4,14 +4,15 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/utf8.h"
 #include "core/ha/guard_priv.h"
 #include "core/model/bootentry.h"
+#include "core/model/wanted.h"
 #include "core/planner/advice.h"
 #include "core/pools/replicate.h"
 #include "core/validate/conf_fence.h"
 
 enum {
-	NOTICE_MS = 30000, /* then others take guard for dead */
 	RENEW_MS = 10000,
 	RETRY_MS = 20000,
 	FIRST_RETRY_MS = 5000, /* after a failed start */
@@ -45,8 +46,11 @@ guard_new(uint32_t cluster, const struct guard_io *io)
 void
 guard_free(struct guard *g)
 {
-	for (size_t i = 0; i < g->nvms; i++)
+	for (size_t i = 0; i < g->nvms; i++) {
 		x_free(g->vms[i].name);
+		x_free(g->vms[i].failure);
+		x_free(g->vms[i].refusal);
+	}
 	replan_free(&g->draft);
 	x_free(g->vms);
 	x_free(g->hosts);
@@ -60,10 +64,13 @@ guard_publish(const struct guard *g, enum notice_kind kind, const char *name,
 {
 	const struct notice *was = notice_find(g->m, kind, g->cluster, name);
 	struct notice n = { kind, g->cluster, name, "", 0 };
+	char clean[NOTICE_TEXT];
 
 	if (text != NULL) {
-		n.text = text;
-		n.until_ms = model_wall_ms(g->m) + NOTICE_MS;
+		/* As the model keeps it, or it would be written in every turn.
+		 */
+		utf8_clean(clean, sizeof clean, text, strlen(text));
+		n = notice_now(g->m, kind, g->cluster, name, clean);
 	}
 	if (was == NULL ? text != NULL :
 			  strcmp(was->text, n.text) != 0 ||
@@ -135,6 +142,26 @@ drop_draft(struct guard *g)
 	g->drafting = false;
 }
 
+/* For the VMs' own alarms. err: why the draft gave no plan, if so. */
+static void
+note_failures(struct guard *g, const struct err *err)
+{
+	const struct replan *r = &g->draft;
+	char why[NOTICE_TEXT];
+
+	for (size_t i = 0; i < r->reorg.nleft; i++) {
+		const char *name = r->fleet.vms[r->reorg.left[i].vm].name;
+
+		reorg_left_why(why, sizeof why, &r->reorg.left[i], &r->fleet);
+		x_replace(&guard_vm_of(g, name)->failure, why);
+	}
+	for (size_t i = 0; err->kind != ERR_NONE && i < r->reorg.n; i++) {
+		const char *name = r->fleet.vms[r->reorg.v[i].vm].name;
+
+		x_replace(&guard_vm_of(g, name)->failure, err->msg);
+	}
+}
+
 static void
 apply_draft(struct guard *g)
 {
@@ -148,6 +175,8 @@ apply_draft(struct guard *g)
 		failover_plan_pinged(&p, r, g->proofs, g->m, g->io.probes,
 		    &err) != 0))
 		plan_cut(&p, 0);
+	if (reorg_is_need(r->goal.kind))
+		note_failures(g, &err);
 	if (!reorg_is_need(r->goal.kind)) {
 		apply(g, &p);
 	} else if ((g->job = apply(g, &p)) == 0) {
@@ -189,8 +218,7 @@ finish_draft(struct guard *g)
 
 /* Only an operator decides on a larger loss than the rule allows. */
 static void
-refuse_old_replicas(const struct guard *g, struct replan *r,
-    const struct fleet_vm *x)
+refuse_old_replicas(struct guard *g, struct replan *r, const struct fleet_vm *x)
 {
 	const struct vm *vm = model_vm(g->m, x->id);
 	const struct conf_replica *rule =
@@ -211,12 +239,14 @@ refuse_old_replicas(const struct guard *g, struct replan *r,
 		    limit_ms > 0 ? "exceeds max_loss" : "has no max_loss",
 		    model_host(g->m, found.source)->name);
 		refusals_add(&r->refused, vm->id, found.host, why);
+		if (model_host(g->m, found.source)->health != HOST_LIVE)
+			x_replace(&guard_vm_of(g, vm->name)->refusal, why);
 	}
 }
 
 /* Nor does guard decide that a host which it cannot ask has no newer copy. */
 static void
-refuse_doubtful(const struct guard *g, struct replan *r, const struct vm *vm)
+refuse_doubtful(struct guard *g, struct replan *r, const struct vm *vm)
 {
 	uint32_t doubt = current_doubt(g->m, vm);
 	char why[NOTICE_TEXT] = "";
@@ -234,6 +264,7 @@ refuse_doubtful(const struct guard *g, struct replan *r, const struct vm *vm)
 		    current_why_absent(g->m, doubt), vm->name, vm->name);
 	for (uint32_t i = g->first; i < g->end; i++)
 		refusals_add(&r->refused, vm->id, i, why);
+	x_replace(&guard_vm_of(g, vm->name)->refusal, why);
 }
 
 /* Guard's own knowledge, which the rules lack. Unattended, it interrupts a VM
@@ -247,6 +278,10 @@ adjust_vm(struct guard *g, struct replan *r, struct fleet_vm *x)
 		x->cold = x->expendable = false;
 	if (x->at == FLEET_NONE)
 		x->wanted = guard_wants(g, vm);
+	else if (wanted_is_stopped_as(g->m, vm, NOTICE_BY_OPERATOR) &&
+	    r->goal.kind == REORG_DOWN)
+		x->wanted = false;
+	x_replace(&guard_vm_of(g, vm->name)->refusal, NULL);
 	refuse_doubtful(g, r, vm);
 	refuse_old_replicas(g, r, x);
 	if (!x->wanted || (vm->ncopies > 0 && !model_vm_stale(g->m, vm)))
@@ -326,6 +361,10 @@ review_job(struct guard *g)
 		start_failed |= s->plan.req.op == REQ_START && s->status > 0;
 		if (s->state == STEP_FAILED)
 			guard_say(g->failure, "%s", s->outcome);
+		if (s->plan.req.op == REQ_START && s->state != STEP_DONE)
+			x_replace(&guard_vm_of(g, s->plan.req.name)->failure,
+			    s->state == STEP_FAILED ? s->outcome :
+						      job->outcome);
 	}
 	if (job->state != JOB_DONE)
 		guard_say(g->failure, "%s", job->outcome);
@@ -352,6 +391,38 @@ recover(struct guard *g, bool lost, bool waiting, bool blocked)
 	}
 	if (waiting && g->job == 0 && !(lost && g->drafting))
 		begin_draft(g, &(struct goal){ .kind = REORG_START });
+}
+
+/* A host that has just come back may have newer decisions and copies. */
+static bool
+awaits_news(const struct guard *g)
+{
+	enum { NEWS_MS = 20000 };
+
+	for (uint32_t i = g->first; i < g->end; i++) {
+		const struct host *h = model_host(g->m, i);
+
+		if (h->health == HOST_LIVE &&
+		    mono_diff_ms(g->now, h->since) < NEWS_MS &&
+		    (g->hosts[i].unsynced[0] != '\0' ||
+			!model_has_fresh_defs(g->m, i)))
+			return true;
+	}
+	return false;
+}
+
+/* Returns whether there was a VM to stop. The starts then get its memory. */
+static bool
+stop_late(struct guard *g)
+{
+	struct plan p;
+
+	plan_init(&p);
+	guard_stop_late(g, &p);
+	if (apply(g, &p) == 0)
+		return false;
+	g->recover_again = mono_add_ms(g->now, FIRST_RETRY_MS);
+	return true;
 }
 
 /* --- When all is quiet --- */
@@ -457,14 +528,14 @@ guard_turn(struct guard *g, bool asking)
 	g->fencing = busy.fence;
 	review_job(g);
 	guard_judge_hosts(g);
-	waiting = guard_watch_vms(g);
+	guard_follow_halt(g);
+	waiting = guard_watch_vms(g) && !awaits_news(g);
 	lost = report_hosts(g) > 0;
 	/* For readers with another configuration. */
 	guard_publish(g, NOTICE_GUARD, "",
 	    g->conf->on_host_down == ON_AUTO ?
 		g->unarmed :
 		"guard runs without on_host_down = \"auto\"");
-	g->waiting = waiting;
 	urgent = waiting || lost || busy.recovery;
 	if (!urgent)
 		g->failure[0] = '\0';
@@ -473,6 +544,8 @@ guard_turn(struct guard *g, bool asking)
 	    notice_find(g->m, NOTICE_HOLD, g->cluster, "") != NULL) {
 		drop_draft(g);
 		g->recover_again = g->now;
+	} else if (stop_late(g)) {
+		drop_draft(g);
 	} else if (g->drafting) {
 		if (!asking || mono_reached(g->draft_until, g->now))
 			finish_draft(g);
@@ -492,12 +565,6 @@ guard_balance(struct guard *g)
 		return false;
 	begin_draft(g, &(struct goal){ .kind = REORG_BALANCE });
 	return true;
-}
-
-bool
-guard_owes_start(const struct guard *g)
-{
-	return g->waiting;
 }
 
 void

@@ -34,9 +34,6 @@ void guard_turn(struct guard *g, bool asking);
 /* Begins to balance the cluster. False: it is busy, or a host is in doubt. */
 bool guard_balance(struct guard *g);
 
-/* Whether a VM waits for its restart, which a new guard may not know. */
-bool guard_owes_start(const struct guard *g);
-
 /* With ha = "hosts": why that host lacks the settings or decisions; or NULL. */
 void guard_set_unsynced(struct guard *g, uint32_t host, const char *why);
 

@@ -22,14 +22,14 @@ struct guard_host {
 	char unsynced[NOTICE_TEXT]; /* why it lacks guard's state */
 };
 
-/* An autostart VM, or one that guard has started. */
+/* No decision depends on this: see core/model/wanted.h. */
 struct guard_vm {
 	char *name;
-	uint32_t domid; /* that it had last; 0: its end is dealt with */
-	bool crashed;
 	struct mono asked; /* whether it crashed; MONO_ZERO: not yet */
-	int starts;
-	struct mono starts_expire;
+	struct mono down;  /* since when it should run; else MONO_ZERO */
+	char *failure;     /* why the last plan did not start it; or NULL */
+	char *refusal; /* guard's own, with the operator's command; or NULL */
+	bool seen, reported; /* in this turn: as a VM, and as down */
 };
 
 struct guard {
@@ -55,7 +55,7 @@ struct guard {
 	struct mono draft_until;
 	struct mono recover_again, tidy_again;
 	bool fencing;              /* a fence step is under way */
-	bool waiting;              /* a VM is yet to be started */
+	bool halting;              /* before the deadline of a `cluster stop` */
 	bool refused;              /* the journal refused the last recovery */
 	uint64_t job;              /* the last recovery */
 	char failure[NOTICE_TEXT]; /* why that did not restore all VMs */
@@ -124,10 +124,28 @@ void guard_learn_pings(const struct guard *g, const struct host *h);
 /* guard_forecast.c. It plans only while guard is idle. */
 void guard_forecast(struct guard *g, bool idle);
 
+/* guard_halt.c. Sets halting. */
+void guard_follow_halt(struct guard *g);
+/* Whether HA is on hold for `cluster stop`. */
+bool guard_is_halted(const struct guard *g);
+
+/* guard_wanted.c: for each VM, and then for the records that have none. */
+void guard_follow_vm(struct guard *g, const struct vm *vm);
+void guard_follow_undefined(struct guard *g);
+
 /* guard_vms.c. Returns whether a VM is waiting to be started. */
 bool guard_watch_vms(struct guard *g);
-/* Of a VM without a domain. */
-bool guard_wants(struct guard *g, const struct vm *vm);
+/* The pointer holds until a call with a new name. */
+struct guard_vm *guard_vm_of(struct guard *g, const char *name);
+bool guard_has_rule(const struct vm *vm, enum tristate autostart);
+bool guard_has_job(const struct guard *g, const struct vm *vm);
+/* Whether guard would start it now. */
+bool guard_wants(const struct guard *g, const struct vm *vm);
+/* Both in each turn in which a VM is down. An empty text is no alarm yet. */
+bool guard_is_overdue(const struct guard *g, struct guard_vm *s);
+void guard_report_down(struct guard *g, const char *name, const char *why);
+/* Adds the shutdowns that another journal has brought: NOTICE_STOP_DUE. */
+void guard_stop_late(struct guard *g, struct plan *p);
 void guard_count_start(struct guard *g, const char *name);
 /* Adds steps that remove the crashed domains of autostart VMs. */
 void guard_clear_crashed(struct guard *g, struct plan *p);

@@ -1,18 +1,20 @@
-/* Which VMs guard starts. xl removes a crashed domain within a moment, so a
- * crash and an `xl destroy` look alike; the host's xl log tells them apart. */
+/* Which VMs guard starts, and its alarms about those that stay down.
+ * guard_wanted.c keeps the records that this decides from. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "core/ha/guard_priv.h"
 #include "core/model/devreach.h"
+#include "core/model/wanted.h"
 
-enum { HOUR_MS = 3600000, ASK_AGAIN_MS = 60000 };
+enum { PATIENCE_MS = 60000 }; /* an ordinary restart is no alarm */
 
 /* By name, as a VM without a UUID is a new one to the model at each start. */
-static struct guard_vm *
-state_of(struct guard *g, const char *name)
+struct guard_vm *
+guard_vm_of(struct guard *g, const char *name)
 {
 	size_t at = 0;
 
@@ -34,11 +36,35 @@ state_of(struct guard *g, const char *name)
 	return &g->vms[at];
 }
 
-static bool
-has_rule(const struct vm *vm, enum tristate autostart)
+bool
+guard_has_rule(const struct vm *vm, enum tristate autostart)
 {
 	return vm->conf != NULL && vm->conf->autostart == autostart;
 }
+
+bool
+guard_has_job(const struct guard *g, const struct vm *vm)
+{
+	size_t step;
+
+	return jobs_of_vm(g->io.jobs, g->cluster, &vm->uuid, vm->name, &step) !=
+	    NULL;
+}
+
+/* --- What is due --- */
+
+/* For a VM that does not run. */
+enum verdict {
+	NOT_WANTED,
+	DUE,         /* guard starts it */
+	UNEXPLAINED, /* it may have been stopped on purpose */
+	/* It should run, but only an operator starts it. */
+	LEFT_CRASHED,
+	LEFT_BY_JOB,
+	LEFT_BY_AUTOSTART,
+	LEFT_BY_ON_HOST_DOWN,
+	LEFT_BY_LIMIT,
+};
 
 static bool
 has_ended(const struct guard *g, const struct host *h)
@@ -47,149 +73,205 @@ has_ended(const struct guard *g, const struct host *h)
 	    h->health != HOST_LIVE && g->proofs[h->id] != PROOF_MISSING;
 }
 
-/* A stop outside xendeck holds until that host reboots or is down, because the
- * host's own shutdown stops its guests in the same way. */
 static bool
-is_stopped(const struct guard *g, const struct notice *n)
+is_stopped(const struct guard *g, const struct vm *vm)
 {
+	const struct notice *n =
+	    notice_find(g->m, NOTICE_STOPPED, g->cluster, vm->name);
+
 	for (uint32_t i = g->first; n != NULL && i < g->end; i++) {
 		const struct host *h = model_host(g->m, i);
 
-		if (h->facts.boot_id != NULL &&
-		    strcmp(h->facts.boot_id, n->text) == 0)
+		if (h->seen && strcmp(wanted_boot_id(h), n->text) == 0)
 			return !has_ended(g, h);
 	}
 	return n != NULL && strcmp(n->text, NOTICE_BY_OPERATOR) == 0;
 }
 
-static bool
-has_job(const struct guard *g, const struct vm *vm)
-{
-	size_t step;
-
-	return jobs_of_vm(g->io.jobs, g->cluster, &vm->uuid, vm->name, &step) !=
-	    NULL;
-}
-
-static bool
-is_at_limit(struct guard *g, const struct vm *vm)
-{
-	const struct guard_vm *s = state_of(g, vm->name);
-
-	return s->starts >= g->conf->restart_limit &&
-	    !mono_reached(s->starts_expire, g->now);
-}
-
-static bool
-should_start(struct guard *g, const struct vm *vm)
+static long
+starts_of(const struct guard *g, const char *name)
 {
 	const struct notice *n =
-	    notice_find(g->m, NOTICE_STOPPED, g->cluster, vm->name);
-	bool lost = vm->cut_off ||
-	    (n != NULL && strcmp(n->text, NOTICE_PREEMPTED) == 0);
+	    notice_find(g->m, NOTICE_RESTARTS, g->cluster, name);
 
-	if (!has_rule(vm, TRI_YES) &&
-	    (!lost || has_rule(vm, TRI_NO) || g->conf->on_host_down != ON_AUTO))
-		return false;
-	return vm->state == VM_DORMANT && vm->defined && !is_stopped(g, n) &&
-	    state_of(g, vm->name)->domid == 0 && !has_job(g, vm);
-}
-
-bool
-guard_wants(struct guard *g, const struct vm *vm)
-{
-	return should_start(g, vm) && !is_at_limit(g, vm);
+	return n != NULL ? strtol(n->text, NULL, 10) : 0;
 }
 
 void
 guard_count_start(struct guard *g, const char *name)
 {
-	struct guard_vm *s = state_of(g, name);
+	const struct notice *was =
+	    notice_find(g->m, NOTICE_RESTARTS, g->cluster, name);
+	char count[24];
+	struct notice n;
 
-	if (mono_reached(s->starts_expire, g->now)) {
-		s->starts = 0;
-		s->starts_expire = mono_add_ms(g->now, HOUR_MS);
-	}
-	s->starts++;
+	snprintf(count, sizeof count, "%ld", starts_of(g, name) + 1);
+	n = notice_now(g->m, NOTICE_RESTARTS, g->cluster, name, count);
+	if (was != NULL)
+		n.until_ms = was->until_ms;
+	g->io.notice(g->io.arg, &n);
 }
 
-/* Sets s->crashed. False: the host has not answered yet. */
-static bool
-ask_crashed(const struct guard *g, const struct vm *vm, struct guard_vm *s)
+static enum verdict
+judge_by_limit(const struct guard *g, const struct vm *vm)
 {
-	char line[PROBE_ARG_MAX];
-	const struct probe_answer *a;
+	long starts = starts_of(g, vm->name);
 
-	snprintf(line, sizeof line, "crashed %u %s", s->domid, vm->name);
-	a = probes_find(g->io.probes, vm->end.host, PROBE_CRASHED,
-	    line + strlen("crashed "));
-	if (a != NULL && !mono_before(a->at, vm->end.gone)) {
-		s->crashed = a->said == PROBE_YES;
-		guard_keep(g, NOTICE_UNEXPLAINED, vm->name,
-		    a->said == PROBE_CANNOT ? a->text : NULL);
-		return true;
+	return starts > 0 && starts >= g->conf->restart_limit ? LEFT_BY_LIMIT :
+								DUE;
+}
+
+static enum verdict
+judge(const struct guard *g, const struct vm *vm)
+{
+	struct wanted w;
+	bool recorded = wanted_find(&w, g->m, vm);
+
+	if (is_stopped(g, vm))
+		return NOT_WANTED;
+	if (wanted_is_stopped_as(g->m, vm, NOTICE_INTERRUPTED))
+		return LEFT_BY_JOB;
+	if (recorded && w.state == WANTED_RUNNING)
+		return UNEXPLAINED;
+	if (guard_has_rule(vm, TRI_YES) ||
+	    (recorded && w.state == WANTED_HALTED))
+		return judge_by_limit(g, vm);
+	if (!recorded && !wanted_is_stopped_as(g->m, vm, NOTICE_PREEMPTED))
+		return NOT_WANTED;
+	if (recorded && w.state == WANTED_CRASHED)
+		return LEFT_CRASHED;
+	if (guard_has_rule(vm, TRI_NO))
+		return LEFT_BY_AUTOSTART;
+	if (g->conf->on_host_down != ON_AUTO)
+		return LEFT_BY_ON_HOST_DOWN;
+	return judge_by_limit(g, vm);
+}
+
+bool
+guard_wants(const struct guard *g, const struct vm *vm)
+{
+	return vm->state == VM_DORMANT && vm->defined && judge(g, vm) == DUE &&
+	    !guard_has_job(g, vm);
+}
+
+/* --- Alarms --- */
+
+bool
+guard_is_overdue(const struct guard *g, struct guard_vm *s)
+{
+	if (s->down.ns == 0)
+		s->down = g->now;
+	return mono_diff_ms(g->now, s->down) >= PATIENCE_MS ||
+	    notice_find(g->m, NOTICE_LEFT_DOWN, g->cluster, s->name) != NULL;
+}
+
+/* `start` refuses while a host is unreachable. */
+static void
+advise(char out[NOTICE_TEXT], const struct guard *g, const struct vm *vm)
+{
+	for (uint32_t i = g->first; i < g->end; i++) {
+		const struct host *h = model_host(g->m, i);
+
+		if (h->health == HOST_LIVE || guard_rests_empty(g, h))
+			continue;
+		if (guard_is_off(g, h))
+			guard_say(out, "run xendeck fence %s on", h->name);
+		guard_say(out, "%s is unreachable; run xendeck ha status",
+		    h->name);
 	}
-	if (s->asked.ns == 0 || mono_diff_ms(g->now, s->asked) > ASK_AGAIN_MS) {
-		s->asked = g->now;
-		g->io.ask(g->io.arg, vm->end.host, line);
-	}
-	return false;
+	guard_say(out, "run xendeck start %s", vm->name);
 }
 
 static void
-explain_end(const struct guard *g, const struct vm *vm, struct guard_vm *s)
+say_down(char out[NOTICE_TEXT], const struct guard *g, const struct vm *vm,
+    const char *why)
 {
-	const struct host *h =
-	    vm->end.host != MODEL_NONE ? model_host(g->m, vm->end.host) : NULL;
-	struct notice n = { NOTICE_STOPPED, g->cluster, vm->name, NULL,
-		model_wall_ms(g->m) + NOTICE_LASTING_MS };
+	char way[NOTICE_TEXT] = "";
 
-	if (h != NULL && h->health == HOST_LIVE && !vm->cut_off &&
-	    !s->crashed &&
-	    notice_find(g->m, n.kind, n.cluster, n.name) == NULL) {
-		if (!ask_crashed(g, vm, s))
-			return;
-		n.text = h->facts.boot_id != NULL ? h->facts.boot_id :
-						    NOTICE_BY_OPERATOR;
-		if (!s->crashed)
-			g->io.notice(g->io.arg, &n);
+	advise(way, g, vm);
+	guard_say(out, "%s is down: %.200s; %s", vm->name, why, way);
+}
+
+/* Of a VM that guard would start. */
+static void
+explain_wait(char out[NOTICE_TEXT], const struct guard *g, const struct vm *vm,
+    const struct guard_vm *s)
+{
+	char way[NOTICE_TEXT] = "";
+
+	if (guard_is_halted(g))
+		guard_say(out,
+		    "%s is down: the cluster was stopped; run xendeck cluster "
+		    "start",
+		    vm->name);
+	else if (notice_find(g->m, NOTICE_HOLD, g->cluster, "") != NULL)
+		guard_say(out,
+		    "%s is down: HA is on hold; run xendeck guard resume",
+		    vm->name);
+	else if (g->blocked[0] != '\0')
+		say_down(out, g, vm, g->blocked);
+	if (s->failure == NULL) {
+		say_down(out, g, vm, "guard has not started it yet");
+	} else if (s->refusal != NULL) {
+		guard_say(out, "cannot start %s: %s", vm->name, s->refusal);
+	} else {
+		advise(way, g, vm);
+		guard_say(out, "cannot start %s: %.200s; %s", vm->name,
+		    s->failure, way);
 	}
-	s->domid = 0;
 }
 
 static void
-follow_vm(struct guard *g, const struct vm *vm)
-{
-	struct guard_vm *s = state_of(g, vm->name);
-	const struct vm_copy *c = vm_main(vm);
-
-	if (c != NULL) {
-		/* The end of half a start or half a migration is nobody's wish.
-		 */
-		s->domid = c->ran && vm->state != VM_MIGRATING ? c->domid : 0;
-		s->crashed = vm->state == VM_CRASHED;
-		s->asked = MONO_ZERO;
-	} else if (s->domid != 0 && vm->state == VM_DORMANT) {
-		explain_end(g, vm, s);
-	}
-}
-
-/* Somebody has started it again with plain xl. */
-static void
-withdraw_stop(const struct guard *g, const struct vm *vm)
+explain_unknown(char out[NOTICE_TEXT], const struct guard *g,
+    const struct vm *vm, bool overdue)
 {
 	const struct notice *n =
-	    notice_find(g->m, NOTICE_STOPPED, g->cluster, vm->name);
-	int64_t up_s;
+	    notice_find(g->m, NOTICE_UNEXPLAINED, g->cluster, vm->name);
 
-	if (n == NULL || vm->state != VM_RUNNING || model_vm_stale(g->m, vm))
-		return;
-	up_s = model_uptime_s(g->m, vm_main(vm), g->now);
-	if (up_s >= 0 &&
-	    model_wall_ms(g->m) - (up_s + 2) * 1000 >
-		n->until_ms - NOTICE_LASTING_MS)
-		g->io.notice(g->io.arg,
-		    &(struct notice){ n->kind, n->cluster, vm->name, "", 0 });
+	if (n != NULL)
+		guard_say(out,
+		    "%s is down, and it is unknown whether it crashed: %.150s; "
+		    "run xendeck start %s, or shutdown to keep it off",
+		    vm->name, n->text, vm->name);
+	else if (overdue)
+		say_down(out, g, vm, "its host may be shutting down");
+}
+
+/* Leaves out empty for as long as it is no alarm. */
+static void
+explain(char out[NOTICE_TEXT], struct guard *g, const struct vm *vm,
+    enum verdict verdict)
+{
+	struct guard_vm *s = guard_vm_of(g, vm->name);
+	bool overdue = guard_is_overdue(g, s);
+
+	switch (verdict) {
+	case NOT_WANTED: break;
+	case DUE:
+		if (overdue || (s->failure != NULL && vm->ncopies == 0))
+			explain_wait(out, g, vm, s);
+		break;
+	case UNEXPLAINED: explain_unknown(out, g, vm, overdue); break;
+	case LEFT_CRASHED: say_down(out, g, vm, "it crashed"); break;
+	case LEFT_BY_JOB:
+		say_down(out, g, vm, "a job stopped it, and then ended early");
+		break;
+	case LEFT_BY_AUTOSTART:
+		if (overdue)
+			say_down(out, g, vm, "it has autostart = \"no\"");
+		break;
+	case LEFT_BY_ON_HOST_DOWN:
+		if (overdue)
+			say_down(out, g, vm, "on_host_down is not \"auto\"");
+		break;
+	case LEFT_BY_LIMIT:
+		guard_say(out,
+		    "%s stays down after %ld starts in an hour "
+		    "(restart_limit); run xendeck %s %s",
+		    vm->name, starts_of(g, vm->name),
+		    vm->ncopies > 0 ? "kill" : "start", vm->name);
+		break;
+	}
 }
 
 static bool
@@ -197,30 +279,76 @@ should_clear(const struct guard *g, const struct vm *vm)
 {
 	enum { DUMP_MS = 30000 }; /* xl may be handling the crash itself */
 
-	return vm->state == VM_CRASHED && has_rule(vm, TRI_YES) &&
-	    mono_diff_ms(g->now, vm->since) >= DUMP_MS && !has_job(g, vm);
+	return vm->state == VM_CRASHED && guard_has_rule(vm, TRI_YES) &&
+	    mono_diff_ms(g->now, vm->since) >= DUMP_MS && !guard_has_job(g, vm);
 }
 
-/* Each VM that guard leaves down has an alarm of its own. */
-static void
-report_left_down(struct guard *g, const struct vm *vm)
+/* The operator has agreed to that. */
+static bool
+waits_for_maintenance(const struct guard *g, const struct vm *vm)
 {
-	const struct notice *n =
-	    notice_find(g->m, NOTICE_UNEXPLAINED, g->cluster, vm->name);
+	for (size_t i = 0; i < model_naway(g->m); i++) {
+		const struct away *a = model_away(g->m, i);
+
+		if (a->cluster == g->cluster && a->now == MODEL_NONE &&
+		    strcmp(a->name, vm->name) == 0 &&
+		    host_kept_empty(model_host(g->m, a->host)))
+			return true;
+	}
+	return false;
+}
+
+/* Whether a VM on an unreachable host runs is unknown, which is an alarm about
+ * the host. */
+static enum verdict
+judge_for_alarm(const struct guard *g, const struct vm *vm)
+{
+	if (vm->ncopies == 0)
+		return waits_for_maintenance(g, vm) || g->halting ?
+		    NOT_WANTED :
+		    judge(g, vm);
+	if (should_clear(g, vm))
+		return judge_by_limit(g, vm);
+	if (!notice_is_down(g->m, model_host(g->m, vm->host)) ||
+	    wanted_is_stopped_as(g->m, vm, NOTICE_BY_OPERATOR) || g->halting)
+		return NOT_WANTED;
+	return g->conf->on_host_down == ON_AUTO ? DUE : LEFT_BY_ON_HOST_DOWN;
+}
+
+static void
+report(struct guard *g, const struct vm *vm)
+{
+	enum verdict verdict = judge_for_alarm(g, vm);
 	char why[NOTICE_TEXT] = "";
 
-	if (n != NULL && (vm_runs(vm) || !has_rule(vm, TRI_YES)))
-		guard_keep(g, NOTICE_UNEXPLAINED, vm->name, NULL);
-	else if (n != NULL)
-		guard_say(why,
-		    "%s is down, and it is unknown whether it crashed: %s",
-		    vm->name, n->text);
-	if ((should_start(g, vm) || should_clear(g, vm)) && is_at_limit(g, vm))
-		guard_say(why,
-		    "%s stays down after %d starts in an hour (restart_limit)",
-		    vm->name, state_of(g, vm->name)->starts);
-	guard_publish(g, NOTICE_LEFT_DOWN, vm->name,
-	    why[0] != '\0' ? why : NULL);
+	if (verdict == NOT_WANTED)
+		return;
+	explain(why, g, vm, verdict);
+	guard_report_down(g, vm->name, why);
+}
+
+void
+guard_report_down(struct guard *g, const char *name, const char *why)
+{
+	struct guard_vm *s = guard_vm_of(g, name);
+
+	if (!s->reported) /* else a namesake has the alarm */
+		guard_publish(g, NOTICE_LEFT_DOWN, name,
+		    why[0] != '\0' ? why : NULL);
+	s->reported = true;
+}
+
+static void
+end_turn(struct guard *g)
+{
+	for (struct guard_vm *s = g->vms; s < g->vms + g->nvms; s++) {
+		if (!s->reported) {
+			guard_publish(g, NOTICE_LEFT_DOWN, s->name, NULL);
+			x_replace(&s->failure, NULL);
+			s->down = MONO_ZERO;
+		}
+		s->reported = s->seen = false;
+	}
 }
 
 bool
@@ -233,20 +361,20 @@ guard_watch_vms(struct guard *g)
 
 		if (vm->cluster != g->cluster)
 			continue;
-		withdraw_stop(g, vm);
 		if (vm->state == VM_RUNNING && vm->ncopies == 1)
 			devreach_note(g->m, vm, vm->host,
 			    &(struct notice_sink){ g->io.notice, g->io.arg });
-		if (has_rule(vm, TRI_YES))
-			follow_vm(g, vm);
-		report_left_down(g, vm);
-		if (vm->ncopies == 0 && guard_wants(g, vm)) {
-			guard_say(g->hosts[vm->host].trouble, "%s", g->failure);
-			waiting = true;
-		}
+		guard_follow_vm(g, vm);
+		report(g, vm);
+		waiting |= guard_wants(g, vm);
 	}
+	guard_follow_undefined(g);
+	if (g->nvms > 0)
+		end_turn(g);
 	return waiting;
 }
+
+/* --- Domains that must go --- */
 
 void
 guard_clear_crashed(struct guard *g, struct plan *p)
@@ -257,9 +385,54 @@ guard_clear_crashed(struct guard *g, struct plan *p)
 		struct err err;
 
 		if (vm->cluster != g->cluster || !should_clear(g, vm) ||
-		    is_at_limit(g, vm))
+		    judge_by_limit(g, vm) != DUE)
 			continue;
 		action_init(&a, ACTION_KILL, vm->id);
 		action_plan(p, &a, g->m, &err);
 	}
+}
+
+/* After an hour people may rely on the VM again, so an operator decides. False:
+ * it is too early to tell whether the VM runs. */
+static bool
+stop_late(struct guard *g, struct plan *p, const struct notice *due)
+{
+	enum { HOUR_MS = 3600000 };
+	const char *name = due->name;
+	const struct vm *vm =
+	    model_find_vm(g->m, g->cluster, &(struct uuid){ { 0 } }, name);
+	char text[NOTICE_TEXT] = "";
+	struct notice alarm;
+	struct action a;
+	struct err err;
+
+	if (vm != NULL && guard_has_job(g, vm))
+		return false;
+	if (vm == NULL || vm->ncopies == 0 || model_vm_stale(g->m, vm))
+		return true;
+	action_init(&a, ACTION_SHUTDOWN, vm->id);
+	if (notice_since_ms(g->m, notice_at_ms(due)) < HOUR_MS &&
+	    action_plan(p, &a, g->m, &err) == 0)
+		guard_say(text,
+		    "guard shuts %s down: it was stopped on purpose, which "
+		    "only an absent host knew. To keep it, run xendeck start "
+		    "%s",
+		    name, name);
+	guard_say(text,
+	    "%s runs, but was stopped on purpose, which only an absent host "
+	    "knew; run xendeck shutdown %s",
+	    name, name);
+	alarm = notice_now(g->m, NOTICE_LOST_JOBS, g->cluster, name, text);
+	g->io.notice(g->io.arg, &alarm);
+	return true;
+}
+
+void
+guard_stop_late(struct guard *g, struct plan *p)
+{
+	struct notice n = { NOTICE_STOP_DUE, g->cluster, .name = "" };
+
+	while (notice_step(g->m, &n))
+		if (stop_late(g, p, &n))
+			guard_keep(g, NOTICE_STOP_DUE, n.name, NULL);
 }

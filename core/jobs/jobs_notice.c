@@ -41,7 +41,7 @@ jobs_notice(struct jobs *j, const struct notice *n, struct mono now,
 		const struct job *job = j->v[k]->job;
 
 		if (job_over(job) || job->state == JOB_NOTING ||
-		    job->made_ms + NOTICE_LASTING_MS > n->until_ms)
+		    job->made_ms > notice_at_ms(n))
 			continue;
 		for (size_t i = 0; i < job->nsteps; i++) {
 			struct jobs_at a = jobs_step_at(j, j->v[k], i);
@@ -49,28 +49,6 @@ jobs_notice(struct jobs *j, const struct notice *n, struct mono now,
 			end_on_fenced(&a, host, now, wall_ms);
 		}
 	}
-}
-
-/* A stop is announced with its intent, so guard knows before the VM is gone. */
-static bool
-vm_notice(struct notice *n, const struct job_effect *e, const struct model *m)
-{
-	const struct job_step *s = &e->job->steps[e->step];
-	const struct request *r = &s->plan.req;
-	bool stops = r->op == REQ_SHUTDOWN ||
-	    (r->op == REQ_DESTROY && r->arg == NULL) ||
-	    (r->op == REQ_SAVE && (r->flags & REQUEST_LEAVE) == 0);
-	bool starts = r->op == REQ_START || r->op == REQ_RESTORE;
-
-	n->kind = NOTICE_STOPPED;
-	n->name = r->name;
-	n->text = e->job->goal != NULL ? NOTICE_PREEMPTED : NOTICE_BY_OPERATOR;
-	if (e->record == RECORD_INTENT)
-		return stops;
-	n->until_ms = 0;
-	return ((stops && s->result == STEP_FAILED && s->status > 0) ||
-		   (starts && s->result == STEP_DONE)) &&
-	    notice_find(m, n->kind, n->cluster, n->name) != NULL;
 }
 
 static bool
@@ -200,6 +178,8 @@ jobs_notices_of(const struct job_effect *e, const struct model *m,
 	struct notice n = { .until_ms = model_wall_ms(m) + NOTICE_LASTING_MS };
 	const struct request *r;
 
+	if (e->record == RECORD_END)
+		jobs_wanted_notices(e, m, to);
 	if (e->record != RECORD_INTENT && e->record != RECORD_OUTCOME)
 		return;
 	r = &e->job->steps[e->step].plan.req;
@@ -208,12 +188,13 @@ jobs_notices_of(const struct job_effect *e, const struct model *m,
 	n.cluster = model_host(m, r->host)->cluster;
 	put_pending_notices(e, m, to);
 	put_ran_notices(e, m, to);
+	jobs_wanted_notices(e, m, to);
 	jobs_name_notices(e, m, to);
 	jobs_replica_notices(e, m, to);
 	if (r->op == REQ_FENCE)
 		put_down_notice(n, e, m, to);
 	if (r->op == REQ_TASK)
 		jobs_task_notices(e, m, to);
-	else if (r->name != NULL ? vm_notice(&n, e, m) : host_notice(&n, e, m))
+	else if (r->name == NULL && host_notice(&n, e, m))
 		to->put(to->arg, &n);
 }

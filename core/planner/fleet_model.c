@@ -13,6 +13,7 @@
 #include "core/model/replica.h"
 #include "core/model/room.h"
 #include "core/planner/fleet_devices.h"
+#include "core/model/wanted.h"
 
 struct maker {
 	struct fleet *f;
@@ -188,7 +189,7 @@ is_returning(const struct vm *vm)
 }
 
 static bool
-is_wanted(const struct vm *vm)
+is_wanted(const struct model *m, const struct vm *vm)
 {
 	enum tristate start = vm->conf != NULL ? vm->conf->autostart : TRI_AUTO;
 	const struct vm_copy *c = vm_main(vm);
@@ -196,7 +197,7 @@ is_wanted(const struct vm *vm)
 	if (start == TRI_YES || is_returning(vm))
 		return true;
 	if (c == NULL)
-		return start == TRI_AUTO && vm->cut_off;
+		return start == TRI_AUTO && (vm->cut_off || wanted_is_lost(m, vm));
 	return vm->state != VM_SHUTDOWN || c->reason != REASON_POWEROFF;
 }
 
@@ -380,7 +381,7 @@ add_vm(struct maker *k, const struct vm *vm, const char *name)
 	x->id = vm->id;
 	if (there || is_returning(vm))
 		x->at = k->place[vm->host];
-	x->wanted = is_wanted(vm);
+	x->wanted = is_wanted(k->m, vm);
 	measure(x, vm);
 	set_rules(x, vm);
 	set_moves(k, x, vm);

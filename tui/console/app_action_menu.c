@@ -13,6 +13,7 @@
 #include "tui/console/command_verb.h"
 #include "tui/term/input.h"
 #include "tui/views/view.h"
+#include "core/model/wanted.h"
 
 static const enum verb_group order[GROUP_COUNT] = { GROUP_VM, GROUP_BACKUP,
 	GROUP_DEVICES, GROUP_CLUSTER, GROUP_HA, GROUP_STORAGE, GROUP_VIEW,
@@ -24,7 +25,8 @@ static bool
 fits_vm(const struct verb *v, const struct vm *vm, const struct model *m)
 {
 	if (v->action != NULL)
-		return action_fits(verb_act_kind(v), vm);
+		return action_fits(verb_act_kind(v), vm) ||
+		    (verb_act_kind(v) == ACTION_SHUTDOWN && wanted_is_missing(m, vm));
 	return v->fits == NULL || v->fits(vm, m);
 }
 

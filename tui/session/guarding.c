@@ -63,9 +63,7 @@ notice(void *arg, const struct notice *n)
 	    n->until_ms != 0 &&
 	    (was == NULL || strcmp(was->text, n->text) != 0))
 		log_line(d, "alarm", n->text);
-	if (n->kind == NOTICE_STOPPED && n->until_ms != 0 &&
-	    notice_find(d->s->model, NOTICE_UNEXPLAINED, n->cluster, n->name) ==
-		NULL)
+	if (n->kind == NOTICE_WANTED && n->until_ms == 0)
 		log_line(d, n->name, "stopped on purpose, so it stays down");
 	work_notice(d->work, n);
 }
@@ -206,13 +204,4 @@ void
 guarding_renewed(struct guarding *d)
 {
 	d->backups.backups_due = loop_now();
-}
-
-bool
-guarding_owes_start(const struct guarding *d)
-{
-	for (uint32_t i = 0; i < d->s->conf.nclusters; i++)
-		if (guard_of(d, i) != NULL && guard_owes_start(guard_of(d, i)))
-			return true;
-	return false;
 }

@@ -26,7 +26,6 @@ void guarding_add(struct guarding *d, uint32_t cluster);
 void guarding_close(struct guarding *d);
 /* Every GUARD_TURN_MS. With `copies` false, it leaves the inventory alone. */
 void guarding_turn(struct guarding *d, bool copies);
-bool guarding_owes_start(const struct guarding *d);
 /* After new rules, which may make a backup due. */
 void guarding_renewed(struct guarding *d);
 /* For struct monitoring; arg is the struct guarding. */

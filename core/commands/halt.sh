@@ -1,0 +1,44 @@
+# shellcheck shell=sh
+# The steps of `cluster stop` on a host. Each can be repeated.
+#   timer SECONDS     power off then, even if xendeck can no longer reach the host
+#   guests DOMIDS     ask these guests to shut down, without waiting for them
+#   off DOMIDS        destroy these guests, and power off after the step has ended
+#   cancel            undo "timer"
+set -eu
+PATH=$PATH:/usr/sbin:/sbin
+op=$1
+shift
+
+power_off_in() { # UNIT SECONDS
+	systemctl -q is-active "$1.timer" ||
+	    systemd-run --quiet --collect --unit="$1" --on-active="$2" \
+	    --timer-property=AccuracySec=1s systemctl --no-block poweroff
+	systemctl -q is-active "$1.timer" || {
+		echo "$1.timer did not start" >&2
+		exit 1
+	}
+}
+
+case $op in
+timer) power_off_in xendeck-deadline "$1" ;;
+guests)
+	# xl waits a minute for a guest that does not answer. The caller sees which ones stop.
+	for domid in ${1:-}; do timeout 70 xl shutdown -F "$domid" </dev/null >/dev/null 2>&1 & done
+	sleep 1
+	;;
+off)
+	for domid in ${1:-}; do timeout 10 xl destroy "$domid" & done
+	wait
+	power_off_in xendeck-poweroff 5
+	;;
+cancel)
+	for timer in xendeck-deadline.timer xendeck-poweroff.timer; do
+		! systemctl -q is-active $timer || systemctl stop $timer
+	done
+	if [ "$(systemctl is-system-running)" = stopping ]; then
+		echo 'the host is shutting down already; repeat this when it is off' >&2
+		exit 1
+	fi
+	;;
+*) exit 2 ;;
+esac

@@ -1,0 +1,193 @@
+/* What jobs record about which VMs should run: core/model/wanted.h. */
+#include <string.h>
+
+#include "core/jobs/jobs_priv.h"
+#include "core/model/libvirt.h"
+#include "core/model/wanted.h"
+
+struct recording {
+	const struct job *job;
+	const struct model *m;
+	const struct notice_sink *to;
+};
+
+/* Even if nothing changes here, as it outranks another journal's decision. NULL
+ * withdraws the notice. */
+static void
+decide(const struct recording *x, enum notice_kind kind,
+    const struct request *r, const char *text)
+{
+	struct notice n = { kind, r->cluster, r->name, "", 0 };
+
+	if (text != NULL)
+		n = notice_now(x->m, kind, r->cluster, r->name, text);
+	x->to->put(x->to->arg, &n);
+}
+
+static void
+withdraw(const struct recording *x, enum notice_kind kind, uint32_t cluster,
+    const char *name)
+{
+	notice_keep(x->m, (struct notice){ kind, cluster, name, NULL, 0 },
+	    x->to);
+}
+
+static bool
+stops(const struct request *r)
+{
+	return r->op == REQ_SHUTDOWN || r->op == REQ_STOP_NOTE ||
+	    (r->op == REQ_DESTROY && r->arg == NULL) ||
+	    (r->op == REQ_SAVE && (r->flags & REQUEST_LEAVE) == 0);
+}
+
+static bool
+starts(const struct request *r)
+{
+	return r->op == REQ_START || r->op == REQ_RESTORE;
+}
+
+static bool
+is_started_again(const struct job *job, size_t stop)
+{
+	const struct request *r = &job->steps[stop].plan.req;
+
+	for (size_t i = stop + 1; i < job->nsteps; i++) {
+		const struct request *later = &job->steps[i].plan.req;
+
+		if (starts(later) && later->cluster == r->cluster &&
+		    strcmp(later->name, r->name) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Guard must leave a VM to the job that restarts it, but not after a power cut.
+ */
+static const char *
+stop_text(const struct recording *x, size_t step)
+{
+	const struct request *r = &x->job->steps[step].plan.req;
+
+	if (x->job->goal != NULL)
+		return NOTICE_PREEMPTED;
+	if (r->boot_id != NULL && is_started_again(x->job, step))
+		return r->boot_id;
+	return NOTICE_BY_OPERATOR;
+}
+
+static void
+note_interrupted(const struct recording *x)
+{
+	for (size_t i = 0; i < x->job->nsteps; i++) {
+		const struct request *r = &x->job->steps[i].plan.req;
+		const struct vm *vm;
+
+		if (!stops(r) || r->boot_id == NULL)
+			continue;
+		vm = model_find_vm(x->m, r->cluster, &r->uuid, r->name);
+		if (vm != NULL && wanted_is_stopped_as(x->m, vm, r->boot_id) &&
+		    model_host(x->m, r->host)->health == HOST_LIVE &&
+		    strcmp(wanted_boot_id(model_host(x->m, r->host)),
+			r->boot_id) == 0)
+			decide(x, NOTICE_STOPPED, r,
+			    vm_is_up(vm) ? NULL : NOTICE_INTERRUPTED);
+	}
+}
+
+/* Only guard keeps the records true. Where it never ran, they last only from
+ * `cluster stop` until the start. */
+static void
+note_start(const struct recording *x, const struct request *r)
+{
+	const struct vm *vm =
+	    model_vm_alike(x->m, r->cluster, &r->uuid, r->name);
+	struct wanted was, now;
+
+	withdraw(x, NOTICE_STOPPED, r->cluster, r->name);
+	if (notice_find(x->m, NOTICE_GUARD_FILE, r->cluster, "") == NULL) {
+		withdraw(x, NOTICE_WANTED, r->cluster, r->name);
+		return;
+	}
+	if (vm == NULL || vm->ncopies != 1 || !vm_is_up(vm))
+		return;
+	now = wanted_now(x->m, vm, WANTED_RUNNING);
+	if (x->job->goal == NULL) {
+		decide(x, NOTICE_STOPPED, r, NULL);
+		withdraw(x, NOTICE_STOP_DUE, r->cluster, r->name);
+	} else if (wanted_find(&was, x->m, vm)) {
+		return;
+	}
+	wanted_put(&now, x->m, r->cluster, r->name, x->to);
+}
+
+/* The host's NOTICE_HALT is dated at the deadline. */
+static void
+note_halt(const struct recording *x, const struct request *r)
+{
+	const struct host *h = model_host(x->m, r->host);
+	struct notice halt = notice_now(x->m, NOTICE_HALT, h->cluster, h->name,
+	    wanted_boot_id(h));
+
+	halt.until_ms += r->value * 1000;
+	x->to->put(x->to->arg, &halt);
+	if (notice_find(x->m, NOTICE_HOLD, h->cluster, "") == NULL)
+		notice_keep(x->m,
+		    (struct notice){
+			NOTICE_HOLD, h->cluster, "", NOTICE_BY_HALT, 0 },
+		    x->to);
+	for (size_t i = 0; i < model_nvms(x->m); i++) {
+		const struct vm *vm = model_vm_at(x->m, i);
+		struct wanted w;
+
+		if (vm_copy_on(vm, h->id) == NULL || !vm_runs(vm) ||
+		    libvirt_manages(x->m, vm))
+			continue;
+		w = wanted_now(x->m, vm, WANTED_HALTED);
+		wanted_put(&w, x->m, vm->cluster, vm->name, x->to);
+		withdraw(x, NOTICE_RESTARTS, vm->cluster, vm->name);
+	}
+}
+
+/* A stop is announced with its intent, so guard knows before the VM is gone. */
+static void
+note_intent(const struct recording *x, size_t step)
+{
+	const struct request *r = &x->job->steps[step].plan.req;
+
+	if (stops(r))
+		decide(x, NOTICE_STOPPED, r, stop_text(x, step));
+	else if (r->op == REQ_HALT_TIMER && r->boot_id != NULL &&
+	    strcmp(wanted_boot_id(model_host(x->m, r->host)), r->boot_id) == 0)
+		note_halt(x, r);
+}
+
+static void
+note_outcome(const struct recording *x, const struct job_step *s)
+{
+	const struct request *r = &s->plan.req;
+
+	if (stops(r) && s->result == STEP_FAILED && s->status > 0)
+		withdraw(x, NOTICE_STOPPED, r->cluster, r->name);
+	if (s->result != STEP_DONE)
+		return;
+	if (starts(r) ||
+	    (r->op == REQ_RELEASE && (r->flags & REQUEST_UNDO) == 0))
+		note_start(x, r);
+	else if (r->op == REQ_HALT_CANCEL)
+		withdraw(x, NOTICE_HALT, r->cluster,
+		    model_host(x->m, r->host)->name);
+}
+
+void
+jobs_wanted_notices(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct recording x = { e->job, m, to };
+
+	if (e->record == RECORD_END)
+		note_interrupted(&x);
+	else if (e->record == RECORD_INTENT)
+		note_intent(&x, e->step);
+	else
+		note_outcome(&x, &e->job->steps[e->step]);
+}
