@@ -72,6 +72,7 @@ extern const struct verb verb_doctor, verb_init;
 extern const struct verb verb_edit;
 extern const struct verb verb_evacuate;
 extern const struct verb verb_failover, verb_fence, verb_rehearse;
+extern const struct verb verb_cluster_stop;
 extern const struct verb verb_fit;
 extern const struct verb verb_guard, verb_guard_hold, verb_guard_resume,
     verb_guard_status;

@@ -16,6 +16,7 @@
 #include "tui/term/style.h"
 #include "tui/cli/verb.h"
 #include "tui/session/wiring.h"
+#include "tui/commands/verb_cluster.h"
 
 const struct verb *const verbs[] = {
 	/* Only in the console. The first, so that its set hides the shell's. */
@@ -82,6 +83,8 @@ const struct verb *const verbs[] = {
 	&verb_guard_status,
 	&verb_guard_hold,
 	&verb_guard_resume,
+	&verb_cluster_stop,
+	&verb_cluster_start,
 	&verb_rehearse,
 	&verb_pacemaker_status, &verb_pacemaker_export, &verb_pacemaker_diff,
 	&verb_pacemaker_apply, &verb_pacemaker_move, &verb_pacemaker_clear,

@@ -9,6 +9,7 @@
 #include "core/ha/fencing.h"
 #include "core/model/bootentry.h"
 #include "core/model/notice.h"
+#include "core/model/wanted.h"
 #include "core/validate/conf_fence.h"
 #include "tui/commands/verb_call.h"
 
@@ -130,6 +131,12 @@ plan_hold(struct verb_result *out, const struct verb_call *call,
 	for (uint32_t i = 0; i < conf->nhosts; i++) {
 		struct request r;
 
+		if (!hold && conf_about(conf, name, conf->hosts[i].cluster) &&
+		    wanted_is_halting(m, model_host(m, i)))
+			return err_set(err, ERR_REFUSED,
+			    "%s is about to power off; to cancel that, run "
+			    "xendeck cluster start",
+			    conf->hosts[i].name);
 		request_init(&r, hold ? REQ_HOLD : REQ_UNHOLD);
 		r.host = i;
 		if (ms > 0)

@@ -513,6 +513,15 @@ sets_up_hosts(const struct plan *p)
 	return first != NULL && first->attended;
 }
 
+/* So may this, as the switch may have lost its power a moment ago. */
+static bool
+stops_hosts(const struct plan *p)
+{
+	enum request_op op = p->n > 0 ? p->steps->req.op : REQ_NONE;
+
+	return op == REQ_HALT_TIMER || op == REQ_HALT_GUESTS || op == REQ_HALT_OFF;
+}
+
 int
 wiring_note_decision(const struct conf *conf, const struct plan *p, struct err *err)
 {
@@ -530,7 +539,9 @@ wiring_permits(const struct conf *conf, const struct plan *p, bool stores,
 	    permits_check_plan(p, conf, dirname(journal), stores, err) : 0;
 
 	x_free(journal);
-	return rc != 0 || sets_up_hosts(p) ? rc : wiring_is_with_guard(conf, err);
+	if (rc != 0 || sets_up_hosts(p) || stops_hosts(p))
+		return rc;
+	return wiring_is_with_guard(conf, err);
 }
 
 int
