@@ -7,11 +7,17 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "core/model/health.h"
 
-enum { RENEW_MS = 60000, RECALL_MS = 60000 };
+enum {
+	RENEW_MS = 60000,
+	RECALL_MS = 60000,
+	UPDATE_MS = 30000,
+	REASONS_MAX = 8
+};
 
 struct episode {
 	enum alarm_kind kind;
@@ -23,7 +29,10 @@ struct episode {
 	int64_t since_ms, seen_ms, written_ms;
 	int64_t done_ms;  /* runs at a lower age are done */
 	int64_t grace_ms; /* a recalled alarm may return until then */
-	bool withheld[];  /* by action: by its limit, so no recovery is due */
+	uint64_t reasons[REASONS_MAX]; /* hashes of the texts that were sent */
+	size_t nreasons;
+	int64_t sent_ms;
+	bool withheld[]; /* by action: by its limit, so no recovery is due */
 };
 
 static void
@@ -99,6 +108,25 @@ record(const struct escalation *e, struct episode *p)
 		p->since_ms, p->seen_ms });
 }
 
+/* False if it has had this text, or too many. A number that changes, such as a
+ * replica's age, is no new reason. */
+static bool
+add_reason(struct episode *p)
+{
+	uint64_t hash = HASH_START;
+
+	for (const char *s = p->text; *s != '\0'; s++)
+		if (*s < '0' || *s > '9')
+			hash = hash_more(hash, s, 1);
+	for (size_t i = 0; i < p->nreasons; i++)
+		if (p->reasons[i] == hash)
+			return false;
+	if (p->nreasons == REASONS_MAX)
+		return false;
+	p->reasons[p->nreasons++] = hash;
+	return true;
+}
+
 void
 escalation_recall(struct escalation *e, const struct span *s)
 {
@@ -118,6 +146,7 @@ escalation_recall(struct escalation *e, const struct span *s)
 		p = obtain(e, k, cluster, s->subject,
 		    s->name + n + (s->name[n] == '/'));
 		x_replace(&p->text, s->text);
+		add_reason(p);
 		p->open = true;
 		p->severe = strcmp(s->state, "alarm") == 0;
 		p->since_ms = s->since_ms;
@@ -187,6 +216,34 @@ react(const struct escalation *e, const struct conf_reaction *r,
 	    x);
 }
 
+static bool
+has_notified(const struct conf *conf, size_t action, const struct episode *p)
+{
+	const struct conf_reaction *r = &conf->reactions[action];
+
+	return r->type > REACT_BALANCE && applies(conf, r, p) &&
+	    runs_before(r, p->done_ms) > 0 && !p->withheld[action];
+}
+
+/* The first reason is often one that passes, such as "it may be booting". The
+ * later one names the command that the operator must run. */
+static void
+send_new_reason(const struct escalation *e, struct episode *p,
+    const struct alarm *x)
+{
+	const struct conf *conf = model_conf(e->model);
+	int64_t now = model_wall_ms(e->model);
+
+	if (now - p->sent_ms < UPDATE_MS || !add_reason(p))
+		return;
+	p->sent_ms = now;
+	record(e, p);
+	for (size_t i = 0; i < conf->nreactions; i++)
+		if (has_notified(conf, i, p) &&
+		    within_limit(e, &conf->reactions[i], p))
+			react(e, &conf->reactions[i], p, "alarm", x);
+}
+
 static void
 escalate(const struct escalation *e, struct episode *p, const struct alarm *x)
 {
@@ -194,6 +251,8 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x)
 	int64_t now = model_wall_ms(e->model), done = p->done_ms,
 		age = now - p->since_ms + 1;
 
+	if (p->kind == ALARM_HA_TROUBLE && done > 0)
+		send_new_reason(e, p, x);
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
 		bool allowed;
@@ -210,6 +269,10 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x)
 			p->withheld[i] = !allowed;
 		if (allowed)
 			react(e, r, p, "alarm", x);
+	}
+	if (done == 0 && p->done_ms > 0) {
+		add_reason(p);
+		p->sent_ms = now;
 	}
 	if (p->done_ms != done)
 		record(e, p);
@@ -247,6 +310,7 @@ follow(struct escalation *e, const struct alarm *x)
 		p->severe = x->level == NOTE_ALARM;
 		p->since_ms = now;
 		p->done_ms = p->written_ms = 0;
+		p->nreasons = 0;
 	}
 	p->open = p->met = true;
 	p->grace_ms = 0;
@@ -306,9 +370,7 @@ finish(const struct escalation *e, struct episode *p)
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
 
-		if (r->type > REACT_BALANCE && r->recovery &&
-		    applies(conf, r, p) && runs_before(r, p->done_ms) > 0 &&
-		    !p->withheld[i])
+		if (r->recovery && has_notified(conf, i, p))
 			react(e, r, p,
 			    has_recovered(e->model, p) ? "recovery" : "ended",
 			    NULL);

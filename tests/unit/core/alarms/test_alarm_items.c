@@ -136,6 +136,44 @@ an_item_that_gets_worse_has_not_recovered(void **state)
 }
 
 static void
+keep_text(void *arg, const struct conf_reaction *r,
+    const struct notification *n, const struct alarm *x)
+{
+	(void)r;
+	(void)x;
+	buf_printf(arg, "%s; ", n->text);
+}
+
+static void
+each_reason_of_a_blocked_failover_is_sent_once(void **state)
+{
+	static const char *const reasons[] = { "booting", "9 s old", "10 s old",
+		"booting", "confirm it" };
+	struct quotas quotas = { .history = { forget, NULL } };
+	struct buf sent;
+	struct escalation e = { w.model, a, NULL, &quotas, { forget, &sent },
+		.react = keep_text };
+
+	(void)state;
+	conf_add_reaction(&w.conf)->type = REACT_POPUP;
+	buf_init(&sent, 1000);
+	for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++) {
+		notice_apply(w.model,
+		    &(struct notice){ NOTICE_TROUBLE, 0, "h0", reasons[i],
+			model_wall_ms(w.model) + 100000 });
+		for (int second = 0; second < 60; second++) {
+			poll_with("");
+			escalation_turn(&e);
+		}
+	}
+	assert_string_equal(sent.p,
+	    "[alarm] booting; [alarm] 9 s old; [alarm] confirm it; ");
+	buf_free(&sent);
+	escalation_free(&e);
+	quotas_free(&quotas);
+}
+
+static void
 publish(enum notice_kind kind, const char *text, int64_t ms)
 {
 	notice_apply(w.model,
@@ -183,6 +221,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(each_item_has_its_alarm),
 		TEST(an_item_that_gets_worse_has_not_recovered),
+		TEST(each_reason_of_a_blocked_failover_is_sent_once),
 		TEST(a_hold_warns_and_hides_nothing),
 		TEST(a_vm_of_a_dead_host_is_not_up),
 	};
