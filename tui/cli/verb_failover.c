@@ -4,9 +4,19 @@
 #include "tui/cli/verb_plan.h"
 #include "tui/session/known.h"
 #include "tui/session/preflight.h"
+#include "tui/session/rival.h"
+
+/* A failover of guard's host ends on the next one, where guard begins its own.
+ */
+static bool
+await_guard(const struct verb_plan *f, int64_t began_ms)
+{
+	return !f->planning.dry && conf_self(&f->s->conf) != CONF_NO_HOST &&
+	    rival_await(f->s, &f->planning.r.goal, began_ms);
+}
 
 static int
-make_plan(struct verb_plan *f, const struct verb_call *call)
+make_plan(struct verb_plan *f, const struct verb_call *call, int64_t began_ms)
 {
 	struct replan *r = &f->planning.r;
 	struct err err = { 0 };
@@ -15,6 +25,8 @@ make_plan(struct verb_plan *f, const struct verb_call *call)
 	session_await(f->s, NEED_DEFS);
 	known_recall_hosts(f->s);
 	if (verb_plan_read(&f->planning, call, f->s->model, &err) != 0)
+		return verb_fail(&err);
+	if (await_guard(f, began_ms) && replan_look(r, f->s->model, &err) != 0)
 		return verb_fail(&err);
 	for (size_t i = 0; i < r->want.nhosts; i++)
 		known_tell(f->s, r->fleet.hosts[r->want.hosts[i]].id);
@@ -51,7 +63,7 @@ report(const struct verb_plan *f)
 }
 
 static int
-apply(struct verb_plan *f)
+apply(struct verb_plan *f, int64_t began_ms)
 {
 	const struct plan *p = &f->order.plan;
 	int rc, missing;
@@ -71,6 +83,8 @@ apply(struct verb_plan *f)
 	rc = verb_plan_apply(f);
 	if (f->json)
 		printf(" }\n");
+	if ((rc == ERR_FAILED || rc == ERR_REFUSED) && await_guard(f, began_ms))
+		rc = 0;
 	missing = report(f);
 	return rc != 0 ? rc : missing;
 }
@@ -78,6 +92,7 @@ apply(struct verb_plan *f)
 static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
+	int64_t began_ms = loop_wall_ms();
 	struct verb_plan f;
 	struct session s;
 	int rc = verb_session(ctx, &s, !verb_call_flag(call, "--dry-run"));
@@ -85,8 +100,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	if (rc != 0)
 		return rc;
 	verb_plan_init(&f, ctx, call, &s);
-	if ((rc = make_plan(&f, call)) == 0)
-		rc = apply(&f);
+	if ((rc = make_plan(&f, call, began_ms)) == 0)
+		rc = apply(&f, began_ms);
 	verb_plan_free(&f);
 	session_close(&s);
 	return rc;
