@@ -45,6 +45,7 @@ take_poll(struct fence_poll *p, struct agent *a, bool with_device,
 	}
 	p->answers = haprobe_answers(a->conf, a->host);
 	p->isolated = gateway[0] != '\0' && !haprobe_ping(gateway);
+	p->unplugged = p->isolated && haprobe_is_unplugged(gateway);
 	member = haprobe_member(a->conf, a->host, err);
 	p->member = member > 0;
 	return member < 0 ? -1 : 0;
@@ -57,6 +58,8 @@ explain_block(const struct agent *a, const struct fence_poll *p,
 	err_set(err, ERR_FAILED, "%s", a->report.msg);
 	if (p->power == POWER_OFF)
 		return err_prefix(err, "%s still answers pings", a->call->host);
+	if (p->unplugged)
+		return err_prefix(err, "this host has no link to its switch");
 	if (p->held)
 		return err_prefix(err, "HA is on hold, or read_only is set");
 	return -1;

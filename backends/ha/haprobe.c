@@ -15,6 +15,8 @@
 #include "core/safety/safety.h"
 #include "core/validate/conf_fence.h"
 
+extern const char unplugged_sh[];
+
 enum { MEMBERS_MS = 60000, PING_MS = 5000 };
 
 int
@@ -43,6 +45,14 @@ haprobe_ping(const char *address)
 {
 	return tool_run(TOOL_ARGV("ping", "-n", "-c", "1", "-i", "0.2", "-w",
 			    "1", "--", address),
+		   NULL, NULL, PING_MS, NULL) == 0;
+}
+
+bool
+haprobe_is_unplugged(const char *address)
+{
+	return tool_run(TOOL_ARGV("sh", "-c", unplugged_sh, "xendeck-unplugged",
+			    address),
 		   NULL, NULL, PING_MS, NULL) == 0;
 }
 

@@ -12,6 +12,8 @@
 int haprobe_member(const struct conf *conf, uint32_t host, struct err *err);
 
 bool haprobe_ping(const char *address);
+/* True only if all of this host's cables towards it are known to be down. */
+bool haprobe_is_unplugged(const char *address);
 bool haprobe_answers(const struct conf *conf, uint32_t host);
 
 /* Runs that action of fence.sh, and returns the state that it prints. Sets err

@@ -133,7 +133,7 @@ else
 		level $n status "$@" && state=off && break
 	done
 	[ -z "$powered" ] || [ "$action" = off ] || state=on
-	[ $state != off ] || cross_check $n "$@"
+	[ $state != off ] || cross_check "$n" "$@"
 	# An outlet behind a BMC that reports off, or a clear slot, is the same
 	# for a dead host and for one that runs.
 	case $state in

@@ -40,7 +40,8 @@ static void
 follow_network(struct fencewait *w, const struct fence_poll *p, struct mono now)
 {
 	if (!w->polled || p->answers != w->last.answers ||
-	    p->isolated != w->last.isolated) {
+	    p->isolated != w->last.isolated ||
+	    p->unplugged != w->last.unplugged) {
 		w->counting = false;
 		w->due = now;
 	}
@@ -72,7 +73,7 @@ fencewait_next(struct fencewait *w, const struct fence_poll *p, struct mono now)
 						   FENCEWAIT_POLL;
 	if (p->power == POWER_OFF && !p->answers)
 		return FENCEWAIT_IS_OFF;
-	if (p->power != POWER_ON || p->held)
+	if (p->power != POWER_ON || p->held || p->unplugged)
 		return block(w, now);
 	/* Agents retry, so a late answer may hide an outage. */
 	if (w->counting && p->power_ms <= w->power_ms + JITTER_MS)

@@ -19,6 +19,7 @@ struct fence_poll {
 	int64_t power_ms; /* how long that answer took */
 	bool answers;     /* the target replies to a ping */
 	bool isolated;    /* there is a gateway, and it does not reply */
+	bool unplugged;   /* and the cables towards it have no link */
 	bool held;
 	bool member;
 };

@@ -36,6 +36,17 @@ says out confirm-down
 fence 0 off off on
 says pdu.state off
 
+# A quick status does not wait for a dead BMC, and any "on" still counts.
+fence 0 quick on off
+says out '^power is on'
+fence 0 quick off off
+says out '^power is off'
+echo >"$tmp/bmc.fails"
+fence 0 quick off on
+says out '^power is on$'
+echo >"$tmp/pdu.fails"
+fence 1 quick off off
+
 # The BMC boots when the outlet goes on.
 echo >"$tmp/bmc.fails"
 fence 0 on off off

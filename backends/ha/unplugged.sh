@@ -1,0 +1,20 @@
+# shellcheck shell=sh
+# Succeeds if no network card that leads to ADDRESS has a link. A bridge itself
+# keeps its carrier for as long as a guest runs.
+PATH=$PATH:/usr/sbin:/sbin
+
+carriers() ( # FOLDER of a device
+	own=$1/carrier
+	for lower in "$1"/lower_*; do
+		[ -e "$lower" ] || continue
+		own=
+		case ${lower##*/lower_} in
+		vif* | tap*) ;;
+		*) carriers "$lower" ;;
+		esac
+	done
+	[ -z "$own" ] || cat "$own"
+)
+
+device=$(ip -o route get "$1" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
+[ -n "$device" ] && [ "$(carriers "${UPDATE_ROOT:-}/sys/class/net/$device" | sort -u)" = 0 ]

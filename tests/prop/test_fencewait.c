@@ -1,0 +1,247 @@
+/* Both agents of a pair, in virtual time, for each length of an outage. */
+#include "core/ha/fencewait.h"
+#include "tests/lib/need.h"
+#include "tests/lib/unit.h"
+
+/* All times are seconds since the fault. */
+enum { NEVER = 100000, CUT_S = 5, RESTART_S = 2 };
+
+struct world {
+	int token;
+	int patience; /* for which a device's agent retries */
+	int late[2];  /* Pacemaker starts that host's agent so much later */
+	struct {
+		int from, to;
+	} outages[2];
+	bool has_gateway, lacks_gateway[2];
+	bool pings;         /* pass between the hosts */
+	bool splits;        /* Corosync never rejoins */
+	bool has_bmc_cable; /* which no outage affects */
+	bool is_off;
+	int held_until;
+};
+
+static bool
+is_up(const struct world *w, int t)
+{
+	for (int i = 0; i < 2; i++)
+		if (t >= w->outages[i].from && t < w->outages[i].to)
+			return false;
+	return true;
+}
+
+static bool
+has_rejoined(const struct world *w, int t)
+{
+	for (int i = 0; i < 2; i++)
+		if (t >= w->outages[i].from && t < w->outages[i].to + w->token)
+			return false;
+	return !w->splits;
+}
+
+static struct mono
+at(int t)
+{
+	return mono_add_ms(MONO_ZERO, t * INT64_C(1000));
+}
+
+/* Advances *t by the time that it takes. */
+static struct fence_poll
+take_poll(const struct world *w, int host, bool with_device, int *t)
+{
+	struct fence_poll p = { .power = POWER_UNASKED };
+	int began = *t;
+
+	if (with_device && w->has_bmc_cable) {
+		p.power = POWER_ON;
+	} else if (with_device) {
+		while (!is_up(w, *t) && *t < began + w->patience)
+			++*t;
+		p.power = w->is_off ? POWER_OFF : POWER_ON;
+		if (!is_up(w, *t))
+			p.power = POWER_UNKNOWN;
+		p.power_ms = (*t - began) * INT64_C(1000);
+		p.held = *t < w->held_until;
+	}
+	p.answers = w->pings && is_up(w, *t);
+	*t += !p.answers;
+	p.isolated =
+	    w->has_gateway && (w->lacks_gateway[host] || !is_up(w, *t));
+	*t += p.isolated;
+	p.unplugged = p.isolated && w->has_bmc_cable && !is_up(w, *t);
+	p.member = has_rejoined(w, *t);
+	return p;
+}
+
+static int
+noticed(const struct world *w)
+{
+	return w->token * 22 / 10;
+}
+
+static enum fencewait_step
+run_agent(const struct world *w, int host, int *t)
+{
+	struct fencewait wait = { w->token * INT64_C(1000), host == 1,
+		.began = at(*t) };
+	enum fencewait_step step = FENCEWAIT_POLL;
+
+	while (step == FENCEWAIT_POLL || step == FENCEWAIT_ASK) {
+		struct fence_poll p =
+		    take_poll(w, host, step == FENCEWAIT_ASK, t);
+
+		step = fencewait_next(&wait, &p, at(*t));
+		*t += step == FENCEWAIT_POLL;
+		assert_true(*t < NEVER);
+	}
+	return step;
+}
+
+/* When that host cuts the other's power, with Pacemaker's retries. */
+static int
+cuts_at(const struct world *w, int host)
+{
+	int t = noticed(w) + w->late[host];
+	enum fencewait_step step;
+
+	while ((step = run_agent(w, host, &t)) == FENCEWAIT_BLOCKED)
+		t += RESTART_S;
+	if (step != FENCEWAIT_CUT)
+		return NEVER;
+	while (!is_up(w, t))
+		t++;
+	return t;
+}
+
+static void
+for_each_outage(void (*check)(struct world w))
+{
+	static const int tokens[] = { 3, 12, 20, 120 };
+
+	for (size_t i = 0; i < sizeof tokens / sizeof *tokens; i++)
+		for (int length = 0; length <= 150 + 3 * tokens[i]; length++)
+			for (int bits = 0; bits < 16; bits++)
+				check((struct world){ tokens[i],
+				    .patience = bits & 1 ? 20 : 1,
+				    .has_gateway = bits & 2,
+				    .late = { bits & 4 ? 3 : 0,
+					bits & 8 ? 3 : 0 },
+				    .outages = { { 0, length } } });
+}
+
+static void
+expect(bool holds, const struct world *w)
+{
+	if (!holds)
+		fail_msg("token %d, patience %d, gateway %d, outages to %d and "
+			 "from %d to %d: cuts at %d and %d",
+		    w->token, w->patience, w->has_gateway, w->outages[0].to,
+		    w->outages[1].from, w->outages[1].to, cuts_at(w, 0),
+		    cuts_at(w, 1));
+}
+
+static void
+expect_no_cut(const struct world *w)
+{
+	expect(cuts_at(w, 0) == NEVER && cuts_at(w, 1) == NEVER, w);
+}
+
+static void
+check_outage(struct world w)
+{
+	expect_no_cut(&w);
+	w.pings = true;
+	expect_no_cut(&w);
+	for (int gap = 1; gap < 15; gap += exhaustive() ? 1 : 6)
+		for (int length = 1; length < 90; length += 22) {
+			w.outages[1].from = w.outages[0].to + gap;
+			w.outages[1].to = w.outages[1].from + length;
+			expect_no_cut(&w);
+		}
+	w.has_bmc_cable = w.has_gateway;
+	expect_no_cut(&w);
+}
+
+static void
+test_outages_cost_no_power(void **state)
+{
+	(void)state;
+	for_each_outage(check_outage);
+}
+
+static bool
+wins(const struct world *w, int host)
+{
+	return cuts_at(w, host) + CUT_S < cuts_at(w, !host);
+}
+
+static void
+check_split(struct world w)
+{
+	w.splits = true;
+	for (int pings = 0; pings < 2; pings++) {
+		struct world held;
+
+		w.pings = pings;
+		expect(wins(&w, 0) || wins(&w, 1), &w);
+		for (int loser = 0; w.has_gateway && loser < 2; loser++) {
+			w.lacks_gateway[loser] = true;
+			expect(wins(&w, !loser), &w);
+			w.lacks_gateway[loser] = false;
+		}
+		held = w;
+		held.held_until = w.outages[0].to;
+		held.outages[0].to = 0;
+		expect(wins(&held, 0) && cuts_at(&held, 0) > held.held_until,
+		    &held);
+	}
+}
+
+static void
+test_a_split_has_one_winner(void **state)
+{
+	(void)state;
+	for_each_outage(check_split);
+}
+
+static void
+test_a_dead_host_is_fenced_soon(void **state)
+{
+	struct world w = { 12, .has_gateway = true, .splits = true };
+	int t = 0;
+
+	(void)state;
+	assert_in_range(cuts_at(&w, 0) - noticed(&w), 12, 16);
+	assert_in_range(cuts_at(&w, 1) - noticed(&w), 27, 31);
+	w.is_off = true;
+	w.held_until = NEVER;
+	assert_int_equal(run_agent(&w, 1, &t), FENCEWAIT_IS_OFF);
+	assert_in_range(t, 0, 2);
+	w.pings = true;
+	assert_int_equal(run_agent(&w, 1, &t), FENCEWAIT_BLOCKED);
+}
+
+/* A delay here could meet the head start of a peer that is not upgraded. */
+static void
+test_an_older_agent_has_waited_already(void **state)
+{
+	struct world w = { .token = 0, .splits = true };
+
+	(void)state;
+	assert_in_range(cuts_at(&w, 1), 0, 2);
+	w.pings = true;
+	assert_true(cuts_at(&w, 0) >= 30 && wins(&w, 0));
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_outages_cost_no_power),
+		cmocka_unit_test(test_a_split_has_one_winner),
+		cmocka_unit_test(test_a_dead_host_is_fenced_soon),
+		cmocka_unit_test(test_an_older_agent_has_waited_already),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
