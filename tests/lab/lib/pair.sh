@@ -76,12 +76,14 @@ loses_power() { # HOST PEER
 boots_alone() { # HOST PEER
 	replicated=$(eventually 120 seen)
 	lab power "$2" off
+	kill -STOP "${bmcs[@]}" # or they would prove that, and guard would start unaided
 	lab up "$1"
 	check "$2 dies too, and $1 boots alone" status_says "failover $2 --confirm-down $2"
 	check "it raises an alarm" soon says 'guard is not running' on "$1" cat /var/alarms
 	check "and starts no guard" not runs_guard "$1"
 	check "nor the guest" not guest_runs "$1" "$guests"
 	check "an operator confirms that $2 is down" says 'confirmed down' xd failover "$2" --confirm-down "$2" --yes
+	kill -CONT "${bmcs[@]}"
 	check "guard starts then" soon runs_guard "$1"
 	check "and is to start the guest" ends 0 . xd config set "vm.$guests.autostart" yes --yes
 	check "but not from the old disks" soon says 'may have a newer copy' guard_log "$1"

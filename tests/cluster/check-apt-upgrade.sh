@@ -1,0 +1,34 @@
+#!/bin/bash
+# An upgrade restarts Corosync and Pacemaker, as their package scripts do: on guard's
+# host, on both at once, and on a survivor whose peer is fenced. No host may lose its
+# power, and guard must return. So must a Pacemaker that hears of its own fence.
+# shellcheck source=tests/cluster/rig.sh
+. "$(dirname "$0")/rig.sh"
+
+upgrade() { on "$1" sh -c 'systemctl stop pacemaker; systemctl restart corosync; systemctl start pacemaker'; }
+has_restarted() { [ "$(on "$1" systemctl show -P NRestarts pacemaker)" -gt 0 ]; }
+
+boot alpha beta
+vm web alpha
+enable_ha
+
+upgrade "$guard"
+wait_slowly 200 is_armed || fail 'not armed after one host'
+upgrade alpha &
+upgrade beta
+wait
+wait_slowly 200 is_armed || fail 'not armed after both'
+
+must wait_for 200 find_guard
+must on "$guard" stonith_admin --confirm="$peer"
+wait_for 200 has_restarted "$peer" || fail 'Pacemaker stays down after a late fence result'
+wait_slowly 300 is_armed || fail 'not armed after a late fence result'
+nobody_fenced || fail 'a host was fenced'
+
+say 'power cut'
+power_off alpha
+must wait_for 300 runs web beta
+say 'failed over'
+upgrade beta
+wait_for 120 has_guard beta || fail 'the survivor has no guard'
+finish
