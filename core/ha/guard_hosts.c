@@ -329,6 +329,18 @@ count_votes(struct guard *g)
 		    g->live, g->end - g->first);
 }
 
+/* A slow health query delays a host's first definitions. A failover that lacks
+ * only them must not also wait for its next regular try. */
+static void
+expect_defs(struct guard *g, const struct host *h)
+{
+	enum { EXPECTED_MS = 60000, SOON_MS = 1000 };
+
+	if (h->health == HOST_LIVE && model_defs(g->m, h->id) == NULL &&
+	    mono_diff_ms(g->now, h->since) < EXPECTED_MS)
+		mono_lower(&g->recover_again, mono_add_ms(g->now, SOON_MS));
+}
+
 void
 guard_judge_hosts(struct guard *g)
 {
@@ -339,6 +351,7 @@ guard_judge_hosts(struct guard *g)
 		g->hosts[i].trouble[0] = g->hosts[i].unfit[0] = '\0';
 		g->proofs[i] = PROOF_NEEDLESS;
 		guard_follow_host(g, model_host(g->m, i));
+		expect_defs(g, model_host(g->m, i));
 	}
 	count_votes(g);
 	for (uint32_t i = g->first; i < g->end; i++) {

@@ -23,7 +23,7 @@ reports() { HEALTH_ROOT=$root sh -c '. backends/observe/health.sh && health' | g
 awaits() { until_true 60 "$@" || fail "not true: $*"; }
 can_write() { head -c 1M /dev/zero >"$root/new" && rm "$root/new"; } 2>/dev/null
 fill_blocks() { ! cat /dev/zero >>"$root/junk/big"; } 2>/dev/null
-fill_inodes() { while true >"$root/junk/$((++count))"; do :; done; } 2>/dev/null
+fill_inodes() { while true >"$root/junk/$count"; do ((++count)); done; } 2>/dev/null
 spends() { "$1" && reports '^disk-full' && "$1" && ! can_write; }
 
 story() { # FILLER MOUNT-ARGUMENT...

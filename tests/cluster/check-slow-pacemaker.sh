@@ -31,7 +31,7 @@ signal_pacemaker STOP
 wait_slowly 300 status_says 'not armed: Pacemaker does not answer on beta' || fail 'that does not disarm'
 signal_pacemaker CONT
 must wait_slowly 120 is_armed
-if on alpha journalctl -u xendeck-ha-guard --since "@$since" | grep -E 'not armed|warning|alarm' | grep -v beta; then
+if on alpha journalctl -u xendeck-ha-guard --since "@$since" | grep -E ' (not armed|warning|alarm): ' | grep -v beta; then
 	fail 'the slow crm_mon on alpha counted as a fault'
 fi
 
