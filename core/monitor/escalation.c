@@ -31,7 +31,7 @@ struct episode {
 	int64_t grace_ms; /* a recalled alarm may return until then */
 	uint64_t reasons[REASONS_MAX]; /* hashes of the texts that were sent */
 	size_t nreasons;
-	int64_t sent_ms;
+	struct mono next_reason;
 	bool withheld[]; /* by action: by its limit, so no recovery is due */
 };
 
@@ -232,11 +232,11 @@ send_new_reason(const struct escalation *e, struct episode *p,
     const struct alarm *x)
 {
 	const struct conf *conf = model_conf(e->model);
-	int64_t now = model_wall_ms(e->model);
+	const struct mono now = model_now(e->model);
 
-	if (now - p->sent_ms < UPDATE_MS || !add_reason(p))
+	if (!mono_reached(p->next_reason, now) || !add_reason(p))
 		return;
-	p->sent_ms = now;
+	p->next_reason = mono_add_ms(now, UPDATE_MS);
 	record(e, p);
 	for (size_t i = 0; i < conf->nreactions; i++)
 		if (has_notified(conf, i, p) &&
@@ -272,7 +272,7 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x)
 	}
 	if (done == 0 && p->done_ms > 0) {
 		add_reason(p);
-		p->sent_ms = now;
+		p->next_reason = mono_add_ms(model_now(e->model), UPDATE_MS);
 	}
 	if (p->done_ms != done)
 		record(e, p);
