@@ -13,6 +13,7 @@
 
 #include "backends/backup/backup_tree.h"
 #include "backends/backup/backups.h"
+#include "backends/source/spool.h"
 #include "backends/step/files.h"
 #include "core/base/guestpath.h"
 #include "core/base/mem.h"
@@ -126,7 +127,7 @@ copy_data(struct getter *g, struct place at, int fd, int64_t size,
 		if (!written)
 			write_failed(g, at, err);
 		free(data);
-		if (!written)
+		if (!written || spool_check_result(g->tree.t, g->to, err) != 0)
 			return -1;
 		offset += (int64_t)n;
 		if (at.depth == 0)
@@ -278,6 +279,8 @@ publish(const char *from, const char *to, struct err *err)
 static int
 report(const struct getter *g, const char *shown, struct err *err)
 {
+	const struct conf *conf = g->tree.t->conf;
+	uint32_t self = conf_self(conf);
 	char size[UNITS_TEXT];
 
 	if (g->damage.msg[0] != '\0')
@@ -289,8 +292,9 @@ report(const struct getter *g, const char *shown, struct err *err)
 		    "or "
 		    "directories, which the job's output names",
 		    shown, g->files, g->missed);
-	printf("wrote %s on the admin machine: %zu file%s, %s", shown, g->files,
-	    g->files == 1 ? "" : "s",
+	printf("wrote %s on %s: %zu file%s, %s", shown,
+	    self != CONF_NO_HOST ? conf->hosts[self].name : "the admin machine",
+	    g->files, g->files == 1 ? "" : "s",
 	    units_text_kb(size, (g->bytes + 1023) / 1024));
 	if (g->special > 0)
 		printf("; left out: %zu devices, pipes or sockets", g->special);
@@ -314,7 +318,7 @@ backups_step_get(struct taskrun *t, struct err *err)
 
 	if (guestpath_read(path, taskrun_arg(t, "path"), err) != 0)
 		return -1;
-	name = path[1] != '\0' ? strrchr(path, '/') + 1 : "root";
+	name = guestpath_name(path);
 	result = backup_tree_join(&t->mem, g.to, name);
 	shown = backup_tree_text(&t->mem, result);
 	if (lstat(result, &st) == 0)

@@ -12,6 +12,7 @@
 
 #include "backends/backup/backups.h"
 #include "backends/pool/disk.h"
+#include "backends/source/spool.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 
@@ -181,6 +182,32 @@ publish(struct taskrun *t, const char *part, const char *file, struct err *err)
 			files_sync(dirname(arena_strdup(&t->mem, file)), err);
 }
 
+/* A file's sink that stops before the host's disk is full. */
+struct limited_sink {
+	struct sink base, *file;
+	const struct taskrun *t;
+	const char *path;
+};
+
+static int
+limited_write(struct sink *base, int64_t offset, const void *data, size_t n,
+    struct err *err)
+{
+	const struct limited_sink *s = (struct limited_sink *)(void *)base;
+
+	if (spool_check_result(s->t, s->path, err) != 0)
+		return -1;
+	return s->file->write(s->file, offset, data, n, err);
+}
+
+static int
+limited_finish(struct sink *base, char sum[CKSUM_TEXT], struct err *err)
+{
+	const struct limited_sink *s = (struct limited_sink *)(void *)base;
+
+	return s->file->finish(s->file, sum, err);
+}
+
 int
 backups_step_extract(struct taskrun *t, struct err *err)
 {
@@ -189,7 +216,9 @@ backups_step_extract(struct taskrun *t, struct err *err)
 	    taskrun_text(t, "%s.%s", file, taskrun_arg(t, "token"));
 	struct mover m = { .kb_s = t->conf->backup_kb_s };
 	struct source *from;
-	struct sink *to;
+	struct limited_sink to = {
+		{ true, limited_write, limited_finish, NULL }, NULL, t, part
+	};
 	struct stat st;
 	int rc;
 
@@ -198,9 +227,9 @@ backups_step_extract(struct taskrun *t, struct err *err)
 	from = backups_source(t, err);
 	if (from == NULL)
 		return -1;
-	to = disk_file_sink(part, from->bytes, err);
-	rc = to != NULL ? mover_copy(&m, from, to, err) : -1;
-	mover_free_sink(to);
+	to.file = disk_file_sink(part, from->bytes, err);
+	rc = to.file != NULL ? mover_copy(&m, from, &to.base, err) : -1;
+	mover_free_sink(to.file);
 	mover_free_source(from);
 	if (rc != 0 || publish(t, part, file, err) != 0)
 		return -1;

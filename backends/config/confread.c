@@ -471,6 +471,13 @@ int
 confread_default(char **path, struct conf *conf, struct conf_errors *errs)
 {
 	*path = confread_default_path();
+	if (strcmp(*path, CLUSTER_FILE) == 0 && access(*path, R_OK) != 0 &&
+	    errno == EACCES) {
+		conf_errors_add(errs, *path, 0, "cannot read: %s. On a host, "
+		    "only root can use the cluster: run sudo xendeck",
+		    strerror(EACCES));
+		return -1;
+	}
 	if (is_there(*path))
 		return confread_file(*path, conf, errs);
 	conf_errors_add(errs, NULL, 0, "no configuration: expected %s or " SYSTEM_FILE,

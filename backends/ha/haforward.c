@@ -45,7 +45,7 @@ await_any(struct pollfd *fds, size_t n, int64_t until)
 /* Waits `least_ms` for guard's host, and `most_ms` for any. */
 static uint32_t
 await_ranks(struct tool *tools, size_t n, int least_ms, int most_ms,
-    struct err *err)
+    bool *has_guard, struct err *err)
 {
 	int64_t began = tool_now_ms();
 	struct pollfd *fds = x_calloc(n, sizeof *fds);
@@ -74,6 +74,7 @@ await_ranks(struct tool *tools, size_t n, int least_ms, int most_ms,
 			}
 		}
 	x_free(fds);
+	*has_guard = highest == HASTATE_GUARD;
 	return best;
 }
 
@@ -86,8 +87,8 @@ caller(const struct conf *conf, enum haforward_pace pace)
 }
 
 uint32_t
-haforward_choose(const struct conf *conf, enum haforward_pace pace,
-    struct err *err)
+haforward_find(const struct conf *conf, enum haforward_pace pace,
+    bool *has_guard, struct err *err)
 {
 	struct tool *tools = x_calloc(conf->nhosts, sizeof *tools);
 	struct err why = { ERR_FAILED, "timed out" };
@@ -102,7 +103,7 @@ haforward_choose(const struct conf *conf, enum haforward_pace pace,
 	}
 	host = await_ranks(tools, conf->nhosts,
 	    pace == HAFORWARD_PATIENT ? PATIENT_MS : BRISK_MS,
-	    pace == HAFORWARD_URGENT ? BRISK_MS : PATIENT_MS, &why);
+	    pace == HAFORWARD_URGENT ? BRISK_MS : PATIENT_MS, has_guard, &why);
 	if (host == CONF_NO_HOST)
 		err_set(err, ERR_UNREACHABLE,
 		    "commands run on the hosts, and none of them answers: %s",
@@ -155,9 +156,8 @@ run_attached(char *const *argv)
 }
 
 int
-haforward_attach(const struct conf *conf, uint32_t host,
-    const char *const *words, bool reads, enum haforward_pace pace,
-    struct err *err)
+haforward_run(const struct conf *conf, uint32_t host, const char *const *words,
+    bool reads, enum haforward_pace pace, struct err *err)
 {
 	const char *name = conf->hosts[host].name;
 	struct taskrun t = caller(conf, pace);
@@ -177,18 +177,4 @@ haforward_attach(const struct conf *conf, uint32_t host,
 		    "done",
 		    name);
 	return status;
-}
-
-uint32_t
-haforward_find(const struct conf *conf, struct err *err)
-{
-	return haforward_choose(conf, HAFORWARD_PATIENT, err);
-}
-
-int
-haforward_run(const struct conf *conf, uint32_t host, const char *const *words,
-    bool reads, struct err *err)
-{
-	return haforward_attach(conf, host, words, reads, HAFORWARD_PATIENT,
-	    err);
 }

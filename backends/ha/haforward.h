@@ -14,16 +14,13 @@ enum haforward_pace {
 
 /* The host that runs guard, or else has the newest journal. CONF_NO_HOST and
  * why if none answers. */
-uint32_t haforward_choose(const struct conf *conf, enum haforward_pace pace,
-    struct err *err);
-uint32_t haforward_find(const struct conf *conf, struct err *err);
+uint32_t haforward_find(const struct conf *conf, enum haforward_pace pace,
+    bool *has_guard, struct err *err);
 
 /* Runs the words there, on this process's streams. Returns the exit code, or -1
  * and why. reads: it needs its input even without a terminal. */
-int haforward_attach(const struct conf *conf, uint32_t host,
-    const char *const *words, bool reads, enum haforward_pace pace,
-    struct err *err);
-int haforward_run(const struct conf *conf, uint32_t host,
-    const char *const *words, bool reads, struct err *err);
+int
+haforward_run(const struct conf *conf, uint32_t host, const char *const *words,
+    bool reads, enum haforward_pace pace, struct err *err);
 
 #endif

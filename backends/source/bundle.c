@@ -73,7 +73,8 @@ bundle_find(struct bundle_file *out, const struct bundle *b,
 		return err_set(err, ERR_REFUSED,
 		    "it refers to %.200s, which is a link or a special file",
 		    name);
-	bundle_stamp(b->stamps, out->path);
+	if (b->stamps != NULL)
+		bundle_stamp(b->stamps, out->path);
 	return 0;
 }
 

@@ -19,7 +19,7 @@ struct bundle {
 	bool archive;
 	struct bundle_file members[BUNDLE_MEMBERS];
 	size_t n;
-	struct buf *stamps; /* gets bundle_stamp of each file that is found */
+	struct buf *stamps; /* gets bundle_stamp of each file found; or NULL */
 };
 
 /* Finds what the descriptor `from` calls `name`. ERR_REFUSED: the name leads

@@ -3,6 +3,7 @@
 
 #include <fcntl.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -35,6 +36,21 @@ spool_check_space(const char *path, struct err *err)
 	return err_set(err, ERR_FAILED,
 	    "no space to unpack it: less than %d MiB is free at %s",
 	    SPOOL_RESERVE_MB, path);
+}
+
+int
+spool_check_result(const struct taskrun *t, const char *path, struct err *err)
+{
+	struct stat result, state;
+
+	if (conf_self(t->conf) == CONF_NO_HOST || stat(path, &result) != 0 ||
+	    stat(t->state, &state) != 0 || result.st_dev != state.st_dev ||
+	    spool_check_space(path, NULL) == 0)
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "the result would fill the system disk of %s. Name a path on "
+	    "another of its disks, and add --there",
+	    t->conf->hosts[conf_self(t->conf)].name);
 }
 
 int

@@ -4,6 +4,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
 
 /* Sparse files that a source is unpacked into. They share a file system with
@@ -23,6 +24,9 @@ struct spool {
 int spool_check_size(int64_t bytes, struct err *err);
 /* -1 if the file system of that path has less than the reserve. */
 int spool_check_space(const char *path, struct err *err);
+/* The same for a step's result, if that shares the journal's disk on a host. */
+int
+spool_check_result(const struct taskrun *t, const char *path, struct err *err);
 
 /* Creates the file. Call spool_close in any case. */
 int spool_open(struct spool *s, const char *path, struct err *err);

@@ -84,3 +84,9 @@ guestpath_read(char out[GUESTPATH_MAX + 2], const char *text, struct err *err)
 		strcpy(out, "/");
 	return 0;
 }
+
+const char *
+guestpath_name(const char *path)
+{
+	return path[1] != '\0' ? strrchr(path, '/') + 1 : "root";
+}

@@ -14,5 +14,7 @@ void guestpath_put(struct buf *out, const char *bytes);
 /* The path that the text means: absolute, without ".", ".." and empty parts. */
 int
 guestpath_read(char out[GUESTPATH_MAX + 2], const char *text, struct err *err);
+/* What a copy of such a path is called. */
+const char *guestpath_name(const char *path);
 
 #endif

@@ -8,15 +8,33 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <termios.h>
 #include <unistd.h>
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "tui/cli/forward_files.h"
+#include "tui/console/console.h"
 #include "tui/session/hanode.h"
+#include "tui/session/harevision.h"
 #include "tui/session/hop.h"
 
 /* Its value is "host" or "outside". */
 #define FORWARDED "XENDECK_FORWARDED_BY"
+
+/* Exit codes with which a screen asks its caller to look for guard again. The
+ * second is that of ssh, which every release understands. */
+enum { EXIT_MOVED = 75, EXIT_LOST = 255 };
+
+struct forward {
+	const struct verb *verb;
+	const struct words *line;
+	struct verb_call call;
+	bool is_valid;   /* that call */
+	bool has_caller; /* it was typed on another machine */
+	bool is_last_hop;
+	bool has_moved; /* guard has left this machine's console */
+};
 
 /* These are about this machine's own files, screen or program. */
 static bool
@@ -114,7 +132,7 @@ add_setting(struct words *out, const char *name, const char *value)
 
 /* The history names SUDO_USER as the operator. */
 static void
-add_program(struct words *out, const struct conf *conf)
+add_program(struct words *out, const struct conf *conf, const char *folder)
 {
 	const struct passwd *pw = getpwuid(getuid());
 
@@ -126,80 +144,264 @@ add_program(struct words *out, const struct conf *conf)
 	add_setting(out, "LC_ALL",
 	    strcmp(nl_langinfo(CODESET), "UTF-8") == 0 ? "C.UTF-8" : "C");
 	add_setting(out, "NO_COLOR", getenv("NO_COLOR"));
+	add_setting(out, HOPFILES_FOLDER, folder);
 	words_append(out, "xendeck");
 	if (conf->read_only || conf->clusters[conf_ha_cluster(conf)].read_only)
 		words_append(out, "--read-only");
 }
 
 static int
-run_on(const struct hop *hop, const struct words *line, struct err *err)
+serve_files(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	struct err err = { 0 };
+
+	(void)ctx;
+	if (hopfiles_host() == NULL)
+		return verb_usage(call->verb, "is for xendeck's own use");
+	if (hopfiles_serve(&err) == 0)
+		return 0;
+	fprintf(stderr, "%s\n", err.msg);
+	return ERR_FAILED;
+}
+
+const struct verb verb_ha_files = {
+	.name = "ha-files", .args = "", .run = serve_files, .exact = true
+};
+
+/* An older host would refuse the options that only this end needs. */
+static int
+run_line(const struct forward *f, const struct hop *hop, const char *folder,
+    struct err *err)
 {
 	struct words all = { 0 };
-	bool reads = false;
+	bool reads = f->verb == &verb_ha_files;
 	int rc;
 
-	add_program(&all, hop->conf);
-	for (size_t i = 0; i < line->n; i++) {
-		words_append(&all, line->v[i]);
-		reads |= globs_match("- --password */dev/stdin", line->v[i]);
+	add_program(&all, hop->conf, folder);
+	for (size_t i = 0; i < f->line->n; i++) {
+		const char *word = f->line->v[i];
+
+		if (!globs_match("--here --there", word) ||
+		    !verb_call_flag(&f->call, word))
+			words_append(&all, word);
+		reads |= globs_match("- --password */dev/stdin", word);
 	}
 	rc = hop_run(hop, (const char *const *)all.v, reads, err);
 	words_free(&all);
 	return rc;
 }
 
-/* A screen follows guard when its host is lost. */
+/* The host reports what is wrong with a call that could not be read. */
 static int
-follow_guard(const struct verb *v, const struct conf *conf,
-    const struct words *line)
+run_with_files(const struct forward *f, const struct hop *hop, struct err *err)
 {
-	bool is_screen =
-	    (v == &verb_console || v == &verb_watch) && isatty(STDOUT_FILENO);
-	struct err err = { 0 };
-	struct hop hop = { conf, .is_screen = is_screen,
-		.is_urgent = v->works_alone };
+	struct forward_files files = { hop, .call = &f->call };
+	struct words server = { 0 };
+	int rc = 0;
 
-	warn_of_edits(conf);
-	while (hop_find(&hop, &err) == 0) {
+	if (f->has_caller || hopfiles_host() != NULL)
+		return run_line(f, hop, getenv(HOPFILES_FOLDER), err);
+	add_program(&server, hop->conf, NULL);
+	words_append(&server, verb_ha_files.name);
+	files.server = (const char *const *)server.v;
+	if (f->verb == &verb_console && f->call.args.n == 0)
+		forward_files_send_keys(&files);
+	else if (f->is_valid && f->verb->files != NULL)
+		rc = forward_files_send(&files, err);
+	if (rc == 0)
+		rc = run_line(f, hop, hopfiles_folder(files.link), err);
+	rc = forward_files_finish(&files, rc, err);
+	words_free(&server);
+	return rc;
+}
+
+/* --- Following guard: these return an exit code, or -1 to run it here --- */
+
+static const struct conf_host *
+host_of(const struct hop *hop)
+{
+	return &hop->conf->hosts[hop->host];
+}
+
+/* Keys that were meant for the lost screen must not act on the next one. */
+static void
+await_any_host(struct hop *hop)
+{
+	enum { RETRY_S = 2 };
+	struct err err;
+
+	printf("Looking for guard; Ctrl-C quits ...\n");
+	fflush(stdout);
+	sleep(1);
+	for (bool is_first = true; hop_find(hop, &err) != 0; is_first = false) {
+		if (is_first)
+			fprintf(stderr, "xendeck: %s\nStill trying ...\n",
+			    err.msg);
+		sleep(RETRY_S);
+	}
+	tcflush(STDIN_FILENO, TCIFLUSH);
+}
+
+/* A guard that has moved is alive, so the search waits for a busy host. Only
+ * the first machine reconnects, because it has the files. */
+static int
+run_screen(const struct forward *f, struct hop *hop)
+{
+	struct err err = { 0 };
+
+	hop->is_brisk = !f->has_moved;
+	if (hop_find(hop, &err) != 0)
+		return verb_fail(&err);
+	while (!host_of(hop)->is_self) {
 		int rc;
 
-		if (conf->hosts[hop.host].is_self)
-			return -1;
-		if ((rc = run_on(&hop, line, &err)) >= 0)
-			return rc;
-		if (!is_screen || err.kind != ERR_UNKNOWN)
-			break;
+		hop->is_brisk = true;
+		rc = run_with_files(f, hop, &err);
+		if (rc < 0 && err.kind != ERR_UNKNOWN)
+			return verb_fail(&err);
+		if (f->has_caller || (rc >= 0 && rc != EXIT_MOVED))
+			return rc >= 0 ? rc : EXIT_LOST;
 		/* Its last screen and its mouse modes are still on. */
-		printf("\033cLost %s. Looking for guard ...\n",
-		    conf->hosts[hop.host].name);
-		sleep(1);
+		if (rc < 0)
+			printf("\033cLost %s. The state of the cluster is "
+			       "unknown.\n",
+			    hop->has_guard ? host_of(hop)->name :
+					     "the connection");
+		hop->is_brisk = rc < 0;
+		await_any_host(hop);
 	}
-	if (v->works_alone) {
-		fprintf(stderr,
-		    "xendeck: guard's host is unreachable; continuing on this "
-		    "machine\n");
+	return -1;
+}
+
+static bool
+fences_own_host(const struct forward *f, const struct hop *hop)
+{
+	for (size_t i = 0; f->verb == &verb_failover && i < f->call.args.n; i++)
+		if (conf_find_host(hop->conf, f->call.args.v[i]) == hop->host)
+			return !verb_call_flag(&f->call, "--dry-run");
+	return false;
+}
+
+static bool
+await_other_guard(struct hop *hop)
+{
+	enum { RETRY_S = 3, LIMIT_MS = 300000 };
+	struct mono limit = mono_add_ms(loop_now(), LIMIT_MS);
+	uint32_t lost = hop->host;
+
+	fprintf(stderr, "Lost %s. Waiting for guard on another host ...\n",
+	    host_of(hop)->name);
+	while (!mono_reached(limit, loop_now())) {
+		if (hop_find(hop, NULL) == 0 && hop->has_guard &&
+		    hop->host != lost)
+			return true;
+		sleep(RETRY_S);
+	}
+	return false;
+}
+
+static int
+give_up(const struct forward *f, const struct err *err)
+{
+	if (!f->verb->works_alone)
+		return verb_alarms_cannot_start(verb_fail(err), (int)f->line->n,
+		    f->line->v);
+	fprintf(stderr,
+	    "xendeck: guard's host is unreachable; continuing without it\n");
+	return -1;
+}
+
+static int
+run_command(const struct forward *f, struct hop *hop)
+{
+	struct err err = { 0 };
+	const char *advice;
+	int rc;
+
+	if (hop_find(hop, &err) != 0)
+		return give_up(f, &err);
+	if (host_of(hop)->is_self)
 		return -1;
+	hop->is_brisk = fences_own_host(f, hop);
+	rc = run_with_files(f, hop, &err);
+	if (rc < 0 && hop->is_brisk && await_other_guard(hop)) {
+		if (host_of(hop)->is_self)
+			return -1;
+		hop->is_brisk = false;
+		rc = run_with_files(f, hop, &err);
 	}
-	return verb_alarms_cannot_start(verb_fail(&err), (int)line->n, line->v);
+	if (rc < 0)
+		return give_up(f, &err);
+	if (f->verb == &verb_ha_status &&
+	    conf_self(hop->conf) == CONF_NO_HOST &&
+	    (advice = harevision_advice_for(hop->conf, hop->host)) != NULL)
+		fprintf(stderr, "xendeck: %s\n", advice);
+	return rc;
+}
+
+static int
+follow_guard(const struct forward *f, const struct conf *conf)
+{
+	struct hop hop = { conf, .is_urgent = f->verb->works_alone };
+
+	warn_of_edits(conf);
+	if ((f->verb == &verb_console || f->verb == &verb_watch) &&
+	    isatty(STDOUT_FILENO))
+		return run_screen(f, &hop);
+	return run_command(f, &hop);
+}
+
+static int
+route(const struct forward *f, const char *file)
+{
+	struct err err = { 0 };
+	struct conf conf;
+	uint32_t self;
+	bool has_ha;
+	int rc = -1;
+
+	conf_init(&conf);
+	has_ha = read_quietly(&conf, file);
+	self = has_ha ? conf_self(&conf) : CONF_NO_HOST;
+	if (has_ha && !f->is_last_hop &&
+	    (!f->has_caller || self != CONF_NO_HOST))
+		rc = follow_guard(f, &conf);
+	if (rc < 0 && f->has_caller &&
+	    hopfiles_arrive(self != CONF_NO_HOST ? conf.hosts[self].name :
+						   "a host",
+		&err) != 0) {
+		rc = verb_fail(&err);
+		if (f->verb == &verb_console)
+			rc = EXIT_MOVED;
+	}
+	conf_free(&conf);
+	return rc;
 }
 
 int
-forward_command(const struct verb *v, const struct verb_ctx *ctx,
-    const struct words *line, char **file)
+forward_command(const struct verb *v, struct verb_ctx ctx,
+    const struct words *line, int argc, char **argv, forward_local *run_here)
 {
 	const char *by = getenv(FORWARDED);
-	bool arrived = by != NULL && strcmp(by, "host") == 0;
-	struct conf conf;
-	int rc = -1;
+	struct forward f = { v, line, .has_caller = by != NULL,
+		.is_last_hop = by != NULL && strcmp(by, "host") == 0 };
+	bool travels = !ctx.demo && ctx.hosts == NULL && !stays(v);
+	char *file = NULL;
+	int rc;
 
-	*file = by != NULL ? hanode_file() : NULL;
 	unsetenv(FORWARDED);
-	if (arrived || ctx->demo || ctx->hosts != NULL || stays(v))
-		return -1;
-	conf_init(&conf);
-	if (read_quietly(&conf, *file != NULL ? *file : ctx->conf_path) &&
-	    (*file == NULL || conf_self(&conf) != CONF_NO_HOST))
-		rc = follow_guard(v, &conf, line);
-	conf_free(&conf);
+	if (f.has_caller)
+		ctx.conf_path = file = hanode_file();
+	f.is_valid = verb_call_read(&f.call, v, argc - 1, argv + 1, NULL) == 0;
+	do {
+		rc = travels ? route(&f, ctx.conf_path) : -1;
+		if (rc < 0)
+			rc = run_here(v, ctx, argc, argv);
+		f.has_moved = rc == CONSOLE_MOVED;
+	} while (f.has_moved && !f.has_caller);
+	if (f.has_moved)
+		rc = getenv(HOPFILES_FOLDER) != NULL ? EXIT_MOVED : EXIT_LOST;
+	verb_call_free(&f.call);
+	x_free(file);
 	return rc;
 }

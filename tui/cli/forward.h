@@ -3,11 +3,16 @@
 
 #include "tui/cli/verb.h"
 
-/* With ha = "hosts", runs the command line on guard's host and returns its exit
- * code. -1: run it here, with *file (to be freed) as the configuration unless
- * that is NULL. */
-int forward_command(const struct verb *v, const struct verb_ctx *ctx,
-    const struct words *line, char **file);
+typedef int
+forward_local(const struct verb *v, struct verb_ctx ctx, int argc, char **argv);
+
+/* With ha = "hosts", runs the command on guard's host; else with run_here.
+ * Returns its exit code. line: all arguments, as they were typed. */
+int forward_command(const struct verb *v, struct verb_ctx ctx,
+    const struct words *line, int argc, char **argv, forward_local *run_here);
+
+/* The host's end of a command's files. It is forwarded as the command is. */
+extern const struct verb verb_ha_files;
 
 /* Notes the configuration as the hosts got it, to warn of later edits. */
 void forward_note_settings(const struct verb_ctx *ctx);

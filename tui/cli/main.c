@@ -169,22 +169,6 @@ dispatch(const struct verb *v, struct verb_ctx ctx, int argc, char **argv)
 	return rc;
 }
 
-/* line: the arguments as they were typed. */
-static int
-run_anywhere(const struct verb *v, struct verb_ctx ctx, const struct words *line,
-    int argc, char **argv)
-{
-	char *file;
-	int rc = forward_command(v, &ctx, line, &file);
-
-	if (file != NULL)
-		ctx.conf_path = file;
-	if (rc < 0)
-		rc = dispatch(v, ctx, argc, argv);
-	x_free(file);
-	return rc;
-}
-
 static int
 run(const struct words *line, int argc, char **argv)
 {
@@ -217,7 +201,11 @@ run(const struct words *line, int argc, char **argv)
 	if (ctx.demo)
 		loop_set_demo_clock();
 	if (n == 0)
-		return run_anywhere(&verb_console, ctx, line, 1, no_verb);
+		return forward_command(&verb_console, ctx, line, 1, no_verb,
+		    dispatch);
+	if (strcmp(argv[first], verb_ha_files.name) == 0)
+		return forward_command(&verb_ha_files, ctx, line, n, argv + first,
+		    dispatch);
 	if (strcmp(argv[first], "help") == 0)
 		return help_about(n - 1, argv + first + 1);
 	if (v == NULL && n == 2 && strcmp(argv[first + 1], "--help") == 0)
@@ -225,8 +213,8 @@ run(const struct words *line, int argc, char **argv)
 	if (v == NULL)
 		return verb_alarms_cannot_start(unknown_verb(n, argv + first),
 		    argc, argv);
-	return finish(run_anywhere(v, ctx, line, n + 1 - (int)used,
-	    argv + first + used - 1));
+	return finish(forward_command(v, ctx, line, n + 1 - (int)used,
+	    argv + first + used - 1, dispatch));
 }
 
 int

@@ -11,6 +11,7 @@
 #include "tui/cli/verb_act.h"
 #include "tui/cli/verb_order.h"
 #include "tui/commands/verb_call.h"
+#include "tui/commands/verb_files.h"
 #include "tui/session/known.h"
 #include "tui/session/preflight.h"
 #include "tui/session/sharing.h"
@@ -211,6 +212,7 @@ verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
 		    argc, argv);
 	} else {
 		call.by_alias = strstr(v->name, argv[0]) == NULL;
+		verb_files_place(&call);
 		rc = run(ctx, &call);
 	}
 	verb_call_free(&call);

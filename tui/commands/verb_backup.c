@@ -326,13 +326,13 @@ static const struct verb_option selecting[] = {
 	{ .name = NULL },
 };
 
-#define VERB(word, usage, table, builder, parts, kinds, form, text, example)   \
+#define VERB(word, usage, table, builder, parts, kinds, form, text, ...)       \
 	const struct verb verb_backup_##word = { .name = "backup " #word,      \
 		.group = GROUP_BACKUP,                                         \
 		.args = (usage),                                               \
 		.options = (table),                                            \
 		.help = (text),                                                \
-		.examples = (example),                                         \
+		.examples = __VA_ARGS__,                                       \
 		.plan = (builder),                                             \
 		.wants = (parts),                                              \
 		.subjects = (kinds),                                           \
@@ -347,10 +347,12 @@ VERB(restore, "VM", restoring, plan_restore, WANT_POOLS | WANT_MANIFEST,
     "restore a VM from its backup", "backup restore web1 --as web1-copy");
 VERB(extract, "VM", exporting, plan_export, WANT_MANIFEST, FOR_BACKUP,
     &verb_backup_extract_form, "write a backed-up disk to a read-only image",
-    "backup extract web1 --to web1.img");
+    "backup extract web1 --to web1.img",
+    .files = FILES({ FILE_NEW, .option = "--to" }));
 VERB(key, "VM", exporting + 1, plan_export, WANT_MANIFEST, FOR_BACKUP,
     &verb_backup_key_form, "export a repository's encryption key",
-    "backup key web1 --to web1.key");
+    "backup key web1 --to web1.key",
+    .files = FILES({ FILE_NEW, .option = "--to" }));
 VERB(verify, "[VM...]", selecting, plan_each, WANT_BACKUPS, FOR_BACKUP, NULL,
     "read and check all backed-up data", "backup verify web1");
 VERB(prune, "[VM...]", selecting, plan_each, WANT_BACKUPS, FOR_BACKUP, NULL,

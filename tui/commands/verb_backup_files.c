@@ -127,6 +127,7 @@ plan_get(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const char *to = verb_call_option(call, "--to");
+	uint32_t self = conf_self(model_conf(m));
 	char bytes[GUESTPATH_MAX + 2], *stage;
 	const struct manifest *x;
 	const char *path;
@@ -156,9 +157,10 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 	task_add(&out->plan, &t, "get %s of %s", path, x->vm);
 	x_free(stage);
 	verb_preview(out,
-	    "Copy %s from backup %s of %s into the directory %s on this "
-	    "machine. Nothing there is overwritten, and the VM is not touched.",
-	    path, x->id, x->vm, to);
+	    "Copy %s from backup %s of %s into the directory %s on %s. "
+	    "Nothing there is overwritten, and the VM is not touched.",
+	    path, x->id, x->vm, to,
+	    self != CONF_NO_HOST ? model_host(m, self)->name : "this machine");
 	out->harmless = true;
 	return 0;
 }
@@ -186,6 +188,7 @@ const struct verb verb_backup_ls = {
 
 const struct verb verb_backup_get = {
 	.name = "backup get",
+	.files = FILES({ FILE_DIRECTORY, .option = "--to" }),
 	.group = GROUP_BACKUP,
 	.args = "VM PATH",
 	.options = options,

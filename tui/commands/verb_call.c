@@ -16,6 +16,7 @@
 #include "core/model/libvirt.h"
 #include "core/safety/safety.h"
 #include "core/storage/leftovers.h"
+#include "tui/commands/verb_files.h"
 #include "tui/session/target.h"
 
 static const struct verb_option *
@@ -292,6 +293,7 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 	    libvirt_check(m, vm->cluster, vm->name, err) != 0)
 		return -1;
 	rc = call->verb->plan(out, call, m, err);
+	verb_files_warn(out, rc, call, err);
 	for (size_t i = 0; rc == 0 && i < out->plan.n; i++) {
 		const struct request *r = &out->plan.steps[i].req;
 

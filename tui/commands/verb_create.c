@@ -267,6 +267,9 @@ plan_new(struct verb_result *out, const struct verb_call *call,
 
 const struct verb verb_create = {
 	.name = "create",
+	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
+	    { FILE_TEXT, .option = "--user-data" },
+	    { FILE_IMAGE, .option = "--image" }),
 	.group = GROUP_STORAGE,
 	.args = "NAME",
 	.options = options,
@@ -285,6 +288,9 @@ const struct verb verb_create = {
 
 const struct verb verb_import = {
 	.name = "import",
+	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
+	    { FILE_TEXT, .option = "--user-data" },
+	    { FILE_IMAGE, .operand = 0 }),
 	.group = GROUP_STORAGE,
 	.args = "SOURCE NAME",
 	.options = options + SOURCES,
@@ -298,6 +304,8 @@ const struct verb verb_import = {
 
 const struct verb verb_clone = {
 	.name = "clone",
+	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
+	    { FILE_TEXT, .option = "--user-data" }),
 	.group = GROUP_STORAGE,
 	.args = "VM NAME",
 	.options = options + CLONED,

@@ -11,19 +11,24 @@
 
 #include "core/actions/sizing.h"
 #include "core/base/checksum.h"
+#include "core/base/mem.h"
 #include "core/base/suggest.h"
 #include "core/pools/vmdisk.h"
+#include "tui/commands/verb_files.h"
 #include "tui/commands/verb_offers.h"
+#include "tui/session/hopfiles.h"
 
 int
 verb_create_source(char out[VERB_PATH_MAX], const char *path, const char *what,
     struct err *err)
 {
-	const char *home = strncmp(path, "~/", 2) == 0 ? getenv("HOME") : NULL;
+	char *file = hopfiles_path(path, false);
 	struct stat st;
 
-	snprintf(out, VERB_PATH_MAX, "%s%s", home != NULL ? home : "",
-	    path + (home != NULL));
+	if (file == NULL)
+		file = verb_files_expand(path);
+	snprintf(out, VERB_PATH_MAX, "%s", file);
+	x_free(file);
 	if (strncmp(path, "ssh://", 6) == 0 ||
 	    strncmp(path, "debootstrap:", 12) == 0)
 		return 0;

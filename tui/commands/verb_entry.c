@@ -1,6 +1,7 @@
 /* Finds commands in a table and describes them. */
 #include "tui/commands/verb_entry.h"
 #include "core/base/suggest.h"
+#include "tui/commands/verb_files.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -158,6 +159,23 @@ verb_subcommand(const struct verb *v, const char *parent)
 	return n > 0 && v->name[n] == ' ' ? v->name + n + 1 : NULL;
 }
 
+static const struct verb_option *
+file_options(const struct verb_file *files)
+{
+	static const struct verb_option options[] = {
+		{ "--here", NULL, NULL,
+		    "after ha enable: save it on this machine, in a script "
+		    "too" },
+		{ "--there", NULL, NULL,
+		    "after ha enable: mean files on guard's host" },
+		{ .name = NULL },
+	};
+
+	if (files == NULL || files->kind == FILE_SETTING)
+		return NULL;
+	return verb_files_is_result(files->kind) ? options : options + 1;
+}
+
 const struct verb_option *
 verb_option_at(const struct verb *v, size_t i)
 {
@@ -166,6 +184,7 @@ verb_option_at(const struct verb *v, size_t i)
 		v->action != NULL ? action_options : NULL,
 		v->action != NULL || v->plan != NULL ? plan_options : NULL,
 		v->list != NULL ? list_options : NULL,
+		file_options(v->files),
 	};
 
 	for (size_t t = 0; t < sizeof tables / sizeof tables[0]; t++)
@@ -273,6 +292,9 @@ verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
 	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++) {
 		size_t n = strlen(out);
 
+		/* These come last, and mean nothing in the console. */
+		if (o == file_options(v->files))
+			break;
 		snprintf(out + n, VERB_USAGE_MAX - n, "%s[%s%s%s]",
 		    n > 0 ? " " : "", o->name, o->value != NULL ? " " : "",
 		    o->value != NULL ? o->value : "");

@@ -190,6 +190,7 @@ static const struct verb_field fields[] = {
 
 const struct verb verb_iso_add = {
 	.name = "iso add",
+	.files = FILES({ FILE_IMAGE, .operand = 0 }),
 	.group = GROUP_STORAGE,
 	.args = "FILE|URL",
 	.options = OPTIONS({ "--checksum", NULL, "SUM",

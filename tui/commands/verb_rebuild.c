@@ -131,6 +131,7 @@ const struct verb verb_backup_restore_all = {
 
 const struct verb verb_backup_settings = {
 	.name = "backup settings",
+	.files = FILES({ FILE_NEW, .option = "--to" }),
 	.group = GROUP_BACKUP,
 	.args = "",
 	.options =

@@ -448,6 +448,7 @@ const struct verb verb_config_cluster = {
 
 const struct verb verb_config_host = {
 	.name = "config host",
+	.files = FILES({ FILE_SETTING, .option = "--key" }),
 	.group = GROUP_SETUP,
 	.args = "HOST",
 	.options = OPTIONS({ "--address", NULL, "ADDRESS",
@@ -471,6 +472,7 @@ const struct verb verb_config_host = {
 
 const struct verb verb_fence_add = {
 	.name = "fence add",
+	.files = FILES({ FILE_SETTING, .option = "--password-file" }),
 	.group = GROUP_HA,
 	.args = "HOST",
 	.options = OPTIONS({ "--agent", NULL, "PROGRAM",

@@ -288,6 +288,7 @@ static const struct verb_field fields[] = {
 
 const struct verb verb_template_add = {
 	.name = "template add",
+	.files = FILES({ FILE_IMAGE, .operand = 1 }),
 	.group = GROUP_STORAGE,
 	.args = "NAME [FILE|URL]",
 	.options = options,

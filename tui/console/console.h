@@ -71,5 +71,7 @@ int console_run(const struct console_opts *o, struct err *e);
 
 /* From console_run, in place of an exit code: the settings need a new session. */
 enum { CONSOLE_RESTART = 256 };
+/* Likewise: guard runs on another host now, and the console belongs there. */
+enum { CONSOLE_MOVED = 257 };
 
 #endif

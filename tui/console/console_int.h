@@ -37,6 +37,8 @@ struct console {
 	struct admitting admitting;
 	struct guarding guarding; /* of the demo */
 	struct mono guard_due;
+	int64_t first_rank;       /* of this host's journal, with ha = "hosts" */
+	bool is_left_behind;      /* guard runs on another host */
 	bool outdated;            /* the settings need a new session */
 	struct beside *planner, *reporter;
 	struct canvas canvas;

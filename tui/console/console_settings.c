@@ -1,9 +1,12 @@
-/* The console takes over a changed configuration, and runs the demo's guard. */
+/* The console takes over a changed configuration, follows guard, and runs the
+ * demo's guard. */
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/model/notice.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/console_int.h"
+#include "tui/session/hanode.h"
 #include "tui/session/settings.h"
 #include "tui/views/view.h"
 
@@ -51,6 +54,38 @@ follow(struct console *c)
 	c->dirty = true;
 }
 
+static bool
+is_on_ha_host(const struct conf *conf)
+{
+	return !conf->simulated && conf_ha_cluster(conf) != CONF_NO_CLUSTER &&
+	    conf_self(conf) != CONF_NO_HOST;
+}
+
+/* Without guard, this host has only a copy of its last promise. A new copy
+ * shows that guard is alive elsewhere. */
+static void
+follow_guard(struct console *c)
+{
+	const struct conf *conf = &c->o->session->conf;
+	uint32_t cluster = conf_ha_cluster(conf);
+	bool was_left_behind = c->is_left_behind;
+
+	if (!is_on_ha_host(conf) || hanode_runs_guard())
+		return;
+	if (notice_find(c->o->model, NOTICE_GUARD, cluster, "") != NULL)
+		notice_apply(c->o->model,
+		    &(struct notice){ NOTICE_GUARD, cluster, "", "", 0 });
+	c->is_left_behind = hanode_rank() != c->first_rank &&
+	    wiring_is_with_guard(conf, NULL) != 0;
+	if (c->is_left_behind && may_restart(c))
+		c->end = CONSOLE_MOVED + 1;
+	else if (c->is_left_behind &&
+	    (!was_left_behind || c->app.ui.msg[0] == '\0'))
+		app_say(&c->app, STYLE_WARN,
+		    "Guard has moved. The console follows from the main "
+		    "screen, once no job runs.");
+}
+
 /* Forms, questions and lists of storage keep the one inventory for themselves.
  */
 static bool
@@ -68,6 +103,8 @@ console_settings_open(struct console *c)
 	struct session *s = c->o->session;
 	const char *mode = getenv("XENDECK_DEMO_GUARD");
 
+	if (s != NULL && is_on_ha_host(&s->conf))
+		c->first_rank = hanode_rank();
 	if (s == NULL || !s->conf.sim.demo || s->conf.rehearsal ||
 	    c->o->work == NULL)
 		return;
@@ -83,6 +120,7 @@ console_settings_turn(struct console *c, struct mono now)
 	if (c->o->session == NULL || c->o->model == NULL || c->o->vm_alone)
 		return;
 	follow(c);
+	follow_guard(c);
 	if (c->outdated && may_restart(c))
 		c->end = CONSOLE_RESTART + 1;
 	if (mono_reached(c->guard_due, now)) {

@@ -5,7 +5,6 @@
 
 #include "backends/config/confwrite.h"
 #include "backends/ha/hafence.h"
-#include "backends/ha/haforward.h"
 #include "backends/ha/hamirror.h"
 #include "backends/ha/hamove.h"
 #include "backends/ha/hapeer.h"
@@ -27,21 +26,6 @@ hanode_survey(struct hastack *h, size_t node, struct arena *mem,
 
 	*mem = t.mem;
 	return rc;
-}
-
-uint32_t
-hanode_find(const struct conf *conf, struct err *err)
-{
-	if (conf_self(conf) != CONF_NO_HOST && hanode_runs_guard())
-		return conf_self(conf);
-	return haforward_find(conf, err);
-}
-
-int
-hanode_forward(const struct conf *conf, uint32_t host, const char *const *words,
-    bool reads, struct err *err)
-{
-	return haforward_run(conf, host, words, reads, err);
 }
 
 /* --- On a host --- */

@@ -11,10 +11,6 @@
 /* The facts live in the arena. */
 int hanode_survey(struct hastack *h, size_t node, struct arena *mem,
     struct err *err);
-/* As in backends/ha/haforward.h. */
-uint32_t hanode_find(const struct conf *conf, struct err *err);
-int hanode_forward(const struct conf *conf, uint32_t host,
-    const char *const *words, bool reads, struct err *err);
 
 /* --- On a host --- */
 

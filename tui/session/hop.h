@@ -8,9 +8,10 @@
 
 struct hop {
 	const struct conf *conf;
-	bool is_screen; /* it must not freeze */
+	bool is_brisk;  /* a lost host must show within seconds */
 	bool is_urgent; /* it cannot wait for a host */
 	uint32_t host;  /* set by hop_find; it may be this machine */
+	bool has_guard; /* that host */
 };
 
 int hop_find(struct hop *h, struct err *err);

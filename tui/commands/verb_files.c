@@ -1,0 +1,149 @@
+/* A name never means a file on another machine unless the output says so. */
+#include "tui/commands/verb_files.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/base/globs.h"
+#include "core/base/mem.h"
+#include "tui/commands/verb_form.h"
+#include "tui/session/hopfiles.h"
+
+static char **
+find_word(const struct verb_file *file, const struct verb_call *call)
+{
+	if (file->option == NULL)
+		return file->operand < call->args.n ?
+		    &call->args.v[file->operand] :
+		    NULL;
+	for (size_t i = call->options.n; i > 0; i -= 2)
+		if (strcmp(call->options.v[i - 2], file->option) == 0)
+			return &call->options.v[i - 1];
+	return NULL;
+}
+
+static bool
+names_file(const char *word)
+{
+	return word[0] != '\0' &&
+	    !globs_match(
+		"http://* https://* ssh://* debootstrap:* /dev/std* /dev/null",
+		word);
+}
+
+bool
+verb_files_next(struct verb_named *f, const struct verb_call *call)
+{
+	const struct verb_file *files = call->verb->files;
+
+	while (files != NULL && (f->kind = files[f->next].kind) != FILE_NONE) {
+		f->word = find_word(&files[f->next++], call);
+		if (f->word != NULL && names_file(*f->word))
+			return true;
+	}
+	return false;
+}
+
+bool
+verb_files_is_result(enum verb_file_kind kind)
+{
+	return kind == FILE_NEW || kind == FILE_REPLACED ||
+	    kind == FILE_DIRECTORY;
+}
+
+char *
+verb_files_expand(const char *typed)
+{
+	const char *home = strncmp(typed, "~/", 2) == 0 ? getenv("HOME") : NULL;
+
+	return home != NULL ? x_asprintf("%s%s", home, typed + 1) :
+			      x_strdup(typed);
+}
+
+static bool
+is_missing_input(const struct verb_named *f)
+{
+	char *path = verb_files_expand(*f->word);
+	bool missing = access(path, F_OK) != 0;
+
+	x_free(path);
+	return missing && !verb_files_is_result(f->kind);
+}
+
+static void
+report_place(const struct verb_named *f, const char *host)
+{
+	if (f->kind == FILE_SETTING)
+		fprintf(stderr,
+		    "xendeck: %s must exist on %s and on the other hosts; it "
+		    "is not copied\n",
+		    *f->word, host);
+	else if (verb_files_is_result(f->kind))
+		fprintf(stderr,
+		    "xendeck: %s is written on %s. To get it on your machine, "
+		    "add --here\n",
+		    *f->word, host);
+	else
+		fprintf(stderr, "xendeck: %s %s on %s, not on your machine\n",
+		    is_missing_input(f) ? "looking for" : "using", *f->word,
+		    host);
+}
+
+void
+verb_files_place(struct verb_call *call)
+{
+	const char *host = hopfiles_host();
+
+	if (host == NULL || call->verb->files == NULL)
+		return;
+	for (struct verb_named f = { 0 }; verb_files_next(&f, call);) {
+		char *path = hopfiles_path(*f.word, f.kind == FILE_DIRECTORY);
+
+		if (path == NULL)
+			report_place(&f, host);
+		else
+			x_replace(f.word, path);
+		if (path != NULL && verb_files_is_result(f.kind))
+			fprintf(stderr,
+			    "xendeck: this runs on %s; the result is then "
+			    "copied to your machine\n",
+			    host);
+		x_free(path);
+	}
+	hopfiles_settle();
+}
+
+void
+verb_files_warn(struct verb_result *out, int rc, const struct verb_call *call,
+    struct err *err)
+{
+	const char *host = hopfiles_host();
+
+	for (struct verb_named f = { 0 };
+	     host != NULL && verb_files_next(&f, call);) {
+		char *sent = hopfiles_path(*f.word, false);
+		const char *way = f.kind == FILE_SETTING ?
+		    "" :
+		    " For a file on your machine, run this command in the "
+		    "shell.";
+
+		if (sent == NULL && rc == 0) {
+			verb_warn(out,
+			    "%s means a path on %s, where this console runs.%s",
+			    *f.word, host, way);
+			out->harmless = false;
+		} else if (sent == NULL && is_missing_input(&f)) {
+			const char *option =
+			    call->verb->files[f.next - 1].option;
+
+			err_set(err, ERR_FAILED,
+			    "%s: %.200s is not on %s, where this console "
+			    "runs.%s",
+			    option != NULL ? option : "the image", *f.word,
+			    host, way);
+		}
+		x_free(sent);
+	}
+}

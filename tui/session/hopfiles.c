@@ -1,0 +1,287 @@
+/* Both ends derive a slot from the typed name, so the command line travels
+ * unchanged, and a name in a form finds its file too. */
+#define _GNU_SOURCE  /* renameat2, syncfs, and a basename that changes nothing \
+		      */
+#include "tui/session/hopfiles.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backends/ha/hatransfer.h"
+#include "backends/os/argvcopy.h"
+#include "backends/pool/hostcall.h"
+#include "backends/source/companions.h"
+#include "backends/ssh/sshbatch.h"
+#include "backends/step/files.h"
+#include "core/base/hash.h"
+#include "core/base/mem.h"
+#include "core/base/units.h"
+
+#define FORWARDED_TO "XENDECK_FORWARDED_TO"
+
+enum { SLOT = 9, TEXT_MAX = 64 << 20, TERMINAL_MS = 500, LOG_MS = 30000 };
+
+struct hopfiles {
+	struct hatransfer transfer;
+	struct taskrun run;
+	int64_t moved, shown_ms;
+	bool is_terminal;
+	bool has_failed;
+};
+
+static const char *
+slot_of(char out[SLOT], const char *typed)
+{
+	snprintf(out, SLOT, "%08x",
+	    (unsigned)hash_more(HASH_START, typed, strlen(typed)));
+	return out;
+}
+
+/* --- Progress --- */
+
+static void
+begin_progress(struct hopfiles *f)
+{
+	f->moved = 0;
+	f->shown_ms = tool_now_ms();
+}
+
+static void
+show_progress(void *arg, size_t bytes)
+{
+	struct hopfiles *f = arg;
+	char size[UNITS_TEXT];
+
+	f->moved += (int64_t)bytes;
+	if (tool_now_ms() - f->shown_ms <
+	    (f->is_terminal ? TERMINAL_MS : LOG_MS))
+		return;
+	f->shown_ms = tool_now_ms();
+	dprintf(STDERR_FILENO, "  %s", units_text_kb(size, f->moved >> 10));
+	if (f->transfer.bytes >= f->moved)
+		dprintf(STDERR_FILENO, " of %s",
+		    units_text_kb(size, f->transfer.bytes >> 10));
+	dprintf(STDERR_FILENO, " copied%s", f->is_terminal ? "\033[K\r" : "\n");
+}
+
+/* Returns rc. */
+static int
+end_progress(struct hopfiles *f, int rc)
+{
+	if (f->is_terminal)
+		dprintf(STDERR_FILENO, "\033[K");
+	f->has_failed |= rc < 0;
+	return rc;
+}
+
+/* --- Where it was typed --- */
+
+struct hopfiles *
+hopfiles_open(const struct hop *h, const char *const *words, struct err *err)
+{
+	const char *host = h->conf->hosts[h->host].name;
+	struct hopfiles *f = x_calloc(1, sizeof *f);
+	char **argv;
+
+	f->run.conf = h->conf;
+	f->run.ssh = h->is_brisk ? SSHBATCH_UNSHARED : NULL;
+	f->is_terminal = isatty(STDERR_FILENO);
+	f->transfer.tool = TOOL_NONE;
+	f->transfer.stream.moved = show_progress;
+	f->transfer.stream.arg = f;
+	argv = hostcall_command(&f->run, host, words, err);
+	if (argv == NULL ||
+	    hatransfer_open(&f->transfer, host, (const char *const *)argv,
+		err) != 0) {
+		hopfiles_close(f, false);
+		f = NULL;
+	}
+	argvcopy_free(argv);
+	return f;
+}
+
+void
+hopfiles_close(struct hopfiles *f, bool is_connected)
+{
+	if (f == NULL)
+		return;
+	hatransfer_close(&f->transfer, is_connected && !f->has_failed);
+	arena_free(&f->run.mem);
+	x_free(f);
+}
+
+const char *
+hopfiles_folder(const struct hopfiles *f)
+{
+	return f != NULL ? f->transfer.folder : "";
+}
+
+/* Adds the space that its copy needs. */
+static int
+measure(int64_t *bytes, const char *path, bool is_text, struct err *err)
+{
+	struct stat st;
+	int64_t size;
+	int fd;
+
+	if (stat(path, &st) != 0)
+		return files_fail("read", path, err);
+	if (is_text && S_ISFIFO(st.st_mode))
+		return 0;
+	if (!S_ISREG(st.st_mode) && !S_ISBLK(st.st_mode))
+		return err_set(err, ERR_FAILED, "it is not a regular file");
+	if ((fd = open(path, O_RDONLY | O_CLOEXEC)) < 0)
+		return files_fail("read", path, err);
+	size = lseek(fd, 0, SEEK_END);
+	close(fd);
+	if (is_text && size > TEXT_MAX)
+		return err_set(err, ERR_FAILED, "it is too large");
+	*bytes += S_ISREG(st.st_mode) && st.st_blocks * 512 < size ?
+	    st.st_blocks * 512 :
+	    size;
+	return spool_check_size(size, err);
+}
+
+int
+hopfiles_send(struct hopfiles *f, const char *typed, const char *path,
+    enum hopfiles_content content, struct err *err)
+{
+	const struct bundle_file *files = &(struct bundle_file){ .path = path };
+	char slot[SLOT];
+	int64_t bytes = 0;
+	size_t n = 1;
+	int rc = measure(&bytes, path, content == HOPFILES_TEXT, err);
+
+	if (rc == 0 && content != HOPFILES_TEXT) {
+		const struct bundle *all = companions_list(&f->run, path);
+
+		files = all->members;
+		n = all->n;
+	}
+	for (size_t i = 1; rc == 0 && i < n; i++)
+		rc = measure(&bytes, files[i].path, false, err);
+	if (rc == 0)
+		rc = hatransfer_prepare(&f->transfer, slot_of(slot, typed),
+		    bytes, err);
+	begin_progress(f);
+	for (size_t i = 0; rc == 0 && i < n; i++)
+		rc = hatransfer_put(&f->transfer, basename(files[i].path),
+		    content == HOPFILES_NAME ? "/dev/null" : files[i].path,
+		    err);
+	return end_progress(f, rc);
+}
+
+int
+hopfiles_expect(struct hopfiles *f, const char *typed, struct err *err)
+{
+	char slot[SLOT];
+
+	return hatransfer_prepare(&f->transfer, slot_of(slot, typed), 0, err);
+}
+
+static int
+sync_tree(const char *directory, struct err *err)
+{
+	int fd = open(directory, O_RDONLY | O_CLOEXEC);
+	int rc = fd >= 0 && syncfs(fd) == 0 ?
+	    0 :
+	    files_fail("write to", directory, err);
+
+	spawn_close_fd(&fd);
+	return rc;
+}
+
+/* NFS knows no RENAME_NOREPLACE. */
+static int
+publish(const char *from, const char *to, bool replaces, struct err *err)
+{
+	struct stat st;
+
+	if (renameat2(AT_FDCWD, from, AT_FDCWD, to,
+		replaces ? 0 : RENAME_NOREPLACE) == 0 ||
+	    (errno == EINVAL && lstat(to, &st) != 0 && rename(from, to) == 0))
+		return 0;
+	return files_fail("create", to, err);
+}
+
+int
+hopfiles_fetch(struct hopfiles *f, const char *path, enum hopfiles_result kind,
+    struct err *err)
+{
+	const char *name = basename(path);
+	const char *parent =
+	    taskrun_text(&f->run, "%.*s.", (int)(name - path), path);
+	char stage[PATH_MAX];
+	int rc;
+
+	tool_catch_signals();
+	snprintf(stage, sizeof stage, "%sxendeck-XXXXXX", parent);
+	if (kind == HOPFILES_TREE && files_make_directories(parent, err) != 0)
+		return -1;
+	if (mkdtemp(stage) == NULL)
+		return files_fail("create", path, err);
+	begin_progress(f);
+	rc = hatransfer_get(&f->transfer, stage, name, kind == HOPFILES_TREE,
+	    err);
+	if (rc == 0 && kind == HOPFILES_TREE)
+		rc = sync_tree(stage, err);
+	if (rc == 0)
+		rc = publish(taskrun_text(&f->run, "%s/%s", stage, name), path,
+		    kind == HOPFILES_REPLACE, err);
+	files_remove_tree(stage, NULL);
+	return end_progress(f, rc == 0 ? files_sync(parent, err) : rc);
+}
+
+/* --- Where it runs --- */
+
+static const char *
+own_folder(void)
+{
+	const char *folder = getenv(HOPFILES_FOLDER);
+
+	return folder != NULL && folder[0] != '\0' ? folder : NULL;
+}
+
+int
+hopfiles_serve(struct err *err)
+{
+	return hatransfer_serve(err);
+}
+
+int
+hopfiles_arrive(const char *host, struct err *err)
+{
+	setenv(FORWARDED_TO, host, 1);
+	return own_folder() != NULL ? hatransfer_hold(own_folder(), err) : 0;
+}
+
+const char *
+hopfiles_host(void)
+{
+	return getenv(FORWARDED_TO);
+}
+
+void
+hopfiles_settle(void)
+{
+	unsetenv(FORWARDED_TO);
+	unsetenv(HOPFILES_FOLDER);
+}
+
+char *
+hopfiles_path(const char *typed, bool is_directory)
+{
+	const char *folder = own_folder();
+	char slot[SLOT], path[PATH_MAX];
+
+	if (folder == NULL)
+		return NULL;
+	snprintf(path, sizeof path, "%s/%s", folder, slot_of(slot, typed));
+	if (access(path, F_OK) != 0)
+		return NULL;
+	return is_directory ? x_strdup(path) :
+			      x_asprintf("%s/%s", path, basename(typed));
+}
