@@ -78,7 +78,8 @@ put_power(struct buf *out, const struct hastack *h)
 	pair(out, id, "pcmk_host_list", "%s", names.p);
 	pair(out, id, "pcmk_host_argument", "plug");
 	pair(out, id, "pcmk_off_timeout", "%ds", wait_s + DEVICES_S);
-	pair(out, id, "pcmk_delay_base", "0s");
+	/* No delay. Pacemaker 2.1.5 logs an error for one without a host. */
+	pair(out, id, "pcmk_delay_base", "%s:0s", hastack_host(h, 0)->name);
 	pair(out, id, "token", "%dms", token_ms);
 	pair(out, id, "first", "%s", h->n == 2 ? hastack_host(h, 0)->name : "");
 	pair(out, id, "gateway", "%s", gateway != NULL ? gateway : "");

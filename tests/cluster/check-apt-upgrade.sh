@@ -7,6 +7,7 @@
 
 upgrade() { on "$1" sh -c 'systemctl stop pacemaker; systemctl restart corosync; systemctl start pacemaker'; }
 has_restarted() { [ "$(on "$1" systemctl show -P NRestarts pacemaker)" -gt 0 ]; }
+both_joined() { [ "$(on "$1" cibadmin -Q -o status | grep -c 'join="member"')" = 2 ]; }
 
 boot alpha beta
 vm web alpha
@@ -22,6 +23,7 @@ wait_slowly 200 is_armed || fail 'not armed after both'
 must wait_for 200 find_guard
 must on "$guard" stonith_admin --confirm="$peer"
 wait_for 200 has_restarted "$peer" || fail 'Pacemaker stays down after a late fence result'
+wait_for 200 both_joined "$peer" || fail 'Pacemaker does not rejoin'
 wait_slowly 300 is_armed || fail 'not armed after a late fence result'
 nobody_fenced || fail 'a host was fenced'
 

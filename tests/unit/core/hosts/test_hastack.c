@@ -38,8 +38,8 @@ test_only_the_first_host_is_spared(void **state)
 	assert_true(writes("'first' value='xen2'", HOSTS("xen2", "xen")));
 	assert_true(writes("'first' value=''", HOSTS("a", "b", "c")));
 	assert_true(writes("'gateway' value=''", HOSTS("a", "b", "c")));
-	assert_true(writes("'pcmk_delay_base' value='0s'", HOSTS("a", "b")));
-	assert_true(writes("'pcmk_delay_base' value='0s'",
+	assert_true(writes("'pcmk_delay_base' value='a:0s'", HOSTS("a", "b")));
+	assert_true(writes("'pcmk_delay_base' value='a:0s'",
 	    HOSTS("a", "b", "c")));
 }
 
