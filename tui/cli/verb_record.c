@@ -12,6 +12,7 @@
 #include "tui/term/output.h"
 
 static volatile sig_atomic_t interrupted;
+static bool awaits_journal;
 
 static void
 on_signal(int sig)
@@ -53,6 +54,7 @@ static void
 take_state(void *arg, enum onlook_state state, const char *why)
 {
 	(void)state;
+	awaits_journal = false;
 	if (why != NULL)
 		session_note(arg, EVENT_NO_HOST, NOTE_WARNING, why);
 }
@@ -63,6 +65,17 @@ fail(const char *path, const struct err *err)
 {
 	return strcmp(path, "-") == 0 && output_reader_left() ? ERR_NONE :
 	    verb_fail(err);
+}
+
+/* A short recording on a busy machine would lack the maintenance marks. */
+static void
+await_journal(struct session *s)
+{
+	struct mono end = mono_add_ms(loop_now(), session_patience_ms(s));
+
+	while (awaits_journal && !interrupted && mono_before(loop_now(), end) &&
+	    s->recorder_err.kind == ERR_NONE)
+		session_turn(s, mono_add_ms(loop_now(), 500));
 }
 
 static int
@@ -87,6 +100,7 @@ record(struct session *s, const char *path, int64_t duration_ms)
 		mono_lower(&turn, end);
 		session_turn(s, turn);
 	}
+	await_journal(s);
 	if (recorder_close(s->recorder, &err) != 0 &&
 	    s->recorder_err.kind == ERR_NONE)
 		s->recorder_err = err;
@@ -115,6 +129,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 		return rc;
 	}
 	session_open(&s, &conf);
+	awaits_journal = !ctx->demo;
 	if (!ctx->demo)
 		wiring_onlook(&s.wiring, &(struct onlooker){
 		    .oath = take_oath, .maintain = take_maintained,
