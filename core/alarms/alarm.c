@@ -119,7 +119,8 @@ find(const struct alarms *a, const struct finding *f)
 
 	for (size_t i = alarms_position(a, f->kind, key); i < a->nlive &&
 	     a->live[i]->kind == f->kind && key_of(a->live[i]) == key; i++)
-		if (f->item == NULL || strcmp(a->live[i]->item, f->item) == 0)
+		if (strcmp(a->live[i]->item != NULL ? a->live[i]->item : "",
+		    f->item != NULL ? f->item : "") == 0)
 			return a->live[i];
 	return NULL;
 }

@@ -12,6 +12,7 @@
 #include "core/model/replicaduty.h"
 #include "core/model/room.h"
 #include "core/base/utf8.h"
+#include "core/model/wanted.h"
 
 /* --- Limits ------------------------------------------------------------------ */
 
@@ -294,7 +295,7 @@ judge_unfinished(struct alarms *a, const struct model *m, const struct host *h,
 	}
 }
 
-/* A VM that no host defines is reported on the cluster's first host. */
+/* On the host where the VM ran last, else on the cluster's first. */
 static void
 judge_left_down(struct alarms *a, const struct model *m, const struct host *first)
 {
@@ -305,7 +306,11 @@ judge_left_down(struct alarms *a, const struct model *m, const struct host *firs
 		    &(struct uuid){ { 0 } }, n.name);
 		const struct host *h = vm != NULL && vm->host < model_nhosts(m) ?
 		    model_host(m, vm->host) : first;
+		struct wanted w;
 
+		if (wanted_read(&w, a->conf, notice_find(m, NOTICE_WANTED,
+		    n.cluster, n.name)) && w.host != MODEL_NONE)
+			h = model_host(m, w.host);
 		if (vm == NULL || vm->state != VM_RUNNING || model_vm_stale(m, vm))
 			alarms_note(a, &(struct finding){ .kind = ALARM_HA_TROUBLE,
 			    .level = NOTE_ALARM, .host = h, .why = n.text,
