@@ -116,6 +116,8 @@ runs_here(const struct request *r)
 const char *
 preview_place(const struct request *r, const struct conf *conf)
 {
+	if (runs_here(r) && conf_self(conf) != CONF_NO_HOST)
+		return host_name(conf, conf_self(conf));
 	return runs_here(r) ? "here" : host_name(conf, r->host);
 }
 

@@ -139,6 +139,8 @@ bool guard_watch_vms(struct guard *g);
 struct guard_vm *guard_vm_of(struct guard *g, const char *name);
 bool guard_has_rule(const struct vm *vm, enum tristate autostart);
 bool guard_has_job(const struct guard *g, const struct vm *vm);
+/* Whether some host has neither answered nor failed since guard began. */
+bool guard_awaits_hosts(const struct guard *g);
 /* Whether guard would start it now. */
 bool guard_wants(const struct guard *g, const struct vm *vm);
 /* Both in each turn in which a VM is down. An empty text is no alarm yet. */

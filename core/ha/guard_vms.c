@@ -51,6 +51,15 @@ guard_has_job(const struct guard *g, const struct vm *vm)
 	    NULL;
 }
 
+bool
+guard_awaits_hosts(const struct guard *g)
+{
+	for (uint32_t i = g->first; i < g->end; i++)
+		if (model_host(g->m, i)->health == HOST_WAITING)
+			return true;
+	return false;
+}
+
 /* --- What is due --- */
 
 /* For a VM that does not run. */
@@ -331,7 +340,12 @@ void
 guard_report_down(struct guard *g, const char *name, const char *why)
 {
 	struct guard_vm *s = guard_vm_of(g, name);
+	const struct notice *was =
+	    notice_find(g->m, NOTICE_LEFT_DOWN, g->cluster, name);
 
+	/* A new guard keeps the last one's alarm until it knows better. */
+	if (was != NULL && guard_awaits_hosts(g))
+		why = was->text;
 	if (!s->reported) /* else a namesake has the alarm */
 		guard_publish(g, NOTICE_LEFT_DOWN, name,
 		    why[0] != '\0' ? why : NULL);

@@ -146,9 +146,8 @@ static bool
 is_surely_gone(const struct guard *g, const char *name, const struct vm *vm,
     const struct host *h)
 {
-	for (uint32_t i = g->first; i < g->end; i++)
-		if (model_host(g->m, i)->health == HOST_WAITING)
-			return false;
+	if (guard_awaits_hosts(g))
+		return false;
 	/* Another process may have seen the start before this one. */
 	if (notice_is_recent(g->m,
 		notice_find(g->m, NOTICE_WANTED, g->cluster, name)))

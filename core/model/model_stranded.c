@@ -9,6 +9,7 @@
 #include "core/model/devreach.h"
 #include "core/model/model_priv.h"
 #include "core/model/replication.h"
+#include "core/model/wanted.h"
 
 /* Xen's last domain ID. The stand-ins count down from it. */
 enum { LAST_DOMID = 32751 };
@@ -186,6 +187,34 @@ has_moved_on(const struct model *m, const struct vm *vm, const struct host *h)
 	    notice_at_ms(ran) > h->last_wall_ms;
 }
 
+/* Whether the VM should run, and ran there last. The host's last report lacks
+ * it if it came too early, or during the host's shutdown. */
+static bool
+is_wanted_on(const struct model *m, const struct vm *vm, const struct host *h)
+{
+	struct wanted w;
+
+	return vm->ncopies == 0 && wanted_find(&w, m, vm) && w.host == h->id &&
+	    (w.state == WANTED_RUNNING || w.state == WANTED_LOST) &&
+	    (vm->conf == NULL || vm->conf->autostart != TRI_NO) &&
+	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL &&
+	    (vm->seen_on == MODEL_NONE || vm->seen_on == h->id) &&
+	    !has_moved_on(m, vm, h);
+}
+
+static void
+add_wanted(struct model *m, struct host_node *h)
+{
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+		const struct def *d;
+
+		if (is_wanted_on(m, vm, &h->pub) &&
+		    (d = def_of_vm(m, vm, MODEL_NONE)) != NULL)
+			seat(m, h, vm, d);
+	}
+}
+
 static void
 drop_moved(struct model *m, struct host_node *h)
 {
@@ -211,8 +240,13 @@ model_settle_stranded(struct model *m)
 		}
 	for (size_t at = 0; any && (c = copyindex_next(m, NULL, &at)) != NULL;)
 		add_replicated(m, c);
-	for (struct host_node *h = m->hosts; h < m->hosts + m->nhosts; h++)
-		if (is_unobserved(&h->pub) && has_heard_all(m, h->pub.cluster))
-			add_arrived(m, h);
+	for (struct host_node *h = m->hosts; h < m->hosts + m->nhosts; h++) {
+		if (!is_unobserved(&h->pub) ||
+		    !has_heard_all(m, h->pub.cluster))
+			continue;
+		add_arrived(m, h);
+		if (h->pub.seen && !host_kept_empty(&h->pub))
+			add_wanted(m, h);
+	}
 	m->stranded_generation = m->generation;
 }

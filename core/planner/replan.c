@@ -279,10 +279,13 @@ replan_holds(const struct replan *r, const struct model *m, struct err *err)
 	rc = compare_hosts(&now, &r->fleet, err);
 	if (rc == 0) /* only then do the goal's hosts have the same indexes */
 		fleet_arrivals(&now, &r->want, m);
-	rc = rc == 0 && compare_vms(&now, &r->fleet, err) == 0 &&
-		reorg_check_moves(&now, &r->want, &r->reorg, err) == 0 ?
-	    0 :
-	    -1;
+	if (rc == 0)
+		rc = compare_vms(&now, &r->fleet, err);
+	/* Guard knows better than the rules which VMs should run. */
+	for (size_t i = 0; rc == 0 && r->failover && i < now.nvms; i++)
+		now.vms[i].wanted |= r->fleet.vms[i].wanted;
+	if (rc == 0 && reorg_check_moves(&now, &r->want, &r->reorg, err) != 0)
+		rc = -1;
 	fleet_free(&now);
 	return rc;
 }
