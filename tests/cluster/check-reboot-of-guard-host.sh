@@ -20,4 +20,11 @@ on alpha systemctl reboot
 must wait_for 200 not runs web
 wait_for 300 vms_are_back || fail 'VMs stay down'
 nobody_fenced || fail 'a host was fenced'
+not alarmed 'Pacemaker failure' || fail 'guard has crashed'
+must wait_slowly 200 is_armed
+
+say 'alpha is shut down, and stays off'
+on alpha systemctl poweroff
+wait_for 300 runs_only db beta || fail 'db does not fail over'
+wait_for 60 runs_only web beta || fail 'web does not fail over'
 finish

@@ -30,6 +30,7 @@ struct jobworld {
 	bool guarded;      /* no operator acts, but guard does */
 	bool unfenced;     /* guard's starts do not wait for the fence */
 	bool promising;    /* with guarded: its status is put to the test */
+	bool wanting;      /* with guarded: no VM has autostart */
 	bool verbose;
 
 	/* What came of it. */
@@ -110,6 +111,9 @@ void jobworld_guard_restart(struct jobworld *w);
 
 /* jobworld_promise.c */
 void jobworld_promise_play(struct jobworld *w);
+
+/* jobworld_wanted.c */
+void jobworld_wanted_play(struct jobworld *w);
 
 /* jobworld_hosts.c */
 void jobworld_reboot_host(struct jobworld *w);

@@ -25,12 +25,12 @@ jobworld_guard_configure(struct jobworld *w)
 	size_t nhosts = w->conf.nhosts;
 
 	x_replace(&all->match, "*");
-	all->autostart = TRI_YES;
+	all->autostart = w->wanting ? TRI_AUTO : TRI_YES;
 	all->move = MOVES_NEVER;
 	c->on_host_down = ON_AUTO;
-	c->boot_grace_ms = (int)below(w, 120000);
+	c->boot_grace_ms = w->wanting ? 300000 : (int)below(w, 120000);
 	c->fence_interval_ms = 60000;
-	c->restart_limit = 100;
+	c->restart_limit = w->wanting ? 2 : 100;
 	c->power_on_after_fence = below(w, 2) == 0;
 	for (size_t i = 1; i <= nhosts; i++) {
 		w->conf.nhosts = i;
@@ -231,6 +231,8 @@ jobworld_guard_play(struct jobworld *w)
 	start_guard(w);
 	if (w->promising)
 		jobworld_promise_play(w);
+	else if (w->wanting)
+		jobworld_wanted_play(w);
 	else
 		play_faults(w);
 	arena_free(&g.names);

@@ -314,6 +314,18 @@ def host_returns(walk, _):
             xendomains(walk, host)
 
 
+def stop_and_start_cluster(walk, _):
+    """The hosts' timers never fire, so the start finds them still up."""
+    ran = [vm for vm in walk.truth.living() if running(walk, vm)]
+    if walk.world.dead_hosts() or any(has_stray(walk, vm) or paused(walk, vm) or not walk.truth.is_calm(vm)
+                                      for vm in walk.truth.living()):
+        return
+    require(walk.xendeck("cluster", "stop", "--deadline", "20m", "--yes").ok, "the cluster does not stop")
+    require(not walk.world.domains(), "a VM still runs")
+    walk.xendeck("cluster", "start", "--yes")
+    require(ran == [vm for vm in walk.truth.living() if running(walk, vm)], "other VMs run than before")
+
+
 def stop_strays(walk, _):
     for domain in walk.world.domains():
         if domain.key in walk.truth.strays:
@@ -411,6 +423,7 @@ OPERATIONS = [
                          "snapshot $vm $label --yes", "rename $vm $name --yes", "move $vm --pool $pool --yes")),
     (2, stopped, breaking("delete $vm --yes", "relocate $vm --to $other --yes")),
     (3, orphaned, breaking("start $vm --on $host --confirm-down $vm --yes")),
+    (2, running, stop_and_start_cluster),
     (2, None, host_dies),
     (3, running, keep_promise),
     (8, protected, keep_promise),

@@ -19,6 +19,7 @@ import xl
 HERE = Path(__file__).resolve().parent
 FIXTURES = HERE.parent / "fixtures"
 HOST_TOOLS = {
+    FIXTURES / "bin/timers": "systemctl systemd-run",
     HERE.parent / "fixtures/storage/netns": "ip xenstore-write",
     FIXTURES / "bin/dom0": "xl xentop xenstore-read xenstore-ls xenstore-watch ssh",
     FIXTURES / "storage/thin": "vgs lvs lvcreate lvremove lvrename lvresize lvchange lvconvert "

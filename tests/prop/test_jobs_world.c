@@ -271,6 +271,22 @@ test_guard_keeps_its_promises(void **state)
 	assert_true(restarted >= n / 2 && tied >= n / 10);
 }
 
+static void
+test_guard_runs_what_is_wanted(void **state)
+{
+	uint64_t first = first_seed(), n = setting("JOBS_WORLD", cases_of(SCHEDULES)) / 5 + 1;
+	size_t alarms = 0;
+
+	(void)state;
+	for (uint64_t seed = first; seed < first + n; seed++) {
+		struct jobworld w = { .guarded = true, .wanting = true };
+
+		play(&w, seed);
+		alarms += w.restarted;
+	}
+	assert_true(alarms >= n / 4);
+}
+
 int
 main(void)
 {
@@ -286,6 +302,7 @@ main(void)
 		cmocka_unit_test(test_guard_fails_over),
 		cmocka_unit_test(test_guard_needs_the_fence),
 		cmocka_unit_test(test_guard_keeps_its_promises),
+		cmocka_unit_test(test_guard_runs_what_is_wanted),
 	};
 
 	if (getenv("JOBS_WORLD_TEST") != NULL)

@@ -1,0 +1,81 @@
+#!/bin/bash
+# cluster stop and cluster start without a guard, on hosts whose timers never fire.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+# shellcheck source=tests/lib/dom0.sh
+. tests/lib/dom0.sh
+# shellcheck disable=SC2317 # the exit trap calls it
+at_end() { unserve; }
+
+acts_are() { # WHAT VM...
+	[ "$(awk -v what="$1" '$2 == "end" && $3 == what { print $4 }' "$tmp/alpha/acts" | xargs)" = "${*:2}" ] ||
+	    fail "the order of $1 is not: ${*:2}"
+}
+has_timers() { compgen -G "$tmp/*/*.timer" >/dev/null; }
+
+world alpha
+world beta
+for tool in systemctl systemd-run; do ln -s "$PWD/tests/fixtures/bin/timers" "$tmp/alpha/bin/$tool"; done
+for vm in db web old; do guest alpha $vm; done
+runs alpha db
+runs alpha web
+serve alpha beta
+echo "clusters = ( { name = \"c\"; hosts = ( $(hosts alpha beta) ); } );
+    vms = ( { match = \"db\"; start_order = 1; home = \"alpha\"; },
+    { match = \"*\"; home = \"alpha\"; autostart = \"no\"; } );" >"$tmp/c.conf"
+
+deck 2 c cluster stop --deadline 5s --yes
+deck 2 c cluster stop other --yes
+deck 4 c --read-only cluster stop --yes
+deck 4 c cluster stop
+deck 0 c cluster stop --dry-run
+in_order 'shutdown of web' 'shutdown of db' 'power off'
+says err 'the VMs need xendeck cluster start'
+! has_timers || fail 'a timer was set without consent'
+
+deck 0 c cluster stop --deadline 20m --yes
+acts_are shutdown web db
+for host in alpha beta; do
+	says $host/xendeck-deadline.timer 'on-active=1[01][0-9][0-9] .*poweroff'
+	says $host/xendeck-poweroff.timer poweroff
+done
+deck 4 c guard resume
+says err 'run xendeck cluster start'
+
+deck 0 c cluster start --yes
+! has_timers || fail 'a host will still power off'
+acts_are create db web
+deck 0 c guard status
+exhaustive || exit 0
+
+round='cluster start cancels a stop'
+touch "$tmp/alpha/deaf.web"
+: >"$tmp/alpha/acts"
+begin -c "$tmp/c.conf" cluster stop --deadline 20m --yes
+until_true 60 grep -q 'end shutdown web' "$tmp/alpha/acts" || fail 'no shutdown'
+deck 0 c cluster start --yes
+ends 1
+! has_timers || fail 'a host will still power off'
+acts_are shutdown web
+
+round='a guest ignores its shutdown, and a timer does not start'
+touch "$tmp/beta/idle.timers"
+deck 1 c cluster stop --deadline 2m --yes
+says err 'did not shut down in time: web$'
+says err 'xendeck-poweroff.timer did not start'
+acts_are destroy web
+says alpha/xendeck-poweroff.timer poweroff
+
+round='it is too late to cancel'
+echo stopping >"$tmp/alpha/system-state"
+deck 1 c cluster start --yes
+says err 'shutting down already'
+[ -z "$(domains alpha)$(domains beta)" ] || fail 'a VM was started'
+rm "$tmp/alpha/system-state"
+
+round='a shutdown ends the wish for a VM that is down'
+deck 1 c shutdown old --yes
+deck 0 c shutdown web --yes
+says out 'leaves it stopped'
+deck 0 c cluster start --yes
+[ "$(domains alpha)$(domains beta)" = 'db -b----,' ] || fail 'other VMs than db run'
