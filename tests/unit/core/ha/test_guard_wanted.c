@@ -144,7 +144,7 @@ a_reboot_of_its_host_is_no_stop(void **state)
 	record("earlier");
 	assert_true(settle());
 
-	w.conf.clusters[0].on_host_down = ON_ASK;
+	w.conf.clusters[0].on_host_down = ON_NOTHING;
 	assert_false(settle());
 	assert_true(alarm_has("on_host_down"));
 }
