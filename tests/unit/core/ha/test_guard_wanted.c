@@ -176,6 +176,7 @@ its_alarm_stands_beside_that_of_its_host(void **state)
 	guard_keep(g, NOTICE_TROUBLE, w.conf.hosts[0].name, "it is not fenced");
 	alarms_update(a, w.model, w.now, model_wall_ms(w.model), &next);
 	guard_keep(g, NOTICE_LEFT_DOWN, "web", "web is down");
+	world_pass(&w, 2000);
 	alarms_update(a, w.model, w.now, model_wall_ms(w.model), &next);
 	assert_int_equal(
 	    alarms_count_kind(a, ALARM_HA_TROUBLE).loud[NOTE_ALARM], 2);
