@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <limits.h>
 #include <stdbool.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -169,8 +170,13 @@ resolve(const char *path, const char *file, const char **why)
 	}
 	of = slash == NULL ? x_strdup(".") :
 	    x_asprintf("%.*s/", (int)(slash - file), file);
-	if (realpath(of, dir) == NULL)
-		*why = strerror(errno);
+	if (realpath(of, dir) == NULL) {
+		/* The text may be from a folder that only the hosts have. */
+		if (file[0] == '/')
+			snprintf(dir, sizeof dir, "%.*s", (int)(slash - file), file);
+		else
+			*why = strerror(errno);
+	}
 	x_free(of);
 	if (*why != NULL)
 		return NULL;

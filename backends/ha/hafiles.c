@@ -63,6 +63,15 @@ hafiles_add(struct hafiles *f, struct hafile file, struct err *err)
 	return 0;
 }
 
+void
+hafiles_drop(struct hafiles *f, const char *name)
+{
+	const struct hafile *found = find(f, name);
+
+	if (found != NULL)
+		f->v[found - f->v] = f->v[--f->n];
+}
+
 /* --- As bytes --- */
 
 int

@@ -26,6 +26,7 @@ struct hafiles {
 
 void hafiles_free(struct hafiles *f);
 int hafiles_add(struct hafiles *f, struct hafile file, struct err *err);
+void hafiles_drop(struct hafiles *f, const char *name);
 
 int hafiles_pack(struct buf *out, const struct hafiles *f);
 int hafiles_unpack(struct hafiles *f, struct bytes_in *in, struct err *err);

@@ -25,6 +25,7 @@ move_secret(struct hafiles *f, char **setting, const char *name,
 	buf_init(&text, HAFILES_BYTES);
 	buf_puts(&text, "");
 	rc = files_read(&text, *setting, err);
+	hafiles_drop(f, name); /* of an earlier host by that name */
 	if (rc == 0)
 		rc =
 		    hafiles_add(f, (struct hafile){ name, text.p, false }, err);
@@ -72,6 +73,14 @@ route_between_hosts(struct conf_host *h, const struct conf_cluster *cluster)
 		h->port = 0;
 }
 
+int
+hasettings_translate_host(struct hafiles *f, struct conf_host *h,
+    const struct conf_cluster *cluster, struct taskrun *t, struct err *err)
+{
+	route_between_hosts(h, cluster);
+	return move_passwords(f, h, t, err);
+}
+
 static int
 translate(struct hafiles *f, struct conf *conf, struct taskrun *t,
     struct err *err)
@@ -81,10 +90,9 @@ translate(struct hafiles *f, struct conf *conf, struct taskrun *t,
 	struct buf text;
 
 	for (struct conf_host *h = conf->hosts;
-	     rc == 0 && h < conf->hosts + conf->nhosts; h++) {
-		route_between_hosts(h, &conf->clusters[h->cluster]);
-		rc = move_passwords(f, h, t, err);
-	}
+	     rc == 0 && h < conf->hosts + conf->nhosts; h++)
+		rc = hasettings_translate_host(f, h,
+		    &conf->clusters[h->cluster], t, err);
 	x_replace(&conf->journal, NULL);
 	buf_init(&text, HAFILES_BYTES);
 	buf_puts(&text,
@@ -98,13 +106,9 @@ translate(struct hafiles *f, struct conf *conf, struct taskrun *t,
 	return rc;
 }
 
-/* On a host, they need only the changes. */
-static int
-amend(struct hafiles *f, const struct confdoc *doc, const struct hastate *s,
-    struct err *err)
+void
+hasettings_take_edits(struct hafiles *f, const struct confdoc *doc)
 {
-	if (hafiles_load(f, &s->folder, err) != 0)
-		return -1;
 	for (size_t i = 0; i < doc->nfiles; i++)
 		for (struct hafile *x = f->v; x < f->v + f->n; x++) {
 			const char *slash = strrchr(doc->files[i].path, '/');
@@ -115,7 +119,6 @@ amend(struct hafiles *f, const struct confdoc *doc, const struct hastate *s,
 				x->text =
 				    arena_strdup(&f->mem, doc->files[i].text);
 		}
-	return 0;
 }
 
 /* With the token in it, no history on the hosts can continue theirs. */
@@ -128,7 +131,9 @@ gather(struct hafiles *f, const struct hastate *s, struct taskrun *t,
 	    taskrun_arg(t, "new_hosts"), err);
 
 	if (rc == 0 && conf_self(t->conf) != CONF_NO_HOST) {
-		rc = amend(f, &d.doc, s, err);
+		/* On a host, they need only the changes. */
+		rc = hafiles_load(f, &s->folder, err);
+		hasettings_take_edits(f, &d.doc);
 		f->history = taskrun_text(t, "%s%s\n",
 		    rc == 0 ? f->history : "", taskrun_arg(t, "token"));
 	} else if (rc == 0) {

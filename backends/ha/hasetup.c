@@ -1,11 +1,13 @@
 /* The steps that put xendeck, Corosync and Pacemaker on the hosts. */
 #include "backends/ha/hasetup.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/ha/hapeer.h"
+#include "backends/ha/hacorosync.h"
+#include "backends/ha/haroster.h"
 #include "backends/ha/hasettings.h"
 #include "backends/ha/haunits.h"
 #include "backends/hosts/hostupdate.h"
@@ -13,6 +15,7 @@
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
 #include "backends/step/files.h"
+#include "backends/step/tool.h"
 #include "core/hosts/hastack.h"
 
 enum {
@@ -20,7 +23,6 @@ enum {
 	RETRY_MS = 3000,
 	UPGRADE_MS = 60000,
 	SETTLE_MS = 6 * 60 * 1000,
-	FENCES_MS = 30 * 60 * 1000
 };
 
 /* On the step's host. input may be "". */
@@ -119,24 +121,6 @@ install_program(struct taskrun *t, struct err *err)
 	return install_services(t, err);
 }
 
-static int
-check_peers(struct taskrun *t, struct err *err)
-{
-	struct tool tool;
-	struct buf out;
-	int rc = hapeer_start(&tool, t, taskrun_arg(t, "host"),
-	    TOOL_ARGV("check"), err);
-
-	buf_init(&out, TOOL_OUTPUT_MAX);
-	tool.stall_ms = FENCES_MS;
-	if (rc == 0 && (rc = tool_finish(&tool, &out, err)) == 0 &&
-	    (out.len == 0 || strcmp(out.p, "works\n") != 0))
-		rc = err_set(err, ERR_FAILED, "the test gave no result");
-	buf_free(&out);
-	tool_free(&tool);
-	return rc;
-}
-
 /* --- The stack --- */
 
 /* Repeats the operation until it prints that, or anything for NULL. Returns the
@@ -162,41 +146,14 @@ await(struct taskrun *t, const char *operation, const char *expected,
 	return NULL;
 }
 
-/* A host that is a node already has the file and the key for the others. */
-static int
-find_cluster(const char **text, const char **key, struct taskrun *t,
-    struct err *err)
-{
-	size_t n;
-
-	for (const char *const *node = nodes_of(t, &n); *node != NULL; node++) {
-		if ((*text = servercall(t, *node, TOOL_ARGV("ha_corosync"),
-			 err)) == NULL)
-			return -1;
-		if (**text != '\0')
-			return (*key = servercall(t, *node, TOOL_ARGV("ha_key"),
-				    err)) != NULL ?
-			    0 :
-			    -1;
-	}
-	*text = taskrun_arg(t, "corosync");
-	*key =
-	    servercall(t, taskrun_arg(t, "host"), TOOL_ARGV("ha_new_key"), err);
-	return *key != NULL ? 0 : -1;
-}
-
 static int
 join(struct taskrun *t, struct err *err)
 {
-	const char *text, *key;
 	size_t n;
 
-	if (find_cluster(&text, &key, t, err) != 0)
+	if (hacorosync_step_join(t, err) != 0)
 		return -1;
-	for (const char *const *node = nodes_of(t, &n); *node != NULL; node++)
-		if (servercall_with(t, *node, TOOL_ARGV("ha_join", text), key,
-			strlen(key), err) == NULL)
-			return -1;
+	nodes_of(t, &n);
 	if (await(t, "ha_joined", taskrun_text(t, "%zu", n),
 		"not all hosts have joined. Allow UDP ports 5405 and 5406 "
 		"between them, and see journalctl -u corosync",
@@ -261,6 +218,31 @@ leave(struct taskrun *t, struct err *err)
 	return call(t, TOOL_ARGV("ha_leave"), "", err);
 }
 
+static int
+hand_removal_over(struct taskrun *t, struct err *err)
+{
+	const char *peer = taskrun_arg(t, "peer");
+
+	if (servercall(t, peer,
+		TOOL_ARGV("ha_take_over", "remove", taskrun_arg(t, "host"),
+		    "--yes"),
+		err) == NULL)
+		return -1;
+	printf("%s removes it next; follow that there with journalctl -fu "
+	       "xendeck-update\n",
+	    peer);
+	return 0;
+}
+
+static int
+purge(struct taskrun *t, struct err *err)
+{
+	if (call(t, TOOL_ARGV("ha_purge"), "", err) == 0)
+		return 0;
+	return err_prefix(err,
+	    "the host has left, but delete its " CONF_HA_FOLDER " yourself");
+}
+
 int
 hasetup_step(struct taskrun *t, struct err *err)
 {
@@ -274,11 +256,15 @@ hasetup_step(struct taskrun *t, struct err *err)
 		{ "settings", hasettings_step_send },
 		{ "complete", hasettings_step_complete },
 		{ "choose", hasettings_step_choose },
-		{ "check", check_peers },
+		{ "check", haroster_step_check },
+		{ "admit", haroster_step_admit },
 		{ "corosync", join },
 		{ "guard", start_guard },
 		{ "stop", configure },
 		{ "leave", leave },
+		{ "hand-over", hand_removal_over },
+		{ "part", hacorosync_step_part },
+		{ "purge", purge },
 	};
 
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
@@ -306,7 +292,7 @@ add_literally(char **words, struct taskrun *t, const char *word)
 int
 hasetup_step_hand_over(struct taskrun *t, struct err *err)
 {
-	char **words = argvcopy_new(TOOL_ARGV("ha_update",
+	char **words = argvcopy_new(TOOL_ARGV("ha_take_over", "update",
 	    taskrun_arg(t, "host"), "--yes"));
 	const char *peer = taskrun_arg(t, "peer"), *at = t->args, *word,
 		   *answer;

@@ -1,4 +1,4 @@
-/* What ha_leave in ha.sh removes again. */
+/* What ha_retire in ha.sh removes again. */
 #include "backends/ha/haunits.h"
 
 #include <string.h>

@@ -25,16 +25,28 @@ survey_links() { # PEER-ADDRESS
 	[ -z "$gateway" ] || ! ping -c 1 -w 5 "$gateway" >/dev/null 2>&1 || fact link gateway "$gateway"
 }
 
+listed_nodes() { awk '$1 == "nodelist" { inside = 1 } inside && $1 == "name:" { print $2 }' "$root/etc/corosync/corosync.conf"; }
+
+survey_node() {
+	listed_nodes | sed "s/.*/node$tab&${tab}yes/"
+	fact stack key "$(sha256sum <"$root/etc/corosync/authkey")"
+	fact stack revision "$(cat "$root/etc/xendeck/ha/.revision" 2>/dev/null)"
+	! systemctl -q is-active pacemaker || fact stack running yes
+	! timeout 60 corosync-quorumtool -s >/dev/null 2>&1 || fact stack quorate yes
+}
+
 ha_survey() { # PEER-ADDRESS
 	[ -w "$root/etc" ] || die 'the login is not root, and sudo does not make it so'
 	survey_machine
 	survey_links "$1"
 	fact stack owner "$(stack_owner)"
-	sed -n "s/^$tab${tab}name: \(.*\)/node$tab\1${tab}yes/p" "$root/etc/corosync/corosync.conf" 2>/dev/null || :
-	[ "$(stack_owner)" != ours ] || ! systemctl -q is-active pacemaker || fact stack running yes
+	[ "$(stack_owner)" != ours ] || survey_node
+	# Not the copy in /usr/local, which a package replaces.
+	fact stack packaged "$(PATH=$root/usr/bin ha_program_revision)"
 	! systemctl -q is-enabled xendeck-guard 2>/dev/null || fact stack guard yes
 	[ ! -e "$root/etc/xendeck/ha/.history" ] || fact stack versions "$(wc -l <"$root/etc/xendeck/ha/.history")"
 	echo surveyed
+	[ "$(stack_owner)" != ours ] || cat "$root/etc/corosync/corosync.conf"
 }
 
 ha_put() { # PATH MODE, with input
@@ -61,29 +73,51 @@ ha_name() { # HOST
 	chmod 700 "$root/etc/xendeck/ha"
 }
 
-# These two print nothing unless it is a node already.
-ha_corosync() { [ "$(stack_owner)" != ours ] || cat "$root/etc/corosync/corosync.conf"; }
-ha_key() { [ "$(stack_owner)" != ours ] || base64 "$root/etc/corosync/authkey"; }
+ha_key() { base64 "$root/etc/corosync/authkey"; }
 ha_new_key() { head -c 256 /dev/urandom | base64; }
+ha_set_nodes() { printf %s "$1" | ha_put /etc/corosync/corosync.conf 644; } # COROSYNC.CONF
+ha_stop() { systemctl disable --now pacemaker corosync; }
 
-# COROSYNC.CONF, with the key as input. A node keeps what it has.
+# COROSYNC.CONF new|listed, with the key as input. It starts only Corosync. A
+# listed node keeps what it has.
 ha_join() {
 	key=$(cat)
-	case $(stack_owner) in
-	ours) ;;
-	foreign) die 'it belongs to another Corosync cluster' ;;
+	case "$(stack_owner) $2" in
+	'ours listed') ;;
+	foreign*) die 'it belongs to another Corosync cluster' ;;
 	*)
-		systemctl stop pacemaker corosync
-		rm -f "$root"/var/lib/pacemaker/cib/*
+		ha_stop
+		rm -f "$root"/var/lib/pacemaker/cib/* "$root/etc/xendeck/ha/.revision"
 		printf '%s\n' "$key" | base64 -d | ha_put /etc/corosync/authkey 400
-		printf '%s\n' "$1" | ha_put /etc/corosync/corosync.conf 644
+		ha_set_nodes "$1"
 		;;
 	esac
 	# Debian enables sbd at installation, and Pacemaker then needs it to start.
 	! systemctl -q is-enabled sbd 2>/dev/null || systemctl disable sbd
 	systemctl daemon-reload
-	systemctl enable --now corosync pacemaker
+	systemctl start corosync
+}
+
+ha_start() {
+	systemctl enable --now xendeck-ha-reserve corosync pacemaker
 	sync
+}
+
+has_loaded_nodes() {
+	[ "$(timeout 60 corosync-cmapctl nodelist.node. | sed -n 's/.*\.name (str) = //p' | sort)" = "$(listed_nodes | sort)" ]
+}
+
+ha_reload() {
+	has_loaded_nodes || timeout 60 corosync-cfgtool -R >&2
+	has_loaded_nodes || die 'Corosync has not taken the new list of hosts; see journalctl -u corosync'
+}
+
+ha_members() { timeout 60 corosync-quorumtool -s | sed -n 's/^Nodes: *//p'; }
+
+ha_forget_node() { # HOST
+	timeout 60 crm_node --force --remove "$1"
+	nodes=$(timeout 60 cibadmin -Q -o nodes)
+	case $nodes in *" uname=\"$1\""*) die "Pacemaker still lists $1" ;; esac
 }
 
 ha_joined() { timeout 60 cibadmin -Q -o status | grep -c '<node_state .* join="member"' || :; }
@@ -106,14 +140,15 @@ ha_finish() {
 		systemctl try-restart xendeck-ha-guard
 		[ "$(ha_guard_program)" != old ] || die 'the old guard still runs; see systemctl status xendeck-ha-guard'
 	fi
-	systemctl enable --no-reload xendeck-ha-watch xendeck-ha-reserve
+	systemctl enable --no-reload xendeck-ha-watch
 	systemctl restart xendeck-ha-watch xendeck-ha-reserve
 	ha_put /etc/xendeck/ha/.preferred 600 </dev/null
 	echo "$1" | ha_put /etc/xendeck/ha/.revision 600
 	sync
 }
 
-ha_leave() {
+# It leaves the settings alone, as guard would copy a change to all hosts.
+ha_retire() {
 	[ "$(stack_owner)" != foreign ] || die 'it belongs to another Corosync cluster'
 	units=$root/etc/systemd/system
 	if [ "$(stack_owner)" = ours ]; then
@@ -127,13 +162,27 @@ ha_leave() {
 	rm -f "$units"/xendeck-ha-*.service "$units"/*.service.d/xendeck-ha.conf "$root/etc/xendeck/ha/.revision" \
 	    "$root/usr/sbin/fence_xendeck" "$root/usr/lib/ocf/resource.d/xendeck/guard"
 	systemctl daemon-reload
+}
+
+ha_leave() {
+	ha_retire
 	[ ! -e "$root/etc/xendeck/ha/xendeck.conf" ] || xendeck ha-node release
 	sync
 }
 
-# WORD...: of the update that this host runs once it has guard. A guest's
+# After ha_retire. The folder goes at once, so that guard copies no part of it.
+ha_purge() {
+	rm -rf "$root/etc/xendeck/ha.removed"
+	[ ! -e "$root/etc/xendeck/ha" ] || mv "$root/etc/xendeck/ha" "$root/etc/xendeck/ha.removed"
+	rm -rf "$root/etc/xendeck/ha.removed" "$root/var/lib/xendeck/journal.db-ha-rank"
+	for list in "$keys/known_hosts" "$keys/authorized_keys"; do
+		[ ! -e "$list" ] || replace "$list" sed '/ xendeck-peer=[^ ]*$/d' "$list"
+	done
+}
+
+# update|remove WORD...: what this host runs once it has guard. A guest's
 # processes must outlive the unit.
-ha_update() {
-	systemd-run --quiet --collect --unit=xendeck-update -p User=root -p KillMode=process env xendeck ha-node update "$@"
+ha_take_over() {
+	systemd-run --quiet --collect --unit=xendeck-update -p User=root -p KillMode=process env xendeck ha-node "$@"
 	systemctl -q is-active xendeck-update || die 'it did not begin; see journalctl -u xendeck-update there'
 }

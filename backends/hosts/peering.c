@@ -157,6 +157,9 @@ peering_step_revoke(struct taskrun *t, struct err *err)
 	while ((l.peer = taskrun_next(t, &at, "peer")) != NULL)
 		for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
 			l.file = files[i];
+			if (taskrun_has(t, "only") &&
+			    strcmp(l.file, taskrun_arg(t, "only")) != 0)
+				continue;
 			if (store(t, l, err) != 0)
 				return -1;
 		}

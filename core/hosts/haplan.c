@@ -6,6 +6,7 @@
 
 #include "core/commands/task.h"
 #include "core/hosts/hacib.h"
+#include "core/hosts/hamembers.h"
 #include "core/model/protection.h"
 #include "core/validate/conf_fence.h"
 
@@ -64,6 +65,19 @@ check_settings(const struct haplan *h, size_t node, struct err *err)
 		    "otherwise add --replace-settings",
 		    c->name, c->name);
 	return 0;
+}
+
+static int
+check_nodes(const struct hastack *s, struct err *err)
+{
+	int rc = hamembers_check(s, err);
+	struct buf text;
+
+	buf_init(&text, TASK_MAX);
+	if (rc == 0)
+		rc = hamembers_corosync(&text, s, err);
+	buf_free(&text);
+	return rc;
 }
 
 static int
@@ -205,13 +219,11 @@ add_stack(struct task *t, const struct haplan *h)
 	struct buf text;
 
 	buf_init(&text, TASK_MAX);
-	hastack_corosync(&text, &h->stack);
-	task_put(add_step(t, h, 0, "corosync",
-		     hastack_second_link(&h->stack) != NULL ?
-			 "join all hosts with Corosync, over two links" :
-			 "join all hosts with Corosync"),
-	    "corosync", text.p);
-	buf_clear(&text);
+	add_step(t, h, 0, "corosync",
+	    hamembers_source(&h->stack) == h->stack.n &&
+		    hastack_second_link(&h->stack) != NULL ?
+		"join all hosts with Corosync, over two links" :
+		"join all hosts with Corosync");
 	hacib_write(&text, &h->stack);
 	task_put(add_step(t, h, 0, "guard",
 		     "let Pacemaker fence hosts and run guard"),
@@ -226,7 +238,7 @@ haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
 	size_t installed;
 	struct task t;
 
-	if (check_enable(h, m, err) != 0)
+	if (check_nodes(&h->stack, err) != 0 || check_enable(h, m, err) != 0)
 		return -1;
 	warn_of_vms(&h->warnings, m);
 	warn_of_network(&h->warnings, &h->stack);
@@ -265,9 +277,13 @@ haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 	for (size_t i = 0; i < h->stack.n; i++)
 		if (hastack_check_owner(&h->stack, i, err) != 0)
 			return -1;
+	if (hamembers_check(&h->stack, err) != 0)
+		return -1;
 	buf_init(&cib, TASK_MAX);
 	hacib_write_idle(&cib);
 	task_init(&t, p, h->stack.conf, h->stack.first);
+	if (conf_self(h->stack.conf) == CONF_NO_HOST)
+		task_put(&t.args, "new_hosts", h->draft);
 	for (size_t i = 0; i < h->stack.n; i++)
 		if (server_has(&h->stack.nodes[i], "stack", "running"))
 			task_put(add_step(&t, h, i, "stop",
@@ -287,4 +303,82 @@ haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 		    "The settings and maintenance marks made since ha enable "
 		    "stay on the hosts.\n");
 	return 0;
+}
+
+/* --- host add --- */
+
+static bool
+is_current(const struct hastack *s, size_t node)
+{
+	return node < s->n &&
+	    server_number(&s->nodes[node], "stack", "revision") >=
+	    HASTACK_REVISION;
+}
+
+/* The revision is written last, so this includes an interrupted join. */
+static bool
+joins(const struct hastack *s, size_t node)
+{
+	return hamembers_is_new(s, node) || !is_current(s, node);
+}
+
+bool
+haplan_has_joiners(const struct hastack *s)
+{
+	for (size_t i = 0; i < s->n; i++)
+		if (joins(s, i))
+			return is_current(s, hamembers_source(s));
+	return false;
+}
+
+int
+haplan_check_join(const struct hastack *s, struct err *err)
+{
+	if (!is_current(s, hamembers_source(s)))
+		return err_set(err, ERR_REFUSED,
+		    "the hosts' HA is incomplete, or from an older xendeck. "
+		    "First run: xendeck ha enable");
+	for (size_t i = 0; i < s->n; i++)
+		if (hastack_check(s, i, err) != 0)
+			return -1;
+	return check_nodes(s, err);
+}
+
+void
+haplan_join(struct plan *p, struct haplan *h)
+{
+	const struct hastack *s = &h->stack;
+	size_t before = p->n;
+	struct buf *args;
+	struct task t;
+
+	for (size_t i = 0; i < s->n; i++)
+		if (joins(s, i))
+			add_packages(p, h, i);
+	plan_require(p, before);
+	before = p->n;
+	task_init(&t, p, s->conf, s->first);
+	task_put(&t.args, "new_hosts", h->draft);
+	for (size_t i = 0; i < s->n; i++) {
+		if (joins(s, i))
+			add_software(&t, h, i);
+		/* Otherwise host add has done that, for migrations. */
+		if (s->conf->clusters[s->cluster].migration ==
+		    MIGRATION_BY_CONSOLE)
+			add_logins(&t, h, i);
+	}
+	args = add_step(&t, h, hamembers_source(s), "admit",
+	    "share the settings, and test all fence devices");
+	for (size_t i = 0; i < s->n; i++) {
+		if (!joins(s, i))
+			continue;
+		task_put(args, "peer", name_of(h, i));
+		buf_printf(&h->warnings,
+		    "%s joins HA: it gets the passwords, and is powered off if "
+		    "it is lost.\n",
+		    name_of(h, i));
+	}
+	add_stack(&t, h);
+	task_add(p, &t, "extend HA to the new hosts");
+	plan_require(p, before);
 }

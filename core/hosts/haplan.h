@@ -22,4 +22,10 @@ int haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
 /* It leaves out a node without a survey. */
 int haplan_disable(struct plan *p, struct haplan *h, struct err *err);
 
+/* For host add: whether a running cluster lacks one of the hosts; whether it
+ * can take them; and the steps for that, after all that the plan has. */
+bool haplan_has_joiners(const struct hastack *s);
+int haplan_check_join(const struct hastack *s, struct err *err);
+void haplan_join(struct plan *p, struct haplan *h);
+
 #endif

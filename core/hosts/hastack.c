@@ -57,10 +57,8 @@ hastack_check_owner(const struct hastack *h, size_t node, struct err *err)
 {
 	const struct server *s = &h->nodes[node];
 	bool ours = strcmp(server_fact(s, "stack", "owner"), "ours") == 0 &&
-	    server_count(s, "node") == h->n;
+	    server_has(s, "node", hastack_host(h, node)->name);
 
-	for (size_t i = 0; i < h->n; i++)
-		ours &= server_has(s, "node", hastack_host(h, i)->name);
 	if (ours || !server_has(s, "stack", "owner"))
 		return 0;
 	return err_set(err, ERR_REFUSED,
@@ -85,6 +83,15 @@ hastack_check(const struct hastack *h, size_t node, struct err *err)
 		return err_set(err, ERR_REFUSED,
 		    "%s has a guard of its own. Run there: systemctl disable "
 		    "--now xendeck-guard",
+		    name);
+	if (server_has(s, "package", "xendeck") &&
+	    server_number(s, "stack", "packaged") < HASTACK_REVISION)
+		return err_set(err, ERR_REFUSED,
+		    "%s has an older xendeck package. Upgrade that first",
+		    name);
+	if (server_number(s, "stack", "revision") > HASTACK_REVISION)
+		return err_set(err, ERR_REFUSED,
+		    "a newer xendeck has set %s up. Run this on that host",
 		    name);
 	if (!is_own_address(h, node, "link", "address"))
 		return err_set(err, ERR_REFUSED,
@@ -117,8 +124,7 @@ hastack_check_nodes(const struct conf *was, const struct conf *is,
 	    hastack_has_same_nodes(was, is))
 		return 0;
 	return err_set(err, ERR_REFUSED,
-	    "Corosync has a fixed list of hosts. On a host, run xendeck ha "
-	    "disable, this command, and xendeck ha enable");
+	    "while HA is on, use xendeck host add or xendeck host remove");
 }
 
 /* --- Packages --- */
@@ -158,8 +164,8 @@ hastack_packages(struct buf *out, const struct hastack *h, size_t node)
 
 /* --- Corosync --- */
 
-static bool
-is_second_link(const struct hastack *h, const char *network)
+bool
+hastack_is_second_link(const struct hastack *h, const char *network)
 {
 	for (size_t i = 0; i < h->n; i++)
 		if (!is_own_address(h, i, "network", network) ||
@@ -176,7 +182,7 @@ hastack_second_link(const struct hastack *h)
 
 	while ((f = hostsetup_next(&h->nodes->facts, "network", NULL, f)) !=
 	    NULL)
-		if (is_second_link(h, f->key))
+		if (hastack_is_second_link(h, f->key))
 			return f->key;
 	return NULL;
 }
@@ -189,6 +195,23 @@ hastack_token_ms(const struct hastack *h)
 	if (ms < TOKEN_LEAST_MS)
 		return TOKEN_LEAST_MS;
 	return ms < TOKEN_MOST_MS ? ms : TOKEN_MOST_MS;
+}
+
+void
+hastack_put_node(struct buf *out, const struct hastack *h, size_t node, long id,
+    const char *second)
+{
+	buf_printf(out,
+	    "\tnode {\n"
+	    "\t\tname: %s\n"
+	    "\t\tnodeid: %ld\n"
+	    "\t\tring0_addr: %s\n",
+	    hastack_host(h, node)->name, id,
+	    server_fact(&h->nodes[node], "link", "address"));
+	if (second != NULL)
+		buf_printf(out, "\t\tring1_addr: %s\n",
+		    server_fact(&h->nodes[node], "network", second));
+	buf_puts(out, "\t}\n");
 }
 
 /* ha.sh reads the first line and the names. Without wait_for_all, a host that
@@ -217,19 +240,8 @@ hastack_corosync(struct buf *out, const struct hastack *h)
 	    "}\n"
 	    "nodelist {\n",
 	    hastack_token_ms(h), h->n == 2);
-	for (size_t i = 0; i < h->n; i++) {
-		buf_printf(out,
-		    "\tnode {\n"
-		    "\t\tname: %s\n"
-		    "\t\tnodeid: %zu\n"
-		    "\t\tring0_addr: %s\n",
-		    hastack_host(h, i)->name, i + 1,
-		    server_fact(&h->nodes[i], "link", "address"));
-		if (second != NULL)
-			buf_printf(out, "\t\tring1_addr: %s\n",
-			    server_fact(&h->nodes[i], "network", second));
-		buf_puts(out, "\t}\n");
-	}
+	for (size_t i = 0; i < h->n; i++)
+		hastack_put_node(out, h, i, (long)i + 1, second);
 	buf_puts(out, "}");
 }
 

@@ -38,12 +38,17 @@ int hastack_check(const struct hastack *h, size_t node, struct err *err);
 
 /* Appends those that it lacks, between blanks. */
 void hastack_packages(struct buf *out, const struct hastack *h, size_t node);
+bool hastack_is_second_link(const struct hastack *h, const char *network);
 /* Another network that all nodes are in; or NULL. */
 const char *hastack_second_link(const struct hastack *h);
 /* Of a pair, if both have the same one and it answers pings; or NULL. */
 const char *hastack_gateway(const struct hastack *h);
 
 int hastack_token_ms(const struct hastack *h);
+/* One node of corosync.conf. second: that link's network, or NULL. */
+void hastack_put_node(struct buf *out, const struct hastack *h, size_t node,
+    long id, const char *second);
+/* The whole file, for a new cluster. */
 void hastack_corosync(struct buf *out, const struct hastack *h);
 
 #endif

@@ -16,8 +16,8 @@ is_peer(const struct host *peer, const struct host *h)
 }
 
 /* One that is away for maintenance may be only rebooting. */
-static bool
-is_dead(const struct host *h, const struct model *m)
+bool
+leaving_is_dead(const struct host *h, const struct model *m)
 {
 	return notice_is_down_as(m, h, NOTICE_OFF) ||
 	    notice_is_down_as(m, h, NOTICE_CONFIRMED);
@@ -60,7 +60,7 @@ check_vm(const struct vm *vm, const struct host *h, const struct model *m,
 		    "%s still needs its disks or its definition on %s; move "
 		    "that VM away, or delete it",
 		    vm->name, h->name);
-	if (entry != NULL && !is_dead(h, m))
+	if (entry != NULL && !leaving_is_dead(h, m))
 		return err_set(err, ERR_REFUSED,
 		    "%s would start a second copy of %s at boot; remove %s "
 		    "there",
@@ -133,12 +133,9 @@ leaving_check(const struct host *h, const struct model *m, struct err *err)
 }
 
 int
-leaving_plan(struct plan *p, const struct host *h, const struct model *m,
+leaving_check_cluster(const struct host *h, const struct model *m,
     struct err *err)
 {
-	struct task_step *s;
-	struct task t;
-
 	if (check_idle(h, m, err) != 0 || check_peers(h, m, err) != 0 ||
 	    check_host(h, m, err) != 0)
 		return -1;
@@ -147,6 +144,15 @@ leaving_plan(struct plan *p, const struct host *h, const struct model *m,
 		    "Pacemaker could start VMs on %s. Remove that node, then "
 		    "run: xendeck config unset host.%s",
 		    h->name, h->name);
+	return 0;
+}
+
+void
+leaving_plan(struct plan *p, const struct host *h, const struct model *m)
+{
+	struct task_step *s;
+	struct task t;
+
 	task_init(&t, p, model_conf(m), h->id);
 	if (h->health == HOST_LIVE) {
 		s = task_step(&t, TASK_PREPARE, "host_revoke",
@@ -166,5 +172,4 @@ leaving_plan(struct plan *p, const struct host *h, const struct model *m,
 		task_put(&s->args, "peer", h->name);
 	}
 	task_add(p, &t, "remove the host %s", h->name);
-	return 0;
 }

@@ -18,7 +18,8 @@ struct server_goal {
 
 struct server {
 	struct hostsetup facts; /* of backends/hosts/survey.sh */
-	const char *interfaces; /* the file that configures its uplink */
+	/* The file that configures its uplink; after ha_survey, Corosync's. */
+	const char *interfaces;
 	struct server_goal goal;
 };
 

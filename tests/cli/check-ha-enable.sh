@@ -25,6 +25,11 @@ echo '<primitive id="theirs"/>' >"$tmp/beta/root/var/lib/pacemaker/cib/cib.xml"
 deck 4 c ha enable --yes
 says err 'another Corosync cluster'
 rm "$tmp/beta/root/var/lib/pacemaker/cib/cib.xml"
+mv "$tmp/beta/root/usr/bin/xendeck" "$tmp/packaged"
+printf '#!/bin/sh\nexit 2\n' | install /dev/fd/0 "$tmp/beta/root/usr/bin/xendeck"
+deck 4 c ha enable --yes
+says err 'beta has an older xendeck package'
+mv "$tmp/packaged" "$tmp/beta/root/usr/bin/xendeck"
 
 if exhaustive; then
 	round=faults
@@ -60,7 +65,9 @@ status_says 'HA on hold'
 deck 4 c guard
 says err 'Pacemaker runs'
 deck 4 c config host gamma --address 192.0.2.3 --yes
-says err 'fixed list of hosts'
+says err 'use xendeck host add'
+deck 4 c host remove beta --yes
+says err 'HA needs two hosts'
 deck 4 c --read-only guard resume
 
 round='a second run keeps the settings of the hosts, and refills an empty one'

@@ -157,5 +157,5 @@ after ':host add' beta Enter
 after 'Type yes to confirm' yes Enter
 after 'hosts 2/2' q
 holds alpha/root/root/.ssh/authorized_keys xendeck-peer=beta
-screen kill-server 2>/dev/null
+screen kill-server 2>/dev/null || : # it ends with the console
 exit $bad

@@ -7,13 +7,12 @@ patience=400
 # shellcheck disable=SC2317 # the exit trap calls it
 at_end() {
 	unserve
-	power_off alpha
-	power_off beta
+	for h in $thin_hosts; do power_off "$h"; done
 }
 
 bin=$tmp/alpha/bin # in every host's PATH
 for tool in dpkg dpkg-query apt-get uname getent ip ping systemctl systemd-run crm_node crm_resource crm_mon \
-    cibadmin stonith_admin corosync-cmapctl corosync-quorumtool fence_mock; do
+    cibadmin stonith_admin corosync-cfgtool corosync-cmapctl corosync-quorumtool fence_mock; do
 	ln -sf "$PWD/tests/fixtures/bin/stack" "$bin/$tool"
 done
 ln -s /bin/true "$bin/sync"
@@ -21,7 +20,7 @@ mkdir -p "$tmp"/{bin,health/{var/lib/pacemaker,proc/net}}
 echo cib_ro >"$tmp/health/proc/net/unix"
 cat >"$tmp/bin/ssh" <<END
 #!/bin/sh
-case " \$* " in *' alpha '*) to=alpha ;; *' beta '*) to=beta ;; *) to=none ;; esac
+case " \$* " in *' alpha '*) to=alpha ;; *' beta '*) to=beta ;; *' gamma '*) to=gamma ;; *) to=none ;; esac
 [ ! -e "$tmp/\$to/off" ] || { echo "ssh: connect to host \$to port 22: No route to host" >&2; exit 255; }
 exec $(command -v ssh) -F "$tmp/ssh_config" -l $(id -un) "\$@"
 END
@@ -32,20 +31,22 @@ END
 chmod +x "$tmp/bin/ssh" "$bin/xendeck"
 ln -sf "$tmp/bin/ssh" "$bin/ssh"
 unserve
-mkdir "$tmp"/{alpha,beta}/root
-serve_env="HEALTH_ROOT=$tmp/health XENDOM_CONFIG=/nonexistent" serve alpha beta
+for h in $thin_hosts; do mkdir "$tmp/$h/root"; done
+# shellcheck disable=SC2086 # a list
+serve_env="HEALTH_ROOT=$tmp/health XENDOM_CONFIG=/nonexistent" serve $thin_hosts
 PATH=$tmp/bin:$PATH
 
 list='' nodes='' states='' number=0
-for h in alpha beta; do
+for h in $thin_hosts; do
 	root=$tmp/$h/root
-	mkdir -p "$root"/{etc/corosync,proc/sys/kernel/random,var/{log,lib/pacemaker/cib}}
+	mkdir -p "$root"/{etc/corosync,usr/bin,proc/sys/kernel/random,var/{log,lib/pacemaker/cib}}
 	echo $((++number)) >"$tmp/$h/number"
 	echo 'installed xendeck' >"$tmp/$h/packages"
-	echo $h | tee "$root"/proc/{meminfo,sys/kernel/hostname} >"$root/proc/sys/kernel/random/boot_id"
+	ln -s "$bin/xendeck" "$root/usr/bin"
+	echo "$h" | tee "$root"/proc/{meminfo,sys/kernel/hostname} >"$root/proc/sys/kernel/random/boot_id"
 	printf 'ID=debian\nVERSION_ID="12"\n' >"$root/etc/os-release"
 	echo debian >"$root/etc/corosync/corosync.conf"
-	printf 'Host %s\nIdentityFile %s\n' $h "$tmp/$h/key" >>"$tmp/ssh_config"
+	printf 'Host %s\nIdentityFile %s\n' "$h" "$tmp/$h/key" >>"$tmp/ssh_config"
 	list+="${list:+, }{ name = \"$h\"; user = \"root\"; transport = \"openssh\"; observer = \"shell\"; definitions = [ \"$tmp/$h/etc\" ]; }"
 	nodes+="<node id='$number' uname='$h'/>"
 	states+="<node_state id='$number' uname='$h' in_ccm='true' crmd='online' join='member' expected='member'/>"

@@ -78,7 +78,9 @@ askfences_ask(struct askfences *a, struct buf *changes, const struct hastack *h,
 		const char *name = hastack_host(h, i)->name;
 		char entry[CONFKEY_TEXT], password[ANSWER], *file;
 
-		if (hastack_host(h, i)->nfences > 0)
+		if (hastack_host(h, i)->nfences > 0 ||
+		    (a->known != NULL &&
+			conf_find_host(a->known, name) != CONF_NO_HOST))
 			continue;
 		fprintf(stderr, "Which BMC or PDU switches the power of %s?\n",
 		    name);

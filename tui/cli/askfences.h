@@ -8,6 +8,7 @@
 
 /* Starts zeroed. */
 struct askfences {
+	const struct conf *known; /* its hosts are skipped; or NULL */
 	struct words files, passwords;
 };
 

@@ -11,6 +11,7 @@
 #include "core/config/confedit.h"
 #include "core/safety/safety.h"
 #include "tui/session/adhoc.h"
+#include "tui/session/hahosts.h"
 #include "tui/session/settings.h"
 
 enum { SSH_PORT = 22 };
@@ -67,6 +68,20 @@ choose_cluster(struct newhosts *h, const char *name, struct err *err)
 }
 
 static int
+align(struct newhosts *h, struct err *err)
+{
+	bool *named = arena_array(&h->mem, h->saved.nhosts, sizeof *named);
+
+	for (size_t i = 0; i < h->named.n; i++) {
+		uint32_t host = find_host(&h->saved, &h->named.hosts[i]);
+
+		if (host != CONF_NO_HOST)
+			named[host] = true;
+	}
+	return hahosts_align(&h->saved, &h->theirs, &h->alignment, named, err);
+}
+
+static int
 read_saved(struct newhosts *h, const char *cluster)
 {
 	struct err err = { 0 };
@@ -82,7 +97,9 @@ read_saved(struct newhosts *h, const char *cluster)
 		return 0;
 	if ((rc = verb_conf(&h->ctx, &h->saved)) != 0)
 		return rc;
-	return choose_cluster(h, cluster, &err) == 0 ? 0 : verb_fail(&err);
+	if (choose_cluster(h, cluster, &err) != 0 || align(h, &err) != 0)
+		return verb_fail(&err);
+	return 0;
 }
 
 /* --- The draft --- */
@@ -150,6 +167,8 @@ static int
 draft_changes(struct newhosts *h, struct err *err)
 {
 	buf_clear(&h->changes);
+	if (h->alignment.len > 0)
+		buf_puts(&h->changes, h->alignment.p);
 	for (size_t i = 0; i < h->named.n; i++)
 		if (find_host(&h->saved, &h->named.hosts[i]) == CONF_NO_HOST)
 			add_entry(h, &h->named.hosts[i]);
@@ -211,7 +230,8 @@ survey(struct newhosts *h, struct member *x, struct err *err)
 	x->named = named < h->named.n;
 	x->is_new = conf_find_host(&h->saved, host->name) == CONF_NO_HOST;
 	x->server.goal.disk = x->named ? h->joining.asked.disk : NULL;
-	verb_trust_offer(host);
+	if (!host->is_self)
+		verb_trust_offer(host);
 	if (wiring_survey(x, &h->mem, &h->conf, err) != 0)
 		return -1;
 	name = server_fact(&x->server, "machine", "name");
@@ -307,7 +327,9 @@ newhosts_gather(struct newhosts *h, const char *cluster)
 	int rc;
 
 	conf_init(&h->saved);
+	conf_init(&h->theirs);
 	conf_init(&h->conf);
+	buf_init(&h->alignment, CONFEDIT_MAX);
 	buf_init(&h->changes, CONFEDIT_MAX);
 	if ((rc = read_saved(h, cluster)) != 0)
 		return rc;
@@ -326,6 +348,8 @@ newhosts_free(struct newhosts *h)
 	starter_free(&h->named);
 	x_free(h->path);
 	conf_free(&h->saved);
+	conf_free(&h->theirs);
+	buf_free(&h->alignment);
 	conf_free(&h->conf);
 	buf_free(&h->changes);
 	arena_free(&h->mem);

@@ -12,8 +12,10 @@ struct newhosts {
 	struct verb_ctx ctx;
 	struct starter named; /* the caller fills it */
 	char *path;
-	bool is_first;     /* there is no such file yet */
-	struct conf saved; /* what it says */
+	bool is_first;        /* there is no such file yet */
+	struct conf saved;    /* what it says, with the hosts that HA has */
+	struct conf theirs;   /* as in tui/session/hahosts.h */
+	struct buf alignment; /* likewise */
 	uint32_t cluster;
 	struct buf changes; /* to it: core/config/confedit.h */
 	struct conf conf;   /* with them */

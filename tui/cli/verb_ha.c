@@ -14,6 +14,7 @@
 #include "tui/cli/forward.h"
 #include "tui/cli/verb_order.h"
 #include "tui/commands/verb_form.h"
+#include "tui/session/hahosts.h"
 #include "tui/session/hanode.h"
 #include "tui/session/settings.h"
 
@@ -67,6 +68,21 @@ survey(struct switching *w)
 }
 
 static int
+align(struct switching *w, struct conf *conf)
+{
+	struct conf theirs;
+	int rc;
+
+	conf_init(&theirs);
+	rc = hahosts_align(conf, &theirs, &w->changes, NULL, &w->err);
+	conf_free(&theirs);
+	for (size_t i = 0; rc == 0 && w->changes.len > 0 && i < conf->nhosts;
+	     i++)
+		verb_trust_offer(&conf->hosts[i]);
+	return rc;
+}
+
+static int
 draft(struct switching *w, struct conf *conf)
 {
 	struct hastack *stack = &w->ha.stack;
@@ -74,23 +90,31 @@ draft(struct switching *w, struct conf *conf)
 
 	if (conf->fixed != NULL)
 		return err_set(&w->err, ERR_REFUSED, "%s", conf->fixed);
-	if (hastack_init(stack, conf, &w->err) != 0 ||
+	if (align(w, conf) != 0 || hastack_init(stack, conf, &w->err) != 0 ||
 	    safety_writable(conf, stack->cluster, &w->err) != 0)
 		return -1;
 	c = &conf->clusters[stack->cluster];
 	if (c->ha == HA_BY_PACEMAKER)
 		return err_set(&w->err, ERR_REFUSED,
 		    "Pacemaker manages the VMs of %s itself", c->name);
-	if (survey(w) != 0)
+	if (survey(w) != 0) {
+		if (w->changes.len > 0 && w->err.kind == ERR_UNREACHABLE)
+			fputs("xendeck: the cluster has other hosts now. If "
+			      "this machine cannot log in to all, run this on "
+			      "a host\n",
+			    stderr);
 		return -1;
+	}
 	w->ha.was_enabled = c->ha == HA_ON_HOSTS;
-	if (w->on == w->ha.was_enabled)
-		return 0;
-	if (w->on && isatty(STDIN_FILENO) &&
+	if (w->on && (!w->ha.was_enabled || w->ha.replace) &&
+	    isatty(STDIN_FILENO) &&
 	    askfences_ask(&w->fences, &w->changes, stack, w->call->seed,
 		&w->err) != 0)
 		return -1;
-	verb_ha_switch(&w->changes, c, w->on);
+	if (w->on != w->ha.was_enabled)
+		verb_ha_switch(&w->changes, c, w->on);
+	if (w->changes.len == 0)
+		return 0;
 	w->ha.draft = w->changes.p;
 	return settings_draft(conf, conf, w->ha.draft, &w->err);
 }
@@ -181,7 +205,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 		rc = draft(&w, &conf) == 0 ? apply(&w, ctx, &conf) :
 					     verb_fail(&w.err);
 	done = rc == 0 && !verb_call_flag(call, "--dry-run");
-	if (done && (w.ha.replace || !w.ha.was_enabled))
+	if (done && (w.ha.replace || w.ha.draft != NULL))
 		forward_note_settings(ctx);
 	askfences_free(&w.fences, done || w.unsaved || (on_host && rc != 0));
 	buf_free(&w.ha.warnings);

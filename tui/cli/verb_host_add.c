@@ -5,7 +5,8 @@
 
 #include "core/base/mem.h"
 #include "core/hosts/provision.h"
-#include "tui/cli/newhosts.h"
+#include "tui/cli/forward.h"
+#include "tui/cli/newnodes.h"
 #include "tui/cli/verb_act.h"
 #include "tui/cli/verb_order.h"
 #include "tui/commands/verb_form.h"
@@ -108,8 +109,32 @@ explain(struct verb_result *out, const struct newhosts *h,
 	out->incomplete |= j->incomplete;
 }
 
+/* On a host, the steps for HA change the file themselves. */
 static int
-plan(struct order *o, struct newhosts *h, const struct model *m)
+plan_rest(struct verb_result *out, const struct joining *j, struct newnodes *n,
+    const struct model *m, struct err *err)
+{
+	if (n->any) {
+		n->ha.stack.conf = model_conf(m);
+		buf_init(&n->ha.warnings, sizeof out->warning);
+		haplan_join(&out->plan, &n->ha);
+		if (n->ha.warnings.len > 0)
+			verb_warn(out, "%.*s", (int)n->ha.warnings.len - 1,
+			    n->ha.warnings.p);
+		buf_free(&n->ha.warnings);
+		if (askfences_store(&n->fences, model_conf(m), err) != 0)
+			return -1;
+		if (conf_self(model_conf(m)) != CONF_NO_HOST)
+			return 0;
+	}
+	if (j->draft == NULL)
+		return 0;
+	return settings_plan(out, j->draft, j->members->host, m, err);
+}
+
+static int
+plan(struct order *o, struct newhosts *h, struct newnodes *n,
+    const struct model *m)
 {
 	struct verb_result *out = &o->built;
 	struct joining *j = &h->joining;
@@ -122,8 +147,7 @@ plan(struct order *o, struct newhosts *h, const struct model *m)
 	    x_asprintf("add the host %s", h->named.hosts->name);
 	buf_init(&j->warnings, sizeof out->warning - 1);
 	if (joining_plan(&out->plan, j, m, &err) != 0 ||
-	    (j->draft != NULL &&
-		settings_plan(out, j->draft, j->members->host, m, &err) != 0)) {
+	    plan_rest(out, j, n, m, &err) != 0) {
 		verb_fail(&err);
 		fputs(j->warnings.len > 0 ? j->warnings.p : "", stderr);
 	} else {
@@ -169,15 +193,27 @@ apply(struct newhosts *h, const struct verb_call *call)
 	struct order o = { .call = call };
 	struct err err = { 0 };
 	struct session s;
+	struct newnodes nodes = { .any = false };
+	bool saved;
 	int rc;
 
+	if (newnodes_gather(&nodes, h, call->seed, &err) != 0) {
+		askfences_free(&nodes.fences, false);
+		return verb_fail(&err);
+	}
 	verb_open(&h->ctx, &s, &h->conf);
 	s.verbose = h->ctx.verbose;
 	wiring_stay_local(&s.wiring);
 	if (wiring_maintenance(&s.conf, s.model, &err) != 0)
 		rc = verb_fail(&err);
-	else if ((rc = plan(&o, h, s.model)) == 0)
+	else if ((rc = plan(&o, h, &nodes, s.model)) == 0)
 		rc = run_job(&o, h, &s);
+	saved = rc == 0 && h->joining.draft != NULL &&
+	    !verb_call_flag(call, "--dry-run");
+	if (saved)
+		forward_note_settings(&h->ctx);
+	askfences_free(&nodes.fences,
+	    saved && conf_self(&s.conf) == CONF_NO_HOST);
 	if (rc == 0 && o.built.incomplete)
 		rc = ERR_FAILED;
 	order_free(&o);
@@ -225,7 +261,8 @@ const struct verb verb_host_add = {
 	    "Each server is [USER@]HOST[:PORT]. It gets what it lacks of "
 	    "Xen, a bridge, a thin pool and its peers' SSH keys, and "
 	    "reboots into Xen. The configuration is created if there is "
-	    "none. After a failure, run the same command again.",
+	    "none. With HA on, it asks for the fence device, and joins "
+	    "Corosync. After a failure, run the same command again.",
 	.search = "install join new node provision",
 	.examples = "host add root@cs1 cs2 --pool vg0\n"
 		    "host add root@cs3 --pool vg0 --disk /dev/sdb --dry-run",

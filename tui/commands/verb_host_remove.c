@@ -2,10 +2,12 @@
 #include <stdio.h>
 
 #include "core/base/mem.h"
+#include "core/hosts/haleave.h"
 #include "core/hosts/leaving.h"
 #include "core/model/bootentry.h"
 #include "core/model/notice.h"
 #include "tui/commands/verb_form.h"
+#include "tui/session/harevision.h"
 #include "tui/session/settings.h"
 
 static void
@@ -30,10 +32,59 @@ warn(struct verb_result *out, const struct host *h, const struct model *m)
 			    "%s is down. Reinstall it before it boots on this "
 			    "network again.",
 			    h->name);
+		else if (h->cluster == conf_ha_cluster(model_conf(m)))
+			verb_warn(out,
+			    "%s is down, and keeps the key of %s. When it is "
+			    "back, run: xendeck ha enable",
+			    down->name, h->name);
 		else
 			verb_warn(out, "%s is down, and keeps the key of %s.",
 			    down->name, h->name);
 	}
+}
+
+static int
+remove_entry(struct verb_result *out, const struct host *h,
+    const struct model *m, struct err *err)
+{
+	char *change = x_asprintf("host.%s\n", h->name);
+	int rc = settings_plan_nodes(out, change, h->id, m, err);
+
+	x_free(change);
+	if (rc != 0)
+		return err_prefix(err,
+		    "cannot remove %s from the configuration", h->name);
+	if (out->incomplete)
+		plan_cut(&out->plan, 0);
+	return 0;
+}
+
+/* A job cannot outlast guard's move, so guard's host only checks the change. */
+static int
+plan_with_ha(struct verb_result *out, const struct host *h,
+    const struct model *m, struct err *err)
+{
+	const char *advice = harevision_advice(model_conf(m));
+
+	if (advice != NULL)
+		return err_set(err, ERR_REFUSED, "%s", advice);
+	if (haleave_check(h, m, err) != 0)
+		return -1;
+	haleave_begin(&out->plan, h, m);
+	if (remove_entry(out, h, m, err) != 0)
+		return -1;
+	if (out->incomplete)
+		return 0;
+	if (h->id != conf_self(model_conf(m))) {
+		haleave_end(&out->plan, h, m);
+		return 0;
+	}
+	plan_cut(&out->plan, 0);
+	verb_warn(out,
+	    "Guard moves to %s first. Keep %s on until xendeck hosts no longer "
+	    "lists it.",
+	    haleave_hand_over(&out->plan, h, m), h->name);
+	return 0;
 }
 
 static int
@@ -42,26 +93,19 @@ plan(struct verb_result *out, const struct verb_call *call,
 {
 	const struct host *h;
 	uint32_t host;
-	char *change;
-	int rc;
 
 	if (verb_call_count(call, 1, err) != 0 ||
 	    verb_call_host(&host, call->args.v[0], m, err) != 0)
 		return -1;
 	h = model_host(m, host);
-	if (leaving_plan(&out->plan, h, m, err) != 0)
+	if (leaving_check_cluster(h, m, err) != 0)
 		return -1;
 	warn(out, h, m);
 	snprintf(out->word, sizeof out->word, "%s", h->name);
-	change = x_asprintf("host.%s\n", h->name);
-	rc = settings_plan(out, change, host, m, err);
-	x_free(change);
-	if (rc != 0)
-		return err_prefix(err,
-		    "cannot remove %s from the configuration", h->name);
-	if (out->incomplete)
-		plan_cut(&out->plan, 0);
-	return 0;
+	if (h->cluster == conf_ha_cluster(model_conf(m)))
+		return plan_with_ha(out, h, m, err);
+	leaving_plan(&out->plan, h, m);
+	return remove_entry(out, h, m, err);
 }
 
 const struct verb verb_host_remove = {

@@ -120,7 +120,7 @@ static int
 check_hosts_kept(const struct conf *after, const struct model *m,
     struct err *err)
 {
-	int rc = hastack_check_nodes(model_conf(m), after, err);
+	int rc = 0;
 
 	for (uint32_t i = 0; rc == 0 && i < model_nhosts(m); i++) {
 		const struct host *h = model_host(m, i);
@@ -172,9 +172,9 @@ warn_of_risks(struct verb_result *out, const char *changes)
 		}
 }
 
-int
-settings_plan(struct verb_result *out, const char *changes, uint32_t host,
-    const struct model *m, struct err *err)
+static int
+plan_changes(struct verb_result *out, const char *changes, uint32_t host,
+    bool keeps_nodes, const struct model *m, struct err *err)
 {
 	const struct conf *conf = model_conf(m);
 	struct confdraft d;
@@ -182,6 +182,8 @@ settings_plan(struct verb_result *out, const char *changes, uint32_t host,
 	int rc = confwrite_draft(&d, conf, conf->stamp, changes, err);
 
 	buf_init(&lines, CONFEDIT_MAX);
+	if (rc == 0 && keeps_nodes)
+		rc = hastack_check_nodes(conf, &d.conf, err);
 	if (rc == 0 && (rc = check_hosts_kept(&d.conf, m, err)) == 0)
 		confedit_put_difference(&lines, &d.doc);
 	out->explains = true;
@@ -197,6 +199,20 @@ settings_plan(struct verb_result *out, const char *changes, uint32_t host,
 	buf_free(&lines);
 	confwrite_free(&d);
 	return rc;
+}
+
+int
+settings_plan(struct verb_result *out, const char *changes, uint32_t host,
+    const struct model *m, struct err *err)
+{
+	return plan_changes(out, changes, host, true, m, err);
+}
+
+int
+settings_plan_nodes(struct verb_result *out, const char *changes, uint32_t host,
+    const struct model *m, struct err *err)
+{
+	return plan_changes(out, changes, host, false, m, err);
 }
 
 char *
@@ -227,7 +243,7 @@ settings_draft(struct conf *out, const struct conf *saved, const char *changes,
 	struct confdraft d;
 	int rc = confwrite_draft(&d, saved, saved->stamp, changes, err);
 
-	if (rc == 0 && (rc = hastack_check_nodes(saved, &d.conf, err)) == 0) {
+	if (rc == 0) {
 		struct conf drafted = d.conf;
 
 		x_replace(&drafted.file, saved->file);

@@ -13,6 +13,9 @@
  * written: the result is then incomplete, and has the lines to paste. */
 int settings_plan(struct verb_result *out, const char *changes, uint32_t host,
     const struct model *m, struct err *err);
+/* The same for a plan that changes Corosync's nodes to match. */
+int settings_plan_nodes(struct verb_result *out, const char *changes,
+    uint32_t host, const struct model *m, struct err *err);
 /* A new file beside the configuration; to be freed. */
 char *settings_password_file(const struct conf *conf, uint64_t seed);
 /* Gives the plan a password, and returns the file that will hold it. */

@@ -172,4 +172,5 @@ upgrade_exec(struct upgrade *u)
 	fflush(NULL);
 	execv(u->path, u->command.v);
 	reject(u, "cannot be started");
+	u->due_ms = INT64_MAX; /* each attempt costs a reload */
 }

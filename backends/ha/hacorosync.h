@@ -1,0 +1,13 @@
+#ifndef BACKENDS_HACOROSYNC_H
+#define BACKENDS_HACOROSYNC_H
+
+#include "backends/step/taskrun.h"
+
+/* The steps that change Corosync's nodes. Each can be repeated. */
+
+/* Makes every host a node, and starts Pacemaker there. */
+taskrun_step hacorosync_step_join;
+/* Takes the step's host out. It skips each host that is "down". */
+taskrun_step hacorosync_step_part;
+
+#endif

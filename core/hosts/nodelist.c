@@ -1,0 +1,86 @@
+/* Corosync's syntax has one option or brace on each line. */
+#include "core/hosts/nodelist.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { ID_MAX = 65000 }; /* knet's IDs have 16 bits */
+
+/* What follows the word and the mark; NULL if the line has others. */
+static const char *
+after(const char *line, const char *word, char mark)
+{
+	line += strspn(line, " \t");
+	if (strncmp(line, word, strlen(word)) != 0)
+		return NULL;
+	line += strlen(word);
+	line += strspn(line, " \t");
+	return *line == mark ? line + 1 + strspn(line + 1, " \t") : NULL;
+}
+
+static void
+read_word(char out[HASTACK_NAME_MAX + 1], const char *value)
+{
+	if (value != NULL)
+		snprintf(out, HASTACK_NAME_MAX + 1, "%.*s",
+		    (int)strcspn(value, " \t\r\n"), value);
+}
+
+static const char *
+next_line(const char *line)
+{
+	line += strcspn(line, "\n");
+	return *line == '\n' ? line + 1 : line;
+}
+
+static int
+read_node(struct nodelist_node *node, const char *text, const char *line)
+{
+	node->from = (size_t)(line - text);
+	for (; after(line, "", '}') == NULL; line = next_line(line)) {
+		const char *id = after(line, "nodeid", ':');
+
+		if (*line == '\0')
+			return -1;
+		if (id != NULL)
+			node->id = strtol(id, NULL, 10);
+		read_word(node->name, after(line, "name", ':'));
+		read_word(node->second, after(line, "ring1_addr", ':'));
+	}
+	node->to = (size_t)(next_line(line) - text);
+	return node->name[0] != '\0' && node->id > 0 && node->id < ID_MAX ? 0 :
+									    -1;
+}
+
+int
+nodelist_read(struct nodelist *l, const char *text)
+{
+	const char *line = text;
+
+	memset(l, 0, sizeof *l);
+	while (*line != '\0') {
+		const char *digit = after(line, "two_node", ':');
+
+		if (digit != NULL && (*digit == '0' || *digit == '1'))
+			l->two_node = (size_t)(digit - text);
+		if (after(line, "node", '{') == NULL) {
+			line = next_line(line);
+			continue;
+		}
+		if (l->n == HASTACK_NODES_MAX ||
+		    read_node(&l->v[l->n], text, line) != 0)
+			return -1;
+		line = text + l->v[l->n++].to;
+	}
+	return l->n > 0 && l->two_node > 0 ? 0 : -1;
+}
+
+const struct nodelist_node *
+nodelist_find(const struct nodelist *l, const char *name)
+{
+	for (size_t i = 0; i < l->n; i++)
+		if (strcmp(l->v[i].name, name) == 0)
+			return &l->v[i];
+	return NULL;
+}

@@ -1,0 +1,46 @@
+#!/bin/bash
+# The laptop adds a third host, whose Corosync is blocked at first. The pair must
+# still fail over. Once added, that host dies and is removed, while guard runs on.
+# shellcheck source=tests/cluster/rig.sh
+. "$(dirname "$0")/rig.sh"
+# shellcheck source=tests/cluster/lib/members.sh
+. "$rig/lib/members.sh"
+
+boot alpha beta
+vm mail alpha
+enable_ha
+new_server gamma
+
+must on gamma ip rule add ipproto 17 dport 5405-5406 blackhole
+add_host laptop gamma && fail 'a host that cannot join was accepted'
+is_pair alpha || fail 'the failure has cost the pair its quorum'
+must nobody_fenced
+say 'power cut, with gamma half added'
+power_off alpha
+must wait_for 300 runs_only mail beta
+must deck fence alpha on --yes
+must wait_for 300 has_nodes alpha 1:alpha 2:beta
+must find_guard
+first=$(guard_pid "$guard")
+: >$R/fences
+must on gamma ip rule del ipproto 17 dport 5405-5406 blackhole
+must add_host laptop gamma
+has_nodes alpha 1:alpha 2:beta 3:gamma || fail 'the cluster lacks a node'
+vm web gamma
+must wait_slowly 200 status_says 'if gamma fails: web .*would restart'
+must wait_slowly 200 is_armed
+must nobody_fenced
+
+say 'power cut'
+power_off gamma
+must wait_for 300 runs web
+must deck host remove gamma --yes
+must wait_slowly 200 is_armed
+for host in alpha beta; do
+	has_nodes $host 1:alpha 2:beta || fail "$host has other nodes: $(on $host crm_node -l)"
+	is_pair $host || fail "$host lacks the quorum of a pair"
+done
+[ "$(guard_pid "$guard")" = "$first" ] || fail 'guard was restarted'
+deck alarms
+deck ha disable --yes || fail 'the laptop, which still lists gamma, cannot switch HA off'
+finish

@@ -1,0 +1,56 @@
+#!/bin/bash
+# The first release sets a pair up. One ha enable must upgrade it in place, and
+# its VMs must then return after a power cut of both hosts. XENDECK_RELEASED
+# names that program; otherwise it is built from git, once.
+# shellcheck source=tests/cluster/rig.sh
+. "$(dirname "$0")/rig.sh"
+
+release=f95c8ac8 program=/usr/local/bin/xendeck
+released=${XENDECK_RELEASED:-${RIG_IMAGE%/*}/xendeck-$release}
+
+if [ ! -x "$released" ]; then
+	if [ -n "${XENDECK_RELEASED:-}" ] || ! git -C "$project" cat-file -e "$release^{commit}"; then
+		skip "needs the commit $release, or its program in XENDECK_RELEASED"
+	fi
+	mkdir $R/release
+	git -C "$project" archive $release | tar -x -C $R/release
+	must env -u MAKEFLAGS make -s -j2 -C $R/release B=build CFLAGS=-O0 build/xendeck >/dev/null
+	must install $R/release/build/xendeck "$released.new"
+	must mv "$released.new" "$released"
+	rm -r $R/release
+fi
+
+# shellcheck disable=SC2317 # wait_for calls it
+all_run() { runs web && runs mail && runs db; }
+asks_for_upgrade() { deck ha status 2>&1 | grep 'To upgrade it, run: xendeck ha enable'; }
+
+RIG_PROGRAM=$released boot alpha beta
+vm web alpha
+vm mail beta
+vm db alpha thin
+enable_ha
+protect db
+
+must install --strip "$RIG_PROGRAM" $R/laptop/root$program
+asks_for_upgrade || fail 'the status does not ask for the upgrade'
+must deck ha enable --yes
+must find_guard
+on "$guard" cmp $program "/proc/$(on "$guard" systemctl show -P MainPID xendeck-ha-guard)/exe" || fail 'the old guard runs on'
+for host in alpha beta; do
+	[ "$(on $host systemctl show -P Restart corosync)" = on-failure ] || fail "$host has the old units"
+done
+must wait_slowly 200 is_armed
+asks_for_upgrade && fail 'the status still asks for the upgrade'
+
+say 'power cut'
+power_off alpha
+power_off beta
+power_on beta
+sleep 20
+power_on alpha
+wait_for 300 all_run || fail 'VMs stay down'
+for name in web mail db; do
+	[ "$(starts_of $name)" = 2 ] || fail "$name was not restarted exactly once"
+done
+nobody_fenced || fail 'a host was fenced'
+finish

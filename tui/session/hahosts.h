@@ -1,0 +1,15 @@
+#ifndef TUI_HAHOSTS_H
+#define TUI_HAHOSTS_H
+
+#include "core/base/buf.h"
+#include "core/base/err.h"
+#include "core/config/conf.h"
+
+/* Drafts an admin machine's *conf with the hosts that its HA cluster has now,
+ * and puts the changes for that into an empty buffer. *theirs gets the hosts'
+ * configuration; it stays empty on a host, or if none of them has one. `keep`
+ * is as in core/hosts/hostentry.h. */
+int hahosts_align(struct conf *conf, struct conf *theirs, struct buf *changes,
+    const bool *keep, struct err *err);
+
+#endif
