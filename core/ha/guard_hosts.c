@@ -95,6 +95,23 @@ has_quorum(unsigned live, unsigned voters)
 	return live > 0 && 2 * live >= voters;
 }
 
+/* Whether the other journals may lack its first report. An older record of a
+ * ping shows that an earlier guard has heard the host. */
+static bool
+is_newcomer(const struct guard *g, const struct host *h)
+{
+	const struct notice *n = NULL;
+
+	if (mono_diff_ms(g->now, h->since) >= COPIED_MS)
+		return false;
+	while ((n = notice_next(g->m, NOTICE_PINGED, n)) != NULL)
+		if (strcmp(n->text, h->name) == 0 &&
+		    n->until_ms - NOTICE_LASTING_MS + COPIED_MS <
+			model_wall_ms(g->m))
+			return false;
+	return true;
+}
+
 /* Pacemaker may choose any host for the next guard. Unlike guard, it needs a
  * majority, unless the hosts are a pair. */
 static void
@@ -115,7 +132,7 @@ judge_successors(char why[NOTICE_TEXT], const struct guard *g)
 		    pacemaker_check_armed(g->m, i, &err) != 0)
 			guard_say(why, "%s", err.msg);
 		guard_say(why, "%s", g->hosts[i].unsynced);
-		if (mono_diff_ms(g->now, h->since) < COPIED_MS)
+		if (is_newcomer(g, h))
 			guard_say(why,
 			    "copying guard's state to the other hosts");
 	}
@@ -189,7 +206,10 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 	else if (host_kept_empty(h) && h->ncopies == 0)
 		guard_say(why, "it is in maintenance");
 	else if (t->reply)
-		guard_say(why, "other hosts still reach it or its guests");
+		guard_say(why,
+		    "other hosts still reach it or its guests; if it hangs, "
+		    "run xendeck failover %s",
+		    h->name);
 	else if (obstacle(why, g, h, t))
 		return true;
 	else if (pacemaker_says(g, h, PACEMAKER_MEMBER) && !guard_is_off(g, h))
