@@ -11,6 +11,8 @@
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"
 
+extern const char prune_nodes_sh[];
+
 enum { RETRY_MS = 1000, JOIN_LEAST_MS = 30000, JOIN_TOKENS = 3 };
 
 struct change {
@@ -219,4 +221,13 @@ hacorosync_step_part(struct taskrun *t, struct err *err)
 		rc = part(&c, host);
 	confwrite_free(&d);
 	return rc;
+}
+
+void
+hacorosync_prune(void)
+{
+	enum { QUERY_MS = 30000 };
+
+	tool_run(TOOL_ARGV("sh", "-c", prune_nodes_sh), NULL, NULL, QUERY_MS,
+	    NULL);
 }

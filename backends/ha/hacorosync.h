@@ -10,4 +10,7 @@ taskrun_step hacorosync_step_join;
 /* Takes the step's host out. It skips each host that is "down". */
 taskrun_step hacorosync_step_part;
 
+/* On a host, every few seconds: keeps removed nodes out of the CIB. */
+void hacorosync_prune(void);
+
 #endif

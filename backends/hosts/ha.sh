@@ -114,7 +114,9 @@ ha_reload() {
 
 ha_members() { timeout 60 corosync-quorumtool -s | sed -n 's/^Nodes: *//p'; }
 
-ha_forget_node() { # HOST
+# HOST. See prune_nodes.sh for the list.
+ha_forget_node() {
+	grep -qsxF "$1" "$root/etc/xendeck/ha/.removed" || (umask 077 && echo "$1" >>"$root/etc/xendeck/ha/.removed")
 	timeout 60 crm_node --force --remove "$1"
 	nodes=$(timeout 60 cibadmin -Q -o nodes)
 	case $nodes in *" uname=\"$1\""*) die "Pacemaker still lists $1" ;; esac
@@ -159,7 +161,8 @@ ha_retire() {
 	fi
 	[ ! -e "$units/xendeck-ha-reserve.service" ] || systemctl disable --now xendeck-ha-reserve
 	for folder in '' /var /var/lib /var/lib/xendeck /var/log; do rm -rf "$root$folder/.xendeck-reserve"; done
-	rm -f "$units"/xendeck-ha-*.service "$units"/*.service.d/xendeck-ha.conf "$root/etc/xendeck/ha/.revision" \
+	rm -f "$units"/xendeck-ha-*.service "$units"/*.service.d/xendeck-ha.conf \
+	    "$root/etc/xendeck/ha/.revision" "$root/etc/xendeck/ha/.removed" \
 	    "$root/usr/sbin/fence_xendeck" "$root/usr/lib/ocf/resource.d/xendeck/guard"
 	systemctl daemon-reload
 }

@@ -37,9 +37,18 @@ for host in beta gamma; do
 done
 nobody_fenced || fail 'a host was fenced'
 [ "$(starts_of web)" = 1 ] || fail 'web was restarted'
-cat $R/xen/alarms
 
 say 'power cut'
 power_off beta
 wait_for 300 runs_only web gamma || fail 'the new pair does not fail over'
+must deck fence beta on --yes
+must wait_slowly 300 is_armed
+wait_for 60 has_nodes gamma 2:beta 3:gamma || fail 'alpha is back in the CIB'
+
+say 'alpha joins again'
+must look_like_xen alpha
+must add_host laptop alpha
+has_nodes gamma 2:beta 3:gamma 4:alpha || fail "gamma has other nodes: $(on gamma crm_node -l)"
+must wait_slowly 200 is_armed
+is_on alpha || fail 'alpha was fenced'
 finish

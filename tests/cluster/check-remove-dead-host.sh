@@ -41,6 +41,18 @@ for host in alpha beta; do
 	is_pair $host || fail "$host lacks the quorum of a pair"
 done
 [ "$(guard_pid "$guard")" = "$first" ] || fail 'guard was restarted'
-deck alarms
-deck ha disable --yes || fail 'the laptop, which still lists gamma, cannot switch HA off'
+
+say 'power cut of the host that runs guard'
+power_off "$guard"
+wait_for 300 runs_only web "$peer" || fail 'the removed host blocks the failover'
+must deck fence "$guard" on --yes
+must wait_slowly 300 is_armed
+
+say 'a replacement takes the ID that Pacemaker still caches'
+new_server delta
+must add_host laptop delta
+has_nodes "$peer" 1:alpha 2:beta 3:delta || fail "$peer has other nodes: $(on "$peer" crm_node -l)"
+must wait_slowly 200 is_armed
+deck alarms | grep gamma && fail 'an alarm names the removed host'
+deck ha disable --yes || fail 'the laptop cannot switch HA off'
 finish

@@ -29,10 +29,11 @@ add_host() { # MACHINE SERVER [AGENT]
 	    on "$1" timeout 900 script -qec "xendeck host add root@$net.$(<"$R/$2/number") --bridge none --yes" /dev/null
 }
 
-# Corosync and Pacemaker must both have exactly these nodes, as ID:NAME.
+# Corosync and Pacemaker must both have exactly these nodes, as ID:NAME. Until it
+# restarts, Pacemaker still caches a removed one as lost.
 has_nodes() { # HOST NODE...
 	[ "$(on "$1" corosync-quorumtool -l | awk '$1 ~ /^[0-9]+$/ { print $1 ":" $3 }' | xargs)" = "${*:2}" ] &&
-	    [ "$(on "$1" crm_node -l | sort -n | awk '{ print $1 ":" $2 }' | xargs)" = "${*:2}" ] &&
+	    [ "$(on "$1" crm_node -l | sort -n | awk '$3 == "member" { print $1 ":" $2 }' | xargs)" = "${*:2}" ] &&
 	    [ "$(on "$1" cibadmin -Q -o nodes | grep -c '<node ')" = $(($# - 1)) ]
 }
 
