@@ -33,7 +33,7 @@ def without_switch(hosts):
 def power_cut(referee, host, seconds):
     referee.unhealthy.add(host)
     with host.without_power():
-        time.sleep(seconds)
+        time.sleep(seconds * 1.5)
 
 
 def blackout(referee, seconds):
@@ -181,6 +181,15 @@ def await_replicas(referee):
     time.sleep(3)  # the round writes its records after its marks
 
 
+def host_loss(referee, host, disks):
+    """It stays off until its VMs have failed over."""
+    await_replicas(referee)
+    referee.unhealthy.add(host)
+    with together(other.without_space() for other in referee.hosts if disks == "full"), host.without_power():
+        time.sleep(2)
+        require(wait_for(SETTLE_S, lambda: not referee.missing()), f"the VMs of {host} do not fail over")
+
+
 def mains_loss(referee, host):
     """The BMC dies with its host, so no fence can succeed."""
     await_replicas(referee)
@@ -220,9 +229,9 @@ def stop_cluster(referee, machines):
         deck("cluster", "stop", "--yes", "--deadline", "60s", machine=machine)
 
     with ThreadPoolExecutor() as pool:
-        list(pool.map(stop, machines))
-    all_off = wait_for(120, lambda: not any(host.is_on() for host in referee.hosts))
-    require(all_off, "a host is still on after cluster stop")
+        pool.map(stop, machines)
+        all_off = wait_for(120, lambda: not any(host.is_on() for host in referee.hosts))
+    require(all_off, "a host is still on, a minute after the deadline of cluster stop")
 
 
 def cluster_stop(referee):
@@ -239,5 +248,5 @@ FAULTS = {power_cut: 4, blackout: 3, reboot: 3, switch_outage: 4, isolation: 2, 
           full_disk: 2, killed_daemon: 3, frozen_daemon: 3, starved_cpu: 2, xendeck_upgrade: 1, corosync_upgrade: 1,
           hold: 2}
 OPERATIONS = {start_or_stop: 2, xl_start_or_stop: 1, migration: 3}
-INCIDENTS = {mains_loss: 2, blackout_with_loss: 2, guest_crash: 2, upgrade_by_ha_enable: 1, cluster_stop: 2,
-             cluster_stop_by_ups: 2}
+INCIDENTS = {host_loss: 4, mains_loss: 2, blackout_with_loss: 2, guest_crash: 2, upgrade_by_ha_enable: 1,
+             cluster_stop: 2, cluster_stop_by_ups: 2}

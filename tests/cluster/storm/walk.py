@@ -17,7 +17,7 @@ from referee import Referee
 from rig import LINKS, R, Violation, deck, require, say, wait_for
 
 LONGEST_FAULT_S = {"short": 45, "default": 120}
-INCIDENT_CHANCE = 0.2
+INCIDENT_CHANCE = 0.25
 
 
 class Walk:
@@ -39,7 +39,7 @@ class Walk:
         offers = {"referee": self.referee, "calm": calm, "guest": guest or pick(self.referee.guests),
                   "host": pick(self.referee.hosts), "link": pick(LINKS), "daemon": pick(events.DAEMONS),
                   "seconds": self.random.randint(2, self.longest), "stop": pick(["shutdown", "kill"]),
-                  "switch": pick(["dead", "alive"])}
+                  "switch": pick(["dead", "alive"]), "disks": pick(["full", "free"])}
         arguments = {name: offers[name] for name in inspect.signature(event).parameters}
         delay = 0 if calm else self.random.uniform(0, self.longest / 3)
         return threading.Timer(delay, play, [self.count, event, arguments])
