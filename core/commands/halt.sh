@@ -6,6 +6,7 @@
 #   cancel            undo "timer"
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
+limit=${UPDATE_ROOT:-}/run/systemd/system/pacemaker.service.d/zz-xendeck-halt.conf
 op=$1
 shift
 
@@ -19,8 +20,19 @@ power_off_in() { # UNIT SECONDS
 	}
 }
 
+# Without the switch, Pacemaker would wait half an hour for the fence of its peer.
+limit_pacemaker() {
+	systemctl -q is-active pacemaker || return 0
+	mkdir -p "${limit%/*}"
+	printf '[Service]\nTimeoutStopSec=30\nKillMode=mixed\nSendSIGKILL=yes\n' >"$limit"
+	systemctl daemon-reload
+}
+
 case $op in
-timer) power_off_in xendeck-deadline "$1" ;;
+timer)
+	limit_pacemaker || echo "cannot limit Pacemaker's shutdown" >&2
+	power_off_in xendeck-deadline "$1"
+	;;
 guests)
 	# xl waits a minute for a guest that does not answer. The caller sees which ones stop.
 	for domid in ${1:-}; do timeout 70 xl shutdown -F "$domid" </dev/null >/dev/null 2>&1 & done
@@ -38,6 +50,10 @@ cancel)
 	if [ "$(systemctl is-system-running)" = stopping ]; then
 		echo 'the host is shutting down already; repeat this when it is off' >&2
 		exit 1
+	fi
+	if [ -e "$limit" ]; then
+		rm "$limit"
+		systemctl daemon-reload
 	fi
 	;;
 *) exit 2 ;;
