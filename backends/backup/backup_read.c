@@ -186,7 +186,7 @@ publish(struct taskrun *t, const char *part, const char *file, struct err *err)
 struct limited_sink {
 	struct sink base, *file;
 	const struct taskrun *t;
-	const char *path;
+	const char *directory;
 };
 
 static int
@@ -195,7 +195,7 @@ limited_write(struct sink *base, int64_t offset, const void *data, size_t n,
 {
 	const struct limited_sink *s = (struct limited_sink *)(void *)base;
 
-	if (spool_check_result(s->t, s->path, err) != 0)
+	if (spool_check_result(s->t, s->directory, err) != 0)
 		return -1;
 	return s->file->write(s->file, offset, data, n, err);
 }
@@ -216,9 +216,9 @@ backups_step_extract(struct taskrun *t, struct err *err)
 	    taskrun_text(t, "%s.%s", file, taskrun_arg(t, "token"));
 	struct mover m = { .kb_s = t->conf->backup_kb_s };
 	struct source *from;
-	struct limited_sink to = {
-		{ true, limited_write, limited_finish, NULL }, NULL, t, part
-	};
+	struct limited_sink to = { { true, limited_write, limited_finish,
+				       NULL },
+		NULL, t, dirname(arena_strdup(&t->mem, file)) };
 	struct stat st;
 	int rc;
 

@@ -24,7 +24,8 @@ struct spool {
 int spool_check_size(int64_t bytes, struct err *err);
 /* -1 if the file system of that path has less than the reserve. */
 int spool_check_space(const char *path, struct err *err);
-/* The same for a step's result, if that shares the journal's disk on a host. */
+/* The same for a result's directory, if that shares the journal's disk on a
+ * host. */
 int
 spool_check_result(const struct taskrun *t, const char *path, struct err *err);
 

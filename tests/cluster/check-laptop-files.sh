@@ -41,6 +41,8 @@ grep -qaF "$(on laptop cut -d ' ' -f 2 .ssh/id_ed25519.pub)" "$R"/*/vg0/two-seed
 ! grep -ao "ssh-ed25519 .* root@$guard" "$R"/*/vg0/two-seed || fail "the VM got the key of $guard"
 
 say 'results'
+must on "$guard" mount -t tmpfs none /srv
+must on "$guard" mkdir /srv/store
 must deck config store attic --location /srv/store --yes
 must deck backup create web --store attic --yes
 says "web.img is written on $guard" backup extract web --store attic --to web.img
