@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "backends/backup/diskserve.h"
+#include "backends/os/library.h"
 #include "backends/step/files.h"
 
 enum {
@@ -43,8 +44,8 @@ mount_failed(struct backup_mount *m, struct err *err)
 	if (m->borg.errors.len > 0 &&
 	    strstr(m->borg.errors.p, "no FUSE support") != NULL)
 		return err_set(err, ERR_FAILED,
-		    "borg cannot mount a backup; install python3-pyfuse3 on "
-		    "this machine");
+		    "borg cannot mount a backup; install python3-pyfuse3 on %s",
+		    library_install_place());
 	borg_explain(&m->borg, &m->repository->fault, err);
 	return -1;
 }

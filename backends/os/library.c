@@ -5,6 +5,9 @@
 #include <dlfcn.h>
 #include <libxml/xmlversion.h>
 #include <string.h>
+#include <unistd.h>
+
+#include "core/config/conf.h"
 
 static const struct {
 	const char *name, *soname, *packages;
@@ -22,6 +25,14 @@ static const struct {
 #endif
 };
 
+const char *
+library_install_place(void)
+{
+	bool is_host = access(CONF_HA_FOLDER "/" CONF_HA_SELF, F_OK) == 0;
+
+	return is_host ? "the hosts" : "this machine";
+}
+
 int
 library_load(enum library which, const struct library_symbol *symbols,
     struct err *err)
@@ -32,9 +43,9 @@ library_load(enum library which, const struct library_symbol *symbols,
 		handles[which] = dlopen(libraries[which].soname, RTLD_NOW);
 	if (handles[which] == NULL)
 		return err_set(err, ERR_FAILED,
-		    "this needs %s; install %s on this machine (%s)",
+		    "this needs %s; install %s on %s (%s)",
 		    libraries[which].name, libraries[which].packages,
-		    dlerror());
+		    library_install_place(), dlerror());
 	for (const struct library_symbol *s = symbols; s->name != NULL; s++) {
 		void *address = dlsym(handles[which], s->name);
 

@@ -37,4 +37,8 @@ int library_load(enum library which, const struct library_symbol *symbols,
 #define LIBRARY_POINTER(name) __typeof__(name) *(name);
 #define LIBRARY_SYMBOL(name)  { #name, &lib.name },
 
+/* Where a missing package belongs, for a user whose command may be forwarded.
+ */
+const char *library_install_place(void);
+
 #endif

@@ -13,6 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/os/library.h"
 #include "core/base/mem.h"
 
 enum { TICK_MS = 200, ERRORS_MAX = 1 << 20, BLOCK = 16384, GRACE_MS = 3000 };
@@ -93,8 +94,8 @@ tool_need(const char *program, const char *package, struct err *err)
 	if (spawn_which(program))
 		return 0;
 	return err_set(err, ERR_FAILED,
-	    "%s is missing on this machine; install the package %s", program,
-	    package);
+	    "%s is missing on %s; install the package %s", program,
+	    library_install_place(), package);
 }
 
 int
