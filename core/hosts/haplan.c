@@ -310,9 +310,17 @@ haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 static bool
 is_current(const struct hastack *s, size_t node)
 {
-	return node < s->n &&
-	    server_number(&s->nodes[node], "stack", "revision") >=
+	return server_number(&s->nodes[node], "stack", "revision") >=
 	    HASTACK_REVISION;
+}
+
+static bool
+has_current_node(const struct hastack *s)
+{
+	for (size_t i = 0; i < s->n; i++)
+		if (is_current(s, i))
+			return true;
+	return false;
 }
 
 /* The revision is written last, so this includes an interrupted join. */
@@ -327,14 +335,14 @@ haplan_has_joiners(const struct hastack *s)
 {
 	for (size_t i = 0; i < s->n; i++)
 		if (joins(s, i))
-			return is_current(s, hamembers_source(s));
+			return has_current_node(s);
 	return false;
 }
 
 int
 haplan_check_join(const struct hastack *s, struct err *err)
 {
-	if (!is_current(s, hamembers_source(s)))
+	if (!has_current_node(s))
 		return err_set(err, ERR_REFUSED,
 		    "the hosts' HA is incomplete, or from an older xendeck. "
 		    "First run: xendeck ha enable");

@@ -81,8 +81,8 @@ plan_with_ha(struct verb_result *out, const struct host *h,
 	}
 	plan_cut(&out->plan, 0);
 	verb_warn(out,
-	    "Guard moves to %s first. Keep %s on until xendeck hosts no longer "
-	    "lists it.",
+	    "Guard moves to %s first. Keep %s on until xendeck ha status no "
+	    "longer lists it.",
 	    haleave_hand_over(&out->plan, h, m), h->name);
 	return 0;
 }
