@@ -136,7 +136,7 @@ int
 spanwrite_lines(struct spandb *d, const char *text, size_t n,
     enum spanwrite_origin origin)
 {
-	char *copy = x_strndup(text, n), *rest = NULL;
+	char *copy = x_strndup(n > 0 ? text : "", n), *rest = NULL;
 	struct statswrite w = { .db = d };
 
 	begin(d);
