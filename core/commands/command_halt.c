@@ -5,6 +5,16 @@ extern const char halt_sh[];
 
 enum { TIMER_MAX_S = 86400, DOMIDS_MAX = 16000 };
 
+static int
+add_domids(struct argv *w, const char *list)
+{
+	if (list == NULL)
+		return 0;
+	argv_add(w, list);
+	return argv_check_chars(w, "domain IDs", list, ARGV_DIGITS " ",
+	    DOMIDS_MAX);
+}
+
 int
 command_halt(struct argv *w)
 {
@@ -22,9 +32,5 @@ command_halt(struct argv *w)
 		return argv_check_range(w, "seconds", r->value, 1, TIMER_MAX_S);
 	}
 	argv_add(w, r->op == REQ_HALT_GUESTS ? "guests" : "off");
-	if (r->arg2 == NULL)
-		return 0;
-	argv_add(w, r->arg2);
-	return argv_check_chars(w, "domain IDs", r->arg2, ARGV_DIGITS " ",
-	    DOMIDS_MAX);
+	return add_domids(w, r->arg2) == 0 ? add_domids(w, r->body) : -1;
 }

@@ -1,7 +1,8 @@
 # shellcheck shell=sh
 # The steps of `cluster stop` on a host. Each can be repeated.
 #   timer SECONDS     power off then, even if xendeck can no longer reach the host
-#   guests DOMIDS     ask these guests to shut down, without waiting for them
+#   guests DOMIDS [PAUSED]
+#                     ask these guests to shut down, without waiting for them
 #   off DOMIDS        destroy these guests, and power off after the step has ended
 #   cancel            undo "timer"
 set -eu
@@ -31,10 +32,11 @@ limit_pacemaker() {
 case $op in
 timer)
 	limit_pacemaker || echo "cannot limit Pacemaker's shutdown" >&2
-	power_off_in xendeck-deadline "$1"
+	power_off_in "xendeck-deadline-$1" "$1" # of several, the earliest wins
 	;;
 guests)
 	# xl waits a minute for a guest that does not answer. The caller sees which ones stop.
+	for domid in ${2:-}; do timeout 10 xl unpause "$domid" || :; done
 	for domid in ${1:-}; do timeout 70 xl shutdown -F "$domid" </dev/null >/dev/null 2>&1 & done
 	sleep 1
 	;;
@@ -44,8 +46,8 @@ off)
 	power_off_in xendeck-poweroff 5
 	;;
 cancel)
-	for timer in xendeck-deadline.timer xendeck-poweroff.timer; do
-		! systemctl -q is-active $timer || systemctl stop $timer
+	for timer in 'xendeck-deadline-*.timer' xendeck-poweroff.timer; do
+		! systemctl -q is-active "$timer" || systemctl stop "$timer"
 	done
 	if [ "$(systemctl is-system-running)" = stopping ]; then
 		echo 'the host is shutting down already; repeat this when it is off' >&2

@@ -13,31 +13,29 @@ guard_is_halted(const struct guard *g)
 	return hold != NULL && strcmp(hold->text, NOTICE_BY_HALT) == 0;
 }
 
-static bool
-has_booted(const struct guard *g, const struct host *h)
-{
-	return h->health == HOST_LIVE && !wanted_is_halting(g->m, h) &&
-	    notice_find(g->m, NOTICE_HALT, g->cluster, h->name) != NULL;
-}
-
 /* A slower host gets boot_grace. After that it has failed, like any other. */
 static bool
 is_over(const struct guard *g)
 {
-	bool all = true, any = false, late = false;
+	int64_t grace_ms = g->conf->boot_grace_ms;
+	bool absent = false, settled = false, due = false;
 
 	for (uint32_t i = g->first; i < g->end; i++) {
 		const struct host *h = model_host(g->m, i);
+		const struct notice *n =
+		    notice_find(g->m, NOTICE_HALT, g->cluster, h->name);
+		bool live = h->health == HOST_LIVE;
 
 		if (wanted_is_halting(g->m, h) || h->health == HOST_WAITING)
 			return false;
-		any |= has_booted(g, h);
-		late |= has_booted(g, h) &&
-		    h->facts.uptime_s > g->conf->boot_grace_ms / 1000;
-		all &= h->health == HOST_LIVE ||
-		    notice_find(g->m, NOTICE_HALT, g->cluster, h->name) == NULL;
+		settled |= live && h->facts.uptime_s > grace_ms / 1000;
+		if (n == NULL)
+			continue;
+		absent |= !live;
+		/* It has booted, or should be off since long. */
+		due |= live || model_wall_ms(g->m) > notice_at_ms(n) + grace_ms;
 	}
-	return (any && all) || late;
+	return !absent || (settled && due);
 }
 
 void

@@ -83,11 +83,6 @@ follow_domain(const struct guard *g, const struct vm *vm)
 	if ((stop != NULL && !outlives_stop(g, vm, stop)) ||
 	    (known ? vm->conflict != CONFLICT_NONE : !vm_is_up(vm)))
 		return;
-	/* After a cancelled stop, it may still be shutting down. */
-	if (known && was.state == WANTED_HALTED &&
-	    wanted_is_same_domain(&was, &now) &&
-	    notice_since_ms(g->m, was.since_ms) < IGNORED_MS)
-		return;
 	/* A new guard cannot see that a paused domain has run. */
 	if (known && vm->state == VM_PAUSED &&
 	    wanted_is_same_domain(&was, &now))
@@ -231,9 +226,9 @@ report_undefined(struct guard *g, const char *name)
 
 	if (guard_is_overdue(g, s) && !g->halting)
 		guard_say(why,
-		    "%s is down, and no reachable host has its definition; run "
-		    "xendeck start %s",
-		    name, name);
+		    "%s is down, and no reachable host has its definition; "
+		    "restore that file, and check with xendeck doctor",
+		    name);
 	guard_report_down(g, name, why);
 	if (knows_all_definitions(g) &&
 	    mono_diff_ms(g->now, s->down) > NOTICE_LOST_MS)

@@ -1,15 +1,18 @@
 /* jobs_wanted.c records what these steps mean, and guard_halt.c ends a stop. */
 #include "core/ha/halt.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "core/model/replicaduty.h"
 #include "core/model/wanted.h"
+#include "core/planner/reorg_plan.h"
 #include "core/planner/replan.h"
 #include "core/pools/replicate.h"
 
-enum { DEFAULT_STAGE = 5, LIST_MAX = 16000 };
+enum { DEFAULT_STAGE = 5 };
 
 static bool
 is_reached(const struct model *m, uint32_t cluster, uint32_t host)
@@ -22,7 +25,7 @@ is_reached(const struct model *m, uint32_t cluster, uint32_t host)
 static int
 stage_of(const struct model *m, uint32_t cluster, const struct vm *vm)
 {
-	if (vm->ncopies == 0 || !vm_runs(vm) ||
+	if (vm->ncopies == 0 || !vm_runs(vm) || vm->state == VM_CRASHED ||
 	    !is_reached(m, cluster, vm->host))
 		return HALT_NO_STAGE;
 	return vm->conf != NULL ? vm->conf->start_order : DEFAULT_STAGE;
@@ -86,37 +89,58 @@ halt_plan_timers(struct plan *p, const struct model *m, uint32_t cluster,
 			    seconds;
 }
 
-/* Sets the names in arg and the domain IDs in arg2, if there are any. */
-static void
-list_guests(struct request *r, const struct model *m, int stage)
+/* A paused domain may be a second copy, or have outdated disks. */
+static bool
+may_unpause(const struct model *m, const struct vm *vm)
 {
-	struct buf names, domids;
+	struct action a;
+	struct plan p;
+	struct err err;
+	bool may;
 
-	buf_init(&names, LIST_MAX);
-	buf_init(&domids, LIST_MAX);
+	action_init(&a, ACTION_UNPAUSE, vm->id);
+	plan_init(&p);
+	may = action_plan(&p, &a, m, &err) == 0;
+	plan_free(&p);
+	return may;
+}
+
+/* *list may be NULL. */
+static void
+append(char **list, const char *between, const char *word)
+{
+	char *longer = *list != NULL ?
+	    x_asprintf("%s%s%s", *list, between, word) :
+	    x_strdup(word);
+
+	x_free(*list);
+	*list = longer;
+}
+
+/* The names go into arg and the domain IDs into arg2. A paused guest hears no
+ * request, so those are in body too. */
+static void
+list_guests(struct request *r, const struct model *m, int first, int last)
+{
 	for (size_t i = 0; i < model_nvms(m); i++) {
 		const struct vm *vm = model_vm_at(m, i);
 		const struct vm_copy *c = vm_copy_on(vm, r->host);
+		int stage = stage_of(m, r->cluster, vm);
+		char domid[16];
 
-		if (c == NULL ||
-		    (stage != HALT_ALL_STAGES &&
-			stage_of(m, r->cluster, vm) != stage))
+		if (c == NULL || stage < first || stage > last)
 			continue;
-		buf_printf(&names, "%s%s", names.len > 0 ? ", " : "", vm->name);
-		buf_printf(&domids, "%s%u", domids.len > 0 ? " " : "",
-		    c->domid);
+		snprintf(domid, sizeof domid, "%u", c->domid);
+		append(&r->arg, ", ", vm->name);
+		append(&r->arg2, " ", domid);
+		if (vm->state == VM_PAUSED && may_unpause(m, vm))
+			append(&r->body, " ", domid);
 	}
-	if (domids.len > 0) {
-		r->arg = x_strdup(names.p);
-		r->arg2 = x_strdup(domids.p);
-	}
-	buf_free(&names);
-	buf_free(&domids);
 }
 
 void
 halt_plan_stage(struct plan *p, const struct model *m, uint32_t cluster,
-    int stage)
+    int first, int last)
 {
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		struct request *r;
@@ -124,7 +148,7 @@ halt_plan_stage(struct plan *p, const struct model *m, uint32_t cluster,
 		if (!is_reached(m, cluster, i))
 			continue;
 		r = add(p, REQ_HALT_GUESTS, model_host(m, i));
-		list_guests(r, m, stage);
+		list_guests(r, m, first, last);
 		if (r->arg2 == NULL)
 			plan_cut(p, p->n - 1);
 	}
@@ -141,7 +165,7 @@ halt_plan_off(struct plan *p, const struct model *m, uint32_t cluster,
 			continue;
 		r = add(p, REQ_HALT_OFF, model_host(m, i));
 		if (destroys)
-			list_guests(r, m, HALT_ALL_STAGES);
+			list_guests(r, m, HALT_NO_STAGE, HALT_ALL_STAGES);
 	}
 }
 
@@ -221,7 +245,7 @@ halt_plan_cancel(struct plan *p, const struct model *m, uint32_t cluster)
 			continue;
 		if (wanted_is_halting(m, h))
 			add(p, REQ_HALT_CANCEL, h);
-		all &= h->health == HOST_LIVE;
+		all &= h->health == HOST_LIVE || host_kept_empty(h);
 		last = h;
 	}
 	/* Otherwise guard first waits for the hosts that are switched on. */
@@ -247,7 +271,8 @@ halt_plan_starts(struct plan *p, struct buf *left, const struct model *m,
 				    model_vm(m, r.fleet.vms[i].id));
 		r.want.still = true;
 		replan_solve(&r);
-		rc = replan_steps_if_off(p, &r, m, NULL, NULL, err);
+		rc =
+		    reorg_plan(p, &r.reorg, &r.fleet, m, NULL, NULL, NULL, err);
 		plan_require(p, first);
 	}
 	for (size_t i = 0; rc == 0 && i < r.reorg.nleft; i++) {

@@ -20,8 +20,9 @@ size_t halt_running(struct buf *names, const struct model *m, uint32_t cluster,
 /* Holds HA, records what runs, and sets each host's timer. */
 void halt_plan_timers(struct plan *p, const struct model *m, uint32_t cluster,
     int64_t seconds);
+/* Asks the VMs of those stages to shut down. */
 void halt_plan_stage(struct plan *p, const struct model *m, uint32_t cluster,
-    int stage);
+    int first, int last);
 /* Whether a VM of the stop has a replica on a reachable host. */
 bool halt_has_replicas(const struct model *m, uint32_t cluster);
 /* Needs the inventory. Appends a line to `refused` for each round left out. */

@@ -1,6 +1,9 @@
 /* What jobs record about which VMs should run: core/model/wanted.h. */
+#include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
+#include "core/commands/taskstep.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/libvirt.h"
 #include "core/model/wanted.h"
@@ -47,6 +50,19 @@ starts(const struct request *r)
 }
 
 static bool
+replaces_disk(const struct request *r)
+{
+	const struct taskstep *step =
+	    r->op == REQ_TASK ? taskstep_named(r->arg2) : NULL;
+
+	return step != NULL &&
+	    (taskstep_id(step) == TASKSTEP_RENAME ||
+		taskstep_id(step) == TASKSTEP_ROLLBACK ||
+		taskstep_id(step) == TASKSTEP_SWITCH);
+}
+
+/* On the same disks. Half of a restore must not start: its job is the alarm. */
+static bool
 is_started_again(const struct job *job, size_t stop)
 {
 	const struct request *r = &job->steps[stop].plan.req;
@@ -54,6 +70,8 @@ is_started_again(const struct job *job, size_t stop)
 	for (size_t i = stop + 1; i < job->nsteps; i++) {
 		const struct request *later = &job->steps[i].plan.req;
 
+		if (replaces_disk(later))
+			return false;
 		if (starts(later) && later->cluster == r->cluster &&
 		    strcmp(later->name, r->name) == 0)
 			return true;
@@ -148,6 +166,28 @@ note_halt(const struct recording *x, const struct request *r)
 	}
 }
 
+/* They may stop even after `cluster start`, and must then start again. */
+static void
+note_asked(const struct recording *x, const struct request *r)
+{
+	for (size_t i = 0; r->arg2 != NULL && i < model_nvms(x->m); i++) {
+		const struct vm *vm = model_vm_at(x->m, i);
+		const struct vm_copy *c = vm_copy_on(vm, r->host);
+		char domid[16];
+
+		if (c == NULL || libvirt_manages(x->m, vm) ||
+		    notice_find(x->m, NOTICE_STOPPED, vm->cluster, vm->name) !=
+			NULL)
+			continue;
+		snprintf(domid, sizeof domid, "%u", c->domid);
+		if (globs_match(r->arg2, domid))
+			notice_keep(x->m,
+			    (struct notice){ NOTICE_STOPPED, vm->cluster,
+				vm->name, NOTICE_PREEMPTED, 0 },
+			    x->to);
+	}
+}
+
 /* A stop is announced with its intent, so guard knows before the VM is gone. */
 static void
 note_intent(const struct recording *x, size_t step)
@@ -156,9 +196,22 @@ note_intent(const struct recording *x, size_t step)
 
 	if (stops(r))
 		decide(x, NOTICE_STOPPED, r, stop_text(x, step));
+	else if (r->op == REQ_HALT_GUESTS)
+		note_asked(x, r);
 	else if (r->op == REQ_HALT_TIMER && r->boot_id != NULL &&
 	    strcmp(wanted_boot_id(model_host(x->m, r->host)), r->boot_id) == 0)
 		note_halt(x, r);
+}
+
+/* Guard's own shutdown begins together with its alarm. */
+static bool
+is_after_alarm(const struct recording *x, const struct request *r)
+{
+	enum { TURN_MS = 5000 };
+	const struct notice *n =
+	    notice_find(x->m, NOTICE_LOST_JOBS, r->cluster, r->name);
+
+	return n != NULL && x->job->made_ms > notice_at_ms(n) + TURN_MS;
 }
 
 static void
@@ -170,6 +223,9 @@ note_outcome(const struct recording *x, const struct job_step *s)
 		withdraw(x, NOTICE_STOPPED, r->cluster, r->name);
 	if (s->result != STEP_DONE)
 		return;
+	/* Either answers the alarm of guard_stop_late(). */
+	if (starts(r) || (stops(r) && is_after_alarm(x, r)))
+		withdraw(x, NOTICE_LOST_JOBS, r->cluster, r->name);
 	if (starts(r) ||
 	    (r->op == REQ_RELEASE && (r->flags & REQUEST_UNDO) == 0))
 		note_start(x, r);

@@ -8,7 +8,7 @@
 at_end() { unserve; }
 
 acts_are() { # WHAT VM...
-	[ "$(awk -v what="$1" '$2 == "end" && $3 == what { print $4 }' "$tmp/alpha/acts" | xargs)" = "${*:2}" ] ||
+	[ "$(awk -v what="$1" '$2 == "end" && $3 == what { print $4 }' "$tmp/alpha/acts" | uniq | xargs)" = "${*:2}" ] ||
 	    fail "the order of $1 is not: ${*:2}"
 }
 has_timers() { compgen -G "$tmp/*/*.timer" >/dev/null; }
@@ -18,7 +18,7 @@ world beta
 for tool in systemctl systemd-run; do ln -s "$PWD/tests/fixtures/bin/timers" "$tmp/alpha/bin/$tool"; done
 for vm in db web old; do guest alpha $vm; done
 runs alpha db
-runs alpha web
+runs alpha web --p---
 serve alpha beta
 echo "clusters = ( { name = \"c\"; hosts = ( $(hosts alpha beta) ); } );
     vms = ( { match = \"db\"; start_order = 1; home = \"alpha\"; },
@@ -34,9 +34,10 @@ says err 'the VMs need xendeck cluster start'
 ! has_timers || fail 'a timer was set without consent'
 
 deck 0 c cluster stop --deadline 20m --yes
+acts_are unpause web
 acts_are shutdown web db
 for host in alpha beta; do
-	says $host/xendeck-deadline.timer 'on-active=1[01][0-9][0-9] .*poweroff'
+	grep -q 'on-active=1[01][0-9][0-9] .*poweroff' "$tmp/$host"/xendeck-deadline-*.timer || fail 'no deadline'
 	says $host/xendeck-poweroff.timer poweroff
 done
 deck 4 c guard resume
@@ -60,7 +61,7 @@ acts_are shutdown web
 
 round='a guest ignores its shutdown, and a timer does not start'
 touch "$tmp/beta/idle.timers"
-deck 1 c cluster stop --deadline 2m --yes
+patience=400 deck 1 c cluster stop --deadline 2m --yes
 says err 'did not shut down in time: web$'
 says err 'xendeck-poweroff.timer did not start'
 acts_are destroy web
@@ -79,3 +80,17 @@ deck 0 c shutdown web --yes
 says out 'leaves it stopped'
 deck 0 c cluster start --yes
 [ "$(domains alpha)$(domains beta)" = 'db -b----,' ] || fail 'other VMs than db run'
+
+round='a more urgent stop does not wait'
+rm "$tmp/beta/idle.timers"
+deck 0 c start web --on alpha --yes
+: >"$tmp/alpha/acts"
+begin -c "$tmp/c.conf" cluster stop --deadline 60m --yes
+until_true 60 grep -q 'end shutdown web' "$tmp/alpha/acts" || fail 'no shutdown'
+"$build/xendeck" -c "$tmp/c.conf" cluster stop --deadline 10m --yes >"$tmp/second" 2>&1 &
+second=$!
+until_true 60 compgen -G "$tmp/alpha/xendeck-deadline-5??.timer" || fail 'the deadline stays'
+rm "$tmp/alpha/deaf.web"
+wait "$second" || fail "$(<"$tmp/second")"
+ends 0
+acts_are destroy

@@ -7,6 +7,7 @@
 
 #include "core/base/mem.h"
 #include "core/ha/halt.h"
+#include "core/model/libvirt.h"
 #include "core/model/wanted.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
@@ -23,6 +24,7 @@ enum {
 	MOST_MS = 86400000,
 	JOB_MS = 10000,   /* at least, for a job without VMs to wait for */
 	ROUND_MS = 10000, /* in less time, no round is begun */
+	ASK_AGAIN_MS = 30000,
 	LOOK_MS = 500,
 	TEXT_BYTES = 4000,
 };
@@ -99,21 +101,35 @@ count_stages(const struct stopping *x, int stage)
 	return n;
 }
 
-/* A slow VM does not hold up the next stage for long, but has until the end. */
+static void
+ask_guests(struct stopping *x, int stage)
+{
+	struct plan p;
+
+	plan_init(&p);
+	halt_plan_stage(&p, x->s.model, x->cluster, stage, HALT_ALL_STAGES);
+	apply(x, &p, "stop the cluster's VMs", job_ms(x));
+	session_set_calm(&x->s, false);
+}
+
+/* A slow VM does not hold up the next stage for long, but has until the end.
+ * The request is repeated for those that were booting, or have started since.
+ */
 static void
 stop_stage(struct stopping *x, int stage)
 {
 	struct mono end =
 	    mono_add_ms(loop_now(), left_ms(x) / count_stages(x, stage));
-	struct plan p;
+	struct mono again = loop_now();
 
-	plan_init(&p);
-	halt_plan_stage(&p, x->s.model, x->cluster, stage);
-	apply(x, &p, "stop the cluster's VMs", job_ms(x));
-	session_set_calm(&x->s, false);
-	while (halt_running(NULL, x->s.model, x->cluster, stage) > 0 &&
-	    mono_before(loop_now(), end) && is_in_effect(x))
+	do {
+		if (mono_reached(again, loop_now())) {
+			ask_guests(x, stage);
+			again = mono_add_ms(loop_now(), ASK_AGAIN_MS);
+		}
 		session_turn(&x->s, mono_add_ms(loop_now(), LOOK_MS));
+	} while (halt_running(NULL, x->s.model, x->cluster, stage) > 0 &&
+	    mono_before(loop_now(), end) && is_in_effect(x));
 }
 
 static void
@@ -200,6 +216,16 @@ stop(struct stopping *x)
 	return ERR_FAILED;
 }
 
+/* Whether the stop that is under way may end too late for this caller. */
+static bool
+is_more_urgent(struct stopping *x)
+{
+	struct notice n = { NOTICE_HALT, x->cluster, .name = "" };
+
+	return is_in_effect(x) && notice_step(x->s.model, &n) &&
+	    notice_at_ms(&n) > loop_wall_ms() + left_ms(x) + 2 * job_ms(x);
+}
+
 /* Each host's UPS daemon may call at once. The others wait for the first, and
  * then repeat it, which finishes what a killed one has left. */
 static int
@@ -214,7 +240,8 @@ await_turn(struct stopping *x)
 	path = x_asprintf("%s-halt-%u", journal, x->cluster);
 	if ((fd = service_lock(path, &err)) < 0 && err.kind == ERR_REFUSED) {
 		fputs("xendeck: waiting for another cluster stop\n", stderr);
-		while ((fd = service_lock(path, &err)) < 0 && left_ms(x) > 0)
+		while ((fd = service_lock(path, &err)) < 0 && left_ms(x) > 0 &&
+		    !is_more_urgent(x))
 			session_turn(&x->s, mono_add_ms(loop_now(), LOOK_MS));
 		x->follows = true;
 	}
@@ -228,6 +255,26 @@ await_turn(struct stopping *x)
 /* --- The preview --- */
 
 static void
+warn_of_vms(struct verb_result *out, const struct model *m, uint32_t cluster)
+{
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (vm->cluster != cluster || vm->ncopies == 0)
+			continue;
+		if (libvirt_manages(m, vm))
+			verb_warn(out,
+			    "%s is stopped too, but only libvirt can start it "
+			    "again.",
+			    vm->name);
+		else if (!vm->defined && model_has_fresh_defs(m, vm->host))
+			verb_warn(out,
+			    "%s has no definition, so it cannot start again.",
+			    vm->name);
+	}
+}
+
+static void
 describe(struct order *o, const struct stopping *x)
 {
 	const struct model *m = x->s.model;
@@ -239,7 +286,7 @@ describe(struct order *o, const struct stopping *x)
 	o->plan.title = x_asprintf("stop the cluster %s", name);
 	halt_plan_timers(&o->plan, m, x->cluster, x->deadline_ms / 1000);
 	while ((stage = halt_next_stage(m, x->cluster, stage)) != HALT_NO_STAGE)
-		halt_plan_stage(&o->plan, m, x->cluster, stage);
+		halt_plan_stage(&o->plan, m, x->cluster, stage, stage);
 	halt_plan_off(&o->plan, m, x->cluster, false);
 	o->nplanned = o->plan.n;
 	o->built.explains = true;
@@ -258,6 +305,7 @@ describe(struct order *o, const struct stopping *x)
 	else
 		verb_preview(&o->built,
 		    "When the hosts are back, guard starts these VMs again.");
+	warn_of_vms(&o->built, m, x->cluster);
 	for (uint32_t i = 0; i < x->s.conf.nhosts; i++) {
 		const struct host *h = model_host(m, i);
 
@@ -300,7 +348,7 @@ preview_and_stop(struct stopping *x, bool demo)
 	int rc = 0;
 
 	waiting_begin(&w, &x->s, x->deadline_ms / 4);
-	while (waiting_for_hosts(&w, NEED_WORD, MONO_NEVER))
+	while (waiting_for_hosts(&w, NEED_DEFS, MONO_NEVER))
 		continue;
 	waiting_end(&w);
 	describe(&o, x);

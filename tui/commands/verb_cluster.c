@@ -91,7 +91,7 @@ plan_start(struct verb_result *out, const struct verb_call *call,
 
 		if (h->cluster != cluster || h->health == HOST_LIVE)
 			continue;
-		all = false;
+		all &= host_kept_empty(h);
 		if (host_kept_empty(h))
 			verb_warn(out, "%s is in maintenance and stays off.",
 			    h->name);
