@@ -11,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/ha/hacorosync.h"
 #include "backends/ha/haprobe.h"
 #include "backends/step/tool.h"
 #include "core/base/mem.h"
@@ -131,12 +132,11 @@ watch(int parent)
 	while (poll(&end, 1, WATCH_MS) <= 0) {
 		struct err err = { 0 };
 
+		hacorosync_prune();
 		if (is_missing()) {
 			if (tool_run(TOOL_ARGV("xendeck", "ha-node", "quorum"),
 				NULL, NULL, 0, &err) == 0)
-				fputs("continuing without the hosts that are "
-				      "off\n",
-				    stderr);
+				fputs("Corosync has quorum again\n", stderr);
 			else if (strcmp(err.msg, last.msg) != 0)
 				fprintf(stderr, "waiting for quorum: %s\n",
 				    err.msg);
