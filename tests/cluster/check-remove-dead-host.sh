@@ -20,8 +20,8 @@ power_off alpha
 must wait_for 300 runs_only mail beta
 must deck fence alpha on --yes
 must wait_for 300 has_nodes alpha 1:alpha 2:beta
-must find_guard
-first=$(guard_pid "$guard")
+must has_guard beta
+first=$(guard_pid beta)
 : >$R/fences
 must on gamma ip rule del ipproto 17 dport 5405-5406 blackhole
 must add_host laptop gamma
@@ -40,18 +40,18 @@ for host in alpha beta; do
 	has_nodes $host 1:alpha 2:beta || fail "$host has other nodes: $(on $host crm_node -l)"
 	is_pair $host || fail "$host lacks the quorum of a pair"
 done
-[ "$(guard_pid "$guard")" = "$first" ] || fail 'guard was restarted'
+[ "$(guard_pid beta)" = "$first" ] || fail 'guard was restarted'
 
 say 'power cut of the host that runs guard'
-power_off "$guard"
-wait_for 300 runs_only web "$peer" || fail 'the removed host blocks the failover'
-must deck fence "$guard" on --yes
+power_off beta
+wait_for 300 runs_only mail alpha || fail 'the removed host blocks the failover'
+must deck fence beta on --yes
 must wait_slowly 300 is_armed
 
 say 'a replacement takes the ID that Pacemaker still caches'
 new_server delta
 must add_host laptop delta
-has_nodes "$peer" 1:alpha 2:beta 3:delta || fail "$peer has other nodes: $(on "$peer" crm_node -l)"
+has_nodes alpha 1:alpha 2:beta 3:delta || fail "alpha has other nodes: $(on alpha crm_node -l)"
 must wait_slowly 200 is_armed
 deck alarms | grep gamma && fail 'an alarm names the removed host'
 deck ha disable --yes || fail 'the laptop cannot switch HA off'
