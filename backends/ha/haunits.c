@@ -14,7 +14,9 @@ extern const char fence_xendeck_sh[], ocf_guard_sh[];
  * Pacemaker must start after Xen, the disks and SSH, and stop before them.
  * systemd stops guard by itself at a shutdown, so that needs the order too.
  * Pacemaker's unit requires Corosync's, and restarts with it. It ends with 100
- * when it hears of its own fence after the host has rejoined. */
+ * when it hears of its own fence after the host has rejoined. While it cannot
+ * fence a lost peer it does not stop, and the guests' shutdown would wait for
+ * half an hour. systemd waits twice for TimeoutStopSec. */
 static const struct {
 	const char *path, *text;
 } units[] = {
@@ -66,6 +68,7 @@ static const struct {
 	    "After=multipathd.service openvswitch-switch.service\n"
 	    "After=remote-fs.target\n"
 	    "[Service]\n"
+	    "TimeoutStopSec=60\n"
 	    "RestartForceExitStatus=100\n" },
 };
 
