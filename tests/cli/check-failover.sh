@@ -168,6 +168,8 @@ if exhaustive; then
 	for vm in cron cron2; do logs "alarm: $vm is down, and it is unknown whether it crashed"; done
 	deck 6 c alarms --json
 	for vm in cron cron2; do says out "ha-blocked.*$vm is down"; done
+	deck 0 c shutdown cron cron2 --yes
+	for vm in cron cron2; do logs "$vm: stopped on purpose"; done
 	guard_end
 	rm "$tmp"/*/etc/cron*.cfg
 	for h in alpha beta gamma; do : >"$tmp/$h/acts"; done
