@@ -39,7 +39,8 @@ class Walk:
         offers = {"referee": self.referee, "calm": calm, "guest": guest or pick(self.referee.guests),
                   "host": pick(self.referee.hosts), "link": pick(LINKS), "daemon": pick(events.DAEMONS),
                   "seconds": self.random.randint(2, self.longest), "stop": pick(["shutdown", "kill"]),
-                  "switch": pick(["dead", "alive"]), "disks": pick(["full", "free"])}
+                  "switch": pick(["dead", "alive"]), "disks": pick(["full", "free"]),
+                  "end": pick(["source", "target"])}
         arguments = {name: offers[name] for name in inspect.signature(event).parameters}
         delay = 0 if calm else self.random.uniform(0, self.longest / 3)
         return threading.Timer(delay, play, [self.count, event, arguments])

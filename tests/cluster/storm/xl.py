@@ -7,6 +7,7 @@ This adds what real hosts need: locks, SSH and xl's log.
 import fcntl
 import os
 import sys
+import time
 
 import life_xl
 
@@ -17,7 +18,10 @@ def build(guest, state):
     with open("lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         open(f"/var/log/xen/xl-{guest['name']}.log", "w").close()
-        return build_unlocked(guest, state)
+        domid = build_unlocked(guest, state)
+    if guest["name"].endswith("--incoming"):
+        time.sleep(2)  # its memory arrives
+    return domid
 
 
 def migrate(args):
