@@ -116,10 +116,12 @@ health_corosync() {
 }
 
 # backends/ha/hareserve.c writes the facts, and pads them with an unended line.
+# Its unit starts before Pacemaker, and stops after it.
 health_reserve() { # ROOT
 	if [ -r "$1/run/xendeck-reserve/facts" ]; then
 		while IFS= read -r item; do printf '%s\n' "$item"; done <"$1/run/xendeck-reserve/facts"
-	elif [ -L "$1/etc/systemd/system/multi-user.target.wants/xendeck-ha-reserve.service" ] && [ ! -d "$1/run/xendeck-reserve" ]; then
+	elif [ -n "$pacemaker" ] && [ ! -d "$1/run/xendeck-reserve" ] &&
+	    [ -L "$1/etc/systemd/system/multi-user.target.wants/xendeck-ha-reserve.service" ]; then
 		row 'disk reserve' warning 'not kept; run systemctl restart xendeck-ha-reserve'
 	fi
 }

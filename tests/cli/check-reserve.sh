@@ -46,6 +46,14 @@ story() { # FILLER MOUNT-ARGUMENT...
 	at_end
 }
 
+round='the unit is missed, but not while the host boots or shuts down'
+mkdir -p "$root"/{etc/systemd/system/multi-user.target.wants,var/lib/pacemaker,proc/net}
+ln -s none "$root/etc/systemd/system/multi-user.target.wants/xendeck-ha-reserve.service"
+ln -s /bin/false "$tmp/bin/crm_mon"
+! reports 'not kept' || fail 'it warns without Pacemaker'
+echo cib_ro >"$root/proc/net/unix"
+PATH=$tmp/bin:$PATH reports 'not kept' || fail 'it does not warn'
+
 story fill_blocks -t tmpfs -o size=96M none
 exhaustive || exit 0
 story fill_inodes -t tmpfs -o size=96M,nr_inodes=2000 none
