@@ -18,6 +18,8 @@ enum {
 	PATIENCE_MS = 40000,
 	ANSWER_MS = 60000, /* for each answer to a probe */
 	SOURCE_MS = 24 * 60 * 60 * 1000, /* to unpack a source */
+	SLOW_MS = 4000, /* a power query that fails so late has timed out */
+	REPEAT_MS = 30000, /* it is repeated for so long */
 	ARGV = 8 + PROBE_QUESTIONS_MAX,
 };
 
@@ -26,6 +28,8 @@ struct asked {
 	uint32_t host;
 	bool local;
 	uint32_t about; /* the host whose power it asks for; else REQUEST_NO_HOST */
+	const struct model *hosts; /* with that host */
+	struct mono began, repeat_until; /* of that query; MONO_NEVER at first */
 	struct model *model; /* of an inventory; else NULL */
 	struct asking_reply *reply; /* of a request; else NULL */
 	uint64_t number;
@@ -109,9 +113,9 @@ power_unknown(struct asking *q, uint32_t host, const char *why, struct mono now)
 	x_free(line);
 }
 
-void
-asking_power(struct asking *q, const struct model *m, uint32_t host,
-    struct mono now)
+static void
+ask_power(struct asking *q, const struct model *m, uint32_t host,
+    struct mono repeat_until, struct mono now)
 {
 	const char *obstacle = fencing_obstacle(m, model_host(m, host));
 	struct request r;
@@ -134,10 +138,23 @@ asking_power(struct asking *q, const struct model *m, uint32_t host,
 	if (command_build(&c, model_conf(m), &r, NULL) == 0 &&
 	    start(q, (struct run){ .host = request_run_host(&r),
 	    .local = !request_on_peer(&r),
-	    .argv = (const char *const *)c.argv }, c.limit_ms, now))
-		q->v[q->n - 1].about = host;
+	    .argv = (const char *const *)c.argv }, c.limit_ms, now)) {
+		struct asked *a = &q->v[q->n - 1];
+
+		a->about = host;
+		a->hosts = m;
+		a->began = now;
+		a->repeat_until = repeat_until;
+	}
 	command_free(&c);
 	request_free(&r);
+}
+
+void
+asking_power(struct asking *q, const struct model *m, uint32_t host,
+    struct mono now)
+{
+	ask_power(q, m, host, MONO_NEVER, now);
 }
 
 void
@@ -258,14 +275,58 @@ take_answers(struct asking *q, struct asked *a, struct mono now)
 }
 
 static void
-end(struct asking *q, struct asked *a, struct mono now)
+drop(struct asking *q, struct asked *a)
 {
 	const struct run run = { .id = a->id, .host = a->host, .local = a->local };
 
-	take_answers(q, a, now);
 	runners_forget(q->runners, &run);
 	buf_free(&a->output);
 	*a = q->v[--q->n];
+}
+
+static bool
+devices_fail(const struct probe_answer *p)
+{
+	return p != NULL && p->said != PROBE_NO &&
+	    (p->said == PROBE_CANNOT || p->text[0] != '\0');
+}
+
+/* A busy dom0 is no fault, so the last answer stands for a while. Not for a host
+ * that is lost: its failover depends on what the devices say now. */
+static bool
+deserves_repeat(const struct asking *q, const struct asked *a, struct mono now)
+{
+	const struct probe_answer *last =
+	    probes_find(&q->probes, a->about, PROBE_POWER, "-");
+	struct probes fresh;
+	bool fails;
+
+	if (last == NULL || last->said == PROBE_NO || devices_fail(last) ||
+	    model_host(a->hosts, a->about)->health != HOST_LIVE)
+		return false;
+	if (mono_diff_ms(now, a->began) < SLOW_MS ||
+	    mono_reached(a->repeat_until, now))
+		return false;
+	probes_init(&fresh);
+	probes_add(&fresh, a->about, a->output.p, a->output.len, now);
+	fails = devices_fail(probes_find(&fresh, a->about, PROBE_POWER, "-"));
+	probes_free(&fresh);
+	return fails;
+}
+
+static void
+end(struct asking *q, struct asked *a, struct mono now)
+{
+	struct asked was = *a;
+
+	if (a->about != REQUEST_NO_HOST && deserves_repeat(q, a, now)) {
+		drop(q, a);
+		mono_lower(&was.repeat_until, mono_add_ms(now, REPEAT_MS));
+		ask_power(q, was.hosts, was.about, was.repeat_until, now);
+	} else {
+		take_answers(q, a, now);
+		drop(q, a);
+	}
 }
 
 bool
