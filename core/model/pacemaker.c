@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/model/notice.h"
 #include "core/xen/hostsetup.h"
 #include "core/xen/lastknown.h"
 
@@ -208,6 +209,29 @@ bool
 pacemaker_has_guard(const struct model *m, uint32_t cluster)
 {
 	return model_conf(m)->clusters[cluster].ha == HA_ON_HOSTS;
+}
+
+static bool
+guard_has_outlived(const struct model *m, const struct host *h)
+{
+	const struct notice *n = notice_find(m, NOTICE_GUARD, h->cluster, "");
+
+	return n != NULL && h->trouble_since.ns != MONO_NEVER.ns &&
+	    model_wall_ms(m) - notice_at_ms(n) <
+	    mono_diff_ms(model_now(m), h->trouble_since);
+}
+
+bool
+pacemaker_may_have_lost_guard(const struct model *m)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (pacemaker_has_guard(m, h->cluster) &&
+		    h->health != HOST_LIVE && !guard_has_outlived(m, h))
+			return true;
+	}
+	return false;
 }
 
 static bool

@@ -46,6 +46,10 @@ pacemaker_check_guard(const struct model *m, uint32_t host, struct err *err);
 int
 pacemaker_check_armed(const struct model *m, uint32_t host, struct err *err);
 
+/* Whether a host is silent that may have run guard, which has not spoken since.
+ * A copy of guard's last promise then means nothing. */
+bool pacemaker_may_have_lost_guard(const struct model *m);
+
 enum pacemaker_view {
 	PACEMAKER_ABSENT, /* or unknown */
 	PACEMAKER_MEMBER,

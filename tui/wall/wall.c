@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "core/model/pacemaker.h"
 #include "core/model/protection.h"
 #include "tui/widgets/big.h"
 #include "tui/term/text.h"
@@ -292,6 +293,10 @@ draw_ha(struct canvas *c, struct rect r, const struct model *m)
 
 	if (state == HA_UNUSED)
 		return r;
+	if (state == HA_ARMED && pacemaker_may_have_lost_guard(m)) {
+		state = HA_UNARMED;
+		snprintf(text, sizeof text, "HA unknown");
+	}
 	text[strcspn(text, ":")] = '\0';
 	used = 2 + canvas_text(c, r.x + 1, r.y, r.w - 2,
 	    state == HA_ARMED ? STYLE_STATUS : STYLE_WARN, text);

@@ -3,6 +3,7 @@
 
 #include "core/ha/mains.h"
 #include "core/model/health.h"
+#include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/xen/lastknown.h"
 #include "tests/lib/unit.h"
@@ -152,6 +153,30 @@ a_full_disk_is_named(void **state)
 }
 
 static void
+promise(void)
+{
+	struct notice n = notice_now(w.model, NOTICE_GUARD, 0, "", "");
+
+	notice_apply(w.model, &n);
+}
+
+static void
+a_promise_may_die_with_a_host(void **state)
+{
+	(void)state;
+	report(GOOD, 1);
+	promise();
+	world_send(&w, 1);
+	assert_false(pacemaker_may_have_lost_guard(w.model));
+	world_link(&w, 1, LINK_DOWN, "timed out");
+	model_tick(w.model, w.now, w.now.ns / 1000000, &(struct mono){ 0 });
+	assert_true(pacemaker_may_have_lost_guard(w.model));
+	report(GOOD, 1);
+	promise();
+	assert_false(pacemaker_may_have_lost_guard(w.model));
+}
+
+static void
 a_pdu_outlives_the_mains(void **state)
 {
 	char bmc[] = "fence_ipmilan", pdu[] = "/usr/sbin/fence_apc_snmp";
@@ -176,6 +201,8 @@ main(void)
 		    begin, end),
 		cmocka_unit_test_setup_teardown(a_full_disk_is_named, begin,
 		    end),
+		cmocka_unit_test_setup_teardown(a_promise_may_die_with_a_host,
+		    begin, end),
 		cmocka_unit_test(a_pdu_outlives_the_mains),
 	};
 
