@@ -21,6 +21,7 @@ enum hastream_kind {
 	HASTREAM_PREPARE,
 	HASTREAM_PUT,
 	HASTREAM_GET,
+	HASTREAM_SAMPLE,
 };
 
 struct hastream {

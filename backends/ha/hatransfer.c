@@ -12,11 +12,46 @@
 #include <unistd.h>
 
 #include "backends/ha/hastate.h"
+#include "backends/step/digest.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
 
-enum { CLOSE_MS = 5000, ABSENT = -1 };
+enum { CLOSE_MS = 5000, ABSENT = -1, SAMPLE_BYTES = 4 << 20 };
+
+struct sample {
+	int64_t size;
+	int64_t stamp; /* differs if the file's time does */
+	char text[CHECKSUM_HEX +
+	    24]; /* the size, and a digest; "": unreadable */
+};
+
+static struct sample
+sample_of(const char *path, int64_t offset)
+{
+	struct sample s = { 0 };
+	char hex[CHECKSUM_HEX], *data;
+	struct stat st;
+	ssize_t n;
+	int fd;
+
+	if (stat(path, &st) != 0 || !S_ISREG(st.st_mode) ||
+	    (fd = open(path, O_RDONLY | O_CLOEXEC)) < 0)
+		return s;
+	data = x_calloc(1, SAMPLE_BYTES);
+	/* NFS renews a file's attributes when it is opened. */
+	if (fstat(fd, &st) == 0 &&
+	    (n = pread(fd, data, SAMPLE_BYTES, offset)) >= 0) {
+		s.size = st.st_size;
+		s.stamp = (int64_t)((uint64_t)st.st_mtim.tv_sec << 30) |
+		    st.st_mtim.tv_nsec;
+		snprintf(s.text, sizeof s.text, "%lld %s", (long long)s.size,
+		    digest_xxh64(hex, data, (size_t)n));
+	}
+	x_free(data);
+	close(fd);
+	return s;
+}
 
 /* --- The caller --- */
 
@@ -47,6 +82,31 @@ hatransfer_close(struct hatransfer *t, bool waits)
 	if (waits && t->tool.child.pid != 0)
 		tool_finish(&t->tool, NULL, &ignored);
 	tool_free(&t->tool);
+}
+
+/* With equal sizes and times, as on a share, only the beginning is read. */
+int
+hatransfer_compare(struct hatransfer *t, const char *path, const char *there,
+    struct err *err)
+{
+	struct hastream *s = &t->stream;
+
+	for (int64_t offset = 0;; offset += SAMPLE_BYTES) {
+		struct sample own = sample_of(path, offset);
+
+		if (own.text[0] == '\0')
+			return 0;
+		if (hastream_say(s, HASTREAM_SAMPLE, offset, there, err) != 0 ||
+		    hastream_expect(s, HASTREAM_ANSWER, err) != 0)
+			return -1;
+		if (strcmp(s->data, own.text) != 0)
+			return 0;
+		if (s->number == own.stamp || offset + SAMPLE_BYTES >= own.size)
+			return 1;
+		t->bytes = own.size;
+		if (s->moved != NULL)
+			s->moved(s->arg, SAMPLE_BYTES);
+	}
 }
 
 int
@@ -109,8 +169,10 @@ check_space(const char *folder, int64_t bytes, struct err *err)
 	if (bytes < 1 << 20 || bytes >> 10 <= kb)
 		return 0;
 	return err_set(err, ERR_FAILED,
-	    "it needs %s, but the host's state directory has only %s to spare. "
-	    "Put it on another disk of guard's host, and add --there",
+	    "it needs %s, but /var/lib/xendeck has only %s to spare. Enlarge "
+	    "that file system; a disk image also needs twice its data there. "
+	    "For an ISO, put it on another disk of guard's host and add "
+	    "--there",
 	    units_text_kb(needed, bytes >> 10),
 	    units_text_kb(spare, kb > 0 ? kb : 0));
 }
@@ -133,6 +195,14 @@ send_result(struct server *s, const char *name, struct err *err)
 }
 
 static int
+send_sample(struct hastream *s, const char *path, struct err *err)
+{
+	struct sample own = sample_of(path, s->number);
+
+	return hastream_say(s, HASTREAM_ANSWER, own.stamp, own.text, err);
+}
+
+static int
 create_slot(struct server *s, const char *name, struct err *err)
 {
 	x_free(s->slot);
@@ -147,6 +217,8 @@ answer(struct server *s, const char *name, struct err *err)
 {
 	int rc;
 
+	if (s->stream.kind == HASTREAM_SAMPLE)
+		return send_sample(&s->stream, name, err);
 	if (s->stream.kind == HASTREAM_GET && s->slot != NULL)
 		return send_result(s, name, err);
 	if (s->stream.kind == HASTREAM_PREPARE)

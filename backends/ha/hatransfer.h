@@ -23,6 +23,10 @@ int hatransfer_open(struct hatransfer *t, const char *host,
 /* waits: for the folder's removal, unless a job still uses it. */
 void hatransfer_close(struct hatransfer *t, bool waits);
 
+/* 1 if the host's file `there` equals the file at that path; else 0, or -1. */
+int hatransfer_compare(struct hatransfer *t, const char *path,
+    const char *there, struct err *err);
+
 /* Creates a slot, if so many bytes fit. */
 int hatransfer_prepare(struct hatransfer *t, const char *slot, int64_t bytes,
     struct err *err);

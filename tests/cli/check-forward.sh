@@ -49,7 +49,8 @@ deck 1 c backup key db --to old.plan --here
 says err 'exists already'
 deck 1 c import . one
 says err 'not a regular file'
-script -qec "exec $build/xendeck -c $tmp/c.conf plan balance -o typed.plan" /dev/null >"$tmp/out"
+# With its output in a file, ssh asks for no terminal, which only a root sshd can give.
+script -qec "exec $build/xendeck -c $tmp/c.conf plan balance -o typed.plan >typed.out" /dev/null >"$tmp/out"
 [ -s typed.plan ] || fail 'a result does not come to the prompt'
 
 round='two hops'
@@ -105,6 +106,25 @@ mount -t tmpfs -o size=129m none "$tmp/alpha/state/xendeck/sources"
 scribble cd.iso 0 1024
 deck 1 c iso add cd.iso
 says err 'to spare.*--there'
+leaves_nothing
+
+round='the host has the same image, on a share or from scp'
+deck 0 c iso add "$PWD/cd.iso" --dry-run
+says err 'has the same .*cd.iso'
+truncate -s 9M cd.iso
+cp cd.iso "$tmp/alpha"
+touch -d yesterday "$tmp/alpha/cd.iso"
+deck 0 c iso add cd.iso --dry-run
+says err 'using cd.iso on alpha'
+
+round='its end differs, or a disk that it names'
+scribble cd.iso 2303 1
+deck 1 c iso add cd.iso
+says err 'to spare'
+cp -p big.vmdk "$tmp/alpha"
+hook '[ "$3" != import ] || exit 0'
+deck 0 c import big.vmdk one
+lacks err 'has the same'
 leaves_nothing
 umount -l "$tmp/alpha/state/xendeck/sources"
 

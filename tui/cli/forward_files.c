@@ -63,6 +63,15 @@ send_input(struct forward_files *f, const struct verb_named *file,
 	rc = connect_for(f, *file->word, file->kind == FILE_KEY, err);
 	if (rc != 0)
 		return rc;
+	/* "~/" would mean another path on the host. */
+	if (file->kind == FILE_IMAGE && strcmp(path, *file->word) == 0)
+		rc = hopfiles_compare(f->link, path, err);
+	if (rc > 0)
+		fprintf(stderr,
+		    "Guard's host has the same %s, so it is not copied.\n",
+		    path);
+	if (rc != 0)
+		return rc;
 	if (content != HOPFILES_NAME)
 		fprintf(stderr, "Copying %s to guard's host ...\n", path);
 	return hopfiles_send(f->link, *file->word, path, content, err);

@@ -28,6 +28,7 @@ struct hopfiles {
 	struct hatransfer transfer;
 	struct taskrun run;
 	int64_t moved, shown_ms;
+	const char *done; /* what happens to those bytes */
 	bool is_terminal;
 	bool has_failed;
 };
@@ -43,8 +44,9 @@ slot_of(char out[SLOT], const char *typed)
 /* --- Progress --- */
 
 static void
-begin_progress(struct hopfiles *f)
+begin_progress(struct hopfiles *f, const char *done)
 {
+	f->done = done;
 	f->moved = 0;
 	f->shown_ms = tool_now_ms();
 }
@@ -64,7 +66,8 @@ show_progress(void *arg, size_t bytes)
 	if (f->transfer.bytes >= f->moved)
 		dprintf(STDERR_FILENO, " of %s",
 		    units_text_kb(size, f->transfer.bytes >> 10));
-	dprintf(STDERR_FILENO, " copied%s", f->is_terminal ? "\033[K\r" : "\n");
+	dprintf(STDERR_FILENO, " %s%s", f->done,
+	    f->is_terminal ? "\033[K\r" : "\n");
 }
 
 /* Returns rc. */
@@ -146,6 +149,26 @@ measure(int64_t *bytes, const char *path, bool is_text, struct err *err)
 }
 
 int
+hopfiles_compare(struct hopfiles *f, const char *path, struct err *err)
+{
+	int parent = (int)(basename(path) - path), rc;
+	const struct bundle *all;
+
+	begin_progress(f, "compared");
+	if ((rc = hatransfer_compare(&f->transfer, path, path, err)) != 1)
+		return end_progress(f, rc);
+	all = companions_list(&f->run, path);
+	for (size_t i = 1; rc == 1 && i < all->n; i++) {
+		const char *own = all->members[i].path;
+		const char *there = taskrun_text(&f->run, "%.*s%s", parent,
+		    path, basename(own));
+
+		rc = hatransfer_compare(&f->transfer, own, there, err);
+	}
+	return end_progress(f, rc);
+}
+
+int
 hopfiles_send(struct hopfiles *f, const char *typed, const char *path,
     enum hopfiles_content content, struct err *err)
 {
@@ -166,7 +189,7 @@ hopfiles_send(struct hopfiles *f, const char *typed, const char *path,
 	if (rc == 0)
 		rc = hatransfer_prepare(&f->transfer, slot_of(slot, typed),
 		    bytes, err);
-	begin_progress(f);
+	begin_progress(f, "copied");
 	for (size_t i = 0; rc == 0 && i < n; i++)
 		rc = hatransfer_put(&f->transfer, basename(files[i].path),
 		    content == HOPFILES_NAME ? "/dev/null" : files[i].path,
@@ -223,7 +246,7 @@ hopfiles_fetch(struct hopfiles *f, const char *path, enum hopfiles_result kind,
 		return -1;
 	if (mkdtemp(stage) == NULL)
 		return files_fail("create", path, err);
-	begin_progress(f);
+	begin_progress(f, "copied");
 	rc = hatransfer_get(&f->transfer, stage, name, kind == HOPFILES_TREE,
 	    err);
 	if (rc == 0 && kind == HOPFILES_TREE)

@@ -26,6 +26,9 @@ hopfiles_open(const struct hop *h, const char *const *words, struct err *err);
 void hopfiles_close(struct hopfiles *f, bool is_connected);
 const char *hopfiles_folder(const struct hopfiles *f);
 
+/* 1 if that path means an equal image on the host, with the files that it
+ * names; else 0, or -1. */
+int hopfiles_compare(struct hopfiles *f, const char *path, struct err *err);
 int hopfiles_send(struct hopfiles *f, const char *typed, const char *path,
     enum hopfiles_content content, struct err *err);
 /* A command has at most one result, which is expected after all inputs. */
