@@ -76,4 +76,17 @@ for fault in fail.stonith_admin idle.cmapctl; do
 done
 on alpha 0 ha-node quorum
 says alpha/acts 'stonith_admin --confirm=beta'
+
+round='a failover waits for another one of the same host'
+# shellcheck disable=SC2016
+replace_tool stonith_admin 'touch "$FAKE/busy"; until [ -e "$FAKE/go" ]; do sleep 0.1; done'
+fail_over() { ssh -n alpha xendeck -c "$(settings alpha)" failover beta --confirm-down beta --yes >"$tmp/$1" 2>&1; }
+fail_over first &
+first=$!
+until_true 120 test -e "$tmp/alpha/busy" || fail "it does not begin: $(cat "$tmp/first")"
+fail_over second &
+second=$!
+until_true 120 grep -qs 'Another job has the same goal' "$tmp/second" || fail "it does not wait: $(cat "$tmp/second")"
+touch "$tmp/alpha/go"
+wait $first && wait $second || fail "$(cat "$tmp"/{first,second})"
 exit $bad
