@@ -323,3 +323,14 @@ repair_plan(struct plan *p, const struct action *a, const struct model *m,
 		p->title = x_asprintf("repair %s", vm->name);
 	return 0;
 }
+
+void
+repair_plan_orphan(struct plan *p, const struct vm *vm, const struct vm_copy *incoming,
+    const struct model *m)
+{
+	struct cure_plan c = { .p = p, .m = m, .vm = vm };
+
+	add(&c, REQ_DESTROY, incoming, NULL, "its source has died");
+	p->steps[c.last].req.flags |= REQUEST_HARD;
+	p->title = x_asprintf("remove the incomplete copy of %s", vm->name);
+}

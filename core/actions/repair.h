@@ -18,5 +18,8 @@ bool repair_needed(char *out, size_t size, const struct vm *vm,
 
 int repair_plan(struct plan *p, const struct action *a, const struct model *m,
     struct err *err);
+/* Fills an empty plan. The caller has proof that the copy's sender has died. */
+void repair_plan_orphan(struct plan *p, const struct vm *vm,
+    const struct vm_copy *incoming, const struct model *m);
 
 #endif

@@ -23,7 +23,7 @@ static const struct op_row {
 	/* xl itself waits a minute for the guest's word. */
 	[REQ_SHUTDOWN] = { command_shutdown, 75 * S, NEEDS_DOMAIN },
 	[REQ_REBOOT] = { command_plain, 75 * S, NEEDS_DOMAIN },
-	[REQ_DESTROY] = { command_plain, 0, NEEDS_DOMAIN },
+	[REQ_DESTROY] = { command_destroy, 0, NEEDS_DOMAIN },
 	[REQ_PAUSE] = { command_plain, 0, NEEDS_DOMAIN },
 	[REQ_UNPAUSE] = { command_plain, 0, NEEDS_DOMAIN },
 	[REQ_RELEASE] = { command_release, 0, NEEDS_DOMAIN },

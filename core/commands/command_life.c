@@ -102,6 +102,19 @@ command_shutdown(struct argv *w)
 	return 0;
 }
 
+extern const char orphan_sh[];
+
+int
+command_destroy(struct argv *w)
+{
+	if ((w->r->flags & REQUEST_HARD) == 0 || w->r->arg == NULL)
+		return command_plain(w);
+	argv_add_sudo(w);
+	argv_add_script_as(w, orphan_sh, "xendeck-orphan");
+	argv_add_domid(w);
+	return 0;
+}
+
 /* The last word is a path that must not be there yet. */
 static void
 add_keep(struct argv *w)

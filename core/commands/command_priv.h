@@ -33,6 +33,7 @@ command_put command_def_check, command_def_write, command_probe,
 command_put command_ready;
 
 command_put command_autostart;
+command_put command_destroy;
 command_put command_halt;
 
 /* command_ha.c */

@@ -411,14 +411,16 @@ awaits_news(const struct guard *g)
 	return false;
 }
 
-/* Returns whether there was a VM to stop. The starts then get its memory. */
+/* What must go before the starts. Returns whether there was anything. */
 static bool
-stop_late(struct guard *g)
+clear_way(struct guard *g)
 {
 	struct plan p;
 
 	plan_init(&p);
 	guard_stop_late(g, &p);
+	if (g->conf->on_host_down == ON_AUTO)
+		guard_repair(g, &p);
 	if (apply(g, &p) == 0)
 		return false;
 	g->recover_again = mono_add_ms(g->now, FIRST_RETRY_MS);
@@ -544,7 +546,7 @@ guard_turn(struct guard *g, bool asking)
 	    notice_find(g->m, NOTICE_HOLD, g->cluster, "") != NULL) {
 		drop_draft(g);
 		g->recover_again = g->now;
-	} else if (stop_late(g)) {
+	} else if (clear_way(g)) {
 		drop_draft(g);
 	} else if (g->drafting) {
 		if (!asking || mono_reached(g->draft_until, g->now))

@@ -27,7 +27,8 @@ struct guard_vm {
 	char *name;
 	struct mono asked; /* whether it crashed; MONO_ZERO: not yet */
 	struct mono down;  /* since when it should run; else MONO_ZERO */
-	char *failure;     /* why the last plan did not start it; or NULL */
+	struct mono repair_again;
+	char *failure; /* why the last plan did not start it; or NULL */
 	char *refusal; /* guard's own, with the operator's command; or NULL */
 	bool seen, reported; /* in this turn: as a VM, and as down */
 };
@@ -128,6 +129,13 @@ void guard_forecast(struct guard *g, bool idle);
 void guard_follow_halt(struct guard *g);
 /* Whether HA is on hold for `cluster stop`. */
 bool guard_is_halted(const struct guard *g);
+
+/* guard_repair.c. The VM's incoming domain, if that is all that is left of it.
+ */
+const struct vm_copy *
+guard_orphan_of(const struct guard *g, const struct vm *vm);
+/* Fills an empty plan, for one VM at most. */
+void guard_repair(struct guard *g, struct plan *p);
 
 /* guard_wanted.c: for each VM, and then for the records that have none. */
 void guard_follow_vm(struct guard *g, const struct vm *vm);

@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "core/actions/action.h"
+#include "core/actions/repair.h"
 #include "core/base/mem.h"
 #include "core/ha/guard_priv.h"
+#include "core/model/current.h"
 #include "core/model/devreach.h"
 #include "core/model/wanted.h"
 
@@ -70,6 +72,7 @@ enum verdict {
 	/* It should run, but only an operator starts it. */
 	LEFT_CRASHED,
 	LEFT_BY_JOB,
+	LEFT_BY_MIGRATION,
 	LEFT_BY_AUTOSTART,
 	LEFT_BY_ON_HOST_DOWN,
 	LEFT_BY_LIMIT,
@@ -174,6 +177,23 @@ guard_is_overdue(const struct guard *g, struct guard_vm *s)
 	    notice_find(g->m, NOTICE_LEFT_DOWN, g->cluster, s->name) != NULL;
 }
 
+/* Whether a migration has left it without a running domain. */
+static bool
+is_half_moved(const struct guard *g, const struct vm *vm)
+{
+	char text[NOTICE_TEXT];
+
+	if (vm->state != VM_MIGRATING)
+		return false;
+	if (guard_orphan_of(g, vm) != NULL)
+		return true;
+	for (size_t i = 0; i < vm->ncopies; i++)
+		if ((vm->copies[i].flags & (DOM_PAUSED | DOM_SHUTDOWN)) == 0)
+			return false;
+	return wanted_find(&(struct wanted){ 0 }, g->m, vm) &&
+	    repair_needed(text, sizeof text, vm, g->m);
+}
+
 /* `start` refuses while a host is unreachable. */
 static void
 advise(char out[NOTICE_TEXT], const struct guard *g, const struct vm *vm)
@@ -188,7 +208,11 @@ advise(char out[NOTICE_TEXT], const struct guard *g, const struct vm *vm)
 		guard_say(out, "%s is unreachable; run xendeck ha status",
 		    h->name);
 	}
-	guard_say(out, "run xendeck start %s", vm->name);
+	guard_say(out, "run xendeck %s %s",
+	    is_half_moved(g, vm) || current_arrival(g->m, vm) != NULL ?
+		"repair" :
+		"start",
+	    vm->name);
 }
 
 static void
@@ -265,6 +289,10 @@ explain(char out[NOTICE_TEXT], struct guard *g, const struct vm *vm,
 	case LEFT_BY_JOB:
 		say_down(out, g, vm, "a job stopped it, and then ended early");
 		break;
+	case LEFT_BY_MIGRATION:
+		if (overdue)
+			say_down(out, g, vm, "its migration has broken off");
+		break;
 	case LEFT_BY_AUTOSTART:
 		if (overdue)
 			say_down(out, g, vm, "it has autostart = \"no\"");
@@ -316,6 +344,8 @@ judge_for_alarm(const struct guard *g, const struct vm *vm)
 		return waits_for_maintenance(g, vm) || g->halting ?
 		    NOT_WANTED :
 		    judge(g, vm);
+	if (is_half_moved(g, vm))
+		return LEFT_BY_MIGRATION;
 	if (should_clear(g, vm))
 		return judge_by_limit(g, vm);
 	if (!notice_is_down(g->m, model_host(g->m, vm->host)) ||

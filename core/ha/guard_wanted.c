@@ -83,6 +83,11 @@ follow_domain(const struct guard *g, const struct vm *vm)
 	if ((stop != NULL && !outlives_stop(g, vm, stop)) ||
 	    (known ? vm->conflict != CONFLICT_NONE : !vm_is_up(vm)))
 		return;
+	/* It is its source's until it has run. */
+	if (known && vm_main(vm)->role == COPY_INCOMING) {
+		set_state(g, vm->name, was, WANTED_LOST);
+		return;
+	}
 	/* A new guard cannot see that a paused domain has run. */
 	if (known && vm->state == VM_PAUSED &&
 	    wanted_is_same_domain(&was, &now))

@@ -165,6 +165,30 @@ a_restart_by_a_job_holds_until_the_reboot(void **state)
 }
 
 static void
+an_incoming_domain_goes_only_if_its_source_has_died(void **state)
+{
+	struct plan p;
+
+	(void)state;
+	plan_init(&p);
+	world_dom(&w, 0, 8, 1, "web--incoming")->flags = DOM_PAUSED;
+	world_send(&w, 0);
+	record(NULL);
+	settle();
+	guard_repair(g, &p);
+	assert_int_equal(p.n, 0);
+
+	record("earlier");
+	settle();
+	assert_true(alarm_has("run xendeck repair web"));
+	guard_repair(g, &p);
+	assert_int_equal(p.n, 1);
+	assert_int_equal(p.steps[0].req.op, REQ_DESTROY);
+	assert_string_equal(p.steps[0].req.arg, "web--incoming");
+	plan_free(&p);
+}
+
+static void
 its_alarm_stands_beside_that_of_its_host(void **state)
 {
 	struct mono next = MONO_NEVER;
@@ -187,6 +211,9 @@ int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+		    an_incoming_domain_goes_only_if_its_source_has_died, begin,
+		    end),
 		cmocka_unit_test_setup_teardown(
 		    only_a_clear_answer_ends_the_wish, begin, end),
 		cmocka_unit_test_setup_teardown(

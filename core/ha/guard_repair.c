@@ -1,0 +1,80 @@
+/* Clears away what keeps a VM from starting after the source of its migration
+ * has died. Any other broken migration is an alarm: core/actions/repair.h. */
+#include "core/actions/repair.h"
+#include "core/ha/guard_priv.h"
+#include "core/model/current.h"
+#include "core/model/wanted.h"
+
+enum { AGAIN_MS = 60000 };
+
+/* The host where it ran, if that is proven off or has rebooted. */
+static uint32_t
+lost_source(const struct guard *g, const struct vm *vm)
+{
+	struct wanted w;
+
+	if (!wanted_find(&w, g->m, vm) || w.host == MODEL_NONE ||
+	    notice_find(g->m, NOTICE_STOPPED, g->cluster, vm->name) != NULL)
+		return MODEL_NONE;
+	return wanted_host_is_new(&w, g->m) ||
+		notice_is_down(g->m, model_host(g->m, w.host)) ?
+	    w.host :
+	    MODEL_NONE;
+}
+
+const struct vm_copy *
+guard_orphan_of(const struct guard *g, const struct vm *vm)
+{
+	const struct vm_copy *orphan = NULL;
+
+	for (size_t i = 0; i < vm->ncopies; i++) {
+		const struct vm_copy *c = &vm->copies[i];
+
+		if (notice_is_down(g->m, model_host(g->m, c->host)))
+			continue;
+		if (orphan != NULL || c->role != COPY_INCOMING || c->ran ||
+		    model_host(g->m, c->host)->health != HOST_LIVE)
+			return NULL;
+		orphan = c;
+	}
+	return orphan != NULL && lost_source(g, vm) != MODEL_NONE ? orphan :
+								    NULL;
+}
+
+/* Only the source can tell which disks are current. */
+static bool
+may_settle(const struct guard *g, const struct vm *vm)
+{
+	return guard_wants(g, vm) && current_arrival(g->m, vm) != NULL &&
+	    lost_source(g, vm) != MODEL_NONE &&
+	    model_has_fresh_defs(g->m, lost_source(g, vm));
+}
+
+void
+guard_repair(struct guard *g, struct plan *p)
+{
+	for (size_t i = 0; p->n == 0 && i < model_nvms(g->m); i++) {
+		const struct vm *vm = model_vm_at(g->m, i);
+		const struct vm_copy *orphan;
+		struct guard_vm *s;
+		struct action a;
+		struct err err;
+
+		if (vm->cluster != g->cluster)
+			continue;
+		orphan = guard_orphan_of(g, vm);
+		if (orphan == NULL && !may_settle(g, vm))
+			continue;
+		s = guard_vm_of(g, vm->name);
+		if (guard_has_job(g, vm) ||
+		    !mono_reached(s->repair_again, g->now))
+			continue;
+		s->repair_again = mono_add_ms(g->now, AGAIN_MS);
+		action_init(&a, ACTION_REPAIR, vm->id);
+		p->seed = (uint64_t)model_wall_ms(g->m);
+		if (orphan != NULL)
+			repair_plan_orphan(p, vm, orphan, g->m);
+		else
+			action_plan(p, &a, g->m, &err);
+	}
+}
