@@ -89,6 +89,19 @@ publish(const struct change *c, const char *text)
 	return call_old_nodes(c, TOOL_ARGV("ha_reload"));
 }
 
+static int
+configure(const struct change *c)
+{
+	struct buf cib;
+	int rc;
+
+	buf_init(&cib, TASK_MAX);
+	hacib_write(&cib, &c->stack);
+	rc = call(c, name_of(c, c->source), TOOL_ARGV("ha_configure", cib.p));
+	buf_free(&cib);
+	return rc;
+}
+
 /* --- Joining --- */
 
 static int
@@ -162,6 +175,14 @@ hacorosync_step_join(struct taskrun *t, struct err *err)
 	    start_corosync(&c) != 0 ||
 	    (c.source < c.stack.n && extend(&c) != 0))
 		return -1;
+	/* HA counts as armed once Pacemaker runs everywhere, so the fence agent
+	 * must have the new hosts by then. It spares them, as they are members.
+	 */
+	if (c.source < c.stack.n &&
+	    server_has(&c.stack.nodes[c.source], "stack", "running") &&
+	    server_has(&c.stack.nodes[c.source], "stack", "revision") &&
+	    configure(&c) != 0)
+		return -1;
 	for (size_t i = 0; i < c.stack.n; i++)
 		if (call(&c, name_of(&c, i), TOOL_ARGV("ha_start")) != 0)
 			return -1;
@@ -169,19 +190,6 @@ hacorosync_step_join(struct taskrun *t, struct err *err)
 }
 
 /* --- Leaving --- */
-
-static int
-configure(const struct change *c)
-{
-	struct buf cib;
-	int rc;
-
-	buf_init(&cib, TASK_MAX);
-	hacib_write(&cib, &c->stack);
-	rc = call(c, name_of(c, c->source), TOOL_ARGV("ha_configure", cib.p));
-	buf_free(&cib);
-	return rc;
-}
 
 static int
 check_rest(const struct change *c)

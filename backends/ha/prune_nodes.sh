@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Pacemaker's controller remembers a removed node until it restarts, and writes it
+# Pacemaker's controller may keep a removed node until it restarts, and write it
 # into the CIB again when the membership changes. Guard could then wait for a
 # fence that no device can do. ha_forget_node in ha.sh lists those nodes.
 set -eu

@@ -32,6 +32,7 @@ survey_node() {
 	fact stack key "$(sha256sum <"$root/etc/corosync/authkey")"
 	fact stack revision "$(cat "$root/etc/xendeck/ha/.revision" 2>/dev/null)"
 	! systemctl -q is-active pacemaker || fact stack running yes
+	fact stack last_id "$(timeout 60 crm_node -l 2>/dev/null | sort -n | sed -n '$s/ .*//p')"
 	! timeout 60 corosync-quorumtool -s >/dev/null 2>&1 || fact stack quorate yes
 }
 

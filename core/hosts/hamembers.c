@@ -81,6 +81,26 @@ network_of(const struct server *s, const char *address)
 	return NULL;
 }
 
+/* Until it restarts, Pacemaker calls a removed node's ID by the old name. -1 if
+ * one that runs has not reported its IDs. */
+static long
+last_id(const struct hastack *h, const struct nodelist *l)
+{
+	long id = 0;
+
+	for (size_t i = 0; i < l->n; i++)
+		id = l->v[i].id > id ? l->v[i].id : id;
+	for (size_t i = 0; i < h->n; i++) {
+		long cached =
+		    (long)server_number(&h->nodes[i], "stack", "last_id");
+
+		if (cached == 0 && server_has(&h->nodes[i], "stack", "running"))
+			return -1;
+		id = cached > id ? cached : id;
+	}
+	return id;
+}
+
 /* Every node must have every link. */
 static int
 put_new_nodes(struct buf *out, const struct hastack *h,
@@ -91,13 +111,15 @@ put_new_nodes(struct buf *out, const struct hastack *h,
 	    nodelist_find(l, hastack_host(h, source)->name);
 	const char *second =
 	    old != NULL ? network_of(&h->nodes[source], old->second) : NULL;
-	long id = 0;
+	long id = last_id(h, l);
 
-	for (size_t i = 0; i < l->n; i++)
-		id = l->v[i].id > id ? l->v[i].id : id;
 	for (size_t i = 0; i < h->n; i++) {
 		if (nodelist_find(l, hastack_host(h, i)->name) != NULL)
 			continue;
+		if (id < 0)
+			return err_set(err, ERR_FAILED,
+			    "Pacemaker does not answer on every host; see "
+			    "xendeck ha status");
 		if (hastack_check(h, i, err) != 0)
 			return -1;
 		if (l->v->second[0] != '\0' &&

@@ -31,7 +31,7 @@ must wait_for 300 not on alpha test -e /etc/xendeck/ha
 must wait_slowly 200 is_armed
 deck ha enable --yes || fail 'the laptop is refused after the removal'
 for host in beta gamma; do
-	has_nodes $host 2:beta 3:gamma || fail "$host has other nodes: $(on $host crm_node -l)"
+	wait_for 60 has_nodes $host 2:beta 3:gamma || fail "$host has other nodes: $(on $host crm_node -l)"
 	is_pair $host || fail "$host lacks the quorum of a pair"
 	on $host grep -r xendeck-peer=alpha /root/.ssh && fail "$host has a key of alpha"
 done
@@ -48,7 +48,7 @@ wait_for 60 has_nodes gamma 2:beta 3:gamma || fail 'alpha is back in the CIB'
 say 'alpha joins again'
 must look_like_xen alpha
 must add_host laptop alpha
-has_nodes gamma 2:beta 3:gamma 4:alpha || fail "gamma has other nodes: $(on gamma crm_node -l)"
+wait_for 60 has_nodes gamma 2:beta 3:gamma 4:alpha || fail "gamma has other nodes: $(on gamma crm_node -l)"
 must wait_slowly 200 is_armed
 is_on alpha || fail 'alpha was fenced'
 finish

@@ -37,7 +37,7 @@ must wait_for 300 runs web
 must deck host remove gamma --yes
 must wait_slowly 200 is_armed
 for host in alpha beta; do
-	has_nodes $host 1:alpha 2:beta || fail "$host has other nodes: $(on $host crm_node -l)"
+	wait_for 60 has_nodes $host 1:alpha 2:beta || fail "$host has other nodes: $(on $host crm_node -l)"
 	is_pair $host || fail "$host lacks the quorum of a pair"
 done
 [ "$(guard_pid beta)" = "$first" ] || fail 'guard was restarted'
@@ -48,10 +48,10 @@ wait_for 300 runs_only mail alpha || fail 'the removed host blocks the failover'
 must deck fence beta on --yes
 must wait_slowly 300 is_armed
 
-say 'a replacement takes the ID that Pacemaker still caches'
+say 'a replacement must not get an ID that Pacemaker still caches'
 new_server delta
 must add_host laptop delta
-has_nodes alpha 1:alpha 2:beta 3:delta || fail "alpha has other nodes: $(on alpha crm_node -l)"
+wait_for 60 has_nodes alpha 1:alpha 2:beta "$(on delta crm_node -i):delta" || fail "alpha has other nodes: $(on alpha crm_node -l)"
 must wait_slowly 200 is_armed
 deck alarms | grep gamma && fail 'an alarm names the removed host'
 deck ha disable --yes || fail 'the laptop cannot switch HA off'

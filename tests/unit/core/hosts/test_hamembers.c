@@ -68,6 +68,22 @@ test_a_new_node_gets_a_new_id_and_both_links(void **state)
 }
 
 static void
+test_a_cached_id_is_not_reused(void **state)
+{
+	(void)state;
+	expect(0,
+	    CONF("0",
+		NODE("a", "5", "1") NODE("b", "2", "2") NODE("c", "7", "3")),
+	    SURVEYS(LINKED("1") IN_PAIR,
+		LINKED("2") "stack\tlast_id\t6\n" IN_PAIR,
+		LINKED("3") "surveyed\n"));
+	expect(0, NULL,
+	    SURVEYS(LINKED("1") IN_PAIR,
+		LINKED("2") "stack\trunning\tyes\n" IN_PAIR,
+		LINKED("3") "surveyed\n"));
+}
+
+static void
 test_only_host_remove_may_drop_a_node(void **state)
 {
 	(void)state;
@@ -97,6 +113,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_new_node_gets_a_new_id_and_both_links),
+		cmocka_unit_test(test_a_cached_id_is_not_reused),
 		cmocka_unit_test(test_only_host_remove_may_drop_a_node),
 		cmocka_unit_test(test_the_node_with_quorum_counts),
 		cmocka_unit_test(test_another_key_is_another_cluster),
