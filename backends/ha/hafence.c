@@ -105,6 +105,7 @@ hafence_off(const struct conf *conf, const char *journal,
 		.host = conf_find_host(conf, call->host) };
 	struct fencewait w = { .yields = strcmp(call->first, call->host) == 0,
 		.began = now() };
+	int64_t running_ms;
 
 	if (a.host == CONF_NO_HOST || conf->hosts[a.host].is_self)
 		return err_set(err, ERR_REFUSED,
@@ -116,6 +117,9 @@ hafence_off(const struct conf *conf, const char *journal,
 		return err_set(err, ERR_CONF,
 		    "the fence agent has an invalid token; run xendeck ha "
 		    "enable");
+	/* corosync.conf keeps its token when fence_delay is lowered. */
+	if (w.token_ms > 0 && (running_ms = haprobe_token_ms()) > w.token_ms)
+		w.token_ms = running_ms;
 	if (fence(&a, &w, err) == 0)
 		return 0;
 	/* Pacemaker retries at once, and for ever. */

@@ -2,6 +2,7 @@
  * one needs no change to the CIB. */
 #include "backends/ha/haprobe.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -37,6 +38,25 @@ haprobe_member(const struct conf *conf, uint32_t host, struct err *err)
 		err_prefix(err, "Corosync's members are unknown");
 	buf_free(&out);
 	return rc;
+}
+
+/* The answer is "KEY (u32) = VALUE". */
+int64_t
+haprobe_token_ms(void)
+{
+	const char *value;
+	struct buf out;
+	int64_t ms = 0;
+
+	buf_init(&out, TOOL_CAUSE);
+	buf_puts(&out, "");
+	if (tool_run(TOOL_ARGV("corosync-cmapctl", "-g",
+			 "runtime.config.totem.token"),
+		NULL, &out, MEMBERS_MS, NULL) == 0 &&
+	    (value = strchr(out.p, '=')) != NULL)
+		ms = strtoll(value + 1, NULL, 10);
+	buf_free(&out);
+	return ms > 0 && ms <= INT32_MAX ? ms : 0;
 }
 
 /* With a deadline, ping repeats until the first reply. */

@@ -10,6 +10,8 @@
 
 /* 1 if Corosync reaches it, 0 if not, and -1 if that is unknown. */
 int haprobe_member(const struct conf *conf, uint32_t host, struct err *err);
+/* The token timeout that Corosync runs with; 0 if that is unknown. */
+int64_t haprobe_token_ms(void);
 
 bool haprobe_ping(const char *address);
 /* True only if all of this host's cables towards it are known to be down. */

@@ -15,7 +15,7 @@ deck 0 c config set cluster.c.boot_grace 0s --yes
 # shellcheck disable=SC2016
 replace_tool corosync-quorumtool '[ -e "$FAKE/quorum" ] || exit 2'
 # shellcheck disable=SC2016
-replace_tool corosync-cmapctl '[ -e "$FAKE/idle.cmapctl" ] || touch "$FAKE/quorum"'
+replace_tool corosync-cmapctl '[ "$1" = -g ] || [ -e "$FAKE/idle.cmapctl" ] || touch "$FAKE/quorum"'
 
 round='bad calls'
 on alpha 1 ha-node agent beta soon alpha 192.0.2.254
