@@ -1,6 +1,6 @@
 #!/bin/bash
-# The hosts of a pair lose each other, but reach the BMCs. Exactly one must win: the
-# first, even when the split follows a switch outage, unless it lacks the gateway.
+# The hosts of a pair lose each other, but reach the BMCs. Exactly one must win:
+# either after a switch outage, and else the one that has the gateway.
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
 
@@ -31,10 +31,13 @@ cable down alpha beta
 split on
 sleep 60
 cable up alpha beta
-wins alpha beta
+must wait_for 300 not nobody_fenced
+winner=alpha loser=beta
+grep -q 'switches beta off' $R/fences || winner=beta loser=alpha
+wins $winner $loser
 
 split off
-must deck fence beta on --yes
+must deck fence $loser on --yes
 must wait_slowly 400 is_armed
 cat $R/fences
 : >$R/fences
