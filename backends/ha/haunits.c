@@ -16,7 +16,8 @@ extern const char fence_xendeck_sh[], ocf_guard_sh[];
  * Pacemaker's unit requires Corosync's, and restarts with it. It ends with 100
  * when it hears of its own fence after the host has rejoined. While it cannot
  * fence a lost peer it does not stop, and the guests' shutdown would wait for
- * half an hour. systemd waits twice for TimeoutStopSec. */
+ * half an hour. systemd waits twice for TimeoutStopSec. A new Pacemaker fails
+ * until that one has ended, so RestartSec keeps it below the start limit. */
 static const struct {
 	const char *path, *text;
 } units[] = {
@@ -69,6 +70,7 @@ static const struct {
 	    "After=remote-fs.target\n"
 	    "[Service]\n"
 	    "TimeoutStopSec=60\n"
+	    "RestartSec=6\n"
 	    "RestartForceExitStatus=100\n" },
 };
 
