@@ -15,6 +15,8 @@
 
 #include "core/base/mem.h"
 #include "core/actions/migrate_priv.h"
+#include "core/model/current.h"
+#include "core/pools/copies.h"
 
 enum kind { NONE, AWAKE, ASLEEP, ANY };
 
@@ -333,4 +335,14 @@ repair_plan_orphan(struct plan *p, const struct vm *vm, const struct vm_copy *in
 	add(&c, REQ_DESTROY, incoming, NULL, "its source has died");
 	p->steps[c.last].req.flags |= REQUEST_HARD;
 	p->title = x_asprintf("remove the incomplete copy of %s", vm->name);
+}
+
+/* The first step names the VM, so the journal refuses this beside a live move. */
+void
+repair_plan_arrival(struct plan *p, const struct vm *vm, const struct model *m)
+{
+	migrate_step(p, m, vm, REQ_PROBE, current_arrival(m, vm)->host, NULL,
+	    "receiver -", "the receiver must have exited");
+	copies_plan_settle(p, m, vm);
+	plan_require(p, 1);
 }

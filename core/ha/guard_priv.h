@@ -25,8 +25,9 @@ struct guard_host {
 /* No decision depends on this: see core/model/wanted.h. */
 struct guard_vm {
 	char *name;
-	struct mono asked; /* whether it crashed; MONO_ZERO: not yet */
-	struct mono down;  /* since when it should run; else MONO_ZERO */
+	struct mono asked;     /* whether it crashed; MONO_ZERO: not yet */
+	struct mono down;      /* since when it should run; else MONO_ZERO */
+	struct mono unsettled; /* since when its move is; else MONO_ZERO */
 	struct mono repair_again;
 	char *failure; /* why the last plan did not start it; or NULL */
 	char *refusal; /* guard's own, with the operator's command; or NULL */

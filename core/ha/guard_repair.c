@@ -1,5 +1,5 @@
-/* Clears away what keeps a VM from starting after the source of its migration
- * has died. Any other broken migration is an alarm: core/actions/repair.h. */
+/* Clears away what keeps a VM from starting or replicating after a host has
+ * died in its migration. Anything else is an alarm: core/actions/repair.h. */
 #include "core/actions/repair.h"
 #include "core/ha/guard_priv.h"
 #include "core/model/current.h"
@@ -50,31 +50,51 @@ may_settle(const struct guard *g, const struct vm *vm)
 	    model_has_fresh_defs(g->m, lost_source(g, vm));
 }
 
+/* Whether it runs, while the record of a move has stayed open for a while. */
+static bool
+has_outlived_move(const struct guard *g, const struct vm *vm,
+    struct guard_vm *s)
+{
+	const struct hostcopy *c = current_arrival(g->m, vm);
+
+	if (c == NULL || vm->state != VM_RUNNING || vm->ncopies != 1 ||
+	    !model_has_fresh_defs(g->m, vm->host) ||
+	    !model_has_fresh_defs(g->m, c->host)) {
+		s->unsettled = MONO_ZERO;
+		return false;
+	}
+	if (s->unsettled.ns == 0)
+		s->unsettled = g->now;
+	return mono_diff_ms(g->now, s->unsettled) >= REPAIR_WATCH_MS;
+}
+
+static void
+repair_vm(struct guard *g, struct plan *p, const struct vm *vm)
+{
+	const struct vm_copy *orphan = guard_orphan_of(g, vm);
+	struct guard_vm *s = guard_vm_of(g, vm->name);
+	bool outlived = has_outlived_move(g, vm, s);
+	struct action a;
+	struct err err;
+
+	if ((orphan == NULL && !outlived && !may_settle(g, vm)) ||
+	    guard_has_job(g, vm) || !mono_reached(s->repair_again, g->now))
+		return;
+	s->repair_again = mono_add_ms(g->now, AGAIN_MS);
+	action_init(&a, ACTION_REPAIR, vm->id);
+	p->seed = (uint64_t)model_wall_ms(g->m);
+	if (orphan != NULL)
+		repair_plan_orphan(p, vm, orphan, g->m);
+	else if (outlived)
+		repair_plan_arrival(p, vm, g->m);
+	else
+		action_plan(p, &a, g->m, &err);
+}
+
 void
 guard_repair(struct guard *g, struct plan *p)
 {
-	for (size_t i = 0; p->n == 0 && i < model_nvms(g->m); i++) {
-		const struct vm *vm = model_vm_at(g->m, i);
-		const struct vm_copy *orphan;
-		struct guard_vm *s;
-		struct action a;
-		struct err err;
-
-		if (vm->cluster != g->cluster)
-			continue;
-		orphan = guard_orphan_of(g, vm);
-		if (orphan == NULL && !may_settle(g, vm))
-			continue;
-		s = guard_vm_of(g, vm->name);
-		if (guard_has_job(g, vm) ||
-		    !mono_reached(s->repair_again, g->now))
-			continue;
-		s->repair_again = mono_add_ms(g->now, AGAIN_MS);
-		action_init(&a, ACTION_REPAIR, vm->id);
-		p->seed = (uint64_t)model_wall_ms(g->m);
-		if (orphan != NULL)
-			repair_plan_orphan(p, vm, orphan, g->m);
-		else
-			action_plan(p, &a, g->m, &err);
-	}
+	for (size_t i = 0; p->n == 0 && i < model_nvms(g->m); i++)
+		if (model_vm_at(g->m, i)->cluster == g->cluster)
+			repair_vm(g, p, model_vm_at(g->m, i));
 }
