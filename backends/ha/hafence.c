@@ -35,14 +35,14 @@ take_poll(struct fence_poll *p, struct agent *a, bool with_device,
 	if (with_device) {
 		p->power = haprobe_power(a->conf, a->host, "quick", &a->report);
 		p->power_ms = tool_now_ms() - began_ms;
-		notes = haprobe_notes(a->conf, a->journal, a->host);
-		if (notes.distrusted)
-			return err_set(err, ERR_REFUSED,
-			    "the fence device of %s may be that of another "
-			    "host",
-			    a->call->host);
-		p->held = notes.held;
 	}
+	notes = haprobe_notes(a->conf, a->journal, a->host);
+	if (notes.distrusted)
+		return err_set(err, ERR_REFUSED,
+		    "the fence device of %s may be that of another "
+		    "host",
+		    a->call->host);
+	p->held = notes.held;
 	p->answers = haprobe_answers(a->conf, a->host);
 	p->isolated = gateway[0] != '\0' && !haprobe_ping(gateway);
 	p->unplugged = p->isolated && haprobe_is_unplugged(gateway);

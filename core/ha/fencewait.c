@@ -6,6 +6,7 @@
 enum {
 	LEAST_TURN_MS = 15000,
 	RETRY_MS = 2000,
+	SLOW_MS = 2000,
 	JITTER_MS = 5000, /* between two answers of a device */
 };
 
@@ -36,13 +37,28 @@ wait_ms(const struct fencewait *w, const struct fence_poll *p)
 	return w->token_ms + turns * fencewait_turn_ms(w->token_ms);
 }
 
+/* The hosts of a pair have every other turn. A slow device, such as a dead BMC
+ * before a PDU, could move the cut into the peer's turn. */
+static int64_t
+until_own_turn_ms(const struct fencewait *w, const struct fence_poll *p,
+    struct mono now)
+{
+	int64_t turn_ms = fencewait_turn_ms(w->token_ms);
+	int64_t cut_ms = mono_diff_ms(now, w->began) + p->power_ms;
+	int64_t late_ms = (cut_ms - wait_ms(w, p)) % (2 * turn_ms);
+
+	if (p->power_ms < SLOW_MS || w->had_outage || late_ms <= turn_ms / 2)
+		return 0;
+	return 2 * turn_ms - late_ms;
+}
+
 static void
 follow_network(struct fencewait *w, const struct fence_poll *p, struct mono now)
 {
 	if (!w->polled || p->answers != w->last.answers ||
 	    p->isolated != w->last.isolated ||
 	    p->unplugged != w->last.unplugged) {
-		w->counting = false;
+		w->counting = w->confirmed = false;
 		w->due = now;
 	}
 	if (p->power == POWER_UNKNOWN || (w->last.isolated && !p->isolated))
@@ -55,7 +71,7 @@ follow_network(struct fencewait *w, const struct fence_poll *p, struct mono now)
 static enum fencewait_step
 block(struct fencewait *w, struct mono now)
 {
-	w->counting = false;
+	w->counting = w->confirmed = false;
 	w->due = mono_add_ms(now, RETRY_MS);
 	if (mono_diff_ms(now, w->began) >= w->token_ms)
 		return FENCEWAIT_BLOCKED;
@@ -68,6 +84,11 @@ fencewait_next(struct fencewait *w, const struct fence_poll *p, struct mono now)
 	if (p->member)
 		return FENCEWAIT_IS_MEMBER;
 	follow_network(w, p, now);
+	if (w->confirmed && p->held)
+		return block(w, now);
+	if (w->confirmed)
+		return mono_reached(w->due, now) ? FENCEWAIT_CUT :
+						   FENCEWAIT_POLL;
 	if (p->power == POWER_UNASKED)
 		return mono_reached(w->due, now) ? FENCEWAIT_ASK :
 						   FENCEWAIT_POLL;
@@ -76,8 +97,12 @@ fencewait_next(struct fencewait *w, const struct fence_poll *p, struct mono now)
 	if (p->power != POWER_ON || p->held || p->unplugged)
 		return block(w, now);
 	/* Agents retry, so a late answer may hide an outage. */
-	if (w->counting && p->power_ms <= w->power_ms + JITTER_MS)
-		return FENCEWAIT_CUT;
+	if (w->counting && p->power_ms <= w->power_ms + JITTER_MS) {
+		w->confirmed = true;
+		w->due = mono_add_ms(now, until_own_turn_ms(w, p, now));
+		return mono_reached(w->due, now) ? FENCEWAIT_CUT :
+						   FENCEWAIT_POLL;
+	}
 	if (wait_ms(w, p) == 0)
 		return FENCEWAIT_CUT;
 	w->counting = true;

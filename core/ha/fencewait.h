@@ -8,7 +8,7 @@
 
 enum {
 	FENCEWAIT_PAUSE_MS = 1000, /* before each FENCEWAIT_POLL */
-	FENCEWAIT_TURNS = 8,       /* no wait is longer than so many turns */
+	FENCEWAIT_TURNS = 10,      /* no wait is longer than so many turns */
 };
 
 enum fence_power { POWER_UNASKED, POWER_UNKNOWN, POWER_ON, POWER_OFF };
@@ -44,7 +44,8 @@ struct fencewait {
 	bool polled;
 	bool had_outage;
 	bool counting;    /* the device works, and nothing has changed since */
-	struct mono due;  /* of the next question to the device */
+	bool confirmed;   /* by its second answer */
+	struct mono due;  /* of the next question to the device, or the cut */
 	int64_t power_ms; /* of the answer that began the count */
 };
 

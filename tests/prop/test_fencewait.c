@@ -19,6 +19,7 @@ struct world {
 	bool has_bmc_cable; /* which no outage affects */
 	bool is_off;
 	int held_until;
+	int slow[2]; /* that host first waits so long for a dead device */
 };
 
 static bool
@@ -55,6 +56,7 @@ take_poll(const struct world *w, int host, bool with_device, int *t)
 	if (with_device && w->has_bmc_cable) {
 		p.power = POWER_ON;
 	} else if (with_device) {
+		*t += w->slow[host];
 		while (!is_up(w, *t) && *t < began + w->patience)
 			++*t;
 		p.power = w->is_off ? POWER_OFF : POWER_ON;
@@ -110,7 +112,7 @@ cuts_at(const struct world *w, int host)
 		return NEVER;
 	while (!is_up(w, t))
 		t++;
-	return t;
+	return t + w->slow[host];
 }
 
 static void
@@ -205,6 +207,17 @@ test_a_split_has_one_winner(void **state)
 }
 
 static void
+test_slow_devices_keep_the_turns_apart(void **state)
+{
+	struct world w = { 12, .has_gateway = true, .splits = true };
+
+	(void)state;
+	for (w.slow[0] = 0; w.slow[0] <= 60; w.slow[0]++)
+		for (w.slow[1] = 0; w.slow[1] <= 60; w.slow[1]++)
+			expect(wins(&w, 0) || wins(&w, 1), &w);
+}
+
+static void
 test_a_dead_host_is_fenced_soon(void **state)
 {
 	struct world w = { 12, .has_gateway = true, .splits = true };
@@ -239,6 +252,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_outages_cost_no_power),
 		cmocka_unit_test(test_a_split_has_one_winner),
+		cmocka_unit_test(test_slow_devices_keep_the_turns_apart),
 		cmocka_unit_test(test_a_dead_host_is_fenced_soon),
 		cmocka_unit_test(test_an_older_agent_has_waited_already),
 	};
