@@ -404,7 +404,7 @@ awaits_news(const struct guard *g)
 
 		if (h->health == HOST_LIVE &&
 		    mono_diff_ms(g->now, h->since) < NEWS_MS &&
-		    (g->hosts[i].unsynced[0] != '\0' ||
+		    (!mono_reached(g->hosts[i].news_read, g->now) ||
 			!model_has_fresh_defs(g->m, i)))
 			return true;
 	}
@@ -572,7 +572,13 @@ guard_balance(struct guard *g)
 void
 guard_set_unsynced(struct guard *g, uint32_t host, const char *why)
 {
+	/* Another process writes the host's decisions, and the journal looks
+	 * for such changes every 3 s. */
+	enum { JOURNAL_MS = 5000 };
+
 	g->hosts[host].unsynced[0] = '\0';
-	if (why != NULL)
-		guard_say(g->hosts[host].unsynced, "%s", why);
+	if (why == NULL)
+		return;
+	guard_say(g->hosts[host].unsynced, "%s", why);
+	g->hosts[host].news_read = mono_add_ms(model_now(g->m), JOURNAL_MS);
 }

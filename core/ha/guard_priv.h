@@ -14,7 +14,8 @@ struct guard_host {
 	uint64_t shape;    /* of the model, at its last forecast */
 	struct mono grace; /* it may be booting until then */
 	struct mono advise_again;
-	int64_t fenced_ms; /* of the last fence that was noticed */
+	struct mono news_read; /* guard has its decisions by then */
+	int64_t fenced_ms;     /* of the last fence that was noticed */
 	bool was_live;
 	bool owed_power;            /* by power_on_after_fence */
 	char trouble[NOTICE_TEXT];  /* found in this turn */
