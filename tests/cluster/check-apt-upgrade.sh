@@ -6,7 +6,8 @@
 . "$(dirname "$0")/rig.sh"
 
 upgrade() { on "$1" sh -c 'systemctl stop pacemaker; systemctl restart corosync; systemctl start pacemaker'; }
-has_restarted() { [ "$(on "$1" systemctl show -P NRestarts pacemaker)" -gt 0 ]; }
+pacemaker_pid() { on "$1" pgrep -x pacemakerd; }
+has_restarted() { pacemaker_pid "$1" | grep -vx "$old_pid"; }
 both_joined() { [ "$(on "$1" cibadmin -Q -o status | grep -c 'join="member"')" = 2 ]; }
 
 boot alpha beta
@@ -21,6 +22,7 @@ wait
 wait_slowly 200 is_armed || fail 'not armed after both'
 
 must wait_for 200 find_guard
+old_pid=$(pacemaker_pid "$peer")
 must on "$guard" stonith_admin --confirm="$peer"
 wait_for 200 has_restarted "$peer" || fail 'Pacemaker stays down after a late fence result'
 wait_for 200 both_joined "$peer" || fail 'Pacemaker does not rejoin'

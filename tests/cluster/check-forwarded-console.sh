@@ -11,6 +11,7 @@ has_console() { on "$1" pgrep -xf xendeck; }                                    
 has_done() { grep -s " end $1 " "$R"/xen/*/acts; }                                             # XL-COMMAND
 
 acts() { # COMMAND
+	await 100 'web +(running|paused)'
 	screen send-keys ":$1 web" Enter
 	wait_for 5 has_done "$1" || screen send-keys y
 	wait_for 60 has_done "$1" || fail "the console cannot $1: $(screen capture-pane -p)"

@@ -4,9 +4,9 @@
 # What host add looks for in a server that needs no installation and no reboot.
 look_like_xen() { # HOST
 	echo dom0_mem=1024M,max:1024M >"$R/xen/$1/commandline"
-	on "$1" sh -ec 'mkdir -p /run/sys; mount --rbind /sys /run/sys; mount -t tmpfs none /sys
-	    for part in class devices fs; do mkdir /sys/$part; mount --rbind /run/sys/$part /sys/$part; done
-	    mkdir /sys/hypervisor; echo xen >/sys/hypervisor/type'
+	on "$1" sh -ec 'mkdir -p /run/sys/hypervisor; echo xen >/run/sys/hypervisor/type
+	    for part in class devices fs; do mkdir /run/sys/$part; mount --rbind /sys/$part /run/sys/$part; done
+	    mount --rbind /run/sys /sys'
 }
 
 new_server() { # HOST
