@@ -17,4 +17,9 @@ carriers() ( # FOLDER of a device
 )
 
 device=$(ip -o route get "$1" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
-[ -n "$device" ] && [ "$(carriers "${UPDATE_ROOT:-}/sys/class/net/$device" | sort -u)" = 0 ]
+[ -n "$device" ] || exit 1
+cd "${UPDATE_ROOT:-}/sys/class/net" || exit 1
+# The cards of Open vSwitch belong to its datapath, and not to their bridge.
+set -- "$device"/lower_*
+if [ ! -e "$1" ] && [ ! -e "$device/device" ] && [ -d ovs-system ]; then device=ovs-system; fi
+[ "$(carriers "./$device" | sort -u)" = 0 ]

@@ -52,6 +52,11 @@ agent 1
 says err 'no link to its switch'
 echo 1 >"$bridge/lower_bond0/lower_eth1/carrier"
 ! ssh alpha sh -s 192.0.2.254 <backends/ha/unplugged.sh || fail 'one cable of a bond does not count'
+mkdir "$bridge/../ovs-system"
+mv "$bridge"/lower_* "$bridge/../ovs-system"
+! ssh alpha sh -s 192.0.2.254 <backends/ha/unplugged.sh || fail 'a cable of Open vSwitch does not count'
+echo 0 >"$bridge/../ovs-system/lower_bond0/lower_eth1/carrier"
+ssh alpha sh -s 192.0.2.254 <backends/ha/unplugged.sh || fail 'Open vSwitch hides its dead cables'
 [ ! -e "$tmp/beta/off" ] || fail 'beta has lost its power'
 
 round='the call of the released agent'
