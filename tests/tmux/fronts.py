@@ -15,7 +15,8 @@ PROGRAM, SOCKET = sys.argv[1:]
 PATIENCE_S = int(os.environ.get("DEADLINE", 40))
 GOALS = ("evacuate", "return", "balance", "maintenance", "failover")
 # They lend the terminal to another program, or are the shell's alone.
-NOT_PLANNED = ("edit", "run", "apply", "def", "init", "host add", "ha enable", "ha disable", "convert", "pacemaker apply")
+NOT_PLANNED = ("edit", "run", "apply", "def", "init", "host add", "ha enable", "ha disable", "convert", "pacemaker apply",
+               "cluster stop")
 # About confirming, waiting or output; a password opens the form.
 NOT_IN_PLANS = ("--yes", "--dry-run", "--json", "--timeout", "--password")
 VALUES = {"HOST": "falke", "VM": "web1", "SIZE": "2G", "TIME": "90s", "INTERVAL": "2h", "VDEV": "xvda",
