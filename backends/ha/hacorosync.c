@@ -38,12 +38,7 @@ call(const struct change *c, const char *host, const char *const *words)
 static bool
 is_down(const struct change *c, const char *host)
 {
-	const char *at = c->t->args, *name;
-
-	while ((name = taskrun_next(c->t, &at, "down")) != NULL)
-		if (strcmp(name, host) == 0)
-			return true;
-	return false;
+	return taskrun_lists(c->t, "down", host);
 }
 
 static int

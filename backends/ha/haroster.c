@@ -139,12 +139,7 @@ enum group { OLD_HOSTS, NEW_HOSTS };
 static enum group
 group_of(struct taskrun *t, const char *host)
 {
-	const char *at = t->args, *name;
-
-	while ((name = taskrun_next(t, &at, "peer")) != NULL)
-		if (strcmp(name, host) == 0)
-			return NEW_HOSTS;
-	return OLD_HOSTS;
+	return taskrun_lists(t, "peer", host) ? NEW_HOSTS : OLD_HOSTS;
 }
 
 static int

@@ -46,6 +46,17 @@ taskrun_number(struct taskrun *t, const char *key)
 }
 
 bool
+taskrun_lists(struct taskrun *t, const char *key, const char *value)
+{
+	const char *at = t->args, *listed;
+
+	while ((listed = taskrun_next(t, &at, key)) != NULL)
+		if (strcmp(listed, value) == 0)
+			return true;
+	return false;
+}
+
+bool
 taskrun_has(struct taskrun *t, const char *key)
 {
 	return taskrun_arg(t, key)[0] != '\0';

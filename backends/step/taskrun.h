@@ -30,6 +30,8 @@ bool taskrun_has(struct taskrun *t, const char *key); /* and it is not "" */
 /* For lists: the next value from *at on, which begins as t->args. NULL after
  * the last. */
 const char *taskrun_next(struct taskrun *t, const char **at, const char *key);
+/* Whether any line of that key has the value. */
+bool taskrun_lists(struct taskrun *t, const char *key, const char *value);
 
 const char *taskrun_text(struct taskrun *t, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
