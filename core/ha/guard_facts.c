@@ -150,8 +150,7 @@ proven_at(const struct guard *g, const struct host *h)
 	const struct notice *n =
 	    notice_find(g->m, NOTICE_DOWN, g->cluster, h->name);
 
-	return mono_add_ms(g->now,
-	    n->until_ms - NOTICE_LASTING_MS - model_wall_ms(g->m));
+	return mono_add_ms(g->now, notice_at_ms(n) - model_wall_ms(g->m));
 }
 
 /* Returns whether a ping or the device has shown life since the proof. */

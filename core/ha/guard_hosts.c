@@ -46,8 +46,7 @@ is_rate_limited(const struct guard *g, const struct host *h)
 		const struct notice *n = notice_find(g->m, NOTICE_FENCED,
 		    g->cluster, model_host(g->m, i)->name);
 		bool recent = n != NULL && strcmp(n->text, "off") == 0 &&
-		    n->until_ms - NOTICE_LASTING_MS +
-			    g->conf->fence_interval_ms >
+		    notice_at_ms(n) + g->conf->fence_interval_ms >
 			model_wall_ms(g->m);
 
 		if (recent && i == h->id)
@@ -106,8 +105,7 @@ is_newcomer(const struct guard *g, const struct host *h)
 		return false;
 	while ((n = notice_next(g->m, NOTICE_PINGED, n)) != NULL)
 		if (strcmp(n->text, h->name) == 0 &&
-		    n->until_ms - NOTICE_LASTING_MS + COPIED_MS <
-			model_wall_ms(g->m))
+		    notice_at_ms(n) + COPIED_MS < model_wall_ms(g->m))
 			return false;
 	return true;
 }
