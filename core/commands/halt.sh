@@ -21,7 +21,7 @@ power_off_in() { # UNIT SECONDS
 	}
 }
 
-# Without the switch, Pacemaker would wait half an hour for the fence of its peer.
+# Without the switch, Pacemaker would wait minutes for the fence of its peer.
 limit_pacemaker() {
 	systemctl -q is-active pacemaker || return 0
 	mkdir -p "${limit%/*}"
