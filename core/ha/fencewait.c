@@ -37,8 +37,8 @@ wait_ms(const struct fencewait *w, const struct fence_poll *p)
 	return w->token_ms + turns * fencewait_turn_ms(w->token_ms);
 }
 
-/* The hosts of a pair have every other turn. A slow device, such as a dead BMC
- * before a PDU, could move the cut into the peer's turn. */
+/* The hosts of a pair have every other turn. A device that answers slowly
+ * could move the cut into the peer's turn. */
 static int64_t
 until_own_turn_ms(const struct fencewait *w, const struct fence_poll *p,
     struct mono now)
