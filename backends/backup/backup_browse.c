@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/backup/permits.h"
+#include "backends/backup/fileaccess.h"
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
 
@@ -24,7 +24,7 @@ browse_local(struct repository_names *vms, struct taskrun *t, const char *top,
 	struct repository_names all = { 0 };
 
 	repository_share_store(t);
-	if (permits_check_read(t, taskrun_store(t), top, err) != 0)
+	if (fileaccess_check_read(t, taskrun_store(t), top, err) != 0)
 		return -1;
 	if (access(taskrun_text(t, "%s/.", top), R_OK) != 0 && errno != ENOENT)
 		return files_fail("read", top, err);

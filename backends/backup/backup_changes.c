@@ -13,7 +13,7 @@
 #include "backends/backup/backup_read.h"
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
-#include "backends/pool/shelf.h"
+#include "backends/pool/diskvols.h"
 #include "backends/pool/volume.h"
 #include "backends/step/files.h"
 #include "core/base/units.h"
@@ -270,11 +270,11 @@ is_for_other_store(struct taskrun *t, const char *mark)
 static int
 drop_marks(struct taskrun *t, const char *disk, struct err *err)
 {
-	struct shelf s;
+	struct diskvols s;
 
-	if (shelf_read(&s, t, taskrun_arg(t, "host"), disk, err) != 0)
+	if (diskvols_read(&s, t, taskrun_arg(t, "host"), disk, err) != 0)
 		return -1;
-	for (const struct shelved *v = s.v; v < s.v + s.n; v++)
+	for (const struct diskvol *v = s.v; v < s.v + s.n; v++)
 		if (marks_is_kind(v->name, MARKS_BACKUP) &&
 		    !is_for_other_store(t, v->name) &&
 		    volume_remove(t, s.host, v->path, NULL, err) != 0)

@@ -7,8 +7,8 @@
 #include "backends/backup/backup_ls.h"
 #include "backends/backup/backups.h"
 #include "backends/backup/catalog.h"
+#include "backends/backup/fileaccess.h"
 #include "backends/backup/manifest.h"
-#include "backends/backup/permits.h"
 #include "backends/os/groupdir.h"
 #include "core/storage/backup.h"
 
@@ -110,10 +110,10 @@ check_readable(const struct repository *r, struct err *err)
 	struct taskrun *t = r->t;
 
 	if (r->location[0] == '/' &&
-	    permits_check_read(t, taskrun_store(t),
+	    fileaccess_check_read(t, taskrun_store(t),
 		taskrun_text(t, "%s/config", r->location), err) != 0)
 		return -1;
-	return permits_check_read(t, taskrun_store_cache(t),
+	return fileaccess_check_read(t, taskrun_store_cache(t),
 	    repository_cache_file(r, "index"), err);
 }
 

@@ -10,8 +10,8 @@
 #include "backends/backup/backups.h"
 #include "backends/backup/repository.h"
 #include "backends/backup/testchecks.h"
+#include "backends/pool/diskvols.h"
 #include "backends/pool/guests.h"
-#include "backends/pool/shelf.h"
 #include "backends/pool/volume.h"
 #include "core/base/units.h"
 #include "core/model/testvm.h"
@@ -32,14 +32,14 @@ call(struct taskrun *t, const char *operation, const char *word,
 
 /* A round marks the copies only when all are whole. */
 static int
-find_round(char time[MARKS_TIME], const struct shelf *v, size_t n,
+find_round(char time[MARKS_TIME], const struct diskvols *v, size_t n,
     struct err *err)
 {
 	for (size_t i = v->n; i-- > 0;) {
 		size_t have = 0;
 
 		marks_time(time, v->v[i].name);
-		while (have < n && shelf_round(&v[have], time, NULL) != NULL)
+		while (have < n && diskvols_round(&v[have], time, NULL) != NULL)
 			have++;
 		if (have == n)
 			return 0;
@@ -52,13 +52,13 @@ static int
 clone_replica(struct taskrun *t, struct err *err)
 {
 	const char *host = taskrun_arg(t, "host"), *at = t->args, *path;
-	struct shelf v[OBS_DEVICES_MAX];
+	struct diskvols v[OBS_DEVICES_MAX];
 	char time[MARKS_TIME];
 	size_t n = 0;
 
 	while (n < OBS_DEVICES_MAX &&
 	    (path = taskrun_next(t, &at, "clone_of")) != NULL)
-		if (shelf_read(&v[n++], t, host, path, err) != 0)
+		if (diskvols_read(&v[n++], t, host, path, err) != 0)
 			return -1;
 	if (n > 0 && find_round(time, v, n, err) != 0)
 		return -1;
@@ -67,8 +67,8 @@ clone_replica(struct taskrun *t, struct err *err)
 		path = taskrun_next(t, &at, "clone_as");
 		if (volume_remove(t, host, path, NULL, err) != 0 ||
 		    volume_change(t, host,
-			TOOL_ARGV("cow", shelf_round(&v[i], time, NULL)->path,
-			    path),
+			TOOL_ARGV("cow",
+			    diskvols_round(&v[i], time, NULL)->path, path),
 			HOSTCALL_INSIST, err) != 0)
 			return -1;
 	}

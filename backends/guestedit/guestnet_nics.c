@@ -19,7 +19,7 @@ matches(const char *pattern, const char *text)
 
 /* Whether the kernel or udev gives such a name to a wired NIC. */
 static bool
-is_stock_name(const char *name)
+is_cache_name(const char *name)
 {
 	return matches("eth[0-9]*", name) || matches("en[0-9]*", name) ||
 	    matches("en[dopsvPX][0-9]*", name) ||
@@ -77,7 +77,7 @@ guestnet_note(struct guestnet_old *old, const char *name, const char *mac,
 	if (nic == old->nics + old->nnics) {
 		if (old->nnics == GUESTNET_OLD_NICS ||
 		    (configured && new.mac[0] == '\0' && !new.pattern &&
-			!is_stock_name(new.name)))
+			!is_cache_name(new.name)))
 			return NULL;
 		old->nics[old->nnics++] = new;
 	}
@@ -216,7 +216,7 @@ guestnet_assign(struct guestnet_old *old, struct guestnet_new *n)
 		if (nic->slot < 0 || nic->name[0] == '\0')
 			continue;
 		if (matches("eth[0-9]*", nic->name) ||
-		    (nic->ifupdown && is_stock_name(nic->name)))
+		    (nic->ifupdown && is_cache_name(nic->name)))
 			snprintf(nic->new_name, GUESTNET_NAME, "eth%d",
 			    nic->slot);
 		else

@@ -12,7 +12,7 @@
 /* What the landing needs of the source's record, as that host may be down then.
  * These lines come first, so they count. */
 static const char *
-describe(const struct mirror *m, const struct record *source)
+describe(const struct movecopy *m, const struct record *source)
 {
 	struct taskrun *t = m->t;
 	char name[COPYRECORD_HOST], text[LINEAGE_TEXT];
@@ -39,7 +39,7 @@ describe(const struct mirror *m, const struct record *source)
 }
 
 int
-arrival_open(const struct mirror *m, struct err *err)
+arrival_open(const struct movecopy *m, struct err *err)
 {
 	const char *token = taskrun_arg(m->t, "token");
 	struct record source, target;
@@ -65,7 +65,7 @@ is_ours(const struct record *target)
 /* The source's disks have the content of the replica's last round as marks,
  * unless a full pool or a rollback has cost them those. */
 static int
-turn_round(struct record *source, const struct mirror *m,
+turn_round(struct record *source, const struct movecopy *m,
     const struct copyrecord *replica, struct err *err)
 {
 	struct taskrun *t = m->t;
@@ -76,12 +76,12 @@ turn_round(struct record *source, const struct mirror *m,
 	record_identify(source);
 	r->source = m->target;
 	r->label = taskrun_arg(t, "about");
-	for (const struct mirror_disk *d = m->v; d < m->v + m->n; d++) {
-		struct shelf s;
+	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++) {
+		struct diskvols s;
 
-		if (shelf_read(&s, t, m->source, d->path, err) != 0)
+		if (diskvols_read(&s, t, m->source, d->path, err) != 0)
 			return -1;
-		marked &= shelf_round(&s, replica->mark, m->target) != NULL;
+		marked &= diskvols_round(&s, replica->mark, m->target) != NULL;
 		copyrecord_add(&r->spares, &t->mem, d->path);
 	}
 	if (marked && taskrun_has(t, "def_old_text")) {
@@ -99,7 +99,7 @@ turn_round(struct record *source, const struct mirror *m,
 }
 
 static int
-leave_source(const struct mirror *m, const struct copyrecord *replica,
+leave_source(const struct movecopy *m, const struct copyrecord *replica,
     struct err *err)
 {
 	struct record source;
@@ -115,7 +115,7 @@ leave_source(const struct mirror *m, const struct copyrecord *replica,
 
 /* Those that the move has not used. */
 static int
-remove_old_copies(struct record *target, const struct mirror *m,
+remove_old_copies(struct record *target, const struct movecopy *m,
     struct err *err)
 {
 	struct copyrecord_list used = { .n = 0 };
@@ -128,7 +128,7 @@ remove_old_copies(struct record *target, const struct mirror *m,
 
 /* A source that is down keeps its record, and is outdated when it returns. */
 int
-arrival_land(const struct mirror *m, struct err *err)
+arrival_land(const struct movecopy *m, struct err *err)
 {
 	const char *args = m->t->args;
 	struct record target;
@@ -160,7 +160,7 @@ arrival_land(const struct mirror *m, struct err *err)
 }
 
 int
-arrival_cancel(const struct mirror *m, struct err *err)
+arrival_cancel(const struct movecopy *m, struct err *err)
 {
 	struct record target;
 

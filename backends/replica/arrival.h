@@ -1,18 +1,18 @@
 #ifndef BACKENDS_ARRIVAL_H
 #define BACKENDS_ARRIVAL_H
 
-#include "backends/replica/mirror.h"
+#include "backends/replica/movecopy.h"
 
 /* The hosts' records in a move with disks. From arrival_open until one of the
  * next two, the target's record shows that the result is open, and no command
  * starts either copy. */
 
 /* Before the handover. */
-int arrival_open(const struct mirror *m, struct err *err);
+int arrival_open(const struct movecopy *m, struct err *err);
 /* After the copies have got their names. It can be repeated. */
-int arrival_land(const struct mirror *m, struct err *err);
+int arrival_land(const struct movecopy *m, struct err *err);
 /* After a move that did not happen. */
-int arrival_cancel(const struct mirror *m, struct err *err);
+int arrival_cancel(const struct movecopy *m, struct err *err);
 
 /* Gives the step the arguments of the open move to its host, as a step of that
  * move would have them. *open: there is one. *same: the source's copy is still

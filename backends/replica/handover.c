@@ -52,7 +52,7 @@ ensure_name(struct taskrun *t, const char *host, const char *from,
 /* The guest may be suspended, so this is one call. The target
  * must still be there afterwards. */
 int
-handover_depart(struct mirror *m, struct err *err)
+handover_depart(struct movecopy *m, struct err *err)
 {
 	const char **words =
 	    arena_array(&m->t->mem, 2 * m->n + 2, sizeof *words);
@@ -78,7 +78,7 @@ handover_depart(struct mirror *m, struct err *err)
 
 /* Only the target's xl gives the domain its name there. */
 static bool
-runs_on_target(const struct mirror *m)
+runs_on_target(const struct movecopy *m)
 {
 	struct guest g;
 
@@ -99,7 +99,7 @@ is_at_stage(bool *is, struct taskrun *t, const char *name, struct err *err)
 }
 
 int
-handover_has_left(bool *left, struct mirror *m, struct err *err)
+handover_has_left(bool *left, struct movecopy *m, struct err *err)
 {
 	struct taskrun *t = m->t;
 	const char *answer = NULL;
@@ -181,9 +181,9 @@ handover_move_definition(struct taskrun *t, struct err *err)
 }
 
 int
-handover_land(struct mirror *m, struct err *err)
+handover_land(struct movecopy *m, struct err *err)
 {
-	for (const struct mirror_disk *d = m->v; d < m->v + m->n; d++)
+	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++)
 		if (ensure_name(m->t, m->target, d->scratch, d->name, "",
 			err) != 0)
 			return -1;
@@ -193,7 +193,7 @@ handover_land(struct mirror *m, struct err *err)
 }
 
 const char *
-handover_fate(const struct mirror *m)
+handover_fate(const struct movecopy *m)
 {
 	if (m->to_replica)
 		return taskrun_text(m->t, "the old disks on %s are its replica",
@@ -206,16 +206,16 @@ handover_fate(const struct mirror *m)
 int
 handover_step_switch(struct taskrun *t, struct err *err)
 {
-	struct mirror m;
+	struct movecopy m;
 	int rc = -1;
 
-	if (mirror_open(&m, t, err) == 0 && mirror_complete(&m, err) == 0 &&
+	if (movecopy_open(&m, t, err) == 0 && movecopy_complete(&m, err) == 0 &&
 	    arrival_open(&m, err) == 0 && handover_depart(&m, err) == 0)
 		rc = handover_land(&m, err);
 	if (rc == 0)
 		printf("the disks are on %s now; %s\n", m.target,
 		    handover_fate(&m));
-	mirror_close(&m);
+	movecopy_close(&m);
 	return rc;
 }
 
@@ -223,10 +223,10 @@ int
 handover_settle(struct taskrun *t, struct err *err)
 {
 	const char *stage;
-	struct mirror m;
+	struct movecopy m;
 	bool left;
 
-	mirror_read(&m, t);
+	movecopy_read(&m, t);
 	if (handover_has_left(&left, &m, err) != 0 ||
 	    taskrun_recall(t, stage_key, &stage, err) != 0)
 		return -1;
@@ -243,10 +243,10 @@ handover_settle(struct taskrun *t, struct err *err)
 
 /* The stage that the volumes show. The source's last one is set aside last. */
 static int
-find_stage(const char **stage, const struct mirror *m, bool same,
+find_stage(const char **stage, const struct movecopy *m, bool same,
     struct err *err)
 {
-	const struct mirror_disk *last = &m->v[m->n - 1];
+	const struct movecopy_disk *last = &m->v[m->n - 1];
 	struct look v;
 
 	if (volume_look(&v, m->t, m->target, m->v->name, "raw", err) != 0)
@@ -266,9 +266,9 @@ int
 handover_reconstruct(struct taskrun *t, bool same, struct err *err)
 {
 	const char *stage;
-	struct mirror m;
+	struct movecopy m;
 
-	mirror_read(&m, t);
+	movecopy_read(&m, t);
 	if (m.n == 0)
 		return err_set(err, ERR_FAILED,
 		    "the record of the move names no disk");
@@ -283,11 +283,11 @@ handover_reconstruct(struct taskrun *t, bool same, struct err *err)
 int
 handover_clean(struct taskrun *t, struct err *err)
 {
-	struct mirror m;
+	struct movecopy m;
 	struct guest g;
 	struct look v;
 
-	mirror_read(&m, t);
+	movecopy_read(&m, t);
 	if (volume_look(&v, t, m.target, m.v->scratch, "raw", err) != 0)
 		return -1;
 	if (!v.present)
@@ -305,7 +305,7 @@ handover_clean(struct taskrun *t, struct err *err)
 		hostcall(t, m.target, TOOL_ARGV("destroy", g.domid), err) ==
 		    NULL))
 		return -1;
-	for (const struct mirror_disk *d = m.v; d < m.v + m.n; d++)
+	for (const struct movecopy_disk *d = m.v; d < m.v + m.n; d++)
 		if (hostcall(t, m.target,
 			TOOL_ARGV("remove_link", d->name, d->scratch),
 			err) == NULL)

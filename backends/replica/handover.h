@@ -1,18 +1,18 @@
 #ifndef BACKENDS_HANDOVER_H
 #define BACKENDS_HANDOVER_H
 
-#include "backends/replica/mirror.h"
+#include "backends/replica/movecopy.h"
 
 /* Gives a VM's names to the copies of its disks:
  * share/doc/internals/local-disks.md. */
 
 /* Once the copies are complete: sets the source's volumes aside. After that,
  * the copies count unless the source shows that the guest has stayed. */
-int handover_depart(struct mirror *m, struct err *err);
+int handover_depart(struct movecopy *m, struct err *err);
 /* Whether the copies count. It waits for xl migrate to end. */
-int handover_has_left(bool *left, struct mirror *m, struct err *err);
+int handover_has_left(bool *left, struct movecopy *m, struct err *err);
 /* Names the copies and moves the definition. It can be repeated. */
-int handover_land(struct mirror *m, struct err *err);
+int handover_land(struct movecopy *m, struct err *err);
 /* That part alone: sets `def_old` aside on the source, if the task has one, and
  * writes `def_text` on the target. */
 int handover_move_definition(struct taskrun *t, struct err *err);
@@ -20,7 +20,7 @@ int handover_move_definition(struct taskrun *t, struct err *err);
 int handover_define(struct taskrun *t, const char *host, const char *path,
     const char *text, struct err *err);
 /* What has become of the source's disks, for the step's last line. */
-const char *handover_fate(const struct mirror *m);
+const char *handover_fate(const struct movecopy *m);
 
 /* Both, for a guest that was shut down. */
 taskrun_step handover_step_switch;

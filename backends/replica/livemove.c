@@ -35,7 +35,7 @@ extern const char relay_pl[], arrive_sh[], tunnel_sh[];
 
 struct move {
 	struct taskrun *t;
-	struct mirror mirror;
+	struct movecopy mirror;
 	struct tool sender;
 	struct tool tunnel; /* through this machine, if the hosts need it */
 	int64_t pause_ms;
@@ -74,7 +74,7 @@ relay_line(const struct move *v)
 	const char *const *paths = TOOL_ARGV(NULL), *const * words;
 	size_t n = 0;
 
-	for (const struct mirror_disk *d = v->mirror.v;
+	for (const struct movecopy_disk *d = v->mirror.v;
 	     d < v->mirror.v + v->mirror.n; d++)
 		if (d->attached[0] != '\0') {
 			paths = hostpair_join(t, paths,
@@ -115,7 +115,7 @@ start_tunnel(struct move *v, struct err *err)
 static int
 check_names(const struct move *v, struct err *err)
 {
-	for (const struct mirror_disk *d = v->mirror.v;
+	for (const struct movecopy_disk *d = v->mirror.v;
 	     d < v->mirror.v + v->mirror.n; d++) {
 		struct look found;
 
@@ -137,7 +137,7 @@ start(struct move *v, struct err *err)
 	int64_t waited_ms = tool_now_ms() - v->mirror.ended_ms;
 
 	if (((waited_ms < 0 || waited_ms > STALE_MS) &&
-		mirror_converge(&v->mirror, err) != 0) ||
+		movecopy_converge(&v->mirror, err) != 0) ||
 	    rangecopy_sync(&v->mirror.copy, err) != 0 ||
 	    check_names(v, err) != 0 || arrival_open(&v->mirror, err) != 0 ||
 	    hostcall_start(&v->sender, t, v->mirror.source,
@@ -176,7 +176,7 @@ await_ready(bool *ready, struct move *v, struct err *err)
 			return 0;
 		if ((began = tool_now_ms()) < due_ms)
 			continue;
-		if (mirror_follow(&v->mirror, err) != 0)
+		if (movecopy_follow(&v->mirror, err) != 0)
 			return -1;
 		/* After a round the guest is busy, and the next is due soon. */
 		due_ms = tool_now_ms() + FOLLOW_MS;
@@ -194,7 +194,7 @@ hand_over(struct move *v, struct err *err)
 	int64_t began =
 	    v->mirror.suspended_ms > 0 ? v->mirror.suspended_ms : tool_now_ms();
 
-	if (mirror_finish(&v->mirror, err) != 0)
+	if (movecopy_finish(&v->mirror, err) != 0)
 		return -1;
 	if (tool_now_ms() - began >= taskrun_number(v->t, "max_downtime_ms"))
 		return 0;
@@ -278,7 +278,7 @@ livemove_step(struct taskrun *t, struct err *err)
 {
 	struct move v = { .t = t, .sender = TOOL_NONE, .tunnel = TOOL_NONE };
 	bool ready = false;
-	int rc = mirror_open(&v.mirror, t, err);
+	int rc = movecopy_open(&v.mirror, t, err);
 
 	if (rc == 0)
 		rc = start(&v, err);
@@ -286,7 +286,7 @@ livemove_step(struct taskrun *t, struct err *err)
 		rc = await_ready(&ready, &v, err);
 	if (rc == 0 && ready)
 		rc = hand_over(&v, err);
-	mirror_close(&v.mirror);
+	movecopy_close(&v.mirror);
 	rc = conclude(&v, rc != 0, err);
 	tool_free(&v.sender);
 	tool_free(&v.tunnel);

@@ -142,11 +142,11 @@ replica_set_disks(struct record *x, const struct copyrecord_list *disks)
 }
 
 static int
-remove_marks(struct shelf *s, struct taskrun *t, struct err *err)
+remove_marks(struct diskvols *s, struct taskrun *t, struct err *err)
 {
-	if (shelf_sweep(s, t, MARKS_ROUND, NULL, NULL, err) != 0)
+	if (diskvols_sweep(s, t, MARKS_ROUND, NULL, NULL, err) != 0)
 		return -1;
-	return shelf_sweep(s, t, MARKS_BACKUP, NULL, NULL, err);
+	return diskvols_sweep(s, t, MARKS_BACKUP, NULL, NULL, err);
 }
 
 /* Without the replica, the marks of that name may be another volume's. */
@@ -154,11 +154,11 @@ static int
 remove_copy(const struct record *x, const char *disk, struct err *err)
 {
 	const char *copy = replica_path(x, disk);
-	struct shelf s;
+	struct diskvols s;
 
-	if (shelf_read(&s, x->t, x->host, disk, err) != 0)
+	if (diskvols_read(&s, x->t, x->host, disk, err) != 0)
 		return -1;
-	if (shelf_find(&s, copy) == NULL)
+	if (diskvols_find(&s, copy) == NULL)
 		return 0;
 	if (remove_marks(&s, x->t, err) != 0)
 		return -1;
@@ -176,12 +176,12 @@ replica_keep_spares(const struct record *x, struct err *err)
 		const char *disk = x->r.spares.v[i];
 		const char *copy = replica_path(x, disk);
 		char aside[DISK_PATH_MAX];
-		struct shelf s;
+		struct diskvols s;
 
-		if (shelf_read(&s, x->t, x->host, disk, err) != 0)
+		if (diskvols_read(&s, x->t, x->host, disk, err) != 0)
 			return -1;
-		if (shelf_find(&s, copy) == NULL ||
-		    shelf_round(&s, x->r.mark, NULL) == NULL)
+		if (diskvols_find(&s, copy) == NULL ||
+		    diskvols_round(&s, x->r.mark, NULL) == NULL)
 			continue;
 		pool_aside_path(aside, disk, "deleted", label);
 		if (volume_rename(x->t, x->host, copy, aside, NULL, err) != 0 ||
@@ -215,7 +215,7 @@ replica_remove_all(struct record *x, struct err *err)
 
 /* Marks have only the disk's name, so two VMs must not share that. */
 static int
-check_alone(const struct shelf *s, const char *copy, struct err *err)
+check_alone(const struct diskvols *s, const char *copy, struct err *err)
 {
 	for (size_t i = 0; i < s->n; i++)
 		if (marks_is_kind(s->v[i].name, MARKS_REPLICA) &&
@@ -230,9 +230,9 @@ check_alone(const struct shelf *s, const char *copy, struct err *err)
 static void
 take_base(struct replica_disk *d, const char *time)
 {
-	d->base_there = shelf_round(&d->there, time, d->here.host);
+	d->base_there = diskvols_round(&d->there, time, d->here.host);
 	if (d->base_there != NULL)
-		d->base_here = shelf_round(&d->here, time, d->there.host);
+		d->base_here = diskvols_round(&d->here, time, d->there.host);
 }
 
 /* The record's marks come first, as later ones are from a round that broke. */
@@ -245,14 +245,14 @@ replica_survey(struct replica_disk *d, const struct record *record,
 	char time[MARKS_TIME];
 
 	*d = (struct replica_disk){ .copy = replica_path(record, name) };
-	if (shelf_read(&d->here, t, source, path, err) != 0 ||
-	    shelf_read(&d->there, t, target, name, err) != 0 ||
+	if (diskvols_read(&d->here, t, source, path, err) != 0 ||
+	    diskvols_read(&d->there, t, target, name, err) != 0 ||
 	    check_alone(&d->there, d->copy, err) != 0)
 		return -1;
-	if (shelf_find(&d->here, path) == NULL)
+	if (diskvols_find(&d->here, path) == NULL)
 		return err_set(err, ERR_FAILED, "%s does not exist on %s", path,
 		    source);
-	if (shelf_find(&d->there, name) != NULL)
+	if (diskvols_find(&d->there, name) != NULL)
 		return err_set(err, ERR_FAILED, "%s exists already on %s", name,
 		    target);
 	take_base(d, record->r.mark);
@@ -267,16 +267,16 @@ create_copy(struct replica_disk *d, struct taskrun *t, const char *const *words,
     struct hostcall_how how, struct err *err)
 {
 	const char *host = d->there.host;
-	struct shelf now;
+	struct diskvols now;
 
 	if (volume_change(t, host, words, how, err) != 0 ||
-	    shelf_read(&now, t, host, d->there.disk, err) != 0)
+	    diskvols_read(&now, t, host, d->there.disk, err) != 0)
 		return -1;
 	if (check_alone(&now, d->copy, err) != 0) {
 		volume_remove(t, host, d->copy, NULL, NULL);
 		return -1;
 	}
-	if (shelf_find(&now, d->copy) == NULL)
+	if (diskvols_find(&now, d->copy) == NULL)
 		return err_set(err, ERR_FAILED, "%s did not create %s", host,
 		    d->copy);
 	d->fresh = true;
@@ -290,8 +290,8 @@ int
 replica_prepare(struct replica_disk *d, struct taskrun *t, const char *thin,
     struct err *err)
 {
-	const struct shelved *copy = shelf_find(&d->there, d->copy);
-	int64_t bytes = shelf_find(&d->here, d->here.disk)->bytes;
+	const struct diskvol *copy = diskvols_find(&d->there, d->copy);
+	int64_t bytes = diskvols_find(&d->here, d->here.disk)->bytes;
 	const char *kb = taskrun_text(t, "%" PRId64, (bytes + 1023) / 1024);
 	const struct hostcall_how how = { .insist = true, .bytes = bytes };
 	const struct disk there = { d->there.host, d->copy, "raw" };
@@ -448,7 +448,7 @@ replica_lacks(struct ranges *out, struct ranges *data, struct taskrun *t,
 
 int
 replica_strays(struct ranges *out, struct taskrun *t, const char *host,
-    const char *copy, const struct shelved *mark, struct err *err)
+    const char *copy, const struct diskvol *mark, struct err *err)
 {
 	struct ranges before = { .v = NULL };
 	struct err why;

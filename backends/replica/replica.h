@@ -1,7 +1,7 @@
 #ifndef BACKENDS_REPLICA_H
 #define BACKENDS_REPLICA_H
 
-#include "backends/pool/shelf.h"
+#include "backends/pool/diskvols.h"
 #include "backends/replica/record.h"
 #include "core/base/ranges.h"
 #include "core/pools/marks.h"
@@ -10,11 +10,11 @@
  * migrations and promotions: share/doc/internals/replication.md. */
 
 struct replica_disk {
-	struct shelf here, there;
+	struct diskvols here, there;
 	const char *copy; /* the replica's path */
 	bool fresh;       /* it was just created, and reads as zeros */
 	/* The newest marks with equal content; both may be NULL. */
-	const struct shelved *base_here, *base_there;
+	const struct diskvol *base_here, *base_there;
 	int64_t
 	    own_bytes; /* that it has written since; they need no more space */
 	const char *doubt; /* why replica_lacks compared in full; or NULL */
@@ -60,7 +60,7 @@ int replica_lacks(struct ranges *out, struct ranges *data, struct taskrun *t,
     struct replica_disk *d, const char *mark, struct err *err);
 /* The ranges in which the replica may differ from that mark of its own. */
 int replica_strays(struct ranges *out, struct taskrun *t, const char *host,
-    const char *copy, const struct shelved *mark, struct err *err);
+    const char *copy, const struct diskvol *mark, struct err *err);
 /* Caches `data` for the next round, in the place of that of the base. */
 void replica_remember(struct taskrun *t, const struct replica_disk *d,
     const char *mark, const struct ranges *data);

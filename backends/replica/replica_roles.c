@@ -31,7 +31,7 @@ struct promotion {
 	struct taskrun *t;
 	const char *host;
 	struct record x;
-	struct shelf *v; /* one for each of the record's disks */
+	struct diskvols *v; /* one for each of the record's disks */
 };
 
 static int
@@ -45,10 +45,10 @@ survey(struct promotion *p, struct err *err)
 		const char *copy = replica_path(&p->x, disk);
 		bool named;
 
-		if (shelf_read(&p->v[i], p->t, p->host, disk, err) != 0)
+		if (diskvols_read(&p->v[i], p->t, p->host, disk, err) != 0)
 			return -1;
-		named = shelf_find(&p->v[i], disk) != NULL;
-		if (named == (shelf_find(&p->v[i], copy) != NULL))
+		named = diskvols_find(&p->v[i], disk) != NULL;
+		if (named == (diskvols_find(&p->v[i], copy) != NULL))
 			return err_set(err, ERR_FAILED,
 			    "%s %s on %s; correct that, or start %s on another "
 			    "host with a replica",
@@ -63,7 +63,7 @@ static bool
 has_marks(const struct promotion *p, const char *time)
 {
 	for (size_t i = 0; i < p->x.r.disks.n; i++)
-		if (shelf_round(&p->v[i], time, NULL) == NULL)
+		if (diskvols_round(&p->v[i], time, NULL) == NULL)
 			return false;
 	return true;
 }
@@ -151,9 +151,10 @@ find_replica(struct promotion *p, struct err *err)
 
 /* Takes back what a broken round has written. */
 static int
-rewind_copy(const struct promotion *p, const struct shelf *s, struct err *err)
+rewind_copy(const struct promotion *p, const struct diskvols *s,
+    struct err *err)
 {
-	const struct shelved *mark = shelf_round(s, p->x.r.mark, NULL);
+	const struct diskvol *mark = diskvols_round(s, p->x.r.mark, NULL);
 	const char *copy = replica_path(&p->x, s->disk);
 	struct rangecopy back = { .tool = TOOL_NONE };
 	struct ranges strays = { .v = NULL };
@@ -181,17 +182,17 @@ rewind_copy(const struct promotion *p, const struct shelf *s, struct err *err)
 static int
 take_names(struct promotion *p, struct err *err)
 {
-	const struct shelf *end = p->v + p->x.r.disks.n;
+	const struct diskvols *end = p->v + p->x.r.disks.n;
 
-	for (const struct shelf *s = p->v; s < end; s++)
-		if (shelf_find(s, s->disk) == NULL &&
+	for (const struct diskvols *s = p->v; s < end; s++)
+		if (diskvols_find(s, s->disk) == NULL &&
 		    rewind_copy(p, s, err) != 0)
 			return -1;
 	if (handover_define(p->t, p->host, p->x.r.def_path, p->x.r.def_text,
 		err) != 0)
 		return -1;
-	for (const struct shelf *s = p->v; s < end; s++)
-		if (shelf_find(s, s->disk) == NULL &&
+	for (const struct diskvols *s = p->v; s < end; s++)
+		if (diskvols_find(s, s->disk) == NULL &&
 		    volume_rename(p->t, p->host, replica_path(&p->x, s->disk),
 			s->disk, NULL, err) != 0)
 			return -1;

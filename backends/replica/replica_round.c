@@ -122,7 +122,7 @@ pass_time(int64_t *ms, const char *time)
 }
 
 static void
-pass_marks(int64_t *ms, const struct shelf *s)
+pass_marks(int64_t *ms, const struct diskvols *s)
 {
 	char time[MARKS_TIME];
 
@@ -158,7 +158,7 @@ prepare(struct round *r, struct err *err)
 	char path[DISK_PATH_MAX];
 
 	for (struct round_disk *d = r->v; d < r->v + r->n; d++) {
-		if (shelf_sweep(&d->r.here, r->t, MARKS_ROUND, r->target,
+		if (diskvols_sweep(&d->r.here, r->t, MARKS_ROUND, r->target,
 			d->r.base_here, err) != 0 ||
 		    replica_prepare(&d->r, r->t, d->thin, err) != 0)
 			return -1;
@@ -366,17 +366,17 @@ commit(struct round *r, struct err *err)
 	return record_write(&r->there, err);
 }
 
-/* The shelves are from before this round, so they lack its marks. */
+/* The volumes were listed before this round made its marks. */
 static int
 sweep(struct round *r, struct err *err)
 {
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
-		const struct shelved *base = d->r.base_here;
+		const struct diskvol *base = d->r.base_here;
 
 		replica_remember(r->t, &d->r, d->mark, &d->data);
-		if (shelf_sweep(&d->r.there, r->t, MARKS_ROUND, NULL, NULL,
+		if (diskvols_sweep(&d->r.there, r->t, MARKS_ROUND, NULL, NULL,
 			err) != 0 ||
-		    shelf_sweep(&d->r.there, r->t, MARKS_BACKUP, NULL, NULL,
+		    diskvols_sweep(&d->r.there, r->t, MARKS_BACKUP, NULL, NULL,
 			err) != 0 ||
 		    (base != NULL &&
 			volume_remove(r->t, r->source, base->path, NULL, err) !=

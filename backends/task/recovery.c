@@ -196,7 +196,7 @@ remove_scratch(struct taskrun *t, struct err *err)
 int
 recovery_step_clean(struct taskrun *t, struct err *err)
 {
-	int rc = taskrun_has(t, "mirror") ? mirror_clean(t, err) : 0;
+	int rc = taskrun_has(t, "mirror") ? movecopy_clean(t, err) : 0;
 	const char *path;
 
 	if (boottest_end(t, err) != 0 || remove_test_disks(t, err) != 0 ||

@@ -82,8 +82,8 @@ code_of(enum taskstep_id id)
 	case TASKSTEP_TEST_END: return boottest_step_end;
 	case TASKSTEP_PIN: return backups_step_pin;
 	case TASKSTEP_GET_SETTINGS: return catalog_step_get_settings;
-	case TASKSTEP_PRECOPY: return mirror_step_precopy;
-	case TASKSTEP_CATCH_UP: return mirror_step_catch_up;
+	case TASKSTEP_PRECOPY: return movecopy_step_precopy;
+	case TASKSTEP_CATCH_UP: return movecopy_step_catch_up;
 	case TASKSTEP_SWITCH: return handover_step_switch;
 	case TASKSTEP_MIGRATE: return livemove_step;
 	case TASKSTEP_REPLICATE: return replica_step_round;

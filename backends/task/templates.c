@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "backends/backup/permits.h"
+#include "backends/backup/fileaccess.h"
 #include "backends/guestedit/guestlook.h"
 #include "backends/guestedit/guestsetup.h"
 #include "backends/os/groupdir.h"
@@ -294,7 +294,7 @@ check_readable(struct taskrun *t, const char *path)
 {
 	struct err err;
 
-	if (permits_check_read(t, taskrun_templates(t), path, &err) == 0)
+	if (fileaccess_check_read(t, taskrun_templates(t), path, &err) == 0)
 		return true;
 	printf("\ttemplate_error\t%s\n", err.msg);
 	return false;

@@ -17,7 +17,7 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/room.h"
-#include "core/model/ties.h"
+#include "core/model/hostbound.h"
 #include "core/pools/copies.h"
 #include "core/pools/replicate.h"
 #include "core/safety/safety.h"
@@ -213,7 +213,7 @@ where_it_belongs(const struct vm *vm, const struct model *m, bool kept)
 			continue;
 		if (is_live(h, m) && look_at(h, vm, m).path != NULL &&
 		    current_check_confirmed(m, vm, h, NULL) == 0 &&
-		    ties_check(m, def_of_vm(m, vm, MODEL_NONE), h, NULL) == 0 &&
+		    hostbound_check(m, def_of_vm(m, vm, MODEL_NONE), h, NULL) == 0 &&
 		    host_kept_empty(model_host(m, h)) == kept)
 			return h;
 	}

@@ -280,7 +280,7 @@ checks_login(const struct passage *g)
 
 	if (g->carried)
 		return false;
-	return g->hauls || (g->live && (a == NULL || a->said != PROBE_YES));
+	return g->moves_disks || (g->live && (a == NULL || a->said != PROBE_YES));
 }
 
 static int
@@ -467,11 +467,11 @@ plan_cold(struct plan *p, const struct passage *g, const struct opening *o)
 
 /* The task brings the definition itself, with the disks' new paths. */
 static int
-plan_haul(struct plan *p, const struct passage *g, const struct opening *o,
+plan_diskmove(struct plan *p, const struct passage *g, const struct opening *o,
     struct err *err)
 {
 	uint32_t first = (uint32_t)p->n;
-	int64_t arrived = migrate_plan_haul(p, g, err);
+	int64_t arrived = migrate_plan_diskmove(p, g, err);
 
 	if (arrived < 0)
 		return -1;
@@ -503,14 +503,14 @@ migrate_plan(struct plan *p, const struct action *a, const struct model *m,
 		return -1;
 	g = passage_of(a, m, to);
 	rc = open_plan(&o, p, &g, err);
-	if (rc == 0 && !g.hauls)
+	if (rc == 0 && !g.moves_disks)
 		rc = bring_definition(&o, p, &g, err);
 	if (rc == 0) {
 		size_t last;
 
 		disable_autostart(&o, p, &g);
-		if (g.hauls)
-			rc = plan_haul(p, &g, &o, err);
+		if (g.moves_disks)
+			rc = plan_diskmove(p, &g, &o, err);
 		else if (g.live)
 			plan_live(p, &g, &o);
 		else

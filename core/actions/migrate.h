@@ -62,7 +62,7 @@ int migrate_questions(struct buf *out, const struct action *a, uint32_t to,
     uint32_t host, const struct model *m, struct err *err);
 
 /* Whether the inventory is needed to tell what goes to that host. */
-bool migrate_may_haul(const struct action *a, const struct model *m, uint32_t to);
+bool migrate_may_move_disks(const struct action *a, const struct model *m, uint32_t to);
 
 /* As people read it: one paragraph per host, or only that of a->to. */
 int migrate_text(struct buf *out, const struct migrate_targets *t,

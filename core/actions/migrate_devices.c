@@ -8,8 +8,8 @@
 #include "core/commands/probe.h"
 #include "core/config/confnet.h"
 #include "core/model/bridge.h"
+#include "core/model/hostbound.h"
 #include "core/model/protection.h"
-#include "core/model/ties.h"
 
 #define SAY(weight, code, ...)                                                 \
 	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
@@ -272,7 +272,7 @@ migrate_judge_devices(struct migrate_target *t, const struct passage *p)
 	const struct def *known = migrate_def_known(p);
 	struct err why;
 
-	if (ties_check(p->m, known, p->to->id, &why) != 0) {
+	if (hostbound_check(p->m, known, p->to->id, &why) != 0) {
 		SAY(BLOCKS, "tied", "%s cannot move: %s.", p->vm->name,
 		    why.msg);
 		return;
@@ -285,7 +285,7 @@ migrate_judge_devices(struct migrate_target *t, const struct passage *p)
 		    p->from->name, p->vm->name);
 		return;
 	}
-	if (!p->hauls || migrate_judge_haul(t, p))
+	if (!p->moves_disks || migrate_judge_diskmove(t, p))
 		for (size_t i = 0; i < d->ndisks; i++)
 			if (!passage_takes(p, &d->disks[i]))
 				judge_disk(t, p, &d->disks[i]);

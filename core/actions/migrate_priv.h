@@ -14,7 +14,7 @@ struct passage {
 	const struct vm_copy *copy; /* NULL: it does not run */
 	const struct host *from, *to; /* to: NULL in what is about here */
 	bool live;
-	bool hauls;   /* it takes local disks along, or may */
+	bool moves_disks;   /* it takes local disks along, or may */
 	bool carried; /* through the console */
 };
 
@@ -69,14 +69,14 @@ int migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
     struct err *err);
 void migrate_judge_devices(struct migrate_target *t, const struct passage *p);
 
-/* --- Local disks (migrate_haul.c) --- */
+/* --- Local disks (migrate_diskmove.c) --- */
 
-bool passage_hauls(const struct passage *p);
+bool passage_moves_disks(const struct passage *p);
 bool passage_takes(const struct passage *p, const struct obs_disk *d);
 /* False: it is unknown which disks go along. */
-bool migrate_judge_haul(struct migrate_target *t, const struct passage *g);
+bool migrate_judge_diskmove(struct migrate_target *t, const struct passage *g);
 /* Returns the step after which the disks are on the target, or -1. Only the first
  * step that it adds waits for no other. */
-int64_t migrate_plan_haul(struct plan *p, const struct passage *g, struct err *err);
+int64_t migrate_plan_diskmove(struct plan *p, const struct passage *g, struct err *err);
 
 #endif

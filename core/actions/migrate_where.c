@@ -30,8 +30,8 @@ passage_of(const struct action *a, const struct model *m, uint32_t to)
 	p.from = model_host(m, a->later && a->host != MODEL_NONE ? a->host :
 	    p.copy != NULL ? p.copy->host : p.vm->host);
 	p.to = to != MODEL_NONE ? model_host(m, to) : NULL;
-	p.hauls = passage_hauls(&p);
-	p.carried = (p.live || p.hauls) && (a->carried ||
+	p.moves_disks = passage_moves_disks(&p);
+	p.carried = (p.live || p.moves_disks) && (a->carried ||
 	    model_conf(m)->clusters[p.vm->cluster].migration ==
 	    MIGRATION_BY_CONSOLE);
 	return p;
@@ -335,7 +335,7 @@ migrate_questions(struct buf *out, const struct action *a, uint32_t to,
 		return 0;
 	if (migrate_ask_devices(out, &p, host == to, err) != 0)
 		return -1;
-	if (!p.live && !p.hauls)
+	if (!p.live && !p.moves_disks)
 		return 0;
 	if (p.live && probe_line(out, PROBE_CPU, "-", err) != 0)
 		return -1;

@@ -173,7 +173,7 @@ judge_definition(struct migrate_target *t, const struct passage *p)
 		    "%s: copy its definition there (def --copy), or rename one "
 		    "if they are two VMs.", there->path, p->to->name,
 		    p->vm->name);
-	} else if (there != NULL && p->hauls) {
+	} else if (there != NULL && p->moves_disks) {
 		SAY(MENDED, "definition", "The definition on %s is replaced, and "
 		    "kept as a backup.", p->to->name);
 	} else if (!p->live &&
@@ -299,9 +299,9 @@ judge_ssh(struct migrate_target *t, const struct passage *p)
 	const struct probe_answer *a;
 	char login[PASSAGE_LOGIN], fix[300];
 
-	if (!p->live && !p->hauls)
+	if (!p->live && !p->moves_disks)
 		return;
-	if (p->carried && p->hauls) {
+	if (p->carried && p->moves_disks) {
 		SAY(WARNS, "carried", "All its data goes through this machine.");
 		return;
 	}

@@ -12,8 +12,8 @@
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/diskid.h"
+#include "core/model/hostbound.h"
 #include "core/model/replication.h"
-#include "core/model/ties.h"
 
 /* A device-mapper UUID is "LVM-", the group's 32 characters and the volume's.
  */
@@ -451,7 +451,7 @@ is_tied(const struct model *m, const struct vm *vm, uint32_t host,
 	if (vm->defined && !vm->pinned && model_conf(m)->nnetworks == 0)
 		return false;
 	d = devices_on(m, vm, vm->defined ? vm->def_host : host);
-	return ties_check(m, &d, host, why) != 0 &&
+	return hostbound_check(m, &d, host, why) != 0 &&
 	    vm_copy_on(vm, host) == NULL;
 }
 

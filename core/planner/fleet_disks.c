@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/pools/haul.h"
+#include "core/pools/diskmove.h"
 
 bool
 fleet_disks_measure(struct fleet *f, const struct model *m)
@@ -16,7 +16,7 @@ fleet_disks_measure(struct fleet *f, const struct model *m)
 		struct fleet_vm *x = &f->vms[i];
 		const struct vm *vm = model_vm(m, x->id);
 		int64_t kb = vm != NULL && vm->ncopies > 0 ?
-		    haul_kb(m, vm, vm->host, MODEL_NONE) :
+		    diskmove_kb(m, vm, vm->host, MODEL_NONE) :
 		    -1;
 
 		news |= x->copy_kb == 0 && kb >= 0;

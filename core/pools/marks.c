@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/pools/steps.h"
+#include "core/pools/volplan.h"
 
 bool
 marks_is_kind(const char *name, const char *kind)
@@ -111,6 +111,6 @@ marks_drop(struct task *t, const struct volume *v, const struct model *m)
 		    NULL;
 
 		if (mark != NULL && marks_is_kept(mark->name))
-			steps_change(t, mark, "remove", "remove");
+			volplan_change(t, mark, "remove", "remove");
 	}
 }

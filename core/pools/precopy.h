@@ -4,7 +4,7 @@
 #include "core/pools/pool.h"
 
 /* The part of a task that copies disks while their guest runs. Its arguments
- * are those of backends/replica/mirror.c. */
+ * are those of backends/replica/movecopy.c. */
 
 enum { PRECOPY_TEXT = 300 };
 

@@ -15,7 +15,7 @@
 #include "core/model/pacemaker.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
-#include "core/pools/haul.h"
+#include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 
@@ -23,7 +23,7 @@ struct round {
 	const struct model *m;
 	struct conf_replica rule;
 	bool scheduled;
-	struct haul h;
+	struct diskmove h;
 	const struct def *def;
 	/* The target's own disks of the VM, which become the replica. */
 	const struct volume *outdated[OBS_DEVICES_MAX];
@@ -124,7 +124,7 @@ check_disks(const struct round *r, const struct obs_disk *v, size_t n,
 		if (!vmdisk_is_own(d))
 			continue;
 		found = vmdisk_volume(r->m, r->h.from, d, NULL);
-		if (!haul_is_local(r->m, d, r->h.from, MODEL_NONE))
+		if (!diskmove_is_local(r->m, d, r->h.from, MODEL_NONE))
 			return err_set(err, ERR_REFUSED,
 			    "%s is no local volume; a replica needs all disks "
 			    "of a VM on local thin LVM or ZFS",
@@ -150,7 +150,7 @@ find_disks(struct round *r, struct err *err)
 	    (vm->ncopies > 0 &&
 		check_disks(r, vm->detail.disks, vm->detail.ndisks, err) != 0))
 		return -1;
-	haul_list(&r->h);
+	diskmove_list(&r->h);
 	return r->h.n > 0 ?
 	    0 :
 	    err_set(err, ERR_REFUSED, "%s has no disk to replicate", vm->name);
@@ -194,7 +194,7 @@ check_reservations(const struct round *r, struct err *err)
 	char size[UNITS_TEXT];
 	int64_t kb = 0;
 
-	for (const struct haul_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
+	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
 		const struct pooldriver *driver = d->from->kind->driver;
 
 		kb += d->volume->snapshot_kb;
@@ -258,7 +258,7 @@ replicate_own_disks(const struct volume *v[OBS_DEVICES_MAX],
 
 	for (size_t i = 0; d != NULL && i < d->ndisks; i++)
 		if (vmdisk_is_own(&d->disks[i]) &&
-		    haul_is_local(m, &d->disks[i], host, MODEL_NONE))
+		    diskmove_is_local(m, &d->disks[i], host, MODEL_NONE))
 			n = add_own(v, n, m, vm,
 			    vmdisk_volume(m, host, &d->disks[i], NULL));
 	for (size_t i = 0;
@@ -327,10 +327,10 @@ static void
 add_demotion(struct plan *p, const struct round *r)
 {
 	const struct vm *vm = r->h.vm;
-	char label[HAUL_LABEL], path[DISK_PATH_MAX];
+	char label[DISKMOVE_LABEL], path[DISK_PATH_MAX];
 	struct task t;
 
-	haul_label(label, r->m, vm->name, "lost");
+	diskmove_label(label, r->m, vm->name, "lost");
 	task_init(&t, p, model_conf(r->m), r->h.to);
 	replicate_put_subject(&t.args, r->m, r->h.to, vm);
 	copies_put_known(&t.args, r->m, vm, r->h.from);
@@ -346,8 +346,8 @@ add_demotion(struct plan *p, const struct round *r)
 		task_put(&t.args, "disk_aside", path);
 		put_snapshots(&t.args, r->m, v, path);
 	}
-	haul_put_definition(&t.args, own_definition(r->m, vm, r->h.to), label,
-	    r->def->text, r->def->path);
+	diskmove_put_definition(&t.args, own_definition(r->m, vm, r->h.to),
+	    label, r->def->text, r->def->path);
 	task_step(&t, TASK_FINISH, REPLICATE_DEMOTE,
 	    "make the outdated disks of %s its replica, and keep their content "
 	    "as %s",
@@ -369,10 +369,11 @@ outdated_as(const struct round *r, const char *name)
 /* That of another disk's replica, else one of the same name, else the one with
  * most space. */
 static const struct pool *
-choose_pool(const struct round *r, const struct haul_disk *d, struct err *err)
+choose_pool(const struct round *r, const struct diskmove_disk *d,
+    struct err *err)
 {
 	const struct inventory *inv = inventory_of(r->m);
-	const struct pool *best = haul_replica_pool(&r->h);
+	const struct pool *best = diskmove_replica_pool(&r->h);
 
 	if (best != NULL && r->h.pool == NULL)
 		return best;
@@ -420,13 +421,14 @@ refuse_volume(const struct round *r, const struct volume *v, struct err *err)
 
 /* Marks are known by the disk's name, and so is the disk after a failover. */
 static int
-check_name(const struct round *r, const struct haul_disk *d, struct err *err)
+check_name(const struct round *r, const struct diskmove_disk *d,
+    struct err *err)
 {
 	const struct inventory *inv = inventory_of(r->m);
 	const char *name = d->volume->name;
 	size_t directory = strlen(d->path) - strlen(name);
 
-	for (const struct haul_disk *o = r->h.v; o < d; o++)
+	for (const struct diskmove_disk *o = r->h.v; o < d; o++)
 		if (strcmp(o->volume->name, name) == 0)
 			return err_set(err, ERR_REFUSED,
 			    "two of its disks are called %s; rename one", name);
@@ -444,7 +446,7 @@ check_name(const struct round *r, const struct haul_disk *d, struct err *err)
 
 /* A pool that does not zero its blocks allocates all of a new volume. */
 static int64_t
-needed_kb(const struct haul_disk *d, const struct volume *there)
+needed_kb(const struct diskmove_disk *d, const struct volume *there)
 {
 	if (!pool_is_sparse(d->to))
 		return there != NULL ? d->volume->kb - there->kb :
@@ -453,11 +455,11 @@ needed_kb(const struct haul_disk *d, const struct volume *there)
 }
 
 static int
-place_disk(const struct round *r, struct haul_disk *d, struct err *err)
+place_disk(const struct round *r, struct diskmove_disk *d, struct err *err)
 {
 	const struct volume *there = outdated_as(r, d->volume->name);
 
-	d->replica = haul_replica(&r->h, d);
+	d->replica = diskmove_replica(&r->h, d);
 	there = there != NULL ? there : d->replica;
 	d->to = there != NULL ? pool_of_volume(r->m, there) :
 				choose_pool(r, d, err);
@@ -485,9 +487,9 @@ put_record(struct buf *args, const struct round *r, struct err *err)
 	int rc;
 
 	buf_init(&text, DEFS_FILE_MAX);
-	rc = haul_definition(&text, &r->h, r->def, err);
+	rc = diskmove_definition(&text, &r->h, r->def, err);
 	if (rc == 0)
-		haul_put_record(args, &r->h, r->h.from, text.p, path);
+		diskmove_put_record(args, &r->h, r->h.from, text.p, path);
 	buf_free(&text);
 	x_free(path);
 	return rc;
@@ -498,7 +500,7 @@ put_disks(struct buf *args, const struct round *r)
 {
 	bool zeroed = true;
 
-	for (const struct haul_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
+	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
 		zeroed &= !d->to->unzeroed;
 		task_put(args, "disk", d->volume->path);
 		task_put(args, "disk_name", d->path);
@@ -516,7 +518,7 @@ losses_of(const struct round *r)
 {
 	const char *text = "";
 
-	for (const struct haul_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
+	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
 		if (d->replica == NULL &&
 		    (text[0] == '\0' ||
 			(d->volume->encrypted && !d->to->encrypted)))
@@ -571,7 +573,7 @@ plan_round(struct plan *p, struct round *r, struct err *err)
 {
 	if (find_disks(r, err) != 0)
 		return -1;
-	for (const struct haul_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
+	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
 		if (marks_room_kb(d->from) <= 0) {
 			add_relief(p, r, d->from);
 			return 0;
@@ -579,7 +581,7 @@ plan_round(struct plan *p, struct round *r, struct err *err)
 	if (check_reservations(r, err) != 0 ||
 	    check_listed(r, r->h.to, err) != 0)
 		return -1;
-	for (struct haul_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
+	for (struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
 		if (place_disk(r, d, err) != 0)
 			return -1;
 	return add_round(p, r, err);

@@ -5,7 +5,7 @@
 
 #include "core/base/globs.h"
 #include "core/model/diskid.h"
-#include "core/pools/stock.h"
+#include "core/pools/templatecache.h"
 #include "core/safety/safety.h"
 #include "core/safety/safety_priv.h"
 
@@ -129,14 +129,14 @@ awaits_details(const struct model *m, const struct vm *vm)
 
 /* Not even shared_disks makes a template's copy writable. */
 static int
-check_stock(const struct obs_disk *d, struct err *err)
+check_cache(const struct obs_disk *d, struct err *err)
 {
 	char path[DISK_PATH_MAX];
 
 	if (d->readonly || d->target == NULL)
 		return 0;
 	diskspec_canonical(path, d->target);
-	return stock_check_change(path, err);
+	return templatecache_check_change(path, err);
 }
 
 static int
@@ -149,7 +149,7 @@ check_disk(const struct question *q, const struct request *r,
 	    oath == REQUEST_SWORN ? DISK_SAME : DISK_SAME_PATH;
 	struct diskid id;
 
-	if (check_stock(d, err) != 0)
+	if (check_cache(d, err) != 0)
 		return -1;
 	if (!identify(&id, q->m, r->host, d))
 		return 0;

@@ -17,8 +17,8 @@
 #include "core/model/defdiff.h"
 #include "core/model/notice.h"
 #include "core/pools/marks.h"
-#include "core/pools/steps.h"
 #include "core/pools/vmdisk.h"
+#include "core/pools/volplan.h"
 #include "core/safety/safety.h"
 #include "core/storage/snapshot.h"
 
@@ -128,7 +128,7 @@ put_disk(struct task *t, const struct obs_disk *d, const struct def *def,
 	tracked = v != NULL && marks_suit(m, pool_of_volume(m, v)) &&
 	    !d->readonly && rule_of(t->conf, t->cluster, def->name).incremental;
 	if (snapped || tracked)
-		steps_scratch(snapshot, t, path);
+		volplan_scratch(snapshot, t, path);
 	if (snapped) {
 		task_put(&t->args, "snap_of", path);
 		task_put(&t->args, "snap", snapshot);

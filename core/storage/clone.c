@@ -289,7 +289,7 @@ add_snapshots(struct cloning *k, struct err *err)
 		if (pool_check_space(pool, pool_snapshot_kb(k->m, pool, v),
 			err) != 0)
 			return -1;
-		steps_scratch(snapshot, t, v->path);
+		volplan_scratch(snapshot, t, v->path);
 		task_put(&t->args, "snap_of", v->path);
 		task_put(&t->args, "snap", snapshot);
 	}
@@ -340,7 +340,7 @@ clone_disk(struct cloning *k, const struct obs_disk *d, struct err *err)
 		    "host %s does not share pool %s; choose another with --on",
 		    model_host(k->m, n->host)->name, n->pool->name);
 	from = *v;
-	steps_scratch_name(snapshot, &n->task, v->path);
+	volplan_scratch_name(snapshot, &n->task, v->path);
 	if (k->live)
 		from.path = snapshot;
 	copy.kb = v->kb;
@@ -357,7 +357,7 @@ clone_disk(struct cloning *k, const struct obs_disk *d, struct err *err)
 	if (newvm_disk(path, n, name, d->format, copy, k->m, err) != 0)
 		return -1;
 	if (d == k->edited)
-		steps_scratch_name(k->edited_path, &n->task, path);
+		volplan_scratch_name(k->edited_path, &n->task, path);
 	return newvm_retarget(n, d, path, d->format, err);
 }
 

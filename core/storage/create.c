@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/pools/stock.h"
+#include "core/pools/templatecache.h"
 #include "core/storage/iso.h"
 #include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
@@ -77,9 +77,10 @@ make_volume(struct newvm *n, const struct create *c, const struct new_volume *v,
 	    pool_template(m, c->template) :
 	    NULL;
 
-	if (t != NULL && stock_suits(n->pool, t, m))
-		return stock_make(&n->task, v, t, edits_root(c), m, err);
-	return steps_make(&n->task, v, m, err);
+	if (t != NULL && templatecache_suits(n->pool, t, m))
+		return templatecache_make(&n->task, v, t, edits_root(c), m,
+		    err);
+	return volplan_make(&n->task, v, m, err);
 }
 
 struct disk_role {

@@ -172,9 +172,9 @@ make_volume(struct hardware *h, const struct pool *pool, const char *vdev,
 		return -1;
 	task_init(task, h->p, model_conf(h->m), pool->host);
 	if (pool_permit(task, h->m, pool, POOL_ADDS, err) != 0 ||
-	    steps_make(task, &v, h->m, err) != 0)
+	    volplan_make(task, &v, h->m, err) != 0)
 		return -1;
-	steps_scratch_name(scratch, task, v.path);
+	volplan_scratch_name(scratch, task, v.path);
 	args = &task_step(task, TASK_THEN_RESUME, "discard_new",
 	    "remove the new volume")
 		    ->args;
@@ -274,7 +274,7 @@ grow_disk(struct hardware *h, struct err *err)
 	task.vm = h->vm->ncopies == 0 ? h->vm->name : NULL;
 	rc = pool_permit(&task, h->m, pool, POOL_ALTERS, err);
 	if (rc == 0)
-		rc = steps_resize(&task, v, kb, h->m, err);
+		rc = volplan_resize(&task, v, kb, h->m, err);
 	task_add(h->p, &task, "grow %s", v->path);
 	buf_printf(&h->out->told,
 	    "disk %s: %s -> %s; then grow its partition and file system in "
@@ -347,7 +347,7 @@ hardware_set_aside(struct hardware *h, struct err *err)
 	rc =
 	    pool_permit(&task, h->m, pool_of_volume(h->m, v), POOL_ALTERS, err);
 	if (rc == 0)
-		rc = steps_rename(&task, NULL, v, aside, h->m, err);
+		rc = volplan_rename(&task, NULL, v, aside, h->m, err);
 	task_add(h->p, &task, "set %s aside", v->path);
 	buf_printf(&h->out->told,
 	    "%s is set aside until you purge or undelete %s.\n", v->path,

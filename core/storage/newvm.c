@@ -16,8 +16,8 @@
 #include "core/model/bridge.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
+#include "core/model/hostbound.h"
 #include "core/model/room.h"
-#include "core/model/ties.h"
 #include "core/pools/lun.h"
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
@@ -286,7 +286,7 @@ newvm_disk(char path[DISK_PATH_MAX], struct newvm *n, const char *name,
 		return -1;
 	v.pool = n->pool;
 	v.path = path;
-	return steps_make(&n->task, &v, m, err);
+	return volplan_make(&n->task, &v, m, err);
 }
 
 void
@@ -395,7 +395,7 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 	plan_after(p, (uint32_t)p->n - 2, after);
 	if (host != n->host || !n->start)
 		return 0;
-	if (ties_check(m, d, host, &why) != 0)
+	if (hostbound_check(m, d, host, &why) != 0)
 		return err_set(err, ERR_REFUSED,
 		    "cannot start %s: %s. Choose another host, or leave it "
 		    "stopped",

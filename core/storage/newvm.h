@@ -2,7 +2,7 @@
 #define CORE_NEWVM_H
 
 #include "core/base/prng.h"
-#include "core/pools/steps.h"
+#include "core/pools/volplan.h"
 #include "core/storage/netspec.h"
 
 /* What create, clone and restore share: a place, an identity, and the steps

@@ -312,10 +312,10 @@ replace_disk(struct task *t, const struct vm *vm, const struct obs_disk *d,
 			return err_set(err, ERR_REFUSED,
 			    "another VM uses %s too", path);
 		pool_aside_path(aside, path, "replaced", label);
-		if (steps_rename(t, NULL, old, aside, m, err) != 0)
+		if (volplan_rename(t, NULL, old, aside, m, err) != 0)
 			return -1;
 	}
-	return steps_make(t, &v, m, err);
+	return volplan_make(t, &v, m, err);
 }
 
 /* A disk that the backup lacks stays as it is, unless its volume is gone. */
@@ -335,7 +335,7 @@ supply_omitted(struct task *t, const struct obs_disk *d,
 		return 0;
 	if (pool_permit(t, m, v.pool, POOL_ADDS, err) != 0)
 		return -1;
-	return steps_make(t, &v, m, err);
+	return volplan_make(t, &v, m, err);
 }
 
 int

@@ -8,8 +8,8 @@
 #include "core/base/suggest.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
-#include "core/pools/steps.h"
-#include "core/pools/stock.h"
+#include "core/pools/templatecache.h"
+#include "core/pools/volplan.h"
 
 const struct volume *
 snapshot_find(const struct model *m, const struct volume *v, const char *label)
@@ -58,21 +58,21 @@ snapshot_take(struct task *t, const struct volume *v, const char *label,
 		    p->kind->driver->title);
 	if (pool_permit(t, m, p, POOL_ALTERS, err) != 0)
 		return -1;
-	return steps_snapshot(t, v, path, m, err);
+	return volplan_snapshot(t, v, path, m, err);
 }
 
 int
 snapshot_roll_back(struct task *t, const struct volume *v,
     const struct volume *snapshot, const struct model *m, struct err *err)
 {
-	if (stock_check_change(v->path, err) != 0 ||
+	if (templatecache_check_change(v->path, err) != 0 ||
 	    dependants_check(m, v, DEPENDANTS_BY_DATA, err) != 0 ||
 	    dependants_check(m, snapshot, DEPENDANTS_BY_DATA, err) != 0 ||
 	    dependants_check_unused(m, snapshot, err) != 0 ||
 	    pool_permit(t, m, pool_of_volume(m, v), POOL_ALTERS, err) != 0)
 		return -1;
 	marks_drop(t, v, m); /* ZFS rolls back only to its newest snapshot */
-	task_put(steps_change(t, v, "rollback", "roll back"), "snapshot",
+	task_put(volplan_change(t, v, "rollback", "roll back"), "snapshot",
 	    snapshot->path);
 	return 0;
 }

@@ -12,11 +12,11 @@
 #include "core/model/pacemaker.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
-#include "core/pools/haul.h"
+#include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
-#include "core/pools/steps.h"
 #include "core/pools/vmdisk.h"
+#include "core/pools/volplan.h"
 
 /* Observers ignore a definition with this suffix. */
 static const char disabled[] = ".disabled";
@@ -46,7 +46,7 @@ delete_disk(struct task *t, struct buf *listed, const struct vm *vm,
 	pool_aside_path(aside, v->path, "deleted", label);
 	if (pool_permit(t, m, pool_of_volume(m, v), POOL_ALTERS, err) != 0)
 		return -1;
-	return steps_rename(t, listed, v, aside, m, err);
+	return volplan_rename(t, listed, v, aside, m, err);
 }
 
 static int
@@ -57,7 +57,7 @@ delete_definition(struct task *t, struct buf *listed, const struct def *d,
 
 	pool_aside_path(aside, d->path, "deleted", label);
 	snprintf(path, sizeof path, "%s%s", aside, disabled);
-	return steps_rename(t, listed,
+	return volplan_rename(t, listed,
 	    &(struct volume){ .host = host,
 		.path = d->path,
 		.name = strrchr(d->path, '/') + 1,
@@ -71,14 +71,14 @@ delete_outdated(struct task *t, struct buf *listed, const struct vm *vm,
     uint32_t host, const struct model *m, struct err *err)
 {
 	const struct def *d = def_of_vm(m, vm, host);
-	char label[HAUL_LABEL], aside[DISK_PATH_MAX];
+	char label[DISKMOVE_LABEL], aside[DISK_PATH_MAX];
 	const struct volume *v[OBS_DEVICES_MAX];
 	size_t n = replicate_own_disks(v, m, vm, host);
 
-	haul_label(label, m, vm->name, "lost");
+	diskmove_label(label, m, vm->name, "lost");
 	for (size_t i = 0; i < n; i++) {
 		pool_aside_path(aside, v[i]->path, "deleted", label);
-		if (steps_rename(t, listed, v[i], aside, m, err) != 0)
+		if (volplan_rename(t, listed, v[i], aside, m, err) != 0)
 			return -1;
 	}
 	if (d == NULL || def_is_another(d, vm))
@@ -303,7 +303,7 @@ recover(struct task *t, struct buf *listed, const struct volume *v,
 		path[strlen(path) - strlen(disabled)] = '\0';
 	if (check_not_lost(v, path, m, err) != 0 || permit(t, v, m, err) != 0)
 		return -1;
-	return steps_rename(t, listed, v, path, m, err);
+	return volplan_rename(t, listed, v, path, m, err);
 }
 
 /* For each volume of the inventory. */
@@ -334,7 +334,7 @@ remove_versions(struct task *t, struct buf *listed, enum fate *fates,
 		    fnmatch(".~[0-9]*~", v->path + n, 0) != 0)
 			continue;
 		fates[i] = FATE_GOES;
-		steps_change(t, v, "remove", "remove");
+		volplan_change(t, v, "remove", "remove");
 		buf_printf(listed, "\n  %s on %s", v->path,
 		    model_host(m, v->host)->name);
 	}
@@ -368,7 +368,7 @@ add_removal(struct task *t, struct buf *listed, enum fate *fates,
 		return -1;
 	marks_drop(t, v, m);
 	remove_versions(t, listed, fates, v, m);
-	steps_change(t, v, "remove", "remove");
+	volplan_change(t, v, "remove", "remove");
 	buf_printf(listed, "\n  %s on %s", v->path,
 	    model_host(m, v->host)->name);
 	return 0;

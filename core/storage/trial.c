@@ -235,7 +235,7 @@ add_clone(struct newvm *n, const struct obs_disk *d, const struct vm *vm,
 	marks_disk_path(path, v);
 	snprintf(own, sizeof own, "%s/%s-%d", n->pool->directory, n->name,
 	    ++n->ndisks);
-	steps_scratch(scratch, &n->task, own);
+	volplan_scratch(scratch, &n->task, own);
 	task_put(&n->task.args, "clone_of", path);
 	task_put(&n->task.args, "clone_as", scratch);
 	return newvm_retarget(n, d, scratch, d->format, err);

@@ -14,7 +14,7 @@
 #include "core/base/mem.h"
 #include "core/model/defdiff.h"
 #include "core/model/notice.h"
-#include "core/pools/haul.h"
+#include "core/pools/diskmove.h"
 #include "core/storage/leftovers.h"
 #include "tests/lib/file.h"
 #include "tests/lib/need.h"
@@ -87,7 +87,7 @@ plan_move(struct plan *p, const struct way *way)
 {
 	const struct uuid uuid = world_uuid(1);
 	const struct model *m = rig.w.model;
-	struct haul h = { .m = m,
+	struct diskmove h = { .m = m,
 		.vm = model_find_vm(m, 0, &uuid, "db"),
 		.from = 0,
 		.to = 1,
@@ -111,9 +111,10 @@ plan_move(struct plan *p, const struct way *way)
 	r.name = x_strdup("db");
 	r.boot_id = x_strdup("boot");
 	r.arg = way->live ? x_strdup("h1.invalid") : NULL;
-	EXPECT(haul_find(&h, &err) == 0 && h.n == 2 &&
-		haul_definition(&text, &h, def_of_vm(m, h.vm, 0), &err) == 0 &&
-		haul_plan(p, &h, &r, text.p, path, &err) >= 0,
+	EXPECT(diskmove_find(&h, &err) == 0 && h.n == 2 &&
+		diskmove_definition(&text, &h, def_of_vm(m, h.vm, 0), &err) ==
+		    0 &&
+		diskmove_plan(p, &h, &r, text.p, path, &err) >= 0,
 	    "no plan: %s", err.msg);
 	buf_free(&text);
 	x_free(path);

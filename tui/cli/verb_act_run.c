@@ -134,7 +134,7 @@ carry_out(struct running r, const struct plan *plan, bool keep,
 	int rc;
 
 	r.until = timeout_ms > 0 ? mono_add_ms(loop_now(), timeout_ms) : MONO_NEVER;
-	if (wiring_permits(&s->conf, plan, true, &err) != 0 ||
+	if (wiring_check_access(&s->conf, plan, true, &err) != 0 ||
 	    signals_open(&r.signals, &err) != 0)
 		return verb_fail(&err);
 	wiring_add(&s->wiring, &r.signals.base);

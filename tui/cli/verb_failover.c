@@ -33,7 +33,7 @@ make_plan(struct verb_plan *f, const struct verb_call *call, int64_t began_ms)
 	preflight_solve(r, f->s);
 	rc = verb_plan_steps(f);
 	if (rc == 0 &&
-	    wiring_permits(&f->s->conf, &f->order.plan, true, &err) != 0)
+	    wiring_check_access(&f->s->conf, &f->order.plan, true, &err) != 0)
 		rc = verb_fail(&err);
 	return rc;
 }

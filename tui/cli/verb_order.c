@@ -284,7 +284,7 @@ confirm(struct order *o, const struct verb_call *call, struct session *s)
 	struct err err = { 0 };
 	int rc;
 
-	if (wiring_permits(&s->conf, &o->plan, true, &err) != 0)
+	if (wiring_check_access(&s->conf, &o->plan, true, &err) != 0)
 		return verb_fail(&err);
 	verb_order_warn(o, s);
 	if (o->plan.n == 0 || verb_call_flag(call, "--dry-run"))

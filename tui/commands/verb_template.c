@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "core/pools/dependants.h"
-#include "core/pools/stock.h"
+#include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/create.h"
 #include "tui/commands/verb_create_check.h"
@@ -190,14 +190,14 @@ remove_copies(struct verb_result *out, const char *name, const struct model *m)
 	     v < inv->volumes + inv->nvolumes; v++) {
 		struct task t;
 
-		if (stock_template(v) == NULL ||
-		    strcmp(stock_template(v), name) != 0 ||
+		if (templatecache_template(v) == NULL ||
+		    strcmp(templatecache_template(v), name) != 0 ||
 		    conf->clusters[conf->hosts[v->host].cluster].read_only ||
 		    vmdisk_user(m, v, NULL) != NULL ||
 		    dependants_check(m, v, DEPENDANTS_BY_DATA, NULL) != 0)
 			continue;
 		task_init(&t, &out->plan, conf, v->host);
-		steps_change(&t, v, "remove", "remove");
+		volplan_change(&t, v, "remove", "remove");
 		task_add(&out->plan, &t, "remove %s", v->path);
 	}
 	for (uint32_t i = 0; i < model_nhosts(m); i++)

@@ -6,8 +6,8 @@
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
-#include "core/pools/steps.h"
 #include "core/pools/vmdisk.h"
+#include "core/pools/volplan.h"
 #include "core/storage/leftovers.h"
 #include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
@@ -105,7 +105,7 @@ rename_to(struct verb_result *out, const struct target *t, const char *path,
 	int rc = begin(&task, out, t, POOL_ALTERS, err);
 
 	if (rc == 0)
-		rc = steps_rename(&task, NULL, t->volume, path, t->m, err);
+		rc = volplan_rename(&task, NULL, t->volume, path, t->m, err);
 	return finish(rc, &task, out, "rename", t->volume->path);
 }
 
@@ -134,7 +134,7 @@ provide(struct verb_result *out, const struct target *t, const char *name,
 		return -1;
 	rc = begin(&task, out, t, POOL_ADDS, err);
 	if (rc == 0)
-		rc = steps_make(&task, &v, t->m, err);
+		rc = volplan_make(&task, &v, t->m, err);
 	out->harmless = true;
 	verb_preview(out,
 	    "Create %s (%s) on %s in cluster %s; pool %s has %s free.", path,
@@ -187,7 +187,7 @@ resize(struct verb_result *out, const struct target *t, int64_t kb,
 	int rc = begin(&task, out, t, POOL_ALTERS, err);
 
 	if (rc == 0)
-		rc = steps_resize(&task, t->volume, kb, t->m, err);
+		rc = volplan_resize(&task, t->volume, kb, t->m, err);
 	return finish(rc, &task, out, verb, t->volume->path);
 }
 

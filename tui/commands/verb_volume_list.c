@@ -11,7 +11,7 @@
 #include "core/model/poolforecast.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
-#include "core/pools/stock.h"
+#include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/trash.h"
 #include "tui/commands/verb_call.h"
@@ -109,7 +109,7 @@ user_of(const struct volume *v, const struct vmdisk_index *index,
 		return "(replica)";
 	if (marks_is_kept(v->name))
 		return "(tracks changes)";
-	if (stock_template(v) != NULL)
+	if (templatecache_template(v) != NULL)
 		return "(template)";
 	if (dependants_is_snapshot(v) || v->origin[0] != '\0')
 		return "(snapshot)";

@@ -67,7 +67,7 @@ begin(struct console *c, const struct plan *p)
 	char key[KEYMAP_NAME];
 	struct err err;
 
-	if (wiring_permits(model_conf(c->app.model), p, false, &err) != 0) {
+	if (wiring_check_access(model_conf(c->app.model), p, false, &err) != 0) {
 		app_say(&c->app, STYLE_WARN, "%s", err.msg);
 		return;
 	}

@@ -38,7 +38,7 @@ needs_inventory(const struct action *a, const struct model *m)
 
 	for (uint32_t i = 0; vm != NULL && i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == vm->cluster &&
-		    (a->to == MODEL_NONE || a->to == i) && migrate_may_haul(a, m, i))
+		    (a->to == MODEL_NONE || a->to == i) && migrate_may_move_disks(a, m, i))
 			return true;
 	return false;
 }

@@ -10,7 +10,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "backends/backup/permits.h"
+#include "backends/backup/fileaccess.h"
 #include "backends/guest/consremote.h"
 #include "backends/guest/vnctunnel.h"
 #include "backends/guestedit/appliance.h"
@@ -531,12 +531,12 @@ wiring_note_decision(const struct conf *conf, const struct plan *p, struct err *
 }
 
 int
-wiring_permits(const struct conf *conf, const struct plan *p, bool stores,
+wiring_check_access(const struct conf *conf, const struct plan *p, bool stores,
     struct err *err)
 {
 	char *journal = wiring_journal_path(conf, NULL);
 	int rc = journal != NULL ?
-	    permits_check_plan(p, conf, dirname(journal), stores, err) : 0;
+	    fileaccess_check_plan(p, conf, dirname(journal), stores, err) : 0;
 
 	x_free(journal);
 	if (rc != 0 || sets_up_hosts(p) || stops_hosts(p))

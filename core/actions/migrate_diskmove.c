@@ -1,12 +1,12 @@
-/* A migration or move that takes local disks along. core/pools/haul.c has the
- * storage side. */
+/* A migration or move that takes local disks along. core/pools/diskmove.c has
+ * the storage side. */
 #include <string.h>
 
 #include "core/actions/migrate_priv.h"
 #include "core/base/mem.h"
 #include "core/model/devreach.h"
 #include "core/model/replication.h"
-#include "core/pools/haul.h"
+#include "core/pools/diskmove.h"
 #include "core/pools/precopy.h"
 #include "core/xen/defs.h"
 
@@ -18,7 +18,8 @@ is_listed(const struct model *m, const struct host *h)
 }
 
 bool
-migrate_may_haul(const struct action *a, const struct model *m, uint32_t to)
+migrate_may_move_disks(const struct action *a, const struct model *m,
+    uint32_t to)
 {
 	const struct vm *vm = model_vm(m, a->vm);
 	struct replica known;
@@ -31,18 +32,19 @@ migrate_may_haul(const struct action *a, const struct model *m, uint32_t to)
 }
 
 bool
-passage_hauls(const struct passage *p)
+passage_moves_disks(const struct passage *p)
 {
-	if (p->to == NULL || !migrate_may_haul(p->a, p->m, p->to->id))
+	if (p->to == NULL || !migrate_may_move_disks(p->a, p->m, p->to->id))
 		return false;
 	return !is_listed(p->m, p->from) || !is_listed(p->m, p->to) ||
-	    haul_kb(p->m, p->vm, p->vm->host, p->to->id) >= 0;
+	    diskmove_kb(p->m, p->vm, p->vm->host, p->to->id) >= 0;
 }
 
 bool
 passage_takes(const struct passage *p, const struct obs_disk *d)
 {
-	return p->hauls && haul_is_local(p->m, d, p->vm->host, p->to->id);
+	return p->moves_disks &&
+	    diskmove_is_local(p->m, d, p->vm->host, p->to->id);
 }
 
 /* The target's file is replaced; or else it gets one. */
@@ -55,12 +57,12 @@ definition_path(const struct passage *g)
 }
 
 static int
-find(struct haul *h, char login[PASSAGE_LOGIN], const struct passage *g,
+find(struct diskmove *h, char login[PASSAGE_LOGIN], const struct passage *g,
     struct err *err)
 {
 	const struct def *taken = migrate_def_taken(g);
 
-	*h = (struct haul){ .m = g->m,
+	*h = (struct diskmove){ .m = g->m,
 		.vm = g->vm,
 		.from = g->from->id,
 		.to = g->to->id,
@@ -72,7 +74,7 @@ find(struct haul *h, char login[PASSAGE_LOGIN], const struct passage *g,
 	if (taken != NULL && migrate_def_on(g, g->to->id) == NULL)
 		return err_set(err, ERR_REFUSED, "%s on %s defines another VM",
 		    taken->path, g->to->name);
-	return haul_find(h, err);
+	return diskmove_find(h, err);
 }
 
 static void
@@ -86,7 +88,7 @@ add_definition_check(struct plan *p, const struct passage *g, const char *text,
 }
 
 static int64_t
-add_task(struct plan *p, const struct haul *h, const struct passage *g,
+add_task(struct plan *p, const struct diskmove *h, const struct passage *g,
     struct err *err)
 {
 	const struct def *known = migrate_def_known(g);
@@ -97,12 +99,12 @@ add_task(struct plan *p, const struct haul *h, const struct passage *g,
 	struct buf text;
 
 	buf_init(&text, DEFS_FILE_MAX);
-	if (known != NULL && haul_definition(&text, h, known, err) != 0)
+	if (known != NULL && diskmove_definition(&text, h, known, err) != 0)
 		goto out;
 	if (known != NULL)
 		add_definition_check(p, g, text.p, path);
 	migrate_request(&move, g);
-	last = haul_plan(p, h, &move, text.p, path, err);
+	last = diskmove_plan(p, h, &move, text.p, path, err);
 	if (last >= 0 && known != NULL)
 		plan_after(p, first + 1, first);
 out:
@@ -112,10 +114,10 @@ out:
 }
 
 int64_t
-migrate_plan_haul(struct plan *p, const struct passage *g, struct err *err)
+migrate_plan_diskmove(struct plan *p, const struct passage *g, struct err *err)
 {
 	char login[PASSAGE_LOGIN];
-	struct haul h;
+	struct diskmove h;
 
 	return find(&h, login, g, err) != 0 ? -1 : add_task(p, &h, g, err);
 }
@@ -136,11 +138,11 @@ judge_listing(struct migrate_target *t, const struct passage *g,
 
 /* The steps are built, because they check the space. */
 bool
-migrate_judge_haul(struct migrate_target *t, const struct passage *g)
+migrate_judge_diskmove(struct migrate_target *t, const struct passage *g)
 {
 	char login[PASSAGE_LOGIN], what[PRECOPY_TEXT];
 	struct plan trial;
-	struct haul h;
+	struct diskmove h;
 	struct err err;
 
 	if (!judge_listing(t, g, g->from) || !judge_listing(t, g, g->to))
@@ -151,7 +153,7 @@ migrate_judge_haul(struct migrate_target *t, const struct passage *g)
 		migrate_say(t, MIGRATE_BLOCKS, "copy",
 		    "Cannot copy its disks: %s.", err.msg);
 	} else {
-		haul_text(what, sizeof what, &h);
+		diskmove_text(what, sizeof what, &h);
 		migrate_say(t, MIGRATE_MENDED, "copy",
 		    "Its local disks are copied: %s.", what);
 	}

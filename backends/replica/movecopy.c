@@ -1,7 +1,7 @@
 /* Rounds of copying. Each round marks a disk, and sends from that mark what
  * changed since the one before, so the copy equals the latest mark. The last
  * round reads the disk itself. */
-#include "backends/replica/mirror.h"
+#include "backends/replica/movecopy.h"
 
 #include <inttypes.h>
 #include <poll.h>
@@ -34,11 +34,11 @@ next(struct taskrun *t, const char **at, const char *key)
 }
 
 void
-mirror_read(struct mirror *m, struct taskrun *t)
+movecopy_read(struct movecopy *m, struct taskrun *t)
 {
 	const char *at = t->args, *more = t->args;
 
-	*m = (struct mirror){ .t = t,
+	*m = (struct movecopy){ .t = t,
 		.source = taskrun_arg(t, "source"),
 		.target = taskrun_arg(t, "target"),
 		.copy.tool = TOOL_NONE,
@@ -49,7 +49,7 @@ mirror_read(struct mirror *m, struct taskrun *t)
 		m->n++;
 	m->v = arena_array(&t->mem, m->n + 1, sizeof *m->v);
 	at = t->args;
-	for (struct mirror_disk *d = m->v; d < m->v + m->n; d++) {
+	for (struct movecopy_disk *d = m->v; d < m->v + m->n; d++) {
 		d->path = next(t, &at, "mirror");
 		d->id = next(t, &at, "disk_id");
 		d->bytes = strtoll(next(t, &at, "disk_kb"), NULL, 10) * 1024;
@@ -65,7 +65,7 @@ mirror_read(struct mirror *m, struct taskrun *t)
 
 /* Two names take turns. */
 static const char *
-mark_of(const struct mirror *m, const struct mirror_disk *d, int64_t round)
+mark_of(const struct movecopy *m, const struct movecopy_disk *d, int64_t round)
 {
 	const char *name = strrchr(d->path, '/') + 1;
 
@@ -74,13 +74,13 @@ mark_of(const struct mirror *m, const struct mirror_disk *d, int64_t round)
 }
 
 static const char *
-data_file(const struct mirror *m, size_t index, struct err *err)
+data_file(const struct movecopy *m, size_t index, struct err *err)
 {
 	return taskrun_path(m->t, taskrun_text(m->t, "data.%zu", index), err);
 }
 
 static int
-recall_data(struct mirror *m, size_t index, struct err *err)
+recall_data(struct movecopy *m, size_t index, struct err *err)
 {
 	const char *path = data_file(m, index, err);
 
@@ -88,10 +88,10 @@ recall_data(struct mirror *m, size_t index, struct err *err)
 }
 
 static int
-remember_data(struct mirror *m, size_t index, struct err *err)
+remember_data(struct movecopy *m, size_t index, struct err *err)
 {
 	const char *path = data_file(m, index, err);
-	struct mirror_disk *d = &m->v[index];
+	struct movecopy_disk *d = &m->v[index];
 
 	ranges_free(&d->data);
 	d->data = d->next;
@@ -100,7 +100,7 @@ remember_data(struct mirror *m, size_t index, struct err *err)
 }
 
 static int
-recall(struct mirror *m, struct err *err)
+recall(struct movecopy *m, struct err *err)
 {
 	int64_t *const fields[] = { &m->rounds, &m->bytes_ms, &m->written,
 		&m->ended_ms };
@@ -122,7 +122,7 @@ recall(struct mirror *m, struct err *err)
 }
 
 static int
-remember(struct mirror *m, struct err *err)
+remember(struct movecopy *m, struct err *err)
 {
 	for (size_t i = 0; i < m->n; i++)
 		if (remember_data(m, i, err) != 0)
@@ -135,9 +135,9 @@ remember(struct mirror *m, struct err *err)
 }
 
 static int
-check_marks(const struct mirror *m, int64_t round, struct err *err)
+check_marks(const struct movecopy *m, int64_t round, struct err *err)
 {
-	for (const struct mirror_disk *d = m->v; d < m->v + m->n; d++)
+	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++)
 		if (d->tracked &&
 		    changes_check(m->t, m->source, mark_of(m, d, round), err) !=
 			0)
@@ -146,9 +146,9 @@ check_marks(const struct mirror *m, int64_t round, struct err *err)
 }
 
 static int
-check_copies(const struct mirror *m, struct err *err)
+check_copies(const struct movecopy *m, struct err *err)
 {
-	for (const struct mirror_disk *d = m->v; d < m->v + m->n; d++)
+	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++)
 		if (d->room > 0 &&
 		    changes_check(m->t, m->target, d->scratch, err) != 0)
 			return -1;
@@ -156,10 +156,10 @@ check_copies(const struct mirror *m, struct err *err)
 }
 
 static int
-changed_bytes(int64_t *bytes, const struct mirror *m, struct err *err)
+changed_bytes(int64_t *bytes, const struct movecopy *m, struct err *err)
 {
 	*bytes = 0;
-	for (const struct mirror_disk *d = m->v; d < m->v + m->n; d++) {
+	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++) {
 		struct ranges changed = { .v = NULL };
 		int rc = !d->tracked ?
 		    0 :
@@ -178,7 +178,7 @@ changed_bytes(int64_t *bytes, const struct mirror *m, struct err *err)
  * time too, so no round could end within the limit. This tells that once, while
  * most of the first round is still ahead. */
 static int
-check_pace(struct mirror *m, struct err *err)
+check_pace(struct movecopy *m, struct err *err)
 {
 	int64_t limit_ms = taskrun_number(m->t, "max_downtime_ms");
 	int64_t ms = tool_now_ms() - m->copy.began_ms, changed;
@@ -205,7 +205,7 @@ check_pace(struct mirror *m, struct err *err)
 static int
 watch(void *arg, struct err *err)
 {
-	struct mirror *m = arg;
+	struct movecopy *m = arg;
 
 	if (m->suspended_ms == 0 &&
 	    poll(&(struct pollfd){ m->suspension, POLLIN, 0 }, 1, 0) > 0) {
@@ -228,7 +228,7 @@ watch(void *arg, struct err *err)
 
 /* No round of replication may come between the steps. */
 static int
-claim_replica(struct mirror *m, struct err *err)
+claim_replica(struct movecopy *m, struct err *err)
 {
 	struct record source, target = { .t = m->t, .host = m->target };
 
@@ -244,11 +244,11 @@ claim_replica(struct mirror *m, struct err *err)
 }
 
 int
-mirror_open(struct mirror *m, struct taskrun *t, struct err *err)
+movecopy_open(struct movecopy *m, struct taskrun *t, struct err *err)
 {
 	const char **copies;
 
-	mirror_read(m, t);
+	movecopy_read(m, t);
 	copies = arena_array(&t->mem, m->n + 1, sizeof *copies);
 	for (size_t i = 0; i < m->n; i++)
 		copies[i] = m->v[i].scratch;
@@ -263,7 +263,7 @@ mirror_open(struct mirror *m, struct taskrun *t, struct err *err)
 }
 
 void
-mirror_close(struct mirror *m)
+movecopy_close(struct movecopy *m)
 {
 	rangecopy_close(&m->copy);
 	spawn_close_fd(&m->lock);
@@ -276,13 +276,13 @@ mirror_close(struct mirror *m)
 
 /* What a round reads. */
 static const char *
-origin_of(const struct mirror *m, const struct mirror_disk *d, bool marked)
+origin_of(const struct movecopy *m, const struct movecopy_disk *d, bool marked)
 {
 	return marked && d->tracked ? mark_of(m, d, m->rounds) : d->path;
 }
 
 static int
-list_for_replica(struct mirror *m, struct mirror_disk *d, struct err *err)
+list_for_replica(struct movecopy *m, struct movecopy_disk *d, struct err *err)
 {
 	struct replica_disk r;
 	struct record target;
@@ -296,7 +296,7 @@ list_for_replica(struct mirror *m, struct mirror_disk *d, struct err *err)
 }
 
 static int
-list_changes(struct mirror *m, struct mirror_disk *d, bool marked,
+list_changes(struct movecopy *m, struct movecopy_disk *d, bool marked,
     struct err *err)
 {
 	ranges_free(&d->ranges);
@@ -317,7 +317,7 @@ list_changes(struct mirror *m, struct mirror_disk *d, bool marked,
 }
 
 static int
-send_changes(struct mirror *m, bool marked, struct err *err)
+send_changes(struct movecopy *m, bool marked, struct err *err)
 {
 	int64_t began = tool_now_ms(), total = 0, rate;
 
@@ -343,9 +343,9 @@ send_changes(struct mirror *m, bool marked, struct err *err)
 }
 
 static int
-run_round(struct mirror *m, struct err *err)
+run_round(struct movecopy *m, struct err *err)
 {
-	for (const struct mirror_disk *d = m->v; d < m->v + m->n; d++)
+	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++)
 		if (d->tracked &&
 		    changes_mark(m->t, m->source, d->path,
 			mark_of(m, d, m->rounds), err) != 0)
@@ -366,13 +366,13 @@ run_round(struct mirror *m, struct err *err)
 }
 
 static bool
-is_small(const struct mirror *m, int64_t bytes)
+is_small(const struct movecopy *m, int64_t bytes)
 {
 	return bytes <= SMALL_BYTES || bytes <= m->bytes_ms * SMALL_MS;
 }
 
 static int
-too_slow(const struct mirror *m, int64_t limit_ms, struct err *err)
+too_slow(const struct movecopy *m, int64_t limit_ms, struct err *err)
 {
 	const char *vm = taskrun_arg(m->t, "about");
 	char size[UNITS_TEXT];
@@ -391,7 +391,7 @@ too_slow(const struct mirror *m, int64_t limit_ms, struct err *err)
 }
 
 static bool
-has_marks(const struct mirror *m)
+has_marks(const struct movecopy *m)
 {
 	for (size_t i = 0; i < m->n; i++)
 		if (m->v[i].tracked)
@@ -402,7 +402,7 @@ has_marks(const struct mirror *m)
 /* The first round is no measure of the last. Before a shutdown, another
  * comparison of whole disks would gain little. */
 int
-mirror_converge(struct mirror *m, struct err *err)
+movecopy_converge(struct movecopy *m, struct err *err)
 {
 	int64_t limit_ms = taskrun_number(m->t, "max_downtime_ms");
 	int64_t least = INT64_MAX;
@@ -426,11 +426,11 @@ mirror_converge(struct mirror *m, struct err *err)
 }
 
 int
-mirror_follow(struct mirror *m, struct err *err)
+movecopy_follow(struct movecopy *m, struct err *err)
 {
 	int64_t bytes = 0;
 
-	for (struct mirror_disk *d = m->v; d < m->v + m->n; d++) {
+	for (struct movecopy_disk *d = m->v; d < m->v + m->n; d++) {
 		if (!d->tracked)
 			continue;
 		if (list_changes(m, d, false, err) != 0)
@@ -442,7 +442,7 @@ mirror_follow(struct mirror *m, struct err *err)
 
 /* The guest waits, so no limit holds. */
 int
-mirror_finish(struct mirror *m, struct err *err)
+movecopy_finish(struct movecopy *m, struct err *err)
 {
 	if (m->rounds == 0)
 		return err_set(err, ERR_FAILED,
@@ -453,7 +453,8 @@ mirror_finish(struct mirror *m, struct err *err)
 }
 
 static int
-check_disk(const struct mirror *m, const struct mirror_disk *d, struct err *err)
+check_disk(const struct movecopy *m, const struct movecopy_disk *d,
+    struct err *err)
 {
 	struct look v;
 
@@ -467,26 +468,26 @@ check_disk(const struct mirror *m, const struct mirror_disk *d, struct err *err)
 }
 
 int
-mirror_step_precopy(struct taskrun *t, struct err *err)
+movecopy_step_precopy(struct taskrun *t, struct err *err)
 {
 	char size[UNITS_TEXT];
-	struct mirror m;
-	int rc = mirror_open(&m, t, err);
+	struct movecopy m;
+	int rc = movecopy_open(&m, t, err);
 
 	for (size_t i = 0; rc == 0 && i < m.n; i++)
 		rc = check_disk(&m, &m.v[i], err);
 	if (rc == 0)
-		rc = mirror_converge(&m, err);
+		rc = movecopy_converge(&m, err);
 	if (rc == 0)
 		printf("copied %s to %s in %" PRId64 " round%s\n",
 		    units_text_kb(size, m.written / 1024), m.target, m.rounds,
 		    m.rounds == 1 ? "" : "s");
-	mirror_close(&m);
+	movecopy_close(&m);
 	return rc;
 }
 
 static int
-check_idle(const struct mirror *m, struct err *err)
+check_idle(const struct movecopy *m, struct err *err)
 {
 	for (size_t i = 0; i < m->n; i++)
 		if (disk_check_idle(m->t,
@@ -497,44 +498,44 @@ check_idle(const struct mirror *m, struct err *err)
 }
 
 int
-mirror_complete(struct mirror *m, struct err *err)
+movecopy_complete(struct movecopy *m, struct err *err)
 {
-	if (check_idle(m, err) != 0 || mirror_finish(m, err) != 0)
+	if (check_idle(m, err) != 0 || movecopy_finish(m, err) != 0)
 		return -1;
 	return check_idle(m, err);
 }
 
 int
-mirror_step_catch_up(struct taskrun *t, struct err *err)
+movecopy_step_catch_up(struct taskrun *t, struct err *err)
 {
 	char size[UNITS_TEXT];
-	struct mirror m;
-	int rc = mirror_open(&m, t, err);
+	struct movecopy m;
+	int rc = movecopy_open(&m, t, err);
 
 	if (rc == 0)
-		rc = mirror_complete(&m, err);
+		rc = movecopy_complete(&m, err);
 	if (rc == 0)
 		printf("copied the last %s to %s\n",
 		    units_text_kb(size, m.copy.written / 1024), m.target);
-	mirror_close(&m);
+	movecopy_close(&m);
 	return rc;
 }
 
 int
-mirror_clean(struct taskrun *t, struct err *err)
+movecopy_clean(struct taskrun *t, struct err *err)
 {
-	struct mirror m;
+	struct movecopy m;
 
-	mirror_read(&m, t);
+	movecopy_read(&m, t);
 	if (hostcall(t, m.source,
 		TOOL_ARGV("end_copy", taskrun_arg(t, "token")), err) == NULL)
 		return -1;
-	for (const struct mirror_disk *d = m.v; d < m.v + m.n; d++)
+	for (const struct movecopy_disk *d = m.v; d < m.v + m.n; d++)
 		if (!d->tracked && d->attached[0] != '\0' &&
 		    hostcall(t, m.source, TOOL_ARGV("release_loops", d->aside),
 			err) == NULL)
 			return -1;
-	for (const struct mirror_disk *d = m.v; d < m.v + m.n; d++)
+	for (const struct movecopy_disk *d = m.v; d < m.v + m.n; d++)
 		for (int round = 0; d->tracked && round < 2; round++)
 			if (volume_remove(t, m.source, mark_of(&m, d, round),
 				NULL, err) != 0)

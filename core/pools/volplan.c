@@ -1,5 +1,5 @@
 /* From what a plan wants of a volume to the steps of backends/task. */
-#include "core/pools/steps.h"
+#include "core/pools/volplan.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -11,7 +11,7 @@
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
-#include "core/pools/stock.h"
+#include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
 
 static const char *
@@ -31,16 +31,16 @@ name_by_token(char out[DISK_PATH_MAX], const struct task *t, const char *kind,
 }
 
 void
-steps_scratch_name(char out[DISK_PATH_MAX], const struct task *t,
+volplan_scratch_name(char out[DISK_PATH_MAX], const struct task *t,
     const char *path)
 {
 	name_by_token(out, t, "xdtmp", path);
 }
 
 void
-steps_scratch(char out[DISK_PATH_MAX], struct task *t, const char *path)
+volplan_scratch(char out[DISK_PATH_MAX], struct task *t, const char *path)
 {
-	steps_scratch_name(out, t, path);
+	volplan_scratch_name(out, t, path);
 	task_put(task_recovery(t, TASK_THEN_CLEAN), "scratch", out);
 }
 
@@ -201,15 +201,15 @@ add_create(struct task *t, const struct new_volume *v, const char *scratch,
 }
 
 int
-steps_allocate(char scratch[DISK_PATH_MAX], struct task *t,
+volplan_allocate(char scratch[DISK_PATH_MAX], struct task *t,
     const struct new_volume *v, const struct model *m, struct err *err)
 {
-	steps_scratch(scratch, t, v->path);
+	volplan_scratch(scratch, t, v->path);
 	return add_create(t, v, scratch, m, err);
 }
 
 void
-steps_prepare(struct task *t, const struct new_volume *v, const char *scratch)
+volplan_prepare(struct task *t, const struct new_volume *v, const char *scratch)
 {
 	struct buf *args =
 	    &task_step(t, TASK_PREPARE, "prepare", "prepare %s%s%s",
@@ -249,14 +249,14 @@ add_clone(struct task *t, const struct new_volume *v, const char *scratch,
 }
 
 int
-steps_fill(char scratch[DISK_PATH_MAX], struct task *t,
+volplan_fill(char scratch[DISK_PATH_MAX], struct task *t,
     const struct new_volume *v, const struct model *m, struct err *err)
 {
-	steps_scratch(scratch, t, v->path);
+	volplan_scratch(scratch, t, v->path);
 	if (v->clone && v->pool->kind->sparse)
 		return add_clone(t, v, scratch, m, err);
 	if (v->image != NULL)
-		steps_prepare(t, v, scratch);
+		volplan_prepare(t, v, scratch);
 	if (add_create(t, v, scratch, m, err) != 0)
 		return -1;
 	if (v->warm)
@@ -268,12 +268,12 @@ steps_fill(char scratch[DISK_PATH_MAX], struct task *t,
 }
 
 int
-steps_make(struct task *t, const struct new_volume *v, const struct model *m,
+volplan_make(struct task *t, const struct new_volume *v, const struct model *m,
     struct err *err)
 {
 	char scratch[DISK_PATH_MAX];
 
-	if (steps_fill(scratch, t, v, m, err) != 0)
+	if (volplan_fill(scratch, t, v, m, err) != 0)
 		return -1;
 	add_naming(t, scratch, v->path, v->for_test);
 	return 0;
@@ -315,7 +315,7 @@ add_rename(struct task *t, struct buf *listed, const struct volume *v,
 }
 
 int
-steps_rename(struct task *t, struct buf *listed, const struct volume *v,
+volplan_rename(struct task *t, struct buf *listed, const struct volume *v,
     const char *to, const struct model *m, struct err *err)
 {
 	char path[2 * DISK_PATH_MAX];
@@ -334,7 +334,7 @@ steps_rename(struct task *t, struct buf *listed, const struct volume *v,
 
 /* Other hosts lose a shared volume while it changes. */
 struct buf *
-steps_change(struct task *t, const struct volume *v, const char *name,
+volplan_change(struct task *t, const struct volume *v, const char *name,
     const char *verb)
 {
 	char value[TASK_VALUE];
@@ -351,14 +351,14 @@ steps_change(struct task *t, const struct volume *v, const char *name,
 }
 
 int
-steps_resize(struct task *t, const struct volume *v, int64_t kb,
+volplan_resize(struct task *t, const struct volume *v, int64_t kb,
     const struct model *m, struct err *err)
 {
 	const struct pool *p = pool_of_volume(m, v);
 	const char *format = vmdisk_format(m, v);
 	struct buf *args;
 
-	if (stock_check_change(v->path, err) != 0)
+	if (templatecache_check_change(v->path, err) != 0)
 		return -1;
 	if (strcmp(format, "raw") != 0 &&
 	    (strcmp(format, "qcow2") != 0 || !pool_has_files(p)))
@@ -366,7 +366,7 @@ steps_resize(struct task *t, const struct volume *v, int64_t kb,
 		    "xendeck resizes only raw volumes and qcow2 files; move "
 		    "the VM to another pool first, which converts %s",
 		    v->name);
-	args = steps_change(t, v, "resize", kb < v->kb ? "shrink" : "grow");
+	args = volplan_change(t, v, "resize", kb < v->kb ? "shrink" : "grow");
 	task_putf(args, "kb", "%" PRId64, kb);
 	task_put(args, "format", format);
 	task_put(args, "shrink", kb < v->kb ? "yes" : NULL);
@@ -377,7 +377,7 @@ steps_resize(struct task *t, const struct volume *v, int64_t kb,
 
 /* A file's snapshot is a copy, which gets its name only when it is whole. */
 int
-steps_snapshot(struct task *t, const struct volume *v, const char *to,
+volplan_snapshot(struct task *t, const struct volume *v, const char *to,
     const struct model *m, struct err *err)
 {
 	const struct pool *p = pool_of_volume(m, v);
@@ -385,12 +385,12 @@ steps_snapshot(struct task *t, const struct volume *v, const char *to,
 	struct buf *args;
 
 	if (!pool_has_files(p)) {
-		args = steps_change(t, v, "snapshot", "snapshot");
+		args = volplan_change(t, v, "snapshot", "snapshot");
 		task_put(args, "to", to);
 		task_put(args, "new", "yes");
 		return claim(t, p, pool_snapshot_kb(m, p, v), m, err);
 	}
-	steps_scratch(scratch, t, to);
+	volplan_scratch(scratch, t, to);
 	args = &task_step(t, TASK_PREPARE, "snapshot", "snapshot %s", v->path)
 		    ->args;
 	task_put(args, "path", v->path);

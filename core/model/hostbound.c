@@ -1,5 +1,5 @@
 /* What ties a VM to some hosts, beside its disks. */
-#include "core/model/ties.h"
+#include "core/model/hostbound.h"
 
 #include <string.h>
 
@@ -7,7 +7,7 @@
 #include "core/model/bridge.h"
 
 int
-ties_check(const struct model *m, const struct def *d, uint32_t host,
+hostbound_check(const struct model *m, const struct def *d, uint32_t host,
     struct err *err)
 {
 	const char *name = model_host(m, host)->name;

@@ -1,6 +1,6 @@
 /* Checks a plan's files before its first step, so that a missing permission
  * cannot stop a job after a fence or another change. It changes nothing. */
-#include "backends/backup/permits.h"
+#include "backends/backup/fileaccess.h"
 
 #include <errno.h>
 #include <grp.h>
@@ -80,7 +80,7 @@ refuse(struct taskrun *t, const char *action, const char *path, const char *top,
 }
 
 int
-permits_check_read(struct taskrun *t, const char *top, const char *path,
+fileaccess_check_read(struct taskrun *t, const char *top, const char *path,
     struct err *err)
 {
 	return is_denied(path, R_OK) ? refuse(t, "read", path, top, err) : 0;
@@ -104,7 +104,7 @@ check_entries(struct taskrun *t, const char *top, const char *directory,
 		    lstat(path, &st) != 0)
 			continue;
 		if (S_ISREG(st.st_mode) &&
-		    permits_check_read(t, top, path, err) != 0)
+		    fileaccess_check_read(t, top, path, err) != 0)
 			return -1;
 		if (S_ISDIR(st.st_mode) && is_denied(path, USE))
 			return refuse(t, "write to", path, top, err);
@@ -146,7 +146,7 @@ check_of_vm(struct taskrun *t, const char *top, int depth, struct err *err)
 static int
 check_secret(struct taskrun *t, const char *file, struct err *err)
 {
-	if (file == NULL || permits_check_read(t, NULL, file, err) == 0)
+	if (file == NULL || fileaccess_check_read(t, NULL, file, err) == 0)
 		return 0;
 	return err_set(err, ERR_REFUSED,
 	    "cannot read %s: %s. Give this user read access, or run the "
@@ -231,7 +231,7 @@ check_fence(struct taskrun *t, const struct request *r, struct err *err)
 }
 
 int
-permits_check_plan(const struct plan *p, const struct conf *conf,
+fileaccess_check_plan(const struct plan *p, const struct conf *conf,
     const char *state, bool stores, struct err *err)
 {
 	int rc = 0;

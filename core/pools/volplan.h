@@ -1,5 +1,5 @@
-#ifndef CORE_STEPS_H
-#define CORE_STEPS_H
+#ifndef CORE_VOLPLAN_H
+#define CORE_VOLPLAN_H
 
 #include "core/pools/pool.h"
 
@@ -27,33 +27,33 @@ struct new_volume {
 };
 
 /* Fills it under a scratch name, and gives it its own name last. */
-int steps_make(struct task *t, const struct new_volume *v,
+int volplan_make(struct task *t, const struct new_volume *v,
     const struct model *m, struct err *err);
 /* Only makes and fills it, under the scratch name. */
-int steps_fill(char scratch[DISK_PATH_MAX], struct task *t,
+int volplan_fill(char scratch[DISK_PATH_MAX], struct task *t,
     const struct new_volume *v, const struct model *m, struct err *err);
 /* Only builds its image, as the task's file of the scratch volume's name. */
-void
-steps_prepare(struct task *t, const struct new_volume *v, const char *scratch);
+void volplan_prepare(struct task *t, const struct new_volume *v,
+    const char *scratch);
 /* Only makes it, blank and under the scratch name. */
-int steps_allocate(char scratch[DISK_PATH_MAX], struct task *t,
+int volplan_allocate(char scratch[DISK_PATH_MAX], struct task *t,
     const struct new_volume *v, const struct model *m, struct err *err);
 /* Its snapshots follow it. `listed`, unless NULL, gets each path. */
-int steps_rename(struct task *t, struct buf *listed, const struct volume *v,
+int volplan_rename(struct task *t, struct buf *listed, const struct volume *v,
     const char *to, const struct model *m, struct err *err);
 /* A step that changes it in place; the caller adds further arguments. */
-struct buf *steps_change(struct task *t, const struct volume *v,
+struct buf *volplan_change(struct task *t, const struct volume *v,
     const char *name, const char *verb);
 /* To another size. The caller has checked that a smaller one loses nothing. */
-int steps_resize(struct task *t, const struct volume *v, int64_t kb,
+int volplan_resize(struct task *t, const struct volume *v, int64_t kb,
     const struct model *m, struct err *err);
-int steps_snapshot(struct task *t, const struct volume *v, const char *to,
+int volplan_snapshot(struct task *t, const struct volume *v, const char *to,
     const struct model *m, struct err *err);
 
 /* The name that the volume has until the task's phase TASK_SWITCH. */
-void steps_scratch_name(char out[DISK_PATH_MAX], const struct task *t,
+void volplan_scratch_name(char out[DISK_PATH_MAX], const struct task *t,
     const char *path);
 /* The same, for a volume that the caller makes. The task removes it. */
-void steps_scratch(char out[DISK_PATH_MAX], struct task *t, const char *path);
+void volplan_scratch(char out[DISK_PATH_MAX], struct task *t, const char *path);
 
 #endif

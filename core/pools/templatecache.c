@@ -1,7 +1,7 @@
 /* A copy gets its name only when it is whole and verified, and is never written
  * again. Its name has the template's ID, so a template that was replaced gets
  * another copy. */
-#include "core/pools/stock.h"
+#include "core/pools/templatecache.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -12,7 +12,7 @@
 #define KIND "xdtpl"
 
 const char *
-stock_template(const struct volume *v)
+templatecache_template(const struct volume *v)
 {
 	return marks_is_kind(v->name, KIND) ?
 	    strstr(v->name + sizeof KIND, "..") + 2 :
@@ -20,7 +20,7 @@ stock_template(const struct volume *v)
 }
 
 int
-stock_check_change(const char *path, struct err *err)
+templatecache_check_change(const char *path, struct err *err)
 {
 	const char *slash = strrchr(path, '/');
 
@@ -46,7 +46,7 @@ path_of(char out[DISK_PATH_MAX], const struct pool *p,
 /* Two thin pools of one group share their names. A copy that somebody gave to
  * a VM may have been written to. */
 bool
-stock_suits(const struct pool *p, const struct template *template,
+templatecache_suits(const struct pool *p, const struct template *template,
     const struct model *m)
 {
 	char path[DISK_PATH_MAX];
@@ -69,7 +69,7 @@ add_copy(struct task *t, const struct new_volume *copy, const struct model *m,
 	char scratch[DISK_PATH_MAX];
 	struct buf *args;
 
-	if (steps_fill(scratch, t, copy, m, err) != 0)
+	if (volplan_fill(scratch, t, copy, m, err) != 0)
 		return -1;
 	args =
 	    &task_step(t, TASK_PREPARE, "keep", "keep template %s in pool %s",
@@ -87,8 +87,8 @@ add_patch(struct task *t, const struct new_volume *v,
 	char scratch[DISK_PATH_MAX];
 	struct buf *args;
 
-	steps_scratch_name(scratch, t, v->path);
-	steps_prepare(t, v, scratch);
+	volplan_scratch_name(scratch, t, v->path);
+	volplan_prepare(t, v, scratch);
 	args = &task_step(t, TASK_PREPARE, "patch",
 	    "write the changed blocks to %s and verify them",
 	    strrchr(v->path, '/') + 1)
@@ -100,7 +100,7 @@ add_patch(struct task *t, const struct new_volume *v,
 }
 
 int
-stock_make(struct task *t, const struct new_volume *v,
+templatecache_make(struct task *t, const struct new_volume *v,
     const struct template *template, bool edited, const struct model *m,
     struct err *err)
 {
@@ -123,7 +123,7 @@ stock_make(struct task *t, const struct new_volume *v,
 	path_of(path, v->pool, template);
 	if ((pool_volume(m, from.host, path) == NULL &&
 		add_copy(t, &copy, m, err) != 0) ||
-	    steps_make(t, &clone, m, err) != 0)
+	    volplan_make(t, &clone, m, err) != 0)
 		return -1;
 	if (edited)
 		add_patch(t, v, template);

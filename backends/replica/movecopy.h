@@ -1,12 +1,12 @@
-#ifndef BACKENDS_MIRROR_H
-#define BACKENDS_MIRROR_H
+#ifndef BACKENDS_MOVECOPY_H
+#define BACKENDS_MOVECOPY_H
 
 #include "backends/pool/rangecopy.h"
 
 /* Keeps scratch volumes on the task's target close to the disks of a running
  * guest on its source, in rounds. core/pools/precopy.c writes the arguments. */
 
-struct mirror_disk {
+struct movecopy_disk {
 	const char *path, *id;
 	int64_t bytes;
 	const char *scratch;
@@ -20,10 +20,10 @@ struct mirror_disk {
 	struct ranges ranges, next;
 };
 
-struct mirror {
+struct movecopy {
 	struct taskrun *t;
 	const char *source, *target;
-	struct mirror_disk *v;
+	struct movecopy_disk *v;
 	size_t n;
 	struct rangecopy copy;
 	bool to_replica; /* the scratch volumes are the VM's replica */
@@ -43,24 +43,24 @@ struct mirror {
 };
 
 /* Only reads the arguments, and leaves nothing to free. */
-void mirror_read(struct mirror *m, struct taskrun *t);
-/* Also connects the hosts. Call mirror_close in any case. */
-int mirror_open(struct mirror *m, struct taskrun *t, struct err *err);
-void mirror_close(struct mirror *m);
+void movecopy_read(struct movecopy *m, struct taskrun *t);
+/* Also connects the hosts. Call movecopy_close in any case. */
+int movecopy_open(struct movecopy *m, struct taskrun *t, struct err *err);
+void movecopy_close(struct movecopy *m);
 
 /* Runs rounds until they are small, or stop shrinking. If the task has a
  * `max_downtime_ms`, it fails when the last one would not fit into that. */
-int mirror_converge(struct mirror *m, struct err *err);
+int movecopy_converge(struct movecopy *m, struct err *err);
 /* Runs a round if many changes have piled up. */
-int mirror_follow(struct mirror *m, struct err *err);
+int movecopy_follow(struct movecopy *m, struct err *err);
 /* Once the guest no longer writes: makes the copies complete and durable. */
-int mirror_finish(struct mirror *m, struct err *err);
+int movecopy_finish(struct movecopy *m, struct err *err);
 /* The same for a guest that was shut down, which it verifies. */
-int mirror_complete(struct mirror *m, struct err *err);
+int movecopy_complete(struct movecopy *m, struct err *err);
 
-taskrun_step mirror_step_precopy;
-taskrun_step mirror_step_catch_up;
+taskrun_step movecopy_step_precopy;
+taskrun_step movecopy_step_catch_up;
 /* Removes the snapshots on the source. */
-int mirror_clean(struct taskrun *t, struct err *err);
+int movecopy_clean(struct taskrun *t, struct err *err);
 
 #endif

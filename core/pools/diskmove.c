@@ -1,5 +1,5 @@
 /* Which disks a VM takes along, where they go, and the task that moves them. */
-#include "core/pools/haul.h"
+#include "core/pools/diskmove.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -18,8 +18,8 @@
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
 #include "core/pools/replicate.h"
-#include "core/pools/steps.h"
 #include "core/pools/vmdisk.h"
+#include "core/pools/volplan.h"
 #include "core/xen/xlcfg.h"
 #include "core/xen/xlpatch.h"
 
@@ -49,14 +49,14 @@ local_volume(const struct model *m, const struct obs_disk *d, uint32_t from,
 }
 
 bool
-haul_is_local(const struct model *m, const struct obs_disk *d, uint32_t from,
-    uint32_t to)
+diskmove_is_local(const struct model *m, const struct obs_disk *d,
+    uint32_t from, uint32_t to)
 {
 	return local_volume(m, d, from, to) != NULL;
 }
 
-static struct haul_disk *
-add_disk(struct haul *h, const struct obs_disk *d)
+static struct diskmove_disk *
+add_disk(struct diskmove *h, const struct obs_disk *d)
 {
 	const struct volume *v = local_volume(h->m, d, h->from, h->to);
 	size_t i = 0;
@@ -66,7 +66,7 @@ add_disk(struct haul *h, const struct obs_disk *d)
 	if (v == NULL || i == OBS_DEVICES_MAX)
 		return NULL;
 	if (i == h->n)
-		h->v[h->n++] = (struct haul_disk){ .volume = v,
+		h->v[h->n++] = (struct diskmove_disk){ .volume = v,
 			.from = pool_of_volume(h->m, v),
 			.format = "raw" };
 	return &h->v[i];
@@ -74,11 +74,11 @@ add_disk(struct haul *h, const struct obs_disk *d)
 
 /* A disk may be attached and not defined, or the other way round. */
 void
-haul_list(struct haul *h)
+diskmove_list(struct diskmove *h)
 {
 	const struct def *def = def_of_vm(h->m, h->vm, h->from);
 	const struct obs_dom *dom = &h->vm->detail;
-	struct haul_disk *d;
+	struct diskmove_disk *d;
 
 	h->n = 0;
 	for (size_t i = 0; i < dom->ndisks; i++)
@@ -93,7 +93,7 @@ haul_list(struct haul *h)
 }
 
 const struct volume *
-haul_replica(const struct haul *h, const struct haul_disk *d)
+diskmove_replica(const struct diskmove *h, const struct diskmove_disk *d)
 {
 	const struct inventory *inv = inventory_of(h->m);
 	char path[DISK_PATH_MAX];
@@ -110,19 +110,19 @@ haul_replica(const struct haul *h, const struct haul_disk *d)
 }
 
 const struct pool *
-haul_replica_pool(const struct haul *h)
+diskmove_replica_pool(const struct diskmove *h)
 {
-	for (const struct haul_disk *d = h->v; d < h->v + h->n; d++)
-		if (haul_replica(h, d) != NULL)
-			return pool_of_volume(h->m, haul_replica(h, d));
+	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
+		if (diskmove_replica(h, d) != NULL)
+			return pool_of_volume(h->m, diskmove_replica(h, d));
 	return NULL;
 }
 
 /* All disks go into their replica, or none does. */
 static void
-find_replica(struct haul *h)
+find_replica(struct diskmove *h)
 {
-	const struct pool *first = haul_replica_pool(h);
+	const struct pool *first = diskmove_replica_pool(h);
 	bool lacks = false;
 	struct replica known;
 
@@ -131,8 +131,8 @@ find_replica(struct haul *h)
 	if (first == NULL || !replication_find(&known, h->m, h->vm, h->to) ||
 	    known.source != h->from)
 		return;
-	for (struct haul_disk *d = h->v; d < h->v + h->n; d++) {
-		d->replica = haul_replica(h, d);
+	for (struct diskmove_disk *d = h->v; d < h->v + h->n; d++) {
+		d->replica = diskmove_replica(h, d);
 		d->to = d->replica != NULL ? pool_of_volume(h->m, d->replica) :
 					     first;
 		lacks |= d->replica == NULL;
@@ -146,13 +146,13 @@ find_replica(struct haul *h)
 
 /* A thick volume does not tell which of its blocks hold data. */
 static int64_t
-data_kb(const struct haul_disk *d)
+data_kb(const struct diskmove_disk *d)
 {
 	return d->from->kind->sparse ? d->volume->used_kb : d->volume->kb;
 }
 
 static int64_t
-total_kb(const struct haul *h)
+total_kb(const struct diskmove *h)
 {
 	int64_t kb = 0;
 
@@ -162,30 +162,31 @@ total_kb(const struct haul *h)
 }
 
 int64_t
-haul_kb(const struct model *m, const struct vm *vm, uint32_t from, uint32_t to)
+diskmove_kb(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t to)
 {
-	struct haul h = { .m = m, .vm = vm, .from = from, .to = to };
+	struct diskmove h = { .m = m, .vm = vm, .from = from, .to = to };
 
-	haul_list(&h);
+	diskmove_list(&h);
 	return h.n > 0 ? total_kb(&h) : -1;
 }
 
 /* --- Whether they can go --- */
 
 static const struct conf_cluster *
-settings_of(const struct haul *h)
+settings_of(const struct diskmove *h)
 {
 	return &model_conf(h->m)->clusters[h->vm->cluster];
 }
 
 static int64_t
-pause_ms(const struct haul *h)
+pause_ms(const struct diskmove *h)
 {
 	return h->pause_ms > 0 ? h->pause_ms : settings_of(h)->max_downtime_ms;
 }
 
 static int64_t
-limit_kb_s(const struct haul *h)
+limit_kb_s(const struct diskmove *h)
 {
 	return h->kb_s > 0 ? h->kb_s : settings_of(h)->migration_kb_s;
 }
@@ -198,7 +199,7 @@ is_own_pool(const struct model *m, const struct pool *p)
 
 /* One of the same name, else of the same type, else the one with most space. */
 static const struct pool *
-choose_pool(const struct haul *h, const struct haul_disk *d)
+choose_pool(const struct diskmove *h, const struct diskmove_disk *d)
 {
 	const struct inventory *inv = inventory_of(h->m);
 	const struct pool *best = NULL;
@@ -223,7 +224,7 @@ choose_pool(const struct haul *h, const struct haul_disk *d)
 }
 
 static int
-place_disk(const struct haul *h, struct haul_disk *d, struct err *err)
+place_disk(const struct diskmove *h, struct diskmove_disk *d, struct err *err)
 {
 	const char *host = model_host(h->m, h->to)->name;
 
@@ -260,7 +261,7 @@ place_disk(const struct haul *h, struct haul_disk *d, struct err *err)
 		return err_set(err, ERR_REFUSED,
 		    "%s exists already on %s; rename or delete it first",
 		    d->path, host);
-	for (const struct haul_disk *o = h->v; o < d; o++)
+	for (const struct diskmove_disk *o = h->v; o < d; o++)
 		if (strcmp(o->path, d->path) == 0)
 			return err_set(err, ERR_REFUSED,
 			    "two of its disks would both become %s", d->path);
@@ -269,7 +270,8 @@ place_disk(const struct haul *h, struct haul_disk *d, struct err *err)
 }
 
 static int
-check_dependants(const struct haul *h, const struct volume *v, struct err *err)
+check_dependants(const struct diskmove *h, const struct volume *v,
+    struct err *err)
 {
 	const struct inventory *inv = inventory_of(h->m);
 	const struct volume *snapshot = dependants_next_snapshot(h->m, v, NULL);
@@ -295,7 +297,8 @@ check_dependants(const struct haul *h, const struct volume *v, struct err *err)
 
 /* QEMU on the target opens an image before its last changes arrive. */
 static int
-check_live(const struct haul *h, const struct haul_disk *d, struct err *err)
+check_live(const struct diskmove *h, const struct diskmove_disk *d,
+    struct err *err)
 {
 	const struct volume *v = d->volume;
 	struct err why;
@@ -320,7 +323,7 @@ check_live(const struct haul *h, const struct haul_disk *d, struct err *err)
 }
 
 static int
-check_vm(const struct haul *h, struct err *err)
+check_vm(const struct diskmove *h, struct err *err)
 {
 	const struct hostcopy *there = copyindex_on(h->m, h->vm, h->to);
 	const char *name = h->vm->name;
@@ -362,13 +365,13 @@ check_vm(const struct haul *h, struct err *err)
 }
 
 int
-haul_find(struct haul *h, struct err *err)
+diskmove_find(struct diskmove *h, struct err *err)
 {
-	haul_list(h);
+	diskmove_list(h);
 	find_replica(h);
 	if (check_vm(h, err) != 0)
 		return -1;
-	for (struct haul_disk *d = h->v; d < h->v + h->n; d++)
+	for (struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
 		if (check_dependants(h, d->volume, err) != 0 ||
 		    (h->live && check_live(h, d, err) != 0) ||
 		    place_disk(h, d, err) != 0)
@@ -377,7 +380,7 @@ haul_find(struct haul *h, struct err *err)
 }
 
 void
-haul_text(char *out, size_t size, const struct haul *h)
+diskmove_text(char *out, size_t size, const struct diskmove *h)
 {
 	int64_t kb_s = limit_kb_s(h), seconds;
 	char data[UNITS_TEXT];
@@ -401,7 +404,7 @@ haul_text(char *out, size_t size, const struct haul *h)
 /* --- The definition --- */
 
 static void
-retarget(struct buf *patch, struct arena *a, const struct haul *h,
+retarget(struct buf *patch, struct arena *a, const struct diskmove *h,
     const char *spec)
 {
 	const struct volume *v;
@@ -412,7 +415,7 @@ retarget(struct buf *patch, struct arena *a, const struct haul *h,
 	    (v = local_volume(h->m, &disk, h->from, h->to)) == NULL ||
 	    (at = strstr(spec, disk.target)) == NULL)
 		return;
-	for (const struct haul_disk *d = h->v; d < h->v + h->n; d++) {
+	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++) {
 		char *moved = x_asprintf("%.*s%s%s", (int)(at - spec), spec,
 		    d->path, at + strlen(disk.target));
 
@@ -423,8 +426,8 @@ retarget(struct buf *patch, struct arena *a, const struct haul *h,
 }
 
 int
-haul_definition(struct buf *out, const struct haul *h, const struct def *d,
-    struct err *err)
+diskmove_definition(struct buf *out, const struct diskmove *h,
+    const struct def *d, struct err *err)
 {
 	const struct xlcfg_setting *disks;
 	struct arena a = { NULL };
@@ -448,26 +451,26 @@ haul_definition(struct buf *out, const struct haul *h, const struct def *d,
 
 /* Each move leaves its own copy behind, until that is purged. */
 void
-haul_label(char out[HAUL_LABEL], const struct model *m, const char *vm,
+diskmove_label(char out[DISKMOVE_LABEL], const struct model *m, const char *vm,
     const char *word)
 {
 	const struct inventory *inv = inventory_of(m);
 	char label[DISK_PATH_MAX];
 	unsigned number = 1;
 
-	snprintf(out, HAUL_LABEL, "%.48s-%s", vm, word);
+	snprintf(out, DISKMOVE_LABEL, "%.48s-%s", vm, word);
 	for (size_t i = 0; i < inv->nvolumes;)
 		if (strcmp(pool_aside_label(label, &inv->volumes[i++]), out) ==
 		    0) {
-			snprintf(out, HAUL_LABEL, "%.48s-%s%u", vm, word,
+			snprintf(out, DISKMOVE_LABEL, "%.48s-%s%u", vm, word,
 			    ++number);
 			i = 0;
 		}
 }
 
 static int
-add_volume(struct task *t, const struct haul *h, const struct haul_disk *d,
-    const char *label, struct err *err)
+add_volume(struct task *t, const struct diskmove *h,
+    const struct diskmove_disk *d, const char *label, struct err *err)
 {
 	char scratch[DISK_PATH_MAX], aside[DISK_PATH_MAX];
 	const struct new_volume blank = { .pool = d->to,
@@ -480,7 +483,7 @@ add_volume(struct task *t, const struct haul *h, const struct haul_disk *d,
 		marks_replica_path(scratch, d->path,
 		    replicate_label(h->m, h->vm, h->to));
 		marks_replica_path(aside, d->volume->path, h->vm->name);
-	} else if (steps_allocate(scratch, t, &blank, h->m, err) == 0) {
+	} else if (volplan_allocate(scratch, t, &blank, h->m, err) == 0) {
 		pool_aside_path(aside, d->volume->path, "deleted", label);
 	} else {
 		return -1;
@@ -494,8 +497,8 @@ add_volume(struct task *t, const struct haul *h, const struct haul_disk *d,
 }
 
 void
-haul_put_definition(struct buf *args, const struct def *old, const char *label,
-    const char *text, const char *path)
+diskmove_put_definition(struct buf *args, const struct def *old,
+    const char *label, const char *text, const char *path)
 {
 	char aside[DISK_PATH_MAX];
 
@@ -509,30 +512,30 @@ haul_put_definition(struct buf *args, const struct def *old, const char *label,
 }
 
 void
-haul_put_record(struct buf *args, const struct haul *h, uint32_t source,
+diskmove_put_record(struct buf *args, const struct diskmove *h, uint32_t source,
     const char *def_text, const char *def_path)
 {
 	struct buf record;
 
 	buf_init(&record, TASK_MAX);
 	buf_printf(&record, "%s\n", model_host(h->m, source)->name);
-	for (const struct haul_disk *d = h->v; d < h->v + h->n; d++)
+	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
 		task_put(&record, "disk",
 		    source == h->from ? d->path : d->volume->path);
-	haul_put_definition(&record, NULL, NULL, def_text, def_path);
+	diskmove_put_definition(&record, NULL, NULL, def_text, def_path);
 	task_put(args, "record", record.p);
 	buf_free(&record);
 }
 
 /* A full pool or a rollback may have cost the source its marks. */
 static bool
-has_marks(const struct haul *h)
+has_marks(const struct diskmove *h)
 {
 	const struct inventory *inv = inventory_of(h->m);
 	char time[MARKS_TIME], path[DISK_PATH_MAX];
 	size_t marked = 0;
 
-	for (const struct haul_disk *d = h->v; d < h->v + h->n; d++)
+	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
 		for (const struct volume *v = inv->volumes;
 		     v < inv->volumes + inv->nvolumes; v++) {
 			marks_round_path(path, d->volume->path,
@@ -548,18 +551,19 @@ has_marks(const struct haul *h)
 
 /* The source's disks become the replica. Both sides keep their marks. */
 static void
-put_turnaround(struct task *t, const struct haul *h, const struct def *old)
+put_turnaround(struct task *t, const struct diskmove *h, const struct def *old)
 {
 	replicate_put_subject(&t->args, h->m, h->to, h->vm);
 	task_putf(&t->args, "replica_ms", "%" PRId64, h->replica_ms);
 	task_put(&t->args, "def_old_text", old != NULL ? old->text : NULL);
 	if (old != NULL && has_marks(h))
-		haul_put_record(&t->args, h, h->to, old->text, old->path);
+		diskmove_put_record(&t->args, h, h->to, old->text, old->path);
 	task_recovery(t, TASK_THEN_CLEAN);
 }
 
 static void
-put_migration(struct task *t, const struct haul *h, const struct request *move)
+put_migration(struct task *t, const struct diskmove *h,
+    const struct request *move)
 {
 	const struct obs_dom *dom = &h->vm->detail;
 	size_t attached = 0;
@@ -576,11 +580,11 @@ put_migration(struct task *t, const struct haul *h, const struct request *move)
 
 /* It puts the new disks beside the others. */
 static int
-add_round(struct plan *p, const struct haul *h, struct err *err)
+add_round(struct plan *p, const struct diskmove *h, struct err *err)
 {
 	const struct replicate r = { .vm = h->vm,
 		.to = h->to,
-		.pool = haul_replica_pool(h)->name,
+		.pool = diskmove_replica_pool(h)->name,
 		.kb_s = limit_kb_s(h) };
 
 	return replicate_plan(p, &r, h->m, err);
@@ -588,7 +592,7 @@ add_round(struct plan *p, const struct haul *h, struct err *err)
 
 /* The console plans again before it acts, and must get the same token. */
 static uint64_t
-seed_of(const struct haul *h)
+seed_of(const struct diskmove *h)
 {
 	int64_t ms = inventory_of(h->m)->read_ms;
 
@@ -597,11 +601,11 @@ seed_of(const struct haul *h)
 }
 
 int64_t
-haul_plan(struct plan *p, const struct haul *h, struct request *move,
+diskmove_plan(struct plan *p, const struct diskmove *h, struct request *move,
     const char *text, const char *path, struct err *err)
 {
 	const struct def *old = def_of_vm(h->m, h->vm, h->from);
-	char label[HAUL_LABEL], what[PRECOPY_TEXT];
+	char label[DISKMOVE_LABEL], what[PRECOPY_TEXT];
 	struct task t;
 	size_t first = p->n;
 	uint32_t last;
@@ -616,8 +620,8 @@ haul_plan(struct plan *p, const struct haul *h, struct request *move,
 	t.vm = h->vm->name;
 	copies_put_uuid(&t.args, h->m, h->vm);
 	copies_put_raise(&t.args, h->m, h->vm, h->to);
-	haul_label(label, h->m, h->vm->name, "moved");
-	for (const struct haul_disk *d = h->v; d < h->v + h->n; d++)
+	diskmove_label(label, h->m, h->vm->name, "moved");
+	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
 		if (add_volume(&t, h, d, label, err) != 0) {
 			task_free(&t);
 			request_free(move);
@@ -626,12 +630,12 @@ haul_plan(struct plan *p, const struct haul *h, struct request *move,
 	task_put(&t.args, "label", label);
 	task_put(&t.args, "login", h->login);
 	task_putf(&t.args, "kb_s", "%" PRId64, limit_kb_s(h));
-	haul_put_definition(&t.args, old, label, text, path);
+	diskmove_put_definition(&t.args, old, label, text, path);
 	if (h->replica_ms > 0)
 		put_turnaround(&t, h, old);
 	if (h->live)
 		put_migration(&t, h, move);
-	haul_text(what, sizeof what, h);
+	diskmove_text(what, sizeof what, h);
 	precopy_add_steps(&t, h->from, what, move);
 	if (!h->live)
 		task_step(&t, TASK_MOVE, "switch",

@@ -1,12 +1,12 @@
-#ifndef CORE_HAUL_H
-#define CORE_HAUL_H
+#ifndef CORE_DISKMOVE_H
+#define CORE_DISKMOVE_H
 
 #include "core/pools/pool.h"
 
 /* The local disks that go along when a running VM moves to another host, and
  * the steps that copy them: share/doc/internals/local-disks.md. */
 
-struct haul_disk {
+struct diskmove_disk {
 	const struct volume *volume;
 	const struct pool *from, *to;
 	const struct volume *replica; /* on the target; or NULL */
@@ -15,7 +15,7 @@ struct haul_disk {
 	char path[DISK_PATH_MAX]; /* on the target */
 };
 
-struct haul {
+struct diskmove {
 	const struct model *m;
 	const struct vm *vm;
 	uint32_t from, to;
@@ -24,55 +24,55 @@ struct haul {
 	const char *login; /* the source's ssh options and address for the
 			    * target; NULL: through the admin machine */
 	int64_t kb_s, pause_ms; /* 0: the cluster's settings */
-	/* From haul_find. */
-	struct haul_disk v[OBS_DEVICES_MAX];
+	/* From diskmove_find. */
+	struct diskmove_disk v[OBS_DEVICES_MAX];
 	size_t n;
 	int64_t replica_ms; /* if the disks go into their replica; else 0 */
 	bool needs_round;   /* that lacks a disk so far */
 };
 
-enum { HAUL_LABEL = OBS_NAME_MAX + 24 };
+enum { DISKMOVE_LABEL = OBS_NAME_MAX + 24 };
 
 /* Whether the inventory shows that the disk is one of the VM's own, in a pool
  * that `to` lacks. For MODEL_NONE, one that no other host has. */
-bool haul_is_local(const struct model *m, const struct obs_disk *d,
+bool diskmove_is_local(const struct model *m, const struct obs_disk *d,
     uint32_t from, uint32_t to);
 /* The data on such disks; -1 if the VM has none. */
-int64_t
-haul_kb(const struct model *m, const struct vm *vm, uint32_t from, uint32_t to);
+int64_t diskmove_kb(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t to);
 
 /* Fills in the disks only. */
-void haul_list(struct haul *h);
+void diskmove_list(struct diskmove *h);
 /* The disk's replica on the target; or NULL. */
 const struct volume *
-haul_replica(const struct haul *h, const struct haul_disk *d);
+diskmove_replica(const struct diskmove *h, const struct diskmove_disk *d);
 /* The pool of the first disk that has one; or NULL. */
-const struct pool *haul_replica_pool(const struct haul *h);
+const struct pool *diskmove_replica_pool(const struct diskmove *h);
 /* Fills in the disks and their places; -1 if one cannot go. */
-int haul_find(struct haul *h, struct err *err);
+int diskmove_find(struct diskmove *h, struct err *err);
 /* "8G to pool vg0 on beta, about 2 min". */
-void haul_text(char *out, size_t size, const struct haul *h);
+void diskmove_text(char *out, size_t size, const struct diskmove *h);
 
 /* The definition that the VM gets on the target, into an empty buffer. */
-int haul_definition(struct buf *out, const struct haul *h, const struct def *d,
-    struct err *err);
+int diskmove_definition(struct buf *out, const struct diskmove *h,
+    const struct def *d, struct err *err);
 
 /* "VM-WORD", with a number if something was set aside under that. */
-void haul_label(char out[HAUL_LABEL], const struct model *m, const char *vm,
-    const char *word);
+void diskmove_label(char out[DISKMOVE_LABEL], const struct model *m,
+    const char *vm, const char *word);
 /* The arguments that set one definition aside and write another. Each of the
  * two may be NULL. */
-void haul_put_definition(struct buf *args, const struct def *old,
+void diskmove_put_definition(struct buf *args, const struct def *old,
     const char *label, const char *text, const char *path);
 /* The argument that becomes a NOTICE_REPLICA, for a replica of the disks on
- * `source` on the haul's other host. */
-void haul_put_record(struct buf *args, const struct haul *h, uint32_t source,
-    const char *def_text, const char *def_path);
+ * `source` on the move's other host. */
+void diskmove_put_record(struct buf *args, const struct diskmove *h,
+    uint32_t source, const char *def_text, const char *def_path);
 
 /* Adds the task. `move` is the migration or the shutdown, which the task takes
  * over in any case. `text` and `path` are the new definition; both may be NULL.
  * Returns the step after which the disks are on the target, or -1. */
-int64_t haul_plan(struct plan *p, const struct haul *h, struct request *move,
-    const char *text, const char *path, struct err *err);
+int64_t diskmove_plan(struct plan *p, const struct diskmove *h,
+    struct request *move, const char *text, const char *path, struct err *err);
 
 #endif

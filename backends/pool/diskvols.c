@@ -1,5 +1,5 @@
 /* Kept marks, as their host has them now. */
-#include "backends/pool/shelf.h"
+#include "backends/pool/diskvols.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,19 +10,19 @@
 static int
 by_name(const void *a, const void *b)
 {
-	return strcmp(((const struct shelved *)a)->name,
-	    ((const struct shelved *)b)->name);
+	return strcmp(((const struct diskvol *)a)->name,
+	    ((const struct diskvol *)b)->name);
 }
 
 int
-shelf_read(struct shelf *s, struct taskrun *t, const char *host,
+diskvols_read(struct diskvols *s, struct taskrun *t, const char *host,
     const char *disk, struct err *err)
 {
 	const char *answer = hostcall(t, host, TOOL_ARGV("names", disk), err);
 	const char *own = strrchr(disk, '/') + 1, *const * words;
 	size_t n = 0;
 
-	*s = (struct shelf){ .host = host, .disk = disk };
+	*s = (struct diskvols){ .host = host, .disk = disk };
 	if (answer == NULL)
 		return -1;
 	words = hostcall_words(t, answer);
@@ -38,7 +38,7 @@ shelf_read(struct shelf *s, struct taskrun *t, const char *host,
 		if (strchr(name, '/') == NULL &&
 		    (strcmp(name, own) == 0 ||
 			strcmp(marks_disk_name(name), own) == 0))
-			s->v[s->n++] = (struct shelved){
+			s->v[s->n++] = (struct diskvol){
 				taskrun_text(t, "%.*s%s", (int)(own - disk),
 				    disk, name),
 				name, strtoll(words[i + 1], NULL, 10)
@@ -48,8 +48,8 @@ shelf_read(struct shelf *s, struct taskrun *t, const char *host,
 	return 0;
 }
 
-const struct shelved *
-shelf_find(const struct shelf *s, const char *path)
+const struct diskvol *
+diskvols_find(const struct diskvols *s, const char *path)
 {
 	for (size_t i = 0; i < s->n; i++)
 		if (strcmp(s->v[i].path, path) == 0)
@@ -57,14 +57,14 @@ shelf_find(const struct shelf *s, const char *path)
 	return NULL;
 }
 
-const struct shelved *
-shelf_round(const struct shelf *s, const char *time, const char *peer)
+const struct diskvol *
+diskvols_round(const struct diskvols *s, const char *time, const char *peer)
 {
 	char path[DISK_PATH_MAX], other[MARKS_TIME];
 
 	if (peer != NULL) {
 		marks_round_path(path, s->disk, time, peer);
-		return shelf_find(s, path);
+		return diskvols_find(s, path);
 	}
 	for (size_t i = 0; time[0] != '\0' && i < s->n; i++)
 		if (strcmp(marks_time(other, s->v[i].name), time) == 0)
@@ -74,8 +74,8 @@ shelf_round(const struct shelf *s, const char *time, const char *peer)
 
 /* Whether a round with another host needs that mark. */
 static bool
-is_for_other(const struct shelf *s, const struct conf *conf,
-    const struct shelved *mark, const char *peer)
+is_for_other(const struct diskvols *s, const struct conf *conf,
+    const struct diskvol *mark, const char *peer)
 {
 	char time[MARKS_TIME];
 
@@ -84,16 +84,16 @@ is_for_other(const struct shelf *s, const struct conf *conf,
 	     h < conf->hosts + conf->nhosts; h++)
 		if (strcmp(h->name, peer) != 0 &&
 		    strcmp(h->name, s->host) != 0 &&
-		    shelf_round(s, time, h->name) == mark)
+		    diskvols_round(s, time, h->name) == mark)
 			return true;
 	return false;
 }
 
 int
-shelf_sweep(const struct shelf *s, struct taskrun *t, const char *kind,
-    const char *peer, const struct shelved *kept, struct err *err)
+diskvols_sweep(const struct diskvols *s, struct taskrun *t, const char *kind,
+    const char *peer, const struct diskvol *kept, struct err *err)
 {
-	for (const struct shelved *v = s->v; v < s->v + s->n; v++)
+	for (const struct diskvol *v = s->v; v < s->v + s->n; v++)
 		if (v != kept && marks_is_kind(v->name, kind) &&
 		    (peer == NULL || !is_for_other(s, t->conf, v, peer)) &&
 		    volume_remove(t, s->host, v->path, NULL, err) != 0)

@@ -1,5 +1,5 @@
-#ifndef BACKENDS_PERMITS_H
-#define BACKENDS_PERMITS_H
+#ifndef BACKENDS_FILEACCESS_H
+#define BACKENDS_FILEACCESS_H
 
 #include "backends/step/taskrun.h"
 #include "core/commands/plan.h"
@@ -10,11 +10,11 @@
 
 /* state: the journal's directory. stores: also the backup store and the
  * templates, which may be on a file server that hangs. */
-int permits_check_plan(const struct plan *p, const struct conf *conf,
+int fileaccess_check_plan(const struct plan *p, const struct conf *conf,
     const char *state, bool stores, struct err *err);
 
 /* Whether `path` can be read. It is the directory `top`, or lies in it. */
-int permits_check_read(struct taskrun *t, const char *top, const char *path,
+int fileaccess_check_read(struct taskrun *t, const char *top, const char *path,
     struct err *err);
 
 #endif
