@@ -11,7 +11,7 @@
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
 #include "core/config/conf_print.h"
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 
 #define FOLDER     GROUPDIR_OWN
 #define REPOSITORY "# repository "
@@ -168,7 +168,7 @@ catalog_update(struct taskrun *t, struct err *err)
 		return -1;
 	rc = update(&r, err);
 	if (rc != 0 && repository_read_cache(&r, "settings") != NULL)
-		err_prefix(err, BACKUPDUTY_STALE);
+		err_prefix(err, BACKUPSTATE_STALE);
 	repository_close(&r);
 	return rc;
 }

@@ -10,7 +10,7 @@
 #include "backends/sim/simstory.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 
 #define NIGHTLY    "db1 db2 mail web1"
 #define VERDICT    "passed: restored and answered on port 25, in 6 min"
@@ -251,7 +251,7 @@ note_backup(struct model *m, uint32_t cluster, const char *vm, int64_t ms)
 	for (size_t i = 0; i < l.n; i++)
 		notice_apply(m,
 		    &(struct notice){ NOTICE_BACKUP, cluster,
-			backupduty_name(name, l.v[i], vm), "",
+			backupstate_name(name, l.v[i], vm), "",
 			ms + NOTICE_LASTING_MS });
 	if (is_tested(conf, cluster, vm))
 		notice_apply(m,

@@ -12,7 +12,7 @@
 #include "backends/sim/simrecord.h"
 #include "backends/sim/simupdate.h"
 #include "core/commands/taskstep.h"
-#include "core/model/testvm.h"
+#include "core/model/restoretest_vm.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
 #include "core/storage/backup.h"
@@ -310,7 +310,7 @@ maintain_one(const struct simtask *t, struct simstored *s, enum taskstep_id id)
 	} else {
 		s->tested = passed;
 		s->verdict = VERDICT;
-		result = "boots; " TESTVM_LEAD VERDICT;
+		result = "boots; " RESTORETEST_LEAD VERDICT;
 	}
 	buf_printf(t->out, "backup %s of %s %s\n", s->name, subject(t), result);
 }
@@ -323,7 +323,8 @@ maintain(const struct simtask *t, enum taskstep_id id)
 
 	if (id == TASKSTEP_BOOT && *k.id == '\0')
 		return buf_printf(t->out,
-		    "the replica of %s boots; " TESTVM_LEAD VERDICT "\n", k.vm);
+		    "the replica of %s boots; " RESTORETEST_LEAD VERDICT "\n",
+		    k.vm);
 	for (size_t i = 0; i < t->w->nstored; i++)
 		if (simbackup_is(&t->w->stored[i], k)) {
 			maintain_one(t, &t->w->stored[i], id);

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/backup/boottest.h"
+#include "backends/backup/restoretest_boot.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/arrival.h"
 #include "backends/replica/handover.h"
@@ -199,7 +199,7 @@ recovery_step_clean(struct taskrun *t, struct err *err)
 	int rc = taskrun_has(t, "mirror") ? movecopy_clean(t, err) : 0;
 	const char *path;
 
-	if (boottest_end(t, err) != 0 || remove_test_disks(t, err) != 0 ||
+	if (restoretest_end(t, err) != 0 || remove_test_disks(t, err) != 0 ||
 	    remove_scratch(t, err) != 0 || rc != 0)
 		return -1;
 	path = taskrun_arg(t, "part");

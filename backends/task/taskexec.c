@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 
 #include "backends/backup/backups.h"
-#include "backends/backup/boottest.h"
 #include "backends/backup/catalog.h"
+#include "backends/backup/restoretest_boot.h"
 #include "backends/ha/hasetup.h"
 #include "backends/hosts/hostupdate.h"
 #include "backends/hosts/peering.h"
@@ -77,9 +77,9 @@ code_of(enum taskstep_id id)
 	case TASKSTEP_EXTRACT: return backups_step_extract;
 	case TASKSTEP_GET_FILES: return backups_step_get;
 	case TASKSTEP_KEY: return backups_step_key;
-	case TASKSTEP_BOOT: return boottest_step;
-	case TASKSTEP_TEST_BEGIN: return boottest_step_begin;
-	case TASKSTEP_TEST_END: return boottest_step_end;
+	case TASKSTEP_BOOT: return restoretest_step_boot;
+	case TASKSTEP_TEST_BEGIN: return restoretest_step_begin;
+	case TASKSTEP_TEST_END: return restoretest_step_end;
 	case TASKSTEP_PIN: return backups_step_pin;
 	case TASKSTEP_GET_SETTINGS: return catalog_step_get_settings;
 	case TASKSTEP_PRECOPY: return movecopy_step_precopy;

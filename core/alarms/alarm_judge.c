@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_priv.h"
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 #include "core/model/health.h"
 #include "core/model/notice.h"
 #include "core/model/protection.h"
@@ -175,7 +175,7 @@ judge_copies(struct alarms *a, const struct model *m, const struct host *h,
 static void
 judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 {
-	const char *backup = backupduty_trouble(m, vm);
+	const char *backup = backupstate_trouble(m, vm);
 	char replica[NOTICE_TEXT], snapshot[NOTICE_TEXT];
 	const struct host *h;
 

@@ -6,7 +6,7 @@
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
 #include "core/doctor/doctor.h"
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 #include "core/model/bootentry.h"
 #include "core/model/defdiff.h"
 #include "core/model/notice.h"
@@ -118,7 +118,7 @@ check_backup(struct doctor *d, const struct vm *vm)
 		"--backup daily` adds one." };
 	const struct conf *conf = model_conf(d->m);
 	const char *cluster = conf->clusters[vm->cluster].name;
-	const char *why = backupduty_trouble(d->m, vm);
+	const char *why = backupstate_trouble(d->m, vm);
 
 	if (why != NULL)
 		findings_check(&d->found, true, &failed, vm->name, "%s: %s",

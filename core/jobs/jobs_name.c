@@ -6,7 +6,7 @@
 
 #include "core/commands/task.h"
 #include "core/jobs/jobs_priv.h"
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 #include "core/model/noticekind.h"
 
 static void
@@ -74,7 +74,7 @@ move_of_stores(const struct model *m, const struct request *r, const char *vm,
 	char old[NOTICE_KEY], new[NOTICE_KEY];
 
 	for (size_t i = 0; i < all.n; i++) {
-		backupduty_name(old, all.v[i], r->name);
+		backupstate_name(old, all.v[i], r->name);
 		if (vm == NULL &&
 		    notice_find(m, NOTICE_BACKUP, r->cluster, old) != NULL)
 			notice_keep(m,
@@ -86,7 +86,7 @@ move_of_stores(const struct model *m, const struct request *r, const char *vm,
 				continue;
 			if (vm != NULL)
 				copy(m, k, r->cluster, old,
-				    backupduty_name(new, all.v[i], vm), to);
+				    backupstate_name(new, all.v[i], vm), to);
 			withdraw(m, k, r->cluster, old, to);
 		}
 	}

@@ -8,8 +8,8 @@
 #include "core/base/mem.h"
 #include "core/commands/unfinished.h"
 #include "core/jobs/jobs_priv.h"
-#include "core/model/backupduty.h"
-#include "core/model/testvm.h"
+#include "core/model/backupstate.h"
+#include "core/model/restoretest_vm.h"
 
 /* Its steps: from first to before end, the recovery from `recovery` on. */
 struct extent {
@@ -169,14 +169,14 @@ put_attempt(struct notice n, enum notice_kind kind, const struct job_step *s,
 	task_get(title, s->plan.req.body, "title");
 	if (s->result != STEP_DONE &&
 	    (strstr(s->outcome, title) != NULL ||
-		testvm_verdict(s->outcome) != NULL))
+		restoretest_verdict(s->outcome) != NULL))
 		snprintf(text, sizeof text, "%s", s->outcome);
 	else if (s->result != STEP_DONE)
 		snprintf(text, sizeof text, "could not %s: %s", title,
 		    s->outcome);
-	else if (strstr(s->outcome, BACKUPDUTY_STALE) != NULL)
+	else if (strstr(s->outcome, BACKUPSTATE_STALE) != NULL)
 		snprintf(text, sizeof text, "%s",
-		    strstr(s->outcome, BACKUPDUTY_STALE));
+		    strstr(s->outcome, BACKUPSTATE_STALE));
 	n.kind = kind;
 	n.text = text;
 	to->put(to->arg, &n);
@@ -197,8 +197,8 @@ put_backup_notices(const struct job *job, size_t step, const struct model *m,
 	task_get(vm, args, "vm");
 	if (task_get(store, args, "store") == NULL)
 		strcpy(store, CONFSTORE_MAIN);
-	n.name = backupduty_name(name, store, vm);
-	n.text = backupduty_place(model_conf(m), store);
+	n.name = backupstate_name(name, store, vm);
+	n.text = backupstate_place(model_conf(m), store);
 	task_get(value, args, "records");
 	if (strcmp(value, "backup") == 0) {
 		put_attempt(n, NOTICE_BACKUP_TRIED, s, to);
@@ -208,7 +208,7 @@ put_backup_notices(const struct job *job, size_t step, const struct model *m,
 		put_attempt(n, NOTICE_BACKUP_VERIFIED, s, to);
 	} else if (strcmp(value, "test") == 0) {
 		n = (struct notice){ NOTICE_VERDICT, n.cluster, vm,
-			testvm_verdict(s->outcome), n.until_ms };
+			restoretest_verdict(s->outcome), n.until_ms };
 		put_attempt(n, NOTICE_BACKUP_TESTED, s, to);
 		if (n.text != NULL)
 			to->put(to->arg, &n);

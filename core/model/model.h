@@ -73,7 +73,7 @@ struct host {
 	int32_t dom0_cpu_pm;
 	int64_t doms_kb;       /* memory of all domUs */
 	uint32_t ncopies;      /* domUs there */
-	uint32_t test;         /* the ID of a restore test there (testvm.h); or 0 */
+	uint32_t test;         /* the ID of a restore test there (restoretest_vm.h); or 0 */
 	uint32_t vcpus;        /* of all domUs */
 	uint32_t nastray;      /* VMs whose home it is and which run elsewhere */
 	/* One value per observation; a gap where it was silent for long. */

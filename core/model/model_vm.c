@@ -10,7 +10,7 @@
 
 #include "core/base/mem.h"
 #include "core/model/model_priv.h"
-#include "core/model/testvm.h"
+#include "core/model/restoretest_vm.h"
 
 /* --- Names and identity --------------------------------------------------- */
 
@@ -346,7 +346,7 @@ model_apply_doms(struct model *m, struct host_node *h, const struct obs *o,
 	h->pub.test = 0;
 	for (size_t i = 0; i < o->ndoms; i++) {
 		const struct obs_dom *d = &o->doms[i];
-		uint32_t test = testvm_id(&d->uuid);
+		uint32_t test = restoretest_id(&d->uuid);
 
 		if (test != 0)
 			h->pub.test = test;

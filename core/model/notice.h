@@ -28,7 +28,7 @@ enum notice_kind {
 	NOTICE_COPY,        /* of "HOST\tVM": core/model/copyindex.h */
 	NOTICE_STARTED,     /* of a VM with disks: where a job let it run */
 	NOTICE_PENDING,     /* of "HOST\tVM": core/model/defpending.h */
-	NOTICE_BACKUP,      /* the last good one; see backupduty.h */
+	NOTICE_BACKUP,      /* the last good one; see backupstate.h */
 	/* Of a VM: the last such job, with its error or "". */
 	NOTICE_BACKUP_TRIED,
 	NOTICE_BACKUP_VERIFIED,

@@ -10,7 +10,7 @@ enum noticekind_subject {
 	ABOUT_VM,
 	ABOUT_COPY,    /* "HOST/VM" */
 	ABOUT_FILE,    /* "HOST\tVM" */
-	ABOUT_BACKUPS, /* of a VM in one store: backupduty_name() */
+	ABOUT_BACKUPS, /* of a VM in one store: backupstate_name() */
 	ABOUT_OTHER,   /* see enum notice_kind */
 };
 

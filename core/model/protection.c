@@ -10,7 +10,7 @@
 #include "core/base/units.h"
 #include "core/base/window.h"
 #include "core/config/conf_schema.h"
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
@@ -72,18 +72,18 @@ protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
 static const char *
 backup_trouble(const struct model *m, const struct vm *vm)
 {
-	const struct confstore_list stores = backupduty_stores(m, vm);
+	const struct confstore_list stores = backupstate_stores(m, vm);
 
 	for (size_t i = 0; i < stores.n; i++) {
 		const struct notice *last =
-		    backupduty_notice(m, NOTICE_BACKUP, vm, stores.v[i]);
+		    backupstate_notice(m, NOTICE_BACKUP, vm, stores.v[i]);
 
 		if (last != NULL && last->text[0] != '\0' &&
 		    strcmp(last->text,
-			backupduty_place(model_conf(m), stores.v[i])) != 0)
+			backupstate_place(model_conf(m), stores.v[i])) != 0)
 			return "its last backup is in another store";
 	}
-	return backupduty_trouble(m, vm);
+	return backupstate_trouble(m, vm);
 }
 
 /* "3 h ago" or "never". Returns out. */
@@ -118,7 +118,7 @@ describe_stores(struct protection *p, const struct conf_backup *rule,
 			buf_printf(&text, "in %s ", stores.v[i]);
 		buf_printf(&text, "%s, %s",
 		    ago(age,
-			backupduty_age_ms(m, NOTICE_BACKUP, vm, stores.v[i])),
+			backupstate_age_ms(m, NOTICE_BACKUP, vm, stores.v[i])),
 		    protection_schedule(schedule, b.every_ms, b.at));
 	}
 	if (rule != NULL && rule->exclude != NULL && rule->exclude[0] != '\0')
@@ -153,13 +153,13 @@ protection_backup(struct protection *p, const struct model *m,
 {
 	const struct conf_backup *rule =
 	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
-	const struct notice *tried = backupduty_notice(m, NOTICE_BACKUP_TRIED,
-	    vm, backupduty_stores(m, vm).v[0]);
+	const struct notice *tried = backupstate_notice(m, NOTICE_BACKUP_TRIED,
+	    vm, backupstate_stores(m, vm).v[0]);
 	bool guarded = notice_find(m, NOTICE_GUARD, vm->cluster, "") != NULL;
-	int64_t age_ms = backupduty_newest_ms(m, vm);
+	int64_t age_ms = backupstate_newest_ms(m, vm);
 	int64_t every_ms = rule != NULL ? rule->every_ms : 0;
 	const char *trouble = backup_trouble(m, vm);
-	bool of_test = trouble == backupduty_test_trouble(m, vm);
+	bool of_test = trouble == backupstate_test_trouble(m, vm);
 
 	*p = (struct protection){ .evident = every_ms == 0 };
 	ago(p->brief, age_ms);

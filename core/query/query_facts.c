@@ -2,7 +2,7 @@
  * live said last counts, as it is what is shown. */
 #include <string.h>
 
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 #include "core/model/notice.h"
 #include "core/query/query.h"
 
@@ -103,7 +103,7 @@ query_facts_vm(struct query_facts *f, const struct model *m,
 	}
 	add_conf(f, m, vm);
 	if (notice_is_followed(m)) {
-		int64_t age_ms = backupduty_newest_ms(m, vm);
+		int64_t age_ms = backupstate_newest_ms(m, vm);
 
 		f->n[QUERY_BACKUP] = age_ms != INT64_MAX ? age_ms : NOTICE_LASTING_MS;
 	}

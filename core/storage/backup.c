@@ -336,7 +336,7 @@ add_upkeep(struct plan *p, uint32_t last, const struct vm *vm,
 	int64_t verify_ms = rule_of(model_conf(m), s.cluster, s.vm).verify_ms;
 
 	if (verify_ms > 0 &&
-	    backupduty_age_ms(m, NOTICE_BACKUP_VERIFIED, vm, s.store) >=
+	    backupstate_age_ms(m, NOTICE_BACKUP_VERIFIED, vm, s.store) >=
 		verify_ms) {
 		plan_after(p, backup_verify(p, s, m), last);
 		last = (uint32_t)p->n - 1;
@@ -357,7 +357,7 @@ backup_plan(struct plan *p, const struct vm *vm, struct backup_how how,
 	if (how.exclude == NULL)
 		how.exclude = rule_of(model_conf(m), s.cluster, s.vm).exclude;
 	if (how.stores.n == 0)
-		how.stores = backupduty_stores(m, vm);
+		how.stores = backupstate_stores(m, vm);
 	if (before + how.stores.n * 2 * MANIFEST_DISKS > LEDGER_STEPS_MAX)
 		return err_set(err, ERR_FAILED, "this job has too many steps");
 	if (vm->ncopies > 1)

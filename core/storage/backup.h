@@ -1,7 +1,7 @@
 #ifndef CORE_BACKUP_H
 #define CORE_BACKUP_H
 
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 #include "core/pools/pool.h"
 
 /* Plans that make and maintain backups. */

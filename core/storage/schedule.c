@@ -74,8 +74,9 @@ backup_due(const struct vm *vm, const struct model *m)
 		    confstore_rule(model_conf(m), rule, all.v[i]);
 
 		if (is_due(&c,
-			backupduty_age_ms(m, NOTICE_BACKUP, vm, all.v[i]),
-			backupduty_age_ms(m, NOTICE_BACKUP_TRIED, vm, all.v[i]),
+			backupstate_age_ms(m, NOTICE_BACKUP, vm, all.v[i]),
+			backupstate_age_ms(m, NOTICE_BACKUP_TRIED, vm,
+			    all.v[i]),
 			m))
 			due.v[due.n++] = all.v[i];
 	}

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/backup/boottest.h"
 #include "backends/backup/catalog.h"
 #include "backends/backup/manifest.h"
+#include "backends/backup/restoretest_boot.h"
 #include "core/base/mem.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
@@ -15,7 +15,7 @@ static void
 try_others(const char *text)
 {
 	struct taskrun t = { .args = "" };
-	char tail[BOOTTEST_TAIL];
+	char tail[RESTORETEST_TAIL];
 	struct catalog c;
 
 	catalog_parse(&c, &t, text);
@@ -23,7 +23,7 @@ try_others(const char *text)
 		if (c.repositories.v[i][0] == '.' ||
 		    strpbrk(c.repositories.v[i], "/:{") != NULL)
 			abort();
-	for (const char *s = boottest_tail(tail, text); *s != '\0'; s++)
+	for (const char *s = restoretest_tail(tail, text); *s != '\0'; s++)
 		if (*s < ' ' || *s > '~')
 			abort();
 	arena_free(&t.mem);

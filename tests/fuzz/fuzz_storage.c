@@ -9,8 +9,8 @@
 #include "core/model/notice.h"
 #include "core/storage/leftovers.h"
 #include "core/storage/restore.h"
+#include "core/storage/restoretest.h"
 #include "core/storage/trash.h"
-#include "core/storage/trial.h"
 #include "core/xen/xmconvert.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
@@ -18,7 +18,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 static void
 try_inventory(const struct conf *conf, const char *text, struct buf *out)
 {
-	struct trial trial = { .id = 1, .host = MODEL_NONE };
+	struct restoretest test = { .id = 1, .host = MODEL_NONE };
 	struct model *m = model_new(conf);
 	struct notice notice;
 	struct err err;
@@ -29,8 +29,8 @@ try_inventory(const struct conf *conf, const char *text, struct buf *out)
 	trash_recover(&p, out, NULL, "db", m, &err);
 	trash_purge(&p, out, NULL, NULL, m, &err);
 	if (restore_manifest(m, "db", NULL, &err) != NULL)
-		trial_plan_backup(&p, &trial, &inventory_of(m)->manifest, m,
-		    &err);
+		restoretest_plan_backup(&p, &test, &inventory_of(m)->manifest,
+		    m, &err);
 	if (notice_read(&notice, conf, text, 1, text))
 		notice_apply(m, &notice);
 	notice = (struct notice){ NOTICE_UNFINISHED, 0, "1", text, INT64_MAX };

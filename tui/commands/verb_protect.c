@@ -173,7 +173,7 @@ find_stores(const struct protect *p, struct first *f,
 		    confstore_rule(model_conf(p->m), rule, all.v[i]);
 
 		explain_backup(p, f->vm, &there, all.v[i]);
-		if (backupduty_age_ms(p->m, NOTICE_BACKUP, f->vm, all.v[i]) >
+		if (backupstate_age_ms(p->m, NOTICE_BACKUP, f->vm, all.v[i]) >
 		    there.every_ms)
 			f->backup.stores.v[f->backup.stores.n++] = all.v[i];
 	}
@@ -182,7 +182,7 @@ find_stores(const struct protect *p, struct first *f,
 static int
 set_backup(struct protect *p, struct first *f)
 {
-	struct conf_backup rule = backupduty_rule(p->m, f->vm);
+	struct conf_backup rule = backupstate_rule(p->m, f->vm);
 	const char *at =
 	    option(p, "--at") != NULL ? option(p, "--at") : rule.at;
 	bool was_scheduled = rule.every_ms > 0, wanted;

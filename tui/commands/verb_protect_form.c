@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "core/config/conf_print.h"
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 #include "core/model/devreach.h"
 #include "core/model/protection.h"
 #include "core/model/replicaduty.h"
@@ -37,7 +37,7 @@ offer_backup(struct field_offer *out, const struct verb_call *call,
 	const struct vm *vm = first_vm(call, m);
 
 	if (vm != NULL)
-		offer_interval(out, backupduty_rule(m, vm).every_ms);
+		offer_interval(out, backupstate_rule(m, vm).every_ms);
 }
 
 static void
@@ -94,7 +94,7 @@ offer_test(struct field_offer *out, const struct verb_call *call,
 	const struct vm *vm = first_vm(call, m);
 
 	if (vm != NULL)
-		offer_interval(out, backupduty_rule(m, vm).test_ms);
+		offer_interval(out, backupstate_rule(m, vm).test_ms);
 }
 
 static void
@@ -110,8 +110,8 @@ offer_stores(struct field_offer *out, const struct verb_call *call,
 		field_choice(out, both, "two copies");
 	}
 	verb_backup_offer_stores(out, call, m);
-	if (vm != NULL && backupduty_rule(m, vm).stores != NULL)
-		field_initial(out, "%s", backupduty_rule(m, vm).stores);
+	if (vm != NULL && backupstate_rule(m, vm).stores != NULL)
+		field_initial(out, "%s", backupstate_rule(m, vm).stores);
 }
 
 static const struct verb_field fields[] = {

@@ -113,7 +113,7 @@ yields_to_reload(const struct guarding *d)
 {
 	const struct jobs *jobs = work_jobs(d->work);
 
-	if (d->ending_ms == 0 || backupduties_are_running(jobs))
+	if (d->ending_ms == 0 || backupsched_is_running(jobs))
 		return false;
 	for (size_t i = 0; i < jobs_count(jobs); i++)
 		if (!job_over(jobs_at(jobs, i)) &&
@@ -182,12 +182,12 @@ guarding_close(struct guarding *d)
 void
 guarding_turn(struct guarding *d, bool copies)
 {
-	struct backupduties_io io;
+	struct backupsched_io io;
 
 	if (d->guards == NULL)
 		return;
-	io = (struct backupduties_io){ io_of(d), d->work, d->guards };
-	backupduties_give_way(&d->backups, &io);
+	io = (struct backupsched_io){ io_of(d), d->work, d->guards };
+	backupsched_give_way(&d->backups, &io);
 	for (size_t i = 0; i < d->s->conf.nclusters; i++)
 		if (d->guards[i] != NULL)
 			guard_turn(d->guards[i], work_probing(d->work) > 0);
@@ -195,7 +195,7 @@ guarding_turn(struct guarding *d, bool copies)
 		d->backups.listing_backups = d->backups.listing_test = false;
 		d->listing_replicas = false;
 	} else if (session_knows(d->s, NEED_DEFS)) {
-		backupduties_turn(&d->backups, &io);
+		backupsched_turn(&d->backups, &io);
 		schedule_replicas(d);
 	}
 }

@@ -2,7 +2,7 @@
 #define TUI_GUARDING_H
 
 #include "core/ha/guard.h"
-#include "tui/session/backupduties.h"
+#include "tui/session/backupsched.h"
 #include "tui/session/work.h"
 
 /* Guard's work in a session: failover, scheduled backups and replication. The
@@ -16,7 +16,7 @@ struct guarding {
 
 	int64_t ending_ms;     /* a reload has waited since then; or 0 */
 	struct guard **guards; /* by cluster; NULL: it is not guarded */
-	struct backupduties backups;
+	struct backupsched backups;
 	struct mono replicas_due;
 	bool listing_replicas; /* the storage, for them */
 	bool quiet;            /* for tests of the demo: it starts no job */

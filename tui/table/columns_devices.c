@@ -1,6 +1,6 @@
 /* Columns of what a VM is made from and has: its template, first disk, first
  * network interface. What there is more of is in its details. */
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 #include "tui/table/columns.h"
 
 #include <stdio.h>
@@ -98,21 +98,21 @@ void
 column_backup(const struct item *it, struct cell_text *out)
 {
 	int64_t ms = it->vm != NULL ?
-	    backupduty_newest_ms(it->f->model, it->vm) : INT64_MAX;
+	    backupstate_newest_ms(it->f->model, it->vm) : INT64_MAX;
 
 	if (ms == INT64_MAX && it->vm != NULL && notice_is_followed(it->f->model))
 		column_say(out, "never", STYLE_FAINT);
 	if (ms == INT64_MAX)
 		return;
 	text_age(out->buf, ms);
-	column_say(out, out->buf, backupduty_trouble(it->f->model, it->vm) !=
+	column_say(out, out->buf, backupstate_trouble(it->f->model, it->vm) !=
 	    NULL ? STYLE_WARN : STYLE_NORMAL);
 }
 
 struct sort_key
 column_key_backup(const struct item *it)
 {
-	return column_by(backupduty_newest_ms(it->f->model, it->vm));
+	return column_by(backupstate_newest_ms(it->f->model, it->vm));
 }
 
 static int64_t

@@ -1,7 +1,7 @@
 /* Every check runs inside the test's network, or logs in through it. So the
  * original, which has the same address, can never answer in place of its copy.
  */
-#include "backends/backup/testchecks.h"
+#include "backends/backup/restoretest_checks.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -35,21 +35,22 @@ asks_guest(const struct conf_check *c)
 }
 
 void
-testchecks_init(struct testchecks *c, struct taskrun *t)
+restoretest_checks_init(struct restoretest_checks *c, struct taskrun *t)
 {
 	const struct conf *conf = t->conf;
 	uint32_t cluster = conf_find_cluster(conf, taskrun_arg(t, "cluster"));
 	const char *vm = taskrun_arg(t, "vm"), *usual, *known;
 
-	*c = (struct testchecks){ .v = arena_array(&t->mem, conf->nchecks + 1,
-				      sizeof *c->v) };
-	testnet_init(&c->net, t);
+	*c = (struct restoretest_checks){
+		.v = arena_array(&t->mem, conf->nchecks + 1, sizeof *c->v)
+	};
+	restoretest_net_init(&c->net, t);
 	if (taskrun_number(t, "nics") == 0 || cluster == CONF_NO_CLUSTER)
 		return;
 	usual = c->net.n > 0 ? c->net.guest[0] : vm;
 	known = c->net.n > 0 ?
 	    usual :
-	    testnet_add(&c->net, taskrun_arg(t, "reported_ip"), false);
+	    restoretest_net_add(&c->net, taskrun_arg(t, "reported_ip"), false);
 	for (const struct conf_check *k = conf->checks;
 	     k < conf->checks + conf->nchecks; k++) {
 		struct testcheck x = { k,
@@ -58,7 +59,8 @@ testchecks_init(struct testchecks *c, struct taskrun *t)
 		if (!conf_about(conf, k->cluster, cluster) ||
 		    !globs_match(k->vms, vm))
 			continue;
-		if ((x.address = testnet_add(&c->net, x.login, true)) == NULL)
+		if ((x.address = restoretest_net_add(&c->net, x.login, true)) ==
+		    NULL)
 			x.address = known;
 		if (x.address == NULL || !asks_guest(k))
 			x.state = TESTCHECK_UNUSABLE;
@@ -75,8 +77,8 @@ take_result(struct testcheck *x, int status, const char *output)
 }
 
 static int
-run_on_host(struct testcheck *x, struct testchecks *c, const struct errand *e,
-    struct err *err)
+run_on_host(struct testcheck *x, struct restoretest_checks *c,
+    const struct errand *e, struct err *err)
 {
 	struct taskrun *t = c->net.t;
 	const char *answer = hostcall_with(t, taskrun_arg(t, "host"),
@@ -101,15 +103,15 @@ run_on_host(struct testcheck *x, struct testchecks *c, const struct errand *e,
 
 /* Of two values for an option, ssh takes the first. */
 static int
-run_in_guest(struct testcheck *x, struct testnet *net, const struct errand *e,
-    struct err *err)
+run_in_guest(struct testcheck *x, struct restoretest_net *net,
+    const struct errand *e, struct err *err)
 {
 	char *name = arena_strdup(&net->t->mem, x->login), **ssh;
 	const struct conf_host login = { .name = name,
 		.address = name,
 		.user = x->conf->user,
 		.ssh_config = x->conf->ssh_config };
-	const char *proxy = testnet_proxy(net, x->address, err);
+	const char *proxy = restoretest_net_proxy(net, x->address, err);
 	struct err why = { 0 };
 	struct buf out;
 	int status;
@@ -131,7 +133,7 @@ run_in_guest(struct testcheck *x, struct testnet *net, const struct errand *e,
 }
 
 static int
-run(struct testcheck *x, struct testchecks *c, struct err *err)
+run(struct testcheck *x, struct restoretest_checks *c, struct err *err)
 {
 	const struct vmcommand_about about = { taskrun_arg(c->net.t, "vm"),
 		.ip = x->address, .address = x->address };
@@ -150,7 +152,7 @@ run(struct testcheck *x, struct testchecks *c, struct err *err)
 }
 
 int
-testchecks_run(struct testchecks *c, struct err *err)
+restoretest_checks_run(struct restoretest_checks *c, struct err *err)
 {
 	static const struct conf_check ping = { .type = CHECK_PING,
 		.timeout_ms = PING_MS };
@@ -160,15 +162,16 @@ testchecks_run(struct testchecks *c, struct err *err)
 			return -1;
 	if (c->net.n == 0 || c->missing != NULL ||
 	    (c->n > 0 && c->v[c->n - 1].conf == &ping) ||
-	    testchecks_find(c, TESTCHECK_OPEN) != NULL ||
-	    testchecks_find(c, TESTCHECK_ANSWERED) != NULL)
+	    restoretest_checks_find(c, TESTCHECK_OPEN) != NULL ||
+	    restoretest_checks_find(c, TESTCHECK_ANSWERED) != NULL)
 		return 0;
 	c->v[c->n] = (struct testcheck){ &ping, .address = c->net.guest[0] };
 	return run(&c->v[c->n++], c, err);
 }
 
 const struct testcheck *
-testchecks_find(const struct testchecks *c, enum testcheck_state state)
+restoretest_checks_find(const struct restoretest_checks *c,
+    enum testcheck_state state)
 {
 	for (size_t i = 0; i < c->n; i++)
 		if (c->v[i].state == state)
@@ -186,7 +189,8 @@ name_of(const struct conf_check *c, struct taskrun *t)
 }
 
 const char *
-testchecks_names(const struct testchecks *c, enum testcheck_state state)
+restoretest_checks_names(const struct restoretest_checks *c,
+    enum testcheck_state state)
 {
 	const char *names = "";
 

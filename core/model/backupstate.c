@@ -1,10 +1,10 @@
 /* Compares the journal's notices about a VM's backups with its rule. */
-#include "core/model/backupduty.h"
+#include "core/model/backupstate.h"
 
 #include <stdio.h>
 
 const char *
-backupduty_name(char out[NOTICE_KEY], const char *store, const char *vm)
+backupstate_name(char out[NOTICE_KEY], const char *store, const char *vm)
 {
 	if (confstore_is_main(store))
 		snprintf(out, NOTICE_KEY, "%.255s", vm);
@@ -14,7 +14,7 @@ backupduty_name(char out[NOTICE_KEY], const char *store, const char *vm)
 }
 
 const char *
-backupduty_place(const struct conf *conf, const char *store)
+backupstate_place(const struct conf *conf, const char *store)
 {
 	const char *location = confstore_location(conf, store);
 
@@ -22,33 +22,33 @@ backupduty_place(const struct conf *conf, const char *store)
 }
 
 const struct notice *
-backupduty_notice(const struct model *m, enum notice_kind kind,
+backupstate_notice(const struct model *m, enum notice_kind kind,
     const struct vm *vm, const char *store)
 {
 	char name[NOTICE_KEY];
 
 	return notice_find(m, kind, vm->cluster,
 	    confstore_is_main(store) ? vm->name :
-				       backupduty_name(name, store, vm->name));
+				       backupstate_name(name, store, vm->name));
 }
 
 int64_t
-backupduty_age_ms(const struct model *m, enum notice_kind kind,
+backupstate_age_ms(const struct model *m, enum notice_kind kind,
     const struct vm *vm, const char *store)
 {
-	const struct notice *n = backupduty_notice(m, kind, vm, store);
+	const struct notice *n = backupstate_notice(m, kind, vm, store);
 
 	return n != NULL ? notice_since_ms(m, notice_at_ms(n)) : INT64_MAX;
 }
 
 int64_t
-backupduty_newest_ms(const struct model *m, const struct vm *vm)
+backupstate_newest_ms(const struct model *m, const struct vm *vm)
 {
 	const struct confstore_list all = confstore_all(model_conf(m));
 	int64_t least = INT64_MAX;
 
 	for (size_t i = 0; i < all.n; i++) {
-		int64_t ms = backupduty_age_ms(m, NOTICE_BACKUP, vm, all.v[i]);
+		int64_t ms = backupstate_age_ms(m, NOTICE_BACKUP, vm, all.v[i]);
 
 		least = ms < least ? ms : least;
 	}
@@ -62,13 +62,13 @@ rule_of(const struct model *m, const struct vm *vm)
 }
 
 struct conf_backup
-backupduty_rule(const struct model *m, const struct vm *vm)
+backupstate_rule(const struct model *m, const struct vm *vm)
 {
 	return confstore_rule(model_conf(m), rule_of(m, vm), CONFSTORE_MAIN);
 }
 
 struct confstore_list
-backupduty_stores(const struct model *m, const struct vm *vm)
+backupstate_stores(const struct model *m, const struct vm *vm)
 {
 	return confstore_of(model_conf(m), rule_of(m, vm));
 }
@@ -86,13 +86,13 @@ store_trouble(const struct model *m, const struct vm *vm,
 {
 	for (enum notice_kind k = NOTICE_BACKUP_TRIED;
 	     k <= NOTICE_BACKUP_VERIFIED; k++) {
-		const struct notice *n = backupduty_notice(m, k, vm, store);
+		const struct notice *n = backupstate_notice(m, k, vm, store);
 
 		if (n != NULL && n->text[0] != '\0')
 			return n->text;
 	}
 	if (rule == NULL ||
-	    !is_overdue(m, backupduty_age_ms(m, NOTICE_BACKUP, vm, store),
+	    !is_overdue(m, backupstate_age_ms(m, NOTICE_BACKUP, vm, store),
 		confstore_rule(model_conf(m), rule, store).every_ms))
 		return NULL;
 	return confstore_is_main(store) ?
@@ -116,13 +116,13 @@ test_trouble(const struct model *m, const struct vm *vm,
 }
 
 const char *
-backupduty_test_trouble(const struct model *m, const struct vm *vm)
+backupstate_test_trouble(const struct model *m, const struct vm *vm)
 {
 	return test_trouble(m, vm, rule_of(m, vm));
 }
 
 const char *
-backupduty_trouble(const struct model *m, const struct vm *vm)
+backupstate_trouble(const struct model *m, const struct vm *vm)
 {
 	const struct conf_backup *rule = rule_of(m, vm);
 	const struct confstore_list stores = confstore_of(model_conf(m), rule);

@@ -1,7 +1,7 @@
-#ifndef BACKENDS_TESTCHECKS_H
-#define BACKENDS_TESTCHECKS_H
+#ifndef BACKENDS_RESTORETEST_CHECKS_H
+#define BACKENDS_RESTORETEST_CHECKS_H
 
-#include "backends/backup/testnet.h"
+#include "backends/backup/restoretest_net.h"
 #include "core/monitor/check.h"
 
 /* The checks of the step's `vm`, run against its copy. */
@@ -21,22 +21,23 @@ struct testcheck {
 	struct check_result last;
 };
 
-struct testchecks {
-	struct testnet net;
+struct restoretest_checks {
+	struct restoretest_net net;
 	struct testcheck *v;
 	size_t n;
 	const char *missing; /* a check whose program the host lacks; or NULL */
 };
 
-void testchecks_init(struct testchecks *c, struct taskrun *t);
+void restoretest_checks_init(struct restoretest_checks *c, struct taskrun *t);
 /* Runs the open ones, or a ping if none asks the guest. -1 only if the host
  * fails, or after a cancel. */
-int testchecks_run(struct testchecks *c, struct err *err);
+int restoretest_checks_run(struct restoretest_checks *c, struct err *err);
 /* The first in that state; or NULL. */
 const struct testcheck *
-testchecks_find(const struct testchecks *c, enum testcheck_state state);
+restoretest_checks_find(const struct restoretest_checks *c,
+    enum testcheck_state state);
 /* "on port 5432 and a ping", of those in that state. */
-const char *
-testchecks_names(const struct testchecks *c, enum testcheck_state state);
+const char *restoretest_checks_names(const struct restoretest_checks *c,
+    enum testcheck_state state);
 
 #endif

@@ -1,5 +1,5 @@
 /* Names, UUIDs and verdicts of restore tests. */
-#include "core/model/testvm.h"
+#include "core/model/restoretest_vm.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -11,20 +11,20 @@ static const struct uuid mark = { { 0x7e, 0x57, 0xc0, 0x4d, 0x91, 0x3a, 0x4b,
     0x6e, 0x8f, 0x25, 0xd7, 0x0c, 0x68 } };
 
 uint32_t
-testvm_draw(uint64_t seed)
+restoretest_draw(uint64_t seed)
 {
-	return (uint32_t)(seed % TESTVM_IDS) + 1;
+	return (uint32_t)(seed % RESTORETEST_IDS) + 1;
 }
 
 const char *
-testvm_name(char out[TESTVM_NAME], uint32_t id)
+restoretest_name(char out[RESTORETEST_NAME], uint32_t id)
 {
-	snprintf(out, TESTVM_NAME, "backup-test-%06" PRIx32, id);
+	snprintf(out, RESTORETEST_NAME, "backup-test-%06" PRIx32, id);
 	return out;
 }
 
 struct uuid
-testvm_uuid(uint32_t id)
+restoretest_uuid(uint32_t id)
 {
 	struct uuid u = mark;
 
@@ -34,7 +34,7 @@ testvm_uuid(uint32_t id)
 }
 
 uint32_t
-testvm_id(const struct uuid *u)
+restoretest_id(const struct uuid *u)
 {
 	uint32_t id = 0;
 
@@ -47,17 +47,17 @@ testvm_id(const struct uuid *u)
 
 /* A failure comes first, as it quotes the guest. */
 const char *
-testvm_verdict(const char *outcome)
+restoretest_verdict(const char *outcome)
 {
-	static const char *const leads[] = { TESTVM_LEAD "failed: ",
-		TESTVM_LEAD "passed: ", TESTVM_LEAD "started: " };
+	static const char *const leads[] = { RESTORETEST_LEAD "failed: ",
+		RESTORETEST_LEAD "passed: ", RESTORETEST_LEAD "started: " };
 
 	for (size_t i = 0; outcome != NULL && i < sizeof leads / sizeof *leads;
 	     i++) {
 		const char *at = strstr(outcome, leads[i]);
 
 		if (at != NULL)
-			return at + strlen(TESTVM_LEAD);
+			return at + strlen(RESTORETEST_LEAD);
 	}
 	return NULL;
 }

@@ -1,12 +1,12 @@
-#ifndef CORE_TRIAL_H
-#define CORE_TRIAL_H
+#ifndef CORE_RESTORETEST_H
+#define CORE_RESTORETEST_H
 
 #include "core/storage/newvm.h"
 
 /* Restore tests: a copy of a VM boots in a network of its own. */
 
-struct trial {
-	uint32_t id;      /* core/model/testvm.h */
+struct restoretest {
+	uint32_t id;      /* core/model/restoretest_vm.h */
 	uint32_t host;    /* MODEL_NONE: any. It gets the chosen one */
 	const char *pool; /* or NULL */
 	int seconds;      /* for the copy to answer; 0: as its rule says */
@@ -15,22 +15,22 @@ struct trial {
 };
 
 /* After -1 the plan is as it was. */
-int trial_plan_backup(struct plan *p, struct trial *t, const struct manifest *x,
-    const struct model *m, struct err *err);
-int trial_plan_replica(struct plan *p, struct trial *t, const struct vm *vm,
-    const struct model *m, struct err *err);
+int restoretest_plan_backup(struct plan *p, struct restoretest *t,
+    const struct manifest *x, const struct model *m, struct err *err);
+int restoretest_plan_replica(struct plan *p, struct restoretest *t,
+    const struct vm *vm, const struct model *m, struct err *err);
 
 /* Ends that test on the host, if the model shows its domain or, with
  * `volumes`, the inventory one of those. */
-void trial_plan_end(struct plan *p, uint32_t id, const struct host *h,
+void restoretest_plan_end(struct plan *p, uint32_t id, const struct host *h,
     bool volumes, const struct model *m);
 
-/* --- trial_text.c --- */
+/* --- restoretest_text.c --- */
 
 /* Makes a definition that of the test, and adds the addresses that it had to
  * the arguments of the step "boot". Its own disks must be the test's already.
  */
-int
-trial_isolate(struct buf *text, struct buf *args, uint32_t id, struct err *err);
+int restoretest_isolate(struct buf *text, struct buf *args, uint32_t id,
+    struct err *err);
 
 #endif

@@ -1,17 +1,17 @@
 /* backup test and replica test. */
-#include "core/model/testvm.h"
+#include "core/model/restoretest_vm.h"
 #include "core/storage/restore.h"
-#include "core/storage/trial.h"
+#include "core/storage/restoretest.h"
 #include "tui/commands/verb_backup_list.h"
 #include "tui/commands/verb_offers.h"
 
 enum { DAY_S = 86400 };
 
 static int
-read_trial(struct trial *t, const struct verb_call *call, const struct model *m,
-    struct err *err)
+read_test(struct restoretest *t, const struct verb_call *call,
+    const struct model *m, struct err *err)
 {
-	*t = (struct trial){ .id = testvm_draw(call->seed),
+	*t = (struct restoretest){ .id = restoretest_draw(call->seed),
 		.pool = verb_call_option(call, "--pool"),
 		.force = verb_call_flag(call, "--force") };
 	if (verb_call_count(call, 1, err) != 0 ||
@@ -21,7 +21,7 @@ read_trial(struct trial *t, const struct verb_call *call, const struct model *m,
 }
 
 static void
-explain(struct verb_result *out, const struct trial *t, const char *vm,
+explain(struct verb_result *out, const struct restoretest *t, const char *vm,
     const struct model *m)
 {
 	verb_preview(out,
@@ -37,14 +37,15 @@ plan_backup(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct manifest *x;
-	struct trial t;
+	struct restoretest t;
 
-	if (read_trial(&t, call, m, err) != 0)
+	if (read_test(&t, call, m, err) != 0)
 		return -1;
 	t.by_id = verb_call_option(call, "--backup") != NULL;
 	x = restore_manifest(m, verb_call_stored_vm(call, 0),
 	    verb_call_option(call, "--backup"), err);
-	if (x == NULL || trial_plan_backup(&out->plan, &t, x, m, err) != 0)
+	if (x == NULL ||
+	    restoretest_plan_backup(&out->plan, &t, x, m, err) != 0)
 		return -1;
 	verb_backup_warn(out, m);
 	explain(out, &t, x->vm, m);
@@ -56,10 +57,10 @@ plan_replica(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct vm *vm = verb_call_vm(call, m, err);
-	struct trial t;
+	struct restoretest t;
 
-	if (vm == NULL || read_trial(&t, call, m, err) != 0 ||
-	    trial_plan_replica(&out->plan, &t, vm, m, err) != 0)
+	if (vm == NULL || read_test(&t, call, m, err) != 0 ||
+	    restoretest_plan_replica(&out->plan, &t, vm, m, err) != 0)
 		return -1;
 	explain(out, &t, vm->name, m);
 	return 0;

@@ -1,6 +1,6 @@
 /* Boots a restored copy, and judges it. A cancel, a lost host or a test that
  * has to give way shows nothing about the backup, and has no verdict. */
-#include "backends/backup/boottest.h"
+#include "backends/backup/restoretest_boot.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,12 +9,12 @@
 
 #include "backends/backup/backups.h"
 #include "backends/backup/repository.h"
-#include "backends/backup/testchecks.h"
+#include "backends/backup/restoretest_checks.h"
 #include "backends/pool/diskvols.h"
 #include "backends/pool/guests.h"
 #include "backends/pool/volume.h"
 #include "core/base/units.h"
-#include "core/model/testvm.h"
+#include "core/model/restoretest_vm.h"
 #include "core/pools/marks.h"
 
 enum { POLL_MS = 3000 };
@@ -76,7 +76,7 @@ clone_replica(struct taskrun *t, struct err *err)
 }
 
 int
-boottest_step_begin(struct taskrun *t, struct err *err)
+restoretest_step_begin(struct taskrun *t, struct err *err)
 {
 	if (taskrun_note(t, "test began",
 		taskrun_text(t, "%lld", (long long)time(NULL)), err) != 0)
@@ -110,7 +110,7 @@ destroy(struct taskrun *t, struct err *err)
 /* The step "boot" must find it closed, not ended, or it would blame the guest.
  * The NICs leave their namespace only with the domain. */
 int
-boottest_end(struct taskrun *t, struct err *err)
+restoretest_end(struct taskrun *t, struct err *err)
 {
 	const char *answer;
 
@@ -126,10 +126,10 @@ boottest_end(struct taskrun *t, struct err *err)
 }
 
 int
-boottest_step_end(struct taskrun *t, struct err *err)
+restoretest_step_end(struct taskrun *t, struct err *err)
 {
 	const char *at = t->args, *path;
-	int rc = boottest_end(t, err);
+	int rc = restoretest_end(t, err);
 
 	while (rc == 0 && (path = taskrun_next(t, &at, "leftover")) != NULL)
 		rc = volume_remove(t, taskrun_arg(t, "host"), path, NULL, err);
@@ -151,7 +151,7 @@ sequence_length(const char *s)
 }
 
 const char *
-boottest_tail(char out[BOOTTEST_TAIL], const char *console)
+restoretest_tail(char out[RESTORETEST_TAIL], const char *console)
 {
 	const char *gap = "";
 	struct buf line;
@@ -168,9 +168,9 @@ boottest_tail(char out[BOOTTEST_TAIL], const char *console)
 			gap = *s == '\n' ? " | " : " ";
 		}
 	}
-	if (line.len >= BOOTTEST_TAIL)
-		buf_drop(&line, line.len - BOOTTEST_TAIL + 1);
-	snprintf(out, BOOTTEST_TAIL, "%s", line.p);
+	if (line.len >= RESTORETEST_TAIL)
+		buf_drop(&line, line.len - RESTORETEST_TAIL + 1);
+	snprintf(out, RESTORETEST_TAIL, "%s", line.p);
 	buf_free(&line);
 	return out;
 }
@@ -191,7 +191,7 @@ record_failure(struct taskrun *t, const char *verdict, struct err *err)
 {
 	if (taskrun_has(t, "backup"))
 		backups_record_test(t, false, verdict, NULL);
-	return err_set(err, ERR_FAILED, TESTVM_LEAD "%s", verdict);
+	return err_set(err, ERR_FAILED, RESTORETEST_LEAD "%s", verdict);
 }
 
 static int
@@ -211,11 +211,11 @@ fail(struct taskrun *t, const char *why, struct err *err)
 	const char *console =
 	    destroy(t, err) == 0 ? call(t, "test_console", NULL, err) : NULL;
 	const char *verdict = taskrun_text(t, "failed: %.200s", why);
-	char tail[BOOTTEST_TAIL];
+	char tail[RESTORETEST_TAIL];
 
 	if (console == NULL)
 		return -1;
-	if (*boottest_tail(tail, console) != '\0')
+	if (*restoretest_tail(tail, console) != '\0')
 		verdict =
 		    taskrun_text(t, "%s; its console ends: %s", verdict, tail);
 	return record_failure(t, verdict, err);
@@ -237,18 +237,19 @@ duration_of(struct taskrun *t)
 }
 
 static int
-conclude(struct taskrun *t, const struct testchecks *c, struct err *err)
+conclude(struct taskrun *t, const struct restoretest_checks *c, struct err *err)
 {
-	const char *answered = testchecks_names(c, TESTCHECK_ANSWERED),
-		   *unusable = testchecks_names(c, TESTCHECK_UNUSABLE);
+	const char *answered = restoretest_checks_names(c, TESTCHECK_ANSWERED),
+		   *unusable = restoretest_checks_names(c, TESTCHECK_UNUSABLE);
 	const char *made = taskrun_has(t, "backup") ? "restored" : "cloned",
 		   *verdict;
 
 	/* That is no fault of the backup, so the store is not told. */
 	if (answered[0] == '\0' && c->missing != NULL)
 		return err_set(err, ERR_FAILED,
-		    TESTVM_LEAD "failed: %s lacks the plugin of the check %s; "
-				"install it there",
+		    RESTORETEST_LEAD
+		    "failed: %s lacks the plugin of the check %s; "
+		    "install it there",
 		    taskrun_arg(t, "host"), c->missing);
 	if (answered[0] != '\0')
 		verdict = taskrun_text(t, "passed: %s and answered %.150s%s",
@@ -264,15 +265,15 @@ conclude(struct taskrun *t, const struct testchecks *c, struct err *err)
 	if (taskrun_has(t, "backup") &&
 	    backups_record_test(t, true, verdict, err) != 0)
 		return -1;
-	printf("%s boots; " TESTVM_LEAD "%s\n", subject_of(t), verdict);
+	printf("%s boots; " RESTORETEST_LEAD "%s\n", subject_of(t), verdict);
 	return 0;
 }
 
 /* For a copy that may never have been reached. */
 static const char *
-hint_of(const struct testchecks *c, const struct testcheck *open)
+hint_of(const struct restoretest_checks *c, const struct testcheck *open)
 {
-	if (testchecks_find(c, TESTCHECK_ANSWERED) != NULL ||
+	if (restoretest_checks_find(c, TESTCHECK_ANSWERED) != NULL ||
 	    strstr(open->last.output, "refused") != NULL)
 		return "";
 	return c->net.lacks_dhcp ?
@@ -281,9 +282,10 @@ hint_of(const struct testchecks *c, const struct testcheck *open)
 }
 
 static const char *
-why_late(struct taskrun *t, const struct testchecks *c)
+why_late(struct taskrun *t, const struct restoretest_checks *c)
 {
-	const struct testcheck *open = testchecks_find(c, TESTCHECK_OPEN);
+	const struct testcheck *open =
+	    restoretest_checks_find(c, TESTCHECK_OPEN);
 
 	if (open == NULL)
 		return taskrun_text(t,
@@ -291,18 +293,18 @@ why_late(struct taskrun *t, const struct testchecks *c)
 		    taskrun_arg(t, "seconds"));
 	return taskrun_text(t,
 	    "the copy did not answer %.50s within %s s (%.60s)%s",
-	    testchecks_names(c, TESTCHECK_OPEN), taskrun_arg(t, "seconds"),
-	    open->last.output, hint_of(c, open));
+	    restoretest_checks_names(c, TESTCHECK_OPEN),
+	    taskrun_arg(t, "seconds"), open->last.output, hint_of(c, open));
 }
 
 static int
-judge(struct taskrun *t, struct testchecks *c, const char *domid,
+judge(struct taskrun *t, struct restoretest_checks *c, const char *domid,
     struct err *err)
 {
 	int64_t end = tool_now_ms() + taskrun_number(t, "seconds") * 1000;
 
 	do {
-		const char *state = testchecks_run(c, err) == 0 ?
+		const char *state = restoretest_checks_run(c, err) == 0 ?
 		    call(t, "test_state", domid, err) :
 		    NULL;
 
@@ -317,8 +319,8 @@ judge(struct taskrun *t, struct testchecks *c, const char *domid,
 		if (strcmp(state, "runs") != 0 && strcmp(state, "writes") != 0)
 			return err_set(err, ERR_FAILED,
 			    "the test gave no result");
-		if (testchecks_find(c, TESTCHECK_OPEN) == NULL &&
-		    (testchecks_find(c, TESTCHECK_ANSWERED) != NULL ||
+		if (restoretest_checks_find(c, TESTCHECK_OPEN) == NULL &&
+		    (restoretest_checks_find(c, TESTCHECK_ANSWERED) != NULL ||
 			c->missing != NULL || strcmp(state, "writes") == 0))
 			return conclude(t, c, err);
 		if (tool_now_ms() >= end)
@@ -328,14 +330,14 @@ judge(struct taskrun *t, struct testchecks *c, const char *domid,
 }
 
 int
-boottest_step(struct taskrun *t, struct err *err)
+restoretest_step_boot(struct taskrun *t, struct err *err)
 {
 	const char *nics =
 		       taskrun_has(t, "nics") ? taskrun_arg(t, "nics") : "0",
 		   *domid;
-	struct testchecks checks;
+	struct restoretest_checks checks;
 
-	testchecks_init(&checks, t);
+	restoretest_checks_init(&checks, t);
 	domid = hostcall_with(t, taskrun_arg(t, "host"),
 	    TOOL_ARGV("test_boot", taskrun_arg(t, "test_vm"), nics),
 	    (struct hostcall_how){ .input = taskrun_arg(t, "text") }, err);
@@ -343,7 +345,8 @@ boottest_step(struct taskrun *t, struct err *err)
 		return fail_to_start(t, err);
 	if (domid[0] == '\0')
 		return err_set(err, ERR_FAILED, "the copy did not start");
-	if (checks.net.n > 0 && testnet_configure(&checks.net, err) != 0)
+	if (checks.net.n > 0 &&
+	    restoretest_net_configure(&checks.net, err) != 0)
 		return -1;
 	return judge(t, &checks, domid, err);
 }

@@ -1,11 +1,11 @@
-#ifndef TUI_BACKUPDUTIES_H
-#define TUI_BACKUPDUTIES_H
+#ifndef TUI_BACKUPSCHED_H
+#define TUI_BACKUPSCHED_H
 
 #include "core/ha/guard.h"
 #include "tui/session/work.h"
 
 /* Guard's scheduled backups and restore tests. All zeros is its first state. */
-struct backupduties {
+struct backupsched {
 	struct mono backups_due, test_due;
 	bool listing_backups,
 	    listing_test; /* the storage is being read for that */
@@ -14,17 +14,16 @@ struct backupduties {
 	size_t urgent_hosts; /* that tests gave way to at the last turn */
 };
 
-struct backupduties_io {
+struct backupsched_io {
 	struct guard_io guard;
 	struct work *work;
 	struct guard *const *guards; /* by cluster; NULL: it is not guarded */
 };
 
-void
-backupduties_turn(struct backupduties *d, const struct backupduties_io *io);
+void backupsched_turn(struct backupsched *d, const struct backupsched_io *io);
 /* Ends every test when a host fails. It needs no inventory. */
 void
-backupduties_give_way(struct backupduties *d, const struct backupduties_io *io);
-bool backupduties_are_running(const struct jobs *jobs);
+backupsched_give_way(struct backupsched *d, const struct backupsched_io *io);
+bool backupsched_is_running(const struct jobs *jobs);
 
 #endif

@@ -3,18 +3,18 @@
  *
  * Guard tests one VM at a time, always under the same ID. So whatever has that
  * ID while it runs no test is left over, perhaps by a guard on a dead host. */
-#include "tui/session/backupduties.h"
+#include "tui/session/backupsched.h"
 
 #include <string.h>
 
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
-#include "core/model/testvm.h"
+#include "core/model/restoretest_vm.h"
 #include "core/storage/backup.h"
 #include "core/storage/leftovers.h"
 #include "core/storage/restore.h"
-#include "core/storage/trial.h"
+#include "core/storage/restoretest.h"
 
 #define BACKUPS "scheduled backups"
 #define TEST    "scheduled restore test"
@@ -40,7 +40,7 @@ find_job(const struct jobs *jobs, const char *lead)
 }
 
 bool
-backupduties_are_running(const struct jobs *jobs)
+backupsched_is_running(const struct jobs *jobs)
 {
 	return find_job(jobs, BACKUPS) != NULL || find_job(jobs, TEST) != NULL;
 }
@@ -79,7 +79,7 @@ is_in_use(const struct jobs *jobs, const char *lead, const char *store,
 }
 
 static bool
-may_act(const struct backupduties_io *io, uint32_t cluster)
+may_act(const struct backupsched_io *io, uint32_t cluster)
 {
 	return io->guards[cluster] != NULL &&
 	    notice_find(io->guard.model, NOTICE_HOLD, cluster, "") == NULL;
@@ -95,7 +95,7 @@ begin_plan(struct plan *p, char *title)
 
 /* Frees it. Returns whether it had a step. */
 static bool
-apply(const struct backupduties_io *io, struct plan *p)
+apply(const struct backupsched_io *io, struct plan *p)
 {
 	bool any = p->n > 0;
 
@@ -106,21 +106,21 @@ apply(const struct backupduties_io *io, struct plan *p)
 }
 
 static void
-note_failure(const struct backupduties_io *io, enum notice_kind kind,
+note_failure(const struct backupsched_io *io, enum notice_kind kind,
     const struct vm *vm, const char *store, const char *why)
 {
 	char name[NOTICE_KEY];
 
 	work_notice(io->work,
 	    &(struct notice){ kind, vm->cluster,
-		backupduty_name(name, store, vm->name), why,
+		backupstate_name(name, store, vm->name), why,
 		loop_wall_ms() + NOTICE_LASTING_MS });
 }
 
 /* --- Backups --- */
 
 static bool
-wants_backup(const struct backupduties_io *io, const struct vm *vm,
+wants_backup(const struct backupsched_io *io, const struct vm *vm,
     const char *store)
 {
 	const struct confstore_list due = backup_due(vm, io->guard.model);
@@ -143,7 +143,7 @@ stores_with(const char *store, const struct vm *vm, const struct model *m)
 
 /* Returns whether any is due. They are made only with the inventory. */
 static bool
-back_up(const struct backupduties_io *io, const char *store, bool listed)
+back_up(const struct backupsched_io *io, const char *store, bool listed)
 {
 	const struct model *m = io->guard.model;
 	bool any = false;
@@ -167,14 +167,14 @@ back_up(const struct backupduties_io *io, const char *store, bool listed)
 			note_failure(io, NOTICE_BACKUP_TRIED, vm, store,
 			    err.msg);
 	}
-	if (!backupduties_are_running(io->guard.jobs))
+	if (!backupsched_is_running(io->guard.jobs))
 		leftovers_add(&p, m);
 	apply(io, &p);
 	return any;
 }
 
 static void
-schedule_backups(struct backupduties *d, const struct backupduties_io *io)
+schedule_backups(struct backupsched *d, const struct backupsched_io *io)
 {
 	const struct confstore_list all =
 	    confstore_all(model_conf(io->guard.model));
@@ -198,7 +198,7 @@ own_id(const struct model *m, uint32_t cluster)
 {
 	const char *name = model_conf(m)->clusters[cluster].name;
 
-	return testvm_draw(hash_more(HASH_START, name, strlen(name)));
+	return restoretest_draw(hash_more(HASH_START, name, strlen(name)));
 }
 
 static size_t
@@ -214,7 +214,7 @@ count_lost(const struct model *m, uint32_t cluster)
 
 /* The one that has gone untested longest; or NULL. */
 static const struct vm *
-next_to_test(const struct backupduties_io *io)
+next_to_test(const struct backupsched_io *io)
 {
 	const struct model *m = io->guard.model;
 	const struct vm *next = NULL;
@@ -230,7 +230,7 @@ next_to_test(const struct backupduties_io *io)
 			notice_age_ms(m, NOTICE_BACKUP_TESTED, vm) >
 			    notice_age_ms(m, NOTICE_BACKUP_TESTED, next)) &&
 		    !is_in_use(io->guard.jobs, BACKUPS,
-			backupduty_stores(m, vm).v[0], vm))
+			backupstate_stores(m, vm).v[0], vm))
 			next = vm;
 	}
 	return next;
@@ -238,7 +238,7 @@ next_to_test(const struct backupduties_io *io)
 
 /* Returns whether there are any. Hosts may share them, so they take turns. */
 static bool
-remove_leftovers(const struct backupduties_io *io, bool volumes)
+remove_leftovers(const struct backupsched_io *io, bool volumes)
 {
 	const struct model *m = io->guard.model;
 	struct plan p;
@@ -248,23 +248,24 @@ remove_leftovers(const struct backupduties_io *io, bool volumes)
 		const struct host *h = model_host(m, i);
 
 		if (may_act(io, h->cluster))
-			trial_plan_end(&p, own_id(m, h->cluster), h, volumes,
-			    m);
+			restoretest_plan_end(&p, own_id(m, h->cluster), h,
+			    volumes, m);
 	}
 	return apply(io, &p);
 }
 
 static void
-test(const struct backupduties_io *io, const struct vm *vm)
+test(const struct backupsched_io *io, const struct vm *vm)
 {
 	const struct model *m = io->guard.model;
-	struct trial t = { .id = own_id(m, vm->cluster), .host = MODEL_NONE };
+	struct restoretest t = { .id = own_id(m, vm->cluster),
+		.host = MODEL_NONE };
 	struct err err;
 	const struct manifest *x = restore_manifest(m, vm->name, NULL, &err);
 	struct plan p;
 
 	begin_plan(&p, x_asprintf(TEST " of %s", vm->name));
-	if (x == NULL || trial_plan_backup(&p, &t, x, m, &err) != 0) {
+	if (x == NULL || restoretest_plan_backup(&p, &t, x, m, &err) != 0) {
 		err_prefix(&err, "its restore test was skipped");
 		note_failure(io, NOTICE_BACKUP_TESTED, vm, CONFSTORE_MAIN,
 		    err.msg);
@@ -273,7 +274,7 @@ test(const struct backupduties_io *io, const struct vm *vm)
 }
 
 static void
-schedule_test(struct backupduties *d, const struct backupduties_io *io)
+schedule_test(struct backupsched *d, const struct backupsched_io *io)
 {
 	const struct model *m = io->guard.model;
 	bool listed = d->listing_test;
@@ -293,7 +294,7 @@ schedule_test(struct backupduties *d, const struct backupduties_io *io)
 		work_inventory(io->work,
 		    &(struct inventory_want){ WANT_POOLS | WANT_MANIFEST,
 			model_conf(m)->clusters[vm->cluster].name, vm->name,
-			.store = backupduty_stores(m, vm).v[0] });
+			.store = backupstate_stores(m, vm).v[0] });
 	} else if (vm != NULL && vm->id == d->test_vm) {
 		d->removals = 0;
 		test(io, vm);
@@ -307,7 +308,7 @@ hinders_maintenance(const struct host *h)
 }
 
 void
-backupduties_give_way(struct backupduties *d, const struct backupduties_io *io)
+backupsched_give_way(struct backupsched *d, const struct backupsched_io *io)
 {
 	const struct model *m = io->guard.model;
 	const struct job *own = find_job(io->guard.jobs, TEST " of");
@@ -328,14 +329,14 @@ backupduties_give_way(struct backupduties *d, const struct backupduties_io *io)
 
 		if (h->test != 0 && may_act(io, h->cluster) &&
 		    (count_lost(m, h->cluster) > 0 || hinders_maintenance(h)))
-			trial_plan_end(&p, h->test, h, false, m);
+			restoretest_plan_end(&p, h->test, h, false, m);
 	}
 	apply(io, &p);
 }
 
 /* A listing for a test is used before another replaces it. */
 void
-backupduties_turn(struct backupduties *d, const struct backupduties_io *io)
+backupsched_turn(struct backupsched *d, const struct backupsched_io *io)
 {
 	if (work_probing(io->work) > 0)
 		return;

@@ -1,5 +1,5 @@
 /* Plans of restore tests. Their last step removes all that they have made. */
-#include "core/storage/trial.h"
+#include "core/storage/restoretest.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -7,8 +7,8 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
+#include "core/model/restoretest_vm.h"
 #include "core/model/room.h"
-#include "core/model/testvm.h"
 #include "core/model/vmcommand.h"
 #include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
@@ -58,8 +58,8 @@ room_of(const struct host *h, const struct model *m)
 }
 
 static int
-check_memory(const struct trial *t, const struct def *d, const struct model *m,
-    struct err *err)
+check_memory(const struct restoretest *t, const struct def *d,
+    const struct model *m, struct err *err)
 {
 	const struct host *h = model_host(m, t->host);
 	int64_t mem_kb = d->mem_kb > 0 ? d->mem_kb : 0;
@@ -94,7 +94,7 @@ add_begin(struct task *t)
 
 /* An address that the guest reports is safe to ask in the test's network. */
 static int
-add_boot(struct newvm *n, const struct trial *t, const char *original,
+add_boot(struct newvm *n, const struct restoretest *t, const char *original,
     const struct model *m, struct err *err)
 {
 	const struct vm *vm = vmdisk_existing(m, n->cluster, original);
@@ -105,7 +105,7 @@ add_boot(struct newvm *n, const struct trial *t, const char *original,
 		"boot %s in a network of its own, and check it", n->name)
 			 ->args;
 
-	if (trial_isolate(&n->text, args, t->id, err) != 0)
+	if (restoretest_isolate(&n->text, args, t->id, err) != 0)
 		return -1;
 	buf_init(&text, 2 * n->text.max);
 	def_redact(&text, n->text.p, n->text.len);
@@ -140,11 +140,11 @@ is_superseded(const struct manifest *x, const struct inventory *inv)
 }
 
 static int
-restore_on(struct plan *p, const struct trial *t, const struct manifest *x,
-    const struct model *m, struct err *err)
+restore_on(struct plan *p, const struct restoretest *t,
+    const struct manifest *x, const struct model *m, struct err *err)
 {
-	char name[TESTVM_NAME], label[BACKUP_LABEL];
-	struct newvm n = { .name = testvm_name(name, t->id),
+	char name[RESTORETEST_NAME], label[BACKUP_LABEL];
+	struct newvm n = { .name = restoretest_name(name, t->id),
 		.cluster = model_host(m, t->host)->cluster,
 		.host = t->host,
 		.pool_name = t->pool,
@@ -171,8 +171,8 @@ restore_on(struct plan *p, const struct trial *t, const struct manifest *x,
 
 /* The VM's own host has its kernel and its CD, so it comes first. */
 int
-trial_plan_backup(struct plan *p, struct trial *t, const struct manifest *x,
-    const struct model *m, struct err *err)
+restoretest_plan_backup(struct plan *p, struct restoretest *t,
+    const struct manifest *x, const struct model *m, struct err *err)
 {
 	const struct vm *vm = vmdisk_existing(m, x->cluster, x->vm);
 	size_t first = vm != NULL ? vm->host : 0, tried = 0;
@@ -242,11 +242,11 @@ add_clone(struct newvm *n, const struct obs_disk *d, const struct vm *vm,
 }
 
 static int
-clone_replica(struct plan *p, const struct trial *t, const struct def *d,
+clone_replica(struct plan *p, const struct restoretest *t, const struct def *d,
     const struct vm *vm, const struct model *m, struct err *err)
 {
-	char name[TESTVM_NAME];
-	struct newvm n = { .name = testvm_name(name, t->id),
+	char name[RESTORETEST_NAME];
+	struct newvm n = { .name = restoretest_name(name, t->id),
 		.cluster = vm->cluster,
 		.host = t->host };
 	int rc = check_memory(t, d, m, err);
@@ -270,8 +270,8 @@ clone_replica(struct plan *p, const struct trial *t, const struct def *d,
 }
 
 int
-trial_plan_replica(struct plan *p, struct trial *t, const struct vm *vm,
-    const struct model *m, struct err *err)
+restoretest_plan_replica(struct plan *p, struct restoretest *t,
+    const struct vm *vm, const struct model *m, struct err *err)
 {
 	const struct def *d;
 	struct replica r;
@@ -292,16 +292,16 @@ trial_plan_replica(struct plan *p, struct trial *t, const struct vm *vm,
 /* --- Without its job --- */
 
 void
-trial_plan_end(struct plan *p, uint32_t id, const struct host *h, bool volumes,
-    const struct model *m)
+restoretest_plan_end(struct plan *p, uint32_t id, const struct host *h,
+    bool volumes, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 	bool any = h->test == id;
-	char name[TESTVM_NAME];
+	char name[RESTORETEST_NAME];
 	struct task t;
 
 	task_init(&t, p, model_conf(m), h->id);
-	task_put(&t.args, "test_vm", testvm_name(name, id));
+	task_put(&t.args, "test_vm", restoretest_name(name, id));
 	for (size_t i = 0; volumes && i < inv->nvolumes; i++) {
 		const struct volume *v = &inv->volumes[i];
 		const struct pool *pool =

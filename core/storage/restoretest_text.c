@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "core/base/globs.h"
-#include "core/model/testvm.h"
-#include "core/storage/trial.h"
+#include "core/model/restoretest_vm.h"
+#include "core/storage/restoretest.h"
 #include "core/xen/defread.h"
 #include "core/xen/xlcfg.h"
 #include "core/xen/xlpatch.h"
@@ -25,8 +25,8 @@ static int
 rewrite(struct buf *text, const struct xlcfg *was, enum vm_type type,
     uint32_t id, struct err *err)
 {
-	const struct uuid uuid = testvm_uuid(id);
-	char name[TESTVM_NAME], digits[UUID_STR];
+	const struct uuid uuid = restoretest_uuid(id);
+	char name[RESTORETEST_NAME], digits[UUID_STR];
 	struct buf patch;
 	int rc;
 
@@ -35,7 +35,7 @@ rewrite(struct buf *text, const struct xlcfg *was, enum vm_type type,
 		if (!globs_match(harmless, was->v[i].key))
 			xlpatch_text(&patch, was->v[i].key, NULL);
 	uuid_format(digits, &uuid);
-	xlpatch_text(&patch, "name", testvm_name(name, id));
+	xlpatch_text(&patch, "name", restoretest_name(name, id));
 	xlpatch_text(&patch, "uuid", digits);
 	xlpatch_text(&patch, "on_reboot", "destroy");
 	xlpatch_text(&patch, "on_soft_reset", "destroy");
@@ -90,9 +90,9 @@ check_disks(const struct xlcfg *c, struct arena *a, uint32_t id,
     struct err *err)
 {
 	const struct xlcfg_setting *specs = xlcfg_find(c, "disk");
-	char name[TESTVM_NAME];
+	char name[RESTORETEST_NAME];
 
-	testvm_name(name, id);
+	restoretest_name(name, id);
 	for (size_t i = 0; specs != NULL && i < specs->n; i++) {
 		struct obs_disk d;
 
@@ -108,7 +108,8 @@ check_disks(const struct xlcfg *c, struct arena *a, uint32_t id,
 }
 
 int
-trial_isolate(struct buf *text, struct buf *args, uint32_t id, struct err *err)
+restoretest_isolate(struct buf *text, struct buf *args, uint32_t id,
+    struct err *err)
 {
 	struct arena a = { NULL };
 	const char *original = arena_strdup(&a, text->p);

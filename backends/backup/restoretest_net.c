@@ -1,6 +1,6 @@
 /* A guest's netmask is unknown, so it is asked from the nearest address, which
  * is in any subnet that has room for a second machine. */
-#include "backends/backup/testnet.h"
+#include "backends/backup/restoretest_net.h"
 
 #include <arpa/inet.h>
 #include <netdb.h>
@@ -40,7 +40,7 @@ numeric(struct taskrun *t, const char *text, bool resolve)
 }
 
 static bool
-is_guests(const struct testnet *net, const char *address)
+is_guests(const struct restoretest_net *net, const char *address)
 {
 	for (size_t i = 0; i < net->n; i++)
 		if (strcmp(net->guest[i], address) == 0)
@@ -49,33 +49,34 @@ is_guests(const struct testnet *net, const char *address)
 }
 
 const char *
-testnet_add(struct testnet *net, const char *text, bool resolve)
+restoretest_net_add(struct restoretest_net *net, const char *text, bool resolve)
 {
 	const char *address = numeric(net->t, text, resolve);
 
 	if (address == NULL || is_guests(net, address))
 		return address;
-	if (net->n == TESTNET_ADDRESSES || strncmp(address, "fe80:", 5) == 0)
+	if (net->n == RESTORETEST_ADDRESSES ||
+	    strncmp(address, "fe80:", 5) == 0)
 		return NULL;
 	return net->guest[net->n++] = address;
 }
 
 void
-testnet_init(struct testnet *net, struct taskrun *t)
+restoretest_net_init(struct restoretest_net *net, struct taskrun *t)
 {
 	const char *at = t->args, *list;
 	char word[GLOBS_WORD];
 
-	*net = (struct testnet){ .t = t };
+	*net = (struct restoretest_net){ .t = t };
 	while ((list = taskrun_next(t, &at, "ip")) != NULL)
 		while (globs_word(&list, word))
-			testnet_add(net, word, false);
+			restoretest_net_add(net, word, false);
 }
 
 /* With a prefix length. Of each four addresses, the outer two may be a subnet's
  * own and its broadcast. */
 static const char *
-neighbour_of(const struct testnet *net, const char *address)
+neighbour_of(const struct restoretest_net *net, const char *address)
 {
 	int family = is_v6(address) ? AF_INET6 : AF_INET;
 	uint8_t bytes[16] = { 0 }, *last = &bytes[is_v6(address) ? 15 : 3], own;
@@ -104,7 +105,7 @@ call(struct taskrun *t, const char *operation, const char *first,
 
 /* The list is as netspec_gateways writes it. */
 static int
-add_gateways(struct testnet *net, struct err *err)
+add_gateways(struct restoretest_net *net, struct err *err)
 {
 	char *list =
 	    arena_strdup(&net->t->mem, taskrun_arg(net->t, "gateways"));
@@ -123,7 +124,7 @@ add_gateways(struct testnet *net, struct err *err)
 }
 
 int
-testnet_configure(struct testnet *net, struct err *err)
+restoretest_net_configure(struct restoretest_net *net, struct err *err)
 {
 	const char *leased = NULL, *answer = "";
 
@@ -144,7 +145,8 @@ testnet_configure(struct testnet *net, struct err *err)
 
 /* ssh expands each % of the option. Only the last is meant: the port. */
 const char *
-testnet_proxy(struct testnet *net, const char *address, struct err *err)
+restoretest_net_proxy(struct restoretest_net *net, const char *address,
+    struct err *err)
 {
 	static const char relay[] =
 	    "exec 3<>\"/dev/tcp/$0/$1\" || exit; cat <&3 & cat >&3; kill %1";

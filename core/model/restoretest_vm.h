@@ -1,0 +1,26 @@
+#ifndef CORE_RESTORETEST_VM_H
+#define CORE_RESTORETEST_VM_H
+
+#include <stdint.h>
+
+#include "core/base/uuid.h"
+
+/* The domain of a restore test. It is no VM of the model, so no rule, check or
+ * failover can take it for one. Its UUID shows what it is, and has its ID: a
+ * number from 1 to RESTORETEST_IDS. */
+
+enum { RESTORETEST_IDS = 0xffffff, RESTORETEST_NAME = 32 };
+
+/* In a step's result, this leads "passed: ", "started: " or "failed: ". */
+#define RESTORETEST_LEAD "the test "
+
+uint32_t restoretest_draw(uint64_t seed);
+/* Returns out. */
+const char *restoretest_name(char out[RESTORETEST_NAME], uint32_t id);
+struct uuid restoretest_uuid(uint32_t id);
+/* 0 for any other domain. */
+uint32_t restoretest_id(const struct uuid *u);
+/* The verdict in a step's result, from its first word on; or NULL. */
+const char *restoretest_verdict(const char *outcome);
+
+#endif
