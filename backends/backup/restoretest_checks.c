@@ -78,7 +78,7 @@ take_result(struct testcheck *x, int status, const char *output)
 
 static int
 run_on_host(struct testcheck *x, struct restoretest_checks *c,
-    const struct errand *e, struct err *err)
+    const struct checkrun *e, struct err *err)
 {
 	struct taskrun *t = c->net.t;
 	const char *answer = hostcall_with(t, taskrun_arg(t, "host"),
@@ -104,7 +104,7 @@ run_on_host(struct testcheck *x, struct restoretest_checks *c,
 /* Of two values for an option, ssh takes the first. */
 static int
 run_in_guest(struct testcheck *x, struct restoretest_net *net,
-    const struct errand *e, struct err *err)
+    const struct checkrun *e, struct err *err)
 {
 	char *name = arena_strdup(&net->t->mem, x->login), **ssh;
 	const struct conf_host login = { .name = name,
@@ -137,7 +137,7 @@ run(struct testcheck *x, struct restoretest_checks *c, struct err *err)
 {
 	const struct vmcommand_about about = { taskrun_arg(c->net.t, "vm"),
 		.ip = x->address, .address = x->address };
-	struct errand *e = errand_new(x->conf->timeout_ms);
+	struct checkrun *e = checkrun_new(x->conf->timeout_ms);
 	struct err why;
 	int rc = 0;
 
@@ -147,7 +147,7 @@ run(struct testcheck *x, struct restoretest_checks *c, struct err *err)
 		rc = run_in_guest(x, &c->net, e, err);
 	else
 		rc = run_on_host(x, c, e, err);
-	errand_free(e);
+	checkrun_free(e);
 	return rc;
 }
 

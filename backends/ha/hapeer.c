@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "backends/ha/hapast.h"
-#include "backends/monitor/spanwrite.h"
+#include "backends/ha/hahistory_wire.h"
+#include "backends/monitor/historywrite.h"
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
 #include "core/base/mem.h"
@@ -257,20 +257,20 @@ hapeer_put_journal(struct hapeer *p, struct journal_copy *from, int64_t term,
 }
 
 int
-hapeer_get_past(struct hapeer *p, struct spandb *to, const char *source,
+hapeer_get_past(struct hapeer *p, struct historydb *to, const char *source,
     struct err *err)
 {
 	struct bytes_in in;
 
 	bytes_put_u32(begin(&p->request), GET_PAST);
-	if (hapast_pack_cursor(&p->request, to, source, err) != 0 ||
+	if (hahistory_pack_cursor(&p->request, to, source, err) != 0 ||
 	    call(p, &in, err) != 0)
 		return -1;
-	return hapast_store_batch(to, &in, err);
+	return hahistory_store_batch(to, &in, err);
 }
 
 int
-hapeer_put_past(struct hapeer *p, struct spandb *from, const char *source,
+hapeer_put_past(struct hapeer *p, struct historydb *from, const char *source,
     struct err *err)
 {
 	struct bytes_in in;
@@ -281,7 +281,7 @@ hapeer_put_past(struct hapeer *p, struct spandb *from, const char *source,
 	if (call(p, &in, err) != 0)
 		return -1;
 	bytes_put_u32(begin(&p->request), PUT_PAST);
-	more = hapast_pack_batch(&p->request, from, &in, err);
+	more = hahistory_pack_batch(&p->request, from, &in, err);
 	return more < 0 || call(p, &in, err) != 0 ? -1 : more;
 }
 
@@ -291,7 +291,7 @@ struct server {
 	const struct hastate *state;
 	struct journal_copy *journal;
 	int64_t rank; /* when the caller last had all of it; or 0 */
-	struct spandb history;
+	struct historydb history;
 	struct buf request, answer;
 	struct hafiles files; /* of this request */
 };
@@ -331,13 +331,14 @@ answer_past(struct server *s, enum operation op, struct bytes_in *in,
 	char *source = op == GET_CURSOR ? bytes_text(in) : NULL;
 	int rc;
 
-	spanwrite_open(&s->history, s->state->history);
+	historywrite_open(&s->history, s->state->history);
 	if (op == GET_CURSOR)
-		rc = hapast_pack_cursor(&s->answer, &s->history, source, err);
+		rc =
+		    hahistory_pack_cursor(&s->answer, &s->history, source, err);
 	else if (op == GET_PAST)
-		rc = hapast_pack_batch(&s->answer, &s->history, in, err);
+		rc = hahistory_pack_batch(&s->answer, &s->history, in, err);
 	else
-		rc = hapast_store_batch(&s->history, in, err);
+		rc = hahistory_store_batch(&s->history, in, err);
 	x_free(source);
 	return rc < 0 ? -1 : 0;
 }
@@ -406,7 +407,7 @@ hapeer_serve(const struct hastate *state, struct err *err)
 		spawn_tell(STDOUT_FILENO, s.answer.p, s.answer.len);
 	}
 	journal_copy_close(s.journal);
-	spandb_close(&s.history);
+	historydb_close(&s.history);
 	buf_free(&s.request);
 	buf_free(&s.answer);
 	return 0;

@@ -2,7 +2,7 @@
 #define BACKENDS_HAPEER_H
 
 #include "backends/ha/hastate.h"
-#include "backends/monitor/spancopy.h"
+#include "backends/monitor/historycopy.h"
 #include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
 
@@ -40,12 +40,12 @@ hapeer_get_old_jobs(struct hapeer *p, struct journal_copy *to, struct err *err);
 int hapeer_put_journal(struct hapeer *p, struct journal_copy *from,
     int64_t term, struct err *err);
 
-/* One batch of the history each: backends/monitor/spancopy.h. `source` is the
- * sender's name. They return 1 if there may be more, 0, or -1. */
-int hapeer_get_past(struct hapeer *p, struct spandb *to, const char *source,
+/* One batch of the history each: backends/monitor/historycopy.h. `source` is
+ * the sender's name. They return 1 if there may be more, 0, or -1. */
+int hapeer_get_past(struct hapeer *p, struct historydb *to, const char *source,
     struct err *err);
-int hapeer_put_past(struct hapeer *p, struct spandb *from, const char *source,
-    struct err *err);
+int hapeer_put_past(struct hapeer *p, struct historydb *from,
+    const char *source, struct err *err);
 
 /* The other end, on standard input and output. */
 int hapeer_serve(const struct hastate *s, struct err *err);

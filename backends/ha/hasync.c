@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "backends/ha/hapeer.h"
-#include "backends/monitor/spanpipe.h"
+#include "backends/monitor/historypipe.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/model/notice.h"
@@ -164,13 +164,13 @@ make_rounds(struct hapeer *p, const struct hastate *s,
 	int64_t term = hastate_stored_rank(s) / HASTATE_TERM;
 
 	for (bool more = true; more;) {
-		more = spanpipe_rest(fd, ROUND_MS);
+		more = historypipe_rest(fd, ROUND_MS);
 		if (hapeer_put_journal(p, journal, term, err) != 0)
 			return -1;
 		if (sync_settings(p, s, err) == 0)
-			spanpipe_report(fd, "");
+			historypipe_report(fd, "");
 		else if (err->kind != ERR_UNREACHABLE)
-			spanpipe_report(fd, err->msg);
+			historypipe_report(fd, err->msg);
 		else
 			return -1;
 	}
@@ -178,7 +178,7 @@ make_rounds(struct hapeer *p, const struct hastate *s,
 }
 
 static int
-follow(const struct spanpipe_job *job, int fd, struct err *err)
+follow(const struct historypipe_job *job, int fd, struct err *err)
 {
 	struct taskrun t = { .conf = job->conf };
 	struct journal_copy *journal;
@@ -202,16 +202,16 @@ follow(const struct spanpipe_job *job, int fd, struct err *err)
 }
 
 static void
-run(const struct spanpipe_job *job, int fd)
+run(const struct historypipe_job *job, int fd)
 {
 	struct err err = { 0 };
 
 	signal(SIGPIPE, SIG_IGN);
-	spanpipe_report(fd, "copying guard's state to the other hosts");
+	historypipe_report(fd, "copying guard's state to the other hosts");
 	while (follow(job, fd, &err) != 0) {
 		err_prefix(&err, "cannot copy guard's state");
-		spanpipe_report(fd, err.msg);
-		if (!spanpipe_rest(fd, RECONNECT_MS))
+		historypipe_report(fd, err.msg);
+		if (!historypipe_rest(fd, RECONNECT_MS))
 			break;
 	}
 }
@@ -226,7 +226,7 @@ ignore(void *arg, const struct span *s)
 struct backend *
 hasync_new(const struct conf *conf, uint32_t host)
 {
-	return spanpipe_new(&(struct spanpipe_job){ run, conf,
-				conf->hosts[host].name, LAST_ROUND_MS },
+	return historypipe_new(&(struct historypipe_job){ run, conf,
+				   conf->hosts[host].name, LAST_ROUND_MS },
 	    &(struct span_sink){ ignore, NULL });
 }

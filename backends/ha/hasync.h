@@ -11,8 +11,8 @@
 int hasync_take_over(const struct hastate *s, const struct conf *conf,
     struct err *err);
 
-/* A child of guard that keeps one host up to date. spanpipe_trouble says why it
- * is not. */
+/* A child of guard that keeps one host up to date. historypipe_trouble says why
+ * it is not. */
 struct backend *hasync_new(const struct conf *conf, uint32_t host);
 
 #endif

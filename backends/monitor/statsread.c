@@ -13,7 +13,8 @@ static const char slots[] =
     "xendeck_stats WHERE step = $1 AND at = slot AND series = $2";
 
 #define SPANS_OF(kind)                                                         \
-	"SELECT " SPANDB_COLUMNS " FROM xendeck_history WHERE kind = '" kind   \
+	"SELECT " HISTORYDB_COLUMNS                                            \
+	" FROM xendeck_history WHERE kind = '" kind                            \
 	"' AND cluster = $1 AND since_ms < $3 AND "
 
 static const char last_rename[] =
@@ -64,7 +65,7 @@ take_rename(void *arg, const char *const *fields)
 }
 
 static void
-read_slots(struct timeline *t, struct spandb *d, const char *cluster,
+read_slots(struct timeline *t, struct historydb *d, const char *cluster,
     const struct era *e)
 {
 	int64_t from = e->from_ms / 1000 + (e->vacated ? t->step : 0);
@@ -74,7 +75,7 @@ read_slots(struct timeline *t, struct spandb *d, const char *cluster,
 
 	if (from >= timeline_time(t, t->n) || first > last)
 		return;
-	spandb_query(d, slots,
+	historydb_query(d, slots,
 	    (const char *const[]){ stats_number(n[0], t->step),
 		stats_number(n[1],
 		    stats_series(t->want.kind, cluster, e->name)),
@@ -85,7 +86,7 @@ read_slots(struct timeline *t, struct spandb *d, const char *cluster,
 
 /* Finds its beginning too. */
 static void
-read_era(struct timeline *t, struct spandb *d, const char *cluster,
+read_era(struct timeline *t, struct historydb *d, const char *cluster,
     struct era *e)
 {
 	char until[STATS_NUMBER], from[STATS_NUMBER];
@@ -93,18 +94,18 @@ read_era(struct timeline *t, struct spandb *d, const char *cluster,
 		stats_number(until, e->until_ms), NULL, NULL };
 
 	if (t->want.kind == STATS_OF_VM)
-		spandb_query(d, last_rename, params, take_rename, e);
+		historydb_query(d, last_rename, params, take_rename, e);
 	read_slots(t, d, cluster, e);
 	if (t->want.unmarked)
 		return;
 	params[3] = stats_number(from,
 	    e->from_ms > t->first * 1000 ? e->from_ms : t->first * 1000);
-	spandb_query(d, alarms, params, take_mark, t);
-	spandb_query(d, marks, params, take_mark, t);
+	historydb_query(d, alarms, params, take_mark, t);
+	historydb_query(d, marks, params, take_mark, t);
 }
 
 static void
-read_eras(struct timeline *t, struct spandb *d, const char *cluster)
+read_eras(struct timeline *t, struct historydb *d, const char *cluster)
 {
 	struct era e = { .until_ms = INT64_MAX };
 
@@ -127,14 +128,14 @@ take_any(void *arg, const char *const *fields)
 }
 
 static void
-find_cluster(struct timeline *t, struct spandb *d, const struct conf *conf)
+find_cluster(struct timeline *t, struct historydb *d, const struct conf *conf)
 {
 	char from[STATS_NUMBER];
 
 	for (uint32_t i = 0; i < conf->nclusters; i++) {
 		bool has = false;
 
-		spandb_query(d,
+		historydb_query(d,
 		    "SELECT 1 FROM xendeck_history WHERE kind = 'vm' AND "
 		    "cluster "
 		    "= $1 AND subject = $2 AND seen_ms >= $3 LIMIT 1",
@@ -152,9 +153,9 @@ find_cluster(struct timeline *t, struct spandb *d, const struct conf *conf)
 }
 
 void
-statsread(struct timeline *t, struct spandb *d, const struct conf *conf)
+statsread(struct timeline *t, struct historydb *d, const struct conf *conf)
 {
-	if (spandb_is_set_up(d) && spandb_has_table(d, "xendeck_stats")) {
+	if (historydb_is_set_up(d) && historydb_has_table(d, "xendeck_stats")) {
 		if (t->want.cluster == CONF_NO_CLUSTER)
 			find_cluster(t, d, conf);
 		if (t->want.cluster != CONF_NO_CLUSTER)

@@ -1,13 +1,14 @@
 #ifndef BACKENDS_STATSREAD_H
 #define BACKENDS_STATSREAD_H
 
-#include "backends/monitor/spandb.h"
+#include "backends/monitor/historydb.h"
 #include "core/monitor/timeline.h"
 
 #define STATSREAD_COLUMNS "step, at, series, metric, samples, total, peak"
 
 /* Fills a new timeline, or sets its error. A history without statistics gives a
  * gap. */
-void statsread(struct timeline *t, struct spandb *d, const struct conf *conf);
+void
+statsread(struct timeline *t, struct historydb *d, const struct conf *conf);
 
 #endif

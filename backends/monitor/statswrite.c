@@ -31,11 +31,12 @@ static const char thin[] =
     "xendeck_stats WHERE step = $1 AND at = $2)";
 
 void
-statswrite_set_up(struct spandb *d)
+statswrite_set_up(struct historydb *d)
 {
-	if (!spandb_has_table(d, "xendeck_stats"))
-		spandb_query(d, d->pg != NULL ? TABLE : TABLE " WITHOUT ROWID",
-		    NULL, NULL, NULL);
+	if (!historydb_has_table(d, "xendeck_stats"))
+		historydb_query(d,
+		    d->pg != NULL ? TABLE : TABLE " WITHOUT ROWID", NULL, NULL,
+		    NULL);
 }
 
 static void
@@ -52,13 +53,13 @@ write_row(struct statswrite *w, size_t tier, const char *sql,
 	for (size_t i = 0; i < STATS_FIELDS; i++)
 		params[i] = stats_number(texts[i], fields[i]);
 	for (int i = 0; i < THINNED && w->open[tier] != at; i++)
-		spandb_query(w->db, thin,
+		historydb_query(w->db, thin,
 		    (const char *const[]){ params[0], params[1],
 			stats_number(oldest, at - stats_tiers[tier].keep),
 			NULL },
 		    NULL, NULL);
 	w->open[tier] = at;
-	spandb_query(w->db, sql, params, NULL, NULL);
+	historydb_query(w->db, sql, params, NULL, NULL);
 }
 
 bool

@@ -30,12 +30,12 @@ address_of(struct arena *a, const struct model *m, const struct service *s)
 	    arena_strdup(a, s->subject);
 }
 
-static struct errand *
+static struct checkrun *
 begin(const struct model *m, const struct service *s, enum check_place place,
     int timeout_ms)
 {
 	const struct host *h = service_host(m, s);
-	struct errand *e = errand_new(timeout_ms);
+	struct checkrun *e = checkrun_new(timeout_ms);
 	char *address = address_of(&e->mem, m, s);
 
 	e->address = address;
@@ -52,19 +52,19 @@ begin(const struct model *m, const struct service *s, enum check_place place,
 }
 
 static void
-add_script(struct errand *e, const char *type, const char *first,
+add_script(struct checkrun *e, const char *type, const char *first,
     const char *second)
 {
 	char seconds[16];
 
 	snprintf(seconds, sizeof seconds, "%d", e->timeout_ms / 1000);
-	errand_add(e,
+	checkrun_add(e,
 	    (const char *const[]){ "sh", "-c", check_sh, "check", seconds, type,
 		first, second, NULL });
 }
 
 int
-check_add_command(struct errand *e, const struct conf_check *c,
+check_add_command(struct checkrun *e, const struct conf_check *c,
     const struct vmcommand_about *about, bool remote, struct err *err)
 {
 	struct vmcommand words;
@@ -83,18 +83,18 @@ check_add_command(struct errand *e, const struct conf_check *c,
 		if (vmcommand_make(&words, c->command, about, err) != 0)
 			return -1;
 		add_script(e, remote ? "remote-plugin" : "plugin", NULL, NULL);
-		errand_add(e, words.argv);
+		checkrun_add(e, words.argv);
 		break;
 	}
 	return 0;
 }
 
-struct errand *
-check_errand(const struct model *m, const struct service *s, struct err *err)
+struct checkrun *
+check_new_run(const struct model *m, const struct service *s, struct err *err)
 {
 	const struct conf_check *c = s->check;
 	const struct host *h = service_host(m, s);
-	struct errand *e =
+	struct checkrun *e =
 	    begin(m, s, c->type == CHECK_SERVICE ? RUN_ON_TARGET : c->run_on,
 		c->timeout_ms);
 	const struct vmcommand_about about = { s->subject,
@@ -105,15 +105,15 @@ check_errand(const struct model *m, const struct service *s, struct err *err)
 	if (check_add_command(e, c, &about, c->run_on != RUN_ON_GUARD, err) ==
 	    0)
 		return e;
-	errand_free(e);
+	checkrun_free(e);
 	return NULL;
 }
 
-struct errand *
-check_restart_errand(const struct model *m, const struct service *s)
+struct checkrun *
+check_new_restart(const struct model *m, const struct service *s)
 {
 	enum { RESTART_MS = 180000 };
-	struct errand *e = begin(m, s, RUN_ON_TARGET, RESTART_MS);
+	struct checkrun *e = begin(m, s, RUN_ON_TARGET, RESTART_MS);
 
 	add_script(e, "restart", s->check->service, NULL);
 	return e;
@@ -162,7 +162,7 @@ check_read(struct check_result *r, int status, const char *output, size_t n)
 		while (length[k] > 0 && text[k][length[k] - 1] == ' ')
 			length[k]--;
 	r->state =
-	    status == ERRAND_TIMEOUT ? SERVICE_CRITICAL : SERVICE_UNKNOWN;
+	    status == CHECKRUN_TIMEOUT ? SERVICE_CRITICAL : SERVICE_UNKNOWN;
 	if (status > SERVICE_UNKNOWN)
 		lead = snprintf(r->output, sizeof r->output,
 		    "exit code %d: ", status);

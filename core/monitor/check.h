@@ -2,18 +2,18 @@
 #define XENDECK_CHECK_H
 
 #include "core/model/services.h"
-#include "core/monitor/errand.h"
+#include "core/monitor/checkrun.h"
 
 /* NULL and why: the command cannot be made. */
-struct errand *
-check_errand(const struct model *m, const struct service *s, struct err *err);
+struct checkrun *
+check_new_run(const struct model *m, const struct service *s, struct err *err);
 /* Only its words. A remote one has its own time limit, and is always a command.
  */
-int check_add_command(struct errand *e, const struct conf_check *c,
+int check_add_command(struct checkrun *e, const struct conf_check *c,
     const struct vmcommand_about *about, bool remote, struct err *err);
 /* For a check that has a service. */
-struct errand *
-check_restart_errand(const struct model *m, const struct service *s);
+struct checkrun *
+check_new_restart(const struct model *m, const struct service *s);
 
 struct check_result {
 	enum service_state state;

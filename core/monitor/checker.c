@@ -92,7 +92,7 @@ run(struct checker *c, const struct service *s)
 {
 	struct check_slot *slot = &c->slots[s->id];
 	struct mono now = model_now(c->model);
-	struct errand *e;
+	struct checkrun *e;
 	struct err err;
 
 	slot->due = mono_add_ms(slot->due, s->check->interval_ms);
@@ -100,7 +100,7 @@ run(struct checker *c, const struct service *s)
 		slot->due = mono_add_ms(now, s->check->interval_ms);
 	if (record_excuse(c, s))
 		return;
-	e = check_errand(c->model, s, &err);
+	e = check_new_run(c->model, s, &err);
 	slot->running = e != NULL;
 	if (e != NULL)
 		c->run(c->history.arg, e);

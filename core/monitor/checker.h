@@ -9,7 +9,8 @@ struct checker {
 	struct model *model;
 	const char *cluster; /* NULL: all */
 	struct span_sink history;
-	void (*run)(void *arg, struct errand *e); /* gets history.arg; owns e */
+	void (*run)(void *arg,
+	    struct checkrun *e); /* gets history.arg; owns e */
 
 	struct check_slot *slots; /* by service */
 	struct uptime *uptimes;   /* by VM */

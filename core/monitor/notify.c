@@ -47,10 +47,10 @@ put_subject(struct buf *out, const char *s)
 }
 
 static void
-make_mail(struct errand *e, struct buf *in, const char *to,
+make_mail(struct checkrun *e, struct buf *in, const char *to,
     const struct fact *facts)
 {
-	errand_add(e,
+	checkrun_add(e,
 	    (const char *const[]){ "sh", "-c",
 		"PATH=$PATH:/usr/sbin; exec sendmail -oi -t", NULL });
 	buf_printf(in, "To: %s\nSubject:", to);
@@ -68,12 +68,12 @@ make_mail(struct errand *e, struct buf *in, const char *to,
 /* The URL often holds a token, so it stays out of the process list. curl -f
  * takes a redirect for success, so the status is checked too. */
 static void
-make_webhook(struct errand *e, struct buf *in, const char *url,
+make_webhook(struct checkrun *e, struct buf *in, const char *url,
     const struct fact *facts)
 {
 	struct buf json;
 
-	errand_add(e,
+	checkrun_add(e,
 	    (const char *const[]){ "curl", "-q", "-fsSg", "-o", "/dev/null",
 		"--max-time", "20", "-w", "%{stderr}HTTP status %{http_code}",
 		"-H", "Content-Type: application/json", "-K", "-", NULL });
@@ -94,23 +94,23 @@ make_webhook(struct errand *e, struct buf *in, const char *url,
 }
 
 static void
-make_script(struct errand *e, const char *command, const struct fact *facts)
+make_script(struct checkrun *e, const char *command, const struct fact *facts)
 {
 	char variable[1200];
 
-	errand_add(e, (const char *const[]){ "env", NULL });
+	checkrun_add(e, (const char *const[]){ "env", NULL });
 	for (size_t i = 0; i < FACTS; i++) {
 		snprintf(variable, sizeof variable, "XENDECK_%s=%s",
 		    facts[i].name, facts[i].value);
 		for (char *p = variable; *p != '='; p++)
 			*p = (char)toupper((unsigned char)*p);
-		errand_add(e, (const char *const[]){ variable, NULL });
+		checkrun_add(e, (const char *const[]){ variable, NULL });
 	}
-	errand_add(e, (const char *const[]){ "sh", "-c", command, NULL });
+	checkrun_add(e, (const char *const[]){ "sh", "-c", command, NULL });
 }
 
-struct errand *
-notify_errand(const struct conf_reaction *r, const struct notification *n)
+struct checkrun *
+notify_new_run(const struct conf_reaction *r, const struct notification *n)
 {
 	char when[32] = "";
 	const struct fact facts[FACTS] = { { "text", n->text },
@@ -119,7 +119,7 @@ notify_errand(const struct conf_reaction *r, const struct notification *n)
 		{ "subject", n->subject }, { "host", n->host },
 		{ "check", n->check }, { "item", n->item }, { "time", when } };
 	const time_t seconds = (time_t)(n->wall_ms / 1000);
-	struct errand *e = errand_new(NOTIFY_MS);
+	struct checkrun *e = checkrun_new(NOTIFY_MS);
 	struct buf in;
 	struct tm tm;
 

@@ -1,7 +1,7 @@
 #ifndef XENDECK_NOTIFY_H
 #define XENDECK_NOTIFY_H
 
-#include "core/monitor/errand.h"
+#include "core/monitor/checkrun.h"
 
 /* The facts of a notification, as clean text; "" where there is none. */
 struct notification {
@@ -12,7 +12,7 @@ struct notification {
 };
 
 /* One try, for mail, webhook and script. */
-struct errand *
-notify_errand(const struct conf_reaction *r, const struct notification *n);
+struct checkrun *
+notify_new_run(const struct conf_reaction *r, const struct notification *n);
 
 #endif

@@ -212,7 +212,7 @@ outbox_add(struct outbox *o, const struct conf_reaction *r,
 static void
 send_message(const struct outbox *o, struct message *p)
 {
-	struct errand *e = notify_errand(p->receiver, &p->n);
+	struct checkrun *e = notify_new_run(p->receiver, &p->n);
 
 	e->message = p->n.wall_ms;
 	p->sending = true;

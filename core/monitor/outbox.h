@@ -11,7 +11,7 @@ struct outbox {
 	struct span_sink history;
 	/* Both get history.arg. send owns e, and leads to outbox_result later.
 	 */
-	void (*send)(void *arg, struct errand *e);
+	void (*send)(void *arg, struct checkrun *e);
 	void (*dropped)(void *arg, const struct notification *n,
 	    const char *why);
 
@@ -29,7 +29,7 @@ void outbox_add(struct outbox *o, const struct conf_reaction *r,
     const struct notification *n);
 /* Sends what is due. */
 void outbox_turn(struct outbox *o);
-/* For the errand with that message. error NULL: it was accepted. */
+/* For the run with that message. error NULL: it was accepted. */
 void outbox_result(struct outbox *o, int64_t message, const char *error);
 /* Why a message has failed for about a minute, or "". */
 const char *outbox_trouble(const struct outbox *o);

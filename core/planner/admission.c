@@ -7,7 +7,7 @@
 
 #include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
-#include "core/planner/newcomer.h"
+#include "core/planner/plannedvm.h"
 #include "core/base/mem.h"
 #include "core/planner/survive.h"
 #include "core/base/words.h"
@@ -126,9 +126,9 @@ name_hosts(char *out, size_t size, const struct survival *s,
 static void
 carry_out(struct fleet *f, const struct plan *p, const struct model *m)
 {
-	if (newcomer_any(p, m)) {
+	if (plannedvm_any(p, m)) {
 		fleet_free(f);
-		newcomer_fleet(f, NULL, p, m, cluster_of(p, m));
+		plannedvm_fleet(f, NULL, p, m, cluster_of(p, m));
 		fleet_devices_require(f, m, DEVREACH_REPLICA);
 	}
 	fleet_mark(f, &p->mark, m);

@@ -34,8 +34,8 @@ struct maker {
 	 * the present one. */
 	const struct conf_group **in;
 	uint32_t *found;
-	const struct fleet_newcomer *newcomers; /* they follow those of names */
-	size_t nnewcomers;
+	const struct fleet_plannedvm *plannedvms; /* they follow those of names */
+	size_t nplannedvms;
 	struct arena mem;     /* until the fleet is sealed */
 };
 
@@ -433,7 +433,7 @@ add_vms(struct maker *k)
 	}
 	globs_sort(&k->names);
 	k->in = arena_array(&k->mem, n + 1, sizeof(void *));
-	k->found = arena_array(&k->mem, n + k->nnewcomers + 1,
+	k->found = arena_array(&k->mem, n + k->nplannedvms + 1,
 	    sizeof *k->found);
 	for (size_t i = 0; i < k->names.n; i++)
 		add_vm(k, model_vm_at(k->m, k->names.v[i].id),
@@ -442,7 +442,7 @@ add_vms(struct maker *k)
 
 /* The model may still have a deleted VM of its name. */
 static void
-add_newcomer(struct maker *k, const struct fleet_newcomer *new)
+add_plannedvm(struct maker *k, const struct fleet_plannedvm *new)
 {
 	const struct vm vm = { .def_priority = new->priority,
 		.conf = conf_find_vm(k->conf, k->cluster, new->name) };
@@ -545,8 +545,8 @@ add_group(struct maker *k, const struct conf_group *g)
 				k->found[n++] = i;
 			k->in[i] = g;
 		}
-	for (size_t i = 0; i < k->nnewcomers; i++)
-		if (globs_match(g->vms, k->newcomers[i].name))
+	for (size_t i = 0; i < k->nplannedvms; i++)
+		if (globs_match(g->vms, k->plannedvms[i].name))
 			k->found[n++] = (uint32_t)(k->names.n + i);
 	if (n < 2)
 		return;
@@ -575,17 +575,17 @@ set_limits(struct fleet *f, const struct conf_cluster *c)
 void
 fleet_of_model(struct fleet *f, const struct model *m, uint32_t cluster)
 {
-	fleet_with_newcomers(f, m, cluster, NULL, 0);
+	fleet_with_plannedvms(f, m, cluster, NULL, 0);
 	fleet_devices_require(f, m, DEVREACH_UNKNOWN);
 }
 
 void
-fleet_with_newcomers(struct fleet *f, const struct model *m, uint32_t cluster,
-    const struct fleet_newcomer *v, size_t n)
+fleet_with_plannedvms(struct fleet *f, const struct model *m, uint32_t cluster,
+    const struct fleet_plannedvm *v, size_t n)
 {
 	struct maker k = { .f = f, .m = m, .conf = model_conf(m),
 		.cluster = cluster, .all_hvm = true, .shadow = true,
-		.newcomers = v, .nnewcomers = n };
+		.plannedvms = v, .nplannedvms = n };
 	size_t nhosts = model_nhosts(m);
 
 	fleet_init(f);
@@ -598,7 +598,7 @@ fleet_with_newcomers(struct fleet *f, const struct model *m, uint32_t cluster,
 			add_host(&k, model_host(m, i));
 	add_vms(&k);
 	for (size_t i = 0; i < n; i++)
-		add_newcomer(&k, &v[i]);
+		add_plannedvm(&k, &v[i]);
 	measure_own(&k);
 	add_away(&k);
 	for (size_t i = 0; i < k.conf->ngroups; i++)

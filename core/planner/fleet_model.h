@@ -21,7 +21,7 @@ void fleet_of_model(struct fleet *f, const struct model *m, uint32_t cluster);
 
 /* A VM that the model does not have yet. Its entry in the configuration and its
  * groups apply, by its name. */
-struct fleet_newcomer {
+struct fleet_plannedvm {
 	const char *name;
 	enum vm_type type;
 	int64_t kb; /* with Xen's overhead */
@@ -32,8 +32,8 @@ struct fleet_newcomer {
 
 /* As fleet_of_model, with those VMs too. Their id is MODEL_NONE. Who wants to
  * move the others calls fleet_devices_require. */
-void fleet_with_newcomers(struct fleet *f, const struct model *m,
-    uint32_t cluster, const struct fleet_newcomer *v, size_t n);
+void fleet_with_plannedvms(struct fleet *f, const struct model *m,
+    uint32_t cluster, const struct fleet_plannedvm *v, size_t n);
 
 /* As it will be when that mark is set, or taken away. */
 void fleet_mark(struct fleet *f, const struct plan_mark *mark,

@@ -9,7 +9,7 @@
 #include "core/config/confnet.h"
 #include "core/model/bridge.h"
 #include "core/model/room.h"
-#include "core/planner/newcomer.h"
+#include "core/planner/plannedvm.h"
 #include "core/storage/newvm.h"
 
 static int64_t
@@ -75,11 +75,11 @@ is_equipped(const struct newvm *n, uint32_t host, const struct model *m)
 }
 
 static void
-begin_planner(struct newcomer *c, const struct newvm *n, const struct plan *p,
+begin_planner(struct plannedvm *c, const struct newvm *n, const struct plan *p,
     const struct model *m)
 {
 	int vcpus = n->vcpus > 0 ? n->vcpus : 1;
-	const struct fleet_newcomer vm = { .name = n->name,
+	const struct fleet_plannedvm vm = { .name = n->name,
 		.type = n->type,
 		.kb = room_needed_kb(n->type, n->mem_kb,
 		    n->maxmem_kb > n->mem_kb ? n->maxmem_kb : n->mem_kb,
@@ -88,7 +88,7 @@ begin_planner(struct newcomer *c, const struct newvm *n, const struct plan *p,
 		.priority = n->priority,
 		.host = MODEL_NONE };
 
-	newcomer_init(c, &vm, p, m, n->cluster);
+	plannedvm_init(c, &vm, p, m, n->cluster);
 }
 
 /* If no host can take it, the one with most free memory is the one to refuse
@@ -98,7 +98,7 @@ choose_host(const struct newvm *n, const struct plan *p, const struct model *m)
 {
 	bool *usable = x_calloc(model_nhosts(m), sizeof *usable);
 	const struct host *roomy = NULL;
-	struct newcomer planner;
+	struct plannedvm planner;
 	uint32_t best;
 
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
@@ -114,8 +114,8 @@ choose_host(const struct newvm *n, const struct plan *p, const struct model *m)
 			roomy = h;
 	}
 	begin_planner(&planner, n, p, m);
-	best = newcomer_choose(&planner, usable);
-	newcomer_free(&planner);
+	best = plannedvm_choose(&planner, usable);
+	plannedvm_free(&planner);
 	x_free(usable);
 	return best == MODEL_NONE && roomy != NULL ? roomy->id : best;
 }
@@ -165,7 +165,7 @@ void
 newvm_tell_place(struct newvm *n, const struct plan *p, const struct model *m)
 {
 	const char *host = model_host(m, n->host)->name;
-	struct newcomer planner;
+	struct plannedvm planner;
 	enum seat_no no;
 	char why[TASK_VALUE];
 
@@ -174,8 +174,8 @@ newvm_tell_place(struct newvm *n, const struct plan *p, const struct model *m)
 		return;
 	}
 	begin_planner(&planner, n, p, m);
-	no = newcomer_judge(&planner, n->host);
-	newcomer_free(&planner);
+	no = plannedvm_judge(&planner, n->host);
+	plannedvm_free(&planner);
 	if (no == SEAT_FORBIDDEN)
 		newvm_tell(n, "Warning: %s can run only PV guests.", host);
 	else if (no == SEAT_VCPUS && n->start)

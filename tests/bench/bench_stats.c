@@ -4,13 +4,13 @@
 #include <stdio.h>
 #include <time.h>
 
-#include "backends/monitor/spanwrite.h"
+#include "backends/monitor/historywrite.h"
 #include "core/base/prng.h"
 #include "core/monitor/stats.h"
 
 enum { VMS = 1000, SAMPLES_PER_S = 2 };
 
-static struct spandb db;
+static struct historydb db;
 static struct buf lines;
 
 static void
@@ -34,7 +34,7 @@ write_slot(const char *kind, int64_t step, int64_t at)
 				{ step * SAMPLES_PER_S, step * peak, peak } });
 		}
 	}
-	spanwrite_lines(&db, lines.p, lines.len, SPANWRITE_OWN);
+	historywrite_lines(&db, lines.p, lines.len, HISTORYWRITE_OWN);
 	buf_clear(&lines);
 }
 
@@ -48,20 +48,20 @@ main(int argc, char **argv)
 	if (argc != 2)
 		return 2;
 	buf_init(&lines, 16 << 20);
-	spanwrite_open(&db, argv[1]);
-	spandb_query(&db, "PRAGMA synchronous = OFF", NULL, NULL, NULL);
+	historywrite_open(&db, argv[1]);
+	historydb_query(&db, "PRAGMA synchronous = OFF", NULL, NULL, NULL);
 	for (; at < now - STATS_HOUR; at += STATS_MINUTE)
 		for (const struct stats_tier *t = stats_tiers;
 		     t < stats_tiers + STATS_TIERS; t++)
 			if (at % t->step == 0 && at > now - t->keep * 21 / 20)
 				write_slot(STATS_COPY, t->step, at);
-	spandb_query(&db, "PRAGMA synchronous = FULL", NULL, NULL, NULL);
+	historydb_query(&db, "PRAGMA synchronous = FULL", NULL, NULL, NULL);
 	for (began = clock(); at < now; at += STATS_MINUTE)
 		write_slot(STATS_NEW, STATS_MINUTE, at);
 	printf("storing: %.2f %% of a core\n",
 	    100.0 * (double)(clock() - began) / CLOCKS_PER_SEC / STATS_HOUR);
 	fputs(db.err.msg, stderr);
-	spandb_close(&db);
+	historydb_close(&db);
 	buf_free(&lines);
 	return db.err.kind != ERR_NONE;
 }

@@ -21,12 +21,12 @@ put(void *arg, const struct span *s)
 }
 
 static void
-send_message(void *arg, struct errand *e)
+send_message(void *arg, struct checkrun *e)
 {
 	(void)arg;
 	sent.v = x_grow(sent.v, sent.n, &sent.cap, sizeof *sent.v);
 	sent.v[sent.n++] = e->message;
-	errand_free(e);
+	checkrun_free(e);
 }
 
 static void

@@ -20,7 +20,7 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 {
 	inc 'backends/|tui/' core | complain "core includes another layer"
 	inc 'tui/' backends | complain "backends includes tui"
-	inc 'backends/' tui | grep -vE '^tui/session/(wiring|wiring_observe|work|memory|sharing|archive|monitoring|settings|hanode|hahosts|harevision|upgrade|hop[a-z]*|timelines)\.c:' |
+	inc 'backends/' tui | grep -vE '^tui/session/(wiring|wiring_observe|work|memory|historyin|historyout|monitoring|settings|hanode|hahosts|harevision|upgrade|hop[a-z]*|timelines)\.c:' |
 	    complain "only the wiring in tui/session may include backends"
 	inc 'curses|ncurses|term\.h|libxl|xen|libssh2|libconfig|json|sqlite|sys/socket|netinet|netdb|sys/wait|sys/time|signal\.h|unistd\.h|fcntl\.h' core |
 	    complain "core is not pure"
@@ -38,10 +38,10 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "libxxhash outside digest.c"
 	inc 'libconfig' core backends tui | grep -v '^backends/config/confread\.c:' |
 	    complain "libconfig outside backends/config/confread.c"
-	inc 'sqlite' core backends tui | grep -vE '^backends/(journal/journal[a-z_]*|monitor/spandb)\.[ch]:' |
-	    complain "SQLite outside backends/journal* and spandb.c"
-	inc 'libpq' core backends tui | grep -v '^backends/monitor/spandb\.c:' |
-	    complain "libpq outside spandb.c"
+	inc 'sqlite' core backends tui | grep -vE '^backends/(journal/journal[a-z_]*|monitor/historydb)\.[ch]:' |
+	    complain "SQLite outside backends/journal* and historydb.c"
+	inc 'libpq' core backends tui | grep -v '^backends/monitor/historydb\.c:' |
+	    complain "libpq outside historydb.c"
 	inc 'libxml' core backends tui | grep -vE '^backends/((observe/crmxml|source/xmltree)\.c:|os/library\.c:.*xmlversion)' |
 	    complain "libxml2 outside crmxml.c and xmltree.c"
 	inc 'archive|zlib' core backends tui | grep -vE '^backends/(source/unarchive|guestedit/guestinitrd)\.c:' |

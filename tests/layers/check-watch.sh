@@ -18,7 +18,7 @@ fleet fleet_model gather model_oath move_window prospect room suppose survive wi
 outlook detour packing reorg reorg_check reorg_check_end reorg_check_group reorg_check_room
 reorg_check_time reorg_cost reorg_hold reorg_left reorg_schedule reorg_whom route search seats
 seats_rules settle settle_room spread
-alarm_services conf_schema_monitor services span spandb spanpipe sharing simchecks
+alarm_services conf_schema_monitor services span historydb historypipe historyin simchecks
 bytes oath conf_storage notice conf_fence defname diskspec hostsetup hostsetup_sh
 crmxml defdiff health health_sh library libvirt pacemaker replica replicaduty replication serverobs
 diskid bridge devreach fleet_devices defpending xlpatch xledit

@@ -10,7 +10,7 @@
 #include "core/base/mem.h"
 #include "core/monitor/metrics.h"
 #include "core/planner/prospect.h"
-#include "tui/session/sharing.h"
+#include "tui/session/historyin.h"
 #include "tui/term/jsonout.h"
 #include "tui/session/session.h"
 #include "tui/cli/verb.h"
@@ -81,7 +81,7 @@ verb_alarms_now(struct session *s)
 	session_gather(s, 0);
 	if (s->reel == NULL && session_knows(s, NEED_WORD))
 		session_await(s, NEED_DEFS); /* health comes with them */
-	sharing_read(s->model);
+	historyin_read(s->model);
 	hurry(&s->conf.alarms);
 	alarms_update(a, s->model, mono_add_ms(model_now(s->model), 1),
 	    session_wall_ms(s, model_now(s->model)), &next);

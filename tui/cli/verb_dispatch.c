@@ -12,9 +12,9 @@
 #include "tui/cli/verb_order.h"
 #include "tui/commands/verb_call.h"
 #include "tui/commands/verb_files.h"
+#include "tui/session/historyin.h"
 #include "tui/session/known.h"
 #include "tui/session/preflight.h"
-#include "tui/session/sharing.h"
 #include "tui/term/password.h"
 #include "tui/term/signals.h"
 
@@ -168,7 +168,7 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 		return rc;
 	if (call->verb->list != NULL) {
 		if (call->verb == &verb_checks)
-			sharing_read(s.model);
+			historyin_read(s.model);
 		if (call->verb == &verb_protection)
 			prospects_note_now(s.model);
 		rc = print_listing(&s, call);

@@ -69,7 +69,7 @@ log_line(const char *lead, const char *text)
 }
 
 static void
-log_mirror(void *arg, const struct span *trouble)
+log_history(void *arg, const struct span *trouble)
 {
 	(void)arg;
 	if (trouble->text[0] != '\0')
@@ -201,8 +201,8 @@ open_daemon(struct daemon *d, const struct settings *o, struct err *err)
 	d->pools = (struct poolwatch){ &d->s, d->work, .cluster = o->only };
 	if (o->role == GUARD_RESOURCE) {
 		d->copies = hanode_begin_copies(&d->s);
-		d->mirror = hanode_begin_mirror(&d->s,
-		    &(struct span_sink){ log_mirror, NULL });
+		d->mirror = hanode_copy_history(&d->s,
+		    &(struct span_sink){ log_history, NULL });
 	}
 	return open_guards(d, o, err);
 }
@@ -308,7 +308,7 @@ turn(struct daemon *d)
 		if (d->work != NULL)
 			work_keep_alarm(d->work, &r);
 		else
-			archive_share(&d->s.archive, &d->s.wiring,
+			historyout_share(&d->s.history_out, &d->s.wiring,
 			    (struct span){ "ack", .subject = r.what },
 			    r.until_ms);
 	wall_journal_turn(&d->onlooker, loop_now());

@@ -99,7 +99,7 @@ print_report(const struct report *r, const struct verb_ctx *ctx,
 	else
 		rc = verb_conf(ctx, &conf);
 	if (rc == 0 &&
-	    archive_query(&conf, r->sql,
+	    historyout_query(&conf, r->sql,
 		(const char *const[]){ since, until,
 		    call->args.n > 0 ? call->args.v[0] : "", NULL },
 		r->row, &table, &err) != 0)

@@ -12,7 +12,7 @@
 #include "tui/cli/verb.h"
 #include "tui/commands/stats_query.h"
 #include "tui/console/app_stats.h"
-#include "tui/session/archive.h"
+#include "tui/session/historyout.h"
 #include "tui/session/timelines.h"
 #include "tui/table/chart.h"
 
@@ -261,7 +261,7 @@ busiest(struct report *r)
 		&r->err) != 0 ||
 	    stats_query_period(&r->want, r->call, loop_wall_ms(), &r->err) !=
 		0 ||
-	    archive_query(&r->conf,
+	    historyout_query(&r->conf,
 		"SELECT DISTINCT cluster, subject FROM xendeck_history WHERE "
 		"kind "
 		"= 'vm' AND seen_ms >= $1 ORDER BY subject, cluster",

@@ -128,9 +128,9 @@ begin(struct console *c, struct err *e)
 		c->reporter = wiring_beside(o->wiring);
 	admitting_open(&c->admitting, o->wiring, &c->app);
 	set_up_app(c);
-	c->sharing = (struct sharing){ o->model, c->alarms, .wiring = o->wiring };
+	c->history_in = (struct historyin){ o->model, c->alarms, .wiring = o->wiring };
 	if (o->wiring != NULL && o->model != NULL)
-		sharing_open(&c->sharing);
+		historyin_open(&c->history_in);
 	join_loops(c);
 	term_set_mouse(c->term, c->app.mouse);
 	console_resize(c);
@@ -376,7 +376,7 @@ leave(struct console *c)
 	if (c->app.prospects != NULL)
 		foresight_close(&c->foresight);
 	timelines_stop(&c->timelines);
-	sharing_close(&c->sharing);
+	historyin_close(&c->history_in);
 	travel_free(&c->travel);
 	app_free(&c->app);
 	alarms_free(c->alarms);

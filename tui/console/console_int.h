@@ -8,7 +8,7 @@
 #include "tui/session/admitting.h"
 #include "tui/console/app.h"
 #include "tui/session/guarding.h"
-#include "tui/session/sharing.h"
+#include "tui/session/historyin.h"
 #include "tui/session/timelines.h"
 #include "tui/term/canvas.h"
 #include "tui/console/console.h"
@@ -32,7 +32,7 @@ struct console {
 	struct editing editing;
 	struct travel travel;
 	struct foresight foresight;
-	struct sharing sharing;
+	struct historyin history_in;
 	struct timelines timelines;
 	struct admitting admitting;
 	struct guarding guarding; /* of the demo */

@@ -5,14 +5,14 @@
 
 #include "backends/config/confwrite.h"
 #include "backends/ha/hafence.h"
-#include "backends/ha/hamirror.h"
+#include "backends/ha/hahistory.h"
 #include "backends/ha/hamove.h"
 #include "backends/ha/hapeer.h"
 #include "backends/ha/haquorum.h"
 #include "backends/ha/hareserve.h"
 #include "backends/ha/hasync.h"
 #include "backends/hosts/servercall.h"
-#include "backends/monitor/spanpipe.h"
+#include "backends/monitor/historypipe.h"
 #include "core/base/mem.h"
 
 int
@@ -196,7 +196,7 @@ hanode_report_copies(struct backend *const *copies, struct guarding *g)
 
 		if (copies[i] != NULL && guard != NULL)
 			guard_set_unsynced(guard, i,
-			    spanpipe_trouble(copies[i]));
+			    historypipe_trouble(copies[i]));
 	}
 }
 
@@ -209,13 +209,13 @@ hanode_end_copies(struct backend **copies, struct session *s)
 }
 
 struct backend *
-hanode_begin_mirror(struct session *s, const struct span_sink *sink)
+hanode_copy_history(struct session *s, const struct span_sink *sink)
 {
 	struct backend *b;
 
 	if (s->conf.history != NULL)
 		return NULL;
-	b = hamirror_new(&s->conf, sink);
+	b = hahistory_new(&s->conf, sink);
 	wiring_add(&s->wiring, b);
 	return b;
 }

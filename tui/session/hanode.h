@@ -52,6 +52,6 @@ void hanode_end_copies(struct backend **copies, struct session *s);
 /* Mirrors the history too, unless PostgreSQL has it: then it returns NULL.
  * Errors go to the sink. End it with wiring_end. */
 struct backend *
-hanode_begin_mirror(struct session *s, const struct span_sink *sink);
+hanode_copy_history(struct session *s, const struct span_sink *sink);
 
 #endif

@@ -1,11 +1,11 @@
-/* Connects core/monitor with the errands and the history. Actions have their
+/* Connects core/monitor with its runner and the history. Actions have their
  * own queue, so that checks which hang cannot delay them. */
 #include "tui/session/monitoring.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/monitor/errands.h"
+#include "backends/monitor/checkrunner.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/config/conf_schema.h"
@@ -20,7 +20,7 @@ put_span(void *arg, const struct span *span)
 	const struct monitoring *o = arg;
 
 	if (!o->stands_in || !globs_match("vm *-check mark", span->kind))
-		archive_put(&o->s->archive, &o->s->wiring, span);
+		historyout_put(&o->s->history_out, &o->s->wiring, span);
 }
 
 static void
@@ -33,15 +33,15 @@ put_event(struct monitoring *o, struct span span)
 }
 
 static void
-run_check(void *arg, struct errand *e)
+run_check(void *arg, struct checkrun *e)
 {
-	errands_add(((struct monitoring *)arg)->checks, e);
+	checkrunner_add(((struct monitoring *)arg)->checks, e);
 }
 
 static void
-run_action(void *arg, struct errand *e)
+run_action(void *arg, struct checkrun *e)
 {
-	errands_add(((struct monitoring *)arg)->actions, e);
+	checkrunner_add(((struct monitoring *)arg)->actions, e);
 }
 
 /* error NULL: it worked. */
@@ -69,7 +69,7 @@ report_dropped(void *arg, const struct notification *n, const char *why)
 }
 
 static bool
-has_succeeded(const struct errand *e, int status, const char *output)
+has_succeeded(const struct checkrun *e, int status, const char *output)
 {
 	return status == 0 &&
 	    (e->receipt == NULL ||
@@ -77,7 +77,7 @@ has_succeeded(const struct errand *e, int status, const char *output)
 }
 
 static void
-take_result(void *arg, const struct errand *e, int status, const char *output,
+take_result(void *arg, const struct checkrun *e, int status, const char *output,
     size_t n)
 {
 	struct monitoring *o = arg;
@@ -130,8 +130,7 @@ change(struct monitoring *o, const struct conf_reaction *r,
 	if (rc == 0)
 		quotas_count(&o->quotas, &cap, now);
 	if (rc == 0 && r->type == REACT_RESTART_SERVICE) {
-		struct errand *e =
-		    check_restart_errand(o->s->model, x->service);
+		struct checkrun *e = check_new_restart(o->s->model, x->service);
 
 		e->about = about;
 		e->about.subject = arena_strdup(&e->mem, about.subject);
@@ -181,7 +180,7 @@ void
 monitoring_open(struct monitoring *o)
 {
 	struct session *s = o->s;
-	char *file = s->conf.simulated ? NULL : sharing_file(&s->conf);
+	char *file = s->conf.simulated ? NULL : historyin_file(&s->conf);
 	struct mono next = MONO_NEVER;
 	struct err err;
 
@@ -194,18 +193,18 @@ monitoring_open(struct monitoring *o)
 	o->quotas = (struct quotas){ .history = { put_span, o } };
 	o->outbox = (struct outbox){ s->model, { put_span, o },
 		.send = run_action, .dropped = report_dropped };
-	o->sharing =
-	    (struct sharing){ s->model, o->alarms, true, .wiring = &s->wiring };
+	o->history_in = (struct historyin){ s->model, o->alarms, true,
+		.wiring = &s->wiring };
 	o->begin = mono_add_ms(loop_now(), session_patience_ms(s));
-	o->checks = errands_new(take_result, o);
-	o->actions = errands_new(take_result, o);
+	o->checks = checkrunner_new(take_result, o);
+	o->actions = checkrunner_new(take_result, o);
 	wiring_add(&s->wiring, o->checks);
 	wiring_add(&s->wiring, o->actions);
-	sharing_open(&o->sharing);
+	historyin_open(&o->history_in);
 	model_tick(s->model, loop_now(), loop_wall_ms(), &next);
 	if (file != NULL &&
 	    (statefile_make_dirs(file, &err) != 0 ||
-		sharing_read_from(file, &(struct span_sink){ recall, o },
+		historyin_read_from(file, &(struct span_sink){ recall, o },
 		    &err) != 0))
 		o->log("warning", err.msg);
 	x_free(file);
@@ -230,7 +229,7 @@ void
 monitoring_turn(struct monitoring *o)
 {
 	struct session *s = o->s;
-	const char *trouble = archive_trouble(&s->archive);
+	const char *trouble = historyout_trouble(&s->history_out);
 
 	if (!mono_reached(o->begin, loop_now()) && !session_knows(s, NEED_DEFS))
 		return;
@@ -263,7 +262,7 @@ monitoring_test(struct monitoring *o)
 		if (r->type == REACT_POPUP)
 			react(o, r, &n, NULL);
 		else if (r->type > REACT_BALANCE)
-			run_action(o, notify_errand(r, &n));
+			run_action(o, notify_new_run(r, &n));
 		sent += r->type > REACT_BALANCE;
 	}
 	return sent;
@@ -276,13 +275,13 @@ monitoring_close(struct monitoring *o, int64_t wait_ms)
 	size_t unfinished;
 
 	wiring_end(&o->s->wiring, o->checks);
-	while ((unfinished = errands_count(o->actions)) > 0 &&
+	while ((unfinished = checkrunner_count(o->actions)) > 0 &&
 	    !mono_reached(end, loop_now()))
 		session_turn(o->s, mono_add_ms(loop_now(), 1000));
 	if (unfinished > 0)
 		o->log("warning", "an action was cut off");
 	wiring_end(&o->s->wiring, o->actions);
-	sharing_close(&o->sharing);
+	historyin_close(&o->history_in);
 	sampler_close(&o->sampler);
 	checker_free(&o->checker);
 	escalation_free(&o->escalation);

@@ -6,8 +6,8 @@
 #include "core/monitor/outbox.h"
 #include "core/monitor/quota.h"
 #include "core/monitor/sampler.h"
+#include "tui/session/historyin.h"
 #include "tui/session/session.h"
-#include "tui/session/sharing.h"
 
 /* Guard's monitoring: checks, history, alarm actions and the metrics file. Set
  * the members up to arg and zero the rest. */
@@ -29,7 +29,7 @@ struct monitoring {
 	struct escalation escalation;
 	struct outbox outbox;
 	struct quotas quotas;
-	struct sharing sharing;
+	struct historyin history_in;
 	struct backend *checks, *actions;
 	struct mono begin, metrics_due;
 	int64_t event_ms; /* of the last event, to keep their times distinct */

@@ -76,7 +76,7 @@ session_open_replay(struct session *s, const char *path, struct err *err)
 void
 session_close(struct session *s)
 {
-	archive_close(&s->archive, &s->wiring);
+	historyout_close(&s->history_out, &s->wiring);
 	wiring_close(&s->wiring);
 	wiring_end_logins(&s->sockets);
 	for (size_t i = 0; s->last != NULL && i < s->conf.nhosts; i++)

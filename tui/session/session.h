@@ -10,7 +10,7 @@
 #include "core/jobs/oath.h"
 #include "core/replay/player.h"
 #include "core/replay/reading.h"
-#include "tui/session/archive.h"
+#include "tui/session/historyout.h"
 #include "tui/session/wiring.h"
 
 /* A configuration at work: its backends, the model they feed, and what listens
@@ -27,7 +27,7 @@ struct session {
 	struct model *model;
 	struct wiring wiring;
 	char *sockets;              /* of its tasks' logins; or NULL */
-	struct archive archive;
+	struct historyout history_out;
 	struct tape *tape;          /* NULL: nothing is kept, */
 	struct err tape_err;        /* because, if it was asked for */
 	struct reel *reel;          /* a recording in place of hosts, or NULL */

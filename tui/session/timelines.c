@@ -7,18 +7,18 @@
 #include "backends/os/spawn.h"
 #include "backends/sim/simstats.h"
 #include "core/base/mem.h"
-#include "tui/session/sharing.h"
+#include "tui/session/historyin.h"
 
 void
 timelines_read(const struct conf *conf, const struct timeline_want *v, size_t n,
     const struct timeline_sink *to)
 {
-	char *place = sharing_place(conf);
+	char *place = historyin_place(conf);
 	int64_t now = loop_wall_ms() / 1000;
-	struct spandb d = { .lite = NULL };
+	struct historydb d = { .lite = NULL };
 
 	if (place != NULL)
-		spandb_open(&d, place, false);
+		historydb_open(&d, place, false);
 	for (size_t i = 0; i < n; i++) {
 		struct timeline *t = timeline_new(&v[i], now);
 
@@ -29,7 +29,7 @@ timelines_read(const struct conf *conf, const struct timeline_want *v, size_t n,
 		to->put(to->arg, t);
 		x_free(t);
 	}
-	spandb_close(&d);
+	historydb_close(&d);
 	x_free(place);
 }
 

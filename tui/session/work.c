@@ -165,7 +165,7 @@ work_notice(struct work *w, const struct notice *n)
 	struct span shared;
 
 	if (notice_to_span(&shared, &w->s->conf, n))
-		archive_share(&w->s->archive, &w->s->wiring, shared, n->until_ms);
+		historyout_share(&w->s->history_out, &w->s->wiring, shared, n->until_ms);
 	notice_key(key, &w->s->conf, n);
 	journal_acknowledge(w->journal, key, n->until_ms, n->text);
 	take_notice(w, n);
@@ -699,7 +699,7 @@ void
 work_keep_alarm(struct work *w, const struct alarm_record *r)
 {
 	journal_acknowledge(w->journal, r->what, r->until_ms, w->operator);
-	archive_share(&w->s->archive, &w->s->wiring, (struct span){ "ack",
+	historyout_share(&w->s->history_out, &w->s->wiring, (struct span){ "ack",
 	    .subject = r->what, .text = w->operator }, r->until_ms);
 }
 

@@ -15,7 +15,7 @@
 #include "core/alarms/alarm.h"
 #include "core/base/mem.h"
 #include "tui/session/foresight.h"
-#include "tui/session/sharing.h"
+#include "tui/session/historyin.h"
 #include "tui/term/input.h"
 #include "tui/term/signals.h"
 #include "tui/term/style.h"
@@ -40,7 +40,7 @@ struct watch {
 	struct loop loop; /* the wiring's backends and the signals */
 	struct foresight foresight;
 	struct wall_journal journal;
-	struct sharing sharing;
+	struct historyin history_in;
 	unsigned shown_news; /* of it */
 	struct wall_hour hour;
 	struct backend *backends[WIRING_BACKENDS + 1];
@@ -289,8 +289,8 @@ open_hosts(struct watch *w, bool demo)
 	ears = wall_journal_ears(&w->journal);
 	if (!demo) /* its operators have no journal but in memory */
 		wiring_onlook(&w->wiring, &ears);
-	w->sharing = (struct sharing){ w->model, w->alarms, .wiring = &w->wiring };
-	sharing_open(&w->sharing);
+	w->history_in = (struct historyin){ w->model, w->alarms, .wiring = &w->wiring };
+	historyin_open(&w->history_in);
 	w->hour = (struct wall_hour){ &w->wall, &w->wiring,
 		.reader.child = wiring_beside(&w->wiring) };
 	n = w->wiring.loop.nbackends;
@@ -306,7 +306,7 @@ close_hosts(struct watch *w)
 {
 	foresight_close(&w->foresight);
 	wall_hour_close(&w->hour);
-	sharing_close(&w->sharing);
+	historyin_close(&w->history_in);
 	wiring_close(&w->wiring);
 	wall_journal_free(&w->journal);
 	loop_free(&w->loop);

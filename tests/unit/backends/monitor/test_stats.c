@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/monitor/spancopy.h"
-#include "backends/monitor/spanwrite.h"
+#include "backends/monitor/historycopy.h"
+#include "backends/monitor/historywrite.h"
 #include "backends/monitor/statsread.h"
 #include "core/base/mem.h"
 #include "tests/lib/unit.h"
@@ -13,27 +13,27 @@
 #define DAY  (24 * HOUR)
 
 static const int64_t start = 18000 * DAY;
-static struct spandb db, peer;
+static struct historydb db, peer;
 static struct timeline *t;
 static struct buf lines;
 static struct world w;
 
 static void
-store(struct spandb *d, enum spanwrite_origin origin)
+store(struct historydb *d, enum historywrite_origin origin)
 {
-	if (spanwrite_lines(d, lines.p, lines.len, origin) != 0)
+	if (historywrite_lines(d, lines.p, lines.len, origin) != 0)
 		fail_msg("%s", d->err.msg);
 	buf_clear(&lines);
 }
 
 static void
-sample(struct spandb *d, const char *vm, int64_t at, int64_t cpu)
+sample(struct historydb *d, const char *vm, int64_t at, int64_t cpu)
 {
 	stats_put(&(struct span_sink){ span_collect, &lines }, STATS_NEW,
 	    &(struct stats_row){ STATS_MINUTE, start + at,
 		stats_series(STATS_OF_VM, "c0", vm), STATS_CPU,
 		{ 1, cpu, cpu } });
-	store(d, SPANWRITE_OWN);
+	store(d, HISTORYWRITE_OWN);
 }
 
 static void
@@ -41,7 +41,7 @@ put(struct span s, int64_t at)
 {
 	s.since_ms = s.seen_ms = (start + at) * 1000;
 	span_format(&lines, &s);
-	store(&db, SPANWRITE_OWN);
+	store(&db, HISTORYWRITE_OWN);
 }
 
 static void
@@ -52,7 +52,7 @@ rename_vm(const char *from, const char *to, int64_t at)
 
 /* From the start on. */
 static struct stats_sum
-read_vm(struct spandb *d, const char *vm, int64_t now)
+read_vm(struct historydb *d, const char *vm, int64_t now)
 {
 	struct timeline_want want = { .from = start, .to = start + now };
 
@@ -71,9 +71,9 @@ slot(int64_t at)
 }
 
 static int64_t
-count_rows(struct spandb *d)
+count_rows(struct historydb *d)
 {
-	return spandb_number(d, "SELECT count(*) FROM xendeck_stats", NULL);
+	return historydb_number(d, "SELECT count(*) FROM xendeck_stats", NULL);
 }
 
 /* The first day has a peak, six hours without data, and six idle ones. */
@@ -100,7 +100,7 @@ a_peak_survives_the_thinning_and_a_gap_stays_a_gap(void **state)
 		assert_int_equal(stats_average(slot(12 * HOUR)), 0);
 	}
 	assert_int_equal(
-	    spandb_number(&db,
+	    historydb_number(&db,
 		"SELECT count(*) FROM xendeck_stats WHERE peak = 3700", NULL),
 	    1);
 }
@@ -163,16 +163,17 @@ many_warnings_hide_no_failover(void **state)
 
 /* Returns the number of batches. */
 static int
-copy(struct spandb *from, struct spandb *to)
+copy(struct historydb *from, struct historydb *to)
 {
 	int batches = 0;
 
 	for (bool more = true; more; batches++) {
-		const struct spancopy_cursor c = spancopy_cursor(to, "other");
+		const struct historycopy_cursor c =
+		    historycopy_cursor(to, "other");
 
-		more = spancopy_read(&lines, from, "other", &c);
+		more = historycopy_read(&lines, from, "other", &c);
 		assert_string_equal(from->err.msg, "");
-		store(to, SPANWRITE_PEER);
+		store(to, HISTORYWRITE_PEER);
 	}
 	return batches;
 }
@@ -199,7 +200,7 @@ hosts_fill_each_others_gaps_and_count_nothing_twice(void **state)
 		    2447);
 	}
 	assert_int_equal(t->nmarks, 1);
-	assert_int_equal(spandb_number(&peer,
+	assert_int_equal(historydb_number(&peer,
 			     "SELECT count(*) FROM xendeck_history WHERE "
 			     "latest OR kind <> 'alarm'",
 			     NULL),
@@ -212,8 +213,8 @@ set_up(void **state)
 	(void)state;
 	world_init(&w, 1, 1);
 	buf_init(&lines, 16 << 20);
-	spanwrite_open(&db, SPANDB_MEMORY);
-	spanwrite_open(&peer, SPANDB_MEMORY);
+	historywrite_open(&db, HISTORYDB_MEMORY);
+	historywrite_open(&peer, HISTORYDB_MEMORY);
 	return 0;
 }
 
@@ -221,8 +222,8 @@ static int
 tear_down(void **state)
 {
 	(void)state;
-	spandb_close(&db);
-	spandb_close(&peer);
+	historydb_close(&db);
+	historydb_close(&peer);
 	buf_free(&lines);
 	world_free(&w);
 	return 0;

@@ -44,13 +44,13 @@ put(void *arg, const struct span *s)
 }
 
 static void
-send_mail(void *arg, struct errand *e)
+send_mail(void *arg, struct checkrun *e)
 {
 	(void)arg;
 	ntries++;
 	tried = e->message;
 	snprintf(mail, sizeof mail, "%s", e->input);
-	errand_free(e);
+	checkrun_free(e);
 }
 
 static void

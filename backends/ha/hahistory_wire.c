@@ -1,16 +1,16 @@
 /* The messages that carry the history. Either end may send or receive. */
-#include "backends/ha/hapast.h"
+#include "backends/ha/hahistory_wire.h"
 
-#include "backends/monitor/spanwrite.h"
+#include "backends/monitor/historywrite.h"
 #include "core/base/mem.h"
 
 /* Closing it ends a failed transaction, and with it the lock. */
 static int
-result(struct spandb *d, bool more, struct err *err)
+result(struct historydb *d, bool more, struct err *err)
 {
 	if (d->err.kind == ERR_NONE)
 		return more;
-	spandb_close(d);
+	historydb_close(d);
 	*err = d->err;
 	return -1;
 }
@@ -23,14 +23,14 @@ incomplete(struct err *err)
 }
 
 int
-hapast_pack_cursor(struct buf *out, struct spandb *to, const char *source,
+hahistory_pack_cursor(struct buf *out, struct historydb *to, const char *source,
     struct err *err)
 {
-	struct spancopy_cursor c;
+	struct historycopy_cursor c;
 
 	if (source == NULL)
 		return incomplete(err);
-	c = spancopy_cursor(to, source);
+	c = historycopy_cursor(to, source);
 	bytes_put_i64(out, c.seq);
 	for (size_t i = 0; i < STATS_TIERS; i++)
 		bytes_put_i64(out, c.at[i]);
@@ -39,10 +39,10 @@ hapast_pack_cursor(struct buf *out, struct spandb *to, const char *source,
 }
 
 int
-hapast_pack_batch(struct buf *out, struct spandb *from, struct bytes_in *cursor,
-    struct err *err)
+hahistory_pack_batch(struct buf *out, struct historydb *from,
+    struct bytes_in *cursor, struct err *err)
 {
-	struct spancopy_cursor c = { .seq = bytes_i64(cursor) };
+	struct historycopy_cursor c = { .seq = bytes_i64(cursor) };
 	struct buf lines;
 	char *source;
 	bool more;
@@ -52,7 +52,7 @@ hapast_pack_batch(struct buf *out, struct spandb *from, struct bytes_in *cursor,
 	if ((source = bytes_text(cursor)) == NULL)
 		return incomplete(err);
 	buf_init(&lines, out->max / 2);
-	more = spancopy_read(&lines, from, source, &c);
+	more = historycopy_read(&lines, from, source, &c);
 	bytes_put_u32(out, more);
 	buf_add(out, lines.p, lines.len);
 	buf_free(&lines);
@@ -61,12 +61,14 @@ hapast_pack_batch(struct buf *out, struct spandb *from, struct bytes_in *cursor,
 }
 
 int
-hapast_store_batch(struct spandb *to, struct bytes_in *batch, struct err *err)
+hahistory_store_batch(struct historydb *to, struct bytes_in *batch,
+    struct err *err)
 {
 	bool more = bytes_u32(batch) != 0;
 
 	if (batch->bad)
 		return incomplete(err);
-	spanwrite_lines(to, (const char *)batch->p, batch->n, SPANWRITE_PEER);
+	historywrite_lines(to, (const char *)batch->p, batch->n,
+	    HISTORYWRITE_PEER);
 	return result(to, more, err);
 }

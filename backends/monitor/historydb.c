@@ -1,6 +1,6 @@
 /* Wraps SQLite and libpq. No statement here writes: the wall links this file.
  */
-#include "backends/monitor/spandb.h"
+#include "backends/monitor/historydb.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -29,7 +29,7 @@
 LIBRARY_IMPORT(CALLS);
 
 static int
-fail(struct spandb *d)
+fail(struct historydb *d)
 {
 	const char *why =
 	    d->pg != NULL ? lib.PQerrorMessage(d->pg) : sqlite3_errmsg(d->lite);
@@ -40,7 +40,7 @@ fail(struct spandb *d)
 }
 
 static int
-open_postgresql(struct spandb *d, const char *url)
+open_postgresql(struct historydb *d, const char *url)
 {
 	/* The URL comes later, so it can override the limits. */
 	static const char *const keys[] = { "connect_timeout",
@@ -63,15 +63,15 @@ open_postgresql(struct spandb *d, const char *url)
 }
 
 int
-spandb_open(struct spandb *d, const char *place, bool write)
+historydb_open(struct historydb *d, const char *place, bool write)
 {
 	enum { BUSY_MS = 20000 };
 
-	*d = (struct spandb){ .lite = NULL };
-	if (place[0] != '/' && strcmp(place, SPANDB_MEMORY) != 0)
+	*d = (struct historydb){ .lite = NULL };
+	if (place[0] != '/' && strcmp(place, HISTORYDB_MEMORY) != 0)
 		return open_postgresql(d, place);
 	if (!write && access(place, F_OK) != 0 && errno == ENOENT)
-		place = SPANDB_MEMORY;
+		place = HISTORYDB_MEMORY;
 	if (sqlite3_open_v2(place, &d->lite,
 		write ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY,
 		NULL) != SQLITE_OK)
@@ -81,22 +81,22 @@ spandb_open(struct spandb *d, const char *place, bool write)
 }
 
 void
-spandb_close(struct spandb *d)
+historydb_close(struct historydb *d)
 {
 	for (size_t i = 0; d->prepared[i].sql != NULL; i++)
 		sqlite3_finalize(d->prepared[i].statement);
 	sqlite3_close(d->lite);
 	if (d->pg != NULL)
 		lib.PQfinish(d->pg);
-	*d = (struct spandb){ .err = d->err };
+	*d = (struct historydb){ .err = d->err };
 }
 
 static void
-pass_row(const char *fields[SPANDB_ROW_MAX], spandb_row *row, void *arg)
+pass_row(const char *fields[HISTORYDB_ROW_MAX], historydb_row *row, void *arg)
 {
-	char clean[SPANDB_ROW_MAX][SPAN_TEXT_MAX];
+	char clean[HISTORYDB_ROW_MAX][SPAN_TEXT_MAX];
 
-	for (size_t i = 0; i < SPANDB_ROW_MAX; i++) {
+	for (size_t i = 0; i < HISTORYDB_ROW_MAX; i++) {
 		const char *s = fields[i] != NULL ? fields[i] : "";
 
 		utf8_clean(clean[i], SPAN_TEXT_MAX, s, strlen(s));
@@ -104,14 +104,14 @@ pass_row(const char *fields[SPANDB_ROW_MAX], spandb_row *row, void *arg)
 	}
 	if (row != NULL)
 		row(arg, fields);
-	memset(fields, 0, SPANDB_ROW_MAX * sizeof fields[0]);
+	memset(fields, 0, HISTORYDB_ROW_MAX * sizeof fields[0]);
 }
 
 static int
-query_sqlite(struct spandb *d, const char *sql, const char *const *params,
-    int n, spandb_row *row, void *arg)
+query_sqlite(struct historydb *d, const char *sql, const char *const *params,
+    int n, historydb_row *row, void *arg)
 {
-	const char *fields[SPANDB_ROW_MAX] = { NULL };
+	const char *fields[HISTORYDB_ROW_MAX] = { NULL };
 	sqlite3_stmt *s;
 	size_t at = 0;
 	int r;
@@ -131,7 +131,7 @@ query_sqlite(struct spandb *d, const char *sql, const char *const *params,
 		    params[i], -1, SQLITE_STATIC);
 	while ((r = sqlite3_step(s)) == SQLITE_ROW) {
 		for (int i = 0;
-		     i < sqlite3_column_count(s) && i < SPANDB_ROW_MAX; i++)
+		     i < sqlite3_column_count(s) && i < HISTORYDB_ROW_MAX; i++)
 			fields[i] = (const char *)sqlite3_column_text(s, i);
 		pass_row(fields, row, arg);
 	}
@@ -141,10 +141,10 @@ query_sqlite(struct spandb *d, const char *sql, const char *const *params,
 }
 
 int
-spandb_query(struct spandb *d, const char *sql, const char *const *params,
-    spandb_row *row, void *arg)
+historydb_query(struct historydb *d, const char *sql, const char *const *params,
+    historydb_row *row, void *arg)
 {
-	const char *fields[SPANDB_ROW_MAX] = { NULL };
+	const char *fields[HISTORYDB_ROW_MAX] = { NULL };
 	PGresult *result;
 	int n = 0, rc = 0;
 
@@ -159,8 +159,8 @@ spandb_query(struct spandb *d, const char *sql, const char *const *params,
 	    lib.PQresultStatus(result) != PGRES_TUPLES_OK)
 		rc = fail(d);
 	for (int k = 0; k < lib.PQntuples(result); k++) {
-		for (int i = 0; i < lib.PQnfields(result) && i < SPANDB_ROW_MAX;
-		     i++)
+		for (int i = 0;
+		     i < lib.PQnfields(result) && i < HISTORYDB_ROW_MAX; i++)
 			fields[i] = lib.PQgetvalue(result, k, i);
 		pass_row(fields, row, arg);
 	}
@@ -175,19 +175,19 @@ take_number(void *arg, const char *const *fields)
 }
 
 int64_t
-spandb_number(struct spandb *d, const char *sql, const char *param)
+historydb_number(struct historydb *d, const char *sql, const char *param)
 {
 	int64_t n = 0;
 
-	spandb_query(d, sql, (const char *const[]){ param, NULL }, take_number,
-	    &n);
+	historydb_query(d, sql, (const char *const[]){ param, NULL },
+	    take_number, &n);
 	return n;
 }
 
 bool
-spandb_has_table(struct spandb *d, const char *name)
+historydb_has_table(struct historydb *d, const char *name)
 {
-	return spandb_number(d,
+	return historydb_number(d,
 		   d->pg != NULL ?
 		       "SELECT count(to_regclass($1))" :
 		       "SELECT count(*) FROM sqlite_master WHERE name = $1",
@@ -195,12 +195,12 @@ spandb_has_table(struct spandb *d, const char *name)
 }
 
 bool
-spandb_is_set_up(struct spandb *d)
+historydb_is_set_up(struct historydb *d)
 {
-	if (!spandb_has_table(d, "xendeck_meta"))
+	if (!historydb_has_table(d, "xendeck_meta"))
 		return false;
-	if (spandb_number(d, "SELECT value FROM xendeck_meta WHERE name = $1",
-		"format") > 1)
+	if (historydb_number(d,
+		"SELECT value FROM xendeck_meta WHERE name = $1", "format") > 1)
 		err_set(&d->err, ERR_FAILED,
 		    "the history has a newer format; upgrade xendeck");
 	return d->err.kind == ERR_NONE;
@@ -222,15 +222,16 @@ take_news(void *arg, const char *const *fields)
 }
 
 int
-spandb_read_news(struct spandb *d, int64_t *cursor, const struct span_sink *to)
+historydb_read_news(struct historydb *d, int64_t *cursor,
+    const struct span_sink *to)
 {
 	struct news news = { *cursor, to };
 	char from[24];
 	int rc;
 
 	snprintf(from, sizeof from, "%" PRId64, *cursor);
-	rc = spandb_query(d,
-	    "SELECT seq, " SPANDB_COLUMNS
+	rc = historydb_query(d,
+	    "SELECT seq, " HISTORYDB_COLUMNS
 	    " FROM xendeck_history WHERE latest = 1 AND seq > $1 ORDER BY seq",
 	    (const char *const[]){ from, NULL }, take_news, &news);
 	*cursor = news.cursor;

@@ -1,6 +1,6 @@
 /* A TCP check of an IP address is one socket. Everything else is a process
  * group, which is killed when it hangs or floods. */
-#include "backends/monitor/errands.h"
+#include "backends/monitor/checkrunner.h"
 
 #include <errno.h>
 #include <netdb.h>
@@ -28,7 +28,7 @@ enum {
 };
 
 struct attempt {
-	struct errand *e; /* NULL: it is over */
+	struct checkrun *e; /* NULL: it is over */
 	struct spawn child;
 	int socket;
 	size_t slot; /* of the socket */
@@ -36,11 +36,11 @@ struct attempt {
 	struct buf out, err;
 };
 
-struct errands {
+struct checkrunner {
 	struct backend base;
-	errand_done *done;
+	checkrun_done *done;
 	void *arg;
-	struct errand **queue;
+	struct checkrun **queue;
 	size_t queued, cap;
 	struct attempt running[SOCKETS_MAX];
 	size_t n, processes;
@@ -53,12 +53,12 @@ release(struct attempt *a)
 	spawn_close_fd(&a->socket);
 	buf_free(&a->out);
 	buf_free(&a->err);
-	errand_free(a->e);
+	checkrun_free(a->e);
 	a->e = NULL;
 }
 
 static void
-finish(struct errands *all, struct attempt *a, int status)
+finish(struct checkrunner *all, struct attempt *a, int status)
 {
 	const struct buf *b = a->out.len > 0 ? &a->out : &a->err;
 
@@ -67,8 +67,8 @@ finish(struct errands *all, struct attempt *a, int status)
 }
 
 __attribute__((format(printf, 4, 5))) static void
-finish_with(struct errands *all, struct attempt *a, int status, const char *fmt,
-    ...)
+finish_with(struct checkrunner *all, struct attempt *a, int status,
+    const char *fmt, ...)
 {
 	char text[512];
 	va_list ap;
@@ -94,7 +94,7 @@ connect_status(int error)
 }
 
 static void
-finish_connect(struct errands *all, struct attempt *a, int error)
+finish_connect(struct checkrunner *all, struct attempt *a, int error)
 {
 	finish_with(all, a, connect_status(error), "port %d: %s", a->e->port,
 	    error == 0 ? "open" : strerror(error));
@@ -104,7 +104,7 @@ finish_connect(struct errands *all, struct attempt *a, int error)
 static void
 connect_by_name(void *arg, int fd)
 {
-	const struct errand *e = arg;
+	const struct checkrun *e = arg;
 	struct addrinfo *list;
 	char port[16];
 	int error;
@@ -134,7 +134,7 @@ connect_by_name(void *arg, int fd)
 static int
 start_command(struct attempt *a, struct err *err)
 {
-	const struct errand *e = a->e;
+	const struct checkrun *e = a->e;
 	char **argv;
 	int rc;
 
@@ -156,7 +156,7 @@ start_command(struct attempt *a, struct err *err)
 
 /* False: it has to wait. */
 static bool
-start(struct errands *all, struct errand *e, struct mono now)
+start(struct checkrunner *all, struct checkrun *e, struct mono now)
 {
 	struct attempt *a = &all->running[all->n];
 	struct err err;
@@ -180,7 +180,7 @@ start(struct errands *all, struct errand *e, struct mono now)
 		all->n++;
 		all->processes++;
 	} else {
-		finish_with(all, a, ERRAND_BROKEN, "%s", err.msg);
+		finish_with(all, a, CHECKRUN_BROKEN, "%s", err.msg);
 	}
 	return true;
 }
@@ -189,7 +189,7 @@ static void
 prepoll(struct backend *b, struct pollset *ps, struct mono now,
     struct mono *deadline)
 {
-	struct errands *all = (struct errands *)b;
+	struct checkrunner *all = (struct checkrunner *)b;
 	size_t kept = 0;
 
 	for (size_t i = 0; i < all->queued; i++)
@@ -226,7 +226,7 @@ drain(int *fd, struct buf *into)
 }
 
 static void
-serve(struct errands *all, struct attempt *a, const struct pollset *ps,
+serve(struct checkrunner *all, struct attempt *a, const struct pollset *ps,
     struct mono now)
 {
 	int status = 0, error = 0;
@@ -238,15 +238,15 @@ serve(struct errands *all, struct attempt *a, const struct pollset *ps,
 		finish_connect(all, a, error);
 	} else if (!drain(&a->child.out, &a->out) ||
 	    !drain(&a->child.err, &a->err)) {
-		finish_with(all, a, ERRAND_BROKEN,
+		finish_with(all, a, CHECKRUN_BROKEN,
 		    "cut off after %d KiB of output", OUTPUT_MAX / 1024);
 	} else if (ended && WIFEXITED(status)) {
 		finish(all, a, WEXITSTATUS(status));
 	} else if (ended) {
-		finish_with(all, a, ERRAND_BROKEN, "killed by signal %d",
+		finish_with(all, a, CHECKRUN_BROKEN, "killed by signal %d",
 		    WTERMSIG(status));
 	} else if (mono_reached(a->deadline, now)) {
-		finish_with(all, a, ERRAND_TIMEOUT, "timed out after %d s",
+		finish_with(all, a, CHECKRUN_TIMEOUT, "timed out after %d s",
 		    a->e->timeout_ms / 1000);
 	}
 }
@@ -255,7 +255,7 @@ static void
 postpoll(struct backend *b, const struct pollset *ps, struct mono now,
     int64_t wall_ms)
 {
-	struct errands *all = (struct errands *)b;
+	struct checkrunner *all = (struct checkrunner *)b;
 	size_t kept = 0;
 
 	(void)wall_ms;
@@ -271,26 +271,26 @@ postpoll(struct backend *b, const struct pollset *ps, struct mono now,
 }
 
 static void
-free_errands(struct backend *b)
+free_checkrunner(struct backend *b)
 {
-	struct errands *all = (struct errands *)b;
+	struct checkrunner *all = (struct checkrunner *)b;
 
 	for (size_t i = 0; i < all->n; i++)
 		release(&all->running[i]);
 	for (size_t i = 0; i < all->queued; i++)
-		errand_free(all->queue[i]);
+		checkrun_free(all->queue[i]);
 	x_free(all->queue);
 	x_free(all);
 }
 
 struct backend *
-errands_new(errand_done *done, void *arg)
+checkrunner_new(checkrun_done *done, void *arg)
 {
-	static const struct backend_ops ops = { .name = "errands",
+	static const struct backend_ops ops = { .name = "checkrunner",
 		.prepoll = prepoll,
 		.postpoll = postpoll,
-		.free = free_errands };
-	struct errands *all = x_calloc(1, sizeof *all);
+		.free = free_checkrunner };
+	struct checkrunner *all = x_calloc(1, sizeof *all);
 
 	all->base.ops = &ops;
 	all->done = done;
@@ -299,19 +299,19 @@ errands_new(errand_done *done, void *arg)
 }
 
 void
-errands_add(struct backend *b, struct errand *e)
+checkrunner_add(struct backend *b, struct checkrun *e)
 {
-	struct errands *all = (struct errands *)b;
+	struct checkrunner *all = (struct checkrunner *)b;
 
-	all->queue =
-	    x_grow(all->queue, all->queued, &all->cap, sizeof(struct errand *));
+	all->queue = x_grow(all->queue, all->queued, &all->cap,
+	    sizeof(struct checkrun *));
 	all->queue[all->queued++] = e;
 }
 
 size_t
-errands_count(const struct backend *b)
+checkrunner_count(const struct backend *b)
 {
-	const struct errands *all = (const struct errands *)b;
+	const struct checkrunner *all = (const struct checkrunner *)b;
 
 	return all->n + all->queued;
 }

@@ -1,6 +1,6 @@
 /* A batch ends with its new cursor, so both are stored or neither. The newest
  * slot of each tier is still growing, and is sent again each time. */
-#include "backends/monitor/spancopy.h"
+#include "backends/monitor/historycopy.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -13,7 +13,7 @@ enum { BATCH_BYTES = 1 << 18, SPANS = 0 };
 
 struct batch {
 	struct buf *lines;
-	struct spandb *from;
+	struct historydb *from;
 	const char *source;
 	int64_t seq;
 };
@@ -27,19 +27,19 @@ cursor_name(char out[SPAN_TEXT_MAX], const char *source, int64_t step)
 }
 
 static int64_t
-get_cursor(struct spandb *d, const char *source, int64_t step)
+get_cursor(struct historydb *d, const char *source, int64_t step)
 {
 	char name[SPAN_TEXT_MAX];
 
-	return spandb_number(d,
+	return historydb_number(d,
 	    "SELECT value FROM xendeck_meta WHERE name = $1",
 	    cursor_name(name, source, step));
 }
 
-struct spancopy_cursor
-spancopy_cursor(struct spandb *to, const char *source)
+struct historycopy_cursor
+historycopy_cursor(struct historydb *to, const char *source)
 {
-	struct spancopy_cursor c = { .seq = get_cursor(to, source, SPANS) };
+	struct historycopy_cursor c = { .seq = get_cursor(to, source, SPANS) };
 
 	for (size_t i = 0; i < STATS_TIERS; i++)
 		c.at[i] = get_cursor(to, source, stats_tiers[i].step);
@@ -73,14 +73,14 @@ take_span(void *arg, const char *const *fields)
 static bool
 read_spans(struct batch *b)
 {
-	int64_t last = spandb_number(b->from,
+	int64_t last = historydb_number(b->from,
 	    "SELECT max(seq) FROM xendeck_history", NULL);
 	char seq[STATS_NUMBER];
 
 	if (b->seq > last) /* the source has a new history */
 		b->seq = 0;
-	spandb_query(b->from,
-	    "SELECT seq, " SPANDB_COLUMNS
+	historydb_query(b->from,
+	    "SELECT seq, " HISTORYDB_COLUMNS
 	    " FROM xendeck_history WHERE seq > $1 ORDER BY seq LIMIT 1000",
 	    (const char *const[]){ stats_number(seq, b->seq), NULL }, take_span,
 	    b);
@@ -118,11 +118,11 @@ read_tier(const struct batch *b, int64_t step, int64_t at)
 	do {
 		at = next;
 		stats_number(n[1], at);
-		spandb_query(b->from,
+		historydb_query(b->from,
 		    "SELECT min(at) FROM xendeck_stats WHERE step = $1 AND at "
 		    "> $2",
 		    params, take_slot, &next);
-		spandb_query(b->from,
+		historydb_query(b->from,
 		    "SELECT " STATSREAD_COLUMNS
 		    " FROM xendeck_stats WHERE step = $1 AND at = $2",
 		    params, take_row, b->lines);
@@ -134,8 +134,8 @@ read_tier(const struct batch *b, int64_t step, int64_t at)
 }
 
 bool
-spancopy_read(struct buf *lines, struct spandb *from, const char *source,
-    const struct spancopy_cursor *cursor)
+historycopy_read(struct buf *lines, struct historydb *from, const char *source,
+    const struct historycopy_cursor *cursor)
 {
 	struct batch b = { lines, from, source, cursor->seq };
 	bool more = cursor->seq >= 0 && read_spans(&b);

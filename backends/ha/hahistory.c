@@ -1,18 +1,18 @@
 /* It has its own process and connections, because a year of statistics must not
  * delay the journal. It copies both ways, as each host's guard may have
  * recorded alone. */
-#include "backends/ha/hamirror.h"
+#include "backends/ha/hahistory.h"
 
 #include <signal.h>
 
 #include "backends/ha/hapeer.h"
-#include "backends/monitor/spanwrite.h"
+#include "backends/monitor/historywrite.h"
 #include "core/base/mem.h"
 
 /* The pause between batches lets guard and the consoles have the file. */
 enum { ROUND_MS = 30000, BATCH_MS = 100 };
 
-struct mirror {
+struct copier {
 	struct taskrun run;
 	struct hapeer peer;
 	bool open;
@@ -20,17 +20,17 @@ struct mirror {
 };
 
 static void
-disconnect(struct mirror *m)
+disconnect(struct copier *m)
 {
 	if (m->open)
 		hapeer_close(&m->peer);
 	arena_free(&m->run.mem);
-	*m = (struct mirror){ .retry_ms = tool_now_ms() + ROUND_MS };
+	*m = (struct copier){ .retry_ms = tool_now_ms() + ROUND_MS };
 }
 
 /* Returns 1 if there may be more, 0, or -1. */
 static int
-copy_batch(struct mirror *m, struct spandb *d, const struct conf *conf,
+copy_batch(struct copier *m, struct historydb *d, const struct conf *conf,
     const char *host, struct err *err)
 {
 	int sent, fetched;
@@ -51,7 +51,7 @@ copy_batch(struct mirror *m, struct spandb *d, const struct conf *conf,
 
 /* An unreachable host has its own alarm. */
 static bool
-make_round(struct mirror *all, struct spandb *d, const struct conf *conf,
+make_round(struct copier *all, struct historydb *d, const struct conf *conf,
     int fd)
 {
 	struct err err, trouble = { 0 };
@@ -71,15 +71,15 @@ make_round(struct mirror *all, struct spandb *d, const struct conf *conf,
 		if (err.kind != ERR_UNREACHABLE)
 			trouble = err;
 	}
-	spanpipe_report(fd, trouble.msg);
+	historypipe_report(fd, trouble.msg);
 	return more;
 }
 
 static void
-run(const struct spanpipe_job *job, int fd)
+run(const struct historypipe_job *job, int fd)
 {
-	struct spandb d = { .lite = NULL };
-	struct mirror *all;
+	struct historydb d = { .lite = NULL };
+	struct copier *all;
 	struct hastate s;
 	bool more;
 
@@ -88,21 +88,21 @@ run(const struct spanpipe_job *job, int fd)
 	signal(SIGPIPE, SIG_IGN);
 	all = x_calloc(job->conf->nhosts, sizeof *all);
 	do {
-		spanwrite_open(&d, s.history);
+		historywrite_open(&d, s.history);
 		more = make_round(all, &d, job->conf, fd);
-	} while (spanpipe_rest(fd, more ? BATCH_MS : ROUND_MS));
+	} while (historypipe_rest(fd, more ? BATCH_MS : ROUND_MS));
 	for (uint32_t i = 0; i < job->conf->nhosts; i++)
 		disconnect(&all[i]);
-	spandb_close(&d);
+	historydb_close(&d);
 	x_free(all);
 }
 
 struct backend *
-hamirror_new(const struct conf *conf, const struct span_sink *sink)
+hahistory_new(const struct conf *conf, const struct span_sink *sink)
 {
 	enum { LINGER_MS = 1000 };
 
-	return spanpipe_new(&(struct spanpipe_job){ run, conf, NULL,
-				LINGER_MS },
+	return historypipe_new(&(struct historypipe_job){ run, conf, NULL,
+				   LINGER_MS },
 	    sink);
 }

@@ -1,12 +1,12 @@
-#ifndef XENDECK_SHARING_H
-#define XENDECK_SHARING_H
+#ifndef XENDECK_HISTORYIN_H
+#define XENDECK_HISTORYIN_H
 
 #include "core/alarms/alarm.h"
 #include "tui/session/wiring.h"
 
 /* Reads the history: check results, pop-ups, and what other machines share. */
 
-struct sharing {
+struct historyin {
 	struct model *model;
 	struct alarms *alarms;
 	bool acks_only; /* for guard, which wrote the rest itself */
@@ -16,17 +16,17 @@ struct sharing {
 };
 
 /* Follows it from now on. Set the first four members and zero the rest. */
-void sharing_open(struct sharing *s);
-void sharing_close(struct sharing *s);
+void historyin_open(struct historyin *s);
+void historyin_close(struct historyin *s);
 
 /* The SQLite file, to be freed; NULL if there is no place for it. */
-char *sharing_file(const struct conf *conf);
+char *historyin_file(const struct conf *conf);
 /* The same of the database for reports: PostgreSQL, if it is configured. */
-char *sharing_place(const struct conf *conf);
+char *historyin_place(const struct conf *conf);
 /* Passes on the latest spans of one database, and blocks meanwhile. */
-int sharing_read_from(const char *place, const struct span_sink *to,
+int historyin_read_from(const char *place, const struct span_sink *to,
     struct err *err);
 /* Fills the model once, for a command. Errors become the services' trouble. */
-void sharing_read(struct model *m);
+void historyin_read(struct model *m);
 
 #endif

@@ -1,5 +1,5 @@
-#ifndef XENDECK_ERRAND_H
-#define XENDECK_ERRAND_H
+#ifndef XENDECK_CHECKRUN_H
+#define XENDECK_CHECKRUN_H
 
 #include "core/base/arena.h"
 #include "core/base/span.h"
@@ -8,7 +8,7 @@
 
 /* One run of a check or an alarm action: a command or a TCP connection, with a
  * time limit. Unlike a job it is not journalled. It owns its texts. */
-struct errand {
+struct checkrun {
 	struct arena mem;
 	const char *argv[VMCOMMAND_WORDS + 12]; /* ends with NULL */
 	size_t argc;       /* 0: connect to address and port */
@@ -25,11 +25,11 @@ struct errand {
 };
 
 /* Results that are no exit status. */
-enum errand_failure { ERRAND_TIMEOUT = -1, ERRAND_BROKEN = -2 };
+enum checkrun_failure { CHECKRUN_TIMEOUT = -1, CHECKRUN_BROKEN = -2 };
 
-struct errand *errand_new(int timeout_ms);
-void errand_free(struct errand *e);
+struct checkrun *checkrun_new(int timeout_ms);
+void checkrun_free(struct checkrun *e);
 /* Copies the words, which end with NULL. */
-void errand_add(struct errand *e, const char *const *words);
+void checkrun_add(struct checkrun *e, const char *const *words);
 
 #endif

@@ -1,14 +1,14 @@
-/* Builds errands. backends/monitor/errands.c runs them. */
-#include "core/monitor/errand.h"
+/* Describes runs of checks. backends/monitor/checkrunner.c runs them. */
+#include "core/monitor/checkrun.h"
 
 #include <assert.h>
 
 #include "core/base/mem.h"
 
-struct errand *
-errand_new(int timeout_ms)
+struct checkrun *
+checkrun_new(int timeout_ms)
 {
-	struct errand *e = x_calloc(1, sizeof *e);
+	struct checkrun *e = x_calloc(1, sizeof *e);
 
 	e->timeout_ms = timeout_ms;
 	e->service = MODEL_NONE;
@@ -16,14 +16,14 @@ errand_new(int timeout_ms)
 }
 
 void
-errand_free(struct errand *e)
+checkrun_free(struct checkrun *e)
 {
 	arena_free(&e->mem);
 	x_free(e);
 }
 
 void
-errand_add(struct errand *e, const char *const *words)
+checkrun_add(struct checkrun *e, const char *const *words)
 {
 	for (; *words != NULL; words++) {
 		assert(e->argc + 1 < sizeof e->argv / sizeof e->argv[0]);

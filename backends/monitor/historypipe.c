@@ -1,20 +1,20 @@
 /* Both ends of the socket to a database process. */
-#include "backends/monitor/spanpipe.h"
+#include "backends/monitor/historypipe.h"
 
 #include <errno.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "backends/monitor/spandb.h"
+#include "backends/monitor/historydb.h"
 #include "backends/os/spawn.h"
 #include "core/base/mem.h"
 
 enum { BACKLOG_MAX = 64 << 20, RESTART_MS = 5000, FOLLOW_MS = 500 };
 
-struct spanpipe {
+struct historypipe {
 	struct backend base;
-	struct spanpipe_job job;
+	struct historypipe_job job;
 	struct span_sink sink;
 	struct spawn child;
 	struct mono restart;
@@ -27,13 +27,13 @@ struct spanpipe {
 static void
 run_job(void *arg, int fd)
 {
-	const struct spanpipe_job *job = arg;
+	const struct historypipe_job *job = arg;
 
 	job->run(job, fd);
 }
 
 static void
-start(struct spanpipe *p)
+start(struct historypipe *p)
 {
 	struct err err;
 
@@ -46,7 +46,7 @@ start(struct spanpipe *p)
 }
 
 static bool
-send_some(struct spanpipe *p)
+send_some(struct historypipe *p)
 {
 	ssize_t n = p->out.len > 0 ?
 	    send(p->child.in, p->out.p, p->out.len, MSG_NOSIGNAL) :
@@ -63,7 +63,7 @@ static void
 prepoll(struct backend *b, struct pollset *ps, struct mono now,
     struct mono *deadline)
 {
-	struct spanpipe *p = (struct spanpipe *)b;
+	struct historypipe *p = (struct historypipe *)b;
 
 	if (p->child.pid == 0 && mono_reached(p->restart, now)) {
 		p->restart = mono_add_ms(now, RESTART_MS);
@@ -76,7 +76,7 @@ prepoll(struct backend *b, struct pollset *ps, struct mono now,
 }
 
 static void
-take_lines(struct spanpipe *p)
+take_lines(struct historypipe *p)
 {
 	char *line = p->in.p, *end;
 
@@ -98,7 +98,7 @@ static void
 postpoll(struct backend *b, const struct pollset *ps, struct mono now,
     int64_t wall_ms)
 {
-	struct spanpipe *p = (struct spanpipe *)b;
+	struct historypipe *p = (struct historypipe *)b;
 	char part[65536];
 	ssize_t n;
 
@@ -115,7 +115,7 @@ postpoll(struct backend *b, const struct pollset *ps, struct mono now,
 }
 
 static bool
-await(const struct spanpipe *p, short events)
+await(const struct historypipe *p, short events)
 {
 	return p->child.pid != 0 &&
 	    poll(&(struct pollfd){ p->child.out, events, 0 }, 1,
@@ -125,7 +125,7 @@ await(const struct spanpipe *p, short events)
 static void
 free_pipe(struct backend *b)
 {
-	struct spanpipe *p = (struct spanpipe *)b;
+	struct historypipe *p = (struct historypipe *)b;
 
 	while (p->out.len > 0 && await(p, POLLOUT) && send_some(p))
 		;
@@ -139,15 +139,15 @@ free_pipe(struct backend *b)
 }
 
 struct backend *
-spanpipe_new(const struct spanpipe_job *job, const struct span_sink *sink)
+historypipe_new(const struct historypipe_job *job, const struct span_sink *sink)
 {
 	static const struct backend_ops ops = { .name = "history",
 		.prepoll = prepoll,
 		.postpoll = postpoll,
 		.free = free_pipe };
-	struct spanpipe *p = x_malloc(sizeof *p);
+	struct historypipe *p = x_malloc(sizeof *p);
 
-	*p = (struct spanpipe){ { &ops }, *job, *sink, .child = SPAWN_NONE };
+	*p = (struct historypipe){ { &ops }, *job, *sink, .child = SPAWN_NONE };
 	buf_init(&p->in, BACKLOG_MAX);
 	buf_init(&p->out, BACKLOG_MAX);
 	start(p);
@@ -155,21 +155,21 @@ spanpipe_new(const struct spanpipe_job *job, const struct span_sink *sink)
 }
 
 void
-spanpipe_put(struct backend *b, const struct span *s)
+historypipe_put(struct backend *b, const struct span *s)
 {
-	span_format(&((struct spanpipe *)b)->out, s);
+	span_format(&((struct historypipe *)b)->out, s);
 }
 
 const char *
-spanpipe_trouble(const struct backend *b)
+historypipe_trouble(const struct backend *b)
 {
-	return ((const struct spanpipe *)b)->trouble;
+	return ((const struct historypipe *)b)->trouble;
 }
 
 /* --- In the child --- */
 
 void
-spanpipe_report(int fd, const char *trouble)
+historypipe_report(int fd, const char *trouble)
 {
 	struct buf line;
 
@@ -180,7 +180,7 @@ spanpipe_report(int fd, const char *trouble)
 }
 
 bool
-spanpipe_rest(int fd, int ms)
+historypipe_rest(int fd, int ms)
 {
 	return poll(&(struct pollfd){ fd, POLLIN, 0 }, 1, ms) <= 0;
 }
@@ -194,26 +194,26 @@ collect(void *arg, const struct span *s)
 
 /* Rows are sent after the query, so that a stopped console holds no lock. */
 void
-spanpipe_follow(const struct spanpipe_job *job, int fd)
+historypipe_follow(const struct historypipe_job *job, int fd)
 {
-	struct spandb d;
+	struct historydb d;
 	struct buf lines;
 
 	buf_init(&lines, BACKLOG_MAX);
 	do {
-		bool ready = spandb_open(&d, job->place, false) == 0 &&
-		    spandb_is_set_up(&d);
+		bool ready = historydb_open(&d, job->place, false) == 0 &&
+		    historydb_is_set_up(&d);
 		int64_t cursor = 0;
 
-		spanpipe_report(fd, d.err.msg);
+		historypipe_report(fd, d.err.msg);
 		while (ready &&
-		    spandb_read_news(&d, &cursor,
+		    historydb_read_news(&d, &cursor,
 			&(struct span_sink){ collect, &lines }) == 0) {
 			spawn_tell(fd, lines.p, lines.len);
 			buf_clear(&lines);
-			ready = spanpipe_rest(fd, FOLLOW_MS);
+			ready = historypipe_rest(fd, FOLLOW_MS);
 		}
-		spandb_close(&d);
-		spanpipe_report(fd, d.err.msg);
-	} while (spanpipe_rest(fd, 2 * FOLLOW_MS));
+		historydb_close(&d);
+		historypipe_report(fd, d.err.msg);
+	} while (historypipe_rest(fd, 2 * FOLLOW_MS));
 }

@@ -1,6 +1,6 @@
 /* A plan that creates a VM checks its definition first, so the plan itself
  * says what it adds to a cluster. */
-#include "core/planner/newcomer.h"
+#include "core/planner/plannedvm.h"
 
 #include <string.h>
 
@@ -26,7 +26,7 @@ new_text(const struct plan *p, size_t i, const struct model *m)
 }
 
 bool
-newcomer_any(const struct plan *p, const struct model *m)
+plannedvm_any(const struct plan *p, const struct model *m)
 {
 	for (size_t i = 0; i < p->n; i++)
 		if (new_text(p, i, m) != NULL)
@@ -35,11 +35,11 @@ newcomer_any(const struct plan *p, const struct model *m)
 }
 
 void
-newcomer_fleet(struct fleet *f, const struct fleet_newcomer *more,
+plannedvm_fleet(struct fleet *f, const struct fleet_plannedvm *more,
     const struct plan *p, const struct model *m, uint32_t cluster)
 {
 	struct arena a = { NULL };
-	struct fleet_newcomer *v = arena_array(&a, p->n + 1, sizeof *v);
+	struct fleet_plannedvm *v = arena_array(&a, p->n + 1, sizeof *v);
 	size_t n = 0;
 
 	for (size_t i = 0; i < p->n; i++) {
@@ -50,20 +50,20 @@ newcomer_fleet(struct fleet *f, const struct fleet_newcomer *more,
 		if (text != NULL && r->cluster == cluster &&
 		    def_read(&d, &a, text, strlen(text)) &&
 		    strcmp(d.name, r->name) == 0)
-			v[n++] = (struct fleet_newcomer){ d.name, d.type,
+			v[n++] = (struct fleet_plannedvm){ d.name, d.type,
 				r->value, d.vcpus, d.priority, r->host };
 	}
 	if (more != NULL)
 		v[n++] = *more;
-	fleet_with_newcomers(f, m, cluster, v, n);
+	fleet_with_plannedvms(f, m, cluster, v, n);
 	arena_free(&a);
 }
 
 void
-newcomer_init(struct newcomer *c, const struct fleet_newcomer *vm,
+plannedvm_init(struct plannedvm *c, const struct fleet_plannedvm *vm,
     const struct plan *p, const struct model *m, uint32_t cluster)
 {
-	newcomer_fleet(&c->fleet, vm, p, m, cluster);
+	plannedvm_fleet(&c->fleet, vm, p, m, cluster);
 	seats_init(&c->seats, &c->fleet);
 	for (c->vm = 0; c->fleet.vms[c->vm].id != MODEL_NONE ||
 	     c->fleet.vms[c->vm].at != FLEET_NONE;)
@@ -71,14 +71,14 @@ newcomer_init(struct newcomer *c, const struct fleet_newcomer *vm,
 }
 
 void
-newcomer_free(struct newcomer *c)
+plannedvm_free(struct plannedvm *c)
 {
 	seats_free(&c->seats);
 	fleet_free(&c->fleet);
 }
 
 enum seat_no
-newcomer_judge(const struct newcomer *c, uint32_t host)
+plannedvm_judge(const struct plannedvm *c, uint32_t host)
 {
 	for (uint32_t i = 0; i < c->fleet.nhosts; i++)
 		if (c->fleet.hosts[i].id == host)
@@ -87,7 +87,7 @@ newcomer_judge(const struct newcomer *c, uint32_t host)
 }
 
 uint32_t
-newcomer_choose(struct newcomer *c, const bool *usable)
+plannedvm_choose(struct plannedvm *c, const bool *usable)
 {
 	uint32_t best;
 

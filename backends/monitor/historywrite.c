@@ -2,7 +2,7 @@
  * Writing a span twice changes nothing, so a copy that is repeated after an
  * outage leaves each record there once. Writers take turns, so seq rises in the
  * order of their commits and readers miss nothing. */
-#include "backends/monitor/spanwrite.h"
+#include "backends/monitor/historywrite.h"
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -14,8 +14,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "backends/monitor/spancopy.h"
-#include "backends/monitor/spandb.h"
+#include "backends/monitor/historycopy.h"
+#include "backends/monitor/historydb.h"
 #include "backends/monitor/statswrite.h"
 #include "core/base/cksum.h"
 #include "core/base/mem.h"
@@ -59,13 +59,13 @@ static const char advance[] = "INSERT INTO xendeck_meta VALUES ($1, $2) ON "
 			      "CONFLICT (name) DO UPDATE SET value = $2";
 
 static int
-execute(struct spandb *d, const char *sql)
+execute(struct historydb *d, const char *sql)
 {
-	return spandb_query(d, sql, NULL, NULL, NULL);
+	return historydb_query(d, sql, NULL, NULL, NULL);
 }
 
 static void
-begin(struct spandb *d)
+begin(struct historydb *d)
 {
 	execute(d, d->pg != NULL ? "BEGIN" : "BEGIN IMMEDIATE");
 	if (d->pg == NULL)
@@ -92,16 +92,16 @@ create_file(const char *path)
 }
 
 void
-spanwrite_open(struct spandb *d, const char *place)
+historywrite_open(struct historydb *d, const char *place)
 {
 	if (d->err.kind == ERR_NONE && (d->lite != NULL || d->pg != NULL))
 		return;
-	spandb_close(d);
+	historydb_close(d);
 	if (place[0] == '/')
 		create_file(place);
-	spandb_open(d, place, true);
+	historydb_open(d, place, true);
 	begin(d);
-	if (!spandb_is_set_up(d))
+	if (!historydb_is_set_up(d))
 		for (size_t i = 0; i < sizeof schema / sizeof schema[0]; i++)
 			execute(d, schema[i]);
 	if (d->lite != NULL)
@@ -110,7 +110,7 @@ spanwrite_open(struct spandb *d, const char *place)
 }
 
 static void
-write_line(struct statswrite *w, char *line, enum spanwrite_origin origin)
+write_line(struct statswrite *w, char *line, enum historywrite_origin origin)
 {
 	const char *f[SPAN_FIELDS + 1] = { NULL };
 	struct span s;
@@ -120,21 +120,21 @@ write_line(struct statswrite *w, char *line, enum spanwrite_origin origin)
 	if (statswrite_span(w, &s))
 		return;
 	if (span_is(&s, "cursor")) {
-		spandb_query(w->db, advance,
+		historydb_query(w->db, advance,
 		    (const char *const[]){ s.name, f[8], NULL }, NULL, NULL);
-	} else if (origin == SPANWRITE_PEER) {
-		spandb_query(w->db, adopt, f, NULL, NULL);
+	} else if (origin == HISTORYWRITE_PEER) {
+		historydb_query(w->db, adopt, f, NULL, NULL);
 	} else {
-		spandb_query(w->db, supersede,
+		historydb_query(w->db, supersede,
 		    (const char *const[]){ f[0], f[1], f[2], f[3], f[7], NULL },
 		    NULL, NULL);
-		spandb_query(w->db, upsert, f, NULL, NULL);
+		historydb_query(w->db, upsert, f, NULL, NULL);
 	}
 }
 
 int
-spanwrite_lines(struct spandb *d, const char *text, size_t n,
-    enum spanwrite_origin origin)
+historywrite_lines(struct historydb *d, const char *text, size_t n,
+    enum historywrite_origin origin)
 {
 	char *copy = x_strndup(n > 0 ? text : "", n), *rest = NULL;
 	struct statswrite w = { .db = d };
@@ -150,7 +150,7 @@ spanwrite_lines(struct spandb *d, const char *text, size_t n,
 /* The newest row stays, so that seq never falls. So do renames, which lead to
  * a VM's older statistics. */
 static void
-prune(struct spandb *d, const struct conf *conf, time_t *due)
+prune(struct historydb *d, const struct conf *conf, time_t *due)
 {
 	char before[24];
 
@@ -159,7 +159,7 @@ prune(struct spandb *d, const struct conf *conf, time_t *due)
 	*due = time(NULL) + PRUNE_S;
 	snprintf(before, sizeof before, "%" PRId64,
 	    (int64_t)time(NULL) * 1000 - conf->history_keep_ms);
-	spandb_number(d,
+	historydb_number(d,
 	    "DELETE FROM xendeck_history WHERE seen_ms < $1 AND seq < (SELECT "
 	    "max(seq) FROM xendeck_history) AND (kind, name) <> ('mark', "
 	    "'rename')",
@@ -167,9 +167,9 @@ prune(struct spandb *d, const struct conf *conf, time_t *due)
 }
 
 void
-spanwrite_store(const struct spanpipe_job *job, int fd)
+historywrite_store(const struct historypipe_job *job, int fd)
 {
-	struct spandb d = { .lite = NULL };
+	struct historydb d = { .lite = NULL };
 	pid_t parent = getppid();
 	char part[1 << 18];
 	time_t due = 0;
@@ -184,17 +184,18 @@ spanwrite_store(const struct spanpipe_job *job, int fd)
 		const char *end = strrchr(in.p, '\n');
 		size_t whole = end != NULL ? (size_t)(end + 1 - in.p) : 0;
 
-		spanwrite_open(&d, job->place);
-		while (spanwrite_lines(&d, in.p, whole, SPANWRITE_OWN) != 0 &&
+		historywrite_open(&d, job->place);
+		while (historywrite_lines(&d, in.p, whole, HISTORYWRITE_OWN) !=
+			0 &&
 		    getppid() == parent) {
-			spanpipe_report(fd, d.err.msg);
-			spandb_close(&d);
+			historypipe_report(fd, d.err.msg);
+			historydb_close(&d);
 			sleep(1);
-			spanwrite_open(&d, job->place);
+			historywrite_open(&d, job->place);
 		}
 		buf_drop(&in, whole);
 		prune(&d, job->conf, &due);
-		spanpipe_report(fd, "");
+		historypipe_report(fd, "");
 	}
 }
 
@@ -215,20 +216,21 @@ add_to_batch(void *arg, const char *const *fields)
 
 /* Returns whether it copied any. The cursor's name stands for the URL. */
 static bool
-forward(struct spandb *from, struct spandb *to, const char *cursor)
+forward(struct historydb *from, struct historydb *to, const char *cursor)
 {
 	struct batch b;
 	bool copied;
 
 	buf_init(&b.lines, BATCH_MAX);
-	spandb_query(from,
-	    "SELECT seq, " SPANDB_COLUMNS
+	historydb_query(from,
+	    "SELECT seq, " HISTORYDB_COLUMNS
 	    " FROM xendeck_history WHERE seq > coalesce((SELECT value FROM "
 	    "xendeck_meta WHERE name = $1), 0) ORDER BY seq LIMIT 1000",
 	    (const char *const[]){ cursor, NULL }, add_to_batch, &b);
 	copied = b.lines.len > 0 &&
-	    spanwrite_lines(to, b.lines.p, b.lines.len, SPANWRITE_OWN) == 0 &&
-	    spandb_query(from, "REPLACE INTO xendeck_meta VALUES ($1, $2)",
+	    historywrite_lines(to, b.lines.p, b.lines.len, HISTORYWRITE_OWN) ==
+		0 &&
+	    historydb_query(from, "REPLACE INTO xendeck_meta VALUES ($1, $2)",
 		(const char *const[]){ cursor, b.last, NULL }, NULL, NULL) == 0;
 	buf_free(&b.lines);
 	return copied;
@@ -237,9 +239,9 @@ forward(struct spandb *from, struct spandb *to, const char *cursor)
 /* One batch, so that no alarm waits for a long copy. Returns whether there may
  * be more. */
 static bool
-forward_stats(struct spandb *from, struct spandb *to, const char *source)
+forward_stats(struct historydb *from, struct historydb *to, const char *source)
 {
-	struct spancopy_cursor cursor = spancopy_cursor(to, source);
+	struct historycopy_cursor cursor = historycopy_cursor(to, source);
 	struct buf lines;
 	bool more;
 
@@ -248,17 +250,17 @@ forward_stats(struct spandb *from, struct spandb *to, const char *source)
 	statswrite_set_up(to);
 	cursor.seq = -1;
 	buf_init(&lines, BATCH_MAX);
-	more = spancopy_read(&lines, from, source, &cursor);
+	more = historycopy_read(&lines, from, source, &cursor);
 	if (from->err.kind == ERR_NONE)
-		spanwrite_lines(to, lines.p, lines.len, SPANWRITE_OWN);
+		historywrite_lines(to, lines.p, lines.len, HISTORYWRITE_OWN);
 	buf_free(&lines);
 	return more || to->err.kind != ERR_NONE;
 }
 
 void
-spanwrite_forward(const struct spanpipe_job *job, int fd)
+historywrite_forward(const struct historypipe_job *job, int fd)
 {
-	struct spandb from = { .lite = NULL }, to = from;
+	struct historydb from = { .lite = NULL }, to = from;
 	const char *url = job->conf->history;
 	char cursor[CKSUM_TEXT], machine[256] = "", source[SPAN_TEXT_MAX / 2];
 	time_t due = 0, copied = 0;
@@ -267,9 +269,9 @@ spanwrite_forward(const struct spanpipe_job *job, int fd)
 	gethostname(machine, sizeof machine - 1);
 	snprintf(source, sizeof source, "%s:%s", machine, job->place);
 	for (bool more = true; more;) {
-		more = spanpipe_rest(fd, REST_MS);
-		spanwrite_open(&from, job->place);
-		spanwrite_open(&to, url);
+		more = historypipe_rest(fd, REST_MS);
+		historywrite_open(&from, job->place);
+		historywrite_open(&to, url);
 		while (to.err.kind == ERR_NONE && forward(&from, &to, cursor))
 			;
 		prune(&to, job->conf, &due);
@@ -277,8 +279,8 @@ spanwrite_forward(const struct spanpipe_job *job, int fd)
 		    (!more || llabs(time(NULL) - copied) >= STATS_MINUTE) &&
 		    !forward_stats(&from, &to, source))
 			copied = time(NULL);
-		spanpipe_report(fd,
+		historypipe_report(fd,
 		    to.err.kind != ERR_NONE ? to.err.msg : from.err.msg);
 	}
-	spandb_close(&to);
+	historydb_close(&to);
 }

@@ -1,15 +1,15 @@
 /* Both databases are read, so the guard's own machine keeps its results while
  * PostgreSQL is down. The wall links this file; it writes nothing. */
-#include "tui/session/sharing.h"
+#include "tui/session/historyin.h"
 
-#include "backends/monitor/spandb.h"
-#include "backends/monitor/spanpipe.h"
+#include "backends/monitor/historydb.h"
+#include "backends/monitor/historypipe.h"
 #include "backends/sim/simchecks.h"
 #include "core/base/mem.h"
 #include "core/model/notice.h"
 
 char *
-sharing_file(const struct conf *conf)
+historyin_file(const struct conf *conf)
 {
 	char *journal = wiring_journal_path(conf, NULL);
 	char *file = journal != NULL ? x_asprintf("%s-history", journal) : NULL;
@@ -19,18 +19,18 @@ sharing_file(const struct conf *conf)
 }
 
 char *
-sharing_place(const struct conf *conf)
+historyin_place(const struct conf *conf)
 {
 	if (conf->simulated)
 		return NULL;
 	return conf->history != NULL ? x_strdup(conf->history) :
-				       sharing_file(conf);
+				       historyin_file(conf);
 }
 
 static void
 take_local(void *arg, const struct span *span)
 {
-	const struct sharing *s = arg;
+	const struct historyin *s = arg;
 
 	if (!s->acks_only)
 		services_apply(s->model, span);
@@ -39,7 +39,7 @@ take_local(void *arg, const struct span *span)
 static void
 take_remote(void *arg, const struct span *span)
 {
-	const struct sharing *s = arg;
+	const struct historyin *s = arg;
 	struct alarm_record r;
 	struct notice n;
 
@@ -54,22 +54,22 @@ take_remote(void *arg, const struct span *span)
 }
 
 static struct backend *
-follow(struct sharing *s, const char *place,
+follow(struct historyin *s, const char *place,
     void (*take)(void *arg, const struct span *span))
 {
 	struct backend *b;
 
 	if (place == NULL)
 		return NULL;
-	b = spanpipe_new(&(struct spanpipe_job){ spanpipe_follow,
-			     model_conf(s->model), place, 0 },
+	b = historypipe_new(&(struct historypipe_job){ historypipe_follow,
+				model_conf(s->model), place, 0 },
 	    &(struct span_sink){ take, s });
 	wiring_add(s->wiring, b);
 	return b;
 }
 
 void
-sharing_open(struct sharing *s)
+historyin_open(struct historyin *s)
 {
 	const struct conf *conf = model_conf(s->model);
 
@@ -79,13 +79,13 @@ sharing_open(struct sharing *s)
 		return;
 	}
 	if (conf->nchecks + conf->nreactions > 0 && !s->acks_only)
-		s->file = sharing_file(conf);
+		s->file = historyin_file(conf);
 	s->local = follow(s, s->file, take_local);
 	s->remote = follow(s, conf->history, take_remote);
 }
 
 void
-sharing_close(struct sharing *s)
+historyin_close(struct historyin *s)
 {
 	wiring_end(s->wiring, s->local);
 	wiring_end(s->wiring, s->remote);
@@ -93,39 +93,39 @@ sharing_close(struct sharing *s)
 }
 
 static int
-finish(struct spandb *d, struct err *err)
+finish(struct historydb *d, struct err *err)
 {
-	spandb_close(d);
+	historydb_close(d);
 	*err = d->err;
 	return err->kind == ERR_NONE ? 0 : -1;
 }
 
 int
-sharing_read_from(const char *place, const struct span_sink *to,
+historyin_read_from(const char *place, const struct span_sink *to,
     struct err *err)
 {
-	struct spandb d = { .lite = NULL };
+	struct historydb d = { .lite = NULL };
 
-	if (place != NULL && spandb_open(&d, place, false) == 0 &&
-	    spandb_is_set_up(&d))
-		spandb_read_news(&d, &(int64_t){ 0 }, to);
+	if (place != NULL && historydb_open(&d, place, false) == 0 &&
+	    historydb_is_set_up(&d))
+		historydb_read_news(&d, &(int64_t){ 0 }, to);
 	return finish(&d, err);
 }
 
 void
-sharing_read(struct model *m)
+historyin_read(struct model *m)
 {
 	const struct conf *conf = model_conf(m);
-	struct sharing s = { m,
-		.file = conf->nchecks > 0 ? sharing_file(conf) : NULL };
+	struct historyin s = { m,
+		.file = conf->nchecks > 0 ? historyin_file(conf) : NULL };
 	struct err err;
 
 	services_discover(m);
 	if (conf->simulated)
 		simchecks_fill(m);
-	else if (sharing_read_from(s.file,
+	else if (historyin_read_from(s.file,
 		     &(struct span_sink){ take_local, &s }, &err) != 0 ||
-	    sharing_read_from(conf->history,
+	    historyin_read_from(conf->history,
 		&(struct span_sink){ take_remote, &s }, &err) != 0)
 		services_apply(m, &(struct span){ "trouble", .text = err.msg });
 	x_free(s.file);
