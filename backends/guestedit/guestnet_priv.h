@@ -3,7 +3,7 @@
 
 #include <sys/types.h>
 
-#include "core/storage/netspec.h"
+#include "core/network/netspec.h"
 
 /* The formats of network settings. Nothing here reads or writes a file. */
 

@@ -140,7 +140,7 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 
 /* The VMs that are called ?3 now, under each of their earlier names: until the job
  * that renamed them, and since the VM that had the name before lost it. A step's UUID
- * alone will not do: storage steps have none, and some VMs a new one at each start. */
+ * alone will not do: task steps have none, and some VMs a new one at each start. */
 #define WITH_FORMER_NAMES \
 	"WITH RECURSIVE ending AS (SELECT job.id, cluster, vm, uuid," \
 	"  CASE op WHEN 'task' THEN NULL ELSE arg END AS new" \
@@ -162,7 +162,7 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	" + length('" key "='))"
 #define VALUE_OF(key) \
 	"substr(" FROM_KEY(key) ", 1, instr(" FROM_KEY(key) ", char(10)) - 1)"
-/* A storage step has a VM in its row only if that must stay stopped. */
+/* A task step has a VM in its row only if that must stay stopped. */
 #define TASK_IS_FOR(test) \
 	"(op = 'task' AND (" VALUE_OF("about") " " test \
 	" OR " VALUE_OF("subject") " " test "))"

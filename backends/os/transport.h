@@ -93,7 +93,7 @@ extern const struct transport_ops transport_local;
 extern const struct transport_ops transport_libssh2;
 extern const struct transport_ops transport_openssh;
 
-/* As transport_openssh's open, with a login that storage steps find in that
+/* As transport_openssh's open, with a login that task steps find in that
  * directory, and that stays after close: see sshbatch.h. NULL: a private one. */
 struct transport *transport_open_shared(const struct conf_host *host,
     const char *directory, const struct transport_cb *cb, void *arg,

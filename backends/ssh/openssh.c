@@ -8,7 +8,7 @@
  * no configuration and could not connect by themselves. All of them are our children, and end with us. One
  * more looks up the key that a host had before, when it shows another one.
  *
- * A master that storage steps share must outlive us as they do, so it detaches.
+ * A master that task steps share must outlive us as they do, so it detaches.
  * A connection to its socket then keeps it, and tells of its end. */
 #define _DEFAULT_SOURCE
 #include <dirent.h>

@@ -8,7 +8,7 @@
 #include "core/base/err.h"
 #include "core/config/conf.h"
 
-/* The process that runs one storage step: its arguments, and the directory that
+/* The process that runs one task step: its arguments, and the directory that
  * the steps of a task share. A step prints its result as its last line. */
 
 struct taskrun {

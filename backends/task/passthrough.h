@@ -3,7 +3,7 @@
 
 #include "backends/step/taskrun.h"
 
-/* The step of pci_plan in core/storage/pci.h. */
+/* The step of pci_plan in core/hardware/pci.h. */
 taskrun_step passthrough_step;
 
 #endif

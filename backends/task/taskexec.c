@@ -1,4 +1,4 @@
-/* The code of each storage step, and the start of the process that runs one. */
+/* The code of each task step, and the start of the process that runs one. */
 #include "backends/task/taskexec.h"
 
 #include <locale.h>
@@ -123,7 +123,7 @@ run(struct taskrun *t, const char *name, struct err *err)
 	if (step == NULL)
 		return -1;
 	if (code == NULL)
-		return err_set(err, ERR_FAILED, "%s is no storage step", name);
+		return err_set(err, ERR_FAILED, "%s needs a session", name);
 	if (code(t, err) == 0)
 		return 0;
 	if (!step->retried || err->kind == ERR_UNREACHABLE ||

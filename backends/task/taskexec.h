@@ -3,7 +3,7 @@
 
 #include "core/config/conf.h"
 
-/* Runs one storage step in this process: argv is its name, then KEY=VALUE
+/* Runs one task step in this process: argv is its name, then KEY=VALUE
  * lines. state is the journal's directory. It prints its result or its error as
  * the last line, and returns the exit code. */
 int taskexec_run(const struct conf *conf, const char *state, char *const *argv);

@@ -101,7 +101,7 @@ preview_words(char out[PREVIEW_WORDS], const struct step *s,
 		request_text(out, PREVIEW_WORDS, r);
 }
 
-/* A storage step belongs to a host even if only the admin machine works. */
+/* A task step belongs to a host even if only the admin machine works. */
 static bool
 runs_here(const struct request *r)
 {

@@ -1,4 +1,4 @@
-/* The tools behind the storage steps: their own, and those of the pool drivers.
+/* The tools behind the task steps: their own, and those of the pool drivers.
  * Each command is a part of what runs there, word for word. */
 #include "core/commands/preview_task.h"
 

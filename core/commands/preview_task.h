@@ -4,7 +4,7 @@
 #include "core/base/buf.h"
 #include "core/commands/request.h"
 
-/* Appends the command that does the work of a storage step, if one does. */
+/* Appends the command that does the work of a task step, if one does. */
 void preview_task_tool(struct buf *out, const struct request *r);
 
 #endif

@@ -4,7 +4,7 @@
 #include "core/base/buf.h"
 #include "core/commands/plan.h"
 
-/* A task is a run of storage steps in a plan that succeed or fail together,
+/* A task is a run of steps in a plan that succeed or fail together,
  * followed by its recovery steps. Each step is a REQ_TASK: arg2 is its name,
  * the body its KEY=VALUE lines, and the value the task's token.
  * taskstep.h lists the steps. */

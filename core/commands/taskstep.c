@@ -1,4 +1,4 @@
-/* The table of storage steps. */
+/* The table of task steps. */
 #include "core/commands/taskstep.h"
 
 #include <stdio.h>

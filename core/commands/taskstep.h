@@ -6,7 +6,7 @@
 
 #include "core/base/err.h"
 
-/* The storage steps. Their names and keys are stored in the journal, so they
+/* The task steps. Their names and keys are stored in the journal, so they
  * never change. Each has its code in backends/task/taskexec.c, its part in the
  * demo in backends/sim/simtask.c, and its tool in preview_task.c; the compiler
  * reports a step that one of these lacks. */

@@ -202,7 +202,7 @@ uint64_t jobs_generation(const struct jobs *j); /* changes with all above */
 
 bool job_over(const struct job *job);
 bool step_over(const struct job_step *s);
-/* Whether it is the recovery of a storage task. */
+/* Whether it is the recovery of a task. */
 bool step_recovers(const struct job_step *s);
 /* Whether its result is part of the job's. */
 bool step_counts(const struct job_step *s);

@@ -1,4 +1,4 @@
-/* Storage tasks within a job: core/commands/task.h. A task's recovery steps
+/* Tasks within a job: core/commands/task.h. A task's recovery steps
  * wait until all its other steps are over, and run whatever became of the job.
  * What they leave undone goes into the journal as a notice. */
 #include <stdio.h>

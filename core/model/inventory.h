@@ -114,7 +114,7 @@ struct saved_file {
 	const char *target; /* of a symbolic link; else "" */
 };
 
-/* What a host reports for core/storage/update.c. */
+/* What a host reports for core/hosts/update.c. */
 struct update_fact {
 	uint32_t host; /* MODEL_NONE: this machine */
 	const char *kind, *key, *value;

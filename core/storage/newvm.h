@@ -2,8 +2,8 @@
 #define CORE_NEWVM_H
 
 #include "core/base/prng.h"
+#include "core/network/netspec.h"
 #include "core/pools/volplan.h"
-#include "core/storage/netspec.h"
 
 /* What create, clone and restore share: a place, an identity, and the steps
  * from new volumes to a running VM. Texts are borrowed, and may be NULL. */

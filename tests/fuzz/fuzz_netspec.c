@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/storage/netspec.h"
+#include "core/network/netspec.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

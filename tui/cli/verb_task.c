@@ -1,4 +1,4 @@
-/* task: the hidden command that runs one storage step of a job. See
+/* task: the hidden command that runs one task step of a job. See
  * share/doc/internals/storage.md. */
 #include <string.h>
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/storage/update.h"
+#include "core/hosts/update.h"
 #include "tui/session/preflight.h"
 
 bool

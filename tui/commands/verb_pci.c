@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/hardware/pci.h"
 #include "core/pools/pool.h"
-#include "core/storage/pci.h"
 #include "tui/commands/verb_form.h"
 
 static const char *

@@ -4,7 +4,7 @@
 #include <strings.h>
 
 #include "core/base/mem.h"
-#include "core/storage/hardware.h"
+#include "core/hardware/hardware.h"
 #include "tui/commands/verb_set_form.h"
 
 enum { VCPUS_MAX = 4096, BOOT_DEVICES = 3 };

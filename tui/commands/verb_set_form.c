@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "core/base/units.h"
+#include "core/hardware/hardware.h"
+#include "core/hardware/pci.h"
 #include "core/pools/vmdisk.h"
-#include "core/storage/hardware.h"
-#include "core/storage/pci.h"
 #include "core/xen/xlcfg.h"
 #include "tui/commands/verb_offers.h"
 

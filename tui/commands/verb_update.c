@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/hosts/update.h"
 #include "core/planner/fleet_model.h"
-#include "core/storage/update.h"
 #include "tui/commands/update_moves.h"
 #include "tui/commands/verb_form.h"
 

@@ -53,7 +53,7 @@ struct session {
 /* Takes conf over, whatever it returns. */
 void session_open(struct session *s, struct conf *conf);
 
-/* For a command whose storage steps will log in to the hosts: the observers use
+/* For a command whose task steps will log in to the hosts: the observers use
  * the same logins, and begin calm. Call it before the first turn. */
 void session_expect_storage(struct session *s);
 /* In such a session: whether hosts are polled only to keep them from going

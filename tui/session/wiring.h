@@ -220,7 +220,7 @@ struct plan;
 int wiring_check_access(const struct conf *conf, const struct plan *p, bool stores,
     struct err *err);
 
-/* Runs one storage step. Returns its exit code; or -1 and why it could not. */
+/* Runs one task step. Returns its exit code; or -1 and why it could not. */
 int wiring_task(const struct conf *conf, char *const *argv, struct err *err);
 
 /* What the demo's journal would know, such as its backups. */

@@ -1,7 +1,7 @@
 /* A host reserves a device for pciback, now and at each boot. Definitions do
  * not use xl's seize=1: on another host, that would take whatever has the
  * address. */
-#include "core/storage/pci.h"
+#include "core/hardware/pci.h"
 
 #include <stdio.h>
 #include <string.h>

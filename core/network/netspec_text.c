@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "core/commands/task.h"
-#include "core/storage/netspec.h"
+#include "core/network/netspec.h"
 
 /* With the number of that NIC, unless the index is -1. */
 static void

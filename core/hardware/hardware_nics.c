@@ -9,7 +9,7 @@
 #include "core/commands/argv.h"
 #include "core/commands/probe.h"
 #include "core/config/confnet.h"
-#include "core/storage/hardware_priv.h"
+#include "core/hardware/hardware_priv.h"
 #include "core/storage/newvm.h"
 #include "core/xen/defread.h"
 #include "core/xen/xledit.h"

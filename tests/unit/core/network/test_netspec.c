@@ -1,7 +1,7 @@
 /* A guest's IP settings as people type them. */
 #include <string.h>
 
-#include "core/storage/netspec.h"
+#include "core/network/netspec.h"
 #include "tests/lib/unit.h"
 
 static void

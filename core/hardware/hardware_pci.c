@@ -1,10 +1,10 @@
 /* Gives a VM a PCI device, or takes it back. */
 #include <string.h>
 
+#include "core/hardware/hardware_priv.h"
+#include "core/hardware/pci.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
-#include "core/storage/hardware_priv.h"
-#include "core/storage/pci.h"
 #include "core/xen/xlpatch.h"
 
 /* MODEL_NONE if it is stopped, and several hosts could be meant. */

@@ -9,7 +9,7 @@
  * used: a migration drops its text, and a reboot would apply it in place of
  * later hot-plugs, without a check of the host's capacity (xl_vmcontrol.c,
  * reload_domain_config). */
-#include "core/storage/hardware.h"
+#include "core/hardware/hardware.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -19,12 +19,12 @@
 #include "core/actions/sizing.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/hardware/hardware_priv.h"
+#include "core/hardware/pci.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/room.h"
 #include "core/pools/vmdisk.h"
-#include "core/storage/hardware_priv.h"
-#include "core/storage/pci.h"
 #include "core/xen/xlcfg.h"
 #include "core/xen/xlpatch.h"
 

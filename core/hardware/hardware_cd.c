@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/hardware/hardware_priv.h"
 #include "core/pools/vmdisk.h"
-#include "core/storage/hardware_priv.h"
 #include "core/storage/iso.h"
 #include "core/xen/vdev.h"
 #include "core/xen/xlcfg.h"

@@ -1,5 +1,5 @@
 /* Reads addresses, and refuses those that no guest can have. */
-#include "core/storage/netspec.h"
+#include "core/network/netspec.h"
 
 #include <arpa/inet.h>
 #include <ctype.h>

@@ -2,7 +2,7 @@
  * and removes it when that host is done, so an update can go on from any
  * machine. A mark is one line: "pending" or "rebooted", a hash of the command,
  * and "save" if VMs may have been saved, else "-". */
-#include "core/storage/update.h"
+#include "core/hosts/update.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -3,8 +3,8 @@
 
 #include "core/actions/action.h"
 #include "core/commands/probe.h"
+#include "core/hardware/hardware.h"
 #include "core/pools/pool.h"
-#include "core/storage/hardware.h"
 #include "core/xen/xlcfg.h"
 
 /* What hardware.c and the files for its devices share. */
