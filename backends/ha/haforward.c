@@ -91,7 +91,7 @@ haforward_find(const struct conf *conf, enum haforward_pace pace,
     bool *has_guard, struct err *err)
 {
 	struct tool *tools = x_calloc(conf->nhosts, sizeof *tools);
-	struct err why = { ERR_FAILED, "timed out" };
+	struct err why = { ERR_FAILED, .msg = "timed out" };
 	struct taskrun t = caller(conf, pace);
 	uint32_t host;
 

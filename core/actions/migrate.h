@@ -22,6 +22,7 @@ struct migrate_reason {
 	enum migrate_weight weight;
 	const char *code; /* "memory": constant, for scripts */
 	char *text;       /* one sentence */
+	enum err_reason because; /* of a host's no to a disk */
 };
 
 struct migrate_target {

@@ -157,7 +157,7 @@ migrate_say(struct migrate_target *t, enum migrate_weight weight,
 	t->v = x_grow(t->v, t->n, &t->cap, sizeof *t->v);
 	for (i = t->n; i > 0 && t->v[i - 1].weight > weight; i--)
 		t->v[i] = t->v[i - 1];
-	t->v[i] = (struct migrate_reason){ weight, code, x_strdup(text) };
+	t->v[i] = (struct migrate_reason){ weight, code, .text = x_strdup(text) };
 	t->n++;
 	if (weight == MIGRATE_BLOCKS)
 		t->can = false;

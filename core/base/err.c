@@ -13,6 +13,7 @@ err_set(struct err *e, enum err_kind kind, const char *fmt, ...)
 	if (e == NULL)
 		return -1;
 	e->kind = kind;
+	e->reason = BECAUSE_UNNAMED;
 	va_start(ap, fmt);
 	vsnprintf(e->msg, sizeof e->msg, fmt, ap);
 	va_end(ap);
@@ -36,4 +37,22 @@ err_prefix(struct err *e, const char *fmt, ...)
 	snprintf(e->msg + n, sizeof e->msg - n, ": %.*s",
 	    (int)(sizeof e->msg - n), old);
 	return -1;
+}
+
+int
+err_because(struct err *e, enum err_reason reason)
+{
+	if (e != NULL)
+		e->reason = reason;
+	return -1;
+}
+
+const char *
+err_without(const struct err *e, const char *subject)
+{
+	size_t n = strlen(subject);
+
+	if (strncmp(e->msg, subject, n) == 0 && strncmp(e->msg + n, ": ", 2) == 0)
+		return e->msg + n + 2;
+	return e->msg;
 }

@@ -16,9 +16,20 @@ enum err_kind {
 	ERR_UNKNOWN = 7,     /* it may have been done: nobody can tell */
 };
 
+/* Why it failed, for the callers that act on that. No code reads the sentence. */
+enum err_reason {
+	BECAUSE_UNNAMED,
+	BECAUSE_EXISTS,            /* the name of a new volume is taken */
+	BECAUSE_HAS_SNAPSHOT,      /* which keeps a shared disk on one host */
+	BECAUSE_DRBD_UNSYNCED,
+	BECAUSE_SOURCE_UNREADABLE, /* the disk that is being copied */
+	BECAUSE_STALE_CATALOG,     /* a backup store keeps an older list of VMs */
+};
+
 struct err {
 	enum err_kind kind;
 	char msg[512]; /* one sentence: what, where, why, what to do */
+	enum err_reason reason;
 };
 
 /* Fills *e and returns -1, so that a caller can `return err_set(...)`. A NULL
@@ -29,5 +40,11 @@ int err_set(struct err *e, enum err_kind kind, const char *fmt, ...)
 /* Puts "text: " in front of what *e says already; returns -1. */
 int err_prefix(struct err *e, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
+
+/* Gives *e a reason, which err_prefix keeps and err_set clears; returns -1. */
+int err_because(struct err *e, enum err_reason reason);
+
+/* Its sentence without a leading "subject: ", for who names that itself. */
+const char *err_without(const struct err *e, const char *subject);
 
 #endif

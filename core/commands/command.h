@@ -18,6 +18,7 @@ struct command {
 	 * between the two (core/commands/runner.h); NULL: nothing. */
 	char **there;
 	const char *input;    /* for its standard input, or NULL; the request's */
+	bool has_arguments;   /* the input is its further words, a line each */
 	int64_t limit_ms;     /* when it should have ended; then it hangs */
 };
 
@@ -30,5 +31,8 @@ void command_free(struct command *c);
 /* As a shell would take it: "xl shutdown -F 12". For people, and to be pasted
  * on that host; what runs elsewhere follows behind a comment. */
 int command_text(struct buf *out, const struct command *c);
+
+/* Appends only the words that it gets by its input. */
+int command_put_arguments(struct buf *out, const struct command *c);
 
 #endif

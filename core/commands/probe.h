@@ -66,6 +66,7 @@ struct probe_answer {
 	 * its hw_caps. */
 	char *text;
 	struct mono at;
+	enum err_reason reason; /* of a no */
 };
 
 /* All that was said, the latest on each question. */

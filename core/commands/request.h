@@ -121,6 +121,10 @@ enum request_flag {
 	                            * has arg2 and body as in REQ_TASK */
 	REQUEST_CHOSEN = 1 << 15,  /* start: on this host's disks, even if they
 	                            * were outdated */
+	/* The purpose of its job, on each step: see core/jobs/purpose.h. */
+	REQUEST_FOR_BACKUPS = 1 << 24,
+	REQUEST_FOR_TEST = 1 << 25,
+	REQUEST_FOR_TEST_CLEANUP = 1 << 26,
 };
 
 #define REQUEST_NO_DOMID UINT32_MAX

@@ -39,7 +39,9 @@ struct run {
 	struct uuid uuid;        /* of the VM; nil: of none. No two runs about
 	                          * the same VM at once on one host. */
 	const char *boot_id;     /* NULL: any */
-	bool local;              /* on the admin machine; no guards, no input */
+	bool local;              /* on the admin machine; no guards */
+	const char *settings;    /* of a task's step, from conf_print; NULL: the
+	                          * runner's own */
 };
 
 enum run_what {

@@ -54,6 +54,8 @@ struct job_step {
 	int status;            /* of the command; -1: none */
 	char *words;           /* the end of what it printed, clean; or NULL */
 	char *outcome;         /* one sentence when it is over; or NULL */
+	char *verdict, *warning; /* fields of its result, as in progress.h; or
+	                        * NULL. They are stored as notices. */
 	char *awaits;          /* WAITING: why it has not begun for a while;
 	                        * RUNNING: why it stands still; or NULL */
 	int progress_pm;       /* -1: unknown */
@@ -145,6 +147,10 @@ uint64_t jobs_add(struct jobs *j, const struct plan *p, const char *operator,
  * in any state: it has begun. */
 uint64_t jobs_adopt(struct jobs *j, struct job *job, struct mono now,
     int64_t wall_ms);
+
+/* The steps of a job's tasks get the settings that the job came with. This replaces
+ * them, for a job that has saved new ones. */
+void jobs_keep_settings(struct jobs *j, uint64_t id, const struct conf *conf);
 
 /* No further step is begun; what runs is asked to end where that is safe, and
  * left to end where it is not (a migration's last moment). */

@@ -18,6 +18,7 @@ enum show { SHOW_NOTHING, SHOW_VERSION, SHOW_HELP };
 /* The options on the command line that are no verb's. */
 struct verb_ctx {
 	const char *conf_path; /* -c, or NULL */
+	const char *settings;  /* as in conf_source */
 	const char *hosts;     /* -H, or NULL */
 	bool generated;        /* conf_path was made for -H, or for this dom0 */
 	bool restarted;        /* the console, for changed settings */

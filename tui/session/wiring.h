@@ -101,6 +101,7 @@ int wiring_demo_conf(struct conf *conf);
 /* Where a program has its configuration from. */
 struct conf_source {
 	const char *path; /* as above */
+	const char *settings; /* another session's, in place of that file; or NULL */
 	bool demo;        /* the demo's instead */
 	bool optional;    /* that there is no file is fine */
 	/* As conf_errors.check. */
