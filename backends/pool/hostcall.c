@@ -287,20 +287,58 @@ read_answer(const char **answer, struct taskrun *t, const char *host,
 	return rc;
 }
 
+/* Makes the calls that are due. Those that find a lock taken stay so; returns
+ * whether there is one. */
+static bool
+try_calls(struct taskrun *t, struct hostcall *calls, bool *due, size_t n)
+{
+	struct hostshell **shells = arena_array(&t->mem, n, sizeof *shells);
+	bool any = false;
+
+	for (size_t i = 0; i < n; i++)
+		if (due[i])
+			shells[i] = hostcall_ask(t, calls[i].host,
+			    calls[i].words, calls[i].how, &calls[i].err);
+	for (size_t i = 0; i < n; i++) {
+		due[i] = shells[i] != NULL &&
+		    read_answer(&calls[i].answer, t, calls[i].host, shells[i],
+			&calls[i].err) == HOSTSHELL_BUSY;
+		any |= due[i];
+	}
+	return any;
+}
+
+int
+hostcall_all(struct taskrun *t, struct hostcall *calls, size_t n,
+    struct err *err)
+{
+	int64_t end = tool_now_ms() + HOSTCALL_LOCK_MS;
+	bool *due = arena_array(&t->mem, n, sizeof *due);
+
+	for (size_t i = 0; i < n; i++) {
+		calls[i].answer = NULL;
+		due[i] = true;
+	}
+	while (try_calls(t, calls, due, n) && tool_now_ms() < end)
+		poll(NULL, 0, RETRY_MS);
+	stepwait_end();
+	for (size_t i = 0; i < n; i++)
+		if (calls[i].answer == NULL) {
+			if (err != NULL)
+				*err = calls[i].err;
+			return -1;
+		}
+	return 0;
+}
+
 const char *
 hostcall_with(struct taskrun *t, const char *host, const char *const *words,
     struct hostcall_how how, struct err *err)
 {
-	int64_t end = tool_now_ms() + HOSTCALL_LOCK_MS;
-	const char *answer = NULL;
-	struct hostshell *s;
+	struct hostcall call = { host, words, .how = how };
 
-	while ((s = hostcall_ask(t, host, words, how, err)) != NULL &&
-	    read_answer(&answer, t, host, s, err) == HOSTSHELL_BUSY &&
-	    tool_now_ms() < end)
-		poll(NULL, 0, RETRY_MS);
-	stepwait_end();
-	return answer;
+	hostcall_all(t, &call, 1, err);
+	return call.answer;
 }
 
 const char *

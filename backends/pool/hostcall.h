@@ -47,6 +47,19 @@ struct hostcall_how {
 const char *hostcall_with(struct taskrun *t, const char *host,
     const char *const *words, struct hostcall_how how, struct err *err);
 
+struct hostcall {
+	const char *host;
+	const char *const *words;
+	struct hostcall_how how;
+	const char *answer; /* as hostcall_with returns it */
+	struct err err;     /* if that is NULL */
+};
+
+/* Runs the calls at the same time, and waits for each, also after one has
+ * failed. -1 with the error of the first in the list that has. */
+int hostcall_all(struct taskrun *t, struct hostcall *calls, size_t n,
+    struct err *err);
+
 /* For an answer that grows with a disk: read it from the shell, as
  * hostshell.h says. NULL and why. */
 struct hostshell *hostcall_ask(struct taskrun *t, const char *host,

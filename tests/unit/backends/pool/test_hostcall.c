@@ -1,6 +1,7 @@
 /* Requests to a host's lasting shell, with the real drivers on this machine. */
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "backends/config/confread.h"
@@ -165,6 +166,25 @@ another_volume_of_that_name_is_not_removed(void **state)
 	assert_int_equal(access(path, F_OK), -1);
 }
 
+/* Each end of a named pipe waits for the other. */
+static void
+calls_run_at_once_and_fail_apart(void **state)
+{
+	struct hostcall calls[] = { { "h", .words = TOOL_ARGV("pause", "1") },
+		{ "nowhere", .words = TOOL_ARGV("pause", "1") },
+		{ "h", .words = TOOL_ARGV("cat", path_of("pipe")) } };
+	struct err err;
+
+	(void)state;
+	assert_int_equal(mkfifo(path_of("pipe"), 0600), 0);
+	set_xl("echo met >${0%/*}/pipe; echo refused >&2; exit 1");
+	assert_int_equal(hostcall_all(&t, calls, 3, &err), -1);
+	assert_string_equal(err.msg, "h: refused");
+	assert_null(calls[0].answer);
+	assert_string_equal(calls[1].err.msg, "nowhere is not a real host");
+	assert_string_equal(calls[2].answer, "met");
+}
+
 int
 main(void)
 {
@@ -178,6 +198,7 @@ main(void)
 		cmocka_unit_test(
 		    a_hung_operation_is_unknown_and_its_answer_never_arrives),
 		cmocka_unit_test(another_volume_of_that_name_is_not_removed),
+		cmocka_unit_test(calls_run_at_once_and_fail_apart),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);
