@@ -343,7 +343,8 @@ read_tree(struct conftext *text, const char *name, struct conf *conf,
 		simgen_add(conf, &r.generate, r.generate_at.file,
 		    r.generate_at.line);
 	conf_complete(conf);
-	conf_check(conf, name, errs);
+	if (!text->in_use)
+		conf_check(conf, name, errs);
 	if (errs->n == 0)
 		find_self(conf, name);
 	if (conf->journal != NULL && conf_self(conf) != CONF_NO_HOST)
@@ -390,6 +391,19 @@ confread_text(const char *name, const char *p, size_t n, struct conf *conf,
 	conftext_init(&text);
 	rc = conftext_take(&text, name, p, n, errs);
 	return finish(&text, name, rc, conf, errs);
+}
+
+int
+confread_printed(const char *path, const char *settings, struct conf *conf,
+    struct conf_errors *errs)
+{
+	struct conftext text;
+	int rc;
+
+	conftext_init(&text);
+	text.in_use = true;
+	rc = conftext_take(&text, path, settings, strlen(settings), errs);
+	return finish(&text, path, rc, conf, errs);
 }
 
 int

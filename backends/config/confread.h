@@ -27,6 +27,11 @@ char *confread_default_path(void);
 int confread_text(const char *name, const char *p, size_t n,
     struct conf *conf, struct conf_errors *errs);
 
+/* The same with what conf_print made of a session's configuration. The checks across
+ * settings are left out, as a session may have taken over only a part of an edit. */
+int confread_printed(const char *path, const char *settings, struct conf *conf,
+    struct conf_errors *errs);
+
 /* The same with edited texts in place of their files. */
 int confread_doc(const struct confdoc *d, struct conf *conf,
     struct conf_errors *errs);

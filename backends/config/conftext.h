@@ -37,6 +37,7 @@ struct conftext {
 	char **files;
 	size_t nfiles, files_cap;
 	size_t bytes; /* read so far */
+	bool in_use;  /* see confread_printed */
 	struct confdoc *copies;       /* gets each file as it is; or NULL */
 	const struct confdoc *drafts; /* read in place of the files; or NULL */
 };

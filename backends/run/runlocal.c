@@ -15,10 +15,12 @@
 #include <unistd.h>
 
 #include "backends/os/groupdir.h"
+#include "backends/os/memfile.h"
 #include "backends/os/spawn.h"
 #include "backends/ssh/sshbatch.h"
 #include "core/base/mem.h"
 #include "core/commands/argv.h"
+#include "core/config/conf_print.h"
 
 enum { POLL_MS = 50, KILLED = 128 + SIGKILL };
 
@@ -105,10 +107,30 @@ follow(struct runlocal *r, uint32_t host, const char *id, int error)
 		f->error = errno;
 }
 
+struct launch {
+	const struct conf *conf;
+	const struct run *step; /* of a task; else NULL */
+	void *argv;
+};
+
+/* A step reads its settings and its arguments: tui/cli/verb_task.c. */
+static int
+open_input(const struct launch *l)
+{
+	const char *settings;
+
+	if (l->step == NULL)
+		return open("/dev/null", O_RDONLY | O_CLOEXEC);
+	settings = l->step->settings != NULL ? l->step->settings :
+					       conf_print_text(l->conf);
+	return memfile_new((const char *[]){ settings, l->step->input, NULL });
+}
+
 /* In a child, whose descriptor after fd is the output file. */
 static void
-detach(void *argv, int fd)
+detach(void *arg, int fd)
 {
+	const struct launch *l = arg;
 	struct stat st;
 
 	if (fork() != 0)
@@ -117,12 +139,12 @@ detach(void *argv, int fd)
 	/* Whoever may read the output needs the process ID and the status. */
 	if (fstat(fd + 1, &st) == 0 && (st.st_mode & S_IRGRP) != 0)
 		umask(umask(0) & ~(mode_t)S_IRGRP);
-	dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+	dup2(open_input(l), STDIN_FILENO);
 	dup2(fd + 1, STDOUT_FILENO);
 	dup2(fd + 1, STDERR_FILENO);
 	close(fd);
 	close(fd + 1);
-	execv("/bin/sh", argv);
+	execv("/bin/sh", l->argv);
 }
 
 /* A listing may come before the first job has made the journal's directory. */
@@ -173,6 +195,7 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 	struct runlocal *r = self(base);
 	char path[PATH_MAX], program[PATH_MAX], setting[PATH_MAX];
 	const char *argv[ARGV_MAX + 7] = { "sh", "-c", wrapper, path };
+	struct launch l = { r->conf, NULL, argv };
 	size_t first = 4;
 	struct spawn child = SPAWN_NONE;
 	int fd, error = 0;
@@ -181,12 +204,13 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 	if (!is_ours(r, run->host, run->id))
 		return -1;
 	if (run->argv[0] != NULL && strcmp(run->argv[0], "xendeck") == 0) {
+		l.step = run;
 		argv[first++] = "env";
 		argv[first++] = share_logins(setting, r);
 	}
 	for (size_t i = 0; i < ARGV_MAX && run->argv[i] != NULL; i++)
 		argv[first + i] = run->argv[i];
-	if (first > 4)
+	if (l.step != NULL)
 		argv[first] = own_program(program);
 	make_parents(r->prefix);
 	fd = open(path_of(path, r, run->id, ""),
@@ -194,7 +218,7 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 	if (fd >= 0)
 		groupdir_share_file(fd, path);
 	if (fd < 0 || flock(fd, LOCK_EX | LOCK_NB) != 0 ||
-	    spawn_fork_talk(&child, detach, argv, fd, NULL) != 0)
+	    spawn_fork_talk(&child, detach, &l, fd, NULL) != 0)
 		error = errno;
 	spawn_leave(&child);
 	spawn_close_fd(&fd);

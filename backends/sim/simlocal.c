@@ -107,9 +107,11 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 		return -1;
 	snprintf(p.id, sizeof p.id, "%s", run->id);
 	p.argv = run->argv != NULL ? argvcopy_new(run->argv) : NULL;
-	if (p.argv != NULL && strcmp(p.argv[0], "xendeck") == 0)
+	if (p.argv != NULL && strcmp(p.argv[0], "xendeck") == 0) {
+		p.argv = argvcopy_add(p.argv, run->input);
 		p.due = mono_add_ms(now,
 		    strcmp(p.argv[4], "list") == 0 ? 0 : STEP_MS);
+	}
 	r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
 	r->v[r->n++] = p;
 	return 0;

@@ -3,6 +3,8 @@
  * command_life.c, command_set.c, command_host.c, command_ready.c. */
 #include "core/commands/command.h"
 
+#include <string.h>
+
 #include "core/commands/command_priv.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
@@ -140,9 +142,23 @@ command_free(struct command *c)
 }
 
 int
+command_put_arguments(struct buf *out, const struct command *c)
+{
+	char *lines = x_strdup(c->has_arguments ? c->input : ""), *rest = lines;
+	const char *word[2] = { NULL };
+	int rc = 0;
+
+	while (rc == 0 && (word[0] = strtok_r(rest, "\n", &rest)) != NULL)
+		rc = buf_puts(out, " ") == 0 ? quote_argv(out, word) : -1;
+	x_free(lines);
+	return rc;
+}
+
+int
 command_text(struct buf *out, const struct command *c)
 {
-	if (quote_argv(out, (const char *const *)c->argv) != 0)
+	if (quote_argv(out, (const char *const *)c->argv) != 0 ||
+	    command_put_arguments(out, c) != 0)
 		return -1;
 	if (c->there == NULL)
 		return 0;

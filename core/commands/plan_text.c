@@ -72,7 +72,7 @@ put_command(struct buf *out, const struct conf *conf, const struct request *r)
 	if (command_build(&c, conf, &shown, &err) != 0)
 		return buf_printf(out, "(%s)", err.msg);
 	name_domid(&c);
-	rc = put_argv(out, c.argv);
+	rc = put_argv(out, c.argv) == 0 ? command_put_arguments(out, &c) : -1;
 	if (rc == 0 && c.there != NULL)
 		rc = buf_printf(out, "; %s: ", host_name(conf, r->to)) != 0 ?
 		    -1 : put_argv(out, c.there);

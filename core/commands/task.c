@@ -13,8 +13,6 @@
 /* command_task refuses what is too long. */
 #define UNLIMITED (SIZE_MAX / 4)
 
-enum { WORD_MAX = 120 * 1024 }; /* Linux takes 128 KiB in one argument */
-
 void
 task_put(struct buf *args, const char *key, const char *value)
 {
@@ -308,20 +306,7 @@ task_is_same(const struct request *a, const struct request *b)
 	    a->value == b->value;
 }
 
-/* How much of the body goes into the next word. Lines get a word each while
- * there are enough, for people to read. */
-static size_t
-word_length(const char *s, size_t words_left)
-{
-	enum { SPARE_WORDS = 24 };
-	size_t n = strcspn(s, "\n");
-
-	while (words_left <= SPARE_WORDS && s[n] != '\0' &&
-	    n + 1 + strcspn(s + n + 1, "\n") <= WORD_MAX)
-		n += 1 + strcspn(s + n + 1, "\n");
-	return n;
-}
-
+/* Every user can read a command line, and the body may hold passwords. */
 int
 command_task(struct argv *w)
 {
@@ -334,13 +319,6 @@ command_task(struct argv *w)
 	argv_add(w, w->conf->file != NULL ? w->conf->file : "demo");
 	argv_add(w, "task");
 	argv_add(w, w->r->arg2);
-	for (const char *s = w->r->body; *s != '\0';) {
-		size_t n = word_length(s, ARGV_MAX - 1 - w->n);
-
-		if (n > WORD_MAX || w->n + 1 >= ARGV_MAX)
-			return argv_bad(w, "task", "has too many arguments");
-		w->c->argv[w->n++] = x_strndup(s, n);
-		s += n + (s[n] == '\n');
-	}
+	w->c->has_arguments = true;
 	return 0;
 }

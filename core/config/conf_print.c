@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/config/conf_schema.h"
 #include "core/base/units.h"
 
@@ -267,11 +268,10 @@ put_sim(struct buf *out, const struct conf *c)
 	buf_puts(out, "};\n");
 }
 
-int
-conf_print(const struct conf *c, struct buf *out)
+char *
+conf_print_text(const struct conf *c)
 {
-	struct buf whole; /* half a configuration would be a wrong one */
-	int rc;
+	struct buf whole;
 
 	buf_init(&whole, SIZE_MAX / 4);
 	put_settings(&whole, CONF_TOP, c, 0, true);
@@ -299,8 +299,17 @@ conf_print(const struct conf *c, struct buf *out)
 	put_keys(&whole, c);
 	put_themes(&whole, c);
 	put_sim(&whole, c);
-	rc = buf_add(out, whole.p, whole.len);
-	buf_free(&whole);
+	return whole.p;
+}
+
+/* Half a configuration would be a wrong one. */
+int
+conf_print(const struct conf *c, struct buf *out)
+{
+	char *whole = conf_print_text(c);
+	int rc = buf_puts(out, whole);
+
+	x_free(whole);
 	return rc;
 }
 

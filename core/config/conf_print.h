@@ -10,6 +10,8 @@
  * settings for everything in full, of the rest what differs from the default.
  * 0, or -1 when out is full. */
 int conf_print(const struct conf *c, struct buf *out);
+/* The same as a string, to be freed. */
+char *conf_print_text(const struct conf *c);
 /* The same with "REMOVED" for each text that may hold a password. */
 int conf_print_public(const struct conf *c, struct buf *out);
 

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/config/conf_print.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/base/mem.h"
 
@@ -38,6 +39,7 @@ free_node(struct jobs_node *n)
 	x_free(n->runs);
 	x_free(n->journal);
 	x_free(n->arrivals);
+	x_free(n->settings);
 	job_free(n->job);
 	x_free(n);
 }
@@ -111,6 +113,15 @@ jobs_host_name(const struct jobs *j, uint32_t host)
 
 /* --- Jobs come -------------------------------------------------------------- */
 
+void
+jobs_keep_settings(struct jobs *j, uint64_t id, const struct conf *conf)
+{
+	struct jobs_node *n = jobs_node_find(j, id);
+
+	x_free(n->settings);
+	n->settings = conf_print_text(conf);
+}
+
 static struct jobs_node *
 add(struct jobs *j, struct job *job, struct mono now)
 {
@@ -123,6 +134,8 @@ add(struct jobs *j, struct job *job, struct mono now)
 	for (size_t i = 0; i < job->nsteps; i++) {
 		struct jobs_run *r = &n->runs[i];
 
+		if (n->settings == NULL && request_runs_task(&job->steps[i].plan.req))
+			n->settings = conf_print_text(j->conf);
 		r->vain = r->held_at = r->stopped_at = r->write_at = MONO_NEVER;
 		r->pause_ms = JOBS_PAUSE_MS;
 		progress_init(&r->said);

@@ -85,6 +85,7 @@ struct jobs_node {
 	bool broken;             /* the journal takes no more: begin nothing */
 	char *journal;           /* its word */
 	char *arrivals;          /* what its evacuation found there in the end */
+	char *settings;          /* for its tasks, until it is over; or NULL */
 	bool check_age;          /* adopted: is it still wanted? */
 	bool old;                /* it is not: nobody has gone on with it for long */
 	unsigned writes;         /* of its end that failed */

@@ -448,11 +448,12 @@ safety_check(const struct model *m, const struct request *r,
 	if (r->host >= model_nhosts(m))
 		return err_set(err, ERR_REFUSED, "there is no such host");
 	h = model_host(m, r->host);
+	/* Its host checks for users. A new read_only must not leave a VM frozen. */
+	if ((r->flags & REQUEST_RECOVERY) != 0)
+		return safety_check_libvirt(m, r, err);
 	if (safety_writable(model_conf(m), h->cluster, err) != 0 ||
 	    safety_check_libvirt(m, r, err) != 0)
 		return -1;
-	if ((r->flags & REQUEST_RECOVERY) != 0) /* its host checks for users */
-		return 0;
 	if ((r->op == REQ_TASK || r->op == REQ_START || r->op == REQ_RESTORE) &&
 	    r->name != NULL &&
 	    unfinished_check_vm(m, r->cluster, r->name, err) != 0)

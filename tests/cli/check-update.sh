@@ -82,4 +82,8 @@ ran alpha 'begin restore pinned' 1
 update 0 alpha --stuck shutdown
 ran alpha 'begin create pinned' 1
 has alpha 'pinned -b----,web -b----,'
+
+# The file gets a typo while the VMs are away.
+command="$command && echo 'mosue = false;' >>$tmp/c.conf" update 0 alpha --stuck shutdown
+has alpha 'pinned -b----,web -b----,'
 exit $bad

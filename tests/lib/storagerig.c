@@ -332,7 +332,8 @@ run_task(struct storagerig *g, const struct request *r, struct fault f)
 		neighbour = start_neighbour(g);
 	if ((pid = fork()) == 0) {
 		enter_step(g, "output", f);
-		_exit(execute(g, c.argv + TASK_WORD));
+		_exit(execute(g,
+		    (char *[]){ c.argv[TASK_WORD], r->body, NULL }));
 	}
 	if (neighbour > 0)
 		check_neighbour(neighbour);

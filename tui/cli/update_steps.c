@@ -352,14 +352,45 @@ static const struct row {
 	{ "update_report", step_report },
 };
 
+static void
+ignore(const struct conf_errors *errors)
+{
+	(void)errors;
+}
+
+/* An update takes hours, and a host that was added meanwhile may run any VM. */
+static bool
+file_has_new_host(struct verb_ctx ctx)
+{
+	struct conf own, saved;
+	bool found = false;
+
+	conf_init(&own);
+	conf_init(&saved);
+	ctx.report = ignore;
+	verb_conf(&ctx, &own);
+	ctx.settings = NULL;
+	verb_conf(&ctx, &saved);
+	for (size_t i = 0; i < saved.nhosts; i++)
+		found |=
+		    conf_find_host(&own, saved.hosts[i].name) == CONF_NO_HOST;
+	conf_free(&saved);
+	conf_free(&own);
+	return found;
+}
+
 static int
 run(const struct row *row, const struct verb_ctx *ctx, const char *args)
 {
 	struct update_step u = { .args = args };
 	char name[TASK_VALUE];
 	uint32_t host;
-	int rc = verb_session(ctx, &u.s, true);
+	struct verb_ctx with = *ctx;
+	int rc;
 
+	if (file_has_new_host(with))
+		with.settings = NULL;
+	rc = verb_session(&with, &u.s, row->run != step_report);
 	if (rc != 0)
 		return rc;
 	task_get(name, args, "host");

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "tui/session/session.h"
+#include "tui/session/settings.h"
 #include "tui/cli/verb.h"
 #include "tui/session/work.h"
 
@@ -33,10 +34,20 @@ carry_on(struct session *s, const struct verb_call *call)
 	return ERR_NONE;
 }
 
+/* It may start VMs, so it prefers the file, which knows of new hosts. */
 static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
-	return session_verb(ctx, call, carry_on);
+	struct verb_ctx handed = *ctx;
+	struct buf input;
+	int rc = session_verb(ctx, call, carry_on);
+
+	if (settings_receive(&input) == 0 && rc == ERR_CONF) {
+		handed.settings = input.p;
+		rc = session_verb(&handed, call, carry_on);
+	}
+	buf_free(&input);
+	return rc;
 }
 
 const struct verb verb_carry_on = {

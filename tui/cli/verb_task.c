@@ -9,16 +9,26 @@
 #include "tui/session/settings.h"
 #include "tui/session/wiring.h"
 
-/* A step of host add works on hosts that are not saved yet. */
+static bool
+runs_read_only(const char *step)
+{
+	return strcmp(step, "list") == 0 || strcmp(step, TASK_RESUME) == 0 ||
+	    strcmp(step, TASK_SETTLE) == 0 || strcmp(step, TASK_CLEAN) == 0;
+}
+
+/* For a step that has read the file itself. The hosts of host add are not saved
+ * yet. */
 static int
-apply_draft(struct conf *conf, const struct verb_call *call, struct err *err)
+complete_conf(struct conf *conf, char *const *words, struct err *err)
 {
 	struct buf changes;
 	int rc = 0;
 
+	if (conf->read_only && !runs_read_only(words[0]))
+		return safety_writable(conf, 0, err);
 	buf_init(&changes, TASK_MAX);
-	for (size_t i = 1; i < call->args.n; i++)
-		task_read(&changes, call->args.v[i], "new_hosts");
+	while (*++words != NULL)
+		task_read(&changes, *words, "new_hosts");
 	if (changes.len > 0)
 		rc = settings_draft(conf, conf, changes.p, err);
 	buf_free(&changes);
@@ -26,26 +36,48 @@ apply_draft(struct conf *conf, const struct verb_call *call, struct err *err)
 }
 
 static int
-run(const struct verb_ctx *ctx, const struct verb_call *call)
+run_step(const struct verb_ctx *ctx, char *const *words)
 {
 	struct err err = { 0 };
 	struct conf conf;
 	int rc;
 
-	if (call->args.n == 0 || ctx->demo)
-		return verb_usage(&verb_task, "is for xendeck's own use");
-	if ((rc = update_steps_run(ctx, call->args.v)) >= 0)
+	if ((rc = update_steps_run(ctx, words)) >= 0)
 		return rc;
 	conf_init(&conf);
 	rc = verb_conf(ctx, &conf);
-	if (rc == 0 && conf.read_only && strcmp(call->args.v[0], "list") != 0)
-		rc = safety_writable(&conf, 0, &err);
+	if (rc == 0 && ctx->settings == NULL)
+		rc = complete_conf(&conf, words, &err);
 	if (rc == 0)
-		rc = apply_draft(&conf, call, &err);
-	if (rc == 0)
-		rc = wiring_task(&conf, call->args.v, &err);
+		rc = wiring_task(&conf, words, &err);
 	conf_free(&conf);
 	return rc < 0 ? verb_fail(&err) : rc;
+}
+
+/* The input has the job's settings, and then the step's arguments. A guard of
+ * an earlier version passes only arguments, on the command line. */
+static int
+run(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	struct verb_ctx handed = *ctx;
+	struct buf input;
+	int rc;
+
+	if (call->args.n == 0 || ctx->demo)
+		return verb_usage(&verb_task, "is for xendeck's own use");
+	if (call->args.n > 1)
+		return run_step(ctx, call->args.v);
+	if (settings_receive(&input) == 0) {
+		char *words[] = { call->args.v[0],
+			input.p + strlen(input.p) + 1, NULL };
+
+		handed.settings = input.p;
+		rc = run_step(&handed, words);
+	} else {
+		rc = verb_usage(&verb_task, "its input has no settings");
+	}
+	buf_free(&input);
+	return rc;
 }
 
 const struct verb verb_task = {

@@ -203,6 +203,7 @@ read_conf(const struct verb_ctx *ctx, struct conf *conf, bool optional)
 {
 	const struct conf_source from = {
 		.path = ctx->conf_path,
+		.settings = ctx->settings,
 		.demo = ctx->demo,
 		.optional = optional,
 		.check = verb_check_conf,

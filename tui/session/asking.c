@@ -168,7 +168,7 @@ asking_inventory(struct asking *q, struct model *m,
 	plan_init(&p);
 	pool_plan_listing(&p, want, m);
 	if (command_build(&c, model_conf(m), &p.steps[0].req, NULL) == 0 &&
-	    start(q, (struct run){ .local = true, .argv =
+	    start(q, (struct run){ .local = true, .input = c.input, .argv =
 	    (const char *const *)c.argv }, inventory_want_is_slow(want) ? SOURCE_MS :
 	    5 * PATIENCE_MS + q->extra_ms, now)) {
 		q->v[q->n - 1].source = inventory_want_is_slow(want);

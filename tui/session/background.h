@@ -17,6 +17,7 @@ void background_carry_on(const struct conf *conf, size_t njobs, bool strays);
 struct background_watch {
 	pid_t pid; /* 0: there is none */
 	int fd;
+	char stamp[CKSUM_TEXT]; /* of the settings that it holds */
 };
 
 void background_watch(struct background_watch *w, const struct conf *conf);

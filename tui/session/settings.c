@@ -13,8 +13,10 @@
 
 #include "backends/config/confread.h"
 #include "backends/config/confwrite.h"
+#include "backends/os/memfile.h"
 #include "core/base/mem.h"
 #include "core/commands/task.h"
+#include "core/config/conf_print.h"
 #include "core/config/confrenew.h"
 #include "core/ha/fencing.h"
 #include "core/hosts/hastack.h"
@@ -266,23 +268,32 @@ settings_begin(const struct plan *p, const struct conf *conf, struct err *err)
 	return confwrite_secret(p->password_file, p->password, err);
 }
 
-/* A VM may have started on a leaving host since the plan was made. */
 static int
-check_again(const struct request *r, const struct session *s, struct err *err)
+save(struct buf *lines, const struct job_effect *e, struct jobs *jobs,
+    struct session *s, struct err *err)
 {
+	const struct request *r = &e->job->steps[e->step].plan.req;
 	struct confdraft d;
 	int rc = confwrite_draft(&d, &s->conf, r->arg2, r->body, err);
 
+	/* A VM may have started on a leaving host since the plan was made. */
 	if (rc == 0 && d.obstacle.kind == ERR_NONE)
 		rc = check_hosts_kept(&d.conf, s->model, err);
+	if (rc == 0)
+		rc = confwrite_save(&s->conf, r->arg2, r->body, lines, err);
+	/* The last steps of host remove must still reach that host. */
+	if (rc == 0 && d.conf.nhosts >= s->conf.nhosts)
+		jobs_keep_settings(jobs, e->job->id, &d.conf);
 	confwrite_free(&d);
 	return rc;
 }
 
 /* A xendeck that takes the job over may have another configuration. */
 int
-settings_save(struct buf *words, const struct request *r, struct session *s)
+settings_save(struct buf *words, const struct job_effect *e, struct jobs *jobs,
+    struct session *s)
 {
+	const struct request *r = &e->job->steps[e->step].plan.req;
 	char *file = settings_file(&s->conf);
 	struct buf lines;
 	struct err err;
@@ -293,8 +304,8 @@ settings_save(struct buf *words, const struct request *r, struct session *s)
 	    strcmp(file, r->arg != NULL ? r->arg : "") != 0)
 		rc = err_set(&err, ERR_REFUSED,
 		    "they were meant for another file");
-	else if ((rc = check_again(r, s, &err)) == 0)
-		rc = confwrite_save(&s->conf, r->arg2, r->body, &lines, &err);
+	else
+		rc = save(&lines, e, jobs, s, &err);
 	if (rc != 0)
 		buf_printf(words, "%s%s\n", lines.len > 0 ? lines.p : "",
 		    err.msg);
@@ -374,4 +385,22 @@ bool
 settings_have_other_hosts(const struct session *s)
 {
 	return !hastack_has_same_nodes(&s->conf, &s->retired[s->nretired - 1]);
+}
+
+/* --- For another process --- */
+
+int
+settings_hand_over(const struct conf *conf)
+{
+	char *settings = conf_print_text(conf);
+	int fd = memfile_new((const char *[]){ settings, NULL });
+
+	x_free(settings);
+	return fd;
+}
+
+int
+settings_receive(struct buf *input)
+{
+	return memfile_take(input);
 }

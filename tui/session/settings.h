@@ -30,8 +30,8 @@ int settings_draft(struct conf *out, const struct conf *saved,
 /* For the jobs: before a plan begins, as its REQ_CONFIGURE, and at its end. */
 int
 settings_begin(const struct plan *p, const struct conf *conf, struct err *err);
-int
-settings_save(struct buf *words, const struct request *r, struct session *s);
+int settings_save(struct buf *words, const struct job_effect *e,
+    struct jobs *jobs, struct session *s);
 void settings_end(const struct job *job, const struct conf *conf);
 
 /* The configuration's file without symbolic links, or ""; to be freed. */
@@ -50,5 +50,10 @@ enum settings_news
 settings_follow(struct session *s, bool with_fences, struct err *why);
 /* After SETTINGS_RESTART: whether a host was added or removed. */
 bool settings_have_other_hosts(const struct session *s);
+
+/* The input for a process that goes on with these settings, and how it reads
+ * them: as memfile_new and memfile_take. */
+int settings_hand_over(const struct conf *conf);
+int settings_receive(struct buf *input);
 
 #endif

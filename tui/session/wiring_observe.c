@@ -146,7 +146,10 @@ wiring_load_conf(const struct conf_source *from, struct conf *conf)
 		return wiring_demo_conf(conf) == 0 ? 0 : ERR_FAILED;
 	conf_errors_init(&errs);
 	errs.check = from->check;
-	rc = wiring_read_conf(from->path, &used, conf, &errs);
+	if (from->settings != NULL && (used = x_strdup(from->path)) != NULL)
+		rc = confread_printed(used, from->settings, conf, &errs);
+	else
+		rc = wiring_read_conf(from->path, &used, conf, &errs);
 	if (rc != 0 && used == NULL && from->optional) {
 		rc = 0;
 	} else if (rc != 0 && from->report != NULL) {

@@ -348,7 +348,7 @@ configure(struct work *w, const struct job_effect *e)
 
 	snprintf(id, sizeof id, "%s", e->run.id);
 	buf_init(&words, TASK_MAX);
-	rc = settings_save(&words, &e->job->steps[e->step].plan.req, w->s);
+	rc = settings_save(&words, e, w->jobs, w->s);
 	take_news(w, &n);
 	n.what = RUN_OUTPUT;
 	n.text = words.p;
