@@ -482,6 +482,26 @@ is_on_host_root(const struct taskrun *t, const char *store)
 	    (stat(store, &its) != 0 || its.st_dev == own.st_dev);
 }
 
+/* Even deleting needs free space. This edits a new, local repository as `borg
+ * config` would, but without the quarter of a second that borg takes to start.
+ */
+static int
+reserve_space(const struct repository *r, struct err *err)
+{
+	static const char none[] = "\nadditional_free_space = 0\n";
+	const char *path = taskrun_text(r->t, "%s/config", r->location);
+	const char *text = read_text(r->t, path, err), *at;
+
+	if (text == NULL)
+		return -1;
+	if ((at = strstr(text, none)) == NULL)
+		return err_set(err, ERR_FAILED,
+		    "%s is not the configuration of a new repository", path);
+	text = taskrun_text(r->t, "%.*s\nadditional_free_space = 64M\n%s",
+	    (int)(at - text), text, at + strlen(none));
+	return files_write(path, text, strlen(text), err);
+}
+
 static int
 create(struct repository *r, struct err *err)
 {
@@ -502,12 +522,7 @@ create(struct repository *r, struct err *err)
 		    encrypt ? "repokey" : "none", r->location),
 		NULL, NULL, TOOL_STALL_MS, err) != 0)
 		return -1;
-	/* Even deleting needs free space. borg config works only locally. */
-	if (r->location[0] == '/' &&
-	    repository_run(r,
-		TOOL_ARGV("config", r->location, "additional_free_space",
-		    "64M"),
-		NULL, NULL, TOOL_STALL_MS, err) != 0)
+	if (r->location[0] == '/' && reserve_space(r, err) != 0)
 		return -1;
 	r->archives = (struct borg_listing){ .encrypted = encrypt };
 	index_archives(r);

@@ -26,6 +26,7 @@ deck 6 c alarms
 says out 'db: its backup is overdue'
 deck 0 c backup run
 in_order 'is stored' intact pruned
+says store/c/db/config '^additional_free_space = 64M$'
 deck 0 c backup run
 says err 'Nothing to do'
 deck 0 c alarms
