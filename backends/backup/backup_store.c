@@ -174,6 +174,7 @@ stream(struct repository *r, const struct disk *d, const char *archive,
 		TOOL_ARGV("create", CREATE_OPTIONS(from->bytes), archive, "-"),
 		err) == 0) {
 		to.borg.stall_ms = BORG_CREATE_MS;
+		mover_widen(to.borg.child.in);
 		if (mover_copy(m, from, &to.sink, err) == 0)
 			bytes = from->bytes;
 	}

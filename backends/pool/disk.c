@@ -12,9 +12,16 @@
 #include "backends/pool/iscsi.h"
 #include "core/base/mem.h"
 
+/* A host packs what it reads, so that zeros do not cross the network. Each
+ * piece begins with a letter: z stands for PIECE zeros; after w follow PIECE
+ * bytes, or the last ones; after r follows all the rest. */
+enum { PIECE = 256 << 10 };
+
 struct reader {
 	struct source base;
 	struct tool tool;
+	char letter;
+	uint64_t left; /* bytes of this piece */
 };
 
 struct writer {
@@ -98,12 +105,41 @@ disk_find_sum(char sum[CKSUM_TEXT], const char *errors, const char *path,
 	    err);
 }
 
+/* Up to n bytes of one piece; 0 at the end. */
+static ssize_t
+unpack(struct reader *r, char *data, size_t n, struct err *err)
+{
+	ssize_t got;
+
+	if (r->left == 0) {
+		if ((got = tool_read(&r->tool, &r->letter, 1, err)) <= 0)
+			return got;
+		r->left = r->letter == 'r' ? UINT64_MAX : PIECE;
+	}
+	n = n < r->left ? n : (size_t)r->left;
+	r->left -= n;
+	if (r->letter == 'w' || r->letter == 'r')
+		return tool_read(&r->tool, data, n, err);
+	if (r->letter != 'z')
+		return err_set(err, ERR_FAILED, "the stream from %s is damaged",
+		    r->tool.name);
+	memset(data, 0, n);
+	return (ssize_t)n;
+}
+
 static ssize_t
 reader_read(struct source *s, int64_t *offset, void *data, size_t n,
     struct err *err)
 {
+	struct reader *r = (struct reader *)(void *)s;
+	ssize_t more = 0;
+	size_t got = 0;
+
 	(void)offset;
-	return tool_read(&((struct reader *)(void *)s)->tool, data, n, err);
+	while (got < n &&
+	    (more = unpack(r, (char *)data + got, n - got, err)) > 0)
+		got += (size_t)more;
+	return more < 0 ? -1 : (ssize_t)got;
 }
 
 static int
@@ -136,9 +172,11 @@ disk_source(struct taskrun *t, const struct disk *d, struct err *err)
 	r = x_calloc(1, sizeof *r);
 	r->base = (struct source){ d->path, bytes, reader_read, reader_finish,
 		reader_free };
-	if (hostcall_start(&r->tool, t, d->host, TOOL_ARGV("read", d->path),
-		SPAWN_PIPES, err) == 0)
+	if (hostcall_start(&r->tool, t, d->host,
+		TOOL_ARGV("read", d->path, "packed"), SPAWN_PIPES, err) == 0) {
+		mover_widen(r->tool.child.out);
 		return &r->base;
+	}
 	reader_free(&r->base);
 	return NULL;
 }

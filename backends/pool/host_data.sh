@@ -1,10 +1,35 @@
 # shellcheck shell=sh
 # A host's ends of the data mover. Raw disks need only coreutils.
 
-# PATH: its bytes. Standard error gets their checksum, and the word that the
-# reader succeeded.
+# PATH [packed]: its bytes. Standard error gets their checksum, and the word that
+# the reader succeeded.
 data_read() {
-	{ { { data_bytes "$1" && echo xendeck-read: ok >&2; } | tee /dev/fd/4 >&3; } 4>&1 | cksum | sed 's/^/xendeck-sum: /' >&2; } 3>&1
+	{ { data_bytes "$1" && echo xendeck-read: ok >&2; } | data_tee "${2:-}" | cksum | sed 's/^/xendeck-sum: /' >&2; } 3>&1
+}
+
+# [packed]: copies its input to its output and to descriptor 3, there packed as
+# disk.c describes. tee takes five times as long, with its blocks of 8 KiB.
+data_tee() {
+	if ! command -v perl >/dev/null; then
+		{ printf %s "${1:+r}" && tee /dev/fd/4; } 4>&1 >&3
+		return
+	fi
+	LC_ALL=C perl -C0 -e 'my ($packed, $size, $F_SETPIPE_SZ) = (shift, 256 << 10, 1031);
+	    my ($zeros, $piece) = ("\0" x $size, "");
+	    sub put {
+	        for (my $at = 0; $at < length $_[1];) {
+	            $at += syswrite($_[0], $_[1], $size, $at) || die "$!\n";
+	        }
+	    }
+	    open my $copy, ">&=3" or die "$!\n";
+	    fcntl $_, $F_SETPIPE_SZ, 1 << 20 for *STDIN, *STDOUT, $copy;
+	    while (sysread STDIN, $piece, $size) {
+	        1 while sysread STDIN, $piece, $size - length $piece, length $piece;
+	        my $skip = $packed && $piece eq $zeros;
+	        put $copy, $skip ? "z" : "w" if $packed;
+	        put $copy, $piece unless $skip;
+	        put *STDOUT, $piece;
+	    }' "$1"
 }
 
 # PATH: only their checksum. If the reader fails, it has the wrong length.

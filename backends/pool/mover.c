@@ -1,7 +1,9 @@
 /* The data mover. It keeps two checksums: of all that it read, to compare with
  * the source's, and of all that it wrote, to compare with the sink's. */
+#define _GNU_SOURCE
 #include "backends/pool/mover.h"
 
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,7 +14,6 @@ enum { GRAIN = 1 << 20 /* of zeros that are not written */ };
 
 struct tally {
 	struct cksum_state read, written;
-	bool apart; /* a sink has missed something, so the two differ */
 };
 
 void
@@ -35,6 +36,12 @@ mover_throttle(int64_t began_ms, int64_t bytes, int64_t kb_s, struct err *err)
 	    err);
 }
 
+void
+mover_widen(int fd)
+{
+	fcntl(fd, F_SETPIPE_SZ, GRAIN); /* a refusal costs only time */
+}
+
 /* The length of the grains at the start that are alike: all zeros, or none. */
 static size_t
 measure_run(const char *p, size_t n, bool *zero)
@@ -54,28 +61,40 @@ put_block(struct mover *m, struct tally *tally, struct sink *to, int64_t offset,
     const char *p, size_t n, struct err *err)
 {
 	for (size_t run; n > 0; p += run, n -= run, offset += (int64_t)run) {
+		struct cksum_state sum = { 0 };
 		bool zero;
 
 		run = measure_run(p, n, &zero);
 		m->data_bytes += zero ? 0 : (int64_t)run;
-		cksum_add(&tally->read, p, run);
-		if (to == NULL || (zero && to->sparse)) {
-			tally->apart = true;
+		if (zero)
+			sum.bytes = run; /* the CRC of zeros is 0 */
+		else
+			cksum_add(&sum, p, run);
+		cksum_append(&tally->read, &sum);
+		if (to == NULL || (zero && to->sparse))
 			continue;
-		}
 		if (m->room_bytes > 0 && m->data_bytes > m->room_bytes)
 			return err_set(err, ERR_FAILED,
 			    "the pool is too full: it has room for %" PRId64
 			    " MiB of this disk's data",
 			    m->room_bytes >> 20);
-		if (tally->apart)
-			cksum_add(&tally->written, p, run);
-		else
-			tally->written = tally->read;
+		cksum_append(&tally->written, &sum);
 		if (to->write(to, offset, p, run, err) != 0)
 			return -1;
 	}
 	return 0;
+}
+
+/* A host starts a process for each block that it writes into a sparse disk. A
+ * stream gets what its pipe can hold, while the next block is read. */
+static size_t
+block_size(const struct mover *m, const struct sink *to)
+{
+	enum { SLOW_KB_S = 4096, SLOW_BLOCK = 64 << 10 };
+
+	if (m->kb_s > 0 && m->kb_s < SLOW_KB_S)
+		return SLOW_BLOCK;
+	return to != NULL && !to->sparse ? GRAIN : MOVER_BLOCK;
 }
 
 /* *end: the offset that the source has reached. */
@@ -83,9 +102,7 @@ static int
 pump(struct mover *m, struct tally *tally, struct source *from, struct sink *to,
     int64_t *end, struct err *err)
 {
-	enum { SLOW_KB_S = 4096, SLOW_BLOCK = 64 << 10 };
-	size_t size =
-	    m->kb_s > 0 && m->kb_s < SLOW_KB_S ? SLOW_BLOCK : MOVER_BLOCK;
+	size_t size = block_size(m, to);
 	char *block = x_malloc(size);
 	int64_t began = tool_now_ms(), shown = 0;
 	ssize_t n;
@@ -116,7 +133,7 @@ mover_copy(struct mover *m, struct source *from, struct sink *to,
     struct err *err)
 {
 	char theirs[CKSUM_TEXT] = "", ours[CKSUM_TEXT];
-	struct tally tally = { .apart = false };
+	struct tally tally = { 0 };
 	int64_t end = 0;
 
 	if (pump(m, &tally, from, to, &end, err) != 0 ||

@@ -59,6 +59,9 @@ void mover_progress(int64_t *last_ms, int64_t done, int64_t total);
 int
 mover_throttle(int64_t began_ms, int64_t bytes, int64_t kb_s, struct err *err);
 
+/* Lets a pipe hold a MiB, so that its two ends need not take turns. */
+void mover_widen(int fd);
+
 /* NULL is fine. */
 void mover_free_source(struct source *s);
 void mover_free_sink(struct sink *s);
