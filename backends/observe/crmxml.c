@@ -201,7 +201,7 @@ put_document(struct buf *out, const struct buf *xml)
 	for (const xmlNode *e = root; e != NULL; e = next(e, root))
 		put_element(&facts, e);
 	if (facts.len > 0)
-		buf_add(out, facts.p, facts.len);
+		buf_offer(out, facts.p, facts.len);
 	buf_free(&facts);
 	lib.xmlFreeDoc(doc);
 }

@@ -56,7 +56,7 @@ on_data(void *arg, const char *p, size_t n)
 {
 	struct shell *s = arg;
 
-	if (buf_add(&s->in, p, n) == 0)
+	if (buf_offer(&s->in, p, n) == 0)
 		return;
 	s->cut = true;
 	s->scanned = 0;

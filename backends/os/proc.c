@@ -187,7 +187,7 @@ proc_write(struct channel *c, const char *bytes, size_t n)
 		return -1;
 	if (bytes == NULL)
 		p->in_eof = true;
-	else if (p->child.in >= 0 && buf_add(&p->in, bytes, n) != 0)
+	else if (p->child.in >= 0 && buf_offer(&p->in, bytes, n) != 0)
 		return -1;
 	flush_input(p);
 	return 0;

@@ -373,7 +373,7 @@ sim_write(struct vmconsole *v, const char *p, size_t n)
 
 	if (!c->opened || c->told || c->log)
 		return -1;
-	return buf_add(&c->in, p, n);
+	return buf_offer(&c->in, p, n);
 }
 
 static void

@@ -155,7 +155,7 @@ line_write(struct channel *chan, const char *p, size_t n)
 		return -1;
 	if (p == NULL)
 		c->in_eof = true;
-	return p != NULL ? buf_add(&c->in, p, n) : 0;
+	return p != NULL ? buf_offer(&c->in, p, n) : 0;
 }
 
 static size_t

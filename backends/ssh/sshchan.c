@@ -114,7 +114,7 @@ sshchan_write(struct channel *chan, const char *p, size_t n)
 		return -1;
 	if (p == NULL)
 		c->in_eof = true;
-	else if (buf_add(&c->in, p, n) != 0)
+	else if (buf_offer(&c->in, p, n) != 0)
 		return -1;
 	c->ssh->kick = true;
 	return 0;

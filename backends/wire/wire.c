@@ -158,7 +158,7 @@ wire_word(const struct wire_words *words, const char *s)
 static void
 add(struct wire_out *w, const char *s, size_t n)
 {
-	if (w->b->len - w->start + n > WIRE_LINE_MAX || buf_add(w->b, s, n) != 0)
+	if (w->b->len - w->start + n > WIRE_LINE_MAX || buf_offer(w->b, s, n) != 0)
 		w->failed = true;
 }
 
@@ -189,7 +189,7 @@ wire_line_end(struct wire_out *w)
 	struct buf *b = w->b;
 
 	add(w, "}", 1);
-	if (!w->failed && buf_add(b, "\n", 1) == 0)
+	if (!w->failed && buf_offer(b, "\n", 1) == 0)
 		return 0;
 	b->len = w->start;
 	if (b->p != NULL)

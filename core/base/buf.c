@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/err.h"
 #include "core/base/mem.h"
 
 void
@@ -22,13 +23,29 @@ buf_free(struct buf *b)
 	buf_init(b, b->max);
 }
 
+static bool
+fits(const struct buf *b, size_t n)
+{
+	return !b->overflowed && n <= b->max && b->len <= b->max - n;
+}
+
+/* After any addition p is a string, also if the first one is refused. */
+static int
+refuse(struct buf *b)
+{
+	if (b->p == NULL && b->max > 0)
+		b->p = x_strdup("");
+	b->overflowed = true;
+	return -1;
+}
+
 static int
 reserve(struct buf *b, size_t n)
 {
 	size_t cap = b->cap != 0 ? b->cap : 256;
 
-	if (n > b->max || b->len > b->max - n)
-		return -1;
+	if (!fits(b, n))
+		return refuse(b);
 	while (cap < b->len + n + 1)
 		cap *= 2;
 	if (cap != b->cap) {
@@ -66,12 +83,25 @@ buf_printf(struct buf *b, const char *fmt, ...)
 	n = vsnprintf(NULL, 0, fmt, ap);
 	va_end(ap);
 	if (n < 0 || reserve(b, (size_t)n) != 0)
-		return -1;
+		return refuse(b);
 	va_start(ap, fmt);
 	vsnprintf(b->p + b->len, (size_t)n + 1, fmt, ap);
 	va_end(ap);
 	b->len += (size_t)n;
 	return 0;
+}
+
+int
+buf_offer(struct buf *b, const void *data, size_t n)
+{
+	return fits(b, n) ? buf_add(b, data, n) : -1;
+}
+
+int
+buf_check(const struct buf *b, const char *what, struct err *err)
+{
+	return b->overflowed ?
+	    err_set(err, ERR_FAILED, "%s is too long", what) : 0;
 }
 
 void
@@ -82,6 +112,7 @@ buf_drop(struct buf *b, size_t n)
 		return;
 	memmove(b->p, b->p + n, b->len - n);
 	b->len -= n;
+	b->overflowed = false;
 	b->p[b->len] = '\0';
 }
 
@@ -89,6 +120,7 @@ void
 buf_clear(struct buf *b)
 {
 	b->len = 0;
+	b->overflowed = false;
 	if (b->p != NULL)
 		b->p[0] = '\0';
 }

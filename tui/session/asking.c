@@ -36,7 +36,6 @@ struct asked {
 	bool source; /* that inventory examines a source or a backup's files */
 	bool probe;
 	bool late; /* nobody waits for it any more; it was told to end */
-	bool overflowed; /* part of the output is lost */
 	struct mono until;
 	struct buf output;
 };
@@ -240,7 +239,7 @@ take_power(struct asking *q, const struct asked *a, struct mono now)
 static void
 take_inventory(struct asked *a)
 {
-	if (a->overflowed) {
+	if (a->output.overflowed) {
 		buf_clear(&a->output);
 		buf_printf(&a->output, "the storage listing is longer than %d "
 		    "MiB; configure fewer hosts in this file", INVENTORY_MAX >> 20);
@@ -252,7 +251,7 @@ static void
 take_reply(struct asked *a)
 {
 	answer_clean(a->reply->text, a->output.p, a->output.len);
-	if (!a->overflowed)
+	if (!a->output.overflowed)
 		return;
 	buf_printf(a->reply->text, "(cut off: the answer is longer than %d "
 	    "KiB)\n", RUN_OUTPUT_MAX >> 10);
@@ -340,10 +339,8 @@ asking_news(struct asking *q, const struct run_news *n, struct mono now)
 		a->reply->succeeded = n->what == RUN_ENDED && n->status == 0;
 	if (a->probe && !a->late)
 		a->until = mono_add_ms(now, ANSWER_MS + q->extra_ms);
-	/* What follows a gap would be joined to the line before it. */
-	if (n->what == RUN_OUTPUT && !a->overflowed &&
-	    buf_add(&a->output, n->text, n->n) != 0)
-		a->overflowed = true;
+	if (n->what == RUN_OUTPUT)
+		buf_add(&a->output, n->text, n->n);
 	if (n->what != RUN_OUTPUT && n->what != RUN_STARTED)
 		end(q, a, now);
 	return true;

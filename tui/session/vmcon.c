@@ -74,7 +74,7 @@ take(struct vmcon *v, const char *p, size_t n)
 		size_t room = PENDING_MAX - v->pending.len;
 		size_t k = n < room ? n : room;
 
-		buf_add(&v->pending, p, k);
+		buf_offer(&v->pending, p, k);
 		p += k;
 		n -= k;
 		if (n == 0)

@@ -488,7 +488,7 @@ emulator_key(struct emulator *e, uint32_t key)
 void
 emulator_type(struct emulator *e, const char *text)
 {
-	buf_puts(&e->out, text);
+	buf_offer(&e->out, text, strlen(text));
 }
 
 /* Lines end as Enter would end them. What could end the marks early is left

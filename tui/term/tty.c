@@ -84,7 +84,7 @@ tty_cooked(struct tty *t)
 void
 tty_put(struct tty *t, const char *p, size_t n)
 {
-	buf_add(&t->out, p, n);
+	buf_offer(&t->out, p, n);
 }
 
 void
