@@ -62,7 +62,7 @@ list_changes(struct store *s, struct err *why)
 	struct look base;
 	int rc;
 
-	if (taskrun_has(s->t, "full"))
+	if (s->t->args.backup.full)
 		return err_set(why, ERR_FAILED, "--full was given");
 	if (load_record(s, why) != 0 ||
 	    volume_look(&base, s->t, s->host, s->segments.mark, "raw", why) !=
@@ -154,7 +154,7 @@ compare(struct store *s, struct err *err)
 static bool
 is_comparison_due(const struct store *s)
 {
-	int64_t every_ms = taskrun_number(s->t, "compare_ms");
+	int64_t every_ms = s->t->args.backup.compare_ms;
 	int64_t age_s = time(NULL) - s->segments.whole_s;
 
 	return every_ms > 0 && (age_s < 0 || age_s * 1000 >= every_ms);
@@ -194,7 +194,7 @@ write_draft(struct store *s, struct err *err)
 	int rc;
 
 	snprintf(s->segments.mark, sizeof s->segments.mark, "%s",
-	    taskrun_arg(s->t, "base"));
+	    s->t->args.backup.base);
 	snprintf(s->segments.mark_id, sizeof s->segments.mark_id, "%s",
 	    s->snapshot.id);
 	buf_init(&text, SIZE_MAX / 4);
@@ -208,9 +208,9 @@ write_draft(struct store *s, struct err *err)
 static int
 find_snapshot(struct store *s, struct err *err)
 {
-	const char *disk = taskrun_arg(s->t, "origin");
+	const char *disk = s->t->args.backup.origin;
 
-	if ((taskrun_has(s->t, "unmarked") &&
+	if ((s->t->args.backup.unmarked &&
 		changes_mark(s->t, s->host, disk, s->path, err) != 0) ||
 	    volume_look(&s->snapshot, s->t, s->host, s->path, "raw", err) != 0)
 		return -1;
@@ -226,9 +226,9 @@ backup_changes_store(struct repository *r, const char *id,
 	struct store s = { .r = r,
 		.t = r->t,
 		.id = id,
-		.host = taskrun_arg(r->t, "host"),
-		.path = taskrun_arg(r->t, "path"),
-		.vdev = taskrun_arg(r->t, "vdev") };
+		.host = r->t->args.host,
+		.path = r->t->args.path,
+		.vdev = r->t->args.backup.vdev };
 	int64_t bytes = -1;
 
 	s.feed = (struct backup_feed){ .repository = r,
@@ -253,15 +253,14 @@ backup_changes_store(struct repository *r, const char *id,
 static bool
 is_for_other_store(struct taskrun *t, const char *mark)
 {
-	uint32_t cluster =
-	    conf_find_cluster(t->conf, taskrun_arg(t, "cluster"));
+	uint32_t cluster = conf_find_cluster(t->conf, t->args.cluster);
 	char store[32] = CONFSTORE_MAIN;
 	struct confstore_list stores;
 
 	if (cluster == CONF_NO_CLUSTER)
 		return false;
 	stores = confstore_of(t->conf,
-	    conf_find_backup(t->conf, cluster, taskrun_arg(t, "vm")));
+	    conf_find_backup(t->conf, cluster, t->args.vm));
 	sscanf(mark, MARKS_BACKUP ".%*[^.].%31[^.]", store);
 	return strcmp(store, taskrun_store_name(t)) != 0 &&
 	    confstore_has(&stores, store);
@@ -272,7 +271,7 @@ drop_marks(struct taskrun *t, const char *disk, struct err *err)
 {
 	struct diskvols s;
 
-	if (diskvols_read(&s, t, taskrun_arg(t, "host"), disk, err) != 0)
+	if (diskvols_read(&s, t, t->args.host, disk, err) != 0)
 		return -1;
 	for (const struct diskvol *v = s.v; v < s.v + s.n; v++)
 		if (marks_is_kind(v->name, MARKS_BACKUP) &&
@@ -284,20 +283,19 @@ drop_marks(struct taskrun *t, const char *disk, struct err *err)
 
 /* `base` is "" if the pool is too full for one. */
 static int
-keep(struct repository *r, const char *vdev, const char *disk,
-    const char *snapshot, const char *base, struct err *err)
+keep(struct repository *r, const struct tracked_disk *d, struct err *err)
 {
 	struct taskrun *t = r->t;
-	const char *host = taskrun_arg(t, "host");
-	const char *draft = draft_of(t, vdev, err);
+	const char *host = t->args.host;
+	const char *draft = draft_of(t, d->vdev, err);
 
-	if (draft == NULL || drop_marks(t, disk, err) != 0)
+	if (draft == NULL || drop_marks(t, d->path, err) != 0)
 		return -1;
-	if (base[0] == '\0')
+	if (d->base[0] == '\0')
 		return err_set(err, ERR_FAILED, "its pool is over 90 %% full");
-	if (volume_rename(t, host, snapshot, base, NULL, err) != 0)
+	if (volume_rename(t, host, d->snapshot, d->base, NULL, err) != 0)
 		return -1;
-	return rename(draft, record_of(r, vdev)) == 0 ?
+	return rename(draft, record_of(r, d->vdev)) == 0 ?
 	    0 :
 	    files_fail("keep", draft, err);
 }
@@ -305,23 +303,18 @@ keep(struct repository *r, const char *vdev, const char *disk,
 const char *
 backup_changes_keep(struct repository *r)
 {
-	const char *at = r->t->args, *vdev, *omitted, *remark = "";
+	const struct backup_args *a = &r->t->args.backup;
+	const char *remark = "";
 	struct err why;
 
-	while ((omitted = taskrun_next(r->t, &at, "untrack")) != NULL)
-		if (drop_marks(r->t, omitted, &why) != 0)
+	for (size_t i = 0; i < r->t->args.backup.untracked.n; i++)
+		if (drop_marks(r->t, r->t->args.backup.untracked.v[i], &why) !=
+		    0)
 			remark = taskrun_text(r->t, "; %s", why.msg);
-	at = r->t->args;
-	while ((vdev = taskrun_next(r->t, &at, "keep")) != NULL) {
-		const char *disk = taskrun_next(r->t, &at, "keep_of");
-		const char *snapshot = taskrun_next(r->t, &at, "keep_from");
-		const char *base = taskrun_next(r->t, &at, "keep_as");
-
-		if (base != NULL &&
-		    keep(r, vdev, disk, snapshot, base, &why) != 0)
+	for (size_t i = 0; i < a->tracked.n; i++)
+		if (keep(r, &a->tracked.v[i], &why) != 0)
 			remark = taskrun_text(r->t,
-			    "; the next one reads all of %s: %s", vdev,
-			    why.msg);
-	}
+			    "; the next one reads all of %s: %s",
+			    a->tracked.v[i].vdev, why.msg);
 	return remark;
 }

@@ -223,14 +223,14 @@ start(struct feeder *e, struct err *err)
 	if (files_remove_tree(e->directory, err) != 0 ||
 	    files_make_directories(e->directory, err) != 0)
 		return -1;
-	setenv("BORG_FILES_CACHE_SUFFIX", taskrun_arg(e->t, "vdev"), 1);
+	setenv("BORG_FILES_CACHE_SUFFIX", e->t->args.backup.vdev, 1);
 	rc = borg_start(&e->borg, words, err);
 	unsetenv("BORG_FILES_CACHE_SUFFIX");
 	e->borg.stall_ms = BORG_CREATE_MS;
 	if (rc != 0)
 		return -1;
-	return rangeread_open(&e->reader, e->t, taskrun_arg(e->t, "host"),
-	    taskrun_arg(e->t, "path"), e->f->read, err);
+	return rangeread_open(&e->reader, e->t, e->t->args.host,
+	    e->t->args.path, e->f->read, err);
 }
 
 int
@@ -239,8 +239,8 @@ backup_feed(struct backup_feed *f, struct err *err)
 	struct taskrun *t = f->repository->t;
 	struct feeder e = { .f = f,
 		.t = t,
-		.directory = repository_cache_file(f->repository,
-		    taskrun_arg(t, "vdev")),
+		.directory =
+		    repository_cache_file(f->repository, t->args.backup.vdev),
 		.borg = TOOL_NONE,
 		.reader.tool = TOOL_NONE,
 		.data = x_calloc(1, RANGEREAD_PIECE),

@@ -309,14 +309,14 @@ report(const struct getter *g, const char *shown, struct err *err)
 int
 backups_step_get(struct taskrun *t, struct err *err)
 {
-	struct getter g = { .to = taskrun_arg(t, "to") };
-	const char *stage = taskrun_arg(t, "stage"), *name, *result, *shown;
+	struct getter g = { .to = t->args.to };
+	const char *stage = t->args.backup.stage, *name, *result, *shown;
 	char path[GUESTPATH_MAX + 2];
 	struct repository r;
 	struct stat st;
 	int rc;
 
-	if (guestpath_read(path, taskrun_arg(t, "path"), err) != 0)
+	if (guestpath_read(path, t->args.path, err) != 0)
 		return -1;
 	name = guestpath_name(path);
 	result = backup_tree_join(&t->mem, g.to, name);
@@ -325,8 +325,8 @@ backups_step_get(struct taskrun *t, struct err *err)
 		return err_set(err, ERR_FAILED, "%s exists already", shown);
 	rc = repository_open(&r, t, false, err);
 	if (rc == 0) {
-		rc = backup_tree_open(&g.tree, &r, taskrun_arg(t, "backup"),
-		    path, err);
+		rc =
+		    backup_tree_open(&g.tree, &r, t->args.backup.id, path, err);
 		if (rc == 0)
 			rc = get_into(&g, stage, name, err);
 		backup_tree_close(&g.tree);

@@ -52,7 +52,7 @@ give_up(struct store *s, struct err *err)
 {
 	if (err->kind != ERR_UNREACHABLE)
 		return false;
-	if (taskrun_has(&s->t, "stall_ms"))
+	if (s->t.args.backup.stall_ms != 0)
 		err_prefix(err, "skipped; --store waits longer");
 	s->down = true;
 	return true;
@@ -62,8 +62,8 @@ give_up(struct store *s, struct err *err)
 static const char *
 chosen_id(const struct repository *r)
 {
-	const char *id = taskrun_has(r->t, "backup") ?
-	    taskrun_arg(r->t, "backup") :
+	const char *id = r->t->args.backup.id[0] != '\0' ?
+	    r->t->args.backup.id :
 	    repository_last_good(r);
 
 	for (size_t i = 0; i < r->nbackups; i++)
@@ -147,7 +147,7 @@ print_chosen(struct choice *c, const char *cluster)
 	if (c->id == NULL)
 		return;
 	borg_set_shared(t, groupdir_is_shared(taskrun_store(t)));
-	wanted = taskrun_arg(t, "backups");
+	wanted = t->args.list.backups;
 	heading = taskrun_text(t, "\tchosen\t%s\t%s\t%s\t%s\t%s", cluster,
 	    c->repository, c->id, taskrun_store_name(t),
 	    c->deleted ? "deleted" : "");
@@ -229,7 +229,7 @@ add_names(struct repository_names *to, struct taskrun *t,
 static bool
 wants_all(struct taskrun *t)
 {
-	return strcmp(taskrun_arg(t, "backups"), "all") == 0;
+	return strcmp(t->args.list.backups, "all") == 0;
 }
 
 /* A login that allows only certain repositories has no catalog. */
@@ -265,9 +265,8 @@ static int
 list_cluster(struct taskrun *t, struct stores *stores, const char *cluster,
     struct err *err)
 {
-	char name[TASK_VALUE];
 	const char *wanted =
-	    repository_encode(t, backup_wanted(name, t->args, cluster));
+	    repository_encode(t, backup_wanted(&t->args, cluster));
 	struct choice chosen = { .repository = NULL }, c;
 	struct repository_names all = { 0 };
 
@@ -301,25 +300,21 @@ static int
 open_stores(struct stores *stores, struct taskrun *t, struct err *err)
 {
 	struct confstore_list names = confstore_all(t->conf);
-	struct buf args;
 
-	if (taskrun_has(t, "only_store"))
-		names = (struct confstore_list){
-			{ confstore_resolve(t->conf,
-			    taskrun_arg(t, "only_store"), err) },
-			1
-		};
+	if (t->args.list.only_store[0] != '\0')
+		names = (struct confstore_list){ { confstore_resolve(t->conf,
+						     t->args.list.only_store,
+						     err) },
+			1 };
 	if (names.v[0] == NULL)
 		return -1;
 	for (stores->n = 0; stores->n < names.n; stores->n++) {
-		buf_init(&args, TASK_MAX);
-		task_put(&args, "store", names.v[stores->n]);
-		if (names.n > 1)
-			task_putf(&args, "stall_ms", "%d", AMONG_OTHERS_MS);
-		stores->v[stores->n].t = (struct taskrun){ t->conf, t->state,
-			t->ssh,
-			.args = taskrun_text(t, "\n%s%s", args.p, t->args) };
-		buf_free(&args);
+		struct taskrun *own = &stores->v[stores->n].t;
+
+		*own = *t;
+		own->mem = (struct arena){ NULL };
+		own->args.backup.store = names.v[stores->n];
+		own->args.backup.stall_ms = names.n > 1 ? AMONG_OTHERS_MS : 0;
 	}
 	return 0;
 }
@@ -327,8 +322,7 @@ open_stores(struct stores *stores, struct taskrun *t, struct err *err)
 void
 backups_list(struct taskrun *t)
 {
-	char *clusters = arena_strdup(&t->mem, taskrun_arg(t, "clusters")),
-	     *rest;
+	char *clusters = arena_strdup(&t->mem, t->args.list.clusters), *rest;
 	struct stores stores = { .n = 0 };
 	struct err err;
 	int rc = open_stores(&stores, t, &err);

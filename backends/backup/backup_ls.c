@@ -189,7 +189,7 @@ backup_ls(struct repository *r, const char *id, struct err *err)
 	char path[GUESTPATH_MAX + 2];
 	int rc = 0;
 
-	if (guestpath_read(path, taskrun_arg(r->t, "path"), err) != 0)
+	if (guestpath_read(path, r->t->args.path, err) != 0)
 		return -1;
 	load_cache(&l, r, id);
 	if (!print_cached(&l, path) &&

@@ -129,11 +129,10 @@ struct source *
 backups_source(struct taskrun *t, struct err *err)
 {
 	struct archive_source *a =
-	    source_new(taskrun_number(t, "bytes"), taskrun_arg(t, "sum"));
+	    source_new(t->args.backup.bytes, t->args.backup.sum);
 
 	if (repository_open(&a->repository, t, false, err) == 0 &&
-	    source_start(a, taskrun_arg(t, "backup"), taskrun_arg(t, "vdev"),
-		err) == 0)
+	    source_start(a, t->args.backup.id, t->args.backup.vdev, err) == 0)
 		return &a->source;
 	source_free(&a->source);
 	return NULL;
@@ -211,9 +210,8 @@ limited_finish(struct sink *base, char sum[CKSUM_TEXT], struct err *err)
 int
 backups_step_extract(struct taskrun *t, struct err *err)
 {
-	const char *file = taskrun_arg(t, "file");
-	const char *part =
-	    taskrun_text(t, "%s.%s", file, taskrun_arg(t, "token"));
+	const char *file = t->args.file;
+	const char *part = taskrun_text(t, "%s.%s", file, t->args.token);
 	struct mover m = { .kb_s = t->conf->backup_kb_s };
 	struct source *from;
 	struct limited_sink to = { { true, limited_write, limited_finish,
@@ -233,6 +231,6 @@ backups_step_extract(struct taskrun *t, struct err *err)
 	mover_free_source(from);
 	if (rc != 0 || publish(t, part, file, err) != 0)
 		return -1;
-	printf("%s is a read-only image of %s\n", file, taskrun_arg(t, "vdev"));
+	printf("%s is a read-only image of %s\n", file, t->args.backup.vdev);
 	return 0;
 }

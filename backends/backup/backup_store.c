@@ -47,8 +47,8 @@ note_id(const struct repository *r, struct err *err)
 static int
 note_definition(struct taskrun *t, struct err *err)
 {
-	const char *text = hostcall(t, taskrun_arg(t, "def_host"),
-	    TOOL_ARGV("cat", taskrun_arg(t, "def")), err);
+	const char *text = hostcall(t, t->args.backup.def_host,
+	    TOOL_ARGV("cat", t->args.backup.def), err);
 
 	return text != NULL ? taskrun_note(t, "backup def", text, err) : -1;
 }
@@ -68,18 +68,17 @@ as_field(struct taskrun *t, const char *text)
 static int
 note_omitted(struct taskrun *t, struct err *err)
 {
-	const char *at = t->args, *lines = "", *vdev;
+	const char *lines = "";
 
-	while ((vdev = taskrun_next(t, &at, "omit")) != NULL) {
-		struct disk d = { .host = taskrun_arg(t, "host") };
+	for (size_t i = 0; i < t->args.backup.omitted.n; i++) {
+		const struct omitted_disk *o = &t->args.backup.omitted.v[i];
+		const struct disk d = { t->args.host, o->path, o->format };
 		int64_t bytes;
 
-		d.path = taskrun_next(t, &at, "omit_path");
-		d.format = taskrun_next(t, &at, "omit_format");
 		if ((bytes = disk_size(t, &d, err)) < 0)
 			return -1;
 		lines = taskrun_text(t, "%somitted\t%s\t%" PRId64 "\t%s\n",
-		    lines, as_field(t, vdev), bytes, as_field(t, d.path));
+		    lines, as_field(t, o->vdev), bytes, as_field(t, d.path));
 	}
 	return lines[0] != '\0' ?
 	    taskrun_note(t, "backup omitted", lines, err) :
@@ -221,8 +220,8 @@ static int
 note_disk(struct taskrun *t, int64_t bytes, const struct mover *m,
     struct err *err)
 {
-	const char *vdev = taskrun_arg(t, "vdev");
-	const char *origin = as_field(t, taskrun_arg(t, "origin"));
+	const char *vdev = t->args.backup.vdev;
+	const char *origin = as_field(t, t->args.backup.origin);
 
 	if (taskrun_note(t, taskrun_text(t, "backup sum %s", vdev),
 		taskrun_text(t, "%s\t%" PRId64, m->sum, m->data_bytes),
@@ -236,18 +235,17 @@ static int
 store_disk(struct repository *r, struct err *err)
 {
 	struct taskrun *t = r->t;
-	const struct disk d = { taskrun_arg(t, "host"), taskrun_arg(t, "path"),
-		taskrun_arg(t, "format") };
+	const struct disk d = { t->args.host, t->args.path, t->args.format };
 	struct mover m = { .kb_s = t->conf->backup_kb_s };
 	const char *id = recall(t, "id", err), *archive;
 	int64_t bytes;
 
 	if (id == NULL)
 		return -1;
-	archive = repository_archive(r, id, taskrun_arg(t, "vdev"));
-	if (taskrun_has(t, "base"))
+	archive = repository_archive(r, id, t->args.backup.vdev);
+	if (t->args.backup.base[0] != '\0')
 		bytes = backup_changes_store(r, id,
-		    TOOL_ARGV(CREATE_OPTIONS(taskrun_number(t, "size") * 1024)),
+		    TOOL_ARGV(CREATE_OPTIONS(t->args.backup.size_kb * 1024)),
 		    &m, err);
 	else
 		bytes = copy_disk(r, &d, archive, &m, err);
@@ -280,9 +278,9 @@ static int
 put_disks(struct buf *b, const struct repository *r, const char *id,
     const char *kind, struct err *err)
 {
-	const char *at = r->t->args, *vdev;
+	for (size_t i = 0; i < r->t->args.disks.n; i++) {
+		const char *vdev = r->t->args.disks.v[i];
 
-	while ((vdev = taskrun_next(r->t, &at, "disk")) != NULL) {
 		const char *fields =
 		    recall(r->t, taskrun_text(r->t, "%s %s", kind, vdev), err);
 
@@ -307,14 +305,14 @@ compose_manifest(struct buf *b, const struct repository *r, const char *id,
 {
 	const char *def = recall(r->t, "def", err);
 	const char *omitted =
-	    taskrun_has(r->t, "omit") ? recall(r->t, "omitted", err) : "";
+	    r->t->args.backup.omitted.n > 0 ? recall(r->t, "omitted", err) : "";
 	int rc;
 
 	if (def == NULL || omitted == NULL)
 		return -1;
-	rc = buf_printf(b, "format\t1\nrules\t%s\n%s%s",
-	    taskrun_arg(r->t, "rules"),
-	    taskrun_has(r->t, "off") ? "state\toff\n" : "", omitted);
+	rc =
+	    buf_printf(b, "format\t1\nrules\t%s\n%s%s", r->t->args.backup.rules,
+		r->t->args.backup.off ? "state\toff\n" : "", omitted);
 	while (rc == 0 && *def != '\0') {
 		size_t n = strcspn(def, "\n");
 
@@ -333,11 +331,11 @@ write_manifest(struct repository *r, const char *id, const char *text,
     struct err *err)
 {
 	struct repository_backup b = { .id = id,
-		.consistency = taskrun_arg(r->t, "consistency"),
-		.partial = taskrun_has(r->t, "omit"),
+		.consistency = r->t->args.backup.consistency,
+		.partial = r->t->args.backup.omitted.n > 0,
 		.epoch = repository_epoch(r, id),
-		.vm = taskrun_has(r->t, "repository") ?
-		    repository_encode(r->t, taskrun_arg(r->t, "vm")) :
+		.vm = r->t->args.backup.repository[0] != '\0' ?
+		    repository_encode(r->t, r->t->args.vm) :
 		    "" };
 	struct manifest_disks disks;
 	int64_t kb = 0;
@@ -372,8 +370,8 @@ finish(struct repository *r, const char *id)
 		remark = taskrun_text(t, "%s; the settings are not stored: %s",
 		    remark, why.msg);
 	printf("%sbackup %s of %s is stored (consistency: %s)%s\n",
-	    taskrun_has(t, "omit") ? "partial " : "", id, repository_subject(t),
-	    taskrun_arg(t, "consistency"), remark);
+	    t->args.backup.omitted.n > 0 ? "partial " : "", id,
+	    repository_subject(t), t->args.backup.consistency, remark);
 }
 
 int

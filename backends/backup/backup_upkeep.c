@@ -145,7 +145,7 @@ choose_pruned(struct repository_names *ids, struct repository *r,
 
 	tzset();
 	for (enum rule i = 0; i < KEEP_RULES; i++) {
-		const char *at = strstr(taskrun_arg(r->t, "keep"), options[i]);
+		const char *at = strstr(r->t->args.backup.keep, options[i]);
 
 		if (at == NULL)
 			return err_set(err, ERR_USAGE, "missing %s",
@@ -191,7 +191,7 @@ spare_foreign(struct repository_names *ids, struct repository *r,
 	struct uuid owner;
 	size_t n = 0;
 
-	if (ids->n == 0 || uuid_parse(&owner, taskrun_arg(r->t, "owner")) != 0)
+	if (ids->n == 0 || uuid_parse(&owner, r->t->args.backup.owner) != 0)
 		return 0;
 	if (good[0] != '\0' && check_owner(&current, r, good, &owner, err) != 0)
 		return -1;
@@ -239,7 +239,7 @@ out:
 int
 backups_step_forget(struct taskrun *t, struct err *err)
 {
-	const char *id = taskrun_arg(t, "backup");
+	const char *id = t->args.backup.id;
 	struct repository_names ids = { &id, 1 };
 	struct repository r;
 	int rc = -1;
@@ -261,7 +261,7 @@ change_pin(struct repository *r, const char *id, bool keep, struct err *err)
 {
 	const char *archive = repository_archive(r, id, "keep");
 	const char *comment = taskrun_text(r->t, "--comment=%s",
-	    repository_encode(r->t, taskrun_arg(r->t, "note")));
+	    repository_encode(r->t, r->t->args.backup.note));
 	bool kept = repository_has(r, id, "keep");
 
 	if (!repository_has(r, id, "manifest"))
@@ -270,7 +270,7 @@ change_pin(struct repository *r, const char *id, bool keep, struct err *err)
 		return repository_run(r,
 		    TOOL_ARGV("create", comment, archive, "-"), NULL, NULL,
 		    BORG_CREATE_MS, err);
-	if (keep && taskrun_has(r->t, "note"))
+	if (keep && r->t->args.backup.note[0] != '\0')
 		return repository_run(r,
 		    TOOL_ARGV("recreate", comment, archive), NULL, NULL,
 		    BORG_CREATE_MS, err);
@@ -283,8 +283,8 @@ change_pin(struct repository *r, const char *id, bool keep, struct err *err)
 int
 backups_step_pin(struct taskrun *t, struct err *err)
 {
-	const char *id = taskrun_arg(t, "backup");
-	bool keep = !taskrun_has(t, "release");
+	const char *id = t->args.backup.id;
+	bool keep = !t->args.backup.release;
 	struct repository r;
 	int rc = -1;
 
@@ -325,7 +325,7 @@ export_key(struct repository *r, const char *file, struct err *err)
 int
 backups_step_key(struct taskrun *t, struct err *err)
 {
-	const char *file = taskrun_arg(t, "file");
+	const char *file = t->args.file;
 	struct repository r;
 	int rc = repository_open(&r, t, false, err);
 

@@ -150,9 +150,8 @@ backups_record_test(struct taskrun *t, bool passed, const char *verdict,
 
 	if (repository_select_own(&r, t, err) != 0 ||
 	    repository_write_cache(&r,
-		taskrun_text(t, "%s.verdict", taskrun_arg(t, "backup")),
-		verdict, err) != 0)
+		taskrun_text(t, "%s.verdict", t->args.backup.id), verdict,
+		err) != 0)
 		return -1;
-	return repository_record(&r, taskrun_arg(t, "backup"), "tested", passed,
-	    err);
+	return repository_record(&r, t->args.backup.id, "tested", passed, err);
 }

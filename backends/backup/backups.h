@@ -7,11 +7,6 @@
 /* The steps on the repository of `cluster` and `vm`. share/doc/internals/
  * storage.md lists their arguments. */
 
-taskrun_step backups_step_open, backups_step_store, backups_step_commit;
-taskrun_step backups_step_verify, backups_step_prune, backups_step_forget;
-taskrun_step backups_step_extract, backups_step_get, backups_step_key;
-taskrun_step backups_step_pin;
-
 /* The disk `vdev` of `backup`, which must have `bytes` and, unless that is "",
  * the checksum `sum`. It holds the repository's lock. */
 struct source *backups_source(struct taskrun *t, struct err *err);

@@ -107,21 +107,22 @@ catalog_fetch(struct catalog *c, struct taskrun *t, const char *cluster,
 static const char *
 successor(struct catalog *c, struct taskrun *t)
 {
-	const char *vm = repository_encode(t, taskrun_arg(t, "vm"));
-	const char *at = t->args, *name, *result;
+	const char *vm = repository_encode(t, t->args.vm);
+	const char *result;
 	struct repository_names living = { 0 };
 	struct buf text;
 
 	repository_add_name(&c->repositories, t,
-	    taskrun_has(t, "repository") ?
-		repository_encode(t, taskrun_arg(t, "repository")) :
+	    t->args.backup.repository[0] != '\0' ?
+		repository_encode(t, t->args.backup.repository) :
 		vm);
-	while ((name = taskrun_next(t, &at, "deleted_vm")) != NULL)
-		repository_add_name(&c->deleted, t, repository_encode(t, name));
+	for (size_t i = 0; i < t->args.backup.deleted_vms.n; i++)
+		repository_add_name(&c->deleted, t,
+		    repository_encode(t, t->args.backup.deleted_vms.v[i]));
 	repository_add_name(&living, t, vm);
-	for (at = t->args;
-	     (name = taskrun_next(t, &at, "undeleted_vm")) != NULL;)
-		repository_add_name(&living, t, repository_encode(t, name));
+	for (size_t i = 0; i < t->args.backup.undeleted_vms.n; i++)
+		repository_add_name(&living, t,
+		    repository_encode(t, t->args.backup.undeleted_vms.v[i]));
 	buf_init(&text, SIZE_MAX / 4);
 	for (size_t i = 0; i < c->repositories.n; i++)
 		buf_printf(&text, REPOSITORY "%s\n", c->repositories.v[i]);
@@ -161,9 +162,8 @@ catalog_update(struct taskrun *t, struct err *err)
 	struct repository r;
 	int rc;
 
-	if (repository_select(&r, t,
-		repository_encode(t, taskrun_arg(t, "cluster")), FOLDER,
-		err) != 0 ||
+	if (repository_select(&r, t, repository_encode(t, t->args.cluster),
+		FOLDER, err) != 0 ||
 	    repository_lock(&r, true, err) != 0)
 		return -1;
 	rc = update(&r, err);
@@ -176,8 +176,7 @@ catalog_update(struct taskrun *t, struct err *err)
 int
 catalog_step_get_settings(struct taskrun *t, struct err *err)
 {
-	const char *file = taskrun_arg(t, "file"),
-		   *cluster = taskrun_arg(t, "cluster");
+	const char *file = t->args.file, *cluster = t->args.cluster;
 	struct catalog c;
 	struct stat st;
 

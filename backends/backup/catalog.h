@@ -18,6 +18,4 @@ int catalog_fetch(struct catalog *c, struct taskrun *t, const char *cluster,
 /* After the step's backup. It runs borg only if something has changed. */
 int catalog_update(struct taskrun *t, struct err *err);
 
-taskrun_step catalog_step_get_settings;
-
 #endif

@@ -12,6 +12,7 @@
 #include "backends/backup/repository.h"
 #include "backends/os/groupdir.h"
 #include "core/base/quote.h"
+#include "core/commands/taskstep.h"
 
 enum { USE = R_OK | W_OK | X_OK, ALL_LEVELS = 4 };
 
@@ -138,8 +139,8 @@ check_of_vm(struct taskrun *t, const char *top, int depth, struct err *err)
 {
 	return check_directory(t, top,
 	    taskrun_text(t, "%s/%s/%s", top,
-		repository_encode(t, taskrun_arg(t, "cluster")),
-		repository_encode(t, taskrun_arg(t, "vm"))),
+		repository_encode(t, t->args.cluster),
+		repository_encode(t, t->args.vm)),
 	    depth, err);
 }
 
@@ -181,35 +182,25 @@ check_templates(struct taskrun *t, struct err *err)
 	if (check_directory(t, top, top, 0, err) != 0)
 		return -1;
 	return check_directory(t, top,
-	    taskrun_text(t, "%s/%s", top, taskrun_arg(t, "name")), 0, err);
-}
-
-static bool
-is_one_of(const char *step, const char *const *names)
-{
-	while (*names != NULL && strcmp(*names, step) != 0)
-		names++;
-	return *names != NULL;
+	    taskrun_text(t, "%s/%s", top, t->args.name), 0, err);
 }
 
 static int
-check_task(struct taskrun *t, const char *step, bool stores, struct err *err)
+check_task(struct taskrun *t, const struct taskstep *step, bool stores,
+    struct err *err)
 {
 	const char *own = taskrun_directory(t);
 
 	if (check_directory(t, NULL, t->state, 0, err) != 0 ||
 	    check_directory(t, own, own, 0, err) != 0)
 		return -1;
-	if (taskrun_has(t, "replica_on") || strcmp(step, "precopy") == 0)
+	if (t->args.replica.host[0] != '\0' || step->id == TASKSTEP_PRECOPY)
 		return check_of_vm(t,
 		    taskrun_text(t, "%s/replica-cache", t->state), 1, err);
-	if (is_one_of(step,
-		TOOL_ARGV("open", "verify", "prune", "forget", "extract",
-		    "get_files", "key", "pin")) ||
-	    (strcmp(step, "copy") == 0 && taskrun_has(t, "backup")))
+	if (step->opens_store ||
+	    (step->id == TASKSTEP_COPY && t->args.backup.id[0] != '\0'))
 		return check_backup(t, stores, err);
-	if (stores &&
-	    is_one_of(step, TOOL_ARGV("template_build", "template_delete")))
+	if (stores && step->edits_templates)
 		return check_templates(t, err);
 	return 0;
 }
@@ -246,8 +237,8 @@ fileaccess_check_plan(const struct plan *p, const struct conf *conf,
 		if (r->op == REQ_FENCE) {
 			rc = check_fence(&t, r, err);
 		} else if (request_runs_task(r)) {
-			t.args = taskrun_text(&t, "\n%s", r->body);
-			rc = check_task(&t, r->arg2, stores, err);
+			t.args = stepcodec_read(&t.mem, r->body);
+			rc = check_task(&t, taskstep_of(r), stores, err);
 		}
 		arena_free(&t.mem);
 	}

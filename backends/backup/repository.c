@@ -154,18 +154,19 @@ repository_lock(struct repository *r, bool wait, struct err *err)
 	r->lock = files_lock(r->cache, wait, err);
 	if (r->lock < 0 && err->kind == ERR_REFUSED)
 		err_set(err, ERR_FAILED, "another backup job of %s is running",
-		    taskrun_arg(r->t, "vm"));
+		    r->t->args.vm);
 	return r->lock < 0 ? -1 : 0;
 }
 
 int
 repository_select_own(struct repository *r, struct taskrun *t, struct err *err)
 {
-	const char *key = taskrun_has(t, "repository") ? "repository" : "vm";
+	const char *name = t->args.backup.repository[0] != '\0' ?
+	    t->args.backup.repository :
+	    t->args.vm;
 
-	return repository_select(r, t,
-	    repository_encode(t, taskrun_arg(t, "cluster")),
-	    repository_encode(t, taskrun_arg(t, key)), err);
+	return repository_select(r, t, repository_encode(t, t->args.cluster),
+	    repository_encode(t, name), err);
 }
 
 int
@@ -191,8 +192,8 @@ repository_run(struct repository *r, const char *const *words,
 	int rc = borg_start(&borg, words, err);
 
 	r->fault = BORG_OTHER;
-	borg.stall_ms = taskrun_has(r->t, "stall_ms") ?
-	    taskrun_number(r->t, "stall_ms") :
+	borg.stall_ms = r->t->args.backup.stall_ms != 0 ?
+	    r->t->args.backup.stall_ms :
 	    stall_ms;
 	if (rc == 0)
 		rc = tool_talk(&borg, input, out, err);

@@ -90,7 +90,7 @@ repository_has_name(const struct repository_names *names, const char *name)
 const char *
 repository_subject(struct taskrun *t)
 {
-	const struct backup_set s = { .vm = taskrun_arg(t, "vm"),
+	const struct backup_set s = { .vm = t->args.vm,
 		.store = taskrun_store_name(t) };
 
 	return backup_label(arena_alloc(&t->mem, BACKUP_LABEL), s, t->conf);

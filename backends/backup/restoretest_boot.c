@@ -24,8 +24,8 @@ static const char *
 call(struct taskrun *t, const char *operation, const char *word,
     struct err *err)
 {
-	return hostcall(t, taskrun_arg(t, "host"),
-	    TOOL_ARGV(operation, taskrun_arg(t, "test_vm"), word), err);
+	return hostcall(t, t->args.host,
+	    TOOL_ARGV(operation, t->args.test.vm, word), err);
 }
 
 /* --- The beginning --- */
@@ -51,20 +51,20 @@ find_round(char time[MARKS_TIME], const struct diskvols *v, size_t n,
 static int
 clone_replica(struct taskrun *t, struct err *err)
 {
-	const char *host = taskrun_arg(t, "host"), *at = t->args, *path;
-	struct diskvols v[OBS_DEVICES_MAX];
+	const struct path_pair *clones = t->args.test.clones.v;
+	const char *host = t->args.host;
+	size_t n = t->args.test.clones.n;
+	struct diskvols *v = arena_array(&t->mem, n, sizeof *v);
 	char time[MARKS_TIME];
-	size_t n = 0;
 
-	while (n < OBS_DEVICES_MAX &&
-	    (path = taskrun_next(t, &at, "clone_of")) != NULL)
-		if (diskvols_read(&v[n++], t, host, path, err) != 0)
+	for (size_t i = 0; i < n; i++)
+		if (diskvols_read(&v[i], t, host, clones[i].from, err) != 0)
 			return -1;
 	if (n > 0 && find_round(time, v, n, err) != 0)
 		return -1;
-	at = t->args;
 	for (size_t i = 0; i < n; i++) {
-		path = taskrun_next(t, &at, "clone_as");
+		const char *path = clones[i].to;
+
 		if (volume_remove(t, host, path, NULL, err) != 0 ||
 		    volume_change(t, host,
 			TOOL_ARGV("cow",
@@ -75,6 +75,7 @@ clone_replica(struct taskrun *t, struct err *err)
 	return 0;
 }
 
+/* Notes the time, and clones a replica's disks. */
 int
 restoretest_step_begin(struct taskrun *t, struct err *err)
 {
@@ -90,8 +91,7 @@ restoretest_step_begin(struct taskrun *t, struct err *err)
 static int
 destroy(struct taskrun *t, struct err *err)
 {
-	const char *name = taskrun_arg(t, "test_vm"),
-		   *host = taskrun_arg(t, "host");
+	const char *name = t->args.test.vm, *host = t->args.host;
 	struct err why = { .msg = "xl reported no error" };
 	struct guest g;
 
@@ -114,7 +114,7 @@ restoretest_end(struct taskrun *t, struct err *err)
 {
 	const char *answer;
 
-	if (!taskrun_has(t, "test_vm"))
+	if (t->args.test.vm[0] == '\0')
 		return 0;
 	if (call(t, "test_close", NULL, err) == NULL || destroy(t, err) != 0 ||
 	    (answer = call(t, "test_remove", NULL, err)) == NULL)
@@ -122,17 +122,18 @@ restoretest_end(struct taskrun *t, struct err *err)
 	return strcmp(answer, "removed") == 0 ?
 	    0 :
 	    err_set(err, ERR_FAILED, "the network namespace %s was not removed",
-		taskrun_arg(t, "test_vm"));
+		t->args.test.vm);
 }
 
+/* Ends a test without its job, and removes each `leftover`. */
 int
 restoretest_step_end(struct taskrun *t, struct err *err)
 {
-	const char *at = t->args, *path;
 	int rc = restoretest_end(t, err);
 
-	while (rc == 0 && (path = taskrun_next(t, &at, "leftover")) != NULL)
-		rc = volume_remove(t, taskrun_arg(t, "host"), path, NULL, err);
+	for (size_t i = 0; rc == 0 && i < t->args.test.leftovers.n; i++)
+		rc = volume_remove(t, t->args.host, t->args.test.leftovers.v[i],
+		    NULL, err);
 	return rc;
 }
 
@@ -178,10 +179,9 @@ restoretest_tail(char out[RESTORETEST_TAIL], const char *console)
 static const char *
 subject_of(struct taskrun *t)
 {
-	if (!taskrun_has(t, "backup"))
-		return taskrun_text(t, "the replica of %s",
-		    taskrun_arg(t, "vm"));
-	return taskrun_text(t, "backup %s of %s", taskrun_arg(t, "backup"),
+	if (t->args.backup.id[0] == '\0')
+		return taskrun_text(t, "the replica of %s", t->args.vm);
+	return taskrun_text(t, "backup %s of %s", t->args.backup.id,
 	    repository_subject(t));
 }
 
@@ -189,7 +189,7 @@ subject_of(struct taskrun *t)
 static int
 record_failure(struct taskrun *t, const char *verdict, struct err *err)
 {
-	if (taskrun_has(t, "backup"))
+	if (t->args.backup.id[0] != '\0')
 		backups_record_test(t, false, verdict, NULL);
 	return err_set(err, ERR_FAILED, RESTORETEST_LEAD "%s", verdict);
 }
@@ -241,7 +241,7 @@ conclude(struct taskrun *t, const struct restoretest_checks *c, struct err *err)
 {
 	const char *answered = restoretest_checks_names(c, TESTCHECK_ANSWERED),
 		   *unusable = restoretest_checks_names(c, TESTCHECK_UNUSABLE);
-	const char *made = taskrun_has(t, "backup") ? "restored" : "cloned",
+	const char *made = t->args.backup.id[0] != '\0' ? "restored" : "cloned",
 		   *verdict;
 
 	/* That is no fault of the backup, so the store is not told. */
@@ -250,7 +250,7 @@ conclude(struct taskrun *t, const struct restoretest_checks *c, struct err *err)
 		    RESTORETEST_LEAD
 		    "failed: %s lacks the plugin of the check %s; "
 		    "install it there",
-		    taskrun_arg(t, "host"), c->missing);
+		    t->args.host, c->missing);
 	if (answered[0] != '\0')
 		verdict = taskrun_text(t, "passed: %s and answered %.150s%s",
 		    made, answered, duration_of(t));
@@ -262,7 +262,7 @@ conclude(struct taskrun *t, const struct restoretest_checks *c, struct err *err)
 	if (unusable[0] != '\0')
 		verdict = taskrun_text(t, "%s; could not ask %.100s", verdict,
 		    unusable);
-	if (taskrun_has(t, "backup") &&
+	if (t->args.backup.id[0] != '\0' &&
 	    backups_record_test(t, true, verdict, err) != 0)
 		return -1;
 	printf("%s boots; " RESTORETEST_LEAD "%s\n", subject_of(t), verdict);
@@ -290,18 +290,19 @@ why_late(struct taskrun *t, const struct restoretest_checks *c)
 	if (open == NULL)
 		return taskrun_text(t,
 		    "the copy gave no sign of life within %s s",
-		    taskrun_arg(t, "seconds"));
+		    taskrun_decimal(t, t->args.test.seconds));
 	return taskrun_text(t,
 	    "the copy did not answer %.50s within %s s (%.60s)%s",
 	    restoretest_checks_names(c, TESTCHECK_OPEN),
-	    taskrun_arg(t, "seconds"), open->last.output, hint_of(c, open));
+	    taskrun_decimal(t, t->args.test.seconds), open->last.output,
+	    hint_of(c, open));
 }
 
 static int
 judge(struct taskrun *t, struct restoretest_checks *c, const char *domid,
     struct err *err)
 {
-	int64_t end = tool_now_ms() + taskrun_number(t, "seconds") * 1000;
+	int64_t end = tool_now_ms() + t->args.test.seconds * 1000;
 
 	do {
 		const char *state = restoretest_checks_run(c, err) == 0 ?
@@ -329,18 +330,17 @@ judge(struct taskrun *t, struct restoretest_checks *c, const char *domid,
 	return -1;
 }
 
+/* Boots the definition `text` as `test_vm`, and records the result. */
 int
 restoretest_step_boot(struct taskrun *t, struct err *err)
 {
-	const char *nics =
-		       taskrun_has(t, "nics") ? taskrun_arg(t, "nics") : "0",
-		   *domid;
+	const char *nics = taskrun_decimal(t, t->args.test.nics), *domid;
 	struct restoretest_checks checks;
 
 	restoretest_checks_init(&checks, t);
-	domid = hostcall_with(t, taskrun_arg(t, "host"),
-	    TOOL_ARGV("test_boot", taskrun_arg(t, "test_vm"), nics),
-	    (struct hostcall_how){ .input = taskrun_arg(t, "text") }, err);
+	domid = hostcall_with(t, t->args.host,
+	    TOOL_ARGV("test_boot", t->args.test.vm, nics),
+	    (struct hostcall_how){ .input = t->args.test.text }, err);
 	if (domid == NULL)
 		return fail_to_start(t, err);
 	if (domid[0] == '\0')

@@ -38,19 +38,19 @@ void
 restoretest_checks_init(struct restoretest_checks *c, struct taskrun *t)
 {
 	const struct conf *conf = t->conf;
-	uint32_t cluster = conf_find_cluster(conf, taskrun_arg(t, "cluster"));
-	const char *vm = taskrun_arg(t, "vm"), *usual, *known;
+	uint32_t cluster = conf_find_cluster(conf, t->args.cluster);
+	const char *vm = t->args.vm, *usual, *known;
 
 	*c = (struct restoretest_checks){
 		.v = arena_array(&t->mem, conf->nchecks + 1, sizeof *c->v)
 	};
 	restoretest_net_init(&c->net, t);
-	if (taskrun_number(t, "nics") == 0 || cluster == CONF_NO_CLUSTER)
+	if (t->args.test.nics == 0 || cluster == CONF_NO_CLUSTER)
 		return;
 	usual = c->net.n > 0 ? c->net.guest[0] : vm;
 	known = c->net.n > 0 ?
 	    usual :
-	    restoretest_net_add(&c->net, taskrun_arg(t, "reported_ip"), false);
+	    restoretest_net_add(&c->net, t->args.test.reported_ip, false);
 	for (const struct conf_check *k = conf->checks;
 	     k < conf->checks + conf->nchecks; k++) {
 		struct testcheck x = { k,
@@ -81,9 +81,8 @@ run_on_host(struct testcheck *x, struct restoretest_checks *c,
     const struct checkrun *e, struct err *err)
 {
 	struct taskrun *t = c->net.t;
-	const char *answer = hostcall_with(t, taskrun_arg(t, "host"),
-	    hostpair_join(t, TOOL_ARGV("test_run", taskrun_arg(t, "test_vm")),
-		e->argv),
+	const char *answer = hostcall_with(t, t->args.host,
+	    hostpair_join(t, TOOL_ARGV("test_run", t->args.test.vm), e->argv),
 	    (struct hostcall_how){ .more_ms = e->timeout_ms }, err);
 	char *output;
 	long status;
@@ -135,7 +134,7 @@ run_in_guest(struct testcheck *x, struct restoretest_net *net,
 static int
 run(struct testcheck *x, struct restoretest_checks *c, struct err *err)
 {
-	const struct vmcommand_about about = { taskrun_arg(c->net.t, "vm"),
+	const struct vmcommand_about about = { c->net.t->args.vm,
 		.ip = x->address, .address = x->address };
 	struct checkrun *e = checkrun_new(x->conf->timeout_ms);
 	struct err why;

@@ -64,12 +64,12 @@ restoretest_net_add(struct restoretest_net *net, const char *text, bool resolve)
 void
 restoretest_net_init(struct restoretest_net *net, struct taskrun *t)
 {
-	const char *at = t->args, *list;
 	char word[GLOBS_WORD];
 
 	*net = (struct restoretest_net){ .t = t };
-	while ((list = taskrun_next(t, &at, "ip")) != NULL)
-		while (globs_word(&list, word))
+	for (size_t i = 0; i < t->args.test.ips.n; i++)
+		for (const char *list = t->args.test.ips.v[i];
+		     globs_word(&list, word);)
 			restoretest_net_add(net, word, false);
 }
 
@@ -98,17 +98,15 @@ static const char *
 call(struct taskrun *t, const char *operation, const char *first,
     const char *second, struct err *err)
 {
-	return hostcall(t, taskrun_arg(t, "host"),
-	    TOOL_ARGV(operation, taskrun_arg(t, "test_vm"), first, second),
-	    err);
+	return hostcall(t, t->args.host,
+	    TOOL_ARGV(operation, t->args.test.vm, first, second), err);
 }
 
 /* The list is as netspec_gateways writes it. */
 static int
 add_gateways(struct restoretest_net *net, struct err *err)
 {
-	char *list =
-	    arena_strdup(&net->t->mem, taskrun_arg(net->t, "gateways"));
+	char *list = arena_strdup(&net->t->mem, net->t->args.test.gateways);
 	const char *word;
 
 	while ((word = strtok_r(list, ", ", &list)) != NULL) {
@@ -151,9 +149,9 @@ restoretest_net_proxy(struct restoretest_net *net, const char *address,
 	static const char relay[] =
 	    "exec 3<>\"/dev/tcp/$0/$1\" || exit; cat <&3 & cat >&3; kill %1";
 	struct taskrun *t = net->t;
-	char **argv = hostcall_command(t, taskrun_arg(t, "host"),
-	    TOOL_ARGV("ip", "netns", "exec", taskrun_arg(t, "test_vm"), "bash",
-		"-c", relay, address, "%p"),
+	char **argv = hostcall_command(t, t->args.host,
+	    TOOL_ARGV("ip", "netns", "exec", t->args.test.vm, "bash", "-c",
+		relay, address, "%p"),
 	    err);
 	struct buf line;
 	char *option, *end;

@@ -102,7 +102,7 @@ static int
 write_fstab(struct guestfs *g, struct err *err)
 {
 	const char *text = guestfs_read(g, "/etc/fstab", err);
-	const char *vdevs = taskrun_arg(g->run, "vdevs");
+	const char *vdevs = g->run->args.image.vdevs;
 
 	if (text == NULL)
 		return -1;

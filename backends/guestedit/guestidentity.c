@@ -99,7 +99,7 @@ new_host_key(struct guestfs *g, const char *type, struct err *err)
 
 	if (local == NULL || files_remove_tree(local, err) != 0 ||
 	    tool_run(TOOL_ARGV("ssh-keygen", "-q", "-t", type, "-N", "", "-C",
-			 taskrun_arg(t, "name"), "-f", local),
+			 t->args.name, "-f", local),
 		NULL, NULL, 0, err) != 0 ||
 	    move_in(g, local, path, 0600, err) != 0)
 		return -1;
@@ -142,7 +142,7 @@ guestidentity_complete(struct guestfs *g, struct err *err)
 static const char *
 machine_id(struct taskrun *t)
 {
-	const char *uuid = taskrun_arg(t, "uuid");
+	const char *uuid = t->args.image.uuid;
 	char *id = arena_alloc(&t->mem, strlen(uuid) + 2), *to = id;
 
 	for (; *uuid != '\0'; uuid++)
@@ -159,7 +159,7 @@ new_host_name(struct guestfs *g, struct err *err)
 		.pattern = "^127\\.0\\.1\\.1",
 	};
 	struct taskrun *t = g->run;
-	const char *name = taskrun_text(t, "%s\n", taskrun_arg(t, "name"));
+	const char *name = taskrun_text(t, "%s\n", t->args.name);
 	const char *hosts = guestedit_filter(g, "/etc/hosts", &old_name, err);
 
 	if (hosts == NULL)

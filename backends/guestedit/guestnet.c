@@ -312,7 +312,7 @@ guestnet_apply(struct guestfs *g, enum guestnet_mode mode, struct err *err)
 	struct guestnet_files *f;
 	bool keeps;
 
-	if (netspec_get(&n->net, g->run->args, err) != 0 ||
+	if (netspec_get(&n->net, &g->run->args.image, err) != 0 ||
 	    (f = guestnet_files_read(g, err)) == NULL)
 		return -1;
 	keeps = mode == GUESTNET_IMPORT && !n->net.addressed;

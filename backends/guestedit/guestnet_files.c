@@ -57,7 +57,7 @@ find_fallback(struct guestnet_files *f, struct guestfs *g, struct err *err)
 		0 ||
 	    has(&installed, g, "/lib/systemd/systemd-networkd", NULL, err) != 0)
 		return -1;
-	if (strcmp(taskrun_arg(g->run, "setup"), "opensuse") == 0) {
+	if (strcmp(g->run->args.image.setup, "opensuse") == 0) {
 		f->runs[GUESTNET_WICKED] = true;
 	} else if (merged || installed) {
 		f->runs[GUESTNET_NETWORKD] = true;

@@ -33,7 +33,7 @@ struct work {
 static bool
 is_setup(struct taskrun *t, const char *name)
 {
-	return strcmp(taskrun_arg(t, "setup"), name) == 0;
+	return strcmp(t->args.image.setup, name) == 0;
 }
 
 static int
@@ -51,7 +51,7 @@ append(struct guestfs *g, const char *path, const char *lines, mode_t mode,
 static int
 add_swap(struct guestfs *g, struct err *err)
 {
-	const char *device = taskrun_arg(g->run, "swap");
+	const char *device = g->run->args.image.swap;
 
 	if (*device == '\0')
 		return 0;
@@ -166,7 +166,7 @@ guestsetup_template(struct taskrun *t, const char *image, struct err *err)
 static int
 extend(struct taskrun *t, const char *image, struct err *err)
 {
-	int64_t bytes = taskrun_number(t, "kb") * 1024;
+	int64_t bytes = t->args.kb * 1024;
 	struct stat st;
 
 	if (stat(image, &st) != 0)
@@ -181,11 +181,11 @@ guestsetup_apply(struct taskrun *t, const char *image, const char *keys,
     struct err *err)
 {
 	struct work w = {
-		.boot = strcmp(taskrun_arg(t, "kind"), "image") == 0,
+		.boot = strcmp(t->args.image.kind, "image") == 0,
 		.renew = !is_setup(t, "import"),
 		.complete = is_setup(t, "import"),
 		.settings = true,
-		.optional = taskrun_has(t, "optional"),
+		.optional = t->args.image.optional,
 		.keys = keys,
 	};
 	int extended;

@@ -74,7 +74,7 @@ static void
 put_config(struct buf *out, struct taskrun *t, const char *keys,
     const struct guestnet_new *n, bool routes)
 {
-	const char *swap = taskrun_arg(t, "swap");
+	const char *swap = t->args.image.swap;
 
 	buf_puts(out,
 	    "#cloud-config\n"
@@ -88,7 +88,7 @@ put_config(struct buf *out, struct taskrun *t, const char *keys,
 		    "mounts: [ [ /dev/%s, none, swap, nofail, \"0\", \"0\" ] "
 		    "]\n",
 		    strncmp(swap, "xvd", 3) == 0 ? swap : "xvdb");
-	put_boot_command(out, taskrun_arg(t, "uuid"), n, routes);
+	put_boot_command(out, t->args.image.uuid, n, routes);
 }
 
 /* cloud-init takes the type of a text/plain part from its first line. It would
@@ -115,12 +115,12 @@ static int
 put_both(struct buf *out, struct taskrun *t, const char *ours, struct err *err)
 {
 	const char *boundary =
-	    taskrun_text(t, "xendeck-%s", taskrun_arg(t, "uuid"));
+	    taskrun_text(t, "xendeck-%s", t->args.image.uuid);
 	struct buf theirs;
 	int rc;
 
 	buf_init(&theirs, USERDATA_MAX);
-	rc = files_read(&theirs, taskrun_arg(t, "user_data"), err);
+	rc = files_read(&theirs, t->args.image.user_data, err);
 	if (rc == 0)
 		rc = userdata_check(theirs.p, theirs.len, err);
 	if (rc == 0) {
@@ -150,7 +150,7 @@ write_cloud_init(struct taskrun *t, const char *directory, const char *keys,
 {
 	const char *meta =
 	    taskrun_text(t, "instance-id: \"%s\"\nlocal-hostname: \"%s\"\n",
-		taskrun_arg(t, "uuid"), taskrun_arg(t, "name"));
+		t->args.image.uuid, t->args.name);
 	struct buf network, ours, both;
 	int rc = -1;
 
@@ -158,7 +158,8 @@ write_cloud_init(struct taskrun *t, const char *directory, const char *keys,
 	buf_init(&ours, SEED_FILE_MAX);
 	buf_init(&both, SEED_FILE_MAX);
 	put_config(&ours, t, keys, n, guestnet_write_cloud_init(&network, n));
-	if (taskrun_has(t, "user_data") && put_both(&both, t, ours.p, err) != 0)
+	if (t->args.image.user_data[0] != '\0' &&
+	    put_both(&both, t, ours.p, err) != 0)
 		goto out;
 	if (put(t, directory, "meta-data", meta, err) == 0 &&
 	    put(t, directory, "network-config", network.p, err) == 0)
@@ -179,7 +180,7 @@ write_windows(struct taskrun *t, const char *directory,
 	int rc;
 
 	buf_init(&text, SEED_FILE_MAX);
-	seed_windows_answers(&text, taskrun_arg(t, "name"), net);
+	seed_windows_answers(&text, t->args.name, net);
 	rc = put(t, directory, "unattend.xml", text.p, err);
 	if (rc == 0)
 		rc = put(t, directory, "Autounattend.xml", text.p, err);
@@ -195,13 +196,14 @@ seed_make(struct taskrun *t, const char *image, const char *keys,
 	struct guestnet_new *n = arena_alloc(&t->mem, sizeof *n);
 	int rc;
 
-	if (directory == NULL || netspec_get(&n->net, t->args, err) != 0 ||
+	if (directory == NULL ||
+	    netspec_get(&n->net, &t->args.image, err) != 0 ||
 	    tool_need("genisoimage", "genisoimage", err) != 0 ||
 	    files_remove_tree(directory, err) != 0 ||
 	    files_make_directories(directory, err) != 0)
 		return -1;
 	guestnet_default_names(n);
-	if (strcmp(taskrun_arg(t, "setup"), "windows") == 0)
+	if (strcmp(t->args.image.setup, "windows") == 0)
 		rc = write_windows(t, directory, &n->net, err);
 	else
 		rc = write_cloud_init(t, directory, keys, n, err);

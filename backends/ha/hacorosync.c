@@ -38,7 +38,7 @@ call(const struct change *c, const char *host, const char *const *words)
 static bool
 is_down(const struct change *c, const char *host)
 {
-	return taskrun_lists(c->t, "down", host);
+	return stepcodec_lists(c->t->args.server.down, host);
 }
 
 static int
@@ -214,7 +214,7 @@ part(const struct change *c, const char *host)
 int
 hacorosync_step_part(struct taskrun *t, struct err *err)
 {
-	const char *host = taskrun_arg(t, "host");
+	const char *host = t->args.host;
 	struct change c = { t, .err = err };
 	struct confdraft d;
 	int rc = confwrite_draft(&d, t->conf, t->conf->stamp,

@@ -99,7 +99,7 @@ check_peers(struct taskrun *t, const char *host, struct err *err)
 int
 haroster_step_check(struct taskrun *t, struct err *err)
 {
-	return check_peers(t, taskrun_arg(t, "host"), err);
+	return check_peers(t, t->args.host, err);
 }
 
 int
@@ -139,7 +139,7 @@ enum group { OLD_HOSTS, NEW_HOSTS };
 static enum group
 group_of(struct taskrun *t, const char *host)
 {
-	return taskrun_lists(t, "peer", host) ? NEW_HOSTS : OLD_HOSTS;
+	return stepcodec_lists(t->args.peers, host) ? NEW_HOSTS : OLD_HOSTS;
 }
 
 static int
@@ -219,7 +219,7 @@ add_entry(struct admission *a, const char *host)
 		return 0;
 	buf_init(&changes, CONFEDIT_MAX);
 	rc = confwrite_draft(&d, a->t->conf, a->t->conf->stamp,
-	    taskrun_arg(a->t, "new_hosts"), a->err);
+	    a->t->args.new_hosts, a->err);
 	i = conf_find_host(&d.conf, host);
 	if (rc == 0 && i == CONF_NO_HOST)
 		rc = err_set(a->err, ERR_FAILED, "there is no host %s", host);
@@ -239,8 +239,7 @@ add_entry(struct admission *a, const char *host)
 static int
 load(struct admission *a, const char *changes)
 {
-	if (get_files(&a->files, NULL, a->t, taskrun_arg(a->t, "host"),
-		a->err) != 0 ||
+	if (get_files(&a->files, NULL, a->t, a->t->args.host, a->err) != 0 ||
 	    edit(&a->conf, &a->files, changes, a->err) != 0)
 		return -1;
 	if (conf_ha_cluster(&a->conf) == CONF_NO_CLUSTER)

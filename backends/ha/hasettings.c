@@ -127,18 +127,18 @@ gather(struct hafiles *f, const struct hastate *s, struct taskrun *t,
     struct err *err)
 {
 	struct confdraft d;
-	int rc = confwrite_draft(&d, t->conf, t->conf->stamp,
-	    taskrun_arg(t, "new_hosts"), err);
+	int rc = confwrite_draft(&d, t->conf, t->conf->stamp, t->args.new_hosts,
+	    err);
 
 	if (rc == 0 && conf_self(t->conf) != CONF_NO_HOST) {
 		/* On a host, they need only the changes. */
 		rc = hafiles_load(f, &s->folder, err);
 		hasettings_take_edits(f, &d.doc);
 		f->history = taskrun_text(t, "%s%s\n",
-		    rc == 0 ? f->history : "", taskrun_arg(t, "token"));
+		    rc == 0 ? f->history : "", t->args.token);
 	} else if (rc == 0) {
 		rc = translate(f, &d.conf, t, err);
-		f->history = taskrun_text(t, "%s\n", taskrun_arg(t, "token"));
+		f->history = taskrun_text(t, "%s\n", t->args.token);
 	}
 	confwrite_free(&d);
 	return rc;
@@ -250,7 +250,7 @@ static int
 choose(struct peers *p, struct taskrun *t, struct err *err)
 {
 	for (size_t i = 0; i < p->n; i++)
-		if (strcmp(p->v[i].tool.name, taskrun_arg(t, "host")) == 0 &&
+		if (strcmp(p->v[i].tool.name, t->args.host) == 0 &&
 		    hapeer_get_files(&p->v[i], &p->files, err) != 0)
 			return -1;
 	return put_everywhere(p, err);

@@ -1,6 +1,4 @@
 /* The steps that put xendeck, Corosync and Pacemaker on the hosts. */
-#include "backends/ha/hasetup.h"
-
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +13,7 @@
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
 #include "backends/step/files.h"
+#include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
 #include "core/hosts/hastack.h"
 
@@ -30,8 +29,8 @@ static int
 call(struct taskrun *t, const char *const *words, const char *input,
     struct err *err)
 {
-	return servercall_with(t, taskrun_arg(t, "host"), words, input,
-		   strlen(input), err) != NULL ?
+	return servercall_with(t, t->args.host, words, input, strlen(input),
+		   err) != NULL ?
 	    0 :
 	    -1;
 }
@@ -55,12 +54,11 @@ nodes_of(struct taskrun *t, size_t *n)
 static int
 install_packages(struct taskrun *t, struct err *err)
 {
-	const char *packages = taskrun_arg(t, "packages");
+	const char *packages = t->args.server.packages;
 	struct server s = { .interfaces = NULL };
 
 	if (hostupdate_install(t, packages, err) != 0 ||
-	    servercall_survey_ha(&s, t, taskrun_arg(t, "host"), "localhost",
-		err) != 0)
+	    servercall_survey_ha(&s, t, t->args.host, "localhost", err) != 0)
 		return -1;
 	for (const char *const *name = hostcall_words(t, packages);
 	     *name != NULL; name++)
@@ -75,7 +73,7 @@ install_services(struct taskrun *t, struct err *err)
 {
 	if (haunits_install(t, err) != 0)
 		return -1;
-	return call(t, TOOL_ARGV("ha_name", taskrun_arg(t, "host")), "", err);
+	return call(t, TOOL_ARGV("ha_name", t->args.host), "", err);
 }
 
 static int
@@ -97,7 +95,7 @@ send_program(struct taskrun *t, const char *path, const char *name,
 	buf_init(&code, PROGRAM_MAX);
 	if (files_read(&code, path, err) == 0) {
 		cksum_text(sum, code.p, code.len);
-		answer = servercall_with(t, taskrun_arg(t, "host"),
+		answer = servercall_with(t, t->args.host,
 		    TOOL_ARGV("ha_put_program", name, sum), code.p, code.len,
 		    err);
 	}
@@ -132,8 +130,8 @@ await(struct taskrun *t, const char *operation, const char *expected,
 	int64_t end = tool_now_ms() + SETTLE_MS;
 
 	do {
-		const char *answer = servercall(t, taskrun_arg(t, "host"),
-		    TOOL_ARGV(operation), err);
+		const char *answer =
+		    servercall(t, t->args.host, TOOL_ARGV(operation), err);
 
 		if (answer != NULL &&
 		    (expected != NULL ? strcmp(answer, expected) == 0 :
@@ -165,8 +163,7 @@ join(struct taskrun *t, struct err *err)
 static int
 configure(struct taskrun *t, struct err *err)
 {
-	return call(t, TOOL_ARGV("ha_configure", taskrun_arg(t, "cib")), "",
-	    err);
+	return call(t, TOOL_ARGV("ha_configure", t->args.server.cib), "", err);
 }
 
 /* Guard changes to a new program by itself, once no job runs. */
@@ -221,11 +218,10 @@ leave(struct taskrun *t, struct err *err)
 static int
 hand_removal_over(struct taskrun *t, struct err *err)
 {
-	const char *peer = taskrun_arg(t, "peer");
+	const char *peer = t->args.peer;
 
 	if (servercall(t, peer,
-		TOOL_ARGV("ha_take_over", "remove", taskrun_arg(t, "host"),
-		    "--yes"),
+		TOOL_ARGV("ha_take_over", "remove", t->args.host, "--yes"),
 		err) == NULL)
 		return -1;
 	printf("%s removes it next; follow that there with journalctl -fu "
@@ -243,6 +239,8 @@ purge(struct taskrun *t, struct err *err)
 	    "the host has left, but delete its " CONF_HA_FOLDER " yourself");
 }
 
+/* One "part" of ha enable, ha disable or ha sync, or of a change of hosts: see
+ * haplan.c and haleave.c in core/hosts. */
 int
 hasetup_step(struct taskrun *t, struct err *err)
 {
@@ -268,7 +266,7 @@ hasetup_step(struct taskrun *t, struct err *err)
 	};
 
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
-		if (strcmp(parts[i].name, taskrun_arg(t, "part")) == 0)
+		if (strcmp(parts[i].name, t->args.part) == 0)
 			return parts[i].run(t, err);
 	return err_set(err, ERR_FAILED,
 	    "another version of xendeck planned this job");
@@ -289,16 +287,17 @@ add_literally(char **words, struct taskrun *t, const char *word)
 	return argvcopy_add(words, text);
 }
 
+/* Lets "peer" take guard and update the step's host, with each "word" as an
+ * option. */
 int
 hasetup_step_hand_over(struct taskrun *t, struct err *err)
 {
 	char **words = argvcopy_new(TOOL_ARGV("ha_take_over", "update",
-	    taskrun_arg(t, "host"), "--yes"));
-	const char *peer = taskrun_arg(t, "peer"), *at = t->args, *word,
-		   *answer;
+	    t->args.host, "--yes"));
+	const char *peer = t->args.peer, *answer;
 
-	while ((word = taskrun_next(t, &at, "word")) != NULL)
-		words = add_literally(words, t, word);
+	for (size_t i = 0; i < t->args.update.words.n; i++)
+		words = add_literally(words, t, t->args.update.words.v[i]);
 	answer = servercall(t, peer, (const char *const *)words, err);
 	argvcopy_free(words);
 	if (answer == NULL)

@@ -78,7 +78,7 @@ static int
 put(struct taskrun *t, const char *path, const char *mode, const char *text,
     struct err *err)
 {
-	const char *answer = servercall_with(t, taskrun_arg(t, "host"),
+	const char *answer = servercall_with(t, t->args.host,
 	    TOOL_ARGV("ha_put", path, mode), text, strlen(text), err);
 
 	return answer != NULL ? 0 : -1;

@@ -44,12 +44,13 @@ hostupdate_list(void)
 	printf("\tupdate\tguest\t%s\n", id);
 }
 
+/* Writes `mark` there, for its `hostname`. Without `mark` it removes it. */
 int
 hostupdate_step_mark(struct taskrun *t, struct err *err)
 {
-	const char *answer = hostcall(t, taskrun_arg(t, "host"),
-	    TOOL_ARGV("update_mark", taskrun_arg(t, "hostname"),
-		taskrun_arg(t, "mark")),
+	const char *answer = hostcall(t, t->args.host,
+	    TOOL_ARGV("update_mark", t->args.update.hostname,
+		t->args.update.mark),
 	    err);
 
 	return answer != NULL ? 0 : -1;
@@ -60,7 +61,7 @@ hostupdate_step_mark(struct taskrun *t, struct err *err)
 static int
 await_apt(struct taskrun *t, struct err *err)
 {
-	const char *host = taskrun_arg(t, "host"), *holder;
+	const char *host = t->args.host, *holder;
 	int64_t began = tool_now_ms();
 	bool noted = false;
 
@@ -97,7 +98,7 @@ run_apt(struct taskrun *t, const char *command, bool needs_empty,
 
 	if (await_apt(t, err) != 0)
 		return -1;
-	answer = hostcall_with(t, taskrun_arg(t, "host"),
+	answer = hostcall_with(t, t->args.host,
 	    TOOL_ARGV("update", command, taskrun_text(t, "%d", LOCK_S),
 		needs_empty ? "empty" : "any"),
 	    (struct hostcall_how){ .insist = true, .more_ms = COMMAND_MS },
@@ -109,10 +110,12 @@ run_apt(struct taskrun *t, const char *command, bool needs_empty,
 	return 0;
 }
 
+/* Waits for apt's locks, and runs the shell line `command` there, to its end.
+ * It refuses a host that has guests. */
 int
 hostupdate_step_run(struct taskrun *t, struct err *err)
 {
-	return run_apt(t, taskrun_arg(t, "command"), true, err);
+	return run_apt(t, t->args.update.command, true, err);
 }
 
 /* dpkg first finishes what a power cut has interrupted. */
@@ -139,8 +142,7 @@ hostupdate_is_own_boot(const char *id)
 static const char *
 boot_id(struct taskrun *t, struct err *err)
 {
-	const char *id =
-	    hostcall(t, taskrun_arg(t, "host"), TOOL_ARGV("boot_id"), err);
+	const char *id = hostcall(t, t->args.host, TOOL_ARGV("boot_id"), err);
 
 	if (id != NULL && id[0] == '\0') {
 		err_set(err, ERR_FAILED, "it reports no boot ID");
@@ -149,6 +151,8 @@ boot_id(struct taskrun *t, struct err *err)
 	return id;
 }
 
+/* Reboots it, waits until it accepts a login after a new boot, and writes
+ * `mark`. It refuses a host that has guests, or that is this machine. */
 int
 hostupdate_step_reboot(struct taskrun *t, struct err *err)
 {
@@ -162,8 +166,7 @@ hostupdate_step_reboot(struct taskrun *t, struct err *err)
 		    "xendeck runs on it and cannot outlast its reboot; run "
 		    "this on another machine");
 	/* The reboot may end the connection before the answer is out. */
-	if (hostcall(t, taskrun_arg(t, "host"), TOOL_ARGV("restart"), err) ==
-		NULL &&
+	if (hostcall(t, t->args.host, TOOL_ARGV("restart"), err) == NULL &&
 	    err->kind != ERR_UNREACHABLE)
 		return -1;
 	while (tool_now_ms() - began < BOOT_MS) {
@@ -173,7 +176,7 @@ hostupdate_step_reboot(struct taskrun *t, struct err *err)
 		if (now != NULL && strcmp(now, before) != 0) {
 			printf("it is back after %d s\n",
 			    (int)((tool_now_ms() - began) / 1000));
-			return taskrun_has(t, "mark") ?
+			return t->args.update.mark[0] != '\0' ?
 			    hostupdate_step_mark(t, err) :
 			    0;
 		}

@@ -130,10 +130,11 @@ authorise(struct taskrun *t, const char *from, const char *to, struct err *err)
 	return store(t, l, err);
 }
 
+/* Lets the step's host log in to its "peer". */
 int
 peering_step_trust(struct taskrun *t, struct err *err)
 {
-	const char *from = taskrun_arg(t, "host"), *to = taskrun_arg(t, "peer");
+	const char *from = t->args.host, *to = t->args.peer;
 	enum peer_login login;
 
 	if (peering_try(&login, t, from, to, err) != 0)
@@ -147,18 +148,19 @@ peering_step_trust(struct taskrun *t, struct err *err)
 	return login == PEER_LOGIN_WORKS ? 0 : -1;
 }
 
+/* Removes from the step's host what that has written about each "peer". */
 int
 peering_step_revoke(struct taskrun *t, struct err *err)
 {
 	static const char *const files[] = { "authorized_keys", "known_hosts" };
-	struct key_lines l = { taskrun_arg(t, "host"), .lead = "", .keys = "" };
-	const char *at = t->args;
+	struct key_lines l = { t->args.host, .lead = "", .keys = "" };
 
-	while ((l.peer = taskrun_next(t, &at, "peer")) != NULL)
+	for (size_t k = 0; k < t->args.peers.n; k++)
 		for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+			l.peer = t->args.peers.v[k];
 			l.file = files[i];
-			if (taskrun_has(t, "only") &&
-			    strcmp(l.file, taskrun_arg(t, "only")) != 0)
+			if (t->args.server.only[0] != '\0' &&
+			    strcmp(l.file, t->args.server.only) != 0)
 				continue;
 			if (store(t, l, err) != 0)
 				return -1;

@@ -1,6 +1,4 @@
 /* A step of a server's set-up surveys it, changes it, and surveys it again. */
-#include "backends/hosts/serversetup.h"
-
 #include <inttypes.h>
 #include <string.h>
 #include <unistd.h>
@@ -9,6 +7,7 @@
 #include "backends/hosts/servercall.h"
 #include "backends/ssh/sshbatch.h"
 #include "backends/step/files.h"
+#include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
 #include "core/base/hash.h"
 #include "core/hosts/ifupdown.h"
@@ -233,29 +232,30 @@ set_up_alone(struct setup *u, enum provision_part part)
 }
 
 static const char *
-optional(struct taskrun *t, const char *key)
+optional(const char *text)
 {
-	return taskrun_has(t, key) ? taskrun_arg(t, key) : NULL;
+	return text[0] != '\0' ? text : NULL;
 }
 
+/* Sets up one part of core/hosts/provision.h, unless the host has it. */
 int
 serversetup_step(struct taskrun *t, struct err *err)
 {
-	struct setup u = { .t = t, .host = taskrun_arg(t, "host"), .err = err };
+	struct setup u = { .t = t, .host = t->args.host, .err = err };
 
 	u.server.goal = (struct server_goal){
-		.dom0_kb = taskrun_number(t, "dom0_kb"),
-		.bridge = optional(t, "bridge"),
-		.forwarding = taskrun_has(t, "forwarding"),
-		.group = optional(t, "group"),
-		.pool = taskrun_arg(t, "pool_name"),
-		.disk = optional(t, "device"),
-		.pool_kb = taskrun_number(t, "pool_kb"),
+		.dom0_kb = t->args.server.dom0_kb,
+		.bridge = optional(t->args.server.bridge),
+		.forwarding = t->args.server.forwarding,
+		.group = optional(t->args.server.group),
+		.pool = t->args.server.pool_name,
+		.disk = optional(t->args.server.device),
+		.pool_kb = t->args.server.pool_kb,
 	};
 	/* Only a new login proves that the network works. */
 	t->ssh = SSHBATCH_UNSHARED;
 	for (enum provision_part part = 0; part <= PROVISION_REBOOT; part++)
-		if (strcmp(provision_names[part], taskrun_arg(t, "part")) == 0)
+		if (strcmp(provision_names[part], t->args.part) == 0)
 			return set_up_alone(&u, part);
 	return err_set(err, ERR_FAILED,
 	    "another version of xendeck planned this job; run its command "

@@ -65,7 +65,7 @@ changes_grain(struct taskrun *t, const char *host, const char *path,
 	const char *answer;
 	int64_t bytes;
 
-	if (!pooldriver_of(path)->chunks || taskrun_has(t, "zeroed"))
+	if (!pooldriver_of(path)->chunks || t->args.replica.zeroed)
 		return RANGES_GRAIN;
 	if ((answer = hostcall(t, host, TOOL_ARGV("grain", path), err)) == NULL)
 		return -1;

@@ -28,14 +28,14 @@ is_served(const char *path)
 
 /* What follows "DIRECTORY\t" in a line of that key; or NULL. */
 static const char *
-find_line(struct taskrun *t, const char *key, const char *path)
+find_line(struct step_texts lines, const char *path)
 {
-	const char *slash = strrchr(path, '/'), *at = t->args, *line;
+	const char *slash = strrchr(path, '/');
 	size_t n = slash != NULL ? (size_t)(slash - path) : 0;
 
-	while ((line = taskrun_next(t, &at, key)) != NULL)
-		if (strncmp(line, path, n) == 0 && line[n] == '\t')
-			return line + n + 1;
+	for (size_t i = 0; i < lines.n; i++)
+		if (strncmp(lines.v[i], path, n) == 0 && lines.v[i][n] == '\t')
+			return lines.v[i] + n + 1;
 	return NULL;
 }
 
@@ -43,7 +43,7 @@ bool
 hostcall_layer(const char *fields[HOSTCALL_FIELDS], struct taskrun *t,
     const char *path)
 {
-	const char *line = find_line(t, "layer", path);
+	const char *line = find_line(t->args.volume.layers, path);
 
 	for (size_t i = 0; line != NULL && i < HOSTCALL_FIELDS; i++) {
 		size_t n = strcspn(line, "\t");
@@ -69,7 +69,7 @@ hostcall_words(struct taskrun *t, const char *text)
 const char *const *
 hostcall_peers(struct taskrun *t, const char *path)
 {
-	const char *line = find_line(t, "peers", path);
+	const char *line = find_line(t->args.volume.sharers, path);
 
 	return hostcall_words(t, line != NULL ? line : "");
 }

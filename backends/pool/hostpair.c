@@ -12,13 +12,13 @@
 static bool
 is_one_host(struct taskrun *t)
 {
-	return strcmp(taskrun_arg(t, "source"), taskrun_arg(t, "target")) == 0;
+	return strcmp(t->args.source, t->args.target) == 0;
 }
 
 bool
 hostpair_is_carried(struct taskrun *t)
 {
-	return !is_one_host(t) && !taskrun_has(t, "login");
+	return !is_one_host(t) && t->args.move.login[0] == '\0';
 }
 
 static size_t
@@ -76,7 +76,7 @@ hostpair_reach(struct taskrun *t, const char *const *argv)
 	    TOOL_ARGV("ssh", "-T", "-o", "BatchMode=yes", "-o",
 		"ConnectTimeout=30", "-o", "ServerAliveInterval=5", "-o",
 		"ServerAliveCountMax=6"),
-	    hostcall_words(t, taskrun_arg(t, "login")));
+	    hostcall_words(t, t->args.move.login));
 	return hostpair_join(t, ssh,
 	    TOOL_ARGV(quoted(t, argv, quote_for_login)));
 }

@@ -25,7 +25,7 @@ command_for(struct taskrun *t, const char *end, const char *const *words)
 
 	return hostpair_join(t,
 	    TOOL_ARGV("perl", "-e", script, end,
-		taskrun_text(t, "XENDECK_COPY=%s", taskrun_arg(t, "token"))),
+		taskrun_text(t, "XENDECK_COPY=%s", t->args.token)),
 	    words);
 }
 
@@ -39,8 +39,8 @@ ask_grains(struct rangecopy *c, struct taskrun *t, const char *const *copies,
 		n++;
 	c->grains = arena_array(&t->mem, n + 1, sizeof *c->grains);
 	for (size_t i = 0; i < n; i++)
-		if ((c->grains[i] = changes_grain(t, taskrun_arg(t, "target"),
-			 copies[i], err)) < 0)
+		if ((c->grains[i] = changes_grain(t, t->args.target, copies[i],
+			 err)) < 0)
 			return -1;
 	return 0;
 }
@@ -52,7 +52,7 @@ rangecopy_open(struct rangecopy *c, struct taskrun *t,
 	/* The sender may be idle when the receiver ends. */
 	static const char pipeline[] = "eval \"$0\" | { eval \"$1\"; kill 0; }";
 	const char *const *receive = command_for(t, "receive", copies);
-	const char *source = taskrun_arg(t, "source"), *from, *to;
+	const char *source = t->args.source, *from, *to;
 	bool carried = hostpair_is_carried(t);
 
 	*c = (struct rangecopy){ .tool = TOOL_NONE };
@@ -62,9 +62,7 @@ rangecopy_open(struct rangecopy *c, struct taskrun *t,
 	    command_for(t, "send",
 		carried ? TOOL_ARGV(NULL) : hostpair_reach(t, receive)),
 	    err);
-	to = carried ?
-	    hostpair_line(t, taskrun_arg(t, "target"), receive, err) :
-	    "";
+	to = carried ? hostpair_line(t, t->args.target, receive, err) : "";
 	if (from == NULL || to == NULL)
 		return -1;
 	return tool_start(&c->tool, "the copy failed",

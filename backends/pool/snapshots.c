@@ -20,18 +20,17 @@
 
 /* name: freeze or thaw. A cancel does not interrupt it. */
 static int
-run_hook(struct taskrun *t, const char *name, struct err *err)
+run_hook(struct taskrun *t, const char *name, const char *command,
+    struct err *err)
 {
 	struct tool hook;
 	int rc;
 
-	setenv("XENDECK_VM", taskrun_arg(t, "vm"), 1);
-	setenv("XENDECK_HOST", taskrun_arg(t, "host"), 1);
+	setenv("XENDECK_VM", t->args.vm, 1);
+	setenv("XENDECK_HOST", t->args.host, 1);
 	rc = tool_start(&hook,
-	    taskrun_text(t, "the %s hook of %s failed", name,
-		taskrun_arg(t, "vm")),
-	    TOOL_ARGV("timeout", "-k", "5", "120", "sh", "-c",
-		taskrun_arg(t, name)),
+	    taskrun_text(t, "the %s hook of %s failed", name, t->args.vm),
+	    TOOL_ARGV("timeout", "-k", "5", "120", "sh", "-c", command),
 	    SPAWN_PIPES, err);
 	hook.insist = true;
 	if (rc == 0)
@@ -45,11 +44,11 @@ run_hook(struct taskrun *t, const char *name, struct err *err)
 static int
 find_domain(struct guest *g, struct taskrun *t, const char *op, struct err *err)
 {
-	if (guests_ask(g, t, taskrun_arg(t, "host"),
-		TOOL_ARGV(op, taskrun_arg(t, "vm"), taskrun_arg(t, "domid")),
+	if (guests_ask(g, t, t->args.host,
+		TOOL_ARGV(op, t->args.vm, taskrun_decimal(t, t->args.domid)),
 		err) != 0)
 		return -1;
-	g->present = strcmp(g->domid, taskrun_arg(t, "domid")) == 0;
+	g->present = strcmp(g->domid, taskrun_decimal(t, t->args.domid)) == 0;
 	return 0;
 }
 
@@ -67,7 +66,7 @@ unpause(struct taskrun *t, struct err *err)
 		return -1;
 	if (g.present && g.paused)
 		return err_set(err, ERR_FAILED, "%s is still paused",
-		    taskrun_arg(t, "vm"));
+		    t->args.vm);
 	taskrun_forget(t, "paused");
 	return 0;
 }
@@ -84,16 +83,17 @@ thaw(struct taskrun *t, struct err *err)
 		return -1;
 	if (frozen == NULL)
 		return 0;
-	if (taskrun_has(t, "repair"))
+	if (t->args.recovery.repair)
 		taskrun_forget(t, "frozen");
-	if (run_hook(t, "thaw", &why) != 0)
+	if (run_hook(t, "thaw", t->args.snap.thaw, &why) != 0)
 		return err_set(err, ERR_FAILED,
 		    "%.400s; it may still be frozen", why.msg);
 	taskrun_forget(t, "frozen");
 	return 0;
 }
 
-/* The guest may be reachable for its hook although its host is not. */
+/* The guest may be reachable for its hook although its host is not.
+ * Unpauses and thaws the guest, if that step has left it otherwise. */
 int
 snapshots_step_resume(struct taskrun *t, struct err *err)
 {
@@ -108,9 +108,9 @@ freeze(struct taskrun *t, struct err *err)
 {
 	if (taskrun_note(t, "frozen", "", err) != 0)
 		return -1;
-	if (run_hook(t, "freeze", err) == 0)
+	if (run_hook(t, "freeze", t->args.snap.freeze, err) == 0)
 		return 0;
-	run_hook(t, "thaw", NULL);
+	run_hook(t, "thaw", t->args.snap.thaw, NULL);
 	taskrun_forget(t, "frozen");
 	return -1;
 }
@@ -120,10 +120,11 @@ static int
 take_one_by_one(struct taskrun *t, const char *const *pairs, bool pause,
     const char *percent, struct err *err)
 {
-	const char *host = taskrun_arg(t, "host");
+	const char *host = t->args.host;
 
 	if (pause &&
-	    hostcall_with(t, host, TOOL_ARGV("pause", taskrun_arg(t, "domid")),
+	    hostcall_with(t, host,
+		TOOL_ARGV("pause", taskrun_decimal(t, t->args.domid)),
 		HOSTCALL_INSIST, err) == NULL)
 		return -1;
 	for (; *pairs != NULL; pairs += 2)
@@ -140,7 +141,7 @@ take_all(struct taskrun *t, const char *const *pairs, bool pause,
 {
 	const char *percent = taskrun_text(t, "%d", t->conf->snapshot_percent);
 	const char *const *words = hostpair_join(t,
-	    TOOL_ARGV("snapshot_all", taskrun_arg(t, "domid"),
+	    TOOL_ARGV("snapshot_all", taskrun_decimal(t, t->args.domid),
 		pause ? "pause" : "run", percent),
 	    pairs);
 
@@ -149,8 +150,8 @@ take_all(struct taskrun *t, const char *const *pairs, bool pause,
 	for (const char *const *path = pairs; *path != NULL; path += 2)
 		if (iscsi_vm(t, *path) != NULL)
 			return take_one_by_one(t, pairs, pause, percent, err);
-	return hostcall_with(t, taskrun_arg(t, "host"), words, HOSTCALL_INSIST,
-		   err) != NULL ?
+	return hostcall_with(t, t->args.host, words, HOSTCALL_INSIST, err) !=
+		NULL ?
 	    0 :
 	    -1;
 }
@@ -158,9 +159,9 @@ take_all(struct taskrun *t, const char *const *pairs, bool pause,
 static const char *
 job_of(struct taskrun *t)
 {
-	if (taskrun_has(t, "replica_on"))
+	if (t->args.replica.host[0] != '\0')
 		return "round";
-	return taskrun_has(t, "cloned") ? "copy" : "backup";
+	return t->args.snap.cloned ? "copy" : "backup";
 }
 
 /* The ID of a domain that is gone may be another VM's by now. */
@@ -173,13 +174,13 @@ check_domain(struct guest *g, struct taskrun *t, const char *op,
 	return g->present ?
 	    0 :
 	    err_set(err, ERR_FAILED, "%s restarted or moved during the %s",
-		taskrun_arg(t, "vm"), job_of(t));
+		t->args.vm, job_of(t));
 }
 
 static bool
 has_hooks(struct taskrun *t)
 {
-	return taskrun_has(t, "freeze") || taskrun_has(t, "thaw");
+	return t->args.snap.freeze[0] != '\0' || t->args.snap.thaw[0] != '\0';
 }
 
 /* No other job's long change may keep the guest frozen, or a pool locked. */
@@ -190,8 +191,7 @@ await_volumes(struct taskrun *t, const char *const *pairs, struct err *err)
 
 	for (; *pairs != NULL; pairs += 2)
 		if ((has_hooks(t) || poollock_is_needed(t, *pairs)) &&
-		    volume_look(&v, t, taskrun_arg(t, "host"), *pairs, "raw",
-			err) != 0)
+		    volume_look(&v, t, t->args.host, *pairs, "raw", err) != 0)
 			return -1;
 	return 0;
 }
@@ -200,7 +200,7 @@ await_volumes(struct taskrun *t, const char *const *pairs, struct err *err)
 static int
 lock_hooks(struct taskrun *t, struct err *err)
 {
-	const char *vm = taskrun_arg(t, "vm");
+	const char *vm = t->args.vm;
 	const char *lock = taskrun_text(t, "%s/pool-locks/hooks.%016" PRIx64,
 	    t->state, hash_more(HASH_START, vm, strlen(vm)));
 
@@ -219,7 +219,7 @@ take_locked(struct taskrun *t, const char *const *pairs, struct err *err)
 
 	if (has_hooks(t) && (lock = lock_hooks(t, err)) < 0)
 		return -1;
-	if (taskrun_has(t, "pause"))
+	if (t->args.snap.pause)
 		rc = check_domain(&g, t, "domain_alone", err);
 	if (rc == 0 && has_hooks(t))
 		rc = freeze(t, err);
@@ -267,36 +267,43 @@ snapshots_take(struct taskrun *t, const char *const *pairs, struct err *err)
 	return rc;
 }
 
+/* Freezes the guest, takes each `snap` of its `snap_of`, and thaws it. */
 int
 snapshots_step_take(struct taskrun *t, struct err *err)
 {
 	const char *const *pairs = TOOL_ARGV(NULL);
-	const char *at = t->args, *path;
 
-	while ((path = taskrun_next(t, &at, "assumed_raw")) != NULL)
-		if (hostcall(t, taskrun_arg(t, "host"),
-			TOOL_ARGV("is_raw", path), err) == NULL)
+	for (size_t i = 0; i < t->args.snap.assumed_raw.n; i++)
+		if (hostcall(t, t->args.host,
+			TOOL_ARGV("is_raw", t->args.snap.assumed_raw.v[i]),
+			err) == NULL)
 			return -1;
-	for (at = t->args; (path = taskrun_next(t, &at, "snap_of")) != NULL;)
+	for (size_t i = 0; i < t->args.snap.disks.n; i++)
 		pairs = hostpair_join(t, pairs,
-		    TOOL_ARGV(path, taskrun_next(t, &at, "snap")));
+		    TOOL_ARGV(t->args.snap.disks.v[i].from,
+			t->args.snap.disks.v[i].to));
 	return snapshots_take(t, pairs, err);
 }
 
+/* Whether what the backup has read is still of one instant: the snapshots are
+ * valid and the domain is the same, or the `idle` disks of a stopped VM are. */
 int
 snapshots_check(struct taskrun *t, struct err *err)
 {
-	const char *host = taskrun_arg(t, "host"), *at = t->args, *path;
+	const char *host = t->args.host;
 	struct guest g;
 	struct look v;
 
 	if (tool_check_cancel(err) != 0)
 		return -1;
-	while ((path = taskrun_next(t, &at, "idle")) != NULL)
-		if (disk_check_idle(t, &(struct disk){ host, path, "raw" },
+	for (size_t i = 0; i < t->args.snap.idle.n; i++)
+		if (disk_check_idle(t,
+			&(struct disk){ host, t->args.snap.idle.v[i], "raw" },
 			err) != 0)
 			return -1;
-	for (at = t->args; (path = taskrun_next(t, &at, "snap")) != NULL;) {
+	for (size_t i = 0; i < t->args.snap.disks.n; i++) {
+		const char *path = t->args.snap.disks.v[i].to;
+
 		if (volume_look(&v, t, host, path, "raw", err) != 0)
 			return -1;
 		if (!v.present)
@@ -307,5 +314,5 @@ snapshots_check(struct taskrun *t, struct err *err)
 			    "the snapshot of this disk overflowed; raise "
 			    "snapshot_percent, or free space in its pool");
 	}
-	return taskrun_has(t, "domid") ? check_domain(&g, t, "domain", err) : 0;
+	return t->args.domid != 0 ? check_domain(&g, t, "domain", err) : 0;
 }

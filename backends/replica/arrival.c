@@ -21,19 +21,19 @@ describe(const struct movecopy *m, const struct record *source)
 	struct buf args;
 
 	buf_init(&args, COPYRECORD_MAX);
-	task_put(&args, "host", m->target);
-	task_put(&args, "source_generation",
-	    lineage_format(text, &source->r.lineage));
-	if (!lineage_parse(&known, taskrun_arg(t, "generation")))
+	STEP_PUT(&args, .host = m->target,
+	    .copy.source_generation = lineage_format(text, &source->r.lineage));
+	if (!lineage_parse(&known, t->args.copy.generation))
 		known = source->r.lineage;
 	lineage_merge(&known, &source->r.lineage);
-	task_put(&args, "generation", lineage_format(text, &known));
+	STEP_PUT(&args, .copy.generation = lineage_format(text, &known));
 	for (size_t i = 0; i < source->r.peers.n; i++)
-		task_put(&args, "peer",
-		    copyrecord_peer_name(name, source->r.peers.v[i]));
+		STEP_PUT(&args,
+		    .peers = ONE_TEXT(copyrecord_peer_name(name,
+			source->r.peers.v[i])));
 	for (size_t i = 0; !m->to_replica && i < m->n; i++)
-		task_put(&args, "scratch", m->v[i].scratch);
-	all = taskrun_text(t, "%s%s", args.p, t->args);
+		STEP_PUT(&args, .recovery.scratch = ONE_TEXT(m->v[i].scratch));
+	all = taskrun_text(t, "%s%s", args.p, t->args.lines);
 	buf_free(&args);
 	return all;
 }
@@ -41,7 +41,7 @@ describe(const struct movecopy *m, const struct record *source)
 int
 arrival_open(const struct movecopy *m, struct err *err)
 {
-	const char *token = taskrun_arg(m->t, "token");
+	const char *token = m->t->args.token;
 	struct record source, target;
 
 	if (record_read(&source, m->t, m->source, err) != 0 ||
@@ -59,7 +59,7 @@ arrival_open(const struct movecopy *m, struct err *err)
 static bool
 is_ours(const struct record *target)
 {
-	return strcmp(target->r.arrival, taskrun_arg(target->t, "token")) == 0;
+	return strcmp(target->r.arrival, target->t->args.token) == 0;
 }
 
 /* The source's disks have the content of the replica's last round as marks,
@@ -75,7 +75,7 @@ turn_round(struct record *source, const struct movecopy *m,
 	copyrecord_init(r, r->vm, &r->uuid);
 	record_identify(source);
 	r->source = m->target;
-	r->label = taskrun_arg(t, "about");
+	r->label = t->args.about;
 	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++) {
 		struct diskvols s;
 
@@ -84,15 +84,15 @@ turn_round(struct record *source, const struct movecopy *m,
 		marked &= diskvols_round(&s, replica->mark, m->target) != NULL;
 		copyrecord_add(&r->spares, &t->mem, d->path);
 	}
-	if (marked && taskrun_has(t, "def_old_text")) {
+	if (marked && t->args.move.def_old_text[0] != '\0') {
 		r->disks = r->spares;
 		r->spares.n = 0;
 		r->lineage = replica->lineage;
 		r->mark = replica->mark;
 		r->ms = replica->ms;
 		r->running = replica->running;
-		r->def_path = taskrun_arg(t, "def_old");
-		copyrecord_define(r, &t->mem, taskrun_arg(t, "def_old_text"));
+		r->def_path = t->args.move.def_old;
+		copyrecord_define(r, &t->mem, t->args.move.def_old_text);
 		record_take_peers(source, replica, "");
 	}
 	return record_write(source, err);
@@ -130,7 +130,7 @@ remove_old_copies(struct record *target, const struct movecopy *m,
 int
 arrival_land(const struct movecopy *m, struct err *err)
 {
-	const char *args = m->t->args;
+	const struct stepargs args = m->t->args;
 	struct record target;
 	struct err why;
 	bool left;
@@ -144,7 +144,7 @@ arrival_land(const struct movecopy *m, struct err *err)
 		printf("the old record is still on %s\n", why.msg);
 	if (remove_old_copies(&target, m, err) != 0)
 		return -1;
-	m->t->args = target.r.recovery;
+	m->t->args = stepcodec_read(&m->t->mem, target.r.recovery);
 	record_raise(&target);
 	m->t->args = args;
 	target.r.source = m->source;
@@ -155,7 +155,7 @@ arrival_land(const struct movecopy *m, struct err *err)
 	for (size_t i = 0; i < m->n; i++)
 		copyrecord_add(&target.r.disks, &m->t->mem, m->v[i].name);
 	copyrecord_set_peer(&target.r, &m->t->mem, m->source,
-	    m->to_replica || !left ? taskrun_arg(m->t, "boot_id") : NULL);
+	    m->to_replica || !left ? m->t->args.copy.boot_id : NULL);
 	return record_write(&target, err);
 }
 
@@ -180,15 +180,15 @@ arrival_resume(bool *open, bool *same, struct taskrun *t, struct err *err)
 	char text[LINEAGE_TEXT];
 	struct record x;
 
-	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0)
+	if (record_read(&x, t, t->args.host, err) != 0)
 		return -1;
 	*open = x.r.arrival[0] != '\0';
 	*same = true;
 	if (!*open)
 		return 0;
-	t->args = x.r.recovery;
-	if (record_read(&x, t, taskrun_arg(t, "source"), NULL) == 0)
+	t->args = stepcodec_read(&t->mem, x.r.recovery);
+	if (record_read(&x, t, t->args.source, NULL) == 0)
 		*same = strcmp(lineage_format(text, &x.r.lineage),
-			    taskrun_arg(t, "source_generation")) == 0;
+			    t->args.copy.source_generation) == 0;
 	return 0;
 }

@@ -82,8 +82,7 @@ runs_on_target(const struct movecopy *m)
 {
 	struct guest g;
 
-	return guests_look(&g, m->t, m->target, taskrun_arg(m->t, "about"),
-		   NULL) == 0 &&
+	return guests_look(&g, m->t, m->target, m->t->args.about, NULL) == 0 &&
 	    g.present;
 }
 
@@ -107,10 +106,10 @@ handover_has_left(bool *left, struct movecopy *m, struct err *err)
 
 	if (is_at_stage(&open, t, departed, err) != 0)
 		return -1;
-	if (open && taskrun_has(t, "domid"))
+	if (open && t->args.domid != 0)
 		answer = hostcall_with(t, m->source,
-		    TOOL_ARGV("migrate_outcome", taskrun_arg(t, "token"),
-			taskrun_arg(t, "domid"), taskrun_arg(t, "about")),
+		    TOOL_ARGV("migrate_outcome", t->args.token,
+			taskrun_decimal(t, t->args.domid), t->args.about),
 		    HOSTCALL_INSIST, err);
 	/* Another job's recovery may have decided it, and cleaned up. */
 	if (is_at_stage(&open, t, departed, err) != 0)
@@ -120,14 +119,14 @@ handover_has_left(bool *left, struct movecopy *m, struct err *err)
 	*left = answer == NULL || strcmp(answer, "stayed") != 0;
 	if (!*left)
 		return taskrun_note(t, stage_key, setting_aside, err);
-	if (!taskrun_has(t, "domid") ||
+	if (t->args.domid == 0 ||
 	    (answer != NULL && strcmp(answer, "left") == 0) ||
 	    runs_on_target(m))
 		return taskrun_note(t, stage_key, landing, err);
 	return answer == NULL ?
 	    -1 :
 	    err_set(err, ERR_FAILED, "%s did not report whether %s has left",
-		m->source, taskrun_arg(t, "about"));
+		m->source, t->args.about);
 }
 
 /* Passwords are for root alone. */
@@ -168,16 +167,16 @@ handover_move_definition(struct taskrun *t, struct err *err)
 {
 	struct err why;
 
-	if (taskrun_has(t, "def_old") &&
-	    hostcall_with(t, taskrun_arg(t, "source"),
-		TOOL_ARGV("retire", taskrun_arg(t, "def_old"),
-		    taskrun_arg(t, "def_aside")),
+	if (t->args.move.def_old[0] != '\0' &&
+	    hostcall_with(t, t->args.source,
+		TOOL_ARGV("retire", t->args.move.def_old,
+		    t->args.move.def_aside),
 		HOSTCALL_INSIST, &why) == NULL)
 		printf("the old definition is still on %s\n", why.msg);
-	if (!taskrun_has(t, "def_text"))
+	if (t->args.move.def_text[0] == '\0')
 		return 0;
-	return handover_define(t, taskrun_arg(t, "target"),
-	    taskrun_arg(t, "def_path"), taskrun_arg(t, "def_text"), err);
+	return handover_define(t, t->args.target, t->args.move.def_path,
+	    t->args.move.def_text, err);
 }
 
 int
@@ -200,9 +199,10 @@ handover_fate(const struct movecopy *m)
 		    m->source);
 	return taskrun_text(m->t,
 	    "the old disks are kept until: xendeck purge %s",
-	    taskrun_arg(m->t, "label"));
+	    m->t->args.move.label);
 }
 
+/* Both, for a guest that was shut down. */
 int
 handover_step_switch(struct taskrun *t, struct err *err)
 {
@@ -236,7 +236,7 @@ handover_settle(struct taskrun *t, struct err *err)
 		if (ensure_name(t, m.source, m.v[i].aside, m.v[i].path,
 			m.v[i].id, err) != 0)
 			return -1;
-	printf("the disks of %s are on %s\n", taskrun_arg(t, "about"),
+	printf("the disks of %s are on %s\n", t->args.about,
 	    left ? m.target : m.source);
 	return 0;
 }
@@ -292,15 +292,14 @@ handover_clean(struct taskrun *t, struct err *err)
 		return -1;
 	if (!v.present)
 		return 0;
-	if (hostcall(t, m.target,
-		TOOL_ARGV("end_copy", taskrun_arg(t, "token")), err) == NULL ||
+	if (hostcall(t, m.target, TOOL_ARGV("end_copy", t->args.token), err) ==
+		NULL ||
 	    arrival_cancel(&m, err) != 0)
 		return -1;
-	if (!taskrun_has(t, "domid"))
+	if (t->args.domid == 0)
 		return 0;
 	if (guests_look(&g, t, m.target,
-		taskrun_text(t, "%s--incoming", taskrun_arg(t, "about")),
-		err) != 0 ||
+		taskrun_text(t, "%s--incoming", t->args.about), err) != 0 ||
 	    (g.present &&
 		hostcall(t, m.target, TOOL_ARGV("destroy", g.domid), err) ==
 		    NULL))

@@ -22,8 +22,6 @@ int handover_define(struct taskrun *t, const char *host, const char *path,
 /* What has become of the source's disks, for the step's last line. */
 const char *handover_fate(const struct movecopy *m);
 
-/* Both, for a guest that was shut down. */
-taskrun_step handover_step_switch;
 /* The task's recovery: lands, or gives the source's volumes their names back.
  */
 int handover_settle(struct taskrun *t, struct err *err);

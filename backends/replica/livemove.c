@@ -3,8 +3,6 @@
  * last changes are sent then. If this process dies, the relay lets the guest
  * resume.
  */
-#include "backends/replica/livemove.h"
-
 #include <inttypes.h>
 #include <poll.h>
 #include <stdio.h>
@@ -17,6 +15,7 @@
 #include "backends/replica/arrival.h"
 #include "backends/replica/handover.h"
 #include "backends/step/files.h"
+#include "backends/step/taskrun.h"
 #include "core/base/units.h"
 #include "core/xen/xlwords.h"
 
@@ -35,7 +34,7 @@ extern const char relay_pl[], arrive_sh[], tunnel_sh[];
 
 struct move {
 	struct taskrun *t;
-	struct movecopy mirror;
+	struct movecopy disks;
 	struct tool sender;
 	struct tool tunnel; /* through this machine, if the hosts need it */
 	int64_t pause_ms;
@@ -46,11 +45,11 @@ receiver_command(const struct move *v)
 {
 	const char *const *words = hostpair_join(v->t,
 	    TOOL_ARGV("sh", "-c", arrive_sh, "xendeck-arrive"),
-	    TOOL_ARGV(taskrun_arg(v->t, "token"), taskrun_arg(v->t, "paused")));
+	    TOOL_ARGV(v->t->args.token, v->t->args.move.paused ? "yes" : ""));
 
-	for (size_t i = 0; i < v->mirror.n; i++)
+	for (size_t i = 0; i < v->disks.n; i++)
 		words = hostpair_join(v->t, words,
-		    TOOL_ARGV(v->mirror.v[i].name, v->mirror.v[i].scratch));
+		    TOOL_ARGV(v->disks.v[i].name, v->disks.v[i].scratch));
 	return words;
 }
 
@@ -58,7 +57,7 @@ receiver_command(const struct move *v)
 static const char *const *
 tunnel_command(struct taskrun *t, const char *end)
 {
-	const char *token = taskrun_arg(t, "token");
+	const char *token = t->args.token;
 
 	return hostpair_join(t,
 	    TOOL_ARGV("env", taskrun_text(t, "XENDECK_COPY=%s", token)),
@@ -74,16 +73,18 @@ relay_line(const struct move *v)
 	const char *const *paths = TOOL_ARGV(NULL), *const * words;
 	size_t n = 0;
 
-	for (const struct movecopy_disk *d = v->mirror.v;
-	     d < v->mirror.v + v->mirror.n; d++)
+	for (const struct movecopy_disk *d = v->disks.v;
+	     d < v->disks.v + v->disks.n; d++)
 		if (d->attached[0] != '\0') {
 			paths = hostpair_join(t, paths,
 			    TOOL_ARGV(d->attached, d->name));
 			n++;
 		}
 	words = hostpair_join(t,
-	    TOOL_ARGV("perl", "-e", relay_pl, taskrun_arg(t, "max_downtime_ms"),
-		carried ? CARRIED_IDLE_S : "0", taskrun_arg(t, "attached"),
+	    TOOL_ARGV("perl", "-e", relay_pl,
+		taskrun_decimal(t, t->args.move.max_downtime_ms),
+		carried ? CARRIED_IDLE_S : "0",
+		taskrun_decimal(t, t->args.move.attached),
 		taskrun_text(t, "%zu", n)),
 	    paths);
 	words = hostpair_join(t, words,
@@ -96,17 +97,17 @@ static int
 start_tunnel(struct move *v, struct err *err)
 {
 	static const char loop[] = "eval \"$0\" <\"$2\" | eval \"$1\" >\"$2\"";
-	const char *source = hostpair_line(v->t, v->mirror.source,
+	const char *source = hostpair_line(v->t, v->disks.source,
 	    tunnel_command(v->t, "admin"), err);
 	const char *target =
-	    hostpair_line(v->t, v->mirror.target, receiver_command(v), err);
+	    hostpair_line(v->t, v->disks.target, receiver_command(v), err);
 	const char *fifo = taskrun_path(v->t, "tunnel", err);
 
 	if (source == NULL || target == NULL || fifo == NULL)
 		return -1;
 	if (mkfifo(fifo, 0600) != 0)
 		return files_fail("create", fifo, err);
-	return tool_start(&v->tunnel, v->mirror.target,
+	return tool_start(&v->tunnel, v->disks.target,
 	    TOOL_ARGV("sh", "-c", loop, source, target, fifo), SPAWN_PIPES,
 	    err);
 }
@@ -115,17 +116,17 @@ start_tunnel(struct move *v, struct err *err)
 static int
 check_names(const struct move *v, struct err *err)
 {
-	for (const struct movecopy_disk *d = v->mirror.v;
-	     d < v->mirror.v + v->mirror.n; d++) {
+	for (const struct movecopy_disk *d = v->disks.v;
+	     d < v->disks.v + v->disks.n; d++) {
 		struct look found;
 
-		if (volume_look(&found, v->t, v->mirror.target, d->name, "raw",
+		if (volume_look(&found, v->t, v->disks.target, d->name, "raw",
 			err) != 0)
 			return -1;
 		if (found.present)
 			return err_set(err, ERR_FAILED,
 			    "%s exists already on %s", d->name,
-			    v->mirror.target);
+			    v->disks.target);
 	}
 	return 0;
 }
@@ -134,15 +135,15 @@ static int
 start(struct move *v, struct err *err)
 {
 	struct taskrun *t = v->t;
-	int64_t waited_ms = tool_now_ms() - v->mirror.ended_ms;
+	int64_t waited_ms = tool_now_ms() - v->disks.ended_ms;
 
 	if (((waited_ms < 0 || waited_ms > STALE_MS) &&
-		movecopy_converge(&v->mirror, err) != 0) ||
-	    rangecopy_sync(&v->mirror.copy, err) != 0 ||
-	    check_names(v, err) != 0 || arrival_open(&v->mirror, err) != 0 ||
-	    hostcall_start(&v->sender, t, v->mirror.source,
-		TOOL_ARGV("migrate_send", taskrun_arg(t, "token"),
-		    taskrun_arg(t, "domid"), taskrun_arg(t, "about"),
+		movecopy_converge(&v->disks, err) != 0) ||
+	    rangecopy_sync(&v->disks.copy, err) != 0 ||
+	    check_names(v, err) != 0 || arrival_open(&v->disks, err) != 0 ||
+	    hostcall_start(&v->sender, t, v->disks.source,
+		TOOL_ARGV("migrate_send", t->args.token,
+		    taskrun_decimal(t, t->args.domid), t->args.about,
 		    relay_line(v)),
 		SPAWN_PIPES, err) != 0)
 		return -1;
@@ -154,9 +155,9 @@ start(struct move *v, struct err *err)
 static int
 await_ready(bool *ready, struct move *v, struct err *err)
 {
-	int64_t due_ms = tool_now_ms() + FOLLOW_MS + v->mirror.round_ms;
+	int64_t due_ms = tool_now_ms() + FOLLOW_MS + v->disks.round_ms;
 
-	v->mirror.suspension = v->sender.child.out;
+	v->disks.suspension = v->sender.child.out;
 	while (tool_check_cancel(err) == 0) {
 		struct pollfd p[] = { { v->sender.child.out, POLLIN, 0 },
 			{ v->tunnel.child.pidfd, POLLIN, 0 } };
@@ -176,11 +177,11 @@ await_ready(bool *ready, struct move *v, struct err *err)
 			return 0;
 		if ((began = tool_now_ms()) < due_ms)
 			continue;
-		if (movecopy_follow(&v->mirror, err) != 0)
+		if (movecopy_follow(&v->disks, err) != 0)
 			return -1;
 		/* After a round the guest is busy, and the next is due soon. */
 		due_ms = tool_now_ms() + FOLLOW_MS;
-		if (v->mirror.ended_ms < began)
+		if (v->disks.ended_ms < began)
 			due_ms += (tool_now_ms() - began) * FOLLOW_SHARE;
 	}
 	return -1;
@@ -192,13 +193,13 @@ static int
 hand_over(struct move *v, struct err *err)
 {
 	int64_t began =
-	    v->mirror.suspended_ms > 0 ? v->mirror.suspended_ms : tool_now_ms();
+	    v->disks.suspended_ms > 0 ? v->disks.suspended_ms : tool_now_ms();
 
-	if (movecopy_finish(&v->mirror, err) != 0)
+	if (movecopy_finish(&v->disks, err) != 0)
 		return -1;
-	if (tool_now_ms() - began >= taskrun_number(v->t, "max_downtime_ms"))
+	if (tool_now_ms() - began >= v->t->args.move.max_downtime_ms)
 		return 0;
-	if (handover_depart(&v->mirror, err) != 0)
+	if (handover_depart(&v->disks, err) != 0)
 		return -1;
 	v->pause_ms = tool_now_ms() - began;
 	tool_write(&v->sender, "g", 1, NULL); /* the source tells the result */
@@ -236,20 +237,20 @@ unknown(struct err *err)
 static int
 land(struct move *v, struct err *err)
 {
-	const char *vm = taskrun_arg(v->t, "about");
+	const char *vm = v->t->args.about;
 	char size[UNITS_TEXT];
 	struct guest g;
 
-	if (handover_land(&v->mirror, err) != 0 ||
-	    guests_look(&g, v->t, v->mirror.target, vm, err) != 0)
+	if (handover_land(&v->disks, err) != 0 ||
+	    guests_look(&g, v->t, v->disks.target, vm, err) != 0)
 		return unknown(err);
 	if (!g.present)
 		return err_set(err, ERR_UNKNOWN,
 		    "its disks are on %s now, but it did not resume there",
-		    v->mirror.target);
+		    v->disks.target);
 	printf("its last %s took %.1f s; %s\n",
-	    units_text_kb(size, v->mirror.copy.written / 1024),
-	    (double)v->pause_ms / 1000, handover_fate(&v->mirror));
+	    units_text_kb(size, v->disks.copy.written / 1024),
+	    (double)v->pause_ms / 1000, handover_fate(&v->disks));
 	return 0;
 }
 
@@ -263,7 +264,7 @@ conclude(struct move *v, bool failed, struct err *err)
 	v->sender.insist = true;
 	if (v->sender.child.pid > 0)
 		tool_finish(&v->sender, NULL, NULL);
-	if (handover_has_left(&left, &v->mirror, &why) != 0)
+	if (handover_has_left(&left, &v->disks, &why) != 0)
 		return err_set(err, ERR_UNKNOWN, "%s", why.msg);
 	if (left)
 		return land(v, err);
@@ -273,12 +274,15 @@ conclude(struct move *v, bool failed, struct err *err)
 	return -1;
 }
 
+/* Migrates the domain `domid` from `source` to `target`, once its disks are
+ * mirrored. An error other than ERR_UNKNOWN means that the guest has not left.
+ */
 int
 livemove_step(struct taskrun *t, struct err *err)
 {
 	struct move v = { .t = t, .sender = TOOL_NONE, .tunnel = TOOL_NONE };
 	bool ready = false;
-	int rc = movecopy_open(&v.mirror, t, err);
+	int rc = movecopy_open(&v.disks, t, err);
 
 	if (rc == 0)
 		rc = start(&v, err);
@@ -286,7 +290,7 @@ livemove_step(struct taskrun *t, struct err *err)
 		rc = await_ready(&ready, &v, err);
 	if (rc == 0 && ready)
 		rc = hand_over(&v, err);
-	movecopy_close(&v.mirror);
+	movecopy_close(&v.disks);
 	rc = conclude(&v, rc != 0, err);
 	tool_free(&v.sender);
 	tool_free(&v.tunnel);

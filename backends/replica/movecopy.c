@@ -25,41 +25,30 @@ enum {
 	PACE_MS = 30000,  /* of the first round, before its pace is judged */
 };
 
-static const char *
-next(struct taskrun *t, const char **at, const char *key)
-{
-	const char *value = taskrun_next(t, at, key);
-
-	return value != NULL ? value : "";
-}
-
 void
 movecopy_read(struct movecopy *m, struct taskrun *t)
 {
-	const char *at = t->args, *more = t->args;
-
 	*m = (struct movecopy){ .t = t,
-		.source = taskrun_arg(t, "source"),
-		.target = taskrun_arg(t, "target"),
+		.source = t->args.source,
+		.target = t->args.target,
 		.copy.tool = TOOL_NONE,
-		.to_replica = taskrun_has(t, "replica_on"),
+		.to_replica = t->args.replica.host[0] != '\0',
 		.lock = -1,
 		.suspension = -1 };
-	while (taskrun_next(t, &at, "mirror") != NULL)
-		m->n++;
+	m->n = t->args.move.disks.n;
 	m->v = arena_array(&t->mem, m->n + 1, sizeof *m->v);
-	at = t->args;
-	for (struct movecopy_disk *d = m->v; d < m->v + m->n; d++) {
-		d->path = next(t, &at, "mirror");
-		d->id = next(t, &at, "disk_id");
-		d->bytes = strtoll(next(t, &at, "disk_kb"), NULL, 10) * 1024;
-		d->scratch = next(t, &at, "disk_scratch");
-		d->tracked = next(t, &at, "disk_tracked")[0] != '\0';
-		d->room = strtoll(next(t, &at, "disk_room"), NULL, 10) * 1024;
-		/* A move within one host has none of these. */
-		d->attached = next(t, &more, "disk_attached");
-		d->name = next(t, &more, "disk_name");
-		d->aside = next(t, &more, "disk_aside");
+	for (size_t i = 0; i < m->n; i++) {
+		const struct moved_disk *d = &t->args.move.disks.v[i];
+
+		m->v[i] = (struct movecopy_disk){ .path = d->path,
+			.id = d->id,
+			.bytes = d->kb * 1024,
+			.scratch = d->scratch,
+			.tracked = d->tracked,
+			.room = d->room_kb * 1024,
+			.attached = d->attached,
+			.name = d->name,
+			.aside = d->aside };
 	}
 }
 
@@ -70,7 +59,7 @@ mark_of(const struct movecopy *m, const struct movecopy_disk *d, int64_t round)
 	const char *name = strrchr(d->path, '/') + 1;
 
 	return taskrun_text(m->t, "%.*sxdtmp.%s..%s.%d", (int)(name - d->path),
-	    d->path, taskrun_arg(m->t, "token"), name, (int)(round % 2));
+	    d->path, m->t->args.token, name, (int)(round % 2));
 }
 
 static const char *
@@ -180,10 +169,10 @@ changed_bytes(int64_t *bytes, const struct movecopy *m, struct err *err)
 static int
 check_pace(struct movecopy *m, struct err *err)
 {
-	int64_t limit_ms = taskrun_number(m->t, "max_downtime_ms");
+	int64_t limit_ms = m->t->args.move.max_downtime_ms;
 	int64_t ms = tool_now_ms() - m->copy.began_ms, changed;
 	char written[UNITS_TEXT], copied[UNITS_TEXT];
-	const char *vm = taskrun_arg(m->t, "about");
+	const char *vm = m->t->args.about;
 
 	if (m->pace_judged || m->rounds > 0 || limit_ms == 0 || ms < PACE_MS ||
 	    ms < limit_ms || m->copy.done > m->copy.total / 2)
@@ -256,7 +245,7 @@ movecopy_open(struct movecopy *m, struct taskrun *t, struct err *err)
 	    (m->to_replica && claim_replica(m, err) != 0) ||
 	    rangecopy_open(&m->copy, t, copies, err) != 0)
 		return -1;
-	m->copy.kb_s = taskrun_number(t, "kb_s");
+	m->copy.kb_s = t->args.move.kb_s;
 	m->copy.watch = watch;
 	m->copy.arg = m;
 	return 0;
@@ -374,7 +363,7 @@ is_small(const struct movecopy *m, int64_t bytes)
 static int
 too_slow(const struct movecopy *m, int64_t limit_ms, struct err *err)
 {
-	const char *vm = taskrun_arg(m->t, "about");
+	const char *vm = m->t->args.about;
 	char size[UNITS_TEXT];
 
 	return err_set(err, ERR_FAILED,
@@ -404,7 +393,7 @@ has_marks(const struct movecopy *m)
 int
 movecopy_converge(struct movecopy *m, struct err *err)
 {
-	int64_t limit_ms = taskrun_number(m->t, "max_downtime_ms");
+	int64_t limit_ms = m->t->args.move.max_downtime_ms;
 	int64_t least = INT64_MAX;
 	int stagnant = 0;
 
@@ -527,8 +516,8 @@ movecopy_clean(struct taskrun *t, struct err *err)
 	struct movecopy m;
 
 	movecopy_read(&m, t);
-	if (hostcall(t, m.source,
-		TOOL_ARGV("end_copy", taskrun_arg(t, "token")), err) == NULL)
+	if (hostcall(t, m.source, TOOL_ARGV("end_copy", t->args.token), err) ==
+	    NULL)
 		return -1;
 	for (const struct movecopy_disk *d = m.v; d < m.v + m.n; d++)
 		if (!d->tracked && d->attached[0] != '\0' &&

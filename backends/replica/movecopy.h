@@ -58,8 +58,6 @@ int movecopy_finish(struct movecopy *m, struct err *err);
 /* The same for a guest that was shut down, which it verifies. */
 int movecopy_complete(struct movecopy *m, struct err *err);
 
-taskrun_step movecopy_step_precopy;
-taskrun_step movecopy_step_catch_up;
 /* Removes the snapshots on the source. */
 int movecopy_clean(struct taskrun *t, struct err *err);
 

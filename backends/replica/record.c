@@ -18,7 +18,7 @@ uuid_of(struct taskrun *t)
 {
 	struct uuid uuid;
 
-	if (uuid_parse(&uuid, taskrun_arg(t, "copy_uuid")) != 0)
+	if (uuid_parse(&uuid, t->args.copy.uuid) != 0)
 		uuid = (struct uuid){ { 0 } };
 	return uuid;
 }
@@ -61,7 +61,7 @@ int
 record_read(struct record *out, struct taskrun *t, const char *host,
     struct err *err)
 {
-	const char *vm = taskrun_arg(t, "about"), *answer;
+	const char *vm = t->args.about, *answer;
 	const struct uuid uuid = uuid_of(t);
 
 	*out = (struct record){ .t = t,
@@ -132,7 +132,7 @@ record_remove(struct record *x, struct err *err)
 void
 record_identify(struct record *x)
 {
-	x->r.vm = taskrun_arg(x->t, "about");
+	x->r.vm = x->t->args.about;
 	x->r.uuid = uuid_of(x->t);
 }
 
@@ -158,5 +158,5 @@ void
 record_raise(struct record *x)
 {
 	record_identify(x);
-	generation_raise(&x->r, &x->t->mem, x->host, x->t->args, draw_token());
+	generation_raise(&x->r, &x->t->mem, x->host, &x->t->args, draw_token());
 }

@@ -1,11 +1,11 @@
-/* Each of these steps can be repeated after a failure. */
-#include "backends/replica/record_steps.h"
-
+/* The steps that change only a host's record. Each can be repeated after a
+ * failure. */
 #include <stdio.h>
 #include <string.h>
 
 #include "backends/pool/volume.h"
 #include "backends/replica/record.h"
+#include "backends/step/taskrun.h"
 #include "core/pools/replica_def.h"
 
 /* A host may have the definition without the disks. */
@@ -13,10 +13,11 @@ static int
 find_disks(struct copyrecord_list *disks, const struct record *x,
     struct err *err)
 {
-	const char *at = x->t->args, *path;
 	struct look v;
 
-	while ((path = taskrun_next(x->t, &at, "disk")) != NULL) {
+	for (size_t i = 0; i < x->t->args.disks.n; i++) {
+		const char *path = x->t->args.disks.v[i];
+
 		if (volume_look(&v, x->t, x->host, path, "raw", err) != 0)
 			return -1;
 		if (!v.present)
@@ -33,7 +34,7 @@ record_step_claim(struct taskrun *t, struct err *err)
 	struct copyrecord_list disks = { .n = 0 };
 	struct record x;
 
-	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0 ||
+	if (record_read(&x, t, t->args.host, err) != 0 ||
 	    find_disks(&disks, &x, err) != 0)
 		return -1;
 	if (disks.n > 0)
@@ -54,8 +55,8 @@ record_step_outdate(struct taskrun *t, struct err *err)
 {
 	struct record x, successor;
 
-	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0 ||
-	    record_read(&successor, t, taskrun_arg(t, "successor"), err) != 0)
+	if (record_read(&x, t, t->args.host, err) != 0 ||
+	    record_read(&successor, t, t->args.copy.successor, err) != 0)
 		return -1;
 	if (x.r.role != COPYRECORD_CURRENT)
 		return 0;
@@ -87,15 +88,15 @@ record_step_update(struct taskrun *t, struct err *err)
 {
 	struct record x;
 
-	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0)
+	if (record_read(&x, t, t->args.host, err) != 0)
 		return -1;
 	if (!x.found)
 		return 0;
-	x.r.vm = taskrun_arg(t, "new_name");
-	if (uuid_parse(&x.r.uuid, taskrun_arg(t, "new_uuid")) != 0)
+	x.r.vm = t->args.copy.new_name;
+	if (uuid_parse(&x.r.uuid, t->args.copy.new_uuid) != 0)
 		x.r.uuid = (struct uuid){ { 0 } };
 	if ((x.r.mark[0] != '\0' &&
-		redefine(&x, taskrun_arg(t, "def_text"), err) != 0) ||
+		redefine(&x, t->args.move.def_text, err) != 0) ||
 	    record_write(&x, err) != 0)
 		return -1;
 	printf("the record of %s on %s is up to date\n", x.r.vm, x.host);
@@ -106,18 +107,19 @@ record_step_update(struct taskrun *t, struct err *err)
 int
 record_step_retire(struct taskrun *t, struct err *err)
 {
-	const char *at = t->args, *peer;
 	struct record x;
 
-	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0)
+	if (record_read(&x, t, t->args.host, err) != 0)
 		return -1;
-	if (!taskrun_has(t, "peer"))
+	if (t->args.peer[0] == '\0')
 		return record_remove(&x, err);
 	if (x.r.role != COPYRECORD_GONE)
 		record_raise(&x);
 	x.r.role = COPYRECORD_GONE;
 	x.r.disks.n = x.r.peers.n = 0;
-	while ((peer = taskrun_next(t, &at, "peer")) != NULL) {
+	for (size_t i = 0; i < t->args.peers.n; i++) {
+		const char *peer = t->args.peers.v[i];
+
 		copyrecord_set_peer(&x.r, &t->mem, peer, "");
 		copyrecord_add(&x.r.overruled, &t->mem, peer);
 	}

@@ -21,8 +21,8 @@ static const char *
 cache_path(struct taskrun *t, const char *name)
 {
 	return taskrun_text(t, "%s/replica-cache/%s/%s/%s", t->state,
-	    repository_encode(t, taskrun_arg(t, "cluster")),
-	    repository_encode(t, taskrun_arg(t, "vm")), name);
+	    repository_encode(t, t->args.cluster),
+	    repository_encode(t, t->args.vm), name);
 }
 
 /* --- One writer --- */
@@ -40,7 +40,7 @@ replica_check_pair(const struct record *source, const struct record *target,
     struct err *err)
 {
 	const struct copyrecord *from = &source->r, *to = &target->r;
-	const char *vm = taskrun_arg(source->t, "about");
+	const char *vm = source->t->args.about;
 	struct lineage known;
 
 	if (source->found && from->role != COPYRECORD_CURRENT &&
@@ -68,7 +68,7 @@ replica_check_pair(const struct record *source, const struct record *target,
 	if (source->found && from->role == COPYRECORD_CURRENT)
 		known = from->lineage;
 	else if (strcmp(to->source, source->host) == 0 ||
-	    !lineage_parse(&known, taskrun_arg(source->t, "generation")))
+	    !lineage_parse(&known, source->t->args.copy.generation))
 		known = to->lineage;
 	if (to->lineage.generation > known.generation)
 		return err_set(err, ERR_FAILED,
@@ -80,7 +80,7 @@ replica_check_pair(const struct record *source, const struct record *target,
 static const char *
 claim_of(struct taskrun *t, const char *kind)
 {
-	return taskrun_text(t, "%s %s", kind, taskrun_arg(t, "token"));
+	return taskrun_text(t, "%s %s", kind, t->args.token);
 }
 
 /* A receiver whose link has broken may still get data. A migration's processes
@@ -97,9 +97,9 @@ replica_claim(struct record *x, const char *kind, struct err *err)
 	if (x->r.role == COPYRECORD_GONE)
 		x->r.role = COPYRECORD_REPLICA;
 	if (x->r.label[0] == '\0')
-		x->r.label = taskrun_arg(x->t, "vm");
+		x->r.label = x->t->args.vm;
 	if (x->r.mark[0] == '\0')
-		x->r.source = taskrun_arg(x->t, "source");
+		x->r.source = x->t->args.source;
 	x->r.writer = claim_of(x->t, kind);
 	return record_write(x, err);
 }
@@ -123,7 +123,7 @@ replica_path(const struct record *x, const char *disk)
 	char path[DISK_PATH_MAX];
 
 	marks_replica_path(path, disk,
-	    x->r.label[0] != '\0' ? x->r.label : taskrun_arg(x->t, "vm"));
+	    x->r.label[0] != '\0' ? x->r.label : x->t->args.vm);
 	return arena_strdup(&x->t->mem, path);
 }
 
@@ -241,7 +241,7 @@ replica_survey(struct replica_disk *d, const struct record *record,
     const char *path, const char *name, struct err *err)
 {
 	struct taskrun *t = record->t;
-	const char *source = taskrun_arg(t, "source"), *target = record->host;
+	const char *source = t->args.source, *target = record->host;
 	char time[MARKS_TIME];
 
 	*d = (struct replica_disk){ .copy = replica_path(record, name) };

@@ -10,7 +10,7 @@
 #include "backends/pool/volume.h"
 #include "backends/replica/handover.h"
 #include "backends/replica/replica.h"
-#include "backends/replica/replica_steps.h"
+#include "backends/step/taskrun.h"
 #include "core/pools/replica_def.h"
 #include "core/storage/backup.h"
 #include "core/xen/xlpatch.h"
@@ -73,7 +73,7 @@ has_marks(const struct promotion *p, const char *time)
 static void
 choose_time(struct promotion *p)
 {
-	int64_t promised_ms = taskrun_number(p->t, "replica_ms") / 1000 * 1000;
+	int64_t promised_ms = p->t->args.replica.ms / 1000 * 1000;
 	char time[MARKS_TIME];
 
 	for (size_t i = p->v->n; p->x.r.mark[0] == '\0' && i-- > 0;)
@@ -88,14 +88,13 @@ static void
 take_arguments(struct promotion *p)
 {
 	struct copyrecord_list disks = { .n = 0 };
-	const char *at = p->t->args, *disk;
 
-	while ((disk = taskrun_next(p->t, &at, "disk")) != NULL)
-		copyrecord_add(&disks, &p->t->mem, disk);
+	for (size_t i = 0; i < p->t->args.disks.n; i++)
+		copyrecord_add(&disks, &p->t->mem, p->t->args.disks.v[i]);
 	replica_set_disks(&p->x, &disks);
-	p->x.r.source = taskrun_arg(p->t, "outdates");
-	p->x.r.def_path = taskrun_arg(p->t, "def_path");
-	copyrecord_define(&p->x.r, &p->t->mem, taskrun_arg(p->t, "def_text"));
+	p->x.r.source = p->t->args.replica.outdates;
+	p->x.r.def_path = p->t->args.move.def_path;
+	copyrecord_define(&p->x.r, &p->t->mem, p->t->args.move.def_text);
 }
 
 /* With the changes that the host has missed, and without the disks that the VM
@@ -113,8 +112,8 @@ complete_definition(struct promotion *p, struct err *err)
 	if (r->def_text[0] == '\0' || buf_puts(&patched, r->def_text) != 0)
 		rc = err_set(err, ERR_FAILED,
 		    "%s has no complete replica of %s", p->host, r->vm);
-	if (rc == 0 && taskrun_has(p->t, "patch"))
-		rc = xlpatch_apply(&patched, taskrun_arg(p->t, "patch"), err);
+	if (rc == 0 && p->t->args.replica.patch[0] != '\0')
+		rc = xlpatch_apply(&patched, p->t->args.replica.patch, err);
 	if (rc == 0)
 		rc = replica_def_fit(&fitted, patched.p, r, err);
 	if (rc == 0) {
@@ -137,8 +136,8 @@ find_replica(struct promotion *p, struct err *err)
 		    p->host, r->vm);
 	if (r->mark[0] == '\0')
 		take_arguments(p);
-	if (taskrun_has(p->t, "def_file"))
-		r->def_path = taskrun_arg(p->t, "def_file");
+	if (p->t->args.replica.def_file[0] != '\0')
+		r->def_path = p->t->args.replica.def_file;
 	if (complete_definition(p, err) != 0 || survey(p, err) != 0)
 		return -1;
 	choose_time(p);
@@ -204,7 +203,7 @@ take_names(struct promotion *p, struct err *err)
 int
 replica_step_promote(struct taskrun *t, struct err *err)
 {
-	struct promotion p = { .t = t, .host = taskrun_arg(t, "host") };
+	struct promotion p = { .t = t, .host = t->args.host };
 	const char *time;
 	struct err why;
 
@@ -225,9 +224,9 @@ replica_step_promote(struct taskrun *t, struct err *err)
 		printf("an unused disk of the replica is left: %s\n", why.msg);
 	time = p.x.r.mark;
 	record_raise(&p.x);
-	p.x.r.source = taskrun_arg(t, "outdates");
+	p.x.r.source = t->args.replica.outdates;
 	copyrecord_set_peer(&p.x.r, &t->mem, p.x.r.source,
-	    taskrun_arg(t, "boot_id"));
+	    t->args.copy.boot_id);
 	if (record_write(&p.x, err) != 0)
 		return -1;
 	printf("%s has the disks of its replica of %s\n", p.x.r.vm, time);
@@ -247,10 +246,10 @@ check_outdated(const struct record *x, struct err *err)
 
 	if (!x->found || x->r.role != COPYRECORD_CURRENT)
 		return 0;
-	if (record_read(&other, t, taskrun_arg(t, "target"), err) != 0)
+	if (record_read(&other, t, t->args.target, err) != 0)
 		return -1;
 	if (lineage_outdates(&other.r.lineage, &x->r.lineage) ||
-	    (lineage_parse(&known, taskrun_arg(t, "generation")) &&
+	    (lineage_parse(&known, t->args.copy.generation) &&
 		lineage_outdates(&known, &x->r.lineage)))
 		return 0;
 	return err_set(err, ERR_FAILED,
@@ -264,15 +263,14 @@ check_outdated(const struct record *x, struct err *err)
 static int
 set_snapshots_aside(struct taskrun *t, const char *kept, struct err *err)
 {
-	const char *at = t->args, *path, *aside;
+	const struct path_pairs s = t->args.replica.snapshots;
 	const char *slash = strrchr(kept, '/');
 	const char *pattern = taskrun_text(t, "%.*s/snap.*..%s",
 	    (int)(slash - kept), kept, slash + 1);
 
-	while ((path = taskrun_next(t, &at, "snapshot")) != NULL &&
-	    (aside = taskrun_next(t, &at, "snapshot_aside")) != NULL)
-		if (fnmatch(pattern, aside, 0) == 0 &&
-		    volume_rename(t, taskrun_arg(t, "host"), path, aside, NULL,
+	for (size_t i = 0; i < s.n; i++)
+		if (fnmatch(pattern, s.v[i].to, 0) == 0 &&
+		    volume_rename(t, t->args.host, s.v[i].from, s.v[i].to, NULL,
 			err) != 0)
 			return -1;
 	return 0;
@@ -304,17 +302,15 @@ demote_disk(const struct record *x, const char *disk, const char *id,
 static int
 begin_demotion(struct record *x, struct err *err)
 {
-	const char *at = x->t->args, *disk;
-
 	if (x->r.role == COPYRECORD_PROMOTING)
 		return 0;
 	x->r.role = COPYRECORD_OUTDATED;
-	x->r.source = taskrun_arg(x->t, "target");
+	x->r.source = x->t->args.target;
 	x->r.moved = false;
 	if (x->r.label[0] == '\0')
-		x->r.label = taskrun_arg(x->t, "vm");
-	while ((disk = taskrun_next(x->t, &at, "disk")) != NULL)
-		copyrecord_add(&x->r.disks, &x->t->mem, disk);
+		x->r.label = x->t->args.vm;
+	for (size_t i = 0; i < x->t->args.disks.n; i++)
+		copyrecord_add(&x->r.disks, &x->t->mem, x->t->args.disks.v[i]);
 	return record_write(x, err);
 }
 
@@ -322,33 +318,31 @@ begin_demotion(struct record *x, struct err *err)
 static int
 demote(struct taskrun *t, struct err *err)
 {
-	const char *at = t->args, *disk;
 	struct record x;
 
-	if (record_read(&x, t, taskrun_arg(t, "host"), err) != 0)
+	if (record_read(&x, t, t->args.host, err) != 0)
 		return -1;
 	if (x.found && x.r.role == COPYRECORD_REPLICA)
 		return 0;
 	if (check_outdated(&x, err) != 0 || begin_demotion(&x, err) != 0)
 		return -1;
-	while ((disk = taskrun_next(t, &at, "disk")) != NULL) {
-		const char *id = taskrun_next(t, &at, "disk_id");
-		const char *aside = taskrun_next(t, &at, "disk_aside");
+	for (size_t i = 0; i < t->args.replica.outdated.n; i++) {
+		const struct outdated_disk *d = &t->args.replica.outdated.v[i];
 
-		if (aside == NULL)
+		if (d->aside[0] == '\0')
 			return err_set(err, ERR_FAILED,
 			    "the step lacks a disk");
-		if (demote_disk(&x, disk, id, aside, err) != 0)
+		if (demote_disk(&x, d->path, d->id, d->aside, err) != 0)
 			return -1;
 	}
 	x.r.role = COPYRECORD_REPLICA;
 	x.r.writer = "";
 	if (handover_move_definition(t, err) != 0 || record_write(&x, err) != 0)
 		return -1;
-	if (taskrun_has(t, "disk"))
+	if (t->args.disks.n > 0)
 		printf("what %s last wrote on %s is kept until: xendeck purge "
 		       "%s\n",
-		    taskrun_arg(t, "vm"), x.host, taskrun_arg(t, "label"));
+		    t->args.vm, x.host, t->args.move.label);
 	return 0;
 }
 
@@ -363,11 +357,10 @@ replica_step_demote(struct taskrun *t, struct err *err)
 static int
 drop_listed(struct taskrun *t, struct err *err)
 {
-	const char *at = t->args, *host, *path;
+	const struct dropped_volume *v = t->args.replica.dropped.v;
 
-	while ((host = taskrun_next(t, &at, "drop_on")) != NULL &&
-	    (path = taskrun_next(t, &at, "drop")) != NULL)
-		if (volume_remove(t, host, path, NULL, err) != 0)
+	for (size_t i = 0; i < t->args.replica.dropped.n; i++)
+		if (volume_remove(t, v[i].host, v[i].path, NULL, err) != 0)
 			return -1;
 	return 0;
 }
@@ -379,7 +372,7 @@ begin_drop(struct record *x, struct err *err)
 	bool is_replica = x->r.role == COPYRECORD_REPLICA ||
 	    x->r.role == COPYRECORD_PROMOTING;
 
-	if (!is_replica && !taskrun_has(x->t, "ends"))
+	if (!is_replica && !x->t->args.replica.ends)
 		return err_set(err, ERR_FAILED,
 		    "the copy of %s on %s is no longer a replica", x->r.vm,
 		    x->host);
@@ -389,11 +382,10 @@ begin_drop(struct record *x, struct err *err)
 static int
 forget_peer(struct taskrun *t, const char *peer, struct err *err)
 {
-	const char *at = t->args, *host;
 	struct record x;
 
-	while ((host = taskrun_next(t, &at, "peer_of")) != NULL) {
-		if (record_read(&x, t, host, err) != 0)
+	for (size_t i = 0; i < t->args.replica.peer_of.n; i++) {
+		if (record_read(&x, t, t->args.replica.peer_of.v[i], err) != 0)
 			return -1;
 		copyrecord_set_peer(&x.r, &t->mem, peer, NULL);
 		if (x.found && record_write(&x, err) != 0)
@@ -405,14 +397,14 @@ forget_peer(struct taskrun *t, const char *peer, struct err *err)
 static int
 drop(struct taskrun *t, struct err *err)
 {
-	const char *host = taskrun_arg(t, "replica_on");
-	bool recorded = !taskrun_has(t, "volumes_only");
+	const char *host = t->args.replica.host;
+	bool recorded = !t->args.replica.volumes_only;
 	struct record x = { .found = false };
 
-	if (taskrun_has(t, "cause"))
+	if (t->args.replica.cause[0] != '\0')
 		return drop_listed(t, err) != 0 ?
 		    -1 :
-		    err_set(err, ERR_FAILED, "%s", taskrun_arg(t, "cause"));
+		    err_set(err, ERR_FAILED, "%s", t->args.replica.cause);
 	if (recorded &&
 	    (record_read(&x, t, host, err) != 0 || begin_drop(&x, err) != 0))
 		return -1;
@@ -421,8 +413,7 @@ drop(struct taskrun *t, struct err *err)
 		(record_remove(&x, err) != 0 ||
 		    forget_peer(t, host, err) != 0)))
 		return -1;
-	printf("the replica of %s on %s is deleted\n", taskrun_arg(t, "vm"),
-	    host);
+	printf("the replica of %s on %s is deleted\n", t->args.vm, host);
 	return 0;
 }
 

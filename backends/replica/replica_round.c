@@ -13,7 +13,7 @@
 #include "backends/pool/snapshots.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/replica.h"
-#include "backends/replica/replica_steps.h"
+#include "backends/step/taskrun.h"
 #include "core/base/units.h"
 #include "core/storage/backup.h"
 
@@ -45,27 +45,22 @@ static int
 survey(struct round *r, struct err *err)
 {
 	struct taskrun *t = r->t;
-	const char *at = t->args, *path;
-	size_t most = 0;
+	size_t n = t->args.replica.disks.n;
 
 	if (record_read(&r->here, t, r->source, err) != 0 ||
 	    record_read(&r->there, t, r->target, err) != 0 ||
 	    replica_check_pair(&r->here, &r->there, err) != 0)
 		return -1;
-	while (taskrun_next(t, &at, "disk") != NULL)
-		most++;
-	r->v = arena_array(&t->mem, most + 1, sizeof *r->v);
-	for (at = t->args; (path = taskrun_next(t, &at, "disk")) != NULL;) {
+	r->v = arena_array(&t->mem, n + 1, sizeof *r->v);
+	while (r->n < n) {
+		const struct replicated_disk *given =
+		    &t->args.replica.disks.v[r->n];
 		struct round_disk *d = &r->v[r->n++];
-		const char *name = taskrun_next(t, &at, "disk_name"), *room;
 
-		d->thin = taskrun_next(t, &at, "disk_thin");
-		room = taskrun_next(t, &at, "disk_room");
-		if (room == NULL)
-			return err_set(err, ERR_FAILED,
-			    "the step lacks a disk");
-		d->room = strtoll(room, NULL, 10) * 1024;
-		if (replica_survey(&d->r, &r->there, path, name, err) != 0)
+		d->thin = given->thin;
+		d->room = given->room_kb * 1024;
+		if (replica_survey(&d->r, &r->there, given->path, given->name,
+			err) != 0)
 			return -1;
 	}
 	return 0;
@@ -90,7 +85,7 @@ announce(struct round *r, struct err *err)
 {
 	struct copyrecord *here = &r->here.r, *there = &r->there.r;
 	struct arena *mem = &r->t->mem;
-	const char *at = r->t->args, *volume;
+	const struct replicated_disk *given = r->t->args.replica.disks.v;
 
 	if (here->role != COPYRECORD_CURRENT) {
 		lineage_merge(&here->lineage, &there->lineage);
@@ -98,11 +93,12 @@ announce(struct round *r, struct err *err)
 	}
 	record_identify(&r->here);
 	forget_old_peers(&r->here);
-	copyrecord_set_peer(here, mem, r->target, taskrun_arg(r->t, "boot_id"));
+	copyrecord_set_peer(here, mem, r->target, r->t->args.copy.boot_id);
 	copyrecord_drop(&here->overruled, mem, r->target);
 	here->disks.n = here->volumes.n = 0;
-	while ((volume = taskrun_next(r->t, &at, "disk_volume")) != NULL)
-		copyrecord_add(&here->volumes, mem, volume);
+	for (size_t i = 0; i < r->n; i++)
+		if (given[i].volume[0] != '\0')
+			copyrecord_add(&here->volumes, mem, given[i].volume);
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
 		copyrecord_add(&here->disks, mem, d->r.here.disk);
 		if (!copyrecord_has(&there->disks, d->r.there.disk))
@@ -142,7 +138,7 @@ choose_time(struct round *r)
 	r->ms = (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
 	r->before_ms = r->there.r.ms;
 	ms = (int64_t)now.tv_sec * 1000;
-	pass_time(&ms, taskrun_arg(r->t, "newest_mark"));
+	pass_time(&ms, r->t->args.copy.newest_mark);
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
 		pass_marks(&ms, &d->r.here);
 		pass_marks(&ms, &d->r.there);
@@ -183,7 +179,7 @@ mark_disks(struct round *r, struct err *err)
 	}
 	if (snapshots_take(r->t, pairs, err) != 0)
 		return -1;
-	if (r->n == 1 || taskrun_has(r->t, "domid"))
+	if (r->n == 1 || r->t->args.domid != 0)
 		return 0;
 	return disk_check_idle(r->t,
 	    &(struct disk){ r->source, r->v->r.here.disk, "raw" }, err);
@@ -228,7 +224,7 @@ send_ranges(struct round *r, struct err *err)
 	if (total == 0)
 		return 0;
 	rc = rangecopy_open(&r->copy, r->t, copies, err);
-	r->copy.kb_s = taskrun_number(r->t, "kb_s");
+	r->copy.kb_s = r->t->args.move.kb_s;
 	r->copy.watch = watch;
 	r->copy.arg = r;
 	r->checked_ms = tool_now_ms();
@@ -258,7 +254,7 @@ static int
 check_part(bool *agree, struct round *r, const struct round_disk *d,
     struct err *err)
 {
-	int64_t verify_ms = taskrun_number(r->t, "verify_ms");
+	int64_t verify_ms = r->t->args.replica.verify_ms;
 	int64_t bytes = d->ranges.disk_bytes, at = 0;
 	int64_t blocks = (bytes + RANGES_SUM_BYTES - 1) / RANGES_SUM_BYTES;
 	int64_t left = blocks, before_ms = r->before_ms;
@@ -339,11 +335,10 @@ commit(struct round *r, struct err *err)
 {
 	struct copyrecord *there = &r->there.r;
 	struct copyrecord_list disks = { .n = 0 };
-	const char *lines = taskrun_arg(r->t, "record"), *at = lines;
-	const char *text = taskrun_next(r->t, &at, "def_text");
-	const char *path = taskrun_next(r->t, &lines, "def_path");
+	const struct move_args def =
+	    stepcodec_read(&r->t->mem, r->t->args.replica.record).move;
 
-	if (text == NULL || path == NULL)
+	if (def.def_text[0] == '\0' || def.def_path[0] == '\0')
 		return err_set(err, ERR_FAILED, "the step lacks a definition");
 	if (replica_check_claim(&r->there, "round", err) != 0)
 		return -1;
@@ -352,14 +347,14 @@ commit(struct round *r, struct err *err)
 	replica_set_disks(&r->there, &disks);
 	if (strcmp(there->def_text, r->def_text) == 0) {
 		record_identify(&r->there);
-		copyrecord_define(there, &r->t->mem, text);
+		copyrecord_define(there, &r->t->mem, def.def_text);
 	}
-	there->def_path = path;
+	there->def_path = def.def_path;
 	there->lineage = r->here.r.lineage;
 	there->source = r->source;
 	there->mark = r->time;
 	there->ms = r->ms;
-	there->running = taskrun_has(r->t, "domid");
+	there->running = r->t->args.domid != 0;
 	there->writer = "";
 	there->peers.n = 0;
 	record_take_peers(&r->there, &r->here.r, "");
@@ -402,8 +397,7 @@ report(const struct round *r)
 	char size[UNITS_TEXT];
 
 	printf("sent %s to the replica of %s on %s",
-	    units_text_kb(size, r->sent / 1024), taskrun_arg(r->t, "vm"),
-	    r->target);
+	    units_text_kb(size, r->sent / 1024), r->t->args.vm, r->target);
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
 		if (d->r.doubt != NULL)
 			printf("; compared all of %s: %s", d->r.here.disk,
@@ -439,9 +433,9 @@ run_round(struct round *r, struct err *err)
 int
 replica_step_round(struct taskrun *t, struct err *err)
 {
-	struct round r = { .t = t,
-		.source = taskrun_arg(t, "source"),
-		.target = taskrun_arg(t, "target") };
+	struct round r = {
+		.t = t, .source = t->args.source, .target = t->args.target
+	};
 	int lock = replica_lock(t, err);
 	int rc = lock < 0 ? -1 : run_round(&r, err);
 

@@ -14,47 +14,27 @@
 
 struct change {
 	struct simworld *w;
-	const char *host, *args;
+	const char *host;
+	const struct stepargs *args;
 	struct arena mem;
 };
 
-static const char *
-value_in(struct change *c, const char *lines, const char *key)
-{
-	const char *value;
-	struct buf text;
-
-	buf_init(&text, TASK_MAX);
-	task_read(&text, lines, key);
-	value = arena_strdup(&c->mem, text.len > 0 ? text.p : "");
-	buf_free(&text);
-	return value;
-}
-
-static const char *
-arg(struct change *c, const char *key)
-{
-	return value_in(c, c->args, key);
-}
-
 static struct copyrecord_list
-list_arg(struct change *c, const char *key)
+list_of(struct change *c, struct step_texts texts)
 {
 	struct copyrecord_list list = { .n = 0 };
-	char value[TASK_VALUE];
 
-	for (const char *at = c->args; (at = task_get(value, at, key)) != NULL;)
-		copyrecord_add(&list, &c->mem, arena_strdup(&c->mem, value));
+	for (size_t i = 0; i < texts.n; i++)
+		copyrecord_add(&list, &c->mem, texts.v[i]);
 	return list;
 }
 
 static struct uuid
-uuid_arg(struct change *c, const char *key)
+uuid_of(const char *text)
 {
 	struct uuid uuid;
 
-	return uuid_parse(&uuid, arg(c, key)) == 0 ? uuid :
-						     (struct uuid){ { 0 } };
+	return uuid_parse(&uuid, text) == 0 ? uuid : (struct uuid){ { 0 } };
 }
 
 /* --- A host's record of the step's VM --- */
@@ -63,16 +43,16 @@ static struct simstored *
 find(struct change *c, const char *host)
 {
 	return simstore_find(c->w, STORED_RECORD, simworld_host(c->w, host),
-	    arg(c, "about"));
+	    c->args->about);
 }
 
 static struct copyrecord
 blank(struct change *c)
 {
-	const struct uuid uuid = uuid_arg(c, "copy_uuid");
+	const struct uuid uuid = uuid_of(c->args->copy.uuid);
 	struct copyrecord r;
 
-	copyrecord_init(&r, arg(c, "about"), &uuid);
+	copyrecord_init(&r, c->args->about, &uuid);
 	return r;
 }
 
@@ -134,7 +114,7 @@ replica_of(struct change *c, const struct copyrecord *current,
 	strftime(mark, sizeof mark, "%Y%m%dT%H%M%SZ", gmtime_r(&now, &tm));
 	r.mark = arena_strdup(&c->mem, mark);
 	r.ms = simworld_wall_ms(c->w);
-	r.running = *arg(c, "domid") != '\0';
+	r.running = c->args->domid != 0;
 	r.label = r.vm;
 	r.source = source;
 	r.lineage = current->lineage;
@@ -145,40 +125,47 @@ replica_of(struct change *c, const struct copyrecord *current,
 static void
 replicate(struct change *c)
 {
-	const char *target = arg(c, "target"), *lines = arg(c, "record");
+	const char *target = c->args->target;
+	const struct replica_args *a = &c->args->replica;
+	const struct move_args def = stepcodec_read(&c->mem, a->record).move;
 	struct copyrecord here = load(c, c->host), there = load(c, target);
 
 	if (here.role != COPYRECORD_CURRENT) {
 		lineage_merge(&here.lineage, &there.lineage);
 		make_current(c, c->host, &here);
 	}
-	copyrecord_set_peer(&here, &c->mem, target, arg(c, "boot_id"));
+	copyrecord_set_peer(&here, &c->mem, target, c->args->copy.boot_id);
 	copyrecord_drop(&here.overruled, &c->mem, target);
-	here.disks = list_arg(c, "disk");
-	here.volumes = list_arg(c, "disk_volume");
+	here.disks = list_of(c, c->args->disks);
+	here.volumes.n = 0;
+	for (size_t i = 0; i < a->disks.n; i++)
+		copyrecord_add(&here.volumes, &c->mem, a->disks.v[i].volume);
 	save(c, c->host, &here);
 
 	there = replica_of(c, &here, c->host, target);
-	there.label = arg(c, "vm");
-	there.disks = list_arg(c, "disk_name");
-	there.def_path = value_in(c, lines, "def_path");
-	copyrecord_define(&there, &c->mem, value_in(c, lines, "def_text"));
+	there.label = c->args->vm;
+	for (size_t i = 0; i < a->disks.n; i++)
+		copyrecord_add(&there.disks, &c->mem, a->disks.v[i].name);
+	there.def_path = def.def_path;
+	copyrecord_define(&there, &c->mem, def.def_text);
 	save(c, target, &there);
 }
 
 static void
 arrive(struct change *c)
 {
-	const char *source = arg(c, "source"), *target = arg(c, "target");
-	bool to_replica = *arg(c, "replica_on") != '\0';
+	const char *source = c->args->source, *target = c->args->target;
+	bool to_replica = *c->args->replica.host != '\0';
 	struct copyrecord r = load(c, source);
 	struct copyrecord left = replica_of(c, &r, target, source);
 
 	if (strcmp(source, target) == 0)
 		return;
-	left.disks = list_arg(c, "mirror");
-	left.def_path = arg(c, "def_old");
-	copyrecord_define(&left, &c->mem, arg(c, "def_old_text"));
+	for (size_t i = 0; i < c->args->move.disks.n; i++)
+		copyrecord_add(&left.disks, &c->mem,
+		    c->args->move.disks.v[i].path);
+	left.def_path = c->args->move.def_old;
+	copyrecord_define(&left, &c->mem, c->args->move.def_old_text);
 	if (to_replica)
 		save(c, source, &left);
 	else
@@ -187,9 +174,12 @@ arrive(struct change *c)
 	make_current(c, target, &r);
 	r.source = source;
 	r.moved = true;
-	r.disks = list_arg(c, "disk_name");
+	r.disks.n = 0;
+	for (size_t i = 0; i < c->args->move.disks.n; i++)
+		copyrecord_add(&r.disks, &c->mem,
+		    c->args->move.disks.v[i].name);
 	copyrecord_set_peer(&r, &c->mem, source,
-	    to_replica ? arg(c, "boot_id") : NULL);
+	    to_replica ? c->args->copy.boot_id : NULL);
 	save(c, target, &r);
 }
 
@@ -201,8 +191,8 @@ promote(struct change *c)
 	if (r.role == COPYRECORD_CURRENT)
 		return;
 	make_current(c, c->host, &r);
-	r.source = arg(c, "outdates");
-	copyrecord_set_peer(&r, &c->mem, r.source, arg(c, "boot_id"));
+	r.source = c->args->replica.outdates;
+	copyrecord_set_peer(&r, &c->mem, r.source, c->args->copy.boot_id);
 	save(c, c->host, &r);
 }
 
@@ -223,8 +213,8 @@ claim(struct change *c)
 {
 	struct copyrecord r = load(c, c->host);
 
-	if (*arg(c, "disk") != '\0')
-		r.disks = list_arg(c, "disk");
+	if (c->args->disks.n > 0)
+		r.disks = list_of(c, c->args->disks);
 	make_current(c, c->host, &r);
 	save(c, c->host, &r);
 }
@@ -237,11 +227,11 @@ update(struct change *c)
 
 	if (find(c, c->host) == NULL)
 		return;
-	r.vm = arg(c, "new_name");
-	r.uuid = uuid_arg(c, "new_uuid");
+	r.vm = c->args->copy.new_name;
+	r.uuid = uuid_of(c->args->copy.new_uuid);
 	buf_init(&fitted, DEFS_FILE_MAX);
 	if (r.mark[0] != '\0' &&
-	    replica_def_fit(&fitted, arg(c, "def_text"), &r, NULL) == 0)
+	    replica_def_fit(&fitted, c->args->move.def_text, &r, NULL) == 0)
 		copyrecord_define(&r, &c->mem, fitted.p);
 	buf_free(&fitted);
 	save(c, c->host, &r);
@@ -255,7 +245,7 @@ retire(struct change *c)
 	r.disks.n = r.peers.n = 0;
 	make_current(c, c->host, &r);
 	r.role = COPYRECORD_GONE;
-	r.overruled = list_arg(c, "peer");
+	r.overruled = list_of(c, c->args->peers);
 	if (r.overruled.n > 0)
 		save(c, c->host, &r);
 	else
@@ -265,15 +255,15 @@ retire(struct change *c)
 static void
 drop(struct change *c)
 {
-	const struct copyrecord_list others = list_arg(c, "peer_of");
+	const struct step_texts others = c->args->replica.peer_of;
 
-	if (*arg(c, "volumes_only") != '\0')
+	if (c->args->replica.volumes_only)
 		return;
-	discard(c, arg(c, "replica_on"));
+	discard(c, c->args->replica.host);
 	for (size_t i = 0; i < others.n; i++) {
 		struct copyrecord r = load(c, others.v[i]);
 
-		copyrecord_set_peer(&r, &c->mem, arg(c, "replica_on"), NULL);
+		copyrecord_set_peer(&r, &c->mem, c->args->replica.host, NULL);
 		if (find(c, others.v[i]) != NULL)
 			save(c, others.v[i], &r);
 	}
@@ -282,14 +272,14 @@ drop(struct change *c)
 static void
 demote(struct change *c)
 {
-	step_down(c, COPYRECORD_REPLICA, arg(c, "target"));
+	step_down(c, COPYRECORD_REPLICA, c->args->target);
 }
 
 static void
 outdate(struct change *c)
 {
 	if (load(c, c->host).role == COPYRECORD_CURRENT)
-		step_down(c, COPYRECORD_OUTDATED, arg(c, "successor"));
+		step_down(c, COPYRECORD_OUTDATED, c->args->copy.successor);
 }
 
 static void (*const steps[])(struct change *) = {
@@ -313,7 +303,7 @@ simrecord_follows(enum taskstep_id id)
 
 void
 simrecord_step(struct simworld *w, uint32_t host, enum taskstep_id id,
-    const char *args)
+    const struct stepargs *args)
 {
 	struct change c = { w, w->hosts[host].conf->name, args, { NULL } };
 
@@ -325,15 +315,14 @@ void
 simrecord_complete_promotion(struct buf *args, struct simworld *w,
     uint32_t host)
 {
-	struct change c = { w, w->hosts[host].conf->name, args->p, { NULL } };
+	struct arena mem = { NULL };
+	const struct stepargs given = stepcodec_read(&mem, args->p);
+	struct change c = { w, w->hosts[host].conf->name, &given, mem };
 	const struct copyrecord r = load(&c, c.host);
-	const char *file = arg(&c, "def_file");
 
-	if (r.mark[0] != '\0') {
-		task_put(args, "def_path", file);
-		task_put(args, "def_text", r.def_text);
-		for (size_t i = 0; i < r.disks.n; i++)
-			task_put(args, "disk", r.disks.v[i]);
-	}
+	if (r.mark[0] != '\0')
+		STEP_PUT(args, .disks = { r.disks.v, r.disks.n },
+		    .move.def_path = given.replica.def_file,
+		    .move.def_text = r.def_text);
 	arena_free(&c.mem);
 }

@@ -10,7 +10,7 @@
 bool simrecord_follows(enum taskstep_id id);
 /* Changes them as such a step does when it succeeds on the host. */
 void simrecord_step(struct simworld *w, uint32_t host, enum taskstep_id id,
-    const char *args);
+    const struct stepargs *args);
 
 /* Appends to a promotion's arguments what the real step reads from the record:
  * the disks and the definition. */

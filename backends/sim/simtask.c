@@ -20,57 +20,50 @@
 struct simtask {
 	struct simworld *w;
 	uint32_t host, cluster;
-	const char *name, *args;
+	enum taskstep_id id;
+	struct stepargs args;
 	struct buf *out;
 };
 
 static const char *
-arg(const struct simtask *t, const char *key)
-{
-	char value[TASK_VALUE];
-
-	task_get(value, t->args, key);
-	return simworld_text(t->w, value);
-}
-
-static const char *
 repository(const struct simtask *t)
 {
-	return arg(t, *arg(t, "repository") != '\0' ? "repository" : "vm");
+	return *t->args.backup.repository != '\0' ? t->args.backup.repository :
+						    t->args.vm;
 }
 
 static struct simbackup_key
 key_of(const struct simtask *t)
 {
-	return (struct simbackup_key){ t->cluster, repository(t),
-		arg(t, "store"), arg(t, "backup") };
+	return (struct simbackup_key){ t->cluster,
+		simworld_text(t->w, repository(t)),
+		simworld_text(t->w, t->args.backup.store), t->args.backup.id };
 }
 
 static const char *
 subject(const struct simtask *t)
 {
-	const struct backup_set s = { .vm = arg(t, "vm"),
-		.store = *arg(t, "store") != '\0' ? arg(t, "store") :
-						    CONFSTORE_MAIN };
+	const struct backup_set s = { .vm = t->args.vm,
+		.store = *t->args.backup.store != '\0' ? t->args.backup.store :
+							 CONFSTORE_MAIN };
 	char label[BACKUP_LABEL];
 
 	return simworld_text(t->w, backup_label(label, s, t->w->conf));
 }
 
 static int
-missing(const struct simtask *t, const char *key)
+missing(const struct simtask *t, const char *name)
 {
-	buf_printf(t->out, "%s does not exist\n", arg(t, key));
+	buf_printf(t->out, "%s does not exist\n", name);
 	return 1;
 }
 
 static void
 list_backups(const struct simtask *t, const char *cluster)
 {
-	const char *only = arg(t, "only_store");
-	char wanted[TASK_VALUE];
+	const char *only = t->args.list.only_store;
 	struct simbackup_key k = { conf_find_cluster(t->w->conf, cluster),
-		.id = arg(t, "backup") };
+		.id = t->args.backup.id };
 	struct err err;
 
 	if (*only != '\0' &&
@@ -80,8 +73,8 @@ list_backups(const struct simtask *t, const char *cluster)
 	}
 	if (k.store != NULL && confstore_is_main(k.store))
 		k.store = "";
-	if (strcmp(arg(t, "backups"), "all") != 0)
-		k.vm = backup_wanted(wanted, t->args, cluster);
+	if (strcmp(t->args.list.backups, "all") != 0)
+		k.vm = backup_wanted(&t->args, cluster);
 	if (k.cluster != CONF_NO_CLUSTER)
 		simbackup_list(t->out, t->w, k);
 }
@@ -91,35 +84,37 @@ list(const struct simtask *t)
 {
 	char name[TASK_VALUE];
 
-	for (const char *at = t->args;
-	     (at = task_get(name, at, "list_host")) != NULL;)
-		if (simworld_host(t->w, name) != SIM_NONE)
-			simstore_list_host(t->out, t->w,
-			    simworld_host(t->w, name));
+	for (size_t i = 0; i < t->args.list.hosts.n; i++) {
+		uint32_t host =
+		    simworld_host(t->w, t->args.list.hosts.v[i].name);
+
+		if (host != SIM_NONE)
+			simstore_list_host(t->out, t->w, host);
+	}
 	simstore_list_templates(t->out, t->w);
-	for (const char *s = arg(t, "clusters"); *s != '\0';
+	for (const char *s = t->args.list.clusters; *s != '\0';
 	     s += strspn(s, "\n")) {
 		snprintf(name, sizeof name, "%.*s", (int)strcspn(s, "\n"), s);
 		s += strlen(name);
 		list_backups(t, name);
 	}
-	if (strcmp(arg(t, "backups"), "files") == 0)
+	if (strcmp(t->args.list.backups, "files") == 0)
 		buf_puts(t->out, "\terror\tsimulated backups hold no data\n");
 	buf_puts(t->out, "\tlisted\n");
 	return 0;
 }
 
 static struct simstored *
-volume_at(const struct simtask *t, const char *key)
+volume_at(const struct simtask *t, const char *name)
 {
-	return simstore_volume(t->w, t->host, arg(t, key));
+	return simstore_volume(t->w, t->host, name);
 }
 
 static int64_t
 size_arg(const struct simtask *t)
 {
-	const char *key = *arg(t, "grow_kb") != '\0' ? "grow_kb" : "kb";
-	int64_t kb = strtoll(arg(t, key), NULL, 10);
+	int64_t kb =
+	    t->args.volume.grow_kb > 0 ? t->args.volume.grow_kb : t->args.kb;
 
 	return kb > 0 ? kb : SIMSTORE_DISK_KB;
 }
@@ -127,10 +122,10 @@ size_arg(const struct simtask *t)
 static int
 create(const struct simtask *t)
 {
-	if (simstore_add_volume(t->w, t->host, arg(t, "path"), size_arg(t)) !=
+	if (simstore_add_volume(t->w, t->host, t->args.path, size_arg(t)) !=
 	    NULL)
 		return 0;
-	buf_printf(t->out, "%s is in no storage pool\n", arg(t, "path"));
+	buf_printf(t->out, "%s is in no storage pool\n", t->args.path);
 	return 1;
 }
 
@@ -156,18 +151,18 @@ move_file(struct simworld *w, uint32_t host, const char *path, const char *to)
 static int
 move(const struct simtask *t)
 {
-	const char *path = arg(t, "path"), *to = arg(t, "to");
-	struct simstored *s = volume_at(t, "path");
+	const char *path = t->args.path, *to = t->args.to;
+	struct simstored *s = volume_at(t, t->args.path);
 
 	if (s != NULL && *to != '\0')
-		s->name = to;
+		s->name = simworld_text(t->w, to);
 	else if (s != NULL)
 		s->kind = STORED_GONE;
 	else if (!move_file(t->w, t->host, path, to))
-		return missing(t, "path");
+		return missing(t, t->args.path);
 	if (*to == '\0')
 		buf_printf(t->out, "removed %s\n", path);
-	else if (*arg(t, "new") != '\0')
+	else if (t->args.volume.is_new)
 		buf_printf(t->out, "created %s\n", to);
 	else
 		buf_printf(t->out, "renamed %s to %s\n", path,
@@ -178,22 +173,22 @@ move(const struct simtask *t)
 static int
 keep(const struct simtask *t)
 {
-	struct simstored *s = volume_at(t, "path");
+	struct simstored *s = volume_at(t, t->args.path);
 
 	if (s == NULL)
-		return missing(t, "path");
-	if (volume_at(t, "to") == NULL)
-		s->name = arg(t, "to");
+		return missing(t, t->args.path);
+	if (volume_at(t, t->args.to) == NULL)
+		s->name = simworld_text(t->w, t->args.to);
 	return 0;
 }
 
 static int
 resize(const struct simtask *t)
 {
-	struct simstored *s = volume_at(t, "path");
+	struct simstored *s = volume_at(t, t->args.path);
 
 	if (s == NULL)
-		return missing(t, "path");
+		return missing(t, t->args.path);
 	s->kb = size_arg(t);
 	buf_printf(t->out, "%s has %" PRId64 " MiB now\n", s->name,
 	    s->kb / 1024);
@@ -203,21 +198,21 @@ resize(const struct simtask *t)
 static int
 snapshot(const struct simtask *t)
 {
-	if (simstore_snapshot(t->w, t->host, arg(t, "path"), arg(t, "to")) ==
-	    NULL)
-		return missing(t, "path");
-	buf_printf(t->out, "created %s\n", arg(t, "to"));
+	if (simstore_snapshot(t->w, t->host, t->args.path, t->args.to) == NULL)
+		return missing(t, t->args.path);
+	buf_printf(t->out, "created %s\n", t->args.to);
 	return 0;
 }
 
 static int
 roll_back(const struct simtask *t)
 {
-	struct simstored *s = volume_at(t, "path");
-	struct simstored *from = volume_at(t, "snapshot");
+	struct simstored *s = volume_at(t, t->args.path);
+	struct simstored *from = volume_at(t, t->args.volume.snapshot);
 
 	if (s == NULL || from == NULL)
-		return missing(t, s == NULL ? "path" : "snapshot");
+		return missing(t,
+		    s == NULL ? t->args.path : t->args.volume.snapshot);
 	s->kb = from->kb;
 	from->kind = STORED_GONE;
 	buf_printf(t->out, "rolled %s back\n", s->name);
@@ -225,64 +220,60 @@ roll_back(const struct simtask *t)
 }
 
 static void
-remove_each(const struct simtask *t, const char *key)
+remove_volume(const struct simtask *t, const char *name)
 {
-	char path[TASK_VALUE];
+	struct simstored *s = volume_at(t, name);
 
-	for (const char *at = t->args;
-	     (at = task_get(path, at, key)) != NULL;) {
-		struct simstored *s = simstore_volume(t->w, t->host, path);
-
-		if (s != NULL)
-			s->kind = STORED_GONE;
-	}
+	if (s != NULL)
+		s->kind = STORED_GONE;
 }
 
 static int
 clean(const struct simtask *t)
 {
-	remove_each(t, "scratch");
-	remove_each(t, "test_disk");
+	for (size_t i = 0; i < t->args.recovery.scratch.n; i++)
+		remove_volume(t, t->args.recovery.scratch.v[i]);
+	for (size_t i = 0; i < t->args.test.disks.n; i++)
+		remove_volume(t, t->args.test.disks.v[i].to);
+	for (size_t i = 0; i < t->args.test.leftovers.n; i++)
+		remove_volume(t, t->args.test.leftovers.v[i]);
 	return 0;
 }
 
 static int
 open_backup(const struct simtask *t)
 {
-	uint32_t host = simworld_host(t->w, arg(t, "def_host"));
-	char vdev[TASK_VALUE], path[TASK_VALUE];
+	uint32_t host = simworld_host(t->w, t->args.backup.def_host);
+	const struct omitted_disk *omitted = t->args.backup.omitted.v;
 
 	if (host == SIM_NONE)
-		return missing(t, "def_host");
-	simbackup_open(t->w, arg(t, "token"),
-	    defs_at_path(t->w->hosts[host].defs, arg(t, "def")));
-	for (const char *at = t->args;
-	     (at = task_get(vdev, at, "omit")) != NULL;) {
-		task_get(path, at, "omit_path");
-		simbackup_add_disk(t->w, arg(t, "token"), t->host, "omitted",
-		    vdev, path);
-	}
+		return missing(t, t->args.backup.def_host);
+	simbackup_open(t->w, t->args.token,
+	    defs_at_path(t->w->hosts[host].defs, t->args.backup.def));
+	for (size_t i = 0; i < t->args.backup.omitted.n; i++)
+		simbackup_add_disk(t->w, t->args.token, t->host, "omitted",
+		    omitted[i].vdev, omitted[i].path);
 	return 0;
 }
 
 static int
 store(const struct simtask *t)
 {
-	return simbackup_add_disk(t->w, arg(t, "token"), t->host, "disk",
-		   arg(t, "vdev"), arg(t, "origin")) ?
+	return simbackup_add_disk(t->w, t->args.token, t->host, "disk",
+		   t->args.backup.vdev, t->args.backup.origin) ?
 	    0 :
-	    missing(t, "origin");
+	    missing(t, t->args.backup.origin);
 }
 
 static int
 commit(const struct simtask *t)
 {
-	struct simstored *s = simbackup_commit(t->w, arg(t, "token"), key_of(t),
+	struct simstored *s = simbackup_commit(t->w, t->args.token, key_of(t),
 	    simworld_wall_ms(t->w));
 
 	if (s == NULL)
-		return missing(t, "token");
-	s->consistency = arg(t, "consistency");
+		return missing(t, t->args.token);
+	s->consistency = simworld_text(t->w, t->args.backup.consistency);
 	buf_printf(t->out, "backup %s of %s is stored (consistency: %s)\n",
 	    s->name, subject(t), s->consistency);
 	return 0;
@@ -305,7 +296,9 @@ maintain_one(const struct simtask *t, struct simstored *s, enum taskstep_id id)
 		s->kind = STORED_GONE;
 		result = "is deleted";
 	} else if (id == TASKSTEP_PIN) {
-		s->note = *arg(t, "release") == '\0' ? arg(t, "note") : NULL;
+		s->note = !t->args.backup.release ?
+		    simworld_text(t->w, t->args.backup.note) :
+		    NULL;
 		result = s->note != NULL ? "is kept" : "is no longer kept";
 	} else {
 		s->tested = passed;
@@ -316,8 +309,9 @@ maintain_one(const struct simtask *t, struct simstored *s, enum taskstep_id id)
 }
 
 static int
-maintain(const struct simtask *t, enum taskstep_id id)
+maintain(const struct simtask *t)
 {
+	enum taskstep_id id = t->id;
 	const struct simbackup_key k = key_of(t);
 	size_t found = 0;
 
@@ -341,7 +335,7 @@ maintain(const struct simtask *t, enum taskstep_id id)
 static int
 prune(const struct simtask *t)
 {
-	size_t n = simbackup_prune(t->w, key_of(t), arg(t, "keep"));
+	size_t n = simbackup_prune(t->w, key_of(t), t->args.backup.keep);
 
 	if (n > 0)
 		buf_printf(t->out, "pruned %zu of the backups of %s\n", n,
@@ -359,20 +353,18 @@ read_backup(const struct simtask *t)
 static int
 add_template(const struct simtask *t)
 {
-	char path[TASK_VALUE];
-	const char *at = task_get(path, t->args, "path");
 	struct buf text;
 
 	buf_init(&text, TASK_MAX);
 	buf_printf(&text, "%s\t%s\t",
-	    *arg(t, "setup") != '\0' ? arg(t, "setup") : "cloud-init",
-	    *arg(t, "type") != '\0' ? arg(t, "type") : "pvh");
-	while (at != NULL && (at = task_get(path, at, "path")) != NULL)
+	    *t->args.image.setup != '\0' ? t->args.image.setup : "cloud-init",
+	    *t->args.image.type != '\0' ? t->args.image.type : "pvh");
+	for (size_t i = 1; i < t->args.image.disks.n; i++)
 		buf_printf(&text, "%d ", SIMSTORE_TEMPLATE_KB);
-	simstore_add(t->w, STORED_TEMPLATE, 0, arg(t, "name"), text.p)->kb =
+	simstore_add(t->w, STORED_TEMPLATE, 0, t->args.name, text.p)->kb =
 	    SIMSTORE_TEMPLATE_KB;
 	buf_free(&text);
-	buf_printf(t->out, "template %s is added\n", arg(t, "name"));
+	buf_printf(t->out, "template %s is added\n", t->args.name);
 	return 0;
 }
 
@@ -380,10 +372,10 @@ static int
 delete_template(const struct simtask *t)
 {
 	struct simstored *s =
-	    simstore_find(t->w, STORED_TEMPLATE, 0, arg(t, "name"));
+	    simstore_find(t->w, STORED_TEMPLATE, 0, t->args.name);
 
 	if (s == NULL)
-		return missing(t, "name");
+		return missing(t, t->args.name);
 	s->kind = STORED_GONE;
 	buf_printf(t->out, "template %s is deleted\n", s->name);
 	return 0;
@@ -392,84 +384,76 @@ delete_template(const struct simtask *t)
 static int
 copy_iso(const struct simtask *t)
 {
-	simstore_add(t->w, STORED_ISO, t->host, arg(t, "path"), "");
-	return buf_printf(t->out, "%s has %s\n", arg(t, "host"),
-	    arg(t, "path"));
+	simstore_add(t->w, STORED_ISO, t->host, t->args.path, "");
+	return buf_printf(t->out, "%s has %s\n", t->args.host, t->args.path);
 }
 
 static int
 delete_iso(const struct simtask *t)
 {
 	struct simstored *s =
-	    simstore_find(t->w, STORED_ISO, t->host, arg(t, "path"));
+	    simstore_find(t->w, STORED_ISO, t->host, t->args.path);
 
 	if (s == NULL)
-		return missing(t, "path");
+		return missing(t, t->args.path);
 	s->kind = STORED_GONE;
 	return buf_printf(t->out, "removed %s from %s\n", s->name,
-	    arg(t, "host"));
+	    t->args.host);
 }
 
 /* As handover_move_definition. */
 static void
 move_definition(const struct simtask *t)
 {
-	struct buf text;
+	const char *text = t->args.move.def_text;
 
-	move_file(t->w, simworld_host(t->w, arg(t, "source")),
-	    arg(t, "def_old"), arg(t, "def_aside"));
-	buf_init(&text, DEFS_FILE_MAX);
-	if (task_read(&text, t->args, "def_text") != NULL && text.len > 0)
-		simdef_write(t->w, simworld_host(t->w, arg(t, "target")),
-		    arg(t, "def_path"), text.p, text.len);
-	buf_free(&text);
+	move_file(t->w, simworld_host(t->w, t->args.source),
+	    t->args.move.def_old, t->args.move.def_aside);
+	if (text[0] != '\0')
+		simdef_write(t->w, simworld_host(t->w, t->args.target),
+		    t->args.move.def_path, text, strlen(text));
 }
 
 /* As handover_depart and handover_land. */
 static int
 hand_over(const struct simtask *t)
 {
-	uint32_t from = simworld_host(t->w, arg(t, "source"));
-	uint32_t to = simworld_host(t->w, arg(t, "target"));
-	char path[TASK_VALUE], scratch[TASK_VALUE], name[TASK_VALUE];
+	uint32_t from = simworld_host(t->w, t->args.source);
+	uint32_t to = simworld_host(t->w, t->args.target);
 
-	for (const char *at = t->args;
-	     (at = task_get(path, at, "mirror")) != NULL;) {
-		struct simstored *old = simstore_volume(t->w, from, path),
-				 *copy;
+	for (size_t i = 0; i < t->args.move.disks.n; i++) {
+		const struct moved_disk *d = &t->args.move.disks.v[i];
+		struct simstored *old = simstore_volume(t->w, from, d->path);
+		struct simstored *copy = simstore_volume(t->w, to, d->scratch);
 
-		task_get(scratch, at, "disk_scratch");
-		copy = simstore_volume(t->w, to, scratch);
 		if (old == NULL || copy == NULL)
-			return missing(t, "mirror");
-		task_get(name, at, "disk_aside");
-		old->name = simworld_text(t->w, name);
-		task_get(name, at, "disk_name");
-		copy->name = simworld_text(t->w, name);
+			return missing(t, d->path);
+		old->name = simworld_text(t->w, d->aside);
+		copy->name = simworld_text(t->w, d->name);
 		copy->content = old->content;
 	}
 	move_definition(t);
-	if (*arg(t, "replica_on") != '\0')
+	if (*t->args.replica.host != '\0')
 		buf_printf(t->out, "the old disks on %s are its replica\n",
-		    arg(t, "source"));
+		    t->args.source);
 	else
 		buf_printf(t->out,
 		    "the old disks are kept until: xendeck purge %s\n",
-		    arg(t, "label"));
+		    t->args.move.label);
 	return 0;
 }
 
 static int
 migrate(const struct simtask *t)
 {
-	const struct simdom *d = simdom_at(&t->w->hosts[t->host],
-	    (uint32_t)strtoul(arg(t, "domid"), NULL, 10));
+	const struct simdom *d =
+	    simdom_at(&t->w->hosts[t->host], (uint32_t)t->args.domid);
 	struct err err;
 
 	if (d == NULL)
-		return missing(t, "about");
+		return missing(t, t->args.about);
 	if (simworld_migrate(t->w, t->host, d->vm,
-		simworld_host(t->w, arg(t, "target")), false, &err) == 0)
+		simworld_host(t->w, t->args.target), false, &err) == 0)
 		return hand_over(t);
 	buf_printf(t->out, "%s\n", err.msg);
 	return 1;
@@ -478,27 +462,27 @@ migrate(const struct simtask *t)
 static int
 replicate(const struct simtask *t)
 {
-	uint32_t to = simworld_host(t->w, arg(t, "target"));
-	char path[TASK_VALUE], name[TASK_VALUE], copy[DISK_PATH_MAX];
+	uint32_t to = simworld_host(t->w, t->args.target);
+	char copy[DISK_PATH_MAX];
 
-	for (const char *at = t->args;
-	     (at = task_get(path, at, "disk")) != NULL;) {
+	for (size_t i = 0; i < t->args.replica.disks.n; i++) {
+		const char *path = t->args.replica.disks.v[i].path;
+		const char *name = t->args.replica.disks.v[i].name;
 		const struct simstored *s =
 		    simstore_volume(t->w, t->host, path);
 
 		if (s == NULL)
-			return missing(t, "disk");
-		task_get(name, at, "disk_name");
-		marks_replica_path(copy, name, arg(t, "vm"));
+			return missing(t, path);
+		marks_replica_path(copy, name, t->args.vm);
 		if (simstore_volume(t->w, to, copy) == NULL)
 			simstore_add_volume(t->w, to, copy, s->kb);
 		if (simstore_volume(t->w, to, copy) == NULL)
-			return missing(t, "disk_name");
+			return missing(t, name);
 		simstore_volume(t->w, to, copy)->content =
 		    simstore_volume(t->w, t->host, path)->content;
 	}
 	buf_printf(t->out, "sent the changes to the replica of %s on %s\n",
-	    arg(t, "vm"), arg(t, "target"));
+	    t->args.vm, t->args.target);
 	return 0;
 }
 
@@ -506,19 +490,20 @@ replicate(const struct simtask *t)
 static int
 change_role(const struct simtask *t)
 {
-	bool promotes = strcmp(t->name, REPLICATE_PROMOTE) == 0;
-	char path[TASK_VALUE], aside[TASK_VALUE], copy[DISK_PATH_MAX];
+	bool promotes = t->id == TASKSTEP_PROMOTE;
+	char copy[DISK_PATH_MAX];
 
-	for (const char *at = t->args;
-	     (at = task_get(path, at, "disk")) != NULL;) {
+	for (size_t i = 0; i < t->args.replica.outdated.n; i++) {
+		const char *path = t->args.replica.outdated.v[i].path;
+		const char *aside = t->args.replica.outdated.v[i].aside;
 		struct simstored *s;
 
-		marks_replica_path(copy, path, arg(t, "vm"));
-		if (task_get(aside, at, "disk_aside") != NULL)
+		marks_replica_path(copy, path, t->args.vm);
+		if (aside[0] != '\0')
 			simstore_snapshot(t->w, t->host, path, aside);
 		s = simstore_volume(t->w, t->host, promotes ? copy : path);
 		if (s == NULL)
-			return missing(t, "disk");
+			return missing(t, path);
 		s->name = simworld_text(t->w, promotes ? path : copy);
 	}
 	move_definition(t);
@@ -528,10 +513,11 @@ change_role(const struct simtask *t)
 static int
 drop_replica(const struct simtask *t)
 {
-	remove_each(t, "drop");
-	if (*arg(t, "cause") == '\0')
+	for (size_t i = 0; i < t->args.replica.dropped.n; i++)
+		remove_volume(t, t->args.replica.dropped.v[i].path);
+	if (*t->args.replica.cause == '\0')
 		return 0;
-	buf_printf(t->out, "%s\n", arg(t, "cause"));
+	buf_printf(t->out, "%s\n", t->args.replica.cause);
 	return 1;
 }
 
@@ -539,111 +525,84 @@ static int
 update(const struct simtask *t)
 {
 	if (t->w->conf->sim.demo)
-		return simupdate_empty(t->w, t->host, t->args, t->out);
+		return simupdate_empty(t->w, t->host, &t->args.update, t->out);
 	buf_puts(t->out,
 	    "simulated hosts cannot be updated; --dry-run shows the steps\n");
 	return 1;
 }
 
 static int
-run(const struct simtask *t, enum taskstep_id id)
+return_vms(const struct simtask *t)
 {
-	switch (id) {
-	case TASKSTEP_LIST: return list(t);
-	case TASKSTEP_CREATE:
-	case TASKSTEP_CLONE: return create(t);
-	case TASKSTEP_KEEP: return keep(t);
-	case TASKSTEP_RENAME:
-	case TASKSTEP_REMOVE: return move(t);
-	case TASKSTEP_RESIZE: return resize(t);
-	case TASKSTEP_SNAPSHOT: return snapshot(t);
-	case TASKSTEP_ROLLBACK: return roll_back(t);
-	case TASKSTEP_TEMPLATE_PUBLISH: return add_template(t);
-	case TASKSTEP_TEMPLATE_DELETE: return delete_template(t);
-	case TASKSTEP_ISO_COPY: return copy_iso(t);
-	case TASKSTEP_ISO_DELETE: return delete_iso(t);
-	case TASKSTEP_OPEN: return open_backup(t);
-	case TASKSTEP_STORE: return store(t);
-	case TASKSTEP_COMMIT: return commit(t);
-	case TASKSTEP_VERIFY:
-	case TASKSTEP_FORGET:
-	case TASKSTEP_PIN:
-	case TASKSTEP_BOOT: return maintain(t, id);
-	case TASKSTEP_TEST_END: remove_each(t, "leftover"); break;
-	case TASKSTEP_PRUNE: return prune(t);
-	case TASKSTEP_EXTRACT:
-	case TASKSTEP_GET_FILES:
-	case TASKSTEP_GET_SETTINGS:
-	case TASKSTEP_KEY: return read_backup(t);
-	case TASKSTEP_SWITCH: return hand_over(t);
-	case TASKSTEP_MIGRATE: return migrate(t);
-	case TASKSTEP_REPLICATE: return replicate(t);
-	case TASKSTEP_PROMOTE:
-	case TASKSTEP_DEMOTE: return change_role(t);
-	case TASKSTEP_REPLICA_DROP: return drop_replica(t);
-	case TASKSTEP_UPDATE_EMPTY: return update(t);
-	case TASKSTEP_UPDATE_RETURN:
-		return simupdate_return(t->w, t->host, t->out);
-	case TASKSTEP_CLEAN: return clean(t);
-	case TASKSTEP_TEST_BEGIN:
-	case TASKSTEP_PREPARE:
-	case TASKSTEP_COPY:
-	case TASKSTEP_PATCH:
-	case TASKSTEP_IDENTITY:
-	case TASKSTEP_SNAPSHOT_CHECK:
-	case TASKSTEP_DISCARD_NEW:
-	case TASKSTEP_TEMPLATE_BUILD:
-	case TASKSTEP_ISO_FETCH:
-	case TASKSTEP_PCI:
-	case TASKSTEP_SNAPSHOT_VM:
-	case TASKSTEP_PRECOPY:
-	case TASKSTEP_CATCH_UP:
-	case TASKSTEP_COPY_CLAIM:
-	case TASKSTEP_COPY_OUTDATE:
-	case TASKSTEP_COPY_UPDATE:
-	case TASKSTEP_COPY_RETIRE:
-	case TASKSTEP_COPY_SETTLE:
-	case TASKSTEP_UPDATE_MARK:
-	case TASKSTEP_UPDATE_RUN:
-	case TASKSTEP_UPDATE_REBOOT:
-	case TASKSTEP_UPDATE_CHECK:
-	case TASKSTEP_UPDATE_REPORT:
-	case TASKSTEP_HOST_SETUP:
-	case TASKSTEP_HOST_TRUST:
-	case TASKSTEP_HOST_REVOKE:
-	case TASKSTEP_HA_SETUP:
-	case TASKSTEP_UPDATE_HAND_OVER:
-	case TASKSTEP_RESUME:
-	case TASKSTEP_SETTLE: break; /* the demo has no data */
-	}
-	return 0;
+	return simupdate_return(t->w, t->host, t->out);
 }
+
+/* The other steps succeed at once, as the demo has no data. */
+static int (*const steps[TASKSTEPS])(const struct simtask *) = {
+	[TASKSTEP_LIST] = list,
+	[TASKSTEP_CREATE] = create,
+	[TASKSTEP_CLONE] = create,
+	[TASKSTEP_KEEP] = keep,
+	[TASKSTEP_RENAME] = move,
+	[TASKSTEP_REMOVE] = move,
+	[TASKSTEP_RESIZE] = resize,
+	[TASKSTEP_SNAPSHOT] = snapshot,
+	[TASKSTEP_ROLLBACK] = roll_back,
+	[TASKSTEP_TEMPLATE_PUBLISH] = add_template,
+	[TASKSTEP_TEMPLATE_DELETE] = delete_template,
+	[TASKSTEP_ISO_COPY] = copy_iso,
+	[TASKSTEP_ISO_DELETE] = delete_iso,
+	[TASKSTEP_OPEN] = open_backup,
+	[TASKSTEP_STORE] = store,
+	[TASKSTEP_COMMIT] = commit,
+	[TASKSTEP_VERIFY] = maintain,
+	[TASKSTEP_FORGET] = maintain,
+	[TASKSTEP_PIN] = maintain,
+	[TASKSTEP_BOOT] = maintain,
+	[TASKSTEP_PRUNE] = prune,
+	[TASKSTEP_EXTRACT] = read_backup,
+	[TASKSTEP_GET_FILES] = read_backup,
+	[TASKSTEP_GET_SETTINGS] = read_backup,
+	[TASKSTEP_KEY] = read_backup,
+	[TASKSTEP_SWITCH] = hand_over,
+	[TASKSTEP_MIGRATE] = migrate,
+	[TASKSTEP_REPLICATE] = replicate,
+	[TASKSTEP_PROMOTE] = change_role,
+	[TASKSTEP_DEMOTE] = change_role,
+	[TASKSTEP_REPLICA_DROP] = drop_replica,
+	[TASKSTEP_UPDATE_EMPTY] = update,
+	[TASKSTEP_UPDATE_RETURN] = return_vms,
+	[TASKSTEP_CLEAN] = clean,
+	[TASKSTEP_TEST_END] = clean,
+};
 
 /* A host that is away must not get a record. */
 static bool
-reaches(const struct simtask *t, const char *key)
+reaches(const struct simtask *t, const char *name)
 {
-	uint32_t host = simworld_host(t->w, arg(t, key));
+	uint32_t host = simworld_host(t->w, name);
 
 	if (host == SIM_NONE ||
 	    (t->w->hosts[host].power == SIM_POWER_ON &&
 		!t->w->hosts[host].isolated))
 		return true;
-	buf_printf(t->out, "%s is unreachable\n", arg(t, key));
+	buf_printf(t->out, "%s is unreachable\n", name);
 	return false;
 }
 
 static int
-run_and_record(const struct simtask *t, enum taskstep_id id)
+run_and_record(const struct simtask *t)
 {
-	int status;
+	bool recorded = simrecord_follows(t->id);
+	int status = 0;
 
-	if (!simrecord_follows(id))
-		return run(t, id);
-	if (!reaches(t, "host") || !reaches(t, "target"))
+	if (recorded &&
+	    (!reaches(t, t->args.host) || !reaches(t, t->args.target)))
 		return 1;
-	if ((status = run(t, id)) == 0)
-		simrecord_step(t->w, t->host, id, t->args);
+	if (steps[t->id] != NULL)
+		status = steps[t->id](t);
+	if (recorded && status == 0)
+		simrecord_step(t->w, t->host, t->id, &t->args);
 	return status;
 }
 
@@ -651,10 +610,10 @@ int
 simtask_run(struct simworld *w, uint32_t host, char *const *argv,
     struct buf *out)
 {
-	struct simtask t = { w, host, w->hosts[host].cluster, argv[0], NULL,
-		out };
+	struct simtask t = { w, host, w->hosts[host].cluster,
+		taskstep_named(argv[0])->id, .out = out };
 	struct buf args;
-	const struct taskstep *step;
+	struct arena mem = { NULL };
 	struct err err;
 	int status = 1;
 
@@ -662,13 +621,14 @@ simtask_run(struct simworld *w, uint32_t host, char *const *argv,
 	buf_init(&args, (size_t)2 * TASK_MAX);
 	while (*++argv != NULL)
 		buf_printf(&args, "%s\n", *argv);
-	if (strcmp(t.name, REPLICATE_PROMOTE) == 0)
+	if (t.id == TASKSTEP_PROMOTE)
 		simrecord_complete_promotion(&args, w, host);
-	t.args = args.p;
-	if ((step = taskstep_check(t.name, t.args, &err)) != NULL)
-		status = run_and_record(&t, taskstep_id(step));
+	t.args = stepcodec_read(&mem, args.p);
+	if (taskstep_check(&tasksteps[t.id], &t.args, &err) == 0)
+		status = run_and_record(&t);
 	else
 		buf_printf(out, "%s\n", err.msg);
+	arena_free(&mem);
 	buf_free(&args);
 	return status;
 }

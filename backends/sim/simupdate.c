@@ -7,14 +7,6 @@
 #include "backends/sim/simtask.h"
 #include "core/commands/task.h"
 
-static bool
-has(const char *args, const char *key, const char *value)
-{
-	char found[TASK_VALUE];
-
-	return task_get(found, args, key) != NULL && strcmp(found, value) == 0;
-}
-
 static uint32_t
 freest_peer(const struct simworld *w, uint32_t host)
 {
@@ -47,11 +39,10 @@ fail(const struct simvm *v, const char *why, struct buf *out)
 }
 
 int
-simupdate_empty(struct simworld *w, uint32_t host, const char *args,
-    struct buf *out)
+simupdate_empty(struct simworld *w, uint32_t host,
+    const struct update_args *args, struct buf *out)
 {
-	bool may_stop =
-	    has(args, "cold", "yes") || !has(args, "stuck", "block");
+	bool may_stop = args->cold || strcmp(args->stuck, "block") != 0;
 	int status = 0;
 	struct err err;
 

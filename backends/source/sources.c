@@ -322,9 +322,9 @@ sources_list(struct taskrun *t)
 	struct err err;
 
 	remove_old_entries(t);
-	if (!taskrun_has(t, "source"))
+	if (t->args.source[0] == '\0')
 		return;
-	if (look(&info, t, taskrun_arg(t, "source"), &err) != 0)
+	if (look(&info, t, t->args.source, &err) != 0)
 		info.error = err.msg;
 	buf_init(&lines, TEXT_MAX);
 	sourceinfo_put(&lines, &info);
@@ -352,13 +352,12 @@ const char *
 sources_obtain(struct taskrun *t, const char *source, const char *directory,
     struct err *err)
 {
-	bool checked = is_url(source) || taskrun_has(t, "checksum");
+	bool checked = is_url(source) || t->args.image.checksum[0] != '\0';
 	const char *file =
 	    is_url(source) ? taskrun_text(t, "%s/download", directory) : source;
 	struct checksum sum;
 
-	if (checked &&
-	    checksum_read(&sum, taskrun_arg(t, "checksum"), err) != 0) {
+	if (checked && checksum_read(&sum, t->args.image.checksum, err) != 0) {
 		err_prefix(err, "--checksum");
 		return NULL;
 	}

@@ -17,52 +17,6 @@
 #include "core/config/confstore.h"
 
 const char *
-taskrun_next(struct taskrun *t, const char **at, const char *key)
-{
-	const char *value = NULL;
-	struct buf b;
-
-	buf_init(&b, TASK_MAX);
-	*at = task_read(&b, *at, key);
-	if (*at != NULL)
-		value = arena_strdup(&t->mem, b.len > 0 ? b.p : "");
-	buf_free(&b);
-	return value;
-}
-
-const char *
-taskrun_arg(struct taskrun *t, const char *key)
-{
-	const char *at = t->args;
-	const char *value = taskrun_next(t, &at, key);
-
-	return value != NULL ? value : "";
-}
-
-int64_t
-taskrun_number(struct taskrun *t, const char *key)
-{
-	return strtoll(taskrun_arg(t, key), NULL, 10);
-}
-
-bool
-taskrun_lists(struct taskrun *t, const char *key, const char *value)
-{
-	const char *at = t->args, *listed;
-
-	while ((listed = taskrun_next(t, &at, key)) != NULL)
-		if (strcmp(listed, value) == 0)
-			return true;
-	return false;
-}
-
-bool
-taskrun_has(struct taskrun *t, const char *key)
-{
-	return taskrun_arg(t, key)[0] != '\0';
-}
-
-const char *
 taskrun_text(struct taskrun *t, const char *fmt, ...)
 {
 	va_list ap;
@@ -80,10 +34,16 @@ taskrun_text(struct taskrun *t, const char *fmt, ...)
 }
 
 const char *
+taskrun_decimal(struct taskrun *t, int64_t n)
+{
+	return taskrun_text(t, "%" PRId64, n);
+}
+
+const char *
 taskrun_directory(struct taskrun *t)
 {
 	return taskrun_text(t, "%s/task-%08llx", t->state,
-	    strtoull(taskrun_arg(t, "token"), NULL, 16));
+	    strtoull(t->args.token, NULL, 16));
 }
 
 const char *
@@ -155,8 +115,8 @@ taskrun_templates(struct taskrun *t)
 const char *
 taskrun_store_name(struct taskrun *t)
 {
-	return taskrun_has(t, "store") ? taskrun_arg(t, "store") :
-					 CONFSTORE_MAIN;
+	return t->args.backup.store[0] != '\0' ? t->args.backup.store :
+						 CONFSTORE_MAIN;
 }
 
 const char *

@@ -6,6 +6,7 @@
 #include "core/base/arena.h"
 #include "core/base/buf.h"
 #include "core/base/err.h"
+#include "core/commands/stepcodec.h"
 #include "core/config/conf.h"
 
 /* The process that runs one task step: its arguments, and the directory that
@@ -15,26 +16,21 @@ struct taskrun {
 	const struct conf *conf;
 	const char *state; /* the journal's directory */
 	const char *ssh;   /* the directory of ssh's control sockets; or NULL */
-	const char *args;  /* KEY=VALUE lines: core/commands/task.h */
-	struct arena mem;  /* holds every text that the functions here return */
+	struct stepargs args;
+	struct arena mem; /* holds every text that the functions here return */
 };
 
 /* A step; -1 with one sentence for the operator. ERR_UNKNOWN: a change that
  * cannot be taken back may have happened. */
 typedef int taskrun_step(struct taskrun *t, struct err *err);
 
-/* The first value of the key, or "". */
-const char *taskrun_arg(struct taskrun *t, const char *key);
-int64_t taskrun_number(struct taskrun *t, const char *key);
-bool taskrun_has(struct taskrun *t, const char *key); /* and it is not "" */
-/* For lists: the next value from *at on, which begins as t->args. NULL after
- * the last. */
-const char *taskrun_next(struct taskrun *t, const char **at, const char *key);
-/* Whether any line of that key has the value. */
-bool taskrun_lists(struct taskrun *t, const char *key, const char *value);
+#define STEP(id, function, ...) taskrun_step function;
+#define SESSION_STEP(...)
+#include "core/commands/taskstep_table.h"
 
 const char *taskrun_text(struct taskrun *t, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
+const char *taskrun_decimal(struct taskrun *t, int64_t n);
 
 /* The task's own directory, which may not exist yet. */
 const char *taskrun_directory(struct taskrun *t);

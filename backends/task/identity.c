@@ -1,12 +1,11 @@
 /* Guests are edited only on the admin machine. So the disk is fetched, a copy
  * of it is edited, and the blocks in which the two differ go back. */
-#include "backends/task/identity.h"
-
 #include <stdio.h>
 
 #include "backends/guestedit/guestsetup.h"
 #include "backends/pool/disk.h"
 #include "backends/step/files.h"
+#include "backends/step/taskrun.h"
 #include "backends/task/image.h"
 #include "backends/task/patch.h"
 
@@ -23,11 +22,13 @@ write_back(struct taskrun *t, const struct disk *d, const char *was,
 	return rc;
 }
 
+/* Makes the clone `path` of a Linux root disk a machine of its own: host name,
+ * machine ID, SSH host keys and network. With `optional`, a guest that cannot
+ * be edited stays a plain copy, and the step reports that. */
 int
 identity_step(struct taskrun *t, struct err *err)
 {
-	const struct disk d = { taskrun_arg(t, "host"), taskrun_arg(t, "path"),
-		taskrun_arg(t, "format") };
+	const struct disk d = { t->args.host, t->args.path, t->args.format };
 	const char *keys = image_public_keys(t, err);
 	const char *was =
 	    keys != NULL ? taskrun_path(t, "root.was", err) : NULL;
@@ -39,7 +40,7 @@ identity_step(struct taskrun *t, struct err *err)
 	    tool_run(TOOL_ARGV("cp", "--reflink=auto", "--", was, image), NULL,
 		NULL, COPY_STALL_MS, err) != 0)
 		return -1;
-	if (!taskrun_has(t, "optional"))
+	if (!t->args.image.optional)
 		return guestsetup_apply(t, image, keys, err) == 0 ?
 		    write_back(t, &d, was, image, err) :
 		    -1;
@@ -49,6 +50,6 @@ identity_step(struct taskrun *t, struct err *err)
 		return -1;
 	printf("warning: %s keeps the identity and address of its original: "
 	       "%s\n",
-	    taskrun_arg(t, "name"), why.msg);
+	    t->args.name, why.msg);
 	return 0;
 }

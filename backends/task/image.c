@@ -45,7 +45,7 @@ is_public_key(const char *line)
 const char *
 image_public_keys(struct taskrun *t, struct err *err)
 {
-	const char *path = taskrun_arg(t, "key");
+	const char *path = t->args.image.key;
 	char *text, *keys, *end, *rest;
 	FILE *f;
 	bool failed;
@@ -78,7 +78,7 @@ static int
 copy_template(struct taskrun *t, size_t index, const char *image,
     struct err *err)
 {
-	const char *disk = templates_path(t, taskrun_arg(t, "source"), index);
+	const char *disk = templates_path(t, t->args.source, index);
 
 	return tool_run(TOOL_ARGV("cp", "--reflink=auto", "--", disk, image),
 	    NULL, NULL, COPY_STALL_MS, err);
@@ -114,9 +114,9 @@ make_swap(const char *image, int64_t bytes, struct err *err)
 static int
 fill(struct taskrun *t, const char *image, const char *keys, struct err *err)
 {
-	const char *kind = taskrun_arg(t, "kind");
-	int64_t kb = taskrun_number(t, "kb");
-	size_t disk = (size_t)taskrun_number(t, "disk");
+	const char *kind = t->args.image.kind;
+	int64_t kb = t->args.kb;
+	size_t disk = (size_t)t->args.image.disk;
 	int rc;
 
 	if (kb < 0 || kb > INT64_MAX / 1024)
@@ -128,8 +128,7 @@ fill(struct taskrun *t, const char *image, const char *keys, struct err *err)
 	if (strcmp(kind, "template") == 0)
 		rc = copy_template(t, disk, image, err);
 	else if (strcmp(kind, "image") == 0)
-		rc =
-		    sources_take(t, taskrun_arg(t, "source"), disk, image, err);
+		rc = sources_take(t, t->args.source, disk, image, err);
 	else
 		rc = err_set(err, ERR_USAGE, "unknown kind of image: %s", kind);
 	if (rc != 0 || disk > 0)
@@ -139,6 +138,9 @@ fill(struct taskrun *t, const char *image, const char *keys, struct err *err)
 	return guestsetup_apply(t, image, keys, err);
 }
 
+/* The step that builds the image `file` in the task's directory. `kind` is
+ * template, image, seed or swap; `kb` 0 keeps the source's size. `disk` picks
+ * one of the source's disks; only the first, 0, is set up for its VM. */
 int
 image_step_prepare(struct taskrun *t, struct err *err)
 {
@@ -146,7 +148,7 @@ image_step_prepare(struct taskrun *t, struct err *err)
 
 	if (keys == NULL)
 		return -1;
-	image = taskrun_path(t, taskrun_arg(t, "file"), err);
+	image = taskrun_path(t, t->args.file, err);
 	if (image == NULL || files_write(image, "", 0, err) != 0 ||
 	    fill(t, image, keys, err) != 0)
 		return -1;

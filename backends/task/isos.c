@@ -1,7 +1,5 @@
 /* Brings ISOs to the hosts. A copy gets its name only when it has been read
  * back. */
-#include "backends/task/isos.h"
-
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -12,6 +10,7 @@
 #include "backends/pool/hostcall.h"
 #include "backends/source/sources.h"
 #include "backends/step/files.h"
+#include "backends/step/taskrun.h"
 
 /* ECMA-119, 8.4. A pure UDF disc begins with BEA01 (ECMA-167). */
 enum { SECTOR = 2048, DESCRIPTOR_AT = 16 * SECTOR, SECTORS_AT = 80 };
@@ -43,10 +42,11 @@ check_image(const char *file, struct err *err)
 	return 0;
 }
 
+/* Downloads `source` if it is a URL, and checks it. */
 int
 isos_step_fetch(struct taskrun *t, struct err *err)
 {
-	const char *source = taskrun_arg(t, "source"), *file;
+	const char *source = t->args.source, *file;
 	const char *directory = taskrun_path(t, ".", err);
 
 	if (directory == NULL)
@@ -60,16 +60,15 @@ isos_step_fetch(struct taskrun *t, struct err *err)
 static struct source *
 open_source(struct taskrun *t, struct err *err)
 {
-	const struct disk other = { taskrun_arg(t, "iso_host"),
-		taskrun_arg(t, "path"), "raw" };
+	const struct disk other = { t->args.image.iso_host, t->args.path,
+		"raw" };
 	const char *file;
 
 	if (other.host[0] != '\0')
 		return disk_source(t, &other, err);
 	if (taskrun_recall(t, "iso", &file, err) != 0)
 		return NULL;
-	return disk_file_source(file != NULL ? file : taskrun_arg(t, "source"),
-	    err);
+	return disk_file_source(file != NULL ? file : t->args.source, err);
 }
 
 static int
@@ -89,7 +88,7 @@ static int
 store(struct taskrun *t, struct source *from, const struct disk *part,
     struct err *err)
 {
-	const char *path = taskrun_arg(t, "path");
+	const char *path = t->args.path;
 	const char *bytes = taskrun_text(t, "%" PRId64, from->bytes);
 	const char *found = hostcall(t, part->host,
 	    TOOL_ARGV("iso_begin", path, part->path, bytes), err);
@@ -109,12 +108,12 @@ store(struct taskrun *t, struct source *from, const struct disk *part,
 	return 0;
 }
 
+/* Gives `host` the file `path`: that of `iso_host`, else the fetched one. */
 int
 isos_step_copy(struct taskrun *t, struct err *err)
 {
-	const struct disk part = { taskrun_arg(t, "host"),
-		taskrun_text(t, "%s.%s.xdpart", taskrun_arg(t, "path"),
-		    taskrun_arg(t, "token")),
+	const struct disk part = { t->args.host,
+		taskrun_text(t, "%s.%s.xdpart", t->args.path, t->args.token),
 		"raw" };
 	struct source *from = open_source(t, err);
 	struct err ignored;
@@ -133,8 +132,7 @@ isos_step_copy(struct taskrun *t, struct err *err)
 int
 isos_step_delete(struct taskrun *t, struct err *err)
 {
-	const char *host = taskrun_arg(t, "host"),
-		   *path = taskrun_arg(t, "path");
+	const char *host = t->args.host, *path = t->args.path;
 
 	if (hostcall(t, host, TOOL_ARGV("iso_remove", path), err) == NULL)
 		return -1;

@@ -1,7 +1,5 @@
 /* The inventory. Hosts are asked side by side, and each line of a host's answer
  * gets its name in front, so that no host can speak for another. */
-#include "backends/task/listing.h"
-
 #include <glob.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,6 +10,7 @@
 #include "backends/pool/hostcall.h"
 #include "backends/source/sources.h"
 #include "backends/step/files.h"
+#include "backends/step/taskrun.h"
 #include "backends/task/templates.h"
 
 enum { AT_ONCE = 32, UNDO_MAX = 4096 };
@@ -62,15 +61,14 @@ static void
 list_hosts(struct taskrun *t)
 {
 	struct question v[AT_ONCE];
-	const char *at = t->args;
+	const struct listed_host *h = t->args.list.hosts.v;
+	const struct listed_host *end = h + t->args.list.hosts.n;
 	size_t n;
 
 	do {
-		for (n = 0; n < AT_ONCE; n++) {
-			v[n].host = taskrun_next(t, &at, "list_host");
-			v[n].places = taskrun_next(t, &at, "places");
-			if (v[n].places == NULL)
-				break;
+		for (n = 0; n < AT_ONCE && h < end; n++, h++) {
+			v[n].host = h->name;
+			v[n].places = h->places;
 			ask(&v[n], t);
 		}
 		for (size_t i = 0; i < n; i++)
@@ -101,6 +99,8 @@ list_undo_logs(struct taskrun *t)
 	globfree(&found);
 }
 
+/* Prints the inventory of core/model/inventory.h: each `list_host` with its
+ * `places`, the templates and, if asked for, the backups. */
 int
 listing_step(struct taskrun *t, struct err *err)
 {
@@ -109,7 +109,7 @@ listing_step(struct taskrun *t, struct err *err)
 	templates_list(t);
 	sources_list(t);
 	hostupdate_list();
-	if (taskrun_has(t, "backups"))
+	if (t->args.list.backups[0] != '\0')
 		backups_list(t);
 	if (tool_check_cancel(err) != 0)
 		return -1;

@@ -1,33 +1,34 @@
 /* The way back from an empty volume that was created for a definition. A write
  * that is reported as failed may have happened, so the file itself decides. */
-#include "backends/task/newdisk.h"
-
 #include <stdio.h>
 #include <string.h>
 
 #include "backends/pool/volume.h"
+#include "backends/step/taskrun.h"
 #include "backends/task/volumes.h"
 
+/* A recovery step. It removes the volume that the task renamed from
+ * `scratch_path` to `path`, unless the file `definition` on `defined_on` names
+ * it. */
 int
 newdisk_step_discard(struct taskrun *t, struct err *err)
 {
-	const char *host = taskrun_arg(t, "host"),
-		   *path = taskrun_arg(t, "path");
+	const char *host = t->args.host, *path = t->args.path;
 	const char *name = strrchr(path, '/'), *id, *text;
 
 	/* By the time of a repair, any VM may have written to it. */
-	if (taskrun_has(t, "repair")) {
+	if (t->args.recovery.repair) {
 		printf("%s stays, if it was created; see xendeck volume list\n",
 		    path);
 		return 0;
 	}
-	if (volumes_renamed(t, host, taskrun_arg(t, "scratch_path"), &id,
-		err) != 0)
+	if (volumes_renamed(t, host, t->args.recovery.scratch_path, &id, err) !=
+	    0)
 		return -1;
 	if (id == NULL)
 		return 0;
-	text = hostcall(t, taskrun_arg(t, "defined_on"),
-	    TOOL_ARGV("cat", taskrun_arg(t, "definition")), err);
+	text = hostcall(t, t->args.recovery.defined_on,
+	    TOOL_ARGV("cat", t->args.recovery.definition), err);
 	if (text == NULL)
 		return -1;
 	/* A DRBD or iSCSI disk is not defined by its whole path. */

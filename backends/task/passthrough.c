@@ -1,11 +1,10 @@
 /* Each change of a PCI device looks at it before and afterwards, so it can be
  * repeated, and trusts neither the plan nor the exit code of xl. */
-#include "backends/task/passthrough.h"
-
 #include <stdio.h>
 #include <string.h>
 
 #include "backends/pool/hostcall.h"
+#include "backends/step/taskrun.h"
 
 /* The fields of pci_look in host_pci.sh. */
 enum field { KIND, ADDRESS, ID, DRIVER, OBSTACLE, DOMAIN, FIELDS };
@@ -37,7 +36,7 @@ look(struct device *d)
 		d->seen[i] = arena_strndup(&d->t->mem, s, n);
 		s += n + (s[n] == '\t');
 	}
-	if (!has(d, ID, taskrun_arg(d->t, "id")))
+	if (!has(d, ID, d->t->args.id))
 		return err_set(d->err, ERR_FAILED,
 		    "%s is gone, or is another device now", d->address);
 	if (!has(d, DOMAIN, "") && !has(d, DOMAIN, d->vm))
@@ -69,7 +68,7 @@ ensure(struct device *d, const char *operation, enum field f, const char *value,
 	if (has(d, f, value) != wanted)
 		return err_set(d->err, ERR_FAILED,
 		    "xl reported no error, but did not %s %s",
-		    taskrun_arg(d->t, "change"), d->address);
+		    d->t->args.server.change, d->address);
 	return 0;
 }
 
@@ -106,13 +105,14 @@ apply(struct device *d, const char *change)
 	return ensure(d, "pci_release", DRIVER, "pciback", false);
 }
 
+/* The step of pci_plan in core/hardware/pci.h. */
 int
 passthrough_step(struct taskrun *t, struct err *err)
 {
-	struct device d = { t, taskrun_arg(t, "host"), taskrun_arg(t, "device"),
-		taskrun_arg(t, "vm"), .err = err };
+	struct device d = { t, t->args.host, t->args.server.device, t->args.vm,
+		.err = err };
 
-	if (look(&d) != 0 || apply(&d, taskrun_arg(t, "change")) != 0)
+	if (look(&d) != 0 || apply(&d, t->args.server.change) != 0)
 		return -1;
 	if (!has(&d, DOMAIN, ""))
 		printf("%s has %s\n", d.vm, d.address);

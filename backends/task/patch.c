@@ -152,15 +152,16 @@ out:
 	return rc;
 }
 
+/* Writes to the raw volume `path`, which equals the root disk of `template`,
+ * the blocks in which the task's image `file` differs from that. */
 int
 patch_step(struct taskrun *t, struct err *err)
 {
-	const struct disk d = { taskrun_arg(t, "host"), taskrun_arg(t, "path"),
-		"raw" };
-	const char *base = templates_disk(t, taskrun_arg(t, "template"),
-	    taskrun_arg(t, "template_id"), err);
+	const struct disk d = { t->args.host, t->args.path, "raw" };
+	const char *base = templates_disk(t, t->args.volume.template_name,
+	    t->args.volume.template_id, err);
 	const char *image =
-	    base != NULL ? taskrun_path(t, taskrun_arg(t, "file"), err) : NULL;
+	    base != NULL ? taskrun_path(t, t->args.file, err) : NULL;
 	struct sink *to = image != NULL ? disk_sink(t, &d, err) : NULL;
 	int rc = to != NULL ? patch_write(to, base, image, err) : -1;
 

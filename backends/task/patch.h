@@ -6,10 +6,6 @@
 
 /* Turns a clone of a template into one VM's disk. */
 
-/* Writes to the raw volume `path`, which equals the root disk of `template`,
- * the blocks in which the task's image `file` differs from that. */
-taskrun_step patch_step;
-
 /* The same for two files and a sink that holds the first. Beyond its end, a
  * file counts as zeros. */
 int patch_write(struct sink *to, const char *base, const char *image,

@@ -1,8 +1,9 @@
-/* Recovery never destroys what a VM may have written. It renames a volume only
+/* The steps that end a task. They decide from what the hosts show now, and may
+ * run any number of times, at any later date.
+ *
+ * Recovery never destroys what a VM may have written. It renames a volume only
  * if it has the identity that the task noted, and removes only volumes with the
  * task's token in their names, and those of its own test VM. */
-#include "backends/task/recovery.h"
-
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -13,36 +14,10 @@
 #include "backends/replica/arrival.h"
 #include "backends/replica/handover.h"
 #include "backends/step/files.h"
+#include "backends/step/taskrun.h"
 #include "backends/task/templates.h"
 #include "backends/task/volumes.h"
 #include "core/base/mem.h"
-
-/* A change of the task. Only a rename has the last two. */
-struct move {
-	const char *host, *from;
-	const char *to, *back; /* back: its name if this is taken back */
-};
-
-static size_t
-read_moves(struct move **v, struct taskrun *t)
-{
-	const char *at = t->args, *host;
-	size_t n = 0, cap = 0;
-
-	*v = NULL;
-	while ((host = taskrun_next(t, &at, "on")) != NULL) {
-		struct move m = { .host = host };
-
-		m.from = taskrun_next(t, &at, "from");
-		m.to = taskrun_next(t, &at, "to");
-		m.back = taskrun_next(t, &at, "back");
-		if (m.back == NULL)
-			break;
-		*v = x_grow(*v, n, &cap, sizeof **v);
-		(*v)[n++] = m;
-	}
-	return n;
-}
 
 static int
 is_at(bool *yes, struct taskrun *t, const char *host, const char *path,
@@ -59,8 +34,8 @@ is_at(bool *yes, struct taskrun *t, const char *host, const char *path,
 /* Whether its volume has the new name. A DRBD pair that has one name on each
  * host gets the new one on both. *id: the volume's. */
 static int
-has_moved(bool *moved, const char **id, struct taskrun *t, const struct move *m,
-    struct err *err)
+has_moved(bool *moved, const char **id, struct taskrun *t,
+    const struct renamed_volume *m, struct err *err)
 {
 	bool half = false;
 
@@ -75,7 +50,8 @@ has_moved(bool *moved, const char **id, struct taskrun *t, const struct move *m,
 }
 
 static int
-take_back(struct taskrun *t, const struct move *v, size_t n, struct err *err)
+take_back(struct taskrun *t, const struct renamed_volume *v, size_t n,
+    struct err *err)
 {
 	while (n-- > 0) {
 		const char *id;
@@ -91,7 +67,7 @@ take_back(struct taskrun *t, const struct move *v, size_t n, struct err *err)
 }
 
 static int
-reattach(struct taskrun *t, const struct move *m, struct err *err)
+reattach(struct taskrun *t, const struct renamed_volume *m, struct err *err)
 {
 	if (volume_reattach(t, m->host, m->from, err) != 0)
 		return -1;
@@ -102,21 +78,23 @@ reattach(struct taskrun *t, const struct move *m, struct err *err)
  * would show that they are left over. A repair may come much later, so it needs
  * the identities from the plan. */
 static void
-try_forward(struct taskrun *t, const struct move *v, size_t n)
+try_forward(struct taskrun *t, const struct renamed_volume *v, size_t n)
 {
-	const char *at = t->args, *id;
+	const struct step_texts ids = t->args.recovery.forward;
 	struct err ignored;
 	struct look old;
 
-	for (const struct move *m = v;
-	     m < v + n && (id = taskrun_next(t, &at, "forward")) != NULL; m++) {
+	for (const struct renamed_volume *m = v; m < v + n && m < v + ids.n;
+	     m++) {
+		const char *id = ids.v[m - v];
+
 		if (volume_look(&old, t, m->host, m->from, "raw", &ignored) !=
 		    0)
 			return;
 		if (!old.present)
 			continue;
 		if (id[0] != '\0' ? strcmp(id, old.id) != 0 :
-				    taskrun_has(t, "repair"))
+				    t->args.recovery.repair)
 			return;
 		if (volumes_rename(t, m->host, m->from, m->to, old.id,
 			&ignored) != 0)
@@ -128,8 +106,8 @@ try_forward(struct taskrun *t, const struct move *v, size_t n)
 static int
 settle_renames(struct taskrun *t, struct err *err)
 {
-	struct move *v;
-	size_t n = read_moves(&v, t), last = n;
+	const struct renamed_volume *v = t->args.recovery.renames.v;
+	size_t n = t->args.recovery.renames.n, last = n;
 	bool complete = false;
 	const char *id;
 	int rc = 0;
@@ -146,29 +124,29 @@ settle_renames(struct taskrun *t, struct err *err)
 	if (rc == 0 && last > 0)
 		puts(complete ? "all volumes have their new names" :
 				"the old volumes have their names");
-	x_free(v);
 	return rc;
 }
 
+/* Unless the task's renames are complete, takes them back. */
 int
 recovery_step_settle(struct taskrun *t, struct err *err)
 {
-	return taskrun_has(t, "label") ? handover_settle(t, err) :
-					 settle_renames(t, err);
+	return t->args.move.label[0] != '\0' ? handover_settle(t, err) :
+					       settle_renames(t, err);
 }
 
 static int
 remove_test_disks(struct taskrun *t, struct err *err)
 {
-	const char *host = taskrun_arg(t, "host"), *at = t->args, *scratch;
+	const char *host = t->args.host;
 
-	while ((scratch = taskrun_next(t, &at, "test_scratch")) != NULL) {
-		const char *path = taskrun_next(t, &at, "test_disk"), *id;
+	for (size_t i = 0; i < t->args.test.disks.n; i++) {
+		const char *scratch = t->args.test.disks.v[i].from;
+		const char *path = t->args.test.disks.v[i].to, *id;
 		bool ours = false;
 
 		if (volumes_renamed(t, host, scratch, &id, err) != 0 ||
-		    (id != NULL && path != NULL &&
-			is_at(&ours, t, host, path, id, err) != 0) ||
+		    (id != NULL && is_at(&ours, t, host, path, id, err) != 0) ||
 		    (ours && volume_remove(t, host, path, id, err) != 0))
 			return -1;
 	}
@@ -178,39 +156,39 @@ remove_test_disks(struct taskrun *t, struct err *err)
 static int
 remove_scratch(struct taskrun *t, struct err *err)
 {
-	const char *mark =
-	    taskrun_text(t, "/xdtmp.%s..", taskrun_arg(t, "token"));
-	const char *at = t->args, *path;
+	const char *mark = taskrun_text(t, "/xdtmp.%s..", t->args.token);
 
-	if (taskrun_has(t, "mirror") && handover_clean(t, err) != 0)
+	if (t->args.move.disks.n > 0 && handover_clean(t, err) != 0)
 		return -1;
-	while ((path = taskrun_next(t, &at, "scratch")) != NULL)
-		if (strstr(path, mark) != NULL &&
-		    volume_remove(t, taskrun_arg(t, "host"), path, NULL, err) !=
-			0)
+	for (size_t i = 0; i < t->args.recovery.scratch.n; i++)
+		if (strstr(t->args.recovery.scratch.v[i], mark) != NULL &&
+		    volume_remove(t, t->args.host,
+			t->args.recovery.scratch.v[i], NULL, err) != 0)
 			return -1;
 	return 0;
 }
 
-/* Of a mirror's two hosts, either may be down. */
+/* Of a mirror's two hosts, either may be down.
+ * Removes what only the task ever used. */
 int
 recovery_step_clean(struct taskrun *t, struct err *err)
 {
-	int rc = taskrun_has(t, "mirror") ? movecopy_clean(t, err) : 0;
+	int rc = t->args.move.disks.n > 0 ? movecopy_clean(t, err) : 0;
 	const char *path;
 
 	if (restoretest_end(t, err) != 0 || remove_test_disks(t, err) != 0 ||
 	    remove_scratch(t, err) != 0 || rc != 0)
 		return -1;
-	path = taskrun_arg(t, "part");
+	path = t->args.part;
 	if (path[0] != '\0' && files_remove_tree(path, err) != 0)
 		return -1;
-	if (taskrun_has(t, "draft") && templates_discard(t, err) != 0)
+	if (t->args.recovery.draft && templates_discard(t, err) != 0)
 		return -1;
 	taskrun_remove_directory(t);
 	return 0;
 }
 
+/* Both, for the move that the record on the step's host shows as open. */
 int
 recovery_step_arrival(struct taskrun *t, struct err *err)
 {

@@ -1,4 +1,4 @@
-/* The code of each task step, and the start of the process that runs one. */
+/* The start and end of the process that runs a step. */
 #include "backends/task/taskexec.h"
 
 #include <locale.h>
@@ -7,31 +7,11 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "backends/backup/backups.h"
-#include "backends/backup/catalog.h"
-#include "backends/backup/restoretest_boot.h"
-#include "backends/ha/hasetup.h"
-#include "backends/hosts/hostupdate.h"
-#include "backends/hosts/peering.h"
-#include "backends/hosts/serversetup.h"
 #include "backends/os/groupdir.h"
 #include "backends/pool/hostshell.h"
-#include "backends/pool/snapshots.h"
-#include "backends/replica/handover.h"
-#include "backends/replica/livemove.h"
-#include "backends/replica/record_steps.h"
-#include "backends/replica/replica_steps.h"
 #include "backends/ssh/sshbatch.h"
-#include "backends/task/identity.h"
-#include "backends/task/image.h"
-#include "backends/task/isos.h"
-#include "backends/task/listing.h"
-#include "backends/task/newdisk.h"
-#include "backends/task/passthrough.h"
-#include "backends/task/patch.h"
-#include "backends/task/recovery.h"
-#include "backends/task/templates.h"
-#include "backends/task/volumes.h"
+#include "backends/step/taskrun.h"
+#include "backends/step/tool.h"
 #include "core/commands/task.h"
 #include "core/commands/taskstep.h"
 
@@ -40,87 +20,19 @@ enum {
 	RETRY_MS = 2000,
 };
 
-/* NULL: tui/cli/update_steps.c runs it, as it needs a session. */
-static taskrun_step *
-code_of(enum taskstep_id id)
-{
-	switch (id) {
-	case TASKSTEP_LIST: return listing_step;
-	case TASKSTEP_PREPARE: return image_step_prepare;
-	case TASKSTEP_CREATE: return volumes_step_create;
-	case TASKSTEP_COPY: return volumes_step_copy;
-	case TASKSTEP_CLONE: return volumes_step_clone;
-	case TASKSTEP_KEEP: return volumes_step_keep;
-	case TASKSTEP_PATCH: return patch_step;
-	case TASKSTEP_IDENTITY: return identity_step;
-	case TASKSTEP_SNAPSHOT_CHECK: return snapshots_check;
-	case TASKSTEP_RENAME: return volumes_step_rename;
-	case TASKSTEP_REMOVE: return volumes_step_remove;
-	case TASKSTEP_RESIZE: return volumes_step_resize;
-	case TASKSTEP_SNAPSHOT: return volumes_step_snapshot;
-	case TASKSTEP_ROLLBACK: return volumes_step_rollback;
-	case TASKSTEP_DISCARD_NEW: return newdisk_step_discard;
-	case TASKSTEP_TEMPLATE_BUILD: return templates_step_build;
-	case TASKSTEP_TEMPLATE_PUBLISH: return templates_step_publish;
-	case TASKSTEP_TEMPLATE_DELETE: return templates_step_delete;
-	case TASKSTEP_ISO_FETCH: return isos_step_fetch;
-	case TASKSTEP_ISO_COPY: return isos_step_copy;
-	case TASKSTEP_ISO_DELETE: return isos_step_delete;
-	case TASKSTEP_PCI: return passthrough_step;
-	case TASKSTEP_OPEN: return backups_step_open;
-	case TASKSTEP_SNAPSHOT_VM: return snapshots_step_take;
-	case TASKSTEP_STORE: return backups_step_store;
-	case TASKSTEP_COMMIT: return backups_step_commit;
-	case TASKSTEP_VERIFY: return backups_step_verify;
-	case TASKSTEP_PRUNE: return backups_step_prune;
-	case TASKSTEP_FORGET: return backups_step_forget;
-	case TASKSTEP_EXTRACT: return backups_step_extract;
-	case TASKSTEP_GET_FILES: return backups_step_get;
-	case TASKSTEP_KEY: return backups_step_key;
-	case TASKSTEP_BOOT: return restoretest_step_boot;
-	case TASKSTEP_TEST_BEGIN: return restoretest_step_begin;
-	case TASKSTEP_TEST_END: return restoretest_step_end;
-	case TASKSTEP_PIN: return backups_step_pin;
-	case TASKSTEP_GET_SETTINGS: return catalog_step_get_settings;
-	case TASKSTEP_PRECOPY: return movecopy_step_precopy;
-	case TASKSTEP_CATCH_UP: return movecopy_step_catch_up;
-	case TASKSTEP_SWITCH: return handover_step_switch;
-	case TASKSTEP_MIGRATE: return livemove_step;
-	case TASKSTEP_REPLICATE: return replica_step_round;
-	case TASKSTEP_PROMOTE: return replica_step_promote;
-	case TASKSTEP_DEMOTE: return replica_step_demote;
-	case TASKSTEP_REPLICA_DROP: return replica_step_drop;
-	case TASKSTEP_COPY_CLAIM: return record_step_claim;
-	case TASKSTEP_COPY_OUTDATE: return record_step_outdate;
-	case TASKSTEP_COPY_UPDATE: return record_step_update;
-	case TASKSTEP_COPY_RETIRE: return record_step_retire;
-	case TASKSTEP_COPY_SETTLE: return recovery_step_arrival;
-	case TASKSTEP_UPDATE_MARK: return hostupdate_step_mark;
-	case TASKSTEP_UPDATE_RUN: return hostupdate_step_run;
-	case TASKSTEP_UPDATE_REBOOT: return hostupdate_step_reboot;
-	case TASKSTEP_HOST_SETUP: return serversetup_step;
-	case TASKSTEP_HOST_TRUST: return peering_step_trust;
-	case TASKSTEP_HOST_REVOKE: return peering_step_revoke;
-	case TASKSTEP_HA_SETUP: return hasetup_step;
-	case TASKSTEP_UPDATE_HAND_OVER: return hasetup_step_hand_over;
-	case TASKSTEP_RESUME: return snapshots_step_resume;
-	case TASKSTEP_SETTLE: return recovery_step_settle;
-	case TASKSTEP_CLEAN: return recovery_step_clean;
-	case TASKSTEP_UPDATE_EMPTY:
-	case TASKSTEP_UPDATE_CHECK:
-	case TASKSTEP_UPDATE_RETURN:
-	case TASKSTEP_UPDATE_REPORT: break;
-	}
-	return NULL;
-}
+static taskrun_step *const functions[TASKSTEPS] = {
+#define STEP(id, function, ...) [TASKSTEP_##id] = function,
+#define SESSION_STEP(...)
+#include "core/commands/taskstep_table.h"
+};
 
 static int
 run(struct taskrun *t, const char *name, struct err *err)
 {
-	const struct taskstep *step = taskstep_check(name, t->args, err);
-	taskrun_step *code = step != NULL ? code_of(taskstep_id(step)) : NULL;
+	const struct taskstep *step = taskstep_named(name);
+	taskrun_step *code = functions[step->id];
 
-	if (step == NULL)
+	if (taskstep_check(step, &t->args, err) != 0)
 		return -1;
 	if (code == NULL)
 		return err_set(err, ERR_FAILED, "%s needs a session", name);
@@ -159,7 +71,7 @@ set_up(struct taskrun *t)
 static const char *
 without_host(struct taskrun *t, const char *message)
 {
-	const char *lead = taskrun_text(t, "%s: ", taskrun_arg(t, "host"));
+	const char *lead = taskrun_text(t, "%s: ", t->args.host);
 
 	return message +
 	    (strncmp(message, lead, strlen(lead)) == 0 ? strlen(lead) : 0);
@@ -177,7 +89,7 @@ taskexec_run(const struct conf *conf, const char *state, char *const *argv)
 	buf_puts(&args, "\n");
 	for (size_t i = 1; argv[i] != NULL; i++)
 		buf_printf(&args, "%s\n", argv[i]);
-	t.args = args.p;
+	t.args = stepcodec_read(&t.mem, args.p);
 	set_up(&t);
 	rc = run(&t, argv[0], &err);
 	hostshell_end_all();

@@ -24,21 +24,19 @@ enum { INFO_MAX = 4096 };
 
 /* TEMPLATES/PREFIX and the argument; NULL unless that is a plain name. */
 static const char *
-entry(struct taskrun *t, const char *prefix, const char *key, struct err *err)
+entry(struct taskrun *t, const char *prefix, const char *name, struct err *err)
 {
-	const char *name = taskrun_arg(t, key);
-
 	if (*name != '\0' && *name != '.' && strchr(name, '/') == NULL)
 		return taskrun_text(t, "%s/%s%s", taskrun_templates(t), prefix,
 		    name);
-	err_set(err, ERR_USAGE, "invalid template %s \"%s\"", key, name);
+	err_set(err, ERR_USAGE, "invalid template name \"%s\"", name);
 	return NULL;
 }
 
 static const char *
 draft_of(struct taskrun *t, struct err *err)
 {
-	return entry(t, ".", "token", err);
+	return entry(t, ".", t->args.token, err);
 }
 
 /* TEMPLATE/disk.raw, then disk1.raw and so on. */
@@ -53,14 +51,13 @@ static int
 fetch_from_vm(struct taskrun *t, const char *draft, size_t *ndisks,
     struct err *err)
 {
-	const char *paths = t->args, *formats = t->args;
-	struct disk disk = { .host = taskrun_arg(t, "host") };
+	for (; *ndisks < t->args.image.disks.n; ++*ndisks) {
+		const struct image_disk *d = &t->args.image.disks.v[*ndisks];
+		const struct disk disk = { t->args.host, d->path, d->format };
 
-	while ((disk.path = taskrun_next(t, &paths, "path")) != NULL &&
-	    (disk.format = taskrun_next(t, &formats, "format")) != NULL)
-		if (disk_fetch(t, &disk, disk_in(t, draft, (*ndisks)++), err) !=
-		    0)
+		if (disk_fetch(t, &disk, disk_in(t, draft, *ndisks), err) != 0)
 			return -1;
+	}
 	return 0;
 }
 
@@ -71,8 +68,7 @@ fetch_from_source(struct taskrun *t, const char *draft, size_t *ndisks,
 	const char *unpacked = taskrun_text(t, "%s/source", draft);
 	struct sourceinfo info;
 
-	if (sources_fetch(&info, t, taskrun_arg(t, "source"), unpacked, err) !=
-	    0)
+	if (sources_fetch(&info, t, t->args.source, unpacked, err) != 0)
 		return -1;
 	for (; *ndisks < info.ndisks; ++*ndisks)
 		if (unpack_take(t, unpacked, *ndisks,
@@ -131,8 +127,8 @@ choose(struct taskrun *t, const char *image, const char **setup,
 {
 	struct guestlook look;
 
-	*setup = taskrun_arg(t, "setup");
-	*type = taskrun_arg(t, "type");
+	*setup = t->args.image.setup;
+	*type = t->args.image.type;
 	if (**setup != '\0' && **type != '\0')
 		return 0;
 	if (guestlook_disk(&look, t, image, err) != 0 ||
@@ -150,18 +146,17 @@ static int
 edit_root(struct taskrun *t, const char *image, const char *setup,
     size_t ndisks, struct err *err)
 {
-	const char *given = t->args, *vdevs = "xvda";
-	int rc;
+	const char *vdevs = "xvda";
 
 	for (size_t i = 1; i < ndisks; i++)
 		vdevs = taskrun_text(t, "%s xvd%c", vdevs, (char)('a' + i));
-	t->args =
-	    taskrun_text(t, "\nsetup=%s\nvdevs=%s\n%s", setup, vdevs, given);
-	rc = guestsetup_template(t, image, err);
-	t->args = given;
-	return rc;
+	t->args.image.setup = setup;
+	t->args.image.vdevs = vdevs;
+	return guestsetup_template(t, image, err);
 }
 
+/* Fills the draft from `source`, or from each disk `path` of `host`. Without
+ * `type` or `setup`, it chooses that from what is inside. */
 int
 templates_step_build(struct taskrun *t, struct err *err)
 {
@@ -174,7 +169,7 @@ templates_step_build(struct taskrun *t, struct err *err)
 	    files_make_directories(draft, err) != 0)
 		return -1;
 	image = disk_in(t, draft, 0);
-	rc = taskrun_has(t, "source") ?
+	rc = t->args.source[0] != '\0' ?
 	    fetch_from_source(t, draft, &ndisks, err) :
 	    fetch_from_vm(t, draft, &ndisks, err);
 	if (rc != 0 || choose(t, image, &setup, &type, err) != 0 ||
@@ -200,12 +195,14 @@ sync_rename(struct taskrun *t, struct err *err)
 	return -1;
 }
 
-/* rename(2) does not replace a directory that has files. */
+/* rename(2) does not replace a directory that has files.
+ * Gives the draft its `name`. */
 int
 templates_step_publish(struct taskrun *t, struct err *err)
 {
-	const char *draft = draft_of(t, err), *path = entry(t, "", "name", err);
-	const char *name = taskrun_arg(t, "name");
+	const char *draft = draft_of(t, err),
+		   *path = entry(t, "", t->args.name, err);
+	const char *name = t->args.name;
 
 	if (draft == NULL || path == NULL)
 		return -1;
@@ -225,8 +222,9 @@ templates_step_publish(struct taskrun *t, struct err *err)
 int
 templates_step_delete(struct taskrun *t, struct err *err)
 {
-	const char *draft = draft_of(t, err), *path = entry(t, "", "name", err);
-	const char *name = taskrun_arg(t, "name");
+	const char *draft = draft_of(t, err),
+		   *path = entry(t, "", t->args.name, err);
+	const char *name = t->args.name;
 
 	if (draft == NULL || path == NULL)
 		return -1;

@@ -6,13 +6,6 @@
 /* Templates: TEMPLATES/NAME/disk.raw, any further disks, and info. A new one is
  * built in the draft directory TEMPLATES/.TOKEN. */
 
-/* Fills the draft from `source`, or from each disk `path` of `host`. Without
- * `type` or `setup`, it chooses that from what is inside. */
-taskrun_step templates_step_build;
-/* Gives the draft its `name`. */
-taskrun_step templates_step_publish;
-taskrun_step templates_step_delete;
-
 /* The path of a template's disk; 0 is its root. */
 const char *templates_path(struct taskrun *t, const char *name, size_t index);
 /* That of its root disk; NULL and why unless the inventory's `id` still holds.

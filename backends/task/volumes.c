@@ -14,17 +14,15 @@
 #include "core/config/poolkind.h"
 
 static struct disk
-disk_of(struct taskrun *t, const char *host, const char *path,
-    const char *format)
+disk_of(const char *host, const char *path, const char *format)
 {
-	return (struct disk){ taskrun_arg(t, host), taskrun_arg(t, path),
-		taskrun_has(t, format) ? taskrun_arg(t, format) : "raw" };
+	return (struct disk){ host, path, format[0] != '\0' ? format : "raw" };
 }
 
 static struct disk
 target_of(struct taskrun *t)
 {
-	return disk_of(t, "host", "path", "format");
+	return disk_of(t->args.host, t->args.path, t->args.format);
 }
 
 /* It must exist, and be the one that the plan was made for. */
@@ -53,10 +51,10 @@ doubt(struct err *err)
 static struct source *
 open_image(struct taskrun *t, struct err *err)
 {
-	const char *file = taskrun_has(t, "template") ?
-	    templates_disk(t, taskrun_arg(t, "template"),
-		taskrun_arg(t, "template_id"), err) :
-	    taskrun_path(t, taskrun_arg(t, "file"), err);
+	const char *file = t->args.volume.template_name[0] != '\0' ?
+	    templates_disk(t, t->args.volume.template_name,
+		t->args.volume.template_id, err) :
+	    taskrun_path(t, t->args.file, err);
 
 	return file != NULL ? disk_file_source(file, err) : NULL;
 }
@@ -65,7 +63,7 @@ int
 volumes_step_create(struct taskrun *t, struct err *err)
 {
 	const struct disk d = target_of(t);
-	int64_t kb = taskrun_number(t, "kb");
+	int64_t kb = t->args.kb;
 	struct hostcall_how how = { 0 };
 	struct look v;
 
@@ -80,7 +78,7 @@ volumes_step_create(struct taskrun *t, struct err *err)
 	how.bytes = kb * 1024;
 	if (volume_change(t, d.host,
 		TOOL_ARGV("create", d.path, taskrun_text(t, "%" PRId64, kb),
-		    taskrun_arg(t, "thin"), d.format),
+		    t->args.volume.thin, d.format),
 		how, err) != 0 ||
 	    look_at(&v, t, &d, "", err) != 0)
 		return -1;
@@ -99,7 +97,7 @@ static int
 pour(struct taskrun *t, struct source *from, int64_t kb_s, struct err *err)
 {
 	const struct disk d = target_of(t);
-	const char *key = taskrun_text(t, "written %s", taskrun_arg(t, "pool"));
+	const char *key = taskrun_text(t, "written %s", t->args.volume.pool);
 	struct mover m = { .kb_s = kb_s };
 	struct sink *to = NULL;
 	const char *note;
@@ -109,8 +107,8 @@ pour(struct taskrun *t, struct source *from, int64_t kb_s, struct err *err)
 	if (from == NULL || taskrun_recall(t, key, &note, err) != 0)
 		goto out;
 	written = note != NULL ? strtoll(note, NULL, 10) : 0;
-	if (taskrun_has(t, "room")) {
-		m.room_bytes = taskrun_number(t, "room") * 1024 - written;
+	if (t->args.volume.room_kb.given) {
+		m.room_bytes = t->args.volume.room_kb.value * 1024 - written;
 		m.room_bytes = m.room_bytes > 0 ? m.room_bytes : 1;
 	}
 	if ((to = disk_sink(t, &d, err)) != NULL &&
@@ -126,19 +124,19 @@ out:
 int
 volumes_step_copy(struct taskrun *t, struct err *err)
 {
-	const struct disk from =
-	    disk_of(t, "from_host", "from_path", "from_format");
+	const struct disk from = disk_of(t->args.volume.from_host,
+	    t->args.volume.from_path, t->args.volume.from_format);
 	int rc;
 
-	if (taskrun_has(t, "file") || taskrun_has(t, "template"))
+	if (t->args.file[0] != '\0' || t->args.volume.template_name[0] != '\0')
 		return pour(t, open_image(t, err), 0, err);
-	if (taskrun_has(t, "vdev"))
+	if (t->args.backup.vdev[0] != '\0')
 		return pour(t, backups_source(t, err), t->conf->backup_kb_s,
 		    err);
 	if (disk_check_idle(t, &from, err) != 0)
 		return -1;
-	if (taskrun_has(t, "on_host"))
-		rc = disk_copy_on_host(t, &from, taskrun_arg(t, "path"), err);
+	if (t->args.volume.on_host)
+		rc = disk_copy_on_host(t, &from, t->args.path, err);
 	else
 		rc = pour(t, disk_source(t, &from, err), 0, err);
 	return rc != 0 ? -1 : disk_check_idle(t, &from, err);
@@ -148,7 +146,7 @@ volumes_step_copy(struct taskrun *t, struct err *err)
 static int
 grow_clone(struct taskrun *t, const struct disk *d, struct err *err)
 {
-	int64_t bytes = taskrun_number(t, "grow_kb") * 1024;
+	int64_t bytes = t->args.volume.grow_kb * 1024;
 	struct look v;
 
 	if (look_at(&v, t, d, "", err) != 0)
@@ -156,8 +154,8 @@ grow_clone(struct taskrun *t, const struct disk *d, struct err *err)
 	if (v.bytes >= bytes)
 		return 0;
 	if (volume_change(t, d->host,
-		TOOL_ARGV("grow", d->path, taskrun_arg(t, "grow_kb"),
-		    d->format),
+		TOOL_ARGV("grow", d->path,
+		    taskrun_decimal(t, t->args.volume.grow_kb), d->format),
 		(struct hostcall_how){ .bytes = bytes }, err) != 0 ||
 	    look_at(&v, t, d, "", err) != 0)
 		return -1;
@@ -170,24 +168,25 @@ grow_clone(struct taskrun *t, const struct disk *d, struct err *err)
 int
 volumes_step_clone(struct taskrun *t, struct err *err)
 {
-	const struct disk from = disk_of(t, "host", "from_path", "");
-	const struct disk d = disk_of(t, "host", "path", "");
+	const struct disk from =
+	    disk_of(t->args.host, t->args.volume.from_path, "");
+	const struct disk d = disk_of(t->args.host, t->args.path, "");
 
 	if (disk_check_idle(t, &from, err) != 0 ||
 	    volume_change(t, d.host, TOOL_ARGV("cow", from.path, d.path),
-		(struct hostcall_how){
-		    .bytes = taskrun_number(t, "kb") * 1024 },
-		err) != 0)
+		(struct hostcall_how){ .bytes = t->args.kb * 1024 }, err) != 0)
 		return -1;
 	return grow_clone(t, &d, err);
 }
 
-/* Another job may have been first. Its volume has the same content. */
+/* Another job may have been first. Its volume has the same content.
+ * Renames it to `to` for good, unless that exists: see
+ * core/pools/templatecache.h. */
 int
 volumes_step_keep(struct taskrun *t, struct err *err)
 {
-	const struct disk d = disk_of(t, "host", "path", "");
-	const struct disk to = disk_of(t, "host", "to", "");
+	const struct disk d = disk_of(t->args.host, t->args.path, "");
+	const struct disk to = disk_of(t->args.host, t->args.to, "");
 	struct look v;
 
 	if (look_at(&v, t, &d, "", err) != 0)
@@ -223,17 +222,17 @@ volumes_renamed(struct taskrun *t, const char *host, const char *path,
 int
 volumes_step_rename(struct taskrun *t, struct err *err)
 {
-	const struct disk d = disk_of(t, "host", "path", "");
-	const struct disk to = disk_of(t, "host", "to", "");
+	const struct disk d = disk_of(t->args.host, t->args.path, "");
+	const struct disk to = disk_of(t->args.host, t->args.to, "");
 	struct look v;
 
-	if (look_at(&v, t, &d, taskrun_arg(t, "id"), err) != 0 &&
-	    (v.present || !taskrun_has(t, "shared") ||
+	if (look_at(&v, t, &d, t->args.id, err) != 0 &&
+	    (v.present || !t->args.volume.shared ||
 		look_at(&v, t, &to, "", NULL) != 0))
 		return -1;
 	if (volumes_rename(t, d.host, d.path, to.path, v.id, err) != 0)
 		return -1;
-	if (taskrun_has(t, "new"))
+	if (t->args.volume.is_new)
 		printf("created %s\n", to.path);
 	else
 		printf("renamed %s to %s\n", d.path, strrchr(to.path, '/') + 1);
@@ -246,7 +245,7 @@ volumes_step_remove(struct taskrun *t, struct err *err)
 	const struct disk d = target_of(t);
 
 	if (volume_remove(t, d.host, d.path,
-		taskrun_has(t, "id") ? taskrun_arg(t, "id") : NULL, err) != 0)
+		t->args.id[0] != '\0' ? t->args.id : NULL, err) != 0)
 		return doubt(err);
 	printf("removed %s\n", d.path);
 	return 0;
@@ -256,18 +255,18 @@ int
 volumes_step_resize(struct taskrun *t, struct err *err)
 {
 	const struct disk d = target_of(t);
-	bool shrink = taskrun_has(t, "shrink");
-	int64_t bytes = taskrun_number(t, "kb") * 1024;
+	bool shrink = t->args.volume.shrink;
+	int64_t bytes = t->args.kb * 1024;
 	struct look was, v;
 
-	if (look_at(&was, t, &d, taskrun_arg(t, "id"), err) != 0)
+	if (look_at(&was, t, &d, t->args.id, err) != 0)
 		return -1;
 	if (shrink ? was.bytes <= bytes : was.bytes >= bytes)
 		return err_set(err, ERR_FAILED, "%s is that %s already", d.path,
 		    shrink ? "small" : "large");
 	if (volume_change(t, d.host,
 		TOOL_ARGV(shrink ? "shrink" : "grow", d.path,
-		    taskrun_arg(t, "kb"), d.format),
+		    taskrun_decimal(t, t->args.kb), d.format),
 		(struct hostcall_how){ .insist = true, .bytes = bytes },
 		err) != 0 ||
 	    look_at(&v, t, &d, "", err) != 0)
@@ -284,8 +283,8 @@ volumes_step_resize(struct taskrun *t, struct err *err)
 int
 volumes_step_snapshot(struct taskrun *t, struct err *err)
 {
-	const struct disk d = disk_of(t, "host", "path", "");
-	const struct disk to = disk_of(t, "host", "to", "");
+	const struct disk d = disk_of(t->args.host, t->args.path, "");
+	const struct disk to = disk_of(t->args.host, t->args.to, "");
 	struct look v;
 
 	if (look_at(&v, t, &d, "", err) != 0)
@@ -294,11 +293,11 @@ volumes_step_snapshot(struct taskrun *t, struct err *err)
 		TOOL_ARGV("snapshot", d.path, to.path,
 		    taskrun_text(t, "%d", t->conf->snapshot_percent)),
 		(struct hostcall_how){
-		    .insist = true, .bytes = taskrun_number(t, "kb") * 1024 },
+		    .insist = true, .bytes = t->args.kb * 1024 },
 		err) != 0 ||
 	    look_at(&v, t, &to, "", err) != 0)
 		return doubt(err);
-	if (taskrun_has(t, "new"))
+	if (t->args.volume.is_new)
 		printf("created %s\n", to.path);
 	return 0;
 }
@@ -308,11 +307,12 @@ volumes_step_snapshot(struct taskrun *t, struct err *err)
 int
 volumes_step_rollback(struct taskrun *t, struct err *err)
 {
-	const struct disk d = disk_of(t, "host", "path", "");
-	const struct disk snapshot = disk_of(t, "host", "snapshot", "");
+	const struct disk d = disk_of(t->args.host, t->args.path, "");
+	const struct disk snapshot =
+	    disk_of(t->args.host, t->args.volume.snapshot, "");
 	struct look v, s;
 
-	if (look_at(&v, t, &d, taskrun_arg(t, "id"), err) != 0 ||
+	if (look_at(&v, t, &d, t->args.id, err) != 0 ||
 	    look_at(&s, t, &snapshot, "", err) != 0)
 		return -1;
 	if (!pooldriver_of(d.path)->files &&

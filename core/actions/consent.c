@@ -37,12 +37,9 @@ reboots_host(const struct request *r)
 {
 	char part[TASK_VALUE];
 
-	if (r->op != REQ_TASK)
-		return false;
-	task_get(part, r->body, "part");
-	return strcmp(r->arg2, "update_reboot") == 0 ||
-	    strcmp(r->arg2, "update_hand_over") == 0 ||
-	    (strcmp(r->arg2, "host_setup") == 0 && strcmp(part, "reboot") == 0);
+	return taskstep_of(r)->reboots ||
+	    (taskstep_of(r)->id == TASKSTEP_HOST_SETUP &&
+	    strcmp(STEP_NAME(part, r->body, part), "reboot") == 0);
 }
 
 static bool

@@ -62,19 +62,17 @@ add_fence_script(struct argv *w)
 static int
 add_fence_test(struct argv *w)
 {
-	static const char *const keys[] = { "agent", "seconds", "options",
-		"password_file", "secrets_file" };
-	struct buf value;
+	struct arena mem = { NULL };
+	const struct fence_args f = stepcodec_read(&mem, w->r->body).fence;
 
 	add_fence_script(w);
 	argv_add(w, "1");
-	buf_init(&value, TASK_MAX);
-	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
-		buf_clear(&value);
-		task_read(&value, w->r->body, keys[i]);
-		argv_add(w, value.len > 0 ? value.p : "");
-	}
-	buf_free(&value);
+	argv_add(w, f.agent);
+	argv_add(w, f.seconds);
+	argv_add(w, f.options);
+	argv_add(w, f.password_file);
+	argv_add(w, f.secrets_file);
+	arena_free(&mem);
 	w->c->limit_ms += w->r->value;
 	return 0;
 }

@@ -61,11 +61,9 @@ describe_fence(const char *action)
 static const char *
 describe_old_disks(const struct request *r)
 {
-	char value[TASK_VALUE];
-
 	if (!request_in_task(r))
 		return "";
-	return task_get(value, r->body, "replica_on") != NULL ?
+	return STEP_HAS(r->body, replica.host) ?
 	    ", and make its old disks the replica" :
 	    ", and set its old disks aside";
 }
@@ -75,7 +73,6 @@ preview_words(char out[PREVIEW_WORDS], const struct step *s,
     const struct conf *conf)
 {
 	const struct request *r = &s->req;
-	char value[TASK_VALUE];
 
 	if (r->op == REQ_PROBE && s->why != NULL)
 		snprintf(out, PREVIEW_WORDS, "%s", s->why);
@@ -94,8 +91,8 @@ preview_words(char out[PREVIEW_WORDS], const struct step *s,
 		snprintf(out, PREVIEW_WORDS,
 		    "shut %s down, or kill it after %lld s", r->name,
 		    (long long)r->value);
-	else if (r->op == REQ_TASK && same(r->arg2, TASK_CLEAN) &&
-	    task_get(value, r->body, "snap") != NULL)
+	else if (taskstep_of(r)->id == TASKSTEP_CLEAN &&
+	    STEP_HAS(r->body, snap.disks))
 		snprintf(out, PREVIEW_WORDS, "remove the snapshots");
 	else
 		request_text(out, PREVIEW_WORDS, r);
@@ -105,12 +102,8 @@ preview_words(char out[PREVIEW_WORDS], const struct step *s,
 static bool
 runs_here(const struct request *r)
 {
-	const struct taskstep *step =
-	    r->op == REQ_TASK ? taskstep_named(r->arg2) : NULL;
-
-	return step != NULL ? step->here :
-			      r->op == REQ_DEF_NOTE || r->op == REQ_STOP_NOTE ||
-		r->op == REQ_CONFIGURE;
+	return taskstep_of(r)->here || r->op == REQ_DEF_NOTE ||
+	    r->op == REQ_STOP_NOTE || r->op == REQ_CONFIGURE;
 }
 
 const char *

@@ -14,69 +14,11 @@
 #define UNLIMITED (SIZE_MAX / 4)
 
 void
-task_put(struct buf *args, const char *key, const char *value)
-{
-	if (value == NULL)
-		return;
-	buf_printf(args, "%s=", key);
-	for (; *value != '\0'; value++)
-		if (*value == '\n' || *value == '\\')
-			buf_puts(args, *value == '\n' ? "\\n" : "\\\\");
-		else
-			buf_add(args, value, 1);
-	buf_puts(args, "\n");
-}
-
-void
-task_putf(struct buf *args, const char *key, const char *fmt, ...)
-{
-	char value[8 * TASK_VALUE];
-	va_list ap;
-
-	va_start(ap, fmt);
-	vsnprintf(value, sizeof value, fmt, ap);
-	va_end(ap);
-	task_put(args, key, value);
-}
-
-const char *
-task_read(struct buf *out, const char *lines, const char *key)
-{
-	size_t length = strlen(key);
-
-	while (lines != NULL &&
-	    (strncmp(lines, key, length) != 0 || lines[length] != '='))
-		if ((lines = strchr(lines, '\n')) != NULL)
-			lines++;
-	if (lines == NULL)
-		return NULL;
-	for (lines += length + 1; *lines != '\n' && *lines != '\0'; lines++) {
-		char c = *lines;
-
-		if (c == '\\' && lines[1] != '\0' && *++lines == 'n')
-			c = '\n';
-		buf_add(out, &c, 1);
-	}
-	return lines;
-}
-
-const char *
-task_get(char out[TASK_VALUE], const char *lines, const char *key)
-{
-	struct buf value;
-
-	buf_init(&value, TASK_VALUE - 1);
-	lines = task_read(&value, lines, key);
-	snprintf(out, TASK_VALUE, "%s", value.len > 0 ? value.p : "");
-	buf_free(&value);
-	return lines;
-}
-
-void
 task_init(struct task *t, const struct plan *p, const struct conf *conf,
     uint32_t host)
 {
 	uint64_t hash = hash_more(HASH_START, &p->seed, sizeof p->seed);
+	char token[9];
 
 	hash = hash_more(hash, &p->n, sizeof p->n);
 	*t = (struct task){ .conf = conf,
@@ -85,7 +27,8 @@ task_init(struct task *t, const struct plan *p, const struct conf *conf,
 		.cluster = conf->hosts[host].cluster,
 		.token = (uint32_t)(hash ^ hash >> 32) | 1 };
 	buf_init(&t->args, UNLIMITED);
-	task_putf(&t->args, "token", "%08" PRIx32, t->token);
+	snprintf(token, sizeof token, "%08" PRIx32, t->token);
+	STEP_PUT(&t->args, .token = token);
 }
 
 void
@@ -103,20 +46,20 @@ task_free(struct task *t)
 }
 
 void
-task_share(struct task *t, const char *key, const char *value)
+task_share(struct task *t, const struct stepargs *one)
 {
 	struct buf line;
 
 	buf_init(&line, UNLIMITED);
 	buf_puts(&line, "\n");
-	task_put(&line, key, value);
+	stepcodec_write(&line, one);
 	if (strstr(t->args.p, line.p) == NULL)
 		buf_puts(&t->args, line.p + 1);
 	buf_free(&line);
 }
 
 struct task_step *
-task_step(struct task *t, enum task_phase phase, const char *name,
+task_step(struct task *t, enum task_phase phase, enum taskstep_id id,
     const char *fmt, ...)
 {
 	char text[TASK_VALUE];
@@ -129,7 +72,7 @@ task_step(struct task *t, enum task_phase phase, const char *name,
 	t->steps = x_grow(t->steps, t->n, &t->cap, sizeof *t->steps);
 	s = &t->steps[t->n++];
 	*s = (struct task_step){ .phase = phase,
-		.name = name,
+		.id = id,
 		.host = t->host,
 		.text = x_strdup(text) };
 	buf_init(&s->args, UNLIMITED);
@@ -139,7 +82,8 @@ task_step(struct task *t, enum task_phase phase, const char *name,
 void
 task_join(struct task *t, struct request *r)
 {
-	struct task_step *s = task_step(t, TASK_MOVE, "migrate", "%s", "");
+	struct task_step *s =
+	    task_step(t, TASK_MOVE, TASKSTEP_MIGRATE, "%s", "");
 
 	s->host = r->host;
 	s->joined = *r;
@@ -152,17 +96,20 @@ struct buf *
 task_recovery(struct task *t, enum task_phase phase)
 {
 	static const struct {
-		const char *name, *text;
+		enum taskstep_id id;
+		const char *text;
 	} steps[TASK_PHASES] = {
-		[TASK_THEN_RESUME] = { TASK_RESUME, "unpause and thaw the VM" },
-		[TASK_THEN_SETTLE] = { TASK_SETTLE, "put the volumes back" },
-		[TASK_THEN_CLEAN] = { TASK_CLEAN, "remove temporary data" },
+		[TASK_THEN_RESUME] = { TASKSTEP_RESUME,
+		    "unpause and thaw the VM" },
+		[TASK_THEN_SETTLE] = { TASKSTEP_SETTLE,
+		    "put the volumes back" },
+		[TASK_THEN_CLEAN] = { TASKSTEP_CLEAN, "remove temporary data" },
 	};
 
 	for (size_t i = 0; i < t->n; i++)
 		if (t->steps[i].phase == phase)
 			return &t->steps[i].args;
-	return &task_step(t, phase, steps[phase].name, "%s", steps[phase].text)
+	return &task_step(t, phase, steps[phase].id, "%s", steps[phase].text)
 		    ->args;
 }
 
@@ -171,18 +118,16 @@ static bool
 put_way_back(struct buf *settle, const struct task *t,
     const struct task_step *s)
 {
-	static const char *const keys[][2] = { { "path", "from" },
-		{ "to", "to" }, { "back", "back" } };
-	char value[TASK_VALUE];
+	struct arena mem = { NULL };
+	struct stepargs a;
 
-	if (s->phase >= TASK_THEN_RESUME ||
-	    task_get(value, s->args.p, "back") == NULL)
+	if (s->phase >= TASK_THEN_RESUME || !STEP_HAS(s->args.p, volume.back))
 		return false;
-	task_put(settle, "on", t->conf->hosts[s->host].name);
-	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-		task_get(value, s->args.p, keys[i][0]);
-		task_put(settle, keys[i][1], value);
-	}
+	a = stepcodec_read(&mem, s->args.p);
+	STEP_PUT(settle,
+	    .recovery.renames = ONE_ITEM(renamed_volume,
+		t->conf->hosts[s->host].name, a.path, a.to, a.volume.back));
+	arena_free(&mem);
 	return true;
 }
 
@@ -190,7 +135,7 @@ put_way_back(struct buf *settle, const struct task *t,
 static void
 complete_args(const struct task *t, struct task_step *s)
 {
-	task_put(&s->args, "host", t->conf->hosts[s->host].name);
+	STEP_PUT(&s->args, .host = t->conf->hosts[s->host].name);
 	buf_puts(&s->args, t->args.p);
 }
 
@@ -199,7 +144,7 @@ add_joined(struct plan *p, const struct task *t, struct task_step *s)
 {
 	if (request_runs_task(&s->joined)) {
 		complete_args(t, s);
-		s->joined.arg2 = x_strdup(s->name);
+		s->joined.arg2 = x_strdup(tasksteps[s->id].name);
 		s->joined.body = x_strdup(s->args.p);
 	}
 	plan_add(p, &s->joined, NULL);
@@ -237,7 +182,7 @@ add_step(struct plan *p, const struct task *t, struct task_step *s,
 	if (recovers ? renames && s->phase == TASK_THEN_SETTLE : !has_joined(t))
 		r.name = x_strdup(t->vm);
 	r.arg = x_strdup(s->text);
-	r.arg2 = x_strdup(s->name);
+	r.arg2 = x_strdup(tasksteps[s->id].name);
 	r.body = x_strdup(s->args.p);
 	plan_add(p, &r, why);
 	x_free(why);
@@ -255,9 +200,8 @@ task_add(struct plan *p, struct task *t, const char *fmt, ...)
 	va_start(ap, fmt);
 	vsnprintf(title, sizeof title, fmt, ap);
 	va_end(ap);
-	task_put(&t->args, "title", title);
-	task_get(vm, t->args.p, "vm");
-	task_put(&t->args, "about", t->vm != NULL ? t->vm : vm);
+	STEP_PUT(&t->args, .title = title,
+	    .about = t->vm != NULL ? t->vm : STEP_NAME(vm, t->args.p, vm));
 	if (p->title == NULL)
 		p->title = x_strdup(title);
 	buf_init(&ways, UNLIMITED);
@@ -292,7 +236,7 @@ task_name_subject(struct plan *p, const char *vm)
 			continue;
 		buf_init(&args, UNLIMITED);
 		buf_puts(&args, r->body);
-		task_put(&args, "subject", vm);
+		STEP_PUT(&args, .subject = vm);
 		x_replace(&r->body, args.p);
 		buf_free(&args);
 		return;

@@ -3,28 +3,12 @@
 
 #include "core/base/buf.h"
 #include "core/commands/plan.h"
+#include "core/commands/taskstep.h"
 
 /* A task is a run of steps in a plan that succeed or fail together,
  * followed by its recovery steps. Each step is a REQ_TASK: arg2 is its name,
  * the body its KEY=VALUE lines, and the value the task's token.
- * taskstep.h lists the steps. */
-
-enum { TASK_MAX = 1 << 20, TASK_VALUE = 1024 };
-
-/* The recovery steps. Their names and arguments are stored in the journal. */
-#define TASK_RESUME "resume"
-#define TASK_SETTLE "settle"
-#define TASK_CLEAN  "clean"
-
-/* Adds a line; nothing for NULL. */
-void task_put(struct buf *args, const char *key, const char *value);
-void task_putf(struct buf *args, const char *key, const char *fmt, ...)
-    __attribute__((format(printf, 3, 4)));
-/* The first value of the key, or "". Returns the lines after it; NULL if there
- * is none. */
-const char *task_get(char out[TASK_VALUE], const char *lines, const char *key);
-/* As that, for a value of any length, which is appended. */
-const char *task_read(struct buf *out, const char *lines, const char *key);
+ * taskstep_table.h lists the steps. */
 
 /* Steps run in this order, and within a phase as they were added. Every old
  * disk is set aside before the first new one gets its name, so that not even
@@ -44,7 +28,7 @@ enum task_phase {
 
 struct task_step {
 	enum task_phase phase;
-	const char *name;
+	enum taskstep_id id;
 	uint32_t host;
 	char *text;
 	struct buf args;
@@ -66,12 +50,12 @@ struct task {
 void task_init(struct task *t, const struct plan *p, const struct conf *conf,
     uint32_t host);
 void task_free(struct task *t);
-/* As task_put to t->args, unless that line is there already. */
-void task_share(struct task *t, const char *key, const char *value);
+/* Adds one argument to t->args, unless it is there already. */
+void task_share(struct task *t, const struct stepargs *one);
 
 /* Adds a step on the task's host. The pointer holds until the next one. */
 struct task_step *
-task_step(struct task *t, enum task_phase phase, const char *name,
+task_step(struct task *t, enum task_phase phase, enum taskstep_id id,
     const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 /* Adds the VM's shutdown or migration to the phase TASK_MOVE, and takes it
  * over. */

@@ -1,102 +1,51 @@
 #ifndef CORE_TASKSTEP_H
 #define CORE_TASKSTEP_H
 
-#include <stdbool.h>
-#include <stddef.h>
-
 #include "core/base/err.h"
+#include "core/commands/request.h"
+#include "core/commands/stepcodec.h"
 
-/* The task steps. Their names and keys are stored in the journal, so they
- * never change. Each has its code in backends/task/taskexec.c, its part in the
- * demo in backends/sim/simtask.c, and its tool in preview_task.c; the compiler
- * reports a step that one of these lacks. */
+/* The steps of tasks. taskstep_table.h has a row for each. */
 
 enum taskstep_id {
-	TASKSTEP_LIST,
-	TASKSTEP_PREPARE,
-	TASKSTEP_CREATE,
-	TASKSTEP_COPY,
-	TASKSTEP_CLONE,
-	TASKSTEP_KEEP,
-	TASKSTEP_PATCH,
-	TASKSTEP_IDENTITY,
-	TASKSTEP_SNAPSHOT_CHECK,
-	TASKSTEP_RENAME,
-	TASKSTEP_REMOVE,
-	TASKSTEP_RESIZE,
-	TASKSTEP_SNAPSHOT,
-	TASKSTEP_ROLLBACK,
-	TASKSTEP_DISCARD_NEW,
-	TASKSTEP_TEMPLATE_BUILD,
-	TASKSTEP_TEMPLATE_PUBLISH,
-	TASKSTEP_TEMPLATE_DELETE,
-	TASKSTEP_ISO_FETCH,
-	TASKSTEP_ISO_COPY,
-	TASKSTEP_ISO_DELETE,
-	TASKSTEP_PCI,
-	TASKSTEP_OPEN,
-	TASKSTEP_SNAPSHOT_VM,
-	TASKSTEP_STORE,
-	TASKSTEP_COMMIT,
-	TASKSTEP_VERIFY,
-	TASKSTEP_PRUNE,
-	TASKSTEP_FORGET,
-	TASKSTEP_EXTRACT,
-	TASKSTEP_GET_FILES,
-	TASKSTEP_KEY,
-	TASKSTEP_BOOT,
-	TASKSTEP_TEST_BEGIN,
-	TASKSTEP_TEST_END,
-	TASKSTEP_PIN,
-	TASKSTEP_GET_SETTINGS,
-	TASKSTEP_PRECOPY,
-	TASKSTEP_CATCH_UP,
-	TASKSTEP_SWITCH,
-	TASKSTEP_MIGRATE,
-	TASKSTEP_REPLICATE,
-	TASKSTEP_PROMOTE,
-	TASKSTEP_DEMOTE,
-	TASKSTEP_REPLICA_DROP,
-	TASKSTEP_COPY_CLAIM,
-	TASKSTEP_COPY_OUTDATE,
-	TASKSTEP_COPY_UPDATE,
-	TASKSTEP_COPY_RETIRE,
-	TASKSTEP_COPY_SETTLE,
-	TASKSTEP_UPDATE_MARK,
-	TASKSTEP_UPDATE_EMPTY,
-	TASKSTEP_UPDATE_RUN,
-	TASKSTEP_UPDATE_REBOOT,
-	TASKSTEP_UPDATE_CHECK,
-	TASKSTEP_UPDATE_RETURN,
-	TASKSTEP_UPDATE_REPORT,
-	TASKSTEP_HOST_SETUP,
-	TASKSTEP_HOST_TRUST,
-	TASKSTEP_HOST_REVOKE,
-	TASKSTEP_HA_SETUP,
-	TASKSTEP_UPDATE_HAND_OVER,
-	TASKSTEP_RESUME,
-	TASKSTEP_SETTLE,
-	TASKSTEP_CLEAN,
+	TASKSTEP_NONE,
+#define STEP(id, ...) TASKSTEP_##id,
+#define SESSION_STEP  STEP
+#include "core/commands/taskstep_table.h"
+	TASKSTEPS,
 };
 
 struct taskstep {
 	const char *name;
 	const char *keys; /* that must have a value, between blanks */
-	bool slow;        /* so its beginning is announced */
-	bool here;        /* only the admin machine works */
-	bool retried;     /* once, since a fault may be brief */
-	bool attended;    /* only the xendeck that planned it starts it */
+	const char *tool; /* for the preview, if it is always the same */
+	enum taskstep_id id;
+	bool slow;          /* so its beginning is announced */
+	bool here;          /* only the admin machine works */
+	bool retried;       /* once, since a fault may be brief */
+	bool attended;      /* only the xendeck that planned it starts it */
+	bool round;         /* of replication, with a limit of its own */
+	bool routine;       /* a job with only such steps is no news */
+	bool urgent;        /* it never queues behind other tasks */
+	bool minor;         /* its result is not that of the whole job */
+	bool reports;       /* all of its output is shown */
+	bool reboots;       /* its host */
+	bool places_disk;   /* the VM's disks are on its host afterwards */
+	bool replaces_disk; /* the VM has other data afterwards */
+	bool raises;        /* the generation of the VM's copy */
+	bool opens_store;   /* of backups */
+	bool edits_templates;
+	bool read_only; /* that setting does not stop it */
 };
 
-/* NULL for an unknown name, or for NULL. */
-const struct taskstep *taskstep_named(const char *name);
-/* Row i of the table; NULL after the last. */
-const struct taskstep *taskstep_at(size_t i);
-enum taskstep_id taskstep_id(const struct taskstep *step);
+extern const struct taskstep tasksteps[TASKSTEPS];
 
-/* As taskstep_named, for a step that is about to run with these KEY=VALUE
- * lines. NULL and why if it is unknown, or lacks a key. */
-const struct taskstep *
-taskstep_check(const char *name, const char *args, struct err *err);
+/* These return the empty row of TASKSTEP_NONE if there is no such step. */
+const struct taskstep *taskstep_named(const char *name);
+const struct taskstep *taskstep_of(const struct request *r);
+
+/* -1 if the step is unknown, or if a key is unknown, invalid or missing. */
+int taskstep_check(const struct taskstep *step, const struct stepargs *a,
+    struct err *err);
 
 #endif

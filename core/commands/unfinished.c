@@ -16,24 +16,23 @@ void
 unfinished_begin(struct buf *out, const struct request *r,
     const struct conf *conf)
 {
-	char title[TASK_VALUE], vm[TASK_VALUE];
+	struct arena mem = { NULL };
+	const struct stepargs a = stepcodec_read(&mem, r->body);
 
-	task_get(title, r->body, "title");
-	task_get(vm, r->body, "about");
 	buf_printf(out, "the job to %.*s is unfinished on %s\n",
-	    (int)strcspn(title, "\n"), title, conf->hosts[r->host].name);
-	task_put(out, "vm", vm);
+	    (int)strcspn(a.title, "\n"), a.title, conf->hosts[r->host].name);
+	STEP_PUT(out, .vm = a.about);
+	arena_free(&mem);
 }
 
 void
 unfinished_put(struct buf *out, const struct request *r,
     const struct conf *conf)
 {
-	task_put(out, "step", r->arg2);
-	task_put(out, "on", conf->hosts[r->host].name);
-	task_put(out, "text", r->arg);
-	task_put(out, "holds", r->name != NULL ? r->name : "");
-	task_put(out, "body", r->body);
+	STEP_PUT(out,
+	    .recovery.pending =
+		ONE_ITEM(pending_step, r->arg2, conf->hosts[r->host].name,
+		    r->arg, r->name != NULL ? r->name : "", r->body));
 }
 
 bool
@@ -41,8 +40,8 @@ unfinished_is_of(const struct notice *n, uint32_t cluster, const char *vm)
 {
 	char name[TASK_VALUE];
 
-	task_get(name, lines_of(n), "vm");
-	return n->cluster == cluster && strcmp(name, vm) == 0;
+	return n->cluster == cluster &&
+	    strcmp(STEP_NAME(name, lines_of(n), vm), vm) == 0;
 }
 
 static int
@@ -52,100 +51,106 @@ refuse(const struct notice *n, struct err *err)
 	    (int)strcspn(n->text, "\n"), n->text);
 }
 
+static bool
+holds_vm(const struct notice *n, const char *vm)
+{
+	struct arena mem = { NULL };
+	const struct recovery_args a =
+	    stepcodec_read(&mem, lines_of(n)).recovery;
+	bool found = false;
+
+	for (size_t i = 0; i < a.pending.n; i++)
+		found |= strcmp(a.pending.v[i].holds, vm) == 0;
+	arena_free(&mem);
+	return found;
+}
+
 int
 unfinished_check_vm(const struct model *m, uint32_t cluster, const char *vm,
     struct err *err)
 {
-	char name[TASK_VALUE];
-
 	for (const struct notice *n = NULL;
 	     (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
-		for (const char *at = lines_of(n); n->cluster == cluster &&
-		     (at = task_get(name, at, "holds")) != NULL;)
-			if (strcmp(name, vm) == 0)
-				return refuse(n, err);
+		if (n->cluster == cluster && holds_vm(n, vm))
+			return refuse(n, err);
 	return 0;
 }
 
 static bool
-names_path(const char *body, const char *path)
+names_path(const struct notice *n, const char *path)
 {
-	char to[TASK_VALUE];
+	struct arena mem = { NULL };
+	const struct recovery_args a =
+	    stepcodec_read(&mem, lines_of(n)).recovery;
+	bool found = false;
 
-	while ((body = task_get(to, body, "to")) != NULL)
-		if (strcmp(to, path) == 0)
-			return true;
-	return false;
+	for (size_t i = 0; i < a.pending.n; i++) {
+		const struct recovery_args step =
+		    stepcodec_read(&mem, a.pending.v[i].body).recovery;
+
+		for (size_t k = 0; k < step.renames.n; k++)
+			found |= strcmp(step.renames.v[k].to, path) == 0;
+	}
+	arena_free(&mem);
+	return found;
 }
 
 int
 unfinished_check_path(const struct model *m, const char *path, struct err *err)
 {
-	struct buf body;
-	int rc = 0;
-
-	buf_init(&body, TASK_MAX);
 	for (const struct notice *n = NULL;
-	     rc == 0 && (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
-		for (const char *at = lines_of(n);
-		     rc == 0 && (at = task_read(&body, at, "body")) != NULL;
-		     buf_clear(&body))
-			rc = names_path(body.p, path) ? refuse(n, err) : 0;
-	buf_free(&body);
-	return rc;
+	     (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
+		if (names_path(n, path))
+			return refuse(n, err);
+	return 0;
 }
 
-/* Reads what unfinished_put wrote after the step's name. */
-static const char *
-read_step(struct request *r, const char *at, const struct conf *conf)
+static void
+add_pending(struct plan *p, struct request *r, const struct pending_step *s,
+    struct arena *mem)
 {
-	char value[TASK_VALUE];
+	const struct stepargs a = stepcodec_read(mem, s->body);
+	char *why = x_asprintf("%s, left over from: %s", s->text, a.title);
 	struct buf body;
 
-	at = task_get(value, at, "on");
-	r->host = conf_find_host(conf, value);
-	at = task_get(value, at, "text");
-	r->arg = x_strdup(value);
-	at = task_get(value, at, "holds");
-	r->name = value[0] != '\0' ? x_strdup(value) : NULL;
-	buf_init(&body, TASK_MAX);
-	at = task_read(&body, at, "body");
-	if (task_get(value, body.p, "repair") == NULL)
-		task_put(&body, "repair", "yes");
+	buf_init(&body, SIZE_MAX / 4);
+	buf_puts(&body, s->body);
+	if (!a.recovery.repair)
+		STEP_PUT(&body, .recovery.repair = true);
+	r->name = s->holds[0] != '\0' ? x_strdup(s->holds) : NULL;
+	r->arg = x_strdup(s->text);
+	r->arg2 = x_strdup(s->name);
 	r->body = x_strdup(body.p);
+	plan_add(p, r, why);
 	buf_free(&body);
-	return at;
+	x_free(why);
 }
 
 int
 unfinished_plan(struct plan *p, const struct notice *n, unsigned flags,
     const struct model *m, struct err *err)
 {
-	const char *at = lines_of(n);
-	char name[TASK_VALUE];
+	struct arena mem = { NULL };
+	const struct recovery_args a =
+	    stepcodec_read(&mem, lines_of(n)).recovery;
 	size_t first = p->n;
 
-	while ((at = task_get(name, at, "step")) != NULL) {
+	for (size_t i = 0; i < a.pending.n; i++) {
 		struct request r;
-		char *why;
 
 		request_init(&r, REQ_TASK);
+		r.host = conf_find_host(model_conf(m), a.pending.v[i].host);
 		r.cluster = n->cluster;
 		r.value = strtoll(n->name, NULL, 16);
 		r.flags = REQUEST_RECOVERY | REQUEST_ALWAYS | flags;
-		r.arg2 = x_strdup(name);
-		at = read_step(&r, at, model_conf(m));
-		if (at == NULL || r.host == CONF_NO_HOST) {
-			request_free(&r);
-			plan_cut(p, first);
-			return err_set(err, ERR_FAILED,
-			    "%.*s, which is not in this configuration",
-			    (int)strcspn(n->text, "\n"), n->text);
-		}
-		task_get(name, r.body, "title");
-		why = x_asprintf("%s, left over from: %s", r.arg, name);
-		plan_add(p, &r, why);
-		x_free(why);
+		if (r.host != CONF_NO_HOST && a.pending.v[i].body[0] != '\0')
+			add_pending(p, &r, &a.pending.v[i], &mem);
 	}
-	return 0;
+	arena_free(&mem);
+	if (p->n - first == a.pending.n)
+		return 0;
+	plan_cut(p, first);
+	return err_set(err, ERR_FAILED,
+	    "%.*s, which is not in this configuration",
+	    (int)strcspn(n->text, "\n"), n->text);
 }

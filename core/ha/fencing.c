@@ -4,6 +4,7 @@
  * report, which the journal keeps. */
 #include "core/ha/fencing.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/mem.h"
@@ -138,14 +139,15 @@ add_test(struct plan *p, uint32_t host, const struct conf_host *c,
 {
 	struct request r;
 	struct buf device;
+	char seconds[16];
 
 	buf_init(&device, TASK_MAX);
-	task_put(&device, "agent", f->agent);
-	task_putf(&device, "seconds", "%d", f->timeout_ms / 1000);
-	task_put(&device, "options", f->options);
-	task_put(&device, "password_file", f->password_file);
-	task_put(&device, "secrets_file", f->secrets_file);
-	task_put(&device, "new_file", p->password_file);
+	snprintf(seconds, sizeof seconds, "%d", f->timeout_ms / 1000);
+	STEP_PUT(&device, .fence.agent = f->agent, .fence.seconds = seconds,
+	    .fence.options = f->options,
+	    .fence.password_file = f->password_file,
+	    .fence.secrets_file = f->secrets_file,
+	    .fence.new_file = p->password_file);
 	request_init(&r, REQ_FENCE);
 	r.host = host;
 	r.cluster = model_host(m, host)->cluster;

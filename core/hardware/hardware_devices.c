@@ -175,13 +175,12 @@ make_volume(struct hardware *h, const struct pool *pool, const char *vdev,
 	    volplan_make(task, &v, h->m, err) != 0)
 		return -1;
 	volplan_scratch_name(scratch, task, v.path);
-	args = &task_step(task, TASK_THEN_RESUME, "discard_new",
+	args = &task_step(task, TASK_THEN_RESUME, TASKSTEP_DISCARD_NEW,
 	    "remove the new volume")
 		    ->args;
-	task_put(args, "path", v.path);
-	task_put(args, "scratch_path", scratch);
-	task_put(args, "defined_on", model_host(h->m, h->host)->name);
-	task_put(args, "definition", def_of_vm(h->m, h->vm, h->host)->path);
+	STEP_PUT(args, .path = v.path, .recovery.scratch_path = scratch,
+	    .recovery.defined_on = model_host(h->m, h->host)->name,
+	    .recovery.definition = def_of_vm(h->m, h->vm, h->host)->path);
 	return 0;
 }
 

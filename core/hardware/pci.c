@@ -101,12 +101,11 @@ pci_plan(struct plan *p, enum pci_change change, const struct pci_device *d,
 	struct task t;
 
 	task_init(&t, p, model_conf(m), d->host);
-	task_put(&t.args, "change", changes[change].name);
-	task_put(&t.args, "device", d->address);
-	task_put(&t.args, "id", d->id);
-	task_put(&t.args, "vm", vm != NULL ? vm->name : NULL);
-	task_step(&t, TASK_FINISH, "pci", "%s %s %s", changes[change].name,
-	    d->address, changes[change].rest);
+	STEP_PUT(&t.args, .server.change = changes[change].name,
+	    .server.device = d->address, .id = d->id,
+	    .vm = vm != NULL ? vm->name : NULL);
+	task_step(&t, TASK_FINISH, TASKSTEP_PCI, "%s %s %s",
+	    changes[change].name, d->address, changes[change].rest);
 	return task_add(p, &t, "%s the PCI device %s", changes[change].name,
 	    d->address);
 }

@@ -49,9 +49,8 @@ haleave_hand_over(struct plan *p, const struct host *h, const struct model *m)
 		if (is_live_peer(model_host(m, i), h))
 			peer = model_host(m, i)->name;
 	task_init(&t, p, model_conf(m), h->id);
-	task_put(&t.args, "part", "hand-over");
-	task_put(&t.args, "peer", peer);
-	task_step(&t, TASK_PREPARE, "ha_setup",
+	STEP_PUT(&t.args, .part = "hand-over", .peer = peer);
+	task_step(&t, TASK_PREPARE, TASKSTEP_HA_SETUP,
 	    "let %s take guard over, then remove this host", peer);
 	task_add(p, &t, "hand %s over", h->name);
 	return peer;
@@ -66,11 +65,11 @@ add_revocations(struct task *t, const struct host *h, const struct model *m,
 
 		if (!is_live_peer(model_host(m, i), h))
 			continue;
-		s = task_step(t, TASK_PREPARE, "host_revoke",
+		s = task_step(t, TASK_PREPARE, TASKSTEP_HOST_REVOKE,
 		    "remove %s from root's %s", h->name, file);
 		s->host = i;
-		task_put(&s->args, "peer", h->name);
-		task_put(&s->args, "only", file);
+		STEP_PUT(&s->args, .peers = ONE_TEXT(h->name),
+		    .server.only = file);
 	}
 }
 
@@ -81,12 +80,13 @@ haleave_begin(struct plan *p, const struct host *h, const struct model *m)
 	struct task t;
 
 	task_init(&t, p, model_conf(m), h->id);
-	s = task_step(&t, TASK_PREPARE, "ha_setup",
+	s = task_step(&t, TASK_PREPARE, TASKSTEP_HA_SETUP,
 	    "take it out of Corosync and Pacemaker");
-	task_put(&s->args, "part", "part");
+	STEP_PUT(&s->args, .part = "part");
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (model_host(m, i)->health != HOST_LIVE)
-			task_put(&s->args, "down", model_host(m, i)->name);
+			STEP_PUT(&s->args,
+			    .server.down = ONE_TEXT(model_host(m, i)->name));
 	add_revocations(&t, h, m, "authorized_keys");
 	task_add(p, &t, "remove the host %s", h->name);
 }
@@ -104,12 +104,13 @@ haleave_end(struct plan *p, const struct host *h, const struct model *m)
 	buf_init(&entry, TASK_MAX);
 	hostentry_add(&entry, conf->clusters[h->cluster].name, &route);
 	task_init(&t, p, conf, h->id);
-	task_put(&t.args, "new_hosts", entry.p);
+	STEP_PUT(&t.args, .new_hosts = entry.p);
 	if (h->health == HOST_LIVE) {
-		struct task_step *s = task_step(&t, TASK_PREPARE, "ha_setup",
-		    "delete the cluster's settings, passwords and keys");
+		struct task_step *s =
+		    task_step(&t, TASK_PREPARE, TASKSTEP_HA_SETUP,
+			"delete the cluster's settings, passwords and keys");
 
-		task_put(&s->args, "part", "purge");
+		STEP_PUT(&s->args, .part = "purge");
 	}
 	add_revocations(&t, h, m, "known_hosts");
 	task_add(p, &t, "remove the host %s", h->name);

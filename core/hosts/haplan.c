@@ -23,10 +23,10 @@ add_step(struct task *t, const struct haplan *h, size_t node, const char *part,
     const char *text)
 {
 	struct task_step *s =
-	    task_step(t, TASK_PREPARE, "ha_setup", "%s", text);
+	    task_step(t, TASK_PREPARE, TASKSTEP_HA_SETUP, "%s", text);
 
 	s->host = h->stack.first + (uint32_t)node;
-	task_put(&s->args, "part", part);
+	STEP_PUT(&s->args, .part = part);
 	return &s->args;
 }
 
@@ -178,10 +178,10 @@ add_packages(struct plan *p, const struct haplan *h, size_t node)
 	if (text.len > 0) {
 		task_init(&t, p, h->stack.conf,
 		    h->stack.first + (uint32_t)node);
-		task_put(&t.args, "new_hosts", h->draft);
-		task_put(add_step(&t, h, node, "packages",
+		STEP_PUT(&t.args, .new_hosts = h->draft);
+		STEP_PUT(add_step(&t, h, node, "packages",
 			     "install Corosync, Pacemaker and guard's tools"),
-		    "packages", text.p);
+		    .server.packages = text.p);
 		task_add(p, &t, "set up HA on the hosts");
 	}
 	buf_free(&text);
@@ -206,10 +206,10 @@ add_logins(struct task *t, const struct haplan *h, size_t node)
 
 		if (i == node)
 			continue;
-		s = task_step(t, TASK_PREPARE, "host_trust",
+		s = task_step(t, TASK_PREPARE, TASKSTEP_HOST_TRUST,
 		    "let root log in to %s", name_of(h, i));
 		s->host = h->stack.first + (uint32_t)node;
-		task_put(&s->args, "peer", name_of(h, i));
+		STEP_PUT(&s->args, .peers = ONE_TEXT(name_of(h, i)));
 	}
 }
 
@@ -225,9 +225,9 @@ add_stack(struct task *t, const struct haplan *h)
 		"join all hosts with Corosync, over two links" :
 		"join all hosts with Corosync");
 	hacib_write(&text, &h->stack);
-	task_put(add_step(t, h, 0, "guard",
+	STEP_PUT(add_step(t, h, 0, "guard",
 		     "let Pacemaker fence hosts and run guard"),
-	    "cib", text.p);
+	    .server.cib = text.p);
 	buf_free(&text);
 }
 
@@ -246,7 +246,7 @@ haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
 		add_packages(p, h, i);
 	installed = p->n;
 	task_init(&t, p, h->stack.conf, h->stack.first);
-	task_put(&t.args, "new_hosts", h->draft);
+	STEP_PUT(&t.args, .new_hosts = h->draft);
 	for (size_t i = 0; i < h->stack.n; i++) {
 		add_software(&t, h, i);
 		add_logins(&t, h, i);
@@ -283,12 +283,12 @@ haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 	hacib_write_idle(&cib);
 	task_init(&t, p, h->stack.conf, h->stack.first);
 	if (conf_self(h->stack.conf) == CONF_NO_HOST)
-		task_put(&t.args, "new_hosts", h->draft);
+		STEP_PUT(&t.args, .new_hosts = h->draft);
 	for (size_t i = 0; i < h->stack.n; i++)
 		if (server_has(&h->stack.nodes[i], "stack", "running"))
-			task_put(add_step(&t, h, i, "stop",
+			STEP_PUT(add_step(&t, h, i, "stop",
 				     "stop guard and Pacemaker's fencing"),
-			    "cib", cib.p);
+			    .server.cib = cib.p);
 	for (size_t i = 0; i < h->stack.n; i++)
 		if (server_has(&h->stack.nodes[i], "machine", "boot"))
 			add_step(&t, h, i, "leave",
@@ -366,7 +366,7 @@ haplan_join(struct plan *p, struct haplan *h)
 	plan_require(p, before);
 	before = p->n;
 	task_init(&t, p, s->conf, s->first);
-	task_put(&t.args, "new_hosts", h->draft);
+	STEP_PUT(&t.args, .new_hosts = h->draft);
 	for (size_t i = 0; i < s->n; i++) {
 		if (joins(s, i))
 			add_software(&t, h, i);
@@ -380,7 +380,7 @@ haplan_join(struct plan *p, struct haplan *h)
 	for (size_t i = 0; i < s->n; i++) {
 		if (!joins(s, i))
 			continue;
-		task_put(args, "peer", name_of(h, i));
+		STEP_PUT(args, .peers = ONE_TEXT(name_of(h, i)));
 		buf_printf(&h->warnings,
 		    "%s joins HA: it gets the passwords, and is powered off if "
 		    "it is lost.\n",

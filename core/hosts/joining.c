@@ -340,13 +340,10 @@ warn_of_server(const struct builder *b, const struct member *x)
 static void
 put_goal(struct buf *args, const struct server_goal *g)
 {
-	task_putf(args, "dom0_kb", "%" PRId64, g->dom0_kb);
-	task_put(args, "bridge", g->bridge);
-	task_put(args, "forwarding", g->forwarding ? "yes" : NULL);
-	task_put(args, "group", g->group);
-	task_put(args, "pool_name", g->pool);
-	task_put(args, "device", g->disk);
-	task_putf(args, "pool_kb", "%" PRId64, g->pool_kb);
+	STEP_PUT(args, .server.dom0_kb = g->dom0_kb, .server.bridge = g->bridge,
+	    .server.forwarding = g->forwarding, .server.group = g->group,
+	    .server.pool_name = g->pool, .server.device = g->disk,
+	    .server.pool_kb = g->pool_kb);
 }
 
 static int
@@ -369,8 +366,9 @@ add_part(struct builder *b, struct task *t, const struct member *x,
 	warn_of_part(b, x, part);
 	if (part == PROVISION_POOL)
 		b->last_pool = (uint32_t)(b->p->n + t->n);
-	task_put(&task_step(t, TASK_PREPARE, "host_setup", "%s", text)->args,
-	    "part", provision_names[part]);
+	STEP_PUT(&task_step(t, TASK_PREPARE, TASKSTEP_HOST_SETUP, "%s", text)
+		      ->args,
+	    .part = provision_names[part]);
 	return 0;
 }
 
@@ -402,7 +400,7 @@ add_server(struct builder *b, struct member *x)
 	if (choose_goal(b, x) != 0 || check_peers(b, x) != 0)
 		return -1;
 	task_init(&t, b->p, model_conf(b->m), x->host);
-	task_put(&t.args, "new_hosts", b->j->draft);
+	STEP_PUT(&t.args, .new_hosts = b->j->draft);
 	put_goal(&t.args, &x->server.goal);
 	for (enum provision_part part = 0; rc == 0 && part <= PROVISION_REBOOT;
 	     part++)
@@ -428,7 +426,7 @@ add_logins(const struct builder *b)
 	struct task t;
 
 	task_init(&t, b->p, model_conf(b->m), j->members->host);
-	task_put(&t.args, "new_hosts", j->draft);
+	STEP_PUT(&t.args, .new_hosts = j->draft);
 	for (const struct member *x = j->members; x < j->members + j->n; x++)
 		for (size_t i = 0; i < j->n; i++) {
 			const char *peer = name_of(b, &j->members[i]);
@@ -436,10 +434,10 @@ add_logins(const struct builder *b)
 
 			if (x->logins[i] == PEER_LOGIN_WORKS)
 				continue;
-			s = task_step(&t, TASK_PREPARE, "host_trust",
+			s = task_step(&t, TASK_PREPARE, TASKSTEP_HOST_TRUST,
 			    "let root log in to %s, for migrations", peer);
 			s->host = x->host;
-			task_put(&s->args, "peer", peer);
+			STEP_PUT(&s->args, .peers = ONE_TEXT(peer));
 		}
 	if (t.n == 0) {
 		task_free(&t);

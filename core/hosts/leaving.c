@@ -155,21 +155,21 @@ leaving_plan(struct plan *p, const struct host *h, const struct model *m)
 
 	task_init(&t, p, model_conf(m), h->id);
 	if (h->health == HOST_LIVE) {
-		s = task_step(&t, TASK_PREPARE, "host_revoke",
+		s = task_step(&t, TASK_PREPARE, TASKSTEP_HOST_REVOKE,
 		    "remove the SSH keys of the other hosts");
 		for (uint32_t i = 0; i < model_nhosts(m); i++)
 			if (is_peer(model_host(m, i), h))
-				task_put(&s->args, "peer",
-				    model_host(m, i)->name);
+				STEP_PUT(&s->args,
+				    .peers = ONE_TEXT(model_host(m, i)->name));
 	}
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		if (!is_peer(model_host(m, i), h) ||
 		    model_host(m, i)->health != HOST_LIVE)
 			continue;
-		s = task_step(&t, TASK_PREPARE, "host_revoke",
+		s = task_step(&t, TASK_PREPARE, TASKSTEP_HOST_REVOKE,
 		    "remove the SSH keys of %s", h->name);
 		s->host = i;
-		task_put(&s->args, "peer", h->name);
+		STEP_PUT(&s->args, .peers = ONE_TEXT(h->name));
 	}
 	task_add(p, &t, "remove the host %s", h->name);
 }

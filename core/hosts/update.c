@@ -246,12 +246,12 @@ put_expectations(struct buf *args, const struct host *h, const struct model *m)
 	while ((f = hostsetup_next(model_setup(m, h->id), "link", NULL, f)) !=
 	    NULL)
 		if (strcmp(f->value, "bridge") == 0)
-			task_put(args, "bridge", f->key);
+			STEP_PUT(args, .update.bridges = ONE_TEXT(f->key));
 	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
 	     p++)
 		if (p->host == h->id &&
 		    (!pool_has_files(p) || p->declared != NULL))
-			task_put(args, "expected_pool", p->name);
+			STEP_PUT(args, .update.pools = ONE_TEXT(p->name));
 }
 
 static const char *
@@ -269,13 +269,15 @@ put_mark(struct task_step *s, const char *stage, const struct update *u,
     const struct model *m)
 {
 	const struct host *h = model_host(m, s->host);
-	char hash[HASH_TEXT];
+	char hash[HASH_TEXT], *mark = NULL;
 
 	hash_command(hash, u);
-	task_put(&s->args, "hostname", hostname_of(h));
 	if (stage != NULL)
-		task_putf(&s->args, "mark", "%s %s %s", stage, hash,
+		mark = x_asprintf("%s %s %s", stage, hash,
 		    may_have_saved(h, u, m) ? "save" : "-");
+	STEP_PUT(&s->args, .update.hostname = hostname_of(h),
+	    .update.mark = mark);
+	x_free(mark);
 }
 
 static void
@@ -290,7 +292,7 @@ add_marks(struct plan *p, const struct update *u, const uint32_t *hosts,
 
 		if (only_returns(model_host(m, hosts[i]), u, m))
 			continue;
-		s = task_step(&t, TASK_PREPARE, "update_mark",
+		s = task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_MARK,
 		    "record that its update is pending");
 		s->host = hosts[i];
 		put_mark(s, "pending", u, m);
@@ -301,13 +303,14 @@ add_marks(struct plan *p, const struct update *u, const uint32_t *hosts,
 static void
 add_upgrade(struct task *t, const struct update *u, const struct model *m)
 {
-	task_step(t, TASK_PREPARE, "update_empty", "move its VMs away (%s)",
-	    fate_of_stuck(u));
-	task_put(&task_step(t, TASK_PREPARE, "update_run", "run %s",
+	task_step(t, TASK_PREPARE, TASKSTEP_UPDATE_EMPTY,
+	    "move its VMs away (%s)", fate_of_stuck(u));
+	STEP_PUT(&task_step(t, TASK_PREPARE, TASKSTEP_UPDATE_RUN, "run %s",
 		     u->command != NULL ? u->command : "apt-get dist-upgrade")
 		      ->args,
-	    "command", command_of(u));
-	put_mark(task_step(t, TASK_PREPARE, "update_reboot", "reboot it"),
+	    .update.command = command_of(u));
+	put_mark(task_step(t, TASK_PREPARE, TASKSTEP_UPDATE_REBOOT,
+		     "reboot it"),
 	    "rebooted", u, m);
 }
 
@@ -319,25 +322,24 @@ add_host(struct plan *p, const struct update *u, const struct host *h,
 	struct task t;
 
 	task_init(&t, p, model_conf(m), h->id);
-	task_put(&t.args, "stuck", u->stuck);
-	task_put(&t.args, "with_disks", u->with_disks ? "yes" : NULL);
-	task_put(&t.args, "cold", u->cold ? "yes" : NULL);
-	task_put(&t.args, "own_vm", own_id("guest", m));
+	STEP_PUT(&t.args, .update.stuck = u->stuck,
+	    .update.with_disks = u->with_disks, .update.cold = u->cold,
+	    .update.own_vm = own_id("guest", m));
 	buf_puts(&t.args, names);
 	if (!only_returns(h, u, m))
 		add_upgrade(&t, u, m);
-	put_expectations(&task_step(&t, TASK_PREPARE, "update_check",
+	put_expectations(&task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_CHECK,
 			     "wait for Xen, its storage and its bridges")
 			      ->args,
 	    h, m);
-	task_put(&task_step(&t, TASK_PREPARE, "update_return",
+	STEP_PUT(&task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_RETURN,
 		     "move its VMs back")
 		      ->args,
-	    "stuck", may_have_saved(h, u, m) ? "save" : NULL);
-	put_mark(task_step(&t, TASK_PREPARE, "update_mark",
+	    .update.stuck = may_have_saved(h, u, m) ? "save" : NULL);
+	put_mark(task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_MARK,
 		     "record that its update is done"),
 	    NULL, u, m);
-	task_step(&t, TASK_THEN_RESUME, "update_report",
+	task_step(&t, TASK_THEN_RESUME, TASKSTEP_UPDATE_REPORT,
 	    "report the state of each host");
 	task_add(p, &t, "update %s", h->name);
 	if (first > 0)
@@ -350,19 +352,21 @@ add_hand_over(struct plan *p, const struct update *u, const struct host *h,
 {
 	const struct host *successor = find_successor(h, m);
 	const char *peer = successor != NULL ? successor->name : "";
+	char *stuck = x_asprintf("--stuck=%s", u->stuck);
+	char *run =
+	    u->command != NULL ? x_asprintf("--run=%s", u->command) : NULL;
+	const char *const words[] = { stuck,
+		u->with_disks ? "--with-disks" : NULL,
+		u->cold ? "--cold" : NULL, run };
 	uint32_t first = (uint32_t)p->n;
 	struct task t;
 
 	task_init(&t, p, model_conf(m), h->id);
-	task_put(&t.args, "peer", peer);
-	task_putf(&t.args, "word", "--stuck=%s", u->stuck);
-	if (u->with_disks)
-		task_put(&t.args, "word", "--with-disks");
-	if (u->cold)
-		task_put(&t.args, "word", "--cold");
-	if (u->command != NULL)
-		task_putf(&t.args, "word", "--run=%s", u->command);
-	task_step(&t, TASK_PREPARE, "update_hand_over",
+	STEP_PUT(&t.args, .peer = peer,
+	    .update.words = { words, sizeof words / sizeof *words });
+	x_free(stuck);
+	x_free(run);
+	task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_HAND_OVER,
 	    "let %s take guard over, then update and reboot it", peer);
 	task_add(p, &t, "hand %s over", h->name);
 	plan_after(p, first, first - 1);
@@ -380,7 +384,8 @@ add_hosts(struct plan *p, const struct update *u, const uint32_t *hosts,
 	    x_asprintf("update %s", model_host(m, hosts[0])->name);
 	buf_init(&names, TASK_MAX);
 	for (size_t i = 0; i < n; i++)
-		task_put(&names, "update", model_host(m, hosts[i])->name);
+		STEP_PUT(&names,
+		    .update.hosts = ONE_TEXT(model_host(m, hosts[i])->name));
 	add_marks(p, u, hosts, n, m);
 	for (size_t i = 0; i < n; i++)
 		if (turn_of(model_host(m, hosts[i]), u, m) != TURN_LAST)

@@ -61,10 +61,8 @@ job_step_is_long(const struct job_step *s)
 		[REQ_PACEMAKER] = true,
 		[REQ_FENCE] = true };
 	const struct request *r = &s->plan.req;
-	const struct taskstep *step =
-	    r->op == REQ_TASK ? taskstep_named(r->arg2) : NULL;
 
-	return step != NULL ? step->slow : ops[r->op];
+	return taskstep_of(r)->slow || ops[r->op];
 }
 
 /* A title begins with a verb in the imperative. */
@@ -112,18 +110,15 @@ static const char *const past[][2] = {
 static int64_t
 stored_kb(const struct job *job)
 {
-	char value[TASK_VALUE];
 	int64_t kb = 0;
 
 	for (size_t i = 0; i < job->nsteps; i++) {
 		const struct request *r = &job->steps[i].plan.req;
-		long long size;
+		int64_t size;
 
-		if (r->op != REQ_TASK || r->arg2 == NULL ||
-		    strcmp(r->arg2, "store") != 0)
+		if (taskstep_of(r)->id != TASKSTEP_STORE)
 			continue;
-		task_get(value, r->body, "size");
-		size = strtoll(value, NULL, 10);
+		size = STEP_NUMBER(r->body, backup.size_kb);
 		if (size <= 0 || size > INT64_MAX - kb)
 			return 0;
 		kb += size;

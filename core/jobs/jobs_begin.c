@@ -387,15 +387,6 @@ jobs_intent_written(struct jobs_at *a, const char *error, struct mono now)
 /* --- Its turns -------------------------------------------------------------- */
 
 static bool
-is_attended(const struct request *r)
-{
-	const struct taskstep *step =
-	    r->op == REQ_TASK ? taskstep_named(r->arg2) : NULL;
-
-	return step != NULL && step->attended;
-}
-
-static bool
 is_dropped(struct jobs_at *a, const struct jobs_turn *t)
 {
 	bool wanted = jobs_ends_handover(a) || step_recovers(a->s);
@@ -410,7 +401,7 @@ is_dropped(struct jobs_at *a, const struct jobs_turn *t)
 	else if (a->n->old && !jobs_may_be_needed(a, t))
 		jobs_skip(a, t, "not started because the job was unattended "
 		    "for more than an hour");
-	else if (a->n->job->adopted && is_attended(&a->s->plan.req))
+	else if (a->n->job->adopted && taskstep_of(&a->s->plan.req)->attended)
 		jobs_skip(a, t, "not started because its command was interrupted; "
 		    "run that again");
 	else if (move_window_check(t->m, &a->s->plan.req, &err) != 0)

@@ -300,9 +300,7 @@ says_it_all(const struct job *job, const struct job_step *last)
 		    (r->op == REQ_RELEASE && !has_task(job)));
 	return job_step_has_result(job, (size_t)(last - job->steps)) &&
 	    (last->state != STEP_DONE ||
-	    (task_is_same(&job->steps[0].plan.req, r) && r->arg2 != NULL &&
-	    strcmp(r->arg2, "rename") != 0 && strcmp(r->arg2, "remove") != 0 &&
-	    strcmp(r->arg2, "commit") != 0));
+	    (task_is_same(&job->steps[0].plan.req, r) && !taskstep_of(r)->minor));
 }
 
 /* Who is off because of it, how far it came, where it was about several VMs, and the

@@ -113,15 +113,13 @@ jobs_name_notices(const struct job_effect *e, const struct model *m,
 {
 	const struct job_step *s = &e->job->steps[e->step];
 	const struct request *r = &s->plan.req;
-	char value[TASK_VALUE];
 	bool renamed, deleted;
 
 	if (e->record != RECORD_OUTCOME || s->result != STEP_DONE ||
 	    r->name == NULL)
 		return;
 	renamed = renames(r, m);
-	deleted =
-	    r->op == REQ_TASK && task_get(value, r->body, "deletes") != NULL;
+	deleted = r->op == REQ_TASK && STEP_HAS(r->body, deletes);
 	if (renamed)
 		to->put(to->arg,
 		    &(struct notice){ NOTICE_RENAMED, r->cluster, r->arg,

@@ -2,6 +2,7 @@
  * the steps of older jobs. */
 #include <string.h>
 
+#include "core/commands/taskstep.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
@@ -141,9 +142,7 @@ host_with_data(const struct job_effect *e)
 	if (r->op == REQ_MIGRATE)
 		return r->to;
 	return r->op == REQ_START || r->op == REQ_RESTORE ||
-		(r->op == REQ_TASK &&
-		    (strcmp(r->arg2, "rename") == 0 ||
-			strcmp(r->arg2, "switch") == 0)) ?
+		taskstep_of(r)->places_disk ?
 	    r->host :
 	    REQUEST_NO_HOST;
 }

@@ -4,23 +4,23 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/defpending.h"
 #include "core/pools/copies.h"
+#include "core/pools/generation.h"
 #include "core/pools/replicate.h"
 
 struct news {
 	const struct job_step *step;
 	const struct notice_sink *to;
 	const struct model *m;
-	char vm[TASK_VALUE], host[TASK_VALUE]; /* of the replica */
+	enum taskstep_id id;
+	struct stepargs args;
+	struct arena mem;
+	char vm[TASK_VALUE];
+	const char *host; /* of the replica */
 };
-
-static bool
-is_called(const struct news *x, const char *name)
-{
-	return strcmp(x->step->plan.req.arg2, name) == 0;
-}
 
 /* A text of NULL withdraws it. */
 static void
@@ -57,22 +57,18 @@ withdraw(const struct news *x, enum notice_kind kind, const char *host)
 static void
 put_replica(const struct news *x, const char *host, int64_t ms)
 {
-	char source[TASK_VALUE];
-	struct buf record;
+	const char *record = x->args.replica.record;
+	char *source = x_strndup(record, strcspn(record, "\n"));
 
-	buf_init(&record, TASK_MAX);
-	task_read(&record, x->step->plan.req.body, "record");
-	if (record.len > 0) {
-		snprintf(source, sizeof source, "%.*s",
-		    (int)strcspn(record.p, "\n"), record.p);
+	if (record[0] != '\0') {
 		if (has_records(x, host))
 			withdraw(x, NOTICE_REPLICA, host);
 		else
-			put(x, NOTICE_REPLICA, host, record.p, ms);
+			put(x, NOTICE_REPLICA, host, record, ms);
 		put(x, NOTICE_REPLICATED, host, source, ms);
 	}
 	put(x, NOTICE_REPLICA_TRIED, host, "", ms);
-	buf_free(&record);
+	x_free(source);
 }
 
 static void
@@ -86,11 +82,11 @@ withdraw_replica(const struct news *x)
 static struct uuid
 uuid_of(const struct news *x)
 {
-	char text[TASK_VALUE];
 	struct uuid uuid;
 
-	task_get(text, x->step->plan.req.body, "copy_uuid");
-	return uuid_parse(&uuid, text) == 0 ? uuid : (struct uuid){ { 0 } };
+	return uuid_parse(&uuid, x->args.copy.uuid) == 0 ?
+	    uuid :
+	    (struct uuid){ { 0 } };
 }
 
 /* The step has given the host the whole definition. */
@@ -110,39 +106,18 @@ withdraw_pending(struct news *x)
 static void
 cache_generation(struct news *x, uint32_t host)
 {
-	const char *args = x->step->plan.req.body, *at = args;
+	const struct copy_args *copy = &x->args.copy;
 	const struct uuid uuid = uuid_of(x);
-	char value[TASK_VALUE], boot_id[TASK_VALUE];
-	struct arena a = { NULL };
 	struct copyrecord r;
 
-	task_get(x->vm, args, "about");
-	copyrecord_init(&r, x->vm, &uuid);
-	r.role = COPYRECORD_CURRENT;
-	task_get(value, args, "generation");
-	if (host >= model_nhosts(x->m) || !lineage_parse(&r.lineage, value) ||
-	    task_get(value, args, "generation_token") == NULL)
+	copyrecord_init(&r, x->args.about, &uuid);
+	if (host >= model_nhosts(x->m) ||
+	    !lineage_parse(&r.lineage, copy->generation) ||
+	    copy->generation_token[0] == '\0')
 		return;
-	lineage_raise(&r.lineage, (uint32_t)strtoul(value, NULL, 16));
-	task_get(boot_id, args, "boot_id");
-	while ((at = task_get(value, at, "peer")) != NULL)
-		copyrecord_set_peer(&r, &a, value, boot_id);
-	for (at = args; (at = task_get(value, at, "overrules")) != NULL;)
-		copyrecord_add(&r.overruled, &a, arena_strdup(&a, value));
+	generation_raise(&r, &x->mem, model_host(x->m, host)->name, &x->args,
+	    0);
 	copyindex_cache(x->m, host, &r, x->to);
-	arena_free(&a);
-}
-
-static void
-put_generation(struct news *x)
-{
-	const struct request *r = &x->step->plan.req;
-
-	if (is_called(x, "migrate"))
-		cache_generation(x, r->to);
-	else if (is_called(x, "switch") || is_called(x, REPLICATE_PROMOTE) ||
-	    is_called(x, COPIES_CLAIM))
-		cache_generation(x, r->host);
 }
 
 static void
@@ -158,29 +133,23 @@ put_success(struct news *x, const struct model *m)
 {
 	const struct request *r = &x->step->plan.req;
 	int64_t began_ms = x->step->began_ms;
-	char value[TASK_VALUE];
 
 	withdraw_pending(x);
-	if (is_called(x, REPLICATE_ROUND)) {
+	if (x->id == TASKSTEP_REPLICATE) {
 		put_replica(x, x->host, began_ms);
 		if (notice_find(m, NOTICE_RAN, r->cluster, x->vm) == NULL)
 			put_origin(x, model_host(m, r->host)->name);
-	} else if (is_called(x, REPLICATE_DEMOTE)) {
+	} else if (x->id == TASKSTEP_DEMOTE) {
 		put(x, NOTICE_REPLICA_TRIED, x->host, "", began_ms);
 		withdraw(x, NOTICE_OUTDATED, x->host);
-	} else if (is_called(x, REPLICATE_PROMOTE)) {
-		task_get(value, r->body, "outdates");
+	} else if (x->id == TASKSTEP_PROMOTE) {
 		if (!has_records(x, x->host))
-			put(x, NOTICE_OUTDATED, value, x->host, began_ms);
+			put(x, NOTICE_OUTDATED, x->args.replica.outdates,
+			    x->host, began_ms);
 		put_origin(x, x->host);
 		withdraw_replica(x);
-	} else if (is_called(x, "migrate") || is_called(x, "switch")) {
-		int64_t ms;
-
-		task_get(value, r->body, "replica_ms");
-		ms = strtoll(value, NULL, 10);
-		task_get(value, r->body, "source");
-		put_replica(x, value, ms);
+	} else if (x->id == TASKSTEP_MIGRATE || x->id == TASKSTEP_SWITCH) {
+		put_replica(x, x->args.source, x->args.replica.ms);
 		withdraw_replica(x);
 	}
 }
@@ -210,39 +179,45 @@ put_deletion(struct news *x, const struct model *m)
 }
 
 /* A deletion counts from its intent: half a replica must not be promised. */
+static void
+follow_replica(struct news *x, const struct job_effect *e)
+{
+	const struct job_step *s = x->step;
+	bool deletes =
+	    x->id == TASKSTEP_REPLICA_DROP && x->args.replica.cause[0] == '\0';
+
+	snprintf(x->vm, sizeof x->vm, "%s", x->args.vm);
+	x->host = x->args.replica.host;
+	if (e->record == RECORD_INTENT && deletes)
+		withdraw_replica(x);
+	if (e->record != RECORD_OUTCOME || deletes)
+		return;
+	if (s->result == STEP_DONE)
+		put_success(x, x->m);
+	else if (s->result != STEP_SKIPPED &&
+	    (x->id == TASKSTEP_REPLICATE || x->id == TASKSTEP_REPLICA_DROP ||
+		x->id == TASKSTEP_DEMOTE))
+		put(x, NOTICE_REPLICA_TRIED, x->host, s->outcome,
+		    s->began_ms > 0 ? s->began_ms : e->job->made_ms);
+}
+
 void
 jobs_replica_notices(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to)
 {
-	struct news x = { &e->job->steps[e->step], to, m, "", "" };
-	const struct request *r = &x.step->plan.req;
-	char value[TASK_VALUE];
-	bool deletes;
+	const struct job_step *s = &e->job->steps[e->step];
+	const struct request *r = &s->plan.req;
+	struct news x = { s, to, m, taskstep_of(r)->id, .host = "" };
+	bool done = s->result == STEP_DONE;
 
-	if (r->op == REQ_START && x.step->result == STEP_DONE)
+	x.args = stepcodec_read(&x.mem, request_runs_task(r) ? r->body : NULL);
+	if (done && r->op == REQ_START)
 		put_start(&x, m);
-	if (r->op == REQ_TASK && r->name != NULL &&
-	    x.step->result == STEP_DONE &&
-	    task_get(value, r->body, "deletes") != NULL)
+	if (done && r->name != NULL && x.args.deletes)
 		put_deletion(&x, m);
-	if (request_runs_task(r) && e->record == RECORD_OUTCOME &&
-	    x.step->result == STEP_DONE)
-		put_generation(&x);
-	if (!request_runs_task(r) || step_recovers(x.step) ||
-	    task_get(x.host, r->body, "replica_on") == NULL)
-		return;
-	task_get(x.vm, r->body, "vm");
-	deletes = is_called(&x, REPLICATE_DROP) &&
-	    task_get(value, r->body, "cause") == NULL;
-	if (e->record == RECORD_INTENT && deletes)
-		withdraw_replica(&x);
-	if (e->record != RECORD_OUTCOME || deletes)
-		return;
-	if (x.step->result == STEP_DONE)
-		put_success(&x, m);
-	else if (x.step->result != STEP_SKIPPED &&
-	    (is_called(&x, REPLICATE_ROUND) || is_called(&x, REPLICATE_DROP) ||
-		is_called(&x, REPLICATE_DEMOTE)))
-		put(&x, NOTICE_REPLICA_TRIED, x.host, x.step->outcome,
-		    x.step->began_ms > 0 ? x.step->began_ms : e->job->made_ms);
+	if (done && e->record == RECORD_OUTCOME && tasksteps[x.id].raises)
+		cache_generation(&x, r->op == REQ_MIGRATE ? r->to : r->host);
+	if (!step_recovers(s) && x.args.replica.host[0] != '\0')
+		follow_replica(&x, e);
+	arena_free(&x.mem);
 }

@@ -89,14 +89,11 @@ enum kind { KIND_OTHER, KIND_START, KIND_MIGRATION, KIND_WAIT, KIND_FENCE,
 
 /* A long backup must hold up neither replication nor a failover. */
 static enum kind
-kind_of_task(const char *name)
+kind_of_task(const struct taskstep *step)
 {
-	if (name != NULL && strcmp(name, REPLICATE_ROUND) == 0)
+	if (step->round)
 		return KIND_ROUND;
-	return name != NULL && (strcmp(name, REPLICATE_PROMOTE) == 0 ||
-	    strcmp(name, REPLICATE_DEMOTE) == 0 ||
-	    strcmp(name, COPIES_CLAIM) == 0 || strcmp(name, "test_end") == 0 ||
-	    strcmp(name, COPIES_UPDATE) == 0) ? KIND_OTHER : KIND_TASK;
+	return step->urgent ? KIND_OTHER : KIND_TASK;
 }
 
 static enum kind
@@ -107,7 +104,7 @@ kind_of(const struct job_step *s)
 	if (s->plan.req.op == REQ_FENCE)
 		return KIND_FENCE;
 	if (s->plan.req.op == REQ_TASK)
-		return kind_of_task(s->plan.req.arg2);
+		return kind_of_task(taskstep_of(&s->plan.req));
 	return s->plan.req.op == REQ_START ? KIND_START :
 	    s->plan.req.op == REQ_MIGRATE ? KIND_MIGRATION : KIND_OTHER;
 }
@@ -171,9 +168,8 @@ is_same_store(const struct request *a, const struct request *b)
 {
 	char own[TASK_VALUE], other[TASK_VALUE];
 
-	task_get(own, a->body, "store");
-	task_get(other, b->body, "store");
-	return strcmp(own, other) == 0;
+	return strcmp(STEP_NAME(own, a->body, backup.store),
+	    STEP_NAME(other, b->body, backup.store)) == 0;
 }
 
 bool

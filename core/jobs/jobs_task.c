@@ -92,12 +92,6 @@ is_pending(const struct job *job, size_t step)
 		jobs_task_failure(job, step) != SIZE_MAX);
 }
 
-static bool
-is_called(const struct job_step *s, const char *name)
-{
-	return s->plan.req.arg2 != NULL && strcmp(s->plan.req.arg2, name) == 0;
-}
-
 bool
 jobs_recovery_waits(struct jobs_at *a, const struct jobs_turn *t)
 {
@@ -112,7 +106,8 @@ jobs_recovery_waits(struct jobs_at *a, const struct jobs_turn *t)
 		return true;
 	}
 	for (size_t i = x.recovery; i < a->i; i++)
-		if (is_called(&job->steps[i], TASK_SETTLE) &&
+		if (taskstep_of(&job->steps[i].plan.req)->id ==
+			TASKSTEP_SETTLE &&
 		    is_pending(job, i)) {
 			jobs_skip(a, t, "left for: xendeck volume repair");
 			return true;
@@ -166,7 +161,7 @@ put_attempt(struct notice n, enum notice_kind kind, const struct job_step *s,
 {
 	char title[TASK_VALUE], text[2 * TASK_VALUE] = "";
 
-	task_get(title, s->plan.req.body, "title");
+	STEP_NAME(title, s->plan.req.body, title);
 	if (s->result != STEP_DONE &&
 	    (strstr(s->outcome, title) != NULL ||
 		restoretest_verdict(s->outcome) != NULL))
@@ -194,12 +189,12 @@ put_backup_notices(const struct job *job, size_t step, const struct model *m,
 		model_host(m, s->plan.req.host)->cluster,
 		.until_ms = job->made_ms + NOTICE_LASTING_MS };
 
-	task_get(vm, args, "vm");
-	if (task_get(store, args, "store") == NULL)
+	STEP_NAME(vm, args, vm);
+	if (STEP_NAME(store, args, backup.store)[0] == '\0')
 		strcpy(store, CONFSTORE_MAIN);
 	n.name = backupstate_name(name, store, vm);
 	n.text = backupstate_place(model_conf(m), store);
-	task_get(value, args, "records");
+	STEP_NAME(value, args, backup.records);
 	if (strcmp(value, "backup") == 0) {
 		put_attempt(n, NOTICE_BACKUP_TRIED, s, to);
 		if (s->result == STEP_DONE)
@@ -213,8 +208,8 @@ put_backup_notices(const struct job *job, size_t step, const struct model *m,
 		if (n.text != NULL)
 			to->put(to->arg, &n);
 	} else if (s->result == STEP_DONE &&
-	    task_get(value, args, "newest_left_ms") != NULL) {
-		n.until_ms = strtoll(value, NULL, 10);
+	    STEP_HAS(args, backup.newest_left_ms)) {
+		n.until_ms = STEP_NUMBER(args, backup.newest_left_ms);
 		if (n.until_ms != 0)
 			n.until_ms += NOTICE_LASTING_MS;
 		to->put(to->arg, &n);
@@ -226,28 +221,24 @@ static void
 put_snapshot_notice(const struct job_step *s, const struct model *m,
     const struct notice_sink *to)
 {
-	static const struct {
-		const char *step, *key;
-		bool takes;
-	} uses[] = { { "snapshot", "to", true },
-		{ "rollback", "snapshot", false },
-		{ "remove", "path", false } };
 	const struct request *r = &s->plan.req;
-	char path[TASK_VALUE];
+	enum taskstep_id id = taskstep_of(r)->id;
+	char path[TASK_VALUE] = "";
 	const char *name;
 
-	for (size_t i = 0; s->result == STEP_DONE && r->op == REQ_TASK &&
-	     i < sizeof uses / sizeof *uses;
-	     i++)
-		if (strcmp(r->arg2, uses[i].step) == 0 &&
-		    task_get(path, r->body, uses[i].key) != NULL &&
-		    (name = strstr(path, "/snap.")) != NULL)
-			to->put(to->arg,
-			    &(struct notice){ NOTICE_SNAPSHOT,
-				model_host(m, r->host)->cluster, name + 1, "",
-				uses[i].takes ?
-				    model_wall_ms(m) + NOTICE_LASTING_MS :
-				    0 });
+	if (id == TASKSTEP_SNAPSHOT)
+		STEP_NAME(path, r->body, to);
+	else if (id == TASKSTEP_ROLLBACK)
+		STEP_NAME(path, r->body, volume.snapshot);
+	else if (id == TASKSTEP_REMOVE)
+		STEP_NAME(path, r->body, path);
+	if (s->result == STEP_DONE && (name = strstr(path, "/snap.")) != NULL)
+		to->put(to->arg,
+		    &(struct notice){ NOTICE_SNAPSHOT,
+			model_host(m, r->host)->cluster, name + 1, "",
+			id == TASKSTEP_SNAPSHOT ?
+			    model_wall_ms(m) + NOTICE_LASTING_MS :
+			    0 });
 }
 
 void

@@ -49,18 +49,6 @@ starts(const struct request *r)
 	return r->op == REQ_START || r->op == REQ_RESTORE;
 }
 
-static bool
-replaces_disk(const struct request *r)
-{
-	const struct taskstep *step =
-	    r->op == REQ_TASK ? taskstep_named(r->arg2) : NULL;
-
-	return step != NULL &&
-	    (taskstep_id(step) == TASKSTEP_RENAME ||
-		taskstep_id(step) == TASKSTEP_ROLLBACK ||
-		taskstep_id(step) == TASKSTEP_SWITCH);
-}
-
 /* On the same disks. Half of a restore must not start: its job is the alarm. */
 static bool
 is_started_again(const struct job *job, size_t stop)
@@ -70,7 +58,7 @@ is_started_again(const struct job *job, size_t stop)
 	for (size_t i = stop + 1; i < job->nsteps; i++) {
 		const struct request *later = &job->steps[i].plan.req;
 
-		if (replaces_disk(later))
+		if (taskstep_of(later)->replaces_disk)
 			return false;
 		if (starts(later) && later->cluster == r->cluster &&
 		    strcmp(later->name, r->name) == 0)

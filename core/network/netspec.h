@@ -6,6 +6,7 @@
 
 #include "core/base/buf.h"
 #include "core/base/err.h"
+#include "core/commands/stepargs.h"
 
 /* A new guest's IP settings, from the options as people type them. Every text
  * in them is a checked address, so it needs no escaping in any file. */
@@ -72,7 +73,8 @@ const char *netspec_dns(char out[NETSPEC_LIST], const struct netspec *n);
 
 /* As the task arguments mac (one for each NIC), address, gateway and dns. */
 void netspec_put(struct buf *args, const struct netspec *n);
-int netspec_get(struct netspec *out, const char *args, struct err *err);
+int
+netspec_get(struct netspec *out, const struct image_args *a, struct err *err);
 
 /* In lower case; false and "" if the text is no MAC address. */
 bool netspec_read_mac(char out[NETSPEC_MAC], const char *text);

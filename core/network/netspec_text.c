@@ -69,41 +69,19 @@ netspec_put(struct buf *args, const struct netspec *n)
 	char list[NETSPEC_LIST];
 
 	for (int i = 0; i < n->nnics; i++)
-		task_put(args, "mac", n->nics[i].mac);
-	task_put(args, "address", unless_empty(netspec_addresses(list, n)));
-	task_put(args, "gateway", unless_empty(netspec_gateways(list, n)));
-	task_put(args, "dns", unless_empty(netspec_dns(list, n)));
-}
-
-static int
-get_nics(struct netspec *out, const char *args, struct err *err)
-{
-	char texts[NETSPEC_NICS + 1][TASK_VALUE];
-	const char *macs[NETSPEC_NICS + 1];
-	int count = 0;
-
-	while (count <= NETSPEC_NICS &&
-	    (args = task_get(texts[count], args, "mac")) != NULL) {
-		macs[count] = texts[count];
-		count++;
-	}
-	return netspec_set_nics(out, macs, count, err);
+		STEP_PUT(args, .image.macs = ONE_TEXT(n->nics[i].mac));
+	STEP_PUT(args,
+	    .image.address = unless_empty(netspec_addresses(list, n)));
+	STEP_PUT(args,
+	    .image.gateway = unless_empty(netspec_gateways(list, n)));
+	STEP_PUT(args, .image.dns = unless_empty(netspec_dns(list, n)));
 }
 
 int
-netspec_get(struct netspec *out, const char *args, struct err *err)
+netspec_get(struct netspec *out, const struct image_args *a, struct err *err)
 {
-	static const char *const keys[] = { "address", "gateway", "dns" };
-	struct buf lists[3];
-	int rc;
-
-	for (size_t i = 0; i < 3; i++) {
-		buf_init(&lists[i], TASK_MAX);
-		task_read(&lists[i], args, keys[i]);
-	}
-	rc = netspec_read(out, unless_empty(lists[0].p),
-	    unless_empty(lists[1].p), unless_empty(lists[2].p), err);
-	for (size_t i = 0; i < 3; i++)
-		buf_free(&lists[i]);
-	return rc == 0 ? get_nics(out, args, err) : -1;
+	if (netspec_read(out, unless_empty(a->address),
+		unless_empty(a->gateway), unless_empty(a->dns), err) != 0)
+		return -1;
+	return netspec_set_nics(out, a->macs.v, (int)a->macs.n, err);
 }

@@ -29,12 +29,12 @@ is_beside(const struct model *m, const struct vm *vm, uint32_t host)
 /* --- Arguments --- */
 
 static void
-put_uuid(struct buf *args, const char *key, const struct uuid *uuid)
+put_uuid(struct buf *args, const struct uuid *uuid)
 {
 	char text[UUID_STR];
 
 	uuid_format(text, uuid);
-	task_put(args, key, uuid_is_nil(uuid) ? NULL : text);
+	STEP_PUT(args, .copy.uuid = uuid_is_nil(uuid) ? NULL : text);
 }
 
 /* A domain's own UUID is no identity, as xl makes one up at each start. */
@@ -46,11 +46,11 @@ copies_put_uuid(struct buf *args, const struct model *m, const struct vm *vm)
 
 	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;)
 		if (!uuid_is_nil(&c->r.uuid)) {
-			put_uuid(args, "copy_uuid", &c->r.uuid);
+			put_uuid(args, &c->r.uuid);
 			return;
 		}
 	if (d != NULL)
-		put_uuid(args, "copy_uuid", &d->uuid);
+		put_uuid(args, &d->uuid);
 }
 
 static struct lineage
@@ -81,13 +81,13 @@ copies_put_known(struct buf *args, const struct model *m, const struct vm *vm,
 	char text[LINEAGE_TEXT];
 	struct replica newest;
 
-	task_put(args, "generation", lineage_format(text, &known));
-	task_put(args, "boot_id", model_host(m, host)->facts.boot_id);
+	STEP_PUT(args, .copy.generation = lineage_format(text, &known),
+	    .copy.boot_id = model_host(m, host)->facts.boot_id);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (i != host && is_beside(m, vm, i) && is_peer(m, vm, i))
-			task_put(args, "peer", name_of(m, i));
+			STEP_PUT(args, .peers = ONE_TEXT(name_of(m, i)));
 	if (replication_newest(&newest, m, vm) && newest.record != NULL)
-		task_put(args, "newest_mark", newest.record->r.mark);
+		STEP_PUT(args, .copy.newest_mark = newest.record->r.mark);
 }
 
 /* A plan that is made again must be the same, so the token is not drawn. It
@@ -99,16 +99,19 @@ copies_put_raise(struct buf *args, const struct model *m, const struct vm *vm,
 	const struct lineage known = known_lineage(m, vm);
 	const char *name = name_of(m, host);
 	uint64_t hash = hash_more(HASH_START, name, strlen(name));
+	char token[9];
 
 	copies_put_known(args, m, vm, host);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (i != host && is_beside(m, vm, i) &&
 		    current_successor(m, vm, i) != MODEL_NONE)
-			task_put(args, "overrules", name_of(m, i));
+			STEP_PUT(args,
+			    .copy.overrules = ONE_TEXT(name_of(m, i)));
 	hash = hash_more(hash, known.tokens, known.n * sizeof *known.tokens);
+	snprintf(token, sizeof token, "%08" PRIx32,
+	    (uint32_t)(hash ^ hash >> 32));
 	if (copyindex_is_reported(m, host))
-		task_putf(args, "generation_token", "%08" PRIx32,
-		    (uint32_t)(hash ^ hash >> 32));
+		STEP_PUT(args, .copy.generation_token = token);
 }
 
 static void
@@ -116,7 +119,7 @@ begin(struct task *t, const struct plan *p, const struct model *m,
     const struct vm *vm, uint32_t host)
 {
 	task_init(t, p, model_conf(m), host);
-	task_put(&t->args, "vm", vm->name);
+	STEP_PUT(&t->args, .vm = vm->name);
 	copies_put_uuid(&t->args, m, vm);
 }
 
@@ -142,7 +145,7 @@ put_disks(struct buf *args, const struct def *d)
 	for (size_t i = 0; i < d->ndisks; i++)
 		if (vmdisk_is_own(&d->disks[i]) &&
 		    vmdisk_path(path, &d->disks[i], NULL) == 0)
-			task_put(args, "disk", path);
+			STEP_PUT(args, .disks = ONE_TEXT(path));
 }
 
 /* A host that defines the VM with other disks may have a copy too. */
@@ -154,8 +157,8 @@ put_choice(struct buf *args, const struct model *m, const struct vm *vm,
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (is_beside(m, vm, i) && def_of_vm(m, vm, i) != NULL &&
 		    !devreach_is_shared(m, vm, host, i)) {
-			task_put(args, "peer", name_of(m, i));
-			task_put(args, "overrules", name_of(m, i));
+			STEP_PUT(args, .peers = ONE_TEXT(name_of(m, i)),
+			    .copy.overrules = ONE_TEXT(name_of(m, i)));
 		}
 }
 
@@ -175,7 +178,7 @@ copies_plan_claim(struct plan *p, const struct model *m, const struct vm *vm,
 	if (current_holder(m, vm) != host ||
 	    current_check_split(m, vm, NULL) != 0)
 		put_choice(&t.args, m, vm, host, d);
-	task_step(&t, TASK_FINISH, COPIES_CLAIM,
+	task_step(&t, TASK_FINISH, TASKSTEP_COPY_CLAIM,
 	    "record that the disks of %s on %s are the current ones%s%s%s",
 	    vm->name, name_of(m, host), absent != MODEL_NONE ? "; " : "",
 	    absent != MODEL_NONE ? name_of(m, absent) : "",
@@ -199,8 +202,8 @@ copies_plan_outdate(struct plan *p, const struct model *m, const struct vm *vm,
 		    !copyindex_is_known(m, c->host))
 			continue;
 		begin(&t, p, m, vm, c->host);
-		task_put(&t.args, "successor", name_of(m, chosen));
-		task_step(&t, TASK_FINISH, COPIES_OUTDATE,
+		STEP_PUT(&t.args, .copy.successor = name_of(m, chosen));
+		task_step(&t, TASK_FINISH, TASKSTEP_COPY_OUTDATE,
 		    "record that the disks of %s on %s are outdated", vm->name,
 		    name_of(m, c->host));
 		task_add(p, &t, "%s", t.steps[0].text);
@@ -221,21 +224,21 @@ copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
 
 	snprintf(name, sizeof name, "%s", d->name);
 	task_init(&t, p, model_conf(m), host);
-	task_put(&t.args, "vm", name);
-	put_uuid(&t.args, "copy_uuid", &d->uuid);
+	STEP_PUT(&t.args, .vm = name);
+	put_uuid(&t.args, &d->uuid);
 	copies_put_known(&t.args, m, &vm, host);
 	put_disks(&t.args, d);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (is_beside(m, &vm, i) &&
 		    model_host(m, i)->health != HOST_LIVE) {
-			task_put(&t.args, "peer", name_of(m, i));
+			STEP_PUT(&t.args, .peers = ONE_TEXT(name_of(m, i)));
 			any = true;
 		}
 	if (!any) {
 		task_free(&t);
 		return;
 	}
-	task_step(&t, TASK_FINISH, COPIES_CLAIM,
+	task_step(&t, TASK_FINISH, TASKSTEP_COPY_CLAIM,
 	    "record that an unreachable host may have other disks of %s", name);
 	task_add(p, &t, "restore %s", name);
 	plan_after(p, (uint32_t)p->n - 1, (uint32_t)p->n - 2);
@@ -330,13 +333,14 @@ static void
 add_update(struct plan *p, const struct model *m, const struct vm *vm,
     uint32_t host, const struct def *d)
 {
+	char uuid[UUID_STR];
 	struct task t;
 
+	uuid_format(uuid, &d->uuid);
 	begin(&t, p, m, vm, host);
-	task_put(&t.args, "new_name", d->name);
-	put_uuid(&t.args, "new_uuid", &d->uuid);
-	task_put(&t.args, "def_text", d->text);
-	task_step(&t, TASK_FINISH, COPIES_UPDATE,
+	STEP_PUT(&t.args, .copy.new_name = d->name, .copy.new_uuid = uuid,
+	    .move.def_text = d->text);
+	task_step(&t, TASK_FINISH, TASKSTEP_COPY_UPDATE,
 	    "bring the record of %s on %s up to date", vm->name,
 	    name_of(m, host));
 	task_add(p, &t, "change %s", vm->name);
@@ -418,10 +422,11 @@ add_retirement(struct plan *p, const struct model *m, const struct vm *vm,
 		const struct lineage known = known_lineage(m, vm);
 		char text[LINEAGE_TEXT];
 
-		task_put(&t.args, "generation", lineage_format(text, &known));
+		STEP_PUT(&t.args,
+		    .copy.generation = lineage_format(text, &known));
 		buf_puts(&t.args, peers->p);
 	}
-	task_step(&t, TASK_FINISH, COPIES_RETIRE,
+	task_step(&t, TASK_FINISH, TASKSTEP_COPY_RETIRE,
 	    peers->len > 0 ? "record that all older copies of %s are outdated" :
 			     "remove the record of %s",
 	    vm->name);
@@ -443,7 +448,7 @@ copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
 		if (model_host(m, i)->health == HOST_LIVE) {
 			replicate_plan_deletion(p, listed, vm, i, true, m);
 		} else if (is_peer(m, vm, i)) {
-			task_put(&peers, "peer", name_of(m, i));
+			STEP_PUT(&peers, .peers = ONE_TEXT(name_of(m, i)));
 			buf_printf(listed,
 			    "\n  not its copy on %s, which is unreachable; see "
 			    "xendeck doctor when it is back",
@@ -466,7 +471,7 @@ copies_plan_settle(struct plan *p, const struct model *m, const struct vm *vm)
 	if (c == NULL)
 		return false;
 	begin(&t, p, m, vm, c->host);
-	task_step(&t, TASK_FINISH, COPIES_SETTLE,
+	task_step(&t, TASK_FINISH, TASKSTEP_COPY_SETTLE,
 	    "finish the move of %s to %s, or take it back", vm->name,
 	    name_of(m, c->host));
 	task_add(p, &t, "repair the storage of %s", vm->name);

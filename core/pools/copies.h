@@ -7,13 +7,6 @@
 /* The tasks that keep the hosts' records of a VM right:
  * share/doc/internals/replication.md. */
 
-/* The names of their steps, which the journal stores. */
-#define COPIES_CLAIM   "copy_claim"
-#define COPIES_OUTDATE "copy_outdate"
-#define COPIES_UPDATE  "copy_update"
-#define COPIES_RETIRE  "copy_retire"
-#define COPIES_SETTLE  "copy_settle"
-
 /* The argument by which a step finds the VM's records, beside its name. */
 void
 copies_put_uuid(struct buf *args, const struct model *m, const struct vm *vm);

@@ -478,6 +478,7 @@ add_volume(struct task *t, const struct diskmove *h,
 		.format = "raw",
 		.kb = d->volume->kb,
 		.from = d->volume };
+	struct moved_disk disk;
 
 	if (h->replica_ms > 0) {
 		marks_replica_path(scratch, d->path,
@@ -488,11 +489,11 @@ add_volume(struct task *t, const struct diskmove *h,
 	} else {
 		return -1;
 	}
-	precopy_add_disk(t, h->m, d->volume, d->to, scratch);
-	task_put(&t->args, "disk_attached",
-	    h->live && d->attached != NULL ? d->attached : "");
-	task_put(&t->args, "disk_name", d->path);
-	task_put(&t->args, "disk_aside", aside);
+	disk = precopy_disk(h->m, d->volume, d->to, scratch);
+	disk.attached = h->live && d->attached != NULL ? d->attached : "";
+	disk.name = d->path;
+	disk.aside = aside;
+	STEP_PUT(&t->args, .move.disks = { &disk, 1 });
 	return 0;
 }
 
@@ -500,15 +501,14 @@ void
 diskmove_put_definition(struct buf *args, const struct def *old,
     const char *label, const char *text, const char *path)
 {
-	char aside[DISK_PATH_MAX];
+	char aside[DISK_PATH_MAX], disabled[DISK_PATH_MAX + sizeof ".disabled"];
 
-	task_put(args, "def_text", text);
-	task_put(args, "def_path", path);
+	STEP_PUT(args, .move.def_text = text, .move.def_path = path);
 	if (old == NULL)
 		return;
 	pool_aside_path(aside, old->path, "deleted", label);
-	task_put(args, "def_old", old->path);
-	task_putf(args, "def_aside", "%s.disabled", aside);
+	snprintf(disabled, sizeof disabled, "%s.disabled", aside);
+	STEP_PUT(args, .move.def_old = old->path, .move.def_aside = disabled);
 }
 
 void
@@ -520,10 +520,11 @@ diskmove_put_record(struct buf *args, const struct diskmove *h, uint32_t source,
 	buf_init(&record, TASK_MAX);
 	buf_printf(&record, "%s\n", model_host(h->m, source)->name);
 	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
-		task_put(&record, "disk",
-		    source == h->from ? d->path : d->volume->path);
+		STEP_PUT(&record,
+		    .disks = ONE_TEXT(source == h->from ? d->path :
+							  d->volume->path));
 	diskmove_put_definition(&record, NULL, NULL, def_text, def_path);
-	task_put(args, "record", record.p);
+	STEP_PUT(args, .replica.record = record.p);
 	buf_free(&record);
 }
 
@@ -554,8 +555,8 @@ static void
 put_turnaround(struct task *t, const struct diskmove *h, const struct def *old)
 {
 	replicate_put_subject(&t->args, h->m, h->to, h->vm);
-	task_putf(&t->args, "replica_ms", "%" PRId64, h->replica_ms);
-	task_put(&t->args, "def_old_text", old != NULL ? old->text : NULL);
+	STEP_PUT(&t->args, .replica.ms = h->replica_ms,
+	    .move.def_old_text = old != NULL ? old->text : NULL);
 	if (old != NULL && has_marks(h))
 		diskmove_put_record(&t->args, h, h->to, old->text, old->path);
 	task_recovery(t, TASK_THEN_CLEAN);
@@ -571,11 +572,10 @@ put_migration(struct task *t, const struct diskmove *h,
 	for (size_t i = 0; i < dom->ndisks; i++)
 		attached += dom->disks[i].target != NULL &&
 		    dom->disks[i].target[0] != '\0';
-	task_putf(&t->args, "domid", "%" PRIu32, vm_main(h->vm)->domid);
-	task_putf(&t->args, "attached", "%zu", attached);
-	task_putf(&t->args, "max_downtime_ms", "%" PRId64, pause_ms(h));
-	task_put(&t->args, "paused",
-	    (move->flags & REQUEST_PAUSED) != 0 ? "yes" : NULL);
+	STEP_PUT(&t->args, .domid = vm_main(h->vm)->domid,
+	    .move.attached = (int64_t)attached,
+	    .move.max_downtime_ms = pause_ms(h),
+	    .move.paused = (move->flags & REQUEST_PAUSED) != 0);
 }
 
 /* It puts the new disks beside the others. */
@@ -627,9 +627,8 @@ diskmove_plan(struct plan *p, const struct diskmove *h, struct request *move,
 			request_free(move);
 			return -1;
 		}
-	task_put(&t.args, "label", label);
-	task_put(&t.args, "login", h->login);
-	task_putf(&t.args, "kb_s", "%" PRId64, limit_kb_s(h));
+	STEP_PUT(&t.args, .move.label = label, .move.login = h->login,
+	    .move.kb_s = limit_kb_s(h));
 	diskmove_put_definition(&t.args, old, label, text, path);
 	if (h->replica_ms > 0)
 		put_turnaround(&t, h, old);
@@ -638,7 +637,7 @@ diskmove_plan(struct plan *p, const struct diskmove *h, struct request *move,
 	diskmove_text(what, sizeof what, h);
 	precopy_add_steps(&t, h->from, what, move);
 	if (!h->live)
-		task_step(&t, TASK_MOVE, "switch",
+		task_step(&t, TASK_MOVE, TASKSTEP_SWITCH,
 		    "copy the last changes, and set the old disks aside");
 	task_recovery(&t, TASK_THEN_SETTLE);
 	last = task_add(p, &t, "%s %s from %s to %s with its disks",

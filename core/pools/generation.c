@@ -21,28 +21,25 @@ generation_take_peers(struct copyrecord *r, struct arena *a, const char *host,
 }
 
 static void
-raise_lineage(struct lineage *l, const char *args, uint32_t token)
+raise_lineage(struct lineage *l, const struct stepargs *args, uint32_t token)
 {
-	char value[TASK_VALUE];
 	struct lineage known;
 
-	task_get(value, args, "generation");
-	if (lineage_parse(&known, value))
+	if (lineage_parse(&known, args->copy.generation))
 		lineage_merge(l, &known);
 	/* The plan names the token if it has the journal cache the result. */
-	task_get(value, args, "generation_token");
-	if (value[0] != '\0')
-		token = (uint32_t)strtoul(value, NULL, 16);
+	if (args->copy.generation_token[0] != '\0')
+		token =
+		    (uint32_t)strtoul(args->copy.generation_token, NULL, 16);
 	lineage_raise(l, token);
 }
 
 void
 generation_raise(struct copyrecord *r, struct arena *a, const char *host,
-    const char *args, uint32_t token)
+    const struct stepargs *args, uint32_t token)
 {
 	const struct copyrecord was = *r;
-	char boot_id[TASK_VALUE], peer[TASK_VALUE];
-	const char *at;
+	const char *boot_id = args->copy.boot_id;
 
 	copyrecord_init(r, was.vm, &was.uuid);
 	r->role = COPYRECORD_CURRENT;
@@ -51,10 +48,9 @@ generation_raise(struct copyrecord *r, struct arena *a, const char *host,
 	r->disks = was.disks;
 	r->overruled = was.overruled;
 	raise_lineage(&r->lineage, args, token);
-	task_get(boot_id, args, "boot_id");
-	for (at = args; (at = task_get(peer, at, "peer")) != NULL;)
-		copyrecord_set_peer(r, a, peer, boot_id);
+	for (size_t i = 0; i < args->peers.n; i++)
+		copyrecord_set_peer(r, a, args->peers.v[i], boot_id);
 	generation_take_peers(r, a, host, &was, boot_id);
-	for (at = args; (at = task_get(peer, at, "overrules")) != NULL;)
-		copyrecord_add(&r->overruled, a, arena_strdup(a, peer));
+	for (size_t i = 0; i < args->copy.overrules.n; i++)
+		copyrecord_add(&r->overruled, a, args->copy.overrules.v[i]);
 }

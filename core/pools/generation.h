@@ -1,6 +1,7 @@
 #ifndef CORE_GENERATION_H
 #define CORE_GENERATION_H
 
+#include "core/commands/stepargs.h"
 #include "core/model/copyrecord.h"
 
 /* How a step changes the record of `host`, be that real or simulated. */
@@ -15,6 +16,6 @@ void generation_take_peers(struct copyrecord *r, struct arena *a,
  * peers, and all count as seen in the boot `boot_id`. `overrules` lists those
  * whose own disks it outdates. `generation_token` replaces the random token. */
 void generation_raise(struct copyrecord *r, struct arena *a, const char *host,
-    const char *args, uint32_t token);
+    const struct stepargs *args, uint32_t token);
 
 #endif

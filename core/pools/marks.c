@@ -111,6 +111,6 @@ marks_drop(struct task *t, const struct volume *v, const struct model *m)
 		    NULL;
 
 		if (mark != NULL && marks_is_kept(mark->name))
-			volplan_change(t, mark, "remove", "remove");
+			volplan_change(t, mark, TASKSTEP_REMOVE, "remove");
 	}
 }

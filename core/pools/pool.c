@@ -377,7 +377,7 @@ put_iscsi(struct task *t, const struct model *m, const struct pool *p)
 		if (i != p->server &&
 		    model_host(m, i)->cluster == server->cluster)
 			buf_printf(&line, "%s ", model_host(m, i)->name);
-	task_share(t, "layer", line.p);
+	task_share(t, &(struct stepargs){ .volume.layers = ONE_TEXT(line.p) });
 	buf_free(&line);
 }
 
@@ -407,7 +407,7 @@ put_drbd(struct task *t, const struct model *m, const struct pool *p,
 			    conf_migration_address(&model_conf(m)->hosts[i]));
 			n++;
 		}
-	task_share(t, "layer", line.p);
+	task_share(t, &(struct stepargs){ .volume.layers = ONE_TEXT(line.p) });
 	buf_free(&line);
 	return n == 2 ? 0 :
 			err_set(err, ERR_REFUSED,
@@ -434,7 +434,8 @@ pool_permit(struct task *t, const struct model *m, const struct pool *p,
 			shared |= i != p->host;
 		}
 	if (shared && !pool_has_files(p))
-		task_share(t, "peers", peers.p);
+		task_share(t,
+		    &(struct stepargs){ .volume.sharers = ONE_TEXT(peers.p) });
 	buf_free(&peers);
 	if (pool_access(p) == POOL_MIRRORED)
 		return put_drbd(t, m, p, err);

@@ -19,26 +19,25 @@ precopy_check_marks(const struct model *m, const struct volume *v,
 	return pool_check_space(p, 2 * pool_snapshot_kb(m, p, v), err);
 }
 
-void
-precopy_add_disk(struct task *t, const struct model *m, const struct volume *v,
+struct moved_disk
+precopy_disk(const struct model *m, const struct volume *v,
     const struct pool *to, const char *scratch)
 {
-	task_put(&t->args, "mirror", v->path);
-	task_put(&t->args, "disk_id", v->id);
-	task_putf(&t->args, "disk_kb", "%" PRId64, v->kb);
-	task_put(&t->args, "disk_scratch", scratch);
-	task_put(&t->args, "disk_tracked",
-	    precopy_check_marks(m, v, NULL) == 0 ? "yes" : "");
-	task_putf(&t->args, "disk_room", "%" PRId64,
-	    pool_is_sparse(to) ? pool_room_kb(to) + 1 : 0);
+	return (struct moved_disk){ .path = v->path,
+		.id = v->id,
+		.scratch = scratch,
+		.kb = v->kb,
+		.room_kb = pool_is_sparse(to) ? pool_room_kb(to) + 1 : 0,
+		.tracked = precopy_check_marks(m, v, NULL) == 0 };
 }
 
 void
 precopy_add_steps(struct task *t, uint32_t source, const char *what,
     struct request *stop)
 {
-	task_put(&t->args, "source", t->conf->hosts[source].name);
-	task_put(&t->args, "target", t->conf->hosts[t->host].name);
-	task_step(t, TASK_MOVE, "precopy", "copy %s", what)->host = source;
+	STEP_PUT(&t->args, .source = t->conf->hosts[source].name,
+	    .target = t->conf->hosts[t->host].name);
+	task_step(t, TASK_MOVE, TASKSTEP_PRECOPY, "copy %s", what)->host =
+	    source;
 	task_join(t, stop);
 }

@@ -12,9 +12,9 @@ enum { PRECOPY_TEXT = 300 };
 int precopy_check_marks(const struct model *m, const struct volume *v,
     struct err *err);
 
-/* Adds a disk, and the volume of pool `to` on the task's host that gets it. */
-void precopy_add_disk(struct task *t, const struct model *m,
-    const struct volume *v, const struct pool *to, const char *scratch);
+/* A disk, and the volume of pool `to` on the task's host that gets it. */
+struct moved_disk precopy_disk(const struct model *m, const struct volume *v,
+    const struct pool *to, const char *scratch);
 
 /* Adds the copy, then `stop`, the migration or shutdown, which the task takes
  * over. `what` says how much goes where. */

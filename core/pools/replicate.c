@@ -34,10 +34,10 @@ void
 replicate_put_subject(struct buf *args, const struct model *m, uint32_t host,
     const struct vm *vm)
 {
-	task_put(args, "cluster", model_conf(m)->clusters[vm->cluster].name);
-	task_put(args, "vm", vm->name);
+	STEP_PUT(args, .cluster = model_conf(m)->clusters[vm->cluster].name,
+	    .vm = vm->name);
 	copies_put_uuid(args, m, vm);
-	task_put(args, "replica_on", model_host(m, host)->name);
+	STEP_PUT(args, .replica.host = model_host(m, host)->name);
 }
 
 const char *
@@ -51,9 +51,8 @@ replicate_label(const struct model *m, const struct vm *vm, uint32_t host)
 bool
 replicate_vm_of(char vm[TASK_VALUE], const struct request *r)
 {
-	return r->op == REQ_TASK &&
-	    task_get(vm, r->body, "replica_on") != NULL &&
-	    task_get(vm, r->body, "vm") != NULL;
+	return r->op == REQ_TASK && STEP_HAS(r->body, replica.host) &&
+	    STEP_NAME(vm, r->body, vm)[0] != '\0';
 }
 
 static const char *
@@ -162,25 +161,26 @@ add_relief(struct plan *p, const struct round *r, const struct pool *full)
 {
 	const struct inventory *inv = inventory_of(r->m);
 	const char *host = name_of(r, r->h.from);
+	char *cause = x_asprintf("pool %s on %s is over 90 %% full, so "
+				 "replication has stopped; free some space",
+	    full->name, host);
 	struct task t;
 
 	task_init(&t, p, model_conf(r->m), r->h.from);
 	replicate_put_subject(&t.args, r->m, r->h.to, r->h.vm);
-	task_putf(&t.args, "cause",
-	    "pool %s on %s is over 90 %% full, so replication has stopped; "
-	    "free some space",
-	    full->name, host);
+	STEP_PUT(&t.args, .replica.cause = cause);
+	x_free(cause);
 	for (const struct volume *v = inv->volumes;
 	     v < inv->volumes + inv->nvolumes; v++)
 		for (size_t i = 0; v->host == r->h.from && i < r->h.n; i++)
 			if (marks_is_kind(v->name, MARKS_ROUND) &&
 			    inventory_is_in(v, r->h.v[i].from) &&
 			    strcmp(marks_disk_name(v->name),
-				r->h.v[i].volume->name) == 0) {
-				task_put(&t.args, "drop_on", host);
-				task_put(&t.args, "drop", v->path);
-			}
-	task_step(&t, TASK_FINISH, REPLICATE_DROP,
+				r->h.v[i].volume->name) == 0)
+				STEP_PUT(&t.args,
+				    .replica.dropped = ONE_ITEM(dropped_volume,
+					host, v->path));
+	task_step(&t, TASK_FINISH, TASKSTEP_REPLICA_DROP,
 	    "remove the replication's snapshots from the nearly full pool %s",
 	    full->name);
 	task_add(p, &t, "replicate %s to %s", r->h.vm->name,
@@ -314,10 +314,13 @@ put_snapshots(struct buf *args, const struct model *m, const struct volume *v,
 {
 	for (const struct volume *s = NULL;
 	     (s = dependants_next_snapshot(m, v, s)) != NULL;) {
-		task_put(args, "snapshot", s->path);
-		task_putf(args, "snapshot_aside", "%.*s%s",
+		char *to = x_asprintf("%.*s%s",
 		    (int)(strlen(s->path) - strlen(v->name)), s->path,
 		    strrchr(aside, '/') + 1);
+
+		STEP_PUT(args,
+		    .replica.snapshots = ONE_ITEM(path_pair, s->path, to));
+		x_free(to);
 	}
 }
 
@@ -334,21 +337,20 @@ add_demotion(struct plan *p, const struct round *r)
 	task_init(&t, p, model_conf(r->m), r->h.to);
 	replicate_put_subject(&t.args, r->m, r->h.to, vm);
 	copies_put_known(&t.args, r->m, vm, r->h.from);
-	task_put(&t.args, "label", label);
-	task_put(&t.args, "source", name_of(r, r->h.to));
-	task_put(&t.args, "target", name_of(r, r->h.from));
+	STEP_PUT(&t.args, .move.label = label, .source = name_of(r, r->h.to),
+	    .target = name_of(r, r->h.from));
 	for (size_t i = 0; i < r->noutdated; i++) {
 		const struct volume *v = r->outdated[i];
 
-		task_put(&t.args, "disk", v->path);
-		task_put(&t.args, "disk_id", v->id);
 		pool_aside_path(path, v->path, "deleted", label);
-		task_put(&t.args, "disk_aside", path);
+		STEP_PUT(&t.args,
+		    .replica.outdated =
+			ONE_ITEM(outdated_disk, v->path, v->id, path));
 		put_snapshots(&t.args, r->m, v, path);
 	}
 	diskmove_put_definition(&t.args, own_definition(r->m, vm, r->h.to),
 	    label, r->def->text, r->def->path);
-	task_step(&t, TASK_FINISH, REPLICATE_DEMOTE,
+	task_step(&t, TASK_FINISH, TASKSTEP_DEMOTE,
 	    "make the outdated disks of %s its replica, and keep their content "
 	    "as %s",
 	    vm->name, label);
@@ -501,15 +503,17 @@ put_disks(struct buf *args, const struct round *r)
 	bool zeroed = true;
 
 	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
+		char *volume =
+		    x_asprintf("%s\t%s", d->volume->path, d->volume->id);
+
 		zeroed &= !d->to->unzeroed;
-		task_put(args, "disk", d->volume->path);
-		task_put(args, "disk_name", d->path);
-		task_put(args, "disk_thin", pool_layout(d->to, d->volume));
-		task_putf(args, "disk_room", "%" PRId64, marks_room_kb(d->to));
-		task_putf(args, "disk_volume", "%s\t%s", d->volume->path,
-		    d->volume->id);
+		STEP_PUT(args,
+		    .replica.disks = ONE_ITEM(replicated_disk, d->volume->path,
+			d->path, pool_layout(d->to, d->volume),
+			marks_room_kb(d->to), volume));
+		x_free(volume);
 	}
-	task_put(args, "zeroed", zeroed ? "yes" : NULL);
+	STEP_PUT(args, .replica.zeroed = zeroed);
 }
 
 /* Those of a new replica; a lost encryption matters most. */
@@ -537,7 +541,7 @@ add_round(struct plan *p, const struct round *r, struct err *err)
 	struct task t;
 
 	task_init(&t, p, conf, r->h.from);
-	args = &task_step(&t, TASK_MOVE, REPLICATE_ROUND,
+	args = &task_step(&t, TASK_MOVE, TASKSTEP_REPLICATE,
 	    "replicate %s to %s (pool %s%s)", vm->name, name_of(r, r->h.to),
 	    r->h.v->to->name, losses_of(r))
 		    ->args;
@@ -546,21 +550,25 @@ add_round(struct plan *p, const struct round *r, struct err *err)
 		return -1;
 	}
 	put_disks(args, r);
-	task_put(args, "source", name_of(r, r->h.from));
-	task_put(args, "target", name_of(r, r->h.to));
-	if (c->migration != MIGRATION_BY_CONSOLE)
-		task_putf(args, "login", "%s %s",
+	STEP_PUT(args, .source = name_of(r, r->h.from),
+	    .target = name_of(r, r->h.to));
+	if (c->migration != MIGRATION_BY_CONSOLE) {
+		char *login = x_asprintf("%s %s",
 		    c->migration_ssh != NULL ? c->migration_ssh : "",
 		    conf_migration_address(&conf->hosts[r->h.to]));
-	task_putf(args, "kb_s", "%" PRId64, r->rule.kb_s);
-	task_put(args, "scheduled", r->scheduled ? "yes" : NULL);
-	task_putf(args, "verify_ms", "%" PRId64, r->rule.verify_ms);
+
+		STEP_PUT(args, .move.login = login);
+		x_free(login);
+	}
+	STEP_PUT(args, .move.kb_s = r->rule.kb_s,
+	    .replica.scheduled = r->scheduled,
+	    .replica.verify_ms = r->rule.verify_ms);
 	replicate_put_subject(&t.args, r->m, r->h.to, vm);
 	copies_put_known(&t.args, r->m, vm, r->h.from);
 	if (vm->ncopies > 0)
-		task_putf(&t.args, "domid", "%" PRIu32, vm_main(vm)->domid);
+		STEP_PUT(&t.args, .domid = vm_main(vm)->domid);
 	if (vm->ncopies > 0 && r->h.n > 1) {
-		task_put(&t.args, "pause", "yes");
+		STEP_PUT(&t.args, .snap.pause = true);
 		task_recovery(&t, TASK_THEN_RESUME);
 		task_recovery(&t, TASK_THEN_CLEAN);
 	}

@@ -7,12 +7,6 @@
 
 /* The tasks of replication: share/doc/internals/replication.md. */
 
-/* The names of its steps, which the journal stores. */
-#define REPLICATE_ROUND   "replicate"
-#define REPLICATE_PROMOTE "promote"
-#define REPLICATE_DEMOTE  "demote"
-#define REPLICATE_DROP    "replica_drop"
-
 struct replicate {
 	const struct vm *vm;
 	uint32_t to;

@@ -19,7 +19,7 @@ put_pending(struct buf *args, const struct model *m, const struct vm *vm,
 
 	buf_init(&patch, TASK_MAX);
 	defpending_patch(&patch, m, vm, host);
-	task_put(args, "patch", patch.len > 0 ? patch.p : NULL);
+	STEP_PUT(args, .replica.patch = patch.len > 0 ? patch.p : NULL);
 	buf_free(&patch);
 }
 
@@ -39,22 +39,20 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 	replicate_put_subject(&t.args, m, r->host, vm);
 	copies_put_raise(&t.args, m, vm, r->host);
 	put_pending(&t.args, m, vm, r->host);
-	task_put(&t.args, "outdates", source);
-	task_put(&t.args, "overrules", source);
-	task_put(&t.args, "source", host);
-	task_put(&t.args, "target", host);
-	task_putf(&t.args, "replica_ms", "%" PRId64, r->ms);
+	STEP_PUT(&t.args, .replica.outdates = source,
+	    .copy.overrules = ONE_TEXT(source), .source = host, .target = host,
+	    .replica.ms = r->ms);
 	buf_puts(&t.args, r->lines);
 	if (r->record != NULL)
 		snprintf(path, TASK_VALUE, "%s", r->record->r.def_path);
 	else
-		task_get(path, r->lines, "def_path");
+		STEP_NAME(path, r->lines, move.def_path);
 	file = copies_definition_path(m, vm, r->host, path);
 	snprintf(path, TASK_VALUE, "%s", file);
-	task_put(&t.args, "def_file", file);
+	STEP_PUT(&t.args, .replica.def_file = file);
 	x_free(file);
 	replication_put_time(which, m, r);
-	task_step(&t, TASK_SWITCH, REPLICATE_PROMOTE,
+	task_step(&t, TASK_SWITCH, TASKSTEP_PROMOTE,
 	    "give %s the disks of %s; its later writes are lost", vm->name,
 	    which);
 	task_add(p, &t, "promote the replica of %s on %s", vm->name, host);
@@ -63,8 +61,9 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 static void
 drop(struct task *t, struct buf *listed, const struct volume *v)
 {
-	task_put(&t->args, "drop_on", t->conf->hosts[v->host].name);
-	task_put(&t->args, "drop", v->path);
+	STEP_PUT(&t->args,
+	    .replica.dropped = ONE_ITEM(dropped_volume,
+		t->conf->hosts[v->host].name, v->path));
 	buf_printf(listed, "\n  %s on %s", v->path,
 	    t->conf->hosts[v->host].name);
 }
@@ -146,13 +145,15 @@ drop_counterparts(struct task *t, struct buf *listed, const struct vm *vm,
 	const struct notice *noted =
 	    replication_notice(m, NOTICE_REPLICA, vm, t->host);
 	const struct hostcopy *top = current_newest(m, vm);
-	char disk[TASK_VALUE];
+	struct arena mem = { NULL };
+	const struct stepargs a = stepcodec_read(&mem,
+	    top == NULL && noted != NULL ? noted->text : NULL);
 
 	for (size_t i = 0; top != NULL && i < top->r.disks.n; i++)
 		drop_marks(t, listed, top->r.disks.v[i], m);
-	for (const char *at = top == NULL && noted != NULL ? noted->text : NULL;
-	     (at = task_get(disk, at, "disk")) != NULL;)
-		drop_marks(t, listed, disk, m);
+	for (size_t i = 0; i < a.disks.n; i++)
+		drop_marks(t, listed, a.disks.v[i], m);
+	arena_free(&mem);
 }
 
 /* Returns whether a record names the host as its peer. */
@@ -166,8 +167,9 @@ put_namers(struct task *t, const struct vm *vm, const struct model *m)
 	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;)
 		if (copyindex_is_known(m, c->host) &&
 		    copyrecord_peer(&c->r, name) != NULL) {
-			task_put(&t->args, "peer_of",
-			    model_host(m, c->host)->name);
+			STEP_PUT(&t->args,
+			    .replica.peer_of =
+				ONE_TEXT(model_host(m, c->host)->name));
 			any = true;
 		}
 	return any;
@@ -187,9 +189,8 @@ replicate_plan_deletion(struct plan *p, struct buf *listed, const struct vm *vm,
 
 	task_init(&t, p, model_conf(m), host);
 	replicate_put_subject(&t.args, m, host, vm);
-	task_put(&t.args, "ends", ends ? "yes" : NULL);
-	task_put(&t.args, "volumes_only",
-	    is_away || (has_own && !ends) ? "yes" : NULL);
+	STEP_PUT(&t.args, .replica.ends = ends,
+	    .replica.volumes_only = is_away || (has_own && !ends));
 	known = put_namers(&t, vm, m) || c != NULL ||
 	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host) != NULL;
 	known &= ends || (!has_own && host != devreach_origin(m, vm));
@@ -201,7 +202,7 @@ replicate_plan_deletion(struct plan *p, struct buf *listed, const struct vm *vm,
 		if (!has_own)
 			drop_counterparts(&t, listed, vm, m);
 	}
-	task_step(&t, TASK_FINISH, REPLICATE_DROP,
+	task_step(&t, TASK_FINISH, TASKSTEP_REPLICA_DROP,
 	    "delete the replica of %s, and its snapshots on the source",
 	    vm->name);
 	task_add(p, &t, "delete the replica of %s on %s", vm->name,

@@ -71,12 +71,11 @@ add_copy(struct task *t, const struct new_volume *copy, const struct model *m,
 
 	if (volplan_fill(scratch, t, copy, m, err) != 0)
 		return -1;
-	args =
-	    &task_step(t, TASK_PREPARE, "keep", "keep template %s in pool %s",
-		copy->template->name, copy->pool->name)
-		 ->args;
-	task_put(args, "path", scratch);
-	task_put(args, "to", copy->path);
+	args = &task_step(t, TASK_PREPARE, TASKSTEP_KEEP,
+	    "keep template %s in pool %s", copy->template->name,
+	    copy->pool->name)
+		    ->args;
+	STEP_PUT(args, .path = scratch, .to = copy->path);
 	return 0;
 }
 
@@ -89,14 +88,13 @@ add_patch(struct task *t, const struct new_volume *v,
 
 	volplan_scratch_name(scratch, t, v->path);
 	volplan_prepare(t, v, scratch);
-	args = &task_step(t, TASK_PREPARE, "patch",
+	args = &task_step(t, TASK_PREPARE, TASKSTEP_PATCH,
 	    "write the changed blocks to %s and verify them",
 	    strrchr(v->path, '/') + 1)
 		    ->args;
-	task_put(args, "path", scratch);
-	task_put(args, "file", strrchr(scratch, '/') + 1);
-	task_put(args, "template", template->name);
-	task_put(args, "template_id", template->id);
+	STEP_PUT(args, .path = scratch, .file = strrchr(scratch, '/') + 1,
+	    .volume.template_name = template->name,
+	    .volume.template_id = template->id);
 }
 
 int

@@ -41,7 +41,8 @@ void
 volplan_scratch(char out[DISK_PATH_MAX], struct task *t, const char *path)
 {
 	volplan_scratch_name(out, t, path);
-	task_put(task_recovery(t, TASK_THEN_CLEAN), "scratch", out);
+	STEP_PUT(task_recovery(t, TASK_THEN_CLEAN),
+	    .recovery.scratch = ONE_TEXT(out));
 }
 
 static int64_t
@@ -49,11 +50,9 @@ needs_of(const char *args, const char *pool)
 {
 	char value[TASK_VALUE];
 
-	task_get(value, args, "pool");
-	if (strcmp(value, pool) != 0)
-		return 0;
-	task_get(value, args, "needs");
-	return strtoll(value, NULL, 10);
+	return strcmp(STEP_NAME(value, args, volume.pool), pool) == 0 ?
+	    STEP_NUMBER(args, volume.needs_kb) :
+	    0;
 }
 
 /* Hosts that share a pool give it the same key. */
@@ -75,14 +74,13 @@ claim(struct task *t, const struct pool *p, int64_t kb, const struct model *m,
 	int64_t all = 0;
 
 	key_of(pool, p, m);
-	task_put(args, "pool", pool);
-	task_putf(args, "needs", "%" PRId64, kb);
+	STEP_PUT(args, .volume.pool = pool, .volume.needs_kb = kb);
 	for (size_t i = 0; i < t->plan->n; i++)
 		if (t->plan->steps[i].req.op == REQ_TASK)
 			all += needs_of(t->plan->steps[i].req.body, pool);
 	for (size_t i = 0; i < t->n; i++)
 		all += needs_of(t->steps[i].args.p, pool);
-	if (task_get(pool, t->args.p, "test_vm") != NULL)
+	if (STEP_HAS(t->args.p, test.vm))
 		all += pool_room_kb(p) - pool_test_room_kb(p);
 	return pool_check_space(p, all, err);
 }
@@ -104,37 +102,22 @@ needed_kb(const struct new_volume *v)
 	return v->saved != NULL ? v->saved->data_bytes / 1024 : 0;
 }
 
-static void
-put_move(struct task *t, uint32_t host, const char *from, const char *to,
-    const char *back)
-{
-	struct buf *args = task_recovery(t, TASK_THEN_SETTLE);
-
-	task_put(args, "on", t->conf->hosts[host].name);
-	task_put(args, "from", from);
-	task_put(args, "to", to);
-	task_put(args, "back", back);
-}
-
 /* Once it has had its name, a VM may have used it: the way back sets it aside.
  */
 static void
 add_naming(struct task *t, const char *scratch, const char *path, bool for_test)
 {
-	struct task_step *s =
-	    task_step(t, TASK_SWITCH, "rename", "name the new volume %s", path);
+	struct task_step *s = task_step(t, TASK_SWITCH, TASKSTEP_RENAME,
+	    "name the new volume %s", path);
 	char aside[DISK_PATH_MAX];
 
-	task_put(&s->args, "path", scratch);
-	task_put(&s->args, "to", path);
-	task_put(&s->args, "new", "yes");
+	STEP_PUT(&s->args, .path = scratch, .to = path, .volume.is_new = true);
 	if (for_test) {
-		task_put(task_recovery(t, TASK_THEN_CLEAN), "test_scratch",
-		    scratch);
-		task_put(task_recovery(t, TASK_THEN_CLEAN), "test_disk", path);
+		STEP_PUT(task_recovery(t, TASK_THEN_CLEAN),
+		    .test.disks = ONE_ITEM(path_pair, scratch, path));
 	} else {
 		name_by_token(aside, t, "replaced", path);
-		task_put(&s->args, "back", aside);
+		STEP_PUT(&s->args, .volume.back = aside);
 		task_recovery(t, TASK_THEN_SETTLE);
 	}
 }
@@ -144,38 +127,39 @@ add_copy(struct task *t, const struct new_volume *v, const char *scratch,
     const struct model *m)
 {
 	char pool[TASK_VALUE];
-	struct buf *args =
-	    &task_step(t, TASK_PREPARE, "copy", "copy %s to %s and verify it",
-		v->from != NULL      ? v->from->path :
-		    v->saved != NULL ? "the backup" :
-				       "the image",
-		name_of(v->path))
-		 ->args;
+	struct buf *args = &task_step(t, TASK_PREPARE, TASKSTEP_COPY,
+	    "copy %s to %s and verify it",
+	    v->from != NULL      ? v->from->path :
+		v->saved != NULL ? "the backup" :
+				   "the image",
+	    name_of(v->path))
+				->args;
 
 	key_of(pool, v->pool, m);
-	task_put(args, "path", scratch);
-	task_put(args, "format", v->format);
-	task_put(args, "pool", pool);
+	STEP_PUT(args, .path = scratch, .format = v->format,
+	    .volume.pool = pool);
 	if (pool_is_sparse(v->pool))
-		task_putf(args, "room", "%" PRId64,
-		    v->for_test ? pool_test_room_kb(v->pool) :
-				  pool_room_kb(v->pool));
+		STEP_PUT(args,
+		    .volume.room_kb = { true,
+			v->for_test ? pool_test_room_kb(v->pool) :
+				      pool_room_kb(v->pool) });
 	if (v->from != NULL) {
-		task_put(args, "from_host",
-		    v->clone ? t->conf->hosts[t->host].name :
-			       t->conf->hosts[v->from->host].name);
-		task_put(args, "from_path", v->from->path);
-		task_put(args, "from_format", v->from_format);
-		task_put(args, "on_host", v->clone ? "yes" : NULL);
+		STEP_PUT(args,
+		    .volume.from_host = v->clone ?
+			t->conf->hosts[t->host].name :
+			t->conf->hosts[v->from->host].name,
+		    .volume.from_path = v->from->path,
+		    .volume.from_format = v->from_format,
+		    .volume.on_host = v->clone);
 	} else if (v->saved != NULL) {
-		task_put(args, "vdev", v->saved->vdev);
-		task_putf(args, "bytes", "%" PRId64, v->saved->bytes);
-		task_put(args, "sum", v->saved->sum);
+		STEP_PUT(args, .backup.vdev = v->saved->vdev,
+		    .backup.bytes = v->saved->bytes,
+		    .backup.sum = v->saved->sum);
 	} else if (v->template != NULL) {
-		task_put(args, "template", v->template->name);
-		task_put(args, "template_id", v->template->id);
+		STEP_PUT(args, .volume.template_name = v->template->name,
+		    .volume.template_id = v->template->id);
 	} else {
-		task_put(args, "file", name_of(scratch));
+		STEP_PUT(args, .file = name_of(scratch));
 	}
 }
 
@@ -186,17 +170,15 @@ add_create(struct task *t, const struct new_volume *v, const char *scratch,
 	char size[UNITS_TEXT];
 	struct buf *args;
 
-	args = &task_step(t, TASK_PREPARE, "create",
+	args = &task_step(t, TASK_PREPARE, TASKSTEP_CREATE,
 	    "allocate %s%s%s in pool %s%s",
 	    size_of(v) > 0 ? units_text_kb(size, size_of(v)) : "",
 	    size_of(v) > 0 ? " for " : "", name_of(v->path), v->pool->name,
 	    pool_losses(v->pool, v->from))
 		    ->args;
-	task_put(args, "path", scratch);
-	task_put(args, "format", v->format);
-	task_putf(args, "kb", "%" PRId64, v->kb);
-	task_put(args, "thin", pool_layout(v->pool, v->from));
-	task_put(args, "file", name_of(scratch));
+	STEP_PUT(args, .path = scratch, .format = v->format, .kb = v->kb,
+	    .volume.thin = pool_layout(v->pool, v->from),
+	    .file = name_of(scratch));
 	return claim(t, v->pool, needed_kb(v), m, err);
 }
 
@@ -212,18 +194,17 @@ void
 volplan_prepare(struct task *t, const struct new_volume *v, const char *scratch)
 {
 	struct buf *args =
-	    &task_step(t, TASK_PREPARE, "prepare", "prepare %s%s%s",
+	    &task_step(t, TASK_PREPARE, TASKSTEP_PREPARE, "prepare %s%s%s",
 		name_of(v->path), v->source != NULL ? " from " : "",
 		v->source != NULL ? v->source : "")
 		 ->args;
 
-	task_put(args, "file", name_of(scratch));
-	task_put(args, "kind", v->image);
-	task_put(args, "source", v->source);
+	STEP_PUT(args, .file = name_of(scratch), .image.kind = v->image,
+	    .source = v->source);
 	if (v->disk > 0)
-		task_putf(args, "disk", "%d", v->disk);
+		STEP_PUT(args, .image.disk = v->disk);
 	else
-		task_putf(args, "kb", "%" PRId64, v->kb);
+		STEP_PUT(args, .kb = v->kb);
 }
 
 /* A clone that is to be larger than its origin grows at once. */
@@ -233,16 +214,16 @@ add_clone(struct task *t, const struct new_volume *v, const char *scratch,
 {
 	int64_t more_kb = v->kb > v->from->kb ? v->kb - v->from->kb : 0;
 	char size[UNITS_TEXT];
-	struct buf *args = &task_step(t, TASK_PREPARE, "clone", "clone %s%s%s",
-	    v->from->path, more_kb > 0 ? " and grow the clone to " : "",
-	    more_kb > 0 ? units_text_kb(size, v->kb) : "")
-				->args;
+	struct buf *args =
+	    &task_step(t, TASK_PREPARE, TASKSTEP_CLONE, "clone %s%s%s",
+		v->from->path, more_kb > 0 ? " and grow the clone to " : "",
+		more_kb > 0 ? units_text_kb(size, v->kb) : "")
+		 ->args;
 
-	task_put(args, "path", scratch);
-	task_put(args, "from_path", v->from->path);
-	task_putf(args, "kb", "%" PRId64, v->from->kb);
+	STEP_PUT(args, .path = scratch, .volume.from_path = v->from->path,
+	    .kb = v->from->kb);
 	if (more_kb > 0)
-		task_putf(args, "grow_kb", "%" PRId64, v->kb);
+		STEP_PUT(args, .volume.grow_kb = v->kb);
 	if (pool_has_files(v->pool))
 		return claim(t, v->pool, v->from->used_kb, m, err);
 	return claim(t, v->pool, pool_is_sparse(v->pool) ? 0 : more_kb, m, err);
@@ -259,11 +240,15 @@ volplan_fill(char scratch[DISK_PATH_MAX], struct task *t,
 		volplan_prepare(t, v, scratch);
 	if (add_create(t, v, scratch, m, err) != 0)
 		return -1;
-	if (v->warm)
-		precopy_add_disk(t, m, v->from, v->pool, scratch);
-	else if (v->image != NULL || v->from != NULL || v->saved != NULL ||
-	    v->template != NULL)
+	if (v->warm) {
+		const struct moved_disk disk =
+		    precopy_disk(m, v->from, v->pool, scratch);
+
+		STEP_PUT(&t->args, .move.disks = { &disk, 1 });
+	} else if (v->image != NULL || v->from != NULL || v->saved != NULL ||
+	    v->template != NULL) {
 		add_copy(t, v, scratch, m);
+	}
 	return 0;
 }
 
@@ -297,15 +282,11 @@ add_rename(struct task *t, struct buf *listed, const struct volume *v,
 	if (unfinished_check_path(m, v->path, err) != 0 ||
 	    dependants_check(m, v, DEPENDANTS_BY_NAME, err) != 0)
 		return -1;
-	s = task_step(t, TASK_ASIDE, "rename", "rename %s to %s", v->path,
-	    name_of(to));
+	s = task_step(t, TASK_ASIDE, TASKSTEP_RENAME, "rename %s to %s",
+	    v->path, name_of(to));
 	s->host = v->host;
-	task_put(&s->args, "path", v->path);
-	task_put(&s->args, "to", to);
-	task_put(&s->args, "back", v->path);
-	task_put(&s->args, "id", v->id);
-	task_put(&s->args, "shared",
-	    pool_of_volume(m, v) == NULL ? "yes" : NULL);
+	STEP_PUT(&s->args, .path = v->path, .to = to, .volume.back = v->path,
+	    .id = v->id, .volume.shared = pool_of_volume(m, v) == NULL);
 	task_recovery(t, TASK_THEN_SETTLE);
 	task_recovery(t, TASK_THEN_CLEAN);
 	if (listed != NULL)
@@ -334,19 +315,19 @@ volplan_rename(struct task *t, struct buf *listed, const struct volume *v,
 
 /* Other hosts lose a shared volume while it changes. */
 struct buf *
-volplan_change(struct task *t, const struct volume *v, const char *name,
+volplan_change(struct task *t, const struct volume *v, enum taskstep_id id,
     const char *verb)
 {
-	char value[TASK_VALUE];
 	struct task_step *s;
 
-	if (task_get(value, t->args.p, "peers") != NULL ||
-	    task_get(value, t->args.p, "layer") != NULL)
-		put_move(t, v->host, v->path, "", "");
-	s = task_step(t, TASK_FINISH, name, "%s %s", verb, v->path);
+	if (STEP_HAS(t->args.p, volume.sharers) ||
+	    STEP_HAS(t->args.p, volume.layers))
+		STEP_PUT(task_recovery(t, TASK_THEN_SETTLE),
+		    .recovery.renames = ONE_ITEM(renamed_volume,
+			t->conf->hosts[v->host].name, v->path, "", ""));
+	s = task_step(t, TASK_FINISH, id, "%s %s", verb, v->path);
 	s->host = v->host;
-	task_put(&s->args, "path", v->path);
-	task_put(&s->args, "id", v->id);
+	STEP_PUT(&s->args, .path = v->path, .id = v->id);
 	return &s->args;
 }
 
@@ -366,10 +347,9 @@ volplan_resize(struct task *t, const struct volume *v, int64_t kb,
 		    "xendeck resizes only raw volumes and qcow2 files; move "
 		    "the VM to another pool first, which converts %s",
 		    v->name);
-	args = volplan_change(t, v, "resize", kb < v->kb ? "shrink" : "grow");
-	task_putf(args, "kb", "%" PRId64, kb);
-	task_put(args, "format", format);
-	task_put(args, "shrink", kb < v->kb ? "yes" : NULL);
+	args = volplan_change(t, v, TASKSTEP_RESIZE,
+	    kb < v->kb ? "shrink" : "grow");
+	STEP_PUT(args, .kb = kb, .format = format, .volume.shrink = kb < v->kb);
 	return kb < v->kb ?
 	    0 :
 	    claim(t, p, pool_is_sparse(p) ? 0 : kb - v->kb, m, err);
@@ -385,17 +365,15 @@ volplan_snapshot(struct task *t, const struct volume *v, const char *to,
 	struct buf *args;
 
 	if (!pool_has_files(p)) {
-		args = volplan_change(t, v, "snapshot", "snapshot");
-		task_put(args, "to", to);
-		task_put(args, "new", "yes");
+		args = volplan_change(t, v, TASKSTEP_SNAPSHOT, "snapshot");
+		STEP_PUT(args, .to = to, .volume.is_new = true);
 		return claim(t, p, pool_snapshot_kb(m, p, v), m, err);
 	}
 	volplan_scratch(scratch, t, to);
-	args = &task_step(t, TASK_PREPARE, "snapshot", "snapshot %s", v->path)
+	args = &task_step(t, TASK_PREPARE, TASKSTEP_SNAPSHOT, "snapshot %s",
+	    v->path)
 		    ->args;
-	task_put(args, "path", v->path);
-	task_put(args, "to", scratch);
-	task_putf(args, "kb", "%" PRId64, v->kb);
+	STEP_PUT(args, .path = v->path, .to = scratch, .kb = v->kb);
 	if (claim(t, p, v->used_kb, m, err) != 0)
 		return -1;
 	add_naming(t, scratch, to, false);

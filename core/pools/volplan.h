@@ -43,7 +43,7 @@ int volplan_rename(struct task *t, struct buf *listed, const struct volume *v,
     const char *to, const struct model *m, struct err *err);
 /* A step that changes it in place; the caller adds further arguments. */
 struct buf *volplan_change(struct task *t, const struct volume *v,
-    const char *name, const char *verb);
+    enum taskstep_id id, const char *verb);
 /* To another size. The caller has checked that a smaller one loses nothing. */
 int volplan_resize(struct task *t, const struct volume *v, int64_t kb,
     const struct model *m, struct err *err);

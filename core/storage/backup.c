@@ -62,12 +62,13 @@ add_store(struct task *t, const char *path, const struct model *m)
 	struct buf *args;
 
 	if (v == NULL)
-		return &task_step(t, TASK_SWITCH, "store", "store %s", path)
+		return &task_step(t, TASK_SWITCH, TASKSTEP_STORE, "store %s",
+		    path)
 			    ->args;
-	args = &task_step(t, TASK_SWITCH, "store", "store %s (%s)", path,
+	args = &task_step(t, TASK_SWITCH, TASKSTEP_STORE, "store %s (%s)", path,
 	    units_text_kb(size, v->kb))
 		    ->args;
-	task_putf(args, "size", "%lld", (long long)v->kb);
+	STEP_PUT(args, .backup.size_kb = v->kb);
 	return args;
 }
 
@@ -84,16 +85,16 @@ put_base(struct task *t, struct buf *args, const struct volume *v,
 {
 	char store[TASK_VALUE], label[32], base[DISK_PATH_MAX];
 
-	task_get(store, t->args.p, "store");
+	STEP_NAME(store, t->args.p, backup.store);
 	snprintf(label, sizeof label, "%08" PRIx32 "%s%.16s", t->token,
 	    store[0] != '\0' ? "." : "", store);
 	pool_aside_path(base, v->path, MARKS_BACKUP, label);
-	task_put(args, "base", base);
-	task_put(&t->args, "keep", vdev);
-	task_put(&t->args, "keep_of", v->path);
-	task_put(&t->args, "keep_from", snapshot);
-	task_put(&t->args, "keep_as",
-	    marks_room_kb(pool_of_volume(m, v)) > v->snapshot_kb ? base : "");
+	STEP_PUT(args, .backup.base = base);
+	if (marks_room_kb(pool_of_volume(m, v)) <= v->snapshot_kb)
+		base[0] = '\0';
+	STEP_PUT(&t->args,
+	    .backup.tracked =
+		ONE_ITEM(tracked_disk, vdev, v->path, snapshot, base));
 }
 
 static int
@@ -120,8 +121,9 @@ put_disk(struct task *t, const struct obs_disk *d, const struct def *def,
 			    "the format of %s is unknown; add the disk to the "
 			    "definition of %s",
 			    path, def->name);
-		task_put(&t->args, "assumed_raw",
-		    strcmp(format, "raw") == 0 ? path : NULL);
+		STEP_PUT(&t->args,
+		    .snap.assumed_raw =
+			ONE_TEXT(strcmp(format, "raw") == 0 ? path : NULL));
 	}
 	pool_route(t, m, t->host, path);
 	v = pool_volume(m, t->host, path);
@@ -129,20 +131,18 @@ put_disk(struct task *t, const struct obs_disk *d, const struct def *def,
 	    !d->readonly && rule_of(t->conf, t->cluster, def->name).incremental;
 	if (snapped || tracked)
 		volplan_scratch(snapshot, t, path);
-	if (snapped) {
-		task_put(&t->args, "snap_of", path);
-		task_put(&t->args, "snap", snapshot);
-	}
-	task_put(&t->args, "idle", live ? NULL : path);
-	task_put(&t->args, "disk", d->vdev);
+	if (snapped)
+		STEP_PUT(&t->args,
+		    .snap.disks = ONE_ITEM(path_pair, path, snapshot));
+	STEP_PUT(&t->args, .snap.idle = ONE_TEXT(live ? NULL : path),
+	    .disks = ONE_TEXT(d->vdev));
 	args = add_store(t, path, m);
-	task_put(args, "path", snapped || tracked ? snapshot : path);
-	task_put(args, "unmarked", tracked && !snapped ? "yes" : NULL);
+	STEP_PUT(args, .path = snapped || tracked ? snapshot : path,
+	    .backup.unmarked = tracked && !snapped);
 	if (tracked)
 		put_base(t, args, v, d->vdev, snapshot, m);
-	task_put(args, "format", format);
-	task_put(args, "origin", path);
-	task_put(args, "vdev", d->vdev);
+	STEP_PUT(args, .format = format, .backup.origin = path,
+	    .backup.vdev = d->vdev);
 	return snapped ? check_snapshot(t, path, m, err) : 0;
 }
 
@@ -168,12 +168,12 @@ put_omitted(struct task *t, const struct obs_disk *d, const struct def *def,
 	vmdisk_path(path, d, NULL);
 	format = vmdisk_copy_format(path, defined_format(def, path));
 	pool_route(t, m, t->host, path);
-	task_put(&t->args, "omit", d->vdev);
-	task_put(&t->args, "omit_path", path);
-	task_put(&t->args, "omit_format", format != NULL ? format : "raw");
+	STEP_PUT(&t->args,
+	    .backup.omitted = ONE_ITEM(omitted_disk, d->vdev, path,
+		format != NULL ? format : "raw"));
 	v = pool_volume(m, t->host, path);
 	if (v != NULL && marks_suit(m, pool_of_volume(m, v)))
-		task_put(&t->args, "untrack", v->path);
+		STEP_PUT(&t->args, .backup.untracked = ONE_TEXT(v->path));
 }
 
 static bool
@@ -229,27 +229,28 @@ add_commit(struct task *t, const struct vm *vm, bool live,
 {
 	bool frozen = rule_of(t->conf, vm->cluster, vm->name).freeze != NULL;
 	struct buf rules,
-	    *args = &task_step(t, TASK_FINISH, "commit",
+	    *args = &task_step(t, TASK_FINISH, TASKSTEP_COMMIT,
 		"complete the backup of %s", vm->name)
 			 ->args;
 
 	buf_init(&rules, TASK_MAX);
 	if (vm->conf != NULL)
 		conf_print_vm(vm->conf, &rules);
-	task_put(args, "rules", rules.p);
-	task_put(args, "consistency",
-	    !live      ? "stopped" :
-		frozen ? "frozen" :
-			 "crash");
-	task_put(args, "off", vm->ncopies == 0 ? "yes" : NULL);
+	STEP_PUT(args, .backup.rules = rules.p,
+	    .backup.consistency = !live ? "stopped" :
+		frozen                  ? "frozen" :
+					  "crash",
+	    .backup.off = vm->ncopies == 0);
 	for (const struct notice *n = NULL;
-	     (n = notice_next(m, NOTICE_DELETED, n)) != NULL;)
-		if (n->cluster == vm->cluster)
-			task_put(args,
-			    vmdisk_existing(m, n->cluster, n->name) == NULL ?
-				"deleted_vm" :
-				"undeleted_vm",
-			    n->name);
+	     (n = notice_next(m, NOTICE_DELETED, n)) != NULL;) {
+		if (n->cluster != vm->cluster)
+			continue;
+		if (vmdisk_existing(m, n->cluster, n->name) == NULL)
+			STEP_PUT(args, .backup.deleted_vms = ONE_TEXT(n->name));
+		else
+			STEP_PUT(args,
+			    .backup.undeleted_vms = ONE_TEXT(n->name));
+	}
 	buf_free(&rules);
 }
 
@@ -281,17 +282,17 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 		    inventory_of(m)->host_error[host]);
 	task_init(&t, p, model_conf(m), host);
 	t.vm = live ? NULL : vm->name;
-	task_put(&t.args, "records", "backup");
+	STEP_PUT(&t.args, .backup.records = "backup");
 	backup_put_set(&t, s);
-	task_put(&t.args, "full", how->full ? "yes" : NULL);
-	task_putf(&t.args, "compare_ms", "%" PRId64,
-	    rule_of(t.conf, vm->cluster, vm->name).compare_ms);
-	args = &task_step(&t, TASK_PREPARE, "open",
+	STEP_PUT(&t.args, .backup.full = how->full,
+	    .backup.compare_ms =
+		rule_of(t.conf, vm->cluster, vm->name).compare_ms);
+	args = &task_step(&t, TASK_PREPARE, TASKSTEP_OPEN,
 	    "open the backups of %s%s%s", vm->name, store != NULL ? " in " : "",
 	    store != NULL ? store : "")
 		    ->args;
-	task_put(args, "def_host", model_host(m, def_host)->name);
-	task_put(args, "def", def->path);
+	STEP_PUT(args, .backup.def_host = model_host(m, def_host)->name,
+	    .backup.def = def->path);
 	rc = put_disks(&t, vm, def, live, how->exclude, m, err);
 	if (live)
 		snapshot_add_live(&t, vm);
@@ -390,12 +391,11 @@ backup_label(char out[BACKUP_LABEL], struct backup_set s,
 void
 backup_put_set(struct task *t, struct backup_set s)
 {
-	task_put(&t->args, "cluster", t->conf->clusters[s.cluster].name);
-	task_put(&t->args, "vm", s.vm);
-	task_put(&t->args, "store",
-	    confstore_is_main(s.store) ? NULL : s.store);
-	task_put(&t->args, "repository",
-	    strcmp(s.repository, s.vm) != 0 ? s.repository : NULL);
+	STEP_PUT(&t->args, .cluster = t->conf->clusters[s.cluster].name,
+	    .vm = s.vm,
+	    .backup.store = confstore_is_main(s.store) ? NULL : s.store,
+	    .backup.repository =
+		strcmp(s.repository, s.vm) != 0 ? s.repository : NULL);
 }
 
 void
@@ -417,8 +417,8 @@ backup_verify(struct plan *p, struct backup_set s, const struct model *m)
 	struct task t;
 
 	backup_task(&t, p, s, model_conf(m));
-	task_put(&t.args, "records", "verify");
-	task_step(&t, TASK_FINISH, "verify", "verify the backups of %s",
+	STEP_PUT(&t.args, .backup.records = "verify");
+	task_step(&t, TASK_FINISH, TASKSTEP_VERIFY, "verify the backups of %s",
 	    backup_label(label, s, t.conf));
 	return task_add(p, &t, "%s", t.steps[0].text);
 }
@@ -434,7 +434,7 @@ put_owner(struct task *t, struct backup_set s, const struct model *m)
 	if (d == NULL)
 		return;
 	uuid_format(uuid, &d->uuid);
-	task_put(&t->args, "owner", uuid);
+	STEP_PUT(&t->args, .backup.owner = uuid);
 }
 
 uint32_t
@@ -442,15 +442,16 @@ backup_prune(struct plan *p, struct backup_set s, const struct model *m)
 {
 	const struct conf_backup c =
 	    confstore_vm_rule(model_conf(m), s.cluster, s.vm, s.store);
-	char label[BACKUP_LABEL];
+	char label[BACKUP_LABEL], keep[128];
 	struct task t;
 
 	backup_task(&t, p, s, model_conf(m));
 	put_owner(&t, s, m);
-	task_putf(&t.args, "keep",
+	snprintf(keep, sizeof keep,
 	    "--keep-last=%d --keep-daily=%d --keep-weekly=%d --keep-monthly=%d",
 	    c.keep_last, c.keep_daily, c.keep_weekly, c.keep_monthly);
-	task_step(&t, TASK_FINISH, "prune",
+	STEP_PUT(&t.args, .backup.keep = keep);
+	task_step(&t, TASK_FINISH, TASKSTEP_PRUNE,
 	    "prune the backups of %s to the last %d, %d daily, %d weekly and "
 	    "%d monthly",
 	    backup_label(label, s, t.conf), c.keep_last, c.keep_daily,

@@ -50,8 +50,7 @@ backup_prune(struct plan *p, struct backup_set s, const struct model *m);
  * one, the arguments `in` and `repository`. vm may be NULL. */
 void backup_put_wanted(struct buf *args, const char *vm, const struct model *m);
 /* The repository that those arguments give for a cluster. */
-const char *
-backup_wanted(char out[TASK_VALUE], const char *args, const char *cluster);
+const char *backup_wanted(const struct stepargs *a, const char *cluster);
 
 /* When the backup with an ID such as 20261226T023000Z began, in ms since 1970;
  * -1 for another ID. */

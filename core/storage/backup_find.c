@@ -65,23 +65,20 @@ backup_put_wanted(struct buf *args, const char *vm, const struct model *m)
 			snprintf(name, sizeof name, "%.*s", (int)n - 3, vm);
 		else
 			continue;
-		if (strcmp(name, vm) != 0) {
-			task_put(args, "in", conf->clusters[i].name);
-			task_put(args, "repository", name);
-		}
+		if (strcmp(name, vm) != 0)
+			STEP_PUT(args,
+			    .list.repositories = ONE_ITEM(listed_repository,
+				conf->clusters[i].name, name));
 	}
 }
 
 const char *
-backup_wanted(char out[TASK_VALUE], const char *args, const char *cluster)
+backup_wanted(const struct stepargs *a, const char *cluster)
 {
-	for (const char *at = args; (at = task_get(out, at, "in")) != NULL;)
-		if (strcmp(out, cluster) == 0) {
-			task_get(out, at, "repository");
-			return out;
-		}
-	task_get(out, args, "vm");
-	return out;
+	for (size_t i = 0; i < a->list.repositories.n; i++)
+		if (strcmp(a->list.repositories.v[i].cluster, cluster) == 0)
+			return a->list.repositories.v[i].name;
+	return a->vm;
 }
 
 int

@@ -206,7 +206,8 @@ choose_setup(struct cloning *k, struct err *err)
 	if (windows && n->key_file != NULL)
 		return err_set(err, ERR_USAGE,
 		    "--ssh-key: cannot be applied to Windows");
-	task_put(&n->task.args, "setup", windows ? "windows" : "cloud-init");
+	STEP_PUT(&n->task.args,
+	    .image.setup = windows ? "windows" : "cloud-init");
 	if (windows && k->live)
 		return keep_identity(k, "Windows was not shut down by sysprep",
 		    err);
@@ -274,8 +275,7 @@ add_snapshots(struct cloning *k, struct err *err)
 	struct task *t = &k->n->task;
 	char snapshot[DISK_PATH_MAX];
 
-	task_put(&t->args, "vm", k->c->origin->name);
-	task_put(&t->args, "cloned", "yes");
+	STEP_PUT(&t->args, .vm = k->c->origin->name, .snap.cloned = true);
 	for (size_t i = 0; i < k->def->ndisks; i++) {
 		const struct obs_disk *d = &k->def->disks[i];
 		const struct volume *v;
@@ -290,8 +290,8 @@ add_snapshots(struct cloning *k, struct err *err)
 			err) != 0)
 			return -1;
 		volplan_scratch(snapshot, t, v->path);
-		task_put(&t->args, "snap_of", v->path);
-		task_put(&t->args, "snap", snapshot);
+		STEP_PUT(&t->args,
+		    .snap.disks = ONE_ITEM(path_pair, v->path, snapshot));
 	}
 	snapshot_add_live(t, k->c->origin);
 	newvm_tell(k->n,
@@ -308,15 +308,14 @@ add_snapshots(struct cloning *k, struct err *err)
 static void
 add_identity(struct cloning *k)
 {
-	struct buf *args = &task_step(&k->n->task, TASK_PREPARE, "identity",
-	    "give %s its own identity", k->n->name)
+	struct buf *args = &task_step(&k->n->task, TASK_PREPARE,
+	    TASKSTEP_IDENTITY, "give %s its own identity", k->n->name)
 				->args;
 
-	task_put(args, "path", k->edited_path);
-	task_put(args, "format", k->edited->format);
-	task_put(args, "setup", "clone");
+	STEP_PUT(args, .path = k->edited_path, .format = k->edited->format,
+	    .image.setup = "clone");
 	if (k->asked == NULL && !(k->live && k->n->start))
-		task_put(args, "optional", "yes");
+		STEP_PUT(args, .image.optional = true);
 }
 
 static int
@@ -352,7 +351,7 @@ clone_disk(struct cloning *k, const struct obs_disk *d, struct err *err)
 		copy.clone = true;
 	}
 	if (k->seed != NULL && vmdisk_is_swap(d))
-		task_put(&n->task.args, "swap", d->vdev);
+		STEP_PUT(&n->task.args, .image.swap = d->vdev);
 	newvm_disk_name(name, n, k->def->name, v->path, d->vdev);
 	if (newvm_disk(path, n, name, d->format, copy, k->m, err) != 0)
 		return -1;
@@ -378,7 +377,7 @@ add_disks(struct cloning *k, struct err *err)
 		    clone_disk(k, &k->def->disks[i], err) != 0)
 			return -1;
 	if (k->live)
-		task_step(t, TASK_PREPARE, "snapshot_check",
+		task_step(t, TASK_PREPARE, TASKSTEP_SNAPSHOT_CHECK,
 		    "check that the snapshots are still valid");
 	if (k->edited != NULL)
 		add_identity(k);

@@ -135,7 +135,7 @@ name_source_disks(char letters[SOURCE_DISKS], uint32_t *taken, struct newvm *n,
 			    old[i], letters[i]);
 	}
 	if (c->iso == NULL)
-		task_put(&n->task.args, "vdevs", vdevs.p);
+		STEP_PUT(&n->task.args, .image.vdevs = vdevs.p);
 	buf_free(&vdevs);
 }
 
@@ -167,8 +167,11 @@ add_blank_disks(struct newvm *n, const struct create *c, uint32_t *taken,
 	struct disk_role role = { "swap", "xvd", "rw", 0 };
 
 	if (c->swap_kb > 0) {
+		char vdev[sizeof "xvdb"];
+
 		role.letter = take_letter(taken, 'b');
-		task_putf(&n->task.args, "swap", "xvd%c", role.letter);
+		snprintf(vdev, sizeof vdev, "xvd%c", role.letter);
+		STEP_PUT(&n->task.args, .image.swap = vdev);
 		if (add_disk(n, c, role,
 			(struct new_volume){
 			    .kb = c->swap_kb, .image = "swap" },
@@ -293,7 +296,7 @@ create_plan(struct plan *p, struct newvm *n, const struct create *c,
 	    newvm_network(n, m, err) != 0)
 		return -1;
 	newvm_tell_place(n, p, m);
-	task_put(&n->task.args, "setup", c->setup);
+	STEP_PUT(&n->task.args, .image.setup = c->setup);
 	put_machine(n, c);
 	if (put_disks(n, c, m, err) != 0 || put_nics(n, m, err) != 0)
 		return -1;

@@ -84,13 +84,13 @@ iso_spread(struct task *t, const char *name, uint32_t cluster,
 			skipped = model_host(m, i)->name;
 			continue;
 		}
-		s = task_step(t, TASK_PREPARE, "iso_copy", "store a copy of %s",
-		    name);
+		s = task_step(t, TASK_PREPARE, TASKSTEP_ISO_COPY,
+		    "store a copy of %s", name);
 		s->host = i;
-		task_put(&s->args, "path", iso_path(path, t->conf, name));
+		STEP_PUT(&s->args, .path = iso_path(path, t->conf, name));
 		if (from != NULL)
-			task_put(&s->args, "iso_host",
-			    model_host(m, from->host)->name);
+			STEP_PUT(&s->args,
+			    .image.iso_host = model_host(m, from->host)->name);
 	}
 	return skipped;
 }

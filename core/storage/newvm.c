@@ -163,11 +163,9 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 	buf_init(&n->paths, TASK_MAX);
 	buf_puts(&n->paths, "\n");
 	n->task.vm = n->name;
-	task_put(args, "name", n->name);
-	task_put(args, "test_vm", n->for_test ? n->name : NULL);
-	task_put(args, "uuid", n->uuid);
-	task_put(args, "key", n->key_file);
-	task_put(args, "user_data", n->user_data);
+	STEP_PUT(args, .name = n->name, .test.vm = n->for_test ? n->name : NULL,
+	    .image.uuid = n->uuid, .image.key = n->key_file,
+	    .image.user_data = n->user_data);
 	return pool_permit(&n->task, m, n->pool, POOL_ADDS, err);
 }
 
@@ -432,7 +430,8 @@ copy_before_shutdown(struct plan *p, struct newvm *n)
 	plan_cut(p, p->n - 1);
 	precopy_add_steps(&n->task, n->moved->host,
 	    "the disks while the VM runs", &shutdown);
-	task_step(&n->task, TASK_MOVE, "catch_up", "copy the last changes");
+	task_step(&n->task, TASK_MOVE, TASKSTEP_CATCH_UP,
+	    "copy the last changes");
 }
 
 /* The old definitions go before the new ones come, so that only one set of

@@ -59,7 +59,7 @@ static void
 put_source(struct task *t, const struct manifest *x)
 {
 	backup_put_set(t, BACKUP_SET(x));
-	task_put(&t->args, "backup", x->id);
+	STEP_PUT(&t->args, .backup.id = x->id);
 }
 
 static const struct obs_disk *

@@ -85,8 +85,8 @@ check_memory(const struct restoretest *t, const struct def *d,
 static void
 add_begin(struct task *t)
 {
-	struct task_step s =
-	    *task_step(t, TASK_PREPARE, "test_begin", "prepare the test");
+	struct task_step s = *task_step(t, TASK_PREPARE, TASKSTEP_TEST_BEGIN,
+	    "prepare the test");
 
 	memmove(t->steps + 1, t->steps, (t->n - 1) * sizeof s);
 	t->steps[0] = s;
@@ -101,7 +101,7 @@ add_boot(struct newvm *n, const struct restoretest *t, const char *original,
 	const struct conf_backup rule = confstore_vm_rule(model_conf(m),
 	    n->cluster, original, CONFSTORE_MAIN);
 	struct buf text,
-	    *args = &task_step(&n->task, TASK_FINISH, "boot",
+	    *args = &task_step(&n->task, TASK_FINISH, TASKSTEP_BOOT,
 		"boot %s in a network of its own, and check it", n->name)
 			 ->args;
 
@@ -109,11 +109,11 @@ add_boot(struct newvm *n, const struct restoretest *t, const char *original,
 		return -1;
 	buf_init(&text, 2 * n->text.max);
 	def_redact(&text, n->text.p, n->text.len);
-	task_put(args, "text", text.p);
-	task_put(args, "reported_ip", vm != NULL ? vmcommand_ip(vm) : NULL);
-	task_putf(args, "seconds", "%d",
-	    t->seconds > 0 ? t->seconds : rule.test_wait_ms / 1000);
-	task_put(&n->task.args, "subject", original);
+	STEP_PUT(args, .test.text = text.p,
+	    .test.reported_ip = vm != NULL ? vmcommand_ip(vm) : NULL,
+	    .test.seconds =
+		t->seconds > 0 ? t->seconds : rule.test_wait_ms / 1000);
+	STEP_PUT(&n->task.args, .subject = original);
 	task_recovery(&n->task, TASK_THEN_CLEAN);
 	buf_free(&text);
 	return 0;
@@ -160,7 +160,7 @@ restore_on(struct plan *p, const struct restoretest *t,
 	if (rc == 0) {
 		add_begin(&n.task);
 		if (!t->by_id || !is_superseded(x, inventory_of(m)))
-			task_put(&n.task.args, "records", "test");
+			STEP_PUT(&n.task.args, .backup.records = "test");
 		task_add(p, &n.task, "test backup %s of %s", x->id,
 		    backup_label(label, BACKUP_SET(x), model_conf(m)));
 	}
@@ -236,8 +236,8 @@ add_clone(struct newvm *n, const struct obs_disk *d, const struct vm *vm,
 	snprintf(own, sizeof own, "%s/%s-%d", n->pool->directory, n->name,
 	    ++n->ndisks);
 	volplan_scratch(scratch, &n->task, own);
-	task_put(&n->task.args, "clone_of", path);
-	task_put(&n->task.args, "clone_as", scratch);
+	STEP_PUT(&n->task.args,
+	    .test.clones = ONE_ITEM(path_pair, path, scratch));
 	return newvm_retarget(n, d, scratch, d->format, err);
 }
 
@@ -254,11 +254,9 @@ clone_replica(struct plan *p, const struct restoretest *t, const struct def *d,
 	buf_init(&n.text, (size_t)2 * DEFS_FILE_MAX);
 	buf_puts(&n.text, d->text);
 	task_init(&n.task, p, model_conf(m), n.host);
-	task_put(&n.task.args, "test_vm", n.name);
-	task_put(&n.task.args, "cluster",
-	    n.task.conf->clusters[n.cluster].name);
-	task_put(&n.task.args, "vm", vm->name);
-	task_step(&n.task, TASK_PREPARE, "test_begin",
+	STEP_PUT(&n.task.args, .test.vm = n.name,
+	    .cluster = n.task.conf->clusters[n.cluster].name, .vm = vm->name);
+	task_step(&n.task, TASK_PREPARE, TASKSTEP_TEST_BEGIN,
 	    "clone the last complete round of %s", vm->name);
 	for (size_t i = 0; rc == 0 && i < d->ndisks; i++)
 		if (vmdisk_is_own(&d->disks[i]))
@@ -301,7 +299,7 @@ restoretest_plan_end(struct plan *p, uint32_t id, const struct host *h,
 	struct task t;
 
 	task_init(&t, p, model_conf(m), h->id);
-	task_put(&t.args, "test_vm", restoretest_name(name, id));
+	STEP_PUT(&t.args, .test.vm = restoretest_name(name, id));
 	for (size_t i = 0; volumes && i < inv->nvolumes; i++) {
 		const struct volume *v = &inv->volumes[i];
 		const struct pool *pool =
@@ -311,11 +309,11 @@ restoretest_plan_end(struct plan *p, uint32_t id, const struct host *h,
 
 		if (pool != NULL && vmdisk_user(m, v, NULL) == NULL &&
 		    pool_permit(&t, m, pool, POOL_ALTERS, NULL) == 0) {
-			task_put(&t.args, "leftover", v->path);
+			STEP_PUT(&t.args, .test.leftovers = ONE_TEXT(v->path));
 			any = true;
 		}
 	}
-	task_step(&t, TASK_FINISH, "test_end", "remove %s", name);
+	task_step(&t, TASK_FINISH, TASKSTEP_TEST_END, "remove %s", name);
 	if (any && h->health == HOST_LIVE)
 		task_add(p, &t, "end the restore test on %s", h->name);
 	task_free(&t);

@@ -78,10 +78,10 @@ put_network(struct buf *text, struct buf *args, const struct xlcfg *was,
 		put_nic(text, vif->v[i]);
 	}
 	buf_puts(text, " ]\n");
-	task_putf(args, "nics", "%zu", n);
-	task_put(args, "gateways", xlcfg_string(was, NEWVM_GATEWAY));
+	STEP_PUT(args, .test.nics = (int64_t)n,
+	    .test.gateways = xlcfg_string(was, NEWVM_GATEWAY));
 	for (size_t i = 0; i < d->nnics; i++)
-		task_put(args, "ip", d->nics[i].ip);
+		STEP_PUT(args, .test.ips = ONE_TEXT(d->nics[i].ip));
 }
 
 /* Each disk that xl would see, whether or not xendeck understands it. */

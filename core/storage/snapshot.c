@@ -72,8 +72,8 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 	    pool_permit(t, m, pool_of_volume(m, v), POOL_ALTERS, err) != 0)
 		return -1;
 	marks_drop(t, v, m); /* ZFS rolls back only to its newest snapshot */
-	task_put(volplan_change(t, v, "rollback", "roll back"), "snapshot",
-	    snapshot->path);
+	STEP_PUT(volplan_change(t, v, TASKSTEP_ROLLBACK, "roll back"),
+	    .volume.snapshot = snapshot->path);
 	return 0;
 }
 
@@ -94,17 +94,17 @@ snapshot_add_live(struct task *t, const struct vm *vm)
 {
 	const struct conf_backup *c =
 	    conf_find_backup(t->conf, vm->cluster, vm->name);
-	char path[TASK_VALUE];
-	const char *first = task_get(path, t->args.p, "snap");
-	bool several = first != NULL && task_get(path, first, "snap") != NULL;
+	struct arena mem = { NULL };
+	size_t ndisks = stepcodec_read(&mem, t->args.p).snap.disks.n;
 
-	task_putf(&t->args, "domid", "%u", vm_main(vm)->domid);
-	task_put(&t->args, "pause", several ? "yes" : NULL);
-	if (first == NULL)
+	arena_free(&mem);
+	STEP_PUT(&t->args, .domid = vm_main(vm)->domid,
+	    .snap.pause = ndisks > 1);
+	if (ndisks == 0)
 		return;
-	task_put(&t->args, "freeze", c != NULL ? c->freeze : NULL);
-	task_put(&t->args, "thaw", c != NULL ? c->thaw : NULL);
-	task_step(t, TASK_PREPARE, "snapshot_vm", "snapshot the disks of %s",
-	    vm->name);
+	STEP_PUT(&t->args, .snap.freeze = c != NULL ? c->freeze : NULL,
+	    .snap.thaw = c != NULL ? c->thaw : NULL);
+	task_step(t, TASK_PREPARE, TASKSTEP_SNAPSHOT_VM,
+	    "snapshot the disks of %s", vm->name);
 	task_recovery(t, TASK_THEN_RESUME);
 }

@@ -91,8 +91,8 @@ put_host(struct task *t, const struct model *m, const struct host *h,
 	if ((parts & WANT_PCI) != 0 && !conf_is_server(conf, h->id))
 		buf_puts(&places, "pci:\n");
 	buf_puts(&images, places.p + 1);
-	task_put(&t->args, "list_host", h->name);
-	task_put(&t->args, "places", images.p + 1);
+	STEP_PUT(&t->args,
+	    .list.hosts = ONE_ITEM(listed_host, h->name, images.p + 1));
 	buf_free(&images);
 	buf_free(&places);
 }
@@ -129,16 +129,14 @@ pool_plan_listing(struct plan *p, const struct inventory_want *want,
 			    clusters.len > 0 ? "\n" : "",
 			    conf->clusters[i].name);
 	if (backups_wanted(want) != NULL && clusters.len > 0) {
-		task_put(&t.args, "backups", backups_wanted(want));
-		task_put(&t.args, "path", want->path);
-		task_put(&t.args, "only_store", want->store);
-		task_put(&t.args, "clusters", clusters.p);
-		task_put(&t.args, "vm", want->vm);
+		STEP_PUT(&t.args, .list.backups = backups_wanted(want),
+		    .path = want->path, .list.only_store = want->store,
+		    .list.clusters = clusters.p, .vm = want->vm);
 		backup_put_wanted(&t.args, want->vm, m);
-		task_put(&t.args, "backup", want->backup);
+		STEP_PUT(&t.args, .backup.id = want->backup);
 	}
 	buf_free(&clusters);
-	task_put(&t.args, "source", want->source);
-	task_step(&t, TASK_PREPARE, "list", "list the storage");
+	STEP_PUT(&t.args, .source = want->source);
+	task_step(&t, TASK_PREPARE, TASKSTEP_LIST, "list the storage");
 	task_add(p, &t, "list the storage");
 }

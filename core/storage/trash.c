@@ -130,9 +130,9 @@ settle_forward(struct task *t)
 
 	for (size_t i = 0; i < t->n; i++)
 		if (t->steps[i].phase == TASK_ASIDE) {
-			task_get(id, t->steps[i].args.p, "id");
-			task_put(task_recovery(t, TASK_THEN_SETTLE), "forward",
-			    id);
+			STEP_NAME(id, t->steps[i].args.p, id);
+			STEP_PUT(task_recovery(t, TASK_THEN_SETTLE),
+			    .recovery.forward = ONE_TEXT(id));
 		}
 }
 
@@ -156,7 +156,7 @@ set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
 		autostart_disable_others(p, m, vm, MODEL_NONE);
 	task_init(&t, p, model_conf(m), host);
 	t.vm = definitions ? vm->name : NULL;
-	task_put(&t.args, "deletes", disks && definitions ? "yes" : NULL);
+	STEP_PUT(&t.args, .deletes = disks && definitions);
 	for (size_t i = 0; disks && rc == 0 && i < d->ndisks; i++)
 		if (vmdisk_is_own(&d->disks[i]))
 			rc = delete_disk(&t, listed, vm, &d->disks[i], label, m,
@@ -334,7 +334,7 @@ remove_versions(struct task *t, struct buf *listed, enum fate *fates,
 		    fnmatch(".~[0-9]*~", v->path + n, 0) != 0)
 			continue;
 		fates[i] = FATE_GOES;
-		volplan_change(t, v, "remove", "remove");
+		volplan_change(t, v, TASKSTEP_REMOVE, "remove");
 		buf_printf(listed, "\n  %s on %s", v->path,
 		    model_host(m, v->host)->name);
 	}
@@ -368,7 +368,7 @@ add_removal(struct task *t, struct buf *listed, enum fate *fates,
 		return -1;
 	marks_drop(t, v, m);
 	remove_versions(t, listed, fates, v, m);
-	volplan_change(t, v, "remove", "remove");
+	volplan_change(t, v, TASKSTEP_REMOVE, "remove");
 	buf_printf(listed, "\n  %s on %s", v->path,
 	    model_host(m, v->host)->name);
 	return 0;

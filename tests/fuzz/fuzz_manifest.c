@@ -14,7 +14,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 static void
 try_others(const char *text)
 {
-	struct taskrun t = { .args = "" };
+	struct taskrun t = { .conf = NULL };
 	char tail[RESTORETEST_TAIL];
 	struct catalog c;
 

@@ -49,17 +49,11 @@ try_inventory(const struct conf *conf, const char *text, struct buf *out)
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
-	char *text = x_strndup(n > 0 ? (const char *)data : "", n),
-	     value[TASK_VALUE];
+	char *text = x_strndup(n > 0 ? (const char *)data : "", n);
 	struct conf conf;
 	struct buf out;
 
 	buf_init(&out, INVENTORY_MAX);
-	task_put(&out, "key", text);
-	task_get(value, out.p, "key");
-	if (strncmp(value, text, sizeof value - 1) != 0)
-		abort();
-	buf_clear(&out);
 	xmconvert(&out, text, strlen(text), NULL);
 	conf_init(&conf);
 	x_replace(&conf_add_cluster(&conf)->name, "c");

@@ -58,7 +58,7 @@ int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
 	char directory[] = "/tmp/xendeck-fuzz-XXXXXX";
-	struct taskrun t = { .args = "" };
+	struct taskrun t = { .conf = NULL };
 	struct sourceinfo info;
 	struct buf stamps;
 	const char *path;

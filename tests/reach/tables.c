@@ -10,7 +10,7 @@ main(void)
 	for (const struct verb *const *v = verbs; *v != NULL; v++)
 		printf("%s %s\n", verb_in_shell(*v) ? "command" : "console",
 		    (*v)->name);
-	for (size_t i = 0; taskstep_at(i) != NULL; i++)
-		printf("step %s\n", taskstep_at(i)->name);
+	for (size_t i = TASKSTEP_NONE + 1; i < TASKSTEPS; i++)
+		printf("step %s\n", tasksteps[i].name);
 	return 0;
 }

@@ -21,15 +21,9 @@ enum { SETTLE_MS = 10 * 60 * 1000, LOOK_MS = 5000 };
 
 struct update_step {
 	struct session s;
-	const char *args;
+	const struct update_args *args;
 	const struct host *host;
 };
-
-static bool
-has(const struct update_step *u, const char *key, const char *value)
-{
-	return update_moves_has(u->args, key, value);
-}
 
 /* The job puts its own words before the reason. */
 static int
@@ -123,8 +117,9 @@ stop_the_rest(struct update_step *u, const struct goal *evacuation)
 	for (size_t i = 0; i < model_nvms(m); i++)
 		if (vm_copy_on(model_vm_at(m, i), u->host->id) != NULL)
 			action_init(&v[n++],
-			    has(u, "stuck", "save") ? ACTION_SAVE :
-						      ACTION_SHUTDOWN,
+			    strcmp(u->args->stuck, "save") == 0 ?
+				ACTION_SAVE :
+				ACTION_SHUTDOWN,
 			    model_vm_at(m, i)->id);
 	plan_init(&p);
 	mass_plan(&p, v, n, m, errs);
@@ -148,7 +143,7 @@ stop_the_rest(struct update_step *u, const struct goal *evacuation)
 static int
 step_empty(struct update_step *u)
 {
-	bool blocks = has(u, "stuck", "block");
+	bool blocks = strcmp(u->args->stuck, "block") == 0;
 	struct replan r = { .cluster = 0 };
 	struct err err = { 0 };
 	int rc = 0;
@@ -225,7 +220,7 @@ step_return(struct update_step *u)
 		puts("it stays in the maintenance that it was in before");
 		return 0;
 	}
-	if (has(u, "stuck", "save"))
+	if (strcmp(u->args->stuck, "save") == 0)
 		rc = restore_saved(u);
 	if (rc == 0)
 		rc = verb_maintenance_mark(&u->s, u->host->id, false, NULL,
@@ -264,26 +259,25 @@ check_host(struct update_step *u, struct err *err)
 {
 	const struct model *m = u->s.model;
 	const struct host *h = u->host;
-	char name[TASK_VALUE];
 
 	if (h->health != HOST_LIVE || h->facts.xen_version == NULL ||
 	    model_defs(m, h->id) == NULL)
 		return err_set(err, ERR_FAILED, "it does not run Xen: %s",
 		    h->reason != NULL ? h->reason : "xl does not answer");
-	for (const char *at = u->args;
-	     (at = task_get(name, at, "bridge")) != NULL;)
-		if (hostsetup_get(model_setup(m, h->id), "link", name) == NULL)
+	for (size_t i = 0; i < u->args->bridges.n; i++)
+		if (hostsetup_get(model_setup(m, h->id), "link",
+			u->args->bridges.v[i]) == NULL)
 			return err_set(err, ERR_FAILED,
-			    "its bridge %.64s is missing", name);
+			    "its bridge %.64s is missing",
+			    u->args->bridges.v[i]);
 	if (pacemaker_has_guard(m, h->cluster) &&
 	    pacemaker_check_guard(m, h->id, err) != 0)
 		return -1;
 	list_pools(u);
-	for (const char *at = u->args;
-	     (at = task_get(name, at, "expected_pool")) != NULL;)
-		if (pool_choose(m, h->id, name) == NULL)
+	for (size_t i = 0; i < u->args->pools.n; i++)
+		if (pool_choose(m, h->id, u->args->pools.v[i]) == NULL)
 			return err_set(err, ERR_FAILED,
-			    "its pool %.200s is missing", name);
+			    "its pool %.200s is missing", u->args->pools.v[i]);
 	return 0;
 }
 
@@ -319,12 +313,11 @@ state_of(const struct host *h)
 static int
 step_report(struct update_step *u)
 {
-	char name[TASK_VALUE];
 	size_t done = 0, waiting = 0;
 	bool before = true;
 
-	for (const char *at = u->args;
-	     (at = task_get(name, at, "update")) != NULL;) {
+	for (size_t i = 0; i < u->args->hosts.n; i++) {
+		const char *name = u->args->hosts.v[i];
 		bool failed = strcmp(name, u->host->name) == 0;
 
 		before &= !failed;
@@ -380,10 +373,11 @@ file_has_new_host(struct verb_ctx ctx)
 }
 
 static int
-run(const struct row *row, const struct verb_ctx *ctx, const char *args)
+run(const struct row *row, const struct verb_ctx *ctx,
+    const struct stepargs *args)
 {
-	struct update_step u = { .args = args };
-	char name[TASK_VALUE];
+	struct update_step u = { .args = &args->update };
+	const char *name = args->host;
 	uint32_t host;
 	struct verb_ctx with = *ctx;
 	int rc;
@@ -393,7 +387,6 @@ run(const struct row *row, const struct verb_ctx *ctx, const char *args)
 	rc = verb_session(&with, &u.s, row->run != step_report);
 	if (rc != 0)
 		return rc;
-	task_get(name, args, "host");
 	host = conf_find_host(&u.s.conf, name);
 	if (host == CONF_NO_HOST) {
 		fprintf(stderr, "there is no host '%s'\n", name);
@@ -413,6 +406,8 @@ int
 update_steps_run(const struct verb_ctx *ctx, char *const *words)
 {
 	const struct row *row = rows, *end = rows + sizeof rows / sizeof *rows;
+	struct arena mem = { NULL };
+	struct stepargs a;
 	struct buf args;
 	int rc;
 
@@ -426,7 +421,9 @@ update_steps_run(const struct verb_ctx *ctx, char *const *words)
 	buf_puts(&args, "\n");
 	while (*++words != NULL)
 		buf_printf(&args, "%s\n", *words);
-	rc = run(row, ctx, args.p);
+	a = stepcodec_read(&mem, args.p);
+	rc = run(row, ctx, &a);
+	arena_free(&mem);
 	buf_free(&args);
 	return rc;
 }

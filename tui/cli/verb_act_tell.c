@@ -7,6 +7,7 @@
 
 #include "core/base/mem.h"
 #include "core/commands/preview.h"
+#include "core/commands/taskstep.h"
 #include "core/jobs/job_tell.h"
 #include "tui/cli/verb_act.h"
 
@@ -89,22 +90,6 @@ is_told_when_done(const struct job *job, size_t i)
 	return s->outcome != NULL;
 }
 
-/* These tasks list what they changed, and warn of what they could not do. */
-static bool
-has_report(const struct job_step *s)
-{
-	static const char *const tasks[] = { "prepare", "identity",
-		"template_build", "get_files" };
-	const struct request *r = &s->plan.req;
-
-	if (r->op != REQ_TASK || r->arg2 == NULL || s->words == NULL)
-		return false;
-	for (size_t i = 0; i < sizeof tasks / sizeof tasks[0]; i++)
-		if (strcmp(r->arg2, tasks[i]) == 0)
-			return true;
-	return false;
-}
-
 /* Its lines, without those that `told` has. */
 static void
 tell_report(FILE *to, const struct job_step *s, const char *told)
@@ -123,7 +108,7 @@ tell_done(const struct job *job, size_t i)
 {
 	const struct job_step *s = &job->steps[i];
 
-	if (has_report(s))
+	if ((taskstep_of(&s->plan.req)->reports && s->words != NULL))
 		tell_report(stdout, s, "");
 	else if (is_told_when_done(job, i))
 		printf("%s\n", s->outcome);
@@ -132,7 +117,7 @@ tell_done(const struct job *job, size_t i)
 static void
 tell_failed(const struct job_step *s)
 {
-	if (has_report(s))
+	if ((taskstep_of(&s->plan.req)->reports && s->words != NULL))
 		tell_report(stderr, s, s->outcome);
 	fprintf(stderr, "xendeck: %s\n", s->outcome);
 }

@@ -230,10 +230,10 @@ plan_sync(struct verb_result *out, const struct verb_call *call,
 		    "%s has no settings of its own; see xendeck ha enable",
 		    call->args.v[0]);
 	task_init(&t, &out->plan, model_conf(m), host);
-	task_put(&task_step(&t, TASK_PREPARE, "ha_setup",
+	STEP_PUT(&task_step(&t, TASK_PREPARE, TASKSTEP_HA_SETUP,
 		     "copy its " CONF_HA_FOLDER " to all hosts")
 		      ->args,
-	    "part", "choose");
+	    .part = "choose");
 	task_add(&out->plan, &t, "copy the settings of %s", call->args.v[0]);
 	verb_warn(out,
 	    "The other hosts keep each file that differs as NAME.old.");

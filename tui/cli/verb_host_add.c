@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/commands/taskstep.h"
 #include "core/hosts/provision.h"
 #include "tui/cli/forward.h"
 #include "tui/cli/newnodes.h"
@@ -169,7 +170,8 @@ run_job(struct order *o, const struct newhosts *h, struct session *s)
 	int rc = verb_order_apply(o, s, false, &end);
 	bool are_hosts = rc == 0 ||
 	    (end.failed == REQ_TASK &&
-		strcmp(o->plan.steps[end.step].req.arg2, "host_trust") == 0);
+		taskstep_of(&o->plan.steps[end.step].req)->id ==
+		    TASKSTEP_HOST_TRUST);
 
 	if (verb_call_flag(o->call, "--dry-run"))
 		return rc;

@@ -9,29 +9,21 @@
 #include "tui/session/settings.h"
 #include "tui/session/wiring.h"
 
-static bool
-runs_read_only(const char *step)
-{
-	return strcmp(step, "list") == 0 || strcmp(step, TASK_RESUME) == 0 ||
-	    strcmp(step, TASK_SETTLE) == 0 || strcmp(step, TASK_CLEAN) == 0;
-}
-
 /* For a step that has read the file itself. The hosts of host add are not saved
  * yet. */
 static int
 complete_conf(struct conf *conf, char *const *words, struct err *err)
 {
-	struct buf changes;
+	struct arena mem = { NULL };
 	int rc = 0;
 
-	if (conf->read_only && !runs_read_only(words[0]))
+	if (conf->read_only && !taskstep_named(words[0])->read_only)
 		return safety_writable(conf, 0, err);
-	buf_init(&changes, TASK_MAX);
-	while (*++words != NULL)
-		task_read(&changes, *words, "new_hosts");
-	if (changes.len > 0)
-		rc = settings_draft(conf, conf, changes.p, err);
-	buf_free(&changes);
+	while (rc == 0 && *++words != NULL)
+		if (STEP_HAS(*words, new_hosts))
+			rc = settings_draft(conf, conf,
+			    stepcodec_read(&mem, *words).new_hosts, err);
+	arena_free(&mem);
 	return rc;
 }
 

@@ -8,24 +8,16 @@
 #include "core/hosts/update.h"
 #include "tui/session/preflight.h"
 
-bool
-update_moves_has(const char *args, const char *key, const char *value)
-{
-	char found[TASK_VALUE];
-
-	return task_get(found, args, key) != NULL && strcmp(found, value) == 0;
-}
-
 int
 update_moves_solve(struct replan *r, struct session *s, const struct host *h,
-    enum reorg_goal kind, const char *args, struct err *err)
+    enum reorg_goal kind, const struct update_args *args, struct err *err)
 {
 	const char *words[] = { goal_infos[kind].word, h->name };
 	struct goal g;
 
 	r->only_away = kind == REORG_RETURN;
-	r->with_disks = update_moves_has(args, "with_disks", "yes");
-	r->live_only = !update_moves_has(args, "cold", "yes");
+	r->with_disks = args->with_disks;
+	r->live_only = !args->cold;
 	session_refresh(s);
 	if (goal_parse(&g, words, 2, err) != 0 ||
 	    replan_begin(r, &g, NULL, s->model, err) != 0) {
@@ -75,14 +67,12 @@ stops(const struct replan *r, uint32_t vm)
 }
 
 static int
-check_own_vm(const struct replan *r, const char *args, const struct model *m,
-    struct err *err)
+check_own_vm(const struct replan *r, const struct update_args *args,
+    const struct model *m, struct err *err)
 {
-	char text[TASK_VALUE];
 	struct uuid own;
 
-	task_get(text, args, "own_vm");
-	if (uuid_parse(&own, text) != 0 || uuid_is_nil(&own))
+	if (uuid_parse(&own, args->own_vm) != 0 || uuid_is_nil(&own))
 		return 0;
 	for (uint32_t i = 0; i < r->fleet.nvms; i++) {
 		const struct vm *vm = model_vm(m, r->fleet.vms[i].id);
@@ -98,12 +88,12 @@ check_own_vm(const struct replan *r, const char *args, const struct model *m,
 
 int
 update_moves_empty(struct replan *r, struct session *s, const struct host *h,
-    const char *args, struct err *err)
+    const struct update_args *args, struct err *err)
 {
 	if (check_cluster(s->model, h, err) != 0 ||
 	    update_moves_solve(r, s, h, REORG_EVACUATE, args, err) != 0)
 		return -1;
-	if (r->reorg.nleft > 0 && update_moves_has(args, "stuck", "block"))
+	if (r->reorg.nleft > 0 && strcmp(args->stuck, "block") == 0)
 		return update_moves_refuse(r,
 		    "; see --with-disks, --cold and --stuck", err);
 	return check_own_vm(r, args, s->model, err);
@@ -112,7 +102,8 @@ update_moves_empty(struct replan *r, struct session *s, const struct host *h,
 /* --- The dry run --- */
 
 static void
-print_moves(const struct replan *r, const struct host *h, const char *args)
+print_moves(const struct replan *r, const struct host *h,
+    const struct update_args *args)
 {
 	char summary[400] = "no VM has to move";
 
@@ -123,17 +114,11 @@ print_moves(const struct replan *r, const struct host *h, const char *args)
 	if (r->reorg.nleft == 0)
 		return;
 	fprintf(stderr, "%s: VMs that cannot move are %s:", h->name,
-	    update_moves_has(args, "stuck", "save") ? "saved" : "shut down");
+	    strcmp(args->stuck, "save") == 0 ? "saved" : "shut down");
 	for (size_t i = 0; i < r->reorg.nleft; i++)
 		fprintf(stderr, "%s %s", i > 0 ? "," : "",
 		    r->fleet.vms[r->reorg.left[i].vm].name);
 	fputc('\n', stderr);
-}
-
-static bool
-is_step(const struct request *r, const char *name)
-{
-	return r->op == REQ_TASK && strcmp(r->arg2, name) == 0;
 }
 
 /* Each host gets its VMs back before the next one's turn, so all start from the
@@ -144,25 +129,30 @@ update_moves_forecast(const struct plan *p, struct session *s)
 {
 	struct plan_mark back = { .set = false };
 	const char *failing = NULL;
+	struct arena mem = { NULL };
 
 	for (size_t i = 0; i < p->n; i++) {
 		const struct request *step = &p->steps[i].req;
 		const struct host *h = model_host(s->model, step->host);
+		const struct update_args args =
+		    stepcodec_read(&mem, step->body).update;
 		struct replan r = { .mark = back };
 		struct err err = { 0 };
 
-		if (is_step(step, "update_return") && update_holds(h))
+		if (taskstep_of(step)->id == TASKSTEP_UPDATE_RETURN &&
+		    update_holds(h))
 			back = (struct plan_mark){ .set = true, .host = h->id };
-		if (!is_step(step, "update_empty"))
+		if (taskstep_of(step)->id != TASKSTEP_UPDATE_EMPTY)
 			continue;
-		if (update_moves_empty(&r, s, h, step->body, &err) == 0) {
-			print_moves(&r, h, step->body);
+		if (update_moves_empty(&r, s, h, &args, &err) == 0) {
+			print_moves(&r, h, &args);
 		} else {
 			fprintf(stderr, "%s: %s\n", h->name, err.msg);
 			failing = failing != NULL ? failing : h->name;
 		}
 		replan_free(&r);
 	}
+	arena_free(&mem);
 	if (failing != NULL)
 		fprintf(stderr, "The update would stop at %s.\n", failing);
 }

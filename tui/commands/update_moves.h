@@ -1,6 +1,7 @@
 #ifndef TUI_UPDATE_MOVES_H
 #define TUI_UPDATE_MOVES_H
 
+#include "core/commands/stepargs.h"
 #include "core/planner/replan.h"
 #include "tui/session/session.h"
 
@@ -9,16 +10,15 @@
  * step. Free *r in any case. */
 
 /* Whether the step has that argument. */
-bool update_moves_has(const char *args, const char *key, const char *value);
 
 /* kind: REORG_EVACUATE or REORG_RETURN. *r is empty, except for its mark. */
 int
 update_moves_solve(struct replan *r, struct session *s, const struct host *h,
-    enum reorg_goal kind, const char *args, struct err *err);
+    enum reorg_goal kind, const struct update_args *args, struct err *err);
 
 /* The same for an evacuation; -1 if the update must not go on with it. */
 int update_moves_empty(struct replan *r, struct session *s,
-    const struct host *h, const char *args, struct err *err);
+    const struct host *h, const struct update_args *args, struct err *err);
 
 /* Returns -1, with why the plan leaves its first VM behind. */
 int update_moves_refuse(const struct replan *r, const char *advice,

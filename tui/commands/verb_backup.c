@@ -252,7 +252,8 @@ static int
 plan_export(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	const char *task = call->verb->name + strlen("backup ");
+	enum taskstep_id step =
+	    taskstep_named(call->verb->name + strlen("backup "))->id;
 	const char *file = verb_call_option(call, "--to"),
 		   *vdev = verb_call_option(call, "--disk");
 	struct newvm n;
@@ -269,15 +270,15 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 			return err_set(err, ERR_FAILED,
 			    "the backup has no disk %s", vdev);
 	backup_task(&t, &out->plan, BACKUP_SET(x), model_conf(m));
-	task_put(&t.args, "backup", x->id);
-	task_put(&t.args, "vdev", disk->vdev);
-	task_putf(&t.args, "bytes", "%" PRId64, disk->bytes);
-	task_put(&t.args, "sum", disk->sum);
-	task_put(&t.args, "file", file);
-	task_step(&t, TASK_FINISH, task, "write %s", file);
-	if (strcmp(task, "extract") == 0)
-		task_putf(task_recovery(&t, TASK_THEN_CLEAN), "part",
-		    "%s.%08" PRIx32, file, t.token);
+	STEP_PUT(&t.args, .backup.id = x->id, .backup.vdev = disk->vdev,
+	    .backup.bytes = disk->bytes, .backup.sum = disk->sum, .file = file);
+	task_step(&t, TASK_FINISH, step, "write %s", file);
+	if (step == TASKSTEP_EXTRACT) {
+		char *part = x_asprintf("%s.%08" PRIx32, file, t.token);
+
+		STEP_PUT(task_recovery(&t, TASK_THEN_CLEAN), .part = part);
+		x_free(part);
+	}
 	task_add(&out->plan, &t, "write %s", file);
 	out->harmless = true;
 	return 0;

@@ -147,13 +147,11 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 	verb_backup_warn(out, m);
 	backup_task(&t, &out->plan, BACKUP_SET(x), model_conf(m));
 	stage = x_asprintf("%s/.xendeck-%08" PRIx32, to, t.token);
-	task_put(&t.args, "backup", x->id);
-	task_put(&t.args, "path", path);
-	task_put(&t.args, "to", to);
-	task_put(&t.args, "stage", stage);
-	task_step(&t, TASK_FINISH, "get_files", "copy %s from backup %s to %s",
-	    path, x->id, to);
-	task_put(task_recovery(&t, TASK_THEN_CLEAN), "part", stage);
+	STEP_PUT(&t.args, .backup.id = x->id, .path = path, .to = to,
+	    .backup.stage = stage);
+	task_step(&t, TASK_FINISH, TASKSTEP_GET_FILES,
+	    "copy %s from backup %s to %s", path, x->id, to);
+	STEP_PUT(task_recovery(&t, TASK_THEN_CLEAN), .part = stage);
 	task_add(&out->plan, &t, "get %s of %s", path, x->vm);
 	x_free(stage);
 	verb_preview(out,

@@ -25,7 +25,8 @@ put_newest_left(struct task *t, const struct backup *gone,
 		    backup_id_ms(b->id) > newest_ms)
 			newest_ms = backup_id_ms(b->id);
 	if (newest_ms < backup_id_ms(gone->id))
-		task_putf(&t->args, "newest_left_ms", "%" PRId64, newest_ms);
+		STEP_PUT(&t->args,
+		    .backup.newest_left_ms = { true, newest_ms });
 }
 
 /* It must work without the manifest, which may be the damaged part. */
@@ -54,10 +55,10 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 			    id);
 		backup_label(label, BACKUP_SET(b), model_conf(m));
 		backup_task(&t, &out->plan, BACKUP_SET(b), model_conf(m));
-		task_put(&t.args, "backup", id);
+		STEP_PUT(&t.args, .backup.id = id);
 		put_newest_left(&t, b, inv);
-		task_step(&t, TASK_FINISH, "forget", "delete backup %s of %s",
-		    id, label);
+		task_step(&t, TASK_FINISH, TASKSTEP_FORGET,
+		    "delete backup %s of %s", id, label);
 		task_add(&out->plan, &t, "delete backup %s of %s", id, label);
 	}
 	snprintf(out->word, sizeof out->word, "%s",
@@ -98,10 +99,10 @@ add_pin(struct verb_result *out, const struct backup *b,
 	struct task t;
 
 	backup_task(&t, &out->plan, BACKUP_SET(b), model_conf(m));
-	task_put(&t.args, "backup", b->id);
-	task_put(&t.args, "note", verb_call_option(call, "--note"));
-	task_put(&t.args, "release", release ? "yes" : NULL);
-	task_step(&t, TASK_FINISH, "pin", "%s backup %s of %s",
+	STEP_PUT(&t.args, .backup.id = b->id,
+	    .backup.note = verb_call_option(call, "--note"),
+	    .backup.release = release);
+	task_step(&t, TASK_FINISH, TASKSTEP_PIN, "%s backup %s of %s",
 	    release ? "release" : "keep", b->id,
 	    backup_label(label, BACKUP_SET(b), t.conf));
 	task_add(&out->plan, &t, "%s", t.steps[0].text);

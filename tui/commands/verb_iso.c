@@ -68,9 +68,9 @@ plan_new(struct verb_result *out, const struct verb_call *call,
 		    name);
 	if (begin(&t, &cluster, &out->plan, call, m, err) != 0)
 		return -1;
-	task_put(&t.args, "source", file);
-	task_put(&t.args, "checksum", checksum);
-	task_step(&t, TASK_PREPARE, "iso_fetch", "fetch and check %s", name);
+	STEP_PUT(&t.args, .source = file, .image.checksum = checksum);
+	task_step(&t, TASK_PREPARE, TASKSTEP_ISO_FETCH, "fetch and check %s",
+	    name);
 	task_recovery(&t, TASK_THEN_CLEAN);
 	spread(out, &t, name, cluster, m);
 	return 0;
@@ -112,7 +112,7 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	if (iso_find(m, MODEL_NONE, name, err) == NULL ||
 	    begin(&t, &cluster, &out->plan, call, m, err) != 0)
 		return -1;
-	task_put(&t.args, "path", iso_path(path, model_conf(m), name));
+	STEP_PUT(&t.args, .path = iso_path(path, model_conf(m), name));
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		if (!iso_belongs_on(m, i, cluster))
 			continue;
@@ -120,8 +120,8 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 			verb_warn(out, "%s is unreachable, and keeps any copy.",
 			    model_host(m, i)->name);
 		else if (iso_find(m, i, name, NULL) != NULL)
-			task_step(&t, TASK_FINISH, "iso_delete", "delete %s",
-			    name)
+			task_step(&t, TASK_FINISH, TASKSTEP_ISO_DELETE,
+			    "delete %s", name)
 			    ->host = i;
 	}
 	task_add(&out->plan, &t, "delete the ISO %s", name);

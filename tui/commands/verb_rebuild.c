@@ -79,8 +79,8 @@ plan_settings(struct verb_result *out, const struct verb_call *call,
 	if (file == NULL)
 		return err_set(err, ERR_USAGE, "expected --to FILE");
 	backup_task(&t, &out->plan, s, model_conf(m));
-	task_put(&t.args, "file", file);
-	task_step(&t, TASK_FINISH, "get_settings", "write %s", file);
+	STEP_PUT(&t.args, .file = file);
+	task_step(&t, TASK_FINISH, TASKSTEP_GET_SETTINGS, "write %s", file);
 	task_add(&out->plan, &t, "write %s", file);
 	verb_preview(out,
 	    "Write the settings of the last backup in %s to %s. Those in use "

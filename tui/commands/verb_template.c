@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/pools/dependants.h"
 #include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
@@ -18,8 +19,9 @@ put_disk(struct task *t, const struct obs_disk *d, const struct model *m,
 	if (vmdisk_path(path, d, err) != 0)
 		return -1;
 	pool_route(t, m, t->host, path);
-	task_put(&t->args, "path", path);
-	task_put(&t->args, "format", vmdisk_copy_format(path, d->format));
+	STEP_PUT(&t->args,
+	    .image.disks = ONE_ITEM(image_disk, path,
+		vmdisk_copy_format(path, d->format)));
 	return 0;
 }
 
@@ -158,22 +160,23 @@ plan_add_template(struct verb_result *out, const struct verb_call *call,
 	    verb_create_download(file, call->args.v[1], checksum, err) != 0)
 		return -1;
 	if (!verb_call_flag(call, "--vm")) {
+		char *source = suite != NULL ?
+		    x_asprintf("debootstrap:%s", suite) :
+		    x_strdup(file);
+
 		begin_here(&t, &out->plan, model_conf(m));
-		task_putf(&t.args, "source", "%s%s",
-		    suite != NULL ? "debootstrap:" : "",
-		    suite != NULL ? suite : file);
-		task_put(&t.args, "checksum", checksum);
+		STEP_PUT(&t.args, .source = source, .image.checksum = checksum);
+		x_free(source);
 	} else if (begin_from_vm(&t, out, &type, call, m, err) != 0) {
 		return -1;
 	}
-	task_put(&t.args, "name", call->args.v[0]);
-	task_put(&t.args, "setup", setup);
-	task_put(&t.args, "type", type);
-	task_step(&t, TASK_PREPARE, "template_build",
+	STEP_PUT(&t.args, .name = call->args.v[0], .image.setup = setup,
+	    .image.type = type);
+	task_step(&t, TASK_PREPARE, TASKSTEP_TEMPLATE_BUILD,
 	    "build the image of template %s", call->args.v[0]);
-	task_step(&t, TASK_FINISH, "template_publish", "add the template %s",
-	    call->args.v[0]);
-	task_put(task_recovery(&t, TASK_THEN_CLEAN), "draft", "yes");
+	task_step(&t, TASK_FINISH, TASKSTEP_TEMPLATE_PUBLISH,
+	    "add the template %s", call->args.v[0]);
+	STEP_PUT(task_recovery(&t, TASK_THEN_CLEAN), .recovery.draft = true);
 	task_add(&out->plan, &t, "add the template %s", call->args.v[0]);
 	out->harmless = true;
 	return 0;
@@ -197,7 +200,7 @@ remove_copies(struct verb_result *out, const char *name, const struct model *m)
 		    dependants_check(m, v, DEPENDANTS_BY_DATA, NULL) != 0)
 			continue;
 		task_init(&t, &out->plan, conf, v->host);
-		volplan_change(&t, v, "remove", "remove");
+		volplan_change(&t, v, TASKSTEP_REMOVE, "remove");
 		task_add(&out->plan, &t, "remove %s", v->path);
 	}
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
@@ -216,10 +219,10 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	    pool_find_template(m, call->args.v[0], err) == NULL)
 		return -1;
 	begin_here(&t, &out->plan, model_conf(m));
-	task_put(&t.args, "name", call->args.v[0]);
-	task_step(&t, TASK_FINISH, "template_delete", "delete the template %s",
-	    call->args.v[0]);
-	task_put(task_recovery(&t, TASK_THEN_CLEAN), "draft", "yes");
+	STEP_PUT(&t.args, .name = call->args.v[0]);
+	task_step(&t, TASK_FINISH, TASKSTEP_TEMPLATE_DELETE,
+	    "delete the template %s", call->args.v[0]);
+	STEP_PUT(task_recovery(&t, TASK_THEN_CLEAN), .recovery.draft = true);
 	task_add(&out->plan, &t, "delete the template %s", call->args.v[0]);
 	remove_copies(out, call->args.v[0], m);
 	snprintf(out->word, sizeof out->word, "%s", call->args.v[0]);

@@ -54,11 +54,11 @@ will_use(const struct job_step *s, const char *store, const struct vm *vm)
 
 	if (step_over(s) || r->op != REQ_TASK)
 		return false;
-	if (task_get(value, r->body, "store") == NULL ?
+	if (STEP_NAME(value, r->body, backup.store)[0] == '\0' ?
 		!confstore_is_main(store) :
 		strcmp(value, store) != 0)
 		return false;
-	task_get(value, r->body, "vm");
+	STEP_NAME(value, r->body, vm);
 	return vm == NULL ||
 	    (r->cluster == vm->cluster && strcmp(value, vm->name) == 0);
 }

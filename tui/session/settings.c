@@ -329,7 +329,8 @@ settings_end(const struct job *job, const struct conf *conf)
 	    last->state == STEP_UNKNOWN)
 		return;
 	if (job->steps->plan.req.op == REQ_FENCE &&
-	    task_get(path, job->steps->plan.req.body, "new_file") != NULL)
+	    STEP_NAME(path, job->steps->plan.req.body, fence.new_file)[0] !=
+		'\0')
 		unlink(path);
 }
 

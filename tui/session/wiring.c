@@ -507,10 +507,7 @@ wiring_is_with_guard(const struct conf *conf, struct err *err)
 static bool
 sets_up_hosts(const struct plan *p)
 {
-	const struct taskstep *first = p->n > 0 && p->steps->req.op == REQ_TASK ?
-	    taskstep_named(p->steps->req.arg2) : NULL;
-
-	return first != NULL && first->attended;
+	return p->n > 0 && taskstep_of(&p->steps->req)->attended;
 }
 
 /* So may this, as the switch may have lost its power a moment ago. */

@@ -62,8 +62,9 @@ apply(enum job job, const char *args)
 	struct guestfs g;
 	int rc;
 
-	run.args =
-	    taskrun_text(&run, "token=1\nmac=" MAC1 "\nmac=" MAC2 "\n%s", args);
+	run.args = stepcodec_read(&run.mem,
+	    taskrun_text(&run, "token=1\nmac=" MAC1 "\nmac=" MAC2 "\n%s",
+		args));
 	rc = guestfs_open(&g, &run, "disk", 0, &err);
 	if (rc == 0 && job == RESET)
 		rc = guestnet_reset(&g, &err);

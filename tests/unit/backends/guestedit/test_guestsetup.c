@@ -57,7 +57,7 @@ make(const char *commands)
 {
 	const char *script = taskrun_text(&run, "%s%s", FUNCTIONS, commands);
 
-	run.args = "\ntoken=1\n";
+	run.args = stepcodec_read(&run.mem, "\ntoken=1\n");
 	if (tool_run(TOOL_ARGV("sh", "-ec", script), NULL, NULL, 0, &err) != 0)
 		fail_msg("%s: %s", commands, err.msg);
 }
@@ -76,8 +76,10 @@ look(const char *commands)
 static int
 try_apply(const char *args)
 {
-	run.args = taskrun_text(&run,
-	    "\ntoken=1\nname=new\nuuid=ab-cd\nmac=00:16:3e:00:00:01\n%s", args);
+	run.args = stepcodec_read(&run.mem,
+	    taskrun_text(&run,
+		"\ntoken=1\nname=new\nuuid=ab-cd\nmac=00:16:3e:00:00:01\n%s",
+		args));
 	return guestsetup_apply(&run, "disk", "", &err);
 }
 
@@ -284,7 +286,7 @@ a_copy_is_a_new_machine(void **state)
 	assert_string_equal(text_of("/etc/ssh/ssh_host_dsa_key"), "");
 	assert_string_equal(text_of("/etc/ssh/moduli"), "\n");
 	assert_null(guestfs_names(&guest, "/var/lib/dhcp", &err)[0]);
-	run.args = "\ntoken=1\nsetup=cloud-init\n";
+	run.args = stepcodec_read(&run.mem, "\ntoken=1\nsetup=cloud-init\n");
 	assert_int_equal(guestsetup_template(&run, "disk", &err), 0);
 	assert_string_equal(text_of("/etc/machine-id"), "");
 	assert_int_equal(guestfs_has(&guest, "/etc/machine-id", &err), 1);

@@ -20,10 +20,12 @@ static struct err err;
 static int
 make(const char *args)
 {
-	run.args = taskrun_text(&run,
-	    "token=1\nname=one\nuuid=ab-cd\nmac=00:16:3e:00:00:01\nmac=00:16:"
-	    "3e:00:00:02\n%s",
-	    args);
+	run.args = stepcodec_read(&run.mem,
+	    taskrun_text(&run,
+		"token=1\nname=one\nuuid=ab-cd\nmac=00:16:3e:00:00:01\nmac=00:"
+		"16:"
+		"3e:00:00:02\n%s",
+		args));
 	return seed_make(&run, "seed", "", &err);
 }
 

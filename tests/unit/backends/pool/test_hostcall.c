@@ -57,7 +57,7 @@ setup(void **state)
 	conf_errors_init(&errors);
 	rc = confread_text("test", text, strlen(text), &conf, &errors);
 	conf_errors_free(&errors);
-	t = (struct taskrun){ .conf = &conf, .state = top, .args = "\n" };
+	t = (struct taskrun){ .conf = &conf, .state = top };
 	if (rc != 0 || mkdtemp(top) == NULL)
 		return -1;
 	tool_catch_signals();

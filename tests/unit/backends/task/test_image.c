@@ -43,10 +43,12 @@ shell(const char *command)
 static int
 try_prepare(const char *args)
 {
-	run.args = taskrun_text(&run,
-	    "token=1\nfile=disk\nname=one\nuuid=ab-cd\nmac=00:16:3e:00:00:01\n%"
-	    "s",
-	    args);
+	run.args = stepcodec_read(&run.mem,
+	    taskrun_text(&run,
+		"token=1\nfile=disk\nname=one\nuuid=ab-cd\nmac=00:16:3e:00:00:"
+		"01\n%"
+		"s",
+		args));
 	return image_step_prepare(&run, &err);
 }
 

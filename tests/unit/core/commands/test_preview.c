@@ -93,7 +93,7 @@ test_recovery_takes_one_line(void **state)
 		struct task t;
 
 		task_init(&t, &p, &w.conf, host);
-		task_step(&t, TASK_SWITCH, "store", "store it");
+		task_step(&t, TASK_SWITCH, TASKSTEP_STORE, "store it");
 		task_recovery(&t, TASK_THEN_RESUME);
 		task_recovery(&t, TASK_THEN_SETTLE);
 		task_add(&p, &t, "work");

@@ -1,6 +1,7 @@
 /* A guest's IP settings as people type them. */
 #include <string.h>
 
+#include "core/commands/stepcodec.h"
 #include "core/network/netspec.h"
 #include "tests/lib/unit.h"
 
@@ -111,7 +112,9 @@ several_nics_survive_as_task_arguments(void **state)
 	static const char *const macs[] = { "00:16:3E:00:00:01",
 		"00:16:3e:00:00:02", "00:16:3e:00:00:03", "00:16:3e:00:00:04",
 		"00:16:3e:00:00:05" };
+	struct arena mem = { NULL };
 	struct netspec n, again;
+	struct image_args a;
 	struct buf args;
 
 	(void)state;
@@ -130,10 +133,12 @@ several_nics_survive_as_task_arguments(void **state)
 	    "mac=00:16:3e:00:00:05\n"
 	    "address=10.0.0.5/24,2001:db8::5/64,2=dhcp,3=192.0.2.5/24,4=none,"
 	    "5=dhcp\ngateway=1=fe80::1,3=192.0.2.1\ndns=::1,10.0.0.1\n");
-	assert_int_equal(netspec_get(&again, args.p, NULL), 0);
+	a = stepcodec_read(&mem, args.p).image;
+	assert_int_equal(netspec_get(&again, &a, NULL), 0);
 	assert_memory_equal(again.nics, n.nics, sizeof n.nics);
-	assert_int_equal(netspec_get(&again, "mac=00:16:3e:00:00:0\"\n", NULL),
-	    -1);
+	a = stepcodec_read(&mem, "mac=00:16:3e:00:00:0\"\n").image;
+	assert_int_equal(netspec_get(&again, &a, NULL), -1);
+	arena_free(&mem);
 	buf_free(&args);
 }
 
