@@ -140,7 +140,7 @@ backups_are_dated_and_pruned(void **state)
 
 	STEP(f, "adler", "open", "token=1", "def_host=adler",
 	    "def=/etc/xen/web1.cfg", "vm=web1");
-	STEP(f, "adler", "store", "token=1", "vdev=xvda",
+	STEP(f, "adler", "store", "token=1", "vdev=xvda", "path=/dev/vgs/web1",
 	    "origin=/dev/vgs/web1", "vm=web1");
 	STEP(f, "adler", "commit", "token=1", "vm=web1", "consistency=crash");
 	assert_true(lists(f, "\tchosen\tberlin\tweb1\t20260131T120000Z\t\n"));

@@ -169,7 +169,8 @@ takes_several_disks_and_nics(void **state)
 	has(result.preview, "bridge=b,ip=10.0.0.5\"");
 	has(result.preview, "maxmem = 2048\nvcpus = 1\nmaxvcpus = 2\n");
 	has(all.p, "swap=xvdc\n");
-	has(all.p, "kind=template\nsource=plain\ndisk=1\n");
+	has(all.p, "kind=template\ndisk=1\n");
+	has(all.p, "source=plain\nfile=xdtmp.fb975283..new-xvdb\n");
 	plans(&verb_create, "--iso /a.iso new --pool san -f ,1G,2G");
 	has(result.preview, "new-xvdd,raw,xvdd,rw\", \"vdev=hdc,");
 }
@@ -235,7 +236,9 @@ import_follows_the_source(void **state)
 	has(result.preview, "type = \"hvm\"\nmemory = 2048\nvcpus = 2\n");
 	has(result.preview, "\"mac=00:50:56:00:00:02,");
 	has(result.warning, "NIC 2 (network \"DMZ\") is on the default bridge");
-	has(all.p, "old-xvdb\nformat=raw\nkb=1049600\n");
+	has(all.p,
+	    "old-xvdb\nformat=raw\nfile=xdtmp.fb975283..old-xvdb\nkb="
+	    "1049600\n");
 	plans(&verb_import, "README old --pool san --mac new --type pvh");
 	lacks(result.preview, "00:50:56");
 	has(result.warning, "not boot as pvh, but as hvm: its kernel has no");
@@ -289,7 +292,7 @@ template_is_kept_in_a_thin_pool(void **state)
 	list(COPY);
 	plans(&verb_create, "-t cloud new --pool ssd/thin -f 100G");
 	has(all.p,
-	    "from_path=/dev/ssd/xdtpl.0000000a..cloud\nkb=2097152\n"
+	    "kb=2097152\nfrom_path=/dev/ssd/xdtpl.0000000a..cloud\n"
 	    "grow_kb=104857600\n");
 	lacks(all.p, "template=");
 	lacks(all.p, "kind=template");
