@@ -11,6 +11,7 @@
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
+#include "core/base/sshopts.h"
 
 /* borg ignores the umask that it inherits, and has no variable for --umask. */
 #define SHARED "XENDECK_BORG_SHARED"
@@ -28,8 +29,7 @@ borg_rsh(void)
 
 	if (set != NULL && set[0] != '\0')
 		return set;
-	return "ssh -o BatchMode=yes -o ConnectTimeout=20 "
-	       "-o ServerAliveInterval=15 -o ServerAliveCountMax=4";
+	return "ssh" SSHOPTS_PATIENT;
 }
 
 void
@@ -218,6 +218,10 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
 	else if (c.fault == BORG_LOCKED)
 		err_set(err, ERR_FAILED, "the repository is locked: %s",
 		    c.error);
+	else if (strstr(c.error, "unexpected RPC data format") != NULL)
+		err_set(err, ERR_FAILED,
+		    "the login to the backup store prints text, which breaks "
+		    "borg; silence that account's .bashrc");
 	else if (c.ssh[0] != '\0')
 		err_set(err, ERR_FAILED, "the backup store is unreachable: %s",
 		    c.ssh);

@@ -11,6 +11,7 @@
 #include "backends/pool/hostpair.h"
 #include "backends/ssh/sshbatch.h"
 #include "core/base/globs.h"
+#include "core/base/sshopts.h"
 
 enum {
 	PING_MS = 5000,
@@ -110,21 +111,20 @@ run_in_guest(struct testcheck *x, struct restoretest_net *net,
 		.address = name,
 		.user = x->conf->user,
 		.ssh_config = x->conf->ssh_config };
+	const struct sshbatch how = { SSHBATCH_UNSHARED,
+		.options = SSHOPTS_KEEP_KEYS };
 	const char *proxy = restoretest_net_proxy(net, x->address, err);
 	struct err why = { 0 };
 	struct buf out;
 	int status;
 
 	if (proxy == NULL ||
-	    (ssh = sshbatch_argv(&login, SSHBATCH_UNSHARED, e->argv, err)) ==
-		NULL)
+	    (ssh = sshbatch_argv(&login, how, e->argv, err)) == NULL)
 		return -1;
 	buf_init(&out, OUTPUT_MAX);
-	status =
-	    tool_status(hostpair_join(net->t,
-			    TOOL_ARGV(ssh[0], proxy, "-oUpdateHostKeys=no"),
-			    (const char *const *)ssh + 1),
-		&out, e->timeout_ms + LOGIN_MS, &why);
+	status = tool_status(hostpair_join(net->t, TOOL_ARGV(ssh[0], proxy),
+				 (const char *const *)ssh + 1),
+	    &out, e->timeout_ms + LOGIN_MS, &why);
 	take_result(x, status, out.len > 0 ? out.p : why.msg);
 	buf_free(&out);
 	argvcopy_free(ssh);

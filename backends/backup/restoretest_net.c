@@ -141,7 +141,8 @@ restoretest_net_configure(struct restoretest_net *net, struct err *err)
 	return add_gateways(net, err);
 }
 
-/* ssh expands each % of the option. Only the last is meant: the port. */
+/* ssh expands each % of the option. Only the last is meant: the port. It
+ * skips the lines before the guest's version, and so the opening mark. */
 const char *
 restoretest_net_proxy(struct restoretest_net *net, const char *address,
     struct err *err)
@@ -149,7 +150,7 @@ restoretest_net_proxy(struct restoretest_net *net, const char *address,
 	static const char relay[] =
 	    "exec 3<>\"/dev/tcp/$0/$1\" || exit; cat <&3 & cat >&3; kill %1";
 	struct taskrun *t = net->t;
-	char **argv = hostcall_command(t, t->args.host,
+	char **argv = hostexec_argv(HOSTEXEC_OF(t, t->args.host),
 	    TOOL_ARGV("ip", "netns", "exec", t->args.test.vm, "bash", "-c",
 		relay, address, "%p"),
 	    err);

@@ -52,7 +52,8 @@ prepare(struct change *c, const struct conf *conf)
 		return -1;
 	for (size_t i = 0; i < h->n; i++)
 		if (!is_down(c, name_of(c, i)) &&
-		    servercall_survey_ha(&h->nodes[i], c->t, name_of(c, i),
+		    servercall_survey(&h->nodes[i], &c->t->mem,
+			HOSTEXEC_OF(c->t, name_of(c, i)),
 			conf_migration_address(hastack_host(h, (i + 1) % h->n)),
 			c->err) != 0)
 			return -1;
@@ -110,7 +111,8 @@ start_corosync(const struct change *c)
 	if (key == NULL)
 		return -1;
 	for (size_t i = 0; i < c->stack.n; i++)
-		if (servercall_with(c->t, name_of(c, i),
+		if (servercall_with(&c->t->mem,
+			HOSTEXEC_OF(c->t, name_of(c, i)),
 			TOOL_ARGV("ha_join", c->text,
 			    hamembers_is_new(&c->stack, i) ? "new" : "listed"),
 			key, strlen(key), c->err) == NULL)

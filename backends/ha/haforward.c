@@ -2,20 +2,14 @@
  */
 #include "backends/ha/haforward.h"
 
-#include <errno.h>
 #include <poll.h>
-#include <signal.h>
 #include <stdlib.h>
-#include <string.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "backends/ha/hapeer.h"
-#include "backends/os/argvcopy.h"
-#include "backends/pool/hostcall.h"
 #include "backends/ssh/sshbatch.h"
 #include "core/base/mem.h"
+#include "core/base/sshopts.h"
 
 enum { PATIENT_MS = 90000, BRISK_MS = 8000 };
 
@@ -63,7 +57,7 @@ await_ranks(struct tool *tools, size_t n, int least_ms, int most_ms,
 		for (uint32_t i = 0; i < n; i++) {
 			int64_t rank;
 
-			if (fds[i].revents == 0)
+			if (fds[i].revents == 0 || tool_skip_login(&tools[i]))
 				continue;
 			fds[i].fd = -1;
 			waiting--;
@@ -79,11 +73,11 @@ await_ranks(struct tool *tools, size_t n, int least_ms, int most_ms,
 }
 
 /* A shared connection has its own time limits, and may be dead. */
-static struct taskrun
-caller(const struct conf *conf, enum haforward_pace pace)
+static struct hostexec
+way_to(const struct conf *conf, uint32_t host, enum haforward_pace pace)
 {
-	return (struct taskrun){ .conf = conf,
-		.ssh = pace != HAFORWARD_PATIENT ? SSHBATCH_UNSHARED : NULL };
+	return (struct hostexec){ conf, conf->hosts[host].name,
+		pace != HAFORWARD_PATIENT ? SSHBATCH_UNSHARED : NULL };
 }
 
 uint32_t
@@ -92,14 +86,13 @@ haforward_find(const struct conf *conf, enum haforward_pace pace,
 {
 	struct tool *tools = x_calloc(conf->nhosts, sizeof *tools);
 	struct err why = { ERR_FAILED, .msg = "timed out" };
-	struct taskrun t = caller(conf, pace);
 	uint32_t host;
 
 	for (uint32_t i = 0; i < conf->nhosts; i++) {
 		tools[i] = TOOL_NONE;
 		if (!conf_is_server(conf, i))
-			hapeer_start(&tools[i], &t, conf->hosts[i].name,
-			    TOOL_ARGV("rank"), &why);
+			hostexec_start(&tools[i], way_to(conf, i, pace),
+			    HAPEER_ARGV("rank"), SPAWN_PIPES, &why);
 	}
 	host = await_ranks(tools, conf->nhosts,
 	    pace == HAFORWARD_PATIENT ? PATIENT_MS : BRISK_MS,
@@ -111,70 +104,34 @@ haforward_find(const struct conf *conf, enum haforward_pace pace,
 	for (size_t i = 0; i < conf->nhosts; i++)
 		tool_free(&tools[i]);
 	x_free(tools);
-	arena_free(&t.mem);
 	return host;
 }
 
-/* ssh would use up the input of a script's loop. Of two values for an option,
- * it takes the first. It gives up one interval after the last probe. */
-static char **
-with_streams(char *const *argv, bool reads, enum haforward_pace pace)
+/* ssh would use up the input of a script's loop. */
+static const char *
+input_option(bool reads)
 {
-	char **out = argvcopy_new(TOOL_ARGV(argv[0]));
-
-	if (strcmp(argv[0], "ssh") == 0 && isatty(STDIN_FILENO) &&
-	    (reads || isatty(STDOUT_FILENO)))
-		out = argvcopy_add(out, "-t");
-	else if (strcmp(argv[0], "ssh") == 0 && !reads)
-		out = argvcopy_add(out, "-n");
-	if (strcmp(argv[0], "ssh") == 0 && pace != HAFORWARD_PATIENT) {
-		out = argvcopy_add(out, "-oServerAliveInterval=1");
-		out = argvcopy_add(out, "-oServerAliveCountMax=7");
-	}
-	if (strcmp(argv[0], "ssh") == 0 && pace == HAFORWARD_URGENT)
-		out = argvcopy_add(out, "-oConnectTimeout=8");
-	while (*++argv != NULL)
-		out = argvcopy_add(out, *argv);
-	return out;
-}
-
-/* As a shell reports it; or -1. */
-static int
-run_attached(char *const *argv)
-{
-	pid_t pid = fork();
-	int status;
-
-	if (pid == 0) {
-		prctl(PR_SET_PDEATHSIG, SIGTERM);
-		execvp(argv[0], argv);
-		_exit(TOOL_SSH_FAILED);
-	}
-	if (pid < 0 || waitpid(pid, &status, 0) != pid)
-		return -1;
-	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+	if (isatty(STDIN_FILENO) && (reads || isatty(STDOUT_FILENO)))
+		return "-t";
+	return reads ? "" : "-n";
 }
 
 int
 haforward_run(const struct conf *conf, uint32_t host, const char *const *words,
     bool reads, enum haforward_pace pace, struct err *err)
 {
-	const char *name = conf->hosts[host].name;
-	struct taskrun t = caller(conf, pace);
-	char **plain = hostcall_command(&t, name, words, err), **argv;
-	int status;
+	static const char *const limits[] = { [HAFORWARD_PATIENT] = "",
+		[HAFORWARD_BRISK] = SSHOPTS_BRISK,
+		[HAFORWARD_URGENT] = SSHOPTS_URGENT };
+	char *options = x_asprintf("%s%s", input_option(reads), limits[pace]);
+	int status =
+	    hostexec_attached(way_to(conf, host, pace), options, words, err);
 
-	arena_free(&t.mem);
-	if (plain == NULL)
-		return -1;
-	argv = with_streams(plain, reads, pace);
-	status = run_attached(argv);
-	argvcopy_free(argv);
-	argvcopy_free(plain);
-	if (status < 0 || status == TOOL_SSH_FAILED)
+	x_free(options);
+	if (status == TOOL_SSH_FAILED)
 		return err_set(err, ERR_UNKNOWN,
 		    "lost the connection to %s; xendeck history shows what was "
 		    "done",
-		    name);
+		    conf->hosts[host].name);
 	return status;
 }

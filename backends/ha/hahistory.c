@@ -13,7 +13,6 @@
 enum { ROUND_MS = 30000, BATCH_MS = 100 };
 
 struct copier {
-	struct taskrun run;
 	struct hapeer peer;
 	bool open;
 	int64_t retry_ms; /* so that a dead host holds up no other */
@@ -24,7 +23,6 @@ disconnect(struct copier *m)
 {
 	if (m->open)
 		hapeer_close(&m->peer);
-	arena_free(&m->run.mem);
 	*m = (struct copier){ .retry_ms = tool_now_ms() + ROUND_MS };
 }
 
@@ -36,9 +34,9 @@ copy_batch(struct copier *m, struct historydb *d, const struct conf *conf,
 	int sent, fetched;
 
 	if (!m->open) {
-		m->run.conf = conf;
 		m->open = true;
-		if (hapeer_open(&m->peer, &m->run, host, err) != 0)
+		if (hapeer_open(&m->peer, (struct hostexec){ conf, host, NULL },
+			err) != 0)
 			return -1;
 	}
 	sent = hapeer_put_past(&m->peer, d, conf->hosts[conf_self(conf)].name,

@@ -7,8 +7,6 @@
 
 #include "backends/ha/hahistory_wire.h"
 #include "backends/monitor/historywrite.h"
-#include "backends/os/argvcopy.h"
-#include "backends/pool/hostcall.h"
 #include "core/base/mem.h"
 
 /* New ones go to the end. */
@@ -77,30 +75,10 @@ body_of(const struct buf *message)
 /* --- The caller --- */
 
 int
-hapeer_start(struct tool *tool, struct taskrun *t, const char *host,
-    const char *const *words, struct err *err)
+hapeer_open(struct hapeer *p, struct hostexec to, struct err *err)
 {
-	char **there = argvcopy_new(TOOL_ARGV("xendeck", "ha-node")), **argv;
-	int rc = -1;
-
-	for (; *words != NULL; words++)
-		there = argvcopy_add(there, *words);
-	*tool = TOOL_NONE;
-	argv = hostcall_command(t, host, (const char *const *)there, err);
-	if (argv != NULL)
-		rc = tool_start(tool, host, (const char *const *)argv,
-		    SPAWN_PIPES, err);
-	argvcopy_free(argv);
-	argvcopy_free(there);
-	return rc;
-}
-
-int
-hapeer_open(struct hapeer *p, struct taskrun *t, const char *host,
-    struct err *err)
-{
-	int rc = hapeer_start(&p->tool, t, host,
-	    TOOL_ARGV("serve", HAPEER_PROTOCOL), err);
+	int rc = hostexec_start(&p->tool, to,
+	    HAPEER_ARGV("serve", HAPEER_PROTOCOL), SPAWN_PIPES, err);
 
 	p->tool.stall_ms = ANSWER_MS;
 	buf_init(&p->request, MESSAGE_MAX);

@@ -3,26 +3,21 @@
 
 #include "backends/ha/hastate.h"
 #include "backends/monitor/historycopy.h"
-#include "backends/step/taskrun.h"
-#include "backends/step/tool.h"
+#include "backends/step/hostexec.h"
 
 /* A connection to `xendeck ha-node serve` on a host. All calls block, and their
  * errors name the host. */
 
-#define HAPEER_PROTOCOL "1"
+#define HAPEER_PROTOCOL  "1"
+#define HAPEER_ARGV(...) TOOL_ARGV("xendeck", "ha-node", __VA_ARGS__)
 
 struct hapeer {
 	struct tool tool;
 	struct buf request, answer;
 };
 
-/* Starts `xendeck ha-node WORD...` there. Call tool_free in any case. */
-int hapeer_start(struct tool *tool, struct taskrun *t, const char *host,
-    const char *const *words, struct err *err);
-
 /* Close it in any case. */
-int hapeer_open(struct hapeer *p, struct taskrun *t, const char *host,
-    struct err *err);
+int hapeer_open(struct hapeer *p, struct hostexec to, struct err *err);
 void hapeer_close(struct hapeer *p);
 
 int hapeer_rank(struct hapeer *p, int64_t *rank, struct err *err);

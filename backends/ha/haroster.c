@@ -64,11 +64,11 @@ edit(struct conf *conf, struct hafiles *f, const char *changes, struct err *err)
 /* --- One host --- */
 
 static int
-get_files(struct hafiles *f, int64_t *rank, struct taskrun *t, const char *host,
+get_files(struct hafiles *f, int64_t *rank, struct hostexec from,
     struct err *err)
 {
 	struct hapeer p;
-	int rc = hapeer_open(&p, t, host, err);
+	int rc = hapeer_open(&p, from, err);
 
 	hafiles_free(f);
 	if (rc == 0 && rank != NULL)
@@ -84,7 +84,8 @@ check_peers(struct taskrun *t, const char *host, struct err *err)
 {
 	struct tool tool;
 	struct buf out;
-	int rc = hapeer_start(&tool, t, host, TOOL_ARGV("check"), err);
+	int rc = hostexec_start(&tool, HOSTEXEC_OF(t, host),
+	    HAPEER_ARGV("check"), SPAWN_PIPES, err);
 
 	buf_init(&out, TOOL_OUTPUT_MAX);
 	tool.stall_ms = FENCES_MS;
@@ -105,7 +106,6 @@ haroster_step_check(struct taskrun *t, struct err *err)
 int
 haroster_fetch(struct conf *theirs, const struct conf *conf, struct err *err)
 {
-	struct taskrun t = { .conf = conf };
 	struct hafiles f = { .n = 0 };
 	int64_t highest = -1, rank = 0;
 	int rc = -1;
@@ -113,14 +113,13 @@ haroster_fetch(struct conf *theirs, const struct conf *conf, struct err *err)
 	for (uint32_t i = 0; i < conf->nhosts && highest != HASTATE_GUARD;
 	     i++) {
 		if (conf_is_server(conf, i) ||
-		    get_files(&f, &rank, &t, conf->hosts[i].name, err) != 0 ||
+		    get_files(&f, &rank, HOSTEXEC_AT(conf, i), err) != 0 ||
 		    rank <= highest)
 			continue;
 		highest = rank;
 		rc = edit(theirs, &f, "", err);
 	}
 	hafiles_free(&f);
-	arena_free(&t.mem);
 	return rc;
 }
 
@@ -160,7 +159,7 @@ static int
 check_no_edits(struct admission *a, const char *host)
 {
 	struct hafiles theirs = { .n = 0 };
-	int rc = get_files(&theirs, NULL, a->t, host, a->err);
+	int rc = get_files(&theirs, NULL, HOSTEXEC_OF(a->t, host), a->err);
 	enum hafiles_order order = rc == 0 ?
 	    hafiles_compare(a->files.history, theirs.history) :
 	    HAFILES_SAME;
@@ -178,7 +177,7 @@ static int
 put_files(struct admission *a, const char *host)
 {
 	struct hapeer p;
-	int rc = hapeer_open(&p, a->t, host, a->err);
+	int rc = hapeer_open(&p, HOSTEXEC_OF(a->t, host), a->err);
 
 	if (rc == 0)
 		rc = hapeer_put_files(&p, &a->files, NULL, a->err);
@@ -239,7 +238,8 @@ add_entry(struct admission *a, const char *host)
 static int
 load(struct admission *a, const char *changes)
 {
-	if (get_files(&a->files, NULL, a->t, a->t->args.host, a->err) != 0 ||
+	if (get_files(&a->files, NULL, HOSTEXEC_OF(a->t, a->t->args.host),
+		a->err) != 0 ||
 	    edit(&a->conf, &a->files, changes, a->err) != 0)
 		return -1;
 	if (conf_ha_cluster(&a->conf) == CONF_NO_CLUSTER)

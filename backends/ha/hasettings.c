@@ -162,8 +162,8 @@ with_peers(struct taskrun *t,
 
 	for (uint32_t i = 0; rc == 0 && i < t->conf->nhosts; i++)
 		if (!conf_is_server(t->conf, i))
-			rc = hapeer_open(&p.v[p.n++], t, t->conf->hosts[i].name,
-			    err);
+			rc = hapeer_open(&p.v[p.n++],
+			    HOSTEXEC_OF(t, t->conf->hosts[i].name), err);
 	if (rc == 0)
 		rc = body(&p, t, err);
 	for (size_t i = 0; i < p.n; i++)

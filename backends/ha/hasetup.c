@@ -29,8 +29,8 @@ static int
 call(struct taskrun *t, const char *const *words, const char *input,
     struct err *err)
 {
-	return servercall_with(t, t->args.host, words, input, strlen(input),
-		   err) != NULL ?
+	return servercall_with(&t->mem, HOSTEXEC_OF(t, t->args.host), words,
+		   input, strlen(input), err) != NULL ?
 	    0 :
 	    -1;
 }
@@ -58,7 +58,8 @@ install_packages(struct taskrun *t, struct err *err)
 	struct server s = { .interfaces = NULL };
 
 	if (hostupdate_install(t, packages, err) != 0 ||
-	    servercall_survey_ha(&s, t, t->args.host, "localhost", err) != 0)
+	    servercall_survey(&s, &t->mem, HOSTEXEC_OF(t, t->args.host),
+		"localhost", err) != 0)
 		return -1;
 	for (const char *const *name = hostcall_words(t, packages);
 	     *name != NULL; name++)
@@ -95,7 +96,7 @@ send_program(struct taskrun *t, const char *path, const char *name,
 	buf_init(&code, PROGRAM_MAX);
 	if (files_read(&code, path, err) == 0) {
 		cksum_text(sum, code.p, code.len);
-		answer = servercall_with(t, t->args.host,
+		answer = servercall_with(&t->mem, HOSTEXEC_OF(t, t->args.host),
 		    TOOL_ARGV("ha_put_program", name, sum), code.p, code.len,
 		    err);
 	}

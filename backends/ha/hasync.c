@@ -4,11 +4,10 @@
 
 #include <signal.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "backends/ha/hapeer.h"
+#include "backends/ha/haprobe.h"
 #include "backends/monitor/historypipe.h"
-#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/model/notice.h"
 
@@ -93,30 +92,24 @@ static int
 ask_members(const struct hastate *s, const struct conf *conf,
     struct journal_copy *journal, int64_t *rank, struct err *err)
 {
-	struct taskrun t = { .conf = conf };
-	struct buf members;
-	int rc;
+	int rc = 0;
 
-	buf_init(&members, TOOL_OUTPUT_MAX);
-	buf_puts(&members, "");
-	rc = tool_run(TOOL_ARGV("crm_node", "-p"), NULL, &members, TAKE_OVER_MS,
-	    err);
-	members.p[strcspn(members.p, "\n")] = '\0';
-	for (const struct conf_host *h = conf->hosts;
-	     rc == 0 && h < conf->hosts + conf->nhosts; h++) {
+	for (uint32_t i = 0; rc == 0 && i < conf->nhosts; i++) {
+		int member =
+		    conf->hosts[i].is_self ? 0 : haprobe_member(conf, i, err);
 		struct hapeer p;
 
-		if (h->is_self || !globs_match(members.p, h->name))
+		if (member < 0)
+			return -1;
+		if (member == 0)
 			continue;
-		if (hapeer_open(&p, &t, h->name, err) != 0 ||
+		if (hapeer_open(&p, HOSTEXEC_AT(conf, i), err) != 0 ||
 		    catch_up(&p, s, journal, rank, err) != 0) {
 			fprintf(stderr, "xendeck: warning: %s\n", err->msg);
 			rc = err->kind == ERR_REFUSED ? -1 : 0;
 		}
 		hapeer_close(&p);
 	}
-	buf_free(&members);
-	arena_free(&t.mem);
 	return rc;
 }
 
@@ -180,7 +173,6 @@ make_rounds(struct hapeer *p, const struct hastate *s,
 static int
 follow(const struct historypipe_job *job, int fd, struct err *err)
 {
-	struct taskrun t = { .conf = job->conf };
 	struct journal_copy *journal;
 	struct hastate s;
 	struct hapeer p;
@@ -190,14 +182,14 @@ follow(const struct historypipe_job *job, int fd, struct err *err)
 	    (journal = journal_copy_open(s.journal, err)) == NULL)
 		return -1;
 	s.folder.check = job->conf->check;
-	rc = hapeer_open(&p, &t, job->place, err);
+	rc = hapeer_open(&p, (struct hostexec){ job->conf, job->place, NULL },
+	    err);
 	if (rc == 0)
 		rc = meet(&p, journal, err);
 	if (rc == 0)
 		rc = make_rounds(&p, &s, journal, fd, err);
 	hapeer_close(&p);
 	journal_copy_close(journal);
-	arena_free(&t.mem);
 	return rc;
 }
 

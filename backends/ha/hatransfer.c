@@ -56,11 +56,11 @@ sample_of(const char *path, int64_t offset)
 /* --- The caller --- */
 
 int
-hatransfer_open(struct hatransfer *t, const char *host, const char *const *argv,
-    struct err *err)
+hatransfer_open(struct hatransfer *t, struct hostexec to,
+    const char *const *argv, struct err *err)
 {
 	t->stream.tool = &t->tool;
-	if (tool_start(&t->tool, host, argv, SPAWN_PIPES, err) == 0 &&
+	if (hostexec_start(&t->tool, to, argv, SPAWN_PIPES, err) == 0 &&
 	    hastream_expect(&t->stream, HASTREAM_ANSWER, err) == 0) {
 		snprintf(t->folder, sizeof t->folder, "%.*s", PATH_MAX - 1,
 		    t->stream.data);

@@ -4,6 +4,7 @@
 #include <limits.h>
 
 #include "backends/ha/hastream.h"
+#include "backends/step/hostexec.h"
 
 /* A second connection beside a forwarded command, for its files. They wait in a
  * folder on guard's host, with one directory, a slot, for each name that was
@@ -18,7 +19,7 @@ struct hatransfer {
 
 /* argv leads to hatransfer_serve. ERR_USAGE: that xendeck is too old. Close it
  * in any case. */
-int hatransfer_open(struct hatransfer *t, const char *host,
+int hatransfer_open(struct hatransfer *t, struct hostexec to,
     const char *const *argv, struct err *err);
 /* waits: for the folder's removal, unless a job still uses it. */
 void hatransfer_close(struct hatransfer *t, bool waits);

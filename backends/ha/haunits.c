@@ -78,8 +78,9 @@ static int
 put(struct taskrun *t, const char *path, const char *mode, const char *text,
     struct err *err)
 {
-	const char *answer = servercall_with(t, t->args.host,
-	    TOOL_ARGV("ha_put", path, mode), text, strlen(text), err);
+	const char *answer =
+	    servercall_with(&t->mem, HOSTEXEC_OF(t, t->args.host),
+		TOOL_ARGV("ha_put", path, mode), text, strlen(text), err);
 
 	return answer != NULL ? 0 : -1;
 }

@@ -7,40 +7,40 @@
 
 #include "backends/hosts/servercall.h"
 #include "backends/os/argvcopy.h"
-#include "backends/pool/hostcall.h"
+#include "core/base/mem.h"
+#include "core/base/sshopts.h"
 
 #define ALNUM "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
 /* An operation that takes the arguments of xl migrate's ssh. */
 static const char *
-ask_about(struct taskrun *t, const char *from, const char *operation,
+ask_about(struct arena *mem, struct hostexec from, const char *operation,
     const char *to, struct err *err)
 {
-	uint32_t host = conf_find_host(t->conf, to);
+	uint32_t host = conf_find_host(from.conf, to);
 	const struct conf_host *h;
 	const char *options, *answer;
-	char **words;
+	char *all;
 
 	if (host == CONF_NO_HOST) {
 		err_set(err, ERR_FAILED, "there is no host %s", to);
 		return NULL;
 	}
-	h = &t->conf->hosts[host];
-	options = t->conf->clusters[h->cluster].migration_ssh;
-	words = argvcopy_new(hostcall_words(t,
-	    taskrun_text(t, "%s %s --", operation,
-		options != NULL ? options : "")));
-	words = argvcopy_add(words, conf_migration_address(h));
-	answer = servercall(t, from, (const char *const *)words, err);
-	argvcopy_free(words);
+	h = &from.conf->hosts[host];
+	options = from.conf->clusters[h->cluster].migration_ssh;
+	all =
+	    x_asprintf(SSHOPTS_PEER_TEST " %s", options != NULL ? options : "");
+	answer = servercall_with(mem, from,
+	    TOOL_ARGV(operation, all, conf_migration_address(h)), NULL, 0, err);
+	x_free(all);
 	return answer;
 }
 
 int
-peering_try(enum peer_login *out, struct taskrun *t, const char *from,
+peering_try(enum peer_login *out, struct arena *mem, struct hostexec from,
     const char *to, struct err *err)
 {
-	const char *answer = ask_about(t, from, "login", to, err);
+	const char *answer = ask_about(mem, from, "login", to, err);
 
 	*out = PEER_LOGIN_FAILS;
 	if (answer == NULL)
@@ -104,7 +104,8 @@ introduce(struct taskrun *t, const char *from, const char *to, struct err *err)
 {
 	struct key_lines l = { from, "known_hosts", .peer = to };
 
-	if ((l.lead = ask_about(t, from, "known_name", to, err)) == NULL ||
+	if ((l.lead = ask_about(&t->mem, HOSTEXEC_OF(t, from), "known_name", to,
+		 err)) == NULL ||
 	    (l.keys = servercall(t, to, TOOL_ARGV("host_keys"), err)) == NULL)
 		return -1;
 	return store(t, l, err);
@@ -137,13 +138,13 @@ peering_step_trust(struct taskrun *t, struct err *err)
 	const char *from = t->args.host, *to = t->args.peer;
 	enum peer_login login;
 
-	if (peering_try(&login, t, from, to, err) != 0)
+	if (peering_try(&login, &t->mem, HOSTEXEC_OF(t, from), to, err) != 0)
 		return -1;
 	if (login == PEER_LOGIN_WORKS)
 		return 0;
 	if (introduce(t, from, to, err) != 0 ||
 	    authorise(t, from, to, err) != 0 ||
-	    peering_try(&login, t, from, to, err) != 0)
+	    peering_try(&login, &t->mem, HOSTEXEC_OF(t, from), to, err) != 0)
 		return -1;
 	return login == PEER_LOGIN_WORKS ? 0 : -1;
 }

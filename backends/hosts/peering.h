@@ -1,12 +1,13 @@
 #ifndef BACKENDS_PEERING_H
 #define BACKENDS_PEERING_H
 
+#include "backends/step/hostexec.h"
 #include "backends/step/taskrun.h"
 #include "core/hosts/joining.h"
 
 /* Tries the login that `xl migrate` needs. Unless it works, err has the cause.
  * -1: the first host cannot be asked. */
-int peering_try(enum peer_login *out, struct taskrun *t, const char *from,
+int peering_try(enum peer_login *out, struct arena *mem, struct hostexec from,
     const char *to, struct err *err);
 
 #endif

@@ -106,18 +106,20 @@ forward() { # HOOK-TEXT
 
 # --- SSH between hosts ---
 
-# OPTION... ADDRESS: prints "works", or why not.
+# OPTIONS ADDRESS: prints "works", or why not.
+# shellcheck disable=SC2086 # it splits
 login() {
-	if complaint=$(ssh -n -o BatchMode=yes -o ConnectTimeout=45 -o ControlPath=none "$@" true 2>&1); then
+	if complaint=$(set -f && ssh -n $1 -- "$2" true 2>&1); then
 		echo works
 	else
 		printf '%s\n' "${complaint:-ssh has failed}" | tail -n 1 | tr -d '\r'
 	fi
 }
 
-# OPTION... ADDRESS: its name in known_hosts.
+# OPTIONS ADDRESS: its name in known_hosts.
+# shellcheck disable=SC2086
 known_name() {
-	settings=$(ssh -G "$@" true)
+	settings=$(set -f && ssh -G $1 -- "$2" true)
 	printf '%s\n' "$settings" | awk '{ value[$1] = $2 }
 	    END {
 		if ("hostkeyalias" in value) print value["hostkeyalias"]

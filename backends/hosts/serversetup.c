@@ -39,7 +39,8 @@ call(const struct setup *u, const char *const *words)
 static int
 survey(struct setup *u)
 {
-	return servercall_survey(&u->server, u->t, u->host, u->err);
+	return servercall_survey(&u->server, &u->t->mem,
+	    HOSTEXEC_OF(u->t, u->host), NULL, u->err);
 }
 
 static const char *

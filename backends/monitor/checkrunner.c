@@ -143,7 +143,7 @@ start_command(struct attempt *a, struct err *err)
 		    e->login.name);
 	argv = e->login.address == NULL || link_is_local(&e->login) ?
 	    argvcopy_new(e->argv) :
-	    sshbatch_argv(&e->login, NULL, e->argv, err);
+	    sshbatch_argv(&e->login, (struct sshbatch){ 0 }, e->argv, err);
 	if (argv == NULL)
 		return -1;
 	rc = spawn_exec(&a->child, (const char *const *)argv, SPAWN_PIPES, err);

@@ -1,14 +1,11 @@
-/* Operations on hosts. They go through OpenSSH's ssh, apart from the console's
- * own connections, and share one login per host. A step sends the drivers
- * once, to a shell that then takes its requests. */
+/* The operations of host.sh. A step sends the drivers once, to a shell that
+ * then takes its requests. */
 #include "backends/pool/hostcall.h"
 
 #include <poll.h>
 #include <string.h>
 
-#include "backends/observe/link.h"
 #include "backends/os/argvcopy.h"
-#include "backends/ssh/sshbatch.h"
 #include "backends/step/stepwait.h"
 #include "core/base/quote.h"
 #include "core/config/poolkind.h"
@@ -17,6 +14,11 @@ extern const char connect_sh[], host_drbd_sh[], host_iscsi_sh[], host_lvm_sh[],
     host_file_sh[], host_zfs_sh[], host_data_sh[], host_lvm_changes_sh[],
     host_move_sh[], host_record_sh[], host_update_sh[], host_lock_sh[],
     host_test_sh[], host_iso_sh[], host_pci_sh[], host_sh[];
+
+static const char *const drivers[] = { connect_sh, host_drbd_sh, host_iscsi_sh,
+	host_lvm_sh, host_lvm_changes_sh, host_file_sh, host_zfs_sh,
+	host_data_sh, host_move_sh, host_record_sh, host_update_sh,
+	host_lock_sh, host_test_sh, host_iso_sh, host_pci_sh, host_sh, NULL };
 
 enum { RETRY_MS = 1000 };
 
@@ -74,43 +76,6 @@ hostcall_peers(struct taskrun *t, const char *path)
 	return hostcall_words(t, line != NULL ? line : "");
 }
 
-/* On its server, /dev/iscsi/PORTAL/NAME is the LV xdlun.NAME. */
-static char **
-add_words(char **argv, struct taskrun *t, const char *vg,
-    const char *const *words)
-{
-	for (; *words != NULL; words++)
-		argv = argvcopy_add(argv,
-		    vg != NULL && is_served(*words) ?
-			taskrun_text(t, "/dev/%s/xdlun.%s", vg,
-			    strrchr(*words, '/') + 1) :
-			*words);
-	return argv;
-}
-
-char **
-hostcall_command(struct taskrun *t, const char *host, const char *const *words,
-    struct err *err)
-{
-	static const char *const sudo[] = { "sudo", "-n", NULL };
-	uint32_t i = conf_find_host(t->conf, host);
-	const struct conf_host *h;
-	char **argv, **ssh;
-
-	if (i == CONF_NO_HOST || t->conf->hosts[i].transport == TRANSPORT_SIM) {
-		err_set(err, ERR_FAILED, "%s is not a real host", host);
-		return NULL;
-	}
-	h = &t->conf->hosts[i];
-	argv = add_words(argvcopy_new(sudo + (conf_wants_sudo(h) ? 0 : 2)), t,
-	    NULL, words);
-	if (link_is_local(h))
-		return argv;
-	ssh = sshbatch_argv(h, t->ssh, (const char *const *)argv, err);
-	argvcopy_free(argv);
-	return ssh;
-}
-
 /* As one line, it needs no further shell to decode it after the login. */
 const char *
 hostcall_script(struct taskrun *t, const char *text, const char *lead)
@@ -124,67 +89,6 @@ hostcall_script(struct taskrun *t, const char *text, const char *lead)
 	return text;
 }
 
-static bool
-uses_sudo(const struct taskrun *t, const char *host)
-{
-	uint32_t i = conf_find_host(t->conf, host);
-
-	return i != CONF_NO_HOST && conf_wants_sudo(&t->conf->hosts[i]);
-}
-
-static const char *
-join_drivers(struct taskrun *t)
-{
-	static const char *const parts[] = { connect_sh, host_drbd_sh,
-		host_iscsi_sh, host_lvm_sh, host_lvm_changes_sh, host_file_sh,
-		host_zfs_sh, host_data_sh, host_move_sh, host_record_sh,
-		host_update_sh, host_lock_sh, host_test_sh, host_iso_sh,
-		host_pci_sh, host_sh };
-	const char *script;
-	struct buf all;
-
-	buf_init(&all, TOOL_OUTPUT_MAX);
-	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
-		buf_puts(&all, parts[i]);
-	script = arena_strdup(&t->mem, all.p);
-	buf_free(&all);
-	return script;
-}
-
-/* sudo logs its command line, so there the drivers lead standard input. That
- * costs a process. A script that is cut short only defines functions. */
-static int
-start_drivers(struct tool *tool, struct taskrun *t, const char *host,
-    const char *const *words, enum spawn_mode mode, struct err *err)
-{
-	const char *script = join_drivers(t);
-	bool as_input = uses_sudo(t, host);
-	const char *loader = as_input ?
-	    taskrun_text(t,
-		"eval \"$(dd bs=%zu count=1 iflag=fullblock status=none)\"",
-		strlen(script)) :
-	    taskrun_text(t, "eval \"$(printf %%b '%s')\"",
-		hostcall_script(t, script, "\\0"));
-	char **there = add_words(argvcopy_new(TOOL_ARGV("sh", "-c", loader,
-				     "xendeck-host")),
-	    t, NULL, words);
-	char **argv =
-	    hostcall_command(t, host, (const char *const *)there, err);
-	int rc = -1;
-
-	if (argv != NULL)
-		rc = tool_start(tool, host, (const char *const *)argv, mode,
-		    err);
-	/* The recovery after a cancel needs its shell too. */
-	tool->insist = true;
-	if (rc == 0 && as_input)
-		rc = tool_write(tool, script, strlen(script), err);
-	tool->insist = false;
-	argvcopy_free(argv);
-	argvcopy_free(there);
-	return rc;
-}
-
 /* Returns the words for the host that does the operation, which becomes *host.
  * For argvcopy_free; or NULL and why. */
 static char **
@@ -192,6 +96,7 @@ route(struct taskrun *t, const char **host, const char *const *words,
     struct err *err)
 {
 	const char *layer[HOSTCALL_FIELDS] = { NULL };
+	char **argv;
 
 	if (words[1] != NULL && is_served(words[1])) {
 		if (!hostcall_layer(layer, t, words[1])) {
@@ -201,11 +106,18 @@ route(struct taskrun *t, const char **host, const char *const *words,
 		}
 		*host = layer[1];
 	}
-	return add_words(argvcopy_new(TOOL_ARGV(NULL)), t, layer[0], words);
+	/* On its server, /dev/iscsi/PORTAL/NAME is the LV xdlun.NAME. */
+	for (argv = argvcopy_new(TOOL_ARGV(NULL)); *words != NULL; words++)
+		argv = argvcopy_add(argv,
+		    layer[0] != NULL && is_served(*words) ?
+			taskrun_text(t, "/dev/%s/xdlun.%s", layer[0],
+			    strrchr(*words, '/') + 1) :
+			*words);
+	return argv;
 }
 
 int
-hostcall_start(struct tool *tool, struct taskrun *t, const char *host,
+hostcall_begin(struct tool *tool, struct taskrun *t, const char *host,
     const char *const *words, enum spawn_mode mode, struct err *err)
 {
 	char **routed = route(t, &host, words, err);
@@ -213,33 +125,19 @@ hostcall_start(struct tool *tool, struct taskrun *t, const char *host,
 
 	*tool = TOOL_NONE;
 	if (routed != NULL)
-		rc = start_drivers(tool, t, host, (const char *const *)routed,
-		    mode, err);
+		rc = hostexec_script(tool, HOSTEXEC_OF(t, host), drivers,
+		    (const char *const *)routed, mode, err);
 	argvcopy_free(routed);
 	return rc;
 }
 
-static struct hostshell *
-shell_on(struct taskrun *t, const char *host, struct err *err)
+int
+hostcall_start(struct tool *tool, struct taskrun *t, const char *host,
+    const char *const *words, enum spawn_mode mode, struct err *err)
 {
-	struct hostshell *s = hostshell_idle(host);
-	struct tool tool = TOOL_NONE;
-	char mark[HOSTSHELL_MARK];
-
-	if (s != NULL)
-		return s;
-	hostshell_draw_mark(mark);
-	if (start_drivers(&tool, t, host, TOOL_ARGV("serve", mark), SPAWN_PIPES,
-		err) == 0)
-		return hostshell_new(host, mark, &tool);
-	tool_free(&tool);
-	return NULL;
-}
-
-static void
-release(void *lock)
-{
-	poollock_release(lock);
+	if (hostcall_begin(tool, t, host, words, mode, err) != 0)
+		return -1;
+	return tool_await_mark(tool, err);
 }
 
 struct hostshell *
@@ -247,7 +145,9 @@ hostcall_ask(struct taskrun *t, const char *host, const char *const *words,
     struct hostcall_how how, struct err *err)
 {
 	char **routed = route(t, &host, words, err);
-	struct hostshell *s = routed != NULL ? shell_on(t, host, err) : NULL;
+	struct hostshell *s = routed != NULL ?
+	    hostshell_on(HOSTEXEC_OF(t, host), drivers, err) :
+	    NULL;
 
 	if (s != NULL)
 		hostshell_send(s,
@@ -257,8 +157,7 @@ hostcall_ask(struct taskrun *t, const char *host, const char *const *words,
 			.insist = how.insist,
 			.stall_ms = TOOL_STALL_MS + how.more_ms +
 			    how.bytes / HOSTCALL_BYTES_MS,
-			.on_slow = how.lock != NULL ? release : NULL,
-			.arg = how.lock });
+			.lock = how.lock });
 	argvcopy_free(routed);
 	return s;
 }

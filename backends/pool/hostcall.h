@@ -9,18 +9,16 @@
 /* One operation of host.sh on a host. words: the operation and its arguments.
  * An operation on /dev/iscsi/... goes to the storage server. */
 
-/* The command on this machine that runs other words as root on that host, for
- * argvcopy_free; or NULL and why. */
-char **hostcall_command(struct taskrun *t, const char *host,
-    const char *const *words, struct err *err);
-
-/* A script for such a command, as quote_as_line writes it. */
+/* A script, as quote_as_line writes it. */
 const char *
 hostcall_script(struct taskrun *t, const char *text, const char *lead);
 
 /* For an operation that streams data, in a shell of its own. Call tool_free in
  * any case. */
 int hostcall_start(struct tool *tool, struct taskrun *t, const char *host,
+    const char *const *words, enum spawn_mode mode, struct err *err);
+/* The same, but it does not wait for the login: see tool_expect_mark. */
+int hostcall_begin(struct tool *tool, struct taskrun *t, const char *host,
     const char *const *words, enum spawn_mode mode, struct err *err);
 
 /* A question: its answer without the last newline, or NULL and why. The kind is

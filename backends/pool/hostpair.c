@@ -6,8 +6,13 @@
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
 #include "core/base/quote.h"
+#include "core/base/sshopts.h"
 
 #define UNLIMITED (SIZE_MAX / 4)
+/* Before an ssh whose output goes to another program. */
+#define SKIP_LOGIN TOOL_ARGV("sh", "-c", skip_login_sh, TOOL_MARK)
+
+extern const char skip_login_sh[];
 
 static bool
 is_one_host(struct taskrun *t)
@@ -72,24 +77,26 @@ hostpair_reach(struct taskrun *t, const char *const *argv)
 
 	if (is_one_host(t))
 		return hostpair_join(t, argv, TOOL_ARGV(NULL));
-	ssh = hostpair_join(t,
-	    TOOL_ARGV("ssh", "-T", "-o", "BatchMode=yes", "-o",
-		"ConnectTimeout=30", "-o", "ServerAliveInterval=5", "-o",
-		"ServerAliveCountMax=6"),
-	    hostcall_words(t, t->args.move.login));
-	return hostpair_join(t, ssh,
-	    TOOL_ARGV(quoted(t, argv, quote_for_login)));
+	ssh = hostcall_words(t,
+	    taskrun_text(t, "ssh -T" SSHOPTS_PEER " %s", t->args.move.login));
+	return hostpair_join(t, hostpair_join(t, SKIP_LOGIN, ssh),
+	    TOOL_ARGV(taskrun_text(t, TOOL_OPENING "%s",
+		quoted(t, argv, quote_for_login))));
 }
 
 const char *
 hostpair_line(struct taskrun *t, const char *host, const char *const *argv,
     struct err *err)
 {
-	char **words = hostcall_command(t, host, argv, err);
-	const char *line = words != NULL ?
-	    hostpair_quote(t, (const char *const *)words) :
-	    NULL;
+	char **words = hostexec_argv(HOSTEXEC_OF(t, host), argv, err);
+	const char *line;
 
+	if (words == NULL)
+		return NULL;
+	argv = (const char *const *)words;
+	if (strcmp(argv[0], "ssh") == 0)
+		argv = hostpair_join(t, SKIP_LOGIN, argv);
+	line = hostpair_quote(t, argv);
 	argvcopy_free(words);
 	return line;
 }

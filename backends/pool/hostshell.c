@@ -14,7 +14,7 @@
 #include "backends/step/stepwait.h"
 #include "core/base/mem.h"
 
-enum { BLOCK = 16384, REQUEST_MAX = 16 << 20, TICK_MS = 5 };
+enum { MARK = 33, BLOCK = 16384, REQUEST_MAX = 16 << 20, TICK_MS = 5 };
 
 enum state { IDLE, ANSWERING, ANSWERED, BROKEN };
 
@@ -22,14 +22,13 @@ struct hostshell {
 	struct hostshell *next;
 	pid_t owner; /* a forked child has copies, but not their descriptors */
 	char *host;
-	char mark[HOSTSHELL_MARK];
+	char mark[MARK];
 	struct tool tool;
 	struct buf unread;
 	size_t taken; /* bytes of it that were returned as lines */
 	/* Of the request under way. */
 	enum state state;
-	void (*on_slow)(void *arg);
-	void *arg;
+	struct poollock *lock;
 	int status;
 	bool busy;       /* it found a lock taken, and changed nothing */
 	bool complained; /* all of its standard error has arrived */
@@ -69,8 +68,8 @@ has_gone(const struct hostshell *s)
 	return poll(&(struct pollfd){ s->tool.child.out, POLLIN, 0 }, 1, 0) > 0;
 }
 
-struct hostshell *
-hostshell_idle(const char *host)
+static struct hostshell *
+find_idle(const char *host)
 {
 	for (struct hostshell *s = shells, *next; s != NULL; s = next) {
 		next = s->next;
@@ -84,16 +83,16 @@ hostshell_idle(const char *host)
 	return NULL;
 }
 
-void
-hostshell_draw_mark(char mark[HOSTSHELL_MARK])
+/* A text that no answer contains. */
+static void
+draw_mark(char mark[MARK])
 {
 	uint64_t bits[2] = { (uint64_t)tool_now_ms(), (uint64_t)getpid() };
 
 	while (getrandom(bits, sizeof bits, 0) < 0 &&
 	    tool_check_cancel(NULL) == 0)
 		continue;
-	snprintf(mark, HOSTSHELL_MARK, "%016" PRIx64 "%016" PRIx64, bits[0],
-	    bits[1]);
+	snprintf(mark, MARK, "%016" PRIx64 "%016" PRIx64, bits[0], bits[1]);
 }
 
 /* The lines of standard error that are meant for this program. */
@@ -107,8 +106,8 @@ take_notice(void *arg, const char *line)
 		s->complained = true;
 	} else if (strcmp(line, "xendeck-slow") == 0) {
 		stepwait_end();
-		if (s->on_slow != NULL)
-			s->on_slow(s->arg);
+		if (s->lock != NULL)
+			poollock_release(s->lock);
 	} else if (strncmp(line, busy, strlen(busy)) == 0) {
 		s->busy = true;
 		stepwait_begin(line + strlen(busy), s->host);
@@ -122,18 +121,24 @@ take_notice(void *arg, const char *line)
 }
 
 struct hostshell *
-hostshell_new(const char *host, const char *mark, const struct tool *started)
+hostshell_on(struct hostexec to, const char *const *parts, struct err *err)
 {
-	struct hostshell *s = x_calloc(1, sizeof *s);
+	struct hostshell *s = find_idle(to.host);
 
+	if (s != NULL)
+		return s;
+	s = x_calloc(1, sizeof *s);
 	s->next = shells;
 	shells = s;
 	s->owner = getpid();
-	s->host = x_strdup(host);
-	snprintf(s->mark, sizeof s->mark, "%s", mark);
+	to.host = s->host = x_strdup(to.host);
+	draw_mark(s->mark);
 	buf_init(&s->unread, TOOL_OUTPUT_MAX);
-	s->tool = *started;
-	s->tool.name = s->host;
+	if (hostexec_script(&s->tool, to, parts, TOOL_ARGV("serve", s->mark),
+		SPAWN_PIPES, err) != 0) {
+		end(s);
+		return NULL;
+	}
 	s->tool.notice = take_notice;
 	s->tool.arg = s;
 	return s;
@@ -176,8 +181,7 @@ hostshell_send(struct hostshell *s, const struct hostshell_request *r)
 	struct buf text;
 
 	s->state = BROKEN;
-	s->on_slow = r->on_slow;
-	s->arg = r->arg;
+	s->lock = r->lock;
 	s->complained = s->busy = false;
 	s->tool.insist = r->insist;
 	s->tool.stall_ms = r->stall_ms;
@@ -279,7 +283,7 @@ hostshell_finish(struct hostshell *s, struct err *err)
 		return -1;
 	}
 	s->state = IDLE;
-	s->on_slow = NULL;
+	s->lock = NULL;
 	if (s->status == 0)
 		return 0;
 	await_complaint(s);

@@ -1,12 +1,13 @@
 #ifndef BACKENDS_HOSTSHELL_H
 #define BACKENDS_HOSTSHELL_H
 
-#include "backends/step/tool.h"
+#include "backends/pool/poollock.h"
+#include "backends/step/hostexec.h"
 
 /* A shell on a host that has the drivers, and lasts as long as the step. It
  * runs one operation at a time: see serve() in host.sh. */
 
-enum { HOSTSHELL_MARK = 33, HOSTSHELL_BUSY = 1 };
+enum { HOSTSHELL_BUSY = 1 };
 
 struct hostshell;
 
@@ -15,18 +16,13 @@ struct hostshell_request {
 	const char *input; /* or NULL */
 	bool insist;       /* a cancel waits for it */
 	int64_t stall_ms;
-	/* It is called when only the slow part of a change is left. Or NULL. */
-	void (*on_slow)(void *arg);
-	void *arg;
+	struct poollock *lock; /* as in hostcall.h */
 };
 
-/* One of that host that is alive and has no request; or NULL. */
-struct hostshell *hostshell_idle(const char *host);
-/* A text that no answer contains, for the command of a new shell. */
-void hostshell_draw_mark(char mark[HOSTSHELL_MARK]);
-/* Takes over the tool that runs that command. */
+/* One of that host that is alive and has no request, or else a new one with
+ * that script. NULL and why. */
 struct hostshell *
-hostshell_new(const char *host, const char *mark, const struct tool *started);
+hostshell_on(struct hostexec to, const char *const *parts, struct err *err);
 
 /* Each request is followed by hostshell_finish, which reports any failure. */
 void hostshell_send(struct hostshell *s, const struct hostshell_request *r);

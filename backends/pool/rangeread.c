@@ -5,8 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/os/argvcopy.h"
-#include "backends/pool/hostcall.h"
+#include "backends/step/hostexec.h"
 
 enum { WINDOW = 16, FRAME_BYTES = 1 + 8 + 8 + 4 };
 
@@ -67,8 +66,7 @@ take_frame(struct rangeread *r, const char *letters, struct range order,
 	if (frame[0] == '\0' || strchr(letters, frame[0]) == NULL ||
 	    big_endian(frame + 1) != (uint64_t)order.offset ||
 	    big_endian(frame + 9) != (uint64_t)order.bytes)
-		return err_set(err, ERR_FAILED,
-		    "the stream from %s is damaged; does its login print text?",
+		return err_set(err, ERR_FAILED, "the stream from %s is damaged",
 		    r->tool.name);
 	return frame[0];
 }
@@ -79,20 +77,16 @@ rangeread_open(struct rangeread *r, struct taskrun *t, const char *host,
 {
 	const char *line =
 	    taskrun_text(t, "d 0 %" PRId64 " %s\n", ranges->disk_bytes, path);
-	char **argv = hostcall_command(t, host,
-	    TOOL_ARGV("env", "LC_ALL=C", "perl", "-e", copy_pl, "send"), err);
-	int rc = -1;
 
-	*r = (struct rangeread){ .tool = TOOL_NONE, .ranges = ranges };
-	if (argv != NULL &&
-	    tool_start(&r->tool, host, (const char *const *)argv, SPAWN_PIPES,
-		err) == 0 &&
-	    tool_write(&r->tool, line, strlen(line), err) == 0 &&
-	    take_frame(r, "d", (struct range){ 0, ranges->disk_bytes }, err) >=
+	*r = (struct rangeread){ .ranges = ranges };
+	if (hostexec_start(&r->tool, HOSTEXEC_OF(t, host),
+		TOOL_ARGV("env", "LC_ALL=C", "perl", "-e", copy_pl, "send"),
+		SPAWN_PIPES, err) != 0 ||
+	    tool_write(&r->tool, line, strlen(line), err) != 0 ||
+	    take_frame(r, "d", (struct range){ 0, ranges->disk_bytes }, err) <
 		0)
-		rc = 0;
-	argvcopy_free(argv);
-	return rc;
+		return -1;
+	return 0;
 }
 
 int

@@ -8,10 +8,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backends/pool/hostcall.h"
+#include "backends/pool/hostpair.h"
 #include "backends/source/spool.h"
 #include "backends/source/unarchive.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
+#include "core/base/sshopts.h"
 
 extern const char rootfs_pack_sh[], rootfs_send_sh[];
 
@@ -31,6 +34,8 @@ start(struct tool *tool, const char *name, const char *const *argv,
 
 	umask(mask);
 	tool->stall_ms = SILENT_MS;
+	if (tool->is_ssh)
+		tool_expect_mark(tool);
 	return rc;
 }
 
@@ -157,14 +162,20 @@ rootfs_from_debian(struct taskrun *t, const char *image, const char *suite,
 	    err);
 }
 
+static const char *const *
+sender_on(struct taskrun *t, const char *url, const char *mode)
+{
+	return hostpair_join(t, hostcall_words(t, "ssh -n" SSHOPTS_PATIENT),
+	    TOOL_ARGV("--", url,
+		taskrun_text(t, TOOL_OPENING "set -- %s\n%s", mode,
+		    rootfs_send_sh)));
+}
+
 int
 rootfs_from_machine(struct taskrun *t, const char *image, const char *url,
     struct err *err)
 {
-	return pack(t, image, NULL,
-	    TOOL_ARGV("ssh", "-n", "-o", "BatchMode=yes", "--", url,
-		rootfs_send_sh),
-	    err);
+	return pack(t, image, NULL, sender_on(t, url, "send"), err);
 }
 
 /* One note for all, since a machine may have dozens. */
@@ -197,11 +208,9 @@ int
 rootfs_look_at_machine(struct sourceinfo *info, struct taskrun *t,
     const char *url, struct err *err)
 {
-	const char *script = taskrun_text(t, "set -- look\n%s", rootfs_send_sh);
 	struct tool ssh;
-	int rc = tool_start(&ssh, url,
-	    TOOL_ARGV("ssh", "-n", "-o", "BatchMode=yes", "--", url, script),
-	    SPAWN_PIPES, err);
+	int rc =
+	    tool_start(&ssh, url, sender_on(t, url, "look"), SPAWN_PIPES, err);
 
 	if (rc == 0)
 		rc = tool_finish(&ssh, NULL, err);

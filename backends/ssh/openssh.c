@@ -108,27 +108,13 @@ host_args(struct sshargs *a, const struct conf_host *host)
 static void
 start_master(struct openssh *o, const struct conf_host *host)
 {
-	static const char *const options[] = { "BatchMode=yes",
-		"StrictHostKeyChecking=yes", "UpdateHostKeys=no",
-		"ConnectTimeout=10", "ConnectionAttempts=1",
-		/* A dead peer is noticed within 9 s. */
-		"ServerAliveInterval=3", "ServerAliveCountMax=3",
-		"ControlPersist=no", "ClearAllForwardings=yes",
-		"ForwardAgent=no", "ForwardX11=no", "PermitLocalCommand=no",
-		"RemoteCommand=none", "RequestTTY=no", "EscapeChar=none",
-		/* Not the server's banner, which could say anything. */
-		"LogLevel=ERROR" };
 	struct sshargs a;
 
 	sshargs_init(&a);
-	if (o->shared)
-		sshargs_lasting(&a); /* the first value of an option counts */
-	else
-		sshargs_add(&a, "-M", NULL);
+	sshargs_add_words(&a, o->shared ? SSHOPTS_SHARED : "-M");
 	sshargs_add(&a, "-N", "-T");
 	sshargs_add(&a, "-S", o->socket);
-	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
-		sshargs_add(&a, "-o", options[i]);
+	sshargs_add_words(&a, SSHOPTS_MASTER);
 	host_args(&a, host);
 	if (spawn_exec(&o->master, a.v, SPAWN_QUIET, &o->err) != 0)
 		o->cannot = true;
@@ -200,18 +186,21 @@ openssh_open(const struct conf_host *host, const struct transport_cb *cb,
 
 /* --- Commands ------------------------------------------------------------- */
 
-/* ProxyCommand: without the master there is no way. */
 static struct channel *
 ask_master(struct openssh *o, const char *option, const char *value,
     const char *line, const struct channel_cb *cb, void *arg)
 {
-	const char *const av[] = { "ssh", "-F", "none", "-S", o->socket,
-		option, value, "-o", "ControlMaster=no", "-o",
-		"BatchMode=yes", "-o", "ProxyCommand=false", "-o",
-		"LogLevel=ERROR", "-o", "EscapeChar=none", "--", "master",
-		line, NULL };
+	struct channel *c;
+	struct sshargs a;
 
-	return proc_exec(&o->procs, av, cb, arg);
+	sshargs_init(&a);
+	sshargs_add(&a, "-S", o->socket);
+	sshargs_add(&a, option, value);
+	sshargs_add_words(&a, "-F none" SSHOPTS_CLIENT " --");
+	sshargs_add(&a, "master", line);
+	c = proc_exec(&o->procs, a.v, cb, arg);
+	sshargs_free(&a);
+	return c;
 }
 
 static struct channel *

@@ -41,6 +41,17 @@ sshargs_add_owned(struct sshargs *a, const char *flag, char *value)
 }
 
 void
+sshargs_add_words(struct sshargs *a, const char *words)
+{
+	char *rest = x_strdup(words), *word;
+
+	assert(a->nowned < SSHARGS_OWNED);
+	a->owned[a->nowned++] = rest;
+	while ((word = strtok_r(rest, " ", &rest)) != NULL)
+		sshargs_add(a, word, NULL);
+}
+
+void
 sshargs_route(struct sshargs *a, const struct conf_host *host)
 {
 	if (host->ssh_config != NULL)
@@ -70,15 +81,6 @@ sshargs_socket(const char *directory, const struct conf_host *host)
 	    strpbrk(host->name, "%$/") != NULL)
 		return NULL;
 	return x_asprintf("%s/ssh.%s", directory, host->name);
-}
-
-void
-sshargs_lasting(struct sshargs *a)
-{
-	sshargs_add(a, "-o", "ControlMaster=auto");
-	sshargs_add(a, "-o", "ControlPersist=150");
-	sshargs_add(a, "-o", "ServerAliveInterval=10");
-	sshargs_add(a, "-o", "ServerAliveCountMax=6");
 }
 
 char *

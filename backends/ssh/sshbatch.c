@@ -13,25 +13,21 @@
 #include "core/base/quote.h"
 
 static char **
-through_ssh(const struct conf_host *h, const char *directory, const char *line)
+through_ssh(const struct conf_host *h, const char *directory,
+    const char *options, const char *line)
 {
-	static const char *const options[] = { "BatchMode=yes",
-		"StrictHostKeyChecking=yes", "ConnectTimeout=30",
-		"ServerAliveInterval=10", "ServerAliveCountMax=6",
-		"ClearAllForwardings=yes", "ForwardAgent=no", "ForwardX11=no",
-		"RequestTTY=no", "RemoteCommand=none", "LogLevel=ERROR" };
 	bool unshared =
 	    directory != NULL && strcmp(directory, SSHBATCH_UNSHARED) == 0;
 	char *socket = unshared ? NULL : sshargs_socket(directory, h), **argv;
 	struct sshargs a;
 
 	sshargs_init(&a);
-	for (size_t i = 0; i < sizeof options / sizeof options[0]; i++)
-		sshargs_add(&a, "-o", options[i]);
+	sshargs_add_words(&a, options);
+	sshargs_add_words(&a, SSHOPTS_PATIENT SSHOPTS_PLAIN);
 	if (unshared)
-		sshargs_add(&a, "-o", "ControlPath=none");
+		sshargs_add_words(&a, SSHOPTS_UNSHARED);
 	if (socket != NULL) {
-		sshargs_lasting(&a);
+		sshargs_add_words(&a, SSHOPTS_SHARED);
 		sshargs_add_owned(&a, "-S", socket);
 	}
 	if (h->key != NULL)
@@ -48,7 +44,7 @@ through_ssh(const struct conf_host *h, const char *directory, const char *line)
 }
 
 char **
-sshbatch_argv(const struct conf_host *h, const char *directory,
+sshbatch_argv(const struct conf_host *h, struct sshbatch how,
     const char *const *argv, struct err *err)
 {
 	enum { LINE_BYTES = 100 * 1024 };
@@ -56,8 +52,11 @@ sshbatch_argv(const struct conf_host *h, const char *directory,
 	struct buf line;
 
 	buf_init(&line, LINE_BYTES);
+	if (how.lead != NULL)
+		buf_puts(&line, how.lead);
 	if (quote_for_login(&line, argv) == 0)
-		ssh = through_ssh(h, directory, line.p);
+		ssh = through_ssh(h, how.directory,
+		    how.options != NULL ? how.options : "", line.p);
 	else
 		err_set(err, ERR_USAGE, "the command is too long");
 	buf_free(&line);

@@ -4,10 +4,16 @@
 #include "core/base/err.h"
 #include "core/config/conf.h"
 
+/* Each may be NULL. */
+struct sshbatch {
+	const char *directory; /* runs share a login through a socket there */
+	const char *options;   /* they outrank the usual ones: see sshopts.h */
+	const char *lead;      /* shell text before the command */
+};
+
 /* The ssh command that runs argv on the host and asks nothing; for
- * argvcopy_free. With a directory, runs share a connection through a socket
- * there. NULL: the command is too long. */
-char **sshbatch_argv(const struct conf_host *h, const char *directory,
+ * argvcopy_free. NULL: the command is too long. */
+char **sshbatch_argv(const struct conf_host *h, struct sshbatch how,
     const char *const *argv, struct err *err);
 
 /* In place of the directory: a new login, whatever ssh_config says. */

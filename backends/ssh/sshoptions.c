@@ -12,6 +12,7 @@
 #include "core/base/quote.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
+#include "core/base/sshopts.h"
 
 struct names {
 	struct sshoptions *o;
@@ -111,13 +112,12 @@ jump_command(struct sshoptions *o, const struct conf_host *host,
 {
 	const char *comma = strrchr(jump, ','), *last = jump;
 	char *rest = NULL, *to, *target;
-	const char *argv[20] = { "exec", "ssh", "-o", "BatchMode=yes", "-o",
-		"ConnectTimeout=10", "-o", "ServerAliveInterval=3", "-o",
-		"ServerAliveCountMax=3" };
-	size_t n = 10;
+	const char *argv[10] = { NULL };
+	size_t n = 0;
 	struct buf line;
 
 	buf_init(&line, QUOTE_MAX);
+	buf_puts(&line, "exec ssh" SSHOPTS_WATCH " ");
 	if (host->ssh_config != NULL) {
 		argv[n++] = "-F";
 		argv[n++] = host->ssh_config;

@@ -170,11 +170,6 @@ make_file(struct trust *t)
 static void
 start_ssh(struct trust *t, struct mono now)
 {
-	static const char *const options[] = { "BatchMode=yes",
-		"StrictHostKeyChecking=accept-new",
-		"GlobalKnownHostsFile=/dev/null", "HashKnownHosts=no",
-		"PreferredAuthentications=none", "ConnectTimeout=10",
-		"ControlPath=none", "UpdateHostKeys=no" };
 	char *wanted = wanted_algorithms(t->r);
 	struct sshargs a;
 
@@ -185,9 +180,7 @@ start_ssh(struct trust *t, struct mono now)
 		return;
 	}
 	sshargs_init(&a);
-	sshargs_add(&a, "-N", "-T");
-	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
-		sshargs_add(&a, "-o", options[i]);
+	sshargs_add_words(&a, "-N -T" SSHOPTS_FETCH_KEY);
 	sshargs_add_owned(&a, "-o",
 	    sshargs_path("UserKnownHostsFile", t->file));
 	if (wanted != NULL)

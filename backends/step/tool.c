@@ -18,6 +18,7 @@
 
 enum { TICK_MS = 200, ERRORS_MAX = 1 << 20, BLOCK = 16384, GRACE_MS = 3000 };
 
+static const char mark[] = TOOL_MARK "\n";
 static volatile sig_atomic_t cancelled;
 
 static void
@@ -110,6 +111,39 @@ tool_start(struct tool *t, const char *name, const char *const *argv,
 	return spawn_exec(&t->child, argv, mode, err);
 }
 
+void
+tool_expect_mark(struct tool *t)
+{
+	t->awaited = mark;
+}
+
+/* Byte by byte, so that all data stays in the pipe. A terminal adds the \r. */
+bool
+tool_skip_login(struct tool *t)
+{
+	char c;
+
+	if (t->awaited == NULL || read(t->child.out, &c, 1) != 1)
+		return false;
+	if (c != *t->awaited && c != '\r')
+		t->awaited = mark;
+	if (c == *t->awaited && *++t->awaited == '\0')
+		t->awaited = NULL;
+	return true;
+}
+
+/* A script repeats the mark on standard error. */
+static void
+drop_login_errors(struct tool *t)
+{
+	const char *found = strstr(t->errors.p, mark);
+
+	if (found == NULL)
+		return;
+	buf_drop(&t->errors, (size_t)(found - t->errors.p) + strlen(mark));
+	t->noticed = 0;
+}
+
 static void
 pass_notices(struct tool *t)
 {
@@ -153,6 +187,7 @@ tool_hear(struct tool *t)
 			t->noticed = 0;
 		}
 		buf_add(&t->errors, block, (size_t)n);
+		drop_login_errors(t);
 		pass_notices(t);
 	}
 	if (n == 0)
@@ -189,9 +224,21 @@ await(struct tool *t, int in, int out, struct err *err)
 	return -1;
 }
 
+int
+tool_await_mark(struct tool *t, struct err *err)
+{
+	do {
+		if (t->awaited != NULL && await(t, -1, t->child.out, err) != 0)
+			return -1;
+	} while (tool_skip_login(t));
+	return 0;
+}
+
 ssize_t
 tool_read_some(struct tool *t, void *data, size_t n, struct err *err)
 {
+	if (tool_await_mark(t, err) != 0)
+		return -1;
 	while (await(t, -1, t->child.out, err) == 0) {
 		ssize_t got = read(t->child.out, data, n);
 
@@ -280,6 +327,9 @@ tool_report_status(const struct tool *t, int status, struct err *err)
 {
 	char cause[TOOL_CAUSE + 1];
 
+	if (status == 0 && t->awaited != NULL)
+		return err_set(err, ERR_FAILED,
+		    "%s: its login did not run the command", t->name);
 	find_cause(cause, &t->errors);
 	if (cause[0] == '\0' && t->is_ssh && status == TOOL_SSH_FAILED)
 		return err_set(err, ERR_FAILED, "%s: the connection was closed",
@@ -338,10 +388,13 @@ tool_talk(struct tool *t, const char *input, struct buf *out, struct err *err)
 			    errno == EAGAIN ? left :
 					      0;
 		}
-		if (p[1].revents != 0 && take_output(t, out, err) != 0)
+		if (p[1].revents != 0 && !tool_skip_login(t) &&
+		    take_output(t, out, err) != 0)
 			return -1;
 		if (ended && p[1].revents == 0)
-			return t->status == 0 ? 0 : tool_report(t, err);
+			return t->status == 0 && t->awaited == NULL ?
+			    0 :
+			    tool_report(t, err);
 		if (p[0].revents != 0 || p[1].revents != 0)
 			since = tool_now_ms();
 		if (tool_check_stall(t, since, err) != 0)

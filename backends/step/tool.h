@@ -16,14 +16,20 @@ enum {
 	TOOL_SSH_FAILED = 255,
 };
 
+/* A login may print text of its own, so a command there begins with this line.
+ * Its first letter must not recur in it. */
+#define TOOL_MARK    "xendeck-opens"
+#define TOOL_OPENING "echo " TOOL_MARK "; "
+
 struct tool {
 	struct spawn child;
 	const char *name; /* begins its error messages */
 	int64_t stall_ms; /* the longest silence */
 	bool insist;      /* a cancel does not interrupt it */
 	bool is_ssh;
-	int status;        /* as a shell reports it; -1 until it has ended */
-	struct buf errors; /* the end of its standard error */
+	const char *awaited; /* the rest of the mark; NULL once it has come */
+	int status;          /* as a shell reports it; -1 until it has ended */
+	struct buf errors;   /* the end of its standard error */
 	/* It sees each line of that, and returns true to drop it. Or NULL. */
 	bool (*notice)(void *arg, const char *line);
 	void *arg;
@@ -47,6 +53,14 @@ int tool_need(const char *program, const char *package, struct err *err);
 /* The name is borrowed. Call tool_free in any case. */
 int tool_start(struct tool *t, const char *name, const char *const *argv,
     enum spawn_mode mode, struct err *err);
+/* Its command begins with TOOL_OPENING. The functions here then drop what comes
+ * before the mark. */
+void tool_expect_mark(struct tool *t);
+/* For those who poll its output themselves: call it when that can be read.
+ * True: the login's text was read, so poll again. */
+bool tool_skip_login(struct tool *t);
+/* Instead of that: waits for the mark, or the end of the output. */
+int tool_await_mark(struct tool *t, struct err *err);
 /* Fewer than n bytes only at the end of its output. */
 ssize_t tool_read(struct tool *t, void *data, size_t n, struct err *err);
 /* As many as there are, but at least one; 0 at the end of its output. */

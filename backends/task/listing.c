@@ -50,7 +50,7 @@ ask(struct question *q, struct taskrun *t)
 {
 	const char *input = taskrun_text(t, "%s\n", q->places);
 
-	q->rc = hostcall_start(&q->tool, t, q->host, TOOL_ARGV("list"),
+	q->rc = hostcall_begin(&q->tool, t, q->host, TOOL_ARGV("list"),
 	    SPAWN_PIPES, &q->err);
 	if (q->rc == 0)
 		q->rc = tool_write(&q->tool, input, strlen(input), &q->err);

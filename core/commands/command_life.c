@@ -5,13 +5,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/sshopts.h"
 #include "core/model/model.h"
 #include "core/xen/obs.h"
 
 /* Of a migration's own connection between the hosts: it must never wait for a
  * password, and must notice within half a minute that the other end is gone. */
-static const char migrate_ssh[] = "ssh -o BatchMode=yes"
-    " -o ServerAliveInterval=5 -o ServerAliveCountMax=6";
+static const char migrate_ssh[] = "ssh" SSHOPTS_MIGRATE;
 
 /* $1 the path, the rest the command without it: nobody means to overwrite a
  * saved state or a core. */

@@ -72,6 +72,9 @@ static const struct row {
 	{ "You are overcommmitting!", "",
 	    "the host does not have that many processors" },
 	{ "Not destroying domain 0", "", "domain 0 cannot be killed" },
+	{ "unexpected data instead of banner", "",
+	    "root's login on the target prints text, which breaks xl migrate: "
+	    "silence its .bashrc there" },
 	{ "Host key verification failed", "",
 	    "the source does not know the target's SSH host key: add it to "
 	    "root's known_hosts there" },

@@ -4,6 +4,7 @@
 # shellcheck disable=SC2016
 # shellcheck source=tests/lib/ha.sh
 . "$(dirname "$0")/../lib/ha.sh"
+greet
 
 # shellcheck disable=SC2317 # until_true calls it
 is_tidy() { ! compgen -G "$tmp/*/state/xendeck/sources/??????" && ! compgen -G '.xendeck-*'; }
@@ -36,6 +37,19 @@ deck 0 c plan balance -o "$odd" --here
 same "./$odd" "$tmp/alpha/old.plan"
 deck 0 c apply --dry-run -- "$odd"
 leaves_nothing
+
+round="the output lacks the login's text"
+hook '[ "$3" != list ] || exec seq 100000'
+deck 0 c list
+same "$tmp/out" <(seq 100000)
+
+round='the status names an older program'
+for answer in 'exit 2' 'exec echo 1' 'exec echo 99' 'exit 1'; do
+	hook "case \$* in *revision) $answer ;; *status) exit 6 ;; esac"
+	deck 6 c ha status
+	case $answer in *\ 2 | *echo\ 1) says err 'To upgrade' ;; *) lacks err 'To upgrade' ;; esac
+done
+hook :
 exhaustive || exit 0
 
 round='other ways to name a file'

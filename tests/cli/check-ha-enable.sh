@@ -2,6 +2,7 @@
 # ha enable and ha disable: refusals, faults, and what they leave on the hosts.
 # shellcheck source=tests/lib/ha.sh
 . "$(dirname "$0")/../lib/ha.sh"
+greet
 
 corosync=root/etc/corosync
 is_untouched() {

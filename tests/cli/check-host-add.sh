@@ -6,6 +6,7 @@ export LOGINS=real # it sets them up
 # shellcheck source=tests/lib/servers.sh
 . tests/lib/servers.sh
 serve_env="HEALTH_ROOT=/nonexistent XENDOM_CONFIG=$tmp/xendomains" servers alpha beta gamma
+greet
 
 refuses() { # REGEX FILE TEXT ARGUMENT...: while alpha has that file
 	local file=$tmp/alpha/$2

@@ -52,4 +52,8 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "json-c outside backends/wire*, xljson, journal* and borg.c"
 	inc 'libnbd' core backends tui | grep -v '^backends/pool/disk_nbd\.c:' |
 	    complain "libnbd outside disk_nbd.c"
+	# Pacemaker's agent and the detached probe are fixed scripts.
+	grep -rnE '(BatchMode|Connect[A-Za-z]*|ServerAlive[A-Za-z]*|Control(Master|Path|Persist)|StrictHostKeyChecking|UpdateHostKeys)=' core backends tui |
+	    grep -vE '^core/(base/sshopts\.h|ha/xenvm\.sh|commands/probe\.sh):' |
+	    complain "options of ssh outside sshopts.h"
 } | { ! grep .; }

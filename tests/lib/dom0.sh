@@ -127,6 +127,19 @@ serve_again() { # on the same port
 	return 1
 }
 
+# greet: from now on, each login first prints text on both streams. It ends without a
+# newline, and with a part of the opening mark.
+greet() {
+	local greeting='echo Production system; printf xendeck-; printf Production >&2'
+	if [ -n "${MOCK_HOSTS:-}" ]; then
+		sed -i "1a $greeting" "$tmp/login"
+	else
+		unserve
+		echo "ForceCommand $greeting; eval \"\$SSH_ORIGINAL_COMMAND\"" >> "$tmp/sshd_config"
+		serve_again
+	fi
+}
+
 # hang_up: all that is connected is not any more.
 hang_up() {
 	local sessions

@@ -20,7 +20,8 @@ mkdir -p "$tmp"/{bin,health/{var/lib/pacemaker,proc/net}}
 echo cib_ro >"$tmp/health/proc/net/unix"
 cat >"$tmp/bin/ssh" <<END
 #!/bin/sh
-case " \$* " in *' alpha '*) to=alpha ;; *' beta '*) to=beta ;; *' gamma '*) to=gamma ;; *) to=none ;; esac
+to=none
+for word; do case \$word in alpha | beta | gamma) to=\$word && break ;; esac; done
 [ ! -e "$tmp/\$to/off" ] || { echo "ssh: connect to host \$to port 22: No route to host" >&2; exit 255; }
 exec $(command -v ssh) -F "$tmp/ssh_config" -l $(id -un) "\$@"
 END

@@ -13,6 +13,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/hosts/hastack.h"
 #include "tui/cli/forward_files.h"
 #include "tui/console/console.h"
 #include "tui/session/hanode.h"
@@ -168,6 +169,21 @@ const struct verb verb_ha_files = {
 	.name = "ha-files", .args = "", .run = serve_files, .exact = true
 };
 
+/* A host cannot know that this machine's xendeck is newer. */
+static void
+add_upgrade_advice(struct words *out)
+{
+	extern const char advise_upgrade_sh[];
+	char revision[16];
+
+	snprintf(revision, sizeof revision, "%d", HASTACK_REVISION);
+	words_append(out, "sh");
+	words_append(out, "-c");
+	words_append(out, advise_upgrade_sh);
+	words_append(out, HAREVISION_ADVICE);
+	words_append(out, revision);
+}
+
 /* An older host would refuse the options that only this end needs. */
 static int
 run_line(const struct forward *f, const struct hop *hop, const char *folder,
@@ -177,6 +193,8 @@ run_line(const struct forward *f, const struct hop *hop, const char *folder,
 	bool reads = f->verb == &verb_ha_files;
 	int rc;
 
+	if (f->verb == &verb_ha_status && conf_self(hop->conf) == CONF_NO_HOST)
+		add_upgrade_advice(&all);
 	add_program(&all, hop->conf, folder);
 	for (size_t i = 0; i < f->line->n; i++) {
 		const char *word = f->line->v[i];
@@ -315,7 +333,6 @@ static int
 run_command(const struct forward *f, struct hop *hop)
 {
 	struct err err = { 0 };
-	const char *advice;
 	int rc;
 
 	if (hop_find(hop, &err) != 0)
@@ -330,13 +347,7 @@ run_command(const struct forward *f, struct hop *hop)
 		hop->is_brisk = false;
 		rc = run_with_files(f, hop, &err);
 	}
-	if (rc < 0)
-		return give_up(f, &err);
-	if (f->verb == &verb_ha_status &&
-	    conf_self(hop->conf) == CONF_NO_HOST &&
-	    (advice = harevision_advice_for(hop->conf, hop->host)) != NULL)
-		fprintf(stderr, "xendeck: %s\n", advice);
-	return rc;
+	return rc < 0 ? give_up(f, &err) : rc;
 }
 
 static int

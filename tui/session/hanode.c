@@ -19,13 +19,9 @@ int
 hanode_survey(struct hastack *h, size_t node, struct arena *mem,
     struct err *err)
 {
-	struct taskrun t = { .conf = h->conf, .mem = *mem };
-	int rc = servercall_survey_ha(&h->nodes[node], &t,
-	    hastack_host(h, node)->name,
+	return servercall_survey(&h->nodes[node], mem,
+	    (struct hostexec){ h->conf, hastack_host(h, node)->name, NULL },
 	    conf_migration_address(hastack_host(h, (node + 1) % h->n)), err);
-
-	*mem = t.mem;
-	return rc;
 }
 
 /* --- On a host --- */
@@ -81,26 +77,26 @@ hanode_rescue(void (*check)(const struct conf *c, struct conf_errors *e))
 int
 hanode_check(const struct conf *conf, struct err *err)
 {
-	struct taskrun t = { .conf = conf };
+	struct arena mem = { 0 };
 	int rc = 0;
 
 	for (uint32_t i = 0; rc == 0 && i < conf->nhosts; i++) {
 		struct hapeer p;
 
 		if (conf_is_server(conf, i) &&
-		    servercall(&t, conf->hosts[i].name, TOOL_ARGV("addresses"),
-			err) == NULL)
+		    servercall_with(&mem, HOSTEXEC_AT(conf, i),
+			TOOL_ARGV("addresses"), NULL, 0, err) == NULL)
 			rc = err_prefix(err,
 			    "root needs a login on each storage server");
 		if (conf->hosts[i].is_self || conf_is_server(conf, i))
 			continue;
-		if (hapeer_open(&p, &t, conf->hosts[i].name, err) != 0 ||
+		if (hapeer_open(&p, HOSTEXEC_AT(conf, i), err) != 0 ||
 		    hapeer_rank(&p, &(int64_t){ 0 }, err) != 0 ||
 		    hafence_test(conf, i, err) != 0)
 			rc = -1;
 		hapeer_close(&p);
 	}
-	arena_free(&t.mem);
+	arena_free(&mem);
 	return rc;
 }
 

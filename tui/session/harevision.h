@@ -3,13 +3,10 @@
 
 #include "core/config/conf.h"
 
-/* Whether an older xendeck has set the hosts up: see HASTACK_REVISION. Both
- * return a sentence for the status, or NULL. */
+#define HAREVISION_ADVICE                                                      \
+	"An older xendeck set up HA. To upgrade it, run: xendeck ha enable"
 
-/* On a host. */
+/* On a host: that sentence if it is true (see HASTACK_REVISION), or NULL. */
 const char *harevision_advice(const struct conf *conf);
-/* On another machine, for a host whose xendeck is too old to report that. It
- * logs in there. */
-const char *harevision_advice_for(const struct conf *conf, uint32_t host);
 
 #endif

@@ -11,8 +11,6 @@
 #include <unistd.h>
 
 #include "backends/ha/hatransfer.h"
-#include "backends/os/argvcopy.h"
-#include "backends/pool/hostcall.h"
 #include "backends/source/companions.h"
 #include "backends/ssh/sshbatch.h"
 #include "backends/step/files.h"
@@ -85,25 +83,18 @@ end_progress(struct hopfiles *f, int rc)
 struct hopfiles *
 hopfiles_open(const struct hop *h, const char *const *words, struct err *err)
 {
-	const char *host = h->conf->hosts[h->host].name;
+	struct hostexec to = HOSTEXEC_AT(h->conf, h->host);
 	struct hopfiles *f = x_calloc(1, sizeof *f);
-	char **argv;
 
 	f->run.conf = h->conf;
-	f->run.ssh = h->is_brisk ? SSHBATCH_UNSHARED : NULL;
+	to.sockets = h->is_brisk ? SSHBATCH_UNSHARED : NULL;
 	f->is_terminal = isatty(STDERR_FILENO);
-	f->transfer.tool = TOOL_NONE;
 	f->transfer.stream.moved = show_progress;
 	f->transfer.stream.arg = f;
-	argv = hostcall_command(&f->run, host, words, err);
-	if (argv == NULL ||
-	    hatransfer_open(&f->transfer, host, (const char *const *)argv,
-		err) != 0) {
-		hopfiles_close(f, false);
-		f = NULL;
-	}
-	argvcopy_free(argv);
-	return f;
+	if (hatransfer_open(&f->transfer, to, words, err) == 0)
+		return f;
+	hopfiles_close(f, false);
+	return NULL;
 }
 
 void

@@ -555,10 +555,9 @@ int
 wiring_survey(struct member *x, struct arena *mem, const struct conf *conf,
     struct err *err)
 {
-	struct taskrun t = { .conf = conf, .mem = *mem };
-	int rc = servercall_survey(&x->server, &t, conf->hosts[x->host].name, err);
+	int rc = servercall_survey(&x->server, mem, HOSTEXEC_AT(conf, x->host),
+	    NULL, err);
 
-	*mem = t.mem;
 	x->is_this_machine = rc == 0 &&
 	    hostupdate_is_own_boot(server_fact(&x->server, "machine", "boot"));
 	return rc;
@@ -568,11 +567,11 @@ int
 wiring_try_login(enum peer_login *out, const struct conf *conf, uint32_t from,
     uint32_t to, struct err *err)
 {
-	struct taskrun t = { .conf = conf };
-	int rc = peering_try(out, &t, conf->hosts[from].name, conf->hosts[to].name,
-	    err);
+	struct arena mem = { 0 };
+	int rc = peering_try(out, &mem, HOSTEXEC_AT(conf, from),
+	    conf->hosts[to].name, err);
 
-	arena_free(&t.mem);
+	arena_free(&mem);
 	return rc;
 }
 

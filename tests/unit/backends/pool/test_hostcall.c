@@ -185,6 +185,59 @@ calls_run_at_once_and_fail_apart(void **state)
 	assert_string_equal(calls[2].answer, "met");
 }
 
+/* What a tool gives of that login's output; or its error. */
+static const char *
+after_login(const char *script)
+{
+	struct tool tool;
+	struct err err;
+	char text[16] = "";
+	int rc = tool_start(&tool, "h", TOOL_ARGV("sh", "-c", script),
+	    SPAWN_PIPES, &err);
+
+	tool_expect_mark(&tool);
+	if (rc == 0 &&
+	    (tool_read(&tool, text, sizeof text - 1, &err) < 0 ||
+		tool_finish(&tool, NULL, &err) != 0))
+		rc = -1;
+	tool_free(&tool);
+	return arena_strdup(&t.mem, rc == 0 ? text : err.msg);
+}
+
+static void
+only_what_follows_the_first_mark_counts(void **state)
+{
+	(void)state;
+	assert_string_equal(
+	    after_login("printf 'a\\0xxendeck-'; " TOOL_OPENING TOOL_OPENING),
+	    TOOL_MARK "\n");
+	assert_string_equal(after_login("printf '" TOOL_MARK "\\r\\nb'"), "b");
+	assert_string_equal(after_login("echo Please log in as debian"),
+	    "h: its login did not run the command");
+	assert_string_equal(after_login("echo denied >&2; exit 255"),
+	    "h: denied");
+	assert_string_equal(after_login("echo Hello" TOOL_MARK " >&2; exit 3"),
+	    "h: it exited with 3");
+}
+
+static void
+a_pipeline_gets_the_data_and_the_status(void **state)
+{
+	extern const char skip_login_sh[];
+	struct buf out;
+
+	(void)state;
+	buf_init(&out, TOOL_CAUSE);
+	assert_int_equal(tool_status(TOOL_ARGV("sh", "-c", skip_login_sh,
+					 TOOL_MARK, "sh", "-c",
+					 "printf 'a\\nb'; " TOOL_OPENING
+					 "printf c; exit 7"),
+			     &out, 0, NULL),
+	    7);
+	assert_string_equal(out.p, "c");
+	buf_free(&out);
+}
+
 int
 main(void)
 {
@@ -199,6 +252,8 @@ main(void)
 		    a_hung_operation_is_unknown_and_its_answer_never_arrives),
 		cmocka_unit_test(another_volume_of_that_name_is_not_removed),
 		cmocka_unit_test(calls_run_at_once_and_fail_apart),
+		cmocka_unit_test(only_what_follows_the_first_mark_counts),
+		cmocka_unit_test(a_pipeline_gets_the_data_and_the_status),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

@@ -223,7 +223,8 @@ a_machine_is_copied(void **state)
 	      "echo 'printf \"sdb1 /dev/sdb1 xfs \\nsda1 /dev/sda1 ext4 "
 	      "/\\n\"' >lsblk\n"
 	      "echo 'cat >trees; cat root.tar; . ./end' >tar; : >../end\n"
-	      "echo 'PATH=$PWD/remote:$PATH exec sh -c \"$6\"' >../bin/ssh\n"
+	      "echo 'printf Welcome; shift $(($# - 1))' >../bin/ssh\n"
+	      "echo 'PATH=$PWD/remote:$PATH exec sh -c \"$1\"' >>../bin/ssh\n"
 	      "sed -i '1i#!/bin/sh' * ../bin/ssh; chmod +x * ../bin/ssh");
 	assert_int_equal(rootfs_look_at_machine(&info, &run, "ssh://old", &err),
 	    0);

@@ -201,6 +201,9 @@ test_unforeseen(void **state)
 	assert_string_equal(why, "the moon is full");
 	assert_true(xlwords_explain(why, sizeof why, "something\nelse\n"));
 	assert_string_equal(why, "else");
+	assert_true(xlwords_explain(why, sizeof why, "migration receiver "
+	    "stream contained unexpected data instead of banner\n"));
+	assert_non_null(strstr(why, ".bashrc"));
 	assert_false(xlwords_explain(why, sizeof why, ""));
 	assert_false(xlwords_explain(why, sizeof why, "\n\n"));
 	/* One that was cancelled. */

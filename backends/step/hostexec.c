@@ -1,0 +1,187 @@
+/* Commands on hosts. They go through OpenSSH's ssh, apart from the console's
+ * own connections. The login's shell prints the opening mark, so the program at
+ * the other end may be of any version. */
+#include "backends/step/hostexec.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "backends/observe/link.h"
+#include "backends/os/argvcopy.h"
+#include "backends/ssh/sshbatch.h"
+#include "core/base/quote.h"
+
+static const struct conf_host *
+find_host(struct hostexec to, struct err *err)
+{
+	uint32_t i = conf_find_host(to.conf, to.host);
+
+	if (i != CONF_NO_HOST && to.conf->hosts[i].transport != TRANSPORT_SIM)
+		return &to.conf->hosts[i];
+	err_set(err, ERR_FAILED, "%s is not a real host", to.host);
+	return NULL;
+}
+
+static char **
+join(const char *const *first, const char *const *rest)
+{
+	char **argv = argvcopy_new(first);
+
+	for (; *rest != NULL; rest++)
+		argv = argvcopy_add(argv, *rest);
+	return argv;
+}
+
+static char **
+command(struct hostexec to, const char *options, const char *lead,
+    const char *const *words, struct err *err)
+{
+	const struct conf_host *h = find_host(to, err);
+	char **argv, **ssh;
+
+	if (h == NULL)
+		return NULL;
+	argv = conf_wants_sudo(h) ? join(TOOL_ARGV("sudo", "-n"), words) :
+				    argvcopy_new(words);
+	if (link_is_local(h))
+		return argv;
+	ssh = sshbatch_argv(h, (struct sshbatch){ to.sockets, options, lead },
+	    (const char *const *)argv, err);
+	argvcopy_free(argv);
+	return ssh;
+}
+
+char **
+hostexec_argv(struct hostexec to, const char *const *words, struct err *err)
+{
+	return command(to, NULL, TOOL_OPENING, words, err);
+}
+
+int
+hostexec_start(struct tool *tool, struct hostexec to, const char *const *words,
+    enum spawn_mode mode, struct err *err)
+{
+	char **argv = hostexec_argv(to, words, err);
+	int rc = -1;
+
+	*tool = TOOL_NONE;
+	if (argv != NULL)
+		rc = tool_start(tool, to.host, (const char *const *)argv, mode,
+		    err);
+	if (tool->is_ssh)
+		tool_expect_mark(tool);
+	argvcopy_free(argv);
+	return rc;
+}
+
+/* As one line, it needs no further shell to decode it after the login. */
+static void
+put_loader(struct buf *out, const struct buf *script, bool as_input)
+{
+	buf_puts(out, "echo " TOOL_MARK " >&2; eval \"$(");
+	if (as_input) {
+		buf_printf(out,
+		    "dd bs=%zu count=1 iflag=fullblock status=none)\"",
+		    script->len);
+		return;
+	}
+	buf_puts(out, "printf %b '");
+	quote_as_line(out, script->p, "\\0");
+	buf_puts(out, "')\"");
+}
+
+/* sudo logs its command line, so there the script leads standard input. That
+ * costs a process. A script that is cut short only defines functions. */
+int
+hostexec_script(struct tool *tool, struct hostexec to, const char *const *parts,
+    const char *const *words, enum spawn_mode mode, struct err *err)
+{
+	const struct conf_host *h = find_host(to, NULL);
+	bool as_input = h != NULL && conf_wants_sudo(h);
+	struct buf script, loader;
+	char **argv;
+	int rc;
+
+	buf_init(&script, TOOL_OUTPUT_MAX);
+	buf_init(&loader, TOOL_OUTPUT_MAX);
+	for (; *parts != NULL; parts++)
+		buf_puts(&script, *parts);
+	put_loader(&loader, &script, as_input);
+	argv = join(TOOL_ARGV("sh", "-c", loader.p, "xendeck-host"), words);
+	rc = hostexec_start(tool, to, (const char *const *)argv, mode, err);
+	/* The recovery after a cancel needs its shell too. */
+	tool->insist = true;
+	if (rc == 0 && as_input)
+		rc = tool_write(tool, script.p, script.len, err);
+	tool->insist = false;
+	argvcopy_free(argv);
+	buf_free(&loader);
+	buf_free(&script);
+	return rc;
+}
+
+/* ssh makes its standard error non-blocking, and ours may be the same pipe. */
+static void
+pass_output(int from)
+{
+	struct tool ssh = { .child.out = from };
+	char block[65536];
+	ssize_t n, put;
+
+	for (tool_expect_mark(&ssh); tool_skip_login(&ssh);)
+		continue;
+	while ((n = read(from, block, sizeof block)) > 0)
+		for (ssize_t at = 0; at<n; at += put> 0 ? put : 0) {
+			poll(&(struct pollfd){ STDOUT_FILENO, POLLOUT, 0 }, 1,
+			    -1);
+			put =
+			    write(STDOUT_FILENO, block + at, (size_t)(n - at));
+			if (put < 0 && errno != EAGAIN)
+				return;
+		}
+}
+
+static int
+run_attached(char *const *argv, bool is_marked)
+{
+	int ends[2] = { -1, -1 }, status;
+	pid_t pid = is_marked && pipe(ends) != 0 ? -1 : fork();
+
+	if (pid == 0) {
+		prctl(PR_SET_PDEATHSIG, SIGTERM);
+		if (is_marked)
+			dup2(ends[1], STDOUT_FILENO);
+		spawn_close_fd(&ends[0]);
+		spawn_close_fd(&ends[1]);
+		execvp(argv[0], argv);
+		_exit(TOOL_SSH_FAILED);
+	}
+	spawn_close_fd(&ends[1]);
+	if (is_marked)
+		pass_output(ends[0]);
+	spawn_close_fd(&ends[0]);
+	if (pid < 0 || waitpid(pid, &status, 0) != pid)
+		return TOOL_SSH_FAILED;
+	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+}
+
+/* On a terminal, the login's text does no harm. */
+int
+hostexec_attached(struct hostexec to, const char *options,
+    const char *const *words, struct err *err)
+{
+	const char *lead = isatty(STDOUT_FILENO) ? NULL : TOOL_OPENING;
+	char **argv = command(to, options, lead, words, err);
+	int status = -1;
+
+	if (argv != NULL)
+		status = run_attached(argv,
+		    lead != NULL && strcmp(argv[0], "ssh") == 0);
+	argvcopy_free(argv);
+	return status;
+}
