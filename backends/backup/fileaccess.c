@@ -28,7 +28,7 @@ quoted(struct taskrun *t, const char *word)
 	const char *text;
 	struct buf b;
 
-	buf_init(&b, QUOTE_MAX);
+	buf_init(&b, BUF_UNLIMITED);
 	quote_argv(&b, TOOL_ARGV(":", word));
 	text =
 	    b.len > 0 && strchr(b.p, ' ') != NULL ? strchr(b.p, ' ') + 1 : "";

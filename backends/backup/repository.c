@@ -336,7 +336,7 @@ save_index(const struct repository *r, struct err *err)
 		buf_printf(&b, "%s %s%s%s\n", x->id,
 		    repository_comment(r->t, x), x->note != NULL ? KEPT : "",
 		    x->note != NULL ? x->note : "");
-	if (rc == 0)
+	if (rc == 0 && (rc = buf_check(&b, "the list of backups", err)) == 0)
 		rc = repository_write_cache(r, "index", b.len > 0 ? b.p : "",
 		    err);
 	buf_free(&b);

@@ -13,7 +13,7 @@
 #define DIGITS  "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
-enum { DISKS = 26, UNKNOWN = -1, GROWTH = 3 };
+enum { DISKS = 26, UNKNOWN = -1 };
 
 enum place { THIS_DISK, OTHER_DISK, ANY_DISK };
 
@@ -205,7 +205,7 @@ fstab_rename(struct arena *mem, const char *text, const struct fstab_names *n)
 	bool comment = false, word = false;
 	struct buf out;
 
-	buf_init(&out, GROWTH * strlen(text) + 1);
+	buf_init(&out, BUF_UNLIMITED);
 	while (*text != '\0') {
 		struct name name;
 		int index = UNKNOWN;
@@ -261,7 +261,7 @@ tag_of(struct arena *mem, const char *device)
 		n = strspn(value, LETTERS DIGITS "-_./:+");
 		if (value[n + strspn(value + n, "\"'")] != '\0')
 			return NULL;
-		buf_init(&tag, strlen(device) + 1);
+		buf_init(&tag, BUF_UNLIMITED);
 		buf_printf(&tag, "%s%.*s", spellings[i][1], (int)n, value);
 		return finish(mem, &tag);
 	}
@@ -345,7 +345,7 @@ fstab_adapt(struct arena *mem, const char *fstab, const struct fstab_names *n,
 	struct fstab_entry e;
 	struct buf out;
 
-	buf_init(&out, GROWTH * strlen(fstab) + 1);
+	buf_init(&out, BUF_UNLIMITED);
 	for (; *fstab != '\0'; fstab = next_line(fstab)) {
 		if (read_entry(&e, mem, fstab) && delays_boot(&e) &&
 		    place_of(mem, &e, n, d) == OTHER_DISK)
@@ -406,7 +406,7 @@ fstab_for_bare_root(struct arena *mem, const char *fstab, const char *vdevs)
 	struct fstab_entry e;
 	struct buf out;
 
-	buf_init(&out, GROWTH * strlen(fstab) + 1);
+	buf_init(&out, BUF_UNLIMITED);
 	for (; *fstab != '\0'; fstab = next_line(fstab)) {
 		bool kept =
 		    read_entry(&e, mem, fstab) && may_be_copied(&e, &n, vdevs);

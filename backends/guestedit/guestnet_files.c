@@ -335,7 +335,7 @@ write_file(struct guestfs *g, const struct guestnet_writer *w,
 	struct buf text;
 	int rc = 0;
 
-	buf_init(&text, GUESTFS_FILE_MAX);
+	buf_init(&text, BUF_UNLIMITED);
 	w->write(&text, n, nic);
 	if (text.len > 0)
 		rc = guestfs_write(g, path, text.p, w->mode, err);

@@ -16,7 +16,6 @@
 extern const char seed_boot_sh[];
 
 enum {
-	SEED_FILE_MAX = 2 << 20,
 	BASE64_LINE = 57, /* bytes that make 76 characters */
 };
 
@@ -154,9 +153,9 @@ write_cloud_init(struct taskrun *t, const char *directory, const char *keys,
 	struct buf network, ours, both;
 	int rc = -1;
 
-	buf_init(&network, SEED_FILE_MAX);
-	buf_init(&ours, SEED_FILE_MAX);
-	buf_init(&both, SEED_FILE_MAX);
+	buf_init(&network, BUF_UNLIMITED);
+	buf_init(&ours, BUF_UNLIMITED);
+	buf_init(&both, BUF_UNLIMITED);
 	put_config(&ours, t, keys, n, guestnet_write_cloud_init(&network, n));
 	if (t->args.image.user_data[0] != '\0' &&
 	    put_both(&both, t, ours.p, err) != 0)
@@ -179,7 +178,7 @@ write_windows(struct taskrun *t, const char *directory,
 	struct buf text;
 	int rc;
 
-	buf_init(&text, SEED_FILE_MAX);
+	buf_init(&text, BUF_UNLIMITED);
 	seed_windows_answers(&text, t->args.name, net);
 	rc = put(t, directory, "unattend.xml", text.p, err);
 	if (rc == 0)

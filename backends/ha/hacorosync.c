@@ -58,7 +58,7 @@ prepare(struct change *c, const struct conf *conf)
 			c->err) != 0)
 			return -1;
 	c->source = hamembers_source(h);
-	buf_init(&text, TASK_MAX);
+	buf_init(&text, BUF_UNLIMITED);
 	rc = hamembers_corosync(&text, h, c->err);
 	c->text = arena_strdup(&c->t->mem, text.p);
 	buf_free(&text);
@@ -91,7 +91,7 @@ configure(const struct change *c)
 	struct buf cib;
 	int rc;
 
-	buf_init(&cib, TASK_MAX);
+	buf_init(&cib, BUF_UNLIMITED);
 	hacib_write(&cib, &c->stack);
 	rc = call(c, name_of(c, c->source), TOOL_ARGV("ha_configure", cib.p));
 	buf_free(&cib);

@@ -206,9 +206,12 @@ fill(struct entry *e, struct taskrun *t, struct err *err)
 	if (rc == 0 &&
 	    unpack_file(&e->info, &stamps, t, e->file, e->directory, err) != 0)
 		rc = err_prefix(err, "%.200s", e->file);
+	sourceinfo_put(&facts, &e->info);
+	if (rc == 0 && (stamps.overflowed || facts.overflowed))
+		rc = err_set(err, ERR_FAILED,
+		    "the description of %.200s is too long", e->file);
 	if (rc == 0)
 		rc = sync_disks(e, t, err);
-	sourceinfo_put(&facts, &e->info);
 	if (rc == 0)
 		rc = files_write(taskrun_text(t, "%s/stamps", e->directory),
 		    stamps.p, stamps.len, err);

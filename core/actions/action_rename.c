@@ -122,7 +122,7 @@ add_note(struct plan *p, const struct renaming *x, const struct def *d)
 	r.name = x_strdup(x->vm->name);
 	r.arg = x->vm->ncopies == 0 ? x_strdup(x->name) : NULL;
 	if (!uuid_is_nil(&d->uuid)) {
-		buf_init(&patch, XLPATCH_MAX);
+		buf_init(&patch, BUF_UNLIMITED);
 		xlpatch_text(&patch, "name", x->name);
 		defedit_put_repository(&patch, x->name, x->repository);
 		uuid_format(uuid, &d->uuid);

@@ -275,7 +275,7 @@ defplan_edit(struct plan *p, struct buf *told, struct defplan_change *c,
 	struct xlcfg cfg;
 	int rc;
 
-	buf_init(&patch, XLPATCH_MAX);
+	buf_init(&patch, BUF_UNLIMITED);
 	xlcfg_locate(&cfg, &a, c->text, strlen(c->text));
 	if (cfg.error == NULL)
 		xlpatch_diff(&patch, first, c->text);

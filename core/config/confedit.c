@@ -144,7 +144,7 @@ create_entry(struct edit *e, size_t list, size_t wider)
 	if (!e->creates || list == ABSENT)
 		return ABSENT;
 	at = wider != 0 ? wider : e->d->v[list].close;
-	buf_init(&text, CONFEDIT_MAX);
+	buf_init(&text, BUF_UNLIMITED);
 	buf_puts(&text, "{");
 	if (k->kind->named_by != NULL)
 		put_string_setting(&text, k->kind->named_by, k->name);
@@ -316,7 +316,7 @@ set(struct edit *e, size_t entry, const char *value)
 	struct buf text;
 	int rc;
 
-	buf_init(&text, (size_t)8 * CONFEDIT_MAX);
+	buf_init(&text, BUF_UNLIMITED);
 	if (item != 0) {
 		put_value(&text, e->key.setting, value);
 		rc = confdoc_replace_value(e->d, item, text.p, &e->err);

@@ -22,7 +22,7 @@ host_name(const struct doctor *d, uint32_t host)
 static void
 begin_fix(struct buf *fix, const char *command, const char *host)
 {
-	buf_init(fix, TASK_VALUE);
+	buf_init(fix, BUF_UNLIMITED);
 	buf_printf(fix, "Run `xendeck %s %%s --on ", command);
 	quote_argv(fix, (const char *const[]){ host, NULL });
 	buf_puts(fix, "`");

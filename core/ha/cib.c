@@ -587,9 +587,10 @@ cib_export(struct cib *out, const struct model *m, uint32_t cluster,
 	find_members(&w);
 	put_all(&w);
 	arena_free(&w.mem);
-	return out->xml.len < CIB_MAX ?
-	    0 :
-	    err_set(err, ERR_FAILED, "the cluster is too large to export");
+	if (out->xml.overflowed || out->removals.overflowed)
+		return err_set(err, ERR_FAILED,
+		    "the cluster is too large to export");
+	return 0;
 }
 
 void

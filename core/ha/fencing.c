@@ -14,8 +14,6 @@
 #include "core/model/pacemaker.h"
 #include "core/validate/conf_fence.h"
 
-enum { SLOTS_MAX = 200 }; /* bytes; sbd takes three disks at most */
-
 static const char *
 sbd_fault(const struct model *m, uint32_t host)
 {
@@ -69,7 +67,7 @@ sbd_argument(const struct model *m, const struct host *h)
 		return x_strdup("pacemaker");
 	if (sbd_fault(m, h->id) != NULL)
 		return NULL;
-	buf_init(&words, SLOTS_MAX);
+	buf_init(&words, BUF_UNLIMITED);
 	buf_puts(&words,
 	    notice_is_down_as(m, h, NOTICE_OFF) ? "waited" : "wait");
 	while ((f = hostsetup_next(setup, "sbd", "slot", f)) != NULL)
@@ -141,7 +139,7 @@ add_test(struct plan *p, uint32_t host, const struct conf_host *c,
 	struct buf device;
 	char seconds[16];
 
-	buf_init(&device, TASK_MAX);
+	buf_init(&device, BUF_UNLIMITED);
 	snprintf(seconds, sizeof seconds, "%d", f->timeout_ms / 1000);
 	STEP_PUT(&device, .fence.agent = f->agent, .fence.seconds = seconds,
 	    .fence.options = f->options,

@@ -453,7 +453,7 @@ hardware_plan(struct plan *p, struct hardware_result *out,
 
 	x_free(p->title);
 	p->title = x_asprintf("change %s", vm->name);
-	buf_init(&h.patch, XLPATCH_MAX);
+	buf_init(&h.patch, BUF_UNLIMITED);
 	plan_init(&h.checks);
 	plan_init(&h.commit);
 	plan_init(&h.then);

@@ -230,7 +230,7 @@ add_disk(struct hardware *h, struct err *err)
 	if (free_device(vdev, h, err) != 0 ||
 	    make_volume(h, pool, vdev, err) != 0)
 		return -1;
-	buf_init(&spec, XLPATCH_MAX);
+	buf_init(&spec, BUF_UNLIMITED);
 	vmdisk_put_target(&spec, pool, path, pool_format(pool));
 	buf_printf(&spec, ",%s,rw", vdev);
 	xlpatch_put(&h->patch, "disk", spec.p);

@@ -83,7 +83,7 @@ expand_network(const char **given, struct hardware *h, const char *ip,
 		    "--add-nic: give ip= without a prefix length");
 	if (choose_address(&n, h, net, ip, err) != 0)
 		return -1;
-	buf_init(&spec, XLPATCH_MAX);
+	buf_init(&spec, BUF_UNLIMITED);
 	rc = newvm_put_link(&spec, &n, 0, h->m, err);
 	if (ip == NULL)
 		newvm_put_addresses(&spec, &n.net.nics[0]);

@@ -101,7 +101,7 @@ haleave_end(struct plan *p, const struct host *h, const struct model *m)
 	struct task t;
 
 	route.nfences = 0;
-	buf_init(&entry, TASK_MAX);
+	buf_init(&entry, BUF_UNLIMITED);
 	hostentry_add(&entry, conf->clusters[h->cluster].name, &route);
 	task_init(&t, p, conf, h->id);
 	STEP_PUT(&t.args, .new_hosts = entry.p);

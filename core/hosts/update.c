@@ -382,7 +382,7 @@ add_hosts(struct plan *p, const struct update *u, const uint32_t *hosts,
 	p->title = n > 1 ?
 	    x_asprintf("update %zu hosts", n) :
 	    x_asprintf("update %s", model_host(m, hosts[0])->name);
-	buf_init(&names, TASK_MAX);
+	buf_init(&names, BUF_UNLIMITED);
 	for (size_t i = 0; i < n; i++)
 		STEP_PUT(&names,
 		    .update.hosts = ONE_TEXT(model_host(m, hosts[i])->name));

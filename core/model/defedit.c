@@ -154,7 +154,7 @@ defedit_rename_keeping(struct buf *out, const struct def *d, const char *name,
 		    "the definition of %.100s", name, d->name);
 	if (d->backups == NULL && !needs_setting(name, repository))
 		return 0;
-	buf_init(&patch, XLPATCH_MAX);
+	buf_init(&patch, BUF_UNLIMITED);
 	defedit_put_repository(&patch, name, repository);
 	rc = xlpatch_apply(out, patch.p, err);
 	buf_free(&patch);

@@ -9,7 +9,7 @@
 #include "core/base/buf.h"
 #include "core/config/conf_schema.h"
 
-enum { FACTS = 10, NOTIFY_MS = 120000, INPUT_MAX = 32768 };
+enum { FACTS = 10, NOTIFY_MS = 120000 };
 
 struct fact {
 	const char *name, *value;
@@ -78,7 +78,7 @@ make_webhook(struct checkrun *e, struct buf *in, const char *url,
 		"--max-time", "20", "-w", "%{stderr}HTTP status %{http_code}",
 		"-H", "Content-Type: application/json", "-K", "-", NULL });
 	e->receipt = "HTTP status 2";
-	buf_init(&json, INPUT_MAX);
+	buf_init(&json, BUF_UNLIMITED);
 	for (size_t i = 0; i < FACTS; i++) {
 		buf_printf(&json, "%s\"%s\": ", i > 0 ? ", " : "{",
 		    facts[i].name);
@@ -129,7 +129,7 @@ notify_new_run(const struct conf_reaction *r, const struct notification *n)
 		arena_strdup(&e->mem, n->subject),
 		conf_word_of(conf_reaction_types, r->type),
 		.text = arena_strdup(&e->mem, n->event) };
-	buf_init(&in, INPUT_MAX);
+	buf_init(&in, BUF_UNLIMITED);
 	if (r->type == REACT_MAIL)
 		make_mail(e, &in, r->to, facts);
 	else if (r->type == REACT_WEBHOOK)

@@ -435,7 +435,7 @@ diskmove_definition(struct buf *out, const struct diskmove *h,
 	struct xlcfg cfg;
 	int rc;
 
-	buf_init(&patch, XLPATCH_MAX);
+	buf_init(&patch, BUF_UNLIMITED);
 	xlcfg_read(&cfg, &a, d->text, d->len);
 	disks = xlcfg_find(&cfg, "disk");
 	for (size_t i = 0; disks != NULL && i < disks->n; i++)
@@ -517,7 +517,7 @@ diskmove_put_record(struct buf *args, const struct diskmove *h, uint32_t source,
 {
 	struct buf record;
 
-	buf_init(&record, TASK_MAX);
+	buf_init(&record, BUF_UNLIMITED);
 	buf_printf(&record, "%s\n", model_host(h->m, source)->name);
 	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
 		STEP_PUT(&record,

@@ -369,7 +369,7 @@ put_iscsi(struct task *t, const struct model *m, const struct pool *p)
 	const struct host *server = model_host(m, p->server);
 	struct buf line;
 
-	buf_init(&line, TASK_MAX);
+	buf_init(&line, BUF_UNLIMITED);
 	buf_printf(&line, "%s\t%s\t%s\t%s\t", p->directory,
 	    strchr(p->declared->location, '/') + 1, server->name,
 	    p->declared->initiators);
@@ -399,7 +399,7 @@ put_drbd(struct task *t, const struct model *m, const struct pool *p,
 	struct buf line;
 	size_t n = 0;
 
-	buf_init(&line, TASK_MAX);
+	buf_init(&line, BUF_UNLIMITED);
 	buf_printf(&line, "%s\t%s", p->directory, p->declared->location);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (pool_on(m, p, i) != NULL) {
@@ -426,7 +426,7 @@ pool_permit(struct task *t, const struct model *m, const struct pool *p,
 	if ((change == POOL_ALTERS || !p->writable_shared) &&
 	    pool_check_users(m, p, err) != 0)
 		return -1;
-	buf_init(&peers, TASK_MAX);
+	buf_init(&peers, BUF_UNLIMITED);
 	buf_printf(&peers, "%s\t", p->directory);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (pool_on(m, p, i) != NULL) {

@@ -17,7 +17,7 @@ put_pending(struct buf *args, const struct model *m, const struct vm *vm,
 {
 	struct buf patch;
 
-	buf_init(&patch, TASK_MAX);
+	buf_init(&patch, BUF_UNLIMITED);
 	defpending_patch(&patch, m, vm, host);
 	STEP_PUT(args, .replica.patch = patch.len > 0 ? patch.p : NULL);
 	buf_free(&patch);

@@ -233,7 +233,7 @@ add_commit(struct task *t, const struct vm *vm, bool live,
 		"complete the backup of %s", vm->name)
 			 ->args;
 
-	buf_init(&rules, TASK_MAX);
+	buf_init(&rules, BUF_UNLIMITED);
 	if (vm->conf != NULL)
 		conf_print_vm(vm->conf, &rules);
 	STEP_PUT(args, .backup.rules = rules.p,

@@ -427,7 +427,7 @@ clone_plan(struct plan *p, struct newvm *n, struct clone *c,
 	c->seeded = k.seed != NULL;
 	n->cluster = c->origin->cluster;
 	xlcfg_read(&k.settings, &a, k.def->text, k.def->len);
-	buf_init(&patch, XLPATCH_MAX);
+	buf_init(&patch, BUF_UNLIMITED);
 	rc = plan_all(p, &k, &patch, err);
 	buf_free(&patch);
 	arena_free(&a);

@@ -31,7 +31,7 @@ put_nics(struct newvm *n, const struct model *m, struct err *err)
 	struct buf spec;
 	int rc = 0;
 
-	buf_init(&spec, DEFS_FILE_MAX);
+	buf_init(&spec, BUF_UNLIMITED);
 	buf_puts(&n->text, "vif = [");
 	for (int i = 0; i < n->nnics; i++) {
 		buf_clear(&spec);
@@ -121,7 +121,7 @@ name_source_disks(char letters[SOURCE_DISKS], uint32_t *taken, struct newvm *n,
 	const char *old = c->facts->disk_letter;
 	struct buf vdevs;
 
-	buf_init(&vdevs, TASK_VALUE);
+	buf_init(&vdevs, BUF_UNLIMITED);
 	for (size_t i = 0; i < c->nsource; i++) {
 		char wanted = old[old[i] == 'a' ? 0 : i];
 

@@ -143,8 +143,8 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 	struct buf *args = &n->task.args;
 	char ip[NETSPEC_ADDRESS];
 
-	buf_init(&n->text, (size_t)2 * DEFS_FILE_MAX);
-	buf_init(&n->told, TASK_MAX);
+	buf_init(&n->text, BUF_UNLIMITED);
+	buf_init(&n->told, BUF_UNLIMITED);
 	if (pool_check_name(n->name, err) != 0 ||
 	    copyindex_check_name(m, n->cluster, n->name, err) != 0)
 		return -1;
@@ -160,7 +160,7 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 		return -1;
 	draw_identity(n);
 	task_init(&n->task, p, model_conf(m), n->host);
-	buf_init(&n->paths, TASK_MAX);
+	buf_init(&n->paths, BUF_UNLIMITED);
 	buf_puts(&n->paths, "\n");
 	n->task.vm = n->name;
 	STEP_PUT(args, .name = n->name, .test.vm = n->for_test ? n->name : NULL,
@@ -321,7 +321,7 @@ add_checks(struct plan *p, const struct newvm *n, const struct def *d,
 	r.arg = conf_definition_path(model_conf(m), n->host, file);
 	r.body = x_strdup(n->text.p);
 	plan_add(p, &r, "before any disk is made");
-	buf_init(&lines, TASK_MAX);
+	buf_init(&lines, BUF_UNLIMITED);
 	for (int i = 0; address_at(ip, &n->net, i); i++)
 		probe_line(&lines, PROBE_UNUSED, ip, NULL);
 	if (n->start && d->loader != NULL)

@@ -28,7 +28,7 @@ replace_word(struct newvm *n, const char *old, const char *new, struct err *err)
 	struct buf was = n->text;
 	size_t length = strlen(old), found = 0;
 
-	buf_init(&n->text, was.max);
+	buf_init(&n->text, BUF_UNLIMITED);
 	for (size_t i = 0; i < was.len; i++) {
 		if (length == 0 || strncmp(was.p + i, old, length) != 0 ||
 		    is_word_char(was.p[i + length]) ||
@@ -62,7 +62,7 @@ respecify(struct newvm *n, const struct obs_disk *d, const char *path,
 	struct buf was = n->text;
 	bool found = false;
 
-	buf_init(&n->text, was.max);
+	buf_init(&n->text, BUF_UNLIMITED);
 	for (const char *s = was.p; *s != '\0'; s++) {
 		const char *end = *s == '"' || *s == '\'' ?
 		    strpbrk(s + 1, (char[]){ *s, '\n', '\0' }) :
@@ -214,7 +214,7 @@ replace_item(struct newvm *n, const char *key, size_t i, const struct buf *spec)
 	struct xlcfg c;
 	int rc;
 
-	buf_init(&quoted, DEFS_FILE_MAX);
+	buf_init(&quoted, BUF_UNLIMITED);
 	xledit_quote(&quoted, spec->len > 0 ? spec->p : "");
 	xlcfg_locate(&c, &a, n->text.p, n->text.len);
 	rc = c.error == NULL ? xledit_item(&n->text, &c, key, i, quoted.p) : -1;
@@ -232,7 +232,7 @@ renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
 	struct buf spec;
 	int rc = 0;
 
-	buf_init(&spec, DEFS_FILE_MAX);
+	buf_init(&spec, BUF_UNLIMITED);
 	for (size_t i = 0; rc == 0 && vif != NULL && i < vif->n; i++) {
 		buf_clear(&spec);
 		rc = put_vif(&spec, n, i, vif->v[i], old_vm, m);
@@ -258,7 +258,7 @@ renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 	struct buf patch;
 	int rc;
 
-	buf_init(&patch, XLPATCH_MAX);
+	buf_init(&patch, BUF_UNLIMITED);
 	xlpatch_text(&patch, "uuid", n->uuid);
 	xlpatch_text(&patch, DEF_BACKUPS, NULL);
 	xlpatch_text(&patch, "vncdisplay", NULL);

@@ -107,7 +107,7 @@ add_boot(struct newvm *n, const struct restoretest *t, const char *original,
 
 	if (restoretest_isolate(&n->text, args, t->id, err) != 0)
 		return -1;
-	buf_init(&text, 2 * n->text.max);
+	buf_init(&text, BUF_UNLIMITED);
 	def_redact(&text, n->text.p, n->text.len);
 	STEP_PUT(args, .test.text = text.p,
 	    .test.reported_ip = vm != NULL ? vmcommand_ip(vm) : NULL,
@@ -251,7 +251,7 @@ clone_replica(struct plan *p, const struct restoretest *t, const struct def *d,
 		.host = t->host };
 	int rc = check_memory(t, d, m, err);
 
-	buf_init(&n.text, (size_t)2 * DEFS_FILE_MAX);
+	buf_init(&n.text, BUF_UNLIMITED);
 	buf_puts(&n.text, d->text);
 	task_init(&n.task, p, model_conf(m), n.host);
 	STEP_PUT(&n.task.args, .test.vm = n.name,

@@ -30,7 +30,7 @@ rewrite(struct buf *text, const struct xlcfg *was, enum vm_type type,
 	struct buf patch;
 	int rc;
 
-	buf_init(&patch, XLPATCH_MAX);
+	buf_init(&patch, BUF_UNLIMITED);
 	for (size_t i = 0; i < was->n; i++)
 		if (!globs_match(harmless, was->v[i].key))
 			xlpatch_text(&patch, was->v[i].key, NULL);

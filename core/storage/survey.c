@@ -122,7 +122,7 @@ pool_plan_listing(struct plan *p, const struct inventory_want *want,
 	     (want->parts & WANT_POOLS) != 0 && i < conf->nhosts; i++)
 		if (model_host(m, i)->link == LINK_LIVE)
 			put_host(&t, m, model_host(m, i), want->parts);
-	buf_init(&clusters, TASK_MAX);
+	buf_init(&clusters, BUF_UNLIMITED);
 	for (uint32_t i = 0; i < conf->nclusters; i++)
 		if (conf_about(conf, want->cluster, i))
 			buf_printf(&clusters, "%s%s",

@@ -12,7 +12,8 @@ splice(struct buf *text, struct xlcfg_span at, const char *with)
 	struct buf now;
 
 	buf_init(&now, text->max);
-	if (buf_printf(&now, "%.*s%s%s", (int)at.from, text->p, with,
+	if (text->overflowed ||
+	    buf_printf(&now, "%.*s%s%s", (int)at.from, text->p, with,
 		text->p + at.to) != 0) {
 		buf_free(&now);
 		return -1;

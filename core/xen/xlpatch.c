@@ -147,7 +147,7 @@ xlpatch_apply(struct buf *text, const char *patch, struct err *err)
 {
 	struct arena mem = { NULL }, scratch = { NULL };
 	struct xlcfg p, c;
-	int rc = 0;
+	int rc = buf_check(text, "the definition", err);
 
 	xlcfg_locate(&p, &mem, patch, strlen(patch));
 	if (p.error != NULL)

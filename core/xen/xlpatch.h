@@ -19,8 +19,6 @@
  *device's its address. Applying a patch again changes no setting, and two
  *patches in a row are a patch. */
 
-enum { XLPATCH_MAX = 256 * 1024 };
-
 /* These append a statement. A NULL text unsets the key. */
 void xlpatch_number(struct buf *patch, const char *key, int64_t n);
 void xlpatch_text(struct buf *patch, const char *key, const char *text);

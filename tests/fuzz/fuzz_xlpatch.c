@@ -32,7 +32,7 @@ check(const char *was, const char *patch, const char *want)
 	struct def_changes c = { .n = 0 };
 	struct buf text;
 
-	buf_init(&text, XLPATCH_MAX);
+	buf_init(&text, BUF_UNLIMITED);
 	buf_puts(&text, was);
 	if (xlpatch_apply(&text, patch, NULL) != 0 || !parses(text.p))
 		abort();
@@ -62,7 +62,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 
 	if (now != NULL)
 		*now++ = '\0';
-	buf_init(&patch, XLPATCH_MAX);
+	buf_init(&patch, BUF_UNLIMITED);
 	if (now != NULL && *was != '\0' && parses(was) && parses(now)) {
 		xlpatch_diff(&patch, was, now);
 		if (patch.len > 0 && !has_operation(now))

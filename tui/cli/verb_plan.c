@@ -85,7 +85,7 @@ tell_apply(const struct verb_plan *a, const struct replan *r)
 		words[n++] = "--confirm-down";
 		words[n++] = g->names[i];
 	}
-	buf_init(&line, 1 << 14);
+	buf_init(&line, BUF_UNLIMITED);
 	quote_argv(&line, words);
 	goal_names(names, sizeof names, g);
 	fprintf(stderr, "xendeck: nothing was done; if %s %s down%s: %s\n", names,

@@ -40,7 +40,7 @@ tell(FILE *to, const struct vmcommand *words)
 {
 	struct buf line;
 
-	buf_init(&line, 16 * 1024);
+	buf_init(&line, BUF_UNLIMITED);
 	quote_argv(&line, words->argv);
 	fprintf(to, "%s\n", line.p != NULL ? line.p : "");
 	fflush(to);

@@ -178,7 +178,7 @@ plan_cluster(struct verb_result *out, const struct verb_call *call,
 	    x_asprintf("change the settings of %s", call->args.v[0]);
 	out->harmless = true;
 	snprintf(entry, sizeof entry, "cluster.%s", call->args.v[0]);
-	buf_init(&changes, CONFEDIT_MAX);
+	buf_init(&changes, BUF_UNLIMITED);
 	verb_settings_changes(&changes, entry, call);
 	rc = settings_plan(out, changes.p, host, m, err);
 	buf_free(&changes);
@@ -216,7 +216,7 @@ plan_host(struct verb_result *out, const struct verb_call *call,
 	    x_asprintf(exists ? "change the settings of %s" : "add the host %s",
 		call->args.v[0]);
 	out->harmless = exists;
-	buf_init(&changes, CONFEDIT_MAX);
+	buf_init(&changes, BUF_UNLIMITED);
 	if (!exists) {
 		confedit_add(&changes, entry, "name", call->args.v[0]);
 		verb_warn(out,
@@ -259,7 +259,7 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 		verb_preview(out,
 		    "To use it, run: xendeck protect VM --store main,%s",
 		    call->args.v[0]);
-	buf_init(&changes, CONFEDIT_MAX);
+	buf_init(&changes, BUF_UNLIMITED);
 	verb_settings_changes(&changes, entry, call);
 	rc = settings_plan(out, changes.p, 0, m, err);
 	buf_free(&changes);
@@ -277,7 +277,7 @@ add_agent_options(struct buf *changes, const char *entry,
 	struct buf all;
 	int rc = 0;
 
-	buf_init(&all, CONFEDIT_MAX / 2);
+	buf_init(&all, BUF_UNLIMITED);
 	for (size_t i = 0; i < sizeof named / sizeof *named; i++) {
 		if ((value = verb_call_option(call, named[i])) == NULL)
 			continue;
@@ -329,7 +329,7 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	    agent, call->args.v[0]);
 	snprintf(entry, sizeof entry, "fence.%s/%zu", call->args.v[0],
 	    conf->hosts[host].nfences + 1);
-	buf_init(&changes, CONFEDIT_MAX);
+	buf_init(&changes, BUF_UNLIMITED);
 	verb_settings_changes(&changes, entry, call);
 	if (has_password)
 		confedit_add(&changes, entry, "password_file",

@@ -101,7 +101,7 @@ statefile_write_as(const char *path, const struct buf *text, unsigned mode,
 	char *tmp;
 	int fd, rc = -1;
 
-	if (statefile_make_dirs(path, e) != 0)
+	if (buf_check(text, path, e) != 0 || statefile_make_dirs(path, e) != 0)
 		return -1;
 	tmp = x_asprintf("%s.XXXXXX", path);
 	fd = mkstemp(tmp); /* 0600 */

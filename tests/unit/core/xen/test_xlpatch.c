@@ -79,7 +79,7 @@ expect_carried(const char *was, const char *now, const char *other,
 {
 	struct buf patch;
 
-	buf_init(&patch, XLPATCH_MAX);
+	buf_init(&patch, BUF_UNLIMITED);
 	xlpatch_diff(&patch, was, now);
 	expect(other, patch.p, result);
 	buf_free(&patch);
@@ -116,6 +116,11 @@ refusals(void **state)
 	assert_int_equal(xlpatch_apply(&text, "a = '12345678901234567'", &err),
 	    -1);
 	assert_non_null(strstr(err.msg, "too long"));
+	/* A text that has lost its end is not made whole by a change. */
+	buf_clear(&text);
+	buf_puts(&text, "a = 1\n");
+	buf_puts(&text, "b = '12345678901234567'\n");
+	assert_int_equal(xlpatch_apply(&text, "a = 2", &err), -1);
 	buf_free(&text);
 }
 

@@ -164,6 +164,11 @@ put_file(const char *text)
 	buf_puts(&b, text);
 	assert_int_equal(statefile_write(path, &b, &e), 0);
 	buf_free(&b);
+	/* A text that was cut short does not replace it. */
+	buf_init(&b, 1);
+	buf_puts(&b, "too long");
+	assert_int_equal(statefile_write(path, &b, &e), -1);
+	buf_free(&b);
 }
 
 static char *
