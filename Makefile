@@ -80,7 +80,7 @@ ALL_LDFLAGS = $(HARDEN_LD) $(SAN) $(LDFLAGS)
 
 MAINS    = tui/cli/main.c tui/cli/mkman.c tui/wall/watch_main.c
 CORE     = $(sort $(wildcard core/*/*.c core/*/*.sh))
-BACKENDS = $(sort $(filter-out $(AGENT),$(wildcard backends/*/*.c backends/*/*.sh backends/*/*.pl)))
+BACKENDS = $(sort $(filter-out $(AGENT),$(wildcard $(addprefix backends/*/*.,c sh pl sql))))
 TUI      = $(sort $(filter-out $(MAINS),$(wildcard tui/*/*.c)))
 AGENT    = $(sort $(wildcard backends/agent/*.c))
 # What the agent shares with the console: the wire format, where processors are, and
@@ -88,7 +88,7 @@ AGENT    = $(sort $(wildcard backends/agent/*.c))
 AGENT_SHARED = backends/os/hostcpus.c backends/os/monitors.c backends/wire/wire.c backends/wire/wire_defs.c \
                backends/wire/wire_enc.c backends/wire/wire_fields.c backends/os/spawn.c backends/observe/health.sh
 
-objs = $(patsubst %.pl,$(B)/%_pl.o,$(patsubst %.sh,$(B)/%_sh.o,$(patsubst %.c,$(B)/%.o,$(1))))
+objs = $(patsubst %,$(B)/%.o,$(subst .,_,$(1:.c=)))
 
 ifeq ($(XEN),auto)
 HAVE_XEN := $(shell $(PKG_CONFIG) --exists $(PKGS_AGENT) && echo yes)
@@ -180,6 +180,14 @@ $(B)/%_sh.o: %.sh | $$(@D)/
 
 $(B)/%_pl.o: %.pl | $$(@D)/
 	@$(EMBED)
+
+# In a .sql file, the lines after `-- name: NAME` become `const char NAME_sql[]`,
+# without the comment lines.
+$(B)/%_sql.o: %.sql | $$(@D)/
+	@$(info $()  EMBED $<)
+	@{ sed -e 's/^-- name: \(.*\)/; const char \1_sql[] =/;t' \
+	    -e '/^ *--/d; /^$$/d; s/[\\"?]/\\&/g; s/.*/"&\\n"/' $< | sed '1s/;//'; echo ';'; } | \
+	    $(CC) $(ALL_CFLAGS) -xc -c -o $@ -
 
 %/:
 	@mkdir -p $@

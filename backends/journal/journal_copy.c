@@ -4,16 +4,20 @@
 
 #include <string.h>
 
-#include "backends/journal/journal_absorb.h"
 #include "backends/journal/journal_db.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 
-/* A storage job's recovery needs the notes beside its own journal. */
-#define IS_SHARED "alarm NOT GLOB 'notice\tunfinished\t*'"
+extern const char read_notices_sql[], merge_notices_sql[],
+    read_maintenance_sql[], merge_maintenance_sql[], read_definitions_sql[],
+    merge_definitions_sql[], merge_jobs_sql[], merge_steps_sql[],
+    note_abandoned_sql[];
+extern const char absorb_begin_sql[], absorb_notices_sql[],
+    absorb_maintenance_sql[], absorb_jobs_sql[], absorb_steps_sql[];
 
-#define RUNNING JOURNAL_RUNNING
-#define ENDED   JOURNAL_ENDED
+/* A copied job has this in place of its console. */
+#define RUNNING "'running elsewhere'"
+#define ENDED   "'ended elsewhere'"
 
 /* Most jobs are rounds of replication, which stay. */
 #define RECENT_JOBS                                                            \
@@ -23,96 +27,25 @@
 	"WHERE step.job = job.key AND coalesce(arg2, '') NOT IN "              \
 	"('replicate', 'resume', 'clean')) ORDER BY +id DESC LIMIT 1000)"
 
-#define NEXT_CHANGE(table)                                                     \
-	"(SELECT coalesce(max(change), 0) + 1 FROM " table ")"
-
-#define SAME_FILE(a, b)                                                        \
-	"(" a ".cluster, " a ".host, " a ".path) = (" b ".cluster, " b         \
-	".host, " b ".path)"
-
-#define MAINTENANCE                                                            \
-	"SELECT cluster, what, host, vm, uuid, was, now, who, why, since_ms "  \
-	"FROM maintenance"
-
-/* merge finds the rows of select in the table "copied". Readers follow
- * `change`, so a row that has gone is marked as over. */
 static const struct table {
 	const char *select, *merge;
 	const char *absorb; /* or NULL */
 } tables[] = {
-	{ "SELECT alarm, until_ms, who FROM ready WHERE until_ms > 0 "
-	  "AND " IS_SHARED,
-
-	    "UPDATE ready SET until_ms = 0, change = " NEXT_CHANGE(
-		"ready") " WHERE until_ms > 0 AND " IS_SHARED
-			 " AND alarm NOT IN (SELECT alarm FROM copied);"
-			 "REPLACE INTO ready SELECT *, " NEXT_CHANGE(
-			     "ready") " FROM (SELECT * FROM copied EXCEPT "
-				      "SELECT alarm, until_ms, who FROM "
-				      "ready)",
-	    journal_absorb_notices },
-	{ MAINTENANCE " WHERE since_ms > 0",
-
-	    "UPDATE maintenance SET since_ms = 0, change = " NEXT_CHANGE(
-		"maintenance") " WHERE since_ms > 0 AND (cluster, what) NOT IN "
-			       "(SELECT cluster, what FROM copied);"
-			       "REPLACE INTO maintenance SELECT "
-			       "*, " NEXT_CHANGE(
-				   "maintenance") " FROM (SELECT * FROM copied "
-						  "EXCEPT " MAINTENANCE ")",
-	    journal_absorb_maintenance },
+	{ read_notices_sql, merge_notices_sql, absorb_notices_sql },
+	{ read_maintenance_sql, merge_maintenance_sql, absorb_maintenance_sql },
 	{ "SELECT cluster, host, obs, heard_ms FROM heard",
 	    "REPLACE INTO heard SELECT * FROM copied", NULL },
-	{ "SELECT cluster, host, path, name, uuid, body, hash, since_ms, "
-	  "mtime_ms, seen_ms FROM def LEFT JOIN text ON text.id = def.text"
-	  " WHERE since_ms = (SELECT max(since_ms) FROM def AS d "
-	  "WHERE " SAME_FILE("d", "def") ")",
-
-	    "CREATE INDEX temp.copied_file ON copied (cluster, host, path);"
-	    "DELETE FROM def WHERE NOT EXISTS (SELECT 1 FROM copied "
-	    "WHERE " SAME_FILE("copied",
-		"def") " AND copied.since_ms > def.since_ms)"
-		       " OR 19 < (SELECT count(*) FROM def AS d "
-		       "WHERE " SAME_FILE("d",
-			   "def") " AND d.since_ms > def.since_ms);"
-				  "INSERT INTO text (body, hash) SELECT "
-				  "DISTINCT body, hash FROM copied WHERE body "
-				  "NOT NULL AND NOT EXISTS"
-				  " (SELECT 1 FROM text WHERE hash = "
-				  "copied.hash AND body = copied.body);"
-				  "INSERT INTO def SELECT cluster, host, path, "
-				  "name, uuid, coalesce(id, 0), since_ms, "
-				  "mtime_ms, seen_ms FROM copied LEFT JOIN "
-				  "text USING (hash, body);"
-				  "DELETE FROM text WHERE NOT EXISTS (SELECT 1 "
-				  "FROM def WHERE def.text = text.id)",
-	    NULL },
-	/* The copy may lag behind, so nobody may continue a job from it. */
+	{ read_definitions_sql, merge_definitions_sql, NULL },
 	{ "SELECT key, title, operator, state, outcome, adopted, made_ms, "
 	  "CAST(iif(console = " RUNNING
 	  ", 0, ended_ms) AS INTEGER) AS ended_ms, goal, partly FROM job WHERE "
 	  "key IN " RECENT_JOBS " ORDER BY id",
-
-	    "UPDATE job SET console = " ENDED " WHERE console = " RUNNING
-	    " AND id > (SELECT max(id) - 1000 FROM job);"
-	    "INSERT INTO job SELECT NULL, key, iif(ended_ms, " ENDED
-	    ", " RUNNING "), title, operator, iif(ended_ms, state, 'unknown'),"
-	    " iif(ended_ms, outcome, 'it ran on another host, which has not "
-	    "reported its end'), adopted, made_ms, max(ended_ms, made_ms, 1), "
-	    "goal, partly"
-	    " FROM copied WHERE true ON CONFLICT (key) DO UPDATE SET console = "
-	    "excluded.console, state = excluded.state, outcome = "
-	    "excluded.outcome, ended_ms = excluded.ended_ms"
-	    " WHERE console IN (" RUNNING ", " ENDED ")",
-	    journal_absorb_jobs },
+	    merge_jobs_sql, absorb_jobs_sql },
 	{ "SELECT job, i, op, host, host_to, cluster, vm, uuid, domid, "
 	  "boot_id, value, cap, flags, arg, arg2, body, why, after, state, "
 	  "run_id, tries, NULL AS command, status, words, outcome, began_ms, "
 	  "ended_ms FROM step WHERE job IN " RECENT_JOBS,
-
-	    "REPLACE INTO step SELECT copied.* FROM copied JOIN job ON job.key "
-	    "= copied.job WHERE console IN (" RUNNING ", " ENDED ")",
-	    journal_absorb_steps },
+	    merge_steps_sql, absorb_steps_sql },
 };
 
 enum {
@@ -308,7 +241,7 @@ static int
 write_tables(struct journal_db *d, struct bytes_in *in, bool absorbs,
     struct err *err)
 {
-	int rc = absorbs ? journal_db_exec(d, journal_absorb_begin, err) :
+	int rc = absorbs ? journal_db_exec(d, absorb_begin_sql, err) :
 			   close_orphans(d, err);
 
 	while (rc == 0 && in->n > 0)
@@ -374,15 +307,9 @@ journal_copy_running(struct journal_copy *c, struct err *err)
 int
 journal_copy_abandon(struct journal_copy *c, const char *key, struct err *err)
 {
-	static const char note[] =
-	    "REPLACE INTO ready SELECT ?, unixepoch('now', '+1 day') * 1000,"
-	    " 'guard moved during: ' || substr(group_concat(title, '; '), 1, "
-	    "250) || '. Run xendeck doctor', " NEXT_CHANGE(
-		"ready") " FROM job WHERE console = " RUNNING
-			 " GROUP BY console";
-
 	if (journal_db_run(&c->d,
-		journal_db_prepare(&c->d, err, note, "s", key), err) != 0)
+		journal_db_prepare(&c->d, err, note_abandoned_sql, "s", key),
+		err) != 0)
 		return -1;
 	return journal_db_exec(&c->d,
 	    "UPDATE job SET console = " ENDED " WHERE console = " RUNNING, err);

@@ -123,7 +123,7 @@ read_tier(const struct batch *b, int64_t step, int64_t at)
 		    "> $2",
 		    params, take_slot, &next);
 		historydb_query(b->from,
-		    "SELECT " STATSREAD_COLUMNS
+		    "SELECT step, at, series, metric, samples, total, peak"
 		    " FROM xendeck_stats WHERE step = $1 AND at = $2",
 		    params, take_row, b->lines);
 		if (next < at || next > now)

@@ -22,38 +22,18 @@
 
 enum { BATCH_MAX = 16 << 20, REST_MS = 500, PRUNE_S = 3600 };
 
-#define SUBJECT "kind, cluster, subject, name"
+extern const char create_history_sql[], create_latest_sql[],
+    supersede_span_sql[], upsert_span_sql[], adopt_span_sql[],
+    prune_spans_sql[];
 
 static const char *const schema[] = {
 	"CREATE TABLE xendeck_meta (name TEXT PRIMARY KEY, value BIGINT NOT "
 	"NULL)",
 	"INSERT INTO xendeck_meta VALUES ('format', 1)",
-	("CREATE TABLE xendeck_history (kind TEXT, cluster TEXT, subject TEXT, "
-	 "name TEXT, state TEXT, text TEXT, data TEXT, since_ms BIGINT, "
-	 "seen_ms BIGINT, seq BIGINT UNIQUE, latest INTEGER, PRIMARY KEY "
-	 "(" SUBJECT ", since_ms))"),
-	("CREATE INDEX xendeck_latest ON xendeck_history (" SUBJECT
-	 ") WHERE latest = 1"),
+	create_history_sql,
+	create_latest_sql,
 	"CREATE INDEX xendeck_news ON xendeck_history (seq) WHERE latest = 1",
 };
-
-static const char supersede[] =
-    "UPDATE xendeck_history SET latest = 0 WHERE latest = 1 AND kind = $1 AND "
-    "cluster = $2 AND subject = $3 AND name = $4 AND since_ms <> $5";
-
-#define UPSERT(latest)                                                         \
-	"INSERT INTO xendeck_history AS h VALUES ($1, $2, $3, $4, $5, $6, "    \
-	"$7, $8, "                                                             \
-	"$9, (SELECT coalesce(max(seq), 0) + 1 FROM xendeck_history), " latest \
-	") ON "                                                                \
-	"CONFLICT (" SUBJECT                                                   \
-	", since_ms) DO UPDATE SET state = $5, text = $6, "                    \
-	"data = $7, seen_ms = $9, seq = excluded.seq"
-
-static const char upsert[] =
-    UPSERT("1") ", latest = 1 WHERE excluded.seen_ms >= h.seen_ms";
-/* A span that comes back from a peer changes nothing. */
-static const char adopt[] = UPSERT("0") " WHERE excluded.seen_ms > h.seen_ms";
 
 static const char advance[] = "INSERT INTO xendeck_meta VALUES ($1, $2) ON "
 			      "CONFLICT (name) DO UPDATE SET value = $2";
@@ -123,12 +103,12 @@ write_line(struct statswrite *w, char *line, enum historywrite_origin origin)
 		historydb_query(w->db, advance,
 		    (const char *const[]){ s.name, f[8], NULL }, NULL, NULL);
 	} else if (origin == HISTORYWRITE_PEER) {
-		historydb_query(w->db, adopt, f, NULL, NULL);
+		historydb_query(w->db, adopt_span_sql, f, NULL, NULL);
 	} else {
-		historydb_query(w->db, supersede,
+		historydb_query(w->db, supersede_span_sql,
 		    (const char *const[]){ f[0], f[1], f[2], f[3], f[7], NULL },
 		    NULL, NULL);
-		historydb_query(w->db, upsert, f, NULL, NULL);
+		historydb_query(w->db, upsert_span_sql, f, NULL, NULL);
 	}
 }
 
@@ -147,8 +127,6 @@ historywrite_lines(struct historydb *d, const char *text, size_t n,
 	return execute(d, "COMMIT");
 }
 
-/* The newest row stays, so that seq never falls. So do renames, which lead to
- * a VM's older statistics. */
 static void
 prune(struct historydb *d, const struct conf *conf, time_t *due)
 {
@@ -159,11 +137,7 @@ prune(struct historydb *d, const struct conf *conf, time_t *due)
 	*due = time(NULL) + PRUNE_S;
 	snprintf(before, sizeof before, "%" PRId64,
 	    (int64_t)time(NULL) * 1000 - conf->history_keep_ms);
-	historydb_number(d,
-	    "DELETE FROM xendeck_history WHERE seen_ms < $1 AND seq < (SELECT "
-	    "max(seq) FROM xendeck_history) AND (kind, name) <> ('mark', "
-	    "'rename')",
-	    before);
+	historydb_number(d, prune_spans_sql, before);
 }
 
 void

@@ -5,25 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The table is ordered by time, so each slot is looked up by itself. */
-static const char slots[] =
-    "WITH RECURSIVE wanted (slot) AS (SELECT CAST($3 AS BIGINT) UNION ALL "
-    "SELECT slot + CAST($1 AS BIGINT) FROM wanted WHERE slot < CAST($4 AS "
-    "BIGINT)) SELECT " STATSREAD_COLUMNS " FROM wanted CROSS JOIN "
-    "xendeck_stats WHERE step = $1 AND at = slot AND series = $2";
-
-#define SPANS_OF(kind)                                                         \
-	"SELECT " HISTORYDB_COLUMNS                                            \
-	" FROM xendeck_history WHERE kind = '" kind                            \
-	"' AND cluster = $1 AND since_ms < $3 AND "
-
-static const char last_rename[] =
-    SPANS_OF("mark") "name = 'rename' AND $2 IN (state, data) ORDER BY "
-		     "since_ms DESC LIMIT 1";
-static const char alarms[] =
-    SPANS_OF("alarm") "subject = $2 AND seen_ms >= $4 ORDER BY since_ms";
-static const char marks[] = SPANS_OF(
-    "mark") "$2 IN (subject, state, data) AND seen_ms >= $4 ORDER BY since_ms";
+extern const char read_slots_sql[], read_last_rename_sql[], read_alarms_sql[],
+    read_marks_sql[];
 
 /* The time in which a VM had one name. */
 struct era {
@@ -75,7 +58,7 @@ read_slots(struct timeline *t, struct historydb *d, const char *cluster,
 
 	if (from >= timeline_time(t, t->n) || first > last)
 		return;
-	historydb_query(d, slots,
+	historydb_query(d, read_slots_sql,
 	    (const char *const[]){ stats_number(n[0], t->step),
 		stats_number(n[1],
 		    stats_series(t->want.kind, cluster, e->name)),
@@ -94,14 +77,15 @@ read_era(struct timeline *t, struct historydb *d, const char *cluster,
 		stats_number(until, e->until_ms), NULL, NULL };
 
 	if (t->want.kind == STATS_OF_VM)
-		historydb_query(d, last_rename, params, take_rename, e);
+		historydb_query(d, read_last_rename_sql, params, take_rename,
+		    e);
 	read_slots(t, d, cluster, e);
 	if (t->want.unmarked)
 		return;
 	params[3] = stats_number(from,
 	    e->from_ms > t->first * 1000 ? e->from_ms : t->first * 1000);
-	historydb_query(d, alarms, params, take_mark, t);
-	historydb_query(d, marks, params, take_mark, t);
+	historydb_query(d, read_alarms_sql, params, take_mark, t);
+	historydb_query(d, read_marks_sql, params, take_mark, t);
 }
 
 static void

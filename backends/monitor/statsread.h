@@ -4,8 +4,6 @@
 #include "backends/monitor/historydb.h"
 #include "core/monitor/timeline.h"
 
-#define STATSREAD_COLUMNS "step, at, series, metric, samples, total, peak"
-
 /* Fills a new timeline, or sets its error. A history without statistics gives a
  * gap. */
 void

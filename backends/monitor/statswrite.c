@@ -6,29 +6,12 @@
 	"CREATE TABLE xendeck_stats (step BIGINT, at BIGINT, series BIGINT, "  \
 	"metric INTEGER, samples BIGINT, total BIGINT, peak BIGINT, PRIMARY "  \
 	"KEY (step, at, series, metric))"
-#define UPSERT                                                                 \
-	"INSERT INTO xendeck_stats AS s VALUES ($1, $2, $3, $4, $5, $6, $7) "  \
-	"ON CONFLICT (step, at, series, metric) DO UPDATE SET peak = CASE "    \
-	"WHEN s.peak > excluded.peak THEN s.peak ELSE excluded.peak END, "
 
-static const char add[] = UPSERT
-    "samples = s.samples + excluded.samples, total = s.total + excluded.total";
-
-/* Of two guards' rows, the average of more samples and the higher peak stay. */
-static const char merge[] = UPSERT
-    "samples = CASE WHEN s.samples > excluded.samples THEN s.samples ELSE "
-    "excluded.samples END, total = CASE WHEN s.samples > excluded.samples THEN "
-    "s.total ELSE excluded.total END WHERE excluded.samples > s.samples OR "
-    "excluded.peak > s.peak";
+extern const char add_stats_sql[], merge_stats_sql[], thin_stats_sql[];
 
 /* A new slot deletes at most so many, so a wrong clock cannot erase the past.
  */
 enum { THINNED = 2 };
-
-static const char thin[] =
-    "DELETE FROM xendeck_stats WHERE step = $1 AND at = (SELECT min(at) FROM "
-    "xendeck_stats WHERE step = $1 AND at < $3) AND NOT EXISTS (SELECT 1 FROM "
-    "xendeck_stats WHERE step = $1 AND at = $2)";
 
 void
 statswrite_set_up(struct historydb *d)
@@ -53,7 +36,7 @@ write_row(struct statswrite *w, size_t tier, const char *sql,
 	for (size_t i = 0; i < STATS_FIELDS; i++)
 		params[i] = stats_number(texts[i], fields[i]);
 	for (int i = 0; i < THINNED && w->open[tier] != at; i++)
-		historydb_query(w->db, thin,
+		historydb_query(w->db, thin_stats_sql,
 		    (const char *const[]){ params[0], params[1],
 			stats_number(oldest, at - stats_tiers[tier].keep),
 			NULL },
@@ -74,6 +57,7 @@ statswrite_span(struct statswrite *w, const struct span *s)
 		return true;
 	for (size_t i = 0; i < STATS_TIERS; i++)
 		if (is_new || stats_tiers[i].step == row.step)
-			write_row(w, i, is_new ? add : merge, &row);
+			write_row(w, i,
+			    is_new ? add_stats_sql : merge_stats_sql, &row);
 	return true;
 }

@@ -6,7 +6,7 @@
 /* Each decision of an operator gets a stamp: a NOTICE_DECIDED by the name
  * "KIND\tNAME" of its notice, or "maintenance\tHOST". The stamp outlives a
  * withdrawal. When two journals meet, the higher stamp wins: see
- * backends/journal/journal_absorb.c. */
+ * backends/journal/journal_absorb.sql. */
 
 /* Whether writing n would be a new decision. Ask before the model has it. */
 bool decision_is_new(const struct model *m, const struct notice *n);

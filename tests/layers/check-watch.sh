@@ -24,7 +24,7 @@ crmxml defdiff health health_sh library libvirt pacemaker replica replicaduty re
 diskid bridge devreach fleet_devices defpending xlpatch xledit
 poolkind copyindex copyrecord current lineage model_stranded cksum confdoc protection
 backupstate confstore confnet conf_networks hostbound pcispec restoretest_vm
-lastknown noticekind wanted poolforecast stats timeline timelines statsread simstats simstory wall_hour
+lastknown noticekind wanted poolforecast stats timeline timelines statsread statsread_sql simstats simstory wall_hour
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts
