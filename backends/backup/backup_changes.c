@@ -46,7 +46,7 @@ load_record(struct store *s, struct err *why)
 	if (access(file, F_OK) != 0 && errno == ENOENT)
 		return err_set(why, ERR_FAILED,
 		    "this machine has no record of a complete last backup");
-	buf_init(&text, SIZE_MAX / 4);
+	buf_init(&text, BUF_UNLIMITED);
 	rc = files_read(&text, file, why);
 	if (rc == 0)
 		rc = segments_read(&s->segments, text.len > 0 ? text.p : "",
@@ -197,7 +197,7 @@ write_draft(struct store *s, struct err *err)
 	    s->t->args.backup.base);
 	snprintf(s->segments.mark_id, sizeof s->segments.mark_id, "%s",
 	    s->snapshot.id);
-	buf_init(&text, SIZE_MAX / 4);
+	buf_init(&text, BUF_UNLIMITED);
 	segments_put(&text, &s->segments);
 	rc = file != NULL ? files_write(file, text.p, text.len, err) : -1;
 	buf_free(&text);

@@ -172,7 +172,7 @@ load_cache(struct lister *l, const struct repository *r, const char *id)
 {
 	const char *first = taskrun_text(l->t, "%s\n", id);
 
-	buf_init(&l->cache, SIZE_MAX / 4);
+	buf_init(&l->cache, BUF_UNLIMITED);
 	if (files_read(&l->cache, repository_cache_file(r, "files"), NULL) ==
 		0 &&
 	    l->cache.len > 0 && l->cache.len < CACHE_FULL &&

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/buf.h"
+#include "core/base/str.h"
 
 #define BLANKS  " \t\r"
 #define DIGITS  "0123456789"
@@ -22,14 +23,6 @@ struct name {
 	size_t disk, partition, end; /* where these end, begin and end */
 	int index;                   /* of the disk; or UNKNOWN */
 };
-
-static const char *
-after(const char *text, const char *prefix)
-{
-	size_t n = strlen(prefix);
-
-	return strncmp(text, prefix, n) == 0 ? text + n : NULL;
-}
 
 /* One or two digits; NULL if there are none, or if `at` is NULL. */
 static const char *
@@ -51,7 +44,7 @@ lettered(int *index, const char *text)
 		"/dev/xvd" };
 
 	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-		const char *at = after(text, kinds[i]);
+		const char *at = str_after(text, kinds[i]);
 
 		if (at != NULL && *at >= 'a' && *at <= 'z') {
 			*index = *at - 'a';
@@ -64,30 +57,32 @@ lettered(int *index, const char *text)
 static const char *
 numbered(int *index, const char *text)
 {
-	const char *at = number(index, after(text, "/dev/nvme"));
+	const char *at = number(index, str_after(text, "/dev/nvme"));
 	int space = 0;
 
 	if (at != NULL) {
-		at = number(&space, after(at, "n"));
+		at = number(&space, str_after(at, "n"));
 		*index += space > 0 ? space - 1 : 0;
 		return at;
 	}
-	at = number(index, after(text, "/dev/mmcblk"));
-	return at != NULL ? at : number(index, after(text, "/dev/cciss/c0d"));
+	at = number(index, str_after(text, "/dev/mmcblk"));
+	return at != NULL ? at :
+			    number(index, str_after(text, "/dev/cciss/c0d"));
 }
 
 static const char *
 by_udev(int *index, const char *text, const char *end)
 {
-	const char *id = after(text, "/dev/disk/by-id/"), *part = end;
+	const char *id = str_after(text, "/dev/disk/by-id/"), *part = end;
 
-	if (id == NULL ? after(text, "/dev/disk/by-path/") == NULL :
-			 after(id, "dm-") != NULL || after(id, "md-") != NULL)
+	if (id == NULL ?
+		str_after(text, "/dev/disk/by-path/") == NULL :
+		str_after(id, "dm-") != NULL || str_after(id, "md-") != NULL)
 		return NULL;
 	*index = UNKNOWN;
 	while (isdigit((unsigned char)part[-1]))
 		part--;
-	return after(part - 5, "-part") != NULL ? part - 5 : end;
+	return str_after(part - 5, "-part") != NULL ? part - 5 : end;
 }
 
 static bool
@@ -143,17 +138,10 @@ read_entry(struct fstab_entry *out, struct arena *mem, const char *line)
 	return *out->device != '#' && *out->path != '\0';
 }
 
-static const char *
-next_line(const char *line)
-{
-	line += strcspn(line, "\n");
-	return line + (*line == '\n');
-}
-
 static bool
 is_at(const struct fstab_entry *e, const char *path)
 {
-	const char *rest = after(e->path, path);
+	const char *rest = str_after(e->path, path);
 
 	return rest != NULL && rest[strspn(rest, "/")] == '\0';
 }
@@ -165,7 +153,7 @@ fstab_find(struct fstab_entry *out, struct arena *mem, const char *fstab,
 	struct fstab_entry e;
 	bool found = false;
 
-	for (; *fstab != '\0'; fstab = next_line(fstab)) {
+	for (; *fstab != '\0'; fstab = str_next_line(fstab)) {
 		if (read_entry(&e, mem, fstab) && is_at(&e, path)) {
 			*out = e;
 			found = true;
@@ -210,7 +198,7 @@ fstab_rename(struct arena *mem, const char *text, const struct fstab_names *n)
 		struct name name;
 		int index = UNKNOWN;
 
-		if (!comment && !word && after(text, "/dev/") != NULL &&
+		if (!comment && !word && str_after(text, "/dev/") != NULL &&
 		    read_name(&name, text))
 			index = new_index(text, &name, n);
 		if (index != UNKNOWN) {
@@ -251,7 +239,7 @@ tag_of(struct arena *mem, const char *device)
 	};
 
 	for (size_t i = 0; i < sizeof spellings / sizeof spellings[0]; i++) {
-		const char *value = after(device, spellings[i][0]);
+		const char *value = str_after(device, spellings[i][0]);
 		struct buf tag;
 		size_t n;
 
@@ -272,13 +260,13 @@ tag_of(struct arena *mem, const char *device)
 static size_t
 volume_group(const char *device)
 {
-	const char *at = after(device, "/dev/mapper/");
+	const char *at = str_after(device, "/dev/mapper/");
 
 	if (at != NULL) {
 		while ((at = strchr(at, '-')) != NULL && at[1] == '-')
 			at += 2;
-	} else if (after(device, "/dev/disk/") == NULL &&
-	    (at = after(device, "/dev/")) != NULL) {
+	} else if (str_after(device, "/dev/disk/") == NULL &&
+	    (at = str_after(device, "/dev/")) != NULL) {
 		at = strchr(at, '/');
 	}
 	return at != NULL ? (size_t)(at + 1 - device) : 0;
@@ -287,12 +275,12 @@ volume_group(const char *device)
 static bool
 is_disk(const char *device)
 {
-	const char *tag = after(device, "PART");
+	const char *tag = str_after(device, "PART");
 
 	if (tag == NULL)
 		tag = device;
-	return after(device, "/dev/") != NULL || after(tag, "UUID=") != NULL ||
-	    after(tag, "LABEL=") != NULL;
+	return str_after(device, "/dev/") != NULL ||
+	    str_after(tag, "UUID=") != NULL || str_after(tag, "LABEL=") != NULL;
 }
 
 static bool
@@ -335,7 +323,7 @@ add_with_nofail(struct buf *out, const char *line, const struct fstab_entry *e)
 		at += strcspn(at, BLANKS "\n");
 	}
 	buf_printf(out, "%.*s%cnofail%.*s", (int)(at - line), line,
-	    options ? ',' : ' ', (int)(next_line(line) - at), at);
+	    options ? ',' : ' ', (int)(str_next_line(line) - at), at);
 }
 
 const char *
@@ -346,13 +334,13 @@ fstab_adapt(struct arena *mem, const char *fstab, const struct fstab_names *n,
 	struct buf out;
 
 	buf_init(&out, BUF_UNLIMITED);
-	for (; *fstab != '\0'; fstab = next_line(fstab)) {
+	for (; *fstab != '\0'; fstab = str_next_line(fstab)) {
 		if (read_entry(&e, mem, fstab) && delays_boot(&e) &&
 		    place_of(mem, &e, n, d) == OTHER_DISK)
 			add_with_nofail(&out, fstab, &e);
 		else
 			buf_add(&out, fstab,
-			    (size_t)(next_line(fstab) - fstab));
+			    (size_t)(str_next_line(fstab) - fstab));
 	}
 	return fstab_rename(mem, finish(mem, &out), n);
 }
@@ -367,10 +355,10 @@ fstab_unchecked(struct arena *mem, const char *fstab,
 
 	if (fstab_find(&root, mem, fstab, "/"))
 		group = volume_group(root.device);
-	for (const char *at = fstab; *at != '\0'; at = next_line(at))
+	for (const char *at = fstab; *at != '\0'; at = str_next_line(at))
 		count++;
 	found = arena_array(mem, count + 1, sizeof *found);
-	for (count = 0; *fstab != '\0'; fstab = next_line(fstab)) {
+	for (count = 0; *fstab != '\0'; fstab = str_next_line(fstab)) {
 		if (!read_entry(&e, mem, fstab) || !delays_boot(&e) ||
 		    place_of(mem, &e, n, d) != ANY_DISK)
 			continue;
@@ -407,7 +395,7 @@ fstab_for_bare_root(struct arena *mem, const char *fstab, const char *vdevs)
 	struct buf out;
 
 	buf_init(&out, BUF_UNLIMITED);
-	for (; *fstab != '\0'; fstab = next_line(fstab)) {
+	for (; *fstab != '\0'; fstab = str_next_line(fstab)) {
 		bool kept =
 		    read_entry(&e, mem, fstab) && may_be_copied(&e, &n, vdevs);
 
@@ -416,7 +404,7 @@ fstab_for_bare_root(struct arena *mem, const char *fstab, const char *vdevs)
 		else
 			buf_printf(&out, "%s%.*s",
 			    !kept && is_disk(e.device) ? "# " : "",
-			    (int)(next_line(fstab) - fstab), fstab);
+			    (int)(str_next_line(fstab) - fstab), fstab);
 	}
 	return fstab_rename(mem, finish(mem, &out), &n);
 }

@@ -14,6 +14,7 @@
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 enum { PATH_BYTES = 1024, RUN_STALL_MS = 60 * 60 * 1000 };
 
@@ -165,12 +166,6 @@ guestfs_mode(struct guestfs *g, const char *path, struct err *err)
 	return mode == 0 ? 0644 : mode;
 }
 
-static int
-by_name(const void *a, const void *b)
-{
-	return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 const char *const *
 guestfs_names(struct guestfs *g, const char *path, struct err *err)
 {
@@ -189,7 +184,7 @@ guestfs_names(struct guestfs *g, const char *path, struct err *err)
 		    **name != '\0' && !has_control(*name))
 			names[n++] = *name;
 	names[n] = NULL;
-	qsort((void *)names, n, sizeof *names, by_name);
+	qsort((void *)names, n, sizeof *names, str_compare);
 	return names;
 }
 

@@ -25,6 +25,7 @@
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 #include "core/base/hash.h"
+#include "core/base/str.h"
 
 enum { KEEP_S = 2 * 60 * 60, TEXT_MAX = 1 << 20, FIELDS = 10 };
 
@@ -35,28 +36,23 @@ struct entry {
 };
 
 static bool
-begins(const char *text, const char *prefix)
-{
-	return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
-static bool
 is_url(const char *source)
 {
-	return begins(source, "http://") || begins(source, "https://");
+	return str_begins(source, "http://") || str_begins(source, "https://");
 }
 
 static bool
 is_stream(const char *source)
 {
-	return begins(source, "ssh://") || begins(source, "debootstrap:");
+	return str_begins(source, "ssh://") ||
+	    str_begins(source, "debootstrap:");
 }
 
 static int
 pack_stream(struct taskrun *t, const char *source, const char *image,
     struct err *err)
 {
-	return begins(source, "ssh://") ?
+	return str_begins(source, "ssh://") ?
 	    rootfs_from_machine(t, image, source, err) :
 	    rootfs_from_debian(t, image, strchr(source, ':') + 1, err);
 }
@@ -267,7 +263,7 @@ static int
 look_at_file(struct sourceinfo *info, struct taskrun *t, const char *file,
     struct err *err)
 {
-	const char *home = begins(file, "~/") ? getenv("HOME") : NULL;
+	const char *home = str_begins(file, "~/") ? getenv("HOME") : NULL;
 	struct entry e;
 	int rc = open_entry(&e, t,
 	    home != NULL ? taskrun_text(t, "%s%s", home, file + 1) : file, err);
@@ -291,7 +287,7 @@ look(struct sourceinfo *info, struct taskrun *t, const char *source,
 	if (!is_stream(source))
 		return look_at_file(info, t, source, err);
 	info->kind = SOURCE_TREE;
-	return begins(source, "ssh://") ?
+	return str_begins(source, "ssh://") ?
 	    rootfs_look_at_machine(info, t, source, err) :
 	    0;
 }

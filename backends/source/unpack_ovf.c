@@ -10,6 +10,7 @@
 #include "backends/source/xmltree.h"
 #include "backends/step/digest.h"
 #include "backends/step/files.h"
+#include "core/base/str.h"
 
 enum { MANIFEST_MAX = 1 << 20, BLOCK = 65536 };
 
@@ -20,19 +21,11 @@ struct package {
 	const char *manifest; /* its text; NULL if there is none */
 };
 
-static const char *
-base_name(const char *path)
-{
-	const char *slash = strrchr(path, '/');
-
-	return slash != NULL ? slash + 1 : path;
-}
-
 /* NAME.mf belongs to NAME.ovf, but in an archive it may have any name. */
 static int
 read_manifest(struct package *p, struct err *err)
 {
-	const char *name = base_name(p->descriptor->name);
+	const char *name = str_base_name(p->descriptor->name);
 	const char *dot = strrchr(name, '.');
 	struct bundle_file file;
 	struct err why;
@@ -207,7 +200,7 @@ unpack_ovf(struct unpack *u, const struct bundle *b,
 	u->info->kind = SOURCE_EXPORT;
 	u->info->format = "OVF";
 	if (text == NULL || read_manifest(&p, err) != 0 ||
-	    verify(&p, base_name(descriptor->name), descriptor->path, err) <
+	    verify(&p, str_base_name(descriptor->name), descriptor->path, err) <
 		0 ||
 	    ovf_read(&ovf, u->info, &u->run->mem, text, n, err) != 0)
 		return -1;

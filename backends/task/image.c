@@ -17,20 +17,12 @@
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 #include "backends/task/templates.h"
+#include "core/base/str.h"
 
 enum {
 	COPY_STALL_MS = 6 * 60 * 60 * 1000, /* a copy reports no progress */
 	KEYS_MAX = 65536,
 };
-
-/* The rest of the text after its prefix; NULL if it has another. */
-static const char *
-after(const char *text, const char *prefix)
-{
-	size_t n = strlen(prefix);
-
-	return strncmp(text, prefix, n) == 0 ? text + n : NULL;
-}
 
 static bool
 is_public_key(const char *line)
@@ -38,8 +30,8 @@ is_public_key(const char *line)
 	for (const char *c = line; *c != '\0'; c++)
 		if (iscntrl((unsigned char)*c))
 			return false;
-	return after(line, "ssh-") != NULL || after(line, "ecdsa-") != NULL ||
-	    after(line, "sk-") != NULL;
+	return str_after(line, "ssh-") != NULL ||
+	    str_after(line, "ecdsa-") != NULL || str_after(line, "sk-") != NULL;
 }
 
 const char *

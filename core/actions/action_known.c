@@ -36,18 +36,6 @@ action_known(const struct model *m, const struct vm *vm)
 	return found;
 }
 
-static void
-take_back(struct plan *p, size_t n)
-{
-	while (p->n > n) {
-		struct step *s = &p->steps[--p->n];
-
-		request_free(&s->req);
-		x_free(s->why);
-		x_free(s->after);
-	}
-}
-
 int
 action_add_known(struct plan *p, struct request *r, const struct def *d,
     const struct vm *vm, const struct model *m, struct err *err)
@@ -58,11 +46,11 @@ action_add_known(struct plan *p, struct request *r, const struct def *d,
 	if (safety_check(m, r, MONO_ZERO, err) != 0 ||
 	    defplan_write(p, m, vm, r->host, r->arg, NULL, d->text, err) != 0) {
 		request_free(r);
-		take_back(p, n);
+		plan_cut(p, n);
 		return -1;
 	}
 	if (action_add(p, r, NULL, m, err) != 0) {
-		take_back(p, n);
+		plan_cut(p, n);
 		return -1;
 	}
 	plan_after(p, (uint32_t)p->n - 1, (uint32_t)p->n - 2);

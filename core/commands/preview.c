@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/base/utf8.h"
 #include "core/commands/task.h"
@@ -21,12 +22,6 @@ static const char *
 host_name(const struct conf *conf, uint32_t host)
 {
 	return host < conf->nhosts ? conf->hosts[host].name : "?";
-}
-
-static bool
-same(const char *a, const char *b)
-{
-	return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
 }
 
 static void
@@ -50,12 +45,13 @@ describe_definition(char out[PREVIEW_WORDS], const struct request *r)
 static const char *
 describe_fence(const char *action)
 {
-	return same(action, "off") ? "cut its power and verify that it is off" :
-	    same(action, "verify") ? "verify that its power is off" :
-	    same(action, "test")   ? "test the new fence device" :
-	    same(action, "on")     ? "power it on" :
-	    same(action, "confirm") ? "record that you confirm it is off" :
-				      "ask for its power status";
+	return str_same(action, "off") ?
+	    "cut its power and verify that it is off" :
+	    str_same(action, "verify")  ? "verify that its power is off" :
+	    str_same(action, "test")    ? "test the new fence device" :
+	    str_same(action, "on")      ? "power it on" :
+	    str_same(action, "confirm") ? "record that you confirm it is off" :
+					  "ask for its power status";
 }
 
 static const char *
@@ -125,7 +121,7 @@ reason_of(const struct plan *p, const struct step *s, const char *words)
 	    (op == REQ_MIGRATE || op == REQ_START || op == REQ_SHUTDOWN))
 		return NULL;
 	if (op == REQ_FENCE || op == REQ_DEF_CHECK || op == REQ_TASK ||
-	    same(s->why, words))
+	    str_same(s->why, words))
 		return NULL;
 	return s->why;
 }
@@ -150,8 +146,8 @@ is_twin(const struct draft *d, const struct step *s)
 
 	return (b->op == REQ_DEF_CHECK || b->op == REQ_DEF_WRITE) &&
 	    a->op == b->op && a->host != b->host && d->last_host != b->host &&
-	    same(a->arg, b->arg) && same(a->body, b->body) &&
-	    same(d->step->why, s->why);
+	    str_same(a->arg, b->arg) && str_same(a->body, b->body) &&
+	    str_same(d->step->why, s->why);
 }
 
 static void
@@ -196,7 +192,7 @@ finish_line(struct preview *pv, const struct plan *p, const struct draft *d,
 	preview_words(words, s, conf);
 	/* An earlier job's recovery names that job in its reason. */
 	if (s->req.op == REQ_TASK && (s->req.flags & REQUEST_RECOVERY) != 0 &&
-	    s->why != NULL && !same(s->why, s->req.arg))
+	    s->why != NULL && !str_same(s->why, s->req.arg))
 		snprintf(words, sizeof words, "%s", s->why);
 	why = reason_of(p, s, words);
 	add_line(pv,

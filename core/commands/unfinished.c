@@ -113,7 +113,7 @@ add_pending(struct plan *p, struct request *r, const struct pending_step *s,
 	char *why = x_asprintf("%s, left over from: %s", s->text, a.title);
 	struct buf body;
 
-	buf_init(&body, SIZE_MAX / 4);
+	buf_init(&body, BUF_UNLIMITED);
 	buf_puts(&body, s->body);
 	if (!a.recovery.repair)
 		STEP_PUT(&body, .recovery.repair = true);

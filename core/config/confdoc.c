@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 #define BLANKS      " \t\r"
 #define PUNCTUATION "{}()[],;=:"
@@ -37,21 +38,15 @@ confdoc_free(struct confdoc *d)
 
 /* --- Tokens --- */
 
-static bool
-begins(const char *s, const char *prefix)
-{
-	return strncmp(s, prefix, strlen(prefix)) == 0;
-}
-
 /* 0 if no comment begins there. */
 static size_t
 comment_length(const char *s)
 {
 	const char *end;
 
-	if (*s == '#' || begins(s, "//"))
+	if (*s == '#' || str_begins(s, "//"))
 		return strcspn(s, "\n");
-	if (!begins(s, "/*"))
+	if (!str_begins(s, "/*"))
 		return 0;
 	end = strstr(s + 2, "*/");
 	return end != NULL ? (size_t)(end + 2 - s) : strlen(s);
@@ -93,7 +88,7 @@ static size_t
 scan_file(struct confdoc *d, size_t file)
 {
 	const char *text = d->files[file].text;
-	size_t next = file + 1, at = begins(text, "\xef\xbb\xbf") ? 3 : 0;
+	size_t next = file + 1, at = str_begins(text, "\xef\xbb\xbf") ? 3 : 0;
 
 	while (text[at] != '\0') {
 		const char *s = text + at;
@@ -215,7 +210,8 @@ confdoc_member(const struct confdoc *d, size_t group, const char *name)
 	size_t i = confdoc_first(d, group);
 
 	while (i != 0 &&
-	    (length_of(d, i) != strlen(name) || !begins(text_of(d, i), name)))
+	    (length_of(d, i) != strlen(name) ||
+		!str_begins(text_of(d, i), name)))
 		i = confdoc_next(d, group, i);
 	return i;
 }
@@ -229,7 +225,7 @@ unescape(char *c, const char *s)
 		*c = s[1];
 		return 2;
 	}
-	if (begins(s, "\\x") && isxdigit((unsigned char)s[2]) &&
+	if (str_begins(s, "\\x") && isxdigit((unsigned char)s[2]) &&
 	    isxdigit((unsigned char)s[3])) {
 		*c = (char)strtol((char[]){ s[2], s[3], '\0' }, NULL, 16);
 		return 4;
@@ -288,7 +284,7 @@ erase_token(struct confdoc *d, size_t token)
 	size_t from = d->v[token].from, to = d->v[token].to;
 
 	to += strspn(f->text + to, " \t");
-	if (f->text[to] == '\n' || begins(f->text + to, "\r\n")) {
+	if (f->text[to] == '\n' || str_begins(f->text + to, "\r\n")) {
 		while (from > 0 && strchr(" \t", f->text[from - 1]) != NULL)
 			from--;
 		if (from == line_start(f->text, from))
@@ -383,7 +379,7 @@ insert_line(struct confdoc_file *f, size_t at, const char *indent,
 	const char *end = strstr(f->text, "\r\n") != NULL ? "\r\n" : "\n";
 	struct buf lines;
 
-	buf_init(&lines, SIZE_MAX / 2);
+	buf_init(&lines, BUF_UNLIMITED);
 	buf_puts(&lines, at > line_start(f->text, at) ? end : "");
 	for (size_t n; *text != '\0'; text += n + (text[n] == '\n')) {
 		n = strcspn(text, "\n");

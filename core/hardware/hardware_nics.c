@@ -1,5 +1,4 @@
 /* Adds and removes a VM's NICs. */
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -10,19 +9,11 @@
 #include "core/commands/probe.h"
 #include "core/config/confnet.h"
 #include "core/hardware/hardware_priv.h"
+#include "core/network/netspec.h"
 #include "core/storage/newvm.h"
 #include "core/xen/defread.h"
 #include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
-
-static bool
-is_mac(const char *s)
-{
-	for (size_t i = 0; i < NEWVM_MAC - 1; i++)
-		if (i % 3 == 2 ? s[i] != ':' : !isxdigit((unsigned char)s[i]))
-			return false;
-	return s[NEWVM_MAC - 1] == '\0';
-}
 
 /* An Open vSwitch bridge has its VLAN after a dot, and is no interface. */
 static int
@@ -150,7 +141,8 @@ hardware_add_nic(struct hardware *h, struct err *err)
 		    "bridge=xenbr0,ip=192.0.2.7",
 		    given);
 	def_read_nic(&nic, &h->mem, given);
-	if (nic.mac != NULL && !is_mac(nic.mac))
+	if (nic.mac != NULL &&
+	    !netspec_read_mac((char[NETSPEC_MAC]){ "" }, nic.mac))
 		return err_set(err, ERR_USAGE, "'%.100s' is not a MAC address",
 		    nic.mac);
 	if (nic.mac != NULL &&

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/str.h"
+
 enum { ID_MAX = 65000 }; /* knet's IDs have 16 bits */
 
 /* What follows the word and the mark; NULL if the line has others. */
@@ -27,18 +29,11 @@ read_word(char out[HASTACK_NAME_MAX + 1], const char *value)
 		    (int)strcspn(value, " \t\r\n"), value);
 }
 
-static const char *
-next_line(const char *line)
-{
-	line += strcspn(line, "\n");
-	return *line == '\n' ? line + 1 : line;
-}
-
 static int
 read_node(struct nodelist_node *node, const char *text, const char *line)
 {
 	node->from = (size_t)(line - text);
-	for (; after(line, "", '}') == NULL; line = next_line(line)) {
+	for (; after(line, "", '}') == NULL; line = str_next_line(line)) {
 		const char *id = after(line, "nodeid", ':');
 
 		if (*line == '\0')
@@ -48,7 +43,7 @@ read_node(struct nodelist_node *node, const char *text, const char *line)
 		read_word(node->name, after(line, "name", ':'));
 		read_word(node->second, after(line, "ring1_addr", ':'));
 	}
-	node->to = (size_t)(next_line(line) - text);
+	node->to = (size_t)(str_next_line(line) - text);
 	return node->name[0] != '\0' && node->id > 0 && node->id < ID_MAX ? 0 :
 									    -1;
 }
@@ -65,7 +60,7 @@ nodelist_read(struct nodelist *l, const char *text)
 		if (digit != NULL && (*digit == '0' || *digit == '1'))
 			l->two_node = (size_t)(digit - text);
 		if (after(line, "node", '{') == NULL) {
-			line = next_line(line);
+			line = str_next_line(line);
 			continue;
 		}
 		if (l->n == HASTACK_NODES_MAX ||

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/model/defdiff.h"
 
 static const struct vm *
@@ -26,12 +27,6 @@ setting_of(const struct model *m, const struct vm *vm)
 	return d != NULL && !def_is_another(d, vm) ? d->backups : NULL;
 }
 
-static bool
-is(const char *setting, const char *name)
-{
-	return setting != NULL && strcmp(setting, name) == 0;
-}
-
 /* The VM whose definition names the repository; or NULL. */
 static const struct vm *
 claimant(const struct model *m, uint32_t cluster, const char *name)
@@ -43,11 +38,11 @@ claimant(const struct model *m, uint32_t cluster, const char *name)
 			continue;
 		for (size_t i = 0; i < defs->n; i++) {
 			const struct def *d = defs->v[i];
-			const struct vm *vm = is(d->backups, name) ?
+			const struct vm *vm = str_same(d->backups, name) ?
 			    model_find_vm(m, cluster, &d->uuid, d->name) :
 			    NULL;
 
-			if (vm != NULL && is(setting_of(m, vm), name))
+			if (vm != NULL && str_same(setting_of(m, vm), name))
 				return vm;
 		}
 	}
@@ -73,7 +68,7 @@ owns(const struct model *m, const struct vm *vm, const char *name)
 {
 	char own[BACKUPNAME_SIZE];
 
-	return vm != NULL && is(backupname_of(own, m, vm), name);
+	return vm != NULL && str_same(backupname_of(own, m, vm), name);
 }
 
 const struct vm *
@@ -96,7 +91,8 @@ backupname_owner(const struct model *m, uint32_t cluster, const char *name)
 static bool
 is_beside(const struct backup *a, const struct backup *b)
 {
-	return a->cluster == b->cluster && is(a->repository, b->repository);
+	return a->cluster == b->cluster &&
+	    str_same(a->repository, b->repository);
 }
 
 /* Whether a VM, another repository or a label before `first` has that name. */
@@ -107,7 +103,8 @@ is_taken(const struct inventory *inv, const struct backup *first,
 	for (const struct backup *b = inv->backups;
 	     b < inv->backups + inv->nbackups; b++)
 		if (b->cluster == first->cluster && !is_beside(b, first) &&
-		    (is(b->repository, name) || (b < first && is(b->vm, name))))
+		    (str_same(b->repository, name) ||
+			(b < first && str_same(b->vm, name))))
 			return true;
 	return vm_called(m, first->cluster, name) != NULL;
 }
@@ -122,7 +119,7 @@ label_of(struct inventory *inv, const struct backup *first,
 
 	if (vm != NULL)
 		return arena_strdup(&inv->mem, vm->name);
-	if (!is(last->vm, name) && !is_taken(inv, first, last->vm, m))
+	if (!str_same(last->vm, name) && !is_taken(inv, first, last->vm, m))
 		return last->vm;
 	if (vm_called(m, first->cluster, name) == NULL)
 		return name;
@@ -134,7 +131,7 @@ static void
 label_manifest(struct manifest *x, const struct backup *b, const char *label)
 {
 	if (x->found > 0 && x->cluster == b->cluster &&
-	    is(x->repository, b->repository))
+	    str_same(x->repository, b->repository))
 		x->vm = label;
 }
 
@@ -167,11 +164,11 @@ backupname_is_plain(const struct model *m, const char *vm)
 
 	for (const struct backup *b = inv->backups;
 	     b < inv->backups + inv->nbackups; b++) {
-		if (is(b->repository, vm) != is(b->vm, vm) ||
+		if (str_same(b->repository, vm) != str_same(b->vm, vm) ||
 		    (strncmp(b->repository, vm, n) == 0 &&
 			strncmp(b->repository + n, "..", 2) == 0))
 			return false;
-		found |= is(b->vm, vm);
+		found |= str_same(b->vm, vm);
 	}
 	return found;
 }
@@ -182,7 +179,7 @@ backupname_is_chosen(const struct model *m, const char *vm)
 	const struct manifest *x = &inventory_of(m)->manifest;
 
 	return x->found > 0 &&
-	    (is(x->vm, vm) ||
-		(is(x->repository, vm) &&
+	    (str_same(x->vm, vm) ||
+		(str_same(x->repository, vm) &&
 		    backupname_owner(m, x->cluster, vm) == NULL));
 }

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/base/utf8.h"
 #include "core/xen/defs.h"
 
@@ -166,19 +167,6 @@ copyrecord_peer_name(char out[COPYRECORD_HOST], const char *entry)
 
 /* --- Reading --- */
 
-static bool
-begins(const char *line, const char *lead)
-{
-	return strncmp(line, lead, strlen(lead)) == 0;
-}
-
-static const char *
-next_line(const char *line)
-{
-	line += strcspn(line, "\n");
-	return line + (*line == '\n');
-}
-
 /* The lines of one field follow each other. Returns the line after them. */
 static const char *
 read_lines(const char **to, struct arena *a, const char *line, const char *lead)
@@ -186,7 +174,7 @@ read_lines(const char **to, struct arena *a, const char *line, const char *lead)
 	struct buf text;
 
 	buf_init(&text, COPYRECORD_MAX);
-	for (; begins(line, lead); line = next_line(line)) {
+	for (; str_begins(line, lead); line = str_next_line(line)) {
 		const char *value = line + strlen(lead);
 
 		buf_printf(&text, "%.*s\n", (int)strcspn(value, "\n"), value);
@@ -238,10 +226,10 @@ read_field(struct copyrecord *r, struct arena *a, const char **line)
 	const char *value;
 	void *to;
 
-	while (f < fields + FIELDS && !begins(*line, f->lead))
+	while (f < fields + FIELDS && !str_begins(*line, f->lead))
 		f++;
 	if (f == fields + FIELDS) {
-		*line = next_line(*line);
+		*line = str_next_line(*line);
 		return true;
 	}
 	to = (char *)r + f->offset;
@@ -250,7 +238,7 @@ read_field(struct copyrecord *r, struct arena *a, const char **line)
 		return true;
 	}
 	value = *line + strlen(f->lead);
-	*line = next_line(*line);
+	*line = str_next_line(*line);
 	return read_value(to, f->shape, a,
 	    arena_strndup(a, value, strcspn(value, "\n")));
 }
@@ -270,16 +258,16 @@ copyrecord_read(struct copyrecord *r, struct arena *a, const char **text)
 	const char *line = *text;
 	bool good;
 
-	while (*line != '\0' && !begins(line, "copy\t"))
-		line = next_line(line);
-	*text = next_line(line);
+	while (*line != '\0' && !str_begins(line, "copy\t"))
+		line = str_next_line(line);
+	*text = str_next_line(line);
 	if (*line == '\0')
 		return 0;
 	copyrecord_init(r, "", &(struct uuid){ { 0 } });
-	good = begins(line, FIRST_LINE "1\n");
-	while (**text != '\0' && !begins(*text, FIRST_LINE)) {
-		if (begins(*text, "copy\tend\t")) {
-			*text = next_line(*text);
+	good = str_begins(line, FIRST_LINE "1\n");
+	while (**text != '\0' && !str_begins(*text, FIRST_LINE)) {
+		if (str_begins(*text, "copy\tend\t")) {
+			*text = str_next_line(*text);
 			good &= r->vm[0] != '\0' && are_paths(&r->disks) &&
 			    are_paths(&r->spares);
 			return good ? 1 : -1;
@@ -314,7 +302,7 @@ write_field(struct buf *out, const struct field *f, const void *from)
 			rc |= write_line(out, f->lead, list->v[i]);
 		return rc;
 	case SHAPE_LINES:
-		for (const char *s = *text; *s != '\0'; s = next_line(s))
+		for (const char *s = *text; *s != '\0'; s = str_next_line(s))
 			rc |= write_line(out, f->lead, s);
 		return rc;
 	case SHAPE_FLAG:
@@ -356,7 +344,7 @@ copyrecord_define(struct copyrecord *r, struct arena *a, const char *text)
 	buf_init(&shown, COPYRECORD_MAX);
 	def_redact(&redacted, text, strlen(text));
 	for (const char *s = redacted.len > 0 ? redacted.p : ""; *s != '\0';
-	     s = next_line(s))
+	     s = str_next_line(s))
 		if (strchr("#\n", s[strspn(s, " \t")]) == NULL)
 			write_line(&shown, "", s);
 	r->def_text = arena_strdup(a, text);

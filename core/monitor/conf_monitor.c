@@ -5,13 +5,8 @@
 
 #include "core/alarms/alarm.h"
 #include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/model/vmcommand.h"
-
-static bool
-begins(const char *s, const char *prefix)
-{
-	return s != NULL && strncmp(s, prefix, strlen(prefix)) == 0;
-}
 
 static bool
 lacks_cluster(const struct conf *c, const char *name)
@@ -84,8 +79,8 @@ reaction_problem(const struct conf *c, const struct conf_reaction *x)
 		return "none of its checks has a \"service\" to restart";
 	if (x->type == REACT_MAIL && x->to == NULL)
 		return "missing \"to\"";
-	if (x->type == REACT_WEBHOOK && !begins(x->url, "http://") &&
-	    !begins(x->url, "https://"))
+	if (x->type == REACT_WEBHOOK && !str_begins(x->url, "http://") &&
+	    !str_begins(x->url, "https://"))
 		return "\"url\" must begin with http:// or https://";
 	if (x->type == REACT_SCRIPT && x->command == NULL)
 		return "missing \"command\"";
@@ -98,8 +93,8 @@ conf_monitor_check(const struct conf *c, struct conf_errors *errs)
 	const char *why;
 	struct err err;
 
-	if (c->history != NULL && !begins(c->history, "postgresql://") &&
-	    !begins(c->history, "postgres://"))
+	if (c->history != NULL && !str_begins(c->history, "postgresql://") &&
+	    !str_begins(c->history, "postgres://"))
 		conf_errors_add(errs, NULL, 0,
 		    "\"history\" must begin with postgresql://");
 	for (size_t i = 0; i < c->nchecks; i++)

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/commands/unfinished.h"
 #include "core/pools/dependants.h"
@@ -13,12 +14,6 @@
 #include "core/pools/precopy.h"
 #include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
-
-static const char *
-name_of(const char *path)
-{
-	return strrchr(path, '/') + 1;
-}
 
 static void
 name_by_token(char out[DISK_PATH_MAX], const struct task *t, const char *kind,
@@ -132,7 +127,7 @@ add_copy(struct task *t, const struct new_volume *v, const char *scratch,
 	    v->from != NULL      ? v->from->path :
 		v->saved != NULL ? "the backup" :
 				   "the image",
-	    name_of(v->path))
+	    str_base_name(v->path))
 				->args;
 
 	key_of(pool, v->pool, m);
@@ -159,7 +154,7 @@ add_copy(struct task *t, const struct new_volume *v, const char *scratch,
 		STEP_PUT(args, .volume.template_name = v->template->name,
 		    .volume.template_id = v->template->id);
 	} else {
-		STEP_PUT(args, .file = name_of(scratch));
+		STEP_PUT(args, .file = str_base_name(scratch));
 	}
 }
 
@@ -173,12 +168,12 @@ add_create(struct task *t, const struct new_volume *v, const char *scratch,
 	args = &task_step(t, TASK_PREPARE, TASKSTEP_CREATE,
 	    "allocate %s%s%s in pool %s%s",
 	    size_of(v) > 0 ? units_text_kb(size, size_of(v)) : "",
-	    size_of(v) > 0 ? " for " : "", name_of(v->path), v->pool->name,
-	    pool_losses(v->pool, v->from))
+	    size_of(v) > 0 ? " for " : "", str_base_name(v->path),
+	    v->pool->name, pool_losses(v->pool, v->from))
 		    ->args;
 	STEP_PUT(args, .path = scratch, .format = v->format, .kb = v->kb,
 	    .volume.thin = pool_layout(v->pool, v->from),
-	    .file = name_of(scratch));
+	    .file = str_base_name(scratch));
 	return claim(t, v->pool, needed_kb(v), m, err);
 }
 
@@ -195,11 +190,11 @@ volplan_prepare(struct task *t, const struct new_volume *v, const char *scratch)
 {
 	struct buf *args =
 	    &task_step(t, TASK_PREPARE, TASKSTEP_PREPARE, "prepare %s%s%s",
-		name_of(v->path), v->source != NULL ? " from " : "",
+		str_base_name(v->path), v->source != NULL ? " from " : "",
 		v->source != NULL ? v->source : "")
 		 ->args;
 
-	STEP_PUT(args, .file = name_of(scratch), .image.kind = v->image,
+	STEP_PUT(args, .file = str_base_name(scratch), .image.kind = v->image,
 	    .source = v->source);
 	if (v->disk > 0)
 		STEP_PUT(args, .image.disk = v->disk);
@@ -283,7 +278,7 @@ add_rename(struct task *t, struct buf *listed, const struct volume *v,
 	    dependants_check(m, v, DEPENDANTS_BY_NAME, err) != 0)
 		return -1;
 	s = task_step(t, TASK_ASIDE, TASKSTEP_RENAME, "rename %s to %s",
-	    v->path, name_of(to));
+	    v->path, str_base_name(to));
 	s->host = v->host;
 	STEP_PUT(&s->args, .path = v->path, .to = to, .volume.back = v->path,
 	    .id = v->id, .volume.shared = pool_of_volume(m, v) == NULL);
@@ -305,7 +300,7 @@ volplan_rename(struct task *t, struct buf *listed, const struct volume *v,
 	     (s = dependants_next_snapshot(m, v, s)) != NULL;) {
 		snprintf(path, sizeof path, "%.*s%s",
 		    (int)(strlen(s->path) - strlen(v->name)), s->path,
-		    name_of(to));
+		    str_base_name(to));
 		if (dependants_check_unused(m, s, err) != 0 ||
 		    add_rename(t, listed, s, path, m, err) != 0)
 			return -1;

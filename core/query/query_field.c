@@ -249,7 +249,7 @@ static const struct unit *const units[] = {
 	[UNIT_RATE] = units_rate,
 };
 
-enum { DIGITS_MAX = 12, DECIMALS_MAX = 3 };
+enum { DIGITS_MAX = 12 };
 
 /* Digits with a fraction: whole * 10^-decimals. False: there is no number. */
 static bool

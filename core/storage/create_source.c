@@ -3,16 +3,11 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/storage/create.h"
 #include "core/storage/iso.h"
 
 enum { INSTALL_KB = 20 << 20, NETBIOS_MAX = 15 };
-
-static bool
-is(const char *a, const char *b)
-{
-	return a != NULL && strcmp(a, b) == 0;
-}
 
 static int64_t
 whole_mib(int64_t kb)
@@ -49,7 +44,7 @@ take_template(struct create *c, const struct model *m, struct err *err)
 	if (c->setup == NULL)
 		c->setup = t->setup;
 	if (c->type == NULL)
-		c->type = is(c->setup, "windows") ? "hvm" : t->type;
+		c->type = str_same(c->setup, "windows") ? "hvm" : t->type;
 	return 0;
 }
 
@@ -79,7 +74,7 @@ check_boots(const struct create *c, struct err *err)
 {
 	const char *why = c->facts->unbootable;
 
-	if (why == NULL || c->kernel != NULL || is(c->setup, "none"))
+	if (why == NULL || c->kernel != NULL || str_same(c->setup, "none"))
 		return 0;
 	if (sourceinfo_lacks_driver(why))
 		return err_set(err, ERR_REFUSED,
@@ -112,7 +107,7 @@ has_type(const char *types, const char *type)
 static const char *
 best_type(const struct sourceinfo *s)
 {
-	if (!is(s->type, "hvm") || (!s->uefi && !s->was_pv))
+	if (!str_same(s->type, "hvm") || (!s->uefi && !s->was_pv))
 		return s->type;
 	if (s->uefi && has_type(s->types, "pvh"))
 		return "pvh";
@@ -138,15 +133,16 @@ take_image(struct create *c, struct newvm *n, const struct model *m,
 		    c->source_kb[0] / 1024);
 	if (check_boots(c, err) != 0)
 		return -1;
-	c->windows = is(s->system, "windows");
+	c->windows = str_same(s->system, "windows");
 	if (c->setup == NULL)
 		c->setup =
 		    c->windows || s->uneditable != NULL ? "none" : "import";
-	if (c->type == NULL && s->type != NULL && !is(c->setup, "windows"))
+	if (c->type == NULL && s->type != NULL &&
+	    !str_same(c->setup, "windows"))
 		c->type = best_type(s);
 	if (c->type == NULL)
-		c->type =
-		    is_tree(c) && !is(c->setup, "windows") ? "pvh" : "hvm";
+		c->type = is_tree(c) && !str_same(c->setup, "windows") ? "pvh" :
+									 "hvm";
 	take_hardware(c, n, m);
 	return 0;
 }
@@ -165,9 +161,9 @@ take_installer(struct create *c)
 static void
 measure(const struct create *c, struct newvm *n)
 {
-	n->type = is(c->type, "hvm") ? VM_TYPE_HVM :
-	    is(c->type, "pv")        ? VM_TYPE_PV :
-				       VM_TYPE_PVH;
+	n->type = str_same(c->type, "hvm") ? VM_TYPE_HVM :
+	    str_same(c->type, "pv")        ? VM_TYPE_PV :
+					     VM_TYPE_PVH;
 	if (n->mem_kb == 0)
 		n->mem_kb = CREATE_MEMORY_KB;
 	if (n->vcpus == 0)
@@ -213,7 +209,7 @@ create_defaults(struct create *c, struct newvm *n, const struct model *m,
 		return err_prefix(err, "--iso");
 	if (c->iso != NULL)
 		take_installer(c);
-	c->windows |= is(c->setup, "windows");
+	c->windows |= str_same(c->setup, "windows");
 	measure(c, n);
 	if (n->type != VM_TYPE_HVM && (c->iso != NULL || c->windows))
 		return err_set(err, ERR_USAGE,
@@ -231,7 +227,7 @@ check_untouched(struct newvm *n, const struct create *c, struct err *err)
 		why = "its installer sets the guest up";
 	else if (c->facts->uneditable != NULL)
 		why = c->facts->uneditable;
-	else if (is(c->facts->system, "windows"))
+	else if (str_same(c->facts->system, "windows"))
 		why = "an installed Windows cannot be changed";
 	if (c->guest_option != NULL)
 		return err_set(err, ERR_REFUSED,
@@ -251,10 +247,10 @@ check_untouched(struct newvm *n, const struct create *c, struct err *err)
 static int
 check_setup(struct newvm *n, const struct create *c, struct err *err)
 {
-	bool untouched = c->iso != NULL || is(c->setup, "none");
+	bool untouched = c->iso != NULL || str_same(c->setup, "none");
 
 	if (n->user_data != NULL &&
-	    (c->iso != NULL || !is(c->setup, "cloud-init")))
+	    (c->iso != NULL || !str_same(c->setup, "cloud-init")))
 		return err_set(err, ERR_USAGE,
 		    "--user-data: needs an image with cloud-init, and --setup "
 		    "cloud-init");
@@ -265,11 +261,11 @@ check_setup(struct newvm *n, const struct create *c, struct err *err)
 	if (untouched)
 		return check_untouched(n, c, err);
 	if (c->facts->uneditable != NULL &&
-	    (is(c->setup, "debian") || is(c->setup, "opensuse")))
+	    (str_same(c->setup, "debian") || str_same(c->setup, "opensuse")))
 		return err_set(err, ERR_REFUSED,
 		    "--setup: cannot be applied, because %s",
 		    c->facts->uneditable);
-	if (!is(c->setup, "windows"))
+	if (!str_same(c->setup, "windows"))
 		return 0;
 	if (n->key_file != NULL)
 		return err_set(err, ERR_USAGE,
@@ -290,17 +286,18 @@ tell_boot(struct newvm *n, const struct create *c)
 		newvm_tell(n, "Warning: it will probably not boot: %s.",
 		    s->unbootable);
 	else if (c->kernel == NULL && s->types != NULL && s->type != NULL &&
-	    !has_type(s->types, c->type) && !(s->was_pv && is(c->type, "pv")))
+	    !has_type(s->types, c->type) &&
+	    !(s->was_pv && str_same(c->type, "pv")))
 		newvm_tell(n,
 		    "Warning: it will probably not boot as %s, but as %s%s%s.",
 		    c->type, s->type, s->why != NULL ? ": " : "",
 		    s->why != NULL ? s->why : "");
-	else if (c->kernel == NULL && s->uefi && is(c->type, "hvm"))
+	else if (c->kernel == NULL && s->uefi && str_same(c->type, "hvm"))
 		newvm_tell(n,
 		    "Warning: the exported VM used UEFI, and this one has a "
 		    "BIOS, so it may not boot.");
-	if (is(c->setup, "cloud-init") && s->system != NULL && !s->cloud_init &&
-	    s->uneditable == NULL)
+	if (str_same(c->setup, "cloud-init") && s->system != NULL &&
+	    !s->cloud_init && s->uneditable == NULL)
 		newvm_tell(n,
 		    "Warning: the image has no cloud-init, so the guest will "
 		    "ignore its settings; omit --setup.");
@@ -315,14 +312,15 @@ static void
 tell_template(struct newvm *n, const struct create *c)
 {
 	const char *own = c->template_setup;
-	bool edited = is(own, "debian") || is(own, "opensuse");
+	bool edited = str_same(own, "debian") || str_same(own, "opensuse");
 
-	if (is(c->setup, "none") && (edited || is(own, "cloud-init")))
+	if (str_same(c->setup, "none") &&
+	    (edited || str_same(own, "cloud-init")))
 		newvm_tell(n,
 		    "Warning: the SSH host keys of template %s were removed, "
 		    "and with setup none the guest gets no new ones.",
 		    c->template);
-	if (is(c->setup, "cloud-init") && edited)
+	if (str_same(c->setup, "cloud-init") && edited)
 		newvm_tell(n,
 		    "Warning: template %s has setup %s. Unless it runs "
 		    "cloud-init, the guest ignores its settings and has no SSH "
@@ -354,10 +352,10 @@ tell_nics(struct newvm *n, const struct create *c)
 bool
 create_needs_key(const struct create *c)
 {
-	if (c->iso != NULL || c->windows || is(c->setup, "none"))
+	if (c->iso != NULL || c->windows || str_same(c->setup, "none"))
 		return false;
 	return c->template != NULL || c->facts->cloud_init ||
-	    is(c->setup, "cloud-init") ||
+	    str_same(c->setup, "cloud-init") ||
 	    strncmp(c->image, "debootstrap:", 12) == 0;
 }
 
@@ -369,7 +367,8 @@ tell_access(struct newvm *n, const struct create *c)
 		newvm_tell(n,
 		    "Warning: without an SSH key, nobody can log in unless the "
 		    "image has a login.");
-	if ((is(c->setup, "cloud-init") || is(c->setup, "windows")) &&
+	if ((str_same(c->setup, "cloud-init") ||
+		str_same(c->setup, "windows")) &&
 	    c->iso == NULL && netspec_unrouted(&n->net) == NETSPEC_V4)
 		newvm_tell(n,
 		    "Warning: without a gateway, only its own subnet can reach "

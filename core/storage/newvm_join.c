@@ -4,15 +4,10 @@
 
 #include "core/base/globs.h"
 #include "core/base/hash.h"
+#include "core/base/str.h"
 #include "core/config/confnet.h"
 #include "core/model/bridge.h"
 #include "core/storage/newvm.h"
-
-static bool
-is(const char *a, const char *b)
-{
-	return a != NULL && strcmp(a, b) == 0;
-}
 
 static bool
 suits(const struct conf_network *net, uint32_t address)
@@ -29,17 +24,17 @@ is_known_to_host(const struct model *m, uint32_t host, const char *address)
 
 	while ((f = hostsetup_next(model_setup(m, host), "neighbour", NULL,
 		    f)) != NULL)
-		if (is(f->value, address))
+		if (str_same(f->value, address))
 			return true;
-	return is(h->name, address) || is(h->address, address) ||
-	    is(h->migration_address, address);
+	return str_same(h->name, address) || str_same(h->address, address) ||
+	    str_same(h->migration_address, address);
 }
 
 static bool
 is_free(const struct conf_network *net, const char *address,
     const struct model *m)
 {
-	if (is(net->gateway, address) || globs_match(net->dns, address))
+	if (str_same(net->gateway, address) || globs_match(net->dns, address))
 		return false;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (is_known_to_host(m, i, address))
@@ -62,7 +57,7 @@ propose(struct newvm *n, int i, const struct confnet_span *range,
 	int skipped = 0;
 
 	for (int k = 0; k < n->nnics; k++)
-		if (is(n->nics[k].network_name, net->name))
+		if (str_same(n->nics[k].network_name, net->name))
 			skipped += n->nth + (k < i);
 	start %= size;
 	if (!suits(net, range->first + (uint32_t)start) &&
@@ -102,7 +97,7 @@ check_addresses(const struct conf_network *net, const struct netspec_nic *nic,
 			return err_set(err, ERR_USAGE,
 			    "--address: %s is outside %s, which is %s", address,
 			    net->name, net->subnet);
-		if (is(net->gateway, confnet_text(text, at)))
+		if (str_same(net->gateway, confnet_text(text, at)))
 			return err_set(err, ERR_USAGE,
 			    "--address: %s is the gateway of %s", text,
 			    net->name);

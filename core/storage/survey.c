@@ -61,8 +61,8 @@ put_host(struct task *t, const struct model *m, const struct host *h,
 	const struct defs *defs = model_defs(m, h->id);
 	struct buf images, places;
 
-	buf_init(&images, SIZE_MAX / 4);
-	buf_init(&places, SIZE_MAX / 4);
+	buf_init(&images, BUF_UNLIMITED);
+	buf_init(&places, BUF_UNLIMITED);
 	buf_puts(&images, "\n");
 	buf_puts(&places, "\n");
 	for (size_t i = 0; i < conf->npools; i++)

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/suggest.h"
 #include "core/base/window.h"
 #include "core/config/conf_schema.h"
@@ -351,12 +352,6 @@ gather_sim_hosts(struct conf *c)
 	}
 }
 
-static int
-compare_words(const void *a, const void *b)
-{
-	return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 void
 conf_complete(struct conf *c)
 {
@@ -367,7 +362,7 @@ conf_complete(struct conf *c)
 	for (size_t i = 0; i < c->sim.nhosts; i++)
 		sims[i] = c->sim.hosts[i].name;
 	if (c->sim.nhosts > 1)
-		qsort(sims, c->sim.nhosts, sizeof *sims, compare_words);
+		qsort(sims, c->sim.nhosts, sizeof *sims, str_compare);
 	for (size_t i = 0; i < c->nhosts; i++) {
 		struct conf_host *h = &c->hosts[i];
 		const char *name = h->name;
@@ -376,7 +371,7 @@ conf_complete(struct conf *c)
 			h->address = x_strdup(name);
 		if (h->transport == TRANSPORT_AUTO && c->sim.nhosts > 0 &&
 		    bsearch(&name, sims, c->sim.nhosts, sizeof *sims,
-		    compare_words) != NULL)
+		    str_compare) != NULL)
 			h->transport = TRANSPORT_SIM;
 	}
 	x_free(sims);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/str.h"
 
 /* NULL if the key is allowed. */
 static const char *
@@ -71,18 +72,12 @@ has_options(const char *a, const char *b)
 }
 
 static bool
-same_text(const char *a, const char *b)
-{
-	return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
-}
-
-static bool
 has_device(const struct conf_host *h, const struct conf_fence *f)
 {
 	for (const struct conf_fence *o = h->fences; o < h->fences + h->nfences;
 	     o++)
-		if (same_text(f->agent, o->agent) &&
-		    same_text(f->secrets_file, o->secrets_file) &&
+		if (str_same(f->agent, o->agent) &&
+		    str_same(f->secrets_file, o->secrets_file) &&
 		    has_options(f->options, o->options) &&
 		    has_options(o->options, f->options))
 			return true;

@@ -4,18 +4,12 @@
 #include <fnmatch.h>
 #include <string.h>
 
-static const char *
-base_name(const char *path)
-{
-	const char *slash = strrchr(path, '/');
-
-	return slash != NULL ? slash + 1 : path;
-}
+#include "core/base/str.h"
 
 bool
 defname_is_cfg(const char *path)
 {
-	return fnmatch("[!.]*.cfg", base_name(path), 0) == 0;
+	return fnmatch("[!.]*.cfg", str_base_name(path), 0) == 0;
 }
 
 bool
@@ -29,7 +23,7 @@ defname_is_candidate(const char *path)
 		"oxenstored.conf" };
 
 	for (size_t i = 0; i < sizeof ignored / sizeof ignored[0]; i++)
-		if (fnmatch(ignored[i], base_name(path), 0) == 0)
+		if (fnmatch(ignored[i], str_base_name(path), 0) == 0)
 			return defname_is_cfg(path);
 	return true;
 }
@@ -44,7 +38,7 @@ defname_is_guest(const char *path, const struct def *d)
 enum defname_rank
 defname_rank(const struct def *d)
 {
-	const char *file = base_name(d->path);
+	const char *file = str_base_name(d->path);
 	size_t n = strlen(d->name);
 
 	if (strncmp(file, d->name, n) == 0) {

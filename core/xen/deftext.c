@@ -5,19 +5,9 @@
 #include <strings.h>
 
 #include "core/xen/defs.h"
+#include "core/xen/xledit.h"
 
 /* --- Composing ------------------------------------------------------------ */
-
-static int
-put_quoted(struct buf *out, const char *s)
-{
-	int rc = buf_puts(out, "\"");
-
-	for (; rc == 0 && *s != '\0'; s++)
-		rc = *s == '"' || *s == '\\' ? buf_printf(out, "\\%c", *s) :
-		    buf_add(out, s, 1);
-	return rc != 0 ? rc : buf_puts(out, "\"");
-}
 
 static int
 put_disks(struct buf *out, const struct def *d)
@@ -64,7 +54,7 @@ def_compose(struct buf *out, const struct def *d)
 	char uuid[UUID_STR];
 	int rc = buf_puts(out, "name = ");
 
-	rc |= put_quoted(out, d->name);
+	rc |= xledit_quote(out, d->name);
 	rc |= buf_puts(out, "\n");
 	if (!uuid_is_nil(&d->uuid)) {
 		uuid_format(uuid, &d->uuid);

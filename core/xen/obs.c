@@ -3,7 +3,8 @@
 #include "core/xen/obs.h"
 
 #include <stdlib.h>
-#include <string.h>
+
+#include "core/base/str.h"
 
 void
 obs_dom_init(struct obs_dom *d)
@@ -206,12 +207,6 @@ obs_normalise(struct obs *o)
 	o->ndoms = n < OBS_DOMS_MAX ? n : OBS_DOMS_MAX;
 }
 
-static bool
-same(const char *a, const char *b)
-{
-	return a == b || (a != NULL && b != NULL && !strcmp(a, b));
-}
-
 bool
 obs_devices_equal(const struct obs_dom *a, const struct obs_dom *b)
 {
@@ -219,15 +214,15 @@ obs_devices_equal(const struct obs_dom *a, const struct obs_dom *b)
 		return false;
 	for (size_t i = 0; i < a->nnics; i++)
 		if (a->nics[i].devid != b->nics[i].devid ||
-		    !same(a->nics[i].mac, b->nics[i].mac) ||
-		    !same(a->nics[i].bridge, b->nics[i].bridge) ||
-		    !same(a->nics[i].script, b->nics[i].script) ||
-		    !same(a->nics[i].ip, b->nics[i].ip))
+		    !str_same(a->nics[i].mac, b->nics[i].mac) ||
+		    !str_same(a->nics[i].bridge, b->nics[i].bridge) ||
+		    !str_same(a->nics[i].script, b->nics[i].script) ||
+		    !str_same(a->nics[i].ip, b->nics[i].ip))
 			return false;
 	for (size_t i = 0; i < a->ndisks; i++)
-		if (!same(a->disks[i].vdev, b->disks[i].vdev) ||
-		    !same(a->disks[i].target, b->disks[i].target) ||
-		    !same(a->disks[i].script, b->disks[i].script) ||
+		if (!str_same(a->disks[i].vdev, b->disks[i].vdev) ||
+		    !str_same(a->disks[i].target, b->disks[i].target) ||
+		    !str_same(a->disks[i].script, b->disks[i].script) ||
 		    a->disks[i].readonly != b->disks[i].readonly)
 			return false;
 	return true;
@@ -237,7 +232,7 @@ bool
 obs_dom_equal(const struct obs_dom *a, const struct obs_dom *b)
 {
 	return a->domid == b->domid && uuid_cmp(&a->uuid, &b->uuid) == 0 &&
-	    same(a->name, b->name) && a->type == b->type &&
+	    str_same(a->name, b->name) && a->type == b->type &&
 	    a->flags == b->flags && a->reason == b->reason &&
 	    a->vcpus == b->vcpus && a->vcpus_max == b->vcpus_max &&
 	    a->mem_kb == b->mem_kb && a->maxmem_kb == b->maxmem_kb &&
@@ -245,7 +240,7 @@ obs_dom_equal(const struct obs_dom *a, const struct obs_dom *b)
 	    a->net_rx == b->net_rx && a->net_tx == b->net_tx &&
 	    a->disk_rd == b->disk_rd && a->disk_wr == b->disk_wr &&
 	    a->start_s == b->start_s && a->vnc_port == b->vnc_port &&
-	    same(a->vcpu_s, b->vcpu_s) &&
+	    str_same(a->vcpu_s, b->vcpu_s) &&
 	    a->stubdom_of == b->stubdom_of && obs_devices_equal(a, b);
 }
 
@@ -258,13 +253,13 @@ obs_topology_equal(const struct obs_host *a, const struct obs_host *b)
 		if (a->numa[i].id != b->numa[i].id ||
 		    a->numa[i].mem_kb != b->numa[i].mem_kb ||
 		    a->numa[i].free_kb != b->numa[i].free_kb ||
-		    !same(a->numa[i].cpus, b->numa[i].cpus))
+		    !str_same(a->numa[i].cpus, b->numa[i].cpus))
 			return false;
 	for (size_t i = 0; i < a->npools; i++)
 		if (a->pools[i].doms != b->pools[i].doms ||
-		    !same(a->pools[i].name, b->pools[i].name) ||
-		    !same(a->pools[i].scheduler, b->pools[i].scheduler) ||
-		    !same(a->pools[i].cpus, b->pools[i].cpus))
+		    !str_same(a->pools[i].name, b->pools[i].name) ||
+		    !str_same(a->pools[i].scheduler, b->pools[i].scheduler) ||
+		    !str_same(a->pools[i].cpus, b->pools[i].cpus))
 			return false;
 	return true;
 }
@@ -272,13 +267,13 @@ obs_topology_equal(const struct obs_host *a, const struct obs_host *b)
 static bool
 host_equal(const struct obs_host *a, const struct obs_host *b)
 {
-	return same(a->hostname, b->hostname) && same(a->boot_id, b->boot_id) &&
-	    same(a->xen_version, b->xen_version) &&
-	    same(a->kernel, b->kernel) && same(a->virt_caps, b->virt_caps) &&
-	    same(a->scheduler, b->scheduler) &&
-	    same(a->rebooting, b->rebooting) &&
-	    same(a->xen_commandline, b->xen_commandline) &&
-	    same(a->stats, b->stats) && same(a->unmonitored, b->unmonitored) &&
+	return str_same(a->hostname, b->hostname) && str_same(a->boot_id, b->boot_id) &&
+	    str_same(a->xen_version, b->xen_version) &&
+	    str_same(a->kernel, b->kernel) && str_same(a->virt_caps, b->virt_caps) &&
+	    str_same(a->scheduler, b->scheduler) &&
+	    str_same(a->rebooting, b->rebooting) &&
+	    str_same(a->xen_commandline, b->xen_commandline) &&
+	    str_same(a->stats, b->stats) && str_same(a->unmonitored, b->unmonitored) &&
 	    a->starting == b->starting && a->cpus == b->cpus &&
 	    a->cpu_mhz == b->cpu_mhz && a->nodes == b->nodes &&
 	    a->mem_kb == b->mem_kb && a->free_kb == b->free_kb &&

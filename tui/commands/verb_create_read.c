@@ -23,7 +23,7 @@ joined(struct arena *a, const struct verb_call *call, const char *option)
 	char *text = NULL;
 	size_t i;
 
-	buf_init(&all, SIZE_MAX / 4);
+	buf_init(&all, BUF_UNLIMITED);
 	for (i = 0; (value = verb_call_value(call, option, i)) != NULL; i++)
 		buf_printf(&all, "%s%s", i > 0 ? "," : "", value);
 	if (i > 0)

@@ -1,8 +1,8 @@
 /* host remove: takes an empty host out of its cluster. */
 #include <stdio.h>
 
-#include "core/base/mem.h"
 #include "core/hosts/haleave.h"
+#include "core/hosts/hostentry.h"
 #include "core/hosts/leaving.h"
 #include "core/model/bootentry.h"
 #include "core/model/notice.h"
@@ -47,10 +47,13 @@ static int
 remove_entry(struct verb_result *out, const struct host *h,
     const struct model *m, struct err *err)
 {
-	char *change = x_asprintf("host.%s\n", h->name);
-	int rc = settings_plan_nodes(out, change, h->id, m, err);
+	struct buf change;
+	int rc;
 
-	x_free(change);
+	buf_init(&change, BUF_UNLIMITED);
+	hostentry_remove(&change, h->name);
+	rc = settings_plan_nodes(out, change.p, h->id, m, err);
+	buf_free(&change);
 	if (rc != 0)
 		return err_prefix(err,
 		    "cannot remove %s from the configuration", h->name);

@@ -2,8 +2,8 @@
 #include "tui/console/app_sheet.h"
 
 #include <stdio.h>
-#include <string.h>
 
+#include "core/base/str.h"
 #include "core/model/services.h"
 #include "tui/console/app_browser.h"
 #include "tui/console/app_cmd.h"
@@ -47,24 +47,15 @@ cmd_services(struct app *a)
 }
 
 static bool
-is_same_name(const char *a, const char *b)
-{
-	return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
-}
-
-static bool
 is_same_subject(const struct subject *a, const struct subject *b)
 {
 	return a->kind != 0 && a->kind == b->kind &&
-	    is_same_name(a->cluster, b->cluster) &&
-	    is_same_name(a->host, b->host) && is_same_name(a->vm, b->vm) &&
-	    is_same_name(a->pool, b->pool) &&
-	    is_same_name(a->template, b->template) &&
-	    is_same_name(a->volume, b->volume) &&
-	    is_same_name(a->backup, b->backup) &&
-	    is_same_name(a->store, b->store) &&
-	    is_same_name(a->setting, b->setting) &&
-	    is_same_name(a->file, b->file);
+	    str_same(a->cluster, b->cluster) && str_same(a->host, b->host) &&
+	    str_same(a->vm, b->vm) && str_same(a->pool, b->pool) &&
+	    str_same(a->template, b->template) &&
+	    str_same(a->volume, b->volume) && str_same(a->backup, b->backup) &&
+	    str_same(a->store, b->store) && str_same(a->setting, b->setting) &&
+	    str_same(a->file, b->file);
 }
 
 /* The cursor stays on its subject, wherever that row is now. */
@@ -86,7 +77,7 @@ fill_list(struct app *a)
 		}
 	listing_free(&old);
 	for (size_t i = 0; s->vm[0] != '\0' && i < s->table.n; i++)
-		if (is_same_name(s->table.rows[i].about.vm, s->vm))
+		if (str_same(s->table.rows[i].about.vm, s->vm))
 			s->row = i;
 	s->vm[0] = '\0';
 	app_browser_settle(s);

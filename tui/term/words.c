@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 void
 words_free(struct words *w)
@@ -51,12 +52,6 @@ words_offer(struct words *w, const char *prefix, size_t n,
 		words_add(w, candidate);
 }
 
-static int
-compare(const void *a, const void *b)
-{
-	return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 void
 words_sort(struct words *w)
 {
@@ -64,7 +59,7 @@ words_sort(struct words *w)
 
 	if (w->n < 2)
 		return;
-	qsort(w->v, w->n, sizeof *w->v, compare);
+	qsort(w->v, w->n, sizeof *w->v, str_compare);
 	for (size_t i = 1; i < w->n; i++)
 		if (strcmp(w->v[i], w->v[kept]) == 0)
 			x_free(w->v[i]);

@@ -25,12 +25,6 @@ struct wall_vm {
 	int64_t replica_ms; /* its age; INT64_MAX: it has none */
 };
 
-static bool
-is_bad(const struct vm *vm)
-{
-	return vm->conflict != CONFLICT_NONE || vm->state == VM_CRASHED;
-}
-
 /* Where several are on one host, as in a migration to itself, the main one. */
 static const struct vm_copy *
 copy_on(const struct vm *vm, uint32_t host)
@@ -166,7 +160,7 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 		const struct vm *vm = h->vms[i];
 
 		v[i] = (struct wall_vm){ .vm = vm, .copy = copy_on(vm,
-		    h->host->id), .bad = is_bad(vm),
+		    h->host->id), .bad = vm_troubled(vm),
 		    .replica_ms = replicaduty_age_ms(w->model, vm, MODEL_NONE) };
 		if (!v[i].bad)
 			v[i].alarm = alarms_about(w->alarms, vm->host, vm->id);

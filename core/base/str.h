@@ -1,0 +1,53 @@
+#ifndef CORE_STR_H
+#define CORE_STR_H
+
+#include <stdbool.h>
+#include <string.h>
+
+/* NULL is the same only as NULL. */
+static inline bool
+str_same(const char *a, const char *b)
+{
+	return a == b || (a != NULL && b != NULL && strcmp(a, b) == 0);
+}
+
+/* The rest of the text after its prefix; NULL if it has another. */
+static inline const char *
+str_after(const char *text, const char *prefix)
+{
+	size_t n = strlen(prefix);
+
+	return strncmp(text, prefix, n) == 0 ? text + n : NULL;
+}
+
+/* False for a text of NULL. */
+static inline bool
+str_begins(const char *text, const char *prefix)
+{
+	return text != NULL && str_after(text, prefix) != NULL;
+}
+
+/* After the last line, the text's end. */
+static inline const char *
+str_next_line(const char *line)
+{
+	line += strcspn(line, "\n");
+	return line + (*line == '\n');
+}
+
+static inline const char *
+str_base_name(const char *path)
+{
+	const char *slash = strrchr(path, '/');
+
+	return slash != NULL ? slash + 1 : path;
+}
+
+/* For qsort, of an array of strings. */
+static inline int
+str_compare(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+#endif
