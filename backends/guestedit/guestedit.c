@@ -6,13 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 
-static int
+static void
 add_replacement(struct buf *out, const char *with, const char *line,
     const regmatch_t match[2])
 {
-	int rc = 0;
-
-	for (; rc == 0 && *with != '\0'; with++) {
+	for (; *with != '\0'; with++) {
 		const regmatch_t *m = *with == '&' ? &match[0] : NULL;
 
 		if (with[0] == '\\' && with[1] == '1') {
@@ -20,12 +18,11 @@ add_replacement(struct buf *out, const char *with, const char *line,
 			with++;
 		}
 		if (m == NULL)
-			rc = buf_add(out, with, 1);
+			buf_add(out, with, 1);
 		else if (m->rm_so >= 0)
-			rc = buf_add(out, line + m->rm_so,
+			buf_add(out, line + m->rm_so,
 			    (size_t)(m->rm_eo - m->rm_so));
 	}
-	return rc;
 }
 
 /* `ending` is the line's newline, if it had one. -1: out is full. */
@@ -42,9 +39,8 @@ add_line(struct buf *out, const char *line, const char *ending,
 	     flags = REG_NOTBOL) {
 		if (rule->with == NULL)
 			return 0;
-		if (buf_add(out, line, (size_t)match[0].rm_so) != 0 ||
-		    add_replacement(out, rule->with, line, match) != 0)
-			return -1;
+		buf_add(out, line, (size_t)match[0].rm_so);
+		add_replacement(out, rule->with, line, match);
 		line += match[0].rm_eo;
 		search = rule->global && match[0].rm_eo > 0;
 	}

@@ -29,37 +29,29 @@ is_plain(const char *word, bool first)
 	return true;
 }
 
-static int
+static void
 quote_word(struct buf *out, const char *word)
 {
-	if (buf_puts(out, "'") != 0)
-		return -1;
-	for (;;) {
-		size_t n = strcspn(word, "'");
-
-		if (buf_add(out, word, n) != 0)
-			return -1;
-		if (word[n] == '\0')
-			return buf_puts(out, "'");
-		if (buf_puts(out, "'\\''") != 0)
-			return -1;
-		word += n + 1;
+	buf_puts(out, "'");
+	for (size_t n; word[n = strcspn(word, "'")] != '\0'; word += n + 1) {
+		buf_add(out, word, n);
+		buf_puts(out, "'\\''");
 	}
+	buf_printf(out, "%s'", word);
 }
 
 int
 quote_argv(struct buf *out, const char *const argv[])
 {
 	for (size_t i = 0; argv[i] != NULL; i++) {
-		if (i > 0 && buf_puts(out, " ") != 0)
-			return -1;
-		if (is_plain(argv[i], i == 0)) {
-			if (buf_puts(out, argv[i]) != 0)
-				return -1;
-		} else if (quote_word(out, argv[i]) != 0)
-			return -1;
+		if (i > 0)
+			buf_puts(out, " ");
+		if (is_plain(argv[i], i == 0))
+			buf_puts(out, argv[i]);
+		else
+			quote_word(out, argv[i]);
 	}
-	return 0;
+	return out->overflowed ? -1 : 0;
 }
 
 int
@@ -87,9 +79,8 @@ quote_for_login(struct buf *out, const char *const argv[])
 		buf_free(&line);
 		return quote_argv(out, argv);
 	}
-	rc = buf_puts(out, "exec sh -c 'eval \"exec $(printf %b \"$1\")\"' sh '");
-	if (rc == 0)
-		rc = quote_as_line(out, line.p, "\\0");
+	buf_puts(out, "exec sh -c 'eval \"exec $(printf %b \"$1\")\"' sh '");
+	quote_as_line(out, line.p, "\\0");
 	buf_free(&line);
-	return rc != 0 ? rc : buf_puts(out, "'");
+	return buf_puts(out, "'");
 }

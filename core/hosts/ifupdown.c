@@ -24,7 +24,6 @@ struct rewrite {
 	const char *nic, *bridge;
 	bool in_stanza; /* of the NIC */
 	bool found;
-	bool full;
 };
 
 struct line {
@@ -55,7 +54,7 @@ mentions(const char *line, const char *name)
 static void
 keep(struct rewrite *r, const struct line *l)
 {
-	r->full |= buf_printf(r->out, "%s\n", l->text) != 0;
+	buf_printf(r->out, "%s\n", l->text);
 }
 
 /* The bridge brings its port up. */
@@ -67,8 +66,7 @@ rewrite_start(struct rewrite *r, const struct line *l)
 			continue;
 		if (mentions(l->words[i], r->nic))
 			return false;
-		r->full |= buf_printf(r->out, "%s %s\n", l->words[0],
-			       l->words[i]) != 0;
+		buf_printf(r->out, "%s %s\n", l->words[0], l->words[i]);
 	}
 	return l->n < WORDS;
 }
@@ -81,16 +79,15 @@ rewrite_iface(struct rewrite *r, const struct line *l)
 	    !is_among(l->words[2], families) || !is_among(l->words[3], methods))
 		return false;
 	if (!r->found)
-		r->full |=
-		    buf_printf(r->out, "iface %s inet manual\n\nauto %s\n",
-			r->nic, r->bridge) != 0;
-	r->full |= buf_printf(r->out, "iface %s %s %s\n", r->bridge,
-		       l->words[2], l->words[3]) != 0;
+		buf_printf(r->out, "iface %s inet manual\n\nauto %s\n", r->nic,
+		    r->bridge);
+	buf_printf(r->out, "iface %s %s %s\n", r->bridge, l->words[2],
+	    l->words[3]);
 	if (!r->found)
-		r->full |= buf_printf(r->out,
-			       "\tbridge_ports %s\n\tbridge_hw %s\n"
-			       "\tbridge_stp off\n\tbridge_fd 0\n",
-			       r->nic, r->nic) != 0;
+		buf_printf(r->out,
+		    "\tbridge_ports %s\n\tbridge_hw %s\n"
+		    "\tbridge_stp off\n\tbridge_fd 0\n",
+		    r->nic, r->nic);
 	r->found = r->in_stanza = true;
 	return true;
 }
@@ -145,7 +142,7 @@ ifupdown_add_bridge(struct buf *out, const char *text, const char *nic,
 {
 	struct rewrite r = { .out = out, .nic = nic, .bridge = bridge };
 
-	while (*text != '\0' && !r.full) {
+	while (*text != '\0' && !out->overflowed) {
 		size_t n = strcspn(text, "\n");
 		char *line = x_strndup(text, n);
 		int rc = take_line(&r, line, err);
@@ -155,7 +152,7 @@ ifupdown_add_bridge(struct buf *out, const char *text, const char *nic,
 			return -1;
 		text += n + (text[n] == '\n');
 	}
-	if (r.full)
+	if (out->overflowed)
 		return err_set(err, ERR_REFUSED, "the file is too large");
 	if (!r.found)
 		return err_set(err, ERR_REFUSED, "there is no stanza for %s",

@@ -58,7 +58,7 @@ bootentry_warning(char *out, size_t size, const struct model *m, uint32_t host,
 {
 	enum { NAMES_MAX = 200 };
 	const struct host *h = model_host(m, host);
-	bool any = false, cut = false;
+	bool any = false;
 	struct buf names;
 
 	buf_init(&names, NAMES_MAX);
@@ -69,8 +69,7 @@ bootentry_warning(char *out, size_t size, const struct model *m, uint32_t host,
 		    (!moving && vm->host == host) ||
 		    bootentry_find(m, host, vm->name) == NULL)
 			continue;
-		cut |= buf_printf(&names, "%s%.64s", any ? ", " : "",
-			   vm->name) != 0;
+		buf_printf(&names, "%s%.64s", any ? ", " : "", vm->name);
 		any = true;
 	}
 	if (any)
@@ -78,7 +77,7 @@ bootentry_warning(char *out, size_t size, const struct model *m, uint32_t host,
 		    "When %s boots, xendomains starts a second copy of %s%s. "
 		    "Boot it without Xen first and remove these autostart "
 		    "entries.",
-		    h->name, names.p, cut ? " and more" : "");
+		    h->name, names.p, names.overflowed ? " and more" : "");
 	buf_free(&names);
 	if (any || h->health == HOST_LIVE ||
 	    !restores_guests(model_setup(m, host)))

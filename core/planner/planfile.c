@@ -9,6 +9,7 @@
 #include "core/config/ready.h"
 #include "core/planner/reorg_check.h"
 #include "core/planner/route.h"
+#include "core/xen/xledit.h"
 
 enum { WORDS_MAX = 2100, READY_S = 120 /* where it is not said */ };
 
@@ -28,72 +29,54 @@ const char *const planfile_verbs[] = {
 
 /* --- Writing ---------------------------------------------------------------- */
 
-static int
+static void
 put_name(struct buf *out, const char *lead, const char *name)
 {
-	bool plain = name[0] != '\0' && strpbrk(name, " \t\"\\#") == NULL;
-
-	if (buf_printf(out, "%s ", lead) != 0)
-		return -1;
-	if (plain)
-		return buf_puts(out, name);
-	if (buf_puts(out, "\"") != 0)
-		return -1;
-	for (const char *s = name; *s != '\0'; s++)
-		if (((*s == '"' || *s == '\\') && buf_puts(out, "\\") != 0) ||
-		    buf_add(out, s, 1) != 0)
-			return -1;
-	return buf_puts(out, "\"");
+	buf_printf(out, "%s ", lead);
+	if (name[0] != '\0' && strpbrk(name, " \t\"\\#") == NULL)
+		buf_puts(out, name);
+	else
+		xledit_quote(out, name);
 }
 
-static int
-put_ready(struct buf *out, const struct move *m, const struct fleet_vm *vm)
-{
-	if (m->gate && buf_printf(out, " ready %s within %d", vm->ready,
-	    (int)vm->ready_s) != 0)
-		return -1;
-	return m->kind == MOVE_START && vm->ready_must ?
-	    buf_puts(out, " else stop") : 0;
-}
-
-static int
+static void
 put_move(struct buf *out, size_t i, const struct move *m,
     const struct fleet *f)
 {
+	const struct fleet_vm *vm = &f->vms[m->vm];
 	char why[400];
 
-	if (buf_printf(out, "%zu %s", i + 1, planfile_verbs[m->kind]) != 0 ||
-	    put_name(out, "", f->vms[m->vm].name) != 0 ||
-	    (m->from != FLEET_NONE &&
-	    put_name(out, " from", f->hosts[m->from].name) != 0) ||
-	    (m->to != FLEET_NONE && put_name(out, m->kind == MOVE_START ?
-	    " on" : " to", f->hosts[m->to].name) != 0) ||
-	    put_ready(out, m, &f->vms[m->vm]) != 0)
-		return -1;
+	buf_printf(out, "%zu %s", i + 1, planfile_verbs[m->kind]);
+	put_name(out, "", vm->name);
+	if (m->from != FLEET_NONE)
+		put_name(out, " from", f->hosts[m->from].name);
+	if (m->to != FLEET_NONE)
+		put_name(out, m->kind == MOVE_START ? " on" : " to",
+		    f->hosts[m->to].name);
+	if (m->gate)
+		buf_printf(out, " ready %s within %d", vm->ready,
+		    (int)vm->ready_s);
+	if (m->kind == MOVE_START && vm->ready_must)
+		buf_puts(out, " else stop");
 	for (size_t k = 0; k < m->nafter; k++)
-		if (buf_printf(out, "%s %u", k == 0 ? " after" : "",
-		    m->after[k] + 1) != 0)
-			return -1;
+		buf_printf(out, "%s %u", k == 0 ? " after" : "",
+		    m->after[k] + 1);
 	reorg_move_why(why, sizeof why, m, f);
-	return buf_printf(out, "\t# %s\n", why);
+	buf_printf(out, "\t# %s\n", why);
 }
 
 int
 planfile_write(struct buf *out, const char *cluster, const struct goal *g,
     const struct reorg *r, const struct fleet *f)
 {
-	if (buf_puts(out, "plan 1\n") != 0 ||
-	    put_name(out, "cluster", cluster) != 0 ||
-	    buf_printf(out, "\ngoal %s", goal_infos[g->kind].word) != 0)
-		return -1;
+	buf_puts(out, "plan 1\n");
+	put_name(out, "cluster", cluster);
+	buf_printf(out, "\ngoal %s", goal_infos[g->kind].word);
 	for (size_t i = 0; i < g->n; i++)
-		if (put_name(out, "", g->names[i]) != 0)
-			return -1;
-	if (buf_puts(out, "\n") != 0)
-		return -1;
+		put_name(out, "", g->names[i]);
+	buf_puts(out, "\n");
 	for (size_t i = 0; i < r->n; i++)
-		if (put_move(out, i, &r->v[i], f) != 0)
-			return -1;
+		put_move(out, i, &r->v[i], f);
 	return buf_puts(out, "end\n");
 }
 

@@ -8,15 +8,13 @@
 int
 reorg_pack(struct buf *out, const struct reorg *r)
 {
-	if (buf_add(out, r, sizeof *r) != 0 ||
-	    buf_add(out, r->v, r->n * sizeof *r->v) != 0 ||
-	    buf_add(out, r->left, r->nleft * sizeof *r->left) != 0)
-		return -1;
+	buf_add(out, r, sizeof *r);
+	buf_add(out, r->v, r->n * sizeof *r->v);
+	buf_add(out, r->left, r->nleft * sizeof *r->left);
 	for (size_t i = 0; i < r->n; i++)
-		if (buf_add(out, r->v[i].after, r->v[i].nafter *
-		    sizeof *r->v[i].after) != 0)
-			return -1;
-	return 0;
+		buf_add(out, r->v[i].after, r->v[i].nafter *
+		    sizeof *r->v[i].after);
+	return out->overflowed ? -1 : 0;
 }
 
 struct bytes_left {

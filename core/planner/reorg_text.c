@@ -169,14 +169,12 @@ put_gate(struct buf *out, const struct move *m, const struct fleet *f)
 	    f->vms[m->vm].ready_must ? ", or no later starts" : "");
 }
 
-static int
+static void
 put_after(struct buf *out, const struct move *m)
 {
 	for (size_t i = 0; i < m->nafter; i++)
-		if (buf_printf(out, "%s%u", i == 0 ? ", after " :
-		    words_between(i, m->nafter), m->after[i] + 1) != 0)
-			return -1;
-	return 0;
+		buf_printf(out, "%s%u", i == 0 ? ", after " :
+		    words_between(i, m->nafter), m->after[i] + 1);
 }
 
 /* --- What is left --------------------------------------------------------------- */
@@ -437,7 +435,7 @@ count_refused(const struct reorg *r, const struct fleet *f, size_t move,
 }
 
 /* Why VMs do not go where they would else, or not live. */
-static int
+static void
 put_refused(struct buf *out, const struct reorg *r, const struct fleet *f,
     size_t move)
 {
@@ -450,12 +448,11 @@ put_refused(struct buf *out, const struct reorg *r, const struct fleet *f,
 
 		snprintf(more, sizeof more, n > 1 ? " and %ld more" : "",
 		    n - 1);
-		if (n > 0 && buf_printf(out, "  - %s does not take %s%s%s: "
-		    "%s\n", f->hosts[no->host].name, vm->name, more, no->cold ?
-		    "" : " live", no->why) != 0)
-			return -1;
+		if (n > 0)
+			buf_printf(out, "  - %s does not take %s%s%s: %s\n",
+			    f->hosts[no->host].name, vm->name, more,
+			    no->cold ? "" : " live", no->why);
 	}
-	return 0;
 }
 
 int
@@ -469,26 +466,24 @@ reorg_text(struct buf *out, const struct reorg *r, const struct fleet *f)
 		const struct move *m = &r->v[i];
 
 		reorg_move_why(why, sizeof why, m, f);
-		if (buf_printf(out, "%3zu ", i + 1) != 0 ||
-		    put_move(out, m, f) != 0 || put_after(out, m) != 0 ||
-		    put_gate(out, m, f) != 0 ||
-		    buf_printf(out, ": %s\n", why) != 0)
-			return -1;
+		buf_printf(out, "%3zu ", i + 1);
+		put_move(out, m, f);
+		put_after(out, m);
+		put_gate(out, m, f);
+		buf_printf(out, ": %s\n", why);
 	}
 	for (size_t i = 0; i < r->nleft; i++) {
 		const struct left *l = &r->left[i];
 
 		reorg_left_why(why, sizeof why, l, f);
-		if (buf_printf(out, "  - %s (priority %d) %s: %s\n",
+		buf_printf(out, "  - %s (priority %d) %s: %s\n",
 		    f->vms[l->vm].name, f->vms[l->vm].priority,
 		    l->why == LEFT_LATER ? "stays for now" :
 		    l->home ? "is not at home" : f->vms[l->vm].at == FLEET_NONE ||
 		    l->why == LEFT_SACRIFICED ? "does not run" : "is left",
-		    why) != 0)
-			return -1;
+		    why);
 	}
 	for (size_t i = 0; i < r->n; i++)
-		if (put_refused(out, r, f, i) != 0)
-			return -1;
-	return 0;
+		put_refused(out, r, f, i);
+	return out->overflowed ? -1 : 0;
 }

@@ -178,9 +178,8 @@ def_redact(struct buf *out, const char *text, size_t len)
 			continue;
 		}
 		instead = is_quote(text[from]) ? "\"***\"" : "***";
-		if (buf_add(out, text + done, from - done) != 0 ||
-		    buf_puts(out, instead) != 0)
-			return -1;
+		buf_add(out, text + done, from - done);
+		buf_puts(out, instead);
 		i = done = value_end(text, from, len);
 	}
 	return buf_add(out, text + done, len - done);
