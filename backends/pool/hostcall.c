@@ -150,14 +150,7 @@ hostcall_ask(struct taskrun *t, const char *host, const char *const *words,
 	    NULL;
 
 	if (s != NULL)
-		hostshell_send(s,
-		    &(struct hostshell_request){
-			.words = (const char *const *)routed,
-			.input = how.input,
-			.insist = how.insist,
-			.stall_ms = TOOL_STALL_MS + how.more_ms +
-			    how.bytes / HOSTCALL_BYTES_MS,
-			.lock = how.lock });
+		hostshell_send(s, (const char *const *)routed, how);
 	argvcopy_free(routed);
 	return s;
 }

@@ -26,19 +26,8 @@ int hostcall_begin(struct tool *tool, struct taskrun *t, const char *host,
 const char *hostcall(struct taskrun *t, const char *host,
     const char *const *words, struct err *err);
 
-/* A disk that is slower, in bytes per millisecond, counts as stalled. */
-enum { HOSTCALL_BYTES_MS = 1000 };
 /* How long a request is repeated while another change has its lock. */
 enum { HOSTCALL_LOCK_MS = 60 * 60 * 1000 };
-
-struct hostcall_how {
-	const char *input; /* or NULL */
-	bool insist;       /* a cancel waits for it */
-	int64_t bytes;     /* that it processes in silence */
-	int64_t more_ms;   /* of other silence */
-	/* It is released while the host zeroes or copies data. Or NULL. */
-	struct poollock *lock;
-};
 
 #define HOSTCALL_INSIST ((struct hostcall_how){ .insist = true })
 

@@ -161,33 +161,35 @@ put_line(struct buf *out, const char *text)
 }
 
 static int
-put_request(struct buf *out, const struct hostshell_request *r)
+put_request(struct buf *out, const char *const *words, const char *input)
 {
 	size_t n = 0;
 	int rc;
 
-	while (r->words[n] != NULL)
+	while (words[n] != NULL)
 		n++;
 	buf_printf(out, "%zu\n", n);
-	rc = put_line(out, r->input != NULL ? r->input : "");
+	rc = put_line(out, input != NULL ? input : "");
 	for (size_t i = 0; rc == 0 && i < n; i++)
-		rc = put_line(out, r->words[i]);
+		rc = put_line(out, words[i]);
 	return rc;
 }
 
 void
-hostshell_send(struct hostshell *s, const struct hostshell_request *r)
+hostshell_send(struct hostshell *s, const char *const *words,
+    struct hostcall_how how)
 {
 	struct buf text;
 
 	s->state = BROKEN;
-	s->lock = r->lock;
+	s->lock = how.lock;
 	s->complained = s->busy = false;
-	s->tool.insist = r->insist;
-	s->tool.stall_ms = r->stall_ms;
+	s->tool.insist = how.insist;
+	s->tool.stall_ms =
+	    TOOL_STALL_MS + how.more_ms + how.bytes / HOSTCALL_BYTES_MS;
 	tool_forget_errors(&s->tool);
 	buf_init(&text, REQUEST_MAX);
-	if (put_request(&text, r) != 0)
+	if (put_request(&text, words, how.input) != 0)
 		err_set(&s->why, ERR_USAGE, "the command is too long");
 	else if (tool_write(&s->tool, text.p, text.len, &s->why) == 0)
 		s->state = ANSWERING;

@@ -11,12 +11,16 @@ enum { HOSTSHELL_BUSY = 1 };
 
 struct hostshell;
 
-struct hostshell_request {
-	const char *const *words;
+/* A disk that is slower, in bytes per millisecond, counts as stalled. */
+enum { HOSTCALL_BYTES_MS = 1000 };
+
+struct hostcall_how {
 	const char *input; /* or NULL */
 	bool insist;       /* a cancel waits for it */
-	int64_t stall_ms;
-	struct poollock *lock; /* as in hostcall.h */
+	int64_t bytes;     /* that it processes in silence */
+	int64_t more_ms;   /* of other silence */
+	/* It is released while the host zeroes or copies data. Or NULL. */
+	struct poollock *lock;
 };
 
 /* One of that host that is alive and has no request, or else a new one with
@@ -25,7 +29,8 @@ struct hostshell *
 hostshell_on(struct hostexec to, const char *const *parts, struct err *err);
 
 /* Each request is followed by hostshell_finish, which reports any failure. */
-void hostshell_send(struct hostshell *s, const struct hostshell_request *r);
+void hostshell_send(struct hostshell *s, const char *const *words,
+    struct hostcall_how how);
 /* The answer's next line without its newline, until the next call; NULL after
  * the last, or after a failure. */
 const char *hostshell_line(struct hostshell *s);
