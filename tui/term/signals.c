@@ -141,10 +141,10 @@ signals_close(struct signals *s)
 static bool
 take(int signo)
 {
-	bool was = came[signo] != 0;
-
+	if (came[signo] == 0)
+		return false;
 	came[signo] = 0;
-	return was;
+	return true;
 }
 
 bool
