@@ -68,6 +68,9 @@ gap 'guard is not running'
 setsid "$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/log" 2>&1 &
 pid=$!
 pause=1 until_true 120 is_protected || fail "it is not protected: $(tail -n 5 "$tmp/log")"
+sed 's/name = "beta";/& reserve = "100 GiB";/' "$tmp/c.conf" >"$tmp/full.conf"
+deck 0 full list is:Unprotected
+says out '^db '
 deck 0 c metrics
 says out '^xendeck_vm_protected.*vm="db".* 1$'
 deck 0 c unprotect db --yes

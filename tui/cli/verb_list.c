@@ -251,7 +251,7 @@ list_session(struct session *s, const struct verb_call *call)
 		query_free(a.query);
 		return rc;
 	}
-	if (strstr(a.text, "unp") != NULL) /* is:unprotected needs free memory */
+	if (query_asks(a.query, QUERY_UNPROTECTED)) /* it needs free memory */
 		prospects_note_now(s->model);
 	if (a.json) {
 		rc = list_json(s, &a);
