@@ -46,16 +46,19 @@ input=/dev/null
 [ ! -e "$D/input" ] || input=$D/input
 exec 5<"$input"
 [ ! -e "$D/input" ] || rm -f "$D/input"
-# A redirection of the function call would only move the locks to other numbers.
-(
-	exec <"$D/pipe" 5<&- 8>&- 9>&-
-	store_output
-) &
-store=$!
+output=$D/out store=
+if [ -p "$D/pipe" ]; then
+	# A redirection of the function call would only move the locks to other numbers.
+	(
+		exec <"$D/pipe" 5<&- 8>&- 9>&-
+		store_output
+	) &
+	output=$D/pipe store=$!
+fi
 (
 	umask 022
 	exec setsid "$@"
-) <&5 >"$D/pipe" 2>&1 5<&- 8>&- 9>&- &
+) <&5 >>"$output" 2>&1 5<&- 8>&- 9>&- &
 child=$!
 exec 5<&-
 printf '%s\n' $child >"$D/pid"
@@ -66,9 +69,9 @@ status=$?
 { :; } >"$D/pid"
 
 # A daemon that the command left behind may hold the pipe for ever.
-for n in 1 2 3 4 5 6 7 8 9; do
-	kill -0 $store 2>/dev/null || break
-	sleep 0.0$n
+for n in ${store:+1 2 3 4 5 6 7 8 9}; do
+	kill -0 "$store" 2>/dev/null || break
+	sleep "0.0$n"
 done
 exec 9>&-
 # The file system may be full. An empty `status` counts as none.

@@ -55,6 +55,7 @@ static const char boot[] = ENVIRONMENT
 static const char main_text[] = ENVIRONMENT
 	"U=$1 S=$2 V=$3 R=$4 T=$5 P=$6 Q=$7 W=$8\n"
 	"late='it was abandoned before it arrived'\n"
+	"every=1\n"
 	"shift 8\n"
 	"umask 077\n"
 	"say() { printf '\\n%s %s\\n' \"$K\" \"$*\" || exit 1; }\n"
@@ -126,7 +127,7 @@ static const char main_text[] = ENVIRONMENT
 	"	exec 4<\"$D/out\" 5<\"$D/out\" 7<\"$D/alive\"\n"
 	"	n=0 f= k=1\n"
 	"	while :; do\n"
-	"		n=$((n + 1)) e=$f\n"
+	"		n=$((n + every)) e=$f\n"
 	"		[ ! -s \"$D/status\" ] || e=1\n"
 	"		if [ -s \"$D/out\" ] && { [ -n \"$e\" ] || grown; }; then\n"
 	"			cat <&4 || exit 1\n"
@@ -141,7 +142,7 @@ static const char main_text[] = ENVIRONMENT
 	"		[ $((n % 8)) != 0 ] || say beat\n"
 	"		c=1\n"
 	"		[ -z \"$k\" ] ||\n"
-	"		    { flock -E 9 -w 1 -s 7 2>/dev/null; c=$?; }\n"
+	"		    { flock -E 9 -w $every -s 7 2>/dev/null; c=$?; }\n"
 	"		case $c in\n"
 	"		0)	f=2 ;;\n"
 	"		9)	;;\n"
@@ -217,9 +218,13 @@ static const char verbs[] =
 	/* On the console's own machine this shell is told to end when that does. What
 	 * counts as begun must have its keeper all the same. */
 	"	trap : TERM\n"
-	"	mkfifo \"$D/pipe\" && printf '' >\"$D/out\" &&\n"
-	"	    printf '' >\"$D/begun\" || undo \"$B is full\"\n"
 	"	shift 6\n"
+	/* These print a few lines and no progress, so they need no pipe. */
+	"	case \"$1 $2\" in\n"
+	"	'xl create' | 'xl unpause') every=8 ;;\n"
+	"	*) mkfifo \"$D/pipe\" ;;\n"
+	"	esac && printf '' >\"$D/out\" &&\n"
+	"	    printf '' >\"$D/begun\" || undo \"$B is full\"\n"
 	/* Nothing may be said before: whoever speaks to nobody ends. */
 	"	setsid sh -c \"$Q\" xendeck-run \"$D\" \"$B\" \"$@\""
 	" </dev/null >/dev/null 2>&1 &\n"
@@ -267,9 +272,10 @@ static const char verbs[] =
 	"forget() {\n"
 	"	for i; do\n"
 	"		name \"$i\"\n"
-	"		[ ! -d \"$D\" ] || [ ! -s \"$D/status\" ] ||\n"
-	"		    rm -rf \"$D\"\n"
+	"		shift\n"
+	"		[ ! -s \"$D/status\" ] || set -- \"$@\" \"$D\"\n"
 	"	done\n"
+	"	[ $# = 0 ] || rm -rf \"$@\"\n"
 	"	say ok\n"
 	"}\n"
 
