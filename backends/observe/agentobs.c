@@ -481,8 +481,8 @@ agent_awaited(const struct observer *o, struct mono *since)
 	const struct agent *a = (const struct agent *)(const void *)o;
 
 	*since = a->heard;
-	if (a->frames < 2)
-		return a->greeted ? "the agent's metrics" : "the agent to start";
+	if (a->frames < (o->terms.calm_ms > 0 ? 1 : 2))
+		return a->greeted ? "the agent's report" : "the agent to start";
 	*since = a->first_frame;
 	return a->has_defs || mono_diff_ms(a->heard, a->first_frame) > DEFS_MS ?
 	    NULL : "the guest files";

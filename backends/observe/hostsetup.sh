@@ -71,6 +71,12 @@ device_id() {
 	fact id "$1" "${v:+$v${part:+-part$part}}"
 }
 
+device_ids() { # PATH...
+	${limit:+timeout -s KILL 5} stat -Lc '%t %T %n' -- "$@" | while read -r major minor node; do
+		[ "$major" = 0 ] || device_id "$node" "/sys/dev/block/$((0x$major)):$((0x$minor))"
+	done
+}
+
 # The guests' own interfaces come and go with them, and are left out. Tests
 # set LINKS_ROOT.
 links() {
@@ -147,10 +153,14 @@ host_facts() {
 		/dev/drbd/by-res/*) [ ! -b "$path/0" ] || real=$(readlink -f "$path/0") ;;
 		esac
 		[ "$real" = "$path" ] || fact real "$path" "$real"
+		{ [ -z "$limit" ] && [ -b "$path" ]; } || continue
+		if [ -d "/sys/class/block/${real#/dev/}" ]; then
+			device_id "$path" "/sys/class/block/${real#/dev/}"
+		else
+			device_ids "$path"
+		fi
 	done
-	${limit:+timeout -s KILL 5} stat -Lc '%t %T %n' -- "$@" | while read -r major minor path; do
-		[ "$major" = 0 ] || device_id "$path" "/sys/dev/block/$((0x$major)):$((0x$minor))"
-	done
+	[ -z "$limit" ] || device_ids "$@"
 	return 0
 } 2>/dev/null
 

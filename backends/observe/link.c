@@ -23,6 +23,7 @@ enum {
 	REFUSED_PAUSE_MS = 300000,
 	UNTRUSTED_PAUSE_MS = 60000, /* `xendeck trust` may come any moment */
 	STEADY_MS = 30000,          /* working so long forgives failures */
+	CALM_AGENT_MS = 2500,
 	ANSWER_MS = 25000,          /* to what was asked */
 };
 
@@ -453,6 +454,18 @@ cb_failed(void *arg, enum observer_fault fault, const char *why)
 
 /* --- Steps ---------------------------------------------------------------- */
 
+/* An agent keeps its first interval, but reports changes and looks at once. */
+static int
+refresh_ms(const struct link *l)
+{
+	int64_t ms = l->terms.calm_ms / 2;
+
+	if (!l->terms.brief || l->observer_ops != &observer_agent ||
+	    ms < l->refresh_ms)
+		return l->refresh_ms;
+	return ms < CALM_AGENT_MS ? (int)ms : CALM_AGENT_MS;
+}
+
 static void
 start_observer(struct link *l)
 {
@@ -466,7 +479,7 @@ start_observer(struct link *l)
 
 	l->phase = LINK_PHASE_STARTING;
 	l->observer = l->observer_ops->open(l->transport, &l->told,
-	    l->refresh_ms, &cb, l, l->now);
+	    refresh_ms(l), &cb, l, l->now);
 	l->observer->terms = l->terms;
 }
 

@@ -29,6 +29,8 @@ shelldefs_command(struct shellobs *o)
 	struct buf b;
 	size_t n = 2;
 
+	if (o->base.terms.brief && o->defs.files == NULL)
+		argv[1] = "once";
 	while (n < sizeof argv / sizeof argv[0] - 1 &&
 	    (dir = strtok_r(rest, " ", &rest)) != NULL)
 		argv[n++] = dir;

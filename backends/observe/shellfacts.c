@@ -51,6 +51,7 @@ struct facts {
 	struct entry **v; /* by domid */
 	size_t n, cap;
 	bool begun;       /* the first sync is done */
+	bool rests;
 	struct mono held; /* no `xl list -l` before then */
 };
 
@@ -215,27 +216,28 @@ wants_config(const struct entry *e)
 	return e->complete_name && !e->configured && e->domid != 0;
 }
 
+void
+facts_rest(struct facts *f, bool rests)
+{
+	f->rests = rests;
+}
+
 /* dom0 has no entries of interest. */
 static bool
-wants_store(const struct entry *e)
+wants_store(const struct facts *f, const struct entry *e)
 {
-	return e->complete_name && e->domid != 0;
+	return e->complete_name && e->domid != 0 && (!f->rests || e->may_serve);
 }
 
 static bool
-wants_disks(const struct entry *e)
-{
-	return wants_config(e) && wants_store(e);
-}
-
-static bool
-is_due(const struct entry *e, enum facts_kind kind, struct mono now)
+is_due(const struct facts *f, const struct entry *e, enum facts_kind kind,
+    struct mono now)
 {
 	if (kind == FACTS_DISKS)
-		return wants_disks(e) && mono_reached(e->disks_due, now);
+		return wants_config(e) && mono_reached(e->disks_due, now);
 	if (kind == FACTS_CONFIG)
 		return wants_config(e) && mono_reached(e->config_due, now);
-	return wants_store(e) && mono_reached(e->store_due, now) &&
+	return wants_store(f, e) && mono_reached(e->store_due, now) &&
 	    (e->stores < STORES) == (kind == FACTS_STORE);
 }
 
@@ -252,7 +254,7 @@ facts_next(struct facts *f, struct mono now)
 		for (size_t i = 0; i < f->n && w.n < most; i++) {
 			const struct entry *e = f->v[i];
 
-			if (!is_due(e, order[k], now) ||
+			if (!is_due(f, e, order[k], now) ||
 			    (w.n > 0 && e->may_serve != w.may_serve))
 				continue;
 			w.kind = order[k];
@@ -270,11 +272,11 @@ facts_deadline(const struct facts *f, struct mono *deadline)
 	for (size_t i = 0; i < f->n; i++) {
 		const struct entry *e = f->v[i];
 
-		if (wants_store(e))
+		if (wants_store(f, e))
 			mono_lower(deadline, e->store_due);
 		if (wants_config(e))
 			mono_lower(deadline, e->config_due);
-		if (wants_disks(e))
+		if (wants_config(e))
 			mono_lower(deadline, e->disks_due);
 	}
 }

@@ -38,6 +38,8 @@ struct facts_want {
 	bool may_serve;
 };
 struct facts_want facts_next(struct facts *f, struct mono now);
+/* While it rests, it wants no addresses, VNC ports or start times. */
+void facts_rest(struct facts *f, bool rests);
 /* When facts_next will want something. */
 void facts_deadline(const struct facts *f, struct mono *deadline);
 

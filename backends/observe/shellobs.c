@@ -285,6 +285,10 @@ take_monitor(struct shellobs *o, const char *line, size_t n)
 {
 	static const char arrow[] = " -> ";
 
+	if (n > 6 && memcmp(line, "clock ", 6) == 0) {
+		shellobs_clock(o, line, n);
+		return;
+	}
 	if (n == 8 && memcmp(line, "monitors", 8) == 0) {
 		o->monitors.all = true;
 		return;
@@ -336,13 +340,10 @@ take_hello(struct shellobs *o, const struct shell_answer *a)
 	const char *p = a->out, *line;
 	size_t n = a->n, len;
 
-	while (scan_line(&p, &n, &line, &len)) {
+	while (scan_line(&p, &n, &line, &len))
 		if (len > sizeof key && memcmp(line, key, sizeof key - 1) == 0)
 			utf8_clean(o->boot_id, sizeof o->boot_id,
 			    line + sizeof key - 1, len - sizeof key + 1);
-		else
-			shellobs_clock(o, line, len);
-	}
 	o->ready = true;
 	o->list_due = o->now;
 }
@@ -455,6 +456,7 @@ shellobs_tick(struct observer *base, struct mono now)
 	if (!o->greeting)
 		shell_run(o->fast, ASK_HELLO, shellpace_list_limit_s(o), "hello");
 	o->greeting = true;
+	facts_rest(o->facts, shellpace_rests(o));
 	shelltools_tick(o);
 	tick_fast(o);
 	if (o->failed || !o->ready)

@@ -54,6 +54,13 @@ shellpace_next_list(const struct shellobs *o)
 }
 
 bool
+shellpace_rests(const struct shellobs *o)
+{
+	return o->base.terms.brief && o->base.terms.calm_ms > 0 &&
+	    o->defs.stage == DEFS_REPORTED;
+}
+
+bool
 shellpace_is_occupied(const struct shellobs *o)
 {
 	return o->slow.busy && o->slow.shell == NULL;

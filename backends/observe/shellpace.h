@@ -22,5 +22,7 @@ void shellpace_soon(struct shellobs *o);
 /* Whether a slow command runs in the only shell. */
 bool shellpace_is_occupied(const struct shellobs *o);
 struct mono shellpace_split_due(const struct shellobs *o);
+/* A calm shell command has its first full report. */
+bool shellpace_rests(const struct shellobs *o);
 
 #endif

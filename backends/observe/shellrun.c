@@ -44,7 +44,7 @@ struct shell {
 	struct command queue[QUEUE_MAX];
 	size_t first, count; /* the first one is running, when running */
 	bool running;
-	struct mono late;    /* for the running command */
+	struct mono kill, late; /* for the running command */
 	int status;
 	char why[SAID_MAX];
 };
@@ -178,6 +178,7 @@ start(struct shell *s, struct mono now)
 	s->t->ops->write(s->c, line.p, line.len);
 	buf_free(&line);
 	s->running = true;
+	s->kill = mono_add_ms(now, c->limit_s * INT64_C(1000));
 	s->late = mono_add_ms(now, shell_limit_s(s) * INT64_C(1000));
 }
 
@@ -297,6 +298,10 @@ shell_tick(struct shell *s, struct mono now)
 	start(s, now);
 	if (s->c == NULL)
 		return SHELL_ENDED;
+	if (s->running && mono_reached(s->kill, now)) {
+		s->kill = MONO_NEVER;
+		s->t->ops->write(s->c, "\n", 1);
+	}
 	if (s->running && mono_reached(s->late, now))
 		return SHELL_SILENT;
 	return SHELL_OPEN;
@@ -306,5 +311,5 @@ void
 shell_deadline(const struct shell *s, struct mono *deadline)
 {
 	if (s->running)
-		mono_lower(deadline, s->late);
+		mono_lower(deadline, mono_before(s->kill, s->late) ? s->kill : s->late);
 }

@@ -12,10 +12,10 @@
 
 enum {
 	SHELL_ANSWER_MAX = 16 * 1024 * 1024, /* bytes of one answer */
-	SHELL_FAST_S = 12, /* time for one command, enforced over there, */
+	SHELL_FAST_S = 12, /* time for one command, until it is killed, */
 	SHELL_LOADED_S = 30, /* for a host that may be slow, */
 	SHELL_SLOW_S = 40, /* where waiting harms nobody */
-	SHELL_GRACE_S = 3, /* and so much later over here */
+	SHELL_GRACE_S = 3, /* and then for its shell to report that */
 };
 
 struct shell_answer {

@@ -4,8 +4,9 @@
  * shell ends at the end of its input; xentop and xenstore-watch run beside a
  * reader of the channel's input which ends them when that ends.
  *
- * A command may hang (xenstored does), so each has a time limit, over there as
- * well as over here.
+ * A command may hang (xenstored does), so each has a time limit. A tool is
+ * killed when the shell's input ends or brings an empty line, which saves a
+ * timeout(1) for each. Under sudo, which cannot pass KILL on, it needs one.
  *
  * Right to sudo may mean any command or a few named tools. With the former a
  * whole shell runs as root; with the latter each tool is prefixed. Its -l asks
@@ -87,42 +88,46 @@ static const char functions[] =
 	"S=$1\n"
 	"T=\n"
 	"N='\n'\n"
-	/* sudo can pass TERM on to the tool, but not KILL. */
-	"if command -v timeout >/dev/null; then\n"
-	"	T='timeout -s KILL'\n"
-	"	[ -z \"$S\" ] || T=timeout\n"
-	"fi\n"
-	"exec 3>&1\n"
+	"! command -v timeout >/dev/null || T=timeout\n"
+	"exec 3>&1 4<&0\n"
 	"run() {\n"
 	"	printf '%s<\\n' \"$K\"\n"
 	"	e=\n"
 	"	case $1 in\n"
 	"	stats) stats 2>/dev/null ;;\n"
-	"	x) e=$(shift; exec ${T:+$T $L} $S \"$@\" </dev/null 2>&1 >&3 3>&-) ;;\n"
 	"	*) e=$(\"$@\" </dev/null 2>&1 >&3 3>&-) ;;\n"
 	"	esac\n"
 	"	r=$?\n"
 	"	printf '\\n%s>%d\\n%.2000s\\n%s.\\n' \"$K\" $r \"$e\" \"$K\"\n"
 	"}\n"
-	"x() { ${T:+$T $L} $S \"$@\"; }\n"
+	"x() {\n"
+	"	[ -z \"$S\" ] || { ${T:+$T $L} $S \"$@\" 4<&-; return; }\n"
+	"	\"$@\" 4<&- &\n"
+	"	tool=$!\n"
+	"	{ read -r _; kill -s KILL $tool; } <&4 >/dev/null 2>&1 &\n"
+	"	{ wait $tool; r=$?; kill -s KILL $!; wait $!; } 2>/dev/null\n"
+	"	return $r\n"
+	"}\n"
 	"clock() {\n"
 	"	read -r u l </proc/uptime\n"
 	"	echo \"clock $u $(date +%s)\"\n"
 	"}\n"
 	"hello() {\n"
-	"	clock\n"
 	"	read -r b </proc/sys/kernel/random/boot_id\n"
 	"	echo \"boot_id $b\"\n"
 	"}\n"
-	/* See monitors.h. Only root sees them all, and those of libvirt nobody. */
+	/* See monitors.h. Only root sees them all, and those of libvirt nobody.
+	 * The same grep reads the time of the boot, which saves a date(1). */
 	"monitors() {\n"
 	"	set --\n"
-	"	c=$(grep -sHxE 'xl|xendomains' /proc/[0-9]*/comm)\n"
+	"	c=$(grep -sHxE 'xl|xendomains|btime [0-9]+' /proc/[0-9]*/comm"
+	" /proc/stat)\n"
 	"	[ $? -le 2 ] || return\n"
+	"	case $c in */stat:*) echo \"clock 0.0 ${c##* }\" ;; esac\n"
 	"	for p in $c; do\n"
 	"		case $p in\n"
 	"		*:xl) set -- \"$@\" \"${p%/*}/fd/1\" ;;\n"
-	"		*) echo xendomains ;;\n"
+	"		*:xendomains) echo xendomains ;;\n"
 	"		esac\n"
 	"	done\n"
 	"	boot_folders\n"
@@ -167,8 +172,9 @@ static const char functions[] =
 	"	done\n"
 	"	printf '%s' \"$t\"\n"
 	"}\n"
-	/* $1 is the sum of the last answer, then directories. The files' sizes,
-	 * dates and paths, an empty line, and their bytes one after the other.
+	/* $1 is the sum of the last answer, or "once" if no sum is wanted, then
+	 * directories. The files' sizes, dates and paths, an empty line, and
+	 * their bytes one after the other.
 	 * Whoever is no root reads what everybody may. */
 	"defs() {\n"
 	"	w=$1\n"
@@ -198,8 +204,9 @@ static const char functions[] =
 	"	done\n"
 	"	s=\n"
 	"	[ $# -eq 0 ] || s=$(stat -L -c '%s %Y %n' -- \"$@\") || return\n"
-	"	k=0\n"
-	"	[ -z \"$m$s\" ] || k=$(echo \"$m$s\" | cksum) || return\n"
+	"	k=${#m}+${#s}\n"
+	"	[ -z \"$m$s\" ] || [ \"$w\" = once ] ||\n"
+	"	    k=$(echo \"$m$s\" | cksum) || return\n"
 	"	echo \"sum $k\"\n"
 	"	[ \"$k\" != \"$w\" ] || return 0\n"
 	"	set --\n"

@@ -32,13 +32,13 @@ void script_argv(const char *argv[SCRIPT_ARGS], enum script_kind kind,
  *     TOKEN<  (newline)  what the command printed
  *     TOKEN>STATUS  (newline)  the start of what it said on stderr
  *     TOKEN.
- * and after $L seconds ends a tool with status 124 or 137.
+ * An empty line, sent after $L seconds, ends a tool with status 124 or 137.
  * The token must not be known to whoever can make a command print things.
  *
  *   x TOOL ARGS...        one of Xen's tools, with sudo and a time limit
- *   hello                 "clock UPTIME WALL_S", "boot_id UUID"
+ *   hello                 "boot_id UUID"
  *   monitors              "... -> LOG" for each VM's, then "monitors" when
- *                         these are all
+ *                         these are all; also "clock 0.0 WALL_S"
  *   info                  "clock UPTIME WALL_S", then xl info
  *   topology              xl info -n, xl cpupool-list, xl cpupool-list -c
  *   stats                 "UPTIME LOAD1", then "sysfs" and device counters

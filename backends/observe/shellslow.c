@@ -23,6 +23,7 @@ enum {
 	INFO_MS = 60000,
 	INFO_AFTER_MS = 2500, /* once more, when memory has come to rest */
 	INFO_GAP_MS = 1000,
+	INFO_REST_MS = 10000,
 	ALL_MS = 600000,
 	HOLD_MS = 60000,      /* after a command that hung */
 	RETRY_MS = 10000,
@@ -52,16 +53,17 @@ limit_s(const struct shellobs *o)
 
 /* --- xl info -------------------------------------------------------------- */
 
-static bool
+static struct mono
 info_due(const struct shellobs *o)
 {
 	const struct shell_info *i = &o->info;
+	struct mono gap = mono_add_ms(i->asked,
+	    shellpace_rests(o) ? INFO_REST_MS : INFO_GAP_MS);
 
-	if (!o->list.valid || (i->asked.ns != 0 &&
-	    mono_diff_ms(o->now, i->asked) < INFO_GAP_MS))
-		return false;
-	return i->asked.ns == 0 || i->list_mem_kb != o->list.mem_kb ||
-	    mono_reached(i->again, o->now);
+	if (i->asked.ns == 0)
+		return o->now;
+	return i->list_mem_kb != o->list.mem_kb || mono_before(i->again, gap) ?
+	    gap : i->again;
 }
 
 static void
@@ -260,8 +262,8 @@ ask_next(struct shellobs *o)
 	if (o->slow.dmesg) { /* somebody waits for it */
 		o->slow.dmesg = false;
 		ask(o, ASK_XL_DMESG, "x xl dmesg");
-	} else if (info_due(o)) {
-		bool first = o->info.asked.ns == 0; /* hello has read the clock */
+	} else if (mono_reached(info_due(o), o->now)) {
+		bool first = o->info.asked.ns == 0; /* monitors has read the clock */
 		bool moving = !first && o->info.list_mem_kb != o->list.mem_kb;
 
 		o->info.asked = o->now;
@@ -484,7 +486,7 @@ shellslow_deadline(const struct shellobs *o, struct mono *deadline)
 	facts_deadline(o->facts, &want);
 	mono_lower(&want, o->slow.all_due);
 	mono_lower(&want, o->defs.wants_setup ? o->now : o->defs.due);
-	mono_lower(&want, o->info.again);
+	mono_lower(&want, info_due(o));
 	mono_lower(&want, o->slow.dmesg ? o->now : topology_due(o));
 	if (want.ns < o->slow.retry.ns)
 		want = o->slow.retry;

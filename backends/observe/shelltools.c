@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "backends/observe/shellobs.h"
+#include "backends/observe/shellpace.h"
 #include "core/base/mem.h"
 
 enum { TOP_MIN_S = 3 }; /* each block costs a slow dom0 half a second */
@@ -107,22 +108,24 @@ shelltools_init(struct shellobs *o)
 }
 
 /* Both wait for the shell: what keeps it from starting would keep them. A brief
- * visit needs xentop only for the counters that sysfs lacks, and one for storage
+ * visit needs xentop only for the counters that sysfs lacks, and a calm one
  * not even for those. */
 static bool
 wants_top(const struct shellobs *o)
 {
 	return o->ready && (!o->base.terms.brief || o->top.c != NULL ||
-	    (o->trouble[TROUBLE_SYSFS] != NULL &&
-	    o->base.terms.logins[0] == '\0'));
+	    (o->trouble[TROUBLE_SYSFS] != NULL && !o->emitted &&
+	    o->base.terms.calm_ms == 0));
 }
 
 /* Most brief visits are over before a watch has paid for its channel. */
 static bool
 wants_watch(const struct shellobs *o)
 {
-	return o->ready && (!o->base.terms.brief ||
-	    (o->seq > 2 && mono_reached(o->first_by, o->now)));
+	uint64_t lists = shellpace_rests(o) ? 6 : 2;
+
+	return o->ready && (!o->base.terms.brief || o->watch.c != NULL ||
+	    (o->seq > lists && mono_reached(o->first_by, o->now)));
 }
 
 void

@@ -825,7 +825,9 @@ list_hangs(void **state)
 
 	(void)state;
 	fakedom0_start(&d);
-	fakedom0_file(&d, "xl_list_-v.sh", "[ ! -e \"$FAKE/listed\" ] || " HANGS
+	/* The subshell outlives the kill, as a process in the kernel would. */
+	fakedom0_file(&d, "xl_list_-v.sh",
+	    "[ ! -e \"$FAKE/listed\" ] || (" HANGS ")\n"
 	    ": >\"$FAKE/listed\"; cat \"$FAKE/xl_list_-v\"\n");
 	d.speed = 0; /* the first list takes no time */
 	fakedom0_observe(&d, 1000);
@@ -835,6 +837,29 @@ list_hangs(void **state)
 	assert_int_equal(d.fault, OBSERVER_SILENT);
 	assert_non_null(strstr(d.why, "\"xl list -v\" on gamma gave no "
 	    "answer within 15 s"));
+	fakedom0_stop(&d);
+}
+
+static bool
+list_has_begun(const struct fakedom0 *d)
+{
+	return fakedom0_calls(d, "xl_list_-v") > 0;
+}
+
+static void
+a_late_tool_is_killed(void **state)
+{
+	struct fakedom0 d;
+
+	(void)state;
+	fakedom0_start(&d);
+	fakedom0_file(&d, "xl_list_-v.sh", HANGS);
+	d.speed = 0;
+	fakedom0_observe(&d, 1000);
+	assert_true(fakedom0_until(&d, list_has_begun));
+	d.now = mono_add_ms(d.now, 30000);
+	assert_true(fakedom0_until(&d, has_failed));
+	assert_non_null(strstr(d.why, "gave no answer within 30 s"));
 	fakedom0_stop(&d);
 }
 
@@ -1255,6 +1280,7 @@ main(void)
 		cmocka_unit_test(not_root),
 		cmocka_unit_test(list_timed_out),
 		cmocka_unit_test(list_hangs),
+		cmocka_unit_test(a_late_tool_is_killed),
 		cmocka_unit_test(no_shell),
 		cmocka_unit_test(sudo_for_single_tools),
 		cmocka_unit_test(sudo_for_everything),

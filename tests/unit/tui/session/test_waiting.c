@@ -17,9 +17,10 @@
 #include "tui/session/preflight.h"
 #include "tui/session/session.h"
 
+/* The subshell outlives a kill, as a process in the kernel would. */
 #define GATED(output)                                                          \
 	": >\"$FAKE/gate\"\n"                                                  \
-	"while [ -e \"$FAKE/gate\" ]; do sleep 0.02; done\n"                   \
+	"(while [ -e \"$FAKE/gate\" ]; do sleep 0.02; done)\n"                 \
 	"cat \"$FAKE/" output "\"\n"
 
 enum { SKIP_MS = 5000 };
