@@ -195,6 +195,9 @@ bool jobs_take(struct jobs *j, struct job_effect *e);
 
 /* --- Looking --- */
 
+/* Whether the job can do without regular polls now. */
+bool jobs_is_calm(const struct jobs *j, const struct job *job,
+    const struct model *m);
 size_t jobs_count(const struct jobs *j);
 const struct job *jobs_at(const struct jobs *j, size_t i); /* oldest first */
 const struct job *jobs_find(const struct jobs *j, uint64_t id); /* or NULL */

@@ -160,8 +160,8 @@ jobs_outcome_written(struct jobs_at *a, const char *error, struct mono now)
 	}
 	if (a->s->state == STEP_ENDING)
 		jobs_set_state(a, a->s->result, now);
-	if (error == NULL && may_forget(a))
-		jobs_do(a, JOB_FORGET);
+	if (error == NULL)
+		jobs_forget(a, may_forget(a));
 }
 
 /* What could not be written is written once more. */

@@ -41,3 +41,47 @@ jobs_look(struct jobs_at *a, const struct jobs_turn *t, uint32_t host,
 	mono_lower(t->deadline, mono_add_ms(*asked, LOST_MS));
 	return false;
 }
+
+/* Whether a look is under way, or has come since the release was last tried. */
+static bool
+awaits_look(const struct jobs *j, const struct job *job, const struct model *m)
+{
+	const struct jobs_run *r = &jobs_node_find(j, job->id)->runs[1];
+	struct mono tried = MONO_NEVER;
+
+	if (job->steps[1].state == STEP_WAITING && r->vain.ns != MONO_NEVER.ns)
+		tried = mono_add_ms(r->again, -JOBS_WAIT_MS);
+	for (uint32_t i = 0; i < j->conf->nhosts; i++) {
+		const struct host *h = model_host(m, i);
+
+		if (h->health == HOST_LIVE && (mono_before(tried, h->last) ||
+		    mono_before(h->looked, j->asked[i])))
+			return true;
+	}
+	return false;
+}
+
+/* A storage step asks the hosts itself. The start of one VM asks for its looks,
+ * and needs polls only if those have left it waiting. */
+bool
+jobs_is_calm(const struct jobs *j, const struct job *job, const struct model *m)
+{
+	bool starts = job->nsteps == 2 && job->steps[0].plan.req.op == REQ_START &&
+	    job->steps[1].plan.req.op == REQ_RELEASE;
+	bool works = job->state == JOB_NOTING, waits = false;
+
+	if (starts && awaits_look(j, job, m))
+		return true;
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct job_step *step = &job->steps[i];
+
+		waits |= step->state == STEP_WAITING;
+		if (step->state == STEP_WAITING || step_over(step))
+			continue;
+		if (step->state == STEP_SETTLING ||
+		    (!starts && step->plan.req.op != REQ_TASK))
+			return false;
+		works = true;
+	}
+	return works || !waits;
+}

@@ -59,6 +59,7 @@ struct jobs_run {
 	bool replay;             /* its output will come from the beginning */
 	bool second;             /* it failed once and is tried once more */
 	bool held;               /* it waited because of jobs_is_held_up */
+	bool kept;               /* its record goes with that of its release */
 	bool ahead;              /* others were asked before it was its turn */
 	unsigned absent;         /* how often it had never begun */
 	struct mono vain;        /* WAITING in vain since; MONO_NEVER: not */
@@ -170,6 +171,8 @@ bool jobs_look(struct jobs_at *a, const struct jobs_turn *t, uint32_t host,
     struct mono since);
 
 /* jobs_release.c: REQ_RELEASE */
+/* Its outcome is in the journal; own: its record on the host may go. */
+void jobs_forget(struct jobs_at *a, bool own);
 bool jobs_releases(const struct jobs_at *a);
 bool jobs_undoes(const struct jobs_at *a); /* it takes the domain away */
 bool jobs_is_made(const struct jobs_at *a); /* what it is to let run */

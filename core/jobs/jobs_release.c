@@ -97,3 +97,20 @@ jobs_undo(struct jobs_at *a, const struct jobs_turn *t, const struct err *err,
 	mono_lower(t->deadline, t->now);
 	return true;
 }
+
+/* The record of a start waits for its release, which would otherwise find the
+ * host's shell busy and open another. */
+void
+jobs_forget(struct jobs_at *a, bool own)
+{
+	if (jobs_releases(a) && a->i > 0 && a->r[-1].kept) {
+		struct jobs_at start = jobs_step_at(a->j, a->n, a->i - 1);
+
+		start.r->kept = false;
+		jobs_do(&start, JOB_FORGET);
+	}
+	a->r->kept = own && a->i + 1 < a->n->job->nsteps &&
+	    a->s[1].plan.req.op == REQ_RELEASE && !step_over(&a->s[1]);
+	if (own && !a->r->kept)
+		jobs_do(a, JOB_FORGET);
+}

@@ -9,12 +9,12 @@
 #   verb     all of the verb: connecting, the first answer of every host, what it
 #            asks them, the journal
 #
-# A run of xendeck's costs the host about a dozen small processes, beside the command
+# A run of xendeck's costs the host about ten small processes, beside the command
 # and before it; a start is two runs, since a VM is made paused and let run when no
 # host has it.  That is next to nothing where a process takes half a millisecond, and
 # most of the difference on an emulated host: what one takes there is printed.
 #
-# act.sh BUILD; ROUNDS=3 MIGRATIONS=2 (0: none)
+# act.sh BUILD; ROUNDS=3 MIGRATIONS=2 (0: none) OBSERVER=agent (or shell)
 # shellcheck source=tests/bench/lab.sh
 . "$(dirname "$0")/lab.sh"
 rounds=${ROUNDS:-3}
@@ -33,7 +33,7 @@ cleanup() {
 }
 trap cleanup EXIT
 
-conf agent >"$work/conf"
+conf "${OBSERVER:-agent}" >"$work/conf"
 # told NAME WORDS VERB...: NAME-verb, and NAME from the line with WORDS to the last
 told() {
 	local begin t name=$1 words=$2 last='' first=''

@@ -187,6 +187,7 @@ act(const struct verb_ctx *ctx, struct session *s, struct verb_act_args *a,
 	int rc;
 
 	s->brief = a->kind != ACTION_SCHED; /* it needs the CPU pools */
+	s->calm = a->kind == ACTION_START;
 	if (a->hard)
 		s->timeout_ms = 0; /* it is the guest's, not the hosts' */
 	session_await(s, wants_defs(a->kind) ? NEED_DEFS : NEED_WORD);

@@ -41,24 +41,6 @@ is_left(struct running *r)
 	return false;
 }
 
-/* Such a step asks the hosts itself, and needs no polls. */
-static bool
-runs_only_storage(const struct job *job)
-{
-	bool any = job->state == JOB_NOTING;
-
-	for (size_t i = 0; i < job->nsteps; i++) {
-		const struct job_step *step = &job->steps[i];
-
-		if (step->state == STEP_WAITING || step_over(step))
-			continue;
-		if (step->plan.req.op != REQ_TASK || step->state == STEP_SETTLING)
-			return false;
-		any = true;
-	}
-	return any;
-}
-
 static int
 see_through(struct running *r, struct verb_act_tell *tell)
 {
@@ -81,7 +63,8 @@ see_through(struct running *r, struct verb_act_tell *tell)
 			    job->title);
 			return ERR_UNKNOWN;
 		}
-		session_set_calm(r->s, runs_only_storage(job));
+		session_set_calm(r->s,
+		    jobs_is_calm(work_jobs(r->work), job, r->s->model));
 		session_turn(r->s, next);
 	}
 }
@@ -149,6 +132,7 @@ carry_out(struct running r, const struct plan *plan, bool keep,
 		if (!r.left)
 			work_tidy(r.work);
 		work_close(r.work);
+		session_set_calm(s, false);
 	}
 	wiring_drop(&s->wiring, &r.signals.base);
 	signals_close(&r.signals);

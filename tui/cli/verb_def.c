@@ -103,6 +103,7 @@ look(struct session *s, const struct verb_call *call, bool demo)
 	if (a.diff && a.on != NULL)
 		return verb_usage(&verb_def,
 		    "--diff compares all hosts and cannot be used with --on");
+	s->brief = s->calm = true;
 	session_await(s, NEED_DEFS);
 	missing = session_complain(s);
 	if (!demo)

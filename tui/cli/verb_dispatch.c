@@ -119,6 +119,7 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 
 	if (rc != 0)
 		return rc;
+	s->brief = s->calm = true;
 	if (asks_hosts && !ctx->demo &&
 	    (verb_call_wants(call).parts & WANT_POOLS) != 0)
 		session_expect_storage(s);
@@ -180,6 +181,13 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 }
 
 static int
+report(struct session *s, const struct verb_call *call)
+{
+	s->brief = s->calm = true;
+	return call->verb->report(s, call);
+}
+
+static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	const struct verb *v = call->verb;
@@ -187,7 +195,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	if (v->run != NULL)
 		return v->run(ctx, call);
 	if (v->report != NULL)
-		return session_verb(ctx, call, v->report);
+		return session_verb(ctx, call, report);
 	if (v->action != NULL)
 		return verb_act_main(ctx, call);
 	return plan_and_apply(ctx, call);

@@ -51,6 +51,7 @@ ask(struct session *s, uint32_t host, bool json)
 	struct waiting w;
 	bool asked;
 
+	s->brief = s->calm = true;
 	waiting_begin(&w, s, 0);
 	await_link(&w, host);
 	asked = wiring_ask(&s->wiring, host, ASK_DMESG, loop_now()) == 0;

@@ -130,6 +130,7 @@ add_steps(struct verb_result *out, struct switching *w, struct session *s)
 		wiring_stay_local(&s->wiring);
 		return haplan_disable(&out->plan, &w->ha, &w->err);
 	}
+	s->brief = s->calm = true;
 	session_await(s, NEED_DEFS);
 	prospects_note_now(s->model);
 	wiring_stay_local(&s->wiring);

@@ -117,7 +117,7 @@ session_expect_storage(struct session *s)
 void
 session_set_calm(struct session *s, bool calm)
 {
-	if (!s->stores || s->calm == calm)
+	if (s->calm == calm)
 		return;
 	s->calm = calm;
 	session_tell_terms(s);
@@ -301,6 +301,8 @@ session_refresh(struct session *s)
 	struct mono since = loop_now(), end = mono_add_ms(since, FRESH_MS);
 	bool waits = true;
 
+	for (uint32_t i = 0; s->calm && i < s->conf.nhosts; i++)
+		wiring_control(&s->wiring, i, CONTROL_LOOK, since);
 	session_set_calm(s, false);
 	while (waits && mono_before(loop_now(), end)) {
 		session_turn(s, end);

@@ -56,8 +56,7 @@ void session_open(struct session *s, struct conf *conf);
 /* For a command whose task steps will log in to the hosts: the observers use
  * the same logins, and begin calm. Call it before the first turn. */
 void session_expect_storage(struct session *s);
-/* In such a session: whether hosts are polled only to keep them from going
- * stale. */
+/* Whether hosts are polled only on request, and to keep them from going stale. */
 void session_set_calm(struct session *s, bool calm);
 /* Tells the observers what this session needs now. */
 void session_tell_terms(struct session *s);
