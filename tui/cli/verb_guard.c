@@ -6,6 +6,7 @@
 
 #include "core/base/cksum.h"
 #include "core/base/mem.h"
+#include "core/commands/taskstep.h"
 #include "core/ha/guard.h"
 #include "core/safety/safety.h"
 #include "tui/cli/verb.h"
@@ -297,6 +298,24 @@ follow_program(struct daemon *d, const struct settings *o)
 		guard_set_unsynced(guards[cluster], self, trouble);
 }
 
+/* A VM is down until then, and polls would slow its new host. */
+static bool
+promotes_replica(const struct jobs *jobs)
+{
+	for (size_t i = 0; i < jobs_count(jobs); i++) {
+		const struct job *job = jobs_at(jobs, i);
+
+		for (size_t k = 0; !job_over(job) && k < job->nsteps; k++) {
+			const struct job_step *s = &job->steps[k];
+
+			if (s->state == STEP_RUNNING &&
+			    taskstep_of(&s->plan.req)->id == TASKSTEP_PROMOTE)
+				return true;
+		}
+	}
+	return false;
+}
+
 static void
 turn(struct daemon *d)
 {
@@ -315,8 +334,10 @@ turn(struct daemon *d)
 	follow_settings(d);
 	hanode_report_copies(d->copies, &d->guarding);
 	guarding_turn(&d->guarding, true);
-	if (d->work != NULL)
+	if (d->work != NULL) {
 		poolwatch_turn(&d->pools);
+		session_set_calm(&d->s, promotes_replica(work_jobs(d->work)));
+	}
 	if (d->s.conf.metrics_file != NULL)
 		foresight_turn(&d->foresight, loop_now(), &next);
 	log_news(d);
