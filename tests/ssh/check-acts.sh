@@ -161,7 +161,7 @@ for i in 1 2 3; do
 	*) fail "h1 has $(domains h1) and h2 has $(domains h2)" ;;
 	esac
 	last=$(grep 'migrate web1' "$tmp/history" | tail -n 1)
-	moved=$(count $from 'end migrate')
+	moved=$(count $from 'end migrate' || true)
 	[ "$(grep -c 'migrate web1' "$tmp/history")" -ge $((known + moved)) ] ||
 	    fail 'it moved, and history does not know'
 	case $last in
