@@ -56,7 +56,7 @@ says out 192.0.2.53
 
 # The steps that give a VM a clone of the template's copy. Thin LVM and ZFS need
 # root, so the volumes are files here.
-deck 0 c task list
+deck 0 c task list token=1
 id=$(awk -F '\t' '$2 == "template" { print $8 }' "$tmp/out")
 step() { deck "$1" c task "${@:2}" host=alpha token=1 template=base "template_id=$id" thin=- format=raw; }
 copy=$tmp/raw/xdtpl.$id..base new=$tmp/raw/new.img

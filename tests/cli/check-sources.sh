@@ -107,7 +107,7 @@ spoil 'my vm-flat.vmdk' 5
 gives vm.vmdk 'my vm-flat.vmdk'
 look vm.vmdk
 touch -d '3 hours ago' "$cache"/*
-deck 0 c task list
+deck 0 c task list token=1
 [ -z "$(ls "$cache")" ] || fail 'an old entry stays'
 
 round=VMDK
@@ -259,7 +259,7 @@ build_from 1 vm ''
 says err '--checksum: expected sha256'
 build_from 0 vm "$sum"
 deck 0 c task template_publish token=2 name=web
-deck 0 c task list
+deck 0 c task list token=1
 says out 'template	web	8192	none	hvm	5120	[0-9a-f]{8}$'
 deck 0 c task prepare token=1 file=out kind=template source=web disk=1
 cmp "$image" data || fail 'the second disk differs'

@@ -169,8 +169,7 @@ takes_several_disks_and_nics(void **state)
 	has(result.preview, "bridge=b,ip=10.0.0.5\"");
 	has(result.preview, "maxmem = 2048\nvcpus = 1\nmaxvcpus = 2\n");
 	has(all.p, "swap=xvdc\n");
-	has(all.p, "kind=template\ndisk=1\n");
-	has(all.p, "source=plain\nfile=xdtmp.6d2b3593..new-xvdb\n");
+	has(all.p, "source=plain\nkind=template\ndisk=1\n");
 	plans(&verb_create, "--iso /a.iso new --pool san -f ,1G,2G");
 	has(result.preview, "new-xvdd,raw,xvdd,rw\", \"vdev=hdc,");
 }
@@ -236,9 +235,7 @@ import_follows_the_source(void **state)
 	has(result.preview, "type = \"hvm\"\nmemory = 2048\nvcpus = 2\n");
 	has(result.preview, "\"mac=00:50:56:00:00:02,");
 	has(result.warning, "NIC 2 (network \"DMZ\") is on the default bridge");
-	has(all.p,
-	    "old-xvdb\nformat=raw\nfile=xdtmp.4f4a400f..old-xvdb\nkb="
-	    "1049600\n");
+	has(all.p, "old-xvdb\nformat=raw\nkb=1049600\n");
 	plans(&verb_import, "README old --pool san --mac new --type pvh");
 	lacks(result.preview, "00:50:56");
 	has(result.warning, "not boot as pvh, but as hvm: its kernel has no");
