@@ -23,9 +23,8 @@ extern const char absorb_begin_sql[], absorb_notices_sql[],
 #define RECENT_JOBS                                                            \
 	"(SELECT key FROM job WHERE (ended_ms = 0 OR id > (SELECT max(id) "    \
 	"FROM job) - (SELECT jobs FROM depth)) AND EXISTS (SELECT 1 FROM "     \
-	"step "                                                                \
-	"WHERE step.job = job.key AND coalesce(arg2, '') NOT IN "              \
-	"('replicate', 'resume', 'clean')) ORDER BY +id DESC LIMIT 1000)"
+	"step WHERE step.job = job.key AND NOT step_is_routine(arg2)) "        \
+	" ORDER BY +id DESC LIMIT 1000)"
 
 static const struct table {
 	const char *select, *merge;

@@ -258,6 +258,8 @@ journal_db_open(struct journal_db *d, struct err *err)
 	code = sqlite3_open_v2(d->path, &d->db, flags, NULL);
 	if (code != SQLITE_OK)
 		journal_db_fail(d, err);
+	else
+		journal_db_add_step_functions(d);
 	if (code == SQLITE_OK && set_up(d, err) == 0)
 		return 0;
 	sqlite3_close_v2(d->db);

@@ -15,8 +15,8 @@
 
 /* Of a row of `job`: it is a round of replication that has succeeded. */
 #define JOURNAL_DB_IS_ROUND \
-	"(job.state = 'done' AND (SELECT min(op = 'task' AND arg2 IN" \
-	" ('replicate', 'resume', 'clean')) AND max(arg2 = 'replicate')" \
+	"(job.state = 'done' AND (SELECT min(op = 'task' AND" \
+	" step_is_routine(arg2)) AND max(step_is_round(arg2))" \
 	" FROM step WHERE step.job = job.key))"
 
 struct journal_db {
@@ -47,6 +47,8 @@ enum {
 
 /* Makes what is missing. */
 int journal_db_open(struct journal_db *d, struct err *err);
+/* That has called this, which journal_db_read needs. */
+void journal_db_add_step_functions(struct journal_db *d);
 /* 1: there is no such file yet. */
 int journal_db_open_read(struct journal_db *d, const char *path,
     struct err *err);

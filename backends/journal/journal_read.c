@@ -146,7 +146,7 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	"  CASE op WHEN 'task' THEN NULL ELSE arg END AS new" \
 	"  FROM step JOIN job ON job.key = step.job WHERE step.state = 'done'" \
 	"  AND vm IS NOT NULL AND (op IN ('rename', 'def-note') AND arg <> vm" \
-	"  OR op = 'task' AND instr(body, char(10) || 'deletes=')))," \
+	"  OR op = 'task' AND step_deletes(body)))," \
 	" span AS (SELECT *, (SELECT coalesce(max(id), 0) FROM ending b" \
 	"  WHERE b.cluster = e.cluster AND b.vm = e.vm AND b.id < e.id) AS since" \
 	"  FROM ending e WHERE new IS NOT NULL)," \
@@ -156,16 +156,10 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	"  UNION SELECT s.* FROM span s JOIN former f ON s.cluster = f.cluster" \
 	"  AND s.new = f.vm AND s.id < f.id AND s.id > f.since) "
 
-/* The first value of a key in a step's lines, and what follows it; or NULL. */
-#define FROM_KEY(key) \
-	"substr(body, nullif(instr(char(10) || body, char(10) || '" key "='), 0)" \
-	" + length('" key "='))"
-#define VALUE_OF(key) \
-	"substr(" FROM_KEY(key) ", 1, instr(" FROM_KEY(key) ", char(10)) - 1)"
 /* A task step has a VM in its row only if that must stay stopped. */
 #define TASK_IS_FOR(test) \
-	"(op = 'task' AND (" VALUE_OF("about") " " test \
-	" OR " VALUE_OF("subject") " " test "))"
+	"(op = 'task' AND (step_about(body) " test \
+	" OR step_subject(body) " test "))"
 
 /* A host that has died does nothing itself: what was done for it has it in its goal,
  * "down alpha beta". */
@@ -187,7 +181,7 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	"  OR step.uuid = f.uuid AND f.uuid <> ''))" \
 	"  OR " goal " || ' ' GLOB '* ' || ?3 || ' *')" \
 	" AND (?5 OR NOT (" JOURNAL_DB_IS_ROUND " AND EXISTS (SELECT 1 FROM step" \
-	"  WHERE step.job = job.key AND instr(body, char(10) || 'scheduled='))))" \
+	"  WHERE step.job = job.key AND step_is_scheduled(body))))" \
 	" ORDER BY id DESC LIMIT ?4"
 
 int

@@ -31,8 +31,10 @@ journal_read(const char *path, const struct ledger_filter *f,
 	struct journal_db d;
 	int rc = journal_db_open_read(&d, path, err);
 
-	if (rc == 0)
+	if (rc == 0) {
+		journal_db_add_step_functions(&d);
 		rc = journal_db_read(&d, f, add, &rows, err);
+	}
 	else if (rc == 1)
 		rc = 0; /* nothing is in it yet */
 	journal_db_close(&d);
