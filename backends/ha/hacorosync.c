@@ -10,6 +10,7 @@
 #include "core/commands/task.h"
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"
+#include "core/hosts/hostentry.h"
 
 extern const char prune_nodes_sh[];
 
@@ -219,9 +220,13 @@ hacorosync_step_part(struct taskrun *t, struct err *err)
 	const char *host = t->args.host;
 	struct change c = { t, .err = err };
 	struct confdraft d;
-	int rc = confwrite_draft(&d, t->conf, t->conf->stamp,
-	    taskrun_text(t, "host.%s\n", host), err);
+	struct buf removal;
+	int rc;
 
+	buf_init(&removal, BUF_UNLIMITED);
+	hostentry_remove(&removal, host);
+	rc = confwrite_draft(&d, t->conf, t->conf->stamp, removal.p, err);
+	buf_free(&removal);
 	if (rc == 0 && (rc = prepare(&c, &d.conf)) == 0)
 		rc = part(&c, host);
 	confwrite_free(&d);
