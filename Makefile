@@ -283,7 +283,7 @@ $(B)/tests/prop/test_xlutil: PKGS_TESTS += xlutil xenlight
 
 # The same fuzz target is driven by a seeded mutator (in make check-all) or
 # by libFuzzer (make fuzz FUZZ=name).
-$(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(TEST_STATIC) | $(TEST_SHARED)
+$(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(TEST_LIB) $(TEST_STATIC) | $(TEST_SHARED)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $| $(LIBS)
 

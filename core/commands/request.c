@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 /* How the sentence goes on after the verb. */
 enum tail { TAIL_VM, TAIL_VM_ARG, TAIL_ARG_VM, TAIL_ARG, TAIL_NUMBER,
@@ -114,24 +115,6 @@ request_free(struct request *r)
 	request_init(r, REQ_NONE);
 }
 
-static bool
-same(const char *a, const char *b)
-{
-	return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
-}
-
-bool
-request_equal(const struct request *a, const struct request *b)
-{
-	return a->op == b->op && a->host == b->host &&
-	    a->cluster == b->cluster && uuid_cmp(&a->uuid, &b->uuid) == 0 &&
-	    same(a->name, b->name) && a->domid == b->domid &&
-	    same(a->boot_id, b->boot_id) && a->to == b->to &&
-	    a->value == b->value && a->cap == b->cap && a->flags == b->flags &&
-	    same(a->arg, b->arg) && same(a->arg2, b->arg2) &&
-	    same(a->body, b->body);
-}
-
 const char *
 request_op_name(enum request_op op)
 {
@@ -186,7 +169,8 @@ request_run_host(const struct request *r)
 bool
 request_proves_off(const struct request *r)
 {
-	return r->op == REQ_FENCE && (same(r->arg, "off") || same(r->arg, "verify"));
+	return r->op == REQ_FENCE &&
+	    (str_same(r->arg, "off") || str_same(r->arg, "verify"));
 }
 
 static void

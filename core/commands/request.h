@@ -155,7 +155,6 @@ struct request {
 void request_init(struct request *r, enum request_op op); /* none of all */
 void request_copy(struct request *to, const struct request *from);
 void request_free(struct request *r);
-bool request_equal(const struct request *a, const struct request *b);
 
 /* Words: "shutdown"; for the journal, and back (REQ_NONE: no such word). */
 const char *request_op_name(enum request_op op);

@@ -3,22 +3,6 @@
 
 #include <string.h>
 
-const char *
-run_what_name(enum run_what w)
-{
-	static const char *const names[] = {
-		[RUN_STARTED] = "started",
-		[RUN_OUTPUT] = "output",
-		[RUN_ENDED] = "ended",
-		[RUN_GUARDED] = "guarded",
-		[RUN_ABSENT] = "absent",
-		[RUN_GONE] = "gone",
-		[RUN_UNHEARD] = "unheard",
-	};
-
-	return names[w];
-}
-
 bool
 run_is_id(const char *id)
 {

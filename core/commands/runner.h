@@ -105,7 +105,6 @@ struct runner {
 	const struct runner_ops *ops;
 };
 
-const char *run_what_name(enum run_what w);
 /* Whether it may be one: what a database says goes into a path on the host. */
 bool run_is_id(const char *id);
 

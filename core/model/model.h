@@ -435,10 +435,6 @@ const char *vm_type_name(enum vm_type t);
  * VM's own name. */
 enum copy_role copy_role_of(const char *name, size_t *len);
 
-/* The lasting truth of the model as text, one line per host and VM, sorted,
- * without ids, times, rates or history: for tests and bug reports. */
-void model_dump(const struct model *m, struct buf *out);
-
 /* The copy of the VM on that host that stands for it there, or NULL. */
 const struct vm_copy *vm_copy_on(const struct vm *vm, uint32_t host);
 

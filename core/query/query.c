@@ -287,34 +287,3 @@ query_finds(const struct query *q, const char *name, size_t *at, size_t *len)
 	return !query_empty(q) && name != NULL &&
 	    node_finds(q, q->root, false, name, at, len);
 }
-
-/* --- Printing ------------------------------------------------------------------------- */
-
-static int
-put_node(const struct query *q, uint8_t i, enum query_node_kind outer,
-    struct buf *out)
-{
-	const struct query_node *node = &q->node[i];
-	bool group;
-
-	if (node->kind == NODE_TERM)
-		return buf_puts(out, q->term[node->a].source);
-	if (node->kind == NODE_NOT)
-		return buf_puts(out, "!") != 0 ? -1 :
-		    put_node(q, node->a, NODE_NOT, out);
-	group = node->kind == NODE_OR ? outer != NODE_OR : outer == NODE_NOT;
-	if (group && buf_puts(out, "(") != 0)
-		return -1;
-	if (put_node(q, node->a, node->kind, out) != 0 ||
-	    buf_puts(out, node->kind == NODE_OR ? " or " : " ") != 0 ||
-	    put_node(q, node->b, node->kind, out) != 0)
-		return -1;
-	return group ? buf_puts(out, ")") : 0;
-}
-
-int
-query_print(const struct query *q, struct buf *out)
-{
-	return query_empty(q) ? buf_puts(out, "") :
-	    put_node(q, q->root, NODE_OR, out);
-}

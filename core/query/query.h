@@ -47,9 +47,6 @@ const char *query_unfinished(const struct query *q);
  * when it finds nothing; SIZE_MAX: there is none. */
 size_t query_begun(const struct query *q);
 
-/* A query that reads back as this one, without what was left out. */
-int query_print(const struct query *q, struct buf *out);
-
 /* For the manual: an example of each field there is, and the words of "is:"
  * besides the states; NULL behind the last. */
 const char *query_field_example(size_t i);

@@ -183,7 +183,5 @@ void obs_normalise(struct obs *o);
 bool obs_topology_equal(const struct obs_host *a, const struct obs_host *b);
 /* Whether nics and disks are the same. */
 bool obs_devices_equal(const struct obs_dom *a, const struct obs_dom *b);
-bool obs_dom_equal(const struct obs_dom *a, const struct obs_dom *b);
-bool obs_equal(const struct obs *a, const struct obs *b); /* but for seq */
 
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/query/query.h"
+#include "tests/lib/dump.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

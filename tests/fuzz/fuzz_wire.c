@@ -8,6 +8,7 @@
 #include "core/base/answer.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
+#include "tests/lib/equal.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

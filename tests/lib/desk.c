@@ -8,6 +8,7 @@
 #include "backends/sim/simlocal.h"
 #include "backends/sim/simrun.h"
 #include "core/base/mem.h"
+#include "tests/lib/dump.h"
 
 static const int64_t wall0 = INT64_C(1700000000000);
 

@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "tests/lib/dump.h"
 #include "tui/term/canvas.h"
 
 size_t

@@ -16,6 +16,7 @@
 #include "backends/sim/simrun.h"
 #include "core/base/mem.h"
 #include "core/commands/request.h"
+#include "tests/lib/dump.h"
 
 enum { TURN_MS = 50, ARGS_MAX = 16 };
 

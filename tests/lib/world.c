@@ -7,6 +7,7 @@
 
 #include "core/base/buf.h"
 #include "core/base/mem.h"
+#include "tests/lib/dump.h"
 
 void
 world_init(struct world *w, uint32_t nclusters, uint32_t hosts_each)

@@ -14,6 +14,7 @@
 
 #include "core/base/prng.h"
 #include "core/query/query.h"
+#include "tests/lib/dump.h"
 
 enum { QUERIES = 3000, FACTS = 12, TEXT = 120 };
 

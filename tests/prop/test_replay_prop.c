@@ -16,6 +16,7 @@
 #include "core/replay/player.h"
 #include "core/base/prng.h"
 #include "core/replay/reading.h"
+#include "tests/lib/dump.h"
 #include "tests/lib/record.h"
 #include "tests/lib/need.h"
 

@@ -13,6 +13,7 @@
 #include "backends/observe/observer.h"
 #include "backends/wire/wire.h"
 #include "core/base/mem.h"
+#include "tests/lib/equal.h"
 #include "tests/lib/faketransport.h"
 #include "tests/lib/obsgen.h"
 

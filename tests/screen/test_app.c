@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "tests/lib/dump.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
 #include "tui/table/columns.h"

@@ -16,6 +16,7 @@
 #include <cmocka.h>
 
 #include "core/base/buf.h"
+#include "tests/lib/dump.h"
 #include "tests/lib/golden.h"
 #include "tests/lib/guestcons.h"
 #include "tests/lib/guestvnc.h"

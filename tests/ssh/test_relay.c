@@ -19,6 +19,7 @@
 #include "core/base/buf.h"
 #include "core/commands/command.h"
 #include "core/base/mem.h"
+#include "tests/lib/dump.h"
 #include "tests/lib/sshdom0.h"
 
 /* Shells and a stream on a machine that others use as well. */

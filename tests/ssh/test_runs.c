@@ -20,6 +20,7 @@
 #include "core/base/buf.h"
 #include "core/base/mem.h"
 #include "core/commands/request.h"
+#include "tests/lib/dump.h"
 #include "tests/lib/sshdom0.h"
 #include "tests/lib/need.h"
 

@@ -481,19 +481,3 @@ canvas_dump(const struct canvas *c, struct buf *out)
 		end_line(out, start);
 	}
 }
-
-void
-canvas_dump_styles(const struct canvas *c, struct buf *out)
-{
-	for (int y = 0; y < c->h; y++) {
-		bool selected = false;
-
-		for (int x = 0; x < c->w; x++) {
-			char mark = style_mark(canvas_at(c, x, y)->style);
-
-			selected |= canvas_at(c, x, y)->style & STYLE_SELECTED;
-			buf_add(out, &mark, 1);
-		}
-		buf_puts(out, selected ? "  <\n" : "\n");
-	}
-}

@@ -79,9 +79,7 @@ bool cell_equal(const struct cell *a, const struct cell *b);
 /* Never NULL: outside is blank. */
 const struct cell *canvas_at(const struct canvas *c, int x, int y);
 
-/* The glyphs, a line per row without trailing blanks; and the styles as one
- * character each (style_mark), "<" behind lines that the cursor is on. */
+/* The glyphs, a line per row without trailing blanks. */
 void canvas_dump(const struct canvas *c, struct buf *out);
-void canvas_dump_styles(const struct canvas *c, struct buf *out);
 
 #endif

@@ -21,6 +21,7 @@
 #include "core/base/mem.h"
 #include "core/base/prng.h"
 #include "tests/lib/drive.h"
+#include "tests/lib/equal.h"
 #include "tests/lib/file.h"
 #include "tests/lib/journalcase.h"
 

@@ -13,6 +13,7 @@
 #include "backends/observe/xlparse.h"
 #include "core/base/prng.h"
 #include "core/base/utf8.h"
+#include "tests/lib/equal.h"
 #include "tests/lib/fixture.h"
 
 #define HEAD "Name                                        ID   Mem VCPUs\t" \

@@ -17,6 +17,7 @@
 #include "core/base/mem.h"
 #include "core/replay/player.h"
 #include "core/replay/reading.h"
+#include "tests/lib/equal.h"
 #include "tests/lib/obsgen.h"
 
 #define HEAD "{\"type\":\"recording\",\"v\":1,\"wall_ms\":1000000," \

@@ -20,6 +20,7 @@
 #include "core/base/mem.h"
 #include "core/base/prng.h"
 #include "core/replay/reading.h"
+#include "tests/lib/dump.h"
 
 enum { HOSTS = 4, VMS = 40, WALL_S = 1790000000, FAULT_S = 20 };
 

@@ -18,6 +18,7 @@
 #include "core/base/mem.h"
 #include "core/base/pollset.h"
 #include "core/base/prng.h"
+#include "tests/lib/equal.h"
 
 enum { HOSTS_MAX = 16 };
 

@@ -14,6 +14,7 @@
 #include "backends/wire/wire.h"
 #include "backends/wire/wire_int.h"
 #include "core/base/mem.h"
+#include "tests/lib/equal.h"
 
 struct fixture {
 	struct buf out;

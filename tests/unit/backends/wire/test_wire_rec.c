@@ -10,6 +10,7 @@
 
 #include "backends/wire/wire.h"
 #include "core/base/mem.h"
+#include "tests/lib/equal.h"
 #include "tests/lib/obsgen.h"
 
 struct fixture {

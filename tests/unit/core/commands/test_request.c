@@ -10,6 +10,7 @@
 #include "core/base/mem.h"
 #include "core/commands/plan.h"
 #include "core/commands/request.h"
+#include "tests/lib/equal.h"
 
 static void
 test_words(void **state)

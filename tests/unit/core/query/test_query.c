@@ -13,6 +13,7 @@
 
 #include "core/base/mem.h"
 #include "core/query/query.h"
+#include "tests/lib/dump.h"
 #include "tests/lib/world.h"
 
 static const struct obs_nic nics_web1[] = {

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "core/xen/obspack.h"
+#include "tests/lib/equal.h"
 #include "tests/lib/obsgen.h"
 
 enum { SEEDS = 20, STEPS = 40 };

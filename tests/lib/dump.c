@@ -1,11 +1,15 @@
-/* The lasting truth of a model as text. Tests compare it, so it must not hold
- * anything that depends on the order or the moment in which events came. */
+/* The product's state as text, which tests compare. So that of a model holds
+ * nothing that depends on the order or the moment in which events came. */
+#include "tests/lib/dump.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
 #include "core/model/model_priv.h"
+#include "core/query/query_priv.h"
+#include "tui/term/style.h"
 
 static void
 dump_host(const struct host *h, struct buf *out)
@@ -27,7 +31,8 @@ static void
 dump_copy(const struct model *m, const struct vm_copy *c, struct buf *out)
 {
 	static const char *const roles[] = {
-		[COPY_PLAIN] = "", [COPY_INCOMING] = ":incoming",
+		[COPY_PLAIN] = "",
+		[COPY_INCOMING] = ":incoming",
 		[COPY_MIGRATEDAWAY] = ":migratedaway",
 	};
 
@@ -40,7 +45,8 @@ static void
 dump_vm(const struct model *m, const struct vm *vm, struct buf *out)
 {
 	static const char *const conflicts[] = {
-		[CONFLICT_NONE] = "", [CONFLICT_UUID] = " TWICE",
+		[CONFLICT_NONE] = "",
+		[CONFLICT_UUID] = " TWICE",
 		[CONFLICT_MAYBE] = " MAYBE-TWICE",
 		[CONFLICT_NAME] = " SAME-NAME",
 	};
@@ -85,4 +91,66 @@ model_dump(const struct model *m, struct buf *out)
 	for (size_t i = 0; i < m->vms.n; i++)
 		dump_vm(m, all[i], out);
 	x_free(all);
+}
+
+static int
+put_node(const struct query *q, uint8_t i, enum query_node_kind outer,
+    struct buf *out)
+{
+	const struct query_node *node = &q->node[i];
+	bool group;
+
+	if (node->kind == NODE_TERM)
+		return buf_puts(out, q->term[node->a].source);
+	if (node->kind == NODE_NOT)
+		return buf_puts(out, "!") != 0 ?
+		    -1 :
+		    put_node(q, node->a, NODE_NOT, out);
+	group = node->kind == NODE_OR ? outer != NODE_OR : outer == NODE_NOT;
+	if (group && buf_puts(out, "(") != 0)
+		return -1;
+	if (put_node(q, node->a, node->kind, out) != 0 ||
+	    buf_puts(out, node->kind == NODE_OR ? " or " : " ") != 0 ||
+	    put_node(q, node->b, node->kind, out) != 0)
+		return -1;
+	return group ? buf_puts(out, ")") : 0;
+}
+
+int
+query_print(const struct query *q, struct buf *out)
+{
+	return query_empty(q) ? buf_puts(out, "") :
+				put_node(q, q->root, NODE_OR, out);
+}
+
+void
+canvas_dump_styles(const struct canvas *c, struct buf *out)
+{
+	for (int y = 0; y < c->h; y++) {
+		bool selected = false;
+
+		for (int x = 0; x < c->w; x++) {
+			char mark = style_mark(canvas_at(c, x, y)->style);
+
+			selected |= canvas_at(c, x, y)->style & STYLE_SELECTED;
+			buf_add(out, &mark, 1);
+		}
+		buf_puts(out, selected ? "  <\n" : "\n");
+	}
+}
+
+const char *
+run_what_name(enum run_what w)
+{
+	static const char *const names[] = {
+		[RUN_STARTED] = "started",
+		[RUN_OUTPUT] = "output",
+		[RUN_ENDED] = "ended",
+		[RUN_GUARDED] = "guarded",
+		[RUN_ABSENT] = "absent",
+		[RUN_GONE] = "gone",
+		[RUN_UNHEARD] = "unheard",
+	};
+
+	return names[w];
 }
