@@ -7,6 +7,7 @@
 #   w OFFSET LENGTH       copy that range
 #   z OFFSET LENGTH       the same, unless it is all zeros
 #   s 0 0                 make all durable, and close the disks; ranges must not overlap before it
+# If it cannot read, the line "xendeck-unreadable" precedes its error.
 # receive TAG PATH... applies the frames, and answers each with its letter.
 # The tag, NAME=VALUE, is for those who look for the process or its command.
 use strict;
@@ -72,7 +73,7 @@ sub send_frames {
 			undef $disk;
 		} else {
 			sysseek $disk, $offset, 0 and fill($disk, $data, $length, $at)
-			    or die "cannot read $name at byte $offset: " . ($! || "it is shorter") . "\n";
+			    or die "xendeck-unreadable\ncannot read $name at byte $offset: " . ($! || "it is shorter") . "\n";
 			$letter = "w" if $letter eq "z" && substr($data, $at, $length) ne substr($zeros, 0, $length);
 		}
 		my $frame = pack FRAME, $letter, $offset, $length, $sector;

@@ -45,7 +45,8 @@ lvm_changes() {
 	case $target in
 	snapshot)
 		begin_changes "$1"
-		classic_changes "/dev/dm-${second#*:}" $((fourth * 512)) && lvm_headroom "$2"
+		(classic_changes "/dev/dm-${second#*:}" $((fourth * 512))) && listed=yes || listed=no
+		lvm_headroom "$2" && [ "$listed" = yes ] # an overflow explains a failure
 		;;
 	thin)
 		base=$second pool=$first
@@ -71,7 +72,7 @@ classic_changes() {
 		[ $status = 3 ] || break
 		chunk=$((chunk + $2 / 16 + 1))
 	done
-	[ $status = 0 ] || die "cannot read the snapshot's table in $1"
+	[ "$status" = 0 ] || die "cannot read the snapshot's table in $1"
 }
 
 # POOL-NAME MAJOR:MINOR of its metadata. A pool has one snapshot of that at a time. One

@@ -45,6 +45,17 @@ ask_grains(struct rangecopy *c, struct taskrun *t, const char *const *copies,
 	return 0;
 }
 
+static bool
+take_notice(void *arg, const char *line)
+{
+	struct rangecopy *c = arg;
+
+	if (strcmp(line, "xendeck-unreadable") != 0)
+		return false;
+	c->reason = BECAUSE_SOURCE_UNREADABLE;
+	return true;
+}
+
 int
 rangecopy_open(struct rangecopy *c, struct taskrun *t,
     const char *const *copies, struct err *err)
@@ -65,10 +76,14 @@ rangecopy_open(struct rangecopy *c, struct taskrun *t,
 	to = carried ? hostpair_line(t, t->args.target, receive, err) : "";
 	if (from == NULL || to == NULL)
 		return -1;
-	return tool_start(&c->tool, "the copy failed",
-	    TOOL_ARGV("sh", "-c", carried ? pipeline : "eval \"exec $0\"", from,
-		to),
-	    SPAWN_PIPES, err);
+	if (tool_start(&c->tool, "the copy failed",
+		TOOL_ARGV("sh", "-c", carried ? pipeline : "eval \"exec $0\"",
+		    from, to),
+		SPAWN_PIPES, err) != 0)
+		return -1;
+	c->tool.notice = take_notice;
+	c->tool.arg = c;
+	return 0;
 }
 
 void
@@ -145,7 +160,7 @@ order(struct rangecopy *c, char *line, int32_t length, struct err *err)
 		rc = tool_write(&c->tool, line, strlen(line), err);
 	}
 	x_free(line);
-	return rc;
+	return rc == 0 ? 0 : err_because(err, c->reason);
 }
 
 int
@@ -184,5 +199,5 @@ rangecopy_sync(struct rangecopy *c, struct err *err)
 
 	while (rc == 0 && c->answered < c->sent)
 		rc = take_answer(c, err);
-	return rc;
+	return rc == 0 ? 0 : err_because(err, c->reason);
 }

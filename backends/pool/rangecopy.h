@@ -24,6 +24,7 @@ struct rangecopy {
 	int32_t lengths[RANGECOPY_WINDOW];
 	int64_t flying; /* their sum */
 	uint64_t sent, answered;
+	enum err_reason reason; /* that copy.pl gave for its failure */
 };
 
 /* copies: the volumes on the target, up to a NULL. Call rangecopy_close in any

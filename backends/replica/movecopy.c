@@ -341,7 +341,7 @@ run_round(struct movecopy *m, struct err *err)
 			return -1;
 	if (send_changes(m, true, err) != 0) {
 		/* An overflow shows as a read error. */
-		if (strstr(err->msg, "cannot read") != NULL)
+		if (err->reason == BECAUSE_SOURCE_UNREADABLE)
 			check_marks(m, m->rounds, err);
 		return -1;
 	}
