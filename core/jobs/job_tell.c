@@ -42,7 +42,30 @@ job_step_has_result(const struct job *job, size_t step)
 		return true;
 	if (op == REQ_START || op == REQ_RESTORE)
 		return !is_released_later(job, step);
-	return op != REQ_PROBE && !ends_with(s->outcome, ": done");
+	return op != REQ_PROBE && !ends_with(s->outcome, JOB_NO_NEWS);
+}
+
+bool
+job_outcome_names(const char *outcome, const char *title)
+{
+	return strstr(outcome, title) != NULL;
+}
+
+const char *
+job_why(const char *title, const char *outcome)
+{
+	static const char *const before[] = { JOB_COULD_NOT, JOB_GAVE_UP };
+	const char *rest = outcome;
+	size_t n = strlen(title);
+
+	for (size_t i = 0; i < sizeof before / sizeof before[0]; i++)
+		if (strncmp(outcome, before[i], strlen(before[i])) == 0)
+			rest = outcome + strlen(before[i]);
+	return strncmp(rest, title, n) == 0 &&
+		(strncmp(rest + n, ": ", 2) == 0 ||
+		    strncmp(rest + n, "; ", 2) == 0) ?
+	    rest + n + 2 :
+	    outcome;
 }
 
 bool

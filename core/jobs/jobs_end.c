@@ -84,11 +84,11 @@ jobs_fail(struct jobs_at *a, struct mono now, int64_t wall_ms,
 
 	request_text(what, sizeof what, r);
 	if (r->op == REQ_MIGRATE)
-		snprintf(text, sizeof text, "could not migrate %s from %s to "
+		snprintf(text, sizeof text, JOB_COULD_NOT "migrate %s from %s to "
 		    "%s: %s", r->name, jobs_host_name(a->j, r->host),
 		    jobs_host_name(a->j, r->to), why);
 	else
-		snprintf(text, sizeof text, "could not %s on %s: %s", what,
+		snprintf(text, sizeof text, JOB_COULD_NOT "%s on %s: %s", what,
 		    jobs_host_name(a->j, r->host), why);
 	jobs_end_step(a, STEP_FAILED, text, now, wall_ms);
 }
@@ -324,7 +324,7 @@ put_outcome(char *out, const struct job *job, const struct model *m)
 		put_count(sum, sizeof sum, job);
 	/* "could not migrate web1 from a to b" needs no title. */
 	if (worst != NULL && worst->outcome != NULL && sum[0] == '\0' &&
-	    strstr(worst->outcome, title) != NULL)
+	    job_outcome_names(worst->outcome, title))
 		snprintf(out, JOBS_TEXT, "%s", worst->outcome);
 	else if (worst != NULL && (job->nsteps > 1 || worst->outcome == NULL ||
 	    worst->state == STEP_SKIPPED))

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/jobs/job_tell.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/actions/migrate.h"
 #include "core/xen/xlwords.h"
@@ -176,7 +177,7 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 		return;
 	}
 	if (r->op == REQ_TASK && !has_last_word(a->s)) {
-		add(out, "%s: %s: done", jobs_host_name(a->j, r->host),
+		add(out, "%s: %s" JOB_NO_NEWS, jobs_host_name(a->j, r->host),
 		    r->arg != NULL ? r->arg : "step");
 		return;
 	}
@@ -203,7 +204,7 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 		add_done(out, a, done);
 	} else {
 		add_what(out, a);
-		add(out, ": done");
+		add(out, JOB_NO_NEWS);
 	}
 	if ((r->op == REQ_PACEMAKER || (r->flags & REQUEST_PACEMAKER) != 0 ||
 	    request_runs_task(r)) &&
@@ -237,7 +238,7 @@ jobs_text_failed(char *out, const struct jobs_at *a)
 		add(out, "the preflight checks failed on %s",
 		    jobs_host_name(a->j, r->host));
 	} else {
-		add(out, "%s ", a->r->cancelled ? "cancelled:" : "could not");
+		add(out, "%s", a->r->cancelled ? JOB_GAVE_UP : JOB_COULD_NOT);
 		add_what(out, a);
 		if (r->op == REQ_TASK && (estimate = strstr(out, ", about ")) != NULL)
 			*estimate = '\0';

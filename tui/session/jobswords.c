@@ -136,20 +136,6 @@ job_words(char *out, size_t size, const struct job *job)
 		    job_waits(job) ? "waiting" : job_state_name(job->state));
 }
 
-const char *
-job_why(const char *title, const char *outcome)
-{
-	static const char *const before[] = { "could not ", "cancelled: " };
-	const char *rest = outcome;
-	size_t n = strlen(title);
-
-	for (size_t i = 0; i < sizeof before / sizeof before[0]; i++)
-		if (strncmp(outcome, before[i], strlen(before[i])) == 0)
-			rest = outcome + strlen(before[i]);
-	return strncmp(rest, title, n) == 0 && (strncmp(rest + n, ": ", 2) == 0 ||
-	    strncmp(rest + n, "; ", 2) == 0) ? rest + n + 2 : outcome;
-}
-
 enum style
 job_style(const struct job *job)
 {

@@ -27,8 +27,6 @@ void job_awaits(char *out, size_t size, const struct job *job,
 void job_words(char *out, size_t size, const struct job *job);
 /* "running 35 %, round 2". */
 void step_words(char *out, size_t size, const struct job_step *s);
-/* What an outcome tells besides the job's title: "could not TITLE: WHY" or "TITLE: WHY". */
-const char *job_why(const char *title, const char *outcome);
 enum style job_style(const struct job *job);
 enum style step_style(enum step_state s);
 

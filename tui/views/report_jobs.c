@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "core/base/utf8.h"
+#include "core/jobs/job_tell.h"
 #include "tui/views/jobsview.h"
 #include "tui/views/report.h"
 

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/jobs/job_tell.h"
 #include "core/planner/admission.h"
 #include "core/base/utf8.h"
 #include "tui/widgets/doc.h"

@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "core/jobs/job_tell.h"
 #include "tui/views/jobsview.h"
 
 enum { PROBE, BIG, SMALL, STEPS };
