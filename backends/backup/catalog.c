@@ -11,7 +11,7 @@
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
 #include "core/config/conf_print.h"
-#include "core/model/backupstate.h"
+#include "core/xen/progress.h"
 
 #define FOLDER     GROUPDIR_OWN
 #define REPOSITORY "# repository "
@@ -167,8 +167,10 @@ catalog_update(struct taskrun *t, struct err *err)
 	    repository_lock(&r, true, err) != 0)
 		return -1;
 	rc = update(&r, err);
-	if (rc != 0 && repository_read_cache(&r, "settings") != NULL)
-		err_prefix(err, BACKUPSTATE_STALE);
+	if (rc != 0 && repository_read_cache(&r, "settings") != NULL) {
+		err_prefix(err, "restore --all may miss VMs");
+		printf(PROGRESS_WARNING " %s\n", err->msg);
+	}
 	repository_close(&r);
 	return rc;
 }

@@ -16,6 +16,7 @@
 #include "core/base/units.h"
 #include "core/model/restoretest_vm.h"
 #include "core/pools/marks.h"
+#include "core/xen/progress.h"
 
 enum { POLL_MS = 3000 };
 
@@ -185,13 +186,20 @@ subject_of(struct taskrun *t)
 	    repository_subject(t));
 }
 
-/* Always -1, as are the next two. */
+/* Always -1, as are the next three. */
+static int
+report_failure(const char *verdict, struct err *err)
+{
+	printf(PROGRESS_VERDICT " %s\n", verdict);
+	return err_set(err, ERR_FAILED, "the test %s", verdict);
+}
+
 static int
 record_failure(struct taskrun *t, const char *verdict, struct err *err)
 {
 	if (t->args.backup.id[0] != '\0')
 		backups_record_test(t, false, verdict, NULL);
-	return err_set(err, ERR_FAILED, RESTORETEST_LEAD "%s", verdict);
+	return report_failure(verdict, err);
 }
 
 static int
@@ -246,11 +254,12 @@ conclude(struct taskrun *t, const struct restoretest_checks *c, struct err *err)
 
 	/* That is no fault of the backup, so the store is not told. */
 	if (answered[0] == '\0' && c->missing != NULL)
-		return err_set(err, ERR_FAILED,
-		    RESTORETEST_LEAD
-		    "failed: %s lacks the plugin of the check %s; "
-		    "install it there",
-		    t->args.host, c->missing);
+		return report_failure(
+		    taskrun_text(t,
+			"failed: %s lacks the plugin of the check %s; "
+			"install it there",
+			t->args.host, c->missing),
+		    err);
 	if (answered[0] != '\0')
 		verdict = taskrun_text(t, "passed: %s and answered %.150s%s",
 		    made, answered, duration_of(t));
@@ -265,7 +274,8 @@ conclude(struct taskrun *t, const struct restoretest_checks *c, struct err *err)
 	if (t->args.backup.id[0] != '\0' &&
 	    backups_record_test(t, true, verdict, err) != 0)
 		return -1;
-	printf("%s boots; " RESTORETEST_LEAD "%s\n", subject_of(t), verdict);
+	printf(PROGRESS_VERDICT " %s\n", verdict);
+	printf("%s boots; the test %s\n", subject_of(t), verdict);
 	return 0;
 }
 

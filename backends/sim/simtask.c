@@ -12,10 +12,10 @@
 #include "backends/sim/simrecord.h"
 #include "backends/sim/simupdate.h"
 #include "core/commands/taskstep.h"
-#include "core/model/restoretest_vm.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
 #include "core/storage/backup.h"
+#include "core/xen/progress.h"
 
 struct simtask {
 	struct simworld *w;
@@ -303,7 +303,8 @@ maintain_one(const struct simtask *t, struct simstored *s, enum taskstep_id id)
 	} else {
 		s->tested = passed;
 		s->verdict = VERDICT;
-		result = "boots; " RESTORETEST_LEAD VERDICT;
+		buf_puts(t->out, PROGRESS_VERDICT VERDICT "\n");
+		result = "boots; the test " VERDICT;
 	}
 	buf_printf(t->out, "backup %s of %s %s\n", s->name, subject(t), result);
 }
@@ -317,7 +318,8 @@ maintain(const struct simtask *t)
 
 	if (id == TASKSTEP_BOOT && *k.id == '\0')
 		return buf_printf(t->out,
-		    "the replica of %s boots; " RESTORETEST_LEAD VERDICT "\n",
+		    PROGRESS_VERDICT VERDICT
+		    "\nthe replica of %s boots; the test " VERDICT "\n",
 		    k.vm);
 	for (size_t i = 0; i < t->w->nstored; i++)
 		if (simbackup_is(&t->w->stored[i], k)) {

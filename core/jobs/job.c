@@ -44,6 +44,8 @@ free_step(struct job_step *s)
 	x_free(s->plan.behind);
 	x_free(s->words);
 	x_free(s->outcome);
+	x_free(s->verdict);
+	x_free(s->warning);
 	x_free(s->awaits);
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/jobs/jobs_priv.h"
+#include "core/jobs/released.h"
 #include "core/base/mem.h"
 
 static bool
@@ -72,6 +73,12 @@ take_ended(struct jobs_at *a, const struct run_news *n, struct mono now)
 {
 	progress_end(&a->r->said);
 	show(a);
+	x_replace(&a->s->verdict,
+	    a->r->said.verdict[0] != '\0' ? a->r->said.verdict : NULL);
+	x_replace(&a->s->warning,
+	    a->r->said.warning[0] != '\0' ? a->r->said.warning : NULL);
+	if (a->n->job->adopted)
+		released_result(a->s);
 	a->s->status = n->status;
 	a->r->started = true;
 	jobs_ended(a, now);

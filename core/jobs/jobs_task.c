@@ -7,9 +7,9 @@
 
 #include "core/base/mem.h"
 #include "core/commands/unfinished.h"
+#include "core/jobs/job_tell.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/backupstate.h"
-#include "core/model/restoretest_vm.h"
 
 /* Its steps: from first to before end, the recovery from `recovery` on. */
 struct extent {
@@ -163,15 +163,13 @@ put_attempt(struct notice n, enum notice_kind kind, const struct job_step *s,
 
 	STEP_NAME(title, s->plan.req.body, title);
 	if (s->result != STEP_DONE &&
-	    (strstr(s->outcome, title) != NULL ||
-		restoretest_verdict(s->outcome) != NULL))
+	    (s->verdict != NULL || job_outcome_names(s->outcome, title)))
 		snprintf(text, sizeof text, "%s", s->outcome);
 	else if (s->result != STEP_DONE)
 		snprintf(text, sizeof text, "could not %s: %s", title,
 		    s->outcome);
-	else if (strstr(s->outcome, BACKUPSTATE_STALE) != NULL)
-		snprintf(text, sizeof text, "%s",
-		    strstr(s->outcome, BACKUPSTATE_STALE));
+	else if (s->warning != NULL)
+		snprintf(text, sizeof text, "%s", s->warning);
 	n.kind = kind;
 	n.text = text;
 	to->put(to->arg, &n);
@@ -202,8 +200,8 @@ put_backup_notices(const struct job *job, size_t step, const struct model *m,
 	} else if (strcmp(value, "verify") == 0) {
 		put_attempt(n, NOTICE_BACKUP_VERIFIED, s, to);
 	} else if (strcmp(value, "test") == 0) {
-		n = (struct notice){ NOTICE_VERDICT, n.cluster, vm,
-			restoretest_verdict(s->outcome), n.until_ms };
+		n = (struct notice){ NOTICE_VERDICT, n.cluster, vm, s->verdict,
+			n.until_ms };
 		put_attempt(n, NOTICE_BACKUP_TESTED, s, to);
 		if (n.text != NULL)
 			to->put(to->arg, &n);

@@ -31,7 +31,4 @@ const char *backupstate_trouble(const struct model *m, const struct vm *vm);
 const char *
 backupstate_test_trouble(const struct model *m, const struct vm *vm);
 
-/* In the result of a backup that is whole, but needs an alarm. */
-#define BACKUPSTATE_STALE "restore --all may miss VMs"
-
 #endif

@@ -44,20 +44,3 @@ restoretest_id(const struct uuid *u)
 		id = id << 8 | u->b[i];
 	return id;
 }
-
-/* A failure comes first, as it quotes the guest. */
-const char *
-restoretest_verdict(const char *outcome)
-{
-	static const char *const leads[] = { RESTORETEST_LEAD "failed: ",
-		RESTORETEST_LEAD "passed: ", RESTORETEST_LEAD "started: " };
-
-	for (size_t i = 0; outcome != NULL && i < sizeof leads / sizeof *leads;
-	     i++) {
-		const char *at = strstr(outcome, leads[i]);
-
-		if (at != NULL)
-			return at + strlen(RESTORETEST_LEAD);
-	}
-	return NULL;
-}

@@ -11,16 +11,11 @@
 
 enum { RESTORETEST_IDS = 0xffffff, RESTORETEST_NAME = 32 };
 
-/* In a step's result, this leads "passed: ", "started: " or "failed: ". */
-#define RESTORETEST_LEAD "the test "
-
 uint32_t restoretest_draw(uint64_t seed);
 /* Returns out. */
 const char *restoretest_name(char out[RESTORETEST_NAME], uint32_t id);
 struct uuid restoretest_uuid(uint32_t id);
 /* 0 for any other domain. */
 uint32_t restoretest_id(const struct uuid *u);
-/* The verdict in a step's result, from its first word on; or NULL. */
-const char *restoretest_verdict(const char *outcome);
 
 #endif

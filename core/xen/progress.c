@@ -122,17 +122,15 @@ take_meter(struct progress *p)
 	return true;
 }
 
-/* A task's "xendeck-waiting: REASON". Without a reason it goes on. */
+/* A task's "MARK VALUE". Without a value the field is empty again. */
 static bool
-take_wait(struct progress *p)
+take_field(char field[PROGRESS_LINE], const char *line, const char *mark)
 {
-	static const char mark[] = "xendeck-waiting:";
-	const char *why = p->line + sizeof mark - 1;
-
-	if (strncmp(p->line, mark, sizeof mark - 1) != 0)
+	if (strncmp(line, mark, strlen(mark)) != 0)
 		return false;
-	why += *why == ' ';
-	utf8_clean(p->waits, sizeof p->waits, why, strlen(why));
+	line += strlen(mark);
+	line += *line == ' ';
+	utf8_clean(field, PROGRESS_LINE, line, strlen(line));
 	return true;
 }
 
@@ -151,7 +149,9 @@ take_line(struct progress *p)
 	if (p->nline == 0)
 		return;
 	p->nline = 0;
-	if (take_meter(p) || take_wait(p))
+	if (take_meter(p) || take_field(p->waits, p->line, "xendeck-waiting:") ||
+	    take_field(p->verdict, p->line, PROGRESS_VERDICT) ||
+	    take_field(p->warning, p->line, PROGRESS_WARNING))
 		return;
 	if (progress_parse(p->line, &pm, &round, &frames)) {
 		count(p, frames);

@@ -12,6 +12,10 @@ enum {
 	PROGRESS_LINE = 256,   /* a line that is longer is cut */
 };
 
+/* A step prints the fields of its result ahead of its sentence, a line each. */
+#define PROGRESS_VERDICT "xendeck-verdict:"
+#define PROGRESS_WARNING "xendeck-warning:"
+
 struct progress {
 	int pm;         /* per mille of this round; -1: unknown */
 	int round;      /* of a migration's copying, from 0; -1: unknown */
@@ -21,6 +25,8 @@ struct progress {
 	bool handshake; /* a migration broke where nobody knows who has the VM */
 	bool handing;   /* the target has all of it: a migration's last moment */
 	char waits[PROGRESS_LINE]; /* why a task stands still; or "" */
+	char verdict[PROGRESS_LINE]; /* as NOTICE_VERDICT stores it; or "" */
+	char warning[PROGRESS_LINE]; /* why a whole backup needs an alarm; or "" */
 	char line[PROGRESS_LINE];
 	size_t nline;
 	char words[PROGRESS_WORDS + 1]; /* whole lines of clean text */

@@ -10,31 +10,30 @@
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
+#include "core/jobs/purpose.h"
 #include "core/model/restoretest_vm.h"
 #include "core/storage/backup.h"
 #include "core/storage/leftovers.h"
 #include "core/storage/restore.h"
 #include "core/storage/restoretest.h"
 
-#define BACKUPS "scheduled backups"
-#define TEST    "scheduled restore test"
-
+enum { FOR_TESTS = REQUEST_FOR_TEST | REQUEST_FOR_TEST_CLEANUP };
 enum { BACKUPS_MS = 60000, TEST_MS = 20000, DOUBLINGS = 8 };
 
 /* --- What is under way --- */
 
 static bool
-is_open(const struct job *job, const char *lead)
+is_open(const struct job *job, unsigned purposes)
 {
-	return !job_over(job) && strncmp(job->title, lead, strlen(lead)) == 0;
+	return !job_over(job) && (purpose_of(job) & purposes) != 0;
 }
 
-/* The open job whose title begins so; or NULL. */
+/* An open job with one of these purposes; or NULL. */
 static const struct job *
-find_job(const struct jobs *jobs, const char *lead)
+find_job(const struct jobs *jobs, unsigned purposes)
 {
 	for (size_t i = 0; i < jobs_count(jobs); i++)
-		if (is_open(jobs_at(jobs, i), lead))
+		if (is_open(jobs_at(jobs, i), purposes))
 			return jobs_at(jobs, i);
 	return NULL;
 }
@@ -42,7 +41,7 @@ find_job(const struct jobs *jobs, const char *lead)
 bool
 backupsched_is_running(const struct jobs *jobs)
 {
-	return find_job(jobs, BACKUPS) != NULL || find_job(jobs, TEST) != NULL;
+	return find_job(jobs, REQUEST_FOR_BACKUPS | FOR_TESTS) != NULL;
 }
 
 /* Whether a step has yet to use that store; for that VM, unless it is NULL. */
@@ -63,15 +62,16 @@ will_use(const struct job_step *s, const char *store, const struct vm *vm)
 	    (r->cluster == vm->cluster && strcmp(value, vm->name) == 0);
 }
 
-/* The same for the jobs whose titles begin so. borg admits one at a time. */
+/* The same for the jobs with these purposes. borg admits one at a time. */
 static bool
-is_in_use(const struct jobs *jobs, const char *lead, const char *store,
+is_in_use(const struct jobs *jobs, unsigned purposes, const char *store,
     const struct vm *vm)
 {
 	for (size_t k = 0; k < jobs_count(jobs); k++) {
 		const struct job *job = jobs_at(jobs, k);
 
-		for (size_t i = 0; is_open(job, lead) && i < job->nsteps; i++)
+		for (size_t i = 0; is_open(job, purposes) && i < job->nsteps;
+		     i++)
 			if (will_use(&job->steps[i], store, vm))
 				return true;
 	}
@@ -95,10 +95,11 @@ begin_plan(struct plan *p, char *title)
 
 /* Frees it. Returns whether it had a step. */
 static bool
-apply(const struct backupsched_io *io, struct plan *p)
+apply(const struct backupsched_io *io, struct plan *p, unsigned purpose)
 {
 	bool any = p->n > 0;
 
+	purpose_set(p, purpose);
 	if (any)
 		io->guard.apply(io->guard.arg, p);
 	plan_free(p);
@@ -129,7 +130,7 @@ wants_backup(const struct backupsched_io *io, const struct vm *vm,
 	return confstore_has(&due, store) && may_act(io, vm->cluster) &&
 	    jobs_of_vm(io->guard.jobs, vm->cluster, &vm->uuid, vm->name,
 		&step) == NULL &&
-	    !is_in_use(io->guard.jobs, TEST, store, vm);
+	    !is_in_use(io->guard.jobs, FOR_TESTS, store, vm);
 }
 
 /* A VM that stops for its backups does so once, for all stores. */
@@ -150,11 +151,12 @@ back_up(const struct backupsched_io *io, const char *store, bool listed)
 	struct err err;
 	struct plan p;
 
-	if (is_in_use(io->guard.jobs, BACKUPS, store, NULL))
+	if (is_in_use(io->guard.jobs, REQUEST_FOR_BACKUPS, store, NULL))
 		return false;
 	begin_plan(&p,
-	    confstore_is_main(store) ? x_strdup(BACKUPS) :
-				       x_asprintf(BACKUPS " in %s", store));
+	    confstore_is_main(store) ?
+		x_strdup("scheduled backups") :
+		x_asprintf("scheduled backups in %s", store));
 	for (size_t i = 0; i < model_nvms(m); i++) {
 		const struct vm *vm = model_vm_at(m, i);
 
@@ -169,7 +171,7 @@ back_up(const struct backupsched_io *io, const char *store, bool listed)
 	}
 	if (!backupsched_is_running(io->guard.jobs))
 		leftovers_add(&p, m);
-	apply(io, &p);
+	apply(io, &p, REQUEST_FOR_BACKUPS);
 	return any;
 }
 
@@ -229,7 +231,7 @@ next_to_test(const struct backupsched_io *io)
 		    (next == NULL ||
 			notice_age_ms(m, NOTICE_BACKUP_TESTED, vm) >
 			    notice_age_ms(m, NOTICE_BACKUP_TESTED, next)) &&
-		    !is_in_use(io->guard.jobs, BACKUPS,
+		    !is_in_use(io->guard.jobs, REQUEST_FOR_BACKUPS,
 			backupstate_stores(m, vm).v[0], vm))
 			next = vm;
 	}
@@ -243,7 +245,7 @@ remove_leftovers(const struct backupsched_io *io, bool volumes)
 	const struct model *m = io->guard.model;
 	struct plan p;
 
-	begin_plan(&p, x_strdup(TEST ": remove what is left"));
+	begin_plan(&p, x_strdup("scheduled restore test: remove what is left"));
 	for (uint32_t i = 0; p.n == 0 && i < model_nhosts(m); i++) {
 		const struct host *h = model_host(m, i);
 
@@ -251,7 +253,7 @@ remove_leftovers(const struct backupsched_io *io, bool volumes)
 			restoretest_plan_end(&p, own_id(m, h->cluster), h,
 			    volumes, m);
 	}
-	return apply(io, &p);
+	return apply(io, &p, REQUEST_FOR_TEST_CLEANUP);
 }
 
 static void
@@ -264,13 +266,13 @@ test(const struct backupsched_io *io, const struct vm *vm)
 	const struct manifest *x = restore_manifest(m, vm->name, NULL, &err);
 	struct plan p;
 
-	begin_plan(&p, x_asprintf(TEST " of %s", vm->name));
+	begin_plan(&p, x_asprintf("scheduled restore test of %s", vm->name));
 	if (x == NULL || restoretest_plan_backup(&p, &t, x, m, &err) != 0) {
 		err_prefix(&err, "its restore test was skipped");
 		note_failure(io, NOTICE_BACKUP_TESTED, vm, CONFSTORE_MAIN,
 		    err.msg);
 	}
-	apply(io, &p);
+	apply(io, &p, REQUEST_FOR_TEST);
 }
 
 static void
@@ -282,7 +284,7 @@ schedule_test(struct backupsched *d, const struct backupsched_io *io)
 
 	d->listing_test = false;
 	d->test_due = mono_add_ms(loop_now(), TEST_MS);
-	if (find_job(io->guard.jobs, TEST) != NULL)
+	if (find_job(io->guard.jobs, FOR_TESTS) != NULL)
 		return;
 	if (remove_leftovers(io, listed)) {
 		d->test_due =
@@ -311,7 +313,7 @@ void
 backupsched_give_way(struct backupsched *d, const struct backupsched_io *io)
 {
 	const struct model *m = io->guard.model;
-	const struct job *own = find_job(io->guard.jobs, TEST " of");
+	const struct job *own = find_job(io->guard.jobs, REQUEST_FOR_TEST);
 	size_t before = d->urgent_hosts;
 	struct plan p;
 
@@ -331,7 +333,7 @@ backupsched_give_way(struct backupsched *d, const struct backupsched_io *io)
 		    (count_lost(m, h->cluster) > 0 || hinders_maintenance(h)))
 			restoretest_plan_end(&p, h->test, h, false, m);
 	}
-	apply(io, &p);
+	apply(io, &p, 0);
 }
 
 /* A listing for a test is used before another replaces it. */

@@ -1,0 +1,26 @@
+/* A job's purpose is in its steps' flags, which every journal keeps. */
+#include "core/jobs/purpose.h"
+
+#include "core/jobs/released.h"
+
+enum {
+	PURPOSES =
+	    REQUEST_FOR_BACKUPS | REQUEST_FOR_TEST | REQUEST_FOR_TEST_CLEANUP
+};
+
+void
+purpose_set(struct plan *p, unsigned purpose)
+{
+	for (size_t i = 0; i < p->n; i++)
+		p->steps[i].req.flags |= purpose;
+}
+
+unsigned
+purpose_of(const struct job *job)
+{
+	unsigned purpose =
+	    job->nsteps > 0 ? job->steps->plan.req.flags & PURPOSES : 0;
+
+	return purpose == 0 && job->adopted ? released_purpose(job->title) :
+					      purpose;
+}
