@@ -143,7 +143,8 @@ disk(struct question *q)
 		say(q, "no", text);
 	} else if (simpool_has_locks(pool) && volume != NULL &&
 	    simstore_has_snapshot(q->w, volume)) {
-		say(q, "no", "has a snapshot, which only this host keeps current");
+		say(q, "no/snapshot",
+		    "has a snapshot, which only this host keeps current");
 	} else if (strncmp(q->arg, "-", want) != 0 &&
 	    (strlen(id) != want || strncmp(q->arg, id, want) != 0)) {
 		snprintf(text, sizeof text, "is another volume: %s, not %.*s",

@@ -35,12 +35,9 @@ print_answer(struct question *q)
 		printf("%s\t%.*s\n", q->host, (int)strcspn(s, "\n"), s);
 		s += strcspn(s, "\n");
 	}
-	if (q->rc != 0) {
-		const char *cause = strstr(q->err.msg, ": ");
-
+	if (q->rc != 0)
 		printf("%s\terror\t%s\n", q->host,
-		    cause != NULL ? cause + 2 : q->err.msg);
-	}
+		    err_without(&q->err, q->host));
 	tool_free(&q->tool);
 	buf_free(&out);
 }

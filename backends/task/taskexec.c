@@ -67,16 +67,6 @@ set_up(struct taskrun *t)
 	tool_catch_signals();
 }
 
-/* The job engine names the step's own host. */
-static const char *
-without_host(struct taskrun *t, const char *message)
-{
-	const char *lead = taskrun_text(t, "%s: ", t->args.host);
-
-	return message +
-	    (strncmp(message, lead, strlen(lead)) == 0 ? strlen(lead) : 0);
-}
-
 int
 taskexec_run(const struct conf *conf, const char *state, char *const *argv)
 {
@@ -96,8 +86,8 @@ taskexec_run(const struct conf *conf, const char *state, char *const *argv)
 	/* Another administrator's console may run the next step. */
 	groupdir_share(taskrun_directory(&t), NULL, 0);
 	fflush(stdout);
-	if (rc != 0)
-		fprintf(stderr, "%s\n", without_host(&t, err.msg));
+	if (rc != 0) /* the job engine names the step's own host */
+		fprintf(stderr, "%s\n", err_without(&err, t.args.host));
 	arena_free(&t.mem);
 	buf_free(&args);
 	return rc == 0 ? 0 : err.kind == ERR_UNKNOWN ? EXIT_UNKNOWN : 1;

@@ -203,10 +203,10 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 	else if (there->said == PROBE_NO && probe_disk_id(there)[0] == '\0')
 		SAY(BLOCKS, "disk", "%s: %s %s.%s", p->to->name, path,
 		    there->text[0] != '\0' ? there->text : "is missing",
-		    advice(p, d->readonly || diskspec_is_drbd(path)));
-	else if (here->said == PROBE_NO &&
-	    (strstr(here->text, "DRBD") != NULL ||
-		strstr(here->text, "snapshot") != NULL))
+		    advice(p, d->readonly || diskspec_is_drbd(path)))
+		    ->because = there->reason;
+	else if (here->reason == BECAUSE_DRBD_UNSYNCED ||
+	    here->reason == BECAUSE_HAS_SNAPSHOT)
 		SAY(BLOCKS, "disk", "%s: %s %s.", p->from->name, path,
 		    here->text);
 	else if (is_single_primary(p, p->from, path) ||

@@ -52,7 +52,8 @@ void migrate_request(struct request *r, const struct passage *g);
 void migrate_judge_here(struct migrate_target *t, const struct passage *p);
 void migrate_judge_there(struct migrate_target *t, const struct passage *p);
 void migrate_judge_memory(struct migrate_target *t, const struct passage *p);
-void migrate_say(struct migrate_target *t, enum migrate_weight weight,
+struct migrate_reason *
+migrate_say(struct migrate_target *t, enum migrate_weight weight,
     const char *code, const char *fmt, ...)
     __attribute__((format(printf, 4, 5)));
 

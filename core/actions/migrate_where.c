@@ -143,7 +143,7 @@ migrate_size(char out[MIGRATE_SIZE], int64_t kb)
 	return out;
 }
 
-void
+struct migrate_reason *
 migrate_say(struct migrate_target *t, enum migrate_weight weight,
     const char *code, const char *fmt, ...)
 {
@@ -163,6 +163,7 @@ migrate_say(struct migrate_target *t, enum migrate_weight weight,
 		t->can = false;
 	if (weight <= MIGRATE_UNASKED)
 		t->sure = false;
+	return &t->v[i];
 }
 
 void

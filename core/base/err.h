@@ -23,7 +23,6 @@ enum err_reason {
 	BECAUSE_HAS_SNAPSHOT,      /* which keeps a shared disk on one host */
 	BECAUSE_DRBD_UNSYNCED,
 	BECAUSE_SOURCE_UNREADABLE, /* the disk that is being copied */
-	BECAUSE_STALE_CATALOG,     /* a backup store keeps an older list of VMs */
 };
 
 struct err {

@@ -234,13 +234,23 @@ probes_find(const struct probes *p, uint32_t host, enum probe_ask ask,
 	return p != NULL ? find(p, host, ask, arg) : NULL;
 }
 
+static enum err_reason
+reason_of(const char *s, size_t n)
+{
+	if (n == strlen("/snapshot") && memcmp(s, "/snapshot", n) == 0)
+		return BECAUSE_HAS_SNAPSHOT;
+	if (n == strlen("/drbd") && memcmp(s, "/drbd", n) == 0)
+		return BECAUSE_DRBD_UNSYNCED;
+	return BECAUSE_UNNAMED;
+}
+
 /* "xendeck-probe:ASK:SAID\tARG\tTEXT", cut at the newline. */
 static bool
 add_line(struct probes *p, uint32_t host, const char *s, size_t n,
     struct mono now)
 {
 	const size_t skip = sizeof mark - 1;
-	const char *end = s + n, *colon, *tab, *tab2;
+	const char *end = s + n, *colon, *slash, *tab, *tab2;
 	char arg[PROBE_ARG_MAX + 1], text[PROBE_TEXT_MAX + 1];
 	struct probe_answer *a;
 	int ask, said;
@@ -255,7 +265,10 @@ add_line(struct probes *p, uint32_t host, const char *s, size_t n,
 	if (tab2 == NULL || tab2 - tab - 1 > PROBE_ARG_MAX)
 		return false;
 	ask = find_word(s, (size_t)(colon - s), false);
-	said = find_word(colon + 1, (size_t)(tab - colon - 1), true);
+	slash = memchr(colon, '/', (size_t)(tab - colon));
+	if (slash == NULL)
+		slash = tab;
+	said = find_word(colon + 1, (size_t)(slash - colon - 1), true);
 	if (ask < 0 || said < 0 || (said == PROBE_MAYBE && ask != PROBE_POWER &&
 	    ask != PROBE_CRASHED) ||
 	    !is_clean(tab + 1, (size_t)(tab2 - tab - 1)))
@@ -271,6 +284,7 @@ add_line(struct probes *p, uint32_t host, const char *s, size_t n,
 			.ask = (enum probe_ask)ask, .arg = x_strdup(arg) };
 	}
 	a->said = (enum probe_said)said;
+	a->reason = reason_of(slash, (size_t)(tab - slash));
 	a->at = now;
 	x_replace(&a->text, text);
 	return true;

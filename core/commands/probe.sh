@@ -1,8 +1,8 @@
 # shellcheck shell=sh
 # Answers the questions of probe.h. It only reads. $1 is "tell" or "need"; each
 # further argument is one question. "tell" prints a line per question, with tabs
-# between xendeck-probe:ASK:SAID, the argument and the text. "need" reports each
-# answer other than yes on stderr and exits with 1.
+# between xendeck-probe:ASK:SAID[/REASON], the argument and the text. "need"
+# reports each answer other than yes on stderr and exits with 1.
 #
 # A block device is identified by its LVM UUIDs or its WWID, because two hosts
 # may have different volumes of one name.
@@ -80,7 +80,7 @@ disk() {
 	if [ -b "$device" ]; then
 		fault=$(drbd_faults "$(sysfs "$device")")
 		if [ -n "$fault" ]; then
-			say no "needs DRBD connected and UpToDate on both hosts, but $fault"
+			say no/drbd "needs DRBD connected and UpToDate on both hosts, but $fault"
 			return
 		fi
 	fi
@@ -88,7 +88,7 @@ disk() {
 		id=$(volume "$p")
 		case $id in lvm:*)
 			if dmsetup table "$p" 2>/dev/null | grep -q snapshot-origin; then
-				say no 'has a snapshot, which only this host keeps current'
+				say no/snapshot 'has a snapshot, which only this host keeps current'
 				return
 			fi ;;
 		esac

@@ -70,7 +70,7 @@ check_devices(struct doctor *d, const struct vm *vm, const struct host *h)
 			continue;
 		/* Sharing and snapshots only matter between two hosts. */
 		if (t.here.host == h->id ? strcmp(r->code, "not-shared") != 0 &&
-			    strstr(r->text, "has a snapshot") == NULL :
+			    r->because != BECAUSE_HAS_SNAPSHOT :
 					   !placement_objects(why, sizeof why,
 					       d->m, vm, h->id, NULL))
 			report_device(d, vm, h, r);

@@ -33,7 +33,8 @@ static const char next_start[] = ", at the next start";
 const char *
 hardware_later(const struct hardware *h)
 {
-	return h->vm->ncopies > 0 ? next_start : "";
+	h->out->needs_start = h->vm->ncopies > 0;
+	return h->out->needs_start ? next_start : "";
 }
 
 const char *
@@ -48,7 +49,7 @@ hardware_live(struct hardware *h, const struct action *a)
 		h->out->takes_away |= action_interrupts(a, h->m);
 		return ", now";
 	}
-	snprintf(text, sizeof text, "%s (%s)", next_start, why.msg);
+	snprintf(text, sizeof text, "%s (%s)", hardware_later(h), why.msg);
 	return arena_strdup(&h->mem, text);
 }
 
@@ -435,7 +436,7 @@ build(struct hardware *h, struct err *err)
 	    hardware_devices(h, err) != 0 ||
 	    hardware_change_pci(h, &cfg, err) != 0)
 		return -1;
-	if (told->len > 0 && strstr(told->p, next_start) != NULL)
+	if (h->out->needs_start)
 		buf_printf(told,
 		    "For that, shut %s down and start it; a reboot is not "
 		    "enough.\n",

@@ -35,7 +35,8 @@ struct hardware_result {
 	struct buf text; /* the new definition */
 	bool takes_away; /* from the running VM */
 	bool removes_disk;
-	bool doubtful; /* `told` has a warning */
+	bool needs_start; /* for a change to take effect */
+	bool doubtful;    /* `told` has a warning */
 };
 
 /* Also writes changes that hosts have missed. p->seed chooses a MAC address. */

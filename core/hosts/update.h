@@ -6,7 +6,8 @@
 /* A rolling update: one task for each host, one after the other. The steps that
  * move VMs plan those moves when their turn comes, as jobs of their own. */
 
-/* The reason that the hosts' maintenance shows. */
+/* The stored reason by which an update knows its own maintenance. Never reword
+ * it. */
 #define UPDATE_REASON "update"
 
 struct update {

@@ -218,10 +218,10 @@ compare(const struct model *m, const struct vm *vm, const struct obs_disk *d,
 	    hostsetup_get(model_setup(m, from), "snapshot", own.name) != NULL &&
 	    (is_declared(model_conf(m), &own) || has_group(m, to, &own))) {
 		err_set(why, ERR_REFUSED,
-		    "its disk %.200s" DEVREACH_HAS_SNAPSHOT
-		    "and is not active on "
+		    "its disk %.200s has a snapshot, and is not active on "
 		    "%.64s",
 		    own.name, there.host->name);
+		err_because(why, BECAUSE_HAS_SNAPSHOT);
 		return DEVREACH_UNKNOWN;
 	}
 	/* A host identifies only the disks that its own definitions name. */
@@ -292,6 +292,7 @@ reach_from(const struct model *m, const struct vm *vm, uint32_t from,
 		if (reach > worst) {
 			worst = reach;
 			err_set(why, ERR_REFUSED, "%s", err.msg);
+			err_because(why, err.reason);
 		}
 	}
 	/* A start first writes the changes that the host has missed. */

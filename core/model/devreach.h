@@ -17,9 +17,6 @@ enum devreach {
 	DEVREACH_TIED, /* the VM's address or PCI device is another host's */
 };
 
-/* In the reason, if only a snapshot keeps a shared disk from the host. */
-#define DEVREACH_HAS_SNAPSHOT " has a snapshot, "
-
 /* Compares the VM's writable disks, on the host where it runs, ran last or has
  * its home, with those that it would get on this host, and looks for its
  * bridges there. why, which may be NULL, gets the reason for any result but

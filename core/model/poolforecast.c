@@ -20,10 +20,15 @@ poolforecast_name(char out[NOTICE_KEY], const char *host, const char *pool)
 	return out;
 }
 
+/* The notice stores two fields: the days, and one of these levels. */
+static const char level_ok[] = "ok", level_warning[] = "warning";
+
 static bool
 warns(const struct notice *n)
 {
-	return n != NULL && strstr(n->text, "warning") != NULL;
+	const char *blank = n != NULL ? strchr(n->text, ' ') : NULL;
+
+	return blank != NULL && strcmp(blank + 1, level_warning) == 0;
 }
 
 void
@@ -37,7 +42,8 @@ poolforecast_put(const struct model *m, uint32_t cluster, const char *name,
 	if (!grows && was == NULL)
 		return;
 	snprintf(text, sizeof text, "%" PRId64 " %s", days,
-	    days <= (warns(was) ? CLEAR_DAYS : WARN_DAYS) ? "warning" : "ok");
+	    days <= (warns(was) ? CLEAR_DAYS : WARN_DAYS) ? level_warning :
+							    level_ok);
 	to->put(to->arg,
 	    &(struct notice){ NOTICE_FULL, cluster, name, text,
 		grows ? model_wall_ms(m) + LIFE_MS : 0 });

@@ -219,7 +219,7 @@ protection_tying_snapshot(const struct model *m, const struct vm *vm)
 	for (uint32_t i = 0; volume != NULL && i < model_nhosts(m); i++)
 		if (is_peer(m, vm, i) &&
 		    devreach_of(m, vm, i, &why) == DEVREACH_UNKNOWN &&
-		    strstr(why.msg, DEVREACH_HAS_SNAPSHOT) != NULL)
+		    why.reason == BECAUSE_HAS_SNAPSHOT)
 			return volume;
 	return NULL;
 }

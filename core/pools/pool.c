@@ -330,9 +330,10 @@ pool_new_path(char out[DISK_PATH_MAX], const struct model *m,
 		    "an iSCSI volume is called VM-root, VM-swap or VM-xvda to "
 		    "VM-xvdz, in lower case and without _; not %s",
 		    name);
-	return pool_volume(m, p->host, out) == NULL ?
-	    0 :
-	    err_set(err, ERR_REFUSED, "%s already exists", out);
+	if (pool_volume(m, p->host, out) == NULL)
+		return 0;
+	err_set(err, ERR_REFUSED, "%s already exists", out);
+	return err_because(err, BECAUSE_EXISTS);
 }
 
 void

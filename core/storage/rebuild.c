@@ -192,7 +192,7 @@ add_vm(struct builder *b, const struct manifest *x, struct err *err)
 static const char *
 advice_for(const struct err *why)
 {
-	return strstr(why->msg, "already exists") != NULL ?
+	return why->reason == BECAUSE_EXISTS ?
 	    ". If an interrupted restore left it, use xendeck volume delete" :
 	    "";
 }

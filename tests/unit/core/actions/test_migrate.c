@@ -205,6 +205,14 @@ CASE(disk_absent_on_h1)
 {
 	say(s, 1, "disk:no\t- /dev/vg/web1\tis missing");
 }
+CASE(source_has_a_snapshot)
+{
+	say(s, 0, "disk:no/snapshot\t- /dev/vg/web1\tis held here");
+}
+CASE(source_is_out_of_sync)
+{
+	say(s, 0, "disk:no/drbd\t- /dev/vg/web1\tis behind");
+}
 CASE(disk_inactive_on_h1)
 {
 	say(s, 1, "disk:no\t- /dev/vg/web1\tinactive lvm:aaa");
@@ -331,7 +339,7 @@ static const struct {
 	C(cold_another_of_its_name_on_h1), C(cold_no_definition_anywhere),
 	C(cold_only_another_has_a_definition),
 	C(cold), C(devices_are_not_known_yet), C(disk_absent_on_h1),
-	C(disk_inactive_on_h1),
+	C(source_has_a_snapshot), C(source_is_out_of_sync), C(disk_inactive_on_h1),
 	C(cold_disk_inactive_on_h1), C(disk_is_another_on_h1),
 	C(inactive_disk_is_another_on_h1), C(disk_is_a_local_file),
 	C(disk_of_unknown_identity), C(bridge_absent_on_h1),
