@@ -18,7 +18,14 @@ int
 diskvols_read(struct diskvols *s, struct taskrun *t, const char *host,
     const char *disk, struct err *err)
 {
-	const char *answer = hostcall(t, host, TOOL_ARGV("names", disk), err);
+	return diskvols_parse(s, t, host, disk,
+	    hostcall(t, host, TOOL_ARGV("names", disk), err), err);
+}
+
+int
+diskvols_parse(struct diskvols *s, struct taskrun *t, const char *host,
+    const char *disk, const char *answer, struct err *err)
+{
 	const char *own = strrchr(disk, '/') + 1, *const * words;
 	size_t n = 0;
 

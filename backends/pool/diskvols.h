@@ -18,6 +18,9 @@ struct diskvols {
 /* `disk` is the path that the disk has or would have there. */
 int diskvols_read(struct diskvols *s, struct taskrun *t, const char *host,
     const char *disk, struct err *err);
+/* The same from an answer to `names`; NULL stands for a call that failed. */
+int diskvols_parse(struct diskvols *s, struct taskrun *t, const char *host,
+    const char *disk, const char *answer, struct err *err);
 /* NULL if it is not there. */
 const struct diskvol *diskvols_find(const struct diskvols *s, const char *path);
 /* The mark of the round at that time with that peer, or for NULL with any; or

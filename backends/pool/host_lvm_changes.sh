@@ -59,6 +59,8 @@ lvm_changes() {
 	esac
 }
 
+lvm_is_unchanged() { changes "$1" "$2" | { read -r _ && read -r line && [ "$line" = end ]; }; }
+
 # STORE CHUNK-BYTES. Chunk 1 is a table of pairs: a chunk of the origin and its
 # place in the store. Their data follows, then the next table. The place 0 ends
 # the list (drivers/md/dm-snap-persistent.c).

@@ -12,6 +12,9 @@ changes() {
 	echo end
 }
 
+# COPY MARK: prints the mark if the copy is certain to equal it, else "-".
+unchanged() { if (drive is_unchanged "$1" "$2") 2>/dev/null; then echo "$2"; else echo -; fi; }
+
 begin_changes() { # PATH [BYTES]
 	disk_bytes=${2:-$(size_of "$1" raw)} || exit 1
 	echo "$disk_bytes"
@@ -100,7 +103,7 @@ define() {
 	[ "$(wc -c <"$1.new")" = "$2" ] || { rm -- "$1.new" && die 'the definition arrived incomplete'; }
 	chmod "$3" "$1.new"
 	sync "$1.new"
-	if cmp -s -- "$1" "$1.new"; then rm -- "$1.new"; else mv -T --backup=numbered -- "$1.new" "$1"; fi
+	if [ -e "$1" ] && cmp -s -- "$1" "$1.new"; then rm -- "$1.new"; else mv -T --backup=numbered -- "$1.new" "$1"; fi
 	sync "${1%/*}/"
 	cat -- "$1"
 }

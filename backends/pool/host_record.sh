@@ -77,3 +77,46 @@ record_remove() { # FILE TEXT
 	sync .
 	echo removed
 }
+
+# TOKEN TIME (COPY DISK)...: ends the round with that token, if there is one. For each
+# disk, it answers as "names" does, and then as "unchanged" for the mark of that time.
+survey_replica() {
+	[ -z "$1" ] || end_copy "$1"
+	round=$2 group=
+	shift 2
+	each_pair survey_copy "$@"
+}
+
+survey_copy() {
+	[ "${2%/*}" = "$group" ] || listed=$(names "$2")
+	case $2 in /dev/zvol/*) group= ;; *) group=${2%/*} ;; esac
+	echo "$listed"
+	for name in $listed; do
+		case $name in "xdrep.$round."*"..${2##*/}") unchanged "$1" "${2%/*}/$name" && return ;; esac
+	done
+	echo -
+}
+
+# The FILE and TEXT of the record as it is, as "promoting" and as "current"; the PATH, MODE
+# and TEXT of the definition; (COPY DISK)... Each change is checked before the next.
+promote() {
+	trap '' HUP PIPE TERM
+	old_file=$1 old_text=$2 claim_file=$3 claim_text=$4 new_file=$5 new_text=$6 def_path=$7 def_mode=$8 def_text=$9
+	shift 9
+	with_pools promote_locked "$@"
+}
+
+promote_locked() {
+	(record_put "$old_file" "$old_text" "$claim_file" "$claim_text") >/dev/null
+	each_pair idle "$@"
+	stored=$(printf %s "$def_text" | define "$def_path" ${#def_text} "$def_mode"; echo .)
+	[ "$stored" = "$def_text." ] || die "$def_path was not written"
+	each_pair take_name "$@"
+	record_put "$claim_file" "$claim_text" "$new_file" "$new_text"
+}
+
+# COPY DISK. LVM and ZFS refuse a name that is taken.
+take_name() {
+	drive rename "$1" "$2" >&2
+	{ [ -e "$2" ] && [ ! -e "$1" ]; } || exists "$2" || die "$1 was not renamed"
+}

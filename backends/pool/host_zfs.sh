@@ -106,6 +106,13 @@ zfs_names() {
 	printf '%s\n' "$rows" | awk -F '\t' 'NF && $1 !~ / [^\/]*$/ { sub(/.*\//, "", $1); printf "%s %s ", $1, $2 }'
 }
 
+# COPY MARK. The property leaves out pending writes, hence the sync. It counts
+# metadata, so a discard shows too. It is "-" if the copy has no such snapshot.
+zfs_is_unchanged() {
+	copy=${1#/dev/zvol/}
+	zpool sync "${copy%%/*}" && [ "$(zfs get -Hpo value "written@${2##*/}" "$copy")" = 0 ]
+}
+
 # PATH BASE: from the records of a stream. Object 1 is the data. A length of -1
 # reaches to the end.
 zfs_changes() (

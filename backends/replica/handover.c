@@ -129,9 +129,8 @@ handover_has_left(bool *left, struct movecopy *m, struct err *err)
 		m->source, t->args.about);
 }
 
-/* Passwords are for root alone. */
-static const char *
-mode_for(const char *text)
+const char *
+handover_mode(const char *text)
 {
 	struct buf shown;
 	bool is_public;
@@ -143,13 +142,14 @@ mode_for(const char *text)
 	return is_public ? "644" : "600";
 }
 
-int
-handover_define(struct taskrun *t, const char *host, const char *path,
-    const char *text, struct err *err)
+/* The text is not empty. An older file is kept beside it. */
+static int
+define(struct taskrun *t, const char *host, const char *path, const char *text,
+    struct err *err)
 {
 	const char *answer = hostcall_with(t, host,
 	    TOOL_ARGV("define", path, taskrun_text(t, "%zu", strlen(text)),
-		mode_for(text)),
+		handover_mode(text)),
 	    (struct hostcall_how){ .input = text, .insist = true }, err);
 
 	if (answer == NULL)
@@ -175,7 +175,7 @@ handover_move_definition(struct taskrun *t, struct err *err)
 		printf("the old definition is still on %s\n", why.msg);
 	if (t->args.move.def_text[0] == '\0')
 		return 0;
-	return handover_define(t, t->args.target, t->args.move.def_path,
+	return define(t, t->args.target, t->args.move.def_path,
 	    t->args.move.def_text, err);
 }
 

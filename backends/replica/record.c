@@ -78,8 +78,8 @@ record_read(struct record *out, struct taskrun *t, const char *host,
 	return strcmp(answer, "absent") == 0 ? 0 : parse(out, answer, err);
 }
 
-static int
-change(struct record *x, const char *const *words, const char *expected,
+int
+record_change(struct record *x, const char *const *words, const char *expected,
     struct err *err)
 {
 	const char *answer =
@@ -94,9 +94,8 @@ change(struct record *x, const char *const *words, const char *expected,
 }
 
 int
-record_write(struct record *x, struct err *err)
+record_format(struct record *x, struct err *err)
 {
-	const char *file = file_of(x->t, x->r.vm, &x->r.uuid);
 	struct buf text;
 	int rc = 0;
 
@@ -104,13 +103,9 @@ record_write(struct record *x, struct err *err)
 	if (copyrecord_write(&text, &x->r) != 0)
 		rc = err_set(err, ERR_FAILED, "the record of %s is too long",
 		    x->r.vm);
-	if (rc == 0 && strcmp(text.p, x->text) != 0)
-		rc = change(x,
-		    TOOL_ARGV("record_put", x->file, x->text, file, text.p),
-		    "written", err);
 	if (rc == 0) {
 		x->found = true;
-		x->file = file;
+		x->file = file_of(x->t, x->r.vm, &x->r.uuid);
 		x->text = arena_strdup(&x->t->mem, text.p);
 	}
 	buf_free(&text);
@@ -118,11 +113,27 @@ record_write(struct record *x, struct err *err)
 }
 
 int
+record_write(struct record *x, struct err *err)
+{
+	struct record next = *x;
+
+	if (record_format(&next, err) != 0)
+		return -1;
+	if (strcmp(next.text, x->text) != 0 &&
+	    record_change(x,
+		TOOL_ARGV("record_put", x->file, x->text, next.file, next.text),
+		"written", err) != 0)
+		return -1;
+	*x = next;
+	return 0;
+}
+
+int
 record_remove(struct record *x, struct err *err)
 {
 	if (x->found &&
-	    change(x, TOOL_ARGV("record_remove", x->file, x->text), "removed",
-		err) != 0)
+	    record_change(x, TOOL_ARGV("record_remove", x->file, x->text),
+		"removed", err) != 0)
 		return -1;
 	x->found = false;
 	x->text = absent;

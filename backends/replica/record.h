@@ -22,6 +22,11 @@ int record_read(struct record *out, struct taskrun *t, const char *host,
  * durable, and does nothing if nothing has changed. */
 int record_write(struct record *x, struct err *err);
 int record_remove(struct record *x, struct err *err);
+/* The two halves of a write: sets `file` and `text` as the host will have them;
+ * and sends a request, which fails without the expected answer. */
+int record_format(struct record *x, struct err *err);
+int record_change(struct record *x, const char *const *words,
+    const char *expected, struct err *err);
 
 /* Gives it the task's name and UUID of the VM. */
 void record_identify(struct record *x);

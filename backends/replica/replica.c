@@ -85,15 +85,20 @@ claim_of(struct taskrun *t, const char *kind)
 
 /* A receiver whose link has broken may still get data. A migration's processes
  * are left to its own recovery, as they may belong to the guest. */
-int
-replica_claim(struct record *x, const char *kind, struct err *err)
+const char *
+replica_open_round(const struct record *x)
 {
 	const char *const *was = hostcall_words(x->t, x->r.writer);
 
 	if (was[0] != NULL && was[1] != NULL && strcmp(was[0], "round") == 0 &&
-	    strspn(was[1], "0123456789abcdef") == strlen(was[1]) &&
-	    hostcall(x->t, x->host, TOOL_ARGV("end_copy", was[1]), err) == NULL)
-		return -1;
+	    strspn(was[1], "0123456789abcdef") == strlen(was[1]))
+		return was[1];
+	return "";
+}
+
+void
+replica_set_writer(struct record *x, const char *kind)
+{
 	if (x->r.role == COPYRECORD_GONE)
 		x->r.role = COPYRECORD_REPLICA;
 	if (x->r.label[0] == '\0')
@@ -101,6 +106,17 @@ replica_claim(struct record *x, const char *kind, struct err *err)
 	if (x->r.mark[0] == '\0')
 		x->r.source = x->t->args.source;
 	x->r.writer = claim_of(x->t, kind);
+}
+
+int
+replica_claim(struct record *x, const char *kind, struct err *err)
+{
+	const char *token = replica_open_round(x);
+
+	if (token[0] != '\0' &&
+	    hostcall(x->t, x->host, TOOL_ARGV("end_copy", token), err) == NULL)
+		return -1;
+	replica_set_writer(x, kind);
 	return record_write(x, err);
 }
 

@@ -27,8 +27,11 @@ int replica_lock(struct taskrun *t, struct err *err);
 /* -1 unless the source's copy may be written over the target's. */
 int replica_check_pair(const struct record *source, const struct record *target,
     struct err *err);
-/* Writes into the record that this task, a "round" or a "move", is the writer
- * of the replica. It ends what an earlier round has left running there. */
+/* The token of a round that may have left processes on the host; or "". */
+const char *replica_open_round(const struct record *x);
+/* Makes this task, a "round" or a "move", the writer of the replica. */
+void replica_set_writer(struct record *x, const char *kind);
+/* Ends the open round, sets the writer, and writes the record. */
 int replica_claim(struct record *x, const char *kind, struct err *err);
 /* Reads the record again, and fails if another task has claimed it since. */
 int replica_check_claim(struct record *x, const char *kind, struct err *err);

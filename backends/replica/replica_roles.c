@@ -6,6 +6,7 @@
 
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
+#include "backends/pool/hostpair.h"
 #include "backends/pool/rangecopy.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/handover.h"
@@ -31,22 +32,45 @@ struct promotion {
 	struct taskrun *t;
 	const char *host;
 	struct record x;
-	struct diskvols *v; /* one for each of the record's disks */
+	/* For each of the record's disks. */
+	struct diskvols *v;
+	const char **equals; /* the mark that its copy equals, or "-" */
 };
+
+static const char *
+take_line(struct taskrun *t, const char **text)
+{
+	const char *line = arena_strndup(&t->mem, *text, strcspn(*text, "\n"));
+
+	*text += strlen(line);
+	*text += **text == '\n';
+	return line;
+}
 
 static int
 survey(struct promotion *p, struct err *err)
 {
 	const struct copyrecord_list *disks = &p->x.r.disks;
+	const char *const *words =
+	    TOOL_ARGV("survey_replica", replica_open_round(&p->x), p->x.r.mark);
+	const char *answer;
 
+	for (size_t i = 0; i < disks->n; i++)
+		words = hostpair_join(p->t, words,
+		    TOOL_ARGV(replica_path(&p->x, disks->v[i]), disks->v[i]));
+	if ((answer = hostcall(p->t, p->host, words, err)) == NULL)
+		return -1;
 	p->v = arena_array(&p->t->mem, disks->n + 1, sizeof *p->v);
+	p->equals = arena_array(&p->t->mem, disks->n + 1, sizeof *p->equals);
 	for (size_t i = 0; i < disks->n; i++) {
 		const char *disk = disks->v[i];
 		const char *copy = replica_path(&p->x, disk);
 		bool named;
 
-		if (diskvols_read(&p->v[i], p->t, p->host, disk, err) != 0)
+		if (diskvols_parse(&p->v[i], p->t, p->host, disk,
+			take_line(p->t, &answer), err) != 0)
 			return -1;
+		p->equals[i] = take_line(p->t, &answer);
 		named = diskvols_find(&p->v[i], disk) != NULL;
 		if (named == (diskvols_find(&p->v[i], copy) != NULL))
 			return err_set(err, ERR_FAILED,
@@ -176,35 +200,52 @@ rewind_copy(const struct promotion *p, const struct diskvols *s,
 	return rc;
 }
 
-/* No disk gets its name before all are rewound, and one that has it is never
- * written to. */
+/* A disk that has its name is never written to. A record without a writer is
+ * no proof of a whole copy: a move or a demotion leaves one too. */
 static int
-take_names(struct promotion *p, struct err *err)
+rewind_copies(struct promotion *p, struct err *err)
 {
-	const struct diskvols *end = p->v + p->x.r.disks.n;
+	for (size_t i = 0; i < p->x.r.disks.n; i++) {
+		const struct diskvols *s = &p->v[i];
+		const char *mark = diskvols_round(s, p->x.r.mark, NULL)->path;
 
-	for (const struct diskvols *s = p->v; s < end; s++)
-		if (diskvols_find(s, s->disk) == NULL &&
+		if (diskvols_find(s, s->disk) != NULL ||
+		    strcmp(p->equals[i], mark) == 0)
+			continue;
+		if (record_write(&p->x, err) != 0 ||
 		    rewind_copy(p, s, err) != 0)
 			return -1;
-	if (handover_define(p->t, p->host, p->x.r.def_path, p->x.r.def_text,
-		err) != 0)
-		return -1;
-	for (const struct diskvols *s = p->v; s < end; s++)
-		if (diskvols_find(s, s->disk) == NULL &&
-		    volume_rename(p->t, p->host, replica_path(&p->x, s->disk),
-			s->disk, NULL, err) != 0)
-			return -1;
+	}
 	return 0;
 }
 
+/* The host refuses if the record has changed since the survey, as any other
+ * writer changes that first. */
+static int
+take_over(struct promotion *p, struct record *current, struct err *err)
+{
+	struct record claim = p->x;
+	const char *const *words;
+
+	if (record_format(&claim, err) != 0 || record_format(current, err) != 0)
+		return -1;
+	words = TOOL_ARGV("promote", p->x.file, p->x.text, claim.file,
+	    claim.text, current->file, current->text, claim.r.def_path,
+	    handover_mode(claim.r.def_text), claim.r.def_text);
+	for (const struct diskvols *s = p->v; s < p->v + p->x.r.disks.n; s++)
+		if (diskvols_find(s, s->disk) == NULL)
+			words = hostpair_join(p->t, words,
+			    TOOL_ARGV(replica_path(&p->x, s->disk), s->disk));
+	return record_change(&p->x, words, "written", err);
+}
+
 /* It takes no lock, as a round may hang on to that with the dead host. The
- * claim ends such a round here, and keeps it from completing. */
+ * survey ends such a round here, and the claim keeps it from completing. */
 int
 replica_step_promote(struct taskrun *t, struct err *err)
 {
 	struct promotion p = { .t = t, .host = t->args.host };
-	const char *time;
+	struct record current;
 	struct err why;
 
 	if (record_read(&p.x, t, p.host, err) != 0)
@@ -217,19 +258,22 @@ replica_step_promote(struct taskrun *t, struct err *err)
 		return -1;
 	p.x.r.role = COPYRECORD_PROMOTING;
 	p.x.r.arrival = p.x.r.recovery = "";
-	if (replica_claim(&p.x, "round", err) != 0 || take_names(&p, err) != 0)
+	replica_set_writer(&p.x, "round");
+	if (rewind_copies(&p, err) != 0 ||
+	    (p.x.r.spares.n > 0 && record_write(&p.x, err) != 0))
 		return -1;
 	if (replica_keep_spares(&p.x, &why) != 0 ||
 	    replica_remove_spares(&p.x, &why) != 0)
 		printf("an unused disk of the replica is left: %s\n", why.msg);
-	time = p.x.r.mark;
-	record_raise(&p.x);
-	p.x.r.source = t->args.replica.outdates;
-	copyrecord_set_peer(&p.x.r, &t->mem, p.x.r.source,
+	current = p.x;
+	record_raise(&current);
+	current.r.source = t->args.replica.outdates;
+	copyrecord_set_peer(&current.r, &t->mem, current.r.source,
 	    t->args.copy.boot_id);
-	if (record_write(&p.x, err) != 0)
+	if (take_over(&p, &current, err) != 0)
 		return -1;
-	printf("%s has the disks of its replica of %s\n", p.x.r.vm, time);
+	printf("%s has the disks of its replica of %s\n", current.r.vm,
+	    p.x.r.mark);
 	return 0;
 }
 
