@@ -148,29 +148,73 @@ each_pair() { # COMMAND (PATH SNAPSHOT)...
 }
 prepare_snapshot() { is_mark "$2" || drive_if_needed prepare_snapshot "$1"; }
 take_snapshot() { drive snapshot "$1" "$2" "$percent"; }
+take_inactive() {
+	choose_driver "$1"
+	if [ "$driver" = lvm ]; then lvm_snapshot_inactive "$1" "$2" "$percent"; else take_snapshot "$@"; fi
+}
+activate_snapshot() { drive_if_needed activate "$2"; }
 
-# DOMID pause|run PERCENT (PATH SNAPSHOT)...: all waits and questions come before
-# the pause, and it ends even if the connection does.
+# DOMID SECONDS|run PERCENT (PATH SNAPSHOT)...: answers as while_paused does. All
+# waits and questions come before the pause, and the snapshots' devices after it.
 snapshot_all() {
-	domid=$1 mode=$2 percent=$3
+	domid=$1 max_pause=$2 percent=$3
 	shift 3
-	[ "$mode" = run ] || lock_domain "$domid"
-	[ "$mode" = run ] || trap unlock_domain EXIT
+	[ "$max_pause" = run ] || lock_domain "$domid"
+	[ "$max_pause" = run ] || trap unlock_domain EXIT
 	with_pools snapshot_locked "$@"
 }
 
 snapshot_locked() {
+	outcome='taken 0'
 	if zfs_is_one_pool "$@"; then
-		zfs_snapshot_together "$@"
-		return
+		zfs_snapshot_together "$@" >&2
+	elif [ "$max_pause" = run ]; then
+		each_pair prepare_snapshot "$@"
+		each_pair take_snapshot "$@" >&2
+	else
+		each_pair prepare_snapshot "$@"
+		outcome=$(while_paused each_pair take_inactive "$@")
+		[ "$outcome" = expired ] || each_pair activate_snapshot "$@" >&2
 	fi
-	each_pair prepare_snapshot "$@"
-	if [ "$mode" = pause ]; then
-		trap 'xl unpause "$domid"; unlock_domain' EXIT
-		xl pause "$domid"
-	fi
-	each_pair take_snapshot "$@"
+	echo "$outcome"
 }
+
+# DOMID SECONDS: for snapshots on another machine. It prints "paused", and waits for a line.
+hold_paused() {
+	domid=$1 max_pause=$2
+	lock_domain "$domid"
+	trap unlock_domain EXIT
+	while_paused await_line 3>&1
+}
+await_line() { echo paused >&3 && read -r _; }
+
+# COMMAND...: prints "taken" and the milliseconds of the pause, or "expired". Another
+# process ends the pause, so that neither the command nor the connection can prolong it.
+while_paused() {
+	{
+		xl pause "$domid" >&2
+		echo paused 2>/dev/null || { xl unpause "$domid" >&2; exit 1; } # it came too late
+		"$@" >&2
+		echo taken 2>/dev/null
+	} | end_pause
+}
+
+end_pause() {
+	read_clock
+	began=$clock_ms
+	heard=$(timeout --foreground -s KILL "$max_pause" head -n 2) || heard=expired
+	exec </dev/null
+	xl unpause "$domid" >&2
+	read_clock
+	case $heard in
+	*taken) echo "taken $((clock_ms - began + 10))" ;; # rounded up to the clock's tick
+	expired) echo expired ;;
+	*) exit 1 ;;
+	esac
+}
+
+# The 1 keeps "08" decimal.
+read_clock() { read -r uptime _ </proc/uptime && clock_ms=$((${uptime%.*} * 1000 + 1${uptime#*.}0 - 1000)); }
 
 # NAME: prints its domain's ID and state, or "absent".
 domain() {
@@ -224,7 +268,7 @@ list() {
 operate() {
 	op=$1
 	shift
-	case $op in create | cow | snapshot | track | snapshot_all | rename | rename_open | remove | remove_alone | grow | shrink | rollback | look)
+	case $op in create | cow | snapshot | track | snapshot_all | hold_paused | rename | rename_open | remove | remove_alone | grow | shrink | rollback | look)
 		trap '' HUP PIPE TERM
 		;;
 	esac
@@ -250,7 +294,7 @@ operate() {
 	cat) cat -- "$1" ;;
 	pause | destroy) xl "$op" "$1" ;;
 	rename_open) with_pools rename_open "$@" ;;
-	domain | domain_alone | resume) "$op" "$@" ;;
+	domain | domain_alone | hold_paused | resume) "$op" "$@" ;;
 	test_boot | test_address | test_dhcp | test_state | test_run | test_console | test_close | test_remove) "$op" "$@" ;;
 	read | write | copy | nbd | sum) "data_$op" "$@" ;;
 	drbd_node | drbd_finish | iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;

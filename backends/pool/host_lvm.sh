@@ -137,6 +137,20 @@ lvm_snapshot() { # PATH SNAPSHOT PERCENT [CHUNK-SIZE]
 	fi
 }
 
+# A thin snapshot is taken while LVM suspends its origin. Its device can come later.
+lvm_snapshot_inactive() {
+	if is_mark "$2" || lvm_is_thin "$1"; then
+		lvm_unarchived "$2" lvcreate -qq -s -kn -n "${2##*/}" "$1" -an
+	else
+		lvm_snapshot "$@"
+	fi
+}
+
+lvm_activate() {
+	[ -e "$1" ] || lvchange -qq -y -ay "$1"
+	[ -e "$1" ] || die "LVM has not activated $1"
+}
+
 # Before another host of a shared group changes the volume. It fails while the
 # volume is open here.
 lvm_release() {

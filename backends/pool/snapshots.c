@@ -7,6 +7,7 @@
 #include "backends/pool/snapshots.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,6 +18,7 @@
 #include "backends/pool/volume.h"
 #include "backends/step/files.h"
 #include "core/base/hash.h"
+#include "core/base/ranges.h"
 
 /* name: freeze or thaw. A cancel does not interrupt it. */
 static int
@@ -115,18 +117,12 @@ freeze(struct taskrun *t, struct err *err)
 	return -1;
 }
 
-/* Where a storage server takes some, the pause cannot end by itself. */
 static int
-take_one_by_one(struct taskrun *t, const char *const *pairs, bool pause,
-    const char *percent, struct err *err)
+take_each(struct taskrun *t, const char *host, const char *const *pairs,
+    struct err *err)
 {
-	const char *host = t->args.host;
+	const char *percent = taskrun_text(t, "%d", t->conf->snapshot_percent);
 
-	if (pause &&
-	    hostcall_with(t, host,
-		TOOL_ARGV("pause", taskrun_decimal(t, t->args.domid)),
-		HOSTCALL_INSIST, err) == NULL)
-		return -1;
 	for (; *pairs != NULL; pairs += 2)
 		if (hostcall_with(t, host,
 			TOOL_ARGV("snapshot", pairs[0], pairs[1], percent),
@@ -135,25 +131,85 @@ take_one_by_one(struct taskrun *t, const char *const *pairs, bool pause,
 	return 0;
 }
 
-static int
-take_all(struct taskrun *t, const char *const *pairs, bool pause,
-    struct err *err)
+/* Where a storage server takes some, the host holds the pause in a shell of its
+ * own. Returns the answer that snapshot_all would give, or NULL and why. */
+static const char *
+take_while_held(struct taskrun *t, const char *host, const char *const *hold,
+    const char *const *pairs, struct err *err)
 {
+	char line[sizeof "paused\n"] = ""; /* or "expired" */
+	const char *answer = NULL;
+	struct tool holder;
+	struct buf out;
+	int rc = hostcall_start(&holder, t, host, hold, SPAWN_PIPES, err);
+	bool paused;
+
+	buf_init(&out, TOOL_CAUSE);
+	if (rc == 0 && tool_read(&holder, line, sizeof line - 1, err) < 0)
+		rc = -1;
+	paused = strcmp(line, "paused\n") == 0;
+	if (rc == 0 && paused)
+		rc = take_each(t, host, pairs, err);
+	if (rc == 0 && tool_talk(&holder, paused ? "\n" : NULL, &out, err) == 0)
+		answer = paused && out.len > 0 ?
+		    arena_strndup(&t->mem, out.p, out.len - 1) :
+		    arena_strdup(&t->mem, line);
+	spawn_close_fd(&holder.child.in);
+	tool_free(&holder);
+	buf_free(&out);
+	return answer;
+}
+
+static int
+read_outcome(int64_t *paused_ms, struct taskrun *t, const char *host,
+    const char *answer, struct err *err)
+{
+	static const char taken[] = "taken ";
+
+	if (answer == NULL)
+		return -1;
+	if (strcmp(answer, "expired") == 0)
+		return err_set(err, ERR_FAILED,
+		    "the snapshots took over %g s, so %s unpaused the VM, and "
+		    "they "
+		    "are discarded. Reduce the host's load, or raise max_pause "
+		    "in "
+		    "the storage settings",
+		    (double)t->conf->max_pause_ms / 1000, host);
+	if (strncmp(answer, taken, strlen(taken)) != 0 ||
+	    ranges_number(paused_ms, answer + strlen(taken), '\0') == NULL)
+		return err_set(err, ERR_FAILED, "%s did not take the snapshots",
+		    host);
+	return 0;
+}
+
+static int
+take_all(int64_t *paused_ms, struct taskrun *t, const char *const *pairs,
+    bool pause, struct err *err)
+{
+	const char *host = t->args.host;
+	const char *domid = taskrun_decimal(t, t->args.domid);
+	const char *limit = taskrun_text(t, "%" PRId64 ".%03" PRId64,
+	    t->conf->max_pause_ms / 1000, t->conf->max_pause_ms % 1000);
 	const char *percent = taskrun_text(t, "%d", t->conf->snapshot_percent);
 	const char *const *words = hostpair_join(t,
-	    TOOL_ARGV("snapshot_all", taskrun_decimal(t, t->args.domid),
-		pause ? "pause" : "run", percent),
+	    TOOL_ARGV("snapshot_all", domid, pause ? limit : "run", percent),
 	    pairs);
+	const char *answer;
+	bool served = false;
 
 	if (pause && taskrun_note(t, "paused", "", err) != 0)
 		return -1;
 	for (const char *const *path = pairs; *path != NULL; path += 2)
-		if (iscsi_vm(t, *path) != NULL)
-			return take_one_by_one(t, pairs, pause, percent, err);
-	return hostcall_with(t, t->args.host, words, HOSTCALL_INSIST, err) !=
-		NULL ?
-	    0 :
-	    -1;
+		served |= iscsi_vm(t, *path) != NULL;
+	if (served && !pause)
+		return take_each(t, host, pairs, err);
+	if (served)
+		answer = take_while_held(t, host,
+		    TOOL_ARGV("hold_paused", domid, limit), pairs, err);
+	else
+		answer = hostcall_with(t, host, words, HOSTCALL_INSIST, err);
+	return read_outcome(paused_ms, t, host, answer, err);
 }
 
 static const char *
@@ -212,7 +268,8 @@ lock_hooks(struct taskrun *t, struct err *err)
 /* A guest that the operator has paused stays so. The plan cannot tell, as it
  * may have seen the pause of another job. */
 static int
-take_locked(struct taskrun *t, const char *const *pairs, struct err *err)
+take_locked(int64_t *paused_ms, struct taskrun *t, const char *const *pairs,
+    struct err *err)
 {
 	struct guest g = { .present = false };
 	int rc = 0, lock = -1;
@@ -224,7 +281,7 @@ take_locked(struct taskrun *t, const char *const *pairs, struct err *err)
 	if (rc == 0 && has_hooks(t))
 		rc = freeze(t, err);
 	if (rc == 0)
-		rc = take_all(t, pairs, g.present && !g.paused, err);
+		rc = take_all(paused_ms, t, pairs, g.present && !g.paused, err);
 	if (snapshots_step_resume(t, rc == 0 ? err : NULL) != 0)
 		rc = -1;
 	spawn_close_fd(&lock);
@@ -240,13 +297,15 @@ by_path(const void *a, const void *b)
 /* The pools are locked in one order, so that two jobs cannot block each other.
  */
 int
-snapshots_take(struct taskrun *t, const char *const *pairs, struct err *err)
+snapshots_take(int64_t *paused_ms, struct taskrun *t, const char *const *pairs,
+    struct err *err)
 {
 	const char **pools;
 	struct poollock *locks;
 	size_t n = 0, held = 0;
 	int rc = await_volumes(t, pairs, err);
 
+	*paused_ms = 0;
 	while (pairs[2 * n] != NULL)
 		n++;
 	pools = arena_array(&t->mem, n + 1, sizeof *pools);
@@ -261,7 +320,7 @@ snapshots_take(struct taskrun *t, const char *const *pairs, struct err *err)
 			rc = poollock_take(&locks[held++], t, pools[i], err);
 		}
 	if (rc == 0)
-		rc = take_locked(t, pairs, err);
+		rc = take_locked(paused_ms, t, pairs, err);
 	while (held > 0)
 		poollock_release(&locks[--held]);
 	return rc;
@@ -272,6 +331,7 @@ int
 snapshots_step_take(struct taskrun *t, struct err *err)
 {
 	const char *const *pairs = TOOL_ARGV(NULL);
+	int64_t ms;
 
 	for (size_t i = 0; i < t->args.snap.assumed_raw.n; i++)
 		if (hostcall(t, t->args.host,
@@ -282,7 +342,12 @@ snapshots_step_take(struct taskrun *t, struct err *err)
 		pairs = hostpair_join(t, pairs,
 		    TOOL_ARGV(t->args.snap.disks.v[i].from,
 			t->args.snap.disks.v[i].to));
-	return snapshots_take(t, pairs, err);
+	if (snapshots_take(&ms, t, pairs, err) != 0)
+		return -1;
+	if (ms > 0)
+		printf("paused %s for %.2f s to snapshot its disks\n",
+		    t->args.vm, (double)ms / 1000);
+	return 0;
 }
 
 /* Whether what the backup has read is still of one instant: the snapshots are

@@ -37,7 +37,7 @@ struct round {
 	size_t n;
 	char time[MARKS_TIME];
 	struct rangecopy copy;
-	int64_t checked_ms;
+	int64_t checked_ms, paused_ms;
 	int64_t sent, repaired; /* bytes */
 };
 
@@ -177,7 +177,7 @@ mark_disks(struct round *r, struct err *err)
 		pairs[2 * i] = r->v[i].r.here.disk;
 		pairs[2 * i + 1] = r->v[i].mark;
 	}
-	if (snapshots_take(r->t, pairs, err) != 0)
+	if (snapshots_take(&r->paused_ms, r->t, pairs, err) != 0)
 		return -1;
 	if (r->n == 1 || r->t->args.domid != 0)
 		return 0;
@@ -396,6 +396,9 @@ report(const struct round *r)
 {
 	char size[UNITS_TEXT];
 
+	if (r->paused_ms > 0)
+		printf("paused the VM for %.2f s, and ",
+		    (double)r->paused_ms / 1000);
 	printf("sent %s to the replica of %s on %s",
 	    units_text_kb(size, r->sent / 1024), r->t->args.vm, r->target);
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)

@@ -444,6 +444,7 @@ struct conf {
 	int64_t backup_kb_s;
 	bool backup_on_host;
 	int snapshot_percent;
+	int64_t max_pause_ms;
 	struct conf_filter *filters;
 	size_t nfilters;
 	struct conf_command *commands;

@@ -448,6 +448,11 @@ static const struct conf_setting storage[] = {
 	{ "snapshot_percent", CONF_INT, AT(conf, snapshot_percent), .min = 1,
 	    .max = 100, .def = 20, .doc = "How much of a thick LVM volume may "
 	    "change before its snapshot overflows." },
+	{ "max_pause", CONF_MS, AT(conf, max_pause_ms), .min = SECOND,
+	    .max = 4 * MINUTE, .def = MINUTE,
+	    .doc = "How long a guest with several disks may be paused for their "
+	    "snapshots. After that its host unpauses it, and the round, backup "
+	    "or clone fails." },
 	{ .name = NULL },
 };
 

@@ -198,6 +198,36 @@ marks() {
 	ok remove_alone "$new" && answers absent
 }
 
+# TOOL FIRST-WORD OPERATION...: that command hangs until the guest is unpaused.
+expires() {
+	printf '#!/bin/sh\n[ "$1" != %s ] || until grep -q unpause %s; do sleep 0.05; done\nexec %s "$@"\n' \
+	    "$2" "$FAKE/calls" "$tmp/bin/$1" | install /dev/fd/0 "$tmp/broken/$1"
+	: >"$FAKE/calls"
+	PATH=$tmp/broken:$PATH "${@:3}"
+	rm "$tmp/broken/$1"
+	answers expired
+	[ "$(tail -n 1 "$FAKE/calls")" = 'xl unpause 3' ] || fail 'the guest stays paused'
+}
+
+pauses() {
+	local mark=${prefix}xdrep.1..db-root
+	: >"$FAKE/calls"
+	ok snapshot_all 3 600 20 "$disk" "$mark" && says out '^taken [1-9][0-9]*$'
+	[ "$(xargs <"$FAKE/calls")" = "xl pause 3 xl unpause 3 lvchange -qq -y -ay $mark" ] || fail "$(<"$FAKE/calls")"
+	ok remove "$mark"
+	: >"$FAKE/calls"
+	broken lvcreate Input/output snapshot_all 3 600 20 "$disk" "$mark"
+	says host/calls unpause
+	expires xl pause ok snapshot_all 3 0.2 20 "$disk" "$mark"
+	expires lvcreate --config unheard snapshot_all 3 0.5 20 "$disk" "$mark"
+	ok remove "${prefix}inactive.${mark##*/}"
+
+	ok hold_paused 3 600 <<<'' && in_order '^paused$' '^taken '
+	: >"$FAKE/calls"
+	! run hold_paused 3 600 </dev/null || fail 'a lost connection counts as success'
+	says host/calls unpause
+}
+
 zfs_traits() {
 	ok create "$other" $small 16384 raw
 	listing
@@ -212,7 +242,7 @@ zfs_traits() {
 zfs_together() {
 	local one=${prefix}xdtmp.1..db-root two=${prefix}xdtmp.1..db-swap
 	: >"$FAKE/calls"
-	ok snapshot_all 3 pause 20 "$disk" "$one" "$other" "$two"
+	ok snapshot_all 3 600 20 "$disk" "$one" "$other" "$two"
 	[ "$(grep -E '^(zfs snapshot|xl) ' "$FAKE/calls")" = "zfs snapshot tank/db-root@${one##*/} tank/db-swap@${two##*/}" ] ||
 	    fail "not one snapshot without a pause: $(<"$FAKE/calls")"
 	is_present "$one" $large
@@ -242,12 +272,12 @@ zfs_beside_lvm() {
 	ok create /dev/vg/boot $small pool raw
 	: >"$FAKE/calls"
 	name='snapshot_all in a busy pool'
-	! flock -o $LOCKS_DIR/pool.tank timeout -s KILL 60 sh -c "$script" xendeck-host snapshot_all 3 pause 20 "${pairs[@]}" \
+	! flock -o $LOCKS_DIR/pool.tank timeout -s KILL 60 sh -c "$script" xendeck-host snapshot_all 3 600 20 "${pairs[@]}" \
 	    2>"$tmp/err" || fail 'it succeeded'
 	says err '^xendeck-busy: /dev/zvol/tank$'
 	lacks host/calls '^xl'
 	is_absent "${pairs[1]}"
-	ok snapshot_all 3 pause 20 "${pairs[@]}"
+	ok snapshot_all 3 600 20 "${pairs[@]}"
 	says host/calls '^xl unpause'
 	for volume in "${pairs[1]}" "${pairs[3]}" /dev/vg/boot; do ok remove "$volume"; done
 }
@@ -305,7 +335,7 @@ contract() {
 }
 
 contract thick /dev/vg/          raw   -    lvm:vg             lvs
-contract thin  /dev/vg/          raw   pool thin:vg/pool       lvs     marks
+contract thin  /dev/vg/          raw   pool thin:vg/pool       lvs     marks pauses
 contract dir   /run/images/      raw   -    dir:/run/images    stat
 contract qcow2 /run/images/      qcow2 -    qcow2:/run/images  stat
 contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold zfs_foreign zfs_beside_lvm
