@@ -42,6 +42,8 @@ parse(struct record *x, const char *answer, struct err *err)
 	size_t n = strcspn(answer, "\n");
 	const char *text;
 
+	if (strcmp(answer, "absent") == 0)
+		return 0;
 	if (answer[n] == '\0')
 		return err_set(err, ERR_FAILED,
 		    "%s did not report its record of %s", x->host, x->r.vm);
@@ -57,25 +59,48 @@ parse(struct record *x, const char *answer, struct err *err)
 }
 
 /* A definition may have got its UUID since the record was made. */
-int
-record_read(struct record *out, struct taskrun *t, const char *host,
-    struct err *err)
+static struct hostcall
+call_for(struct record *out, struct taskrun *t, const char *host)
 {
-	const char *vm = t->args.about, *answer;
+	const char *vm = t->args.about;
 	const struct uuid uuid = uuid_of(t);
+	const char **words = arena_array(&t->mem, 4, sizeof *words);
 
 	*out = (struct record){ .t = t,
 		.host = host,
 		.file = file_of(t, vm, &uuid),
 		.text = absent };
 	copyrecord_init(&out->r, vm, &uuid);
-	answer = hostcall_with(t, host,
-	    TOOL_ARGV("record_get", out->file,
-		file_of(t, vm, &(struct uuid){ { 0 } })),
-	    HOSTCALL_INSIST, err);
-	if (answer == NULL)
+	words[0] = "record_get";
+	words[1] = out->file;
+	words[2] = file_of(t, vm, &(struct uuid){ { 0 } });
+	return (struct hostcall){
+		.host = host, .words = words, .how = HOSTCALL_INSIST
+	};
+}
+
+int
+record_read(struct record *out, struct taskrun *t, const char *host,
+    struct err *err)
+{
+	struct hostcall call = call_for(out, t, host);
+
+	return hostcall_all(t, &call, 1, err) != 0 ?
+	    -1 :
+	    parse(out, call.answer, err);
+}
+
+int
+record_read_both(struct record *here, struct record *there, struct taskrun *t,
+    const char *source, const char *target, struct err *err)
+{
+	struct hostcall calls[] = { call_for(here, t, source),
+		call_for(there, t, target) };
+
+	if (hostcall_all(t, calls, 2, err) != 0 ||
+	    parse(here, calls[0].answer, err) != 0)
 		return -1;
-	return strcmp(answer, "absent") == 0 ? 0 : parse(out, answer, err);
+	return parse(there, calls[1].answer, err);
 }
 
 int

@@ -18,6 +18,8 @@ struct record {
 
 int record_read(struct record *out, struct taskrun *t, const char *host,
     struct err *err);
+int record_read_both(struct record *here, struct record *there,
+    struct taskrun *t, const char *source, const char *target, struct err *err);
 /* Both fail if another job has changed it since it was read. Writing is
  * durable, and does nothing if nothing has changed. */
 int record_write(struct record *x, struct err *err);

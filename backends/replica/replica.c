@@ -258,11 +258,18 @@ replica_survey(struct replica_disk *d, const struct record *record,
 {
 	struct taskrun *t = record->t;
 	const char *source = t->args.source, *target = record->host;
+	struct hostcall calls[] = {
+		{ .host = source, .words = TOOL_ARGV("names", path) },
+		{ .host = target, .words = TOOL_ARGV("names", name) },
+	};
 	char time[MARKS_TIME];
 
 	*d = (struct replica_disk){ .copy = replica_path(record, name) };
-	if (diskvols_read(&d->here, t, source, path, err) != 0 ||
-	    diskvols_read(&d->there, t, target, name, err) != 0 ||
+	if (hostcall_all(t, calls, 2, err) != 0 ||
+	    diskvols_parse(&d->here, t, source, path, calls[0].answer, err) !=
+		0 ||
+	    diskvols_parse(&d->there, t, target, name, calls[1].answer, err) !=
+		0 ||
 	    check_alone(&d->there, d->copy, err) != 0)
 		return -1;
 	if (diskvols_find(&d->here, path) == NULL)
@@ -397,6 +404,16 @@ add_changes(struct ranges *out, const struct ranges *before, struct taskrun *t,
 	return bytes;
 }
 
+/* Takes the answer to `unchanged`. */
+static bool
+is_unchanged(struct hostshell *s, const char *mark)
+{
+	const char *line = hostshell_line(s);
+	bool equal = line != NULL && strcmp(line, mark) == 0;
+
+	return hostshell_finish(s, NULL) == 0 && equal;
+}
+
 /* What a broken round has written is sent again. If that is much, comparing is
  * better: a link that often breaks would let no round end. */
 static int
@@ -404,10 +421,16 @@ list_by_marks(struct ranges *out, struct ranges *data, struct taskrun *t,
     struct replica_disk *d, const char *mark, struct err *err)
 {
 	struct ranges before = { .v = NULL };
+	struct hostshell *target;
 	int rc = 0;
 
 	if (d->base_here == NULL)
 		return err_set(err, ERR_FAILED, "they have no common snapshot");
+	target = hostcall_ask(t, d->there.host,
+	    TOOL_ARGV("unchanged", d->copy, d->base_there->path),
+	    (struct hostcall_how){ 0 }, err);
+	if (target == NULL)
+		return -1;
 	if (needs_data(d))
 		rc = recall_data(&before, t, d->here.host, d->base_here->path,
 		    err);
@@ -416,7 +439,7 @@ list_by_marks(struct ranges *out, struct ranges *data, struct taskrun *t,
 		    d->here.host, mark, d->base_here->path, err);
 	if (rc == 0 && out->disk_bytes != d->base_here->bytes)
 		rc = err_set(err, ERR_FAILED, "its size has changed");
-	if (rc == 0)
+	if (!is_unchanged(target, d->base_there->path) && rc == 0)
 		d->own_bytes = add_changes(out, &before, t, d->there.host,
 		    d->copy, d->base_there->path, err);
 	ranges_free(&before);

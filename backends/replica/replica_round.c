@@ -47,8 +47,8 @@ survey(struct round *r, struct err *err)
 	struct taskrun *t = r->t;
 	size_t n = t->args.replica.disks.n;
 
-	if (record_read(&r->here, t, r->source, err) != 0 ||
-	    record_read(&r->there, t, r->target, err) != 0 ||
+	if (record_read_both(&r->here, &r->there, t, r->source, r->target,
+		err) != 0 ||
 	    replica_check_pair(&r->here, &r->there, err) != 0)
 		return -1;
 	r->v = arena_array(&t->mem, n + 1, sizeof *r->v);
@@ -361,21 +361,42 @@ commit(struct round *r, struct err *err)
 	return record_write(&r->there, err);
 }
 
-/* The volumes were listed before this round made its marks. */
+/* Both hosts work at once. volume_remove explains a mark that stays. */
+static int
+remove_bases(struct round *r, const struct replica_disk *d, struct err *err)
+{
+	struct hostcall calls[] = {
+		{ .host = r->target,
+		    .words = TOOL_ARGV("remove_alone", d->base_there->path),
+		    .how = HOSTCALL_INSIST },
+		{ .host = r->source,
+		    .words = TOOL_ARGV("remove_alone", d->base_here->path),
+		    .how = HOSTCALL_INSIST },
+	};
+
+	if (hostcall_all(r->t, calls, 2, err) != 0)
+		return -1;
+	for (const struct hostcall *c = calls; c < calls + 2; c++)
+		if (strcmp(c->answer, "absent") != 0 &&
+		    volume_remove(r->t, c->host, c->words[1], NULL, err) != 0)
+			return -1;
+	return 0;
+}
+
+/* The volumes were listed before this round, so its own marks stay. */
 static int
 sweep(struct round *r, struct err *err)
 {
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
-		const struct diskvol *base = d->r.base_here;
+		const struct diskvol *base =
+		    d->r.base_here != NULL ? d->r.base_there : NULL;
 
 		replica_remember(r->t, &d->r, d->mark, &d->data);
-		if (diskvols_sweep(&d->r.there, r->t, MARKS_ROUND, NULL, NULL,
+		if (diskvols_sweep(&d->r.there, r->t, MARKS_ROUND, NULL, base,
 			err) != 0 ||
 		    diskvols_sweep(&d->r.there, r->t, MARKS_BACKUP, NULL, NULL,
 			err) != 0 ||
-		    (base != NULL &&
-			volume_remove(r->t, r->source, base->path, NULL, err) !=
-			    0))
+		    (base != NULL && remove_bases(r, &d->r, err) != 0))
 			return -1;
 	}
 	if (replica_remove_spares(&r->there, err) != 0)

@@ -27,7 +27,7 @@ echo vg-pool >"$FAKE/dm/name"
 mock() { for tool in "${@:2}"; do ln -s "$PWD/tests/fixtures/storage/$1" "$tmp/bin/$tool"; done; }
 mock lvm vgs lvs lvcreate lvremove lvrename lvresize lvchange lvconvert blkdiscard
 mock thin dmsetup thin_delta thin_dump
-mock zfs zfs zstream
+mock zfs zfs zpool zstream
 mock drbd drbdadm drbdsetup modprobe udevadm
 mock tgt tgtadm tgt-admin
 mock host xenstore-ls xl ip
@@ -257,6 +257,30 @@ zfs_hold() {
 	ok remove_alone "$mark" && answers absent
 }
 
+zfs_bare() {
+	local copy=${prefix}replica.db..two mark=${prefix}xdrep.4.a..two
+	create "$copy"
+	ok track "$copy" "$mark" 20 && answers marked
+	ok unchanged "$copy" "$mark" && answers "$mark"
+	ok unchanged "$copy" "${mark/4/5}" && answers -
+	zfs hold 'a tag' "${copy#/dev/zvol/}@${mark##*/}" || fail 'no hold'
+	ok remove_alone "$mark" && answers absent
+	zfs release 'a tag' "${copy#/dev/zvol/}@${mark##*/}" || fail 'no release'
+	ok track "$copy" "$mark" 20
+	keep "$copy"
+	scribble "$copy" 1
+	ok unchanged "$copy" "$mark" && answers -
+	printf '#!/bin/sh\n[ "$1" != clone ] && exec %s "$@"\n' "$tmp/bin/zfs" | install /dev/fd/0 "$tmp/broken/zfs"
+	! PATH=$tmp/broken:$PATH run rename "$copy" "$other" || fail 'renamed without the clone of its mark'
+	rm "$tmp/broken/zfs"
+	ok cow "$mark" "$other" # as a restore test does
+	is_kept "$other"
+	for volume in "$other" "$mark" "$copy"; do ok remove_alone "$volume" && answers absent; done
+	: >"$copy" # udev is late
+	is_absent "$copy"
+	rm "$copy"
+}
+
 # A tool such as sanoid snapshots every dataset, and so the operator's snapshots too.
 zfs_foreign() {
 	local snapshot=${prefix}snap.two..db-root
@@ -338,6 +362,6 @@ contract thick /dev/vg/          raw   -    lvm:vg             lvs
 contract thin  /dev/vg/          raw   pool thin:vg/pool       lvs     marks pauses
 contract dir   /run/images/      raw   -    dir:/run/images    stat
 contract qcow2 /run/images/      qcow2 -    qcow2:/run/images  stat
-contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold zfs_foreign zfs_beside_lvm
+contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold zfs_bare zfs_foreign zfs_beside_lvm
 contract drbd  /dev/drbd/by-res/ raw   -    drbd:vg            drbdadm drbd_pair
 contract iscsi /dev/vg/xdlun.    raw   -    iscsi:192.0.2.9/vg lvs     iscsi_target

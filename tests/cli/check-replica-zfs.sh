@@ -1,0 +1,61 @@
+#!/bin/bash
+# A replica between two ZFS pools, each named after its host: what a round costs, marks
+# that have clones as in earlier releases, and a failover in each direction.
+# tier: all
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+
+for h in alpha beta; do
+	mkdir -p "/dev/zvol/$h" "$tmp/$h"/{"$h",tools}
+	for tool in zfs zpool zstream; do
+		sed "s/tank/$h/g; s,/calls,/zfs.calls," tests/fixtures/storage/zfs | install /dev/fd/0 "$tmp/$h/tools/$tool"
+		printf '#!/bin/sh\nexec "$FAKE/tools/%s" "$@"\n' $tool | install /dev/fd/0 "$tmp/alpha/bin/$tool"
+	done
+	echo "{ \"pdev_path\": \"/dev/zvol/$h/root\", \"vdev\": \"xvda\", \"readwrite\": 1 }" >"$tmp/$h/disks.db"
+done
+zfs_on() { FAKE=$tmp/$1 "$tmp/$1/tools/zfs" "${@:2}"; }
+calls() { grep -v 'name,type\|^zstream\|^zpool [^s]' "$tmp/$1/zfs.calls" | cut -d ' ' -f 2 | xargs; } # but the plan's
+replicate() { # FROM TO SIZE
+	scribble "/dev/zvol/$1/root" 16 16
+	rm -f "$tmp"/*/zfs.calls
+	deck 0 c replicate db --to "$2" --pool "$2"
+	says out "sent $3 to the replica of db on $2\$"
+	same /dev/zvol/{"$1/","$2/replica.db.."}root
+}
+fail_over() { # FROM TO OTHER-VOLUMES
+	stop_all "$1"
+	local "$1_port=1"
+	configure "$pools"
+	deck 0 c failover "$1" --confirm-down "$1" --yes
+	same /dev/zvol/{alpha,beta}/root
+	has_volumes "zvol/$2" "$3root xdrep.TIME.$1..root"
+}
+
+zfs_on alpha create -s -V 1024K alpha/root
+sed -i "s|^disk.*|disk = [ '/dev/zvol/alpha/root,raw,xvda,rw' ]|" "$tmp/alpha/etc/db.cfg"
+pools='pools = ( { type = "zfs"; location = "alpha"; }, { type = "zfs"; location = "beta"; } );'
+configure "$pools"
+replicate alpha beta 64K
+replicate alpha beta 64K
+[ "$(calls alpha); $(calls beta)" = 'list snapshot clone destroy get get send destroy; list sync get snapshot list destroy list' ] ||
+    fail "$(calls alpha); $(calls beta)"
+
+round='the mark has a clone'
+snapshot=$(zfs_on beta list -H -t snapshot -o name beta/replica.db..root)
+zfs_on beta clone "$snapshot" "beta/${snapshot#*@}"
+zfs_on beta destroy -d "$snapshot"
+replicate alpha beta 64K
+has_volumes zvol/beta replica.db..root
+[ "$(zfs_on beta list -H -t snapshot -o name beta/replica.db..root | wc -l)" = 1 ] || fail 'an old mark is left'
+
+round='the replica was written to'
+scribble /dev/zvol/beta/replica.db..root 64 1
+replicate alpha beta 128K
+scribble /dev/zvol/beta/replica.db..root 64 1
+fail_over alpha beta ''
+
+round='the way back'
+configure "$pools"
+replicate beta alpha '[0-9]+K'
+fail_over beta alpha 'deleted.db-lost..root '
+exit $bad
