@@ -22,13 +22,27 @@ conf_theme_built_in(const char *theme)
 	return false;
 }
 
+/* Returns v, perhaps moved, with the section's defaults as element n. */
 static void *
-grow(void *v, size_t n, size_t size)
+grow(void *v, size_t n, size_t size, enum conf_section_id section)
 {
-	if ((n & (n - 1)) != 0)
-		return v;
-	return x_reallocarray(v, n != 0 ? 2 * n : 1, size);
+	if ((n & (n - 1)) == 0)
+		v = x_reallocarray(v, n != 0 ? 2 * n : 1, size);
+	conf_section_defaults(section, memset((char *)v + n * size, 0, size));
+	return v;
 }
+
+#define ADD(section, v, n)                                                     \
+	((v) = grow(v, n, sizeof *(v), section), &(v)[(n)++])
+
+#define FREE_ALL(section, v, n)                                                \
+	do {                                                                   \
+		for (size_t at = 0; at < (n); at++) {                          \
+			conf_section_free(section, &(v)[at]);                  \
+			x_free((v)[at].file);                                  \
+		}                                                              \
+		x_free(v);                                                     \
+	} while (0)
 
 /* The sections sim and alarms share their struct with the file's own. */
 void
@@ -66,100 +80,30 @@ conf_free(struct conf *c)
 	conf_section_free(CONF_STORAGE, c);
 	x_free(c->columns_file);
 	x_free(c->file);
-	for (size_t i = 0; i < c->nclusters; i++) {
-		conf_section_free(CONF_CLUSTER, &c->clusters[i]);
-		x_free(c->clusters[i].file);
-	}
-	for (size_t i = 0; i < c->nhosts; i++) {
-		for (size_t k = 0; k < c->hosts[i].nfences; k++) {
-			conf_section_free(CONF_FENCE, &c->hosts[i].fences[k]);
-			x_free(c->hosts[i].fences[k].file);
-		}
-		x_free(c->hosts[i].fences);
-		conf_section_free(CONF_HOST, &c->hosts[i]);
-		x_free(c->hosts[i].file);
-	}
-	for (size_t i = 0; i < c->nvms; i++) {
-		conf_section_free(CONF_VM, &c->vms[i]);
-		x_free(c->vms[i].file);
-	}
-	for (size_t i = 0; i < c->ngroups; i++) {
-		conf_section_free(CONF_GROUP, &c->groups[i]);
-		x_free(c->groups[i].file);
-	}
-	for (size_t i = 0; i < c->npools; i++) {
-		conf_section_free(CONF_POOL, &c->pools[i]);
-		x_free(c->pools[i].file);
-	}
-	for (size_t i = 0; i < c->nstores; i++) {
-		conf_section_free(CONF_STORE, &c->stores[i]);
-		x_free(c->stores[i].file);
-	}
-	for (size_t i = 0; i < c->nnetworks; i++) {
-		conf_section_free(CONF_NETWORK, &c->networks[i]);
-		x_free(c->networks[i].file);
-	}
-	for (size_t i = 0; i < c->nbackups; i++) {
-		conf_section_free(CONF_BACKUP, &c->backups[i]);
-		x_free(c->backups[i].file);
-	}
-	for (size_t i = 0; i < c->nreplicas; i++) {
-		conf_section_free(CONF_REPLICA, &c->replicas[i]);
-		x_free(c->replicas[i].file);
-	}
-	for (size_t i = 0; i < c->nchecks; i++) {
-		conf_section_free(CONF_CHECK, &c->checks[i]);
-		x_free(c->checks[i].file);
-	}
-	for (size_t i = 0; i < c->nreactions; i++) {
-		conf_section_free(CONF_REACTION, &c->reactions[i]);
-		x_free(c->reactions[i].file);
-	}
-	for (size_t i = 0; i < c->nfilters; i++) {
-		conf_section_free(CONF_FILTER, &c->filters[i]);
-		x_free(c->filters[i].file);
-	}
-	for (size_t i = 0; i < c->ncommands; i++) {
-		conf_section_free(CONF_COMMAND, &c->commands[i]);
-		x_free(c->commands[i].file);
-	}
-	for (size_t i = 0; i < c->nkeys; i++) {
-		conf_section_free(CONF_KEYS, &c->keys[i]);
-		x_free(c->keys[i].file);
-	}
+	FREE_ALL(CONF_CLUSTER, c->clusters, c->nclusters);
+	for (size_t i = 0; i < c->nhosts; i++)
+		FREE_ALL(CONF_FENCE, c->hosts[i].fences, c->hosts[i].nfences);
+	FREE_ALL(CONF_HOST, c->hosts, c->nhosts);
+	FREE_ALL(CONF_VM, c->vms, c->nvms);
+	FREE_ALL(CONF_GROUP, c->groups, c->ngroups);
+	FREE_ALL(CONF_POOL, c->pools, c->npools);
+	FREE_ALL(CONF_STORE, c->stores, c->nstores);
+	FREE_ALL(CONF_NETWORK, c->networks, c->nnetworks);
+	FREE_ALL(CONF_BACKUP, c->backups, c->nbackups);
+	FREE_ALL(CONF_REPLICA, c->replicas, c->nreplicas);
+	FREE_ALL(CONF_CHECK, c->checks, c->nchecks);
+	FREE_ALL(CONF_REACTION, c->reactions, c->nreactions);
+	FREE_ALL(CONF_FILTER, c->filters, c->nfilters);
+	FREE_ALL(CONF_COMMAND, c->commands, c->ncommands);
+	FREE_ALL(CONF_KEYS, c->keys, c->nkeys);
 	for (size_t i = 0; i < c->nthemes; i++)
 		free_theme(&c->themes[i]);
-	for (size_t i = 0; i < c->sim.nhosts; i++) {
-		conf_section_free(CONF_SIM_HOST, &c->sim.hosts[i]);
+	for (size_t i = 0; i < c->sim.nhosts; i++)
 		x_free(c->sim.hosts[i].setup);
-		x_free(c->sim.hosts[i].file);
-	}
-	for (size_t i = 0; i < c->sim.nvms; i++) {
-		conf_section_free(CONF_SIM_VM, &c->sim.vms[i]);
-		x_free(c->sim.vms[i].file);
-	}
-	for (size_t i = 0; i < c->sim.nfaults; i++) {
-		conf_section_free(CONF_SIM_FAULT, &c->sim.faults[i]);
-		x_free(c->sim.faults[i].file);
-	}
-	x_free(c->clusters);
-	x_free(c->hosts);
-	x_free(c->vms);
-	x_free(c->groups);
-	x_free(c->pools);
-	x_free(c->backups);
-	x_free(c->stores);
-	x_free(c->networks);
-	x_free(c->replicas);
-	x_free(c->checks);
-	x_free(c->reactions);
-	x_free(c->filters);
-	x_free(c->commands);
-	x_free(c->keys);
+	FREE_ALL(CONF_SIM_HOST, c->sim.hosts, c->sim.nhosts);
+	FREE_ALL(CONF_SIM_VM, c->sim.vms, c->sim.nvms);
+	FREE_ALL(CONF_SIM_FAULT, c->sim.faults, c->sim.nfaults);
 	x_free(c->themes);
-	x_free(c->sim.hosts);
-	x_free(c->sim.vms);
-	x_free(c->sim.faults);
 	x_free(c->text);
 	conf_init(c);
 }
@@ -194,24 +138,14 @@ conf_swap_console(struct conf *a, struct conf *b)
 struct conf_cluster *
 conf_add_cluster(struct conf *c)
 {
-	struct conf_cluster *x;
-
-	c->clusters = grow(c->clusters, c->nclusters, sizeof *x);
-	x = &c->clusters[c->nclusters++];
-	*x = (struct conf_cluster){ 0 };
-	conf_section_defaults(CONF_CLUSTER, x);
-	return x;
+	return ADD(CONF_CLUSTER, c->clusters, c->nclusters);
 }
 
 struct conf_host *
 conf_add_host(struct conf *c)
 {
-	struct conf_host *x;
+	struct conf_host *x = ADD(CONF_HOST, c->hosts, c->nhosts);
 
-	c->hosts = grow(c->hosts, c->nhosts, sizeof *x);
-	x = &c->hosts[c->nhosts++];
-	*x = (struct conf_host){ 0 };
-	conf_section_defaults(CONF_HOST, x);
 	if (c->nclusters > 0)
 		x->cluster = (uint32_t)c->nclusters - 1;
 	return x;
@@ -221,197 +155,112 @@ struct conf_fence *
 conf_add_fence(struct conf *c)
 {
 	struct conf_host *h = &c->hosts[c->nhosts - 1];
-	struct conf_fence *x;
 
-	h->fences = grow(h->fences, h->nfences, sizeof *x);
-	x = &h->fences[h->nfences++];
-	*x = (struct conf_fence){ 0 };
-	conf_section_defaults(CONF_FENCE, x);
-	return x;
+	return ADD(CONF_FENCE, h->fences, h->nfences);
 }
 
 struct conf_vm *
 conf_add_vm(struct conf *c)
 {
-	struct conf_vm *x;
-
-	c->vms = grow(c->vms, c->nvms, sizeof *x);
-	x = &c->vms[c->nvms++];
-	*x = (struct conf_vm){ 0 };
-	conf_section_defaults(CONF_VM, x);
-	return x;
+	return ADD(CONF_VM, c->vms, c->nvms);
 }
 
 struct conf_group *
 conf_add_group(struct conf *c)
 {
-	struct conf_group *x;
-
-	c->groups = grow(c->groups, c->ngroups, sizeof *x);
-	x = &c->groups[c->ngroups++];
-	*x = (struct conf_group){ 0 };
-	conf_section_defaults(CONF_GROUP, x);
-	return x;
+	return ADD(CONF_GROUP, c->groups, c->ngroups);
 }
 
 struct conf_pool *
 conf_add_pool(struct conf *c)
 {
-	c->pools = grow(c->pools, c->npools, sizeof *c->pools);
-	c->pools[c->npools] = (struct conf_pool){ 0 };
-	conf_section_defaults(CONF_POOL, &c->pools[c->npools]);
-	return &c->pools[c->npools++];
+	return ADD(CONF_POOL, c->pools, c->npools);
 }
 
 struct conf_store *
 conf_add_store(struct conf *c)
 {
-	c->stores = grow(c->stores, c->nstores, sizeof *c->stores);
-	c->stores[c->nstores] = (struct conf_store){ 0 };
-	conf_section_defaults(CONF_STORE, &c->stores[c->nstores]);
-	return &c->stores[c->nstores++];
+	return ADD(CONF_STORE, c->stores, c->nstores);
 }
 
 struct conf_network *
 conf_add_network(struct conf *c)
 {
-	c->networks = grow(c->networks, c->nnetworks, sizeof *c->networks);
-	c->networks[c->nnetworks] = (struct conf_network){ 0 };
-	conf_section_defaults(CONF_NETWORK, &c->networks[c->nnetworks]);
-	return &c->networks[c->nnetworks++];
+	return ADD(CONF_NETWORK, c->networks, c->nnetworks);
 }
 
 struct conf_backup *
 conf_add_backup(struct conf *c)
 {
-	c->backups = grow(c->backups, c->nbackups, sizeof *c->backups);
-	c->backups[c->nbackups] = (struct conf_backup){ 0 };
-	conf_section_defaults(CONF_BACKUP, &c->backups[c->nbackups]);
-	return &c->backups[c->nbackups++];
+	return ADD(CONF_BACKUP, c->backups, c->nbackups);
 }
 
 struct conf_replica *
 conf_add_replica(struct conf *c)
 {
-	c->replicas = grow(c->replicas, c->nreplicas, sizeof *c->replicas);
-	c->replicas[c->nreplicas] = (struct conf_replica){ 0 };
-	conf_section_defaults(CONF_REPLICA, &c->replicas[c->nreplicas]);
-	return &c->replicas[c->nreplicas++];
+	return ADD(CONF_REPLICA, c->replicas, c->nreplicas);
 }
 
 struct conf_check *
 conf_add_check(struct conf *c)
 {
-	c->checks = grow(c->checks, c->nchecks, sizeof *c->checks);
-	c->checks[c->nchecks] = (struct conf_check){ 0 };
-	conf_section_defaults(CONF_CHECK, &c->checks[c->nchecks]);
-	return &c->checks[c->nchecks++];
+	return ADD(CONF_CHECK, c->checks, c->nchecks);
 }
 
 struct conf_reaction *
 conf_add_reaction(struct conf *c)
 {
-	c->reactions = grow(c->reactions, c->nreactions, sizeof *c->reactions);
-	c->reactions[c->nreactions] = (struct conf_reaction){ 0 };
-	conf_section_defaults(CONF_REACTION, &c->reactions[c->nreactions]);
-	return &c->reactions[c->nreactions++];
+	return ADD(CONF_REACTION, c->reactions, c->nreactions);
 }
 
 struct conf_key *
 conf_add_key(struct conf *c)
 {
-	struct conf_key *x;
-
-	c->keys = grow(c->keys, c->nkeys, sizeof *x);
-	x = &c->keys[c->nkeys++];
-	*x = (struct conf_key){ 0 };
-	conf_section_defaults(CONF_KEYS, x);
-	return x;
+	return ADD(CONF_KEYS, c->keys, c->nkeys);
 }
 
 struct conf_theme *
 conf_add_theme(struct conf *c)
 {
-	struct conf_theme *x;
-
-	c->themes = grow(c->themes, c->nthemes, sizeof *x);
-	x = &c->themes[c->nthemes++];
-	*x = (struct conf_theme){ 0 };
-	conf_section_defaults(CONF_THEME, x);
-	return x;
+	return ADD(CONF_THEME, c->themes, c->nthemes);
 }
 
 struct conf_style *
 conf_add_style(struct conf *c)
 {
 	struct conf_theme *t = &c->themes[c->nthemes - 1];
-	struct conf_style *x;
 
-	t->styles = grow(t->styles, t->nstyles, sizeof *x);
-	x = &t->styles[t->nstyles++];
-	*x = (struct conf_style){ 0 };
-	conf_section_defaults(CONF_STYLE, x);
-	return x;
+	return ADD(CONF_STYLE, t->styles, t->nstyles);
 }
 
 struct conf_filter *
 conf_add_filter(struct conf *c)
 {
-	struct conf_filter *x;
-
-	c->filters = grow(c->filters, c->nfilters, sizeof *x);
-	x = &c->filters[c->nfilters++];
-	*x = (struct conf_filter){ 0 };
-	conf_section_defaults(CONF_FILTER, x);
-	return x;
+	return ADD(CONF_FILTER, c->filters, c->nfilters);
 }
 
 struct conf_command *
 conf_add_command(struct conf *c)
 {
-	struct conf_command *x;
-
-	c->commands = grow(c->commands, c->ncommands, sizeof *x);
-	x = &c->commands[c->ncommands++];
-	*x = (struct conf_command){ 0 };
-	conf_section_defaults(CONF_COMMAND, x);
-	return x;
+	return ADD(CONF_COMMAND, c->commands, c->ncommands);
 }
 
 struct conf_sim_host *
 conf_add_sim_host(struct conf *c)
 {
-	struct conf_sim_host *x;
-
-	c->sim.hosts = grow(c->sim.hosts, c->sim.nhosts, sizeof *x);
-	x = &c->sim.hosts[c->sim.nhosts++];
-	*x = (struct conf_sim_host){ 0 };
-	conf_section_defaults(CONF_SIM_HOST, x);
-	return x;
+	return ADD(CONF_SIM_HOST, c->sim.hosts, c->sim.nhosts);
 }
 
 struct conf_sim_vm *
 conf_add_sim_vm(struct conf *c)
 {
-	struct conf_sim_vm *x;
-
-	c->sim.vms = grow(c->sim.vms, c->sim.nvms, sizeof *x);
-	x = &c->sim.vms[c->sim.nvms++];
-	*x = (struct conf_sim_vm){ 0 };
-	conf_section_defaults(CONF_SIM_VM, x);
-	return x;
+	return ADD(CONF_SIM_VM, c->sim.vms, c->sim.nvms);
 }
 
 struct conf_sim_fault *
 conf_add_sim_fault(struct conf *c)
 {
-	struct conf_sim_fault *x;
-
-	c->sim.faults = grow(c->sim.faults, c->sim.nfaults, sizeof *x);
-	x = &c->sim.faults[c->sim.nfaults++];
-	*x = (struct conf_sim_fault){ 0 };
-	conf_section_defaults(CONF_SIM_FAULT, x);
-	return x;
+	return ADD(CONF_SIM_FAULT, c->sim.faults, c->sim.nfaults);
 }
 
 uint32_t
