@@ -166,15 +166,12 @@ not_seen(const struct action *a, const struct vm *vm, const struct model *m,
 	bool lasts = a->kind == ACTION_MEMORY || a->kind == ACTION_VCPUS ||
 	    (a->kind >= ACTION_DISK_ATTACH && a->kind <= ACTION_NIC_DETACH);
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (h->cluster == vm->cluster && h->health != HOST_LIVE)
 			return err_set(err, ERR_UNREACHABLE, "cannot verify "
 			    "whether %.100s is running: %.100s is not "
 			    "reporting (%s)", vm->name, h->name,
 			    host_health_name(h->health));
-	}
 	if (lasts)
 		return err_set(err, ERR_FAILED, "%.100s is not running; to change "
 		    "its definition, use: xendeck set %.100s", vm->name, vm->name);

@@ -20,16 +20,15 @@ action_known(const struct model *m, const struct vm *vm)
 {
 	const struct def *found = NULL;
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
+	FOR_EACH_HOST (h, m) {
 		const struct def *d = NULL;
 
-		if (h->cluster != vm->cluster || model_defs(m, i) == NULL)
+		if (h->cluster != vm->cluster || model_defs(m, h->id) == NULL)
 			continue;
-		d = def_on(m, vm, i);
+		d = def_on(m, vm, h->id);
 		if (d != NULL && h->health == HOST_LIVE)
 			return NULL;
-		if (d == NULL || (found != NULL && i != vm->def_host))
+		if (d == NULL || (found != NULL && h->id != vm->def_host))
 			continue;
 		found = d;
 	}

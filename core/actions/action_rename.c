@@ -208,9 +208,7 @@ check_name(const struct vm *vm, const char *name, const struct model *m,
 static int
 check_stopped(const struct vm *vm, const struct model *m, struct err *err)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m) {
 		if (h->cluster != vm->cluster)
 			continue;
 		if (h->health != HOST_LIVE && !notice_host_is_down(m, h))

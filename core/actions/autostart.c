@@ -61,13 +61,10 @@ autostart_disable_others(struct plan *p, const struct model *m,
 			add_steps(p, m, vm, r->host, "boot-off",
 			    REQ_AUTOSTART_OFF);
 	}
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
-		if (i != except && h->cluster == vm->cluster &&
+	FOR_EACH_HOST (h, m)
+		if (h->id != except && h->cluster == vm->cluster &&
 		    h->health == HOST_LIVE)
-			autostart_disable(p, m, vm, i);
-	}
+			autostart_disable(p, m, vm, h->id);
 }
 
 void

@@ -28,8 +28,7 @@ find_member(const struct conf_group *g, const struct model *m,
 {
 	const struct vm *here = NULL, *elsewhere = NULL;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *other = model_vm_at(m, i);
+	FOR_EACH_VM (other, m) {
 		uint32_t at;
 
 		if (other == vm || other->cluster != vm->cluster ||

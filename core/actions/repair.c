@@ -169,9 +169,7 @@ repair_needed(char *out, size_t size, const struct vm *vm,
 static int
 check_hosts(const struct vm *vm, const struct model *m, struct err *err)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (h->cluster == vm->cluster && h->health != HOST_LIVE)
 			return err_set(err, ERR_UNREACHABLE, "%s is not "
 			    "reporting (%s), and may have a copy of %s: at "
@@ -179,7 +177,6 @@ check_hosts(const struct vm *vm, const struct model *m, struct err *err)
 			    "manually kill the copies that you know are "
 			    "unusable",
 			    h->name, host_health_name(h->health), vm->name);
-	}
 	return 0;
 }
 

@@ -22,9 +22,7 @@ largest_of(const struct model *m, uint32_t cluster)
 {
 	struct largest most = { 0, 0 };
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m) {
 		if (h->cluster != cluster || !h->seen)
 			continue;
 		if (most.kb < h->facts.mem_kb)

@@ -339,12 +339,9 @@ judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 static bool
 has_silent_host(const struct model *m, uint32_t cluster)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (h->cluster == cluster && h->health != HOST_LIVE)
 			return true;
-	}
 	return false;
 }
 

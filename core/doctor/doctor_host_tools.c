@@ -30,14 +30,11 @@ has_storage_rules(const struct model *m, uint32_t cluster)
 {
 	const struct conf *conf = model_conf(m);
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm->cluster == cluster &&
 		    (conf_find_backup(conf, cluster, vm->name) != NULL ||
 			conf_find_replica(conf, cluster, vm->name) != NULL))
 			return true;
-	}
 	return false;
 }
 

@@ -146,8 +146,7 @@ static void
 find_members(struct writer *w)
 {
 	w->v = arena_array(&w->mem, model_nvms(w->m) + 1, sizeof *w->v);
-	for (size_t i = 0; i < model_nvms(w->m); i++) {
-		const struct vm *vm = model_vm_at(w->m, i);
+	FOR_EACH_VM (vm, w->m) {
 		const struct def *d = def_of_vm(w->m, vm, MODEL_NONE);
 		const struct vm *running = model_vm_alike(w->m, vm->cluster,
 		    &(struct uuid){ { 0 } }, vm->name);

@@ -56,12 +56,9 @@ failover_proofs(uint32_t cluster, const struct goal *goal,
 {
 	enum proof *v = x_calloc(model_nhosts(m), sizeof *v);
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
-		v[i] = h->cluster == cluster ? failover_proof(h, goal, m) :
-					       PROOF_NEEDLESS;
-	}
+	FOR_EACH_HOST (h, m)
+		v[h->id] = h->cluster == cluster ? failover_proof(h, goal, m) :
+						   PROOF_NEEDLESS;
 	return v;
 }
 
@@ -92,12 +89,9 @@ failover_goal(struct goal *g, uint32_t cluster, const struct model *m)
 {
 	*g = (struct goal){ .kind = REORG_DOWN };
 	g->names = x_calloc(model_nhosts(m), sizeof *g->names);
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (h->cluster == cluster && failover_is_due(h))
 			g->names[g->n++] = x_strdup(h->name);
-	}
 	return g->n > 0;
 }
 
@@ -303,8 +297,7 @@ start_elsewhere(struct plan *p, const struct request *failed,
 static bool
 is_proven(const struct job *job, const struct model *m)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
+	FOR_EACH_HOST (h, m) {
 		int64_t lost_ms;
 
 		if (h->cluster !=

@@ -113,9 +113,7 @@ has_floated(const struct guard *g, const struct probe_answer *reply)
 
 	if (strncmp(reply->text, vrrp, sizeof vrrp - 1) == 0)
 		return true;
-	for (size_t i = 0; i < model_nvms(g->m); i++) {
-		const struct vm *vm = model_vm_at(g->m, i);
-
+	FOR_EACH_VM (vm, g->m) {
 		if (!vm_runs(vm) || model_vm_stale(g->m, vm))
 			continue;
 		for (size_t k = 0; k < vm->detail.nnics; k++)

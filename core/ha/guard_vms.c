@@ -400,9 +400,7 @@ guard_watch_vms(struct guard *g)
 {
 	bool waiting = false;
 
-	for (size_t i = 0; i < model_nvms(g->m); i++) {
-		const struct vm *vm = model_vm_at(g->m, i);
-
+	FOR_EACH_VM (vm, g->m) {
 		if (vm->cluster != g->cluster)
 			continue;
 		if (vm->state == VM_RUNNING && vm->ncopies == 1)
@@ -423,8 +421,7 @@ guard_watch_vms(struct guard *g)
 void
 guard_clear_crashed(struct guard *g, struct plan *p)
 {
-	for (size_t i = 0; i < model_nvms(g->m); i++) {
-		const struct vm *vm = model_vm_at(g->m, i);
+	FOR_EACH_VM (vm, g->m) {
 		struct action a;
 		struct err err;
 

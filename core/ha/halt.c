@@ -51,9 +51,7 @@ halt_running(struct buf *names, const struct model *m, uint32_t cluster,
 {
 	size_t n = 0;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		if (stage_of(m, cluster, vm) < stage)
 			continue;
 		if (names != NULL)
@@ -122,8 +120,7 @@ append(char **list, const char *between, const char *word)
 static void
 list_guests(struct request *r, const struct model *m, int first, int last)
 {
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		const struct vm_copy *c = vm_copy_on(vm, r->host);
 		int stage = stage_of(m, r->cluster, vm);
 		char domid[16];
@@ -238,9 +235,7 @@ halt_plan_cancel(struct plan *p, const struct model *m, uint32_t cluster)
 	size_t first = p->n;
 	bool all = true;
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m) {
 		if (h->cluster != cluster)
 			continue;
 		if (wanted_is_halting(m, h))

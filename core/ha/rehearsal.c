@@ -22,8 +22,7 @@ make_setup(const struct model *m, const struct host *h)
 
 	buf_init(&text, HOSTSETUP_MAX);
 	buf_puts(&text, "xl.conf\tautoballoon\toff\n");
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		struct err why = { 0 };
 		enum devreach reach;
 

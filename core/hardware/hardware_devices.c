@@ -136,13 +136,11 @@ hardware_pool(const struct model *m, const struct def *d, uint32_t host)
 static void
 warn_unshared(struct hardware *h, const struct pool *pool)
 {
-	for (uint32_t i = 0; i < model_nhosts(h->m); i++) {
-		const struct host *other = model_host(h->m, i);
-
+	FOR_EACH_HOST (other, h->m) {
 		if (other->cluster != h->vm->cluster ||
 		    other->health != HOST_LIVE ||
-		    def_of_vm(h->m, h->vm, i) == NULL ||
-		    pool_on(h->m, pool, i) != NULL)
+		    def_of_vm(h->m, h->vm, other->id) == NULL ||
+		    pool_on(h->m, pool, other->id) != NULL)
 			continue;
 		buf_printf(&h->out->told,
 		    "Warning: %s lacks the pool %s, so %s cannot run there.\n",

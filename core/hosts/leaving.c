@@ -78,9 +78,7 @@ check_peers(const struct host *h, const struct model *m, struct err *err)
 {
 	size_t reachable = 0;
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *peer = model_host(m, i);
-
+	FOR_EACH_HOST (peer, m) {
 		if (!is_peer(peer, h) || notice_host_is_down(m, peer))
 			continue;
 		if (peer->health != HOST_LIVE)

@@ -185,13 +185,10 @@ order_hosts(uint32_t *hosts, const struct update *u, const struct model *m)
 	size_t n = 0;
 
 	for (enum turn turn = TURN_FIRST; turn <= TURN_LAST; turn++)
-		for (uint32_t i = 0; i < model_nhosts(m); i++) {
-			const struct host *h = model_host(m, i);
-
-			if (u->chosen[i] && turn_of(h, u, m) == turn &&
+		FOR_EACH_HOST (h, m)
+			if (u->chosen[h->id] && turn_of(h, u, m) == turn &&
 			    (!u->if_needed || is_needed(h, m)))
-				hosts[n++] = i;
-		}
+				hosts[n++] = h->id;
 	return n;
 }
 

@@ -73,12 +73,9 @@ put_host(struct buf *out, const struct jobs *j, const struct job *job,
 	const char *names[NAMED_MAX];
 	size_t n = 0;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (is_unplanned(job, vm, host, m) && n++ < NAMED_MAX)
 			names[n - 1] = vm->name;
-	}
 	if (n == 0 && coming == NULL)
 		return;
 	buf_puts(out, out->len > 0 ? "; " : "");

@@ -224,15 +224,12 @@ is_unclear(const struct model *m, uint32_t cluster)
 		if (model_host(m, i)->cluster == cluster &&
 		    model_host(m, i)->health == HOST_STALE)
 			return true;
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		for (size_t k = 0; k < vm->ncopies; k++)
 			if (vm->cluster == cluster &&
 			    vm->copies[k].name == NULL &&
 			    (vm->copies[k].flags & DOM_DYING) == 0)
 				return true;
-	}
 	return false;
 }
 

@@ -141,8 +141,7 @@ note_halt(const struct recording *x, const struct request *r)
 		    (struct notice){
 			NOTICE_HOLD, h->cluster, "", NOTICE_BY_HALT, 0 },
 		    x->to);
-	for (size_t i = 0; i < model_nvms(x->m); i++) {
-		const struct vm *vm = model_vm_at(x->m, i);
+	FOR_EACH_VM (vm, x->m) {
 		struct wanted w;
 
 		if (vm_copy_on(vm, h->id) == NULL || !vm_runs(vm) ||

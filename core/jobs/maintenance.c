@@ -329,13 +329,10 @@ put_still_there(struct buf *out, const struct model *m, uint32_t host)
 	    sizeof *names.v) };
 	int rc = 0;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm_copy_on(vm, host) != NULL)
 			names.v[names.n++] = (struct globs_name){ vm->name,
 				vm->id };
-	}
 	globs_sort(&names);
 	for (size_t i = 0; i < names.n && rc == 0; i++)
 		rc = buf_printf(out, "%s%s", i == 0 ? "still on it: " :

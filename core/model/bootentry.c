@@ -62,9 +62,7 @@ bootentry_warning(char *out, size_t size, const struct model *m, uint32_t host,
 	struct buf names;
 
 	buf_init(&names, NAMES_MAX);
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		if (vm->cluster != h->cluster || vm->ncopies == 0 ||
 		    (!moving && vm->host == host) ||
 		    bootentry_find(m, host, vm->name) == NULL)

@@ -446,4 +446,13 @@ void model_reconfigure(struct model *m);
 /* Nothing happens if that VM is gone. */
 void model_set_refuge(struct model *m, uint32_t vm, struct vm_refuge refuge);
 
+/* Loops that declare their variable. The outer loop runs once and only holds
+ * the index, so break and continue work as usual. */
+#define MODEL_EACH(type, x, m, count, get)                                     \
+	for (uint32_t x##_at = 0, x##_once = 1; x##_once; x##_once = 0)        \
+		for (const type *x;                                            \
+		    x##_at < count(m) && (x = get(m, x##_at), true); x##_at++)
+#define FOR_EACH_HOST(h, m) MODEL_EACH(struct host, h, m, model_nhosts, model_host)
+#define FOR_EACH_VM(v, m)   MODEL_EACH(struct vm, v, m, model_nvms, model_vm_at)
+
 #endif

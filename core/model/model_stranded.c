@@ -148,8 +148,7 @@ add_replicated(struct model *m, const struct hostcopy *c)
 static void
 add_arrived(struct model *m, struct host_node *h)
 {
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		const struct def *d;
 
 		if (vm->cluster == h->pub.cluster && h->pub.seen &&
@@ -205,8 +204,7 @@ is_wanted_on(const struct model *m, const struct vm *vm, const struct host *h)
 static void
 add_wanted(struct model *m, struct host_node *h)
 {
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		const struct def *d;
 
 		if (is_wanted_on(m, vm, &h->pub) &&

@@ -317,8 +317,7 @@ notice_host_is_down(const struct model *m, const struct host *h)
 void
 notice_review_down(const struct model *m, const struct notice_sink *to)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
+	FOR_EACH_HOST (h, m) {
 		const struct notice *n =
 		    notice_find(m, NOTICE_DOWN, h->cluster, h->name);
 

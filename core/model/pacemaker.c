@@ -224,13 +224,10 @@ guard_has_outlived(const struct model *m, const struct host *h)
 bool
 pacemaker_may_have_lost_guard(const struct model *m)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (pacemaker_has_guard(m, h->cluster) &&
 		    h->health != HOST_LIVE && !guard_has_outlived(m, h))
 			return true;
-	}
 	return false;
 }
 

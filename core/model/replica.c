@@ -35,9 +35,8 @@ check_disk(const struct model *m, const struct host *h, const char *path,
 		    name, h->name, own);
 	if (is(own, "* Connected") || is(own, "Primary *"))
 		return 0;
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *peer = model_host(m, i);
-		const char *other = state_of(m, i, path);
+	FOR_EACH_HOST (peer, m) {
+		const char *other = state_of(m, peer->id, path);
 
 		if (peer == h || peer->cluster != h->cluster || other == NULL)
 			continue;

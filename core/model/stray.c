@@ -17,13 +17,10 @@ struct search {
 static bool
 is_all_heard(const struct model *m, const char *about)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (conf_about(model_conf(m), about, h->cluster) &&
-		    (h->health != HOST_LIVE || model_defs(m, i) == NULL))
+		    (h->health != HOST_LIVE || model_defs(m, h->id) == NULL))
 			return false;
-	}
 	return true;
 }
 

@@ -177,11 +177,8 @@ checker_turn(struct checker *c)
 			all->by_id[i]->cluster) &&
 		    !service_is_orphan(m, all->by_id[i]))
 			run(c, all->by_id[i]);
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm->name != NULL &&
 		    conf_about(model_conf(m), c->cluster, vm->cluster))
 			record_vm(c, vm);
-	}
 }

@@ -171,9 +171,7 @@ put_protection(struct buf *out, const struct model *m)
 	char uuid[UUID_STR];
 
 	put_head(out, &family);
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		uuid_format(uuid, &vm->uuid);
 		if (vm->defined || vm->ncopies > 0)
 			put_sample(out, &family,

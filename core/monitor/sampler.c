@@ -198,12 +198,9 @@ sampler_turn(struct sampler *s)
 	     (n = notice_next(m, NOTICE_RENAMED, n)) != NULL;)
 		if (covers(s, n->cluster))
 			mark_rename(s, n);
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm->name != NULL && covers(s, vm->cluster))
 			sample_vm(s, vm);
-	}
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (hears(s, i) && !conf_is_server(model_conf(m), i))
 			sample_host(s, model_host(m, i));

@@ -15,12 +15,9 @@ count_lost(const struct model *m, const struct host *h)
 {
 	uint32_t n = 0;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		n += vm->ncopies == 1 && vm->copies[0].host == h->id &&
 		    vm->copies[0].role == COPY_PLAIN;
-	}
 	return n;
 }
 
@@ -87,13 +84,10 @@ static void
 count_meant(struct tally *t, struct advice *a, const struct model *m,
     const struct host *h, is_meant *meant)
 {
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm->ncopies == 1 && vm->cluster == h->cluster &&
 		    meant(vm, h))
 			count(t, a, vm);
-	}
 }
 
 static uint32_t
@@ -132,13 +126,10 @@ count_astray(struct advice *a, const struct model *m, const struct host *h)
 static bool
 others_run(const struct model *m, const struct host *h)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *o = model_host(m, i);
-
+	FOR_EACH_HOST (o, m)
 		if (o != h && o->cluster == h->cluster &&
 		    o->health == HOST_LIVE && o->ncopies > 1)
 			return true;
-	}
 	return false;
 }
 

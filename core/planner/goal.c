@@ -219,9 +219,7 @@ cluster_of_vm(uint32_t *cluster, const char *name, const struct model *m,
 {
 	bool found = false;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		if (strcmp(vm->name, name) != 0 ||
 		    (found && vm->cluster == *cluster))
 			continue;

@@ -138,9 +138,7 @@ find_unreachable_peer(const struct host *h, const struct model *m)
 {
 	const struct host *found = NULL;
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *peer = model_host(m, i);
-
+	FOR_EACH_HOST (peer, m) {
 		if (peer == h || peer->cluster != h->cluster)
 			continue;
 		if (peer->seen || peer->reason == NULL)

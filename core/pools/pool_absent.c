@@ -72,9 +72,8 @@ check(const struct model *m, uint32_t cluster, const struct pool *p,
 	if (inventory_of(m)->host_error == NULL)
 		return err_set(err, ERR_FAILED,
 		    "the storage is not listed yet");
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-		const char *why = inventory_of(m)->host_error[i];
+	FOR_EACH_HOST (h, m) {
+		const char *why = inventory_of(m)->host_error[h->id];
 
 		if (h->cluster == cluster && why != NULL &&
 		    !notice_host_is_down(m, h) &&

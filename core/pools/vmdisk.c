@@ -26,13 +26,10 @@ vmdisk_existing(const struct model *m, uint32_t cluster, const char *name)
 {
 	const struct vm *found = NULL;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm->cluster == cluster && strcmp(vm->name, name) == 0 &&
 		    (vm->ncopies > 0 || (vm->defined && found == NULL)))
 			found = vm;
-	}
 	return found;
 }
 
@@ -329,8 +326,7 @@ void
 vmdisk_index(struct vmdisk_index *x, const struct model *m)
 {
 	*x = (struct vmdisk_index){ .v = NULL };
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 
 		if (vm->ncopies > 0)

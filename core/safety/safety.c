@@ -101,14 +101,11 @@ check_new(const struct model *m, const struct request *r, struct mono since,
 static struct sighting
 find_domain(const struct model *m, uint32_t host, uint32_t domid)
 {
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		for (size_t k = 0; k < vm->ncopies; k++)
 			if (vm->copies[k].host == host &&
 			    vm->copies[k].domid == domid)
 				return (struct sighting){ vm, &vm->copies[k] };
-	}
 	return (struct sighting){ NULL, NULL };
 }
 
@@ -354,16 +351,13 @@ static int
 check_rename(const struct model *m, const struct request *r,
     const struct vm *self, struct err *err)
 {
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm != self && vm->cluster == r->cluster &&
 		    r->arg != NULL && strcmp(vm->name, r->arg) == 0)
 			return err_set(err, ERR_REFUSED, "a VM named %.100s "
 			    "already exists, %s %.100s", vm->name,
 			    vm->ncopies > 0 ? "on" : "defined on",
 			    host_name(m, vm->host));
-	}
 	return 0;
 }
 

@@ -70,9 +70,7 @@ may_be_saved(const struct question *q, const struct host *h)
 	struct mono booted = mono_add_ms(h->last, -up_ms);
 	bool saved = false;
 
-	for (size_t i = 0; i < model_nvms(q->m); i++) {
-		const struct vm *vm = model_vm_at(q->m, i);
-
+	FOR_EACH_VM (vm, q->m) {
 		if (!safety_is_meant(q, vm))
 			continue;
 		if (has_run_since(vm))

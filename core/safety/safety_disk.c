@@ -78,12 +78,9 @@ has_domain(const struct model *m, const struct vm *vm, bool dead)
 static struct def
 disks_seen(const struct question *q)
 {
-	for (size_t i = 0; i < model_nvms(q->m); i++) {
-		const struct vm *vm = model_vm_at(q->m, i);
-
+	FOR_EACH_VM (vm, q->m)
 		if (safety_is_meant(q, vm) && vm->detail.ndisks > 0)
 			return disks_of(q->m, vm);
-	}
 	return (struct def){ .ndisks = 0 };
 }
 
@@ -153,8 +150,7 @@ check_disk(const struct question *q, const struct request *r,
 		return -1;
 	if (!identify(&id, q->m, r->host, d))
 		return 0;
-	for (size_t i = 0; i < model_nvms(q->m); i++) {
-		const struct vm *vm = model_vm_at(q->m, i);
+	FOR_EACH_VM (vm, q->m) {
 		const char *host;
 		struct def its;
 

@@ -5,9 +5,7 @@
 int
 safety_refuse_names(const struct model *m, const struct host *h, struct err *err)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *o = model_host(m, i);
-
+	FOR_EACH_HOST (o, m)
 		if (o != h && o->cluster == h->cluster &&
 		    safety_same_name(o->facts.boot_id, h->facts.boot_id) &&
 		    safety_same_name(o->facts.hostname, h->facts.hostname))
@@ -16,6 +14,5 @@ safety_refuse_names(const struct model *m, const struct host *h, struct err *err
 			    "seems to run twice: remove one from the "
 			    "configuration", h->name, o->name,
 			    h->facts.hostname);
-	}
 	return 0;
 }

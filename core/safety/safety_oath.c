@@ -47,9 +47,7 @@ safety_outlives_oath(const struct model *m, const struct request *r,
 
 	if (!relies_on_oath(r))
 		return false;
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m) {
 		if (h->cluster != r->cluster)
 			continue;
 		if (h->health == HOST_WAITING) {

@@ -57,9 +57,7 @@ is_nameless(const struct question *q, const struct vm *vm,
 static struct sighting
 find_copy(const struct question *q, bool silent, bool remnants)
 {
-	for (size_t i = 0; i < model_nvms(q->m); i++) {
-		const struct vm *vm = model_vm_at(q->m, i);
-
+	FOR_EACH_VM (vm, q->m) {
 		for (size_t k = 0; k < vm->ncopies; k++) {
 			const struct vm_copy *c = &vm->copies[k];
 
@@ -102,9 +100,7 @@ safety_was_on(const struct question *q, uint32_t host)
 		if (h->cluster == q->cluster && (same_uuid(q->uuid,
 		    &h->sworn[i].uuid) || safety_same_name(q->name, h->sworn[i].name)))
 			return true;
-	for (size_t i = 0; i < model_nvms(q->m); i++) {
-		const struct vm *vm = model_vm_at(q->m, i);
-
+	FOR_EACH_VM (vm, q->m) {
 		for (size_t k = 0; k < vm->ncopies; k++) {
 			const struct vm_copy *c = &vm->copies[k];
 
@@ -121,9 +117,7 @@ safety_find_end(const struct question *q)
 {
 	const struct vm_end *end = NULL;
 
-	for (size_t i = 0; i < model_nvms(q->m); i++) {
-		const struct vm *vm = model_vm_at(q->m, i);
-
+	FOR_EACH_VM (vm, q->m) {
 		if (!safety_is_meant(q, vm))
 			continue;
 		for (size_t k = 0; k < vm->ncopies; k++)
@@ -261,9 +255,7 @@ safety_refuse_gaps(const struct question *q, struct err *err)
 	char list[480] = "";
 	size_t n = 0, len = 0;
 
-	for (uint32_t i = 0; i < model_nhosts(q->m); i++) {
-		const struct host *h = model_host(q->m, i);
-
+	FOR_EACH_HOST (h, q->m) {
 		if (h->cluster != q->cluster || !is_gap(&k, h, own))
 			continue;
 		if (n < NAMED && len < sizeof list)
@@ -287,13 +279,10 @@ safety_check_absent(const struct model *m, const struct request *r,
 	const struct question q = { m, r->cluster, &r->uuid, r->name, MONO_ZERO,
 		NULL, r->host };
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (h->cluster == r->cluster && h->health != HOST_LIVE &&
 		    is_gap(&q, h, NULL))
 			return safety_refuse_gaps(&q, err);
-	}
 	return 0;
 }
 
@@ -316,8 +305,7 @@ safety_could_restart(const struct model *m, const struct vm *vm,
 	const struct question q = { m, vm->cluster, &vm->uuid, vm->name,
 		MONO_ZERO, NULL, to };
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
+	FOR_EACH_HOST (h, m) {
 		const char *gap = h->cluster == vm->cluster ?
 		    restart_gap(&q, h, from) : NULL;
 

@@ -110,8 +110,7 @@ iso_user(const struct model *m, const char *name)
 	char path[DISK_PATH_MAX];
 
 	iso_path(path, model_conf(m), name);
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 
 		if ((d != NULL && has_target(d->disks, d->ndisks, path)) ||

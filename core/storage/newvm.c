@@ -56,8 +56,7 @@ has_nic(const struct obs_nic *v, size_t n, const char *address)
 static const struct vm *
 owner_of(const struct model *m, uint32_t cluster, const char *address)
 {
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 
 		if (cluster != CONF_NO_CLUSTER && vm->cluster != cluster)

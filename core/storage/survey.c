@@ -79,13 +79,10 @@ put_host(struct task *t, const struct model *m, const struct host *h,
 	for (size_t i = 0; defs != NULL && i < defs->n; i++)
 		put_files(&images, &places, conf, h->id, defs->v[i]->disks,
 		    defs->v[i]->ndisks);
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm->ncopies > 0 && vm->host == h->id)
 			put_files(&images, &places, conf, h->id,
 			    vm->detail.disks, vm->detail.ndisks);
-	}
 	if ((parts & WANT_ISOS) != 0 && !conf_is_server(conf, h->id))
 		buf_printf(&places, "isos:%s\n", iso_directory(conf));
 	if ((parts & WANT_PCI) != 0 && !conf_is_server(conf, h->id))

@@ -257,9 +257,7 @@ await_turn(struct stopping *x)
 static void
 warn_of_vms(struct verb_result *out, const struct model *m, uint32_t cluster)
 {
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		if (vm->cluster != cluster || vm->ncopies == 0)
 			continue;
 		if (libvirt_manages(m, vm))

@@ -55,9 +55,7 @@ collect(const struct session *s, const struct args *a, size_t *n)
 	size_t cap = 0;
 
 	*n = 0;
-	for (size_t i = 0; i < model_nvms(s->model); i++) {
-		const struct vm *vm = model_vm_at(s->model, i);
-
+	FOR_EACH_VM (vm, s->model) {
 		for (size_t k = 0; k < vm->ncopies; k++) {
 			struct query_facts f;
 

@@ -42,14 +42,11 @@ update_moves_refuse(const struct replan *r, const char *advice, struct err *err)
 static int
 check_cluster(const struct model *m, const struct host *own, struct err *err)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (h->cluster == own->cluster && h->health != HOST_LIVE &&
 		    (h == own || !host_rests(h)))
 			return err_set(err, ERR_UNREACHABLE,
 			    "%s is unreachable", h->name);
-	}
 	return 0;
 }
 

@@ -100,8 +100,7 @@ plan_run(struct verb_result *out, const struct verb_call *call,
 {
 	out->plan.title = x_strdup("scheduled backups");
 	out->harmless = true;
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		const struct confstore_list due = backup_due(vm, m);
 
 		if (due.n > 0 &&

@@ -86,9 +86,7 @@ plan_start(struct verb_result *out, const struct verb_call *call,
 		return -1;
 	out->plan.title = x_asprintf("start the cluster %s",
 	    model_conf(m)->clusters[cluster].name);
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m) {
 		if (h->cluster != cluster || h->health == HOST_LIVE)
 			continue;
 		all &= host_kept_empty(h);

@@ -21,9 +21,7 @@ find_vm(const char *file, uint32_t host, const struct model *m, struct err *err)
 {
 	const struct vm *found = NULL;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		if ((host != MODEL_NONE &&
 			model_host(m, host)->cluster != vm->cluster) ||
 		    !is_file(def_of_vm(m, vm, host), file))

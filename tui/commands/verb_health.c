@@ -47,13 +47,11 @@ list_health(struct listing *out, const struct verb_call *call,
 
 	(void)call;
 	out->columns = columns;
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m) {
 		add_rows(out, m, h, h->name, HEALTH_OF_HOST);
-		poolforecast_faults(m, i, add_forecast,
+		poolforecast_faults(m, h->id, add_forecast,
 		    &(struct host_rows){ out, h });
-		if (h->health != HOST_LIVE || model_defs(m, i) == NULL)
+		if (h->health != HOST_LIVE || model_defs(m, h->id) == NULL)
 			snprintf(out->note, sizeof out->note,
 			    "%s does not report its health", h->name);
 	}

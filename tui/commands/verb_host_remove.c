@@ -22,9 +22,7 @@ warn(struct verb_result *out, const struct host *h, const struct model *m)
 	    "VMs there.",
 	    h->name);
 	verb_warn(out, "SSH keys that were installed by hand stay valid.");
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *down = model_host(m, i);
-
+	FOR_EACH_HOST (down, m) {
 		if (down->cluster != h->cluster || down->health == HOST_LIVE)
 			continue;
 		if (down == h)

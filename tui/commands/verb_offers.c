@@ -65,11 +65,10 @@ offer_hosts(struct field_offer *out, const struct verb_call *call,
 	uint32_t host, cluster = offer_place(&host, call, m);
 	char size[UNITS_TEXT];
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
+	FOR_EACH_HOST (h, m) {
 		int64_t kb;
 
-		if (!is_in(m, i, cluster))
+		if (!is_in(m, h->id, cluster))
 			continue;
 		if (h->health != HOST_LIVE || !room_left_kb(&kb, m, h))
 			field_choice(out, h->name, "unreachable");
@@ -126,8 +125,7 @@ offer_bridges_in(struct field_offer *out, uint32_t cluster, uint32_t host,
 	}
 	if (out->n == 1)
 		field_initial(out, "%s", out->choices[0].value);
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 
 		if (cluster != CONF_NO_CLUSTER && vm->cluster != cluster)

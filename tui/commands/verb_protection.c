@@ -109,9 +109,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	}
 	*out = (struct listing){ columns, .shown = 6, .on_screen = on_screen,
 		.keys = keys };
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		if (!is_meant(vm, call, m))
 			continue;
 		meant++;

@@ -349,17 +349,16 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		return -1;
 	name = verb_call_stored_vm(call, 0);
 	buf_init(&listed, TASK_MAX);
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
+	FOR_EACH_HOST (h, m) {
 		const struct conf_replica *rule =
 		    conf_find_replica(model_conf(m), h->cluster, name);
 
-		if ((on != MODEL_NONE && i != on) ||
+		if ((on != MODEL_NONE && h->id != on) ||
 		    !conf_about(model_conf(m),
 			verb_call_option(call, "--cluster"), h->cluster) ||
 		    !add_deletions(&out->plan, &listed, name, h, m))
 			continue;
-		if (inventory_of(m)->host_error[i] != NULL)
+		if (inventory_of(m)->host_error[h->id] != NULL)
 			verb_warn(out,
 			    "%s is unreachable and keeps its volumes; repeat "
 			    "this when it is back.",

@@ -40,12 +40,9 @@ fits(const struct app *a, const struct verb *v, const struct command_row *row)
 		return row->vm == NULL || fits_vm(v, row->vm, a->model);
 	if (v->action == NULL && !command_row_takes_marks(v))
 		return false;
-	for (size_t i = 0; i < model_nvms(a->model); i++) {
-		const struct vm *vm = model_vm_at(a->model, i);
-
+	FOR_EACH_VM (vm, a->model)
 		if (marks_has(&a->ui.marks, vm->id) && fits_vm(v, vm, a->model))
 			return true;
-	}
 	return false;
 }
 

@@ -55,12 +55,9 @@ add_marked(struct app *a, struct act *x)
 	uint32_t *vms = x_calloc(a->ui.marks.n, sizeof *vms);
 	size_t n = 0;
 
-	for (size_t i = 0; i < model_nvms(a->model); i++) {
-		const struct vm *vm = model_vm_at(a->model, i);
-
+	FOR_EACH_VM (vm, a->model)
 		if (marks_has(&a->ui.marks, vm->id))
 			vms[n++] = vm->id;
-	}
 	mass_sort(vms, n, x->order.action.kind, a->model);
 	for (size_t i = 0; i < n; i++)
 		order_add(&x->order, vms[i], marks_host(&a->ui.marks,

@@ -44,13 +44,10 @@ copy_marked(struct app *a)
 	size_t n = 0;
 
 	buf_init(&text, CLIP_MAX);
-	for (size_t i = 0; i < model_nvms(a->model); i++) {
-		const struct vm *vm = model_vm_at(a->model, i);
-
+	FOR_EACH_VM (vm, a->model)
 		if (marks_has(&a->ui.marks, vm->id) &&
 		    buf_printf(&text, "%s%s", n > 0 ? " " : "", vm->name) == 0)
 			n++;
-	}
 	if (n < a->ui.marks.n) {
 		app_say(a, STYLE_WARN, "The names of %zu VMs are too long to "
 		    "be copied.", a->ui.marks.n);

@@ -165,11 +165,8 @@ count_troubled(const struct app *a)
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		n += host_troubled(model_host(m, i)) ||
 		    alarmed(a, i, MODEL_NONE);
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		n += vm_troubled(vm) || alarmed(a, vm->host, vm->id);
-	}
 	return n;
 }
 

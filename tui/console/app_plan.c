@@ -131,9 +131,7 @@ offer_power(struct app *a)
 {
 	char line[LINEEDIT_MAX];
 
-	for (uint32_t i = 0; i < model_nhosts(a->model); i++) {
-		const struct host *h = model_host(a->model, i);
-
+	FOR_EACH_HOST (h, a->model) {
 		if (notice_is_down_as(a->model, h, NOTICE_OFF)) {
 			snprintf(line, sizeof line, "fence %s on", h->name);
 			command_run(a, line);
@@ -194,13 +192,10 @@ app_cluster(struct app *a)
 static uint32_t
 dead_host(const struct app *a, uint32_t cluster)
 {
-	for (uint32_t i = 0; i < model_nhosts(a->model); i++) {
-		const struct host *h = model_host(a->model, i);
-
+	FOR_EACH_HOST (h, a->model)
 		if (h->cluster == cluster && h->health == HOST_DOWN &&
 		    h->ncopies > 0)
-			return i;
-	}
+			return h->id;
 	return MODEL_NONE;
 }
 

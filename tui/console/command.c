@@ -64,8 +64,7 @@ find(const struct model *m, const char *name, bool exact, struct row_id *id)
 			*id = (struct row_id){ ROW_HOST, i, MODEL_NONE };
 			return true;
 		}
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		char uuid[UUID_STR];
 
 		uuid_format(uuid, &vm->uuid);

@@ -110,9 +110,7 @@ add_marked(const struct app *a, struct verb_call *call)
 {
 	char word[sizeof((struct command_row *)NULL)->word];
 
-	for (size_t i = 0; i < model_nvms(a->model); i++) {
-		const struct vm *vm = model_vm_at(a->model, i);
-
+	FOR_EACH_VM (vm, a->model) {
 		if (!marks_has(&a->ui.marks, vm->id))
 			continue;
 		name_vm(word, sizeof word, vm, a->model);

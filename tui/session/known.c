@@ -135,12 +135,9 @@ add_defined_elsewhere(struct idle *x)
 {
 	const struct model *m = x->s->model;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm->cluster == x->cluster && current_holder(m, vm) == MODEL_NONE)
 			add_idle(x, vm->name);
-	}
 }
 
 static void
@@ -174,15 +171,12 @@ tell_replicated(const struct model *m, uint32_t host)
 {
 	struct replica r;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm->ncopies == 0 && current_holder(m, vm) == host &&
 		    replication_newest(&r, m, vm))
 			fprintf(stderr, "xendeck: %s was stopped when last seen; to "
 			    "start its replica: xendeck start %s --confirm-down %s\n",
 			    vm->name, vm->name, vm->name);
-	}
 }
 
 void

@@ -61,13 +61,10 @@ forecast(struct poolwatch *w)
 static bool
 may_fail_over(const struct model *m)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (failover_is_due(h) &&
 		    mono_diff_ms(model_now(m), h->trouble_since) < EVERY_MS)
 			return true;
-	}
 	return false;
 }
 

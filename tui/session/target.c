@@ -68,9 +68,7 @@ find_called(struct targets *t, const struct model *m, const char *word)
 	const char *name;
 	uint32_t cluster = split_cluster(m, word, &name);
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		/* A VM may have a '/' in its name. */
 		if (is_called(vm, word) ||
 		    (vm->cluster == cluster && is_called(vm, name)))
@@ -148,13 +146,10 @@ find_pattern(struct targets *t, const struct model *m, const char *word)
 	const char *name;
 	uint32_t cluster = split_cluster(m, word, &name);
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (cluster == MODEL_NONE ? fnmatch(word, vm->name, 0) == 0 :
 		    vm->cluster == cluster && fnmatch(name, vm->name, 0) == 0)
 			put(t, vm->id);
-	}
 }
 
 static int
@@ -172,8 +167,7 @@ find_filter(struct targets *t, const struct model *m, const char *word,
 		query_free(q);
 		return -1;
 	}
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		struct query_facts f;
 
 		query_facts_vm(&f, m, vm, vm->host, vm_main(vm));

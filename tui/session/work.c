@@ -397,16 +397,15 @@ remember_disks(struct work *w)
 	if (!w->keep || !inv->known || inv->serial == w->listing)
 		return;
 	w->listing = inv->serial;
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
+	FOR_EACH_HOST (h, m) {
 		const struct notice *was = notice_find(m, NOTICE_DISKS,
 		    h->cluster, h->name);
 		struct buf lines;
 
-		if (inv->host_error[i] != NULL)
+		if (inv->host_error[h->id] != NULL)
 			continue;
 		buf_init(&lines, INVENTORY_MAX);
-		inventory_put_volumes(&lines, m, i);
+		inventory_put_volumes(&lines, m, h->id);
 		if (strcmp(was != NULL ? was->text : "",
 		    lines.len > 0 ? lines.p : "") != 0)
 			work_notice(w, &(struct notice){ NOTICE_DISKS,

@@ -120,9 +120,7 @@ void
 rows_count(struct rows *r, const struct model *m)
 {
 	reset(r, m);
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		if (vm->host < r->nhosts)
 			count_vm(&r->host[vm->host], vm);
 		else

@@ -59,8 +59,7 @@ count(const struct model *m, const struct filter *f)
 {
 	size_t n = 0;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		const struct vm_copy *c = vm_main(vm);
 
 		n += filter_vm(f, m, vm, c != NULL ? c->host : vm->host, c);

@@ -74,10 +74,8 @@ advise_any(const struct frame *f, char *out, size_t size)
 bool
 advise_offer(struct advice *a, const struct model *m, const struct jobs *jobs)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
-		*a = (struct advice){ .goal = REORG_DOWN, .host = i };
+	FOR_EACH_HOST (h, m) {
+		*a = (struct advice){ .goal = REORG_DOWN, .host = h->id };
 		if (failover_is_due(h) && !is_under_way(a, jobs, h))
 			return true;
 	}

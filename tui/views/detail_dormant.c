@@ -42,9 +42,7 @@ detail_dormant(struct doc *d, const struct frame *f, struct row_id group)
 	char text[TEXT_MAX];
 	size_t n = 0;
 
-	for (size_t i = 0; i < model_nvms(f->model); i++) {
-		const struct vm *vm = model_vm_at(f->model, i);
-
+	FOR_EACH_VM (vm, f->model) {
 		if (!rows_dormant_has(f->model, group, vm))
 			continue;
 		v[n++] = vm;

@@ -173,8 +173,7 @@ detail_list_vms(struct doc *d, const struct frame *f, uint32_t host)
 	bool live = h->health == HOST_LIVE;
 	size_t n = 0;
 
-	for (size_t i = 0; i < model_nvms(f->model); i++) {
-		const struct vm *vm = model_vm_at(f->model, i);
+	FOR_EACH_VM (vm, f->model) {
 		const struct vm_copy *c = vm_copy_on(vm, host);
 		struct entry *e = &v[n];
 		struct item it;

@@ -423,8 +423,7 @@ report_info(struct buf *out, const struct model *m, const char *name)
 		show_host(out, m, model_host(m, i));
 		n++;
 	}
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		char uuid[UUID_STR];
 
 		uuid_format(uuid, &vm->uuid);

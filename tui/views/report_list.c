@@ -152,12 +152,9 @@ list_vms(struct listing *t, const struct model *m, const struct query *q,
 	const struct vm **all = x_calloc(model_nvms(m), sizeof *all);
 	size_t n = 0;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (vm_matches(m, q, vm))
 			all[n++] = vm;
-	}
 	qsort(all, n, sizeof(const struct vm *), by_place);
 	t->columns = json ? keys : columns;
 	for (size_t i = 0; i < n; i++)

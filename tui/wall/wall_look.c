@@ -67,8 +67,7 @@ sum_up(struct wall_view *v, const struct wall *w)
 		add_host(&v->clusters[h->cluster], h);
 		add_host(&v->all, h);
 	}
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
+	FOR_EACH_VM (vm, m) {
 		bool live = !model_vm_stale(m, vm);
 		bool known = vm->state == VM_CRASHED &&
 		    wall_is_known(w, vm->host, vm->id);
@@ -94,24 +93,19 @@ deal_out(struct wall_view *v, const struct model *m)
 {
 	size_t all = 0, at = 0;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		for (size_t k = 0; k < vm->ncopies; k++)
 			if (is_first(vm, k, v->nhosts)) {
 				v->hosts[vm->copies[k].host].nvms++;
 				all++;
 			}
-	}
 	v->vms = x_calloc(all + 1, sizeof(const struct vm *));
 	for (size_t i = 0; i < v->nhosts; i++) {
 		v->hosts[i].vms = v->vms + at;
 		at += v->hosts[i].nvms;
 		v->hosts[i].nvms = 0;
 	}
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		for (size_t k = 0; k < vm->ncopies; k++) {
 			struct wall_host *h;
 

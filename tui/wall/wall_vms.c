@@ -187,13 +187,10 @@ wall_busiest(struct canvas *c, struct rect r, const struct wall *w)
 	size_t n = 0;
 	int x = 1;
 
-	for (size_t i = 0; i < model_nvms(w->model); i++) {
-		const struct vm *vm = model_vm_at(w->model, i);
-
+	FOR_EACH_VM (vm, w->model)
 		if (vm_is_up(vm) && !model_vm_stale(w->model, vm) &&
 		    vm_main(vm)->cpu_pm > 0)
 			v[n++] = (struct wall_vm){ .vm = vm, .copy = vm_main(vm) };
-	}
 	qsort(v, n, sizeof *v, compare);
 	if (n > 0)
 		x += canvas_text(c, r.x + x, r.y, r.w - x, STYLE_LABEL, "Busiest");
