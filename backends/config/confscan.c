@@ -80,8 +80,8 @@ note_line(struct scan *s)
 {
 	struct conftext *t = s->l->t;
 
-	t->lines = x_grow(t->lines, t->nlines, &t->lines_cap, sizeof *t->lines);
-	t->lines[t->nlines++] = (struct conftext_place){ s->file, s->line };
+	*X_APPEND(t->lines, t->nlines, t->lines_cap) =
+	    (struct conftext_place){ s->file, s->line };
 }
 
 static void
@@ -524,8 +524,7 @@ confscan_text(struct confscan *l, const char *file, const char *p, size_t n)
 	struct conftext *t = l->t;
 	struct scan s = { .l = l, .p = p, .n = n, .line = 1 };
 
-	t->files = x_grow(t->files, t->nfiles, &t->files_cap, sizeof *t->files);
-	t->files[t->nfiles++] = x_strdup(file);
+	*X_APPEND(t->files, t->nfiles, t->files_cap) = x_strdup(file);
 	s.file = t->files[t->nfiles - 1];
 	if (n >= 3 && memcmp(p, "\xef\xbb\xbf", 3) == 0)
 		s.i = 3; /* a byte order mark, from some editors */

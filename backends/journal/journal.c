@@ -79,8 +79,7 @@ adopt(struct journal *j, const struct ledger_job *l)
 static void
 add_row(struct journal *j, struct frame *f)
 {
-	j->rows = x_grow(j->rows, j->nrows, &j->rows_cap, sizeof *j->rows);
-	j->rows[j->nrows++] = f->job;
+	*X_APPEND(j->rows, j->nrows, j->rows_cap) = f->job;
 	f->job = (struct ledger_job){ 0 };
 }
 

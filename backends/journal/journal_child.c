@@ -183,8 +183,7 @@ not_adopted(void *arg, const char *key, const char *sentence)
 	for (size_t i = 0; i < c->ntold; i++)
 		if (strcmp(c->told[i], key) == 0)
 			return;
-	c->told = x_grow(c->told, c->ntold, &c->told_cap, sizeof *c->told);
-	c->told[c->ntold++] = x_strdup(key);
+	*X_APPEND(c->told, c->ntold, c->told_cap) = x_strdup(key);
 	send_frame(c, &(struct frame){ .type = FRAME_TELL,
 	    .value = NOTE_WARNING, .text = { sentence } }, NULL, -1);
 }

@@ -65,9 +65,7 @@ journal_link_put(struct journal *j, struct frame *f,
 	if (frame_put(&b, f, job) != 0)
 		frame_put(&b, &(struct frame){ .type = FRAME_TYPES - 1,
 		    .number = f->number }, NULL);
-	j->pending = x_grow(j->pending, j->npending, &j->pending_cap,
-	    sizeof *j->pending);
-	p = &j->pending[j->npending++];
+	p = X_APPEND(j->pending, j->npending, j->pending_cap);
 	*p = (struct journal_pending){
 		.number = f->number,
 		.answer = f->type == FRAME_QUERY ? FRAME_ROWS_END :

@@ -182,9 +182,7 @@ journal_leave(struct journal *j, const char *key, const char *why)
 {
 	struct journal_leaving *l;
 
-	j->leaves = x_grow(j->leaves, j->nleaves, &j->leaves_cap,
-	    sizeof *j->leaves);
-	l = &j->leaves[j->nleaves++];
+	l = X_APPEND(j->leaves, j->nleaves, j->leaves_cap);
 	*l = (struct journal_leaving){ x_strdup(key), x_strdup(why) };
 	put_leave(j, l);
 }

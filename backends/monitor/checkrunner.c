@@ -303,9 +303,7 @@ checkrunner_add(struct backend *b, struct checkrun *e)
 {
 	struct checkrunner *all = (struct checkrunner *)b;
 
-	all->queue = x_grow(all->queue, all->queued, &all->cap,
-	    sizeof(struct checkrun *));
-	all->queue[all->queued++] = e;
+	*X_APPEND(all->queue, all->queued, all->cap) = e;
 }
 
 size_t

@@ -231,9 +231,7 @@ add_row(struct xentop *t, const char *line, size_t n)
 	}
 	utf8_clean(name, sizeof name, line, len);
 	row.name = x_strdup(name);
-	t->next.v = x_grow(t->next.v, t->next.n, &t->next.cap,
-	    sizeof *t->next.v);
-	t->next.v[t->next.n++] = row;
+	*X_APPEND(t->next.v, t->next.n, t->next.cap) = row;
 	t->dirty = true;
 	return 0;
 }

@@ -320,9 +320,7 @@ spawn_reap_ended(void)
 static void
 add_orphan(pid_t pid)
 {
-	orphans.pids = x_grow(orphans.pids, orphans.n, &orphans.cap,
-	    sizeof *orphans.pids);
-	orphans.pids[orphans.n++] = pid;
+	*X_APPEND(orphans.pids, orphans.n, orphans.cap) = pid;
 }
 
 void

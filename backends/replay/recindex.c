@@ -65,8 +65,7 @@ add_key(struct recindex *x, const struct reckey *k)
 	struct reckey *to;
 
 	thin_out(x);
-	x->keys = x_grow(x->keys, x->nkeys, &x->cap, sizeof *x->keys);
-	to = &x->keys[x->nkeys++];
+	to = X_APPEND(x->keys, x->nkeys, x->cap);
 	*to = *k;
 	to->tracks = x_calloc(x->nhosts + 1, sizeof *to->tracks);
 	memcpy(to->tracks, x->tracks, x->nhosts * sizeof *to->tracks);
@@ -111,9 +110,8 @@ note_oath(struct recindex *x, int64_t off, uint32_t host)
 {
 	if (x->noaths == OATHS_MAX)
 		return;
-	x->oaths = x_grow(x->oaths, x->noaths, &x->oaths_cap,
-	    sizeof *x->oaths);
-	x->oaths[x->noaths++] = (struct recoath){ off, host };
+	*X_APPEND(x->oaths, x->noaths, x->oaths_cap) =
+	    (struct recoath){ off, host };
 }
 
 void

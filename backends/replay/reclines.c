@@ -15,8 +15,7 @@ recpieces_add(struct recpieces *p, int fd)
 {
 	int64_t at = p->n > 0 ? p->v[p->n - 1].end : 0;
 
-	p->v = x_grow(p->v, p->n, &p->cap, sizeof *p->v);
-	p->v[p->n++] = (struct recpiece){ fd, at, at, at };
+	*X_APPEND(p->v, p->n, p->cap) = (struct recpiece){ fd, at, at, at };
 }
 
 void

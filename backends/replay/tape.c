@@ -396,9 +396,7 @@ take_oath(struct tape *t, struct told *h, const struct event *e)
 	put(t, e);
 	if (h->nsworn == OATHS_MAX || is_sworn(h, e->u.sworn))
 		return;
-	h->sworn = x_grow(h->sworn, h->nsworn, &h->sworn_cap,
-	    sizeof *h->sworn);
-	o = &h->sworn[h->nsworn++];
+	o = X_APPEND(h->sworn, h->nsworn, h->sworn_cap);
 	*o = (struct sworn){ *e, x_strdup(e->u.sworn) };
 	o->e.u.sworn = o->vm;
 }

@@ -94,8 +94,7 @@ follow(struct runlocal *r, uint32_t host, const char *id, int error)
 	if (f != NULL) {
 		spawn_close_fd(&f->fd);
 	} else {
-		r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
-		f = &r->v[r->n++];
+		f = X_APPEND(r->v, r->n, r->cap);
 	}
 	*f = (struct follow){ .host = host, .fd = -1, .error = error };
 	snprintf(f->id, sizeof f->id, "%s", id);

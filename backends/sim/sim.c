@@ -52,9 +52,8 @@ take_note(void *arg, uint32_t host, const char *text)
 		simlinks_note(s->l, host, NOTE_WARNING, text);
 		return;
 	}
-	s->early = x_grow(s->early, s->nearly, &s->early_cap,
-	    sizeof *s->early);
-	s->early[s->nearly++] = (struct early_note){ host, x_strdup(text) };
+	*X_APPEND(s->early, s->nearly, s->early_cap) =
+	    (struct early_note){ host, x_strdup(text) };
 }
 
 static int64_t

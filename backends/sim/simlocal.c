@@ -112,8 +112,7 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 		p.due = mono_add_ms(now,
 		    strcmp(p.argv[4], "list") == 0 ? 0 : STEP_MS);
 	}
-	r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
-	r->v[r->n++] = p;
+	*X_APPEND(r->v, r->n, r->cap) = p;
 	return 0;
 }
 
@@ -159,8 +158,7 @@ op_tick(struct runner *base, struct mono now, struct mono *deadline)
 		}
 		p.begun = true;
 		p.due = mono_add_ms(now, STEP_MS);
-		r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
-		r->v[r->n++] = p;
+		*X_APPEND(r->v, r->n, r->cap) = p;
 	}
 }
 

@@ -262,8 +262,7 @@ share(struct simworld *w, const struct def_file *all, struct hostfiles *hosts)
 		for (; n > 0; n--, at = next[at]) {
 			struct hostfiles *h = &hosts[at];
 
-			h->v = x_grow(h->v, h->n, &h->cap, sizeof *h->v);
-			h->v[h->n++] = all[i];
+			*X_APPEND(h->v, h->n, h->cap) = all[i];
 		}
 	}
 	x_free(rings);
@@ -275,9 +274,8 @@ add_setup(struct hostfiles *h, const char *text)
 {
 	if (text == NULL)
 		return;
-	h->v = x_grow(h->v, h->n, &h->cap, sizeof *h->v);
-	h->v[h->n++] = (struct def_file){ HOSTSETUP_PATH, text, strlen(text),
-		OBS_UNKNOWN };
+	*X_APPEND(h->v, h->n, h->cap) = (struct def_file){ HOSTSETUP_PATH, text,
+	    strlen(text), OBS_UNKNOWN };
 }
 
 static void

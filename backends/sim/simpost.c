@@ -55,8 +55,7 @@ simpost_send(struct simpost *p, enum simmsg_type type, uint32_t host,
 	*last = m->due;
 	m->boot = p->w->hosts[host].boot;
 	m->id = x_strdup(id);
-	p->v = x_grow(p->v, p->n, &p->cap, sizeof(struct simmsg *));
-	p->v[p->n++] = m;
+	*X_APPEND(p->v, p->n, p->cap) = m;
 	return m;
 }
 

@@ -154,8 +154,7 @@ add(struct simprocs *s, uint32_t host, const char *id)
 	p->due = INT64_MAX;
 	p->domid = p->op = p->peer = SIM_NONE;
 	buf_init(&p->out, RUN_OUTPUT_MAX);
-	s->v = x_grow(s->v, s->n, &s->cap, sizeof *s->v);
-	s->v[s->n++] = p;
+	*X_APPEND(s->v, s->n, s->cap) = p;
 	return p;
 }
 

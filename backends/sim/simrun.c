@@ -66,9 +66,7 @@ follow(struct simrun *r, uint32_t host, const char *id)
 
 	simpost_drop_news(&r->post, host, id);
 	if (f == NULL) {
-		r->follows = x_grow(r->follows, r->nfollows, &r->follows_cap,
-		    sizeof *r->follows);
-		f = &r->follows[r->nfollows++];
+		f = X_APPEND(r->follows, r->nfollows, r->follows_cap);
 		*f = (struct follow){ .id = x_strdup(id), .host = host };
 	}
 	f->session = simlinks_session(r->l, host);

@@ -25,8 +25,8 @@ simtimer_set(struct simtimers *q, int64_t t, int kind, uint32_t what,
 {
 	size_t i = q->n;
 
-	q->v = x_grow(q->v, q->n, &q->cap, sizeof *q->v);
-	q->v[q->n++] = (struct simtimer){ t, q->order++, kind, what, gen };
+	*X_APPEND(q->v, q->n, q->cap) =
+	    (struct simtimer){ t, q->order++, kind, what, gen };
 	for (; i > 0 && before(&q->v[i], &q->v[(i - 1) / 2]); i = (i - 1) / 2)
 		swap(&q->v[i], &q->v[(i - 1) / 2]);
 }

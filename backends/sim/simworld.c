@@ -352,9 +352,7 @@ simhost_save(struct simworld *w, uint32_t host, const char *path, uint32_t vm)
 	struct simfile *f = simhost_file(h, path);
 
 	if (f == NULL) {
-		h->files = x_grow(h->files, h->nfiles, &h->files_cap,
-		    sizeof *h->files);
-		f = &h->files[h->nfiles++];
+		f = X_APPEND(h->files, h->nfiles, h->files_cap);
 	}
 	*f = (struct simfile){
 		.path = simworld_text(w, path),

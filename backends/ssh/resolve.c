@@ -93,9 +93,7 @@ take_key(struct resolved *to, const char *field, const char *value)
 	struct resolved_key *last;
 
 	if (strcmp(field, "key") == 0) {
-		to->keys = x_grow(to->keys, to->nkeys, &to->keys_cap,
-		    sizeof *to->keys);
-		to->keys[to->nkeys++] =
+		*X_APPEND(to->keys, to->nkeys, to->keys_cap) =
 		    (struct resolved_key){ .path = x_strdup(value) };
 		return;
 	}
@@ -162,9 +160,8 @@ take(struct resolve *r, const char *field, const char *value)
 	else if (strcmp(field, "known") == 0)
 		take_known(to, value);
 	else if (strcmp(field, "addr") == 0) {
-		to->addrs = x_grow(to->addrs, to->naddrs, &to->addrs_cap,
-		    sizeof *to->addrs);
-		to->addrs[to->naddrs++] = x_strdup(value);
+		*X_APPEND(to->addrs, to->naddrs, to->addrs_cap) =
+		    x_strdup(value);
 	}
 }
 

@@ -130,8 +130,7 @@ add(struct sshauth *a, struct candidate c)
 		if (same_blob(blob, n, other, m))
 			return;
 	}
-	a->cands = x_grow(a->cands, a->ncands, &a->cap, sizeof *a->cands);
-	a->cands[a->ncands++] = c;
+	*X_APPEND(a->cands, a->ncands, a->cap) = c;
 }
 
 static const struct sshagent_key *

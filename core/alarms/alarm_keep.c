@@ -97,8 +97,7 @@ put(struct alarms *a, const char *what, int64_t until_ms)
 
 	if (a->nnew == ALARMS_LIVE_MAX)
 		return; /* nobody keeps them */
-	a->new = x_grow(a->new, a->nnew, &a->new_cap, sizeof *a->new);
-	r = &a->new[a->nnew++];
+	r = X_APPEND(a->new, a->nnew, a->new_cap);
 	*r = (struct alarm_record){ .until_ms = until_ms };
 	snprintf(r->what, sizeof r->what, "%s", what);
 }
@@ -236,8 +235,8 @@ alarms_heard(struct alarms *a, const struct alarm_record *r, struct mono now,
 	if (r->until_ms <= wall_ms || a->nkept == ALARMS_LIVE_MAX ||
 	    r->until_ms > wall_ms + ALARM_KEPT_MS + WALL_AHEAD_MS)
 		return;
-	a->kept = x_grow(a->kept, a->nkept, &a->kept_cap, sizeof *a->kept);
-	a->kept[a->nkept++] = (struct alarm_kept){ .r = *r, .heard = now };
+	*X_APPEND(a->kept, a->nkept, a->kept_cap) =
+	    (struct alarm_kept){ .r = *r, .heard = now };
 	for (size_t i = a->nlive; i-- > 0;) {
 		struct alarm *x = a->live[i];
 		bool was = x->acked;

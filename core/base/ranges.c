@@ -42,8 +42,7 @@ add(struct ranges *r, int64_t from, int64_t to)
 		to = r->disk_bytes;
 	if (from >= to)
 		return;
-	r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
-	r->v[r->n++] = (struct range){ from, to - from };
+	*X_APPEND(r->v, r->n, r->cap) = (struct range){ from, to - from };
 }
 
 static int64_t

@@ -163,8 +163,7 @@ add_step(struct maker *k, const struct step *s)
 		k->v[i].last_host = s->req.host;
 		return;
 	}
-	k->v = x_grow(k->v, k->n, &k->cap, sizeof *k->v);
-	d = &k->v[k->n++];
+	d = X_APPEND(k->v, k->n, k->cap);
 	*d = (struct draft){ .step = s, .last_host = s->req.host };
 	buf_init(&d->hosts, TEXT_BYTES);
 	if (request_on_peer(&s->req))

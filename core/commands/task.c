@@ -69,8 +69,7 @@ task_step(struct task *t, enum task_phase phase, enum taskstep_id id,
 	va_start(ap, fmt);
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
-	t->steps = x_grow(t->steps, t->n, &t->cap, sizeof *t->steps);
-	s = &t->steps[t->n++];
+	s = X_APPEND(t->steps, t->n, t->cap);
 	*s = (struct task_step){ .phase = phase,
 		.id = id,
 		.host = t->host,

@@ -41,8 +41,7 @@ conf_errors_add(struct conf_errors *e, const char *file, int line,
 	va_start(ap, fmt);
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
-	e->v = x_grow(e->v, e->n, &e->cap, sizeof *e->v);
-	e->v[e->n++] = (struct conf_error){
+	*X_APPEND(e->v, e->n, e->cap) = (struct conf_error){
 		.file = x_strdup(file),
 		.line = line,
 		.text = x_strdup(text),

@@ -77,8 +77,7 @@ include_length(const char *s)
 static size_t
 add_token(struct confdoc *d, char kind, size_t file, size_t from, size_t length)
 {
-	d->v = x_grow(d->v, d->n, &d->cap, sizeof *d->v);
-	d->v[d->n++] =
+	*X_APPEND(d->v, d->n, d->cap) =
 	    (struct confdoc_token){ kind, file, from, from + length, 0 };
 	return from + length;
 }

@@ -403,8 +403,7 @@ lines_of(const char *text)
 
 	for (size_t n; *text != '\0'; text += n + (text[n] == '\n')) {
 		n = strcspn(text, "\n");
-		l.v = x_grow(l.v, l.n, &l.cap, sizeof *l.v);
-		l.v[l.n++] = text;
+		*X_APPEND(l.v, l.n, l.cap) = text;
 	}
 	return l;
 }

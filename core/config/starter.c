@@ -80,8 +80,7 @@ parse_host(struct starter_host *h, char *text)
 static void
 append(struct starter *s, const struct starter_host *h)
 {
-	s->hosts = x_grow(s->hosts, s->n, &s->cap, sizeof *s->hosts);
-	s->hosts[s->n++] = *h;
+	*X_APPEND(s->hosts, s->n, s->cap) = *h;
 }
 
 static int

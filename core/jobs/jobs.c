@@ -143,8 +143,7 @@ add(struct jobs *j, struct job *job, struct mono now)
 		job->steps[i].deadline = MONO_NEVER;
 	}
 	job->id = j->next_id++;
-	j->v = x_grow(j->v, j->n, &j->cap, sizeof *j->v);
-	j->v[j->n++] = n;
+	*X_APPEND(j->v, j->n, j->cap) = n;
 	j->generation++;
 	return n;
 }

@@ -23,9 +23,7 @@ push(struct jobs *j, enum job_effect_type type, const struct jobs_node *n,
 {
 	struct jobs_item *e;
 
-	j->queue = x_grow(j->queue, j->nqueue, &j->queue_cap,
-	    sizeof *j->queue);
-	e = &j->queue[j->nqueue++];
+	e = X_APPEND(j->queue, j->nqueue, j->queue_cap);
 	*e = (struct jobs_item){
 		.type = type, .job = n->job->id, .step = step,
 		.host = MODEL_NONE,
@@ -41,9 +39,7 @@ jobs_write(struct jobs *j, const struct jobs_node *n, size_t step,
 
 	e->record = record;
 	e->seq = j->next_seq++;
-	j->writes = x_grow(j->writes, j->nwrites, &j->writes_cap,
-	    sizeof *j->writes);
-	j->writes[j->nwrites++] = (struct jobs_write){
+	*X_APPEND(j->writes, j->nwrites, j->writes_cap) = (struct jobs_write){
 		e->seq, n->job->id, step, record
 	};
 }

@@ -54,8 +54,7 @@ oaths_add(struct oaths *q, const struct oath *o, struct mono now)
 
 	if (q->n == WAIT_MAX)
 		return;
-	q->v = x_grow(q->v, q->n, &q->cap, sizeof *q->v);
-	e = &q->v[q->n++];
+	e = X_APPEND(q->v, q->n, q->cap);
 	*e = (struct oath_heard){ *o, x_strdup(o->vm), now };
 	e->oath.vm = e->vm;
 }

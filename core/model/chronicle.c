@@ -26,8 +26,7 @@ add(struct chronicle *c, const struct model *m, const struct log_entry *e,
 		c->n /= 2;
 		memmove(c->v, c->v + CHRONICLE_MAX - c->n, c->n * sizeof *c->v);
 	}
-	c->v = x_grow(c->v, c->n, &c->cap, sizeof *c->v);
-	to = &c->v[c->n++];
+	to = X_APPEND(c->v, c->n, c->cap);
 	*to = (struct chronicle_entry){ .at = at, .log = *e };
 	if (vm == NULL)
 		return;

@@ -95,9 +95,7 @@ add(struct model *m, uint32_t host, bool cached, const char *text)
 		if (rc < 0)
 			continue;
 		read_definition(&c);
-		m->copies = x_grow(m->copies, m->ncopies, &m->copies_cap,
-		    sizeof *m->copies);
-		m->copies[m->ncopies++] = c;
+		*X_APPEND(m->copies, m->ncopies, m->copies_cap) = c;
 	}
 	if (m->ncopies > 1)
 		qsort(m->copies, m->ncopies, sizeof *m->copies, by_identity);

@@ -87,9 +87,8 @@ maintain_vm(struct model *m, uint32_t host, const struct maintenance_record *r)
 		return;
 	}
 	if (i == m->naway) {
-		m->away = x_grow(m->away, m->naway, &m->away_cap,
-		    sizeof *m->away);
-		m->away[m->naway++] = (struct away){ .name = NULL };
+		*X_APPEND(m->away, m->naway, m->away_cap) =
+		    (struct away){ .name = NULL };
 	}
 	x_free(m->away[i].name);
 	a.name = x_strdup(r->vm);

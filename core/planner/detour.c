@@ -256,8 +256,7 @@ add_leg(const struct detour *d, struct route *r, size_t i, uint32_t from,
 	l.live = from != OFF && to != OFF;
 	l.aside = l.to != d->goal->at[vm] &&
 	    (to != OFF || seats_cold(d->goal, vm));
-	r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
-	r->v[r->n++] = l;
+	*X_APPEND(r->v, r->n, r->cap) = l;
 }
 
 static void

@@ -109,8 +109,7 @@ fit_count(struct fit *out, const struct fleet *f, int64_t mem_kb,
 	*out = (struct fit){ .safe_now = true };
 	while (out->n < FIT_MAX &&
 	    (host = next_host(f, v, kb, vcpus)) != FLEET_NONE) {
-		hosts = x_grow(hosts, out->n, &cap, sizeof *hosts);
-		hosts[out->n++] = host;
+		*X_APPEND(hosts, out->n, cap) = host;
 		v[host].free_kb -= kb;
 		v[host].free_vcpus -= vcpus;
 	}

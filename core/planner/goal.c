@@ -113,8 +113,7 @@ goal_read(const char *words)
 	size_t n = 0, cap = 0;
 
 	while (next != NULL) {
-		v = x_grow(v, n, &cap, sizeof *v);
-		v[n++] = next;
+		*X_APPEND(v, n, cap) = next;
 		next = n == 2 && strcmp(v[0], goal_infos[REORG_PLACE].word) ==
 		    0 ? NULL : strchr(next, ' ');
 		if (next != NULL)

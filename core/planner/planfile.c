@@ -209,8 +209,7 @@ read_move(struct planfile *p, const struct line *l, struct err *err)
 	char number[24];
 	size_t kind = 0, i;
 
-	p->v = x_grow(p->v, p->n, &p->cap, sizeof *p->v);
-	m = &p->v[p->n++];
+	m = X_APPEND(p->v, p->n, p->cap);
 	*m = (struct planfile_move){ .vm = NULL };
 	snprintf(number, sizeof number, "%zu", p->n);
 	if (strcmp(l->v[0], number) != 0)
@@ -415,8 +414,7 @@ add_leg(struct route *r, const struct planfile_move *m, uint32_t *at,
 	at[l.vm] = l.to;
 	if (m->kind == MOVE_START)
 		set_ready(f, l.vm, m);
-	r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
-	r->v[r->n++] = l;
+	*X_APPEND(r->v, r->n, r->cap) = l;
 	return 0;
 }
 

@@ -40,8 +40,7 @@ add(struct refusals *to, uint32_t vm, uint32_t host, bool cold,
 	if (r != NULL && (r->cold || !cold))
 		return false;
 	if (r == NULL) {
-		to->v = x_grow(to->v, to->n, &to->cap, sizeof *to->v);
-		r = &to->v[to->n++];
+		r = X_APPEND(to->v, to->n, to->cap);
 		*r = (struct refusal){ .vm = vm, .host = host };
 	}
 	r->cold = cold;

@@ -137,8 +137,8 @@ seats_put(struct seats *s, uint32_t vm, uint32_t host)
 {
 	if (s->at[vm] == host)
 		return;
-	s->log = x_grow(s->log, s->nlog, &s->log_cap, sizeof *s->log);
-	s->log[s->nlog++] = (struct seats_change){ vm, s->at[vm] };
+	*X_APPEND(s->log, s->nlog, s->log_cap) =
+	    (struct seats_change){ vm, s->at[vm] };
 	put(s, vm, host);
 }
 

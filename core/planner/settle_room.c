@@ -72,9 +72,8 @@ settle_keep_attempt(struct attempt *a, const struct seats *s, size_t mark)
 	a->cost = s->cost;
 	a->n = 0;
 	for (size_t i = mark; i < s->nlog; i++) {
-		a->v = x_grow(a->v, a->n, &a->cap, sizeof *a->v);
-		a->v[a->n++] = (struct seats_change){ s->log[i].vm,
-			s->at[s->log[i].vm] };
+		*X_APPEND(a->v, a->n, a->cap) =
+		    (struct seats_change){ s->log[i].vm, s->at[s->log[i].vm] };
 	}
 }
 

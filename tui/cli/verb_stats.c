@@ -191,8 +191,7 @@ take_vm(void *arg, const char *const *fields)
 	snprintf(w.name, sizeof w.name, "%s", fields[1]);
 	if (!meant || w.cluster == CONF_NO_CLUSTER)
 		return;
-	r->vms = x_grow(r->vms, r->nvms, &r->cap, sizeof w);
-	r->vms[r->nvms++] = w;
+	*X_APPEND(r->vms, r->nvms, r->cap) = w;
 }
 
 static void

@@ -21,8 +21,7 @@ listing_free(struct listing *l)
 void
 listing_row(struct listing *l)
 {
-	l->rows = x_grow(l->rows, l->n, &l->cap, sizeof *l->rows);
-	l->rows[l->n++] = (struct listing_row){ .n = 0 };
+	*X_APPEND(l->rows, l->n, l->cap) = (struct listing_row){ .n = 0 };
 }
 
 void

@@ -27,8 +27,7 @@ put(struct targets *t, uint32_t id)
 	for (size_t i = 0; i < t->n; i++)
 		if (t->v[i] == id)
 			return;
-	t->v = x_grow(t->v, t->n, &t->cap, sizeof *t->v);
-	t->v[t->n++] = id;
+	*X_APPEND(t->v, t->n, t->cap) = id;
 }
 
 /* --- One VM ---------------------------------------------------------------- */

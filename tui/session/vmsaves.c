@@ -53,8 +53,7 @@ add_step(struct vmpast *p, const struct ledger_step *l, const char *job,
 	    !replaced_disks(op, l->arg2, l->state, l->began_ms)) ||
 	    l->vm == NULL || l->cluster == NULL || (kept && l->host == NULL))
 		return;
-	p->v = x_grow(p->v, p->n, &p->cap, sizeof *p->v);
-	s = &p->v[p->n++];
+	s = X_APPEND(p->v, p->n, p->cap);
 	request_init(&s->req, op);
 	s->req.name = x_strdup(l->vm);
 	s->req.uuid = l->uuid;

@@ -72,8 +72,7 @@ add_place(struct places *p, const struct model *m, const struct ui *ui,
 	it = row_item(&f, &row);
 	if (!wanted(p, m, ui, &it))
 		return;
-	p->v = x_grow(p->v, p->n, &p->cap, sizeof *p->v);
-	pl = &p->v[p->n++];
+	pl = X_APPEND(p->v, p->n, p->cap);
 	pl->host = host < model_nhosts(m) ? host : UINT32_MAX;
 	pl->cluster = pl->host != UINT32_MAX ? model_host(m, host)->cluster :
 	    vm->cluster;
@@ -156,8 +155,7 @@ cmp_tree(const void *a, const void *b)
 static void
 add_row(struct rows *r, struct row row)
 {
-	r->v = x_grow(r->v, r->n, &r->cap, sizeof *r->v);
-	r->v[r->n++] = row;
+	*X_APPEND(r->v, r->n, r->cap) = row;
 }
 
 static void

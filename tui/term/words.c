@@ -21,8 +21,7 @@ words_free(struct words *w)
 void
 words_append(struct words *w, const char *s)
 {
-	w->v = x_grow(w->v, w->n, &w->cap, sizeof *w->v);
-	w->v[w->n++] = x_strdup(s);
+	*X_APPEND(w->v, w->n, w->cap) = x_strdup(s);
 	w->v = x_grow(w->v, w->n, &w->cap, sizeof *w->v);
 	w->v[w->n] = NULL;
 }
