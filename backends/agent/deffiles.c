@@ -216,9 +216,8 @@ read_file(struct arena *a, const char *path, struct def_file *f)
 static void
 blank_out(struct arena *a, struct def_file *f)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(4 * DEFS_FILE_MAX);
 
-	buf_init(&text, 4 * DEFS_FILE_MAX);
 	if (def_redact(&text, f->text, f->len) != 0)
 		buf_clear(&text);
 	f->text = arena_strndup(a, text.len != 0 ? text.p : "", text.len);
@@ -277,9 +276,8 @@ put_all(struct deffiles *d, struct buf *out)
 	struct def_file *files = x_calloc(d->n + 1, sizeof *files);
 	struct arena a = { NULL };
 	size_t n = 0, bytes = 0;
-	struct buf why;
+	struct buf why = BUF_INIT(16 * 1024);
 
-	buf_init(&why, 16 * 1024);
 	buf_clear(&d->paths);
 	for (size_t i = 0; i < d->n; i++) {
 		const struct seen *s = &d->v[i];

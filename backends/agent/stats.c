@@ -41,9 +41,8 @@ static const char *
 vcpu_seconds(struct arena *a, xenstat_domain *domain)
 {
 	const char *text;
-	struct buf b;
+	struct buf b = BUF_INIT(OBS_TEXT_MAX);
 
-	buf_init(&b, OBS_TEXT_MAX);
 	for (unsigned i = 0; i < xenstat_domain_num_vcpus(domain); i++) {
 		xenstat_vcpu *v = xenstat_domain_vcpu(domain, i);
 

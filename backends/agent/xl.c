@@ -204,10 +204,9 @@ virt_caps(const libxl_physinfo *p, struct arena *a)
 		{ p->cap_gnttab_v2, "gnttab-v2" },
 #endif
 	};
-	struct buf b;
+	struct buf b = BUF_INIT(OBS_TEXT_MAX);
 	char *text;
 
-	buf_init(&b, OBS_TEXT_MAX);
 	for (size_t i = 0; i < sizeof caps / sizeof caps[0]; i++)
 		if (caps[i].is)
 			buf_printf(&b, "%s%s", b.len > 0 ? " " : "",

@@ -64,9 +64,8 @@ read_value(struct reader *r, const config_setting_t *x,
     const struct conf_setting *s, void *at)
 {
 	struct confvalue v = { .at = place_of(r, x) };
-	struct buf words;
+	struct buf words = BUF_INIT(4096);
 
-	buf_init(&words, 4096);
 	switch (config_setting_type(x)) {
 	case CONFIG_TYPE_BOOL:
 		v.kind = CONFVALUE_BOOL;

@@ -35,9 +35,8 @@ wrong_type(const struct confvalue *v, const struct conf_setting *s,
 		[CONF_PATH] = "a file name in quotes",
 		[CONF_LIST] = "a list of words in quotes: [ \"a\", \"b\" ]",
 	};
-	struct buf words;
+	struct buf words = BUF_INIT(256);
 
-	buf_init(&words, 256);
 	buf_puts(&words, "");
 	for (const struct conf_word *w = s->words;
 	    s->type == CONF_MS && w != NULL && w->word != NULL; w++)
@@ -71,9 +70,8 @@ static void
 out_of_range(const struct confvalue *v, const struct conf_setting *s,
     struct conf_errors *errs)
 {
-	struct buf b;
+	struct buf b = BUF_INIT(256);
 
-	buf_init(&b, 256);
 	if (s->type == CONF_MS) {
 		units_put_ms(&b, s->min);
 		buf_puts(&b, " to ");
@@ -121,7 +119,7 @@ set_word(const struct confvalue *v, const struct conf_setting *s, void *at,
 	const struct conf_word *w;
 	struct suggest guess;
 	char hint[128], word[64];
-	struct buf all;
+	struct buf all = BUF_INIT(512);
 
 	if (v->kind == CONFVALUE_BOOL)
 		text = v->number != 0 ? "yes" : "no";
@@ -130,7 +128,6 @@ set_word(const struct confvalue *v, const struct conf_setting *s, void *at,
 		return;
 	}
 	suggest_start(&guess, text);
-	buf_init(&all, 512);
 	for (w = s->words; w->word != NULL; w++) {
 		if (strcasecmp(w->word, text) == 0 || (truth_of(v) >= 0 &&
 		    strcmp(w->word, truth_of(v) ? "yes" : "no") == 0)) {

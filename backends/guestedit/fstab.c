@@ -191,9 +191,8 @@ const char *
 fstab_rename(struct arena *mem, const char *text, const struct fstab_names *n)
 {
 	bool comment = false, word = false;
-	struct buf out;
+	struct buf out = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&out, BUF_UNLIMITED);
 	while (*text != '\0') {
 		struct name name;
 		int index = UNKNOWN;
@@ -240,7 +239,7 @@ tag_of(struct arena *mem, const char *device)
 
 	for (size_t i = 0; i < sizeof spellings / sizeof spellings[0]; i++) {
 		const char *value = str_after(device, spellings[i][0]);
-		struct buf tag;
+		struct buf tag = BUF_INIT(BUF_UNLIMITED);
 		size_t n;
 
 		if (value == NULL)
@@ -249,7 +248,6 @@ tag_of(struct arena *mem, const char *device)
 		n = strspn(value, LETTERS DIGITS "-_./:+");
 		if (value[n + strspn(value + n, "\"'")] != '\0')
 			return NULL;
-		buf_init(&tag, BUF_UNLIMITED);
 		buf_printf(&tag, "%s%.*s", spellings[i][1], (int)n, value);
 		return finish(mem, &tag);
 	}
@@ -331,9 +329,8 @@ fstab_adapt(struct arena *mem, const char *fstab, const struct fstab_names *n,
     const struct fstab_disk *d)
 {
 	struct fstab_entry e;
-	struct buf out;
+	struct buf out = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&out, BUF_UNLIMITED);
 	for (; *fstab != '\0'; fstab = str_next_line(fstab)) {
 		if (read_entry(&e, mem, fstab) && delays_boot(&e) &&
 		    place_of(mem, &e, n, d) == OTHER_DISK)
@@ -392,9 +389,8 @@ fstab_for_bare_root(struct arena *mem, const char *fstab, const char *vdevs)
 {
 	const struct fstab_names n = fstab_names(mem, fstab, "/dev/xvd");
 	struct fstab_entry e;
-	struct buf out;
+	struct buf out = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&out, BUF_UNLIMITED);
 	for (; *fstab != '\0'; fstab = str_next_line(fstab)) {
 		bool kept =
 		    read_entry(&e, mem, fstab) && may_be_copied(&e, &n, vdevs);

@@ -89,10 +89,9 @@ probe(struct guestdisk_part *p, struct taskrun *t, const char *image,
 	const char *size =
 	    taskrun_text(t, "%lld", (long long)p->sectors * GUESTDISK_SECTOR);
 	const char *type;
-	struct buf tags;
+	struct buf tags = BUF_INIT(65536);
 	int status;
 
-	buf_init(&tags, 65536);
 	status = tool_status(TOOL_ARGV("blkid", "-p", "-o", "export", "-O",
 				 offset, "-S", size, "--", image),
 	    &tags, 0, err);
@@ -134,10 +133,9 @@ static int
 read_table(struct guestdisk *d, struct taskrun *t, const char *image,
     int64_t sectors, struct err *err)
 {
-	struct buf lines;
+	struct buf lines = BUF_INIT(1 << 20);
 	int status;
 
-	buf_init(&lines, 1 << 20);
 	status = tool_status(TOOL_ARGV("partx", "-rgo", "NR,START,SECTORS,TYPE",
 				 "-", image),
 	    &lines, 0, err);

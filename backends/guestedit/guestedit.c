@@ -53,7 +53,7 @@ guestedit_text(struct guestfs *g, const char *path, const char *text,
 {
 	char *line = arena_strdup(&g->run->mem, text);
 	const char *result = NULL;
-	struct buf out;
+	struct buf out = BUF_INIT(GUESTFS_FILE_MAX);
 	regex_t re;
 	int rc = 0;
 
@@ -61,7 +61,6 @@ guestedit_text(struct guestfs *g, const char *path, const char *text,
 		err_set(err, ERR_FAILED, "cannot compile %s", rule->pattern);
 		return NULL;
 	}
-	buf_init(&out, GUESTFS_FILE_MAX);
 	while (rc == 0 && *line != '\0') {
 		size_t length = strcspn(line, "\n");
 		const char *ending = line[length] == '\n' ? "\n" : "";

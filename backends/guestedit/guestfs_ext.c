@@ -95,12 +95,11 @@ debugfs(struct guestfs *g, const char *const *argv, const char *input,
     const char **output, struct err *err)
 {
 	struct tool tool;
-	struct buf out;
+	struct buf out = BUF_INIT(GUESTFS_FILE_MAX);
 	const char *cause;
 	int rc = -1;
 
 	*output = "";
-	buf_init(&out, GUESTFS_FILE_MAX);
 	if (tool_start(&tool, "debugfs", argv, SPAWN_PIPES, err) != 0 ||
 	    tool_talk(&tool, input, &out, err) != 0)
 		goto out;

@@ -69,7 +69,7 @@ read_text(struct guestfs *g, const char *path, struct err *err)
 {
 	const char *local = taskrun_path(g->run, "guest-text", err);
 	const char *result = NULL;
-	struct buf text;
+	struct buf text = BUF_INIT(GUESTFS_FILE_MAX);
 	int found;
 
 	if (local == NULL)
@@ -77,7 +77,6 @@ read_text(struct guestfs *g, const char *path, struct err *err)
 	found = download(g, path, local, GUESTFS_FILE_MAX, err);
 	if (found <= 0)
 		return found == 0 ? "" : NULL;
-	buf_init(&text, GUESTFS_FILE_MAX);
 	if (files_read(&text, local, err) == 0) {
 		if (text.len > 0 && strlen(text.p) != text.len)
 			err_set(err, ERR_FAILED, "it is not a text file");

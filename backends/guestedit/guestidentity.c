@@ -78,10 +78,9 @@ static int
 move_in(struct guestfs *g, const char *local, const char *path, mode_t mode,
     struct err *err)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(GUESTFS_FILE_MAX);
 	int rc;
 
-	buf_init(&text, GUESTFS_FILE_MAX);
 	rc = files_read(&text, local, err);
 	if (rc == 0)
 		rc = guestfs_write(g, path, text.len > 0 ? text.p : "", mode,

@@ -259,9 +259,8 @@ translate(struct guestfs *g, const char *text, const struct guestnet_old *old,
     const struct netspec *net, struct err *err)
 {
 	const char *result = NULL;
-	struct buf out;
+	struct buf out = BUF_INIT(GUESTFS_FILE_MAX);
 
-	buf_init(&out, GUESTFS_FILE_MAX);
 	if (guestnet_translate(&out, text, old, net) == 0)
 		result = arena_strdup(&g->run->mem, out.len > 0 ? out.p : "");
 	else
@@ -332,10 +331,9 @@ write_file(struct guestfs *g, const struct guestnet_writer *w,
 	const char *path = w->suffix == NULL ?
 	    w->path :
 	    taskrun_text(g->run, "%s%s%s", w->path, n->names[nic], w->suffix);
-	struct buf text;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	int rc = 0;
 
-	buf_init(&text, BUF_UNLIMITED);
 	w->write(&text, n, nic);
 	if (text.len > 0)
 		rc = guestfs_write(g, path, text.p, w->mode, err);

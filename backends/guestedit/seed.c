@@ -115,10 +115,9 @@ put_both(struct buf *out, struct taskrun *t, const char *ours, struct err *err)
 {
 	const char *boundary =
 	    taskrun_text(t, "xendeck-%s", t->args.image.uuid);
-	struct buf theirs;
+	struct buf theirs = BUF_INIT(USERDATA_MAX);
 	int rc;
 
-	buf_init(&theirs, USERDATA_MAX);
 	rc = files_read(&theirs, t->args.image.user_data, err);
 	if (rc == 0)
 		rc = userdata_check(theirs.p, theirs.len, err);
@@ -175,10 +174,9 @@ static int
 write_windows(struct taskrun *t, const char *directory,
     const struct netspec *net, struct err *err)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	buf_init(&text, BUF_UNLIMITED);
 	seed_windows_answers(&text, t->args.name, net);
 	rc = put(t, directory, "unattend.xml", text.p, err);
 	if (rc == 0)

@@ -46,7 +46,7 @@ static int
 prepare(struct change *c, const struct conf *conf)
 {
 	struct hastack *h = &c->stack;
-	struct buf text;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	if (hastack_init(h, conf, c->err) != 0)
@@ -59,7 +59,6 @@ prepare(struct change *c, const struct conf *conf)
 			c->err) != 0)
 			return -1;
 	c->source = hamembers_source(h);
-	buf_init(&text, BUF_UNLIMITED);
 	rc = hamembers_corosync(&text, h, c->err);
 	c->text = arena_strdup(&c->t->mem, text.p);
 	buf_free(&text);
@@ -89,10 +88,9 @@ publish(const struct change *c, const char *text)
 static int
 configure(const struct change *c)
 {
-	struct buf cib;
+	struct buf cib = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	buf_init(&cib, BUF_UNLIMITED);
 	hacib_write(&cib, &c->stack);
 	rc = call(c, name_of(c, c->source), TOOL_ARGV("ha_configure", cib.p));
 	buf_free(&cib);
@@ -220,10 +218,9 @@ hacorosync_step_part(struct taskrun *t, struct err *err)
 	const char *host = t->args.host;
 	struct change c = { t, .err = err };
 	struct confdraft d;
-	struct buf removal;
+	struct buf removal = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	buf_init(&removal, BUF_UNLIMITED);
 	hostentry_remove(&removal, host);
 	rc = confwrite_draft(&d, t->conf, t->conf->stamp, removal.p, err);
 	buf_free(&removal);

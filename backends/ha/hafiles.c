@@ -161,14 +161,13 @@ load_file(struct hafiles *f, const char *path, struct err *err)
 {
 	const char *name = strrchr(path, '/') + 1;
 	struct stat st;
-	struct buf text;
+	struct buf text = BUF_INIT(HAFILES_BYTES);
 	int rc;
 
 	if (lstat(path, &st) != 0)
 		return errno == ENOENT ? 0 : files_fail("read", path, err);
 	if (S_ISDIR(st.st_mode))
 		return 0;
-	buf_init(&text, HAFILES_BYTES);
 	buf_puts(&text, "");
 	rc = S_ISREG(st.st_mode) ? files_read(&text, path, err) : 0;
 	if (!S_ISREG(st.st_mode) || strlen(text.p) != text.len)
@@ -347,12 +346,11 @@ hafiles_rescue(const struct hafolder *folder)
 {
 	int lock = files_lock(folder->path, true, NULL);
 	char path[PATH_MAX], other[PATH_MAX];
-	struct buf text;
+	struct buf text = BUF_INIT(HAFILES_BYTES);
 	struct err why;
 
 	if (lock < 0)
 		return;
-	buf_init(&text, HAFILES_BYTES);
 	if (check_conf(folder, &why) != 0 &&
 	    files_read(&text, path_of(other, folder, LAST_VALID), NULL) == 0) {
 		unlink(path_of(other, folder, CONF_HA_FILE ".invalid.old"));

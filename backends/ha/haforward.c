@@ -18,9 +18,8 @@ static int64_t
 read_rank(struct tool *tool, struct err *err)
 {
 	int64_t rank = -1;
-	struct buf text;
+	struct buf text = BUF_INIT(TOOL_CAUSE);
 
-	buf_init(&text, TOOL_CAUSE);
 	tool->stall_ms = BRISK_MS;
 	if (tool_finish(tool, &text, err) == 0 && text.len > 0)
 		rank = strtoll(text.p, NULL, 10);

@@ -72,11 +72,10 @@ is_own_disk(const struct disk *d)
 static bool
 may_fail_over(void)
 {
-	struct buf links;
+	struct buf links = BUF_INIT(TOOL_OUTPUT_MAX);
 	struct err err;
 	bool may;
 
-	buf_init(&links, TOOL_OUTPUT_MAX);
 	may = tool_run(TOOL_ARGV("corosync-cfgtool", "-s"), NULL, &links,
 		  COROSYNC_MS, &err) != 0 ||
 	    links.len == 0 || strstr(links.p, "disconnected") != NULL;
@@ -116,9 +115,8 @@ publish(const struct buf *facts)
 static void
 turn(void)
 {
-	struct buf facts;
+	struct buf facts = BUF_INIT(REPORT_MAX);
 
-	buf_init(&facts, REPORT_MAX);
 	for (size_t i = 0; i < sizeof disks / sizeof *disks; i++) {
 		const struct disk *d = &disks[i];
 		enum reserve_state state;

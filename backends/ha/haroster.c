@@ -83,11 +83,10 @@ static int
 check_peers(struct taskrun *t, const char *host, struct err *err)
 {
 	struct tool tool;
-	struct buf out;
+	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc = hostexec_start(&tool, HOSTEXEC_OF(t, host),
 	    HAPEER_ARGV("check"), SPAWN_PIPES, err);
 
-	buf_init(&out, TOOL_OUTPUT_MAX);
 	tool.stall_ms = FENCES_MS;
 	if (rc == 0 && (rc = tool_finish(&tool, &out, err)) == 0 &&
 	    (out.len == 0 || strcmp(out.p, "works\n") != 0))
@@ -210,13 +209,12 @@ add_entry(struct admission *a, const char *host)
 	const struct conf_cluster *cluster =
 	    &a->conf.clusters[conf_ha_cluster(&a->conf)];
 	struct confdraft d;
-	struct buf changes;
+	struct buf changes = BUF_INIT(CONFEDIT_MAX);
 	uint32_t i;
 	int rc;
 
 	if (conf_find_host(&a->conf, host) != CONF_NO_HOST)
 		return 0;
-	buf_init(&changes, CONFEDIT_MAX);
 	rc = confwrite_draft(&d, a->t->conf, a->t->conf->stamp,
 	    a->t->args.new_hosts, a->err);
 	i = conf_find_host(&d.conf, host);

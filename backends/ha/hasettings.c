@@ -17,12 +17,11 @@ static int
 move_secret(struct hafiles *f, char **setting, const char *name,
     struct err *err)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(HAFILES_BYTES);
 	int rc;
 
 	if (*setting == NULL)
 		return 0;
-	buf_init(&text, HAFILES_BYTES);
 	buf_puts(&text, "");
 	rc = files_read(&text, *setting, err);
 	hafiles_drop(f, name); /* of an earlier host by that name */
@@ -87,14 +86,13 @@ translate(struct hafiles *f, struct conf *conf, struct taskrun *t,
 {
 	int rc = move_secret(f, &conf->backup_passphrase_file,
 	    "backup.passphrase", err);
-	struct buf text;
+	struct buf text = BUF_INIT(HAFILES_BYTES);
 
 	for (struct conf_host *h = conf->hosts;
 	     rc == 0 && h < conf->hosts + conf->nhosts; h++)
 		rc = hasettings_translate_host(f, h,
 		    &conf->clusters[h->cluster], t, err);
 	x_replace(&conf->journal, NULL);
-	buf_init(&text, HAFILES_BYTES);
 	buf_puts(&text,
 	    "# Guard copies each change in this folder to the other hosts.\n");
 	if (rc == 0 && conf_print(conf, &text) != 0)

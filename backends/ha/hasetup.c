@@ -91,9 +91,8 @@ send_program(struct taskrun *t, const char *path, const char *name,
 {
 	const char *answer = NULL;
 	char sum[CKSUM_TEXT];
-	struct buf code;
+	struct buf code = BUF_INIT(PROGRAM_MAX);
 
-	buf_init(&code, PROGRAM_MAX);
 	if (files_read(&code, path, err) == 0) {
 		cksum_text(sum, code.p, code.len);
 		answer = servercall_with(&t->mem, HOSTEXEC_OF(t, t->args.host),

@@ -45,9 +45,8 @@ hastate_stored_rank(const struct hastate *s)
 {
 	char path[PATH_MAX];
 	int64_t rank = 0;
-	struct buf text;
+	struct buf text = BUF_INIT(32);
 
-	buf_init(&text, 32);
 	if (files_read(&text, path_of(path, s, "rank"), NULL) == 0 &&
 	    text.len > 0)
 		rank = strtoll(text.p, NULL, 10);

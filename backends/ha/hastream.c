@@ -108,10 +108,9 @@ static int
 send_end(struct hastream *s, const struct stat *st, int64_t size,
     struct err *err)
 {
-	struct buf details;
+	struct buf details = BUF_INIT(HASTREAM_PART);
 	int rc;
 
-	buf_init(&details, HASTREAM_PART);
 	bytes_put_u32(&details, st->st_mode);
 	bytes_put_u32(&details, st->st_uid);
 	bytes_put_u32(&details, st->st_gid);

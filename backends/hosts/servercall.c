@@ -12,9 +12,8 @@ servercall_with(struct arena *mem, struct hostexec to, const char *const *words,
 {
 	struct tool tool;
 	const char *answer = NULL;
-	struct buf out;
+	struct buf out = BUF_INIT(HOSTSETUP_MAX);
 
-	buf_init(&out, HOSTSETUP_MAX);
 	if (hostexec_script(&tool, to, TOOL_ARGV(survey_sh, ha_sh, server_sh),
 		words, SPAWN_PIPES, err) == 0 &&
 	    tool_write(&tool, input, n, err) == 0 &&

@@ -78,10 +78,9 @@ static int
 try_bridge(const struct setup *u, const char *file)
 {
 	const struct server *s = &u->server;
-	struct buf text;
+	struct buf text = BUF_INIT(IFUPDOWN_MAX);
 	int rc;
 
-	buf_init(&text, IFUPDOWN_MAX);
 	rc = provision_interfaces(&text, s, u->err);
 	if (rc == 0 &&
 	    servercall(u->t, u->host,

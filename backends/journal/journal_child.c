@@ -104,9 +104,8 @@ static void
 send_frame(struct child *c, const struct frame *f, const struct ledger_job *job,
     int fd)
 {
-	struct buf b;
+	struct buf b = BUF_INIT(FRAME_MAX + FRAME_HEAD);
 
-	buf_init(&b, FRAME_MAX + FRAME_HEAD);
 	if (frame_put(&b, f, job) == 0)
 		send_bytes(c, &b, fd);
 	buf_free(&b);

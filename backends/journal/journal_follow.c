@@ -201,9 +201,8 @@ wait_for_news(void *arg, int fd)
 		o->look_ms % 1000 * 1000000 };
 	struct heard h = o->heard;
 	unsigned failed = 0;
-	struct buf out;
+	struct buf out = BUF_INIT(NEWS_MAX);
 
-	buf_init(&out, NEWS_MAX);
 	if (only_read() != 0)
 		return;
 	for (int i = 0; i < LIFE_MS / o->look_ms; i++) {

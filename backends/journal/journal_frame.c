@@ -11,10 +11,9 @@ int
 frame_put(struct buf *out, const struct frame *f, const struct ledger_job *job)
 {
 	static const struct ledger_job none;
-	struct buf body;
+	struct buf body = BUF_INIT(FRAME_MAX);
 	int rc = 0;
 
-	buf_init(&body, FRAME_MAX);
 	rc |= bytes_put_u32(&body, (uint32_t)f->type);
 	rc |= bytes_put_i64(&body, (int64_t)f->number);
 	rc |= bytes_put_u32(&body, f->step);

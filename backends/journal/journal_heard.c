@@ -115,9 +115,8 @@ put(struct journal *j, uint32_t host, const struct obs *o, int64_t wall_ms)
 {
 	const struct conf_host *c = &j->conf->hosts[host];
 	struct wire_encoder *e = wire_encoder_new();
-	struct buf text;
+	struct buf text = BUF_INIT(WIRE_LINE_MAX + 1);
 
-	buf_init(&text, WIRE_LINE_MAX + 1);
 	if (wire_put_obs(&text, e, o) == 0)
 		journal_link_put(j, &(struct frame){ .type = FRAME_HEARD,
 		    .value = wall_ms, .text = {

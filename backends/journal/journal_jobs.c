@@ -35,10 +35,9 @@ has_job(struct journal_db *d, const char *key, struct err *err)
 static char *
 after_text(const struct ledger_step *s)
 {
-	struct buf b;
+	struct buf b = BUF_INIT(2 * LEDGER_STEPS_MAX * 12);
 	char *text;
 
-	buf_init(&b, 2 * LEDGER_STEPS_MAX * 12);
 	for (size_t i = 0; i < s->nafter; i++)
 		buf_printf(&b, "%s%" PRIu32, i > 0 ? " " : "", s->after[i]);
 	for (size_t i = 0; i < s->nbehind; i++)

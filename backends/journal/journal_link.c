@@ -57,9 +57,8 @@ journal_link_put(struct journal *j, struct frame *f,
     const struct ledger_job *job, const uint64_t *seq)
 {
 	struct journal_pending *p;
-	struct buf b;
+	struct buf b = BUF_INIT(FRAME_MAX + FRAME_HEAD);
 
-	buf_init(&b, FRAME_MAX + FRAME_HEAD);
 	f->number = ++j->last;
 	/* What does not fit is sent as nothing, which the child refuses. */
 	if (frame_put(&b, f, job) != 0)

@@ -171,9 +171,8 @@ historypipe_trouble(const struct backend *b)
 void
 historypipe_report(int fd, const char *trouble)
 {
-	struct buf line;
+	struct buf line = BUF_INIT(BACKLOG_MAX);
 
-	buf_init(&line, BACKLOG_MAX);
 	span_format(&line, &(struct span){ "trouble", .text = trouble });
 	spawn_tell(fd, line.p, line.len);
 	buf_free(&line);
@@ -197,9 +196,8 @@ void
 historypipe_follow(const struct historypipe_job *job, int fd)
 {
 	struct historydb d;
-	struct buf lines;
+	struct buf lines = BUF_INIT(BACKLOG_MAX);
 
-	buf_init(&lines, BACKLOG_MAX);
 	do {
 		bool ready = historydb_open(&d, job->place, false) == 0 &&
 		    historydb_is_set_up(&d);

@@ -147,12 +147,11 @@ historywrite_store(const struct historypipe_job *job, int fd)
 	pid_t parent = getppid();
 	char part[1 << 18];
 	time_t due = 0;
-	struct buf in;
+	struct buf in = BUF_INIT(BATCH_MAX);
 	ssize_t n;
 
 	signal(SIGTERM, SIG_IGN); /* it ends when its input does */
 	signal(SIGPIPE, SIG_IGN);
-	buf_init(&in, BATCH_MAX);
 	while ((n = read(fd, part, sizeof part)) > 0 &&
 	    buf_add(&in, part, (size_t)n) == 0) {
 		const char *end = strrchr(in.p, '\n');
@@ -216,14 +215,13 @@ static bool
 forward_stats(struct historydb *from, struct historydb *to, const char *source)
 {
 	struct historycopy_cursor cursor = historycopy_cursor(to, source);
-	struct buf lines;
+	struct buf lines = BUF_INIT(BATCH_MAX);
 	bool more;
 
 	/* Only here, so that a role without that right still shares its alarms.
 	 */
 	statswrite_set_up(to);
 	cursor.seq = -1;
-	buf_init(&lines, BATCH_MAX);
 	more = historycopy_read(&lines, from, source, &cursor);
 	if (from->err.kind == ERR_NONE)
 		historywrite_lines(to, lines.p, lines.len, HISTORYWRITE_OWN);

@@ -174,10 +174,9 @@ monitors_rebooting(const struct monitors *m, const struct obs_dom *doms,
     size_t ndoms, struct arena *a)
 {
 	const char *list = m->all && !m->other ? "" : NULL;
-	struct buf missing;
+	struct buf missing = BUF_INIT(2 * NAMES_MAX);
 	size_t count;
 
-	buf_init(&missing, 2 * NAMES_MAX);
 	count = add_missing(&missing, m, doms, ndoms);
 	/* Each may be there by another name. */
 	if (count > 0 && count <= count_strangers(m, doms, ndoms)) {
@@ -215,10 +214,9 @@ void
 monitors_lacking(char out[OBS_TEXT_MAX + 1], const struct monitors *m,
     const struct obs_dom *doms, size_t ndoms)
 {
-	struct buf list;
+	struct buf list = BUF_INIT(OBS_TEXT_MAX);
 	bool certain;
 
-	buf_init(&list, OBS_TEXT_MAX);
 	/* A monitor without a domain may be that of a renamed guest. */
 	certain = m->all && !m->other && add_missing(&list, m, doms, ndoms) == 0;
 	for (size_t i = 0; certain && i < ndoms; i++)

@@ -199,10 +199,9 @@ static int
 writer_finish(struct sink *s, char sum[CKSUM_TEXT], struct err *err)
 {
 	struct writer *w = (struct writer *)(void *)s;
-	struct buf out;
+	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc;
 
-	buf_init(&out, TOOL_OUTPUT_MAX);
 	w->tool.stall_ms += w->bytes / HOSTCALL_BYTES_MS;
 	rc = tool_talk(&w->tool, "end\n", &out, err);
 	if (rc == 0)
@@ -242,12 +241,11 @@ disk_copy_on_host(struct taskrun *t, const struct disk *from, const char *to,
 	char read[CKSUM_TEXT], written[CKSUM_TEXT];
 	int64_t bytes = disk_size(t, from, err);
 	struct tool tool;
-	struct buf out;
+	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc;
 
 	if (bytes < 0)
 		return -1;
-	buf_init(&out, TOOL_OUTPUT_MAX);
 	rc = hostcall_start(&tool, t, from->host,
 	    TOOL_ARGV("copy", from->path, to,
 		taskrun_text(t, "%" PRId64, bytes)),

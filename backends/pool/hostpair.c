@@ -52,10 +52,9 @@ static const char *
 quoted(struct taskrun *t, const char *const *argv,
     int (*quote)(struct buf *out, const char *const argv[]))
 {
-	struct buf line;
+	struct buf line = BUF_INIT(UNLIMITED);
 	const char *text;
 
-	buf_init(&line, UNLIMITED);
 	quote(&line, argv);
 	text = arena_strdup(&t->mem, line.p);
 	buf_free(&line);

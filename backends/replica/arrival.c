@@ -18,9 +18,8 @@ describe(const struct movecopy *m, const struct record *source)
 	char name[COPYRECORD_HOST], text[LINEAGE_TEXT];
 	struct lineage known;
 	const char *all;
-	struct buf args;
+	struct buf args = BUF_INIT(COPYRECORD_MAX);
 
-	buf_init(&args, COPYRECORD_MAX);
 	STEP_PUT(&args, .host = m->target,
 	    .copy.source_generation = lineage_format(text, &source->r.lineage));
 	if (!lineage_parse(&known, t->args.copy.generation))

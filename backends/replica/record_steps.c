@@ -72,10 +72,9 @@ record_step_outdate(struct taskrun *t, struct err *err)
 static int
 redefine(struct record *x, const char *text, struct err *err)
 {
-	struct buf fitted;
+	struct buf fitted = BUF_INIT(DEFS_FILE_MAX);
 	int rc;
 
-	buf_init(&fitted, DEFS_FILE_MAX);
 	rc = replica_def_fit(&fitted, text, &x->r, err);
 	if (rc == 0)
 		copyrecord_define(&x->r, &x->t->mem, fitted.p);

@@ -247,10 +247,9 @@ bool
 runcall_reuse(struct runcall *c, const struct runorder *order, void *arg,
     struct mono now)
 {
-	struct buf lines;
+	struct buf lines = BUF_INIT(QUOTE_MAX);
 	bool fits;
 
-	buf_init(&lines, QUOTE_MAX);
 	fits = runorder_lines(order, &lines);
 	if (fits) {
 		c->order = order;

@@ -47,10 +47,9 @@ runorder_free(struct runorder *o)
 static bool
 fits_a_line(const struct runorder *o)
 {
-	struct buf line;
+	struct buf line = BUF_INIT(QUOTE_MAX);
 	bool fits;
 
-	buf_init(&line, QUOTE_MAX);
 	fits = quote_argv(&line, (const char *const *)o->argv) == 0;
 	buf_free(&line);
 	return fits;

@@ -149,11 +149,10 @@ int
 sim_demo_conf(struct conf *c)
 {
 	struct conf_errors errs;
-	struct buf text;
+	struct buf text = BUF_INIT(1 << 16);
 	int rc;
 
 	conf_errors_init(&errs);
-	buf_init(&text, 1 << 16);
 	for (size_t i = 0; i < sizeof demo / sizeof demo[0]; i++)
 		buf_puts(&text, demo[i]);
 	rc = confread_text("demo", text.p, text.len, c, &errs);

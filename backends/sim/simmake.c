@@ -188,7 +188,7 @@ write_def(struct simworld *w, const struct simvm *v)
 		.ndisks = v->ndisks,
 	};
 	struct def_file f = { .path = v->path, .mtime_s = OBS_UNKNOWN };
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 
 	memcpy(disks, v->disks, sizeof disks);
 	for (size_t i = 0; i < v->ndisks && disks[i].script != NULL; i++) {
@@ -198,7 +198,6 @@ write_def(struct simworld *w, const struct simvm *v)
 		    disks[i].target);
 		disks[i].target = simworld_text(w, spec);
 	}
-	buf_init(&text, DEFS_FILE_MAX);
 	def_compose(&text, &d);
 	f.len = text.len;
 	f.text = arena_strndup(&w->mem, text.p, text.len);

@@ -72,9 +72,8 @@ simop_rebooting(const struct simworld *w, uint32_t host, struct arena *a)
 {
 	const struct simhost *h = &w->hosts[host];
 	const char *list = "";
-	struct buf b;
+	struct buf b = BUF_INIT(1 << 20);
 
-	buf_init(&b, 1 << 20);
 	for (size_t i = 0; i < w->nops; i++)
 		if (w->ops[i].busy == SIM_REBOOTING && w->ops[i].host == host)
 			buf_printf(&b, "%s/", w->ops[i].name);

@@ -70,12 +70,11 @@ static void
 save(struct change *c, const char *host, const struct copyrecord *r)
 {
 	struct simstored *s = find(c, host);
-	struct buf text;
+	struct buf text = BUF_INIT(COPYRECORD_MAX);
 
 	if (s == NULL)
 		s = simstore_add(c->w, STORED_RECORD, simworld_host(c->w, host),
 		    "", "");
-	buf_init(&text, COPYRECORD_MAX);
 	copyrecord_write(&text, r);
 	s->name = simworld_text(c->w, r->vm);
 	s->text = simworld_text(c->w, text.p);
@@ -223,13 +222,12 @@ static void
 update(struct change *c)
 {
 	struct copyrecord r = load(c, c->host);
-	struct buf fitted;
+	struct buf fitted = BUF_INIT(DEFS_FILE_MAX);
 
 	if (find(c, c->host) == NULL)
 		return;
 	r.vm = c->args->copy.new_name;
 	r.uuid = uuid_of(c->args->copy.new_uuid);
-	buf_init(&fitted, DEFS_FILE_MAX);
 	if (r.mark[0] != '\0' &&
 	    replica_def_fit(&fitted, c->args->move.def_text, &r, NULL) == 0)
 		copyrecord_define(&r, &c->mem, fitted.p);

@@ -121,11 +121,10 @@ void
 simsetup_refresh(struct simworld *w, uint32_t host)
 {
 	struct simhost *h = &w->hosts[host];
-	struct buf text;
+	struct buf text = BUF_INIT(HOSTSETUP_MAX);
 
 	if (!w->conf->sim.demo)
 		return;
-	buf_init(&text, HOSTSETUP_MAX);
 	buf_puts(&text, "listed\tdrbd\tyes\nxl.conf\tautoballoon\toff\n");
 	for (size_t i = 0; i < sizeof hardware / sizeof hardware[0]; i++)
 		if (globs_match(hardware[i].hosts, h->conf->name))

@@ -69,12 +69,11 @@ static void
 follow(struct bundle *b, const char *path)
 {
 	struct sniff format;
-	struct buf text;
+	struct buf text = BUF_INIT(DESCRIPTOR_MAX);
 
 	if (sniff_file(&format, path, NULL) != 0 ||
 	    (format.kind != SNIFF_OVF && format.kind != SNIFF_DESCRIPTOR))
 		return;
-	buf_init(&text, DESCRIPTOR_MAX);
 	if (files_read(&text, path, NULL) == 0 && text.len > 0) {
 		if (format.kind == SNIFF_OVF)
 			add_package(b, path, &text);

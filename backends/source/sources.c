@@ -127,11 +127,10 @@ close_entry(struct entry *e, struct taskrun *t)
 static char *
 read_part(const struct entry *e, struct taskrun *t, const char *name)
 {
-	struct buf b;
+	struct buf b = BUF_INIT(TEXT_MAX);
 	char *text;
 	int rc;
 
-	buf_init(&b, TEXT_MAX);
 	rc = files_read(&b, taskrun_text(t, "%s/%s", e->directory, name), NULL);
 	text = arena_strdup(&t->mem, rc == 0 && b.len > 0 ? b.p : "");
 	buf_free(&b);
@@ -317,7 +316,7 @@ void
 sources_list(struct taskrun *t)
 {
 	struct sourceinfo info = { .kind = SOURCE_UNKNOWN };
-	struct buf lines;
+	struct buf lines = BUF_INIT(TEXT_MAX);
 	struct err err;
 
 	remove_old_entries(t);
@@ -325,7 +324,6 @@ sources_list(struct taskrun *t)
 		return;
 	if (look(&info, t, t->args.source, &err) != 0)
 		info.error = err.msg;
-	buf_init(&lines, TEXT_MAX);
 	sourceinfo_put(&lines, &info);
 	fputs(lines.p, stdout);
 	buf_free(&lines);
@@ -372,12 +370,11 @@ fetch_file(struct sourceinfo *info, struct taskrun *t, const char *source,
     const char *directory, struct err *err)
 {
 	const char *file = sources_obtain(t, source, directory, err);
-	struct buf stamps;
+	struct buf stamps = BUF_INIT(TEXT_MAX);
 	int rc;
 
 	if (file == NULL)
 		return -1;
-	buf_init(&stamps, TEXT_MAX);
 	rc = unpack_file(info, &stamps, t, file, directory, err);
 	buf_free(&stamps);
 	return rc;

@@ -132,9 +132,8 @@ size_of(struct input in, struct err *err)
 	static const char key[] = "\n    \"virtual-size\": ";
 	int64_t bytes = -1;
 	const char *at;
-	struct buf info;
+	struct buf info = BUF_INIT(INFO_MAX);
 
-	buf_init(&info, INFO_MAX);
 	if (tool_need("qemu-img", "qemu-utils", err) != 0 ||
 	    tool_run(TOOL_ARGV("qemu-img", "info", "--output=json", in.flag,
 			 in.name),
@@ -217,7 +216,7 @@ add_described(struct unpack *u, const struct bundle *b,
 	const char *text = unpack_text(u, file->path, VMDK_TEXT_MAX, NULL, err);
 	const char *own = unpack_scratch(u);
 	const char *prefix = taskrun_text(u->run, "%s-", own);
-	struct buf descriptor;
+	struct buf descriptor = BUF_INIT(VMDK_TEXT_MAX);
 	struct vmdk v;
 	int rc;
 
@@ -234,7 +233,6 @@ add_described(struct unpack *u, const struct bundle *b,
 		if (symlink(extent.path, link) != 0)
 			return files_fail("create", link, err);
 	}
-	buf_init(&descriptor, VMDK_TEXT_MAX);
 	vmdk_put(&descriptor, &v, strrchr(prefix, '/') + 1);
 	rc = files_write(own, descriptor.p, descriptor.len, err);
 	buf_free(&descriptor);

@@ -115,7 +115,7 @@ take_checksum(struct stream *s, const char *name, const char *suffix,
 	const char *data = s->piece.len > 0 ? s->piece.p : "";
 	size_t n = (size_t)(suffix - name);
 	char hex[CHECKSUM_HEX];
-	struct buf expected;
+	struct buf expected = BUF_INIT(1024);
 	int rc;
 
 	if (strncmp(s->unverified, name, n) != 0 || s->unverified[n] != '\0') {
@@ -128,7 +128,6 @@ take_checksum(struct stream *s, const char *name, const char *suffix,
 		digest_xxh64(hex, data, s->piece.len);
 	else
 		digest_sha1(hex, data, s->piece.len);
-	buf_init(&expected, 1024);
 	rc = unarchive_load(s->archive, &expected, err);
 	if (rc == 0 &&
 	    (expected.len == 0 ||
@@ -201,10 +200,9 @@ finish(struct stream *s, struct err *err)
 static int
 read_description(struct stream *s, struct err *err)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(XMLTREE_MAX);
 	int rc;
 
-	buf_init(&text, XMLTREE_MAX);
 	rc = unarchive_load(s->archive, &text, err);
 	if (rc == 0)
 		rc = xva_read(&s->xva, s->u->info, &s->u->run->mem, text.p,

@@ -223,9 +223,8 @@ openssh_exec(struct transport *t, const char *const argv[],
 {
 	struct openssh *o = openssh_of(t);
 	struct channel *c;
-	struct buf line;
+	struct buf line = BUF_INIT(QUOTE_MAX);
 
-	buf_init(&line, QUOTE_MAX);
 	if (quote_for_login(&line, argv) != 0)
 		c = proc_refuse(&o->procs,
 		    "the command is longer than 32 KiB", cb, arg);

@@ -131,7 +131,7 @@ step_keys(struct ssh *s, struct mono now)
 static int
 make_session(struct ssh *s, struct err *err)
 {
-	struct buf keys;
+	struct buf keys = BUF_INIT(1024);
 
 	if (libssh2_init(0) != 0 ||
 	    (s->session = libssh2_session_init_ex(NULL, NULL, NULL,
@@ -142,7 +142,6 @@ make_session(struct ssh *s, struct err *err)
 	for (size_t i = 0; i < sizeof preferences / sizeof *preferences; i++)
 		libssh2_session_method_pref(s->session, preferences[i].method,
 		    preferences[i].names);
-	buf_init(&keys, 1024);
 	if (sshhost_prefs(&keys, s->r->known, s->r->nknown, s->name, err) != 0) {
 		buf_free(&keys);
 		return -1;

@@ -49,7 +49,7 @@ ask_ssh(struct buf *out, const struct conf_host *host, struct err *err)
 {
 	struct sshargs a;
 	char why[256];
-	struct buf errs;
+	struct buf errs = BUF_INIT(64 * 1024);
 	struct spawn s;
 	int status = -1, rc;
 
@@ -61,7 +61,6 @@ ask_ssh(struct buf *out, const struct conf_host *host, struct err *err)
 	sshargs_free(&a);
 	if (rc != 0)
 		return -1;
-	buf_init(&errs, 64 * 1024);
 	spawn_close_fd(&s.in);
 	drain(&s, out, &errs);
 	waitpid(s.pid, &status, 0);
@@ -107,11 +106,10 @@ sshask_options(struct sshoptions *o, const struct conf_host *host,
 					 : "/");
 	char *user = x_strdup(pw != NULL ? pw->pw_name : "root");
 	bool have_ssh = spawn_which("ssh");
-	struct buf text;
+	struct buf text = BUF_INIT(256 * 1024);
 	int rc = -1;
 
 	*o = (struct sshoptions){ 0 };
-	buf_init(&text, 256 * 1024);
 	if (!have_ssh && (host->jump != NULL || host->ssh_config != NULL)) {
 		err_set(err, ERR_FAILED,
 		    "%s has a jump host or an ssh_config of its own, which "

@@ -49,9 +49,8 @@ sshbatch_argv(const struct conf_host *h, struct sshbatch how,
 {
 	enum { LINE_BYTES = 100 * 1024 };
 	char **ssh = NULL;
-	struct buf line;
+	struct buf line = BUF_INIT(LINE_BYTES);
 
-	buf_init(&line, LINE_BYTES);
 	if (how.lead != NULL)
 		buf_puts(&line, how.lead);
 	if (quote_for_login(&line, argv) == 0)

@@ -76,10 +76,9 @@ expand_variable(struct buf *out, const char *s)
 static char *
 expand(const struct names *ns, const char *s)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(8192);
 	size_t used;
 
-	buf_init(&out, 8192);
 	if (strncmp(s, "~/", 2) == 0) {
 		buf_puts(&out, ns->home);
 		s++;
@@ -114,9 +113,8 @@ jump_command(struct sshoptions *o, const struct conf_host *host,
 	char *rest = NULL, *to, *target;
 	const char *argv[10] = { NULL };
 	size_t n = 0;
-	struct buf line;
+	struct buf line = BUF_INIT(QUOTE_MAX);
 
-	buf_init(&line, QUOTE_MAX);
 	buf_puts(&line, "exec ssh" SSHOPTS_WATCH " ");
 	if (host->ssh_config != NULL) {
 		argv[n++] = "-F";

@@ -144,9 +144,8 @@ algorithms_of(const char *type)
 static char *
 wanted_algorithms(const struct resolved *r)
 {
-	struct buf b;
+	struct buf b = BUF_INIT(TEXT_MAX);
 
-	buf_init(&b, TEXT_MAX);
 	for (size_t i = 0; r != NULL && i < r->nknown; i++)
 		if (r->known[i].marker == SSHHOST_PLAIN)
 			buf_printf(&b, "%s%s", b.len == 0 ?

@@ -84,13 +84,12 @@ taskrun_recall(struct taskrun *t, const char *key, const char **value,
     struct err *err)
 {
 	const char *path = note_path(t, key);
-	struct buf b;
+	struct buf b = BUF_INIT(TASK_MAX);
 	int rc;
 
 	*value = NULL;
 	if (access(path, F_OK) != 0 && errno == ENOENT)
 		return 0;
-	buf_init(&b, TASK_MAX);
 	rc = files_read(&b, path, err);
 	if (rc == 0)
 		*value = arena_strdup(&t->mem, b.len > 0 ? b.p : "");

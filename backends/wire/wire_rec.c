@@ -146,9 +146,8 @@ static void
 defs_members(struct wire_out *w, const struct defs *d)
 {
 	size_t left = 0;
-	struct buf text;
+	struct buf text = BUF_INIT(4 * DEFS_FILE_MAX);
 
-	buf_init(&text, 4 * DEFS_FILE_MAX);
 	wire_defs_begin(w);
 	for (size_t i = 0; i < d->n; i++) {
 		const struct def *def = d->v[i];

@@ -69,10 +69,9 @@ write_def(struct plan *p, const struct renaming *x, uint32_t host,
     struct err *err)
 {
 	const struct def *d = def_on(x, host);
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX + 1);
 	int rc;
 
-	buf_init(&text, DEFS_FILE_MAX + 1);
 	rc = put_renamed(&text, x, host, err);
 	if (rc == 0)
 		rc = defplan_write(p, x->m, x->vm, host, d->path, d, text.p, err);
@@ -85,11 +84,10 @@ static void
 rename_records(struct plan *p, const struct renaming *x, uint32_t after)
 {
 	uint32_t host = current_holder(x->m, x->vm);
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX + 1);
 
 	if (host == MODEL_NONE || def_on(x, host) == NULL)
 		return;
-	buf_init(&text, DEFS_FILE_MAX + 1);
 	if (put_renamed(&text, x, host, NULL) == 0)
 		copies_plan_update(p, NULL, x->m, x->vm, text.p, after);
 	buf_free(&text);

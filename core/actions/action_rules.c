@@ -34,11 +34,10 @@ static void
 put_vm(const struct change *c, const struct conf_vm *v, bool gained)
 {
 	struct conf_vm rest = *v;
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 	size_t n;
 
 	rest.match = NULL;
-	buf_init(&text, DEFS_FILE_MAX);
 	conf_print_vm(&rest, &text);
 	for (n = text.len; n > 0 && strchr("; ", text.p[n - 1]) != NULL; n--)
 		text.p[n - 1] = '\0';

@@ -133,12 +133,11 @@ defplan_catch_up(struct plan *p, const struct model *m, const struct vm *vm,
     uint32_t host, struct err *err)
 {
 	const struct def *d = def_of_vm(m, vm, host);
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 	int rc;
 
 	if (!defpending_lacks(m, vm, host))
 		return 0;
-	buf_init(&text, DEFS_FILE_MAX);
 	rc = defpending_text(&text, m, vm, host, err);
 	if (rc == 0)
 		rc = defplan_write(p, m, vm, host, d->path, d, text.p, err);
@@ -182,10 +181,9 @@ write_other(struct plan *p, const struct defplan_change *c,
     const struct model *m, const struct vm *vm, uint32_t host, struct err *err)
 {
 	const struct def *d = def_of_vm(m, vm, host);
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 	int rc;
 
-	buf_init(&text, DEFS_FILE_MAX);
 	if (strcmp(d->text, c->was->text) == 0 &&
 	    !defpending_is(m, vm, host) && !defpending_is(m, vm, c->host))
 		rc = buf_puts(&text, c->text);
@@ -271,11 +269,10 @@ defplan_edit(struct plan *p, struct buf *told, struct defplan_change *c,
     struct err *err)
 {
 	struct arena a = { NULL };
-	struct buf patch;
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	struct xlcfg cfg;
 	int rc;
 
-	buf_init(&patch, BUF_UNLIMITED);
 	xlcfg_locate(&cfg, &a, c->text, strlen(c->text));
 	if (cfg.error == NULL)
 		xlpatch_diff(&patch, first, c->text);

@@ -288,11 +288,10 @@ open_plan(struct opening *o, struct plan *p, const struct passage *g,
     struct err *err)
 {
 	char login[PASSAGE_LOGIN];
-	struct buf out;
+	struct buf out = BUF_INIT(ARG_MAX_BYTES);
 	uint32_t step;
 	int rc;
 
-	buf_init(&out, ARG_MAX_BYTES);
 	step = (uint32_t)p->n;
 	connect_for_arrival(p, g->vm, g->to->id, passage_devices(g));
 	if (p->n > step)

@@ -96,9 +96,8 @@ add_task(struct plan *p, const struct diskmove *h, const struct passage *g,
 	uint32_t first = (uint32_t)p->n;
 	struct request move;
 	int64_t last = -1;
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 
-	buf_init(&text, DEFS_FILE_MAX);
 	if (known != NULL && diskmove_definition(&text, h, known, err) != 0)
 		goto out;
 	if (known != NULL)

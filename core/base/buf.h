@@ -39,4 +39,7 @@ int buf_check(const struct buf *b, const char *what, struct err *err);
 void buf_drop(struct buf *b, size_t n); /* the first n bytes */
 void buf_clear(struct buf *b);          /* keeps the memory */
 
+/* As buf_init, for a declaration. */
+#define BUF_INIT(limit) ((struct buf){ .max = (limit) })
+
 #endif

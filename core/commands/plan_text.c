@@ -188,10 +188,9 @@ put_script(struct buf *out, char *const argv[], struct buf *seen)
 int
 plan_scripts(struct buf *out, const struct plan *p, const struct conf *conf)
 {
-	struct buf seen;
+	struct buf seen = BUF_INIT(1 << 16);
 	int rc = 0;
 
-	buf_init(&seen, 1 << 16);
 	for (size_t i = 0; i < p->n && rc == 0; i++) {
 		struct command c = { .argv = NULL };
 

@@ -220,10 +220,9 @@ void
 preview_make(struct preview *pv, const struct plan *p, const struct conf *conf)
 {
 	struct maker k = { .conf = conf };
-	struct buf recovery;
+	struct buf recovery = BUF_INIT(TEXT_BYTES);
 
 	*pv = (struct preview){ .v = NULL };
-	buf_init(&recovery, TEXT_BYTES);
 	for (size_t i = 0; i < p->n; i++)
 		if (follows_failure(&p->steps[i].req))
 			add_recovery(&recovery, p->steps[i].req.arg);

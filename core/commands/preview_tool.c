@@ -143,7 +143,7 @@ preview_tool(const struct request *r, const struct conf *conf)
 {
 	struct request shown = *r;
 	struct command c;
-	struct buf out;
+	struct buf out = BUF_INIT(TOOL_BYTES);
 	struct err err;
 	char *text;
 
@@ -151,7 +151,6 @@ preview_tool(const struct request *r, const struct conf *conf)
 		shown.domid = stand_in;
 	if (command_build(&c, conf, &shown, &err) != 0)
 		return x_asprintf("(%s)", err.msg);
-	buf_init(&out, TOOL_BYTES);
 	put_command(&out, &shown, conf, c.argv);
 	text = x_strdup(out.len > 0 ? out.p : "");
 	buf_free(&out);

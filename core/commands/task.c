@@ -48,9 +48,8 @@ task_free(struct task *t)
 void
 task_share(struct task *t, const struct stepargs *one)
 {
-	struct buf line;
+	struct buf line = BUF_INIT(UNLIMITED);
 
-	buf_init(&line, UNLIMITED);
 	buf_puts(&line, "\n");
 	stepcodec_write(&line, one);
 	if (strstr(t->args.p, line.p) == NULL)
@@ -193,7 +192,7 @@ task_add(struct plan *p, struct task *t, const char *fmt, ...)
 	char title[TASK_VALUE], vm[TASK_VALUE];
 	size_t first = p->n;
 	bool renames = has_joined(t);
-	struct buf ways;
+	struct buf ways = BUF_INIT(UNLIMITED);
 	va_list ap;
 
 	va_start(ap, fmt);
@@ -203,7 +202,6 @@ task_add(struct plan *p, struct task *t, const char *fmt, ...)
 	    .about = t->vm != NULL ? t->vm : STEP_NAME(vm, t->args.p, vm));
 	if (p->title == NULL)
 		p->title = x_strdup(title);
-	buf_init(&ways, UNLIMITED);
 	for (enum task_phase phase = 0; phase < TASK_PHASES; phase++)
 		for (struct task_step *s = t->steps; s < t->steps + t->n; s++) {
 			if (s->phase != phase)
@@ -227,13 +225,12 @@ task_name_subject(struct plan *p, const char *vm)
 {
 	for (size_t i = 0; i < p->n; i++) {
 		struct request *r = &p->steps[i].req;
-		struct buf args;
+		struct buf args = BUF_INIT(UNLIMITED);
 
 		if (r->op == REQ_CONFIGURE)
 			x_replace(&r->name, vm);
 		if (r->op != REQ_TASK)
 			continue;
-		buf_init(&args, UNLIMITED);
 		buf_puts(&args, r->body);
 		STEP_PUT(&args, .subject = vm);
 		x_replace(&r->body, args.p);

@@ -111,9 +111,8 @@ add_pending(struct plan *p, struct request *r, const struct pending_step *s,
 {
 	const struct stepargs a = stepcodec_read(mem, s->body);
 	char *why = x_asprintf("%s, left over from: %s", s->text, a.title);
-	struct buf body;
+	struct buf body = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&body, BUF_UNLIMITED);
 	buf_puts(&body, s->body);
 	if (!a.recovery.repair)
 		STEP_PUT(&body, .recovery.repair = true);

@@ -107,9 +107,8 @@ conf_print_value(char out[CONF_PRINT_VALUE], const struct conf_setting *s,
     const void *at)
 {
 	const char *text = NULL;
-	struct buf value;
+	struct buf value = BUF_INIT(CONF_PRINT_VALUE);
 
-	buf_init(&value, CONF_PRINT_VALUE);
 	if (conf_is_text(s)) {
 		text = conf_get_text(s, at);
 	} else if (s->type == CONF_WORD) {

@@ -376,9 +376,8 @@ insert_line(struct confdoc_file *f, size_t at, const char *indent,
     const char *text)
 {
 	const char *end = strstr(f->text, "\r\n") != NULL ? "\r\n" : "\n";
-	struct buf lines;
+	struct buf lines = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&lines, BUF_UNLIMITED);
 	buf_puts(&lines, at > line_start(f->text, at) ? end : "");
 	for (size_t n; *text != '\0'; text += n + (text[n] == '\n')) {
 		n = strcspn(text, "\n");

@@ -138,13 +138,12 @@ create_entry(struct edit *e, size_t list, size_t wider)
 {
 	const struct confkey *k = &e->key;
 	size_t at;
-	struct buf text;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	if (!e->creates || list == ABSENT)
 		return ABSENT;
 	at = wider != 0 ? wider : e->d->v[list].close;
-	buf_init(&text, BUF_UNLIMITED);
 	buf_puts(&text, "{");
 	if (k->kind->named_by != NULL)
 		put_string_setting(&text, k->kind->named_by, k->name);
@@ -313,10 +312,9 @@ static int
 set(struct edit *e, size_t entry, const char *value)
 {
 	size_t item = confdoc_member(e->d, entry, e->key.setting->name);
-	struct buf text;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	buf_init(&text, BUF_UNLIMITED);
 	if (item != 0) {
 		put_value(&text, e->key.setting, value);
 		rc = confdoc_replace_value(e->d, item, text.p, &e->err);

@@ -39,9 +39,8 @@ findings_pass(struct findings *f, enum topic topic)
 static char *
 fill_in(const char *fix, const char *subject)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(1 << 16);
 
-	buf_init(&out, 1 << 16);
 	for (const char *mark; (mark = strstr(fix, "%s")) != NULL;
 	     fix = mark + 2) {
 		buf_add(&out, fix, (size_t)(mark - fix));

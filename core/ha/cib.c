@@ -284,7 +284,7 @@ put_fence(struct writer *w, uint32_t host, size_t i)
 	const char *id = fence_id(w, h, i), *options = f->options,
 		   *slash = strrchr(f->agent, '/');
 	char word[GLOBS_WORD];
-	struct buf script;
+	struct buf script = BUF_INIT(QUOTE_MAX);
 
 	put(w,
 	    "  <primitive id='%s' class='stonith' type='%s'>\n   "
@@ -306,7 +306,6 @@ put_fence(struct writer *w, uint32_t host, size_t i)
 		pair(w, id, arena_strndup(&w->mem, word, n),
 		    word + n + (word[n] == '='));
 	}
-	buf_init(&script, QUOTE_MAX);
 	if (f->password_file != NULL &&
 	    quote_argv(&script,
 		(const char *const[]){

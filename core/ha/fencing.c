@@ -60,14 +60,13 @@ sbd_argument(const struct model *m, const struct host *h)
 {
 	const struct hostsetup *setup = model_setup(m, h->id);
 	const struct setup_fact *f = NULL;
-	struct buf words;
+	struct buf words = BUF_INIT(BUF_UNLIMITED);
 	char *text;
 
 	if (pacemaker_is_declared(m, h->cluster))
 		return x_strdup("pacemaker");
 	if (sbd_fault(m, h->id) != NULL)
 		return NULL;
-	buf_init(&words, BUF_UNLIMITED);
 	buf_puts(&words,
 	    notice_is_down_as(m, h, NOTICE_OFF) ? "waited" : "wait");
 	while ((f = hostsetup_next(setup, "sbd", "slot", f)) != NULL)
@@ -136,10 +135,9 @@ add_test(struct plan *p, uint32_t host, const struct conf_host *c,
     const struct conf_fence *f, const struct model *m)
 {
 	struct request r;
-	struct buf device;
+	struct buf device = BUF_INIT(BUF_UNLIMITED);
 	char seconds[16];
 
-	buf_init(&device, BUF_UNLIMITED);
 	snprintf(seconds, sizeof seconds, "%d", f->timeout_ms / 1000);
 	STEP_PUT(&device, .fence.agent = f->agent, .fence.seconds = seconds,
 	    .fence.options = f->options,

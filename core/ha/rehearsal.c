@@ -18,9 +18,8 @@ enum { DOM0_KB = 4 << 20, SEEN_MS = 3000 };
 static char *
 make_setup(const struct model *m, const struct host *h)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(HOSTSETUP_MAX);
 
-	buf_init(&text, HOSTSETUP_MAX);
 	buf_puts(&text, "xl.conf\tautoballoon\toff\n");
 	FOR_EACH_VM (vm, m) {
 		struct err why = { 0 };

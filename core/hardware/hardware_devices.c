@@ -19,10 +19,9 @@ hardware_probe(struct hardware *h, enum probe_ask ask, const char *arg,
     const char *why, struct err *err)
 {
 	struct request r;
-	struct buf line;
+	struct buf line = BUF_INIT(PROBE_ARG_MAX);
 	int rc;
 
-	buf_init(&line, PROBE_ARG_MAX);
 	rc = probe_line(&line, ask, arg, err);
 	if (rc == 0) {
 		request_init(&r, REQ_PROBE);
@@ -217,7 +216,7 @@ add_disk(struct hardware *h, struct err *err)
 	    hardware_pool(h->m, h->d, h->host);
 	const char *path = h->new_path;
 	char vdev[5], size[UNITS_TEXT];
-	struct buf spec;
+	struct buf spec = BUF_INIT(BUF_UNLIMITED);
 
 	if (pool == NULL && name == NULL)
 		err_set(err, ERR_FAILED,
@@ -228,7 +227,6 @@ add_disk(struct hardware *h, struct err *err)
 	if (free_device(vdev, h, err) != 0 ||
 	    make_volume(h, pool, vdev, err) != 0)
 		return -1;
-	buf_init(&spec, BUF_UNLIMITED);
 	vmdisk_put_target(&spec, pool, path, pool_format(pool));
 	buf_printf(&spec, ",%s,rw", vdev);
 	xlpatch_put(&h->patch, "disk", spec.p);

@@ -64,7 +64,7 @@ expand_network(const char **given, struct hardware *h, const char *ip,
 		.nics = { { .network_name = name } },
 		.nnics = 1 };
 	char text[TASK_VALUE];
-	struct buf spec;
+	struct buf spec = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	if (net == NULL)
@@ -74,7 +74,6 @@ expand_network(const char **given, struct hardware *h, const char *ip,
 		    "--add-nic: give ip= without a prefix length");
 	if (choose_address(&n, h, net, ip, err) != 0)
 		return -1;
-	buf_init(&spec, BUF_UNLIMITED);
 	rc = newvm_put_link(&spec, &n, 0, h->m, err);
 	if (ip == NULL)
 		newvm_put_addresses(&spec, &n.net.nics[0]);
@@ -203,14 +202,13 @@ is_nic_called(const struct hardware *h, size_t index, const char *name)
 static void
 drop_nic(struct hardware *h, size_t index)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 	struct xlcfg c;
 
 	if (h->d->nics[index].mac != NULL) {
 		xlpatch_drop(&h->patch, "vif", h->d->nics[index].mac);
 		return;
 	}
-	buf_init(&text, DEFS_FILE_MAX);
 	buf_puts(&text, h->d->text);
 	xlcfg_locate(&c, &h->mem, text.p, text.len);
 	if (c.error == NULL && xledit_item(&text, &c, "vif", index, NULL) == 0)

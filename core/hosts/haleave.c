@@ -97,11 +97,10 @@ haleave_end(struct plan *p, const struct host *h, const struct model *m)
 	const struct conf *conf = model_conf(m);
 	struct conf_host route = conf->hosts[h->id];
 	size_t before = p->n;
-	struct buf entry;
+	struct buf entry = BUF_INIT(BUF_UNLIMITED);
 	struct task t;
 
 	route.nfences = 0;
-	buf_init(&entry, BUF_UNLIMITED);
 	hostentry_add(&entry, conf->clusters[h->cluster].name, &route);
 	task_init(&t, p, conf, h->id);
 	STEP_PUT(&t.args, .new_hosts = entry.p);

@@ -199,7 +199,7 @@ provision_interfaces(struct buf *out, const struct server *s, struct err *err)
 static int
 check_bridge(const struct server *s, struct err *err)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(IFUPDOWN_MAX);
 	int rc;
 
 	if (server_has(s, "uplink", "trial"))
@@ -207,7 +207,6 @@ check_bridge(const struct server *s, struct err *err)
 		    "an interrupted change of its network is about to undo "
 		    "itself; try again in %d minutes",
 		    PROVISION_TRIAL_S / 60);
-	buf_init(&text, IFUPDOWN_MAX);
 	rc = provision_interfaces(&text, s, err);
 	buf_free(&text);
 	return rc == 0 ? 0 :

@@ -374,12 +374,11 @@ add_hosts(struct plan *p, const struct update *u, const uint32_t *hosts,
     size_t n, const struct model *m)
 {
 	const struct host *last = model_host(m, hosts[n - 1]);
-	struct buf names;
+	struct buf names = BUF_INIT(BUF_UNLIMITED);
 
 	p->title = n > 1 ?
 	    x_asprintf("update %zu hosts", n) :
 	    x_asprintf("update %s", model_host(m, hosts[0])->name);
-	buf_init(&names, BUF_UNLIMITED);
 	for (size_t i = 0; i < n; i++)
 		STEP_PUT(&names,
 		    .update.hosts = ONE_TEXT(model_host(m, hosts[i])->name));

@@ -96,12 +96,11 @@ arrivals_text(const struct jobs *j, const struct job *job,
     const struct model *m)
 {
 	const struct goal *g = job->goal;
-	struct buf out;
+	struct buf out = BUF_INIT(TEXT_BYTES);
 	char *text;
 
 	if (g == NULL || g->kind != REORG_EVACUATE)
 		return NULL;
-	buf_init(&out, TEXT_BYTES);
 	for (size_t i = 0; i < g->n; i++) {
 		uint32_t host = conf_find_host(model_conf(m), g->names[i]);
 

@@ -59,9 +59,8 @@ bootentry_warning(char *out, size_t size, const struct model *m, uint32_t host,
 	enum { NAMES_MAX = 200 };
 	const struct host *h = model_host(m, host);
 	bool any = false;
-	struct buf names;
+	struct buf names = BUF_INIT(NAMES_MAX);
 
-	buf_init(&names, NAMES_MAX);
 	FOR_EACH_VM (vm, m) {
 		if (vm->cluster != h->cluster || vm->ncopies == 0 ||
 		    (!moving && vm->host == host) ||

@@ -282,9 +282,8 @@ copyindex_cache(const struct model *m, uint32_t host,
     const struct copyrecord *r, const struct notice_sink *to)
 {
 	char name[NOTICE_KEY];
-	struct buf text;
+	struct buf text = BUF_INIT(COPYRECORD_MAX);
 
-	buf_init(&text, COPYRECORD_MAX);
 	name_notice(name, m, host, r);
 	if (is_cached(r))
 		copyrecord_write(&text, r);

@@ -171,9 +171,8 @@ copyrecord_peer_name(char out[COPYRECORD_HOST], const char *entry)
 static const char *
 read_lines(const char **to, struct arena *a, const char *line, const char *lead)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(COPYRECORD_MAX);
 
-	buf_init(&text, COPYRECORD_MAX);
 	for (; str_begins(line, lead); line = str_next_line(line)) {
 		const char *value = line + strlen(lead);
 

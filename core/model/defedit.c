@@ -145,7 +145,7 @@ int
 defedit_rename_keeping(struct buf *out, const struct def *d, const char *name,
     const char *repository, struct err *err)
 {
-	struct buf patch;
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	if (strcmp(d->name, name) == 0 ? buf_puts(out, d->text) != 0 :
@@ -154,7 +154,6 @@ defedit_rename_keeping(struct buf *out, const struct def *d, const char *name,
 		    "the definition of %.100s", name, d->name);
 	if (d->backups == NULL && !needs_setting(name, repository))
 		return 0;
-	buf_init(&patch, BUF_UNLIMITED);
 	defedit_put_repository(&patch, name, repository);
 	rc = xlpatch_apply(out, patch.p, err);
 	buf_free(&patch);

@@ -75,10 +75,9 @@ defpending_lacks(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	const struct def *d =
 	    defpending_is(m, vm, host) ? def_of_vm(m, vm, host) : NULL;
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 	bool lacks;
 
-	buf_init(&text, DEFS_FILE_MAX);
 	lacks = d != NULL &&
 	    (defpending_text(&text, m, vm, host, NULL) != 0 ||
 		strcmp(text.p, d->text) != 0);
@@ -92,12 +91,11 @@ defpending_def(struct arena *a, const struct model *m, const struct vm *vm,
 {
 	const struct def *d = def_of_vm(m, vm, host);
 	struct def *now;
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 
 	if (d == NULL || !defpending_is(m, vm, host))
 		return d;
 	now = arena_alloc(a, sizeof *now);
-	buf_init(&text, DEFS_FILE_MAX);
 	if (defpending_text(&text, m, vm, host, NULL) == 0 &&
 	    def_read(now, a, arena_strdup(a, text.p), text.len)) {
 		now->path = d->path;

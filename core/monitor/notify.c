@@ -120,7 +120,7 @@ notify_new_run(const struct conf_reaction *r, const struct notification *n)
 		{ "check", n->check }, { "item", n->item }, { "time", when } };
 	const time_t seconds = (time_t)(n->wall_ms / 1000);
 	struct checkrun *e = checkrun_new(NOTIFY_MS);
-	struct buf in;
+	struct buf in = BUF_INIT(BUF_UNLIMITED);
 	struct tm tm;
 
 	if (gmtime_r(&seconds, &tm) != NULL)
@@ -129,7 +129,6 @@ notify_new_run(const struct conf_reaction *r, const struct notification *n)
 		arena_strdup(&e->mem, n->subject),
 		conf_word_of(conf_reaction_types, r->type),
 		.text = arena_strdup(&e->mem, n->event) };
-	buf_init(&in, BUF_UNLIMITED);
 	if (r->type == REACT_MAIL)
 		make_mail(e, &in, r->to, facts);
 	else if (r->type == REACT_WEBHOOK)

@@ -89,12 +89,11 @@ goal_parse(struct goal *g, const char *const *words, size_t n,
 char *
 goal_words(const struct goal *g)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(WORDS_MAX);
 	char *words;
 
 	if (g == NULL)
 		return NULL;
-	buf_init(&out, WORDS_MAX);
 	buf_puts(&out, goal_infos[g->kind].word);
 	for (size_t i = 0; i < g->n; i++)
 		buf_printf(&out, " %s", g->names[i]);

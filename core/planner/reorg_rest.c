@@ -81,10 +81,9 @@ reorg_rest(char *out, size_t size, const struct reorg *r, const struct fleet *f,
 {
 	uint32_t *at = find_ends(r, f, want);
 	uint32_t *vms = x_calloc(f->nvms + 1, sizeof *vms);
-	struct buf text;
+	struct buf text = BUF_INIT(1 << 20);
 	bool any;
 
-	buf_init(&text, 1 << 20);
 	for (size_t i = 0; want->goal == REORG_EVACUATE && i < want->nhosts;
 	     i++) {
 		put_stayers(&text, f, want->hosts[i], at, false, vms);

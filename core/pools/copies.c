@@ -439,9 +439,8 @@ copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
 {
 	const struct hostcopy *top = current_newest(m, vm);
 	uint32_t keeper = top != NULL ? current_holder_by(m, top) : MODEL_NONE;
-	struct buf peers;
+	struct buf peers = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&peers, BUF_UNLIMITED);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		if (i == keeper || !is_beside(m, vm, i))
 			continue;

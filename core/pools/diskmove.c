@@ -431,11 +431,10 @@ diskmove_definition(struct buf *out, const struct diskmove *h,
 {
 	const struct xlcfg_setting *disks;
 	struct arena a = { NULL };
-	struct buf patch;
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	struct xlcfg cfg;
 	int rc;
 
-	buf_init(&patch, BUF_UNLIMITED);
 	xlcfg_read(&cfg, &a, d->text, d->len);
 	disks = xlcfg_find(&cfg, "disk");
 	for (size_t i = 0; disks != NULL && i < disks->n; i++)
@@ -515,9 +514,8 @@ void
 diskmove_put_record(struct buf *args, const struct diskmove *h, uint32_t source,
     const char *def_text, const char *def_path)
 {
-	struct buf record;
+	struct buf record = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&record, BUF_UNLIMITED);
 	buf_printf(&record, "%s\n", model_host(h->m, source)->name);
 	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
 		STEP_PUT(&record,

@@ -77,14 +77,13 @@ replica_def_fit(struct buf *out, const char *text,
 {
 	const struct xlcfg_setting *specs;
 	struct arena a = { NULL };
-	struct buf patch;
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	struct xlcfg cfg;
 	int rc;
 
 	if (text[0] == '\0' || buf_puts(out, text) != 0)
 		return err_set(err, ERR_FAILED,
 		    "the replica's definition is empty or too long");
-	buf_init(&patch, BUF_UNLIMITED);
 	xlcfg_read(&cfg, &a, text, strlen(text));
 	specs = xlcfg_find(&cfg, "disk");
 	for (size_t i = 0; specs != NULL && i < specs->n; i++)

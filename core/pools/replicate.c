@@ -485,10 +485,9 @@ put_record(struct buf *args, const struct round *r, struct err *err)
 	const struct def *there = def_of_vm(r->m, r->h.vm, r->h.to);
 	char *path = copies_definition_path(r->m, r->h.vm, r->h.to,
 	    there != NULL ? there->path : r->def->path);
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 	int rc;
 
-	buf_init(&text, DEFS_FILE_MAX);
 	rc = diskmove_definition(&text, &r->h, r->def, err);
 	if (rc == 0)
 		diskmove_put_record(args, &r->h, r->h.from, text.p, path);

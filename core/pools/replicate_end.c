@@ -15,9 +15,8 @@ static void
 put_pending(struct buf *args, const struct model *m, const struct vm *vm,
     uint32_t host)
 {
-	struct buf patch;
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&patch, BUF_UNLIMITED);
 	defpending_patch(&patch, m, vm, host);
 	STEP_PUT(args, .replica.patch = patch.len > 0 ? patch.p : NULL);
 	buf_free(&patch);

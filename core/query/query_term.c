@@ -57,9 +57,8 @@ put_quoted(struct buf *b, const struct query_token *v)
 static void
 set_source(struct query_term *t, enum query_op op, const struct query_token *v)
 {
-	struct buf b;
+	struct buf b = BUF_INIT(4096);
 
-	buf_init(&b, 4096);
 	if (t->key != NULL)
 		buf_printf(&b, "%s%s", t->key->name, op_signs[op]);
 	if (t->is_regex)

@@ -414,7 +414,7 @@ clone_plan(struct plan *p, struct newvm *n, struct clone *c,
 		.n = n, .c = c, .m = m, .live = c->origin->ncopies > 0
 	};
 	struct arena a = { NULL };
-	struct buf patch;
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	uint32_t host;
 	int rc;
 
@@ -427,7 +427,6 @@ clone_plan(struct plan *p, struct newvm *n, struct clone *c,
 	c->seeded = k.seed != NULL;
 	n->cluster = c->origin->cluster;
 	xlcfg_read(&k.settings, &a, k.def->text, k.def->len);
-	buf_init(&patch, BUF_UNLIMITED);
 	rc = plan_all(p, &k, &patch, err);
 	buf_free(&patch);
 	arena_free(&a);

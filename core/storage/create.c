@@ -28,10 +28,9 @@ put_setting(struct buf *out, const char *key, const char *value)
 static int
 put_nics(struct newvm *n, const struct model *m, struct err *err)
 {
-	struct buf spec;
+	struct buf spec = BUF_INIT(BUF_UNLIMITED);
 	int rc = 0;
 
-	buf_init(&spec, BUF_UNLIMITED);
 	buf_puts(&n->text, "vif = [");
 	for (int i = 0; i < n->nnics; i++) {
 		buf_clear(&spec);
@@ -119,9 +118,8 @@ name_source_disks(char letters[SOURCE_DISKS], uint32_t *taken, struct newvm *n,
     const struct create *c)
 {
 	const char *old = c->facts->disk_letter;
-	struct buf vdevs;
+	struct buf vdevs = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&vdevs, BUF_UNLIMITED);
 	for (size_t i = 0; i < c->nsource; i++) {
 		char wanted = old[old[i] == 'a' ? 0 : i];
 

@@ -311,7 +311,7 @@ add_checks(struct plan *p, const struct newvm *n, const struct def *d,
     const struct model *m)
 {
 	struct request r;
-	struct buf lines;
+	struct buf lines = BUF_INIT(BUF_UNLIMITED);
 	char file[DISK_PATH_MAX], ip[NETSPEC_ADDRESS];
 
 	request_init(&r, REQ_DEF_CHECK);
@@ -320,7 +320,6 @@ add_checks(struct plan *p, const struct newvm *n, const struct def *d,
 	r.arg = conf_definition_path(model_conf(m), n->host, file);
 	r.body = x_strdup(n->text.p);
 	plan_add(p, &r, "before any disk is made");
-	buf_init(&lines, BUF_UNLIMITED);
 	for (int i = 0; address_at(ip, &n->net, i); i++)
 		probe_line(&lines, PROBE_UNUSED, ip, NULL);
 	if (n->start && d->loader != NULL)
@@ -376,13 +375,12 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 	char name[OBS_NAME_MAX + 1];
 	struct vm vm = stand_in(name, n, m);
 	struct request r;
-	struct buf path;
+	struct buf path = BUF_INIT(DISK_PATH_MAX);
 	struct err why;
 	size_t written;
 	int rc;
 
 	vm.uuid = d->uuid;
-	buf_init(&path, DISK_PATH_MAX);
 	rc = defedit_path(&path, model_conf(m), host, name, err);
 	if (rc == 0)
 		rc = write_definition(p, n, &vm, host, path.p, m, err);

@@ -210,11 +210,10 @@ static int
 replace_item(struct newvm *n, const char *key, size_t i, const struct buf *spec)
 {
 	struct arena a = { NULL };
-	struct buf quoted;
+	struct buf quoted = BUF_INIT(BUF_UNLIMITED);
 	struct xlcfg c;
 	int rc;
 
-	buf_init(&quoted, BUF_UNLIMITED);
 	xledit_quote(&quoted, spec->len > 0 ? spec->p : "");
 	xlcfg_locate(&c, &a, n->text.p, n->text.len);
 	rc = c.error == NULL ? xledit_item(&n->text, &c, key, i, quoted.p) : -1;
@@ -229,10 +228,9 @@ renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
 {
 	const struct xlcfg_setting *vif = xlcfg_find(was, "vif");
 	const struct xlcfg_setting *vfb = xlcfg_find(was, "vfb");
-	struct buf spec;
+	struct buf spec = BUF_INIT(BUF_UNLIMITED);
 	int rc = 0;
 
-	buf_init(&spec, BUF_UNLIMITED);
 	for (size_t i = 0; rc == 0 && vif != NULL && i < vif->n; i++) {
 		buf_clear(&spec);
 		rc = put_vif(&spec, n, i, vif->v[i], old_vm, m);
@@ -255,10 +253,9 @@ static int
 renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 {
 	const char *serial = xlcfg_string(was, "serial");
-	struct buf patch;
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	buf_init(&patch, BUF_UNLIMITED);
 	xlpatch_text(&patch, "uuid", n->uuid);
 	xlpatch_text(&patch, DEF_BACKUPS, NULL);
 	xlpatch_text(&patch, "vncdisplay", NULL);

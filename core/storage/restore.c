@@ -193,7 +193,7 @@ copy_text(struct newvm *n, const struct manifest *x, const struct def *saved,
     struct arena *a, const struct model *m, struct err *err)
 {
 	const struct vm *vm = model_find_vm(m, n->cluster, &saved->uuid, "");
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 	struct def d;
 	int rc;
 
@@ -205,7 +205,6 @@ copy_text(struct newvm *n, const struct manifest *x, const struct def *saved,
 		    "%s has the UUID of this backup; restore it as a copy, "
 		    "with --as NAME",
 		    vm->name);
-	buf_init(&text, DEFS_FILE_MAX);
 	rc = defedit_rename_keeping(&text, saved, x->vm, x->repository, err);
 	if (rc == 0) {
 		def_read(&d, a, text.p, text.len);

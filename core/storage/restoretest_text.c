@@ -27,10 +27,9 @@ rewrite(struct buf *text, const struct xlcfg *was, enum vm_type type,
 {
 	const struct uuid uuid = restoretest_uuid(id);
 	char name[RESTORETEST_NAME], digits[UUID_STR];
-	struct buf patch;
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	buf_init(&patch, BUF_UNLIMITED);
 	for (size_t i = 0; i < was->n; i++)
 		if (!globs_match(harmless, was->v[i].key))
 			xlpatch_text(&patch, was->v[i].key, NULL);

@@ -111,7 +111,7 @@ pool_plan_listing(struct plan *p, const struct inventory_want *want,
     const struct model *m)
 {
 	const struct conf *conf = model_conf(m);
-	struct buf clusters;
+	struct buf clusters = BUF_INIT(BUF_UNLIMITED);
 	struct task t;
 
 	task_init(&t, p, conf, 0);
@@ -119,7 +119,6 @@ pool_plan_listing(struct plan *p, const struct inventory_want *want,
 	     (want->parts & WANT_POOLS) != 0 && i < conf->nhosts; i++)
 		if (model_host(m, i)->link == LINK_LIVE)
 			put_host(&t, m, model_host(m, i), want->parts);
-	buf_init(&clusters, BUF_UNLIMITED);
 	for (uint32_t i = 0; i < conf->nclusters; i++)
 		if (conf_about(conf, want->cluster, i))
 			buf_printf(&clusters, "%s%s",

@@ -177,9 +177,8 @@ void
 trash_end_replication(struct plan *p, struct buf *listed, const struct vm *vm,
     const struct model *m)
 {
-	struct buf replicas;
+	struct buf replicas = BUF_INIT(TASK_MAX);
 
-	buf_init(&replicas, TASK_MAX);
 	copies_plan_end(p, &replicas, m, vm);
 	if (replicas.len > 0)
 		buf_printf(listed, "\nIt destroys the replicas of %s:%s",
@@ -207,10 +206,9 @@ trash_moved(struct plan *p, const struct vm *vm, enum trash_part part,
     const struct model *m, struct err *err)
 {
 	char label[OBS_NAME_MAX + 8];
-	struct buf unlisted;
+	struct buf unlisted = BUF_INIT(TASK_MAX);
 	int rc;
 
-	buf_init(&unlisted, TASK_MAX);
 	snprintf(label, sizeof label, "%s-moved", vm->name);
 	rc = set_aside(p, &unlisted, vm, part, label, m, err);
 	buf_free(&unlisted);

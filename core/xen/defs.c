@@ -303,9 +303,8 @@ defs_read(struct defpool *pool, const struct def_file *files, size_t n,
 	size_t got = 0, bytes = 0;
 	const struct def_file *setup = NULL;
 	struct defs_own *d;
-	struct buf notes;
+	struct buf notes = BUF_INIT(DEFS_FILE_MAX);
 
-	buf_init(&notes, DEFS_FILE_MAX);
 	buf_puts(&notes, note != NULL ? note : "");
 	for (size_t i = 0; i < n; i++) {
 		const struct def_own *o;

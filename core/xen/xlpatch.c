@@ -172,10 +172,9 @@ xlpatch_apply(struct buf *text, const char *patch, struct err *err)
 bool
 xlpatch_changes(const char *text, const char *patch)
 {
-	struct buf now;
+	struct buf now = BUF_INIT(DEFS_FILE_MAX);
 	bool changes;
 
-	buf_init(&now, DEFS_FILE_MAX);
 	changes = buf_puts(&now, text) != 0 ||
 	    xlpatch_apply(&now, patch, NULL) != 0 || strcmp(now.p, text) != 0;
 	buf_free(&now);

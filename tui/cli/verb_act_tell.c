@@ -16,11 +16,10 @@ enum { PLAN_BYTES = 1 << 26, PLAN_COLUMNS = 80 };
 void
 verb_act_print_scripts(const struct plan *p, const struct session *s)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(PLAN_BYTES);
 
 	if (!s->verbose)
 		return;
-	buf_init(&out, PLAN_BYTES);
 	plan_scripts(&out, p, &s->conf);
 	if (out.len > 0) /* each has a blank line in front */
 		printf("%s\n", out.p + 1);
@@ -30,9 +29,8 @@ verb_act_print_scripts(const struct plan *p, const struct session *s)
 void
 verb_act_print_steps(FILE *to, const struct plan *p, const struct session *s)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(PLAN_BYTES);
 
-	buf_init(&out, PLAN_BYTES);
 	if (s->verbose)
 		plan_text(&out, p, &s->conf);
 	else

@@ -190,11 +190,10 @@ static int
 print_metrics(struct session *s, const struct verb_call *call)
 {
 	struct alarms *a;
-	struct buf text;
+	struct buf text = BUF_INIT(METRICS_MAX);
 
 	(void)call;
 	a = verb_alarms_now(s);
-	buf_init(&text, METRICS_MAX);
 	prospects_note_now(s->model);
 	metrics_put(&text, s->model, a);
 	verb_print(&text);

@@ -36,9 +36,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	conf_init(&conf);
 	rc = verb_conf(&with, &conf);
 	if (rc == 0 && verbose) {
-		struct buf out;
+		struct buf out = BUF_INIT(64u << 20);
 
-		buf_init(&out, 64u << 20);
 		conf_print(&conf, &out);
 		verb_print(&out);
 	} else if (rc == 0 && json) {

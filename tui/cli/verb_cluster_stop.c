@@ -153,7 +153,7 @@ list_storage(struct stopping *x)
 static void
 send_last_round(struct stopping *x)
 {
-	struct buf refused;
+	struct buf refused = BUF_INIT(TEXT_BYTES);
 	struct plan p;
 
 	if (left_ms(x) > ROUND_MS)
@@ -164,7 +164,6 @@ send_last_round(struct stopping *x)
 	}
 	plan_init(&p);
 	p.seed = x->call->seed;
-	buf_init(&refused, TEXT_BYTES);
 	halt_plan_rounds(&p, &refused, x->s.model, x->cluster);
 	verb_order_print_lines("warning: ", refused.p);
 	buf_free(&refused);
@@ -174,12 +173,11 @@ send_last_round(struct stopping *x)
 static int
 power_off(struct stopping *x)
 {
-	struct buf names;
+	struct buf names = BUF_INIT(TEXT_BYTES);
 	struct plan p;
 	size_t late;
 	int rc;
 
-	buf_init(&names, TEXT_BYTES);
 	if ((late = halt_running(&names, x->s.model, x->cluster, 1)) > 0)
 		fprintf(stderr,
 		    "xendeck: destroying what did not shut down in time: %s\n",

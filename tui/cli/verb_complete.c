@@ -28,11 +28,10 @@ static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	struct conf conf;
-	struct buf out;
+	struct buf out = BUF_INIT(ANSWER_MAX);
 
 	conf_init(&conf);
 	read_quietly(ctx, &conf);
-	buf_init(&out, ANSWER_MAX);
 	complete_words(&out, &conf, (const char *const *)call->args.v,
 	    call->args.n);
 	verb_print(&out);

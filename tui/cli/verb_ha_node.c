@@ -119,12 +119,11 @@ static int
 release(struct node *n)
 {
 	uint32_t cluster = conf_ha_cluster(&n->conf);
-	struct buf changes;
+	struct buf changes = BUF_INIT(CONFEDIT_MAX);
 	int rc;
 
 	if (cluster == CONF_NO_CLUSTER)
 		return 0;
-	buf_init(&changes, CONFEDIT_MAX);
 	verb_ha_switch(&changes, &n->conf.clusters[cluster], false);
 	rc = hanode_save(&n->conf, changes.p, &n->err);
 	buf_free(&changes);

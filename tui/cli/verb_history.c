@@ -99,9 +99,8 @@ none(const struct args *a)
 static void
 put(const struct args *a, const struct ledger_job *v, size_t n)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(REPORT_MAX);
 
-	buf_init(&out, REPORT_MAX);
 	for (size_t i = n; i-- > 0 && a->json;)
 		put_json(&v[i]);
 	if (!a->json && a->filter.key != NULL)

@@ -16,7 +16,7 @@ info_session(struct session *s, const struct verb_call *call)
 	const char *name = call->args.v[0];
 	size_t found, missing;
 	char hint[128];
-	struct buf out;
+	struct buf out = BUF_INIT(REPORT_MAX);
 
 	if (s->reel == NULL)
 		session_await(s, NEED_DEFS);
@@ -27,7 +27,6 @@ info_session(struct session *s, const struct verb_call *call)
 		verb_read_inventory(s, (struct inventory_want){ .parts = WANT_POOLS });
 		prospects_note_now(s->model);
 	}
-	buf_init(&out, REPORT_MAX);
 	found = report_info(json ? NULL : &out, s->model, name);
 	verb_print(&out);
 	missing = session_complain(s);

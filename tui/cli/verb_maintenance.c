@@ -62,9 +62,8 @@ tell(const struct session *s, uint32_t host)
 {
 	const struct host *h = model_host(s->model, host);
 	char date[TEXT_MAX];
-	struct buf out;
+	struct buf out = BUF_INIT(TEXT_BYTES);
 
-	buf_init(&out, TEXT_BYTES);
 	text_date(date, h->kept_ms);
 	maintenance_text(&out, s->model, host, date);
 	verb_print(&out);
@@ -73,9 +72,8 @@ tell(const struct session *s, uint32_t host)
 static void
 tell_who_stays(const struct session *s, uint32_t host)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(TEXT_BYTES);
 
-	buf_init(&out, TEXT_BYTES);
 	maintenance_stay_text(&out, s->model, host);
 	verb_print(&out);
 }

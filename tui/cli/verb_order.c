@@ -31,9 +31,8 @@ explain_choice(const struct action *a, const struct model *m)
 {
 	const struct migrate_target *best;
 	struct migrate_targets t;
-	struct buf out;
+	struct buf out = BUF_INIT(ACTION_WARNINGS_MAX);
 
-	buf_init(&out, ACTION_WARNINGS_MAX);
 	migrate_targets(&t, a, m);
 	best = migrate_best(&t, m);
 	if (best != NULL && !host_kept_empty(model_host(m, best->host)))
@@ -160,12 +159,11 @@ verb_order_plan(struct order *o, const struct verb *v, struct session *s)
 bool
 verb_order_warn(const struct order *o, const struct session *s)
 {
-	struct buf lines;
+	struct buf lines = BUF_INIT(ACTION_WARNINGS_MAX);
 	bool any;
 
 	if (o->built.explains && o->built.preview[0] != '\0')
 		fprintf(stderr, "%s\n", o->built.preview);
-	buf_init(&lines, ACTION_WARNINGS_MAX);
 	order_warnings(&lines, o, s->model);
 	any = lines.len > 0;
 	if (any && o->call != NULL)

@@ -75,7 +75,7 @@ tell_apply(const struct verb_plan *a, const struct replan *r)
 	const struct goal *g = &r->goal;
 	const char **words = x_calloc(2 * g->n + 4, sizeof *words);
 	char names[400];
-	struct buf line;
+	struct buf line = BUF_INIT(BUF_UNLIMITED);
 	size_t n = 0;
 
 	words[n++] = "xendeck";
@@ -85,7 +85,6 @@ tell_apply(const struct verb_plan *a, const struct replan *r)
 		words[n++] = "--confirm-down";
 		words[n++] = g->names[i];
 	}
-	buf_init(&line, BUF_UNLIMITED);
 	quote_argv(&line, words);
 	goal_names(names, sizeof names, g);
 	fprintf(stderr, "xendeck: nothing was done; if %s %s down%s: %s\n", names,
@@ -269,10 +268,9 @@ apply(struct verb_plan *a, const struct verb_call *call)
 	struct session *s = a->s;
 	struct planfile file = { .cluster = NULL };
 	struct err err = { 0 };
-	struct buf text;
+	struct buf text = BUF_INIT(PLANFILE_MAX);
 	int rc;
 
-	buf_init(&text, PLANFILE_MAX);
 	rc = read_text(&text, call->args.v[0]);
 	if (rc == 0 && planfile_read(&file, text.len > 0 ? text.p : "",
 	    text.len, &err) != 0)

@@ -74,13 +74,12 @@ static void
 print_text(const struct replan *r, const struct session *s)
 {
 	char goal[400], sum[400];
-	struct buf out;
+	struct buf out = BUF_INIT(TEXT_MAX);
 
 	goal_text(goal, sizeof goal, &r->goal);
 	reorg_summary(sum, sizeof sum, &r->reorg);
 	printf("%s, cluster %s: %s.\n", goal,
 	    s->conf.clusters[r->cluster].name, sum);
-	buf_init(&out, TEXT_MAX);
 	if (r->reorg.n + r->reorg.nleft > 0)
 		reorg_text(&out, &r->reorg, &r->fleet);
 	reorg_hosts_text(&out, &r->reorg, &r->fleet);
@@ -150,11 +149,10 @@ print_json(const struct replan *r, const struct session *s)
 static int
 write_file(const struct replan *r, const struct session *s, const char *path)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(TEXT_MAX);
 	FILE *f = fopen(path, "w");
 	bool bad = f == NULL;
 
-	buf_init(&out, TEXT_MAX);
 	bad = bad || planfile_write(&out, s->conf.clusters[r->cluster].name,
 	    &r->goal, &r->reorg, &r->fleet) != 0 ||
 	    fwrite(out.p, 1, out.len, f) != out.len;
@@ -210,12 +208,11 @@ static int
 check_cold(const struct verb_plan *a)
 {
 	const struct replan *r = &a->planning.r;
-	struct buf who;
+	struct buf who = BUF_INIT(1024);
 	int rc = 0;
 
 	if (a->planning.cold || !verb_has_option(a->verb, "--cold"))
 		return 0;
-	buf_init(&who, 1024);
 	put_cut_off(&who, r, MOVE_COLD, "started elsewhere");
 	put_cut_off(&who, r, MOVE_STOP, "stay off");
 	if (who.len > 0) {

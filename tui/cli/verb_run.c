@@ -38,9 +38,8 @@ find(const struct conf *conf, const char *name)
 static void
 tell(FILE *to, const struct vmcommand *words)
 {
-	struct buf line;
+	struct buf line = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&line, BUF_UNLIMITED);
 	quote_argv(&line, words->argv);
 	fprintf(to, "%s\n", line.p != NULL ? line.p : "");
 	fflush(to);

@@ -130,7 +130,7 @@ print_graphs(const struct report *r, const struct timeline *t)
 		.selected = STATS_METRICS };
 	char subject[2 * TIMELINE_NAME], period[3 * TEXT_MAX];
 	struct winsize size;
-	struct buf text;
+	struct buf text = BUF_INIT(1 << 20);
 	struct doc d;
 
 	if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 &&
@@ -145,7 +145,6 @@ print_graphs(const struct report *r, const struct timeline *t)
 	chart_put_marks(&d, &c, TIMELINE_MARKS);
 	chart_put_legend(&d);
 	d.c.h = d.y;
-	buf_init(&text, 1 << 20);
 	canvas_dump(&d.c, &text);
 	verb_print(&text);
 	doc_free(&d);

@@ -53,11 +53,10 @@ tell(const struct buf *text)
 static void
 show(struct session *s, struct vncview *v, const struct args *a)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(TEXT_MAX_BYTES);
 
 	printf("127.0.0.1:%d\n", v->vnc->port);
 	fflush(stdout);
-	buf_init(&text, TEXT_MAX_BYTES);
 	vncview_show(v, s->model, !a->no_viewer, &text);
 	buf_puts(&text, "It is open until ^C.\n");
 	tell(&text);

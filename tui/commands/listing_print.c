@@ -60,9 +60,8 @@ print_csv(const struct listing *l, const struct listing_row *r)
 static void
 print_text(const struct listing *l, const struct listing_row *r)
 {
-	struct buf line;
+	struct buf line = BUF_INIT(1 << 16);
 
-	buf_init(&line, 1 << 16);
 	listing_line(&line, l, r);
 	puts(line.p);
 	buf_free(&line);

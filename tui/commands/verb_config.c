@@ -94,7 +94,7 @@ static int
 plan_set(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	struct buf changes;
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	if (call->args.n == 0 || call->args.n % 2 != 0 ||
@@ -102,7 +102,6 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 		return err_set(err, ERR_USAGE,
 		    "expected a key and its value, up to %d times",
 		    WORDS_MAX / 2);
-	buf_init(&changes, BUF_UNLIMITED);
 	for (size_t i = 0; i < call->args.n; i += 2)
 		confedit_add(&changes, call->args.v[i], NULL,
 		    call->args.v[i + 1]);

@@ -19,11 +19,10 @@ static char *
 joined(struct arena *a, const struct verb_call *call, const char *option)
 {
 	const char *value;
-	struct buf all;
+	struct buf all = BUF_INIT(BUF_UNLIMITED);
 	char *text = NULL;
 	size_t i;
 
-	buf_init(&all, BUF_UNLIMITED);
 	for (i = 0; (value = verb_call_value(call, option, i)) != NULL; i++)
 		buf_printf(&all, "%s%s", i > 0 ? "," : "", value);
 	if (i > 0)

@@ -23,12 +23,11 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct vm *vm = verb_call_vm(call, m, err);
-	struct buf listed;
+	struct buf listed = BUF_INIT(TASK_MAX);
 	int rc;
 
 	if (vm == NULL)
 		return -1;
-	buf_init(&listed, TASK_MAX);
 	rc = trash_delete(&out->plan, &listed, vm, m, err);
 	warn(out, "This sets aside, until you purge or undelete it:", &listed);
 	snprintf(out->word, sizeof out->word, "%s", vm->name);
@@ -39,10 +38,9 @@ static int
 plan_undelete(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	struct buf listed;
+	struct buf listed = BUF_INIT(TASK_MAX);
 	int rc = verb_call_count(call, 1, err);
 
-	buf_init(&listed, TASK_MAX);
 	if (rc == 0)
 		rc = trash_recover(&out->plan, &listed,
 		    verb_call_option(call, "--cluster"), call->args.v[0], m,
@@ -57,12 +55,11 @@ plan_purge(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	bool all = verb_call_option(call, "--all") != NULL;
-	struct buf listed;
+	struct buf listed = BUF_INIT(TASK_MAX);
 	int rc;
 
 	if (call->args.n != !all)
 		return err_set(err, ERR_USAGE, "expected one name, or --all");
-	buf_init(&listed, TASK_MAX);
 	rc = trash_purge(&out->plan, &listed,
 	    verb_call_option(call, "--cluster"), all ? NULL : call->args.v[0],
 	    m, err);

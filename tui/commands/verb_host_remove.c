@@ -45,10 +45,9 @@ static int
 remove_entry(struct verb_result *out, const struct host *h,
     const struct model *m, struct err *err)
 {
-	struct buf change;
+	struct buf change = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	buf_init(&change, BUF_UNLIMITED);
 	hostentry_remove(&change, h->name);
 	rc = settings_plan_nodes(out, change.p, h->id, m, err);
 	buf_free(&change);

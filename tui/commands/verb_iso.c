@@ -132,9 +132,8 @@ static void
 add_row(struct listing *out, const struct iso *iso, const struct model *m)
 {
 	const struct vm *user = iso_user(m, iso->name);
-	struct buf hosts;
+	struct buf hosts = BUF_INIT(TASK_MAX);
 
-	buf_init(&hosts, TASK_MAX);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		const struct iso *copy = iso_find(m, i, iso->name, NULL);
 

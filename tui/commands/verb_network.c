@@ -16,7 +16,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 {
 	const char *type = verb_call_option(call, "--type"), *name;
 	char entry[CONFKEY_TEXT];
-	struct buf changes;
+	struct buf changes = BUF_INIT(CONFEDIT_MAX);
 	bool exists;
 	int rc;
 
@@ -34,7 +34,6 @@ plan(struct verb_result *out, const struct verb_call *call,
 		    "Prepare each host with: xendeck host add HOST "
 		    "--forwarding");
 	snprintf(entry, sizeof entry, "network.%s", name);
-	buf_init(&changes, CONFEDIT_MAX);
 	verb_settings_changes(&changes, entry, call);
 	rc = settings_plan(out, changes.p, 0, m, err);
 	buf_free(&changes);

@@ -260,7 +260,7 @@ set_loss(struct protect *p, const char *key, struct conf_replica *rule,
 	const char *given = option(p, "--max-loss");
 	int64_t delay_ms =
 	    model_conf(p->m)->clusters[vm->cluster].fence_delay_ms;
-	struct buf text;
+	struct buf text = BUF_INIT(UNITS_TEXT);
 
 	if (given != NULL && strcasecmp(given, "manual") == 0)
 		rule->max_loss_ms = 0;
@@ -274,7 +274,6 @@ set_loss(struct protect *p, const char *key, struct conf_replica *rule,
 		return err_set(p->err, ERR_USAGE,
 		    "--max-loss: it must exceed the interval plus fence_delay; "
 		    "try auto");
-	buf_init(&text, UNITS_TEXT);
 	units_put_ms(&text, rule->max_loss_ms);
 	if (given != NULL || is_new)
 		confedit_add(&p->changes, key, "max_loss", text.p);

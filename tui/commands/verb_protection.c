@@ -188,10 +188,9 @@ plan(struct verb_result *out, const struct verb_call *call,
 	bool backup = verb_call_flag(call, "--backup"),
 	     replica = verb_call_flag(call, "--replica");
 	struct targets t = { .v = NULL };
-	struct buf changes;
+	struct buf changes = BUF_INIT(CONFEDIT_MAX);
 	int rc = verb_call_targets(&t, &out->plan, call, m, err);
 
-	buf_init(&changes, CONFEDIT_MAX);
 	for (size_t i = 0; rc == 0 && i < t.n; i++) {
 		const struct vm *vm = model_vm(m, t.v[i]);
 

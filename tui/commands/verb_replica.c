@@ -340,7 +340,7 @@ static int
 plan_delete(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	struct buf listed;
+	struct buf listed = BUF_INIT(TASK_MAX);
 	const char *name;
 	uint32_t on;
 
@@ -348,7 +348,6 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	    verb_call_host(&on, verb_call_option(call, "--on"), m, err) != 0)
 		return -1;
 	name = verb_call_stored_vm(call, 0);
-	buf_init(&listed, TASK_MAX);
 	FOR_EACH_HOST (h, m) {
 		const struct conf_replica *rule =
 		    conf_find_replica(model_conf(m), h->cluster, name);

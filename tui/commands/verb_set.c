@@ -170,9 +170,8 @@ static void
 entitle(struct plan *p, const struct verb_call *call, const struct vm *vm)
 {
 	const char *gap = " (";
-	struct buf title;
+	struct buf title = BUF_INIT(OBS_TEXT_MAX);
 
-	buf_init(&title, OBS_TEXT_MAX);
 	buf_printf(&title, "change %s", vm->name);
 	for (const struct verb_option *o = call->verb->options; o->name != NULL;
 	     o++) {

@@ -161,7 +161,7 @@ plan_cluster(struct verb_result *out, const struct verb_call *call,
 	const struct conf *conf = model_conf(m);
 	char entry[CONFKEY_TEXT];
 	uint32_t cluster, host = 0;
-	struct buf changes;
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	if (verb_call_count(call, 1, err) != 0)
@@ -178,7 +178,6 @@ plan_cluster(struct verb_result *out, const struct verb_call *call,
 	    x_asprintf("change the settings of %s", call->args.v[0]);
 	out->harmless = true;
 	snprintf(entry, sizeof entry, "cluster.%s", call->args.v[0]);
-	buf_init(&changes, BUF_UNLIMITED);
 	verb_settings_changes(&changes, entry, call);
 	rc = settings_plan(out, changes.p, host, m, err);
 	buf_free(&changes);
@@ -194,7 +193,7 @@ plan_host(struct verb_result *out, const struct verb_call *call,
 	const struct conf *conf = model_conf(m);
 	uint32_t cluster = CONF_NO_CLUSTER, host;
 	char entry[CONFKEY_TEXT];
-	struct buf changes;
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	bool exists;
 	int rc;
 
@@ -216,7 +215,6 @@ plan_host(struct verb_result *out, const struct verb_call *call,
 	    x_asprintf(exists ? "change the settings of %s" : "add the host %s",
 		call->args.v[0]);
 	out->harmless = exists;
-	buf_init(&changes, BUF_UNLIMITED);
 	if (!exists) {
 		confedit_add(&changes, entry, "name", call->args.v[0]);
 		verb_warn(out,
@@ -237,7 +235,7 @@ plan_store(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	char entry[CONFKEY_TEXT];
-	struct buf changes;
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	bool exists;
 	int rc;
 
@@ -259,7 +257,6 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 		verb_preview(out,
 		    "To use it, run: xendeck protect VM --store main,%s",
 		    call->args.v[0]);
-	buf_init(&changes, BUF_UNLIMITED);
 	verb_settings_changes(&changes, entry, call);
 	rc = settings_plan(out, changes.p, 0, m, err);
 	buf_free(&changes);
@@ -274,10 +271,9 @@ add_agent_options(struct buf *changes, const char *entry,
 {
 	static const char *const named[] = { "--ip", "--username", "--plug" };
 	const char *value;
-	struct buf all;
+	struct buf all = BUF_INIT(BUF_UNLIMITED);
 	int rc = 0;
 
-	buf_init(&all, BUF_UNLIMITED);
 	for (size_t i = 0; i < sizeof named / sizeof *named; i++) {
 		if ((value = verb_call_option(call, named[i])) == NULL)
 			continue;
@@ -303,7 +299,7 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	const struct conf *conf = model_conf(m);
 	bool has_password = call->password[0] != '\0';
 	char entry[CONFKEY_TEXT];
-	struct buf changes;
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	uint32_t host;
 	int rc;
 
@@ -329,7 +325,6 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	    agent, call->args.v[0]);
 	snprintf(entry, sizeof entry, "fence.%s/%zu", call->args.v[0],
 	    conf->hosts[host].nfences + 1);
-	buf_init(&changes, BUF_UNLIMITED);
 	verb_settings_changes(&changes, entry, call);
 	if (has_password)
 		confedit_add(&changes, entry, "password_file",

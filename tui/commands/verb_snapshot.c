@@ -200,7 +200,7 @@ static int
 plan_delete(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	struct buf listed;
+	struct buf listed = BUF_INIT(TASK_MAX);
 	struct disks d;
 	struct task t;
 	int rc = 0;
@@ -208,7 +208,6 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	if (read_call(&d, call, m, err) != 0 ||
 	    check_label(&d, call->args.v[1], m, err) != 0)
 		return -1;
-	buf_init(&listed, TASK_MAX);
 	task_init(&t, &out->plan, model_conf(m), d.host);
 	for (size_t i = 0; rc == 0 && i < d.n; i++) {
 		const struct volume *s =

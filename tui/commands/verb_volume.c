@@ -313,7 +313,7 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	const struct volume *origin;
 	const struct vm *vm;
 	struct target t;
-	struct buf listed;
+	struct buf listed = BUF_INIT(TASK_MAX);
 	struct task task;
 	int rc;
 
@@ -334,7 +334,6 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	vm = origin != NULL ? vmdisk_user(m, origin, NULL) : NULL;
 	if (vm != NULL && pool_on(m, t.pool, vm->host) != NULL)
 		move_to(&t, vm->host);
-	buf_init(&listed, TASK_MAX);
 	rc = begin(&task, out, &t, POOL_ALTERS, err);
 	if (rc == 0)
 		rc = trash_remove(&task, &listed, t.volume, m, err);

@@ -18,10 +18,9 @@
 static bool
 is_harmless(const struct order *o, const struct model *m)
 {
-	struct buf warnings;
+	struct buf warnings = BUF_INIT(ACTION_WARNINGS_MAX);
 	bool warns;
 
-	buf_init(&warnings, ACTION_WARNINGS_MAX);
 	order_warnings(&warnings, o, m);
 	warns = warnings.len > 0 ||
 	    (o->planning != NULL && o->admission.verdict != ADMISSION_FINE);

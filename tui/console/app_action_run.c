@@ -52,10 +52,9 @@ void
 app_action_dry(struct app *a)
 {
 	const struct act *x = &a->ui.act;
-	struct buf text;
+	struct buf text = BUF_INIT(APP_OUTPUT_MAX);
 	char title[300];
 
-	buf_init(&text, APP_OUTPUT_MAX);
 	if (x->order.refusals != NULL)
 		buf_printf(&text, "%s\n\n", x->order.refusals);
 	order_warnings(&text, &x->order, a->model);

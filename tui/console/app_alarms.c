@@ -94,12 +94,11 @@ cmd_alarm_open(struct app *a)
 {
 	const struct alarm *x = selected(a);
 	struct frame f = app_frame(a);
-	struct buf text;
+	struct buf text = BUF_INIT(APP_OUTPUT_MAX);
 	char title[OBS_NAME_MAX + 32];
 
 	if (x == NULL)
 		return;
-	buf_init(&text, APP_OUTPUT_MAX);
 	alarm_explain(&text, x, &f);
 	snprintf(title, sizeof title, "%s: %s", x->name, alarm_word(x->kind));
 	app_output(a, title, &text, true);

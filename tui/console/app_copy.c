@@ -21,9 +21,8 @@ app_copy(struct app *a, enum copy_what what)
 {
 	const struct row *row = app_selected(a);
 	struct frame f = app_frame(a);
-	struct buf text;
+	struct buf text = BUF_INIT(CLIP_MAX);
 
-	buf_init(&text, CLIP_MAX);
 	if (row == NULL || !copy_of(&text, &f, row, what,
 	    app_layout(a).body.w)) {
 		app_say(a, STYLE_WARN, "This row has no %s to copy.",
@@ -40,10 +39,9 @@ app_copy(struct app *a, enum copy_what what)
 static void
 copy_marked(struct app *a)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(CLIP_MAX);
 	size_t n = 0;
 
-	buf_init(&text, CLIP_MAX);
 	FOR_EACH_VM (vm, a->model)
 		if (marks_has(&a->ui.marks, vm->id) &&
 		    buf_printf(&text, "%s%s", n > 0 ? " " : "", vm->name) == 0)
@@ -63,9 +61,8 @@ static void
 copy_text(struct app *a)
 {
 	struct frame f = app_frame(a);
-	struct buf text;
+	struct buf text = BUF_INIT(1 << 24);
 
-	buf_init(&text, 1 << 24);
 	if (!copy_view(&text, &f, app_layer(a), a->w)) {
 		app_say(a, STYLE_WARN, "There is no text here to copy.");
 	} else if (text.len > CLIP_MAX) {

@@ -130,7 +130,7 @@ cmd_def(struct app *a)
 	const struct vm *vm = vm_wanted(a);
 	const struct def *d;
 	char title[400];
-	struct buf out;
+	struct buf out = BUF_INIT(APP_OUTPUT_MAX);
 
 	if (vm == NULL)
 		return;
@@ -142,7 +142,6 @@ cmd_def(struct app *a)
 	}
 	snprintf(title, sizeof title, "Definition of %.100s on %s, %.200s",
 	    vm->name, model_host(a->model, vm->def_host)->name, d->path);
-	buf_init(&out, APP_OUTPUT_MAX);
 	put_text(&out, d);
 	buf_puts(&out, "\n");
 	if (deftext_spread(&out, a->model, vm) > 0)

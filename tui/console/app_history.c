@@ -125,9 +125,8 @@ static void
 show_job(struct app *a, const struct ledger_job *job)
 {
 	char title[200];
-	struct buf out;
+	struct buf out = BUF_INIT(APP_OUTPUT_MAX);
 
-	buf_init(&out, APP_OUTPUT_MAX);
 	report_job(&out, job, a->wall_ms);
 	snprintf(title, sizeof title, "history %s", a->past_filter.key);
 	app_output(a, title, &out, true);

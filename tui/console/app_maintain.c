@@ -141,9 +141,8 @@ void
 app_maintenance_show(struct app *a, uint32_t host)
 {
 	char date[TEXT_MAX], title[200];
-	struct buf out;
+	struct buf out = BUF_INIT(APP_OUTPUT_MAX);
 
-	buf_init(&out, APP_OUTPUT_MAX);
 	text_date(date, model_host(a->model, host)->kept_ms);
 	maintenance_text(&out, a->model, host, date);
 	snprintf(title, sizeof title, "maintenance of %s",
@@ -157,13 +156,12 @@ app_maintenance_supply(struct app *a, struct verb_call *call)
 {
 	struct words typed = call->args;
 	uint32_t host = app_host_meant(a);
-	struct buf reason;
+	struct buf reason = BUF_INIT(LINEEDIT_MAX);
 
 	call->args = (struct words){ .v = NULL };
 	if (typed.n > 0 && host != MODEL_NONE &&
 	    (strcmp(typed.v[0], "on") == 0 || strcmp(typed.v[0], "off") == 0))
 		words_append(&call->args, model_host(a->model, host)->name);
-	buf_init(&reason, LINEEDIT_MAX);
 	for (size_t i = 0; i < typed.n; i++)
 		if (call->args.n < 2)
 			words_append(&call->args, typed.v[i]);

@@ -39,9 +39,8 @@ app_report(struct app *a, const struct verb *v, const char *args)
 void
 app_report_started(struct app *a)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(APP_OUTPUT_MAX);
 
-	buf_init(&text, APP_OUTPUT_MAX);
 	buf_puts(&text, "Running ...");
 	app_output(a, a->report, &text, true);
 	buf_free(&text);
@@ -57,12 +56,11 @@ is_table(const char *text)
 void
 app_report_came(struct app *a, const char *text, size_t n)
 {
-	struct buf clean;
+	struct buf clean = BUF_INIT(APP_OUTPUT_MAX);
 
 	if (a->ui.output_title == NULL ||
 	    strcmp(a->ui.output_title, a->report) != 0)
 		return;
-	buf_init(&clean, APP_OUTPUT_MAX);
 	answer_clean(&clean, text, n);
 	x_replace(&a->ui.output, clean.len > 0 ? clean.p : "No output.");
 	a->ui.output_wraps = !is_table(a->ui.output);

@@ -90,13 +90,12 @@ open_popups(struct app *a)
 {
 	const struct services *all = services_of(a->model);
 	char when[TEXT_MAX];
-	struct buf text;
+	struct buf text = BUF_INIT(APP_OUTPUT_MAX);
 
 	if (a->popups_shown >= all->npopups ||
 	    (ui_context(&a->ui) & (CTX_HOME | CTX_ALARMS | CTX_OUTPUT)) == 0)
 		return;
 	a->popups_shown = all->npopups;
-	buf_init(&text, APP_OUTPUT_MAX);
 	for (size_t back = 1; back <= all->npopups && back <= SERVICES_POPUPS;
 	     back++) {
 		size_t i = (all->npopups - back) % SERVICES_POPUPS;
@@ -184,10 +183,9 @@ static bool
 has_words(const struct listing *t, const struct listing_row *row,
     const char *words)
 {
-	struct buf line;
+	struct buf line = BUF_INIT(APP_OUTPUT_MAX);
 	bool has;
 
-	buf_init(&line, APP_OUTPUT_MAX);
 	listing_line(&line, t, row);
 	buf_printf(&line, " %s", row->heading != NULL ? row->heading : "");
 	has = words_occur(words, line.p);

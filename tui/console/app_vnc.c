@@ -59,9 +59,8 @@ show(struct app *a, struct vncview *v, const struct model *m)
 	bool free = a->ui.time.mode == TIME_NOW &&
 	    (ui_context(&a->ui) & (CTX_HOME | CTX_DETAIL)) != 0;
 	char title[300], key[KEYMAP_NAME];
-	struct buf text;
+	struct buf text = BUF_INIT(TEXT_BYTES);
 
-	buf_init(&text, TEXT_BYTES);
 	vncview_show(v, m, true, &text);
 	keymap_first(key, &a->keys, "vnc");
 	if (v->viewed && !v->vnc->password) {

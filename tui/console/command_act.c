@@ -66,10 +66,9 @@ act(struct app *a, struct verb_act_args *w)
 {
 	struct order o = { .v = NULL };
 	struct err err = { 0 };
-	struct buf notes;
+	struct buf notes = BUF_INIT(APP_OUTPUT_MAX);
 
 	take_argument(a, w);
-	buf_init(&notes, APP_OUTPUT_MAX);
 	if (w->timeout_ms > 0 && !w->hard) {
 		app_say(a, STYLE_WARN, "--timeout is for the shell: the "
 		    "console does not wait, and J shows the progress.");

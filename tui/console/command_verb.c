@@ -108,9 +108,8 @@ static void
 choose_as_line(struct app *a, const struct verb_call *call)
 {
 	const struct verb *v = call->verb;
-	struct buf line;
+	struct buf line = BUF_INIT(1 << 20);
 
-	buf_init(&line, 1 << 20);
 	buf_printf(&line, "%s ", v->name);
 	put_arguments(&line, call);
 	if (line.len >= LINEEDIT_MAX)

@@ -77,14 +77,13 @@ void
 command_info(struct app *a, const char *args)
 {
 	struct row_id id;
-	struct buf out;
+	struct buf out = BUF_INIT(APP_OUTPUT_MAX);
 	char title[200];
 
 	if (args[0] == '\0') {
 		app_say(a, STYLE_WARN, "Missing host or VM name.");
 		return;
 	}
-	buf_init(&out, APP_OUTPUT_MAX);
 	if (report_info(&out, a->model, args) > 0) {
 		snprintf(title, sizeof title, "info %s", args);
 		app_output(a, title, &out, true);
@@ -99,7 +98,7 @@ show_list(struct app *a, bool hosts, const char *text)
 {
 	size_t found;
 	struct filter filter = { 0 };
-	struct buf out;
+	struct buf out = BUF_INIT(APP_OUTPUT_MAX);
 	char title[200];
 
 	filter_set(&filter, text, model_conf(a->model));
@@ -108,7 +107,6 @@ show_list(struct app *a, bool hosts, const char *text)
 		filter_free(&filter);
 		return;
 	}
-	buf_init(&out, APP_OUTPUT_MAX);
 	found = report_list(&out, FORMAT_TEXT,
 	    hosts ? REPORT_HOSTS : REPORT_VMS_WIDE, a->model, filter.query);
 	filter_free(&filter);

@@ -97,9 +97,8 @@ edit(struct console *c)
 	const struct editing_want *want = &c->app.editing;
 	enum editing_result result;
 	struct err say = { 0 };
-	struct buf told;
+	struct buf told = BUF_INIT(2 * DEFS_FILE_MAX);
 
-	buf_init(&told, 2 * DEFS_FILE_MAX);
 	term_leave(c->term);
 	result = editing_run(&c->editing, &told, c->o->model, want, behind, c, &say);
 	term_enter(c->term);
@@ -140,11 +139,10 @@ console_lend(struct console *c, const char *const *words)
 	    "	read -r s\n"
 	    "}\n";
 	const char *argv[WORDS_MAX + 5] = { "/bin/sh", "-c", script, "xendeck" };
-	struct buf line;
+	struct buf line = BUF_INIT(QUOTE_MAX);
 
 	for (size_t i = 0; words[i] != NULL; i++)
 		argv[i + 4] = words[i];
-	buf_init(&line, QUOTE_MAX);
 	quote_argv(&line, words);
 	term_leave(c->term);
 	printf("xendeck: %s\n", line.p != NULL ? line.p : "");

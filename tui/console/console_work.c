@@ -126,10 +126,9 @@ work_out(void *arg, int fd)
 {
 	struct console *c = arg;
 	struct replan *r = &c->app.ui.planning.r;
-	struct buf out;
+	struct buf out = BUF_INIT(PLAN_BYTES);
 
 	replan_solve(r);
-	buf_init(&out, PLAN_BYTES);
 	if (reorg_pack(&out, &r->reorg) == 0)
 		output_write_all(fd, out.p, out.len);
 }

@@ -20,12 +20,11 @@ keep_open(struct keep *k, const char *path, bool writes, struct app *app)
 {
 	struct err e = { 0 };
 	char note[160] = "";
-	struct buf text;
+	struct buf text = BUF_INIT(STATEFILE_MAX);
 	size_t ignored;
 
 	*k = (struct keep){ .path = path, .writes = writes };
 	buf_init(&k->others, UISTATE_OTHERS_MAX);
-	buf_init(&text, STATEFILE_MAX);
 	if (path != NULL && statefile_read(path, &text, &e) != 0) {
 		app_say(app, STYLE_WARN, "%s", e.msg);
 		k->path = NULL;

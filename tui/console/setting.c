@@ -92,9 +92,8 @@ find(const char *name, size_t n)
 static void
 show_all(struct app *a)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(APP_OUTPUT_MAX);
 
-	buf_init(&out, APP_OUTPUT_MAX);
 	for (size_t i = 0; i < SETTINGS; i++) {
 		const struct setting *s = &settings[i];
 

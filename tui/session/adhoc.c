@@ -20,10 +20,9 @@ bool
 adhoc_add_dom0(struct starter *s)
 {
 	struct utsname machine;
-	struct buf caps;
+	struct buf caps = BUF_INIT(STATEFILE_MAX);
 	bool dom0;
 
-	buf_init(&caps, STATEFILE_MAX);
 	statefile_read("/proc/xen/capabilities", &caps, NULL);
 	dom0 = caps.len > 0 && strstr(caps.p, "control_d") != NULL;
 	buf_free(&caps);

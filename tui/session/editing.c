@@ -61,7 +61,7 @@ find_new(struct editing *e, const struct model *m, struct err *say)
 {
 	struct def *d = arena_alloc(&e->mem, sizeof *d);
 	const char *name = e->want.name;
-	struct buf text;
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 	int rc;
 
 	e->vm = (struct vm){ .id = MODEL_NONE, .name = arena_strdup(&e->mem, name),
@@ -69,7 +69,6 @@ find_new(struct editing *e, const struct model *m, struct err *say)
 	if (model_find_vm(m, e->vm.cluster, &e->vm.uuid, name) != NULL)
 		return err_set(say, ERR_REFUSED, "a VM named %s already exists",
 		    name);
-	buf_init(&text, DEFS_FILE_MAX);
 	rc = defedit_path(&text, model_conf(m), e->host, name, say);
 	e->path = arena_strdup(&e->mem, text.p);
 	buf_clear(&text);
@@ -181,10 +180,9 @@ take(struct editing *e, struct buf *told, const struct buf *text,
 {
 	const struct vm *vm = e->was != NULL ? model_vm(m, e->want.vm) : &e->vm;
 	struct arena mem = { NULL };
-	struct buf missed;
+	struct buf missed = BUF_INIT(DEFS_FILE_MAX);
 	struct def d;
 
-	buf_init(&missed, DEFS_FILE_MAX);
 	if (vm == NULL) {
 		err_set(err, ERR_FAILED, "the VM no longer exists");
 	} else if (defedit_take(&d, &mem, m, vm, text->p != NULL ? text->p : "",
@@ -228,7 +226,7 @@ editing_run(struct editing *e, struct buf *told, const struct model *m,
     struct err *say)
 {
 	enum editing_result result = EDITING_ABORTED;
-	struct buf text;
+	struct buf text = BUF_INIT(2 * DEFS_FILE_MAX);
 	bool failed;
 
 	if (e->open && e->job != 0) {
@@ -245,7 +243,6 @@ editing_run(struct editing *e, struct buf *told, const struct model *m,
 	}
 	plan_free(&e->plan);
 	plan_init(&e->plan);
-	buf_init(&text, 2 * DEFS_FILE_MAX);
 	failed = editor_run(&e->editor, turn, arg, say) != 0; /* as by :cq */
 	if (editor_read(&e->editor, &text, failed ? NULL : say) == 0) {
 		if (is_as_it_was(e, &text))

@@ -137,10 +137,9 @@ hanode_keep_reserve(void)
 int
 hanode_save(struct conf *conf, const char *changes, struct err *err)
 {
-	struct buf lines;
+	struct buf lines = BUF_INIT(CONFEDIT_MAX);
 	int rc;
 
-	buf_init(&lines, CONFEDIT_MAX);
 	rc = confwrite_save(conf, conf->stamp, changes, &lines, err);
 	buf_free(&lines);
 	return rc;

@@ -13,13 +13,12 @@ harevision_advice(const struct conf *conf)
 	long revision;
 	char path[PATH_MAX];
 	struct hastate s;
-	struct buf text;
+	struct buf text = BUF_INIT(32);
 
 	if (conf_ha_cluster(conf) == CONF_NO_CLUSTER ||
 	    conf_self(conf) == CONF_NO_HOST || hastate_init(&s, NULL) != 0)
 		return NULL;
 	snprintf(path, sizeof path, "%s/.revision", s.path);
-	buf_init(&text, 32);
 	files_read(&text, path, NULL);
 	revision = text.len > 0 ? strtol(text.p, NULL, 10) : 0;
 	buf_free(&text);

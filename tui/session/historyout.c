@@ -81,9 +81,8 @@ static void
 open_demo(struct historydb *d, const struct conf *conf)
 {
 	const struct simstory story = simstory(conf, loop_wall_ms() / 1000);
-	struct buf lines;
+	struct buf lines = BUF_INIT(1 << 20);
 
-	buf_init(&lines, 1 << 20);
 	simstory_spans(&story, &(struct span_sink){ span_collect, &lines });
 	historywrite_open(d, HISTORYDB_MEMORY);
 	historywrite_lines(d, lines.p, lines.len, HISTORYWRITE_OWN);

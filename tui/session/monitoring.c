@@ -215,10 +215,9 @@ write_metrics(struct monitoring *o)
 {
 	enum { METRICS_MS = 15000 };
 	struct err err;
-	struct buf text;
+	struct buf text = BUF_INIT(METRICS_MAX);
 
 	o->metrics_due = mono_add_ms(loop_now(), METRICS_MS);
-	buf_init(&text, METRICS_MAX);
 	metrics_put(&text, o->s->model, o->alarms);
 	if (statefile_write_as(o->s->conf.metrics_file, &text, 0644, &err) != 0)
 		o->log("warning", err.msg);

@@ -180,10 +180,9 @@ plan_changes(struct verb_result *out, const char *changes, uint32_t host,
 {
 	const struct conf *conf = model_conf(m);
 	struct confdraft d;
-	struct buf lines;
+	struct buf lines = BUF_INIT(CONFEDIT_MAX);
 	int rc = confwrite_draft(&d, conf, conf->stamp, changes, err);
 
-	buf_init(&lines, CONFEDIT_MAX);
 	if (rc == 0 && keeps_nodes)
 		rc = hastack_check_nodes(conf, &d.conf, err);
 	if (rc == 0 && (rc = check_hosts_kept(&d.conf, m, err)) == 0)
@@ -295,11 +294,10 @@ settings_save(struct buf *words, const struct job_effect *e, struct jobs *jobs,
 {
 	const struct request *r = &e->job->steps[e->step].plan.req;
 	char *file = settings_file(&s->conf);
-	struct buf lines;
+	struct buf lines = BUF_INIT(CONFEDIT_MAX);
 	struct err err;
 	int rc;
 
-	buf_init(&lines, CONFEDIT_MAX);
 	if (r->arg2 == NULL || r->body == NULL ||
 	    strcmp(file, r->arg != NULL ? r->arg : "") != 0)
 		rc = err_set(&err, ERR_REFUSED,

@@ -33,11 +33,10 @@ struct upgrade *
 upgrade_new(const char *conf_file)
 {
 	struct upgrade *u = x_calloc(1, sizeof *u);
-	struct buf line;
+	struct buf line = BUF_INIT(COMMAND_MAX);
 
 	u->conf_file = x_strdup(conf_file);
 	u->test = SPAWN_NONE;
-	buf_init(&line, COMMAND_MAX);
 	if (conf_file != NULL && stat("/proc/self/exe", &u->running) == 0 &&
 	    files_read(&line, "/proc/self/cmdline", NULL) == 0)
 		for (size_t at = 0; at < line.len;

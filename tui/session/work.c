@@ -343,11 +343,10 @@ configure(struct work *w, const struct job_effect *e)
 {
 	char id[RUN_ID_MAX + 1];
 	struct run_news n = { .what = RUN_STARTED, .id = id, .host = e->run.host };
-	struct buf words;
+	struct buf words = BUF_INIT(TASK_MAX);
 	int rc;
 
 	snprintf(id, sizeof id, "%s", e->run.id);
-	buf_init(&words, TASK_MAX);
 	rc = settings_save(&words, e, w->jobs, w->s);
 	take_news(w, &n);
 	n.what = RUN_OUTPUT;
@@ -400,11 +399,10 @@ remember_disks(struct work *w)
 	FOR_EACH_HOST (h, m) {
 		const struct notice *was = notice_find(m, NOTICE_DISKS,
 		    h->cluster, h->name);
-		struct buf lines;
+		struct buf lines = BUF_INIT(INVENTORY_MAX);
 
 		if (inv->host_error[h->id] != NULL)
 			continue;
-		buf_init(&lines, INVENTORY_MAX);
 		inventory_put_volumes(&lines, m, h->id);
 		if (strcmp(was != NULL ? was->text : "",
 		    lines.len > 0 ? lines.p : "") != 0)

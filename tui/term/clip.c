@@ -55,11 +55,10 @@ void
 clip_sequence(struct buf *out, const char *text, enum clip_around around)
 {
 	size_t n = strlen(text);
-	struct buf seq;
+	struct buf seq = BUF_INIT(2 * CLIP_MAX);
 
 	if (n > CLIP_MAX)
 		return;
-	buf_init(&seq, 2 * CLIP_MAX);
 	buf_puts(&seq, "\033]52;c;");
 	put_base64(&seq, text, n);
 	buf_puts(&seq, "\a");

@@ -413,11 +413,10 @@ term_key(struct terminal *t, struct mono now)
 void
 term_copy(struct terminal *t, const char *text)
 {
-	struct buf seq;
+	struct buf seq = BUF_INIT(8 * CLIP_MAX);
 
 	if (!t->inside)
 		return;
-	buf_init(&seq, 8 * CLIP_MAX);
 	clip_sequence(&seq, text, clip_around());
 	tty_put(&t->line.tty, seq.p != NULL ? seq.p : "", seq.len);
 	buf_free(&seq);

@@ -56,13 +56,12 @@ act_unplan(struct act *x)
 bool
 act_plan(struct act *x, const struct model *m, const struct probes *probes)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(TEXT_BYTES);
 	bool can;
 
 	if (x->call.verb != NULL)
 		verb_call_order(&x->order, &x->call);
 	can = order_plan(&x->order, m, probes);
-	buf_init(&text, TEXT_BYTES);
 	plan_text(&text, &x->order.plan, model_conf(m));
 	x_replace(&x->commands, text.len > 0 ? text.p : NULL);
 	buf_free(&text);

@@ -124,9 +124,8 @@ put_plan(struct doc *d, const struct act *x, const struct frame *f)
 static void
 put_warnings(struct doc *d, const struct action *a, const struct model *m)
 {
-	struct buf lines;
+	struct buf lines = BUF_INIT(ACTION_WARNINGS_MAX);
 
-	buf_init(&lines, ACTION_WARNINGS_MAX);
 	action_warnings(&lines, a, m);
 	if (lines.len > 0)
 		doc_lines(d, 0, STYLE_ALARM, lines.p);

@@ -112,12 +112,11 @@ put_row(struct buf *out, const struct frame *f, const struct row *row,
 	struct item it = row_item(f, row);
 	struct table_layout t;
 	struct canvas c;
-	struct buf dump;
+	struct buf dump = BUF_INIT(1 << 16);
 
 	table_layout(&t, width, f->ui);
 	canvas_init(&c, width, 1);
 	table_draw_row(&c, canvas_all(&c), &t, &it);
-	buf_init(&dump, 1 << 16);
 	canvas_dump(&c, &dump);
 	if (dump.len > 0)
 		buf_add(out, dump.p, dump.len - 1); /* without its end */

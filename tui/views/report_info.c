@@ -84,12 +84,11 @@ summary_lines(struct buf *out, const struct model *m, const struct vm *vm)
 	first_line(out, "protected", protection_has_gap(m, vm) ? "no" : "yes");
 	for (enum vmsummary_line i = 0; i < VMSUMMARY_LINES; i++) {
 		const char *label = vmsummary_labels[i];
-		struct buf text;
+		struct buf text = BUF_INIT(VMSUMMARY_MAX);
 		char key[32];
 
 		snprintf(key, sizeof key, "%c%s", tolower((unsigned char)label[0]),
 		    label + 1);
-		buf_init(&text, VMSUMMARY_MAX);
 		vmsummary_put(&text, i, "xendeck ", vm, m);
 		if (text.len > 0)
 			line(out, key, "%s", text.p);

@@ -313,12 +313,11 @@ static void
 host_maintenance(struct doc *d, const struct frame *f, const struct host *h)
 {
 	char date[TEXT_MAX];
-	struct buf out;
+	struct buf out = BUF_INIT(MAINTENANCE_BYTES);
 
 	if (!host_kept_empty(h))
 		return;
 	text_date(date, h->kept_ms);
-	buf_init(&out, MAINTENANCE_BYTES);
 	maintenance_text(&out, f->model, h->id, date);
 	doc_title(d, "Maintenance");
 	for (char *s = out.p, *end; s != NULL && *s != '\0'; s = end) {

@@ -215,14 +215,13 @@ differences(struct doc *d, const struct frame *f, const struct vm *vm)
 
 	for (size_t i = 0; i < n && i < SHOWN; i++) {
 		struct def_changes c;
-		struct buf keys;
+		struct buf keys = BUF_INIT(TEXT_MAX);
 
 		if (defpending_lacks(f->model, vm, v[i].host))
 			doc_factf(d, "Outdated", "on %s; it gets the change before the "
 			    "VM starts there", host_name(f, v[i].host));
 		if (v[i].how != DEF_DIFFERS)
 			continue;
-		buf_init(&keys, TEXT_MAX);
 		def_diff(&c, def_of_vm(f->model, vm, MODEL_NONE), v[i].def);
 		for (size_t k = 0; k < c.n; k++)
 			buf_printf(&keys, "%s%s", k > 0 ? ", " : "",

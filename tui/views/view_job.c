@@ -16,9 +16,8 @@ put_command(struct doc *d, const struct frame *f, const struct job_step *s)
 {
 	const struct conf *conf = model_conf(f->model);
 	char *tool = preview_tool(&s->plan.req, conf);
-	struct buf text;
+	struct buf text = BUF_INIT(1 << 16);
 
-	buf_init(&text, 1 << 16);
 	if ((s->state == STEP_FAILED || s->state == STEP_UNKNOWN) &&
 	    !request_runs_task(&s->plan.req) && step_text(&text, &s->plan, conf) == 0)
 		doc_text(d, 2, STYLE_FAINT, text.p);

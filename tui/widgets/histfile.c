@@ -31,9 +31,8 @@ take(const struct buf *text, struct words *history)
 void
 histfile_load(const char *path, struct words *history)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(STATEFILE_MAX);
 
-	buf_init(&text, STATEFILE_MAX);
 	if (path != NULL && statefile_read(path, &text, NULL) == 0)
 		take(&text, history);
 	buf_free(&text);
@@ -44,14 +43,13 @@ histfile_save(const char *path, const struct words *history, size_t n,
     struct err *e)
 {
 	struct words all = { 0 };
-	struct buf text;
+	struct buf text = BUF_INIT(STATEFILE_MAX);
 	int rc;
 
 	histfile_load(path, &all);
 	for (size_t i = n < history->n ? history->n - n : 0; i < history->n;
 	     i++)
 		lineedit_remember(&all, history->v[i], HISTFILE_MAX);
-	buf_init(&text, STATEFILE_MAX);
 	for (size_t i = 0; i < all.n; i++)
 		buf_printf(&text, "%s\n", all.v[i]);
 	rc = statefile_write(path, &text, e);
