@@ -10,13 +10,13 @@
 #include <arpa/inet.h>
 #include <errno.h>
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <xenstore.h>
 
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 
@@ -57,12 +57,9 @@ get(struct dev *d, char *out, size_t size, const char *fmt, ...)
 {
 	char path[256];
 	unsigned len;
-	va_list ap;
 	char *v;
 
-	va_start(ap, fmt);
-	vsnprintf(path, sizeof path, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(path, fmt);
 	out[0] = '\0';
 	v = xs_read(d->xs, XBT_NULL, path, &len);
 	if (v == NULL)

@@ -14,12 +14,12 @@
  * compares the number of the connection first. */
 #include "backends/guest/consremote.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "backends/observe/remote.h"
 #include "backends/os/sudo.h"
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 
@@ -140,12 +140,8 @@ end_as(struct consremote *c, enum vmconsole_end end, const char *fmt, ...)
 static void
 end_as(struct consremote *c, enum vmconsole_end end, const char *fmt, ...)
 {
-	va_list ap;
-
 	c->end = end;
-	va_start(ap, fmt);
-	vsnprintf(c->why, sizeof c->why, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(c->why, fmt);
 }
 
 /* "322|ann@desk:4711|root     pts/1". */

@@ -8,11 +8,11 @@
 #include "backends/sim/simworld.h"
 
 #include <assert.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/prng.h"
 #include "core/xen/diskspec.h"
@@ -32,11 +32,8 @@ void
 simworld_note(struct simworld *w, uint32_t host, const char *fmt, ...)
 {
 	char text[256];
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(text, fmt);
 	w->note(w->note_arg, host, text);
 }
 

@@ -2,12 +2,12 @@
  * of a real Xen 4.17: booting is told anew from what the machine has, and what
  * was done to its domains since is remembered. */
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "backends/sim/simworld.h"
 #include "core/base/answer.h"
+#include "core/base/format.h"
 
 void
 simxen_logf(struct simworld *w, uint32_t host, const char *fmt, ...)
@@ -15,11 +15,8 @@ simxen_logf(struct simworld *w, uint32_t host, const char *fmt, ...)
 	struct simhost *h = &w->hosts[host];
 	int64_t ms = w->now - h->boot;
 	char text[200];
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(text, fmt);
 	if (h->log.max == 0)
 		buf_init(&h->log, ANSWER_MAX);
 	while (h->log.len + sizeof text + 32 > ANSWER_MAX)
@@ -39,11 +36,8 @@ static void
 put(struct buf *out, int ms, const char *fmt, ...)
 {
 	char text[200];
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(text, fmt);
 	buf_printf(out, "(XEN) [%5d.%06d] %s\n", ms / 1000, ms % 1000 * 1000,
 	    text);
 }

@@ -5,18 +5,16 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/format.h"
+
 int
 err_set(struct err *e, enum err_kind kind, const char *fmt, ...)
 {
-	va_list ap;
-
 	if (e == NULL)
 		return -1;
 	e->kind = kind;
 	e->reason = BECAUSE_UNNAMED;
-	va_start(ap, fmt);
-	vsnprintf(e->msg, sizeof e->msg, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(e->msg, fmt);
 	return -1;
 }
 
@@ -24,15 +22,12 @@ int
 err_prefix(struct err *e, const char *fmt, ...)
 {
 	char old[sizeof e->msg];
-	va_list ap;
 	size_t n;
 
 	if (e == NULL)
 		return -1;
 	memcpy(old, e->msg, sizeof old);
-	va_start(ap, fmt);
-	vsnprintf(e->msg, sizeof e->msg, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(e->msg, fmt);
 	n = strlen(e->msg);
 	snprintf(e->msg + n, sizeof e->msg - n, ": %.*s",
 	    (int)(sizeof e->msg - n), old);

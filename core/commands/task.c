@@ -2,10 +2,10 @@
 #include "core/commands/task.h"
 
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/format.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/commands/command_priv.h"
@@ -63,11 +63,8 @@ task_step(struct task *t, enum task_phase phase, enum taskstep_id id,
 {
 	char text[TASK_VALUE];
 	struct task_step *s;
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(text, fmt);
 	s = X_APPEND(t->steps, t->n, t->cap);
 	*s = (struct task_step){ .phase = phase,
 		.id = id,
@@ -193,11 +190,8 @@ task_add(struct plan *p, struct task *t, const char *fmt, ...)
 	size_t first = p->n;
 	bool renames = has_joined(t);
 	struct buf ways = BUF_INIT(UNLIMITED);
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(title, sizeof title, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(title, fmt);
 	STEP_PUT(&t->args, .title = title,
 	    .about = t->vm != NULL ? t->vm : STEP_NAME(vm, t->args.p, vm));
 	if (p->title == NULL)

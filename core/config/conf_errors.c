@@ -2,10 +2,9 @@
  * is no configuration at all must not print a thousand lines. */
 #include "core/config/conf_errors.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
+#include "core/base/format.h"
 #include "core/base/mem.h"
 
 enum { TEXT_MAX = 1024 };
@@ -32,15 +31,12 @@ conf_errors_add(struct conf_errors *e, const char *file, int line,
     const char *fmt, ...)
 {
 	char text[TEXT_MAX];
-	va_list ap;
 
 	if (e->n == CONF_ERRORS_MAX) {
 		e->more++;
 		return;
 	}
-	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(text, fmt);
 	*X_APPEND(e->v, e->n, e->cap) = (struct conf_error){
 		.file = x_strdup(file),
 		.line = line,

@@ -1,10 +1,9 @@
 /* Collects what doctor finds. A fault that many VMs share is listed once. */
 #include "core/doctor/findings.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
 
@@ -72,14 +71,11 @@ findings_check(struct findings *f, bool present, const struct fault *fault,
     const char *subject, const char *fmt, ...)
 {
 	char text[TEXT_BYTES];
-	va_list ap;
 
 	findings_pass(f, fault->topic);
 	if (!present)
 		return false;
-	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(text, fmt);
 	add(f, fault, subject, text);
 	return true;
 }

@@ -1,9 +1,9 @@
 /* What happened, in a ring: the event list of the console, and what a person
  * reads first after a bad night. */
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/format.h"
 #include "core/model/model_priv.h"
 
 void
@@ -11,7 +11,6 @@ model_logf(struct model *m, enum note_level level, uint32_t host, uint32_t vm,
     const char *fmt, ...)
 {
 	struct log_entry *e = &m->log[m->nlogged % MODEL_LOG_LEN];
-	va_list ap;
 
 	m->nlogged++;
 	m->generation++;
@@ -22,9 +21,7 @@ model_logf(struct model *m, enum note_level level, uint32_t host, uint32_t vm,
 		.host = host,
 		.vm = vm,
 	};
-	va_start(ap, fmt);
-	vsnprintf(e->text, sizeof e->text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(e->text, fmt);
 }
 
 const struct log_entry *

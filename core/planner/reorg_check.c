@@ -3,9 +3,9 @@
  * what the plan says of its outcome for reorg_check_end.c. */
 #include "core/planner/reorg_check.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 
+#include "core/base/format.h"
 #include "core/planner/reorg_check_priv.h"
 
 const char *
@@ -56,11 +56,8 @@ static int
 wrong(const struct replay *p, size_t move, const char *fmt, ...)
 {
 	char step[REPLAY_STEP], why[256];
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(why, sizeof why, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(why, fmt);
 	return err_set(p->err, ERR_REFUSED, "the plan's %s %s",
 	    replay_step(step, p, move), why);
 }

@@ -3,11 +3,10 @@
  * kept. Open ends are no mistakes but wait for more to come. Recursion is as
  * deep as parentheses may be. */
 #include <ctype.h>
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/query/query_priv.h"
 
@@ -21,25 +20,17 @@ struct parser {
 void
 query_complain(struct query *q, const char *fmt, ...)
 {
-	va_list ap;
-
 	if (q->problem[0] != '\0')
 		return;
-	va_start(ap, fmt);
-	vsnprintf(q->problem, sizeof q->problem, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(q->problem, fmt);
 }
 
 void
 query_wait(struct query *q, const char *fmt, ...)
 {
-	va_list ap;
-
 	if (q->unfinished[0] != '\0')
 		return;
-	va_start(ap, fmt);
-	vsnprintf(q->unfinished, sizeof q->unfinished, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(q->unfinished, fmt);
 }
 
 /* --- Nodes ----------------------------------------------------------------------- */

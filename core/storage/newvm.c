@@ -1,7 +1,6 @@
 /* A VM that does not exist yet. */
 #include "core/storage/newvm.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -9,6 +8,7 @@
 #include "core/actions/action.h"
 #include "core/actions/connect.h"
 #include "core/actions/defplan.h"
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/commands/probe.h"
@@ -196,11 +196,8 @@ void
 newvm_tell(struct newvm *n, const char *fmt, ...)
 {
 	char line[TASK_VALUE];
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(line, sizeof line, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(line, fmt);
 	buf_printf(&n->told, "%s%s", n->told.len > 0 ? "\n" : "", line);
 }
 

@@ -2,10 +2,10 @@
 #include "tui/commands/listing.h"
 
 #include <ctype.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "tui/term/text.h"
@@ -34,11 +34,8 @@ void
 listing_detail(struct listing *l, const char *fmt, ...)
 {
 	char text[2048];
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(text, fmt);
 	l->rows[l->n - 1].detail = arena_strdup(&l->mem, text);
 }
 

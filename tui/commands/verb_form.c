@@ -1,6 +1,7 @@
 /* What commands use to fill their forms. */
 #include "tui/commands/verb_form.h"
 
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/config/conf_print.h"
 #include "core/config/confkey.h"
@@ -17,27 +18,20 @@ void
 field_choice(struct field_offer *out, const char *value, const char *fmt, ...)
 {
 	struct field_choice *c = out->choices;
-	va_list ap;
 
 	while (c < out->choices + out->n && strcmp(c->value, value) != 0)
 		c++;
 	if (c < out->choices + out->n || out->n == FORM_CHOICES)
 		return;
 	snprintf(c->value, sizeof c->value, "%s", value);
-	va_start(ap, fmt);
-	vsnprintf(c->note, sizeof c->note, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(c->note, fmt);
 	out->n++;
 }
 
 void
 field_initial(struct field_offer *out, const char *fmt, ...)
 {
-	va_list ap;
-
-	va_start(ap, fmt);
-	vsnprintf(out->initial, sizeof out->initial, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(out->initial, fmt);
 }
 
 static void add_line(char *text, size_t size, const char *fmt, va_list ap)

@@ -4,10 +4,9 @@
  * same line of the screen. */
 #include "tui/console/app.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/model/replicaduty.h"
 #include "core/model/vmaddress.h"
@@ -318,11 +317,7 @@ app_draw(const struct app *a, struct canvas *c)
 void
 app_say(struct app *a, enum style style, const char *fmt, ...)
 {
-	va_list ap;
-
-	va_start(ap, fmt);
-	vsnprintf(a->ui.msg, sizeof a->ui.msg, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(a->ui.msg, fmt);
 	a->ui.msg_style = style;
 	a->ui.msg_is_news = false;
 	a->ui.msg_until = mono_add_ms(a->now, MSG_MS);

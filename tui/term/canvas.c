@@ -4,11 +4,10 @@
  * what takes no column hangs on the cell before it or is dropped. */
 #include "tui/term/canvas.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 #include <wchar.h>
 
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 
@@ -361,11 +360,8 @@ canvas_printf(struct canvas *c, int x, int y, int w, unsigned style,
     const char *fmt, ...)
 {
 	char text[1024];
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(text, fmt);
 	return canvas_text(c, x, y, w, style, text);
 }
 

@@ -2,11 +2,11 @@
  * and for grep. */
 #include <ctype.h>
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "core/base/format.h"
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
 #include "core/model/libvirt.h"
@@ -51,11 +51,8 @@ static void
 line(struct buf *out, const char *key, const char *fmt, ...)
 {
 	char text[4096];
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(text, fmt);
 	if (out != NULL) {
 		buf_printf(out, "%-14s %s\n", key, text);
 	} else {

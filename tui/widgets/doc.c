@@ -3,10 +3,9 @@
  * names are read in full. */
 #include "tui/widgets/doc.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
+#include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 
@@ -149,10 +148,7 @@ void
 doc_factf(struct doc *d, const char *label, const char *fmt, ...)
 {
 	char text[1024];
-	va_list ap;
 
-	va_start(ap, fmt);
-	vsnprintf(text, sizeof text, fmt, ap);
-	va_end(ap);
+	FORMAT_ARGS(text, fmt);
 	doc_fact(d, label, STYLE_NORMAL, text);
 }
