@@ -23,6 +23,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 
 enum { SECTOR = 512, PATH_BYTES = 320 };
@@ -102,17 +103,10 @@ compare(const struct device *a, const struct device *b)
 static size_t
 lower_bound(const struct sysfs *s, const struct device *d)
 {
-	size_t low = 0, high = s->n;
+	size_t at;
 
-	while (low < high) {
-		size_t mid = low + (high - low) / 2;
-
-		if (compare(&s->v[mid], d) < 0)
-			low = mid + 1;
-		else
-			high = mid;
-	}
-	return low;
+	BISECT(at, s->n, compare(&s->v[at], d) < 0);
+	return at;
 }
 
 /* "vif-3-0", "vbd-3-51712". */

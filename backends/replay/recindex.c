@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 
 enum {
@@ -167,17 +168,10 @@ recindex_drop(struct recindex *x, int64_t off)
 static size_t
 count_until(const struct recindex *x, struct mono at)
 {
-	size_t low = 0, high = x->nkeys;
+	size_t n;
 
-	while (low < high) {
-		size_t mid = low + (high - low) / 2;
-
-		if (mono_before(at, x->keys[mid].at))
-			high = mid;
-		else
-			low = mid + 1;
-	}
-	return low;
+	BISECT(n, x->nkeys, !mono_before(at, x->keys[n].at));
+	return n;
 }
 
 const struct reckey *

@@ -4,23 +4,17 @@
 #include <string.h>
 
 #include "backends/sim/simworld.h"
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 
 /* Where it is, or belongs. */
 static size_t
 place(const struct simtexts *t, const char *text)
 {
-	size_t lo = 0, hi = t->n;
+	size_t at;
 
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-
-		if (strcmp(t->v[mid], text) < 0)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return lo;
+	BISECT(at, t->n, strcmp(t->v[at], text) < 0);
+	return at;
 }
 
 const char *

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_priv.h"
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 
 /* Hosts answer one by one, all the time: looking at every answer would look
@@ -75,18 +76,11 @@ key_of(const struct alarm *x)
 size_t
 alarms_position(const struct alarms *a, enum alarm_kind kind, uint32_t id)
 {
-	size_t low = 0, high = a->nlive;
+	size_t at;
 
-	while (low < high) {
-		size_t mid = low + (high - low) / 2;
-		const struct alarm *x = a->live[mid];
-
-		if (x->kind < kind || (x->kind == kind && key_of(x) < id))
-			low = mid + 1;
-		else
-			high = mid;
-	}
-	return low;
+	BISECT(at, a->nlive, a->live[at]->kind < kind ||
+	    (a->live[at]->kind == kind && key_of(a->live[at]) < id));
+	return at;
 }
 
 /* Whether a kind of alarm is about VMs follows from the subject itself: no

@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/bisect.h"
+
 static const char special[] = "*?[\\";
 
 static int
@@ -36,22 +38,12 @@ static void
 begin(struct globs_scan *s, const struct globs *g, const char *word,
     const char *wild)
 {
-	size_t low = 0, high = g->n;
-
 	s->in = g;
 	snprintf(s->word, sizeof s->word, "%s", word);
 	s->prefix = strcspn(s->word, wild);
 	s->plain = s->word[s->prefix] == '\0';
 	s->any = strcmp(s->word + s->prefix, "*") == 0;
-	while (low < high) {
-		size_t mid = low + (high - low) / 2;
-
-		if (strncmp(g->v[mid].name, s->word, s->prefix) < 0)
-			low = mid + 1;
-		else
-			high = mid;
-	}
-	s->at = low;
+	BISECT(s->at, g->n, strncmp(g->v[s->at].name, s->word, s->prefix) < 0);
 }
 
 void

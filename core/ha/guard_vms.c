@@ -6,6 +6,7 @@
 
 #include "core/actions/action.h"
 #include "core/actions/repair.h"
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 #include "core/ha/guard_priv.h"
 #include "core/model/current.h"
@@ -18,19 +19,11 @@ enum { PATIENCE_MS = 60000 }; /* an ordinary restart is no alarm */
 struct guard_vm *
 guard_vm_of(struct guard *g, const char *name)
 {
-	size_t at = 0;
+	size_t at;
 
-	for (size_t end = g->nvms; at < end;) {
-		size_t middle = at + (end - at) / 2;
-		int order = strcmp(g->vms[middle].name, name);
-
-		if (order == 0)
-			return &g->vms[middle];
-		if (order < 0)
-			at = middle + 1;
-		else
-			end = middle;
-	}
+	BISECT(at, g->nvms, strcmp(g->vms[at].name, name) < 0);
+	if (at < g->nvms && strcmp(g->vms[at].name, name) == 0)
+		return &g->vms[at];
 	g->vms = x_grow(g->vms, g->nvms, &g->vms_cap, sizeof *g->vms);
 	memmove(&g->vms[at + 1], &g->vms[at],
 	    (g->nvms++ - at) * sizeof *g->vms);

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 
 void
@@ -55,17 +56,10 @@ chronicle_follow(struct chronicle *c, const struct model *m, struct mono at)
 static size_t
 count_until(const struct chronicle *c, struct mono at)
 {
-	size_t low = 0, high = c->n;
+	size_t n;
 
-	while (low < high) {
-		size_t mid = low + (high - low) / 2;
-
-		if (mono_before(at, c->v[mid].at))
-			high = mid;
-		else
-			low = mid + 1;
-	}
-	return low;
+	BISECT(n, c->n, !mono_before(at, c->v[n].at));
+	return n;
 }
 
 const struct chronicle_entry *

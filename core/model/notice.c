@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "core/model/model_priv.h"
@@ -103,16 +104,7 @@ compare(const struct notice *a, const struct notice *b)
 static bool
 search(const struct model *m, const struct notice *n, size_t *at)
 {
-	size_t end = m->nnotices;
-
-	for (*at = 0; *at < end;) {
-		size_t middle = *at + (end - *at) / 2;
-
-		if (compare(&m->notices[middle].notice, n) < 0)
-			*at = middle + 1;
-		else
-			end = middle;
-	}
+	BISECT(*at, m->nnotices, compare(&m->notices[*at].notice, n) < 0);
 	return *at < m->nnotices && compare(&m->notices[*at].notice, n) == 0;
 }
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/base/bisect.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/model/model_priv.h"
@@ -37,17 +38,10 @@ compare(const struct service *s, const struct key *k)
 static size_t
 position(const struct services *all, const struct key *k)
 {
-	size_t low = 0;
+	size_t at;
 
-	for (size_t high = all->n; low < high;) {
-		size_t middle = low + (high - low) / 2;
-
-		if (compare(all->sorted[middle], k) < 0)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
+	BISECT(at, all->n, compare(all->sorted[at], k) < 0);
+	return at;
 }
 
 static bool

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
@@ -32,24 +33,16 @@ obtain(struct sampler *s, enum stats_kind kind, uint32_t cluster,
     const char *name)
 {
 	int64_t series = stats_series(kind, cluster_name(s, cluster), name);
-	size_t low = 0;
+	size_t at;
 
-	for (size_t high = s->n; low < high;) {
-		size_t middle = low + (high - low) / 2;
-
-		if (s->v[middle].series < series)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	if (low == s->n || s->v[low].series != series) {
+	BISECT(at, s->n, s->v[at].series < series);
+	if (at == s->n || s->v[at].series != series) {
 		s->v = x_grow(s->v, s->n, &s->cap, sizeof *s->v);
-		memmove(&s->v[low + 1], &s->v[low],
-		    (s->n++ - low) * sizeof *s->v);
-		s->v[low] = (struct sampled){ series, .host = MODEL_NONE };
+		memmove(&s->v[at + 1], &s->v[at], (s->n++ - at) * sizeof *s->v);
+		s->v[at] = (struct sampled){ series, .host = MODEL_NONE };
 	}
-	s->v[low].minute = s->minute;
-	return &s->v[low];
+	s->v[at].minute = s->minute;
+	return &s->v[at];
 }
 
 static void

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/bisect.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
@@ -408,23 +409,16 @@ defs_equal(const struct defs *a, const struct defs *b)
 const struct def *
 defs_find(const struct defs *d, const struct uuid *uuid, const char *name)
 {
-	size_t low = 0, high;
+	size_t at;
 
 	if (d == NULL)
 		return NULL;
 	for (size_t i = 0; !uuid_is_nil(uuid) && i < d->n; i++)
 		if (uuid_cmp(&d->v[i]->uuid, uuid) == 0)
 			return d->v[i];
-	for (high = d->n; name != NULL && low < high;) {
-		size_t mid = low + (high - low) / 2;
-
-		if (strcmp(d->v[mid]->name, name) < 0)
-			low = mid + 1;
-		else
-			high = mid;
-	}
-	return name != NULL && low < d->n &&
-	    strcmp(d->v[low]->name, name) == 0 ? d->v[low] : NULL;
+	BISECT(at, name != NULL ? d->n : 0, strcmp(d->v[at]->name, name) < 0);
+	return name != NULL && at < d->n &&
+	    strcmp(d->v[at]->name, name) == 0 ? d->v[at] : NULL;
 }
 
 const struct def *

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/bisect.h"
 #include "core/base/utf8.h"
 #include "core/xen/diskspec.h"
 
@@ -65,18 +66,12 @@ const struct setup_fact *
 hostsetup_next(const struct hostsetup *s, const char *kind, const char *key,
     const struct setup_fact *prev)
 {
-	size_t low = prev != NULL ? (size_t)(prev - s->v) + 1 : 0;
+	size_t at = prev != NULL ? (size_t)(prev - s->v) + 1 : 0;
 
-	for (size_t high = s->n; prev == NULL && low < high;) {
-		size_t mid = low + (high - low) / 2;
-
-		if (compare(&s->v[mid], kind, key) < 0)
-			low = mid + 1;
-		else
-			high = mid;
-	}
-	return low < s->n && compare(&s->v[low], kind, key) == 0 ? &s->v[low] :
-								   NULL;
+	if (prev == NULL)
+		BISECT(at, s->n, compare(&s->v[at], kind, key) < 0);
+	return at < s->n && compare(&s->v[at], kind, key) == 0 ? &s->v[at] :
+								 NULL;
 }
 
 const char *

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 #include "tui/table/table.h"
 
@@ -232,19 +233,11 @@ make_host(struct rows *r, const struct model *m, const struct ui *ui,
 static size_t
 first_of(const struct places *p, uint32_t host, uint32_t cluster)
 {
-	size_t lo = 0, hi = p->v != NULL ? p->n : 0;
+	size_t at;
 
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-		const struct place *pl = &p->v[mid];
-
-		if (pl->host < host ||
-		    (pl->host == host && pl->cluster < cluster))
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return lo;
+	BISECT(at, p->v != NULL ? p->n : 0, p->v[at].host < host ||
+	    (p->v[at].host == host && p->v[at].cluster < cluster));
+	return at;
 }
 
 static void
