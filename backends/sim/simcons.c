@@ -56,12 +56,9 @@ self(struct vmconsole *v)
 static struct simdom *
 find_dom(struct simworld *w, uint32_t host, uint32_t domid)
 {
-	struct simhost *h = &w->hosts[host];
+	struct simdom *d = simdom_at(&w->hosts[host], domid);
 
-	for (size_t i = 0; i < h->ndoms; i++)
-		if (h->doms[i].domid == domid && h->doms[i].vm != SIM_NONE)
-			return &h->doms[i];
-	return NULL;
+	return d != NULL && d->vm != SIM_NONE ? d : NULL;
 }
 
 /* --- The guest ------------------------------------------------------------------ */

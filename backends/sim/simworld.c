@@ -150,15 +150,6 @@ reshare(struct simworld *w, struct simhost *h)
 	}
 }
 
-static bool
-is_domid_used(const struct simhost *h, uint32_t domid)
-{
-	for (size_t i = 0; i < h->ndoms; i++)
-		if (h->doms[i].domid == domid)
-			return true;
-	return false;
-}
-
 static uint32_t
 new_domid(struct simhost *h)
 {
@@ -168,7 +159,7 @@ new_domid(struct simhost *h)
 		domid = h->next_domid++;
 		if (h->next_domid > DOMID_LAST)
 			h->next_domid = 1;
-	} while (is_domid_used(h, domid));
+	} while (simdom_at(h, domid) != NULL);
 	return domid;
 }
 

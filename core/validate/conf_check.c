@@ -26,51 +26,28 @@ struct check {
 	struct conf_names sim_hosts, sim_vms;
 };
 
+#define COLLECT(k, names, what, v, n)                                          \
+	do {                                                                   \
+		conf_names_init(&(k)->names, what, n);                         \
+		for (size_t i = 0; i < (n); i++)                               \
+			conf_names_add(&(k)->names, (v)[i].name, (v)[i].file,  \
+			    (v)[i].line);                                      \
+		conf_names_done(&(k)->names, (k)->errs);                       \
+	} while (0)
+
 static void
 collect(struct check *k)
 {
 	const struct conf *c = k->conf;
 
-	conf_names_init(&k->clusters, "cluster", c->nclusters);
-	for (size_t i = 0; i < c->nclusters; i++)
-		conf_names_add(&k->clusters, c->clusters[i].name,
-		    c->clusters[i].file, c->clusters[i].line);
-	conf_names_init(&k->hosts, "host", c->nhosts);
-	for (size_t i = 0; i < c->nhosts; i++)
-		conf_names_add(&k->hosts, c->hosts[i].name, c->hosts[i].file,
-		    c->hosts[i].line);
-	conf_names_init(&k->groups, "group", c->ngroups);
-	for (size_t i = 0; i < c->ngroups; i++)
-		conf_names_add(&k->groups, c->groups[i].name,
-		    c->groups[i].file, c->groups[i].line);
-	conf_names_init(&k->themes, "theme", c->nthemes);
-	for (size_t i = 0; i < c->nthemes; i++)
-		conf_names_add(&k->themes, c->themes[i].name, c->themes[i].file,
-		    c->themes[i].line);
-	conf_names_init(&k->filters, "filter", c->nfilters);
-	for (size_t i = 0; i < c->nfilters; i++)
-		conf_names_add(&k->filters, c->filters[i].name, c->filters[i].file,
-		    c->filters[i].line);
-	conf_names_init(&k->commands, "command", c->ncommands);
-	for (size_t i = 0; i < c->ncommands; i++)
-		conf_names_add(&k->commands, c->commands[i].name,
-		    c->commands[i].file, c->commands[i].line);
-	conf_names_init(&k->sim_hosts, "simulated host", c->sim.nhosts);
-	for (size_t i = 0; i < c->sim.nhosts; i++)
-		conf_names_add(&k->sim_hosts, c->sim.hosts[i].name,
-		    c->sim.hosts[i].file, c->sim.hosts[i].line);
-	conf_names_init(&k->sim_vms, "simulated VM", c->sim.nvms);
-	for (size_t i = 0; i < c->sim.nvms; i++)
-		conf_names_add(&k->sim_vms, c->sim.vms[i].name,
-		    c->sim.vms[i].file, c->sim.vms[i].line);
-	conf_names_done(&k->clusters, k->errs);
-	conf_names_done(&k->hosts, k->errs);
-	conf_names_done(&k->groups, k->errs);
-	conf_names_done(&k->themes, k->errs);
-	conf_names_done(&k->filters, k->errs);
-	conf_names_done(&k->commands, k->errs);
-	conf_names_done(&k->sim_hosts, k->errs);
-	conf_names_done(&k->sim_vms, k->errs);
+	COLLECT(k, clusters, "cluster", c->clusters, c->nclusters);
+	COLLECT(k, hosts, "host", c->hosts, c->nhosts);
+	COLLECT(k, groups, "group", c->groups, c->ngroups);
+	COLLECT(k, themes, "theme", c->themes, c->nthemes);
+	COLLECT(k, filters, "filter", c->filters, c->nfilters);
+	COLLECT(k, commands, "command", c->commands, c->ncommands);
+	COLLECT(k, sim_hosts, "simulated host", c->sim.hosts, c->sim.nhosts);
+	COLLECT(k, sim_vms, "simulated VM", c->sim.vms, c->sim.nvms);
 }
 
 /* Complains when name is given but in no table. */
