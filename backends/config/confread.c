@@ -95,8 +95,7 @@ read_value(struct reader *r, const config_setting_t *x,
 	confvalue_set(&v, s, at, r->errs);
 	if (s->type == CONF_LIST &&
 	    conf_text(s, at) == &r->conf->columns) {
-		x_free(r->conf->columns_file);
-		r->conf->columns_file = x_strdup(v.at.file);
+		x_replace(&r->conf->columns_file, v.at.file);
 		r->conf->columns_line = v.at.line;
 	}
 	buf_free(&words);
@@ -245,8 +244,7 @@ read_map(struct reader *r, enum conf_section_id id, const config_setting_t *x)
 		struct conf_setting value = s[1];
 		void *at = add_item(r, id, place_of(r, e));
 
-		x_free(*conf_text(&s[0], at));
-		*conf_text(&s[0], at) = x_strdup(config_setting_name(e));
+		x_replace(conf_text(&s[0], at), config_setting_name(e));
 		value.name = config_setting_name(e);
 		read_value(r, e, &value, at);
 	}

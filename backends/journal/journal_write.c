@@ -42,10 +42,8 @@ write_step(struct journal *j, const struct job_effect *e)
 	};
 
 	ledger_from_step(&step, s, j->conf);
-	if (e->record == RECORD_INTENT) {
-		x_free(step.command);
-		step.command = x_strdup(e->command);
-	}
+	if (e->record == RECORD_INTENT)
+		x_replace(&step.command, e->command);
 	/* It is in the job's record already. */
 	x_free(step.body);
 	step.body = NULL;

@@ -339,9 +339,8 @@ simhost_save(struct simworld *w, uint32_t host, const char *path, uint32_t vm)
 	struct simhost *h = &w->hosts[host];
 	struct simfile *f = simhost_file(h, path);
 
-	if (f == NULL) {
+	if (f == NULL)
 		f = X_APPEND(h->files, h->nfiles, h->files_cap);
-	}
 	*f = (struct simfile){
 		.path = simworld_text(w, path),
 		.vm = vm,

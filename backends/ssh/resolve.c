@@ -80,8 +80,7 @@ resolve_prepoll(struct resolve *r, struct pollset *ps, struct mono *deadline)
 static void
 take_key_text(struct resolved_key *key, const char *text)
 {
-	x_free(key->text);
-	key->text = x_strdup(text);
+	x_replace(&key->text, text);
 	sshkey_file_free(&key->file);
 	if (sshkey_parse_file(&key->file, text) != 0)
 		key->file.kind = SSHKEY_UNKNOWN;

@@ -29,7 +29,7 @@ void *x_grow(void *v, size_t n, size_t *cap, size_t size);
 
 bool mem_is_zero(const void *data, size_t n);
 
-/* Adds an element to such an array, and gives its address; it is not
+/* Adds an element as x_grow does, and gives its address; it is not
  * initialised. The rest of the statement must use neither v nor n. */
 #define X_APPEND(v, n, cap)                                                    \
 	((v) = x_grow(v, n, &(cap), sizeof *(v)), &(v)[(n)++])

@@ -86,10 +86,9 @@ maintain_vm(struct model *m, uint32_t host, const struct maintenance_record *r)
 			drop_away(m, i);
 		return;
 	}
-	if (i == m->naway) {
+	if (i == m->naway)
 		*X_APPEND(m->away, m->naway, m->away_cap) =
 		    (struct away){ .name = NULL };
-	}
 	x_free(m->away[i].name);
 	a.name = x_strdup(r->vm);
 	m->away[i] = a;

@@ -86,15 +86,6 @@ model_settle_oaths(struct model *m)
 	m->sworn = left;
 }
 
-static bool
-is_on(const struct vm_node *v, uint32_t host)
-{
-	for (size_t i = 0; i < v->vm.ncopies; i++)
-		if (v->vm.copies[i].host == host)
-			return true;
-	return false;
-}
-
 bool
 model_may_swear(const struct model *m, uint32_t host, const char *name,
     int64_t wall_ms)
@@ -106,7 +97,7 @@ model_may_swear(const struct model *m, uint32_t host, const char *name,
 
 	if (h->health == HOST_LIVE || mono_before(sworn, h->last))
 		return false;
-	while (v != NULL && !is_on(v, host))
+	while (v != NULL && vm_copy_on(&v->vm, host) == NULL)
 		v = vmindex_next_by_name(v);
 	return v != NULL;
 }

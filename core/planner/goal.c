@@ -90,16 +90,13 @@ char *
 goal_words(const struct goal *g)
 {
 	struct buf out = BUF_INIT(WORDS_MAX);
-	char *words;
 
 	if (g == NULL)
 		return NULL;
 	buf_puts(&out, goal_infos[g->kind].word);
 	for (size_t i = 0; i < g->n; i++)
 		buf_printf(&out, " %s", g->names[i]);
-	words = x_strdup(out.p);
-	buf_free(&out);
-	return words;
+	return out.p;
 }
 
 /* No host has a blank in its name, but a VM may, and is the only one. */

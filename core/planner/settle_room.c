@@ -71,10 +71,9 @@ settle_keep_attempt(struct attempt *a, const struct seats *s, size_t mark)
 {
 	a->cost = s->cost;
 	a->n = 0;
-	for (size_t i = mark; i < s->nlog; i++) {
+	for (size_t i = mark; i < s->nlog; i++)
 		*X_APPEND(a->v, a->n, a->cap) =
 		    (struct seats_change){ s->log[i].vm, s->at[s->log[i].vm] };
-	}
 }
 
 void

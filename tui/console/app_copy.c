@@ -11,8 +11,7 @@
 static void
 copy(struct app *a, const struct buf *text)
 {
-	x_free(a->clip);
-	a->clip = x_strdup(text->p != NULL ? text->p : "");
+	x_replace(&a->clip, text->p != NULL ? text->p : "");
 	a->fx.copy = a->clip;
 }
 
