@@ -355,9 +355,8 @@ read_backup(const struct simtask *t)
 static int
 add_template(const struct simtask *t)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(TASK_MAX);
 
-	buf_init(&text, TASK_MAX);
 	buf_printf(&text, "%s\t%s\t",
 	    *t->args.image.setup != '\0' ? t->args.image.setup : "cloud-init",
 	    *t->args.image.type != '\0' ? t->args.image.type : "pvh");

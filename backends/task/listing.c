@@ -25,9 +25,8 @@ struct question {
 static void
 print_answer(struct question *q)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 
-	buf_init(&out, TOOL_OUTPUT_MAX);
 	if (q->rc == 0)
 		q->rc = tool_finish(&q->tool, &out, &q->err);
 	for (const char *s = out.len > 0 ? out.p : ""; *s != '\0';
@@ -84,9 +83,8 @@ list_undo_logs(struct taskrun *t)
 		&found) != 0)
 		return;
 	for (size_t i = 0; i < found.gl_pathc; i++) {
-		struct buf text;
+		struct buf text = BUF_INIT(UNDO_MAX);
 
-		buf_init(&text, UNDO_MAX);
 		files_read(&text, found.gl_pathv[i], NULL);
 		printf("\tundo\t%s\t%.*s\n", found.gl_pathv[i],
 		    text.len > 0 ? (int)strcspn(text.p, "\t\n") : 0,

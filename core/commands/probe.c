@@ -278,8 +278,7 @@ add_line(struct probes *p, uint32_t host, const char *s, size_t n,
 	utf8_clean(text, sizeof text, tab2 + 1, (size_t)(end - tab2 - 1));
 	a = find(p, host, (enum probe_ask)ask, arg);
 	if (a == NULL) {
-		p->v = x_grow(p->v, p->n, &p->cap, sizeof *p->v);
-		a = &p->v[p->n++];
+		a = X_APPEND(p->v, p->n, p->cap);
 		*a = (struct probe_answer){ .host = host,
 			.ask = (enum probe_ask)ask, .arg = x_strdup(arg) };
 	}
@@ -323,8 +322,7 @@ probes_time_out(struct probes *p, uint32_t host)
 {
 	if (probes_timed_out(p, host))
 		return;
-	p->slow = x_grow(p->slow, p->nslow, &p->slow_cap, sizeof *p->slow);
-	p->slow[p->nslow++] = host;
+	*X_APPEND(p->slow, p->nslow, p->slow_cap) = host;
 }
 
 void

@@ -147,9 +147,8 @@ change_amount(struct hardware *h, struct amount *a, const struct xlcfg *cfg,
 static bool
 has_room(const struct hardware *h, int64_t kb)
 {
-	for (uint32_t i = 0; i < model_nhosts(h->m); i++) {
-		const struct host *host = model_host(h->m, i);
-		const struct vm_copy *own = vm_copy_on(h->vm, i);
+	FOR_EACH_HOST (host, h->m) {
+		const struct vm_copy *own = vm_copy_on(h->vm, host->id);
 		int64_t left;
 
 		if (host->cluster == h->vm->cluster &&

@@ -399,14 +399,13 @@ devreach_check_complete(const struct model *m, const struct vm *vm,
 
 	if (own == NULL || origin == host || defpending_is(m, vm, host))
 		return 0;
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-		const struct def *other = def_of_vm(m, vm, i);
+	FOR_EACH_HOST (h, m) {
+		const struct def *other = def_of_vm(m, vm, h->id);
 
 		if (other != NULL && h->cluster == vm->cluster &&
 		    h->health == HOST_LIVE &&
-		    (i == origin || vm->ncopies == 0) &&
-		    !defpending_is(m, vm, i) && has_more_disks(other, own))
+		    (h->id == origin || vm->ncopies == 0) &&
+		    !defpending_is(m, vm, h->id) && has_more_disks(other, own))
 			return err_set(err, ERR_REFUSED,
 			    "the definition of %.64s on %.64s lacks a disk "
 			    "that "

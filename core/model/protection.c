@@ -440,16 +440,13 @@ judge_stopped(struct protection *p, const struct model *m, const struct vm *vm)
 	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name) != NULL)
 		note_gap(p, WORDS("start", vm->name),
 		    "it is down after a failure");
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (h->cluster == vm->cluster && !h->seen &&
-		    !conf_is_server(model_conf(m), i) &&
+		    !conf_is_server(model_conf(m), h->id) &&
 		    !notice_host_is_down(m, h))
 			note_gap(p, WORDS("doctor"),
 			    "it may run on %s, which has not answered",
 			    h->name);
-	}
 	if (p->gap[0] == '\0')
 		describe(p, "stopped", "not needed while it is stopped");
 }

@@ -368,9 +368,8 @@ static void
 put_iscsi(struct task *t, const struct model *m, const struct pool *p)
 {
 	const struct host *server = model_host(m, p->server);
-	struct buf line;
+	struct buf line = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&line, BUF_UNLIMITED);
 	buf_printf(&line, "%s\t%s\t%s\t%s\t", p->directory,
 	    strchr(p->declared->location, '/') + 1, server->name,
 	    p->declared->initiators);
@@ -397,10 +396,9 @@ static int
 put_drbd(struct task *t, const struct model *m, const struct pool *p,
     struct err *err)
 {
-	struct buf line;
+	struct buf line = BUF_INIT(BUF_UNLIMITED);
 	size_t n = 0;
 
-	buf_init(&line, BUF_UNLIMITED);
 	buf_printf(&line, "%s\t%s", p->directory, p->declared->location);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (pool_on(m, p, i) != NULL) {
@@ -422,12 +420,11 @@ pool_permit(struct task *t, const struct model *m, const struct pool *p,
     enum pool_change change, struct err *err)
 {
 	bool shared = false;
-	struct buf peers;
+	struct buf peers = BUF_INIT(BUF_UNLIMITED);
 
 	if ((change == POOL_ALTERS || !p->writable_shared) &&
 	    pool_check_users(m, p, err) != 0)
 		return -1;
-	buf_init(&peers, BUF_UNLIMITED);
 	buf_printf(&peers, "%s\t", p->directory);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (pool_on(m, p, i) != NULL) {

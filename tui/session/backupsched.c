@@ -157,9 +157,7 @@ back_up(const struct backupsched_io *io, const char *store, bool listed)
 	    confstore_is_main(store) ?
 		x_strdup("scheduled backups") :
 		x_asprintf("scheduled backups in %s", store));
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m) {
 		if (!wants_backup(io, vm, store))
 			continue;
 		any = true;
@@ -221,9 +219,7 @@ next_to_test(const struct backupsched_io *io)
 	const struct model *m = io->guard.model;
 	const struct vm *next = NULL;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-
+	FOR_EACH_VM (vm, m)
 		if (backup_test_is_due(vm, m) &&
 		    (vm->defined || vm->ncopies > 0) &&
 		    may_act(io, vm->cluster) &&
@@ -234,7 +230,6 @@ next_to_test(const struct backupsched_io *io)
 		    !is_in_use(io->guard.jobs, REQUEST_FOR_BACKUPS,
 			backupstate_stores(m, vm).v[0], vm))
 			next = vm;
-	}
 	return next;
 }
 
@@ -326,13 +321,10 @@ backupsched_give_way(struct backupsched *d, const struct backupsched_io *io)
 	if (own != NULL && count_lost(m, own->steps->plan.req.cluster) > 0)
 		work_cancel(io->work, own->id);
 	begin_plan(&p, x_strdup("end the restore tests that are in the way"));
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
+	FOR_EACH_HOST (h, m)
 		if (h->test != 0 && may_act(io, h->cluster) &&
 		    (count_lost(m, h->cluster) > 0 || hinders_maintenance(h)))
 			restoretest_plan_end(&p, h->test, h, false, m);
-	}
 	apply(io, &p, 0);
 }
 

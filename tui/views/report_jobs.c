@@ -146,10 +146,9 @@ end_of_quotes(const char *s)
 static void
 put_shell(struct buf *out, const char *s)
 {
-	struct buf line;
+	struct buf line = BUF_INIT(REPORT_MAX);
 	char text[512];
 
-	buf_init(&line, REPORT_MAX);
 	while (*s != '\0') {
 		const char *end = *s == '\'' ? end_of_quotes(s) :
 		    s + 1 + strcspn(s + 1, "'");
