@@ -3,9 +3,10 @@
 # and then without. When the power is back, so are the VMs.
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
+# shellcheck source=tests/cluster/lib/blackout.sh
+. "$rig/lib/blackout.sh"
 
 all_off() { not is_on alpha && not is_on beta; }
-vms_are_back() { runs web && runs mail && runs_only db alpha; }
 last_act() { grep -n " $1" "$R/xen/alpha/acts" | tail -n 1 | cut -d : -f 1; } # TEXT
 
 ups_calls() {
@@ -19,21 +20,11 @@ ups_calls() {
 power_returns() {
 	power_on alpha
 	power_on beta
-	must wait_for 300 vms_are_back
-	must wait_slowly 200 is_armed
-	not runs old || fail 'a stopped VM runs'
-	nobody_fenced || fail 'a host was fenced'
+	expect_recovery
 }
 
 conf_more='vms = ( { match = "db"; start_order = 1; }, { match = "mail"; autostart = "no"; } );'
-boot alpha beta
-vm web alpha
-vm mail beta
-vm old beta
-vm db alpha thin
-enable_ha
-protect db
-must deck shutdown old --yes
+set_up_pair
 printf 'last words' | dd of="$R/alpha/vg0/db" conv=notrunc status=none
 
 ups_calls
