@@ -23,31 +23,43 @@ now(void)
 }
 
 static int
+read_notes(struct fence_poll *p, const struct agent *a, struct err *err)
+{
+	struct haprobe_notes notes =
+	    haprobe_notes(a->conf, a->journal, a->host);
+
+	p->held = notes.held;
+	if (notes.distrusted)
+		return err_set(err, ERR_REFUSED,
+		    "the fence device of %s may be that of another host",
+		    a->call->host);
+	return 0;
+}
+
+static int
 take_poll(struct fence_poll *p, struct agent *a, bool with_device,
     struct err *err)
 {
 	const char *gateway = a->call->gateway;
 	int64_t began_ms = tool_now_ms();
-	struct haprobe_notes notes;
+	bool is_pair = a->call->first[0] != '\0';
 	int member;
 
 	*p = (struct fence_poll){ .power = POWER_UNASKED };
 	if (with_device) {
 		p->power = haprobe_power(a->conf, a->host, "quick", &a->report);
 		p->power_ms = tool_now_ms() - began_ms;
+		if (read_notes(p, a, err) != 0)
+			return -1;
 	}
-	notes = haprobe_notes(a->conf, a->journal, a->host);
-	if (notes.distrusted)
-		return err_set(err, ERR_REFUSED,
-		    "the fence device of %s may be that of another "
-		    "host",
-		    a->call->host);
-	p->held = notes.held;
 	p->answers = haprobe_answers(a->conf, a->host);
 	p->isolated = gateway[0] != '\0' && !haprobe_ping(gateway);
-	p->unplugged = p->isolated && haprobe_is_unplugged(gateway);
+	/* Of more hosts, quorum proves that the network works. */
+	p->alone =
+	    is_pair && !p->answers && !haprobe_network_works(a->conf, a->host);
 	member = haprobe_member(a->conf, a->host, err);
 	p->member = member > 0;
+	p->lost = mono_add_ms(now(), -haprobe_membership_age_ms());
 	return member < 0 ? -1 : 0;
 }
 
@@ -58,24 +70,38 @@ explain_block(const struct agent *a, const struct fence_poll *p,
 	err_set(err, ERR_FAILED, "%s", a->report.msg);
 	if (p->power == POWER_OFF)
 		return err_prefix(err, "%s still answers pings", a->call->host);
-	if (p->unplugged)
-		return err_prefix(err, "this host has no link to its switch");
 	if (p->held)
 		return err_prefix(err, "HA is on hold, or read_only is set");
+	if (p->alone && p->power == POWER_ON)
+		return err_set(err, ERR_FAILED,
+		    "nothing answers on the network towards %s, so the switch "
+		    "may be down. "
+		    "If the host hangs, run xendeck failover %s",
+		    a->call->host, a->call->host);
 	return -1;
 }
 
+/* A hold may have begun during the wait for the turn. */
 static int
-cut_power(const struct agent *a, struct err *err)
+cut_power(const struct agent *a, struct fence_poll *p, struct mono by,
+    struct err *err)
 {
-	return haprobe_power(a->conf, a->host, "off", err) == POWER_OFF ? 0 :
-									  -1;
+	if (read_notes(p, a, err) != 0)
+		return -1;
+	if (p->held)
+		return explain_block(a, p, err);
+	if (mono_before(by, MONO_NEVER))
+		p->power =
+		    haprobe_cut(a->conf, a->host, mono_diff_ms(by, now()), err);
+	else
+		p->power = haprobe_power(a->conf, a->host, "off", err);
+	return p->power == POWER_OFF ? 0 : -1;
 }
 
 static int
 fence(struct agent *a, struct fencewait *w, struct err *err)
 {
-	enum fencewait_step step = FENCEWAIT_POLL;
+	enum fencewait_step step = FENCEWAIT_ASK;
 	struct fence_poll p;
 
 	while (take_poll(&p, a, step == FENCEWAIT_ASK, err) == 0) {
@@ -85,7 +111,7 @@ fence(struct agent *a, struct fencewait *w, struct err *err)
 			tool_sleep(FENCEWAIT_PAUSE_MS, NULL);
 			break;
 		case FENCEWAIT_ASK: break;
-		case FENCEWAIT_CUT: return cut_power(a, err);
+		case FENCEWAIT_CUT: return cut_power(a, &p, w->cut_by, err);
 		case FENCEWAIT_IS_OFF: return 0;
 		case FENCEWAIT_IS_MEMBER:
 			return err_set(err, ERR_REFUSED,
@@ -97,23 +123,35 @@ fence(struct agent *a, struct fencewait *w, struct err *err)
 	return -1;
 }
 
+static enum fence_order
+order_of(const struct agent *a)
+{
+	const struct hafence_call *call = a->call;
+
+	if (call->token[0] == '\0')
+		return a->host < conf_self(a->conf) ? FENCE_SECOND :
+						      FENCE_FIRST;
+	if (call->first[0] == '\0')
+		return FENCE_MAJORITY;
+	return strcmp(call->first, call->host) == 0 ? FENCE_SECOND :
+						      FENCE_FIRST;
+}
+
 int
 hafence_off(const struct conf *conf, const char *journal,
     const struct hafence_call *call, struct err *err)
 {
 	struct agent a = { conf, journal, call,
 		.host = conf_find_host(conf, call->host) };
-	struct fencewait w = { .yields = strcmp(call->first, call->host) == 0,
-		.began = now() };
+	struct fencewait w = { .order = order_of(&a), .began = now() };
 	int64_t running_ms;
 
 	if (a.host == CONF_NO_HOST || conf->hosts[a.host].is_self)
 		return err_set(err, ERR_REFUSED,
 		    "%.100s is no peer of this host", call->host);
-	if (call->token[0] == '\0')
-		w.yields = a.host < conf_self(conf);
-	else if (units_parse_ms(&w.token_ms, call->token) != 0 ||
-	    w.token_ms > INT32_MAX)
+	if (call->token[0] != '\0' &&
+	    (units_parse_ms(&w.token_ms, call->token) != 0 ||
+		w.token_ms > INT32_MAX))
 		return err_set(err, ERR_CONF,
 		    "the fence agent has an invalid token; run xendeck ha "
 		    "enable");

@@ -2,8 +2,11 @@
  * one needs no change to the CIB. */
 #include "backends/ha/haprobe.h"
 
+#include <glob.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 
 #include "backends/journal/journal.h"
@@ -16,9 +19,9 @@
 #include "core/safety/safety.h"
 #include "core/validate/conf_fence.h"
 
-extern const char unplugged_sh[];
+extern const char neighbours_sh[];
 
-enum { MEMBERS_MS = 60000, PING_MS = 5000 };
+enum { MEMBERS_MS = 60000, NEIGHBOURS_MS = 30000, PING_MS = 5000 };
 
 int
 haprobe_member(const struct conf *conf, uint32_t host, struct err *err)
@@ -59,6 +62,39 @@ haprobe_token_ms(void)
 	return ms > 0 && ms <= INT32_MAX ? ms : 0;
 }
 
+static int64_t
+ms_of(struct timespec t)
+{
+	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
+}
+
+static int64_t
+wall_ms(void)
+{
+	struct timespec now;
+
+	clock_gettime(CLOCK_REALTIME, &now);
+	return ms_of(now);
+}
+
+/* Corosync stores the ID of each new ring: see memb_state_commit_enter() in its
+ * totemsrp.c. Files of earlier node IDs may remain. */
+int64_t
+haprobe_membership_age_ms(void)
+{
+	int64_t changed_ms = 0;
+	glob_t files = { 0 };
+	struct stat st;
+
+	glob("/var/lib/corosync/ringid_*", 0, NULL, &files);
+	for (size_t i = 0; i < files.gl_pathc; i++)
+		if (stat(files.gl_pathv[i], &st) == 0 &&
+		    ms_of(st.st_mtim) > changed_ms)
+			changed_ms = ms_of(st.st_mtim);
+	globfree(&files);
+	return wall_ms() - changed_ms;
+}
+
 /* With a deadline, ping repeats until the first reply. */
 bool
 haprobe_ping(const char *address)
@@ -69,11 +105,13 @@ haprobe_ping(const char *address)
 }
 
 bool
-haprobe_is_unplugged(const char *address)
+haprobe_network_works(const struct conf *conf, uint32_t host)
 {
-	return tool_run(TOOL_ARGV("sh", "-c", unplugged_sh, "xendeck-unplugged",
-			    address),
-		   NULL, NULL, PING_MS, NULL) == 0;
+	const struct conf_host *h = &conf->hosts[host];
+
+	return tool_run(TOOL_ARGV("sh", "-c", neighbours_sh,
+			    "xendeck-neighbours", h->name, h->address),
+		   NULL, NULL, NEIGHBOURS_MS, NULL) == 0;
 }
 
 bool
@@ -100,9 +138,9 @@ read_power(const char *answer)
 	return POWER_UNKNOWN;
 }
 
-enum fence_power
-haprobe_power(const struct conf *conf, uint32_t host, const char *action,
-    struct err *err)
+static enum fence_power
+run_devices(const struct conf *conf, uint32_t host, const char *action,
+    const char *cut_by, struct err *err)
 {
 	struct command c = { .argv = NULL };
 	enum fence_power power;
@@ -114,6 +152,7 @@ haprobe_power(const struct conf *conf, uint32_t host, const char *action,
 	r.host = host;
 	r.to = conf_self(conf);
 	r.arg = x_strdup(action);
+	r.arg2 = cut_by != NULL ? x_strdup(cut_by) : NULL;
 	buf_init(&out, TOOL_OUTPUT_MAX);
 	buf_puts(&out, "");
 	rc = command_build(&c, conf, &r, err);
@@ -128,6 +167,24 @@ haprobe_power(const struct conf *conf, uint32_t host, const char *action,
 	command_free(&c);
 	request_free(&r);
 	return power;
+}
+
+enum fence_power
+haprobe_power(const struct conf *conf, uint32_t host, const char *action,
+    struct err *err)
+{
+	return run_devices(conf, host, action, NULL, err);
+}
+
+enum fence_power
+haprobe_cut(const struct conf *conf, uint32_t host, int64_t within_ms,
+    struct err *err)
+{
+	char cut_by[24];
+
+	snprintf(cut_by, sizeof cut_by, "%lld",
+	    (long long)(wall_ms() + within_ms) / 1000);
+	return run_devices(conf, host, "cut", cut_by, err);
 }
 
 struct reader {

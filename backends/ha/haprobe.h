@@ -12,16 +12,22 @@
 int haprobe_member(const struct conf *conf, uint32_t host, struct err *err);
 /* The token timeout that Corosync runs with; 0 if that is unknown. */
 int64_t haprobe_token_ms(void);
+/* The time since its membership last changed. If that is unknown, it is the
+ * time since 1970, which hosts with NTP share too. */
+int64_t haprobe_membership_age_ms(void);
 
 bool haprobe_ping(const char *address);
-/* True only if all of this host's cables towards it are known to be down. */
-bool haprobe_is_unplugged(const char *address);
 bool haprobe_answers(const struct conf *conf, uint32_t host);
+/* Whether a third machine answers on a network that leads to it. */
+bool haprobe_network_works(const struct conf *conf, uint32_t host);
 
 /* Runs that action of fence.sh, and returns the state that it prints. Sets err
  * in any case, to the devices' report. */
 enum fence_power haprobe_power(const struct conf *conf, uint32_t host,
     const char *action, struct err *err);
+/* As "off", but no device gets an order after that time. */
+enum fence_power haprobe_cut(const struct conf *conf, uint32_t host,
+    int64_t within_ms, struct err *err);
 
 struct haprobe_notes {
 	bool held;       /* or read_only is set */

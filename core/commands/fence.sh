@@ -1,8 +1,9 @@
 # shellcheck shell=sh
-# Drives fence agents. $1 is off, verify, on, status, quick, test, or tell, which prints the
+# Drives fence agents. $1 is off, verify, on, status, quick, cut, test, or tell, which prints the
 # status as a probe answer. $2 names the peer that this runs on, or is empty.
 # $3 is for fence_sbd.sh: "wait", or "waited" if the host is proven off already,
-# then its slots; or "pacemaker" where that judges the answer.
+# then its slots; or "pacemaker" where that judges the answer. For cut, it is the
+# time, in seconds since 1970, after which no order may be sent.
 # Six arguments follow per device:
 # LEVEL AGENT SECONDS OPTIONS PASSWORD-FILE SECRETS-FILE.
 # Secrets pass only through shell builtins and pipes.
@@ -14,6 +15,7 @@ action=$1 peer=$2 sbd_mode=${3%% *} errors='' powered='' remark='' waited='' slo
 watched=${3#"$sbd_mode"}
 # shellcheck disable=SC2034
 [ "$sbd_mode" != waited ] || waited=yes
+[ "$action" != cut ] || cut_by=$3
 shift 3
 N='
 '
@@ -44,9 +46,15 @@ run_agent() {
 	[ -z "$6" ] || secrets=password=$(head -n 1 "$6" 2>&-) || fail "cannot read $6" || return
 	[ -z "$7" ] || secrets=$secrets$N$(cat "$7" 2>&-) || fail "cannot read $7" || return
 	secrets=$(printf %s "$secrets" | tr -d '\r')
+	limit=$4
+	if [ "$action:$1" = cut:off ]; then
+		left=$((cut_by - $(date +%s)))
+		[ $left -gt 0 ] || fail "$3: this host's turn has ended" || return
+		[ $left -ge "$limit" ] || limit=$left
+	fi
 	# shellcheck disable=SC2086 # one option per word
 	out=$({
-		complaint=$({ printf '%s\n' $5 "$secrets" "action=$1" | timeout -s KILL "$4" "$3" >&3; } 2>&1)
+		complaint=$({ printf '%s\n' $5 "$secrets" "action=$1" | timeout -s KILL "$limit" "$3" >&3; } 2>&1)
 		printf '%s%s %s' "$MARK" $? "$complaint"
 	} 3>&1)
 	complaint=${out##*"$MARK"} answer=${out%"$MARK"*}
@@ -115,13 +123,21 @@ cross_check() {
 	[ "$action:$powered" != off:yes ] || fail 'another device still reports power on'
 }
 
+# All levels at once, so that a dead one uses up no other's time.
+if [ "$action" = cut ]; then
+	errors=$(for n in 1 2 3 4 5 6 7 8 9; do
+		{ level $n off "$@" || printf %s "${errors:+$errors; }"; } &
+	done)
+	errors=${errors%; }
+fi
+
 state=unknown
 if [ "$action" = on ]; then
 	# Outlets come last in the list, and a BMC needs their power.
 	fed_by=0
 	for n in 9 8 7 6 5 4 3 2 1; do level $n on "$@"; done
 	[ -n "$errors" ] || state=on
-elif [ "$action" = quick ]; then
+elif [ "$action" = quick ] || [ "$action" = cut ]; then
 	# A status that ends at the first "on". An outlet answers while its BMC is dead.
 	for n in 9 8 7 6 5 4 3 2 1; do
 		! level $n status "$@" || state=off

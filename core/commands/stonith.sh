@@ -12,13 +12,19 @@ die() {
 	exit 1
 }
 
+fence() { stonith_admin --fence="$node" --timeout=900; }
+
 systemctl -q is-active corosync || exec "$@"
 members=$(timeout 60 crm_node -p) || die 'Pacemaker does not answer yet; see systemctl status pacemaker'
 case "$op $members " in
 off*" $node "*) exec "$@" ;; # Pacemaker's agent spares members
 *" $node "*) die "Corosync still reaches $node, so it is not down. To cut its power, run xendeck failover $node" ;;
 confirm*) stonith_admin --confirm="$node" ;;
-*) stonith_admin --fence="$node" --timeout=900 || die "Pacemaker could not fence $node; see xendeck fence $node" ;;
+off*)
+	# The agent cannot tell a hung host from a dead switch, but an operator can.
+	fence || { "$@" >&2 && fence; } || die "Pacemaker could not fence $node; see xendeck fence $node"
+	;;
+*) fence || die "Pacemaker could not fence $node; see xendeck fence $node. If it hangs, run xendeck failover $node" ;;
 esac
 # With quorum, Pacemaker fences every other absent node before it starts guard.
 corosync-quorumtool -s >/dev/null || corosync-cmapctl -s quorum.cancel_wait_for_all u8 1

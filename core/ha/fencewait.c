@@ -1,17 +1,25 @@
-/* The wait begins when the fence device answers, and not when Corosync loses
- * the host. So it begins after an outage, however long that was, and at the
- * same time on both sides of a split. Any change in the network restarts it. */
+/* The wait lets a fault pass. It begins when the fence device answers, so after
+ * an outage, however long that was. Any change in the network restarts it.
+ *
+ * The turns keep a split pair from cutting each other's power. They count from
+ * the change of membership, which both sides see, and no wait moves them. */
 #include "core/ha/fencewait.h"
 
 enum {
-	LEAST_TURN_MS = 15000,
+	LEAST_TURN_MS = 20000,
 	RETRY_MS = 2000,
-	SLOW_MS = 2000,
-	JITTER_MS = 5000, /* between two answers of a device */
+	QUERIES_MS = 4000, /* what the two queries add to the shortest wait */
+	JITTER_MS = 5000,  /* between two answers of a device */
 };
 
-/* Powers of two, so that the hosts of a pair never get the same sum. */
-enum { TURNS_YIELDING = 1, TURNS_MAY_REJOIN = 2, TURNS_ISOLATED = 4 };
+enum { TURNS_MAY_REJOIN = 2, TURNS_ISOLATED = 3 };
+
+/* The last round of a cycle has long turns, for a slow device. */
+enum { SHORT_ROUNDS = 3, LONG_TURN = 4 };
+
+struct turn {
+	struct mono from, begin_by, cut_by;
+};
 
 int64_t
 fencewait_turn_ms(int64_t token_ms)
@@ -19,49 +27,69 @@ fencewait_turn_ms(int64_t token_ms)
 	return token_ms > LEAST_TURN_MS ? token_ms : LEAST_TURN_MS;
 }
 
-/* Corosync rejoins within about one token: knet needs two pongs, a quarter of
- * that apart, and then the rings merge (corosync.conf(5)). */
-static int64_t
-wait_ms(const struct fencewait *w, const struct fence_poll *p)
-{
-	int turns = 0;
-
-	if (p->answers || w->had_outage)
-		turns += TURNS_MAY_REJOIN;
-	if (p->isolated)
-		turns += TURNS_ISOLATED;
-	if (turns == 0 && w->token_ms == 0)
-		return 0;
-	if (w->yields)
-		turns += TURNS_YIELDING;
-	return w->token_ms + turns * fencewait_turn_ms(w->token_ms);
-}
-
-/* The hosts of a pair have every other turn. A device that answers slowly
- * could move the cut into the peer's turn. */
-static int64_t
-until_own_turn_ms(const struct fencewait *w, const struct fence_poll *p,
-    struct mono now)
+/* That host's first turn in which a cut can still begin at t, or later. The gap
+ * after cut_by lets the power drop, and covers the sides' difference in `lost`.
+ */
+static struct turn
+next_turn(const struct fencewait *w, bool of_first, struct mono t)
 {
 	int64_t turn_ms = fencewait_turn_ms(w->token_ms);
-	int64_t cut_ms = mono_diff_ms(now, w->began) + p->power_ms;
-	int64_t late_ms = (cut_ms - wait_ms(w, p)) % (2 * turn_ms);
+	int64_t cycle_ms = 2 * (SHORT_ROUNDS + LONG_TURN) * turn_ms;
+	struct mono end = mono_add_ms(w->last.lost, w->token_ms + QUERIES_MS);
 
-	if (p->power_ms < SLOW_MS || w->had_outage || late_ms <= turn_ms / 2)
-		return 0;
-	return 2 * turn_ms - late_ms;
+	if (w->order == FENCE_MAJORITY)
+		return (struct turn){ t, MONO_NEVER, MONO_NEVER };
+	end =
+	    mono_add_ms(end, (mono_diff_ms(t, end) / cycle_ms - 1) * cycle_ms);
+	for (int i = 0;; i++) {
+		bool is_long = i / 2 % (SHORT_ROUNDS + 1) == SHORT_ROUNDS;
+		struct turn turn = { .from = end };
+
+		end = mono_add_ms(end, is_long ? LONG_TURN * turn_ms : turn_ms);
+		turn.begin_by = mono_add_ms(end, -turn_ms / 2);
+		turn.cut_by = mono_add_ms(end, -turn_ms * 2 / 5);
+		if ((i % 2 == 0) == of_first && mono_before(t, turn.begin_by))
+			return turn;
+	}
+}
+
+/* Corosync rejoins within about one token: knet needs two pongs, a quarter of
+ * that apart, and then the rings merge (corosync.conf(5)). An isolated host
+ * outwaits its peer, and then leaves it a turn. */
+static struct mono
+end_of_wait(const struct fencewait *w, struct mono now)
+{
+	int64_t turn_ms = fencewait_turn_ms(w->token_ms);
+	struct mono end = mono_add_ms(now, w->token_ms);
+
+	if (w->last.isolated && w->order != FENCE_MAJORITY) {
+		end = mono_add_ms(end, TURNS_ISOLATED * turn_ms);
+		return next_turn(w, w->order != FENCE_FIRST, end).cut_by;
+	}
+	if (w->last.answers || w->had_outage)
+		return mono_add_ms(end, TURNS_MAY_REJOIN * turn_ms);
+	return end;
+}
+
+static enum fencewait_step
+await_turn(struct fencewait *w, struct mono now)
+{
+	struct turn turn = next_turn(w, w->order == FENCE_FIRST, now);
+
+	w->cut_by = turn.cut_by;
+	return mono_reached(turn.from, now) ? FENCEWAIT_CUT : FENCEWAIT_POLL;
 }
 
 static void
 follow_network(struct fencewait *w, const struct fence_poll *p, struct mono now)
 {
 	if (!w->polled || p->answers != w->last.answers ||
-	    p->isolated != w->last.isolated ||
-	    p->unplugged != w->last.unplugged) {
+	    p->isolated != w->last.isolated || p->alone != w->last.alone) {
 		w->counting = w->confirmed = false;
 		w->due = now;
 	}
-	if (p->power == POWER_UNKNOWN || (w->last.isolated && !p->isolated))
+	if (p->power == POWER_UNKNOWN || p->alone ||
+	    (w->last.isolated && !p->isolated))
 		w->had_outage = true;
 	w->last = *p;
 	w->polled = true;
@@ -84,29 +112,23 @@ fencewait_next(struct fencewait *w, const struct fence_poll *p, struct mono now)
 	if (p->member)
 		return FENCEWAIT_IS_MEMBER;
 	follow_network(w, p, now);
-	if (w->confirmed && p->held)
-		return block(w, now);
 	if (w->confirmed)
-		return mono_reached(w->due, now) ? FENCEWAIT_CUT :
-						   FENCEWAIT_POLL;
+		return await_turn(w, now);
 	if (p->power == POWER_UNASKED)
 		return mono_reached(w->due, now) ? FENCEWAIT_ASK :
 						   FENCEWAIT_POLL;
 	if (p->power == POWER_OFF && !p->answers)
 		return FENCEWAIT_IS_OFF;
-	if (p->power != POWER_ON || p->held || p->unplugged)
+	if (p->power != POWER_ON || p->held || p->alone)
 		return block(w, now);
 	/* Agents retry, so a late answer may hide an outage. */
 	if (w->counting && p->power_ms <= w->power_ms + JITTER_MS) {
 		w->confirmed = true;
-		w->due = mono_add_ms(now, until_own_turn_ms(w, p, now));
-		return mono_reached(w->due, now) ? FENCEWAIT_CUT :
-						   FENCEWAIT_POLL;
+		return await_turn(w, now);
 	}
-	if (wait_ms(w, p) == 0)
-		return FENCEWAIT_CUT;
 	w->counting = true;
 	w->power_ms = p->power_ms;
-	w->due = mono_add_ms(now, wait_ms(w, p));
-	return FENCEWAIT_POLL;
+	w->due = end_of_wait(w, now);
+	w->cut_by = MONO_NEVER;
+	return mono_reached(w->due, now) ? FENCEWAIT_CUT : FENCEWAIT_POLL;
 }

@@ -8,7 +8,7 @@
 
 enum {
 	FENCEWAIT_PAUSE_MS = 1000, /* before each FENCEWAIT_POLL */
-	FENCEWAIT_TURNS = 10,      /* no wait is longer than so many turns */
+	FENCEWAIT_TURNS = 13,      /* no wait is longer than so many turns */
 };
 
 enum fence_power { POWER_UNASKED, POWER_UNKNOWN, POWER_ON, POWER_OFF };
@@ -17,11 +17,12 @@ enum fence_power { POWER_UNASKED, POWER_UNKNOWN, POWER_ON, POWER_OFF };
 struct fence_poll {
 	enum fence_power power;
 	int64_t power_ms; /* how long that answer took */
+	bool held;        /* read together with the device */
 	bool answers;     /* the target replies to a ping */
+	bool alone;       /* it does not, nor does anything on its networks */
 	bool isolated;    /* there is a gateway, and it does not reply */
-	bool unplugged;   /* and the cables towards it have no link */
-	bool held;
 	bool member;
+	struct mono lost; /* when Corosync's membership last changed */
 };
 
 enum fencewait_step {
@@ -34,10 +35,13 @@ enum fencewait_step {
 	FENCEWAIT_BLOCKED,
 };
 
+/* Of this host. A majority has no rival, and so takes no turns. */
+enum fence_order { FENCE_MAJORITY, FENCE_FIRST, FENCE_SECOND };
+
 /* Set the first three members, and zero the rest. */
 struct fencewait {
 	int64_t token_ms; /* Corosync's; 0 if the caller has waited already */
-	bool yields;      /* the target has the head start */
+	enum fence_order order;
 	struct mono began;
 
 	struct fence_poll last;
@@ -47,6 +51,7 @@ struct fencewait {
 	bool confirmed;   /* by its second answer */
 	struct mono due;  /* of the next question to the device, or the cut */
 	int64_t power_ms; /* of the answer that began the count */
+	struct mono cut_by; /* for FENCEWAIT_CUT; may be MONO_NEVER */
 };
 
 enum fencewait_step fencewait_next(struct fencewait *w,

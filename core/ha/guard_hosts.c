@@ -190,7 +190,8 @@ why_waiting(const struct guard *g, const struct host *h)
 	if (guard_is_off(g, h))
 		return "it is off; waiting for another host to ping it";
 	if (pacemaker_says(g, h, PACEMAKER_FENCING))
-		return "waiting for Pacemaker to power it off";
+		return "waiting for Pacemaker to power it off; if that fails "
+		       "and it hangs, use xendeck failover";
 	return "it may be booting (boot_grace)";
 }
 

@@ -24,7 +24,7 @@ pair(struct buf *out, const char *id, const char *name, const char *fmt, ...)
 }
 
 /* A fenced host stays off, as that is guard's proof. A pause in the attempts
- * to fence would delay a failover, and undo the head start in a pair. */
+ * to fence would delay a failover. */
 static void
 put_options(struct buf *out, bool active)
 {

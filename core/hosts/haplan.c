@@ -130,13 +130,13 @@ warn_of_network(struct buf *out, const struct hastack *s)
 {
 	if (hastack_second_link(s) == NULL)
 		buf_puts(out,
-		    "The hosts share only one network, so its failure can "
+		    "The hosts share only one network, so a broken cable can "
 		    "power one off.\n");
 	if (s->n == 2 && hastack_gateway(s) == NULL)
-		buf_printf(out,
-		    "No common gateway answers pings, so %s wins a split even "
-		    "without a network.\n",
-		    hastack_host(s, 0)->name);
+		buf_puts(out,
+		    "No common gateway answers pings. A hung host needs "
+		    "xendeck failover, unless a fence device or another "
+		    "machine answers on its network.\n");
 	for (size_t i = 0; i < s->n; i++)
 		if (server_has(&s->nodes[i], "link", "dynamic"))
 			buf_printf(out,

@@ -44,20 +44,35 @@ says err 'still on'
 rm "$tmp/alpha/idle.fence_mock"
 
 round='the switch is down, but the BMC answers'
-bridge=$tmp/alpha/root/sys/class/net/xenbr0
-mkdir -p "$bridge"/lower_{vif1.0,bond0/lower_eth{0,1}}
-echo 1 | tee "$bridge/carrier" >"$bridge/lower_vif1.0/carrier"
-echo 0 | tee "$bridge"/lower_bond0/lower_eth{0,1}/carrier >/dev/null
 agent 1
-says err 'no link to its switch'
-echo 1 >"$bridge/lower_bond0/lower_eth1/carrier"
-! ssh alpha sh -s 192.0.2.254 <backends/ha/unplugged.sh || fail 'one cable of a bond does not count'
-mkdir "$bridge/../ovs-system"
-mv "$bridge"/lower_* "$bridge/../ovs-system"
-! ssh alpha sh -s 192.0.2.254 <backends/ha/unplugged.sh || fail 'a cable of Open vSwitch does not count'
-echo 0 >"$bridge/../ovs-system/lower_bond0/lower_eth1/carrier"
-ssh alpha sh -s 192.0.2.254 <backends/ha/unplugged.sh || fail 'Open vSwitch hides its dead cables'
+says err 'switch may be down.*xendeck failover beta'
+proves() { # MAC
+	echo "192.0.2.7 lladdr $1" >"$tmp/alpha/neighbours"
+	ssh alpha sh -s beta beta <backends/ha/neighbours.sh
+}
+echo '/local/domain/0/backend/vif/9/0/mac = "02:00:00:00:00:0A"' >"$tmp/alpha/xenstore"
+proves 02:00:00:00:00:01 || fail 'a neighbour is no proof'
+for mac in 02:00:00:00:00:0a 00:16:3e:00:00:01; do
+	! proves $mac || fail "the guest $mac is a proof"
+done
+for fault in {fail,idle}.ip; do
+	touch "$tmp/alpha/$fault"
+	! proves 02:00:00:00:00:01 || fail "a proof despite $fault"
+	rm "$tmp/alpha/$fault"
+done
 [ ! -e "$tmp/beta/off" ] || fail 'beta has lost its power'
+
+round='a cut keeps to its turn'
+printf '#!/bin/sh\ngrep -q action=off && exec sleep 3600\nexit 1\n' | install /dev/fd/0 "$bin/fence_hangs"
+cut_within() { # SECONDS
+	ssh alpha "sh -s cut '' $((EPOCHSECONDS + $1)) 1 fence_hangs 3600 '' '' '' \
+	    2 fence_mock 60 'ip=beta password=secret-beta' '' ''" <core/commands/fence.sh >"$tmp/out"
+}
+! cut_within 0 && [ ! -e "$tmp/beta/off" ] || fail 'it cuts after its turn'
+says out 'turn has ended'
+cut_within 10 || fail 'a BMC that hangs holds up the PDU'
+says out 'power is off .*fence_hangs: timed out'
+rm "$tmp/beta/off"
 
 round='the call of the released agent'
 on alpha 0 ha-node fence beta

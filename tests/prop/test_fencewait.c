@@ -4,7 +4,7 @@
 #include "tests/lib/unit.h"
 
 /* All times are seconds since the fault. */
-enum { NEVER = 100000, CUT_S = 5, RESTART_S = 2 };
+enum { NEVER = 100000, CUT_S = 5, RESTART_S = 2, FLAP_S = 4 };
 
 struct world {
 	int token;
@@ -19,7 +19,12 @@ struct world {
 	bool has_bmc_cable; /* which no outage affects */
 	bool is_off;
 	int held_until;
-	int slow[2]; /* that host first waits so long for a dead device */
+	int skew[2];    /* that host's Corosync notices so much later */
+	int query_s[2]; /* that host's query first waits for a dead device */
+	int off_s[2];   /* its order takes so long to reach a device */
+	struct {
+		int peer, gateway;
+	} flaps[2]; /* when that host's pings fail for FLAP_S; 0: never */
 };
 
 static bool
@@ -46,6 +51,18 @@ at(int t)
 	return mono_add_ms(MONO_ZERO, t * INT64_C(1000));
 }
 
+static int
+noticed(const struct world *w)
+{
+	return w->token * 22 / 10;
+}
+
+static bool
+flaps(int from, int t)
+{
+	return from > 0 && t >= from && t < from + FLAP_S;
+}
+
 /* Advances *t by the time that it takes. */
 static struct fence_poll
 take_poll(const struct world *w, int host, bool with_device, int *t)
@@ -56,7 +73,7 @@ take_poll(const struct world *w, int host, bool with_device, int *t)
 	if (with_device && w->has_bmc_cable) {
 		p.power = POWER_ON;
 	} else if (with_device) {
-		*t += w->slow[host];
+		*t += w->query_s[host];
 		while (!is_up(w, *t) && *t < began + w->patience)
 			++*t;
 		p.power = w->is_off ? POWER_OFF : POWER_ON;
@@ -65,28 +82,24 @@ take_poll(const struct world *w, int host, bool with_device, int *t)
 		p.power_ms = (*t - began) * INT64_C(1000);
 		p.held = *t < w->held_until;
 	}
-	p.answers = w->pings && is_up(w, *t);
+	p.answers = w->pings && is_up(w, *t) && !flaps(w->flaps[host].peer, *t);
 	*t += !p.answers;
-	p.isolated =
-	    w->has_gateway && (w->lacks_gateway[host] || !is_up(w, *t));
+	p.isolated = w->has_gateway &&
+	    (w->lacks_gateway[host] || !is_up(w, *t) ||
+		flaps(w->flaps[host].gateway, *t));
 	*t += p.isolated;
-	p.unplugged = p.isolated && w->has_bmc_cable && !is_up(w, *t);
+	p.alone = !p.answers && !is_up(w, *t);
+	p.lost = at(noticed(w) + w->skew[host]);
 	p.member = has_rejoined(w, *t);
 	return p;
 }
 
-static int
-noticed(const struct world *w)
-{
-	return w->token * 22 / 10;
-}
-
 static enum fencewait_step
-run_agent(const struct world *w, int host, int *t)
+run_agent(const struct world *w, int host, int *t, struct mono *cut_by)
 {
-	struct fencewait wait = { w->token * INT64_C(1000), host == 1,
-		.began = at(*t) };
-	enum fencewait_step step = FENCEWAIT_POLL;
+	struct fencewait wait = { w->token * INT64_C(1000),
+		host == 0 ? FENCE_FIRST : FENCE_SECOND, .began = at(*t) };
+	enum fencewait_step step = FENCEWAIT_ASK;
 
 	while (step == FENCEWAIT_POLL || step == FENCEWAIT_ASK) {
 		struct fence_poll p =
@@ -96,6 +109,7 @@ run_agent(const struct world *w, int host, int *t)
 		*t += step == FENCEWAIT_POLL;
 		assert_true(*t < NEVER);
 	}
+	*cut_by = wait.cut_by;
 	return step;
 }
 
@@ -103,16 +117,21 @@ run_agent(const struct world *w, int host, int *t)
 static int
 cuts_at(const struct world *w, int host)
 {
-	int t = noticed(w) + w->late[host];
-	enum fencewait_step step;
+	for (int t = noticed(w) + w->skew[host] + w->late[host];;
+	     t += RESTART_S) {
+		struct mono cut_by;
+		enum fencewait_step step = run_agent(w, host, &t, &cut_by);
+		int arrives = t + w->off_s[host];
 
-	while ((step = run_agent(w, host, &t)) == FENCEWAIT_BLOCKED)
-		t += RESTART_S;
-	if (step != FENCEWAIT_CUT)
-		return NEVER;
-	while (!is_up(w, t))
-		t++;
-	return t + w->slow[host];
+		if (step == FENCEWAIT_BLOCKED)
+			continue;
+		if (step != FENCEWAIT_CUT)
+			return NEVER;
+		for (; mono_before(at(t), cut_by); t++)
+			if (t >= arrives && (w->has_bmc_cable || is_up(w, t)))
+				return t;
+		t += w->query_s[host];
+	}
 }
 
 static void
@@ -160,8 +179,6 @@ check_outage(struct world w)
 			w.outages[1].to = w.outages[1].from + length;
 			expect_no_cut(&w);
 		}
-	w.has_bmc_cable = w.has_gateway;
-	expect_no_cut(&w);
 }
 
 static void
@@ -169,6 +186,21 @@ test_outages_cost_no_power(void **state)
 {
 	(void)state;
 	for_each_outage(check_outage);
+}
+
+static void
+check_outage_with_bmcs(struct world w)
+{
+	w.has_bmc_cable = true;
+	if (w.patience == 1) /* no agent retries here */
+		check_outage(w);
+}
+
+static void
+test_outages_that_spare_the_bmcs_cost_no_power(void **state)
+{
+	(void)state;
+	for_each_outage(check_outage_with_bmcs);
 }
 
 static bool
@@ -194,8 +226,9 @@ check_split(struct world w)
 		held = w;
 		held.held_until = w.outages[0].to;
 		held.outages[0].to = 0;
-		expect(wins(&held, 0) && cuts_at(&held, 0) > held.held_until,
-		    &held);
+		expect(wins(&held, 0) || wins(&held, 1), &held);
+		for (int host = 0; host < 2; host++)
+			expect(cuts_at(&held, host) > held.held_until, &held);
 	}
 }
 
@@ -206,32 +239,59 @@ test_a_split_has_one_winner(void **state)
 	for_each_outage(check_split);
 }
 
+/* Tries all pairs of values for two members of *w. */
+static void
+expect_one_winner(struct world *w, int *a, int *b, int most)
+{
+	for (int bits = 0; bits < 8; bits++) {
+		w->pings = bits & 1;
+		w->skew[0] = bits & 2 ? 3 : 0;
+		w->skew[1] = bits & 4 ? 3 : 0;
+		for (*a = 0; *a <= most; ++*a)
+			for (*b = 0; *b <= most; ++*b)
+				expect(wins(w, 0) || wins(w, 1), w);
+	}
+	*a = *b = 0;
+}
+
 static void
 test_slow_devices_keep_the_turns_apart(void **state)
 {
 	struct world w = { 12, .has_gateway = true, .splits = true };
 
 	(void)state;
-	for (w.slow[0] = 0; w.slow[0] <= 60; w.slow[0]++)
-		for (w.slow[1] = 0; w.slow[1] <= 60; w.slow[1]++)
-			expect(wins(&w, 0) || wins(&w, 1), &w);
+	expect_one_winner(&w, &w.off_s[0], &w.off_s[1], 60);
+	expect_one_winner(&w, &w.query_s[0], &w.query_s[1], 60);
+	expect_one_winner(&w, &w.query_s[0], &w.off_s[1], 60);
+}
+
+static void
+test_one_sided_delays_keep_the_turns_apart(void **state)
+{
+	struct world w = { 12, .has_gateway = true, .splits = true };
+
+	(void)state;
+	expect_one_winner(&w, &w.flaps[0].peer, &w.flaps[1].gateway, 100);
+	expect_one_winner(&w, &w.flaps[0].gateway, &w.flaps[1].peer, 100);
+	expect_one_winner(&w, &w.late[0], &w.late[1], 100);
 }
 
 static void
 test_a_dead_host_is_fenced_soon(void **state)
 {
 	struct world w = { 12, .has_gateway = true, .splits = true };
+	struct mono cut_by;
 	int t = 0;
 
 	(void)state;
-	assert_in_range(cuts_at(&w, 0) - noticed(&w), 12, 16);
-	assert_in_range(cuts_at(&w, 1) - noticed(&w), 27, 31);
+	assert_in_range(cuts_at(&w, 0) - noticed(&w), 16, 18);
+	assert_in_range(cuts_at(&w, 1) - noticed(&w), 36, 38);
 	w.is_off = true;
 	w.held_until = NEVER;
-	assert_int_equal(run_agent(&w, 1, &t), FENCEWAIT_IS_OFF);
+	assert_int_equal(run_agent(&w, 1, &t, &cut_by), FENCEWAIT_IS_OFF);
 	assert_in_range(t, 0, 2);
 	w.pings = true;
-	assert_int_equal(run_agent(&w, 1, &t), FENCEWAIT_BLOCKED);
+	assert_int_equal(run_agent(&w, 1, &t, &cut_by), FENCEWAIT_BLOCKED);
 }
 
 /* A delay here could meet the head start of a peer that is not upgraded. */
@@ -251,8 +311,11 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_outages_cost_no_power),
+		cmocka_unit_test(
+		    test_outages_that_spare_the_bmcs_cost_no_power),
 		cmocka_unit_test(test_a_split_has_one_winner),
 		cmocka_unit_test(test_slow_devices_keep_the_turns_apart),
+		cmocka_unit_test(test_one_sided_delays_keep_the_turns_apart),
 		cmocka_unit_test(test_a_dead_host_is_fenced_soon),
 		cmocka_unit_test(test_an_older_agent_has_waited_already),
 	};

@@ -110,10 +110,12 @@ print_way_out(const struct session *s, const struct host *h)
 	struct err err;
 
 	if (h->health != HOST_LIVE)
-		printf("  %s is unreachable. Power it on, or make sure that it "
-		       "is off and run:\n"
-		       "    xendeck failover %s --confirm-down %s\n",
-		    h->name, h->name, h->name);
+		printf(
+		    "  %s is unreachable. Power it on, or make sure that it "
+		    "is off and run:\n"
+		    "    xendeck failover %s --confirm-down %s\n"
+		    "  If it hangs, this cuts its power: xendeck failover %s\n",
+		    h->name, h->name, h->name, h->name);
 	else if (health_check_space(s->model, h->id, &err) != 0 ||
 	    pacemaker_check_guard(s->model, h->id, &err) != 0)
 		printf("  %s\n", err.msg);

@@ -61,3 +61,11 @@ cable() { # up|down HOST...
 		link_cable "$link" "$@"
 	done
 }
+
+# Isolated ports of a bridge do not reach each other.
+split() { # on|off
+	local host
+	for host in alpha beta; do
+		bridge link set dev "$(port_of $host 0)" isolated "$1" || exit 2
+	done
+}

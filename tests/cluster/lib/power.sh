@@ -61,11 +61,11 @@ is_frozen() { grep -qx 1 "$RIG_CGROUP/$1/cgroup.freeze"; }
 freeze() { echo 1 >"$RIG_CGROUP/$1/cgroup.freeze"; }
 thaw() { echo 0 >"$RIG_CGROUP/$1/cgroup.freeze"; }
 
-# The BMCs share the gateway's address, so a host needs link 0 to reach them.
-start_bmcs() (
+# By default the BMCs share the gateway's address, so a host needs link 0 to reach them.
+start_bmcs() ( # ADDRESS
 	export links post_s
 	cd "$rig/bin" || exit
-	socat "TCP4-LISTEN:623,bind=$gateway,fork" EXEC:./bmc,nofork &
+	socat "TCP4-LISTEN:623,bind=$1,fork" EXEC:./bmc,nofork &
 )
 
 # Runs a command there as root. Until init has changed its root, the command

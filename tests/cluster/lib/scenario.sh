@@ -104,6 +104,20 @@ count_rows() { # HOST 'TABLE [WHERE ...]'
 
 knows_all_hosts() { [ "$(count_rows "$1" heard)" = ${#hosts[@]} ]; } # HOST
 
+wins() { # WINNER LOSER
+	must wait_for 300 not is_on "$2"
+	must wait_for 300 runs_only web "$1"
+	must not grep "switches $1 off" "$R/fences"
+}
+
+# Sets $winner and $loser.
+one_wins() {
+	must wait_for 300 not nobody_fenced
+	winner=alpha loser=beta
+	grep -q 'switches beta off' "$R/fences" || winner=beta loser=alpha
+	wins $winner $loser
+}
+
 # --- Set-up: any failure stops the scenario ---
 
 boot() { # HOST...
@@ -111,7 +125,7 @@ boot() { # HOST...
 	set -e
 	create_layer
 	create_switches
-	start_bmcs
+	start_bmcs "$gateway"
 	install_laptop
 	power_on laptop
 	for host; do
