@@ -138,12 +138,13 @@ size_of() { # PATH FORMAT
 	if is_drbd "$1"; then drbd_size "$1"; elif [ -b "$1" ]; then blockdev --getsize64 "$1"; else file_size "$@"; fi
 }
 
-each_pair() { # COMMAND (PATH SNAPSHOT)...
-	pair_command=$1
-	shift
-	while [ $# -gt 0 ]; do
-		"$pair_command" "$1" "$2"
-		shift 2
+# COMMAND (PATH SNAPSHOT)... The command may call it too, so it stays in $1.
+each_pair() {
+	while [ $# -gt 1 ]; do
+		"$1" "$2" "$3"
+		pair_command=$1
+		shift 3
+		set -- "$pair_command" "$@"
 	done
 }
 prepare_snapshot() { is_mark "$2" || drive_if_needed prepare_snapshot "$1"; }

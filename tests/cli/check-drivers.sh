@@ -303,6 +303,9 @@ zfs_beside_lvm() {
 	is_absent "${pairs[1]}"
 	ok snapshot_all 3 600 20 "${pairs[@]}"
 	says host/calls '^xl unpause'
+	for volume in "${pairs[1]}" "${pairs[3]}"; do ok remove "$volume"; done
+	ok snapshot_all 3 600 20 "${pairs[@]:2}" "${pairs[@]::2}" # ZFS first
+	is_present "${pairs[1]}" $small
 	for volume in "${pairs[1]}" "${pairs[3]}" /dev/vg/boot; do ok remove "$volume"; done
 }
 
