@@ -100,10 +100,12 @@ is_raw() { # PATH
 	case $attached_as in *qcow:* | *qcow2:* | *vhd:* | *qed:*) die "$1 is not raw; add it to the VM's definition" ;; esac
 }
 
+# Not lvs: it cannot tell while the mapping is out of date.
+is_open() { case $(dmsetup info -c --noheadings -o open "$1" 2>/dev/null) in *[1-9]*) ;; *) return 1 ;; esac }
+
 idle() {
 	! is_attached "$1" || die "$1 is in use by a VM"
-	# Not lvs: it cannot tell while the mapping is out of date.
-	case $1 in /dev/*) case $(dmsetup info -c --noheadings -o open "$1" 2>/dev/null) in *[1-9]*) die "$1 is in use" ;; esac ;; esac
+	case $1 in /dev/*) ! is_open "$1" || die "$1 is in use" ;; esac
 }
 
 # PATH [IDENTITY]: removes it, unless it is another volume or has a dependant. Either

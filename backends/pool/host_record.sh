@@ -91,6 +91,7 @@ survey_copy() {
 	[ "${2%/*}" = "$group" ] || listed=$(names "$2")
 	case $2 in /dev/zvol/*) group= ;; *) group=${2%/*} ;; esac
 	echo "$listed"
+	! is_open "$1" || { echo - && return; } # a killed receiver finishes its write
 	for name in $listed; do
 		case $name in "xdrep.$round."*"..${2##*/}") unchanged "$1" "${2%/*}/$name" && return ;; esac
 	done

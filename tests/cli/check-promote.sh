@@ -62,6 +62,17 @@ scribble /dev/beta/replica.db..data 3 1
 fail_over 0
 runs_whole
 
+round='the last write of a killed receiver lands late'
+wrap dmsetup "case \$* in info*replica.db..root) ! rm $tmp/open 2>/dev/null || exec echo 1; if rm $tmp/writing 2>/dev/null; then
+    echo late | dd of=/dev/beta/replica.db..root conv=notrunc status=none; fi ;; esac"
+for state in writing open; do
+	reset
+	touch "$tmp"/{writing,"$state"}
+	fail_over 0
+	[ ! -e "$tmp/writing" ] || fail 'nothing asked whether the copy is open'
+	runs_whole
+done
+
 round='the changes cannot be listed'
 reset
 scribble /dev/beta/replica.db..root 3 1
