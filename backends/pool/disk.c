@@ -20,8 +20,7 @@ enum { PIECE = 256 << 10 };
 struct reader {
 	struct source base;
 	struct tool tool;
-	char letter;
-	uint64_t left; /* bytes of this piece */
+	struct disk_piece piece;
 };
 
 struct writer {
@@ -105,24 +104,24 @@ disk_find_sum(char sum[CKSUM_TEXT], const char *errors, const char *path,
 	    err);
 }
 
-/* Up to n bytes of one piece; 0 at the end. */
-static ssize_t
-unpack(struct reader *r, char *data, size_t n, struct err *err)
+ssize_t
+disk_unpack(struct disk_piece *p, struct tool *from, char *data, size_t n,
+    struct err *err)
 {
 	ssize_t got;
 
-	if (r->left == 0) {
-		if ((got = tool_read(&r->tool, &r->letter, 1, err)) <= 0)
+	if (p->left == 0) {
+		if ((got = tool_read(from, &p->letter, 1, err)) <= 0)
 			return got;
-		r->left = r->letter == 'r' ? UINT64_MAX : PIECE;
+		p->left = p->letter == 'r' ? UINT64_MAX : PIECE;
 	}
-	n = n < r->left ? n : (size_t)r->left;
-	r->left -= n;
-	if (r->letter == 'w' || r->letter == 'r')
-		return tool_read(&r->tool, data, n, err);
-	if (r->letter != 'z')
+	n = n < p->left ? n : (size_t)p->left;
+	p->left -= n;
+	if (p->letter == 'w' || p->letter == 'r')
+		return tool_read(from, data, n, err);
+	if (p->letter != 'z')
 		return err_set(err, ERR_FAILED, "the stream from %s is damaged",
-		    r->tool.name);
+		    from->name);
 	memset(data, 0, n);
 	return (ssize_t)n;
 }
@@ -137,7 +136,8 @@ reader_read(struct source *s, int64_t *offset, void *data, size_t n,
 
 	(void)offset;
 	while (got < n &&
-	    (more = unpack(r, (char *)data + got, n - got, err)) > 0)
+	    (more = disk_unpack(&r->piece, &r->tool, (char *)data + got,
+		 n - got, err)) > 0)
 		got += (size_t)more;
 	return more < 0 ? -1 : (ssize_t)got;
 }

@@ -3,6 +3,7 @@
 
 #include "backends/pool/mover.h"
 #include "backends/step/taskrun.h"
+#include "backends/step/tool.h"
 
 /* Disks as sources and sinks of the mover. Each function that returns one
  * returns NULL and why on failure. */
@@ -29,6 +30,16 @@ int disk_copy_on_host(struct taskrun *t, const struct disk *from,
  * error. -1 unless the reader succeeded. */
 int disk_find_sum(char sum[CKSUM_TEXT], const char *errors, const char *path,
     struct err *err);
+
+/* The place in the packed output of `read`; all zero at its start. */
+struct disk_piece {
+	char letter;
+	uint64_t left; /* bytes */
+};
+
+/* Up to n bytes of one piece; 0 at the end, or -1 and why. */
+ssize_t disk_unpack(struct disk_piece *p, struct tool *from, char *data,
+    size_t n, struct err *err);
 
 /* Raw files on this machine. The sink creates its file, with that size. */
 struct source *disk_file_source(const char *path, struct err *err);
