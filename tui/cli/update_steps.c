@@ -335,14 +335,11 @@ step_report(struct update_step *u)
 	return 0;
 }
 
-static const struct row {
-	const char *name;
-	int (*run)(struct update_step *u);
-} rows[] = {
-	{ "update_empty", step_empty },
-	{ "update_check", step_check },
-	{ "update_return", step_return },
-	{ "update_report", step_report },
+static int (*const functions[TASKSTEPS])(struct update_step *u) = {
+	[TASKSTEP_UPDATE_EMPTY] = step_empty,
+	[TASKSTEP_UPDATE_CHECK] = step_check,
+	[TASKSTEP_UPDATE_RETURN] = step_return,
+	[TASKSTEP_UPDATE_REPORT] = step_report,
 };
 
 static void
@@ -373,7 +370,7 @@ file_has_new_host(struct verb_ctx ctx)
 }
 
 static int
-run(const struct row *row, const struct verb_ctx *ctx,
+run(const struct taskstep *step, const struct verb_ctx *ctx,
     const struct stepargs *args)
 {
 	struct update_step u = { .args = &args->update };
@@ -384,7 +381,7 @@ run(const struct row *row, const struct verb_ctx *ctx,
 
 	if (file_has_new_host(with))
 		with.settings = NULL;
-	rc = verb_session(&with, &u.s, row->run != step_report);
+	rc = verb_session(&with, &u.s, step->id != TASKSTEP_UPDATE_REPORT);
 	if (rc != 0)
 		return rc;
 	host = conf_find_host(&u.s.conf, name);
@@ -396,7 +393,7 @@ run(const struct row *row, const struct verb_ctx *ctx,
 		u.s.timeout_ms = SETTLE_MS / 4;
 		session_await(&u.s, NEED_DEFS);
 		u.host = model_host(u.s.model, host);
-		rc = row->run(&u);
+		rc = functions[step->id](&u);
 	}
 	session_close(&u.s);
 	return rc;
@@ -405,15 +402,14 @@ run(const struct row *row, const struct verb_ctx *ctx,
 int
 update_steps_run(const struct verb_ctx *ctx, char *const *words)
 {
-	const struct row *row = rows, *end = rows + sizeof rows / sizeof *rows;
+	const struct taskstep *step = taskstep_named(words[0]);
+	struct err err;
 	struct arena mem = { NULL };
 	struct stepargs a;
 	struct buf args;
 	int rc;
 
-	while (row < end && strcmp(row->name, words[0]) != 0)
-		row++;
-	if (row == end)
+	if (functions[step->id] == NULL)
 		return -1;
 	/* The job takes the last line of both streams for the result. */
 	setvbuf(stdout, NULL, _IOLBF, 0);
@@ -422,7 +418,8 @@ update_steps_run(const struct verb_ctx *ctx, char *const *words)
 	while (*++words != NULL)
 		buf_printf(&args, "%s\n", *words);
 	a = stepcodec_read(&mem, args.p);
-	rc = run(row, ctx, &a);
+	rc = taskstep_check(step, &a, &err) == 0 ? run(step, ctx, &a) :
+						   verb_fail(&err);
 	arena_free(&mem);
 	buf_free(&args);
 	return rc;
