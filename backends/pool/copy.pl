@@ -127,7 +127,7 @@ sub receive_frames {
 			$_->sync && close $_ or die "cannot flush the copy: $!\n" for splice @open;
 			undef $disk;
 		} elsif ($letter ne "z") {
-			die "the stream is damaged; does the source's login print text?\n";
+			die "the stream is damaged\n";
 		}
 		syswrite STDOUT, $letter or last;
 	}
