@@ -9,6 +9,7 @@
 #include "backends/sim/simdef.h"
 #include "backends/sim/simpool.h"
 #include "backends/sim/simxl.h"
+#include "core/actions/defplan.h"
 #include "core/base/cksum.h"
 #include "core/base/mem.h"
 #include "core/xen/xlcfg.h"
@@ -75,7 +76,7 @@ static void
 write_def(struct simworld *w, struct simproc *p)
 {
 	if (!is_unchanged(&w->hosts[p->host], p)) {
-		simproc_fail(p, 1, "%s has changed since it was read\n",
+		simproc_fail(p, DEFPLAN_EXIT_STALE, "%s has changed since it was read\n",
 		    p->args[4]);
 		return;
 	}

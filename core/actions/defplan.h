@@ -47,4 +47,7 @@ int defplan_edit(struct plan *p, struct buf *told, struct defplan_change *c,
     const char *first, const struct model *m, const struct vm *vm,
     struct err *err);
 
+/* Of REQ_DEF_WRITE, if the file is not what was read. */
+enum { DEFPLAN_EXIT_STALE = 3 };
+
 #endif

@@ -58,6 +58,7 @@ int verb_act_outcome(const struct job *job);
 struct verb_act_end {
 	enum request_op failed; /* REQ_NONE: nothing */
 	size_t step;            /* its index */
+	int status;             /* of its command */
 	char words[2048];       /* of the host, about that */
 };
 

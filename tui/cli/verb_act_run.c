@@ -80,6 +80,7 @@ note_end(struct verb_act_end *end, const struct job *job)
 			continue;
 		end->failed = step->plan.req.op;
 		end->step = i;
+		end->status = step->status;
 		snprintf(end->words, sizeof end->words, "%s",
 		    step->words != NULL ? step->words : "");
 		return;

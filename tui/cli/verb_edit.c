@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/actions/defplan.h"
 #include "core/base/mem.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
@@ -52,9 +53,7 @@ turn(void *arg)
 static bool
 is_stale(const struct verb_act_end *end)
 {
-	return end->failed == REQ_DEF_WRITE &&
-	    (strstr(end->words, "has changed since it was read") != NULL ||
-	    strstr(end->words, "is not there any more") != NULL);
+	return end->failed == REQ_DEF_WRITE && end->status == DEFPLAN_EXIT_STALE;
 }
 
 /* All of what xl said: it names the line. */

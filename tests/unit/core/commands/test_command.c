@@ -14,6 +14,7 @@
 
 #include <cmocka.h>
 
+#include "core/actions/defplan.h"
 #include "core/base/cksum.h"
 #include "core/commands/command.h"
 #include "core/base/mem.h"
@@ -492,14 +493,14 @@ test_write_guarded(void **state)
 	char sum[CKSUM_TEXT];
 
 	assert_int_equal(run_guarded(s, REQ_DEF_WRITE, path, "one\n",
-	    "1 2"), 1); /* it is gone */
+	    "1 2"), DEFPLAN_EXIT_STALE); /* it is gone */
 	assert_int_equal(run_guarded(s, REQ_DEF_WRITE, path, "one\n", "-"),
 	    0);
 	assert_int_equal(run_guarded(s, REQ_DEF_WRITE, path, "two\n", "-"),
-	    1);
+	    DEFPLAN_EXIT_STALE);
 	cksum_text(sum, "two\n", 4);
 	assert_int_equal(run_guarded(s, REQ_DEF_WRITE, path, "two\n", sum),
-	    1);
+	    DEFPLAN_EXIT_STALE);
 	check_file(s, "a.cfg", "one\n");
 	cksum_text(sum, "one\n", 4);
 	assert_int_equal(run_guarded(s, REQ_DEF_WRITE, path, "two\n", sum),
