@@ -3,18 +3,15 @@
  * prune deletes them. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "backends/backup/backup_changes.h"
 #include "backends/backup/backup_host.h"
-#include "backends/backup/backups.h"
 #include "backends/backup/catalog.h"
 #include "backends/backup/manifest.h"
 #include "backends/pool/hostcall.h"
-#include "backends/pool/snapshots.h"
 
 struct archive_sink {
 	struct sink sink;

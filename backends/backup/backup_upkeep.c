@@ -8,7 +8,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "backends/backup/backups.h"
 #include "backends/backup/manifest.h"
 #include "backends/backup/repository.h"
 #include "backends/os/argvcopy.h"

@@ -14,7 +14,6 @@
 #include "backends/pool/guests.h"
 #include "backends/pool/volume.h"
 #include "core/base/units.h"
-#include "core/model/restoretest_vm.h"
 #include "core/pools/marks.h"
 #include "core/xen/progress.h"
 

@@ -12,7 +12,6 @@
 #include "backends/guestedit/guestfs_driver.h"
 #include "backends/guestedit/guestmount.h"
 #include "backends/step/files.h"
-#include "backends/step/tool.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 

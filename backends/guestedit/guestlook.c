@@ -3,8 +3,6 @@
  * BIOS: Debian ships no UEFI firmware that runs under Xen. */
 #include "backends/guestedit/guestlook.h"
 
-#include <string.h>
-
 #include "backends/guestedit/guestboot.h"
 #include "backends/guestedit/guestinitrd.h"
 #include "backends/step/tool.h"

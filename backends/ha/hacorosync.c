@@ -7,7 +7,6 @@
 #include "backends/config/confwrite.h"
 #include "backends/hosts/servercall.h"
 #include "backends/step/tool.h"
-#include "core/commands/task.h"
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"
 #include "core/hosts/hostentry.h"

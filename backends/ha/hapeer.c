@@ -2,7 +2,6 @@
  * request begins with its operation, and an answer with an error or NULL. */
 #include "backends/ha/hapeer.h"
 
-#include <stdio.h>
 #include <unistd.h>
 
 #include "backends/ha/hahistory_wire.h"

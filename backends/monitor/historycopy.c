@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <time.h>
 
-#include "backends/monitor/statsread.h"
 #include "core/base/globs.h"
 
 enum { BATCH_BYTES = 1 << 18, SPANS = 0 };

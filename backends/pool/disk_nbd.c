@@ -5,7 +5,6 @@
 
 #include <fcntl.h>
 #include <libnbd.h>
-#include <string.h>
 
 #include "backends/os/library.h"
 #include "backends/pool/hostcall.h"

@@ -7,7 +7,6 @@
 
 #include "backends/replica/record.h"
 #include "backends/replica/replica.h"
-#include "core/commands/task.h"
 
 /* What the landing needs of the source's record, as that host may be down then.
  * These lines come first, so they count. */

@@ -3,7 +3,6 @@
  * last changes are sent then. If this process dies, the relay lets the guest
  * resume.
  */
-#include <inttypes.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,6 @@
 /* The steps that change only a host's record. Each can be repeated after a
  * failure. */
 #include <stdio.h>
-#include <string.h>
 
 #include "backends/pool/volume.h"
 #include "backends/replica/record.h"

@@ -7,7 +7,6 @@
 
 #include "backends/sim/simstore.h"
 #include "core/base/prng.h"
-#include "core/commands/task.h"
 #include "core/pools/generation.h"
 #include "core/pools/marks.h"
 #include "core/pools/replica_def.h"

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "backends/sim/simtask.h"
-#include "core/commands/task.h"
 
 static uint32_t
 freest_peer(const struct simworld *w, uint32_t host)

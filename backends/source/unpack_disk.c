@@ -1,6 +1,5 @@
 /* Makes raw disks of images, through qemu-img. It is always told the format,
  * and gets no image that names another file. */
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

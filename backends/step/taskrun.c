@@ -13,7 +13,6 @@
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
 #include "core/base/hash.h"
-#include "core/commands/task.h"
 #include "core/config/confstore.h"
 
 const char *

@@ -4,7 +4,6 @@
  * Recovery never destroys what a VM may have written. It renames a volume only
  * if it has the identity that the task noted, and removes only volumes with the
  * task's token in their names, and those of its own test VM. */
-#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -17,7 +16,6 @@
 #include "backends/step/taskrun.h"
 #include "backends/task/templates.h"
 #include "backends/task/volumes.h"
-#include "core/base/mem.h"
 
 static int
 is_at(bool *yes, struct taskrun *t, const char *host, const char *path,

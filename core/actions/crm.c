@@ -2,8 +2,6 @@
  * verifies its result as for xl. Only its command differs. */
 #include "core/actions/crm.h"
 
-#include <string.h>
-
 #include "core/base/mem.h"
 #include "core/commands/command.h"
 

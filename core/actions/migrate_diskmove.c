@@ -1,6 +1,5 @@
 /* A migration or move that takes local disks along. core/pools/diskmove.c has
  * the storage side. */
-#include <string.h>
 
 #include "core/actions/migrate_priv.h"
 #include "core/base/mem.h"

@@ -9,7 +9,6 @@
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/base/utf8.h"
-#include "core/commands/task.h"
 #include "core/commands/taskstep.h"
 #include "core/xen/defread.h"
 

@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "core/commands/task.h"
 #include "core/commands/taskstep.h"
 #include "core/config/poolkind.h"
 

@@ -9,7 +9,6 @@
 #include "core/model/backupstate.h"
 #include "core/model/bootentry.h"
 #include "core/model/defdiff.h"
-#include "core/model/notice.h"
 
 static bool
 is_candidate(const struct model *m, const struct vm *vm, const struct host *h)

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/config/conf_schema.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/replica.h"

@@ -1,6 +1,5 @@
 /* Adds, grows and removes a VM's disks. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "core/actions/connect.h"

@@ -3,7 +3,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "core/base/mem.h"
 #include "core/base/suggest.h"
 #include "core/commands/argv.h"
 #include "core/commands/probe.h"

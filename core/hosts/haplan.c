@@ -2,8 +2,6 @@
  * and their fence devices. Each step can be repeated. */
 #include "core/hosts/haplan.h"
 
-#include <string.h>
-
 #include "core/commands/task.h"
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"

@@ -2,7 +2,6 @@
  * by side, and get their peers' keys only when all of them are ready. */
 #include "core/hosts/joining.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 

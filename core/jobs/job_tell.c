@@ -2,11 +2,9 @@
 #include "core/jobs/job_tell.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/units.h"
-#include "core/commands/task.h"
 #include "core/commands/taskstep.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/planner/reorg.h"

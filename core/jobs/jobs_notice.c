@@ -7,7 +7,6 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/notice.h"
-#include "core/planner/goal.h"
 
 /* Such a step would hold its VM for many minutes and delay the failover. */
 static void

@@ -1,13 +1,11 @@
 /* What the steps of replication leave in the journal:
  * share/doc/internals/replication.md. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/defpending.h"
-#include "core/pools/copies.h"
 #include "core/pools/generation.h"
 #include "core/pools/replicate.h"
 

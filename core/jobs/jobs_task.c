@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/base/mem.h"
 #include "core/commands/unfinished.h"
 #include "core/jobs/job_tell.h"
 #include "core/jobs/jobs_priv.h"

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
-#include "core/config/conf_schema.h"
 #include "core/config/confstore.h"
 #include "core/model/backupname.h"
 #include "core/model/model_priv.h"

@@ -2,7 +2,6 @@
 #include "core/model/replicaduty.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "core/base/globs.h"
 #include "core/model/current.h"

@@ -2,7 +2,6 @@
  * of the replica. */
 #include "core/model/replication.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 

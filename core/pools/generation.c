@@ -3,8 +3,6 @@
 
 #include <stdlib.h>
 
-#include "core/commands/task.h"
-
 void
 generation_take_peers(struct copyrecord *r, struct arena *a, const char *host,
     const struct copyrecord *from, const char *boot_id)

@@ -1,8 +1,6 @@
 /* Copying the disks of a running guest. */
 #include "core/pools/precopy.h"
 
-#include <inttypes.h>
-
 #include "core/pools/dependants.h"
 
 /* Two marks exist for a moment in each round. */

@@ -1,7 +1,6 @@
 /* A round of replication, and the return of a host after a failover. */
 #include "core/pools/replicate.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -1,7 +1,6 @@
 /* The two ends of a replica: its promotion in a failover, and its deletion. */
 #include "core/pools/replicate.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 

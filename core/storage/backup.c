@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/actions/action.h"
 #include "core/actions/downtime.h"
 #include "core/base/globs.h"
 #include "core/base/units.h"
@@ -19,7 +18,6 @@
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
-#include "core/safety/safety.h"
 #include "core/storage/snapshot.h"
 
 /* The VM's format for that path; NULL if its definition lacks the disk. */

@@ -1,7 +1,6 @@
 /* The host and pool of a new VM. The planner chooses among the hosts that have
  * the pool, its space and the bridges. */
 #include <stdio.h>
-#include <string.h>
 
 #include "core/actions/placement.h"
 #include "core/base/mem.h"

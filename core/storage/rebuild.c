@@ -10,7 +10,6 @@
 #include "core/base/mem.h"
 #include "core/jobs/ledger.h"
 #include "core/pools/vmdisk.h"
-#include "core/storage/backup.h"
 #include "core/storage/restore.h"
 #include "core/xen/defread.h"
 

@@ -1,7 +1,6 @@
 /* A restore always fills new volumes, so a failure loses nothing. */
 #include "core/storage/restore.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "core/model/backupname.h"

@@ -2,9 +2,6 @@
  * and those for a whole VM. */
 #include "core/storage/snapshot.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #include "core/base/suggest.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"

@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/config/conf_schema.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/storage/iso.h"

@@ -2,7 +2,6 @@
 #include "core/storage/vmsummary.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "core/base/units.h"
 #include "core/model/defdiff.h"

@@ -1,6 +1,5 @@
 /* The command entries of the actions on VMs. verb_act.c runs them. */
 #include "tui/cli/verb.h"
-#include "tui/cli/verb_act.h"
 
 /* clang-format off */
 #define PAUSED { "--paused", NULL, NULL, "leave it paused" }

@@ -1,6 +1,5 @@
 /* pacemaker export and pacemaker diff, which change nothing. */
 #include <stdio.h>
-#include <string.h>
 
 #include "core/actions/crm.h"
 #include "core/base/mem.h"

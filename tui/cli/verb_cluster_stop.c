@@ -8,7 +8,6 @@
 #include "core/base/mem.h"
 #include "core/ha/halt.h"
 #include "core/model/libvirt.h"
-#include "core/model/wanted.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
 #include "tui/cli/verb_order.h"

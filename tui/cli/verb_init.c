@@ -1,7 +1,6 @@
 /* init: connects to hosts and writes a first configuration. It never replaces
  * one. */
 #include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "core/base/mem.h"

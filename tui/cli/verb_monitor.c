@@ -1,7 +1,6 @@
 /* availability, alarms history, checks history and notify. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "tui/cli/verb.h"
 #include "tui/commands/history_query.h"

@@ -2,7 +2,6 @@
  * share/doc/internals/storage.md. */
 #include <string.h>
 
-#include "core/commands/task.h"
 #include "core/safety/safety.h"
 #include "tui/cli/update_steps.h"
 #include "tui/cli/verb.h"

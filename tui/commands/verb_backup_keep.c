@@ -1,5 +1,4 @@
 /* backup keep and backup delete, which act on one backup. */
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -1,6 +1,5 @@
 /* config get, set and unset. */
 #include <stdio.h>
-#include <string.h>
 
 #include "core/base/mem.h"
 #include "core/config/conf_print.h"

@@ -5,7 +5,6 @@
 #include "core/pools/pool.h"
 #include "core/storage/iso.h"
 #include "tui/commands/verb_create_check.h"
-#include "tui/commands/verb_offers.h"
 
 /* On the first reachable host of --cluster, or of any. */
 static int

@@ -6,12 +6,10 @@
 #include <string.h>
 
 #include "core/base/units.h"
-#include "core/config/conf_schema.h"
 #include "core/config/confnet.h"
 #include "core/model/defdiff.h"
 #include "core/model/replicaduty.h"
 #include "core/model/room.h"
-#include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
 #include "core/xen/hostsetup.h"
 #include "tui/session/target.h"

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/base/mem.h"
 #include "core/config/confedit.h"
 #include "core/model/protection.h"
 #include "core/safety/safety.h"

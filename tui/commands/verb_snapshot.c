@@ -1,8 +1,6 @@
 /* snapshot, and its rollback and delete: for all writable disks of a VM. */
 #include <stdio.h>
-#include <string.h>
 
-#include "core/base/mem.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/vmdisk.h"

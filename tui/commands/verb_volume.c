@@ -1,6 +1,5 @@
 /* The commands that change one volume, and volume repair. */
 #include <stdio.h>
-#include <string.h>
 
 #include "core/base/units.h"
 #include "core/pools/copies.h"

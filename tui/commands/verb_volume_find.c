@@ -6,7 +6,6 @@
 #include "core/base/suggest.h"
 #include "core/base/units.h"
 #include "core/pools/dependants.h"
-#include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
 #include "tui/commands/verb_offers.h"
 

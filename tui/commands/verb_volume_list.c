@@ -5,7 +5,6 @@
 
 #include "core/base/globs.h"
 #include "core/base/units.h"
-#include "core/config/conf_schema.h"
 #include "core/model/health.h"
 #include "core/model/notice.h"
 #include "core/model/poolforecast.h"

@@ -2,7 +2,6 @@
  * in what the operator did not type, and such a plan is always confirmed. */
 #include "tui/console/command_verb.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "tui/commands/verb_act_parse.h"

@@ -2,7 +2,6 @@
 #include "tui/console/command_view.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "core/base/suggest.h"
 #include "tui/console/app_cmd.h"

@@ -6,7 +6,6 @@
 #include "core/model/poolforecast.h"
 #include "core/monitor/sampler.h"
 #include "core/pools/pool.h"
-#include "tui/session/session.h"
 
 enum {
 	FIRST_MS = 20000,
