@@ -122,7 +122,7 @@ browse_remote(struct repository_names *vms, struct taskrun *t, char *login,
 {
 	char **argv = add_login(split_command(t, borg_rsh()), login);
 	struct tool ssh;
-	struct buf out;
+	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc;
 
 	argv = argvcopy_add(argv,
@@ -130,7 +130,6 @@ browse_remote(struct repository_names *vms, struct taskrun *t, char *login,
 		"env LC_ALL=C ls -- '%s' >/dev/null; echo " BEGIN
 		"; cd '%s' && ls -d -- */config; echo " END,
 		path, path));
-	buf_init(&out, TOOL_OUTPUT_MAX);
 	rc = tool_start(&ssh, "the backup store is unreachable",
 	    (const char *const *)argv, SPAWN_PIPES, err);
 	ssh.stall_ms = BROWSE_MS;

@@ -40,13 +40,12 @@ static int
 load_record(struct store *s, struct err *why)
 {
 	const char *file = record_of(s->r, s->vdev);
-	struct buf text;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	if (access(file, F_OK) != 0 && errno == ENOENT)
 		return err_set(why, ERR_FAILED,
 		    "this machine has no record of a complete last backup");
-	buf_init(&text, BUF_UNLIMITED);
 	rc = files_read(&text, file, why);
 	if (rc == 0)
 		rc = segments_read(&s->segments, text.len > 0 ? text.p : "",
@@ -190,14 +189,13 @@ static int
 write_draft(struct store *s, struct err *err)
 {
 	const char *file = draft_of(s->t, s->vdev, err);
-	struct buf text;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	snprintf(s->segments.mark, sizeof s->segments.mark, "%s",
 	    s->t->args.backup.base);
 	snprintf(s->segments.mark_id, sizeof s->segments.mark_id, "%s",
 	    s->snapshot.id);
-	buf_init(&text, BUF_UNLIMITED);
 	segments_put(&text, &s->segments);
 	rc = file != NULL ? files_write(file, text.p, text.len, err) : -1;
 	buf_free(&text);

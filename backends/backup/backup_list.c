@@ -85,10 +85,9 @@ print_files(struct repository *r, const char *heading, const char *id)
 static void
 print_manifest(struct repository *r, const char *heading, const char *id)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(MANIFEST_MAX);
 	struct err err;
 
-	buf_init(&text, MANIFEST_MAX);
 	if (repository_read_manifest(r, id, &text, &err) != 0) {
 		err_prefix(&err, "cannot read backup %s", id);
 		print_error(r->t, &err);

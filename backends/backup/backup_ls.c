@@ -123,9 +123,8 @@ static void
 print_one(struct taskrun *t, const char *path, struct tree_file file)
 {
 	const char *slash = strrchr(path, '/');
-	struct buf out;
+	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 
-	buf_init(&out, TOOL_OUTPUT_MAX);
 	put_header(&out, t,
 	    arena_strndup(&t->mem, path,
 		slash > path ? (size_t)(slash - path) : 1),

@@ -84,10 +84,9 @@ static int
 read_disks(struct manifest_disks *disks, struct repository *r, const char *id,
     struct err *err)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(MANIFEST_MAX);
 	int rc;
 
-	buf_init(&text, MANIFEST_MAX);
 	rc = repository_read_manifest(r, id, &text, err);
 	if (rc == 0)
 		rc = manifest_parse(disks, text.len > 0 ? text.p : "", err);

@@ -22,10 +22,9 @@ backup_tree_join(struct arena *mem, const char *directory, const char *name)
 const char *
 backup_tree_text(struct arena *mem, const char *bytes)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(TOOL_OUTPUT_MAX);
 	const char *copy;
 
-	buf_init(&text, TOOL_OUTPUT_MAX);
 	guestpath_put(&text, bytes);
 	copy = arena_strdup(mem, text.len > 0 ? text.p : "");
 	buf_free(&text);

@@ -164,10 +164,9 @@ static int
 check_owner(bool *own, struct repository *r, const char *id,
     const struct uuid *owner, struct err *err)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(MANIFEST_MAX);
 	int rc;
 
-	buf_init(&text, MANIFEST_MAX);
 	rc = repository_read_manifest(r, id, &text, err);
 	if (rc == 0) {
 		struct uuid uuid = manifest_uuid(text.len > 0 ? text.p : "");

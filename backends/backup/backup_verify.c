@@ -21,10 +21,9 @@ read_manifest(struct manifest_disks *disks, struct repository *r,
     const char *id, struct err *err)
 {
 	enum verdict v = INTACT;
-	struct buf text;
+	struct buf text = BUF_INIT(MANIFEST_MAX);
 
 	disks->n = 0;
-	buf_init(&text, MANIFEST_MAX);
 	if (repository_read_manifest(r, id, &text, err) != 0)
 		v = judge_failure(r);
 	else if (manifest_parse(disks, text.len > 0 ? text.p : "", err) != 0)

@@ -70,10 +70,9 @@ archive_of(const struct repository *r, long number)
 static int
 read_newest(struct catalog *c, struct repository *r, struct err *err)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc = 0;
 
-	buf_init(&text, TOOL_OUTPUT_MAX);
 	if (newest_number(r) > 0)
 		rc = repository_run(r,
 		    TOOL_ARGV("extract", "--stdout",

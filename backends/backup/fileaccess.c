@@ -26,9 +26,8 @@ static const char *
 quoted(struct taskrun *t, const char *word)
 {
 	const char *text;
-	struct buf b;
+	struct buf b = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&b, BUF_UNLIMITED);
 	quote_argv(&b, TOOL_ARGV(":", word));
 	text =
 	    b.len > 0 && strchr(b.p, ' ') != NULL ? strchr(b.p, ' ') + 1 : "";

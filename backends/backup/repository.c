@@ -35,9 +35,8 @@ static char *
 read_text(struct taskrun *t, const char *path, struct err *err)
 {
 	char *text = NULL;
-	struct buf b;
+	struct buf b = BUF_INIT(CACHE_FILE_MAX);
 
-	buf_init(&b, CACHE_FILE_MAX);
 	if (files_read(&b, path, err) == 0)
 		text = arena_strdup(&t->mem, b.len > 0 ? b.p : "");
 	buf_free(&b);
@@ -326,11 +325,10 @@ repository_load(struct repository *r)
 static int
 save_index(const struct repository *r, struct err *err)
 {
-	struct buf b;
+	struct buf b = BUF_INIT(CACHE_FILE_MAX);
 	int rc = repository_write_cache(r, "location",
 	    taskrun_text(r->t, "%s\n", r->location), err);
 
-	buf_init(&b, CACHE_FILE_MAX);
 	for (const struct repository_backup *x = r->backups;
 	     x < r->backups + r->nbackups; x++)
 		buf_printf(&b, "%s %s%s%s\n", x->id,
@@ -382,7 +380,7 @@ index_archives(struct repository *r)
 static int
 list_archives(struct repository *r, const char *format, struct err *err)
 {
-	struct buf out;
+	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc;
 
 	if (r->location[0] == '/' &&
@@ -392,7 +390,6 @@ list_archives(struct repository *r, const char *format, struct err *err)
 		return err_set(err, ERR_FAILED,
 		    "the repository %s does not exist", r->location);
 	}
-	buf_init(&out, TOOL_OUTPUT_MAX);
 	rc = repository_run(r,
 	    TOOL_ARGV("list", "--json", "--format", format, r->location), NULL,
 	    &out, TOOL_STALL_MS, err);

@@ -115,13 +115,12 @@ run_in_guest(struct testcheck *x, struct restoretest_net *net,
 		.options = SSHOPTS_KEEP_KEYS };
 	const char *proxy = restoretest_net_proxy(net, x->address, err);
 	struct err why = { 0 };
-	struct buf out;
+	struct buf out = BUF_INIT(OUTPUT_MAX);
 	int status;
 
 	if (proxy == NULL ||
 	    (ssh = sshbatch_argv(&login, how, e->argv, err)) == NULL)
 		return -1;
-	buf_init(&out, OUTPUT_MAX);
 	status = tool_status(hostpair_join(net->t, TOOL_ARGV(ssh[0], proxy),
 				 (const char *const *)ssh + 1),
 	    &out, e->timeout_ms + LOGIN_MS, &why);

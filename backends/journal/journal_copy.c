@@ -269,12 +269,11 @@ int
 journal_copy_catch_up(struct journal_copy *c, struct bytes_in *in,
     struct err *err)
 {
-	struct buf own;
+	struct buf own = BUF_INIT(DECISIONS_MAX);
 	int rc = 0;
 
 	if (journal_db_exec(&c->d, "BEGIN IMMEDIATE", err) != 0)
 		return -1;
-	buf_init(&own, DECISIONS_MAX);
 	memset(c->sums, 0, sizeof c->sums);
 	for (uint32_t i = 0; rc == 0 && i < DECISION_TABLES; i++)
 		rc = read_table(c, i, &own, err);

@@ -80,9 +80,8 @@ hostcall_peers(struct taskrun *t, const char *path)
 const char *
 hostcall_script(struct taskrun *t, const char *text, const char *lead)
 {
-	struct buf line;
+	struct buf line = BUF_INIT(TOOL_OUTPUT_MAX);
 
-	buf_init(&line, TOOL_OUTPUT_MAX);
 	quote_as_line(&line, text, lead);
 	text = arena_strdup(&t->mem, line.p);
 	buf_free(&line);
@@ -161,10 +160,9 @@ read_answer(const char **answer, struct taskrun *t, const char *host,
     struct hostshell *s, struct err *err)
 {
 	const char *line;
-	struct buf out;
+	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc = 0;
 
-	buf_init(&out, TOOL_OUTPUT_MAX);
 	while (rc == 0 && (line = hostshell_line(s)) != NULL)
 		rc = buf_printf(&out, "%s\n", line);
 	if (rc != 0) {

@@ -179,7 +179,7 @@ void
 hostshell_send(struct hostshell *s, const char *const *words,
     struct hostcall_how how)
 {
-	struct buf text;
+	struct buf text = BUF_INIT(REQUEST_MAX);
 
 	s->state = BROKEN;
 	s->lock = how.lock;
@@ -188,7 +188,6 @@ hostshell_send(struct hostshell *s, const char *const *words,
 	s->tool.stall_ms =
 	    TOOL_STALL_MS + how.more_ms + how.bytes / HOSTCALL_BYTES_MS;
 	tool_forget_errors(&s->tool);
-	buf_init(&text, REQUEST_MAX);
 	if (put_request(&text, words, how.input) != 0)
 		err_set(&s->why, ERR_USAGE, "the command is too long");
 	else if (tool_write(&s->tool, text.p, text.len, &s->why) == 0)

@@ -302,13 +302,12 @@ static void
 list_one(struct taskrun *t, const char *name)
 {
 	const char *path = taskrun_text(t, "%s/%s", taskrun_templates(t), name);
-	struct buf info;
+	struct buf info = BUF_INIT(INFO_MAX);
 	struct stat st, more;
 
 	if (!check_readable(t, disk_in(t, path, 0)) ||
 	    !check_readable(t, taskrun_text(t, "%s/info", path)))
 		return;
-	buf_init(&info, INFO_MAX);
 	if (files_read(&info, taskrun_text(t, "%s/info", path), NULL) == 0 &&
 	    info.len > 2 && strncmp(info.p, "1\t", 2) == 0 &&
 	    stat(disk_in(t, path, 0), &st) == 0) {
