@@ -78,7 +78,7 @@ rm "$tmp/h1/uid"
 conf "$tmp/journal.db" '' 'sudo = "no";'
 
 mv "$tmp/h1/bin/xl" "$tmp/h1/bin/xl.not"
-no 5 'xl cannot be used on h1 .*No such file' start web1
+no 5 'xl cannot be used on h1 .*xl: .*not found' start web1
 mv "$tmp/h1/bin/xl.not" "$tmp/h1/bin/xl"
 
 printf 'name = "old"\nmemory\n' > "$tmp/h1/etc/old.cfg"
