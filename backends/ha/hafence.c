@@ -47,7 +47,7 @@ take_poll(struct fence_poll *p, struct agent *a, bool with_device,
 
 	*p = (struct fence_poll){ .power = POWER_UNASKED };
 	if (with_device) {
-		p->power = haprobe_power(a->conf, a->host, "quick", &a->report);
+		p->power = haprobe_power(a->conf, a->host, &a->report);
 		p->power_ms = tool_now_ms() - began_ms;
 		if (read_notes(p, a, err) != 0)
 			return -1;
@@ -90,11 +90,10 @@ cut_power(const struct agent *a, struct fence_poll *p, struct mono by,
 		return -1;
 	if (p->held)
 		return explain_block(a, p, err);
-	if (mono_before(by, MONO_NEVER))
-		p->power =
-		    haprobe_cut(a->conf, a->host, mono_diff_ms(by, now()), err);
-	else
-		p->power = haprobe_power(a->conf, a->host, "off", err);
+	p->power = haprobe_cut(a->conf, a->host,
+	    mono_before(by, MONO_NEVER) ? mono_diff_ms(by, now()) :
+					  HAPROBE_ANY_TIME,
+	    err);
 	return p->power == POWER_OFF ? 0 : -1;
 }
 
@@ -168,5 +167,5 @@ hafence_off(const struct conf *conf, const char *journal,
 int
 hafence_test(const struct conf *conf, uint32_t host, struct err *err)
 {
-	return haprobe_power(conf, host, "status", err) == POWER_ON ? 0 : -1;
+	return haprobe_power(conf, host, err) == POWER_ON ? 0 : -1;
 }

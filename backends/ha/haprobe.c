@@ -22,6 +22,7 @@
 extern const char neighbours_sh[];
 
 enum { MEMBERS_MS = 60000, NEIGHBOURS_MS = 30000, PING_MS = 5000 };
+enum { EXIT_POWER_ON = 10 }; /* of fence.sh */
 
 int
 haprobe_member(const struct conf *conf, uint32_t host, struct err *err)
@@ -127,23 +128,10 @@ haprobe_answers(const struct conf *conf, uint32_t host)
 }
 
 static enum fence_power
-read_power(const char *answer)
-{
-	static const char on[] = "power is on", off[] = "power is off";
-
-	if (strncmp(answer, on, strlen(on)) == 0)
-		return POWER_ON;
-	if (strncmp(answer, off, strlen(off)) == 0)
-		return POWER_OFF;
-	return POWER_UNKNOWN;
-}
-
-static enum fence_power
 run_devices(const struct conf *conf, uint32_t host, const char *action,
     const char *cut_by, struct err *err)
 {
 	struct command c = { .argv = NULL };
-	enum fence_power power;
 	struct request r;
 	struct buf out;
 	int rc;
@@ -162,18 +150,18 @@ run_devices(const struct conf *conf, uint32_t host, const char *action,
 	if (rc >= 0)
 		err_set(err, ERR_FAILED, "the fence device of %s reports: %.*s",
 		    conf->hosts[host].name, (int)strcspn(out.p, "\n"), out.p);
-	power = rc == 0 ? read_power(out.p) : POWER_UNKNOWN;
 	buf_free(&out);
 	command_free(&c);
 	request_free(&r);
-	return power;
+	if (rc == EXIT_POWER_ON)
+		return POWER_ON;
+	return rc == 0 ? POWER_OFF : POWER_UNKNOWN;
 }
 
 enum fence_power
-haprobe_power(const struct conf *conf, uint32_t host, const char *action,
-    struct err *err)
+haprobe_power(const struct conf *conf, uint32_t host, struct err *err)
 {
-	return run_devices(conf, host, action, NULL, err);
+	return run_devices(conf, host, "quick", NULL, err);
 }
 
 enum fence_power
@@ -182,6 +170,8 @@ haprobe_cut(const struct conf *conf, uint32_t host, int64_t within_ms,
 {
 	char cut_by[24];
 
+	if (within_ms == HAPROBE_ANY_TIME)
+		return run_devices(conf, host, "off", NULL, err);
 	snprintf(cut_by, sizeof cut_by, "%lld",
 	    (long long)(wall_ms() + within_ms) / 1000);
 	return run_devices(conf, host, "cut", cut_by, err);

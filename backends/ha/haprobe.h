@@ -21,11 +21,12 @@ bool haprobe_answers(const struct conf *conf, uint32_t host);
 /* Whether a third machine answers on a network that leads to it. */
 bool haprobe_network_works(const struct conf *conf, uint32_t host);
 
-/* Runs that action of fence.sh, and returns the state that it prints. Sets err
- * in any case, to the devices' report. */
-enum fence_power haprobe_power(const struct conf *conf, uint32_t host,
-    const char *action, struct err *err);
-/* As "off", but no device gets an order after that time. */
+#define HAPROBE_ANY_TIME INT64_MAX
+
+/* Sets err in any case, to the devices' report. */
+enum fence_power
+haprobe_power(const struct conf *conf, uint32_t host, struct err *err);
+/* The same after an order to cut it, which no device gets after that time. */
 enum fence_power haprobe_cut(const struct conf *conf, uint32_t host,
     int64_t within_ms, struct err *err);
 

@@ -42,7 +42,7 @@ check_off(const struct conf *conf, const char *journal, uint32_t host,
 	int grace_ms = conf->clusters[conf_ha_cluster(conf)].boot_grace_ms;
 	struct haprobe_notes notes = haprobe_notes(conf, journal, host);
 
-	if (haprobe_power(conf, host, "quick", err) != POWER_OFF)
+	if (haprobe_power(conf, host, err) != POWER_OFF)
 		return -1;
 	if (notes.distrusted || haprobe_answers(conf, host))
 		return err_set(err, ERR_REFUSED,

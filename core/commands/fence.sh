@@ -6,6 +6,7 @@
 # time, in seconds since 1970, after which no order may be sent.
 # Six arguments follow per device:
 # LEVEL AGENT SECONDS OPTIONS PASSWORD-FILE SECRETS-FILE.
+# off, cut and quick succeed only if the power is off; the last two exit with 10 if it is on.
 # Secrets pass only through shell builtins and pipes.
 set -f
 PATH=$PATH:/usr/sbin:/sbin
@@ -170,7 +171,11 @@ test:off)
 	exit 1
 	;;
 *:off) printf 'power is off%s\n' "${errors:+ ($errors)}" ;;
-quick:on | status:on | status:maybe | test:on | test:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}" ;;
+quick:on | cut:on)
+	printf 'the power is still on%s\n' "${errors:+ ($errors)}"
+	exit 10
+	;;
+status:on | status:maybe | test:on | test:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}" ;;
 verify:maybe)
 	printf 'it is not proven off; fence it too, or use --confirm-down%s\n' "${errors:+ ($errors)}"
 	exit 1

@@ -37,13 +37,13 @@ fence 0 off off on
 says pdu.state off
 
 # A quick status does not wait for a dead BMC, and any "on" still counts.
-fence 0 quick on off
-says out '^power is on'
+fence 10 quick on off
+says out 'still on'
 fence 0 quick off off
 says out '^power is off'
 echo >"$tmp/bmc.fails"
-fence 0 quick off on
-says out '^power is on$'
+fence 10 quick off on
+says out 'still on$'
 echo >"$tmp/pdu.fails"
 fence 1 quick off off
 

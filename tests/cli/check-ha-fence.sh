@@ -35,7 +35,7 @@ for fault in {fail,idle}.crm_node fail.fence_mock; do
 	rm "$tmp/alpha/$fault"
 done
 on alpha 1 ha-node quorum
-says err 'power is on'
+says err 'power is still on'
 
 round='a device that switches nothing'
 touch "$tmp"/alpha/{fail.ping,idle.fence_mock}
