@@ -110,7 +110,13 @@ fence(struct agent *a, struct fencewait *w, struct err *err)
 			tool_sleep(FENCEWAIT_PAUSE_MS, NULL);
 			break;
 		case FENCEWAIT_ASK: break;
-		case FENCEWAIT_CUT: return cut_power(a, &p, w->cut_by, err);
+		case FENCEWAIT_CUT:
+			if (cut_power(a, &p, w->cut_by, err) == 0)
+				return 0;
+			if (p.power != POWER_ON || !fencewait_resume(w, now()))
+				return -1;
+			step = FENCEWAIT_ASK;
+			break;
 		case FENCEWAIT_IS_OFF: return 0;
 		case FENCEWAIT_IS_MEMBER:
 			return err_set(err, ERR_REFUSED,

@@ -19,6 +19,7 @@ enum { SHORT_ROUNDS = 3, LONG_TURN = 4 };
 
 struct turn {
 	struct mono from, begin_by, cut_by;
+	bool is_short;
 };
 
 int64_t
@@ -38,12 +39,12 @@ next_turn(const struct fencewait *w, bool of_first, struct mono t)
 	struct mono end = mono_add_ms(w->last.lost, w->token_ms + QUERIES_MS);
 
 	if (w->order == FENCE_MAJORITY)
-		return (struct turn){ t, MONO_NEVER, MONO_NEVER };
+		return (struct turn){ t, MONO_NEVER, MONO_NEVER, false };
 	end =
 	    mono_add_ms(end, (mono_diff_ms(t, end) / cycle_ms - 1) * cycle_ms);
 	for (int i = 0;; i++) {
 		bool is_long = i / 2 % (SHORT_ROUNDS + 1) == SHORT_ROUNDS;
-		struct turn turn = { .from = end };
+		struct turn turn = { .from = end, .is_short = !is_long };
 
 		end = mono_add_ms(end, is_long ? LONG_TURN * turn_ms : turn_ms);
 		turn.begin_by = mono_add_ms(end, -turn_ms / 2);
@@ -77,6 +78,7 @@ await_turn(struct fencewait *w, struct mono now)
 	struct turn turn = next_turn(w, w->order == FENCE_FIRST, now);
 
 	w->cut_by = turn.cut_by;
+	w->retry_from = turn.is_short ? turn.begin_by : MONO_NEVER;
 	return mono_reached(turn.from, now) ? FENCEWAIT_CUT : FENCEWAIT_POLL;
 }
 
@@ -129,6 +131,14 @@ fencewait_next(struct fencewait *w, const struct fence_poll *p, struct mono now)
 	w->counting = true;
 	w->power_ms = p->power_ms;
 	w->due = end_of_wait(w, now);
-	w->cut_by = MONO_NEVER;
+	w->cut_by = w->retry_from = MONO_NEVER;
 	return mono_reached(w->due, now) ? FENCEWAIT_CUT : FENCEWAIT_POLL;
+}
+
+/* A new wait could span the long turn, in every cycle. */
+bool
+fencewait_resume(struct fencewait *w, struct mono now)
+{
+	w->confirmed = false;
+	return mono_reached(w->retry_from, now);
 }

@@ -51,11 +51,15 @@ struct fencewait {
 	bool confirmed;   /* by its second answer */
 	struct mono due;  /* of the next question to the device, or the cut */
 	int64_t power_ms; /* of the answer that began the count */
-	struct mono cut_by; /* for FENCEWAIT_CUT; may be MONO_NEVER */
+	struct mono cut_by;     /* for FENCEWAIT_CUT; may be MONO_NEVER */
+	struct mono retry_from; /* a cut that lasts until then lacked time */
 };
 
 enum fencewait_step fencewait_next(struct fencewait *w,
     const struct fence_poll *p, struct mono now);
+/* After a cut that has left the power on: whether to go on with FENCEWAIT_ASK.
+ */
+bool fencewait_resume(struct fencewait *w, struct mono now);
 
 /* The time that one host gets to cut the other's power. */
 int64_t fencewait_turn_ms(int64_t token_ms);

@@ -94,8 +94,19 @@ take_poll(const struct world *w, int host, bool with_device, int *t)
 	return p;
 }
 
+/* Advances *t to the cut, or else to the end of its verification. */
+static bool
+cut(const struct world *w, int host, int *t, struct mono by)
+{
+	for (int arrives = *t + w->off_s[host]; mono_before(at(*t), by); ++*t)
+		if (*t >= arrives && (w->has_bmc_cable || is_up(w, *t)))
+			return true;
+	*t += w->query_s[host];
+	return false;
+}
+
 static enum fencewait_step
-run_agent(const struct world *w, int host, int *t, struct mono *cut_by)
+run_agent(const struct world *w, int host, int *t)
 {
 	struct fencewait wait = { w->token * INT64_C(1000),
 		host == 0 ? FENCE_FIRST : FENCE_SECOND, .began = at(*t) };
@@ -106,10 +117,13 @@ run_agent(const struct world *w, int host, int *t, struct mono *cut_by)
 		    take_poll(w, host, step == FENCEWAIT_ASK, t);
 
 		step = fencewait_next(&wait, &p, at(*t));
+		if (step == FENCEWAIT_CUT && !cut(w, host, t, wait.cut_by))
+			step = fencewait_resume(&wait, at(*t)) ?
+			    FENCEWAIT_ASK :
+			    FENCEWAIT_BLOCKED;
 		*t += step == FENCEWAIT_POLL;
 		assert_true(*t < NEVER);
 	}
-	*cut_by = wait.cut_by;
 	return step;
 }
 
@@ -119,18 +133,10 @@ cuts_at(const struct world *w, int host)
 {
 	for (int t = noticed(w) + w->skew[host] + w->late[host];;
 	     t += RESTART_S) {
-		struct mono cut_by;
-		enum fencewait_step step = run_agent(w, host, &t, &cut_by);
-		int arrives = t + w->off_s[host];
+		enum fencewait_step step = run_agent(w, host, &t);
 
-		if (step == FENCEWAIT_BLOCKED)
-			continue;
-		if (step != FENCEWAIT_CUT)
-			return NEVER;
-		for (; mono_before(at(t), cut_by); t++)
-			if (t >= arrives && (w->has_bmc_cable || is_up(w, t)))
-				return t;
-		t += w->query_s[host];
+		if (step != FENCEWAIT_BLOCKED)
+			return step == FENCEWAIT_CUT ? t : NEVER;
 	}
 }
 
@@ -280,7 +286,6 @@ static void
 test_a_dead_host_is_fenced_soon(void **state)
 {
 	struct world w = { 12, .has_gateway = true, .splits = true };
-	struct mono cut_by;
 	int t = 0;
 
 	(void)state;
@@ -288,10 +293,29 @@ test_a_dead_host_is_fenced_soon(void **state)
 	assert_in_range(cuts_at(&w, 1) - noticed(&w), 36, 38);
 	w.is_off = true;
 	w.held_until = NEVER;
-	assert_int_equal(run_agent(&w, 1, &t, &cut_by), FENCEWAIT_IS_OFF);
+	assert_int_equal(run_agent(&w, 1, &t), FENCEWAIT_IS_OFF);
 	assert_in_range(t, 0, 2);
 	w.pings = true;
-	assert_int_equal(run_agent(&w, 1, &t, &cut_by), FENCEWAIT_BLOCKED);
+	assert_int_equal(run_agent(&w, 1, &t), FENCEWAIT_BLOCKED);
+}
+
+/* An agent asks for the status before it sends its order. */
+static void
+test_a_slow_device_gets_a_long_turn(void **state)
+{
+	struct world w = { 12, .has_gateway = true, .splits = true };
+
+	(void)state;
+	for (int bits = 0; bits < 8; bits++)
+		for (int seconds = 0; seconds <= 20; seconds++) {
+			int host = bits & 1;
+
+			w.pings = bits & 2;
+			w.lacks_gateway[host] = bits & 4;
+			w.query_s[host] = seconds;
+			w.off_s[host] = 2 * seconds;
+			assert_in_range(cuts_at(&w, host), 0, 600);
+		}
 }
 
 /* A delay here could meet the head start of a peer that is not upgraded. */
@@ -317,6 +341,7 @@ main(void)
 		cmocka_unit_test(test_slow_devices_keep_the_turns_apart),
 		cmocka_unit_test(test_one_sided_delays_keep_the_turns_apart),
 		cmocka_unit_test(test_a_dead_host_is_fenced_soon),
+		cmocka_unit_test(test_a_slow_device_gets_a_long_turn),
 		cmocka_unit_test(test_an_older_agent_has_waited_already),
 	};
 
