@@ -54,9 +54,10 @@ take_poll(struct fence_poll *p, struct agent *a, bool with_device,
 	}
 	p->answers = haprobe_answers(a->conf, a->host);
 	p->isolated = gateway[0] != '\0' && !haprobe_ping(gateway);
-	/* Of more hosts, quorum proves that the network works. */
-	p->alone =
-	    is_pair && !p->answers && !haprobe_network_works(a->conf, a->host);
+	/* Of more hosts, quorum proves that the network works. Pacemaker
+	 * does not end this agent when that is lost. */
+	p->alone = !p->answers && (is_pair || haprobe_lacks_quorum()) &&
+	    !haprobe_network_works(a->conf, a->host);
 	member = haprobe_member(a->conf, a->host, err);
 	p->member = member > 0;
 	p->lost = mono_add_ms(now(), -haprobe_membership_age_ms());

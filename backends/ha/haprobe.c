@@ -44,6 +44,15 @@ haprobe_member(const struct conf *conf, uint32_t host, struct err *err)
 	return rc;
 }
 
+bool
+haprobe_lacks_quorum(void)
+{
+	enum { NOT_QUORATE = 2 }; /* corosync-quorumtool(8) */
+
+	return tool_status(TOOL_ARGV("corosync-quorumtool", "-s"), NULL,
+		   MEMBERS_MS, NULL) == NOT_QUORATE;
+}
+
 /* The answer is "KEY (u32) = VALUE". */
 int64_t
 haprobe_token_ms(void)

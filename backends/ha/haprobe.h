@@ -10,6 +10,7 @@
 
 /* 1 if Corosync reaches it, 0 if not, and -1 if that is unknown. */
 int haprobe_member(const struct conf *conf, uint32_t host, struct err *err);
+bool haprobe_lacks_quorum(void);
 /* The token timeout that Corosync runs with; 0 if that is unknown. */
 int64_t haprobe_token_ms(void);
 /* The time since its membership last changed. If that is unknown, it is the

@@ -19,20 +19,12 @@
 
 enum {
 	QUERY_MS = 60000,
-	NOT_QUORATE = 2, /* corosync-quorumtool(8) */
 	POLL_MS = 5000,
 	WATCH_MS = 10000,
 	/* After a power cut, servers and PDUs delay their start. A failover to
 	 * a replica would then lose writes for nothing. */
 	POWER_ON_MS = 90000,
 };
-
-static bool
-is_missing(void)
-{
-	return tool_status(TOOL_ARGV("corosync-quorumtool", "-s"), NULL,
-		   QUERY_MS, NULL) == NOT_QUORATE;
-}
 
 /* Returns how long it must stay off; -1 unless it is off. */
 static int64_t
@@ -61,7 +53,7 @@ poll_absent(int64_t *off_since, const struct conf *conf, const char *journal,
 {
 	int waiting = 0;
 
-	if (!is_missing())
+	if (!haprobe_lacks_quorum())
 		return err_set(err, ERR_REFUSED, "Corosync waits for no host");
 	for (uint32_t i = 0; i < conf->nhosts; i++) {
 		int64_t wait_ms;
@@ -116,7 +108,7 @@ haquorum_restore(const struct conf *conf, const char *journal, struct err *err)
 		if (off_since[i] != 0)
 			rc = confirm(conf, i, err);
 	x_free(off_since);
-	if (rc == 0 && is_missing())
+	if (rc == 0 && haprobe_lacks_quorum())
 		return err_set(err, ERR_FAILED,
 		    "Corosync still has no quorum; see corosync-quorumtool -s");
 	return rc;
@@ -133,7 +125,7 @@ watch(int parent)
 		struct err err = { 0 };
 
 		hacorosync_prune();
-		if (is_missing()) {
+		if (haprobe_lacks_quorum()) {
 			if (tool_run(TOOL_ARGV("xendeck", "ha-node", "quorum"),
 				NULL, NULL, 0, &err) == 0)
 				fputs("Corosync has quorum again\n", stderr);

@@ -38,14 +38,17 @@ on alpha 1 ha-node quorum
 says err 'power is still on'
 
 round='a device that switches nothing'
-touch "$tmp"/alpha/{fail.ping,idle.fence_mock}
+touch "$tmp"/alpha/{fail.ping,idle.fence_mock,quorum}
 on alpha 1 ha-node fence beta
 says err 'still on'
-rm "$tmp/alpha/idle.fence_mock"
+rm "$tmp"/alpha/{idle.fence_mock,quorum}
 
 round='the switch is down, but the BMC answers'
 agent 1
 says err 'switch may be down.*xendeck failover beta'
+# As one of three hosts, which has lost its quorum since Pacemaker called.
+printf 'action=off\nplug=beta\ntoken=1s\n' | ssh alpha "$tmp/alpha/root/usr/sbin/fence_xendeck" 2>"$tmp/err"
+says err 'switch may be down'
 proves() { # MAC
 	echo "192.0.2.7 lladdr $1" >"$tmp/alpha/neighbours"
 	ssh alpha sh -s beta beta <backends/ha/neighbours.sh
