@@ -54,6 +54,19 @@ next_turn(const struct fencewait *w, bool of_first, struct mono t)
 	}
 }
 
+/* If the device is slow, the peer's is likely to need a long turn too. */
+static struct mono
+end_of_peers_turn(const struct fencewait *w, struct mono t)
+{
+	bool is_slow = w->power_ms >= fencewait_turn_ms(w->token_ms) / 5;
+	struct turn turn = { .cut_by = t };
+
+	do
+		turn = next_turn(w, w->order != FENCE_FIRST, turn.cut_by);
+	while (is_slow && turn.is_short);
+	return turn.cut_by;
+}
+
 /* Corosync rejoins within about one token: knet needs two pongs, a quarter of
  * that apart, and then the rings merge (corosync.conf(5)). An isolated host
  * outwaits its peer, and then leaves it a turn. */
@@ -65,7 +78,7 @@ end_of_wait(const struct fencewait *w, struct mono now)
 
 	if (w->last.isolated && w->order != FENCE_MAJORITY) {
 		end = mono_add_ms(end, TURNS_ISOLATED * turn_ms);
-		return next_turn(w, w->order != FENCE_FIRST, end).cut_by;
+		return end_of_peers_turn(w, end);
 	}
 	if (w->last.answers || w->had_outage)
 		return mono_add_ms(end, TURNS_MAY_REJOIN * turn_ms);

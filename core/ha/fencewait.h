@@ -8,7 +8,7 @@
 
 enum {
 	FENCEWAIT_PAUSE_MS = 1000, /* before each FENCEWAIT_POLL */
-	FENCEWAIT_TURNS = 13,      /* no wait is longer than so many turns */
+	FENCEWAIT_TURNS = 13,      /* the longest wait with a fast device */
 };
 
 enum fence_power { POWER_UNASKED, POWER_UNKNOWN, POWER_ON, POWER_OFF };

@@ -318,6 +318,23 @@ test_a_slow_device_gets_a_long_turn(void **state)
 		}
 }
 
+static void
+test_an_isolated_host_loses_with_slow_devices(void **state)
+{
+	(void)state;
+	for (int bits = 0; bits < 4; bits++)
+		for (int seconds = 0; seconds <= 20; seconds++) {
+			struct world w = { 12, .has_gateway = true,
+				.splits = true, .pings = bits & 2,
+				.query_s = { seconds, seconds },
+				.off_s = { 2 * seconds, 2 * seconds } };
+			int loser = bits & 1;
+
+			w.lacks_gateway[loser] = true;
+			expect(wins(&w, !loser), &w);
+		}
+}
+
 /* A delay here could meet the head start of a peer that is not upgraded. */
 static void
 test_an_older_agent_has_waited_already(void **state)
@@ -342,6 +359,7 @@ main(void)
 		cmocka_unit_test(test_one_sided_delays_keep_the_turns_apart),
 		cmocka_unit_test(test_a_dead_host_is_fenced_soon),
 		cmocka_unit_test(test_a_slow_device_gets_a_long_turn),
+		cmocka_unit_test(test_an_isolated_host_loses_with_slow_devices),
 		cmocka_unit_test(test_an_older_agent_has_waited_already),
 	};
 
