@@ -114,14 +114,24 @@ haprobe_ping(const char *address)
 		   NULL, NULL, PING_MS, NULL) == 0;
 }
 
+static bool
+probe_neighbours(const struct conf_host *h, const char *which)
+{
+	return tool_run(TOOL_ARGV("sh", "-c", neighbours_sh,
+			    "xendeck-neighbours", h->name, h->address, which),
+		   NULL, NULL, NEIGHBOURS_MS, NULL) == 0;
+}
+
 bool
 haprobe_network_works(const struct conf *conf, uint32_t host)
 {
-	const struct conf_host *h = &conf->hosts[host];
+	return probe_neighbours(&conf->hosts[host], "");
+}
 
-	return tool_run(TOOL_ARGV("sh", "-c", neighbours_sh,
-			    "xendeck-neighbours", h->name, h->address),
-		   NULL, NULL, NEIGHBOURS_MS, NULL) == 0;
+bool
+haprobe_has_lasting_neighbour(const struct conf *conf, uint32_t host)
+{
+	return probe_neighbours(&conf->hosts[host], "lasting");
 }
 
 bool

@@ -21,6 +21,8 @@ bool haprobe_ping(const char *address);
 bool haprobe_answers(const struct conf *conf, uint32_t host);
 /* Whether a third machine answers on a network that leads to it. */
 bool haprobe_network_works(const struct conf *conf, uint32_t host);
+/* The same without the machines that are logged in here. */
+bool haprobe_has_lasting_neighbour(const struct conf *conf, uint32_t host);
 
 #define HAPROBE_ANY_TIME INT64_MAX
 

@@ -1,7 +1,8 @@
 # shellcheck shell=sh
-# HOST ADDRESS: succeeds if a third machine answers on an interface that leads
+# HOST ADDRESS [lasting]: succeeds if a third machine answers on an interface that leads
 # to that host. The kernel's neighbours include the gateway, and a fence device
 # that was just asked. They answer ARP or NDP even if they drop pings.
+# With "lasting", SSH clients do not count, as an operator's laptop will leave.
 set -f
 PATH=$PATH:/usr/sbin:/sbin
 
@@ -10,6 +11,9 @@ rings=$(awk -v host="$1" '$1 == "name:" { name = $2 } name == host && $1 ~ /^rin
 addresses=$(timeout 1 getent ahosts "$2" | sed -n 's/ *STREAM.*//p')
 devices=$(for address in $rings $addresses; do ip -o route get "$address"; done |
     sed -n 's/.* dev \([^ ]*\).*/\1/p' | sort -u)
+
+[ -z "${3:-}" ] || addresses="$addresses $(ss -Htnp state established |
+    awk '/"sshd/ { gsub(/:[0-9]+$|%.*|[][]/, "", $4); print $4 }')"
 
 # This host's guests answer without a switch, and that host's die with it.
 backends=$(xenstore-ls -f /local/domain/0) || exit

@@ -47,6 +47,13 @@ vm web beta
 enable_ha
 add_guest
 
+is_warned() { deck ha status | grep 'no third machine'; }
+must not is_warned
+say 'only the laptop and a guest answer'
+must ip link set switch0 arp off
+must is_warned
+must ip link set switch0 arp on
+
 set_ports nomaster
 sleep 100 # both have had a turn
 must nobody_fenced

@@ -159,6 +159,11 @@ print_ha_status(struct session *s, const struct verb_call *call)
 		puts("Guard does not run on the hosts; see xendeck ha enable.");
 	} else if (hanode_runs_guard() && has_guard(s, cluster)) {
 		printf("  guard runs on %s\n", s->conf.hosts[self].name);
+		if (hanode_is_lone_pair(&s->conf))
+			puts("  no third machine answers on the hosts' "
+			     "network:\n"
+			     "    a host that hangs needs xendeck failover "
+			     "HOST");
 	} else {
 		if (hanode_runs_guard())
 			printf("  guard on %s is starting or hangs; systemd "

@@ -8,6 +8,7 @@
 #include "backends/ha/hahistory.h"
 #include "backends/ha/hamove.h"
 #include "backends/ha/hapeer.h"
+#include "backends/ha/haprobe.h"
 #include "backends/ha/haquorum.h"
 #include "backends/ha/hareserve.h"
 #include "backends/ha/hasync.h"
@@ -98,6 +99,19 @@ hanode_check(const struct conf *conf, struct err *err)
 	}
 	arena_free(&mem);
 	return rc;
+}
+
+bool
+hanode_is_lone_pair(const struct conf *conf)
+{
+	uint32_t peer = CONF_NO_HOST, npeers = 0;
+
+	for (uint32_t i = 0; i < conf->nhosts; i++)
+		if (!conf->hosts[i].is_self && !conf_is_server(conf, i)) {
+			peer = i;
+			npeers++;
+		}
+	return npeers == 1 && !haprobe_has_lasting_neighbour(conf, peer);
 }
 
 int
