@@ -266,7 +266,7 @@ take_guest(struct deffiles *d, struct arena *a, const struct def_file *f)
 
 	if (!def_read(&def, a, f->text, f->len))
 		return defname_is_cfg(f->path);
-	hostsetup_add_paths(&d->paths, def.disks, def.ndisks);
+	hostsetup_add_def(&d->paths, &def);
 	return defname_is_guest(f->path, &def);
 }
 

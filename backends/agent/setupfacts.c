@@ -14,6 +14,7 @@
 #include "backends/os/monitors.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 static void
 fact(struct buf *out, const char *kind, const char *key, const char *value)
@@ -292,6 +293,44 @@ put_copies(struct buf *out, const char *root)
 	x_free(pattern);
 }
 
+/* As put_mounts lists them: those whose server may hang. */
+static void
+list_remote(struct buf *folders, const char *root)
+{
+	FILE *f = open_in(root, "/proc/mounts");
+	const struct mntent *e;
+
+	if (f == NULL)
+		return;
+	while ((e = getmntent(f)) != NULL)
+		if (globs_match("nfs* cifs smb3 autofs fuse* ceph gfs2 ocfs2",
+			e->mnt_type))
+			buf_printf(folders, "%s/\n", e->mnt_dir);
+	fclose(f);
+}
+
+/* Looks for the path in each line that has this prefix. */
+static void
+put_needs(struct buf *out, const struct buf *remote, const char *lines,
+    const char *prefix)
+{
+	char path[PATH_MAX];
+	struct stat st;
+
+	for (; *lines != '\0'; lines = str_next_line(lines)) {
+		const char *rest = str_after(lines, prefix);
+
+		if (rest == NULL || is_below(remote, rest))
+			continue;
+		snprintf(path, sizeof path, "%.*s", (int)strcspn(rest, "\n"),
+		    rest);
+		if (stat(path, &st) == 0)
+			fact(out, "file", path, "yes");
+		else if (errno == ENOENT)
+			fact(out, "file", path, "no");
+	}
+}
+
 /* Debian's script restores with any value, even "false". */
 static bool
 restores_guests(const char *root)
@@ -309,7 +348,8 @@ setupfacts_put(struct buf *out, const char *root, const char *paths)
 	static const char *const keys[] = { "autoballoon", "vif.default.script",
 		"vif.default.bridge" };
 	char value[PATH_MAX];
-	struct buf nfs;
+	struct buf nfs, remote;
+	char *facts;
 
 	setupfacts_folder(value, root, "XENDOMAINS_AUTO", "/etc/xen/auto");
 	put_entries(out, "boot", root, value, "");
@@ -327,13 +367,20 @@ setupfacts_put(struct buf *out, const char *root, const char *paths)
 	buf_init(&nfs, out->max);
 	put_mounts(out, &nfs, root);
 	put_neighbours(out, root);
+	buf_init(&remote, out->max);
+	list_remote(&remote, root);
+	put_needs(out, &remote, paths, "?");
 	for (size_t n; *paths != '\0'; paths += n + 1) {
 		n = strcspn(paths, "\n");
 		snprintf(value, sizeof value, "%.*s", (int)n, paths);
 		/* A file server that hangs must not hang the agent. */
-		if (!is_below(&nfs, value))
+		if (value[0] != '?' && !is_below(&nfs, value))
 			put_disk(out, value);
 	}
-	buf_free(&nfs);
 	put_copies(out, root);
+	facts = x_strdup(out->len > 0 ? out->p : "");
+	put_needs(out, &remote, facts, "copy\tneed\t");
+	x_free(facts);
+	buf_free(&remote);
+	buf_free(&nfs);
 }

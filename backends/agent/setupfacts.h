@@ -7,7 +7,7 @@
 
 /* The facts of core/xen/hostsetup.h. root is "" except in tests. */
 
-/* paths: the disks to resolve, each ended by '\n'. */
+/* paths: as hostsetup_add_def writes them. */
 void setupfacts_put(struct buf *out, const char *root, const char *paths);
 
 /* A folder setting of xendomains; "" if it is switched off. */

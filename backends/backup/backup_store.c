@@ -11,7 +11,11 @@
 #include "backends/backup/backup_host.h"
 #include "backends/backup/catalog.h"
 #include "backends/backup/manifest.h"
+#include "backends/pool/bootfile.h"
 #include "backends/pool/hostcall.h"
+#include "core/base/str.h"
+#include "core/xen/defread.h"
+#include "core/xen/needs.h"
 
 struct archive_sink {
 	struct sink sink;
@@ -82,6 +86,8 @@ note_omitted(struct taskrun *t, struct err *err)
 	    0;
 }
 
+static int store_boot_files(struct repository *r, struct err *err);
+
 int
 backups_step_open(struct taskrun *t, struct err *err)
 {
@@ -90,8 +96,8 @@ backups_step_open(struct taskrun *t, struct err *err)
 
 	if (repository_open(&r, t, false, err) == 0 &&
 	    repository_prepare(&r, err) == 0 && note_definition(t, err) == 0 &&
-	    note_omitted(t, err) == 0)
-		rc = note_id(&r, err);
+	    note_omitted(t, err) == 0 && note_id(&r, err) == 0)
+		rc = store_boot_files(&r, err);
 	repository_close(&r);
 	return rc;
 }
@@ -212,6 +218,57 @@ check_reused_chunks(struct repository *r, const char *archive, struct err *err)
 	return -1;
 }
 
+/* Returns the manifest's line about the need; NULL and why. A file that the
+ * host has lost must not end the backups of the disks. */
+static const char *
+store_need(struct repository *r, const char *id, const struct need *n,
+    struct err *err)
+{
+	struct taskrun *t = r->t;
+	const struct disk file = { t->args.backup.def_host, n->path, "raw" };
+	const char *archive = repository_archive(r, id, needs_noun(n));
+	struct mover m = { .kb_s = t->conf->backup_kb_s };
+	struct err why = { 0 };
+	int64_t bytes;
+
+	if (n->kind != NEED_DISK && !needs_is_carried(n))
+		return "";
+	if (n->kind == NEED_DISK || bootfile_check_size(t, &file, &why) != 0) {
+		if (why.kind != ERR_UNREACHABLE)
+			return taskrun_text(t, "lacks\t%s %s\n", needs_noun(n),
+			    as_field(t, n->path));
+		*err = why;
+		return NULL;
+	}
+	bytes = stream(r, &file, archive, &m, err);
+	if (bytes < 0 || check_reused_chunks(r, archive, err) != 0)
+		return NULL;
+	return taskrun_text(t, "boot\t%s\t%" PRId64 "\t%s\n", needs_noun(n),
+	    bytes, m.sum);
+}
+
+static int
+store_boot_files(struct repository *r, struct err *err)
+{
+	const char *id = recall(r->t, "id", err), *lines = "";
+	const char *text = recall(r->t, "def", err);
+	struct def d;
+
+	if (id == NULL || text == NULL)
+		return -1;
+	def_read(&d, &r->t->mem, text, strlen(text));
+	for (size_t i = 0; i < d.nneeds; i++) {
+		const char *line = store_need(r, id, &d.needs[i], err);
+
+		if (line == NULL)
+			return -1;
+		lines = taskrun_text(r->t, "%s%s", lines, line);
+	}
+	return lines[0] != '\0' ?
+	    taskrun_note(r->t, "backup needs", lines, err) :
+	    0;
+}
+
 /* Notes the fields of the disk's two lines in the manifest, after its vdev. */
 static int
 note_disk(struct taskrun *t, int64_t bytes, const struct mover *m,
@@ -270,6 +327,15 @@ backups_step_store(struct taskrun *t, struct err *err)
 	return rc;
 }
 
+static int
+missing_archive(const struct repository *r, const char *id, const char *part,
+    struct err *err)
+{
+	return err_set(err, ERR_FAILED,
+	    "the archive %s.%s is missing from %s; run the backup again", id,
+	    part, r->location);
+}
+
 /* One line of that kind per disk. A source with holes has no checksum. */
 static int
 put_disks(struct buf *b, const struct repository *r, const char *id,
@@ -284,16 +350,40 @@ put_disks(struct buf *b, const struct repository *r, const char *id,
 		if (fields == NULL)
 			return -1;
 		if (!repository_has(r, id, vdev))
-			return err_set(err, ERR_FAILED,
-			    "the archive %s.%s is missing from %s; run the "
-			    "backup again",
-			    id, vdev, r->location);
+			return missing_archive(r, id, vdev, err);
 		if (fields[0] != '\t' &&
 		    buf_printf(b, "%s\t%s\t%s\n", kind, vdev, fields) != 0)
 			return err_set(err, ERR_FAILED,
 			    "the manifest is too large");
 	}
 	return 0;
+}
+
+static int
+put_needs(struct buf *b, const struct repository *r, const char *id,
+    struct err *err)
+{
+	char name[MANIFEST_VDEV];
+	const char *lines;
+
+	if (taskrun_recall(r->t, "backup needs", &lines, err) != 0)
+		return -1;
+	if (lines == NULL)
+		return 0;
+	for (const char *s = lines; *s != '\0'; s = str_next_line(s))
+		if (sscanf(s, "boot %63s", name) == 1 &&
+		    !repository_has(r, id, name))
+			return missing_archive(r, id, name, err);
+	if (buf_puts(b, lines) != 0)
+		return err_set(err, ERR_FAILED, "the manifest is too large");
+	return 0;
+}
+
+static bool
+is_partial(const char *manifest)
+{
+	return strstr(manifest, "\nomitted\t") != NULL ||
+	    strstr(manifest, "\nlacks\t") != NULL;
 }
 
 static int
@@ -318,7 +408,8 @@ compose_manifest(struct buf *b, const struct repository *r, const char *id,
 	}
 	if (rc != 0)
 		return err_set(err, ERR_FAILED, "the manifest is too large");
-	if (put_disks(b, r, id, "disk", err) != 0)
+	if (put_needs(b, r, id, err) != 0 ||
+	    put_disks(b, r, id, "disk", err) != 0)
 		return -1;
 	return put_disks(b, r, id, "sum", err);
 }
@@ -329,7 +420,7 @@ write_manifest(struct repository *r, const char *id, const char *text,
 {
 	struct repository_backup b = { .id = id,
 		.consistency = r->t->args.backup.consistency,
-		.partial = r->t->args.backup.omitted.n > 0,
+		.partial = is_partial(text),
 		.epoch = repository_epoch(r, id),
 		.vm = r->t->args.backup.repository[0] != '\0' ?
 		    repository_encode(r->t, r->t->args.vm) :
@@ -357,18 +448,25 @@ write_manifest(struct repository *r, const char *id, const char *text,
 
 /* The backup counts, whatever becomes of the rest. The next one tries again. */
 static void
-finish(struct repository *r, const char *id)
+finish(struct repository *r, const char *id, const char *manifest)
 {
 	struct taskrun *t = r->t;
 	const char *remark = backup_changes_keep(r);
 	struct err why;
 
+	for (const char *s = manifest; *s != '\0'; s = str_next_line(s)) {
+		const char *what = str_after(s, "lacks\t");
+
+		if (what != NULL)
+			remark = taskrun_text(t, "%s; it lacks the %.*s",
+			    remark, (int)strcspn(what, "\n"), what);
+	}
 	if (catalog_update(t, &why) != 0)
 		remark = taskrun_text(t, "%s; the settings are not stored: %s",
 		    remark, why.msg);
 	printf("%sbackup %s of %s is stored (consistency: %s)%s\n",
-	    t->args.backup.omitted.n > 0 ? "partial " : "", id,
-	    repository_subject(t), t->args.backup.consistency, remark);
+	    is_partial(manifest) ? "partial " : "", id, repository_subject(t),
+	    t->args.backup.consistency, remark);
 }
 
 int
@@ -390,7 +488,7 @@ backups_step_commit(struct taskrun *t, struct err *err)
 	if (!repository_has(&r, id, "manifest") &&
 	    write_manifest(&r, id, text.p, err) != 0)
 		goto out;
-	finish(&r, id);
+	finish(&r, id, text.p);
 	rc = 0;
 out:
 	buf_free(&text);

@@ -26,7 +26,8 @@ read_manifest(struct manifest_disks *disks, struct repository *r,
 	disks->n = 0;
 	if (repository_read_manifest(r, id, &text, err) != 0)
 		v = judge_failure(r);
-	else if (manifest_parse(disks, text.len > 0 ? text.p : "", err) != 0)
+	else if (manifest_parse_all(disks, text.len > 0 ? text.p : "", err) !=
+	    0)
 		v = err->kind == ERR_REFUSED ? UNKNOWN : DAMAGED;
 	buf_free(&text);
 	return v;

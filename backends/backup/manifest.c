@@ -78,6 +78,20 @@ manifest_parse(struct manifest_disks *m, const char *text, struct err *err)
 		       err_set(err, ERR_FAILED, "its manifest is malformed");
 }
 
+int
+manifest_parse_all(struct manifest_disks *m, const char *text, struct err *err)
+{
+	if (manifest_parse(m, text, err) != 0)
+		return -1;
+	while ((text = strstr(text, "\nboot\t")) != NULL) {
+		text += strlen("\nboot\t");
+		if (!take_disk(m, text))
+			return err_set(err, ERR_FAILED,
+			    "its manifest is malformed");
+	}
+	return 0;
+}
+
 struct uuid
 manifest_uuid(const char *text)
 {

@@ -25,6 +25,9 @@ struct manifest_disks {
 
 /* ERR_REFUSED: it has another format. ERR_FAILED: it is malformed. */
 int manifest_parse(struct manifest_disks *m, const char *text, struct err *err);
+/* The same, with its boot files as further disks. */
+int
+manifest_parse_all(struct manifest_disks *m, const char *text, struct err *err);
 /* The UUID in its definition; nil if there is none. */
 struct uuid manifest_uuid(const char *text);
 

@@ -95,8 +95,42 @@ copies() {
 	folder=${COPIES_DIR:-/var/lib/xendeck-copies}
 	[ ! -e "$folder" ] || { [ -r "$folder" ] && [ -x "$folder" ]; } || return 0
 	set -- "$folder"/*.public
-	[ ! -e "$1" ] || cat -- "$@" || return 0
+	if [ -e "$1" ]; then
+		text=$(cat -- "$@") || return 0
+		look_for_needs "$text"
+		printf '%s\n' "$text"
+	fi
 	fact copies listed yes
+}
+
+look_for_needs() ( # RECORDS
+	set -f
+	IFS=$N
+	for line in $1; do
+		case $line in 'copy	need	/'*) look_for "/${line#*/}" ;; esac
+	done
+)
+
+# PATH: no fact if it is in a closed folder, or once a file server has hung.
+look_for() {
+	case $sought in *"$N$1$N"*) return 0 ;; esac
+	sought=$sought$1$N
+	case $1 in
+	/boot/* | /dev/* | /usr/* | /vmlinuz | /initrd.img) [ -e "$1" ] ;;
+	*)
+		[ -z "$hung" ] || return 0
+		if [ -n "$T" ]; then timeout -s KILL 2 test -e "$1"; else [ -e "$1" ]; fi
+		;;
+	esac
+	case $? in
+	0) fact file "$1" yes ;;
+	1)
+		above=${1%/*}
+		until [ -e "${above:-/}" ]; do above=${above%/*}; done
+		[ ! -x "${above:-/}" ] || fact file "$1" no
+		;;
+	*) hung=yes ;;
+	esac
 }
 
 # The active LVM snapshots that xendeck has made.
@@ -108,15 +142,20 @@ snapshots() {
 	done
 }
 
-# setup PATH...: the paths of the guests' writable disks. The records come last,
+# setup PATH...: as hostsetup_add_def writes them. The records come last,
 # so that too many of them cost no other fact.
 setup() {
+	echo setup
+	hung='' sought=$N
+	for path; do
+		shift
+		case $path in \?*) look_for "${path#?}" ;; *) set -- "$@" "$path" ;; esac
+	done
 	host_facts "$@"
 	copies
 } 2>/dev/null
 
 host_facts() {
-	echo setup
 	health
 	boot_folders
 	[ -z "$auto" ] || boot_entries boot "$auto"

@@ -144,7 +144,7 @@ disk_paths(const struct def_file *files, size_t n)
 	buf_init(&paths, HOSTSETUP_MAX / 4);
 	for (size_t i = 0; i < n; i++) {
 		if (def_read(&d, &a, files[i].text, files[i].len))
-			hostsetup_add_paths(&paths, d.disks, d.ndisks);
+			hostsetup_add_def(&paths, &d);
 		arena_reset(&a);
 	}
 	arena_free(&a);

@@ -128,7 +128,7 @@ shell_open(struct transport *t, const struct conf_host *host,
 	s->status = -1;
 	buf_init(&s->in, SHELL_ANSWER_MAX);
 	buf_init(&s->complaints, 2 * SAID_MAX);
-	buf_init(&prelude, 16 * 1024);
+	buf_init(&prelude, BUF_UNLIMITED);
 	make_token(s->token, s, now);
 	script_argv(argv, SCRIPT_SHELL, host, 0, number);
 	s->c = t->ops->exec(t, argv, &channel_cb, s);

@@ -8,8 +8,11 @@
 
 #include "backends/backup/repository.h"
 #include "backends/pool/hostcall.h"
+#include "backends/replica/replica.h"
 #include "core/base/hash.h"
 #include "core/pools/generation.h"
+#include "core/xen/defread.h"
+#include "core/xen/needs.h"
 
 static const char absent[] = "-"; /* as the text */
 
@@ -118,12 +121,32 @@ record_change(struct record *x, const char *const *words, const char *expected,
 	return 0;
 }
 
+/* What a start from a complete replica needs on its host. */
+static void
+list_needs(struct record *x)
+{
+	struct copyrecord *r = &x->r;
+	struct arena *mem = &x->t->mem;
+	struct def d;
+
+	r->needs.n = 0;
+	if (r->role != COPYRECORD_REPLICA || r->mark[0] == '\0')
+		return;
+	for (size_t i = 0; i < r->disks.n; i++)
+		copyrecord_add(&r->needs, mem, replica_path(x, r->disks.v[i]));
+	def_read(&d, mem, r->def_text, strlen(r->def_text));
+	for (size_t i = 0; i < d.nneeds; i++)
+		if (needs_is_observable(&d.needs[i]))
+			copyrecord_add(&r->needs, mem, d.needs[i].path);
+}
+
 int
 record_format(struct record *x, struct err *err)
 {
 	struct buf text;
 	int rc = 0;
 
+	list_needs(x);
 	buf_init(&text, COPYRECORD_MAX);
 	if (copyrecord_write(&text, &x->r) != 0)
 		rc = err_set(err, ERR_FAILED, "the record of %s is too long",

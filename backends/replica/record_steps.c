@@ -4,6 +4,7 @@
 
 #include "backends/pool/volume.h"
 #include "backends/replica/record.h"
+#include "backends/replica/replica_boot.h"
 #include "backends/step/taskrun.h"
 #include "core/pools/replica_def.h"
 
@@ -76,7 +77,8 @@ redefine(struct record *x, const char *text, struct err *err)
 
 	rc = replica_def_fit(&fitted, text, &x->r, err);
 	if (rc == 0)
-		copyrecord_define(&x->r, &x->t->mem, fitted.p);
+		copyrecord_define(&x->r, &x->t->mem,
+		    replica_boot_carry(x, NULL, fitted.p));
 	buf_free(&fitted);
 	return rc;
 }

@@ -13,6 +13,7 @@
 #include "backends/pool/snapshots.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/replica.h"
+#include "backends/replica/replica_boot.h"
 #include "backends/step/taskrun.h"
 #include "core/base/units.h"
 #include "core/storage/backup.h"
@@ -337,9 +338,11 @@ commit(struct round *r, struct err *err)
 	struct copyrecord_list disks = { .n = 0 };
 	const struct move_args def =
 	    stepcodec_read(&r->t->mem, r->t->args.replica.record).move;
+	const char *text;
 
 	if (def.def_text[0] == '\0' || def.def_path[0] == '\0')
 		return err_set(err, ERR_FAILED, "the step lacks a definition");
+	text = replica_boot_carry(&r->there, r->source, def.def_text);
 	if (replica_check_claim(&r->there, "round", err) != 0)
 		return -1;
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
@@ -347,7 +350,7 @@ commit(struct round *r, struct err *err)
 	replica_set_disks(&r->there, &disks);
 	if (strcmp(there->def_text, r->def_text) == 0) {
 		record_identify(&r->there);
-		copyrecord_define(there, &r->t->mem, def.def_text);
+		copyrecord_define(there, &r->t->mem, text);
 	}
 	there->def_path = def.def_path;
 	there->lineage = r->here.r.lineage;

@@ -16,6 +16,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
+#include "core/model/hostneeds.h"
 #include "core/model/room.h"
 #include "core/model/hostbound.h"
 #include "core/pools/copies.h"
@@ -23,6 +24,7 @@
 #include "core/safety/safety.h"
 #include "core/xen/defname.h"
 #include "core/xen/defs.h"
+#include "core/xen/xlpatch.h"
 
 /* --- Memory --------------------------------------------------------------- */
 
@@ -276,7 +278,7 @@ check_devices(const struct action *a, const struct vm *vm, uint32_t host,
 		return err_set(err, ERR_REFUSED, "cannot start %.64s: %.200s. "
 		    "Create it, or choose another host with --on", vm->name,
 		    why.msg);
-	if (reach == DEVREACH_TIED ||
+	if (reach == DEVREACH_TIED || reach == DEVREACH_INCOMPLETE ||
 	    (reach == DEVREACH_AMBIGUOUS && a->host == MODEL_NONE))
 		return err_set(err, ERR_REFUSED, "cannot start %.64s: %.340s",
 		    vm->name, why.msg);
@@ -429,6 +431,31 @@ needs_claim(const struct action *a, const struct vm *vm, uint32_t host,
 	    current_absent_peer(m, vm) != MODEL_NONE;
 }
 
+/* The changes that the host has missed; and a missing CD stops no failover. */
+static int
+update_definition(struct plan *p, const struct action *a, const struct vm *vm,
+    uint32_t host, const struct model *m, struct err *err)
+{
+	const struct def *d = def_of_vm(m, vm, host);
+	struct buf patch, text;
+	int rc = -1;
+
+	if (!a->sworn || d == NULL || hostneeds_eject(NULL, m, vm, host) == NULL)
+		return defplan_catch_up(p, m, vm, host, err);
+	buf_init(&patch, BUF_UNLIMITED);
+	buf_init(&text, DEFS_FILE_MAX);
+	hostneeds_eject(&patch, m, vm, host);
+	if (defpending_text(&text, m, vm, host, err) == 0 &&
+	    xlpatch_apply(&text, patch.p, err) == 0)
+		rc = defplan_write(p, m, vm, host, d->path, d, text.p, err);
+	if (rc == 0)
+		x_replace(&p->steps[p->n - 1].why,
+		    "without its CD, which this host lacks");
+	buf_free(&patch);
+	buf_free(&text);
+	return rc;
+}
+
 /* The definition and the disks that the start needs on its host. */
 static int
 prepare(struct plan *p, struct request *r, const struct action *a,
@@ -442,7 +469,7 @@ prepare(struct plan *p, struct request *r, const struct action *a,
 		replicate_plan_promotion(p, path, &at->replica, vm, m);
 		x_replace(&r->arg, path);
 	} else if (r->op == REQ_START &&
-	    defplan_catch_up(p, m, vm, at->host, err) != 0) {
+	    update_definition(p, a, vm, at->host, m, err) != 0) {
 		return -1;
 	}
 	if (!at->promotes && (vm->ncopies == 0 || model_vm_stale(m, vm)) &&

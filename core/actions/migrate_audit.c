@@ -20,6 +20,7 @@ prepare(struct audit *a, const struct model *m, const struct vm *vm,
 
 	action_init(&a->action, ACTION_MOVE, vm->id);
 	a->passage = passage_of(&a->action, m, to);
+	a->passage.audit = true;
 	if (a->passage.copy != NULL)
 		return true;
 	if (d == NULL)

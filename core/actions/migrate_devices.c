@@ -9,7 +9,11 @@
 #include "core/config/confnet.h"
 #include "core/model/bridge.h"
 #include "core/model/hostbound.h"
+#include "core/model/hostneeds.h"
 #include "core/model/protection.h"
+#include "core/pools/diskmove.h"
+#include "core/pools/marks.h"
+#include "core/pools/vmdisk.h"
 
 #define SAY(weight, code, ...)                                                 \
 	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
@@ -24,19 +28,20 @@ script_path(char out[DISK_PATH_MAX], const struct obs_disk *d)
 	return true;
 }
 
-enum { BOOT_FILES = 2 };
-
-/* A live guest keeps its configuration; a cold one takes the target's. */
+/* The i-th, or NULL. A live guest keeps its configuration; a cold one takes the
+ * target's. */
 static const char *
-boot_file(const struct passage *p, int i)
+boot_file(const struct passage *p, size_t i)
 {
 	const struct def *d = p->live ? NULL : migrate_def_on(p, p->to->id);
 
+	if (p->audit)
+		d = hostneeds_def(p->m, p->vm, p->to->id);
 	if (d == NULL)
 		d = migrate_def_known(p);
-	if (d == NULL)
+	if (d == NULL || i >= d->nneeds || needs_is_disk(&d->needs[i]))
 		return NULL;
-	return i == 0 ? d->loader : d->ramdisk;
+	return d->needs[i].path;
 }
 
 /* The script of a NIC in a named routed or NAT network; else NULL. Its address
@@ -62,6 +67,7 @@ migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
 {
 	const struct obs_dom *d = passage_devices(p);
 	char name[DISK_PATH_MAX], arg[PROBE_ARG_MAX];
+	const char *file;
 	int rc = 0;
 
 	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
@@ -80,12 +86,9 @@ migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
 		else if (forwarding_script(p, &d->nics[i]) != NULL)
 			rc |= probe_line(out, PROBE_FORWARDS,
 			    forwarding_script(p, &d->nics[i]), err);
-	for (int i = 0; there && i < BOOT_FILES; i++) {
-		const char *file = boot_file(p, i);
-
-		if (file != NULL && file[0] == '/')
+	for (size_t i = 0; there && (file = boot_file(p, i)) != NULL; i++)
+		if (file[0] == '/')
 			rc |= probe_line(out, PROBE_FILE, file, err);
-	}
 	return rc;
 }
 
@@ -118,6 +121,8 @@ advice(const struct passage *p, bool readonly)
 		return "";
 	if (protection_tying_snapshot(p->m, p->vm) != NULL)
 		return " Delete its snapshot first.";
+	if (p->audit)
+		return "";
 	return p->a->with_disks ?
 	    " Only volumes of a pool can be copied; see xendeck volume list." :
 	    " To copy it, add --with-disks.";
@@ -168,6 +173,16 @@ is_single_primary(const struct passage *p, const struct host *h,
 	return p->live && a != NULL && a->said == PROBE_NO;
 }
 
+static bool
+suits_replica(const struct passage *p, const struct obs_disk *d)
+{
+	return p->from != p->to && inventory_of(p->m) != NULL &&
+	    diskmove_is_local(p->m, d, p->from->id, MODEL_NONE) &&
+	    marks_suit(p->m,
+		pool_of_volume(p->m,
+		    vmdisk_volume(p->m, p->from->id, d, NULL)));
+}
+
 static void
 judge_disk(struct migrate_target *t, const struct passage *p,
     const struct obs_disk *d)
@@ -175,6 +190,11 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 	const struct probe_answer *here, *there;
 	char path[DISK_PATH_MAX], arg[PROBE_ARG_MAX];
 
+	if (p->audit && suits_replica(p, d)) {
+		SAY(BLOCKS, "local", "%s is local to %s.", d->target,
+		    p->from->name);
+		return;
+	}
 	if (script_path(path, d))
 		judge_file(t, p, path, true);
 	if (!diskspec_path(path, d)) {
@@ -270,6 +290,7 @@ migrate_judge_devices(struct migrate_target *t, const struct passage *p)
 {
 	const struct obs_dom *d = passage_devices(p);
 	const struct def *known = migrate_def_known(p);
+	const char *file;
 	struct err why;
 
 	if (hostbound_check(p->m, known, p->to->id, &why) != 0) {
@@ -292,11 +313,7 @@ migrate_judge_devices(struct migrate_target *t, const struct passage *p)
 	for (size_t i = 0; i < d->nnics; i++)
 		judge_nic(t, p, d->nics, i);
 	/* QEMU opens an HVM guest's kernel even when it receives the guest. */
-	for (int i = 0; i < BOOT_FILES; i++) {
-		const char *file = boot_file(p, i);
-
-		if (file != NULL)
-			judge_file(t, p, file,
-			    !p->live || p->copy->type == VM_TYPE_HVM);
-	}
+	for (size_t i = 0; (file = boot_file(p, i)) != NULL; i++)
+		judge_file(t, p, file,
+		    !p->live || p->copy->type == VM_TYPE_HVM);
 }

@@ -16,6 +16,7 @@ struct passage {
 	bool live;
 	bool moves_disks;   /* it takes local disks along, or may */
 	bool carried; /* through the console */
+	bool audit; /* no move is meant: see migrate_audit.h */
 };
 
 /* NULL copy when it runs nowhere; vm NULL: there is no such VM. */

@@ -58,6 +58,9 @@ STEP(FORGET, backups_step_forget, "forget", "vm backup", .here = true,
 STEP(EXTRACT, backups_step_extract, "extract", "token vm backup vdev file",
     .slow = true, .here = true, .opens_store = true,
     .tool = "borg extract --stdout ...")
+STEP(RESTORE_BOOT, backups_step_restore_boot, "restore_boot",
+    "token host path vm backup vdev", .slow = true,
+    .tool = "borg extract --stdout ...")
 STEP(GET_FILES, backups_step_get, "get_files", "vm backup to stage",
     .slow = true, .here = true, .reports = true, .opens_store = true,
     .tool = "borg mount ...")

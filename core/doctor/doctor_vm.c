@@ -9,6 +9,8 @@
 #include "core/model/backupstate.h"
 #include "core/model/bootentry.h"
 #include "core/model/defdiff.h"
+#include "core/model/devreach.h"
+#include "core/model/replication.h"
 
 static bool
 is_candidate(const struct model *m, const struct vm *vm, const struct host *h)
@@ -34,6 +36,29 @@ static const struct fault no_storage = { TOPIC_STORAGE, GRADE_PROBLEM,
 	"Make it available on that host, correct it with `xendeck edit %s`, or "
 	"limit the VM's hosts with a rule." };
 
+/* A VM on local disks needs a replica on one host, not on each. */
+static void
+check_replica(struct doctor *d, const struct vm *vm)
+{
+	static const struct fault none = { TOPIC_STORAGE, GRADE_PROBLEM,
+		"Run `xendeck protect %s --replica auto`, or limit the VM's "
+		"hosts with a rule." };
+	static const struct fault unusable = { TOPIC_STORAGE, GRADE_PROBLEM,
+		"Run `xendeck replicate %s`, which brings its volumes and its "
+		"own boot files. Install or copy anything else." };
+	struct replica r;
+	struct err why;
+
+	if (!replication_newest(&r, d->m, vm))
+		findings_check(&d->found, true, &none, vm->name,
+		    "%s has local disks and no replica, so it cannot fail "
+		    "over.",
+		    vm->name);
+	else if (devreach_of(d->m, vm, r.host, &why) == DEVREACH_INCOMPLETE)
+		findings_check(&d->found, true, &unusable, vm->name,
+		    "%s cannot fail over: %s.", vm->name, why.msg);
+}
+
 static void
 report_device(struct doctor *d, const struct vm *vm, const struct host *h,
     const struct migrate_reason *r)
@@ -43,6 +68,10 @@ report_device(struct doctor *d, const struct vm *vm, const struct host *h,
 	const struct fault unknown = { fault->topic, GRADE_UNKNOWN,
 		"Run `xendeck doctor --timeout 5m`." };
 
+	if (strcmp(r->code, "local") == 0) {
+		check_replica(d, vm);
+		return;
+	}
 	findings_check(&d->found, r->weight == MIGRATE_BLOCKS, fault, vm->name,
 	    "%s", r->text);
 	findings_check(&d->found, r->weight == MIGRATE_UNASKED, &unknown,

@@ -59,6 +59,7 @@ static const struct field {
 	{ "copy\tarrival\t", SHAPE_WORD, AT(arrival) },
 	{ "copy\tdef-path\t", SHAPE_WORD, AT(def_path) },
 	{ "copy\tdef\t", SHAPE_LINES, AT(def_shown) },
+	{ "copy\tneed\t", SHAPE_LIST, AT(needs) },
 	{ "private\tdef\t", SHAPE_LINES, AT(def_text) },
 	{ "private\trecovery\t", SHAPE_LINES, AT(recovery) },
 };

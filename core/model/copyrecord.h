@@ -51,6 +51,7 @@ struct copyrecord {
 	const char *arrival; /* the token of a move whose result is open */
 	const char *def_path;
 	const char *def_shown; /* the definition, without its passwords */
+	struct copyrecord_list needs; /* the paths that observers look for */
 	/* Observers do not report these two. */
 	const char *def_text;
 	const char *recovery; /* the arguments of that move */

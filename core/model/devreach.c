@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/config/poolkind.h"
 #include "core/model/bridge.h"
 #include "core/model/current.h"
@@ -13,6 +14,7 @@
 #include "core/model/defpending.h"
 #include "core/model/diskid.h"
 #include "core/model/hostbound.h"
+#include "core/model/hostneeds.h"
 #include "core/model/replication.h"
 
 /* A device-mapper UUID is "LVM-", the group's 32 characters and the volume's.
@@ -121,19 +123,21 @@ lists_other_disks(const struct def *own, const struct def *there,
 	return true;
 }
 
-/* The device mapper calls vg-1/pool "vg--1-pool". */
-static bool
-has_thin_pool(const struct model *m, const struct diskid *id)
+/* The thin pools in the disk's volume group whose health matches the pattern.
+ * The device mapper calls vg-1/pool "vg--1-pool". */
+static size_t
+count_thin_pools(const struct model *m, const struct diskid *id,
+    const char *patterns)
 {
 	const struct setup_fact *f = NULL;
 	char item[2 * DISK_PATH_MAX] = "thin ";
-	size_t n = strlen(item);
+	size_t n = strlen(item), count = 0;
 
 	if (strncmp(id->name, "/dev/", strlen("/dev/")) != 0)
-		return false;
+		return 0;
 	for (const char *s = id->name + strlen("/dev/"); *s != '/'; s++) {
 		if (*s == '\0')
-			return false;
+			return 0;
 		item[n++] = *s;
 		if (*s == '-')
 			item[n++] = '-';
@@ -142,8 +146,8 @@ has_thin_pool(const struct model *m, const struct diskid *id)
 	while ((f = hostsetup_next(model_setup(m, id->host->id), "health", NULL,
 		    f)) != NULL)
 		if (strncmp(f->key, item, n) == 0 && f->key[n] != '-')
-			return true;
-	return false;
+			count += globs_match(patterns, f->value);
+	return count;
 }
 
 /* By the journal, whose line for a volume has its path, size and thin pool. */
@@ -190,7 +194,8 @@ is_local(const struct model *m, const struct vm *vm, const struct diskid *id)
 	const struct hostcopy *record = copyindex_on(m, vm, id->host->id);
 
 	return (record != NULL && copyrecord_has(&record->r.disks, id->name)) ||
-	    pooldriver_of(id->name)->exclusive || has_thin_pool(m, id) ||
+	    pooldriver_of(id->name)->exclusive ||
+	    count_thin_pools(m, id, "*") > 0 ||
 	    declares_thin_pool(model_conf(m), id) || was_thin(m, id);
 }
 
@@ -475,6 +480,108 @@ lacks_bridge(const struct model *m, const struct vm *vm, uint32_t host,
 	return false;
 }
 
+/* --- Boot files, read-only disks, and the state of a replica --- */
+
+/* A doubt withdraws the promise of a failover, but prevents no attempt. */
+static bool
+doubts_count(const struct model *m, const struct vm *vm)
+{
+	return vm->ncopies > 0 && !model_vm_stale(m, vm);
+}
+
+/* A start activates a shared volume, or connects to it. */
+static bool
+lacks_disk(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t host, const char *path)
+{
+	struct diskid id;
+
+	if (!str_begins(path, "/dev/"))
+		return true;
+	diskid_of(&id, m, from, &(struct obs_disk){ .target = path });
+	if (is_declared(model_conf(m), &id) || has_group(m, host, &id) ||
+	    diskspec_is_iscsi(path) || diskspec_is_drbd(path))
+		return false;
+	return is_local(m, vm, &id) || doubts_count(m, vm);
+}
+
+static bool
+lacks_need(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t host, struct err *why)
+{
+	const struct def *there = hostneeds_def(m, vm, host);
+	const struct def *d = there != NULL ? there : def_of_vm(m, vm, from);
+	const char *name = model_host(m, host)->name;
+
+	for (size_t i = 0; d != NULL && i < d->nneeds; i++) {
+		const struct need *n = &d->needs[i];
+
+		if (hostneeds_has(m, host, n->path))
+			continue;
+		if (n->kind != NEED_CD && hostneeds_lacks(m, host, n->path) &&
+		    (n->kind != NEED_DISK ||
+			lacks_disk(m, vm, from, host, n->path))) {
+			err_set(why, ERR_REFUSED, "%.64s lacks its %s %.300s",
+			    name, needs_noun(n), n->path);
+			return true;
+		}
+		if (there == NULL && doubts_count(m, vm) &&
+		    hostneeds_has(m, from, n->path)) {
+			err_set(why, ERR_REFUSED,
+			    "cannot verify that %.64s has its %s %.200s; run: "
+			    "xendeck def copy %.64s --to %.64s",
+			    name, needs_noun(n), n->path, vm->name, name);
+			return true;
+		}
+	}
+	return false;
+}
+
+/* The path of a volume does not tell which pool of its group it is in. */
+static bool
+is_pool_full(const struct model *m, const struct vm *vm, uint32_t host,
+    const char *path)
+{
+	struct diskid id;
+	size_t full;
+
+	diskid_of(&id, m, host, &(struct obs_disk){ .target = path });
+	full = count_thin_pools(m, &id,
+	    "*data?100?%* *out_of_data_space *,?ro *Fail");
+	return full > 0 &&
+	    (doubts_count(m, vm) || full == count_thin_pools(m, &id, "*"));
+}
+
+static bool
+is_replica_unusable(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why)
+{
+	const struct hostcopy *c = copyindex_on(m, vm, host);
+	const char *name = model_host(m, host)->name;
+
+	for (size_t i = 0; c != NULL && i < c->r.needs.n; i++) {
+		const char *path = c->r.needs.v[i];
+
+		if (!globs_match("/dev/*/replica.*..*", path))
+			continue;
+		if (hostneeds_lacks(m, host, path) && doubts_count(m, vm)) {
+			err_set(why, ERR_REFUSED,
+			    "its replica %.300s is missing or inactive on "
+			    "%.64s",
+			    path, name);
+			return true;
+		}
+		if (is_pool_full(m, vm, host, path)) {
+			err_set(why, ERR_REFUSED,
+			    "the thin pool of its replica on %.64s is full or "
+			    "has failed; extend or repair it",
+			    name);
+			return true;
+		}
+	}
+	return false;
+}
+
 /* --- Rehearsals, whose simulated devices are the same on all hosts --- */
 
 int
@@ -571,7 +678,13 @@ devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
 		if ((reach != DEVREACH_SAME ||
 			is_only_replica(m, vm, from, host)) &&
 		    has_replica(m, vm, from, host, why))
-			return DEVREACH_REPLICA;
+			reach = DEVREACH_REPLICA;
+		if (reach == DEVREACH_REPLICA &&
+		    is_replica_unusable(m, vm, host, why))
+			return DEVREACH_INCOMPLETE;
+		if (reach <= DEVREACH_REPLICA && from != host &&
+		    lacks_need(m, vm, from, host, why))
+			return DEVREACH_INCOMPLETE;
 		return reach;
 	}
 	if (!is_ambiguous(m, vm, host, DEVREACH_OTHER))

@@ -9,6 +9,9 @@
 enum devreach {
 	DEVREACH_SAME,    /* the host has the VM's own disks, and its bridges */
 	DEVREACH_REPLICA, /* a replica of them, which a failover can use */
+	/* One of those two, but it lacks a need of core/xen/needs.h, or its
+	 * replica is unusable. */
+	DEVREACH_INCOMPLETE,
 	DEVREACH_UNKNOWN, /* a disk cannot be verified */
 	/* Hosts have different volumes by its name, and any may be the VM's. */
 	DEVREACH_AMBIGUOUS,
@@ -19,8 +22,8 @@ enum devreach {
 
 /* Compares the VM's writable disks, on the host where it runs, ran last or has
  * its home, with those that it would get on this host, and looks for its
- * bridges there. why, which may be NULL, gets the reason for any result but
- * DEVREACH_SAME. */
+ * bridges and other needs there. why, which may be NULL, gets the reason for
+ * any result but DEVREACH_SAME. */
 enum devreach devreach_of(const struct model *m, const struct vm *vm,
     uint32_t host, struct err *why);
 

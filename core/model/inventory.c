@@ -228,6 +228,14 @@ take_disk(struct manifest_disk *v, size_t *n, const char *const *f)
 		    (struct manifest_disk){ f[0], f[2], number(f[1]), NULL, 0 };
 }
 
+static void
+take_boot_file(struct manifest *x, const char *const *f)
+{
+	if (x->nboot < sizeof x->boot / sizeof x->boot[0])
+		x->boot[x->nboot++] =
+		    (struct manifest_disk){ f[0], "", number(f[1]), f[2], 0 };
+}
+
 /* False: it is of another kind. */
 static bool
 take_manifest_line(struct manifest *x, const char *kind, const char *const *f)
@@ -244,6 +252,8 @@ take_manifest_line(struct manifest *x, const char *kind, const char *const *f)
 		take_disk(x->omitted, &x->nomitted, f);
 	else if (strcmp(kind, "sum") == 0)
 		take_sum(x, f);
+	else if (strcmp(kind, "boot") == 0)
+		take_boot_file(x, f);
 	else
 		return false;
 	return true;

@@ -104,7 +104,8 @@ struct manifest {
 		const char *sum;    /* of cksum(1); NULL in older backups */
 		int64_t data_bytes; /* not zeros; 0: unknown */
 	} disks[MANIFEST_DISKS], omitted[MANIFEST_DISKS];
-	size_t ndisks, nomitted;
+	struct manifest_disk boot[3]; /* named by needs_noun, without a path */
+	size_t ndisks, nomitted, nboot;
 };
 
 /* A file in that backup. Names are text: core/base/guestpath.h. */

@@ -6,7 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
 #include "core/base/quote.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/base/window.h"
 #include "core/config/conf_schema.h"
@@ -14,6 +16,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
+#include "core/model/hostneeds.h"
 #include "core/model/libvirt.h"
 #include "core/model/pacemaker.h"
 #include "core/model/replicaduty.h"
@@ -145,6 +148,43 @@ protection_test(struct protection *p, const struct model *m,
 	return true;
 }
 
+/* An operator who has excluded a disk knows that. */
+static bool
+is_excluded(const struct conf_backup *rule, const struct need *n)
+{
+	return rule != NULL && rule->exclude != NULL &&
+	    (globs_match(rule->exclude, n->key) ||
+		globs_match(rule->exclude, n->path) ||
+		globs_match(rule->exclude, str_base_name(n->path)));
+}
+
+/* What the VM needs to start, and no backup can take along. */
+static void
+judge_needs(struct protection *p, const struct conf_backup *rule,
+    const struct model *m, const struct vm *vm)
+{
+	uint32_t host = vm->ncopies > 0 ? vm->host : vm->def_host;
+	const struct def *d = vm->defined ? def_of_vm(m, vm, host) : NULL;
+
+	for (size_t i = 0; d != NULL && i < d->nneeds; i++) {
+		const struct need *n = &d->needs[i];
+
+		if (n->kind == NEED_DISK && !is_excluded(rule, n))
+			note_gap(p,
+			    rule == NULL || rule->exclude == NULL ?
+				WORDS("protect", vm->name, "--exclude",
+				    n->key) :
+				NULL,
+			    "its read-only disk %s is in no backup; keep a "
+			    "copy, and exclude it",
+			    n->path);
+		else if (!needs_is_disk(n) && hostneeds_lacks(m, host, n->path))
+			note_gap(p, WORDS("edit", vm->name),
+			    "%s lacks its %s %s", model_host(m, host)->name,
+			    needs_noun(n), n->path);
+	}
+}
+
 /* Cron may make the backups, so a missing guard shows only once one is overdue.
  */
 void
@@ -174,6 +214,7 @@ protection_backup(struct protection *p, const struct model *m,
 		    age_ms == INT64_MAX && tried == NULL ? "no backup yet" :
 							   trouble,
 		    guarded ? "" : "; guard is not running");
+	judge_needs(p, rule, m, vm);
 }
 
 /* --- Snapshots --- */
@@ -272,12 +313,13 @@ struct peers {
 	uint32_t able;  /* one with its disks or a replica; or MODEL_NONE */
 	struct err why; /* a live one has neither */
 	enum devreach reach;
+	uint32_t incomplete; /* one with DEVREACH_INCOMPLETE; or MODEL_NONE */
 };
 
 static void
 survey(struct peers *p, const struct model *m, const struct vm *vm)
 {
-	*p = (struct peers){ .able = MODEL_NONE };
+	*p = (struct peers){ .able = MODEL_NONE, .incomplete = MODEL_NONE };
 	for (uint32_t i = 0; p->able == MODEL_NONE && i < model_nhosts(m);
 	     i++) {
 		if (!is_peer(m, vm, i))
@@ -290,7 +332,31 @@ survey(struct peers *p, const struct model *m, const struct vm *vm)
 		if ((p->reach = devreach_of(m, vm, i, &p->why)) <=
 		    DEVREACH_REPLICA)
 			p->able = i;
+		if (p->reach == DEVREACH_INCOMPLETE)
+			p->incomplete = i;
 	}
+}
+
+/* A round brings a replica's volumes and boot files, but nothing else. */
+static void
+explain_incomplete(struct protection *p, const struct model *m,
+    const struct vm *vm, uint32_t host)
+{
+	const struct def *d = hostneeds_def(m, vm, host);
+	struct replica r;
+	bool round_helps = replication_find(&r, m, vm, host);
+	struct err why;
+
+	for (size_t i = 0; d != NULL && i < d->nneeds; i++)
+		if (d->needs[i].kind != NEED_CD &&
+		    hostneeds_lacks(m, host, d->needs[i].path))
+			round_helps &= needs_is_carried(&d->needs[i]);
+	devreach_of(m, vm, host, &why);
+	note_gap(p,
+	    round_helps ? WORDS("replicate", vm->name, "--to",
+			      model_host(m, host)->name) :
+			  WORDS("doctor"),
+	    "%s", why.msg);
 }
 
 static void
@@ -308,6 +374,8 @@ explain_no_host(struct protection *p, const struct peers *peers,
 		note_gap(p,
 		    WORDS("plan", "down", model_host(m, vm->host)->name),
 		    "it fits on no other host");
+	else if (peers->incomplete != MODEL_NONE)
+		explain_incomplete(p, m, vm, peers->incomplete);
 	else if (snapshot != NULL)
 		note_gap(p,
 		    WORDS("snapshot", "delete", vm->name,
@@ -494,7 +562,10 @@ protection_has_gap(const struct model *m, const struct vm *vm)
 	if (rule == NULL || rule->every_ms == 0 ||
 	    backup_trouble(m, vm) != NULL)
 		return true;
-	protection_failover(&p, m, vm);
+	p.gap[0] = '\0';
+	judge_needs(&p, rule, m, vm);
+	if (p.gap[0] == '\0')
+		protection_failover(&p, m, vm);
 	return p.gap[0] != '\0';
 }
 

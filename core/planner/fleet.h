@@ -98,6 +98,8 @@ struct fleet_vm {
 	const uint64_t *allowed;
 	/* By host: "its replica of 14:02:10, 48 s old", or NULL. NULL: none. */
 	const char **replicas;
+	/* Likewise: a CD that a failover to that host leaves out. */
+	const char **missing_cds;
 	const struct fleet_refusal *refused;
 	size_t nrefused;
 	/* Groups that it is in; filled by fleet_seal. */

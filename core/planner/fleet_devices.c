@@ -6,6 +6,7 @@
 
 #include "core/config/reach.h"
 #include "core/model/current.h"
+#include "core/model/hostneeds.h"
 #include "core/model/replication.h"
 
 /* A replica serves a start after a failure, but no move that makes room. */
@@ -31,6 +32,21 @@ note_replica(struct fleet *f, struct fleet_vm *x, const struct model *m,
 		    age, model_host(m, absent)->name);
 	x->replicas[host] =
 	    arena_strdup(&f->mem, absent != MODEL_NONE ? text : age);
+}
+
+static void
+note_cd(struct fleet *f, struct fleet_vm *x, const struct model *m,
+    uint32_t host)
+{
+	const char *cd =
+	    hostneeds_eject(NULL, m, model_vm(m, x->id), f->hosts[host].id);
+
+	if (cd == NULL)
+		return;
+	if (x->missing_cds == NULL)
+		x->missing_cds =
+		    arena_array(&f->mem, f->nhosts, sizeof *x->missing_cds);
+	x->missing_cds[host] = arena_strdup(&f->mem, cd);
 }
 
 /* Lost writes count more than the rules' preferences. The VM's own host comes
@@ -85,6 +101,8 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 				     devreach_of(m, vm, f->hosts[i].id, &err);
 		if (reach == DEVREACH_REPLICA && tolerated == reach)
 			note_replica(f, x, m, i);
+		if (reach <= tolerated && tolerated == DEVREACH_REPLICA)
+			note_cd(f, x, m, i);
 		if (reach <= tolerated) {
 			bits[i / 64] |= UINT64_C(1) << (i % 64);
 			elsewhere |= i != x->at;

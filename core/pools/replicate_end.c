@@ -7,6 +7,7 @@
 #include "core/base/mem.h"
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
+#include "core/model/hostneeds.h"
 #include "core/pools/copies.h"
 #include "core/pools/marks.h"
 
@@ -17,6 +18,7 @@ put_pending(struct buf *args, const struct model *m, const struct vm *vm,
 	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 
 	defpending_patch(&patch, m, vm, host);
+	hostneeds_eject(&patch, m, vm, host);
 	STEP_PUT(args, .replica.patch = patch.len > 0 ? patch.p : NULL);
 	buf_free(&patch);
 }

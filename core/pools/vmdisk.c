@@ -152,11 +152,7 @@ vmdisk_check_stopped(const struct vm *vm, const struct model *m,
 bool
 vmdisk_is_seed(const struct obs_disk *d)
 {
-	return d->readonly && d->target != NULL &&
-	    (fnmatch("*-seed", d->target, 0) == 0 ||
-		fnmatch("*.xendeck:*-lun-3", d->target, 0) == 0 ||
-		fnmatch("*-seed.img", d->target, 0) == 0 ||
-		fnmatch("*-seed.qcow2", d->target, 0) == 0);
+	return diskspec_is_seed(d);
 }
 
 bool

@@ -18,6 +18,7 @@
 #include "core/model/defedit.h"
 #include "core/model/hostbound.h"
 #include "core/model/room.h"
+#include "core/pools/bootcopy.h"
 #include "core/pools/lun.h"
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
@@ -319,8 +320,11 @@ add_checks(struct plan *p, const struct newvm *n, const struct def *d,
 	plan_add(p, &r, "before any disk is made");
 	for (int i = 0; address_at(ip, &n->net, i); i++)
 		probe_line(&lines, PROBE_UNUSED, ip, NULL);
-	if (n->start && d->loader != NULL)
-		probe_line(&lines, PROBE_FILE, d->loader, NULL);
+	/* A restore brings its copies of boot files later. */
+	for (size_t i = 0; n->start && i < d->nneeds; i++)
+		if (!needs_is_disk(&d->needs[i]) &&
+		    !bootcopy_is(model_conf(m), d->needs[i].path))
+			probe_line(&lines, PROBE_FILE, d->needs[i].path, NULL);
 	for (size_t i = 0; n->start && i < d->nnics; i++)
 		if (d->nics[i].bridge != NULL &&
 		    strchr(d->nics[i].bridge, '.') == NULL)

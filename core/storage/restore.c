@@ -9,6 +9,7 @@
 #include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
+#include "core/storage/restore_boot.h"
 #include "core/xen/defread.h"
 
 const struct manifest *
@@ -244,6 +245,8 @@ restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
 		rc = add_disk(n, x, &d, &x->disks[i], home, m, err);
 	for (size_t i = 0; rc == 0 && i < x->nomitted; i++)
 		rc = add_disk(n, x, &d, &x->omitted[i], home, m, err);
+	if (rc == 0)
+		rc = restore_boot_add(n, x, &d, m, err);
 	if (rc == 0)
 		put_source(&n->task, x);
 	arena_free(&a);

@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "core/xen/diskspec.h"
+#include "core/xen/needs.h"
 #include "core/xen/xlcfg.h"
 
 enum { SPEC_MAX = OBS_TEXT_MAX + 1 };
@@ -225,12 +226,7 @@ def_read(struct def *d, struct arena *a, const char *text, size_t len)
 	d->backups = read_backups(&c);
 	s = xlcfg_string(&c, "on_poweroff");
 	d->returns = s != NULL && strstr(s, "restart") != NULL;
-	/* With a boot loader, kernel and ramdisk are inside the guest. */
-	d->loader = xlcfg_string(&c, "bootloader");
-	if (d->loader == NULL) {
-		d->loader = xlcfg_string(&c, "kernel");
-		d->ramdisk = xlcfg_string(&c, "ramdisk");
-	}
+	needs_read(d, a, &c);
 	d->pooled = xlcfg_string(&c, "pool") != NULL;
 	return true;
 }

@@ -12,6 +12,7 @@
 #include "core/base/utf8.h"
 #include "core/xen/defname.h"
 #include "core/xen/defread.h"
+#include "core/xen/needs.h"
 
 /* A definition and, behind it, all that it points to. */
 struct def_own {
@@ -70,6 +71,15 @@ put_def(struct place *k, const struct def *d)
 	c.pci = pci;
 	c.nics = put(k, d->nics, d->nnics * sizeof *d->nics);
 	c.disks = put(k, d->disks, d->ndisks * sizeof *d->disks);
+	c.needs = put(k, d->needs, d->nneeds * sizeof *d->needs);
+	for (size_t i = 0; i < d->nneeds; i++) {
+		struct need need = d->needs[i];
+
+		need.key = put_str(k, need.key);
+		need.path = put_str(k, need.path);
+		if (k->p != NULL)
+			c.needs[i] = need;
+	}
 	for (size_t i = 0; i < d->nnics; i++) {
 		struct obs_nic nic = d->nics[i];
 
@@ -99,8 +109,6 @@ put_def(struct place *k, const struct def *d)
 	c.path = put_str(k, d->path);
 	c.name = put_str(k, d->name);
 	c.error = put_str(k, d->error);
-	c.loader = put_str(k, d->loader);
-	c.ramdisk = put_str(k, d->ramdisk);
 	c.description = put_str(k, d->description);
 	c.backups = put_str(k, d->backups);
 	c.text = put(k, d->text, d->len);

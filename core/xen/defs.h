@@ -60,8 +60,8 @@ struct def {
 	const char *description; /* xendeck_description; or NULL */
 	const char *backups;  /* DEF_BACKUPS; or NULL */
 	bool pooled;          /* names a CPU pool */
-	const char *loader;   /* boot loader or kernel on the host; or NULL */
-	const char *ramdisk;  /* on the host; or NULL */
+	struct need *needs;   /* core/xen/needs.h */
+	size_t nneeds;
 	const char *error;    /* what in it was not understood; NULL */
 	struct def_own *own;  /* defs.c's */
 };

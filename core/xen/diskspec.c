@@ -1,6 +1,7 @@
 /* Disk specifications. A disk that we read differently from xl would escape the
  * one-writer rule, so tests/prop/test_xlutil.c compares this with libxlutil. */
 #include "core/xen/diskspec.h"
+#include "core/base/globs.h"
 
 #include <ctype.h>
 #include <fnmatch.h>
@@ -130,8 +131,8 @@ take_word(struct spec *d, char *word)
 	}
 }
 
-bool
-diskspec_read(struct obs_disk *out, struct arena *a, const char *spec)
+static struct spec
+parse(struct arena *a, const char *spec)
 {
 	struct spec d = { .target = NULL };
 	char *s = arena_strdup(a, spec);
@@ -151,6 +152,14 @@ diskspec_read(struct obs_disk *out, struct arena *a, const char *spec)
 		word[n] = '\0';
 		take_word(&d, word);
 	}
+	return d;
+}
+
+bool
+diskspec_read(struct obs_disk *out, struct arena *a, const char *spec)
+{
+	const struct spec d = parse(a, spec);
+
 	*out = (struct obs_disk){
 		.vdev = d.vdev,
 		.target =
@@ -160,6 +169,20 @@ diskspec_read(struct obs_disk *out, struct arena *a, const char *spec)
 		.readonly = d.readonly || d.cdrom,
 	};
 	return d.vdev != NULL;
+}
+
+bool
+diskspec_is_cd(struct arena *a, const char *spec)
+{
+	return parse(a, spec).cdrom;
+}
+
+bool
+diskspec_is_seed(const struct obs_disk *d)
+{
+	return d->readonly && d->target != NULL &&
+	    globs_match("*-seed *-seed.img *-seed.qcow2 *.xendeck:*-lun-3",
+		d->target);
 }
 
 /* Older agents report no script; then a plain name is taken for a resource. */

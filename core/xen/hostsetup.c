@@ -8,6 +8,7 @@
 #include "core/base/bisect.h"
 #include "core/base/utf8.h"
 #include "core/xen/diskspec.h"
+#include "core/xen/needs.h"
 
 static int
 compare(const struct setup_fact *f, const char *kind, const char *key)
@@ -150,6 +151,19 @@ hostsetup_add_paths(struct buf *paths, const struct obs_disk *v, size_t n)
 		if (!v[i].readonly && diskspec_path(path, &v[i]) &&
 		    !has_line(paths, path))
 			buf_printf(paths, "%s\n", path);
+}
+
+void
+hostsetup_add_def(struct buf *paths, const struct def *d)
+{
+	char line[DISK_PATH_MAX + 1];
+
+	hostsetup_add_paths(paths, d->disks, d->ndisks);
+	for (size_t i = 0; i < d->nneeds; i++) {
+		snprintf(line, sizeof line, "?%s", d->needs[i].path);
+		if (needs_is_observable(&d->needs[i]) && !has_line(paths, line))
+			buf_printf(paths, "%s\n", line);
+	}
 }
 
 bool

@@ -43,5 +43,8 @@ void hostsetup_keep_sbd(struct buf *text, const struct hostsetup *was);
 
 /* For observers: adds the paths to resolve, each once and ended by '\n'. */
 void hostsetup_add_paths(struct buf *paths, const struct obs_disk *v, size_t n);
+/* The same for a definition. The paths to look for begin with '?'. */
+struct def;
+void hostsetup_add_def(struct buf *paths, const struct def *d);
 
 #endif

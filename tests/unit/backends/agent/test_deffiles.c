@@ -254,6 +254,31 @@ test_snapshots(void **state)
 	buf_free(&text);
 }
 
+static void
+test_needs(void **state)
+{
+	static const char *const dirs[] = { "proc", "var", "var/lib",
+		"var/lib/xendeck-copies" };
+	struct fixture *f = *state;
+	struct buf text;
+
+	for (size_t i = 0; i < sizeof dirs / sizeof dirs[0]; i++) {
+		char *path = x_asprintf("%s/%s", f->d.dir, dirs[i]);
+
+		mkdir(path, 0700);
+		x_free(path);
+	}
+	fakedom0_file(&f->d, "proc/mounts", "//nas/cds /cds cifs ro 0 0\n");
+	fakedom0_file(&f->d, "var/lib/xendeck-copies/db.public",
+	    "copy\tneed\t/nonexistent/kernel\n");
+	buf_init(&text, HOSTSETUP_MAX);
+	setupfacts_put(&text, f->d.dir, "?/dev/null\n?/cds/a.iso\n");
+	assert_non_null(strstr(text.p, "file\t/dev/null\tyes\n"));
+	assert_non_null(strstr(text.p, "file\t/nonexistent/kernel\tno\n"));
+	assert_null(strstr(text.p, "a.iso"));
+	buf_free(&text);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 
 int
@@ -266,6 +291,7 @@ main(void)
 		TEST(test_no_stat),
 		TEST(test_passwords),
 		TEST(test_snapshots),
+		TEST(test_needs),
 		TEST(test_links),
 	};
 

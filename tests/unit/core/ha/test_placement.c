@@ -64,6 +64,29 @@ reach_on_h1(const char *vif, const char *h0, const char *h1)
 }
 
 static void
+a_vm_needs_its_files(void **state)
+{
+	static const char has[] = "file\t/f\tyes\n", lacks[] = "file\t/f\tno\n";
+	static const char *const needed[] = { "kernel='/f'", "ramdisk='/f'",
+		"firmware='/f'", "bios_path_override='/f'", "bootloader='/f'",
+		"disk=['/f,raw,xvdb,ro']" };
+
+	(void)state;
+	run_shop_on_h0();
+	for (size_t i = 0; i < sizeof needed / sizeof needed[0]; i++) {
+		assert_int_equal(reach_on_h1(needed[i], has, has),
+		    DEVREACH_SAME);
+		assert_int_equal(reach_on_h1(needed[i], has, lacks),
+		    DEVREACH_INCOMPLETE);
+	}
+	assert_int_equal(reach_on_h1("disk=['/f,,hdc,cdrom']", has, lacks),
+	    DEVREACH_SAME);
+	assert_int_equal(reach_on_h1("bootloader='pygrub'\nkernel='/f'", has,
+			     lacks),
+	    DEVREACH_SAME);
+}
+
+static void
 a_vm_needs_its_bridges(void **state)
 {
 	static const char vif[] = "vif=['bridge=br1']",
@@ -232,6 +255,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_vm_needs_its_bridges),
+		TEST(a_vm_needs_its_files),
 		TEST(start_chooses_a_host_with_its_disk),
 		TEST(an_old_definition_has_other_disks),
 		TEST(pacemaker_gets_bans),

@@ -1,0 +1,12 @@
+#ifndef BACKENDS_REPLICA_BOOT_H
+#define BACKENDS_REPLICA_BOOT_H
+
+#include "backends/replica/record.h"
+
+/* Returns the text as the definition of that replica: it names a copy of each
+ * boot file that the replica's host lacks. New copies come from the host
+ * `source`; if that is NULL, or fails, those of the last round serve. */
+const char *replica_boot_carry(const struct record *replica, const char *source,
+    const char *text);
+
+#endif

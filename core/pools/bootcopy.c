@@ -1,0 +1,47 @@
+/* A copy is named by its content, so none is ever overwritten. It never takes
+ * the original's path: update-grub would offer a kernel in /boot to dom0. */
+#include "core/pools/bootcopy.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "core/base/str.h"
+#include "core/xen/xlpatch.h"
+
+static const char *
+directory(const struct conf *conf)
+{
+	return conf->isos != NULL ? conf->isos : CONF_ISOS;
+}
+
+const char *
+bootcopy_path(char out[DISK_PATH_MAX], const struct conf *conf,
+    const char *original, const char *sum)
+{
+	char *bytes;
+	unsigned long crc = strtoul(sum, &bytes, 10);
+
+	snprintf(out, DISK_PATH_MAX, "%s/boot/%lx-%lx/%s", directory(conf), crc,
+	    strtoul(bytes, NULL, 10), str_base_name(original));
+	return out;
+}
+
+bool
+bootcopy_is(const struct conf *conf, const char *path)
+{
+	return str_begins(str_after(path, directory(conf)), "/boot/");
+}
+
+int
+bootcopy_use(struct buf *text, const struct need *n, const char *copy,
+    struct err *err)
+{
+	struct buf patch;
+	int rc;
+
+	buf_init(&patch, BUF_UNLIMITED);
+	xlpatch_text(&patch, n->key, copy);
+	rc = xlpatch_apply(text, patch.p, err);
+	buf_free(&patch);
+	return rc;
+}

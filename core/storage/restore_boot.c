@@ -1,0 +1,62 @@
+/* The boot files of a backup become copies: see core/pools/bootcopy.h. */
+#include "core/storage/restore_boot.h"
+
+#include <string.h>
+
+#include "core/model/hostneeds.h"
+#include "core/pools/bootcopy.h"
+
+static const struct manifest_disk *
+find_saved(const struct manifest *x, const struct need *need)
+{
+	for (size_t i = 0; i < x->nboot; i++)
+		if (strcmp(x->boot[i].vdev, needs_noun(need)) == 0)
+			return &x->boot[i];
+	return NULL;
+}
+
+/* The hosts that share its pool get the definition too. */
+static bool
+gets_copy(const struct newvm *n, const struct model *m, uint32_t host)
+{
+	return host == n->host ||
+	    (!n->for_test && model_host(m, host)->cluster == n->cluster &&
+		pool_on(m, n->pool, host) != NULL);
+}
+
+static void
+add_steps(struct newvm *n, const struct manifest_disk *file, const char *path,
+    const struct model *m)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		struct task_step *s;
+
+		if (!gets_copy(n, m, i))
+			continue;
+		s = task_step(&n->task, TASK_PREPARE, TASKSTEP_RESTORE_BOOT,
+		    "restore its %s as %s", file->vdev, path);
+		s->host = i;
+		STEP_PUT(&s->args, .path = path, .backup.vdev = file->vdev,
+		    .backup.bytes = file->bytes, .backup.sum = file->sum);
+	}
+}
+
+int
+restore_boot_add(struct newvm *n, const struct manifest *x,
+    const struct def *saved, const struct model *m, struct err *err)
+{
+	char path[DISK_PATH_MAX];
+
+	for (size_t i = 0; i < saved->nneeds; i++) {
+		const struct need *need = &saved->needs[i];
+		const struct manifest_disk *file = find_saved(x, need);
+
+		if (file == NULL || hostneeds_has(m, n->host, need->path))
+			continue;
+		bootcopy_path(path, model_conf(m), need->path, file->sum);
+		if (bootcopy_use(&n->text, need, path, err) != 0)
+			return -1;
+		add_steps(n, file, path, m);
+	}
+	return 0;
+}

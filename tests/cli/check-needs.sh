@@ -1,0 +1,106 @@
+#!/bin/bash
+# What a VM needs beside its own disks is carried along, left out, or a named gap.
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+
+# Each host has its own /run/own, and its own health.
+mkdir /run/own "$tmp"/{alpha,beta}/own
+install /dev/fd/0 "$tmp/alpha/bin/sh" <<'END'
+#!/bin/sh
+export HEALTH_ROOT=$FAKE/root
+exec unshare --mount /bin/sh -c 'mount --bind "$FAKE/own" /run/own && exec /bin/sh "$@"' sh "$@"
+END
+without alpha
+sed -i 's|storage = {|& isos = "/run/own/isos";|' "$tmp"/{c,no-alpha}.conf
+echo kernel >"$tmp/kernel"
+cp "$tmp/kernel" "$tmp/alpha/own/vmlinuz"
+echo 'kernel = "/run/own/vmlinuz"' >>"$tmp/alpha/etc/db.cfg"
+cp "$tmp/alpha/etc/db.cfg" "$tmp/db.cfg"
+boots_its_kernel() { # HOST VM
+	same "$tmp/kernel" "$tmp/$1/$(sed -n 's|^kernel *= *./run/\(.*\).$|\1|p' "$tmp/$1/etc/$2.cfg")"
+}
+add_disk() { sed "s|xvdb,rw'|&, '$1'|" "$tmp/db.cfg" >"$tmp/alpha/etc/db.cfg"; }
+
+deck 0 c protect db --backup daily --yes
+deck 0 c backup restore db --as db2 --on beta --yes
+boots_its_kernel beta db2
+exhaustive || exit 0
+stop_all beta
+rm -r "$tmp"/beta/{etc,own}/* /dev/beta/*
+
+deck 6 c doctor
+says out 'protect db --replica auto'
+lacks out 'with-disks|root is missing'
+
+# A host's own file stays. When it goes, the next round closes the gap.
+echo other >"$tmp/beta/own/vmlinuz"
+deck 0 c protect db --replica beta --yes
+says beta/own/vmlinuz other
+deck 0 c outlook
+rm "$tmp/beta/own/vmlinuz"
+deck 6 c outlook
+says out 'beta lacks its kernel /run/own/vmlinuz'
+deck 0 c protection
+says out 'beta lacks its kernel.*xendeck replicate db --to beta'
+deck 0 c replicate db --to beta
+deck 0 c set db --description 'keeps the copy' --yes
+deck 0 c outlook
+
+mv /dev/beta/replica.db..data "$tmp"
+deck 6 c outlook
+says out 'replica.db..data is missing'
+mv "$tmp/replica.db..data" /dev/beta
+
+mkdir -p "$tmp/beta/root/sys/module/dm_thin_pool"
+mv "$tmp/alpha/bin/dmsetup" "$tmp"
+install /dev/fd/0 "$tmp/alpha/bin/dmsetup" <<'END'
+#!/bin/sh
+echo 'beta-pool-tpool: 0 8192 thin-pool 1 10/100 64/64 - out_of_data_space discard_passdown queue_if_no_space - 1024'
+END
+deck 6 c outlook
+says out 'pool of its replica on beta is full'
+mv "$tmp/dmsetup" "$tmp/alpha/bin"
+rm -r "$tmp/beta/root/sys/module"
+
+echo data >"$tmp/alpha/own/extra"
+add_disk /run/own/extra,raw,xvdc,ro
+deck 0 c backup create db
+says out 'partial backup.*lacks the read-only disk /run/own/extra'
+deck 0 c replicate db
+deck 0 c protection
+says out 'beta lacks its read-only disk /run/own/extra'
+says out 'extra is in no backup.*protect db --exclude xvdc'
+deck 0 c protect db --exclude xvdc --yes
+deck 0 c protection
+lacks out 'in no backup'
+
+# The replica keeps its kernel when alpha loses it. web has no local disk.
+add_disk /run/own/extra,raw,xvdc,cdrom
+rm "$tmp/alpha/own/vmlinuz"
+guest alpha web
+echo "disk = [ '/run/own/extra,raw,xvdc,cdrom' ]" >>"$tmp/alpha/etc/web.cfg"
+cp "$tmp"/{alpha,beta}/etc/web.cfg
+runs alpha web
+deck 0 c replicate db
+deck 0 c protection
+says out 'alpha lacks its kernel'
+stop_all alpha
+deck 0 no-alpha failover alpha --confirm-down alpha --dry-run
+says out 'leaves out the missing CD'
+deck 0 no-alpha failover alpha --confirm-down alpha --yes
+boots_its_kernel beta db
+lacks beta/etc/db.cfg extra
+deck 0 no-alpha start web --confirm-down web --yes
+lacks beta/etc/web.cfg extra
+
+# All is lost but the store.
+rm -rf /dev/{alpha,beta}/* "$tmp"/{alpha,beta}/{etc,doms,own,copies}/*
+lose_journal
+echo data >"$tmp/alpha/own/extra"
+deck 0 c backup restore --all --start --yes
+boots_its_kernel alpha db
+
+deck 0 c backup verify db
+borg delete --glob-archives '*.kernel' "$tmp/store/c/db"
+deck 1 c backup verify db
+exit $bad
