@@ -1,10 +1,11 @@
-/* The rules of the configuration match VMs by name, so a rename changes which
- * of them apply. xendeck never writes the configuration; it names them. */
+/* A rename changes which patterns of the configuration match a VM. This reports
+ * them. The entries that name it follow it: see core/config/confrename.h. */
 #include <string.h>
 
 #include "core/actions/action_priv.h"
 #include "core/base/globs.h"
 #include "core/config/conf_print.h"
+#include "core/config/confrename.h"
 
 struct rule {
 	const char *section, *match, *file;
@@ -48,6 +49,16 @@ put_vm(const struct change *c, const struct conf_vm *v, bool gained)
 	buf_free(&text);
 }
 
+static bool
+follows(const struct change *c, enum conf_section_id section)
+{
+	struct confkey k;
+
+	return confkey_rule(&k, c->conf, section, c->cluster, c->from) !=
+	    NULL &&
+	    confrename_is_named(k.name, c->from);
+}
+
 /* Of these sections, only the first rule that matches applies. */
 static void
 put_first(const struct change *c, const char *name, const char *other,
@@ -59,15 +70,18 @@ put_first(const struct change *c, const char *name, const char *other,
 	const struct conf_replica *r =
 	    conf_find_replica(c->conf, c->cluster, name);
 
-	if (v != NULL && v != conf_find_vm(c->conf, c->cluster, other))
+	if (v != NULL && !follows(c, CONF_VM) &&
+	    v != conf_find_vm(c->conf, c->cluster, other))
 		put_vm(c, v, gained);
-	if (b != NULL && b != conf_find_backup(c->conf, c->cluster, other))
+	if (b != NULL && !follows(c, CONF_BACKUP) &&
+	    b != conf_find_backup(c->conf, c->cluster, other))
 		put(c,
 		    (struct rule){ "backups", b->match, b->file, b->line,
 			b->every_ms > 0 ? "scheduled backups and retention" :
 					  "backup settings and retention" },
 		    gained);
-	if (r != NULL && r != conf_find_replica(c->conf, c->cluster, other))
+	if (r != NULL && !follows(c, CONF_REPLICA) &&
+	    r != conf_find_replica(c->conf, c->cluster, other))
 		put(c,
 		    (struct rule){
 			"replicas", r->match, r->file, r->line, "replication" },
@@ -81,6 +95,7 @@ put_listed(const struct change *c, const char *cluster, struct rule r)
 	bool gained = globs_match(r.match, c->to);
 
 	if (conf_about(c->conf, cluster, c->cluster) &&
+	    !confrename_is_named(r.match, c->from) &&
 	    gained != globs_match(r.match, c->from))
 		put(c, r, gained);
 }

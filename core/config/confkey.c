@@ -1,6 +1,7 @@
 /* Between the keys of `config` and the entries of a configuration. */
 #include "core/config/confkey.h"
 
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -249,4 +250,43 @@ confkey_entry(const struct confkey *k, const struct conf *c)
 			strcmp(other.cluster, k->cluster) == 0))
 			break;
 	return entry;
+}
+
+void
+confkey_escape(char out[CONFKEY_NAME], const char *name)
+{
+	size_t n = 0;
+
+	for (; *name != '\0' && n + 2 < CONFKEY_NAME; name++) {
+		if (strchr("*?[\\", *name) != NULL)
+			out[n++] = '\\';
+		out[n++] = *name;
+	}
+	out[n] = '\0';
+}
+
+const struct confkind *
+confkey_kind(enum conf_section_id section)
+{
+	const struct confkind *kind = confkinds;
+
+	while (kind->section != section)
+		kind++;
+	return kind;
+}
+
+const void *
+confkey_rule(struct confkey *k, const struct conf *c,
+    enum conf_section_id section, uint32_t cluster, const char *vm)
+{
+	const struct confkind *kind = confkey_kind(section);
+	const void *rule;
+
+	for (size_t i = 0; (rule = confkey_entry_at(k, c, kind, i)) != NULL;
+	     i++)
+		if (fnmatch(k->name, vm, 0) == 0 &&
+		    (k->cluster[0] == '\0' ||
+			conf_about(c, k->cluster, cluster)))
+			break;
+	return rule;
 }

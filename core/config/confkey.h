@@ -39,4 +39,12 @@ const void *confkey_entry_at(struct confkey *k, const struct conf *c,
 /* The entry that the key names; or NULL. */
 const void *confkey_entry(const struct confkey *k, const struct conf *c);
 
+/* A pattern that matches only that name. */
+void confkey_escape(char out[CONFKEY_NAME], const char *name);
+/* The section must have one. */
+const struct confkind *confkey_kind(enum conf_section_id section);
+/* The VM's rule among vms, backups or replicas, and its key; or NULL. */
+const void *confkey_rule(struct confkey *k, const struct conf *c,
+    enum conf_section_id section, uint32_t cluster, const char *vm);
+
 #endif

@@ -1,7 +1,6 @@
 /* Finds a VM's rules, and a host for its replica. */
 #include "core/storage/protect.h"
 
-#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -13,29 +12,21 @@
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
 
-/* A pattern that matches only that name. */
-static void
-escape(char out[CONFKEY_NAME], const char *name)
+bool
+protect_is_name_elsewhere(const char *name, uint32_t cluster,
+    const struct model *m)
 {
-	size_t n = 0;
-
-	for (; *name != '\0' && n + 2 < CONFKEY_NAME; name++) {
-		if (strchr("*?[\\", *name) != NULL)
-			out[n++] = '\\';
-		out[n++] = *name;
-	}
-	out[n] = '\0';
+	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++)
+		if (i != cluster &&
+		    model_vm_alike(m, i, &(struct uuid){ { 0 } }, name) != NULL)
+			return true;
+	return false;
 }
 
 bool
 protect_has_namesake(const struct vm *vm, const struct model *m)
 {
-	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++)
-		if (i != vm->cluster &&
-		    model_vm_alike(m, i, &(struct uuid){ { 0 } }, vm->name) !=
-			NULL)
-			return true;
-	return false;
+	return protect_is_name_elsewhere(vm->name, vm->cluster, m);
 }
 
 bool
@@ -44,17 +35,11 @@ protect_key(char out[CONFKEY_TEXT], enum conf_section_id section,
 {
 	const struct conf *conf = model_conf(m);
 	const char *cluster = conf->clusters[vm->cluster].name;
-	struct confkey own = { .kind = confkinds }, rule;
-	bool found = false;
+	struct confkey own = { .kind = confkey_kind(section) }, rule;
+	bool found =
+	    confkey_rule(&rule, conf, section, vm->cluster, vm->name) != NULL;
 
-	while (own.kind->section != section)
-		own.kind++;
-	escape(own.name, vm->name);
-	for (size_t i = 0;
-	     !found && confkey_entry_at(&rule, conf, own.kind, i) != NULL; i++)
-		found = fnmatch(rule.name, vm->name, 0) == 0 &&
-		    (rule.cluster[0] == '\0' ||
-			strcmp(rule.cluster, cluster) == 0);
+	confkey_escape(own.name, vm->name);
 	if (found && strcmp(rule.name, own.name) == 0 &&
 	    (rule.cluster[0] != '\0' || !protect_has_namesake(vm, m))) {
 		confkey_text(out, &rule);

@@ -11,6 +11,8 @@
 bool protect_key(char out[CONFKEY_TEXT], enum conf_section_id section,
     const struct vm *vm, const struct model *m);
 /* In another cluster. */
+bool protect_is_name_elsewhere(const char *name, uint32_t cluster,
+    const struct model *m);
 bool protect_has_namesake(const struct vm *vm, const struct model *m);
 
 /* Whether another host has all of its disks, so that it needs no replica. */

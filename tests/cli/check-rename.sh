@@ -15,7 +15,7 @@ namesake() { # NAME: a new VM
 	scribble /dev/alpha/other 0 256
 }
 keep='keep_last = 1; keep_daily = 0; keep_weekly = 0; keep_monthly = 0;'
-configure "vms = ( { match = \"db\"; priority = 1; } );
+configure "vms = ( { match = \"db*\"; priority = 1; } );
     backups = ( { match = \"[dos]*\"; every = \"1d\"; $keep } );"
 uuid=$(grep uuid "$tmp/alpha/etc/db.cfg")
 scribble /dev/alpha/root 0 1024

@@ -8,6 +8,7 @@
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
 #include "core/planner/reorg_plan.h"
+#include "tui/session/order_rename.h"
 #include "tui/session/preflight.h"
 
 void
@@ -153,6 +154,8 @@ plan_actions(struct order *o, const struct model *m,
 	}
 	o->may_confirm_down =
 	    o->n == 1 && o->refused == ERR_REFUSED && o->v->may_confirm_down;
+	if (o->action.kind == ACTION_RENAME && o->n == 1 && o->v->planned)
+		order_rename_rules(o, m);
 	x_free(errs);
 	x_free(v);
 }

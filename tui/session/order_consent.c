@@ -31,7 +31,7 @@ order_is_harmless(const struct order *o, const struct model *m)
 void
 order_warnings(struct buf *out, const struct order *o, const struct model *m)
 {
-	if (o->call != NULL && o->built.warning[0] != '\0')
+	if (o->built.warning[0] != '\0')
 		buf_printf(out, "%s\n", o->built.warning);
 	for (size_t i = 0; i < o->n; i++)
 		if (o->v[i].planned) {

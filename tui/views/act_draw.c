@@ -152,6 +152,8 @@ put_losses(struct doc *d, const struct act *x, const struct model *m)
 		put_warnings(d, &a, m);
 		told++;
 	}
+	if (x->order.built.warning[0] != '\0')
+		doc_lines(d, 0, STYLE_ALARM, x->order.built.warning);
 	if (x->order.nplanned > told) {
 		snprintf(text, sizeof text, "... and likewise %zu more.",
 		    x->order.nplanned - told);

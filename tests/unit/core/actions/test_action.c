@@ -223,9 +223,10 @@ test_rename_names_the_rules(void **state)
 	rule->priority = 1;
 	rule->home = x_strdup("h1");
 	conf_add_vm(&w.conf)->match = x_strdup("*");
-	conf_add_backup(&w.conf)->match = x_strdup("db1");
+	conf_add_backup(&w.conf)->match = x_strdup("db?");
 	conf_add_replica(&w.conf)->match = x_strdup("ord*");
 	conf_add_group(&w.conf)->vms = x_strdup("db1 db2");
+	conf_add_group(&w.conf)->vms = x_strdup("db[12]");
 	conf_add_group(&w.conf)->vms = x_strdup("db1 orders");
 	check = conf_add_check(&w.conf);
 	check->name = x_strdup("sql");
@@ -236,11 +237,11 @@ test_rename_names_the_rules(void **state)
 	check_warnings(&w, &a,
 	    "The vms rule \"db*\" no longer applies to orders: priority = 1; "
 	    "home = \"h1\".\n"
-	    "The backups rule \"db1\" no longer applies to orders: backup settings "
+	    "The backups rule \"db?\" no longer applies to orders: backup settings "
 	    "and retention.\n"
 	    "The vms rule \"*\" will apply to orders: the defaults.\n"
 	    "The replicas rule \"ord*\" will apply to orders: replication.\n"
-	    "The groups rule \"db1 db2\" no longer applies to orders: its VMs are "
+	    "The groups rule \"db[12]\" no longer applies to orders: its VMs are "
 	    "kept apart.\n"
 	    "The checks rule \"db*\" no longer applies to orders: sql.\n"
 	    "The actions rule \"db?\" no longer applies to orders: the reaction to "

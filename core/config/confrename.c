@@ -1,0 +1,146 @@
+/* An entry that names a VM follows its rename. One that matches it by a pattern
+ * is about names, and stays. A namesake keeps what it has. */
+#include "core/config/confrename.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/globs.h"
+#include "core/config/conf_print.h"
+
+bool
+confrename_is_named(const char *patterns, const char *name)
+{
+	char own[CONFKEY_NAME], word[GLOBS_WORD];
+
+	confkey_escape(own, name);
+	if (patterns != NULL && strcmp(patterns, own) == 0)
+		return true;
+	while (globs_word(&patterns, word))
+		if (strcmp(word, own) == 0)
+			return true;
+	return false;
+}
+
+/* Whether an entry is still needed for the old name. */
+static bool
+stays(const struct confrename *r, bool has_cluster)
+{
+	return r->twin || (r->from_elsewhere && !has_cluster);
+}
+
+/* The new rule begins as a copy of `hiding`, which may be NULL. */
+static void
+copy_rule(struct buf *changes, const struct confkey *to, const void *rule,
+    const void *hiding)
+{
+	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
+
+	confedit_add(changes, confkey_text(key, to), "match", to->name);
+	for (const struct conf_setting *s =
+		 conf_sections[to->kind->section].settings;
+	     s->name != NULL; s++) {
+		if (globs_match("match cluster", s->name))
+			continue;
+		if (!conf_print_is_default(s, rule))
+			confedit_add(changes, key, s->name,
+			    conf_print_value(value, s, rule));
+		else if (hiding != NULL && !conf_print_is_default(s, hiding))
+			confedit_add(changes, key, s->name, NULL);
+	}
+}
+
+/* Only the first rule that matches counts, so it may need another place. */
+static void
+follow_rule(struct buf *changes, const struct confrename *r,
+    enum conf_section_id section)
+{
+	struct confkey from, first, to;
+	const char *rule =
+	    confkey_rule(&from, r->conf, section, r->cluster, r->from);
+	const char *hiding =
+	    confkey_rule(&first, r->conf, section, r->cluster, r->to);
+	char key[CONFKEY_TEXT];
+	bool kept;
+
+	if (rule == NULL || !confrename_is_named(from.name, r->from))
+		return;
+	kept = stays(r, from.cluster[0] != '\0');
+	confkey_text(key, &from);
+	to = (struct confkey){ .kind = from.kind };
+	confkey_escape(to.name, r->to);
+	if (!kept && !r->to_elsewhere &&
+	    (hiding == NULL ||
+		(hiding > rule && strcmp(first.name, to.name) != 0))) {
+		confedit_add(changes, key, "match", to.name);
+		return;
+	}
+	if (r->conf->nclusters > 1 ||
+	    (hiding != NULL && first.cluster[0] != '\0'))
+		snprintf(to.cluster, sizeof to.cluster, "%s",
+		    r->conf->clusters[r->cluster].name);
+	copy_rule(changes, &to, rule, hiding);
+	if (!kept)
+		confedit_add(changes, key, NULL, NULL);
+}
+
+static void
+put_list(struct buf *out, const struct confrename *r, const char *list,
+    bool kept)
+{
+	bool listed = confrename_is_named(list, r->to);
+	char word[GLOBS_WORD], to[CONFKEY_NAME];
+
+	confkey_escape(to, r->to);
+	while (globs_word(&list, word)) {
+		bool is_old = confrename_is_named(word, r->from);
+
+		if (!is_old || kept)
+			buf_printf(out, "%s%s", out->len > 0 ? " " : "", word);
+		if (is_old && !listed)
+			buf_printf(out, "%s%s", out->len > 0 ? " " : "", to);
+	}
+}
+
+static void
+follow_lists(struct buf *changes, const struct confrename *r,
+    enum conf_section_id section, const char *setting)
+{
+	const struct confkind *kind = confkey_kind(section);
+	const void *entry;
+	struct confkey k;
+
+	for (size_t i = 0;
+	     (entry = confkey_entry_at(&k, r->conf, kind, i)) != NULL; i++) {
+		const char *list =
+		    conf_get_text(conf_find_setting(section, setting), entry);
+		const char *cluster =
+		    conf_get_text(conf_find_setting(section, "cluster"), entry);
+		/* An action's list also names hosts. */
+		bool is_host = section == CONF_REACTION &&
+		    conf_find_host(r->conf, r->from) != CONF_NO_HOST;
+		char key[CONFKEY_TEXT];
+		struct buf words;
+
+		if (!conf_about(r->conf, cluster, r->cluster) ||
+		    !confrename_is_named(list, r->from))
+			continue;
+		buf_init(&words, CONFEDIT_MAX);
+		put_list(&words, r, list, is_host || stays(r, cluster != NULL));
+		confedit_add(changes, confkey_text(key, &k), setting, words.p);
+		buf_free(&words);
+	}
+}
+
+void
+confrename_put(struct buf *changes, const struct confrename *r)
+{
+	if (strcmp(r->from, r->to) == 0)
+		return;
+	follow_rule(changes, r, CONF_VM);
+	follow_rule(changes, r, CONF_BACKUP);
+	follow_rule(changes, r, CONF_REPLICA);
+	follow_lists(changes, r, CONF_GROUP, "vms");
+	follow_lists(changes, r, CONF_CHECK, "vms");
+	follow_lists(changes, r, CONF_REACTION, "match");
+}

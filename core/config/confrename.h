@@ -1,0 +1,19 @@
+#ifndef CORE_CONFRENAME_H
+#define CORE_CONFRENAME_H
+
+#include "core/config/confedit.h"
+
+struct confrename {
+	const struct conf *conf;
+	uint32_t cluster;
+	const char *from, *to;
+	bool twin; /* another VM of its cluster keeps the old name */
+	bool from_elsewhere, to_elsewhere; /* another cluster has such a VM */
+};
+
+/* Whether that rule's match, or a word of that list, is just this name. */
+bool confrename_is_named(const char *patterns, const char *name);
+/* Adds the changes by which the entries that name a VM follow its rename. */
+void confrename_put(struct buf *changes, const struct confrename *r);
+
+#endif

@@ -1,0 +1,46 @@
+#!/bin/bash
+# Rules, exclusions and backups stay with their VM or disk when names change hands.
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+
+setting() { # KEY VALUE
+	deck 0 c config get "$1"
+	says out "^$2\$"
+}
+
+round='the entries that name a VM follow it'
+configure 'vms = ( { match = "db"; priority = 1; } );
+    replicas = ( { match = "db"; to = [ "beta" ]; max_loss = "46 min"; } );
+    backups = ( { match = "o*"; stop = true; keep_last = 1; },
+        { match = "db"; every = "daily"; keep_last = 9; exclude = [ "xvdb" ]; } );
+    groups = ( { name = "g"; vms = [ "db", "db2" ]; keep = "apart"; } );
+    checks = ( { name = "up"; type = "ping"; vms = [ "db" ]; } );'
+deck 0 c rename db orders
+lacks err warning
+lacks c.conf '"db"'
+setting vm.orders.priority 1
+setting replica.orders.to beta
+setting backup.orders.keep_last 9
+setting backup.orders.stop false
+setting group.g.vms 'orders db2'
+setting check.1.vms orders
+deck 0 c protection orders
+lacks out 'no backup schedule'
+
+exhaustive || exit 0
+
+round='a stopped VM, and a rule that is left from a deleted one'
+stop_all alpha
+deck 0 c config set backup.db.keep_last 2 --yes
+deck 0 c rename orders db
+lacks c.conf orders
+setting backup.db.keep_last 9
+
+round='a configuration that cannot be written'
+mkdir "$tmp/fixed"
+cp "$tmp/c.conf" "$tmp/fixed"
+mount --bind -o ro "$tmp/fixed" "$tmp/fixed"
+deck 0 fixed/c rename db shop --dry-run
+umount "$tmp/fixed"
+says err 'warning: Cannot save the settings'
+says err 'match = "shop"'

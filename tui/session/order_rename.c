@@ -1,0 +1,55 @@
+/* The part of a rename that needs the configuration's files. */
+#include "tui/session/order_rename.h"
+
+#include <stdio.h>
+
+#include "core/config/confrename.h"
+#include "core/storage/protect.h"
+#include "tui/session/settings.h"
+
+/* The rules follow the name even if some host's definition does not. */
+static void
+add_step(struct plan *p, struct request *save)
+{
+	uint32_t step = plan_add(p, save, NULL);
+
+	request_init(save, REQ_NONE);
+	for (uint32_t i = 0; i < step; i++)
+		if (request_op_renames(p->steps[i].req.op) &&
+		    p->steps[i].req.arg != NULL)
+			plan_after(p, step, i);
+		else
+			plan_behind(p, step, i);
+}
+
+void
+order_rename_rules(struct order *o, const struct model *m)
+{
+	const struct vm *vm = model_vm(m, o->v->vm);
+	const struct confrename r = { model_conf(m), vm->cluster, vm->name,
+		o->action.arg, .twin = vm->conflict == CONFLICT_NAME,
+		.from_elsewhere = protect_has_namesake(vm, m),
+		.to_elsewhere =
+		    protect_is_name_elsewhere(o->action.arg, vm->cluster, m) };
+	struct verb_result *out = &o->built;
+	struct buf changes;
+	struct err err;
+
+	*out = (struct verb_result){ .preview = "Its rules get the new name:" };
+	plan_init(&out->plan);
+	buf_init(&changes, CONFEDIT_MAX);
+	confrename_put(&changes, &r);
+	if (changes.len > 0 &&
+	    settings_plan(out, changes.p, o->plan.steps->req.host, m, &err) !=
+		0)
+		snprintf(out->warning, sizeof out->warning,
+		    "The rules that name %s no longer apply to %s, as xendeck "
+		    "cannot change them: %s",
+		    r.from, r.to, err.msg);
+	out->incomplete = false;
+	out->explains = out->plan.n > 0;
+	if (out->plan.n > 0)
+		add_step(&o->plan, &out->plan.steps[out->plan.n - 1].req);
+	plan_free(&out->plan);
+	buf_free(&changes);
+}

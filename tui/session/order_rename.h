@@ -1,0 +1,10 @@
+#ifndef TUI_ORDER_RENAME_H
+#define TUI_ORDER_RENAME_H
+
+#include "tui/session/order.h"
+
+/* Adds the change of the settings to a planned rename. If they cannot be saved,
+ * the rename stays, and o->built has a warning. */
+void order_rename_rules(struct order *o, const struct model *m);
+
+#endif
