@@ -5,10 +5,13 @@
 #include "core/actions/connect.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/config/confrename.h"
 #include "core/hardware/hardware_priv.h"
+#include "core/model/backupstate.h"
 #include "core/model/defdiff.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
+#include "core/storage/backup.h"
 #include "core/storage/newvm.h"
 #include "core/xen/vdev.h"
 #include "core/xen/xlpatch.h"
@@ -93,6 +96,35 @@ mark_letters(bool used[26], const struct obs_disk *v, size_t n)
 	}
 }
 
+/* An exclusion by that device or its volume's name was meant for another disk.
+ */
+static bool
+is_excluded_name(const struct hardware *h, const char *vdev)
+{
+	const char *exclude = backupstate_rule(h->m, h->vm).exclude;
+	char volume[OBS_NAME_MAX + 8];
+
+	snprintf(volume, sizeof volume, "%s-%s", h->vm->name, vdev);
+	return confrename_is_named(exclude, vdev) ||
+	    confrename_is_named(exclude, volume);
+}
+
+static void
+warn_excluded(struct hardware *h, const char *spec)
+{
+	const char *exclude = backupstate_rule(h->m, h->vm).exclude;
+	struct obs_disk disk;
+
+	diskspec_read(&disk, &h->mem, spec);
+	if (!backup_excludes(exclude, &disk))
+		return;
+	buf_printf(&h->out->told,
+	    "Warning: the new disk is in no backup, as the rule excludes %s. "
+	    "Change that with xendeck protect %s --exclude.\n",
+	    exclude, h->vm->name);
+	h->out->doubtful = true;
+}
+
 static int
 free_device(char out[5], const struct hardware *h, struct err *err)
 {
@@ -111,7 +143,8 @@ free_device(char out[5], const struct hardware *h, struct err *err)
 		if (!used[i]) {
 			memcpy(out,
 			    (char[]){ 'x', 'v', 'd', (char)('a' + i), 0 }, 5);
-			return 0;
+			if (!is_excluded_name(h, out))
+				return 0;
 		}
 	return err_set(err, ERR_FAILED, "%s has all disks from xvda to xvdz",
 	    h->vm->name);
@@ -231,6 +264,7 @@ add_disk(struct hardware *h, struct err *err)
 	xlpatch_put(&h->patch, "disk", spec.p);
 	buf_printf(&h->out->told, "disk %s: add %s (%s)%s\n", vdev, path,
 	    units_text_kb(size, h->c->add_kb), attach_disk(h, spec.p));
+	warn_excluded(h, spec.p);
 	buf_free(&spec);
 	warn_unshared(h, pool);
 	return 0;

@@ -44,3 +44,13 @@ deck 0 fixed/c rename db shop --dry-run
 umount "$tmp/fixed"
 says err 'warning: Cannot save the settings'
 says err 'match = "shop"'
+
+round='a new disk inherits no exclusion'
+deck 0 c set db --remove-disk xvdb --yes
+deck 0 c set db --add-disk 1M --yes
+deck 0 c backup create db
+says out 'store /dev/alpha/db-xvdc'
+lacks out partial
+configure 'backups = ( { match = "db"; exclude = [ "db-*" ]; } );'
+deck 0 c set db --add-disk 1M --dry-run
+says err 'the new disk is in no backup'
