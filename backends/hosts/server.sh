@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# One operation of a server's set-up: OPERATION [ARGUMENT...]. survey.sh and ha.sh come
-# before this file. Tests set UPDATE_ROOT.
+# One operation of a server's set-up: OPERATION [ARGUMENT...]. survey.sh, ha.sh and
+# store.sh come before this file. Tests set UPDATE_ROOT.
 set -eu
 umask 022
 PATH=$PATH:/usr/sbin:/sbin
@@ -165,7 +165,7 @@ mark_lines() {
 
 case $1 in
 survey | addresses | login | known_name | host_keys) "$@" ;;
-assign | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_*)
+assign | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | store_*)
 	trap '' HUP PIPE
 	"$@"
 	;;

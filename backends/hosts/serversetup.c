@@ -5,11 +5,13 @@
 
 #include "backends/hosts/hostupdate.h"
 #include "backends/hosts/servercall.h"
+#include "backends/hosts/storesetup.h"
 #include "backends/ssh/sshbatch.h"
 #include "backends/step/files.h"
 #include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
 #include "core/base/hash.h"
+#include "core/hosts/hoststore.h"
 #include "core/hosts/ifupdown.h"
 #include "core/hosts/provision.h"
 #include "core/hosts/thinpool.h"
@@ -243,6 +245,10 @@ serversetup_step(struct taskrun *t, struct err *err)
 {
 	struct setup u = { .t = t, .host = t->args.host, .err = err };
 
+	if (strcmp(t->args.part, HOSTSTORE_FORMAT) == 0)
+		return storesetup_format(t, err);
+	if (strcmp(t->args.part, HOSTSTORE_MOUNT) == 0)
+		return storesetup_mount(t, err);
 	u.server.goal = (struct server_goal){
 		.dom0_kb = t->args.server.dom0_kb,
 		.bridge = optional(t->args.server.bridge),

@@ -124,7 +124,7 @@ taskrun_store(struct taskrun *t)
 	const char *location = confstore_location(t->conf, name);
 
 	if (location != NULL)
-		return location;
+		return confstore_from_here(t->conf, location);
 	return confstore_is_main(name) ?
 	    taskrun_text(t, "%s/backups", t->state) :
 	    "";

@@ -378,13 +378,21 @@ conf_find_backup(const struct conf *c, uint32_t cluster, const char *name)
 	return NULL;
 }
 
+bool
+conf_is_exemption(const struct conf *c, const struct conf_replica *r)
+{
+	return r->to != NULL && strcmp(r->to, CONF_NO_REPLICA) == 0 &&
+	    conf_find_host(c, r->to) == CONF_NO_HOST;
+}
+
 const struct conf_replica *
 conf_find_replica(const struct conf *c, uint32_t cluster, const char *name)
 {
 	for (size_t i = 0; i < c->nreplicas; i++)
 		if (conf_about(c, c->replicas[i].cluster, cluster) &&
 		    fnmatch(c->replicas[i].match, name, 0) == 0)
-			return &c->replicas[i];
+			return conf_is_exemption(c, &c->replicas[i]) ? NULL :
+			    &c->replicas[i];
 	return NULL;
 }
 

@@ -551,6 +551,10 @@ const struct conf_replica *conf_find_replica(const struct conf *c,
 const struct conf_backup *conf_find_backup(const struct conf *c,
     uint32_t cluster, const char *name);
 
+/* A rule whose `to` is this hides later ones: conf_find_replica finds none. */
+#define CONF_NO_REPLICA "none"
+bool conf_is_exemption(const struct conf *c, const struct conf_replica *r);
+
 /* Whether the host is a storage server, without Xen. */
 static inline bool
 conf_is_server(const struct conf *c, uint32_t host)

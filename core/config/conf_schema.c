@@ -584,7 +584,8 @@ static const struct conf_setting replica[] = {
 	    .doc = "Limits it to one cluster; default: all." },
 	{ "to", CONF_LIST, true, AT(conf_replica, to), TEXT(4000),
 	    .doc = "The hosts that keep a replica. While the VM is on one of "
-	    "them, the host that it came from takes that one's place." },
+	    "them, the host that it came from takes that one's place. The word "
+	    "none exempts the VMs from later rules." },
 	{ "pool", CONF_TEXT, AT(conf_replica, pool), TEXT(255),
 	    .doc = "The pool for a new replica; default: one of the same name, "
 	    "else the thin or ZFS pool with most space." },

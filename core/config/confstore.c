@@ -1,6 +1,7 @@
 /* Which stores a backup rule has, and what applies in each. */
 #include "core/config/confstore.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/globs.h"
@@ -145,4 +146,28 @@ confstore_vm_rule(const struct conf *c, uint32_t cluster, const char *vm,
     const char *store)
 {
 	return confstore_rule(c, conf_find_backup(c, cluster, vm), store);
+}
+
+const char *
+confstore_host_location(char out[CONFSTORE_LOCATION], const struct conf *c,
+    uint32_t host)
+{
+	const char *address = conf_migration_address(&c->hosts[host]);
+	bool ipv6 = strchr(address, ':') != NULL;
+
+	snprintf(out, CONFSTORE_LOCATION, "ssh://root@%s%s%s" CONFSTORE_FOLDER,
+	    ipv6 ? "[" : "", address, ipv6 ? "]" : "");
+	return out;
+}
+
+const char *
+confstore_from_here(const struct conf *c, const char *location)
+{
+	char own[CONFSTORE_LOCATION];
+
+	if (conf_self(c) != CONF_NO_HOST &&
+	    is_same_place(location,
+		confstore_host_location(own, c, conf_self(c))))
+		return CONFSTORE_FOLDER;
+	return location;
 }

@@ -8,8 +8,11 @@
  * its location. */
 
 #define CONFSTORE_MAIN "main" /* storage.backup_store */
+/* A store on a volume of a host. */
+#define CONFSTORE_MOUNT  "/srv/xendeck-backups"
+#define CONFSTORE_FOLDER CONFSTORE_MOUNT "/store"
 
-enum { CONFSTORE_MAX = 8 };
+enum { CONFSTORE_MAX = 8, CONFSTORE_LOCATION = 1024 };
 
 struct confstore_list {
 	const char *v[CONFSTORE_MAX]; /* the configuration owns them */
@@ -40,5 +43,12 @@ struct conf_backup confstore_rule(const struct conf *c,
 /* The same for a VM's rule. */
 struct conf_backup confstore_vm_rule(const struct conf *c, uint32_t cluster,
     const char *vm, const char *store);
+
+/* The location of the store on that host. Returns out. */
+const char *confstore_host_location(char out[CONFSTORE_LOCATION],
+    const struct conf *c, uint32_t host);
+/* The location as this machine uses it: a host needs no SSH for its own store.
+ */
+const char *confstore_from_here(const struct conf *c, const char *location);
 
 #endif

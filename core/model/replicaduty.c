@@ -2,6 +2,7 @@
 #include "core/model/replicaduty.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "core/base/globs.h"
 #include "core/model/current.h"
@@ -10,10 +11,31 @@
 
 enum { RETRY_MS = 60000, GRACE_MS = 60000 };
 
+bool
+replicaduty_is_needless(const struct vm *vm, const struct model *m)
+{
+	uint32_t from = devreach_origin(m, vm);
+
+	if (from >= model_nhosts(m))
+		from = vm->def_host;
+	for (uint32_t i = 0; from < model_nhosts(m) && i < model_nhosts(m); i++)
+		if (i != from && model_host(m, i)->cluster == vm->cluster &&
+		    devreach_is_shared(m, vm, from, i))
+			return true;
+	return false;
+}
+
+/* The rule for all VMs skips those that have no replica, and need none. */
 static const struct conf_replica *
 rule_of(const struct model *m, const struct vm *vm)
 {
-	return conf_find_replica(model_conf(m), vm->cluster, vm->name);
+	const struct conf_replica *rule =
+	    conf_find_replica(model_conf(m), vm->cluster, vm->name);
+
+	if (rule != NULL && strcmp(rule->match, "*") == 0 &&
+	    current_newest(m, vm) == NULL && replicaduty_is_needless(vm, m))
+		return NULL;
+	return rule;
 }
 
 static int64_t

@@ -32,4 +32,7 @@ const char *replicaduty_trouble(char out[NOTICE_TEXT], const struct model *m,
 /* Whether any VM has a replica, or should have one. */
 bool replicaduty_any(const struct model *m);
 
+/* Whether another host has all of its disks. */
+bool replicaduty_is_needless(const struct vm *vm, const struct model *m);
+
 #endif

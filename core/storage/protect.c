@@ -6,7 +6,9 @@
 
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
+#include "core/config/confstore.h"
 #include "core/model/devreach.h"
+#include "core/model/protection.h"
 #include "core/model/replicaduty.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
@@ -58,23 +60,8 @@ is_peer(const struct vm *vm, uint32_t host, const struct model *m)
 	    host != devreach_origin(m, vm);
 }
 
-bool
-protect_is_shared(const struct vm *vm, const struct model *m)
-{
-	uint32_t from = devreach_origin(m, vm);
-
-	if (from >= model_nhosts(m))
-		from = vm->def_host;
-	for (uint32_t i = 0; from < model_nhosts(m) && i < model_nhosts(m); i++)
-		if (i != from && is_peer(vm, i, m) &&
-		    devreach_is_shared(m, vm, from, i))
-			return true;
-	return false;
-}
-
-/* The one with most space; or NULL. */
-static const struct pool *
-pool_for_replicas(uint32_t host, const struct model *m)
+const struct pool *
+protect_pool_for_copies(uint32_t host, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 	const struct pool *best = NULL;
@@ -101,7 +88,7 @@ protect_better_pool(const struct vm *vm, const struct model *m)
 		    NULL;
 
 		if (v != NULL && !marks_suit(m, pool_of_volume(m, v)))
-			return pool_for_replicas(host, m);
+			return protect_pool_for_copies(host, m);
 	}
 	return NULL;
 }
@@ -130,7 +117,7 @@ check_host(struct plan *before, const struct replicate *r,
 	size_t n;
 	int rc;
 
-	if (before == NULL && pool_for_replicas(r->to, m) == NULL)
+	if (before == NULL && protect_pool_for_copies(r->to, m) == NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s has no thin LVM or ZFS pool",
 		    model_host(m, r->to)->name);
@@ -178,4 +165,53 @@ protect_choose_host(int64_t *promised_kb, struct plan *before,
 	if (best != MODEL_NONE)
 		promised_kb[best] += vm->def_mem_kb;
 	return best;
+}
+
+int
+protect_read_interval(int64_t *ms, const char *option, const char *text,
+    struct err *err)
+{
+	if (text == NULL ||
+	    (conf_parse_duration(ms, conf_intervals, text) && *ms > 0 &&
+		*ms < NOTICE_LASTING_MS))
+		return 0;
+	return err_set(err, ERR_USAGE,
+	    "%s: expected hourly, daily, weekly or a time such as 15m", option);
+}
+
+int64_t
+protect_default_loss_ms(int64_t every_ms, const struct conf_cluster *c)
+{
+	enum { ROUNDS = 3, FENCING_MS = 60000 };
+
+	return ROUNDS * every_ms +
+	    (c->fence_delay_ms > FENCING_MS ? c->fence_delay_ms : FENCING_MS);
+}
+
+void
+protect_put_coverage(struct buf *out, const char *name, const struct pool *pool,
+    const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	uint32_t cluster = conf->hosts[pool->host].cluster;
+	const struct conf_backup b =
+	    confstore_vm_rule(conf, cluster, name, CONFSTORE_MAIN);
+	const struct conf_replica *r = conf_find_replica(conf, cluster, name);
+	char schedule[PROTECTION_SCHEDULE];
+
+	if (b.every_ms == 0) {
+		buf_printf(out,
+		    "No backup rule covers %s; see xendeck protect.", name);
+		return;
+	}
+	buf_printf(out, "%s will be backed up %s", name,
+	    protection_schedule(schedule, b.every_ms, b.at));
+	if (b.exclude != NULL && b.exclude[0] != '\0')
+		buf_printf(out, " without %.100s", b.exclude);
+	if (r != NULL && marks_suit(m, pool))
+		buf_printf(out, ", and replicated %s",
+		    protection_schedule(schedule, r->every_ms, NULL));
+	else if (pool_count_hosts(m, pool) == 1)
+		buf_puts(out, ", but not replicated");
+	buf_puts(out, ".");
 }

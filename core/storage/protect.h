@@ -15,8 +15,9 @@ bool protect_is_name_elsewhere(const char *name, uint32_t cluster,
     const struct model *m);
 bool protect_has_namesake(const struct vm *vm, const struct model *m);
 
-/* Whether another host has all of its disks, so that it needs no replica. */
-bool protect_is_shared(const struct vm *vm, const struct model *m);
+/* The host's thin or ZFS pool with most space; or NULL. */
+const struct pool *
+protect_pool_for_copies(uint32_t host, const struct model *m);
 /* The thin or ZFS pool of its host to which it must move before it can have a
  * replica. NULL if it need not, or there is none. */
 const struct pool *
@@ -31,5 +32,14 @@ uint32_t protect_choose_host(int64_t *promised_kb, struct plan *before,
     struct err *err);
 /* By the rules so far; to be freed. */
 int64_t *protect_promised_kb(const struct model *m);
+
+/* It leaves *ms alone if the text is NULL. */
+int protect_read_interval(int64_t *ms, const char *option, const char *text,
+    struct err *err);
+/* Three intervals, and the time for fencing. */
+int64_t protect_default_loss_ms(int64_t every_ms, const struct conf_cluster *c);
+/* Appends a sentence: what the rules will do for a new VM in that pool. */
+void protect_put_coverage(struct buf *out, const char *name,
+    const struct pool *pool, const struct model *m);
 
 #endif

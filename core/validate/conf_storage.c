@@ -143,7 +143,7 @@ static void
 check_replica(const struct conf *c, const struct conf_replica *r,
     struct conf_errors *errs)
 {
-	const char *list = r->to;
+	const char *list = conf_is_exemption(c, r) ? NULL : r->to;
 	char word[GLOBS_WORD];
 
 	check_cluster(c, r->cluster, r->file, r->line, errs);

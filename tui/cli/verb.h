@@ -53,7 +53,8 @@ extern const struct verb verb_iso_add, verb_iso_copy, verb_iso_list,
     verb_iso_delete;
 extern const struct verb verb_settings, verb_config_cluster, verb_config_host,
     verb_config_get, verb_config_set, verb_config_unset, verb_fence_add;
-extern const struct verb verb_protect, verb_protection, verb_unprotect;
+extern const struct verb verb_protect, verb_protect_all, verb_protection,
+    verb_unprotect;
 extern const struct verb verb_delete, verb_undelete, verb_purge;
 extern const struct verb verb_snapshot, verb_rollback, verb_snapshot_delete;
 extern const struct verb verb_task, verb_volume_repair;

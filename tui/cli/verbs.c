@@ -99,7 +99,7 @@ const struct verb *const verbs[] = {
 	&verb_volume_list, &verb_volume_create, &verb_volume_resize,
 	&verb_volume_rename, &verb_volume_snapshot, &verb_volume_rollback,
 	&verb_volume_clone, &verb_volume_delete, &verb_volume_repair,
-	&verb_protection, &verb_protect, &verb_unprotect,
+	&verb_protection, &verb_protect, &verb_protect_all, &verb_unprotect,
 	&verb_backup_create, &verb_backup_list, &verb_backup_restore,
 	&verb_backup_ls, &verb_backup_get,
 	&verb_backup_verify, &verb_backup_test, &verb_backup_prune,

@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/storage/clone.h"
+#include "core/storage/protect.h"
 #include "core/xen/defread.h"
 #include "tui/commands/verb_create_check.h"
 #include "tui/commands/verb_create_file.h"
@@ -36,12 +37,17 @@ static void
 describe(struct verb_result *out, const struct newvm *n, const struct model *m)
 {
 	char left[UNITS_TEXT];
+	struct buf coverage;
 
 	if (n->told.len > 0)
 		verb_warn(out, "%s", n->told.p);
 	if (n->nics[0].network == NULL ||
 	    n->nics[0].network->type != NETWORK_ROUTED)
 		verb_create_warn_gateways(out, &n->net);
+	buf_init(&coverage, sizeof out->warning);
+	protect_put_coverage(&coverage, n->name, n->pool, m);
+	verb_warn(out, "%s", coverage.p);
+	buf_free(&coverage);
 	sum_up(out, n, m);
 	verb_preview(out, "On %s in cluster %s; pool %s has %s free.\n\n%s",
 	    model_host(m, n->host)->name,

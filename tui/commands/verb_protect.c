@@ -22,9 +22,7 @@
 #include "tui/session/settings.h"
 #include "tui/session/target.h"
 
-/* By default a failover may lose this many intervals, and a minute for fencing.
- */
-enum { LOSS_ROUNDS = 3, LOSS_MARGIN_MS = 60000, VMS_MAX = 500 };
+enum { VMS_MAX = 500 };
 
 /* What is to be done for one VM, once the settings are saved. */
 struct first {
@@ -75,14 +73,7 @@ pass_on(struct protect *p, const char *key, const char *name,
 static int
 read_interval(int64_t *ms, const struct protect *p, const char *name)
 {
-	const char *text = option(p, name);
-
-	if (text == NULL ||
-	    (conf_parse_duration(ms, conf_intervals, text) && *ms > 0 &&
-		*ms < NOTICE_LASTING_MS))
-		return 0;
-	return err_set(p->err, ERR_USAGE,
-	    "%s: expected hourly, daily, weekly or a time such as 15m", name);
+	return protect_read_interval(ms, name, option(p, name), p->err);
 }
 
 /* --- The backup --- */
@@ -265,8 +256,8 @@ set_loss(struct protect *p, const char *key, struct conf_replica *rule,
 	if (given != NULL && strcasecmp(given, "manual") == 0)
 		rule->max_loss_ms = 0;
 	else if (given != NULL ? strcasecmp(given, "auto") == 0 : is_new)
-		rule->max_loss_ms = LOSS_ROUNDS * rule->every_ms +
-		    (delay_ms > LOSS_MARGIN_MS ? delay_ms : LOSS_MARGIN_MS);
+		rule->max_loss_ms = protect_default_loss_ms(rule->every_ms,
+		    &model_conf(p->m)->clusters[vm->cluster]);
 	else if (read_interval(&rule->max_loss_ms, p, "--max-loss") != 0)
 		return -1;
 	if (rule->max_loss_ms > 0 &&
@@ -299,7 +290,7 @@ set_replica(struct protect *p, struct first *f)
 	if (host == NULL && option(p, "--every") == NULL &&
 	    option(p, "--max-loss") == NULL && option(p, "--pool") == NULL)
 		return 0;
-	if (protect_is_shared(f->vm, p->m)) {
+	if (replicaduty_is_needless(f->vm, p->m)) {
 		verb_warn(p->out, "%s needs no replica: its disks are shared.",
 		    f->vm->name);
 		return 0;
@@ -314,7 +305,8 @@ set_replica(struct protect *p, struct first *f)
 	if (read_interval(&rule.every_ms, p, "--every") != 0 ||
 	    (host != NULL && find_host(p, f) != 0))
 		return -1;
-	protect_key(key, CONF_REPLICA, f->vm, p->m);
+	if (protect_key(key, CONF_REPLICA, f->vm, p->m) && found == NULL)
+		confedit_add(&p->changes, key, "every", NULL);
 	if (host != NULL &&
 	    (found == NULL || !replicaduty_wants(p->m, f->vm, f->replica)))
 		confedit_add(&p->changes, key, "to",
@@ -456,9 +448,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	p.exclude = read_list(&p, "--exclude");
 	if (rc == 0 && t.n > VMS_MAX)
 		rc = err_set(err, ERR_USAGE,
-		    "that is more than %d VMs; give their pattern a rule with "
-		    "config set",
-		    VMS_MAX);
+		    "that is more than %d VMs; use protect --all", VMS_MAX);
 	if (rc == 0)
 		rc = plan_targets(&p, &t);
 	plan_free(&p.trial);
@@ -500,7 +490,9 @@ const struct verb verb_protect = {
 	    { "--move", NULL, NULL,
 		"first move disks from thick LVM or files into a thin pool" },
 	    { "--priority", NULL, "1-9",
-		"which VM gets memory first after a failure; 1 is highest" }),
+		"which VM gets memory first after a failure; 1 is highest" },
+	    { "--all", NULL, NULL,
+		"all present and future VMs: see protect-all" }),
 	.help = "schedule backups and a replica for VMs",
 	.details =
 	    "It saves a rule for each VM, and starts the first copies. "

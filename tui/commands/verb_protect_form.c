@@ -20,8 +20,8 @@ first_vm(const struct verb_call *call, const struct model *m)
 				  NULL;
 }
 
-static void
-offer_interval(struct field_offer *out, int64_t ms)
+void
+verb_protect_offer_interval(struct field_offer *out, int64_t ms)
 {
 	char text[PROTECTION_SCHEDULE];
 	const char *blank = strchr(protection_schedule(text, ms, NULL), ' ');
@@ -37,7 +37,8 @@ offer_backup(struct field_offer *out, const struct verb_call *call,
 	const struct vm *vm = first_vm(call, m);
 
 	if (vm != NULL)
-		offer_interval(out, backupstate_rule(m, vm).every_ms);
+		verb_protect_offer_interval(out,
+		    backupstate_rule(m, vm).every_ms);
 }
 
 static void
@@ -52,7 +53,7 @@ offer_replica(struct field_offer *out, const struct verb_call *call,
 			continue;
 		field_choice(out, model_host(m, i)->name, "%s",
 		    replicaduty_time_ms(m, vm, i) != 0 ? "has a replica" : "");
-		if (!protect_is_shared(vm, m))
+		if (!replicaduty_is_needless(vm, m))
 			field_initial(out, "auto");
 	}
 }
@@ -94,7 +95,8 @@ offer_test(struct field_offer *out, const struct verb_call *call,
 	const struct vm *vm = first_vm(call, m);
 
 	if (vm != NULL)
-		offer_interval(out, backupstate_rule(m, vm).test_ms);
+		verb_protect_offer_interval(out,
+		    backupstate_rule(m, vm).test_ms);
 }
 
 static void

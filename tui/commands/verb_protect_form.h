@@ -7,4 +7,7 @@
 
 extern const struct verb_form verb_protect_form;
 
+/* As the initial value, unless it is 0. */
+void verb_protect_offer_interval(struct field_offer *out, int64_t ms);
+
 #endif

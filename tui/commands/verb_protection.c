@@ -93,10 +93,11 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "vm", "protected", "backup",
 		"failover", "gap", "fix", "cluster", "test", "tested", NULL };
-	static const struct listing_key keys[] = { { 'p', "Protect",
-						       "protect" },
+	static const struct listing_key keys[] = {
+		{ 'p', "Protect", "protect" }, { 'a', "All", "protect-all" },
 		{ 'u', "Unprotect", "unprotect" },
-		{ 's', "Settings", "settings" }, { .key = 0 } };
+		{ 's', "Settings", "settings" }, { .key = 0 }
+	};
 	static const char *const on_screen[] = { "vm", "protected", "backup",
 		"test", "failover", "gap", NULL };
 	size_t meant = 0;
@@ -152,9 +153,9 @@ end_backups(struct verb_result *out, struct buf *changes, const struct vm *vm,
 	    vm->name);
 }
 
-static int
+static void
 end_replica(struct verb_result *out, struct buf *changes, const struct vm *vm,
-    const struct model *m, struct err *err)
+    const struct model *m)
 {
 	const struct conf *conf = model_conf(m);
 	const struct conf_replica *rule =
@@ -162,22 +163,21 @@ end_replica(struct verb_result *out, struct buf *changes, const struct vm *vm,
 	char key[CONFKEY_TEXT];
 
 	if (rule == NULL)
-		return 0;
+		return;
 	if (protect_key(key, CONF_REPLICA, vm, m))
 		rule++;
 	for (; rule < conf->replicas + conf->nreplicas; rule++)
 		if (conf_about(conf, rule->cluster, vm->cluster) &&
 		    fnmatch(rule->match, vm->name, 0) == 0)
-			return err_set(err, ERR_FAILED,
-			    "the rule for '%s' replicates %s; change its match "
-			    "or remove it with xendeck config",
-			    rule->match, vm->name);
-	confedit_add(changes, key, NULL, NULL);
+			break;
+	if (rule < conf->replicas + conf->nreplicas)
+		confedit_add(changes, key, "to", CONF_NO_REPLICA);
+	else
+		confedit_add(changes, key, NULL, NULL);
 	verb_preview(out,
 	    "End the replication of %s. Its replica takes space on both hosts "
 	    "until: xendeck replica delete %s",
 	    vm->name, vm->name);
-	return 0;
 }
 
 static int
@@ -196,8 +196,8 @@ plan(struct verb_result *out, const struct verb_call *call,
 		rc = safety_writable(model_conf(m), vm->cluster, err);
 		if (backup || !replica)
 			end_backups(out, &changes, vm, m);
-		if (rc == 0 && (replica || !backup))
-			rc = end_replica(out, &changes, vm, m, err);
+		if (replica || !backup)
+			end_replica(out, &changes, vm, m);
 	}
 	if (rc == 0 && changes.len > 0)
 		rc = settings_plan(out, changes.p, model_vm(m, t.v[0])->host, m,

@@ -5,6 +5,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/units.h"
+#include "core/hosts/hoststore.h"
 #include "core/model/health.h"
 #include "core/model/notice.h"
 #include "core/model/poolforecast.h"
@@ -102,6 +103,8 @@ user_of(const struct volume *v, const struct vmdisk_index *index,
 
 	if (vm != NULL)
 		return vm->name;
+	if (strcmp(v->name, HOSTSTORE_VOLUME) == 0)
+		return "(backup store)";
 	if (trash_holds(v))
 		return "(set aside)";
 	if (marks_is_kind(v->name, MARKS_REPLICA))

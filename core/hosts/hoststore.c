@@ -1,0 +1,138 @@
+/* A volume is formatted only under its scratch name, so a second run cannot
+ * destroy backups. Its size keeps borg from filling the VMs' pool. */
+#include "core/hosts/hoststore.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/pools/vmdisk.h"
+#include "core/pools/volplan.h"
+
+/* A third each for the host's VMs, its peer's replicas and the backups. */
+enum { SHARES = 3, MIB = 1024, LEAST_KB = 256 * MIB };
+
+static void
+choose_name(struct hoststore *s, const struct conf *conf, uint32_t host)
+{
+	const char *name = conf->hosts[host].name;
+
+	for (size_t i = 0; i < conf->nstores; i++)
+		if (strcmp(conf->stores[i].location, s->location) == 0) {
+			snprintf(s->name, sizeof s->name, "%s",
+			    conf->stores[i].name);
+			return;
+		}
+	snprintf(s->name, sizeof s->name, "on-%.13s", name);
+	for (char *c = s->name; *c != '\0'; c++)
+		if (!islower((unsigned char)*c) && !isdigit((unsigned char)*c))
+			*c = '-';
+	if (strcmp(s->name + strlen("on-"), name) == 0 &&
+	    confstore_find(conf, s->name) == NULL)
+		return;
+	/* No two hosts get the same number. */
+	for (uint32_t n = host + 1;; n += (uint32_t)conf->nhosts) {
+		snprintf(s->name, sizeof s->name, "host%u", n);
+		if (confstore_find(conf, s->name) == NULL)
+			return;
+	}
+}
+
+static const struct volume *
+find_volume(uint32_t host, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < inv->nvolumes; i++)
+		if (inv->volumes[i].host == host &&
+		    strcmp(inv->volumes[i].name, HOSTSTORE_VOLUME) == 0)
+			return &inv->volumes[i];
+	return NULL;
+}
+
+static int64_t
+default_kb(const struct pool *pool)
+{
+	int64_t share = pool->size_kb / SHARES, most = pool_room_kb(pool) / 2;
+
+	return (share < most ? share : most) / MIB * MIB;
+}
+
+static int
+add_volume(struct plan *p, struct hoststore *s, const struct pool *pool,
+    const struct model *m, struct err *err)
+{
+	const struct new_volume v = { pool, s->path, "raw", .kb = s->kb };
+	char scratch[DISK_PATH_MAX];
+	struct task_step *step;
+	struct task t;
+
+	if (s->kb < LEAST_KB)
+		return err_set(err, ERR_REFUSED,
+		    "a store needs at least 256M; give --size, or another "
+		    "--store");
+	task_init(&t, p, model_conf(m), pool->host);
+	if (pool_check_space(pool, s->kb, err) != 0 ||
+	    pool_new_path(s->path, m, pool, HOSTSTORE_VOLUME, v.format, err) !=
+		0 ||
+	    pool_permit(&t, m, pool, POOL_ADDS, err) != 0 ||
+	    volplan_make(&t, &v, m, err) != 0) {
+		task_free(&t);
+		return -1;
+	}
+	volplan_scratch_name(scratch, &t, s->path);
+	step = task_step(&t, TASK_PREPARE, TASKSTEP_HOST_SETUP,
+	    "create a file system on it");
+	STEP_PUT(&step->args, .part = HOSTSTORE_FORMAT, .path = scratch);
+	task_add(p, &t, "create %s", s->path);
+	return 0;
+}
+
+static void
+add_mount(struct plan *p, const struct hoststore *s, uint32_t host,
+    const struct conf *conf)
+{
+	uint32_t first = (uint32_t)p->n;
+	struct task_step *step;
+	struct task t;
+
+	task_init(&t, p, conf, host);
+	step = task_step(&t, TASK_FINISH, TASKSTEP_HOST_SETUP,
+	    "mount " CONFSTORE_MOUNT
+	    " (fstab), and set sshd's ClientAliveInterval");
+	STEP_PUT(&step->args, .part = HOSTSTORE_MOUNT, .path = s->path,
+	    .to = conf_migration_address(&conf->hosts[host]));
+	for (uint32_t i = 0; i < conf->nhosts; i++)
+		if (i != host && conf->hosts[i].cluster == t.cluster)
+			STEP_PUT(&step->args,
+			    .peers = ONE_TEXT(conf->hosts[i].name));
+	task_add(p, &t, "set up the store %s", s->name);
+	if (s->is_new)
+		plan_after(p, first, first - 1);
+}
+
+int
+hoststore_plan(struct hoststore *out, struct plan *p, const struct pool *pool,
+    int64_t kb, const struct model *m, struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+	const struct volume *v = find_volume(pool->host, m);
+
+	*out = (struct hoststore){ .kb = kb > 0 ? kb : default_kb(pool),
+		.is_new = v == NULL };
+	confstore_host_location(out->location, conf, pool->host);
+	choose_name(out, conf, pool->host);
+	if (v != NULL && vmdisk_user(m, v, NULL) != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "a VM uses %s, so it cannot be a backup store; give "
+		    "another --store",
+		    v->path);
+	if (v != NULL) {
+		snprintf(out->path, sizeof out->path, "%s", v->path);
+		out->kb = v->kb;
+	} else if (add_volume(p, out, pool, m, err) != 0) {
+		return err_prefix(err, "%s", conf->hosts[pool->host].name);
+	}
+	add_mount(p, out, pool->host, conf);
+	return 0;
+}

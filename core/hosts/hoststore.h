@@ -1,0 +1,27 @@
+#ifndef CORE_HOSTSTORE_H
+#define CORE_HOSTSTORE_H
+
+#include "core/config/confstore.h"
+#include "core/pools/pool.h"
+
+/* A backup store on a volume of a host. */
+
+#define HOSTSTORE_VOLUME "xendeck-backups"
+/* Parts of the step host_setup. */
+#define HOSTSTORE_FORMAT "store_format"
+#define HOSTSTORE_MOUNT  "store_mount"
+
+struct hoststore {
+	char name[17], location[CONFSTORE_LOCATION];
+	char path[DISK_PATH_MAX]; /* of its volume */
+	int64_t kb;
+	bool is_new;
+};
+
+/* Adds the steps that create it in that pool, unless the host has one, and
+ * mount it. kb is 0 for the default size. */
+int
+hoststore_plan(struct hoststore *out, struct plan *p, const struct pool *pool,
+    int64_t kb, const struct model *m, struct err *err);
+
+#endif

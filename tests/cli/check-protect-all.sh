@@ -1,0 +1,41 @@
+#!/bin/bash
+# protect --all covers the VMs to come. cluster/check-protect-all has the stores on the hosts.
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+
+head -c 1M /dev/urandom >"$tmp/disk.img"
+create() { deck 0 c import "$tmp/disk.img" web --setup none --on beta -r 64M --dry-run; }
+
+create
+says err 'No backup rule covers web'
+deck 0 c protect --all --yes
+says err 'Back up daily at 02:30 to main'
+create
+says err 'web will be backed up daily at 02:30, and replicated every 15 min'
+
+exhaustive || exit 0
+
+round='the rules work'
+deck 0 c protect --all --yes
+lacks out 'settings'
+deck 0 c replicate db
+deck 0 c backup run
+says out 'of db is stored'
+deck 2 c protect --all --backup sometimes
+deck 2 c protect --all --size 1G
+
+round='a VM without local disks needs no replica'
+guest alpha router
+runs alpha router
+deck 0 c replica list
+lacks out router
+
+round='one VM is exempt'
+deck 0 c unprotect db --yes
+deck 0 c protection db
+says out 'no backup schedule; nothing keeps its replica current'
+deck 0 c protect --all --backup hourly --yes
+says err 'db keeps its own backup rule, which has no schedule'
+deck 0 c protect db --replica auto --yes
+deck 0 c protection db
+lacks out 'nothing keeps'

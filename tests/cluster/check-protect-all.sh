@@ -1,0 +1,53 @@
+#!/bin/bash
+# protect --all gives a pair a store on each host, and covers a later VM. Guard's
+# host loses power while it writes to its peer's store. The survivor must then
+# back that VM up, and restore it.
+# shellcheck source=tests/cluster/rig.sh disable=SC2317
+. "$(dirname "$0")/rig.sh"
+
+is_protected() { deck protection db | grep -E '^db +yes'; }
+is_in_both_stores() { [ "$(deck backup list db | grep -oE 'on-(alpha|beta)' | sort -u | wc -l)" = 2 ]; }
+
+# From now on, borg on alpha gets a part of its input, and waits with its lock.
+stall_backups() {
+	on alpha install /dev/stdin /usr/local/bin/borg <<-'END'
+		#!/bin/sh
+		case " $* " in
+		*' create '*) { head -c 500000 && touch /xen/stalled && sleep 1000; } | /usr/bin/borg "$@" ;;
+		*) exec /usr/bin/borg "$@" ;;
+		esac
+	END
+}
+
+boot alpha beta
+enable_ha
+must has_guard alpha
+must deck protect --all --yes
+
+say 'a new VM'
+vm db alpha thin
+must cp $R/alpha/vg0/db $R/db.first
+pause=20 must wait_for 400 is_protected
+must wait_slowly 200 is_in_both_stores
+first=$(deck backup list db --store on-beta | grep -oE '[0-9]{8}T[0-9]{6}Z')
+must deck protect --all --yes # again, which must keep the backups
+
+say 'power cut in a backup'
+must stall_backups
+deck backup create db --store on-beta --full &
+must wait_for 200 test -e $R/xen/stalled
+must test -e $R/xen/beta/backups/store/c/db/lock.exclusive
+cable down alpha # so that no connection is closed in good order
+power_off alpha
+must wait_for 300 runs db beta
+
+say 'on the survivor'
+must dd if=/dev/urandom of=$R/beta/vg0/db bs=64K count=1 conv=notrunc status=none
+must cp $R/beta/vg0/db $R/db.second
+pause=20 must wait_for 240 deck backup create db --store on-beta
+must deck backup restore db --backup "$first" --stop --yes
+cmp $R/db.first $R/beta/vg0/db || fail 'the backup from before the power cut differs'
+must deck backup restore db --stop --yes
+cmp $R/db.second $R/beta/vg0/db || fail "the survivor's backup differs"
+runs_only db beta || fail 'db does not run on beta alone'
+finish
