@@ -203,6 +203,8 @@ list_repository(struct choice *c, struct stores *stores, const char *cluster,
 		    r.nbackups == 0)
 			continue;
 		c->repository = field_of(&s->t, name);
+		r.backups[r.nbackups - 1].vm =
+		    catalog_vm(&s->catalog, name, r.backups[r.nbackups - 1].vm);
 		print_backups(&r, cluster, c->repository);
 		id = chosen_id(&r);
 		if (c->id != NULL && (id == NULL || strcmp(id, c->id) <= 0))
@@ -212,7 +214,8 @@ list_repository(struct choice *c, struct stores *stores, const char *cluster,
 		c->vm = r.backups[r.nbackups - 1].vm[0] != '\0' ?
 		    r.backups[r.nbackups - 1].vm :
 		    name;
-		c->deleted = repository_has_name(&s->catalog.deleted, c->vm);
+		c->deleted =
+		    catalog_is_deleted(&s->catalog, &s->t, name, c->vm);
 	}
 	return 0;
 }
@@ -258,6 +261,29 @@ find_repositories(struct store *s, const char *cluster, const char *wanted)
 		repository_add_name(&s->all, t, wanted);
 }
 
+/* Whether the hosts know which repository the command means. */
+static bool
+is_settled(const struct taskrun *t, const char *cluster)
+{
+	for (size_t i = 0; i < t->args.list.repositories.n; i++)
+		if (strcmp(t->args.list.repositories.v[i].cluster, cluster) ==
+		    0)
+			return true;
+	return false;
+}
+
+/* A name means the VM that had it last, else the repository of that name. */
+static bool
+fits_better(const struct choice *c, const struct choice *best,
+    const char *wanted, bool named)
+{
+	if (strcmp(c->vm, wanted) != 0)
+		return named && best->repository == NULL;
+	return best->repository == NULL || strcmp(best->vm, wanted) != 0 ||
+	    strcmp(c->r.backups[c->r.nbackups - 1].id,
+		best->r.backups[best->r.nbackups - 1].id) >= 0;
+}
+
 /* Only the store knows the repository of a VM that was renamed and then lost.
  */
 static int
@@ -287,8 +313,9 @@ list_cluster(struct taskrun *t, struct stores *stores, const char *cluster,
 			    c.repository);
 		else if (wants_all(t))
 			print_chosen(&c, cluster);
-		else if (named ||
-		    (chosen.repository == NULL && strcmp(c.vm, wanted) == 0))
+		else if (is_settled(t, cluster) ?
+			named :
+			fits_better(&c, &chosen, wanted, named))
 			chosen = c;
 	}
 	print_chosen(&chosen, cluster);

@@ -11,11 +11,13 @@
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
 #include "core/config/conf_print.h"
+#include "core/model/backupname.h"
 #include "core/xen/progress.h"
 
 #define FOLDER     GROUPDIR_OWN
 #define REPOSITORY "# repository "
 #define DELETED    "# deleted "
+#define RENAMED    "# renamed "
 
 /* A name becomes part of a path, so it must be as repository_encode made it. */
 static void
@@ -40,7 +42,60 @@ catalog_parse(struct catalog *c, struct taskrun *t, const char *text)
 	for (; *text == '#'; text += strspn(text, "\n")) {
 		take_name(&c->repositories, t, text, REPOSITORY);
 		take_name(&c->deleted, t, text, DELETED);
+		if (strncmp(text, RENAMED, strlen(RENAMED)) == 0)
+			repository_add_name(&c->renamed, t,
+			    arena_strndup(&t->mem, text + strlen(RENAMED),
+				strcspn(text + strlen(RENAMED), "\n")));
 		text += strcspn(text, "\n");
+	}
+}
+
+const char *
+catalog_vm(const struct catalog *c, const char *repository, const char *last)
+{
+	size_t n = strlen(repository);
+
+	for (size_t i = 0; i < c->renamed.n; i++)
+		if (strncmp(c->renamed.v[i], repository, n) == 0 &&
+		    c->renamed.v[i][n] == ' ')
+			return c->renamed.v[i] + n + 1;
+	return last;
+}
+
+static const char *
+deletion_of(struct taskrun *t, const char *repository)
+{
+	return repository_encode(t,
+	    taskrun_text(t, "%s" BACKUPNAME_REPOSITORY,
+		repository_decode(t, repository)));
+}
+
+bool
+catalog_is_deleted(const struct catalog *c, struct taskrun *t,
+    const char *repository, const char *vm)
+{
+	return repository_has_name(&c->deleted, vm) ||
+	    repository_has_name(&c->deleted, deletion_of(t, repository));
+}
+
+/* A VM that the step does not know keeps its line, as it may be lost. */
+static void
+put_renamed(struct buf *text, const struct catalog *c, struct taskrun *t,
+    const char *own)
+{
+	const struct path_pairs *known = &t->args.backup.renamed;
+
+	for (size_t i = 0; i < c->repositories.n; i++) {
+		const char *name = c->repositories.v[i];
+		const char *vm =
+		    strcmp(name, own) == 0 ? NULL : catalog_vm(c, name, NULL);
+
+		for (size_t k = 0; k < known->n; k++)
+			if (strcmp(repository_encode(t, known->v[k].from),
+				name) == 0)
+				vm = repository_encode(t, known->v[k].to);
+		if (vm != NULL)
+			buf_printf(text, RENAMED "%s %s\n", name, vm);
 	}
 }
 
@@ -107,14 +162,15 @@ static const char *
 successor(struct catalog *c, struct taskrun *t)
 {
 	const char *vm = repository_encode(t, t->args.vm);
+	const char *own = t->args.backup.repository[0] != '\0' ?
+	    repository_encode(t, t->args.backup.repository) :
+	    vm;
 	const char *result;
 	struct repository_names living = { 0 };
 	struct buf text;
 
-	repository_add_name(&c->repositories, t,
-	    t->args.backup.repository[0] != '\0' ?
-		repository_encode(t, t->args.backup.repository) :
-		vm);
+	repository_add_name(&c->repositories, t, own);
+	repository_add_name(&living, t, deletion_of(t, own));
 	for (size_t i = 0; i < t->args.backup.deleted_vms.n; i++)
 		repository_add_name(&c->deleted, t,
 		    repository_encode(t, t->args.backup.deleted_vms.v[i]));
@@ -128,6 +184,7 @@ successor(struct catalog *c, struct taskrun *t)
 	for (size_t i = 0; i < c->deleted.n; i++)
 		if (!repository_has_name(&living, c->deleted.v[i]))
 			buf_printf(&text, DELETED "%s\n", c->deleted.v[i]);
+	put_renamed(&text, c, t, own);
 	conf_print_public(t->conf, &text);
 	result = arena_strdup(&t->mem, text.p);
 	buf_free(&text);

@@ -8,10 +8,16 @@
 
 struct catalog {
 	struct repository_names repositories, deleted; /* encoded */
-	const char *text; /* "": the store has none */
+	struct repository_names renamed; /* "REPOSITORY VM", both encoded */
+	const char *text;                /* "": the store has none */
 };
 
 void catalog_parse(struct catalog *c, struct taskrun *t, const char *text);
+/* These take encoded names. The present name of a renamed VM; else `last`. */
+const char *
+catalog_vm(const struct catalog *c, const char *repository, const char *last);
+bool catalog_is_deleted(const struct catalog *c, struct taskrun *t,
+    const char *repository, const char *vm);
 /* The newest one of the step's store. The cluster's name is encoded. */
 int catalog_fetch(struct catalog *c, struct taskrun *t, const char *cluster,
     struct err *err);

@@ -91,7 +91,8 @@ struct backup_args {
 	STEP_LIST(struct omitted_disk) omitted;
 	STEP_LIST(struct tracked_disk) tracked;
 	struct step_texts untracked, deleted_vms, undeleted_vms;
-	const char *keep, *owner; /* for pruning: borg's options, and a UUID */
+	struct path_pairs renamed; /* from a repository to its VM's name */
+	const char *keep, *owner;  /* for pruning: borg's options, and a UUID */
 	const char *note, *stage;
 	bool release;
 	struct step_optional newest_left_ms;

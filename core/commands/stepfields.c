@@ -120,6 +120,7 @@ const struct stepfield stepfields[] = {
 	TEXTS("untrack", backup.untracked),
 	TEXTS("deleted_vm", backup.deleted_vms),
 	TEXTS("undeleted_vm", backup.undeleted_vms),
+	PAIRS("renamed_vm", "renamed_vm_to", backup.renamed),
 	FIELD("keep", backup.keep),
 	FIELD("owner", backup.owner),
 	FIELD("note", backup.note),

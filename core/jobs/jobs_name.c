@@ -6,6 +6,7 @@
 
 #include "core/commands/task.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/model/backupname.h"
 #include "core/model/backupstate.h"
 #include "core/model/noticekind.h"
 
@@ -65,6 +66,25 @@ move(const struct model *m, enum notice_kind kind, const struct request *r,
 			move_of_host(m, kind, model_host(m, i), r, to);
 }
 
+/* At the first step, while the VM still has its definition. */
+static void
+note_deletion(const struct model *m, const struct request *r,
+    const struct notice_sink *to)
+{
+	const struct vm *vm =
+	    model_find_vm(m, r->cluster, &(struct uuid){ { 0 } }, r->name);
+	struct notice n = { NOTICE_DELETED, r->cluster, r->name, "", 0 };
+	char repository[BACKUPNAME_SIZE], key[NOTICE_KEY];
+
+	notice_keep(m, n, to);
+	if (vm == NULL)
+		return;
+	snprintf(key, sizeof key, "%s" BACKUPNAME_REPOSITORY,
+	    backupname_of(repository, m, vm));
+	n.name = key;
+	notice_keep(m, n, to);
+}
+
 /* Without a new name, they end. */
 static void
 move_of_stores(const struct model *m, const struct request *r, const char *vm,
@@ -77,10 +97,7 @@ move_of_stores(const struct model *m, const struct request *r, const char *vm,
 		backupstate_name(old, all.v[i], r->name);
 		if (vm == NULL &&
 		    notice_find(m, NOTICE_BACKUP, r->cluster, old) != NULL)
-			notice_keep(m,
-			    (struct notice){
-				NOTICE_DELETED, r->cluster, r->name, "", 0 },
-			    to);
+			note_deletion(m, r, to);
 		for (enum notice_kind k = 0; k < NOTICE_KINDS; k++) {
 			if (noticekinds[k].subject != ABOUT_BACKUPS)
 				continue;

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/model/defdiff.h"
 
@@ -19,8 +20,8 @@ vm_called(const struct model *m, uint32_t cluster, const char *name)
 	return model_find_vm(m, cluster, &(struct uuid){ { 0 } }, name);
 }
 
-static const char *
-setting_of(const struct model *m, const struct vm *vm)
+const char *
+backupname_setting(const struct model *m, const struct vm *vm)
 {
 	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 
@@ -42,7 +43,8 @@ claimant(const struct model *m, uint32_t cluster, const char *name)
 			    model_find_vm(m, cluster, &d->uuid, d->name) :
 			    NULL;
 
-			if (vm != NULL && str_same(setting_of(m, vm), name))
+			if (vm != NULL &&
+			    str_same(backupname_setting(m, vm), name))
 				return vm;
 		}
 	}
@@ -53,7 +55,7 @@ const char *
 backupname_of(char out[BACKUPNAME_SIZE], const struct model *m,
     const struct vm *vm)
 {
-	const char *setting = setting_of(m, vm);
+	const char *setting = backupname_setting(m, vm);
 
 	snprintf(out, BACKUPNAME_SIZE, "%s",
 	    setting != NULL ? setting : vm->name);
@@ -95,36 +97,59 @@ is_beside(const struct backup *a, const struct backup *b)
 	    str_same(a->repository, b->repository);
 }
 
-/* Whether a VM, another repository or a label before `first` has that name. */
-static bool
-is_taken(const struct inventory *inv, const struct backup *first,
-    const char *name, const struct model *m)
+/* The backups of one repository, in all stores. */
+struct series {
+	struct backup *first, *end;
+	const struct backup *newest;
+	const char *name; /* of its VM: the present one, else the last */
+	bool owned;
+};
+
+static struct series
+series_at(struct backup *first, const struct backup *end, const struct model *m)
 {
-	for (const struct backup *b = inv->backups;
-	     b < inv->backups + inv->nbackups; b++)
-		if (b->cluster == first->cluster && !is_beside(b, first) &&
-		    (str_same(b->repository, name) ||
-			(b < first && str_same(b->vm, name))))
+	const struct vm *vm =
+	    backupname_owner(m, first->cluster, first->repository);
+	struct series s = { first, first, first, .owned = vm != NULL };
+
+	for (; s.end < end && is_beside(s.end, first); s.end++)
+		if (str_same(s.end->store, s.newest->store) ||
+		    strcmp(s.end->id, s.newest->id) > 0)
+			s.newest = s.end;
+	s.name = vm != NULL ? vm->name : s.newest->vm;
+	return s;
+}
+
+/* Whether a VM has that name, or another repository had it after that backup.
+ */
+static bool
+is_taken(const struct series *v, size_t n, const struct series *own,
+    const char *name, const char *id, const struct model *m)
+{
+	for (const struct series *s = v; s < v + n; s++) {
+		int later = strcmp(s->newest->id, id);
+
+		if (s != own && s->first->cluster == own->first->cluster &&
+		    str_same(s->name, name) &&
+		    (later > 0 || (later == 0 && s > own)))
 			return true;
-	return vm_called(m, first->cluster, name) != NULL;
+	}
+	return vm_called(m, own->first->cluster, name) != NULL;
 }
 
 static const char *
-label_of(struct inventory *inv, const struct backup *first,
-    const struct backup *last, const struct model *m)
+label_of(struct arena *mem, const struct series *v, size_t n,
+    const struct series *s, const struct model *m)
 {
-	const char *name = first->repository;
-	const struct vm *vm = backupname_owner(m, first->cluster, name);
+	const char *repository = s->first->repository;
 	char former[BACKUPNAME_SIZE];
 
-	if (vm != NULL)
-		return arena_strdup(&inv->mem, vm->name);
-	if (!str_same(last->vm, name) && !is_taken(inv, first, last->vm, m))
-		return last->vm;
-	if (vm_called(m, first->cluster, name) == NULL)
-		return name;
-	snprintf(former, sizeof former, "%s..1", name);
-	return arena_strdup(&inv->mem, former);
+	if (s->owned || !is_taken(v, n, s, s->name, s->newest->id, m))
+		return arena_strdup(mem, s->name);
+	if (!is_taken(v, n, s, repository, "", m))
+		return repository;
+	snprintf(former, sizeof former, "%s..1", repository);
+	return arena_strdup(mem, former);
 }
 
 static void
@@ -139,20 +164,36 @@ void
 backupname_label(struct inventory *inv, const struct model *m)
 {
 	struct backup *end = inv->backups + inv->nbackups;
+	struct series *v = x_calloc(inv->nbackups + 1, sizeof *v);
+	size_t n = 0;
 
-	for (struct backup *b = inv->backups; b < end;) {
-		const struct backup *last = b;
-		const char *label;
+	for (struct backup *b = inv->backups; b < end; b = v[n++].end)
+		v[n] = series_at(b, end, m);
+	for (const struct series *s = v; s < v + n; s++) {
+		const char *label = label_of(&inv->mem, v, n, s, m);
 
-		while (last + 1 < end && is_beside(last + 1, b))
-			last++;
-		label = label_of(inv, b, last, m);
-		label_manifest(&inv->manifest, b, label);
+		label_manifest(&inv->manifest, s->first, label);
 		for (size_t i = 0; i < inv->nmanifests; i++)
-			label_manifest(&inv->manifests[i], b, label);
-		for (; b <= last; b++)
+			label_manifest(&inv->manifests[i], s->first, label);
+		for (struct backup *b = s->first; b < s->end; b++)
 			b->vm = label;
 	}
+	x_free(v);
+}
+
+bool
+backupname_is_alive(const struct model *m, uint32_t cluster,
+    const char *deleted)
+{
+	const char *mark = strstr(deleted, BACKUPNAME_REPOSITORY);
+	char name[BACKUPNAME_SIZE];
+	const struct vm *vm;
+
+	if (mark == NULL)
+		return false;
+	snprintf(name, sizeof name, "%.*s", (int)(mark - deleted), deleted);
+	vm = backupname_owner(m, cluster, name);
+	return vm != NULL && (vm->defined || vm->ncopies > 0);
 }
 
 bool

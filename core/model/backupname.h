@@ -23,4 +23,14 @@ bool backupname_is_plain(const struct model *m, const char *vm);
 /* Whether a command that names this VM means the manifest. */
 bool backupname_is_chosen(const struct model *m, const char *vm);
 
+/* The repository that a renamed VM's definition names; or NULL. */
+const char *backupname_setting(const struct model *m, const struct vm *vm);
+
+/* A deletion is noted under the VM's name, and under that of its repository
+ * with this suffix, which no rename changes. */
+#define BACKUPNAME_REPOSITORY "..0"
+/* Whether that is the second kind, and the repository has a VM again. */
+bool backupname_is_alive(const struct model *m, uint32_t cluster,
+    const char *deleted);
+
 #endif

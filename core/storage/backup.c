@@ -220,6 +220,20 @@ put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
 	    err_set(err, ERR_FAILED, "%s has %zu writable disks", vm->name, n);
 }
 
+static void
+put_renamed(struct buf *args, uint32_t cluster, const struct model *m)
+{
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+		const char *repository = backupname_setting(m, vm);
+
+		if (vm->cluster == cluster && repository != NULL)
+			STEP_PUT(args,
+			    .backup.renamed =
+				ONE_ITEM(path_pair, repository, vm->name));
+	}
+}
+
 /* The store learns of deleted VMs, so that none returns with the others. */
 static void
 add_commit(struct task *t, const struct vm *vm, bool live,
@@ -243,12 +257,14 @@ add_commit(struct task *t, const struct vm *vm, bool live,
 	     (n = notice_next(m, NOTICE_DELETED, n)) != NULL;) {
 		if (n->cluster != vm->cluster)
 			continue;
-		if (vmdisk_existing(m, n->cluster, n->name) == NULL)
+		if (vmdisk_existing(m, n->cluster, n->name) == NULL &&
+		    !backupname_is_alive(m, n->cluster, n->name))
 			STEP_PUT(args, .backup.deleted_vms = ONE_TEXT(n->name));
 		else
 			STEP_PUT(args,
 			    .backup.undeleted_vms = ONE_TEXT(n->name));
 	}
+	put_renamed(args, vm->cluster, m);
 	buf_free(&rules);
 }
 

@@ -59,16 +59,15 @@ backup_put_wanted(struct buf *args, const char *vm, const struct model *m)
 		const struct vm *found =
 		    model_find_vm(m, i, &(struct uuid){ { 0 } }, vm);
 
-		if (found != NULL)
+		if (found != NULL && (found->defined || found->ncopies > 0))
 			backupname_of(name, m, found);
 		else if (n > 3 && strcmp(vm + n - 3, "..1") == 0)
 			snprintf(name, sizeof name, "%.*s", (int)n - 3, vm);
 		else
 			continue;
-		if (strcmp(name, vm) != 0)
-			STEP_PUT(args,
-			    .list.repositories = ONE_ITEM(listed_repository,
-				conf->clusters[i].name, name));
+		STEP_PUT(args,
+		    .list.repositories = ONE_ITEM(listed_repository,
+			conf->clusters[i].name, name));
 	}
 }
 

@@ -54,3 +54,29 @@ lacks out partial
 configure 'backups = ( { match = "db"; exclude = [ "db-*" ]; } );'
 deck 0 c set db --add-disk 1M --dry-run
 says err 'the new disk is in no backup'
+
+new_vm() { # NAME FILE
+	guest alpha "$2"
+	sed -i "s/\"$2\"/\"$1\"/" "$tmp/alpha/etc/$2.cfg"
+	echo "disk = [ '/dev/alpha/$2,raw,xvda,rw' ]" >>"$tmp/alpha/etc/$2.cfg"
+	scribble "/dev/alpha/$2" 0 256
+}
+
+round='a total loss, with no backup of the renamed VMs since'
+configure
+new_vm tmp doomed
+deck 0 c backup create tmp
+deck 0 c rename tmp gone
+deck 0 c delete gone --yes
+deck 0 c rename db db-old
+new_vm db db-new
+cp /dev/alpha/db-new "$tmp/wanted"
+deck 0 c backup create db
+rm -rf /dev/alpha/* "$tmp"/alpha/etc/* "$tmp"/{state,.cache}
+deck 0 c backup restore db --dry-run
+says out db-new
+deck 0 c backup restore --all --on alpha --yes
+says err 'Skip tmp: it was deleted'
+same /dev/alpha/db-new "$tmp/wanted"
+says alpha/etc/db.cfg db-new
+says alpha/etc/db-old.cfg '^name = "db-old"'
