@@ -466,7 +466,7 @@ prepare(struct plan *p, struct request *r, const struct action *a,
 	char path[TASK_VALUE];
 
 	if (at->promotes) {
-		replicate_plan_promotion(p, path, &at->replica, vm, m);
+		replicate_plan_promotion(p, path, &at->replica, NULL, vm, m);
 		x_replace(&r->arg, path);
 	} else if (r->op == REQ_START &&
 	    update_definition(p, a, vm, at->host, m, err) != 0) {

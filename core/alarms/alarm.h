@@ -17,6 +17,7 @@ enum alarm_kind {
 	ALARM_VM_TWICE,     /* two live domains claim its UUID */
 	ALARM_VM_CRASHED,
 	ALARM_VM_MISSING,   /* it ran, was watched, and is nowhere any more */
+	ALARM_VM_LOST,      /* core/model/lost.h */
 	ALARM_HOST_DOWN,    /* no figures, for whatever reason, for too long */
 	ALARM_HOST_REFUSED, /* its link waits for the operator */
 	ALARM_VM_MAYBE,     /* may run twice: one of the hosts is silent */

@@ -6,7 +6,9 @@
 
 #include "core/alarms/alarm_priv.h"
 #include "core/model/backupstate.h"
+#include "core/model/devreach.h"
 #include "core/model/health.h"
+#include "core/model/lost.h"
 #include "core/model/notice.h"
 #include "core/model/protection.h"
 #include "core/model/replicaduty.h"
@@ -360,9 +362,28 @@ judge_missing(const struct model *m, struct alarm *x)
 	x->level = has_silent_host(m, x->cluster) ? NOTE_WARNING : NOTE_ALARM;
 }
 
+/* A host that is off for maintenance is expected back, and a VM that a failover
+ * can start is part of its host's alarm. */
+static void
+judge_lost(struct alarms *a, const struct model *m, const struct vm *vm)
+{
+	const struct host *h = model_host(m, vm->host);
+	const struct hostcopy *c = lost_replica(m, vm);
+	char ways[LOST_TEXT];
+
+	if (host_rests(h) || is_ignored(vm) || (vm->ncopies > 0 && c != NULL &&
+	    devreach_of(m, vm, c->host, NULL) == DEVREACH_REPLICA))
+		return;
+	alarms_note(a, &(struct finding){ .kind = ALARM_VM_LOST,
+	    .level = NOTE_ALARM, .host = h, .vm = vm, .why = lost_ways(ways, m, vm),
+	    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
+}
+
 void
 alarms_judge(struct alarms *a, const struct model *m)
 {
+	const struct vm *lost;
+
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		judge_host(a, m, model_host(m, i));
 		judge_ha(a, m, model_host(m, i));
@@ -373,6 +394,8 @@ alarms_judge(struct alarms *a, const struct model *m)
 	}
 	for (size_t i = 0; i < model_nvms(m); i++)
 		judge_vm(a, m, model_vm_at(m, i));
+	for (size_t at = 0; (lost = lost_next(m, &at)) != NULL;)
+		judge_lost(a, m, lost);
 	alarms_judge_services(a, m);
 	for (size_t i = 0; i < a->nlive; i++)
 		if (a->live[i]->kind == ALARM_VM_MISSING)
@@ -407,6 +430,10 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 	case ALARM_VM_AUTOSTART:
 		/* Entries are polled only every 10 s. */
 		hold = c->min_duration_ms > 0 ? 15000 : 0;
+		break;
+	case ALARM_VM_LOST:
+		/* A rename or a deletion looks like that until its last step. */
+		hold = c->min_duration_ms > 0 ? 60000 : 0;
 		break;
 	case ALARM_MONITORING:
 	case ALARM_HEALTH:

@@ -10,6 +10,7 @@ static const struct {
 	[ALARM_VM_TWICE] = { "vm-twice", "RUNS TWICE" },
 	[ALARM_VM_CRASHED] = { "vm-crashed", "CRASHED" },
 	[ALARM_VM_MISSING] = { "vm-missing", "MISSING" },
+	[ALARM_VM_LOST] = { "vm-lost", "LOST" },
 	[ALARM_HOST_DOWN] = { "host-down", "NO ANSWER" },
 	[ALARM_HOST_REFUSED] = { "host-refused", "REFUSED" },
 	[ALARM_VM_MAYBE] = { "vm-maybe-twice", "TWICE?" },
@@ -113,6 +114,9 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_REPLICA:
 	case ALARM_SNAPSHOT:
 		snprintf(out, size, "%s: %s", x->name, why);
+		return;
+	case ALARM_VM_LOST:
+		snprintf(out, size, "%s is lost. %s", x->name, why);
 		return;
 	case ALARM_VM_CRASHED:
 		snprintf(out, size, "%s crashed on %s", x->name, place);

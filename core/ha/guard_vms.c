@@ -11,6 +11,7 @@
 #include "core/ha/guard_priv.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
+#include "core/model/lost.h"
 #include "core/model/wanted.h"
 
 enum { PATIENCE_MS = 60000 }; /* an ordinary restart is no alarm */
@@ -356,6 +357,10 @@ report(struct guard *g, const struct vm *vm)
 	if (verdict == NOT_WANTED)
 		return;
 	explain(why, g, vm, verdict);
+	if (why[0] != '\0' && lost_is(g->m, vm) &&
+	    lost_replica(g->m, vm) == NULL && lost_has_way_back(g->m, vm))
+		snprintf(why, sizeof why, "%.64s is down. %.320s", vm->name,
+		    lost_ways((char[LOST_TEXT]){ 0 }, g->m, vm));
 	guard_report_down(g, vm->name, why);
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/ha/guard_priv.h"
 #include "core/model/libvirt.h"
+#include "core/model/lost.h"
 #include "core/model/wanted.h"
 
 enum {
@@ -229,7 +230,9 @@ report_undefined(struct guard *g, const char *name)
 	struct guard_vm *s = guard_vm_of(g, name);
 	char why[NOTICE_TEXT] = "";
 
-	if (guard_is_overdue(g, s) && !g->halting)
+	if (guard_is_overdue(g, s) && !g->halting &&
+	    lost_find(g->m, g->cluster, name) ==
+		NULL) /* it has its own alarm */
 		guard_say(why,
 		    "%s is down, and no reachable host has its definition; "
 		    "restore that file, and check with xendeck doctor",

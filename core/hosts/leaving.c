@@ -6,6 +6,7 @@
 #include "core/model/bootentry.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
+#include "core/model/lost.h"
 #include "core/model/pacemaker.h"
 #include "core/model/replicaduty.h"
 
@@ -34,8 +35,13 @@ defines(uint32_t host, const struct vm *vm, const struct model *m)
 static bool
 can_do_without(const struct vm *vm, const struct host *h, const struct model *m)
 {
+	const struct hostcopy *top = current_newest(m, vm);
 	uint32_t origin = devreach_origin(m, vm);
 
+	if (leaving_is_dead(h, m) &&
+	    ((lost_is(m, vm) && lost_has_way_back(m, vm)) ||
+		(top != NULL && top->r.role == COPYRECORD_GONE)))
+		return true;
 	if (vm->ncopies > 0 && vm->host != h->id)
 		return true;
 	if (current_holder(m, vm) == h->id)

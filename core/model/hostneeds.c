@@ -36,8 +36,9 @@ hostneeds_def(const struct model *m, const struct vm *vm, uint32_t host)
 }
 
 /* Only an HVM guest can have an empty drive. */
-static void
-put_ejection(struct buf *patch, const struct def *d, const struct need *cd)
+void
+hostneeds_eject_cd(struct buf *patch, const struct def *d,
+    const struct need *cd)
 {
 	char spec[DISK_PATH_MAX];
 
@@ -62,7 +63,7 @@ hostneeds_eject(struct buf *patch, const struct model *m, const struct vm *vm,
 			continue;
 		path = n->path;
 		if (patch != NULL)
-			put_ejection(patch, d, n);
+			hostneeds_eject_cd(patch, d, n);
 	}
 	return path;
 }

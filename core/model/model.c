@@ -69,6 +69,7 @@ model_free(struct model *m)
 	model_free_away(m);
 	model_free_notices(m);
 	model_free_copies(m);
+	model_free_lost(m);
 	model_free_services(m);
 	arena_free(&m->inventory.mem);
 	x_free(m);
@@ -279,7 +280,8 @@ model_tick(struct model *m, struct mono now, int64_t wall_ms,
 	}
 	changed |= model_settle_defs(m);
 	model_settle_stranded(m);
-	return model_expire(m, next) || changed;
+	changed |= model_expire(m, next);
+	return model_settle_lost(m) || changed;
 }
 
 struct mono
@@ -329,7 +331,7 @@ model_vm(const struct model *m, uint32_t id)
 {
 	const struct vm_node *v = vmindex_by_id(&m->vms, id);
 
-	return v != NULL ? &v->vm : NULL;
+	return v != NULL ? &v->vm : model_lost_vm(m, id);
 }
 
 void

@@ -46,6 +46,10 @@ struct model {
 	size_t ncopies, copies_cap;
 	uint64_t copies_reports;
 	uint64_t stranded_generation; /* when model_stranded.c last ran */
+	struct stand_in *lost;        /* model_lost.c's */
+	size_t nlost, lost_cap;
+	uint32_t lost_ids;
+	uint64_t lost_generation;
 	struct inventory inventory;
 	struct services services;
 	bool sworn; /* some VM has a copy that is sworn to be no more */
@@ -148,6 +152,11 @@ struct notice;
 void model_take_copies(struct model *m, struct host_node *h);
 void model_take_cached_copy(struct model *m, const struct notice *n);
 void model_free_copies(struct model *m);
+
+/* model_lost.c */
+bool model_settle_lost(struct model *m);
+const struct vm *model_lost_vm(const struct model *m, uint32_t id);
+void model_free_lost(struct model *m);
 
 /* model_stranded.c */
 void model_settle_stranded(struct model *m);

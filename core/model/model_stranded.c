@@ -213,12 +213,24 @@ add_wanted(struct model *m, struct host_node *h)
 	}
 }
 
+/* It has not just vanished if the host with its disks shows it as stopped. */
+static void
+take_off(struct model *m, struct host_node *h, struct vm_node *v)
+{
+	model_take_from(m, h, v);
+	if (v->vm.state == VM_GONE && model_keeps_dormant(m, v) &&
+	    model_has_fresh_defs(m, current_holder(m, &v->vm))) {
+		model_set_state(m, &v->vm, VM_DORMANT);
+		v->vm.host = current_holder(m, &v->vm);
+	}
+}
+
 static void
 drop_moved(struct model *m, struct host_node *h)
 {
 	for (size_t i = 0; i < h->nseats;)
 		if (has_moved_on(m, &h->seats[i].vm->vm, &h->pub))
-			model_take_from(m, h, h->seats[i].vm);
+			take_off(m, h, h->seats[i].vm);
 		else
 			i++;
 }

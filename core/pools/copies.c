@@ -10,6 +10,7 @@
 #include "core/base/mem.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/lost.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
 #include "core/xen/defread.h"
@@ -226,14 +227,16 @@ copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
 	task_init(&t, p, model_conf(m), host);
 	STEP_PUT(&t.args, .vm = name);
 	put_uuid(&t.args, &d->uuid);
-	copies_put_known(&t.args, m, &vm, host);
+	copies_put_raise(&t.args, m, &vm, host);
 	put_disks(&t.args, d);
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (is_beside(m, &vm, i) &&
-		    model_host(m, i)->health != HOST_LIVE) {
-			STEP_PUT(&t.args, .peers = ONE_TEXT(name_of(m, i)));
-			any = true;
-		}
+	FOR_EACH_HOST (h, m) {
+		if (h->cluster != vm.cluster || h->health == HOST_LIVE)
+			continue;
+		STEP_PUT(&t.args, .peers = ONE_TEXT(h->name));
+		if (lost_host_is_off(m, h))
+			STEP_PUT(&t.args, .copy.overrules = ONE_TEXT(h->name));
+		any = true;
+	}
 	if (!any) {
 		task_free(&t);
 		return;
@@ -459,6 +462,39 @@ copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
 			      top->r.role != COPYRECORD_GONE))
 		add_retirement(p, m, vm, keeper, &peers);
 	buf_free(&peers);
+}
+
+int
+copies_plan_give_up(struct plan *p, const struct model *m, const struct vm *vm,
+    struct err *err)
+{
+	const struct hostcopy *c = lost_replica(m, vm);
+	uint32_t keeper = MODEL_NONE;
+	struct task t;
+
+	if (c != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s is lost, but has a replica; first run: xendeck replica "
+		    "choose %s --on %s",
+		    vm->name, vm->name, name_of(m, c->host));
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && copyindex_is_known(m, h->id))
+			keeper = h->id;
+	if (keeper == MODEL_NONE)
+		return err_set(err, ERR_UNREACHABLE,
+		    "no reachable host reports its copies; see xendeck doctor");
+	begin(&t, p, m, vm, keeper);
+	t.vm = vm->name;
+	STEP_PUT(&t.args, .deletes = true);
+	copies_put_known(&t.args, m, vm, keeper);
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && lost_host_is_off(m, h) &&
+		    !lost_is_stand_in(vm))
+			STEP_PUT(&t.args, .peers = ONE_TEXT(h->name));
+	task_step(&t, TASK_FINISH, TASKSTEP_COPY_RETIRE,
+	    "record that %s is deleted", vm->name);
+	task_add(p, &t, "delete %s", vm->name);
+	return 0;
 }
 
 bool

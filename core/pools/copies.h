@@ -32,7 +32,7 @@ void copies_plan_outdate(struct plan *p, const struct model *m,
     const struct vm *vm, uint32_t chosen);
 /* After the plan's last step, which restores a lost VM to local disks: adds the
  * task that records the unreachable hosts, which may return with its old ones.
- */
+ * Those of a host that is proven off are outdated. */
 void copies_plan_restored(struct plan *p, const struct model *m,
     const struct def *d, uint32_t host);
 
@@ -61,6 +61,10 @@ int copies_check_rename(const struct model *m, const struct vm *vm,
  * host that keeps its copy. */
 void copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
     const struct vm *vm);
+
+/* Adds the task that records a lost VM as deleted. It touches no disk. */
+int copies_plan_give_up(struct plan *p, const struct model *m,
+    const struct vm *vm, struct err *err);
 
 /* Adds the task that finishes or takes back a move which only a host's record
  * shows. False: there is none. */

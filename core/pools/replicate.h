@@ -22,9 +22,10 @@ int replicate_plan(struct plan *p, const struct replicate *r,
     const struct model *m, struct err *err);
 
 /* Adds the task that gives the replica the VM's names and definition. `path`
- * gets the definition's. */
+ * gets the definition's. `patch`, which may be NULL, changes it: xlpatch.h. */
 void replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
-    const struct replica *r, const struct vm *vm, const struct model *m);
+    const struct replica *r, const char *patch, const struct vm *vm,
+    const struct model *m);
 
 /* Adds the task that deletes the host's replica of the VM, which need not
  * exist. `listed` gets its volumes. With `ends`, any other record goes too.

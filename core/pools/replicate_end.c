@@ -13,12 +13,14 @@
 
 static void
 put_pending(struct buf *args, const struct model *m, const struct vm *vm,
-    uint32_t host)
+    uint32_t host, const char *more)
 {
 	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 
 	defpending_patch(&patch, m, vm, host);
 	hostneeds_eject(&patch, m, vm, host);
+	if (more != NULL)
+		buf_puts(&patch, more);
 	STEP_PUT(args, .replica.patch = patch.len > 0 ? patch.p : NULL);
 	buf_free(&patch);
 }
@@ -26,7 +28,8 @@ put_pending(struct buf *args, const struct model *m, const struct vm *vm,
 /* It claims no VM: the model shows it on its dead host until it has started. */
 void
 replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
-    const struct replica *r, const struct vm *vm, const struct model *m)
+    const struct replica *r, const char *patch, const struct vm *vm,
+    const struct model *m)
 {
 	const char *host = model_host(m, r->host)->name;
 	const char *source = r->source != MODEL_NONE ?
@@ -38,7 +41,7 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 	task_init(&t, p, model_conf(m), r->host);
 	replicate_put_subject(&t.args, m, r->host, vm);
 	copies_put_raise(&t.args, m, vm, r->host);
-	put_pending(&t.args, m, vm, r->host);
+	put_pending(&t.args, m, vm, r->host, patch);
 	STEP_PUT(&t.args, .replica.outdates = source,
 	    .copy.overrules = ONE_TEXT(source), .source = host, .target = host,
 	    .replica.ms = r->ms);

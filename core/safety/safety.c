@@ -5,7 +5,9 @@
 
 #include <string.h>
 
+#include "core/commands/taskstep.h"
 #include "core/model/current.h"
+#include "core/model/lost.h"
 #include "core/model/replica.h"
 #include "core/xen/defs.h"
 #include "core/model/move_window.h"
@@ -458,7 +460,8 @@ safety_check(const struct model *m, const struct request *r,
 		const struct vm *vm = model_vm_at(m, i);
 
 		if (vm->cluster == r->cluster && vm->ncopies > 0 &&
-		    strcmp(vm->name, r->name) == 0)
+		    strcmp(vm->name, r->name) == 0 &&
+		    !(taskstep_of(r)->id == TASKSTEP_COPY_RETIRE && lost_is(m, vm)))
 			return err_set(err, ERR_REFUSED, "%.100s is running", r->name);
 	}
 	if (request_is_local(r) && r->op != REQ_MIGRATE)

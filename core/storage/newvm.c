@@ -146,9 +146,10 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 	buf_init(&n->text, BUF_UNLIMITED);
 	buf_init(&n->told, BUF_UNLIMITED);
 	if (pool_check_name(n->name, err) != 0 ||
-	    copyindex_check_name(m, n->cluster, n->name, err) != 0)
+	    (n->lost == NULL &&
+		copyindex_check_name(m, n->cluster, n->name, err) != 0))
 		return -1;
-	if (vm != NULL && vm != n->moved)
+	if (vm != NULL && vm != n->moved && vm != n->lost)
 		return err_set(err, ERR_REFUSED,
 		    "a VM called %s already exists", n->name);
 	if (newvm_join(n, m, err) != 0)

@@ -40,6 +40,7 @@ struct newvm {
 	bool for_test;          /* its disks go when its task ends */
 	const struct vm *moved; /* the VM whose place it takes; or NULL */
 	bool warm;              /* its disks are copied while that one runs */
+	const struct vm *lost;  /* the VM that it brings back; or NULL */
 	uint64_t seed;
 	/* From newvm_begin. */
 	struct prng random;

@@ -9,6 +9,7 @@
 
 #include "core/base/mem.h"
 #include "core/jobs/ledger.h"
+#include "core/model/lost.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/restore.h"
 #include "core/xen/defread.h"
@@ -74,16 +75,39 @@ has_newer_twin(const struct candidate *c, const struct candidate *v, size_t n)
 	return false;
 }
 
-static bool
-exists(const struct candidate *c, const struct model *m)
+/* The VM that has its UUID or its name; or NULL. */
+static const struct vm *
+existing(const struct candidate *c, const struct model *m)
 {
 	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++) {
 		const struct vm *vm = model_find_vm(m, i, &c->uuid, "");
 
 		if (vm != NULL && (vm->defined || vm->ncopies > 0))
-			return true;
+			return vm;
 	}
-	return vmdisk_existing(m, c->x->cluster, c->x->vm) != NULL;
+	return vmdisk_existing(m, c->x->cluster, c->x->vm);
+}
+
+static bool
+is_excluded(const struct rebuild *r, const char *name)
+{
+	for (size_t i = 0; i < r->nwithout; i++)
+		if (fnmatch(r->without[i], name, 0) == 0)
+			return true;
+	return false;
+}
+
+/* The store learns of a deletion only with the next backup. */
+static bool
+was_deleted(const struct manifest *x, const struct model *m)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_DELETED, x->cluster, x->vm);
+
+	if (lost_find(m, x->cluster, x->vm) != NULL)
+		return x->deleted;
+	return x->deleted ||
+	    (n != NULL && notice_at_ms(n) > backup_id_ms(x->id));
 }
 
 /* Why it is not to be restored; or NULL. */
@@ -91,20 +115,48 @@ static const char *
 excuse_of(const struct builder *b, const struct candidate *c,
     const struct candidate *v, size_t n)
 {
-	const struct vm *vm = vmdisk_existing(b->m, c->x->cluster, c->x->vm);
+	const struct vm *vm = existing(c, b->m);
 
-	for (size_t i = 0; i < b->r->nwithout; i++)
-		if (fnmatch(b->r->without[i], c->x->vm, 0) == 0)
-			return "--without names it";
-	if (vm != NULL && vm->ncopies == 0 && !c->x->was_off)
-		return "it exists, but is stopped; see xendeck start";
-	if (exists(c, b->m))
-		return "it exists";
-	if (c->x->deleted || strstr(c->x->vm, "..") != NULL)
+	if (is_excluded(b->r, c->x->vm))
+		return "--without names it";
+	if (vm != NULL && !model_vm_stale(b->m, vm) && !lost_is(b->m, vm))
+		return vm->ncopies == 0 && !c->x->was_off ?
+		    "it exists, but is stopped; see xendeck start" :
+		    "it exists";
+	if (was_deleted(c->x, b->m))
 		return "it was deleted";
 	if (has_newer_twin(c, v, n))
 		return "a newer backup has its UUID";
 	return NULL;
+}
+
+/* -1 if the operator has to decide. */
+static int
+check(const struct candidate *c, const struct model *m, struct err *err)
+{
+	const struct vm *vm = existing(c, m);
+
+	if (vm != NULL && !lost_is(m, vm))
+		return err_set(err, ERR_REFUSED,
+		    "%s has it, and is unreachable; if it is down, run: "
+		    "xendeck "
+		    "failover %s",
+		    model_host(m, vm->host)->name,
+		    model_host(m, vm->host)->name);
+	if (strstr(c->x->vm, "..") != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "another VM has its name. Skip it with --without, or run: "
+		    "xendeck backup restore %s --as NAME",
+		    c->x->vm);
+	return restore_check_newest(c->x, m, err);
+}
+
+/* Takes the text over. */
+static void
+tell(const struct builder *b, char *text, bool lost)
+{
+	b->r->tell(b->r->arg, text, lost);
+	x_free(text);
 }
 
 /* Returns its host; or MODEL_NONE and why, and the plan is as it was. */
@@ -116,11 +168,15 @@ add_to(struct plan *p, const struct builder *b, const struct manifest *x,
 		.cluster = x->cluster,
 		.host = host,
 		.pool_name = b->r->pool,
-		.start = start,
 		.seed = p->seed + p->n };
 	size_t before = p->n;
-	int rc = restore_new(p, &n, x, b->m, err);
+	struct revive how = b->r->how;
+	int rc;
 
+	how.start = start;
+	rc = restore_new(p, &n, x, &how, b->m, err);
+	if (rc == 0 && p == b->plan && n.told.len > 0)
+		tell(b, x_strdup(n.told.p), false);
 	if (rc != 0)
 		plan_cut(p, before);
 	newvm_free(&n);
@@ -143,14 +199,6 @@ place(struct builder *b, const struct manifest *x, bool start, struct err *err)
 	return host;
 }
 
-/* Takes the text over. */
-static void
-tell(const struct builder *b, char *text, bool lost)
-{
-	b->r->tell(b->r->arg, text, lost);
-	x_free(text);
-}
-
 static int
 add_vm(struct builder *b, const struct manifest *x, struct err *err)
 {
@@ -170,7 +218,8 @@ add_vm(struct builder *b, const struct manifest *x, struct err *err)
 		host = place(b, x, runs, err);
 	}
 	if (host == MODEL_NONE ||
-	    add_to(b->plan, b, x, host, runs && b->r->start, err) == MODEL_NONE)
+	    add_to(b->plan, b, x, host, runs && b->r->how.start, err) ==
+		MODEL_NONE)
 		return -1;
 	if (b->last[host] != 0)
 		plan_behind(b->plan, first, b->last[host]);
@@ -179,9 +228,15 @@ add_vm(struct builder *b, const struct manifest *x, struct err *err)
 	    x_asprintf("Restore %s on %s from backup %s in %s%s%s.", x->vm,
 		model_host(b->m, host)->name, x->id, x->store,
 		x->nomitted > 0 ? ", which is partial" : "",
-		runs && b->r->start ? ", and start it" : ""),
+		runs && b->r->how.start ? ", and start it" : ""),
 	    false);
-	if (b->r->start && !runs && !x->was_off)
+	if (restore_has_failed_test(x, b->m))
+		tell(b,
+		    x_asprintf("Warning: that backup of %s has failed its "
+			       "restore test.",
+			x->vm),
+		    false);
+	if (b->r->how.start && !runs && !x->was_off)
 		tell(b, x_asprintf("%s is not started: %s", x->vm, stopped.msg),
 		    true);
 	return 0;
@@ -194,6 +249,32 @@ advice_for(const struct err *why)
 	return why->reason == BECAUSE_EXISTS ?
 	    ". If an interrupted restore left it, use xendeck volume delete" :
 	    "";
+}
+
+/* The lost VMs that have no backup, in the clusters that have some. */
+static void
+tell_others(const struct builder *b)
+{
+	const struct inventory *inv = inventory_of(b->m);
+	const struct vm *vm;
+	char ways[LOST_TEXT];
+
+	for (size_t at = 0; (vm = lost_next(b->m, &at)) != NULL;) {
+		bool is_meant = false, has_backup = false;
+
+		for (size_t i = 0; i < inv->nmanifests; i++)
+			if (inv->manifests[i].cluster == vm->cluster) {
+				is_meant = !is_excluded(b->r, vm->name);
+				has_backup |=
+				    strcmp(inv->manifests[i].vm, vm->name) == 0;
+			}
+		if (is_meant && !has_backup)
+			tell(b,
+			    x_asprintf(
+				"%s is not restored: no backup was found. %s",
+				vm->name, lost_ways(ways, b->m, vm)),
+			    true);
+	}
 }
 
 size_t
@@ -219,7 +300,7 @@ rebuild_plan(struct plan *p, const struct rebuild *r, const struct model *m)
 		if (excuse != NULL)
 			tell(&b, x_asprintf("Skip %s: %s.", c->x->vm, excuse),
 			    false);
-		else if (add_vm(&b, c->x, &why) != 0)
+		else if (check(c, m, &why) != 0 || add_vm(&b, c->x, &why) != 0)
 			tell(&b,
 			    x_asprintf("%s is not restored: %s%s", c->x->vm,
 				why.msg, advice_for(&why)),
@@ -227,6 +308,7 @@ rebuild_plan(struct plan *p, const struct rebuild *r, const struct model *m)
 		else
 			restored++;
 	}
+	tell_others(&b);
 	plan_free(&b.draft);
 	x_free(b.last);
 	x_free(v);

@@ -2,6 +2,7 @@
 #define CORE_REBUILD_H
 
 #include "core/storage/newvm.h"
+#include "core/storage/revive.h"
 
 /* Restores every VM that the cluster lacks, from the inventory's manifests. */
 
@@ -10,7 +11,8 @@ struct rebuild {
 	uint32_t host;        /* MODEL_NONE: the planner chooses */
 	char *const *without; /* patterns of VMs */
 	size_t nwithout;
-	bool start; /* those that were not off at their backup */
+	struct revive
+	    how; /* it starts those that were not off at their backup */
 	/* Gets a sentence about each VM; `lost` if it cannot be restored. */
 	void (*tell)(void *arg, const char *text, bool lost);
 	void *arg;

@@ -6,6 +6,7 @@
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
+#include "core/model/lost.h"
 #include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
@@ -53,6 +54,37 @@ restore_label(char out[BACKUP_LABEL], const struct manifest *x,
 	return backup_label(out,
 	    (struct backup_set){ .vm = x->id, .store = x->store },
 	    model_conf(m));
+}
+
+bool
+restore_has_failed_test(const struct manifest *x, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (const struct backup *b = inv->backups;
+	     b < inv->backups + inv->nbackups; b++)
+		if (b->cluster == x->cluster && strcmp(b->id, x->id) == 0 &&
+		    strcmp(b->repository, x->repository) == 0 &&
+		    strcmp(b->store, x->store) == 0)
+			return strncmp(b->tested, "FAILED", strlen("FAILED")) ==
+			    0;
+	return false;
+}
+
+/* An ID is rounded down to its second. */
+int
+restore_check_newest(const struct manifest *x, const struct model *m,
+    struct err *err)
+{
+	const struct vm *vm = lost_find(m, x->cluster, x->vm);
+	const struct hostcopy *c = vm != NULL ? lost_replica(m, vm) : NULL;
+	char ways[LOST_TEXT];
+
+	if (c == NULL || c->r.ms < backup_id_ms(x->id))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "the replica of %s is newer than backup %s. %s", x->vm, x->id,
+	    lost_ways(ways, m, vm));
 }
 
 static void
@@ -199,7 +231,7 @@ copy_text(struct newvm *n, const struct manifest *x, const struct def *saved,
 
 	if (n->for_test) /* it keeps its addresses */
 		return buf_puts(&n->text, saved->text);
-	if (vm != NULL && (vm->defined || vm->ncopies > 0) &&
+	if (vm != NULL && vm != n->lost && (vm->defined || vm->ncopies > 0) &&
 	    strcmp(n->name, x->vm) == 0)
 		return err_set(err, ERR_REFUSED,
 		    "%s has the UUID of this backup; restore it as a copy, "
@@ -212,6 +244,23 @@ copy_text(struct newvm *n, const struct manifest *x, const struct def *saved,
 	}
 	buf_free(&text);
 	return rc;
+}
+
+/* A host has one record of a VM, and the replica needs that. */
+static int
+check_beside_replica(const struct newvm *n, const struct model *m,
+    struct err *err)
+{
+	const struct hostcopy *c =
+	    n->lost != NULL ? copyindex_on(m, n->lost, n->host) : NULL;
+	const char *host = model_host(m, n->host)->name;
+
+	if (c == NULL || c->r.mark[0] == '\0')
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "%s has a replica of %s; choose another host, or first run: "
+	    "xendeck replica choose %s --on %s",
+	    host, n->name, n->name, host);
 }
 
 int
@@ -238,7 +287,8 @@ restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
 	} else {
 		n->mem_kb = d.mem_kb;
 		if (check_complete(&d, x, err) == 0 &&
-		    newvm_begin(n, p, m, err) == 0)
+		    newvm_begin(n, p, m, err) == 0 &&
+		    check_beside_replica(n, m, err) == 0)
 			rc = copy_text(n, x, &d, &a, m, err);
 	}
 	for (size_t i = 0; rc == 0 && i < x->ndisks; i++)
@@ -261,21 +311,69 @@ is_local(const struct pool *p, const struct model *m)
 	    (p->id[0] == '\0' || !p->writable_shared);
 }
 
+static bool
+has_absent_host(uint32_t cluster, const struct model *m)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->health != HOST_LIVE)
+			return true;
+	return false;
+}
+
+/* The step of the plan's last VM that writes its definition on that host. */
+static uint32_t
+definition_step(const struct plan *p, uint32_t host)
+{
+	uint32_t i = (uint32_t)p->n - 1;
+
+	while (p->steps[i].req.op != REQ_DEF_WRITE ||
+	    p->steps[i].req.host != host)
+		i--;
+	return i;
+}
+
+/* While a host is away, the start follows the record and the proofs. */
+static int
+finish(struct plan *p, struct newvm *n, bool is_itself,
+    const struct revive *how, const struct model *m, struct err *err)
+{
+	bool is_listed = n->lost != NULL && !lost_is_stand_in(n->lost);
+	bool starts_late = n->start && has_absent_host(n->cluster, m);
+	struct arena a = { NULL };
+	uint32_t written;
+	struct def d;
+	int rc = 0;
+
+	n->start &= !starts_late;
+	if (is_listed) /* on its dead host, where it may seem to run */
+		n->task.vm = NULL;
+	if (newvm_finish(p, n, m, err) != 0)
+		return -1;
+	written = definition_step(p, n->host);
+	def_read(&d, &a, n->text.p, n->text.len);
+	d.path = p->steps[written].req.arg;
+	if (is_itself && (is_listed || is_local(n->pool, m)))
+		copies_plan_restored(p, m, &d, n->host);
+	if (starts_late) {
+		plan_chain(p, written);
+		rc = revive_start(p, how, &d, n->host, m, err);
+	}
+	arena_free(&a);
+	return rc;
+}
+
 int
 restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
-    const struct model *m, struct err *err)
+    const struct revive *how, const struct model *m, struct err *err)
 {
-	struct arena a = { NULL };
-	struct def d;
+	bool is_itself = strcmp(n->name, x->vm) == 0;
 
+	n->lost = is_itself ? lost_find(m, n->cluster, n->name) : NULL;
+	n->start = how->start;
 	if (restore_prepare(n, x, p, m, err) != 0 ||
-	    newvm_finish(p, n, m, err) != 0)
+	    revive_fit(&n->text, &n->told, how, n->host, m, err) != 0)
 		return -1;
-	if (strcmp(n->name, x->vm) == 0 && is_local(n->pool, m) &&
-	    def_read(&d, &a, n->text.p, n->text.len))
-		copies_plan_restored(p, m, &d, n->host);
-	arena_free(&a);
-	return 0;
+	return finish(p, n, is_itself, how, m, err);
 }
 
 /* The definition stays as it is, so the new volume needs its format. */

@@ -3,6 +3,7 @@
 
 #include "core/storage/backup.h"
 #include "core/storage/newvm.h"
+#include "core/storage/revive.h"
 
 /* Plans that bring back the backup of the inventory's manifest. */
 
@@ -17,9 +18,15 @@ bool restore_is_foreign(const struct model *m);
 const char *restore_label(char out[BACKUP_LABEL], const struct manifest *x,
     const struct model *m);
 
-/* As a new VM. The caller frees n. */
+/* Whether its restore test has failed. */
+bool restore_has_failed_test(const struct manifest *x, const struct model *m);
+/* -1 if its VM is lost, and has a newer replica. */
+int restore_check_newest(const struct manifest *x, const struct model *m,
+    struct err *err);
+
+/* As a new VM, or in place of a lost one. The caller frees n. */
 int restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
-    const struct model *m, struct err *err);
+    const struct revive *how, const struct model *m, struct err *err);
 /* Only its text, and the task that makes its disks. */
 int restore_prepare(struct newvm *n, const struct manifest *x,
     const struct plan *p, const struct model *m, struct err *err);

@@ -8,9 +8,11 @@
 
 #include "core/alarms/alarm.h"
 #include "core/base/mem.h"
+#include "core/model/lost.h"
 #include "core/monitor/metrics.h"
 #include "core/planner/prospect.h"
 #include "tui/session/historyin.h"
+#include "tui/session/known.h"
 #include "tui/term/jsonout.h"
 #include "tui/session/session.h"
 #include "tui/cli/verb.h"
@@ -81,6 +83,9 @@ verb_alarms_now(struct session *s)
 	session_gather(s, 0);
 	if (s->reel == NULL && session_knows(s, NEED_WORD))
 		session_await(s, NEED_DEFS); /* health comes with them */
+	FOR_EACH_HOST (h, s->model)
+		if (lost_host_is_off(s->model, h))
+			known_recall_hosts(s); /* for its lost VMs */
 	historyin_read(s->model);
 	hurry(&s->conf.alarms);
 	alarms_update(a, s->model, mono_add_ms(model_now(s->model), 1),

@@ -1,6 +1,8 @@
 /* failover: fences hosts and starts their VMs elsewhere. */
 #include <stdio.h>
+#include <string.h>
 
+#include "core/model/lost.h"
 #include "tui/cli/verb_plan.h"
 #include "tui/session/known.h"
 #include "tui/session/preflight.h"
@@ -62,6 +64,32 @@ report(const struct verb_plan *f)
 	return rc;
 }
 
+static bool
+starts(const struct plan *p, const struct vm *vm)
+{
+	for (size_t i = 0; i < p->n; i++)
+		if (p->steps[i].req.op == REQ_START &&
+		    strcmp(p->steps[i].req.name, vm->name) == 0)
+			return true;
+	return false;
+}
+
+/* The hosts may not have reported this plan's promotions yet. */
+static void
+report_lost(const struct verb_plan *f)
+{
+	const struct model *m = f->s->model;
+	const struct vm *vm;
+	char ways[LOST_TEXT];
+
+	fflush(stdout);
+	for (size_t at = 0; (vm = lost_next(m, &at)) != NULL;)
+		if (vm->cluster == f->planning.r.cluster &&
+		    !starts(&f->order.plan, vm))
+			fprintf(stderr, "xendeck: %s is lost. %s\n", vm->name,
+			    lost_ways(ways, m, vm));
+}
+
 static int
 apply(struct verb_plan *f, int64_t began_ms)
 {
@@ -86,6 +114,8 @@ apply(struct verb_plan *f, int64_t began_ms)
 	if ((rc == ERR_FAILED || rc == ERR_REFUSED) && await_guard(f, began_ms))
 		rc = 0;
 	missing = report(f);
+	if (!f->planning.dry)
+		report_lost(f);
 	return rc != 0 ? rc : missing;
 }
 

@@ -4,12 +4,15 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/hostbound.h"
+#include "core/model/lost.h"
 #include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/storage/restore.h"
 #include "tui/commands/verb_backup_list.h"
 #include "tui/commands/verb_create_check.h"
+#include "tui/commands/verb_revive.h"
 #include "tui/session/target.h"
 
 /* One VM that cannot be backed up does not stop the others. */
@@ -184,64 +187,122 @@ read_restore(struct verb_result *out, struct newvm *n,
 }
 
 static int
+plan_over(struct verb_result *out, const struct vm *vm,
+    const struct revive *how, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct def *d;
+	struct downtime down;
+	char label[16];
+	uint32_t host;
+
+	snprintf(label, sizeof label, "%06x",
+	    (unsigned)(call->seed & 0xffffff));
+	verb_warn(out,
+	    "The present disks of %s are set aside until you purge them.",
+	    vm->name);
+	if (copies_keep_content(m, vm) != NULL)
+		verb_warn(out, "%s", copies_keep_content(m, vm));
+	snprintf(out->word, sizeof out->word, "%s", vm->name);
+	if (verb_stop(&down, out, call, vm, m, err) != 0 ||
+	    restore_over(&out->plan, vm, verb_call_option(call, "--disk"),
+		label, m, err) != 0)
+		return -1;
+	if (!how->start || vm->ncopies > 0)
+		return verb_restart(&down, out, m, err);
+	if ((d = vmdisk_definition(&host, vm, m, err)) == NULL)
+		return -1;
+	if (hostbound_check(m, d, host, err) != 0)
+		return err_prefix(err, "--start");
+	return revive_start(&out->plan, how, d, host, m, err);
+}
+
+static int
+check_over(const struct vm *vm, const struct newvm *n, const struct revive *how,
+    const struct model *m, struct err *err)
+{
+	const struct host *h = model_host(m, vm->host);
+
+	if (vm->ncopies > 0 && h->health != HOST_LIVE)
+		return err_set(err, ERR_REFUSED,
+		    "%s is on %s, which is unreachable; if it is down, run: "
+		    "xendeck failover %s",
+		    vm->name, h->name, h->name);
+	if (n->host != MODEL_NONE || n->pool_name != NULL)
+		return err_set(err, ERR_USAGE,
+		    "%s exists; to restore it elsewhere, delete it first or "
+		    "use --as",
+		    vm->name);
+	if (how->without_missing)
+		return err_set(err, ERR_USAGE,
+		    "%s exists; remove its devices with xendeck set", vm->name);
+	return 0;
+}
+
+static int
+plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
+    const struct revive *how, const struct model *m, struct err *err)
+{
+	char source[BACKUP_LABEL];
+
+	out->plan.title = x_asprintf("restore %s from backup %s", n->name,
+	    restore_label(source, x, m));
+	if (x->rules[0] != '\0' &&
+	    conf_find_vm(model_conf(m), n->cluster, n->name) == NULL)
+		verb_warn(out, "No rule matches %s. Its rule was: %s", n->name,
+		    x->rules);
+	verb_create_warn_name(out, n, m);
+	if (restore_new(&out->plan, n, x, how, m, err) != 0)
+		return -1;
+	if (n->told.len > 0)
+		verb_warn(out, "%s", n->told.p);
+	out->harmless = !how->start;
+	if (n->lost != NULL) {
+		verb_revive_warn(out, n->lost, m);
+		out->harmless &= !model_vm_stale(m, n->lost);
+		if (lost_replica(m, n->lost) != NULL) {
+			verb_warn(out,
+			    "The next round may overwrite its replica.");
+			out->harmless = false;
+		}
+	}
+	verb_preview(out,
+	    "Restore backup %s as %s on %s, in pool %s. It is %s started.",
+	    source, n->name, model_host(m, n->host)->name, n->pool->name,
+	    how->start ? "then" : "not");
+	return 0;
+}
+
+static int
 plan_restore(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	const char *as = verb_call_option(call, "--as"),
-		   *vdev = verb_call_option(call, "--disk");
+	const char *as = verb_call_option(call, "--as");
 	struct newvm n;
 	const struct manifest *x = read_restore(out, &n, call, m, err);
 	const struct vm *vm;
-	struct downtime down;
-	char label[16], source[BACKUP_LABEL];
+	struct revive how;
 	int rc;
 
-	if (x == NULL)
+	if (x == NULL || verb_revive_read(&how, call, m, err) != 0)
 		return -1;
 	vm = as == NULL ? vmdisk_existing(m, n.cluster, x->vm) : NULL;
-	if (vm != NULL) {
-		if (n.host != MODEL_NONE || n.pool_name != NULL)
-			return err_set(err, ERR_USAGE,
-			    "%s exists; to restore it elsewhere, delete it "
-			    "first or use --as",
-			    vm->name);
-		snprintf(label, sizeof label, "%06x",
-		    (unsigned)(call->seed & 0xffffff));
-		verb_warn(out,
-		    "The present disks of %s are set aside until you purge "
-		    "them.",
-		    vm->name);
-		if (copies_keep_content(m, vm) != NULL)
-			verb_warn(out, "%s", copies_keep_content(m, vm));
-		snprintf(out->word, sizeof out->word, "%s", vm->name);
-		if (verb_stop(&down, out, call, vm, m, err) != 0 ||
-		    restore_over(&out->plan, vm, vdev, label, m, err) != 0)
+	if (vm != NULL && !lost_is(m, vm)) {
+		if (check_over(vm, &n, &how, m, err) != 0)
 			return -1;
-		return verb_restart(&down, out, m, err);
+		return plan_over(out, vm, &how, call, m, err);
 	}
-	if (vdev != NULL)
+	if (verb_call_option(call, "--disk") != NULL)
 		return err_set(err, ERR_USAGE,
 		    "--disk restores into the existing VM");
 	if (as == NULL && strstr(x->vm, "..") != NULL)
 		return err_set(err, ERR_USAGE,
 		    "another VM has its name; add --as NAME");
+	if (as == NULL && verb_call_option(call, "--backup") == NULL &&
+	    restore_check_newest(x, m, err) != 0)
+		return -1;
 	n.name = as != NULL ? as : x->vm;
-	out->plan.title = x_asprintf("restore %s from backup %s", n.name,
-	    restore_label(source, x, m));
-	out->harmless = true;
-	if (x->rules[0] != '\0' &&
-	    conf_find_vm(model_conf(m), n.cluster, n.name) == NULL)
-		verb_warn(out, "No rule matches %s. Its rule was: %s", n.name,
-		    x->rules);
-	verb_create_warn_name(out, &n, m);
-	rc = restore_new(&out->plan, &n, x, m, err);
-	if (rc == 0 && n.told.len > 0)
-		verb_warn(out, "%s", n.told.p);
-	if (rc == 0)
-		verb_preview(out,
-		    "Restore backup %s as %s on %s, in pool %s. It is not "
-		    "started.",
-		    source, n.name, model_host(m, n.host)->name, n.pool->name);
+	rc = plan_new(out, &n, x, &how, m, err);
 	newvm_free(&n);
 	return rc;
 }
@@ -312,6 +373,9 @@ static const struct verb_option restoring[] = {
 	OPTION_STOP,
 	WHICH,
 	WHERE,
+	OPTION_START,
+	OPTION_WITHOUT_MISSING,
+	OPTION_HOST_DOWN,
 	{ .name = NULL },
 };
 static const struct verb_option exporting[] = {

@@ -6,10 +6,12 @@
 #include <string.h>
 
 #include "core/base/units.h"
+#include "core/model/lost.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/storage/restore.h"
 #include "tui/commands/verb_offers.h"
+#include "tui/commands/verb_revive.h"
 #include "tui/term/text.h"
 
 bool
@@ -31,6 +33,11 @@ verb_backup_warn(struct verb_result *out, const struct model *m)
 		verb_warn(out,
 		    "Warning: backup %s is of another VM that was called %s: "
 		    "its UUID differs.",
+		    x->id, x->vm);
+	if (restore_has_failed_test(x, m))
+		verb_warn(out,
+		    "Warning: backup %s has failed its restore test; xendeck "
+		    "backup list %s shows the others.",
 		    x->id, x->vm);
 	for (size_t i = 0; i < x->nomitted; i++)
 		verb_warn(out,
@@ -249,7 +256,8 @@ offer_name(struct field_offer *out, const struct verb_call *call,
 
 	if (x->found == 0)
 		return;
-	exists = vmdisk_existing(m, x->cluster, x->vm) != NULL;
+	exists = vmdisk_existing(m, x->cluster, x->vm) != NULL &&
+	    lost_find(m, x->cluster, x->vm) == NULL;
 	offer_copy_name(out, x->vm, m);
 	field_choice(out, out->initial, "a new VM");
 	field_choice(out, "",
@@ -289,11 +297,13 @@ static const struct verb_field restore_fields[] = {
 	{ "Backup", "--backup", .offer = offer_backups },
 	{ "As copy", "--as", "the copy's name; (none) restores the VM itself",
 	    FIELD_PROPOSES, .offer = offer_name },
+	FIELD_START,
 	{ "Pool", "--pool", .flags = FIELD_MORE, .offer = offer_pools },
 	{ "Host", "--on", .flags = FIELD_MORE, .offer = offer_hosts },
 	{ "Stop the VM", "--stop", .flags = FIELD_MORE },
 	{ "Only disk", "--disk", .flags = FIELD_MORE, .offer = offer_disks },
 	{ "Store", "--store", STORE },
+	FIELDS_REVIVE(FIELD_MORE),
 	{ .label = NULL },
 };
 

@@ -2,8 +2,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/lost.h"
+#include "core/pools/copies.h"
 #include "core/storage/trash.h"
 #include "tui/commands/verb_offers.h"
+#include "tui/commands/verb_revive.h"
 
 /* Frees the list. One that is too long to show says so. */
 static void
@@ -19,13 +22,36 @@ warn(struct verb_result *out, const char *lead, struct buf *listed)
 }
 
 static int
+plan_give_up(struct verb_result *out, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	verb_warn(out,
+	    "%s is lost. This ends its alarm, and keeps its backups.",
+	    vm->name);
+	if (!lost_is_stand_in(vm))
+		verb_revive_warn(out, vm, m);
+	snprintf(out->word, sizeof out->word, "%s", vm->name);
+	return copies_plan_give_up(&out->plan, m, vm, err);
+}
+
+static bool
+can_delete(const struct vm *vm, const struct model *m)
+{
+	return offer_fits_defined(vm, m) || lost_is(m, vm);
+}
+
+static int
 plan_delete(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct vm *vm = verb_call_vm(call, m, err);
+	const struct vm *lost = verb_revive_vm(call, m);
 	struct buf listed = BUF_INIT(TASK_MAX);
 	int rc;
 
+	if (lost != NULL &&
+	    (vm == lost || (vm == NULL && lost_is_stand_in(lost))))
+		return plan_give_up(out, lost, m, err);
 	if (vm == NULL)
 		return -1;
 	rc = trash_delete(&out->plan, &listed, vm, m, err);
@@ -79,7 +105,7 @@ const struct verb verb_delete = {
 	.changes_vm = true,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
-	.fits = offer_fits_defined,
+	.fits = can_delete,
 };
 
 static void

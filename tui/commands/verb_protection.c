@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/config/confedit.h"
+#include "core/model/lost.h"
 #include "core/model/protection.h"
 #include "core/safety/safety.h"
 #include "core/storage/protect.h"
@@ -46,6 +47,11 @@ add_row(struct listing *out, const struct vm *vm, const struct model *m)
 	protection_backup(&backup, m, vm);
 	protection_failover(&failover, m, vm);
 	protection_test(&test, m, vm);
+	if (lost_is(m, vm)) {
+		backup.fix[0] = '\0';
+		failover =
+		    (struct protection){ .gap = "it is lost", .fix = "alarms" };
+	}
 	gap = backup.gap[0] != '\0' || failover.gap[0] != '\0';
 	listing_row(out);
 	listing_text(out, vm->name);
@@ -75,7 +81,7 @@ is_meant(const struct vm *vm, const struct verb_call *call,
 	for (size_t i = 0; i < call->args.n; i++)
 		named |=
 		    fnmatch(verb_call_stored_vm(call, i), vm->name, 0) == 0;
-	return named && (vm->defined || vm->ncopies > 0) &&
+	return named && (vm->defined || vm->ncopies > 0 || lost_is(m, vm)) &&
 	    conf_about(model_conf(m), verb_call_option(call, "--cluster"),
 		vm->cluster);
 }
@@ -114,9 +120,14 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 			continue;
 		meant++;
 		if (!verb_call_flag(call, "--gaps") ||
-		    protection_has_gap(m, vm))
+		    protection_has_gap(m, vm) || lost_is(m, vm))
 			add_row(out, vm, m);
 	}
+	for (size_t i = 0; lost_stand_in(m, i) != NULL; i++)
+		if (is_meant(lost_stand_in(m, i), call, m)) {
+			meant++;
+			add_row(out, lost_stand_in(m, i), m);
+		}
 	if (out->n > 0)
 		qsort(out->rows, out->n, sizeof *out->rows, compare_rows);
 	if (meant == 0 &&

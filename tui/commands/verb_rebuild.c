@@ -4,6 +4,7 @@
 #include "core/storage/rebuild.h"
 #include "tui/commands/verb_backup_list.h"
 #include "tui/commands/verb_offers.h"
+#include "tui/commands/verb_revive.h"
 
 static void
 tell(void *arg, const char *text, bool lost)
@@ -23,7 +24,6 @@ plan_all(struct verb_result *out, const struct verb_call *call,
 {
 	const struct inventory *inv = inventory_of(m);
 	struct rebuild r = { .pool = verb_call_option(call, "--pool"),
-		.start = verb_call_flag(call, "--start"),
 		.tell = tell,
 		.arg = out };
 	struct words without = { .v = NULL };
@@ -31,6 +31,7 @@ plan_all(struct verb_result *out, const struct verb_call *call,
 	size_t n;
 
 	if (verb_call_count(call, 0, err) != 0 ||
+	    verb_revive_read(&r.how, call, m, err) != 0 ||
 	    verb_call_host(&r.host, verb_call_option(call, "--on"), m, err) !=
 		0)
 		return -1;
@@ -54,7 +55,7 @@ plan_all(struct verb_result *out, const struct verb_call *call,
 	out->explains = true;
 	if (n > 0)
 		verb_warn(out,
-		    r.start ?
+		    r.how.start ?
 			"The old hosts must be off: xendeck cannot look for "
 			"second copies on hosts that it does not know." :
 			"No VM is started without --start.");
@@ -96,6 +97,7 @@ static const struct verb_field all_fields[] = {
 	{ "Without", .option = "--without" },
 	{ "Pool", "--pool", .flags = FIELD_MORE, .offer = offer_pools },
 	{ "Host", "--on", .flags = FIELD_MORE, .offer = offer_hosts },
+	FIELDS_REVIVE(FIELD_MORE),
 	{ .label = NULL },
 };
 
@@ -115,6 +117,7 @@ const struct verb verb_backup_restore_all = {
 	    { "--start", NULL, NULL, "start each VM that ran at its backup" },
 	    { "--on", NULL, "HOST", "restore all on this host" },
 	    { "--pool", NULL, "NAME", "restore all into this pool" },
+	    OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN,
 	    { "--all", NULL, NULL, "backup restore --all is this command" }),
 	.help = "restore every missing VM, after a total loss",
 	.details = "The most important VMs come first. It skips those that "

@@ -3,10 +3,11 @@
 #include <string.h>
 
 #include "core/model/defdiff.h"
+#include "core/model/lost.h"
 #include "core/pools/copies.h"
-#include "core/pools/replicate.h"
 #include "core/safety/safety.h"
 #include "tui/commands/verb_offers.h"
+#include "tui/commands/verb_revive.h"
 
 static int
 check_host(const struct vm *vm, const struct host *h, const struct model *m,
@@ -52,6 +53,9 @@ find_vm(struct vm *lost, char name[OBS_NAME_MAX + 1], uint32_t host,
 			*lost = copyindex_subject(name, m, c);
 			vm = lost;
 		}
+	if (vm == NULL && (vm = verb_revive_vm(call, m)) != NULL &&
+	    !lost_is_stand_in(vm))
+		return NULL; /* the name is ambiguous */
 	return vm;
 }
 
@@ -70,37 +74,32 @@ replica_on(const struct model *m, const struct vm *vm, uint32_t host)
 	return d == NULL || copyindex_has_disk_of(c, d) ? c : NULL;
 }
 
-/* The VM may be running on a host that is away, so that takes a failover. */
 static int
-plan_promotion(struct verb_result *out, const struct vm *vm,
-    const struct hostcopy *c, const struct model *m, struct err *err)
+plan_promotion(struct verb_result *out, const struct revive *how,
+    const struct vm *vm, const struct hostcopy *c, const struct model *m,
+    struct err *err)
 {
-	const struct hostcopy *top = current_newest(m, vm);
-	const struct replica r = { c->host,
-		current_holder_by(m, top != NULL ? top : c), c->r.ms, c, "" };
-	char which[REPLICATION_TEXT], path[TASK_VALUE];
+	struct buf told = BUF_INIT(BUF_UNLIMITED);
+	int rc = revive_replica(&out->plan, &told, how, vm, c, m, err);
 
-	if (r.source != MODEL_NONE &&
-	    model_host(m, r.source)->health != HOST_LIVE)
-		return err_set(err, ERR_REFUSED,
-		    "%s has only a replica, and %s is unreachable; if it is "
-		    "down, "
-		    "run: xendeck failover %s",
-		    model_host(m, c->host)->name, model_host(m, r.source)->name,
-		    model_host(m, r.source)->name);
-	replicate_plan_promotion(&out->plan, path, &r, vm, m);
-	replication_put_time(which, m, &r);
-	verb_warn(out, "%s goes on from %s on %s, without its later writes.",
-	    vm->name, which, model_host(m, c->host)->name);
-	return 0;
+	if (rc == 0)
+		verb_warn(out, "%s", told.p);
+	buf_free(&told);
+	return rc;
 }
 
 static int
-plan_claim(struct verb_result *out, const struct vm *vm, uint32_t host,
-    const struct model *m, struct err *err)
+plan_claim(struct verb_result *out, const struct revive *how,
+    const struct vm *vm, uint32_t host, const struct model *m, struct err *err)
 {
+	if (how->start || how->without_missing)
+		return err_set(err, ERR_USAGE,
+		    "--start and --without-missing need a replica, and %s has "
+		    "none of %s",
+		    model_host(m, host)->name, vm->name);
 	if (copies_plan_claim(&out->plan, m, vm, host, err) != 0)
 		return -1;
+	copies_plan_outdate(&out->plan, m, vm, host);
 	verb_warn(out, "%s goes on from its disks on %s.", vm->name,
 	    model_host(m, host)->name);
 	return 0;
@@ -114,9 +113,11 @@ plan(struct verb_result *out, const struct verb_call *call,
 	char name[OBS_NAME_MAX + 1];
 	const struct vm *vm;
 	uint32_t on, absent;
+	struct revive how;
 	struct vm lost;
 
-	if (verb_call_host(&on, verb_call_option(call, "--on"), m, err) != 0 ||
+	if (verb_revive_read(&how, call, m, err) != 0 ||
+	    verb_call_host(&on, verb_call_option(call, "--on"), m, err) != 0 ||
 	    (vm = find_vm(&lost, name, on, call, m, err)) == NULL)
 		return -1;
 	if (on == MODEL_NONE)
@@ -124,10 +125,11 @@ plan(struct verb_result *out, const struct verb_call *call,
 	if (check_host(vm, model_host(m, on), m, err) != 0)
 		return -1;
 	replica = replica_on(m, vm, on);
-	if ((replica != NULL ? plan_promotion(out, vm, replica, m, err) :
-			       plan_claim(out, vm, on, m, err)) != 0)
+	if ((replica != NULL ? plan_promotion(out, &how, vm, replica, m, err) :
+			       plan_claim(out, &how, vm, on, m, err)) != 0)
 		return -1;
-	copies_plan_outdate(&out->plan, m, vm, on);
+	if (lost_is(m, vm))
+		verb_revive_warn(out, vm, m);
 	verb_warn(out,
 	    "The next round sets the VM's disks on other hosts aside, and "
 	    "overwrites its replicas.");
@@ -144,7 +146,14 @@ offer_copies(struct field_offer *out, const struct verb_call *call,
 {
 	struct err ignored;
 	const struct vm *vm = verb_call_vm(call, m, &ignored);
+	const struct vm *lost = verb_revive_vm(call, m);
+	const struct hostcopy *newest =
+	    lost != NULL ? lost_replica(m, lost) : NULL;
 
+	if (newest != NULL) {
+		vm = lost;
+		field_initial(out, "%s", model_host(m, newest->host)->name);
+	}
 	for (uint32_t i = 0; vm != NULL && i < model_nhosts(m); i++) {
 		const struct hostcopy *c = copyindex_on(m, vm, i);
 
@@ -162,13 +171,17 @@ offer_copies(struct field_offer *out, const struct verb_call *call,
 static bool
 needs_choice(const struct vm *vm, const struct model *m)
 {
+	if (lost_is(m, vm))
+		return lost_replica(m, vm) != NULL;
 	return current_check_split(m, vm, NULL) != 0 ||
 	    current_check_doubt(m, vm, NULL) != 0;
 }
 
 static const struct verb_field fields[] = {
 	{ "VM", .offer = offer_vms },
-	{ "On", "--on", .offer = offer_copies },
+	{ "On", "--on", .flags = FIELD_PROPOSES, .offer = offer_copies },
+	FIELD_START,
+	FIELDS_REVIVE(0),
 	{ .label = NULL },
 };
 
@@ -177,13 +190,13 @@ const struct verb verb_replica_choose = {
 	.group = GROUP_HA,
 	.args = "VM",
 	.options =
-	    OPTIONS({ "--on", NULL, "HOST", "the host that has that copy" }),
+	    OPTIONS({ "--on", NULL, "HOST", "the host that has that copy" },
+		OPTION_START, OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN),
 	.help = "choose which copy of a VM's disks is the current one",
 	.details =
 	    "For two copies that have both been written, if a host that may "
-	    "have a newer one is unreachable, or if a host was reinstalled. A "
-	    "replica that you choose becomes the VM's disks. It starts "
-	    "nothing.",
+	    "have a newer one is unreachable, or for a lost VM. A "
+	    "replica that you choose becomes the VM's disks.",
 	.examples = "replica choose sandbox2 --on zeisig",
 	.plan = plan,
 	.subjects = FOR_VM,

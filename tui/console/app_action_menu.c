@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/lost.h"
 #include "tui/commands/verb_act_parse.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_cmd.h"
@@ -86,6 +87,21 @@ add_everyday(struct app *a, const struct command_row *row)
 				add_line(a, row, "Most used", *v);
 }
 
+/* The replica comes first in any case: a restore over it keeps both. */
+static void
+add_ways_back(struct app *a, const struct command_row *row)
+{
+	static const char *const names[] = { "replica choose", "backup restore",
+		"backup list", "delete" };
+
+	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+		const struct verb *v = verb_match(a->verbs, names[i], NULL);
+
+		if (v != NULL)
+			add_line(a, row, "Lost VM", v);
+	}
+}
+
 static void
 add_group(struct app *a, const struct command_row *row, enum verb_group group,
     bool rare)
@@ -106,6 +122,18 @@ add_configured(struct app *a)
 		action_menu_add(&a->ui.actions, "Your commands",
 		    &(struct action_line){ .name = conf->commands[i].name,
 		    .help = conf->commands[i].command, .command = i });
+}
+
+static void
+add_all(struct app *a, const struct command_row *row)
+{
+	add_everyday(a, row);
+	for (size_t i = 0; i < GROUP_COUNT; i++)
+		add_group(a, row, order[i], false);
+	if (row->vm != NULL && vm_main(row->vm) != NULL)
+		add_configured(a);
+	for (size_t i = 0; i < GROUP_COUNT; i++)
+		add_group(a, row, order[i], true);
 }
 
 static void
@@ -181,13 +209,10 @@ cmd_vm_actions(struct app *a)
 
 	command_row(a, &row);
 	ui->actions = (struct action_menu){ .n = 0 };
-	add_everyday(a, &row);
-	for (size_t i = 0; i < GROUP_COUNT; i++)
-		add_group(a, &row, order[i], false);
-	if (row.vm != NULL && vm_main(row.vm) != NULL)
-		add_configured(a);
-	for (size_t i = 0; i < GROUP_COUNT; i++)
-		add_group(a, &row, order[i], true);
+	if (!row.marks && row.vm != NULL && lost_is(a->model, row.vm))
+		add_ways_back(a, &row);
+	else
+		add_all(a, &row);
 	if (ui->actions.n == 0) {
 		app_say(a, STYLE_WARN, "This row has no actions.");
 		return;

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/lost.h"
 #include "tui/console/app_cmd.h"
 #include "tui/session/target.h"
 
@@ -13,6 +14,9 @@ means_only(const char *word, const struct vm *vm, const struct model *m)
 	struct targets t = { 0 };
 	bool many, only;
 
+	if (lost_is_stand_in(vm))
+		return model_conf(m)->nclusters == 1 ||
+		    strchr(word, '/') != NULL;
 	only = targets_add(&t, m, word, &many, NULL) == 0 && t.n == 1 &&
 	    t.v[0] == vm->id;
 	targets_free(&t);

@@ -179,6 +179,17 @@ tell_replicated(const struct model *m, uint32_t host)
 			    vm->name, vm->name, vm->name);
 }
 
+static void
+tell_backed_up(const struct model *m, const struct host *h)
+{
+	struct notice n = { NOTICE_BACKUP, h->cluster, .name = "" };
+
+	if (notice_step(m, &n))
+		fprintf(stderr, "xendeck: if the disks of %s are lost, run: xendeck "
+		    "backup restore --all --start --confirm-down %s\n", h->name,
+		    h->name);
+}
+
 void
 known_tell(const struct session *s, uint32_t host)
 {
@@ -192,6 +203,7 @@ known_tell(const struct session *s, uint32_t host)
 			fprintf(stderr, "xendeck: only the VMs with a replica are "
 			    "known to have run on %s\n", h->name);
 		tell_idle(s, host);
+		tell_backed_up(s->model, h);
 	} else if (h->recalled) {
 		text_age(age, mono_diff_ms(model_now(s->model), h->last));
 		fprintf(stderr, "xendeck: %s was last seen %s ago: what was "

@@ -2,6 +2,7 @@
  * where that is old. Every state is told in letters, whatever the colours. */
 #include <stdio.h>
 
+#include "core/model/lost.h"
 #include "tui/table/columns.h"
 #include "tui/views/jobsview.h"
 #include "tui/term/text.h"
@@ -126,6 +127,8 @@ vm_state(const struct item *it, struct cell_text *out)
 		column_say(out, "! TWICE?", STYLE_ALARM);
 	else if (jobs_vm_words(it->f, it->vm, out->buf, sizeof out->buf))
 		column_say(out, out->buf, STYLE_BUSY);
+	else if (lost_is(it->f->model, it->vm))
+		column_say(out, "LOST", STYLE_ALARM);
 	else if (it->stale)
 		old_state(it, out);
 	else if (it->vm->conflict == CONFLICT_NAME)

@@ -10,6 +10,7 @@
 
 #include "core/base/bisect.h"
 #include "core/base/mem.h"
+#include "core/model/lost.h"
 #include "tui/table/table.h"
 
 /* One VM at one host. */
@@ -55,9 +56,10 @@ wanted(struct places *p, const struct model *m, const struct ui *ui,
 
 /* Goes into a group; what is in trouble stays to be seen. */
 static bool
-is_dormant(const struct vm *vm, const struct vm_copy *copy)
+is_dormant(const struct model *m, const struct vm *vm, const struct vm_copy *copy)
 {
-	return vm->state == VM_DORMANT && copy == NULL && !vm_troubled(vm);
+	return vm->state == VM_DORMANT && copy == NULL && !vm_troubled(vm) &&
+	    !lost_is(m, vm);
 }
 
 static void
@@ -77,7 +79,7 @@ add_place(struct places *p, const struct model *m, const struct ui *ui,
 	pl->host = host < model_nhosts(m) ? host : UINT32_MAX;
 	pl->cluster = pl->host != UINT32_MAX ? model_host(m, host)->cluster :
 	    vm->cluster;
-	pl->late = is_dormant(vm, it.copy);
+	pl->late = is_dormant(m, vm, it.copy);
 	pl->key = col->key(&it);
 	pl->dir = col->descending != ui->invert ? -1 : 1;
 	pl->vm = vm;
@@ -276,6 +278,8 @@ rows_make(struct rows *r, const struct model *m, const struct ui *ui)
 
 	for (size_t i = 0; i < model_nvms(m); i++)
 		place_vm(&p, m, ui, model_vm_at(m, i));
+	for (size_t i = 0; lost_stand_in(m, i) != NULL; i++)
+		place_vm(&p, m, ui, lost_stand_in(m, i));
 	if (p.n > 1)
 		qsort(p.v, p.n, sizeof *p.v, ui->flat ? cmp_flat : cmp_tree);
 	r->n = 0;
@@ -365,7 +369,7 @@ rows_dormant_has(const struct model *m, struct row_id group,
 {
 	uint32_t nhosts = (uint32_t)model_nhosts(m);
 
-	if (!is_dormant(vm, NULL))
+	if (!is_dormant(m, vm, NULL))
 		return false;
 	if (group.id < nhosts)
 		return vm->host == group.id;

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm.h"
+#include "core/model/lost.h"
 #include "tui/views/jobsview.h"
 #include "tui/table/marks.h"
 #include "tui/term/text.h"
@@ -197,6 +198,8 @@ state_words(struct words_out *o, const struct item *it)
 		say(o, "MAY RUN TWICE, ");
 	else if (vm->conflict == CONFLICT_NAME)
 		say(o, "DUPLICATE NAME, ");
+	else if (lost_is(it->f->model, vm))
+		say(o, "LOST, ");
 	if (it->stale)
 		say(o, "was ");
 	if (vm->state == VM_MIGRATING && !it->stale) {

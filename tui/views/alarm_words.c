@@ -24,6 +24,9 @@ static const char *const advice[ALARM_NKINDS] = {
 	[ALARM_VM_MISSING] = "If it was shut down on purpose, acknowledge "
 	    "this. Otherwise :start %N starts it; that is refused for as long "
 	    "as it may run on an unreachable host.",
+	[ALARM_VM_LOST] = "Its disks went with a host that is off, removed or "
+	    "reinstalled. Its actions menu begins with the ways back. If you no "
+	    "longer need it, run :delete %N.",
 	[ALARM_HOST_DOWN] = "Its VMs may still run. Check by other means, such "
 	    "as its management board, whether it is up. :reconnect %N retries "
 	    "now. If it is down, :plan down %N starts its VMs elsewhere.",

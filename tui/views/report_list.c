@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "core/model/libvirt.h"
+#include "core/model/lost.h"
 #include "core/model/vmaddress.h"
 #include "tui/commands/verb_call.h"
 #include "tui/views/report.h"
@@ -89,6 +90,10 @@ vm_state_text(char *out, size_t size, const struct model *m,
 	const struct host *h = model_host(m, vm->host);
 	char age[TEXT_MAX];
 
+	if (lost_is(m, vm)) {
+		snprintf(out, size, "lost");
+		return;
+	}
 	snprintf(out, size, "%s%s", vm_state_name(vm->state),
 	    conflicts[vm->conflict]);
 	if (vm->ncopies != 0 && model_vm_stale(m, vm) && h->seen) {
@@ -149,13 +154,17 @@ list_vms(struct listing *t, const struct model *m, const struct query *q,
 {
 	static const char *const columns[] = { VM_COLUMNS, NULL };
 	static const char *const keys[] = { VM_COLUMNS, "manager", NULL };
-	const struct vm **all = x_calloc(model_nvms(m), sizeof *all);
-	size_t n = 0;
+	const struct vm **all = NULL, *lost;
+	size_t n = 0, cap = 0;
 
 	FOR_EACH_VM (vm, m)
 		if (vm_matches(m, q, vm))
-			all[n++] = vm;
-	qsort(all, n, sizeof(const struct vm *), by_place);
+			*X_APPEND(all, n, cap) = vm;
+	for (size_t i = 0; (lost = lost_stand_in(m, i)) != NULL; i++)
+		if (vm_matches(m, q, lost))
+			*X_APPEND(all, n, cap) = lost;
+	if (n > 1)
+		qsort(all, n, sizeof(const struct vm *), by_place);
 	t->columns = json ? keys : columns;
 	for (size_t i = 0; i < n; i++)
 		add_vm(t, m, all[i], json);

@@ -8,6 +8,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/libvirt.h"
+#include "core/model/lost.h"
 #include "core/model/protection.h"
 #include "core/model/vmaddress.h"
 #include "core/storage/vmsummary.h"
@@ -79,9 +80,14 @@ who(struct doc *d, const struct frame *f, const struct vm *vm)
 static void
 where(struct doc *d, const struct frame *f, const struct vm *vm)
 {
-	char age[TEXT_MAX];
+	char age[TEXT_MAX], ways[LOST_TEXT];
 	uint32_t from, to;
 
+	if (lost_is(f->model, vm)) {
+		doc_fact(d, "State", STYLE_ALARM, "lost");
+		doc_fact(d, "Ways back", STYLE_NORMAL, lost_ways(ways, f->model, vm));
+		return;
+	}
 	doc_factf(d, "State", "%s on %s", vm_state_name(vm->state),
 	    host_name(f, vm->host));
 	if (vm->state == VM_MIGRATING) {
@@ -305,7 +311,7 @@ summary(struct doc *d, const struct frame *f, const struct vm *vm)
 {
 	struct buf text;
 
-	if (!notice_is_followed(f->model))
+	if (!notice_is_followed(f->model) || lost_is(f->model, vm))
 		return;
 	doc_title(d, protection_has_gap(f->model, vm) ? "Not protected" :
 	    "Protected");

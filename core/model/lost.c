@@ -1,0 +1,200 @@
+/* Which VMs are lost, and what is left of them. It needs no backup store: the
+ * journal knows the last backup, and the hosts' records know the replicas. */
+#include "core/model/lost.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/units.h"
+#include "core/model/backupstate.h"
+#include "core/model/current.h"
+#include "core/model/devreach.h"
+#include "core/model/replication.h"
+
+bool
+lost_host_is_off(const struct model *m, const struct host *h)
+{
+	return h->health != HOST_LIVE &&
+	    (notice_is_down_as(m, h, NOTICE_OFF) ||
+		notice_is_down_as(m, h, NOTICE_CONFIRMED));
+}
+
+bool
+lost_is(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *top;
+	bool has_survivor = false;
+	uint32_t origin;
+
+	if (lost_is_stand_in(vm))
+		return true;
+	if (!vm->defined && vm->ncopies == 0)
+		return false;
+	for (size_t i = 0; i < vm->ncopies; i++)
+		if (!lost_host_is_off(m, model_host(m, vm->copies[i].host)))
+			return false;
+	if ((origin = devreach_origin(m, vm)) >= model_nhosts(m))
+		origin = vm->def_host;
+	if (!lost_host_is_off(m, model_host(m, origin)))
+		return false;
+	top = current_newest(m, vm);
+	if (top != NULL && top->r.role == COPYRECORD_GONE)
+		return false;
+	FOR_EACH_HOST (h, m) {
+		if (h->cluster != vm->cluster || lost_host_is_off(m, h))
+			continue;
+		if (devreach_is_shared(m, vm, origin, h->id))
+			return false;
+		has_survivor |= model_has_fresh_defs(m, h->id);
+	}
+	return has_survivor && (vm->defined || lost_has_way_back(m, vm));
+}
+
+const struct vm *
+lost_next(const struct model *m, size_t *at)
+{
+	while (*at < model_nvms(m)) {
+		const struct vm *vm = model_vm_at(m, (*at)++);
+
+		if (lost_is(m, vm))
+			return vm;
+	}
+	return lost_stand_in(m, (*at)++ - model_nvms(m));
+}
+
+const struct vm *
+lost_find(const struct model *m, uint32_t cluster, const char *name)
+{
+	const struct vm *vm;
+
+	for (size_t at = 0; (vm = lost_next(m, &at)) != NULL;)
+		if ((cluster == CONF_NO_CLUSTER || vm->cluster == cluster) &&
+		    strcmp(vm->name, name) == 0)
+			return vm;
+	return NULL;
+}
+
+/* --- The ways back --- */
+
+const struct hostcopy *
+lost_replica(const struct model *m, const struct vm *vm)
+{
+	struct replica best = { .record = NULL };
+	const struct hostcopy *c;
+
+	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;) {
+		const struct replica r = { .record = c };
+
+		if (c->r.mark[0] != '\0' && copyindex_is_known(m, c->host) &&
+		    (c->r.role == COPYRECORD_REPLICA ||
+			c->r.role == COPYRECORD_PROMOTING) &&
+		    (best.record == NULL || replication_is_newer(&r, &best)))
+			best = r;
+	}
+	return best.record;
+}
+
+bool
+lost_has_way_back(const struct model *m, const struct vm *vm)
+{
+	return lost_replica(m, vm) != NULL ||
+	    backupstate_newest_ms(m, vm) != INT64_MAX;
+}
+
+static bool
+is_failure(const struct notice *n)
+{
+	return n != NULL && n->text[0] != '\0';
+}
+
+static const char *
+backup_fault(const struct model *m, const struct vm *vm)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+
+	for (size_t i = 0; i < all.n; i++)
+		if (is_failure(backupstate_notice(m, NOTICE_BACKUP_VERIFIED, vm,
+			all.v[i])))
+			return ", last verification FAILED";
+	if (is_failure(notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster,
+		vm->name)))
+		return ", last test FAILED";
+	return "";
+}
+
+/* A start takes a new proof, which only the operator has for these hosts. */
+static void
+put_start(struct buf *out, const struct model *m, const struct vm *vm)
+{
+	buf_puts(out, " --start");
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster &&
+		    notice_is_down_as(m, h, NOTICE_CONFIRMED))
+			buf_printf(out, " --confirm-down %s", h->name);
+}
+
+static void
+put_choice(struct buf *out, const struct model *m, const struct vm *vm,
+    const struct hostcopy *c)
+{
+	buf_printf(out, "xendeck replica choose %s --on %s", vm->name,
+	    model_host(m, c->host)->name);
+}
+
+static void
+put_replica(struct buf *out, const struct model *m, const struct vm *vm,
+    const struct hostcopy *c)
+{
+	int64_t ms = notice_since_ms(m, c->r.ms);
+	char age[UNITS_TEXT];
+
+	buf_puts(out, out->len > 0 ? ". " : "");
+	if (ms == INT64_MAX)
+		buf_puts(out, "Replica, of unknown age: ");
+	else
+		buf_printf(out, "Replica, %s old: ", units_text_age(age, ms));
+	put_choice(out, m, vm, c);
+	put_start(out, m, vm);
+}
+
+/* A restore over the promoted replica sets that aside, and so keeps both. */
+static void
+put_backup(struct buf *out, const struct model *m, const struct vm *vm,
+    const struct hostcopy *replica)
+{
+	char age[UNITS_TEXT];
+
+	buf_printf(out, "%sBackup, %s old%s: ", out->len > 0 ? ". " : "",
+	    units_text_age(age, backupstate_newest_ms(m, vm)),
+	    backup_fault(m, vm));
+	if (replica != NULL) {
+		put_choice(out, m, vm, replica);
+		buf_puts(out, ", then ");
+	}
+	buf_printf(out, "xendeck backup restore %s", vm->name);
+	put_start(out, m, vm);
+}
+
+const char *
+lost_ways(char out[LOST_TEXT], const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *c = lost_replica(m, vm);
+	int64_t backup_ms = backupstate_newest_ms(m, vm);
+	bool is_newer = c != NULL && notice_since_ms(m, c->r.ms) <= backup_ms;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	if (is_newer)
+		put_replica(&text, m, vm, c);
+	if (backup_ms != INT64_MAX)
+		put_backup(&text, m, vm, c);
+	if (c != NULL && !is_newer)
+		put_replica(&text, m, vm, c);
+	if (text.len == 0)
+		buf_printf(&text,
+		    "No replica or backup is known. Bring its host back, or "
+		    "check with xendeck backup list %s",
+		    vm->name);
+	snprintf(out, LOST_TEXT, "%s", text.p);
+	buf_free(&text);
+	return out;
+}

@@ -1,0 +1,34 @@
+#ifndef CORE_LOST_H
+#define CORE_LOST_H
+
+#include "core/model/copyindex.h"
+
+/* A VM is lost if its disks have gone with a host that is proven off, was
+ * removed, or was reinstalled. */
+
+enum { LOST_TEXT = 600 };
+
+/* Verified off or confirmed down, and not seen since. */
+bool lost_host_is_off(const struct model *m, const struct host *h);
+bool lost_is(const struct model *m, const struct vm *vm);
+/* The lost VM of that name; or NULL. The cluster may be CONF_NO_CLUSTER. */
+const struct vm *
+lost_find(const struct model *m, uint32_t cluster, const char *name);
+
+/* A lost VM that no host defines is known only by its replica or its backups.
+ * model_vm() finds its stand-in, but no loop or search of model.h does, so no
+ * plan counts it. Returns stand-in i, or NULL after the last. */
+const struct vm *lost_stand_in(const struct model *m, size_t i);
+bool lost_is_stand_in(const struct vm *vm);
+/* Each lost VM in turn, from *at == 0; NULL after the last. */
+const struct vm *lost_next(const struct model *m, size_t *at);
+
+/* Its newest complete replica on a reachable host; or NULL. */
+const struct hostcopy *lost_replica(const struct model *m, const struct vm *vm);
+bool lost_has_way_back(const struct model *m, const struct vm *vm);
+/* Its replica and its last backup, the newer first, each with its age and its
+ * command. The last full stop is missing. Returns out. */
+const char *
+lost_ways(char out[LOST_TEXT], const struct model *m, const struct vm *vm);
+
+#endif

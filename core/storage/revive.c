@@ -1,0 +1,268 @@
+/* The journal's proof that a host is off is enough to give its VM new disks.
+ * A start takes a new proof, as in a failover. */
+#include "core/storage/revive.h"
+
+#include <string.h>
+
+#include "core/actions/autostart.h"
+#include "core/actions/connect.h"
+#include "core/base/mem.h"
+#include "core/ha/failover.h"
+#include "core/ha/witness.h"
+#include "core/model/bridge.h"
+#include "core/model/defpending.h"
+#include "core/model/hostbound.h"
+#include "core/model/hostneeds.h"
+#include "core/model/lost.h"
+#include "core/model/pacemaker.h"
+#include "core/model/room.h"
+#include "core/pools/copies.h"
+#include "core/pools/replicate.h"
+#include "core/xen/defread.h"
+#include "core/xen/xledit.h"
+#include "core/xen/xlpatch.h"
+
+/* --- Devices --- */
+
+static int
+check_nic(struct obs_nic *nic, uint32_t host, const struct model *m,
+    struct err *why)
+{
+	char bridge[DISK_PATH_MAX];
+
+	if (bridge_is_missing(bridge, m, host, nic))
+		return err_set(why, ERR_REFUSED, "%s has no bridge %s",
+		    model_host(m, host)->name, bridge);
+	return hostbound_check(m, &(struct def){ .nics = nic, .nnics = 1 },
+	    host, why);
+}
+
+static int
+drop_nic(struct buf *text, struct arena *a, size_t i, struct err *err)
+{
+	struct xlcfg c;
+
+	xlcfg_locate(&c, a, text->p, text->len);
+	if (c.error != NULL || xledit_item(text, &c, "vif", i, NULL) != 0)
+		return err_set(err, ERR_FAILED,
+		    "cannot remove NIC %zu from the definition", i + 1);
+	return 0;
+}
+
+static int
+report(struct buf *told, const struct revive *how, const struct def *d,
+    const struct err *why, struct err *err)
+{
+	if (how->start && !how->without_missing)
+		return err_set(err, ERR_REFUSED,
+		    "cannot start %s: %s. To remove that device, add "
+		    "--without-missing",
+		    d->name, why->msg);
+	buf_printf(told, "%s%s %s: %s.", told->len > 0 ? "\n" : "", d->name,
+	    how->without_missing ? "loses a device" : "cannot start as it is",
+	    why->msg);
+	return 0;
+}
+
+/* A host reports only on the files that its own definitions name. */
+static int
+fit_cds(struct buf *text, struct buf *told, const struct revive *how,
+    const struct def *d, uint32_t host, const struct model *m, struct err *err)
+{
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	for (size_t i = 0; i < d->nneeds; i++) {
+		const struct need *cd = &d->needs[i];
+
+		if (cd->kind != NEED_CD || hostneeds_has(m, host, cd->path))
+			continue;
+		buf_puts(told, told->len > 0 ? "\n" : "");
+		if (how->without_missing ||
+		    hostneeds_lacks(m, host, cd->path)) {
+			hostneeds_eject_cd(&patch, d, cd);
+			buf_printf(told, "%s loses its CD %s.", d->name,
+			    cd->path);
+		} else {
+			buf_printf(told,
+			    "If %s lacks the CD %s, add --without-missing.",
+			    model_host(m, host)->name, cd->path);
+		}
+	}
+	rc = patch.len > 0 ? xlpatch_apply(text, patch.p, err) : 0;
+	buf_free(&patch);
+	return rc;
+}
+
+int
+revive_fit(struct buf *text, struct buf *told, const struct revive *how,
+    uint32_t host, const struct model *m, struct err *err)
+{
+	struct arena a = { NULL };
+	struct err why;
+	struct def d;
+	int rc;
+
+	def_read(&d, &a, arena_strdup(&a, text->p), text->len);
+	rc = fit_cds(text, told, how, &d, host, m, err);
+	for (size_t i = d.nnics; rc == 0 && i-- > 0;) {
+		if (check_nic(&d.nics[i], host, m, &why) == 0)
+			continue;
+		rc = report(told, how, &d, &why, err);
+		if (how->without_missing)
+			rc = drop_nic(text, &a, i, err);
+	}
+	if (rc == 0 &&
+	    hostbound_check(m, &(struct def){ .pci_host = d.pci_host }, host,
+		&why) != 0) {
+		rc = report(told, how, &d, &why, err);
+		if (how->without_missing)
+			rc = xlpatch_apply(text,
+			    "unset.pci = 1\nunset." DEF_PCI_HOST " = 1\n", err);
+	}
+	arena_free(&a);
+	return rc;
+}
+
+/* --- The start --- */
+
+static int
+add_proofs(struct plan *p, const struct revive *how, uint32_t cluster,
+    const struct model *m, struct err *err)
+{
+	enum proof *proofs = failover_proofs(cluster, NULL, m);
+	uint32_t first = (uint32_t)p->n;
+	int rc;
+
+	for (size_t i = 0; i < how->nconfirmed; i++)
+		if (proofs[how->confirmed[i]] != PROOF_NEEDLESS)
+			proofs[how->confirmed[i]] = PROOF_CONFIRMED;
+	rc = failover_add_proofs(p, proofs, m, err);
+	x_free(proofs);
+	if (p->n > first && pacemaker_is_declared(m, cluster))
+		return err_set(err, ERR_REFUSED,
+		    "Pacemaker fences this cluster; repeat this without "
+		    "--start");
+	for (uint32_t i = first, n = (uint32_t)p->n; i < n; i++)
+		if (request_proves_off(&p->steps[i].req))
+			witness_add_steps(p, i, m);
+	return rc;
+}
+
+/* It chains the steps from `first` on, which include the proofs. */
+static void
+add_start(struct plan *p, size_t first, const struct def *d, uint32_t host,
+    const struct model *m)
+{
+	const struct vm *vm;
+	struct request r;
+
+	request_init(&r, REQ_START);
+	r.host = host;
+	r.cluster = model_host(m, host)->cluster;
+	r.uuid = d->uuid;
+	r.name = x_strdup(d->name);
+	r.boot_id = x_strdup(model_host(m, host)->facts.boot_id);
+	r.arg = x_strdup(d->path);
+	r.value =
+	    room_needed_kb(d->type, d->mem_kb, d->maxmem_kb, d->vcpus_max);
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == r.cluster && h->health != HOST_LIVE)
+			r.flags |= REQUEST_SWORN | REQUEST_DEAD;
+	if ((vm = model_find_vm(m, r.cluster, &r.uuid, r.name)) != NULL)
+		autostart_disable_others(p, m, vm, host);
+	connect_for_start(p, &r, d, m);
+	plan_add(p, &r, NULL);
+	plan_chain(p, first);
+	plan_release(p, (uint32_t)p->n - 1, model_conf(m));
+}
+
+int
+revive_start(struct plan *p, const struct revive *how, const struct def *d,
+    uint32_t host, const struct model *m, struct err *err)
+{
+	size_t last = p->n - 1;
+
+	if (add_proofs(p, how, model_host(m, host)->cluster, m, err) != 0)
+		return -1;
+	add_start(p, last, d, host, m);
+	return 0;
+}
+
+/* --- A replica --- */
+
+/* The VM may be running on a host that is away, so that takes a failover. */
+static int
+check_source(const struct replica *r, const struct model *m, struct err *err)
+{
+	const struct host *h =
+	    r->source != MODEL_NONE ? model_host(m, r->source) : NULL;
+
+	if (h == NULL || h->health == HOST_LIVE || lost_host_is_off(m, h))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "%s has only a replica, and %s is unreachable; if it is down, "
+	    "run: xendeck failover %s",
+	    model_host(m, r->host)->name, h->name, h->name);
+}
+
+/* The definition that a promotion writes, without its passwords. */
+static int
+read_definition(struct buf *text, const struct vm *vm, const struct hostcopy *c,
+    const struct model *m, struct err *err)
+{
+	struct buf pending = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	if (c->def == NULL)
+		return err_set(err, ERR_FAILED,
+		    "the definition in the replica of %s is unreadable",
+		    vm->name);
+	buf_puts(text, c->def->text);
+	defpending_patch(&pending, m, vm, c->host);
+	rc = pending.len > 0 ? xlpatch_apply(text, pending.p, err) : 0;
+	buf_free(&pending);
+	return rc;
+}
+
+int
+revive_replica(struct plan *p, struct buf *told, const struct revive *how,
+    const struct vm *vm, const struct hostcopy *c, const struct model *m,
+    struct err *err)
+{
+	const struct hostcopy *top = current_newest(m, vm);
+	const struct replica r = { c->host,
+		current_holder_by(m, top != NULL ? top : c), c->r.ms, c, "" };
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
+	char which[REPLICATION_TEXT], path[TASK_VALUE];
+	struct arena a = { NULL };
+	const char *whole;
+	struct def d;
+	int rc = -1;
+
+	if (check_source(&r, m, err) != 0 ||
+	    read_definition(&text, vm, c, m, err) != 0)
+		goto out;
+	replication_put_time(which, m, &r);
+	buf_printf(told, "%s goes on from %s on %s, without its later writes.",
+	    vm->name, which, model_host(m, c->host)->name);
+	whole = arena_strdup(&a, text.p);
+	if (revive_fit(&text, told, how, c->host, m, err) != 0 ||
+	    (how->start && add_proofs(p, how, vm->cluster, m, err) != 0))
+		goto out;
+	xlpatch_diff(&patch, whole, text.p);
+	replicate_plan_promotion(p, path, &r, patch.p, vm, m);
+	copies_plan_outdate(p, m, vm, c->host);
+	if (how->start) {
+		def_read(&d, &a, text.p, text.len);
+		d.path = path;
+		add_start(p, 0, &d, c->host, m);
+	}
+	rc = 0;
+out:
+	buf_free(&text);
+	buf_free(&patch);
+	arena_free(&a);
+	return rc;
+}
