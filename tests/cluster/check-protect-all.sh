@@ -8,12 +8,12 @@
 is_protected() { deck protection db | grep -E '^db +yes'; }
 is_in_both_stores() { [ "$(deck backup list db | grep -oE 'on-(alpha|beta)' | sort -u | wc -l)" = 2 ]; }
 
-# From now on, borg on alpha gets a part of its input, and waits with its lock.
+# From now on, borg on alpha never sees the end of its input, and waits with its lock.
 stall_backups() {
 	on alpha install /dev/stdin /usr/local/bin/borg <<-'END'
 		#!/bin/sh
 		case " $* " in
-		*' create '*) { head -c 500000 && touch /xen/stalled && sleep 1000; } | /usr/bin/borg "$@" ;;
+		*' create '*) { cat && touch /xen/stalled && sleep 1000; } | /usr/bin/borg "$@" ;;
 		*) exec /usr/bin/borg "$@" ;;
 		esac
 	END
@@ -36,8 +36,7 @@ say 'power cut in a backup'
 must stall_backups
 deck backup create db --store on-beta --full &
 must wait_for 200 test -e $R/xen/stalled
-must test -e $R/xen/beta/backups/store/c/db/lock.exclusive
-cable down alpha # so that no connection is closed in good order
+must wait_for 60 test -e $R/xen/beta/backups/store/c/db/lock.exclusive
 power_off alpha
 must wait_for 300 runs db beta
 
