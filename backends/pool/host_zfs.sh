@@ -180,7 +180,9 @@ zfs_is_unchanged() {
 }
 
 # PATH BASE: from the records of a stream. Object 1 is the data. A length of -1
-# reaches to the end.
+# reaches to the end. An encrypted volume is sent raw: in Debian 12's ZFS, a decrypting
+# send can corrupt its snapshots (OpenZFS issue 12014). For any other, -w would
+# turn some WRITE records into WRITE_EMBEDDED.
 zfs_changes() (
 	zfs_expose "$1" && zfs_expose "$2" || exit 1
 	need zstream zfsutils-linux
@@ -198,7 +200,9 @@ zfs_changes() (
 		trap 'zfs destroy "$now"' EXIT
 		;;
 	esac
-	zfs send ${base:+-i "$base"} "$now" | zstream dump -v | awk -v size="$disk_bytes" '
+	cipher=$(zfs get -Ho value encryption "${now%@*}") || exit 1
+	case $cipher in off) raw= ;; aes-*) raw=yes ;; *) die "cannot verify whether $1 is encrypted" ;; esac
+	zfs send ${raw:+-w} ${base:+-i "$base"} "$now" | zstream dump -v | awk -v size="$disk_bytes" '
 	    function value(key, i) { for (i = 2; i < NF; i++) if ($i == key) return $(i + 2); exit 1 }
 	    function put() { if (to > from) printf "%.0f %.0f\n", from, to - from; fflush() }
 	    $1 == "WRITE" && $4 == 1 {

@@ -37,8 +37,15 @@ pools='pools = ( { type = "zfs"; location = "alpha"; }, { type = "zfs"; location
 configure "$pools"
 replicate alpha beta 64K
 replicate alpha beta 64K
-[ "$(calls alpha); $(calls beta)" = 'list snapshot clone destroy get get send destroy; list sync get snapshot list destroy list' ] ||
+[ "$(calls alpha); $(calls beta)" = 'list snapshot clone destroy get get get send destroy; list sync get snapshot list destroy list' ] ||
     fail "$(calls alpha); $(calls beta)"
+lacks alpha/zfs.calls 'send -w'
+
+round='an encrypted volume'
+echo aes-256-gcm >"$tmp/alpha/alpha/root/encryption"
+replicate alpha beta 64K
+says alpha/zfs.calls 'send -w -i'
+lacks alpha/zfs.calls 'send (-i|alpha)'
 
 round='the mark has a clone'
 snapshot=$(zfs_on beta list -H -t snapshot -o name beta/replica.db..root)
