@@ -34,7 +34,7 @@ lvm_rollback() {
 
 lvm_rows() { # [-a] [VG]
 	lvs --noheadings --nosuffix --units k --separator '|' \
-	    -o vg_name,lv_name,lv_size,lv_attr,pool_lv,data_percent,vg_uuid,origin,lv_uuid "$@"
+	    -o vg_name,lv_name,lv_size,lv_attr,pool_lv,data_percent,vg_uuid,origin,lv_uuid,metadata_percent "$@"
 }
 
 # FUNCTION ROWS: calls it for each LV, with its fields in the variables lv_*.
@@ -47,6 +47,7 @@ each_lv() {
 # hidden origin too.
 take_lv() {
 	lv_group=${1##* } lv_name=$2 lv_kib=${3%.*} lv_attr=$4 lv_pool=$5 lv_percent=${6:-0} lv_group_id=$7 lv_origin=$8 lv_id=$9
+	lv_metadata=${10:-0}
 	case $lv_attr in ??????t*) ;; *) lv_pool= ;; esac
 	case $lv_origin in \[*) lv_origin= ;; esac
 	"$lv_function"
@@ -187,7 +188,7 @@ list_lv() {
 	*:xdrbd.* | *:xdlun.*) ;;
 	t*)
 		case $lv_attr in ???????z*) zeroing= ;; *) zeroing=unzeroed ;; esac
-		printf 'pool\tthin\t%s\t%s\t%s\t%s\t%s\n' "$lv_group/$lv_name" "$lv_kib" $((lv_kib - used)) "$lv_group_id" "$zeroing"
+		printf 'pool\tthin\t%s\t%s\t%s\t%s\t%s\t\t%s\n' "$lv_group/$lv_name" "$lv_kib" $((lv_kib - used)) "$lv_group_id" "$zeroing" "${lv_metadata%.*}"
 		;;
 	??????t*)
 		printf 'volume\t%s\t%s\t%s\t\t%s\t%s\n' "$path" "$lv_kib" "$lv_pool" "$lv_id" $used

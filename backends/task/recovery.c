@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "backends/backup/restoretest_boot.h"
+#include "backends/pool/diskvols.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/arrival.h"
 #include "backends/replica/handover.h"
@@ -16,6 +17,7 @@
 #include "backends/step/taskrun.h"
 #include "backends/task/templates.h"
 #include "backends/task/volumes.h"
+#include "core/pools/marks.h"
 
 static int
 is_at(bool *yes, struct taskrun *t, const char *host, const char *path,
@@ -166,6 +168,25 @@ remove_scratch(struct taskrun *t, struct err *err)
 	return 0;
 }
 
+/* While backups fail, the base of the last good one grows with each write. In a
+ * pool without room for a base it goes, or else at the next attempt. */
+static void
+relieve_full_pools(struct taskrun *t)
+{
+	for (size_t i = 0; i < t->args.backup.tracked.n; i++) {
+		const struct tracked_disk *d = &t->args.backup.tracked.v[i];
+		struct diskvols s;
+		struct err why;
+
+		if (d->base[0] == '\0' &&
+		    (diskvols_read(&s, t, t->args.host, d->path, &why) != 0 ||
+			diskvols_sweep(&s, t, MARKS_BACKUP, NULL, NULL, &why) !=
+			    0))
+			printf("the last backup's snapshot is left: %s\n",
+			    why.msg);
+	}
+}
+
 /* Of a mirror's two hosts, either may be down.
  * Removes what only the task ever used. */
 int
@@ -177,6 +198,7 @@ recovery_step_clean(struct taskrun *t, struct err *err)
 	if (restoretest_end(t, err) != 0 || remove_test_disks(t, err) != 0 ||
 	    remove_scratch(t, err) != 0 || rc != 0)
 		return -1;
+	relieve_full_pools(t);
 	path = t->args.part;
 	if (path[0] != '\0' && files_remove_tree(path, err) != 0)
 		return -1;

@@ -63,6 +63,7 @@ add_pool(struct inventory *inv, const struct conf *conf, uint32_t host,
 		.real = f[6],
 		.unzeroed = strcmp(f[5], "unzeroed") == 0,
 		.encrypted = strcmp(f[5], "encrypted") == 0,
+		.metadata_percent = number(f[7]),
 		.size_kb = number(f[2]),
 		.free_kb = number(f[3]) };
 	const struct pooldriver *driver;

@@ -25,7 +25,8 @@ struct pool {
 	const char *real; /* the directory without symbolic links; or "" */
 	bool unzeroed;    /* a thin pool that hands out chunks as they are */
 	bool encrypted;   /* by itself, as are its new volumes */
-	bool writable_shared; /* by lvmlockd or sole_writer */
+	bool writable_shared;     /* by lvmlockd or sole_writer */
+	int64_t metadata_percent; /* that a thin pool has used; else 0 */
 };
 
 struct volume {

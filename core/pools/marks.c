@@ -95,7 +95,7 @@ marks_suit(const struct model *m, const struct pool *p)
 int64_t
 marks_room_kb(const struct pool *p)
 {
-	return p->free_kb - p->size_kb / 10;
+	return pool_lacks_metadata(p) ? 0 : p->free_kb - p->size_kb / 10;
 }
 
 void

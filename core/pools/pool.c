@@ -270,6 +270,25 @@ pool_is_sparse(const struct pool *p)
 	return p->kind->sparse && !p->unzeroed;
 }
 
+bool
+pool_lacks_metadata(const struct pool *p)
+{
+	return p->metadata_percent >= 90;
+}
+
+const char *
+pool_cure(char out[POOL_CURE], const struct pool *p)
+{
+	if (pool_lacks_metadata(p))
+		snprintf(out, POOL_CURE,
+		    "extend its metadata on that host: lvextend "
+		    "--poolmetadatasize +256M %s/%s",
+		    p->directory, p->thin);
+	else
+		snprintf(out, POOL_CURE, "free some space");
+	return out;
+}
+
 /* A pool that allocates on demand stalls all its VMs when it is full. */
 int64_t
 pool_room_kb(const struct pool *p)
@@ -294,8 +313,11 @@ pool_snapshot_kb(const struct model *m, const struct pool *p,
 int
 pool_check_space(const struct pool *p, int64_t kb, struct err *err)
 {
-	char left[UNITS_TEXT], needed[UNITS_TEXT];
+	char left[UNITS_TEXT], needed[UNITS_TEXT], cure[POOL_CURE];
 
+	if (p->metadata_percent >= 98)
+		return err_set(err, ERR_FAILED, "pool %s is too full; %s",
+		    p->name, pool_cure(cure, p));
 	if (kb <= pool_room_kb(p))
 		return 0;
 	return err_set(err, ERR_FAILED,

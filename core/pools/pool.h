@@ -85,6 +85,11 @@ bool pool_has_fixed_snapshots(const struct pool *p);
 /* Whether a new volume takes only the space of its data. */
 bool pool_is_sparse(const struct pool *p);
 const char *pool_format(const struct pool *p); /* of its new volumes */
+/* Whether a thin pool has used 90 % of its metadata. */
+bool pool_lacks_metadata(const struct pool *p);
+enum { POOL_CURE = 256 };
+/* What helps a pool that is too full, as the end of a sentence. Returns out. */
+const char *pool_cure(char out[POOL_CURE], const struct pool *p);
 int64_t pool_room_kb(const struct pool *p);
 /* The same for a restore test, which leaves more to the VMs and their marks. */
 int64_t pool_test_room_kb(const struct pool *p);

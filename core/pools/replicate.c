@@ -160,9 +160,10 @@ add_relief(struct plan *p, const struct round *r, const struct pool *full)
 {
 	const struct inventory *inv = inventory_of(r->m);
 	const char *host = name_of(r, r->h.from);
+	char cure[POOL_CURE];
 	char *cause = x_asprintf("pool %s on %s is over 90 %% full, so "
-				 "replication has stopped; free some space",
-	    full->name, host);
+				 "replication has stopped; %s",
+	    full->name, host, pool_cure(cure, full));
 	struct task t;
 
 	task_init(&t, p, model_conf(r->m), r->h.from);
@@ -172,7 +173,7 @@ add_relief(struct plan *p, const struct round *r, const struct pool *full)
 	for (const struct volume *v = inv->volumes;
 	     v < inv->volumes + inv->nvolumes; v++)
 		for (size_t i = 0; v->host == r->h.from && i < r->h.n; i++)
-			if (marks_is_kind(v->name, MARKS_ROUND) &&
+			if (marks_is_kept(v->name) &&
 			    inventory_is_in(v, r->h.v[i].from) &&
 			    strcmp(marks_disk_name(v->name),
 				r->h.v[i].volume->name) == 0)
@@ -180,8 +181,8 @@ add_relief(struct plan *p, const struct round *r, const struct pool *full)
 				    .replica.dropped = ONE_ITEM(dropped_volume,
 					host, v->path));
 	task_step(&t, TASK_FINISH, TASKSTEP_REPLICA_DROP,
-	    "remove the replication's snapshots from the nearly full pool %s",
-	    full->name);
+	    "replicate %s (this round only frees space in pool %s)",
+	    r->h.vm->name, full->name);
 	task_add(p, &t, "replicate %s to %s", r->h.vm->name,
 	    name_of(r, r->h.to));
 }
@@ -459,6 +460,7 @@ static int
 place_disk(const struct round *r, struct diskmove_disk *d, struct err *err)
 {
 	const struct volume *there = outdated_as(r, d->volume->name);
+	char cure[POOL_CURE];
 
 	d->replica = diskmove_replica(&r->h, d);
 	there = there != NULL ? there : d->replica;
@@ -471,8 +473,8 @@ place_disk(const struct round *r, struct diskmove_disk *d, struct err *err)
 	if (marks_room_kb(d->to) <= 0 ||
 	    marks_room_kb(d->to) < needed_kb(d, there))
 		return err_set(err, ERR_REFUSED,
-		    "pool %s on %s would be over 90 %% full; free some space",
-		    d->to->name, name_of(r, r->h.to));
+		    "pool %s on %s would be over 90 %% full; %s", d->to->name,
+		    name_of(r, r->h.to), pool_cure(cure, d->to));
 	return check_name(r, d, err);
 }
 
