@@ -217,6 +217,8 @@ job_of(struct taskrun *t)
 {
 	if (t->args.replica.host[0] != '\0')
 		return "round";
+	if (t->args.volume.is_new)
+		return "snapshot";
 	return t->args.snap.cloned ? "copy" : "backup";
 }
 
@@ -326,7 +328,9 @@ snapshots_take(int64_t *paused_ms, struct taskrun *t, const char *const *pairs,
 	return rc;
 }
 
-/* Freezes the guest, takes each `snap` of its `snap_of`, and thaws it. */
+/* Freezes the guest, takes each `snap` of its `snap_of`, and thaws it. The
+ * operator's snapshots outlast the job, so the other hosts give up the disks.
+ */
 int
 snapshots_step_take(struct taskrun *t, struct err *err)
 {
@@ -342,6 +346,10 @@ snapshots_step_take(struct taskrun *t, struct err *err)
 		pairs = hostpair_join(t, pairs,
 		    TOOL_ARGV(t->args.snap.disks.v[i].from,
 			t->args.snap.disks.v[i].to));
+	for (const char *const *p = pairs; t->args.volume.is_new && *p != NULL;
+	     p += 2)
+		if (volume_release(t, t->args.host, *p, err) != 0)
+			return -1;
 	if (snapshots_take(&ms, t, pairs, err) != 0)
 		return -1;
 	if (ms > 0)

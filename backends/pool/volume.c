@@ -96,6 +96,19 @@ origin_by_name(struct taskrun *t, const char *path)
 	    taskrun_text(t, "%.*s%s", (int)(name - path), path, dots + 2);
 }
 
+int
+volume_release(struct taskrun *t, const char *host, const char *path,
+    struct err *err)
+{
+	for (const char *const *peer = hostcall_peers(t, path); *peer != NULL;
+	     peer++)
+		if (!is(*peer, host) &&
+		    hostcall_with(t, *peer, TOOL_ARGV("release", path),
+			HOSTCALL_INSIST, err) == NULL)
+			return -1;
+	return 0;
+}
+
 /* The end of a merge changes the group's metadata, so that keeps the lock. */
 static int
 change_shared(struct taskrun *t, const char *host, const char *const *words,
@@ -109,12 +122,8 @@ change_shared(struct taskrun *t, const char *host, const char *const *words,
 		how.lock = NULL;
 	if (is(op, "create") || is(op, "cow"))
 		return hostcall_with(t, host, words, how, err) != NULL ? 0 : -1;
-	for (const char *const *peer = hostcall_peers(t, path);
-	     rc == 0 && *peer != NULL && !is(op, "grow"); peer++)
-		if (!is(*peer, host) &&
-		    hostcall_with(t, *peer, TOOL_ARGV("release", path),
-			HOSTCALL_INSIST, err) == NULL)
-			rc = -1;
+	if (!is(op, "grow"))
+		rc = volume_release(t, host, path, err);
 	if (rc == 0 && hostcall_with(t, host, words, how, err) == NULL)
 		rc = -1;
 	if (poollock_take(lock, t, path, rc == 0 ? err : NULL) != 0 ||

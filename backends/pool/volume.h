@@ -28,6 +28,9 @@ int volume_check_identity(const struct look *v, const char *path,
  * or copies data. The other hosts of a shared pool are kept in step. */
 int volume_change(struct taskrun *t, const char *host, const char *const *words,
     struct hostcall_how how, struct err *err);
+/* Deactivates it on those hosts. */
+int volume_release(struct taskrun *t, const char *host, const char *path,
+    struct err *err);
 /* After a change that broke off: gives the volume back to those hosts. */
 int volume_reattach(struct taskrun *t, const char *host, const char *path,
     struct err *err);

@@ -1,6 +1,7 @@
 /* The steps that change only a host's record. Each can be repeated after a
  * failure. */
 #include <stdio.h>
+#include <string.h>
 
 #include "backends/pool/volume.h"
 #include "backends/replica/record.h"
@@ -101,6 +102,28 @@ record_step_update(struct taskrun *t, struct err *err)
 		return -1;
 	printf("the record of %s on %s is up to date\n", x.r.vm, x.host);
 	return 0;
+}
+
+/* Else rounds would be refused once the replaced volume is purged. */
+int
+record_step_volume(struct taskrun *t, struct err *err)
+{
+	const char *path = t->args.path, *old;
+	struct record x;
+	struct look v;
+
+	if (record_read(&x, t, t->args.host, err) != 0 ||
+	    volume_look(&v, t, x.host, path, "raw", err) != 0)
+		return -1;
+	if (!v.present ||
+	    (old = copyrecord_value(&x.r.volumes, path)) == NULL ||
+	    strcmp(old, t->args.id) != 0)
+		return 0;
+	copyrecord_drop(&x.r.volumes, &t->mem,
+	    taskrun_text(t, "%s\t%s", path, old));
+	copyrecord_add(&x.r.volumes, &t->mem,
+	    taskrun_text(t, "%s\t%s", path, v.id));
+	return record_write(&x, err);
 }
 
 /* A copy on a host that is away would count as current again without it. */

@@ -203,6 +203,19 @@ snapshot(const struct simtask *t)
 	return 0;
 }
 
+/* Those of a backup or a clone would never be read. */
+static int
+snapshot_vm(const struct simtask *t)
+{
+	const struct path_pairs disks = t->args.snap.disks;
+
+	for (size_t i = 0; t->args.volume.is_new && i < disks.n; i++)
+		if (simstore_snapshot(t->w, t->host, disks.v[i].from,
+			disks.v[i].to) == NULL)
+			return missing(t, disks.v[i].from);
+	return 0;
+}
+
 static int
 roll_back(const struct simtask *t)
 {
@@ -547,6 +560,7 @@ static int (*const steps[TASKSTEPS])(const struct simtask *) = {
 	[TASKSTEP_REMOVE] = move,
 	[TASKSTEP_RESIZE] = resize,
 	[TASKSTEP_SNAPSHOT] = snapshot,
+	[TASKSTEP_SNAPSHOT_VM] = snapshot_vm,
 	[TASKSTEP_ROLLBACK] = roll_back,
 	[TASKSTEP_TEMPLATE_PUBLISH] = add_template,
 	[TASKSTEP_TEMPLATE_DELETE] = delete_template,

@@ -87,7 +87,7 @@ preview_words(char out[PREVIEW_WORDS], const struct step *s,
 		    "shut %s down, or kill it after %lld s", r->name,
 		    (long long)r->value);
 	else if (taskstep_of(r)->id == TASKSTEP_CLEAN &&
-	    STEP_HAS(r->body, snap.disks))
+	    STEP_HAS(r->body, snap.disks) && !STEP_HAS(r->body, volume.is_new))
 		snprintf(out, PREVIEW_WORDS, "remove the snapshots");
 	else
 		request_text(out, PREVIEW_WORDS, r);

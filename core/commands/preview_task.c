@@ -98,7 +98,8 @@ put_tool(struct buf *out, enum taskstep_id id, const struct stepargs *a)
 		buf_puts(out, d->remove);
 	else if (id == TASKSTEP_ROLLBACK)
 		buf_puts(out, d->rollback);
-	else if (id == TASKSTEP_CLEAN && a->snap.disks.n > 0)
+	else if (id == TASKSTEP_CLEAN && a->snap.disks.n > 0 &&
+	    !a->volume.is_new)
 		buf_puts(out, d->remove_snapshot);
 	else if (tasksteps[id].tool != NULL)
 		buf_puts(out, tasksteps[id].tool);

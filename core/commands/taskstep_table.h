@@ -97,6 +97,8 @@ STEP(COPY_CLAIM, record_step_claim, "copy_claim", "host about", .urgent = true,
 STEP(COPY_OUTDATE, record_step_outdate, "copy_outdate", "host about successor")
 STEP(COPY_UPDATE, record_step_update, "copy_update", "host about new_name",
     .urgent = true)
+STEP(COPY_VOLUME, record_step_volume, "copy_volume", "host about path",
+    .minor = true)
 STEP(COPY_RETIRE, record_step_retire, "copy_retire", "host about")
 STEP(COPY_SETTLE, recovery_step_arrival, "copy_settle", "host about")
 

@@ -4,6 +4,7 @@
 #include "core/base/quote.h"
 #include "core/commands/unfinished.h"
 #include "core/doctor/doctor.h"
+#include "core/model/backupstate.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/pools/marks.h"
@@ -93,6 +94,21 @@ check_replica(struct doctor *d, const struct volume *v)
 		    "the replica of a VM that no longer exists");
 }
 
+static void
+check_base(struct doctor *d, const struct volume *mark)
+{
+	char path[DISK_PATH_MAX];
+	const struct volume *disk = marks_disk_path(path, mark) ?
+	    pool_volume(d->m, mark->host, path) :
+	    NULL;
+	const struct vm *vm =
+	    disk != NULL ? vmdisk_user(d->m, disk, NULL) : NULL;
+
+	if (vm != NULL && backupstate_rule(d->m, vm).every_ms == 0)
+		report_on_host(d, mark, "volume delete", mark->path,
+		    "which grows until the next backup, and none is scheduled");
+}
+
 /* The disk may be there as a replica, or set aside. */
 static void
 check_mark(struct doctor *d, const struct volume *mark)
@@ -100,6 +116,8 @@ check_mark(struct doctor *d, const struct volume *mark)
 	const struct inventory *inv = inventory_of(d->m);
 	const char *disk = marks_disk_name(mark->name);
 
+	if (marks_is_kind(mark->name, MARKS_BACKUP))
+		check_base(d, mark);
 	for (const struct volume *v = inv->volumes;
 	     v < inv->volumes + inv->nvolumes; v++) {
 		const char *dots = strstr(v->name, "..");

@@ -220,10 +220,12 @@ put_snapshot_notice(const struct job_step *s, const struct model *m,
 {
 	const struct request *r = &s->plan.req;
 	enum taskstep_id id = taskstep_of(r)->id;
+	bool takes = id == TASKSTEP_SNAPSHOT ||
+	    (id == TASKSTEP_RENAME && STEP_HAS(r->body, volume.is_new));
 	char path[TASK_VALUE] = "";
 	const char *name;
 
-	if (id == TASKSTEP_SNAPSHOT)
+	if (takes)
 		STEP_NAME(path, r->body, to);
 	else if (id == TASKSTEP_ROLLBACK)
 		STEP_NAME(path, r->body, volume.snapshot);
@@ -233,9 +235,7 @@ put_snapshot_notice(const struct job_step *s, const struct model *m,
 		to->put(to->arg,
 		    &(struct notice){ NOTICE_SNAPSHOT,
 			model_host(m, r->host)->cluster, name + 1, "",
-			id == TASKSTEP_SNAPSHOT ?
-			    model_wall_ms(m) + NOTICE_LASTING_MS :
-			    0 });
+			takes ? model_wall_ms(m) + NOTICE_LASTING_MS : 0 });
 }
 
 void

@@ -18,6 +18,7 @@
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
 #include "core/pools/replicate.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
 #include "core/xen/xlcfg.h"
@@ -197,13 +198,18 @@ is_own_pool(const struct model *m, const struct pool *p)
 	return pool_access(p) == POOL_DIRECT && pool_count_hosts(m, p) == 1;
 }
 
-/* One of the same name, else of the same type, else the one with most space. */
+/* The one with its snapshots, else one of the same name, else of the same type,
+ * else the one with most space. */
 static const struct pool *
 choose_pool(const struct diskmove *h, const struct diskmove_disk *d)
 {
 	const struct inventory *inv = inventory_of(h->m);
 	const struct pool *best = NULL;
 
+	for (const struct volume *s = NULL;
+	     (s = snapaway_next(h->m, d->volume, s)) != NULL;)
+		if (s->host == h->to)
+			return pool_of_volume(h->m, s);
 	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
 	     p++) {
 		bool alike = p->kind == d->from->kind;
@@ -280,7 +286,8 @@ check_dependants(const struct diskmove *h, const struct volume *v,
 	if (other != NULL && def_of_vm(h->m, other, h->from) != NULL)
 		return err_set(err, ERR_REFUSED, "%s uses %s too", other->name,
 		    v->path);
-	if (snapshot != NULL)
+	if (snapshot != NULL &&
+	    !marks_suit(h->m, pool_of_volume(h->m, snapshot)))
 		return err_set(err, ERR_REFUSED,
 		    "the snapshot %s cannot go along; delete it first",
 		    snapshot->name);
@@ -379,8 +386,8 @@ diskmove_find(struct diskmove *h, struct err *err)
 	return 0;
 }
 
-void
-diskmove_text(char *out, size_t size, const struct diskmove *h)
+static void
+put_amount(char *out, size_t size, const struct diskmove *h)
 {
 	int64_t kb_s = limit_kb_s(h), seconds;
 	char data[UNITS_TEXT];
@@ -399,6 +406,21 @@ diskmove_text(char *out, size_t size, const struct diskmove *h)
 	    seconds < 100 ? seconds : (seconds + 30) / 60,
 	    seconds < 100 ? "s" : "min",
 	    kb_s == NETWORK_KB_S ? "1 Gbit/s" : "the bandwidth limit");
+}
+
+void
+diskmove_text(char *out, size_t size, const struct diskmove *h)
+{
+	bool leaves = false;
+
+	put_amount(out, size, h);
+	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
+		leaves |=
+		    dependants_next_snapshot(h->m, d->volume, NULL) != NULL;
+	if (leaves)
+		snprintf(out + strlen(out), size - strlen(out),
+		    " (its snapshots stay on %s)",
+		    model_host(h->m, h->from)->name);
 }
 
 /* --- The definition --- */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/pools/snapaway.h"
 #include "core/pools/volplan.h"
 
 bool
@@ -56,7 +57,7 @@ marks_check_path(const struct model *m, uint32_t host, const char *path,
 			return err_set(err, ERR_REFUSED,
 			    "the replica %s needs the name %s for a failover",
 			    v->path, path);
-	return 0;
+	return snapaway_check_path(m, host, path, own, err);
 }
 
 void

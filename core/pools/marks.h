@@ -44,7 +44,8 @@ int64_t marks_room_kb(const struct pool *p);
 void marks_drop(struct task *t, const struct volume *v, const struct model *m);
 
 /* For a new volume: -1 if a replica would get that path in a failover, unless
- * it has the label `own`, which may be NULL. */
+ * it has the label `own`, which may be NULL. It includes
+ * snapaway_check_path. */
 int marks_check_path(const struct model *m, uint32_t host, const char *path,
     const char *own, struct err *err);
 

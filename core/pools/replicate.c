@@ -16,6 +16,7 @@
 #include "core/pools/dependants.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 
 struct round {
@@ -443,7 +444,8 @@ check_name(const struct round *r, const struct diskmove_disk *d,
 			(marks_is_kind(v->name, MARKS_REPLICA) &&
 			    strcmp(marks_disk_name(v->name), name) == 0)))
 			return refuse_volume(r, v, err);
-	return 0;
+	return snapaway_check_path(r->m, r->h.to, d->path,
+	    replicate_label(r->m, r->h.vm, r->h.to), err);
 }
 
 /* A pool that does not zero its blocks allocates all of a new volume. */

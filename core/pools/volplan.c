@@ -307,6 +307,23 @@ volplan_rename(struct task *t, struct buf *listed, const struct volume *v,
 	return add_rename(t, listed, v, to, m, err);
 }
 
+int
+volplan_replace(struct task *t, const struct volume *v,
+    const struct volume *snapshot, const char *label, const struct model *m,
+    struct err *err)
+{
+	const struct new_volume clone = { .pool = pool_of_volume(m, snapshot),
+		.path = v->path,
+		.from = snapshot,
+		.clone = true };
+	char aside[DISK_PATH_MAX];
+
+	pool_aside_path(aside, v->path, "deleted", label);
+	if (add_rename(t, NULL, v, aside, m, err) != 0)
+		return -1;
+	return volplan_make(t, &clone, m, err);
+}
+
 /* Other hosts lose a shared volume while it changes. */
 struct buf *
 volplan_change(struct task *t, const struct volume *v, enum taskstep_id id,
@@ -372,4 +389,22 @@ volplan_snapshot(struct task *t, const struct volume *v, const char *to,
 		return -1;
 	add_naming(t, scratch, to, false);
 	return 0;
+}
+
+/* No VM has used it, so the way back leaves it to be removed. */
+int
+volplan_snapshot_live(struct task *t, const struct volume *v, const char *to,
+    const struct model *m, struct err *err)
+{
+	const struct pool *p = pool_of_volume(m, v);
+	char scratch[DISK_PATH_MAX];
+	struct task_step *s;
+
+	volplan_scratch(scratch, t, v->path);
+	STEP_PUT(&t->args, .snap.disks = ONE_ITEM(path_pair, v->path, scratch));
+	task_recovery(t, TASK_THEN_SETTLE);
+	s = task_step(t, TASK_SWITCH, TASKSTEP_RENAME, "name the snapshot %s",
+	    to);
+	STEP_PUT(&s->args, .path = scratch, .to = to, .volume.back = scratch);
+	return claim(t, p, pool_snapshot_kb(m, p, v), m, err);
 }

@@ -49,6 +49,14 @@ int volplan_resize(struct task *t, const struct volume *v, int64_t kb,
     const struct model *m, struct err *err);
 int volplan_snapshot(struct task *t, const struct volume *v, const char *to,
     const struct model *m, struct err *err);
+/* The same as a part of the task's step TASKSTEP_SNAPSHOT_VM. */
+int volplan_snapshot_live(struct task *t, const struct volume *v,
+    const char *to, const struct model *m, struct err *err);
+/* Sets it aside under that label, without its snapshots, and gives its name to
+ * a clone of that one. */
+int volplan_replace(struct task *t, const struct volume *v,
+    const struct volume *snapshot, const char *label, const struct model *m,
+    struct err *err);
 
 /* The name that the volume has until the task's phase TASK_SWITCH. */
 void volplan_scratch_name(char out[DISK_PATH_MAX], const struct task *t,

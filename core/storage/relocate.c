@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/model/pacemaker.h"
+#include "core/pools/dependants.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/trash.h"
 
@@ -21,6 +22,11 @@ add_disk(struct newvm *n, uint32_t from, const struct obs_disk *d,
 	if (vmdisk_user(m, v, n->moved) != NULL)
 		return err_set(err, ERR_REFUSED, "another VM uses %s too",
 		    v->path);
+	if (dependants_next_snapshot(m, v, NULL) != NULL)
+		newvm_tell(n,
+		    "The snapshots of %s are set aside with the old disk, "
+		    "and can then only be cloned.",
+		    v->name);
 	pool_route(&n->task, m, from, v->path);
 	newvm_disk_name(name, n, n->name, v->path, d->vdev);
 	copy.kb = v->kb;

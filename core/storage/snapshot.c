@@ -2,11 +2,19 @@
  * and those for a whole VM. */
 #include "core/storage/snapshot.h"
 
+#include <stdio.h>
+#include <string.h>
+
 #include "core/base/suggest.h"
+#include "core/pools/copies.h"
 #include "core/pools/dependants.h"
+#include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/templatecache.h"
+#include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
+#include "core/storage/trash.h"
 
 const struct volume *
 snapshot_find(const struct model *m, const struct volume *v, const char *label)
@@ -25,6 +33,19 @@ snapshot_refuse_label(const struct model *m, const struct volume *const *v,
 	struct arena labels = { NULL };
 	struct suggest near;
 
+	for (size_t i = 0; i < n; i++) {
+		const struct volume *s = snapaway_find(m, v[i], label);
+		const char *host =
+		    s != NULL ? model_host(m, s->host)->name : NULL;
+
+		if (s != NULL)
+			return err_set(err, ERR_REFUSED,
+			    "the snapshot '%s' stayed on %s. While the VM "
+			    "runs, take it back: xendeck migrate %s --to %s "
+			    "--with-disks",
+			    label, host, vmdisk_user(m, v[i], NULL)->name,
+			    host);
+	}
 	suggest_start(&near, label);
 	for (size_t i = 0; i < n; i++)
 		for (const struct volume *s = NULL;
@@ -39,9 +60,10 @@ snapshot_refuse_label(const struct model *m, const struct volume *const *v,
 
 int
 snapshot_take(struct task *t, const struct volume *v, const char *label,
-    const struct model *m, struct err *err)
+    bool together, const struct model *m, struct err *err)
 {
 	const struct pool *p = pool_of_volume(m, v);
+	const struct volume *away = snapaway_find(m, v, label);
 	char path[DISK_PATH_MAX];
 
 	if (pool_check_name(label, err) != 0)
@@ -49,13 +71,76 @@ snapshot_take(struct task *t, const struct volume *v, const char *label,
 	pool_aside_path(path, v->path, "snap", label);
 	if (pool_volume(m, v->host, path) != NULL)
 		return err_set(err, ERR_FAILED, "%s already exists", path);
+	if (away != NULL)
+		return err_set(err, ERR_FAILED, "%s already exists on %s",
+		    away->path, model_host(m, away->host)->name);
 	if (pool_access(p) == POOL_MIRRORED)
 		return err_set(err, ERR_REFUSED,
 		    "xendeck cannot snapshot a %s volume; back it up instead",
 		    p->kind->driver->title);
 	if (pool_permit(t, m, p, POOL_ALTERS, err) != 0)
 		return -1;
-	return volplan_snapshot(t, v, path, m, err);
+	return together ? volplan_snapshot_live(t, v, path, m, err) :
+			  volplan_snapshot(t, v, path, m, err);
+}
+
+static const struct volume *
+origin_of(const struct model *m, const struct volume *s)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (const struct dependency *d = inv->dependencies;
+	     d < inv->dependencies + inv->ndependencies; d++)
+		if (d->host == s->host && strcmp(d->path, s->path) == 0)
+			return pool_volume(m, d->host, d->base);
+	return NULL;
+}
+
+/* Whether a clone of the snapshot replaces the volume. After a move or such a
+ * rollback, the snapshot's origin is set aside or gone; ZFS then makes another
+ * snapshot its origin. Any other origin was renamed by hand, and the step
+ * TASKSTEP_ROLLBACK refuses that. */
+static bool
+goes_by_clone(const struct model *m, const struct volume *v,
+    const struct volume *s)
+{
+	const struct pool *p = pool_of_volume(m, s);
+	const struct volume *origin = origin_of(m, s);
+
+	if (!marks_suit(m, p))
+		return false;
+	if (origin == v)
+		return p->kind->rollback_orphans;
+	return origin == NULL || trash_holds(origin) ||
+	    dependants_is_snapshot(origin);
+}
+
+static const char *
+undone_label(char out[DISKMOVE_LABEL], const struct model *m,
+    const struct volume *v)
+{
+	const struct vm *vm = vmdisk_user(m, v, NULL);
+
+	diskmove_label(out, m, vm != NULL ? vm->name : v->name, "undone");
+	return out;
+}
+
+/* The marks stay: a thin pool lists the difference of any two volumes. */
+static int
+replace_by_clone(struct task *t, const struct volume *v,
+    const struct volume *snapshot, const struct model *m, struct err *err)
+{
+	const struct vm *vm = vmdisk_user(m, v, NULL);
+	char label[DISKMOVE_LABEL];
+
+	if (vm != NULL && copyindex_on(m, vm, v->host) != NULL) {
+		struct buf *args = volplan_change(t, v, TASKSTEP_COPY_VOLUME,
+		    "record the new");
+
+		copies_put_uuid(args, m, vm);
+	}
+	return volplan_replace(t, v, snapshot, undone_label(label, m, v), m,
+	    err);
 }
 
 int
@@ -68,6 +153,8 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 	    dependants_check_unused(m, snapshot, err) != 0 ||
 	    pool_permit(t, m, pool_of_volume(m, v), POOL_ALTERS, err) != 0)
 		return -1;
+	if (goes_by_clone(m, v, snapshot))
+		return replace_by_clone(t, v, snapshot, m, err);
 	marks_drop(t, v, m); /* ZFS rolls back only to its newest snapshot */
 	STEP_PUT(volplan_change(t, v, TASKSTEP_ROLLBACK, "roll back"),
 	    .volume.snapshot = snapshot->path);
@@ -75,13 +162,19 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 }
 
 const char *
-snapshot_rollback_cost(const struct pool *p)
+snapshot_rollback_cost(char out[SNAPSHOT_COST], const struct model *m,
+    const struct volume *v, const struct volume *snapshot)
 {
-	return p->kind->rollback_orphans ?
-	    "all changes since the snapshot are lost, the snapshot is used "
-	    "up, and the volume's other snapshots can then only be cloned." :
-	    "all changes since the snapshot are lost, and the snapshot is "
-	    "used up.";
+	char label[DISKMOVE_LABEL];
+
+	if (!goes_by_clone(m, v, snapshot))
+		return "all changes since the snapshot are lost, and the "
+		       "snapshot is used up.";
+	snprintf(out, SNAPSHOT_COST,
+	    "all changes since the snapshot are undone. The snapshots stay. "
+	    "The present content is kept until: xendeck purge %s",
+	    undone_label(label, m, v));
+	return out;
 }
 
 /* Snapshots of several disks are of one instant only during a pause. A VM that

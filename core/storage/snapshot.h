@@ -13,15 +13,19 @@ snapshot_find(const struct model *m, const struct volume *v, const char *label);
 int snapshot_refuse_label(const struct model *m, const struct volume *const *v,
     size_t n, const char *owner, const char *label, struct err *err);
 
-/* These add steps to a task on the volume's host. */
+/* These add steps to a task on the volume's host. With `together`, the
+ * caller ends with snapshot_add_live. */
 int snapshot_take(struct task *t, const struct volume *v, const char *label,
-    const struct model *m, struct err *err);
+    bool together, const struct model *m, struct err *err);
 /* The caller has checked that the volume's VM is stopped. */
 int snapshot_roll_back(struct task *t, const struct volume *v,
     const struct volume *snapshot, const struct model *m, struct err *err);
 
-/* What a rollback in that pool costs, as the end of a sentence. */
-const char *snapshot_rollback_cost(const struct pool *p);
+enum { SNAPSHOT_COST = 512 };
+/* What that rollback costs, as the end of a sentence, which may be in `out`. */
+const char *
+snapshot_rollback_cost(char out[SNAPSHOT_COST], const struct model *m,
+    const struct volume *v, const struct volume *snapshot);
 
 /* Adds the step that snapshots a running VM's disks at one instant, with the
  * hooks of its backup rule. The task's arguments name the VM as `vm`, and each

@@ -15,6 +15,7 @@
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
 
@@ -26,6 +27,24 @@ trash_holds(const struct volume *v)
 {
 	return fnmatch("deleted.*..*", v->name, 0) == 0 ||
 	    fnmatch("replaced.*..*", v->name, 0) == 0;
+}
+
+/* A later VM whose disk has the same name must not inherit them. */
+static int
+delete_away_snapshots(struct task *t, struct buf *listed,
+    const struct volume *v, const char *label, const struct model *m,
+    struct err *err)
+{
+	char aside[DISK_PATH_MAX];
+
+	for (const struct volume *s = NULL;
+	     (s = snapaway_next(m, v, s)) != NULL;) {
+		pool_aside_path(aside, s->path, "deleted", label);
+		if (dependants_check_unused(m, s, err) != 0 ||
+		    volplan_rename(t, listed, s, aside, m, err) != 0)
+			return -1;
+	}
+	return 0;
 }
 
 static int
@@ -44,7 +63,9 @@ delete_disk(struct task *t, struct buf *listed, const struct vm *vm,
 		return 0;
 	}
 	pool_aside_path(aside, v->path, "deleted", label);
-	if (pool_permit(t, m, pool_of_volume(m, v), POOL_ALTERS, err) != 0)
+	if (pool_permit(t, m, pool_of_volume(m, v), POOL_ALTERS, err) != 0 ||
+	    (STEP_HAS(t->args.p, deletes) &&
+		delete_away_snapshots(t, listed, v, label, m, err) != 0))
 		return -1;
 	return volplan_rename(t, listed, v, aside, m, err);
 }
@@ -383,7 +404,8 @@ trash_remove(struct task *t, struct buf *listed, const struct volume *v,
 	return rc;
 }
 
-/* Whether a move, a failover or a restore set it aside for that deleted VM. */
+/* Whether a move, a failover, a rollback or a restore set it aside for that
+ * deleted VM. */
 static bool
 is_remnant(const struct volume *v, const char *vm, const struct model *m)
 {
@@ -394,9 +416,12 @@ is_remnant(const struct volume *v, const char *vm, const struct model *m)
 
 	if (n == 0)
 		n = owner_in(label, "moved");
+	if (n == 0)
+		n = owner_in(label, "undone");
 	if (fnmatch("replaced.*", v->name, 0) != 0)
 		return n == strlen(vm) && strncmp(label, vm, n) == 0;
-	if (owner_in(vm, "lost") > 0 || owner_in(vm, "moved") > 0)
+	if (owner_in(vm, "lost") > 0 || owner_in(vm, "moved") > 0 ||
+	    owner_in(vm, "undone") > 0)
 		return false;
 	snprintf(path, sizeof path, "%.*s%s", (int)(v->name - v->path), v->path,
 	    name);

@@ -50,7 +50,8 @@ refused 1 'web9 has no backup; did you mean "web."' backup restore web9
 
 try 0 snapshot web2 now
 says err 'cannot migrate or fail over'
-says err 'seconds apart'
+says out 'snapshot the disks of web2'
+lacks out 'remove the snapshots'
 try 0 backup create web4 --cluster berlin
 try 1 backup create web4 --cluster lab
 exit $bad

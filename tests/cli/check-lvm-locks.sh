@@ -62,7 +62,8 @@ ln -s /bin/true "$bin/lvchange"
 printf '#!/bin/sh\nrm /dev/beta/snap.a..spare\n' | install /dev/fd/0 "$bin/lvconvert"
 truncate -s 4M /dev/beta/spare
 deck 0 down volume snapshot /dev/beta/spare a --yes
-deck 0 down volume rollback /dev/beta/spare a --yes
+"$build/xendeck" -c "$tmp/c.conf" task rollback host=beta path=/dev/beta/spare snapshot=/dev/beta/snap.a..spare >"$tmp/out"
+says out 'rolled /dev/beta/spare back'
 locks=$(ls /run/xendeck-locks)
 [[ $locks == *pool.beta* && $locks != *volume.* ]] || fail "wrong locks are left: $locks"
 exit $bad

@@ -65,4 +65,17 @@ round='the way back'
 configure "$pools"
 replicate beta alpha '[0-9]+K'
 fail_over beta alpha 'deleted.db-lost..root '
+
+round='a snapshot waits for its VM'
+configure "$pools"
+deck 0 c replicate db --to beta --pool beta
+deck 0 c purge --all --yes
+deck 0 c replica delete db --yes
+deck 0 c snapshot db one --yes
+cp /dev/zvol/alpha/root "$tmp/one"
+deck 0 c move db --to beta --with-disks --yes
+scribble /dev/zvol/beta/root 0 1
+deck 0 c move db --to alpha --with-disks --yes
+deck 0 c snapshot rollback db one --stop --yes
+same /dev/zvol/alpha/root "$tmp/one"
 exit $bad

@@ -70,11 +70,15 @@ def rename(truth, vm, result):
     require(names == {vm.name} or not vm.home.up, f"after the rename, {vm.home.name} defines it as {names}")
 
 
+def snapshot_contents(truth, label):
+    return [world.records(volume) for volume in truth.world.volumes() if volume.name.startswith(f"snap.{label}..")]
+
+
 def snapshot(truth, vm, result):
     label = result.args[2]
     if not result.ok or vm.rivals or vm.unsure:
         return
-    taken = [world.records(volume) for volume in truth.world.volumes() if volume.name.startswith(f"snap.{label}..")]
+    taken = snapshot_contents(truth, label)
     require(vm.content["xvda"] in taken, f"the snapshot {label} is not of the current disks of {vm.name}")
     vm.snapshots[label] = vm.content
 
@@ -91,7 +95,11 @@ def rollback(truth, vm, result):
     past = vm.snapshots.get(result.args[2], {})
     content = {vdev: past.get(vdev, records) for vdev, records in vm.content.items()}
     if result.ok:
-        vm.snapshots.pop(result.args[2], None)
+        label = result.args[2]
+        if "used up" in result.output:
+            vm.snapshots.pop(label, None)
+        elif past:
+            require(past["xvda"] in snapshot_contents(truth, label), f"the rollback has not kept the snapshot {label}")
         # A disk that was replaced since has no such snapshot, and the preview names it.
         found = truth.disks_on(vm, vm.home) or {}
         for vdev in content:

@@ -56,7 +56,8 @@ extern const struct verb verb_settings, verb_config_cluster, verb_config_host,
 extern const struct verb verb_protect, verb_protect_all, verb_protection,
     verb_unprotect;
 extern const struct verb verb_delete, verb_undelete, verb_purge;
-extern const struct verb verb_snapshot, verb_rollback, verb_snapshot_delete;
+extern const struct verb verb_snapshot, verb_snapshot_list, verb_rollback,
+    verb_snapshot_delete;
 extern const struct verb verb_task, verb_volume_repair;
 extern const struct verb verb_template_add, verb_template_list,
     verb_template_delete;

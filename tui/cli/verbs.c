@@ -92,7 +92,7 @@ const struct verb *const verbs[] = {
 	&verb_pacemaker_unmanage, &verb_pacemaker_manage,
 	&verb_health, &verb_relocate,
 	&verb_create, &verb_clone, &verb_import, &verb_convert,
-	&verb_snapshot, &verb_rollback, &verb_snapshot_delete,
+	&verb_snapshot, &verb_snapshot_list, &verb_rollback, &verb_snapshot_delete,
 	&verb_delete, &verb_undelete, &verb_purge,
 	&verb_template_add, &verb_template_list, &verb_template_delete,
 	&verb_iso_add, &verb_iso_list, &verb_iso_copy, &verb_iso_delete,

@@ -3,6 +3,7 @@
 
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
@@ -118,6 +119,7 @@ plan_snapshot(struct verb_result *out, const struct verb_call *call,
 {
 	struct disks d;
 	struct task t;
+	bool together;
 	int rc = 0;
 
 	if (read_call(&d, call, m, err) != 0)
@@ -127,15 +129,21 @@ plan_snapshot(struct verb_result *out, const struct verb_call *call,
 		    "Until you delete the snapshot, %s runs only on %s: it "
 		    "cannot migrate or fail over.",
 		    d.vm->name, model_host(m, d.host)->name);
-	if (d.n > 1 && d.vm->ncopies > 0 && d.vm->state != VM_PAUSED)
-		verb_warn(out,
-		    "Its %zu disks are snapshotted seconds apart. If their "
-		    "data must match, pause or stop %s first.",
-		    d.n, d.vm->name);
+	together = d.n > 1 && d.vm->ncopies > 0;
+	if (together)
+		verb_preview(out,
+		    "%s may pause briefly, so that its disks are from one "
+		    "instant.",
+		    d.vm->name);
 	begin(&t, out, &d, m);
 	for (size_t i = 0; rc == 0 && i < d.n; i++) {
-		rc = snapshot_take(&t, d.v[i], call->args.v[1], m, err);
+		rc = snapshot_take(&t, d.v[i], call->args.v[1], together, m,
+		    err);
 		verb_preview(out, "Snapshot %s", d.v[i]->name);
+	}
+	if (together) {
+		STEP_PUT(&t.args, .vm = d.vm->name, .volume.is_new = true);
+		snapshot_add_live(&t, d.vm);
 	}
 	task_add(&out->plan, &t, "snapshot %s as %s", d.vm->name,
 	    call->args.v[1]);
@@ -152,6 +160,7 @@ roll_back(struct verb_result *out, struct task *t, const struct disks *d,
 		const struct volume *v = d->v[i];
 		const struct volume *s = snapshot_find(m, v, label);
 		const struct vm *other = vmdisk_user(m, v, d->vm);
+		char cost[SNAPSHOT_COST];
 
 		if (s == NULL) {
 			verb_warn(out,
@@ -165,7 +174,7 @@ roll_back(struct verb_result *out, struct task *t, const struct disks *d,
 		if (snapshot_roll_back(t, v, s, m, err) != 0)
 			return -1;
 		verb_warn(out, "%s: %s", v->name,
-		    snapshot_rollback_cost(pool_of_volume(m, v)));
+		    snapshot_rollback_cost(cost, m, v, s));
 	}
 	return 0;
 }
@@ -203,14 +212,15 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	struct task t;
 	int rc = 0;
 
-	if (read_call(&d, call, m, err) != 0 ||
-	    check_label(&d, call->args.v[1], m, err) != 0)
+	if (read_call(&d, call, m, err) != 0)
 		return -1;
 	task_init(&t, &out->plan, model_conf(m), d.host);
 	for (size_t i = 0; rc == 0 && i < d.n; i++) {
 		const struct volume *s =
 		    snapshot_find(m, d.v[i], call->args.v[1]);
 
+		if (s == NULL)
+			s = snapaway_find(m, d.v[i], call->args.v[1]);
 		if (s != NULL &&
 		    (dependants_check_unused(m, s, err) != 0 ||
 			pool_permit(&t, m, pool_of_volume(m, d.v[i]),
@@ -218,6 +228,8 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 			trash_remove(&t, &listed, s, m, err) != 0))
 			rc = -1;
 	}
+	if (rc == 0 && t.n == 0)
+		rc = check_label(&d, call->args.v[1], m, err);
 	verb_warn(out, "This destroys permanently:%s",
 	    listed.len > 0 ? listed.p : "");
 	snprintf(out->word, sizeof out->word, "%s", call->args.v[1]);
@@ -253,6 +265,11 @@ offer_labels(struct field_offer *out, const struct verb_call *call,
 			field_choice(out, label, "%zu of %zu disks",
 			    count_snapshots(&d, label, m), d.n);
 		}
+	for (size_t i = 0; i < d.n; i++)
+		for (const struct volume *s = NULL;
+		     (s = snapaway_next(m, d.v[i], s)) != NULL;)
+			field_choice(out, pool_aside_label(label, s),
+			    "stayed on %s", model_host(m, s->host)->name);
 	if (out->n == 1)
 		field_initial(out, "%s", out->choices[0].value);
 }
@@ -285,7 +302,11 @@ const struct verb verb_snapshot = {
 	.args = "VM LABEL",
 	.help = "take a snapshot of all disks of a VM",
 	.details = "The VM may be running. Its memory and its definition are "
-		   "not saved.",
+		   "not saved. On thin LVM and ZFS, the snapshot stays on "
+		   "its host when the VM moves, and is usable when the VM is "
+		   "back. On thick LVM and for local files, it keeps the VM "
+		   "on its host. The files of a running VM need reflinks. "
+		   "DRBD has no snapshots.",
 	.examples = "snapshot web4 before-upgrade",
 	.plan = plan_snapshot,
 	.changes_vm = true,
@@ -303,6 +324,10 @@ const struct verb verb_rollback = {
 	.args = "VM LABEL",
 	.options = OPTIONS(OPTION_STOP),
 	.help = "return a VM's disks to a snapshot",
+	.details = "On thin LVM, all snapshots stay, and the present disks "
+		   "are set aside until you purge them. On thick LVM, iSCSI, "
+		   "files and ZFS, the snapshot is used up. ZFS returns only "
+		   "to its newest one.",
 	.examples = "snapshot rollback test-mail before-upgrade",
 	.plan = plan_rollback,
 	.changes_vm = true,

@@ -255,7 +255,8 @@ plan_snapshot(struct verb_result *out, const struct verb_call *call,
 		    "While the snapshot exists, only %s can use the volume.",
 		    model_host(m, t.pool->host)->name);
 	begin_task(&task, out, &t);
-	return finish(snapshot_take(&task, t.volume, call->args.v[1], m, err),
+	return finish(snapshot_take(&task, t.volume, call->args.v[1], false, m,
+			  err),
 	    &task, out, "snapshot", t.volume->path);
 }
 
@@ -279,6 +280,7 @@ static int
 plan_rollback(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
+	char cost[SNAPSHOT_COST];
 	const struct volume *snapshot;
 	const struct vm *vm;
 	struct target t;
@@ -294,7 +296,7 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 		    call->args.v[1], err);
 	if (check_stopped(&t, err) != 0)
 		return -1;
-	insist(out, &t, snapshot_rollback_cost(t.pool));
+	insist(out, &t, snapshot_rollback_cost(cost, m, t.volume, snapshot));
 	vm = vmdisk_user(m, t.volume, NULL);
 	if (vm != NULL && copies_keep_content(m, vm) != NULL)
 		verb_warn(out, "%s", copies_keep_content(m, vm));

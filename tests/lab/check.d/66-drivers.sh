@@ -55,9 +55,8 @@ check "a round waits for another reader of the metadata" round
 check "whose snapshot was still there" says 'thin-pool [0-9]+ [0-9/]+ [0-9/]+ [0-9]+ ' on alpha cat /tmp/seen
 
 on alpha 'lvcreate -qq -V 4M -T vgl/pool -n back; lvcreate -qq -s -kn -n snap.a..back vgl/back'
-identity=$(on alpha lvs --noheadings -o lv_uuid vgl/back)
-check "a thin volume is rolled back" ends 0 'rolled' xd volume rollback /dev/vgl/back a --yes
-check "and keeps its identity" says "$identity" on alpha lvs --noheadings -o lv_uuid vgl/back
+check "a thin volume is rolled back" ends 0 'purge back-undone' xd volume rollback /dev/vgl/back a --yes
+check "and keeps its snapshot" says 'snap.a..back' on alpha lvs --noheadings -o origin vgl/back
 
 on alpha 'modprobe dm-cache-smq; lvcreate -qq -y -L 16M -n cached vgl; lvcreate -qq -y -L 16M -n fast vgl
     lvconvert -qq -y --type cache --cachepool fast vgl/cached'

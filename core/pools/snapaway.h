@@ -1,0 +1,25 @@
+#ifndef CORE_SNAPAWAY_H
+#define CORE_SNAPAWAY_H
+
+#include "core/pools/pool.h"
+
+/* Snapshots that stayed on their host when their disk moved to another. */
+
+/* The disk of that snapshot: the volume beside it, else the one that has moved
+ * away. NULL if that is unknown. */
+const struct volume *
+snapaway_disk(const struct model *m, const struct volume *snapshot);
+/* The snapshots that the disk has left behind: the first for NULL, else the one
+ * after that; NULL after the last. */
+const struct volume *snapaway_next(const struct model *m,
+    const struct volume *disk, const struct volume *after);
+/* The one of those with that label; or NULL. */
+const struct volume *snapaway_find(const struct model *m,
+    const struct volume *disk, const char *label);
+
+/* For a new volume: -1 if it would inherit the snapshots of a VM that is away,
+ * unless `own` is the replicate_label of that VM. `own` may be NULL. */
+int snapaway_check_path(const struct model *m, uint32_t host, const char *path,
+    const char *own, struct err *err);
+
+#endif
