@@ -37,16 +37,16 @@ hostneeds_def(const struct model *m, const struct vm *vm, uint32_t host)
 
 /* Only an HVM guest can have an empty drive. */
 void
-hostneeds_eject_cd(struct buf *patch, const struct def *d,
-    const struct need *cd)
+hostneeds_leave_out(struct buf *patch, const struct def *d,
+    const struct need *n)
 {
 	char spec[DISK_PATH_MAX];
 
-	snprintf(spec, sizeof spec, "vdev=%s,devtype=cdrom", cd->key);
-	if (d->type == VM_TYPE_HVM)
+	snprintf(spec, sizeof spec, "vdev=%s,devtype=cdrom", n->key);
+	if (n->kind == NEED_CD && d->type == VM_TYPE_HVM)
 		xlpatch_put(patch, "disk", spec);
 	else
-		xlpatch_drop(patch, "disk", cd->key);
+		xlpatch_drop(patch, "disk", n->key);
 }
 
 const char *
@@ -63,7 +63,7 @@ hostneeds_eject(struct buf *patch, const struct model *m, const struct vm *vm,
 			continue;
 		path = n->path;
 		if (patch != NULL)
-			hostneeds_eject_cd(patch, d, n);
+			hostneeds_leave_out(patch, d, n);
 	}
 	return path;
 }

@@ -21,8 +21,8 @@ hostneeds_def(const struct model *m, const struct vm *vm, uint32_t host);
  * it gets the change that removes all of them. */
 const char *hostneeds_eject(struct buf *patch, const struct model *m,
     const struct vm *vm, uint32_t host);
-/* That change for one CD of the definition. */
-void hostneeds_eject_cd(struct buf *patch, const struct def *d,
-    const struct need *cd);
+/* That change for one CD or read-only disk of the definition. */
+void hostneeds_leave_out(struct buf *patch, const struct def *d,
+    const struct need *n);
 
 #endif

@@ -66,27 +66,27 @@ report(struct buf *told, const struct revive *how, const struct def *d,
 
 /* A host reports only on the files that its own definitions name. */
 static int
-fit_cds(struct buf *text, struct buf *told, const struct revive *how,
+fit_disks(struct buf *text, struct buf *told, const struct revive *how,
     const struct def *d, uint32_t host, const struct model *m, struct err *err)
 {
 	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	for (size_t i = 0; i < d->nneeds; i++) {
-		const struct need *cd = &d->needs[i];
+		const struct need *n = &d->needs[i];
 
-		if (cd->kind != NEED_CD || hostneeds_has(m, host, cd->path))
+		if (!needs_is_disk(n) || hostneeds_has(m, host, n->path))
 			continue;
 		buf_puts(told, told->len > 0 ? "\n" : "");
 		if (how->without_missing ||
-		    hostneeds_lacks(m, host, cd->path)) {
-			hostneeds_eject_cd(&patch, d, cd);
-			buf_printf(told, "%s loses its CD %s.", d->name,
-			    cd->path);
+		    (n->kind == NEED_CD && hostneeds_lacks(m, host, n->path))) {
+			hostneeds_leave_out(&patch, d, n);
+			buf_printf(told, "%s loses its %s %s.", d->name,
+			    needs_noun(n), n->path);
 		} else {
 			buf_printf(told,
-			    "If %s lacks the CD %s, add --without-missing.",
-			    model_host(m, host)->name, cd->path);
+			    "If %s lacks the %s %s, add --without-missing.",
+			    model_host(m, host)->name, needs_noun(n), n->path);
 		}
 	}
 	rc = patch.len > 0 ? xlpatch_apply(text, patch.p, err) : 0;
@@ -104,7 +104,7 @@ revive_fit(struct buf *text, struct buf *told, const struct revive *how,
 	int rc;
 
 	def_read(&d, &a, arena_strdup(&a, text->p), text->len);
-	rc = fit_cds(text, told, how, &d, host, m, err);
+	rc = fit_disks(text, told, how, &d, host, m, err);
 	for (size_t i = d.nnics; rc == 0 && i-- > 0;) {
 		if (check_nic(&d.nics[i], host, m, &why) == 0)
 			continue;

@@ -96,8 +96,11 @@ lacks beta/etc/web.cfg extra
 # All is lost but the store.
 rm -rf /dev/{alpha,beta}/* "$tmp"/{alpha,beta}/{etc,doms,own,copies}/*
 lose_journal
-echo data >"$tmp/alpha/own/extra"
-deck 0 c backup restore --all --start --yes
+deck 0 c backup restore --all --start --dry-run
+cat "$tmp"/{out,err} >"$tmp/told"
+says told 'lacks the read-only disk.*--without-missing'
+deck 0 c backup restore --all --start --without-missing --yes
+lacks alpha/etc/db.cfg extra
 boots_its_kernel alpha db
 
 deck 0 c backup verify db
