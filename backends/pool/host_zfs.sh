@@ -1,13 +1,12 @@
 # shellcheck shell=sh disable=SC2154
 # The driver for ZFS volumes. A snapshot comes with a clone, so that it has a
-# device like any other volume. Only the marks of a replica are bare snapshots, as no
-# routine round reads them. They get their clones when they are read, or it is renamed.
+# device like any other volume.
 
 dataset() { echo "${1#/dev/zvol/}"; }
 zfs_origin() { zfs get -Ho value origin "$(dataset "$1")"; }
 zfs_grow() { zfs set "volsize=$2K" "$(dataset "$1")"; }
 zfs_shrink() { zfs_grow "$@"; }
-zfs_rename() { zfs_expose_all "$1" && zfs rename "$(dataset "$1")" "$(dataset "$2")" && await_device "$2"; }
+zfs_rename() { zfs rename "$(dataset "$1")" "$(dataset "$2")" && await_device "$2"; }
 zfs_rollback() { zfs rollback "$(zfs_origin "$2")" && zfs_remove "$2"; }
 zfs_snapshot() { zfs_cow "$1" "$2"; }
 
@@ -16,46 +15,12 @@ zfs_create() { # PATH KIB BLOCK-SIZE
 	zfs create -s ${block:+-b "$block"} -V "$2K" "$(dataset "$1")" && await_device "$1"
 }
 
-is_replica() { case ${1##*/} in replica.*..*) ;; *) return 1 ;; esac }
-
-# FUNCTION PATH: calls it for each volume beside that one, and for each bare mark of that
-# disk's replica, with the fields in the variables zv_*. zfs fails alike for a missing
-# volume and for a pool that is not imported, so this lists them all.
-each_zvol() {
-	zv_function=$1 zv_folder=${2%/*} sought=${2##*/}
-	set -- "${zv_folder#/dev/zvol/}"
-	for link in "$zv_folder"/replica.*.."${sought#*..}" "$zv_folder"/replica.*.."$sought"; do
-		[ ! -e "$link" ] || [ "${link#/dev/zvol/}" = "${2:-}" ] || set -- "$@" "${link#/dev/zvol/}"
-	done
-	if ! rows=$(zfs_rows "$@" 2>/dev/null); then # udev removes a link after its volume
-		rows=$(zfs_rows "$1") || exit 1
-		case $rows in *"$newline${2:-}$tab"*) die "cannot list the snapshots of $2" ;; esac
-	fi
-	each_row take_zvol "$tab" "$rows"
-}
-
-zfs_rows() { zfs list -Hp -d 1 -t filesystem,volume,snapshot -o name,volsize,guid,origin,defer_destroy "$@"; }
-
-take_zvol() {
-	zv_name=${1##*[/@]} zv_bytes=$2 zv_id=$3 zv_origin=$4 zv_bare=
-	case $1:$5 in
-	*/replica.*@xdrep.*:off)
-		case $rows in *"/$zv_name$tab"*) return 0 ;; esac # its clone stands for it
-		zv_origin=$1 zv_bare=$1
-		;;
-	*@* | "${zv_folder#/dev/zvol/}":*) return 0 ;;
-	esac
-	"$zv_function"
-}
-
-find_zvol() { [ "$zv_name" != "$sought" ] || found=yes bytes=$zv_bytes id=$zv_id origin=$zv_origin bare=$zv_bare; }
-zfs_find() { found=no bare= && each_zvol find_zvol "$1"; }
-
+# zfs fails alike for a missing volume and for a pool that is not imported.
 zfs_look() {
-	zfs_find "$1"
-	[ $found = yes ] || { echo absent && return; }
-	case $origin in *@*) origin=/dev/zvol/${origin%@*} ;; *) origin= ;; esac
-	present "$bytes" "$id" "$origin" ok ''
+	rows=$(zfs list -Hp -d 1 -o name,volsize,guid,origin "$(dataset "${1%/*}")") || exit 1
+	printf '%s\n' "$rows" | name=$(dataset "$1") awk -F '\t' '
+	    $1 == ENVIRON["name"] { found = 1; printf "present\t%s\t%s\t%s\tok\t\n", $2, $3, sub(/@.*/, "", $4) ? "/dev/zvol/" $4 : "" }
+	    END { if (!found) print "absent" }'
 }
 
 await_device() {
@@ -66,20 +31,7 @@ await_device() {
 	done
 }
 
-# PATH: these give a device to that mark if it is bare, or to each mark of that replica.
-zfs_expose() ( ! is_mark "$1" || [ -e "$1" ] || each_zvol expose_sought "$1" )
-zfs_expose_all() ( ! is_replica "$1" || each_zvol expose_zvol "$1" )
-expose_sought() { [ "$zv_name" != "$sought" ] || expose_zvol; }
-
-# Unlike zfs_clone, it keeps the snapshot after a failure: that is the last complete round.
-expose_zvol() {
-	[ -n "$zv_bare" ] || return 0
-	zfs clone -o volmode=dev "$zv_bare" "${zv_folder#/dev/zvol/}/$zv_name" || exit 1
-	await_device "$zv_folder/$zv_name"
-	zfs destroy -d "$zv_bare" || exit 1
-}
-
-zfs_cow() { zfs_expose "$1" && zfs_snapshot_together "$1" "$2"; }
+zfs_cow() { zfs_snapshot_together "$1" "$2"; }
 
 zfs_is_one_pool() { # PATH...
 	zpool=${1#/dev/zvol/}
@@ -119,10 +71,6 @@ zfs_release_holds() {
 
 # The newest clone inherits the snapshots that all clones depend on.
 zfs_remove() {
-	if is_mark "$1" && [ ! -e "$1" ] && zfs_find "$1" && [ -n "$bare" ]; then
-		zfs destroy -d "$bare"
-		return
-	fi
 	clones=$(zfs list -H -t snapshot -S createtxg -o clones "$(dataset "$1")") || exit 1
 	heir=$(printf '%s\n' "$clones" | grep -m 1 /) || heir=
 	[ -z "$heir" ] || zfs promote "${heir%%,*}"
@@ -138,15 +86,8 @@ zfs_remove() {
 # PATH: as lvm_remove_mark. ZFS itself refuses a mark that is open, held or cloned, and
 # then there is no answer.
 zfs_remove_mark() {
-	if [ -e "$1" ]; then
-		zfs destroy -r "${1#/dev/zvol/}" 2>/dev/null || return 0
-		[ -e "$1" ] || { echo absent && return; }
-	else
-		name=${1##*/}
-		set -- "$1" "${1%/*}"/replica.*.."${name#*..}"
-		[ -e "$2" ] && zfs destroy "${2#/dev/zvol/}@$name" 2>/dev/null || return 0
-	fi
-	zfs_look "$1"
+	[ -e "$1" ] && zfs destroy -r "${1#/dev/zvol/}" 2>/dev/null || return 0
+	if [ -e "$1" ]; then zfs_look "$1"; else echo absent; fi
 }
 
 # A pool that this host lacks is left out. A snapshot of a volume with a reservation
@@ -165,12 +106,12 @@ zfs_list() {
 	        if (sub(/@.*/, "", $8)) printf "depends\t/dev/zvol/%s\t/dev/zvol/%s\tclone\n", $1, $8 }'
 }
 
-zfs_track() {
-	if is_replica "$1" && is_mark "$2"; then zfs snapshot "${1#/dev/zvol/}@${2##*/}"; else zfs_cow "$1" "$2"; fi
-}
+zfs_track() { zfs_cow "$1" "$2"; }
 
-name_zvol() { case $zv_name:$zv_bytes in *' '* | *:-) ;; *) printf '%s %s ' "$zv_name" "$zv_bytes" ;; esac }
-zfs_names() { each_zvol name_zvol "$1"; }
+zfs_names() {
+	rows=$(zfs list -Hp -d 1 -t volume -o name,volsize "$(dataset "${1%/*}")") || exit 1
+	printf '%s\n' "$rows" | awk -F '\t' 'NF && $1 !~ / [^\/]*$/ { sub(/.*\//, "", $1); printf "%s %s ", $1, $2 }'
+}
 
 # COPY MARK. The property leaves out pending writes, hence the sync. It counts
 # metadata, so a discard shows too. It is "-" if the copy has no such snapshot.
@@ -184,7 +125,6 @@ zfs_is_unchanged() {
 # send can corrupt its snapshots (OpenZFS issue 12014). For any other, -w would
 # turn some WRITE records into WRITE_EMBEDDED.
 zfs_changes() (
-	zfs_expose "$1" && zfs_expose "$2" || exit 1
 	need zstream zfsutils-linux
 	begin_changes "$1"
 	base=

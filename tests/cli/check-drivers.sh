@@ -257,7 +257,7 @@ zfs_hold() {
 	ok remove_alone "$mark" && answers absent
 }
 
-zfs_bare() {
+zfs_unchanged() {
 	local copy=${prefix}replica.db..two mark=${prefix}xdrep.4.a..two
 	create "$copy"
 	ok track "$copy" "$mark" 20 && answers marked
@@ -270,9 +270,6 @@ zfs_bare() {
 	keep "$copy"
 	scribble "$copy" 1
 	ok unchanged "$copy" "$mark" && answers -
-	printf '#!/bin/sh\n[ "$1" != clone ] && exec %s "$@"\n' "$tmp/bin/zfs" | install /dev/fd/0 "$tmp/broken/zfs"
-	! PATH=$tmp/broken:$PATH run rename "$copy" "$other" || fail 'renamed without the clone of its mark'
-	rm "$tmp/broken/zfs"
 	ok cow "$mark" "$other" # as a restore test does
 	is_kept "$other"
 	for volume in "$other" "$mark" "$copy"; do ok remove_alone "$volume" && answers absent; done
@@ -365,6 +362,6 @@ contract thick /dev/vg/          raw   -    lvm:vg             lvs
 contract thin  /dev/vg/          raw   pool thin:vg/pool       lvs     marks pauses
 contract dir   /run/images/      raw   -    dir:/run/images    stat
 contract qcow2 /run/images/      qcow2 -    qcow2:/run/images  stat
-contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold zfs_bare zfs_foreign zfs_beside_lvm
+contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold zfs_unchanged zfs_foreign zfs_beside_lvm
 contract drbd  /dev/drbd/by-res/ raw   -    drbd:vg            drbdadm drbd_pair
 contract iscsi /dev/vg/xdlun.    raw   -    iscsi:192.0.2.9/vg lvs     iscsi_target

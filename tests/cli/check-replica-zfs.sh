@@ -37,7 +37,7 @@ pools='pools = ( { type = "zfs"; location = "alpha"; }, { type = "zfs"; location
 configure "$pools"
 replicate alpha beta 64K
 replicate alpha beta 64K
-[ "$(calls alpha); $(calls beta)" = 'list snapshot clone destroy get get get send destroy; list sync get snapshot list destroy list' ] ||
+[ "$(calls alpha); $(calls beta)" = 'list snapshot clone destroy get get get send destroy; list sync get snapshot clone destroy destroy' ] ||
     fail "$(calls alpha); $(calls beta)"
 lacks alpha/zfs.calls 'send -w'
 
@@ -47,12 +47,8 @@ replicate alpha beta 64K
 says alpha/zfs.calls 'send -w -i'
 lacks alpha/zfs.calls 'send (-i|alpha)'
 
-round='the mark has a clone'
-snapshot=$(zfs_on beta list -H -t snapshot -o name beta/replica.db..root)
-zfs_on beta clone "$snapshot" "beta/${snapshot#*@}"
-zfs_on beta destroy -d "$snapshot"
-replicate alpha beta 64K
-has_volumes zvol/beta replica.db..root
+round='the mark has a clone, which earlier releases need'
+has_volumes zvol/beta 'replica.db..root xdrep.TIME.alpha..root'
 [ "$(zfs_on beta list -H -t snapshot -o name beta/replica.db..root | wc -l)" = 1 ] || fail 'an old mark is left'
 
 round='the replica was written to'
