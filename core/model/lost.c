@@ -74,6 +74,19 @@ lost_find(const struct model *m, uint32_t cluster, const char *name)
 	return NULL;
 }
 
+bool
+lost_was_deleted(const struct model *m, uint32_t cluster, const char *name,
+    int64_t since_ms)
+{
+	const struct notice *n = notice_find(m, NOTICE_DELETED, cluster, name);
+	const struct notice *renamed =
+	    notice_find(m, NOTICE_RENAMED, cluster, name);
+
+	return n != NULL && notice_at_ms(n) >= since_ms &&
+	    (renamed == NULL || notice_at_ms(renamed) < notice_at_ms(n)) &&
+	    notice_find(m, NOTICE_STARTED, cluster, name) == NULL;
+}
+
 /* --- The ways back --- */
 
 const struct hostcopy *

@@ -23,6 +23,11 @@ bool lost_is_stand_in(const struct vm *vm);
 /* Each lost VM in turn, from *at == 0; NULL after the last. */
 const struct vm *lost_next(const struct model *m, size_t *at);
 
+/* Whether the journal has a deletion of that name after that time, and no sign
+ * of a later VM that had the name. */
+bool lost_was_deleted(const struct model *m, uint32_t cluster, const char *name,
+    int64_t since_ms);
+
 /* Its newest complete replica on a reachable host; or NULL. */
 const struct hostcopy *lost_replica(const struct model *m, const struct vm *vm);
 bool lost_has_way_back(const struct model *m, const struct vm *vm);

@@ -150,14 +150,13 @@ keep_backed_up(struct model *m, const struct notice *n)
 {
 	const char *slash = strchr(n->name, '/');
 	const char *name = slash != NULL ? slash + 1 : n->name;
-	const struct notice *deleted, *ran;
+	const struct notice *ran;
 
 	for (uint32_t i = 0; i < m->conf->nclusters; i++)
 		if (vmindex_by_name(&m->vms, i, name) != NULL)
 			return;
-	deleted = notice_find(m, NOTICE_DELETED, n->cluster, name);
 	if (strstr(name, "..") != NULL || !has_store(m, n, name) ||
-	    (deleted != NULL && notice_at_ms(deleted) >= notice_at_ms(n)))
+	    lost_was_deleted(m, n->cluster, name, notice_at_ms(n)))
 		return;
 	ran = notice_find(m, NOTICE_RAN, n->cluster, name);
 	keep(m, n->cluster, name, &(struct uuid){ { 0 } },

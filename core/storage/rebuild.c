@@ -101,13 +101,9 @@ is_excluded(const struct rebuild *r, const char *name)
 static bool
 was_deleted(const struct manifest *x, const struct model *m)
 {
-	const struct notice *n =
-	    notice_find(m, NOTICE_DELETED, x->cluster, x->vm);
-
-	if (lost_find(m, x->cluster, x->vm) != NULL)
-		return x->deleted;
 	return x->deleted ||
-	    (n != NULL && notice_at_ms(n) > backup_id_ms(x->id));
+	    (lost_find(m, x->cluster, x->vm) == NULL &&
+		lost_was_deleted(m, x->cluster, x->vm, backup_id_ms(x->id)));
 }
 
 /* Why it is not to be restored; or NULL. */

@@ -131,8 +131,17 @@ says err 'has failed its restore test'
 deck 0 c delete db --yes
 deck 0 c alarms
 
+again 'a deletion that was taken back'
+rm "$tmp"/{alpha,beta}/fail.create
+stop_all alpha
+deck 0 c delete db --yes
+deck 0 c undelete db
+deck 0 c start db
+reinstall
+deck 0 c backup restore --all --dry-run
+says err 'Restore db'
+
 again 'a CD and a network of the old host'
-rm -f "$tmp"/{alpha,beta}/fail.create
 deck 0 c config network public --type routed --subnet 198.51.100.8/29 --gateway 192.0.2.2 --only-on alpha
 sed -i "/^disk/s# \]#, '$tmp/gone.iso,raw,xvdc,ro,devtype=cdrom' ]#" "$tmp/alpha/etc/db.cfg"
 echo "vif = [ 'script=vif-route,ip=198.51.100.9' ]" >>"$tmp/alpha/etc/db.cfg"
