@@ -159,6 +159,7 @@ struct replica_args {
 	    *record; /* the source's name, then a promotion's arguments */
 	STEP_LIST(struct replicated_disk) disks;
 	bool zeroed, scheduled;
+	bool first;                              /* a disk has no replica yet */
 	const char *outdates, *patch, *def_file; /* of a promotion */
 	STEP_LIST(struct outdated_disk) outdated;
 	struct path_pairs snapshots; /* of those, to be set aside */

@@ -177,6 +177,7 @@ const struct stepfield stepfields[] = {
 	    MEMBER("disk_volume", replicated_disk, volume)),
 	FIELD("zeroed", replica.zeroed),
 	FIELD("scheduled", replica.scheduled),
+	FIELD("first_copy", replica.first),
 	FIELD("outdates", replica.outdates),
 	FIELD("patch", replica.patch),
 	FIELD("def_file", replica.def_file),

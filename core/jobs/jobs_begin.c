@@ -438,7 +438,7 @@ jobs_turn_waiting(struct jobs_at *a, const struct jobs_turn *t)
 		jobs_fail(a, t->now, t->wall_ms, a->r->why);
 		return;
 	}
-	if (!jobs_has_room(a)) {
+	if (!jobs_has_room(a, t)) {
 		if (jobs_only_waits(a->s))
 			jobs_wait_for_place(a, t);
 		else /* it will be seen then */

@@ -235,7 +235,7 @@ void jobs_task_notices(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to);
 
 /* jobs_room.c: whether it need not wait for what else is under way. */
-bool jobs_has_room(const struct jobs_at *a);
+bool jobs_has_room(const struct jobs_at *a, const struct jobs_turn *t);
 /* Whether it ends what b has only asked to end, so that b's job can go on. */
 bool jobs_helps(const struct jobs_at *a, const struct jobs_at *b);
 

@@ -85,14 +85,19 @@ is_in_the_way(const struct jobs_at *a, const struct jobs_at *b)
 /* --- How many at once -------------------------------------------------------- */
 
 enum kind { KIND_OTHER, KIND_START, KIND_MIGRATION, KIND_WAIT, KIND_FENCE,
-	KIND_TASK, KIND_ROUND };
+	KIND_TASK, KIND_VERIFY, KIND_ROUND, KIND_FIRST_COPY };
 
 /* A long backup must hold up neither replication nor a failover. */
 static enum kind
-kind_of_task(const struct taskstep *step)
+kind_of_task(const struct request *r)
 {
+	const struct taskstep *step = taskstep_of(r);
+
 	if (step->round)
-		return KIND_ROUND;
+		return STEP_HAS(r->body, replica.first) ? KIND_FIRST_COPY :
+		    KIND_ROUND;
+	if (step->id == TASKSTEP_VERIFY)
+		return KIND_VERIFY;
 	return step->urgent ? KIND_OTHER : KIND_TASK;
 }
 
@@ -104,7 +109,7 @@ kind_of(const struct job_step *s)
 	if (s->plan.req.op == REQ_FENCE)
 		return KIND_FENCE;
 	if (s->plan.req.op == REQ_TASK)
-		return kind_of_task(taskstep_of(&s->plan.req));
+		return kind_of_task(&s->plan.req);
 	return s->plan.req.op == REQ_START ? KIND_START :
 	    s->plan.req.op == REQ_MIGRATE ? KIND_MIGRATION : KIND_OTHER;
 }
@@ -172,13 +177,49 @@ is_same_store(const struct request *a, const struct request *b)
 	    STEP_NAME(other, b->body, backup.store)) == 0;
 }
 
+static bool
+competes(const struct jobs_at *a, const struct jobs_at *b, enum kind kind)
+{
+	if (kind_of(b->s) != kind)
+		return false;
+	if (kind != KIND_TASK && kind != KIND_VERIFY)
+		return is_under_way(b->s);
+	return jobs_task_uses_place(b->n->job, b->i) &&
+	    is_same_store(&a->s->plan.req, &b->s->plan.req);
+}
+
+/* Whether a round or a backup has taken so long that others may pass it. */
+static bool
+is_slow(const struct job_step *s, enum kind kind, const struct jobs_turn *t)
+{
+	enum { ROUND_MS = 30000, BACKUP_MS = 15 * 60000 };
+	struct mono from = mono_add_ms(s->since,
+	    kind == KIND_ROUND ? ROUND_MS : BACKUP_MS);
+
+	if (kind != KIND_ROUND && taskstep_of(&s->plan.req)->id != TASKSTEP_OPEN)
+		return false;
+	if (mono_reached(from, t->now))
+		return true;
+	mono_lower(t->deadline, from);
+	return false;
+}
+
+/* A VM that was shut down for its backup has waited for its turn before. */
+static bool
+has_place(const struct jobs_at *a)
+{
+	return jobs_task_has_begun(a->n->job, a->i) ||
+	    (taskstep_of(&a->s->plan.req)->id == TASKSTEP_OPEN && a->i > 0 &&
+	    a->s[-1].plan.req.op == REQ_SHUTDOWN);
+}
+
 bool
-jobs_has_room(const struct jobs_at *a)
+jobs_has_room(const struct jobs_at *a, const struct jobs_turn *t)
 {
 	const struct request *r = &a->s->plan.req;
 	enum kind kind = kind_of(a->s);
 	struct most most = most_of(a, kind);
-	struct used u = { 0 };
+	struct used u = { 0 }, slow = { 0 };
 
 	for (size_t k = 0; k < a->j->n; k++) {
 		struct jobs_node *n = a->j->v[k];
@@ -190,14 +231,15 @@ jobs_has_room(const struct jobs_at *a)
 				continue;
 			if (is_in_the_way(a, &b))
 				return false;
-			if (kind_of(b.s) == kind && (kind == KIND_TASK ?
-			    jobs_task_uses_place(n->job, i) &&
-			    is_same_store(r, &b.s->plan.req) : is_under_way(b.s)))
-				count(&u, r, b.s);
+			if (competes(a, &b, kind))
+				count(is_slow(b.s, kind, t) ? &slow : &u, r, b.s);
 		}
 	}
-	if (kind == KIND_TASK && jobs_task_has_begun(a->n->job, a->i)) /* it has its place */
+	if ((kind == KIND_TASK || kind == KIND_VERIFY) && has_place(a))
 		return true;
+	/* Each backup has a borg, which needs memory. */
+	if (kind == KIND_TASK && u.from + slow.from >= 2 * JOBS_PER_HOST)
+		return false;
 	return (most.cluster == 0 || u.cluster < most.cluster) &&
 	    (most.host == 0 || (u.from < most.host && u.to < most.host));
 }

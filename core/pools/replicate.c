@@ -518,6 +518,15 @@ put_disks(struct buf *args, const struct round *r)
 	STEP_PUT(args, .replica.zeroed = zeroed);
 }
 
+static bool
+is_first_copy(const struct round *r)
+{
+	for (size_t i = 0; i < r->h.n; i++)
+		if (r->h.v[i].replica == NULL)
+			return true;
+	return false;
+}
+
 /* Those of a new replica; a lost encryption matters most. */
 static const char *
 losses_of(const struct round *r)
@@ -564,6 +573,7 @@ add_round(struct plan *p, const struct round *r, struct err *err)
 	}
 	STEP_PUT(args, .move.kb_s = r->rule.kb_s,
 	    .replica.scheduled = r->scheduled,
+	    .replica.first = is_first_copy(r),
 	    .replica.verify_ms = r->rule.verify_ms);
 	replicate_put_subject(&t.args, r->m, r->h.to, vm);
 	copies_put_known(&t.args, r->m, vm, r->h.from);

@@ -1,5 +1,6 @@
-/* Each store has a job of its own, so that a slow one holds up no other. What
- * is under way is read from the jobs, which an earlier guard may have begun.
+/* Each store has jobs of its own, and a VM waits only for its own last backup.
+ * What is under way is read from the jobs, which an earlier guard may have
+ * begun.
  *
  * Guard tests one VM at a time, always under the same ID. So whatever has that
  * ID while it runs no test is left over, perhaps by a guard on a dead host. */
@@ -44,7 +45,7 @@ backupsched_is_running(const struct jobs *jobs)
 	return find_job(jobs, REQUEST_FOR_BACKUPS | FOR_TESTS) != NULL;
 }
 
-/* Whether a step has yet to use that store; for that VM, unless it is NULL. */
+/* Whether a step has yet to use that store for that VM. */
 static bool
 will_use(const struct job_step *s, const char *store, const struct vm *vm)
 {
@@ -58,8 +59,7 @@ will_use(const struct job_step *s, const char *store, const struct vm *vm)
 		strcmp(value, store) != 0)
 		return false;
 	STEP_NAME(value, r->body, vm);
-	return vm == NULL ||
-	    (r->cluster == vm->cluster && strcmp(value, vm->name) == 0);
+	return r->cluster == vm->cluster && strcmp(value, vm->name) == 0;
 }
 
 /* The same for the jobs with these purposes. borg admits one at a time. */
@@ -143,7 +143,8 @@ wants_backup(const struct backupsched_io *io, const struct vm *vm,
 	return confstore_has(&due, store) && may_act(io, vm->cluster) &&
 	    jobs_of_vm(io->guard.jobs, vm->cluster, &vm->uuid, vm->name,
 		&step) == NULL &&
-	    !is_in_use(io->guard.jobs, FOR_TESTS, store, vm);
+	    !is_in_use(io->guard.jobs, REQUEST_FOR_BACKUPS | FOR_TESTS, store,
+		vm);
 }
 
 /* A VM that stops for its backups does so once, for all stores. */
@@ -164,8 +165,6 @@ back_up(const struct backupsched_io *io, const char *store, bool listed)
 	struct err err;
 	struct plan p;
 
-	if (is_in_use(io->guard.jobs, REQUEST_FOR_BACKUPS, store, NULL))
-		return false;
 	begin_plan(&p,
 	    confstore_is_main(store) ?
 		x_strdup("scheduled backups") :
