@@ -34,7 +34,7 @@ struct asked {
 	struct asking_reply *reply; /* of a request; else NULL */
 	uint64_t number;
 	bool source; /* that inventory examines a source or a backup's files */
-	bool probe;
+	bool probe, aside;
 	bool late; /* nobody waits for it any more; it was told to end */
 	struct mono until;
 	struct buf output;
@@ -53,6 +53,7 @@ asking_free(struct asking *q)
 	for (size_t i = 0; i < q->n; i++)
 		buf_free(&q->v[i].output);
 	x_free(q->v);
+	buf_free(&q->held);
 	probes_free(&q->probes);
 	*q = (struct asking){ 0 };
 }
@@ -156,29 +157,53 @@ asking_power(struct asking *q, const struct model *m, uint32_t host,
 	ask_power(q, m, host, MONO_NEVER, now);
 }
 
-void
-asking_inventory(struct asking *q, struct model *m,
+/* NULL if it cannot begin. */
+static struct asked *
+start_listing(struct asking *q, struct model *m,
     const struct inventory_want *want, struct mono now)
 {
+	struct asked *a = NULL;
 	struct command c;
 	struct plan p;
 
-	asking_drop_source(q, now);
 	plan_init(&p);
 	pool_plan_listing(&p, want, m);
 	if (command_build(&c, model_conf(m), &p.steps[0].req, NULL) == 0 &&
 	    start(q, (struct run){ .local = true, .input = c.input, .argv =
 	    (const char *const *)c.argv }, inventory_want_is_slow(want) ? SOURCE_MS :
 	    5 * PATIENCE_MS + q->extra_ms, now)) {
-		q->v[q->n - 1].source = inventory_want_is_slow(want);
-		q->v[q->n - 1].model = m;
-		q->v[q->n - 1].number = q->listing = q->last;
-		buf_init(&q->v[q->n - 1].output, INVENTORY_MAX);
-	} else {
-		inventory_read(m, NULL, 0);
+		a = &q->v[q->n - 1];
+		a->source = inventory_want_is_slow(want);
+		a->model = m;
+		a->number = q->last;
+		buf_init(&a->output, INVENTORY_MAX);
 	}
 	command_free(&c);
 	plan_free(&p);
+	return a;
+}
+
+void
+asking_inventory(struct asking *q, struct model *m,
+    const struct inventory_want *want, struct mono now)
+{
+	asking_drop_source(q, now);
+	if (start_listing(q, m, want, now) != NULL)
+		q->listing = q->last;
+	else
+		inventory_read(m, NULL, 0);
+}
+
+void
+asking_list_aside(struct asking *q, struct model *m,
+    const struct inventory_want *want, struct mono now)
+{
+	struct asked *a = start_listing(q, m, want, now);
+
+	buf_free(&q->held);
+	q->aside = a != NULL ? a->number : 0;
+	if (a != NULL)
+		a->aside = true;
 }
 
 void
@@ -237,14 +262,32 @@ take_power(struct asking *q, const struct asked *a, struct mono now)
 
 /* A listing with a gap would show volumes in use as missing or free. */
 static void
-take_inventory(struct asked *a)
+take_inventory(struct model *m, struct buf *output)
 {
-	if (a->output.overflowed) {
-		buf_clear(&a->output);
-		buf_printf(&a->output, "the storage listing is longer than %d "
+	if (output->overflowed) {
+		buf_clear(output);
+		buf_printf(output, "the storage listing is longer than %d "
 		    "MiB; configure fewer hosts in this file", INVENTORY_MAX >> 20);
 	}
-	inventory_read(a->model, a->output.p, a->output.len);
+	inventory_read(m, output->p, output->len);
+}
+
+static void
+hold_inventory(struct asking *q, struct asked *a)
+{
+	q->aside = 0;
+	q->held = a->output;
+	buf_init(&a->output, INVENTORY_MAX);
+}
+
+bool
+asking_take_aside(struct asking *q, struct model *m)
+{
+	if (q->aside != 0)
+		return false;
+	take_inventory(m, &q->held);
+	buf_free(&q->held);
+	return true;
 }
 
 static void
@@ -264,7 +307,9 @@ take_answers(struct asking *q, struct asked *a, struct mono now)
 	if (a->reply != NULL)
 		take_reply(a);
 	else if (a->model != NULL && a->number == q->listing)
-		take_inventory(a);
+		take_inventory(a->model, &a->output);
+	else if (a->aside && a->number == q->aside)
+		hold_inventory(q, a);
 	else if (a->about != REQUEST_NO_HOST)
 		take_power(q, a, now);
 	else if (a->model == NULL && a->output.len > 0)
@@ -390,7 +435,7 @@ asking_turn(struct asking *q, struct mono now, struct mono *deadline)
 static bool
 is_awaited(const struct asked *a)
 {
-	return !a->late && a->about == REQUEST_NO_HOST;
+	return !a->late && !a->aside && a->about == REQUEST_NO_HOST;
 }
 
 const char *

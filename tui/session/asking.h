@@ -25,6 +25,8 @@ struct asking {
 	size_t n, cap;
 	uint64_t last;
 	uint64_t listing; /* the run of the last asking_inventory */
+	uint64_t aside;   /* that of asking_list_aside, until it ends; or 0 */
+	struct buf held;  /* its output */
 };
 
 void asking_init(struct asking *q, const struct runners *runners,
@@ -43,6 +45,11 @@ void asking_power(struct asking *q, const struct model *m, uint32_t host,
 /* Has the model's inventory renewed. Only the last such call counts. */
 void asking_inventory(struct asking *q, struct model *m,
     const struct inventory_want *want, struct mono now);
+/* A listing that asking_count ignores, and that no other replaces. */
+void asking_list_aside(struct asking *q, struct model *m,
+    const struct inventory_want *want, struct mono now);
+/* Makes that the model's inventory; false while it is under way. */
+bool asking_take_aside(struct asking *q, struct model *m);
 /* Cancels an inventory that examines a source, which may take hours. */
 void asking_drop_source(struct asking *q, struct mono now);
 

@@ -300,7 +300,7 @@ schedule_test(struct backupsched *d, const struct backupsched_io *io)
 	} else if ((vm = next_to_test(io)) != NULL && !listed) {
 		d->listing_test = true;
 		d->test_vm = vm->id;
-		work_inventory(io->work,
+		work_list_aside(io->work,
 		    &(struct inventory_want){ WANT_POOLS | WANT_MANIFEST,
 			model_conf(m)->clusters[vm->cluster].name, vm->name,
 			.store = backupstate_stores(m, vm).v[0] });
@@ -340,15 +340,15 @@ backupsched_give_way(struct backupsched *d, const struct backupsched_io *io)
 	apply(io, &p, 0);
 }
 
-/* A listing for a test is used before another replaces it. */
+/* The store may hang, so nothing but the test waits for its listing. */
 void
 backupsched_turn(struct backupsched *d, const struct backupsched_io *io)
 {
 	if (work_probing(io->work) > 0)
 		return;
-	if (!d->listing_test &&
-	    (d->listing_backups || mono_reached(d->backups_due, loop_now())))
+	if (d->listing_backups || mono_reached(d->backups_due, loop_now()))
 		schedule_backups(d, io);
-	else if (d->listing_test || mono_reached(d->test_due, loop_now()))
+	else if (d->listing_test ? work_take_aside(io->work) :
+				   mono_reached(d->test_due, loop_now()))
 		schedule_test(d, io);
 }

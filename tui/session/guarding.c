@@ -195,8 +195,8 @@ guarding_turn(struct guarding *d, bool copies)
 		d->backups.listing_backups = d->backups.listing_test = false;
 		d->listing_replicas = false;
 	} else if (session_knows(d->s, NEED_DEFS)) {
+		schedule_replicas(d); /* before a test replaces its listing */
 		backupsched_turn(&d->backups, &io);
-		schedule_replicas(d);
 	}
 }
 

@@ -651,6 +651,18 @@ work_inventory(struct work *w, const struct inventory_want *want)
 }
 
 void
+work_list_aside(struct work *w, const struct inventory_want *want)
+{
+	asking_list_aside(&w->asking, w->s->model, want, loop_now());
+}
+
+bool
+work_take_aside(struct work *w)
+{
+	return asking_take_aside(&w->asking, w->s->model);
+}
+
+void
 work_drop_source(struct work *w)
 {
 	asking_drop_source(&w->asking, loop_now());

@@ -77,6 +77,9 @@ void work_probe_power(struct work *w, uint32_t host);
 void work_inventory(struct work *w, const struct inventory_want *want);
 /* Cancels that, if it examines a source. */
 void work_drop_source(struct work *w);
+/* As asking_list_aside and asking_take_aside. */
+void work_list_aside(struct work *w, const struct inventory_want *want);
+bool work_take_aside(struct work *w);
 const struct probes *work_probes(const struct work *w);
 /* How many have not been answered yet. */
 size_t work_probing(const struct work *w);
