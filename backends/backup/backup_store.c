@@ -461,6 +461,9 @@ finish(struct repository *r, const char *id, const char *manifest)
 			remark = taskrun_text(t, "%s; it lacks the %.*s",
 			    remark, (int)strcspn(what, "\n"), what);
 	}
+	if (r->passphrase[0] != '\0' && !r->archives.encrypted)
+		remark = taskrun_text(t, "%s; its repository is not encrypted",
+		    remark);
 	if (catalog_update(t, &why) != 0)
 		remark = taskrun_text(t, "%s; the settings are not stored: %s",
 		    remark, why.msg);

@@ -67,7 +67,7 @@ delete_archives(struct repository *r, const struct repository_names *names,
 }
 
 static int
-delete_backups(struct repository *r, const struct repository_names *ids,
+delete_and_compact(struct repository *r, const struct repository_names *ids,
     struct err *err)
 {
 	struct repository_names names = doomed_archives(r, ids);
@@ -93,6 +93,40 @@ delete_backups(struct repository *r, const struct repository_names *ids,
 	}
 	return repository_run(r, TOOL_ARGV("compact", r->location), NULL, NULL,
 	    BORG_LONG_MS, err);
+}
+
+/* A value of NULL reads it. borg config works only on a local repository. */
+static int
+configure_reserve(struct repository *r, const char *value, struct buf *out,
+    struct err *err)
+{
+	return repository_run(r,
+	    TOOL_ARGV("config", r->location, "additional_free_space", value),
+	    NULL, out, TOOL_STALL_MS, err);
+}
+
+/* Even deleting needs free space, which is what the reserve is for. */
+static int
+delete_backups(struct repository *r, const struct repository_names *ids,
+    struct err *err)
+{
+	int rc = delete_and_compact(r, ids, err);
+	struct buf reserve;
+
+	if (rc == 0 || r->fault != BORG_FULL)
+		return rc;
+	buf_init(&reserve, TOOL_OUTPUT_MAX);
+	if (r->location[0] == '/' &&
+	    configure_reserve(r, NULL, &reserve, NULL) == 0 &&
+	    reserve.len > 0 && configure_reserve(r, "0", NULL, NULL) == 0) {
+		rc = delete_and_compact(r, ids, err);
+		reserve.p[strcspn(reserve.p, "\n")] = '\0';
+		if (configure_reserve(r, reserve.p, NULL,
+			rc == 0 ? err : NULL) != 0)
+			rc = -1;
+	}
+	buf_free(&reserve);
+	return rc;
 }
 
 enum rule { KEEP_LAST, KEEP_DAILY, KEEP_WEEKLY, KEEP_MONTHLY, KEEP_RULES };

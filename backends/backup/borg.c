@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/statvfs.h>
 
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
@@ -86,6 +87,39 @@ borg_set_shared(struct taskrun *t, bool shared)
 	setenv(SHARED, "yes", 1);
 }
 
+bool
+borg_is_unwritable(const char *location)
+{
+	struct statvfs fs;
+
+	return location[0] == '/' && statvfs(location, &fs) == 0 &&
+	    ((fs.f_flag & ST_RDONLY) != 0 ||
+		(fs.f_blocks > 0 && fs.f_bfree == 0));
+}
+
+/* A restore must work from a store that is read-only or full. */
+static bool
+reads_without_lock(const char *const *words)
+{
+	const char *end;
+	char *location;
+	bool unwritable;
+
+	if (strcmp(*words, "list") != 0 && strcmp(*words, "extract") != 0 &&
+	    strcmp(*words, "mount") != 0 && strcmp(*words, "check") != 0)
+		return false;
+	while (*words != NULL && **words != '/')
+		words++;
+	if (*words == NULL)
+		return false;
+	end = strstr(*words, "::");
+	location = x_strndup(*words,
+	    end != NULL ? (size_t)(end - *words) : strlen(*words));
+	unwritable = borg_is_unwritable(location);
+	x_free(location);
+	return unwritable;
+}
+
 int
 borg_start(struct tool *tool, const char *const *words, struct err *err)
 {
@@ -101,6 +135,8 @@ borg_start(struct tool *tool, const char *const *words, struct err *err)
 	argv = argvcopy_new(TOOL_ARGV("borg", "--log-json"));
 	if (getenv(SHARED) != NULL)
 		argv = argvcopy_add(argv, "--umask=007");
+	if (reads_without_lock(words))
+		argv = argvcopy_add(argv, "--bypass-lock");
 	for (; *words != NULL; words++)
 		argv = argvcopy_add(argv, *words);
 	rc = tool_start(tool, "borg", (const char *const *)argv, SPAWN_PIPES,
@@ -162,6 +198,8 @@ fault_of(const char *id, const char *message)
 	    strstr(message, "has damaged (all-zero) chunks") != NULL ||
 	    strstr(message, "Size inconsistency detected") != NULL)
 		return BORG_DAMAGED;
+	if (strstr(id, "InsufficientFreeSpaceError") != NULL)
+		return BORG_FULL;
 	return BORG_OTHER;
 }
 
@@ -216,7 +254,14 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
 		    "the repository is locked by another user; if no backup is "
 		    "running, run the command as root");
 	else if (c.fault == BORG_LOCKED)
-		err_set(err, ERR_FAILED, "the repository is locked: %s",
+		err_set(err, ERR_FAILED,
+		    "the repository is locked; if no machine is using it, run "
+		    "borg break-lock on it: %s",
+		    c.error);
+	else if (c.fault == BORG_FULL)
+		err_set(err, ERR_FAILED,
+		    "the backup store is full; enlarge its file system, or "
+		    "free space there: %s",
 		    c.error);
 	else if (strstr(c.error, "unexpected RPC data format") != NULL)
 		err_set(err, ERR_FAILED,

@@ -18,6 +18,7 @@ enum borg_fault {
 	BORG_ABSENT,  /* there is no repository */
 	BORG_LOCKED,  /* another borg is using it */
 	BORG_DAMAGED, /* stored data is wrong or missing */
+	BORG_FULL,    /* its file system lacks space */
 };
 
 enum borg_directory { BORG_CACHE, BORG_CONFIG, BORG_DIRECTORIES };
@@ -42,6 +43,9 @@ void borg_set_shared(struct taskrun *t, bool shared);
 const char *borg_directory(struct taskrun *t, enum borg_directory which);
 /* The command that reaches a remote store, as BORG_RSH has it. */
 const char *borg_rsh(void);
+
+/* Whether that is a local path in which borg cannot even make its lock. */
+bool borg_is_unwritable(const char *location);
 
 /* words: the command and its arguments. Call tool_free in any case. */
 int borg_start(struct tool *tool, const char *const *words, struct err *err);

@@ -168,7 +168,8 @@ check_backup(struct taskrun *t, bool stores, struct err *err)
 		if (own != NULL && check_directory(t, NULL, own, 0, err) != 0)
 			return -1;
 	}
-	return stores && store[0] == '/' ?
+	/* A read-only store serves restores, and must stop no other store. */
+	return stores && store[0] == '/' && !borg_is_unwritable(store) ?
 	    check_of_vm(t, store, ALL_LEVELS, err) :
 	    0;
 }

@@ -13,6 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/backup/borglock.h"
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
 
@@ -140,6 +141,7 @@ repository_select(struct repository *r, struct taskrun *t, const char *cluster,
 	if (file != NULL && r->passphrase[0] == '\0')
 		return err_set(err, ERR_FAILED, "%s is empty", file);
 	borg_set_passphrase(r->passphrase);
+	borglock_sign(t);
 	share(r, cluster, vm);
 	drop_stale_cache(r);
 	return 0;
@@ -329,6 +331,8 @@ save_index(const struct repository *r, struct err *err)
 	int rc = repository_write_cache(r, "location",
 	    taskrun_text(r->t, "%s\n", r->location), err);
 
+	if (rc == 0 && r->archives.encrypted)
+		rc = repository_write_cache(r, "encrypted", "", err);
 	for (const struct repository_backup *x = r->backups;
 	     x < r->backups + r->nbackups; x++)
 		buf_printf(&b, "%s %s%s%s\n", x->id,
@@ -390,6 +394,8 @@ list_archives(struct repository *r, const char *format, struct err *err)
 		return err_set(err, ERR_FAILED,
 		    "the repository %s does not exist", r->location);
 	}
+	if (r->location[0] == '/')
+		borglock_clear(r->t, r->location);
 	rc = repository_run(r,
 	    TOOL_ARGV("list", "--json", "--format", format, r->location), NULL,
 	    &out, TOOL_STALL_MS, err);
@@ -534,10 +540,17 @@ repository_prepare(struct repository *r, struct err *err)
 		return r->fault == BORG_ABSENT && !repository_is_known(r) ?
 		    create(r, err) :
 		    -1;
-	if (r->passphrase[0] != '\0' && !r->archives.encrypted)
+	if (borg_is_unwritable(r->location))
 		return err_set(err, ERR_FAILED,
-		    "%s is not encrypted; move it away and remove %s to start "
-		    "an encrypted one",
+		    "the backup store %s is read-only or full; mount it for "
+		    "writing, or free some space",
+		    taskrun_store(r->t));
+	/* One that is older than the passphrase goes on as it is. */
+	if (r->passphrase[0] != '\0' && !r->archives.encrypted &&
+	    repository_read_cache(r, "encrypted") != NULL)
+		return err_set(err, ERR_FAILED,
+		    "%s is no longer encrypted; move it away and remove %s to "
+		    "start an encrypted one",
 		    r->location, r->cache);
 	return 0;
 }

@@ -294,6 +294,7 @@ operate() {
 	rollback) idle "$1" && idle "$2" && drive rollback "$@" ;;
 	adopt) for path; do drive_if_needed adopt "$path"; done ;;
 	borg_version) ! command -v borg >/dev/null || borg --version ;;
+	runs_borg) [ ! -e "/proc/$1" ] || [ "$(grep -ac borg "/proc/$1/cmdline")" = 0 ] && echo no || echo yes ;;
 	cat) cat -- "$1" ;;
 	pause | destroy) xl "$op" "$1" ;;
 	rename_open) with_pools rename_open "$@" ;;

@@ -92,7 +92,8 @@ struct backup_args {
 	STEP_LIST(struct tracked_disk) tracked;
 	struct step_texts untracked, deleted_vms, undeleted_vms;
 	struct path_pairs renamed; /* from a repository to its VM's name */
-	const char *keep, *owner;  /* for pruning: borg's options, and a UUID */
+	struct step_texts hosts_off; /* proven so when the step was planned */
+	const char *keep, *owner; /* for pruning: borg's options, and a UUID */
 	const char *note, *stage;
 	bool release;
 	struct step_optional newest_left_ms;

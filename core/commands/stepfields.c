@@ -121,6 +121,7 @@ const struct stepfield stepfields[] = {
 	TEXTS("deleted_vm", backup.deleted_vms),
 	TEXTS("undeleted_vm", backup.undeleted_vms),
 	PAIRS("renamed_vm", "renamed_vm_to", backup.renamed),
+	TEXTS("host_off", backup.hosts_off),
 	FIELD("keep", backup.keep),
 	FIELD("owner", backup.owner),
 	FIELD("note", backup.note),

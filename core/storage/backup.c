@@ -298,6 +298,7 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	t.vm = live ? NULL : vm->name;
 	STEP_PUT(&t.args, .backup.records = "backup");
 	backup_put_set(&t, s);
+	backup_put_hosts_off(&t.args, m);
 	STEP_PUT(&t.args, .backup.full = how->full,
 	    .backup.compare_ms =
 		rule_of(t.conf, vm->cluster, vm->name).compare_ms);
@@ -413,6 +414,19 @@ backup_put_set(struct task *t, struct backup_set s)
 }
 
 void
+backup_put_hosts_off(struct buf *args, const struct model *m)
+{
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (notice_is_down_as(m, h, NOTICE_OFF) ||
+		    notice_is_down_as(m, h, NOTICE_CONFIRMED) ||
+		    (h->health != HOST_LIVE && notice_fenced_ms(m, h) != 0))
+			STEP_PUT(args, .backup.hosts_off = ONE_TEXT(h->name));
+	}
+}
+
+void
 backup_task(struct task *t, const struct plan *p, struct backup_set s,
     const struct conf *conf)
 {
@@ -432,6 +446,7 @@ backup_verify(struct plan *p, struct backup_set s, const struct model *m)
 
 	backup_task(&t, p, s, model_conf(m));
 	STEP_PUT(&t.args, .backup.records = "verify");
+	backup_put_hosts_off(&t.args, m);
 	task_step(&t, TASK_FINISH, TASKSTEP_VERIFY, "verify the backups of %s",
 	    backup_label(label, s, t.conf));
 	return task_add(p, &t, "%s", t.steps[0].text);
@@ -461,6 +476,7 @@ backup_prune(struct plan *p, struct backup_set s, const struct model *m)
 
 	backup_task(&t, p, s, model_conf(m));
 	put_owner(&t, s, m);
+	backup_put_hosts_off(&t.args, m);
 	snprintf(keep, sizeof keep,
 	    "--keep-last=%d --keep-daily=%d --keep-weekly=%d --keep-monthly=%d",
 	    c.keep_last, c.keep_daily, c.keep_weekly, c.keep_monthly);

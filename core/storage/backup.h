@@ -38,6 +38,8 @@ bool backup_excludes(const char *exclude, const struct obs_disk *d);
 
 /* The arguments by which a step finds them. */
 void backup_put_set(struct task *t, struct backup_set s);
+/* The hosts whose locks in a store a step may remove unasked. */
+void backup_put_hosts_off(struct buf *args, const struct model *m);
 /* Begins a task on them, which needs no host. */
 void backup_task(struct task *t, const struct plan *p, struct backup_set s,
     const struct conf *conf);

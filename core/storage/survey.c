@@ -128,6 +128,7 @@ pool_plan_listing(struct plan *p, const struct inventory_want *want,
 		    .path = want->path, .list.only_store = want->store,
 		    .list.clusters = clusters.p, .vm = want->vm);
 		backup_put_wanted(&t.args, want->vm, m);
+		backup_put_hosts_off(&t.args, m);
 		STEP_PUT(&t.args, .backup.id = want->backup);
 	}
 	buf_free(&clusters);

@@ -156,7 +156,9 @@ warn_of_risks(struct verb_result *out, const char *changes)
 		{ "exclude",
 		    "The data of an excluded disk is in no new backup.\n" },
 		{ "*passphrase*",
-		    "The existing backups need the old passphrase.\n" },
+		    "The existing backups need the old passphrase.\n"
+		    "Unencrypted repositories stay so, also for new "
+		    "backups.\n" },
 		{ "read_only",
 		    "Guard does not act where read_only is set, and only an "
 		    "editor can remove it.\n" },

@@ -1,0 +1,132 @@
+/* borg removes only the stale locks of its own machine (process_alive, in its
+ * platform code). By its locking.py, a writer has a file in lock.exclusive, and
+ * readers and writers are in lock.roster. */
+#include "backends/backup/borglock.h"
+
+#include <json-c/json.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backends/pool/hostcall.h"
+#include "backends/step/files.h"
+
+enum { ROSTER_MAX = 1 << 16 };
+
+static const char *
+host_id(struct taskrun *t, uint32_t host)
+{
+	return taskrun_text(t, "%s@xendeck",
+	    repository_encode(t, t->conf->hosts[host].name));
+}
+
+void
+borglock_sign(struct taskrun *t)
+{
+	if (conf_self(t->conf) != CONF_NO_HOST)
+		setenv("BORG_HOST_ID", host_id(t, conf_self(t->conf)), 0);
+}
+
+static const char *
+owner_of(struct taskrun *t, json_object *entry)
+{
+	const char *host;
+
+	if (!json_object_is_type(entry, json_type_array))
+		return "?";
+	host = json_object_get_string(json_object_array_get_idx(entry, 0));
+	return taskrun_text(t, "%s.%d-0", host != NULL ? host : "?",
+	    json_object_get_int(json_object_array_get_idx(entry, 1)));
+}
+
+void
+borglock_parse_roster(struct repository_names *owners, struct taskrun *t,
+    const char *json)
+{
+	static const char *const kinds[] = { "shared", "exclusive" };
+	json_object *top = json_tokener_parse(json);
+
+	for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
+		json_object *list = json_object_object_get(top, kinds[k]);
+
+		if (!json_object_is_type(list, json_type_array))
+			continue;
+		for (size_t i = 0; i < json_object_array_length(list); i++)
+			repository_add_name(owners, t,
+			    owner_of(t, json_object_array_get_idx(list, i)));
+	}
+	json_object_put(top);
+}
+
+static struct repository_names
+read_owners(struct taskrun *t, const char *location)
+{
+	const char *roster = taskrun_text(t, "%s/lock.roster", location);
+	struct repository_names owners = { 0 };
+	struct buf text;
+
+	buf_init(&text, ROSTER_MAX);
+	if (files_read(&text, roster, NULL) == 0)
+		borglock_parse_roster(&owners, t, text.len > 0 ? text.p : "");
+	else if (access(roster, F_OK) == 0)
+		repository_add_name(&owners, t, "?");
+	buf_free(&text);
+	repository_add_entries(&owners, t,
+	    taskrun_text(t, "%s/lock.exclusive", location));
+	return owners;
+}
+
+/* The host may be back since the plan was made, so its own answer comes first.
+ */
+static bool
+has_ended(struct taskrun *t, const char *host, long pid)
+{
+	const struct step_texts *off = &t->args.backup.hosts_off;
+	struct err err;
+	const char *runs = hostcall(t, host,
+	    TOOL_ARGV("runs_borg", taskrun_decimal(t, pid)), &err);
+
+	if (runs != NULL)
+		return strcmp(runs, "no") == 0;
+	for (size_t i = 0; err.kind == ERR_UNREACHABLE && i < off->n; i++)
+		if (strcmp(off->v[i], host) == 0)
+			return true;
+	return false;
+}
+
+static bool
+is_dead(struct taskrun *t, const char *owner)
+{
+	for (uint32_t i = 0; i < t->conf->nhosts; i++) {
+		const char *lead = taskrun_text(t, "%s.", host_id(t, i));
+
+		if (strncmp(owner, lead, strlen(lead)) == 0)
+			return has_ended(t, t->conf->hosts[i].name,
+			    strtol(owner + strlen(lead), NULL, 10));
+	}
+	return false;
+}
+
+void
+borglock_clear(struct taskrun *t, const char *location)
+{
+	struct repository_names dead = read_owners(t, location), now;
+
+	for (size_t i = 0; i < dead.n; i++)
+		if (!is_dead(t, dead.v[i]))
+			return;
+	now = read_owners(t, location); /* asking a host takes time */
+	for (size_t i = 0; i < now.n; i++)
+		if (!repository_has_name(&dead, now.v[i]))
+			return;
+	if (now.n == 0)
+		return;
+	/* Unlike borg break-lock, this cannot hit a writer that has just come.
+	 */
+	unlink(taskrun_text(t, "%s/lock.roster", location));
+	for (size_t i = 0; i < now.n; i++)
+		if (strchr(now.v[i], '/') == NULL)
+			unlink(taskrun_text(t, "%s/lock.exclusive/%s", location,
+			    now.v[i]));
+	rmdir(taskrun_text(t, "%s/lock.exclusive", location));
+}
