@@ -16,9 +16,22 @@
 
 enum { BROWSE_MS = 60 * 1000, SSH_FAILED = 255 };
 
+static void
+add_states(struct browsed *found, struct taskrun *t, const char *top,
+    const char *vm)
+{
+	struct repository_names files = { 0 };
+
+	repository_add_entries(&files, t, taskrun_text(t, "%s/%s", top, vm));
+	for (size_t i = 0; i < files.n; i++)
+		if (strncmp(files.v[i], "index.", 6) == 0)
+			repository_add_name(&found->states, t,
+			    taskrun_text(t, "%s/%s", vm, files.v[i]));
+}
+
 /* A directory that this user may not enter counts as a repository. */
 static int
-browse_local(struct repository_names *vms, struct taskrun *t, const char *top,
+browse_local(struct browsed *found, struct taskrun *t, const char *top,
     struct err *err)
 {
 	struct repository_names all = { 0 };
@@ -33,7 +46,9 @@ browse_local(struct repository_names *vms, struct taskrun *t, const char *top,
 		if (access(taskrun_text(t, "%s/%s/config", top, all.v[i]),
 			F_OK) == 0 ||
 		    (errno == EACCES && strcmp(all.v[i], "lost+found") != 0))
-			repository_add_name(vms, t, all.v[i]);
+			repository_add_name(&found->vms, t, all.v[i]);
+	for (size_t i = 0; i < found->vms.n; i++)
+		add_states(found, t, top, found->vms.v[i]);
 	return 0;
 }
 
@@ -85,7 +100,7 @@ add_login(char **argv, char *login)
 }
 
 static void
-take_answer(struct repository_names *vms, struct taskrun *t, char *text)
+take_answer(struct browsed *found, struct taskrun *t, char *text)
 {
 	char *end, *rest;
 
@@ -98,11 +113,13 @@ take_answer(struct repository_names *vms, struct taskrun *t, char *text)
 	     line != NULL; line = strtok_r(NULL, "\n", &rest)) {
 		char *slash = strchr(line, '/');
 
+		if (slash != NULL && strncmp(slash, "/index.", 7) == 0)
+			repository_add_name(&found->states, t, line);
 		if (slash == NULL || slash == line || line[0] == '.' ||
 		    strcmp(slash, "/config") != 0)
 			continue;
 		*slash = '\0';
-		repository_add_name(vms, t, line);
+		repository_add_name(&found->vms, t, line);
 	}
 }
 
@@ -117,7 +134,7 @@ is_denial(const char *errors)
 }
 
 static int
-browse_remote(struct repository_names *vms, struct taskrun *t, char *login,
+browse_remote(struct browsed *found, struct taskrun *t, char *login,
     const char *path, struct err *err)
 {
 	char **argv = add_login(split_command(t, borg_rsh()), login);
@@ -128,7 +145,8 @@ browse_remote(struct repository_names *vms, struct taskrun *t, char *login,
 	argv = argvcopy_add(argv,
 	    taskrun_text(t,
 		"env LC_ALL=C ls -- '%s' >/dev/null; echo " BEGIN
-		"; cd '%s' && ls -d -- */config; echo " END,
+		"; cd '%s' && ls -d -- */config && ls -d -- */index.*; "
+		"echo " END,
 		path, path));
 	rc = tool_start(&ssh, "the backup store is unreachable",
 	    (const char *const *)argv, SPAWN_PIPES, err);
@@ -141,7 +159,7 @@ browse_remote(struct repository_names *vms, struct taskrun *t, char *login,
 		    "cannot read the backup store %s: Permission denied",
 		    taskrun_store(t));
 	if (rc == 0 && out.len > 0)
-		take_answer(vms, t, out.p);
+		take_answer(found, t, out.p);
 	buf_free(&out);
 	tool_free(&ssh);
 	argvcopy_free(argv);
@@ -149,14 +167,14 @@ browse_remote(struct repository_names *vms, struct taskrun *t, char *login,
 }
 
 int
-backup_browse(struct repository_names *vms, struct taskrun *t,
-    const char *cluster, struct err *err)
+backup_browse(struct browsed *found, struct taskrun *t, const char *cluster,
+    struct err *err)
 {
 	const char *top = taskrun_text(t, "%s/%s", taskrun_store(t), cluster);
 	const char *login, *path;
 
 	if (top[0] == '/')
-		return browse_local(vms, t, top, err);
+		return browse_local(found, t, top, err);
 	/* Braces are borg's placeholders, and a quote would end ours. */
 	if (strncmp(top, "ssh://", 6) != 0 || strpbrk(top, "{'") != NULL)
 		return 0;
@@ -169,6 +187,21 @@ backup_browse(struct repository_names *vms, struct taskrun *t,
 		top = taskrun_text(t, "./%s", path + 3);
 	else
 		top = path;
-	return browse_remote(vms, t,
+	return browse_remote(found, t,
 	    arena_strndup(&t->mem, login, (size_t)(path - login)), top, err);
+}
+
+const char *
+backup_browse_state(const struct browsed *found, const char *vm)
+{
+	const char *state = NULL;
+	size_t n = strlen(vm), count = 0;
+
+	for (size_t i = 0; i < found->states.n; i++)
+		if (strncmp(found->states.v[i], vm, n) == 0 &&
+		    found->states.v[i][n] == '/') {
+			state = found->states.v[i];
+			count++;
+		}
+	return count == 1 ? state : NULL;
 }

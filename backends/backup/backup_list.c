@@ -1,5 +1,6 @@
 /* The backups' part of the inventory. A cached index is shown only for a
- * repository that was just seen in the store; for any other, borg is asked. */
+ * repository that was just seen in the store; for any other, borg is asked. For
+ * a list of all backups, it must also be unchanged since the cached "state". */
 #include <stdio.h>
 #include <string.h>
 
@@ -10,16 +11,23 @@
 #include "backends/backup/fileaccess.h"
 #include "backends/backup/manifest.h"
 #include "backends/os/groupdir.h"
+#include "core/base/str.h"
 #include "core/storage/backup.h"
 
 /* A store that hangs must leave time to list the others. */
 enum { AMONG_OTHERS_MS = 45000 };
+/* The session does not wait for ever, so a very large store takes several
+ * lists. */
+enum { RENEW_MS = 120000 };
 
 /* One store's part of a cluster. */
 struct store {
 	struct taskrun t; /* whose `store` it is */
 	bool down;
-	struct repository_names seen, all;
+	bool lists_all; /* and not just one VM's backups */
+	int64_t began_ms;
+	struct browsed seen;
+	struct repository_names all;
 	struct catalog catalog;
 };
 
@@ -116,21 +124,66 @@ check_readable(const struct repository *r, struct err *err)
 	    repository_cache_file(r, "index"), err);
 }
 
+static const char *
+field_of(struct taskrun *t, const char *encoded)
+{
+	const char *text = repository_decode(t, encoded != NULL ? encoded : "");
+
+	return arena_strndup(&t->mem, text, strcspn(text, "\t\n"));
+}
+
+static void
+print_newest(const struct repository *r, const char *cluster, const char *name)
+{
+	printf("\tnewest\t%s\t%s\t%s\t%lld\n", cluster, field_of(r->t, name),
+	    taskrun_store_name(r->t),
+	    (long long)backup_id_ms(repository_last_good(r)));
+}
+
+static bool
+cache_will_do(const struct repository *r, const struct store *s,
+    const char *name)
+{
+	const char *state = backup_browse_state(&s->seen, name);
+
+	if (!repository_has_name(&s->seen.vms, name))
+		return false;
+	if (!s->lists_all ||
+	    (state != NULL &&
+		str_same(state, repository_read_cache(r, "state"))))
+		return true;
+	if (tool_now_ms() - s->began_ms < RENEW_MS)
+		return false;
+	puts(
+	    "\terror\tsome backups are listed from the cache; list them again");
+	return true;
+}
+
 /* Whether there is an index to show. A running backup locks borg; that is an
  * error only if the cache cannot stand in. */
 static bool
-find_index(struct repository *r, struct store *s, bool cache_will_do)
+find_index(struct repository *r, struct store *s, const char *cluster,
+    const char *name, bool afresh)
 {
+	const char *state = backup_browse_state(&s->seen, name);
 	struct err err;
 
 	if (check_readable(r, &err) != 0) {
 		print_error(r->t, &err);
 		return false;
 	}
-	if ((cache_will_do && repository_load(r)) ||
-	    repository_refresh(r, &err) == 0 ||
-	    (r->fault == BORG_LOCKED && repository_load(r)))
+	if (!afresh && cache_will_do(r, s, name) && repository_load(r))
 		return true;
+	if (repository_refresh(r, &err) == 0) {
+		if (s->lists_all && state != NULL)
+			repository_write_cache(r, "state", state, NULL);
+		print_newest(r, cluster, name);
+		return true;
+	}
+	if (r->fault == BORG_LOCKED && repository_load(r))
+		return true;
+	if (r->fault == BORG_ABSENT && repository_is_known(r))
+		print_newest(r, cluster, name);
 	if (give_up(s, &err) || r->fault != BORG_ABSENT ||
 	    repository_is_known(r))
 		print_error(r->t, &err);
@@ -154,14 +207,6 @@ print_chosen(struct choice *c, const char *cluster)
 		print_files(&c->r, heading, c->id);
 	else if (strcmp(wanted, "index") != 0)
 		print_manifest(&c->r, heading, c->id);
-}
-
-static const char *
-field_of(struct taskrun *t, const char *encoded)
-{
-	const char *text = repository_decode(t, encoded != NULL ? encoded : "");
-
-	return arena_strndup(&t->mem, text, strcspn(text, "\t\n"));
 }
 
 static void
@@ -198,8 +243,7 @@ list_repository(struct choice *c, struct stores *stores, const char *cluster,
 		    repository_select(&r, &s->t,
 			repository_encode(&s->t, cluster), name, err) != 0)
 			return -1;
-		if (!find_index(&r, s,
-			!afresh && repository_has_name(&s->seen, name)) ||
+		if (!find_index(&r, s, cluster, name, afresh) ||
 		    r.nbackups == 0)
 			continue;
 		c->repository = field_of(&s->t, name);
@@ -241,7 +285,8 @@ find_repositories(struct store *s, const char *cluster, const char *wanted)
 	struct taskrun *t = &s->t;
 	struct err err;
 
-	s->seen = s->all = (struct repository_names){ 0 };
+	s->seen = (struct browsed){ 0 };
+	s->all = (struct repository_names){ 0 };
 	catalog_parse(&s->catalog, t, "");
 	if (!s->down && backup_browse(&s->seen, t, cluster, &err) != 0) {
 		print_error(t, &err);
@@ -249,11 +294,14 @@ find_repositories(struct store *s, const char *cluster, const char *wanted)
 	}
 	if (s->down)
 		return;
-	if ((wants_all(t) || (s->seen.n == 0 && taskrun_store(t)[0] != '/')) &&
+	if ((wants_all(t) ||
+		(s->seen.vms.n == 0 && taskrun_store(t)[0] != '/')) &&
 	    catalog_fetch(&s->catalog, t, cluster, &err) != 0 &&
 	    (give_up(s, &err) || wants_all(t)))
 		print_error(t, &err);
-	add_names(&s->all, t, &s->seen);
+	s->lists_all = strcmp(t->args.list.backups, "index") == 0 &&
+	    !repository_has_name(&s->seen.vms, wanted);
+	add_names(&s->all, t, &s->seen.vms);
 	add_names(&s->all, t, &s->catalog.repositories);
 	repository_add_entries(&s->all, t,
 	    taskrun_text(t, "%s/%s", taskrun_store_cache(t), cluster));
@@ -337,6 +385,7 @@ open_stores(struct stores *stores, struct taskrun *t, struct err *err)
 	for (stores->n = 0; stores->n < names.n; stores->n++) {
 		struct taskrun *own = &stores->v[stores->n].t;
 
+		stores->v[stores->n].began_ms = tool_now_ms();
 		*own = *t;
 		own->mem = (struct arena){ NULL };
 		own->args.backup.store = names.v[stores->n];

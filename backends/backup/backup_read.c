@@ -15,6 +15,8 @@
 #include "backends/source/spool.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
+#include "core/model/backupstate.h"
+#include "core/xen/progress.h"
 
 struct archive_source {
 	struct source source;
@@ -125,12 +127,25 @@ source_start(struct archive_source *a, const char *id, const char *vdev,
 	    err);
 }
 
+static void
+source_judge_and_free(struct source *s)
+{
+	const struct repository *r = &((struct archive_source *)s)->repository;
+
+	if (r->fault == BORG_DAMAGED || s->wrong) {
+		repository_mark_damaged(r, r->t->args.backup.id, NULL);
+		puts(PROGRESS_VERDICT " " BACKUPSTATE_DAMAGED);
+	}
+	source_free(s);
+}
+
 struct source *
 backups_source(struct taskrun *t, struct err *err)
 {
 	struct archive_source *a =
 	    source_new(t->args.backup.bytes, t->args.backup.sum);
 
+	a->source.free = source_judge_and_free;
 	if (repository_open(&a->repository, t, false, err) == 0 &&
 	    source_start(a, t->args.backup.id, t->args.backup.vdev, err) == 0)
 		return &a->source;

@@ -14,8 +14,10 @@
 #include "backends/pool/bootfile.h"
 #include "backends/pool/hostcall.h"
 #include "core/base/str.h"
+#include "core/model/backupstate.h"
 #include "core/xen/defread.h"
 #include "core/xen/needs.h"
+#include "core/xen/progress.h"
 
 struct archive_sink {
 	struct sink sink;
@@ -88,15 +90,58 @@ note_omitted(struct taskrun *t, struct err *err)
 
 static int store_boot_files(struct repository *r, struct err *err);
 
+/* Another job's lock says nothing bad about the VM's backups. */
+static int
+open_for_backup(struct repository *r, struct taskrun *t, struct err *err)
+{
+	if (repository_open(r, t, false, err) == 0)
+		return 0;
+	if (r->fault == BORG_LOCKED)
+		puts(PROGRESS_VERDICT " " BACKUPSTATE_BUSY);
+	return -1;
+}
+
+/* The file "empty" spares a first backup a second listing. */
+static int
+check_store(struct taskrun *t, const char *store, struct err *err)
+{
+	struct repository r;
+	int rc;
+
+	t->args.backup.store = store;
+	rc = open_for_backup(&r, t, err);
+	if (rc == 0)
+		rc = repository_prepare(&r, err);
+	if (rc == 0 && r.archives.n == 0)
+		rc = repository_write_cache(&r, "empty", "", err);
+	repository_close(&r);
+	return rc;
+}
+
+/* One store is enough. The error is that of the first. */
+int
+backups_step_check(struct taskrun *t, struct err *err)
+{
+	const struct step_texts *stores = &t->args.backup.checked_stores;
+	struct err later;
+
+	for (size_t i = 0; i < stores->n; i++)
+		if (check_store(t, stores->v[i], i == 0 ? err : &later) == 0)
+			return 0;
+	return -1;
+}
+
 int
 backups_step_open(struct taskrun *t, struct err *err)
 {
 	struct repository r;
 	int rc = -1;
 
-	if (repository_open(&r, t, false, err) == 0 &&
-	    repository_prepare(&r, err) == 0 && note_definition(t, err) == 0 &&
-	    note_omitted(t, err) == 0 && note_id(&r, err) == 0)
+	if (open_for_backup(&r, t, err) == 0 &&
+	    (unlink(repository_cache_file(&r, "empty")) == 0 ||
+		repository_prepare(&r, err) == 0) &&
+	    note_definition(t, err) == 0 && note_omitted(t, err) == 0 &&
+	    note_id(&r, err) == 0)
 		rc = store_boot_files(&r, err);
 	repository_close(&r);
 	return rc;
@@ -207,13 +252,15 @@ copy_disk(struct repository *r, const struct disk *d, const char *archive,
 static int
 check_reused_chunks(struct repository *r, const char *archive, struct err *err)
 {
-	if (access(repository_cache_file(r, "damaged"), F_OK) != 0 ||
+	if ((!r->t->args.backup.read_back &&
+		access(repository_cache_file(r, "damaged"), F_OK) != 0) ||
 	    repository_run(r, TOOL_ARGV("extract", "--dry-run", archive), NULL,
 		NULL, BORG_LONG_MS, err) == 0)
 		return 0;
 	if (r->fault == BORG_DAMAGED)
 		err_set(err, ERR_FAILED,
-		    "%s is damaged; run borg check --repair on it",
+		    "%s is damaged; run borg check --repair on it, and back "
+		    "up again",
 		    r->location);
 	return -1;
 }

@@ -6,7 +6,6 @@
 
 #include "backends/backup/backup_read.h"
 #include "backends/backup/backups.h"
-#include "backends/step/files.h"
 
 enum verdict { INTACT, DAMAGED, UNKNOWN };
 
@@ -66,13 +65,6 @@ check_repository(struct repository *r, struct err *err)
 	return v;
 }
 
-/* While this file exists, each new archive is read back. */
-static int
-mark_damaged(const struct repository *r, struct err *err)
-{
-	return files_write(repository_cache_file(r, "damaged"), "", 0, err);
-}
-
 /* Adds the IDs of damaged backups to *bad. */
 static int
 read_backups(struct repository *r, const char **bad, struct err *err)
@@ -88,7 +80,8 @@ read_backups(struct repository *r, const char **bad, struct err *err)
 				repository_subject(r->t), err->msg));
 		if (repository_record(r, id, "verified", v == INTACT, err) !=
 			0 ||
-		    (v == DAMAGED && mark_damaged(r, err) != 0))
+		    (v == DAMAGED &&
+			repository_mark_damaged(r, NULL, err) != 0))
 			return -1;
 		if (v == DAMAGED)
 			*bad = taskrun_text(r->t, "%s %s", *bad, id);
@@ -104,7 +97,7 @@ verify(struct repository *r, struct err *err)
 
 	if (repository_refresh(r, err) != 0) {
 		if (r->fault == BORG_DAMAGED)
-			mark_damaged(r, NULL);
+			repository_mark_damaged(r, NULL, NULL);
 		return err_prefix(err, "cannot verify the backups of %s", vm);
 	}
 	if (r->nbackups == 0)
@@ -120,7 +113,7 @@ verify(struct repository *r, struct err *err)
 		return err_prefix(err, "cannot verify the repository of %s",
 		    vm);
 	if (v == DAMAGED) {
-		mark_damaged(r, NULL);
+		repository_mark_damaged(r, NULL, NULL);
 		return err_set(err, ERR_FAILED,
 		    "damaged backups of %s: none, but the repository needs "
 		    "borg check --repair",

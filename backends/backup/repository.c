@@ -153,9 +153,11 @@ repository_lock(struct repository *r, bool wait, struct err *err)
 	if (files_make_directories(r->cache, err) != 0)
 		return -1;
 	r->lock = files_lock(r->cache, wait, err);
-	if (r->lock < 0 && err->kind == ERR_REFUSED)
+	if (r->lock < 0 && err->kind == ERR_REFUSED) {
+		r->fault = BORG_LOCKED;
 		err_set(err, ERR_FAILED, "another backup job of %s is running",
 		    r->t->args.vm);
+	}
 	return r->lock < 0 ? -1 : 0;
 }
 
@@ -243,10 +245,14 @@ int
 repository_read_manifest(struct repository *r, const char *id, struct buf *out,
     struct err *err)
 {
-	return repository_run(r,
+	int rc = repository_run(r,
 	    TOOL_ARGV("extract", "--stdout",
 		repository_archive(r, id, "manifest")),
 	    NULL, out, TOOL_STALL_MS, err);
+
+	if (rc != 0 && r->fault == BORG_DAMAGED)
+		repository_mark_damaged(r, id, NULL);
+	return rc;
 }
 
 /* From a comment, "KIB CONSISTENCY [EPOCH [VM]] [+partial]". The index adds the
@@ -331,6 +337,7 @@ save_index(const struct repository *r, struct err *err)
 	int rc = repository_write_cache(r, "location",
 	    taskrun_text(r->t, "%s\n", r->location), err);
 
+	unlink(repository_cache_file(r, "state")); /* see backup_list.c */
 	if (rc == 0 && r->archives.encrypted)
 		rc = repository_write_cache(r, "encrypted", "", err);
 	for (const struct repository_backup *x = r->backups;
@@ -566,6 +573,16 @@ repository_record(const struct repository *r, const char *id, const char *what,
 	strftime(date, sizeof date, "%Y-%m-%d", gmtime_r(&now, &tm));
 	return repository_write_cache(r, taskrun_text(r->t, "%s.%s", id, what),
 	    taskrun_text(r->t, "%s %s\n", passed ? "ok" : "FAILED", date), err);
+}
+
+int
+repository_mark_damaged(const struct repository *r, const char *id,
+    struct err *err)
+{
+	if (repository_write_cache(r, "damaged", "", err) != 0)
+		return -1;
+	return id != NULL ? repository_record(r, id, "verified", false, err) :
+			    0;
 }
 
 const char *

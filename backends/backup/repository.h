@@ -97,6 +97,10 @@ bool repository_is_known(const struct repository *r);
 /* what: "verified" or "tested". */
 int repository_record(const struct repository *r, const char *id,
     const char *what, bool passed, struct err *err);
+/* Until a good verification, each new archive is read back. Restores pass over
+ * that backup; id may be NULL. */
+int repository_mark_damaged(const struct repository *r, const char *id,
+    struct err *err);
 /* Replaces that file of the cache. */
 int repository_write_cache(const struct repository *r, const char *name,
     const char *text, struct err *err);

@@ -171,7 +171,7 @@ disk_source(struct taskrun *t, const struct disk *d, struct err *err)
 		return NULL;
 	r = x_calloc(1, sizeof *r);
 	r->base = (struct source){ d->path, bytes, reader_read, reader_finish,
-		reader_free };
+		reader_free, false };
 	if (hostcall_start(&r->tool, t, d->host,
 		TOOL_ARGV("read", d->path, "packed"), SPAWN_PIPES, err) == 0) {
 		mover_widen(r->tool.child.out);

@@ -65,7 +65,7 @@ disk_file_source(const char *path, struct err *err)
 	}
 	s = x_malloc(sizeof *s);
 	*s = (struct file_source){ { path, st.st_size, source_read,
-				       source_finish, source_free },
+				       source_finish, source_free, false },
 		fd };
 	return &s->base;
 }

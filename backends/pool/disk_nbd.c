@@ -183,7 +183,7 @@ disk_nbd_source(struct taskrun *t, const struct disk *d, struct err *err)
 		return NULL;
 	}
 	s->base = (struct source){ d->path, lib.nbd_get_size(s->link.nbd),
-		source_read, source_finish, source_free };
+		source_read, source_finish, source_free, false };
 	return &s->base;
 }
 

@@ -149,6 +149,7 @@ mover_copy(struct mover *m, struct source *from, struct sink *to,
 		    "the copy of %s is incomplete: %" PRId64 " of %" PRId64
 		    " bytes",
 		    from->name, end, from->bytes);
+	from->wrong = m->mismatch;
 	if (m->mismatch)
 		return err_set(err, ERR_FAILED,
 		    "the data of %s does not match its checksum", from->name);

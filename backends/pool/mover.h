@@ -23,6 +23,7 @@ struct source {
 	 * that was taken at the source in sum, or "" if there is none. */
 	int (*finish)(struct source *s, char sum[CKSUM_TEXT], struct err *err);
 	void (*free)(struct source *s);
+	bool wrong; /* the mover found that its data does not match that sum */
 };
 
 struct sink {

@@ -83,15 +83,17 @@ struct tracked_disk {
 struct backup_args {
 	const char *store, *repository; /* "": the main one; the VM's name */
 	const char *id;
-	const char *records; /* the result counts as: backup, verify or test */
+	const char *records; /* the result counts as: see jobs_backup.c */
 	const char *def_host, *def, *rules, *consistency;
 	const char *vdev, *origin, *base, *sum;
 	int64_t size_kb, bytes, compare_ms;
 	bool full, unmarked, off;
+	bool read_back; /* the repository may be damaged */
 	STEP_LIST(struct omitted_disk) omitted;
 	STEP_LIST(struct tracked_disk) tracked;
 	struct step_texts untracked, deleted_vms, undeleted_vms;
 	struct path_pairs renamed; /* from a repository to its VM's name */
+	struct step_texts checked_stores;
 	struct step_texts hosts_off; /* proven so when the step was planned */
 	const char *keep, *owner; /* for pruning: borg's options, and a UUID */
 	const char *note, *stage;

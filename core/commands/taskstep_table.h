@@ -41,6 +41,8 @@ STEP(ISO_COPY, isos_step_copy, "iso_copy", "token host path", .slow = true)
 STEP(ISO_DELETE, isos_step_delete, "iso_delete", "host path")
 STEP(PCI, passthrough_step, "pci", "host device change")
 
+STEP(CHECK_STORES, backups_step_check, "check_stores", "vm checked_store",
+    .slow = true, .here = true, .opens_store = true)
 STEP(OPEN, backups_step_open, "open", "token vm def_host def", .slow = true,
     .here = true, .opens_store = true)
 STEP(SNAPSHOT_VM, snapshots_step_take, "snapshot_vm", "token host snap_of snap",

@@ -221,6 +221,12 @@ bool jobs_all_rests(struct jobs_node *n); /* that is not over */
 bool jobs_task_has_begun(const struct job *job, size_t step);
 /* True for one step of each task that is under way. */
 bool jobs_task_uses_place(const struct job *job, size_t step);
+
+/* jobs_backup.c: at each intent and outcome, and at the result of a task. */
+void jobs_backup_progress(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to);
+void jobs_backup_result(const struct job *job, size_t step,
+    const struct model *m, const struct notice_sink *to);
 /* Its first step that is not done, apart from the recovery; or SIZE_MAX. */
 size_t jobs_task_failure(const struct job *job, size_t step);
 /* Of a recovery step: false if it is to begin now. It skips one that is not. */

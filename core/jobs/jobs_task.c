@@ -6,9 +6,8 @@
 #include <string.h>
 
 #include "core/commands/unfinished.h"
-#include "core/jobs/job_tell.h"
 #include "core/jobs/jobs_priv.h"
-#include "core/model/backupstate.h"
+#include "core/model/notice.h"
 
 /* Its steps: from first to before end, the recovery from `recovery` on. */
 struct extent {
@@ -154,65 +153,6 @@ is_result(const struct job *job, size_t step)
 		step + 1 == extent_of(job, step).recovery);
 }
 
-static void
-put_attempt(struct notice n, enum notice_kind kind, const struct job_step *s,
-    const struct notice_sink *to)
-{
-	char title[TASK_VALUE], text[2 * TASK_VALUE] = "";
-
-	STEP_NAME(title, s->plan.req.body, title);
-	if (s->result != STEP_DONE &&
-	    (s->verdict != NULL || job_outcome_names(s->outcome, title)))
-		snprintf(text, sizeof text, "%s", s->outcome);
-	else if (s->result != STEP_DONE)
-		snprintf(text, sizeof text, "could not %s: %s", title,
-		    s->outcome);
-	else if (s->warning != NULL)
-		snprintf(text, sizeof text, "%s", s->warning);
-	n.kind = kind;
-	n.text = text;
-	to->put(to->arg, &n);
-}
-
-static void
-put_backup_notices(const struct job *job, size_t step, const struct model *m,
-    const struct notice_sink *to)
-{
-	const struct job_step *s = &job->steps[step];
-	const char *args = s->plan.req.body;
-	char value[TASK_VALUE], vm[TASK_VALUE], store[TASK_VALUE],
-	    name[NOTICE_KEY];
-	struct notice n = { NOTICE_BACKUP,
-		model_host(m, s->plan.req.host)->cluster,
-		.until_ms = job->made_ms + NOTICE_LASTING_MS };
-
-	STEP_NAME(vm, args, vm);
-	if (STEP_NAME(store, args, backup.store)[0] == '\0')
-		strcpy(store, CONFSTORE_MAIN);
-	n.name = backupstate_name(name, store, vm);
-	n.text = backupstate_place(model_conf(m), store);
-	STEP_NAME(value, args, backup.records);
-	if (strcmp(value, "backup") == 0) {
-		put_attempt(n, NOTICE_BACKUP_TRIED, s, to);
-		if (s->result == STEP_DONE)
-			to->put(to->arg, &n);
-	} else if (strcmp(value, "verify") == 0) {
-		put_attempt(n, NOTICE_BACKUP_VERIFIED, s, to);
-	} else if (strcmp(value, "test") == 0) {
-		n = (struct notice){ NOTICE_VERDICT, n.cluster, vm, s->verdict,
-			n.until_ms };
-		put_attempt(n, NOTICE_BACKUP_TESTED, s, to);
-		if (n.text != NULL)
-			to->put(to->arg, &n);
-	} else if (s->result == STEP_DONE &&
-	    STEP_HAS(args, backup.newest_left_ms)) {
-		n.until_ms = STEP_NUMBER(args, backup.newest_left_ms);
-		if (n.until_ms != 0)
-			n.until_ms += NOTICE_LASTING_MS;
-		to->put(to->arg, &n);
-	}
-}
-
 /* Hosts do not report when a snapshot was taken. */
 static void
 put_snapshot_notice(const struct job_step *s, const struct model *m,
@@ -242,10 +182,13 @@ void
 jobs_task_notices(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to)
 {
-	if (e->record != RECORD_OUTCOME)
+	if (e->record != RECORD_OUTCOME) {
+		jobs_backup_progress(e, m, to);
 		return;
+	}
 	put_unfinished(e->job, e->step, m, to);
 	if (is_result(e->job, e->step))
-		put_backup_notices(e->job, e->step, m, to);
+		jobs_backup_result(e->job, e->step, m, to);
+	jobs_backup_progress(e, m, to);
 	put_snapshot_notice(&e->job->steps[e->step], m, to);
 }

@@ -2,6 +2,9 @@
 #include "core/model/backupstate.h"
 
 #include <stdio.h>
+#include <string.h>
+
+#include "core/model/backupname.h"
 
 const char *
 backupstate_name(char out[NOTICE_KEY], const char *store, const char *vm)
@@ -73,6 +76,68 @@ backupstate_stores(const struct model *m, const struct vm *vm)
 	return confstore_of(model_conf(m), rule_of(m, vm));
 }
 
+bool
+backupstate_is_suspect(const struct model *m, const struct vm *vm,
+    const char *store)
+{
+	const struct notice *n =
+	    backupstate_notice(m, NOTICE_BACKUP_VERIFIED, vm, store);
+
+	return n != NULL && n->text[0] != '\0';
+}
+
+/* A notice is dated at its job's start, which precedes the backup's own date.
+ */
+static void
+review_repository(const struct model *m, const struct newest_backup *b,
+    const struct notice_sink *to)
+{
+	enum { ID_STEP_MS = 1000 };
+	const struct vm *vm = backupname_owner(m, b->cluster, b->repository);
+	const struct notice *n = vm != NULL ?
+	    backupstate_notice(m, NOTICE_BACKUP, vm, b->store) :
+	    NULL;
+	const char *place = backupstate_place(model_conf(m), b->store);
+	char name[NOTICE_KEY];
+
+	if (n == NULL || notice_at_ms(n) < b->ms + ID_STEP_MS ||
+	    (n->text[0] != '\0' && strcmp(n->text, place) != 0))
+		return;
+	to->put(to->arg,
+	    &(struct notice){ NOTICE_BACKUP, b->cluster,
+		backupstate_name(name, b->store, vm->name), place,
+		b->ms > 0 ? b->ms + NOTICE_LASTING_MS : 0 });
+}
+
+void
+backupstate_review(const struct model *m, const struct notice_sink *to)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; inv->known && i < inv->nnewest; i++)
+		review_repository(m, &inv->newest[i], to);
+}
+
+/* Such a guard takes up what has never been tried, and notes any failure. */
+static bool
+is_guard_at_work(const struct model *m, const struct vm *vm)
+{
+	return !model_conf(m)->clusters[vm->cluster].read_only &&
+	    notice_find(m, NOTICE_GUARD, vm->cluster, "") != NULL &&
+	    notice_find(m, NOTICE_HOLD, vm->cluster, "") == NULL;
+}
+
+static bool
+is_first_under_way(const struct model *m, const struct vm *vm,
+    const char *store)
+{
+	if (backupstate_notice(m, NOTICE_BACKUP, vm, store) != NULL)
+		return false;
+	return backupstate_notice(m, NOTICE_BACKUP_BEGUN, vm, store) != NULL ||
+	    (backupstate_notice(m, NOTICE_BACKUP_TRIED, vm, store) == NULL &&
+		is_guard_at_work(m, vm));
+}
+
 static bool
 is_overdue(const struct model *m, int64_t age_ms, int64_t every_ms)
 {
@@ -93,11 +158,22 @@ store_trouble(const struct model *m, const struct vm *vm,
 	}
 	if (rule == NULL ||
 	    !is_overdue(m, backupstate_age_ms(m, NOTICE_BACKUP, vm, store),
-		confstore_rule(model_conf(m), rule, store).every_ms))
+		confstore_rule(model_conf(m), rule, store).every_ms) ||
+	    is_first_under_way(m, vm, store))
 		return NULL;
 	return confstore_is_main(store) ?
 	    "its backup is overdue" :
 	    "its backup in a further store is overdue";
+}
+
+/* Without a schedule no good test will follow, so a newer backup must do. */
+static bool
+is_superseded(const struct notice *test, const struct model *m,
+    const struct vm *vm, const struct conf_backup *rule)
+{
+	return (rule == NULL || rule->test_ms == 0) &&
+	    backupstate_newest_ms(m, vm) <
+	    notice_since_ms(m, notice_at_ms(test));
 }
 
 static const char *
@@ -107,9 +183,9 @@ test_trouble(const struct model *m, const struct vm *vm,
 	const struct notice *n =
 	    notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster, vm->name);
 
-	if (n != NULL && n->text[0] != '\0')
+	if (n != NULL && n->text[0] != '\0' && !is_superseded(n, m, vm, rule))
 		return n->text;
-	if (rule != NULL &&
+	if (rule != NULL && (n != NULL || !is_guard_at_work(m, vm)) &&
 	    is_overdue(m, notice_age_ms(m, NOTICE_VERDICT, vm), rule->test_ms))
 		return "its restore test is overdue";
 	return NULL;

@@ -6,8 +6,12 @@
 
 /* How a VM's backups and their tests stand, by the journal. */
 
-/* NOTICE_BACKUP, _TRIED and _VERIFIED are named "STORE/VM", or "VM" for the
- * main store. Returns out. */
+/* Verdicts of steps on a repository. */
+#define BACKUPSTATE_DAMAGED "failed: the backup is damaged"
+#define BACKUPSTATE_BUSY    "busy"
+
+/* NOTICE_BACKUP, _BEGUN, _TRIED and _VERIFIED are named "STORE/VM", or "VM" for
+ * the main store. Returns out. */
 const char *
 backupstate_name(char out[NOTICE_KEY], const char *store, const char *vm);
 /* The text of NOTICE_BACKUP. The first releases left it empty. */
@@ -24,6 +28,14 @@ int64_t backupstate_newest_ms(const struct model *m, const struct vm *vm);
 struct conf_backup backupstate_rule(const struct model *m, const struct vm *vm);
 struct confstore_list
 backupstate_stores(const struct model *m, const struct vm *vm);
+
+/* Whether a verification has failed there, or a restore has found damage. A
+ * good verification ends that, and so does a new backup that is read back. */
+bool backupstate_is_suspect(const struct model *m, const struct vm *vm,
+    const char *store);
+/* Takes back the backups that the inventory shows to be gone or damaged. The
+ * model's notices must be older than that listing. */
+void backupstate_review(const struct model *m, const struct notice_sink *to);
 
 /* Why its backups or their tests need attention; NULL if they do not. */
 const char *backupstate_trouble(const struct model *m, const struct vm *vm);

@@ -281,6 +281,9 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 		inv->templates[inv->ntemplates++] = template_of(f);
 	else if (strcmp(kind, "backup") == 0 && cluster != CONF_NO_CLUSTER)
 		add_backup(inv, cluster, f);
+	else if (strcmp(kind, "newest") == 0 && cluster != CONF_NO_CLUSTER)
+		inv->newest[inv->nnewest++] = (struct newest_backup){ cluster,
+			f[1], store_of(f[2]), number(f[3]) };
 	else if (strcmp(kind, "chosen") == 0 && cluster != CONF_NO_CLUSTER)
 		*x = (struct manifest){ .found = x->found + 1,
 			.cluster = cluster,
@@ -465,6 +468,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	    room_for(&inv->mem, copy, "update", sizeof *inv->update_facts);
 	inv->manifests =
 	    room_for(&inv->mem, copy, "chosen", sizeof *inv->manifests);
+	inv->newest = room_for(&inv->mem, copy, "newest", sizeof *inv->newest);
 	inv->isos = room_for(&inv->mem, copy, "iso", sizeof *inv->isos);
 	inv->devices = room_for(&inv->mem, copy, "pci", sizeof *inv->devices);
 	inv->files = room_for(&inv->mem, copy, "file", sizeof *inv->files);

@@ -91,6 +91,13 @@ struct backup {
 	bool partial;
 };
 
+/* Of a repository that was just read. */
+struct newest_backup {
+	uint32_t cluster;
+	const char *repository, *store;
+	int64_t ms; /* the date of its newest good backup; 0: it has none */
+};
+
 /* The contents of a backup that was asked for. */
 struct manifest {
 	unsigned found; /* in so many clusters */
@@ -133,6 +140,8 @@ struct inventory {
 	struct template *templates;
 	struct backup *backups; /* each VM's oldest first */
 	size_t npools, nvolumes, ntemplates, nbackups;
+	struct newest_backup *newest;
+	size_t nnewest;
 	struct iso *isos;
 	size_t nisos;
 	struct pci_device *devices;

@@ -29,6 +29,7 @@ enum notice_kind {
 	NOTICE_STARTED,     /* of a VM with disks: where a job let it run */
 	NOTICE_PENDING,     /* of "HOST\tVM": core/model/defpending.h */
 	NOTICE_BACKUP,      /* the last good one; see backupstate.h */
+	NOTICE_BACKUP_BEGUN, /* a job has the first one */
 	/* Of a VM: the last such job, with its error or "". */
 	NOTICE_BACKUP_TRIED,
 	NOTICE_BACKUP_VERIFIED,
@@ -76,6 +77,7 @@ enum {
 	NOTICE_POWERED_MS = 300000,
 	NOTICE_RESTARTS_MS = 3600000,
 	NOTICE_LOST_MS = 86400000,
+	NOTICE_BEGUN_MS = 2 * 86400000,
 };
 
 enum { NOTICE_KEY = 400, NOTICE_TEXT = 400 };

@@ -56,6 +56,8 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 
 	[NOTICE_BACKUP] = { "backup", ABOUT_BACKUPS, LASTING, ENDS_WITH_VM,
 	    .shared = true },
+	[NOTICE_BACKUP_BEGUN] = { "backup-begun", ABOUT_BACKUPS,
+	    NOTICE_BEGUN_MS, ENDS_WITH_VM, .shared = true },
 	[NOTICE_BACKUP_TRIED] = { "backup-tried", ABOUT_BACKUPS, LASTING,
 	    ENDS_WITH_VM, .shared = true },
 	[NOTICE_BACKUP_VERIFIED] = { "backup-verified", ABOUT_BACKUPS, LASTING,

@@ -76,6 +76,7 @@ static const char *
 backup_trouble(const struct model *m, const struct vm *vm)
 {
 	const struct confstore_list stores = backupstate_stores(m, vm);
+	const char *trouble = backupstate_trouble(m, vm);
 
 	for (size_t i = 0; i < stores.n; i++) {
 		const struct notice *last =
@@ -85,8 +86,10 @@ backup_trouble(const struct model *m, const struct vm *vm)
 		    strcmp(last->text,
 			backupstate_place(model_conf(m), stores.v[i])) != 0)
 			return "its last backup is in another store";
+		if (last == NULL && trouble == NULL && notice_is_followed(m))
+			trouble = "its first backup is not complete yet";
 	}
-	return backupstate_trouble(m, vm);
+	return trouble;
 }
 
 /* "3 h ago" or "never". Returns out. */

@@ -300,6 +300,7 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	backup_put_set(&t, s);
 	backup_put_hosts_off(&t.args, m);
 	STEP_PUT(&t.args, .backup.full = how->full,
+	    .backup.read_back = backupstate_is_suspect(m, vm, s.store),
 	    .backup.compare_ms =
 		rule_of(t.conf, vm->cluster, vm->name).compare_ms);
 	args = &task_step(&t, TASK_PREPARE, TASKSTEP_OPEN,
@@ -317,6 +318,33 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	return rc;
 }
 
+/* No VM is shut down unless one of its stores can take the backup. */
+static int
+add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
+    struct backup_set s, const struct confstore_list *stores,
+    const struct model *m, struct err *err)
+{
+	char label[BACKUP_LABEL];
+	uint32_t check;
+	struct task t;
+
+	s.store = stores->v[0];
+	task_init(&t, p, model_conf(m), vm->host);
+	backup_put_set(&t, s);
+	backup_put_hosts_off(&t.args, m);
+	STEP_PUT(&t.args, .backup.records = "failure");
+	for (size_t i = 0; i < stores->n; i++)
+		STEP_PUT(&t.args,
+		    .backup.checked_stores = ONE_TEXT(stores->v[i]));
+	task_step(&t, TASK_PREPARE, TASKSTEP_CHECK_STORES,
+	    "check the backup store of %s", vm->name);
+	check = task_add(p, &t, "back up %s", backup_label(label, s, t.conf));
+	if (downtime_begin(down, p, vm, m, err) != 0)
+		return -1;
+	down->first = check;
+	return 0;
+}
+
 /* The start follows whether or not the backups succeed. last[i] gets the last
  * step for store i. */
 static int
@@ -327,7 +355,7 @@ add_tasks(struct plan *p, uint32_t *last, const struct vm *vm,
 	bool stops = how->stop && vm->ncopies > 0;
 	struct downtime down = { .vm = vm };
 
-	if (stops && downtime_begin(&down, p, vm, m, err) != 0)
+	if (stops && add_shutdown(&down, p, vm, s, &how->stores, m, err) != 0)
 		return -1;
 	for (size_t i = 0; i < how->stores.n; i++) {
 		s.store = how->stores.v[i];
@@ -345,6 +373,9 @@ add_tasks(struct plan *p, uint32_t *last, const struct vm *vm,
 	return 0;
 }
 
+static uint32_t add_prune(struct plan *p, struct backup_set s,
+    const char *records, const struct model *m);
+
 static void
 add_upkeep(struct plan *p, uint32_t last, const struct vm *vm,
     struct backup_set s, const struct model *m)
@@ -357,7 +388,7 @@ add_upkeep(struct plan *p, uint32_t last, const struct vm *vm,
 		plan_after(p, backup_verify(p, s, m), last);
 		last = (uint32_t)p->n - 1;
 	}
-	plan_after(p, backup_prune(p, s, m), last);
+	plan_after(p, add_prune(p, s, "failure", m), last);
 }
 
 int
@@ -466,8 +497,9 @@ put_owner(struct task *t, struct backup_set s, const struct model *m)
 	STEP_PUT(&t->args, .backup.owner = uuid);
 }
 
-uint32_t
-backup_prune(struct plan *p, struct backup_set s, const struct model *m)
+static uint32_t
+add_prune(struct plan *p, struct backup_set s, const char *records,
+    const struct model *m)
 {
 	const struct conf_backup c =
 	    confstore_vm_rule(model_conf(m), s.cluster, s.vm, s.store);
@@ -480,13 +512,19 @@ backup_prune(struct plan *p, struct backup_set s, const struct model *m)
 	snprintf(keep, sizeof keep,
 	    "--keep-last=%d --keep-daily=%d --keep-weekly=%d --keep-monthly=%d",
 	    c.keep_last, c.keep_daily, c.keep_weekly, c.keep_monthly);
-	STEP_PUT(&t.args, .backup.keep = keep);
+	STEP_PUT(&t.args, .backup.keep = keep, .backup.records = records);
 	task_step(&t, TASK_FINISH, TASKSTEP_PRUNE,
 	    "prune the backups of %s to the last %d, %d daily, %d weekly and "
 	    "%d monthly",
 	    backup_label(label, s, t.conf), c.keep_last, c.keep_daily,
 	    c.keep_weekly, c.keep_monthly);
 	return task_add(p, &t, "%s", t.steps[0].text);
+}
+
+uint32_t
+backup_prune(struct plan *p, struct backup_set s, const struct model *m)
+{
+	return add_prune(p, s, NULL, m);
 }
 
 int

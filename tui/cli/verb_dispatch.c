@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "core/model/backupname.h"
+#include "core/model/backupstate.h"
 #include "core/planner/prospect.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
@@ -111,6 +112,32 @@ print_listing(const struct session *s, const struct verb_call *call)
 	return whole ? 0 : ERR_FAILED;
 }
 
+struct review {
+	struct session *s;
+	struct work *work; /* opened for the first finding */
+};
+
+static void
+note_finding(void *arg, const struct notice *n)
+{
+	struct review *r = arg;
+
+	if (r->work == NULL)
+		r->work = work_open(r->s, true, NULL, NULL);
+	if (r->work != NULL)
+		work_notice(r->work, n);
+}
+
+/* A missing backup counts, whichever command finds it. */
+static void
+review_backups(struct session *s)
+{
+	struct review r = { s, NULL };
+
+	backupstate_review(s->model, &(struct notice_sink){ note_finding, &r });
+	work_close(r.work);
+}
+
 static int
 open_and_list(struct session *s, const struct verb_ctx *ctx,
     const struct verb_call *call, bool asks_hosts)
@@ -132,6 +159,8 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 		known_recall(s, (const char *const *)call->args.v, call->args.n,
 		    NULL);
 	verb_read_inventory(s, verb_call_wants(call));
+	if (asks_hosts && !ctx->demo)
+		review_backups(s);
 	return 0;
 }
 

@@ -21,6 +21,7 @@
 #include "core/ha/failover.h"
 #include "core/jobs/maintenance.h"
 #include "core/jobs/oath.h"
+#include "core/model/backupstate.h"
 #include "core/model/copyindex.h"
 #include "core/model/decision.h"
 #include "tui/session/asking.h"
@@ -40,6 +41,7 @@ struct work {
 	uint64_t settled; /* generation of the model that maintenance was settled by */
 	uint64_t copies;  /* the hosts' last report of records that the journal has */
 	uint64_t listing; /* serial of the inventory that the journal has */
+	bool backed_up;   /* since the last listing of backups began */
 	struct background_watch watch;
 	char operator[128];
 	uint64_t retried, retry; /* the last job that was retried, and by which */
@@ -146,6 +148,7 @@ take_rows(void *arg, uint32_t query, const struct ledger_job *v, size_t n,
 static void
 take_notice(struct work *w, const struct notice *n)
 {
+	w->backed_up |= n->kind == NOTICE_BACKUP;
 	notice_apply(w->s->model, n);
 	jobs_notice(w->jobs, n, loop_now(), loop_wall_ms());
 }
@@ -396,6 +399,8 @@ remember_disks(struct work *w)
 	if (!w->keep || !inv->known || inv->serial == w->listing)
 		return;
 	w->listing = inv->serial;
+	if (!w->backed_up && session_knows(w->s, NEED_DEFS))
+		backupstate_review(m, &(struct notice_sink){ put_notice, w });
 	FOR_EACH_HOST (h, m) {
 		const struct notice *was = notice_find(m, NOTICE_DISKS,
 		    h->cluster, h->name);
@@ -532,6 +537,7 @@ work_open(struct session *s, bool keep, const struct work_sink *sink,
 
 	w->s = s;
 	w->keep = keep;
+	w->backed_up = true; /* the inventory may be older */
 	if (sink != NULL)
 		w->sink = *sink;
 	find_operator(w->operator, sizeof w->operator);
@@ -647,12 +653,15 @@ work_probe_power(struct work *w, uint32_t host)
 void
 work_inventory(struct work *w, const struct inventory_want *want)
 {
+	if (want->parts != WANT_POOLS)
+		w->backed_up = false;
 	asking_inventory(&w->asking, w->s->model, want, loop_now());
 }
 
 void
 work_list_aside(struct work *w, const struct inventory_want *want)
 {
+	w->backed_up = false;
 	asking_list_aside(&w->asking, w->s->model, want, loop_now());
 }
 

@@ -86,8 +86,8 @@ set_up(void **state)
 static int
 move(struct world world, struct mover *m, int64_t bytes, struct err *err)
 {
-	struct source from = { "disk", bytes, source_read, source_finish,
-		NULL };
+	struct source from = { "disk", bytes, source_read, source_finish, NULL,
+		false };
 	struct sink to = { true, sink_write, sink_finish, NULL };
 
 	w = world;

@@ -1,0 +1,154 @@
+/* The notices of core/model/backupstate.h that jobs write. A task's `records`
+ * says what its result counts as: backup, verify, test, or failure for one that
+ * matters to the backup only if it fails. Damage counts in any task. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/str.h"
+#include "core/commands/task.h"
+#include "core/jobs/job_tell.h"
+#include "core/jobs/jobs_priv.h"
+#include "core/model/backupstate.h"
+
+/* The NOTICE_BACKUP of the step's VM and store, dated at the job's start. */
+static struct notice
+notice_of(char name[NOTICE_KEY], const struct job *job, size_t step,
+    const struct model *m)
+{
+	const struct request *r = &job->steps[step].plan.req;
+	char vm[TASK_VALUE], store[TASK_VALUE];
+
+	if (STEP_NAME(store, r->body, backup.store)[0] == '\0')
+		strcpy(store, CONFSTORE_MAIN);
+	return (struct notice){ NOTICE_BACKUP, r->cluster,
+		backupstate_name(name, store, STEP_NAME(vm, r->body, vm)),
+		backupstate_place(model_conf(m), store),
+		job->made_ms + NOTICE_LASTING_MS };
+}
+
+static void
+put_attempt(struct notice n, enum notice_kind kind, const struct job_step *s,
+    const struct notice_sink *to)
+{
+	char title[TASK_VALUE], text[2 * TASK_VALUE] = "";
+
+	STEP_NAME(title, s->plan.req.body, title);
+	if (s->result != STEP_DONE &&
+	    (s->verdict != NULL || job_outcome_names(s->outcome, title)))
+		snprintf(text, sizeof text, "%s", s->outcome);
+	else if (s->result != STEP_DONE)
+		snprintf(text, sizeof text, "could not %s: %s", title,
+		    s->outcome);
+	else if (s->warning != NULL)
+		snprintf(text, sizeof text, "%s", s->warning);
+	n.kind = kind;
+	n.text = text;
+	to->put(to->arg, &n);
+}
+
+/* An attempt that met another job only puts the next one off. */
+static void
+put_tried(struct notice n, const struct job_step *s, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct notice *was =
+	    notice_find(m, NOTICE_BACKUP_TRIED, n.cluster, n.name);
+
+	if (!str_same(s->verdict, BACKUPSTATE_BUSY)) {
+		put_attempt(n, NOTICE_BACKUP_TRIED, s, to);
+		return;
+	}
+	n.kind = NOTICE_BACKUP_TRIED;
+	n.text = was != NULL ? was->text : "";
+	to->put(to->arg, &n);
+}
+
+/* The date of the last verification stays, as the next one counts from it. */
+static void
+put_damage(struct notice n, const char *text, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct notice *was =
+	    notice_find(m, NOTICE_BACKUP_VERIFIED, n.cluster, n.name);
+
+	to->put(to->arg,
+	    &(struct notice){ NOTICE_BACKUP_VERIFIED, n.cluster, n.name, text,
+		was != NULL ? was->until_ms : n.until_ms });
+}
+
+void
+jobs_backup_result(const struct job *job, size_t step, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct job_step *s = &job->steps[step];
+	const char *args = s->plan.req.body;
+	char value[TASK_VALUE], vm[TASK_VALUE], name[NOTICE_KEY];
+	struct notice n = notice_of(name, job, step, m);
+	bool done = s->result == STEP_DONE;
+
+	if (n.cluster >= model_conf(m)->nclusters)
+		return;
+	if (str_same(s->verdict, BACKUPSTATE_DAMAGED))
+		put_damage(n, "a restore found its backup damaged", m, to);
+	else if (done && STEP_HAS(args, backup.read_back))
+		put_damage(n, "", m, to);
+	STEP_NAME(value, args, backup.records);
+	if (strcmp(value, "backup") == 0 ||
+	    (strcmp(value, "failure") == 0 && !done)) {
+		put_tried(n, s, m, to);
+		if (done)
+			to->put(to->arg, &n);
+	} else if (strcmp(value, "verify") == 0) {
+		put_attempt(n, NOTICE_BACKUP_VERIFIED, s, to);
+	} else if (strcmp(value, "test") == 0) {
+		n = (struct notice){ NOTICE_VERDICT, n.cluster,
+			STEP_NAME(vm, args, vm), s->verdict, n.until_ms };
+		put_attempt(n, NOTICE_BACKUP_TESTED, s, to);
+		if (n.text != NULL)
+			to->put(to->arg, &n);
+	} else if (done && STEP_HAS(args, backup.newest_left_ms)) {
+		n.until_ms = STEP_NUMBER(args, backup.newest_left_ms);
+		if (n.until_ms != 0)
+			n.until_ms += NOTICE_LASTING_MS;
+		to->put(to->arg, &n);
+	}
+}
+
+/* The notice has the task's token, so that no other task withdraws it. */
+static void
+put_begun(const struct job *job, size_t step, bool over, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct request *r = &job->steps[step].plan.req;
+	char name[NOTICE_KEY], token[TASK_VALUE];
+	const struct notice *was;
+	struct notice n;
+
+	if (taskstep_of(r)->id != TASKSTEP_COMMIT ||
+	    r->cluster >= model_conf(m)->nclusters)
+		return;
+	n = notice_of(name, job, step, m);
+	n = notice_now(m, NOTICE_BACKUP_BEGUN, n.cluster, name,
+	    STEP_NAME(token, r->body, token));
+	was = notice_find(m, n.kind, n.cluster, name);
+	if (over && was != NULL && str_same(was->text, token)) {
+		n.until_ms = 0;
+		to->put(to->arg, &n);
+	} else if (!over && was == NULL &&
+	    notice_find(m, NOTICE_BACKUP, n.cluster, name) == NULL) {
+		to->put(to->arg, &n);
+	}
+}
+
+void
+jobs_backup_progress(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct job *job = e->job;
+
+	if (e->record == RECORD_OUTCOME)
+		put_begun(job, e->step, true, m, to);
+	else if (taskstep_of(&job->steps[e->step].plan.req)->opens_store)
+		for (size_t i = e->step; i < job->nsteps; i++)
+			put_begun(job, i, step_over(&job->steps[i]), m, to);
+}
