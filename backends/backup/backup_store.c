@@ -511,7 +511,7 @@ finish(struct repository *r, const char *id, const char *manifest)
 	if (r->passphrase[0] != '\0' && !r->archives.encrypted)
 		remark = taskrun_text(t, "%s; its repository is not encrypted",
 		    remark);
-	if (catalog_update(t, &why) != 0)
+	if (catalog_update(t, r->nbackups == 1, &why) != 0)
 		remark = taskrun_text(t, "%s; the settings are not stored: %s",
 		    remark, why.msg);
 	printf("%sbackup %s of %s is stored (consistency: %s)%s\n",

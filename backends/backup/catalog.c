@@ -7,6 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+#include <utime.h>
 
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
@@ -191,29 +194,57 @@ successor(struct catalog *c, struct taskrun *t)
 	return result;
 }
 
+/* The cached text stands for the store's for a day. */
+static bool
+is_fresh(const struct repository *r)
+{
+	enum { DAY_S = 86400 };
+	struct stat st;
+
+	return stat(repository_cache_file(r, "settings"), &st) == 0 &&
+	    llabs(time(NULL) - st.st_mtime) < DAY_S;
+}
+
+/* A backup has just reached the store, so a catalog that is missing is lost. */
 static int
-update(struct repository *r, struct err *err)
+prepare(struct repository *r, struct err *err)
+{
+	if (repository_prepare(r, err) == 0)
+		return 0;
+	if (r->fault != BORG_ABSENT || !repository_is_known(r))
+		return -1;
+	unlink(repository_cache_file(r, "location"));
+	unlink(repository_cache_file(r, "index"));
+	return repository_prepare(r, err);
+}
+
+static int
+update(struct repository *r, bool first, struct err *err)
 {
 	const char *text = repository_read_cache(r, "settings");
-	struct catalog c;
+	struct catalog c, cached;
 
-	catalog_parse(&c, r->t, text != NULL ? text : "");
-	if (strcmp(successor(&c, r->t), c.text) == 0)
+	catalog_parse(&cached, r->t, text != NULL ? text : "");
+	if (!first && is_fresh(r) &&
+	    strcmp(successor(&cached, r->t), cached.text) == 0)
 		return 0;
-	if (repository_prepare(r, err) != 0 || read_newest(&c, r, err) != 0)
+	/* After a failure, the next backup must try again. */
+	utime(repository_cache_file(r, "settings"), &(struct utimbuf){ 0, 0 });
+	if (prepare(r, err) != 0 || read_newest(&c, r, err) != 0)
 		return -1;
-	text = successor(&c, r->t);
+	text = successor(c.text[0] != '\0' ? &c : &cached, r->t);
 	if (strcmp(text, c.text) != 0 &&
 	    repository_run(r,
 		TOOL_ARGV("create", "--lock-wait=30",
 		    archive_of(r, newest_number(r) + 1), "-"),
 		text, NULL, TOOL_STALL_MS, err) != 0)
 		return -1;
+	utime(repository_cache_file(r, "settings"), NULL);
 	return repository_write_cache(r, "settings", text, err);
 }
 
 int
-catalog_update(struct taskrun *t, struct err *err)
+catalog_update(struct taskrun *t, bool first, struct err *err)
 {
 	struct repository r;
 	int rc;
@@ -222,7 +253,7 @@ catalog_update(struct taskrun *t, struct err *err)
 		FOLDER, err) != 0 ||
 	    repository_lock(&r, true, err) != 0)
 		return -1;
-	rc = update(&r, err);
+	rc = update(&r, first, err);
 	if (rc != 0 && repository_read_cache(&r, "settings") != NULL) {
 		err_prefix(err, "restore --all may miss VMs");
 		printf(PROGRESS_WARNING " %s\n", err->msg);

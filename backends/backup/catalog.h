@@ -21,7 +21,9 @@ bool catalog_is_deleted(const struct catalog *c, struct taskrun *t,
 /* The newest one of the step's store. The cluster's name is encoded. */
 int catalog_fetch(struct catalog *c, struct taskrun *t, const char *cluster,
     struct err *err);
-/* After the step's backup. It runs borg only if something has changed. */
-int catalog_update(struct taskrun *t, struct err *err);
+/* After the step's backup. It runs borg only once a day, if something has
+ * changed, or after the first backup in a repository, as the store may be new.
+ */
+int catalog_update(struct taskrun *t, bool first, struct err *err);
 
 #endif
