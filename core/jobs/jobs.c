@@ -118,6 +118,8 @@ jobs_keep_settings(struct jobs *j, uint64_t id, const struct conf *conf)
 {
 	struct jobs_node *n = jobs_node_find(j, id);
 
+	if (n == NULL)
+		return;
 	x_free(n->settings);
 	n->settings = conf_print_text(conf);
 }

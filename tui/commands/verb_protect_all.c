@@ -118,7 +118,7 @@ add_host_stores(struct cover *c, struct buf *names)
 		if (hoststore_plan(&s[i], &c->out->plan, c->pools[i], kb, c->m,
 			c->err) != 0)
 			return -1;
-		snprintf(key, sizeof key, "store.%s", s[i].name);
+		snprintf(key, sizeof key, "store.%.100s", s[i].name);
 		confedit_add(&c->changes, key, "location", s[i].location);
 		verb_preview(c->out, "%s the store %s: %s in %s on %s.",
 		    s[i].is_new ? "Create" : "Keep", s[i].name,
