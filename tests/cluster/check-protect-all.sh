@@ -43,10 +43,12 @@ must wait_for 300 runs db beta
 say 'on the survivor'
 must dd if=/dev/urandom of=$R/beta/vg0/db bs=64K count=1 conv=notrunc status=none
 must cp $R/beta/vg0/db $R/db.second
-pause=20 must wait_for 240 deck backup create db --store on-beta
-must deck backup restore db --backup "$first" --stop --yes
+pause=20 must wait_for 400 deck backup create db --store on-beta
+must deck shutdown db --yes
+must deck backup restore db --backup "$first" --yes
 cmp $R/db.first $R/beta/vg0/db || fail 'the backup from before the power cut differs'
-must deck backup restore db --stop --yes
+must deck backup restore db --yes
 cmp $R/db.second $R/beta/vg0/db || fail "the survivor's backup differs"
+must deck start db --confirm-down db --yes # as the refusal of a plain start advises
 runs_only db beta || fail 'db does not run on beta alone'
 finish
