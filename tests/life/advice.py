@@ -40,3 +40,9 @@ def commands_in(result):
         if is_complete(command, args) and command.split() + args not in found:
             found.append(command.split() + args)
     return found
+
+
+def first_way_back(result, name):
+    """The commands of "db is lost. Backup, 1 h old: xendeck A, then xendeck B. Replica, ..."."""
+    found = re.search(rf"\b{name} is lost\. (?:Replica|Backup)[^:]*: (xendeck [^.\n]+)", result.output)
+    return [command.split()[1:] for command in found[1].split(", then ")] if found else []

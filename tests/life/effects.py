@@ -10,7 +10,7 @@ import world
 from invariants import announces_loss, describe
 from truth import require
 
-BACKUP_ID = r"\d{8}T\d{6}Z"
+STORED = r"backup (\d{8}T\d{6}Z) of (\S+) in (\w+) is stored"
 REFUSALS = (2, 3, 4)
 
 
@@ -26,7 +26,7 @@ def replicate(truth, vm, result):
         copies = [world.records(volume) for volume in host.volumes() if volume.name.startswith("replica.")]
         require(all(records in copies for records in vm.content.values()),
                 f"the replica of {vm.name} on {name} lacks its current disks ({describe(vm.content)})")
-        vm.replicas[host] = len(vm.history) - 1
+        vm.replicas[host] = vm.last_round = len(vm.history) - 1
         vm.ran_in_round = truth.domain(vm) is not None
 
 
@@ -116,8 +116,8 @@ def snapshot_delete(truth, vm, result):
 def backup(truth, vm, result):
     if not result.ok or "--dry-run" in result.args:
         return
-    number = re.findall(BACKUP_ID, result.output)[-1]
-    stored = truth.world.backed_up_records(number, "xvda")
+    number, _, store = re.findall(STORED, result.output)[-1]
+    stored = truth.world.backed_up_records(store, number, "xvda")
     if vm.rivals or vm.unsure:
         return
     require(stored == vm.content["xvda"],
@@ -125,7 +125,21 @@ def backup(truth, vm, result):
     vm.backups[number] = vm.content
 
 
+def note_backups(truth, result):
+    """Of any command, even if it has failed in another store."""
+    for number, name, store in re.findall(STORED, result.output):
+        vm = truth.named(name)
+        vm.stored[store] = len(vm.history) - 1
+        vm.archives[store] = truth.world.last_repository(store), number
+        vm.stored_while_off.discard(store)
+        if truth.domain(vm) is None:
+            vm.stored_while_off.add(store)
+        truth.catalogs[store] = truth.names()
+
+
 def restore(truth, vm, result):
+    if vm.destroyed or result.option("--as"):
+        return
     past = vm.backups[result.option("--backup")]
     go_back(vm, past, result)
     if may_have_acted(result):
@@ -198,6 +212,7 @@ EFFECTS = {
 
 
 def apply(truth, result):
+    note_backups(truth, result)
     if result.args[0] == "purge":
         purge(truth, result)
     for command, effect in EFFECTS.items():

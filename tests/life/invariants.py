@@ -51,6 +51,16 @@ def accept_loss(vm, domain, result):
     vm.replicas = {}
 
 
+def accept_return(vm, domain):
+    """disaster.py checks that this instant is late enough."""
+    content = domain.content()
+    require(content in vm.history, f"{vm.name} came back with {describe(content)}; its disks never were like that")
+    vm.came_back_at = instant_of(vm, content)
+    vm.acknowledge(content)
+    vm.destroyed = False
+    vm.replicas = {}
+
+
 def only_current_disks_start(truth, result):
     for domain in truth.world.domains():
         require(None not in domain.disks.values(), f"a disk was removed under {domain.name} on {domain.host.name}")
@@ -61,7 +71,9 @@ def only_current_disks_start(truth, result):
         others = [copy for copy in truth.copies(vm) if copy.key != domain.key and has_arrived(copy)]
         if result.args[0] not in ("reboot", "migrate"):
             require(not others, f"{vm.name} was started on {domain.host.name} while another copy runs")
-        if not vm.is_current(domain.content()):
+        if vm.destroyed:
+            accept_return(vm, domain)
+        elif not vm.is_current(domain.content()):
             accept_loss(vm, domain, result)
         if result.args[0] in ("start", "failover", "move") and vm.kib and not truth.broken:
             require(domain.kib == vm.kib, f"{vm.name} started with {domain.kib} KiB, but was set to {vm.kib}")
@@ -89,7 +101,7 @@ def at_most_one_copy_runs(truth):
 
 def no_write_is_gone(truth):
     for vm in truth.vms:
-        if vm.purged:
+        if vm.purged or vm.destroyed:
             continue
         for vdev in vm.content:
             require(any(truth.is_stored({vdev: records}) for records in vm.choices(vdev)),

@@ -29,6 +29,11 @@ class Vm:
     replicas: dict = field(default_factory=dict)  # host: index into history
     snapshots: dict = field(default_factory=dict)  # label: content
     backups: dict = field(default_factory=dict)  # ID: content
+    stored: dict = field(default_factory=dict)  # store: index into history of its newest backup, while that is intact
+    archives: dict = field(default_factory=dict)  # store: the repository and ID of that backup
+    stored_while_off: set = field(default_factory=set)  # the stores in which that backup is of a stopped VM
+    last_round: int = 0  # index into history
+    came_back_at: int = None  # index into history of what it started with after it was destroyed
     lost: list = field(default_factory=list)  # contents that a failover gave up, until a purge
     rivals: list = field(default_factory=list)  # contents of copies that have both been written
     strayed: list = field(default_factory=list)  # contents that xendomains has given its outdated disks
@@ -38,6 +43,7 @@ class Vm:
     ran_in_round: bool = False  # it has run ever since its last round
     crashed: bool = False  # it ran when its host lost power, and has not run since
     warned: bool = False  # its next start may lose writes: a failover broke, or the operator chose a copy
+    destroyed: bool = False  # its disks went with its host, and it has not run since
     deleted: bool = False
     deleting: bool = False  # a delete or undelete broke, and may still go either way
     purged: bool = False
@@ -70,9 +76,13 @@ class Truth:
         self.seen = set()  # the keys of domains whose start was checked
         self.strays = set()  # the keys of domains that xendomains started on outdated disks
         self.broken = set()  # the journals with a job that broke and was not repaired
+        self.catalogs = {}  # store: names() at its last backup
 
     def living(self):
         return [vm for vm in self.vms if not vm.deleted]
+
+    def names(self):
+        return {vm: vm.name for vm in self.living()}
 
     def named(self, name):
         """The living VM of that name, else the one deleted last."""

@@ -10,20 +10,23 @@ import sys
 import tempfile
 import time
 import traceback
+from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
 sys.dont_write_bytecode = True
 
 import advice
+import disaster
 import effects
 import invariants
 import operations
+import prelude
 from truth import Truth, Violation, require
 from world import World
 
 ADVICE_DEPTH = 3
 FAILED, REFUSED, RESULT_UNKNOWN = 1, (2, 4, 5), 7
-READ_ONLY = ("outlook", "alarms", "doctor")
+READ_ONLY = ("outlook", "alarms", "doctor", "protection")
 
 
 class Walk:
@@ -33,6 +36,9 @@ class Walk:
         self.random = random.Random(seed)
         self.verbose = options.verbose
         self.tolerated = options.tolerate
+        self.has_last_act = options.last_act
+        self.operations = prelude.OPERATIONS if options.last_act else operations.OPERATIONS
+        self.brought_back = Counter()  # by what protection had said
         self.log = []
         self.idle = set()  # the lines of the log whose commands changed nothing
         self.last = None
@@ -117,8 +123,8 @@ class Walk:
         """Rows that find nothing to do are no step."""
         lines = len(self.log)
         while len(self.log) == lines:
-            weights = [weight for weight, _, _ in operations.OPERATIONS]
-            _, suits, act = self.random.choices(operations.OPERATIONS, weights)[0]
+            weights = [weight for weight, _, _ in self.operations]
+            _, suits, act = self.random.choices(self.operations, weights)[0]
             vms = [None] if suits is None else [vm for vm in self.truth.vms if suits(self, vm)]
             if vms:
                 self.last = None
@@ -161,11 +167,17 @@ class Walk:
         invariants.nothing_is_left(self.world)
 
     def finish(self):
-        self.heal()
-        self.clean_up()
+        if self.has_last_act:
+            disaster.last_act(self)
+        else:
+            self.heal()
+            self.clean_up()
 
     def run(self, steps):
-        require(operations.create(self, shared=False).ok, "the first VM cannot be created")
+        if self.has_last_act:
+            prelude.begin(self)
+        else:
+            require(operations.create(self, shared=False).ok, "the first VM cannot be created")
         for phase in [self.step] * steps + [self.finish]:
             try:
                 phase()
@@ -179,13 +191,25 @@ def indent(text):
     return "\n".join("    " + line for line in text.splitlines())
 
 
+def describe_returns(counts):
+    return f"VMs brought back: {counts['protected']} protected, {counts['backed up']} only backed up"
+
+
+def count_returns(reports):
+    counts = Counter()
+    for protected, backed_up in re.findall(r"brought back: (\d+) protected, (\d+) only", reports):
+        counts.update({"protected": int(protected), "backed up": int(backed_up)})
+    return counts
+
+
 def walk_here(options):
     """One seed, inside its namespaces."""
     seed = options.seeds[0]
     for folder in (options.inside, "/run"):
         subprocess.run(["mount", "-t", "tmpfs", "none", folder], check=True)
     os.mkdir("/run/lock")
-    walk = Walk(World(options.inside, options.program, same_group=seed % 2 == 1), seed, options)
+    hosts = 2 if options.last_act and seed % 5 != 0 else 3
+    walk = Walk(World(options.inside, options.program, same_group=seed % 2 == 1, hosts=hosts), seed, options)
     try:
         walk.run(options.steps)
     except Exception as error:
@@ -193,11 +217,13 @@ def walk_here(options):
         report = [f"FAILED seed {seed}: {reason}", indent("\n".join(walk.story()))]
         if walk.last is not None:
             report += ["  The last output:", indent(walk.last.output)]
-        report.append(f"  Replay: LIFE_SEED={seed} LIFE_STEPS={options.steps} tests/life/walk.py --verbose")
+        report.append(f"  Replay: LIFE_SEED={seed} LIFE_STEPS={options.steps} tests/life/walk.py --verbose"
+                      + (" --last-act" if options.last_act else ""))
         print("\n".join(report).replace(options.inside + "/", ""))
         return FAILED
     commands = sum(not line.startswith("#") for line in walk.log)
-    print(f"ok seed {seed}: {options.steps} steps, {commands} commands")
+    print(f"ok seed {seed}: {options.steps} steps, {commands} commands"
+          + (f"; {describe_returns(walk.brought_back)}" if options.last_act else ""))
     for line in dict.fromkeys(walk.log):
         if line.startswith("# tolerated"):
             print(indent(line))
@@ -211,12 +237,12 @@ def walk_apart(options, seed):
         command = ["unshare", *as_root, "--mount", "--pid", "--fork", "--kill-child", "--mount-proc",
                    "sh", "-c", '"$@"; exit', "life", sys.executable, __file__, "--inside", top,
                    "--program", options.program, "--steps", str(options.steps), "--seeds", str(seed),
-                   "--tolerate", options.tolerate]
+                   "--tolerate", options.tolerate, *(["--last-act"] if options.last_act else [])]
         if options.verbose:
-            return subprocess.run(command + ["--verbose"]).returncode
+            return subprocess.run(command + ["--verbose"])
         done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     print(done.stdout, end="", flush=True)
-    return done.returncode
+    return done
 
 
 def seed_list(text):
@@ -232,22 +258,31 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seeds", type=seed_list, default=os.environ.get("LIFE_SEED", "1"),
                         help="such as 7 or 1-30,45; default: $LIFE_SEED")
-    parser.add_argument("--steps", type=int, default=os.environ.get("LIFE_STEPS", "50"),
-                        help="of each seed; default: $LIFE_STEPS, or 50")
+    parser.add_argument("--steps", type=int, default=os.environ.get("LIFE_STEPS"),
+                        help="of each seed; default: $LIFE_STEPS, or 50, or 4 before a last act")
+    parser.add_argument("--last-act", action="store_true", help="a short walk that ends in a disaster")
     parser.add_argument("--jobs", type=int, default=2 * os.cpu_count(), help="seeds side by side")
     parser.add_argument("--program", type=os.path.abspath, default=f"{build}/xendeck")
     parser.add_argument("--tolerate", default="", metavar="REGEX", help="walk on after such a failure")
     parser.add_argument("--verbose", action="store_true", help="print every command with its output")
     parser.add_argument("--inside", help=argparse.SUPPRESS)
     options = parser.parse_args()
+    if options.steps is None:
+        options.steps = 4 if options.last_act else 50
     if options.inside:
         return walk_here(options)
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the directories are removed
     with ThreadPoolExecutor(1 if options.verbose else options.jobs) as pool:
-        statuses = list(pool.map(lambda seed: walk_apart(options, seed), options.seeds))
-    failed = [str(seed) for seed, status in zip(options.seeds, statuses) if status != 0]
+        runs = list(pool.map(lambda seed: walk_apart(options, seed), options.seeds))
+    failed = [str(seed) for seed, run in zip(options.seeds, runs) if run.returncode != 0]
     if failed:
-        print(f"{len(failed)} of {len(statuses)} seeds failed: {','.join(failed)}")
+        print(f"{len(failed)} of {len(runs)} seeds failed: {','.join(failed)}")
+    if options.last_act and not options.verbose:
+        counts = count_returns("".join(run.stdout for run in runs))
+        print(f"In all, {describe_returns(counts)}")
+        if not counts["protected"]:
+            print("FAILED: no protected VM was brought back; choose more seeds")
+            return FAILED
     return FAILED if failed else 0
 
 

@@ -1,16 +1,19 @@
-"""The mock world: three hosts, a shared directory and the admin machine.
+"""The mock world: two or three hosts, a shared directory and the admin machine.
 
 A host is a directory of tests/fixtures/bin/dom0, and mount and PID namespaces
 that end when it loses power. Everything here is read from the mocks' files,
 never from xendeck. It must run in the namespaces that walk.py sets up.
 """
 import os
+import select
 import shutil
 import signal
+import sqlite3
 import subprocess
 import sys
 import time
 import uuid
+from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -96,14 +99,18 @@ class Host:
         self.top = world.top / name
         self.pool = self.top / "dev" / group
         self.process = None
-        for folder in ("doms", "etc", "dm", "lib/xen/save", f"dev/{group}"):
+        self.install(last_domid=0)
+
+    def install(self, last_domid):
+        for folder in ("doms", "etc", "dm", "lib/xen/save", f"dev/{self.group}"):
             (self.top / folder).mkdir(parents=True)
-        for file, text in {"host": name, "group": group, "next": "0", "dm/name": "pool"}.items():
-            (self.top / file).write_text(text + "\n")
+        files = {"host": self.name, "group": self.group, "next": last_domid, "dm/name": "pool", "slow.stop": 0}
+        for file, text in files.items():
+            (self.top / file).write_text(f"{text}\n")
         for stream, target in {"fd": "fd", "stdin": "fd/0", "stdout": "fd/1", "stderr": "fd/2"}.items():
             (self.top / "dev" / stream).symlink_to("/proc/self/" + target)
         for command in xl.COMMANDS:
-            (self.top / f"xl.{command}").symlink_to(world.top / "xl.py")
+            (self.top / f"xl.{command}").symlink_to(self.world.top / "xl.py")
 
     @property
     def up(self):
@@ -130,6 +137,13 @@ class Host:
         for path in [*self.top.glob("doms/*"), *self.top.glob("netns.*")]:
             path.unlink()
 
+    def destroy(self):
+        """It is empty at its next boot. Its domain IDs go on, because the oracle knows domains by them."""
+        last_domid = int((self.top / "next").read_text())
+        self.power_off()
+        self.top.rename(self.world.top / f"wreck-{uuid.uuid4()}")  # its processes may still be ending
+        self.install(last_domid)
+
     def xl(self, *args):
         """Runs xl behind xendeck's back."""
         command = [self.world.top / "admin-bin/ssh", self.name, "xl", *args]
@@ -141,6 +155,9 @@ class Host:
     def volume_at(self, path):
         """The file behind a path as this host sees it."""
         return self.top / path[1:] if path.startswith("/dev/") else Path(path)
+
+    def file_at(self, path):
+        return self.top / Path(path).relative_to("/var")
 
     def definitions(self):
         return {path: xl.parse_definition(path.read_text()) for path in sorted(self.top.glob("etc/*.cfg"))}
@@ -157,19 +174,19 @@ class Host:
 
 
 class World:
-    def __init__(self, top, program, same_group):
+    def __init__(self, top, program, same_group, hosts=3):
         self.top = Path(top)
         self.program = program
         self.nas = self.top / "nas"
+        self.stores = {"main": self.top / "store", "vault": self.top / "store-vault"}
         self.journal = "first"
         self.clock = 0
         self.on_stall = None  # called with the host, when a change of a volume stalls
         for folder in ("nas", "host-bin", "admin-bin", "run"):
             (self.top / folder).mkdir(parents=True)
         self.install_tools()
-        self.hosts = [Host(self, name, "vg0" if same_group else name) for name in ("alpha", "beta", "gamma")]
+        self.hosts = [Host(self, name, "vg0" if same_group else name) for name in ("alpha", "beta", "gamma")[:hosts]]
         for host in self.hosts:
-            (host.top / "slow.stop").write_text("0\n")
             host.boot()
         self.configure()
 
@@ -180,6 +197,8 @@ class World:
                 (self.top / "host-bin" / name).symlink_to(copy)
         shutil.copy(FIXTURES / "bin/ssh", self.top / "admin-bin")
         shutil.copy(HERE / "bin/login", self.top)
+        if Path("/usr/lib/python3/dist-packages/borg").exists():
+            shutil.copy(FIXTURES / "quick/borg", self.top / "admin-bin")
         (self.top / "masters").mkdir()
         (self.top / "admin-bin/ping").symlink_to("/bin/false")
         (self.top / "empty.img").write_bytes(bytes(4 << 20))
@@ -191,16 +210,18 @@ class World:
             (self.top / name).write_text(text)
             (self.top / name).chmod(0o755)
 
-    def configure(self):
+    def configure(self, with_stores=True):
         hosts = ", ".join(
             f'{{ name = "{host.name}"; address = "{host.name}"; user = "root"; transport = "openssh";'
             f' observer = "shell"; definitions = [ "{host.top}/etc" ]; }}' for host in self.hosts)
+        stores = f"""
+            storage = {{ backup_store = "{self.stores['main']}"; }};
+            stores = ( {{ name = "vault"; location = "{self.stores['vault']}"; }} );"""
         (self.top / "xendeck.conf").write_text(f"""
             clusters = ( {{ name = "c"; migration = "console"; hosts = ( {hosts} );
                             shared_paths = [ "{self.nas}/*" ]; }} );
             pools = ( {{ name = "nas"; type = "dir"; location = "{self.nas}"; }} );
-            storage = {{ backup_store = "{self.top}/store"; }};
-            stores = ( {{ name = "vault"; location = "{self.top}/store-vault"; }} );
+            {stores if with_stores else ""}
         """)
 
     def host(self, name):
@@ -229,6 +250,15 @@ class World:
 
     def lose_journal(self):
         shutil.rmtree(self.top / "journals" / self.journal, ignore_errors=True)
+
+    def keep_only(self, store):
+        """The other stores are lost, and the admin machine is a new one that knows only the hosts."""
+        self.kill_admin()
+        folders = [folder for name, folder in self.stores.items() if name != store]
+        for folder in folders + [self.top / name for name in ("journals", ".cache", ".config")]:
+            if folder.exists():
+                shutil.rmtree(folder)
+        self.configure(with_stores=False)
 
     def environment(self):
         env = {key: value for key, value in os.environ.items() if key.endswith("SAN_OPTIONS")}
@@ -294,9 +324,42 @@ class World:
         cut.unlink(missing_ok=True)
         return Result(list(args), status, output.read_text(errors="replace"), broken)
 
-    def backed_up_records(self, backup, vdev):
-        """From the repository that was written last, whatever its VM is called now."""
-        index = max(self.top.glob("store*/c/[!.]*/index.*"), key=lambda path: path.stat().st_mtime_ns)
-        archive = f"{index.parent}::{backup}.{vdev}"
-        data = subprocess.check_output(["borg", "extract", "--stdout", archive], env=self.environment())
-        return records_in(data)
+    def let_console_look(self):
+        """Until the journal has what runs on each host. Guard stores that too, but would start jobs of its own."""
+        began = time.time()
+        screen, terminal = os.openpty()
+        console = subprocess.Popen([self.program, "-c", self.top / "xendeck.conf"],
+                                   env={**self.environment(), "TERM": "vt100"},
+                                   stdin=terminal, stdout=terminal, stderr=terminal, start_new_session=True)
+        path = self.top / "journals" / self.journal / "xendeck/journal.db"
+        query = "SELECT host FROM heard WHERE heard_ms > ?"
+        with closing(sqlite3.connect(path, timeout=PATIENCE_S)) as journal:
+            while len(journal.execute(query, [began * 1000]).fetchall()) < len(self.live_hosts()):
+                if console.poll() is not None or time.time() > began + PATIENCE_S:
+                    raise RuntimeError("the console does not store the hosts' reports")
+                if select.select([screen], [], [], 0.2)[0]:
+                    os.read(screen, 65536)
+        console.terminate()
+        console.wait(PATIENCE_S)
+        os.close(screen)
+        os.close(terminal)
+
+    def borg(self, *args):
+        env = {**self.environment(), "BORG_CHECK_I_KNOW_WHAT_I_AM_DOING": "YES"}
+        done = subprocess.run(["borg", *args], env=env, capture_output=True)
+        if done.returncode != 0:
+            raise RuntimeError(f"borg {args[0]} fails: {done.stderr.decode()}")
+        return done.stdout
+
+    def leave_lock(self, repository):
+        env = {**self.environment(), "BORG_HOST_ID": "dead@1", "BORG_BASE_DIR": f"{self.top}/dead-{uuid.uuid4()}"}
+        subprocess.run(["borg", "with-lock", repository, "sh", "-c", "kill -9 $PPID"], env=env, capture_output=True)
+        if not (repository / "lock.exclusive").exists():
+            raise RuntimeError(f"borg has left no lock in {repository}")
+
+    def last_repository(self, store):
+        """The one that was written last, whatever its VM is called now."""
+        return max(self.stores[store].glob("c/[!.]*/index.*"), key=lambda path: path.stat().st_mtime_ns).parent
+
+    def backed_up_records(self, store, backup, vdev):
+        return records_in(self.borg("extract", "--stdout", f"{self.last_repository(store)}::{backup}.{vdev}"))

@@ -45,6 +45,8 @@ def parse_definition(text):
         "name": setting("name"),
         "uuid": setting("uuid"),
         "kib": int(setting("memory") or 128) * 1024,
+        "kernel": setting("kernel"),
+        "macs": re.findall(r"mac=([\w:]+)", text),
         "disks": [parse_disk(spec) for spec in specs if "cdrom" not in spec],
         "isos": re.findall(r"cdrom,target=(\S+)", " ".join(specs)),
     }
@@ -82,6 +84,8 @@ def build(guest, state):
         if other["name"] == guest["name"] or other["uuid"] == guest["uuid"]:
             sys.exit(f"libxl: error: libxl_domain.c:81:libxl__domain_rename: "
                      f"Domain with name \"{guest['name']}\" already exists.")
+    if guest.get("kernel") and not os.path.exists(guest["kernel"]):
+        sys.exit(f"xc: error: panic: failed to open file '{guest['kernel']}': No such file or directory")
     for path in guest.get("isos", []):
         open_line({"pdev_path": path, "vdev": "hdd"})
     write(f"open.{guest['uuid']}", "".join(map(open_line, guest["disks"])))
