@@ -5,7 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/pools/templatecache.h"
+#include "core/pools/vmdisk.h"
 #include "core/storage/iso.h"
 #include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
@@ -82,6 +84,25 @@ make_volume(struct newvm *n, const struct create *c, const struct new_volume *v,
 	return volplan_make(&n->task, v, m, err);
 }
 
+/* A renamed VM's volumes keep their names. A volume of the same name could
+ * neither move to their host nor have a replica there. */
+static bool
+is_name_in_use(const char *name, uint32_t cluster, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < inv->nvolumes; i++) {
+		const struct volume *v = &inv->volumes[i];
+		const char *rest = str_after(v->name, name);
+
+		if (rest != NULL && (rest[0] == '\0' || rest[0] == '.') &&
+		    model_host(m, v->host)->cluster == cluster &&
+		    vmdisk_user(m, v, NULL) != NULL)
+			return true;
+	}
+	return false;
+}
+
 struct disk_role {
 	const char *suffix; /* of its volume's name; NULL: its device */
 	const char *bus, *access;
@@ -93,13 +114,15 @@ add_disk(struct newvm *n, const struct create *c, struct disk_role role,
     struct new_volume v, const struct model *m, struct err *err)
 {
 	char vdev[8], name[DISK_PATH_MAX], path[DISK_PATH_MAX];
+	const char *suffix = role.suffix != NULL ? role.suffix : vdev;
 
 	if (role.letter > 'z')
 		return err_set(err, ERR_USAGE,
 		    "--disk: a new VM has at most %d disks", LETTERS);
 	snprintf(vdev, sizeof vdev, "%s%c", role.bus, role.letter);
-	snprintf(name, sizeof name, "%s-%s", n->name,
-	    role.suffix != NULL ? role.suffix : vdev);
+	snprintf(name, sizeof name, "%s-%s", n->name, suffix);
+	for (int i = 2; is_name_in_use(name, n->cluster, m); i++)
+		snprintf(name, sizeof name, "%s-%d-%s", n->name, i, suffix);
 	v.pool = n->pool;
 	v.path = path;
 	v.format = pool_format(n->pool);

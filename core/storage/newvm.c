@@ -369,6 +369,19 @@ write_definition(struct plan *p, const struct newvm *n, const struct vm *vm,
 	return 0;
 }
 
+/* A renamed VM's file keeps its name. */
+static bool
+defines_another(const char *path, const struct def *own, uint32_t host,
+    const struct model *m)
+{
+	const struct defs *all = model_defs(m, host);
+	const struct def *d = all != NULL ? defs_at_path(all, path) : NULL;
+
+	return d != NULL && d->name != NULL && own->name != NULL &&
+	    strcmp(d->name, own->name) != 0 &&
+	    memcmp(&d->uuid, &own->uuid, sizeof d->uuid) != 0;
+}
+
 /* On the chosen host, the start follows. */
 static int
 define_on(struct plan *p, const struct newvm *n, const struct def *d,
@@ -384,6 +397,13 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 
 	vm.uuid = d->uuid;
 	rc = defedit_path(&path, model_conf(m), host, name, err);
+	for (int i = 2; rc == 0 && defines_another(path.p, d, host, m); i++) {
+		char file[DISK_PATH_MAX];
+
+		snprintf(file, sizeof file, "%s-%d", name, i);
+		buf_clear(&path);
+		rc = defedit_path(&path, model_conf(m), host, file, err);
+	}
 	if (rc == 0)
 		rc = write_definition(p, n, &vm, host, path.p, m, err);
 	buf_free(&path);
