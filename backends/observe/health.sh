@@ -74,6 +74,23 @@ health_mapper() {
 	}'
 }
 
+# The limit is that of zfs_headroom. While a pool is suspended, zfs can hang beyond
+# SIGKILL, so its reader has a time limit too.
+health_zfs() { # KSTAT-FOLDER
+	pools='' suspended=''
+	for item in "$1"/*/state; do
+		read -r state <"$item" || continue
+		pools=yes item=${item%/state}
+		[ "$state" = SUSPENDED ] || continue
+		suspended=yes
+		printf 'zfs\t/dev/zvol/%s/\tsuspended\n' "${item##*/}"
+	done
+	[ -n "$pools" ] && [ -z "$suspended" ] || return 0
+	# shellcheck disable=SC2016 # awk's fields
+	briefly zfs list -Hp -t filesystem -o name,used,available |
+	    briefly awk -F '\t' 'NF == 3 && $3 <= ($2 + $3) * 0.02 { printf "zfs\t/dev/zvol/%s/\tfull\n", $1 }'
+}
+
 health_session() { # SYSFS-FOLDER
 	read -r target <"$1/targetname" && read -r state <"$1/state" || return
 	case $state in LOGGED_IN) level=ok ;; *) level=critical ;; esac
@@ -218,6 +235,7 @@ health() {
 	health_reboot "${HEALTH_ROOT:-}"
 	if [ ! -d "$sys/module/drbd" ] || health_drbd; then printf 'listed\tdrbd\tyes\n'; fi
 	if [ -d "$sys/module/dm_thin_pool" ] || [ -d "$sys/module/dm_multipath" ]; then health_mapper; fi
+	health_zfs "${HEALTH_ROOT:-}/proc/spl/kstat/zfs"
 	for item in "$sys"/class/iscsi_session/*; do health_session "$item"; done
 	for item in "$sys"/class/net/*/bonding; do health_bond "${item%/*}"; done
 	for item in "$sys"/block/md*; do health_raid "$item"; done

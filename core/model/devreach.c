@@ -552,6 +552,19 @@ is_pool_full(const struct model *m, const struct vm *vm, uint32_t host,
 	    (doubts_count(m, vm) || full == count_thin_pools(m, &id, "*"));
 }
 
+/* "full" or "suspended"; or NULL. */
+static const char *
+zfs_fault(const struct model *m, uint32_t host, const char *path)
+{
+	const struct hostsetup *setup = model_setup(m, host);
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(setup, "zfs", NULL, f)) != NULL)
+		if (str_begins(path, f->key))
+			return f->value;
+	return NULL;
+}
+
 static bool
 is_replica_unusable(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *why)
@@ -569,6 +582,13 @@ is_replica_unusable(const struct model *m, const struct vm *vm, uint32_t host,
 			    "its replica %.300s is missing or inactive on "
 			    "%.64s",
 			    path, name);
+			return true;
+		}
+		if (doubts_count(m, vm) && zfs_fault(m, host, path) != NULL) {
+			err_set(why, ERR_REFUSED,
+			    "the ZFS pool of its replica on %.64s is %.20s; "
+			    "extend or repair it",
+			    name, zfs_fault(m, host, path));
 			return true;
 		}
 		if (is_pool_full(m, vm, host, path)) {

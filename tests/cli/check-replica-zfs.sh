@@ -41,6 +41,22 @@ replicate alpha beta 64K
     fail "$(calls alpha); $(calls beta)"
 lacks alpha/zfs.calls 'send -w'
 
+round='no promise on a full or suspended pool'
+kstat=$tmp/beta/health/proc/spl/kstat/zfs/beta
+mkdir -p "$kstat"
+echo ONLINE >"$kstat/state"
+printf '#!/bin/sh\nHEALTH_ROOT=$FAKE/health exec /bin/sh "$@"\n' | install /dev/fd/0 "$tmp/alpha/bin/sh"
+sed -i '1a case $* in *"-t filesystem"*) exec cat "$FAKE/space" ;; esac' "$tmp/alpha/bin/zfs"
+printf 'beta\t900\t100\nbeta/other\t100\t0\n' >"$tmp/beta/space"
+deck 0 c outlook
+printf 'beta\t1000\t0\n' >"$tmp/beta/space"
+deck 6 c outlook
+says out 'ZFS pool of its replica on beta is full'
+echo SUSPENDED >"$kstat/state"
+deck 6 c outlook
+says out 'on beta is suspended'
+rm "$tmp/alpha/bin/sh"
+
 round='an encrypted volume'
 echo aes-256-gcm >"$tmp/alpha/alpha/root/encryption"
 replicate alpha beta 64K
