@@ -529,8 +529,9 @@ lacks_need(const struct model *m, const struct vm *vm, uint32_t from,
 		    hostneeds_has(m, from, n->path)) {
 			err_set(why, ERR_REFUSED,
 			    "cannot verify that %.64s has its %s %.200s; run: "
-			    "xendeck def copy %.64s --to %.64s",
-			    name, needs_noun(n), n->path, vm->name, name);
+			    "xendeck def copy %.64s --from %.64s --to %.64s",
+			    name, needs_noun(n), n->path, vm->name,
+			    model_host(m, from)->name, name);
 			return true;
 		}
 	}

@@ -79,8 +79,10 @@ add_disk /run/own/extra,raw,xvdc,cdrom
 rm "$tmp/alpha/own/vmlinuz"
 guest alpha web
 echo "disk = [ '/run/own/extra,raw,xvdc,cdrom' ]" >>"$tmp/alpha/etc/web.cfg"
-cp "$tmp"/{alpha,beta}/etc/web.cfg
 runs alpha web
+deck 6 c outlook
+says out 'xendeck def copy web --from alpha --to beta'
+deck 0 c def copy web --from alpha --to beta --yes
 deck 0 c replicate db
 deck 0 c protection
 says out 'alpha lacks its kernel'
