@@ -24,13 +24,29 @@
 
 /* --- Devices --- */
 
+/* The lost host may have been the only one with that bridge. Only a definition
+ * that names a backend can use a driver domain's. */
+static bool
+lacks_bridge(char name[DISK_PATH_MAX], const struct def *d,
+    const struct obs_nic *nic, uint32_t host, const struct model *m)
+{
+	const struct hostsetup *setup = model_setup(m, host);
+
+	if (bridge_is_missing(name, m, host, nic))
+		return true;
+	return strstr(d->text, "backend=") == NULL &&
+	    hostsetup_get(setup, "link", NULL) != NULL &&
+	    bridge_name(name, m, host, nic) &&
+	    hostsetup_get(setup, "link", name) == NULL;
+}
+
 static int
-check_nic(struct obs_nic *nic, uint32_t host, const struct model *m,
-    struct err *why)
+check_nic(const struct def *d, struct obs_nic *nic, uint32_t host,
+    const struct model *m, struct err *why)
 {
 	char bridge[DISK_PATH_MAX];
 
-	if (bridge_is_missing(bridge, m, host, nic))
+	if (lacks_bridge(bridge, d, nic, host, m))
 		return err_set(why, ERR_REFUSED, "%s has no bridge %s",
 		    model_host(m, host)->name, bridge);
 	return hostbound_check(m, &(struct def){ .nics = nic, .nnics = 1 },
@@ -106,7 +122,7 @@ revive_fit(struct buf *text, struct buf *told, const struct revive *how,
 	def_read(&d, &a, arena_strdup(&a, text->p), text->len);
 	rc = fit_disks(text, told, how, &d, host, m, err);
 	for (size_t i = d.nnics; rc == 0 && i-- > 0;) {
-		if (check_nic(&d.nics[i], host, m, &why) == 0)
+		if (check_nic(&d, &d.nics[i], host, m, &why) == 0)
 			continue;
 		rc = report(told, how, &d, &why, err);
 		if (how->without_missing)

@@ -144,7 +144,7 @@ says err 'Restore db'
 again 'a CD and a network of the old host'
 deck 0 c config network public --type routed --subnet 198.51.100.8/29 --gateway 192.0.2.2 --only-on alpha
 sed -i "/^disk/s# \]#, '$tmp/gone.iso,raw,xvdc,ro,devtype=cdrom' ]#" "$tmp/alpha/etc/db.cfg"
-echo "vif = [ 'script=vif-route,ip=198.51.100.9' ]" >>"$tmp/alpha/etc/db.cfg"
+echo "vif = [ 'bridge=gone0', 'script=vif-route,ip=198.51.100.9' ]" >>"$tmp/alpha/etc/db.cfg"
 stop_all alpha
 deck 0 c backup create db
 reinstall
@@ -152,5 +152,5 @@ deck 4 c backup restore db --on beta --start --yes
 says err '198.51.100.9.*--without-missing'
 deck 0 c backup restore db --on beta --start --without-missing --yes
 is_back db-xvda
-lacks beta/etc/db.cfg 'gone.iso|vif-route'
+lacks beta/etc/db.cfg 'gone.iso|gone0|vif-route'
 exit $bad
