@@ -212,6 +212,33 @@ copies_plan_outdate(struct plan *p, const struct model *m, const struct vm *vm,
 	}
 }
 
+/* Returns whether that host was removed. It may be added again. */
+static bool
+put_removed(struct buf *args, const struct model *m, const char *host)
+{
+	if (conf_find_host(model_conf(m), host) != CONF_NO_HOST)
+		return false;
+	STEP_PUT(args, .peers = ONE_TEXT(host),
+	    .copy.overrules = ONE_TEXT(host));
+	return true;
+}
+
+/* The VM's last host; if that is unknown, all that were down. */
+static bool
+put_removed_hosts(struct buf *args, const struct model *m, const struct vm *vm)
+{
+	const struct notice *ran =
+	    notice_find(m, NOTICE_RAN, vm->cluster, vm->name);
+	struct notice down = { NOTICE_DOWN, vm->cluster, .name = "" };
+	bool any = false;
+
+	if (ran != NULL)
+		return put_removed(args, m, ran->text);
+	while (notice_step(m, &down))
+		any |= put_removed(args, m, down.name);
+	return any;
+}
+
 void
 copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
     uint32_t host)
@@ -220,8 +247,8 @@ copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
 	const struct vm vm = { .cluster = model_host(m, host)->cluster,
 		.uuid = d->uuid,
 		.name = name };
-	bool any = false;
 	struct task t;
+	bool any;
 
 	snprintf(name, sizeof name, "%s", d->name);
 	task_init(&t, p, model_conf(m), host);
@@ -229,6 +256,7 @@ copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
 	put_uuid(&t.args, &d->uuid);
 	copies_put_raise(&t.args, m, &vm, host);
 	put_disks(&t.args, d);
+	any = put_removed_hosts(&t.args, m, &vm);
 	FOR_EACH_HOST (h, m) {
 		if (h->cluster != vm.cluster || h->health == HOST_LIVE)
 			continue;
@@ -244,7 +272,6 @@ copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
 	task_step(&t, TASK_FINISH, TASKSTEP_COPY_CLAIM,
 	    "record that an unreachable host may have other disks of %s", name);
 	task_add(p, &t, "restore %s", name);
-	plan_after(p, (uint32_t)p->n - 1, (uint32_t)p->n - 2);
 }
 
 /* --- Volumes that were replaced --- */

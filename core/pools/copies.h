@@ -30,9 +30,9 @@ int copies_plan_claim(struct plan *p, const struct model *m,
  * theirs. */
 void copies_plan_outdate(struct plan *p, const struct model *m,
     const struct vm *vm, uint32_t chosen);
-/* After the plan's last step, which restores a lost VM to local disks: adds the
- * task that records the unreachable hosts, which may return with its old ones.
- * Those of a host that is proven off are outdated. */
+/* For a lost VM that is restored to local disks: adds a step, which waits for
+ * none, to record the absent hosts, as they may return with its old ones.
+ * Those of a host that is proven off or removed are outdated. */
 void copies_plan_restored(struct plan *p, const struct model *m,
     const struct def *d, uint32_t host);
 

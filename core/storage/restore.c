@@ -340,7 +340,7 @@ finish(struct plan *p, struct newvm *n, bool is_itself,
 	bool is_listed = n->lost != NULL && !lost_is_stand_in(n->lost);
 	bool starts_late = n->start && has_absent_host(n->cluster, m);
 	struct arena a = { NULL };
-	uint32_t written;
+	uint32_t written, claim;
 	struct def d;
 	int rc = 0;
 
@@ -352,11 +352,14 @@ finish(struct plan *p, struct newvm *n, bool is_itself,
 	written = definition_step(p, n->host);
 	def_read(&d, &a, n->text.p, n->text.len);
 	d.path = p->steps[written].req.arg;
+	claim = (uint32_t)p->n;
 	if (is_itself && (is_listed || is_local(n->pool, m)))
 		copies_plan_restored(p, m, &d, n->host);
 	if (starts_late) {
 		plan_chain(p, written);
 		rc = revive_start(p, how, &d, n->host, m, err);
+	} else if (claim < p->n) { /* even if the start fails */
+		plan_after(p, claim, written);
 	}
 	arena_free(&a);
 	return rc;

@@ -74,6 +74,17 @@ is_back db-xvda
 deck 6 no-alpha alarms
 lacks out vm-lost
 
+again 'the host is removed, and returns after the restore'
+kill_alpha
+cp "$tmp"/{no-alpha,removed}.conf
+deck 0 removed host remove alpha --yes
+deck 0 removed backup restore db --start --without-missing --yes
+is_back db-xvda
+stop_all beta
+lose_journal
+deck 4 c start db --on alpha --yes
+says err 'outdated'
+
 again 'it is given up'
 kill_alpha
 deck 0 no-alpha delete db --yes
@@ -82,6 +93,8 @@ lacks out vm-lost
 deck 0 no-alpha backup restore --all --yes
 says err 'Skip db: it was deleted'
 deck 0 no-alpha host remove alpha --dry-run
+deck 4 c start db --yes
+says err 'outdated'
 
 again 'a dead host, and a replica'
 deck 0 c replicate db --to beta
