@@ -131,6 +131,7 @@ static int
 check(const struct candidate *c, const struct model *m, struct err *err)
 {
 	const struct vm *vm = existing(c, m);
+	const struct vm *lost = lost_find(m, c->x->cluster, c->x->vm);
 
 	if (vm != NULL && !lost_is(m, vm))
 		return err_set(err, ERR_REFUSED,
@@ -144,7 +145,15 @@ check(const struct candidate *c, const struct model *m, struct err *err)
 		    "another VM has its name. Skip it with --without, or run: "
 		    "xendeck backup restore %s --as NAME",
 		    c->x->vm);
-	return restore_check_newest(c->x, m, err);
+	if (restore_check_newest(c->x, m, err) != 0)
+		return -1;
+	if (lost != NULL && !uuid_is_nil(&lost->uuid) &&
+	    !uuid_is_nil(&c->uuid) && uuid_cmp(&lost->uuid, &c->uuid) != 0)
+		return err_set(err, ERR_REFUSED,
+		    "its backup may be of a deleted VM of that name. Skip it "
+		    "with --without, or run: xendeck backup restore %s",
+		    c->x->vm);
+	return 0;
 }
 
 /* Takes the text over. */

@@ -21,8 +21,15 @@ again() {
 }
 # shellcheck disable=SC2317 # until_true calls it
 has_reports() {
-	python3 -c 'import sqlite3, sys; sys.exit(len(sqlite3.connect(sys.argv[1]).execute("SELECT host FROM heard").fetchall()) != 2)' \
+	[ -s "$XDG_STATE_HOME/xendeck/journal.db" ] && python3 -c 'import sqlite3, sys; sys.exit(len(sqlite3.connect(sys.argv[1]).execute("SELECT host FROM heard").fetchall()) != 2)' \
 	    "$XDG_STATE_HOME/xendeck/journal.db"
+}
+store_reports() {
+	begin -c "$tmp/c.conf" guard # it stores what runs on alpha
+	pause=0.2 until_true 300 has_reports || fail 'the journal lacks the reports'
+	kill "$pid"
+	wait "$pid"
+	pid=
 }
 kill_alpha() {
 	stop_all alpha
@@ -36,11 +43,7 @@ cp "$tmp/alpha/etc/db.cfg" "$tmp"
 scribble /dev/alpha/root 0 16
 keep_state alpha good
 deck 0 c backup create db
-begin -c "$tmp/c.conf" guard # it stores what runs on alpha
-pause=0.2 until_true 300 has_reports || fail 'the journal lacks the reports'
-kill "$pid"
-wait "$pid"
-pid=
+store_reports
 cp -a "$XDG_STATE_HOME" "$tmp/journal"
 
 round='a dead host, and a backup'
@@ -95,6 +98,16 @@ says err 'Skip db: it was deleted'
 deck 0 no-alpha host remove alpha --dry-run
 deck 4 c start db --yes
 says err 'outdated'
+
+again 'the backup is of an earlier VM'
+stop_all alpha
+sed -i "s/^uuid.*/uuid = \"$(</proc/sys/kernel/random/uuid)\"/" "$tmp/alpha/etc/db.cfg"
+runs alpha db
+lose_journal
+store_reports
+kill_alpha
+deck 1 no-alpha backup restore --all --yes
+says err 'db is not restored: its backup may be of a deleted VM'
 
 again 'a dead host, and a replica'
 deck 0 c replicate db --to beta
