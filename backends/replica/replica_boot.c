@@ -11,7 +11,8 @@
 #include "core/pools/bootcopy.h"
 #include "core/xen/defread.h"
 
-/* Returns the copy's path; NULL and why. */
+/* Returns the path at which the replica's host has the same content; NULL and
+ * why. */
 static const char *
 send_copy(const struct record *x, const struct disk *file, struct err *err)
 {
@@ -25,6 +26,9 @@ send_copy(const struct record *x, const struct disk *file, struct err *err)
 	sum = hostcall(x->t, file->host, TOOL_ARGV("sum", file->path), err);
 	if (sum == NULL)
 		return NULL;
+	if (str_same(sum,
+		hostcall(x->t, x->host, TOOL_ARGV("sum", file->path), NULL)))
+		return file->path;
 	bootcopy_path(path, x->t->conf, file->path, sum);
 	rc = bootfile_exists(x->t, &copy, err);
 	if (rc == 0) {
@@ -61,15 +65,13 @@ find_copy(const struct record *x, const char *source, const struct need *n)
 	const char *copy;
 	struct err why;
 
-	if (!needs_is_carried(n) ||
-	    bootfile_exists(x->t, &(struct disk){ x->host, n->path, "raw" },
-		NULL) > 0)
+	if (!needs_is_carried(n))
 		return NULL;
 	if (source == NULL)
 		return last_copy(x, n);
 	copy = send_copy(x, &(struct disk){ source, n->path, "raw" }, &why);
 	if (copy != NULL)
-		return copy;
+		return strcmp(copy, n->path) != 0 ? copy : NULL;
 	printf("warning: cannot copy its %s to %s: %s\n", needs_noun(n),
 	    x->host, why.msg);
 	return last_copy(x, n);

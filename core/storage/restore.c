@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/actions/defplan.h"
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
@@ -449,7 +450,9 @@ restore_over(struct plan *p, const struct vm *vm, const char *vdev,
 	const struct def *d = vmdisk_definition(&host, vm, m, err);
 	struct arena a = { NULL };
 	struct def was = { .ndisks = 0 };
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	char source[BACKUP_LABEL];
+	uint32_t last;
 	bool any = false;
 	struct task t;
 	int rc = 0;
@@ -470,8 +473,16 @@ restore_over(struct plan *p, const struct vm *vm, const char *vdev,
 	for (size_t i = 0; rc == 0 && vdev == NULL && i < x->nomitted; i++)
 		rc = supply_omitted(&t, disk_of(d, x->omitted[i].vdev),
 		    &x->omitted[i], m, err);
-	task_add(p, &t, "restore %s from backup %s", vm->name,
+	buf_puts(&text, d->text);
+	if (rc == 0 && vdev == NULL)
+		rc = restore_boot_supply(&t, &text, d, x, m, err);
+	last = task_add(p, &t, "restore %s from backup %s", vm->name,
 	    restore_label(source, x, m));
+	if (rc == 0 && strcmp(text.p, d->text) != 0) {
+		rc = defplan_write(p, m, vm, host, d->path, d, text.p, err);
+		plan_chain(p, last);
+	}
+	buf_free(&text);
 	arena_free(&a);
 	return any ? rc :
 		     err_set(err, ERR_FAILED, "the backup has no such disk");

@@ -25,20 +25,15 @@ gets_copy(const struct newvm *n, const struct model *m, uint32_t host)
 }
 
 static void
-add_steps(struct newvm *n, const struct manifest_disk *file, const char *path,
-    const struct model *m)
+add_step(struct task *t, uint32_t host, const struct manifest_disk *file,
+    const char *path)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		struct task_step *s;
+	struct task_step *s = task_step(t, TASK_PREPARE, TASKSTEP_RESTORE_BOOT,
+	    "restore its %s as %s", file->vdev, path);
 
-		if (!gets_copy(n, m, i))
-			continue;
-		s = task_step(&n->task, TASK_PREPARE, TASKSTEP_RESTORE_BOOT,
-		    "restore its %s as %s", file->vdev, path);
-		s->host = i;
-		STEP_PUT(&s->args, .path = path, .backup.vdev = file->vdev,
-		    .backup.bytes = file->bytes, .backup.sum = file->sum);
-	}
+	s->host = host;
+	STEP_PUT(&s->args, .path = path, .backup.vdev = file->vdev,
+	    .backup.bytes = file->bytes, .backup.sum = file->sum);
 }
 
 int
@@ -51,12 +46,37 @@ restore_boot_add(struct newvm *n, const struct manifest *x,
 		const struct need *need = &saved->needs[i];
 		const struct manifest_disk *file = find_saved(x, need);
 
-		if (file == NULL || hostneeds_has(m, n->host, need->path))
+		if (file == NULL ||
+		    (n->for_test && hostneeds_has(m, n->host, need->path)))
 			continue;
 		bootcopy_path(path, model_conf(m), need->path, file->sum);
 		if (bootcopy_use(&n->text, need, path, err) != 0)
 			return -1;
-		add_steps(n, file, path, m);
+		for (uint32_t host = 0; host < model_nhosts(m); host++)
+			if (gets_copy(n, m, host))
+				add_step(&n->task, host, file, path);
+	}
+	return 0;
+}
+
+int
+restore_boot_supply(struct task *t, struct buf *text, const struct def *d,
+    const struct manifest *x, const struct model *m, struct err *err)
+{
+	char path[DISK_PATH_MAX];
+
+	for (size_t i = 0; i < d->nneeds; i++) {
+		const struct need *need = &d->needs[i];
+		const struct manifest_disk *file = find_saved(x, need);
+
+		if (file == NULL ||
+		    (!hostneeds_lacks(m, t->host, need->path) &&
+			!bootcopy_is(model_conf(m), need->path)))
+			continue;
+		bootcopy_path(path, model_conf(m), need->path, file->sum);
+		if (bootcopy_use(text, need, path, err) != 0)
+			return -1;
+		add_step(t, t->host, file, path);
 	}
 	return 0;
 }

@@ -4,9 +4,13 @@
 #include "core/storage/newvm.h"
 
 /* Adds the steps that bring back the boot files of the saved definition, and
- * makes the new one name them. A file that the host is known to have is used
- * instead. */
+ * makes the new one name them. The host's own file may differ, so only a
+ * restore test uses that, to leave nothing behind. */
 int restore_boot_add(struct newvm *n, const struct manifest *x,
     const struct def *saved, const struct model *m, struct err *err);
+/* The same for an existing VM, whose definition is d and text: the files that
+ * its host lacks, and those that are copies already. */
+int restore_boot_supply(struct task *t, struct buf *text, const struct def *d,
+    const struct manifest *x, const struct model *m, struct err *err);
 
 #endif

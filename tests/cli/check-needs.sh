@@ -25,6 +25,17 @@ deck 0 c protect db --backup daily --yes
 deck 0 c backup restore db --as db2 --on beta --yes
 boots_its_kernel beta db2
 exhaustive || exit 0
+
+# A host's own file is not the backup's, and a restore over the VM brings a lost one.
+echo other >"$tmp/alpha/own/vmlinuz"
+deck 0 c backup restore db --as db3 --on alpha --yes
+boots_its_kernel alpha db3
+rm -r "$tmp"/alpha/{own/*,etc/db3.cfg} /dev/alpha/db3-*
+deck 0 c backup restore db --stop --yes
+boots_its_kernel alpha db
+deck 0 c purge --all --yes
+cp "$tmp/kernel" "$tmp/alpha/own/vmlinuz"
+cp "$tmp/db.cfg" "$tmp/alpha/etc"
 stop_all beta
 rm -r "$tmp"/beta/{etc,own}/* /dev/beta/*
 
@@ -32,10 +43,13 @@ deck 6 c doctor
 says out 'protect db --replica auto'
 lacks out 'with-disks|root is missing'
 
-# A host's own file stays. When it goes, the next round closes the gap.
+# A host's own file stays, and is used only if it is the same. When it goes, the next round closes the gap.
 echo other >"$tmp/beta/own/vmlinuz"
 deck 0 c protect db --replica beta --yes
 says beta/own/vmlinuz other
+grep -q 'def.kernel.*/isos/boot/' "$tmp"/beta/copies/*.public || fail 'the replica boots another kernel'
+cp "$tmp/kernel" "$tmp/beta/own/vmlinuz"
+deck 0 c replicate db
 deck 0 c outlook
 rm "$tmp/beta/own/vmlinuz"
 deck 6 c outlook
