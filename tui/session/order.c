@@ -7,6 +7,7 @@
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
+#include "core/ha/survivor.h"
 #include "core/planner/reorg_plan.h"
 #include "tui/session/order_rename.h"
 #include "tui/session/preflight.h"
@@ -140,15 +141,21 @@ plan_actions(struct order *o, const struct model *m,
 {
 	struct action *v = all_actions(o, probes);
 	struct err *errs = x_calloc(o->n + 1, sizeof *errs);
+	size_t nproofs;
 
+	survivor_prepare_starts(&o->plan, v, o->n, m);
+	nproofs = o->plan.n;
 	o->nplanned = mass_plan(&o->plan, v, o->n, m, errs);
+	plan_require(&o->plan, nproofs);
+	if (o->nplanned == 0)
+		plan_cut(&o->plan, 0);
 	for (size_t i = 0; i < o->n; i++) {
 		struct order_target *t = &o->v[i];
 
 		t->refused = errs[i].kind;
 		t->planned = t->refused == ERR_NONE;
-		t->may_confirm_down =
-		    !t->planned && confirmation_helps(v[i], m);
+		t->may_confirm_down = !t->planned &&
+		    confirmation_helps(order_action(o, i, probes), m);
 		if (!t->planned)
 			refuse(o, &errs[i]);
 	}

@@ -1,0 +1,46 @@
+#!/bin/bash
+# While a fenced host stays off, its fence device is the proof for a start.
+# tier: all
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+
+power_is() { printf '#!/bin/sh\ngrep -q action=status || exit 0\necho Status: %s\nexit %s\n' "$@" | install /dev/fd/0 "$tmp/fence"; }
+answers_pings() { ln -sf "/bin/$1" "$tmp/alpha/bin/ping"; }
+beta_has() { [ "$(domains beta)" = "$1" ] || fail "beta runs $(domains beta)"; }
+
+without alpha
+sed "s#name = \"alpha\";#& fence = ( { agent = \"$tmp/fence\"; } );#" "$tmp/no-alpha.conf" >"$tmp/fenced.conf"
+power_is OFF 2
+scribble /dev/alpha/root 0 16
+deck 0 c replicate db --to beta
+stop_all alpha
+answers_pings false
+deck 0 fenced fence alpha off --yes
+deck 4 fenced start db --yes # only a failover uses the replica
+deck 0 fenced failover alpha --yes
+deck 0 fenced backup create db
+scribble /dev/beta/root 0 16
+
+deck 4 no-alpha backup restore db --stop --yes
+says err 'xendeck start db --confirm-down db'
+power_is ON 0
+deck 1 fenced backup restore db --stop --yes
+beta_has 'db -b----,'
+power_is OFF 2
+deck 0 fenced backup restore db --stop --yes
+same /dev/{alpha,beta}/root
+beta_has 'db -b----,'
+
+deck 0 fenced shutdown db --yes
+deck 4 no-alpha start db
+power_is ON 0
+deck 1 fenced start db
+beta_has ''
+power_is OFF 2
+answers_pings true
+deck 1 fenced start db
+beta_has ''
+answers_pings false
+deck 0 fenced start db
+beta_has 'db -b----,'
+exit $bad
