@@ -7,6 +7,7 @@
 #include "core/model/replication.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/precopy.h"
+#include "core/pools/snapaway.h"
 #include "core/xen/defs.h"
 
 static bool
@@ -97,7 +98,9 @@ add_task(struct plan *p, const struct diskmove *h, const struct passage *g,
 	int64_t last = -1;
 	struct buf text = BUF_INIT(DEFS_FILE_MAX);
 
-	if (known != NULL && diskmove_definition(&text, h, known, err) != 0)
+	if (known != NULL &&
+	    (diskmove_definition(&text, h, known, err) != 0 ||
+		snapaway_define(&text, h, err) != 0))
 		goto out;
 	if (known != NULL)
 		add_definition_check(p, g, text.p, path);

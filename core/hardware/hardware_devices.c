@@ -10,6 +10,7 @@
 #include "core/model/backupstate.h"
 #include "core/model/defdiff.h"
 #include "core/pools/marks.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/storage/newvm.h"
@@ -197,6 +198,7 @@ make_volume(struct hardware *h, const struct pool *pool, const char *vdev,
 	if (pool_check_name(name, err) != 0)
 		return err_prefix(err, "cannot call the volume %s", name);
 	if (pool_new_path(h->new_path, h->m, pool, name, v.format, err) != 0 ||
+	    snapaway_check_orphans(h->m, pool->host, h->new_path, err) != 0 ||
 	    marks_check_path(h->m, pool->host, h->new_path, NULL, err) != 0)
 		return -1;
 	task_init(task, h->p, model_conf(h->m), pool->host);

@@ -271,6 +271,9 @@ place_disk(const struct diskmove *h, struct diskmove_disk *d, struct err *err)
 		if (strcmp(o->path, d->path) == 0)
 			return err_set(err, ERR_REFUSED,
 			    "two of its disks would both become %s", d->path);
+	if (h->replica_ms == 0 &&
+	    snapaway_check_orphans(h->m, h->to, d->path, err) != 0)
+		return -1;
 	return marks_check_path(h->m, h->to, d->path,
 	    replicate_label(h->m, h->vm, h->to), err);
 }

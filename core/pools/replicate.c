@@ -444,6 +444,9 @@ check_name(const struct round *r, const struct diskmove_disk *d,
 			(marks_is_kind(v->name, MARKS_REPLICA) &&
 			    strcmp(marks_disk_name(v->name), name) == 0)))
 			return refuse_volume(r, v, err);
+	if (d->replica == NULL &&
+	    snapaway_check_orphans(r->m, r->h.to, d->path, err) != 0)
+		return -1;
 	return snapaway_check_path(r->m, r->h.to, d->path,
 	    replicate_label(r->m, r->h.vm, r->h.to), err);
 }

@@ -11,6 +11,7 @@
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
 
@@ -297,6 +298,8 @@ volplan_rename(struct task *t, struct buf *listed, const struct volume *v,
 
 	for (const struct volume *s = NULL;
 	     (s = dependants_next_snapshot(m, v, s)) != NULL;) {
+		if (snapaway_is(m, s))
+			continue;
 		snprintf(path, sizeof path, "%.*s%s",
 		    (int)(strlen(s->path) - strlen(v->name)), s->path,
 		    str_base_name(to));

@@ -23,6 +23,7 @@
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
 #include "core/pools/replicate.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/safety/safety.h"
 #include "core/storage/trash.h"
@@ -246,7 +247,8 @@ newvm_network(struct newvm *n, const struct model *m, struct err *err)
 	return 0;
 }
 
-/* Disks from two pools may have one name. */
+/* Disks from two pools may have one name, or a lost disk's snapshots have it.
+ */
 int
 newvm_path(char path[DISK_PATH_MAX], struct newvm *n, const char *name,
     const char *format, const struct model *m, struct err *err)
@@ -260,10 +262,12 @@ newvm_path(char path[DISK_PATH_MAX], struct newvm *n, const char *name,
 		return -1;
 	snprintf(line, sizeof line, "\n%s\n", path);
 	snprintf(other, sizeof other, "%s-disk%d", n->name, n->ndisks + 1);
-	if (strstr(n->paths.p, line) != NULL &&
+	if ((strstr(n->paths.p, line) != NULL ||
+		snapaway_check_orphans(m, n->pool->host, path, NULL) != 0) &&
 	    pool_new_path(path, m, n->pool, other, format, err) != 0)
 		return -1;
-	if (marks_check_path(m, n->pool->host, path,
+	if (snapaway_check_orphans(m, n->pool->host, path, err) != 0 ||
+	    marks_check_path(m, n->pool->host, path,
 		n->moved != NULL ? replicate_label(m, n->moved, n->pool->host) :
 				   NULL,
 		err) != 0)

@@ -6,6 +6,7 @@
 
 #include "core/model/bridge.h"
 #include "core/model/defedit.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/newvm.h"
 #include "core/xen/xledit.h"
@@ -258,6 +259,7 @@ renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 
 	xlpatch_text(&patch, "uuid", n->uuid);
 	xlpatch_text(&patch, DEF_BACKUPS, NULL);
+	xlpatch_text(&patch, SNAPAWAY_SETTING, NULL);
 	xlpatch_text(&patch, "vncdisplay", NULL);
 	xlpatch_text(&patch, "vncunused", NULL);
 	if (xlcfg_find(was, DEF_PCI_HOST) != NULL) {

@@ -20,9 +20,11 @@ const struct volume *
 snapshot_find(const struct model *m, const struct volume *v, const char *label)
 {
 	char path[DISK_PATH_MAX];
+	const struct volume *s;
 
 	pool_aside_path(path, v->path, "snap", label);
-	return pool_volume(m, v->host, path);
+	s = pool_volume(m, v->host, path);
+	return s != NULL && !snapaway_is(m, s) ? s : NULL;
 }
 
 int

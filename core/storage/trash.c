@@ -307,7 +307,9 @@ check_not_lost(const struct volume *v, const char *path, const struct model *m,
 		return err_set(err, ERR_REFUSED,
 		    "%s. To read %s, copy it: see xendeck volume clone --help",
 		    why.msg, v->name);
-	return 0;
+	if (owner_in(label, "moved") > 0 || owner_in(label, "undone") > 0)
+		return 0;
+	return snapaway_check_orphans(m, v->host, path, err);
 }
 
 static int
@@ -320,6 +322,12 @@ recover(struct task *t, struct buf *listed, const struct volume *v,
 	    before);
 	if (fnmatch("*.disabled", path, 0) == 0)
 		path[strlen(path) - strlen(disabled)] = '\0';
+	if (snapaway_is_displaced(m, v->host, path)) {
+		buf_printf(listed,
+		    "\n  not %s on %s, as another disk has its name now",
+		    v->path, model_host(m, v->host)->name);
+		return 0;
+	}
 	if (check_not_lost(v, path, m, err) != 0 || permit(t, v, m, err) != 0)
 		return -1;
 	return volplan_rename(t, listed, v, path, m, err);
@@ -371,7 +379,8 @@ add_removal(struct task *t, struct buf *listed, enum fate *fates,
 	fates[v - all] = FATE_GOES;
 	for (const struct volume *s = NULL;
 	     (s = dependants_next_snapshot(m, v, s)) != NULL;)
-		if (add_removal(t, listed, fates, s, m, err) != 0)
+		if (!snapaway_is(m, s) &&
+		    add_removal(t, listed, fates, s, m, err) != 0)
 			return -1;
 	for (const struct dependency *d = NULL;
 	     (d = dependants_next(m, v, d)) != NULL;) {

@@ -56,6 +56,7 @@ deck 1 c snapshot db one --yes
 says err 'already exists on alpha'
 deck 0 c move db --to alpha --yes
 is_at away
+lacks alpha/etc/db.cfg xendeck_snapshots
 roll_back one
 roll_back two
 

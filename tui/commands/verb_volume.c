@@ -1,10 +1,12 @@
 /* The commands that change one volume, and volume repair. */
 #include <stdio.h>
+#include <string.h>
 
 #include "core/base/units.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
 #include "core/storage/leftovers.h"
@@ -108,6 +110,18 @@ rename_to(struct verb_result *out, const struct target *t, const char *path,
 	return finish(rc, &task, out, "rename", t->volume->path);
 }
 
+/* A disk may be made again from its snapshot, or from what was set aside. */
+static int
+check_orphans(const struct target *t, const char *path, struct err *err)
+{
+	const char *dots =
+	    t->volume != NULL ? strstr(t->volume->name, "..") : NULL;
+
+	if (dots != NULL && strcmp(dots + 2, strrchr(path, '/') + 1) == 0)
+		return 0;
+	return snapaway_check_orphans(t->m, t->pool->host, path, err);
+}
+
 /* A copy of t->volume, or a blank one without it. */
 static int
 provide(struct verb_result *out, const struct target *t, const char *name,
@@ -129,7 +143,8 @@ provide(struct verb_result *out, const struct target *t, const char *name,
 
 	if (pool_check_name(name, err) != 0 ||
 	    pool_new_path(path, t->m, t->pool, name, format, err) != 0 ||
-	    marks_check_path(t->m, t->pool->host, path, NULL, err) != 0)
+	    marks_check_path(t->m, t->pool->host, path, NULL, err) != 0 ||
+	    check_orphans(t, path, err) != 0)
 		return -1;
 	rc = begin(&task, out, t, POOL_ADDS, err);
 	if (rc == 0)
@@ -236,7 +251,8 @@ plan_rename(struct verb_result *out, const struct verb_call *call,
 	    pool_check_name(call->args.v[1], err) != 0 ||
 	    pool_new_path(path, m, t.pool, call->args.v[1],
 		vmdisk_format(m, t.volume), err) != 0 ||
-	    marks_check_path(m, t.pool->host, path, NULL, err) != 0)
+	    marks_check_path(m, t.pool->host, path, NULL, err) != 0 ||
+	    check_orphans(&t, path, err) != 0)
 		return -1;
 	return rename_to(out, &t, path, err);
 }
