@@ -69,11 +69,14 @@ zfs_release_holds() {
 	    while IFS='	' read -r held tag _; do zfs release "$tag" "$held" || exit 1; done
 }
 
-# The newest clone inherits the snapshots that all clones depend on.
+# The newest clone inherits the snapshots that all clones depend on, and this volume's
+# origin. That has other content, so an operator's snapshot is then listed without it.
 zfs_remove() {
 	clones=$(zfs list -H -t snapshot -S createtxg -o clones "$(dataset "$1")") || exit 1
 	heir=$(printf '%s\n' "$clones" | grep -m 1 /) || heir=
-	[ -z "$heir" ] || zfs promote "${heir%%,*}"
+	heir=${heir%%,*}
+	case ${heir##*/} in *snap.*..*) zfs set xendeck:promoted=yes "$heir" || exit 1 ;; esac
+	[ -z "$heir" ] || zfs promote "$heir"
 	case ${1##*/} in
 	xdtmp.* | xdrep.* | xdbase.*) # with any automatic snapshots
 		zfs destroy -r "$(dataset "$1")" 2>/dev/null || { zfs_release_holds "$1" && zfs destroy -r "$(dataset "$1")"; }
@@ -94,7 +97,7 @@ zfs_remove_mark() {
 # renews the part of that which is used up.
 zfs_list() {
 	command -v zfs >/dev/null || return 0
-	fields=name,type,used,available,volsize,guid,logicalreferenced,origin,refreservation,usedbyrefreservation,volblocksize,encryption
+	fields=name,type,used,available,volsize,guid,logicalreferenced,origin,refreservation,usedbyrefreservation,volblocksize,encryption,xendeck:promoted
 	if ! rows=$(zfs list -Hp -d 1 -o $fields "$1" 2>&1); then
 		case $rows in *'does not exist'* | *'modules are not loaded'* | *'modules cannot be auto-loaded'*) return 0 ;; *) die "$rows" ;; esac
 	fi
@@ -103,7 +106,7 @@ zfs_list() {
 	    NR == 1 { printf "pool\tzfs\t%s\t%.0f\t%.0f\t\t%s\n", $1, ($3 + $4) / 1024, $4 / 1024, traits }
 	    $2 == "volume" { printf "volume\t/dev/zvol/%s\t%.0f\t\t\t%s\t%.0f\t%.0f\t%s\t%s%s\n", $1, $5 / 1024, $6, $7 / 1024,
 	            ($9 - $10) / 1024, $11, traits, ($9 > 0 ? " reserved" : "")
-	        if (sub(/@.*/, "", $8)) printf "depends\t/dev/zvol/%s\t/dev/zvol/%s\tclone\n", $1, $8 }'
+	        if ($13 != "yes" && sub(/@.*/, "", $8)) printf "depends\t/dev/zvol/%s\t/dev/zvol/%s\tclone\n", $1, $8 }'
 }
 
 zfs_track() { zfs_cow "$1" "$2"; }

@@ -99,8 +99,8 @@ origin_of(const struct model *m, const struct volume *s)
 }
 
 /* Whether a clone of the snapshot replaces the volume. After a move or such a
- * rollback, the snapshot's origin is set aside or gone; ZFS then makes another
- * snapshot its origin. Any other origin was renamed by hand, and the step
+ * rollback, the snapshot's origin is set aside or gone; ZFS may then make any
+ * clone its origin. On LVM, another origin was renamed by hand, and the step
  * TASKSTEP_ROLLBACK refuses that. */
 static bool
 goes_by_clone(const struct model *m, const struct volume *v,
@@ -113,8 +113,8 @@ goes_by_clone(const struct model *m, const struct volume *v,
 		return false;
 	if (origin == v)
 		return p->kind->rollback_orphans;
-	return origin == NULL || trash_holds(origin) ||
-	    dependants_is_snapshot(origin);
+	return !p->kind->rollback_orphans || origin == NULL ||
+	    trash_holds(origin);
 }
 
 static const char *
@@ -127,7 +127,8 @@ undone_label(char out[DISKMOVE_LABEL], const struct model *m,
 	return out;
 }
 
-/* The marks stay: a thin pool lists the difference of any two volumes. */
+/* A thin pool lists the difference of any two volumes, so its marks stay. On
+ * ZFS, a purge would give them an origin with other content. */
 static int
 replace_by_clone(struct task *t, const struct volume *v,
     const struct volume *snapshot, const struct model *m, struct err *err)
@@ -141,6 +142,8 @@ replace_by_clone(struct task *t, const struct volume *v,
 
 		copies_put_uuid(args, m, vm);
 	}
+	if (!pool_of_volume(m, v)->kind->rollback_orphans)
+		marks_drop(t, v, m);
 	return volplan_replace(t, v, snapshot, undone_label(label, m, v), m,
 	    err);
 }

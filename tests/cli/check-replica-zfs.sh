@@ -90,4 +90,19 @@ scribble /dev/zvol/beta/root 0 1
 deck 0 c move db --to alpha --with-disks --yes
 deck 0 c snapshot rollback db one --stop --yes
 same /dev/zvol/alpha/root "$tmp/one"
+
+round='purges promote the snapshots'
+deck 0 c purge --all --yes
+has_volumes zvol/alpha 'root snap.one..root'
+scribble /dev/zvol/alpha/root 0 1
+cp /dev/zvol/alpha/root "$tmp/two"
+deck 0 c snapshot db two --yes
+replicate alpha beta '[0-9]+[KM]'
+deck 0 c snapshot rollback db one --stop --yes
+deck 0 c purge --all --yes
+deck 0 c replicate db --to beta
+same /dev/zvol/beta/replica.db..root "$tmp/one"
+deck 0 c snapshot delete db one --yes
+deck 0 c snapshot rollback db two --stop --yes
+same /dev/zvol/alpha/root "$tmp/two"
 exit $bad
