@@ -193,6 +193,28 @@ backups_have_dates(void **state)
 	assert_string_equal(given("--cluster"), "prod");
 }
 
+static void
+a_snapshot_row_supplies_its_label(void **state)
+{
+	static const char listing[] =
+	    "alpha\tpool\tlvm\tvgs\t20971520\t10485760\t\t\n"
+	    "alpha\tvolume\t/dev/vgs/disk\t1024\n"
+	    "alpha\tvolume\t/dev/vgs/snap.one..disk\t1024\n"
+	    "alpha\tvolume\t/dev/vgs/snap.two..disk\t1024\n" STORAGE;
+	static const char *const keys[] = { "<End>u", "<Esc>d" };
+
+	(void)state;
+	scene_press(&s, ":snapshot list<Enter>");
+	answer(listing);
+	for (size_t i = 0; i < 2; i++) {
+		scene_press(&s, keys[i]);
+		answer(listing);
+		assert_int_equal(s.app.ui.form.form.call.args.n, 2);
+		assert_string_equal(s.app.ui.form.form.call.args.v[1], "two");
+	}
+	SHOWS("Delete a snapshot");
+}
+
 int
 main(void)
 {
@@ -206,6 +228,7 @@ main(void)
 		SCENE_TEST(new_volume_goes_to_the_selected_pool, &s),
 		SCENE_TEST(list_is_read_again_and_keeps_its_cursor, &s),
 		SCENE_TEST(backups_have_dates, &s),
+		SCENE_TEST(a_snapshot_row_supplies_its_label, &s),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -4,7 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/model/lost.h"
+#include "core/pools/dependants.h"
 #include "tui/console/app_cmd.h"
 #include "tui/session/target.h"
 
@@ -122,6 +124,16 @@ add_marked(const struct app *a, struct verb_call *call)
 	}
 }
 
+static void
+add_snapshot(struct verb_call *call, const char *path)
+{
+	const struct volume v = { .name = str_base_name(path) };
+	char label[DISK_PATH_MAX];
+
+	if (dependants_is_snapshot(&v))
+		words_append(&call->args, pool_aside_label(label, &v));
+}
+
 void
 command_row_supply(struct app *a, struct verb_call *call, bool chosen)
 {
@@ -141,6 +153,9 @@ command_row_supply(struct app *a, struct verb_call *call, bool chosen)
 			words_add(&call->args, subject_operand(&row.about, v));
 		if (row.about.file != NULL)
 			words_add(&call->args, row.about.file);
+		if (row.about.volume != NULL &&
+		    str_begins(v->name, "snapshot ") && v->plan != NULL)
+			add_snapshot(call, row.about.volume);
 	} else if (!chosen && subject_is_operand(v)) {
 		return;
 	}
