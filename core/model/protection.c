@@ -188,6 +188,28 @@ judge_needs(struct protection *p, const struct conf_backup *rule,
 	}
 }
 
+/* An exclusion by device may be meant for a disk that had it before. */
+static void
+judge_attached(struct protection *p, const char *exclude, const struct model *m,
+    const struct vm *vm)
+{
+	const struct def *d = def_of_vm(m, vm, vm->host);
+
+	for (size_t i = 0; d != NULL && i < vm->detail.ndisks; i++) {
+		const struct obs_disk *o = &vm->detail.disks[i];
+		bool doubtful = !o->readonly && o->target != NULL &&
+		    o->vdev != NULL && globs_match(exclude, o->vdev);
+
+		for (size_t k = 0; doubtful && k < d->ndisks; k++)
+			doubtful = !str_same(d->disks[k].vdev, o->vdev);
+		if (doubtful)
+			note_gap(p, NULL,
+			    "the attached disk %s is in no backup, as the rule "
+			    "excludes %s; exclude volumes by name instead",
+			    o->target, o->vdev);
+	}
+}
+
 /* Cron may make the backups, so a missing guard shows only once one is overdue.
  */
 void
@@ -218,6 +240,8 @@ protection_backup(struct protection *p, const struct model *m,
 							   trouble,
 		    guarded ? "" : "; guard is not running");
 	judge_needs(p, rule, m, vm);
+	if (rule != NULL && vm->ncopies > 0)
+		judge_attached(p, rule->exclude, m, vm);
 }
 
 /* --- Snapshots --- */

@@ -55,6 +55,18 @@ configure 'backups = ( { match = "db"; exclude = [ "db-*" ]; } );'
 deck 0 c set db --add-disk 1M --dry-run
 says err 'the new disk is in no backup'
 
+round='nor does one from block-attach or edit'
+configure 'backups = ( { match = "db"; every = "daily"; exclude = [ "xvdb" ]; } );'
+mv "$tmp"/alpha/disks.{orders,db} # which has xvdb
+runs alpha db
+deck 0 c protection db
+says out 'attached disk /dev/alpha/data is in no backup'
+stop_all alpha
+EDITOR="sed -i s/,xvdc,/,xvdb,/" deck 0 c edit db --dry-run
+says err 'db-xvdc will be in no backup'
+deck 0 c protect db --exclude 'xvdc,*-swap' --yes
+setting backup.db.exclude 'db-xvdc \*-swap'
+
 new_vm() { # NAME FILE
 	guest alpha "$2"
 	sed -i "s/\"$2\"/\"$1\"/" "$tmp/alpha/etc/$2.cfg"

@@ -3,7 +3,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/base/window.h"
 #include "core/config/confedit.h"
@@ -100,6 +102,44 @@ pass_or_end(struct protect *p, const char *key, const char *value,
 	return value != NULL;
 }
 
+/* The name of that device's volume, if it matches no other disk; else `word`.
+ */
+static const char *
+volume_of(char path[DISK_PATH_MAX], const char *word, const struct obs_disk *v,
+    size_t n)
+{
+	const char *name = word;
+	size_t matches = 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (str_same(v[i].vdev, word) && v[i].target != NULL &&
+		    vmdisk_path(path, &v[i], NULL) == 0 &&
+		    str_same(str_base_name(path), str_base_name(v[i].target)))
+			name = str_base_name(path);
+	for (size_t i = 0; i < n; i++)
+		matches += backup_excludes(name, &v[i]);
+	return matches == 1 ? name : word;
+}
+
+/* The rule names volumes, as another disk may get a device's name. */
+static bool
+set_exclusions(struct protect *p, const char *key, const struct vm *vm)
+{
+	uint32_t host;
+	const struct def *d = vmdisk_any_definition(&host, vm, p->m, NULL);
+	char word[GLOBS_WORD], path[DISK_PATH_MAX];
+	struct buf list = BUF_INIT(BUF_UNLIMITED);
+
+	for (const char *rest = p->exclude;
+	     d != NULL && globs_word(&rest, word);)
+		buf_printf(&list, " %s",
+		    volume_of(path, word, d->disks, d->ndisks));
+	pass_or_end(p, key, list.len > 0 ? list.p + 1 : p->exclude, "exclude",
+	    "nothing");
+	buf_free(&list);
+	return p->exclude != NULL;
+}
+
 static int
 explain_extras(const struct protect *p, const struct vm *vm)
 {
@@ -183,7 +223,7 @@ set_backup(struct protect *p, struct first *f)
 	wanted = pass_on(p, key, "--backup", "every");
 	wanted |= pass_on(p, key, "--at", "at");
 	wanted |= pass_or_end(p, key, p->stores, "stores", CONFSTORE_MAIN);
-	wanted |= pass_or_end(p, key, p->exclude, "exclude", "nothing");
+	wanted |= set_exclusions(p, key, f->vm);
 	wanted |=
 	    pass_or_end(p, key, option(p, "--test"), "test_every", "never");
 	for (size_t i = 0; i < RETENTION; i++)

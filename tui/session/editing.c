@@ -5,14 +5,17 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/backupstate.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
 #include "core/model/defpending.h"
 #include "core/actions/defplan.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/words.h"
 #include "core/model/libvirt.h"
 #include "core/safety/safety.h"
+#include "core/storage/backup.h"
 #include "tui/session/deftext.h"
 
 static void
@@ -144,6 +147,23 @@ tell_changes(struct buf *told, const struct editing *e, const struct def *d,
 	def_changes_free(&c);
 }
 
+static void
+warn_excluded(struct buf *told, const struct def *was, const struct def *d,
+    const char *exclude)
+{
+	for (size_t i = 0; i < d->ndisks; i++) {
+		const struct obs_disk *disk = &d->disks[i];
+		bool is_news = !disk->readonly && backup_excludes(exclude, disk);
+
+		for (size_t k = 0; is_news && k < was->ndisks; k++)
+			is_news = !str_same(was->disks[k].target, disk->target) ||
+			    !backup_excludes(exclude, &was->disks[k]);
+		if (is_news)
+			buf_printf(told, "Warning: %s will be in no backup, as "
+			    "the rule excludes %s.\n", disk->target, exclude);
+	}
+}
+
 /* "adler, bussard and falke". */
 static void
 put_hosts(struct buf *out, const struct plan *p, const struct model *m)
@@ -192,6 +212,7 @@ take(struct editing *e, struct buf *told, const struct buf *text,
 	} else {
 		if (e->was != NULL)
 			tell_changes(told, e, &d, vm);
+		warn_excluded(told, e->first, &d, backupstate_rule(m, vm).exclude);
 		buf_puts(told, "\nIt will be written on ");
 		put_hosts(told, &e->plan, m);
 		buf_printf(told, ".\n%s", missed.len > 0 ? missed.p : "");
