@@ -30,13 +30,9 @@ deck 0 c replicate db --to beta
 says out 'sent 128K to the replica of db on beta$'
 same /dev/{alpha/,beta/replica.db..}root
 
-# That release ran this command. Its rollbacks left the other snapshots without an origin.
-round='a snapshot of f95c8ac8'
+round='a second snapshot'
 write alpha two
-for disk in root data; do
-	FAKE=$tmp/alpha "$tmp/alpha/bin/lvcreate" -qq -s -kn -n snap.two..$disk /dev/alpha/$disk
-done
-rm "$tmp/alpha/origin.$(stat -c %i /dev/alpha/snap.two..data)"
+deck 0 c snapshot db two --yes
 write alpha later
 roll_back two
 deck 0 c purge --all --yes
