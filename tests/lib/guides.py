@@ -85,7 +85,7 @@ def check_command(program, text):
             yield f"unknown command: {pair}"
         return
     arguments = words[len(name.split()):]
-    usage = program.help(*name.split())
+    usage = program.help(*name.split(), *({"--all"} & set(arguments)))
     takes_arguments = not re.match(rf"usage: xendeck {name}( \[-| *\n)", usage)
     if arguments and re.fullmatch(WORD, arguments[0]) and not takes_arguments:
         yield f"unknown command: {name} {arguments[0]}"
