@@ -13,6 +13,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backends/backup/borglock.h"
 #include "backends/pool/hostpair.h"
 #include "backends/pool/mover.h"
 #include "backends/pool/rangeread.h"
@@ -224,7 +225,7 @@ start(struct feeder *e, struct err *err)
 	    files_make_directories(e->directory, err) != 0)
 		return -1;
 	setenv("BORG_FILES_CACHE_SUFFIX", e->t->args.backup.vdev, 1);
-	rc = borg_start(&e->borg, words, err);
+	rc = borg_start(&e->borg, borglock_host_borg(e->t), words, err);
 	unsetenv("BORG_FILES_CACHE_SUFFIX");
 	e->borg.stall_ms = BORG_CREATE_MS;
 	if (rc != 0)

@@ -164,7 +164,7 @@ backup_host_store(struct repository *r, const struct disk *d, int64_t bytes,
 
 	for (; *options != NULL; options++)
 		words = argvcopy_add(words, *options);
-	if (borg_start(&serve,
+	if (borg_start(&serve, NULL,
 		TOOL_ARGV("serve", "--append-only", "--restrict-to-repository",
 		    r->location),
 		err) != 0 ||

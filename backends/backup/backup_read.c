@@ -121,7 +121,7 @@ source_start(struct archive_source *a, const char *id, const char *vdev,
 	if (a->source.bytes <= 0)
 		return err_set(err, ERR_FAILED, "the backup has no disk %s",
 		    vdev);
-	return borg_start(&a->borg,
+	return borg_start(&a->borg, a->repository.host_borg,
 	    TOOL_ARGV("extract", "--stdout",
 		repository_archive(&a->repository, id, vdev)),
 	    err);

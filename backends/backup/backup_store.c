@@ -217,7 +217,7 @@ stream(struct repository *r, const struct disk *d, const char *archive,
 	int64_t bytes = -1;
 
 	if (from != NULL &&
-	    borg_start(&to.borg,
+	    borg_start(&to.borg, r->host_borg,
 		TOOL_ARGV("create", CREATE_OPTIONS(from->bytes), archive, "-"),
 		err) == 0) {
 		to.borg.stall_ms = BORG_CREATE_MS;

@@ -54,7 +54,8 @@ check_repository(struct repository *r, struct err *err)
 	enum verdict v = UNKNOWN;
 	struct tool borg;
 
-	if (borg_start(&borg, TOOL_ARGV("check", r->location), err) == 0) {
+	if (borg_start(&borg, r->host_borg, TOOL_ARGV("check", r->location),
+		err) == 0) {
 		borg.stall_ms = BORG_LONG_MS;
 		if (tool_finish(&borg, NULL, err) == 0)
 			v = INTACT;

@@ -121,7 +121,8 @@ reads_without_lock(const char *const *words)
 }
 
 int
-borg_start(struct tool *tool, const char *const *words, struct err *err)
+borg_start(struct tool *tool, const char *remote, const char *const *words,
+    struct err *err)
 {
 	char **argv;
 	int rc;
@@ -135,6 +136,9 @@ borg_start(struct tool *tool, const char *const *words, struct err *err)
 	argv = argvcopy_new(TOOL_ARGV("borg", "--log-json"));
 	if (getenv(SHARED) != NULL)
 		argv = argvcopy_add(argv, "--umask=007");
+	if (remote != NULL)
+		argv =
+		    argvcopy_add(argvcopy_add(argv, "--remote-path"), remote);
 	if (reads_without_lock(words))
 		argv = argvcopy_add(argv, "--bypass-lock");
 	for (; *words != NULL; words++)

@@ -47,8 +47,10 @@ const char *borg_rsh(void);
 /* Whether that is a local path in which borg cannot even make its lock. */
 bool borg_is_unwritable(const char *location);
 
-/* words: the command and its arguments. Call tool_free in any case. */
-int borg_start(struct tool *tool, const char *const *words, struct err *err);
+/* remote: what ssh runs as borg, or NULL. words: the command and its arguments.
+ * Call tool_free in any case. */
+int borg_start(struct tool *tool, const char *remote, const char *const *words,
+    struct err *err);
 /* After a tool_* call has failed: puts the cause that borg logged into err, and
  * returns whether there was one. */
 bool

@@ -10,6 +10,7 @@
 
 #include "backends/pool/hostcall.h"
 #include "backends/step/files.h"
+#include "core/hosts/hoststore.h"
 
 enum { ROSTER_MAX = 1 << 16 };
 
@@ -25,6 +26,16 @@ borglock_sign(struct taskrun *t)
 {
 	if (conf_self(t->conf) != CONF_NO_HOST)
 		setenv("BORG_HOST_ID", host_id(t, conf_self(t->conf)), 0);
+}
+
+const char *
+borglock_host_borg(struct taskrun *t)
+{
+	uint32_t host = hoststore_host(t->conf, taskrun_store_name(t));
+
+	if (host == CONF_NO_HOST)
+		return NULL;
+	return taskrun_text(t, "env BORG_HOST_ID=%s borg", host_id(t, host));
 }
 
 static const char *

@@ -7,6 +7,9 @@
 
 /* On a host, makes borg's locks carry that host's name from now on. */
 void borglock_sign(struct taskrun *t);
+/* If the step's store is on a host: the command for a borg that signs as that
+ * host does, so that each can remove the other's stale locks. Else NULL. */
+const char *borglock_host_borg(struct taskrun *t);
 /* Removes the locks of a local repository if all their owners are proven dead.
  */
 void borglock_clear(struct taskrun *t, const char *location);

@@ -130,6 +130,7 @@ repository_select(struct repository *r, struct taskrun *t, const char *cluster,
 		.cache = taskrun_text(t, "%s/%s/%s", taskrun_store_cache(t),
 		    cluster, vm),
 		.passphrase = file != NULL ? read_line(t, file, err) : "",
+		.host_borg = borglock_host_borg(t),
 		.lock = -1,
 	};
 	if (store[0] == '\0')
@@ -192,7 +193,7 @@ repository_run(struct repository *r, const char *const *words,
     const char *input, struct buf *out, int64_t stall_ms, struct err *err)
 {
 	struct tool borg;
-	int rc = borg_start(&borg, words, err);
+	int rc = borg_start(&borg, r->host_borg, words, err);
 
 	r->fault = BORG_OTHER;
 	borg.stall_ms = r->t->args.backup.stall_ms != 0 ?

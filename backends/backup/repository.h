@@ -23,6 +23,7 @@ struct repository {
 	struct taskrun *t;
 	const char *location, *cache;
 	const char *passphrase; /* "": none */
+	const char *host_borg;  /* NULL unless the store is on a host */
 	int lock;
 	enum borg_fault fault;        /* of the last failure */
 	struct borg_listing archives; /* after repository_refresh */

@@ -23,5 +23,7 @@ struct hoststore {
 int
 hoststore_plan(struct hoststore *out, struct plan *p, const struct pool *pool,
     int64_t kb, const struct model *m, struct err *err);
+/* The host whose volume holds that store; or CONF_NO_HOST. */
+uint32_t hoststore_host(const struct conf *conf, const char *store);
 
 #endif
