@@ -192,6 +192,7 @@ fault_of(const char *id, const char *message)
 {
 	if (strcmp(id, "Repository.DoesNotExist") == 0 ||
 	    strcmp(id, "Repository.InvalidRepository") == 0 ||
+	    strcmp(id, "Repository.ParentPathDoesNotExist") == 0 ||
 	    strcmp(id, "InvalidRepository") == 0)
 		return BORG_ABSENT;
 	if (strcmp(id, "LockTimeout") == 0 || is_foreign_lock(message))

@@ -77,19 +77,25 @@ repository_write_cache(const struct repository *r, const char *name,
 
 /* The directory stays, because it is the lock. */
 static void
-drop_stale_cache(const struct repository *r)
+drop_cache(const struct repository *r)
 {
-	const char *path = repository_cache_file(r, "location");
-	const char *was = read_line(r->t, path, NULL);
 	struct repository_names files = { 0 };
 
-	if (was == NULL || strcmp(was, r->location) == 0)
-		return;
 	repository_add_entries(&files, r->t, r->cache);
 	for (size_t i = 0; i < files.n; i++)
 		if (strcmp(files.v[i], "location") != 0)
 			unlink(repository_cache_file(r, files.v[i]));
-	unlink(path);
+	unlink(repository_cache_file(r, "location"));
+}
+
+static void
+drop_stale_cache(const struct repository *r)
+{
+	const char *was =
+	    read_line(r->t, repository_cache_file(r, "location"), NULL);
+
+	if (was != NULL && strcmp(was, r->location) != 0)
+		drop_cache(r);
 }
 
 /* Earlier versions and a borg that was run by hand leave private files. */
@@ -514,11 +520,28 @@ reserve_space(const struct repository *r, struct err *err)
 	return files_write(path, text, strlen(text), err);
 }
 
+/* The cluster's folder exists only while the volume is mounted. So no backup
+ * lands on the system disk, and a repository that has vanished is lost. */
 static int
-create(struct repository *r, struct err *err)
+init_on_host(struct repository *r, const char *mode, struct err *err)
+{
+	if (repository_run(r, TOOL_ARGV("init", "-e", mode, r->location), NULL,
+		NULL, TOOL_STALL_MS, err) == 0) {
+		drop_cache(r);
+		return 0;
+	}
+	if (r->fault == BORG_ABSENT)
+		err_set(err, ERR_FAILED,
+		    "the store %s is not set up on its host; run: xendeck "
+		    "protect --all",
+		    taskrun_store_name(r->t));
+	return -1;
+}
+
+static int
+init_elsewhere(struct repository *r, const char *mode, struct err *err)
 {
 	const char *store = taskrun_store(r->t);
-	bool encrypt = r->passphrase[0] != '\0';
 
 	if (is_on_host_root(r->t, store))
 		return err_set(err, ERR_REFUSED,
@@ -529,10 +552,20 @@ create(struct repository *r, struct err *err)
 	    (store[0] == '/' && taskrun_make_store(r->t, store, err) != 0))
 		return -1;
 	borg_set_shared(r->t, groupdir_is_shared(store));
-	if (repository_run(r,
-		TOOL_ARGV("init", "--make-parent-dirs", "-e",
-		    encrypt ? "repokey" : "none", r->location),
-		NULL, NULL, TOOL_STALL_MS, err) != 0)
+	return repository_run(r,
+	    TOOL_ARGV("init", "--make-parent-dirs", "-e", mode, r->location),
+	    NULL, NULL, TOOL_STALL_MS, err);
+}
+
+static int
+create(struct repository *r, struct err *err)
+{
+	bool encrypt = r->passphrase[0] != '\0';
+	const char *mode = encrypt ? "repokey" : "none";
+	int rc = r->host_borg != NULL ? init_on_host(r, mode, err) :
+					init_elsewhere(r, mode, err);
+
+	if (rc != 0)
 		return -1;
 	if (r->location[0] == '/' && reserve_space(r, err) != 0)
 		return -1;
@@ -545,7 +578,8 @@ int
 repository_prepare(struct repository *r, struct err *err)
 {
 	if (repository_refresh(r, err) != 0)
-		return r->fault == BORG_ABSENT && !repository_is_known(r) ?
+		return r->fault == BORG_ABSENT &&
+			(r->host_borg != NULL || !repository_is_known(r)) ?
 		    create(r, err) :
 		    -1;
 	if (borg_is_unwritable(r->location))

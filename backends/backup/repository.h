@@ -80,7 +80,8 @@ int repository_read_manifest(struct repository *r, const char *id,
 
 /* Lists the archives, and renews the cached index. */
 int repository_refresh(struct repository *r, struct err *err);
-/* As repository_refresh, but creates a repository that has never existed. */
+/* As repository_refresh, but creates a repository that has never existed, or
+ * that a host's store has lost. */
 int repository_prepare(struct repository *r, struct err *err);
 /* Reads the cached index; false if there is none. */
 bool repository_load(struct repository *r);

@@ -15,7 +15,7 @@ store_fstab() { # VOLUME FOLDER
 	echo "$1 $2 ext4 nofail,nodev,nosuid,discard 0 2"
 }
 
-# VOLUME FOLDER. Beneath the mount, "store" is a plain file, so that borg cannot
+# VOLUME FOLDER CLUSTER. Beneath the mount, "store" is a plain file, so that borg cannot
 # fill the system disk while the volume is missing.
 store_mount() {
 	folder=$root$2
@@ -26,8 +26,8 @@ store_mount() {
 		mount -t ext4 -o nodev,nosuid,discard "$1" "$folder"
 	fi
 	mountpoint -q "$folder" || die "$1 is not mounted on $2"
-	(umask 077 && mkdir -p "$folder/store")
-	sync "$folder"
+	(umask 077 && mkdir -p "$folder/store/$3")
+	sync -f "$folder"
 	replace "$root/etc/fstab" store_fstab "$1" "$2"
 	systemctl daemon-reload
 }

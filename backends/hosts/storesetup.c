@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "backends/backup/repository.h"
 #include "backends/hosts/servercall.h"
 #include "core/base/sshopts.h"
 #include "core/config/confstore.h"
@@ -42,7 +43,9 @@ storesetup_mount(struct taskrun *t, struct err *err)
 	for (size_t i = 0; i < t->args.peers.n; i++)
 		if (check_login(t, t->args.peers.v[i], err) != 0)
 			return -1;
-	if (call(t, TOOL_ARGV("store_mount", t->args.path, CONFSTORE_MOUNT),
+	if (call(t,
+		TOOL_ARGV("store_mount", t->args.path, CONFSTORE_MOUNT,
+		    repository_encode(t, t->args.cluster)),
 		err) != 0)
 		return -1;
 	return call(t, TOOL_ARGV("store_keepalive"), err);

@@ -102,6 +102,7 @@ add_mount(struct plan *p, const struct hoststore *s, uint32_t host,
 	    "mount " CONFSTORE_MOUNT
 	    " (fstab), and set sshd's ClientAliveInterval");
 	STEP_PUT(&step->args, .part = HOSTSTORE_MOUNT, .path = s->path,
+	    .cluster = conf->clusters[t.cluster].name,
 	    .to = conf_migration_address(&conf->hosts[host]));
 	for (uint32_t i = 0; i < conf->nhosts; i++)
 		if (i != host && conf->hosts[i].cluster == t.cluster)

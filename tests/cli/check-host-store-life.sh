@@ -12,7 +12,7 @@ install /dev/fd/0 "$tmp/rsh" <<'END'
 shift
 exec sh -c "$*"
 END
-export BORG_RSH=$tmp/rsh
+export BORG_RSH=$tmp/rsh BORG_RELOCATED_REPO_ACCESS_IS_OK=yes
 configure 'stores = ( { name = "on-beta"; location = "ssh://root@beta'$store'"; } );
     backups = ( { match = "*"; every = "daily"; exclude = [ "xvdb" ]; stores = [ "on-beta" ]; } );'
 scribble /dev/alpha/root 0 16
@@ -23,3 +23,14 @@ round='it lost power while its own guard wrote there'
 { BORG_HOST_ID=beta@xendeck borg with-lock $store/c/db sh -c 'kill -9 $PPID'; } 2>/dev/null || :
 [ -d $store/c/db/lock.exclusive ] || fail 'no lock'
 deck 0 c backup create db
+
+round='it is reinstalled'
+rm -r /srv/xendeck-backups
+deck 1 c backup create db
+says err 'run: xendeck protect --all'
+[ ! -e $store ] || fail 'borg wrote to the system disk'
+mkdir -p $store/c # as protect --all does
+deck 0 c backup create db
+borg extract --stdout "$store/c/db::$(backup_id).xvda" >"$tmp/image"
+same "$tmp/image" /dev/alpha/root
+[ -e $store/c/.xendeck/config ] || fail 'the catalog is missing'

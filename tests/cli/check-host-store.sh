@@ -12,7 +12,7 @@ folder=$tmp/root/srv/b
 store() { # OPERATION ARG...
 	UPDATE_ROOT=$tmp/root PATH=$tmp/bin:$PATH sh -c "$(cat backends/hosts/{store,server}.sh)" sh "$@"
 }
-new_repository() { borg init --make-parent-dirs -e none "$folder/store/c/$1" 2>"$tmp/err"; }
+new_repository() { borg init -e none "$folder/store/c/$1" 2>"$tmp/err"; }
 # shellcheck disable=SC2317 # the exit trap calls it
 at_end() { ! mountpoint -q "$folder" || umount "$folder"; }
 
@@ -21,15 +21,15 @@ ln -s /bin/true "$tmp/bin/systemctl"
 printf '/dev/sda1 / ext4 defaults 0 1' >"$tmp/root/etc/fstab"
 truncate -s 256M "$tmp/volume"
 
-! store store_mount "$tmp/volume" /srv/b 2>"$tmp/err" || fail 'it took a foreign volume'
+! store store_mount "$tmp/volume" /srv/b c 2>"$tmp/err" || fail 'it took a foreign volume'
 says err 'holds no backup store'
 store store_format "$tmp/volume" || fail 'cannot format it'
 [ -e /dev/loop-control ] || exit 0
-store store_mount "$tmp/volume" /srv/b || fail 'cannot mount it'
+store store_mount "$tmp/volume" /srv/b c || fail 'cannot mount it'
 new_repository db || fail 'borg cannot use it'
 
 umount "$folder"
 ! new_repository web || fail 'borg wrote to the system disk'
-store store_mount "$tmp/volume" /srv/b || fail 'cannot mount it again'
+store store_mount "$tmp/volume" /srv/b c || fail 'cannot mount it again'
 [ -e "$folder/store/c/db/config" ] || fail 'the backups are gone'
 [ "$(cut -d ' ' -f 2 "$tmp/root/etc/fstab" | xargs)" = '/ /srv/b' ] || fail 'fstab is wrong'
