@@ -38,5 +38,9 @@ store_keepalive() {
 	mkdir -p "$root/etc/ssh/sshd_config.d"
 	replace "$root/etc/ssh/sshd_config.d/xendeck-backups.conf" printf '%s\n' \
 	    '# Written by xendeck protect --all.' 'ClientAliveInterval 10' 'ClientAliveCountMax 9'
+	settings=$(sshd -T -f "$root/etc/ssh/sshd_config")
+	if printf '%s\n' "$settings" | grep -qixE 'clientalive(interval|countmax) 0'; then
+		die 'sshd ignores xendeck-backups.conf; begin its sshd_config with "Include /etc/ssh/sshd_config.d/*.conf", and set no ClientAlive option to 0'
+	fi
 	systemctl try-reload-or-restart ssh.service
 }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A host's store, with the real mkfs, mount and borg.
+# A host's store, with the real mkfs, mount, sshd and borg.
 # tier: all
 # shellcheck source=tests/lib/need.sh
 . "$(dirname "$0")/../lib/need.sh"
@@ -20,6 +20,15 @@ mkdir -p "$tmp"/{bin,root/etc}
 ln -s /bin/true "$tmp/bin/systemctl"
 printf '/dev/sda1 / ext4 defaults 0 1' >"$tmp/root/etc/fstab"
 truncate -s 256M "$tmp/volume"
+
+mount -t tmpfs -o mode=755 none /run
+mkdir -m 755 /run/sshd "$tmp/root/etc/ssh"
+ssh-keygen -q -t ed25519 -N '' -f "$tmp/key"
+echo "HostKey $tmp/key" >"$tmp/root/etc/ssh/sshd_config"
+! store store_keepalive 2>"$tmp/err" || fail 'it trusts a file that sshd does not read'
+says err 'sshd ignores'
+echo "Include $tmp/root/etc/ssh/sshd_config.d/*.conf" >>"$tmp/root/etc/ssh/sshd_config"
+store store_keepalive || fail 'sshd does not take the settings'
 
 ! store store_mount "$tmp/volume" /srv/b c 2>"$tmp/err" || fail 'it took a foreign volume'
 says err 'holds no backup store'
