@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/str.h"
+#include "core/config/confedit.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
 
@@ -149,4 +150,28 @@ hoststore_host(const struct conf *conf, const char *store)
 			confstore_host_location(location, conf, i)))
 			return i;
 	return CONF_NO_HOST;
+}
+
+void
+hoststore_remove(struct buf *changes, const struct conf *conf,
+    const char *store)
+{
+	for (size_t i = 0; i < conf->nbackups; i++) {
+		const struct confstore_list l =
+		    confstore_of(conf, &conf->backups[i]);
+		struct buf rest = BUF_INIT(CONFEDIT_MAX);
+		char key[CONFKEY_TEXT];
+		struct confkey k;
+
+		if (!confstore_has(&l, store))
+			continue;
+		for (size_t j = 0; j < l.n; j++)
+			if (strcmp(l.v[j], store) != 0)
+				buf_printf(&rest, "%s ", l.v[j]);
+		confkey_entry_at(&k, conf, confkey_kind(CONF_BACKUP), i);
+		confedit_add(changes, confkey_text(key, &k), "stores",
+		    rest.len > 0 ? rest.p : NULL);
+		buf_free(&rest);
+	}
+	buf_printf(changes, "store.%s\n", store);
 }

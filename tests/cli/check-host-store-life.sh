@@ -34,3 +34,15 @@ deck 0 c backup create db
 borg extract --stdout "$store/c/db::$(backup_id).xvda" >"$tmp/image"
 same "$tmp/image" /dev/alpha/root
 [ -e $store/c/.xendeck/config ] || fail 'the catalog is missing'
+
+round='it is removed'
+deck 0 c protect --all --store main,on-beta --yes
+deck 0 c config set backup.db.stores on-beta --yes
+deck 3 c host remove beta --dry-run
+says err "config set 'replica.\*.to'"
+deck 0 c config set 'replica.*.to' none --yes
+deck 0 c host remove beta --dry-run
+says err 'The store on-beta leaves'
+says err '^- .*name = "on-beta"'
+says err '^\+ .*stores = \[ "main" \]'
+lacks err '^\+ .*on-beta'

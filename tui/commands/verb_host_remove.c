@@ -1,8 +1,11 @@
 /* host remove: takes an empty host out of its cluster. */
 #include <stdio.h>
 
+#include "core/base/globs.h"
+#include "core/config/confkey.h"
 #include "core/hosts/haleave.h"
 #include "core/hosts/hostentry.h"
+#include "core/hosts/hoststore.h"
 #include "core/hosts/leaving.h"
 #include "core/model/bootentry.h"
 #include "core/model/notice.h"
@@ -41,6 +44,44 @@ warn(struct verb_result *out, const struct host *h, const struct model *m)
 	}
 }
 
+/* Where the replicas go instead is the operator's choice. */
+static int
+check_replica_rules(const struct host *h, const struct conf *conf,
+    struct err *err)
+{
+	char key[CONFKEY_TEXT];
+	struct confkey k;
+
+	for (size_t i = 0; i < conf->nreplicas; i++) {
+		if (!globs_match(conf->replicas[i].to, h->name))
+			continue;
+		confkey_entry_at(&k, conf, confkey_kind(CONF_REPLICA), i);
+		return err_set(err, ERR_CONF,
+		    "a rule sends replicas to %s. First name other hosts, or "
+		    "none: xendeck config set '%s.to' 'HOST...'",
+		    h->name, confkey_text(key, &k));
+	}
+	return 0;
+}
+
+static void
+remove_store(struct verb_result *out, struct buf *change, const struct host *h,
+    const struct conf *conf)
+{
+	for (size_t i = 0; i < conf->nstores; i++) {
+		const struct conf_store *s = &conf->stores[i];
+
+		if (hoststore_host(conf, s->name) != h->id)
+			continue;
+		hoststore_remove(change, conf, s->name);
+		verb_warn(out,
+		    "The store %s leaves with it. Its backups stay in %s. "
+		    "Afterwards, choose another store: see xendeck protect "
+		    "--all.",
+		    s->name, s->location);
+	}
+}
+
 static int
 remove_entry(struct verb_result *out, const struct host *h,
     const struct model *m, struct err *err)
@@ -48,6 +89,9 @@ remove_entry(struct verb_result *out, const struct host *h,
 	struct buf change = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
+	if (check_replica_rules(h, model_conf(m), err) != 0)
+		return -1;
+	remove_store(out, &change, h, model_conf(m));
 	hostentry_remove(&change, h->name);
 	rc = settings_plan_nodes(out, change.p, h->id, m, err);
 	buf_free(&change);
