@@ -101,6 +101,16 @@ open_for_backup(struct repository *r, struct taskrun *t, struct err *err)
 	return -1;
 }
 
+static int
+prepare(struct repository *r, struct err *err)
+{
+	if (repository_prepare(r, err) == 0)
+		return 0;
+	if (r->fault == BORG_LOCKED)
+		puts(PROGRESS_VERDICT " " BACKUPSTATE_LOCKED);
+	return -1;
+}
+
 /* The file "empty" spares a first backup a second listing. */
 static int
 check_store(struct taskrun *t, const char *store, struct err *err)
@@ -111,7 +121,7 @@ check_store(struct taskrun *t, const char *store, struct err *err)
 	t->args.backup.store = store;
 	rc = open_for_backup(&r, t, err);
 	if (rc == 0)
-		rc = repository_prepare(&r, err);
+		rc = prepare(&r, err);
 	if (rc == 0 && r.archives.n == 0)
 		rc = repository_write_cache(&r, "empty", "", err);
 	repository_close(&r);
@@ -139,7 +149,7 @@ backups_step_open(struct taskrun *t, struct err *err)
 
 	if (open_for_backup(&r, t, err) == 0 &&
 	    (unlink(repository_cache_file(&r, "empty")) == 0 ||
-		repository_prepare(&r, err) == 0) &&
+		prepare(&r, err) == 0) &&
 	    note_definition(t, err) == 0 && note_omitted(t, err) == 0 &&
 	    note_id(&r, err) == 0)
 		rc = store_boot_files(&r, err);

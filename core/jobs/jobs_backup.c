@@ -33,7 +33,9 @@ put_attempt(struct notice n, enum notice_kind kind, const struct job_step *s,
 	char title[TASK_VALUE], text[2 * TASK_VALUE] = "";
 
 	STEP_NAME(title, s->plan.req.body, title);
-	if (s->result != STEP_DONE &&
+	if (str_same(s->verdict, BACKUPSTATE_LOCKED))
+		snprintf(text, sizeof text, "%s: %s", s->verdict, s->outcome);
+	else if (s->result != STEP_DONE &&
 	    (s->verdict != NULL || job_outcome_names(s->outcome, title)))
 		snprintf(text, sizeof text, "%s", s->outcome);
 	else if (s->result != STEP_DONE)

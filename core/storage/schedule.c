@@ -5,12 +5,14 @@
  * calendar is cut into fixed periods that begin at that time of day, and a
  * backup is due if none began in the current one. So a late or a manual backup
  * never moves the next, and any number of missed periods costs one backup. */
+#include "core/base/str.h"
 #include "core/base/window.h"
 #include "core/model/notice.h"
 #include "core/storage/backup.h"
 
 enum {
 	MINUTE_MS = 60000,
+	LOCK_RETRY_MS = 10 * MINUTE_MS,
 	FIRST_SUNDAY = 3, /* in days since 1970; cron's @weekly is Sunday too */
 };
 
@@ -62,6 +64,21 @@ rule_of(const struct vm *vm, const struct conf *conf)
 	    conf_find_backup(conf, vm->cluster, vm->name);
 }
 
+/* A dead host's lock ends within minutes, and an attempt that meets a lock
+ * does not touch the VM. So such an attempt is soon forgotten. */
+static int64_t
+attempt_age_ms(const struct model *m, const struct vm *vm, const char *store)
+{
+	const struct notice *n =
+	    backupstate_notice(m, NOTICE_BACKUP_TRIED, vm, store);
+	int64_t ms = backupstate_age_ms(m, NOTICE_BACKUP_TRIED, vm, store);
+
+	if (n != NULL && ms >= LOCK_RETRY_MS &&
+	    str_after(n->text, BACKUPSTATE_LOCKED) != NULL)
+		return INT64_MAX;
+	return ms;
+}
+
 struct confstore_list
 backup_due(const struct vm *vm, const struct model *m)
 {
@@ -75,9 +92,7 @@ backup_due(const struct vm *vm, const struct model *m)
 
 		if (is_due(&c,
 			backupstate_age_ms(m, NOTICE_BACKUP, vm, all.v[i]),
-			backupstate_age_ms(m, NOTICE_BACKUP_TRIED, vm,
-			    all.v[i]),
-			m))
+			attempt_age_ms(m, vm, all.v[i]), m))
 			due.v[due.n++] = all.v[i];
 	}
 	return due;

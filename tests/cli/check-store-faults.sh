@@ -42,6 +42,8 @@ is_refused() { # CONF
 round="an unknown machine's lock"
 leave_lock other@1
 is_refused c
+deck 6 c alarms
+says out 'its backup waits for a lock: .*borg break-lock'
 borg break-lock "$repository"
 
 round="a host's lock while its borg runs"

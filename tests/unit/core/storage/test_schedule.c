@@ -194,6 +194,20 @@ failures_are_retried(void **state)
 }
 
 static void
+a_lock_is_retried_soon(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open(&r, "at = \"02:30\";", "06-03 02:30");
+	notice_apply(r.model,
+	    &(struct notice){ NOTICE_BACKUP_TRIED, 0, "db",
+		BACKUPSTATE_LOCKED ": why", r.now_ms + NOTICE_LASTING_MS });
+	runs(&r, "06-04 00:00", "06-03 02:40");
+	rig_close(&r);
+}
+
+static void
 intervals_count_from_the_last_backup(void **state)
 {
 	struct rig r;
@@ -293,6 +307,7 @@ main(void)
 		cmocka_unit_test(missed_backups_are_caught_up_once),
 		cmocka_unit_test(summer_time_neither_skips_nor_repeats),
 		cmocka_unit_test(failures_are_retried),
+		cmocka_unit_test(a_lock_is_retried_soon),
 		cmocka_unit_test(intervals_count_from_the_last_backup),
 		cmocka_unit_test(a_clock_set_back_stops_nothing),
 		cmocka_unit_test(settings_print_back),
