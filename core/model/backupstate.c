@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "core/base/str.h"
+
 const char *
 backupstate_name(char out[NOTICE_KEY], const char *store, const char *vm)
 {
@@ -141,6 +143,18 @@ is_superseded(const struct notice *test, const struct model *m,
 	    notice_since_ms(m, notice_at_ms(test));
 }
 
+/* It counts again once a VM whose schedule had ended gets a new one. */
+static bool
+has_failed_verdict(const struct model *m, const struct vm *vm,
+    const struct conf_backup *rule)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_VERDICT, vm->cluster, vm->name);
+
+	return n != NULL && str_after(n->text, "failed") != NULL &&
+	    !is_superseded(n, m, vm, rule);
+}
+
 static const char *
 test_trouble(const struct model *m, const struct vm *vm,
     const struct conf_backup *rule)
@@ -150,6 +164,9 @@ test_trouble(const struct model *m, const struct vm *vm,
 
 	if (n != NULL && n->text[0] != '\0' && !is_superseded(n, m, vm, rule))
 		return n->text;
+	if (n == NULL && rule != NULL && rule->every_ms > 0 &&
+	    has_failed_verdict(m, vm, rule))
+		return "its last restore test failed";
 	if (rule != NULL && (n != NULL || !is_guard_at_work(m, vm)) &&
 	    is_overdue(m, notice_age_ms(m, NOTICE_VERDICT, vm), rule->test_ms))
 		return "its restore test is overdue";

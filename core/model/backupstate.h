@@ -38,6 +38,10 @@ bool backupstate_is_suspect(const struct model *m, const struct vm *vm,
 /* Takes back the backups that the inventory shows to be gone or damaged. The
  * model's notices must be older than that listing. */
 void backupstate_review(const struct model *m, const struct notice_sink *to);
+/* Withdraws the failed backups and tests of the VMs whose schedule ends with
+ * those settings, as no retry will. Damage and the test's verdict stay. */
+void backupstate_review_rules(const struct model *m, const struct conf *after,
+    const struct notice_sink *to);
 
 /* Why its backups or their tests need attention; NULL if they do not. */
 const char *backupstate_trouble(const struct model *m, const struct vm *vm);

@@ -1,4 +1,4 @@
-/* Compares the notices of good backups with what a store has just listed. */
+/* Compares the notices of backups with a store's listing, or with new rules. */
 #include <string.h>
 
 #include "core/model/backupname.h"
@@ -34,4 +34,47 @@ backupstate_review(const struct model *m, const struct notice_sink *to)
 
 	for (size_t i = 0; inv->known && i < inv->nnewest; i++)
 		review_repository(m, &inv->newest[i], to);
+}
+
+static void
+withdraw_failure(const struct model *m, enum notice_kind kind,
+    const struct vm *vm, const char *store, const struct notice_sink *to)
+{
+	const struct notice *n = backupstate_notice(m, kind, vm, store);
+	char name[NOTICE_KEY];
+
+	if (n != NULL && n->text[0] != '\0')
+		to->put(to->arg,
+		    &(struct notice){ kind, vm->cluster,
+			backupstate_name(name, store, vm->name), "", 0 });
+}
+
+static bool
+is_scheduled(const struct conf *conf, const char *cluster, const char *vm)
+{
+	uint32_t id = conf_find_cluster(conf, cluster);
+
+	return id != CONF_NO_CLUSTER &&
+	    confstore_vm_rule(conf, id, vm, CONFSTORE_MAIN).every_ms > 0;
+}
+
+void
+backupstate_review_rules(const struct model *m, const struct conf *after,
+    const struct notice_sink *to)
+{
+	const struct conf *before = model_conf(m);
+	const struct confstore_list all = confstore_all(before);
+
+	FOR_EACH_VM (vm, m) {
+		const char *cluster = before->clusters[vm->cluster].name;
+
+		if (!is_scheduled(before, cluster, vm->name) ||
+		    is_scheduled(after, cluster, vm->name))
+			continue;
+		withdraw_failure(m, NOTICE_BACKUP_TESTED, vm, CONFSTORE_MAIN,
+		    to);
+		for (size_t i = 0; i < all.n; i++)
+			withdraw_failure(m, NOTICE_BACKUP_TRIED, vm, all.v[i],
+			    to);
+	}
 }

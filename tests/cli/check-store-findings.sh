@@ -38,6 +38,11 @@ round='a failed test'
 echo 'it does not start alone' | tee "$tmp"/{alpha,beta}/fail.create >/dev/null
 deck 0 c protect db --test daily --yes
 deck 1 c backup test db
+deck 0 c unprotect db --yes
+deck 0 c alarms
+deck 0 c protect db --backup daily --test daily --yes
+protection 'restore test failed'
+deck 1 c backup test db
 deck 0 c backup create db
 id=$(backup_id)
 protection 'backup test db'

@@ -21,6 +21,7 @@
 #include "core/ha/fencing.h"
 #include "core/hosts/hastack.h"
 #include "core/hosts/leaving.h"
+#include "core/model/backupstate.h"
 
 enum { FOLLOW_MS = 1000 };
 
@@ -271,7 +272,7 @@ settings_begin(const struct plan *p, const struct conf *conf, struct err *err)
 
 static int
 save(struct buf *lines, const struct job_effect *e, struct jobs *jobs,
-    struct session *s, struct err *err)
+    struct session *s, const struct notice_sink *to, struct err *err)
 {
 	const struct request *r = &e->job->steps[e->step].plan.req;
 	struct confdraft d;
@@ -282,6 +283,8 @@ save(struct buf *lines, const struct job_effect *e, struct jobs *jobs,
 		rc = check_hosts_kept(&d.conf, s->model, err);
 	if (rc == 0)
 		rc = confwrite_save(&s->conf, r->arg2, r->body, lines, err);
+	if (rc == 0)
+		backupstate_review_rules(s->model, &d.conf, to);
 	/* The last steps of host remove must still reach that host. */
 	if (rc == 0 && d.conf.nhosts >= s->conf.nhosts)
 		jobs_keep_settings(jobs, e->job->id, &d.conf);
@@ -292,7 +295,7 @@ save(struct buf *lines, const struct job_effect *e, struct jobs *jobs,
 /* A xendeck that takes the job over may have another configuration. */
 int
 settings_save(struct buf *words, const struct job_effect *e, struct jobs *jobs,
-    struct session *s)
+    struct session *s, const struct notice_sink *to)
 {
 	const struct request *r = &e->job->steps[e->step].plan.req;
 	char *file = settings_file(&s->conf);
@@ -305,7 +308,7 @@ settings_save(struct buf *words, const struct job_effect *e, struct jobs *jobs,
 		rc = err_set(&err, ERR_REFUSED,
 		    "they were meant for another file");
 	else
-		rc = save(&lines, e, jobs, s, &err);
+		rc = save(&lines, e, jobs, s, to, &err);
 	if (rc != 0)
 		buf_printf(words, "%s%s\n", lines.len > 0 ? lines.p : "",
 		    err.msg);

@@ -2,6 +2,7 @@
 #define TUI_SETTINGS_H
 
 #include "core/jobs/jobs.h"
+#include "core/model/notice.h"
 #include "tui/session/order.h"
 #include "tui/session/session.h"
 
@@ -31,7 +32,7 @@ int settings_draft(struct conf *out, const struct conf *saved,
 int
 settings_begin(const struct plan *p, const struct conf *conf, struct err *err);
 int settings_save(struct buf *words, const struct job_effect *e,
-    struct jobs *jobs, struct session *s);
+    struct jobs *jobs, struct session *s, const struct notice_sink *to);
 void settings_end(const struct job *job, const struct conf *conf);
 
 /* The configuration's file without symbolic links, or ""; to be freed. */

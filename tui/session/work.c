@@ -350,7 +350,8 @@ configure(struct work *w, const struct job_effect *e)
 	int rc;
 
 	snprintf(id, sizeof id, "%s", e->run.id);
-	rc = settings_save(&words, e, w->jobs, w->s);
+	rc = settings_save(&words, e, w->jobs, w->s,
+	    &(struct notice_sink){ put_notice, w });
 	take_news(w, &n);
 	n.what = RUN_OUTPUT;
 	n.text = words.p;
