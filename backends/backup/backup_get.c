@@ -18,6 +18,8 @@
 #include "core/base/guestpath.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/model/backupstate.h"
+#include "core/xen/progress.h"
 
 enum {
 	PIECE = 1 << 20, /* one call of libguestfs carries less than 4 MiB */
@@ -330,6 +332,9 @@ backups_step_get(struct taskrun *t, struct err *err)
 		if (rc == 0)
 			rc = get_into(&g, stage, name, err);
 		backup_tree_close(&g.tree);
+		backup_mount_judge(&g.tree.store, t->args.backup.id);
+		if (r.fault == BORG_DAMAGED)
+			puts(PROGRESS_VERDICT " " BACKUPSTATE_DAMAGED);
 	}
 	repository_close(&r);
 	if (rc != 0 ||

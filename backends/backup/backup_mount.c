@@ -140,7 +140,9 @@ backup_mount_check(struct backup_mount *m, struct err *err)
 
 	tool_hear(&m->borg);
 	for (size_t i = 0; first->msg[0] == '\0' && i < m->ndisks; i++)
-		diskserve_check(&m->disks[i].server, first);
+		if (diskserve_check(&m->disks[i].server, &m->failed_segment,
+			first) != 0)
+			m->failed_vdev = m->disks[i].vdev;
 	if (first->msg[0] == '\0')
 		return 0;
 	return err_set(err, ERR_FAILED,
@@ -172,4 +174,26 @@ backup_mount_close(struct backup_mount *m)
 			poll(NULL, 0, TICK_MS);
 		rmdir(m->directory);
 	}
+}
+
+/* borg mount ends without a word, on damage and on a lost connection alike
+ * (fuse_main in its fuse.py). So that part is read once more. */
+void
+backup_mount_judge(struct backup_mount *m, const char *id)
+{
+	struct repository *r = m->repository;
+	const char *only = NULL;
+	struct err why;
+
+	if (m->failed_vdev == NULL || tool_check_cancel(&why) != 0)
+		return;
+	if (m->failed_segment >= 0)
+		only = taskrun_text(r->t, "re:(^|/)%08lld$",
+		    (long long)m->failed_segment);
+	if (repository_run(r,
+		TOOL_ARGV("extract", "--dry-run",
+		    repository_archive(r, id, m->failed_vdev), only),
+		NULL, NULL, BORG_LONG_MS, &why) != 0 &&
+	    r->fault == BORG_DAMAGED)
+		repository_mark_damaged(r, id, NULL);
 }

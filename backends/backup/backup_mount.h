@@ -19,6 +19,8 @@ struct backup_mount {
 	} disks[BACKUP_MOUNT_DISKS];
 	size_t ndisks;
 	struct err failure; /* the first; its message is "" until then */
+	const char *failed_vdev;
+	int64_t failed_segment;
 };
 
 /* The repository must be locked. Call backup_mount_close in any case. */
@@ -27,5 +29,8 @@ int backup_mount_open(struct backup_mount *m, struct repository *r,
 /* -1 if any read has failed so far. */
 int backup_mount_check(struct backup_mount *m, struct err *err);
 void backup_mount_close(struct backup_mount *m);
+/* After that: if a read has failed for damage, marks the backup, and sets the
+ * repository's fault. */
+void backup_mount_judge(struct backup_mount *m, const char *id);
 
 #endif

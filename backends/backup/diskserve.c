@@ -53,6 +53,11 @@ struct nbd_reply {
 	uint64_t cookie;
 };
 
+struct complaint {
+	int64_t segment;
+	char cause[200];
+};
+
 struct served {
 	char path[PATH_MAX]; /* the file, or the directory of the segments */
 	int64_t bytes;
@@ -122,10 +127,15 @@ read_some(const struct served *d, char *data, size_t n, int64_t offset)
 }
 
 static void
-complain(struct served *d, const char *cause)
+complain(struct served *d, int64_t offset, const char *cause)
 {
+	struct complaint c = { .segment = -1 };
+
+	if (d->segment_bytes > 0)
+		c.segment = offset / d->segment_bytes;
+	snprintf(c.cause, sizeof c.cause, "%s", cause);
 	if (!d->complained)
-		spawn_tell(d->parent, cause, strlen(cause));
+		spawn_tell(d->parent, &c, sizeof c);
 	d->complained = true;
 }
 
@@ -137,7 +147,7 @@ read_all(struct served *d, char *data, size_t n, int64_t offset)
 		ssize_t got = read_some(d, data, n, offset);
 
 		if (got <= 0) {
-			complain(d,
+			complain(d, offset,
 			    got < 0 ? strerror(errno) : "a disk is too short");
 			return false;
 		}
@@ -190,7 +200,7 @@ serve(void *arg, int parent)
 	signal(SIGTERM, SIG_DFL);
 	d->parent = parent;
 	if (find_data(d) != 0) {
-		complain(d, "a disk is missing, or has the wrong size");
+		complain(d, 0, "a disk is missing, or has the wrong size");
 		return;
 	}
 	while ((fd = accept(listener, NULL, NULL)) >= 0) {
@@ -221,14 +231,15 @@ diskserve_start(struct spawn *server, const char *socket_path,
 }
 
 int
-diskserve_check(const struct spawn *server, struct err *err)
+diskserve_check(const struct spawn *server, int64_t *segment, struct err *err)
 {
-	char cause[200];
-	ssize_t n = recv(server->out, cause, sizeof cause, MSG_DONTWAIT);
+	struct complaint c = { .segment = -1 };
+	ssize_t n = recv(server->out, &c, sizeof c, MSG_DONTWAIT);
 
 	if (n < 0)
 		return 0;
+	*segment = c.segment;
 	if (n == 0)
 		return err_set(err, ERR_FAILED, "its reader has ended");
-	return err_set(err, ERR_FAILED, "%.*s", (int)n, cause);
+	return err_set(err, ERR_FAILED, "%s", c.cause);
 }

@@ -11,7 +11,9 @@
 /* Listens at that path before it returns. End it with spawn_end. */
 int diskserve_start(struct spawn *server, const char *socket_path,
     const char *archive, int64_t bytes, struct err *err);
-/* -1 once, after the first read that has failed. Never blocks. */
-int diskserve_check(const struct spawn *server, struct err *err);
+/* -1 once, after the first read that has failed. Never blocks. *segment is then
+ * the one that was read, or -1. */
+int
+diskserve_check(const struct spawn *server, int64_t *segment, struct err *err);
 
 #endif

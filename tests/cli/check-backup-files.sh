@@ -74,4 +74,10 @@ diff -r "$site" "$tmp/got/site" || fail 'the files differ'
 until_true 30 [ ! -e "$tmp/got/".xendeck-* ] || fail 'it left its staging directory'
 deck 1 c backup get db /srv/site --to "$tmp/got"
 says err 'got/site exists already'
+
+round=damage
+scribble "$(find "$tmp/store/c/db/data" -type f -size +1M)" 400 1
+patience=500 deck 1 c backup get db /srv/site/large --to "$tmp/damaged"
+deck 6 c alarms
+says out 'found its backup damaged'
 exit $bad
