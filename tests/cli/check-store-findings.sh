@@ -64,4 +64,21 @@ deck 0 c backup create db
 protection '^db +yes'
 borg extract --stdout "$tmp/store/c/.xendeck::00000001.settings" >"$tmp/catalog"
 says catalog '^# repository db$'
+
+round='a scheduled prune fails'
+mkdir "$tmp/bin"
+install /dev/fd/0 "$tmp/bin/borg" <<END
+#!/bin/sh
+case " \$* " in *' delete '*) exit 2 ;; esac
+exec $(command -v borg) "\$@"
+END
+configure 'backups = ( { match = "db"; every = "daily"; exclude = [ "xvdb" ];
+    keep_last = 1; keep_daily = 0; keep_weekly = 0; keep_monthly = 0; } );'
+lose_journal # so a backup is due
+PATH=$tmp/bin:$PATH deck 1 c backup run
+says out 'of db is stored'
+deck 6 c alarms
+says out 'could not prune'
+deck 0 c unprotect db --yes
+deck 0 c alarms
 exit $bad
