@@ -210,6 +210,23 @@ judge_attached(struct protection *p, const char *exclude, const struct model *m,
 	}
 }
 
+static void
+judge_store(struct protection *p, const struct conf_backup *rule,
+    const struct model *m, const struct vm *vm)
+{
+	const struct conf *conf = model_conf(m);
+	const struct confstore_list stores = confstore_of(conf, rule);
+	const char *location = confstore_location(conf, stores.v[0]);
+	uint32_t host = vm->ncopies > 0 ? vm->host : vm->def_host;
+	char own[CONFSTORE_LOCATION];
+
+	if (stores.n == 1 && host < conf->nhosts &&
+	    str_same(location, confstore_host_location(own, conf, host)))
+		note_gap(p, NULL,
+		    "its only backup store is on its own host; add another "
+		    "with protect --store");
+}
+
 /* Cron may make the backups, so a missing guard shows only once one is overdue.
  */
 void
@@ -240,6 +257,7 @@ protection_backup(struct protection *p, const struct model *m,
 							   trouble,
 		    guarded ? "" : "; guard is not running");
 	judge_needs(p, rule, m, vm);
+	judge_store(p, rule, m, vm);
 	if (rule != NULL && vm->ncopies > 0)
 		judge_attached(p, rule->exclude, m, vm);
 }
@@ -591,6 +609,7 @@ protection_has_gap(const struct model *m, const struct vm *vm)
 		return true;
 	p.gap[0] = '\0';
 	judge_needs(&p, rule, m, vm);
+	judge_store(&p, rule, m, vm);
 	if (p.gap[0] == '\0')
 		protection_failover(&p, m, vm);
 	return p.gap[0] != '\0';

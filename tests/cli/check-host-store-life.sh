@@ -46,3 +46,11 @@ says err 'The store on-beta leaves'
 says err '^- .*name = "on-beta"'
 says err '^\+ .*stores = \[ "main" \]'
 lacks err '^\+ .*on-beta'
+
+round="the only store is on the VM's own host"
+deck 0 c protection db
+lacks out 'its own host'
+sed -i 's/root@beta/root@alpha/' "$tmp/c.conf"
+deck 0 c backup create db
+deck 0 c protection db
+says out 'only backup store is on its own host'
