@@ -13,6 +13,7 @@
 #include "core/base/units.h"
 #include "core/commands/probe.h"
 #include "core/config/confnet.h"
+#include "core/model/backupname.h"
 #include "core/model/bridge.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
@@ -28,6 +29,7 @@
 #include "core/safety/safety.h"
 #include "core/storage/trash.h"
 #include "core/xen/defread.h"
+#include "core/xen/xlpatch.h"
 
 /* A vif's ip= is a list, whose addresses may have a prefix length. */
 static bool
@@ -487,6 +489,25 @@ has_pools(const struct newvm *n, const struct model *m, uint32_t host)
 	return pool_on(m, n->pool, host) != NULL;
 }
 
+/* Otherwise the namesake of a renamed VM would change repositories when that VM
+ * is deleted or lost. */
+static int
+pin_repository(struct newvm *n, const struct model *m, struct err *err)
+{
+	char name[OBS_NAME_MAX + 1], repository[BACKUPNAME_SIZE];
+	const struct vm vm = stand_in(name, n, m);
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	if (strcmp(backupname_of(repository, m, &vm), name) == 0 ||
+	    strstr(n->text.p, DEF_BACKUPS) != NULL)
+		return 0;
+	defedit_put_repository(&patch, name, repository);
+	rc = xlpatch_apply(&n->text, patch.p, err);
+	buf_free(&patch);
+	return rc;
+}
+
 int
 newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
     struct err *err)
@@ -497,6 +518,8 @@ newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
 	struct def d;
 	int rc = 0;
 
+	if (pin_repository(n, m, err) != 0)
+		return -1;
 	def_read(&d, &a, n->text.p, n->text.len);
 	add_checks(p, n, &d, m);
 	if (n->moved != NULL)
