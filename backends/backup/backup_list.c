@@ -247,8 +247,8 @@ list_repository(struct choice *c, struct stores *stores, const char *cluster,
 		    r.nbackups == 0)
 			continue;
 		c->repository = field_of(&s->t, name);
-		r.backups[r.nbackups - 1].vm =
-		    catalog_vm(&s->catalog, name, r.backups[r.nbackups - 1].vm);
+		r.backups[r.nbackups - 1].vm = catalog_vm(&s->catalog, &s->t,
+		    name, r.backups[r.nbackups - 1].vm);
 		print_backups(&r, cluster, c->repository);
 		id = chosen_id(&r);
 		if (c->id != NULL && (id == NULL || strcmp(id, c->id) <= 0))
@@ -278,6 +278,31 @@ wants_all(struct taskrun *t)
 	return strcmp(t->args.list.backups, "all") == 0;
 }
 
+/* Whether the hosts know which repository the command means. */
+static bool
+is_settled(const struct taskrun *t, const char *cluster)
+{
+	for (size_t i = 0; i < t->args.list.repositories.n; i++)
+		if (strcmp(t->args.list.repositories.v[i].cluster, cluster) ==
+		    0)
+			return true;
+	return false;
+}
+
+/* Only the catalog knows the last name of a VM that no host has. */
+static bool
+needs_catalog(struct store *s, const char *cluster, const char *wanted)
+{
+	struct taskrun *t = &s->t;
+	bool restores = t->args.list.hosts.n > 0;
+
+	if (wants_all(t) || (s->seen.vms.n == 0 && taskrun_store(t)[0] != '/'))
+		return true;
+	return wanted[0] != '\0' && s->seen.vms.n > 0 &&
+	    !is_settled(t, repository_decode(t, cluster)) &&
+	    (restores || !repository_has_name(&s->seen.vms, wanted));
+}
+
 /* A login that allows only certain repositories has no catalog. */
 static void
 find_repositories(struct store *s, const char *cluster, const char *wanted)
@@ -294,8 +319,7 @@ find_repositories(struct store *s, const char *cluster, const char *wanted)
 	}
 	if (s->down)
 		return;
-	if ((wants_all(t) ||
-		(s->seen.vms.n == 0 && taskrun_store(t)[0] != '/')) &&
+	if (needs_catalog(s, cluster, wanted) &&
 	    catalog_fetch(&s->catalog, t, cluster, &err) != 0 &&
 	    (give_up(s, &err) || wants_all(t)))
 		print_error(t, &err);
@@ -303,21 +327,12 @@ find_repositories(struct store *s, const char *cluster, const char *wanted)
 	    !repository_has_name(&s->seen.vms, wanted);
 	add_names(&s->all, t, &s->seen.vms);
 	add_names(&s->all, t, &s->catalog.repositories);
+	if (!s->down && s->catalog.text[0] == '\0')
+		catalog_recall(&s->catalog, t, cluster);
 	repository_add_entries(&s->all, t,
 	    taskrun_text(t, "%s/%s", taskrun_store_cache(t), cluster));
 	if (wanted[0] != '\0')
 		repository_add_name(&s->all, t, wanted);
-}
-
-/* Whether the hosts know which repository the command means. */
-static bool
-is_settled(const struct taskrun *t, const char *cluster)
-{
-	for (size_t i = 0; i < t->args.list.repositories.n; i++)
-		if (strcmp(t->args.list.repositories.v[i].cluster, cluster) ==
-		    0)
-			return true;
-	return false;
 }
 
 /* A name means the VM that had it last, else the repository of that name. */

@@ -114,7 +114,7 @@ enum request_flag {
 	REQUEST_RECOVERY = 1 << 11, /* task: it runs if a step of its task has
 	                            * begun, and not all are done */
 	REQUEST_ALWAYS = 1 << 12,  /* RECOVERY: also if all are done */
-	REQUEST_OPTIONAL = 1 << 13, /* RECOVERY of an earlier job: its result
+	REQUEST_OPTIONAL = 1 << 13, /* task, as of an earlier job: its result
 	                            * is not this job's */
 	REQUEST_IN_TASK = 1 << 14, /* shutdown, migrate: it is a step of the task
 	                            * whose token is in value. A migration then

@@ -93,6 +93,7 @@ struct backup_args {
 	STEP_LIST(struct tracked_disk) tracked;
 	struct step_texts untracked, deleted_vms, undeleted_vms;
 	struct path_pairs renamed; /* from a repository to its VM's name */
+	int64_t planned_ms;        /* when those names were true */
 	struct step_texts checked_stores;
 	struct step_texts hosts_off; /* proven so when the step was planned */
 	const char *keep, *owner; /* for pruning: borg's options, and a UUID */

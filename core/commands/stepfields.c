@@ -122,6 +122,7 @@ const struct stepfield stepfields[] = {
 	TEXTS("deleted_vm", backup.deleted_vms),
 	TEXTS("undeleted_vm", backup.undeleted_vms),
 	PAIRS("renamed_vm", "renamed_vm_to", backup.renamed),
+	FIELD("planned_ms", backup.planned_ms),
 	TEXTS("checked_store", backup.checked_stores),
 	TEXTS("host_off", backup.hosts_off),
 	FIELD("keep", backup.keep),

@@ -76,6 +76,8 @@ STEP(TEST_END, restoretest_step_end, "test_end", "host test_vm",
     .retried = true, .urgent = true, .tool = "xl destroy ...")
 STEP(PIN, backups_step_pin, "pin", "vm backup", .here = true,
     .opens_store = true)
+STEP(CATALOG, catalog_step_record, "catalog", "cluster vm", .here = true,
+    .urgent = true, .minor = true, .tool = "borg create ...")
 STEP(GET_SETTINGS, catalog_step_get_settings, "get_settings", "cluster file",
     .here = true, .tool = "borg extract --stdout ...")
 

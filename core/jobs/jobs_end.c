@@ -315,7 +315,7 @@ put_outcome(char *out, const struct job *job, const struct model *m)
 	    &job->steps[job->nsteps - 1] : NULL;
 	char sum[208], empty[200], off[296];
 
-	while (last > job->steps && step_recovers(last))
+	while (last > job->steps && (step_recovers(last) || !step_counts(last)))
 		last--;
 	put_off(off, sizeof off, job, m);
 	job_emptied(empty, sizeof empty, job, m);

@@ -66,23 +66,69 @@ move(const struct model *m, enum notice_kind kind, const struct request *r,
 			move_of_host(m, kind, model_host(m, i), r, to);
 }
 
-/* At the first step, while the VM still has its definition. */
+/* The repository of a step's VM. Returns out. */
+static const char *
+repository_of(char out[TASK_VALUE], const struct request *r)
+{
+	return STEP_HAS(r->body, backup.repository) ?
+	    STEP_NAME(out, r->body, backup.repository) :
+	    STEP_NAME(out, r->body, vm);
+}
+
+/* Sets the deletion of the step's repository in its store; NULL ends it. */
 static void
-note_deletion(const struct model *m, const struct request *r,
+note_repository(const struct model *m, const struct request *r,
+    const char *text, const struct notice_sink *to)
+{
+	char repository[TASK_VALUE], store[TASK_VALUE], key[NOTICE_KEY];
+
+	STEP_NAME(store, r->body, backup.store);
+	backupname_deletion(key, store[0] != '\0' ? store : CONFSTORE_MAIN,
+	    repository_of(repository, r));
+	notice_keep(m,
+	    (struct notice){ NOTICE_DELETED, r->cluster, key, text, 0 }, to);
+}
+
+/* From the steps that will tell the stores, as the job may end before them. */
+static void
+note_deletion(const struct model *m, const struct job *job,
+    const struct request *r, const struct notice_sink *to)
+{
+	const struct notice *was =
+	    notice_find(m, NOTICE_DELETED, r->cluster, r->name);
+	struct notice n = notice_now(m, NOTICE_DELETED, r->cluster, r->name,
+	    was != NULL && was->text[0] != '\0' ? "-" : NULL);
+	char repository[TASK_VALUE], uuid[TASK_VALUE];
+
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct request *tell = &job->steps[i].plan.req;
+
+		if (taskstep_of(tell)->id != TASKSTEP_CATALOG)
+			continue;
+		n.text = "";
+		if (STEP_NAME(uuid, tell->body, backup.owner)[0] == '\0')
+			continue;
+		n.text = repository_of(repository, tell);
+		note_repository(m, tell, uuid, to);
+	}
+	if (n.text != NULL)
+		to->put(to->arg, &n);
+}
+
+/* A recovery counts even if the store has missed it. */
+static void
+note_return(const struct model *m, const struct job_step *s,
     const struct notice_sink *to)
 {
-	const struct vm *vm =
-	    model_find_vm(m, r->cluster, &(struct uuid){ { 0 } }, r->name);
-	struct notice n = { NOTICE_DELETED, r->cluster, r->name, "", 0 };
-	char repository[BACKUPNAME_SIZE], key[NOTICE_KEY];
+	const struct request *r = &s->plan.req;
+	enum taskstep_id id = taskstep_of(r)->id;
 
-	notice_keep(m, n, to);
-	if (vm == NULL)
-		return;
-	snprintf(key, sizeof key, "%s" BACKUPNAME_REPOSITORY,
-	    backupname_of(repository, m, vm));
-	n.name = key;
-	notice_keep(m, n, to);
+	if (id == TASKSTEP_COMMIT && s->result == STEP_DONE)
+		note_repository(m, r, NULL, to);
+	else if (id == TASKSTEP_CATALOG && s->result != STEP_SKIPPED &&
+	    STEP_HAS(r->body, backup.undeleted_vms) &&
+	    STEP_HAS(r->body, backup.owner))
+		note_repository(m, r, BACKUPNAME_UNDELETED, to);
 }
 
 /* Without a new name, they end. */
@@ -97,7 +143,10 @@ move_of_stores(const struct model *m, const struct request *r, const char *vm,
 		backupstate_name(old, all.v[i], r->name);
 		if (vm == NULL &&
 		    notice_find(m, NOTICE_BACKUP, r->cluster, old) != NULL)
-			note_deletion(m, r, to);
+			notice_keep(m,
+			    (struct notice){
+				NOTICE_DELETED, r->cluster, r->name, "", 0 },
+			    to);
 		for (enum notice_kind k = 0; k < NOTICE_KINDS; k++) {
 			if (noticekinds[k].subject != ABOUT_BACKUPS)
 				continue;
@@ -132,6 +181,8 @@ jobs_name_notices(const struct job_effect *e, const struct model *m,
 	const struct request *r = &s->plan.req;
 	bool renamed, deleted;
 
+	if (e->record == RECORD_OUTCOME)
+		note_return(m, s, to);
 	if (e->record != RECORD_OUTCOME || s->result != STEP_DONE ||
 	    r->name == NULL)
 		return;
@@ -143,6 +194,8 @@ jobs_name_notices(const struct job_effect *e, const struct model *m,
 			r->name, model_wall_ms(m) + NOTICE_RENAMED_MS });
 	if (renamed || deleted)
 		move_of_stores(m, r, renamed ? r->arg : NULL, to);
+	if (deleted)
+		note_deletion(m, e->job, r, to);
 	for (enum notice_kind k = 0; k < NOTICE_KINDS; k++) {
 		if (noticekinds[k].subject == ABOUT_BACKUPS)
 			continue;

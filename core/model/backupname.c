@@ -12,6 +12,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/model/backupstate.h"
 #include "core/model/defdiff.h"
 
 static const struct vm *
@@ -181,19 +182,14 @@ backupname_label(struct inventory *inv, const struct model *m)
 	x_free(v);
 }
 
-bool
-backupname_is_alive(const struct model *m, uint32_t cluster,
-    const char *deleted)
+const char *
+backupname_deletion(char out[NOTICE_KEY], const char *store,
+    const char *repository)
 {
-	const char *mark = strstr(deleted, BACKUPNAME_REPOSITORY);
-	char name[BACKUPNAME_SIZE];
-	const struct vm *vm;
+	char mark[BACKUPNAME_SIZE];
 
-	if (mark == NULL)
-		return false;
-	snprintf(name, sizeof name, "%.*s", (int)(mark - deleted), deleted);
-	vm = backupname_owner(m, cluster, name);
-	return vm != NULL && (vm->defined || vm->ncopies > 0);
+	snprintf(mark, sizeof mark, "%s" BACKUPNAME_REPOSITORY, repository);
+	return backupstate_name(out, store, mark);
 }
 
 bool

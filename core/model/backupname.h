@@ -2,6 +2,7 @@
 #define CORE_BACKUPNAME_H
 
 #include "core/model/inventory.h"
+#include "core/model/notice.h"
 
 /* Which repository of the backup store belongs to which VM. */
 
@@ -26,11 +27,16 @@ bool backupname_is_chosen(const struct model *m, const char *vm);
 /* The repository that a renamed VM's definition names; or NULL. */
 const char *backupname_setting(const struct model *m, const struct vm *vm);
 
-/* A deletion is noted under the VM's name, and under that of its repository
- * with this suffix, which no rename changes. */
+/* A deleted VM has a NOTICE_DELETED under its name. The text is its repository;
+ * "" if that is unknown, and "-" if it has none.
+ *
+ * Each of its stores has one under the repository's name with this suffix,
+ * until the next backup there. The text is the VM's UUID, or
+ * BACKUPNAME_UNDELETED. */
 #define BACKUPNAME_REPOSITORY "..0"
-/* Whether that is the second kind, and the repository has a VM again. */
-bool backupname_is_alive(const struct model *m, uint32_t cluster,
-    const char *deleted);
+#define BACKUPNAME_UNDELETED  "undeleted"
+/* The name of that second kind. Returns out. */
+const char *backupname_deletion(char out[NOTICE_KEY], const char *store,
+    const char *repository);
 
 #endif

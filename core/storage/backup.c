@@ -19,6 +19,7 @@
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
 #include "core/storage/snapshot.h"
+#include "core/storage/storenews.h"
 
 /* The VM's format for that path; NULL if its definition lacks the disk. */
 static const char *
@@ -221,22 +222,7 @@ put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
 }
 
 static void
-put_renamed(struct buf *args, uint32_t cluster, const struct model *m)
-{
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		const struct vm *vm = model_vm_at(m, i);
-		const char *repository = backupname_setting(m, vm);
-
-		if (vm->cluster == cluster && repository != NULL)
-			STEP_PUT(args,
-			    .backup.renamed =
-				ONE_ITEM(path_pair, repository, vm->name));
-	}
-}
-
-/* The store learns of deleted VMs, so that none returns with the others. */
-static void
-add_commit(struct task *t, const struct vm *vm, bool live,
+add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
     const struct model *m)
 {
 	bool frozen = rule_of(t->conf, vm->cluster, vm->name).freeze != NULL;
@@ -253,18 +239,7 @@ add_commit(struct task *t, const struct vm *vm, bool live,
 		frozen                  ? "frozen" :
 					  "crash",
 	    .backup.off = vm->ncopies == 0);
-	for (const struct notice *n = NULL;
-	     (n = notice_next(m, NOTICE_DELETED, n)) != NULL;) {
-		if (n->cluster != vm->cluster)
-			continue;
-		if (vmdisk_existing(m, n->cluster, n->name) == NULL &&
-		    !backupname_is_alive(m, n->cluster, n->name))
-			STEP_PUT(args, .backup.deleted_vms = ONE_TEXT(n->name));
-		else
-			STEP_PUT(args,
-			    .backup.undeleted_vms = ONE_TEXT(n->name));
-	}
-	put_renamed(args, vm->cluster, m);
+	storenews_put_all(args, vm->cluster, store, m);
 	buf_free(&rules);
 }
 
@@ -312,7 +287,7 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	rc = put_disks(&t, vm, def, live, how->exclude, m, err);
 	if (live)
 		snapshot_add_live(&t, vm);
-	add_commit(&t, vm, live, m);
+	add_commit(&t, vm, s.store, live, m);
 	task_recovery(&t, TASK_THEN_CLEAN);
 	task_add(p, &t, "back up %s", backup_label(label, s, t.conf));
 	return rc;

@@ -18,6 +18,7 @@
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
+#include "core/storage/storenews.h"
 
 /* Observers ignore a definition with this suffix. */
 static const char disabled[] = ".disabled";
@@ -211,14 +212,19 @@ int
 trash_delete(struct plan *p, struct buf *listed, const struct vm *vm,
     const struct model *m, struct err *err)
 {
+	uint32_t deleted;
+
 	if ((!is_only_outdated(vm, m) &&
 		vmdisk_check_stopped(vm, m, err) != 0) ||
 	    pacemaker_check_unmanaged(m, vm->cluster, vm->name, err) != 0 ||
 	    set_aside(p, listed, vm, TRASH_DISKS | TRASH_DEFINITIONS, vm->name,
 		m, err) != 0)
 		return -1;
+	deleted = (uint32_t)p->n - 1;
 	trash_end_replication(p, listed, vm, m);
 	plan_chain(p, 0);
+	if (deleted < p->n)
+		storenews_delete(p, deleted, vm, m);
 	return 0;
 }
 
@@ -581,7 +587,12 @@ int
 trash_recover(struct plan *p, struct buf *listed, const char *cluster,
     const char *label, const struct model *m, struct err *err)
 {
-	return plan_all(p, listed, cluster, label, true, m, err);
+	if (plan_all(p, listed, cluster, label, true, m, err) != 0)
+		return -1;
+	if (vmdisk_existing(m, p->steps->req.cluster, label) == NULL)
+		storenews_undelete(p, (uint32_t)p->n - 1, p->steps->req.cluster,
+		    label, m);
+	return 0;
 }
 
 int

@@ -92,9 +92,9 @@ deck 0 c rename web shop --yes
 deck 0 c config set vm.shop.priority 1
 deck 0 c backup create shop --store vault
 deck 0 c protect shop --backup daily --store vault --yes
-deck 0 c undelete back --yes
 catalog=$(echo "$tmp"/vault/*/.xendeck/config)
 sed -i 's/^version = 1/version = 9/' "$catalog"
+deck 0 c undelete back --yes
 deck 0 c backup create shop --store vault
 deck 6 c alarms
 says out 'restore --all may miss VMs'

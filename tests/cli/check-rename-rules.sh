@@ -88,7 +88,7 @@ rm -rf /dev/alpha/* "$tmp"/alpha/etc/* "$tmp"/{state,.cache}
 deck 0 c backup restore db --dry-run
 says out db-new
 deck 0 c backup restore --all --on alpha --yes
-says err 'Skip tmp: it was deleted'
+says err 'Skip gone: it was deleted'
 same /dev/alpha/db-new "$tmp/wanted"
 says alpha/etc/db.cfg db-new
 says alpha/etc/db-old.cfg '^name = "db-old"'

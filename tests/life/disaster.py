@@ -90,9 +90,6 @@ def lose_all_but_a_store(walk):
     promises = take_promises(walk)
     witness = walk.random.choice(promises).vm
     store = walk.random.choice(sorted(witness.stored))
-    if walk.truth.catalogs[store] != walk.truth.names():
-        walk.note("a store learns of renames and deletions with its next backup")
-        remedies.obey(walk, "backup", "create", witness.name, "--store", store)
     destroy(walk, walk.world.hosts)
     walk.note(f"so are the admin machine and each store but {store}")
     walk.world.keep_only(store)

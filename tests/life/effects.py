@@ -134,7 +134,6 @@ def note_backups(truth, result):
         vm.stored_while_off.discard(store)
         if truth.domain(vm) is None:
             vm.stored_while_off.add(store)
-        truth.catalogs[store] = truth.names()
 
 
 def restore(truth, vm, result):

@@ -76,7 +76,6 @@ class Truth:
         self.seen = set()  # the keys of domains whose start was checked
         self.strays = set()  # the keys of domains that xendomains started on outdated disks
         self.broken = set()  # the journals with a job that broke and was not repaired
-        self.catalogs = {}  # store: names() at its last backup
 
     def living(self):
         return [vm for vm in self.vms if not vm.deleted]

@@ -4,6 +4,7 @@
 
 #include "core/model/lost.h"
 #include "core/pools/copies.h"
+#include "core/storage/storenews.h"
 #include "core/storage/trash.h"
 #include "tui/commands/verb_offers.h"
 #include "tui/commands/verb_revive.h"
@@ -31,7 +32,10 @@ plan_give_up(struct verb_result *out, const struct vm *vm,
 	if (!lost_is_stand_in(vm))
 		verb_revive_warn(out, vm, m);
 	snprintf(out->word, sizeof out->word, "%s", vm->name);
-	return copies_plan_give_up(&out->plan, m, vm, err);
+	if (copies_plan_give_up(&out->plan, m, vm, err) != 0)
+		return -1;
+	storenews_delete(&out->plan, (uint32_t)out->plan.n - 1, vm, m);
+	return 0;
 }
 
 static bool

@@ -5,6 +5,7 @@
 
 #include "core/config/confrename.h"
 #include "core/storage/protect.h"
+#include "core/storage/storenews.h"
 #include "tui/session/settings.h"
 
 /* The rules follow the name even if some host's definition does not. */
@@ -20,6 +21,22 @@ add_step(struct plan *p, struct request *save)
 			plan_after(p, step, i);
 		else
 			plan_behind(p, step, i);
+}
+
+/* They come last, as a store also keeps the settings. */
+static void
+tell_stores(struct plan *p, const struct vm *vm, const char *name,
+    const struct model *m)
+{
+	uint32_t first = (uint32_t)p->n, renamed = 0;
+
+	for (uint32_t i = 0; i < first; i++)
+		if (request_op_renames(p->steps[i].req.op) &&
+		    p->steps[i].req.arg != NULL)
+			renamed = i;
+	storenews_rename(p, renamed, vm, name, m);
+	for (uint32_t i = first; i < p->n && renamed != first - 1; i++)
+		plan_behind(p, i, first - 1);
 }
 
 void
@@ -50,6 +67,7 @@ order_rename_rules(struct order *o, const struct model *m)
 	out->explains = out->plan.n > 0;
 	if (out->plan.n > 0)
 		add_step(&o->plan, &out->plan.steps[out->plan.n - 1].req);
+	tell_stores(&o->plan, vm, r.to, m);
 	plan_free(&out->plan);
 	buf_free(&changes);
 }
