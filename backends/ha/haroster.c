@@ -209,7 +209,7 @@ add_entry(struct admission *a, const char *host)
 	const struct conf_cluster *cluster =
 	    &a->conf.clusters[conf_ha_cluster(&a->conf)];
 	struct confdraft d;
-	struct buf changes = BUF_INIT(CONFEDIT_MAX);
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	uint32_t i;
 	int rc;
 
@@ -275,7 +275,7 @@ haroster_step_admit(struct taskrun *t, struct err *err)
 	int rc;
 
 	conf_init(&a.conf);
-	buf_init(&a.undo, CONFEDIT_MAX);
+	buf_init(&a.undo, BUF_UNLIMITED);
 	rc = admit(&a);
 	buf_free(&a.undo);
 	conf_free(&a.conf);

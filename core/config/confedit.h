@@ -7,8 +7,6 @@
 /* Changes are lines: "KEY\tVALUE" sets a key, and "KEY" removes it. The journal
  * stores them in that form. */
 
-enum { CONFEDIT_MAX = 1 << 20 };
-
 /* Adds one. setting may be NULL if the key is whole; value NULL removes it. */
 void confedit_add(struct buf *changes, const char *key, const char *setting,
     const char *value);

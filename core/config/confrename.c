@@ -125,7 +125,7 @@ follow_lists(struct buf *changes, const struct confrename *r,
 		if (!conf_about(r->conf, cluster, r->cluster) ||
 		    !confrename_is_named(list, r->from))
 			continue;
-		buf_init(&words, CONFEDIT_MAX);
+		buf_init(&words, BUF_UNLIMITED);
 		put_list(&words, r, list, is_host || stays(r, cluster != NULL));
 		confedit_add(changes, confkey_text(key, &k), setting, words.p);
 		buf_free(&words);

@@ -159,7 +159,7 @@ hoststore_remove(struct buf *changes, const struct conf *conf,
 	for (size_t i = 0; i < conf->nbackups; i++) {
 		const struct confstore_list l =
 		    confstore_of(conf, &conf->backups[i]);
-		struct buf rest = BUF_INIT(CONFEDIT_MAX);
+		struct buf rest = BUF_INIT(BUF_UNLIMITED);
 		char key[CONFKEY_TEXT];
 		struct confkey k;
 

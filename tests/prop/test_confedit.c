@@ -287,7 +287,7 @@ edits_keep_the_rest(void **state)
 		struct err err;
 
 		prng_init(&random, seed);
-		buf_init(&changes, CONFEDIT_MAX);
+		buf_init(&changes, BUF_UNLIMITED);
 		for (unsigned i = below(&random, 2 * EDITS); i > 0; i--)
 			change(&changes, &x, &random);
 		write_all(&w, &x);

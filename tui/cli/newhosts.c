@@ -329,8 +329,8 @@ newhosts_gather(struct newhosts *h, const char *cluster)
 	conf_init(&h->saved);
 	conf_init(&h->theirs);
 	conf_init(&h->conf);
-	buf_init(&h->alignment, CONFEDIT_MAX);
-	buf_init(&h->changes, CONFEDIT_MAX);
+	buf_init(&h->alignment, BUF_UNLIMITED);
+	buf_init(&h->changes, BUF_UNLIMITED);
 	if ((rc = read_saved(h, cluster)) != 0)
 		return rc;
 	if (draft(h, &err) == 0 && survey_all(h, &err) == 0 &&

@@ -198,8 +198,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	if (ctx->demo)
 		return verb_usage(call->verb, "it needs real hosts");
 	conf_init(&conf);
-	buf_init(&w.changes, CONFEDIT_MAX);
-	buf_init(&w.ha.warnings, CONFEDIT_MAX);
+	buf_init(&w.changes, BUF_UNLIMITED);
+	buf_init(&w.ha.warnings, BUF_UNLIMITED);
 	rc = verb_conf(ctx, &conf);
 	on_host = conf_self(&conf) != CONF_NO_HOST;
 	if (rc == 0)

@@ -119,7 +119,7 @@ static int
 release(struct node *n)
 {
 	uint32_t cluster = conf_ha_cluster(&n->conf);
-	struct buf changes = BUF_INIT(CONFEDIT_MAX);
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	if (cluster == CONF_NO_CLUSTER)

@@ -16,7 +16,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 {
 	const char *type = verb_call_option(call, "--type"), *name;
 	char entry[CONFKEY_TEXT];
-	struct buf changes = BUF_INIT(CONFEDIT_MAX);
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	bool exists;
 	int rc;
 

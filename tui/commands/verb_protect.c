@@ -482,7 +482,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	struct targets t = { .v = NULL };
 	int rc = verb_call_targets(&t, &out->plan, call, m, err);
 
-	buf_init(&p.changes, CONFEDIT_MAX);
+	buf_init(&p.changes, BUF_UNLIMITED);
 	plan_init(&p.trial);
 	p.stores = read_list(&p, "--store");
 	p.exclude = read_list(&p, "--exclude");

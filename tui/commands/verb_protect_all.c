@@ -139,7 +139,7 @@ set_stores(struct cover *c, const char *key, const struct conf_backup *rule)
 {
 	const struct confstore_list l = confstore_of(c->conf, rule);
 	const char *given = option(c, "--store");
-	struct buf names = BUF_INIT(CONFEDIT_MAX);
+	struct buf names = BUF_INIT(BUF_UNLIMITED);
 	bool on_hosts = false;
 	int rc = 0;
 
@@ -359,7 +359,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	cluster = c.conf->clusters[c.cluster].name;
 	out->plan.title = x_asprintf("protect all VMs of %s", cluster);
 	verb_preview(out, "For all present and future VMs of %s:", cluster);
-	buf_init(&c.changes, CONFEDIT_MAX);
+	buf_init(&c.changes, BUF_UNLIMITED);
 	if (set_backup(&c) == 0 && set_replica(&c) == 0)
 		rc = explain_and_save(&c);
 	buf_free(&c.changes);

@@ -198,7 +198,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	bool backup = verb_call_flag(call, "--backup"),
 	     replica = verb_call_flag(call, "--replica");
 	struct targets t = { .v = NULL };
-	struct buf changes = BUF_INIT(CONFEDIT_MAX);
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	int rc = verb_call_targets(&t, &out->plan, call, m, err);
 
 	for (size_t i = 0; rc == 0 && i < t.n; i++) {

@@ -151,7 +151,7 @@ hanode_keep_reserve(void)
 int
 hanode_save(struct conf *conf, const char *changes, struct err *err)
 {
-	struct buf lines = BUF_INIT(CONFEDIT_MAX);
+	struct buf lines = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	rc = confwrite_save(conf, conf->stamp, changes, &lines, err);

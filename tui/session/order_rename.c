@@ -54,7 +54,7 @@ order_rename_rules(struct order *o, const struct model *m)
 
 	*out = (struct verb_result){ .preview = "Its rules get the new name:" };
 	plan_init(&out->plan);
-	buf_init(&changes, CONFEDIT_MAX);
+	buf_init(&changes, BUF_UNLIMITED);
 	confrename_put(&changes, &r);
 	if (changes.len > 0 &&
 	    settings_plan(out, changes.p, o->plan.steps->req.host, m, &err) !=

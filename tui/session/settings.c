@@ -183,7 +183,7 @@ plan_changes(struct verb_result *out, const char *changes, uint32_t host,
 {
 	const struct conf *conf = model_conf(m);
 	struct confdraft d;
-	struct buf lines = BUF_INIT(CONFEDIT_MAX);
+	struct buf lines = BUF_INIT(BUF_UNLIMITED);
 	int rc = confwrite_draft(&d, conf, conf->stamp, changes, err);
 
 	if (rc == 0 && keeps_nodes)
@@ -299,7 +299,7 @@ settings_save(struct buf *words, const struct job_effect *e, struct jobs *jobs,
 {
 	const struct request *r = &e->job->steps[e->step].plan.req;
 	char *file = settings_file(&s->conf);
-	struct buf lines = BUF_INIT(CONFEDIT_MAX);
+	struct buf lines = BUF_INIT(BUF_UNLIMITED);
 	struct err err;
 	int rc;
 
