@@ -9,6 +9,7 @@
 
 #include "core/base/mem.h"
 #include "core/jobs/ledger.h"
+#include "core/model/backupname.h"
 #include "core/model/lost.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/restore.h"
@@ -97,10 +98,30 @@ is_excluded(const struct rebuild *r, const char *name)
 	return false;
 }
 
-/* The store learns of a deletion only with the next backup. */
+/* Any store's notice counts, as --store may name one by its location. */
+static bool
+was_undeleted(const struct manifest *x, const struct model *m)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+	char key[NOTICE_KEY];
+
+	for (size_t i = 0; i < all.n; i++) {
+		const struct notice *n =
+		    notice_find(m, NOTICE_DELETED, x->cluster,
+			backupname_deletion(key, all.v[i], x->repository));
+
+		if (n != NULL && strcmp(n->text, BACKUPNAME_UNDELETED) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* The store may have missed a deletion, or its end. */
 static bool
 was_deleted(const struct manifest *x, const struct model *m)
 {
+	if (was_undeleted(x, m))
+		return false;
 	return x->deleted ||
 	    (lost_find(m, x->cluster, x->vm) == NULL &&
 		lost_was_deleted(m, x->cluster, x->vm, backup_id_ms(x->id)));
@@ -147,8 +168,9 @@ check(const struct candidate *c, const struct model *m, struct err *err)
 		    c->x->vm);
 	if (restore_check_newest(c->x, m, err) != 0)
 		return -1;
-	if (lost != NULL && !uuid_is_nil(&lost->uuid) &&
-	    !uuid_is_nil(&c->uuid) && uuid_cmp(&lost->uuid, &c->uuid) != 0)
+	if (c->x->deleted ||
+	    (lost != NULL && !uuid_is_nil(&lost->uuid) &&
+		!uuid_is_nil(&c->uuid) && uuid_cmp(&lost->uuid, &c->uuid) != 0))
 		return err_set(err, ERR_REFUSED,
 		    "its backup may be of a deleted VM of that name. Skip it "
 		    "with --without, or run: xendeck backup restore %s",

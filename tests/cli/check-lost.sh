@@ -162,7 +162,10 @@ rm "$tmp"/{alpha,beta}/fail.create
 stop_all alpha
 deck 0 c delete db --yes
 deck 0 c undelete db
-deck 0 c start db
+deck 0 c delete db --yes
+deck 0 c backup restore --all --dry-run
+says err 'Skip db: it was deleted'
+deck 0 c undelete db
 reinstall
 deck 0 c backup restore --all --dry-run
 says err 'Restore db'
