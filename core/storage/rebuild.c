@@ -120,11 +120,10 @@ was_undeleted(const struct manifest *x, const struct model *m)
 static bool
 was_deleted(const struct manifest *x, const struct model *m)
 {
-	if (was_undeleted(x, m))
+	if (was_undeleted(x, m) || lost_find(m, x->cluster, x->vm) != NULL)
 		return false;
 	return x->deleted ||
-	    (lost_find(m, x->cluster, x->vm) == NULL &&
-		lost_was_deleted(m, x->cluster, x->vm, backup_id_ms(x->id)));
+	    lost_was_deleted(m, x->cluster, x->vm, backup_id_ms(x->id));
 }
 
 /* Why it is not to be restored; or NULL. */

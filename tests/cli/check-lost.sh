@@ -99,7 +99,14 @@ deck 0 no-alpha host remove alpha --dry-run
 deck 4 c start db --yes
 says err 'outdated'
 
+again 'it is lost, and the store lists it as deleted'
+kill_alpha
+deck 1 no-alpha backup restore --all --yes
+says err 'db is not restored.*xendeck backup restore db'
+
 again 'the backup is of an earlier VM'
+lose_journal # with its cache of the catalog, which lacks that deletion
+deck 0 c backup create db
 stop_all alpha
 sed -i "s/^uuid.*/uuid = \"$(</proc/sys/kernel/random/uuid)\"/" "$tmp/alpha/etc/db.cfg"
 runs alpha db
