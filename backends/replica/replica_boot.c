@@ -28,7 +28,7 @@ send_copy(const struct record *x, const struct disk *file, struct err *err)
 		return NULL;
 	if (str_same(sum,
 		hostcall(x->t, x->host, TOOL_ARGV("sum", file->path), NULL)))
-		return file->path;
+		return arena_strdup(&x->t->mem, file->path);
 	bootcopy_path(path, x->t->conf, file->path, sum);
 	rc = bootfile_exists(x->t, &copy, err);
 	if (rc == 0) {
