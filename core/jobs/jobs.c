@@ -160,6 +160,7 @@ jobs_add(struct jobs *j, const struct plan *p, const char *operator,
 	snprintf(key, sizeof key, "%s-%llu", j->key,
 	    (unsigned long long)j->next_id);
 	n = add(j, job_new(key, p, operator, wall_ms), now);
+	jobs_date_backups(n->job);
 	n->job->state = JOB_NOTING;
 	jobs_write(j, n, 0, RECORD_JOB);
 	return n->job->id;

@@ -329,4 +329,8 @@ void jobs_text_unknown(char *out, const struct jobs_at *a,
 /* Each turn while a migration runs. */
 void jobs_watch_copying(struct jobs_at *a, const struct jobs_turn *t);
 
+/* Gives a new job's backups its time. A plan has none, as the console compares
+ * two plans before it applies one. */
+void jobs_date_backups(struct job *job);
+
 #endif

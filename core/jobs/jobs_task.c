@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/commands/unfinished.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/notice.h"
@@ -191,4 +192,20 @@ jobs_task_notices(const struct job_effect *e, const struct model *m,
 		jobs_backup_result(e->job, e->step, m, to);
 	jobs_backup_progress(e, m, to);
 	put_snapshot_notice(&e->job->steps[e->step], m, to);
+}
+
+void
+jobs_date_backups(struct job *job)
+{
+	for (size_t i = 0; i < job->nsteps; i++) {
+		struct request *r = &job->steps[i].plan.req;
+		struct buf args = BUF_INIT(BUF_UNLIMITED);
+
+		if (taskstep_of(r)->id != TASKSTEP_COMMIT)
+			continue;
+		buf_puts(&args, r->body != NULL ? r->body : "");
+		STEP_PUT(&args, .backup.planned_ms = job->made_ms);
+		x_replace(&r->body, args.p);
+		buf_free(&args);
+	}
 }

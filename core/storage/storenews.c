@@ -222,7 +222,6 @@ void
 storenews_put_all(struct buf *args, uint32_t cluster, const char *store,
     const struct model *m)
 {
-	STEP_PUT(args, .backup.planned_ms = model_wall_ms(m));
 	for (const struct notice *n = NULL;
 	     (n = notice_next(m, NOTICE_DELETED, n)) != NULL;) {
 		if (n->cluster != cluster)
