@@ -54,4 +54,14 @@ lacks log '(backup|test) is overdue'
 deck 0 c protection
 says out '^slow +no'
 says out '^late +yes'
+
+# The first copies would go on for minutes. A successor takes over guard's jobs.
+kill -KILL "$pid"
+wait "$pid" 2>/dev/null || true
+rm "$tmp/hold"
+while read -r run; do
+	[ -e "${run%.pid}.rc" ] || kill -- "-$(cat "$run")" 2>/dev/null || true
+done < <(find "$tmp/state" -name '*.pid')
+is_idle() { ! pgrep -f "$tmp/c.conf (carry-on|task)" >/dev/null; }
+pause=1 until_true 120 is_idle || fail 'the cancelled jobs do not end'
 exit $bad
