@@ -9,6 +9,7 @@
 #include "core/commands/task.h"
 #include "core/hosts/provision.h"
 #include "core/hosts/thinpool.h"
+#include "core/hosts/uplink.h"
 
 enum {
 	MIB = 1024,
@@ -60,31 +61,6 @@ choose_memory(struct server *s, struct err *err)
 	s->goal.dom0_kb =
 	    (kb + DOM0_LEAST_KB - 1) / DOM0_LEAST_KB * DOM0_LEAST_KB;
 	return 0;
-}
-
-/* A VM can only move to a bridge of the same name. NULL: no host has one. */
-static const char *
-common_bridge(const struct joining *j)
-{
-	for (const struct member *x = j->members; x < j->members + j->n; x++) {
-		const char *uplink = server_fact(&x->server, "uplink", "name");
-
-		if (server_has(&x->server, "bridge", uplink) &&
-		    server_is_name(uplink, PROVISION_NIC_MAX))
-			return uplink;
-	}
-	return NULL;
-}
-
-static const char *
-choose_bridge(const struct joining *j, const struct server *s)
-{
-	if (j->asked.bridge != NULL)
-		return strcmp(j->asked.bridge, "none") != 0 ? j->asked.bridge :
-							      NULL;
-	if (server_has(s, "bridge", NULL) || j->asked.forwarding)
-		return NULL;
-	return common_bridge(j) != NULL ? common_bridge(j) : "xenbr0";
 }
 
 /* Debian's installer names the group after the host. */
@@ -152,26 +128,6 @@ check_peers(const struct builder *b, const struct member *x)
 			    name_of(b, peer));
 	}
 	return 0;
-}
-
-static void
-suggest_stanza(struct buf *out, const struct server *s)
-{
-	const char *nic = server_has(s, "uplink", "name") ?
-	    server_fact(s, "uplink", "name") :
-	    "NIC";
-
-	if (server_has(s, "uplink", "trial"))
-		return;
-	buf_printf(out,
-	    "Add --bridge none, or create the bridge yourself. For ifupdown:\n"
-	    "    iface %s inet manual\n"
-	    "    auto %s\n"
-	    "    iface %s inet static\n"
-	    "        # the address, gateway and other options of %s\n"
-	    "        bridge_ports %s\n"
-	    "        bridge_hw %s\n",
-	    nic, s->goal.bridge, s->goal.bridge, nic, nic, nic);
 }
 
 static int
@@ -277,16 +233,7 @@ warn_of_part(const struct builder *b, const struct member *x,
 	const struct server *s = &x->server;
 	struct buf *out = &b->j->warnings;
 
-	if (part == PROVISION_BRIDGE)
-		buf_printf(out,
-		    "%s undoes the bridge unless xendeck logs in again within "
-		    "%d minutes.\n",
-		    name_of(b, x), PROVISION_TRIAL_S / 60);
-	if (part == PROVISION_FORWARDING)
-		buf_printf(out,
-		    "%s will route between all its networks, unless a firewall "
-		    "limits that.\n",
-		    name_of(b, x));
+	uplink_warn_of_part(out, name_of(b, x), s, part);
 	if (part == PROVISION_REBOOT)
 		buf_printf(out,
 		    "%s reboots. If it does not come back, you need its "
@@ -304,17 +251,12 @@ warn_of_server(const struct builder *b, const struct member *x)
 {
 	const struct server *s = &x->server;
 	const char *system = server_fact(s, "machine", "system");
-	const char *bridge = common_bridge(b->j);
 	const struct setup_fact *f = NULL;
 	struct buf *out = &b->j->warnings;
 
 	while ((f = hostsetup_next(&s->facts, "caveat", NULL, f)) != NULL)
 		buf_printf(out, "%s %s.\n", name_of(b, x), f->value);
-	if (s->goal.bridge == NULL && bridge != NULL &&
-	    !server_has(s, "bridge", bridge))
-		buf_printf(out,
-		    "%s lacks the bridge %s, whose VMs cannot move to it.\n",
-		    name_of(b, x), bridge);
+	uplink_warn_of_server(out, name_of(b, x), s, b->j);
 	if (s->goal.group == NULL && !server_runs_xen(s))
 		buf_printf(out,
 		    "%s gets no thin pool for replicas without --pool.\n",
@@ -379,7 +321,7 @@ choose_goal(const struct builder *b, struct member *x)
 	s->goal = b->j->asked;
 	if (s->goal.bridge != NULL ||
 	    why_skipped(b, x, PROVISION_BRIDGE) == NULL)
-		s->goal.bridge = choose_bridge(b->j, s);
+		s->goal.bridge = uplink_choose_bridge(b->j, s);
 	if (choose_memory(s, b->err) != 0 || choose_group(s, b->err) != 0)
 		return -1;
 	if (s->goal.group != NULL && s->goal.pool == NULL)
@@ -458,7 +400,7 @@ joining_plan(struct plan *p, struct joining *j, const struct model *m,
 			continue;
 		buf_clear(&j->warnings);
 		if (b.bridge_refused)
-			suggest_stanza(&j->warnings, &x->server);
+			uplink_advise(&j->warnings, &x->server);
 		return err_prefix(err, "%s", name_of(&b, x));
 	}
 	add_logins(&b);
