@@ -2,6 +2,7 @@
 #include "tui/commands/verb_entry.h"
 #include "core/base/suggest.h"
 #include "tui/commands/verb_files.h"
+#include "tui/commands/verb_synonym.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -302,38 +303,17 @@ verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
 	return out;
 }
 
-static const char *
-other_tools_name(const char *word)
-{
-	static const struct {
-		const char *name, *here;
-	} others[] = {
-		{ "stop", "shutdown" },
-		{ "ls", "list" },
-		{ "restart", "reboot" },
-		{ "rm", "delete" },
-		{ "remove", "delete" },
-		{ "new", "create" },
-		{ "drain", "evacuate" },
-		{ "backups", "backup list" },
-	};
-
-	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-		if (strcmp(others[i].name, word) == 0)
-			return others[i].here;
-	return NULL;
-}
-
 const char *
 verb_nearest(const struct verb *const *table,
     bool (*test)(const struct verb *v), const char *word, const char *next)
 {
-	const char *meant = other_tools_name(word);
+	const char *meant;
 	struct suggest one, two;
 	char both[128];
 
 	snprintf(both, sizeof both, "%s %.*s", word, (int)strcspn(next, " "),
 	    next);
+	meant = verb_synonym(both);
 	suggest_start(&one, word);
 	suggest_start(&two, both);
 	for (; meant == NULL && *table != NULL; table++) {
