@@ -51,6 +51,7 @@ struct action {
 	bool sworn;         /* typed: it runs nowhere else, */
 	bool dead;          /* or rather that hosts are dead which are silent */
 	bool hard;          /* shutdown: destroys what does not end in time */
+	bool cold;          /* reboot: a stop and start, which reads the definition */
 	bool paused;        /* start, migrate: left paused */
 	bool other_disk;    /* start: even on another volume of the same name */
 	bool carried;       /* migrate: through the console, not by ssh */

@@ -15,6 +15,7 @@ struct verb_call {
 	enum listing_format format; /* of --format */
 	bool by_alias;              /* it was called by another name */
 	char password[512];         /* that --password asks for; or "" */
+	const char *overridden;     /* an option that lost a value; or NULL */
 	uint64_t seed; /* random, so that planning again gives the same plan */
 };
 
@@ -25,7 +26,8 @@ int verb_call_read(struct verb_call *call, const struct verb *v, int argc,
 int verb_call_operands(const struct verb_call *call, struct err *err);
 void verb_call_free(struct verb_call *call);
 
-/* The option's last value, "" for a flag, or NULL if it was not given. */
+/* The option's last value, "" for a flag, or NULL if it was not given. A list,
+ * whose value word ends in ",...", has all its values, with commas. */
 const char *verb_call_option(const struct verb_call *call, const char *name);
 
 bool verb_call_flag(const struct verb_call *call, const char *name);
