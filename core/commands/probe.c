@@ -32,6 +32,8 @@ static const struct {
 	[PROBE_SILENT] = { "silent", true },
 	[PROBE_TOOL] = { "tool", true },
 	[PROBE_FORWARDS] = { "forwards", true },
+	[PROBE_VLAN] = { "vlan", true },
+	[PROBE_POLICY] = { "policy", true },
 	[PROBE_POWER] = { "power", true },
 };
 

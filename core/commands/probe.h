@@ -33,6 +33,9 @@ enum probe_ask {
 	PROBE_SILENT,   /* ADDRESS: this fenced host does not answer */
 	PROBE_TOOL,     /* NAME: that program is there, and is not busybox */
 	PROBE_FORWARDS, /* SCRIPT: guests of that hotplug script reach the network */
+	PROBE_VLAN,     /* BRIDGE.TAG: a guest can join that VLAN */
+	PROBE_POLICY,   /* DOMID: its CPU policy; pv or hvm: the most that such a
+	                 * guest can have. See core/xen/cpupolicy.h */
 	PROBE_ASKS,
 };
 
