@@ -249,6 +249,7 @@ struct log_entry {
 	enum note_level level;
 	uint32_t host, vm;   /* MODEL_NONE: none */
 	char text[512]; /* as long as an err.msg; reasons are told in full */
+	bool of_link;   /* it holds only until the host is live again */
 };
 
 enum { MODEL_LOG_LEN = 512 };

@@ -56,6 +56,7 @@ struct effects {
 	bool write;    /* what was made of it there, */
 	bool discard;  /* or forget it */
 	const struct vmcommand *lend; /* the terminal to that; or NULL */
+	bool login;    /* or to a shell on that host */
 	const struct verb *report; /* run it, as app.report says; or NULL */
 	uint64_t cancel; /* the job of that id; 0: none */
 	bool cancel_all;

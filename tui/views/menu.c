@@ -113,6 +113,7 @@ menu_count(const struct ui *ui)
 	case MENU_PLACES:
 		return ui->planning.r.fleet.nhosts + 1;
 	case MENU_CANCEL:
+	case MENU_ACK_ALL:
 		return CANCEL_N;
 	case MENU_EDITED:
 		return EDITED_N - menu_edited(ui, 0);

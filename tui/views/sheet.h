@@ -15,9 +15,11 @@ struct sheet_list {
 	size_t jobs; /* that ran when it was last read */
 	struct mono asked, due;
 	size_t row;
-	char vm[OBS_NAME_MAX + 1]; /* its last row is selected first; or "" */
+	char vm[OBS_NAME_MAX + 1]; /* its row is selected first; or "" */
 	char sought[80];           /* the words of the last search */
 	struct verb_call outer; /* the list that it was opened from, if any */
+	struct listing outer_table;
+	size_t outer_row;
 	/* Of the file browser. */
 	char left[GUESTPATH_MAX +
 	    2]; /* the directory that it has gone up from */

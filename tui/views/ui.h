@@ -56,7 +56,7 @@ struct layer {
 
 enum menu_kind { MENU_NONE, MENU_SORT, MENU_FAULT, MENU_SILENCE, MENU_COLUMNS,
 	MENU_FILTERS, MENU_COPY, MENU_ACTIONS, MENU_LEAVE, MENU_GOALS,
-	MENU_PLACES, MENU_CANCEL,
+	MENU_PLACES, MENU_CANCEL, MENU_ACK_ALL,
 	MENU_EDITED };
 
 /* Whether a pane of the home screen is wanted; auto: when there is room. */
@@ -120,12 +120,14 @@ struct ui {
 	char *output, *output_title; /* what a command told; or NULL */
 	bool output_wraps;           /* its lines are sentences */
 	int64_t output_wall_ms;      /* when it did */
+	uint64_t output_alarm;       /* that it explains; or 0 */
 
 	enum menu_kind menu;
 	size_t menu_at;
 	uint32_t menu_host; /* that the menu is about, of faults and goals */
 	uint32_t menu_cluster; /* of goals and places */
-	uint64_t menu_alarm; /* that is to be silenced */
+	uint64_t menu_alarm; /* that is to be silenced; or the newest of
+	                      * those to be acknowledged */
 	uint64_t menu_job;   /* that is to be cancelled */
 	uint32_t menu_vm;    /* whose definition was edited, or place is chosen */
 	bool menu_jobs;      /* MENU_LEAVE: jobs are under way, else only VMs'

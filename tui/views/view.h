@@ -121,6 +121,8 @@ bool advise_any(const struct frame *f, char *out, size_t size);
 /* What the Failover key would plan: a failover, else a failback. */
 bool advise_offer(struct advice *a, const struct model *m,
     const struct jobs *jobs);
+/* Without such a plan, the host that it would power on; or NULL. */
+const struct host *advise_power_on(const struct model *m);
 /* Its sentence, where that host's own connection error would hide it. */
 bool advise_offer_sentence(const struct frame *f, const struct log_entry *fresh,
     char *out, size_t size);
