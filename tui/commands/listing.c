@@ -116,6 +116,33 @@ listing_size(struct listing *l, int64_t kb)
 	listing_number(l, text + strspn(text, " "), "_kb", (double)kb);
 }
 
+static void
+add_member(struct listing *l, const char *name, const char *value)
+{
+	struct listing_row *r = &l->rows[l->n - 1];
+	char *all = x_asprintf("%s, \"%s\": %s",
+	    r->typed != NULL ? r->typed : "", name, value);
+
+	r->typed = arena_strdup(&l->mem, all);
+	x_free(all);
+}
+
+void
+listing_json_bool(struct listing *l, const char *name, bool value)
+{
+	add_member(l, name, value ? "true" : "false");
+}
+
+void
+listing_json_number(struct listing *l, const char *name, int64_t value)
+{
+	char text[TEXT_MAX];
+
+	snprintf(text, sizeof text, "%lld", (long long)value);
+	if (value >= 0 && value != INT64_MAX)
+		add_member(l, name, text);
+}
+
 void
 listing_line(struct buf *out, const struct listing *l,
     const struct listing_row *row)

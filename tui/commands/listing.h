@@ -17,6 +17,7 @@ struct listing_row {
 	/* For JSON: a cell with a suffix ("_kb") is that number. */
 	const char *suffixes[LISTING_COLUMNS];
 	double numbers[LISTING_COLUMNS];
+	const char *typed; /* further members of its JSON object; or NULL */
 	bool alert;
 	size_t n;
 	const char *heading; /* the console shows it instead; or NULL */
@@ -66,6 +67,10 @@ void listing_integer(struct listing *l, int64_t n);
 void listing_duration(struct listing *l, int64_t ms);
 void listing_number(struct listing *l, const char *text, const char *suffix,
     double number);
+/* Only in JSON: the typed value of something that a cell has in words. A number
+ * that is negative or INT64_MAX is unknown, and left out. */
+void listing_json_bool(struct listing *l, const char *name, bool value);
+void listing_json_number(struct listing *l, const char *name, int64_t value);
 /* Whether the row stands out on the screen. */
 void listing_alert(struct listing *l, bool alert);
 

@@ -16,7 +16,7 @@ print_json(const struct listing *l, const struct listing_row *r)
 			    r->suffixes[i], r->numbers[i]);
 		else if (r->cells[i][0] != '\0')
 			jsonout_member(l->columns[i], r->cells[i]);
-	printf(" }\n");
+	printf("%s }\n", r->typed != NULL ? r->typed : "");
 }
 
 /* Guests and hosts choose these texts. A spreadsheet would run one that begins
