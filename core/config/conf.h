@@ -372,6 +372,7 @@ struct conf_sim {
 	struct conf_sim_fault *faults;
 	size_t nfaults;
 	bool demo;         /* it also has a past, health and more pools */
+	bool pair;         /* that demo is the one of --demo=pair */
 };
 
 /* What counts as trouble. Limits in per cent, 0: none; each is over when the

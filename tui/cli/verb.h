@@ -22,7 +22,7 @@ struct verb_ctx {
 	const char *hosts;     /* -H, or NULL */
 	bool generated;        /* conf_path was made for -H, or for this dom0 */
 	bool restarted;        /* the console, for changed settings */
-	bool demo;
+	bool demo, pair;       /* both for --demo=pair */
 	bool read_only;
 	bool verbose;
 	int64_t timeout_ms;    /* for slow hosts; 0: not given */
@@ -71,7 +71,7 @@ extern const struct verb verb_complete;
 extern const struct verb verb_console;
 extern const struct verb verb_def, verb_def_copy;
 extern const struct verb verb_dmesg;
-extern const struct verb verb_doctor, verb_init;
+extern const struct verb verb_doctor, verb_init, verb_status;
 extern const struct verb verb_edit;
 extern const struct verb verb_evacuate;
 extern const struct verb verb_failover, verb_fence, verb_rehearse;
@@ -185,6 +185,10 @@ enum guard_role {
 };
 
 int verb_guard_run(const struct verb_ctx *ctx, enum guard_role role);
+
+/* Under ha enable, a command would run on guard's host if that answered. So
+ * anywhere else, this withdraws the copy of guard's last promise. */
+void verb_doubt_guard(struct session *s);
 
 /* Adds the changes of ha enable or ha disable. */
 void verb_ha_switch(struct buf *changes, const struct conf_cluster *c, bool on);

@@ -17,6 +17,7 @@ struct verb_call {
 	char password[512];         /* that --password asks for; or "" */
 	const char *overridden;     /* an option that lost a value; or NULL */
 	uint64_t seed; /* random, so that planning again gives the same plan */
+	const struct alarms *alarms; /* for a list: the console's; or NULL */
 };
 
 /* Parses the words after the command's name. Free the call even after -1. */

@@ -143,6 +143,7 @@ struct verb {
 	void (*list)(struct listing *out, const struct verb_call *call,
 	    const struct model *m);
 	bool offline;   /* its list needs no host */
+	bool live;      /* its list does not wait for what it wants */
 	unsigned wants; /* enum inventory_part: read before plan or list */
 	/* It wants them only with one of these options; NULL: always. */
 	const char *const *wants_with;

@@ -103,6 +103,7 @@ struct conf_source {
 	const char *path; /* as above */
 	const char *settings; /* another session's, in place of that file; or NULL */
 	bool demo;        /* the demo's instead */
+	bool pair;        /* that of --demo=pair */
 	bool optional;    /* that there is no file is fine */
 	/* As conf_errors.check. */
 	void (*check)(const struct conf *c, struct conf_errors *e);
