@@ -16,6 +16,7 @@ struct verb_call {
 	bool by_alias;              /* it was called by another name */
 	char password[512];         /* that --password asks for; or "" */
 	const char *overridden;     /* an option that lost a value; or NULL */
+	char *own_key;              /* the default of --ssh-key; or NULL */
 	uint64_t seed; /* random, so that planning again gives the same plan */
 	const struct alarms *alarms; /* for a list: the console's; or NULL */
 };

@@ -128,6 +128,7 @@ struct verb {
 	bool (*fits)(const struct vm *vm, const struct model *m);
 	bool changes_vm; /* its first operand, which libvirt must not manage */
 	bool rare;       /* it is listed last */
+	bool several;    /* its VM can be many: see verb_several.h */
 	const char *search;             /* more words that find it; or NULL */
 	const struct verb_form *fields; /* what its form asks for; or NULL */
 
