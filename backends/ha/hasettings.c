@@ -92,6 +92,9 @@ translate(struct hafiles *f, struct conf *conf, struct taskrun *t,
 	     rc == 0 && h < conf->hosts + conf->nhosts; h++)
 		rc = hasettings_translate_host(f, h,
 		    &conf->clusters[h->cluster], t, err);
+	for (size_t i = 0; rc == 0 && i < conf->nreactions; i++)
+		rc = move_secret(f, &conf->reactions[i].password_file,
+		    taskrun_text(t, "mail-%zu.password", i + 1), err);
 	x_replace(&conf->journal, NULL);
 	buf_puts(&text,
 	    "# Guard copies each change in this folder to the other hosts.\n");

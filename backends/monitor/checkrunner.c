@@ -16,6 +16,7 @@
 #include "backends/os/spawn.h"
 #include "backends/os/tcp.h"
 #include "backends/ssh/sshbatch.h"
+#include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "core/model/services.h"
 
@@ -131,10 +132,29 @@ connect_by_name(void *arg, int fd)
 	_exit(connect_status(error));
 }
 
+int
+checkrunner_put_input(struct buf *out, const struct checkrun *e,
+    struct err *err)
+{
+	enum { SECRET_MAX = 4096 };
+	struct buf secret = BUF_INIT(SECRET_MAX);
+	int rc = 0;
+
+	buf_puts(&secret, "");
+	if (e->secret_file != NULL &&
+	    (rc = files_read(&secret, e->secret_file, err)) == 0)
+		buf_printf(out, "%.*s\n", (int)strcspn(secret.p, "\r\n"),
+		    secret.p);
+	buf_puts(out, e->input != NULL ? e->input : "");
+	buf_free(&secret);
+	return rc;
+}
+
 static int
 start_command(struct attempt *a, struct err *err)
 {
 	const struct checkrun *e = a->e;
+	struct buf input = BUF_INIT(BUF_UNLIMITED);
 	char **argv;
 	int rc;
 
@@ -146,10 +166,14 @@ start_command(struct attempt *a, struct err *err)
 	    sshbatch_argv(&e->login, (struct sshbatch){ 0 }, e->argv, err);
 	if (argv == NULL)
 		return -1;
-	rc = spawn_exec(&a->child, (const char *const *)argv, SPAWN_PIPES, err);
+	rc = checkrunner_put_input(&input, e, err);
+	if (rc == 0)
+		rc = spawn_exec(&a->child, (const char *const *)argv,
+		    SPAWN_PIPES, err);
 	argvcopy_free(argv);
-	if (rc == 0 && e->input != NULL) /* it fits into the pipe */
-		spawn_tell(a->child.in, e->input, strlen(e->input));
+	if (rc == 0 && input.len > 0) /* it fits into the pipe */
+		spawn_tell(a->child.in, input.p, input.len);
+	buf_free(&input);
 	spawn_close_fd(&a->child.in);
 	return rc;
 }

@@ -1,6 +1,7 @@
 #ifndef XENDECK_CHECKRUNNER_H
 #define XENDECK_CHECKRUNNER_H
 
+#include "core/base/buf.h"
 #include "core/model/backend.h"
 #include "core/monitor/checkrun.h"
 
@@ -17,5 +18,9 @@ struct backend *checkrunner_new(checkrun_done *done, void *arg);
 void checkrunner_add(struct backend *b, struct checkrun *e);
 /* Those that run or wait. */
 size_t checkrunner_count(const struct backend *b);
+
+/* Appends all that the run's command reads. */
+int checkrunner_put_input(struct buf *out, const struct checkrun *e,
+    struct err *err);
 
 #endif

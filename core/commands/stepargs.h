@@ -201,7 +201,13 @@ struct update_args {
 /* The test of a device that is not saved yet. */
 struct fence_args {
 	const char *agent, *seconds, *options;
-	const char *password_file, *secrets_file, *new_file;
+	const char *password_file, *secrets_file;
+};
+
+/* The test of a receiver of alarms that is not saved yet. */
+struct notify_args {
+	const char *url, *smtp, *sender, *user, *password_file;
+	bool heartbeat;
 };
 
 struct renamed_volume {
@@ -227,6 +233,7 @@ struct stepargs {
 	const char *about, *subject; /* the VMs whose history has the task */
 	bool deletes;                /* that VM */
 	const char *new_hosts; /* changes of settings that are not saved yet */
+	const char *new_file;  /* a password's; it goes unless they are saved */
 
 	/* What several families use. */
 	const char *cluster, *vm, *name, *part, *source, *target, *peer;
@@ -246,6 +253,7 @@ struct stepargs {
 	struct server_args server;
 	struct update_args update;
 	struct fence_args fence;
+	struct notify_args notify;
 	struct recovery_args recovery;
 
 	/* Set by reading. */

@@ -32,6 +32,7 @@ const struct stepfield stepfields[] = {
 	FIELD("subject", subject),
 	FIELD("deletes", deletes),
 	FIELD("new_hosts", new_hosts),
+	FIELD("new_file", new_file),
 	FIELD("cluster", cluster),
 	FIELD("vm", vm),
 	FIELD("name", name),
@@ -236,7 +237,13 @@ const struct stepfield stepfields[] = {
 	FIELD("options", fence.options),
 	FIELD("password_file", fence.password_file),
 	FIELD("secrets_file", fence.secrets_file),
-	FIELD("new_file", fence.new_file),
+
+	FIELD("url", notify.url),
+	FIELD("smtp", notify.smtp),
+	FIELD("sender", notify.sender),
+	FIELD("smtp_user", notify.user),
+	FIELD("password_file", notify.password_file),
+	FIELD("heartbeat", notify.heartbeat),
 
 	LIST("on", recovery.renames, MEMBER("from", renamed_volume, from),
 	    MEMBER("to", renamed_volume, to),

@@ -124,6 +124,10 @@ STEP(HA_SETUP, hasetup_step, "ha_setup", "host part", .slow = true,
 STEP(UPDATE_HAND_OVER, hasetup_step_hand_over, "update_hand_over", "host peer",
     .reboots = true)
 
+STEP(NOTIFY_HOST, notifytest_step_host, "notify_host", "host", .urgent = true)
+STEP(NOTIFY_HERE, notifytest_step_here, "notify_here", "", .urgent = true,
+    .here = true)
+
 STEP(RESUME, snapshots_step_resume, "resume", "", .routine = true,
     .read_only = true)
 STEP(SETTLE, recovery_step_settle, "settle", "", .retried = true,

@@ -437,7 +437,8 @@ bool
 conf_notifies(const struct conf *c)
 {
 	for (size_t i = 0; i < c->nreactions; i++)
-		if (c->reactions[i].type > REACT_BALANCE)
+		if (c->reactions[i].type > REACT_BALANCE &&
+		    c->reactions[i].type != REACT_POPUP)
 			return true;
 	return false;
 }

@@ -263,6 +263,7 @@ struct conf_reaction {
 	enum reaction_type type;
 	char *alarms, *match, *checks; /* "NAME GLOB ..."; NULL: all */
 	char *cluster, *to, *url, *command;
+	char *smtp, *from, *user, *password_file; /* smtp NULL: sendmail */
 	bool warnings, recovery;
 	int after_ms, repeat_ms, limit, per_ms;
 	char *file;
@@ -439,6 +440,8 @@ struct conf {
 	char *history;           /* a PostgreSQL URL; NULL: SQLite alone */
 	int64_t history_keep_ms;
 	char *metrics_file;
+	char *heartbeat;         /* a URL, or NULL */
+	int heartbeat_ms;
 	char *templates, *backup_store; /* NULL: beside the journal */
 	char *isos;                     /* on the hosts; NULL: CONF_ISOS */
 	char *backup_passphrase_file;   /* NULL: no encryption */

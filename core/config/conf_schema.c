@@ -204,6 +204,12 @@ static const struct conf_setting top[] = {
 	    .doc = "How long alarms and check results are kept." },
 	{ "metrics_file", CONF_PATH, AT(conf, metrics_file), TEXT(1023),
 	    .doc = "A node_exporter textfile that guard keeps current." },
+	{ "heartbeat", CONF_TEXT, AT(conf, heartbeat), TEXT(1023),
+	    .secret = true, .doc = "A URL that guard calls while all is well, "
+	    "so that an outside service notices a dead site." },
+	{ "heartbeat_every", CONF_MS, AT(conf, heartbeat_ms), .min = SECOND,
+	    .max = HOUR, .def = MINUTE,
+	    .doc = "Time between calls of the heartbeat URL." },
 	{ "journal", CONF_PATH, AT(conf, journal), TEXT(1023),
 	    .doc = "The journal file. All operators of the same hosts on this "
 	    "machine should share it, and wall screens read it; default: "
@@ -634,8 +640,9 @@ static const struct conf_setting vm[] = {
 	    "capacity for a more important one; auto: when its priority is 7 "
 	    "to 9." },
 	{ "autostart", CONF_WORD, AT(conf_vm, autostart), .words = tristates,
-	    .def = TRI_AUTO, .doc = "Whether plans start it when it does not "
-	    "run; auto: when it ran until its host went down." },
+	    .def = TRI_AUTO, .doc = "yes: guard starts it at boot and after a "
+	    "crash; no: not even a failover starts it; auto: it starts if it "
+	    "ran until its host went down." },
 	{ "start_order", CONF_INT, AT(conf_vm, start_order), .min = 1,
 	    .max = 9, .def = 5,
 	    .doc = "Plans start those with 1 first, with 9 last." },

@@ -105,6 +105,16 @@ const struct conf_setting conf_reaction_settings[] = {
 	    .doc = "Also notify when the alarm ends." },
 	{ "to", CONF_TEXT, ACTION(to), TEXT(500),
 	    .doc = "For mail: addresses, separated by commas." },
+	{ "smtp", CONF_NAME, ACTION(smtp), TEXT(300),
+	    .doc = "For mail: smtp://HOST:PORT with STARTTLS, or "
+		   "smtps://HOST:PORT; default: sendmail." },
+	{ "from", CONF_NAME, ACTION(from), TEXT(254),
+	    .doc = "For mail: the sender. With smtp, the default is the user "
+		   "if that is an address, else the first recipient." },
+	{ "user", CONF_NAME, ACTION(user), TEXT(254),
+	    .doc = "The login on the SMTP server, which must then offer TLS." },
+	{ "password_file", CONF_PATH, ACTION(password_file), TEXT(1023),
+	    .doc = "A file whose first line is the SMTP password." },
 	{ "url", CONF_TEXT, ACTION(url), TEXT(1023), .secret = true,
 	    .doc = "For webhook: receives a POST with JSON." },
 	{ "command", CONF_TEXT, ACTION(command), TEXT(1000), .secret = true,

@@ -17,24 +17,23 @@ struct need {
 };
 
 static bool
-has_reaction(const struct conf *conf, enum reaction_type type)
+uses_curl(const struct conf *conf)
 {
 	for (size_t i = 0; i < conf->nreactions; i++)
-		if (conf->reactions[i].type == type)
+		if (conf->reactions[i].type == REACT_WEBHOOK ||
+		    conf->reactions[i].smtp != NULL)
+			return true;
+	return conf->heartbeat != NULL;
+}
+
+static bool
+uses_sendmail(const struct conf *conf)
+{
+	for (size_t i = 0; i < conf->nreactions; i++)
+		if (conf->reactions[i].type == REACT_MAIL &&
+		    conf->reactions[i].smtp == NULL)
 			return true;
 	return false;
-}
-
-static bool
-has_webhook(const struct conf *conf)
-{
-	return has_reaction(conf, REACT_WEBHOOK);
-}
-
-static bool
-has_mail(const struct conf *conf)
-{
-	return has_reaction(conf, REACT_MAIL);
 }
 
 static bool
@@ -66,14 +65,14 @@ static const struct need needs[] = {
 	{ "genisoimage", "genisoimage", .purpose = "cloud-init data" },
 	{ "libguestfs's XFS support", "libguestfs-xfs", "guests with XFS",
 	    .file = APPLIANCE "packages-xfs", .beside = APPLIANCE "packages" },
-	{ "curl", "curl", "downloads and webhooks",
-	    .is_required = has_webhook },
+	{ "curl", "curl", "downloads and notifications",
+	    .is_required = uses_curl },
 	{ "ping", "iputils-ping", "ping checks", .is_required = has_pings },
 	{ "check_tcp", "monitoring-plugins-basic", "plugin checks",
 	    .file = "/usr/lib*/nagios/plugins/check_tcp" },
 	{ "fence_ipmilan", "fence-agents", .purpose = "fencing through IPMI" },
-	{ "sendmail", "default-mta", "alarms by mail", .is_required = has_mail,
-	    .only_if_required = true },
+	{ "sendmail", "default-mta", "alarms by mail",
+	    .is_required = uses_sendmail, .only_if_required = true },
 };
 
 void

@@ -143,7 +143,7 @@ add_test(struct plan *p, uint32_t host, const struct conf_host *c,
 	    .fence.options = f->options,
 	    .fence.password_file = f->password_file,
 	    .fence.secrets_file = f->secrets_file,
-	    .fence.new_file = p->password_file);
+	    .new_file = p->password_file);
 	request_init(&r, REQ_FENCE);
 	r.host = host;
 	r.cluster = model_host(m, host)->cluster;

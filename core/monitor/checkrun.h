@@ -11,8 +11,9 @@
 struct checkrun {
 	struct arena mem;
 	const char *argv[VMCOMMAND_WORDS + 12]; /* ends with NULL */
-	size_t argc;       /* 0: connect to address and port */
-	const char *input; /* or NULL */
+	size_t argc;             /* 0: connect to address and port */
+	const char *input;       /* or NULL */
+	const char *secret_file; /* its first line leads the input; or NULL */
 	const char *address;
 	int port;
 	struct conf_host login; /* without an address: on this machine */

@@ -60,6 +60,48 @@ names_a_check(const struct conf *c, const char *word, bool with_service)
 	return false;
 }
 
+static bool
+is_web_url(const char *url)
+{
+	return str_begins(url, "http://") || str_begins(url, "https://");
+}
+
+bool
+conf_monitor_has_addresses(const char *list)
+{
+	const char *s = list + strspn(list, ", ");
+
+	do {
+		size_t n = strcspn(s, ", "), at = strcspn(s, "@");
+
+		if (at == 0 || at + 1 >= n)
+			return false;
+		s += n + strspn(s + n, ", ");
+	} while (*s != '\0');
+	return strpbrk(list, "<>;:\"") == NULL;
+}
+
+static const char *
+mail_problem(const struct conf_reaction *x)
+{
+	if (x->to == NULL)
+		return "missing \"to\"";
+	if (x->from != NULL && !conf_monitor_has_addresses(x->from))
+		return "\"from\" must be an address such as xen@example.net";
+	if ((x->user == NULL) != (x->password_file == NULL))
+		return "a login needs \"user\" and \"password_file\"";
+	if (x->smtp == NULL)
+		return x->user != NULL ? "a login needs \"smtp\"" : NULL;
+	if ((!str_begins(x->smtp, "smtp://") &&
+		!str_begins(x->smtp, "smtps://")) ||
+	    strchr(x->smtp, '@') != NULL)
+		return "\"smtp\" must be smtp://HOST:PORT or smtps://HOST:PORT";
+	if (!conf_monitor_has_addresses(x->to))
+		return "with \"smtp\", \"to\" takes only addresses such as "
+		       "ops@example.net";
+	return NULL;
+}
+
 static const char *
 reaction_problem(const struct conf *c, const struct conf_reaction *x)
 {
@@ -77,10 +119,9 @@ reaction_problem(const struct conf *c, const struct conf_reaction *x)
 	if (x->type == REACT_RESTART_SERVICE &&
 	    !names_a_check(c, x->checks != NULL ? x->checks : "*", true))
 		return "none of its checks has a \"service\" to restart";
-	if (x->type == REACT_MAIL && x->to == NULL)
-		return "missing \"to\"";
-	if (x->type == REACT_WEBHOOK && !str_begins(x->url, "http://") &&
-	    !str_begins(x->url, "https://"))
+	if (x->type == REACT_MAIL && mail_problem(x) != NULL)
+		return mail_problem(x);
+	if (x->type == REACT_WEBHOOK && !is_web_url(x->url))
 		return "\"url\" must begin with http:// or https://";
 	if (x->type == REACT_SCRIPT && x->command == NULL)
 		return "missing \"command\"";
@@ -97,6 +138,9 @@ conf_monitor_check(const struct conf *c, struct conf_errors *errs)
 	    !str_begins(c->history, "postgres://"))
 		conf_errors_add(errs, NULL, 0,
 		    "\"history\" must begin with postgresql://");
+	if (c->heartbeat != NULL && !is_web_url(c->heartbeat))
+		conf_errors_add(errs, NULL, 0,
+		    "\"heartbeat\" must begin with http:// or https://");
 	for (size_t i = 0; i < c->nchecks; i++)
 		if ((why = check_problem(c, &c->checks[i], &err)) != NULL)
 			conf_errors_add(errs, c->checks[i].file,

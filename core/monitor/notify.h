@@ -11,8 +11,16 @@ struct notification {
 	int64_t wall_ms; /* of the event; its delivery may be much later */
 };
 
+enum { NOTIFY_MS = 120000 }; /* for one try */
+
+/* host: that sends it, or "". The texts are borrowed. */
+struct notification
+notify_test(const struct conf *conf, const char *host, int64_t wall_ms);
+
 /* One try, for mail, webhook and script. */
 struct checkrun *
 notify_new_run(const struct conf_reaction *r, const struct notification *n);
+/* One call of the heartbeat's URL. */
+struct checkrun *notify_new_heartbeat(const char *url);
 
 #endif

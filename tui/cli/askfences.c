@@ -88,7 +88,7 @@ askfences_ask(struct askfences *a, struct buf *changes, const struct hastack *h,
 		if (ask_device(&d, changes, entry, err) != 0 ||
 		    password_read(password, sizeof password, err) != 0)
 			return -1;
-		file = settings_password_file(h->conf, seed + i);
+		file = settings_password_file(h->conf, "fence", seed + i);
 		confedit_add(changes, entry, "password_file", file);
 		words_add(&a->files, file);
 		words_add(&a->passwords, password);

@@ -328,7 +328,8 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	verb_settings_changes(&changes, entry, call);
 	if (has_password)
 		confedit_add(&changes, entry, "password_file",
-		    settings_plan_password(&out->plan, call->password, conf));
+		    settings_plan_password(&out->plan, "fence", call->password,
+			conf));
 	if ((rc = add_agent_options(&changes, entry, call, err)) == 0)
 		rc = settings_plan(out, changes.p, host, m, err);
 	buf_free(&changes);

@@ -95,6 +95,35 @@ take_result(void *arg, const struct checkrun *e, int status, const char *output,
 		outbox_result(&o->outbox, e->message, error);
 }
 
+/* The outside service reports a failure itself, so one line of log will do. */
+static void
+take_heartbeat(void *arg, const struct checkrun *e, int status,
+    const char *output, size_t n)
+{
+	struct monitoring *o = arg;
+	bool failed_before = o->heartbeat_fails;
+	struct check_result r;
+
+	check_read(&r, status, output, n);
+	o->heartbeat_fails = !has_succeeded(e, status, r.output);
+	if (o->heartbeat_fails && !failed_before)
+		o->log("warning: cannot call the heartbeat URL", r.output);
+}
+
+static void
+send_heartbeat(struct monitoring *o)
+{
+	const struct conf *conf = &o->s->conf;
+	bool is_well = !o->stands_in &&
+	    alarms_count(o->alarms).loud[NOTE_ALARM] == 0 &&
+	    outbox_trouble(&o->outbox)[0] == '\0';
+
+	if (!is_well || checkrunner_count(o->heartbeats) > 0)
+		return;
+	o->heartbeat_due = mono_add_ms(loop_now(), conf->heartbeat_ms);
+	checkrunner_add(o->heartbeats, notify_new_heartbeat(conf->heartbeat));
+}
+
 static int
 may_change(const struct monitoring *o, const struct conf_reaction *r,
     const struct alarm *x, struct err *err)
@@ -198,6 +227,11 @@ monitoring_open(struct monitoring *o)
 	o->begin = mono_add_ms(loop_now(), session_patience_ms(s));
 	o->checks = checkrunner_new(take_result, o);
 	o->actions = checkrunner_new(take_result, o);
+	o->heartbeats = checkrunner_new(take_heartbeat, o);
+	/* A new guard has no alarms yet, and may be crashing again and again.
+	 */
+	o->heartbeat_due = mono_add_ms(loop_now(), s->conf.heartbeat_ms);
+	wiring_add(&s->wiring, o->heartbeats);
 	wiring_add(&s->wiring, o->checks);
 	wiring_add(&s->wiring, o->actions);
 	historyin_open(&o->history_in);
@@ -241,6 +275,9 @@ monitoring_turn(struct monitoring *o)
 	sampler_turn(&o->sampler);
 	escalation_turn(&o->escalation);
 	outbox_turn(&o->outbox);
+	if (s->conf.heartbeat != NULL && !s->conf.simulated &&
+	    mono_reached(o->heartbeat_due, loop_now()))
+		send_heartbeat(o);
 	if (s->conf.metrics_file != NULL &&
 	    mono_reached(o->metrics_due, loop_now()))
 		write_metrics(o);
@@ -250,9 +287,7 @@ size_t
 monitoring_test(struct monitoring *o)
 {
 	const struct conf *conf = &o->s->conf;
-	const struct notification n = { "test", "warning", "test",
-		conf->clusters[0].name, "xendeck", "", "", "",
-		"[test] a test notification from xendeck", loop_wall_ms() };
+	const struct notification n = notify_test(conf, "", loop_wall_ms());
 	size_t sent = 0;
 
 	for (size_t i = 0; i < conf->nreactions; i++) {
@@ -274,6 +309,7 @@ monitoring_close(struct monitoring *o, int64_t wait_ms)
 	size_t unfinished;
 
 	wiring_end(&o->s->wiring, o->checks);
+	wiring_end(&o->s->wiring, o->heartbeats);
 	while ((unfinished = checkrunner_count(o->actions)) > 0 &&
 	    !mono_reached(end, loop_now()))
 		session_turn(o->s, mono_add_ms(loop_now(), 1000));

@@ -30,8 +30,9 @@ struct monitoring {
 	struct outbox outbox;
 	struct quotas quotas;
 	struct historyin history_in;
-	struct backend *checks, *actions;
-	struct mono begin, metrics_due;
+	struct backend *checks, *actions, *heartbeats;
+	struct mono begin, metrics_due, heartbeat_due;
+	bool heartbeat_fails;
 	int64_t event_ms; /* of the last event, to keep their times distinct */
 	unsigned failed;  /* actions */
 };

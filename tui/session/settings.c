@@ -220,23 +220,24 @@ settings_plan_nodes(struct verb_result *out, const char *changes, uint32_t host,
 }
 
 char *
-settings_password_file(const struct conf *conf, uint64_t seed)
+settings_password_file(const struct conf *conf, const char *purpose,
+    uint64_t seed)
 {
 	char *file = settings_file(conf);
-	char *path = x_asprintf("%s/fence-%08" PRIx32 ".password",
+	char *path = x_asprintf("%s/%s-%08" PRIx32 ".password",
 	    file[0] != '\0' ? dirname(file) : XENDECK_SYSCONFDIR "/xendeck",
-	    (uint32_t)seed);
+	    purpose, (uint32_t)seed);
 
 	x_free(file);
 	return path;
 }
 
 const char *
-settings_plan_password(struct plan *p, const char *password,
-    const struct conf *conf)
+settings_plan_password(struct plan *p, const char *purpose,
+    const char *password, const struct conf *conf)
 {
 	p->password = x_strdup(password);
-	p->password_file = settings_password_file(conf, p->seed);
+	p->password_file = settings_password_file(conf, purpose, p->seed);
 	return p->password_file;
 }
 
@@ -319,7 +320,7 @@ settings_save(struct buf *words, const struct job_effect *e, struct jobs *jobs,
 	return rc;
 }
 
-/* The password of a device that was certainly not saved is of no use. */
+/* The password of a login that was certainly not saved is of no use. */
 void
 settings_end(const struct job *job, const struct conf *conf)
 {
@@ -331,9 +332,9 @@ settings_end(const struct job *job, const struct conf *conf)
 	    conf->simulated || job->adopted || last->state == STEP_DONE ||
 	    last->state == STEP_UNKNOWN)
 		return;
-	if (job->steps->plan.req.op == REQ_FENCE &&
-	    STEP_NAME(path, job->steps->plan.req.body, fence.new_file)[0] !=
-		'\0')
+	if ((job->steps->plan.req.op == REQ_FENCE ||
+		job->steps->plan.req.op == REQ_TASK) &&
+	    STEP_NAME(path, job->steps->plan.req.body, new_file)[0] != '\0')
 		unlink(path);
 }
 

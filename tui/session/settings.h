@@ -18,10 +18,11 @@ int settings_plan(struct verb_result *out, const char *changes, uint32_t host,
 int settings_plan_nodes(struct verb_result *out, const char *changes,
     uint32_t host, const struct model *m, struct err *err);
 /* A new file beside the configuration; to be freed. */
-char *settings_password_file(const struct conf *conf, uint64_t seed);
+char *settings_password_file(const struct conf *conf, const char *purpose,
+    uint64_t seed);
 /* Gives the plan a password, and returns the file that will hold it. */
-const char *settings_plan_password(struct plan *p, const char *password,
-    const struct conf *conf);
+const char *settings_plan_password(struct plan *p, const char *purpose,
+    const char *password, const struct conf *conf);
 
 /* Replaces *out, which may be *saved, by what the files would say with the
  * changes. Those can still be planned and saved for it. */

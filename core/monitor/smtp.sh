@@ -1,0 +1,20 @@
+# shellcheck shell=sh
+# Sends a mail with curl: URL USER SENDER RECIPIENTS. USER may be empty. If it is
+# not, the password is the first line of the input. The message follows.
+url=$1 user=$2 sender=$3 recipients=$4
+login=
+set -f -- --ssl
+if [ -n "$user" ]; then
+	IFS= read -r password
+	login="user = \"$(printf '%s:%s' "$user" "$password" | LC_ALL=C sed 's/[\\"]/\\&/g')\""
+	set -- --ssl-reqd
+fi
+IFS=', '
+for address in $recipients; do
+	set -- "$@" --mail-rcpt "$address"
+done
+# The password stays out of the process list.
+exec curl -q -sSg --max-time 60 -w '%{stderr}SMTP status %{response_code}' --crlf -T - \
+    --url "$url" --mail-from "$sender" "$@" -K /dev/fd/3 3<<END
+$login
+END
