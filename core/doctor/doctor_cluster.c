@@ -20,7 +20,7 @@ check_guard(struct doctor *d, uint32_t cluster, const char *name)
 		"Run `xendeck ha status`, and read `journalctl -u "
 		"xendeck-ha-guard` on the hosts." };
 	static const struct fault held = { TOPIC_GUARD, GRADE_PROBLEM,
-		"Run `xendeck guard resume %s`." };
+		"Run `xendeck ha resume %s`." };
 	const struct fault *fault =
 	    pacemaker_has_guard(d->m, cluster) ? &stack : &unarmed;
 	char text[NOTICE_TEXT];

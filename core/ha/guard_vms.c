@@ -233,7 +233,7 @@ explain_wait(char out[NOTICE_TEXT], const struct guard *g, const struct vm *vm,
 		    vm->name);
 	else if (notice_find(g->m, NOTICE_HOLD, g->cluster, "") != NULL)
 		guard_say(out,
-		    "%s is down: HA is on hold; run xendeck guard resume",
+		    "%s is down: HA is on hold; run xendeck ha resume",
 		    vm->name);
 	else if (g->blocked[0] != '\0')
 		say_down(out, g, vm, g->blocked);
@@ -459,7 +459,7 @@ stop_late(struct guard *g, struct plan *p, const struct notice *due)
 		    name, name);
 	guard_say(text,
 	    "%s runs, but was stopped on purpose, which only an absent host "
-	    "knew; run xendeck shutdown %s",
+	    "knew; run xendeck stop %s",
 	    name, name);
 	alarm = notice_now(g->m, NOTICE_LOST_JOBS, g->cluster, name, text);
 	g->io.notice(g->io.arg, &alarm);

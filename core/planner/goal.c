@@ -25,6 +25,22 @@ const struct goal_info goal_infos[REORG_GOALS] = {
 
 /* --- Words ------------------------------------------------------------------ */
 
+const char *
+goal_name(enum reorg_goal kind)
+{
+	return kind == REORG_RETURN ? "failback" : goal_infos[kind].word;
+}
+
+size_t
+goal_find(const char *word)
+{
+	for (unsigned i = 0; i < REORG_GOALS; i++)
+		if (strcmp(goal_infos[i].word, word) == 0 ||
+		    strcmp(goal_name(i), word) == 0)
+			return i;
+	return REORG_GOALS;
+}
+
 static int
 no_such_goal(const char *word, struct err *err)
 {
@@ -32,8 +48,8 @@ no_such_goal(const char *word, struct err *err)
 	char text[128];
 
 	suggest_start(&s, word);
-	for (size_t i = 0; i < REORG_GOALS; i++)
-		suggest_offer(&s, goal_infos[i].word);
+	for (unsigned i = 0; i < REORG_GOALS; i++)
+		suggest_offer(&s, goal_name(i));
 	return err_set(err, ERR_USAGE, "there is no goal '%.64s'%s", word,
 	    suggest_text(&s, text, sizeof text));
 }
@@ -48,7 +64,7 @@ check_count(const struct goal *g, struct err *err)
 		    "'%.64s'", info->word, g->names[0]);
 	if (info->args[0] != '\0' && g->n == 0)
 		return err_set(err, ERR_USAGE, "%s needs the name of a %s",
-		    info->word, g->kind == REORG_PLACE ? "VM" : "host");
+		    goal_name(g->kind), g->kind == REORG_PLACE ? "VM" : "host");
 	if (g->kind == REORG_PLACE && g->n > 1)
 		return err_set(err, ERR_USAGE, "place takes one VM");
 	return 0;
@@ -67,14 +83,12 @@ int
 goal_parse(struct goal *g, const char *const *words, size_t n,
     struct err *err)
 {
-	size_t kind = 0;
+	size_t kind;
 
 	*g = (struct goal){ .names = NULL };
 	if (n == 0)
 		return err_set(err, ERR_USAGE, "missing goal");
-	while (kind < REORG_GOALS &&
-	    strcmp(goal_infos[kind].word, words[0]) != 0)
-		kind++;
+	kind = goal_find(words[0]);
 	if (kind == REORG_GOALS)
 		return no_such_goal(words[0], err);
 	g->kind = (enum reorg_goal)kind;

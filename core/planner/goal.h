@@ -29,6 +29,11 @@ struct goal_info {
 
 extern const struct goal_info goal_infos[REORG_GOALS];
 
+/* What people are told to type; files and JSON have goal_info.word. */
+const char *goal_name(enum reorg_goal kind);
+/* By either; REORG_GOALS if there is none. */
+size_t goal_find(const char *word);
+
 /* Takes the words over as copies. -1: ERR_USAGE and what is wrong. */
 int goal_parse(struct goal *g, const char *const *words, size_t n,
     struct err *err);

@@ -21,7 +21,7 @@ offers() {
 conf=share/examples/cluster.conf
 offers 'checks check-config' ch
 offers 'volume' vol
-offers 'reboot restore rename repair return rehearse relocate replicate replica record replay' re
+offers 'reboot restore rename repair rehearse relocate replicate replica record replay' re
 offers '--json' --demo list --js
 offers 'cs1 cs2 cs3' -c $conf info cs
 offers 'db1 erp cs1 cs2 cs3' --config $conf info ''

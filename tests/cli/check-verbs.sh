@@ -10,8 +10,8 @@ says out 'check-config'
 expect 2 --bogus
 expect 2 lst
 says err 'did you mean'
-expect 2 stop web1
-says err "unknown command 'stop'; did you mean \"shutdown\"\?"
+expect 2 halt web1
+says err "unknown command 'halt'; did you mean \"stop\"\?"
 expect 2 --demo
 says err 'needs a terminal'
 

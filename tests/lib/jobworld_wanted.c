@@ -58,8 +58,7 @@ check(struct jobworld *w, const bool *wanted, bool held)
 
 		if (held && wanted[vm] && !runs(w, vm)) {
 			jobworld_expect(w,
-			    n != NULL &&
-				strstr(n->text, "guard resume") != NULL,
+			    n != NULL && strstr(n->text, "ha resume") != NULL,
 			    "%s is down without its alarm", name);
 			w->restarted++;
 			continue;

@@ -2,7 +2,7 @@
 import re
 
 # Only commands that fix something. Others, such as "xendeck history", just explain.
-COMMANDS = ("start", "shutdown", "kill", "unpause", "repair", "volume repair", "volume delete", "replicate",
+COMMANDS = ("start", "stop", "kill", "unpause", "repair", "volume repair", "volume delete", "replicate",
             "replica delete", "replica choose", "relocate", "failover", "delete", "purge", "set", "def copy", "snapshot delete")
 REPORTS = ("alarms", "doctor")
 TAKE_NO_NAME = ("volume repair",)

@@ -287,8 +287,8 @@ static void
 says_what_was_meant(void **state)
 {
 	(void)state;
-	answers("stop web1", "did you mean \"shutdown\"?"); /* xl's word */
-	answers("stop web1", "did you mean \"shutdown\"?"); /* not "step" */
+	answers("restart web1", "did you mean \"reboot\"?");
+	answers("halt web1", "did you mean \"stop\"?"); /* not "help" */
 	run("evacuate alhpa");
 	assert_string_equal(s.app.ui.msg, "There is no host 'alhpa'; did you "
 	    "mean \"alpha\"?");

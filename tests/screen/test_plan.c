@@ -957,7 +957,7 @@ verbs_of_plans(void **state)
 {
 	(void)state;
 	scene_command(&s, "evacuate alpha --dry-run", "Plan: evacuate alpha");
-	scene_command(&s, "return gamma", "Plan: return");
+	scene_command(&s, "failback gamma", "Plan: return");
 	scene_command(&s, "balance --cluster prod", "Plan: balance");
 	scene_command(&s, "lab", "lab");
 	scene_command(&s, "balance", "Plan: balance");

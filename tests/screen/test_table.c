@@ -93,9 +93,9 @@ menu_of_a_vm_has_the_everyday(void **state)
 static void
 first_screen_has_the_most_used(void **state)
 {
-	static const char *const rows[] = { " console ", " shutdown ",
-		" migrate ", " snapshot ", " backup create ", " protect ",
-		" set ", " clone ", " delete " };
+	static const char *const rows[] = { " console ", " stop ", " migrate ",
+		" snapshot ", " backup create ", " protect ", " set ",
+		" clone ", " delete " };
 
 	(void)state;
 	scene_press(&s, ":old-mail<Enter>x");
@@ -180,7 +180,7 @@ static void
 what_a_row_supplied_is_confirmed(void **state)
 {
 	(void)state;
-	scene_press(&s, ":lab<Enter>xguard resume<Enter>");
+	scene_press(&s, ":lab<Enter>xha resume<Enter>");
 	assert_null(s.app.fx.plan);
 	assert_int_equal(s.app.ui.act.stage, ACT_ASK);
 	assert_string_equal(s.app.ui.act.call.args.v[0], "lab");
@@ -280,9 +280,9 @@ static void
 dry_runs_can_be_verbose(void **state)
 {
 	(void)state;
-	scene_press(&s, ":guard resume lab --dry-run<Enter>");
+	scene_press(&s, ":ha resume lab --dry-run<Enter>");
 	assert_null(strstr(s.app.ui.output, "true"));
-	scene_press(&s, ":guard resume lab --dry-run --verbose<Enter>");
+	scene_press(&s, ":ha resume lab --dry-run --verbose<Enter>");
 	assert_non_null(strstr(s.app.ui.output, "true"));
 }
 

@@ -13,7 +13,7 @@ import time
 
 PROGRAM, SOCKET = sys.argv[1:]
 PATIENCE_S = int(os.environ.get("DEADLINE", 40))
-GOALS = ("evacuate", "return", "balance", "maintenance", "failover")
+GOALS = ("evacuate", "failback", "balance", "maintenance", "failover")
 # They lend the terminal to another program, or are the shell's alone.
 NOT_PLANNED = ("edit", "run", "apply", "def", "init", "host add", "ha enable", "ha disable", "convert", "pacemaker apply",
                "cluster stop")
@@ -22,7 +22,7 @@ NOT_IN_PLANS = ("--yes", "--dry-run", "--json", "--timeout", "--password")
 VALUES = {"HOST": "falke", "VM": "web1", "SIZE": "2G", "TIME": "90s", "INTERVAL": "2h", "VDEV": "xvda",
           "--cluster": "lab", "--pool": "vgs", "--at": "03:00", "--option": "lanplus=1", "--address": "192.0.2.9/24"}
 # The console would ask for the file, and only its demo has a guard.
-COMPLETED = {"restore web1": "restore web4 /var/tmp/web4.save", "guard hold berlin --for 2h": "guard hold berlin --for 2h --force"}
+COMPLETED = {"restore web1": "restore web4 /var/tmp/web4.save", "ha hold berlin --for 2h": "ha hold berlin --for 2h --force"}
 MORE = ("maintenance zeisig on --with-disks", "evacuate zeisig --with-disks", "snapshot-delete test-mail before-upgrade",
         "backup restore web1 --stop")
 
@@ -104,7 +104,7 @@ class Console:
 
     def hold_guard(self):
         self.reset("lab")
-        self.type("guard hold lab --force --yes")
+        self.type("ha hold lab --force --yes")
         self.until(lambda screen: "HA on hold" in screen and "HA is on hold" in screen)
 
     def agrees(self, words, result):

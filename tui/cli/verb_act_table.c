@@ -33,11 +33,11 @@ const struct verb verb_acts[ACTION_COUNT] = {
 		"A VM starts on its home host, or on the host given with --on.",
 	    .examples = "start web4 erp-archive\n"
 			"start web4 --on falke"),
-	ROW(ACTION_SHUTDOWN, "shutdown", GROUP_VM, "VM...",
+	ROW(ACTION_SHUTDOWN, "stop", GROUP_VM, "VM...", ALIAS("shutdown"),
 	    .options = OPTIONS({ "--hard", NULL, NULL,
 		"destroy VMs still running after --timeout (60s)" }),
 	    .key = "shutdown", .help = "shut down VMs cleanly",
-	    .examples = "shutdown 'web*' --hard --timeout 2m"),
+	    .examples = "stop 'web*' --hard --timeout 2m"),
 	ROW(ACTION_REBOOT, "reboot", GROUP_VM, "VM...", .key = "reboot",
 	    .help = "reboot VMs", .examples = "reboot web1"),
 	ROW(ACTION_KILL, "kill", GROUP_VM, "VM...", ALIAS("destroy"),

@@ -296,7 +296,7 @@ describe(struct order *o, const struct stopping *x)
 		    "No guard runs, so the VMs need xendeck cluster start.");
 	else if (hold != NULL && strcmp(hold->text, NOTICE_BY_HALT) != 0)
 		verb_warn(&o->built,
-		    "HA is on hold, so the VMs need xendeck guard resume.");
+		    "HA is on hold, so the VMs need xendeck ha resume.");
 	else
 		verb_preview(&o->built,
 		    "When the hosts are back, guard starts these VMs again.");

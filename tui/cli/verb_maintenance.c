@@ -101,7 +101,7 @@ unreachable(const struct host *h, bool on)
 	fprintf(stderr, "xendeck: %s is unreachable (%s): %s\n", h->name,
 	    host_health_name(h->health), on ? "it is now in "
 	    "maintenance, and its running VMs stay there" : "its maintenance "
-	    "has ended; when it is reachable, run xendeck return");
+	    "has ended; when it is reachable, run xendeck failback");
 	return ERR_UNREACHABLE;
 }
 

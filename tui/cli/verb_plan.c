@@ -322,10 +322,10 @@ VERB(plan, "plan", "GOAL [NAME...]",
 	{ "-o", NULL, "FILE", "save the plan for apply" }),
     .files = FILES({ FILE_REPLACED, .option = "-o" }),
     .help = "show the steps to a goal, without applying them",
-    .details = "The goals are: down HOST, evacuate HOST, return HOST, balance, "
+    .details = "The goals are: down HOST, evacuate HOST, failback HOST, balance, "
 	"start-all, place VM.",
     .subjects = FOR_CLUSTER | FOR_HOST, .key = "plan", .goal = verb_plan_read,
-    .line_args = "evacuate|return|down HOST, balance, start-all or place VM",
+    .line_args = "evacuate|failback|down HOST, balance, start-all or place VM",
     .complete = command_complete_plan,
     .examples = "plan down adler\nplan balance --cluster berlin -o sunday.plan");
 VERB(apply, "apply", "FILE",
@@ -341,12 +341,12 @@ VERB(evacuate, "evacuate", "HOST...",
     .help = "move all VMs off hosts",
     .subjects = FOR_HOST, .goal = verb_plan_read,
     .examples = "evacuate adler --without db1");
-VERB(return, "return", "HOST...",
+VERB(return, "failback", "HOST...", .former = "return",
     .options = OPTIONS(OPTION_YES, OPTION_COLD, OPTION_DRY_RUN, OPTION_JSON,
 	OPTION_WITHOUT, OPTION_WITH_DISKS),
     .help = "bring back the VMs that left a host, or belong there",
     .subjects = FOR_HOST, .goal = verb_plan_read,
-    .examples = "return adler");
+    .examples = "failback adler");
 VERB(balance, "balance", "",
     .options = OPTIONS(OPTION_CLUSTER, OPTION_YES, OPTION_DRY_RUN, OPTION_JSON,
 	OPTION_WITHOUT, OPTION_WITH_DISKS),

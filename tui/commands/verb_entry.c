@@ -18,7 +18,7 @@ const char *const verb_group_titles[GROUP_COUNT] = {
 	[GROUP_SETUP] = "Set up and diagnose",
 };
 
-const char *const verb_everyday[] = { "list", "console", "start", "shutdown",
+const char *const verb_everyday[] = { "list", "console", "start", "stop",
 	"migrate", "snapshot", "backup create", "protect", "set", "clone",
 	"delete", "create", "protection", "maintenance", "settings", NULL };
 

@@ -1,4 +1,4 @@
-/* fence, guard hold and guard resume. */
+/* fence, ha hold and ha resume. */
 #include <stdio.h>
 #include <string.h>
 
@@ -112,7 +112,7 @@ static int
 plan_hold(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	bool hold = strcmp(call->verb->name, "guard hold") == 0;
+	bool hold = strcmp(call->verb->name, "ha hold") == 0;
 	const struct conf *conf = model_conf(m);
 	const char *name = call->args.n > 0 ? call->args.v[0] : NULL;
 	const char *duration = verb_call_option(call, "--for");
@@ -169,23 +169,25 @@ static const struct verb_option hold_options[] = {
 };
 
 const struct verb verb_guard_hold = {
-	.name = "guard hold",
+	.name = "ha hold",
+	.former = "guard hold",
 	.group = GROUP_HA,
 	.args = "[CLUSTER]",
 	.options = hold_options,
 	.help = "suspend automatic failover",
 	.details = "Fails if no guard uses this journal.",
-	.examples = "guard hold berlin --for 2h",
+	.examples = "ha hold berlin --for 2h",
 	.plan = plan_hold,
 	.subjects = FOR_CLUSTER,
 };
 
 const struct verb verb_guard_resume = {
-	.name = "guard resume",
+	.name = "ha resume",
+	.former = "guard resume",
 	.group = GROUP_HA,
 	.args = "[CLUSTER]",
 	.help = "resume automatic failover",
-	.examples = "guard resume berlin",
+	.examples = "ha resume berlin",
 	.plan = plan_hold,
 	.subjects = FOR_CLUSTER,
 };

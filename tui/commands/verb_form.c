@@ -141,8 +141,8 @@ verb_warn_unguarded(struct verb_result *out, uint32_t cluster,
 		    "with -c.",
 		    reads->text);
 	else if (notice_find(m, NOTICE_HOLD, cluster, "") != NULL)
-		verb_warn(out,
-		    "Guard is on hold until: xendeck guard resume %s", name);
+		verb_warn(out, "Guard is on hold until: xendeck ha resume %s",
+		    name);
 	else
 		unguarded = false;
 	x_free(file);

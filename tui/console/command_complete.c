@@ -61,8 +61,8 @@ command_complete_plan(const struct app *a, const char *args, size_t n,
 {
 	size_t from = last_word(args, n);
 
-	for (size_t i = 0; from == 0 && i < REORG_GOALS; i++)
-		words_offer(out, args, n, goal_infos[i].word);
+	for (unsigned i = 0; from == 0 && i < REORG_GOALS; i++)
+		words_offer(out, args, n, goal_name(i));
 	if (from > 0)
 		name_offer(a->model, args + from, n - from,
 		    strncmp(args, "place", 5) == 0, out);

@@ -16,7 +16,7 @@ missing_operands(const struct verb_call *call)
 	if (strcmp(call->verb->name, "plan") != 0)
 		return call->args.n == 0 ? call->verb->args : NULL;
 	for (size_t i = 0; call->args.n == 1 && i < REORG_GOALS; i++)
-		if (strcmp(goal_infos[i].word, call->args.v[0]) == 0)
+		if (goal_find(call->args.v[0]) == i)
 			return goal_infos[i].args;
 	return NULL;
 }

@@ -46,7 +46,7 @@ static const char *const advice[ALARM_NKINDS] = {
 	[ALARM_HA_TROUBLE] = "Guard keeps trying. Remove the cause, or act yourself: "
 	    ":fence %N shows the power state, and :failover %N the plan.",
 	[ALARM_HA_HOLD] = "Guard fences, restarts and backs up nothing during a hold. "
-	    "End it with :guard resume.",
+	    "End it with :ha resume.",
 	[ALARM_UNFINISHED] = "A storage job could not clean up. When its hosts "
 	    "answer, run :volume repair.",
 	[ALARM_MONITORING] = "Check the xendeck-guard service and the history "
