@@ -116,6 +116,7 @@ SESSION_STEP(UPDATE_RETURN, "update_return", "host", .slow = true)
 SESSION_STEP(UPDATE_REPORT, "update_report", "host")
 STEP(HOST_SETUP, serversetup_step, "host_setup", "host part", .slow = true,
     .attended = true)
+STEP(VLAN_SETUP, vlansetup_step, "vlan_setup", "host")
 STEP(HOST_TRUST, peering_step_trust, "host_trust", "host peer", .slow = true,
     .attended = true)
 STEP(HOST_REVOKE, peering_step_revoke, "host_revoke", "host peer")

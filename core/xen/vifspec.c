@@ -1,0 +1,54 @@
+/* Reads and filters the settings of a vif. */
+#include "core/xen/vifspec.h"
+
+#include <stdio.h>
+
+#include "core/base/str.h"
+
+/* The value of "KEY=VALUE" at the start of a specification; or NULL. */
+static const char *
+value_of(const char *s, const char *key)
+{
+	s += strspn(s, " \t");
+	if (strncmp(s, key, strlen(key)) != 0)
+		return NULL;
+	s += strlen(key);
+	s += strspn(s, " \t");
+	return *s == '=' ? s + 1 + strspn(s + 1, " \t") : NULL;
+}
+
+bool
+vifspec_get(char out[OBS_TEXT_MAX + 1], const char *spec, const char *key)
+{
+	out[0] = '\0';
+	for (const char *s = spec, *at; s != NULL; s = strchr(s, ',')) {
+		s += *s == ',';
+		if ((at = value_of(s, key)) != NULL)
+			snprintf(out, OBS_TEXT_MAX + 1, "%.*s",
+			    (int)strcspn(at, ", "), at);
+	}
+	return out[0] != '\0';
+}
+
+void
+vifspec_put_others(struct buf *out, const char *spec, const char *const *keys)
+{
+	for (; *spec != '\0'; spec += strspn(spec, ", ")) {
+		int n = (int)strcspn(spec, ",");
+		const char *const *key = keys;
+
+		while (*key != NULL && value_of(spec, *key) == NULL)
+			key++;
+		if (*key == NULL && n > 0)
+			buf_printf(out, "%s%.*s", out->len > 0 ? "," : "", n,
+			    spec);
+		spec += n;
+	}
+}
+
+bool
+vifspec_is_tagged(const struct obs_nic *nic)
+{
+	return nic->script != NULL && nic->bridge != NULL &&
+	    str_same(str_base_name(nic->script), VIFSPEC_VLAN_SCRIPT);
+}

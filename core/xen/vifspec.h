@@ -1,0 +1,28 @@
+#ifndef CORE_VIFSPEC_H
+#define CORE_VIFSPEC_H
+
+#include <stdbool.h>
+
+#include "core/base/buf.h"
+#include "core/xen/obs.h"
+
+/* A vif's "KEY=VALUE,..." of xl-network-configuration(5). A vfb has that form
+ * too. */
+
+/* backends/hosts/vif_vlan.sh on a host, and how its bridges' names begin. */
+#define VIFSPEC_VLAN_SCRIPT "vif-xendeck-vlan"
+#define VIFSPEC_VLAN_PATH   "/etc/xen/scripts/" VIFSPEC_VLAN_SCRIPT
+#define VIFSPEC_VLAN_BRIDGE "xdbr"
+
+/* The key's last value. False, and "", if it has none. */
+bool vifspec_get(char out[OBS_TEXT_MAX + 1], const char *spec, const char *key);
+
+/* Appends each part but those with these keys, with a comma before it unless it
+ * is the first of all. */
+void
+vifspec_put_others(struct buf *out, const char *spec, const char *const *keys);
+
+/* Whether it has that script, and so "BRIDGE.TAG" as its bridge. */
+bool vifspec_is_tagged(const struct obs_nic *nic);
+
+#endif
