@@ -52,7 +52,7 @@ void
 uplink_warn_of_part(struct buf *out, const char *name, const struct server *s,
     enum provision_part part)
 {
-	if (part == PROVISION_BRIDGE)
+	if (part == PROVISION_BRIDGE && s->goal.bridge != NULL)
 		buf_printf(out,
 		    "%s undoes the bridge unless xendeck logs in again within "
 		    "%d minutes.\n",
