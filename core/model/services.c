@@ -164,6 +164,9 @@ services_apply(struct model *m, const struct span *s)
 	if (span_is(s, "trouble"))
 		x_replace(&m->services.trouble,
 		    s->text[0] != '\0' ? s->text : NULL);
+	if (span_is(s, "alarm") && strcmp(s->name, "monitoring") == 0)
+		x_replace(&m->services.guard_trouble,
+		    strcmp(s->data, "ended") != 0 ? s->text : NULL);
 	if (span_is(s, "popup") && s->since_ms > m->wall_ms - POPUP_MS)
 		take_popup(&m->services, s);
 	m->generation++;
@@ -185,6 +188,7 @@ model_free_services(struct model *m)
 	x_free(all->by_id);
 	x_free(all->sorted);
 	x_free(all->trouble);
+	x_free(all->guard_trouble);
 }
 
 const struct services *

@@ -46,7 +46,8 @@ struct services {
 	struct service **by_id;
 	struct service **sorted; /* by cluster, target, subject and name */
 	size_t n, cap;
-	char *trouble; /* of the history database; or NULL */
+	char *trouble;       /* of the history database; or NULL */
+	char *guard_trouble; /* its alarm about its own monitoring; or NULL */
 	struct {
 		char *text;
 		int64_t ms;
@@ -57,7 +58,7 @@ struct services {
 const struct services *services_of(const struct model *m);
 /* Adds the services that the checks call for. */
 void services_discover(struct model *m);
-/* Takes a result, a pop-up or database trouble, and ignores other spans. */
+/* Takes a result, a pop-up or trouble, and ignores other spans. */
 void services_apply(struct model *m, const struct span *s);
 /* The services of one subject are sorted[*first] and on. Returns how many. */
 size_t services_range(const struct model *m, enum service_target target,
