@@ -15,7 +15,7 @@ read_quietly(const struct verb_ctx *ctx, struct conf *conf)
 	char *used = NULL;
 
 	conf_errors_init(&errs);
-	if ((ctx->demo ? wiring_demo_conf(conf) : wiring_read_conf(
+	if ((ctx->demo ? verb_conf(ctx, conf) : wiring_read_conf(
 	    ctx->conf_path, &used, conf, &errs)) != 0) {
 		conf_free(conf);
 		conf_init(conf);

@@ -96,7 +96,6 @@ void wiring_beside_stop(struct beside *b);
 int wiring_read_conf(const char *path, char **used, struct conf *conf,
     struct conf_errors *errs);
 char *wiring_conf_path(void); /* as confread_default_path */
-int wiring_demo_conf(struct conf *conf);
 
 /* Where a program has its configuration from. */
 struct conf_source {

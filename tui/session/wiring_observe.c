@@ -143,7 +143,7 @@ wiring_load_conf(const struct conf_source *from, struct conf *conf)
 	int rc;
 
 	if (from->demo)
-		return wiring_demo_conf(conf) == 0 ? 0 : ERR_FAILED;
+		return sim_demo_conf(conf) == 0 ? 0 : ERR_FAILED;
 	conf_errors_init(&errs);
 	errs.check = from->check;
 	if (from->settings != NULL && (used = x_strdup(from->path)) != NULL)
@@ -165,10 +165,4 @@ wiring_load_conf(const struct conf_source *from, struct conf *conf)
 		x_replace(&conf->file, used);
 	x_free(used);
 	return rc == 0 ? 0 : ERR_CONF;
-}
-
-int
-wiring_demo_conf(struct conf *conf)
-{
-	return sim_demo_conf(conf);
 }
