@@ -5,11 +5,6 @@ thin_hosts='alpha beta gamma'
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
-# shellcheck disable=SC2317 # until_true calls it
-has_reports() {
-	python3 -c 'import sqlite3, sys; sys.exit(len(sqlite3.connect(sys.argv[1]).execute("SELECT host FROM heard").fetchall()) != 3)' \
-	    "$XDG_STATE_HOME/xendeck/journal.db"
-}
 
 cc -shared -fPIC -o "$tmp/clock.so" tests/life/clock.c || exit 1
 without alpha
@@ -27,10 +22,7 @@ deck 0 c alarms
 round='the newest replica, while a round holds the lock'
 scribble /dev/alpha/root 16 16
 deck 0 c replicate db --to gamma
-begin -c "$tmp/c.conf" guard # it stores reports that the failover makes old
-pause=1 until_true 60 has_reports || fail 'the journal lacks the reports'
-kill "$pid"
-ends 0
+store_reports # the failover makes them old
 stop_all alpha
 exec 9<"$XDG_STATE_HOME/xendeck/replica-cache/c/db"
 flock 9

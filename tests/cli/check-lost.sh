@@ -19,18 +19,6 @@ again() {
 	cp -a "$tmp/journal" "$XDG_STATE_HOME"
 	runs alpha db
 }
-# shellcheck disable=SC2317 # until_true calls it
-has_reports() {
-	[ -s "$XDG_STATE_HOME/xendeck/journal.db" ] && python3 -c 'import sqlite3, sys; sys.exit(len(sqlite3.connect(sys.argv[1]).execute("SELECT host FROM heard").fetchall()) != 2)' \
-	    "$XDG_STATE_HOME/xendeck/journal.db"
-}
-store_reports() {
-	begin -c "$tmp/c.conf" guard # it stores what runs on alpha
-	pause=0.2 until_true 300 has_reports || fail 'the journal lacks the reports'
-	kill "$pid"
-	wait "$pid"
-	pid=
-}
 kill_alpha() {
 	stop_all alpha
 	deck 1 no-alpha failover alpha --confirm-down alpha --yes

@@ -60,6 +60,7 @@ is_refused no-beta
 deck 0 c backup create db
 
 round='the lock of a host that is off'
+store_reports
 leave_lock beta@xendeck
 deck 0 no-beta failover beta --confirm-down beta --yes
 deck 0 no-beta backup create db
