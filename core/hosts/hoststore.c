@@ -11,8 +11,9 @@
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
 
-/* A third each for the host's VMs, its peer's replicas and the backups. */
-enum { SHARES = 3, MIB = 1024, LEAST_KB = 256 * MIB };
+/* A third each for the host's VMs, its peer's replicas and the backups. borg
+ * writes nothing unless about 600 MB are free. */
+enum { SHARES = 3, MIB = 1024, LEAST_KB = 1024 * MIB };
 
 static void
 choose_name(struct hoststore *s, const struct conf *conf, uint32_t host)
@@ -71,7 +72,7 @@ add_volume(struct plan *p, struct hoststore *s, const struct pool *pool,
 
 	if (s->kb < LEAST_KB)
 		return err_set(err, ERR_REFUSED,
-		    "a store needs at least 256M; give --size, or another "
+		    "a store needs at least 1G; give --size, or another "
 		    "--store");
 	task_init(&t, p, model_conf(m), pool->host);
 	if (pool_check_space(pool, s->kb, err) != 0 ||
