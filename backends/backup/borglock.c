@@ -10,7 +10,7 @@
 
 #include "backends/pool/hostcall.h"
 #include "backends/step/files.h"
-#include "core/hosts/hoststore.h"
+#include "core/config/confstore.h"
 
 enum { ROSTER_MAX = 1 << 16 };
 
@@ -31,7 +31,7 @@ borglock_sign(struct taskrun *t)
 const char *
 borglock_host_borg(struct taskrun *t)
 {
-	uint32_t host = hoststore_host(t->conf, taskrun_store_name(t));
+	uint32_t host = confstore_host(t->conf, taskrun_store_name(t));
 
 	if (host == CONF_NO_HOST)
 		return NULL;

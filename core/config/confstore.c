@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/config/conf_schema.h"
 
 bool
@@ -158,6 +159,18 @@ confstore_host_location(char out[CONFSTORE_LOCATION], const struct conf *c,
 	snprintf(out, CONFSTORE_LOCATION, "ssh://root@%s%s%s" CONFSTORE_FOLDER,
 	    ipv6 ? "[" : "", address, ipv6 ? "]" : "");
 	return out;
+}
+
+uint32_t
+confstore_host(const struct conf *c, const char *store)
+{
+	char location[CONFSTORE_LOCATION];
+
+	for (uint32_t i = 0; i < c->nhosts; i++)
+		if (str_same(confstore_location(c, store),
+			confstore_host_location(location, c, i)))
+			return i;
+	return CONF_NO_HOST;
 }
 
 const char *

@@ -47,6 +47,8 @@ struct conf_backup confstore_vm_rule(const struct conf *c, uint32_t cluster,
 /* The location of the store on that host. Returns out. */
 const char *confstore_host_location(char out[CONFSTORE_LOCATION],
     const struct conf *c, uint32_t host);
+/* The host whose volume holds that store; or CONF_NO_HOST. */
+uint32_t confstore_host(const struct conf *c, const char *store);
 /* The location as this machine uses it: a host needs no SSH for its own store.
  */
 const char *confstore_from_here(const struct conf *c, const char *location);

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/base/str.h"
 #include "core/config/confedit.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
@@ -139,18 +138,6 @@ hoststore_plan(struct hoststore *out, struct plan *p, const struct pool *pool,
 	}
 	add_mount(p, out, pool->host, conf);
 	return 0;
-}
-
-uint32_t
-hoststore_host(const struct conf *conf, const char *store)
-{
-	char location[CONFSTORE_LOCATION];
-
-	for (uint32_t i = 0; i < conf->nhosts; i++)
-		if (str_same(confstore_location(conf, store),
-			confstore_host_location(location, conf, i)))
-			return i;
-	return CONF_NO_HOST;
 }
 
 void

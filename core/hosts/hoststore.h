@@ -23,8 +23,6 @@ struct hoststore {
 int
 hoststore_plan(struct hoststore *out, struct plan *p, const struct pool *pool,
     int64_t kb, const struct model *m, struct err *err);
-/* The host whose volume holds that store; or CONF_NO_HOST. */
-uint32_t hoststore_host(const struct conf *conf, const char *store);
 /* Adds the changes that take the store out of the settings and their rules. */
 void hoststore_remove(struct buf *changes, const struct conf *conf,
     const char *store);

@@ -216,12 +216,10 @@ judge_store(struct protection *p, const struct conf_backup *rule,
 {
 	const struct conf *conf = model_conf(m);
 	const struct confstore_list stores = confstore_of(conf, rule);
-	const char *location = confstore_location(conf, stores.v[0]);
 	uint32_t host = vm->ncopies > 0 ? vm->host : vm->def_host;
-	char own[CONFSTORE_LOCATION];
 
 	if (stores.n == 1 && host < conf->nhosts &&
-	    str_same(location, confstore_host_location(own, conf, host)))
+	    confstore_host(conf, stores.v[0]) == host)
 		note_gap(p, NULL,
 		    "its only backup store is on its own host; add another "
 		    "with protect --store");

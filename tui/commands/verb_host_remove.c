@@ -71,7 +71,7 @@ remove_store(struct verb_result *out, struct buf *change, const struct host *h,
 	for (size_t i = 0; i < conf->nstores; i++) {
 		const struct conf_store *s = &conf->stores[i];
 
-		if (hoststore_host(conf, s->name) != h->id)
+		if (confstore_host(conf, s->name) != h->id)
 			continue;
 		hoststore_remove(change, conf, s->name);
 		verb_warn(out,
