@@ -164,11 +164,13 @@ confstore_host_location(char out[CONFSTORE_LOCATION], const struct conf *c,
 uint32_t
 confstore_host(const struct conf *c, const char *store)
 {
-	char location[CONFSTORE_LOCATION];
+	const char *location = confstore_location(c, store);
+	char own[CONFSTORE_LOCATION];
 
+	if (location == NULL || strstr(location, CONFSTORE_FOLDER) == NULL)
+		return CONF_NO_HOST;
 	for (uint32_t i = 0; i < c->nhosts; i++)
-		if (str_same(confstore_location(c, store),
-			confstore_host_location(location, c, i)))
+		if (str_same(location, confstore_host_location(own, c, i)))
 			return i;
 	return CONF_NO_HOST;
 }

@@ -86,6 +86,7 @@ add_volume(struct plan *p, struct hoststore *s, const struct pool *pool,
 	step = task_step(&t, TASK_PREPARE, TASKSTEP_HOST_SETUP,
 	    "create a file system on it");
 	STEP_PUT(&step->args, .part = HOSTSTORE_FORMAT, .path = scratch);
+	STEP_PUT(&t.args, .backup.records = "empty", .backup.store = s->name);
 	task_add(p, &t, "create %s", s->path);
 	return 0;
 }

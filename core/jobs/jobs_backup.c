@@ -1,6 +1,7 @@
 /* The notices of core/model/backupstate.h that jobs write. A task's `records`
- * says what its result counts as: backup, verify, test, or failure for one that
- * matters to the backup only if it fails. Damage counts in any task. */
+ * says what its result counts as: backup, verify, test, failure for one that
+ * matters to the backup only if it fails, or empty for one that creates a
+ * store. Damage counts in any task. */
 #include <stdio.h>
 #include <string.h>
 
@@ -78,6 +79,21 @@ put_damage(struct notice n, const char *text, const struct model *m,
 		was != NULL ? was->until_ms : n.until_ms });
 }
 
+/* A host that was reinstalled gets a new store at the old location. */
+static void
+withdraw_backups(const char *args, const struct model *m,
+    const struct notice_sink *to)
+{
+	char store[TASK_VALUE], name[NOTICE_KEY];
+
+	STEP_NAME(store, args, backup.store);
+	FOR_EACH_VM (vm, m)
+		notice_keep(m,
+		    (struct notice){ NOTICE_BACKUP, vm->cluster,
+			backupstate_name(name, store, vm->name), NULL, 0 },
+		    to);
+}
+
 void
 jobs_backup_result(const struct job *job, size_t step, const struct model *m,
     const struct notice_sink *to)
@@ -108,6 +124,8 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 		put_attempt(n, NOTICE_BACKUP_TESTED, s, to);
 		if (n.text != NULL)
 			to->put(to->arg, &n);
+	} else if (done && strcmp(value, "empty") == 0) {
+		withdraw_backups(args, m, to);
 	} else if (done && STEP_HAS(args, backup.newest_left_ms)) {
 		n.until_ms = STEP_NUMBER(args, backup.newest_left_ms);
 		if (n.until_ms != 0)

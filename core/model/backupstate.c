@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "core/base/str.h"
+#include "core/xen/hostsetup.h"
 
 const char *
 backupstate_name(char out[NOTICE_KEY], const char *store, const char *vm)
@@ -85,6 +86,28 @@ backupstate_is_suspect(const struct model *m, const struct vm *vm,
 	return n != NULL && n->text[0] != '\0';
 }
 
+const struct host *
+backupstate_lacking_host(const struct model *m, const char *store)
+{
+	uint32_t host = confstore_host(model_conf(m), store);
+
+	if (host == CONF_NO_HOST ||
+	    hostsetup_get(model_setup(m, host), "absent", "store") == NULL)
+		return NULL;
+	return model_host(m, host);
+}
+
+/* Just after its set-up, a store is newer than its host's last report. */
+static bool
+has_lost_store(const struct model *m, const struct vm *vm, const char *store)
+{
+	enum { REPORT_MS = 2 * 60 * 1000 };
+
+	return backupstate_lacking_host(m, store) != NULL &&
+	    backupstate_notice(m, NOTICE_BACKUP, vm, store) != NULL &&
+	    backupstate_age_ms(m, NOTICE_BACKUP, vm, store) > REPORT_MS;
+}
+
 /* Such a guard takes up what has never been tried, and notes any failure. */
 static bool
 is_guard_at_work(const struct model *m, const struct vm *vm)
@@ -116,6 +139,9 @@ static const char *
 store_trouble(const struct model *m, const struct vm *vm,
     const struct conf_backup *rule, const char *store)
 {
+	if (has_lost_store(m, vm, store))
+		return "a host has lost its backup store; run: xendeck protect "
+		       "--all";
 	for (enum notice_kind k = NOTICE_BACKUP_TRIED;
 	     k <= NOTICE_BACKUP_VERIFIED; k++) {
 		const struct notice *n = backupstate_notice(m, k, vm, store);

@@ -35,6 +35,10 @@ backupstate_stores(const struct model *m, const struct vm *vm);
  * good verification ends that, and so does a new backup that is read back. */
 bool backupstate_is_suspect(const struct model *m, const struct vm *vm,
     const char *store);
+/* The host that should have that store, and reports that it has none; or NULL.
+ */
+const struct host *
+backupstate_lacking_host(const struct model *m, const char *store);
 /* Takes back the backups that the inventory shows to be gone or damaged. The
  * model's notices must be older than that listing. */
 void backupstate_review(const struct model *m, const struct notice_sink *to);

@@ -225,6 +225,20 @@ judge_store(struct protection *p, const struct conf_backup *rule,
 		    "with protect --store");
 }
 
+static void
+judge_mounts(struct protection *p, const struct model *m, const struct vm *vm)
+{
+	const struct confstore_list stores = backupstate_stores(m, vm);
+
+	for (size_t i = 0; i < stores.n; i++) {
+		const struct host *h = backupstate_lacking_host(m, stores.v[i]);
+
+		if (h != NULL)
+			note_gap(p, WORDS("protect", "--all"),
+			    "the backup store on %s is missing", h->name);
+	}
+}
+
 /* Cron may make the backups, so a missing guard shows only once one is overdue.
  */
 void
@@ -244,6 +258,7 @@ protection_backup(struct protection *p, const struct model *m,
 	*p = (struct protection){ .evident = every_ms == 0 };
 	ago(p->brief, age_ms);
 	describe_stores(p, rule, m, vm);
+	judge_mounts(p, m, vm);
 	if (every_ms == 0)
 		note_gap(p, WORDS("protect", vm->name, "--backup", "daily"),
 		    "no backup schedule");
@@ -606,6 +621,7 @@ protection_has_gap(const struct model *m, const struct vm *vm)
 	    backup_trouble(m, vm) != NULL)
 		return true;
 	p.gap[0] = '\0';
+	judge_mounts(&p, m, vm);
 	judge_needs(&p, rule, m, vm);
 	judge_store(&p, rule, m, vm);
 	if (p.gap[0] == '\0')

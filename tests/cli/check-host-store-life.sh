@@ -12,6 +12,12 @@ install /dev/fd/0 "$tmp/rsh" <<'END'
 shift
 exec sh -c "$*"
 END
+mkdir "$tmp/health"
+ln -s /srv "$tmp/health"
+install /dev/fd/0 "$tmp/alpha/bin/sh" <<END
+#!/bin/sh
+HEALTH_ROOT=$tmp/health exec /bin/sh "\$@"
+END
 export BORG_RSH=$tmp/rsh BORG_RELOCATED_REPO_ACCESS_IS_OK=yes
 configure 'stores = ( { name = "on-beta"; location = "ssh://root@beta'$store'"; } );
     backups = ( { match = "*"; every = "daily"; exclude = [ "xvdb" ]; stores = [ "on-beta" ]; } );'
@@ -25,7 +31,12 @@ round='it lost power while its own guard wrote there'
 deck 0 c backup create db
 
 round='it is reinstalled'
+deck 0 c protection db
+lacks out 'is missing'
 rm -r /srv/xendeck-backups
+deck 0 c protection db
+says out 'store on beta is missing'
+says out 'xendeck protect --all'
 deck 1 c backup create db
 says err 'run: xendeck protect --all'
 [ ! -e $store ] || fail 'borg wrote to the system disk'
