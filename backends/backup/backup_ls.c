@@ -195,6 +195,9 @@ backup_ls(struct repository *r, const char *id, struct err *err)
 	    (rc = repository_lock(r, false, err)) == 0) {
 		rc = read_and_print(&l, r, id, path, err);
 		backup_tree_close(&l.tree);
+		backup_mount_judge(&l.tree.store, id);
+		if (r->fault == BORG_DAMAGED)
+			puts("\tdamaged");
 		repository_close(r);
 	}
 	buf_free(&l.cache);

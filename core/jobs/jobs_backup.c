@@ -66,19 +66,6 @@ put_tried(struct notice n, const struct job_step *s, const struct model *m,
 	to->put(to->arg, &n);
 }
 
-/* The date of the last verification stays, as the next one counts from it. */
-static void
-put_damage(struct notice n, const char *text, const struct model *m,
-    const struct notice_sink *to)
-{
-	const struct notice *was =
-	    notice_find(m, NOTICE_BACKUP_VERIFIED, n.cluster, n.name);
-
-	to->put(to->arg,
-	    &(struct notice){ NOTICE_BACKUP_VERIFIED, n.cluster, n.name, text,
-		was != NULL ? was->until_ms : n.until_ms });
-}
-
 /* A host that was reinstalled gets a new store at the old location. */
 static void
 withdraw_backups(const char *args, const struct model *m,
@@ -107,9 +94,10 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 	if (n.cluster >= model_conf(m)->nclusters)
 		return;
 	if (str_same(s->verdict, BACKUPSTATE_DAMAGED))
-		put_damage(n, "a restore found its backup damaged", m, to);
+		backupstate_put_damage(n, "a restore found its backup damaged",
+		    m, to);
 	else if (done && STEP_HAS(args, backup.read_back))
-		put_damage(n, "", m, to);
+		backupstate_put_damage(n, "", m, to);
 	STEP_NAME(value, args, backup.records);
 	if (strcmp(value, "backup") == 0 ||
 	    (strcmp(value, "failure") == 0 && !done)) {

@@ -39,6 +39,12 @@ bool backupstate_is_suspect(const struct model *m, const struct vm *vm,
  */
 const struct host *
 backupstate_lacking_host(const struct model *m, const char *store);
+/* Notes damage under the cluster and name of n. An empty text clears it. */
+void backupstate_put_damage(struct notice n, const char *text,
+    const struct model *m, const struct notice_sink *to);
+/* The same if the inventory shows damage. It needs no host's answer. */
+void
+backupstate_review_damage(const struct model *m, const struct notice_sink *to);
 /* Takes back the backups that the inventory shows to be gone or damaged. The
  * model's notices must be older than that listing. */
 void backupstate_review(const struct model *m, const struct notice_sink *to);

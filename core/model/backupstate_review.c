@@ -27,6 +27,33 @@ review_repository(const struct model *m, const struct newest_backup *b,
 		b->ms > 0 ? b->ms + NOTICE_LASTING_MS : 0 });
 }
 
+/* The date of the last verification stays, as the next one counts from it. */
+void
+backupstate_put_damage(struct notice n, const char *text, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct notice *was =
+	    notice_find(m, NOTICE_BACKUP_VERIFIED, n.cluster, n.name);
+
+	to->put(to->arg,
+	    &(struct notice){ NOTICE_BACKUP_VERIFIED, n.cluster, n.name, text,
+		was != NULL ? was->until_ms : n.until_ms });
+}
+
+void
+backupstate_review_damage(const struct model *m, const struct notice_sink *to)
+{
+	const struct manifest *x = &inventory_of(m)->manifest;
+	char name[NOTICE_KEY];
+
+	if (x->found > 0 && x->damaged)
+		backupstate_put_damage(notice_now(m, NOTICE_BACKUP, x->cluster,
+					   backupstate_name(name, x->store,
+					       x->vm),
+					   ""),
+		    "a listing found its backup damaged", m, to);
+}
+
 void
 backupstate_review(const struct model *m, const struct notice_sink *to)
 {

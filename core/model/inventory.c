@@ -293,6 +293,8 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 			.store = store_of(f[3]),
 			.deleted = strcmp(f[4], "deleted") == 0,
 			.rules = "" };
+	else if (strcmp(kind, "damaged") == 0)
+		x->damaged = true;
 	else if (strcmp(kind, "update") == 0)
 		inv->update_facts[inv->nupdate_facts++] =
 		    (struct update_fact){ MODEL_NONE, f[0], f[1], f[2] };

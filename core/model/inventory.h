@@ -106,6 +106,7 @@ struct manifest {
 	const char *vm, *repository, *store, *id, *rules, *definition;
 	bool was_off; /* and not just for the backup */
 	bool deleted; /* its VM was, afterwards */
+	bool damaged; /* as found when its files were listed */
 	struct manifest_disk {
 		const char *vdev, *path;
 		int64_t bytes;

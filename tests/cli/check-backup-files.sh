@@ -80,4 +80,11 @@ scribble "$(find "$tmp/store/c/db/data" -type f -size +1M)" 400 1
 patience=500 deck 1 c backup get db /srv/site/large --to "$tmp/damaged"
 deck 6 c alarms
 says out 'found its backup damaged'
+
+round='a listing finds damage'
+rm "$XDG_STATE_HOME"/xendeck/backup-cache/c/db/{files,*.verified}
+scribble "$(find "$tmp/store/c/db/data" -type f -size +1M)" 1 1
+patience=500 deck 1 c backup ls db /srv
+deck 6 c alarms
+says out 'a listing found its backup damaged'
 exit $bad

@@ -128,13 +128,16 @@ note_finding(void *arg, const struct notice *n)
 		work_notice(r->work, n);
 }
 
-/* A missing backup counts, whichever command finds it. */
+/* A missing or damaged backup counts, whichever command finds it. */
 static void
-review_backups(struct session *s)
+review_backups(struct session *s, bool knows_vms)
 {
 	struct review r = { s, NULL };
+	const struct notice_sink to = { note_finding, &r };
 
-	backupstate_review(s->model, &(struct notice_sink){ note_finding, &r });
+	backupstate_review_damage(s->model, &to);
+	if (knows_vms)
+		backupstate_review(s->model, &to);
 	work_close(r.work);
 }
 
@@ -159,8 +162,8 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 		known_recall(s, (const char *const *)call->args.v, call->args.n,
 		    NULL);
 	verb_read_inventory(s, verb_call_wants(call));
-	if (asks_hosts && !ctx->demo)
-		review_backups(s);
+	if (!ctx->demo)
+		review_backups(s, asks_hosts);
 	return 0;
 }
 

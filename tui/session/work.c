@@ -400,6 +400,7 @@ remember_disks(struct work *w)
 	if (!w->keep || !inv->known || inv->serial == w->listing)
 		return;
 	w->listing = inv->serial;
+	backupstate_review_damage(m, &(struct notice_sink){ put_notice, w });
 	if (!w->backed_up && session_knows(w->s, NEED_DEFS))
 		backupstate_review(m, &(struct notice_sink){ put_notice, w });
 	FOR_EACH_HOST (h, m) {
