@@ -514,9 +514,17 @@ finish(struct repository *r, const char *id, const char *manifest)
 	for (const char *s = manifest; *s != '\0'; s = str_next_line(s)) {
 		const char *what = str_after(s, "lacks\t");
 
-		if (what != NULL)
-			remark = taskrun_text(t, "%s; it lacks the %.*s",
-			    remark, (int)strcspn(what, "\n"), what);
+		if (what == NULL)
+			continue;
+		what = arena_strndup(&t->mem, what, strcspn(what, "\n"));
+		remark = taskrun_text(t, "%s; it lacks the %s", remark, what);
+		/* A read-only disk has a gap of its own in protection. */
+		if (str_after(what,
+			needs_noun(&(struct need){ .kind = NEED_DISK })) ==
+		    NULL)
+			printf(PROGRESS_WARNING
+			    " its last backup lacks the %s\n",
+			    what);
 	}
 	if (r->passphrase[0] != '\0' && !r->archives.encrypted)
 		remark = taskrun_text(t, "%s; its repository is not encrypted",

@@ -76,6 +76,13 @@ says out 'pool of its replica on beta is full'
 mv "$tmp/dmsetup" "$tmp/alpha/bin"
 rm -r "$tmp/beta/root/sys/module"
 
+# The kernel is back, but the newest backup has missed it.
+mv "$tmp/alpha/own/vmlinuz" "$tmp/away"
+deck 0 c backup create db
+mv "$tmp/away" "$tmp/alpha/own/vmlinuz"
+deck 0 c protection
+says out 'its last backup lacks the kernel'
+
 echo data >"$tmp/alpha/own/extra"
 add_disk /run/own/extra,raw,xvdc,ro
 deck 0 c backup create db
