@@ -13,6 +13,7 @@
 #include "core/model/lost.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/restore.h"
+#include "core/storage/storenews.h"
 #include "core/xen/defread.h"
 
 enum { USUAL_PRIORITY = 5 };
@@ -122,7 +123,7 @@ was_deleted(const struct manifest *x, const struct model *m)
 {
 	if (was_undeleted(x, m) || lost_find(m, x->cluster, x->vm) != NULL)
 		return false;
-	return x->deleted ||
+	return storenews_is_deleted(x, m) ||
 	    lost_was_deleted(m, x->cluster, x->vm, backup_id_ms(x->id));
 }
 
@@ -167,7 +168,7 @@ check(const struct candidate *c, const struct model *m, struct err *err)
 		    c->x->vm);
 	if (restore_check_newest(c->x, m, err) != 0)
 		return -1;
-	if (c->x->deleted ||
+	if (storenews_is_deleted(c->x, m) ||
 	    (lost != NULL && !uuid_is_nil(&lost->uuid) &&
 		!uuid_is_nil(&c->uuid) && uuid_cmp(&lost->uuid, &c->uuid) != 0))
 		return err_set(err, ERR_REFUSED,

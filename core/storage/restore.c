@@ -12,6 +12,7 @@
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/storage/restore_boot.h"
+#include "core/storage/storenews.h"
 #include "core/xen/defread.h"
 
 const struct manifest *
@@ -375,9 +376,12 @@ restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
 	n->lost = is_itself ? lost_find(m, n->cluster, n->name) : NULL;
 	n->start = how->start;
 	if (restore_prepare(n, x, p, m, err) != 0 ||
-	    revive_fit(&n->text, &n->told, how, n->host, m, err) != 0)
+	    revive_fit(&n->text, &n->told, how, n->host, m, err) != 0 ||
+	    finish(p, n, is_itself, how, m, err) != 0)
 		return -1;
-	return finish(p, n, is_itself, how, m, err);
+	if (is_itself)
+		storenews_restore(p, definition_step(p, n->host), x, m);
+	return 0;
 }
 
 /* The definition stays as it is, so the new volume needs its format. */

@@ -74,6 +74,16 @@ mark_of(char out[NOTICE_KEY], const char *repository)
 	return backupname_deletion(out, CONFSTORE_MAIN, repository);
 }
 
+bool
+storenews_is_deleted(const struct manifest *x, const struct model *m)
+{
+	const struct notice *n = deletion_of(BACKUP_SET(x), m);
+
+	return x->deleted ||
+	    (n != NULL && !is_back(n, NULL, m) &&
+		notice_at_ms(n) >= backup_id_ms(x->id));
+}
+
 /* --- At once --- */
 
 static void
@@ -151,6 +161,38 @@ storenews_delete(struct plan *p, uint32_t after, const struct vm *vm,
 	}
 }
 
+/* Unless the repository is known, only the name ceases to count as deleted. */
+static void
+add_recovery(struct plan *p, uint32_t after, struct backup_set s, bool known,
+    const struct model *m)
+{
+	char mark[NOTICE_KEY];
+	struct task t;
+
+	backup_task(&t, p, s, model_conf(m));
+	STEP_PUT(&t.args, .name = s.vm, .backup.undeleted_vms = ONE_TEXT(s.vm));
+	if (known)
+		STEP_PUT(&t.args, .backup.owner = BACKUPNAME_UNDELETED,
+		    .backup.undeleted_vms =
+			ONE_TEXT(mark_of(mark, s.repository)));
+	add_step(p, after, &t, s, "recovery", m);
+}
+
+void
+storenews_restore(struct plan *p, uint32_t after, const struct manifest *x,
+    const struct model *m)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+	struct backup_set s = BACKUP_SET(x);
+
+	for (size_t i = 0; i < all.n; i++) {
+		s.store = all.v[i];
+		if (deletion_of(s, m) != NULL ||
+		    (x->deleted && str_same(s.store, x->store)))
+			add_recovery(p, after, s, true, m);
+	}
+}
+
 void
 storenews_undelete(struct plan *p, uint32_t after, uint32_t cluster,
     const char *name, const struct model *m)
@@ -162,21 +204,11 @@ storenews_undelete(struct plan *p, uint32_t after, uint32_t cluster,
 	const struct confstore_list stores = known ?
 	    confstore_all(conf) :
 	    confstore_of(conf, conf_find_backup(conf, cluster, name));
-	char mark[NOTICE_KEY];
-	struct task t;
 
 	for (size_t i = 0; n != NULL && i < stores.n; i++) {
 		s.store = stores.v[i];
-		if (known && deletion_of(s, m) == NULL)
-			continue;
-		backup_task(&t, p, s, conf);
-		STEP_PUT(&t.args, .name = name,
-		    .backup.undeleted_vms = ONE_TEXT(name));
-		if (known)
-			STEP_PUT(&t.args, .backup.owner = BACKUPNAME_UNDELETED,
-			    .backup.undeleted_vms =
-				ONE_TEXT(mark_of(mark, s.repository)));
-		add_step(p, after, &t, s, "recovery", m);
+		if (!known || deletion_of(s, m) != NULL)
+			add_recovery(p, after, s, known, m);
 	}
 }
 

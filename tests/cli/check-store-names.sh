@@ -44,6 +44,13 @@ done
 restore_elsewhere --all
 says out 'Restore mail'
 
+round='a deleted VM that was restored'
+deck 0 c delete web --yes
+deck 0 c purge web --yes
+deck 0 c backup restore web --on alpha --yes
+restore_elsewhere --all
+says out 'Restore web'
+
 round='a namesake does not revive a deleted VM'
 deck 0 c delete web --yes
 deck 0 c purge web --yes
@@ -115,3 +122,18 @@ round='a store that hangs'
 rm "$tmp/go"
 PATH=$tmp/slow:$PATH deck 0 c rename shop web
 says err 'no progress for 20 s.*xendeck backup create web'
+
+round='a store missed the deletion, and a namesake has run'
+deck 0 c backup create db
+mv "$tmp/store" "$tmp/unmounted"
+deck 0 c delete db --yes
+mv "$tmp/unmounted" "$tmp/store"
+deck 0 c purge db --yes
+new_vm db
+deck 0 c start db --yes
+stop_all alpha
+rm "$tmp/alpha/etc/db.cfg"
+deck 0 c backup restore --all --on beta --dry-run
+cat "$tmp/err" >>"$tmp/out"
+says out 'Skip db.*: it was deleted'
+lacks out 'Restore db'
