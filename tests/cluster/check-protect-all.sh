@@ -6,6 +6,7 @@
 . "$(dirname "$0")/rig.sh"
 
 is_protected() { deck protection db | grep -E '^db +yes'; }
+lacks_store() { deck protection db | grep 'store on beta is missing'; }
 is_in_both_stores() { [ "$(deck backup list db | grep -oE 'on-(alpha|beta)' | sort -u | wc -l)" = 2 ]; }
 
 # From now on, borg on alpha never sees the end of its input, and waits with its lock.
@@ -28,6 +29,15 @@ say 'a new VM'
 vm db alpha thin
 must cp $R/alpha/vg0/db $R/db.first
 pause=20 must wait_for 400 is_protected
+must wait_slowly 200 is_in_both_stores
+
+say 'beta loses its store'
+must on beta umount -l /srv/xendeck-backups
+must rm -r $R/xen/beta/backups $R/beta/vg0/xendeck-backups
+must wait_slowly 100 lacks_store
+must deck protect --all --yes
+pause=20 must wait_for 400 is_protected
+test -e $R/xen/beta/backups/store/c/db/config || fail 'the empty store counts as a backup'
 must wait_slowly 200 is_in_both_stores
 first=$(deck backup list db --store on-beta | grep -oE '[0-9]{8}T[0-9]{6}Z')
 must deck protect --all --yes # again, which must keep the backups
