@@ -10,6 +10,7 @@
 #include "core/jobs/job_tell.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/backupstate.h"
+#include "core/model/noticekind.h"
 
 /* The NOTICE_BACKUP of the step's VM and store, dated at the job's start. */
 static struct notice
@@ -74,11 +75,15 @@ withdraw_backups(const char *args, const struct model *m,
 	char store[TASK_VALUE], name[NOTICE_KEY];
 
 	STEP_NAME(store, args, backup.store);
-	FOR_EACH_VM (vm, m)
-		notice_keep(m,
-		    (struct notice){ NOTICE_BACKUP, vm->cluster,
-			backupstate_name(name, store, vm->name), NULL, 0 },
-		    to);
+	FOR_EACH_VM (vm, m) {
+		backupstate_name(name, store, vm->name);
+		for (enum notice_kind k = 0; k < NOTICE_KINDS; k++)
+			if (noticekinds[k].subject == ABOUT_BACKUPS)
+				notice_keep(m,
+				    (struct notice){
+					k, vm->cluster, name, NULL, 0 },
+				    to);
+	}
 }
 
 void
