@@ -43,7 +43,7 @@ run() { # ARGUMENTS
 }
 
 round=--help
-xendeck --help | sed -nE 's/^  ([a-z][a-z-]*( [a-z-]+)?) .*/\1/p' > "$tmp/commands"
+xendeck help --all | sed -nE 's/^  ([a-z][a-z-]*( [a-z-]+)?) .*/\1/p' > "$tmp/commands"
 while read -r command; do
 	# shellcheck disable=SC2086
 	xendeck $command --help | sed -n '/^Examples:/,/^$/s/^  xendeck //p'

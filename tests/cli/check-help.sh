@@ -4,7 +4,7 @@
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 
-expect 0 --help
+expect 0 help --all
 lacks out '.{81}'
 while read -ra words; do
 	expect 0 "${words[@]}" --help
@@ -16,8 +16,8 @@ expect 0 backup --help
 says out '^  backup create '
 
 name=zsh
-zsh -fc 'compadd() { print -l ${(P)2} }; words=("$@") CURRENT=$#
+zsh -fc 'compadd() { print -l ${(P)@[-1]} }; words=("$@") CURRENT=$#
     . share/completion/xendeck.zsh' zsh \
     "$build/xendeck" -c share/examples/cluster.conf info '' > "$tmp/out"
-in_order '^db1$' '^cs1$'
+in_order '^cs1$' '^db1$'
 exit $bad

@@ -18,7 +18,7 @@ done
 # in_page NAME PAGE: the page has a line whose tag begins with the name
 in_page() { grep -qE -- "^ +(-., )?$1( |,|\$)" "$tmp/$2"; }
 
-"$build/xendeck" --help >"$tmp/help" || fail "no --help"
+"$build/xendeck" help --all >"$tmp/help" || fail "no --help"
 grep -oE '^  (-., )?--[a-z-]+' "$tmp/help" | grep -oE -- '--[a-z-]+' >"$tmp/options"
 [ "$(wc -l <"$tmp/options")" -ge 5 ] || fail "--help lists no options"
 while read -r option; do

@@ -5,7 +5,7 @@
 
 expect 0 --version
 says out '^xendeck [0-9]+\.[0-9]+'
-expect 0 --help
+expect 0 help --all
 says out 'check-config'
 expect 2 --bogus
 expect 2 lst

@@ -30,7 +30,7 @@ name='screens and documentation'
 plain README share/doc/*.md share/doc/internals/{fencing,guests}.md \
     share/{man,examples,completion} tests/screen/{golden,wall}
 
-expect 0 --help
+expect 0 help --all
 plain "$tmp/out"
 
 bind_key() { # ACTION KEY

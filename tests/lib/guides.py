@@ -26,11 +26,12 @@ class Program:
         self.binary = self.path.read_bytes()
         page, conf = (re.sub(r"\\&|\\(?=-)", "", (build / "man" / name).read_text())
                       for name in ("xendeck.1", "xendeck.conf.5"))
-        commands, options = self.help().split("\nOptions:")
+        commands, options = self.help("help", "--all").split("\nOptions:")
         self.commands = {line[2:21].strip() for line in commands.splitlines()
                          if re.match("  [a-z]", line)}
         self.commands.update(re.findall(r"(?m)^Alias: (\S+)", page))
         self.first_words = {name.split()[0] for name in self.commands}
+        self.first_words.update(re.findall(r"(?m)^  ([a-z]+) ", self.help()))
         self.global_options = set(re.findall(OPTION, options))
         self.take_value = set(re.findall(
             OPTION, " ".join(re.findall(r"(?m)^  ((?:-., )?--\S+) [A-Z]+ ", options))))
@@ -76,7 +77,7 @@ def check_command(program, text):
         if words[0] not in program.global_options:
             yield f"unknown option: {words[0]}"
         del words[:2 if words[0] in program.take_value else 1]
-    if not words or words[0].isupper():
+    if not words or words[0].isupper() or words == ["help", "--all"]:
         return
     pair = " ".join(words[:2])
     name = pair if pair in program.commands else words[0]
@@ -91,7 +92,7 @@ def check_command(program, text):
         yield f"unknown command: {name} {arguments[0]}"
     for option in re.findall(OPTION, " ".join(arguments)):
         # An option can select another command, as in backup restore --all.
-        if option not in program.global_options | listed_options(usage):
+        if option not in program.global_options | listed_options(usage) or f"{name} {option} --help" in usage:
             usage = program.help(*name.split(), option)
             if option not in listed_options(usage):
                 yield f"unknown option of {name}: {option}"

@@ -38,7 +38,7 @@ def tmux(*words):
 
 def cases():
     yield from map(shlex.split, MORE)
-    for command in re.findall(r"^  ([a-z][a-z-]*(?: [a-z-]+)?) ", shell("--help").stdout, re.M):
+    for command in re.findall(r"^  ([a-z][a-z-]*(?: [a-z-]+)?) ", shell("help", "--all").stdout, re.M):
         text = shell(*command.split(), "--help").stdout
         if "[--dry-run]" not in text or command in NOT_PLANNED:
             continue

@@ -9,68 +9,21 @@
 
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
+#include "tui/cli/family.h"
 #include "tui/cli/forward.h"
 #include "tui/session/adhoc.h"
 #include "tui/session/wiring.h"
 #include "tui/cli/options.h"
+#include "tui/cli/overview.h"
 #include "tui/term/output.h"
 #include "tui/cli/verb.h"
 #include "tui/term/loop.h"
-
-static void
-print_verb(FILE *out, const struct verb *v)
-{
-	fprintf(out, "  %-18s %s\n", v->name, v->help);
-}
-
-/* Returns whether it has any. */
-static bool
-print_subcommands(FILE *out, const char *parent)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; verbs[i] != NULL; i++) {
-		if (verb_subcommand(verbs[i], parent) == NULL)
-			continue;
-		if (n++ == 0)
-			fprintf(out, "usage: xendeck %s SUBCOMMAND\n\n", parent);
-		print_verb(out, verbs[i]);
-	}
-	return n > 0;
-}
 
 static const struct verb *
 find_verb(int argc, char **argv, size_t *used)
 {
 	return verb_match_words(verbs, (const char *const *)argv, (size_t)argc,
 	    used);
-}
-
-static void
-print_help(void)
-{
-	printf("usage: xendeck [OPTIONS] [COMMAND ...]\n\n"
-	    "A console for clusters of plain Xen hosts. Without a command, it opens the\n"
-	    "full screen. For options and examples, run: xendeck COMMAND --help\n"
-	    "To begin, try: xendeck --demo, or xendeck -H root@HOST\n");
-	printf("\nMost used:\n");
-	for (size_t k = 0; verb_everyday[k] != NULL; k++)
-		for (size_t i = 0; verbs[i] != NULL; i++)
-			if (verb_is_public(verbs[i]) &&
-			    strcmp(verbs[i]->name, verb_everyday[k]) == 0)
-				print_verb(stdout, verbs[i]);
-	for (unsigned group = 0; group < GROUP_COUNT; group++) {
-		printf("\n%s:\n", verb_group_titles[group]);
-		for (size_t i = 0; verbs[i] != NULL; i++)
-			if (verb_is_public(verbs[i]) && verbs[i]->group == group &&
-			    !verb_is_everyday(verbs[i]))
-				print_verb(stdout, verbs[i]);
-	}
-	printf("\nOptions:\n");
-	options_print(stdout);
-	printf("\nExit codes: 0 ok, 1 failed, 2 usage, 3 configuration, "
-	    "4 refused by a safety\nrule, 5 host unreachable, 6 problems found, "
-	    "7 result unknown.\n");
 }
 
 static int
@@ -83,11 +36,25 @@ unknown_verb(int argc, char **argv)
 	bool two = argc > 1 && s.best != NULL && strchr(s.best, ' ') != NULL;
 	char text[128];
 
-	if (!two && print_subcommands(stderr, argv[0]))
+	if (!two && overview_print_family(stderr, argv[0]))
 		return ERR_USAGE;
+	if (s.best == NULL) {
+		suggest_start(&s, argv[0]);
+		for (const struct family *f = families; f->name != NULL; f++)
+			suggest_offer(&s, f->name);
+	}
 	fprintf(stderr, "xendeck: unknown command '%.100s%s%.100s'%s (xendeck "
 	    "--help)\n", argv[0], two ? " " : "", two ? next : "",
 	    suggest_text(&s, text, sizeof text));
+	return ERR_USAGE;
+}
+
+/* The name of a family, typed alone, is a question that needs no host. */
+static int
+missing_operands(const struct verb *v)
+{
+	verb_usage(v, "missing %s", v->args);
+	overview_print_family(stderr, v->name);
 	return ERR_USAGE;
 }
 
@@ -119,13 +86,17 @@ help_about(int argc, char **argv)
 	size_t used;
 	const struct verb *v = find_verb(argc, argv, &used);
 
+	if (argc > 0 && strcmp(argv[0], "--all") == 0) {
+		overview_print_all();
+		return finish(0);
+	}
 	if (argc > 0 && v == NULL)
-		return print_subcommands(stdout, argv[0]) ? finish(0) :
+		return overview_print_family(stdout, argv[0]) ? finish(0) :
 		    unknown_verb(argc, argv);
 	if (v != NULL && v->help != NULL)
 		verb_print_help(v);
 	else
-		print_help();
+		overview_print();
 	return finish(0);
 }
 
@@ -172,6 +143,7 @@ dispatch(const struct verb *v, struct verb_ctx ctx, int argc, char **argv)
 static int
 run(const struct words *line, int argc, char **argv)
 {
+	static const struct verb unknown;
 	static char console[] = "console";
 	static struct output streams[2];
 	char *no_verb[] = { console, NULL };
@@ -188,10 +160,12 @@ run(const struct words *line, int argc, char **argv)
 	output_start(streams, v != NULL && v->exact);
 	if (first >= 0)
 		n = argc - first;
-	if (v != NULL && !v->raw)
-		n = options_take(&ctx, v, n, argv + first);
+	if (n > 0 && (v == NULL || !v->raw))
+		n = options_take(&ctx, v != NULL ? v : &unknown, n, argv + first);
 	if (first < 0 || n < 0)
 		return verb_alarms_cannot_start(ERR_USAGE, argc, argv);
+	if (n > 0 && strcmp(argv[first], "help") == 0)
+		return help_about(n - 1, argv + first + 1);
 	if (ctx.show != SHOW_NOTHING) {
 		if (ctx.show == SHOW_HELP)
 			return help_about(n, argv + first);
@@ -206,13 +180,11 @@ run(const struct words *line, int argc, char **argv)
 	if (strcmp(argv[first], verb_ha_files.name) == 0)
 		return forward_command(&verb_ha_files, ctx, line, n, argv + first,
 		    dispatch);
-	if (strcmp(argv[first], "help") == 0)
-		return help_about(n - 1, argv + first + 1);
-	if (v == NULL && n == 2 && strcmp(argv[first + 1], "--help") == 0)
-		return help_about(1, argv + first);
 	if (v == NULL)
 		return verb_alarms_cannot_start(unknown_verb(n, argv + first),
 		    argc, argv);
+	if (n == 1 && family_find(v->name) != NULL && verb_operands(v).least > 0)
+		return missing_operands(v);
 	return finish(forward_command(v, ctx, line, n + 1 - (int)used,
 	    argv + first + used - 1, dispatch));
 }

@@ -11,8 +11,10 @@
 
 #include "core/config/conf_schema.h"
 #include "core/query/query.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "tui/views/keymap.h"
+#include "tui/cli/family.h"
 #include "tui/cli/options.h"
 #include "tui/table/table.h"
 #include "tui/cli/verb.h"
@@ -173,6 +175,32 @@ put_commands(struct buf *out)
 /* --- Verbs ------------------------------------------------------------------------ */
 
 static void
+put_families(struct buf *out)
+{
+	buf_puts(out, ".Bl -tag -width maintenance -compact\n");
+	for (const struct family *f = families; f->name != NULL; f++) {
+		put_item(out, f->name);
+		put_line(out, f->help);
+	}
+	put_end(out);
+}
+
+static void
+put_variants(struct buf *out, const struct verb *v)
+{
+	char text[200];
+
+	for (const struct verb *const *other = verbs; *other != NULL; other++) {
+		if (!str_same((*other)->replaces, v->name))
+			continue;
+		snprintf(text, sizeof text, "%s %s: %s; see %s", v->name,
+		    (*other)->with_option, (*other)->help, (*other)->name);
+		buf_puts(out, ".Pp\n");
+		put_line(out, text);
+	}
+}
+
+static void
 put_verbs(struct buf *out)
 {
 	put_list(out);
@@ -197,6 +225,11 @@ put_verbs(struct buf *out)
 			buf_puts(out, ".Pp\n");
 			snprintf(tag, sizeof tag, "%s: %s", o->name, o->help);
 			put_line(out, tag);
+		}
+		put_variants(out, verbs[i]);
+		if (verbs[i]->former != NULL) {
+			buf_puts(out, ".Pp\nAlso accepted: ");
+			put_line(out, verbs[i]->former);
 		}
 		for (; alias != NULL && *alias != NULL; alias++) {
 			buf_puts(out, ".Pp\nAlias: ");
@@ -389,6 +422,7 @@ static const struct {
 	{ "FIELDS", put_fields },
 	{ "COMMANDS", put_commands },
 	{ "OPTIONS", put_options },
+	{ "FAMILIES", put_families },
 	{ "VERBS", put_verbs },
 	{ "SETTINGS", put_settings },
 };

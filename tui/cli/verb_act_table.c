@@ -55,7 +55,8 @@ const struct verb verb_acts[ACTION_COUNT] = {
 	ROW(ACTION_RESTORE, "restore", GROUP_VM, "VM [PATH]",
 	    .options = OPTIONS(PAUSED, DOWN), .rare = true,
 	    .help = "resume a VM from the file that save wrote",
-	    .details = "Without PATH, it uses the VM's latest save file.",
+	    .details = "Without PATH, it uses the VM's latest save file. For a "
+		       "backup, use `xendeck backup restore`.",
 	    .examples = "restore web1"),
 	ROW(ACTION_RENAME, "rename", GROUP_VM, "VM NEW-NAME", .rare = true,
 	    .help = "rename a VM",
@@ -133,7 +134,10 @@ const struct verb verb_acts[ACTION_COUNT] = {
 			"migrate 'web*' --to falke --dry-run\n"
 			"migrate sandbox2 --to spatz --with-disks"),
 	ROW(ACTION_MOVE, "move", GROUP_CLUSTER, "VM...",
-	    .options = OPTIONS(TO, DOWN, OPTION_WITH_DISKS, BANDWIDTH, RELAY),
+	    .options = OPTIONS(TO, DOWN, OPTION_WITH_DISKS, BANDWIDTH, RELAY,
+		{ "--cold", NULL, NULL,
+		    "ignored: migrate --cold is this command" }),
+	    .replaces = "migrate", .with_option = "--cold",
 	    .help = "shut down VMs and start them on another host",
 	    .examples = "move web1 --to falke"),
 	ROW(ACTION_REPAIR, "repair", GROUP_CLUSTER, "VM...",

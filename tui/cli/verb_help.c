@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
+#include "tui/cli/overview.h"
 #include "tui/cli/verb.h"
 
 enum { WIDTH = 80, OPTION_COLUMN = 25 };
@@ -40,6 +42,24 @@ print_options(const struct verb *v)
 	}
 }
 
+/* The options that turn it into another command. */
+static void
+print_variants(const struct verb *v)
+{
+	char text[3 * WIDTH];
+
+	for (const struct verb *const *other = verbs; *other != NULL; other++) {
+		const char *option = (*other)->with_option;
+
+		if (!str_same((*other)->replaces, v->name) || verb_has_option(v, option))
+			continue;
+		snprintf(text, sizeof text, "%s; see `xendeck %s %s --help`",
+		    (*other)->help, v->name, option);
+		verb_print_wrapped(text, printf("  %-*s", OPTION_COLUMN - 3, option),
+		    OPTION_COLUMN);
+	}
+}
+
 static void
 print_examples(const char *s)
 {
@@ -65,7 +85,9 @@ verb_print_help(const struct verb *v)
 	for (const char *const *a = v->aliases; a != NULL && *a != NULL; a++)
 		printf("Alias: %s\n", *a);
 	print_options(v);
+	print_variants(v);
 	if (v->examples != NULL)
 		print_examples(v->examples);
-	puts("\nSee xendeck --help for global options, and xendeck(1) for more.");
+	overview_print_family(stdout, v->name);
+	puts("\nSee xendeck help --all for global options, and xendeck(1) for more.");
 }

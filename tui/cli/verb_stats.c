@@ -329,7 +329,7 @@ const struct verb verb_busiest = {
 		"the load that counts (cpu)" },
 	    { "--peak", NULL, NULL, "rank by the peak, not the average" },
 	    OPTION_JSON, OPTION_FORMAT),
-	.help = "rank the VMs by their past load; also top --since",
+	.help = "rank the VMs by their past load",
 	.details =
 	    "A NAME can be a pattern. An average covers the time in which "
 	    "the VM ran. Rates are bytes per second.",

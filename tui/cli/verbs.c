@@ -14,6 +14,7 @@
 #include "tui/console/console.h"
 #include "tui/session/session.h"
 #include "tui/term/style.h"
+#include "tui/cli/family.h"
 #include "tui/cli/verb.h"
 #include "tui/session/wiring.h"
 #include "tui/commands/verb_cluster.h"
@@ -126,13 +127,14 @@ const struct verb *const verbs[] = {
 int
 verb_usage(const struct verb *v, const char *fmt, ...)
 {
+	char name[FAMILY_NAME];
 	va_list ap;
 
-	fprintf(stderr, "xendeck: %s: ", v->name);
+	fprintf(stderr, "xendeck: %s: ", family_spelling(name, v));
 	va_start(ap, fmt);
 	vfprintf(stderr, fmt, ap);
 	va_end(ap);
-	fprintf(stderr, " (xendeck %s --help)\n", v->name);
+	fprintf(stderr, " (xendeck %s --help)\n", name);
 	return ERR_USAGE;
 }
 

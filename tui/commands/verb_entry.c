@@ -53,6 +53,9 @@ leads(const char *name, const char *line)
 	return line[n] == '\0' || line[n] == ' ' ? n : 0;
 }
 
+/* In a row, whatever the order of the options: migrate --pool P --cold. */
+enum { REPLACEMENTS = 2 };
+
 /* The command that replaces v if the word is among its arguments; else v. */
 static const struct verb *
 replacement(const struct verb *const *table, const struct verb *v,
@@ -120,8 +123,9 @@ match(const struct verb *const *table, const char *line, size_t *length,
 	}
 	if (length != NULL)
 		*length = longest;
-	while ((line = strstr(line, " --")) != NULL)
-		best = replacement(all, best, ++line);
+	for (int pass = 0; pass < REPLACEMENTS; pass++)
+		for (const char *s = line; (s = strstr(s, " --")) != NULL;)
+			best = replacement(all, best, ++s);
 	return best;
 }
 
@@ -147,8 +151,9 @@ verb_match_words(const struct verb *const *table, const char *const *words,
 	v = match(table, line, &length, true);
 	if (length > strlen(words[0]))
 		*used = 2;
-	for (size_t i = 1; i < n; i++)
-		v = replacement(table, v, words[i]);
+	for (int pass = 0; pass < REPLACEMENTS; pass++)
+		for (size_t i = 1; i < n; i++)
+			v = replacement(table, v, words[i]);
 	return v;
 }
 
@@ -225,6 +230,7 @@ verb_nearest_option(const struct verb *v, const char *word)
 		{ "--host", "--to" },
 		{ "--host", "--on" },
 		{ "--csv", "--format" },
+		{ "-n", "--dry-run" },
 		{ "-y", "--yes" },
 	};
 	const struct verb_option *o;
@@ -236,12 +242,13 @@ verb_nearest_option(const struct verb *v, const char *word)
 			return others[i].here;
 	/* Without the dashes, which would make short words look alike. */
 	word += strspn(word, "-");
+	if (strlen(word) < 2)
+		return NULL;
 	suggest_start(&s, word);
 	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++) {
 		if (strncmp(o->name, "--", 2) != 0)
 			continue;
-		if (strlen(word) > 1 &&
-		    strncmp(o->name + 2, word, strlen(word)) == 0)
+		if (strncmp(o->name + 2, word, strlen(word)) == 0)
 			return o->name;
 		suggest_offer(&s, o->name + 2);
 	}

@@ -50,6 +50,7 @@ static const struct verb_option options[] = {
 	{ "--pool", NULL, "NAME",
 	    "the pool there; else the one with most space" },
 	{ "--with-disks", NULL, NULL, "ignored: it always copies the disks" },
+	{ "--cold", NULL, NULL, "ignored: it always stops the VM" },
 	{ .name = NULL },
 };
 
@@ -59,9 +60,10 @@ const struct verb verb_relocate = {
 	.replaces = "move",
 	.with_option = "--pool",
 	.args = "VM",
-	.examples = "relocate test-web --to zeisig --pool local",
+	.examples = "move test-web --to zeisig --pool local\n"
+		    "relocate test-web --to zeisig --pool local",
 	.options = options,
-	.help = "move a VM with its disks; same as move --pool",
+	.help = "move a VM and its disks to another pool or cluster",
 	.plan = plan,
 	.changes_vm = true,
 	.wants = WANT_POOLS,
