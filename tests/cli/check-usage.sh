@@ -24,7 +24,20 @@ wrong "--timeout needs a time .*, not 'soon'" reboot web1 --timeout soon
 wrong 'missing HOST after --to' migrate web1 --to
 wrong 'missing VM ' run ssh
 wrong "unexpected argument 'b'" dmesg a b
+wrong 'did you mean "--dry-run"' stop web1 -n
+wrong 'did you mean "set"' resize web1
+wrong 'did you mean "list hosts"' host list
+wrong 'did you mean "list hosts"' hosts
+wrong 'did you mean "storage"' storge
+wrong 'xendeck --version' version
+wrong 'xendeck backup restore web1' restore web1
+wrong 'xendeck unprotect' protect mail --backup none
 wrong 'is longer than' info "$(printf %09000d 0)"
+
+expect 1 --demo migrate web1 flake
+says err 'no host or VM .* did you mean "falke"'
+expect 4 --demo backup restore web1
+says err '^xendeck: web1 is running .*--stop'
 
 expect 0 --demo create -t debian12 web9 --type PVH --dry-run
 expect 0 --demo migrate web1 --to=falke -l --dry-run

@@ -80,7 +80,8 @@ verb_act_saved(struct order_target *t, const struct verb_act_args *a,
 			t->host = save->host;
 	} else if (rc == 0 && a->text[0] == '\0') {
 		fprintf(stderr, "xendeck: the journal has no save file for %s: "
-		    "name the file\n", vm->name);
+		    "name the file. For a backup, run: xendeck backup restore %s\n",
+		    vm->name, vm->name);
 		rc = ERR_USAGE;
 	}
 	t->path = x_strdup(save != NULL ? save->path : a->text);

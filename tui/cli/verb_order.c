@@ -7,6 +7,7 @@
 
 #include "core/actions/migrate.h"
 #include "core/base/mem.h"
+#include "tui/cli/family.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
 #include "tui/session/order_consent.h"
@@ -110,6 +111,25 @@ advise_on_hosts(const struct planning *p, const struct model *m)
 	}
 }
 
+/* A leading option tells a form which field is meant. If it was not typed, it
+ * is the way out, and belongs at the end. */
+static void
+print_refusal_of_call(const struct order *o)
+{
+	const char *text = o->refusals, *colon = strstr(text, ": ");
+	char option[32] = "";
+
+	if (colon != NULL && o->refused == ERR_REFUSED)
+		snprintf(option, sizeof option, "%.*s", (int)(colon - text),
+		    text);
+	if (verb_has_option(o->call->verb, option) &&
+	    !verb_call_flag(o->call, option))
+		fprintf(stderr, "xendeck: %s (%s)\n", text + strlen(option) + 2,
+		    option);
+	else
+		fprintf(stderr, "xendeck: %s\n", text);
+}
+
 static int
 print_refusals(const struct order *o, const struct verb *v,
     const struct session *s)
@@ -120,7 +140,7 @@ print_refusals(const struct order *o, const struct verb *v,
 	if (o->call != NULL && o->refused == ERR_USAGE)
 		return verb_usage(v, "%s", o->refusals);
 	if (o->call != NULL)
-		fprintf(stderr, "xendeck: %s\n", o->refusals);
+		print_refusal_of_call(o);
 	else if (stuck != NULL && verb_has_option(v, "--without"))
 		fprintf(stderr,
 		    "xendeck: %s; --without %s applies the rest of the plan\n",
@@ -177,12 +197,14 @@ verb_order_warn(const struct order *o, const struct session *s)
 int
 verb_order_check_terminal(const struct verb *v)
 {
+	char name[FAMILY_NAME];
+
 	if (isatty(STDIN_FILENO))
 		return 0;
 	fprintf(stderr,
 	    "xendeck: %s: no terminal to confirm on: add --yes, or "
 	    "--dry-run to see what it would do\n",
-	    v->name);
+	    family_spelling(name, v));
 	return ERR_REFUSED;
 }
 

@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "core/actions/mass.h"
+#include "core/base/suggest.h"
 #include "tui/table/rows.h"
 #include "tui/commands/verb_act_parse.h"
 
@@ -73,6 +74,26 @@ take_host(struct verb_act_args *a, const struct model *m, struct buf *notes)
 		    "VM; for the host, use --to %s\n", last, last);
 }
 
+/* The last of several names may be a mistyped destination. */
+static int
+suggest_host(const struct verb_act_args *a, size_t at, const struct model *m,
+    struct err *err)
+{
+	struct suggest s;
+	char hint[128];
+
+	if (action_infos[a->kind].arg != ARG_HOST || a->to != NULL || at == 0 ||
+	    at + 1 < a->nnames || err->kind != ERR_FAILED)
+		return -1;
+	suggest_start(&s, a->names[at]);
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		suggest_offer(&s, model_host(m, i)->name);
+	FOR_EACH_VM (vm, m)
+		suggest_offer(&s, vm->name);
+	return err_set(err, ERR_FAILED, "no host or VM is called '%.100s'%s",
+	    s.word, suggest_text(&s, hint, sizeof hint));
+}
+
 static int
 find_vms(struct targets *t, const struct verb_act_args *a, uint32_t on,
     uint32_t to, const struct model *m, struct buf *left, struct err *err)
@@ -82,7 +103,7 @@ find_vms(struct targets *t, const struct verb_act_args *a, uint32_t on,
 		bool many;
 
 		if (targets_add_on(t, m, a->names[i], on, &many, err) != 0)
-			return -1;
+			return many ? -1 : suggest_host(a, i, m, err);
 		if (many)
 			narrow(t, n, a->kind, to, m, left);
 	}

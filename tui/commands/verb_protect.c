@@ -466,7 +466,8 @@ plan_targets(struct protect *p, const struct targets *t)
 	}
 	if (rc == 0 && p->out->preview[0] == '\0' && p->out->warning[0] == '\0')
 		rc = err_set(p->err, ERR_USAGE,
-		    "expected --backup, --replica or --priority");
+		    "nothing to change; try --backup daily or --replica auto, "
+		    "or end them with xendeck unprotect");
 	if (rc == 0)
 		rc = add_steps(p, v, t->n);
 	x_free(v);
