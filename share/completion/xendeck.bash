@@ -1,18 +1,28 @@
 # bash completion for xendeck. It asks the program itself, which knows its
-# verbs, and the hosts of the configuration that the command line names.
+# commands, the configuration and the names that it last saw on the hosts.
 _xendeck() {
-	local i words=() options=()
+	local i word words=() options=()
 
-	for ((i = 1; i <= COMP_CWORD; i++)); do
-		words+=("${COMP_WORDS[i]}")
-		case ${COMP_WORDS[i - 1]} in
-		-c | --config)
-			((i < COMP_CWORD)) && options+=(-c "${COMP_WORDS[i]}")
-			;;
-		esac
-		[ "${COMP_WORDS[i]}" = --demo ] && options+=(--demo)
+	# bash makes three words of --to=falke, and replaces only the last.
+	for word in "${COMP_WORDS[@]:1:COMP_CWORD}"; do
+		if [[ ${#words[@]} -gt 0 && ($word == = || ${words[-1]} == *=) ]]; then
+			words[-1]+=$word
+		else
+			words+=("$word")
+		fi
 	done
-	mapfile -t COMPREPLY < <("${COMP_WORDS[0]}" "${options[@]}" complete \
-	    "${words[@]}" 2>/dev/null)
+	for ((i = 0; i < ${#words[@]} - 1; i++)); do
+		case ${words[i]} in
+		-c | --config) options+=(-c "${words[i + 1]/#\~\//$HOME/}") ;;
+		--config=* | --demo*) options+=("${words[i]}") ;;
+		esac
+	done
+	COMPREPLY=()
+	while IFS= read -r word; do
+		word=${word#--*=}
+		[[ $word != *[^[:alnum:],._/-]* ]] || printf -v word %q "$word"
+		[[ $word != *. ]] || compopt -o nospace 2>/dev/null
+		COMPREPLY+=("$word")
+	done < <("${COMP_WORDS[0]}" "${options[@]}" complete "${words[@]}" 2>/dev/null)
 }
 complete -o default -F _xendeck xendeck

@@ -19,12 +19,12 @@ offers() {
 }
 
 conf=share/examples/cluster.conf
-offers 'checks check-config' ch
+offers 'check-config checks' ch
 offers 'volume' vol
-offers 'reboot restore rename repair rehearse relocate replicate replica record replay' re
+offers 'reboot record rehearse relocate rename repair replay replica replicate restore' re
 offers '--json' --demo list --js
 offers 'cs1 cs2 cs3' -c $conf info cs
-offers 'db1 erp cs1 cs2 cs3' --config $conf info ''
+offers 'cs1 cs2 cs3 db1 erp' --config $conf info ''
 offers 'cs3' -c $conf trust cs3
 offers 'db1' -c $conf vnc db
 offers '--no-viewer' vnc --no
@@ -32,4 +32,27 @@ offers '' -c $conf info nobody
 offers '' -c /nonexistent info ''
 offers '' -c share/exa
 offers '' nonsense x
+
+round='each place has its own values'
+offers 'db1 erp' -c $conf stop ''
+offers 'cs1 cs2 cs3' -c $conf migrate db1 --to ''
+offers 'cs1 cs2 cs3' -c $conf migrate db1 --to =
+offers 'cs2' -c $conf migrate db1 --to = cs2
+offers 'cs1,cs2' -c $conf config network dmz --only-on cs1,cs2
+offers 'off on' -c $conf maintenance --reason why cs1 ''
+offers '' -c $conf clone db1 ''
+offers 'cs1 cs2 cs3' -c $conf plan failback ''
+offers 'daily hourly weekly' protect db1 --backup ''
+offers 'hvm pv pvh' create new --type ''
+offers '--pool' move db1 --po
+offers 'storage' help stor
+offers 'berlin lab' --demo config cluster ''
+offers 'debian12' --demo create new -t debian12
+offers 'debian-13-netinst.iso' --demo create new --iso deb
+offers 'cluster.berlin. cluster.lab.' --demo config set cluster.
+offers 'auto nothing suggest' --demo config set cluster.lab.on_host_down ''
+
+round='a name stays one word'
+sed 's/match = "erp"/match = "e;p"/' $conf >"$tmp/odd.conf"
+offers 'e\;p' -c "$tmp/odd.conf" stop e
 exit $bad

@@ -1,156 +1,233 @@
-/* Completion for the shell. What a verb takes is read out of its own usage
- * text: "--word" is an option, a word in small letters stands for itself, HOST, VM
- * and NAME are names out of the configuration. */
+/* Completion for the shell. It finds the part of a command's usage at which the
+ * cursor is: the command, an option, an option's value or an operand. */
 #include "tui/cli/complete.h"
 
-#include <ctype.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "core/config/conf.h"
+#include "core/actions/action.h"
+#include "core/base/str.h"
+#include "core/planner/goal.h"
+#include "core/storage/create.h"
+#include "tui/cli/complete_value.h"
+#include "tui/cli/family.h"
 #include "tui/cli/options.h"
-#include "tui/cli/verb.h"
-
-struct completion {
-	struct buf *out;
-	const struct conf *conf;
-	const char *begun; /* what is to be completed */
-};
 
 static void
-offer(struct completion *c, const char *prefix, const char *s, size_t n)
+offer(struct completion *c, const char *usage)
 {
-	char word[300];
-	int len = snprintf(word, sizeof word, "%s%.*s", prefix, (int)n, s);
-
-	if (len > 0 && (size_t)len < sizeof word &&
-	    strncmp(word, c->begun, strlen(c->begun)) == 0)
-		buf_printf(c->out, "%s\n", word);
+	complete_value(c, usage, strlen(usage));
 }
 
-static void
-offer_text(struct completion *c, const char *s)
-{
-	offer(c, "", s, strlen(s));
-}
+/* --- Commands --- */
 
+/* The rare ones come in once a letter is typed. */
 static void
-offer_hosts(struct completion *c)
+offer_commands(struct completion *c)
 {
-	for (size_t i = 0; i < c->conf->nhosts; i++)
-		offer_text(c, c->conf->hosts[i].name);
-}
+	offer(c, "help");
+	for (const struct family *f = families; f->name != NULL; f++)
+		offer(c, f->name);
+	if (c->begun[0] == '\0')
+		return;
+	for (const struct verb *const *v = verbs; *v != NULL; v++) {
+		const char *const *alias = (*v)->aliases;
 
-/* Those VMs that the configuration calls by name. */
-static void
-offer_vms(struct completion *c)
-{
-	for (size_t i = 0; i < c->conf->nvms; i++)
-		if (strpbrk(c->conf->vms[i].match, "*?[") == NULL)
-			offer_text(c, c->conf->vms[i].match);
-	for (size_t i = 0; i < c->conf->sim.nvms; i++)
-		offer_text(c, c->conf->sim.vms[i].name);
-}
-
-/* One word of a usage text. */
-static void
-offer_token(struct completion *c, const char *s, size_t n)
-{
-	if (n == 4 && memcmp(s, "HOST", n) == 0) {
-		offer_hosts(c);
-	} else if (n == 4 && memcmp(s, "NAME", n) == 0) {
-		offer_hosts(c);
-		offer_vms(c);
-	} else if (n == 2 && memcmp(s, "VM", n) == 0) {
-		offer_vms(c);
-	} else if (n > 1 && (islower((unsigned char)s[0]) ||
-	    (s[0] == '-' && s[1] == '-'))) {
-		offer(c, "", s, n);
+		if (!verb_is_public(*v))
+			continue;
+		complete_value(c, (*v)->name, strcspn((*v)->name, " "));
+		for (; alias != NULL && *alias != NULL; alias++)
+			complete_value(c, *alias, strcspn(*alias, " "));
 	}
 }
 
 static void
-offer_arguments(struct completion *c, const struct verb *v)
+offer_subcommands(struct completion *c, const char *parent)
 {
-	static const char between[] = " []|().";
-	char usage[VERB_USAGE_MAX];
-
-	for (const char *s = verb_synopsis(usage, v); *s != '\0';) {
-		size_t n = strcspn(s, between);
-
-		/* Options only when one is begun: they are many. */
-		if (n > 0 && (s[0] != '-' || c->begun[0] == '-'))
-			offer_token(c, s, n);
-		s += n > 0 ? n : 1;
-	}
+	for (const struct verb *const *v = verbs; *v != NULL; v++)
+		if (verb_is_public(*v) && verb_subcommand(*v, parent) != NULL)
+			offer(c, verb_subcommand(*v, parent));
 }
 
-/* Whether an earlier command begins with the same word. */
-static bool
-repeats_first_word(size_t i)
-{
-	size_t n = strcspn(verbs[i]->name, " ");
+/* --- Options --- */
 
-	for (size_t k = 0; k < i; k++)
-		if (verb_is_public(verbs[k]) &&
-		    strcspn(verbs[k]->name, " ") == n &&
-		    strncmp(verbs[k]->name, verbs[i]->name, n) == 0)
-			return true;
-	return false;
-}
-
+/* v is NULL before the command. */
 static void
-offer_start(struct completion *c)
+offer_options(struct completion *c, const struct verb *v)
 {
-	if (c->begun[0] == '-') {
-		for (const struct option_entry *e = option_entries;
-		     e->name != NULL; e++)
-			offer(c, "--", e->name, strlen(e->name));
+	const struct verb_option *o;
+	char name[64];
+
+	if (v == NULL) {
+		for (const struct option_entry *e = option_entries; e->name != NULL; e++) {
+			snprintf(name, sizeof name, "--%s", e->name);
+			words_append(&c->found, name);
+		}
 		return;
 	}
-	for (size_t i = 0; verbs[i] != NULL; i++)
-		if (verb_is_public(verbs[i]) && !repeats_first_word(i))
-			offer(c, "", verbs[i]->name,
-			    strcspn(verbs[i]->name, " "));
+	words_append(&c->found, "--help");
+	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++)
+		words_append(&c->found, o->name);
+	for (const struct verb *const *other = verbs; *other != NULL; other++)
+		if (str_same((*other)->replaces, v->name))
+			words_append(&c->found, (*other)->with_option);
 }
 
-/* Whether an option of the program takes the word behind it. */
-static bool
-takes_value(const char *word)
+/* What an option takes, where its usage is vague or misleading. */
+static const char *
+value_of(const struct verb_option *o)
 {
-	for (const struct option_entry *e = option_entries; e->name != NULL;
-	     e++)
-		if (e->value != NULL && ((word[1] == e->letter &&
-		    word[1] != '\0' && word[2] == '\0') ||
-		    (word[1] == '-' && strcmp(word + 2, e->name) == 0)))
-			return true;
-	return false;
+	static const struct {
+		const char *option, *usage, *meant;
+	} exact[] = {
+		{ "--cluster", "NAME", "CLUSTER" },
+		{ "--mode", "MODE", "snapshot|stop" },
+		{ "--network", "NAME,...", "NETWORK,..." },
+		{ "--pool", "GROUP[/NAME]", "" },
+		{ "--pool", "NAME", "POOL" },
+		{ "--quit-key", "KEY", "" },
+		{ "--job", "KEY", "" },
+		{ "--run", "COMMAND", "" },
+		{ "--setup", "KIND", CREATE_SETUPS },
+		{ "--template", "NAME", "TEMPLATE" },
+		{ "--type", "TYPE", CREATE_TYPES },
+	};
+
+	for (size_t i = 0; i < sizeof exact / sizeof *exact; i++)
+		if (strcmp(exact[i].option, o->name) == 0 && str_same(exact[i].usage, o->value))
+			return exact[i].meant;
+	return o->value;
 }
 
-void
-complete_words(struct buf *out, const struct conf *conf,
+/* The usage of the value that follows that word; NULL if none does. */
+static const char *
+value_after(const struct verb *v, const char *word)
+{
+	const struct verb_option *o;
+
+	if (word[0] != '-' || word[1] == '\0')
+		return NULL;
+	for (size_t i = 0; v != NULL && (o = verb_option_at(v, i)) != NULL; i++)
+		if (strcmp(o->name, word) == 0 || str_same(o->alias, word))
+			return value_of(o);
+	if (strcmp(word, "--theme") == 0)
+		return "THEME";
+	for (const struct option_entry *e = option_entries; e->name != NULL; e++)
+		if ((word[1] == e->letter && word[2] == '\0') ||
+		    (word[1] == '-' && strcmp(word + 2, e->name) == 0))
+			return e->value;
+	return NULL;
+}
+
+/* In a list, only the part after the last comma is completed. */
+static void
+offer_option_value(struct completion *c, const char *usage)
+{
+	const char *comma = strrchr(c->begun, ',');
+
+	if (comma != NULL && strstr(usage, ",...") != NULL)
+		c->begun = comma + 1;
+	offer(c, usage);
+}
+
+/* The word is "--to=fal". */
+static void
+offer_joined_value(struct completion *c, const struct verb *v)
+{
+	int n = (int)strcspn(c->begun, "=");
+	const char *usage;
+	char option[64];
+
+	snprintf(option, sizeof option, "%.*s", n, c->begun);
+	c->begun += n + 1;
+	if ((usage = value_after(v, option)) != NULL)
+		offer_option_value(c, usage);
+}
+
+/* --- Operands --- */
+
+static void
+offer_operand(struct completion *c, const struct verb *v)
+{
+	const char *usage = v->args;
+	size_t before = c->operands.n;
+	int n;
+
+	if (v == &verb_plan && before > 0) {
+		size_t goal = goal_find(c->operands.v[0]);
+
+		offer(c, goal < REORG_GOALS ? goal_infos[goal].args : "");
+		return;
+	}
+	if (v->action != NULL && v->action->arg == ARG_HOST && before > 0)
+		offer(c, "HOST");
+	for (n = verb_word_length(usage); before > 0 && usage[n] != '\0'; before--) {
+		usage += n + 1;
+		n = verb_word_length(usage);
+	}
+	if (before == 0 || strstr(usage, "...") != NULL)
+		complete_value(c, usage, (size_t)n);
+}
+
+/* The n words are those between the command, if any, and the cursor's. */
+static void
+offer_argument(struct completion *c, const struct verb *v,
     const char *const *words, size_t n)
 {
-	struct completion c = { out, conf, n > 0 ? words[n - 1] : "" };
+	const char *awaited = NULL;
+
+	for (size_t i = 0; i < n; i++) {
+		if (awaited != NULL)
+			awaited = NULL;
+		else if (words[i][0] == '-')
+			awaited = value_after(v, words[i]);
+		else
+			words_append(&c->operands, words[i]);
+	}
+	if (awaited != NULL)
+		offer_option_value(c, awaited);
+	else if (c->begun[0] == '-' && strchr(c->begun, '=') != NULL)
+		offer_joined_value(c, v);
+	else if (c->begun[0] == '-')
+		offer_options(c, v);
+	else if (v != NULL)
+		offer_operand(c, v);
+	else
+		offer_commands(c);
+}
+
+static void
+offer_after(struct completion *c, const char *const *words, size_t n)
+{
 	const struct verb *v;
 	size_t i = 0, used;
 
-	while (n > 0 && i < n - 1 && words[i][0] == '-')
-		i += takes_value(words[i]) ? 2 : 1;
-	if (i >= n && n > 0)
-		return; /* an option's value: a file */
-	if (n == 0 || i == n - 1) {
-		offer_start(&c);
+	while (i < n && (words[i][0] == '-' || strcmp(words[i], "help") == 0))
+		i += value_after(NULL, words[i]) != NULL ? 2 : 1;
+	if (i >= n) {
+		offer_argument(c, NULL, words, n);
 		return;
 	}
-	for (size_t k = 0; i + 2 == n && verbs[k] != NULL; k++) {
-		const char *sub = verb_subcommand(verbs[k], words[i]);
-
-		if (sub != NULL)
-			offer_text(&c, sub);
-	}
-	v = verb_match_words(verbs, words + i, n - 1 - i, &used);
+	if (i + 1 == n)
+		offer_subcommands(c, words[i]);
+	v = verb_match_words(verbs, words + i, n - i, &used);
 	if (v != NULL)
-		offer_arguments(&c, v);
+		offer_argument(c, v, words + i + used, n - i - used);
+}
+
+void
+complete_words(struct buf *out, const struct verb_ctx *ctx,
+    const struct conf *conf, const char *const *words, size_t n)
+{
+	const char *last = n > 0 ? words[n - 1] : "";
+	struct completion c = { ctx, conf, .begun = last };
+
+	offer_after(&c, words, n > 0 ? n - 1 : 0);
+	words_sort(&c.found);
+	for (size_t i = 0; i < c.found.n; i++)
+		if (strncmp(c.found.v[i], c.begun, strlen(c.begun)) == 0)
+			buf_printf(out, "%.*s%s\n", (int)(c.begun - last), last, c.found.v[i]);
+	words_free(&c.found);
+	words_free(&c.operands);
 }

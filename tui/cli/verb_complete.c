@@ -32,7 +32,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 	conf_init(&conf);
 	read_quietly(ctx, &conf);
-	complete_words(&out, &conf, (const char *const *)call->args.v,
+	complete_words(&out, ctx, &conf, (const char *const *)call->args.v,
 	    call->args.n);
 	verb_print(&out);
 	conf_free(&conf);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "tui/session/seen.h"
 #include "tui/session/waiting.h"
 #include "tui/term/text.h"
 #include "tui/term/when.h"
@@ -86,6 +87,7 @@ session_close(struct session *s)
 	oaths_free(&s->oaths);
 	wiring_tape_free(s->tape);
 	if (s->reel == NULL) {
+		seen_save(s->model);
 		model_free(s->model);
 	} else {
 		reading_close(&s->reading);
