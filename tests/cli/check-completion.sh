@@ -45,6 +45,7 @@ offers 'cs1 cs2 cs3' -c $conf plan failback ''
 offers 'daily hourly weekly' protect db1 --backup ''
 offers 'hvm pv pvh' create new --type ''
 offers '--pool' move db1 --po
+offers 'update' host up
 offers 'storage' help stor
 offers 'berlin lab' --demo config cluster ''
 offers 'debian12' --demo create new -t debian12

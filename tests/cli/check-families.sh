@@ -27,6 +27,8 @@ lost=$(commands | grep -vxFf "$tmp/found" | sed -E "/^($rare|$with_option)$/d")
 # A family answers without a configuration.
 expect 2 storage
 says err '^  iso add '
+expect 2 host reboot
+says err '^  update '
 expect 2 snapshot
 says err '^  snapshot rollback '
 expect 0 backup -h
@@ -44,6 +46,7 @@ alike() { # NEW OLD
 export XENDECK_SIM_QUIET=1
 alike 'stop web1' 'shutdown web1'
 alike 'failback adler' 'return adler'
+alike 'host fence adler on' 'fence adler on'
 alike 'ha hold --force' 'guard hold --force'
 alike 'migrate web1 falke --cold' 'move web1 falke'
 alike 'migrate sandbox2 --pool vgs --cold' 'relocate sandbox2 --pool vgs'

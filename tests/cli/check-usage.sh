@@ -34,6 +34,8 @@ wrong 'xendeck backup restore web1' restore web1
 wrong 'xendeck unprotect' protect mail --backup none
 wrong 'is longer than' info "$(printf %09000d 0)"
 
+expect 1 --demo reboot adler
+says err 'xendeck maintenance'
 expect 1 --demo migrate web1 flake
 says err 'no host or VM .* did you mean "falke"'
 expect 4 --demo backup restore web1

@@ -287,6 +287,17 @@ dry_runs_can_be_verbose(void **state)
 }
 
 static void
+new_and_released_spellings(void **state)
+{
+	(void)state;
+	scene_command(&s, "stop web1", "xl shutdown");
+	scene_command(&s, "migrate web1 beta --cold", "web1");
+	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_MOVE);
+	scene_command(&s, "return alpha", "Plan: return alpha");
+	scene_command(&s, "plan failback beta", "Plan: return beta");
+}
+
+static void
 near_misses(void **state)
 {
 	(void)state;
@@ -313,6 +324,7 @@ main(void)
 		SCENE_TEST(help_is_searched, &s),
 		SCENE_TEST(key_bar_offers_the_everyday, &s),
 		SCENE_TEST(dry_runs_can_be_verbose, &s),
+		SCENE_TEST(new_and_released_spellings, &s),
 		SCENE_TEST(near_misses, &s),
 	};
 

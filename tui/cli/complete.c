@@ -45,9 +45,16 @@ offer_commands(struct completion *c)
 static void
 offer_subcommands(struct completion *c, const char *parent)
 {
-	for (const struct verb *const *v = verbs; *v != NULL; v++)
+	for (const struct verb *const *v = verbs; *v != NULL; v++) {
+		const char *const *alias = (*v)->aliases;
+		size_t n = strlen(parent);
+
 		if (verb_is_public(*v) && verb_subcommand(*v, parent) != NULL)
 			offer(c, verb_subcommand(*v, parent));
+		for (; alias != NULL && *alias != NULL; alias++)
+			if (strncmp(*alias, parent, n) == 0 && (*alias)[n] == ' ')
+				offer(c, *alias + n);
+	}
 }
 
 /* --- Options --- */

@@ -121,7 +121,7 @@ const struct verb verb_acts[ACTION_COUNT] = {
 	    .examples = "dump-core web1 /var/tmp/web1.core"),
 	ROW(ACTION_MIGRATE, "migrate", GROUP_CLUSTER, "VM...",
 	    .options = OPTIONS(TO,
-		{ "--live", "-l", NULL, "ignored: every migration is live" },
+		{ "--live", "-l", NULL, "ignored: that is the default" },
 		PAUSED, RELAY, OPTION_WITH_DISKS,
 		{ "--pool", NULL, "NAME", "the pool for those disks there" },
 		BANDWIDTH,

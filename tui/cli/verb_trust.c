@@ -139,6 +139,7 @@ out:
 
 const struct verb verb_trust = {
 	.name = "trust",
+	.aliases = (const char *const[]){ "host trust", NULL },
 	.args = "HOST",
 	.options = OPTIONS(OPTION_YES, OPTION_JSON),
 	.help = "verify and store a host's SSH key",

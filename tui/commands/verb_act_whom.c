@@ -74,7 +74,7 @@ take_host(struct verb_act_args *a, const struct model *m, struct buf *notes)
 		    "VM; for the host, use --to %s\n", last, last);
 }
 
-/* The last of several names may be a mistyped destination. */
+/* A name that is no VM's may be meant as a host. Returns -1. */
 static int
 suggest_host(const struct verb_act_args *a, size_t at, const struct model *m,
     struct err *err)
@@ -82,6 +82,10 @@ suggest_host(const struct verb_act_args *a, size_t at, const struct model *m,
 	struct suggest s;
 	char hint[128];
 
+	if (a->kind == ACTION_REBOOT && err->kind == ERR_FAILED &&
+	    host_of(m, a->names[at]) != MODEL_NONE)
+		return err_set(err, ERR_FAILED, "%s is a host; xendeck maintenance "
+		    "empties it for a reboot. Expected a VM", a->names[at]);
 	if (action_infos[a->kind].arg != ARG_HOST || a->to != NULL || at == 0 ||
 	    at + 1 < a->nnames || err->kind != ERR_FAILED)
 		return -1;

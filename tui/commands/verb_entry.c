@@ -310,10 +310,19 @@ verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
 	return out;
 }
 
+static bool
+is_parent(const struct verb *const *table, const char *word)
+{
+	while (*table != NULL && verb_subcommand(*table, word) == NULL)
+		table++;
+	return *table != NULL;
+}
+
 const char *
 verb_nearest(const struct verb *const *table,
     bool (*test)(const struct verb *v), const char *word, const char *next)
 {
+	bool may_lack_parent = !is_parent(table, word);
 	const char *meant;
 	struct suggest one, two;
 	char both[128];
@@ -328,7 +337,8 @@ verb_nearest(const struct verb *const *table,
 
 		if (!test(*table))
 			continue;
-		if (sub != NULL && strcmp(sub + 1, word) == 0)
+		if (may_lack_parent && sub != NULL &&
+		    strcmp(sub + 1, word) == 0)
 			meant = name; /* its parent was left out */
 		suggest_offer(sub != NULL ? &two : &one, name);
 	}

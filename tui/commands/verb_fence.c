@@ -154,6 +154,7 @@ plan_hold(struct verb_result *out, const struct verb_call *call,
 
 const struct verb verb_fence = {
 	.name = "fence",
+	.aliases = (const char *const[]){ "host fence", NULL },
 	.group = GROUP_HA,
 	.args = "HOST [status|off|on]",
 	.help = "check or switch a host's power",

@@ -24,7 +24,6 @@ static const struct synonym {
 	{ "rm", "delete" },
 	{ "show", "info" },
 	{ "snapshots", "snapshot list" },
-	{ "storage list", "volume list" },
 	{ "upgrade", "update" },
 	{ "version", "xendeck --version" },
 	{ "vm list", "list vms" },

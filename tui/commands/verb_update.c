@@ -143,6 +143,7 @@ static const struct verb_field fields[] = {
 
 const struct verb verb_update = {
 	.name = "update",
+	.aliases = (const char *const[]){ "host update", NULL },
 	.group = GROUP_CLUSTER,
 	.args = "[HOST...]",
 	.options = OPTIONS(OPTION_CLUSTER,

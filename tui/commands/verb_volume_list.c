@@ -263,6 +263,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 
 const struct verb verb_volume_list = {
 	.name = "volume list",
+	.aliases = (const char *const[]){ "storage list", NULL },
 	.group = GROUP_STORAGE,
 	.args = "[VM]",
 	.help = "list pools, free space, and each volume's VM",
