@@ -21,6 +21,8 @@ dom0_memory=${XENDECK_LAB_DOM0:-512}     # MiB of it for dom0
 host_cpus=${XENDECK_LAB_CPUS:-1}
 
 is_plain() { [ "${XENDECK_LAB_PROFILE:-}" = plain ]; }
+has_bond() { [ "${XENDECK_LAB_BOND:-}" = "$1" ]; }
+has_uefi() { [ "${XENDECK_LAB_UEFI:-}" = "$1" ]; }
 
 say() { printf 'lab: %s\n' "$*" >&2; }
 die() { say "$*"; exit 1; }

@@ -32,12 +32,16 @@ overlay_disk() {
 # As Debian's installer writes them. beta uses DHCP.
 plain_interfaces() {
 	printf '%s\n' 'source /etc/network/interfaces.d/*' '' 'auto lo' 'iface lo inet loopback' '' \
-		'# The primary network interface' 'allow-hotplug enp0s3'
+		'# The primary network interface'
+	local start=allow-hotplug nic=enp0s3
+	! has_bond "$1" || start=auto nic=bond0
+	echo "$start $nic"
 	if [ "$1" = beta ]; then
-		echo 'iface enp0s3 inet dhcp'
+		echo "iface $nic inet dhcp"
 	else
-		printf 'iface enp0s3 inet static\n\taddress %s/24\n\tgateway 10.77.0.254\n' "$(host_address "$1")"
+		printf 'iface %s inet static\n\taddress %s/24\n\tgateway 10.77.0.254\n' $nic "$(host_address "$1")"
 	fi
+	! has_bond "$1" || printf '\t%s\n' 'bond-slaves enp0s3 enp0s5' 'bond-mode active-backup' 'bond-miimon 100'
 }
 
 # plain_disks HOST: one that boots, and a blank one. It knows nothing of its peers.
@@ -45,8 +49,9 @@ plain_disks() {
 	local dir=$state/hosts/$1
 	cp "$image/grub" "$dir/own.raw"
 	dd if="$image/root.ext4" of="$dir/own.raw" bs=1M seek=1 conv=sparse,notrunc status=none
+	dd if="$image/efi.fat" of="$dir/own.raw" bs=1M seek=3073 conv=sparse,notrunc status=none
 	truncate -s 4G "$dir/own.raw" "$dir/blank.raw"
-	echo 'start=2048, bootable' | sfdisk -q "$dir/own.raw" >/dev/null 2>&1
+	printf '%s\n' 'start=2048, size=3GiB, bootable' 'size=16MiB, type=ef' | sfdisk -q "$dir/own.raw" >/dev/null 2>&1
 	echo "$1" >"$dir/hostname"
 	plain_interfaces "$1" >"$dir/interfaces"
 	debugfs -w -f - "$dir/own.raw?offset=1048576" >/dev/null 2>&1 <<-END

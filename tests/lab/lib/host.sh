@@ -66,6 +66,10 @@ qemu_args() {
 		-netdev "tap,id=lan,ifname=$h,script=no,downscript=no" \
 		-device "virtio-net-pci,netdev=lan,romfile=,mac=52:54:00:77:00:0$n" \
 		-device virtio-rng-pci
+	! has_uefi "$h" || printf '%s\0' -bios /usr/share/ovmf/OVMF.fd
+	! has_bond "$h" || printf '%s\0' \
+		-netdev "tap,id=lan2,ifname=$h-2,script=no,downscript=no" \
+		-device "virtio-net-pci,netdev=lan2,romfile=,mac=52:54:00:77:01:0$n"
 }
 
 # power_on HOST [QEMU ARGUMENT...]: returns as soon as the machine has power
@@ -76,6 +80,7 @@ power_on() {
 	ssh_ready
 	lan_up
 	lan_port "$h"
+	! has_bond "$h" || lan_port "$h-2"
 	own_disk "$h"
 	shared_disk
 	mkdir -p "$run/$h"
