@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# One operation of a server's set-up: OPERATION [ARGUMENT...]. survey.sh, ha.sh and
-# store.sh come before this file. Tests set UPDATE_ROOT.
+# One operation of a server's set-up: OPERATION [ARGUMENT...]. The other scripts of
+# servercall.c come before this file. Tests set UPDATE_ROOT.
 set -eu
 umask 022
 PATH=$PATH:/usr/sbin:/sbin
@@ -9,6 +9,9 @@ root=${UPDATE_ROOT:-}
 home=~root
 keys=$root$home/.ssh
 trial=$root/run/xendeck-bridge
+# shellcheck disable=SC2034
+grub=$root/boot/grub boot_trial=$root/etc/default/grub.d/00-xendeck-trial.cfg
+disc_line='^[[:space:]]*deb[^#]*[[:space:]]cdrom:'
 hook=$root/etc/xen/scripts/vif-post.d/xendeck.hook
 sysctl=$root/etc/sysctl.d/99-xendeck.conf
 # shellcheck disable=SC2034
@@ -19,6 +22,7 @@ die() {
 	exit 1
 }
 has() { command -v "$1" >/dev/null; }
+runs_xen() { grep -qsx xen "$root/sys/hypervisor/type"; }
 fact() { [ -z "$3" ] || printf '%s\t%s\t%s\n' "$@"; }
 addresses() { ip -o address show "$@" scope global | awk '!/ temporary/ { sub("/.*", "", $4); print $4 }'; }
 
@@ -48,7 +52,13 @@ limit_dom0() { # OPTION
 	mkdir -p "$root/etc/default/grub.d"
 	replace "$root/etc/default/grub.d/xendeck.cfg" printf '%s\n' '# Written by xendeck host add.' \
 	    "GRUB_CMDLINE_XEN_DEFAULT=\"\$GRUB_CMDLINE_XEN_DEFAULT $1\""
-	update-grub
+	grub_update
+}
+
+disable_discs() {
+	disc_sources | while IFS= read -r list; do
+		replace "$list" sed "/$disc_line/s/^/# /" "$list"
+	done
 }
 
 # Without --yes and without input, LVM refuses a disk that has a signature.
@@ -165,7 +175,7 @@ mark_lines() {
 
 case $1 in
 survey | addresses | login | known_name | host_keys) "$@" ;;
-assign | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | store_*)
+assign | disable_discs | grub_* | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | store_*)
 	trap '' HUP PIPE
 	"$@"
 	;;

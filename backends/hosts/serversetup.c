@@ -161,15 +161,22 @@ check_services(struct setup *u)
 static int
 reboot_into_xen(struct setup *u)
 {
-	if (hostupdate_step_reboot(u->t, u->err) != 0)
+	bool once = server_has(&u->server, "grub", "trial");
+
+	if (provision_lacks(&u->server, PROVISION_FALLBACK))
+		return err_set(u->err, ERR_FAILED,
+		    "Xen has become GRUB's default before its first boot");
+	if ((once && call(u, TOOL_ARGV("grub_try_xen")) != 0) ||
+	    hostupdate_step_reboot(u->t, u->err) != 0)
 		return -1;
 	for (int64_t end = tool_now_ms() + SERVICES_MS; check_services(u) != 0;)
 		if (tool_now_ms() > end || tool_sleep(RETRY_MS, u->err) != 0)
 			return -1;
 	if (!server_runs_xen(&u->server))
 		return err_set(u->err, ERR_FAILED,
-		    "it has booted without Xen; make Xen the default entry of "
-		    "GRUB");
+		    "it has booted without Xen; %s",
+		    once ? "its console shows why during the next attempt" :
+			   "make Xen the default entry of GRUB");
 	return 0;
 }
 
@@ -179,8 +186,13 @@ change(struct setup *u, enum provision_part part)
 	char option[PROVISION_TEXT];
 
 	switch (part) {
+	case PROVISION_SOURCES: return call(u, TOOL_ARGV("disable_discs"));
+	case PROVISION_FALLBACK: return call(u, TOOL_ARGV("grub_hold"));
+	case PROVISION_KEEP_XEN: return call(u, TOOL_ARGV("grub_keep_xen"));
 	case PROVISION_PACKAGES: return install(u);
 	case PROVISION_MEMORY:
+		if (u->server.goal.dom0_kb == 0)
+			return call(u, TOOL_ARGV("grub_update"));
 		return call(u,
 		    TOOL_ARGV("limit_dom0",
 			provision_memory_option(option, &u->server)));
@@ -260,7 +272,7 @@ serversetup_step(struct taskrun *t, struct err *err)
 	};
 	/* Only a new login proves that the network works. */
 	t->ssh = SSHBATCH_UNSHARED;
-	for (enum provision_part part = 0; part <= PROVISION_REBOOT; part++)
+	for (enum provision_part part = 0; part <= PROVISION_KEEP_XEN; part++)
 		if (strcmp(provision_names[part], t->args.part) == 0)
 			return set_up_alone(&u, part);
 	return err_set(err, ERR_FAILED,

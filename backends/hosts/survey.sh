@@ -15,12 +15,22 @@ survey_machine() {
 	    $1 == "installed" && / time-daemon/ { print "package\ttime-daemon\tyes" }'
 }
 
+disc_sources() { grep -ls "$disc_line" "$root"/etc/apt/sources.list "$root"/etc/apt/sources.list.d/*.list; }
+
+# Without a mirror, the installer leaves its disc, and at most the updates.
+# shellcheck disable=SC1091
+survey_sources() {
+	fact apt disc "$(disc_sources | sed -n 1p)"
+	grep -qs cdrom: "$root/etc/apt/sources.list" || return 0
+	grep -hsE '^[[:space:]]*(deb[[:space:]]|URIs:)' "$root"/etc/apt/sources.list "$root"/etc/apt/sources.list.d/*.list \
+	    "$root"/etc/apt/sources.list.d/*.sources | grep -qvE 'cdrom:|-security|-updates' ||
+	    fact apt no-mirror "$(. "$root/etc/os-release" && echo "${VERSION_CODENAME:-RELEASE}")"
+}
+
 survey_fitness() {
 	! has libvirtd && ! has pveversion ||
-	    fact obstacle manager 'libvirt or Proxmox is installed, and its VMs would not start under Xen'
-	[ -f "$root/boot/grub/grub.cfg" ] || fact obstacle loader 'it does not boot through GRUB'
-	! grep -qs '^deb.* cdrom:' "$root/etc/apt/sources.list" ||
-	    fact obstacle apt 'apt would ask for the installation disc; remove its line from /etc/apt/sources.list'
+	    fact obstacle manager 'libvirt or Proxmox is installed, and its VMs would not start under Xen; remove it first'
+	[ -f "$root/boot/grub/grub.cfg" ] || fact obstacle loader 'it does not boot through GRUB; install GRUB, or boot Xen yourself'
 	# The value follows four bytes of attributes.
 	case $(od -An -tu1 "$root"/sys/firmware/efi/efivars/SecureBoot-* 2>/dev/null) in
 	*' 1') fact obstacle firmware 'Xen does not boot with Secure Boot; switch that off in the firmware' ;;
@@ -31,7 +41,6 @@ survey_fitness() {
 }
 
 survey_xen() {
-	fact xen next "$(grep -sm 1 '^[[:space:]]*multiboot' "$root/boot/grub/grub.cfg" | tr '\t' ' ')"
 	fact setting autoballoon "$(setting /etc/xen/xl.conf autoballoon)"
 	for key in XENDOMAINS_SAVE XENDOMAINS_AUTO; do
 		folder=$(setting /etc/default/xendomains $key)
@@ -40,7 +49,7 @@ survey_xen() {
 			[ ! -f "$file" ] || fact autostart file "$file"
 		done
 	done
-	if ! grep -qsx xen "$root/sys/hypervisor/type"; then
+	if ! runs_xen; then
 		survey_fitness
 		return
 	fi
@@ -89,6 +98,15 @@ survey_disk() {
 	fi
 }
 
+# Only local disks of which udev knows no content are read.
+survey_blank_disks() {
+	has lsblk || return 0
+	for device in $(lsblk -dnpro NAME,RM,RO,TRAN,PTTYPE,FSTYPE |
+	    awk -F '[ ]' '$1 ~ /^.dev.(sd|vd|nvme)/ && $2 $3 $5 $6 == "00" && $4 !~ /iscsi|fc/ { print $1 }'); do
+		survey_disk "$device" 2>/dev/null | sed -n "s|^disk${tab}blank|blank$tab$device|p"
+	done
+}
+
 is_guest_disk() { # DEVICE MAJOR:MINOR
 	grep -qsx "$(printf %x:%x "${2%:*}" "${2#*:}")" "$root"/sys/bus/xen-backend/devices/vbd-*/physical_device ||
 	    grep -qsRwF --include='*.cfg' -e "$1" -e "$(readlink -m "$1")" "$root/etc/xen"
@@ -98,8 +116,11 @@ survey() { # DEVICE or ""
 	[ -w "$root/etc" ] || die 'the login is not root; give the host as root@HOST, or as USER@HOST for sudo'
 	interfaces=/dev/null
 	survey_machine
+	survey_sources
+	survey_grub
 	survey_xen
 	survey_storage
+	survey_blank_disks
 	[ -z "$1" ] || survey_disk "$1"
 	survey_bridges
 	survey_uplink

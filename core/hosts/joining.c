@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/commands/task.h"
 #include "core/hosts/provision.h"
@@ -18,6 +19,8 @@ enum {
 	DOM0_SHARE = 8,
 	DOM0_LOW_KB = 2048 * MIB,
 	DOM0_HIGH_KB = 8192 * MIB,
+	SMALL_POOL_KB = 20 * 1024 * MIB,
+	OBSTACLES_MAX = 256 * 1024,
 };
 
 #define NO_STEP UINT32_MAX
@@ -26,9 +29,10 @@ struct builder {
 	struct plan *p;
 	struct joining *j;
 	const struct model *m;
-	uint32_t last_pool; /* the step that creates it, or NO_STEP */
-	struct err *err;
-	bool bridge_refused;
+	uint32_t last_pool;   /* the step that creates it, or NO_STEP */
+	struct buf obstacles; /* a line each, and its advice */
+	size_t nobstacles;
+	struct err first;
 };
 
 static const char *
@@ -63,25 +67,22 @@ choose_memory(struct server *s, struct err *err)
 	return 0;
 }
 
-/* Debian's installer names the group after the host. */
-static int
-choose_group(struct server *s, struct err *err)
-{
-	const struct setup_fact *only =
-	    hostsetup_next(&s->facts, "group", NULL, NULL);
-	char groups[SERVER_LIST];
-
-	if (s->goal.group == NULL || strcmp(s->goal.group, "auto") != 0)
-		return 0;
-	if (only == NULL || server_count(s, "group") > 1)
-		return err_set(err, ERR_REFUSED,
-		    "--pool auto needs one volume group, and it has %s",
-		    server_list(groups, s, "group"));
-	s->goal.group = only->key;
-	return 0;
-}
-
 /* --- Checks --- */
+
+/* Several parts may meet the same obstacle. */
+static void
+add_obstacle(struct builder *b, const struct member *x, const struct err *why)
+{
+	char *line = x_asprintf("- %s: %s\n", name_of(b, x), why->msg);
+
+	if (b->obstacles.len == 0 || strstr(b->obstacles.p, line) == NULL) {
+		buf_puts(&b->obstacles, line);
+		if (b->nobstacles++ == 0)
+			err_set(&b->first, why->kind, "%s: %s", name_of(b, x),
+			    why->msg);
+	}
+	x_free(line);
+}
 
 static bool
 is_declared_shared(const struct builder *b, const struct member *x)
@@ -102,12 +103,12 @@ is_declared_shared(const struct builder *b, const struct member *x)
 
 /* Under two names, each of its VMs would seem to run twice. */
 static int
-check_peers(const struct builder *b, const struct member *x)
+check_peers(const struct builder *b, const struct member *x, struct err *err)
 {
 	const struct server *s = &x->server;
 
 	if (thinpool_is_missing(s) && is_declared_shared(b, x))
-		return err_set(b->err, ERR_REFUSED,
+		return err_set(err, ERR_REFUSED,
 		    "%s is a shared pool, and a thin pool must belong to one "
 		    "host",
 		    s->goal.group);
@@ -118,11 +119,11 @@ check_peers(const struct builder *b, const struct member *x)
 			continue;
 		if (strcmp(server_fact(s, "machine", "boot"),
 			server_fact(&peer->server, "machine", "boot")) == 0)
-			return err_set(b->err, ERR_REFUSED,
+			return err_set(err, ERR_REFUSED,
 			    "it is the same machine as %s", name_of(b, peer));
 		if (thinpool_is_missing(s) &&
 		    thinpool_is_shared(s, &peer->server))
-			return err_set(b->err, ERR_REFUSED,
+			return err_set(err, ERR_REFUSED,
 			    "%s sees the same storage, and a thin pool must "
 			    "belong to one host",
 			    name_of(b, peer));
@@ -130,18 +131,34 @@ check_peers(const struct builder *b, const struct member *x)
 	return 0;
 }
 
-static int
+struct checked_part {
+	struct builder *b;
+	const struct member *x;
+	enum provision_part part;
+};
+
+static void
+refuse_part(void *arg, const struct err *why, bool by_part)
+{
+	const struct checked_part *c = arg;
+
+	add_obstacle(c->b, c->x, why);
+	if (by_part && c->part == PROVISION_BRIDGE)
+		uplink_advise(&c->b->obstacles, &c->x->server);
+}
+
+static void
 check_part(struct builder *b, const struct member *x, enum provision_part part)
 {
+	static const struct err own = { .kind = ERR_REFUSED,
+		.msg = "xendeck runs on it, so it can neither test its network "
+		       "nor outlast its reboot; run this on another machine" };
+
 	if (x->is_this_machine &&
 	    (part == PROVISION_BRIDGE || part == PROVISION_REBOOT))
-		return err_set(b->err, ERR_REFUSED,
-		    "xendeck runs on it, so it can neither test its network "
-		    "nor outlast its reboot; run this on another machine");
-	if (provision_check(&x->server, part, b->err) == 0)
-		return 0;
-	b->bridge_refused = part == PROVISION_BRIDGE;
-	return -1;
+		add_obstacle(b, x, &own);
+	provision_obstacles(&x->server, part, refuse_part,
+	    &(struct checked_part){ b, x, part });
 }
 
 /* NULL if there is no reason. Guard would take a reboot for a failure. */
@@ -194,13 +211,28 @@ describe(char out[TASK_VALUE], const struct server *s, enum provision_part part)
 	char text[PROVISION_TEXT];
 
 	switch (part) {
+	case PROVISION_SOURCES:
+		snprintf(out, TASK_VALUE,
+		    "comment out the installation disc in apt's sources");
+		break;
+	case PROVISION_FALLBACK:
+		snprintf(out, TASK_VALUE,
+		    "keep plain Debian as GRUB's default for now");
+		break;
+	case PROVISION_KEEP_XEN:
+		snprintf(out, TASK_VALUE, "make Xen GRUB's default");
+		break;
 	case PROVISION_PACKAGES:
 		snprintf(out, TASK_VALUE, "install %s",
 		    provision_packages(text, s));
 		break;
 	case PROVISION_MEMORY:
-		snprintf(out, TASK_VALUE, "limit dom0 to %s of memory",
-		    units_text_kb(text, s->goal.dom0_kb));
+		if (s->goal.dom0_kb == 0)
+			snprintf(out, TASK_VALUE,
+			    "apply the dom0_mem of GRUB's settings");
+		else
+			snprintf(out, TASK_VALUE, "limit dom0 to %s of memory",
+			    units_text_kb(text, s->goal.dom0_kb));
 		break;
 	case PROVISION_BALLOON:
 		snprintf(out, TASK_VALUE, "switch autoballooning off");
@@ -227,6 +259,39 @@ describe(char out[TASK_VALUE], const struct server *s, enum provision_part part)
 }
 
 static void
+warn_of_reboot(struct buf *out, const char *name, const struct server *s)
+{
+	if (server_has(s, "grub", "no-trial"))
+		buf_printf(out, "%s cannot boot Xen just once: %s.\n", name,
+		    server_fact(s, "grub", "no-trial"));
+	buf_printf(out, "%s reboots. If it does not come back, %s.\n", name,
+	    provision_tries_xen(s) ? "a power cycle boots plain Debian" :
+				     "you need its console");
+}
+
+static void
+warn_of_pool(const struct builder *b, const struct member *x)
+{
+	const struct server *s = &x->server;
+	struct buf *out = &b->j->warnings;
+	char size[UNITS_TEXT];
+	struct thinpool pool;
+
+	if (thinpool_lay_out(&pool, s, NULL) != 0)
+		return;
+	if (pool.needs_group) {
+		buf_printf(out, "%s gives its blank disk %s to LVM.\n",
+		    name_of(b, x), s->goal.disk);
+		b->j->takes_disk = true;
+	}
+	if (s->goal.pool_kb == 0 && pool.data_kb < SMALL_POOL_KB)
+		buf_printf(out,
+		    "%s gets a pool of only %s for all its VMs, replicas and "
+		    "backups.\n",
+		    name_of(b, x), units_text_kb(size, pool.data_kb));
+}
+
+static void
 warn_of_part(const struct builder *b, const struct member *x,
     enum provision_part part)
 {
@@ -235,15 +300,9 @@ warn_of_part(const struct builder *b, const struct member *x,
 
 	uplink_warn_of_part(out, name_of(b, x), s, part);
 	if (part == PROVISION_REBOOT)
-		buf_printf(out,
-		    "%s reboots. If it does not come back, you need its "
-		    "console.\n",
-		    name_of(b, x));
-	if (part == PROVISION_POOL && !server_has(s, "group", s->goal.group)) {
-		buf_printf(out, "%s gives its blank disk %s to LVM.\n",
-		    name_of(b, x), s->goal.disk);
-		b->j->takes_disk = true;
-	}
+		warn_of_reboot(out, name_of(b, x), s);
+	if (part == PROVISION_POOL)
+		warn_of_pool(b, x);
 }
 
 static void
@@ -287,7 +346,7 @@ put_goal(struct buf *args, const struct server_goal *g)
 	    .server.pool_kb = g->pool_kb);
 }
 
-static int
+static void
 add_part(struct builder *b, struct task *t, const struct member *x,
     enum provision_part part)
 {
@@ -300,63 +359,62 @@ add_part(struct builder *b, struct task *t, const struct member *x,
 			buf_printf(&b->j->warnings, "Skipped, as %s %s: %s.\n",
 			    name_of(b, x), why, text);
 		b->j->incomplete |= was_asked_for(b->j, part);
-		return 0;
+		return;
 	}
-	if (check_part(b, x, part) != 0)
-		return -1;
+	check_part(b, x, part);
+	if (b->nobstacles > 0)
+		return;
 	warn_of_part(b, x, part);
 	if (part == PROVISION_POOL)
 		b->last_pool = (uint32_t)(b->p->n + t->n);
 	STEP_PUT(&task_step(t, TASK_PREPARE, TASKSTEP_HOST_SETUP, "%s", text)
 		      ->args,
 	    .part = provision_names[part]);
-	return 0;
 }
 
-static int
-choose_goal(const struct builder *b, struct member *x)
+static void
+choose_goal(struct builder *b, struct member *x)
 {
 	struct server *s = &x->server;
+	struct err why;
 
 	s->goal = b->j->asked;
 	if (s->goal.bridge != NULL ||
 	    why_skipped(b, x, PROVISION_BRIDGE) == NULL)
 		s->goal.bridge = uplink_choose_bridge(b->j, s);
-	if (choose_memory(s, b->err) != 0 || choose_group(s, b->err) != 0)
-		return -1;
-	if (s->goal.group != NULL && s->goal.pool == NULL)
-		s->goal.pool = thinpool_default_name(s);
-	return 0;
+	if (choose_memory(s, &why) != 0)
+		add_obstacle(b, x, &why);
+	if (s->goal.group != NULL && thinpool_choose(s, &why) != 0) {
+		add_obstacle(b, x, &why);
+		s->goal.group = NULL;
+	}
+	if (check_peers(b, x, &why) != 0)
+		add_obstacle(b, x, &why);
 }
 
 /* Pools are created in turn, so that a shared disk without an identity is blank
  * only for the first host. */
-static int
+static void
 add_server(struct builder *b, struct member *x)
 {
 	uint32_t earlier_pool = b->last_pool;
 	struct task t;
-	int rc = 0;
 
-	if (choose_goal(b, x) != 0 || check_peers(b, x) != 0)
-		return -1;
+	choose_goal(b, x);
 	task_init(&t, b->p, model_conf(b->m), x->host);
 	STEP_PUT(&t.args, .new_hosts = b->j->draft);
 	put_goal(&t.args, &x->server.goal);
-	for (enum provision_part part = 0; rc == 0 && part <= PROVISION_REBOOT;
-	     part++)
+	for (enum provision_part part = 0; part <= PROVISION_KEEP_XEN; part++)
 		if (provision_lacks(&x->server, part))
-			rc = add_part(b, &t, x, part);
-	if (rc == 0)
-		warn_of_server(b, x);
-	if (rc != 0 || t.n == 0) {
+			add_part(b, &t, x, part);
+	warn_of_server(b, x);
+	if (b->nobstacles > 0 || t.n == 0) {
 		task_free(&t);
-		return rc;
+		return;
 	}
 	task_add(b->p, &t, "set up %s", name_of(b, x));
 	if (earlier_pool != NO_STEP && b->last_pool != earlier_pool)
 		plan_behind(b->p, b->last_pool, earlier_pool);
-	return 0;
 }
 
 static void
@@ -389,20 +447,38 @@ add_logins(const struct builder *b)
 		plan_after(b->p, first, i);
 }
 
+/* A single obstacle is the error itself, and only its advice follows. */
+static int
+report_obstacles(const struct builder *b, struct err *err)
+{
+	const char *text = b->obstacles.p;
+
+	if (b->nobstacles == 1)
+		text += strcspn(text, "\n") + 1;
+	buf_free(&b->j->warnings);
+	buf_init(&b->j->warnings, OBSTACLES_MAX);
+	buf_puts(&b->j->warnings, text);
+	if (b->nobstacles == 1)
+		return err_set(err, b->first.kind, "%s", b->first.msg);
+	return err_set(err, b->first.kind,
+	    "nothing was changed, because of %zu obstacles:", b->nobstacles);
+}
+
 int
 joining_plan(struct plan *p, struct joining *j, const struct model *m,
     struct err *err)
 {
-	struct builder b = { p, j, m, NO_STEP, .err = err };
+	struct builder b = { p, j, m, NO_STEP,
+		.obstacles = BUF_INIT(OBSTACLES_MAX) };
+	int rc = 0;
 
-	for (struct member *x = j->members; x < j->members + j->n; x++) {
-		if (!x->named || add_server(&b, x) == 0)
-			continue;
-		buf_clear(&j->warnings);
-		if (b.bridge_refused)
-			uplink_advise(&j->warnings, &x->server);
-		return err_prefix(err, "%s", name_of(&b, x));
-	}
-	add_logins(&b);
-	return 0;
+	for (struct member *x = j->members; x < j->members + j->n; x++)
+		if (x->named)
+			add_server(&b, x);
+	if (b.nobstacles > 0)
+		rc = report_obstacles(&b, err);
+	else
+		add_logins(&b);
+	buf_free(&b.obstacles);
+	return rc;
 }

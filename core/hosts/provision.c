@@ -9,6 +9,8 @@
 #include "core/hosts/thinpool.h"
 
 const char *const provision_names[PROVISION_PARTS] = {
+	[PROVISION_SOURCES] = "sources",
+	[PROVISION_FALLBACK] = "fallback",
 	[PROVISION_PACKAGES] = "packages",
 	[PROVISION_MEMORY] = "memory",
 	[PROVISION_BALLOON] = "balloon",
@@ -17,6 +19,7 @@ const char *const provision_names[PROVISION_PARTS] = {
 	[PROVISION_BRIDGE] = "bridge",
 	[PROVISION_FORWARDING] = "forwarding",
 	[PROVISION_REBOOT] = "reboot",
+	[PROVISION_KEEP_XEN] = "keep-xen",
 };
 
 /* A host that runs Xen may have it from elsewhere, and gets only what a new
@@ -30,6 +33,7 @@ static const struct {
 	{ "grub-xen-host", NULL, PROVISION_REBOOT },
 	{ "qemu-system-xen", NULL, PROVISION_REBOOT },
 	{ "qemu-utils", NULL, PROVISION_REBOOT },
+	{ "smartmontools", NULL, PROVISION_REBOOT },
 	{ "systemd-timesyncd", "time-daemon", PROVISION_REBOOT },
 	{ "bridge-utils", NULL, PROVISION_BRIDGE },
 	{ "net-tools", NULL, PROVISION_FORWARDING },
@@ -96,8 +100,8 @@ provision_memory_option(char out[PROVISION_TEXT], const struct server *s)
 	return out;
 }
 
-/* The last one counts. line: "xen_commandline", or GRUB's "next". NULL: none.
- */
+/* The last one counts. line: "xen_commandline", or GRUB's "next" or
+ * "settings". NULL: none. */
 static const char *
 find_limit(const struct server *s, const char *line)
 {
@@ -113,7 +117,7 @@ bool
 provision_limits_dom0(const struct server *s)
 {
 	return find_limit(s, "xen_commandline") != NULL ||
-	    find_limit(s, "next") != NULL;
+	    find_limit(s, "next") != NULL || find_limit(s, "settings") != NULL;
 }
 
 static bool
@@ -126,6 +130,17 @@ lacks_limit(const struct server *s, const char *line)
 	return found == NULL ||
 	    (s->goal.dom0_kb > 0 &&
 		strncmp(found, wanted, strlen(wanted)) != 0);
+}
+
+/* Without a goal, the settings' own limit must reach the menu. Installing Xen
+ * sees to that. */
+static bool
+menu_lacks_limit(const struct server *s)
+{
+	bool is_set =
+	    server_has(s, "xen", "next") && find_limit(s, "settings") != NULL;
+
+	return (s->goal.dom0_kb > 0 || is_set) && lacks_limit(s, "next");
 }
 
 /* xl.conf(5): "auto" means off if Xen has a dom0_mem. */
@@ -152,15 +167,30 @@ saves_guests(const struct server *s)
 }
 
 bool
+provision_tries_xen(const struct server *s)
+{
+	if (server_runs_xen(s))
+		return server_has(s, "grub", "fallback");
+	return !server_has(s, "grub", "no-trial");
+}
+
+bool
 provision_lacks(const struct server *s, enum provision_part part)
 {
 	char missing[PROVISION_TEXT];
 
 	switch (part) {
+	case PROVISION_SOURCES:
+		return server_has(s, "apt", "disc") && server_is_supported(s) &&
+		    provision_packages(missing, s)[0] != '\0';
+	case PROVISION_FALLBACK:
+		return provision_tries_xen(s) &&
+		    !server_has(s, "grub", "fallback");
+	case PROVISION_KEEP_XEN:
+		return provision_tries_xen(s) || server_has(s, "grub", "trial");
 	case PROVISION_PACKAGES:
 		return provision_packages(missing, s)[0] != '\0';
-	case PROVISION_MEMORY:
-		return s->goal.dom0_kb > 0 && lacks_limit(s, "next");
+	case PROVISION_MEMORY: return menu_lacks_limit(s);
 	case PROVISION_BALLOON: return balloons(s);
 	case PROVISION_XENDOMAINS: return saves_guests(s);
 	case PROVISION_POOL: return thinpool_is_missing(s);
@@ -174,7 +204,8 @@ provision_lacks(const struct server *s, enum provision_part part)
 bool
 provision_disturbs(enum provision_part part)
 {
-	return part != PROVISION_PACKAGES && part != PROVISION_POOL &&
+	return part != PROVISION_SOURCES && part != PROVISION_KEEP_XEN &&
+	    part != PROVISION_PACKAGES && part != PROVISION_POOL &&
 	    part != PROVISION_FORWARDING;
 }
 
@@ -213,27 +244,30 @@ check_bridge(const struct server *s, struct err *err)
 			 err_prefix(err, "cannot create %s", s->goal.bridge);
 }
 
-int
-provision_check(const struct server *s, enum provision_part part,
-    struct err *err)
+static int
+check_idle(const struct server *s, struct err *err)
 {
-	struct thinpool pool;
-
-	if (!server_is_supported(s))
-		return err_set(err, ERR_REFUSED,
-		    "it runs \"%.60s\", and only Debian 12 and 13 on amd64 can "
-		    "be set up. Install Xen yourself, then add the host",
-		    server_fact(s, "machine", "system"));
-	if (server_has(s, "obstacle", NULL) && !server_runs_xen(s))
-		return err_set(err, ERR_REFUSED, "%s",
-		    server_fact(s, "obstacle", NULL));
-	if (provision_disturbs(part) && server_has(s, "guest", NULL))
+	if (server_has(s, "guest", NULL))
 		return err_set(err, ERR_REFUSED, "it runs VMs");
-	if (provision_disturbs(part) && server_has(s, "autostart", NULL))
+	if (server_has(s, "autostart", NULL))
 		return err_set(err, ERR_REFUSED,
 		    "its reboot would start %.200s, which may run elsewhere; "
 		    "move that file away",
 		    server_fact(s, "autostart", NULL));
+	return 0;
+}
+
+static int
+check_part(const struct server *s, enum provision_part part, struct err *err)
+{
+	struct thinpool pool;
+
+	if (part == PROVISION_PACKAGES && server_has(s, "apt", "no-mirror"))
+		return err_set(err, ERR_REFUSED,
+		    "apt has the installation disc, but no mirror. Add this "
+		    "line to /etc/apt/sources.list: deb "
+		    "http://deb.debian.org/debian %s main",
+		    server_fact(s, "apt", "no-mirror"));
 	if (part == PROVISION_FORWARDING &&
 	    !server_is_name(server_fact(s, "uplink", "name"),
 		PROVISION_NIC_MAX))
@@ -242,4 +276,50 @@ provision_check(const struct server *s, enum provision_part part,
 	if (part == PROVISION_POOL)
 		return thinpool_lay_out(&pool, s, err);
 	return part == PROVISION_BRIDGE ? check_bridge(s, err) : 0;
+}
+
+void
+provision_obstacles(const struct server *s, enum provision_part part,
+    provision_refused *refused, void *arg)
+{
+	const struct setup_fact *f = NULL;
+	struct err why = { 0 };
+
+	if (!server_is_supported(s)) {
+		err_set(&why, ERR_REFUSED,
+		    "it runs \"%.60s\", and only Debian 12 and 13 on amd64 can "
+		    "be set up. Install Xen yourself, then add the host",
+		    server_fact(s, "machine", "system"));
+		refused(arg, &why, false);
+		return;
+	}
+	while ((f = hostsetup_next(&s->facts, "obstacle", NULL, f)) != NULL) {
+		err_set(&why, ERR_REFUSED, "%s", f->value);
+		refused(arg, &why, false);
+	}
+	if (provision_disturbs(part) && check_idle(s, &why) != 0)
+		refused(arg, &why, false);
+	if (check_part(s, part, &why) != 0)
+		refused(arg, &why, true);
+}
+
+static void
+keep_first(void *arg, const struct err *why, bool by_part)
+{
+	struct err *first = arg;
+
+	(void)by_part;
+	if (first->msg[0] == '\0')
+		*first = *why;
+}
+
+int
+provision_check(const struct server *s, enum provision_part part,
+    struct err *err)
+{
+	struct err first = { 0 };
+
+	provision_obstacles(s, part, keep_first, &first);
+	return first.msg[0] == '\0' ? 0 :
+				      err_set(err, first.kind, "%s", first.msg);
 }

@@ -8,6 +8,8 @@
 
 /* In the order of the steps. A disk may have another name after the reboot. */
 enum provision_part {
+	PROVISION_SOURCES,
+	PROVISION_FALLBACK,
 	PROVISION_PACKAGES,
 	PROVISION_MEMORY,
 	PROVISION_BALLOON,
@@ -16,10 +18,11 @@ enum provision_part {
 	PROVISION_BRIDGE,
 	PROVISION_FORWARDING,
 	PROVISION_REBOOT,
+	PROVISION_KEEP_XEN,
 };
 
 enum {
-	PROVISION_PARTS = PROVISION_REBOOT + 1,
+	PROVISION_PARTS = PROVISION_KEEP_XEN + 1,
 	PROVISION_NIC_MAX = 15,
 	/* For a login through a new bridge. */
 	PROVISION_TRIAL_S = 180,
@@ -32,11 +35,18 @@ extern const char *const provision_names[PROVISION_PARTS];
 bool provision_lacks(const struct server *s, enum provision_part part);
 /* Whether the part is only for a host that is out of service. */
 bool provision_disturbs(enum provision_part part);
-/* -1 if a lacking part cannot be set up. */
+/* Passes on each reason for which the server cannot get a lacking part.
+ * by_part: that reason holds for no other part. */
+typedef void provision_refused(void *arg, const struct err *why, bool by_part);
+void provision_obstacles(const struct server *s, enum provision_part part,
+    provision_refused *refused, void *arg);
+/* -1 and the first of them, if there is one. */
 int provision_check(const struct server *s, enum provision_part part,
     struct err *err);
 
-/* Whether Xen has a dom0_mem, now or from the next boot on. */
+/* Whether its next boot into Xen leaves plain Debian as GRUB's default. */
+bool provision_tries_xen(const struct server *s);
+/* Whether Xen has a dom0_mem, now or in GRUB's menu or settings. */
 bool provision_limits_dom0(const struct server *s);
 /* These return out. The missing packages, with blanks between them: */
 const char *

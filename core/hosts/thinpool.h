@@ -10,8 +10,8 @@ struct thinpool {
 	bool needs_group; /* on the goal's disk */
 };
 
-/* That of a thin pool which the group has already, or else a new one. */
-const char *thinpool_default_name(const struct server *s);
+/* Completes a goal that has a group: "auto", and the pool's name. */
+int thinpool_choose(struct server *s, struct err *err);
 bool thinpool_is_missing(const struct server *s);
 bool thinpool_is_active(const struct server *s);
 /* Sizes a missing one. -1 unless it fits into unused space. */

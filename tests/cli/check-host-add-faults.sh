@@ -56,12 +56,17 @@ rm "$tmp/alpha/hang.ifup"
 until_true 300 test -e "$tmp/alpha/root/run/xendeck-bridge/result" || fail 'the trial does not end'
 keeps_network
 
+fails fail.grub-reboot 'grub-reboot is broken'
+fails idle.grub-reboot 'grub-reboot reported no error'
 fails fail.reboot 'reboot is broken'
 fails idle.reboot 'booted without Xen'
+[ "$(count alpha update-grub)" = 3 ] || fail 'update-grub ran again after its success'
+fails fail.update-grub 'update-grub is broken'
+fails idle.update-grub "Xen works, but is not GRUB's default"
 round='no fault'
 add 0 "${words[@]}"
 holds c.conf 'name = "alpha"'
-for tool in apt-get update-grub lvcreate; do
+for tool in apt-get lvcreate reboot; do
 	[ "$(count alpha $tool)" = 3 ] || fail "$tool ran again after its success"
 done
 
@@ -75,5 +80,5 @@ begin -c "$tmp/c.conf" host add beta --yes
 until_true 300 grep -q 'beta reboots' "$tmp/err" || fail 'no preview'
 rm "$tmp/beta/hang.update-grub"
 ends 0
-[ "$(cut -d ' ' -f 2 "$tmp/beta/acts" | xargs)" = 'apt-get update-grub systemd-run ifup reboot' ] || fail 'other changes'
+[ "$(cut -d ' ' -f 2 "$tmp/beta/acts" | xargs)" = 'apt-get update-grub systemd-run ifup grub-reboot reboot update-grub' ] || fail 'other changes'
 exit $bad

@@ -11,7 +11,7 @@ plain_server() { # NAME ADDRESS
 	local root=$tmp/$1/root
 	mkdir -p "$root"/{boot/grub,dev,etc/{default,network,ssh,xen},proc/sys/kernel/random,root/.ssh,run,var/log} \
 	    "$root"/sys/{class/net/eth0/device,hypervisor}
-	touch "$tmp/$1"/{packages,volumes,signatures,wwn,rules} "$root/boot/grub/grub.cfg"
+	touch "$tmp/$1"/{packages,volumes,signatures,wwn,rules,grubenv,boot-layers} "$root/boot/grub/grub.cfg"
 	echo "$2" >"$tmp/$1/address"
 	echo eth0 >"$tmp/$1/uplink"
 	echo "vg0 uuid-$1 104857600.00" >"$tmp/$1/groups"
@@ -32,7 +32,7 @@ servers() { # NAME...
 		plain_server "$h" "192.0.2.$((++n))"
 		for other; do ln -s "$tmp/$h" "$tmp/$other/peers/192.0.2.$n"; done
 	done
-	for tool in apt-get dpkg dpkg-query update-grub reboot vgs lvs vgcreate lvcreate lsblk wipefs \
+	for tool in apt-get dpkg dpkg-query update-grub grub-{probe,reboot,editenv} reboot vgs lvs vgcreate lvcreate lsblk wipefs \
 	    ip ifup ifdown ifquery nft iptables-save ip6tables-save systemd-run seq ssh sync uname; do
 		ln -sf "$PWD/tests/fixtures/bin/server" "$tmp/$1/bin/$tool" # in every host's PATH
 	done

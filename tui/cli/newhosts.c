@@ -241,10 +241,13 @@ survey(struct newhosts *h, struct member *x, struct err *err)
 	return 0;
 }
 
+/* It prints each failure but the last, which is in err. */
 static int
 survey_all(struct newhosts *h, struct err *err)
 {
 	struct joining *j = &h->joining;
+	struct err why = { 0 };
+	int rc = 0;
 
 	j->members = arena_array(&h->mem, h->conf.nhosts, sizeof *j->members);
 	h->absent = arena_array(&h->mem, h->conf.nhosts, sizeof *h->absent);
@@ -258,15 +261,19 @@ survey_all(struct newhosts *h, struct err *err)
 		x->host = i;
 		x->logins =
 		    arena_array(&h->mem, h->conf.nhosts, sizeof *x->logins);
-		if (survey(h, x, err) == 0)
+		if (survey(h, x, &why) == 0) {
 			j->n++;
-		else if (!x->named && err->kind == ERR_UNREACHABLE)
+		} else if (!x->named && why.kind == ERR_UNREACHABLE) {
 			h->absent[h->nabsent++] =
 			    arena_strdup(&h->mem, h->conf.hosts[i].name);
-		else
-			return -1;
+		} else {
+			if (rc != 0)
+				verb_fail(err);
+			*err = why;
+			rc = -1;
+		}
 	}
-	return 0;
+	return rc;
 }
 
 /* A host's name may be known only to this machine. */
