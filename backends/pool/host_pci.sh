@@ -37,11 +37,13 @@ pci_find_use() {
 }
 
 pci_look() { # SYSFS-FOLDER
-	address=${1##*/} obstacle='' driver='' holder='' title=''
+	address=${1##*/} obstacle='' driver='' holder='' title='' console=''
 	read -r class <"$1/class"
 	read -r vendor <"$1/vendor"
 	read -r model <"$1/device"
-	case $class in 0x0[56]* | 0x080* | 0x0880* | 0x1101*) return 0 ;; esac # the mainboard's own
+	# The mainboard's own. Accelerators share class 0880 with Intel's uncore and HP's iLO.
+	case $class:$vendor in 0x0[56]* | 0x080* | 0x0880*:0x8086 | 0x0880*:0x103c | 0x1101*) return 0 ;; esac
+	[ ! -f "$1/boot_vga" ] || read -r console <"$1/boot_vga"
 	[ ! -L "$1/driver" ] || driver=$(readlink "$1/driver")
 	pci_find_use "$address"
 	[ ! -L "$1/virtfn0" ] || obstacle='it has virtual functions'
@@ -54,7 +56,7 @@ pci_look() { # SYSFS-FOLDER
 	[ ! -f "$pci_root/run/udev/data/+pci:$address" ] ||
 	    title=$(sed -n 's/^E:ID_MODEL_FROM_DATABASE=//p' "$pci_root/run/udev/data/+pci:$address")
 	id=${vendor#0x}:${model#0x}
-	printf 'pci\t%s\t%s\t%s\t%s\t%s\t%s\n' "$address" "$id" "${driver##*/}" "$obstacle" "$holder" "${title:-$id}"
+	printf 'pci\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$address" "$id" "${driver##*/}" "$obstacle" "$holder" "${title:-$id}" "$console"
 }
 
 pci_list() { # [ADDRESS]
@@ -78,22 +80,40 @@ pci_plug() { # COMMAND ADDRESS VM
 pci_attach() { pci_plug pci-attach "$@"; }
 pci_detach() { pci_plug pci-detach "$@"; }
 
+# SYSFS-FOLDER of a virtual function, which no boot preserves. The unit waits for the
+# card's driver, and creates as many as there are now, unless something else has.
+pci_function_lines() {
+	card=$(readlink -e "$1/physfn")
+	read -r functions <"$card/sriov_numvfs"
+	read -r card_kind <"$card/modalias"
+	cat <<-END
+	ExecStartPre=grep -qxF $card_kind $card/modalias
+	ExecStartPre=sh -c 'until [ -e $1 ]; do grep -qx 0 $card/sriov_numvfs && echo $functions >$card/sriov_numvfs || sleep 1; done'
+	END
+}
+
 # ADDRESS: reserves it at each boot, before anything can start a VM. A new card can
 # change the addresses, so only the same kind of device behind the same port is taken.
 pci_keep() {
 	unit=$pci_root/etc/systemd/system/xendeck-pci-$1.service
 	place=$(readlink -e "$pci_root/sys/bus/pci/devices/$1/modalias")
 	read -r kind <"$place"
+	first='' after=''
+	if [ -L "${place%/*}/physfn" ]; then
+		first=$(pci_function_lines "${place%/*}")
+		after=' network.target sysfsutils.service'
+	fi
 	umask 022
 	cat >"$unit" <<-END
 	[Unit]
 	Description=Reserve the PCI device $1 for a VM
-	After=xen.service xenstored.service
+	After=xen.service xenstored.service$after
 	Before=xendomains.service pacemaker.service xendeck-guard.service ssh.service
 	[Service]
 	Type=oneshot
 	RemainAfterExit=yes
 	TimeoutStartSec=60
+	$first
 	ExecStart=grep -qxF $kind $place
 	ExecStart=modprobe xen-pciback
 	ExecStart=xl pci-assignable-add $1

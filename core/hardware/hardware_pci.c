@@ -104,6 +104,11 @@ add_device(struct hardware *h, const struct xlcfg *cfg, struct err *err)
 	    "Warning: %s is then tied to %s, and cannot migrate or fail "
 	    "over.\n",
 	    h->vm->name, host);
+	if (d->is_console)
+		buf_printf(&h->out->told,
+		    "Warning: %s shows its console on this device. Its screen "
+		    "goes dark, perhaps in its BMC too.\n",
+		    host);
 	h->out->doubtful = true;
 	return 0;
 }

@@ -50,7 +50,7 @@ pci_find(const struct pci_place *at, const struct model *m, struct err *err)
 		    model_host(m, at->host)->name, inv->host_error[at->host]);
 	else
 		err_set(err, ERR_FAILED,
-		    "%s has no device %s; see xendeck pci list",
+		    "%s has no device %s for VMs; see xendeck pci list",
 		    model_host(m, at->host)->name, at->address);
 	return NULL;
 }

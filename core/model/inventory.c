@@ -155,7 +155,7 @@ take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
 		    (struct iso){ host, f[1], number(f[0]) };
 	else if (strcmp(kind, "pci") == 0)
 		inv->devices[inv->ndevices++] = (struct pci_device){ host, f[0],
-			f[1], f[2], f[3], f[4], f[5] };
+			f[1], f[2], f[3], f[4], f[5], number(f[6]) == 1 };
 	else if (strcmp(kind, "depends") == 0 && f[0][0] == '/')
 		add_dependency(inv, host, f);
 	else if (strcmp(kind, "update") == 0)

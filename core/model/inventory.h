@@ -77,6 +77,7 @@ struct pci_device {
 	const char *obstacle; /* why no VM can have it; or "" */
 	const char *domain;   /* that has it now; or "" */
 	const char *name;
+	bool is_console; /* the host's screen */
 };
 
 struct backup {

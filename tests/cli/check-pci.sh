@@ -73,9 +73,30 @@ says out 'runs on beta'
 
 exhaustive || exit 0
 
-round=running
+round='an accelerator, and the graphics of the console'
+devices=$tmp/beta/root/sys/devices
+device beta 04 0x0880ff
+device beta 05 0x030000
+echo 1 >"$devices/0000:05:00.0/boot_vga"
+deck 0 c set other --add-pci beta/04:00.0 --dry-run
+lacks err console
+deck 0 c set other --add-pci beta/05:00.0 --dry-run
+says err 'beta shows its console'
+
+round='a virtual function is created at boot'
+functions=$devices/0000:02:00.0/sriov_numvfs
+echo 4 >"$functions"
+ln -s ../0000:02:00.0 "$devices/0000:03:00.0/physfn"
 deck 0 c set nas --add-pci 03:00.0 --yes
 says out 'nas has 0000:03:00.0'
+echo 0 >"$functions"
+mv "$devices/0000:03:00.0" "$tmp/function"
+sed -n 's/^ExecStartPre=//p' "$tmp/beta/$unit" | timeout 300 sh -e &
+until_true 300 grep -qx 4 "$functions" || fail 'the unit creates none'
+mv "$tmp/function" "$devices/0000:03:00.0"
+wait $! || fail 'the unit has failed'
+
+round=running
 deck 4 c migrate nas --to alpha --yes
 deck 0 c protection
 says out '^nas .*no'
