@@ -1,7 +1,8 @@
 # shellcheck shell=sh
 # health prints the state of storage, bonds, SBD, Pacemaker and libvirt as facts
-# of core/xen/hostsetup.h. It only reads, and starts no process for what the host
-# does not have. Both observers run it. Tests set HEALTH_ROOT and LIBVIRT_ROOT.
+# of core/xen/hostsetup.h. It writes only a cache of SMART's answers, and starts no
+# process for what the host does not have. Both observers run it.
+# Tests set HEALTH_ROOT and LIBVIRT_ROOT.
 
 row() { printf 'health\t%s\t%s %s\n' "$@"; } # SUBJECT LEVEL TEXT
 briefly() { timeout -s KILL 10 "$@"; }
@@ -79,8 +80,14 @@ health_mapper() {
 health_zfs() { # KSTAT-FOLDER
 	pools='' suspended=''
 	for item in "$1"/*/state; do
-		read -r state <"$item" || continue
+		[ -e "$item" ] || continue
+		read -r state <"$item" || state=
 		pools=yes item=${item%/state}
+		case $state in
+		ONLINE) row "zfs ${item##*/}" ok "$state" ;;
+		'' | TRANSITIONING) row "zfs ${item##*/}" unknown 'its state cannot be read' ;;
+		*) row "zfs ${item##*/}" critical "$state; see zpool status ${item##*/}" ;;
+		esac
 		[ "$state" = SUSPENDED ] || continue
 		suspended=yes
 		printf 'zfs\t/dev/zvol/%s/\tsuspended\n' "${item##*/}"
@@ -114,6 +121,91 @@ health_raid() { # SYSFS-FOLDER
 	[ "$state" != recover ] || state='rebuilding; see /proc/mdstat'
 	row "raid ${1##*/}" "$level" "$((disks - lost)) of $disks disks, $state"
 }
+
+# Sets disks to the local ones, each as NAME.NUMBER. A new disk gets a new number.
+smart_disks() {
+	disks=
+	for item in "$sys"/block/sd* "$sys"/block/nvme*; do
+		case ${item##*/} in nvme*c*) continue ;; esac # a path to a namespace
+		if [ -d "$item/device/../../iscsi_session" ] || [ -d "$item/device/../../fc_remote_ports" ]; then continue; fi
+		if ! read -r state <"$item/removable" || [ "$state" != 0 ]; then continue; fi
+		read -r number <"$item/diskseq" || number=0
+		disks="$disks ${item##*/}.$number"
+	done
+}
+
+# DISK: stores its last answer, and the last one that had a verdict. The query outlives
+# the poll, and one that hangs beyond SIGKILL keeps the lock.
+# shellcheck disable=SC2016
+smart_ask() {
+	setsid flock -n "$1.lock" sh -c '
+	timeout -s KILL 60 smartctl -i -H -A -n standby "/dev/${1%.*}" >"$1.new" 2>&1
+	[ $? != 137 ] || echo "smartctl got no answer within a minute" >>"$1.new"
+	if grep -qE "^SMART (overall-health|Health Status)" "$1.new"; then ln -f "$1.new" "$1.known"; fi
+	mv "$1.new" "$1.last"' sh "$1" </dev/null 3>&- 4>&- &
+}
+
+# DISK... A fault stands until the disk gives another verdict.
+smart_rows() {
+	awk 'function judge(file,    verdict, faults, why, serial) {
+		text = "smartctl has not answered yet"
+		while ((getline <file) > 0) {
+			if (NF) text = $0
+			if (/^Serial [Nn]umber:/) serial = ", serial number " $3
+			if (/^SMART support is: +(Unavailable|Disabled)/) why = "SMART is " tolower($4)
+			if (tolower($0) ~ /^product: +(logical|virtual|perc)|-d (megaraid|cciss|3ware)/) why = "a RAID controller hides its disks"
+			if (sub(/^SMART (overall-health.*result|Health Status): /, "")) verdict = $0
+			if (sub(/^- /, "")) faults = faults ", " $0
+			if ($9 == "FAILING_NOW" || ($2 == "Current_Pending_Sector" && $10 > 0)) faults = faults ", " $2 " " $10
+		}
+		close(file)
+		if (verdict !~ /^(PASSED|OK|UNKNOWN!)?$/) {
+			sub(/!$/, "", verdict)
+			text = verdict faults "; replace the disk" serial
+			return "critical"
+		}
+		if (faults != "") {
+			text = substr(faults, 3) "; see smartctl -a /dev/" name
+			return "warning"
+		}
+		if (why != "") text = why
+		if (why != "" || verdict !~ /PASSED|OK/) return "unknown"
+		text = "passed"
+		return "ok"
+	}
+	BEGIN {
+		for (i = 1; i < ARGC; i++) {
+			name = ARGV[i]
+			sub(/\..*/, "", name)
+			level = judge(ARGV[i] ".known")
+			if (level == "ok" || level == "unknown") level = judge(ARGV[i] ".last")
+			printf "health\tsmart %s\t%s %.200s\n", name, level, text
+		}
+	}' "$@"
+}
+
+# A query interrupts a disk's work, so all observers share one in ten minutes.
+health_smart() ( # ROOT
+	umask 077
+	cache=$1/run/xendeck-smart due=
+	if ! command -v smartctl >/dev/null; then
+		row smart unknown 'install smartmontools to watch the disks'
+		exit
+	fi
+	[ -d "$cache" ] || mkdir "$cache"
+	if ! IFS=. read -r now _ <"$1/proc/uptime" || ! cd "$cache"; then
+		row smart unknown 'smartctl needs root'
+		exit
+	fi
+	for item in $disks; do
+		if read -r next <"$item.due" && [ "$now" -lt "$next" ]; then continue; fi
+		echo $((now + 600)) >"$item.due"
+		due="$due $item"
+	done
+	[ -z "$due" ] || for item in $due; do smart_ask "$item"; done | timeout 2 cat
+	# shellcheck disable=SC2086 # a list of names
+	smart_rows $disks
+)
 
 # A host that is away on all links has its own alarm.
 health_corosync() {
@@ -233,12 +325,15 @@ health() {
 	health_libvirt_closed "${LIBVIRT_ROOT:-}"
 	[ ! -e "${HEALTH_ROOT:-}/run/sbd.pid" ] || health_sbd "${HEALTH_ROOT:-}"
 	health_reboot "${HEALTH_ROOT:-}"
+	[ ! -d "${HEALTH_ROOT:-}/srv" ] || [ -d "${HEALTH_ROOT:-}/srv/xendeck-backups/store" ] || printf 'absent\tstore\tyes\n'
 	if [ ! -d "$sys/module/drbd" ] || health_drbd; then printf 'listed\tdrbd\tyes\n'; fi
 	if [ -d "$sys/module/dm_thin_pool" ] || [ -d "$sys/module/dm_multipath" ]; then health_mapper; fi
 	health_zfs "${HEALTH_ROOT:-}/proc/spl/kstat/zfs"
 	for item in "$sys"/class/iscsi_session/*; do health_session "$item"; done
 	for item in "$sys"/class/net/*/bonding; do health_bond "${item%/*}"; done
 	for item in "$sys"/block/md*; do health_raid "$item"; done
+	smart_disks
+	[ -z "$disks" ] || health_smart "${HEALTH_ROOT:-}"
 	[ -z "$pacemaker" ] || health_pacemaker
 	[ -z "$pacemaker" ] || [ ! -d "${HEALTH_ROOT:-}/etc/xendeck/ha" ] || health_corosync
 	return 0

@@ -12,21 +12,23 @@ bool
 health_next(struct health_row *row, const struct model *m, uint32_t host,
     const char *kind)
 {
-	static const char *const words[] = { [NOTE_INFO] = "ok",
-		[NOTE_WARNING] = "warning",
-		[NOTE_ALARM] = "critical" };
+	static const struct {
+		const char *word;
+		enum note_level level;
+	} states[] = { { "ok", NOTE_INFO }, { "unknown", NOTE_INFO },
+		{ "warning", NOTE_WARNING }, { "critical", NOTE_ALARM } };
 	const struct setup_fact *f =
 	    hostsetup_next(model_setup(m, host), kind, NULL, row->fact);
 
 	if (f == NULL)
 		return false;
-	*row = (struct health_row){ f, NOTE_WARNING, words[NOTE_WARNING],
-		f->value };
-	for (enum note_level l = NOTE_INFO; l <= NOTE_ALARM; l++) {
-		size_t n = strlen(words[l]);
+	*row = (struct health_row){ f, NOTE_WARNING, "warning", f->value };
+	for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
+		const char *word = states[i].word;
+		size_t n = strlen(word);
 
-		if (strncmp(f->value, words[l], n) == 0 && f->value[n] == ' ')
-			*row = (struct health_row){ f, l, words[l],
+		if (strncmp(f->value, word, n) == 0 && f->value[n] == ' ')
+			*row = (struct health_row){ f, states[i].level, word,
 				f->value + n + 1 };
 	}
 	return true;

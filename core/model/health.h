@@ -13,7 +13,7 @@
 struct health_row {
 	const struct setup_fact *fact; /* its key is the subject: "drbd r0" */
 	enum note_level level;
-	const char *word; /* "ok", "warning" or "critical" */
+	const char *word; /* "ok", "unknown", "warning" or "critical" */
 	const char *text;
 };
 
@@ -21,7 +21,7 @@ struct health_row {
 bool health_next(struct health_row *row, const struct model *m, uint32_t host,
     const char *kind);
 
-/* A row that is not ok. Its item tells it from the host's other faults. */
+/* A row that warns. Its item tells it from the host's other faults. */
 struct health_fault {
 	enum note_level level;
 	const char *item; /* "drbd r0", "Pacemaker node beta" */
