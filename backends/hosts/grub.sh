@@ -13,7 +13,7 @@ grub_setting() ( # NAME
 	eval "printf %s \"\$$1\"" | tr '\t\n' '  '
 )
 
-grub_variable() { grub-editenv "$grub/grubenv" list | sed -n "s/^$1=//p"; }
+grub_variable() { [ ! -e "$grub/grubenv" ] || grub-editenv "$grub/grubenv" list | sed -n "s/^$1=//p"; }
 
 # NUMBER, TITLE or ID. GRUB takes the first entry in place of an unknown one.
 is_xen_entry() {
@@ -67,6 +67,7 @@ grub_hold() {
 grub_try_xen() {
 	entry=$(awk -F "'" '/^menuentry .*--class xen/ { print $(NF - 1); exit }' "$grub/grub.cfg")
 	[ -n "$entry" ] || die "GRUB's menu has no entry for Xen; run update-grub there"
+	[ -e "$grub/grubenv" ] || grub-editenv "$grub/grubenv" create
 	grub-reboot "$entry"
 	[ "$(grub_variable next_entry)" = "$entry" ] || die 'grub-reboot reported no error, but had no effect'
 }

@@ -11,7 +11,7 @@ plain_server() { # NAME ADDRESS
 	local root=$tmp/$1/root
 	mkdir -p "$root"/{boot/grub,dev,etc/{default,network,ssh,xen},proc/sys/kernel/random,root/.ssh,run,var/log} \
 	    "$root"/sys/{class/net/eth0/device,hypervisor}
-	touch "$tmp/$1"/{packages,volumes,signatures,wwn,rules,grubenv,boot-layers} "$root/boot/grub/grub.cfg"
+	touch "$tmp/$1"/{packages,volumes,signatures,wwn,rules,boot-layers} "$root/boot/grub/grub.cfg"
 	echo "$2" >"$tmp/$1/address"
 	echo eth0 >"$tmp/$1/uplink"
 	echo "vg0 uuid-$1 104857600.00" >"$tmp/$1/groups"
