@@ -141,7 +141,7 @@ smart_ask() {
 	setsid flock -n "$1.lock" sh -c '
 	timeout -s KILL 60 smartctl -i -H -A -n standby "/dev/${1%.*}" >"$1.new" 2>&1
 	[ $? != 137 ] || echo "smartctl got no answer within a minute" >>"$1.new"
-	if grep -qE "^SMART (overall-health|Health Status)" "$1.new"; then ln -f "$1.new" "$1.known"; fi
+	if grep -qE "^SMART (overall-health.*(PASSED|FAILED)|Health Status)" "$1.new"; then ln -f "$1.new" "$1.known"; fi
 	mv "$1.new" "$1.last"' sh "$1" </dev/null 3>&- 4>&- &
 }
 
@@ -152,7 +152,7 @@ smart_rows() {
 		while ((getline <file) > 0) {
 			if (NF) text = $0
 			if (/^Serial [Nn]umber:/) serial = ", serial number " $3
-			if (/^SMART support is: +(Unavailable|Disabled)/) why = "SMART is " tolower($4)
+			if (/^SMART support is: +(Unavailable|Disabled)/ && why == "") why = "SMART is " tolower($4)
 			if (tolower($0) ~ /^product: +(logical|virtual|perc)|-d (megaraid|cciss|3ware)/) why = "a RAID controller hides its disks"
 			if (sub(/^SMART (overall-health.*result|Health Status): /, "")) verdict = $0
 			if (sub(/^- /, "")) faults = faults ", " $0

@@ -12,7 +12,7 @@ captured=tests/fixtures/health
 drbd() { cp "$captured/drbd-$1" "$tmp/alpha/drbdsetup" && cp "$captured/drbd-$2" "$tmp/beta/drbdsetup"; }
 
 for w in alpha beta store; do world $w; done
-for tool in drbdsetup dmsetup dmesg; do
+for tool in drbdsetup dmsetup dmesg zfs; do
 	# shellcheck disable=SC2016
 	printf '#!/bin/sh\ncat "$FAKE/%s"\n' $tool >"$tmp/alpha/bin/$tool"
 	chmod +x "$tmp/alpha/bin/$tool"
@@ -22,6 +22,9 @@ while IFS=: read -r file value; do
 	mkdir -p "$tmp/root${file%/*}"
 	echo "$value" >"$tmp/root$file"
 done <$captured/sysfs
+for pool in tank:DEGRADED good:ONLINE unread:; do
+	echo "${pool#*:}" | install -D /dev/stdin "$tmp/root/proc/spl/kstat/zfs/${pool%:*}/state"
+done
 cp $captured/dmsetup "$tmp/store"
 guest alpha web
 echo 'disk = [ "drbd:new-drbd-root,xvda,w" ]' >>"$tmp/alpha/etc/web.cfg"
@@ -36,7 +39,7 @@ says out 'alpha +drbd new-drbd-root +warning +Primary, UpToDate/Inconsistent, Co
 says out 'beta +drbd new-drbd-root +ok +Secondary, UpToDate/UpToDate'
 in_order 'store +bond b1 +warning +up: d1, down: d2' 'store +drbd +warning +drbdsetup gives no state' \
     'store +iscsi new-san +critical' 'store +multipath mpatha +warning +1 of 2' 'store +raid md0 +critical +1 of 2' \
-    'store +thin vg-pool +warning +data 87 %'
+    'store +thin vg-pool +warning +data 87 %' 'store +zfs good +ok' 'store +zfs tank +critical +DEGRADED' 'store +zfs unread +unknown'
 
 deck 6 c doctor
 lacks out '(sudo|autoballoon|trust): .*store'
@@ -47,6 +50,8 @@ sed '/unresolved/q' $captured/dmesg >"$tmp/alpha/dmesg"
 deck 6 c alarms
 says out 'health-critical +alpha: drbd new-drbd-root: split brain.*--discard-my-data'
 says out 'health-warning +store: bond b1'
+says out 'health-critical +store: zfs tank'
+lacks out 'zfs unread'
 cp $captured/dmesg "$tmp/alpha"
 deck 6 c alarms
 lacks out 'split brain'
