@@ -4,17 +4,20 @@
 
 #include <errno.h>
 #include <glob.h>
+#include <libgen.h>
 #include <mntent.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
+#include <unistd.h>
 
 #include "backends/os/monitors.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/xen/vifspec.h"
 
 static void
 fact(struct buf *out, const char *kind, const char *key, const char *value)
@@ -130,6 +133,17 @@ put_links(struct buf *out, const char *root)
 	}
 	globfree(&links);
 	x_free(pattern);
+}
+
+static void
+put_vlan_script(struct buf *out, const char *root)
+{
+	char *path = x_asprintf("%s" VIFSPEC_VLAN_PATH, root);
+	bool present = access(path, X_OK) == 0;
+
+	if (access(dirname(path), X_OK) == 0)
+		fact(out, "script", "vlan", present ? "yes" : "no");
+	x_free(path);
 }
 
 /* The active LVM snapshots that xendeck has made. */
@@ -363,6 +377,7 @@ setupfacts_put(struct buf *out, const char *root, const char *paths)
 		fact(out, "xl.conf", keys[i], value);
 	}
 	put_links(out, root);
+	put_vlan_script(out, root);
 	put_snapshots(out, root);
 	buf_init(&nfs, out->max);
 	put_mounts(out, &nfs, root);

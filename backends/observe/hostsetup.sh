@@ -90,6 +90,15 @@ links() {
 	done
 }
 
+vlan_script() {
+	f=${LINKS_ROOT:-}/etc/xen/scripts
+	if [ -x "$f/vif-xendeck-vlan" ]; then
+		fact script vlan yes
+	elif [ -x "$f" ]; then
+		fact script vlan no
+	fi
+}
+
 # The records of core/model/copyrecord.h. Tests set COPIES_DIR.
 copies() {
 	folder=${COPIES_DIR:-/var/lib/xendeck-copies}
@@ -168,6 +177,7 @@ host_facts() {
 		fact xl.conf $key "$v"
 	done
 	links
+	vlan_script
 	snapshots
 	while read -r source folder type _; do
 		case $type in

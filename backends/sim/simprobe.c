@@ -9,6 +9,7 @@
 #include "backends/sim/simstore.h"
 #include "backends/sim/simxl.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/xen/diskspec.h"
 
 enum { PROBE_MS = 500, LVCHANGE_MS = 250, EXIT_LVM = 5 };
@@ -228,6 +229,10 @@ answer(struct question *q)
 		say(q, strcmp(q->arg, "xenbr0") == 0 ? "yes" : "no",
 		    strcmp(q->arg, "xenbr0") == 0 ? "" :
 		    "there is no such bridge");
+	else if (strcmp(q->ask, "vlan") == 0 && str_begins(q->arg, "xenbr0."))
+		say(q, "yes", "");
+	else if (strcmp(q->ask, "vlan") == 0)
+		say(q, "no", "there is no such bridge");
 	else if (strcmp(q->ask, "file") == 0)
 		file(q);
 	else if (strcmp(q->ask, "unused") == 0 || strcmp(q->ask, "dual") == 0 ||

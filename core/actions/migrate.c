@@ -21,6 +21,7 @@
 #include "core/safety/safety.h"
 #include "core/model/bridge.h"
 #include "core/xen/defs.h"
+#include "core/xen/vifspec.h"
 
 enum { ARG_MAX_BYTES = 64 * 1024, LVS_MAX = OBS_DEVICES_MAX };
 
@@ -234,6 +235,10 @@ want_there(struct buf *out, const struct passage *g, struct err *err)
 	for (size_t i = 0; d != NULL && i < d->nnics; i++)
 		if (bridge_name(name, g->m, g->from->id, &d->nics[i]) &&
 		    probe_line(out, PROBE_BRIDGE, name, err) != 0)
+			return -1;
+	for (size_t i = 0; d != NULL && i < d->nnics; i++)
+		if (vifspec_is_tagged(&d->nics[i]) &&
+		    probe_line(out, PROBE_VLAN, d->nics[i].bridge, err) != 0)
 			return -1;
 	return g->live && cpu != NULL && cpu->said == PROBE_YES ?
 	    probe_line(out, PROBE_CPU, cpu->text, err) : 0;

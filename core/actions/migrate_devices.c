@@ -14,6 +14,7 @@
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
+#include "core/xen/vifspec.h"
 
 #define SAY(weight, code, ...)                                                 \
 	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
@@ -81,7 +82,10 @@ migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
 			rc |= probe_line(out, PROBE_FILE, name, err);
 	}
 	for (size_t i = 0; there && d != NULL && i < d->nnics; i++)
-		if (bridge_name(name, p->m, p->from->id, &d->nics[i]))
+		if (vifspec_is_tagged(&d->nics[i]))
+			rc |=
+			    probe_line(out, PROBE_VLAN, d->nics[i].bridge, err);
+		else if (bridge_name(name, p->m, p->from->id, &d->nics[i]))
 			rc |= probe_line(out, PROBE_BRIDGE, name, err);
 		else if (forwarding_script(p, &d->nics[i]) != NULL)
 			rc |= probe_line(out, PROBE_FORWARDS,
@@ -254,12 +258,30 @@ judge_forwarding(struct migrate_target *t, const struct passage *p,
 }
 
 static void
+judge_vlan(struct migrate_target *t, const struct passage *p, const char *vlan)
+{
+	const struct probe_answer *a =
+	    probes_find(p->a->probes, p->to->id, PROBE_VLAN, vlan);
+
+	if (a == NULL)
+		migrate_say_unasked(t, p, p->to, "vlan",
+		    "whether the VLAN %s works there", vlan);
+	else if (a->said != PROBE_YES)
+		SAY(BLOCKS, "vlan", "%s cannot join %s on %s: %s.", p->vm->name,
+		    vlan, p->to->name, a->text);
+}
+
+static void
 judge_nic(struct migrate_target *t, const struct passage *p,
     const struct obs_nic *nics, size_t i)
 {
 	char bridge[DISK_PATH_MAX], other[DISK_PATH_MAX];
 	const struct probe_answer *a;
 
+	if (vifspec_is_tagged(&nics[i])) {
+		judge_vlan(t, p, nics[i].bridge);
+		return;
+	}
 	if (forwarding_script(p, &nics[i]) != NULL) {
 		judge_forwarding(t, p, forwarding_script(p, &nics[i]));
 		return;

@@ -6,6 +6,7 @@
 
 #include "core/base/mem.h"
 #include "core/xen/obs.h"
+#include "core/xen/vifspec.h"
 
 int
 command_memory(struct argv *w)
@@ -139,10 +140,14 @@ command_disk(struct argv *w)
 int
 command_nic_attach(struct argv *w)
 {
+	char value[OBS_TEXT_MAX + 1];
 	const char *s = w->r->arg;
 
 	if (argv_check_text(w, "network interface", s, ARGV_SPEC_MAX) != 0)
 		return -1;
+	if (vifspec_get(value, s, "vlan") && !vifspec_get(value, s, "script"))
+		return err_set(w->err, ERR_USAGE, "network interface: Xen "
+		    "ignores vlan=; use xendeck set VM --add-nic");
 	argv_add_xl(w, "network-attach");
 	argv_add_domid(w);
 	while (*s != '\0') {

@@ -136,6 +136,16 @@ bridge() {
 		say no 'there is no such bridge'
 	fi
 }
+vlan() {
+	s=${UPDATE_ROOT:-}/etc/xen/scripts/vif-xendeck-vlan
+	if [ ! -x "$s" ]; then
+		say no 'the hotplug script for VLANs is missing; xendeck host add installs it'
+	elif e=$("$s" check "$1" 2>&1) && [ -z "$e" ]; then
+		say yes ''
+	else
+		say no "${e:-$s has failed}"
+	fi
+}
 # The second try is for a host that accepts the connection but is slow to greet.
 login() {
 	if e=$(set -f; exec ssh -n -o BatchMode=yes -o ConnectTimeout=${2:-8} $1 'command -v xl' 2>&1 >/dev/null); then
@@ -260,6 +270,7 @@ for q; do
 	case $ask in
 	disk) disk "${arg%% *}" "${arg#* }" ;;
 	bridge) bridge "$arg" ;;
+	vlan) vlan "$arg" ;;
 	dual) dual "$arg" ;;
 	tool) tool "$arg" ;;
 	forwards) forwards "$arg" ;;

@@ -569,7 +569,7 @@ static const struct conf_setting network[] = {
 	{ "bridge", CONF_NAME, AT(conf_network, bridge), TEXT(15),
 	    .doc = "Its bridge; default: that of xl.conf." },
 	{ "vlan", CONF_INT, AT(conf_network, vlan), .max = 4094,
-	    .doc = "Needs Open vSwitch or Xen 4.20; 0: none." },
+	    .doc = "The tag of its guests' frames; 0: none." },
 	{ "subnet", CONF_TEXT, AT(conf_network, subnet), TEXT(64),
 	    .doc = "IPv4, such as 192.0.2.0/24. Without it, guests use DHCP." },
 	{ "range", CONF_TEXT, AT(conf_network, range), TEXT(64),

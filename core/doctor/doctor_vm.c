@@ -1,16 +1,21 @@
 /* Doctor's checks of one VM. A running VM must be able to restart on every host
  * that its rules allow, and a dormant one on the host that defines it. */
 #include <string.h>
+#include <strings.h>
 
 #include "core/actions/migrate_audit.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/doctor/doctor.h"
 #include "core/model/backupstate.h"
 #include "core/model/bootentry.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/replication.h"
+#include "core/network/vlan.h"
+#include "core/xen/vifspec.h"
+#include "core/xen/xlcfg.h"
 
 static bool
 is_candidate(const struct model *m, const struct vm *vm, const struct host *h)
@@ -32,6 +37,8 @@ static const struct fault no_bridge = {
 	TOPIC_BRIDGES, GRADE_PROBLEM,
 	"Create the bridge on that host, or correct it with `xendeck edit %s`."
 };
+static const struct fault no_vlan = { TOPIC_BRIDGES, GRADE_PROBLEM,
+	"Correct that on the host, or change the NIC with `xendeck edit %s`." };
 static const struct fault no_storage = { TOPIC_STORAGE, GRADE_PROBLEM,
 	"Make it available on that host, correct it with `xendeck edit %s`, or "
 	"limit the VM's hosts with a rule." };
@@ -63,8 +70,10 @@ static void
 report_device(struct doctor *d, const struct vm *vm, const struct host *h,
     const struct migrate_reason *r)
 {
-	const struct fault *fault =
-	    strcmp(r->code, "bridge") == 0 ? &no_bridge : &no_storage;
+	const struct fault *fault = strcmp(r->code, "bridge") == 0 ?
+	    &no_bridge :
+	    strcmp(r->code, "vlan") == 0 ? &no_vlan :
+					   &no_storage;
 	const struct fault unknown = { fault->topic, GRADE_UNKNOWN,
 		"Run `xendeck doctor --timeout 5m`." };
 
@@ -123,6 +132,66 @@ check_definitions(struct doctor *d, const struct vm *vm)
 }
 
 static void
+report_ignored_tag(struct doctor *d, const struct vm *vm, const char *vif)
+{
+	static const struct fault untagged = { TOPIC_BRIDGES, GRADE_PROBLEM,
+		"Correct the vif with `xendeck edit %s`, run `xendeck host add "
+		"HOST` for each host, then stop and start the VM." };
+	struct buf right = BUF_INIT(BUF_UNLIMITED);
+	struct err why;
+	bool possible;
+
+	buf_puts(&right, vif);
+	possible = vlan_rewrite(&right, d->m, vm->def_host, &why) == 0;
+	findings_check(&d->found, true, &untagged, vm->name,
+	    "%s is not in its VLAN, as Xen ignores vlan=; %s%s", vm->name,
+	    possible ? "the vif must be " : "", possible ? right.p : why.msg);
+	buf_free(&right);
+}
+
+/* Without a MAC address, only its position identifies a NIC. */
+static bool
+runs_untagged(const struct vm *vm, const struct obs_nic *defined)
+{
+	for (size_t i = 0; vm->ncopies > 0 && i < vm->detail.nnics; i++) {
+		const struct obs_nic *nic = &vm->detail.nics[i];
+
+		if (defined->mac != NULL && nic->mac != NULL ?
+			strcasecmp(defined->mac, nic->mac) == 0 :
+			defined->devid == nic->devid)
+			return !str_same(defined->bridge, nic->bridge);
+	}
+	return false;
+}
+
+static void
+check_tags(struct doctor *d, const struct vm *vm)
+{
+	static const struct fault pending = { TOPIC_BRIDGES, GRADE_PROBLEM,
+		"Run `xendeck stop %s`, then `xendeck start %s`." };
+	const struct def *def =
+	    vm->defined ? def_of_vm(d->m, vm, vm->def_host) : NULL;
+	const struct xlcfg_setting *vifs;
+	struct arena a = { NULL };
+	struct xlcfg cfg;
+
+	if (def == NULL)
+		return;
+	xlcfg_read(&cfg, &a, def->text, def->len);
+	vifs = xlcfg_find(&cfg, "vif");
+	for (size_t i = 0; vifs != NULL && i < vifs->n; i++)
+		if (vlan_is_ignored(vifs->v[i], d->m, vm->def_host))
+			report_ignored_tag(d, vm, vifs->v[i]);
+	for (size_t i = 0; i < def->nnics; i++)
+		if (vifspec_is_tagged(&def->nics[i]))
+			findings_check(&d->found,
+			    runs_untagged(vm, &def->nics[i]), &pending,
+			    vm->name, "%s still runs outside the VLAN %s.",
+			    vm->name, def->nics[i].bridge);
+	arena_free(&a);
+}
+
+static void
 check_autostart(struct doctor *d, const struct vm *vm)
 {
 	static const struct fault twice = { TOPIC_XENDOMAINS, GRADE_PROBLEM,
@@ -163,6 +232,7 @@ doctor_vm(struct doctor *d, const struct vm *vm)
 		if (is_candidate(d->m, vm, model_host(d->m, i)))
 			check_devices(d, vm, model_host(d->m, i));
 	check_definitions(d, vm);
+	check_tags(d, vm);
 	check_autostart(d, vm);
 	check_backup(d, vm);
 }

@@ -359,6 +359,7 @@ lead_with_checks(struct hardware *h)
 	plan_cut(p, 0);
 	for (size_t i = 0; i < n; i++)
 		move_step(p, &h->checks.steps[i]);
+	plan_chain(p, 0);
 	for (size_t i = 0; i < rest.n; i++) {
 		struct step *s = &rest.steps[i];
 		uint32_t step = move_step(p, s);
@@ -455,6 +456,7 @@ hardware_plan(struct plan *p, struct hardware_result *out,
 	p->title = x_asprintf("change %s", vm->name);
 	buf_init(&h.patch, BUF_UNLIMITED);
 	plan_init(&h.checks);
+	h.checks.seed = ~p->seed; /* its tasks need tokens of their own */
 	plan_init(&h.commit);
 	plan_init(&h.then);
 	rc = build(&h, err);

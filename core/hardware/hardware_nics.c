@@ -9,8 +9,10 @@
 #include "core/config/confnet.h"
 #include "core/hardware/hardware_priv.h"
 #include "core/network/netspec.h"
+#include "core/network/vlan.h"
 #include "core/storage/newvm.h"
 #include "core/xen/defread.h"
+#include "core/xen/vifspec.h"
 #include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
 
@@ -22,6 +24,29 @@ probe_bridge(struct hardware *h, const char *bridge, struct err *err)
 		return 0;
 	return hardware_probe(h, PROBE_BRIDGE, bridge, "the bridge must exist",
 	    err);
+}
+
+static int
+prepare_vlan(struct hardware *h, const struct obs_nic *nic, struct err *err)
+{
+	vlan_prepare_cluster(&h->checks, nic, 1, h->m, h->host);
+	return hardware_probe(h, PROBE_VLAN, nic->bridge, "the VLAN must work",
+	    err);
+}
+
+static int
+apply_vlan(char *spec, size_t size, const struct hardware *h, struct err *err)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	buf_puts(&text, spec);
+	rc = vlan_rewrite(&text, h->m, h->host, err);
+	if (rc == 0 && text.len >= size)
+		rc = err_set(err, ERR_USAGE, "--add-nic: it is too long");
+	snprintf(spec, size, "%s", text.p);
+	buf_free(&text);
+	return rc;
 }
 
 /* `ip` is NULL for a free address. */
@@ -64,7 +89,6 @@ expand_network(const char **given, struct hardware *h, const char *ip,
 		.nnics = 1 };
 	char text[TASK_VALUE];
 	struct buf spec = BUF_INIT(BUF_UNLIMITED);
-	int rc;
 
 	if (net == NULL)
 		return 0;
@@ -73,7 +97,7 @@ expand_network(const char **given, struct hardware *h, const char *ip,
 		    "--add-nic: give ip= without a prefix length");
 	if (choose_address(&n, h, net, ip, err) != 0)
 		return -1;
-	rc = newvm_put_link(&spec, &n, 0, h->m, err);
+	newvm_put_link(&spec, &n, 0, h->m);
 	if (ip == NULL)
 		newvm_put_addresses(&spec, &n.net.nics[0]);
 	buf_puts(&spec, *given + strlen(name));
@@ -83,8 +107,8 @@ expand_network(const char **given, struct hardware *h, const char *ip,
 	    newvm_nic_text(text, &n, 0));
 	if (newvm_nic_warning(&n, 0) != NULL)
 		buf_printf(&h->out->told, "%s\n", newvm_nic_warning(&n, 0));
-	if (rc != 0 || net->type == NETWORK_BRIDGE)
-		return rc;
+	if (net->type == NETWORK_BRIDGE)
+		return 0;
 	if (net->hosts != NULL)
 		buf_printf(&h->out->told, "%s can then run only on: %s\n",
 		    h->vm->name, net->hosts);
@@ -153,7 +177,8 @@ hardware_add_nic(struct hardware *h, struct err *err)
 	snprintf(spec, sizeof spec, "%s%s%s%s%s", nic.mac == NULL ? "mac=" : "",
 	    nic.mac == NULL ? mac : "", nic.mac == NULL ? "," : "",
 	    given[strcspn(given, "=,")] != '=' ? "bridge=" : "", given);
-	if (check_nic_keys(spec, err) != 0)
+	if (check_nic_keys(spec, err) != 0 ||
+	    apply_vlan(spec, sizeof spec, h, err) != 0)
 		return -1;
 	def_read_nic(&nic, &h->mem, spec);
 	xlpatch_put(&h->patch, "vif", spec);
@@ -161,6 +186,8 @@ hardware_add_nic(struct hardware *h, struct err *err)
 	a.arg = spec;
 	buf_printf(&h->out->told, "NIC: add %s%s\n", spec,
 	    hardware_live(h, &a));
+	if (vifspec_is_tagged(&nic))
+		return prepare_vlan(h, &nic, err);
 	return probe_bridge(h, nic.bridge, err);
 }
 

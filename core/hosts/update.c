@@ -10,8 +10,10 @@
 
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/model/libvirt.h"
 #include "core/model/pacemaker.h"
+#include "core/xen/vifspec.h"
 
 enum { HASH_TEXT = 17 };
 
@@ -233,7 +235,8 @@ check_host(const struct host *h, const struct update *u, const struct model *m,
 
 /* --- Steps --- */
 
-/* A directory that is listed only for a VM's disk goes when that VM leaves. */
+/* A directory that is listed only for a VM's disk goes when that VM leaves, and
+ * a VLAN's bridge comes only with its first VM. */
 static void
 put_expectations(struct buf *args, const struct host *h, const struct model *m)
 {
@@ -242,7 +245,8 @@ put_expectations(struct buf *args, const struct host *h, const struct model *m)
 
 	while ((f = hostsetup_next(model_setup(m, h->id), "link", NULL, f)) !=
 	    NULL)
-		if (strcmp(f->value, "bridge") == 0)
+		if (strcmp(f->value, "bridge") == 0 &&
+		    !str_begins(f->key, VIFSPEC_VLAN_BRIDGE))
 			STEP_PUT(args, .update.bridges = ONE_TEXT(f->key));
 	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
 	     p++)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/config/confnet.h"
+#include "core/xen/vifspec.h"
 
 static const char *
 xl_default(const struct model *m, uint32_t host, const char *key,
@@ -36,6 +37,14 @@ bridge_name(char out[DISK_PATH_MAX], const struct model *m, uint32_t host,
 {
 	bool ovs = uses_ovs(m, host, nic);
 
+	if (vifspec_is_tagged(nic)) {
+		char *dot;
+
+		snprintf(out, DISK_PATH_MAX, "%s", nic->bridge);
+		if ((dot = strrchr(out, '.')) != NULL)
+			*dot = '\0';
+		return true;
+	}
 	if (!ovs && strstr(bridge_script(m, host, nic), "vif-bridge") == NULL)
 		return false;
 	snprintf(out, DISK_PATH_MAX, "%s",

@@ -16,6 +16,7 @@
 #include "core/model/hostbound.h"
 #include "core/model/hostneeds.h"
 #include "core/model/replication.h"
+#include "core/xen/vifspec.h"
 
 /* A device-mapper UUID is "LVM-", the group's 32 characters and the volume's.
  */
@@ -475,6 +476,16 @@ lacks_bridge(const struct model *m, const struct vm *vm, uint32_t host,
 		if (bridge_is_missing(name, m, host, &d.nics[i])) {
 			err_set(why, ERR_REFUSED, "%.64s has no bridge %.64s",
 			    model_host(m, host)->name, name);
+			return true;
+		} else if (vifspec_is_tagged(&d.nics[i]) &&
+		    str_same(hostsetup_get(model_setup(m, host), "script",
+				 "vlan"),
+			"no")) {
+			err_set(why, ERR_REFUSED,
+			    "%.64s is not prepared for VLANs (xendeck host add "
+			    "%.64s)",
+			    model_host(m, host)->name,
+			    model_host(m, host)->name);
 			return true;
 		}
 	return false;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/str.h"
+#include "core/network/vlan.h"
 #include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/iso.h"
@@ -37,7 +38,8 @@ put_nics(struct newvm *n, const struct model *m, struct err *err)
 	for (int i = 0; i < n->nnics; i++) {
 		buf_clear(&spec);
 		buf_printf(&spec, "mac=%s", n->net.nics[i].mac);
-		if ((rc = newvm_put_link(&spec, n, i, m, err)) != 0)
+		newvm_put_link(&spec, n, i, m);
+		if ((rc = vlan_rewrite(&spec, m, n->host, err)) != 0)
 			break;
 		newvm_put_addresses(&spec, &n->net.nics[i]);
 		buf_puts(&n->text, i > 0 ? ", " : " ");

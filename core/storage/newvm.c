@@ -19,6 +19,7 @@
 #include "core/model/defedit.h"
 #include "core/model/hostbound.h"
 #include "core/model/room.h"
+#include "core/network/vlan.h"
 #include "core/pools/bootcopy.h"
 #include "core/pools/lun.h"
 #include "core/pools/marks.h"
@@ -29,6 +30,7 @@
 #include "core/safety/safety.h"
 #include "core/storage/trash.h"
 #include "core/xen/defread.h"
+#include "core/xen/vifspec.h"
 #include "core/xen/xlpatch.h"
 
 /* A vif's ip= is a list, whose addresses may have a prefix length. */
@@ -333,7 +335,9 @@ add_checks(struct plan *p, const struct newvm *n, const struct def *d,
 		    !bootcopy_is(model_conf(m), d->needs[i].path))
 			probe_line(&lines, PROBE_FILE, d->needs[i].path, NULL);
 	for (size_t i = 0; n->start && i < d->nnics; i++)
-		if (d->nics[i].bridge != NULL &&
+		if (vifspec_is_tagged(&d->nics[i]))
+			probe_line(&lines, PROBE_VLAN, d->nics[i].bridge, NULL);
+		else if (d->nics[i].bridge != NULL &&
 		    strchr(d->nics[i].bridge, '.') == NULL)
 			probe_line(&lines, PROBE_BRIDGE, d->nics[i].bridge,
 			    NULL);
@@ -521,6 +525,7 @@ newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
 	if (pin_repository(n, m, err) != 0)
 		return -1;
 	def_read(&d, &a, n->text.p, n->text.len);
+	vlan_prepare_cluster(p, d.nics, d.nnics, m, n->host);
 	add_checks(p, n, &d, m);
 	if (n->moved != NULL)
 		rc = add_copy(p, n, m, err);

@@ -79,9 +79,10 @@ const char *newvm_nic_text(char out[TASK_VALUE], const struct newvm *n, int i);
 /* What the operator must know of that NIC; or NULL. */
 const char *newvm_nic_warning(const struct newvm *n, int i);
 
-/* Appends ",bridge=" or ",script=" and what belongs to it, for n->host. */
-int newvm_put_link(struct buf *spec, const struct newvm *n, int i,
-    const struct model *m, struct err *err);
+/* Appends ",bridge=" or ",script=" and what belongs to it, for n->host. The
+ * whole vif then needs vlan_rewrite. */
+void newvm_put_link(struct buf *spec, const struct newvm *n, int i,
+    const struct model *m);
 
 /* --- newvm_place.c --- */
 

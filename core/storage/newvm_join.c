@@ -191,9 +191,9 @@ newvm_nic_warning(const struct newvm *n, int i)
 	       "Xen's PV drivers.";
 }
 
-int
+void
 newvm_put_link(struct buf *spec, const struct newvm *n, int i,
-    const struct model *m, struct err *err)
+    const struct model *m)
 {
 	const struct hostsetup *setup = model_setup(m, n->host);
 	const struct newvm_nic *nic = &n->nics[i];
@@ -204,25 +204,21 @@ newvm_put_link(struct buf *spec, const struct newvm *n, int i,
 	    hostsetup_get(setup, "xl.conf", "vif.default.script");
 	bool ovs = script != NULL && strstr(script, "openvswitch") != NULL;
 
-	if (nic->network != NULL && nic->network->type != NETWORK_BRIDGE)
-		return buf_printf(spec, ",script=%s",
+	if (nic->network != NULL && nic->network->type != NETWORK_BRIDGE) {
+		buf_printf(spec, ",script=%s",
 		    confnet_script(nic->network->type));
+		return;
+	}
 	if (nic->network != NULL &&
 	    bridge_type(m, n->host, &(struct obs_nic){ .script = NULL }) !=
 		NETWORK_BRIDGE) {
 		script = confnet_script(NETWORK_BRIDGE);
 		buf_printf(spec, ",script=%s", script);
 	}
-	if (nic->vlan > 0 && !ovs &&
-	    host_xen_release(model_host(m, n->host)) < 420)
-		return err_set(err, ERR_USAGE,
-		    "--vlan needs Open vSwitch or Xen 4.20; name the VLAN's "
-		    "own bridge with --bridge");
 	if (script == NULL || ovs || strstr(script, "bridge") != NULL ||
 	    nic->bridge != NULL)
 		buf_printf(spec, ",bridge=%s",
 		    bridge != NULL ? bridge : "xenbr0");
 	if (nic->vlan > 0)
-		buf_printf(spec, "%s%d", ovs ? "." : ",vlan=", nic->vlan);
-	return 0;
+		buf_printf(spec, ",vlan=%d", nic->vlan);
 }

@@ -6,9 +6,12 @@
 
 #include "core/model/bridge.h"
 #include "core/model/defedit.h"
+#include "core/network/vlan.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/newvm.h"
+#include "core/xen/defread.h"
+#include "core/xen/vifspec.h"
 #include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
 
@@ -126,36 +129,6 @@ newvm_put_routes(struct buf *patch, const struct netspec *net)
 	    *netspec_dns(list, net) != '\0' ? list : NULL);
 }
 
-/* The value of "KEY=VALUE" at the start of a specification; or NULL. */
-static const char *
-value_of(const char *s, const char *key)
-{
-	s += strspn(s, " \t");
-	if (strncmp(s, key, strlen(key)) != 0)
-		return NULL;
-	s += strlen(key);
-	s += strspn(s, " \t");
-	return *s == '=' ? s + 1 + strspn(s + 1, " \t") : NULL;
-}
-
-/* Appends each part of a specification but those with these keys, with a comma
- * before it unless it is the first of all. */
-static void
-put_others(struct buf *out, const char *spec, const char *const *keys)
-{
-	for (; *spec != '\0'; spec += strspn(spec, ", ")) {
-		int n = (int)strcspn(spec, ",");
-		const char *const *key = keys;
-
-		while (*key != NULL && value_of(spec, *key) == NULL)
-			key++;
-		if (*key == NULL && n > 0)
-			buf_printf(out, "%s%.*s", out->len > 0 ? "," : "", n,
-			    spec);
-		spec += n;
-	}
-}
-
 /* "web2.0" for "web1.0". Without one, Xen names it after the domain's ID. */
 static void
 put_vifname(struct buf *out, const char *spec, const char *old_vm,
@@ -164,17 +137,27 @@ put_vifname(struct buf *out, const char *spec, const char *old_vm,
 	char old[OBS_TEXT_MAX + 1] = "";
 	const char *at;
 
-	for (const char *s = spec; s != NULL; s = strchr(s, ',')) {
-		s += *s == ',';
-		if ((at = value_of(s, "vifname")) != NULL)
-			snprintf(old, sizeof old, "%.*s",
-			    (int)strcspn(at, ", "), at);
-	}
+	vifspec_get(old, spec, "vifname");
 	at = strstr(old, old_vm);
 	if (at != NULL &&
 	    strlen(old) - strlen(old_vm) + strlen(new_vm) <= VIFNAME_MAX)
 		buf_printf(out, ",vifname=%.*s%s%s", (int)(at - old), old,
 		    new_vm, at + strlen(old_vm));
+}
+
+/* A copy on another bridge stays in its VLAN. */
+static void
+put_bridge(struct buf *out, const char *bridge, const char *spec)
+{
+	struct obs_nic was = { .bridge = NULL };
+	struct arena a = { NULL };
+	const char *tag = NULL;
+
+	def_read_nic(&was, &a, spec);
+	if (vifspec_is_tagged(&was) && strchr(bridge, '.') == NULL)
+		tag = strrchr(was.bridge, '.');
+	buf_printf(out, ",bridge=%s%s", bridge, tag != NULL ? tag : "");
+	arena_free(&a);
 }
 
 static int
@@ -188,22 +171,21 @@ put_vif(struct buf *out, struct newvm *n, size_t i, const char *spec,
 	newvm_draw_mac(mac, &n->random, m);
 	buf_printf(out, "mac=%s", known ? n->net.nics[i].mac : mac);
 	if (known && n->nics[i].network != NULL) {
-		if (newvm_put_link(out, n, (int)i, m, NULL) != 0)
-			return -1;
-		put_others(out, spec,
+		newvm_put_link(out, n, (int)i, m);
+		vifspec_put_others(out, spec,
 		    (const char *[]){ "mac", "ip", "vifname", "bridge", "vlan",
 			"script", NULL });
 	} else {
 		if (bridge != NULL)
-			buf_printf(out, ",bridge=%s", bridge);
-		put_others(out, spec,
+			put_bridge(out, bridge, spec);
+		vifspec_put_others(out, spec,
 		    (const char *[]){ "mac", "ip", "vifname",
 			bridge != NULL ? "bridge" : NULL, NULL });
 	}
 	put_vifname(out, spec, old_vm, n->name);
 	if (known)
 		newvm_put_addresses(out, &n->net.nics[i]);
-	return 0;
+	return vlan_rewrite(out, m, n->host, NULL);
 }
 
 /* Item i of that list of the text. An empty `spec` has no bytes yet. */
@@ -240,7 +222,7 @@ renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
 	}
 	for (size_t i = 0; rc == 0 && vfb != NULL && i < vfb->n; i++) {
 		buf_clear(&spec);
-		put_others(&spec, vfb->v[i],
+		vifspec_put_others(&spec, vfb->v[i],
 		    (const char *[]){ "vncdisplay", "vncunused", NULL });
 		rc = replace_item(n, "vfb", i, &spec);
 	}

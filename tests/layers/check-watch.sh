@@ -23,7 +23,7 @@ bytes oath conf_storage notice conf_fence defname diskspec needs hostneeds hosts
 crmxml defdiff health health_sh library libvirt pacemaker replica replicaduty replication serverobs
 diskid bridge devreach fleet_devices defpending xlpatch xledit
 poolkind copyindex copyrecord current lineage model_stranded lost model_lost cksum confdoc protection
-backupstate confstore confnet conf_networks hostbound pcispec restoretest_vm
+backupstate confstore confnet conf_networks hostbound pcispec vifspec restoretest_vm
 lastknown noticekind wanted poolforecast stats timeline timelines statsread statsread_sql simstats simstory wall_hour
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh

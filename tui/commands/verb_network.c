@@ -44,7 +44,7 @@ static const struct verb_option options[] = {
 	{ "--type", NULL, "bridge|routed|nat",
 	    "routed and nat need no bridge" },
 	{ "--bridge", NULL, "NAME", "by default that of xl.conf" },
-	{ "--vlan", NULL, "N", "needs Open vSwitch or Xen 4.20" },
+	{ "--vlan", NULL, "N", "the tag of its guests' frames" },
 	{ "--subnet", NULL, "IP/N",
 	    "such as 192.0.2.0/24; by default guests use DHCP" },
 	{ "--range", NULL, "IP-IP",

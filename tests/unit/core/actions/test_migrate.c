@@ -454,6 +454,38 @@ nothing_goes_unasked(void **state)
 	}
 }
 
+static int
+plan_to_h1(struct stage *s, const char *wanted)
+{
+	struct plan p;
+	struct err err;
+	int rc;
+
+	plan_init(&p);
+	s->a.to = 1;
+	rc = migrate_plan(&p, &s->a, s->w.model, &err);
+	assert_non_null(strstr(rc == 0 ? p.steps[0].req.arg : err.msg, wanted));
+	plan_free(&p);
+	return rc;
+}
+
+static void
+a_vlan_must_work_there(void **state)
+{
+	struct stage s;
+
+	(void)state;
+	open_stage(&s);
+	s.nic.bridge = "xenbr0.10";
+	s.nic.script = "/etc/xen/scripts/vif-xendeck-vlan";
+	settle(&s);
+	say(&s, 1, "vlan:no\txenbr0.10\tno script");
+	assert_int_equal(plan_to_h1(&s, "xenbr0.10 on h1: no script"), -1);
+	say(&s, 1, "vlan:yes\txenbr0.10\t");
+	assert_int_equal(plan_to_h1(&s, "vlan xenbr0.10"), 0);
+	close_stage(&s);
+}
+
 /* Each of two fits there, and both do not: the second one goes elsewhere. */
 static void
 those_before_take_memory(void **state)

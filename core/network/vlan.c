@@ -1,0 +1,153 @@
+/* Puts NICs into VLANs, and prepares the hosts for them. */
+#include "core/network/vlan.h"
+
+#include <stdlib.h>
+
+#include "core/base/globs.h"
+#include "core/base/mem.h"
+#include "core/base/str.h"
+#include "core/model/bridge.h"
+#include "core/xen/vifspec.h"
+
+enum { TAG_MAX = 4094 };
+
+/* --- Definitions --- */
+
+struct vif {
+	char bridge[OBS_TEXT_MAX + 1], script[OBS_TEXT_MAX + 1];
+	struct obs_nic nic;
+};
+
+static void
+read_vif(struct vif *v, const char *spec)
+{
+	v->nic = (struct obs_nic){ .bridge = NULL };
+	if (vifspec_get(v->bridge, spec, "bridge"))
+		v->nic.bridge = v->bridge;
+	if (vifspec_get(v->script, spec, "script"))
+		v->nic.script = v->script;
+}
+
+/* An administrator's own script may read it. */
+bool
+vlan_is_ignored(const char *spec, const struct model *m, uint32_t host)
+{
+	char tag[OBS_TEXT_MAX + 1];
+	struct vif v;
+
+	read_vif(&v, spec);
+	return vifspec_get(tag, spec, "vlan") &&
+	    globs_match("vif-bridge vif-openvswitch vif-route "
+			"vif-nat " VIFSPEC_VLAN_SCRIPT,
+		str_base_name(bridge_script(m, host, &v.nic)));
+}
+
+static bool
+is_tag(const char *text)
+{
+	return globs_match("[1-9]*", text) && !globs_match("*[!0-9]*", text) &&
+	    strtol(text, NULL, 10) <= TAG_MAX;
+}
+
+static bool
+is_linux_bridge(const char *name, const struct model *m, uint32_t host)
+{
+	return str_same(hostsetup_get(model_setup(m, host), "link", name),
+	    "bridge");
+}
+
+/* Cuts the tag off "xenbr0.10", as another VM shows it, and returns it. NULL if
+ * that may be a bridge's own name. */
+static const char *
+split_tag(char *bridge, const struct model *m, uint32_t host)
+{
+	char *dot = strrchr(bridge, '.');
+
+	if (dot == NULL || !is_tag(dot + 1) || is_linux_bridge(bridge, m, host))
+		return NULL;
+	*dot = '\0';
+	return is_linux_bridge(bridge, m, host) ? dot + 1 : NULL;
+}
+
+int
+vlan_rewrite(struct buf *spec, const struct model *m, uint32_t host,
+    struct err *err)
+{
+	char given[OBS_TEXT_MAX + 1], bridge[DISK_PATH_MAX] = "";
+	struct buf new = BUF_INIT(BUF_UNLIMITED);
+	const char *tag = given, *script;
+	bool ovs, bridged;
+	struct vif v;
+
+	read_vif(&v, spec->p);
+	script = bridge_script(m, host, &v.nic);
+	ovs = strstr(script, "openvswitch") != NULL;
+	bridged = bridge_name(bridge, m, host, &v.nic);
+	if (!vifspec_get(given, spec->p, "vlan"))
+		tag = split_tag(bridge, m, host);
+	else if (v.nic.script != NULL && !vlan_is_ignored(spec->p, m, host))
+		return 0;
+	if (tag == NULL)
+		return 0;
+	if (!is_tag(tag))
+		return err_set(err, ERR_USAGE,
+		    "a NIC can be in one VLAN from 1 to %d, not '%.40s'",
+		    TAG_MAX, tag);
+	if (!bridged)
+		return err_set(err, ERR_USAGE,
+		    "a VLAN needs vif-bridge or vif-openvswitch, not %.100s",
+		    script);
+	vifspec_put_others(&new, spec->p,
+	    (const char *[]){ "bridge", "vlan", ovs ? NULL : "script", NULL });
+	buf_printf(&new, "%sbridge=%s.%s%s", new.len > 0 ? "," : "", bridge,
+	    tag, ovs ? "" : ",script=" VIFSPEC_VLAN_SCRIPT);
+	buf_free(spec);
+	*spec = new;
+	return 0;
+}
+
+/* --- Hosts --- */
+
+static bool
+any_tagged(const struct obs_nic *nics, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (vifspec_is_tagged(&nics[i]))
+			return true;
+	return false;
+}
+
+void
+vlan_prepare_host(struct task *t, uint32_t host)
+{
+	struct task_step *s = task_step(t, TASK_PREPARE, TASKSTEP_VLAN_SETUP,
+	    "install the hotplug script for VLANs");
+
+	s->host = host;
+}
+
+void
+vlan_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
+    const struct model *m, uint32_t host)
+{
+	bool titled = p->title != NULL;
+	struct task t;
+
+	if (!any_tagged(nics, n))
+		return;
+	task_init(&t, p, model_conf(m), host);
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster == t.cluster &&
+		    model_host(m, i)->health == HOST_LIVE &&
+		    !conf_is_server(model_conf(m), i) &&
+		    !str_same(hostsetup_get(model_setup(m, i), "script",
+				  "vlan"),
+			"yes"))
+			vlan_prepare_host(&t, i);
+	if (t.n > 0)
+		task_add(p, &t, "prepare the hosts for VLANs");
+	else
+		task_free(&t);
+	if (!titled) /* the main task gives it */
+		x_replace(&p->title, NULL);
+}

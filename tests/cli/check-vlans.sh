@@ -1,0 +1,67 @@
+#!/bin/bash
+# A NIC in a VLAN gets a script that tags its frames, and runs only where that
+# works. Lab check 55 looks at the frames.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+. tests/lib/pair.sh
+
+script=root/etc/xen/scripts/vif-xendeck-vlan
+mkdir -p "$tmp"/{alpha,beta}/root/{etc/xen/scripts,proc/net/vlan,sys/class/net/xenbr0/{bridge,brif/eth0}}
+# shellcheck disable=SC2016
+program alpha/bin/sh 'LINKS_ROOT=$FAKE/root exec /bin/sh "$@"'
+ln -sf "$PWD/tests/fixtures/bin/dom0" "$tmp/alpha/bin/ssh"
+tagged() { # VM BRIDGE.TAG
+	says "alpha/etc/$1.cfg" "bridge=$2,script=vif-xendeck-vlan"
+	lacks "alpha/etc/$1.cfg" vlan=
+}
+
+everywhere shop
+deck 0 c config network dmz --vlan 10
+deck 0 c set shop --add-nic dmz
+tagged shop xenbr0.10
+for h in alpha beta; do [ -x "$tmp/$h/$script" ] || fail "$h has no script"; done
+
+exhaustive || exit 0
+
+round=create
+rm "$tmp"/*/$script
+genisoimage -quiet -o "$tmp/one.iso" "$tmp/c.conf"
+deck 0 c create --iso "$tmp/one.iso" -f 4M --vlan 20 --on alpha web
+tagged web xenbr0.20
+[ -x "$tmp/beta/$script" ] || fail 'beta has no script'
+deck 0 c shutdown web --yes
+deck 0 c clone web twin --bridge br1 --on alpha --no-start --yes
+tagged twin br1.20
+sed -i 's/\.20,script=vif-xendeck-vlan/,vlan=30/' "$tmp"/*/etc/web.cfg
+deck 0 c clone web heir --on alpha --no-start --yes
+tagged heir xenbr0.30
+
+round=settings
+deck 0 c set heir --add-nic xenbr0,vlan=40
+tagged heir xenbr0.40
+deck 0 c set heir --add-nic xenbr0.50
+tagged heir xenbr0.50
+deck 0 c set heir --add-nic br7,vlan=60,script=vif-openvswitch
+says alpha/etc/heir.cfg 'script=vif-openvswitch,bridge=br7.60"'
+for wrong in vlan=0 vlan=4095 vlan=10p/20 vlan=10,script=vif-route; do
+	deck 2 c set heir --add-nic $wrong
+done
+
+round=obstacles
+echo 'eth0.70        | 70  | eth0' >"$tmp/alpha/root/proc/net/vlan/config"
+deck 1 c set heir --add-nic vlan=70
+says err 'eth0.70 keeps VLAN 70 from xenbr0'
+lacks alpha/etc/heir.cfg 'xenbr0\.70'
+rm "$tmp/beta/$script"
+deck 4 c start shop --on beta --dry-run
+says err 'beta is not prepared for VLANs'
+deck 0 c start shop --on alpha
+deck 2 c nic-attach shop bridge=xenbr0,vlan=10
+says err 'ignores vlan='
+deck 1 c plan down alpha
+says out 'shop.*beta is not prepared for VLANs'
+echo 1 >"$tmp/alpha/root/sys/class/net/xenbr0/bridge/vlan_filtering"
+deck 6 c doctor --json
+says out 'web is not in its VLAN.*bridge=xenbr0.30,script=vif-xendeck-vlan'
+says out 'xenbr0 filters VLANs'
+exit $bad
