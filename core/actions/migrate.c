@@ -223,8 +223,8 @@ static int
 want_there(struct buf *out, const struct passage *g, struct err *err)
 {
 	const struct obs_dom *d = passage_devices(g);
-	const struct probe_answer *cpu = probes_find(g->a->probes, g->from->id,
-	    PROBE_CPU, "-");
+	const struct probe_answer *cpu = probes_find(g->a->probes,
+	    passage_policy_fits(g) ? g->to->id : g->from->id, PROBE_CPU, "-");
 	char name[DISK_PATH_MAX];
 
 	for (size_t i = 0; d != NULL && i < d->ndisks; i++)

@@ -64,6 +64,13 @@ void migrate_say_unasked(struct migrate_target *t, const struct passage *p,
     const struct host *h, const char *code, const char *fmt, ...)
     __attribute__((format(printf, 5, 6)));
 
+/* The argument of PROBE_POLICY for the source, or (there) for the target. */
+enum { PASSAGE_POLICY = 12 };
+const char *passage_policy(char out[PASSAGE_POLICY], const struct passage *p,
+    bool there);
+/* Whether the target is known to have all CPU features of the domain itself. */
+bool passage_policy_fits(const struct passage *p);
+
 /* --- Devices (migrate_devices.c) --- */
 
 /* The questions for the source, or (there) for the target. */

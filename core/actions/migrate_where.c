@@ -329,7 +329,7 @@ migrate_questions(struct buf *out, const struct action *a, uint32_t to,
     uint32_t host, const struct model *m, struct err *err)
 {
 	struct passage p = passage_of(a, m, to);
-	char login[PASSAGE_LOGIN];
+	char login[PASSAGE_LOGIN], policy[PASSAGE_POLICY];
 
 	if (p.copy == NULL || p.to == NULL ||
 	    (host != p.from->id && host != to))
@@ -338,7 +338,9 @@ migrate_questions(struct buf *out, const struct action *a, uint32_t to,
 		return -1;
 	if (!p.live && !p.moves_disks)
 		return 0;
-	if (p.live && probe_line(out, PROBE_CPU, "-", err) != 0)
+	if (p.live && (probe_line(out, PROBE_CPU, "-", err) != 0 ||
+	    probe_line(out, PROBE_POLICY,
+	    passage_policy(policy, &p, host == to), err) != 0))
 		return -1;
 	return host == to || p.carried ? 0 : probe_line(out, PROBE_SSH,
 	    passage_login(login, &p), err);

@@ -13,6 +13,7 @@
 #include "core/model/devreach.h"
 #include "core/model/libvirt.h"
 #include "core/safety/safety.h"
+#include "core/xen/cpupolicy.h"
 #include "core/xen/defs.h"
 
 #define SAY(weight, code, ...) \
@@ -242,6 +243,29 @@ lacks_bits(const char *want, const char *have)
 	}
 }
 
+const char *
+passage_policy(char out[PASSAGE_POLICY], const struct passage *p, bool there)
+{
+	if (there)
+		return p->copy->type == VM_TYPE_PV ? "pv" : "hvm";
+	snprintf(out, PASSAGE_POLICY, "%u", p->copy->domid);
+	return out;
+}
+
+/* After an earlier move of the same plan, it is another domain. */
+bool
+passage_policy_fits(const struct passage *p)
+{
+	char arg[PASSAGE_POLICY];
+	const struct probe_answer *guest = probes_find(p->a->probes,
+	    p->from->id, PROBE_POLICY, passage_policy(arg, p, false));
+	const struct probe_answer *host = probes_find(p->a->probes, p->to->id,
+	    PROBE_POLICY, passage_policy(arg, p, true));
+
+	return p->copy->host == p->from->id && guest != NULL && host != NULL &&
+	    cpupolicy_fits(guest->text, host->text);
+}
+
 static void
 judge_cpu(struct migrate_target *t, const struct passage *p)
 {
@@ -256,7 +280,7 @@ judge_cpu(struct migrate_target *t, const struct passage *p)
 	else if (a->said != PROBE_YES || b->said != PROBE_YES)
 		SAY(WARNS, "cpu", "Cannot verify that %s has all CPU features "
 		    "of %s.", p->to->name, p->from->name);
-	else if (lacks_bits(a->text, b->text))
+	else if (lacks_bits(a->text, b->text) && !passage_policy_fits(p))
 		SAY(BLOCKS, "cpu", "The processors of %s lack features that %s "
 		    "was started with on %s: move it cold.", p->to->name,
 		    p->vm->name, p->from->name);

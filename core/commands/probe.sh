@@ -180,6 +180,32 @@ cpu() {
 	done
 	say yes "$h"
 }
+# The words of core/xen/cpupolicy.c, each as LEAF.SUBLEAF.REGISTER or MSR.HALF.
+# xen-cpuid omits empty leaves.
+policy() {
+	case $1 in
+	pv) title='PV Max' domid='' ;;
+	hvm) title='HVM Max' domid='' ;;
+	*) title="Domain $1" domid=$1 ;;
+	esac
+	if e=$(xen-cpuid "-p$domid" 2>/dev/null) && e=$(printf '%s\n' "$e" | awk -v title="$title policy:" '
+	    function short(x) { sub(/^0+/, "", x); return x == "" || x == "ffffffff" ? "0" : x }
+	    /^[^ ]/ { on = index($0, title) == 1 }
+	    on && split($1, at, ":") == 2 && split($3, r, ":") == 4 {
+		for (i = 1; i <= 4; i++) v[short(at[1]) "." short(at[2]) "." substr("abcd", i, 1)] = r[i]
+	    }
+	    on && length($3) == 16 { v[short($1) ".high"] = substr($3, 1, 8); v[short($1) ".low"] = substr($3, 9) }
+	    END {
+		if (!("1.0.d" in v)) exit 1
+		n = split("0.0.b 0.0.a 80000000.0.a 7.0.a 1.0.c 1.0.d 7.0.b 80000001.0.c 80000001.0.d 7.0.c 7.0.d " \
+		    "7.1.a 7.1.b 7.1.c 7.1.d 7.2.d d.1.a 80000007.0.d 80000008.0.b 80000021.0.a ce.low 10a.low 10a.high", w, " ")
+		for (i = 1; i <= n; i++) printf "%s:", (w[i] in v) ? v[w[i]] : "00000000"
+	    }'); then
+		say yes "$e"
+	else
+		say cannot 'xen-cpuid reports no such policy'
+	fi
+}
 is_xl() {
 	{ tr '\000' '\n' <"$1"; } 2>/dev/null | {
 		read -r w && [ "${w##*/}" = xl ] || exit 1
@@ -283,6 +309,7 @@ for q; do
 	    else say yes ''; fi ;;
 	ssh) login "$arg" ;;
 	cpu) cpu "$arg" ;;
+	policy) policy "$arg" ;;
 	ping) reaches "$arg" & ;;
 	crashed) crashed "${arg%% *}" "${arg#* }" ;;
 	sender) idle 'migrate save' "${arg%% *}" "${arg#* }" ;;

@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/commands/probe.h"
 #include "core/base/utf8.h"
+#include "core/xen/cpupolicy.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
@@ -53,6 +54,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 			abort();
 		probe_disk_id(a);
 	}
+	cpupolicy_fits(text, text);
 	check_question(text);
 	probes_free(&p);
 	x_free(text);

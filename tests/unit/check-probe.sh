@@ -37,4 +37,14 @@ answers 'cpu -' yes 0f:f6
 answers 'cpu 1f:00' no 'lacks processor features: 0f:f6'
 tool xl 'printf "nr_cpus  : 4\nvirt_caps  : pv\n"'
 answers 'cpu -' cannot 'xl info reports no hw_caps'
+
+tool xen-cpuid 'for title in "PV Max:1" "HVM Max:2" "Domain 7:3"; do
+	printf "%s\n" "${title%:*} policy: 2 leaves, 1 MSRs" " CPUID:" \
+	    "  00000001:ffffffff -> 00000000:00000000:0000000c:0000000${title#*:}" \
+	    " MSRs:" "  0000010a -> 0000000a0000000b"
+done'
+words() { printf %08x: 0 0 0 0 12 "$1" 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 11 10; }
+answers 'policy hvm' yes "$(words 2)"
+answers 'policy 7' yes "$(words 3)"
+answers 'policy 8' cannot 'xen-cpuid reports no such policy'
 exit $bad

@@ -5,6 +5,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -486,6 +487,53 @@ a_vlan_must_work_there(void **state)
 	close_stage(&s);
 }
 
+static void
+say_policy(struct stage *s, uint32_t host, const char *arg, int word,
+    unsigned value)
+{
+	struct buf line = BUF_INIT(BUF_UNLIMITED);
+
+	buf_printf(&line, "policy:yes\t%s\t", arg);
+	for (int i = 0; i < 23; i++)
+		buf_printf(&line, "%08x:", i == word ? value : 6);
+	say(s, host, line.p);
+	buf_free(&line);
+}
+
+static void
+it_returns_to_an_older_cpu(void **state)
+{
+	static const struct {
+		int word;
+		unsigned value;
+		bool fits;
+	} guests[] = {
+		{ 0, 6, true }, { 0, 2, false },  /* the vendor */
+		{ 1, 5, true }, { 1, 7, false },  /* the last leaf */
+		{ 4, 2, true }, { 4, 1, false }, { 22, 1, false },
+		{ 5, 1U << 28, true },            /* HTT */
+	};
+	struct stage s;
+	char domid[12];
+
+	(void)state;
+	open_stage(&s);
+	processors_differ_on_h1(&s);
+	settle(&s);
+	snprintf(domid, sizeof domid, "%u",
+	    vm_main(model_vm(s.w.model, s.a.vm))->domid);
+	say_policy(&s, 1, "hvm", 0, 6);
+	for (size_t i = 0; i < sizeof guests / sizeof *guests; i++) {
+		say_policy(&s, 0, domid, guests[i].word, guests[i].value);
+		assert_int_equal(plan_to_h1(&s, guests[i].fits ?
+		    "cpu 0fcbf3fd:f6d83200" : "lack features") == 0,
+		    guests[i].fits);
+	}
+	say(&s, 1, "policy:cannot\thvm\t");
+	assert_int_equal(plan_to_h1(&s, "lack features"), -1);
+	close_stage(&s);
+}
+
 /* Each of two fits there, and both do not: the second one goes elsewhere. */
 static void
 those_before_take_memory(void **state)
@@ -700,6 +748,8 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		T(preflight_reads_well),
 		T(nothing_goes_unasked),
+		T(a_vlan_must_work_there),
+		T(it_returns_to_an_older_cpu),
 		T(those_before_take_memory),
 		T(repair_reads_well),
 		T(silence_repairs_nothing),
