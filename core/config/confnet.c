@@ -67,18 +67,24 @@ confnet_range(struct confnet_span *out, const struct conf_network *n)
 
 	if (!confnet_subnet(&whole, n))
 		return false;
-	if (whole.prefix < 31) {
-		whole.first++;
-		whole.last--;
-	}
 	*out = whole;
+	if (whole.prefix < 31) {
+		out->first++;
+		out->last--;
+	}
 	if (n->range == NULL)
 		return true;
+	if (n->type != NETWORK_ROUTED)
+		whole = *out;
 	rest = confnet_read(&out->first, n->range);
 	if (rest != NULL && rest[strspn(rest, " ")] == '-')
 		rest = confnet_read(&out->last, rest + strspn(rest, " -"));
 	else
 		out->last = out->first;
+	/* No guest may take another's address for the broadcast address. */
+	if (n->type == NETWORK_ROUTED && whole.prefix < 31 &&
+	    (out->first == whole.first || out->last == whole.last))
+		out->prefix = 32;
 	return rest != NULL && *rest == '\0' && whole.first <= out->first &&
 	    out->first <= out->last && out->last <= whole.last;
 }

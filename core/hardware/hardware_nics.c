@@ -57,7 +57,7 @@ choose_address(struct newvm *n, struct hardware *h,
 	char address[TASK_VALUE];
 	struct confnet_span span;
 
-	if (ip != NULL && confnet_subnet(&span, net)) {
+	if (ip != NULL && confnet_range(&span, net)) {
 		snprintf(address, sizeof address, "%s/%d", ip, span.prefix);
 		if (netspec_read(&n->net, address, NULL, NULL, err) != 0)
 			return -1;

@@ -35,7 +35,8 @@ check_values(const struct conf_network *n)
 		       "/32";
 	if (n->range != NULL && !confnet_range(&span, n))
 		return "\"range\" must lie in \"subnet\", and look like "
-		       "\"192.0.2.100-192.0.2.199\"";
+		       "\"192.0.2.100-192.0.2.199\"; only a routed one may "
+		       "have its first and last address";
 	if (n->gateway != NULL && !is_address(AF_INET, n->gateway))
 		return "\"gateway\" must be an IPv4 address";
 	for (const char *list = n->dns; globs_word(&list, word);)

@@ -13,6 +13,7 @@ create() { deck "$1" c create -t base "${@:2}"; }
 address_of() { grep -ho 'ip=[0-9.]*' "$tmp"/*/etc/"$1.cfg" | sort -u; }
 
 for wrong in '--subnet 10.0.0.0' '--subnet 10.0.0.0/24 --range 10.0.1.1-10.0.1.9' '--bridge a,script=b' '--dns x' \
+    '--subnet 10.0.0.0/24 --range 10.0.0.255' '--type nat --subnet 10.0.0.0/24 --range 10.0.0.150-10.0.0.200' \
     '--type nat' '--type routed --subnet 10.0.0.0/24' '--type nat --subnet 10.0.0.0/24 --only-on nobody'; do
 	# shellcheck disable=SC2086
 	deck 3 c config network wrong $wrong
@@ -71,6 +72,10 @@ deck 0 c start mail
 says out 'runs on beta'
 deck 4 c migrate mail --to alpha --yes
 says err 'does not work on alpha'
+deck 0 c config network public --range 198.51.100.15
+create 0 last --network public --no-start
+debugfs -R 'cat /etc/network/interfaces' "$tmp/raw/last-root.img" >"$tmp/inside" 2>&1
+says inside 'address 198.51.100.15/32'
 
 round=nat
 deck 0 c set old --add-nic inner,ip=10.8.0.5

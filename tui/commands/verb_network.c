@@ -1,5 +1,6 @@
 /* config network. */
 #include <stdio.h>
+#include <string.h>
 #include <strings.h>
 
 #include "core/base/mem.h"
@@ -10,6 +11,31 @@
 #include "tui/commands/verb_settings_options.h"
 #include "tui/session/settings.h"
 
+/* A file that already has such a range must still load. */
+static int
+check_nat_range(const struct conf_network *was, const struct verb_call *call,
+    struct err *err)
+{
+	const char *type = verb_call_option(call, "--type");
+	const char *range = verb_call_option(call, "--range"), *rest;
+	bool nat = type != NULL ? strcasecmp(type, "nat") == 0 :
+				  was != NULL && was->type == NETWORK_NAT;
+	uint32_t first, last;
+
+	if (range == NULL && was != NULL)
+		range = was->range;
+	if (!nat || (rest = confnet_read(&first, range)) == NULL)
+		return 0;
+	if (confnet_read(&last, rest + strspn(rest, " -")) == NULL)
+		last = first;
+	for (uint64_t at = first; at <= last; at++)
+		if (at % 256 > 0 && at % 256 <= CONFNET_NAT_ROUTER)
+			return 0;
+	return err_set(err, ERR_CONF,
+	    "--range: vif-nat needs addresses that end in 1 to %d",
+	    CONFNET_NAT_ROUTER);
+}
+
 static int
 plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -17,17 +43,19 @@ plan(struct verb_result *out, const struct verb_call *call,
 	const char *type = verb_call_option(call, "--type"), *name;
 	char entry[CONFKEY_TEXT];
 	struct buf changes = BUF_INIT(BUF_UNLIMITED);
-	bool exists;
+	const struct conf_network *was;
 	int rc;
 
 	if (verb_call_count(call, 1, err) != 0)
 		return -1;
 	name = call->args.v[0];
-	exists = confnet_find(model_conf(m), name, NULL) != NULL;
-	out->plan.title =
-	    x_asprintf("%s the network %s", exists ? "change" : "add", name);
+	was = confnet_find(model_conf(m), name, NULL);
+	if (check_nat_range(was, call, err) != 0)
+		return -1;
+	out->plan.title = x_asprintf("%s the network %s",
+	    was != NULL ? "change" : "add", name);
 	out->harmless = true;
-	if (exists)
+	if (was != NULL)
 		verb_preview(out, "Its VMs keep their NICs and addresses.");
 	if (type != NULL && strcasecmp(type, "bridge") != 0)
 		verb_preview(out,
