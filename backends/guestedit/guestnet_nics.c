@@ -27,6 +27,16 @@ is_cache_name(const char *name)
 	    matches("p[0-9]*p[0-9]*", name);
 }
 
+bool
+guestnet_is_nic_name(const struct guestnet_old *old, const char *name)
+{
+	for (int i = 0; i < old->nnics; i++)
+		if (strcmp(old->nics[i].name, name) == 0)
+			return true;
+	return is_cache_name(name) && !matches("*[-_ ]*", name) &&
+	    strcspn(name, ".:") < GUESTNET_NAME;
+}
+
 static bool
 is_word_char(char c)
 {

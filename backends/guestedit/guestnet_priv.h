@@ -107,6 +107,8 @@ bool guestnet_outranks(const struct guestnet_profile *a,
  * interface, which is one with an unknown name and no MAC. */
 struct guestnet_nic *guestnet_note(struct guestnet_old *old, const char *name,
     const char *mac, bool configured);
+/* Whether the kernel, udev or a rule of the guest gives a NIC that name. */
+bool guestnet_is_nic_name(const struct guestnet_old *old, const char *name);
 /* Pairs the configured NICs with those of the VM, and names the VM's. */
 void guestnet_assign(struct guestnet_old *old, struct guestnet_new *n);
 /* Appends the text with the old NICs' new names and MACs. -1: out is full. */

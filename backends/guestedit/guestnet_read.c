@@ -22,6 +22,7 @@ struct reader {
 	char name[GUESTNET_LINE], mac[WORD];
 	char id[WORD], set_name[WORD]; /* netplan's */
 	bool is_nic, off;
+	bool ethernet; /* by an ifcfg file's TYPE */
 	long long priority, used_s;
 	/* The route that is being described. */
 	char to[WORD], via[WORD];
@@ -278,6 +279,8 @@ read_sysconfig(struct reader *r, const char *key, const char *value)
 	next_word(word, &rest);
 	if (is(key, "DEVICE"))
 		first_word(r->name, value);
+	else if (is(key, "TYPE"))
+		r->ethernet = strcasecmp(word, "ethernet") == 0;
 	else if (is(key, "HWADDR"))
 		first_word(r->mac, value);
 	else if (is(key, "AUTOCONNECT_PRIORITY"))
@@ -354,16 +357,24 @@ read_line(struct reader *r, enum guestnet_format format, char *line)
 	}
 }
 
+/* For an ifcfg file without DEVICE. NetworkManager names it after the profile,
+ * which is then for the NIC of HWADDR, or for any. */
+static void
+name_by_file(struct reader *r, enum guestnet_format format, const char *name)
+{
+	if (format != GUESTNET_IFCFG || guestnet_is_nic_name(r->old, name) ||
+	    (r->mac[0] == '\0' && !r->ethernet))
+		first_word(r->name, name);
+}
+
 static void
 read_lines(struct reader *r, enum guestnet_format format, const char *name,
     const char *text)
 {
 	char line[GUESTNET_LINE];
+	bool ifcfg = format != GUESTNET_IFUPDOWN && matches("ifcfg-*", name);
 
-	if (format != GUESTNET_IFUPDOWN && matches("ifcfg-*", name)) {
-		first_word(r->name, name + strlen("ifcfg-"));
-		r->is_nic = true;
-	}
+	r->is_nic |= ifcfg;
 	while (*text != '\0') {
 		size_t n = strcspn(text, "\n");
 
@@ -371,6 +382,8 @@ read_lines(struct reader *r, enum guestnet_format format, const char *name,
 		read_line(r, format, line);
 		text += n + (text[n] == '\n');
 	}
+	if (ifcfg && r->name[0] == '\0')
+		name_by_file(r, format, name + strlen("ifcfg-"));
 	end_route(r);
 }
 

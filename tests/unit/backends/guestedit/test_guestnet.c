@@ -247,6 +247,23 @@ networkd(void **state)
 
 /* The export's MACs outrank the order of the names. */
 static void
+ifcfg_of_any_name(void **state)
+{
+	const char *first =
+	    "etc/sysconfig/network-scripts/ifcfg-Wired_connection_1";
+	const char *second =
+	    "etc/sysconfig/network-scripts/ifcfg-eth0-with-a-fixed-address";
+
+	(void)state;
+	make_guest(FILES(WANTS "NetworkManager.service", "", first,
+	    "HWADDR=00:50:56:AA:00:01\n", second,
+	    "HWADDR=00:50:56:AA:00:02\n"));
+	apply(IMPORT, "");
+	has(first, "HWADDR=" MAC1);
+	has(second, "HWADDR=00:16:3e:00:00:02");
+}
+
+static void
 network_manager(void **state)
 {
 	(void)state;
@@ -315,6 +332,7 @@ main(void)
 		cmocka_unit_test(ifupdown),
 		cmocka_unit_test(netplan),
 		cmocka_unit_test(networkd),
+		cmocka_unit_test(ifcfg_of_any_name),
 		cmocka_unit_test(network_manager),
 		cmocka_unit_test(network_scripts_and_wicked),
 	};
