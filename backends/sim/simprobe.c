@@ -145,7 +145,7 @@ disk(struct question *q)
 	} else if (simpool_has_locks(pool) && volume != NULL &&
 	    simstore_has_snapshot(q->w, volume)) {
 		say(q, "no/snapshot",
-		    "has a snapshot, which only this host keeps current");
+		    "has a snapshot, which ties it to its present host");
 	} else if (strncmp(q->arg, "-", want) != 0 &&
 	    (strlen(id) != want || strncmp(q->arg, id, want) != 0)) {
 		snprintf(text, sizeof text, "is another volume: %s, not %.*s",

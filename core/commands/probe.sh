@@ -88,7 +88,7 @@ disk() {
 		id=$(volume "$p")
 		case $id in lvm:*)
 			if dmsetup table "$p" 2>/dev/null | grep -q snapshot-origin; then
-				say no/snapshot 'has a snapshot, which only this host keeps current'
+				say no/snapshot 'has a snapshot, which ties it to its present host'
 				return
 			fi ;;
 		esac
