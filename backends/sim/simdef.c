@@ -145,6 +145,8 @@ make_devices(struct simworld *w, struct simdom *d, const struct def *def)
 			    simworld_text(w, from->mac),
 			.bridge = from->bridge == NULL ? "xenbr0" :
 			    simworld_text(w, from->bridge),
+			.script = from->script == NULL ? NULL :
+			    simworld_text(w, from->script),
 		};
 	}
 }

@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "backends/sim/simxl.h"
+#include "core/base/globs.h"
 #include "core/base/prng.h"
+#include "core/xen/vifspec.h"
 
 enum { ATTACH_MS = 300 };
 
@@ -181,13 +183,16 @@ network_attach(struct simworld *w, struct simproc *p)
 	for (char **a = p->args; *a != NULL; a++)
 		if (strncmp(*a, "bridge=", 7) == 0)
 			nic.bridge = simworld_text(w, *a + 7);
+		else if (strncmp(*a, "script=", 7) == 0)
+			nic.script = simworld_text(w, *a + 7);
 		else if (strncmp(*a, "mac=", 4) == 0)
 			nic.mac = simworld_text(w, *a + 4);
 		else if (strchr(*a, '=') == NULL) {
 			simproc_fail(p, 1, "unrecognized argument `%s'\n", *a);
 			return;
 		}
-	if (strcmp(nic.bridge, "xenbr0") != 0 || d->nnics == SIMDEVICES_MAX) {
+	if (!globs_match(vifspec_is_tagged(&nic) ? "xenbr0.*" : "xenbr0",
+	    nic.bridge) || d->nnics == SIMDEVICES_MAX) {
 		simproc_fail(p, 1, "libxl: error: libxl_device.c:1337:"
 		    "device_hotplug_child_death_cb: script: Could not find "
 		    "bridge device %s\nlibxl_device_nic_add failed.\n",

@@ -23,6 +23,8 @@ for h in alpha beta; do [ -x "$tmp/$h/$script" ] || fail "$h has no script"; don
 
 exhaustive || exit 0
 
+expect 0 --demo set web1 --add-nic vlan=10 --yes
+
 round=create
 rm "$tmp"/*/$script
 genisoimage -quiet -o "$tmp/one.iso" "$tmp/c.conf"
