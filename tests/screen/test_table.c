@@ -129,8 +129,14 @@ menu_is_grouped_and_filtered(void **state)
 {
 	(void)state;
 	scene_press(&s, ":web1<Enter>x");
-	assert_true(scene_shows(&s, "Most used"));
 	assert_true(scene_shows(&s, "Type to filter"));
+	assert_true(scene_shows(&s, "More ..."));
+	assert_false(scene_shows(&s, " kill "));
+	scene_press(&s, "<End><Enter>");
+	assert_true(scene_shows(&s, " kill "));
+	scene_press(&s, "<Esc>");
+	assert_true(scene_shows(&s, "More ..."));
+	scene_press(&s, "<End><Enter>");
 	assert_false(scene_shows(&s, "sysrq"));
 	for (size_t i = 0; i < 2 * s.app.ui.actions.n; i++) {
 		scene_press(&s, i < s.app.ui.actions.n ? "<Down>" : "<Up>");
@@ -143,6 +149,36 @@ menu_is_grouped_and_filtered(void **state)
 	scene_press(&s, "<Enter>");
 	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_KILL);
 	assert_null(s.app.fx.plan);
+}
+
+static void
+synonyms_come_first(void **state)
+{
+	static const struct {
+		const char *row, *word, *meant;
+	} cases[] = {
+		{ "web1", "stop", "stop" },
+		{ "web1", "shut", "stop" },
+		{ "web1", "poweroff", "stop" },
+		{ "web1", "restart", "reboot" },
+		{ "web1", "test", "backup test" },
+		{ "web1", "restore", "backup restore" },
+		{ "old-mail", "stop", "stop" },
+		{ "old-mail", "remove", "delete" },
+		{ "beta", "drain", "evacuate" },
+	};
+	char keys[80];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		snprintf(keys, sizeof keys, "<Esc>:%s<Enter>x", cases[i].row);
+		scene_press(&s, keys);
+		assert_true(scene_shows(&s, "More ..."));
+		scene_type(&s, cases[i].word);
+		assert_int_not_equal(s.app.ui.actions.nshown, 0);
+		assert_string_equal(action_menu_at(&s.app.ui.actions, 0)->name,
+		    cases[i].meant);
+	}
 }
 
 static void
@@ -317,6 +353,7 @@ main(void)
 		SCENE_TEST(menu_is_grouped_and_filtered, &s),
 		SCENE_TEST(first_screen_has_the_most_used, &s),
 		SCENE_TEST(everyday_words_find_set, &s),
+		SCENE_TEST(synonyms_come_first, &s),
 		SCENE_TEST(rows_supply_arguments, &s),
 		SCENE_TEST(namesakes_are_told_apart, &s),
 		SCENE_TEST(what_a_row_supplied_is_confirmed, &s),

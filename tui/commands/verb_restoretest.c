@@ -88,7 +88,7 @@ const struct verb verb_backup_test = {
 	.examples = "backup test web1",
 	.plan = plan_backup,
 	.wants = WANT_POOLS | WANT_MANIFEST,
-	.subjects = FOR_BACKUP,
+	.subjects = FOR_BACKUP | FOR_VM,
 	.fields = &verb_backup_test_form,
 };
 

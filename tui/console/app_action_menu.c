@@ -20,6 +20,46 @@ static const enum verb_group order[GROUP_COUNT] = { GROUP_VM, GROUP_BACKUP,
 	GROUP_DEVICES, GROUP_CLUSTER, GROUP_HA, GROUP_STORAGE, GROUP_VIEW,
 	GROUP_SETUP };
 
+/* The rows whose menu has two levels. */
+enum { FOR_TREE = FOR_CLUSTER | FOR_HOST | FOR_VM };
+
+/* The first level, which must fit on 80x24. */
+static const struct {
+	const char *name;
+	unsigned subjects;
+} everyday[] = {
+	{ "status", FOR_CLUSTER | FOR_HOST },
+	{ "repair", FOR_VM },
+	{ "console", FOR_VM },
+	{ "start", FOR_VM },
+	{ "unpause", FOR_VM },
+	{ "stop", FOR_VM },
+	{ "reboot", FOR_VM },
+	{ "migrate", FOR_VM },
+	{ "set", FOR_VM },
+	{ "snapshot", FOR_VM },
+	{ "snapshot list", FOR_VM },
+	{ "protect", FOR_VM },
+	{ "backup create", FOR_VM },
+	{ "backup restore", FOR_VM },
+	{ "checks add", FOR_VM },
+	{ "create", FOR_CLUSTER | FOR_HOST },
+	{ "shell", FOR_HOST },
+	{ "maintenance", FOR_HOST },
+	{ "failover", FOR_HOST },
+	{ "failback", FOR_HOST },
+	{ "update", FOR_CLUSTER | FOR_HOST },
+	{ "protection", FOR_CLUSTER | FOR_HOST },
+	{ "notify add", FOR_CLUSTER },
+	{ "host add", FOR_CLUSTER },
+	{ "ha enable", FOR_CLUSTER },
+	{ "stats", FOR_TREE },
+	{ "settings", FOR_CLUSTER | FOR_HOST },
+	{ "doctor", FOR_CLUSTER | FOR_HOST },
+	{ "clone", FOR_VM },
+	{ "delete", FOR_VM },
+};
+
 /* --- What it offers ---------------------------------------------------------------- */
 
 static bool
@@ -66,25 +106,41 @@ name_key(char out[16], struct app *a, const struct verb *v)
 			out[0] = (char)b->key[i];
 }
 
+static bool
+is_listed(const struct action_menu *m, const struct verb *v)
+{
+	for (size_t i = 0; i < m->n; i++)
+		if (m->all[i].verb == v)
+			return true;
+	return false;
+}
+
+/* To the level that is being filled. heading may be NULL. */
 static void
 add_line(struct app *a, const struct command_row *row, const char *heading,
     const struct verb *v)
 {
-	struct action_line line = { .name = v->name, .help = v->help, .verb = v };
+	struct action_menu *m = &a->ui.actions;
+	struct action_line line = { .name = v->name, .help = v->help, .verb = v,
+		.level = m->level };
 
-	if (!fits(a, v, row))
+	if (is_listed(m, v) || (m->level != LEVEL_UNFIT && !fits(a, v, row)))
 		return;
 	name_key(line.key, a, v);
-	action_menu_add(&a->ui.actions, heading, &line);
+	action_menu_add(m, heading, &line);
 }
 
 static void
 add_everyday(struct app *a, const struct command_row *row)
 {
-	for (size_t i = 0; verb_everyday[i] != NULL; i++)
+	for (size_t i = 0; i < sizeof everyday / sizeof everyday[0]; i++)
 		for (const struct verb *const *v = a->verbs; *v != NULL; v++)
-			if (strcmp((*v)->name, verb_everyday[i]) == 0)
-				add_line(a, row, "Most used", *v);
+			if ((everyday[i].subjects & row->about.kind) != 0 &&
+			    strcmp((*v)->name, everyday[i].name) == 0)
+				add_line(a, row, NULL, *v);
+	action_menu_add(&a->ui.actions, NULL, &(struct action_line){
+	    .name = "More ...", .help = "all other actions; typing finds them too",
+	    .opens_more = true });
 }
 
 /* The replica comes first in any case: a restore over it keeps both. */
@@ -107,8 +163,7 @@ add_group(struct app *a, const struct command_row *row, enum verb_group group,
     bool rare)
 {
 	for (const struct verb *const *v = a->verbs; *v != NULL; v++)
-		if ((*v)->group == group && (*v)->rare == rare &&
-		    !verb_is_everyday(*v))
+		if ((*v)->group == group && (*v)->rare == rare)
 			add_line(a, row, rare ? "Advanced" :
 			    verb_group_titles[group], *v);
 }
@@ -121,19 +176,30 @@ add_configured(struct app *a)
 	for (size_t i = 0; i < conf->ncommands; i++)
 		action_menu_add(&a->ui.actions, "Your commands",
 		    &(struct action_line){ .name = conf->commands[i].name,
-		    .help = conf->commands[i].command, .command = i });
+		    .help = conf->commands[i].command, .command = i,
+		    .level = a->ui.actions.level });
 }
 
 static void
 add_all(struct app *a, const struct command_row *row)
 {
-	add_everyday(a, row);
-	for (size_t i = 0; i < GROUP_COUNT; i++)
-		add_group(a, row, order[i], false);
+	struct action_menu *m = &a->ui.actions;
+
+	if ((row->about.kind & FOR_TREE) != 0) {
+		add_everyday(a, row);
+		m->level = LEVEL_MORE;
+	}
 	if (row->vm != NULL && vm_main(row->vm) != NULL)
 		add_configured(a);
 	for (size_t i = 0; i < GROUP_COUNT; i++)
+		add_group(a, row, order[i], false);
+	for (size_t i = 0; i < GROUP_COUNT; i++)
 		add_group(a, row, order[i], true);
+	m->level = LEVEL_UNFIT;
+	for (const struct verb *const *v = a->verbs; *v != NULL; v++)
+		if (row->about.kind == FOR_VM && (*v)->action != NULL && !(*v)->rare)
+			add_line(a, row, NULL, *v);
+	m->level = LEVEL_FIRST;
 }
 
 static void
@@ -186,19 +252,20 @@ app_action_menu_settle(struct app *a, bool up)
 		a->ui.menu_at++;
 }
 
-/* On the best match; without a filter, on a repair that is due. */
 static void
 filter(struct app *a)
 {
-	struct action_menu *m = &a->ui.actions;
-
-	action_menu_filter(m);
+	action_menu_filter(&a->ui.actions);
 	a->ui.menu_at = 0;
-	for (size_t i = 0; m->filter[0] == '\0' && i < m->n; i++)
-		if (m->all[i].verb != NULL &&
-		    m->all[i].verb->action == &action_infos[ACTION_REPAIR])
-			a->ui.menu_at = i;
 	app_action_menu_settle(a, false);
+}
+
+static void
+open_level(struct app *a, enum action_level level)
+{
+	a->ui.menu = MENU_ACTIONS;
+	a->ui.actions.level = level;
+	filter(a);
 }
 
 void
@@ -218,8 +285,7 @@ cmd_vm_actions(struct app *a)
 		return;
 	}
 	name_whom(ui->whom, sizeof ui->whom, a, &row);
-	ui->menu = MENU_ACTIONS;
-	filter(a);
+	open_level(a, LEVEL_FIRST);
 }
 
 bool
@@ -230,7 +296,9 @@ app_action_menu_key(struct app *a, uint32_t key)
 
 	if (ui_context(&a->ui) != CTX_MENU || a->ui.menu != MENU_ACTIONS)
 		return false;
-	if (key == KEYC_CTRL_OF('U'))
+	if (key == KEYC_ESC && n == 0 && a->ui.actions.level == LEVEL_MORE)
+		a->ui.actions.level = LEVEL_FIRST;
+	else if (key == KEYC_CTRL_OF('U'))
 		n = 0;
 	else if (key == KEYC_BACKSPACE)
 		n -= n > 0;
@@ -256,6 +324,8 @@ app_action_choose(struct app *a, size_t i)
 	name_whom(whom, sizeof whom, a, &row);
 	if (line == NULL || line->help == NULL)
 		a->ui.menu = MENU_ACTIONS;
+	else if (line->opens_more)
+		open_level(a, LEVEL_MORE);
 	else if (strcmp(whom, a->ui.whom) != 0)
 		app_say(a, STYLE_WARN, "The selection changed from %s to %s: "
 		    "nothing was done.", a->ui.whom, whom);

@@ -5,12 +5,16 @@
 #include <string.h>
 #include <strings.h>
 
+#include "tui/commands/verb_synonym.h"
 #include "tui/term/words.h"
 
 enum match {
 	MATCH_NAME,
 	MATCH_KEY,
 	MATCH_PREFIX,
+	MATCH_SYNONYM,
+	MATCH_WORD,
+	MATCH_UNFIT, /* "stop" must not select "delete a stopped VM" */
 	MATCH_IN_NAME,
 	MATCH_IN_HELP,
 	MATCH_RARE,
@@ -27,48 +31,87 @@ action_menu_add(struct action_menu *m, const char *heading,
 		return;
 	while (last > 0 && m->all[last - 1].help != NULL)
 		last--;
-	if (last == 0 || strcmp(m->all[last - 1].name, heading) != 0)
-		m->all[m->n++] = (struct action_line){ .name = heading };
+	if (heading != NULL &&
+	    (last == 0 || strcmp(m->all[last - 1].name, heading) != 0))
+		m->all[m->n++] = (struct action_line){ .name = heading,
+			.level = line->level };
 	m->all[m->n++] = *line;
+}
+
+static bool
+begins_with(const char *text, const char *filter)
+{
+	return strncasecmp(text, filter, strlen(filter)) == 0;
+}
+
+static bool
+begins_a_word(const char *text, const char *filter)
+{
+	for (const char *s = text; *s != '\0'; s++)
+		if ((s == text || s[-1] == ' ') && begins_with(s, filter))
+			return true;
+	return false;
 }
 
 static enum match
 match(const struct action_line *line, const char *filter)
 {
 	const struct verb *v = line->verb;
+	const char *search = v != NULL && v->search != NULL ? v->search : "";
+	bool prefix = begins_with(line->name, filter);
+	bool synonym = v != NULL && verb_answers_to(v, filter);
 	char text[400];
 
-	if (line->help == NULL)
+	if (line->help == NULL || line->opens_more)
 		return MATCH_NONE;
+	if (line->level == LEVEL_UNFIT)
+		return prefix || synonym ? MATCH_UNFIT : MATCH_NONE;
 	if (strcmp(line->name, filter) == 0)
 		return MATCH_NAME;
 	if (strcmp(line->key, filter) == 0)
 		return MATCH_KEY;
-	snprintf(text, sizeof text, "%s %s %s", line->name, line->help,
-	    v != NULL && v->search != NULL ? v->search : "");
-	if (!words_occur(filter, text))
+	snprintf(text, sizeof text, "%s %s %s", line->name, line->help, search);
+	if (!synonym && !words_occur(filter, text))
 		return MATCH_NONE;
 	if (v != NULL && v->rare)
 		return MATCH_RARE;
-	if (strncasecmp(line->name, filter, strlen(filter)) == 0)
+	if (prefix)
 		return MATCH_PREFIX;
-	if (words_occur(filter, line->name) ||
-	    (v != NULL && v->search != NULL && words_occur(filter, v->search)))
+	if (synonym)
+		return MATCH_SYNONYM;
+	if (begins_a_word(line->name, filter) || begins_a_word(search, filter))
+		return MATCH_WORD;
+	if (words_occur(filter, line->name) || words_occur(filter, search))
 		return MATCH_IN_NAME;
 	return MATCH_IN_HELP;
+}
+
+static enum match
+rank(const struct action_menu *m, const struct action_line *line)
+{
+	if (m->filter[0] != '\0')
+		return match(line, m->filter);
+	return line->level == m->level ? MATCH_NAME : MATCH_NONE;
 }
 
 void
 action_menu_filter(struct action_menu *m)
 {
-	bool all = m->filter[0] == '\0';
-
 	m->nshown = 0;
 	for (unsigned want = MATCH_NAME; want < MATCH_NONE; want++)
 		for (size_t i = 0; i < m->n; i++)
-			if ((all ? MATCH_NAME : match(&m->all[i], m->filter)) ==
-			    want)
+			if (rank(m, &m->all[i]) == want)
 				m->shown[m->nshown++] = (unsigned char)i;
+}
+
+size_t
+action_menu_height(const struct action_menu *m)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < m->n; i++)
+		n += m->all[i].level == m->level;
+	return n;
 }
 
 const struct action_line *
@@ -92,7 +135,9 @@ action_menu_draw(struct canvas *c, struct rect r,
 	n = canvas_text(c, x, r.y, end - x, STYLE_NORMAL, line->name);
 	x += n < NAME_W ? NAME_W : n + 1;
 	if (x < end)
-		canvas_text(c, x, r.y, end - x, STYLE_FAINT, line->help);
+		canvas_text(c, x, r.y, end - x, STYLE_FAINT,
+		    line->level == LEVEL_UNFIT ? "not in its present state" :
+						 line->help);
 }
 
 void

@@ -310,7 +310,7 @@ menu_box(const struct ui *ui, struct rect r, int *first)
 		WIDTH_GOALS : WIDTH, n + 2 };
 
 	if (ui->menu == MENU_ACTIONS) /* it keeps its size under a filter */
-		box.h = (int)ui->actions.n + 2;
+		box.h = (int)action_menu_height(&ui->actions) + 2;
 	if (box.h > r.h)
 		box.h = r.h;
 	if (box.w > r.w - 4)
