@@ -179,12 +179,12 @@ all_at_once(void **state)
 {
 	(void)state;
 	KEYS('a', 'A');
-	assert_true(scene_shows(&s, "0 alarms acknowledged."));
+	assert_true(scene_shows(&s, "nothing to acknowledge."));
 	KEYS('s');
 	assert_true(scene_shows(&s, "nothing to silence"));
 	crash(ALPHA, "web1");
 	crash(ALPHA, "web2");
-	KEYS('A');
+	KEYS('A', 'y');
 	assert_true(scene_shows(&s, "2 alarms acknowledged."));
 	assert_int_equal(alarms_count(s.alarms).acked, 2);
 }
@@ -291,11 +291,11 @@ past_is_not_acknowledged(void **state)
 	s.app.ui.time.mode = TIME_PAST;
 	KEYS('a', 'a');
 	assert_true(scene_shows(&s, "You are viewing the past"));
-	KEYS('A', 's');
+	KEYS('A', 'y', 's');
 	assert_int_equal(s.app.ui.menu, MENU_NONE);
 	assert_int_equal(alarms_count(s.alarms).acked, 0);
 	s.app.ui.time.mode = TIME_NOW;
-	KEYS('A');
+	KEYS('A', 'y');
 	assert_int_equal(alarms_count(s.alarms).acked, 1);
 }
 
@@ -333,10 +333,36 @@ nothing_without_alarms(void **state)
 	(void)state;
 	s.app.alarms = NULL;
 	assert_false(app_alarm_news(&s.app));
-	KEYS('a', 'a', 'A', 's', 'o', 'j', 'k', 'G', 'g', KEYC_PGDN, 'o');
-	assert_true(scene_shows(&s, "No current or past alarms"));
+	KEYS('a', 'a', 'A', 'y', 's', 'o', 'j', 'k', 'G', 'g', KEYC_PGDN, 'o');
+	assert_true(scene_shows(&s, "T shows the history"));
 	KEYS('q');
 	assert_int_equal(s.app.ui.nlayers, 1);
+}
+
+static void
+ack_all_asks_first(void **state)
+{
+	(void)state;
+	crash(ALPHA, "web1");
+	scene_press(&s, "aA");
+	assert_true(scene_shows(&s, "Acknowledge all alarms?"));
+	scene_press(&s, "<Enter>A");
+	crash(BETA, "mail");
+	scene_press(&s, "y");
+	assert_int_equal(alarms_count(s.alarms).acked, 0);
+	scene_press(&s, "Ay");
+	assert_int_equal(alarms_count(s.alarms).acked, 2);
+}
+
+static void
+details_take_the_keys(void **state)
+{
+	(void)state;
+	crash(ALPHA, "web1");
+	scene_press(&s, "a<Enter>a");
+	assert_int_equal(alarms_count(s.alarms).acked, 1);
+	scene_press(&s, "<Enter>:list<Enter>a");
+	assert_int_equal(alarms_count(s.alarms).acked, 1);
 }
 
 int
@@ -347,6 +373,8 @@ main(void)
 		T(news_are_told_once),
 		T(ack_goes_on_to_the_next),
 		T(ack_is_taken_back),
+		T(details_take_the_keys),
+		T(ack_all_asks_first),
 		T(enter_only_tells),
 		T(all_runs_elsewhere),
 		T(silent_for_seconds),

@@ -318,7 +318,8 @@ EXPECT(events_pane, s.app.ui.events_pane != was.ui.events_pane)
 EXPECT(alarms_open, view() == VIEW_ALARMS && was.view != VIEW_ALARMS)
 EXPECT(alarm_told, view() == VIEW_OUTPUT && unacked() == was.unacked)
 EXPECT(one_acked, unacked() == was.unacked - 1)
-EXPECT(all_acked, unacked() == 0 && was.unacked > 1)
+EXPECT(ack_all_asked, s.app.ui.menu == MENU_ACK_ALL && unacked() == was.unacked)
+EXPECT(alarm_history, strcmp(s.app.report, "alarms history --since 7d") == 0)
 EXPECT(silence_menu, s.app.ui.menu == MENU_SILENCE)
 EXPECT(went_to_row, view() == VIEW_HOME && (is_selected("mail") ||
     is_selected("gamma")))
@@ -504,6 +505,7 @@ static const struct expectation {
 	{ CMD_STATS_RIGHT, CTX_STATS, "p", after_peak },
 	{ CMD_STATS_MARK, CTX_STATS, "", at_mark },
 	{ CMD_PAGE_DOWN, CTX_STATS, "g", at_last },
+	{ CMD_HISTORY, CTX_ALARMS, "", alarm_history },
 	{ CMD_HISTORY, CTX_ANY, "", history_asked },
 	{ CMD_JOB_OPEN, CTX_ANY, "", job_open },
 	{ CMD_JOB_CANCEL, CTX_ANY, "", job_cancelled },
@@ -570,7 +572,7 @@ static const struct expectation {
 	{ CMD_ALARMS, CTX_ANY, "", alarms_open },
 	{ CMD_ALARM_OPEN, CTX_ALARMS, "", alarm_told },
 	{ CMD_ALARM_ACK, CTX_ALARMS, "", one_acked },
-	{ CMD_ALARM_ACK_ALL, CTX_ALARMS, "", all_acked },
+	{ CMD_ALARM_ACK_ALL, CTX_ALARMS, "", ack_all_asked },
 	{ CMD_ALARM_SILENCE, CTX_ALARMS, "", silence_menu },
 	{ CMD_ALARM_GO, CTX_ALARMS, "", went_to_row },
 	{ CMD_FILTERS, CTX_HOME, "", filters_menu },

@@ -6,6 +6,7 @@
 #include "tui/console/app_sheet.h"
 #include "tui/views/alarms.h"
 #include "tui/console/app_cmd.h"
+#include "tui/views/menu.h"
 #include "tui/views/view.h"
 
 /* Without a journal nobody else hears of it, nor who it was. */
@@ -102,7 +103,30 @@ cmd_alarm_open(struct app *a)
 	alarm_explain(&text, x, &f);
 	snprintf(title, sizeof title, "%s: %s", x->name, alarm_word(x->kind));
 	app_output(a, title, &text, true);
+	a->ui.output_alarm = x->id;
 	buf_free(&text);
+}
+
+bool
+app_alarm_details_key(struct app *a, uint32_t key)
+{
+	const struct binding *b = keymap_find(&a->keys, CTX_ALARMS, key, a->demo);
+	const struct alarm *x;
+
+	if (app_layer(a)->view != VIEW_OUTPUT || a->ui.output_alarm == 0 ||
+	    ui_context(&a->ui) != CTX_OUTPUT || b == NULL ||
+	    (b->cmd != CMD_ALARM_ACK && b->cmd != CMD_ALARM_SILENCE &&
+	    b->cmd != CMD_ALARM_GO))
+		return false;
+	cmd_close(a);
+	a->ui.alarm_sel = a->ui.output_alarm;
+	x = selected(a);
+	if (x != NULL && x->id == a->ui.output_alarm)
+		app_run(a, b->cmd);
+	else
+		app_say(a, STYLE_STATUS, "It has ended.");
+	reader_touch(a, true);
+	return true;
 }
 
 /* The cursor stays: it shows that the alarm is loud again. */
@@ -134,15 +158,48 @@ cmd_alarm_ack(struct app *a)
 	}
 }
 
+/* Its id; 0 if there is none. */
+static uint64_t
+newest_unacknowledged(struct app *a)
+{
+	const struct alarm *v[ALARMS_SHOWN_MAX];
+	struct frame f = app_frame(a);
+	size_t n = alarms_shown(&f, v);
+	uint64_t id = 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (v[i]->state == ALARM_ACTIVE && !v[i]->acked && v[i]->id > id)
+			id = v[i]->id;
+	return id;
+}
+
 void
 cmd_alarm_ack_all(struct app *a)
 {
-	size_t n;
-
 	if (in_the_past(a))
 		return;
-	n = a->alarms != NULL ?
-	    alarms_ack_all(a->alarms, by(a), a->now, a->wall_ms) : 0;
+	a->ui.menu_alarm = newest_unacknowledged(a);
+	if (a->ui.menu_alarm == 0) {
+		app_say(a, STYLE_STATUS, "There is nothing to acknowledge.");
+		return;
+	}
+	a->ui.menu = MENU_ACK_ALL;
+	a->ui.menu_at = ACK_ALL_NOT;
+}
+
+void
+app_ack_all_choose(struct app *a, size_t choice)
+{
+	size_t n;
+
+	if (choice == ACK_ALL_NOT)
+		return;
+	if (newest_unacknowledged(a) > a->ui.menu_alarm) {
+		app_say(a, STYLE_WARN, "A new alarm has begun, so none was "
+		    "acknowledged.");
+		return;
+	}
+	n = alarms_ack_all(a->alarms, by(a), a->now, a->wall_ms);
 	app_say(a, STYLE_STATUS, "%zu alarm%s acknowledged.", n,
 	    n == 1 ? "" : "s");
 	selected(a);

@@ -9,6 +9,7 @@
 #include "tui/console/app_sheet.h"
 #include "tui/console/command.h"
 #include "tui/console/command_row.h"
+#include "tui/console/command_verb.h"
 #include "tui/console/command_words.h"
 #include "tui/views/report.h"
 
@@ -83,7 +84,9 @@ cmd_history(struct app *a)
 	struct command_row row;
 
 	command_row(a, &row);
-	if (job != NULL)
+	if (l->view == VIEW_ALARMS)
+		command_verb(a, "alarms history --since 7d");
+	else if (job != NULL)
 		want(a, "", job->key);
 	else if (l->view == VIEW_LIST)
 		want(a, row.about.vm != NULL ? row.about.vm : "",

@@ -88,6 +88,8 @@ choose(struct app *a)
 		app_edited_choose(a, at);
 	} else if (kind == MENU_CANCEL) {
 		app_cancel_choose(a, at);
+	} else if (kind == MENU_ACK_ALL) {
+		app_ack_all_choose(a, at);
 	} else if (kind == MENU_ACTIONS) {
 		app_action_choose(a, at);
 	} else if (kind == MENU_FAULT) {
@@ -383,7 +385,8 @@ app_key(struct app *a, uint32_t key)
 	if (app_layout(a).small && !works_unseen(b))
 		return;
 	if (app_plan_holds_key(a, key) || app_action_holds_key(a, key) ||
-	    app_action_menu_key(a, key) || app_sheet_key(a, b, key))
+	    app_action_menu_key(a, key) || app_sheet_key(a, b, key) ||
+	    app_alarm_details_key(a, key))
 		return;
 	if (b != NULL)
 		app_run(a, b->cmd);

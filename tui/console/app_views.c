@@ -46,6 +46,7 @@ app_output(struct app *a, const char *title, const struct buf *text,
 	x_replace(&ui->output_title, title);
 	x_replace(&ui->output, text->p != NULL ? text->p : "");
 	ui->output_wraps = wraps;
+	ui->output_alarm = 0;
 	ui->output_wall_ms = app_frame(a).wall_ms;
 	for (size_t i = 1; i < ui->nlayers; i++)
 		if (ui->layer[i].view == VIEW_OUTPUT)

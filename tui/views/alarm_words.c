@@ -126,9 +126,8 @@ alarm_explain(struct buf *out, const struct alarm *x, const struct frame *f)
 		buf_printf(out, "Acknowledged by %s since %s.\n", x->acked_by,
 		    text);
 	} else if (x->state != ALARM_ENDED) {
-		buf_printf(out, "Not acknowledged yet: press %s in the list of "
-		    "alarms.\n", keymap_first(key, f->keys,
-		    "acknowledge"));
+		buf_printf(out, "Not acknowledged yet: press %s.\n",
+		    keymap_first(key, f->keys, "acknowledge"));
 	}
 	if (x->state == ALARM_ENDED)
 		return;

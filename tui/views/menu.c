@@ -65,6 +65,11 @@ static const struct lettered cancels[CANCEL_N] = {
 	[CANCEL_IT] = { 'y', "yes, stop the running steps" },
 };
 
+static const struct lettered acks[ACK_ALL_N] = {
+	[ACK_ALL_NOT] = { 'n', "no" },
+	[ACK_ALL_YES] = { 'y', "yes, stop their escalation" },
+};
+
 /* Those of a host come first, where one is selected. */
 static const enum reorg_goal goals[] = { REORG_EVACUATE, REORG_RETURN,
 	REORG_DOWN, MENU_MAINTENANCE, REORG_BALANCE, REORG_START };
@@ -113,8 +118,9 @@ menu_count(const struct ui *ui)
 	case MENU_PLACES:
 		return ui->planning.r.fleet.nhosts + 1;
 	case MENU_CANCEL:
-	case MENU_ACK_ALL:
 		return CANCEL_N;
+	case MENU_ACK_ALL:
+		return ACK_ALL_N;
 	case MENU_EDITED:
 		return EDITED_N - menu_edited(ui, 0);
 	case MENU_NONE:
@@ -134,6 +140,8 @@ menu_letter(const struct ui *ui, size_t i)
 
 	if (ui->menu == MENU_CANCEL)
 		return cancels[i].letter;
+	if (ui->menu == MENU_ACK_ALL)
+		return acks[i].letter;
 	if (ui->menu == MENU_EDITED)
 		return edits[menu_edited(ui, i)].letter;
 	if (ui->menu != MENU_GOALS)
@@ -154,6 +162,7 @@ entry_text(const struct ui *ui, size_t i, bool demo)
 	    ui->menu == MENU_LEAVE ? menu_leaves[i] :
 	    ui->menu == MENU_SILENCE ? alarms_silences[i].text :
 	    ui->menu == MENU_CANCEL ? cancels[i].text :
+	    ui->menu == MENU_ACK_ALL ? acks[i].text :
 	    ui->menu == MENU_EDITED ? edits[menu_edited(ui, i)].text :
 	    menu_faults[i].text;
 }
@@ -184,6 +193,8 @@ menu_title(char *out, size_t size, const struct frame *f)
 		    "Keep the text?");
 	else if (f->ui->menu == MENU_CANCEL)
 		cancel_title(out, size, f);
+	else if (f->ui->menu == MENU_ACK_ALL)
+		snprintf(out, size, "Acknowledge all alarms?");
 	else if (f->ui->menu == MENU_GOALS)
 		snprintf(out, size, "Plan");
 	else if (f->ui->menu == MENU_PLACES)

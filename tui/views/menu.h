@@ -24,6 +24,8 @@ extern const size_t menu_nleaves;
 /* Whether a job is to be cancelled. */
 enum { CANCEL_NOT, CANCEL_IT, CANCEL_N };
 
+enum { ACK_ALL_NOT, ACK_ALL_YES, ACK_ALL_N };
+
 /* What becomes of a text that came out of the editor. */
 enum { EDITED_WRITE, EDITED_AGAIN, EDITED_KEEP, EDITED_DROP, EDITED_N };
 

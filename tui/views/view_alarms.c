@@ -150,9 +150,11 @@ draw_titles(struct canvas *c, struct rect r, const struct columns *col,
 
 /* Silence is an alarm only when it lasts, or not at all: it is told all the same. */
 static void
-draw_none(struct canvas *c, struct rect r, const struct model *m)
+draw_none(struct canvas *c, struct rect r, const struct frame *f)
 {
+	const struct model *m = f->model;
 	const char *silent = NULL;
+	char key[KEYMAP_NAME];
 
 	for (uint32_t i = 0; silent == NULL && i < model_nhosts(m); i++)
 		if (model_host(m, i)->health == HOST_DOWN)
@@ -162,7 +164,10 @@ draw_none(struct canvas *c, struct rect r, const struct model *m)
 		    "No alarm, but %s is unreachable.", silent);
 	else
 		canvas_text(c, r.x, r.y, r.w, STYLE_GOOD,
-		    "No current or past alarms.");
+		    "No alarm since this console started.");
+	canvas_printf(c, r.x, r.y + 1, r.w, STYLE_NORMAL,
+	    "%s shows the history of the last week.",
+	    keymap_first(key, f->keys, "alarm-history"));
 }
 
 static void
@@ -176,7 +181,7 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 	draw_titles(c, l->titles, &col, f);
 	if (n == 0)
 		draw_none(c, (struct rect){ l->body.x + 2, l->body.y + 1,
-			l->body.w - 4, 1 }, f->model);
+			l->body.w - 4, 2 }, f);
 	for (size_t i = top; i < n && i - top < (size_t)l->body.h; i++) {
 		int y = l->body.y + (int)(i - top);
 
