@@ -66,7 +66,7 @@ keys ':guard hold lab --yes' Enter # or guard would fail spatz over
 wait_for 'hosts 6/6 +HA on hold'
 keys ':fence spatz off --yes' Enter
 keys :spatz Enter
-wait_for 'spatz .*fenced, off'
+wait_for 'spatz .*power is off'
 keys ':fence spatz on --yes' Enter
 wait_for 'spatz .*powered on, booting'
 keys :quit Enter

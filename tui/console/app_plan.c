@@ -129,16 +129,15 @@ open_goal(struct app *a, enum reorg_goal kind, uint32_t host, uint32_t cluster)
 static void
 offer_power(struct app *a)
 {
+	const struct host *h = advise_power_on(a->model);
 	char line[LINEEDIT_MAX];
 
-	FOR_EACH_HOST (h, a->model) {
-		if (notice_is_down_as(a->model, h, NOTICE_OFF)) {
-			snprintf(line, sizeof line, "fence %s on", h->name);
-			command_run(a, line);
-			return;
-		}
+	if (h == NULL) {
+		app_say(a, STYLE_STATUS, "No host needs a failover or a failback.");
+		return;
 	}
-	app_say(a, STYLE_STATUS, "No host needs a failover or a failback.");
+	snprintf(line, sizeof line, "fence %s on", h->name);
+	command_run(a, line);
 }
 
 void

@@ -69,7 +69,8 @@ instead_of_figures(const struct item *it, enum style *style)
 		return NULL;
 	*style = STYLE_WARN;
 	if (h->health == HOST_DOWN && notice_is_down_as(it->f->model, h, NOTICE_OFF))
-		return "fenced, off";
+		return h->ncopies > 0 ? "power is off; its VMs are down" :
+		    "power is off";
 	if (h->health == HOST_DOWN && notice_is_booting(it->f->model, h))
 		return "powered on, booting";
 	switch (h->health) {

@@ -4,6 +4,7 @@
 
 #include "core/alarms/alarm.h"
 #include "core/ha/failover.h"
+#include "core/model/notice.h"
 #include "core/planner/goal.h"
 #include "tui/views/keymap.h"
 #include "tui/views/view.h"
@@ -46,7 +47,7 @@ advise(struct advice *a, const struct model *m, const struct alarms *alarms,
 bool
 advise_sentence(const struct frame *f, uint32_t host, char *out, size_t size)
 {
-	struct advice a;
+	struct advice a, offered;
 	char key[KEYMAP_NAME], text[300];
 
 	if (f->ui->time.mode != TIME_NOW || host >= model_nhosts(f->model) ||
@@ -56,8 +57,11 @@ advise_sentence(const struct frame *f, uint32_t host, char *out, size_t size)
 	if (a.goal == REORG_DOWN)
 		snprintf(out, size, "%s; %s plans the failover", text,
 		    keymap_first(key, f->keys, "fail-over"));
+	else if (advise_offer(&offered, f->model, f->jobs) && offered.host == host)
+		snprintf(out, size, "%s; %s plans that", text,
+		    keymap_first(key, f->keys, "fail-over"));
 	else
-		snprintf(out, size, "%s; %s there shows how", text,
+		snprintf(out, size, "%s; %s on its row plans that", text,
 		    keymap_first(key, f->keys, "plan"));
 	return true;
 }
@@ -83,6 +87,15 @@ advise_offer(struct advice *a, const struct model *m, const struct jobs *jobs)
 		if (advise(a, m, NULL, jobs, i) && a->later[0] == '\0')
 			return true;
 	return false;
+}
+
+const struct host *
+advise_power_on(const struct model *m)
+{
+	FOR_EACH_HOST (h, m)
+		if (notice_is_down_as(m, h, NOTICE_OFF) && !failover_is_due(h))
+			return h;
+	return NULL;
 }
 
 bool

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "core/base/buf.h"
+#include "core/model/notice.h"
 #include "tui/views/alarms.h"
 #include "tui/views/keymap.h"
 #include "tui/term/text.h"
@@ -29,7 +30,7 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "longer need it, run :delete %N.",
 	[ALARM_HOST_DOWN] = "Its VMs may still run. Check by other means, such "
 	    "as its management board, whether it is up. :reconnect %N retries "
-	    "now. If it is down, :plan down %N starts its VMs elsewhere.",
+	    "now. If it is down, :failover %N starts its VMs elsewhere.",
 	[ALARM_HOST_REFUSED] = "There is no automatic retry. Fix the cause, "
 	    "then run :reconnect %N.",
 	[ALARM_HOST_MEMORY] = "It may have no memory for more VMs. :plan "
@@ -71,14 +72,28 @@ static const char failed_over[] = "Its VMs run elsewhere because it was "
     "confirmed down. If it is still up, they run twice: if in doubt, cut its "
     "power. :reconnect %N retries now.";
 
+static const char off_with_vms[] = "Its fence device reports that its power is "
+    "off, so its VMs are down. :failover %N starts them elsewhere.";
+static const char off[] = "Its fence device has verified that its power is off. "
+    ":fence %N on powers it on.";
+static const char fenced[] = "It was fenced, and has not answered since. "
+    ":fence %N shows its power state.";
+
 static const char *
 advice_for(const struct alarm *x, const struct model *m)
 {
 	const struct host *h = x->kind == ALARM_HOST_DOWN ?
 	    model_host(m, x->host) : NULL;
 
-	return h != NULL && h->nsworn > 0 && h->ncopies == 0 ? failed_over :
-	    advice[x->kind];
+	if (h == NULL)
+		return advice[x->kind];
+	if (notice_is_down_as(m, h, NOTICE_OFF))
+		return h->ncopies > 0 ? off_with_vms : off;
+	if (h->ncopies == 0 && notice_is_booting(m, h))
+		return "It was powered on, and is booting.";
+	if (h->ncopies == 0 && notice_fenced_ms(m, h) != 0)
+		return fenced;
+	return h->nsworn > 0 && h->ncopies == 0 ? failed_over : advice[x->kind];
 }
 
 static void

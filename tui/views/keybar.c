@@ -95,9 +95,10 @@ failover_label(const struct frame *f)
 {
 	struct advice a;
 
-	if (f->ui->time.mode != TIME_NOW || f->read_only ||
-	    !advise_offer(&a, f->model, f->jobs))
+	if (f->ui->time.mode != TIME_NOW || f->read_only)
 		return NULL;
+	if (!advise_offer(&a, f->model, f->jobs))
+		return advise_power_on(f->model) != NULL ? "Power on" : NULL;
 	return a.goal == REORG_DOWN ? "Failover" :
 	    a.goal == REORG_RETURN ? "Fail back" : "Rebalance";
 }
@@ -111,6 +112,8 @@ label(const struct frame *f, const struct binding *b)
 
 	if (b->cmd == CMD_FAILOVER)
 		return failover_label(f);
+	if (b->cmd == CMD_PLAN_RUN && f->ui->planning.dry)
+		return "Steps";
 	if (b->cmd == CMD_VM_ACTIONS &&
 	    f->ui->layer[f->ui->nlayers - 1].view == VIEW_OUTPUT)
 		return NULL;

@@ -256,7 +256,7 @@ const struct binding keymap_defaults[] = {
 	    "plan for the host or cluster: evacuate, balance, what if it fails",
 	    "Plan", false },
 	{ { 'O' }, CMD_FAILOVER, CTX_HOME | CTX_DETAIL | CTX_ALARMS | CTX_JOBS,
-	    "fail-over", "fail over the hosts that are down, or fail back",
+	    "fail-over", "fail over the hosts that are down, power on, or fail back",
 	    "Failover", false },
 	{ { 'S' }, CMD_STORAGE, CTX_HOME, "storage",
 	    "storage pools and volumes", "Storage", false },
