@@ -215,12 +215,31 @@ a_snapshot_row_supplies_its_label(void **state)
 	SHOWS("Delete a snapshot");
 }
 
+static void
+backups_keep_their_row(void **state)
+{
+	static const char backups[] =
+	    "\tbackup\tprod\tdb1\t20240227T023000Z\t1024\tcrash\t\t\n"
+	    "\tbackup\tprod\tweb1\t20240228T023000Z\t1024\tcrash\t\t\n" STORAGE;
+
+	(void)state;
+	scene_press(&s, ":web1<Enter>H");
+	answer(backups);
+	SHOWS(">prod     web1  2024-02-29");
+	scene_press(&s, "<Down>f<Esc>");
+	answer(backups);
+	SHOWS(">prod     web1  2024-02-28");
+	scene_press(&s, "<Home>/web1<Enter>");
+	SHOWS(">prod     web1  2024-02-29");
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		SCENE_TEST(a_source_is_read_only_once_it_is_typed, &s),
 		SCENE_TEST(create_shows_defaults_and_choices, &s),
+		SCENE_TEST(backups_keep_their_row, &s),
 		SCENE_TEST(create_starts_from_the_selected_row, &s),
 		SCENE_TEST(defaults_follow_the_hosts, &s),
 		SCENE_TEST(enter_goes_to_the_wrong_field, &s),

@@ -67,6 +67,7 @@ app_free(struct app *a)
 	form_free(&a->ui.form.form);
 	verb_call_free(&a->ui.list.call);
 	verb_call_free(&a->ui.list.outer);
+	listing_free(&a->ui.list.outer_table);
 	listing_free(&a->ui.list.table);
 	plan_free(&a->acted);
 	verb_call_free(&a->past_call);

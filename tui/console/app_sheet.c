@@ -58,6 +58,58 @@ is_same_subject(const struct subject *a, const struct subject *b)
 	    str_same(a->file, b->file);
 }
 
+static bool
+are_backups_of_one_vm(const struct subject *a, const struct subject *b)
+{
+	return a->kind == FOR_BACKUP && b->kind == FOR_BACKUP &&
+	    str_same(a->cluster, b->cluster) && str_same(a->vm, b->vm);
+}
+
+static bool
+are_copies_of_one_backup(const struct subject *a, const struct subject *b)
+{
+	return are_backups_of_one_vm(a, b) && str_same(a->backup, b->backup);
+}
+
+static void
+reverse_runs(struct listing *t,
+    bool (*together)(const struct subject *a, const struct subject *b))
+{
+	for (size_t first = 0, end = 1; first < t->n; first = end++) {
+		while (end < t->n &&
+		    together(&t->rows[first].about, &t->rows[end].about))
+			end++;
+		for (size_t i = first, k = end - 1; i < k; i++, k--) {
+			struct listing_row row = t->rows[i];
+
+			t->rows[i] = t->rows[k];
+			t->rows[k] = row;
+		}
+	}
+}
+
+/* The shell prints the newest last. The stores keep their order. */
+static void
+put_newest_backups_first(struct listing *t)
+{
+	reverse_runs(t, are_backups_of_one_vm);
+	reverse_runs(t, are_copies_of_one_backup);
+}
+
+/* Its newest backup; else its last row. */
+static void
+select_vm(struct sheet_list *s)
+{
+	for (size_t i = 0; s->vm[0] != '\0' && i < s->table.n; i++) {
+		if (!str_same(s->table.rows[i].about.vm, s->vm))
+			continue;
+		s->row = i;
+		if (s->table.rows[i].about.kind == FOR_BACKUP)
+			break;
+	}
+	s->vm[0] = '\0';
+}
+
 /* The cursor stays on its subject, wherever that row is now. */
 static void
 fill_list(struct app *a)
@@ -69,6 +121,7 @@ fill_list(struct app *a)
 	if (s->call.verb->list == NULL) /* the history fills its own */
 		return;
 	verb_call_list(&s->table, &s->call, a->model);
+	put_newest_backups_first(&s->table);
 	for (size_t i = 0; s->row < old.n && i < s->table.n; i++)
 		if (is_same_subject(&old.rows[s->row].about,
 			&s->table.rows[i].about)) {
@@ -76,10 +129,7 @@ fill_list(struct app *a)
 			break;
 		}
 	listing_free(&old);
-	for (size_t i = 0; s->vm[0] != '\0' && i < s->table.n; i++)
-		if (str_same(s->table.rows[i].about.vm, s->vm))
-			s->row = i;
-	s->vm[0] = '\0';
+	select_vm(s);
 	app_browser_settle(s);
 	app_list_move(a, 0);
 }
@@ -138,7 +188,10 @@ app_list_show(struct app *a, struct verb_call *call)
 
 	verb_call_free(&s->call);
 	listing_free(&s->table);
-	*s = (struct sheet_list){ .call = *call, .outer = s->outer };
+	*s = (struct sheet_list){ .call = *call,
+		.outer = s->outer,
+		.outer_table = s->outer_table,
+		.outer_row = s->outer_row };
 	*call = (struct verb_call){ .verb = NULL };
 	read_list(a);
 }
@@ -156,10 +209,14 @@ app_list_open(struct app *a, struct verb_call *call)
 	command_row(a, &row);
 	if (!inner || deeper) {
 		verb_call_free(&s->outer);
+		listing_free(&s->outer_table);
 		s->outer = (struct verb_call){ .verb = NULL };
 	}
 	if (deeper) {
 		s->outer = s->call;
+		s->outer_table = s->table;
+		s->outer_row = s->row;
+		s->table = (struct listing){ .rows = NULL };
 		s->call = (struct verb_call){ .verb = NULL };
 	}
 	app_list_show(a, call);
@@ -239,13 +296,17 @@ list_key(struct app *a, uint32_t key)
 static bool
 close_inner(struct app *a, const struct binding *b)
 {
-	struct verb_call outer = a->ui.list.outer;
+	struct sheet_list *s = &a->ui.list;
+	struct verb_call outer = s->outer;
 
 	if (b == NULL || (b->cmd != CMD_CLOSE && b->cmd != CMD_BACK) ||
 	    outer.verb == NULL)
 		return false;
-	a->ui.list.outer = (struct verb_call){ .verb = NULL };
+	s->outer = (struct verb_call){ .verb = NULL };
 	app_list_show(a, &outer);
+	s->table = s->outer_table;
+	s->row = s->outer_row;
+	s->outer_table = (struct listing){ .rows = NULL };
 	return true;
 }
 
