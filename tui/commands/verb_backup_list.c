@@ -98,9 +98,10 @@ add_later_columns(struct listing *out, const struct backup *b)
 	listing_text(out, marks_of(b));
 	listing_text(out, note);
 	listing_text(out, b->verdict);
-	listing_detail(out, "Taken %s%s%s%s.\nTest: %s", taken,
+	listing_detail(out, "Taken %s%s%s%s.\nVerified: %s\nTest: %s", taken,
 	    b->partial ? ", without some disks" : "",
 	    note[0] != '\0' ? ". Kept: " : "", note,
+	    b->verified[0] != '\0' ? b->verified : "never",
 	    b->verdict[0] != '\0'    ? b->verdict :
 		b->tested[0] != '\0' ? b->tested :
 				       "none");

@@ -36,10 +36,11 @@ add_row(struct listing *out, const struct pci_device *d, const struct model *m)
 	listing_text(out, d->id);
 	listing_text(out, d->driver);
 	if (d->obstacle[0] == '\0' && owner == NULL)
-		listing_detail(out, "To assign it, run :set VM --add-pci %s",
+		listing_detail(out,
+		    "%s\nTo assign it, run :set VM --add-pci %s", d->name,
 		    device);
 	else
-		listing_detail(out, "%s %s", d->id, d->obstacle);
+		listing_detail(out, "%s\n%s %s", d->name, d->id, d->obstacle);
 }
 
 static void

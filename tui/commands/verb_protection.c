@@ -99,11 +99,11 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "vm", "protected", "backup",
 		"failover", "gap", "fix", "cluster", "test", "tested", NULL };
-	static const struct listing_key keys[] = {
-		{ 'p', "Protect", "protect" }, { 'a', "All", "protect-all" },
+	static const struct listing_key keys[] = { { 'p', "Protect",
+						       "protect" },
+		{ 'a', "Protect all", "protect-all" },
 		{ 'u', "Unprotect", "unprotect" },
-		{ 's', "Settings", "settings" }, { .key = 0 }
-	};
+		{ 's', "Settings", "settings" }, { .key = 0 } };
 	static const char *const on_screen[] = { "vm", "protected", "backup",
 		"test", "failover", "gap", NULL };
 	size_t meant = 0;
@@ -114,7 +114,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		return;
 	}
 	*out = (struct listing){ columns, .shown = 6, .on_screen = on_screen,
-		.keys = keys };
+		.keys = keys, .opens = "protect" };
 	FOR_EACH_VM (vm, m) {
 		if (!is_meant(vm, call, m))
 			continue;

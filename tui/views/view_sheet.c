@@ -25,28 +25,64 @@ column_named(const struct listing *t, const char *name)
 	return i;
 }
 
+enum { COLUMN_GAP = 2, READABLE_W = 30 };
+
+static int
+column_width(const struct listing *t, size_t i)
+{
+	int title = (int)strlen(t->columns[i]);
+
+	return t->widths[i] > title ? t->widths[i] : title;
+}
+
+/* Returns how many. Empty ones give way if the table is too wide. */
+static size_t
+choose_columns(size_t out[LISTING_COLUMNS], const struct listing *t, int width)
+{
+	const char *const *names =
+	    t->on_screen != NULL ? t->on_screen : t->columns;
+	size_t n = 0, kept = 0;
+	int needed = -COLUMN_GAP;
+
+	for (; names[n] != NULL && (t->shown == 0 || n < t->shown); n++) {
+		out[n] = column_named(t, names[n]);
+		needed += column_width(t, out[n]) + COLUMN_GAP;
+	}
+	for (size_t k = 0; k < n; k++)
+		if (needed <= width || t->n == 0 || t->widths[out[k]] > 0)
+			out[kept++] = out[k];
+	return kept;
+}
+
+/* Whether the column would be cut to a stump, while the details have it all. */
+static bool
+is_left_to_details(const struct listing *t, size_t i, int room)
+{
+	return t->on_screen != NULL && t->n > 0 && t->rows[0].detail != NULL &&
+	    room < column_width(t, i) && room < READABLE_W;
+}
+
 /* row NULL: the titles. */
 static void
 draw_cells(struct canvas *c, struct rect r, const struct listing *t,
     const struct listing_row *row, unsigned style)
 {
-	const char *const *names =
-	    t->on_screen != NULL ? t->on_screen : t->columns;
-	int x = r.x + 1;
+	size_t columns[LISTING_COLUMNS],
+	    n = choose_columns(columns, t, r.w - 1);
+	int x = r.x + 1, end = r.x + r.w;
 
-	for (size_t k = 0; names[k] != NULL && x < r.x + r.w &&
-	     (t->shown == 0 || k < t->shown);
-	     k++) {
-		size_t i = column_named(t, names[k]);
-		int title = (int)strlen(names[k]);
+	for (size_t k = 0; k < n && x < end; k++) {
+		size_t i = columns[k];
+		const char *title = t->columns[i];
 
-		for (int n = 0; row == NULL && n < title; n++)
-			canvas_put(c, x + n, r.y, style,
-			    (uint32_t)toupper((unsigned char)names[k][n]));
+		if (k + 1 == n && is_left_to_details(t, i, end - x))
+			break;
+		for (int at = 0; row == NULL && title[at] != '\0'; at++)
+			canvas_put(c, x + at, r.y, style,
+			    (uint32_t)toupper((unsigned char)title[at]));
 		if (row != NULL && i < row->n)
-			canvas_text(c, x, r.y, r.x + r.w - x, style,
-			    row->cells[i]);
-		x += (t->widths[i] > title ? t->widths[i] : title) + 2;
+			canvas_text(c, x, r.y, end - x, style, row->cells[i]);
+		x += column_width(t, i) + COLUMN_GAP;
 	}
 }
 

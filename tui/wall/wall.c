@@ -130,8 +130,29 @@ wall_known(char out[WALL_KNOWN], const struct alarm *x)
 		snprintf(out, WALL_KNOWN, "silenced");
 }
 
-static void
-draw_alarm(struct canvas *c, struct rect r, int y, const struct wall *w,
+/* On at most r.h lines, the last of which is cut; returns how many. */
+static int
+draw_wrapped(struct canvas *c, struct rect r, enum style style, const char *text)
+{
+	int lines = 1;
+
+	for (; lines < r.h && r.w > 0 && utf8_columns(text) > r.w; lines++) {
+		int n = r.w;
+
+		while (n > 0 && text[n] != ' ')
+			n--;
+		if (n == 0)
+			break;
+		canvas_printf(c, r.x, r.y++, r.w, style, "%.*s", n, text);
+		text += n + 1;
+	}
+	canvas_text(c, r.x, r.y, r.w, style, text);
+	return lines;
+}
+
+/* Returns the lines it took. */
+static int
+draw_alarm(struct canvas *c, struct rect r, const struct wall *w,
     const struct alarm *x)
 {
 	bool loud = alarm_is_loud(x);
@@ -139,7 +160,7 @@ draw_alarm(struct canvas *c, struct rect r, int y, const struct wall *w,
 	enum style style = !loud ? STYLE_FAINT : x->level == NOTE_ALARM ?
 	    STYLE_ALARM : STYLE_WARN;
 	char text[700], age[TEXT_MAX], known[WALL_KNOWN];
-	int used;
+	int y = r.y, used;
 
 	text_uptime(age, mono_diff_ms(w->now, x->since) / 1000);
 	canvas_right(c, r.x, y, 7, plain, age);
@@ -155,7 +176,7 @@ draw_alarm(struct canvas *c, struct rect r, int y, const struct wall *w,
 		r.w -= used;
 	}
 	alarm_sentence(x, text, sizeof text);
-	canvas_text(c, r.x, y, r.w, plain, text);
+	return draw_wrapped(c, r, plain, text);
 }
 
 /* The worst one in letters that are read from across the room; returns the
@@ -218,9 +239,14 @@ draw_alarms(struct canvas *c, struct rect r, const struct wall *w,
 		r.w -= used + 1;
 	}
 	shown = v->nalarms <= room ? v->nalarms : room > 1 ? room - 1 : 1;
-	for (size_t i = 0; i < shown && i < room; i++)
-		draw_alarm(c, r, r.y + (int)i, w, v->alarms[i]);
-	if (v->nalarms < room)
+	taken = 0;
+	for (size_t i = 0; i < shown && i < room; i++) {
+		int later = (int)(v->nalarms - i - 1);
+
+		taken += draw_alarm(c, (struct rect){ r.x, r.y + taken, r.w,
+		    r.h - taken - later }, w, v->alarms[i]);
+	}
+	if (shown == v->nalarms && taken < r.h)
 		wall_busiest(c, (struct rect){ r.x, r.y + r.h - 1, r.w, 1 }, w);
 	if (shown < v->nloud && room > 1)
 		canvas_printf(c, r.x + 8, r.y + r.h - 1, r.w - 8,
