@@ -46,6 +46,26 @@ add_refuges(struct prospects *p, const struct fleet *f, const struct outlook *v,
 	}
 }
 
+/* A host that is still to give its first answers would count as one without
+ * memory or disks. */
+static bool
+is_connecting(const struct model *m, uint32_t cluster)
+{
+	bool reported = false, awaited = false;
+
+	FOR_EACH_HOST (h, m) {
+		if (h->cluster != cluster)
+			continue;
+		if (h->health == HOST_WAITING)
+			return true;
+		if (model_setup(m, h->id)->text != NULL)
+			reported = true;
+		else if (h->health == HOST_LIVE && model_defs(m, h->id) == NULL)
+			awaited = true;
+	}
+	return reported && awaited;
+}
+
 static void
 look_at(struct prospects *p, const struct model *m, uint32_t cluster,
     const struct supposed *s, bool quick)
@@ -54,6 +74,7 @@ look_at(struct prospects *p, const struct model *m, uint32_t cluster,
 	struct outlook *v;
 	struct fleet f;
 	uint32_t worst, *to;
+	bool early = is_connecting(m, cluster);
 
 	fleet_of_model(&f, m, cluster);
 	fleet_devices_require(&f, m, DEVREACH_REPLICA);
@@ -70,9 +91,10 @@ look_at(struct prospects *p, const struct model *m, uint32_t cluster,
 		if (f.hosts[i].id < p->nhosts)
 			p->hosts[f.hosts[i].id] = (struct prospect){
 				f.hosts[i].use != FLEET_DOWN &&
+				(!early || v[i].lost == 0) &&
 				model_host(m, f.hosts[i].id)->seen, v[i] };
 	}
-	*c = (struct prospect_cluster){ .known = true,
+	*c = (struct prospect_cluster){ .known = !early,
 		.failures = f.failures,
 		.worst = worst != FLEET_NONE ? f.hosts[worst].id : MODEL_NONE };
 	survive_any(&c->can, &f, c->failures);

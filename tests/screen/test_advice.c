@@ -160,6 +160,23 @@ letters_choose(void **state)
 	assert_int_equal(s.app.ui.menu, MENU_ACTIONS);
 }
 
+static void
+no_forecast_while_connecting(void **state)
+{
+	(void)state;
+	scene_free(&s);
+	scene_init_empty(&s);
+	scene_dom(&s, ALPHA, 50, 50, "shop");
+	scene_link(&s, ALPHA, LINK_LIVE, NULL, NULL);
+	scene_pass(&s, 1, 1u << ALPHA);
+	assert_false(s.prospects.clusters[0].known);
+	assert_false(s.prospects.hosts[ALPHA].known);
+	scene_link(&s, BETA, LINK_DOWN, "no route", NULL);
+	scene_link(&s, GAMMA, LINK_DOWN, "no route", NULL);
+	scene_pass(&s, 1, 1u << ALPHA);
+	assert_true(scene_shows(&s, "no N+1"));
+}
+
 int
 main(void)
 {
@@ -167,6 +184,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(dead_host),
 		TEST(dead_for_seconds),
+		TEST(no_forecast_while_connecting),
 		TEST(host_is_back),
 		TEST(later_is_soon_enough),
 		TEST(host_is_new),
