@@ -128,7 +128,8 @@ review(struct model *m, struct host_node *h)
 		h->told_silent = true;
 		model_logf(m, NOTE_WARNING, h->pub.id, MODEL_NONE,
 		    "%s: no metrics for %lld s", h->pub.name,
-		    (long long)mono_diff_ms(m->now, h->pub.last) / 1000);
+		    (long long)mono_diff_ms(m->now, h->pub.last) / 1000)
+		    ->of_link = true;
 	}
 	model_resolve_host(m, h);
 	return true;
@@ -160,7 +161,7 @@ log_link(struct model *m, struct host_node *node, const struct event_link *l)
 		if (x_replace(&node->told, reason))
 			model_logf(m, l->state == LINK_REFUSED ? NOTE_ALARM :
 			    NOTE_WARNING, h->id, MODEL_NONE, "%s: %s", h->name,
-			    reason);
+			    reason)->of_link = true;
 		break;
 	case LINK_IDLE:
 	case LINK_CONNECTING:

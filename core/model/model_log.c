@@ -6,7 +6,7 @@
 #include "core/base/format.h"
 #include "core/model/model_priv.h"
 
-void
+struct log_entry *
 model_logf(struct model *m, enum note_level level, uint32_t host, uint32_t vm,
     const char *fmt, ...)
 {
@@ -22,6 +22,7 @@ model_logf(struct model *m, enum note_level level, uint32_t host, uint32_t vm,
 		.vm = vm,
 	};
 	FORMAT_ARGS(e->text, fmt);
+	return e;
 }
 
 const struct log_entry *

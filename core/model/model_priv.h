@@ -90,7 +90,7 @@ void model_sum_host(struct host_node *h);
 /* How long something took, as log entries say it: "8.1 s", "3m12s", "2d03h". */
 enum { MODEL_TOOK = 24 };
 const char *model_took(char out[MODEL_TOOK], int64_t ms);
-void model_logf(struct model *m, enum note_level level, uint32_t host,
+struct log_entry *model_logf(struct model *m, enum note_level level, uint32_t host,
     uint32_t vm, const char *fmt, ...) __attribute__((format(printf, 5, 6)));
 void model_log_arrival(struct model *m, const struct host *h,
     const struct vm *vm, const struct vm_copy *c);

@@ -365,6 +365,18 @@ details_take_the_keys(void **state)
 	assert_int_equal(alarms_count(s.alarms).acked, 1);
 }
 
+static void
+a_link_error_ends_with_its_cause(void **state)
+{
+	(void)state;
+	scene_link(&s, DELTA, LINK_DOWN, "cannot connect", NULL);
+	scene_pass(&s, 1, 0x7);
+	assert_true(scene_shows(&s, "cannot connect"));
+	scene_link(&s, DELTA, LINK_LIVE, NULL, NULL);
+	scene_pass(&s, 2, 0xf);
+	assert_false(scene_shows(&s, "cannot connect"));
+}
+
 int
 main(void)
 {
@@ -373,6 +385,7 @@ main(void)
 		T(news_are_told_once),
 		T(ack_goes_on_to_the_next),
 		T(ack_is_taken_back),
+		T(a_link_error_ends_with_its_cause),
 		T(details_take_the_keys),
 		T(ack_all_asks_first),
 		T(enter_only_tells),

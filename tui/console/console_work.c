@@ -7,6 +7,7 @@
 #include "tui/console/console_int.h"
 #include "tui/session/preflight.h"
 #include "tui/term/output.h"
+#include "tui/views/view.h"
 
 enum { PLAN_BYTES = 256 * 1024 * 1024 };
 
@@ -72,8 +73,11 @@ begin(struct console *c, const struct plan *p)
 		return;
 	}
 	work_add(c->o->work, p);
-	app_say(&c->app, STYLE_STATUS, "%s: started; %s shows the progress.",
-	    p->title, keymap_first(key, &c->app.keys, "jobs"));
+	if ((ui_context(&c->app.ui) & (CTX_JOBS | CTX_JOB)) != 0)
+		app_say(&c->app, STYLE_STATUS, "%s: started.", p->title);
+	else
+		app_say(&c->app, STYLE_STATUS, "%s: started; %s shows the progress.",
+		    p->title, keymap_first(key, &c->app.keys, "jobs"));
 }
 
 static void

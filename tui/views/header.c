@@ -108,7 +108,7 @@ other_trouble(struct header_trouble *t, const struct frame *f,
 	if (loud == 0 && (level == NOTE_ALARM || n.known == 0))
 		return 0;
 	if (loud == 0)
-		snprintf(t->text, sizeof t->text, "%zu known", n.known);
+		snprintf(t->text, sizeof t->text, "%zu muted", n.known);
 	else
 		snprintf(t->text, sizeof t->text, "%s %zu %s%s",
 		    level == NOTE_ALARM ? "!!" : "!", loud,
@@ -238,6 +238,7 @@ more_totals(struct canvas *c, struct rect *r, const struct sum *s)
 struct head {
 	const char *title;
 	char marks[48], hosts[48], right[96], jobs[48], ifs[48], vncs[32];
+	char room[96], ha[NOTICE_TEXT];
 };
 
 /* How many are marked, and how many of them one does not see. */
@@ -308,6 +309,12 @@ make_head(struct head *h, const struct frame *f, int step)
 	ifs_text(h->ifs, sizeof h->ifs, &f->ui->supposed, step > 0);
 	snprintf(h->hosts, sizeof h->hosts, step < 2 ? "hosts %u/%u" :
 	    "%u/%u", s->live, s->hosts);
+	h->room[0] = h->ha[0] = '\0';
+	if (step == 0) { /* they matter more than the title */
+		room_text(h->room, sizeof h->room, f->prospects);
+		notice_ha(h->ha, f->model, CONF_NO_CLUSTER);
+		h->ha[strcspn(h->ha, ":")] = '\0';
+	}
 	timebar_label(h->right, sizeof h->right, f, step);
 }
 
@@ -322,6 +329,8 @@ head_width(const struct head *h, const struct header_trouble *t, size_t n)
 	w += h->jobs[0] != '\0' ? (int)strlen(h->jobs) + 2 : 0;
 	w += h->vncs[0] != '\0' ? (int)strlen(h->vncs) + 2 : 0;
 	w += h->ifs[0] != '\0' ? utf8_columns(h->ifs) + 2 : 0;
+	w += h->room[0] != '\0' ? (int)strlen(h->room) + 2 : 0;
+	w += h->ha[0] != '\0' ? (int)strlen(h->ha) + 2 : 0;
 	w += h->right[0] != '\0' ? 2 : 0;
 	for (size_t i = 0; i < n; i++)
 		w += (int)strlen(t[i].text) + 2;
@@ -418,6 +427,8 @@ fresh_trouble(const struct frame *f)
 		/* A wall clock may have been set back. */
 		if (e->level == NOTE_INFO || age >= FRESH_MS ||
 		    age <= -FRESH_MS)
+			continue;
+		if (e->of_link && model_host(f->model, e->host)->health == HOST_LIVE)
 			continue;
 		if (found == NULL || e->level > found->level)
 			found = e;
