@@ -233,6 +233,29 @@ backups_keep_their_row(void **state)
 	SHOWS(">prod     web1  2024-02-29");
 }
 
+static void
+a_flag_is_yes_or_no(void **state)
+{
+	(void)state;
+	open_with(":web1<Enter>:snapshot rollback<Enter>");
+	SHOWS("Stop the VM  yes");
+	scene_press(&s, "pre<Down>noapp1<Enter>");
+	SHOWS("Stop the VM: expected yes or no");
+	scene_press(&s, "<^U>N");
+	assert_false(scene_shows(&s, "expected yes or no"));
+	assert_null(given("--stop"));
+}
+
+static void
+marked_vms_are_counted(void **state)
+{
+	(void)state;
+	scene_define_all(&s);
+	scene_pass(&s, 1, 0xf);
+	open_with(":web1<Enter> :web2<Enter> xprotect<Enter>");
+	SHOWS("web1 and 1 more");
+}
+
 int
 main(void)
 {
@@ -240,6 +263,8 @@ main(void)
 		SCENE_TEST(a_source_is_read_only_once_it_is_typed, &s),
 		SCENE_TEST(create_shows_defaults_and_choices, &s),
 		SCENE_TEST(backups_keep_their_row, &s),
+		SCENE_TEST(marked_vms_are_counted, &s),
+		SCENE_TEST(a_flag_is_yes_or_no, &s),
 		SCENE_TEST(create_starts_from_the_selected_row, &s),
 		SCENE_TEST(defaults_follow_the_hosts, &s),
 		SCENE_TEST(enter_goes_to_the_wrong_field, &s),

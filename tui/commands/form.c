@@ -238,6 +238,19 @@ form_missing(const struct form *f)
 }
 
 size_t
+form_bad_flag(const struct form *f)
+{
+	for (size_t i = 0; i < f->n; i++) {
+		const char *text = f->values[i].text;
+
+		if (is_flag(f, i) && !is_given(f, i) &&
+		    strncasecmp(text, "no", strlen(text)) != 0)
+			return i;
+	}
+	return f->n;
+}
+
+size_t
 form_match(const struct field_offer *o, const char *text, size_t *count)
 {
 	size_t first = o->n, n = 0;

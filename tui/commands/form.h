@@ -33,6 +33,8 @@ void form_update(struct form *f, size_t field, struct field_offer *offer,
     const struct model *m);
 /* The first field that still needs a value; f->n if there is none. */
 size_t form_missing(const struct form *f);
+/* The first yes/no field that holds other text; f->n if there is none. */
+size_t form_bad_flag(const struct form *f);
 /* Makes a copy of the call, which the caller frees. */
 void form_call(struct verb_call *out, const struct form *f);
 

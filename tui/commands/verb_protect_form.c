@@ -41,6 +41,17 @@ offer_backup(struct field_offer *out, const struct verb_call *call,
 		    backupstate_rule(m, vm).every_ms);
 }
 
+/* A snapshot keeps a shared disk inactive on the other hosts. */
+static bool
+is_shared_with_snapshot(const struct vm *vm, uint32_t host,
+    const struct model *m)
+{
+	struct err why = { 0 };
+
+	return devreach_of(m, vm, host, &why) != DEVREACH_SAME &&
+	    why.reason == BECAUSE_HAS_SNAPSHOT;
+}
+
 static void
 offer_replica(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
@@ -53,7 +64,8 @@ offer_replica(struct field_offer *out, const struct verb_call *call,
 			continue;
 		field_choice(out, model_host(m, i)->name, "%s",
 		    replicaduty_time_ms(m, vm, i) != 0 ? "has a replica" : "");
-		if (!replicaduty_is_needless(vm, m))
+		if (!replicaduty_is_needless(vm, m) &&
+		    !is_shared_with_snapshot(vm, i, m))
 			field_initial(out, "auto");
 	}
 }

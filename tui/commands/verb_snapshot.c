@@ -288,11 +288,23 @@ static const struct verb_field old_fields[] = {
 	{ .label = NULL },
 };
 
+static void
+offer_stop(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct vm *vm = call->args.n > 0 ?
+	    verb_call_find_vm(call->args.v[0], m, NULL) :
+	    NULL;
+
+	if (vm != NULL && vm->ncopies > 0)
+		field_initial(out, "yes");
+}
+
 static const struct verb_field rollback_fields[] = {
 	{ "VM", .offer = offer_vms },
 	{ "Snapshot", .help = "one of the VM's snapshots",
 	    .offer = offer_labels },
-	{ "Stop the VM", .option = "--stop" },
+	{ "Stop the VM", "--stop", .offer = offer_stop },
 	{ .label = NULL },
 };
 

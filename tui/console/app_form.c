@@ -39,6 +39,12 @@ preview(struct sheet_form *s, const struct model *m)
 	struct verb_result result;
 	struct err err = { 0 };
 
+	s->wrong = form_bad_flag(&s->form);
+	if (s->wrong < s->form.n) {
+		snprintf(s->notice, sizeof s->notice, "%s: expected yes or no",
+		    s->form.fields[s->wrong].label);
+		return;
+	}
 	s->valid = verb_call_plan(&result, &s->form.call, m, &err) == 0;
 	if (!s->valid) {
 		put_error(s, &err);
@@ -46,6 +52,11 @@ preview(struct sheet_form *s, const struct model *m)
 	}
 	snprintf(s->notice, sizeof s->notice, "%s", result.warning);
 	snprintf(s->preview, sizeof s->preview, "%s", result.preview);
+	/* After a sentence, the file's lines can wait for the confirmation. */
+	if (result.diff_from > 0)
+		snprintf(s->preview + result.diff_from,
+		    sizeof s->preview - result.diff_from, "%s",
+		    result.preview + result.diff_to);
 	if (s->preview[0] == '\0' && result.plan.n > 0) {
 		snprintf(s->preview, sizeof s->preview, "%s.",
 		    result.plan.title);

@@ -195,7 +195,9 @@ plan_changes(struct verb_result *out, const char *changes, uint32_t host,
 		refuse(out, &d.obstacle, lines.p);
 	} else if (lines.len > 0 &&
 	    (rc = fencing_plan_tests(&out->plan, &d.conf, m, err)) == 0) {
+		out->diff_from = strlen(out->preview);
 		append_lines(out->preview, sizeof out->preview, lines.p);
+		out->diff_to = strlen(out->preview);
 		if (out->harmless)
 			warn_of_risks(out, changes);
 		add_step(&out->plan, changes, host, conf);

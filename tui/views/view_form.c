@@ -31,6 +31,13 @@ draw_value(struct canvas *c, struct rect r, const struct ui *ui, size_t field,
 		canvas_text(c, r.x, r.y, r.w,
 		    v->given ? STYLE_NORMAL : STYLE_FAINT, v->text);
 	}
+	if (field == 0 && s->form.fixed.args.n > 0) {
+		int used = utf8_columns(v->text) + 1;
+
+		if (used < r.w)
+			canvas_printf(c, r.x + used, r.y, r.w - used,
+			    STYLE_NORMAL, "and %zu more", s->form.fixed.args.n);
+	}
 }
 
 static void
