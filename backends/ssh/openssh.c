@@ -90,22 +90,6 @@ make_dir(struct openssh *o)
 }
 
 static void
-host_args(struct sshargs *a, const struct conf_host *host)
-{
-	sshargs_route(a, host);
-	if (host->key != NULL) {
-		sshargs_add(a, "-i", host->key);
-		sshargs_add(a, "-o", "IdentitiesOnly=yes");
-	}
-	if (host->known_hosts != NULL) {
-		sshargs_add_owned(a, "-o",
-		    sshargs_path("UserKnownHostsFile", host->known_hosts));
-		sshargs_add(a, "-o", "GlobalKnownHostsFile=/dev/null");
-	}
-	sshargs_address(a, host);
-}
-
-static void
 start_master(struct openssh *o, const struct conf_host *host)
 {
 	struct sshargs a;
@@ -115,7 +99,7 @@ start_master(struct openssh *o, const struct conf_host *host)
 	sshargs_add(&a, "-N", "-T");
 	sshargs_add(&a, "-S", o->socket);
 	sshargs_add_words(&a, SSHOPTS_MASTER);
-	host_args(&a, host);
+	sshargs_host(&a, host);
 	if (spawn_exec(&o->master, a.v, SPAWN_QUIET, &o->err) != 0)
 		o->cannot = true;
 	sshargs_free(&a);

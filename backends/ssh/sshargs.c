@@ -88,3 +88,19 @@ sshargs_path(const char *option, const char *path)
 {
 	return x_asprintf("%s=\"%s\"", option, path);
 }
+
+void
+sshargs_host(struct sshargs *a, const struct conf_host *host)
+{
+	sshargs_route(a, host);
+	if (host->key != NULL) {
+		sshargs_add(a, "-i", host->key);
+		sshargs_add(a, "-o", "IdentitiesOnly=yes");
+	}
+	if (host->known_hosts != NULL) {
+		sshargs_add_owned(a, "-o",
+		    sshargs_path("UserKnownHostsFile", host->known_hosts));
+		sshargs_add(a, "-o", "GlobalKnownHostsFile=/dev/null");
+	}
+	sshargs_address(a, host);
+}

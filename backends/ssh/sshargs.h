@@ -32,6 +32,8 @@ void sshargs_add_words(struct sshargs *a, const char *words);
 void sshargs_route(struct sshargs *a, const struct conf_host *host);
 /* The end: the address, safe from being taken for a flag. */
 void sshargs_address(struct sshargs *a, const struct conf_host *host);
+/* Both, with the configured key and known hosts. */
+void sshargs_host(struct sshargs *a, const struct conf_host *host);
 
 /* The socket in that directory through which runs share a login; owned. NULL if
  * ssh could not use it. */

@@ -343,6 +343,22 @@ near_misses(void **state)
 	assert_true(scene_shows(&s, "template delete"));
 }
 
+static void
+a_host_has_a_shell(void **state)
+{
+	(void)state;
+	scene_press(&s, ":beta<Enter>xssh<Enter>");
+	assert_true(s.app.fx.login);
+	assert_int_equal(s.app.fx.host, BETA);
+	s.conf.read_only = true;
+	scene_press(&s, "c");
+	assert_false(s.app.fx.login);
+	s.conf.read_only = false;
+	s.conf.hosts[BETA].transport = TRANSPORT_SIM;
+	scene_press(&s, "c");
+	assert_false(s.app.fx.login);
+}
+
 int
 main(void)
 {
@@ -363,6 +379,7 @@ main(void)
 		SCENE_TEST(dry_runs_can_be_verbose, &s),
 		SCENE_TEST(new_and_released_spellings, &s),
 		SCENE_TEST(near_misses, &s),
+		SCENE_TEST(a_host_has_a_shell, &s),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

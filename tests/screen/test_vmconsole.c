@@ -280,8 +280,7 @@ nothing_to_read(void **state)
 	scene_press(&s, ":old-mail<Enter>c"); /* is dormant */
 	assert_int_equal(f.opened, 0);
 	assert_true(scene_shows(&s, "is not running"));
-	scene_go_to(&s, "alpha");
-	scene_press(&s, "c");
+	scene_press(&s, ":prod<Enter>c");
 	assert_true(scene_shows(&s, "Select a VM"));
 	s.app.ui.time.mode = TIME_PAST;
 	come("web1");

@@ -23,7 +23,7 @@ const struct verb *const verbs[] = {
 	/* Only in the console. The first, so that its set hides the shell's. */
 	&screen_set, &screen_open, &screen_filter, &screen_find, &screen_save_filter,
 	&screen_sort, &screen_reconnect, &screen_help, &screen_if, &screen_theme,
-	&screen_keep, &screen_stop_time, &screen_goto, &screen_speed,
+	&screen_keep, &screen_stop_time, &screen_goto, &screen_speed, &screen_shell,
 
 	&verb_init, &verb_host_add, &verb_host_remove, &verb_doctor, &verb_settings,
 	&verb_config_cluster, &verb_config_host, &verb_config_store,

@@ -1,7 +1,9 @@
-/* The operator's own commands for a VM, with the terminal to themselves. */
+/* The operator's own commands for a VM, and a shell on a host: they get the
+ * terminal. */
 #include <stdio.h>
 #include <string.h>
 
+#include "core/safety/safety.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command.h"
@@ -52,4 +54,23 @@ app_lend(struct app *a, const char *args)
 		    name_suggest(a->model, name, hint, sizeof hint));
 	else
 		run_for(a, c, id.id);
+}
+
+void
+app_host_shell(struct app *a, uint32_t host)
+{
+	const struct conf *conf = model_conf(a->model);
+	const struct conf_host *h = &conf->hosts[host];
+	struct err err = { 0 };
+
+	if (!app_can_act(a))
+		return;
+	if (safety_writable(conf, h->cluster, &err) != 0) {
+		app_say(a, STYLE_WARN, "%s", err.msg);
+	} else if (h->transport == TRANSPORT_SIM) {
+		app_say(a, STYLE_WARN, "%s is simulated: it has no shell.", h->name);
+	} else {
+		a->fx.login = true;
+		a->fx.host = host;
+	}
 }

@@ -85,7 +85,14 @@ app_vmconsole(struct app *a, uint32_t id)
 void
 cmd_vmconsole(struct app *a)
 {
-	app_vmconsole(a, app_vm_meant(a));
+	const struct layer *l = app_layer(a);
+	struct row_id id = l->view == VIEW_DETAIL ? l->about : a->ui.sel;
+	uint32_t host = app_host_meant(a);
+
+	if ((id.kind == ROW_HOST || id.kind == ROW_DOM0) && host != MODEL_NONE)
+		app_host_shell(a, host);
+	else
+		app_vmconsole(a, app_vm_meant(a));
 }
 
 void

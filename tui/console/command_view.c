@@ -234,6 +234,16 @@ const struct verb screen_reconnect = {
 	.key = "reconnect",
 };
 
+const struct verb screen_shell = {
+	.name = "shell",
+	.args = "[HOST]",
+	.help = "open a shell on the host, through ssh",
+	.search = "ssh login terminal console",
+	.group = GROUP_SETUP,
+	.subjects = FOR_HOST,
+	.key = "console",
+};
+
 const struct verb screen_help = {
 	.name = "help",
 	.args = "[WORD...]",

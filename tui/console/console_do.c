@@ -4,6 +4,7 @@
 #include "core/base/quote.h"
 #include "tui/console/command_words.h"
 #include "tui/console/console_int.h"
+#include "tui/session/hop.h"
 #include "tui/term/lend.h"
 
 void
@@ -155,6 +156,16 @@ console_lend(struct console *c, const char *const *words)
 	buf_free(&line);
 }
 
+static void
+log_in(struct console *c, const struct conf_host *host)
+{
+	struct words argv = { .v = NULL };
+
+	hop_shell(&argv, host);
+	console_lend(c, (const char *const *)argv.v);
+	words_free(&argv);
+}
+
 /* --- All of it ------------------------------------------------------------------- */
 
 void
@@ -195,6 +206,8 @@ console_do(struct console *c, struct mono now, int64_t wall_ms)
 		edit(c);
 	if (fx->lend != NULL)
 		console_lend(c, fx->lend->argv);
+	if (fx->login)
+		log_in(c, &model_conf(c->app.model)->hosts[fx->host]);
 	if (fx->report != NULL)
 		console_report(c);
 }

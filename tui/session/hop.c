@@ -1,8 +1,13 @@
 /* Connects forwarded commands to backends/ha. */
 #include "tui/session/hop.h"
 
+#include <stdlib.h>
+
 #include "backends/ha/haforward.h"
+#include "backends/observe/link.h"
+#include "backends/ssh/sshargs.h"
 #include "tui/session/hanode.h"
+#include "tui/term/words.h"
 
 static enum haforward_pace
 pace_of(const struct hop *h)
@@ -28,4 +33,21 @@ hop_run(const struct hop *h, const char *const *words, bool reads,
     struct err *err)
 {
 	return haforward_run(h->conf, h->host, words, reads, pace_of(h), err);
+}
+
+void
+hop_shell(struct words *out, const struct conf_host *host)
+{
+	const char *shell = getenv("SHELL");
+	struct sshargs ssh;
+
+	if (link_is_local(host)) {
+		words_append(out, shell != NULL ? shell : "/bin/sh");
+		return;
+	}
+	sshargs_init(&ssh);
+	sshargs_host(&ssh, host);
+	for (size_t i = 0; i < ssh.n; i++)
+		words_append(out, ssh.v[i]);
+	sshargs_free(&ssh);
 }

@@ -18,4 +18,8 @@ int hop_find(struct hop *h, struct err *err);
 int hop_run(const struct hop *h, const char *const *words, bool reads,
     struct err *err);
 
+struct words;
+/* Adds the command that gives the operator a shell on any host. */
+void hop_shell(struct words *out, const struct conf_host *host);
+
 #endif

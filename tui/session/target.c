@@ -189,7 +189,8 @@ none(const struct model *m, const char *word, struct err *err)
 		    word);
 	if (conf_find_host(model_conf(m), word) != CONF_NO_HOST)
 		return err_set(err, ERR_FAILED, "%.100s is a host; expected a "
-		    "VM", word);
+		    "VM. To work on the host, empty it with `xendeck maintenance "
+		    "%.100s on`; c in the console opens its shell", word, word);
 	suggest_start(&s, word);
 	for (size_t i = 0; i < model_nvms(m); i++)
 		suggest_offer(&s, model_vm_at(m, i)->name);

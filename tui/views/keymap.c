@@ -336,7 +336,7 @@ const struct binding keymap_defaults[] = {
 	    "demo: simulate a fault on the host", "Faults", true },
 
 	{ { 'c' }, CMD_VMCONSOLE, CTX_HOME | CTX_DETAIL, "console",
-	    "the VM's own console; ^] comes back", "Console", false },
+	    "a host's shell, or a VM's console; ^] leaves that", "Console", false },
 	{ { 'V' }, CMD_VNC, CTX_HOME | CTX_DETAIL, "vnc",
 	    "the VM's screen, in a VNC viewer; again: close it", NULL, false },
 	{ { CTRL(']') }, CMD_VMCONSOLE_LEAVE,
