@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "core/model/notice.h"
 #include "core/planner/advice.h"
 #include "core/base/mem.h"
 #include "tests/lib/scene.h"
@@ -177,6 +178,31 @@ no_forecast_while_connecting(void **state)
 	assert_true(scene_shows(&s, "no N+1"));
 }
 
+static void
+power_is_off(void **state)
+{
+	struct notice off;
+
+	(void)state;
+	scene_drop(&s, DELTA, s.obs[DELTA].doms[1].name);
+	scene_pass(&s, 30, 0xf);
+	scene_link(&s, DELTA, LINK_DOWN, "no route", NULL);
+	scene_pass(&s, 60, 0x7);
+	off = notice_now(s.model, NOTICE_DOWN, 1, "delta", NOTICE_OFF);
+	notice_apply(s.model, &off);
+	assert_true(scene_shows(&s, "O Power on"));
+	scene_press(&s, "a<Enter>");
+	assert_true(scene_shows(&s, "verified that its power is off"));
+
+	scene_press(&s, "<Esc><Esc>");
+	scene_link(&s, BETA, LINK_DOWN, "no route", NULL);
+	scene_pass(&s, 60, 0x5);
+	off = notice_now(s.model, NOTICE_DOWN, 0, "beta", NOTICE_OFF);
+	notice_apply(s.model, &off);
+	assert_true(scene_shows(&s, "power is off; its VMs are down"));
+	assert_true(scene_shows(&s, "O Failover"));
+}
+
 int
 main(void)
 {
@@ -185,6 +211,7 @@ main(void)
 		TEST(dead_host),
 		TEST(dead_for_seconds),
 		TEST(no_forecast_while_connecting),
+		TEST(power_is_off),
 		TEST(host_is_back),
 		TEST(later_is_soon_enough),
 		TEST(host_is_new),
