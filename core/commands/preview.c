@@ -210,7 +210,7 @@ static void
 add_recovery(struct buf *line, const char *text)
 {
 	if (line->len == 0)
-		buf_printf(line, "after a failure: %s", text);
+		buf_printf(line, "if a step fails: %s", text);
 	else if (strstr(line->p, text) == NULL)
 		buf_printf(line, "; %s", text);
 }

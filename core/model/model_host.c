@@ -141,7 +141,7 @@ model_apply_obs(struct model *m, struct host_node *node, const struct event *e)
 		h->sure_at = mono_add_ms(at, REBOOT_MS);
 	push_history(h);
 	if (first)
-		model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s: %u VM%s",
+		model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s: found %u VM%s",
 		    h->name, h->ncopies, h->ncopies == 1 ? "" : "s");
 }
 

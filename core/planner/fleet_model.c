@@ -271,6 +271,8 @@ why_stuck(const struct maker *k, const struct vm *vm)
 		return states[vm->state];
 	if (vm->pinned)
 		return "it uses a device of its host";
+	if (vm->conf != NULL && vm->conf->move == MOVES_NEVER)
+		return "its rule has move = never";
 	return !vm->defined && k->told ? "no reachable host has its "
 	    "definition" : NULL;
 }

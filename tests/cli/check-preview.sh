@@ -17,7 +17,7 @@ for cluster in lab berlin; do
 	says out '^[a-z]+: allocate 10G for web5-root .* lvcreate -L 10485760k '
 	says out '^[a-z]+(, [a-z]+)+: write /etc/xen/web5.cfg: 512M memory'
 	says out '^[a-z]+: start web5 +xl create -p /etc/xen/web5.cfg$'
-	says out '^after a failure: '
+	says out '^if a step fails: '
 	lacks out 'script|xendeck'
 done
 expect 0 --demo "${example[@]}" --dry-run --verbose

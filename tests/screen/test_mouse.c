@@ -299,7 +299,7 @@ panes_open_their_views(void **state)
 	click("Definition");
 	assert_int_equal(view(), VIEW_DETAIL);
 	scene_press(&s, "<Esc>");
-	click("delta: 1 VM");
+	click("delta: found 1 VM");
 	assert_int_equal(view(), VIEW_LOG);
 }
 

@@ -467,8 +467,8 @@ say_refusal(struct app *a, const struct refusal *r)
 {
 	const struct vm *vm = model_vm(a->model, r->vm);
 
-	app_say(a, STYLE_WARN, "%s does not take %s%s: this is the plan "
-	    "without that.%s", model_host(a->model, r->host)->name, vm != NULL ?
+	app_say(a, STYLE_WARN, "%s does not take %s%s, so the plan "
+	    "has changed.%s", model_host(a->model, r->host)->name, vm != NULL ?
 	    vm->name : "a VM", r->cold ? "" : " live", a->ui.planning.wants_run ?
 	    " Review it." : "");
 }

@@ -246,8 +246,8 @@ host_use(struct doc *d, const struct frame *f, const struct host *h)
 	}
 	text_mib(all, h->doms_kb);
 	if (h->nsworn == 0) /* else they are gone from these figures */
-		doc_factf(d, "VMs", "%u domains with %s and %u vCPUs; %u known "
-		    "here", h->ncopies, all, s->vcpus, s->vms);
+		doc_factf(d, "VMs", "%u domains with %s and %u vCPUs; %u in "
+		    "the tree", h->ncopies, all, s->vcpus, s->vms);
 	text_mib(all, h->dom0.mem_kb);
 	text_percent(left, h->dom0_cpu_pm);
 	doc_factf(d, "dom0", "%s, %d vCPUs, CPU %s%%", all, h->dom0.vcpus,

@@ -101,7 +101,7 @@ test_recovery_takes_one_line(void **state)
 	check_plan(&p,
 	    "h0: store it  borg create ...\n"
 	    "h1: store it  borg create ...\n"
-	    "after a failure: unpause and thaw the VM; put the volumes back\n");
+	    "if a step fails: unpause and thaw the VM; put the volumes back\n");
 }
 
 /* Whether the line has the command's words in their order. Sizes are variables
