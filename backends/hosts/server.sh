@@ -80,8 +80,9 @@ bridge_try() {
 	printf %s "$5" >"$trial/script"
 	ifquery -i "$trial/new" "$3" >/dev/null
 	# dhclient keeps its identity in each interface's lease file.
-	leases=$root/var/lib/dhcp/dhclient
-	[ ! -f "$leases.$2.leases" ] || sed -n '/^default-duid /p' "$leases.$2.leases" >"$leases.$3.leases"
+	for leases in "$root/var/lib/dhcp/dhclient" "$root/var/lib/dhcp/dhclient6"; do
+		[ ! -f "$leases.$2.leases" ] || sed -n '/^default-duid /p' "$leases.$2.leases" >"$leases.$3.leases"
+	done
 	systemd-run --quiet --collect -p KillMode=process sh "$trial/script" "$trial" "$1" "$2" "$3" "$4"
 	for _ in $(seq 20); do
 		[ -e "$trial/lock" ] || sleep 1

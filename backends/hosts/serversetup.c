@@ -15,6 +15,7 @@
 #include "core/hosts/ifupdown.h"
 #include "core/hosts/provision.h"
 #include "core/hosts/thinpool.h"
+#include "core/hosts/uplink.h"
 
 extern const char bridge_trial_sh[], vif_hook_sh[];
 
@@ -83,7 +84,7 @@ try_bridge(const struct setup *u, const char *file)
 	struct buf text = BUF_INIT(IFUPDOWN_MAX);
 	int rc;
 
-	rc = provision_interfaces(&text, s, u->err);
+	rc = uplink_interfaces(&text, NULL, s, u->err);
 	if (rc == 0 &&
 	    servercall(u->t, u->host,
 		TOOL_ARGV("bridge_try", file, server_fact(s, "uplink", "name"),
@@ -124,6 +125,18 @@ create_bridge(const struct setup *u)
 	return err_set(u->err, ERR_UNKNOWN,
 	    "the host has not reported back; a reboot restores its saved "
 	    "network settings");
+}
+
+static int
+set_default_bridge(const struct setup *u)
+{
+	const char *name = uplink_new_default(&u->server);
+
+	if (name == NULL)
+		return 0;
+	return call(u,
+	    TOOL_ARGV("assign", "/etc/xen/xl.conf", "vif.default.bridge",
+		name));
 }
 
 static int
@@ -205,7 +218,11 @@ change(struct setup *u, enum provision_part part)
 		    TOOL_ARGV("assign", "/etc/default/xendomains",
 			"XENDOMAINS_SAVE", ""));
 	case PROVISION_POOL: return create_pool(u);
-	case PROVISION_BRIDGE: return create_bridge(u);
+	case PROVISION_BRIDGE:
+		if (create_bridge(u) != 0 || survey(u) != 0)
+			return -1;
+		return set_default_bridge(u);
+	case PROVISION_DEFAULT_BRIDGE: return set_default_bridge(u);
 	case PROVISION_FORWARDING: return enable_forwarding(u);
 	case PROVISION_REBOOT: break;
 	}

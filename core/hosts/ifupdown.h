@@ -6,9 +6,15 @@
 
 enum { IFUPDOWN_MAX = 32 * 1024 };
 
-/* Appends a file of interfaces(5) in which the bridge has the NIC as its port,
- * and its settings. -1 unless these are only addresses, static or automatic. */
-int ifupdown_add_bridge(struct buf *out, const char *text, const char *nic,
-    const char *bridge, struct err *err);
+struct ifupdown_bridge {
+	const char *name;
+	const char *port; /* a NIC, a bond or a VLAN */
+	const char *mac;  /* or the port's name, if that is unknown */
+};
+
+/* Appends a file of interfaces(5) in which the bridge has the port's addresses.
+ * doubts, unless NULL, gets the lines that may need an edit by hand. */
+int ifupdown_add_bridge(struct buf *out, struct buf *doubts, const char *text,
+    const struct ifupdown_bridge *bridge, struct err *err);
 
 #endif

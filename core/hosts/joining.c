@@ -248,6 +248,10 @@ describe(char out[TASK_VALUE], const struct server *s, enum provision_part part)
 		    server_fact(s, "uplink", "name"),
 		    s->goal.bridge != NULL ? s->goal.bridge : "");
 		break;
+	case PROVISION_DEFAULT_BRIDGE:
+		snprintf(out, TASK_VALUE, "make %s the bridge of new VMs",
+		    uplink_new_default(s));
+		break;
 	case PROVISION_FORWARDING:
 		snprintf(out, TASK_VALUE,
 		    "forward packets for routed and NAT guests");

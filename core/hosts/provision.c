@@ -7,6 +7,7 @@
 
 #include "core/hosts/ifupdown.h"
 #include "core/hosts/thinpool.h"
+#include "core/hosts/uplink.h"
 
 const char *const provision_names[PROVISION_PARTS] = {
 	[PROVISION_SOURCES] = "sources",
@@ -17,6 +18,7 @@ const char *const provision_names[PROVISION_PARTS] = {
 	[PROVISION_XENDOMAINS] = "xendomains",
 	[PROVISION_POOL] = "pool",
 	[PROVISION_BRIDGE] = "bridge",
+	[PROVISION_DEFAULT_BRIDGE] = "default-bridge",
 	[PROVISION_FORWARDING] = "forwarding",
 	[PROVISION_REBOOT] = "reboot",
 	[PROVISION_KEEP_XEN] = "keep-xen",
@@ -195,6 +197,7 @@ provision_lacks(const struct server *s, enum provision_part part)
 	case PROVISION_XENDOMAINS: return saves_guests(s);
 	case PROVISION_POOL: return thinpool_is_missing(s);
 	case PROVISION_BRIDGE: return lacks_bridge(s);
+	case PROVISION_DEFAULT_BRIDGE: return uplink_new_default(s) != NULL;
 	case PROVISION_FORWARDING: return lacks_forwarding(s);
 	case PROVISION_REBOOT: break;
 	}
@@ -206,25 +209,7 @@ provision_disturbs(enum provision_part part)
 {
 	return part != PROVISION_SOURCES && part != PROVISION_KEEP_XEN &&
 	    part != PROVISION_PACKAGES && part != PROVISION_POOL &&
-	    part != PROVISION_FORWARDING;
-}
-
-int
-provision_interfaces(struct buf *out, const struct server *s, struct err *err)
-{
-	const char *nic = server_fact(s, "uplink", "name");
-
-	if (!server_is_name(nic, PROVISION_NIC_MAX))
-		return err_set(err, ERR_REFUSED, "there is no default route");
-	if (server_has(s, "uplink", "unusual"))
-		return err_set(err, ERR_REFUSED, "%s %s", nic,
-		    server_fact(s, "uplink", "unusual"));
-	if (server_count(s, "interfaces") != 1)
-		return err_set(err, ERR_REFUSED,
-		    "%zu files of ifupdown name %s",
-		    server_count(s, "interfaces"), nic);
-	return ifupdown_add_bridge(out, s->interfaces, nic, s->goal.bridge,
-	    err);
+	    part != PROVISION_DEFAULT_BRIDGE && part != PROVISION_FORWARDING;
 }
 
 static int
@@ -238,7 +223,7 @@ check_bridge(const struct server *s, struct err *err)
 		    "an interrupted change of its network is about to undo "
 		    "itself; try again in %d minutes",
 		    PROVISION_TRIAL_S / 60);
-	rc = provision_interfaces(&text, s, err);
+	rc = uplink_interfaces(&text, NULL, s, err);
 	buf_free(&text);
 	return rc == 0 ? 0 :
 			 err_prefix(err, "cannot create %s", s->goal.bridge);

@@ -16,6 +16,7 @@ enum provision_part {
 	PROVISION_XENDOMAINS,
 	PROVISION_POOL,
 	PROVISION_BRIDGE,
+	PROVISION_DEFAULT_BRIDGE,
 	PROVISION_FORWARDING,
 	PROVISION_REBOOT,
 	PROVISION_KEEP_XEN,
@@ -54,8 +55,5 @@ provision_packages(char out[PROVISION_TEXT], const struct server *s);
 /* Xen's option for the goal's memory: */
 const char *
 provision_memory_option(char out[PROVISION_TEXT], const struct server *s);
-/* Appends the new text of s->interfaces. */
-int
-provision_interfaces(struct buf *out, const struct server *s, struct err *err);
 
 #endif

@@ -1,78 +1,168 @@
-/* Chooses a server's bridge, and says what a change of its network affects. */
+/* Chooses a server's bridge, and decides whether xendeck can create it. */
 #include "core/hosts/uplink.h"
 
 #include <string.h>
 
-/* A VM can only move to a bridge of the same name. NULL: no host has one. */
-static const char *
-common_bridge(const struct joining *j)
-{
-	for (const struct member *x = j->members; x < j->members + j->n; x++) {
-		const char *uplink = server_fact(&x->server, "uplink", "name");
+#include "core/hosts/ifupdown.h"
 
-		if (server_has(&x->server, "bridge", uplink) &&
-		    server_is_name(uplink, PROVISION_NIC_MAX))
-			return uplink;
-	}
+#define XL_BRIDGE "xenbr0"
+
+static const char *
+find_bridge(const struct server *s, const char *reach)
+{
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(&s->facts, "bridge", NULL, f)) != NULL)
+		if (strcmp(f->value, reach) == 0 &&
+		    server_is_name(f->key, PROVISION_NIC_MAX))
+			return f->key;
 	return NULL;
+}
+
+static const char *
+lan_bridge(const struct server *s)
+{
+	const char *name = find_bridge(s, "uplink");
+
+	return name != NULL ? name : find_bridge(s, "guests");
+}
+
+static bool
+is_isolated(const struct server *s, const char *bridge)
+{
+	return strcmp(server_fact(s, "bridge", bridge), "isolated") == 0;
+}
+
+const char *
+uplink_common_bridge(const struct joining *j)
+{
+	const char *name = NULL;
+
+	for (size_t i = 0; name == NULL && i < j->n; i++)
+		name = find_bridge(&j->members[i].server, "uplink");
+	return name;
 }
 
 const char *
 uplink_choose_bridge(const struct joining *j, const struct server *s)
 {
+	const char *name = uplink_common_bridge(j);
+
 	if (j->asked.bridge != NULL)
 		return strcmp(j->asked.bridge, "none") != 0 ? j->asked.bridge :
 							      NULL;
-	if (server_has(s, "bridge", NULL) || j->asked.forwarding)
+	if (lan_bridge(s) != NULL || j->asked.forwarding)
 		return NULL;
-	return common_bridge(j) != NULL ? common_bridge(j) : "xenbr0";
+	if (name != NULL)
+		return name;
+	for (size_t i = 0; i < j->n; i++)
+		if (is_isolated(&j->members[i].server, XL_BRIDGE))
+			return "xenlan0";
+	return XL_BRIDGE;
 }
 
-void
-uplink_advise(struct buf *out, const struct server *s)
-{
-	const char *nic = server_has(s, "uplink", "name") ?
-	    server_fact(s, "uplink", "name") :
-	    "NIC";
+/* --- The bridge of new VMs --- */
 
-	if (server_has(s, "uplink", "trial"))
-		return;
-	buf_printf(out,
-	    "Add --bridge none, or create the bridge yourself. For ifupdown:\n"
-	    "    iface %s inet manual\n"
-	    "    auto %s\n"
-	    "    iface %s inet static\n"
-	    "        # the address, gateway and other options of %s\n"
-	    "        bridge_ports %s\n"
-	    "        bridge_hw %s\n",
-	    nic, s->goal.bridge, s->goal.bridge, nic, nic, nic);
+const char *
+uplink_default_bridge(const struct server *s)
+{
+	const char *name = server_fact(s, "setting", "vif.default.bridge");
+
+	return name[0] != '\0' ? name : XL_BRIDGE;
 }
 
-void
-uplink_warn_of_part(struct buf *out, const char *name, const struct server *s,
-    enum provision_part part)
+/* The survey does not list the bridges of Open vSwitch. */
+bool
+uplink_default_is_unused(const struct server *s)
 {
-	if (part == PROVISION_BRIDGE && s->goal.bridge != NULL)
-		buf_printf(out,
-		    "%s undoes the bridge unless xendeck logs in again within "
-		    "%d minutes.\n",
-		    name, PROVISION_TRIAL_S / 60);
-	if (part == PROVISION_FORWARDING)
-		buf_printf(out,
-		    "%s will route between all its networks, unless a firewall "
-		    "limits that.\n",
-		    name);
+	if (server_has(s, "setting", "vif.default.bridge") ||
+	    server_has(s, "bridge", "ovs-system"))
+		return false;
+	return !server_has(s, "bridge", XL_BRIDGE) ||
+	    (is_isolated(s, XL_BRIDGE) && !server_runs_xen(s));
 }
 
-void
-uplink_warn_of_server(struct buf *out, const char *name, const struct server *s,
-    const struct joining *j)
+const char *
+uplink_new_default(const struct server *s)
 {
-	const char *bridge = common_bridge(j);
+	const char *name =
+	    s->goal.bridge != NULL ? s->goal.bridge : lan_bridge(s);
 
-	if (s->goal.bridge == NULL && bridge != NULL &&
-	    !server_has(s, "bridge", bridge))
-		buf_printf(out,
-		    "%s lacks the bridge %s, whose VMs cannot move to it.\n",
-		    name, bridge);
+	if (name == NULL || !server_has(s, "bridge", name) ||
+	    strcmp(name, XL_BRIDGE) == 0)
+		return NULL;
+	return uplink_default_is_unused(s) ? name : NULL;
+}
+
+/* --- Firewall rules --- */
+
+/* A pattern ends with * in nftables, and with + in iptables. */
+static bool
+matches(const char *pattern, const char *name)
+{
+	size_t n = strcspn(pattern, "*+");
+
+	return strncmp(pattern, name, n) == 0 &&
+	    (pattern[n] != '\0' || name[n] == '\0');
+}
+
+static const struct setup_fact *
+next_rule(const struct server *s, const struct setup_fact *f, const char *with,
+    const char *without)
+{
+	while ((f = hostsetup_next(&s->facts, "firewall", NULL, f)) != NULL)
+		if (matches(f->key, with) && !matches(f->key, without))
+			break;
+	return f;
+}
+
+const struct setup_fact *
+uplink_next_rule(const struct server *s, const struct setup_fact *prev)
+{
+	return next_rule(s, prev, server_fact(s, "uplink", "name"),
+	    s->goal.bridge);
+}
+
+bool
+uplink_loses_firewall(const struct server *s)
+{
+	return uplink_next_rule(s, NULL) != NULL &&
+	    next_rule(s, NULL, s->goal.bridge,
+		server_fact(s, "uplink", "name")) == NULL;
+}
+
+/* --- The new file --- */
+
+int
+uplink_interfaces(struct buf *out, struct buf *doubts, const struct server *s,
+    struct err *err)
+{
+	const char *nic = server_fact(s, "uplink", "name");
+	const char *manager = server_fact(s, "uplink", "manager");
+	const char *mac = server_fact(s, "uplink", "mac");
+	struct ifupdown_bridge bridge = { s->goal.bridge, nic,
+		mac[0] != '\0' ? mac : nic };
+
+	if (!server_is_name(nic, PROVISION_NIC_MAX))
+		return err_set(err, ERR_REFUSED, "there is no default route");
+	if (server_has(s, "uplink", "unusual"))
+		return err_set(err, ERR_REFUSED, "%s %s", nic,
+		    server_fact(s, "uplink", "unusual"));
+	if (strcmp(manager, "ifupdown") != 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s is managed by %s, not by ifupdown", nic,
+		    manager[0] != '\0' ? manager : "an unknown program");
+	if (server_count(s, "interfaces") != 1)
+		return err_set(err, ERR_REFUSED,
+		    "expected the stanzas of %s in one file in /etc/network, "
+		    "found %zu",
+		    nic, server_count(s, "interfaces"));
+	if (ifupdown_add_bridge(out, doubts, s->interfaces, &bridge, err) != 0)
+		return -1;
+	if (uplink_loses_firewall(s))
+		return err_set(err, ERR_REFUSED,
+		    "%s is named in firewall rules, which would no longer "
+		    "apply",
+		    nic);
+	return 0;
 }

@@ -37,7 +37,7 @@ fails fail.systemd-run 'systemd-run is broken'
 fails idle.systemd-run 'did not begin'
 fails fail.ifup 'ifup xenbr0 has failed, so the change was undone'
 keeps_network
-fails idle.ifup 'did not get the addresses of eth0'
+fails idle.ifup 'did not get the address 192.0.2.1/24 of eth0'
 keeps_network
 fails cut 'no login came through xenbr0'
 keeps_network

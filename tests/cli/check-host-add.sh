@@ -38,8 +38,8 @@ if exhaustive; then
 	disk=(--pool new --disk /dev/sdb)
 	refuses 'only Debian 12 and 13' root/etc/os-release 'ID=alpine\n'
 	refuses 'Secure Boot' root/sys/firmware/efi/efivars/SecureBoot-8be4 '\6\0\0\0\01'
-	refuses 'does not rewrite the line "up ' root/etc/network/interfaces 'iface eth0 inet dhcp\n up route add x\n'
-	says err '^ +bridge_ports eth0'
+	refuses 'does not rewrite the line "wpa-conf ' root/etc/network/interfaces 'iface eth0 inet dhcp\n wpa-conf x\n'
+	says err 'first install bridge-utils'
 	refuses 'installation disc' root/etc/apt/sources.list 'deb cdrom:[Debian]/ bookworm main\n'
 	refuses 'firewall rules' rules 'iifname "eth0" drop\n'
 	refuses 'no volume group vg0 \(it has alpha-vg\)' groups 'alpha-vg id 99999999\n' --pool vg0
@@ -67,6 +67,7 @@ holds c.conf 'name = "beta".*migration_address = "192.0.2.2"'
 rm "$tmp/beta/fail.ssh"
 holds alpha/commandline '^dom0_mem=4096M,max:4096M$'
 holds alpha/root/etc/xen/xl.conf '^autoballoon="off"$'
+holds alpha/root/etc/xen/xl.conf '^vif.default.bridge="lan"$'
 holds alpha/root/etc/default/xendomains '^XENDOMAINS_SAVE=""$'
 holds alpha/root/etc/network/interfaces '^iface lan inet static$'
 holds alpha/root/root/.ssh/authorized_keys '^from="192.0.2.2" ssh-ed25519 [^ ]+ xendeck-peer=beta$'
