@@ -112,6 +112,11 @@ is_guest_disk() { # DEVICE MAJOR:MINOR
 	    grep -qsRwF --include='*.cfg' -e "$1" -e "$(readlink -m "$1")" "$root/etc/xen"
 }
 
+survey_vlans() {
+	[ ! -x "$root/etc/xen/scripts/vif-xendeck-vlan" ] || fact vlan script yes
+	! grep -qsRF --include='*.cfg' vif-xendeck-vlan "$root/etc/xen" || fact vlan wanted yes
+}
+
 survey() { # DEVICE or ""
 	[ -w "$root/etc" ] || die 'the login is not root; give the host as root@HOST, or as USER@HOST for sudo'
 	interfaces=/dev/null
@@ -125,6 +130,7 @@ survey() { # DEVICE or ""
 	survey_bridges
 	survey_uplink
 	survey_forwarding
+	survey_vlans
 	echo surveyed
 	cat "$interfaces"
 }

@@ -11,6 +11,7 @@
 #include "core/hosts/provision.h"
 #include "core/hosts/thinpool.h"
 #include "core/hosts/uplink.h"
+#include "core/network/vlan.h"
 
 enum {
 	MIB = 1024,
@@ -341,6 +342,20 @@ warn_of_server(const struct builder *b, const struct member *x)
 
 /* --- Steps --- */
 
+static bool
+uses_vlans(const struct builder *b)
+{
+	const struct conf *conf = model_conf(b->m);
+
+	for (size_t i = 0; i < conf->nnetworks; i++)
+		if (conf->networks[i].vlan > 0)
+			return true;
+	for (size_t i = 0; i < b->j->n; i++)
+		if (server_has(&b->j->members[i].server, "vlan", NULL))
+			return true;
+	return false;
+}
+
 static void
 put_goal(struct buf *args, const struct server_goal *g)
 {
@@ -411,6 +426,8 @@ add_server(struct builder *b, struct member *x)
 	for (enum provision_part part = 0; part <= PROVISION_KEEP_XEN; part++)
 		if (provision_lacks(&x->server, part))
 			add_part(b, &t, x, part);
+	if (uses_vlans(b) && !server_has(&x->server, "vlan", "script"))
+		vlan_prepare_host(&t, x->host);
 	warn_of_server(b, x);
 	if (b->nobstacles > 0 || t.n == 0) {
 		task_free(&t);

@@ -66,4 +66,10 @@ echo 1 >"$tmp/alpha/root/sys/class/net/xenbr0/bridge/vlan_filtering"
 deck 6 c doctor --json
 says out 'web is not in its VLAN.*bridge=xenbr0.30,script=vif-xendeck-vlan'
 says out 'xenbr0 filters VLANs'
+
+round=repair
+add 0 beta
+deck 0 c plan down alpha
+add 0 beta --dry-run
+lacks out VLAN
 exit $bad
