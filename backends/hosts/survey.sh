@@ -8,6 +8,8 @@ survey_machine() {
 	fact machine memory "$(awk '$1 == "MemTotal:" { print $2 }' "$root/proc/meminfo")"
 	# shellcheck disable=SC1091
 	fact machine system "$(. "$root/etc/os-release" && echo "$ID ${VERSION_ID:-testing}") $(uname -m)"
+	awk '$1 == "vendor_id" { print "cpu\tvendor\t" $3 }
+	    $1 == "flags" { for (i = 3; i <= NF; i++) print "cpu\t" $i "\tyes"; exit }' "$root/proc/cpuinfo"
 	has dpkg-query || return 0
 	# shellcheck disable=SC2016
 	packages=$(dpkg-query -W -f '${db:Status-Status} ${Package} ${Provides}\n')

@@ -8,6 +8,7 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/commands/task.h"
+#include "core/hosts/cpumatch.h"
 #include "core/hosts/provision.h"
 #include "core/hosts/thinpool.h"
 #include "core/hosts/uplink.h"
@@ -429,6 +430,7 @@ add_server(struct builder *b, struct member *x)
 	if (uses_vlans(b) && !server_has(&x->server, "vlan", "script"))
 		vlan_prepare_host(&t, x->host);
 	warn_of_server(b, x);
+	cpumatch_warn(b->j, x, b->m);
 	if (b->nobstacles > 0 || t.n == 0) {
 		task_free(&t);
 		return;
