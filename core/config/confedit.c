@@ -290,6 +290,28 @@ is_number(const char *text)
 	return digits > 0 && digits < 10 && text[sign + digits] == '\0';
 }
 
+/* Commas separate words too, except in a path, a KEY=VALUE or a [set]. */
+static void
+put_words(struct buf *out, const char *value)
+{
+	char *text = x_strdup(value);
+	bool is_path = false, is_value = false, in_set = false;
+
+	for (char *c = text; *c != '\0'; c++) {
+		bool ends = c[1] == ' ' || c[1] == '/' || c[1] == '\0';
+
+		is_path |= *c == '/' && (c == text || c[-1] == ' ');
+		is_value |= *c == '=';
+		in_set = *c == '[' || (in_set && *c != ']');
+		if (*c == ',' && !is_value && !in_set && (!is_path || ends))
+			*c = ' ';
+		if (*c == ' ')
+			is_path = is_value = in_set = false;
+	}
+	conf_print_words(out, text);
+	x_free(text);
+}
+
 /* Whatever is not plainly of its type is a string, for the reader to judge. */
 static void
 put_value(struct buf *out, const struct conf_setting *s, const char *value)
@@ -303,7 +325,7 @@ put_value(struct buf *out, const struct conf_setting *s, const char *value)
 	    (strcasecmp(value, "false") == 0 || strcasecmp(value, "no") == 0))
 		buf_puts(out, "false");
 	else if (s->type == CONF_LIST)
-		conf_print_words(out, value);
+		put_words(out, value);
 	else
 		conf_print_string(out, value);
 }

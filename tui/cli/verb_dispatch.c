@@ -252,6 +252,11 @@ verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
 		    argc, argv);
 	} else {
 		call.by_alias = strstr(v->name, argv[0]) == NULL;
+		if (call.overridden != NULL)
+			fprintf(stderr,
+			    "xendeck: warning: %s is given twice, but takes "
+			    "one value\n",
+			    call.overridden);
 		verb_files_place(&call);
 		rc = run(ctx, &call);
 	}

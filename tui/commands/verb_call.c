@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/random.h>
 
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
 #include "core/base/units.h"
@@ -16,6 +17,7 @@
 #include "core/model/libvirt.h"
 #include "core/safety/safety.h"
 #include "core/storage/leftovers.h"
+#include "tui/commands/commas.h"
 #include "tui/commands/verb_files.h"
 #include "tui/session/target.h"
 
@@ -28,6 +30,8 @@ find_option(const struct verb *v, const char *name)
 
 	if (strcmp(name, "--sworn") == 0)
 		name = "--confirm-down";
+	if (strcmp(name, "-y") == 0)
+		name = "--yes";
 	if (strcmp(name, verbose.name) == 0)
 		return &verbose;
 	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++)
@@ -35,6 +39,86 @@ find_option(const struct verb *v, const char *name)
 		    (o->alias != NULL && strcmp(o->alias, name) == 0))
 			break;
 	return o;
+}
+
+static char **
+find_value(const struct verb_call *call, const char *name)
+{
+	for (size_t i = call->options.n; i > 0; i -= 2)
+		if (strcmp(call->options.v[i - 2], name) == 0)
+			return &call->options.v[i - 1];
+	return NULL;
+}
+
+static void
+add_pair(struct verb_call *call, const char *name, const char *value)
+{
+	words_append(&call->options, name);
+	words_append(&call->options, value);
+}
+
+/* Whether it has names that verb_call_value reads one by one. A filter or a
+ * pattern may have commas of its own. */
+static bool
+has_names(const struct verb_option *o, const char *value)
+{
+	return (strcmp(o->name, "--without") == 0 ||
+		   (strcmp(o->name, "--confirm-down") == 0 &&
+		       strcmp(o->value, "HOST") == 0)) &&
+	    commas_has_names(value);
+}
+
+/* Scripts rely on a later --disk SIZE replacing an earlier one. */
+static bool
+is_list(const struct verb_option *o)
+{
+	return strstr(o->value, ",...") != NULL &&
+	    strcmp(o->value, "SIZE,...") != 0;
+}
+
+static int
+extend_list(char **list, const char *name, const char *value, struct err *err)
+{
+	char *earlier = *list;
+
+	if (strlen(earlier) + strlen(value) >= OBS_TEXT_MAX)
+		return err_set(err, ERR_USAGE,
+		    "%s: the list is longer than %d bytes", name, OBS_TEXT_MAX);
+	*list = x_asprintf("%s,%s", earlier, value);
+	x_free(earlier);
+	return 0;
+}
+
+/* A repeated option extends a list, or overrides a choice. If it names what to
+ * work on, the user means both, so it is refused. */
+static int
+add_value(struct verb_call *call, const struct verb_option *o,
+    const char *value, struct err *err)
+{
+	char **earlier = find_value(call, o->name);
+
+	if (has_names(o, value)) {
+		struct words names = { 0 };
+
+		commas_split(&names, value);
+		for (size_t i = 0; i < names.n; i++)
+			add_pair(call, o->name, names.v[i]);
+		words_free(&names);
+		return 0;
+	}
+	if (earlier != NULL && is_list(o))
+		return extend_list(earlier, o->name, value, err);
+	if (earlier != NULL && strcmp(*earlier, value) != 0 &&
+	    !globs_match("--if --option --without --confirm-down", o->name)) {
+		if (globs_match("DEVICE VDEV STORE VM ID URL HOST|auto",
+			o->value))
+			return err_set(err, ERR_USAGE,
+			    "%s is given twice; it takes one %s", o->name,
+			    o->value);
+		call->overridden = o->name;
+	}
+	add_pair(call, o->name, value);
+	return 0;
 }
 
 /* Returns how many more words the option took (0 or 1), or -1. */
@@ -59,8 +143,10 @@ read_option(struct verb_call *call, const char *word, const char *next,
 	if (o->value != NULL && value == NULL)
 		return err_set(err, ERR_USAGE, "missing %s after %s", o->value,
 		    o->name);
-	words_append(&call->options, o->name);
-	words_append(&call->options, o->value != NULL ? value : "");
+	if (o->value == NULL)
+		add_pair(call, o->name, "");
+	else if (add_value(call, o, value, err) != 0)
+		return -1;
 	return o->value != NULL && equals == NULL;
 }
 
@@ -155,10 +241,9 @@ verb_call_free(struct verb_call *call)
 static char *
 last_value(const struct verb_call *call, const char *name)
 {
-	for (size_t i = call->options.n; i > 0; i -= 2)
-		if (strcmp(call->options.v[i - 2], name) == 0)
-			return call->options.v[i - 1];
-	return NULL;
+	char **value = find_value(call, name);
+
+	return value != NULL ? *value : NULL;
 }
 
 const char *

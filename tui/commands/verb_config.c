@@ -136,8 +136,7 @@ offer_value(struct field_offer *out, const struct verb_call *call,
 
 static const struct verb_field set_fields[] = {
 	{ "Key", .help = "such as cluster.NAME.fence_delay" },
-	{ "Value",
-	    .help = "without quotes; blanks separate the words of a list",
+	{ "Value", .help = "without quotes; commas or blanks separate a list",
 	    .offer = offer_value },
 	{ .label = NULL },
 };
@@ -168,7 +167,8 @@ const struct verb verb_config_set = {
 	.args = "KEY VALUE...",
 	.help = "change settings in the configuration file",
 	.details =
-	    "More pairs of key and value may follow. It creates missing "
+	    "More pairs of key and value may follow. A list takes commas or "
+	    "blanks. It creates missing "
 	    "entries, keeps comments, checks the result, and keeps the old "
 	    "file as FILE.old. A new host's key is host.CLUSTER/NAME.SETTING.",
 	.examples =

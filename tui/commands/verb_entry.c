@@ -231,7 +231,6 @@ verb_nearest_option(const struct verb *v, const char *word)
 		{ "--host", "--on" },
 		{ "--csv", "--format" },
 		{ "-n", "--dry-run" },
-		{ "-y", "--yes" },
 	};
 	const struct verb_option *o;
 	struct suggest s;

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/base/mem.h"
 #include "core/config/confedit.h"
 #include "core/config/confkey.h"
 
@@ -16,20 +15,6 @@ key_of(char out[CONFKEY_TEXT], const char *entry, const char *option)
 	for (char *c = out + strlen(out); *c != '.'; c--)
 		*c = *c == '-' ? '_' : *c;
 	return out;
-}
-
-/* An option's list may have commas. */
-static void
-add_change(struct buf *changes, const char *key, const struct conf_setting *s,
-    const char *value)
-{
-	char *text = x_strdup(value);
-
-	for (char *c = text; s->type == CONF_LIST && *c != '\0'; c++)
-		if (*c == ',')
-			*c = ' ';
-	confedit_add(changes, key, NULL, text[0] != '\0' ? text : NULL);
-	x_free(text);
 }
 
 void
@@ -47,7 +32,8 @@ verb_settings_changes(struct buf *changes, const char *entry,
 		if (value != NULL &&
 		    confkey_parse(&k, key_of(key, entry, o->name), NULL) == 0 &&
 		    k.setting != NULL)
-			add_change(changes, key, k.setting, value);
+			confedit_add(changes, key, NULL,
+			    value[0] != '\0' ? value : NULL);
 	}
 }
 
