@@ -184,6 +184,7 @@ app_action_plan(struct app *a)
 	order_reorganise(&x->order, p);
 	x->order.manual_fence = true;
 	x->yes = p->yes && (p->cold || !replan_cuts_off(&p->r));
+	x->dry = p->dry;
 	p->yes = false;
 	if (may_act(a))
 		app_action_ask(a);

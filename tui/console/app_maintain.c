@@ -58,7 +58,7 @@ show_plan(struct app *a, struct planning *p)
 	if (!mark->empty)
 		note_stays(a, mark->host);
 	keymap_first(key, &a->keys, "carry-out");
-	if (mark->set)
+	if (mark->set && !a->ui.planning.dry)
 		app_say(a, STYLE_STATUS, mark->empty ? "Nothing has changed "
 		    "yet: %s keeps %s empty, and moves its VMs elsewhere." :
 		    "Nothing has changed yet: %s opens %s to VMs, and brings "

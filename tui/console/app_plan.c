@@ -110,6 +110,8 @@ app_plan_open(struct app *a, struct planning *read)
 	p->yes &= !p->dry && !p->r.failover;
 	a->fx.solve = true;
 	app_push(a, VIEW_PLAN, a->ui.sel);
+	if (p->dry)
+		app_say(a, STYLE_STATUS, "This is a dry run: it changes nothing.");
 	return true;
 }
 
