@@ -133,6 +133,10 @@ offer_states(struct lookup *l)
 	for (unsigned i = 0; i <= VM_DORMANT; i++)
 		offer(l, vm_state_name(i), (struct query_words){
 		    .states = 1u << i });
+	/* What the screens call it. Shorter prefixes belong to other words. */
+	if (l->n >= strlen("sto"))
+		offer(l, "stopped", (struct query_words){
+		    .states = 1u << VM_DORMANT });
 	for (unsigned i = 0; i <= HOST_REFUSED; i++)
 		offer(l, host_health_name(i), (struct query_words){
 		    .states = 1u << (QUERY_HOST_STATES + i) });

@@ -163,6 +163,19 @@ set_regex(struct query *q, struct query_term *t, const struct query_token *v)
 
 /* --- Words and numbers ------------------------------------------------------------ */
 
+static void
+list_states(struct query *q, const struct query_token *v)
+{
+	char all[sizeof q->problem] = "stopped";
+
+	for (enum vm_state i = 0; i < VM_DORMANT; i++) {
+		size_t n = strlen(all);
+
+		snprintf(all + n, sizeof all - n, ", %s", vm_state_name(i));
+	}
+	query_complain(q, "there is no state:%.*s; choose from %s", SHORT(v), all);
+}
+
 static bool
 set_words(struct query *q, struct query_term *t, const struct query_token *v)
 {
@@ -174,6 +187,8 @@ set_words(struct query *q, struct query_term *t, const struct query_token *v)
 	if (best != NULL)
 		query_complain(q, "there is no %s:%.*s: did you mean %s?",
 		    t->key->name, SHORT(v), best);
+	else if (t->field == FIELD_STATE)
+		list_states(q, v);
 	else
 		query_complain(q, "there is no %s:%.*s; choose from %s",
 		    t->key->name, SHORT(v), t->key->example);
