@@ -71,14 +71,17 @@ add_availability(void *arg, const char *const *fields)
 }
 
 static int
-read_moment(char out[TEXT_MAX], const struct verb_call *call,
-    const char *option, int64_t usual_days, struct err *err)
+read_period(char since[TEXT_MAX], char until[TEXT_MAX],
+    const struct verb_call *call, struct err *err)
 {
-	int64_t ms = loop_wall_ms() - usual_days * 86400000;
-	int rc = history_query_time(&ms, call, option, loop_wall_ms(), err);
+	int64_t from_ms, to_ms;
 
-	snprintf(out, TEXT_MAX, "%" PRId64, ms);
-	return rc;
+	if (history_query_period(&from_ms, &to_ms, 30 * INT64_C(86400000), call,
+		loop_wall_ms(), err) != 0)
+		return -1;
+	snprintf(since, TEXT_MAX, "%" PRId64, from_ms);
+	snprintf(until, TEXT_MAX, "%" PRId64, to_ms);
+	return 0;
 }
 
 static int
@@ -92,8 +95,7 @@ print_report(const struct report *r, const struct verb_ctx *ctx,
 	int rc;
 
 	conf_init(&conf);
-	if (read_moment(since, call, "--since", 30, &err) != 0 ||
-	    read_moment(until, call, "--until", 0, &err) != 0)
+	if (read_period(since, until, call, &err) != 0)
 		rc = verb_usage(call->verb, "%s", err.msg);
 	else
 		rc = verb_conf(ctx, &conf);

@@ -3,73 +3,58 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
-#include <time.h>
 
-#include "core/base/units.h"
+#include "tui/term/moment.h"
 #include "tui/term/when.h"
 
 enum { COUNT = 50, COUNT_MAX = 1000 };
 
-/* Local midnight, so many days after that moment. Not every day has 24 hours.
- */
-static int64_t
-midnight(int64_t wall_ms, int days)
+/* It leaves *out alone without that option. */
+static int
+read_moment(struct moment *out, const struct verb_call *call,
+    const char *option, int64_t wall_ms, struct err *err)
 {
-	time_t t = (time_t)(wall_ms / 1000);
-	struct tm day;
-
-	localtime_r(&t, &day);
-	day.tm_hour = day.tm_min = day.tm_sec = 0;
-	day.tm_mday += days;
-	day.tm_isdst = -1;
-	return (int64_t)mktime(&day) * 1000;
-}
-
-/* A time of day that is still to come means yesterday's. */
-static bool
-parse_moment(int64_t *ms, const char *text, int64_t wall_ms)
-{
-	struct when_span span = { .last = wall_ms, .at = wall_ms };
+	const struct when_span past = { .last = wall_ms, .at = wall_ms };
+	const char *text = verb_call_option(call, option);
 	char why[200];
 
-	if (strchr(text, ':') != NULL && strchr(text, '-') == NULL)
-		span.first = midnight(wall_ms, -1);
-	return when_parse(&span, text, ms, why, sizeof why) == 0;
-}
-
-static bool
-parse_day(int64_t *ms, const char *text, int64_t wall_ms)
-{
-	char first_minute[64];
-
-	if (strcasecmp(text, "today") == 0 ||
-	    strcasecmp(text, "yesterday") == 0) {
-		*ms =
-		    midnight(wall_ms, strcasecmp(text, "today") == 0 ? 0 : -1);
-		return true;
-	}
-	snprintf(first_minute, sizeof first_minute, "%.32s 00:00", text);
-	return text[0] != '\0' && parse_moment(ms, first_minute, wall_ms);
+	if (text == NULL || moment_read_past(out, text, wall_ms))
+		return 0;
+	if (moment_read(out, text, wall_ms))
+		return err_set(err, ERR_USAGE, "%s: '%.64s' is in the future",
+		    option, text);
+	out->kind = MOMENT_INSTANT;
+	if (when_parse(&past, text, &out->ms, why, sizeof why) == 0)
+		return 0;
+	return err_set(err, ERR_USAGE,
+	    "%s: '%.64s' is not a time such as 2h (ago), 14:05, yesterday "
+	    "22:00 or 2026-11-20 14:05",
+	    option, text);
 }
 
 int
-history_query_time(int64_t *ms, const struct verb_call *call,
-    const char *option, int64_t wall_ms, struct err *err)
+history_query_period(int64_t *from_ms, int64_t *to_ms, int64_t usual_ms,
+    const struct verb_call *call, int64_t wall_ms, struct err *err)
 {
-	const char *text = verb_call_option(call, option);
-	int64_t ago;
+	struct moment from = { .kind = MOMENT_INSTANT }, to = { .ms = wall_ms },
+		      today;
 
-	if (text == NULL)
-		return 0;
-	if (units_parse_ms(&ago, text) == 0)
-		*ms = wall_ms - ago;
-	else if (!parse_moment(ms, text, wall_ms) &&
-	    !parse_day(ms, text, wall_ms))
+	if (read_moment(&to, call, "--until", wall_ms, err) != 0)
+		return -1;
+	from.ms = to.ms - usual_ms;
+	if (read_moment(&from, call, "--since", wall_ms, err) != 0)
+		return -1;
+	/* "22:00 until 06:00" is the night that goes on, or else the last. */
+	moment_read(&today, "today", wall_ms);
+	if (from.ms >= to.ms && to.kind == MOMENT_CLOCK && to.ms < today.ms)
+		to.ms = wall_ms;
+	else if (from.ms >= to.ms && from.kind == MOMENT_CLOCK)
+		from.ms = moment_add_days(from.ms, -1);
+	*from_ms = from.ms;
+	*to_ms = to.ms;
+	if (from.ms > to.ms)
 		return err_set(err, ERR_USAGE,
-		    "%s: '%.64s' is not a time such as 2h (ago), 14:05, "
-		    "yesterday, 2026-11-20 or 2026-11-20 14:05",
-		    option, text);
+		    "the period must start before it ends");
 	return 0;
 }
 
@@ -77,20 +62,23 @@ static int
 read_times(struct ledger_filter *f, const struct verb_call *call,
     int64_t wall_ms, struct err *err)
 {
-	const char *since = verb_call_option(call, "--since");
 	const char *day = verb_call_option(call, "--day");
+	struct moment m = { .ms = 0 };
 
-	if (since != NULL && day != NULL)
+	if (day != NULL && verb_call_flag(call, "--since"))
 		return err_set(err, ERR_USAGE,
 		    "--day cannot be used with --since");
-	if (day != NULL && !parse_day(&f->since_ms, day, wall_ms))
+	if (day != NULL &&
+	    (!moment_read_past(&m, day, wall_ms) || m.kind != MOMENT_DAY))
 		return err_set(err, ERR_USAGE,
 		    "--day: '%.64s' is not a past day such as today, yesterday "
 		    "or 2026-11-20",
 		    day);
-	if (day != NULL)
-		f->until_ms = midnight(f->since_ms, 1);
-	return history_query_time(&f->since_ms, call, "--since", wall_ms, err);
+	if (read_moment(&m, call, "--since", wall_ms, err) != 0)
+		return -1;
+	f->since_ms = m.ms;
+	f->until_ms = day != NULL ? m.last_ms + 1 : 0;
+	return 0;
 }
 
 /* "7f3a2c91-12". */

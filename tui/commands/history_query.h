@@ -8,8 +8,8 @@
 int history_query(struct ledger_filter *f, const struct verb_call *call,
     int64_t wall_ms, struct err *err);
 
-/* A past moment, as for --since. It leaves *ms alone without that option. */
-int history_query_time(int64_t *ms, const struct verb_call *call,
-    const char *option, int64_t wall_ms, struct err *err);
+/* --since and --until. By default the period ends now, and lasts usual_ms. */
+int history_query_period(int64_t *from_ms, int64_t *to_ms, int64_t usual_ms,
+    const struct verb_call *call, int64_t wall_ms, struct err *err);
 
 #endif

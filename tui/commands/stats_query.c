@@ -12,12 +12,10 @@ int
 stats_query_period(struct timeline_want *w, const struct verb_call *call,
     int64_t wall_ms, struct err *err)
 {
-	int64_t from_ms, to_ms = wall_ms;
+	int64_t from_ms, to_ms;
 
-	if (history_query_time(&to_ms, call, "--until", wall_ms, err) != 0)
-		return -1;
-	from_ms = to_ms - STATS_DAY * INT64_C(1000);
-	if (history_query_time(&from_ms, call, "--since", wall_ms, err) != 0)
+	if (history_query_period(&from_ms, &to_ms, STATS_DAY * INT64_C(1000),
+		call, wall_ms, err) != 0)
 		return -1;
 	w->from = from_ms > 0 ? from_ms / 1000 : 0;
 	w->to = to_ms / 1000;

@@ -7,106 +7,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "core/base/units.h"
+#include "tui/term/moment.h"
 #include "tui/term/text.h"
 
 enum { DAYS_MAX = 400 };
 
 /* --- A date and a time of day ----------------------------------------------- */
-
-struct parts {
-	int year, month, day;     /* 0: not said */
-	int hour, minute, second;
-	bool to_minute;           /* no seconds were said */
-};
-
-/* A number of at most `most` digits. */
-static bool
-number(const char **s, int most, int *n)
-{
-	const char *p = *s;
-
-	*n = 0;
-	while (p - *s < most && *p >= '0' && *p <= '9')
-		*n = *n * 10 + (*p++ - '0');
-	if (p == *s)
-		return false;
-	*s = p;
-	return true;
-}
-
-static bool
-skip(const char **s, char c)
-{
-	if (**s != c)
-		return false;
-	++*s;
-	return true;
-}
-
-static bool
-parse_date(const char **s, struct parts *p)
-{
-	const char *t = *s;
-
-	if (!number(&t, 4, &p->year) || !skip(&t, '-') ||
-	    !number(&t, 2, &p->month))
-		return false;
-	if (skip(&t, '-')) {
-		if (!number(&t, 2, &p->day))
-			return false;
-	} else {
-		p->day = p->month;
-		p->month = p->year;
-		p->year = 0;
-	}
-	if (!skip(&t, ' ') && !skip(&t, 'T'))
-		return false;
-	while (skip(&t, ' '))
-		;
-	*s = t;
-	return p->month >= 1 && p->month <= 12 && p->day >= 1 && p->day <= 31;
-}
-
-static bool
-parse_parts(const char *s, struct parts *p)
-{
-	*p = (struct parts){ 0 };
-	if (strchr(s, '-') != NULL && !parse_date(&s, p))
-		return false;
-	if (!number(&s, 2, &p->hour) || !skip(&s, ':') ||
-	    !number(&s, 2, &p->minute))
-		return false;
-	p->to_minute = !skip(&s, ':');
-	if (!p->to_minute && !number(&s, 2, &p->second))
-		return false;
-	return *s == '\0' && p->hour < 24 && p->minute < 60 && p->second < 60;
-}
-
-/* That time of day, so many days after the day of `base`. */
-static int64_t
-on_day(const struct parts *p, int64_t base, int days)
-{
-	time_t t = (time_t)(base / 1000);
-	struct tm tm;
-
-	if (localtime_r(&t, &tm) == NULL)
-		return -1;
-	if (p->year > 0)
-		tm.tm_year = p->year - 1900;
-	if (p->month > 0) {
-		tm.tm_mon = p->month - 1;
-		tm.tm_mday = p->day;
-	}
-	tm.tm_mday += days;
-	tm.tm_hour = p->hour;
-	tm.tm_min = p->minute;
-	tm.tm_sec = p->second;
-	tm.tm_isdst = -1;
-	return (int64_t)mktime(&tm) * 1000;
-}
 
 static bool
 is_in(const struct when_span *span, int64_t ms)
@@ -115,14 +23,19 @@ is_in(const struct when_span *span, int64_t ms)
 	return ms >= span->first - span->first % 1000 && ms <= span->last;
 }
 
+/* A time of day is looked for on the day that is shown, then on the others. */
 static bool
-find_day(const struct when_span *span, const struct parts *p, int64_t *ms)
+find_day(const struct when_span *span, const char *text, struct moment m,
+    int64_t *ms)
 {
-	*ms = on_day(p, span->at, 0);
-	if (is_in(span, *ms) || p->month > 0)
+	if (m.kind == MOMENT_CLOCK)
+		moment_read(&m, text, span->at);
+	*ms = m.ms;
+	if (is_in(span, *ms) || m.kind != MOMENT_CLOCK)
 		return is_in(span, *ms);
 	for (int day = 0; day < DAYS_MAX; day++) {
-		*ms = on_day(p, span->first, day);
+		moment_read(&m, text, moment_add_days(span->first, day));
+		*ms = m.ms;
 		if (*ms > span->last)
 			return false;
 		if (is_in(span, *ms))
@@ -195,7 +108,7 @@ int
 when_parse(const struct when_span *span, const char *text, int64_t *wall_ms,
     char *why, size_t size)
 {
-	struct parts parts;
+	struct moment m;
 
 	if (strcmp(text, "start") == 0) {
 		*wall_ms = span->first;
@@ -207,13 +120,14 @@ when_parse(const struct when_span *span, const char *text, int64_t *wall_ms,
 		keep_within(span, wall_ms);
 		return 0;
 	}
-	if (!parse_parts(text, &parts)) {
+	/* In a recording, an age or a day alone would be ambiguous. */
+	if (strchr(text, ':') == NULL || !moment_read(&m, text, span->last)) {
 		snprintf(why, size, "\"%.30s\" is not a time: 14:05, 14:05:30, "
 		    "2026-11-20 14:05, -10min, +30s, 50%%, start or end.",
 		    text);
 		return -1;
 	}
-	if (!find_day(span, &parts, wall_ms))
+	if (!find_day(span, text, m, wall_ms))
 		return explain(span, text, why, size);
 	keep_within(span, wall_ms);
 	return 0;
