@@ -24,6 +24,7 @@ doctor_ask_vm(struct buf *lines, const struct model *m, const struct vm *vm);
 void doctor_host(struct doctor *d, const struct host *h);
 void doctor_vm(struct doctor *d, const struct vm *vm);
 void doctor_cluster(struct doctor *d, uint32_t cluster);
+void doctor_rules(struct doctor *d);
 /* Needs the inventory of pools. */
 void doctor_pool(struct doctor *d, const struct conf_pool *pool);
 /* So does this. */

@@ -65,6 +65,7 @@ examine(struct doctor *d, const struct conf *conf)
 	for (size_t i = 0; i < conf->npools; i++)
 		doctor_pool(d, &conf->pools[i]);
 	doctor_leftovers(d);
+	doctor_rules(d);
 }
 
 static void

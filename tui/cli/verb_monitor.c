@@ -5,6 +5,7 @@
 #include "tui/cli/verb.h"
 #include "tui/commands/history_query.h"
 #include "tui/commands/verb_call.h"
+#include "tui/commands/verb_names.h"
 #include "tui/console/app_cmd.h"
 #include "tui/session/monitoring.h"
 #include "tui/term/jsonout.h"
@@ -104,6 +105,9 @@ print_report(const struct report *r, const struct verb_ctx *ctx,
 		(const char *const[]){ since, until,
 		    call->args.n > 0 ? call->args.v[0] : "", NULL },
 		r->row, &table, &err) != 0)
+		rc = verb_fail(&err);
+	if (rc == 0 && table.n == 0 && call->args.n > 0 &&
+	    verb_names_check_recorded(call->args.v[0], &conf, &err) != 0)
 		rc = verb_fail(&err);
 	if (rc == 0)
 		verb_call_print(call, &table);

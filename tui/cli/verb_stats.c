@@ -11,6 +11,7 @@
 #include "core/base/mem.h"
 #include "tui/cli/verb.h"
 #include "tui/commands/stats_query.h"
+#include "tui/commands/verb_names.h"
 #include "tui/console/app_stats.h"
 #include "tui/session/historyout.h"
 #include "tui/session/timelines.h"
@@ -151,6 +152,21 @@ print_graphs(const struct report *r, const struct timeline *t)
 }
 
 static void
+explain_empty(struct report *r, const struct timeline_want *w)
+{
+	bool is_vm = w->kind == STATS_OF_VM;
+
+	if (is_vm && conf_find_cluster(&r->conf, w->name) != CONF_NO_CLUSTER)
+		err_set(&r->err, ERR_FAILED,
+		    "%.100s is a cluster; name a VM or host, or run xendeck "
+		    "busiest",
+		    w->name);
+	else if (!is_vm ||
+	    verb_names_check_recorded(w->name, &r->conf, &r->err) == 0)
+		err_set(&r->err, ERR_FAILED, "%.200s: " CHART_NO_DATA, w->name);
+}
+
+static void
 print_timeline(void *arg, const struct timeline *t)
 {
 	struct report *r = arg;
@@ -158,8 +174,7 @@ print_timeline(void *arg, const struct timeline *t)
 	if (t->err.kind != ERR_NONE)
 		r->err = t->err;
 	else if (timeline_is_empty(t))
-		err_set(&r->err, ERR_FAILED, "%.200s: " CHART_NO_DATA,
-		    t->want.name);
+		explain_empty(r, &t->want);
 	else if (wants_text(r))
 		print_graphs(r, t);
 	else

@@ -19,6 +19,7 @@
 #include "core/storage/leftovers.h"
 #include "tui/commands/commas.h"
 #include "tui/commands/verb_files.h"
+#include "tui/commands/verb_names.h"
 #include "tui/session/target.h"
 
 static const struct verb_option *
@@ -345,19 +346,35 @@ verb_call_print(const struct verb_call *call, const struct listing *l)
 		listing_print(l, format, true);
 }
 
+static void
+list_named(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	struct err err;
+
+	if (call->verb->args[0] == '\0' &&
+	    verb_call_operands(call, &err) != 0) {
+		snprintf(out->note, sizeof out->note, "%s", err.msg);
+		return;
+	}
+	call->verb->list(out, call, m);
+	if (out->note[0] == '\0' && verb_names_check(call, m, &err) != 0)
+		snprintf(out->note, sizeof out->note, "%s", err.msg);
+}
+
 void
 verb_call_list(struct listing *out, const struct verb_call *call,
     const struct model *m)
 {
 	*out = (struct listing){ .rows = NULL };
 	if (call->verb->wants == 0) {
-		call->verb->list(out, call, m);
+		list_named(out, call, m);
 		return;
 	}
 	if (!inventory_of(m)->known || inventory_of(m)->error != NULL)
 		snprintf(out->note, sizeof out->note, "%s", why_unlisted(m));
 	if (inventory_of(m)->known)
-		call->verb->list(out, call, m);
+		list_named(out, call, m);
 }
 
 int

@@ -1,9 +1,11 @@
 /* config get, set and unset. */
 #include <stdio.h>
+#include <string.h>
 
 #include "core/base/mem.h"
 #include "core/config/conf_print.h"
 #include "core/config/confedit.h"
+#include "core/model/unmatched.h"
 #include "tui/commands/verb_form.h"
 #include "tui/session/settings.h"
 
@@ -88,6 +90,42 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 
 /* --- config set and unset --- */
 
+static void
+add_unmatched(void *arg, const char *key, const char *word)
+{
+	char *line =
+	    x_asprintf("Warning: \"%s\" in %s matches nothing.", word, key);
+
+	words_add(arg, line);
+	x_free(line);
+}
+
+/* Only of the names that this change adds; doctor reports all. */
+static void
+warn_of_unmatched(struct verb_result *out, const char *changes,
+    const struct model *m)
+{
+	struct words before = { 0 }, after = { 0 };
+	struct conf draft;
+	struct err ignored;
+
+	conf_init(&draft);
+	unmatched_each(model_conf(m), m, add_unmatched, &before);
+	if (settings_draft(&draft, model_conf(m), changes, &ignored) == 0)
+		unmatched_each(&draft, m, add_unmatched, &after);
+	for (size_t i = 0; i < after.n; i++) {
+		bool is_old = false;
+
+		for (size_t k = 0; k < before.n; k++)
+			is_old |= strcmp(before.v[k], after.v[i]) == 0;
+		if (!is_old)
+			verb_warn(out, "%s", after.v[i]);
+	}
+	words_free(&before);
+	words_free(&after);
+	conf_free(&draft);
+}
+
 /* The value may hold a password, so the title leaves it out. */
 static int
 plan_set(struct verb_result *out, const struct verb_call *call,
@@ -108,6 +146,8 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 	    call->args.n > 2 ? " and more" : "");
 	out->harmless = true;
 	rc = settings_plan(out, changes.p, MODEL_NONE, m, err);
+	if (rc == 0 && out->plan.n > 0)
+		warn_of_unmatched(out, changes.p, m);
 	buf_free(&changes);
 	return rc;
 }
