@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "core/actions/sizing.h"
-#include "core/base/checksum.h"
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
 #include "core/pools/vmdisk.h"
@@ -38,26 +37,6 @@ verb_create_source(char out[VERB_PATH_MAX], const char *path, const char *what,
 		return err_set(err, ERR_FAILED, "%s: %.300s is a directory",
 		    what, out);
 	return 0;
-}
-
-/* A download is trusted only by its checksum. */
-int
-verb_create_download(char file[VERB_PATH_MAX], const char *source,
-    const char *checksum, struct err *err)
-{
-	struct checksum sum;
-
-	if (checksum != NULL && checksum_read(&sum, checksum, err) != 0)
-		return err_prefix(err, "--checksum");
-	if (strncmp(source, "http://", 7) != 0 &&
-	    strncmp(source, "https://", 8) != 0)
-		return verb_create_source(file, source, "the image", err);
-	snprintf(file, VERB_PATH_MAX, "%s", source);
-	return checksum != NULL ?
-	    0 :
-	    err_set(err, ERR_USAGE,
-		"--checksum: a URL needs the one that its publisher gives, "
-		"such as sha256:HEX");
 }
 
 void

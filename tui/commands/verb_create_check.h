@@ -13,10 +13,6 @@ enum { VERB_PATH_MAX = 2 * (OBS_TEXT_MAX + 1) };
 int verb_create_source(char out[VERB_PATH_MAX], const char *path,
     const char *what, struct err *err);
 
-/* The same for a file or URL with its --checksum, which may be NULL. */
-int verb_create_download(char file[VERB_PATH_MAX], const char *source,
-    const char *checksum, struct err *err);
-
 void verb_create_warn_name(struct verb_result *out, const struct newvm *n,
     const struct model *m);
 void

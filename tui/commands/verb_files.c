@@ -8,6 +8,8 @@
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
+#include "core/base/sumsfile.h"
 #include "tui/commands/verb_form.h"
 #include "tui/session/hopfiles.h"
 
@@ -25,8 +27,12 @@ find_word(const struct verb_file *file, const struct verb_call *call)
 }
 
 static bool
-names_file(const char *word)
+names_file(const struct verb_file *file, const char *word)
 {
+	struct checksum sum;
+
+	if (str_same(file->option, "--checksum") && sumsfile_line(&sum, word))
+		return false;
 	return word[0] != '\0' &&
 	    !globs_match(
 		"http://* https://* ssh://* debootstrap:* /dev/std* /dev/null",
@@ -39,8 +45,10 @@ verb_files_next(struct verb_named *f, const struct verb_call *call)
 	const struct verb_file *files = call->verb->files;
 
 	while (files != NULL && (f->kind = files[f->next].kind) != FILE_NONE) {
-		f->word = find_word(&files[f->next++], call);
-		if (f->word != NULL && names_file(*f->word))
+		const struct verb_file *file = &files[f->next++];
+
+		f->word = find_word(file, call);
+		if (f->word != NULL && names_file(file, *f->word))
 			return true;
 	}
 	return false;

@@ -4,7 +4,7 @@
 
 #include "core/pools/pool.h"
 #include "core/storage/iso.h"
-#include "tui/commands/verb_create_check.h"
+#include "tui/commands/verb_download.h"
 
 /* On the first reachable host of --cluster, or of any. */
 static int
@@ -45,19 +45,16 @@ static int
 plan_new(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	const char *checksum = verb_call_option(call, "--checksum");
-	const char *name = verb_call_option(call, "--name"), *base;
-	char file[VERB_PATH_MAX], own[OBS_NAME_MAX + 1];
+	const char *name = verb_call_option(call, "--name");
+	struct verb_download d;
 	uint32_t cluster;
 	struct task t;
 
 	if (verb_call_count(call, 1, err) != 0 ||
-	    verb_create_download(file, call->args.v[0], checksum, err) != 0)
+	    verb_download_read(&d, call->args.v[0], call, err) != 0)
 		return -1;
-	base = strrchr(file, '/') != NULL ? strrchr(file, '/') + 1 : file;
-	snprintf(own, sizeof own, "%.*s", (int)strcspn(base, "?"), base);
 	if (name == NULL)
-		name = own;
+		name = d.name;
 	if (iso_check_name(name, err) != 0)
 		return err_prefix(err, "--name");
 	if (iso_find(m, MODEL_NONE, name, NULL) != NULL)
@@ -67,7 +64,7 @@ plan_new(struct verb_result *out, const struct verb_call *call,
 		    name);
 	if (begin(&t, &cluster, &out->plan, call, m, err) != 0)
 		return -1;
-	STEP_PUT(&t.args, .source = file, .image.checksum = checksum);
+	STEP_PUT(&t.args, .source = d.file, .image.checksum = d.checksum);
 	task_step(&t, TASK_PREPARE, TASKSTEP_ISO_FETCH, "fetch and check %s",
 	    name);
 	task_recovery(&t, TASK_THEN_CLEAN);
@@ -188,11 +185,11 @@ static const struct verb_field fields[] = {
 
 const struct verb verb_iso_add = {
 	.name = "iso add",
-	.files = FILES({ FILE_IMAGE, .operand = 0 }),
+	.files = FILES({ FILE_IMAGE, .operand = 0 },
+	    { FILE_TEXT, .option = "--checksum" }),
 	.group = GROUP_STORAGE,
 	.args = "FILE|URL",
-	.options = OPTIONS({ "--checksum", NULL, "SUM",
-			       "such as sha256:HEX; a URL needs it" },
+	.options = OPTIONS(OPTION_CHECKSUM,
 	    { "--name", NULL, "NAME", "by default that of the file" },
 	    OPTION_CLUSTER),
 	.help = "copy an installer ISO to the hosts",

@@ -8,6 +8,7 @@
 #include "core/pools/vmdisk.h"
 #include "core/storage/create.h"
 #include "tui/commands/verb_create_check.h"
+#include "tui/commands/verb_download.h"
 #include "tui/commands/verb_offers.h"
 
 static int
@@ -143,9 +144,8 @@ plan_add_template(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const char *suite = verb_call_option(call, "--debootstrap");
-	const char *checksum = verb_call_option(call, "--checksum");
 	const char *setup = NULL, *type = NULL;
-	char file[VERB_PATH_MAX];
+	struct verb_download d = { .checksum = "" };
 	struct task t;
 
 	if (check_source(call, err) != 0 ||
@@ -157,15 +157,16 @@ plan_add_template(struct verb_result *out, const struct verb_call *call,
 		return err_set(err, ERR_REFUSED, "template %s already exists",
 		    call->args.v[0]);
 	if (call->args.n == 2 &&
-	    verb_create_download(file, call->args.v[1], checksum, err) != 0)
+	    verb_download_read(&d, call->args.v[1], call, err) != 0)
 		return -1;
 	if (!verb_call_flag(call, "--vm")) {
 		char *source = suite != NULL ?
 		    x_asprintf("debootstrap:%s", suite) :
-		    x_strdup(file);
+		    x_strdup(d.file);
 
 		begin_here(&t, &out->plan, model_conf(m));
-		STEP_PUT(&t.args, .source = source, .image.checksum = checksum);
+		STEP_PUT(&t.args, .source = source,
+		    .image.checksum = d.checksum);
 		x_free(source);
 	} else if (begin_from_vm(&t, out, &type, call, m, err) != 0) {
 		return -1;
@@ -264,7 +265,7 @@ static const struct verb_option options[] = {
 	{ "--debootstrap", NULL, "SUITE", "install this Debian release" },
 	{ "--vm", NULL, "VM", "copy the root disk of a stopped VM" },
 	{ "--all-disks", NULL, NULL, "and its other disks" },
-	{ "--checksum", NULL, "SUM", "such as sha256:HEX; a URL needs it" },
+	OPTION_CHECKSUM,
 	{ "--type", NULL, "TYPE", CREATE_TYPES "; by default what boots it" },
 	{ "--setup", NULL, "KIND", CREATE_SETUPS },
 	{ .name = NULL },
@@ -291,7 +292,8 @@ static const struct verb_field fields[] = {
 
 const struct verb verb_template_add = {
 	.name = "template add",
-	.files = FILES({ FILE_IMAGE, .operand = 1 }),
+	.files = FILES({ FILE_IMAGE, .operand = 1 },
+	    { FILE_TEXT, .option = "--checksum" }),
 	.group = GROUP_STORAGE,
 	.args = "NAME [FILE|URL]",
 	.options = options,
