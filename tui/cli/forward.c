@@ -15,6 +15,7 @@
 #include "core/base/mem.h"
 #include "core/hosts/hastack.h"
 #include "tui/cli/forward_files.h"
+#include "tui/commands/verb_files.h"
 #include "tui/console/console.h"
 #include "tui/session/hanode.h"
 #include "tui/session/harevision.h"
@@ -222,9 +223,10 @@ run_with_files(const struct forward *f, const struct hop *hop, struct err *err)
 	add_program(&server, hop->conf, NULL);
 	words_append(&server, verb_ha_files.name);
 	files.server = (const char *const *)server.v;
-	if (f->verb == &verb_console && f->call.args.n == 0)
+	if ((f->verb == &verb_console && f->call.args.n == 0) ||
+	    (f->is_valid && verb_files_wants_key(&f->call)))
 		forward_files_send_keys(&files);
-	else if (f->is_valid && f->verb->files != NULL)
+	if (f->is_valid && f->verb->files != NULL)
 		rc = forward_files_send(&files, err);
 	if (rc == 0)
 		rc = run_line(f, hop, hopfiles_folder(files.link), err);

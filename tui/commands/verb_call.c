@@ -237,6 +237,7 @@ verb_call_free(struct verb_call *call)
 {
 	words_free(&call->args);
 	words_free(&call->options);
+	x_replace(&call->own_key, NULL);
 }
 
 static char *

@@ -154,6 +154,11 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 		    "the copy would start with the running machine's address; "
 		    "add --address or --no-start");
 	verb_create_warn_name(out, &n, m);
+	if (call->own_key != NULL && create_needs_key(&c)) {
+		n.key_file = call->own_key;
+		verb_warn(out, "You can log in as root with your key %s.",
+		    strrchr(n.key_file, '/') + 1);
+	}
 	out->plan.title = x_asprintf("create %s", n.name);
 	out->harmless = true;
 	if (c.iso != NULL && n.start)
@@ -203,7 +208,8 @@ static const struct verb_option options[] = {
 	    "such as 192.0.2.30/24, or dhcp; 2=IP for NIC 2" },
 	{ "--gateway", NULL, "IP,...", "the default routes of IPv4 and IPv6" },
 	{ "--dns", NULL, "IP,...", "name servers" },
-	{ "--ssh-key", NULL, "FILE", "public keys for root" },
+	{ "--ssh-key", NULL, "FILE",
+	    "public keys for root, or none; by default yours" },
 	{ "--user-data", NULL, "FILE", "your own data for cloud-init" },
 	{ "--on", NULL, "HOST", "by default the planner chooses" },
 	{ "--count", NULL, "N", "so many clones, numbered from 1" },

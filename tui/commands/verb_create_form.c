@@ -11,8 +11,8 @@
 #include "core/xen/xlcfg.h"
 #include "tui/commands/verb_create_check.h"
 #include "tui/commands/verb_create_read.h"
+#include "tui/commands/verb_files.h"
 #include "tui/commands/verb_offers.h"
-#include "tui/session/hopfiles.h"
 
 static const char *
 source_option(const char *value)
@@ -203,32 +203,26 @@ offer_gateway(struct field_offer *out, const struct verb_call *call,
 	arena_free(&a);
 }
 
-/* Guard's host has keys of the same names. */
 static bool
 is_users_file(const char *name)
 {
-	char path[VERB_PATH_MAX], *sent = hopfiles_path(name, false);
-	bool is_own = sent != NULL || hopfiles_host() == NULL;
+	char *path = verb_files_own(name);
+	bool exists = path != NULL;
 
-	x_free(sent);
-	return is_own && verb_create_source(path, name, "", NULL) == 0;
+	x_free(path);
+	return exists;
 }
 
 static void
 offer_key(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
 {
-	static const char *const types[] = { "ed25519", "ed25519_sk", "ecdsa",
-		"ecdsa_sk", "rsa" };
-	char name[OBS_NAME_MAX];
 	struct create c;
 	struct newvm n;
 
-	for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
-		snprintf(name, sizeof name, "~/.ssh/id_%s.pub", types[i]);
-		if (is_users_file(name))
-			field_choice(out, name, "your key");
-	}
+	for (const char *const *key = verb_files_keys; *key != NULL; key++)
+		if (is_users_file(*key))
+			field_choice(out, *key, "your key");
 	if (out->n > 0 && read_defaults(&c, &n, call, m) &&
 	    create_needs_key(&c))
 		field_initial(out, "%s", out->choices[0].value);

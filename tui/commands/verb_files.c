@@ -33,6 +33,8 @@ names_file(const struct verb_file *file, const char *word)
 
 	if (str_same(file->option, "--checksum") && sumsfile_line(&sum, word))
 		return false;
+	if (file->kind == FILE_KEY && strcmp(word, "none") == 0)
+		return false;
 	return word[0] != '\0' &&
 	    !globs_match(
 		"http://* https://* ssh://* debootstrap:* /dev/std* /dev/null",
@@ -99,11 +101,43 @@ report_place(const struct verb_named *f, const char *host)
 		    host);
 }
 
+const char *const verb_files_keys[] = { "~/.ssh/id_ed25519.pub",
+	"~/.ssh/id_ed25519_sk.pub", "~/.ssh/id_ecdsa.pub",
+	"~/.ssh/id_ecdsa_sk.pub", "~/.ssh/id_rsa.pub", NULL };
+
+char *
+verb_files_own(const char *typed)
+{
+	char *path = hopfiles_host() != NULL ? hopfiles_path(typed, false) :
+					       verb_files_expand(typed);
+
+	if (path != NULL && access(path, R_OK) != 0)
+		x_replace(&path, NULL);
+	return path;
+}
+
+/* A clone has its origin's keys, and user data may bring its own. */
+bool
+verb_files_wants_key(const struct verb_call *call)
+{
+	const char *const others[] = { "--ssh-key", "--user-data", "--clone",
+		"--iso", "--there" };
+
+	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+		if (verb_call_flag(call, others[i]))
+			return false;
+	return globs_match("create import", call->verb->name);
+}
+
 void
 verb_files_place(struct verb_call *call)
 {
 	const char *host = hopfiles_host();
 
+	if (verb_files_wants_key(call))
+		for (size_t i = 0;
+		     call->own_key == NULL && verb_files_keys[i] != NULL; i++)
+			call->own_key = verb_files_own(verb_files_keys[i]);
 	if (host == NULL || call->verb->files == NULL)
 		return;
 	for (struct verb_named f = { 0 }; verb_files_next(&f, call);) {

@@ -27,4 +27,12 @@ void verb_files_place(struct verb_call *call);
 void verb_files_warn(struct verb_result *out, int rc,
     const struct verb_call *call, struct err *err);
 
+/* The usual public keys, the preferred one first; ends with NULL. */
+extern const char *const verb_files_keys[];
+/* The path of the user's own file, never that of guard's host; or NULL. To be
+ * freed. */
+char *verb_files_own(const char *typed);
+/* Whether the shell gives that call the user's key as a default. */
+bool verb_files_wants_key(const struct verb_call *call);
+
 #endif
