@@ -6,13 +6,11 @@
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/nextstart.h"
 #include "core/model/protection.h"
 #include "core/pools/dependants.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
-
-/* Video memory and firmware make a domain differ from its definition. */
-enum { OVERHEAD_KB = 32 << 10 };
 
 const char *const vmsummary_labels[VMSUMMARY_LINES] = {
 	[VMSUMMARY_BACKUP] = "Backup",
@@ -123,33 +121,6 @@ put_snapshots(struct buf *out, const struct disks *d, const struct vm *vm,
 	return true;
 }
 
-static void
-put_pending(struct buf *out, const struct vm *vm, const struct model *m)
-{
-	const struct vm_copy *c = vm_main(vm);
-	const struct def *d = c != NULL ? def_of_vm(m, vm, c->host) : NULL;
-	char now[UNITS_TEXT], then[UNITS_TEXT];
-
-	if (d == NULL || !vm_runs(vm))
-		return;
-	if (d->mem_kb > 0 && c->mem_kb > 0 &&
-	    llabs(d->mem_kb - c->mem_kb) > OVERHEAD_KB)
-		buf_printf(out, "memory %s -> %s",
-		    units_text_kb(now, c->mem_kb),
-		    units_text_kb(then, d->mem_kb));
-	if (d->vcpus > 0 && c->vcpus > 0 && d->vcpus != c->vcpus)
-		buf_printf(out, "%svCPUs %d -> %d", comma(out), c->vcpus,
-		    d->vcpus);
-	if (vm->detail.ndisks > 0 && d->ndisks != vm->detail.ndisks)
-		buf_printf(out, "%sdisks %zu -> %zu", comma(out),
-		    vm->detail.ndisks, d->ndisks);
-	if (vm->detail.nnics > 0 && d->nnics != vm->detail.nnics)
-		buf_printf(out, "%snetwork interfaces %zu -> %zu", comma(out),
-		    vm->detail.nnics, d->nnics);
-	if (out->len > 0)
-		buf_puts(out, " at the next start");
-}
-
 static bool
 put_protection(struct buf *out, const struct protection *p, const char *prompt)
 {
@@ -183,7 +154,7 @@ vmsummary_put(struct buf *out, enum vmsummary_line line, const char *prompt,
 		return put_protection(out, &p, prompt);
 	case VMSUMMARY_DISKS: put_disks(out, &d, m); break;
 	case VMSUMMARY_SNAPSHOTS: return put_snapshots(out, &d, vm, m);
-	case VMSUMMARY_PENDING: put_pending(out, vm, m); break;
+	case VMSUMMARY_PENDING: nextstart_put(out, vm, m); break;
 	case VMSUMMARY_LINES: break;
 	}
 	return false;

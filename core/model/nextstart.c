@@ -1,0 +1,43 @@
+/* How a running VM differs from its definition. */
+#include "core/model/nextstart.h"
+
+#include <stdlib.h>
+
+#include "core/base/units.h"
+#include "core/model/defdiff.h"
+
+/* Video memory and firmware make a domain differ from its definition. */
+enum { OVERHEAD_KB = 32 << 10 };
+
+static const char *
+comma(const struct buf *out)
+{
+	return out->len > 0 ? ", " : "";
+}
+
+void
+nextstart_put(struct buf *out, const struct vm *vm, const struct model *m)
+{
+	const struct vm_copy *c = vm_main(vm);
+	const struct def *d = c != NULL ? def_of_vm(m, vm, c->host) : NULL;
+	char now[UNITS_TEXT], then[UNITS_TEXT];
+
+	if (d == NULL || !vm_runs(vm))
+		return;
+	if (d->mem_kb > 0 && c->mem_kb > 0 &&
+	    llabs(d->mem_kb - c->mem_kb) > OVERHEAD_KB)
+		buf_printf(out, "memory %s -> %s",
+		    units_text_kb(now, c->mem_kb),
+		    units_text_kb(then, d->mem_kb));
+	if (d->vcpus > 0 && c->vcpus > 0 && d->vcpus != c->vcpus)
+		buf_printf(out, "%svCPUs %d -> %d", comma(out), c->vcpus,
+		    d->vcpus);
+	if (vm->detail.ndisks > 0 && d->ndisks != vm->detail.ndisks)
+		buf_printf(out, "%sdisks %zu -> %zu", comma(out),
+		    vm->detail.ndisks, d->ndisks);
+	if (vm->detail.nnics > 0 && d->nnics != vm->detail.nnics)
+		buf_printf(out, "%snetwork interfaces %zu -> %zu", comma(out),
+		    vm->detail.nnics, d->nnics);
+	if (out->len > 0)
+		buf_puts(out, " at the next start");
+}

@@ -1,0 +1,11 @@
+#ifndef CORE_NEXTSTART_H
+#define CORE_NEXTSTART_H
+
+#include "core/base/buf.h"
+#include "core/model/model.h"
+
+/* "memory 4 GiB -> 8 GiB at the next start", into an empty buffer. It stays
+ * empty if the VM runs as it is defined. */
+void nextstart_put(struct buf *out, const struct vm *vm, const struct model *m);
+
+#endif
