@@ -8,6 +8,7 @@
 #include "core/actions/placement.h"
 #include "core/commands/unfinished.h"
 #include "core/model/current.h"
+#include "core/model/nextstart.h"
 #include "core/model/wanted.h"
 
 static const char *
@@ -167,6 +168,9 @@ action_loss(char *out, size_t size, const struct action *a,
 	}
 	if (a->kind == ACTION_RENAME && vm->ncopies == 0)
 		s = "Renames %s in its definitions.";
+	if (a->kind == ACTION_REBOOT && a->cold)
+		s = "Shuts %s on %s down and starts it with its pending changes; "
+		    "its users are cut off meanwhile.";
 	if (a->kind == ACTION_SHUTDOWN && wanted_is_missing(m, vm))
 		s = "%s is down. Guard will no longer start it or report that.";
 	for (const struct notice *n = NULL; a->kind == ACTION_REPAIR &&
@@ -231,12 +235,25 @@ action_warning(char *out, size_t size, const struct action *a,
 		    "kill processes.", vm->name);
 		return true;
 	}
-	if (a->kind == ACTION_REBOOT && vm->ncopies > 0 && is_unmonitored(vm, m)) {
+	if (a->kind == ACTION_REBOOT && !a->cold && vm->ncopies > 0 &&
+	    is_unmonitored(vm, m)) {
 		snprintf(out, size, "%s has no xl monitor process, so it will stay "
 		    "down; then kill it and start it.", vm->name);
 		return true;
 	}
 	return to != MODEL_NONE && placement_objects(out, size, m, vm, to, NULL);
+}
+
+static void
+warn_of_pending(struct buf *out, const struct vm *vm, const struct model *m)
+{
+	struct buf pending = BUF_INIT(ACTION_WARNINGS_MAX);
+
+	nextstart_put(&pending, vm, m);
+	if (pending.len > 0)
+		buf_printf(out, "Pending for %s: %s. Only reboot --cold applies "
+		    "that.\n", vm->name, pending.p);
+	buf_free(&pending);
 }
 
 void
@@ -247,6 +264,8 @@ action_warnings(struct buf *out, const struct action *a, const struct model *m)
 
 	if (action_warning(text, sizeof text, a, m))
 		buf_printf(out, "%s\n", text);
+	if (a->kind == ACTION_REBOOT && !a->cold && vm != NULL)
+		warn_of_pending(out, vm, m);
 	if (a->kind != ACTION_RENAME || vm == NULL || a->arg == NULL)
 		return;
 	action_rules_changed(out, model_conf(m), vm->cluster, vm->name, a->arg);

@@ -438,8 +438,8 @@ build(struct hardware *h, struct err *err)
 		return -1;
 	if (h->out->needs_start)
 		buf_printf(told,
-		    "For that, shut %s down and start it; a reboot is not "
-		    "enough.\n",
+		    "To apply the pending changes, run: xendeck reboot %s "
+		    "--cold\n",
 		    vm->name);
 	return add_steps(h, err);
 }

@@ -13,7 +13,7 @@ demo 0 web1 -r 8192 --add-disk 20G --add-nic xenbr0
 says err '^memory: 4G -> 8G, at the next start \(web1 was started with 4G at most\)$'
 says err '^disk xvdb: add /dev/vgs/web1-xvdb \(20G\), now$'
 says err '^NIC: add mac=00:16:3e:[0-9a-f:]{8},bridge=xenbr0, now$'
-says err 'a reboot is not enough'
+says err 'xendeck reboot .* --cold'
 demo 4 web1 --memory 2G
 says err '^memory: 4G -> 2G, now$'
 demo 0 web1 --memory 1G --add-nic xenbr0,ip=192.0.2.9 --dry-run

@@ -39,6 +39,8 @@ const struct verb verb_acts[ACTION_COUNT] = {
 	    .key = "shutdown", .help = "shut down VMs cleanly",
 	    .examples = "stop 'web*' --hard --timeout 2m"),
 	ROW(ACTION_REBOOT, "reboot", GROUP_VM, "VM...", .key = "reboot",
+	    .options = OPTIONS({ "--cold", NULL, NULL,
+		"stop and start it, which applies pending changes" }),
 	    .help = "reboot VMs", .examples = "reboot web1"),
 	ROW(ACTION_KILL, "kill", GROUP_VM, "VM...", ALIAS("destroy"),
 	    .key = "kill", .help = "stop VMs immediately, like a power cut",

@@ -96,6 +96,7 @@ verb_act_read(struct verb_act_args *a, const struct verb_call *call,
 		.dry_run = verb_call_flag(call, "--dry-run"),
 		.verbose = verb_call_flag(call, "--verbose"),
 		.hard = verb_call_flag(call, "--hard"),
+		.cold = verb_call_flag(call, "--cold"),
 		.paused = verb_call_flag(call, "--paused"),
 		.other_disk = verb_call_flag(call, "--other-disk"),
 		.carried = verb_call_flag(call, "--via-console"),
@@ -114,6 +115,7 @@ verb_act_options(struct action *action, const struct verb_act_args *a)
 		action->value = (a->timeout_ms + 999) / 1000;
 	action->sworn = a->sworn != NULL;
 	action->hard = a->hard;
+	action->cold = a->cold;
 	action->paused = a->paused;
 	action->other_disk = a->other_disk;
 	action->carried = a->carried;

@@ -130,6 +130,11 @@ cmd_act_cold(struct app *a)
 {
 	struct act *x = &a->ui.act;
 
+	if (x->order.action.kind == ACTION_REBOOT) {
+		x->order.action.cold = !x->order.action.cold;
+		x->insist = true;
+		app_action_ask(a);
+	}
 	if (x->stage != ACT_HOST)
 		return;
 	x->order.action.kind = x->order.action.kind == ACTION_MIGRATE ? ACTION_MOVE :
