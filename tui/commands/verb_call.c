@@ -20,6 +20,7 @@
 #include "tui/commands/commas.h"
 #include "tui/commands/verb_files.h"
 #include "tui/commands/verb_names.h"
+#include "tui/commands/verb_several.h"
 #include "tui/session/target.h"
 
 static const struct verb_option *
@@ -378,19 +379,14 @@ verb_call_list(struct listing *out, const struct verb_call *call,
 		list_named(out, call, m);
 }
 
-int
-verb_call_plan(struct verb_result *out, const struct verb_call *call,
+static int
+plan_one(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct conf *conf = model_conf(m);
 	const struct vm *vm;
 	int rc;
 
-	*out = (struct verb_result){ .word = "" };
-	plan_init(&out->plan);
-	out->plan.seed = call->seed;
-	if (parts_of(call) != 0 && !inventory_of(m)->known)
-		return err_set(err, ERR_FAILED, "%s", why_unlisted(m));
 	if (call->verb->changes_vm && call->args.n > 0 &&
 	    (vm = verb_call_find_vm(call->args.v[0], m, NULL)) != NULL &&
 	    libvirt_check(m, vm->cluster, vm->name, err) != 0)
@@ -411,6 +407,24 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 	    strncmp(call->verb->args, "VM", 2) == 0 &&
 	    (vm = verb_call_find_vm(call->args.v[0], m, NULL)) != NULL)
 		task_name_subject(&out->plan, vm->name);
+	return rc;
+}
+
+int
+verb_call_plan(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	int rc;
+
+	*out = (struct verb_result){ .word = "" };
+	plan_init(&out->plan);
+	out->plan.seed = call->seed;
+	if (parts_of(call) != 0 && !inventory_of(m)->known)
+		return err_set(err, ERR_FAILED, "%s", why_unlisted(m));
+	if (verb_several_is(call, m))
+		rc = verb_several_plan(out, plan_one, call, m, err);
+	else
+		rc = plan_one(out, call, m, err);
 	if (rc == 0 && (parts_of(call) & WANT_POOLS) != 0)
 		leftovers_add(&out->plan, m);
 	if (rc == 0 && out->plan.n == 0 && out->warning[0] == '\0')

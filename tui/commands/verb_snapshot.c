@@ -313,7 +313,8 @@ const struct verb verb_snapshot = {
 	.group = GROUP_STORAGE,
 	.args = "VM LABEL",
 	.help = "take a snapshot of all disks of a VM",
-	.details = "The VM may be running. Its memory and its definition are "
+	.details = "VM can be several names or a pattern. It may be running. "
+		   "Its memory and its definition are "
 		   "not saved. On thin LVM and ZFS, the snapshot stays on "
 		   "its host when the VM moves, and is usable when the VM is "
 		   "back. On thick LVM and for local files, it keeps the VM "
@@ -321,6 +322,7 @@ const struct verb verb_snapshot = {
 		   "DRBD has no snapshots.",
 	.examples = "snapshot web4 before-upgrade",
 	.plan = plan_snapshot,
+	.several = true,
 	.changes_vm = true,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
@@ -358,6 +360,7 @@ const struct verb verb_snapshot_delete = {
 	.help = "delete a snapshot of a VM",
 	.examples = "snapshot delete test-mail before-upgrade",
 	.plan = plan_delete,
+	.several = true,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,
