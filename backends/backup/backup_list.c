@@ -13,6 +13,7 @@
 #include "backends/os/groupdir.h"
 #include "core/base/str.h"
 #include "core/storage/backup.h"
+#include "core/storage/backup_period.h"
 
 /* A store that hangs must leave time to list the others. */
 enum { AMONG_OTHERS_MS = 45000 };
@@ -77,6 +78,11 @@ chosen_id(const struct repository *r)
 	for (size_t i = 0; i < r->nbackups; i++)
 		if (strcmp(r->backups[i].id, id) == 0)
 			return id;
+	for (size_t i = r->nbackups; i-- > 0;)
+		if (backup_period_has(id, r->backups[i].id) &&
+		    strncmp(repository_result(r, r->backups[i].id, "verified"),
+			"FAILED", 6) != 0)
+			return r->backups[i].id;
 	return NULL;
 }
 

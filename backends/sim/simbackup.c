@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "core/base/mem.h"
+#include "core/storage/backup_period.h"
 
 enum { TIME_TEXT = 32 };
 
@@ -59,7 +60,8 @@ simbackup_is(const struct simstored *s, struct simbackup_key k)
 	return s->kind == STORED_BACKUP && s->where == k.cluster &&
 	    (k.vm == NULL || strcmp(s->vm, k.vm) == 0) &&
 	    (k.store == NULL || strcmp(s->store, k.store) == 0) &&
-	    (*k.id == '\0' || strcmp(k.id, s->name) == 0);
+	    (*k.id == '\0' || strcmp(k.id, s->name) == 0 ||
+		backup_period_has(k.id, s->name));
 }
 
 static const struct simstored *

@@ -351,7 +351,7 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 	}
 #define WHICH                                                                  \
 	{ "--backup", NULL, "ID",                                              \
-		"by default the newest that is not damaged" },                 \
+		"or a day or time; by default the newest undamaged one" },     \
 	    CLUSTER, OPTION_STORE
 #define WHERE                                                                  \
 	{ "--on", NULL, "HOST", "restore on this host" },                      \

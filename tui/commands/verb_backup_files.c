@@ -165,7 +165,8 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 
 static const struct verb_option options[] = {
 	{ "--to", NULL, "DIR", "a directory on this machine" },
-	{ "--backup", NULL, "ID", "by default the newest that is not damaged" },
+	{ "--backup", NULL, "ID",
+	    "or a day or time; by default the newest undamaged one" },
 	{ "--cluster", NULL, "NAME", "the cluster that the backup is from" },
 	OPTION_STORE,
 	{ .name = NULL },

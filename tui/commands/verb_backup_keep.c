@@ -62,6 +62,11 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	}
 	snprintf(out->word, sizeof out->word, "%s",
 	    verb_call_stored_vm(call, 0));
+	if (out->plan.n == 0 && backup_id_ms(id) < 0)
+		return err_set(err, ERR_FAILED,
+		    "--backup: %.100s has no backup '%.60s'; deleting needs an "
+		    "exact ID from xendeck backup list",
+		    verb_call_stored_vm(call, 0), id);
 	if (out->plan.n == 0)
 		return backup_refuse_unknown(m, verb_call_stored_vm(call, 0),
 		    id, err);
@@ -123,7 +128,7 @@ plan_keep(struct verb_result *out, const struct verb_call *call,
 
 	if (verb_call_operands(call, err) != 0 || check_note(call, err) != 0)
 		return -1;
-	if (id == NULL || inv->manifest.found > 1) {
+	if (id == NULL || backup_id_ms(id) < 0 || inv->manifest.found > 1) {
 		if (restore_manifest(m, want.vm, id, err) == NULL)
 			return -1;
 		id = inv->manifest.id;

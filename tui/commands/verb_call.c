@@ -16,12 +16,15 @@
 #include "core/commands/unfinished.h"
 #include "core/model/libvirt.h"
 #include "core/safety/safety.h"
+#include "core/storage/backup.h"
 #include "core/storage/leftovers.h"
 #include "tui/commands/commas.h"
 #include "tui/commands/verb_files.h"
+#include "tui/commands/verb_form.h"
 #include "tui/commands/verb_names.h"
 #include "tui/commands/verb_several.h"
 #include "tui/session/target.h"
+#include "tui/term/text.h"
 
 static const struct verb_option *
 find_option(const struct verb *v, const char *name)
@@ -379,6 +382,23 @@ verb_call_list(struct listing *out, const struct verb_call *call,
 		list_named(out, call, m);
 }
 
+/* The backup that a day or time has turned out to mean. */
+static void
+name_backup(struct verb_result *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct inventory_want want = verb_call_wants(call);
+	const struct manifest *x = &inventory_of(m)->manifest;
+	char date[TEXT_MAX];
+
+	if ((want.parts & (WANT_MANIFEST | WANT_FILES)) == 0 ||
+	    want.backup == NULL || x->found != 1 ||
+	    strcmp(want.backup, x->id) == 0)
+		return;
+	text_date(date, backup_id_ms(x->id));
+	verb_warn(out, "This is backup %s, from %s.", x->id, date);
+}
+
 static int
 plan_one(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -392,6 +412,7 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 	    libvirt_check(m, vm->cluster, vm->name, err) != 0)
 		return -1;
 	rc = call->verb->plan(out, call, m, err);
+	name_backup(out, call, m);
 	verb_files_warn(out, rc, call, err);
 	for (size_t i = 0; rc == 0 && i < out->plan.n; i++) {
 		const struct request *r = &out->plan.steps[i].req;

@@ -77,7 +77,7 @@ const struct verb verb_backup_test = {
 	.args = "VM",
 	.options = OPTIONS(OPTION_WAIT,
 	    { "--backup", NULL, "ID",
-		"by default the newest that is not damaged" },
+		"or a day or time; by default the newest undamaged one" },
 	    OPTION_CLUSTER, OPTION_STORE,
 	    { "--on", NULL, "HOST", "restore on this host" },
 	    { "--pool", NULL, "NAME", "restore into this pool" }, OPTION_FORCE),

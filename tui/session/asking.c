@@ -12,6 +12,9 @@
 #include "core/commands/command.h"
 #include "core/commands/request.h"
 #include "core/ha/fencing.h"
+#include "core/storage/backup_period.h"
+#include "tui/term/loop.h"
+#include "tui/term/moment.h"
 
 enum {
 	TOGETHER = 8,
@@ -157,6 +160,18 @@ asking_power(struct asking *q, const struct model *m, uint32_t host,
 	ask_power(q, m, host, MONO_NEVER, now);
 }
 
+/* A day means its own backups, and a time all until then. An ID stays exact. */
+static const char *
+wanted_backup(char period[BACKUP_PERIOD_TEXT], const char *typed)
+{
+	struct moment t;
+
+	if (typed == NULL || strspn(typed, "0123456789") > strlen("2026") ||
+	    !moment_read_past(&t, typed, loop_wall_ms()))
+		return typed;
+	return backup_period_text(period, t.kind == MOMENT_DAY ? t.ms : 0, t.last_ms);
+}
+
 /* NULL if it cannot begin. */
 static struct asked *
 start_listing(struct asking *q, struct model *m,
@@ -165,9 +180,12 @@ start_listing(struct asking *q, struct model *m,
 	struct asked *a = NULL;
 	struct command c;
 	struct plan p;
+	struct inventory_want exact = *want;
+	char period[BACKUP_PERIOD_TEXT];
 
+	exact.backup = wanted_backup(period, want->backup);
 	plan_init(&p);
-	pool_plan_listing(&p, want, m);
+	pool_plan_listing(&p, &exact, m);
 	if (command_build(&c, model_conf(m), &p.steps[0].req, NULL) == 0 &&
 	    start(q, (struct run){ .local = true, .input = c.input, .argv =
 	    (const char *const *)c.argv }, inventory_want_is_slow(want) ? SOURCE_MS :
