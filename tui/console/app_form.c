@@ -246,7 +246,7 @@ submit(struct app *a, bool dry)
 	act_close(x);
 	form_call(&x->call, &a->ui.form.form);
 	x->insist = true;
-	x->dry = dry;
+	x->dry = dry || verb_call_flag(&x->call, "--dry-run");
 	app_action_ask(a);
 }
 
