@@ -8,6 +8,7 @@
 #include "core/base/utf8.h"
 #include "core/commands/preview.h"
 #include "core/jobs/arrivals.h"
+#include "core/model/nextstart.h"
 #include "tui/views/act.h"
 #include "tui/widgets/doc.h"
 #include "tui/views/keymap.h"
@@ -130,6 +131,25 @@ put_warnings(struct doc *d, const struct action *a, const struct model *m)
 	if (lines.len > 0)
 		doc_lines(d, 0, STYLE_ALARM, lines.p);
 	buf_free(&lines);
+}
+
+static void
+offer_cold_reboot(struct doc *d, const struct order *o, const struct frame *f)
+{
+	struct buf pending = BUF_INIT(ACTION_WARNINGS_MAX);
+	char key[KEYMAP_NAME], text[200];
+
+	for (size_t i = 0; i < o->n && pending.len == 0; i++)
+		if (o->v[i].planned && model_vm(f->model, o->v[i].vm) != NULL)
+			nextstart_put(&pending, model_vm(f->model, o->v[i].vm),
+			    f->model);
+	if (pending.len > 0) {
+		snprintf(text, sizeof text, "%s applies the pending changes, "
+		    "with a stop and start.",
+		    keymap_first(key, f->keys, "word-cold"));
+		doc_text(d, 0, STYLE_WARN, text);
+	}
+	buf_free(&pending);
 }
 
 /* One sentence each, as long as they are few; what becomes of the rest is what
@@ -271,6 +291,8 @@ build(struct doc *d, const struct act *x, const struct frame *f)
 		put_plan(d, x, f);
 	else if (x->order.nplanned > 0)
 		put_losses(d, x, f->model);
+	if (x->order.action.kind == ACTION_REBOOT && !x->order.action.cold)
+		offer_cold_reboot(d, &x->order, f);
 	if (x->order.nplanned > 0)
 		doc_lines(d, 0, STYLE_NORMAL, x->order.built.explains ?
 		    x->order.built.preview : x->order.built.summary);
