@@ -37,6 +37,8 @@ back_up 'read the changed 1M of xvda'
 # The order is in the store.
 rm -r "$tmp/state"
 backups_are $future "$second" "$id"
+deck 0 c backup keep db now --dry-run
+says out "$id"
 deck 0 c backup prune db --yes
 backups_are "$second" "$id"
 exit $bad

@@ -84,6 +84,24 @@ deck 0 c import big.vmdk one
 says out '^big-flat.vmdk 1099511627776 [0-9]{1,2}$'
 lacks out id_rsa
 
+round="the user's key travels unasked, and so does a SUMS file"
+mkdir -p ~/.ssh
+echo 'ssh-ed25519 AAAA laptop' >~/.ssh/id_ed25519.pub
+deck 0 c import big.vmdk one
+says out '^id_ed25519.pub '
+hook '[ "$3" != import ] || export HOME=$PWD'
+truncate -s 1M small.img
+deck 0 c import small.img one --setup cloud-init --dry-run --verbose
+says out 'sources/.*/id_ed25519.pub'
+rm ~/.ssh/id_ed25519.pub
+mkdir -p "$tmp/alpha/.ssh"
+echo 'ssh-ed25519 AAAA host' >"$tmp/alpha/.ssh/id_ecdsa.pub"
+deck 0 c import small.img one --setup cloud-init --dry-run
+says err 'without an SSH key'
+sha256sum small.img >SUMS
+deck 0 c iso add small.img --name small.iso --checksum SUMS --dry-run --verbose
+says out "sha256:$(cut -c 1-64 SUMS)"
+
 round='the connection is lost, and the job goes on'
 mkfifo "$tmp/job"
 hook '[ "$3" != apply ] || { exec 7<"$XENDECK_FILES"; flock -s 7; setsid cat ../job >/dev/null 2>&1 & exit 255; }'

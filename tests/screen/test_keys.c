@@ -379,6 +379,7 @@ EXPECT(host_chosen, s.app.ui.act.stage == ACT_ASK &&
 EXPECT(carried, s.app.ui.act.stage == ACT_HOST && s.app.ui.act.order.action.carried)
 EXPECT(goes_cold, s.app.ui.act.stage == ACT_HOST &&
     s.app.ui.act.order.action.kind == ACTION_MOVE)
+EXPECT(reboots_cold, s.app.ui.act.order.action.cold && s.app.fx.plan == NULL)
 EXPECT(dry_run, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan == NULL &&
     view() == VIEW_OUTPUT)
 EXPECT(swears, s.app.ui.act.stage == ACT_CONFIRM &&
@@ -454,6 +455,7 @@ static const struct expectation {
 	{ CMD_PAGE_UP, CTX_ACT_LINE, "<Esc><Esc>*K<PgDn>", moved_far_up },
 	{ CMD_PAGE_DOWN, CTX_ACT_LINE, "<Esc><Esc>*K", moved_far_down },
 	{ CMD_ACT_DRY, CTX_ACT_LINE, "", dry_run },
+	{ CMD_ACT_COLD, CTX_ACT_LINE, "<Esc><Esc>R", reboots_cold },
 	{ CMD_DOWN, CTX_ACT, "g", moved_down },
 	{ CMD_LAST, CTX_ACT, "g", at_last },
 	{ CMD_BACK, CTX_ACT | CTX_ACT_LINE, "", action_left },

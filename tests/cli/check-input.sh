@@ -1,0 +1,89 @@
+#!/bin/bash
+# Input as people type it: lists, names, times, checksums and several VMs.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+export XENDECK_SIM_SPEED=200
+demo() { expect "$1" --demo "${@:2}"; }
+
+round=lists
+demo 0 config network lan --subnet 192.0.2.0/24 --dns 192.0.2.53 --dns '192.0.2.54, 192.0.2.55' -y
+says err '"192.0.2.53", "192.0.2.54", "192.0.2.55"'
+demo 2 backup restore db1 --disk xvda --disk xvdb
+says err '--disk is given twice'
+demo 0 config set action.1.type popup action.1.match 'web1,wbe2, db[1,2]' cluster.lab.shared_paths /a,b,/c --dry-run
+says err '"web1", "wbe2", "db\[1,2\]"'
+says err '"/a,b", "/c"'
+says err '"wbe2" in action.1.match matches nothing'
+lacks err '"(web1|db.*)" in'
+demo 1 plan evacuate adler --without web1,db1
+says out 'migrate ldap1'
+lacks out 'migrate (web1|db1)'
+
+round=names
+for report in 'alarms history' stats checks 'backup list web1' 'replica list' 'snapshot list'; do
+	# shellcheck disable=SC2086 # several words
+	demo 1 $report wbe1
+	says err "is called 'wbe1'"
+done
+demo 1 health habicht
+says err "unexpected argument 'habicht'"
+demo 0 list state:stopped
+says out '^erp-archive '
+demo 2 list state:xyzzy
+says err 'stopped.*paused'
+echo 'simulator = { hosts = ( { name = "h"; } ); vms = ( { name = "web"; host = "h"; } ); };
+checks = ( { name = "ssh"; type = "tcp"; port = 22; vms = [ "web", "wbe" ]; } );' >"$tmp/c.conf"
+"$build/xendeck" -c "$tmp/c.conf" doctor >"$tmp/out" || [ $? = 6 ]
+says out '"wbe" matches nothing'
+lacks out '"web" matches'
+
+round='times, at 14:00'
+begins() { # TIME OPTION...
+	demo 0 stats db1 --format csv "${@:2}"
+	[[ $(sed -n 2p "$tmp/out") == "$1"* ]] || fail "it does not begin at $1"
+}
+begins 2099-06-16T12:00 --since 2099-06-16T12:00:00Z
+begins 2099-06-15T13:00 --since 13:00 --until 06:00
+begins 2099-06-16T09:00 --since 09:00 --until 17:00
+demo 2 availability --since 2099-02-30
+
+round='a backup by date'
+demo 0 backup restore web1 --backup yesterday --as old --dry-run
+says err 20990615T
+demo 0 backup keep web1 '2099-06-15 00:00' --dry-run
+says out 20990614T
+demo 1 backup restore web1 --backup 2098-01-01 --as old
+demo 1 backup delete web1 --backup yesterday -y
+says err 'exact ID'
+
+round=checksums
+sum=$(printf 'a%.0s' {1..64}) other=${sum//a/b}
+add() { demo "$1" iso add 'http://127.0.0.1:1/one.iso?signature=ab/cd' --checksum "$2" --dry-run --verbose; }
+printf '%s\r\n' 'Hash: SHA256' "$other  none.iso" "SHA3-256 (one.iso) = $other" "$sum *./one.iso" >"$tmp/SUMS"
+for typed in "$sum  one.iso" "SHA256 (one.iso) = $sum" "$tmp/SUMS"; do
+	add 0 "$typed"
+	says out "sha256:$sum"
+done
+echo "$other  old/one.iso" >>"$tmp/SUMS"
+add 2 "$tmp/SUMS"
+says err 'several checksums for one.iso'
+add 2 "$tmp/c.conf"
+says err 'no SHA checksum for one.iso'
+
+round='several VMs'
+demo 0 snapshot 'web[12]',db1 pre -y
+for vm in web1 web2 db1; do says out "created .*snap.pre..$vm$"; done
+demo 4 delete web4 web1 -y
+says err 'web1'
+silent out
+ask 0 2 --demo delete web4 erp-archive
+
+round="the user's key"
+mkdir ~/.ssh
+echo 'ssh-ed25519 AAAA reader' >~/.ssh/id_ed25519.pub
+demo 0 create -t debian12 new --dry-run --verbose
+says out 'id_ed25519.pub'
+demo 0 create -t debian12 new --ssh-key none -f 9G -f 10G --dry-run
+says err 'without an SSH key'
+says err '--disk is given twice'
+exit $bad
