@@ -36,8 +36,8 @@ wait_for 'KIND +NAME'
 keys / 'host zeisig' Enter f
 wait_for 'Add a fence device'
 keys fence_apc Tab 10.0.9.1 Tab admin Tab s3cret Tab 3
-wait_for 'Password +\*{6} '
-wait_for 'plug=3'
+wait_for 'Password +\*{6}( |$)'
+wait_for 'Outlet +3'
 confirm 'test the new fence device'
 wait_for 'zeisig/2 +fence_apc ip=10.0.9.1 username=admin plug=3'
 
