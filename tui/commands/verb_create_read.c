@@ -14,23 +14,6 @@
 
 enum { VCPUS_MAX = 512, VLAN_MAX = 4094, PRIORITY_MAX = 9 };
 
-/* All its values with commas between them; NULL if it was not given. */
-static char *
-joined(struct arena *a, const struct verb_call *call, const char *option)
-{
-	const char *value;
-	struct buf all = BUF_INIT(BUF_UNLIMITED);
-	char *text = NULL;
-	size_t i;
-
-	for (i = 0; (value = verb_call_value(call, option, i)) != NULL; i++)
-		buf_printf(&all, "%s%s", i > 0 ? "," : "", value);
-	if (i > 0)
-		text = arena_strdup(a, all.len > 0 ? all.p : "");
-	buf_free(&all);
-	return text;
-}
-
 /* Cuts the next item off the list, without blanks around it. After the last
  * one, *list is NULL. */
 static char *
@@ -132,14 +115,16 @@ read_network(struct newvm *n, struct arena *a, const struct verb_call *call,
 		{ "--mac", read_mac }, { "--network", read_network_name } };
 
 	for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
-		if (read_nics(n, joined(a, call, lists[i].option),
+		if (read_nics(n,
+			arena_strdup(a,
+			    verb_call_option(call, lists[i].option)),
 			lists[i].read, err) != 0)
 			return err_prefix(err, "%s", lists[i].option);
 	if (verb_call_flag(call, "--network"))
-		n->gateways = joined(a, call, "--gateway");
-	return netspec_read(&n->net, joined(a, call, "--address"),
-	    n->gateways == NULL ? joined(a, call, "--gateway") : NULL,
-	    joined(a, call, "--dns"), err);
+		n->gateways = verb_call_option(call, "--gateway");
+	return netspec_read(&n->net, verb_call_option(call, "--address"),
+	    n->gateways == NULL ? verb_call_option(call, "--gateway") : NULL,
+	    verb_call_option(call, "--dns"), err);
 }
 
 /* A second file would not be added to the first, but replace it. */
