@@ -19,6 +19,10 @@ deck 0 c snapshot db web4 before-upgrade -y
 has_snapshot() { [ -e "/dev/alpha/snap.before-upgrade..$1" ] || fail "$1 has no snapshot"; }
 has_snapshot root
 has_snapshot web4
+echo 'memory = 9000000' >>"$tmp/alpha/etc/db.cfg"
+deck 1 c reboot db --cold -y
+says err 'db needs .* more on alpha'
+sed -i '$d' "$tmp/alpha/etc/db.cfg"
 deck 0 c reboot db --cold -y
 in_order 'shut.* db' 'start db'
 ! state | cmp -s - "$tmp/before" || fail 'the state shows no change'
