@@ -423,6 +423,7 @@ confread_again(const struct conf *c, struct conf *conf, struct conf_errors *errs
 	int rc;
 
 	conftext_init(&text);
+	conf->sim.demo = c->sim.demo;
 	rc = conftext_reread(&text, c, errs);
 	return finish(&text, c->file != NULL ? c->file : "demo", rc, conf, errs);
 }

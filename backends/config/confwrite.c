@@ -117,6 +117,7 @@ confwrite_draft(struct confdraft *d, const struct conf *c, const char *stamp,
 		return -1;
 	conf_errors_init(&errs);
 	errs.check = c->check;
+	d->conf.sim.demo = c->sim.demo;
 	if (confread_doc(&d->doc, &d->conf, &errs) != 0)
 		return first_error(&errs, "", err);
 	if (c->text == NULL)

@@ -10,13 +10,12 @@ struct simchecks {
 	struct model *model;
 	struct mono due;
 	unsigned seconds;
+	const struct conf_check *flaky; /* never one that the user adds */
 };
 
 static void
-fill(struct model *m, bool outage)
+fill(struct model *m, const struct conf_check *failing)
 {
-	const struct conf *conf = model_conf(m);
-
 	services_discover(m);
 	for (size_t i = 0; i < services_of(m)->n; i++) {
 		const struct service *s = services_of(m)->by_id[i];
@@ -24,8 +23,7 @@ fill(struct model *m, bool outage)
 		enum service_state state = service_excuse(m, s, &r.text);
 
 		if (state == SERVICE_OK) {
-			if (outage && !conf->rehearsal &&
-			    s->check == &conf->checks[conf->nchecks - 1])
+			if (s->check == failing)
 				state = SERVICE_CRITICAL;
 			r.text = state == SERVICE_OK ?
 			    "answers (simulated)" :
@@ -42,7 +40,7 @@ fill(struct model *m, bool outage)
 void
 simchecks_fill(struct model *m)
 {
-	fill(m, false);
+	fill(m, NULL);
 }
 
 static void
@@ -65,7 +63,7 @@ postpoll(struct backend *b, const struct pollset *ps, struct mono now,
 	if (!mono_reached(c->due, now))
 		return;
 	c->due = mono_add_ms(now, 1000);
-	fill(c->model, c->seconds++ / 60 % 5 == 3);
+	fill(c->model, c->seconds++ / 60 % 5 == 3 ? c->flaky : NULL);
 }
 
 static void
@@ -81,8 +79,11 @@ simchecks_new(struct model *m)
 		.prepoll = prepoll,
 		.postpoll = postpoll,
 		.free = free_checks };
+	const struct conf *conf = model_conf(m);
 	struct simchecks *c = x_malloc(sizeof *c);
 
 	*c = (struct simchecks){ { &ops }, .model = m };
+	if (conf->nchecks > 0 && !conf->rehearsal)
+		c->flaky = &conf->checks[conf->nchecks - 1];
 	return &c->base;
 }

@@ -33,6 +33,32 @@ swap_identity(struct conf_cluster *a, struct conf_cluster *b)
 	SWAP(read_only);
 }
 
+static bool
+keeps_checks(const struct conf *a, const struct conf *b)
+{
+	for (size_t i = 0; i < a->nchecks; i++)
+		if (i >= b->nchecks ||
+		    !conf_section_equal(CONF_CHECK, &a->checks[i],
+			&b->checks[i]))
+			return false;
+	return true;
+}
+
+/* The demo cannot begin a new session, and has no action under way. But the
+ * model never forgets a service, so checks can only be added. */
+static void
+swap_monitoring(struct conf *a, struct conf *b)
+{
+	if (keeps_checks(a, b)) {
+		SWAP(checks);
+		SWAP(nchecks);
+	}
+	SWAP(reactions);
+	SWAP(nreactions);
+	SWAP(heartbeat);
+	SWAP(heartbeat_ms);
+}
+
 static void
 swap_rules(struct conf *a, struct conf *b, bool with_fences)
 {
@@ -49,6 +75,8 @@ swap_rules(struct conf *a, struct conf *b, bool with_fences)
 	     s->name != NULL; s++)
 		swap_bytes((char *)a + s->offset, (char *)b + s->offset,
 		    s->size);
+	if (a->sim.demo)
+		swap_monitoring(a, b);
 	SWAP(vms);
 	SWAP(nvms);
 	SWAP(groups);

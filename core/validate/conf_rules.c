@@ -41,7 +41,8 @@ void
 conf_check_vm_name(const struct conf_rules *k, const char *name,
     const char *cluster, const char *file, int line, const char *who)
 {
-	if (!globs_is_pattern(name) &&
+	/* In the demo, a rule may name a VM that was created there. */
+	if (!k->conf->sim.demo && !globs_is_pattern(name) &&
 	    !conf_sim_renames_to(&k->conf->sim, name) &&
 	    all_simulated(k->conf, cluster))
 		conf_names_refer(k->errs, k->sim_vms, name, file, line, who);
