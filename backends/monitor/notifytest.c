@@ -17,10 +17,14 @@ judge(const struct tool *tool, const char *receipt, struct err *err)
 {
 	const char *errors = tool->errors.len > 0 ? tool->errors.p : "";
 	const char *cause = strstr(errors, "curl: (");
+	const char *rejection = strstr(errors, "SMTP status 5");
 
+	/* curl calls a rejected mail only a "weird server reply". */
 	if (cause != NULL)
-		return err_set(err, ERR_FAILED, "%s: %.*s", tool->name,
-		    (int)strcspn(cause, "\n"), cause);
+		return err_set(err, ERR_FAILED, "%s: %.*s%s%.15s", tool->name,
+		    (int)strcspn(cause, "\n"), cause,
+		    rejection != NULL ? "; " : "",
+		    rejection != NULL ? rejection : "");
 	if (tool->status != 0 || strstr(errors, receipt) == NULL)
 		return tool_report(tool, err);
 	return 0;
@@ -37,8 +41,7 @@ run(struct hostexec from, struct checkrun *e, struct err *err)
 	if (rc == 0 && from.host != NULL)
 		rc = hostexec_start(&tool, from, e->argv, SPAWN_PIPES, err);
 	else if (rc == 0)
-		rc = tool_start(&tool, "this machine", e->argv, SPAWN_PIPES,
-		    err);
+		rc = tool_start(&tool, "the test", e->argv, SPAWN_PIPES, err);
 	tool.stall_ms = e->timeout_ms;
 	if (rc == 0)
 		rc = tool_talk(&tool, input.p, NULL, err);

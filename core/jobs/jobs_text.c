@@ -7,6 +7,7 @@
 #include "core/jobs/job_tell.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/actions/migrate.h"
+#include "core/commands/taskstep.h"
 #include "core/xen/xlwords.h"
 
 static const struct row {
@@ -78,7 +79,10 @@ add_what(char *out, const struct jobs_at *a)
 		return;
 	}
 	request_text(what, sizeof what, r);
-	add(out, "%s on %s", what, host);
+	if (taskstep_of(r)->id == TASKSTEP_NOTIFY_HERE)
+		add(out, "%s", what); /* its host has no part in it */
+	else
+		add(out, "%s on %s", what, host);
 }
 
 /* What ssh between two hosts complained about. */

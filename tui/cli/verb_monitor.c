@@ -182,10 +182,11 @@ notify(struct session *s, const struct verb_call *call)
 	monitoring_open(&o);
 	sent = monitoring_test(&o);
 	failed = monitoring_close(&o, WAIT_MS);
+	failed += monitoring_test_peers(&o);
 	alarms_free(o.alarms);
 	if (sent == 0)
 		fputs("xendeck: \"actions\" has no mail, webhook, popup or "
-		      "script\n",
+		      "script. Run: xendeck notify add --mail ADDRESS\n",
 		    stderr);
 	return sent == 0 || failed > 0 ? ERR_FAILED : 0;
 }

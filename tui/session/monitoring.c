@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "backends/monitor/checkrunner.h"
+#include "backends/monitor/notifytest.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/config/conf_schema.h"
@@ -300,6 +301,47 @@ monitoring_test(struct monitoring *o)
 		sent += r->type > REACT_BALANCE;
 	}
 	return sent;
+}
+
+/* Returns how many receivers did not accept it. */
+static size_t
+test_from(uint32_t host, const struct monitoring *o)
+{
+	const struct conf *conf = &o->s->conf;
+	struct err err;
+	char line[sizeof err.msg + OBS_NAME_MAX];
+	size_t failed = 0;
+
+	for (size_t i = 0; i < conf->nreactions; i++) {
+		const struct conf_reaction *r = &conf->reactions[i];
+		const char *type = r->type == REACT_MAIL ? "mail" : "webhook";
+
+		if (r->type != REACT_MAIL && r->type != REACT_WEBHOOK)
+			continue;
+		if (notifytest_send(HOSTEXEC_AT(conf, host), r, &err) == 0) {
+			snprintf(line, sizeof line, "%s from %s: accepted",
+			    type, conf->hosts[host].name);
+		} else {
+			snprintf(line, sizeof line, "%s failed: %s", type,
+			    err.msg);
+			failed++;
+		}
+		o->log("action", line);
+	}
+	return failed;
+}
+
+size_t
+monitoring_test_peers(const struct monitoring *o)
+{
+	const struct conf *conf = &o->s->conf;
+	size_t failed = 0;
+
+	for (uint32_t i = 0; !conf->simulated && i < conf->nhosts; i++)
+		if (conf->hosts[i].cluster == conf_ha_cluster(conf) &&
+		    !conf->hosts[i].is_self)
+			failed += test_from(i, o);
+	return failed;
 }
 
 size_t

@@ -43,6 +43,9 @@ void monitoring_turn(struct monitoring *o);
 /* Sends a test through every action that notifies, with one try each. Returns
  * how many. */
 size_t monitoring_test(struct monitoring *o);
+/* Tests each mail and webhook from the other hosts that may run guard. It
+ * blocks, needs only s and log, and returns how many have failed. */
+size_t monitoring_test_peers(const struct monitoring *o);
 /* Waits that long for actions under way. Returns how many have failed. */
 size_t monitoring_close(struct monitoring *o, int64_t wait_ms);
 
