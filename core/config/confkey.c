@@ -265,6 +265,14 @@ confkey_escape(char out[CONFKEY_NAME], const char *name)
 	out[n] = '\0';
 }
 
+void
+confkey_list_word(char out[CONFKEY_NAME], const char *name)
+{
+	confkey_escape(out, name);
+	for (char *s = out; (s = strpbrk(s, " ,")) != NULL;)
+		*s = '?';
+}
+
 const struct confkind *
 confkey_kind(enum conf_section_id section)
 {

@@ -41,6 +41,8 @@ const void *confkey_entry(const struct confkey *k, const struct conf *c);
 
 /* A pattern that matches only that name. */
 void confkey_escape(char out[CONFKEY_NAME], const char *name);
+/* The same for a list, where ? must stand for a blank or a comma. */
+void confkey_list_word(char out[CONFKEY_NAME], const char *name);
 /* The section must have one. */
 const struct confkind *confkey_kind(enum conf_section_id section);
 /* The VM's rule among vms, backups or replicas, and its key; or NULL. */

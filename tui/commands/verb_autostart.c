@@ -67,8 +67,9 @@ plan_enable(struct verb_result *out, const struct verb_call *call,
 	autostart_enable(&out->plan, m, vm, host);
 	if (out->plan.n == first)
 		return err_set(err, ERR_FAILED,
-		    "%s has no disabled entry for %s",
-		    model_host(m, host)->name, vm->name);
+		    "%s has no disabled entry for %s. To start it at boot, "
+		    "run: xendeck set %s --autostart yes",
+		    model_host(m, host)->name, vm->name, vm->name);
 	plan_chain(&out->plan, 0);
 	return 0;
 }

@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/hardware/hardware.h"
 #include "tui/commands/verb_set_form.h"
+#include "tui/commands/verb_set_rules.h"
 
 enum { VCPUS_MAX = 4096, BOOT_DEVICES = 3 };
 
@@ -33,6 +34,7 @@ static const struct verb_option options[] = {
 	{ "--priority", NULL, "N", "from 1 to 9, as in the rules" },
 	{ "--boot", NULL, "ORDER",
 	    "of an HVM guest, such as cdrom,disk,network" },
+	OPTIONS_OF_RULES,
 	{ .name = NULL },
 };
 
@@ -118,6 +120,7 @@ check_once(const struct verb_call *call, struct err *err)
 
 	for (size_t i = 0; i < w->n; i += 2)
 		if (w->v[i + 1][0] != '\0' &&
+		    strcmp(w->v[i], "--apart-from") != 0 &&
 		    verb_call_option(call, w->v[i]) != w->v[i + 1])
 			return err_set(err, ERR_USAGE,
 			    "%s is given twice; run set once for each",
@@ -190,8 +193,8 @@ entitle(struct plan *p, const struct verb_call *call, const struct vm *vm)
 }
 
 static int
-plan_set(struct verb_result *out, const struct verb_call *call,
-    const struct model *m, struct err *err)
+plan_hardware(struct verb_result *out, const struct verb_call *call,
+    const struct vm *vm, const struct model *m, struct err *err)
 {
 	const char *growth = verb_call_option(call, "--grow-disk");
 	const char *order = verb_call_option(call, "--boot");
@@ -206,11 +209,9 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 		.add_nic = verb_call_option(call, "--add-nic"),
 		.remove_nic = verb_call_option(call, "--remove-nic") };
 	struct hardware_result r = { .doubtful = false };
-	const struct vm *vm = verb_call_vm(call, m, err);
 	int rc;
 
-	if (vm == NULL || check_once(call, err) != 0 ||
-	    read_numbers(&c, call, err) != 0 ||
+	if (read_numbers(&c, call, err) != 0 ||
 	    (order != NULL && read_boot(boot, order, err) != 0) ||
 	    (growth != NULL && read_growth(&c, disk, growth, err) != 0))
 		return -1;
@@ -221,13 +222,43 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 	buf_init(&r.told, TASK_MAX);
 	buf_init(&r.text, DEFS_FILE_MAX);
 	rc = hardware_plan(&out->plan, &r, &c, vm, m, err);
-	if (rc == 0) {
+	if (rc == 0)
 		describe(out, &r, vm, m);
-		entitle(&out->plan, call, vm);
-	}
 	buf_free(&r.told);
 	buf_free(&r.text);
 	return rc;
+}
+
+/* Rules alone need no definition, and no host that answers. */
+static bool
+has_only_rules(const struct verb_call *call)
+{
+	bool any = false;
+
+	for (const struct verb_option *o = options; o->name != NULL; o++) {
+		if (!verb_call_flag(call, o->name))
+			continue;
+		if (!verb_set_is_rule(o->name))
+			return false;
+		any = true;
+	}
+	return any;
+}
+
+static int
+plan_set(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct vm *vm = verb_call_vm(call, m, err);
+
+	if (vm == NULL || check_once(call, err) != 0)
+		return -1;
+	if (has_only_rules(call))
+		out->harmless = true;
+	else if (plan_hardware(out, call, vm, m, err) != 0)
+		return -1;
+	entitle(&out->plan, call, vm);
+	return verb_set_rules(out, call, vm, m, err);
 }
 
 static bool
@@ -242,7 +273,7 @@ const struct verb verb_set = {
 	.group = GROUP_DEVICES,
 	.args = "VM",
 	.options = options,
-	.help = "change a VM's memory, vCPUs, disks or NICs for good",
+	.help = "change a VM's memory, disks, NICs, autostart and more",
 	.details =
 	    "It changes the definition on every host that has one, and the "
 	    "running VM where Xen can. It shows what waits for the next start. "
@@ -250,9 +281,11 @@ const struct verb verb_set = {
 	    "there. Without options, it writes changes that hosts have missed.",
 	.examples = "set web1 --memory 8G\n"
 		    "set web1 --add-disk 20G\n"
-		    "set web1 --grow-disk xvda=+10G",
+		    "set web1 --grow-disk xvda=+10G\n"
+		    "set web1 --autostart yes --apart-from web2",
 	.plan = plan_set,
 	.changes_vm = true,
+	.several = true,
 	.fits = fits,
 	.search =
 	    "hardware memory ram vcpus add resize grow disks nics pci iso",

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/buf.h"
+#include "core/base/globs.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/libvirt.h"
@@ -50,6 +51,24 @@ addresses(struct doc *d, const struct frame *f, const struct vm *vm)
 }
 
 static void
+placement_rules(struct doc *d, const struct vm *vm, const struct conf *conf)
+{
+	if (vm->conf != NULL && vm->conf->autostart != TRI_AUTO)
+		doc_fact(d, "Autostart", STYLE_NORMAL,
+		    vm->conf->autostart == TRI_YES ?
+		    "by guard, at boot and after a crash" :
+		    "no, not even after a host failure");
+	for (size_t i = 0; i < conf->ngroups; i++) {
+		const struct conf_group *g = &conf->groups[i];
+
+		if (conf_about(conf, g->cluster, vm->cluster) &&
+		    globs_match(g->vms, vm->name))
+			doc_fact(d, g->keep == KEEP_APART ? "Kept apart" :
+			    "Together", STYLE_NORMAL, g->vms);
+	}
+}
+
+static void
 who(struct doc *d, const struct frame *f, const struct vm *vm)
 {
 	char uuid[UUID_STR];
@@ -71,6 +90,7 @@ who(struct doc *d, const struct frame *f, const struct vm *vm)
 		doc_factf(d, "Home", "%s%s", host_name(f, vm->home),
 		    vm->ncopies > 0 && vm->home != vm->host ?
 		    " (it is away from home)" : "");
+	placement_rules(d, vm, model_conf(f->model));
 	if (!vm->defined)
 		doc_fact(d, "Definition", STYLE_NORMAL,
 		    model_defs(f->model, vm->host) == NULL ? "not read yet" :
