@@ -23,7 +23,7 @@ tests="$tests libguestfs0 libguestfs-xfs python3-pyfuse3 fuse3"
 ls /boot/vmlinuz-* >/dev/null 2>&1 ||
     tests="$tests linux-image-cloud-$(dpkg --print-architecture)"
 # What monitoring drives. Any version of PostgreSQL will do.
-tests="$tests curl iputils-ping monitoring-plugins-basic"
+tests="$tests curl iputils-ping monitoring-plugins-basic python3-aiosmtpd openssl"
 ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || tests="$tests postgresql"
 # Pacemaker's tools, which the tests run on a file.
 tests="$tests pacemaker-cli-utils"

@@ -12,17 +12,27 @@
 
 extern const char check_sh[];
 
+const char *
+check_defined_address(const struct model *m, const struct vm *vm)
+{
+	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+
+	for (size_t i = 0; d != NULL && i < d->nnics; i++)
+		if (d->nics[i].ip != NULL)
+			return d->nics[i].ip;
+	return NULL;
+}
+
 /* Never the address that a guest reports: it could point the check anywhere. */
 static char *
 address_of(struct arena *a, const struct model *m, const struct service *s)
 {
 	const struct host *h = service_host(m, s);
 	const struct vm *vm = service_vm(m, s);
-	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
 	const char *address = s->check->address;
 
-	for (size_t i = 0; address == NULL && d != NULL && i < d->nnics; i++)
-		address = d->nics[i].ip;
+	if (address == NULL && vm != NULL)
+		address = check_defined_address(m, vm);
 	if (address == NULL && s->target == TARGET_HOST && h != NULL)
 		address = model_conf(m)->hosts[h->id].address;
 	return address != NULL ?

@@ -4,6 +4,8 @@
 #include "core/model/services.h"
 #include "core/monitor/checkrun.h"
 
+/* The first ip= of the VM's definition, up to a blank or slash; or NULL. */
+const char *check_defined_address(const struct model *m, const struct vm *vm);
 /* NULL and why: the command cannot be made. */
 struct checkrun *
 check_new_run(const struct model *m, const struct service *s, struct err *err);

@@ -60,8 +60,8 @@ names_a_check(const struct conf *c, const char *word, bool with_service)
 	return false;
 }
 
-static bool
-is_web_url(const char *url)
+bool
+conf_monitor_is_web_url(const char *url)
 {
 	return str_begins(url, "http://") || str_begins(url, "https://");
 }
@@ -121,7 +121,7 @@ reaction_problem(const struct conf *c, const struct conf_reaction *x)
 		return "none of its checks has a \"service\" to restart";
 	if (x->type == REACT_MAIL && mail_problem(x) != NULL)
 		return mail_problem(x);
-	if (x->type == REACT_WEBHOOK && !is_web_url(x->url))
+	if (x->type == REACT_WEBHOOK && !conf_monitor_is_web_url(x->url))
 		return "\"url\" must begin with http:// or https://";
 	if (x->type == REACT_SCRIPT && x->command == NULL)
 		return "missing \"command\"";
@@ -138,7 +138,7 @@ conf_monitor_check(const struct conf *c, struct conf_errors *errs)
 	    !str_begins(c->history, "postgres://"))
 		conf_errors_add(errs, NULL, 0,
 		    "\"history\" must begin with postgresql://");
-	if (c->heartbeat != NULL && !is_web_url(c->heartbeat))
+	if (c->heartbeat != NULL && !conf_monitor_is_web_url(c->heartbeat))
 		conf_errors_add(errs, NULL, 0,
 		    "\"heartbeat\" must begin with http:// or https://");
 	for (size_t i = 0; i < c->nchecks; i++)

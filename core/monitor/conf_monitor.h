@@ -6,6 +6,7 @@
 
 /* Adds the errors of checks, actions and history. */
 void conf_monitor_check(const struct conf *c, struct conf_errors *errs);
+bool conf_monitor_is_web_url(const char *url);
 /* Whether it has only plain mail addresses, between commas or blanks. */
 bool conf_monitor_has_addresses(const char *list);
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A web server on loopback: receiver.py PORT-FILE LOG. It logs each POST's JSON, but redirects /moved."""
+"""A web server on loopback: receiver.py PORT-FILE LOG. It logs each POST's JSON and each GET of /beat, but redirects /moved."""
 import http.server
 import json
 import sys
@@ -7,6 +7,9 @@ import sys
 
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
+        if self.path == "/beat":
+            with open(sys.argv[2], "a", encoding="utf-8") as log:
+                print("beat", file=log)
         self.send_response(200)
         self.end_headers()
 

@@ -36,6 +36,7 @@ const struct verb *const verbs[] = {
 	&verb_alarms,
 	&verb_alarms_history, &verb_checks, &verb_checks_history,
 	&verb_availability, &verb_metrics, &verb_notify,
+	&verb_notify_add, &verb_checks_add, &verb_config_vm,
 	&verb_info,
 	&verb_dmesg,
 	&verb_acts[ACTION_START],

@@ -64,11 +64,15 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "group", "subject", "check",
 		"state", "for", "output", "cluster", "perfdata", NULL };
+	static const struct listing_key keys[] = { { 'n', "New check",
+						       "checks add" },
+		{ 'm', "Mail", "notify add" }, { .key = 0 } };
 	const struct services *all = services_of(m);
 	const struct service **v =
 	    x_copyarray(all->by_id, all->n, sizeof(struct service *));
 
 	out->columns = columns;
+	out->keys = keys;
 	out->shown = 6;
 	if (all->trouble != NULL)
 		snprintf(out->note, sizeof out->note, "%s", all->trouble);

@@ -120,7 +120,6 @@ check_once(const struct verb_call *call, struct err *err)
 
 	for (size_t i = 0; i < w->n; i += 2)
 		if (w->v[i + 1][0] != '\0' &&
-		    strcmp(w->v[i], "--apart-from") != 0 &&
 		    verb_call_option(call, w->v[i]) != w->v[i + 1])
 			return err_set(err, ERR_USAGE,
 			    "%s is given twice; run set once for each",

@@ -99,6 +99,66 @@ add_network(struct listing *out, const struct conf_network *n)
 	    "config network");
 }
 
+/* Its host alone, since the rest often holds a token. Returns out. */
+static const char *
+site_of(char out[OBS_TEXT_MAX], const char *url)
+{
+	const char *start = url + strcspn(url, ":") + strlen("://"), *login;
+
+	snprintf(out, OBS_TEXT_MAX, "%.*s", (int)strcspn(start, "/?#"), start);
+	if ((login = strrchr(out, '@')) != NULL)
+		memmove(out, login + 1, strlen(login));
+	return out;
+}
+
+static void
+add_numbered(struct listing *out, const char *kind, size_t i, const char *text)
+{
+	char key[CONFKEY_TEXT];
+
+	snprintf(key, sizeof key, "%s.%zu", kind, i + 1);
+	add_row(out, key + strlen(kind) + 1, text,
+	    &(struct subject){ FOR_SETTING, .setting = key }, NULL);
+}
+
+static void
+add_action(struct listing *out, const struct conf_reaction *r, size_t i)
+{
+	char text[2 * OBS_TEXT_MAX], site[OBS_TEXT_MAX];
+
+	if (r->type == REACT_MAIL)
+		snprintf(text, sizeof text, "mail to %s, through %s", r->to,
+		    r->smtp != NULL ? site_of(site, r->smtp) : "sendmail");
+	else if (r->type == REACT_WEBHOOK)
+		snprintf(text, sizeof text, "webhook at %s",
+		    site_of(site, r->url));
+	else
+		snprintf(text, sizeof text, "%s",
+		    conf_word_of(conf_reaction_types, r->type));
+	add_numbered(out, "action", i, text);
+}
+
+static void
+add_monitoring(struct listing *out, const struct conf *conf)
+{
+	char text[OBS_TEXT_MAX];
+
+	for (size_t i = 0; i < conf->nreactions; i++)
+		add_action(out, &conf->reactions[i], i);
+	if (conf->heartbeat != NULL)
+		add_row(out, "", site_of(text, conf->heartbeat),
+		    &(struct subject){ FOR_SETTING, .setting = "heartbeat" },
+		    NULL);
+	for (size_t i = 0; i < conf->nchecks; i++) {
+		const struct conf_check *c = &conf->checks[i];
+		const char *other = c->hosts != NULL ? c->hosts : c->machines;
+
+		snprintf(text, sizeof text, "%s on %s", c->name,
+		    c->vms != NULL ? c->vms : other);
+		add_numbered(out, "check", i, text);
+	}
+}
+
 static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
@@ -106,10 +166,10 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		NULL };
 	static const struct listing_key keys[] = { { 'f', "Add fence",
 						       "fence add" },
-		{ 'h', "Add host", "host add" },
+		{ 'h', "Add host", "host add" }, { 'm', "Mail", "notify add" },
 		{ 'b', "Store", "config store" },
 		{ 'n', "Network", "config network" },
-		{ 'a', "All settings", "config get" },
+		{ 'a', "List all", "config get" },
 		{ 'd', "Remove", "config unset" }, { .key = 0 } };
 	const struct conf *conf = model_conf(m);
 
@@ -131,6 +191,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		add_store(out, &conf->stores[i]);
 	for (size_t i = 0; i < conf->nnetworks; i++)
 		add_network(out, &conf->networks[i]);
+	add_monitoring(out, conf);
 }
 
 /* --- config cluster --- */
@@ -408,7 +469,7 @@ const struct verb verb_settings = {
 	.name = "settings",
 	.group = GROUP_SETUP,
 	.args = "",
-	.help = "list the clusters, hosts and fence devices",
+	.help = "list the hosts, fence devices, receivers and checks",
 	.examples = "settings",
 	.list = list,
 	.offline = true,

@@ -37,6 +37,7 @@ static const struct {
 	{ "reboot", FOR_VM },
 	{ "migrate", FOR_VM },
 	{ "set", FOR_VM },
+	{ "config vm", FOR_VM },
 	{ "snapshot", FOR_VM },
 	{ "snapshot list", FOR_VM },
 	{ "protect", FOR_VM },

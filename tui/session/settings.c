@@ -38,9 +38,8 @@ settings_file(const struct conf *conf)
 
 /* --- Planning --- */
 
-/* A step needs a host, and must not belong to a read-only cluster. */
-static uint32_t
-any_host(const struct conf *conf)
+uint32_t
+settings_any_host(const struct conf *conf)
 {
 	for (uint32_t i = 0; i < conf->nhosts; i++)
 		if (!conf->clusters[conf->hosts[i].cluster].read_only)
@@ -56,7 +55,7 @@ add_step(struct plan *p, const char *changes, uint32_t host,
 	uint32_t step;
 
 	request_init(&r, REQ_CONFIGURE);
-	r.host = host != MODEL_NONE ? host : any_host(conf);
+	r.host = host != MODEL_NONE ? host : settings_any_host(conf);
 	r.cluster = conf->hosts[r.host].cluster;
 	r.arg = settings_file(conf);
 	r.arg2 = x_strdup(conf->stamp);

@@ -17,6 +17,8 @@ int settings_plan(struct verb_result *out, const char *changes, uint32_t host,
 /* The same for a plan that changes Corosync's nodes to match. */
 int settings_plan_nodes(struct verb_result *out, const char *changes,
     uint32_t host, const struct model *m, struct err *err);
+/* A step needs a host, and must not belong to a read-only cluster. */
+uint32_t settings_any_host(const struct conf *conf);
 /* A new file beside the configuration; to be freed. */
 char *settings_password_file(const struct conf *conf, const char *purpose,
     uint64_t seed);

@@ -1,0 +1,44 @@
+#!/bin/bash
+# With guard on the hosts, each of them tests a receiver and gets its password.
+# shellcheck source=tests/lib/ha.sh
+. "$(dirname "$0")/../lib/ha.sh"
+# shellcheck source=tests/lib/smtp.sh
+. tests/lib/smtp.sh
+# shellcheck disable=SC2317 # the exit trap calls it
+at_end() {
+	kill "$smtpd"
+	unserve
+	for h in $thin_hosts; do power_off "$h"; done
+}
+ln -sf "$tmp/bin/curl" "$bin/curl"
+greet
+
+add_mail 0 first@example.net "$starttls"
+enable_ha 0
+same "$tmp/smtp-password" "$(settings beta mail-1.password)"
+
+touch "$tmp/beta/firewall"
+add_mail 1 second@example.net "$starttls"
+grep -q 'beta: curl: \(7\)' -E "$tmp"/{out,err} || fail 'beta is not named'
+! grep -q second@ "$(settings alpha)" || fail 'it was saved'
+deck 1 c notify --test
+says out 'beta: curl: \(7\)'
+rm "$tmp/beta/firewall"
+
+start_guard alpha
+add_mail 0 second@example.net "$starttls"
+for h in alpha beta; do
+	says curls "/$h .*second@"
+	says inbox "^host: $h"
+done
+until_true 120 grep -q second@ "$(settings beta)" || fail 'beta lacks the receiver'
+file=$(grep -oE 'mail-[0-9a-f]{8}.password' "$(settings beta)")
+until_true 120 cmp -s "$tmp/smtp-password" "$(settings beta "$file")" || fail 'beta lacks the password'
+! grep -rq s3cret "$tmp"/{curls,alpha/state,beta/state} || fail 'the password has leaked'
+exhaustive || exit 0
+
+power_off beta
+add_mail 5 third@example.net "$starttls"
+says err 'beta is unreachable.*--force'
+add_mail 0 third@example.net "$starttls" --force
+says inbox 'to third@'
