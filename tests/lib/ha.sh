@@ -44,7 +44,7 @@ for h in $thin_hosts; do
 	echo $((++number)) >"$tmp/$h/number"
 	echo 'installed xendeck' >"$tmp/$h/packages"
 	ln -s "$bin/xendeck" "$root/usr/bin"
-	echo "$h" | tee "$root"/proc/{meminfo,sys/kernel/hostname} >"$root/proc/sys/kernel/random/boot_id"
+	echo "$h" | tee "$root"/proc/{cpuinfo,meminfo,sys/kernel/hostname} >"$root/proc/sys/kernel/random/boot_id"
 	printf 'ID=debian\nVERSION_ID="12"\n' >"$root/etc/os-release"
 	echo debian >"$root/etc/corosync/corosync.conf"
 	printf 'Host %s\nIdentityFile %s\n' "$h" "$tmp/$h/key" >>"$tmp/ssh_config"
