@@ -111,7 +111,8 @@ undo() { # REASON
 	# A port loses IPv6 and its link-local address for good.
 	[ -z "$generation" ] || run ip link set dev "$nic" down addrgenmode "$generation"
 	[ ! -e "$ipv6_switch" ] || echo "$ipv6_was_off" >"$ipv6_switch"
-	run ifup --force --ignore-errors "$nic"
+	# With --force, a VLAN's bond would be set up again, which leaves its members down.
+	run ifup --ignore-errors "$nic"
 	bring_dependants_up
 	for alias in $aliases; do run ifup "$nic:$alias"; done
 	more=$(gets_settings "$nic" || force_settings)
