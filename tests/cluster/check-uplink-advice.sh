@@ -38,7 +38,7 @@ for method in static dhcp; do
 
 	install_server "netplan, $method" "/usr/libexec/netplan/generate && $networkd"
 	mkdir -p "$root/etc/cloud/cloud.cfg.d"
-	put /etc/netplan/50-cloud-init.yaml 600 <<-END
+	put /etc/netplan/90-cloud-init.yaml 600 <<-END
 		network:
 		  version: 2
 		  ethernets:
