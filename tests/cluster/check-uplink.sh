@@ -39,6 +39,7 @@ ip route add 203.0.113.0/24 via 192.0.2.253
 ip address add 2001:db8::2/64 dev "$IFACE"
 END
 start_network='ifup eth0 && ifup -a' boot
+answers 2001:db8::2
 
 round='a firewall'
 on "nft 'add table inet f; add chain inet f in; add rule inet f in iifname \"eth*\" tcp dport 23 drop'"
