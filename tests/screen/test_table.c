@@ -165,6 +165,11 @@ synonyms_come_first(void **state)
 		{ "web1", "restore", "backup restore" },
 		{ "old-mail", "stop", "stop" },
 		{ "old-mail", "remove", "delete" },
+		{ "old-mail", "apart", "config vm" },
+		{ "old-mail", "boot", "config vm" },
+		{ "web1", "check", "checks add" },
+		{ "web1", "mail", "notify add" },
+		{ "prod", "mail", "notify add" },
 		{ "beta", "drain", "evacuate" },
 	};
 	char keys[80];
