@@ -18,10 +18,6 @@ const char *const verb_group_titles[GROUP_COUNT] = {
 	[GROUP_SETUP] = "Set up and diagnose",
 };
 
-const char *const verb_everyday[] = { "list", "console", "start", "stop",
-	"migrate", "snapshot", "backup create", "protect", "set", "clone",
-	"delete", "create", "protection", "maintenance", "settings", NULL };
-
 static const struct verb_option list_options[] = {
 	{ "--json", NULL, NULL, "the same as --format json" },
 	OPTION_FORMAT,
@@ -70,15 +66,6 @@ replacement(const struct verb *const *table, const struct verb *v,
 		    strncmp((*table)->with_option, word, n) == 0)
 			return *table;
 	return v;
-}
-
-bool
-verb_is_everyday(const struct verb *v)
-{
-	for (size_t i = 0; verb_everyday[i] != NULL; i++)
-		if (strcmp(verb_everyday[i], v->name) == 0)
-			return true;
-	return false;
 }
 
 bool

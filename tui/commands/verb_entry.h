@@ -177,10 +177,6 @@ struct verb {
 	    struct words *out);
 };
 
-/* The names of what people do most, in that order; ends with NULL. */
-extern const char *const verb_everyday[];
-bool verb_is_everyday(const struct verb *v);
-
 bool verb_in_shell(const struct verb *v);
 bool verb_in_console(const struct verb *v);
 /* Whether the shell's help, completion and manual have it. */
