@@ -51,6 +51,8 @@ echo "$planned of $(wc -l <"$tmp/examples") examples had a plan"
 round="several VMs, without it"
 deck 0 c snapshot delete db,web4 before-upgrade -y
 stop_all alpha
+deck 0 c set db web4 --vcpus 2 -y
+for vm in db web4; do says alpha/etc/$vm.cfg '^vcpus = 2'; done
 deck 0 c delete db web4 -y
 has_volumes alpha "deleted.db..data deleted.db..root deleted.web4..web4"
 exit $bad

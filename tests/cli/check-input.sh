@@ -73,6 +73,8 @@ says err 'no SHA checksum for one.iso'
 round='several VMs'
 demo 0 snapshot 'web[12]',db1 pre -y
 for vm in web1 web2 db1; do says out "created .*snap.pre..$vm$"; done
+demo 0 set 'web[12]' --description shop -y
+says out '2 VMs'
 demo 4 delete web4 web1 -y
 says err 'web1'
 silent out
