@@ -38,7 +38,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	struct err err;
 
 	if (server_read(&s, &mem, text, &err) == 0) {
-		for (enum provision_part part = 0; part <= PROVISION_REBOOT;
+		for (enum provision_part part = 0; part <= PROVISION_KEEP_XEN;
 		     part++)
 			if (provision_lacks(&s, part))
 				provision_check(&s, part, &err);
