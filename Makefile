@@ -196,7 +196,7 @@ $(B)/%_sql.o: %.sql | $$(@D)/
 
 demo:
 	@$(MAKE) --no-print-directory $(ALL_CORES) all
-	@$(B)/xendeck --demo
+	@$(B)/xendeck --demo=pair
 
 install: all
 	install -d $(DESTDIR)$(BINDIR)

@@ -495,7 +495,7 @@ confread_default(char **path, struct conf *conf, struct conf_errors *errs)
 	conf_errors_add(errs, NULL, 0, "no configuration: expected %s or " SYSTEM_FILE,
 	    strcmp(*path, SYSTEM_FILE) != 0 ? *path :
 	    "~/.config/xendeck/xendeck.conf");
-	conf_errors_add(errs, NULL, 0, "to try a simulation: xendeck --demo");
+	conf_errors_add(errs, NULL, 0, "to try a simulation: xendeck --demo=pair");
 	conf_errors_add(errs, NULL, 0, "to connect: xendeck -H root@HOST "
 	    "[COMMAND], or xendeck init root@HOST");
 	x_replace(path, NULL);

@@ -114,6 +114,8 @@ begin(struct sim *s, struct mono now, int64_t wall_ms)
 {
 	s->has_wall = true;
 	simlinks_set_wall(s->l, wall_ms - (virtual_ms(s, now) - SIM_EPOCH));
+	if (s->w->begin != NULL)
+		s->w->begin(s->w);
 	for (size_t i = 0; i < s->nearly; i++)
 		simlinks_note(s->l, s->early[i].host, NOTE_WARNING,
 		    s->early[i].text);

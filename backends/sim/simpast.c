@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "backends/sim/simbackup.h"
+#include "backends/sim/simpair.h"
 #include "backends/sim/simstats.h"
 #include "backends/sim/simstory.h"
 #include "core/base/globs.h"
@@ -69,6 +70,14 @@ static bool
 is_backup(const struct pastjob *j)
 {
 	return j->task != NULL && strcmp(j->task, "commit") == 0;
+}
+
+/* The pair has just the VMs that are backed up every night. */
+static bool
+has_happened(const struct conf *conf, const struct pastjob *j)
+{
+	return !conf->sim.pair || strcmp(j->vms, NIGHTLY) == 0 ||
+	    globs_match(NIGHTLY, j->vms);
 }
 
 static const struct conf_host *
@@ -149,9 +158,13 @@ simpast_stock(struct simworld *w)
 	char vm[GLOBS_WORD];
 
 	for (size_t i = NJOBS; i-- > 0;)
-		for (const char *s = jobs[i].vms;
-		     is_backup(&jobs[i]) && globs_word(&s, vm);)
+		for (const char *s = jobs[i].vms; is_backup(&jobs[i]) &&
+		     has_happened(w->conf, &jobs[i]) && globs_word(&s, vm);)
 			stock_backup(w, &w->vms[simworld_vm(w, vm)], &jobs[i]);
+	if (w->conf->sim.pair) {
+		simpair_stock(w);
+		return;
+	}
 	stock_deleted(w, adler);
 	simstore_add_volume(w, adler, "/dev/vgs/scratch", SCRATCH_KB);
 	simstore_snapshot(w, simworld_host(w, "zeisig"), "/dev/ssd/test-mail",
@@ -232,6 +245,8 @@ simpast_jobs(const struct conf *conf, const struct ledger_filter *f,
 	for (size_t i = 0; conf->sim.demo && i < NJOBS; i++) {
 		struct ledger_job *l = &(*v)[*n];
 
+		if (!has_happened(conf, &jobs[i]))
+			continue;
 		make_job(l, conf, &jobs[i], wall_ms);
 		if (matches(l, f) && (f->limit == 0 || *n < f->limit))
 			++*n;
@@ -282,13 +297,15 @@ simpast_notices(struct model *m, int64_t wall_ms)
 	const struct conf *conf = model_conf(m);
 	char vm[GLOBS_WORD];
 
-	if (conf->sim.demo)
+	if (conf->sim.pair)
+		simpair_notices(m, wall_ms);
+	else if (conf->sim.demo)
 		note_forecast(m, wall_ms / 1000);
 	for (size_t i = NJOBS; conf->sim.demo && i-- > 0;) {
 		const struct pastjob *j = &jobs[i];
 
-		for (const char *s = j->vms;
-		     is_backup(j) && globs_word(&s, vm);)
+		for (const char *s = j->vms; is_backup(j) &&
+		     has_happened(conf, j) && globs_word(&s, vm);)
 			note_backup(m, host_of(conf, j, vm)->cluster, vm,
 			    began_ms(j, wall_ms));
 	}

@@ -9,13 +9,16 @@
 
 #define GIB(n) ((int64_t)(n) << 20)
 
-/* simdemo.c declares these; only the first exists outside the demo. */
-static const struct simpool pools[SIMPOOLS_MAX] = {
+enum { OF_PAIR = SIMPOOLS_MAX };
+
+/* The demos declare these; only the first exists outside them. */
+static const struct simpool pools[] = {
 	{ "lvm", "vgs", "/dev/vgs", "*", "*", GIB(4096) },
 	{ "drbd", "vg0", "/dev/drbd/by-res", "spatz zeisig", "ci test-db",
 	    GIB(500) },
 	{ "thin", "ssd/thin", "/dev/ssd", "spatz zeisig", "sandbox2 test-mail",
 	    GIB(200) },
+	[OF_PAIR] = { "thin", "vg0/thin", "/dev/vg0", "*", "*", GIB(200) },
 };
 
 const struct poolkind *
@@ -35,6 +38,10 @@ simpool_attach(struct simhost *h, const struct conf *conf)
 {
 	size_t n = conf->sim.demo ? SIMPOOLS_MAX : 1;
 
+	if (conf->sim.pair) {
+		h->pools[h->npools++] = &pools[OF_PAIR];
+		return;
+	}
 	for (size_t i = 0; i < n; i++)
 		if (globs_match(pools[i].hosts, h->conf->name))
 			h->pools[h->npools++] = &pools[i];

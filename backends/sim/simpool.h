@@ -5,7 +5,8 @@
 #include "core/config/poolkind.h"
 
 /* Where simulated disks live. Every cluster shares one volume group, vgs. The
- * demo also has a DRBD pair and a host with a pool of its own. */
+ * demo also has a DRBD pair and a host with a pool of its own. The hosts of
+ * --demo=pair have only local pools. */
 
 struct simpool {
 	const char *word;      /* of its kind */

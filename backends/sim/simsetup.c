@@ -11,12 +11,13 @@
 #include "core/base/mem.h"
 #include "core/xen/diskspec.h"
 
+#define SAN "multipath san"
+
 static const struct {
 	const char *hosts, *item, *state;
 } hardware[] = {
 	{ "adler bussard falke habicht", "bond bond0", "ok up: eno1 eno2" },
-	{ "adler bussard falke habicht", "multipath san",
-	    "ok 2 of 2 paths active" },
+	{ "adler bussard falke habicht", SAN, "ok 2 of 2 paths active" },
 	{ "adler bussard falke", "raid md0", "ok 2 of 2 disks, idle" },
 	{ "habicht", "raid md0",
 	    "warning 1 of 2 disks, rebuilding; see /proc/mdstat" },
@@ -127,7 +128,8 @@ simsetup_refresh(struct simworld *w, uint32_t host)
 		return;
 	buf_puts(&text, "listed\tdrbd\tyes\nxl.conf\tautoballoon\toff\n");
 	for (size_t i = 0; i < sizeof hardware / sizeof hardware[0]; i++)
-		if (globs_match(hardware[i].hosts, h->conf->name))
+		if (globs_match(hardware[i].hosts, h->conf->name) &&
+		    !(w->conf->sim.pair && strcmp(hardware[i].item, SAN) == 0))
 			buf_printf(&text, "health\t%s\t%s\n", hardware[i].item,
 			    hardware[i].state);
 	for (size_t i = 0; i < h->defs->n; i++)

@@ -112,6 +112,7 @@ fill_pool(struct stats_sum out[STATS_METRICS], const struct simstory *s,
 		{ "spatz/mirror zeisig/mirror", 500, 16, 0 },
 		{ "spatz/local", 200, 0, 0 },
 		{ "zeisig/local", 200, 5, 0 },
+		{ "adler/local falke/local", 200, 10, 0 },
 	};
 	int64_t age = least(s->now - slot.to, INT64_C(30) * STATS_DAY);
 

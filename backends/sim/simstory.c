@@ -116,6 +116,8 @@ simstory_spans(const struct simstory *s, const struct span_sink *to)
 		put_vm(s, &s->conf->sim.vms[i], to);
 	put_move(to, "web1", "falke", "adler",
 	    simstory_moment(s->now, 1, AT(9, 42)));
+	if (s->conf->sim.pair)
+		return; /* it has neither that host nor that check */
 	put(to,
 	    (struct span){ "alarm", "berlin", SIMSTORY_FAILED, "host-down",
 		"alarm", SIMSTORY_FAILED " is unreachable: No route to host",

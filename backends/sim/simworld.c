@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backends/sim/simpair.h"
 #include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/prng.h"
@@ -370,7 +371,8 @@ simworld_power_on(struct simworld *w, uint32_t host)
 		return;
 	h->power = SIM_POWER_BOOTING;
 	h->gen++;
-	simtimer_set(&w->timers, w->now + SIM_BOOT_MS, TIMER_BOOTED, host,
+	simtimer_set(&w->timers, w->now + (w->conf->sim.pair ? SIMPAIR_BOOT_MS :
+	    SIM_BOOT_MS), TIMER_BOOTED, host,
 	    h->gen);
 }
 

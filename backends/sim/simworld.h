@@ -199,6 +199,7 @@ struct simworld {
 	/* What an operator could have seen on the host's console. */
 	void (*note)(void *arg, uint32_t host, const char *text);
 	void *note_arg;
+	void (*begin)(struct simworld *w); /* once wall_ms is known; or NULL */
 };
 
 /* conf must outlive the world; note may be called from any function. */

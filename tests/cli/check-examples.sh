@@ -36,7 +36,7 @@ run() { # ARGUMENTS
 		yes=$wanted
 	done
 	case $code:$1 in
-	0:* | 6:alarms* | 6:doctor* | 6:outlook* | 1:*--nagios) ;;
+	0:* | 6:alarms* | 6:doctor* | 6:outlook* | 6:status* | 6:ha\ status* | 1:*--nagios) ;;
 	1:evacuate*--without*) says out 'you skipped it' ;;
 	*) fail "exit code $code" ;;
 	esac
@@ -58,8 +58,9 @@ exhaustive || exit 0
 for page in "$root"/{README,share/doc/*.md,share/man/*.in}; do
 	round=${page##*/}
 	while read -r example; do
-		[[ $example =~ $interactive ]] || run "$example"
+		[[ ${example#--demo=pair } =~ $interactive ]] || run "$example"
 	done < <(sed -e :a -e '/\\$/{N;s/\\\n *//;ba}' "$page" |
+	    sed -E 's/--demo=pair ([a-z])/--demo &/g' |
 	    grep -oP '(^ *|^\.Dl )xendeck --demo \K.*|`xendeck --demo \K[^`]+' | sed 's/  *# .*//')
 done
 
@@ -67,12 +68,12 @@ done
 with_output() { # PAGE
 	local line code below=
 	while IFS= read -r line; do
-		if [[ $line == '    $ xendeck --demo '* ]]; then
+		if [[ $line == '    $ xendeck --demo'[\ =]* ]]; then
 			name=${line#*\$ } below=yes
 			printf '%s\n' "$line"
 			timeout 60 bash -o pipefail -c "$name" > "$tmp/out" 2>&1 < /dev/null
 			code=$?
-			[[ $code = 0 || $code:$name == '6:xendeck --demo doctor'* ]] ||
+			[[ $code = 0 || $code:$name =~ ^'6:xendeck --demo '(doctor|status|ha status) ]] ||
 			    fail "exit code $code" >&2
 			sed 's/^/    /; s/ *$//; /^$/d' "$tmp/out"
 		elif [[ -z $below || $line != '    '* ]]; then
@@ -95,5 +96,5 @@ while read -r page; do
 	with_output "$page" > "$tmp/page"
 	diff <(timeless "$page") <(timeless "$tmp/page") && continue
 	if [ -n "${GENERATE:-}" ]; then cp "$tmp/page" "$page"; else fail 'the output differs'; fi
-done < <(grep -l '^    \$ xendeck --demo ' "$root"/share/doc/*.md)
+done < <(grep -l '^    \$ xendeck --demo[ =]' "$root"/share/doc/*.md)
 exit $bad

@@ -33,7 +33,7 @@ sshagent sshargs sshask sshauth sshchan sshhost sshkey sshlink sshoptions
 sysparse tcp wire wire_apply wire_dec wire_defget wire_fields wire_json xentop xljson xlparse
 xltopo xsparse
 
-sim simdemo simfault simgen simlink simload simmake simmig simobs simop simtext simtimer
+sim simdemo simfault simgen simlink simload simmake simmig simobs simop simpair simtext simtimer
 simpool simsetup simvm simworld simxen
 
 big canvas clip foresight ground input line loop output pace signals style term text tty wall wall_head

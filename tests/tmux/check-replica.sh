@@ -1,5 +1,5 @@
 #!/bin/bash
-# failover.md's rehearsal with a replica, in the demo.
+# A manual failover to a replica, in the demo.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 

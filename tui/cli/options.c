@@ -28,8 +28,12 @@ set_hosts(struct verb_ctx *ctx, const char *value)
 static int
 set_demo(struct verb_ctx *ctx, const char *value)
 {
-	(void)value;
+	if (value != NULL && strcmp(value, "pair") != 0) {
+		fputs("xendeck: expected --demo or --demo=pair\n", stderr);
+		return -1;
+	}
 	ctx->demo = true;
+	ctx->pair |= value != NULL;
 	return 0;
 }
 
@@ -119,7 +123,7 @@ const struct option_entry option_entries[] = {
 	    "/xendeck/xendeck.conf", set_conf },
 	{ "hosts", 'H', "LIST", "use these hosts instead of a configuration:\n"
 	    "[USER@]HOST[:PORT],... such as root@adler,falke", set_hosts },
-	{ "demo", 0, NULL, "use a simulated cluster instead of a configuration",
+	{ "demo", 0, NULL, "use simulated hosts; --demo=pair has two, with HA",
 	    set_demo },
 	{ "read-only", 0, NULL, "refuse every action", set_read_only },
 	{ "verbose", 0, NULL, "show a plan's exact commands and their scripts",
@@ -154,6 +158,8 @@ options_parse(struct verb_ctx *ctx, int argc, char **argv)
 		longs[i] = (struct option){ e[i].name,
 			e[i].value != NULL ? required_argument : no_argument,
 			NULL, LONG + i };
+		if (e[i].set == set_demo)
+			longs[i].has_arg = optional_argument;
 		if (e[i].letter == 0)
 			continue;
 		shorts[n++] = e[i].letter;
@@ -188,7 +194,7 @@ entry_of(const char *arg, const char **value)
 		if (strncmp(arg, "--", 2) != 0 ||
 		    strncmp(arg + 2, e->name, n) != 0)
 			continue;
-		if (arg[2 + n] == '=' && e->value != NULL)
+		if (arg[2 + n] == '=' && (e->value != NULL || e->set == set_demo))
 			*value = arg + 3 + n;
 		if (*value != NULL || arg[2 + n] == '\0')
 			return e;

@@ -58,7 +58,8 @@ run_screen(const struct verb_ctx *ctx, struct session *s, const struct vm *vm,
 		.vm_log = log,
 		.title = s->conf.rehearsal ? "REHEARSAL" : ctx->demo ? "demo" : NULL,
 		.greeting = ctx->restarted ? "The changed settings are in effect." :
-		    NULL,
+		    ctx->pair ? "To pull the plug, select adler and press X, then "
+		    "Enter. Watch, or try :status" : NULL,
 		.demo = ctx->demo,
 		.read_only = s->conf.read_only,
 		.state_path = path,

@@ -161,7 +161,8 @@ diagnose(struct session *s, const struct verb_call *call)
 	doctor_alarms(&d, alarms);
 	doctor_libguestfs(&d,
 	    wiring_check_libguestfs(&err) != 0 ? err.msg : NULL);
-	doctor_tools(&d, wiring_has_tool);
+	if (!s->conf.sim.demo) /* it runs none of them */
+		doctor_tools(&d, wiring_has_tool);
 	rc = report(&d.found, call);
 	findings_free(&d.found);
 	alarms_free(alarms);

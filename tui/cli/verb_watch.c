@@ -36,7 +36,7 @@ static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	static char name[] = PROGRAM, conf[] = "-c", demo[] = "--demo",
-	    ascii[] = "--ascii", theme[] = "--theme";
+	    pair[] = "--demo=pair", ascii[] = "--ascii", theme[] = "--theme";
 	char **args = x_calloc(call->options.n + 8, sizeof *args);
 	char *path = beside_us(), *file = x_strdup(ctx->conf_path);
 	char *look = x_strdup(ctx->theme);
@@ -48,7 +48,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 		args[n++] = file;
 	}
 	if (ctx->demo)
-		args[n++] = demo;
+		args[n++] = ctx->pair ? pair : demo;
 	if (ctx->ascii)
 		args[n++] = ascii;
 	if (look != NULL) {

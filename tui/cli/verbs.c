@@ -208,6 +208,7 @@ read_conf(const struct verb_ctx *ctx, struct conf *conf, bool optional)
 		.path = ctx->conf_path,
 		.settings = ctx->settings,
 		.demo = ctx->demo,
+		.pair = ctx->pair,
 		.optional = optional,
 		.check = verb_check_conf,
 		.report = ctx->report,

@@ -22,9 +22,13 @@ spawn_words(struct words *out, const struct console *c)
 
 	words_add(out,
 	    realpath("/proc/self/exe", program) != NULL ? program : "xendeck");
-	words_add(out, c->o->demo ? "--demo" : "-c");
-	if (!c->o->demo)
+	if (c->o->demo) {
+		words_add(out,
+		    c->o->session->conf.sim.pair ? "--demo=pair" : "--demo");
+	} else {
+		words_add(out, "-c");
 		words_add(out, c->o->session->conf.file);
+	}
 	if (c->o->read_only)
 		words_add(out, "--read-only");
 	command_cut(out, c->app.model, c->app.report);

@@ -58,6 +58,7 @@ session_open(struct session *s, struct conf *conf)
 	s->nobs = x_calloc(s->conf.nhosts, sizeof *s->nobs);
 	wiring_open(&s->wiring, &s->conf, &sink);
 	s->wiring.loop.speed = simulator_speed(&s->conf);
+	wiring_demo_replicas(&s->wiring);
 }
 
 int

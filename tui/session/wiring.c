@@ -25,6 +25,7 @@
 #include "backends/replay/tape.h"
 #include "backends/run/runlocal.h"
 #include "backends/sim/simcons.h"
+#include "backends/sim/simpair.h"
 #include "backends/sim/simpast.h"
 #include "backends/ssh/trust.h"
 #include "backends/step/tool.h"
@@ -293,6 +294,13 @@ wiring_history(const struct conf *conf, const struct ledger_filter *f,
 	rc = path != NULL ? journal_read(path, f, v, n, err) : -1;
 	x_free(path);
 	return rc;
+}
+
+void
+wiring_demo_replicas(struct wiring *w)
+{
+	for (size_t i = 0; w->conf->sim.pair && i < w->loop.nbackends; i++)
+		simpair_stock_early(w->backends[i]);
 }
 
 void

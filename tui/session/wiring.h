@@ -226,6 +226,8 @@ int wiring_task(const struct conf *conf, char *const *argv, struct err *err);
 
 /* What the demo's journal would know, such as its backups. */
 void wiring_demo_past(struct model *m);
+/* Before the first turn: the demo's pair begins with its replicas. */
+void wiring_demo_replicas(struct wiring *w);
 
 /* The questions of host add. They block. */
 int wiring_survey(struct member *x, struct arena *mem, const struct conf *conf,

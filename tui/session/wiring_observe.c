@@ -11,6 +11,7 @@
 #include "backends/journal/journal_follow.h"
 #include "backends/observe/remote.h"
 #include "backends/sim/sim.h"
+#include "backends/sim/simpair.h"
 #include "core/base/mem.h"
 #include "tui/session/wiring.h"
 
@@ -142,6 +143,8 @@ wiring_load_conf(const struct conf_source *from, struct conf *conf)
 	struct buf out;
 	int rc;
 
+	if (from->pair)
+		return simpair_conf(conf) == 0 ? 0 : ERR_FAILED;
 	if (from->demo)
 		return sim_demo_conf(conf) == 0 ? 0 : ERR_FAILED;
 	conf_errors_init(&errs);

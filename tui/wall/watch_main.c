@@ -57,7 +57,7 @@ struct watch {
 
 struct options {
 	const char *conf_path, *theme;
-	bool demo, ascii;
+	bool demo, pair, ascii;
 	int64_t page_ms;
 	uint32_t quit_key;
 };
@@ -82,7 +82,7 @@ print_help(void)
 	    "  -c, --config FILE  configuration, as for xendeck\n"
 	    "  --page SECONDS     how long a page is shown (10)\n"
 	    "  --quit-key KEY     a key that quits\n"
-	    "  --demo             a simulated cluster\n"
+	    "  --demo[=pair]      a simulated cluster\n"
 	    "  --ascii            draw with ASCII characters only\n"
 	    "  --theme NAME       as for xendeck\n"
 	    "  --mono             no colours\n"
@@ -110,6 +110,17 @@ parse_key(struct options *o, const char *text)
 	return 0;
 }
 
+static int
+parse_demo(struct options *o, const char *text)
+{
+	if (text != NULL && strcmp(text, "pair") != 0)
+		return usage("expected --demo or --demo=pair:", text);
+	o->demo = true;
+	o->pair = text != NULL;
+	loop_set_demo_clock();
+	return 0;
+}
+
 /* -1 to go on, else the exit code. */
 static int
 parse(struct options *o, int argc, char **argv)
@@ -119,7 +130,7 @@ parse(struct options *o, int argc, char **argv)
 		{ "config", required_argument, NULL, 'c' },
 		{ "page", required_argument, NULL, PAGE },
 		{ "quit-key", required_argument, NULL, KEY },
-		{ "demo", no_argument, NULL, DEMO },
+		{ "demo", optional_argument, NULL, DEMO },
 		{ "ascii", no_argument, NULL, ASCII },
 		{ "theme", required_argument, NULL, THEME },
 		{ "mono", no_argument, NULL, MONO },
@@ -135,7 +146,7 @@ parse(struct options *o, int argc, char **argv)
 		case 'c': o->conf_path = optarg; break;
 		case PAGE: rc = parse_page(o, optarg); break;
 		case KEY: rc = parse_key(o, optarg); break;
-		case DEMO: o->demo = true; loop_set_demo_clock(); break;
+		case DEMO: rc = parse_demo(o, optarg); break;
 		case ASCII: o->ascii = true; break;
 		case THEME: o->theme = optarg; break;
 		case MONO: o->theme = "mono"; break;
@@ -373,7 +384,7 @@ main(int argc, char **argv)
 		return rc;
 	conf_init(&w.conf);
 	rc = wiring_load_conf(&(struct conf_source){ .path = o.conf_path,
-	    .demo = o.demo }, &w.conf);
+	    .demo = o.demo, .pair = o.pair }, &w.conf);
 	if (rc == 0)
 		rc = run(&w, &o, &err);
 	if (err.kind != ERR_NONE)

@@ -1,0 +1,22 @@
+#ifndef BACKENDS_SIMPAIR_H
+#define BACKENDS_SIMPAIR_H
+
+#include "backends/sim/simworld.h"
+#include "core/model/backend.h"
+#include "core/model/model.h"
+
+/* The world of --demo=pair: two hosts with local thin pools, whose VMs are all
+ * protected. */
+
+enum { SIMPAIR_BOOT_MS = 15000 }; /* of a host, while a newcomer waits */
+
+/* As sim_demo_conf. */
+int simpair_conf(struct conf *c);
+/* Gives each VM its replica. The VMs' volumes must exist. */
+void simpair_stock(struct simworld *w);
+/* If b is the simulator, has it do that before the hosts first report. */
+void simpair_stock_early(struct backend *b);
+/* What its guard would have written to the journal. */
+void simpair_notices(struct model *m, int64_t wall_ms);
+
+#endif
