@@ -59,8 +59,6 @@ check_on_hosts(struct doctor *d, uint32_t cluster, const char *name)
 		"ssh://USER@SERVER/PATH`." };
 	static const struct fault folder = { TOPIC_BACKUPS, GRADE_HINT,
 		"Mount it from another machine on every host, or use ssh://." };
-	static const struct fault mute = { TOPIC_GUARD, GRADE_HINT,
-		"Add a mail or webhook to \"actions\"." };
 	static const struct fault one_device = { TOPIC_FENCING, GRADE_HINT,
 		"If it is a BMC, add a PDU with `xendeck fence add %s`." };
 	const struct conf *conf = model_conf(d->m);
@@ -70,8 +68,6 @@ check_on_hosts(struct doctor *d, uint32_t cluster, const char *name)
 		findings_check(&d->found, local != NULL,
 		    local != NULL && local[0] == '\0' ? &no_store : &folder,
 		    name, "Backups need a store that outlives a host.");
-	findings_check(&d->found, !conf_notifies(conf), &mute, name,
-	    "No alarm reaches a person, not even that of a failed fence.");
 	for (const struct conf_host *h = conf->hosts;
 	     h < conf->hosts + conf->nhosts; h++)
 		findings_check(&d->found,
@@ -154,11 +150,14 @@ doctor_alarms(struct doctor *d, const struct alarms *alarms)
 {
 	static const struct fault active = { TOPIC_ALARMS, GRADE_PROBLEM,
 		"In the console, press a, then Enter for advice." };
+	static const struct fault mute = { TOPIC_ALARMS, GRADE_HINT,
+		"Run `xendeck notify add --mail ADDRESS`." };
 	const struct alarm *v[ALARMS_LIVE_MAX];
 	size_t n = alarms_list(alarms, v, ALARMS_LIVE_MAX);
 	char text[600];
 
-	findings_pass(&d->found, TOPIC_ALARMS);
+	findings_check(&d->found, !conf_notifies(model_conf(d->m)), &mute,
+	    "actions", "No alarm reaches a person.");
 	for (size_t i = 0; i < n; i++) {
 		alarm_sentence(v[i], text, sizeof text);
 		findings_check(&d->found, !is_ignored(v[i]->kind), &active,

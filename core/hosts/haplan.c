@@ -147,8 +147,12 @@ warn_of_settings(struct buf *out, const struct conf *conf)
 {
 	if (!conf_notifies(conf))
 		buf_puts(out,
-		    "No alarm reaches a person yet. Add a mail or webhook to "
-		    "\"actions\".\n");
+		    "No alarm reaches a person yet. Run: xendeck notify add "
+		    "--mail ADDRESS\n");
+	else
+		buf_puts(out,
+		    "The hosts will send the alarms. Test that with: xendeck "
+		    "notify --test\n");
 	if (conf_self(conf) != CONF_NO_HOST)
 		return;
 	buf_puts(out,

@@ -46,7 +46,8 @@ says err 'run xendeck cluster start'
 deck 0 c cluster start --yes
 ! has_timers || fail 'a host will still power off'
 acts_are create db web
-deck 0 c guard status
+deck 6 c guard status
+says out '^c: failover is manual$'
 exhaustive || exit 0
 
 round='cluster start cancels a stop'

@@ -16,6 +16,16 @@ has_guard(const struct session *s, uint32_t cluster)
 	return notice_find(s->model, NOTICE_GUARD, cluster, "") != NULL;
 }
 
+void
+verb_doubt_guard(struct session *s)
+{
+	uint32_t cluster = conf_ha_cluster(&s->conf);
+
+	if (cluster != CONF_NO_CLUSTER && !hanode_runs_guard())
+		notice_apply(s->model,
+		    &(struct notice){ NOTICE_GUARD, cluster, "", "", 0 });
+}
+
 /* A forecast is as current as the guard that made it. */
 static void
 print_forecasts(const struct session *s, uint32_t cluster, bool json)
@@ -54,13 +64,7 @@ print_status(struct session *s, const struct verb_call *call)
 	int rc = 0;
 
 	model_tick(s->model, loop_now(), loop_wall_ms(), &next);
-	/* This would run on guard's host if that answered, so a copy of its
-	 * last promise is void. */
-	if (conf_ha_cluster(&s->conf) != CONF_NO_CLUSTER &&
-	    !hanode_runs_guard())
-		notice_apply(s->model,
-		    &(struct notice){
-			NOTICE_GUARD, conf_ha_cluster(&s->conf), "", "", 0 });
+	verb_doubt_guard(s);
 	for (uint32_t i = 0; i < s->conf.nclusters; i++) {
 		char text[NOTICE_TEXT];
 		enum ha_state state = notice_ha(text, s->model, i);
@@ -79,6 +83,7 @@ print_status(struct session *s, const struct verb_call *call)
 			jsonout_member("cluster", s->conf.clusters[i].name);
 			jsonout_member("text", text);
 			jsonout_member("ha", pacemaker ? "pacemaker" : "guard");
+			jsonout_bool("notifies", conf_notifies(&s->conf));
 			if (upgrade != NULL)
 				jsonout_member("upgrade", upgrade);
 			printf(", \"hosts\": [");
@@ -96,7 +101,9 @@ print_status(struct session *s, const struct verb_call *call)
 			     "xendeck-guard\n"
 			     "  If it runs already, join the group xendeck, or "
 			     "use guard's \"journal\".");
-		if (state > HA_ARMED)
+		if (state > HA_ARMED ||
+		    (state == HA_UNUSED && !pacemaker &&
+			s->conf.clusters[i].role == ROLE_XEN))
 			rc = ERR_ALARM;
 	}
 	if (upgrade != NULL && !json)
@@ -145,14 +152,18 @@ print_ha_status(struct session *s, const struct verb_call *call)
 		 self = conf_self(&s->conf);
 	int rc = print_status(s, call);
 	bool is_guarded = false;
+	char text[NOTICE_TEXT];
 
 	if (verb_call_flag(call, "--json"))
 		return rc;
 	for (uint32_t i = 0; i < s->conf.nclusters; i++)
 		is_guarded |= has_guard(s, i);
-	if (cluster == CONF_NO_CLUSTER && is_guarded) {
+	if (s->conf.sim.pair) {
+		puts("In the demo, the console runs guard.");
+	} else if (cluster == CONF_NO_CLUSTER && is_guarded) {
 		puts("Guard runs on an admin machine, not on the hosts.");
-	} else if (cluster == CONF_NO_CLUSTER && rc == ERR_ALARM) {
+	} else if (cluster == CONF_NO_CLUSTER &&
+	    notice_ha(text, s->model, CONF_NO_CLUSTER) > HA_ARMED) {
 		puts("To run guard on the hosts instead, see xendeck ha "
 		     "enable.");
 	} else if (cluster == CONF_NO_CLUSTER || self == CONF_NO_HOST) {
@@ -175,6 +186,9 @@ print_ha_status(struct session *s, const struct verb_call *call)
 				print_way_out(s, model_host(s->model, i));
 	}
 	print_mains(s);
+	if (!conf_notifies(&s->conf))
+		puts("Alarms reach nobody. Run: xendeck notify add --mail "
+		     "ADDRESS");
 	return rc;
 }
 
@@ -196,7 +210,7 @@ const struct verb verb_ha_status = {
 	.group = GROUP_HA,
 	.args = "",
 	.options = OPTIONS(OPTION_JSON),
-	.help = "show whether any host may fail now",
+	.help = "show whether VMs would restart if a host failed",
 	.details = "As guard status, and also where guard runs or what keeps "
 		   "it from starting. Exits with 6 if HA is not armed.",
 	.examples = "ha status",
