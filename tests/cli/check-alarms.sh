@@ -35,7 +35,7 @@ world 'host_memory = 80; host_memory_clear = 70;' '' > "$tmp/m.conf"
 deck 6 m alarms
 says out '^warning +host-memory +h1: [0-9]+ % of its memory'
 deck 6 m alarms --json
-says out '^\{ "kind": "host-memory", "level": "warning", "cluster": "simulated", "host": "h1", "since": "[0-9T:-]+Z", "percent": [0-9]+\.[0-9], "limit": 80, "text": "h1: [^"]+" \}$'
+says out '^\{ "kind": "host-memory", "level": "warning", "cluster": "simulated", "host": "h1", "since": "[0-9T:-]+Z", "percent": [0-9]+\.[0-9], "limit": 80, "text": "h1: [^"]+", "subject": "h1", "since_ms": [0-9]+ \}$'
 [ "$(wc -l < "$tmp/out")" = 1 ] || fail 'more than one line'
 world '' '{ at = "0 s"; what = "crash"; vm = "big \"ü\""; }' > "$tmp/q.conf"
 deck 6 q alarms --json

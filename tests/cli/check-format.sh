@@ -11,8 +11,8 @@ rows() { # CODE PYTHON ARGS...: v is the list of JSON objects, c of CSV records
 v = [json.loads(line) for line in open(sys.argv[1])]
 c = list(csv.DictReader(open(sys.argv[2], newline=""), strict=True))
 assert len(v) == len(c) > 0
-assert all(set(o) <= set(r) and None not in r.values() for o, r in zip(v, c))
-assert '"$2" "$tmp/json" "$tmp/out" || fail "$2"
+assert all(set(o) - set(r) == set(sys.argv[3].split()) and None not in r.values() for o, r in zip(v, c))
+assert '"$2" "$tmp/json" "$tmp/out" "${only_json:-}" || fail "$2"
 }
 
 expect 0 --demo list
@@ -24,8 +24,8 @@ rows 0 'len(v) == 6 and v[0]["memory_kb"] > v[0]["memory_used_kb"]' --demo list 
 rows 0 'len(v) == 2' --demo top -n 2 -d 0.2 name=db1
 rows 0 'int(c[0]["size_kb"]) == v[0]["size_kb"]' --demo volume list
 rows 0 'c[0]["job"] == v[0]["job"]' --demo history
-rows 6 'c[0]["kind"] == v[0]["kind"]' --demo alarms
-rows 6 'len(v) == 6' --demo outlook
+only_json='host item since' rows 6 'c[0]["kind"] == v[0]["kind"]' --demo alarms
+only_json='down unknown rough' rows 6 'len(v) == 6' --demo outlook
 
 cat > "$tmp/odd.conf" << 'EOF'
 clusters = ({ name = "c"; hosts = ({ name = "h"; transport = "sim"; }); });

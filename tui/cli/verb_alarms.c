@@ -49,6 +49,8 @@ put_json(const struct conf *conf, const struct alarm *x)
 		    x->limit / 10);
 	alarm_sentence(x, text, sizeof text);
 	jsonout_member("text", text);
+	jsonout_member("subject", x->name);
+	jsonout_number("since_ms", x->since_wall_ms);
 	printf(" }\n");
 }
 
@@ -119,16 +121,16 @@ put_rows(const struct verb_call *call, const struct conf *conf,
 static size_t
 put_all(struct session *s, const struct verb_call *call)
 {
-	bool json = verb_call_flag(call, "--json");
+	bool json = verb_call_flag(call, "--json") || call->format == FORMAT_JSON;
 	struct alarms *a = verb_alarms_now(s);
 	const struct alarm *v[ALARMS_LIVE_MAX];
 	size_t n = alarms_list(a, v, ALARMS_LIVE_MAX);
 
-	if (call->format != FORMAT_TEXT)
+	if (call->format == FORMAT_CSV)
 		put_rows(call, &s->conf, v, n);
 	else if (n == 0 && !json)
 		printf("No alarm.\n");
-	for (size_t i = 0; call->format == FORMAT_TEXT && i < n; i++)
+	for (size_t i = 0; call->format != FORMAT_CSV && i < n; i++)
 		if (json)
 			put_json(&s->conf, v[i]);
 		else

@@ -379,6 +379,9 @@ outlook_rows(struct fleet *f, const struct args *a, const struct model *m)
 			listing_integer(a->rows, down ? -1 : counts[k]);
 		listing_text(a->rows, !down && v[i].first != FLEET_NONE ?
 		    f->vms[v[i].first].name : "");
+		listing_json_bool(a->rows, "down", down);
+		listing_json_bool(a->rows, "unknown", is_unknown(f, i, m));
+		listing_json_bool(a->rows, "rough", !down && v[i].rough);
 	}
 	x_free(v);
 	return s.verdict != SURVIVE_YES ? ERR_ALARM : rc;

@@ -98,6 +98,10 @@ add_later_columns(struct listing *out, const struct backup *b)
 	listing_text(out, marks_of(b));
 	listing_text(out, note);
 	listing_text(out, b->verdict);
+	listing_json_number(out, "date_ms", backup_id_ms(b->id));
+	listing_json_bool(out, "failed", has_failed(b));
+	listing_json_bool(out, "is_partial", b->partial);
+	listing_json_bool(out, "is_kept", b->note != NULL);
 	listing_detail(out, "Taken %s%s%s%s.\nVerified: %s\nTest: %s", taken,
 	    b->partial ? ", without some disks" : "",
 	    note[0] != '\0' ? ". Kept: " : "", note,

@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "core/config/confedit.h"
+#include "core/model/backupstate.h"
 #include "core/model/lost.h"
 #include "core/model/protection.h"
+#include "core/model/replicaduty.h"
 #include "core/safety/safety.h"
 #include "core/storage/protect.h"
 #include "tui/commands/verb_form.h"
@@ -37,6 +39,16 @@ detail_of(char out[BOTH], const struct protection *p)
 }
 
 static void
+add_ages(struct listing *out, const struct vm *vm, const struct model *m)
+{
+	listing_json_number(out, "backup_age_ms", backupstate_newest_ms(m, vm));
+	listing_json_number(out, "replica_age_ms",
+	    replicaduty_age_ms(m, vm, MODEL_NONE));
+	listing_json_number(out, "test_age_ms",
+	    notice_age_ms(m, NOTICE_VERDICT, vm));
+}
+
+static void
 add_row(struct listing *out, const struct vm *vm, const struct model *m)
 {
 	const char *cluster = model_conf(m)->clusters[vm->cluster].name;
@@ -63,6 +75,10 @@ add_row(struct listing *out, const struct vm *vm, const struct model *m)
 	listing_text(out, cluster);
 	listing_text(out, test.brief);
 	listing_text(out, test.text);
+	listing_json_bool(out, "is_protected", !gap);
+	listing_json_bool(out, "backup_ok", backup.gap[0] == '\0');
+	listing_json_bool(out, "failover_ok", failover.gap[0] == '\0');
+	add_ages(out, vm, m);
 	listing_alert(out, gap);
 	listing_detail(out, "Backup: %s\nFailover: %s\nTested: %s",
 	    detail_of(a, &backup), detail_of(b, &failover), test.text);

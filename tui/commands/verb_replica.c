@@ -204,6 +204,8 @@ put_row(struct listing *out, const struct model *m, const struct row *r)
 	listing_text(out, date);
 	listing_duration(out, age_ms != INT64_MAX ? age_ms : -1);
 	listing_text(out, r->trouble != NULL ? r->trouble : "ok");
+	listing_json_bool(out, "ok", r->trouble == NULL);
+	listing_json_number(out, "time_ms", r->ms > 0 ? r->ms : -1);
 }
 
 static void

@@ -79,6 +79,8 @@ summary_lines(struct buf *out, const struct model *m, const struct vm *vm)
 	if (out == NULL)
 		json_key("protection", "");
 	first_line(out, "protected", protection_has_gap(m, vm) ? "no" : "yes");
+	if (out == NULL)
+		jsonout_bool("is_protected", !protection_has_gap(m, vm));
 	for (enum vmsummary_line i = 0; i < VMSUMMARY_LINES; i++) {
 		const char *label = vmsummary_labels[i];
 		struct buf text = BUF_INIT(VMSUMMARY_MAX);
