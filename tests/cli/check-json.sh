@@ -29,6 +29,16 @@ json 4 '"jobs" not in o' evacuate adler
 json 0 'o["maintenance"] is False' maintenance adler
 json 0 'o["jobs"]' maintenance adler on --dry-run
 json 6 '[c["check"] for c in v if c["result"] == "problem"] == ["storage", "capacity", "alarms"]' doctor
+json 6 'o["topic"] == "hosts" and o["count"] == 6 and all(("next" in c) == (c["result"] != "ok") for c in v)' status
+json 6 'o["notifies"] is False' ha status
+json 6 'o["subject"] == o["host"] == "habicht" and o["since_ms"] > 0' alarms
+json 0 'o["is_protected"] is False and o["backup_ok"] is True and o["backup_age_ms"] // 3600000 == 11' protection db1
+json 0 '"backup_age_ms" not in o and "replica_age_ms" not in o' protection wiki
+json 0 'o["date_ms"] % 86400000 == 150 * 60000 and o["failed"] is False' backup list db1
+json 0 'len(v) == 4 and o["ok"] is True and o["time_ms"] > 0' replica list --demo=pair
+expect 0 --demo=pair info db1 --format json
+says out '"is_protected": true'
+expect 2 --demo info db1 --format csv
 
 both='[c["cluster"] for c in v] == ["berlin", "lab"]'
 json 6 "$both" outlook

@@ -372,7 +372,7 @@ verb_call_list(struct listing *out, const struct verb_call *call,
     const struct model *m)
 {
 	*out = (struct listing){ .rows = NULL };
-	if (call->verb->wants == 0) {
+	if (call->verb->wants == 0 || call->verb->live) {
 		list_named(out, call, m);
 		return;
 	}

@@ -79,7 +79,7 @@ bool
 verb_in_console(const struct verb *v)
 {
 	return v->run == NULL || v->spawn != SPAWN_NEVER || v->key != NULL ||
-	    v->open != NULL || v->goal != NULL;
+	    v->open != NULL || v->goal != NULL || v->list != NULL;
 }
 
 bool

@@ -120,6 +120,7 @@ fill_list(struct app *a)
 	s->waits = false;
 	if (s->call.verb->list == NULL) /* the history fills its own */
 		return;
+	s->call.alarms = a->alarms;
 	verb_call_list(&s->table, &s->call, a->model);
 	put_newest_backups_first(&s->table);
 	for (size_t i = 0; s->row < old.n && i < s->table.n; i++)
@@ -160,8 +161,15 @@ open_popups(struct app *a)
 void
 app_sheet_tick(struct app *a)
 {
-	if (app_layer(a)->view == VIEW_LIST && a->ui.list.call.verb->wants == 0)
+	struct sheet_list *s = &a->ui.list;
+
+	if (app_layer(a)->view == VIEW_LIST &&
+	    (s->call.verb->wants == 0 || s->call.verb->live)) {
+		bool awaits_inventory = s->waits && s->call.verb->live;
+
 		fill_list(a);
+		s->waits = awaits_inventory;
+	}
 	open_popups(a);
 }
 

@@ -40,7 +40,8 @@ begin(struct app *a, struct verb_call *call, bool insist, bool form)
 	struct act *x = &a->ui.act;
 
 	act_close(x);
-	if ((v->list == NULL || v->wants != 0) && !app_can_act(a)) {
+	if ((v->list == NULL || (v->wants != 0 && !v->live)) &&
+	    !app_can_act(a)) {
 		verb_call_free(call);
 		return;
 	}

@@ -117,7 +117,9 @@ historyin_read(struct model *m)
 {
 	const struct conf *conf = model_conf(m);
 	struct historyin s = { m,
-		.file = conf->nchecks > 0 ? historyin_file(conf) : NULL };
+		.file = conf->nchecks + conf->nreactions > 0 ?
+		    historyin_file(conf) :
+		    NULL };
 	struct err err;
 
 	services_discover(m);

@@ -1,0 +1,54 @@
+#!/bin/bash
+# status names each problem with its next command, and is never ok about what it does not know.
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+
+round='manual failover'
+expect 6 --demo ha status
+says out '^Alarms reach nobody.*notify add'
+expect 6 --demo guard status
+expect 6 --demo status
+in_order '^problem +alarms +habicht: raid' 'Next: xendeck alarms'
+
+round='what is not set up is no failure'
+deck 0 c status
+in_order '^ok +hosts' '^ok +vms' '^hint +ha ' 'Next: xendeck ha enable' '^hint +protection .*db' '^ok +pools' \
+    '^hint +notify +alarms reach nobody' 'Next: xendeck notify add'
+exhaustive || exit 0
+
+round='a full pool'
+echo 97 >"$tmp/alpha/used"
+deck 6 c status
+says out '^problem +pools .* on alpha is 9[67] % full'
+rm "$tmp/alpha/used"
+
+simulate() { # CLUSTER-SETTINGS SETTINGS [FAULTS]
+	echo "clusters = ( { name = \"s\"; $1 hosts = ( { name = \"h1\"; }, { name = \"h2\"; } ); } ); $2
+	    simulator = { hosts = ( { name = \"h1\"; }, { name = \"h2\"; } ); faults = ( ${3:-} );
+	    vms = ( { name = \"web\"; host = \"h1\"; }, { name = \"old\"; host = \"h2\"; dormant = true; } ); };" >"$tmp/s.conf"
+}
+
+round='promises that nothing keeps'
+simulate 'on_host_down = "auto";' 'vms = ( { match = "old"; autostart = "yes"; } ); backups = ( { match = "web"; at = "02:00"; } );'
+deck 6 s status
+in_order '^problem +vms +down, but should run: old' 'Next: xendeck start old' '^problem +ha .*guard is not running' \
+    '^problem +protection .*web'
+
+round='a receiver without guard'
+simulate '' 'actions = ( { type = "webhook"; url = "http://127.0.0.1/secret"; } );'
+deck 7 s status
+says out '^unknown +notify'
+lacks out secret
+
+round='a host that does not answer'
+simulate '' '' '{ at = "0 s"; what = "die"; host = "h1"; }'
+deck 6 s status
+says out '^problem +hosts +unreachable: h1'
+lacks out '^ok'
+
+round='a damaged journal'
+seq 1000 >"$tmp/damaged"
+simulate '' "journal = \"$tmp/damaged\";"
+deck 7 s status
+lacks out '^ok +(vms|ha|protection|alarms)'
+exit $bad
