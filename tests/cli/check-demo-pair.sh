@@ -20,6 +20,13 @@ expect 0 list hosts --demo=pair
 lacks out bussard
 expect 2 --demo=trio status
 says err 'expected --demo or --demo=pair'
+
+mkdir "$tmp/bin"
+printf '#!/bin/sh\ntouch %s\n' "$tmp/sent" >"$tmp/bin/sendmail"
+chmod +x "$tmp/bin/sendmail"
+PATH=$tmp/bin:$PATH pair 0 notify --test
+says out 'the demo sends no notifications'
+[ ! -e "$tmp/sent" ] || fail 'the demo has sent a mail'
 exhaustive || exit 0
 
 for words in 'maintenance adler on' 'migrate db1 falke' 'replicate db1' 'replica test db1' 'snapshot db1 pre' \

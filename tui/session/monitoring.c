@@ -186,6 +186,8 @@ react(void *arg, const struct conf_reaction *r, const struct notification *n,
 			n->check[0] != '\0' ? n->check : n->kind,
 			.text = n->text });
 		report(o, about, NULL);
+	} else if (o->s->conf.sim.demo) {
+		o->log("action", "the demo sends no notifications");
 	} else {
 		outbox_add(&o->outbox, r, n);
 	}
@@ -294,7 +296,8 @@ monitoring_test(struct monitoring *o)
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
 
-		if (r->type == REACT_POPUP)
+		if (r->type == REACT_POPUP ||
+		    (r->type > REACT_BALANCE && conf->sim.demo))
 			react(o, r, &n, NULL);
 		else if (r->type > REACT_BALANCE)
 			run_action(o, notify_new_run(r, &n));
