@@ -22,6 +22,8 @@ while read -r released name <&3; do
 	rm -f new.*
 	eval "timeout 120 \"\$build/xendeck\" --demo $name" >"$tmp/out" 2>"$tmp/err" || code=$?
 	lacks err 'unknown (command|option)|unrecognized option|takes no value|^usage:'
+	# What was a usage error may have become possible.
+	[ "$released:$code" != 2:0 ] || continue
 	# Whether a report finds problems depends on the demo's story.
 	[ "${code/6/0}" = "${released/6/0}" ] || fail "exit code $code, not $released"
 done 3<"$tmp/lines"
