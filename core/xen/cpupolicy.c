@@ -15,6 +15,7 @@ enum {
 	LEAF_1_EDX,
 	LEAF_7_EBX,
 	LEAF_E1_ECX,
+	LEAF_E1_EDX,
 	WORDS = 23,
 	DIGITS = 8,
 };
@@ -25,6 +26,7 @@ static const uint32_t ignored[WORDS] = {
 	[LEAF_1_EDX] = 1U << 28,           /* HTT */
 	[LEAF_7_EBX] = 1U << 6 | 1U << 13, /* FDP_EXCP_ONLY, NO_FPU_SEL */
 	[LEAF_E1_ECX] = 1U << 1,           /* CMP_LEGACY */
+	[LEAF_E1_EDX] = 0x0183f3ff,        /* on AMD, copies of LEAF_1_EDX */
 };
 
 static bool

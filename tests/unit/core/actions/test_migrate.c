@@ -512,6 +512,8 @@ it_returns_to_an_older_cpu(void **state)
 		{ 1, 5, true }, { 1, 7, false },  /* the last leaf */
 		{ 4, 2, true }, { 4, 1, false }, { 22, 1, false },
 		{ 5, 1U << 28, true },            /* HTT */
+		{ 8, 0x0181c3f5, true },          /* AMD repeats word 5 */
+		{ 8, 1U << 27, false },
 	};
 	struct stage s;
 	char domid[12];
