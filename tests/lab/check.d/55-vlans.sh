@@ -24,7 +24,7 @@ arrives_tagged() {
 	on "$1" "ip netns exec dmz ping -w 90 $address >/dev/null 2>&1 &
 	    timeout 90 tcpdump -Z root -enli eth0 -c 5 ether src 00:16:3e:00:00:55; kill \$!" >"$tmp/frames"
 	cat "$tmp/frames"
-	[ "$(grep -c 'vlan 10,' "$tmp/frames")" = 5 ] && grep -q 'echo reply' "$tmp/frames"
+	[ "$(grep -c 'vlan 10,' "$tmp/frames")" = 5 ] && on "$1" ip netns exec dmz ping -c 1 -w 30 $address
 }
 
 # HOST. An answer to ARP would be a leak too.
