@@ -1,5 +1,5 @@
 #!/bin/bash
-# The examples of the guides, manual pages and --help that index.md says run on
+# The examples of the guides, manual pages and --help that can run on
 # the demo. One behind a "$ " prompt must also print the lines below it;
 # GENERATE=1 puts in what it prints now.
 # shellcheck source=tests/lib/verbs.sh
@@ -11,13 +11,20 @@ unset COLUMNS
 mkdir "$tmp/cwd" && cd "$tmp/cwd" || exit 1
 mkdir ~/.ssh && echo 'ssh-ed25519 AAAA reader' > ~/.ssh/id_ed25519.pub
 
-# The commands in those rows of index.md's last table, as a regular expression.
-listed() { # REGEX
-	sed -n '/^## Examples/,$p' "$root/share/doc/index.md" | grep -E "^\| \`.*$1" |
-	    cut -d'|' -f2 | grep -oE '`[^`]+`' | tr -d '`' | paste -sd'|'
-}
-unserved="^($(listed ''))"
-interactive="^($(listed terminal))"
+interactive='^(console|edit|guard|record|rehearse|vnc|watch)'
+needs=(
+	# real hosts
+	'init|host add|ha (enable|disable|sync)|cluster stop|trust|autostart|pacemaker|run'
+	# a file of the user's
+	'check-config|convert|import|template add|iso add|apply|replay'
+	# a VM, host or job in a state that the demo does not begin with
+	'restore|unpause|repair|host remove|failover|def (--)?copy|sched web1 period=|replica (delete|test)'
+	# a real backup
+	'backup (delete|extract|key|ls|get|settings)'
+	# a receiver, or a running guard
+	'notify|ha (hold|resume)'
+)
+unserved="$interactive|^($(IFS='|' && echo "${needs[*]}"))"
 
 declare -A ran
 
@@ -87,7 +94,7 @@ with_output() { # PAGE
 # parallel steps, and the announcements of slow ones.
 timeless() { # PAGE
 	sed -E '/^    .* \.\.\.$/d; s/[0-9]{8}T[0-9]{6}Z/ID/g; s/[0-9]{4}-[0-9]{2}-[0-9]{2}/DATE/g
-	    s/\b[0-9]+[dhm][0-9]+[hms]\b|[0-9.]+ s\b/TIME/g; s/\breplaced\.[0-9a-f]+/replaced/g
+	    s/\b[0-9]+[dhm][0-9]+[hms]\b|[0-9.]+ s\b|[0-9]{2}(:[0-9]{2}){2}/TIME/g; s/\breplaced\.[0-9a-f]+/replaced/g
 	    s/ +/  /g; / running /s/ [0-9]+(\.[0-9])?[KMG]? / N /g' "$1" | sort
 }
 

@@ -1,7 +1,6 @@
 #!/bin/bash
-# README's screenshots are screens that the tests draw: under a caption that
-# ends in "(DIRECTORY/NAME):" stands the golden file of that name. GENERATE=1 puts in what
-# is there now.
+# README's screenshot is a screen that the tests draw. GENERATE=1 puts in what
+# the golden file has now.
 set -eu
 cd "$(dirname "$0")/../.."
 tmp=$(mktemp -d)
@@ -26,11 +25,8 @@ awk '
 	# the old one, with the blank lines around it
 	inside && (/^    / || /^$/) { next }
 	{ inside = 0; print }
-	/\((golden|wall)\/[a-z0-9-]+-[0-9]+x[0-9]+\):$/ {
-		name = $0
-		sub(/^.*\(/, "", name)
-		sub(/\):$/, "", name)
-		screen(name)
+	/^The home screen .*:$/ {
+		screen("golden/demo-80x24")
 		inside = 1
 		shots++
 	}
