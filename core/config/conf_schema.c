@@ -191,9 +191,9 @@ static const struct conf_setting top[] = {
 	    .def = 64 * MIB, .doc = "Space for the session history, to go back "
 	    "in time; 0: none." },
 	{ "tape_interval", CONF_MS, AT(conf, tape_interval_ms), .min = 100,
-	    .max = HOUR, .def = 5 * SECOND, .doc = "Interval between a host's "
-	    "metrics in that history, at most half of stale; changes are "
-	    "always recorded." },
+	    .max = HOUR, .def = 5 * SECOND,
+	    .doc = "Interval between a host's metrics in the session "
+	    "history, at most half of stale; changes are always recorded." },
 	{ "read_only", CONF_BOOL, AT(conf, read_only),
 	    .doc = "Refuse every action, on all clusters." },
 	{ "history", CONF_TEXT, AT(conf, history), TEXT(1023), .secret = true,
@@ -290,23 +290,29 @@ static const struct conf_setting cluster[] = {
 	    max_starts_per_host), .max = 100, .def = 2,
 	    .doc = "Concurrent VM starts on one host; 0: no limit." },
 	{ "on_host_down", CONF_WORD, AT(conf_cluster, on_host_down),
-	    .words = reactions, .doc = "When a host is down: suggest a plan "
-	    "that starts its VMs elsewhere, or nothing. With auto, here and "
-	    "below, xendeck guard applies the plan." },
+	    .words = reactions,
+	    .doc = "When a host is down: suggest a plan that starts its VMs "
+	    "elsewhere, or nothing. With auto, guard applies the plan." },
 	{ "on_host_back", CONF_WORD, AT(conf_cluster, on_host_back),
-	    .words = reactions, .doc = "When a host has booted: suggest "
-	    "failing back its VMs." },
+	    .words = reactions,
+	    .doc = "When a host has booted: suggest failing back its VMs. "
+	    "With auto, guard applies the plan." },
 	{ "on_host_joined", CONF_WORD, AT(conf_cluster, on_host_joined),
-	    .words = reactions, .doc = "When a host is new and empty: suggest "
-	    "balancing the cluster." },
+	    .words = reactions,
+	    .doc = "When a host is new and empty: suggest balancing the "
+	    "cluster. With auto, guard applies the plan." },
 	{ "on_overload", CONF_WORD, AT(conf_cluster, on_overload),
-	    .words = reactions, .doc = "When a host's memory or processors are "
-	    "over their limits: suggest balancing the cluster." },
+	    .words = reactions,
+	    .doc = "When a host's memory or processors are over their "
+	    "limits: suggest balancing the cluster. With auto, guard applies "
+	    "the plan." },
 	{ "fence_delay", CONF_MS, AT(conf_cluster, fence_delay_ms),
 	    .min = SECOND, .max = DAY, .def = 12 * SECOND, .doc = "How long a "
 	    "host must be unreachable before guard fences it." },
 	{ "boot_grace", CONF_MS, AT(conf_cluster, boot_grace_ms), .max = DAY,
-	    .def = 5 * MINUTE, .doc = "The same for a host that may be booting." },
+	    .def = 5 * MINUTE,
+	    .doc = "How long guard waits before it fences a host that may be "
+	    "booting." },
 	{ "fence_check", CONF_MS, AT(conf_cluster, fence_check_ms),
 	    .min = 10 * SECOND, .max = DAY, .def = 10 * MINUTE,
 	    .doc = "How often guard tests each host's fence devices." },
@@ -328,7 +334,7 @@ static const struct conf_setting cluster[] = {
 	    "slower and needs no trust between them." },
 	{ "migration_ssh", CONF_TEXT, AT(conf_cluster, migration_ssh),
 	    TEXT(255), .secret = true,
-	    .doc = "More options for that ssh: \"-p 2222 -i "
+	    .doc = "More options for ssh between the hosts: \"-p 2222 -i "
 	    "/root/.ssh/migrate -c aes128-gcm@openssh.com\"." },
 	{ "move_disks", CONF_BOOL, AT(conf_cluster, move_disks),
 	    .doc = "Evacuation, maintenance, failback and balancing copy local "
@@ -485,9 +491,9 @@ static const struct conf_setting pool[] = {
 
 #define RETENTION(type) \
 	KEEP(type, keep_last, 1, 3, "Pruning keeps this many of the newest backups."), \
-	KEEP(type, keep_daily, 0, 7, "And one for each of this many days."), \
-	KEEP(type, keep_weekly, 0, 4, "And one for each of this many weeks."), \
-	KEEP(type, keep_monthly, 0, 6, "And one for each of this many months.")
+	KEEP(type, keep_daily, 0, 7, "Pruning keeps one backup for each of this many days."), \
+	KEEP(type, keep_weekly, 0, 4, "Pruning keeps one backup for each of this many weeks."), \
+	KEEP(type, keep_monthly, 0, 6, "Pruning keeps one backup for each of this many months.")
 
 const struct conf_word conf_intervals[] = {
 	{ "hourly", HOUR }, { "daily", DAY }, { "weekly", 7 * DAY }, { NULL, 0 },
@@ -506,7 +512,8 @@ static const struct conf_setting backup[] = {
 	    "daily by default; weekly means on Sundays." },
 	{ "verify_every", CONF_MS, AT(conf_backup, verify_ms),
 	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = conf_intervals,
-	    .doc = "How often they also verify its backups; 0 s: never." },
+	    .doc = "How often guard or backup run verifies its backups; 0 s: "
+	    "never." },
 	RETENTION(conf_backup),
 	{ "freeze", CONF_TEXT, AT(conf_backup, freeze), TEXT(1000), .secret = true,
 	    .doc = "Shell "
@@ -514,7 +521,8 @@ static const struct conf_setting backup[] = {
 	    "$XENDECK_HOST." },
 	{ "thaw", CONF_TEXT, AT(conf_backup, thaw), TEXT(1000),
 	    .secret = true,
-	    .doc = "The same after the snapshot, even if that failed." },
+	    .doc = "Shell command on this machine after the snapshot, even "
+	    "if that failed; it gets $XENDECK_VM and $XENDECK_HOST." },
 	{ "stop", CONF_BOOL, AT(conf_backup, stop),
 	    .doc = "Shut the VM down for the backup, as with --mode stop." },
 	{ "incremental", CONF_BOOL, AT(conf_backup, incremental), .def = 1,
@@ -522,8 +530,8 @@ static const struct conf_setting backup[] = {
 	    "read only what has changed since." },
 	{ "compare_every", CONF_MS, AT(conf_backup, compare_ms),
 	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = conf_intervals,
-	    .doc = "How often such a backup is compared with the whole disk; "
-	    "0 s: never." },
+	    .doc = "How often an incremental backup is compared with the "
+	    "whole disk; 0 s: never." },
 	{ "stores", CONF_LIST, AT(conf_backup, stores), TEXT(255),
 	    .doc = "Where its backups go: names of stores, or main for "
 	    "backup_store, which is the default." },
@@ -536,7 +544,8 @@ static const struct conf_setting backup[] = {
 	    "first store; 0 s: never." },
 	{ "test_wait", CONF_MS, AT(conf_backup, test_wait_ms), .min = 1000,
 	    .max = DAY, .def = 300000,
-	    .doc = "How long that copy may take from its start until it answers." },
+	    .doc = "How long the copy in a restore test may take from its "
+	    "start until it answers." },
 	{ .name = NULL },
 };
 
@@ -549,7 +558,8 @@ static const struct conf_setting store[] = {
 	    .words = conf_intervals,
 	    .doc = "How often a scheduled VM is backed up there; 0 s: as its rule says." },
 	{ "at", CONF_TEXT, AT(conf_store, at), TEXT(64),
-	    .doc = "Local time of day, as in backups." },
+	    .doc = "Local time of day for backups to this store, such as "
+	    "03:30." },
 	RETENTION(conf_store),
 	{ .name = NULL },
 };
@@ -692,23 +702,27 @@ static const struct conf_setting alarms[] = {
 	{ "host_memory", CONF_INT, AT(conf, alarms.host_memory), .max = 100,
 	    .def = 95, .doc = "Per cent of a host's memory in use; 0: never." },
 	{ "host_memory_clear", CONF_INT, AT(conf, alarms.host_memory_clear),
-	    .max = 100, .def = 90, .doc = "The alarm clears below this "
-	    "value." },
+	    .max = 100, .def = 90,
+	    .doc = "The alarm for host_memory clears below this value." },
 	{ "host_memory_for", CONF_MS, AT(conf, alarms.host_memory_for_ms),
-	    .max = DAY, .def = MINUTE, .doc = "How long it must last." },
+	    .max = DAY, .def = MINUTE,
+	    .doc = "How long host_memory must be exceeded to raise an alarm." },
 	{ "host_cpu", CONF_INT, AT(conf, alarms.host_cpu), .max = 100,
 	    .def = 95, .doc = "Per cent of all a host's CPUs; 0: never." },
 	{ "host_cpu_clear", CONF_INT, AT(conf, alarms.host_cpu_clear),
-	    .max = 100, .def = 85, .doc = "The alarm clears below this "
-	    "value." },
+	    .max = 100, .def = 85,
+	    .doc = "The alarm for host_cpu clears below this value." },
 	{ "host_cpu_for", CONF_MS, AT(conf, alarms.host_cpu_for_ms),
-	    .max = DAY, .def = MINUTE, .doc = "How long it must last." },
+	    .max = DAY, .def = MINUTE,
+	    .doc = "How long host_cpu must be exceeded to raise an alarm." },
 	{ "vm_cpu", CONF_INT, AT(conf, alarms.vm_cpu), .max = 100,
 	    .doc = "Per cent of a VM's vCPUs; 0: never." },
 	{ "vm_cpu_clear", CONF_INT, AT(conf, alarms.vm_cpu_clear), .max = 100,
-	    .def = 80, .doc = "The alarm clears below this value." },
+	    .def = 80,
+	    .doc = "The alarm for vm_cpu clears below this value." },
 	{ "vm_cpu_for", CONF_MS, AT(conf, alarms.vm_cpu_for_ms), .max = DAY,
-	    .def = 5 * MINUTE, .doc = "How long it must last." },
+	    .def = 5 * MINUTE,
+	    .doc = "How long vm_cpu must be exceeded to raise an alarm." },
 	{ "vm_missing", CONF_MS, AT(conf, alarms.vm_missing_ms), .max = 10 * DAY,
 	    .def = 8 * HOUR, .doc = "How long the alarm for a missing VM "
 	    "lasts, unless acknowledged; 0 s: no limit." },
