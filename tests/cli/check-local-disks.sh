@@ -17,6 +17,9 @@ demo 0 move sandbox2 --to spatz --with-disks --dry-run
 in_order 'copy .* to pool local' 'shut sandbox2 down' 'copy the last changes' 'xl create'
 demo 0 move sandbox2 --to spatz --with-disks --yes
 says out 'sandbox2 runs on spatz'
+demo 0 move test-mail --to spatz --pool local --dry-run
+says err 'xendeck purge test-mail-moved$'
+says err '^The snapshots of test-mail '
 demo 0 migrate web1 --to falke --with-disks --dry-run
 lacks out 'copy '
 demo 4 migrate sandbox2 --to spatz --with-disks --pool vgs --yes

@@ -37,10 +37,10 @@ plan(struct verb_result *out, const struct verb_call *call,
 	rc = relocate_plan(&out->plan, &n, m, err);
 	snprintf(out->warning, sizeof out->warning,
 	    "%s is down while %s copied. The old disks are kept "
-	    "until: xendeck purge %s-moved%s%s%.500s",
+	    "until: xendeck purge %s-moved%s%s%s%.500s",
 	    n.moved->name, n.warm ? "the last changes are" : "its disks are",
 	    n.moved->name, rule[0] != '\0' ? "\n" : "", rule,
-	    n.told.len > 0 ? n.told.p : "");
+	    n.told.len > 0 ? "\n" : "", n.told.len > 0 ? n.told.p : "");
 	newvm_free(&n);
 	return rc;
 }
