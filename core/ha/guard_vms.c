@@ -258,7 +258,7 @@ explain_unknown(char out[NOTICE_TEXT], const struct guard *g,
 	if (n != NULL)
 		guard_say(out,
 		    "%s is down, and it is unknown whether it crashed: %.150s; "
-		    "run xendeck start %s, or shutdown to keep it off",
+		    "run xendeck start %s, or stop to keep it off",
 		    vm->name, n->text, vm->name);
 	else if (overdue)
 		say_down(out, g, vm, "its host may be shutting down");
