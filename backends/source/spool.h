@@ -10,7 +10,7 @@
 /* Sparse files that a source is unpacked into. They share a file system with
  * the journal, so writing stops before that is full. */
 
-/* The limits that share/doc/create.md states. */
+/* The limits that share/doc/internals/sources.md states. */
 #define SPOOL_BYTES_MAX (INT64_C(8) << 40)
 enum { SPOOL_RESERVE_MB = 128 };
 
