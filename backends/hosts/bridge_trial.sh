@@ -108,6 +108,7 @@ undo() { # REASON
 	take_dependants_down
 	run ifdown --force --ignore-errors -i "$dir/new" "$nic"
 	run ip address flush dev "$nic" scope global
+	run ip link set dev "$nic" mtu "$mtu"
 	# A port loses IPv6 and its link-local address for good.
 	[ -z "$generation" ] || run ip link set dev "$nic" down addrgenmode "$generation"
 	[ ! -e "$ipv6_switch" ] || echo "$ipv6_was_off" >"$ipv6_switch"
@@ -125,6 +126,7 @@ members=$(echo "$root/sys/class/net/$nic"/lower_*)
 were_up=$(configured | sort)
 aliases=$(configured | sed -n "s/^$nic://p")
 generation=$(ip -d link show dev "$nic" | sed -n 's/.* addrgenmode \([^ ]*\).*/\1/p')
+mtu=$(cat "$root/sys/class/net/$nic/mtu")
 ipv6_switch=$root/proc/sys/net/ipv6/conf/$nic/disable_ipv6
 ipv6_was_off=$(cat "$ipv6_switch" 2>/dev/null)
 settings "$nic" >"$dir/before"

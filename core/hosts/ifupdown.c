@@ -4,12 +4,13 @@
 #include "core/hosts/ifupdown.h"
 
 #include <ctype.h>
+#include <inttypes.h>
 #include <stdbool.h>
 #include <string.h>
 
 #include "core/base/mem.h"
 
-enum { WORDS = 64, LABEL_MAX = 15, PORT_WAIT_S = 60 };
+enum { WORDS = 64, LABEL_MAX = 15, ETHERNET_MTU = 1500, PORT_WAIT_S = 60 };
 
 #define BLANKS " \t\r"
 
@@ -55,7 +56,7 @@ struct rewrite {
 	/* The new file: the port's stanza grows between the other two. */
 	struct buf head, port, tail;
 	struct buf *doubts;
-	enum { IN_OTHER, IN_INET, IN_INET6, IN_ALIAS } stanza;
+	enum { IN_OTHER, IN_PORT, IN_ALIAS } stanza;
 	bool found, started, hotplug;
 };
 
@@ -237,8 +238,6 @@ rewrite_option(struct rewrite *r, const struct line *l)
 		add_port_option(r, l);
 	} else {
 		keep(r, l);
-		if (r->stanza == IN_INET && strcmp(name, "mtu") == 0)
-			add_port_option(r, l);
 		if (!is_among(name, address_options))
 			doubt(r, l);
 	}
@@ -296,7 +295,7 @@ rewrite_iface(struct rewrite *r, const struct line *l)
 		    l->words[2], l->words[3]);
 		return true;
 	}
-	r->stanza = strcmp(l->words[2], "inet") == 0 ? IN_INET : IN_INET6;
+	r->stanza = IN_PORT;
 	if (!r->started)
 		buf_printf(&r->head, "auto %s\n", b->port);
 	start_bridge(r);
@@ -399,6 +398,10 @@ ifupdown_add_bridge(struct buf *out, struct buf *doubts, const char *text,
 		return err_set(err, ERR_REFUSED, "the file is too large");
 	r.head = r.port = r.tail = BUF_INIT(BUF_UNLIMITED);
 	buf_printf(&r.port, "iface %s inet manual\n", bridge->port);
+	/* Whatever has set it, such as a hook or DHCP, will set the bridge's.
+	 */
+	if (bridge->mtu > 0 && bridge->mtu != ETHERNET_MTU)
+		buf_printf(&r.port, "\tmtu %" PRId64 "\n", bridge->mtu);
 	while (rc == 0 && *text != '\0') {
 		size_t n = strcspn(text, "\n");
 		char *line = x_strndup(text, n);

@@ -1,6 +1,8 @@
 #ifndef CORE_IFUPDOWN_H
 #define CORE_IFUPDOWN_H
 
+#include <stdint.h>
+
 #include "core/base/buf.h"
 #include "core/base/err.h"
 
@@ -10,6 +12,7 @@ struct ifupdown_bridge {
 	const char *name;
 	const char *port; /* a NIC, a bond or a VLAN */
 	const char *mac;  /* or the port's name, if that is unknown */
+	int64_t mtu;      /* the port's present one, or 0 */
 };
 
 /* Appends a file of interfaces(5) in which the bridge has the port's addresses.

@@ -141,7 +141,7 @@ uplink_interfaces(struct buf *out, struct buf *doubts, const struct server *s,
 	const char *manager = server_fact(s, "uplink", "manager");
 	const char *mac = server_fact(s, "uplink", "mac");
 	struct ifupdown_bridge bridge = { s->goal.bridge, nic,
-		mac[0] != '\0' ? mac : nic };
+		mac[0] != '\0' ? mac : nic, server_number(s, "uplink", "mtu") };
 
 	if (!server_is_name(nic, PROVISION_NIC_MAX))
 		return err_set(err, ERR_REFUSED, "there is no default route");

@@ -78,11 +78,31 @@ plug_in
 on ifup --allow hotplug eth0
 is_bridged 2001:db8::1
 
+install_server 'a hook sets the MTU' 'ifup -a'
+put /etc/network/interfaces <<'END'
+auto eth0
+iface eth0 inet static
+	address 192.0.2.1/24
+	gateway 192.0.2.254
+	up ifconfig eth0 mtu 9000
+iface eth0 inet6 static
+	address 2001:db8::1/64
+END
+boot
+add 0
+boot
+shows 'ip link show eth0' 'mtu 9000'
+
 install_server "the installer's DHCP and SLAAC" "$ifupdown"
 printf '%s\n' 'allow-hotplug eth0' 'iface eth0 inet dhcp' 'iface eth0 inet6 auto' | put /etc/network/interfaces
 eui64=2001:db8::5054:ff:fe00:1
 boot
 answers $eui64
+sed -i '/dhcp/a mtu 1400' "$root/etc/network/interfaces" # with DHCP, only a bridge obeys it
+add 1
+says err 'did not get the mtu 1500'
+shows 'ip link show eth0' 'mtu 1500'
+sed -i /mtu/d "$root/etc/network/interfaces"
 add 0
 is_bridged $eui64
 boot

@@ -11,8 +11,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 static void
 rewrite(const char *text)
 {
-	struct ifupdown_bridge first = { "br0", "eth0", "eth0" };
-	struct ifupdown_bridge second = { "br1", "eth0", "eth0" };
+	struct ifupdown_bridge first = { "br0", "eth0", "eth0", 9000 };
+	struct ifupdown_bridge second = { "br1", "eth0", "eth0", 9000 };
 	struct buf once, twice;
 
 	buf_init(&once, IFUPDOWN_MAX);

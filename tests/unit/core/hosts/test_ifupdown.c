@@ -11,10 +11,10 @@
 	"\tbridge_stp off\n\tbridge_fd 0\n"
 
 static void
-check(const char *port, const char *before, const char *after,
+check(const char *port, int mtu, const char *before, const char *after,
     const char *doubted)
 {
-	struct ifupdown_bridge bridge = { "br", port, "MAC" };
+	struct ifupdown_bridge bridge = { "br", port, "MAC", mtu };
 	struct buf out = BUF_INIT(IFUPDOWN_MAX),
 		   doubts = BUF_INIT(IFUPDOWN_MAX);
 
@@ -31,7 +31,7 @@ static void
 test_a_hotplug_nic_joins_by_itself(void **state)
 {
 	(void)state;
-	check("eth1",
+	check("eth1", 1500,
 	    "# eth1\nallow-hotplug eth1\niface eth1 inet dhcp\n"
 	    "iface eth1 inet6 auto",
 	    "# eth1\nallow-hotplug eth1\nauto br\n"
@@ -48,7 +48,7 @@ test_aliases_move_and_neighbours_stay(void **state)
 	"iface eth10 inet manual\n mtu 9000\n"                                 \
 	"iface eth1.5 inet dhcp\n vlan-raw-device eth1\n"
 	(void)state;
-	check("eth1",
+	check("eth1", 1500,
 	    "auto lo eth1 eth1:0 eth10\niface eth1 inet static\n address a\n"
 	    "iface eth1:0 inet static\n" NEIGHBOURS,
 	    "auto lo\nauto eth1\nauto br\nauto br:0\nauto eth10\n"
@@ -63,18 +63,18 @@ test_a_bond_or_vlan_keeps_its_options(void **state)
 {
 #define MEMBER "allow-bond0 eth0\niface eth0 inet manual\n bond-master bond0\n"
 	(void)state;
-	check("bond0",
+	check("bond0", 9000,
 	    MEMBER "iface bond0 inet static\n bond-mode 4\n mtu 9000\n"
 		   "iface bond0 inet6 auto\n bond-mode 4\n slaves a  b\n",
 	    MEMBER "auto bond0\nauto br\niface bond0 inet manual\n"
-		   "\tbond-mode 4\n\tmtu 9000\n\tslaves a b\n" NO_IPV6
+		   "\tmtu 9000\n\tbond-mode 4\n\tslaves a b\n" NO_IPV6
 		   "\niface br inet static\n" OPTIONS(
 		       "bond0") " mtu 9000\niface br inet6 auto\n",
 	    "");
-	check("eth0.5",
+	check("eth0.5", 9000,
 	    "auto eth0.5\niface eth0.5 inet dhcp\n vlan-raw-device eth0\n",
 	    "auto eth0.5\nauto br\niface eth0.5 inet manual\n"
-	    "\tvlan-raw-device eth0\n" NO_IPV6
+	    "\tmtu 9000\n\tvlan-raw-device eth0\n" NO_IPV6
 	    "\niface br inet dhcp\n" OPTIONS("eth0.5"),
 	    "");
 }
@@ -83,7 +83,7 @@ static void
 test_hooks_go_where_they_act(void **state)
 {
 	(void)state;
-	check("eth1",
+	check("eth1", 1500,
 	    "iface eth1 inet dhcp\n"
 	    " up /sbin/ethtool -K $IFACE tso off\n"
 	    " up ip route add x dev eth1\n"
@@ -112,7 +112,7 @@ test_anything_else_is_refused(void **state)
 		"iface eth1 inet ppp", "iface eth1 inet6 static inherits x",
 		"iface bond0 inet dhcp\n bond-slaves eth1", "mapping eth1",
 		"iface br inet manual", "allow-ovs eth1" };
-	struct ifupdown_bridge bridge = { "br", "eth1", "MAC" };
+	struct ifupdown_bridge bridge = { "br", "eth1", "MAC", 0 };
 	struct buf out = BUF_INIT(IFUPDOWN_MAX);
 	char text[200];
 
