@@ -10,7 +10,14 @@
 
 #include "core/base/mem.h"
 
-enum { WORDS = 64, LABEL_MAX = 15, ETHERNET_MTU = 1500, PORT_WAIT_S = 60 };
+enum {
+	WORDS = 64,
+	LABEL_MAX = 15,
+	ETHERNET_MTU = 1500,
+	PORT_WAIT_S = 60,
+	/* For its carrier. Without one, ifup fails on an IPv6 address. */
+	LINK_WAIT_S = 30,
+};
 
 #define BLANKS " \t\r"
 
@@ -57,7 +64,7 @@ struct rewrite {
 	struct buf head, port, tail;
 	struct buf *doubts;
 	enum { IN_OTHER, IN_PORT, IN_ALIAS } stanza;
-	bool found, started, hotplug;
+	bool found, started;
 };
 
 struct line {
@@ -270,7 +277,6 @@ rewrite_start(struct rewrite *r, const struct line *l)
 		}
 		buf_printf(here(r), "%s %s\n", l->words[0], word);
 		if (strcmp(word, r->bridge->port) == 0) {
-			r->hotplug |= strcmp(l->words[0], "allow-hotplug") == 0;
 			start_bridge(r);
 		} else if (mentions(word, r->bridge->port)) {
 			return false;
@@ -306,9 +312,10 @@ rewrite_iface(struct rewrite *r, const struct line *l)
 		    "\tbridge_ports %s\n"
 		    "\tbridge_hw %s\n"
 		    "\tbridge_waitport %d\n"
+		    "\tbridge_maxwait %d\n"
 		    "\tbridge_stp off\n"
 		    "\tbridge_fd 0\n",
-		    b->port, b->mac, PORT_WAIT_S);
+		    b->port, b->mac, PORT_WAIT_S, LINK_WAIT_S);
 	r->found = true;
 	return strcmp(l->words[1], b->port) == 0;
 }
@@ -367,8 +374,8 @@ take_line(struct rewrite *r, const char *text, struct err *err)
 }
 
 /* The port is up before it joins. An IPv6 address or route that it got
- * meanwhile would lead nowhere. A NIC may also appear after the bridge's wait.
- */
+ * meanwhile would lead nowhere. It joins by itself if it comes after the
+ * bridge, as a late NIC or a restarted bond does. */
 static int
 finish(struct buf *out, struct rewrite *r, struct err *err)
 {
@@ -378,10 +385,9 @@ finish(struct buf *out, struct rewrite *r, struct err *err)
 	buf_puts(&r->port,
 	    "\tup echo 1 >/proc/sys/net/ipv6/conf/$IFACE/disable_ipv6 || "
 	    "true\n");
-	if (r->hotplug)
-		buf_printf(&r->port,
-		    "\tup ip link set $IFACE master %s 2>/dev/null || true\n",
-		    r->bridge->name);
+	buf_printf(&r->port,
+	    "\tup ip link set $IFACE master %s 2>/dev/null || true\n",
+	    r->bridge->name);
 	if (buf_printf(out, "%s%s\n%s", r->head.p, r->port.p, r->tail.p) != 0)
 		return err_set(err, ERR_REFUSED, "the file is too large");
 	return 0;

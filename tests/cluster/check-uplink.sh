@@ -93,6 +93,31 @@ add 0
 boot
 shows 'ip link show eth0' 'mtu 9000'
 
+round='a slow link, as with LACP'
+power_off
+power_on
+plug_in
+ip link set cable down
+# The link comes once bridge-utils has waited for longer than its default of 2 s.
+put /usr/local/sbin/brctl 755 <<'END'
+#!/bin/sh
+echo "$1" >>/calls
+[ "$(grep -c showstp /calls)" != 30 ] || until ip link show eth0 | grep -q LOWER_UP; do touch /waited && sleep 0.1; done
+exec /usr/sbin/brctl "$@"
+END
+on ifup -a >"$tmp/history" 2>&1 &
+until_true 120 test -e "$root/waited" || fail 'the bridge does not wait'
+ip link set cable up
+wait $!
+is_bridged 2001:db8::1
+
+round='a port that is created again, as ifup does with a bond'
+on ifdown eth0
+ip link delete cable
+plug_in
+on ifup eth0
+is_bridged 2001:db8::1
+
 install_server "the installer's DHCP and SLAAC" "$ifupdown"
 printf '%s\n' 'allow-hotplug eth0' 'iface eth0 inet dhcp' 'iface eth0 inet6 auto' | put /etc/network/interfaces
 eui64=2001:db8::5054:ff:fe00:1

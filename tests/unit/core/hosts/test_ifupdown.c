@@ -4,11 +4,12 @@
 #include "core/hosts/ifupdown.h"
 #include "tests/lib/unit.h"
 
-#define NO_IPV6                                                                \
-	"\tup echo 1 >/proc/sys/net/ipv6/conf/$IFACE/disable_ipv6 || true\n"
+#define PORT_HOOKS                                                             \
+	"\tup echo 1 >/proc/sys/net/ipv6/conf/$IFACE/disable_ipv6 || true\n"   \
+	"\tup ip link set $IFACE master br 2>/dev/null || true\n"
 #define OPTIONS(port)                                                          \
 	"\tbridge_ports " port "\n\tbridge_hw MAC\n\tbridge_waitport 60\n"     \
-	"\tbridge_stp off\n\tbridge_fd 0\n"
+	"\tbridge_maxwait 30\n\tbridge_stp off\n\tbridge_fd 0\n"
 
 static void
 check(const char *port, int mtu, const char *before, const char *after,
@@ -35,9 +36,8 @@ test_a_hotplug_nic_joins_by_itself(void **state)
 	    "# eth1\nallow-hotplug eth1\niface eth1 inet dhcp\n"
 	    "iface eth1 inet6 auto",
 	    "# eth1\nallow-hotplug eth1\nauto br\n"
-	    "iface eth1 inet manual\n" NO_IPV6
-	    "\tup ip link set $IFACE master br 2>/dev/null || true\n\n"
-	    "iface br inet dhcp\n" OPTIONS("eth1") "iface br inet6 auto\n",
+	    "iface eth1 inet manual\n" PORT_HOOKS
+	    "\niface br inet dhcp\n" OPTIONS("eth1") "iface br inet6 auto\n",
 	    "");
 }
 
@@ -52,7 +52,7 @@ test_aliases_move_and_neighbours_stay(void **state)
 	    "auto lo eth1 eth1:0 eth10\niface eth1 inet static\n address a\n"
 	    "iface eth1:0 inet static\n" NEIGHBOURS,
 	    "auto lo\nauto eth1\nauto br\nauto br:0\nauto eth10\n"
-	    "iface eth1 inet manual\n" NO_IPV6
+	    "iface eth1 inet manual\n" PORT_HOOKS
 	    "\niface br inet static\n" OPTIONS(
 		"eth1") " address a\niface br:0 inet static\n" NEIGHBOURS,
 	    "");
@@ -67,14 +67,14 @@ test_a_bond_or_vlan_keeps_its_options(void **state)
 	    MEMBER "iface bond0 inet static\n bond-mode 4\n mtu 9000\n"
 		   "iface bond0 inet6 auto\n bond-mode 4\n slaves a  b\n",
 	    MEMBER "auto bond0\nauto br\niface bond0 inet manual\n"
-		   "\tmtu 9000\n\tbond-mode 4\n\tslaves a b\n" NO_IPV6
+		   "\tmtu 9000\n\tbond-mode 4\n\tslaves a b\n" PORT_HOOKS
 		   "\niface br inet static\n" OPTIONS(
 		       "bond0") " mtu 9000\niface br inet6 auto\n",
 	    "");
 	check("eth0.5", 9000,
 	    "auto eth0.5\niface eth0.5 inet dhcp\n vlan-raw-device eth0\n",
 	    "auto eth0.5\nauto br\niface eth0.5 inet manual\n"
-	    "\tmtu 9000\n\tvlan-raw-device eth0\n" NO_IPV6
+	    "\tmtu 9000\n\tvlan-raw-device eth0\n" PORT_HOOKS
 	    "\niface br inet dhcp\n" OPTIONS("eth0.5"),
 	    "");
 }
@@ -93,7 +93,7 @@ test_hooks_go_where_they_act(void **state)
 	    " up /opt/tune eth1\n",
 	    "auto eth1\nauto br\niface eth1 inet manual\n"
 	    "\tup /sbin/ethtool -K $IFACE tso off\n"
-	    "\tpre-up ip addr flush dev eth1\n" NO_IPV6
+	    "\tpre-up ip addr flush dev eth1\n" PORT_HOOKS
 	    "\niface br inet dhcp\n" OPTIONS(
 		"eth1") " up ip route add x dev br\n"
 			" up sysctl net.ipv4.conf.br.rp_filter=0\n"
