@@ -78,6 +78,9 @@ survey_generated() { # FILE...
 # It sets $interfaces to a file with the NIC's stanzas.
 survey_ifupdown() {
 	fact uplink manager ifupdown
+	# ifenslave deletes any bond, but creates only one with these options.
+	[ "$kind" != bond ] || ifquery "$nic" | grep -qE '^(bond.mode|bond.slaves|slaves):|type bond' ||
+	    fact uplink unusual 'is a bond that ifup cannot create; add bond-mode to its stanza'
 	for file in "$root"/etc/network/interfaces "$root"/etc/network/interfaces.d/* "$root"/etc/network/if-*.d/* \
 	    "$root"/etc/sysctl.conf "$root"/etc/sysctl.d/*.conf "$root"/etc/dhcpcd.conf "$root"/etc/dhcp/dhclient.conf; do
 		if grep -qsE "^\s*((iface|mapping)\s+$nic(:|\s|\$)|auto\s(.*\s)?$nic:)" "$file"; then
@@ -119,6 +122,10 @@ survey_manager() {
 		fact uplink manager NetworkManager
 		fact uplink profile "${active%%:*}"
 		survey_generated "$root$profile"
+		;;
+	'')
+		! ifquery "$nic" >/dev/null 2>&1 ||
+		    fact uplink unusual 'has a stanza that ifup did not complete; see journalctl -b -g ifup'
 		;;
 	esac
 }

@@ -47,7 +47,11 @@ lacks err 'cloud-init|--forwarding'
 round='a bond'
 mkdir -p "$net/bond0/bonding"
 echo bond0 >"$tmp/alpha/uplink"
-printf 'auto bond0\niface bond0 inet dhcp\n\tbond-slaves eth0\n' >"$root/etc/network/interfaces"
+printf 'auto bond0\niface bond0 inet dhcp\n' >"$root/etc/network/interfaces"
+echo DEVTYPE=bond >"$net/bond0/uevent"
+preview 4
+says err 'add bond-mode'
+printf '\tbond-slaves eth0\n' >>"$root/etc/network/interfaces"
 preview 0
 in_order bridge-utils 'bond0 to the bridge xenbr0'
 

@@ -87,7 +87,12 @@ iface eth0 inet static
 	up ifconfig eth0 mtu 9000
 iface eth0 inet6 static
 	address 2001:db8::1/64
+	up false
 END
+start_network='! ifup -a' boot
+add 4
+says err 'ifup did not complete'
+sed -i /false/d "$root/etc/network/interfaces"
 boot
 add 0
 boot
