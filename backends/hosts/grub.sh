@@ -79,6 +79,10 @@ grub_keep_xen() {
 	grub_update
 	xen_is_default ||
 	    die "Xen works, but is not GRUB's default; set GRUB_DEFAULT to its entry at the end of /etc/default/grub.d/xen.cfg"
+	grub_end_trial
+}
+
+grub_end_trial() {
 	rm "$boot_trial"
 	sync "${boot_trial%/*}"
 }

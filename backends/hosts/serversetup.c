@@ -170,6 +170,21 @@ check_services(struct setup *u)
 	return 0;
 }
 
+/* The preview has promised a way back, but only the installed menu shows which
+ * entry a number means. After the trial's end, the next preview warns. */
+static int
+arm_one_boot(const struct setup *u)
+{
+	if (server_has(&u->server, "grub", "fallback") ||
+	    server_runs_xen(&u->server))
+		return call(u, TOOL_ARGV("grub_try_xen"));
+	if (call(u, TOOL_ARGV("grub_end_trial")) != 0)
+		return -1;
+	return err_set(u->err, ERR_FAILED,
+	    "it was not rebooted, as a power cycle would no longer boot plain "
+	    "Debian; run the command again for a new preview");
+}
+
 /* sshd may be up before the other services are. */
 static int
 reboot_into_xen(struct setup *u)
@@ -179,7 +194,7 @@ reboot_into_xen(struct setup *u)
 	if (provision_lacks(&u->server, PROVISION_FALLBACK))
 		return err_set(u->err, ERR_FAILED,
 		    "Xen has become GRUB's default before its first boot");
-	if ((once && call(u, TOOL_ARGV("grub_try_xen")) != 0) ||
+	if ((once && arm_one_boot(u) != 0) ||
 	    hostupdate_step_reboot(u->t, u->err) != 0)
 		return -1;
 	for (int64_t end = tool_now_ms() + SERVICES_MS; check_services(u) != 0;)

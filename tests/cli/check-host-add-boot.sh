@@ -56,6 +56,17 @@ touch "$tmp/alpha/idle.reboot"
 add 1 alpha --bridge none
 holds $menu 'default="0"'
 
+round="a default that means Xen only once that is installed"
+rm "$tmp/alpha/idle.reboot" "$root"/etc/default/grub.d/*
+for file in $menu alpha/packages alpha/acts; do : >"$tmp/$file"; done
+echo 'GRUB_DEFAULT=1' >>"$root/etc/default/grub"
+add 1 alpha --bridge none
+says err 'a power cycle boots plain Debian'
+lacks alpha/acts reboot
+add 0 alpha --bridge none
+says err 'you need its console'
+rm "$tmp/c.conf"
+
 round='--pool auto is advised only where it works'
 echo 'beta-vg id 0' >"$tmp/beta/groups"
 add 4 beta --pool vg0
