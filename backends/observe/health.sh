@@ -283,6 +283,8 @@ health_reboot() { # ROOT
 	if [ -e "$1/run/reboot-required" ] || { [ -e "$1/vmlinuz" ] && [ ! "$1/vmlinuz" -ef "$1/boot/vmlinuz-$kernel" ]; }; then
 		printf 'needs\treboot\tyes\n'
 	fi
+	[ ! -e "$1/etc/default/grub.d/00-xendeck-trial.cfg" ] ||
+	    row boot warning "Xen is not GRUB's default yet; run xendeck host add for this host again"
 }
 
 # libvirt's libxl driver has a file NAME.xml for each domain that it runs, dom0

@@ -25,6 +25,7 @@ done <$captured/sysfs
 for pool in tank:DEGRADED good:ONLINE unread:; do
 	echo "${pool#*:}" | install -D /dev/stdin "$tmp/root/proc/spl/kstat/zfs/${pool%:*}/state"
 done
+install -D /dev/null "$tmp/root/etc/default/grub.d/00-xendeck-trial.cfg"
 cp $captured/dmsetup "$tmp/store"
 guest alpha web
 echo 'disk = [ "drbd:new-drbd-root,xvda,w" ]' >>"$tmp/alpha/etc/web.cfg"
@@ -37,6 +38,8 @@ drbd resync ok
 deck 0 c health
 says out 'alpha +drbd new-drbd-root +warning +Primary, UpToDate/Inconsistent, Connected, resync 93 %'
 says out 'beta +drbd new-drbd-root +ok +Secondary, UpToDate/UpToDate'
+says out 'store +boot +warning .*host add'
+rm "$tmp"/root/etc/default/grub.d/*
 in_order 'store +bond b1 +warning +up: d1, down: d2' 'store +drbd +warning +drbdsetup gives no state' \
     'store +iscsi new-san +critical' 'store +multipath mpatha +warning +1 of 2' 'store +raid md0 +critical +1 of 2' \
     'store +thin vg-pool +warning +data 87 %' 'store +zfs good +ok' 'store +zfs tank +critical +DEGRADED' 'store +zfs unread +unknown'
