@@ -85,7 +85,8 @@ health_zfs() { # KSTAT-FOLDER
 		pools=yes item=${item%/state}
 		case $state in
 		ONLINE) row "zfs ${item##*/}" ok "$state" ;;
-		'' | TRANSITIONING) row "zfs ${item##*/}" unknown 'its state cannot be read' ;;
+		# A pool is OFFLINE while it reopens its disks, as at the start of each scrub.
+		'' | TRANSITIONING | OFFLINE | UNKNOWN) row "zfs ${item##*/}" unknown 'its state cannot be read' ;;
 		*) row "zfs ${item##*/}" critical "$state; see zpool status ${item##*/}" ;;
 		esac
 		[ "$state" = SUSPENDED ] || continue

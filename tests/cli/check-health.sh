@@ -22,7 +22,7 @@ while IFS=: read -r file value; do
 	mkdir -p "$tmp/root${file%/*}"
 	echo "$value" >"$tmp/root$file"
 done <$captured/sysfs
-for pool in tank:DEGRADED good:ONLINE unread:; do
+for pool in tank:DEGRADED good:ONLINE scrubbed:OFFLINE unread:; do
 	echo "${pool#*:}" | install -D /dev/stdin "$tmp/root/proc/spl/kstat/zfs/${pool%:*}/state"
 done
 install -D /dev/null "$tmp/root/etc/default/grub.d/00-xendeck-trial.cfg"
@@ -40,6 +40,7 @@ says out 'alpha +drbd new-drbd-root +warning +Primary, UpToDate/Inconsistent, Co
 says out 'beta +drbd new-drbd-root +ok +Secondary, UpToDate/UpToDate'
 says out 'store +boot +warning .*host add'
 rm "$tmp"/root/etc/default/grub.d/*
+says out 'store +zfs scrubbed +unknown'
 in_order 'store +bond b1 +warning +up: d1, down: d2' 'store +drbd +warning +drbdsetup gives no state' \
     'store +iscsi new-san +critical' 'store +multipath mpatha +warning +1 of 2' 'store +raid md0 +critical +1 of 2' \
     'store +thin vg-pool +warning +data 87 %' 'store +zfs good +ok' 'store +zfs tank +critical +DEGRADED' 'store +zfs unread +unknown'
