@@ -129,7 +129,9 @@ smart_disks() {
 	for item in "$sys"/block/sd* "$sys"/block/nvme*; do
 		case ${item##*/} in nvme*c*) continue ;; esac # a path to a namespace
 		if [ -d "$item/device/../../iscsi_session" ] || [ -d "$item/device/../../fc_remote_ports" ]; then continue; fi
-		if ! read -r state <"$item/removable" || [ "$state" != 0 ]; then continue; fi
+		read -r state <"$item/removable" || continue
+		# Linux 6.1 calls a disk removable if the firmware marks its SATA port as external.
+		[ "$state" = 0 ] || { read -r state <"$item/device/vendor" && [ "$state" = ATA ]; } || continue
 		read -r number <"$item/diskseq" || number=0
 		disks="$disks ${item##*/}.$number"
 	done

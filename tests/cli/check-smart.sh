@@ -53,6 +53,12 @@ nvme1n1 nvme-failed critical FAILED, available spare
 END
 [ "$(grep -c -- '-n standby' "$tmp/calls")" = 8 ] || fail 'not one query for each disk'
 
+round='a disk in a hot-swap bay, and a USB stick'
+echo 1 | tee "$root"/sys/block/sd[bc]/removable >/dev/null
+echo 'ATA     ' >"$root/sys/block/sdb/device/vendor"
+row_is sdb critical
+lacks out sdc
+
 round='no verdict is not healthy, and ends no alarm'
 rm -r "$root"/sys/block/{sd[c-f],nvme*}
 disk sda unreadable
