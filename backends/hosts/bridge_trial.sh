@@ -10,12 +10,17 @@ run() { timeout -k 5 150 "$@" >>"$dir/log" 2>&1 9>&-; }
 
 # --- What must survive ---
 
+neighbours() { # DEVICE upper|lower
+	for link in "$root/sys/class/net/$1/$2"_*; do
+		[ ! -e "$link" ] || echo "${link##*/"$2"_}"
+	done
+}
+
 # DEVICE: what is built on it, such as VLANs and their bridges, from the bottom up.
 stacked_on() {
-	for link in "$root/sys/class/net/$1"/upper_*; do
-		[ -e "$link" ] || continue
-		echo "${link##*/upper_}"
-		stacked_on "${link##*/upper_}"
+	for upper in $(neighbours "$1" upper); do
+		echo "$upper"
+		stacked_on "$upper"
 	done
 }
 
@@ -84,9 +89,9 @@ take_dependants_down() {
 
 # A bond's members go down with it, and do not come back with it.
 bring_dependants_up() {
-	for link in $members $stacked; do
+	for device in $members $stacked; do
 		for name in $were_up; do
-			[ "${name%:*}" != "${link##*/lower_}" ] || run ifup "$name"
+			[ "${name%:*}" != "$device" ] || run ifup "$name"
 		done
 	done
 }
@@ -122,7 +127,7 @@ undo() { # REASON
 }
 
 stacked=$(stacked_on "$nic")
-members=$(echo "$root/sys/class/net/$nic"/lower_*)
+members=$(neighbours "$nic" lower)
 were_up=$(configured | sort)
 aliases=$(configured | sed -n "s/^$nic://p")
 generation=$(ip -d link show dev "$nic" | sed -n 's/.* addrgenmode \([^ ]*\).*/\1/p')

@@ -205,6 +205,7 @@ health_smart() ( # ROOT
 		echo $((now + 600)) >"$item.due"
 		due="$due $item"
 	done
+	# The pipe gives quick disks 2 s to answer within this poll.
 	[ -z "$due" ] || for item in $due; do smart_ask "$item"; done | timeout 2 cat
 	# shellcheck disable=SC2086 # a list of names
 	smart_rows $disks

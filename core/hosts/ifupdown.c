@@ -202,6 +202,8 @@ move_hook(struct rewrite *r, const struct line *l)
 		doubt(r, l);
 }
 
+/* A command about addresses moves to the bridge, and one about the link stays
+ * with the port. The preview shows any other, and any about both. */
 static void
 rewrite_hook(struct rewrite *r, const struct line *l)
 {
