@@ -84,6 +84,7 @@ lose_alpha() { # ITS-LAST-STATE
 	deck 0 c guard resume # any job stores the hosts' set-up
 	sed -i '1s/^/command="false",/' "$tmp/authorized"
 }
+# shellcheck disable=SC2317
 is_stored() { python3 -c 'import sqlite3, sys; sys.exit(len(sqlite3.connect(sys.argv[1]).execute("SELECT * FROM heard").fetchall()) < 3)' "$tmp/state/xendeck/journal.db"; }
 begin -c "$tmp/c.conf" guard
 pause=1 until_true 90 is_stored || fail 'guard stores no report'
