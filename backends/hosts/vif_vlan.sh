@@ -21,8 +21,11 @@ obstacle() { # BRIDGE.TAG
 		echo "$trunk filters VLANs; use a bridge without vlan_filtering"
 	elif [ -e "$vlans" ]; then
 		while IFS='| ' read -r device id port; do
-			[ "$id" != "$tag" ] || [ ! -e "$net/$trunk/brif/$port" ] ||
-			    echo "$device keeps VLAN $tag from $trunk; use a bridge on $device, without a tag"
+			if [ -e "$net/$trunk/brif/$device" ]; then
+				echo "$trunk is already in VLAN $id through $device; omit the tag, or use a bridge on $port"
+			elif [ "$id" = "$tag" ] && [ -e "$net/$trunk/brif/$port" ]; then
+				echo "$device keeps VLAN $tag from $trunk; use a bridge on $device, without a tag"
+			fi
 		done <"$vlans"
 	fi
 }

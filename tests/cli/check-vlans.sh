@@ -54,6 +54,9 @@ echo 'eth0.70        | 70  | eth0' >"$tmp/alpha/root/proc/net/vlan/config"
 deck 1 c set heir --add-nic vlan=70
 says err 'eth0.70 keeps VLAN 70 from xenbr0'
 lacks alpha/etc/heir.cfg 'xenbr0\.70'
+mkdir -p "$tmp"/alpha/root/sys/class/net/br70/{bridge,brif/eth0.70}
+deck 1 c set heir --add-nic br70,vlan=80
+says err 'br70 is already in VLAN 70'
 rm "$tmp/beta/$script"
 deck 4 c start shop --on beta --dry-run
 says err 'beta is not prepared for VLANs'
