@@ -116,7 +116,8 @@ is_guest_disk() { # DEVICE MAJOR:MINOR
 
 survey_vlans() {
 	[ ! -x "$root/etc/xen/scripts/vif-xendeck-vlan" ] || fact vlan script yes
-	! grep -qsRF --include='*.cfg' vif-xendeck-vlan "$root/etc/xen" || fact vlan wanted yes
+	! grep -qsRF --include='*.cfg' --include='*.public' vif-xendeck-vlan \
+	    "$root/etc/xen" "${COPIES_DIR:-$root/var/lib/xendeck-copies}" || fact vlan wanted yes
 }
 
 survey() { # DEVICE or ""

@@ -16,6 +16,7 @@
 #include "core/model/lost.h"
 #include "core/model/pacemaker.h"
 #include "core/model/room.h"
+#include "core/network/vlan.h"
 #include "core/pools/copies.h"
 #include "core/pools/replicate.h"
 #include "core/xen/defread.h"
@@ -264,14 +265,16 @@ revive_replica(struct plan *p, struct buf *told, const struct revive *how,
 	buf_printf(told, "%s goes on from %s on %s, without its later writes.",
 	    vm->name, which, model_host(m, c->host)->name);
 	whole = arena_strdup(&a, text.p);
-	if (revive_fit(&text, told, how, c->host, m, err) != 0 ||
-	    (how->start && add_proofs(p, how, vm->cluster, m, err) != 0))
+	if (revive_fit(&text, told, how, c->host, m, err) != 0)
+		goto out;
+	def_read(&d, &a, text.p, text.len);
+	vlan_prepare_cluster(p, d.nics, d.nnics, m, c->host);
+	if (how->start && add_proofs(p, how, vm->cluster, m, err) != 0)
 		goto out;
 	xlpatch_diff(&patch, whole, text.p);
 	replicate_plan_promotion(p, path, &r, patch.p, vm, m);
 	copies_plan_outdate(p, m, vm, c->host);
 	if (how->start) {
-		def_read(&d, &a, text.p, text.len);
 		d.path = path;
 		add_start(p, 0, &d, c->host, m);
 	}

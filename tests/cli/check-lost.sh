@@ -113,6 +113,13 @@ deck 4 no-alpha delete db --yes
 deck 0 no-alpha replica choose db --on beta --start --confirm-down alpha --without-missing --yes
 is_back root
 
+again 'a replica on a host that is not prepared for its VLAN'
+echo 'vif = [ "bridge=xenbr0.10,script=vif-xendeck-vlan,backend=0" ]' >>"$tmp/alpha/etc/db.cfg"
+deck 0 c replicate db --to beta
+kill_alpha
+deck 0 no-alpha replica choose db --on beta --start --confirm-down alpha --without-missing --dry-run
+says out 'install the hotplug script for VLANs'
+
 again 'the backup in place of the replica'
 scribble /dev/alpha/root 0 16
 keep_state alpha newer

@@ -75,4 +75,14 @@ add 0 beta
 deck 0 c plan down alpha
 add 0 beta --dry-run
 lacks out VLAN
+
+round='only a replica tells of the VLAN'
+rm "$tmp"/*/$script
+deck 0 c config network dmz --vlan 0 --yes
+add 0 beta --dry-run
+lacks out VLAN
+mkdir -p "$tmp/beta/copies"
+sed 's/^/copy\tdef\t/' "$tmp/alpha/etc/shop.cfg" >"$tmp/beta/copies/shop.public"
+add 0 beta
+[ -x "$tmp/beta/$script" ] || fail 'beta has no script'
 exit $bad
