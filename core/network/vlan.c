@@ -37,9 +37,7 @@ vlan_is_ignored(const char *spec, const struct model *m, uint32_t host)
 
 	read_vif(&v, spec);
 	return vifspec_get(tag, spec, "vlan") &&
-	    globs_match("vif-bridge vif-openvswitch vif-route "
-			"vif-nat " VIFSPEC_VLAN_SCRIPT,
-		str_base_name(bridge_script(m, host, &v.nic)));
+	    vifspec_is_known_script(bridge_script(m, host, &v.nic));
 }
 
 static bool
@@ -75,18 +73,21 @@ vlan_rewrite(struct buf *spec, const struct model *m, uint32_t host,
 {
 	char given[OBS_TEXT_MAX + 1], bridge[DISK_PATH_MAX] = "";
 	struct buf new = BUF_INIT(BUF_UNLIMITED);
-	const char *tag = given, *script;
-	bool ovs, bridged;
+	const char *tag, *script;
+	bool ovs, bridged, has_key;
 	struct vif v;
 
 	read_vif(&v, spec->p);
 	script = bridge_script(m, host, &v.nic);
 	ovs = strstr(script, "openvswitch") != NULL;
 	bridged = bridge_name(bridge, m, host, &v.nic);
-	if (!vifspec_get(given, spec->p, "vlan"))
-		tag = split_tag(bridge, m, host);
-	else if (v.nic.script != NULL && !vlan_is_ignored(spec->p, m, host))
+	has_key = vifspec_get(given, spec->p, "vlan");
+	/* An administrator's own script may understand either form. But "vlan="
+	 * is left only to one that the vif names: the default may ignore it. */
+	if (!vifspec_is_known_script(script) &&
+	    (!has_key || v.nic.script != NULL))
 		return 0;
+	tag = has_key ? given : split_tag(bridge, m, host);
 	if (tag == NULL)
 		return 0;
 	if (!is_tag(tag))

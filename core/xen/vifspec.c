@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "core/base/globs.h"
 #include "core/base/str.h"
 
 /* The value of "KEY=VALUE" at the start of a specification; or NULL. */
@@ -51,4 +52,13 @@ vifspec_is_tagged(const struct obs_nic *nic)
 {
 	return nic->script != NULL && nic->bridge != NULL &&
 	    str_same(str_base_name(nic->script), VIFSPEC_VLAN_SCRIPT);
+}
+
+bool
+vifspec_is_known_script(const char *script)
+{
+	static const char known[] =
+	    "vif-bridge vif-openvswitch vif-route vif-nat " VIFSPEC_VLAN_SCRIPT;
+
+	return globs_match(known, str_base_name(script));
 }

@@ -24,5 +24,7 @@ vifspec_put_others(struct buf *out, const char *spec, const char *const *keys);
 
 /* Whether it has that script, and so "BRIDGE.TAG" as its bridge. */
 bool vifspec_is_tagged(const struct obs_nic *nic);
+/* Whether it is a script of Xen or xendeck. None of those reads "vlan=". */
+bool vifspec_is_known_script(const char *script);
 
 #endif

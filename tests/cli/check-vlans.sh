@@ -45,6 +45,8 @@ deck 0 c set heir --add-nic xenbr0.50
 tagged heir xenbr0.50
 deck 0 c set heir --add-nic br7,vlan=60,script=vif-openvswitch
 says alpha/etc/heir.cfg 'script=vif-openvswitch,bridge=br7.60"'
+deck 0 c set heir --add-nic xenbr0.61,script=vif-bridge-own
+says alpha/etc/heir.cfg 'bridge=xenbr0.61,script=vif-bridge-own"'
 for wrong in vlan=0 vlan=4095 vlan=10p/20 vlan=10,script=vif-route; do
 	deck 2 c set heir --add-nic $wrong
 done
