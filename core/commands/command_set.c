@@ -145,7 +145,8 @@ command_nic_attach(struct argv *w)
 
 	if (argv_check_text(w, "network interface", s, ARGV_SPEC_MAX) != 0)
 		return -1;
-	if (vifspec_get(value, s, "vlan") && !vifspec_get(value, s, "script"))
+	if (vifspec_get(value, s, "vlan") &&
+	    (!vifspec_get(value, s, "script") || vifspec_is_known_script(value)))
 		return err_set(w->err, ERR_USAGE, "network interface: Xen "
 		    "ignores vlan=; use xendeck set VM --add-nic");
 	argv_add_xl(w, "network-attach");

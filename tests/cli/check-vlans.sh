@@ -63,8 +63,10 @@ rm "$tmp/beta/$script"
 deck 4 c start shop --on beta --dry-run
 says err 'beta is not prepared for VLANs'
 deck 0 c start shop --on alpha
-deck 2 c nic-attach shop bridge=xenbr0,vlan=10
-says err 'ignores vlan='
+for untagged in bridge=xenbr0,vlan=10 vlan=10,script=vif-bridge; do
+	deck 2 c nic-attach shop "$untagged"
+	says err 'ignores vlan='
+done
 deck 1 c plan down alpha
 says out 'shop.*beta is not prepared for VLANs'
 echo 1 >"$tmp/alpha/root/sys/class/net/xenbr0/bridge/vlan_filtering"
