@@ -162,7 +162,7 @@ put_bridge(struct buf *out, const char *bridge, const char *spec)
 
 static int
 put_vif(struct buf *out, struct newvm *n, size_t i, const char *spec,
-    const char *old_vm, const struct model *m)
+    const char *old_vm, const struct model *m, struct err *err)
 {
 	bool known = i < (size_t)n->net.nnics;
 	const char *bridge = known ? n->nics[i].bridge : NULL;
@@ -185,12 +185,13 @@ put_vif(struct buf *out, struct newvm *n, size_t i, const char *spec,
 	put_vifname(out, spec, old_vm, n->name);
 	if (known)
 		newvm_put_addresses(out, &n->net.nics[i]);
-	return vlan_rewrite(out, m, n->host, NULL);
+	return vlan_rewrite(out, m, n->host, err);
 }
 
 /* Item i of that list of the text. An empty `spec` has no bytes yet. */
 static int
-replace_item(struct newvm *n, const char *key, size_t i, const struct buf *spec)
+replace_item(struct newvm *n, const char *key, size_t i, const struct buf *spec,
+    struct err *err)
 {
 	struct arena a = { NULL };
 	struct buf quoted = BUF_INIT(BUF_UNLIMITED);
@@ -200,6 +201,8 @@ replace_item(struct newvm *n, const char *key, size_t i, const struct buf *spec)
 	xledit_quote(&quoted, spec->len > 0 ? spec->p : "");
 	xlcfg_locate(&c, &a, n->text.p, n->text.len);
 	rc = c.error == NULL ? xledit_item(&n->text, &c, key, i, quoted.p) : -1;
+	if (rc != 0)
+		err_set(err, ERR_FAILED, "cannot change its %s setting", key);
 	buf_free(&quoted);
 	arena_free(&a);
 	return rc;
@@ -207,7 +210,7 @@ replace_item(struct newvm *n, const char *key, size_t i, const struct buf *spec)
 
 static int
 renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
-    const struct model *m)
+    const struct model *m, struct err *err)
 {
 	const struct xlcfg_setting *vif = xlcfg_find(was, "vif");
 	const struct xlcfg_setting *vfb = xlcfg_find(was, "vfb");
@@ -216,15 +219,15 @@ renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
 
 	for (size_t i = 0; rc == 0 && vif != NULL && i < vif->n; i++) {
 		buf_clear(&spec);
-		rc = put_vif(&spec, n, i, vif->v[i], old_vm, m);
+		rc = put_vif(&spec, n, i, vif->v[i], old_vm, m, err);
 		if (rc == 0)
-			rc = replace_item(n, "vif", i, &spec);
+			rc = replace_item(n, "vif", i, &spec, err);
 	}
 	for (size_t i = 0; rc == 0 && vfb != NULL && i < vfb->n; i++) {
 		buf_clear(&spec);
 		vifspec_put_others(&spec, vfb->v[i],
 		    (const char *[]){ "vncdisplay", "vncunused", NULL });
-		rc = replace_item(n, "vfb", i, &spec);
+		rc = replace_item(n, "vfb", i, &spec, err);
 	}
 	buf_free(&spec);
 	return rc;
@@ -278,10 +281,8 @@ newvm_copy_text(struct newvm *n, const struct def *from, const struct model *m,
 			    i + 1);
 	xlcfg_read(&was, &a, from->text, from->len);
 	rc = renew_settings(n, &was, err);
-	if (rc == 0 && renew_devices(n, &was, from->name, m) != 0)
-		rc = err_set(err, ERR_FAILED,
-		    "cannot change the NICs in the definition of %s",
-		    from->name);
+	if (rc == 0 && renew_devices(n, &was, from->name, m, err) != 0)
+		rc = err_prefix(err, "the definition of %s", from->name);
 	arena_free(&a);
 	return rc;
 }

@@ -37,6 +37,9 @@ tagged twin br1.20
 sed -i 's/\.20,script=vif-xendeck-vlan/,vlan=30/' "$tmp"/*/etc/web.cfg
 deck 0 c clone web heir --on alpha --no-start --yes
 tagged heir xenbr0.30
+sed -i 's|br1\.20,script=vif-xendeck-vlan|xenbr0,vlan=10p/20|' "$tmp"/*/etc/twin.cfg
+deck 2 c clone twin trunk --on alpha --no-start --yes
+says err 'a NIC can be in one VLAN'
 
 round=settings
 deck 0 c set heir --add-nic xenbr0,vlan=40
