@@ -6,11 +6,13 @@
 
 #include "core/base/globs.h"
 
-/* Instructions that guests get, and that Xen does not hide from dom0. */
+/* Instructions that guests get, and that Xen does not hide from dom0. On some
+ * CPUs it hides clwb, rdrand and parts of AVX-512 (xen/arch/x86/cpu-policy.c).
+ */
 static const char compared[] =
-    "sse4* ssse3 popcnt aes *pclmul* avx avx2 avx512* avx_vnni fma fma4 xop "
-    "f16c bmi[12] abm movbe adx rdrand rdseed sha_ni gfni vaes clflushopt clwb "
-    "rdpid xsaveopt xsavec serialize";
+    "sse4* ssse3 popcnt aes *pclmul* avx avx2 avx512f avx512vbmi avx512_vnni "
+    "avx512_bf16 avx_vnni fma fma4 xop f16c bmi[12] abm movbe adx rdseed "
+    "sha_ni gfni vaes clflushopt rdpid xsaveopt xsavec serialize";
 
 /* One that only the first has; or NULL. */
 static const char *

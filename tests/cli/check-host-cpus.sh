@@ -8,8 +8,8 @@
 servers alpha beta
 cpu() { printf 'vendor_id\t: %s\nflags\t\t: vmx %s\n' "$2" "$3" >"$tmp/$1/root/proc/cpuinfo"; }
 
-# Guests never see hwp.
-cpu alpha GenuineIntel 'avx hwp'
+# Guests never see hwp. Xen may hide the next three from beta's dom0.
+cpu alpha GenuineIntel 'avx hwp clwb rdrand avx512_vp2intersect'
 cpu beta GenuineIntel 'avx avx2'
 add 0 alpha beta --dry-run
 says err 'start on beta cannot migrate live to alpha, whose CPU lacks avx2'
