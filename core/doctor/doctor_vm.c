@@ -66,14 +66,19 @@ check_replica(struct doctor *d, const struct vm *vm)
 		    "%s cannot fail over: %s.", vm->name, why.msg);
 }
 
+static const struct fault *
+fault_of(const struct migrate_reason *r)
+{
+	if (strcmp(r->code, "bridge") == 0)
+		return &no_bridge;
+	return strcmp(r->code, "vlan") == 0 ? &no_vlan : &no_storage;
+}
+
 static void
 report_device(struct doctor *d, const struct vm *vm, const struct host *h,
     const struct migrate_reason *r)
 {
-	const struct fault *fault = strcmp(r->code, "bridge") == 0 ?
-	    &no_bridge :
-	    strcmp(r->code, "vlan") == 0 ? &no_vlan :
-					   &no_storage;
+	const struct fault *fault = fault_of(r);
 	const struct fault unknown = { fault->topic, GRADE_UNKNOWN,
 		"Run `xendeck doctor --timeout 5m`." };
 
