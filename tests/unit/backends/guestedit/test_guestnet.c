@@ -245,7 +245,6 @@ networkd(void **state)
 	    "/lib/systemd/system/systemd-networkd.service\n");
 }
 
-/* The export's MACs outrank the order of the names. */
 static void
 ifcfg_of_any_name(void **state)
 {
@@ -263,6 +262,7 @@ ifcfg_of_any_name(void **state)
 	has(second, "HWADDR=00:16:3e:00:00:02");
 }
 
+/* The export's MACs outrank the order of the names. */
 static void
 network_manager(void **state)
 {
