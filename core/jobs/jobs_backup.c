@@ -67,23 +67,33 @@ put_tried(struct notice n, const struct job_step *s, const struct model *m,
 	to->put(to->arg, &n);
 }
 
-/* A host that was reinstalled gets a new store at the old location. */
+static void
+withdraw_kind(enum notice_kind kind, const char *prefix, const struct model *m,
+    const struct notice_sink *to)
+{
+	for (uint32_t c = 0; c < model_conf(m)->nclusters; c++) {
+		struct notice n = { kind, c, .name = "" };
+
+		while (notice_step(m, &n))
+			if (str_begins(n.name, prefix))
+				to->put(to->arg,
+				    &(struct notice){ kind, c, n.name, "", 0 });
+	}
+}
+
+/* A host that was reinstalled gets a new store at the old location. The VMs
+ * that it has lost are not in the model, so this goes by the notices. */
 static void
 withdraw_backups(const char *args, const struct model *m,
     const struct notice_sink *to)
 {
-	char store[TASK_VALUE], name[NOTICE_KEY];
+	char store[TASK_VALUE], prefix[NOTICE_KEY];
 
-	STEP_NAME(store, args, backup.store);
-	FOR_EACH_VM (vm, m) {
-		backupstate_name(name, store, vm->name);
-		for (enum notice_kind k = 0; k < NOTICE_KINDS; k++)
-			if (noticekinds[k].subject == ABOUT_BACKUPS)
-				notice_keep(m,
-				    (struct notice){
-					k, vm->cluster, name, NULL, 0 },
-				    to);
-	}
+	snprintf(prefix, sizeof prefix, "%.40s/",
+	    STEP_NAME(store, args, backup.store));
+	for (enum notice_kind k = 0; k < NOTICE_KINDS; k++)
+		if (noticekinds[k].subject == ABOUT_BACKUPS)
+			withdraw_kind(k, prefix, m, to);
 }
 
 void
