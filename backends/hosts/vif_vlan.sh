@@ -41,16 +41,17 @@ bring_up() {
 add_link() { [ -e "$net/$1" ] || do_or_die ip link add name "$@"; }
 
 # A bridge takes the lowest MAC address of its ports, so these have the highest.
+# They outlive a restart of the network, after which BRIDGE may have another MTU.
 connect_vlan() { # BRIDGE TAG SUFFIX
-	local like=(address fe:ff:ff:ff:ff:ff mtu "$(<"$net/$1/mtu")")
+	local mac=(address fe:ff:ff:ff:ff:ff) mtu=(mtu "$(<"$net/$1/mtu")")
 	[ ! -e "$net/$1/brif/xdup$3" ] || return 0
-	add_link "xdup$3" "${like[@]}" type veth peer name "xdin$3" "${like[@]}"
+	add_link "xdup$3" "${mac[@]}" type veth peer name "xdin$3" "${mac[@]}"
 	add_link "xdvl$3" link "xdin$3" type vlan id "$2"
-	add_link "xdbr$3" "${like[@]}" type bridge mcast_snooping 0
-	bring_up "xdbr$3"
-	bring_up "xdin$3"
-	bring_up "xdvl$3" master "xdbr$3"
-	bring_up "xdup$3" master "$1"
+	add_link "xdbr$3" "${mac[@]}" type bridge mcast_snooping 0
+	bring_up "xdbr$3" "${mtu[@]}"
+	bring_up "xdin$3" "${mtu[@]}"
+	bring_up "xdvl$3" "${mtu[@]}" master "xdbr$3"
+	bring_up "xdup$3" "${mtu[@]}" master "$1"
 }
 
 if [ "$1" = check ]; then
