@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2154
 # Xen's hotplug script for a NIC with bridge=BRIDGE.TAG, whether PV or emulated.
-# "check BRIDGE.TAG" prints why it would fail. Tests set UPDATE_ROOT.
+# "check BRIDGE.TAG" prints why it would fail. "conflicts" prints the VLANs that
+# cannot work on this host, as facts for health.sh. Tests set UPDATE_ROOT.
 #
 #     guest - xdbr (bridge) - xdvl (VLAN) - xdin =veth= xdup - BRIDGE - uplink
 #
@@ -11,22 +12,40 @@
 net=${UPDATE_ROOT:-}/sys/class/net
 vlans=${UPDATE_ROOT:-}/proc/net/vlan/config
 
+conflict() { printf 'no-vlan\t%s\t%s\n' "$@"; } # BRIDGE.TAG or BRIDGE.all, WHY
+
+conflicts_of() { # BRIDGE
+	local setting=$net/$1/bridge/vlan_filtering filters device id port
+	if [ -e "$setting" ] && read -r filters <"$setting" && [ "$filters" = 1 ]; then
+		conflict "$1.all" "$1 filters VLANs; use a bridge without vlan_filtering"
+	fi
+	[ -e "$vlans" ] || return 0
+	while IFS='| ' read -r device id port; do
+		if [ -e "$net/$1/brif/$device" ]; then
+			conflict "$1.all" "$1 is already in VLAN $id through $device; omit the tag, or use a bridge on $port"
+		elif [ -n "$port" ] && [ -e "$net/$1/brif/$port" ]; then
+			conflict "$1.$id" "$device keeps VLAN $id from $1; use a bridge on $device, without a tag"
+		fi
+	done <"$vlans"
+}
+
+all_conflicts() {
+	local path
+	for path in "$net"/*; do
+		[[ ${path##*/} = xdbr* || ! -d $path/bridge ]] || conflicts_of "${path##*/}"
+	done
+}
+
 obstacle() { # BRIDGE.TAG
-	local trunk=${1%.*} tag=${1##*.} device id port
+	local trunk=${1%.*} tag=${1##*.} key why
 	if [[ ! $1 =~ \.[1-9][0-9]{0,3}$ ]] || [ "$tag" -gt 4094 ]; then
 		echo "expected bridge=BRIDGE.TAG with a tag from 1 to 4094, not $1"
 	elif [ ! -d "$net/$trunk/bridge" ]; then
 		echo "there is no Linux bridge $trunk"
-	elif grep -qsx 1 "$net/$trunk/bridge/vlan_filtering"; then
-		echo "$trunk filters VLANs; use a bridge without vlan_filtering"
-	elif [ -e "$vlans" ]; then
-		while IFS='| ' read -r device id port; do
-			if [ -e "$net/$trunk/brif/$device" ]; then
-				echo "$trunk is already in VLAN $id through $device; omit the tag, or use a bridge on $port"
-			elif [ "$id" = "$tag" ] && [ -e "$net/$trunk/brif/$port" ]; then
-				echo "$device keeps VLAN $tag from $trunk; use a bridge on $device, without a tag"
-			fi
-		done <"$vlans"
+	else
+		conflicts_of "$trunk" | while read -r _ key why; do
+			case $key in "$1" | "$trunk.all") echo "$why" ;; esac
+		done
 	fi
 }
 
@@ -56,6 +75,9 @@ connect_vlan() { # BRIDGE TAG SUFFIX
 
 if [ "$1" = check ]; then
 	obstacle "$2"
+	exit
+elif [ "$1" = conflicts ]; then
+	all_conflicts
 	exit
 fi
 

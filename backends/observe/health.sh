@@ -317,6 +317,11 @@ health_libvirt_closed() { # ROOT
 	done
 }
 
+health_vlans() { # ROOT
+	item=$1/etc/xen/scripts/vif-xendeck-vlan
+	[ ! -x "$item" ] || "$item" conflicts
+}
+
 health() {
 	sys=${HEALTH_ROOT:-}/sys pacemaker=
 	# First, so that a poll that is cut short still reports it.
@@ -330,6 +335,7 @@ health() {
 	health_libvirt "${LIBVIRT_ROOT:-}/etc/libvirt/libxl/autostart" autostart
 	health_libvirt_closed "${LIBVIRT_ROOT:-}"
 	[ ! -e "${HEALTH_ROOT:-}/run/sbd.pid" ] || health_sbd "${HEALTH_ROOT:-}"
+	health_vlans "${HEALTH_ROOT:-}"
 	health_reboot "${HEALTH_ROOT:-}"
 	[ ! -d "${HEALTH_ROOT:-}/srv" ] || [ -d "${HEALTH_ROOT:-}/srv/xendeck-backups/store" ] || printf 'absent\tstore\tyes\n'
 	if [ ! -d "$sys/module/drbd" ] || health_drbd; then printf 'listed\tdrbd\tyes\n'; fi

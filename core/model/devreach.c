@@ -461,6 +461,39 @@ is_tied(const struct model *m, const struct vm *vm, uint32_t host,
 	    vm_copy_on(vm, host) == NULL;
 }
 
+/* Why the host's network cannot carry a tagged NIC's VLAN; or NULL. */
+static const char *
+vlan_conflict(const struct model *m, uint32_t host, const struct obs_nic *nic)
+{
+	const struct hostsetup *setup = model_setup(m, host);
+	const char *why = hostsetup_get(setup, "no-vlan", nic->bridge);
+	char bridge[DISK_PATH_MAX], all[DISK_PATH_MAX + sizeof ".all"];
+
+	bridge_name(bridge, m, host, nic);
+	snprintf(all, sizeof all, "%s.all", bridge);
+	return why != NULL ? why : hostsetup_get(setup, "no-vlan", all);
+}
+
+static bool
+lacks_vlan(const struct model *m, uint32_t host, const struct obs_nic *nic,
+    struct err *why)
+{
+	const struct hostsetup *setup = model_setup(m, host);
+	const char *name = model_host(m, host)->name, *conflict;
+
+	if (!vifspec_is_tagged(nic))
+		return false;
+	if (str_same(hostsetup_get(setup, "script", "vlan"), "no")) {
+		err_set(why, ERR_REFUSED,
+		    "%.64s is not prepared for VLANs (xendeck host add %.64s)",
+		    name, name);
+		return true;
+	}
+	if ((conflict = vlan_conflict(m, host, nic)) != NULL)
+		err_set(why, ERR_REFUSED, "on %.64s, %.200s", name, conflict);
+	return conflict != NULL;
+}
+
 static bool
 lacks_bridge(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *why)
@@ -477,15 +510,7 @@ lacks_bridge(const struct model *m, const struct vm *vm, uint32_t host,
 			err_set(why, ERR_REFUSED, "%.64s has no bridge %.64s",
 			    model_host(m, host)->name, name);
 			return true;
-		} else if (vifspec_is_tagged(&d.nics[i]) &&
-		    str_same(hostsetup_get(model_setup(m, host), "script",
-				 "vlan"),
-			"no")) {
-			err_set(why, ERR_REFUSED,
-			    "%.64s is not prepared for VLANs (xendeck host add "
-			    "%.64s)",
-			    model_host(m, host)->name,
-			    model_host(m, host)->name);
+		} else if (lacks_vlan(m, host, &d.nics[i], why)) {
 			return true;
 		}
 	return false;

@@ -8,7 +8,7 @@
 script=root/etc/xen/scripts/vif-xendeck-vlan
 mkdir -p "$tmp"/{alpha,beta}/root/{etc/xen/scripts,proc/net/vlan,sys/class/net/xenbr0/{bridge,brif/eth0}}
 # shellcheck disable=SC2016
-program alpha/bin/sh 'LINKS_ROOT=$FAKE/root exec /bin/sh "$@"'
+program alpha/bin/sh 'LINKS_ROOT=$FAKE/root HEALTH_ROOT=$FAKE/root exec /bin/sh "$@"'
 ln -sf "$PWD/tests/fixtures/bin/dom0" "$tmp/alpha/bin/ssh"
 tagged() { # VM BRIDGE.TAG
 	says "alpha/etc/$1.cfg" "bridge=$2,script=vif-xendeck-vlan"
@@ -82,6 +82,19 @@ add 0 beta
 deck 0 c plan down alpha
 add 0 beta --dry-run
 lacks out VLAN
+
+round='a failover does not count on a host that cannot apply the tag'
+echo 'eth0.11        | 11  | eth0' >"$tmp/beta/root/proc/net/vlan/config"
+deck 0 c plan down alpha
+echo 'eth0.10        | 10  | eth0' >"$tmp/beta/root/proc/net/vlan/config"
+deck 1 c plan down alpha
+says out 'shop.*on beta, eth0.10 keeps VLAN 10'
+rm "$tmp/beta/root/proc/net/vlan/config"
+echo 1 >"$tmp/beta/root/sys/class/net/xenbr0/bridge/vlan_filtering"
+deck 1 c plan down alpha
+says out 'shop.*on beta, xenbr0 filters VLANs'
+deck 0 c protection shop
+says out 'xenbr0 filters VLANs'
 
 round='only a replica tells of the VLAN'
 rm "$tmp"/*/$script
