@@ -279,6 +279,32 @@ test_needs(void **state)
 	buf_free(&text);
 }
 
+static void
+test_vlan_script(void **state)
+{
+	static const char *const dirs[] = { "etc", "etc/xen",
+		"etc/xen/scripts" };
+	static const char script[] = "etc/xen/scripts/vif-xendeck-vlan";
+	struct fixture *f = *state;
+	struct buf text = BUF_INIT(HOSTSETUP_MAX);
+	char *path;
+
+	for (size_t i = 0; i < sizeof dirs / sizeof dirs[0]; i++) {
+		path = x_asprintf("%s/%s", f->d.dir, dirs[i]);
+		mkdir(path, 0700);
+		x_free(path);
+	}
+	setupfacts_put(&text, f->d.dir, "");
+	assert_non_null(strstr(text.p, "script\tvlan\tno\n"));
+	fakedom0_file(&f->d, script, "");
+	path = x_asprintf("%s/%s", f->d.dir, script);
+	assert_int_equal(chmod(path, 0700), 0);
+	setupfacts_put(&text, f->d.dir, "");
+	assert_non_null(strstr(text.p, "script\tvlan\tyes\n"));
+	x_free(path);
+	buf_free(&text);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 
 int
@@ -293,6 +319,7 @@ main(void)
 		TEST(test_snapshots),
 		TEST(test_needs),
 		TEST(test_links),
+		TEST(test_vlan_script),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
