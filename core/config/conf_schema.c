@@ -651,7 +651,7 @@ static const struct conf_setting vm[] = {
 	    "to 9." },
 	{ "autostart", CONF_WORD, AT(conf_vm, autostart), .words = tristates,
 	    .def = TRI_AUTO, .doc = "yes: guard starts it at boot and after a "
-	    "crash; no: not even a failover starts it; auto: it starts if it "
+	    "crash; no: only a failover restarts it; auto: it starts if it "
 	    "ran until its host went down." },
 	{ "start_order", CONF_INT, AT(conf_vm, start_order), .min = 1,
 	    .max = 9, .def = 5,

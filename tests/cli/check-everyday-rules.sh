@@ -48,7 +48,7 @@ done
 deck 2 c set web --autostart maybe
 deck 2 c set web --apart-from web
 deck 4 c set web --autostart no
-tells 'Not even a failover'
+tells 'stays off when its host reboots'
 deck 0 c set ns1 --apart-from web
 cmp "$tmp/c.conf" "$tmp/before"
 
@@ -58,3 +58,8 @@ is 'vm.ns*.home' a
 deck 0 c set ns1 --apart-from none
 lacks c.conf apart-1
 is group.apart-2.vms 'web ns2'
+
+round='autostart no does not prevent a failover'
+deck 0 c set web --autostart no --yes
+deck 0 c plan down a
+says out 'start +web'

@@ -60,12 +60,13 @@ set_autostart(struct rules *r, const char *value, struct err *err)
 		verb_warn_unguarded(r->out, r->vm->cluster, r->m);
 	} else if (str_same(value, "no")) {
 		verb_warn(r->out,
-		    "Not even a failover starts %s. The default is auto.",
+		    "%s stays off when its host reboots. The default is auto.",
 		    name);
 		r->out->harmless = false;
 	} else {
 		verb_preview(r->out,
-		    "A failover starts %s if it ran until its host went down.",
+		    "With HA, guard starts %s if it ran until its host went "
+		    "down.",
 		    name);
 	}
 	return 0;
@@ -300,9 +301,9 @@ offer_autostart(struct field_offer *out, const struct verb_call *call,
 {
 	const struct vm *vm = verb_call_vm(call, m, NULL);
 
-	field_choice(out, "auto", "only after a host failure");
+	field_choice(out, "auto", "if it ran until its host went down");
 	field_choice(out, "yes", "at boot, and after a crash");
-	field_choice(out, "no", "not even after a host failure");
+	field_choice(out, "no", "not when its host reboots");
 	if (vm != NULL && vm->conf != NULL && vm->conf->autostart != TRI_AUTO)
 		field_initial(out, "%s",
 		    vm->conf->autostart == TRI_YES ? "yes" : "no");

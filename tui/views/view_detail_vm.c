@@ -57,7 +57,7 @@ placement_rules(struct doc *d, const struct vm *vm, const struct conf *conf)
 		doc_fact(d, "Autostart", STYLE_NORMAL,
 		    vm->conf->autostart == TRI_YES ?
 		    "by guard, at boot and after a crash" :
-		    "no, not even after a host failure");
+		    "no, only a failover restarts it");
 	for (size_t i = 0; i < conf->ngroups; i++) {
 		const struct conf_group *g = &conf->groups[i];
 
