@@ -102,6 +102,13 @@ put_list(struct buf *out, const struct confrename *r, const char *list,
 	}
 }
 
+/* A group is left with one VM if that takes the name of a deleted partner. */
+static bool
+is_one_name(const char *list)
+{
+	return strchr(list, ' ') == NULL && !globs_is_pattern(list);
+}
+
 static void
 follow_lists(struct buf *changes, const struct confrename *r,
     enum conf_section_id section, const char *setting)
@@ -127,7 +134,11 @@ follow_lists(struct buf *changes, const struct confrename *r,
 			continue;
 		buf_init(&words, BUF_UNLIMITED);
 		put_list(&words, r, list, is_host || stays(r, cluster != NULL));
-		confedit_add(changes, confkey_text(key, &k), setting, words.p);
+		confkey_text(key, &k);
+		if (section == CONF_GROUP && is_one_name(words.p))
+			confedit_add(changes, key, NULL, NULL);
+		else
+			confedit_add(changes, key, setting, words.p);
 		buf_free(&words);
 	}
 }
