@@ -37,6 +37,16 @@ until_true 120 cmp -s "$tmp/smtp-password" "$(settings beta "$file")" || fail 'b
 ! grep -rq s3cret "$tmp"/{curls,alpha/state,beta/state} || fail 'the password has leaked'
 exhaustive || exit 0
 
+round='a peer may still run the first release'
+mv "$(settings alpha .revision)" "$tmp/revision"
+add_mail 4 third@example.net "$starttls"
+says err 'smtp.*xendeck ha enable'
+deck 4 c config set heartbeat_every 2m
+deck 4 c config set storage.max_pause 5s
+deck 0 c set db --home alpha
+mv "$tmp/revision" "$(settings alpha .revision)"
+
+round='a host is down'
 power_off beta
 add_mail 5 third@example.net "$starttls"
 says err 'beta is unreachable.*--force'

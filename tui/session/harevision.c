@@ -2,9 +2,12 @@
 #include "tui/session/harevision.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "backends/ha/hastate.h"
 #include "backends/step/files.h"
+#include "core/base/globs.h"
+#include "core/base/mem.h"
 #include "core/hosts/hastack.h"
 
 const char *
@@ -23,4 +26,33 @@ harevision_advice(const struct conf *conf)
 	revision = text.len > 0 ? strtol(text.p, NULL, 10) : 0;
 	buf_free(&text);
 	return revision < HASTACK_REVISION ? HAREVISION_ADVICE : NULL;
+}
+
+/* A host stores the settings that it is sent, even if its own guard could not
+ * start with them. */
+int
+harevision_check(const struct conf *conf, const char *changes, struct err *err)
+{
+	static const char since_revision_1[] =
+	    "heartbeat heartbeat_every "
+	    "*.max_pause action.*.smtp action.*.from action.*.user "
+	    "action.*.password_file";
+	char *lines = x_strdup(changes), *rest = lines, *key;
+	int rc = 0;
+
+	while (rc == 0 && (key = strtok_r(rest, "\n", &rest)) != NULL) {
+		char *value = strchr(key, '\t');
+
+		if (value == NULL)
+			continue;
+		*value = '\0';
+		if (globs_match(since_revision_1, key) &&
+		    harevision_advice(conf) != NULL)
+			rc = err_set(err, ERR_REFUSED,
+			    "another host may not know the setting "
+			    "%s. " HAREVISION_ADVICE,
+			    key);
+	}
+	x_free(lines);
+	return rc;
 }

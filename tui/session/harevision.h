@@ -1,6 +1,7 @@
 #ifndef TUI_HAREVISION_H
 #define TUI_HAREVISION_H
 
+#include "core/base/err.h"
 #include "core/config/conf.h"
 
 #define HAREVISION_ADVICE                                                      \
@@ -8,5 +9,9 @@
 
 /* On a host: that sentence if it is true (see HASTACK_REVISION), or NULL. */
 const char *harevision_advice(const struct conf *conf);
+/* Until that upgrade, refuses the changes (see confedit.h) that an older
+ * xendeck could not read. */
+int
+harevision_check(const struct conf *conf, const char *changes, struct err *err);
 
 #endif

@@ -22,6 +22,7 @@
 #include "core/hosts/hastack.h"
 #include "core/hosts/leaving.h"
 #include "core/model/backupstate.h"
+#include "tui/session/harevision.h"
 
 enum { FOLLOW_MS = 1000 };
 
@@ -185,6 +186,8 @@ plan_changes(struct verb_result *out, const char *changes, uint32_t host,
 	struct buf lines = BUF_INIT(BUF_UNLIMITED);
 	int rc = confwrite_draft(&d, conf, conf->stamp, changes, err);
 
+	if (rc == 0)
+		rc = harevision_check(conf, changes, err);
 	if (rc == 0 && keeps_nodes)
 		rc = hastack_check_nodes(conf, &d.conf, err);
 	if (rc == 0 && (rc = check_hosts_kept(&d.conf, m, err)) == 0)
