@@ -6,12 +6,15 @@
 #include "core/base/mem.h"
 #include "core/base/quote.h"
 #include "core/base/words.h"
+#include "core/config/confkey.h"
+#include "core/ha/mains.h"
 #include "core/model/health.h"
 #include "core/model/lost.h"
 #include "core/model/pacemaker.h"
 #include "core/model/protection.h"
 #include "core/model/replicaduty.h"
 #include "core/model/wanted.h"
+#include "core/monitor/conf_monitor.h"
 #include "core/pools/marks.h"
 
 const char *const status_topics[STATUS_TOPICS] = {
@@ -158,13 +161,18 @@ judge_hosts(struct status *s)
 }
 
 static bool
+has_autostart(const struct vm *vm)
+{
+	return vm->conf != NULL && vm->conf->autostart == TRI_YES;
+}
+
+static bool
 should_run(const struct model *m, const struct vm *vm)
 {
 	if (wanted_is_missing(m, vm))
 		return true;
 	return notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL &&
-	    (vm->cut_off ||
-		(vm->conf != NULL && vm->conf->autostart == TRI_YES));
+	    (vm->cut_off || has_autostart(vm));
 }
 
 static void
@@ -254,6 +262,38 @@ judge_pacemaker(struct status *s, uint32_t cluster, const char *name)
 		    "%s: Pacemaker fails over", name);
 }
 
+/* With HA, a missing guard has its own line. */
+static void
+judge_autostart(struct status *s)
+{
+	struct group vms = { .n = 0 };
+
+	FOR_EACH_VM (vm, s->m)
+		if (has_autostart(vm) &&
+		    !pacemaker_is_declared(s->m, vm->cluster) &&
+		    notice_unarmed(s->m, vm->cluster) == NULL &&
+		    notice_find(s->m, NOTICE_GUARD, vm->cluster, "") == NULL)
+			join(&vms, vm->name);
+	add_group(s, STATUS_HA, GRADE_PROBLEM,
+	    "xendeck-guard is not running, so nothing would autostart", &vms,
+	    "guard --help");
+}
+
+static void
+judge_mains(struct status *s)
+{
+	const struct conf *conf = model_conf(s->m);
+	struct group hosts = { .n = 0 };
+
+	FOR_EACH_HOST (h, s->m)
+		if (conf->clusters[h->cluster].on_host_down == ON_AUTO &&
+		    mains_loss_needs_operator(&conf->hosts[h->id]))
+			join(&hosts, h->name);
+	add_group(s, STATUS_HA, GRADE_HINT,
+	    "no PDU, so failover is manual after a power loss of", &hosts,
+	    "fence add --help");
+}
+
 static void
 judge_ha(struct status *s)
 {
@@ -277,12 +317,35 @@ judge_ha(struct status *s)
 		else if (can_fail_over(conf, i))
 			join(&manual, name);
 	}
+	if (s->has_old_ha)
+		add(s, line(STATUS_HA, GRADE_PROBLEM, 1, "ha enable"),
+		    "an older xendeck set HA up, so it needs an upgrade");
+	judge_autostart(s);
+	judge_mains(s);
 	add_group(s, STATUS_HA, GRADE_HINT, "failover is manual", &manual,
 	    "ha enable");
 	add_group(s, STATUS_HA, GRADE_OK, "armed", &armed, NULL);
 	if (!has_line(s, STATUS_HA))
 		add(s, line(STATUS_HA, GRADE_SKIPPED, 0, NULL),
 		    "failover needs a second host");
+}
+
+/* With HA, every VM is expected back, unless a rule denies it the replica that
+ * it would need. Without HA, a replica must at least be able to start. */
+static bool
+is_serious(const struct protection *failover, const struct model *m,
+    const struct vm *vm)
+{
+	const struct conf *conf = model_conf(m);
+	const struct conf_cluster *c = &conf->clusters[vm->cluster];
+	struct confkey key;
+	const struct conf_replica *rule =
+	    confkey_rule(&key, conf, CONF_REPLICA, vm->cluster, vm->name);
+	bool is_exempt = rule != NULL && conf_is_exemption(conf, rule);
+
+	if (c->on_host_down == ON_AUTO || c->ha == HA_BY_PACEMAKER)
+		return !is_exempt || replicaduty_is_needless(vm, m);
+	return rule != NULL && !is_exempt && !failover->has_refuge;
 }
 
 /* A gap is a problem where the settings promise that there is none. */
@@ -302,11 +365,7 @@ grade_protection(const struct model *m, const struct vm *vm)
 	protection_failover(&failover, m, vm);
 	if (failover.gap[0] == '\0')
 		return backup.gap[0] != '\0' ? GRADE_HINT : GRADE_OK;
-	if (conf->clusters[vm->cluster].on_host_down == ON_AUTO &&
-	    (conf_find_replica(conf, vm->cluster, vm->name) != NULL ||
-		replicaduty_is_needless(vm, m)))
-		return GRADE_PROBLEM;
-	return GRADE_HINT;
+	return is_serious(&failover, m, vm) ? GRADE_PROBLEM : GRADE_HINT;
 }
 
 static void
@@ -446,7 +505,7 @@ gets_all_alarms(const struct conf *conf, uint32_t cluster)
 
 		if (receiver_of(r) != NULL &&
 		    conf_about(conf, r->cluster, cluster) &&
-		    r->alarms == NULL && r->match == NULL && r->checks == NULL)
+		    conf_monitor_is_unfiltered(r))
 			return true;
 	}
 	return false;

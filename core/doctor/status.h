@@ -28,11 +28,12 @@ struct status_line {
 	const char *next; /* a command without "xendeck "; "" if it is ok */
 };
 
-/* Set the first three members, and zero the rest. */
+/* Set the first four members, and zero the rest. */
 struct status {
 	const struct model *m;
 	const struct alarms *alarms; /* NULL: they are unknown */
 	bool has_journal;
+	bool has_old_ha; /* it needs another ha enable */
 
 	struct status_line *v;
 	size_t n, cap;

@@ -81,6 +81,13 @@ conf_monitor_has_addresses(const char *list)
 	return strpbrk(list, "<>;:\"") == NULL;
 }
 
+bool
+conf_monitor_is_unfiltered(const struct conf_reaction *r)
+{
+	return r->warnings && r->alarms == NULL && r->match == NULL &&
+	    r->checks == NULL;
+}
+
 static const char *
 mail_problem(const struct conf_reaction *x)
 {

@@ -44,6 +44,8 @@ says err 'smtp.*xendeck ha enable'
 deck 4 c config set heartbeat_every 2m
 deck 4 c config set storage.max_pause 5s
 deck 0 c set db --home alpha
+deck 6 c status
+in_order '^problem +ha +an older xendeck' 'Next: xendeck ha enable' '^hint +ha +no PDU'
 mv "$tmp/revision" "$(settings alpha .revision)"
 
 round='a host is down'

@@ -12,5 +12,7 @@ XENDECK_SIM_SPEED=8 guard_start
 pause=1 until_true 240 prints '^problem +notify +guard reports' status || fail 'status hides the failed mail'
 touch "$tmp/relay"
 pause=1 until_true 240 prints '^ok +notify +alarms go to: ops' status || fail 'the problem stays'
+deck 0 c config set action.1.warnings false
+pause=1 until_true 240 prints '^hint +notify +only some alarms' status || fail 'status hides that warnings reach nobody'
 guard_stop
 exit $bad

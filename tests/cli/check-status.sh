@@ -22,6 +22,25 @@ deck 6 c status
 says out '^problem +pools .* on alpha is 9[67] % full'
 rm "$tmp/alpha/used"
 
+round='autostart without guard'
+deck 0 c set db --autostart yes
+deck 6 c status
+says out '^problem +ha +xendeck-guard is not running'
+
+round='HA, and a VM that has no replica'
+sed -i 's/name = "c";/& on_host_down = "auto";/' "$tmp/c.conf"
+deck 6 c status
+says out '^problem +protection .*db'
+deck 0 c config set replica.db.to none
+deck 6 c status
+says out '^hint +protection .*db'
+
+round='no HA, and a replica that is missing'
+deck 0 c config cluster c --on-host-down suggest --yes
+deck 0 c config set replica.db.to beta
+deck 6 c status
+says out '^problem +protection .*db'
+
 simulate() { # CLUSTER-SETTINGS SETTINGS [FAULTS]
 	echo "clusters = ( { name = \"s\"; $1 hosts = ( { name = \"h1\"; }, { name = \"h2\"; } ); } ); $2
 	    simulator = { hosts = ( { name = \"h1\"; }, { name = \"h2\"; } ); faults = ( ${3:-} );

@@ -194,7 +194,8 @@ run_line(const struct forward *f, const struct hop *hop, const char *folder,
 	bool reads = f->verb == &verb_ha_files;
 	int rc;
 
-	if (f->verb == &verb_ha_status && conf_self(hop->conf) == CONF_NO_HOST)
+	if ((f->verb == &verb_ha_status || f->verb == &verb_status) &&
+	    conf_self(hop->conf) == CONF_NO_HOST)
 		add_upgrade_advice(&all);
 	add_program(&all, hop->conf, folder);
 	for (size_t i = 0; i < f->line->n; i++) {

@@ -7,6 +7,7 @@
 #include "core/doctor/status.h"
 #include "core/planner/prospect.h"
 #include "tui/cli/verb.h"
+#include "tui/session/harevision.h"
 #include "tui/session/known.h"
 #include "tui/session/session.h"
 
@@ -43,7 +44,8 @@ static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	struct status s = { m, call->alarms,
-		.has_journal = notice_is_followed(m) };
+		.has_journal = notice_is_followed(m),
+		.has_old_ha = harevision_advice(model_conf(m)) != NULL };
 
 	status_judge(&s);
 	fill(out, &s);
@@ -89,7 +91,8 @@ report(const struct status *s, const struct verb_call *call)
 static int
 examine(struct session *s, const struct verb_call *call)
 {
-	struct status status = { .m = s->model };
+	struct status status = { .m = s->model,
+		.has_old_ha = harevision_advice(&s->conf) != NULL };
 	struct alarms *alarms;
 	struct err err;
 	int rc;

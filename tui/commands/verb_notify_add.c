@@ -152,8 +152,8 @@ add_tests(struct adding *a, const char *what, const struct stepargs *args)
 static bool
 takes_all_alarms(const struct conf_reaction *r)
 {
-	return r->alarms == NULL && r->match == NULL && r->checks == NULL &&
-	    r->cluster == NULL && r->after_ms == 0;
+	return conf_monitor_is_unfiltered(r) && r->cluster == NULL &&
+	    r->after_ms == 0;
 }
 
 /* The same receiver again changes its entry, as for a new password. */
