@@ -85,6 +85,11 @@ use_smtp(struct checkrun *e, struct buf *in, const struct conf_reaction *r,
 	checkrun_add(e,
 	    (const char *const[]){ "sh", "-c", smtp_sh, "smtp", r->smtp,
 		r->user != NULL ? r->user : "", sender, r->to, NULL });
+	/* One closed mailbox must not silence the others, but a test reports
+	 * it. */
+	if (strcmp(e->about.text, "test") != 0)
+		checkrun_add(e,
+		    (const char *const[]){ "--mail-rcpt-allowfails", NULL });
 	e->secret_file = arena_strdup(&e->mem, r->password_file);
 	e->receipt = "SMTP status 2";
 	for (size_t i = 0; i < FACTS; i++)

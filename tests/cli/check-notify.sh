@@ -69,7 +69,10 @@ says hooks '^beat'
 deck 0 c settings
 says out '^action +2 +webhook at 127.0.0.1:[0-9]+$'
 
-round=guard
+round='guard, after one mailbox was closed'
+touch "$tmp/closed-ops@example.net"
+deck 1 c notify --test
+says out 'RCPT failed: 550'
 : >"$tmp/hooks"
 guard_start --monitor-only
 soon grep -q beat "$tmp/hooks"
@@ -92,6 +95,11 @@ guard_stop
 round='a relay, and sendmail'
 deck 0 c notify add --mail me@example.net --smtp "$plain"
 says inbox '^login None from me@example.net to me@example.net$'
+touch "$tmp/distrust"
+deck 0 c notify add --mail you@example.net --smtp "$relay"
+says inbox 'to you@example.net$'
+deck 1 c notify add --mail you@example.net --smtp "$smtps"
+grep -q certificate "$tmp"/{out,err} || fail 'smtps takes any certificate'
 rm "$tmp/bin/sendmail"
 tool sendmail "cat >>$tmp/mail"
 tool postconf 'echo smtp'

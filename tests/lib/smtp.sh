@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# The servers of smtpd.py, as $starttls, $smtps and $plain. End $smtpd afterwards.
+# The servers of smtpd.py, as $starttls, $smtps, $plain and $relay. End $smtpd afterwards.
 need aiosmtpd openssl curl
 # shellcheck disable=SC2016 # what shells and curl could misread
 password=' s3cret:"\n $(x) `y` ä'\''\ '
@@ -11,8 +11,8 @@ cat "$tmp/ca.pem" >>"$tmp/smtp.pem"
 tests/lib/smtpd.py "$tmp" &
 smtpd=$!
 until_true 120 test -s "$tmp/smtp-ports"
-read -r starttls smtps plain <"$tmp/smtp-ports"
-starttls=127.0.0.1:$starttls smtps=smtps://127.0.0.1:$smtps plain=127.0.0.1:$plain
+read -r starttls smtps plain relay <"$tmp/smtp-ports"
+starttls=127.0.0.1:$starttls smtps=smtps://127.0.0.1:$smtps plain=127.0.0.1:$plain relay=127.0.0.1:$relay
 
 # It trusts that certificate, logs its arguments, and fails on a host with the file "firewall".
 install /dev/fd/0 "$tmp/bin/curl" <<END

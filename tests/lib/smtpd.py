@@ -2,7 +2,8 @@
 """Mail servers on loopback, with Debian's aiosmtpd: smtpd.py DIRECTORY.
 
 It reads smtp.pem and smtp-password there, and appends each mail to inbox. smtp-ports
-gets three ports: with STARTTLS, with TLS from the start, and without TLS.
+gets four ports: with STARTTLS, with TLS from the start, without TLS, and of a relay
+that offers STARTTLS. The file closed-ADDRESS makes them reject that recipient.
 """
 import asyncio
 import logging
@@ -22,6 +23,12 @@ def authenticate(server, session, envelope, mechanism, given):
 
 
 class Inbox:
+    async def handle_RCPT(self, server, session, envelope, address, options):
+        if (folder / f"closed-{address}").exists():
+            return "550 no such user"
+        envelope.rcpt_tos.append(address)
+        return "250 OK"
+
     async def handle_DATA(self, server, session, envelope):
         if "spam@example.net" in envelope.rcpt_tos:
             return "554 rejected"
@@ -44,7 +51,8 @@ async def main():
     tls.load_cert_chain(folder / "smtp.pem")
     ports = [await listen(tls_context=tls, require_starttls=True, auth_required=True),
              await listen(tls, auth_required=True, auth_require_tls=False),
-             await listen(auth_require_tls=False)]
+             await listen(auth_require_tls=False),
+             await listen(tls_context=tls)]
     (folder / "smtp-ports").write_text(" ".join(ports) + "\n")
     await asyncio.Event().wait()
 
