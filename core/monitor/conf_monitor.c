@@ -93,7 +93,9 @@ mail_problem(const struct conf_reaction *x)
 {
 	if (x->to == NULL)
 		return "missing \"to\"";
-	if (x->from != NULL && !conf_monitor_has_addresses(x->from))
+	if (x->from != NULL &&
+	    (!conf_monitor_has_addresses(x->from) ||
+		strchr(x->from, ',') != NULL))
 		return "\"from\" must be an address such as xen@example.net";
 	if ((x->user == NULL) != (x->password_file == NULL))
 		return "a login needs \"user\" and \"password_file\"";

@@ -45,6 +45,10 @@ if exhaustive; then
 	rm "$tmp/distrust"
 	add_mail 2 ops "$starttls"
 	is_refused 'expected an address'
+	add_mail 2 ops@example.net '' --dry-run
+	is_refused 'expected a server'
+	add_mail 3 ops@example.net "$starttls" --from a@example.net,b@example.net
+	is_refused 'must be an address'
 	deck 1 c notify add --webhook "http://127.0.0.1:$port/moved"
 	is_refused 'HTTP status 301'
 	tool exim4 'echo "ops@example.net is undeliverable: Mailing to remote domains not supported"; exit 2'

@@ -61,6 +61,9 @@ check_options(const struct verb_call *call, struct err *err)
 		    "heartbeat");
 	if (!mail && (smtp || verb_call_flag(call, "--from")))
 		return err_set(err, ERR_USAGE, "--mail: missing the recipient");
+	if (str_same(verb_call_option(call, "--smtp"), ""))
+		return err_set(err, ERR_USAGE,
+		    "--smtp: expected a server such as smtp.example.net");
 	if (user && !smtp)
 		return err_set(err, ERR_USAGE, "--smtp: needed for a login");
 	if (user != password)
