@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""A web server on loopback: receiver.py PORT-FILE LOG. It logs each POST's JSON and each GET of /beat, but redirects /moved."""
+"""A web server on loopback: receiver.py PORT-FILE LOG. It logs each POST's JSON and each GET of /beat, but redirects /moved.
+
+A GET of /old leads to /broken, which fails.
+"""
 import http.server
 import json
 import sys
@@ -10,7 +13,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if self.path == "/beat":
             with open(sys.argv[2], "a", encoding="utf-8") as log:
                 print("beat", file=log)
-        self.send_response(200)
+        self.send_response({"/old": 301, "/broken": 503}.get(self.path, 200))
+        self.send_header("Location", "/broken")
         self.end_headers()
 
     def do_POST(self):

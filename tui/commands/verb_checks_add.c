@@ -51,8 +51,10 @@ put_http(struct new_check *c, const char *path, struct err *err)
 	    strlen(path) > URL_PATH_MAX)
 		return err_set(err, ERR_USAGE,
 		    "--http: expected a path such as / or /health");
-	snprintf(command, sizeof command, "check_http -H {address} -u %s",
-	    path);
+	/* By default any redirect is ok, as that to https before a dead site.
+	 * "sticky" follows it, but only on the VM's own address. */
+	snprintf(command, sizeof command,
+	    "check_http -H {address} -f sticky --sni -u %s", path);
 	snprintf(c->name, sizeof c->name, "http");
 	snprintf(c->claim, sizeof c->claim, "the page %.100s loads", path);
 	put(c, "type", "plugin");
@@ -110,8 +112,10 @@ put_name(struct new_check *c, const char *name, const struct vm *vm,
 
 static void
 describe(struct verb_result *out, const struct new_check *c,
-    const char *address, const struct vm *vm, const struct model *m)
+    const struct verb_call *call, const struct vm *vm, const struct model *m)
 {
+	const char *address = verb_call_option(call, "--address");
+
 	if (address == NULL)
 		address = check_defined_address(m, vm);
 	if (address == NULL) {
@@ -125,6 +129,11 @@ describe(struct verb_result *out, const struct new_check *c,
 	    "Check every minute that %s on %.*s. Three failures in a row raise "
 	    "an alarm.",
 	    c->claim, (int)strcspn(address, " /"), address);
+	if (verb_call_flag(call, "--service"))
+		verb_warn(out,
+		    "Wherever guard may run, root needs an SSH key for %s, and "
+		    "its host key.",
+		    vm->name);
 	verb_warn_unguarded(out, vm->cluster, m);
 	out->plan.title = x_asprintf("add a check to %s", vm->name);
 	out->harmless = true;
@@ -161,7 +170,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	conf_init(&saved);
 	rc = settings_draft(&saved, model_conf(m), "", err);
 	if (rc == 0 && (rc = put_check(&c, call, vm, &saved, err)) == 0) {
-		describe(out, &c, verb_call_option(call, "--address"), vm, m);
+		describe(out, &c, call, vm, m);
 		rc = settings_plan(out, c.changes.p, vm->host, m, err);
 	}
 	conf_free(&saved);
