@@ -54,7 +54,7 @@ def change(truth, vm, result):
     if memory:
         reached_all = result.ok and not truth.world.dead_hosts()
         vm.kib = int(memory.rstrip("M")) * 1024 if reached_all else None
-    elif not result.option("--cd"):
+    elif not result.option("--cd") and not result.option("--autostart"):
         vm.replicas = {}
     if removed and result.ok:
         vm.acknowledge({vdev: records for vdev, records in vm.content.items() if vdev != removed})
@@ -65,7 +65,9 @@ def change(truth, vm, result):
 def rename(truth, vm, result):
     if not result.ok:
         return
-    vm.name = result.args[2]
+    old, vm.name = vm.name, result.args[2]
+    if all(other.name != old for other in truth.living()):
+        require(f'"{old}"' not in (truth.world.top / "xendeck.conf").read_text(), f"a rule still names {old}")
     names = {definition["name"] for _, _, definition in truth.definitions(vm, [vm.home])}
     require(names == {vm.name} or not vm.home.up, f"after the rename, {vm.home.name} defines it as {names}")
 

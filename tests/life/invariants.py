@@ -75,7 +75,8 @@ def only_current_disks_start(truth, result):
             accept_return(vm, domain)
         elif not vm.is_current(domain.content()):
             accept_loss(vm, domain, result)
-        if result.args[0] in ("start", "failover", "move") and vm.kib and not truth.broken:
+        reads_definition = result.args[0] in ("start", "failover", "move") or "--cold" in result.args
+        if reads_definition and vm.kib and not truth.broken:
             require(domain.kib == vm.kib, f"{vm.name} started with {domain.kib} KiB, but was set to {vm.kib}")
         truth.seen.add(domain.key)
         vm.home = domain.host

@@ -96,6 +96,10 @@ def other_host(walk, vm):
     return walk.random.choice([host for host in others if host.up] or others).name
 
 
+def partner(walk, vm):
+    return walk.random.choice([other.name for other in walk.truth.living() if other is not vm] or ["none"])
+
+
 def pool_of(host):
     return f"{host.group}/pool"
 
@@ -105,6 +109,7 @@ WORDS = {
     "name": free_name,
     "host": lambda walk, vm: walk.random.choice(walk.world.live_hosts()).name,
     "other": other_host,
+    "partner": partner,
     "pool": lambda walk, vm: pool_of(vm.home) if vm.shared else "nas",
     "memory": lambda walk, vm: f"{walk.random.choice((192, 256, 384, 512))}M",
     "disk": lambda walk, vm: max(vm.content),
@@ -126,6 +131,15 @@ def while_stopped(line):
         if running(walk, vm):
             walk.xendeck("shutdown", vm.name, "--yes")
         command(line)(walk, vm)
+    return run
+
+
+def with_rules(act):
+    """The VM first gets everything that names it in the settings."""
+    def run(walk, vm):
+        command("set $vm --autostart yes --home $host --apart-from $partner --yes")(walk, vm)
+        command("checks add $vm --ping --address 127.0.0.1 --name $label --yes")(walk, vm)
+        act(walk, vm)
     return run
 
 
@@ -183,6 +197,12 @@ def insert_cd(walk, vm):
     if not walk.xendeck("set", vm.name, "--cd", image.name, "--yes").ok:
         walk.xendeck("iso", "copy", image.name)
     require(all(copy.exists() and copy.read_bytes() == image.read_bytes() for copy in copies), "a host lacks the ISO")
+
+
+def resize_and_reboot(walk, vm):
+    command("set $vm --memory $memory --yes")(walk, vm)
+    result = command("reboot $vm --cold --yes")(walk, vm)
+    require(running(walk, vm), f"the cold reboot has left {vm.name} down, with exit code {result.status}")
 
 
 def purge_lost(walk, vm):
@@ -366,6 +386,7 @@ OPERATIONS = [
     (3, running, command("shutdown $vm --yes")),
     (2, running, command("kill $vm --yes")),
     (1, alone, command("reboot $vm --yes")),
+    (3, alone, resize_and_reboot),
     (1, running, command("pause $vm --yes")),
     (8, paused, command("unpause $vm --yes")),
     (1, alone, command("save $vm --yes")),
@@ -390,6 +411,10 @@ OPERATIONS = [
     (4, living, insert_cd),
     (1, living, command("set $vm --cd none --yes")),
     (1, living, command("edit $vm")),
+    (2, living, with_rules(command("rename $vm $name --yes"))),
+    (1, living, with_rules(while_stopped("delete $vm --yes"))),
+    (4, protected, with_rules(keep_promise)),
+    (1, living, command("set $vm --autostart auto --home none --apart-from none --yes")),
     (2, living, command("rename $vm $name --yes")),
     (2, living, command("snapshot $vm $label --yes")),
     (3, snapshotted, while_stopped("rollback $vm $snapshot --yes")),
