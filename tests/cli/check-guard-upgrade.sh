@@ -40,7 +40,7 @@ logs 1 'sent .* to the replica'
 name='an upgrade waits for a job, but a new list of hosts does not'
 touch "$tmp/alpha/hang.create"
 guest alpha web
-deck 0 c config set vm.web.autostart yes --yes
+deck 0 c set web --autostart yes --yes
 logs 1 'begin: start'
 unpack local <"$build/xendeck"
 logs 3 'a new xendeck is installed'

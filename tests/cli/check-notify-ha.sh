@@ -54,3 +54,10 @@ add_mail 5 third@example.net "$starttls"
 says err 'beta is unreachable.*--force'
 add_mail 0 third@example.net "$starttls" --force
 says inbox 'to third@'
+
+round='guard has moved'
+power_off alpha
+power_on beta
+: >"$tmp/inbox"
+start_guard beta
+until_true 240 grep -q '^kind: host-down' "$tmp/inbox" || fail 'beta reports nothing'
