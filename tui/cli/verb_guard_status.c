@@ -51,13 +51,72 @@ print_forecasts(const struct session *s, uint32_t cluster, bool json)
 	}
 }
 
-static int
-print_status(struct session *s, const struct verb_call *call)
+static enum ha_state
+describe(char text[NOTICE_TEXT], const struct session *s, uint32_t cluster)
+{
+	enum ha_state state = notice_ha(text, s->model, cluster);
+
+	if (state == HA_UNUSED &&
+	    s->conf.clusters[cluster].ha == HA_BY_PACEMAKER)
+		snprintf(text, NOTICE_TEXT,
+		    "Pacemaker fails over; see xendeck pacemaker status");
+	if (state == HA_UNARMED && !has_guard(s, cluster) &&
+	    conf_ha_cluster(&s->conf) == cluster && hanode_runs_guard())
+		snprintf(text, NOTICE_TEXT,
+		    "HA not armed: guard does not respond");
+	return state;
+}
+
+static void
+print_json(const struct session *s, uint32_t cluster, enum ha_state state,
+    const char *text)
 {
 	static const char *const states[] = { [HA_UNUSED] = "manual",
 		[HA_ARMED] = "armed",
 		[HA_HOLD] = "hold",
 		[HA_UNARMED] = "not-armed" };
+	const struct conf_cluster *c = &s->conf.clusters[cluster];
+	const char *upgrade = harevision_advice(&s->conf);
+
+	printf("{ \"state\": \"%s\"", states[state]);
+	jsonout_member("cluster", c->name);
+	jsonout_member("text", text);
+	jsonout_member("ha", c->ha == HA_BY_PACEMAKER ? "pacemaker" : "guard");
+	jsonout_bool("notifies", conf_notifies(&s->conf));
+	if (upgrade != NULL)
+		jsonout_member("upgrade", upgrade);
+	printf(", \"hosts\": [");
+	if (state != HA_UNUSED)
+		print_forecasts(s, cluster, true);
+	printf("] }\n");
+}
+
+static void
+print_text(const struct session *s, uint32_t cluster, enum ha_state state,
+    const char *text)
+{
+	printf("%s: %s\n", s->conf.clusters[cluster].name,
+	    text[0] == '\0' ? "failover is manual" : text);
+	if (state != HA_UNUSED)
+		print_forecasts(s, cluster, false);
+	if (state == HA_UNARMED && !has_guard(s, cluster) &&
+	    conf_ha_cluster(&s->conf) != cluster)
+		puts("  Start it with: systemctl enable --now xendeck-guard\n"
+		     "  If it runs already, join the group xendeck, or "
+		     "use guard's \"journal\".");
+}
+
+static bool
+lacks_failover(const struct conf_cluster *c, enum ha_state state)
+{
+	if (state == HA_UNUSED)
+		return c->role == ROLE_XEN && c->ha != HA_BY_PACEMAKER;
+	return state != HA_ARMED;
+}
+
+static int
+print_status(struct session *s, const struct verb_call *call)
+{
 	bool json = verb_call_flag(call, "--json");
 	const char *upgrade = harevision_advice(&s->conf);
 	struct mono next = MONO_NEVER;
@@ -67,43 +126,13 @@ print_status(struct session *s, const struct verb_call *call)
 	verb_doubt_guard(s);
 	for (uint32_t i = 0; i < s->conf.nclusters; i++) {
 		char text[NOTICE_TEXT];
-		enum ha_state state = notice_ha(text, s->model, i);
-		bool pacemaker = s->conf.clusters[i].ha == HA_BY_PACEMAKER;
+		enum ha_state state = describe(text, s, i);
 
-		if (state == HA_UNUSED && pacemaker)
-			snprintf(text, sizeof text,
-			    "Pacemaker fails over; see xendeck pacemaker "
-			    "status");
-		if (state == HA_UNARMED && !has_guard(s, i) &&
-		    conf_ha_cluster(&s->conf) == i && hanode_runs_guard())
-			snprintf(text, sizeof text,
-			    "HA not armed: guard does not respond");
-		if (json) {
-			printf("{ \"state\": \"%s\"", states[state]);
-			jsonout_member("cluster", s->conf.clusters[i].name);
-			jsonout_member("text", text);
-			jsonout_member("ha", pacemaker ? "pacemaker" : "guard");
-			jsonout_bool("notifies", conf_notifies(&s->conf));
-			if (upgrade != NULL)
-				jsonout_member("upgrade", upgrade);
-			printf(", \"hosts\": [");
-		} else {
-			printf("%s: %s\n", s->conf.clusters[i].name,
-			    text[0] == '\0' ? "failover is manual" : text);
-		}
-		if (state != HA_UNUSED)
-			print_forecasts(s, i, json);
 		if (json)
-			printf("] }\n");
-		else if (state == HA_UNARMED && !has_guard(s, i) &&
-		    conf_ha_cluster(&s->conf) != i)
-			puts("  Start it with: systemctl enable --now "
-			     "xendeck-guard\n"
-			     "  If it runs already, join the group xendeck, or "
-			     "use guard's \"journal\".");
-		if (state > HA_ARMED ||
-		    (state == HA_UNUSED && !pacemaker &&
-			s->conf.clusters[i].role == ROLE_XEN))
+			print_json(s, i, state, text);
+		else
+			print_text(s, i, state, text);
+		if (lacks_failover(&s->conf.clusters[i], state))
 			rc = ERR_ALARM;
 	}
 	if (upgrade != NULL && !json)
