@@ -231,6 +231,7 @@ const struct verb verb_guard_status = {
 		   "Exits with 6 if HA is not armed.",
 	.examples = "guard status",
 	.subjects = FOR_CLUSTER,
+	.rare = true,
 	.report = print_status,
 };
 
@@ -244,6 +245,5 @@ const struct verb verb_ha_status = {
 		   "it from starting. Exits with 6 if HA is not armed.",
 	.examples = "ha status",
 	.subjects = FOR_CLUSTER,
-	.rare = true,
 	.report = print_ha_status,
 };
