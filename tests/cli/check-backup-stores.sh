@@ -12,7 +12,7 @@ export BORG_RSH="ssh -F none -i $tmp/borg.key -o BatchMode=yes -o UserKnownHosts
 url=ssh://127.0.0.1:$port$tmp/vault
 scribble /dev/alpha/root 0 1024
 scribble /dev/alpha/data 0 16
-configure 'actions = ( { type = "webhook"; url = "http://127.0.0.1:1/hunter2"; } );'
+configure 'actions = ( { type = "webhook"; url = "http://127.0.0.1:1/hunter2"; } ); heartbeat = "http://127.0.0.1:1/hunter2";'
 
 round=settings
 deck 3 c config store vault --location "$tmp/store/"

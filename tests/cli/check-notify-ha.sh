@@ -37,6 +37,12 @@ until_true 120 cmp -s "$tmp/smtp-password" "$(settings beta "$file")" || fail 'b
 ! grep -rq s3cret "$tmp"/{curls,alpha/state,beta/state} || fail 'the password has leaked'
 exhaustive || exit 0
 
+round='status under HA'
+pause=2 until_true 240 prints '^ok +ha +armed' status || fail 'HA is never armed'
+in_order '^problem +protection .*db' '^ok +notify'
+deck 0 c protect db --replica beta --yes
+pause=2 until_true 240 "$build/xendeck" -c "$tmp/c.conf" status >"$tmp/out" || fail 'it never turns green'
+
 round='a peer may still run the first release'
 mv "$(settings alpha .revision)" "$tmp/revision"
 add_mail 4 third@example.net "$starttls"
@@ -50,6 +56,8 @@ mv "$tmp/revision" "$(settings alpha .revision)"
 
 round='a host is down'
 power_off beta
+deck 6 c status
+says out '^problem +hosts .*beta'
 add_mail 5 third@example.net "$starttls"
 says err 'beta is unreachable.*--force'
 add_mail 0 third@example.net "$starttls" --force
