@@ -275,8 +275,7 @@ judge_autostart(struct status *s)
 		    notice_find(s->m, NOTICE_GUARD, vm->cluster, "") == NULL)
 			join(&vms, vm->name);
 	add_group(s, STATUS_HA, GRADE_PROBLEM,
-	    "xendeck-guard is not running, so nothing would autostart", &vms,
-	    "guard --help");
+	    "no guard acts, so nothing would autostart", &vms, "guard --help");
 }
 
 static void
@@ -535,7 +534,7 @@ judge_notify(struct status *s)
 	else if (trouble != NULL)
 		add(s, line(STATUS_NOTIFY, GRADE_PROBLEM, 1, "notify --test"),
 		    "guard reports: %s", trouble);
-	else if (unguarded.n > 0)
+	else if (unguarded.n > 0 && !s->is_monitored)
 		add_group(s, STATUS_NOTIFY, GRADE_UNKNOWN,
 		    "alarms may reach nobody, as no guard acts for", &unguarded,
 		    "ha status");

@@ -28,12 +28,13 @@ struct status_line {
 	const char *next; /* a command without "xendeck "; "" if it is ok */
 };
 
-/* Set the first four members, and zero the rest. */
+/* Set the first group of members, and zero the rest. */
 struct status {
 	const struct model *m;
 	const struct alarms *alarms; /* NULL: they are unknown */
 	bool has_journal;
-	bool has_old_ha; /* it needs another ha enable */
+	bool has_old_ha;   /* it needs another ha enable */
+	bool is_monitored; /* a guard runs, if only with --monitor-only */
 
 	struct status_line *v;
 	size_t n, cap;

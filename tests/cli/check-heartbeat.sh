@@ -12,6 +12,7 @@ configure "actions = ( { type = \"mail\"; to = \"ops\"; } ); checks = ( $(plugin
     heartbeat = \"http://127.0.0.1:$port/beat\"; heartbeat_every = \"2 s\";"
 XENDECK_SIM_SPEED=8 guard_start --monitor-only
 soon grep -q beat "$tmp/hooks"
+soon prints '^ok +notify' status
 flag_is 1
 until_true 240 grep -q 'keeps failing' "$tmp/history" || fail 'guard does not notice'
 : >"$tmp/hooks"
@@ -21,3 +22,5 @@ soon grep -qszP '\n{10}' "$tmp/runs"
 : >"$tmp/hooks"
 touch "$tmp/relay"
 until_true 240 grep -q beat "$tmp/hooks" || fail 'it does not resume'
+guard_stop
+! prints '^ok +notify' status || fail 'status counts a guard that has ended'

@@ -4,7 +4,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "core/base/cksum.h"
 #include "core/base/mem.h"
 #include "core/commands/taskstep.h"
 #include "core/ha/guard.h"
@@ -12,6 +11,7 @@
 #include "tui/cli/verb.h"
 #include "tui/session/foresight.h"
 #include "tui/session/guarding.h"
+#include "tui/session/guardlock.h"
 #include "tui/session/hanode.h"
 #include "tui/session/monitoring.h"
 #include "tui/session/poolwatch.h"
@@ -119,32 +119,6 @@ take_alarm(void *arg, const struct alarm_record *r)
 	    loop_wall_ms());
 }
 
-/* The name's checksum keeps any cluster name out of the path. */
-static int
-lock_cluster(const struct conf *conf, uint32_t cluster, struct err *err)
-{
-	const char *name = conf->clusters[cluster].name;
-	char *journal = wiring_journal_path(conf, err), *path;
-	char sum[CKSUM_TEXT];
-	struct err why;
-	int fd;
-
-	if (journal == NULL)
-		return -1;
-	cksum_text(sum, name, strlen(name));
-	path =
-	    x_asprintf("%s-guard-%.*s", journal, (int)strcspn(sum, " "), sum);
-	fd = service_lock(path, &why);
-	if (fd < 0)
-		err_set(err, why.kind, "guard of cluster %s: %.300s", name,
-		    why.msg);
-	else
-		wiring_share_file(fd, path);
-	x_free(path);
-	x_free(journal);
-	return fd;
-}
-
 static int
 open_guards(struct daemon *d, const struct settings *o, struct err *err)
 {
@@ -159,7 +133,7 @@ open_guards(struct daemon *d, const struct settings *o, struct err *err)
 			continue;
 		*g = (struct guarded){ i, -1, "" };
 		if (!o->ctx->demo && o->role != GUARD_STAND_IN &&
-		    (g->lock = lock_cluster(conf, i, err)) < 0)
+		    (g->lock = guardlock_take(conf, i, err)) < 0)
 			return -1;
 		d->n++;
 		if (d->work != NULL && !conf->clusters[i].read_only) {

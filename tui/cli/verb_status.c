@@ -7,6 +7,7 @@
 #include "core/doctor/status.h"
 #include "core/planner/prospect.h"
 #include "tui/cli/verb.h"
+#include "tui/session/guardlock.h"
 #include "tui/session/harevision.h"
 #include "tui/session/known.h"
 #include "tui/session/session.h"
@@ -41,13 +42,22 @@ fill(struct listing *out, const struct status *s)
 }
 
 static void
+judge(struct status *s)
+{
+	const struct conf *conf = model_conf(s->m);
+
+	s->has_old_ha = harevision_advice(conf) != NULL;
+	s->is_monitored = !conf->simulated && guardlock_all_held(conf);
+	status_judge(s);
+}
+
+static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	struct status s = { m, call->alarms,
-		.has_journal = notice_is_followed(m),
-		.has_old_ha = harevision_advice(model_conf(m)) != NULL };
+		.has_journal = notice_is_followed(m) };
 
-	status_judge(&s);
+	judge(&s);
 	fill(out, &s);
 	status_free(&s);
 }
@@ -91,8 +101,7 @@ report(const struct status *s, const struct verb_call *call)
 static int
 examine(struct session *s, const struct verb_call *call)
 {
-	struct status status = { .m = s->model,
-		.has_old_ha = harevision_advice(&s->conf) != NULL };
+	struct status status = { .m = s->model };
 	struct alarms *alarms;
 	struct err err;
 	int rc;
@@ -108,7 +117,7 @@ examine(struct session *s, const struct verb_call *call)
 	verb_doubt_guard(s);
 	status.alarms = alarms = verb_alarms_now(s);
 	prospects_note_now(s->model);
-	status_judge(&status);
+	judge(&status);
 	rc = report(&status, call);
 	status_free(&status);
 	alarms_free(alarms);
