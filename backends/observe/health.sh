@@ -33,7 +33,7 @@ $state" ;;
 	function worst(old, new, good) { return old == "" || old == good ? new : old }
 	$1 != "exists" { if (match($0, / drbd[0-9]+/)) brain[substr($0, RSTART + 5, RLENGTH - 5)] = /Split-Brain/; next }
 	{ split("", f); for (i = 3; i <= NF; i++) { split($i, kv, ":"); f[kv[1]] = kv[2] }; r = f["name"] }
-	$2 == "resource" { role[r] = f["role"] }
+	$2 == "resource" { role[r] = f["role"]; frozen[r] = f["suspended"] }
 	$2 == "connection" { link[r] = worst(link[r], f["connection"], "Connected") }
 	$2 == "device" { disk[r] = worst(disk[r], f["disk"], "UpToDate"); of[f["minor"]] = r; size[r] += f["size"]; both[r] += brain[f["minor"]] }
 	$2 == "peer-device" && f["peer-client"] != "yes" {
@@ -46,6 +46,12 @@ $state" ;;
 			level = disk[r] != "UpToDate" && !left[r] ? "critical" : disk[r] peer[r] link[r] == "UpToDateUpToDateConnected" ? "ok" : "warning"
 			text = role[r] ", " disk[r] "/" (peer[r] == "" ? "DUnknown" : peer[r]) ", " link[r]
 			if (left[r] && size[r]) text = text sprintf(", resync %d %%", 100 - 100 * left[r] / size[r])
+			if (frozen[r] != "no") {
+				level = "critical"
+				remedy = frozen[r] == "user" ? "To go on, run: drbdadm resume-io " r : "Reconnect the peer"
+				if (frozen[r] == "fencing") remedy = remedy ", or make sure that it is off and run: drbdadm resume-io " r
+				text = "its I/O is frozen (" frozen[r] "). " remedy
+			}
 			if (both[r] && link[r] == "StandAlone") {
 				level = "critical"
 				text = "split brain. On the host whose changes you discard, stop the VM and run: drbdadm disconnect " r \

@@ -48,6 +48,15 @@ in_order 'store +bond b1 +warning +up: d1, down: d2' 'store +drbd +warning +drbd
 deck 6 c doctor
 lacks out '(sudo|autoballoon|trust): .*store'
 
+round='frozen disks'
+drbd alone alone
+sed -i '1s/suspended:no/suspended:fencing/' "$tmp/alpha/drbdsetup"
+sed -i '1s/suspended:no/suspended:no-data,fencing/' "$tmp/beta/drbdsetup"
+deck 6 c alarms
+says out 'health-critical +alpha: drbd .*frozen.*it is off and run: drbdadm resume-io new-drbd-root'
+says out 'health-critical +beta: drbd .*frozen'
+lacks out 'beta: .*resume-io'
+
 round='split brain'
 drbd standalone alone
 sed '/unresolved/q' $captured/dmesg >"$tmp/alpha/dmesg"
