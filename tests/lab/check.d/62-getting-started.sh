@@ -67,13 +67,15 @@ for line in "${lines[@]}"; do
 	case $line in
 	*'host add'*) ssh_forget alpha; ssh_forget beta; pair_settings ;;
 	*import*) echo 0 >"$tmp/seen-$address"; check "the guest writes" writer_resume alpha web1 $address ;;
-	*protect*) check "the guest is protected" is_protected alpha ;;
+	*'protect --all') check "the guest would fail over" is_protected alpha ;;
+	*protection) check "and is protected" soon says '^web1 +yes' xd protection ;;
 	esac
 done
 check "rounds get rarer" ends 0 . xd protect web1 --replica auto --every 30m --max-loss 2h --yes
 
 loses_power alpha beta
 check "alpha returns" is_back alpha beta
+check "with its backup store" ends 0 . xd backup verify web1 --store on-alpha
 moves_to alpha
 moves_to beta
 loses_power beta alpha
