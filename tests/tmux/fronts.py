@@ -114,8 +114,7 @@ class Console:
             return False
         self.type(shlex.join(words))
         if wanted and words[0] in GOALS:
-            self.until(self.opens_box)
-            tmux("send-keys", "F3")
+            return self.until(lambda screen: self.opens_steps(screen) == wanted)
         if wanted:
             return self.until(lambda screen: steps(screen) == wanted)
         said = [re.sub(r"^xendeck: (%s[a-z -]*: )?| \(xendeck .*" % words[0], "", line) for line in result.stderr.splitlines()]
@@ -125,11 +124,12 @@ class Console:
         said = [squeeze(line)[:20] for line in said + re.findall(r", cluster \w+: (.*)", result.stdout)]
         return self.until(lambda screen: not steps(screen) and any(line and line in squeeze(screen) for line in said))
 
-    def opens_box(self, screen):
-        if "confirm" not in screen:
+    def opens_steps(self, screen):
+        """A plan ignores Enter until it is solved."""
+        if not steps(screen):
             tmux("send-keys", "Enter")
             time.sleep(0.2)
-        return "confirm" in screen
+        return steps(screen)
 
 
 def main():
