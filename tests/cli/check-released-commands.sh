@@ -27,4 +27,9 @@ while read -r released name <&3; do
 	# Whether a report finds problems depends on the demo's story.
 	[ "${code/6/0}" = "${released/6/0}" ] || fail "exit code $code, not $released"
 done 3<"$tmp/lines"
+
+round='keys that were free in the release'
+echo 'simulator = { hosts = ( { name = "h"; } ); };
+keys = { silence = "T"; dry-run = "F4"; word-dry-run = "F4"; };' >"$tmp/c.conf"
+deck 0 c check-config
 exit $bad

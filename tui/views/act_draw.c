@@ -10,6 +10,7 @@
 #include "core/jobs/arrivals.h"
 #include "core/model/nextstart.h"
 #include "tui/views/act.h"
+#include "tui/views/view.h"
 #include "tui/widgets/doc.h"
 #include "tui/views/keymap.h"
 #include "tui/session/planning.h"
@@ -146,7 +147,8 @@ offer_cold_reboot(struct doc *d, const struct order *o, const struct frame *f)
 	if (pending.len > 0) {
 		snprintf(text, sizeof text, "%s applies the pending changes, "
 		    "with a stop and start.",
-		    keymap_first(key, f->keys, "word-cold"));
+		    keymap_first(key, f->keys, ui_context(f->ui) == CTX_ACT_LINE ?
+		    "word-cold" : "cold"));
 		doc_text(d, 0, STYLE_WARN, text);
 	}
 	buf_free(&pending);

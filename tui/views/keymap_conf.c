@@ -135,17 +135,37 @@ entry_of(const struct keymap *m, const struct conf *conf,
 	return NULL;
 }
 
-/* A configuration may be older than these actions and use their default keys. */
+static bool
+is_new_default(const struct binding *b, uint32_t key)
+{
+	return (b->cmd >= CMD_FAILOVER && b->cmd < CMD_HISTORY) ||
+	    (b->cmd == CMD_ACT_COLD && key == KEYC_F(4)) ||
+	    strcmp(b->name, "alarm-history") == 0;
+}
+
+static void
+drop_key(struct binding *b, uint32_t key)
+{
+	uint32_t kept[BINDING_KEYS] = { 0 };
+
+	for (size_t i = 0; i < BINDING_KEYS; i++)
+		if (b->key[i] != key)
+			add(kept, b->key[i]);
+	memcpy(b->key, kept, sizeof kept);
+}
+
+/* A configuration may be older than some default keys, and use them itself. */
 static void
 yield_new_keys(struct keymap *m, const struct conf *conf)
 {
-	for (struct binding *b = m->v; b < m->v + m->n; b++) {
-		if (b->cmd < CMD_FAILOVER || b->cmd >= CMD_HISTORY ||
-		    entry_of(m, conf, b) != NULL)
-			continue;
-		for (size_t i = 0; i < m->n; i++)
-			if (&m->v[i] != b && shared_key(b, &m->v[i]) != 0)
-				b->key[0] = 0;
+	for (size_t i = 0; i < conf->nkeys; i++) {
+		const struct binding *own = keymap_named(m, conf->keys[i].action);
+		uint32_t key;
+
+		for (struct binding *b = m->v; own != NULL && b < m->v + m->n; b++)
+			while ((key = shared_key(b, own)) != 0 &&
+			    is_new_default(b, key) && entry_of(m, conf, b) == NULL)
+				drop_key(b, key);
 	}
 }
 
