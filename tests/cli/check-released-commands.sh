@@ -32,4 +32,13 @@ round='keys that were free in the release'
 echo 'simulator = { hosts = ( { name = "h"; } ); };
 keys = { silence = "T"; dry-run = "F4"; word-dry-run = "F4"; };' >"$tmp/c.conf"
 deck 0 c check-config
+
+round='VMs whose names have a new meaning'
+echo 'simulator = { hosts = ( { name = "h"; } ); vms = ( { name = "list"; host = "h"; },
+{ name = "add"; host = "h"; }, { name = "list,add"; host = "h"; } ); };' >"$tmp/c.conf"
+expect 1 --demo snapshot list nightly --yes
+says err "no VM is called 'list'"
+deck 0 c checks -- add
+deck 0 c shutdown list,add --dry-run
+says out 'shut list,add down'
 exit $bad

@@ -1,5 +1,6 @@
 /* Finds commands in a table and describes them. */
 #include "tui/commands/verb_entry.h"
+#include "core/base/globs.h"
 #include "core/base/suggest.h"
 #include "tui/commands/verb_files.h"
 #include "tui/commands/verb_synonym.h"
@@ -122,6 +123,18 @@ verb_match(const struct verb *const *table, const char *line, size_t *length)
 	return match(table, line, length, false);
 }
 
+/* `snapshot list LABEL --yes` is older than the subcommand, which takes neither
+ * option. */
+static bool
+snapshots_vm_called_list(const char *const *words, size_t n)
+{
+	for (size_t i = 2; i < n; i++)
+		if (globs_match("--yes --dry-run", words[i]))
+			return strcmp(words[0], "snapshot") == 0 &&
+			    strcmp(words[1], "list") == 0;
+	return false;
+}
+
 const struct verb *
 verb_match_words(const struct verb *const *table, const char *const *words,
     size_t n, size_t *used)
@@ -133,6 +146,8 @@ verb_match_words(const struct verb *const *table, const char *const *words,
 	*used = 1;
 	if (n == 0 || strchr(words[0], ' ') != NULL)
 		return NULL;
+	if (snapshots_vm_called_list(words, n))
+		return match(table, words[0], NULL, true);
 	snprintf(line, sizeof line, "%s %s", words[0],
 	    n > 1 && strchr(words[1], ' ') == NULL ? words[1] : "");
 	v = match(table, line, &length, true);
