@@ -25,6 +25,7 @@ for report in 'alarms history' stats checks 'backup list web1' 'replica list' 's
 	demo 1 $report wbe1
 	says err "is called 'wbe1'"
 done
+demo 0 alarms history berlin
 demo 1 health habicht
 says err "unexpected argument 'habicht'"
 demo 0 list state:stopped

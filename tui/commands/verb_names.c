@@ -66,7 +66,8 @@ verb_names_check_recorded(const char *name, const struct conf *conf,
 	    "SELECT subject FROM xendeck_history UNION SELECT name FROM "
 	    "xendeck_history",
 	    (const char *const[]){ NULL }, take_name, &all, err);
-	bool known = all.n == 0 || conf_find_host(conf, name) != CONF_NO_HOST;
+	bool known = all.n == 0 || conf_find_host(conf, name) != CONF_NO_HOST ||
+	    conf_find_cluster(conf, name) != CONF_NO_CLUSTER;
 
 	suggest_start(&near, name);
 	for (size_t i = 0; i < all.n; i++) {
