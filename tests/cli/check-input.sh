@@ -18,6 +18,15 @@ lacks err '"(web1|db.*)" in'
 demo 1 plan evacuate adler --without web1,db1
 says out 'migrate ldap1'
 lacks out 'migrate (web1|db1)'
+for command in 'stop --dry-run' 'backup create --dry-run' 'backup list'; do
+	# shellcheck disable=SC2086 # several words
+	demo 0 $command web1,db1
+	says out web1
+	says out db1
+	lacks out web4
+done
+demo 2 evacuate adler,flake
+says err "no host 'flake'"
 
 round=names
 for report in 'alarms history' stats checks 'backup list web1' 'replica list' 'snapshot list'; do

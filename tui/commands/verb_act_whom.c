@@ -5,6 +5,7 @@
 
 #include "core/actions/mass.h"
 #include "core/base/suggest.h"
+#include "tui/commands/verb_names.h"
 #include "tui/table/rows.h"
 #include "tui/commands/verb_act_parse.h"
 
@@ -74,45 +75,49 @@ take_host(struct verb_act_args *a, const struct model *m, struct buf *notes)
 		    "VM; for the host, use --to %s\n", last, last);
 }
 
-/* A name that is no VM's may be meant as a host. Returns -1. */
-static int
-suggest_host(const struct verb_act_args *a, size_t at, const struct model *m,
-    struct err *err)
+/* The last of several names may be a mistyped destination. */
+static void
+suggest_host(const struct verb_act_args *a, const char *last,
+    const struct model *m, struct err *err)
 {
 	struct suggest s;
 	char hint[128];
 
-	if (a->kind == ACTION_REBOOT && err->kind == ERR_FAILED &&
-	    host_of(m, a->names[at]) != MODEL_NONE)
-		return err_set(err, ERR_FAILED, "%s is a host; xendeck maintenance "
-		    "empties it for a reboot. Expected a VM", a->names[at]);
-	if (action_infos[a->kind].arg != ARG_HOST || a->to != NULL || at == 0 ||
-	    at + 1 < a->nnames || err->kind != ERR_FAILED)
-		return -1;
-	suggest_start(&s, a->names[at]);
+	if (action_infos[a->kind].arg != ARG_HOST || a->to != NULL ||
+	    err->kind != ERR_FAILED)
+		return;
+	suggest_start(&s, last);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		suggest_offer(&s, model_host(m, i)->name);
 	FOR_EACH_VM (vm, m)
 		suggest_offer(&s, vm->name);
-	return err_set(err, ERR_FAILED, "no host or VM is called '%.100s'%s",
-	    s.word, suggest_text(&s, hint, sizeof hint));
+	err_set(err, ERR_FAILED, "no host or VM is called '%.100s'%s", last,
+	    suggest_text(&s, hint, sizeof hint));
 }
 
 static int
 find_vms(struct targets *t, const struct verb_act_args *a, uint32_t on,
     uint32_t to, const struct model *m, struct buf *left, struct err *err)
 {
-	for (size_t i = 0; i < a->nnames; i++) {
+	struct words names = { 0 };
+	int rc = 0;
+
+	for (size_t i = 0; i < a->nnames; i++)
+		verb_names_split(&names, a->names[i], m);
+	for (size_t i = 0; rc == 0 && i < names.n; i++) {
 		size_t n = t->n;
 		bool many;
 
-		if (targets_add_on(t, m, a->names[i], on, &many, err) != 0)
-			return many ? -1 : suggest_host(a, i, m, err);
+		rc = targets_add_on(t, m, names.v[i], on, &many, err);
 		if (many)
 			narrow(t, n, a->kind, to, m, left);
+		else if (rc != 0 && a->nnames > 1 && i + 1 == names.n)
+			suggest_host(a, names.v[i], m, err);
 	}
-	mass_sort(t->v, t->n, a->kind, m);
-	return 0;
+	words_free(&names);
+	if (rc == 0)
+		mass_sort(t->v, t->n, a->kind, m);
+	return rc;
 }
 
 /* Nobody swears to several at once, nor by a slip of the finger. */

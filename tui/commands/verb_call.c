@@ -155,6 +155,17 @@ read_option(struct verb_call *call, const char *word, const char *next,
 	return o->value != NULL && equals == NULL;
 }
 
+/* A VM's name may have a comma, so lists of VMs wait for the model. */
+static void
+add_operand(struct verb_call *call, const char *word)
+{
+	if (strstr(call->verb->args, "HOST...") != NULL &&
+	    commas_has_names(word))
+		commas_split(&call->args, word);
+	else
+		words_append(&call->args, word);
+}
+
 /* What a plan builder is given goes into definitions and the journal. */
 static int
 check_word(const struct verb *v, const char *word, struct err *err)
@@ -206,7 +217,7 @@ verb_call_read(struct verb_call *call, const struct verb *v, int argc,
 		int took = 0;
 
 		if (!options || argv[i][0] != '-' || argv[i][1] == '\0')
-			words_append(&call->args, argv[i]);
+			add_operand(call, argv[i]);
 		else if (strcmp(argv[i], "--") == 0)
 			options = false;
 		else
@@ -330,6 +341,9 @@ verb_call_wants(const struct verb_call *call)
 
 	if (call->args.n == 1 || has_path || has_id)
 		want.vm = verb_call_stored_vm(call, 0);
+	if (want.vm != NULL && verb_names_takes_list(call->verb) &&
+	    commas_has_names(want.vm))
+		want.vm = NULL;
 	if (call->verb->wants != 0 && verb_call_flag(call, "--vm"))
 		want.parts |= WANT_POOLS;
 	if (call->verb->wants_with != NULL &&
@@ -355,6 +369,7 @@ static void
 list_named(struct listing *out, const struct verb_call *call,
     const struct model *m)
 {
+	struct verb_call split = *call;
 	struct err err;
 
 	if (call->verb->args[0] == '\0' &&
@@ -362,9 +377,11 @@ list_named(struct listing *out, const struct verb_call *call,
 		snprintf(out->note, sizeof out->note, "%s", err.msg);
 		return;
 	}
-	call->verb->list(out, call, m);
-	if (out->note[0] == '\0' && verb_names_check(call, m, &err) != 0)
+	split.args = verb_names_operands(call, m);
+	call->verb->list(out, &split, m);
+	if (out->note[0] == '\0' && verb_names_check(&split, m, &err) != 0)
 		snprintf(out->note, sizeof out->note, "%s", err.msg);
+	words_free(&split.args);
 }
 
 void
@@ -404,6 +421,7 @@ plan_one(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct conf *conf = model_conf(m);
+	struct verb_call split = *call;
 	const struct vm *vm;
 	int rc;
 
@@ -411,7 +429,9 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 	    (vm = verb_call_find_vm(call->args.v[0], m, NULL)) != NULL &&
 	    libvirt_check(m, vm->cluster, vm->name, err) != 0)
 		return -1;
-	rc = call->verb->plan(out, call, m, err);
+	split.args = verb_names_operands(call, m);
+	rc = call->verb->plan(out, &split, m, err);
+	words_free(&split.args);
 	name_backup(out, call, m);
 	verb_files_warn(out, rc, call, err);
 	for (size_t i = 0; rc == 0 && i < out->plan.n; i++) {

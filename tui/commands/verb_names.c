@@ -1,10 +1,43 @@
-/* Finds the mistyped names among a report's operands. */
+/* The names among a command's operands: their lists, and the mistyped ones. */
 #include "tui/commands/verb_names.h"
 
 #include <string.h>
 
 #include "core/base/suggest.h"
+#include "tui/commands/commas.h"
 #include "tui/session/historyout.h"
+
+void
+verb_names_split(struct words *out, const char *word, const struct model *m)
+{
+	char namesakes[128];
+
+	if (commas_has_names(word) &&
+	    target_count(m, word, namesakes, sizeof namesakes) == 0)
+		commas_split(out, word);
+	else
+		words_append(out, word);
+}
+
+bool
+verb_names_takes_list(const struct verb *v)
+{
+	return strstr(v->args, "VM...") != NULL ||
+	    strstr(v->args, "CHECK...") != NULL;
+}
+
+struct words
+verb_names_operands(const struct verb_call *call, const struct model *m)
+{
+	struct words all = { 0 };
+
+	for (size_t i = 0; i < call->args.n; i++)
+		if (verb_names_takes_list(call->verb))
+			verb_names_split(&all, call->args.v[i], m);
+		else
+			words_append(&all, call->args.v[i]);
+	return all;
+}
 
 /* A deleted VM can have backups, and a check has a name of its own. */
 static bool

@@ -8,6 +8,7 @@
 #include "core/base/mem.h"
 #include "tui/commands/commas.h"
 #include "tui/commands/verb_form.h"
+#include "tui/commands/verb_names.h"
 
 /* The operands that name VMs; the others follow them. */
 static size_t
@@ -42,10 +43,7 @@ find_vms(struct targets *t, const struct verb_call *call, const struct model *m,
 	int rc = 0;
 
 	for (size_t i = 0; i < count_names(call); i++)
-		if (commas_has_names(call->args.v[i]))
-			commas_split(&names, call->args.v[i]);
-		else
-			words_append(&names, call->args.v[i]);
+		verb_names_split(&names, call->args.v[i], m);
 	for (size_t i = 0; rc == 0 && i < names.n; i++)
 		rc = targets_add(t, m, names.v[i], &many, err);
 	words_free(&names);
