@@ -10,6 +10,8 @@ demo 0 config network lan --subnet 192.0.2.0/24 --dns 192.0.2.53 --dns '192.0.2.
 says err '"192.0.2.53", "192.0.2.54", "192.0.2.55"'
 demo 2 backup restore db1 --disk xvda --disk xvdb
 says err '--disk is given twice'
+demo 2 checks add web1 --tcp 80 --tcp 443
+says err '--tcp is given twice'
 demo 0 config set action.1.type popup action.1.match 'web1,wbe2, db[1,2]' cluster.lab.shared_paths /a,b,/c --dry-run
 says err '"web1", "wbe2", "db\[1,2\]"'
 says err '"/a,b", "/c"'

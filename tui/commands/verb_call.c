@@ -116,7 +116,8 @@ add_value(struct verb_call *call, const struct verb_option *o,
 	if (earlier != NULL && strcmp(*earlier, value) != 0 &&
 	    !globs_match("--if --option --without --confirm-down", o->name)) {
 		if (globs_match("DEVICE VDEV STORE VM ID URL HOST|auto",
-			o->value))
+			o->value) ||
+		    globs_match("--tcp --http --service", o->name))
 			return err_set(err, ERR_USAGE,
 			    "%s is given twice; it takes one %s", o->name,
 			    o->value);
