@@ -15,6 +15,8 @@ void action_request(struct request *r, enum request_op op, const struct vm *vm,
 int action_add(struct plan *p, struct request *r, const char *why,
     const struct model *m, struct err *err);
 
+/* The memory that a step takes on its host, beyond what its VM has there now. */
+int64_t action_taken_kb(const struct request *r, const struct model *m);
 /* Whether the host has that much memory left, less what is kept free there and
  * what earlier steps of the plan will take. */
 int action_has_room(const struct plan *p, const struct vm *vm, uint32_t host,

@@ -42,19 +42,31 @@ size_text(char out[32], int64_t kb)
 	return out;
 }
 
+int64_t
+action_taken_kb(const struct request *r, const struct model *m)
+{
+	const struct vm_copy *c;
+	const struct vm *vm;
+	int64_t kb = r->value;
+
+	if (r->op != REQ_START && r->op != REQ_RESTORE && r->op != REQ_MEM_SET)
+		return 0;
+	vm = model_find_vm(m, r->cluster, &r->uuid, r->name);
+	c = vm != NULL && vm_is_up(vm) ? vm_copy_on(vm, r->host) : NULL;
+	if (c != NULL && c->mem_kb > 0)
+		kb -= c->mem_kb;
+	return kb > 0 ? kb : 0;
+}
+
 /* What steps of the plan will take there. */
 static int64_t
-promised_kb(const struct plan *p, uint32_t host)
+promised_kb(const struct plan *p, uint32_t host, const struct model *m)
 {
 	int64_t kb = 0;
 
-	for (size_t i = 0; i < p->n; i++) {
-		const struct request *r = &p->steps[i].req;
-
-		if (r->host == host && r->value > 0 &&
-		    (r->op == REQ_START || r->op == REQ_RESTORE))
-			kb += r->value;
-	}
+	for (size_t i = 0; i < p->n; i++)
+		if (p->steps[i].req.host == host)
+			kb += action_taken_kb(&p->steps[i].req, m);
 	return kb;
 }
 
@@ -66,7 +78,7 @@ room_kb(const struct plan *p, uint32_t host, const struct model *m)
 
 	if (!room_left_kb(&free_kb, m, model_host(m, host)))
 		return OBS_UNKNOWN;
-	free_kb -= promised_kb(p, host);
+	free_kb -= promised_kb(p, host, m);
 	return free_kb > 0 ? free_kb : 0;
 }
 

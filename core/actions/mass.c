@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/actions/action_priv.h"
 #include "core/base/mem.h"
 
 enum { PRIORITY = 5 };
@@ -117,4 +118,21 @@ mass_plan(struct plan *p, const struct action *v, size_t n,
 	}
 	x_free(t.ends);
 	return planned;
+}
+
+int
+mass_check_room(const struct plan *p, const struct model *m, struct err *err)
+{
+	for (size_t i = 0; i < p->n; i++) {
+		const struct plan earlier = { .steps = p->steps, .n = i };
+		const struct request *r = &p->steps[i].req;
+		int64_t kb = action_taken_kb(r, m);
+		const struct vm *vm = kb > 0 ?
+		    model_find_vm(m, r->cluster, &r->uuid, r->name) : NULL;
+
+		if (vm != NULL &&
+		    action_has_room(&earlier, vm, r->host, kb, m, err) != 0)
+			return -1;
+	}
+	return 0;
 }

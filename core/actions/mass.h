@@ -19,4 +19,7 @@ void mass_sort(uint32_t *vms, size_t n, enum action_kind kind,
 size_t mass_plan(struct plan *p, const struct action *v, size_t n,
     const struct model *m, struct err *errs);
 
+/* Whether the hosts have the memory for steps that were planned separately. */
+int mass_check_room(const struct plan *p, const struct model *m, struct err *err);
+
 #endif

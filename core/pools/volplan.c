@@ -58,6 +58,35 @@ key_of(char out[TASK_VALUE], const struct pool *p, const struct model *m)
 	    p->id[0] != '\0' ? p->id : model_host(m, p->host)->name);
 }
 
+static int64_t
+planned_kb(const struct plan *p, const char *pool)
+{
+	int64_t kb = 0;
+
+	for (size_t i = 0; i < p->n; i++)
+		if (p->steps[i].req.op == REQ_TASK)
+			kb += needs_of(p->steps[i].req.body, pool);
+	return kb;
+}
+
+int
+volplan_check_space(const struct plan *p, const struct model *m,
+    struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+	char pool[TASK_VALUE];
+
+	for (size_t i = 0; i < inv->npools; i++) {
+		int64_t kb;
+
+		key_of(pool, &inv->pools[i], m);
+		kb = planned_kb(p, pool);
+		if (kb > 0 && pool_check_space(&inv->pools[i], kb, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
 /* Checks the space for the task's last step, beside all that the plan needs in
  * that pool so far. */
 static int
@@ -66,13 +95,11 @@ claim(struct task *t, const struct pool *p, int64_t kb, const struct model *m,
 {
 	struct buf *args = &t->steps[t->n - 1].args;
 	char pool[TASK_VALUE];
-	int64_t all = 0;
+	int64_t all;
 
 	key_of(pool, p, m);
 	STEP_PUT(args, .volume.pool = pool, .volume.needs_kb = kb);
-	for (size_t i = 0; i < t->plan->n; i++)
-		if (t->plan->steps[i].req.op == REQ_TASK)
-			all += needs_of(t->plan->steps[i].req.body, pool);
+	all = planned_kb(t->plan, pool);
 	for (size_t i = 0; i < t->n; i++)
 		all += needs_of(t->steps[i].args.p, pool);
 	if (STEP_HAS(t->args.p, test.vm))

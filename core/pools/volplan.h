@@ -64,4 +64,8 @@ void volplan_scratch_name(char out[DISK_PATH_MAX], const struct task *t,
 /* The same, for a volume that the caller makes. The task removes it. */
 void volplan_scratch(char out[DISK_PATH_MAX], struct task *t, const char *path);
 
+/* Whether the pools have the space for steps that were planned separately. */
+int volplan_check_space(const struct plan *p, const struct model *m,
+    struct err *err);
+
 #endif

@@ -87,6 +87,9 @@ demo 0 snapshot 'web[12]',db1 pre -y
 for vm in web1 web2 db1; do says out "created .*snap.pre..$vm$"; done
 demo 0 set 'web[12]' --description shop -y
 says out '2 VMs'
+demo 0 set web1 web2 --add-disk 1T --dry-run
+demo 1 set web1 web2 --add-disk 3T -y
+says err 'pool vgs is too full.* 6T needed'
 demo 4 delete web4 web1 -y
 says err 'web1'
 silent out

@@ -5,7 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/mass.h"
 #include "core/base/mem.h"
+#include "core/pools/volplan.h"
 #include "tui/commands/commas.h"
 #include "tui/commands/verb_form.h"
 #include "tui/commands/verb_names.h"
@@ -157,6 +159,10 @@ verb_several_plan(struct verb_result *out, verb_several_one *plan_one,
 		plan_free(&part.plan);
 		words_free(&one.args);
 	}
+	if (rc == 0 &&
+	    (volplan_check_space(&out->plan, m, err) != 0 ||
+		mass_check_room(&out->plan, m, err) != 0))
+		rc = err_prefix(err, "the %zu VMs do not fit together", t.n);
 	out->plan.title = x_asprintf("%s %zu VMs", call->verb->name, t.n);
 	out->explains = out->plan.n > 0;
 	if (out->word[0] != '\0')
