@@ -10,13 +10,11 @@
 
 #include "core/actions/action_priv.h"
 #include "core/actions/crm.h"
-#include "core/actions/downtime.h"
 #include "core/actions/sizing.h"
 #include "core/base/units.h"
 #include "core/commands/command.h"
 #include "core/base/mem.h"
 #include "core/actions/migrate.h"
-#include "core/model/defdiff.h"
 #include "core/safety/safety.h"
 #include "core/commands/unfinished.h"
 #include "core/model/wanted.h"
@@ -482,33 +480,6 @@ plan_stop_note(struct plan *p, const struct vm *vm)
 	return 0;
 }
 
-/* Only a start reads the definition. The VM must not stop if it would then lack
- * the memory. */
-static int
-plan_cold_reboot(struct plan *p, const struct action *a, const struct vm *vm,
-    const struct model *m, struct err *err)
-{
-	const struct def *def = def_of_vm(m, vm, vm->host);
-	const struct vm_copy *c = NULL;
-	size_t before = p->n;
-	struct downtime d;
-
-	if (find_copy(&c, a, vm, m, err) != 0)
-		return -1;
-	if (def != NULL && c->mem_kb > 0 && def->mem_kb > c->mem_kb &&
-	    action_has_room(p, vm, c->host, def->mem_kb - c->mem_kb, m, err) != 0)
-		return -1;
-	if (downtime_begin(&d, p, vm, m, err) != 0 ||
-	    downtime_end(&d, p, false, m, err) != 0) {
-		plan_cut(p, before);
-		return -1;
-	}
-	x_free(p->title);
-	p->title = x_asprintf("stop and start %s on %s", vm->name,
-	    model_host(m, c->host)->name);
-	return 0;
-}
-
 int
 action_plan(struct plan *p, const struct action *a, const struct model *m,
     struct err *err)
@@ -536,8 +507,13 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 		return migrate_plan(p, a, m, err);
 	if (a->kind == ACTION_RENAME)
 		return plan_rename(p, a, vm, m, err);
-	if (a->kind == ACTION_REBOOT && a->cold)
-		return plan_cold_reboot(p, a, vm, m, err);
+	if (a->kind == ACTION_REBOOT && a->cold) {
+		const struct vm_copy *c = NULL;
+
+		if (find_copy(&c, a, vm, m, err) != 0)
+			return -1;
+		return action_plan_cold_reboot(p, vm, c, m, err);
+	}
 	if (a->kind == ACTION_SHUTDOWN && !a->later && wanted_is_missing(m, vm))
 		return plan_stop_note(p, vm);
 	rc = a->kind == ACTION_START || a->kind == ACTION_RESTORE ?

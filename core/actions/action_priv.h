@@ -44,6 +44,8 @@ void action_rename_warn(struct buf *out, const struct vm *vm, const char *name,
 void action_rules_changed(struct buf *out, const struct conf *conf,
     uint32_t cluster, const char *from, const char *to);
 
+int action_plan_cold_reboot(struct plan *p, const struct vm *vm,
+    const struct vm_copy *c, const struct model *m, struct err *err);
 int action_plan_start(struct plan *p, const struct action *a,
     const struct vm *vm, const struct model *m, struct err *err);
 
