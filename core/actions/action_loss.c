@@ -253,6 +253,9 @@ warn_of_pending(struct buf *out, const struct vm *vm, const struct model *m)
 	if (pending.len > 0)
 		buf_printf(out, "Pending for %s: %s. Only reboot --cold applies "
 		    "that.\n", vm->name, pending.p);
+	else if (nextstart_may_boot_otherwise(vm, m))
+		buf_printf(out, "The definition of %s has changed since it started. "
+		    "A new boot order needs reboot --cold.\n", vm->name);
 	buf_free(&pending);
 }
 

@@ -15,6 +15,40 @@ comma(const struct buf *out)
 	return out->len > 0 ? ", " : "";
 }
 
+/* Only higher ones, as Xen's limits can exceed the definition's. Until the
+ * details come, the memory's limit is that of the last mem-set. */
+static void
+put_maxima(struct buf *out, const struct def *d, const struct vm_copy *c,
+    const struct vm *vm)
+{
+	char size[UNITS_TEXT];
+
+	if (vm->detail.type != VM_TYPE_UNKNOWN && c->maxmem_kb > 0 &&
+	    d->maxmem_kb > d->mem_kb &&
+	    d->maxmem_kb - OVERHEAD_KB > c->maxmem_kb)
+		buf_printf(out, "%smemory up to %s", comma(out),
+		    units_text_kb(size, d->maxmem_kb));
+	if (c->vcpus_max > 0 && d->vcpus_max > d->vcpus &&
+	    d->vcpus_max > c->vcpus_max)
+		buf_printf(out, "%svCPUs up to %d", comma(out), d->vcpus_max);
+}
+
+bool
+nextstart_may_boot_otherwise(const struct vm *vm, const struct model *m)
+{
+	const struct vm_copy *c = vm_main(vm);
+	const struct def *d = c != NULL ? def_of_vm(m, vm, c->host) : NULL;
+	const struct defs *all;
+
+	if (d == NULL || d->type != VM_TYPE_HVM || c->start_s <= 0)
+		return false;
+	all = model_defs(m, c->host);
+	for (size_t i = 0; i < all->n; i++)
+		if (all->v[i] == d)
+			return all->mtime_s[i] > c->start_s;
+	return false;
+}
+
 void
 nextstart_put(struct buf *out, const struct vm *vm, const struct model *m)
 {
@@ -32,6 +66,7 @@ nextstart_put(struct buf *out, const struct vm *vm, const struct model *m)
 	if (d->vcpus > 0 && c->vcpus > 0 && d->vcpus != c->vcpus)
 		buf_printf(out, "%svCPUs %d -> %d", comma(out), c->vcpus,
 		    d->vcpus);
+	put_maxima(out, d, c, vm);
 	if (vm->detail.ndisks > 0 && d->ndisks != vm->detail.ndisks)
 		buf_printf(out, "%sdisks %zu -> %zu", comma(out),
 		    vm->detail.ndisks, d->ndisks);

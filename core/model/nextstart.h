@@ -8,4 +8,8 @@
  * empty if the VM runs as it is defined. */
 void nextstart_put(struct buf *out, const struct vm *vm, const struct model *m);
 
+/* No host reports a domain's boot order. So this is true of any HVM guest whose
+ * definition is newer than its domain. */
+bool nextstart_may_boot_otherwise(const struct vm *vm, const struct model *m);
+
 #endif
