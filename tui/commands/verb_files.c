@@ -130,14 +130,20 @@ verb_files_wants_key(const struct verb_call *call)
 }
 
 void
-verb_files_place(struct verb_call *call)
+verb_files_find_key(struct verb_call *call)
 {
-	const char *host = hopfiles_host();
-
 	if (verb_files_wants_key(call))
 		for (size_t i = 0;
 		     call->own_key == NULL && verb_files_keys[i] != NULL; i++)
 			call->own_key = verb_files_own(verb_files_keys[i]);
+}
+
+void
+verb_files_place(struct verb_call *call)
+{
+	const char *host = hopfiles_host();
+
+	verb_files_find_key(call);
 	if (host == NULL || call->verb->files == NULL)
 		return;
 	for (struct verb_named f = { 0 }; verb_files_next(&f, call);) {

@@ -32,7 +32,9 @@ extern const char *const verb_files_keys[];
 /* The path of the user's own file, never that of guard's host; or NULL. To be
  * freed. */
 char *verb_files_own(const char *typed);
-/* Whether the shell gives that call the user's key as a default. */
+/* Whether that call takes the user's key as a default. */
 bool verb_files_wants_key(const struct verb_call *call);
+/* If so, sets its own_key. A form has a field for it instead. */
+void verb_files_find_key(struct verb_call *call);
 
 #endif

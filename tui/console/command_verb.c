@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "tui/commands/verb_act_parse.h"
+#include "tui/commands/verb_files.h"
 #include "tui/commands/verb_plan_parse.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_action_ask.h"
@@ -54,6 +55,7 @@ begin(struct app *a, struct verb_call *call, bool insist, bool form)
 		verb_call_free(call);
 		return;
 	}
+	verb_files_find_key(call);
 	x->call = *call;
 	x->yes = verb_call_option(call, "--yes") != NULL;
 	x->dry = verb_call_option(call, "--dry-run") != NULL;
