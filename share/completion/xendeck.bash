@@ -12,6 +12,7 @@ _xendeck() {
 		fi
 	done
 	for ((i = 0; i < ${#words[@]} - 1; i++)); do
+		[[ "${words[i]} ${words[i + 1]}" =~ ^-c\ [0-9]+$ ]] && continue # vCPUs
 		case ${words[i]} in
 		-c | --config) options+=(-c "${words[i + 1]/#\~\//$HOME/}") ;;
 		--config=* | --demo*) options+=("${words[i]}") ;;

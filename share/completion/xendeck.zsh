@@ -4,6 +4,7 @@ local -a source found stems
 local i
 
 for ((i = 2; i < CURRENT; i++)); do
+	[[ $words[i] == <-> ]] && continue # after -c, that counts vCPUs
 	case $words[i-1] in
 	-c | --config) source+=(-c ${(Q)words[i]/#\~\//$HOME/}) ;;
 	esac

@@ -40,6 +40,8 @@ offers 'cs1 cs2 cs3' -c $conf migrate db1 --to =
 offers 'cs2' -c $conf migrate db1 --to = cs2
 offers 'cs1,cs2' -c $conf config network dmz --only-on cs1,cs2
 offers 'off on' -c $conf maintenance --reason why cs1 ''
+offers 'cs1 cs2 cs3' -c $conf create new -c 2 --on ''
+offers 'erp' -c $conf delete db1 e
 offers '' -c $conf clone db1 ''
 offers 'cs1 cs2 cs3' -c $conf plan failback ''
 offers 'daily hourly weekly' protect db1 --backup ''

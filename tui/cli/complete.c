@@ -173,7 +173,7 @@ offer_operand(struct completion *c, const struct verb *v)
 		usage += n + 1;
 		n = verb_word_length(usage);
 	}
-	if (before == 0 || strstr(usage, "...") != NULL)
+	if (before == 0 || v->several || strstr(usage, "...") != NULL)
 		complete_value(c, usage, (size_t)n);
 }
 
