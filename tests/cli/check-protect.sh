@@ -50,6 +50,7 @@ add_fence 1 alpha other
 says err 'reports off, but the host is up'
 add_fence 1 alpha hangs --timeout 1s
 says err 'timed out'
+add_fence 0 alpha 1 --dry-run --yes
 lacks c.conf fence
 [ -z "$(find "$tmp" -name '*.password')" ] || fail 'a password is left'
 add_fence 0 alpha 1

@@ -46,6 +46,7 @@ says out '"trusted": true'
 
 expect 0 init "$host" --dry-run
 says out '# Xen 4.*running VMs: 1'
+[ ! -e "$conf" ] || fail 'a dry run wrote the file'
 expect 0 init "$host"
 expect 0 list
 says out '^web +a +running'
