@@ -352,7 +352,8 @@ tell_nics(struct newvm *n, const struct create *c)
 bool
 create_needs_key(const struct create *c)
 {
-	if (c->iso != NULL || c->windows || str_same(c->setup, "none"))
+	if (c->iso != NULL || c->windows || str_same(c->setup, "none") ||
+	    str_same(c->setup, "windows"))
 		return false;
 	return c->template != NULL || c->facts->cloud_init ||
 	    str_same(c->setup, "cloud-init") ||

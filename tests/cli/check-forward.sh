@@ -131,6 +131,11 @@ deck 0 c apply old.plan --dry-run
 says err 'old.plan means a file on .*too old'
 deck 1 c clone db two --ssh-key id_rsa --yes
 says err 'too old'
+echo 'ssh-ed25519 AAAA laptop' >~/.ssh/id_ed25519.pub
+deck 0 c import "$PWD/small.img" one --setup cloud-init --dry-run
+says err 'without an SSH key'
+lacks err id_ed25519
+rm ~/.ssh/id_ed25519.pub
 
 round='the disk of the host is too small'
 hook :

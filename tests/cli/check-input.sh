@@ -100,6 +100,8 @@ mkdir ~/.ssh
 echo 'ssh-ed25519 AAAA reader' >~/.ssh/id_ed25519.pub
 demo 0 create -t debian12 new --dry-run --verbose
 says out 'id_ed25519.pub'
+demo 0 create -t debian12 new --setup windows --dry-run
+lacks err 'your key'
 demo 0 create -t debian12 new --ssh-key none -f 9G -f 10G --dry-run
 says err 'without an SSH key'
 says err '--disk is given twice'

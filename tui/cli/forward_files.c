@@ -174,6 +174,9 @@ forward_files_send_keys(struct forward_files *f)
 {
 	enum { READING_S = 3 };
 	char *pattern = verb_files_expand("~/.ssh/id_*.pub");
+	/* An older host looks for no default key, and says that there is none.
+	 */
+	bool is_default = verb_files_wants_key(f->call);
 	glob_t keys = { 0 };
 	struct err err;
 	int rc = 0;
@@ -184,7 +187,7 @@ forward_files_send_keys(struct forward_files *f)
 		char *typed = x_asprintf("~/.ssh%s", strrchr(path, '/'));
 
 		if (access(path, R_OK) == 0 &&
-		    (rc = connect_for(f, typed, false, &err)) == 0)
+		    (rc = connect_for(f, typed, is_default, &err)) == 0)
 			rc = hopfiles_send(f->link, typed, path, HOPFILES_TEXT,
 			    &err);
 		x_free(typed);
