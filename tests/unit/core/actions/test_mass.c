@@ -217,6 +217,123 @@ test_refused(void **state)
 	world_free(&w);
 }
 
+enum { GIB = 1 << 20 };
+
+/* Each runs with 1 GiB, and the host has 3 GiB to give. */
+static void
+open_redefined(struct world *w, struct def d)
+{
+	open_world(w, true);
+	for (size_t i = 0; i < VMS; i++) {
+		d.name = names[i];
+		world_undef(w, 0, d.name);
+		defset_add(&w->defs[0], &d, NULL);
+	}
+	w->obs[0].host.free_kb = 3 * GIB + w->conf.hosts[0].reserve_kb;
+	world_send(w, 0);
+}
+
+static struct action
+action_on(const struct world *w, size_t i, enum action_kind kind)
+{
+	struct action a;
+
+	action_init(&a, kind, model_find_vm(w->model, 0, &(struct uuid){ { 0 } },
+	    names[i])->id);
+	return a;
+}
+
+static size_t
+count_cold_reboots(int64_t mem_kb)
+{
+	struct action v[VMS];
+	struct err errs[VMS];
+	struct world w;
+	struct plan p;
+	size_t n;
+
+	open_redefined(&w, (struct def){ .vcpus = 2, .mem_kb = mem_kb });
+	for (size_t i = 0; i < VMS; i++) {
+		v[i] = action_on(&w, i, ACTION_REBOOT);
+		v[i].cold = true;
+	}
+	plan_init(&p);
+	n = mass_plan(&p, v, VMS, w.model, errs);
+	plan_free(&p);
+	world_free(&w);
+	return n;
+}
+
+static void
+test_cold_reboots_take_their_growth(void **state)
+{
+	(void)state;
+	assert_int_equal(count_cold_reboots(GIB + GIB / 2), VMS);
+	assert_int_equal(count_cold_reboots(3 * GIB), 1);
+}
+
+static void
+test_separate_plans_add_up(void **state)
+{
+	struct plan all, one;
+	struct world w;
+
+	(void)state;
+	open_redefined(&w, (struct def){ .vcpus = 2, .mem_kb = GIB });
+	for (size_t i = 0; i < w.obs[0].ndoms; i++)
+		w.obs[0].doms[i].maxmem_kb = 3 * GIB;
+	world_send(&w, 0);
+	plan_init(&all);
+	for (size_t i = 0; i < 2; i++) {
+		struct action a = action_on(&w, i, ACTION_MEMORY);
+
+		a.value = 3 * GIB;
+		plan_init(&one);
+		assert_int_equal(action_plan(&one, &a, w.model, NULL), 0);
+		plan_add(&all, &one.steps[0].req, NULL);
+		plan_free(&one);
+		assert_int_equal(mass_check_room(&all, w.model, NULL), i == 0 ? 0 : -1);
+	}
+	plan_free(&all);
+	world_free(&w);
+}
+
+/* age_s: how long the domain had run when the definition was written. */
+static bool
+reboot_warns(struct def d, int age_s, const char *words)
+{
+	struct buf text = BUF_INIT(ACTION_WARNINGS_MAX);
+	struct action a;
+	struct world w;
+	bool warns;
+
+	d.vcpus = 2;
+	d.mem_kb = GIB;
+	open_redefined(&w, d);
+	for (size_t i = 0; i < w.obs[0].ndoms; i++)
+		w.obs[0].doms[i].start_s = w.defs[0].v[0].mtime_s - age_s;
+	world_send(&w, 0);
+	a = action_on(&w, 0, ACTION_REBOOT);
+	action_warnings(&text, &a, w.model);
+	warns = text.len > 0 && strstr(text.p, words) != NULL;
+	buf_free(&text);
+	world_free(&w);
+	return warns;
+}
+
+static void
+test_reboot_names_what_is_pending(void **state)
+{
+	const struct def hvm = { .type = VM_TYPE_HVM };
+
+	(void)state;
+	assert_true(reboot_warns((struct def){ .maxmem_kb = 2 * GIB }, 1, "up to 2G"));
+	assert_true(reboot_warns((struct def){ .vcpus_max = 4 }, 1, "vCPUs up to 4"));
+	assert_true(reboot_warns(hvm, 1, "boot order"));
+	assert_false(reboot_warns(hvm, -1, "--cold"));
+	assert_false(reboot_warns((struct def){ .type = VM_TYPE_PVH }, 1, "--cold"));
+}
+
 int
 main(void)
 {
@@ -226,6 +343,9 @@ main(void)
 		cmocka_unit_test(test_word),
 		cmocka_unit_test(test_many),
 		cmocka_unit_test(test_refused),
+		cmocka_unit_test(test_cold_reboots_take_their_growth),
+		cmocka_unit_test(test_separate_plans_add_up),
+		cmocka_unit_test(test_reboot_names_what_is_pending),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
