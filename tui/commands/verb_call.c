@@ -94,8 +94,21 @@ extend_list(char **list, const char *name, const char *value, struct err *err)
 	return 0;
 }
 
-/* A repeated option extends a list, or overrides a choice. If it names what to
- * work on, the user means both, so it is refused. */
+static bool
+is_repeatable(const struct verb_option *o)
+{
+	return globs_match("--if --option --without --confirm-down", o->name);
+}
+
+/* A user who gives two of these means both, so neither may be dropped. */
+static bool
+names_subject(const struct verb_option *o)
+{
+	return globs_match("DEVICE VDEV STORE VM ID URL HOST|auto", o->value) ||
+	    globs_match("--tcp --http --service", o->name);
+}
+
+/* A repeated option extends a list, overrides a choice, or is refused. */
 static int
 add_value(struct verb_call *call, const struct verb_option *o,
     const char *value, struct err *err)
@@ -114,10 +127,8 @@ add_value(struct verb_call *call, const struct verb_option *o,
 	if (earlier != NULL && is_list(o))
 		return extend_list(earlier, o->name, value, err);
 	if (earlier != NULL && strcmp(*earlier, value) != 0 &&
-	    !globs_match("--if --option --without --confirm-down", o->name)) {
-		if (globs_match("DEVICE VDEV STORE VM ID URL HOST|auto",
-			o->value) ||
-		    globs_match("--tcp --http --service", o->name))
+	    !is_repeatable(o)) {
+		if (names_subject(o))
 			return err_set(err, ERR_USAGE,
 			    "%s is given twice; it takes one %s", o->name,
 			    o->value);

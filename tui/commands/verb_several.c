@@ -73,8 +73,8 @@ saves_settings(const struct plan *p)
 	return false;
 }
 
-/* They begin when the steps from `previous` on are over, whatever came of them.
- */
+/* Moves a VM's steps to the plan. They wait for the previous VM's, which begin
+ * at that index, but do not need them to succeed. */
 static void
 take_steps(struct plan *p, uint32_t previous, struct plan *part)
 {
@@ -95,7 +95,7 @@ take_steps(struct plan *p, uint32_t previous, struct plan *part)
 }
 
 static int
-take_words(struct verb_result *out, const struct verb_result *part,
+merge_result(struct verb_result *out, const struct verb_result *part,
     const char *vm, struct err *err)
 {
 	if (saves_settings(&part->plan) && saves_settings(&out->plan))
@@ -151,7 +151,7 @@ verb_several_plan(struct verb_result *out, verb_several_one *plan_one,
 		if (plan_one(&part, &one, m, err) != 0)
 			rc = err_prefix(err, "%.100s", vm->name);
 		else
-			rc = take_words(out, &part, vm->name, err);
+			rc = merge_result(out, &part, vm->name, err);
 		if (rc == 0 && part.plan.n > 0) {
 			take_steps(&out->plan, previous, &part.plan);
 			previous = (uint32_t)(out->plan.n - part.plan.n);
