@@ -81,7 +81,7 @@ ALL_LDFLAGS = $(HARDEN_LD) $(SAN) $(LDFLAGS)
 MAINS    = tui/cli/main.c tui/cli/mkman.c tui/wall/watch_main.c
 CORE     = $(sort $(wildcard core/*/*.c core/*/*.sh))
 BACKENDS = $(sort $(filter-out $(AGENT),$(wildcard $(addprefix backends/*/*.,c sh pl sql))))
-TUI      = $(sort $(filter-out $(MAINS),$(wildcard tui/*/*.c)))
+TUI      = $(sort $(filter-out $(MAINS),$(wildcard tui/*/*.c share/completion/*sh)))
 AGENT    = $(sort $(wildcard backends/agent/*.c))
 # What the agent shares with the console: the wire format, where processors are, and
 # how to tell that no VM is missing because it reboots.
@@ -169,7 +169,7 @@ $(B)/%.o: %.c | $$(@D)/
 	@$(CC) $(ALL_CFLAGS) $(EXTRA) -MMD -MP -c -o $@ $<
 
 # Scripts that run on hosts: DIR/NAME.sh becomes `const char NAME_sh[]`, without
-# its comment lines and blank lines. So does NAME.pl.
+# its comment lines and blank lines. So do NAME.pl and the completion scripts.
 EMBED = $(info $()  EMBED $<){ echo 'const char $(basename $(@F))[] = ""'; \
     sed '/^[[:space:]]*\#/d; /^$$/d' $< | \
     od -An -v -tx1 | sed 's/ /\\x/g; s/.*/"&"/'; echo ';'; } | \
@@ -179,6 +179,9 @@ $(B)/%_sh.o: %.sh | $$(@D)/
 	@$(EMBED)
 
 $(B)/%_pl.o: %.pl | $$(@D)/
+	@$(EMBED)
+
+$(B)/share/completion/xendeck_%.o: share/completion/xendeck.% | $$(@D)/
 	@$(EMBED)
 
 # In a .sql file, the lines after `-- name: NAME` become `const char NAME_sql[]`,

@@ -85,7 +85,7 @@ cp "$build/xendeck" "$tmp/alone/xendeck"
 name='no wall screen'
 PATH=/nonexistent "$tmp/alone/xendeck" --demo watch 2> "$tmp/err"
 [ $? = 1 ] || fail 'wrong exit code'
-says err 'xendeck-watch cannot be started'
+says err 'xendeck-watch cannot be started.*Install the xendeck package'
 printf '#!/bin/sh\necho "args: $*"\n' > "$tmp/path/xendeck-watch"
 chmod +x "$tmp/path/xendeck-watch"
 name='a wall screen in PATH'

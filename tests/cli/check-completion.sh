@@ -3,8 +3,15 @@
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 export PATH=$build:$PATH
+expect 0 help completion
+says out 'source <\(xendeck completion bash\)'
+expect 2 completion
+expect 2 completion fish
+expect 0 completion zsh
+in_order '^_xendeck\(\) ' '^compadd ' '^compdef '
+expect 0 completion bash
 # shellcheck source=share/completion/xendeck.bash
-. share/completion/xendeck.bash
+. "$tmp/out"
 
 # offers WANTED WORD...: the last word is what is being typed
 offers() {

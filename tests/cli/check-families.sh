@@ -8,7 +8,7 @@ commands() { sed -nE 's/^  ([a-z][a-z-]*( [a-z][a-z-]+)?) .*/\1/p' "$tmp/out"; }
 expect 0 --help
 [ "$(wc -l <"$tmp/out")" -le 50 ] || fail 'more than 50 lines'
 lacks out '.{81}'
-in_order '^  status ' '^  stop ' '^  failback ' 'help --all'
+in_order '^  status ' '^  watch ' '^  stop ' '^  failback ' 'help --all' 'help completion'
 commands >"$tmp/found"
 for family in $(commands); do
 	expect 0 "$family" --help
@@ -33,6 +33,8 @@ expect 2 snapshot
 says err '^  snapshot rollback '
 expect 0 backup -h
 in_order '^  backup create ' '^  backup test ' '^  backup verify '
+expect 0 notify --help
+in_order 'notify add --mail' '^Options'
 expect 0 move --help
 says out '^ +--pool'
 expect 2 --demo move web1 --pool vgs --bogus

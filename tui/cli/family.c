@@ -24,6 +24,7 @@ const struct family families[] = {
 	{ "checks", "show and add checks of the services in VMs",
 	    .members = "availability" },
 	{ "notify", "send alarms by mail or to a webhook", .members = "" },
+	{ "watch", "open the read-only wall screen", .members = "" },
 
 	{ "start", "start VMs", .members = "", .heading = "Run VMs" },
 	{ "stop", "shut down VMs cleanly", .members = "kill,cluster stop" },
@@ -71,7 +72,7 @@ const struct family families[] = {
 	    "preview moves and failures, check capacity, and balance hosts",
 	    .members = "outlook,fit,balance,apply" },
 	{ "config", "show and change settings, networks and backup stores",
-	    .members = "config,settings,check-config" },
+	    .members = "config,settings,check-config,completion" },
 	{ "doctor", "check the set-up of every host, and print the fixes",
 	    .members = "repair,volume repair" },
 	{ .name = NULL },

@@ -36,9 +36,10 @@ overview_print(void)
 	     "every action.\n"
 	     "Actions take --dry-run and --yes; lists take --format json|csv.");
 	puts(exit_codes);
-	puts("\nxendeck COMMAND --help  shows its options, examples and "
+	puts("xendeck COMMAND --help  shows its options, examples and "
 	     "related commands\n"
-	     "xendeck help --all      lists all commands and global options");
+	     "xendeck help --all      lists all commands and global options\n"
+	     "xendeck help completion shows how to set up Tab completion");
 }
 
 void

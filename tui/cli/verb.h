@@ -69,6 +69,7 @@ extern const struct verb verb_balance;
 extern const struct verb verb_carry_on;
 extern const struct verb verb_check_config;
 extern const struct verb verb_complete;
+extern const struct verb verb_completion;
 extern const struct verb verb_console;
 extern const struct verb verb_def, verb_def_copy;
 extern const struct verb verb_dmesg;

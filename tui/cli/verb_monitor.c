@@ -177,7 +177,8 @@ notify(struct session *s, const struct verb_call *call)
 	size_t sent, failed;
 
 	if (!verb_call_flag(call, "--test"))
-		return verb_usage(&verb_notify, "expected --test");
+		return verb_usage(&verb_notify,
+		    "expected --test, or: xendeck notify add --mail ADDRESS");
 	o.alarms = alarms_new(&s->conf);
 	monitoring_open(&o);
 	sent = monitoring_test(&o);
@@ -238,6 +239,8 @@ const struct verb verb_notify = {
 	    OPTIONS({ "--test", NULL, NULL, "required: it sends nothing else" },
 		OPTION_JSON),
 	.help = "with --test, try every notification action",
+	.details = "To get alarms by mail, first run: xendeck notify add "
+		   "--mail ADDRESS",
 	.examples = "notify --test",
 	.run = run_notify,
 	.subjects = FOR_CLUSTER,

@@ -62,7 +62,9 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	else
 		execvp(PROGRAM, args);
 	fprintf(stderr, "xendeck: " PROGRAM " cannot be started: %s; it is "
-	    "looked for beside xendeck, then in PATH\n", strerror(errno));
+	    "looked for beside xendeck, then in PATH. Install the xendeck "
+	    "package, run `make install`, or copy build/" PROGRAM " there\n",
+	    strerror(errno));
 	x_free(path);
 	x_free(file);
 	x_free(look);

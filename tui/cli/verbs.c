@@ -121,6 +121,7 @@ const struct verb *const verbs[] = {
 	&verb_run,
 	&verb_vnc,
 	&verb_trust,
+	&verb_completion,
 	&verb_complete,
 	&verb_carry_on,
 	NULL,
