@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include "core/ha/fencing.h"
 #include "core/ha/guard_priv.h"
@@ -35,19 +36,27 @@ was_lost_empty(const struct host *h)
 	return h->health != HOST_LIVE && h->seen && h->ncopies == 0;
 }
 
+/* Wall clock: until then, the host's last fence counts against max_fences. */
+static int64_t
+fence_expiry_ms(const struct guard *g, uint32_t host)
+{
+	const struct notice *n = notice_find(g->m, NOTICE_FENCED, g->cluster,
+	    model_host(g->m, host)->name);
+
+	if (n == NULL || strcmp(n->text, "off") != 0)
+		return INT64_MIN;
+	return notice_at_ms(n) + g->conf->fence_interval_ms;
+}
+
 /* The fence of an empty host waits until another failover needs it. Neither of
  * the two may then count against the other. */
 static bool
-is_rate_limited(const struct guard *g, const struct host *h)
+is_rate_limited(const struct guard *g, const struct host *h, int64_t at_ms)
 {
 	int count = 0;
 
 	for (uint32_t i = g->first; i < g->end; i++) {
-		const struct notice *n = notice_find(g->m, NOTICE_FENCED,
-		    g->cluster, model_host(g->m, i)->name);
-		bool recent = n != NULL && strcmp(n->text, "off") == 0 &&
-		    notice_at_ms(n) + g->conf->fence_interval_ms >
-			model_wall_ms(g->m);
+		bool recent = fence_expiry_ms(g, i) > at_ms;
 
 		if (recent && i == h->id)
 			return true;
@@ -56,6 +65,31 @@ is_rate_limited(const struct guard *g, const struct host *h)
 			!was_lost_empty(model_host(g->m, i)));
 	}
 	return count >= g->conf->max_fences;
+}
+
+/* A time of day, since a countdown would make a new notice at every turn.
+ * Fences that are only about to happen have no expiry yet. */
+static void
+say_rate_limit(char why[NOTICE_TEXT], const struct guard *g,
+    const struct host *h)
+{
+	int64_t end_ms = INT64_MAX;
+	char until[32] = "for now";
+	struct tm tm;
+
+	for (uint32_t i = g->first; i < g->end; i++) {
+		int64_t ms = fence_expiry_ms(g, i);
+
+		if (ms < end_ms && !is_rate_limited(g, h, ms))
+			end_ms = ms;
+	}
+	if (end_ms != INT64_MAX &&
+	    gmtime_r(&(time_t){ end_ms / 1000 }, &tm) != NULL)
+		strftime(until, sizeof until, "until %H:%M:%S UTC", &tm);
+	guard_say(why,
+	    "%s, a recent fence keeps guard from fencing %s (max_fences); "
+	    "wait, or if it hangs, run xendeck failover %s",
+	    until, h->name, h->name);
 }
 
 /* Returns whether something forbids a fence even if the host is dead. */
@@ -82,9 +116,8 @@ obstacle(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 	else if (!t->works)
 		guard_say(why, "no other host can ping %s: %s", h->name,
 		    t->failure != NULL ? t->failure->text : "not tested yet");
-	else if (is_rate_limited(g, h))
-		guard_say(why,
-		    "too many recent fences to fence %s (max_fences)", h->name);
+	else if (is_rate_limited(g, h, model_wall_ms(g->m)))
+		say_rate_limit(why, g, h);
 	return why[0] != '\0';
 }
 

@@ -171,6 +171,31 @@ hosts_with_vms_do(void **state)
 }
 
 static void
+the_rate_limit_names_its_end(void **state)
+{
+	char until[32];
+	int64_t end_s;
+
+	(void)state;
+	begin(2);
+	w.conf.clusters[0].fence_interval_ms = 150000;
+	turn(0);
+	notice_apply(w.model,
+	    &(struct notice){ NOTICE_FENCED, 0, "h1", "off",
+		model_wall_ms(w.model) + NOTICE_LASTING_MS });
+	end_s = model_wall_ms(w.model) / 1000 + 150;
+	snprintf(until, sizeof until, ":%02d:%02d UTC", (int)(end_s / 60 % 60),
+	    (int)(end_s % 60));
+	for (int minute = 0; minute < 2; minute++) {
+		turn(0);
+		assert_non_null(strstr(g->unarmed, until));
+		assert_non_null(strstr(g->unarmed, "run xendeck failover"));
+	}
+	turn(0);
+	assert_string_equal(g->unarmed, "");
+}
+
+static void
 a_host_that_shut_its_guests_down_gets_time(void **state)
 {
 	struct obs_dom *web;
@@ -201,6 +226,7 @@ main(void)
 		    a_cleared_slot_ends_the_proof_of_a_fence, end),
 		cmocka_unit_test_teardown(empty_hosts_use_up_no_fence, end),
 		cmocka_unit_test_teardown(hosts_with_vms_do, end),
+		cmocka_unit_test_teardown(the_rate_limit_names_its_end, end),
 		cmocka_unit_test_teardown(
 		    a_host_that_shut_its_guests_down_gets_time, end),
 	};
