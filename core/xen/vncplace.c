@@ -85,9 +85,9 @@ vncplace_read(struct vncplace *p, const char *text, size_t n,
 		    a->vm, a->host);
 		return VNCPLACE_MOVED;
 	} else if (strcmp(line, "none") == 0)
-		err_set(err, ERR_FAILED, "%s has no VNC server: set vnc = 1, "
-		    "for a PV or PVH guest vfb = [ \"vnc=1\" ], in its "
-		    "definition, then stop and start it", a->vm);
+		err_set(err, ERR_FAILED, "%s has no VNC server: with `edit %s`, "
+		    "set vnc = 1, or for a PV or PVH guest vfb = [ \"vnc=1\" ]; "
+		    "then stop and start it", a->vm, a->vm);
 	else if (strcmp(line, "deaf") == 0)
 		err_set(err, ERR_FAILED, "nothing listens on %s for the VNC "
 		    "server of %s: has its device model crashed?",

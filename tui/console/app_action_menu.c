@@ -127,6 +127,9 @@ add_line(struct app *a, const struct command_row *row, const char *heading,
 
 	if (is_listed(m, v) || (m->level != LEVEL_UNFIT && !fits(a, v, row)))
 		return;
+	/* The bare word must find `notify add` first. */
+	if (strcmp(v->name, "notify") == 0)
+		line.name = "notify --test";
 	name_key(line.key, a, v);
 	action_menu_add(m, heading, &line);
 }
@@ -181,6 +184,12 @@ add_configured(struct app *a)
 		    .level = a->ui.actions.level });
 }
 
+static bool
+explains_refusal(const struct verb *v)
+{
+	return v->action != NULL || (v->key != NULL && v->subjects == FOR_VM);
+}
+
 static void
 add_all(struct app *a, const struct command_row *row)
 {
@@ -198,7 +207,7 @@ add_all(struct app *a, const struct command_row *row)
 		add_group(a, row, order[i], true);
 	m->level = LEVEL_UNFIT;
 	for (const struct verb *const *v = a->verbs; *v != NULL; v++)
-		if (row->about.kind == FOR_VM && (*v)->action != NULL && !(*v)->rare)
+		if (row->about.kind == FOR_VM && explains_refusal(*v) && !(*v)->rare)
 			add_line(a, row, NULL, *v);
 	m->level = LEVEL_FIRST;
 }

@@ -136,8 +136,9 @@ action_menu_draw(struct canvas *c, struct rect r,
 	x += n < NAME_W ? NAME_W : n + 1;
 	if (x < end)
 		canvas_text(c, x, r.y, end - x, STYLE_FAINT,
-		    line->level == LEVEL_UNFIT ? "not in its present state" :
-						 line->help);
+		    line->level == LEVEL_UNFIT ?
+			"not in its present state; Enter says why" :
+			line->help);
 }
 
 void

@@ -58,7 +58,7 @@ test_place(void **state)
 	    "alpha reported no reachable address");
 	place("xendeck-vnc at 5901 127.0.0.1 op\n", "alpha reported no "
 	    "reachable address");
-	place("xendeck-vnc none\n", "web has no VNC server: ");
+	place("xendeck-vnc none\n", "web has no VNC server: with `edit web`");
 	place("xendeck-vnc gone\n", "moved: web no longer runs on alpha");
 	place("xendeck-vnc other\n", "moved: web no longer runs on alpha");
 	place("xendeck-vnc deaf\n", "nothing listens on alpha");
