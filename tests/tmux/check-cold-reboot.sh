@@ -9,10 +9,11 @@ start 80 24
 keys "$xendeck --demo" Enter
 wait_for 'hosts 6/6'
 keys ':set web3 --memory 8G --yes' Enter
-wait_for 'Changed web3'
+wait_for 'Changed web3 .*needs reboot --cold'
 keys :web3 Enter R
 wait_for 'Pending for web3: memory'
 wait_for 'F4 applies the pending'
+wait_for 'F4 Cold'
 keys F4
 wait_for 'starts it with its pending'
 wait_for 'Type web3 to confirm'

@@ -169,7 +169,8 @@ describe(struct verb_result *out, const struct hardware_result *r,
 
 /* "change web1 (memory 8G)". */
 static void
-entitle(struct plan *p, const struct verb_call *call, const struct vm *vm)
+entitle(struct plan *p, const struct verb_call *call, const struct vm *vm,
+    bool pending)
 {
 	const char *gap = " (";
 	struct buf title = BUF_INIT(OBS_TEXT_MAX);
@@ -186,7 +187,7 @@ entitle(struct plan *p, const struct verb_call *call, const struct vm *vm)
 		gap = ", ";
 	}
 	if (gap[0] == ',')
-		buf_puts(&title, ")");
+		buf_puts(&title, pending ? "; needs reboot --cold)" : ")");
 	x_replace(&p->title, title.p);
 	buf_free(&title);
 }
@@ -221,8 +222,10 @@ plan_hardware(struct verb_result *out, const struct verb_call *call,
 	buf_init(&r.told, TASK_MAX);
 	buf_init(&r.text, DEFS_FILE_MAX);
 	rc = hardware_plan(&out->plan, &r, &c, vm, m, err);
-	if (rc == 0)
+	if (rc == 0) {
 		describe(out, &r, vm, m);
+		entitle(&out->plan, call, vm, r.needs_start);
+	}
 	buf_free(&r.told);
 	buf_free(&r.text);
 	return rc;
@@ -252,11 +255,12 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 
 	if (vm == NULL || check_once(call, err) != 0)
 		return -1;
-	if (has_only_rules(call))
+	if (has_only_rules(call)) {
 		out->harmless = true;
-	else if (plan_hardware(out, call, vm, m, err) != 0)
+		entitle(&out->plan, call, vm, false);
+	} else if (plan_hardware(out, call, vm, m, err) != 0) {
 		return -1;
-	entitle(&out->plan, call, vm);
+	}
 	return verb_set_rules(out, call, vm, m, err);
 }
 

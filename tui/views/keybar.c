@@ -112,6 +112,9 @@ label(const struct frame *f, const struct binding *b)
 
 	if (b->cmd == CMD_FAILOVER)
 		return failover_label(f);
+	if (b->cmd == CMD_ACT_COLD &&
+	    f->ui->act.order.action.kind == ACTION_REBOOT)
+		return f->ui->act.order.action.cold ? "Warm" : "Cold";
 	if (b->cmd == CMD_PLAN_RUN && f->ui->planning.dry)
 		return "Steps";
 	if (b->cmd == CMD_VM_ACTIONS &&
