@@ -169,7 +169,7 @@ void
 goal_title(char *out, size_t size, const struct goal *g)
 {
 	put_goal(out, size, g->kind == REORG_DOWN ? "fail over" :
-	    goal_infos[g->kind].word, g);
+	    g->kind == REORG_RETURN ? "fail back" : goal_infos[g->kind].word, g);
 }
 
 void
@@ -179,7 +179,11 @@ goal_entitle(struct plan *p, const struct goal *g, const struct reorg *r,
 	char title[400], rest[400];
 	bool stay = reorg_rest(rest, sizeof rest, r, f, want);
 
-	goal_title(title, sizeof title, g);
+	/* Scripts find a failback's job as "return". */
+	if (g->kind == REORG_RETURN)
+		goal_text(title, sizeof title, g);
+	else
+		goal_title(title, sizeof title, g);
 	goal_drop(p->goal);
 	p->goal = goal_copy(g);
 	x_free(p->title);

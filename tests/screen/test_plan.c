@@ -173,12 +173,12 @@ return_waits_for_the_end_of_evacuation(void **state)
 	s.app.jobs = s.jobs = jobs_new(&s.conf, "7f3a2c91");
 	id = jobs_add(s.jobs, s.app.fx.plan, "anna", s.now, s.wall_ms);
 	scene_press(&s, "<Esc><Home>:maintenance alpha off<Enter>");
-	assert_false(scene_shows(&s, "Plan: return alpha"));
+	assert_false(scene_shows(&s, "Plan: fail back alpha"));
 	assert_true(scene_shows(&s, "Cancel this first (x in J): evacuate "
 	    "alpha"));
 	jobs_cancel(s.jobs, id);
 	scene_press(&s, ":maintenance alpha off<Enter>");
-	assert_true(scene_shows(&s, "Plan: return alpha, maintenance over"));
+	assert_true(scene_shows(&s, "Plan: fail back alpha, maintenance over"));
 }
 
 static void
@@ -485,7 +485,7 @@ one_in_maintenance_may_be_off(void **state)
 	scene_pass(&s, 2, 0xf);
 	/* Its end is what comes next. */
 	scene_press(&s, ":gamma<Enter>P<Enter>");
-	assert_true(scene_shows(&s, "Plan: return gamma, maintenance over"));
+	assert_true(scene_shows(&s, "Plan: fail back gamma, maintenance over"));
 	scene_press(&s, "<Esc>");
 	silence_gamma();
 	kill_host(BETA, 1u << ALPHA | 1u << DELTA);
@@ -957,7 +957,7 @@ verbs_of_plans(void **state)
 {
 	(void)state;
 	scene_command(&s, "evacuate alpha --dry-run", "Plan: evacuate alpha");
-	scene_command(&s, "failback gamma", "Plan: return");
+	scene_command(&s, "failback gamma", "Plan: fail back");
 	scene_command(&s, "balance --cluster prod", "Plan: balance");
 	scene_command(&s, "lab", "lab");
 	scene_command(&s, "balance", "Plan: balance");

@@ -16,7 +16,7 @@ static struct scene s;
 
 /* Other programs than the console, and output for programs. */
 static const char shell_only[] = " init guard record replay rehearse watch "
-				 "metrics convert pacemaker export ";
+				 "metrics convert pacemaker export completion ";
 
 /* They change the view, or need a file or a name that no row has. */
 static const char without_row[] =
@@ -334,8 +334,8 @@ new_and_released_spellings(void **state)
 	scene_command(&s, "stop web1", "xl shutdown");
 	scene_command(&s, "migrate web1 beta --cold", "web1");
 	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_MOVE);
-	scene_command(&s, "return alpha", "Plan: return alpha");
-	scene_command(&s, "plan failback beta", "Plan: return beta");
+	scene_command(&s, "return alpha", "Plan: fail back alpha");
+	scene_command(&s, "plan failback beta", "Plan: fail back beta");
 }
 
 static void
