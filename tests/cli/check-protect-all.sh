@@ -39,3 +39,11 @@ says err 'db keeps its own backup rule, which has no schedule'
 deck 0 c protect db --replica auto --yes
 deck 0 c protection db
 lacks out 'nothing keeps'
+
+round='more exceptions than it names'
+for vm in one two three; do
+	guest alpha $vm
+	deck 0 c unprotect $vm --yes
+done
+deck 0 c protect --all --backup daily --dry-run
+says err 'For all 4 exceptions'

@@ -311,8 +311,7 @@ warn_of_exceptions(const struct cover *c, const struct conf *after)
 	}
 	if (n > NAMED)
 		verb_warn(c->out,
-		    "For %zu more exceptions, see xendeck protection.",
-		    n - NAMED);
+		    "For all %zu exceptions, see xendeck protection.", n);
 }
 
 /* The sentences stand in for the changed lines. */
