@@ -1,9 +1,11 @@
 /* Forms, and the storage and backup screens, on a fixed inventory. */
+#include <stdio.h>
 #include <string.h>
 
 #include "core/storage/backup.h"
 #include "tests/lib/scene_look.h"
 #include "tests/lib/unit.h"
+#include "tui/console/app_report.h"
 #include "tui/console/app_sheet.h"
 
 static struct scene s;
@@ -89,6 +91,46 @@ create_shows_defaults_and_choices(void **state)
 	assert_string_equal(given("--on"), "gamma");
 	scene_press(&s, "<Enter><Down>");
 	SHOWS("(*) xenbr0");
+}
+
+static void
+create_says_that_its_host_has_changed(void **state)
+{
+	char before[100];
+	uint32_t host;
+
+	(void)state;
+	open_with(":create --cluster prod<Enter>");
+	scene_press(&s, "<Down>new<Enter>");
+	SHOWS("2 disks (one is swap)");
+	for (host = 0; host < 2; host++)
+		if (strstr(s.app.ui.act.order.built.summary,
+			s.conf.hosts[host].name) != NULL)
+			break;
+	snprintf(before, sizeof before, "Before: Create new on %s",
+	    s.conf.hosts[host].name);
+	scene_dom(&s, (int)host, 90, 90, "rival")->mem_kb =
+	    s.obs[host].host.free_kb;
+	scene_pass(&s, 1, 0xf);
+	scene_press(&s, "y");
+	assert_null(s.app.fx.plan);
+	SHOWS(before);
+	SHOWS("Now:    Create new on");
+}
+
+static void
+the_alarm_history_shows_the_cause(void **state)
+{
+	static const char table[] = "SUBJECT  WHAT  STATE  SINCE  FOR  TEXT\n"
+				    "alpha    host-down  critical  2024-02-29 "
+				    "02:30:00  5 min  alpha has been "
+				    "unreachable for 5 min: timeout\n";
+
+	(void)state;
+	scene_press(&s, ":alarms history<Enter>");
+	app_report_started(&s.app);
+	app_report_came(&s.app, table, strlen(table));
+	SHOWS("timeout");
 }
 
 static void
@@ -266,6 +308,8 @@ main(void)
 		SCENE_TEST(marked_vms_are_counted, &s),
 		SCENE_TEST(a_flag_is_yes_or_no, &s),
 		SCENE_TEST(create_starts_from_the_selected_row, &s),
+		SCENE_TEST(create_says_that_its_host_has_changed, &s),
+		SCENE_TEST(the_alarm_history_shows_the_cause, &s),
 		SCENE_TEST(defaults_follow_the_hosts, &s),
 		SCENE_TEST(enter_goes_to_the_wrong_field, &s),
 		SCENE_TEST(enter_waits_for_the_listing, &s),

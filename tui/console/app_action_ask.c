@@ -4,9 +4,11 @@
  * has changed under the question, it is asked again. */
 #include "tui/console/app_action_ask.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "tui/commands/verb_form.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
 
@@ -152,11 +154,30 @@ is_as_shown(struct app *a)
 	return same;
 }
 
+/* In the box's first lines, as the rest of it may look much the same. */
+static void
+tell_change(struct verb_result *now, const char *old_summary)
+{
+	char *rest = x_strdup(now->warning);
+
+	if (old_summary[0] != '\0' && strcmp(old_summary, now->summary) != 0) {
+		snprintf(now->warning, sizeof now->warning,
+		    CHANGED "\nBefore: %s\nNow:    %s", old_summary, now->summary);
+	} else {
+		snprintf(now->warning, sizeof now->warning, CHANGED);
+	}
+	if (rest[0] != '\0')
+		verb_warn(now, "%s", rest);
+	x_free(rest);
+}
+
 void
 app_action_agreed(struct app *a)
 {
 	struct act *x = &a->ui.act;
+	char summary[sizeof x->order.built.summary];
 
+	memcpy(summary, x->order.built.summary, sizeof summary);
 	if (is_as_shown(a)) {
 		x->agreed = true;
 		look(a);
@@ -164,6 +185,8 @@ app_action_agreed(struct app *a)
 	}
 	x->insist = true;
 	app_action_ask(a);
+	if (x->stage != ACT_REFUSED)
+		tell_change(&x->order.built, summary);
 	app_say(a, STYLE_WARN, CHANGED);
 }
 

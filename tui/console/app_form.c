@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "tui/console/app_action_ask.h"
 #include "tui/console/app_cmd.h"
 #include "tui/term/input.h"
@@ -19,18 +20,47 @@ selected(const struct sheet_form *s)
 	return sheet_form_field(s, s->row);
 }
 
+/* Appends the text with labels in place of options, up to a command it quotes.
+ */
+static void
+put_labelled(struct buf *out, const struct form *f, const char *text)
+{
+	while (*text != '\0' && *text != '`' &&
+	    strncmp(text, "xendeck ", 8) != 0) {
+		int n = (int)strcspn(text + 1, " ,.:;") + 1;
+		size_t field = f->n;
+		char option[FORM_VALUE];
+
+		if (*text == ' ')
+			n = 1;
+		snprintf(option, sizeof option, "%.*s", n, text);
+		for (size_t i = 0; i < f->n; i++)
+			if (str_same(f->fields[i].option, option))
+				field = i;
+		if (field < f->n)
+			buf_printf(out, "\"%s\"", f->fields[field].label);
+		else
+			buf_printf(out, "%.*s", n, text);
+		text += n;
+	}
+	buf_puts(out, text);
+}
+
 static void
 put_error(struct sheet_form *s, const struct err *err)
 {
 	const struct form *f = &s->form;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	const char *rest = err->msg;
 
-	s->wrong = form_field_of(f, err->msg);
-	if (s->wrong < f->n)
-		snprintf(s->notice, sizeof s->notice, "%s%s",
-		    f->fields[s->wrong].label,
-		    err->msg + strcspn(err->msg, ": "));
-	else
-		snprintf(s->notice, sizeof s->notice, "%s", err->msg);
+	s->wrong = form_field_of(f, rest);
+	if (s->wrong < f->n) {
+		buf_puts(&text, f->fields[s->wrong].label);
+		rest += strcspn(rest, ": ");
+	}
+	put_labelled(&text, f, rest);
+	snprintf(s->notice, sizeof s->notice, "%s", text.len > 0 ? text.p : "");
+	buf_free(&text);
 }
 
 static void

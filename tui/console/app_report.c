@@ -53,6 +53,14 @@ is_table(const char *text)
 	return text[strcspn(text, "abcdefghijklmnopqrstuvwxyz\n")] == '\n';
 }
 
+/* The last column of these tables has the cause, which must not be cut off. */
+static bool
+ends_in_sentences(const char *command)
+{
+	return strstr(command, "alarms history") == command ||
+	    strstr(command, "checks history") == command;
+}
+
 void
 app_report_came(struct app *a, const char *text, size_t n)
 {
@@ -63,7 +71,8 @@ app_report_came(struct app *a, const char *text, size_t n)
 		return;
 	answer_clean(&clean, text, n);
 	x_replace(&a->ui.output, clean.len > 0 ? clean.p : "No output.");
-	a->ui.output_wraps = !is_table(a->ui.output);
+	a->ui.output_wraps =
+	    !is_table(a->ui.output) || ends_in_sentences(a->report);
 	buf_free(&clean);
 	reader_touch(a, true);
 }
