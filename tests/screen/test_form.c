@@ -100,9 +100,10 @@ create_says_that_its_host_has_changed(void **state)
 	uint32_t host;
 
 	(void)state;
-	open_with(":create --cluster prod<Enter>");
+	open_with(":create --cluster prod --swap 1G<Enter>");
 	scene_press(&s, "<Down>new<Enter>");
-	SHOWS("2 disks (one is swap)");
+	assert_non_null(strstr(s.app.ui.act.order.built.summary,
+	    "3 disks in san; one is swap; one holds its first-boot"));
 	for (host = 0; host < 2; host++)
 		if (strstr(s.app.ui.act.order.built.summary,
 			s.conf.hosts[host].name) != NULL)

@@ -14,9 +14,17 @@
 #include "tui/commands/verb_create_read.h"
 #include "tui/commands/verb_offers.h"
 
+static bool
+has_volume(const struct newvm *n, const char *role)
+{
+	char name[DISK_PATH_MAX];
+
+	snprintf(name, sizeof name, "/%s-%s", n->name, role);
+	return n->paths.len > 0 && strstr(n->paths.p, name) != NULL;
+}
+
 static void
-sum_up(struct verb_result *out, const struct newvm *n, bool swaps,
-    const struct model *m)
+sum_up(struct verb_result *out, const struct newvm *n, const struct model *m)
 {
 	struct arena mem = { NULL };
 	struct def d = { .ndisks = 0 };
@@ -24,20 +32,20 @@ sum_up(struct verb_result *out, const struct newvm *n, bool swaps,
 
 	def_read(&d, &mem, n->text.p, n->text.len);
 	snprintf(out->summary, sizeof out->summary,
-	    "Create %s on %s in %s: %s, %d vCPU%s, %zu disk%s%s in %s.",
+	    "Create %s on %s in %s: %s, %d vCPU%s, %zu disk%s in %s%s%s.",
 	    n->name, model_host(m, n->host)->name,
 	    model_conf(m)->clusters[n->cluster].name,
 	    units_text_kb(memory, d.mem_kb), d.vcpus, d.vcpus != 1 ? "s" : "",
-	    d.ndisks, d.ndisks != 1 ? "s" : "", swaps ? " (one is swap)" : "",
-	    n->pool->name);
+	    d.ndisks, d.ndisks != 1 ? "s" : "", n->pool->name,
+	    has_volume(n, "swap") ? "; one is swap" : "",
+	    has_volume(n, "seed") ? "; one holds its first-boot settings" : "");
 	arena_free(&mem);
 }
 
 enum { CLONES_MAX = 100 };
 
 static void
-describe(struct verb_result *out, const struct newvm *n, bool swaps,
-    const struct model *m)
+describe(struct verb_result *out, const struct newvm *n, const struct model *m)
 {
 	char left[UNITS_TEXT];
 	struct buf coverage;
@@ -51,7 +59,7 @@ describe(struct verb_result *out, const struct newvm *n, bool swaps,
 	protect_put_coverage(&coverage, n->name, n->pool, m);
 	verb_warn(out, "%s", coverage.p);
 	buf_free(&coverage);
-	sum_up(out, n, swaps, m);
+	sum_up(out, n, m);
 	verb_preview(out, "On %s in cluster %s; pool %s has %s free.\n\n%s",
 	    model_host(m, n->host)->name,
 	    model_conf(m)->clusters[n->cluster].name, n->pool->name,
@@ -82,7 +90,7 @@ add_clones(struct verb_result *out, const struct newvm *first, struct clone *c,
 			return -1;
 		rc = clone_plan(&out->plan, &n, c, m, err);
 		if (rc == 0 && i == 0)
-			describe(out, &n, false, m);
+			describe(out, &n, m);
 		verb_create_warn_name(out, &n, m);
 		newvm_free(&n);
 	}
@@ -168,7 +176,7 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 		snprintf(out->installs, sizeof out->installs, "%s", n.name);
 	rc = create_plan(&out->plan, &n, &c, m, err);
 	if (rc == 0)
-		describe(out, &n, c.swap_kb > 0, m);
+		describe(out, &n, m);
 	newvm_free(&n);
 	return rc;
 }
