@@ -90,14 +90,15 @@ waiting_for(struct waiting *w, uint32_t host, const char *what,
 
 /* --- Hosts --------------------------------------------------------------- */
 
-/* Its next poll comes, or its link fails, within that poll's time limit. */
+/* Its next poll comes, or its link fails, within that poll's time limit.
+ * Neither happens to a simulated host, or after wiring_stay_local. */
 static bool
 lags(const struct session *s, uint32_t host)
 {
 	const struct host *h = model_host(s->model, host);
 
 	return h->health == HOST_STALE && h->link == LINK_LIVE &&
-	    s->conf.hosts[host].transport != TRANSPORT_SIM;
+	    wiring_is_connected(&s->wiring, host);
 }
 
 /* What the host is at work on, or NULL. One that has failed is only retried. */
