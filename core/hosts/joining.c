@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/commands/task.h"
 #include "core/hosts/cpumatch.h"
@@ -95,7 +96,7 @@ is_declared_shared(const struct builder *b, const struct member *x)
 		const struct conf_pool *pool = &conf->pools[i];
 
 		if (pool->sole_writer &&
-		    strcmp(pool->location, x->server.goal.group) == 0 &&
+		    str_same(pool->location, x->server.goal.group) &&
 		    conf_about(conf, pool->cluster,
 			conf->hosts[x->host].cluster))
 			return true;
