@@ -30,6 +30,7 @@ vm db alpha thin
 must cp $R/alpha/vg0/db $R/db.first
 pause=20 must wait_for 400 is_protected
 must wait_slowly 200 is_in_both_stores
+must wait_slowly 200 deck status
 
 say 'beta loses its store'
 must on beta umount -l /srv/xendeck-backups
@@ -51,6 +52,8 @@ power_off alpha
 must wait_for 300 runs db beta
 
 say 'on the survivor'
+deck status
+[ $? = 6 ] || fail 'status shows no problem'
 must dd if=/dev/urandom of=$R/beta/vg0/db bs=64K count=1 conv=notrunc status=none
 must cp $R/beta/vg0/db $R/db.second
 pause=20 must wait_for 400 deck backup create db --store on-beta
