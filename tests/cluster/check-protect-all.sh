@@ -23,6 +23,8 @@ stall_backups() {
 boot alpha beta
 enable_ha
 must has_guard alpha
+deck protect --all --yes 2>&1 | grep 'needs at least 1G' || fail 'it takes a store that is too small for borg'
+for host in alpha beta; do echo $((4 * 1024 * 1024)) >$R/xen/$host/pool-kb; done
 must deck protect --all --yes
 
 say 'a new VM'
