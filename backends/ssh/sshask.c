@@ -74,6 +74,10 @@ ask_ssh(struct buf *out, const struct conf_host *host, struct err *err)
 		    host->name, why);
 	}
 	buf_free(&errs);
+	if (status == 0 && out->len == 0)
+		return err_set(err, ERR_CONF,
+		    "ssh -G printed no settings for %s; is that ssh OpenSSH?",
+		    host->name);
 	return status == 0 ? 0 : -1;
 }
 
