@@ -47,3 +47,8 @@ for vm in one two three; do
 done
 deck 0 c protect --all --backup daily --dry-run
 says err 'For all 4 exceptions'
+
+round='a cluster that is left out'
+"$build/xendeck" --demo protect --all --dry-run >"$tmp/out" 2>&1
+says out 'VMs of lab'
+says out 'protect --all --cluster berlin'

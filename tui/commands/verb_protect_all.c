@@ -314,6 +314,23 @@ warn_of_exceptions(const struct cover *c, const struct conf *after)
 		    "For all %zu exceptions, see xendeck protection.", n);
 }
 
+static void
+warn_of_other_clusters(const struct cover *c)
+{
+	for (uint32_t i = 0; i < c->conf->nclusters; i++) {
+		const struct conf_cluster *other = &c->conf->clusters[i];
+
+		if (i != c->cluster && other->role == ROLE_XEN &&
+		    !other->read_only &&
+		    confstore_vm_rule(c->conf, i, ALL, CONFSTORE_MAIN)
+			    .every_ms == 0)
+			verb_warn(c->out,
+			    "This does not cover the cluster %s. Also run: "
+			    "xendeck protect --all --cluster %s",
+			    other->name, other->name);
+	}
+}
+
 /* The sentences stand in for the changed lines. */
 static int
 explain_and_save(struct cover *c)
@@ -358,6 +375,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	cluster = c.conf->clusters[c.cluster].name;
 	out->plan.title = x_asprintf("protect all VMs of %s", cluster);
 	verb_preview(out, "For all present and future VMs of %s:", cluster);
+	warn_of_other_clusters(&c);
 	buf_init(&c.changes, BUF_UNLIMITED);
 	if (set_backup(&c) == 0 && set_replica(&c) == 0)
 		rc = explain_and_save(&c);
@@ -397,7 +415,8 @@ const struct verb verb_protect_all = {
 	.with_option = "--all",
 	.group = GROUP_BACKUP,
 	.args = "",
-	.options = OPTIONS(OPTION_CLUSTER,
+	.options = OPTIONS({ "--cluster", NULL, "NAME",
+			       "the cluster; run the command once for each" },
 	    { "--backup", NULL, "INTERVAL",
 		"hourly, daily (the default) or weekly; none changes nothing" },
 	    { "--at", NULL, "TIME",
