@@ -17,6 +17,14 @@ confirm() { # TEXT of the question
 start 80 24
 run "$xendeck --demo"
 wait_for 'hosts 6/6'
+keys :web1 Enter p
+wait_for '^>web1 +no'
+keys a
+wait_for 'future VMs of berlin'
+keys Escape
+wait_gone 'future VMs'
+keys Escape
+wait_gone PROTECTED
 keys / 'is:unprotected sand' Enter
 wait_for sandbox2
 keys Escape

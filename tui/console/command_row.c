@@ -141,6 +141,8 @@ command_row_supply(struct app *a, struct verb_call *call, bool chosen)
 	struct command_row row;
 
 	command_row(a, &row);
+	if (chosen && v->subjects == FOR_CLUSTER && row.about.kind == FOR_VM)
+		subject_options(call, &row.about);
 	if ((v->subjects & row.about.kind) == 0 ||
 	    (!chosen && verb_operands(v).least == 0))
 		return;
