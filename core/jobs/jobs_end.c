@@ -305,14 +305,16 @@ says_it_all(const struct job *job, const struct job_step *last)
 
 /* Who is off because of it, how far it came, where it was about several VMs, and the
  * word of its worst step; or, when all went well, of its last one: the last word of a
- * start says most. */
+ * start says most. Why it failed comes before the numbers, as a row cuts the end off. */
 static void
-put_outcome(char *out, const struct job *job, const struct model *m)
+put_outcome(char *out, const struct job *job, const char *arrivals,
+    const struct model *m)
 {
 	const char *title = job->title != NULL ? job->title : "job";
 	const struct job_step *worst = worst_step(job);
 	const struct job_step *last = job->nsteps > 0 ?
 	    &job->steps[job->nsteps - 1] : NULL;
+	const char *why = worst != NULL ? worst->outcome : arrivals;
 	char sum[208], empty[200], off[296];
 
 	while (last > job->steps && (step_recovers(last) || !step_counts(last)))
@@ -326,6 +328,11 @@ put_outcome(char *out, const struct job *job, const struct model *m)
 	if (worst != NULL && worst->outcome != NULL && sum[0] == '\0' &&
 	    job_outcome_names(worst->outcome, title))
 		snprintf(out, JOBS_TEXT, "%s", worst->outcome);
+	else if (job->state == JOB_FAILED && why != NULL &&
+	    (worst == NULL || sum[0] != '\0'))
+		snprintf(out, JOBS_TEXT, "%s: %s%s%s%s%s", title, off,
+		    off[0] != '\0' ? "; " : "", why, sum[0] != '\0' ? "; " : "",
+		    sum);
 	else if (worst != NULL && (job->nsteps > 1 || worst->outcome == NULL ||
 	    worst->state == STEP_SKIPPED))
 		snprintf(out, JOBS_TEXT, "%s: %s%s%s%s%s", title, off,
@@ -383,8 +390,8 @@ jobs_turn_end(struct jobs *j, struct jobs_node *n, const struct jobs_turn *t)
 	n->job->state = s;
 	if (n->job->ended_ms == 0)
 		n->job->ended_ms = t->wall_ms;
-	put_outcome(text, n->job, t->m);
-	if (n->arrivals != NULL) {
+	put_outcome(text, n->job, n->arrivals, t->m);
+	if (n->arrivals != NULL && strstr(text, n->arrivals) == NULL) {
 		size_t used = strlen(text);
 
 		snprintf(text + used, sizeof text - used, "; %s", n->arrivals);

@@ -50,7 +50,7 @@ deck 1 never apply "$tmp/never.plan" --yes
 says err 'db is not ready after [0-9]+ s: .*; later VMs are started anyway'
 says out '^web runs on'
 deck 0 never history -n 1
-says out 'failed +start-all: 3 VMs started .*; on cs[12] db is not ready'
+says out 'failed +start-all: on cs[12] db is not ready.*; 3 VMs started'
 
 # Nothing without it.
 conf must '1 h' 'ready_timeout = "3 s"; ready_else = "stop";'

@@ -122,7 +122,8 @@ test_incoming_vm_fails_it(void **state)
 	begin_migration(g);
 	job = end_evacuation(g, id);
 	assert_int_equal(job->state, JOB_FAILED);
-	assert_non_null(strstr(job->outcome, "h1 is not empty: it has web1"));
+	assert_string_equal(job->outcome,
+	    "evacuate h1: h1 is not empty: it has web1");
 	world_undom(&g->w, 1, 8);
 	jobrig_pass(g, 2000);
 	assert_int_equal(job->state, JOB_FAILED);

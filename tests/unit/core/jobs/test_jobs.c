@@ -1288,8 +1288,9 @@ test_count(void **state)
 	jobrig_news(g, RUN_ENDED, 3, NULL);
 	jobrig_pass(g, 3000);
 	assert_int_equal(jobrig_job(g, id)->state, JOB_FAILED);
-	assert_non_null(strstr(jobrig_job(g, id)->outcome, "all of h1: 1 of 2 "
-	    "VMs run; could not start web2 on h0"));
+	assert_non_null(strstr(jobrig_job(g, id)->outcome, "all of h1: "
+	    "could not start web2 on h0"));
+	assert_non_null(strstr(jobrig_job(g, id)->outcome, "; 1 of 2 VMs run"));
 }
 
 /* What a job has shut down it tries to start a second time. */
