@@ -12,6 +12,7 @@
 #include "backends/sim/simtimer.h"
 #include "backends/sim/simworld.h"
 #include "core/base/mem.h"
+#include "core/model/model.h"
 
 /* Deadlines are rounded up to this, so that a thousand hosts do not wake the
  * loop a thousand times a second. */
@@ -32,6 +33,7 @@ struct sim {
 	struct simlinks *l;
 	struct simtimers script; /* what: index of the fault */
 	struct sim_part *part; /* or NULL */
+	const struct model *model; /* or NULL */
 	/* From before the first turn, when nothing may be emitted. */
 	struct early_note *early;
 	size_t nearly, early_cap;
@@ -78,6 +80,41 @@ next_ms(const struct sim *s)
 	return t;
 }
 
+void
+sim_respect_maintenance(struct backend *b, const struct model *m)
+{
+	self(b)->model = m;
+}
+
+static bool
+is_in_maintenance(const struct sim *s, const char *name)
+{
+	uint32_t host =
+	    name != NULL ? conf_find_host(s->conf, name) : CONF_NO_HOST;
+
+	return s->model != NULL && host != CONF_NO_HOST &&
+	    host_kept_empty(model_host(s->model, host));
+}
+
+/* These entries play a colleague, who would know better. */
+static bool
+disturbs_maintenance(const struct sim *s, const struct conf_sim_fault *f)
+{
+	uint32_t vm, at;
+
+	if (f->what != SIM_START && f->what != SIM_STOP &&
+	    f->what != SIM_MIGRATE)
+		return false;
+	if (f->what == SIM_START && f->host != NULL)
+		return is_in_maintenance(s, f->host);
+	if ((vm = simworld_vm(s->w, f->vm)) == SIM_NONE)
+		return false;
+	if ((at = simworld_where(s->w, vm)) == SIM_NONE)
+		at = s->w->vms[vm].home;
+	return is_in_maintenance(s, f->to) ||
+	    (at != SIM_NONE && is_in_maintenance(s, s->w->hosts[at].conf->name));
+}
+
 static void
 run_script(struct sim *s)
 {
@@ -86,7 +123,8 @@ run_script(struct sim *s)
 	while (simtimer_take(&s->script, s->w->now, &t)) {
 		const struct conf_sim_fault *f = &s->conf->sim.faults[t.what];
 
-		simfault_apply(s->w, s->l, f);
+		if (!disturbs_maintenance(s, f))
+			simfault_apply(s->w, s->l, f);
 		if (f->every_ms > 0)
 			simtimer_set(&s->script, s->w->now + f->every_ms, 0,
 			    t.what, 0);

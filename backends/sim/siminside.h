@@ -32,6 +32,10 @@ struct simlinks *sim_links(struct backend *b);
 uint32_t sim_host(struct backend *b, uint32_t conf_host);
 /* Virtual ms, never before the world's. */
 int64_t sim_now(struct backend *b, struct mono now);
+/* From now on the script starts, stops and migrates no VM on or to a host that
+ * this model has in maintenance. It is borrowed. */
+struct model;
+void sim_respect_maintenance(struct backend *b, const struct model *m);
 /* One at most; the backend frees it with itself. */
 struct sim_part *sim_part(struct backend *b);
 void sim_set_part(struct backend *b, struct sim_part *part);

@@ -13,6 +13,7 @@
 #include "backends/journal/journal.h"
 #include "backends/run/runlocal.h"
 #include "backends/run/runrelay.h"
+#include "backends/sim/siminside.h"
 #include "backends/sim/simlocal.h"
 #include "backends/sim/simpast.h"
 #include "backends/sim/simrun.h"
@@ -514,6 +515,7 @@ make_runners(struct work *w)
 		if (strcmp(b->ops->name, "sim") == 0) {
 			w->runners.v[w->runners.n++] = simrun_new(b, &sink);
 			w->runners.v[w->runners.n++] = simlocal_new(b, &sink);
+			sim_respect_maintenance(b, w->s->model);
 		} else if (strcmp(b->ops->name, "remote") == 0) {
 			w->runners.v[w->runners.n++] = runrelay_new(b,
 			    &w->s->conf, &sink);

@@ -12,12 +12,14 @@
 
 #include "backends/config/confread.h"
 #include "backends/sim/sim.h"
+#include "backends/sim/siminside.h"
 #include "backends/sim/simload.h"
 #include "backends/sim/simtimer.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
 #include "core/base/pollset.h"
 #include "core/base/prng.h"
+#include "core/model/model.h"
 #include "tests/lib/equal.h"
 
 enum { HOSTS_MAX = 16 };
@@ -753,6 +755,32 @@ the_same_in_steps_of_any_size(void **state)
 	}
 }
 
+/* web2 leaves bussard after 35 s and returns after 215 s, every 6 minutes. */
+static void
+the_script_respects_maintenance(void **state)
+{
+	struct fixture *f = *state;
+	struct event mark = { .type = EVENT_MAINTENANCE,
+		.u.maintenance.since_ms = wall };
+	struct model *m;
+	size_t before;
+
+	demo_of(f);
+	m = model_new(&f->conf);
+	sim_respect_maintenance(f->b, m);
+	mark.host = conf_find_host(&f->conf, "bussard");
+	run_to(f, 145000, 1000);
+	before = f->host[mark.host].obs.ndoms;
+	model_apply(m, &mark);
+	run_to(f, 330000, 1000);
+	assert_int_equal(f->host[mark.host].obs.ndoms, before);
+	mark.u.maintenance.since_ms = 0;
+	model_apply(m, &mark);
+	run_to(f, 690000, 1000);
+	assert_int_equal(f->host[mark.host].obs.ndoms, before + 1);
+	model_free(m);
+}
+
 static void
 an_hour_at_once_is_cheap(void **state)
 {
@@ -880,6 +908,7 @@ main(void)
 		TEST(a_late_answer_comes),
 		TEST(the_topology_adds_up),
 		TEST(the_same_in_steps_of_any_size),
+		TEST(the_script_respects_maintenance),
 		TEST(an_hour_at_once_is_cheap),
 		TEST(loads_keep_their_bounds),
 		TEST(loads_vary),
