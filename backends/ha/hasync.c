@@ -199,7 +199,8 @@ run(const struct historypipe_job *job, int fd)
 	struct err err = { 0 };
 
 	signal(SIGPIPE, SIG_IGN);
-	historypipe_report(fd, "copying guard's state to the other hosts");
+	historypipe_report(fd,
+	    "copying guard's state to the other hosts; wait about a minute");
 	while (follow(job, fd, &err) != 0) {
 		err_prefix(&err, "cannot copy guard's state");
 		historypipe_report(fd, err.msg);

@@ -165,7 +165,8 @@ judge_successors(char why[NOTICE_TEXT], const struct guard *g)
 		guard_say(why, "%s", g->hosts[i].unsynced);
 		if (is_plannedvm(g, h))
 			guard_say(why,
-			    "copying guard's state to the other hosts");
+			    "copying guard's state to the other hosts; wait "
+			    "about a minute");
 	}
 }
 

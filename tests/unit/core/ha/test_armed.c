@@ -1,6 +1,7 @@
 /* What slow queries and full disks mean for "armed" and for the alarms. */
 #include <string.h>
 
+#include "core/ha/guard_priv.h"
 #include "core/ha/mains.h"
 #include "core/model/health.h"
 #include "core/model/notice.h"
@@ -189,6 +190,34 @@ a_pdu_outlives_the_mains(void **state)
 	assert_false(mains_loss_needs_operator(&h));
 }
 
+static void
+ignore_host(void *arg, uint32_t host)
+{
+	(void)arg;
+	(void)host;
+}
+
+static void
+a_new_guard_says_to_wait(void **state)
+{
+	struct probes probes;
+	struct guard *g;
+
+	(void)state;
+	report(GOOD, 1);
+	world_send(&w, 1);
+	probes_init(&probes);
+	g = guard_new(0,
+	    &(struct guard_io){ .model = w.model,
+		.probes = &probes,
+		.ask_power = ignore_host });
+	g->now = w.now;
+	guard_judge_hosts(g);
+	assert_non_null(strstr(g->unarmed, "wait about a minute"));
+	guard_free(g);
+	probes_free(&probes);
+}
+
 int
 main(void)
 {
@@ -203,6 +232,8 @@ main(void)
 		    end),
 		cmocka_unit_test_setup_teardown(a_promise_may_die_with_a_host,
 		    begin, end),
+		cmocka_unit_test_setup_teardown(a_new_guard_says_to_wait, begin,
+		    end),
 		cmocka_unit_test(a_pdu_outlives_the_mains),
 	};
 
