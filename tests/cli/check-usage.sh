@@ -38,11 +38,24 @@ expect 1 --demo reboot adler
 says err 'xendeck maintenance'
 expect 1 --demo migrate web1 flake
 says err 'no host or VM .* did you mean "falke"'
+expect 1 --demo snapshot rollbak db1 x
+says err 'did you mean "snapshot rollback"'
+expect 1 --demo snapshot lsit db1
+says err 'did you mean "snapshot list"'
+wrong 'did you mean "adler"' maintenance adlr on
 expect 4 --demo backup restore web1
 says err '^xendeck: web1 is running .*--stop'
 
 expect 0 --demo create -t debian12 web9 --type PVH --dry-run
 expect 0 --demo migrate web1 --to=falke -l --dry-run
+
+# A required option has no brackets.
+for usage in 'backup get --to' 'backup extract --to' 'backup settings --to' 'backup delete --backup' \
+    'def copy --from' 'def copy --to' 'replica choose --on' 'fence add --agent' 'notify --test'; do
+	# shellcheck disable=SC2086
+	expect 0 ${usage% *} --help
+	says out "^usage: .* ${usage##* } "
+done
 
 # No operand is dropped, however many there are.
 mapfile -t many < <(yes web1 | head -n 600)

@@ -188,15 +188,22 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	struct err err = { 0 };
 	struct verb_plan v;
 	struct session s;
-	int rc = 0;
+	uint32_t host;
+	int rc;
 
 	/* Before hosts are asked anything. */
 	if (verb_plan_check_maintenance(call, &err) != 0)
 		return verb_usage(call->verb, "%s", err.msg);
-	if (acts && !verb_call_flag(call, "--yes"))
-		rc = verb_order_check_terminal(call->verb);
-	if (rc != 0 || (rc = verb_session(ctx, &s, acts)) != 0)
+	if ((rc = verb_session(ctx, &s, acts)) != 0)
 		return rc;
+	if (verb_call_host(&host, call->args.v[0], s.model, &err) != 0)
+		rc = verb_fail(&err);
+	else if (acts && !verb_call_flag(call, "--yes"))
+		rc = verb_order_check_terminal(call->verb);
+	if (rc != 0) {
+		session_close(&s);
+		return rc;
+	}
 	verb_plan_init(&v, ctx, call, &s);
 	session_await(&s, NEED_DEFS);
 	if (verb_plan_read_maintenance(&v.planning, call, s.model, &err) != 0)

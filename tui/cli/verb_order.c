@@ -7,6 +7,7 @@
 
 #include "core/actions/migrate.h"
 #include "core/base/mem.h"
+#include "core/base/suggest.h"
 #include "tui/cli/family.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_act.h"
@@ -111,12 +112,31 @@ advise_on_hosts(const struct planning *p, const struct model *m)
 	}
 }
 
+/* The subcommand that an unknown first operand resembles; or NULL. */
+static const char *
+meant_subcommand(const struct order *o)
+{
+	const char *word = o->call->args.n > 0 ? o->call->args.v[0] : "", *sub;
+	char unknown[128];
+	struct suggest s;
+
+	snprintf(unknown, sizeof unknown, "no VM is called '%.100s'", word);
+	if (strcmp(o->refusals, unknown) != 0)
+		return NULL;
+	suggest_start(&s, word);
+	for (const struct verb *const *v = verbs; *v != NULL; v++)
+		if ((sub = verb_subcommand(*v, o->call->verb->name)) != NULL)
+			suggest_offer(&s, sub);
+	return s.best;
+}
+
 /* A leading option tells a form which field is meant. If it was not typed, it
  * is the way out, and belongs at the end. */
 static void
 print_refusal_of_call(const struct order *o)
 {
 	const char *text = o->refusals, *colon = strstr(text, ": ");
+	const char *meant = meant_subcommand(o);
 	char option[32] = "";
 
 	if (colon != NULL && o->refused == ERR_REFUSED)
@@ -126,6 +146,9 @@ print_refusal_of_call(const struct order *o)
 	    !verb_call_flag(o->call, option))
 		fprintf(stderr, "xendeck: %s (%s)\n", text + strlen(option) + 2,
 		    option);
+	else if (meant != NULL)
+		fprintf(stderr, "xendeck: %s; did you mean \"%s %s\"?\n", text,
+		    o->call->verb->name, meant);
 	else
 		fprintf(stderr, "xendeck: %s\n", text);
 }

@@ -380,7 +380,7 @@ static const struct verb_option restoring[] = {
 };
 static const struct verb_option exporting[] = {
 	{ "--disk", NULL, "VDEV", "by default the first disk" },
-	{ "--to", NULL, "FILE", "a new file on this machine" },
+	{ "--to", NULL, "FILE", "required: a new file on this machine" },
 	WHICH,
 	{ .name = NULL },
 };

@@ -164,7 +164,7 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 }
 
 static const struct verb_option options[] = {
-	{ "--to", NULL, "DIR", "a directory on this machine" },
+	{ "--to", NULL, "DIR", "required: a directory on this machine" },
 	{ "--backup", NULL, "ID",
 	    "or a day or time; by default the newest undamaged one" },
 	{ "--cluster", NULL, "NAME", "the cluster that the backup is from" },

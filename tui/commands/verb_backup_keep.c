@@ -144,8 +144,9 @@ const struct verb verb_backup_delete = {
 	.name = "backup delete",
 	.group = GROUP_BACKUP,
 	.args = "VM",
-	.options = OPTIONS({ "--backup", NULL, "ID", "the one to delete" },
-	    OPTION_CLUSTER, OPTION_STORE),
+	.options =
+	    OPTIONS({ "--backup", NULL, "ID", "required: the one to delete" },
+		OPTION_CLUSTER, OPTION_STORE),
 	.help = "delete one backup",
 	.examples = "backup delete web1 --backup ID",
 	.plan = plan_delete,

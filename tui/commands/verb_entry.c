@@ -300,12 +300,14 @@ verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
 	snprintf(out, VERB_USAGE_MAX, "%s", v->args);
 	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++) {
 		size_t n = strlen(out);
+		bool required = leads("required:", o->help) > 0;
 
 		/* These come last, and mean nothing in the console. */
 		if (o == file_options(v->files))
 			break;
-		snprintf(out + n, VERB_USAGE_MAX - n, "%s[%s%s%s]",
-		    n > 0 ? " " : "", o->name, o->value != NULL ? " " : "",
+		snprintf(out + n, VERB_USAGE_MAX - n,
+		    required ? "%s%s%s%s" : "%s[%s%s%s]", n > 0 ? " " : "",
+		    o->name, o->value != NULL ? " " : "",
 		    o->value != NULL ? o->value : "");
 	}
 	return out;

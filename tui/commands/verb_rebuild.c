@@ -137,9 +137,9 @@ const struct verb verb_backup_settings = {
 	.files = FILES({ FILE_NEW, .option = "--to" }),
 	.group = GROUP_BACKUP,
 	.args = "",
-	.options =
-	    OPTIONS({ "--to", NULL, "FILE", "a new file on this machine" },
-		OPTION_STORE, OPTION_CLUSTER),
+	.options = OPTIONS({ "--to", NULL, "FILE",
+			       "required: a new file on this machine" },
+	    OPTION_STORE, OPTION_CLUSTER),
 	.help = "fetch xendeck's configuration from a backup store",
 	.details =
 	    "Each backup stores it, without passwords, URLs and commands.",

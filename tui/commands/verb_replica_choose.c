@@ -189,9 +189,9 @@ const struct verb verb_replica_choose = {
 	.name = "replica choose",
 	.group = GROUP_HA,
 	.args = "VM",
-	.options =
-	    OPTIONS({ "--on", NULL, "HOST", "the host that has that copy" },
-		OPTION_START, OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN),
+	.options = OPTIONS({ "--on", NULL, "HOST",
+			       "required: the host that has that copy" },
+	    OPTION_START, OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN),
 	.help = "choose which copy of a VM's disks is the current one",
 	.details =
 	    "For two copies that have both been written, if a host that may "
