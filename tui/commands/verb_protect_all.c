@@ -375,10 +375,11 @@ plan(struct verb_result *out, const struct verb_call *call,
 	cluster = c.conf->clusters[c.cluster].name;
 	out->plan.title = x_asprintf("protect all VMs of %s", cluster);
 	verb_preview(out, "For all present and future VMs of %s:", cluster);
-	warn_of_other_clusters(&c);
 	buf_init(&c.changes, BUF_UNLIMITED);
 	if (set_backup(&c) == 0 && set_replica(&c) == 0)
 		rc = explain_and_save(&c);
+	if (rc == 0)
+		warn_of_other_clusters(&c);
 	buf_free(&c.changes);
 	return rc;
 }
