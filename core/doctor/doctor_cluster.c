@@ -91,9 +91,11 @@ is_complete(const struct model *m, uint32_t cluster)
 static void
 check_capacity(struct doctor *d, uint32_t cluster, const char *name)
 {
-	static const struct fault full = { TOPIC_CAPACITY, GRADE_PROBLEM,
-		"Run `xendeck outlook --cluster %s`. Add memory, mark VMs "
-		"expendable, or lower tolerate_failures." };
+	static const struct fault full = {
+		TOPIC_CAPACITY, GRADE_PROBLEM,
+		"Run `xendeck outlook --cluster %s`. Replicate local disks, "
+		"add memory, mark VMs expendable, or lower tolerate_failures."
+	};
 	struct fleet f = { .hosts = NULL };
 	struct survival s;
 

@@ -255,7 +255,7 @@ static void
 check_fencing(struct doctor *d, const struct host *h)
 {
 	static const struct fault none = { TOPIC_FENCING, GRADE_HINT,
-		"Add a \"fence\" setting to %s; see xendeck.conf(5)." };
+		"Run `xendeck fence add %s --agent AGENT`; see its --help." };
 	static const struct fault broken = { TOPIC_FENCING, GRADE_PROBLEM,
 		"Correct the \"fence\" setting, then run `xendeck fence %s`." };
 	const struct probe_answer *a =

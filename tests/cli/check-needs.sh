@@ -41,6 +41,8 @@ rm -r "$tmp"/beta/{etc,own}/* /dev/beta/*
 
 deck 6 c doctor
 says out 'protect db --replica auto'
+says out 'xendeck fence add alpha'
+says out 'Replicate local disks'
 lacks out 'with-disks|root is missing'
 
 # A host's own file stays, and is used only if it is the same. When it goes, the next round closes the gap.
