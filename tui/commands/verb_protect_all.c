@@ -143,8 +143,8 @@ set_stores(struct cover *c, const char *key, const struct conf_backup *rule)
 	bool on_hosts = false;
 	int rc = 0;
 
-	for (const char *s = given; s != NULL && *s != '\0'; s++)
-		buf_printf(&names, "%c", *s == ',' ? ' ' : *s);
+	if (given != NULL && given[0] != '\0')
+		buf_puts(&names, given);
 	for (size_t i = 0; given == NULL && i < l.n; i++)
 		if (belongs_on_hosts(c, l.v[i]))
 			on_hosts = true;
