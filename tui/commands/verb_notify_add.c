@@ -108,9 +108,7 @@ put_recipients(struct buf *out, const char *list)
 static int
 check_hosts(struct adding *a, struct err *err)
 {
-	for (uint32_t i = 0; i < model_nhosts(a->m); i++) {
-		const struct host *h = model_host(a->m, i);
-
+	FOR_EACH_HOST (h, a->m) {
 		if (h->cluster != a->cluster || h->health == HOST_LIVE)
 			continue;
 		if (!verb_call_flag(a->call, "--force"))
@@ -132,14 +130,12 @@ add_tests(struct adding *a, const char *what, const struct stepargs *args)
 	bool tested = false;
 	struct task_step *s;
 
-	for (uint32_t i = 0; i < model_nhosts(a->m); i++) {
-		const struct host *h = model_host(a->m, i);
-
+	FOR_EACH_HOST (h, a->m) {
 		if (h->cluster != a->cluster || h->health != HOST_LIVE)
 			continue;
 		s = task_step(&a->tests, TASK_PREPARE, TASKSTEP_NOTIFY_HOST,
 		    "%s", what);
-		s->host = i;
+		s->host = h->id;
 		stepcodec_write(&s->args, args);
 		tested = true;
 	}
