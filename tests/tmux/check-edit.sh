@@ -52,5 +52,5 @@ wait_for 'memory: "?512"? becomes "?1024'
 keys y
 wait_for 'Saved dns1 on .* and '
 kept && fail "a text that was written stays"
-quit_demo q
+quit_after_jobs q
 echo "all well"

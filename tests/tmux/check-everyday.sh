@@ -139,5 +139,4 @@ is_same "$work/base.img" deleted.shop..shop-root.img
 
 keys H
 wait_for 'twin +20[0-9-]{8} [0-9:]{5} +3.0M'
-keys q Q
-wait_for 'ended:0'
+quit_after_jobs q Q

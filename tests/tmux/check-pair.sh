@@ -25,6 +25,7 @@ wait_for 'ok +vms +4 running'
 wait_for 'problem +protection'
 wait_for 'Next, run :fence adler on'
 
+wait_for_jobs
 enter ':fence adler on --yes'
 enter ':status'
 until_true is_all_right || fail 'the pair does not heal'

@@ -12,6 +12,7 @@ confirm() { # TEXT of the question
 	wait_for "$1"
 	keys y
 	wait_gone 'y confirms'
+	wait_for_jobs
 }
 
 start 80 24
@@ -75,12 +76,10 @@ wait_for 'hosts 6/6 +HA on hold'
 keys ':fence spatz off --yes' Enter
 keys :spatz Enter
 wait_for 'spatz .*power is off'
+wait_for_jobs
 keys ':fence spatz on --yes' Enter
 wait_for 'spatz .*powered on, booting'
-keys :quit Enter
-wait_for 'ended:0|Jobs are in progress'
-shows 'ended:0' || keys Down Enter # wait for them
-wait_for 'ended:0'
+quit_after_jobs :quit Enter
 
 echo 'clusters = ( { name = "c"; hosts = ( { name = "a"; transport = "sim"; } ); } );
 simulator = { hosts = ( { name = "a"; } ); vms = ( { name = "db"; host = "a"; } ); };' >"$work/conf"
@@ -93,8 +92,7 @@ wait_for 'settings are in effect'
 keys ':config host b --address 127.0.0.1 --port 1'
 confirm 'Add the host b'
 wait_for 'hosts 1/2'
-keys q
-wait_for 'ended:0'
+quit_after_jobs q
 
 run "clear; $xendeck-watch -c $work/conf --quit-key q"
 wait_for '1 unprotected'

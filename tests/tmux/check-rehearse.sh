@@ -13,8 +13,5 @@ run "$xendeck -c $work/c.conf rehearse"
 wait_for 'web +running'
 keys ':pause web --yes' Enter
 wait_for 'web +paused'
-keys q
-wait_for 'ended:0|Jobs are in progress'
-shows 'ended:0' || keys Down Enter # wait for them
-wait_for 'ended:0'
+quit_after_jobs q
 [ "$(domains alpha)" = 'web -b----,' ] && [ ! -s "$work/alpha/acts" ] || fail 'the real host has changed'

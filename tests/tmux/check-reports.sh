@@ -35,4 +35,4 @@ wait_for 'Failover'
 enter ':outlook'
 wait_for '^xendeck: .*(no answer|adler)'
 
-quit_demo Q
+quit_after_jobs Q

@@ -23,5 +23,4 @@ keys Enter
 wait_for 'xl restore /srv/web1.save'
 keys y
 wait_for 'hosts 1/1 +VMs 1/1'
-keys q
-wait_for 'ended:0'
+quit_after_jobs q

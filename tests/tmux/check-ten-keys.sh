@@ -18,6 +18,7 @@ confirm() { # TEXT of the preview
 	wait_for 'y confirms'
 	press y
 	wait_gone 'y confirms'
+	wait_for_jobs
 	[ $pressed -le 10 ] || fail "it took $pressed keys"
 	pressed=0
 }
@@ -71,4 +72,4 @@ value db1
 confirm 'web1 and db1 both run on adler'
 keys ':open web1' Enter
 leave 'Kept apart +web1 db1'
-quit_demo q
+quit_after_jobs q

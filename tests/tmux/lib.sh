@@ -94,6 +94,16 @@ quit_demo() { # KEY
 	wait_for 'ended:0'
 }
 
+# A job shows its effect before it ends, and holds its locks until then.
+wait_for_jobs() { wait_gone '^ xendeck .* [0-9]+ jobs?( |$)'; }
+
+quit_after_jobs() { # KEY...
+	keys "$@"
+	wait_for 'ended:0|Jobs are in progress'
+	shows 'ended:0' || keys Down Enter # wait for them
+	wait_for 'ended:0'
+}
+
 pane_is() { # FORMAT VALUE
 	[ "$(tm display-message -p "#{$1}")" = "$2" ]
 }
