@@ -100,6 +100,7 @@ struct fleet_vm {
 	const char **replicas;
 	/* Likewise: a CD that a failover to that host leaves out. */
 	const char **missing_cds;
+	bool lossless; /* its mirror has every acknowledged write */
 	const struct fleet_refusal *refused;
 	size_t nrefused;
 	/* Groups that it is in; filled by fleet_seal. */
