@@ -16,52 +16,124 @@ health_query() {
 	return 1
 }
 
+# Reads what health_drbd has collected. core/model/mirror.h explains a side's words.
+drbd_rows() {
+	awk -v root="${HEALTH_ROOT:-}" '
+	function worst(old, new, good) { return old == "" || old == good ? new : old }
+	function read_file(r,    file, line) {
+		file = root "/etc/drbd.d/xendeck-" r ".res"
+		while ((getline line <file) > 0) {
+			ours[r] = 1
+			if (line ~ /allow-two-primaries( yes)?;/) always_dual[r] = 1
+			if (line ~ /^[^#]*fence-peer[ \t]+"\/usr\/local\/sbin\/xendeck-fence-peer"/)
+				fenced[r] = handler && stonith[r] && !async[r]
+		}
+		close(file)
+	}
+	# Attaching a disk sets its count of writes to 0.
+	function in_doubt(r) {
+		return fenced[r] && role[r] disk[r] peer[r] == "SecondaryUpToDateOutdated" && link[r] != "Connected" &&
+		    !written[r] && !current[minor[r]]
+	}
+	function is_split(r) { return both[r] && link[r] == "StandAlone" }
+	function percent(r) { return size[r] > left[r] ? int(100 - 100 * left[r] / size[r]) : 0 }
+	function put_side(path, r,    words) {
+		words = "minor:" minor[r] " peer-disk:" peer[r]
+		if (taken[r]) words = words " peer-primary"
+		if (ours[r]) words = words " ours"
+		if (fenced[r]) words = words " fenced"
+		if (frozen[r] != "no") words = words " frozen:" frozen[r]
+		if (dual[r]) words = words " two-primaries"
+		if (dual[r] && ours[r] && !always_dual[r]) words = words " for-migration"
+		if (is_split(r)) words = words " split"
+		if (in_doubt(r)) words = words " in-doubt"
+		if (verifying[r]) words = words " verifying"
+		if (r in left) words = words " resync:" percent(r)
+		if (differing[r]) words = words sprintf(" out-of-sync:%.0f", differing[r])
+		printf "drbd\t%s\t%s %s %s\n", path, role[r], disk[r], link[r]
+		printf "drbd-side\t%s\t%s\n", path, words
+		if (r in below) printf "drbd-below\t%s\t%s\n", path, below[r]
+	}
+	function remedy(r) {
+		if (frozen[r] == "user") return "To go on, run: drbdadm resume-io " r
+		if (frozen[r] != "fencing") return "Reconnect the peer"
+		if (fenced[r]) return "It waits until its peer answers or is proven off; see xendeck alarms"
+		return "Reconnect the peer, or make sure that it is off and run: drbdadm resume-io " r
+	}
+	function put_row(r,    level, text) {
+		level = disk[r] peer[r] link[r] == "UpToDateUpToDateConnected" ? "ok" : "warning"
+		text = role[r] ", " disk[r] "/" peer[r] ", " link[r]
+		if (r in left) text = text ", resync " percent(r) " %"
+		else if (disk[r] != "UpToDate") level = "critical"
+		if (frozen[r] != "no") {
+			level = "critical"
+			text = "its I/O is frozen (" frozen[r] "). " remedy(r)
+		}
+		if (is_split(r)) {
+			level = "critical"
+			text = "split brain. On the host whose changes you discard, stop the VM and run: drbdadm disconnect " r \
+			    "; drbdadm secondary " r "; drbdadm connect --discard-my-data " r ". On the other: drbdadm connect " r
+			if (fenced[r]) text = "split brain; see xendeck alarms"
+		}
+		printf "health\tdrbd %s\t%s %s\n", r, level, text
+	}
+	$1 == "==" { part = $2; next }
+	part == "files" { if ($0 == "handler") handler = 1; else if (sub(/.*\./, "")) current[$0] = 1 }
+	part == "log" && match($0, / drbd[0-9]+/) { brain[substr($0, RSTART + 5, RLENGTH - 5)] = /Split-Brain/ }
+	part == "options" {
+		gsub(/[";]/, "")
+		if ($1 == "resource") r = $2
+		if ($1 == "fencing") stonith[r] = $2 == "resource-and-stonith"
+		if ($1 == "protocol") async[r] = $2 != "C"
+		if ($1 == "allow-two-primaries") dual[r] = $2 != "no"
+		if ($1 == "disk" && $2 ~ /^\//) below[r] = $2
+	}
+	part != "events" || $1 != "exists" { next }
+	{ split("", f); for (i = 3; i <= NF; i++) { split($i, kv, ":"); f[kv[1]] = kv[2] }; r = f["name"] }
+	# gawk 5.2 can crash if a function gets an element that was never set.
+	$2 == "resource" { role[r] = f["role"]; frozen[r] = f["suspended"]; link[r] = disk[r] = peer[r] = "" }
+	$2 == "connection" { link[r] = worst(link[r], f["connection"], "Connected"); taken[r] += f["role"] == "Primary" }
+	$2 == "device" {
+		disk[r] = worst(disk[r], f["disk"], "UpToDate"); minor[r] = f["minor"]; of[f["minor"]] = r
+		size[r] += f["size"]; written[r] += f["written"]; both[r] += brain[f["minor"]]
+	}
+	$2 == "peer-device" && f["peer-client"] != "yes" {
+		peer[r] = worst(peer[r], f["peer-disk"], "UpToDate")
+		verifying[r] += f["replication"] ~ /Verify/
+		if (f["replication"] ~ /Sync|BitMap/) left[r] += f["out-of-sync"]
+		else if (disk[r] f["peer-disk"] == "UpToDateUpToDate") differing[r] += f["out-of-sync"]
+	}
+	END {
+		for (r in role) {
+			if (link[r] == "") link[r] = "StandAlone"
+			if (peer[r] == "") peer[r] = "DUnknown"
+			read_file(r)
+			put_row(r)
+			put_side("/dev/drbd/by-res/" r, r)
+		}
+		for (m in of) put_side("/dev/drbd" m, of[m])
+	}'
+}
+
 # events2 has one format in DRBD 8.4.6 and later, and in 9. Only the kernel's log
-# tells a split brain from a disconnect by hand.
+# tells a split brain from a disconnect by hand. Nothing here opens a device, as
+# that may be frozen.
 health_drbd() {
 	health_query drbdsetup events2 --now --statistics all || return
-	case $state in
-	*StandAlone*) state="$(dmesg | grep -E 'drbd.*(Split-Brain detected but unres|(conn|repl)\( [A-Za-z]* -> (WFBitMap|Established))')
-$state" ;;
+	events=$state log='' handler=''
+	case $events in
+	'exists -') return 0 ;;
+	*StandAlone*) log=$(dmesg | grep -E 'drbd.*(Split-Brain detected but unres|(conn|repl)\( [A-Za-z]* -> (WFBitMap|Established))') ;;
 	*'exists -'*) ;;
 	*)
 		row drbd warning 'drbdsetup gives no state; it needs root and the package drbd-utils'
 		return 1
 		;;
 	esac
-	printf '%s\n' "$state" | awk '
-	function worst(old, new, good) { return old == "" || old == good ? new : old }
-	$1 != "exists" { if (match($0, / drbd[0-9]+/)) brain[substr($0, RSTART + 5, RLENGTH - 5)] = /Split-Brain/; next }
-	{ split("", f); for (i = 3; i <= NF; i++) { split($i, kv, ":"); f[kv[1]] = kv[2] }; r = f["name"] }
-	$2 == "resource" { role[r] = f["role"]; frozen[r] = f["suspended"] }
-	$2 == "connection" { link[r] = worst(link[r], f["connection"], "Connected") }
-	$2 == "device" { disk[r] = worst(disk[r], f["disk"], "UpToDate"); of[f["minor"]] = r; size[r] += f["size"]; both[r] += brain[f["minor"]] }
-	$2 == "peer-device" && f["peer-client"] != "yes" {
-		peer[r] = worst(peer[r], f["peer-disk"], "UpToDate")
-		if (f["replication"] ~ /Sync/) left[r] += f["out-of-sync"]
-	}
-	END {
-		for (r in role) {
-			if (link[r] == "") link[r] = "StandAlone"
-			level = disk[r] != "UpToDate" && !left[r] ? "critical" : disk[r] peer[r] link[r] == "UpToDateUpToDateConnected" ? "ok" : "warning"
-			text = role[r] ", " disk[r] "/" (peer[r] == "" ? "DUnknown" : peer[r]) ", " link[r]
-			if (left[r] && size[r]) text = text sprintf(", resync %d %%", 100 - 100 * left[r] / size[r])
-			if (frozen[r] != "no") {
-				level = "critical"
-				remedy = frozen[r] == "user" ? "To go on, run: drbdadm resume-io " r : "Reconnect the peer"
-				if (frozen[r] == "fencing") remedy = remedy ", or make sure that it is off and run: drbdadm resume-io " r
-				text = "its I/O is frozen (" frozen[r] "). " remedy
-			}
-			if (both[r] && link[r] == "StandAlone") {
-				level = "critical"
-				text = "split brain. On the host whose changes you discard, stop the VM and run: drbdadm disconnect " r \
-				    "; drbdadm secondary " r "; drbdadm connect --discard-my-data " r ". On the other: drbdadm connect " r
-			}
-			printf "health\tdrbd %s\t%s %s\n", r, level, text
-			printf "drbd\t/dev/drbd/by-res/%s\t%s %s %s\n", r, role[r], disk[r], link[r]
-		}
-		for (m in of) printf "drbd\t/dev/drbd%s\t%s %s %s\n", m, role[of[m]], disk[of[m]], link[of[m]]
-	}'
+	health_query drbdsetup show all || return
+	[ ! -x "${HEALTH_ROOT:-}/usr/local/sbin/xendeck-fence-peer" ] || handler=handler
+	printf '%s\n' '== files' "$handler" "${HEALTH_ROOT:-}"/run/xendeck-current.* \
+	    '== log' "$log" '== options' "$state" '== events' "$events" | drbd_rows
 }
 
 health_mapper() {

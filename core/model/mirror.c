@@ -1,0 +1,257 @@
+/* Judges the mirror of a VM. It is lossless only if no side has a fault. */
+#include "core/model/mirror.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "core/base/str.h"
+#include "core/model/defdiff.h"
+#include "core/model/devreach.h"
+
+/* --- Its disks --- */
+
+static bool
+is_on_drbd(char path[DISK_PATH_MAX], const struct obs_disk *d)
+{
+	char given[DISK_PATH_MAX];
+
+	if (!diskspec_path(given, d) || !diskspec_is_drbd(given))
+		return false;
+	diskspec_canonical(path, given);
+	return true;
+}
+
+bool
+mirror_next_disk(char path[DISK_PATH_MAX], const struct def *d, size_t *at)
+{
+	while (d != NULL && *at < d->ndisks)
+		if (is_on_drbd(path, &d->disks[(*at)++]))
+			return true;
+	return false;
+}
+
+static uint32_t
+host_of(const struct model *m, const struct vm *vm)
+{
+	uint32_t host = devreach_origin(m, vm);
+
+	return host < model_nhosts(m) ? host : vm->host;
+}
+
+const struct def *
+mirror_def(const struct model *m, const struct vm *vm)
+{
+	const struct def *d = def_of_vm(m, vm, host_of(m, vm));
+
+	return d != NULL ? d : def_of_vm(m, vm, MODEL_NONE);
+}
+
+bool
+mirror_has(const struct model *m, const struct vm *vm)
+{
+	const struct def *d = mirror_def(m, vm);
+	char path[DISK_PATH_MAX];
+
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++)
+		if (!d->disks[i].readonly && is_on_drbd(path, &d->disks[i]))
+			return true;
+	return false;
+}
+
+const struct vm *
+mirror_user(const struct model *m, uint32_t host, const char *path)
+{
+	char own[DISK_PATH_MAX];
+
+	FOR_EACH_VM (vm, m) {
+		const struct def *d;
+
+		if (vm->cluster != model_host(m, host)->cluster)
+			continue;
+		d = mirror_def(m, vm);
+		for (size_t at = 0; mirror_next_disk(own, d, &at);)
+			if (strcmp(own, path) == 0)
+				return vm;
+	}
+	return NULL;
+}
+
+/* --- Its state --- */
+
+static void note(struct mirror *out, enum mirror_state state, const char *fmt,
+    ...) __attribute__((format(printf, 3, 4)));
+
+/* The first of the worst stays. */
+static void
+note(struct mirror *out, enum mirror_state state, const char *fmt, ...)
+{
+	va_list ap;
+
+	if (state <= out->state)
+		return;
+	out->state = state;
+	va_start(ap, fmt);
+	vsnprintf(out->why, sizeof out->why, fmt, ap);
+	va_end(ap);
+}
+
+static void
+judge_resync(struct mirror *out, const struct mirror_side *s)
+{
+	if (s->resync_percent >= 0 &&
+	    (out->resync_percent < 0 ||
+		s->resync_percent < out->resync_percent))
+		out->resync_percent = s->resync_percent;
+	note(out, MIRROR_RESYNC, "its mirror is not in sync yet");
+}
+
+/* An older agent does not report the peer's disk. */
+static void
+judge_side(struct mirror *out, const struct mirror_side *s, const char *host)
+{
+	if (s->split)
+		note(out, MIRROR_SPLIT, "its disk %s has a split brain",
+		    s->name);
+	else if (s->frozen)
+		note(out, MIRROR_FROZEN, "its disk %s is frozen on %s", s->name,
+		    host);
+	else if (s->disk == MIRROR_DISKLESS)
+		note(out, MIRROR_DETACHED, "its disk %s is detached on %s",
+		    s->name, host);
+	else if (s->link != MIRROR_CONNECTED)
+		note(out, MIRROR_ALONE,
+		    "the mirror of its disk %s is "
+		    "disconnected",
+		    s->name);
+	else if (s->disk == MIRROR_UP_TO_DATE &&
+	    s->peer_disk == MIRROR_DATA_UNKNOWN)
+		note(out, MIRROR_UNKNOWN,
+		    "%s reports too little of its mirror; update xendeck-agent "
+		    "there",
+		    host);
+	else if (!mirror_side_in_sync(s))
+		judge_resync(out, s);
+	else if (!s->fenced)
+		note(out, MIRROR_UNFENCED,
+		    "its disk %s lacks xendeck's DRBD fencing on %s, so a "
+		    "failover can lose the writes since a break of the link",
+		    s->name, host);
+}
+
+/* Returns whether the host has ever reported that side. */
+static bool
+judge_host(struct mirror *out, struct mirror_side *s, const struct model *m,
+    uint32_t host, const char *path)
+{
+	const struct host *h = model_host(m, host);
+	bool reported = mirror_side(s, m, host, path);
+
+	if (h->health != HOST_LIVE)
+		note(out, MIRROR_ALONE, "its mirror on %s is unreachable",
+		    h->name);
+	else if (reported && s->fresh)
+		judge_side(out, s, h->name);
+	else if (model_has_fresh_defs(m, host) && mirror_is_listed(m, host))
+		note(out, MIRROR_ALONE, "its disk %s is not up on %s",
+		    str_base_name(path), h->name);
+	else
+		note(out, MIRROR_UNKNOWN,
+		    "%s has not reported the state of its mirror", h->name);
+	if (reported) {
+		out->ours &= s->ours;
+		out->fenced &= s->fenced;
+	}
+	return reported;
+}
+
+static bool
+judge_disk(struct mirror *out, const struct model *m, const char *path)
+{
+	struct mirror_side own, other;
+	bool has_other = out->peer != MODEL_NONE &&
+	    judge_host(out, &other, m, out->peer, path);
+	bool has_own = judge_host(out, &own, m, out->host, path);
+
+	if (has_own && has_other && mirror_sides_split(&own, &other))
+		note(out, MIRROR_SPLIT, "its disk %s has a split brain",
+		    own.name);
+	return has_own || has_other;
+}
+
+static void
+judge_others(struct mirror *out, const struct obs_disk *disks, size_t n)
+{
+	char path[DISK_PATH_MAX];
+
+	for (const struct obs_disk *d = disks; n > 0; d++, n--)
+		if (!d->readonly && d->target != NULL && !is_on_drbd(path, d))
+			note(out, MIRROR_PARTIAL, "its disk %s is not mirrored",
+			    d->target);
+}
+
+/* The host that has reported a side, or else the only other one. */
+static uint32_t
+find_peer(const struct model *m, uint32_t host, const struct def *d)
+{
+	uint32_t peer = MODEL_NONE;
+	char path[DISK_PATH_MAX];
+	struct mirror_side s;
+
+	for (size_t at = 0; mirror_next_disk(path, d, &at);)
+		if (mirror_peer_side(&s, m, host, path))
+			return s.host;
+	FOR_EACH_HOST (h, m) {
+		if (h->id == host || h->cluster != model_host(m, host)->cluster)
+			continue;
+		if (peer != MODEL_NONE)
+			return MODEL_NONE;
+		peer = h->id;
+	}
+	return peer;
+}
+
+enum mirror_state
+mirror_of(struct mirror *out, const struct model *m, const struct vm *vm)
+{
+	const struct def *d = mirror_def(m, vm);
+	char path[DISK_PATH_MAX];
+	bool reported = false;
+
+	*out = (struct mirror){
+		.host = host_of(m, vm), .peer = MODEL_NONE, .resync_percent = -1
+	};
+	if (d == NULL || !mirror_has(m, vm))
+		return MIRROR_NONE;
+	out->state = MIRROR_LOSSLESS;
+	out->ours = out->fenced = true;
+	out->peer = find_peer(m, out->host, d);
+	if (out->peer == MODEL_NONE)
+		note(out, MIRROR_ALONE, "no other host reports its mirror");
+	for (size_t at = 0; mirror_next_disk(path, d, &at);)
+		reported |= judge_disk(out, m, path);
+	out->ours &= reported;
+	out->fenced &= reported;
+	judge_others(out, d->disks, d->ndisks);
+	if (vm->ncopies > 0)
+		judge_others(out, vm->detail.disks, vm->detail.ndisks);
+	return out->state;
+}
+
+const char *
+mirror_state_name(enum mirror_state s)
+{
+	static const char *const names[] = {
+		[MIRROR_NONE] = "none",
+		[MIRROR_LOSSLESS] = "lossless",
+		[MIRROR_UNFENCED] = "unfenced",
+		[MIRROR_PARTIAL] = "partial",
+		[MIRROR_UNKNOWN] = "unknown",
+		[MIRROR_RESYNC] = "resync",
+		[MIRROR_ALONE] = "disconnected",
+		[MIRROR_DETACHED] = "detached",
+		[MIRROR_FROZEN] = "frozen",
+		[MIRROR_SPLIT] = "split-brain",
+	};
+
+	return names[s];
+}
