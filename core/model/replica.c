@@ -1,79 +1,149 @@
-/* Which side of a DRBD resource is current. Once disconnected, both sides call
- * their own disk UpToDate, so the peer's last report decides. */
+/* Which side of a DRBD resource is current. A fenced Primary writes alone only
+ * once its peer is outdated or off, so a fenced side knows that by itself.
+ * Without fencing, both sides call their own disk UpToDate once disconnected,
+ * and the peer's last report decides. */
 #include "core/model/replica.h"
 
-#include <fnmatch.h>
-#include <string.h>
+#include <stdio.h>
 
-#include "core/xen/diskspec.h"
+#include "core/model/mirror.h"
 #include "core/xen/hostsetup.h"
 
-/* "ROLE DISK CONNECTION", or NULL. */
-static const char *
-state_of(const struct model *m, uint32_t host, const char *path)
-{
-	return hostsetup_get(model_setup(m, host), "drbd", path);
-}
+struct question {
+	const struct model *m;
+	const struct host *h;
+	const char *vm;
+	struct mirror_side own;
+};
 
-static bool
-is(const char *state, const char *pattern)
+/* xendeck changes only the resources that it has created. */
+static int
+refuse(const struct question *q, const char *why, struct err *err)
 {
-	return state != NULL && fnmatch(pattern, state, 0) == 0;
+	if (!q->own.ours)
+		return err_set(err, ERR_REFUSED,
+		    "DRBD %s %s. Reconnect it, or run drbdadm primary%s on the "
+		    "host whose data is current",
+		    q->own.name, why,
+		    q->own.disk != MIRROR_UP_TO_DATE ? " --force" : "");
+	return err_set(err, ERR_REFUSED,
+	    "DRBD %s %s. Reconnect its peer, or give up any newer data there "
+	    "with: xendeck replica choose %s --on %s",
+	    q->own.name, why, q->vm, q->h->name);
 }
 
 static int
-check_disk(const struct model *m, const struct host *h, const char *path,
-    struct err *err)
+refuse_stale(const struct question *q, struct err *err)
 {
-	const char *own = state_of(m, h->id, path),
-		   *name = strrchr(path, '/') + 1;
+	char why[200];
 
-	if (own != NULL && !is(own, "* UpToDate *"))
+	snprintf(why, sizeof why, "is not UpToDate on %.64s (%s)", q->h->name,
+	    mirror_data_name(q->own.disk));
+	if (q->own.link != MIRROR_CONNECTED && q->own.disk >= MIRROR_OUTDATED)
+		return refuse(q, why, err);
+	if (q->own.resync_percent >= 0)
 		return err_set(err, ERR_REFUSED,
-		    "DRBD %s is not UpToDate on %s (%s); connect it and wait "
-		    "for the resync",
-		    name, h->name, own);
-	if (is(own, "* Connected") || is(own, "Primary *"))
-		return 0;
-	FOR_EACH_HOST (peer, m) {
-		const char *other = state_of(m, peer->id, path);
+		    "DRBD %s %s; wait for the resync", q->own.name, why);
+	return err_set(err, ERR_REFUSED,
+	    "DRBD %s %s; it needs a resync from its peer. If that is lost, "
+	    "restore a backup under a new name",
+	    q->own.name, why);
+}
 
-		if (peer == h || peer->cluster != h->cluster || other == NULL)
+static bool
+may_be_newer(const struct question *q, const struct mirror_side *other)
+{
+	if (other->disk != MIRROR_UP_TO_DATE)
+		return false;
+	if (!q->own.fenced || !other->fenced)
+		return model_host(q->m, other->host)->health == HOST_LIVE ||
+		    other->link != MIRROR_CONNECTED;
+	if (other->fresh)
+		return other->primary || mirror_side_is_ahead(other);
+	/* Only `drbdadm resume-io` lets a Primary write without the handler. */
+	return other->primary && other->link != MIRROR_CONNECTED &&
+	    !other->frozen && !mirror_side_is_ahead(other) &&
+	    !mirror_side_is_ahead(&q->own);
+}
+
+static int
+refuse_split(const struct question *q, struct err *err)
+{
+	return err_set(err, ERR_REFUSED,
+	    "DRBD %s has a split brain: both sides have been written. Choose "
+	    "one with: xendeck replica choose %s --on HOST",
+	    q->own.name, q->vm);
+}
+
+static int
+check_disconnected(const struct question *q, struct err *err)
+{
+	struct mirror_side other;
+	char why[200];
+
+	if (q->own.fenced && q->own.split)
+		return refuse_split(q, err);
+	FOR_EACH_HOST (peer, q->m) {
+		if (peer == q->h || peer->cluster != q->h->cluster ||
+		    !mirror_side(&other, q->m, peer->id, q->own.path))
 			continue;
-		/* An older agent reports no DRBD at all; connect.sh checks
-		 * there. */
-		if (own == NULL &&
-		    hostsetup_get(model_setup(m, h->id), "listed", "drbd") !=
-			NULL)
-			return err_set(err, ERR_REFUSED,
-			    "DRBD %s is not up on %s", name, h->name);
-		if (own != NULL && is(other, "* UpToDate *") &&
-		    (peer->health == HOST_LIVE || !is(other, "* Connected")))
-			return err_set(err, ERR_REFUSED,
-			    "DRBD %s is disconnected, and %s may have newer "
-			    "data than %s. Reconnect it, "
-			    "or run drbdadm primary on the host whose data is "
-			    "current",
-			    name, peer->name, h->name);
+		if (q->own.ours && mirror_sides_split(&q->own, &other))
+			return refuse_split(q, err);
+		if (!may_be_newer(q, &other))
+			continue;
+		snprintf(why, sizeof why,
+		    "is disconnected, and %.64s may have newer data than %.64s",
+		    peer->name, q->h->name);
+		return refuse(q, why, err);
 	}
-	return 0;
+	if (!q->own.in_doubt)
+		return 0;
+	snprintf(why, sizeof why,
+	    "has not been connected since %.64s booted, so its peer may have "
+	    "newer data",
+	    q->h->name);
+	return refuse(q, why, err);
+}
+
+/* An older agent reports no DRBD at all; connect.sh checks there. */
+static int
+check_unreported(const struct question *q, const char *path, struct err *err)
+{
+	struct mirror_side other;
+
+	if (!mirror_is_listed(q->m, q->h->id) ||
+	    !mirror_peer_side(&other, q->m, q->h->id, path))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "DRBD %s is not up on %s; if that host has it, run there: drbdadm "
+	    "up %s",
+	    other.name, q->h->name, other.name);
 }
 
 int
 replica_check(const struct model *m, uint32_t host, const struct def *d,
     bool *alone, struct err *err)
 {
-	char given[DISK_PATH_MAX], path[DISK_PATH_MAX];
+	char path[DISK_PATH_MAX];
 
-	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
-		if (!diskspec_path(given, &d->disks[i]) ||
-		    !diskspec_is_drbd(given))
+	for (size_t at = 0; d != NULL && mirror_next_disk(path, d, &at);) {
+		struct question q = {
+			.m = m, .h = model_host(m, host), .vm = d->name
+		};
+
+		if (!mirror_side(&q.own, m, host, path)) {
+			if (check_unreported(&q, path, err) != 0)
+				return -1;
 			continue;
-		diskspec_canonical(path, given);
-		if (check_disk(m, model_host(m, host), path, err) != 0)
+		}
+		if (q.own.disk != MIRROR_UP_TO_DATE)
+			return refuse_stale(&q, err);
+		if (q.own.link == MIRROR_CONNECTED)
+			continue;
+		if (!q.own.primary && check_disconnected(&q, err) != 0)
 			return -1;
-		if (alone != NULL && state_of(m, host, path) != NULL)
-			*alone |= !is(state_of(m, host, path), "* Connected");
+		if (alone != NULL)
+			*alone = true;
 	}
 	return 0;
 }
@@ -81,5 +151,5 @@ replica_check(const struct model *m, uint32_t host, const struct def *d,
 bool
 replica_any(const struct model *m, uint32_t host)
 {
-	return state_of(m, host, NULL) != NULL;
+	return hostsetup_get(model_setup(m, host), "drbd", NULL) != NULL;
 }
