@@ -8,6 +8,7 @@
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/mirror.h"
 
 enum { RETRY_MS = 60000, GRACE_MS = 60000 };
 
@@ -16,6 +17,8 @@ replicaduty_is_needless(const struct vm *vm, const struct model *m)
 {
 	uint32_t from = devreach_origin(m, vm);
 
+	if (mirror_has(m, vm))
+		return true;
 	if (from >= model_nhosts(m))
 		from = vm->def_host;
 	for (uint32_t i = 0; from < model_nhosts(m) && i < model_nhosts(m); i++)
@@ -25,15 +28,18 @@ replicaduty_is_needless(const struct vm *vm, const struct model *m)
 	return false;
 }
 
-/* The rule for all VMs skips those that have no replica, and need none. */
+/* No rule is for a mirrored VM. That for all VMs also skips those that have no
+ * replica, and need none. */
 static const struct conf_replica *
 rule_of(const struct model *m, const struct vm *vm)
 {
 	const struct conf_replica *rule =
 	    conf_find_replica(model_conf(m), vm->cluster, vm->name);
 
-	if (rule != NULL && strcmp(rule->match, "*") == 0 &&
-	    current_newest(m, vm) == NULL && replicaduty_is_needless(vm, m))
+	if (rule == NULL || mirror_has(m, vm))
+		return NULL;
+	if (strcmp(rule->match, "*") == 0 && current_newest(m, vm) == NULL &&
+	    replicaduty_is_needless(vm, m))
 		return NULL;
 	return rule;
 }
@@ -197,7 +203,7 @@ trouble_on(char out[NOTICE_TEXT], const struct model *m, const struct vm *vm,
 		    "%s has its outdated disks; run: xendeck %s %s", h->name,
 		    has_current_copy(m, vm) ? "replicate" : "delete", vm->name);
 	else if (tried != NULL && tried->text[0] != '\0' &&
-	    host != devreach_origin(m, vm))
+	    host != devreach_origin(m, vm) && !mirror_has(m, vm))
 		snprintf(out, NOTICE_TEXT, "%s", tried->text);
 	else if (ms == INT64_MAX && replicaduty_time_ms(m, vm, host) > 0)
 		snprintf(out, NOTICE_TEXT,
