@@ -173,6 +173,19 @@ struct replica_args {
 	bool ends, volumes_only;
 };
 
+struct switched_disk {
+	const char *path, *id, *pool; /* of the plain LV on the source */
+	const char *twin, *twin_pool; /* the same on the target */
+	int64_t kb;
+};
+
+/* Disks that become a mirror, or plain volumes again. */
+struct switch_args {
+	STEP_LIST(struct switched_disk) disks;
+	const char *twin_def; /* the path of the definition on the target */
+	bool ends;
+};
+
 /* The hosts' records: core/model/copyrecord.h. */
 struct copy_args {
 	const char *uuid, *generation, *generation_token, *source_generation;
@@ -249,6 +262,7 @@ struct stepargs {
 	struct test_args test;
 	struct move_args move;
 	struct replica_args replica;
+	struct switch_args mirror;
 	struct copy_args copy;
 	struct server_args server;
 	struct update_args update;

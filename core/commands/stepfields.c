@@ -195,6 +195,14 @@ const struct stepfield stepfields[] = {
 	FIELD("ends", replica.ends),
 	FIELD("volumes_only", replica.volumes_only),
 
+	LIST("side", mirror.disks, MEMBER("side_id", switched_disk, id),
+	    MEMBER("side_pool", switched_disk, pool),
+	    MEMBER("side_twin", switched_disk, twin),
+	    MEMBER("side_twin_pool", switched_disk, twin_pool),
+	    MEMBER("side_kb", switched_disk, kb)),
+	FIELD("twin_def", mirror.twin_def),
+	FIELD("ends_mirror", mirror.ends),
+
 	FIELD("copy_uuid", copy.uuid),
 	FIELD("generation", copy.generation),
 	FIELD("generation_token", copy.generation_token),
