@@ -72,10 +72,19 @@ update() {
 	echo updated
 }
 
+# A Primary whose own disk has failed, or is behind, reads from this host.
+require_unneeded() {
+	needed=$(timeout 20 drbdsetup events2 --now all 2>/dev/null | awk '
+	    $2 == "connection" && / role:Primary/ { used[$3] = 1 }
+	    $2 == "peer-device" && used[$3] && !/ peer-disk:UpToDate| peer-client:yes/ { print substr($3, 6); exit }')
+	[ -z "$needed" ] || die "it has the only current data of DRBD $needed, which is in use; see xendeck protection"
+}
+
 # A new release of Xen may have removed the tools of the running one, so a failure
 # of xl is no obstacle here.
 restart() {
 	! xl list >/dev/null 2>&1 || require_empty
+	require_unneeded
 	sync
 	reboot
 }

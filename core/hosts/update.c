@@ -12,6 +12,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/model/libvirt.h"
+#include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
 #include "core/xen/vifspec.h"
 
@@ -138,6 +139,47 @@ may_have_saved(const struct host *h, const struct update *u,
     const struct model *m)
 {
 	return strcmp(u->stuck, "save") == 0 || read_mark(h, u, m).saves;
+}
+
+/* A resync begins with an exchange of bitmaps, which has no percentage. */
+static enum update_mirrors
+judge_side(const struct mirror_side *s)
+{
+	if (!s->fenced || mirror_side_in_sync(s))
+		return UPDATE_MIRRORS_OK;
+	if (s->link == MIRROR_CONNECTED && s->disk != MIRROR_DISKLESS &&
+	    s->peer_disk != MIRROR_DISKLESS &&
+	    (s->disk == MIRROR_UP_TO_DATE || s->peer_disk == MIRROR_UP_TO_DATE))
+		return UPDATE_MIRRORS_RESYNC;
+	return s->disk >= MIRROR_CONSISTENT ? UPDATE_MIRRORS_NEEDED :
+					      UPDATE_MIRRORS_BEHIND;
+}
+
+enum update_mirrors
+update_mirrors_of(const struct host *h, const struct model *m, struct err *why)
+{
+	enum update_mirrors worst = UPDATE_MIRRORS_OK;
+	struct mirror_side s = { 0 };
+
+	while (mirror_next_side(&s, m, h->id)) {
+		if (judge_side(&s) <= worst ||
+		    mirror_user(m, h->id, s.path) == NULL)
+			continue;
+		worst = judge_side(&s);
+		if (worst == UPDATE_MIRRORS_RESYNC)
+			err_set(why, ERR_REFUSED,
+			    "waiting for the resync of DRBD %s", s.name);
+		else
+			err_set(why, ERR_REFUSED,
+			    "%s %s current data of DRBD %s; see xendeck "
+			    "protection",
+			    h->name,
+			    worst == UPDATE_MIRRORS_NEEDED ?
+				"may have the only" :
+				"lacks the",
+			    s.name);
+	}
+	return worst;
 }
 
 /* --- Choosing hosts --- */

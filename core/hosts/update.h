@@ -26,6 +26,17 @@ bool update_holds(const struct host *h);
 /* Whether an update has begun that includes the host, and is not done there. */
 bool update_is_unfinished(const struct host *h, const struct model *m);
 
+enum update_mirrors {
+	UPDATE_MIRRORS_OK,
+	UPDATE_MIRRORS_BEHIND, /* its own data is not current */
+	UPDATE_MIRRORS_RESYNC,
+	UPDATE_MIRRORS_NEEDED, /* it may have the only current data */
+};
+
+/* The worst state of the host's fenced DRBD sides, which `why` describes. */
+enum update_mirrors
+update_mirrors_of(const struct host *h, const struct model *m, struct err *why);
+
 /* It needs the inventory, for the hosts' marks and to know which pools a host
  * must come back with. */
 int update_plan(struct plan *p, const struct update *u, const struct model *m,

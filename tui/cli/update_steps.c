@@ -33,6 +33,32 @@ fail(const struct err *err)
 	return ERR_FAILED;
 }
 
+static void
+look_again(struct update_step *u)
+{
+	struct mono again = mono_add_ms(loop_now(), LOOK_MS);
+
+	while (mono_before(loop_now(), again))
+		session_turn(&u->s, again);
+}
+
+/* It may take hours, so only the step's own limit applies. */
+static void
+await_resync(struct update_step *u)
+{
+	struct err why;
+	bool told = false;
+
+	while (u->host->health == HOST_LIVE &&
+	    update_mirrors_of(u->host, u->s.model, &why) ==
+		UPDATE_MIRRORS_RESYNC) {
+		if (!told)
+			puts(why.msg);
+		told = true;
+		look_again(u);
+	}
+}
+
 /* --- Moving VMs --- */
 
 static int
@@ -148,6 +174,7 @@ step_empty(struct update_step *u)
 	struct err err = { 0 };
 	int rc = 0;
 
+	await_resync(u);
 	if (update_moves_empty(&r, &u->s, u->host, u->args, &err) != 0)
 		rc = fail(&err);
 	if (rc == 0)
@@ -278,7 +305,8 @@ check_host(struct update_step *u, struct err *err)
 		if (pool_choose(m, h->id, u->args->pools.v[i]) == NULL)
 			return err_set(err, ERR_FAILED,
 			    "its pool %.200s is missing", u->args->pools.v[i]);
-	return 0;
+	await_resync(u);
+	return update_mirrors_of(h, m, err) == UPDATE_MIRRORS_OK ? 0 : -1;
 }
 
 static int
@@ -288,12 +316,9 @@ step_check(struct update_step *u)
 	struct err err = { 0 };
 
 	while (check_host(u, &err) != 0) {
-		struct mono again = mono_add_ms(loop_now(), LOOK_MS);
-
 		if (mono_reached(end, loop_now()))
 			return fail(&err);
-		while (mono_before(loop_now(), again))
-			session_turn(&u->s, again);
+		look_again(u);
 	}
 	printf("it runs Xen %s\n", u->host->facts.xen_version);
 	return 0;

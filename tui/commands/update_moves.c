@@ -88,6 +88,7 @@ update_moves_empty(struct replan *r, struct session *s, const struct host *h,
     const struct update_args *args, struct err *err)
 {
 	if (check_cluster(s->model, h, err) != 0 ||
+	    update_mirrors_of(h, s->model, err) >= UPDATE_MIRRORS_RESYNC ||
 	    update_moves_solve(r, s, h, REORG_EVACUATE, args, err) != 0)
 		return -1;
 	if (r->reorg.nleft > 0 && strcmp(args->stuck, "block") == 0)
@@ -141,7 +142,10 @@ update_moves_forecast(const struct plan *p, struct session *s)
 			back = (struct plan_mark){ .set = true, .host = h->id };
 		if (taskstep_of(step)->id != TASKSTEP_UPDATE_EMPTY)
 			continue;
-		if (update_moves_empty(&r, s, h, &args, &err) == 0) {
+		if (update_mirrors_of(h, s->model, &err) ==
+		    UPDATE_MIRRORS_RESYNC) {
+			fprintf(stderr, "%s: begins by %s\n", h->name, err.msg);
+		} else if (update_moves_empty(&r, s, h, &args, &err) == 0) {
 			print_moves(&r, h, &args);
 		} else {
 			fprintf(stderr, "%s: %s\n", h->name, err.msg);
