@@ -50,6 +50,8 @@ add_vm(struct names *up, struct names *down, const struct replan *r,
 	    x->replicas[start->to] != NULL)
 		guard_say(text, "%s (from %s)", x->name,
 		    x->replicas[start->to]);
+	if (start != NULL && x->lossless)
+		guard_say(text, "%s (mirrored, loses nothing)", x->name);
 	guard_say(text, "%s", x->name);
 	add_name(start != NULL ? up : down, text);
 }

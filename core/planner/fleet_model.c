@@ -10,6 +10,7 @@
 #include "core/model/move_window.h"
 #include "core/config/reach.h"
 #include "core/config/ready.h"
+#include "core/model/mirror.h"
 #include "core/model/replica.h"
 #include "core/model/room.h"
 #include "core/planner/fleet_devices.h"
@@ -159,6 +160,23 @@ allow(struct maker *k, const struct reach_rule *r, enum vm_type type)
 	return bits;
 }
 
+/* A side that has outdated its peer may be one that an operator has forced. */
+static bool
+is_lossless(const struct model *m, const struct vm *vm)
+{
+	char path[DISK_PATH_MAX];
+	struct mirror_side s;
+	struct mirror mirror;
+
+	if (mirror_of(&mirror, m, vm) == MIRROR_NONE || !mirror.fenced)
+		return false;
+	for (size_t at = 0; mirror_next_disk(path, mirror_def(m, vm), &at);)
+		if (!mirror_peer_side(&s, m, mirror.host, path) ||
+		    mirror_side_is_ahead(&s))
+			return false;
+	return true;
+}
+
 /* Of the allowed hosts, its own and those with current DRBD data. */
 static void
 require_data(struct maker *k, struct fleet_vm *x, const struct vm *vm)
@@ -175,6 +193,7 @@ require_data(struct maker *k, struct fleet_vm *x, const struct vm *vm)
 			elsewhere |= i != x->at;
 		}
 	x->allowed = bits;
+	x->lossless = elsewhere && is_lossless(k->m, vm);
 	if (!elsewhere && why.kind != ERR_NONE)
 		x->claimed = arena_strdup(&k->mem, why.msg);
 }

@@ -119,6 +119,8 @@ reorg_move_why(char *out, size_t n, const struct move *v,
 	if (v->kind == MOVE_START && vm->replicas != NULL &&
 	    vm->replicas[v->to] != NULL)
 		snprintf(copy, sizeof copy, "starts from %s; ", vm->replicas[v->to]);
+	else if (v->kind == MOVE_START && v->why == WHY_DEAD && vm->lossless)
+		snprintf(copy, sizeof copy, "mirrored, loses nothing; ");
 	if (v->kind == MOVE_START && vm->missing_cds != NULL &&
 	    vm->missing_cds[v->to] != NULL)
 		snprintf(cd, sizeof cd, "leaves out the missing CD %.60s; ",
