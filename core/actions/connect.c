@@ -1,25 +1,56 @@
-/* Plans the steps of connect.sh. */
+/* Plans the steps of connect.sh and primary.sh. */
 #include "core/actions/connect.h"
 
 #include "core/base/mem.h"
+#include "core/model/mirror.h"
 #include "core/model/replica.h"
 #include "core/xen/diskspec.h"
 
 static void
-add(struct plan *p, const struct request *about, const char *path, bool alone)
+add_step(struct plan *p, const struct request *about, uint32_t host,
+    const char *path, const char *mode, const char *why)
 {
 	struct request r;
 
 	request_init(&r, REQ_CONNECT);
-	r.host = about->host;
+	r.host = host;
 	r.cluster = about->cluster;
 	r.uuid = about->uuid;
 	r.name = x_strdup(about->name);
 	r.arg = x_strdup(path);
-	r.arg2 = x_strdup(alone ? "alone" : "paired");
-	plan_add(p, &r,
+	r.arg2 = x_strdup(mode);
+	plan_add(p, &r, why);
+}
+
+static void
+add(struct plan *p, const struct request *about, const char *path, bool alone)
+{
+	add_step(p, about, about->host, path, alone ? "alone" : "paired",
 	    diskspec_is_drbd(path) ? "its DRBD data must be current" :
 				     "log in to its iSCSI target");
+}
+
+static bool
+has_one_primary(const struct mirror_side *s)
+{
+	return s->ours && (!s->two_primaries || s->for_migration);
+}
+
+/* The peer may have been left Primary since its last report. */
+static void
+release_peers(struct plan *p, const struct request *start, const struct def *d,
+    const struct model *m)
+{
+	char path[DISK_PATH_MAX];
+	struct mirror_side own, peer;
+
+	for (size_t at = 0; mirror_next_disk(path, d, &at);)
+		if (mirror_side(&own, m, start->host, path) &&
+		    mirror_peer_side(&peer, m, start->host, path) &&
+		    peer.fresh && has_one_primary(&peer) &&
+		    (!own.primary || peer.primary))
+			add_step(p, start, peer.host, path, "yield",
+			    "only one host may write to it");
 }
 
 void
@@ -34,11 +65,27 @@ connect_for_start(struct plan *p, const struct request *start,
 	if (d == NULL || (start->flags & REQUEST_PACEMAKER) != 0)
 		return;
 	replica_check(m, start->host, d, &alone, NULL);
+	release_peers(p, start, d, m);
 	for (size_t i = 0; i < d->ndisks; i++)
 		if (diskspec_path(path, &d->disks[i]) &&
 		    (diskspec_is_drbd(path) || diskspec_is_iscsi(path)))
 			add(p, start, path, alone);
 	plan_chain(p, first);
+}
+
+void
+connect_for_move(struct plan *p, const struct request *start,
+    const struct def *d, const struct model *m)
+{
+	char path[DISK_PATH_MAX];
+	struct mirror_side s;
+
+	for (size_t at = 0; mirror_next_disk(path, d, &at);)
+		if (mirror_side(&s, m, start->host, path) &&
+		    has_one_primary(&s)) {
+			connect_for_start(p, start, d, m);
+			return;
+		}
 }
 
 void
@@ -57,4 +104,47 @@ connect_for_arrival(struct plan *p, const struct vm *vm, uint32_t host,
 		    diskspec_is_iscsi(path))
 			add(p, &about, path, false);
 	plan_chain(p, first);
+}
+
+/* --- After a migration --- */
+
+static bool
+is_left_open(const struct model *m, uint32_t host, const char *path)
+{
+	struct mirror_side s;
+
+	return mirror_side(&s, m, host, path) && s.fresh && s.for_migration;
+}
+
+static void
+reset_host(struct plan *p, const struct vm *vm, uint32_t host, const char *mode,
+    const struct model *m)
+{
+	const struct request about = {
+		.cluster = vm->cluster, .uuid = vm->uuid, .name = vm->name
+	};
+	const struct def *d = mirror_def(m, vm);
+	char path[DISK_PATH_MAX];
+
+	for (size_t at = 0; mirror_next_disk(path, d, &at);)
+		if (is_left_open(m, host, path))
+			add_step(p, &about, host, path, mode,
+			    "a migration has left two Primaries allowed");
+}
+
+bool
+connect_plan_reset(struct plan *p, const struct vm *vm, uint32_t user,
+    const struct model *m)
+{
+	uint32_t first = (uint32_t)p->n;
+
+	if (!mirror_has(m, vm))
+		return false;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && h->id != user)
+			reset_host(p, vm, h->id, "yield", m);
+	if (user != MODEL_NONE)
+		reset_host(p, vm, user, "single", m);
+	plan_chain(p, first);
+	return p->n > first;
 }

@@ -9,8 +9,18 @@
 void connect_for_start(struct plan *p, const struct request *start,
     const struct def *d, const struct model *m);
 
+/* The same for the start of a cold move, if a disk allows only one Primary. */
+void connect_for_move(struct plan *p, const struct request *start,
+    const struct def *d, const struct model *m);
+
 /* The same for the iSCSI disks of a running VM that is to come to the host. */
 void connect_for_arrival(struct plan *p, const struct vm *vm, uint32_t host,
     const struct obs_dom *devices);
+
+/* Adds steps for the reachable sides that a migration has left with two
+ * Primaries allowed; false if there are none. Only `user`, which may be
+ * MODEL_NONE, stays Primary. */
+bool connect_plan_reset(struct plan *p, const struct vm *vm, uint32_t user,
+    const struct model *m);
 
 #endif

@@ -39,6 +39,8 @@ downtime_end(const struct downtime *d, struct plan *p, bool always,
 		} else if (p->steps[i].req.op == REQ_START) {
 			plan_after(p, i, d->shutdown);
 			plan_behind(p, i, last);
+		} else if (p->steps[i].req.op == REQ_CONNECT) {
+			plan_behind(p, i, last);
 		}
 	}
 	return 0;

@@ -20,6 +20,7 @@
 #include "core/pools/copies.h"
 #include "core/safety/safety.h"
 #include "core/model/bridge.h"
+#include "core/model/mirror.h"
 #include "core/xen/defs.h"
 #include "core/xen/vifspec.h"
 
@@ -410,6 +411,7 @@ plan_live(struct plan *p, const struct passage *g, const struct opening *o)
 	char why[200];
 
 	step = domain_step(p, g);
+	p->steps[step].req.arg2 = migrate_switched_resources(g);
 	if (!g->a->paused && !g->carried && crm_route(&p->steps[step].req, g->m))
 		explicitly = false;
 	if (explicitly)
@@ -436,16 +438,23 @@ start_there(struct plan *p, const struct passage *g, const struct opening *o,
 	const struct def *there = migrate_def_on(g, g->to->id);
 	char *path = there != NULL ? x_strdup(there->path) :
 	    migrate_def_path(g);
-	uint32_t start, step;
+	struct request r = request_for(g->m, g->vm, REQ_START, g->to->id, NULL,
+	    path);
+	uint32_t first = (uint32_t)p->n, start, step;
 
-	start = migrate_step(p, g->m, g->vm, REQ_START, g->to->id, NULL,
-	    path, NULL);
 	x_free(path);
 	if (g->a->paused)
-		p->steps[start].req.flags |= REQUEST_PAUSED;
-	p->steps[start].req.flags |= action_oath(g->a);
-	crm_route(&p->steps[start].req, g->m);
+		r.flags |= REQUEST_PAUSED;
+	r.flags |= action_oath(g->a);
+	crm_route(&r, g->m);
+	connect_for_move(p, &r, mirror_def(g->m, g->vm), g->m);
+	start = plan_add(p, &r, NULL);
 	plan_after(p, start, after);
+	/* The VM is down by then, so its start is tried in any case. */
+	if (start > first) {
+		plan_after(p, first, after);
+		plan_behind(p, start, start - 1);
+	}
 	start = plan_release(p, start, model_conf(g->m));
 	/* Where volumes are active on one host only, they stay so. */
 	for (size_t i = 0; i < o->nlvs; i++) {

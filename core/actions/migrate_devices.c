@@ -5,11 +5,13 @@
 
 #include "core/actions/migrate_priv.h"
 #include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/commands/probe.h"
 #include "core/config/confnet.h"
 #include "core/model/bridge.h"
 #include "core/model/hostbound.h"
 #include "core/model/hostneeds.h"
+#include "core/model/pacemaker.h"
 #include "core/model/protection.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
@@ -177,6 +179,45 @@ is_single_primary(const struct passage *p, const struct host *h,
 	return p->live && a != NULL && a->said == PROBE_NO;
 }
 
+/* Whether the migration itself has to allow two Primaries on that disk. */
+static bool
+is_switched(const struct passage *p, const char *path)
+{
+	const struct probe_answer *a =
+	    probes_find(p->a->probes, p->from->id, PROBE_DUAL, path);
+
+	return p->live && a != NULL && a->said == PROBE_MAYBE;
+}
+
+/* Its agent does not switch DRBD. */
+static bool
+is_under_pacemaker(const struct passage *p)
+{
+	uint32_t cluster = p->vm->cluster;
+
+	return pacemaker_is_declared(p->m, cluster) &&
+	    pacemaker_managed(p->m, pacemaker_host(p->m, cluster),
+		p->vm->name) != NULL;
+}
+
+char *
+migrate_switched_resources(const struct passage *p)
+{
+	const struct obs_dom *d = passage_devices(p);
+	char given[DISK_PATH_MAX], path[DISK_PATH_MAX];
+	struct buf names = BUF_INIT(BUF_UNLIMITED);
+
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
+		if (!diskspec_path(given, &d->disks[i]) ||
+		    !is_switched(p, given))
+			continue;
+		diskspec_canonical(path, given);
+		buf_printf(&names, "%s%s", names.len > 0 ? " " : "",
+		    str_base_name(path));
+	}
+	return names.p;
+}
+
 static bool
 suits_replica(const struct passage *p, const struct obs_disk *d)
 {
@@ -233,8 +274,14 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 	    here->reason == BECAUSE_HAS_SNAPSHOT)
 		SAY(BLOCKS, "disk", "%s: %s %s.", p->from->name, path,
 		    here->text);
+	else if (is_switched(p, path) && p->moves_disks)
+		SAY(BLOCKS, "dual-primary",
+		    "%s has both mirrored and local disks, and cannot migrate "
+		    "live; use xendeck move --with-disks.",
+		    p->vm->name);
 	else if (is_single_primary(p, p->from, path) ||
-	    is_single_primary(p, p->to, path))
+	    is_single_primary(p, p->to, path) ||
+	    (is_switched(p, path) && is_under_pacemaker(p)))
 		SAY(BLOCKS, "dual-primary",
 		    "Live migration needs allow-two-primaries on %s; set it, "
 		    "or use xendeck move.",

@@ -76,6 +76,9 @@ bool passage_policy_fits(const struct passage *p);
 /* The questions for the source, or (there) for the target. */
 int migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
     struct err *err);
+/* The DRBD resources on which the migration must allow two Primaries, with spaces;
+ * or NULL. The caller frees it. */
+char *migrate_switched_resources(const struct passage *p);
 void migrate_judge_devices(struct migrate_target *t, const struct passage *p);
 
 /* --- Local disks (migrate_diskmove.c) --- */

@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/actions/connect.h"
 #include "core/actions/migrate_priv.h"
 #include "core/model/current.h"
 #include "core/pools/copies.h"
@@ -296,6 +297,40 @@ add_cure(struct cure_plan *c, enum cure cure, const struct left *l)
 	}
 }
 
+static void
+add_reset(struct cure_plan *c, enum cure cure, const struct left *l)
+{
+	const struct vm_copy *kept = cure == TAKE_INCOMING ||
+	    cure == NAME_INCOMING ? l->incoming : l->plain;
+
+	connect_plan_reset(c->p, c->vm, kept != NULL ? kept->host : MODEL_NONE,
+	    c->m);
+	plan_chain(c->p, c->last);
+}
+
+/* A copy on an unreachable host does not count: a reset lets nothing run. */
+bool
+repair_plan_mirror(struct plan *p, const struct vm *vm, const struct model *m)
+{
+	uint32_t user = MODEL_NONE;
+
+	for (size_t i = 0; i < vm->ncopies; i++) {
+		const struct vm_copy *c = &vm->copies[i];
+
+		if (model_host(m, c->host)->health != HOST_LIVE)
+			continue;
+		if (user != MODEL_NONE || c->role != COPY_PLAIN ||
+		    kind_of(c) != AWAKE)
+			return false;
+		user = c->host;
+	}
+	if (!connect_plan_reset(p, vm, user, m))
+		return false;
+	if (p->title == NULL)
+		p->title = x_asprintf("repair the mirror of %s", vm->name);
+	return true;
+}
+
 int
 repair_plan(struct plan *p, const struct action *a, const struct model *m,
     struct err *err)
@@ -307,6 +342,8 @@ repair_plan(struct plan *p, const struct action *a, const struct model *m,
 
 	if (vm == NULL)
 		return err_set(err, ERR_FAILED, "the VM no longer exists");
+	if (repair_plan_mirror(p, vm, m))
+		return 0;
 	if (check_hosts(vm, m, err) != 0)
 		return -1;
 	l = find_left(vm);
@@ -318,6 +355,7 @@ repair_plan(struct plan *p, const struct action *a, const struct model *m,
 		    "progress less than %d s ago: wait, it may still finish",
 		    vm->name, REPAIR_WATCH_MS / 1000);
 	add_cure(&c, row->cure, &l);
+	add_reset(&c, row->cure, &l);
 	if (p->title == NULL)
 		p->title = x_asprintf("repair %s", vm->name);
 	return 0;

@@ -25,4 +25,9 @@ void repair_plan_orphan(struct plan *p, const struct vm *vm,
 void
 repair_plan_arrival(struct plan *p, const struct vm *vm, const struct model *m);
 
+/* If all that a migration has left is that its DRBD disks allow two Primaries,
+ * adds the steps that end that. */
+bool repair_plan_mirror(struct plan *p, const struct vm *vm,
+    const struct model *m);
+
 #endif

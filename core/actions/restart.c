@@ -31,5 +31,7 @@ restart_plan(struct plan *p, const struct vm *vm, const struct model *m,
 	for (uint32_t i = 1; start.later && i < p->n; i++)
 		if (p->steps[i].req.op == REQ_START)
 			plan_after(p, i, 0);
+		else if (p->steps[i].req.op == REQ_CONNECT)
+			plan_behind(p, i, 0);
 	return 0;
 }

@@ -57,6 +57,8 @@ command_carry(struct argv *w)
 	add_script(w, send_script, "xendeck-send");
 	argv_add_domid(w);
 	argv_add_sudo(w);
+	if (command_two_primaries(w) != 0)
+		return -1;
 	r.host = r.to;
 	c.argv = x_calloc(ARGV_MAX + 1, sizeof *c.argv);
 	add_script(&there, receive_script, "xendeck-receive");

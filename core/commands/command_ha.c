@@ -9,7 +9,7 @@
 #include "core/validate/conf_fence.h"
 
 extern const char connect_sh[], fence_sh[], fence_sbd_sh[], pacemaker_sh[],
-    stonith_sh[];
+    primary_sh[], stonith_sh[];
 
 static bool
 has_moving_guard(const struct argv *w)
@@ -124,20 +124,40 @@ command_hold(struct argv *w)
 	return 0;
 }
 
+static void
+add_disk_script(struct argv *w, const char *function, const char *name)
+{
+	char *script =
+	    x_asprintf("%s%s%s \"$@\"", connect_sh, primary_sh, function);
+
+	argv_add_script_as(w, script, name);
+	x_free(script);
+}
+
+int
+command_two_primaries(struct argv *w)
+{
+	if (w->r->arg2 == NULL)
+		return 0;
+	if (argv_check_chars(w, "DRBD resources", w->r->arg2,
+		ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.+- ",
+		8 * ARGV_SPEC_MAX) != 0)
+		return -1;
+	add_disk_script(w, "migrate", "xendeck-two-primaries");
+	argv_add(w, w->r->arg2);
+	return 0;
+}
+
 int
 command_connect(struct argv *w)
 {
-	char *script;
-
 	if (argv_check_path(w, "disk", w->r->arg) != 0 ||
 	    argv_check_chars(w, "mode", w->r->arg2, ARGV_LOWER, 16) != 0)
 		return -1;
-	script = x_asprintf("%sconnect \"$@\"", connect_sh);
 	argv_add_sudo(w);
-	argv_add_script_as(w, script, "xendeck-connect");
+	add_disk_script(w, "prepare", "xendeck-connect");
 	argv_add(w, w->r->arg);
 	argv_add(w, w->r->arg2);
-	x_free(script);
 	return 0;
 }
 

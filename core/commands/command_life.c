@@ -201,7 +201,11 @@ command_migrate(struct argv *w)
 	if (argv_check_chars(w, "address to migrate to", w->r->arg,
 	    ARGV_LOWER ARGV_UPPER ARGV_DIGITS ".:_-", 255) != 0)
 		return -1;
-	argv_add_xl(w, "migrate");
+	argv_add_sudo(w);
+	if (command_two_primaries(w) != 0)
+		return -1;
+	argv_add(w, "xl");
+	argv_add(w, "migrate");
 	argv_add(w, "-s");
 	snprintf(ssh, sizeof ssh, "%s%s%s", migrate_ssh, more != NULL ? " " :
 	    "", more != NULL ? more : "");

@@ -38,6 +38,8 @@ command_put command_halt;
 
 /* command_ha.c */
 command_put command_fence, command_hold, command_connect, command_pacemaker;
+/* The words before `xl migrate`, if its arg2 names DRBD resources: primary.sh. */
+command_put command_two_primaries;
 
 /* task.c */
 command_put command_task;

@@ -98,6 +98,10 @@ put_scripted(struct buf *out, const struct request *r, char *const *args)
 		buf_puts(out, "xl shutdown -F ...");
 	} else if (r->op == REQ_HALT_TIMER || r->op == REQ_HALT_OFF) {
 		buf_puts(out, "systemd-run ... poweroff");
+	} else if (r->op == REQ_CONNECT && strcmp(r->arg2, "yield") == 0) {
+		buf_puts(out, "drbdadm secondary ...");
+	} else if (r->op == REQ_CONNECT && strcmp(r->arg2, "single") == 0) {
+		buf_puts(out, "drbdadm net-options ...");
 	} else if (r->op == REQ_CONNECT) {
 		buf_puts(out,
 		    strncmp(r->arg, "/dev/drbd", strlen("/dev/drbd")) == 0 ?
@@ -110,6 +114,8 @@ put_scripted(struct buf *out, const struct request *r, char *const *args)
 static void
 put_migrate(struct buf *out, const struct request *r)
 {
+	if (r->arg2 != NULL && !request_in_task(r))
+		buf_puts(out, "drbdadm net-options ...; ");
 	buf_puts(out, "xl migrate ...");
 	if ((r->flags & REQUEST_PAUSED) != 0)
 		put_word(out, "-p");

@@ -272,7 +272,7 @@ add_line(struct probes *p, uint32_t host, const char *s, size_t n,
 		slash = tab;
 	said = find_word(colon + 1, (size_t)(slash - colon - 1), true);
 	if (ask < 0 || said < 0 || (said == PROBE_MAYBE && ask != PROBE_POWER &&
-	    ask != PROBE_CRASHED) ||
+	    ask != PROBE_CRASHED && ask != PROBE_DUAL) ||
 	    !is_clean(tab + 1, (size_t)(tab2 - tab - 1)))
 		return false;
 	memcpy(arg, tab + 1, (size_t)(tab2 - tab - 1));

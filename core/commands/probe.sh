@@ -61,6 +61,12 @@ drbd_faults() {
 		[ ! -e "$below" ] || drbd_faults "$below"
 	done
 }
+in_sync() {
+	fault=$(drbd_faults "$1")
+	[ -n "$fault" ] || return 0
+	say no/drbd "needs DRBD connected and UpToDate on both hosts, but $fault"
+	return 1
+}
 asleep() {
 	l=${1#/dev/}
 	case $l in
@@ -75,15 +81,15 @@ disk() {
 	/dev/drbd/by-res/*)
 		[ -b "$p" ] || p=$(drbdadm sh-dev "${p#/dev/drbd/by-res/}" 2>/dev/null | head -n 1) ;;
 	esac
+	# A Secondary cannot be opened, so sysfs is asked.
+	if [ "${p#/dev/drbd[0-9]}" != "$p" ] && [ -e "/sys/block/${p#/dev/}/dev" ]; then
+		in_sync "/sys/block/${p#/dev/}" || return
+		identify block $(($(cat "/sys/block/${p#/dev/}/size") * 512)) "drbd:${p#/dev/}"
+		return
+	fi
 	device=$p
 	[ ! -f "$p" ] || device=$(findmnt -nro SOURCE -T "$p" 2>/dev/null | head -n 1)
-	if [ -b "$device" ]; then
-		fault=$(drbd_faults "$(sysfs "$device")")
-		if [ -n "$fault" ]; then
-			say no/drbd "needs DRBD connected and UpToDate on both hosts, but $fault"
-			return
-		fi
-	fi
+	[ ! -b "$device" ] || in_sync "$(sysfs "$device")" || return
 	if [ -b "$p" ]; then
 		id=$(volume "$p")
 		case $id in lvm:*)
@@ -114,14 +120,23 @@ disk() {
 		fi
 		return
 	fi
-	if [ "$want" != - ] && [ "$want" != "$id" ]; then
-		say no "is another volume: ${id:-unknown}, not $want"
+	identify "$kind" "$size" "$id"
+}
+identify() { # KIND SIZE ID
+	if [ "$want" != - ] && [ "$want" != "$3" ]; then
+		say no "is another volume: ${3:-unknown}, not $want"
 	else
-		say yes "$kind ${size:-0} $id"
+		say yes "$1 ${2:-0} $3"
 	fi
 }
+# maybe: primary.sh allows it for the time of a migration.
 dual() {
 	case $1 in */by-res/*) r=${1#*/by-res/} ;; *) r=${1#/dev/drbd} ;; esac
+	f=/etc/drbd.d/xendeck-${r%%/*}.res
+	if [ -r "$f" ] && ! grep -Eq '^[^#]*allow-two-primaries( +yes)? *;' "$f"; then
+		say maybe 'only during a migration'
+		return
+	fi
 	case $(drbdsetup show "${r%%/*}" 2>/dev/null | tr -d ' \t') in
 	*allow-two-primariesyes*) say yes '' ;;
 	'') say cannot 'drbdsetup shows nothing' ;;

@@ -213,6 +213,10 @@ request_text(char *out, size_t size, const struct request *r)
 	const char *blank = op->rest[0] != '\0' ? " " : "";
 	char value[32];
 
+	if (r->op == REQ_CONNECT && str_same(r->arg2, "yield")) {
+		snprintf(out, size, "release the disk %s", arg);
+		return;
+	}
 	switch (op->tail) {
 	case TAIL_NONE:
 		snprintf(out, size, "%s", op->doing != NULL ? op->doing : arg);

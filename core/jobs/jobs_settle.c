@@ -237,7 +237,9 @@ jobs_has_shut_down(const struct job *job, size_t step, bool begun)
 bool
 jobs_is_owed(const struct jobs_at *a)
 {
-	return a->s->plan.req.op == REQ_START &&
+	enum request_op op = a->s->plan.req.op;
+
+	return (op == REQ_START || op == REQ_CONNECT) &&
 	    jobs_has_shut_down(a->n->job, a->i, false);
 }
 
