@@ -485,6 +485,9 @@ tidy(struct guard *g)
 	p.goal = goal_copy(&(struct goal){ .kind = REORG_START });
 	guard_clear_crashed(g, &p);
 	apply(g, &p);
+	plan_init(&p);
+	guard_reset_mirror(g, &p);
+	apply(g, &p);
 	for (uint32_t i = g->first;
 	     i < g->end && !g->drafting && !activity_of(g).any; i++)
 		if (g->proofs[i] == PROOF_VERIFY)

@@ -30,7 +30,8 @@ struct guard_vm {
 	struct mono down;      /* since when it should run; else MONO_ZERO */
 	struct mono unsettled; /* since when its move is; else MONO_ZERO */
 	struct mono repair_again;
-	char *failure; /* why the last plan did not start it; or NULL */
+	struct mono reset_at; /* of two Primaries; MONO_ZERO: none is due */
+	char *failure;        /* why the last plan did not start it; or NULL */
 	char *refusal; /* guard's own, with the operator's command; or NULL */
 	bool seen, reported; /* in this turn: as a VM, and as down */
 };
@@ -138,6 +139,9 @@ const struct vm_copy *
 guard_orphan_of(const struct guard *g, const struct vm *vm);
 /* Fills an empty plan, for one VM at most. */
 void guard_repair(struct guard *g, struct plan *p);
+/* Plans for one VM whose disks still allow two Primaries after its migration.
+ */
+void guard_reset_mirror(struct guard *g, struct plan *p);
 
 /* guard_wanted.c: for each VM, and then for the records that have none. */
 void guard_follow_vm(struct guard *g, const struct vm *vm);

@@ -3,9 +3,13 @@
 #include "core/actions/repair.h"
 #include "core/ha/guard_priv.h"
 #include "core/model/current.h"
+#include "core/model/mirror.h"
 #include "core/model/wanted.h"
 
-enum { AGAIN_MS = 60000 };
+enum {
+	AGAIN_MS = 60000,
+	REPORT_MS = 15000, /* until a host has reported DRBD's state again */
+};
 
 /* The host where it ran, if that is proven off or has rebooted. */
 static uint32_t
@@ -97,4 +101,32 @@ guard_repair(struct guard *g, struct plan *p)
 	for (size_t i = 0; p->n == 0 && i < model_nvms(g->m); i++)
 		if (model_vm_at(g->m, i)->cluster == g->cluster)
 			repair_vm(g, p, model_vm_at(g->m, i));
+}
+
+static void
+reset_vm(struct guard *g, struct plan *p, const struct vm *vm)
+{
+	struct guard_vm *s = guard_vm_of(g, vm->name);
+
+	if (guard_has_job(g, vm) || !repair_plan_mirror(p, vm, g->m)) {
+		s->reset_at = MONO_ZERO;
+		return;
+	}
+	if (s->reset_at.ns == 0)
+		s->reset_at = mono_add_ms(g->now, REPORT_MS);
+	if (mono_reached(s->reset_at, g->now)) {
+		s->reset_at = mono_add_ms(g->now, AGAIN_MS);
+		return;
+	}
+	plan_free(p);
+	plan_init(p);
+}
+
+void
+guard_reset_mirror(struct guard *g, struct plan *p)
+{
+	FOR_EACH_VM (vm, g->m)
+		if (p->n == 0 && vm->cluster == g->cluster &&
+		    mirror_has(g->m, vm))
+			reset_vm(g, p, vm);
 }
