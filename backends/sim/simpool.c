@@ -9,7 +9,7 @@
 
 #define GIB(n) ((int64_t)(n) << 20)
 
-enum { OF_PAIR = SIMPOOLS_MAX };
+enum { OF_PAIR = SIMPOOLS_MAX, MIRRORS };
 
 /* The demos declare these; only the first exists outside them. */
 static const struct simpool pools[] = {
@@ -19,6 +19,7 @@ static const struct simpool pools[] = {
 	{ "thin", "ssd/thin", "/dev/ssd", "spatz zeisig", "sandbox2 test-mail",
 	    GIB(200) },
 	[OF_PAIR] = { "thin", "vg0/thin", "/dev/vg0", "*", "*", GIB(200) },
+	[MIRRORS] = { "mirror", "vg0/thin", "/dev/drbd/by-res", "*", "", 0 },
 };
 
 const struct poolkind *
@@ -40,6 +41,7 @@ simpool_attach(struct simhost *h, const struct conf *conf)
 
 	if (conf->sim.pair) {
 		h->pools[h->npools++] = &pools[OF_PAIR];
+		h->pools[h->npools++] = &pools[MIRRORS];
 		return;
 	}
 	for (size_t i = 0; i < n; i++)

@@ -6,7 +6,7 @@
 
 /* Where simulated disks live. Every cluster shares one volume group, vgs. The
  * demo also has a DRBD pair and a host with a pool of its own. The hosts of
- * --demo=pair have only local pools. */
+ * --demo=pair have a thin pool each, and mirrors on those. */
 
 struct simpool {
 	const char *word;      /* of its kind */

@@ -169,13 +169,44 @@ by_name(const void *a, const void *b)
 	    ((const struct named *)b)->name);
 }
 
+static bool
+is_mirror(const struct simpool *p)
+{
+	return simpool_kind(p)->sparse &&
+	    simpool_kind(p)->driver->access == POOL_MIRRORED;
+}
+
+/* Those on that thin pool, as drbd_list_mirrors of host_drbd.sh. Returns the
+ * space that they take. */
+static int64_t
+list_sides(struct buf *out, const struct simworld *w, const struct simhost *h,
+    const struct simpool *below)
+{
+	const struct simpool *p = h->pools[h->npools - 1];
+	int64_t kb = 0;
+
+	for (size_t i = 0; is_mirror(p) && i < w->nstored; i++) {
+		const struct simstored *s = &w->stored[i];
+
+		if (s->kind != STORED_VOLUME || s->where != simpool_id(h, p))
+			continue;
+		buf_printf(out,
+		    "%s\tmirror\t%s\t%" PRId64 "\tpair\tsim%zu\t%" PRId64
+		    "\t%s\t%s/xdrbd.%zu\n",
+		    h->conf->name, s->name, s->kb, i, taken_kb(w, p, s),
+		    below->location, below->directory, 100 + i);
+		kb += taken_kb(w, p, s);
+	}
+	return kb;
+}
+
 static void
 list_pool(struct buf *out, const struct simworld *w, const struct simhost *h,
     const struct simpool *p)
 {
 	struct named *v = x_calloc(w->nstored, sizeof *v);
 	uint64_t id = simpool_id(h, p);
-	int64_t free_kb = p->kb;
+	int64_t free_kb = p->kb - list_sides(out, w, h, p);
 	size_t n = 0;
 
 	for (size_t i = 0; i < w->nstored; i++)
@@ -215,7 +246,8 @@ simstore_list_host(struct buf *out, struct simworld *w, uint32_t host)
 	const struct simhost *h = &w->hosts[host];
 
 	for (size_t i = 0; i < h->npools; i++)
-		list_pool(out, w, h, h->pools[i]);
+		if (!is_mirror(h->pools[i]))
+			list_pool(out, w, h, h->pools[i]);
 	for (size_t i = 0; i < w->nstored; i++)
 		if (w->stored[i].kind == STORED_FILE &&
 		    w->stored[i].where == host)

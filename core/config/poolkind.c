@@ -64,7 +64,10 @@ static const struct pooldriver file = { .title = "file",
 	.remove_snapshot = "rm ...",
 	.rollback = "mv -T ..." };
 
-enum { LVM, THIN, DIR, QCOW2, ZFS, DRBD, ISCSI };
+enum { LVM, THIN, DIR, QCOW2, ZFS, DRBD, ISCSI, MIRROR };
+
+/* It is discovered, and cannot be declared. */
+static const char mirror_word[] = "mirror";
 
 const struct conf_word poolkind_words[] = {
 	{ "lvm", LVM },
@@ -87,6 +90,7 @@ static const struct poolkind kinds[] = {
 	    .keeps_marks = true },
 	[DRBD] = { &drbd, "vg0", "raw" },
 	[ISCSI] = { &iscsi, "192.0.2.9/vg0", "raw" },
+	[MIRROR] = { &drbd, "", "raw", .sparse = true },
 };
 
 const struct poolkind *
@@ -101,12 +105,14 @@ poolkind_named(const char *word)
 	for (const struct conf_word *w = poolkind_words; w->word != NULL; w++)
 		if (strcmp(w->word, word) == 0)
 			return &kinds[w->value];
-	return NULL;
+	return strcmp(word, mirror_word) == 0 ? &kinds[MIRROR] : NULL;
 }
 
 const char *
 poolkind_word(const struct poolkind *kind)
 {
+	if (kind == &kinds[MIRROR])
+		return mirror_word;
 	return conf_word_of(poolkind_words, (int)(kind - kinds));
 }
 

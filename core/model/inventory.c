@@ -98,7 +98,26 @@ volume_of(uint32_t host, const char *const *f)
 	return (struct volume){ host, f[0], strrchr(f[0], '/') + 1, f[2], f[3],
 		number(f[1]), f[4], number(f[5]), number(f[6]),
 		number(f[7]) > 0 ? f[7] : "", strstr(f[8], "encrypted") != NULL,
-		strstr(f[8], "reserved") != NULL };
+		strstr(f[8], "reserved") != NULL, NULL, NULL };
+}
+
+static void
+add_side(struct inventory *inv, uint32_t host, const char *const *f)
+{
+	if (pooldriver_of(f[0])->access != POOL_MIRRORED || f[2][0] == '\0' ||
+	    f[6][0] != '/')
+		return;
+	inv->volumes[inv->nvolumes++] = (struct volume){ .host = host,
+		.path = f[0],
+		.name = strrchr(f[0], '/') + 1,
+		.kb = number(f[1]),
+		.thin = f[2],
+		.origin = "",
+		.id = f[3],
+		.used_kb = number(f[4]),
+		.block = "",
+		.below = f[5],
+		.backing = f[6] };
 }
 
 static void
@@ -150,6 +169,8 @@ take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
 		add_pool(inv, conf, host, f);
 	else if (strcmp(kind, "volume") == 0 && f[0][0] == '/')
 		inv->volumes[inv->nvolumes++] = volume_of(host, f);
+	else if (strcmp(kind, "mirror") == 0)
+		add_side(inv, host, f);
 	else if (strcmp(kind, "iso") == 0 && strchr(f[1], '/') == NULL)
 		inv->isos[inv->nisos++] =
 		    (struct iso){ host, f[1], number(f[0]) };
@@ -327,15 +348,21 @@ split(const char *f[FIELDS], struct arena *a, const char *line)
 	}
 }
 
-static void *
-room_for(struct arena *a, const char *text, const char *kind, size_t size)
+static size_t
+count_lines(const char *text, const char *kind)
 {
-	size_t n = 1;
+	size_t n = 0;
 
 	for (; *text != '\0'; text++)
 		n +=
 		    *text == '\t' && strncmp(text + 1, kind, strlen(kind)) == 0;
-	return arena_array(a, n, size);
+	return n;
+}
+
+static void *
+room_for(struct arena *a, const char *text, const char *kind, size_t size)
+{
+	return arena_array(a, count_lines(text, kind) + 1, size);
 }
 
 static void *
@@ -451,15 +478,17 @@ inventory_read(struct model *m, const char *text, size_t len)
 	char *copy, *rest = NULL;
 	struct buf definition, undo_logs;
 	struct volume *images;
-	size_t nimages = 0;
+	size_t nimages = 0, nsides;
 
 	arena_free(&inv->mem);
 	*inv = (struct inventory){ .serial = inv->serial + 1,
 		.read_ms = m->wall_ms };
 	copy = arena_strndup(&inv->mem, len > 0 ? text : "", len);
-	inv->pools = room_for(&inv->mem, copy, "pool", sizeof *inv->pools);
-	inv->volumes =
-	    room_for(&inv->mem, copy, "volume", sizeof *inv->volumes);
+	nsides = count_lines(copy, "mirror");
+	inv->pools = arena_array(&inv->mem,
+	    count_lines(copy, "pool") + nsides + 1, sizeof *inv->pools);
+	inv->volumes = arena_array(&inv->mem,
+	    count_lines(copy, "volume") + nsides + 1, sizeof *inv->volumes);
 	inv->templates =
 	    room_for(&inv->mem, copy, "template", sizeof *inv->templates);
 	inv->backups =
@@ -503,6 +532,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	}
 	end_manifest(inv, &definition);
 	take_image_sizes(inv, images, nimages);
+	inventory_add_mirrors(inv, m->conf);
 	recall_volumes(inv, m);
 	backupname_label(inv, m);
 	for (size_t i = inv->npools; i-- > 0;)

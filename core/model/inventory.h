@@ -18,7 +18,7 @@ struct pool {
 	uint32_t server; /* the host that has its data */
 	const char *name;
 	const char *directory; /* of its volumes: "/dev/vg0" */
-	const char *thin;      /* the thin pool's LV, or "" */
+	const char *thin;      /* the thin pool's LV, a mirror's pair, or "" */
 	const char *id;        /* equal on hosts that share it; "": local */
 	int64_t size_kb, free_kb;
 	const struct conf_pool *declared; /* NULL: it was discovered */
@@ -27,6 +27,9 @@ struct pool {
 	bool encrypted;   /* by itself, as are its new volumes */
 	bool writable_shared;     /* by lvmlockd or sole_writer */
 	int64_t metadata_percent; /* that a thin pool has used; else 0 */
+	/* Of the pool "mirror": each host's GROUP/POOL, with a space; else
+	 * NULL. Its figures are those of the fuller one. */
+	const char *below;
 };
 
 struct volume {
@@ -39,6 +42,9 @@ struct volume {
 	int64_t snapshot_kb;       /* that its next snapshot reserves at once */
 	const char *block;         /* its own block size in bytes; or "" */
 	bool encrypted, reserved;  /* by its pool; all of its space */
+	/* Of a mirror's side: "vg0/thin" and "/dev/vg0/xdrbd.100"; else NULL.
+	 */
+	const char *below, *backing;
 };
 
 /* The volume at `path` needs `base`. */
@@ -181,6 +187,11 @@ inventory_put_volumes(struct buf *out, const struct model *m, uint32_t host);
 /* Whether that host is asked for the pool. */
 bool inventory_lists(const struct conf *conf, const struct conf_pool *p,
     uint32_t host);
+/* For inventory_read, which leaves room for a pool for each side. */
+void inventory_add_mirrors(struct inventory *inv, const struct conf *conf);
+/* The thin pool that holds this side of a mirror; NULL for other volumes. */
+const struct pool *
+inventory_below(const struct inventory *inv, const struct volume *v);
 /* By path alone, whatever their hosts. */
 bool inventory_is_in(const struct volume *v, const struct pool *p);
 

@@ -84,6 +84,58 @@ pool_on(const struct model *m, const struct pool *p, uint32_t host)
 }
 
 bool
+pool_is_mirror(const struct pool *p)
+{
+	return p != NULL && p->below != NULL;
+}
+
+const struct pool *
+pool_below(const struct model *m, const struct volume *v)
+{
+	return inventory_below(inventory_of(m), v);
+}
+
+const struct volume *
+pool_other_side(const struct model *m, const struct volume *v)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (const struct volume *o = inv->volumes;
+	     v->below != NULL && o < inv->volumes + inv->nvolumes; o++)
+		if (o->below != NULL && o->host != v->host &&
+		    model_host(m, o->host)->cluster ==
+			model_host(m, v->host)->cluster &&
+		    strcmp(o->path, v->path) == 0 &&
+		    strcmp(o->thin, v->thin) == 0)
+			return o;
+	return NULL;
+}
+
+const struct pool *
+pool_of_snapshots(const struct model *m, const struct volume *v)
+{
+	return pool_below(m, v) != NULL ? pool_below(m, v) :
+					  pool_of_volume(m, v);
+}
+
+const char *
+pool_snapshot_base(char out[DISK_PATH_MAX], const struct volume *v)
+{
+	const char *beside = v->backing != NULL ? v->backing : v->path;
+
+	snprintf(out, DISK_PATH_MAX, "%.*s/%s",
+	    (int)(strrchr(beside, '/') - beside), beside, v->name);
+	return out;
+}
+
+static bool
+can_be_default(const struct pool *p)
+{
+	return p->declared != NULL ||
+	    (!pool_has_files(p) && !pool_is_mirror(p));
+}
+
+bool
 pool_is_first(const struct model *m, const struct pool *p)
 {
 	const struct pool *first = inventory_of(m)->pools;
@@ -103,7 +155,7 @@ pool_choose(const struct model *m, uint32_t host, const char *name)
 	     p++) {
 		if (p->host != host ||
 		    (name != NULL ? strcmp(p->name, name) != 0 :
-				    pool_has_files(p) && p->declared == NULL))
+				    !can_be_default(p)))
 			continue;
 		if (best == NULL ||
 		    ((p->declared == NULL) != (best->declared == NULL) ?
@@ -207,6 +259,8 @@ pool_count_hosts(const struct model *m, const struct pool *p)
 const char *
 pool_layout(const struct pool *p, const struct volume *from)
 {
+	if (pool_is_mirror(p))
+		return p->below;
 	if (p != NULL && p->kind->nested)
 		return p->thin;
 	if (p != NULL && from != NULL && from->block != NULL &&
@@ -279,7 +333,11 @@ pool_lacks_metadata(const struct pool *p)
 const char *
 pool_cure(char out[POOL_CURE], const struct pool *p)
 {
-	if (pool_lacks_metadata(p))
+	if (pool_lacks_metadata(p) && pool_is_mirror(p))
+		snprintf(out, POOL_CURE,
+		    "extend the metadata of the thin pools below it with "
+		    "lvextend --poolmetadatasize");
+	else if (pool_lacks_metadata(p))
 		snprintf(out, POOL_CURE,
 		    "extend its metadata on that host: lvextend "
 		    "--poolmetadatasize +256M %s/%s",
@@ -413,6 +471,34 @@ pool_route(struct task *t, const struct model *m, uint32_t host,
 		put_iscsi(t, m, p);
 }
 
+/* That of the declared DRBD pool, which shares its line with the mirrors. */
+static const char *
+drbd_group(const struct model *m, const struct pool *p)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (const struct pool *o = inv->pools; o < inv->pools + inv->npools;
+	     o++)
+		if (o->host == p->host && o->declared != NULL &&
+		    pool_access(o) == POOL_MIRRORED)
+			return o->declared->location;
+	return "-";
+}
+
+static size_t
+count_layers(const struct task *t, const char *directory)
+{
+	struct arena mem = { NULL };
+	const struct step_texts all =
+	    stepcodec_read(&mem, t->args.p).volume.layers;
+	size_t n = 0;
+
+	for (size_t i = 0; i < all.n; i++)
+		n += strncmp(all.v[i], directory, strlen(directory)) == 0;
+	arena_free(&mem);
+	return n;
+}
+
 /* DIRECTORY, VG, then each host's name and address. */
 static int
 put_drbd(struct task *t, const struct model *m, const struct pool *p,
@@ -421,7 +507,7 @@ put_drbd(struct task *t, const struct model *m, const struct pool *p,
 	struct buf line = BUF_INIT(BUF_UNLIMITED);
 	size_t n = 0;
 
-	buf_printf(&line, "%s\t%s", p->directory, p->declared->location);
+	buf_printf(&line, "%s\t%s", p->directory, drbd_group(m, p));
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (pool_on(m, p, i) != NULL) {
 			buf_printf(&line, "\t%s\t%s", model_host(m, i)->name,
@@ -430,11 +516,22 @@ put_drbd(struct task *t, const struct model *m, const struct pool *p,
 		}
 	task_share(t, &(struct stepargs){ .volume.layers = ONE_TEXT(line.p) });
 	buf_free(&line);
-	return n == 2 ? 0 :
-			err_set(err, ERR_REFUSED,
-			    "DRBD pool %s needs its volume group on two "
-			    "reachable hosts, not %zu",
-			    p->name, n);
+	if (n != 2 && pool_is_mirror(p))
+		return err_set(err, ERR_REFUSED,
+		    "this changes both sides of a mirror, and only the one on "
+		    "%s is available. Bring the other host back, or first run: "
+		    "xendeck unprotect %s --mirror",
+		    model_host(m, p->host)->name, t->vm != NULL ? t->vm : "VM");
+	if (n != 2)
+		return err_set(err, ERR_REFUSED,
+		    "DRBD pool %s needs its volume group on two "
+		    "reachable hosts, not %zu",
+		    p->name, n);
+	if (count_layers(t, p->directory) > 1)
+		return err_set(err, ERR_REFUSED,
+		    "these DRBD volumes are on different pairs of hosts; "
+		    "change them one by one");
+	return 0;
 }
 
 int

@@ -67,6 +67,20 @@ pool_find_template(const struct model *m, const char *name, struct err *err);
 /* How many hosts see it. */
 size_t pool_count_hosts(const struct model *m, const struct pool *p);
 
+/* Whether it is the pool of DRBD resources on thin volumes. It may be NULL. */
+bool pool_is_mirror(const struct pool *p);
+/* For a volume of that pool, the thin pool of its host and the volume as the
+ * peer lists it; else NULL. */
+const struct pool *pool_below(const struct model *m, const struct volume *v);
+const struct volume *
+pool_other_side(const struct model *m, const struct volume *v);
+/* Where the snapshots, marks and clones of a volume are: in that pool, and
+ * beside that path. Both are its own, except for a mirror's side. Returns out.
+ */
+const struct pool *
+pool_of_snapshots(const struct model *m, const struct volume *v);
+const char *pool_snapshot_base(char out[DISK_PATH_MAX], const struct volume *v);
+
 /* Of a shared pool's entries, whether this is the first. */
 bool pool_is_first(const struct model *m, const struct pool *p);
 /* The field `thin` of a step that creates a volume there: the thin pool, the
