@@ -248,7 +248,7 @@ resume() {
 # whose names do not tell their format.
 list() {
 	raw_files=$newline # definitions call these raw, whatever their names say
-	! command -v vgs >/dev/null || lvm_list
+	! command -v vgs >/dev/null || { lvm_list; drbd_list_mirrors; }
 	while IFS= read -r pool; do
 		case $pool in
 		dir:* | qcow2:*) file_list "${pool%%:*}" "${pool#*:}" ;;
@@ -276,6 +276,11 @@ operate() {
 		;;
 	esac
 	case $op in
+	mirror_* | drbd_open | drbd_close) trap '' HUP PIPE TERM ;;
+	drbd_create | drbd_draft | drbd_discard | drbd_cover | drbd_uncover | drbd_rewrite | drbd_facts)
+		trap '' HUP PIPE TERM
+		lock_pool "$1"
+		;;
 	create | remove | grow | shrink | look) lock_pool "$1" ;;
 	cow | snapshot | track | rename | rollback) lock_pool "$1" "$2" ;;
 	esac
@@ -301,7 +306,8 @@ operate() {
 	domain | domain_alone | hold_paused | resume) "$op" "$@" ;;
 	test_boot | test_address | test_dhcp | test_state | test_run | test_console | test_close | test_remove) "$op" "$@" ;;
 	read | write | copy | nbd | sum) "data_$op" "$@" ;;
-	drbd_node | drbd_finish | iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
+	drbd_* | mirror_* | heal_*) "$op" "$@" ;;
+	iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
 	idle | is_raw | remove_alone | track | size_of | snapshot_all | read_into_borg | list) "$op" "$@" ;;
 	changes | sums | names | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
 	iso_begin | iso_publish | iso_remove) "$op" "$@" ;;

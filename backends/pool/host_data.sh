@@ -65,10 +65,7 @@ data_write() {
 	[ "$offset" = end ] || die 'the copy was cut short'
 	echo "$start $end" >>"$ranges"
 	sync "$to"
-	if is_drbd "$1"; then
-		udevadm settle 2>/dev/null || true # udev opens what was written
-		drbdadm secondary "${1##*/}"
-	fi
+	! is_drbd "$1" || drbd_close "$1"
 	[ ! -b "$stored" ] || blockdev --flushbufs "$stored"
 	while read -r start end; do
 		dd if="$stored" bs=1M skip="$start" count=$((end - start)) iflag=skip_bytes,count_bytes,nocache status=none

@@ -1,17 +1,100 @@
-# shellcheck shell=sh disable=SC2034
+# shellcheck shell=sh disable=SC2034,SC2154
 # The DRBD driver, for /dev/drbd/by-res/NAME. Our resources have a file each, and
 # two LVs named after the minor. A name that is no resource is a backup's snapshot
 # of the LV below one. drbd.c runs each change on both hosts.
+#
+# A draft of the file reserves the minor, and names the LVs while DRBD does not have
+# them. LAYOUT stands for MINOR fenced|plain NODE ADDRESS VG NODE ADDRESS VG, with
+# a fenced resource's secret on standard input.
 
 drbd_file() { echo "/etc/drbd.d/xendeck-${1##*/}.res"; }
 drbd_device() { drbdadm sh-dev "${1##*/}" 2>/dev/null; }
 drbd_ours() { [ -e "$(drbd_file "$1")" ] || die "xendeck did not create $1, and does not change it"; }
 drbd_meta_size() { echo $(($1 / 32768 + 1024))k; }
+drbd_is_up() { drbdadm role "${1##*/}" >/dev/null 2>&1; }
+drbd_fence_peer=/usr/local/sbin/xendeck-fence-peer
 
-# The identity is the LV below, which a rename leaves alone.
+# PATH: reads its file or draft into the variables below, which are about this host.
+# drbd_id and drbd_pair are the same on both. False if there is neither.
+drbd_load() {
+	file=$(drbd_file "$1") drbd_stage=made
+	[ -e "$file" ] || file=$file.draft drbd_stage=draft
+	[ -e "$file" ] || return 1
+	drbd_host=$(uname -n)
+	drbd_fields=$(awk -v me="$drbd_host" 'BEGIN { node = me; secret = "-"; mode = "plain" }
+	    { sub(/#.*/, ""); gsub(/[";]/, " ") }
+	    { for (i = 1; i < NF; i++) take($i, $(i + 1)) }
+	    function take(key, value) {
+		if (key == "on") nodes[n++] = node = value
+		if (key == "disk" && value ~ /^\// && id == "") id = value
+		if (key == "disk" && value ~ /^\// && node == me) lv = value
+		if (key == "address" && node == me) split(value, address, ":")
+		if (key == "shared-secret") secret = value
+		if (key == "fencing" && value == "resource-and-stonith") mode = "fenced"
+	    }
+	    END {
+		first = (nodes[1] < nodes[0])
+		print lv, address[1], secret, mode, id, nodes[first] "+" nodes[1 - first]
+	    }' "$file") || exit 1
+	read -r lv drbd_address drbd_secret drbd_mode drbd_id drbd_pair <<-END
+	$drbd_fields
+	END
+	[ -n "$drbd_pair" ] || die "$file does not describe the host $drbd_host"
+	drbd_group=${lv#/dev/}
+	drbd_group=${drbd_group%/*}
+}
+
+drbd_facts() {
+	drbd_load "$1" || { echo absent && return; }
+	echo "$drbd_stage ${lv##*.} $drbd_group $drbd_host $drbd_address $drbd_secret $drbd_mode"
+}
+
+drbd_print_node() { # MINOR NODE ADDRESS VG
+	echo "  on \"$2\" { address $3:$((7800 + $1)); disk /dev/$4/xdrbd.$1; meta-disk /dev/$4/xdrbd.$1.md; }"
+}
+
+# PATH LAYOUT. The kernel raises the discard granularity to a thin pool's chunk size.
+drbd_print() {
+	echo "resource \"${1##*/}\" {"
+	echo "  device /dev/drbd$2;"
+	echo "  startup { wfc-timeout 30; degr-wfc-timeout 30; outdated-wfc-timeout 30; }"
+	if [ "$3" = fenced ]; then
+		read -r drbd_secret || die "the secret of $1 did not arrive"
+		echo "  disk { fencing resource-and-stonith; rs-discard-granularity 65536; c-min-rate 20M; c-fill-target 1M; }"
+		echo "  net { protocol C; allow-two-primaries no; verify-alg sha256; ping-timeout 30; cram-hmac-alg sha256; shared-secret \"$drbd_secret\"; }"
+		echo "  handlers { fence-peer \"$drbd_fence_peer\"; }"
+	else
+		echo "  net { protocol C; allow-two-primaries yes; }"
+	fi
+	drbd_print_node "$2" "$4" "$5" "$6"
+	drbd_print_node "$2" "$7" "$8" "$9"
+	echo "}"
+}
+
+drbd_move_file() { mv "$1" "$2" && sync /etc/drbd.d; }
+
+# FILE PATH LAYOUT. Half a file would make drbdadm refuse every resource.
+drbd_write() {
+	file=$1
+	shift
+	drbd_text=$(drbd_print "$@")
+	echo "$drbd_text" >"$file.new"
+	sync "$file.new"
+	drbd_move_file "$file.new" "$file"
+}
+
+drbd_rewrite() { # PATH LAYOUT
+	drbd_ours "$1"
+	drbd_write "$(drbd_file "$1")" "$@"
+	modprobe drbd
+	drbdadm adjust "${1##*/}"
+}
+
+# The identity is the LV below on the file's first host, which a rename leaves alone.
 drbd_look() {
 	if [ -e "$(drbd_file "$1")" ] || drbd_device "$1" >/dev/null; then
 		lv=$(drbdadm sh-ll-dev "${1##*/}") || exit 1
+		! drbd_load "$1" || lv=$drbd_id
 		present "$(drbd_size "$1" 2>/dev/null || echo 0)" "$lv" '' ok ''
 	elif ! resources=$(drbdadm sh-resources 2>&1) && [ "${resources%no resources defined*}" = "$resources" ]; then
 		die "$resources"
@@ -24,6 +107,7 @@ drbd_look() {
 
 drbd_below() {
 	drbdadm sh-ll-dev "${1##*/}" 2>/dev/null && return
+	case ${1##*/} in deleted.* | replaced.*) return 1 ;; esac
 	lv=$(drbdadm sh-ll-dev "${1##*..}" 2>/dev/null) && echo "/dev/$(lvm_field vg_name "$lv")/${1##*/}"
 }
 
@@ -33,64 +117,218 @@ drbd_size() {
 	echo $((sectors * 512))
 }
 
+# With fencing, the peer does not write alone while this side is UpToDate.
 drbd_current() {
 	case $(drbdadm role "${1##*/}"):$(drbdadm dstate "${1##*/}") in
-	Primary*:UpToDate* | *:UpToDate/UpToDate | *:UpToDate/Outdated | *:UpToDate/Inconsistent) ;;
-	*) die "$1 is disconnected or not UpToDate on this host" ;;
+	Primary*:UpToDate* | *:UpToDate/UpToDate | *:UpToDate/Outdated | *:UpToDate/Inconsistent | *:UpToDate/Diskless) return ;;
+	*:UpToDate/*) case $(drbdsetup show "${1##*/}") in *resource-and-stonith*) return ;; esac ;;
 	esac
+	die "$1 is disconnected or not UpToDate on this host"
 }
 
-drbd_snapshot() { drbd_current "$1" && lvm_snapshot "$(drbd_below "$1")" "$2" "$3"; }
+# PATH SNAPSHOT COMMAND [PERCENT]. The side may be detached at any moment.
+drbd_snapshot_by() {
+	drbd_current "$1"
+	lv=$(drbd_below "$1")
+	"$3" "$lv" "$2" "${4:-}"
+	(drbd_current "$1") || { lvm_remove "${lv%/*}/${2##*/}"; exit 1; }
+}
+
+drbd_prepare_snapshot() { lvm_prepare_snapshot "$(drbd_below "$1")"; }
+drbd_snapshot() { drbd_snapshot_by "$1" "$2" lvm_snapshot "$3"; }
+drbd_track() { drbd_snapshot "$@"; }
+drbd_cow() { drbd_snapshot_by "$1" "$2" lvm_cow; }
 
 # A secondary's device cannot be opened. The count leaves out internal metadata.
 drbd_read() {
 	! drbd_device "$1" >/dev/null || drbd_current "$1"
-	dd if="$(drbd_below "$1")" bs=1M count="$(drbd_size "$1")" iflag=direct,count_bytes status=none
+	dd if="$(drbd_below "$1")" bs=1M count="$(drbd_size "$1")" iflag=direct,count_bytes status=none || return
+	! drbd_device "$1" >/dev/null || drbd_current "$1"
 }
 
-# ADDRESS: prints this node's name, its IPv4 address, and a minor above all in use.
+drbd_minors() {
+	drbdadm sh-minor all 2>/dev/null || true
+	cat /etc/drbd.d/xendeck-*.res /etc/drbd.d/xendeck-*.res.draft 2>/dev/null | sed -n 's,^ *device /dev/drbd\(.*\);,\1,p'
+}
+
+drbd_check_minor() { ! drbd_minors | grep -qx "$1" || die "another DRBD resource has the minor $1"; }
+
+# ADDRESS: prints this node's name, its IPv4 address, a minor above all in use, and
+# whether it can fence.
 drbd_node() {
 	need drbdadm drbd-utils
 	address=$(getent ahostsv4 "$1" | awk '!/^127/ { print $1; exit }')
 	[ -n "$address" ] || die "DRBD needs an IPv4 address for $1; set the host's migration_address"
-	echo "$(uname -n) $address $(($({ echo 99 && drbdadm sh-minor all 2>/dev/null; } | sort -n | tail -n 1) + 1))"
+	minor=$({ echo 99 && drbd_minors && lvm_rows | sed -n 's/^[^|]*|xdrbd\.\([0-9]*\).*/\1/p'; } | sort -n | tail -n 1)
+	[ -x $drbd_fence_peer ] && drbd_mode=fenced || drbd_mode=plain
+	echo "$(uname -n) $address $((minor + 1)) $drbd_mode"
 }
 
-drbd_create() { # PATH KIB VG MINOR NODE ADDRESS NODE ADDRESS
-	lv=/dev/$3/xdrbd.$4 slow_path=$1
-	! lvm_exists "$lv" || die "$lv exists already"
-	cat >"$(drbd_file "$1")" <<-END
-	resource "${1##*/}" {
-	  device /dev/drbd$4;
-	  disk $lv;
-	  meta-disk $lv.md;
-	  net { protocol C; allow-two-primaries yes; }
-	  on "$5" { address $6:$((7800 + $4)); }
-	  on "$7" { address $8:$((7800 + $4)); }
-	}
-	END
-	lvm_create "$lv" "$2" -
-	lvcreate -qq -y -L "$(drbd_meta_size "$2")" -n "${lv##*/}.md" "$3"
-	lvm_clear "$lv"
+# KIB. It is thick, so that a full pool cannot keep DRBD from marking a side Outdated.
+drbd_make_meta() {
+	lvcreate -qq -y -L "$(drbd_meta_size "$1")" -n "${lv##*/}.md" "$drbd_group"
+	drbd_wipe_meta
+}
+
+drbd_wipe_meta() { dd if=/dev/zero of="$lv.md" bs=4096 count=1 conv=notrunc,nocreat,fsync status=none; }
+drbd_remove_meta() { ! lvm_exists "$lv.md" || lvm_remove "$lv.md"; }
+
+# PATH, after drbd_load. Metadata that has a superblock stays.
+drbd_start() {
 	modprobe drbd
-	drbdadm create-md --force "${1##*/}" >/dev/null
+	! drbd_is_up "$1" || { drbdadm adjust "${1##*/}"; return; }
+	! cmp -s -n 4096 "$lv.md" /dev/zero || drbdadm create-md --force "${1##*/}" >/dev/null
 	drbdadm up "${1##*/}"
 }
 
-# PATH OPERATION: what remains after both hosts have done that operation.
+drbd_stop() {
+	! drbd_is_up "$1" || drbdadm down "${1##*/}"
+	! drbd_is_up "$1" || die "$1 is still up"
+}
+
+# PATH KIB THIN-POOL|- LAYOUT: an empty side. It completes one that is half made. A
+# reinstalled host may still have the LV of its old side, which is set aside.
+drbd_create() {
+	slow_path=$1 drbd_kib=$2 drbd_thin=$3
+	shift 3
+	if [ ! -e "$(drbd_file "$slow_path")" ]; then
+		drbd_discard "$slow_path"
+		drbd_check_minor "$1"
+		[ "$3" = "$(uname -n)" ] && lv=/dev/$5/xdrbd.$1 || lv=/dev/$8/xdrbd.$1
+		! lvm_exists "$lv" || lvm_rename "$lv" "${lv%/*}/deleted.drbd$1-lost..${slow_path##*/}"
+	fi
+	drbd_write "$(drbd_file "$slow_path")" "$slow_path" "$@"
+	drbd_load "$slow_path"
+	if ! lvm_exists "$lv"; then
+		drbd_stop "$slow_path"
+		drbd_remove_meta
+		drbd_make_meta "$drbd_kib"
+		lvm_create "$lv" "$drbd_kib" "$drbd_thin"
+		lvm_clear "$lv"
+	fi
+	drbd_start "$slow_path"
+}
+
+drbd_draft() { # PATH KIB LAYOUT
+	slow_path=$1 drbd_kib=$2
+	shift 2
+	vacant "$slow_path"
+	! drbd_load "$slow_path" || die "$file exists already"
+	drbd_check_minor "$1"
+	drbd_write "$file" "$slow_path" "$@"
+	drbd_load "$slow_path"
+	drbd_make_meta "$drbd_kib"
+}
+
+# PATH: removes a draft, unless its LV has the data.
+drbd_discard() {
+	drbd_load "$1" && [ $drbd_stage = draft ] || return 0
+	! lvm_exists "$lv" || die "$lv has the data of ${1##*/}; run: xendeck volume repair"
+	drbd_remove_meta
+	rm "$file"
+}
+
+# PATH LV. Under its new name, no old definition can write to the LV.
+drbd_cover() {
+	drbd_load "$1" || die "$1 was not prepared"
+	if lvm_exists "$2"; then
+		[ $drbd_stage = draft ] || die "$1 exists already"
+		idle "$2"
+		lvm_rename "$2" "$lv"
+	fi
+	lvm_activate "$lv"
+	if [ $drbd_stage = draft ]; then
+		drbd_wipe_meta
+		drbd_move_file "$file" "${file%.draft}"
+	fi
+	drbd_start "$1"
+}
+
+drbd_uncover() { # PATH [LV]
+	drbd_load "$1" || return 0
+	if [ $drbd_stage = made ]; then
+		[ $# = 1 ] || vacant "$2"
+		idle "$1"
+		drbd_stop "$1"
+		drbd_move_file "$file" "$file.draft"
+	fi
+	if lvm_exists "$lv"; then
+		if [ $# = 1 ]; then lvm_remove "$lv"; else lvm_rename "$lv" "$2"; fi
+	fi
+	drbd_discard "$1"
+}
+
+# COMMAND...: for 30 s.
+drbd_await() {
+	tries=0
+	until "$@"; do
+		[ $((tries += 1)) -le 150 ] || return 1
+		sleep 0.2
+	done
+}
+
+drbd_shows() { [ "$(drbdadm "$2" "${1##*/}")" = "$3" ]; } # PATH QUESTION ANSWER
+drbd_has_kib() { [ "$(drbd_size "$1")" -ge $(($2 * 1024)) ]; }
+
+# wait-connect also ends well for a side that has given up.
+drbd_await_peer() {
+	if ! timeout 90 drbdsetup wait-connect "$(drbd_device "$1")" >/dev/null || drbd_shows "$1" cstate StandAlone; then
+		die "$1 does not connect to its peer; check the firewall"
+	fi
+}
+
+# After a change that broke off.
+drbd_adopt() { [ ! -e "$(drbd_file "$1")" ] || drbd_is_up "$1" || drbdadm up "${1##*/}"; }
+
+# PATH OPERATION: before either host does it. A fenced side that goes down alone is
+# no longer UpToDate. DRBD does not resize while it compares or resynchronises.
+drbd_begin() {
+	[ -e "$(drbd_file "$1")" ] || return 0
+	drbd_await_peer "$1"
+	[ "$2" = grow ] || return 0
+	! drbd_shows "$1" cstate VerifyS || drbdsetup verify "$(drbd_device "$1")" --stop=0
+	drbd_shows "$1" dstate UpToDate/UpToDate || die "$1 cannot grow until both of its sides are UpToDate"
+}
+
+# PATH: makes an idle resource writable, and prints its device.
+drbd_open() {
+	idle "$1"
+	drbd_current "$1"
+	drbdadm primary "${1##*/}"
+	drbd_device "$1"
+}
+
+drbd_close() {
+	udevadm settle 2>/dev/null || true # udev opens what was written
+	drbdadm secondary "${1##*/}"
+}
+
+# PATH KIB. DRBD resizes only while one side is Primary. The new part of a thin
+# volume reads as zeros on both sides.
+drbd_resize() {
+	drbd_await drbd_shows "$1" cstate Connected || die "$1 is being compared or resynchronised; try again later"
+	if drbd_shows "$1" role Secondary/Secondary; then
+		resource=${1##*/}
+		drbdadm primary "$resource"
+		trap 'drbd_close "$resource"' EXIT
+	fi
+	case $(lvm_attr "$(drbd_below "$1")") in
+	??????tz*) drbdadm resize --assume-clean "${1##*/}" ;;
+	*) drbdadm resize "${1##*/}" ;;
+	esac
+	drbd_await drbd_has_kib "$@" || die "DRBD has not resized $1"
+}
+
+# PATH OPERATION [KIB]: what remains after both hosts have done that operation.
 drbd_finish() {
 	[ -e "$(drbd_file "$1")" ] || return 0
-	timeout 90 drbdsetup wait-connect "$(drbd_device "$1")" >/dev/null || die "$1 does not connect to its peer; check the firewall"
+	drbd_await_peer "$1"
 	case $2 in
-	create) drbdadm new-current-uuid --clear-bitmap "${1##*/}/0" ;; # both sides are all zeros
-	grow) # DRBD resizes only while one side is Primary
-		if [ "$(drbdadm role "${1##*/}")" = Secondary/Secondary ]; then
-			resource=${1##*/}
-			drbdadm primary "$resource"
-			trap 'udevadm settle 2>/dev/null || true; drbdadm secondary "$resource"' EXIT
-		fi
-		drbdadm resize "${1##*/}"
+	create) # both sides are equal
+		! drbd_shows "$1" dstate Inconsistent/Inconsistent || drbdadm new-current-uuid --clear-bitmap "${1##*/}/0"
+		drbd_shows "$1" dstate UpToDate/UpToDate || die "the sides of $1 have not become UpToDate"
 		;;
+	grow) drbd_resize "$1" "${3:-0}" ;;
 	esac
 }
 
@@ -98,8 +336,8 @@ drbd_remove() {
 	lv=$(drbd_below "$1")
 	if drbd_device "$1" >/dev/null; then
 		drbd_ours "$1"
-		drbdadm down "${1##*/}"
-		! lvm_exists "$lv.md" || lvm_remove "$lv.md"
+		drbd_stop "$1"
+		drbd_remove_meta
 	fi
 	! lvm_exists "$lv" || lvm_remove "$lv"
 	rm -f "$(drbd_file "$1")"
@@ -107,7 +345,7 @@ drbd_remove() {
 
 drbd_rename() {
 	drbd_ours "$1"
-	drbdadm down "${1##*/}"
+	drbd_stop "$1"
 	sed -i "1s/.*/resource \"${2##*/}\" {/" "$(drbd_file "$1")"
 	mv "$(drbd_file "$1")" "$(drbd_file "$2")"
 	sync "$(drbd_file "$2")" /etc/drbd.d
@@ -126,7 +364,30 @@ drbd_list() { # VG
 	lvm_list_as drbd "$1" "$1" || return 0
 	for file in /etc/drbd.d/xendeck-*.res; do
 		[ -e "$file" ] || continue
+		case ${drbd_mirrors:-} in *"/${file#*/xendeck-}/"*) continue ;; esac
 		name=${file#*/xendeck-} sectors=$(cat "/sys/block/$(sed -n 's,^ *device /dev/\(.*\);,\1,p' "$file")/size" 2>/dev/null) || sectors=0
 		printf 'volume\t/dev/drbd/by-res/%s\t%s\t\t\n' "${name%.res}" $((sectors / 2))
+	done
+}
+
+# A side that is down has the size of its LV.
+drbd_list_side() {
+	[ "/dev/$lv_group/$lv_name" = "$lv" ] && [ -n "$lv_pool" ] || return 0
+	count_used
+	read -r sectors 2>/dev/null <"/sys/block/drbd${lv##*.}/size" || sectors=0
+	printf 'mirror\t/dev/drbd/by-res/%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$name" $((sectors ? sectors / 2 : lv_kib)) \
+	    "$drbd_pair" "$drbd_id" "$used" "$lv_group/$lv_pool" "$lv"
+}
+
+# After lvm_list: our resources on thin LVs. A damaged file hides only its own.
+drbd_list_mirrors() {
+	for file in /etc/drbd.d/xendeck-*.res; do
+		[ -e "$file" ] || continue
+		name=${file#*/xendeck-}
+		name=${name%.res}
+		side=$(drbd_load "$name" && each_lv drbd_list_side "$volumes") || continue
+		[ -n "$side" ] || continue
+		echo "$side"
+		drbd_mirrors=${drbd_mirrors:-/}$name.res/
 	done
 }

@@ -58,7 +58,7 @@ minor=100
 finish() { [ "$driver" != drbd ] || ok drbd_finish "$@"; }
 create_words() {
 	words=("$1" "$small" "$option" "$format")
-	[ "$driver" != drbd ] || words=("$1" "$small" vg $((minor++)) alpha 192.0.2.1 beta 192.0.2.2)
+	[ "$driver" != drbd ] || words=("$1" "$small" - $((minor++)) plain "$(uname -n)" 192.0.2.1 vg peer 192.0.2.2 other)
 }
 create() { create_words "$1" && ok create "${words[@]}" && finish "$1" create; }
 
