@@ -12,7 +12,7 @@ cat >"$tmp/alpha/bin/lvs" <<X
 answer=\$("$tmp/lvs" "\$@") || exit
 printf '%s\n' "\$answer" | sed '/alpha|root|/s/Vwi-a-tz--|pool|50|vg-alpha||/Cwi-aoC---|[fast_cpool]|12.00|vg-alpha|[root_corig]|/'
 X
-sed 's/|2097152|0|/|2097152|1048576|/' tests/fixtures/storage/thin >"$tmp/vgs"
+sed 's/free=0/free=1048576/' tests/fixtures/storage/thin >"$tmp/vgs"
 ln -sf "$tmp/vgs" "$tmp/alpha/bin/vgs"
 chmod +x "$tmp/alpha/bin/lvs" "$tmp/vgs"
 

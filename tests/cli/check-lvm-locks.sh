@@ -18,7 +18,7 @@ cat >"$bin/lvs" <<X
 case \$* in *vg_name,lv_name*) "$tmp/lvs" "\$@" | sed '/|twi/d; s/Vwi-a-tz--|pool|50/-wi-a-----||/' ;; *) echo ;; esac
 X
 printf '#!/bin/sh\n: >%s/zeroing\nwhile [ -e %s/zeroing ]; do sleep 0.2; done\n' "$tmp" "$tmp" >"$bin/blkdiscard"
-sed -i 's/|2097152|0|/|2097152|1048576|/' "$(cp tests/fixtures/storage/thin "$tmp/vgs" && echo "$tmp/vgs")"
+sed -i 's/free=0/free=1048576/' "$(cp tests/fixtures/storage/thin "$tmp/vgs" && echo "$tmp/vgs")"
 ln -sf "$tmp/vgs" "$bin/vgs"
 chmod +x "$bin"/{lvs,blkdiscard}
 serve_env="HEALTH_ROOT=/nonexistent XENDOM_CONFIG=/nonexistent" serve alpha beta gamma

@@ -80,6 +80,10 @@ stop_guard() {
 	until_true 120 test ! -e "/proc/$(cat "$tmp/$1/guard.pid")/exe" || fail "guard on $1 does not stop"
 }
 
+# HOST: for mirror.sh.
+has_lost_power() { :; }
+is_booting() { :; }
+
 # Ends the processes that this check has started on that host.
 power_off() {
 	local pids
@@ -90,8 +94,10 @@ power_off() {
 		kill -KILL $pids 2>/dev/null
 	done
 	stop_all "$1"
+	has_lost_power "$1"
 }
 power_on() {
+	is_booting "$1"
 	[ -z "${MOCK_HOSTS:-}" ] || ln -f "$tmp/power" "$tmp/$1/power"
 	rm "$tmp/$1/off"
 }

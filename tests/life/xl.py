@@ -1,4 +1,4 @@
-"""The commands of xl that open disks, for the hosts of the life test.
+"""The commands of xl that open disks, for the hosts of the life test and of tests/lib/mirror.sh.
 
 tests/fixtures/bin/dom0 runs this as xl.COMMAND, and describes the host's files.
 The migration protocol is that of Xen's tools/xl/xl_migrate.c.
@@ -31,7 +31,11 @@ def write(path, text):
 
 def parse_disk(spec):
     vdev = re.search(r"xvd[a-z]\b(?=,|$)", spec)[0]
-    return {"pdev_path": re.search(r"/[^,]+", spec)[0], "vdev": vdev, "format": "raw", "readwrite": 1}
+    disk = {"vdev": vdev, "format": "raw", "readwrite": 1}
+    if "script=block-drbd" in spec or spec.startswith("drbd:"):
+        resource = re.search(r"target=(.+)", spec) or re.search(r"(?:^drbd:|^|,)([^,=]+),", spec)
+        return {"pdev_path": resource[1], **disk, "script": "block-drbd"}
+    return {"pdev_path": re.search(r"/[^,]+", spec)[0], **disk}
 
 
 def parse_definition(text):
@@ -56,12 +60,37 @@ def load(domid):
     if not os.path.exists(f"doms/{domid}"):
         sys.exit(f"{domid} is an invalid domain identifier (rc=-6)")
     name, kib, _, _, uuid = read(f"doms/{domid}").split()
-    disks = json.loads("[" + read(f"disks.{name}") + "]")
+    disks = json.loads("[" + read(f"disks.{name}") + "]") if os.path.exists(f"disks.{name}") else []
     return {"name": name, "uuid": uuid, "kib": int(kib), "disks": disks}
+
+
+def hotplug(action, disk):
+    return "script" not in disk or os.spawnlp(os.P_WAIT, disk["script"], disk["script"], action, disk["pdev_path"]) == 0
+
+
+def plug(disks):
+    if not all(hotplug("add", disk) for disk in disks):
+        unplug(disks)
+        sys.exit("libxl: error: libxl_exec.c:117:libxl_report_child_exitstatus: "
+                 "/etc/xen/scripts/block-drbd add [1] exited with error status 1")
+
+
+def unplug(disks):
+    for disk in disks:
+        hotplug("remove", disk)
+
+
+def release(args):
+    guest = load(args[0])
+    if any("script" in disk for disk in guest["disks"]):
+        write(f"open.{guest['uuid']}", "")
+        unplug(guest["disks"])
 
 
 def open_line(disk):
     path = disk["pdev_path"]
+    if "script" in disk:
+        return f"{disk['vdev']} 0 {path}\n"
     if not os.path.exists(path):
         sys.exit(f"libxl: error: libxl_device.c:399:libxl__device_disk_set_backend: "
                  f"Disk vdev={disk['vdev']} failed to stat: {path}: No such file or directory")
@@ -76,6 +105,7 @@ def store(domid, guest, state):
 
 
 def remove(domid):
+    release([domid])
     os.unlink(f"doms/{domid}")
 
 
@@ -89,6 +119,7 @@ def build(guest, state):
     for path in guest.get("isos", []):
         open_line({"pdev_path": path, "vdev": "hdd"})
     write(f"open.{guest['uuid']}", "".join(map(open_line, guest["disks"])))
+    plug(guest["disks"])
     domid = int(read("next")) + 1
     write("next", f"{domid}\n")
     store(domid, guest, state)
@@ -125,6 +156,7 @@ def block_attach(args):
     if any(other["vdev"] == disk["vdev"] for other in guest["disks"]):
         sys.exit("libxl_device_disk_add failed.")
     opened = f"open.{guest['uuid']}"
+    plug([disk])
     write(opened, read(opened) + open_line(disk))
     guest["disks"].append(disk)
     store(args[0], guest, read(f"doms/{args[0]}").split()[3])
@@ -138,6 +170,7 @@ def block_detach(args):
         sys.exit(f"Error: Device {vdev} not connected.")
     opened = f"open.{guest['uuid']}"
     write(opened, re.sub(rf"(?m)^{vdev} .*\n", "", read(opened)))
+    unplug(disk for disk in guest["disks"] if disk not in kept)
     store(domid, dict(guest, disks=kept), read(f"doms/{domid}").split()[3])
 
 
@@ -194,6 +227,7 @@ COMMANDS = {
     "block-detach": block_detach,
     "migrate": migrate,
     "migrate-receive": migrate_receive,
+    "release": release,  # for dom0, when a domain ends
 }
 
 if __name__ == "__main__":
