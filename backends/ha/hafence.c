@@ -2,9 +2,11 @@
  */
 #include "backends/ha/hafence.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "backends/ha/haprobe.h"
+#include "backends/ha/hathaw.h"
 #include "backends/step/tool.h"
 #include "core/base/units.h"
 
@@ -164,8 +166,11 @@ hafence_off(const struct conf *conf, const char *journal,
 	/* corosync.conf keeps its token when fence_delay is lowered. */
 	if (w.token_ms > 0 && (running_ms = haprobe_token_ms()) > w.token_ms)
 		w.token_ms = running_ms;
-	if (fence(&a, &w, err) == 0)
+	if (fence(&a, &w, err) == 0) {
+		if (hathaw_here(conf, a.host, err) != 0)
+			fprintf(stderr, "%s\n", err->msg);
 		return 0;
+	}
 	/* Pacemaker retries at once, and for ever. */
 	tool_sleep(FENCEWAIT_PAUSE_MS, NULL);
 	return -1;

@@ -66,7 +66,14 @@ int
 hostexec_start(struct tool *tool, struct hostexec to, const char *const *words,
     enum spawn_mode mode, struct err *err)
 {
-	char **argv = hostexec_argv(to, words, err);
+	return hostexec_start_with(tool, to, NULL, words, mode, err);
+}
+
+int
+hostexec_start_with(struct tool *tool, struct hostexec to, const char *options,
+    const char *const *words, enum spawn_mode mode, struct err *err)
+{
+	char **argv = command(to, options, TOOL_OPENING, words, err);
 	int rc = -1;
 
 	*tool = TOOL_NONE;

@@ -25,6 +25,10 @@ hostexec_argv(struct hostexec to, const char *const *words, struct err *err);
 /* Neither waits for the login. Call tool_free in any case. */
 int hostexec_start(struct tool *tool, struct hostexec to,
     const char *const *words, enum spawn_mode mode, struct err *err);
+/* The same with those options of ssh. */
+int
+hostexec_start_with(struct tool *tool, struct hostexec to, const char *options,
+    const char *const *words, enum spawn_mode mode, struct err *err);
 /* The words are the arguments of the shell script that the parts make up. */
 int
 hostexec_script(struct tool *tool, struct hostexec to, const char *const *parts,

@@ -13,19 +13,25 @@ die() {
 }
 
 fence() { stonith_admin --fence="$node" --timeout=900; }
+# A mirror that stays frozen has its alarm, and must not hold up the other VMs.
+thaw() { xendeck ha-node down "$node" >&2 || :; }
 
-systemctl -q is-active corosync || exec "$@"
+if ! systemctl -q is-active corosync; then
+	[ "$op" != confirm ] || thaw
+	exec "$@"
+fi
 members=$(timeout 60 crm_node -p) || die 'Pacemaker does not answer yet; see systemctl status pacemaker'
 case "$op $members " in
 off*" $node "*) exec "$@" ;; # Pacemaker's agent spares members
 *" $node "*) die "Corosync still reaches $node, so it is not down. To cut its power, run xendeck failover $node" ;;
-confirm*) stonith_admin --confirm="$node" ;;
+confirm*) thaw && stonith_admin --confirm="$node" ;;
 off*)
 	# The agent cannot tell a hung host from a dead switch, but an operator can.
 	fence || { "$@" >&2 && fence; } || die "Pacemaker could not fence $node; see xendeck fence $node"
 	;;
 *) fence || die "Pacemaker could not fence $node; see xendeck fence $node. If it hangs, run xendeck failover $node" ;;
 esac
+[ "$op" = confirm ] || thaw
 # With quorum, Pacemaker fences every other absent node before it starts guard.
 corosync-quorumtool -s >/dev/null || corosync-cmapctl -s quorum.cancel_wait_for_all u8 1
 corosync-quorumtool -s >/dev/null || corosync-quorumtool -e "$(echo "$members" | wc -w)"

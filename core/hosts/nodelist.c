@@ -41,6 +41,7 @@ read_node(struct nodelist_node *node, const char *text, const char *line)
 		if (id != NULL)
 			node->id = strtol(id, NULL, 10);
 		read_word(node->name, after(line, "name", ':'));
+		read_word(node->first, after(line, "ring0_addr", ':'));
 		read_word(node->second, after(line, "ring1_addr", ':'));
 	}
 	node->to = (size_t)(str_next_line(line) - text);

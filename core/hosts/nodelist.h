@@ -7,6 +7,7 @@
 
 struct nodelist_node {
 	char name[HASTACK_NAME_MAX + 1];
+	char first[HASTACK_NAME_MAX + 1];  /* its ring0_addr; or "" */
 	char second[HASTACK_NAME_MAX + 1]; /* its ring1_addr; or "" */
 	long id;
 	size_t from, to; /* whole lines */

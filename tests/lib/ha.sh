@@ -23,7 +23,7 @@ cat >"$tmp/bin/ssh" <<END
 to=none
 for word; do case \$word in alpha | beta | gamma) to=\$word && break ;; esac; done
 [ ! -e "$tmp/\$to/off" ] || { echo "ssh: connect to host \$to port 22: No route to host" >&2; exit 255; }
-exec $(command -v ssh) -F "$tmp/ssh_config" -l $(id -un) "\$@"
+exec $(command -v ssh) -F "$tmp/ssh_config" -o HostName=127.0.0.1 -l $(id -un) "\$@"
 END
 cat >"$bin/xendeck" <<END
 #!/bin/sh

@@ -2,6 +2,7 @@
  * host. See share/doc/internals/ha.md. */
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -63,6 +64,31 @@ agent(struct node *n)
 {
 	return hanode_fence(&n->conf, n->words[1], n->words[2], n->words[3],
 	    n->words[4], &n->err);
+}
+
+static int
+fence_peer(struct node *n)
+{
+	enum { VERDICTS = 100 }; /* see fence_peer.sh */
+	const char *resource = getenv("DRBD_RESOURCE");
+	int verdict;
+
+	if (resource == NULL)
+		return err_set(&n->err, ERR_USAGE, "missing DRBD_RESOURCE");
+	verdict = hanode_fence_peer(&n->conf, resource, &n->err);
+	return verdict < 0 ? -1 : VERDICTS + verdict;
+}
+
+static int
+thaw_here(struct node *n)
+{
+	return hanode_thaw(&n->conf, n->words[1], false, &n->err);
+}
+
+static int
+thaw_everywhere(struct node *n)
+{
+	return hanode_thaw(&n->conf, n->words[1], true, &n->err);
 }
 
 static int
@@ -197,6 +223,10 @@ static const struct operation {
 	{ "check", 0, NEEDS_HA, check },
 	{ "fence", 1, NEEDS_HA, fence },
 	{ "agent", 4, NEEDS_HA, agent },
+	{ "fence-peer", 0, NEEDS_HA, fence_peer },
+	{ "has-fence-peer", 0, NEEDS_HA, print_revision },
+	{ "thaw", 1, NEEDS_HA, thaw_here },
+	{ "down", 1, NEEDS_HA, thaw_everywhere },
 	{ "quorum", 0, NEEDS_HA, restore_quorum },
 	{ "guard", 0, NEEDS_HA, guard },
 	{ "watch", 0, NEEDS_HA, watch },

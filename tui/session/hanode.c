@@ -5,6 +5,7 @@
 
 #include "backends/config/confwrite.h"
 #include "backends/ha/hafence.h"
+#include "backends/ha/hahandler.h"
 #include "backends/ha/hahistory.h"
 #include "backends/ha/hamove.h"
 #include "backends/ha/hapeer.h"
@@ -12,6 +13,7 @@
 #include "backends/ha/haquorum.h"
 #include "backends/ha/hareserve.h"
 #include "backends/ha/hasync.h"
+#include "backends/ha/hathaw.h"
 #include "backends/hosts/servercall.h"
 #include "backends/monitor/historypipe.h"
 #include "core/base/mem.h"
@@ -146,6 +148,30 @@ void
 hanode_keep_reserve(void)
 {
 	hareserve_keep();
+}
+
+int
+hanode_fence_peer(const struct conf *conf, const char *resource,
+    struct err *err)
+{
+	struct hastate s;
+
+	if (hastate_init(&s, err) != 0)
+		return -1;
+	return (int)hahandler_run(conf, s.journal, resource);
+}
+
+int
+hanode_thaw(const struct conf *conf, const char *down, bool everywhere,
+    struct err *err)
+{
+	uint32_t host = conf_find_host(conf, down);
+
+	if (host == CONF_NO_HOST || conf->hosts[host].is_self)
+		return err_set(err, ERR_REFUSED,
+		    "%.100s is no peer of this host", down);
+	return everywhere ? hathaw_everywhere(conf, host, err) :
+			    hathaw_here(conf, host, err);
 }
 
 int

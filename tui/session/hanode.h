@@ -36,6 +36,11 @@ int hanode_fence(const struct conf *conf, const char *host, const char *token,
 int hanode_watch_quorum(struct err *err);
 int hanode_restore_quorum(const struct conf *conf, struct err *err);
 void hanode_keep_reserve(void);
+/* As in hahandler.h and hathaw.h. The first returns the verdict, or -1. */
+int hanode_fence_peer(const struct conf *conf, const char *resource,
+    struct err *err);
+int hanode_thaw(const struct conf *conf, const char *down, bool everywhere,
+    struct err *err);
 /* Saves changes of core/config/confedit.h. */
 int hanode_save(struct conf *conf, const char *changes, struct err *err);
 /* Asks Pacemaker for guard, and waits for it. */
