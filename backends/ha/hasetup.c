@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "backends/ha/hacorosync.h"
+#include "backends/ha/hamirror.h"
 #include "backends/ha/haroster.h"
 #include "backends/ha/hasettings.h"
 #include "backends/ha/haunits.h"
@@ -240,7 +241,7 @@ purge(struct taskrun *t, struct err *err)
 }
 
 /* One "part" of ha enable, ha disable or ha sync, or of a change of hosts: see
- * haplan.c and haleave.c in core/hosts. */
+ * haplan.c, haleave.c and mirrorhost.c in core/hosts. */
 int
 hasetup_step(struct taskrun *t, struct err *err)
 {
@@ -263,6 +264,9 @@ hasetup_step(struct taskrun *t, struct err *err)
 		{ "hand-over", hand_removal_over },
 		{ "part", hacorosync_step_part },
 		{ "purge", purge },
+		{ "mirror", hamirror_step_set_up },
+		{ "fencing", hamirror_step_fence },
+		{ "no-fencing", hamirror_step_unfence },
 	};
 
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)

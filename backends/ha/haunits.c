@@ -6,7 +6,7 @@
 #include "backends/hosts/servercall.h"
 #include "backends/step/tool.h"
 
-extern const char fence_xendeck_sh[], ocf_guard_sh[];
+extern const char fence_peer_sh[], fence_xendeck_sh[], ocf_guard_sh[];
 
 #define UNITS "/etc/systemd/system/"
 
@@ -93,13 +93,41 @@ put_agent(struct taskrun *t, const char *path, const char *script,
 	    err);
 }
 
+/* DRBD's script waits for each peer, by default for ever, and fails if there is
+ * no resource yet. The unit must be active all the same, and stop after the
+ * guests and before the network: only a clean disconnect spares the peer a
+ * freeze. udev may still be checking a thin pool when it starts. */
+int
+haunits_install_drbd(struct taskrun *t, struct err *err)
+{
+	return put(t, UNITS "drbd.service.d/xendeck-ha.conf", "644",
+	    "[Unit]\n"
+	    "After=network.target openvswitch-switch.service\n"
+	    "After=lvm2-monitor.service blk-availability.service\n"
+	    "Before=xendomains.service\n"
+	    "[Service]\n"
+	    "ExecStart=\n"
+	    "ExecStart=-/bin/sh -c '[ -e /run/xendeck-drbd-runs ] || { "
+	    "timeout 120 vgchange -aay; "
+	    "timeout 120 /lib/drbd/scripts/drbd start; }'\n",
+	    err);
+}
+
+int
+haunits_install_handler(struct taskrun *t, struct err *err)
+{
+	return put_agent(t, "/usr/local/sbin/xendeck-fence-peer", fence_peer_sh,
+	    err);
+}
+
 int
 haunits_install(struct taskrun *t, struct err *err)
 {
 	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
 		if (put(t, units[i].path, "644", units[i].text, err) != 0)
 			return -1;
-	if (put_agent(t, "/usr/sbin/fence_xendeck", fence_xendeck_sh, err) != 0)
+	if (haunits_install_drbd(t, err) != 0 ||
+	    put_agent(t, "/usr/sbin/fence_xendeck", fence_xendeck_sh, err) != 0)
 		return -1;
 	return put_agent(t, "/usr/lib/ocf/resource.d/xendeck/guard",
 	    ocf_guard_sh, err);

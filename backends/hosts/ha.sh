@@ -42,6 +42,7 @@ ha_survey() { # PEER-ADDRESS
 	survey_links "$1"
 	fact stack owner "$(stack_owner)"
 	[ "$(stack_owner)" != ours ] || survey_node
+	survey_mirrors
 	# Not the copy in /usr/local, which a package replaces.
 	fact stack packaged "$(PATH=$root/usr/bin ha_program_revision)"
 	! systemctl -q is-enabled xendeck-guard 2>/dev/null || fact stack guard yes
@@ -164,7 +165,7 @@ ha_retire() {
 	for folder in '' /var /var/lib /var/lib/xendeck /var/log; do rm -rf "$root$folder/.xendeck-reserve"; done
 	rm -f "$units"/xendeck-ha-*.service "$units"/*.service.d/xendeck-ha.conf \
 	    "$root/etc/xendeck/ha/.revision" "$root/etc/xendeck/ha/.removed" \
-	    "$root/usr/sbin/fence_xendeck" "$root/usr/lib/ocf/resource.d/xendeck/guard"
+	    "$root/usr/sbin/fence_xendeck" "$root/usr/lib/ocf/resource.d/xendeck/guard" "$root$handler"
 	systemctl daemon-reload
 }
 

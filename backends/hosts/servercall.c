@@ -4,8 +4,8 @@
 
 #include "core/base/mem.h"
 
-extern const char survey_sh[], grub_sh[], uplink_sh[], ha_sh[], store_sh[],
-    server_sh[];
+extern const char survey_sh[], grub_sh[], uplink_sh[], ha_sh[], mirror_sh[],
+    store_sh[], server_sh[];
 
 const char *
 servercall_with(struct arena *mem, struct hostexec to, const char *const *words,
@@ -16,8 +16,8 @@ servercall_with(struct arena *mem, struct hostexec to, const char *const *words,
 	struct buf out = BUF_INIT(HOSTSETUP_MAX);
 
 	if (hostexec_script(&tool, to,
-		TOOL_ARGV(survey_sh, grub_sh, uplink_sh, ha_sh, store_sh,
-		    server_sh),
+		TOOL_ARGV(survey_sh, grub_sh, uplink_sh, ha_sh, mirror_sh,
+		    store_sh, server_sh),
 		words, SPAWN_PIPES, err) == 0 &&
 	    tool_write(&tool, input, n, err) == 0 &&
 	    tool_finish(&tool, &out, err) == 0)

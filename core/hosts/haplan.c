@@ -2,6 +2,7 @@
  * and their fence devices. Each step can be repeated. */
 #include "core/hosts/haplan.h"
 
+#include "core/base/str.h"
 #include "core/commands/task.h"
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"
@@ -270,6 +271,47 @@ haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
 	return 0;
 }
 
+/* By survey_mirrors of mirror.sh. */
+static int
+check_mirrors(const struct haplan *h, size_t node, struct err *err)
+{
+	const struct hostsetup *facts = &h->stack.nodes[node].facts;
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(facts, "mirror", NULL, f)) != NULL) {
+		if (str_same(f->value, "foreign"))
+			return err_set(err, ERR_REFUSED,
+			    "DRBD %s on %s uses xendeck's fence handler, which "
+			    "needs HA. First take that out of its file",
+			    f->key, name_of(h, node));
+		if (!str_same(f->value, "ready"))
+			return err_set(err, ERR_REFUSED,
+			    "DRBD %s on %s %s. First follow the advice of "
+			    "xendeck alarms",
+			    f->key, name_of(h, node),
+			    str_same(f->value, "frozen") ? "is frozen" :
+							   "may lack writes");
+	}
+	return 0;
+}
+
+/* Without HA, nothing would end a freeze. */
+static void
+add_unfencing(struct task *t, struct haplan *h)
+{
+	size_t before = t->n;
+
+	for (size_t i = 0; i < h->stack.n; i++)
+		if (server_count(&h->stack.nodes[i], "mirror") > 0)
+			add_step(t, h, i, "no-fencing",
+			    "switch the fencing of its mirrors off");
+	if (t->n > before)
+		buf_puts(&h->warnings,
+		    "Mirrors go on, but a failover can then lose writes. After "
+		    "the next ha enable, run for each: xendeck protect VM "
+		    "--mirror\n");
+}
+
 int
 haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 {
@@ -277,7 +319,8 @@ haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 	struct task t;
 
 	for (size_t i = 0; i < h->stack.n; i++)
-		if (hastack_check_owner(&h->stack, i, err) != 0)
+		if (hastack_check_owner(&h->stack, i, err) != 0 ||
+		    check_mirrors(h, i, err) != 0)
 			return -1;
 	if (hamembers_check(&h->stack, err) != 0)
 		return -1;
@@ -286,6 +329,7 @@ haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 	task_init(&t, p, h->stack.conf, h->stack.first);
 	if (conf_self(h->stack.conf) == CONF_NO_HOST)
 		STEP_PUT(&t.args, .new_hosts = h->draft);
+	add_unfencing(&t, h);
 	for (size_t i = 0; i < h->stack.n; i++)
 		if (server_has(&h->stack.nodes[i], "stack", "running"))
 			STEP_PUT(add_step(&t, h, i, "stop",
