@@ -8,10 +8,12 @@
 #include "core/ha/failover.h"
 #include "core/ha/fencing.h"
 #include "core/model/bootentry.h"
+#include "core/model/mirror.h"
 #include "core/model/notice.h"
 #include "core/model/wanted.h"
 #include "core/validate/conf_fence.h"
 #include "tui/commands/verb_call.h"
+#include "tui/commands/verb_form.h"
 
 /* From another node, which will live to report the result. */
 static int
@@ -108,6 +110,20 @@ check_guards(const struct plan *p, const struct model *m, struct err *err)
 	    missing->name);
 }
 
+static bool
+has_fenced_mirror(const struct model *m, const char *cluster)
+{
+	FOR_EACH_HOST (h, m) {
+		struct mirror_side side = { 0 };
+
+		while (conf_about(model_conf(m), cluster, h->cluster) &&
+		    mirror_next_side(&side, m, h->id))
+			if (side.fenced)
+				return true;
+	}
+	return false;
+}
+
 static int
 plan_hold(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -147,6 +163,11 @@ plan_hold(struct verb_result *out, const struct verb_call *call,
 		    (name != NULL || !conf->clusters[r.cluster].read_only))
 			plan_add(&out->plan, &r, out->plan.title);
 	}
+	if (hold && has_fenced_mirror(m, name))
+		verb_warn(out,
+		    "If a host hangs or is cut off during the hold, mirrored "
+		    "VMs on its peer stall until you run: xendeck failover "
+		    "HOST");
 	if (!hold || verb_call_option(call, "--force") != NULL)
 		return 0;
 	return check_guards(&out->plan, m, err);
