@@ -106,6 +106,19 @@ STEP(COPY_VOLUME, record_step_volume, "copy_volume", "host about path",
 STEP(COPY_RETIRE, record_step_retire, "copy_retire", "host about")
 STEP(COPY_SETTLE, recovery_step_arrival, "copy_settle", "host about")
 
+STEP(MIRROR_RETURN, mirrormend_step_side, "mirror_return", "host vm path",
+    .urgent = true, .tool = "drbdadm up|attach|connect ...")
+STEP(MIRROR_FILL, mirrormend_step_fill, "mirror_fill",
+    "host vm path source pool", .slow = true)
+STEP(MIRROR_DEFINE, mirrormend_step_define, "mirror_define", "source target vm")
+STEP(MIRROR_VERIFY, mirrorverify_step, "mirror_verify", "host peer vm disk",
+    .slow = true, .urgent = true, .tool = "drbdsetup verify ...")
+STEP(MIRROR_FORCE, mirrorchoose_step_force, "mirror_force", "host vm disk",
+    .urgent = true, .tool = "drbdadm primary --force ...")
+STEP(MIRROR_DISCARD, mirrorchoose_step_discard, "mirror_discard",
+    "host peer vm disk", .slow = true, .urgent = true,
+    .tool = "drbdadm connect --discard-my-data ...")
+
 STEP(UPDATE_MARK, hostupdate_step_mark, "update_mark", "host")
 SESSION_STEP(UPDATE_EMPTY, "update_empty", "host", .slow = true)
 STEP(UPDATE_RUN, hostupdate_step_run, "update_run", "host", .slow = true)

@@ -7,6 +7,7 @@
 #include "core/model/current.h"
 #include "core/model/devreach.h"
 #include "core/model/lost.h"
+#include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
 #include "core/model/replicaduty.h"
 
@@ -22,6 +23,18 @@ leaving_is_dead(const struct host *h, const struct model *m)
 {
 	return notice_is_down_as(m, h, NOTICE_OFF) ||
 	    notice_is_down_as(m, h, NOTICE_CONFIRMED);
+}
+
+static bool
+has_side(const struct host *h, const struct vm *vm, const struct model *m)
+{
+	char path[DISK_PATH_MAX];
+	struct mirror_side s;
+
+	for (size_t at = 0; mirror_next_disk(path, mirror_def(m, vm), &at);)
+		if (mirror_side(&s, m, h->id, path) && s.ours)
+			return true;
+	return false;
 }
 
 static bool
@@ -61,6 +74,11 @@ check_vm(const struct vm *vm, const struct host *h, const struct model *m,
 {
 	const char *entry = bootentry_find(m, h->id, vm->name);
 
+	if (!leaving_is_dead(h, m) && has_side(h, vm, m))
+		return err_set(err, ERR_REFUSED,
+		    "%s has a side of the mirror of %s. First run: xendeck "
+		    "unprotect %s --mirror",
+		    h->name, vm->name, vm->name);
 	if (!can_do_without(vm, h, m))
 		return err_set(err, ERR_REFUSED,
 		    "%s still needs its disks or its definition on %s; move "

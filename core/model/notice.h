@@ -48,6 +48,9 @@ enum notice_kind {
 	NOTICE_STOP_DUE,      /* of a VM: another journal had it stopped */
 	NOTICE_HALT,    /* of a host: its boot ID; dated at the deadline */
 	NOTICE_DECIDED, /* core/model/decision.h */
+	/* Of a VM: the last repair or comparison, with its error or "". */
+	NOTICE_MIRROR_TRIED,
+	NOTICE_MIRROR_VERIFIED,
 	NOTICE_KINDS,
 };
 

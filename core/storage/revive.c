@@ -143,8 +143,8 @@ revive_fit(struct buf *text, struct buf *told, const struct revive *how,
 
 /* --- The start --- */
 
-static int
-add_proofs(struct plan *p, const struct revive *how, uint32_t cluster,
+int
+revive_prove(struct plan *p, const struct revive *how, uint32_t cluster,
     const struct model *m, struct err *err)
 {
 	enum proof *proofs = failover_proofs(cluster, NULL, m);
@@ -200,7 +200,7 @@ revive_start(struct plan *p, const struct revive *how, const struct def *d,
 {
 	size_t last = p->n - 1;
 
-	if (add_proofs(p, how, model_host(m, host)->cluster, m, err) != 0)
+	if (revive_prove(p, how, model_host(m, host)->cluster, m, err) != 0)
 		return -1;
 	add_start(p, last, d, host, m);
 	return 0;
@@ -269,7 +269,7 @@ revive_replica(struct plan *p, struct buf *told, const struct revive *how,
 		goto out;
 	def_read(&d, &a, text.p, text.len);
 	vlan_prepare_cluster(p, d.nics, d.nnics, m, c->host);
-	if (how->start && add_proofs(p, how, vm->cluster, m, err) != 0)
+	if (how->start && revive_prove(p, how, vm->cluster, m, err) != 0)
 		goto out;
 	xlpatch_diff(&patch, whole, text.p);
 	replicate_plan_promotion(p, path, &r, patch.p, vm, m);

@@ -21,6 +21,10 @@ struct revive {
 int revive_fit(struct buf *text, struct buf *told, const struct revive *how,
     uint32_t host, const struct model *m, struct err *err);
 
+/* Adds the steps that prove that the unreachable hosts are off. */
+int revive_prove(struct plan *p, const struct revive *how, uint32_t cluster,
+    const struct model *m, struct err *err);
+
 /* After the plan's last step: proves that the unreachable hosts are off, and
  * starts the VM from d->path. */
 int revive_start(struct plan *p, const struct revive *how, const struct def *d,

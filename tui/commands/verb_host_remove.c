@@ -8,10 +8,26 @@
 #include "core/hosts/hoststore.h"
 #include "core/hosts/leaving.h"
 #include "core/model/bootentry.h"
+#include "core/model/mirror.h"
 #include "core/model/notice.h"
 #include "tui/commands/verb_form.h"
 #include "tui/session/harevision.h"
 #include "tui/session/settings.h"
+
+static void
+warn_of_mirrors(struct verb_result *out, const struct host *h,
+    const struct model *m)
+{
+	struct mirror mirror;
+
+	FOR_EACH_VM (vm, m)
+		if (mirror_of(&mirror, m, vm) != MIRROR_NONE && mirror.ours &&
+		    (mirror.host == h->id || mirror.peer == h->id))
+			verb_warn(out,
+			    "The mirror of %s has one side left. Under ha "
+			    "enable, guard fills another host.",
+			    vm->name);
+}
 
 static void
 warn(struct verb_result *out, const struct host *h, const struct model *m)
@@ -25,6 +41,7 @@ warn(struct verb_result *out, const struct host *h, const struct model *m)
 	    "VMs there.",
 	    h->name);
 	verb_warn(out, "SSH keys that were installed by hand stay valid.");
+	warn_of_mirrors(out, h, m);
 	FOR_EACH_HOST (down, m) {
 		if (down->cluster != h->cluster || down->health == HOST_LIVE)
 			continue;

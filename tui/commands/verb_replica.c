@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/model/devreach.h"
 #include "core/model/replicaduty.h"
+#include "core/pools/mirrorheal.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
 #include "tui/commands/verb_offers.h"
@@ -70,6 +71,41 @@ add_vm(struct verb_result *out, struct replicate r, const struct model *m,
 	return n;
 }
 
+static void
+add_mirror(struct verb_result *out, const struct replicate *r,
+    const struct model *m, struct err *err)
+{
+	const char *preview = "Bring both sides of its mirror back in sync.";
+	struct mirror mirror;
+	int rc;
+
+	if (r->to != MODEL_NONE || r->pool != NULL || r->kb_s > 0) {
+		rc = err_set(err, ERR_REFUSED,
+		    "it is mirrored, so --to, --pool and --bandwidth do not "
+		    "apply");
+	} else if (r->verify) {
+		preview = "Compare the sides of its mirror, and repair "
+			  "differences from the side in use.";
+		rc = mirrorheal_plan_verify(&out->plan, r->vm, m, err);
+	} else if (mirrorheal_is_needed(r->vm, m)) {
+		rc = mirrorheal_plan(&out->plan, r->vm, m, err);
+	} else if (mirror_of(&mirror, m, r->vm) > MIRROR_PARTIAL) {
+		rc = err_set(err, ERR_REFUSED, "%s; see xendeck protection",
+		    mirror.why);
+	} else {
+		rc = err_set(err, ERR_REFUSED,
+		    "its mirror is in sync; to compare the sides, add "
+		    "--verify");
+	}
+	if (rc == 0) {
+		verb_preview(out, "%s: %s", r->vm->name, preview);
+		return;
+	}
+	err_prefix(err, "%s", r->vm->name);
+	verb_warn(out, "%s", err->msg);
+	out->incomplete = true;
+}
+
 static int
 read_options(struct replicate *r, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -101,7 +137,9 @@ plan_replicate(struct verb_result *out, const struct verb_call *call,
 	out->harmless = true;
 	for (size_t i = 0; rc == 0 && i < t.n; i++) {
 		r.vm = model_vm(m, t.v[i]);
-		if (add_vm(out, r, m, err) == 0)
+		if (mirror_has(m, r.vm))
+			add_mirror(out, &r, m, err);
+		else if (add_vm(out, r, m, err) == 0)
 			rc = err_set(err, ERR_USAGE,
 			    "choose a host of the cluster of %s with --to HOST",
 			    r.vm->name);
@@ -117,6 +155,8 @@ offer_targets(struct field_offer *out, const struct verb_call *call,
 	struct err ignored;
 	const struct vm *vm = verb_call_vm(call, m, &ignored);
 
+	if (vm != NULL && mirror_has(m, vm))
+		return;
 	for (uint32_t i = 0; vm != NULL && i < model_nhosts(m); i++) {
 		const struct host *h = model_host(m, i);
 		int64_t ms = replicaduty_age_ms(m, vm, i);
@@ -152,7 +192,8 @@ const struct verb verb_replicate = {
 	    { "--verify", NULL, NULL, "compare the replica with the disks" }),
 	.help = "copy a VM's changes to a replica on another host, once",
 	.details = "For local disks on thin LVM or ZFS. To keep the replica "
-		   "current, use protect.",
+		   "current, use protect. For a mirrored VM, it brings back a "
+		   "side that is down, or compares the sides.",
 	.examples = "replicate sandbox2 --to spatz",
 	.plan = plan_replicate,
 	.changes_vm = true,

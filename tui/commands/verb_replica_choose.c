@@ -4,8 +4,10 @@
 
 #include "core/model/defdiff.h"
 #include "core/model/lost.h"
+#include "core/model/mirror.h"
 #include "core/pools/copies.h"
 #include "core/safety/safety.h"
+#include "core/storage/mirrorchoice.h"
 #include "tui/commands/verb_offers.h"
 #include "tui/commands/verb_revive.h"
 
@@ -105,6 +107,37 @@ plan_claim(struct verb_result *out, const struct revive *how,
 	return 0;
 }
 
+/* Records decide if a host has made the VM's disks local again. */
+static bool
+is_mirrored(const struct vm *vm, const struct model *m)
+{
+	return mirror_has(m, vm) && current_check_split(m, vm, NULL) == 0 &&
+	    current_check_doubt(m, vm, NULL) == 0;
+}
+
+/* A start would be judged by reports from before the choice. */
+static int
+plan_mirror(struct verb_result *out, const struct verb_call *call,
+    const struct vm *vm, uint32_t host, const struct model *m, struct err *err)
+{
+	struct buf told = BUF_INIT(BUF_UNLIMITED);
+	struct revive how;
+	int rc;
+
+	if (verb_revive_options(&how, call, m, err) != 0)
+		return -1;
+	if (how.start || how.without_missing)
+		return err_set(err, ERR_USAGE,
+		    "--start and --without-missing need a replica; start the "
+		    "mirrored %s afterwards",
+		    vm->name);
+	rc = mirrorchoice_plan(&out->plan, &told, &how, vm, host, m, err);
+	if (rc == 0)
+		verb_warn(out, "%s", told.p);
+	buf_free(&told);
+	return rc;
+}
+
 static int
 plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -116,13 +149,17 @@ plan(struct verb_result *out, const struct verb_call *call,
 	struct revive how;
 	struct vm lost;
 
-	if (verb_revive_read(&how, call, m, err) != 0 ||
-	    verb_call_host(&on, verb_call_option(call, "--on"), m, err) != 0 ||
+	if (verb_call_host(&on, verb_call_option(call, "--on"), m, err) != 0 ||
 	    (vm = find_vm(&lost, name, on, call, m, err)) == NULL)
 		return -1;
 	if (on == MODEL_NONE)
 		return err_set(err, ERR_USAGE, "missing --on HOST");
 	if (check_host(vm, model_host(m, on), m, err) != 0)
+		return -1;
+	snprintf(out->word, sizeof out->word, "%s", vm->name);
+	if (is_mirrored(vm, m))
+		return plan_mirror(out, call, vm, on, m, err);
+	if (verb_revive_read(&how, call, m, err) != 0)
 		return -1;
 	replica = replica_on(m, vm, on);
 	if ((replica != NULL ? plan_promotion(out, &how, vm, replica, m, err) :
@@ -136,8 +173,25 @@ plan(struct verb_result *out, const struct verb_call *call,
 	if ((absent = current_absent_peer(m, vm)) != MODEL_NONE)
 		verb_warn(out, "%s %s and may have a newer copy.",
 		    model_host(m, absent)->name, current_why_absent(m, absent));
-	snprintf(out->word, sizeof out->word, "%s", vm->name);
 	return 0;
+}
+
+static void
+offer_sides(struct field_offer *out, const struct vm *vm, const struct model *m)
+{
+	char path[DISK_PATH_MAX];
+	struct mirror_side s;
+	size_t at = 0;
+
+	if (!mirror_next_disk(path, mirror_def(m, vm), &at))
+		return;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster &&
+		    mirror_side(&s, m, h->id, path) && s.fresh)
+			field_choice(out, h->name, "%s%s",
+			    mirror_data_name(s.disk),
+			    vm_copy_on(vm, h->id) != NULL ? ", runs there" :
+							    "");
 }
 
 static void
@@ -150,6 +204,10 @@ offer_copies(struct field_offer *out, const struct verb_call *call,
 	const struct hostcopy *newest =
 	    lost != NULL ? lost_replica(m, lost) : NULL;
 
+	if (vm != NULL && is_mirrored(vm, m)) {
+		offer_sides(out, vm, m);
+		return;
+	}
 	if (newest != NULL) {
 		vm = lost;
 		field_initial(out, "%s", model_host(m, newest->host)->name);
@@ -171,6 +229,8 @@ offer_copies(struct field_offer *out, const struct verb_call *call,
 static bool
 needs_choice(const struct vm *vm, const struct model *m)
 {
+	if (is_mirrored(vm, m))
+		return mirrorchoice_is_needed(vm, m);
 	if (lost_is(m, vm))
 		return lost_replica(m, vm) != NULL;
 	return current_check_split(m, vm, NULL) != 0 ||
@@ -196,7 +256,9 @@ const struct verb verb_replica_choose = {
 	.details =
 	    "For two copies that have both been written, if a host that may "
 	    "have a newer one is unreachable, or for a lost VM. A "
-	    "replica that you choose becomes the VM's disks.",
+	    "replica that you choose becomes the VM's disks. For a mirror, it "
+	    "ends "
+	    "a split brain, or forces a side whose peer is off.",
 	.examples = "replica choose sandbox2 --on zeisig",
 	.plan = plan,
 	.subjects = FOR_VM,

@@ -8,7 +8,7 @@
 #include "core/model/lost.h"
 
 int
-verb_revive_read(struct revive *how, const struct verb_call *call,
+verb_revive_options(struct revive *how, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const char *name;
@@ -17,9 +17,6 @@ verb_revive_read(struct revive *how, const struct verb_call *call,
 		.without_missing = verb_call_flag(call, "--without-missing") };
 	while ((name = verb_call_value(call, "--confirm-down",
 		    how->nconfirmed)) != NULL) {
-		if (!how->start)
-			return err_set(err, ERR_USAGE,
-			    "--confirm-down needs --start");
 		if (how->nconfirmed == REVIVE_CONFIRMED)
 			return err_set(err, ERR_USAGE,
 			    "--confirm-down: too many hosts");
@@ -28,6 +25,16 @@ verb_revive_read(struct revive *how, const struct verb_call *call,
 			return -1;
 	}
 	return 0;
+}
+
+int
+verb_revive_read(struct revive *how, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	if (verb_call_value(call, "--confirm-down", 0) != NULL &&
+	    !verb_call_flag(call, "--start"))
+		return err_set(err, ERR_USAGE, "--confirm-down needs --start");
+	return verb_revive_options(how, call, m, err);
 }
 
 const struct vm *

@@ -18,6 +18,9 @@
 
 int verb_revive_read(struct revive *how, const struct verb_call *call,
     const struct model *m, struct err *err);
+/* The same for a command that needs proofs even without a start. */
+int verb_revive_options(struct revive *how, const struct verb_call *call,
+    const struct model *m, struct err *err);
 /* The lost VM that its only operand names; or NULL. */
 const struct vm *
 verb_revive_vm(const struct verb_call *call, const struct model *m);

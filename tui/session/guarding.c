@@ -140,11 +140,16 @@ schedule_replicas(struct guarding *d)
 		d->replicas_due = mono_add_ms(loop_now(), UNLISTED_MS);
 		return;
 	}
-	for (uint32_t i = 0; i < d->s->conf.nclusters; i++)
-		if (guard_of(d, i) != NULL && listed)
+	for (uint32_t i = 0; i < d->s->conf.nclusters; i++) {
+		if (guard_of(d, i) == NULL)
+			continue;
+		if (listed)
 			replicator_run(&io, i);
-		else if (guard_of(d, i) != NULL)
+		else
 			d->listing_replicas |= replicator_is_due(&io, i);
+		d->listing_replicas |=
+		    mirrorcare_turn(&d->mirrors, &io, i, loop_now(), listed);
+	}
 	if (d->listing_replicas)
 		work_inventory(d->work,
 		    &(struct inventory_want){ .parts = WANT_POOLS });
@@ -177,6 +182,7 @@ guarding_close(struct guarding *d)
 			guard_free(d->guards[i]);
 		}
 	x_free(d->guards);
+	mirrorcare_free(&d->mirrors);
 }
 
 void
@@ -188,6 +194,11 @@ guarding_turn(struct guarding *d, bool copies)
 		return;
 	io = (struct backupsched_io){ io_of(d), d->work, d->guards };
 	backupsched_give_way(&d->backups, &io);
+	/* A comparison takes hours, for which no reload should wait. */
+	if (d->ending_ms != 0 && d->mirrors.comparison != 0) {
+		work_cancel(d->work, d->mirrors.comparison);
+		d->mirrors.comparison = 0;
+	}
 	for (size_t i = 0; i < d->s->conf.nclusters; i++)
 		if (d->guards[i] != NULL)
 			guard_turn(d->guards[i], work_probing(d->work) > 0);

@@ -2,6 +2,7 @@
 #define TUI_GUARDING_H
 
 #include "core/ha/guard.h"
+#include "core/storage/mirrorcare.h"
 #include "tui/session/backupsched.h"
 #include "tui/session/work.h"
 
@@ -17,6 +18,7 @@ struct guarding {
 	int64_t ending_ms;     /* a reload has waited since then; or 0 */
 	struct guard **guards; /* by cluster; NULL: it is not guarded */
 	struct backupsched backups;
+	struct mirrorcare mirrors;
 	struct mono replicas_due;
 	bool listing_replicas; /* the storage, for them */
 	bool quiet;            /* for tests of the demo: it starts no job */

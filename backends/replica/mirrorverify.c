@@ -1,0 +1,141 @@
+/* Compares the sides of a mirror. A page that the guest changes while it is
+ * being written differs harmlessly, so only a second difference is a fault. */
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "backends/replica/mirrorside.h"
+#include "core/base/str.h"
+
+enum { STALLED_POLLS = 300 };
+
+/* DRBD counts the sectors that it has read in 32 bits. */
+#define READ_KB_MASK UINT64_C(0x7fffffff)
+
+static bool
+is_at_rest(const struct mirrorside *s)
+{
+	return mirrorside_is(s, "replication:Established") &&
+	    mirrorside_is(s, "disk:UpToDate") &&
+	    mirrorside_is(s, "peer-disk:UpToDate");
+}
+
+/* Follows a comparison or a resync to its end, and adds up what it reads. */
+static int
+follow(struct mirrorside *s, int64_t *read_kb, struct err *err)
+{
+	for (int idle = 0; idle < STALLED_POLLS; idle++) {
+		uint64_t kb = (uint64_t)mirrorside_number(s, "read:");
+
+		if (mirrorside_poll(s, err) != 0)
+			return -1;
+		if (!mirrorside_is_connected(s))
+			break;
+		kb = ((uint64_t)mirrorside_number(s, "read:") - kb) &
+		    READ_KB_MASK;
+		*read_kb += (int64_t)kb;
+		if (is_at_rest(s))
+			return 0;
+		if (mirrorside_is(s, "replication:Established"))
+			break;
+		if (kb > 0)
+			idle = 0;
+	}
+	return err_set(err, ERR_FAILED,
+	    "the comparison of %s has stalled, or lost a side",
+	    str_base_name(s->path));
+}
+
+/* DRBD does not report whether a comparison was complete. So it runs from the
+ * side that is not in use, which reads nothing else. */
+static int
+compare(struct mirrorside *s, struct err *err)
+{
+	int64_t read_kb = 0;
+
+	if (mirrorside_look(s, err) != 0)
+		return -1;
+	if (!is_at_rest(s))
+		return err_set(err, ERR_FAILED,
+		    "%s is not in sync, or is being compared already",
+		    str_base_name(s->path));
+	if (hostcall_with(s->t, s->host,
+		TOOL_ARGV("mirror_compare", s->path, "--start=0"),
+		HOSTCALL_INSIST, err) == NULL)
+		return -1;
+	if (follow(s, &read_kb, err) != 0) {
+		mirrorside_run(s, "mirror_compare", "--stop=0", NULL);
+		return -1;
+	}
+	if (read_kb < mirrorside_number(s, "size:") ||
+	    mirrorside_number(s, "out-of-sync:") < 0)
+		return err_set(err, ERR_FAILED,
+		    "the comparison of %s ended early", str_base_name(s->path));
+	return 0;
+}
+
+/* The VM may have moved since the comparison began. */
+static int
+repair(struct mirrorside sides[2], struct err *err)
+{
+	int64_t read_kb = 0;
+
+	for (struct mirrorside *s = sides; s < sides + 2; s++) {
+		if (mirrorside_look(s, err) != 0)
+			return -1;
+		if (!mirrorside_is(s, "role:Primary"))
+			continue;
+		if (mirrorside_run(s, "mirror_resend", NULL, err) != 0 ||
+		    mirrorside_await_peer(s, err) != 0)
+			return -1;
+		return follow(s, &read_kb, err);
+	}
+	return err_set(err, ERR_FAILED,
+	    "the sides of %s differ, and neither is in use. Start the VM, then "
+	    "run: xendeck replicate %s --verify",
+	    str_base_name(sides->path), sides->t->args.vm);
+}
+
+/* Returns the KiB that differed; or -1. */
+static int64_t
+equalize(struct taskrun *t, const char *path, struct err *err)
+{
+	struct mirrorside sides[2] = { { t, t->args.peer, path, "" },
+		{ t, t->args.host, path, "" } };
+	int64_t kb;
+
+	if (compare(sides, err) != 0)
+		return -1;
+	kb = mirrorside_number(sides, "out-of-sync:");
+	return kb == 0 || repair(sides, err) == 0 ? kb : -1;
+}
+
+int
+mirrorverify_step(struct taskrun *t, struct err *err)
+{
+	const char *faulty = NULL;
+	int64_t repaired_kb = 0;
+
+	for (size_t i = 0; i < t->args.disks.n; i++) {
+		const char *path = t->args.disks.v[i];
+		int64_t kb = equalize(t, path, err);
+
+		if (kb > 0) {
+			repaired_kb += kb;
+			kb = equalize(t, path, err);
+		}
+		if (kb < 0)
+			return -1;
+		if (kb > 0)
+			faulty = str_base_name(path);
+	}
+	if (faulty != NULL)
+		return err_set(err, ERR_FAILED,
+		    "the sides of %s differed again after a repair. Check the "
+		    "disks and the memory of %s and %s, then run: xendeck "
+		    "replicate %s --verify",
+		    faulty, t->args.host, t->args.peer, t->args.vm);
+	if (repaired_kb > 0)
+		printf("repaired %" PRId64 " KiB; ", repaired_kb);
+	puts("both sides are equal");
+	return 0;
+}
