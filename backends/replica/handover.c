@@ -142,10 +142,9 @@ handover_mode(const char *text)
 	return is_public ? "644" : "600";
 }
 
-/* The text is not empty. An older file is kept beside it. */
-static int
-define(struct taskrun *t, const char *host, const char *path, const char *text,
-    struct err *err)
+int
+handover_define(struct taskrun *t, const char *host, const char *path,
+    const char *text, struct err *err)
 {
 	const char *answer = hostcall_with(t, host,
 	    TOOL_ARGV("define", path, taskrun_text(t, "%zu", strlen(text)),
@@ -175,7 +174,7 @@ handover_move_definition(struct taskrun *t, struct err *err)
 		printf("the old definition is still on %s\n", why.msg);
 	if (t->args.move.def_text[0] == '\0')
 		return 0;
-	return define(t, t->args.target, t->args.move.def_path,
+	return handover_define(t, t->args.target, t->args.move.def_path,
 	    t->args.move.def_text, err);
 }
 

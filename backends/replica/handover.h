@@ -16,6 +16,9 @@ int handover_land(struct movecopy *m, struct err *err);
 /* That part alone: sets `def_old` aside on the source, if the task has one, and
  * writes `def_text` on the target. */
 int handover_move_definition(struct taskrun *t, struct err *err);
+/* The text is not empty. An older file is kept beside it. */
+int handover_define(struct taskrun *t, const char *host, const char *path,
+    const char *text, struct err *err);
 /* Of a definition's file, for chmod: passwords are for root alone. */
 const char *handover_mode(const char *text);
 /* What has become of the source's disks, for the step's last line. */

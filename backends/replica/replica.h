@@ -23,6 +23,11 @@ struct replica_disk {
 /* Waits until no other step on this machine works on the replicas of the task's
  * VM. Returns the descriptor to close. */
 int replica_lock(struct taskrun *t, struct err *err);
+int replica_with_lock(struct taskrun *t, taskrun_step *step, struct err *err);
+
+/* Renames those of the step's snapshots that belong to the volume `kept`. */
+int replica_set_snapshots_aside(struct taskrun *t, const char *host,
+    const char *kept, struct err *err);
 
 /* -1 unless the source's copy may be written over the target's. */
 int replica_check_pair(const struct record *source, const struct record *target,

@@ -16,8 +16,8 @@
 #include "core/storage/backup.h"
 #include "core/xen/xlpatch.h"
 
-static int
-with_lock(struct taskrun *t, taskrun_step *step, struct err *err)
+int
+replica_with_lock(struct taskrun *t, taskrun_step *step, struct err *err)
 {
 	int lock = replica_lock(t, err);
 	int rc = lock < 0 ? -1 : step(t, err);
@@ -304,8 +304,9 @@ check_outdated(const struct record *x, struct err *err)
 /* A disk's snapshots go with the volume that keeps its content. That must exist
  * first: a repetition has another label, and purge finds them only through it.
  */
-static int
-set_snapshots_aside(struct taskrun *t, const char *kept, struct err *err)
+int
+replica_set_snapshots_aside(struct taskrun *t, const char *host,
+    const char *kept, struct err *err)
 {
 	const struct path_pairs s = t->args.replica.snapshots;
 	const char *slash = strrchr(kept, '/');
@@ -314,8 +315,8 @@ set_snapshots_aside(struct taskrun *t, const char *kept, struct err *err)
 
 	for (size_t i = 0; i < s.n; i++)
 		if (fnmatch(pattern, s.v[i].to, 0) == 0 &&
-		    volume_rename(t, t->args.host, s.v[i].from, s.v[i].to, NULL,
-			err) != 0)
+		    volume_rename(t, host, s.v[i].from, s.v[i].to, NULL, err) !=
+			0)
 			return -1;
 	return 0;
 }
@@ -337,7 +338,7 @@ demote_disk(const struct record *x, const char *disk, const char *id,
 	if (!v.present)
 		return err_set(err, ERR_FAILED, "%s did not create %s", host,
 		    aside);
-	if (set_snapshots_aside(t, aside, err) != 0)
+	if (replica_set_snapshots_aside(t, host, aside, err) != 0)
 		return -1;
 	return volume_rename(t, host, disk, replica_path(x, disk), id, err);
 }
@@ -393,7 +394,7 @@ demote(struct taskrun *t, struct err *err)
 int
 replica_step_demote(struct taskrun *t, struct err *err)
 {
-	return with_lock(t, demote, err);
+	return replica_with_lock(t, demote, err);
 }
 
 /* --- Removal --- */
@@ -464,5 +465,5 @@ drop(struct taskrun *t, struct err *err)
 int
 replica_step_drop(struct taskrun *t, struct err *err)
 {
-	return with_lock(t, drop, err);
+	return replica_with_lock(t, drop, err);
 }

@@ -279,6 +279,20 @@ outdate(struct change *c)
 		step_down(c, COPYRECORD_OUTDATED, c->args->copy.successor);
 }
 
+static void
+discard_both(struct change *c)
+{
+	discard(c, c->args->source);
+	discard(c, c->args->target);
+}
+
+static void
+end_mirror(struct change *c)
+{
+	if (c->args->copy.overrules.n > 0)
+		claim(c);
+}
+
 static void (*const steps[])(struct change *) = {
 	[TASKSTEP_REPLICATE] = replicate,
 	[TASKSTEP_MIGRATE] = arrive,
@@ -286,6 +300,9 @@ static void (*const steps[])(struct change *) = {
 	[TASKSTEP_PROMOTE] = promote,
 	[TASKSTEP_DEMOTE] = demote,
 	[TASKSTEP_REPLICA_DROP] = drop,
+	[TASKSTEP_MIRROR_SWITCH] = discard_both,
+	[TASKSTEP_MIRROR_END] = end_mirror,
+	[TASKSTEP_MIRROR_DROP] = discard_both,
 	[TASKSTEP_COPY_CLAIM] = claim,
 	[TASKSTEP_COPY_OUTDATE] = outdate,
 	[TASKSTEP_COPY_UPDATE] = update,

@@ -10,6 +10,7 @@
 #include "backends/sim/simdef.h"
 #include "backends/sim/simrecord.h"
 #include "backends/sim/simupdate.h"
+#include "core/base/str.h"
 #include "core/commands/taskstep.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
@@ -534,6 +535,86 @@ drop_replica(const struct simtask *t)
 	return 1;
 }
 
+/* The volume keeps its record, and so its snapshots. */
+static int
+change_pool(const struct simtask *t, const char *from, const char *to)
+{
+	struct simstored *place = simstore_add_volume(t->w, t->host, to, 0);
+	struct simstored *s = volume_at(t, from);
+
+	if (place == NULL)
+		return missing(t, to);
+	place->kind = STORED_GONE;
+	if (s == NULL)
+		return missing(t, from);
+	s->where = place->where;
+	s->name = place->name;
+	return 0;
+}
+
+static const char *
+resource_of(char out[DISK_PATH_MAX], const struct switched_disk *d)
+{
+	snprintf(out, DISK_PATH_MAX, "/dev/drbd/by-res/%s",
+	    str_base_name(d->path));
+	return out;
+}
+
+static int
+begin_mirror(const struct simtask *t)
+{
+	uint32_t peer = simworld_host(t->w, t->args.target);
+	const char *text = t->args.move.def_text;
+	char path[DISK_PATH_MAX];
+
+	for (size_t i = 0; i < t->args.mirror.disks.n; i++) {
+		const struct switched_disk *d = &t->args.mirror.disks.v[i];
+		struct simstored *copy;
+
+		marks_replica_path(path, d->twin, t->args.vm);
+		if ((copy = simstore_volume(t->w, peer, path)) == NULL)
+			return missing(t, path);
+		copy->kind = STORED_GONE;
+		if (change_pool(t, d->path, resource_of(path, d)) != 0)
+			return 1;
+	}
+	simdef_write(t->w, t->host, t->args.move.def_path, text, strlen(text));
+	simdef_write(t->w, peer, t->args.mirror.twin_def, text, strlen(text));
+	return buf_printf(t->out, "%s is mirrored on %s and %s\n", t->args.vm,
+	    t->args.source, t->args.target);
+}
+
+static int
+drop_side(const struct simtask *t)
+{
+	uint32_t peer = simworld_host(t->w, t->args.target);
+
+	for (size_t i = 0; i < t->args.replica.outdated.n; i++)
+		simstore_add_volume(t->w, peer,
+		    t->args.replica.outdated.v[i].aside, SIMSTORE_DISK_KB);
+	if (peer != SIM_NONE)
+		move_file(t->w, peer, t->args.move.def_old,
+		    t->args.move.def_aside);
+	return buf_printf(t->out, "%s has plain volumes on %s\n", t->args.vm,
+	    t->args.source);
+}
+
+static int
+end_mirror(const struct simtask *t)
+{
+	const char *text = t->args.move.def_text;
+	char path[DISK_PATH_MAX];
+
+	for (size_t i = 0; i < t->args.mirror.disks.n; i++) {
+		const struct switched_disk *d = &t->args.mirror.disks.v[i];
+
+		if (change_pool(t, resource_of(path, d), d->path) != 0)
+			return 1;
+	}
+	simdef_write(t->w, t->host, t->args.move.def_path, text, strlen(text));
+	return drop_side(t);
+}
+
 static int
 update(const struct simtask *t)
 {
@@ -584,6 +665,9 @@ static int (*const steps[TASKSTEPS])(const struct simtask *) = {
 	[TASKSTEP_PROMOTE] = change_role,
 	[TASKSTEP_DEMOTE] = change_role,
 	[TASKSTEP_REPLICA_DROP] = drop_replica,
+	[TASKSTEP_MIRROR_SWITCH] = begin_mirror,
+	[TASKSTEP_MIRROR_END] = end_mirror,
+	[TASKSTEP_MIRROR_DROP] = drop_side,
 	[TASKSTEP_UPDATE_EMPTY] = update,
 	[TASKSTEP_UPDATE_RETURN] = return_vms,
 	[TASKSTEP_CLEAN] = clean,

@@ -13,6 +13,8 @@
 #include "backends/pool/volume.h"
 #include "backends/replica/arrival.h"
 #include "backends/replica/handover.h"
+#include "backends/replica/mirrorend.h"
+#include "backends/replica/mirrorswitch.h"
 #include "backends/step/files.h"
 #include "backends/step/taskrun.h"
 #include "backends/task/templates.h"
@@ -131,6 +133,10 @@ settle_renames(struct taskrun *t, struct err *err)
 int
 recovery_step_settle(struct taskrun *t, struct err *err)
 {
+	if (t->args.mirror.ends)
+		return mirrorend_settle(t, err);
+	if (t->args.mirror.disks.n > 0)
+		return mirrorswitch_settle(t, err);
 	return t->args.move.label[0] != '\0' ? handover_settle(t, err) :
 					       settle_renames(t, err);
 }
@@ -195,6 +201,8 @@ recovery_step_clean(struct taskrun *t, struct err *err)
 	int rc = t->args.move.disks.n > 0 ? movecopy_clean(t, err) : 0;
 	const char *path;
 
+	if (t->args.mirror.disks.n > 0)
+		rc = mirrorswitch_clean(t, err);
 	if (restoretest_end(t, err) != 0 || remove_test_disks(t, err) != 0 ||
 	    remove_scratch(t, err) != 0 || rc != 0)
 		return -1;
@@ -218,6 +226,10 @@ recovery_step_arrival(struct taskrun *t, struct err *err)
 		return -1;
 	if (!open)
 		return 0;
+	if (t->args.mirror.ends)
+		return mirrorend_settle(t, err);
+	if (t->args.mirror.disks.n > 0)
+		return mirrorswitch_repair(t, err);
 	if (handover_reconstruct(t, same, err) != 0 ||
 	    handover_settle(t, err) != 0)
 		return -1;

@@ -96,6 +96,15 @@ STEP(PROMOTE, replica_step_promote, "promote", "host vm", .slow = true,
     .urgent = true, .raises = true)
 STEP(DEMOTE, replica_step_demote, "demote", "host vm", .urgent = true)
 STEP(REPLICA_DROP, replica_step_drop, "replica_drop", "host")
+STEP(MIRROR_PREPARE, mirrorswitch_step_prepare, "mirror_prepare",
+    "token source target vm side")
+STEP(MIRROR_SWITCH, mirrorswitch_step, "mirror_switch",
+    "token source target vm side def_text def_path twin_def", .urgent = true,
+    .places_disk = true)
+STEP(MIRROR_END, mirrorend_step, "mirror_end",
+    "token source vm side def_text def_path", .urgent = true,
+    .places_disk = true, .raises = true)
+STEP(MIRROR_DROP, mirrorend_step_drop, "mirror_drop", "source target vm")
 STEP(COPY_CLAIM, record_step_claim, "copy_claim", "host about", .urgent = true,
     .raises = true)
 STEP(COPY_OUTDATE, record_step_outdate, "copy_outdate", "host about successor")

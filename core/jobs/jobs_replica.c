@@ -146,6 +146,9 @@ put_success(struct news *x, const struct model *m)
 			    x->host, began_ms);
 		put_origin(x, x->host);
 		withdraw_replica(x);
+	} else if (x->id == TASKSTEP_MIRROR_SWITCH ||
+	    x->id == TASKSTEP_MIRROR_DROP) {
+		withdraw_replica(x);
 	} else if (x->id == TASKSTEP_MIGRATE || x->id == TASKSTEP_SWITCH) {
 		put_replica(x, x->args.source, x->args.replica.ms);
 		withdraw_replica(x);
@@ -194,7 +197,7 @@ follow_replica(struct news *x, const struct job_effect *e)
 		put_success(x, x->m);
 	else if (s->result != STEP_SKIPPED &&
 	    (x->id == TASKSTEP_REPLICATE || x->id == TASKSTEP_REPLICA_DROP ||
-		x->id == TASKSTEP_DEMOTE))
+		x->id == TASKSTEP_DEMOTE || x->id == TASKSTEP_MIRROR_DROP))
 		put(x, NOTICE_REPLICA_TRIED, x->host, s->outcome,
 		    s->began_ms > 0 ? s->began_ms : e->job->made_ms);
 }

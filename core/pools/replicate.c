@@ -16,6 +16,7 @@
 #include "core/pools/dependants.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
+#include "core/pools/mirrordrop.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 
@@ -297,6 +298,11 @@ find_outdated(struct round *r, struct err *err)
 		return 0;
 	if (check_listed(r, r->h.to, err) != 0)
 		return -1;
+	if (current_arrival(r->m, vm) != NULL &&
+	    current_arrival(r->m, vm)->host == r->h.to)
+		return err_set(err, ERR_REFUSED,
+		    "a job is unfinished on %s; run: xendeck repair %s",
+		    name_of(r, r->h.to), vm->name);
 	if (model_defs(r->m, r->h.to) == NULL)
 		return err_set(err, ERR_UNREACHABLE,
 		    "%s has not reported its definitions", name_of(r, r->h.to));
@@ -556,8 +562,9 @@ add_round(struct plan *p, const struct round *r, struct err *err)
 
 	task_init(&t, p, conf, r->h.from);
 	args = &task_step(&t, TASK_MOVE, TASKSTEP_REPLICATE,
-	    "replicate %s to %s (pool %s%s)", vm->name, name_of(r, r->h.to),
-	    r->h.v->to->name, losses_of(r))
+	    "replicate %s to %s (pool %s%s)%s", vm->name, name_of(r, r->h.to),
+	    r->h.v->to->name, losses_of(r),
+	    r->rule.verify_ms == 1 ? ", and compare all" : "")
 		    ->args;
 	if (put_record(args, r, err) != 0) {
 		task_free(&t);
@@ -621,6 +628,8 @@ replicate_plan(struct plan *p, const struct replicate *want,
 	size_t first = p->n;
 	int rc;
 
+	if (mirrordrop_plan(p, vm, want->to, m))
+		return 0;
 	if (rule != NULL)
 		r.rule = *rule;
 	else

@@ -11,6 +11,7 @@
 #include "core/config/confedit.h"
 #include "core/model/devreach.h"
 #include "core/model/libvirt.h"
+#include "core/model/mirror.h"
 #include "core/model/protection.h"
 #include "core/model/replicaduty.h"
 #include "core/pools/replicate.h"
@@ -21,6 +22,7 @@
 #include "core/storage/relocate.h"
 #include "tui/commands/verb_offers.h"
 #include "tui/commands/verb_protect_form.h"
+#include "tui/commands/verb_protect_mirror.h"
 #include "tui/session/settings.h"
 #include "tui/session/target.h"
 
@@ -32,6 +34,7 @@ struct first {
 	struct backup_how backup; /* without stores: none */
 	uint32_t replica;         /* or MODEL_NONE */
 	const struct pool *move;  /* its disks go there instead; or NULL */
+	bool mirrored;            /* the plan changes its disks */
 };
 
 struct protect {
@@ -262,12 +265,17 @@ find_host(struct protect *p, struct first *f)
 	const char *name = option(p, "--replica");
 
 	f->move = protect_better_pool(f->vm, p->m);
+	if (f->move != NULL && f->mirrored)
+		return err_set(p->err, ERR_REFUSED,
+		    "--mirror: it needs thin LVM; first run: xendeck move %s "
+		    "--pool %s",
+		    f->vm->name, f->move->name);
 	if (f->move != NULL && !verb_call_flag(p->call, "--move"))
 		return err_set(p->err, ERR_REFUSED,
 		    "--move: a replica needs thin LVM or ZFS. This option "
 		    "first moves %s into the pool %s, with a short shutdown",
 		    f->vm->name, f->move->name);
-	if (strcasecmp(name, "auto") == 0)
+	if (name == NULL || strcasecmp(name, "auto") == 0)
 		r.to = protect_choose_host(p->promised_kb,
 		    f->move == NULL ? &p->trial : NULL, f->vm, r.pool, p->m,
 		    p->err);
@@ -364,6 +372,31 @@ set_replica(struct protect *p, struct first *f)
 	return set_loss(p, key, &rule, f->vm, found == NULL);
 }
 
+/* --- The mirror --- */
+
+/* It has no rule. --replica and --pool say where its other side goes. */
+static int
+add_mirror(struct protect *p, struct first *f)
+{
+	struct replicate r = { .vm = f->vm, .pool = option(p, "--pool") };
+
+	if (option(p, "--every") != NULL || option(p, "--max-loss") != NULL)
+		return err_set(p->err, ERR_USAGE,
+		    "--mirror: it gets every write at once, so leave out "
+		    "--every and --max-loss");
+	if (!verb_mirror_is_possible(f->vm, p->m))
+		return err_set(p->err, ERR_REFUSED,
+		    "--mirror: the hosts must be able to fence each other; "
+		    "first run: xendeck ha enable");
+	f->mirrored = !mirror_has(p->m, f->vm);
+	if (mirrorplan_check_settled(f->vm, p->m, p->err) != 0 ||
+	    (f->mirrored && find_host(p, f) != 0))
+		return -1;
+	r.to = f->replica;
+	f->replica = MODEL_NONE;
+	return verb_mirror_begin(p->out, &r, p->m, p->err);
+}
+
 /* --- The plan --- */
 
 static int
@@ -373,7 +406,9 @@ set_rules(struct protect *p, struct first *f)
 
 	if (safety_writable(model_conf(p->m), f->vm->cluster, p->err) != 0 ||
 	    libvirt_check(p->m, f->vm->cluster, f->vm->name, p->err) != 0 ||
-	    set_replica(p, f) != 0 || set_backup(p, f) != 0)
+	    (verb_call_flag(p->call, "--mirror") ? add_mirror(p, f) :
+						   set_replica(p, f)) != 0 ||
+	    set_backup(p, f) != 0)
 		return -1;
 	protect_key(key, CONF_VM, f->vm, p->m);
 	if (pass_on(p, key, "--priority", "priority"))
@@ -433,7 +468,8 @@ add_steps(struct protect *p, const struct first *v, size_t n)
 			guarded = !verb_warn_unguarded(p->out, v[i].vm->cluster,
 			    p->m);
 	}
-	if (guarded && p->trial.n + plan->n > 0)
+	if (guarded && p->trial.n + plan->n > 0 &&
+	    !verb_call_flag(p->call, "--mirror"))
 		verb_preview(p->out,
 		    "Guard starts the copies that are due at once.");
 	if (p->changes.len > 0 &&
@@ -445,7 +481,8 @@ add_steps(struct protect *p, const struct first *v, size_t n)
 	}
 	saved = plan->n;
 	for (size_t i = 0; !guarded && i < n; i++)
-		if (v[i].move == NULL && add_copies(p, &v[i]) != 0)
+		if (v[i].move == NULL && !v[i].mirrored &&
+		    add_copies(p, &v[i]) != 0)
 			return -1;
 	for (size_t i = saved; saved > 0 && i < plan->n; i++)
 		if (plan->steps[i].nafter == 0)
@@ -527,7 +564,9 @@ const struct verb verb_protect = {
 		"how often the replica gets the changes (15m)" },
 	    { "--max-loss", NULL, "TIME|auto|manual",
 		"the writes that an automatic failover may lose" },
-	    { "--pool", NULL, "NAME", "the pool for the replica" },
+	    { "--mirror", NULL, NULL,
+		"send every write there at once, so that none is lost" },
+	    { "--pool", NULL, "NAME", "the pool for the replica or mirror" },
 	    { "--move", NULL, NULL,
 		"first move disks from thick LVM or files into a thin pool" },
 	    { "--priority", NULL, "1-9",
@@ -538,8 +577,9 @@ const struct verb verb_protect = {
 	.details =
 	    "It saves a rule for each VM, and starts the first copies. "
 	    "Guard keeps them up. The accepted loss is three intervals "
-	    "and a minute by default, or more with a longer fence_delay.",
-	.search = "nightly replication ha priority retention",
+	    "and a minute by default, or more with a longer fence_delay. "
+	    "--mirror needs ha enable and thin LVM, and restarts the VM once.",
+	.search = "nightly replication ha priority retention mirror drbd",
 	.examples =
 	    "protect 'db*' --backup daily --keep-daily 14 --priority 1\n"
 	    "protect sandbox2 --backup daily --replica auto --every 5m",

@@ -135,6 +135,7 @@ static const struct verb_field fields[] = {
 	{ "At", "--at", .initial = PROTECT_NIGHT, .offer = offer_present },
 	{ "Replica", "--replica", .flags = FIELD_PROPOSES, .initial = "none",
 	    .words = "auto|none", .offer = offer_replica },
+	{ "Mirror", .option = "--mirror" },
 	{ "Every", "--every", .initial = "15 min", .offer = offer_present },
 	{ "Max. loss", "--max-loss", .initial = "auto",
 	    .offer = offer_present },

@@ -7,11 +7,13 @@
 #include "core/config/confedit.h"
 #include "core/model/backupstate.h"
 #include "core/model/lost.h"
+#include "core/model/mirror.h"
 #include "core/model/protection.h"
 #include "core/model/replicaduty.h"
 #include "core/safety/safety.h"
 #include "core/storage/protect.h"
 #include "tui/commands/verb_form.h"
+#include "tui/commands/verb_protect_mirror.h"
 #include "tui/session/settings.h"
 #include "tui/session/target.h"
 
@@ -213,6 +215,8 @@ plan(struct verb_result *out, const struct verb_call *call,
 {
 	bool backup = verb_call_flag(call, "--backup"),
 	     replica = verb_call_flag(call, "--replica");
+	bool mirror = verb_call_flag(call, "--mirror");
+	bool schedules = !backup && !replica && !mirror;
 	struct targets t = { .v = NULL };
 	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	int rc = verb_call_targets(&t, &out->plan, call, m, err);
@@ -221,9 +225,14 @@ plan(struct verb_result *out, const struct verb_call *call,
 		const struct vm *vm = model_vm(m, t.v[i]);
 
 		rc = safety_writable(model_conf(m), vm->cluster, err);
-		if (backup || !replica)
+		if (rc == 0 && mirror)
+			rc = verb_mirror_end(out, vm, m, err);
+		if (schedules && mirror_has(m, vm))
+			verb_warn(out, "%s stays mirrored; --mirror ends that.",
+			    vm->name);
+		if (backup || schedules)
 			end_backups(out, &changes, vm, m);
-		if (replica || !backup)
+		if (replica || schedules)
 			end_replica(out, &changes, vm, m);
 	}
 	if (rc == 0 && changes.len > 0)
@@ -240,7 +249,7 @@ has_rule(const struct vm *vm, const struct model *m)
 	const struct conf_backup *rule =
 	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
 
-	return (rule != NULL && rule->every_ms > 0) ||
+	return (rule != NULL && rule->every_ms > 0) || mirror_has(m, vm) ||
 	    conf_find_replica(model_conf(m), vm->cluster, vm->name) != NULL;
 }
 
@@ -266,12 +275,16 @@ const struct verb verb_unprotect = {
 	.group = GROUP_BACKUP,
 	.args = "VM...",
 	.options = OPTIONS({ "--backup", NULL, NULL, "only the backups" },
-	    { "--replica", NULL, NULL, "only the replication" }),
+	    { "--replica", NULL, NULL, "only the replication" },
+	    { "--mirror", NULL, NULL,
+		"only the mirror; the VM restarts once" }),
 	.help = "end the scheduled backups and replication of VMs",
 	.details =
 	    "It deletes no backup and no replica, and leaves the priority.",
 	.examples = "unprotect web1",
 	.plan = plan,
+	.wants = WANT_POOLS,
+	.wants_with = (const char *const[]){ "--mirror", NULL },
 	.subjects = FOR_VM,
 	.fits = has_rule,
 };

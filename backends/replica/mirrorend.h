@@ -1,0 +1,10 @@
+#ifndef BACKENDS_MIRROREND_H
+#define BACKENDS_MIRROREND_H
+
+#include "backends/step/taskrun.h"
+
+/* Finishes the end of a mirror, if the task has begun to change the side that
+ * stays. */
+int mirrorend_settle(struct taskrun *t, struct err *err);
+
+#endif

@@ -1,0 +1,89 @@
+#!/bin/bash
+# protect --mirror and its undo. tests/prop/check-mirror-faults.sh interrupts them.
+# shellcheck source=tests/lib/mirror.sh
+. "$(dirname "$0")/../lib/mirror.sh"
+
+has_no_records() { ! compgen -G "$tmp/*/copies/*" >/dev/null || fail 'a record is left'; }
+runs_on() { [[ $(domains "$1") == 'db '* ]] || fail "db does not run on $1"; }
+
+round='the demo'
+expect 0 --demo=pair protect web1 --mirror --yes
+says out 'web1 is mirrored on adler and falke'
+expect 0 --demo=pair unprotect mail --mirror --yes
+says out 'mail has plain volumes on falke'
+
+round='refusals'
+deck 4 c protect db --mirror --yes
+says err 'xendeck ha enable'
+enable_ha 0
+start_guard alpha
+deck 2 c protect db --mirror --every 5m --yes
+says err 'leave out --every'
+
+round='the conversion'
+scribble /dev/alpha/root 3 20
+scribble /dev/alpha/data 5 2
+keep_state alpha first
+at alpha lvcreate -qq -s -kn -n snap.old..root /dev/alpha/root
+deck 0 c protect db --mirror --yes
+cat "$tmp/err" >>"$tmp/out"
+says out 'every write waits for beta'
+runs_on alpha
+for disk in root data; do
+	drbd_is alpha $disk 'Primary/Secondary UpToDate/UpToDate Connected'
+	sides_equal $disk
+	same "$(side_of beta $disk)" "$tmp/was/first/$disk"
+done
+same "$tmp"/{alpha,beta}/etc/db.cfg
+has_volumes alpha 'snap.old..root xdrbd.100 xdrbd.100.md xdrbd.101 xdrbd.101.md'
+has_volumes beta 'xdrbd.100 xdrbd.100.md xdrbd.101 xdrbd.101.md'
+has_no_records
+
+round='the undo on a survivor'
+power_off beta
+deck 0 c failover beta --yes
+run_handler alpha
+guest_writes alpha root 7
+cp "$(side_of alpha root)" "$tmp/newest"
+deck 0 c unprotect db --mirror --yes
+runs_on alpha
+has_volumes alpha 'data root snap.old..root'
+same /dev/alpha/root "$tmp/newest"
+
+round='guard sets the absent side aside'
+power_on beta
+until_true 240 test ! -e "$tmp/beta/etc/db.cfg" || fail "beta still defines db: $(cat "$tmp/alpha/guard.log")"
+has_volumes beta 'deleted.db-mirror..data deleted.db-mirror..root'
+exhaustive || exit 0
+
+round='a closed port costs no restart'
+reaches alpha "step WHERE arg2 = 'mirror_drop' AND state = 'done'"
+stops=$(count alpha shutdown)
+cut_link
+deck 1 c protect db --mirror --yes
+cat "$tmp/err" >>"$tmp/out"
+says out 'cannot connect to'
+[ "$(count alpha shutdown)" = "$stops" ] || fail 'db was shut down'
+! compgen -G '/dev/*/xdrbd.*' >/dev/null || fail 'metadata is left'
+mend_link
+
+round='the same command again, with that replica'
+deck 0 c protect db --mirror --yes
+same "$(side_of beta root)" "$tmp/newest"
+
+round='on DRBD, it only puts the hosts right'
+rm "$tmp/beta/root/usr/local/sbin/xendeck-fence-peer"
+stops=$(count alpha shutdown)
+deck 0 c protect db --mirror --yes
+[ -x "$tmp/beta/root/usr/local/sbin/xendeck-fence-peer" ] || fail 'beta lacks the handler'
+[ "$(count alpha shutdown)" = "$stops" ] || fail 'db was shut down'
+
+round='the undo with both hosts'
+at beta lvcreate -qq -s -kn -n snap.there..root "$(side_of beta root)"
+deck 0 c unprotect db --mirror --yes
+runs_on alpha
+same /dev/alpha/root "$tmp/newest"
+has_no_records
+for label in db-mirror db-mirror2; do deck 0 c purge $label --yes --confirm $label; done
+has_volumes beta '*'
+exit $bad
