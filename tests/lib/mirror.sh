@@ -103,7 +103,7 @@ mirror_db() {
 	for h in alpha beta; do
 		echo 'installed drbd-utils' >>"$tmp/$h/packages"
 		touch "$tmp/$h/drbd/enabled"
-		[ $# = 1 ] || printf '#!/bin/sh\nexec xendeck ha-node fence-peer\n' |
+		[ $# = 1 ] || sed '1i #!/bin/sh' backends/ha/fence_peer.sh |
 		    install /dev/fd/0 "$tmp/$h/root/usr/local/sbin/xendeck-fence-peer"
 	done
 	sed -i 's|/dev/alpha/|script=block-drbd,|g' "$tmp/alpha/etc/db.cfg"
