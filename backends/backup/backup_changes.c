@@ -265,11 +265,12 @@ is_for_other_store(struct taskrun *t, const char *mark)
 }
 
 static int
-drop_marks(struct taskrun *t, const char *disk, struct err *err)
+drop_marks(struct taskrun *t, const char *host, const char *disk,
+    struct err *err)
 {
 	struct diskvols s;
 
-	if (diskvols_read(&s, t, t->args.host, disk, err) != 0)
+	if (diskvols_read(&s, t, host, disk, err) != 0)
 		return -1;
 	for (const struct diskvol *v = s.v; v < s.v + s.n; v++)
 		if (marks_is_kind(v->name, MARKS_BACKUP) &&
@@ -287,7 +288,7 @@ keep(struct repository *r, const struct tracked_disk *d, struct err *err)
 	const char *host = t->args.host;
 	const char *draft = draft_of(t, d->vdev, err);
 
-	if (draft == NULL || drop_marks(t, d->path, err) != 0)
+	if (draft == NULL || drop_marks(t, host, d->path, err) != 0)
 		return -1;
 	if (d->base[0] == '\0')
 		return err_set(err, ERR_FAILED, "its pool is over 90 %% full");
@@ -306,9 +307,16 @@ backup_changes_keep(struct repository *r)
 	struct err why;
 
 	for (size_t i = 0; i < r->t->args.backup.untracked.n; i++)
-		if (drop_marks(r->t, r->t->args.backup.untracked.v[i], &why) !=
-		    0)
+		if (drop_marks(r->t, r->t->args.host,
+			r->t->args.backup.untracked.v[i], &why) != 0)
 			remark = taskrun_text(r->t, "; %s", why.msg);
+	for (size_t i = 0; i < r->t->args.replica.dropped.n; i++) {
+		const struct dropped_volume *side =
+		    &r->t->args.replica.dropped.v[i];
+
+		if (drop_marks(r->t, side->host, side->path, &why) != 0)
+			remark = taskrun_text(r->t, "; %s", why.msg);
+	}
 	for (size_t i = 0; i < a->tracked.n; i++)
 		if (keep(r, &a->tracked.v[i], &why) != 0)
 			remark = taskrun_text(r->t,

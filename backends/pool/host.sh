@@ -153,9 +153,18 @@ prepare_snapshot() { is_mark "$2" || drive_if_needed prepare_snapshot "$1"; }
 take_snapshot() { drive snapshot "$1" "$2" "$percent"; }
 take_inactive() {
 	choose_driver "$1"
-	if [ "$driver" = lvm ]; then lvm_snapshot_inactive "$1" "$2" "$percent"; else take_snapshot "$@"; fi
+	if [ "$driver" = lvm ]; then
+		lvm_snapshot_inactive "$1" "$2" "$percent"
+	elif is_drbd "$1" && ! is_drbd "$2"; then
+		lvm_snapshot_inactive "$(drbd_below "$1")" "$2" "$percent"
+	else
+		take_snapshot "$@"
+	fi
 }
-activate_snapshot() { drive_if_needed activate "$2"; }
+activate_snapshot() {
+	drive_if_needed current "$1"
+	drive_if_needed activate "$2"
+}
 
 # DOMID SECONDS|run PERCENT (PATH SNAPSHOT)...: answers as while_paused does. All
 # waits and questions come before the pause, and the snapshots' devices after it.

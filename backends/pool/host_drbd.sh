@@ -134,7 +134,7 @@ drbd_snapshot_by() {
 	(drbd_current "$1") || { lvm_remove "${lv%/*}/${2##*/}"; exit 1; }
 }
 
-drbd_prepare_snapshot() { lvm_prepare_snapshot "$(drbd_below "$1")"; }
+drbd_prepare_snapshot() { drbd_current "$1" && lvm_prepare_snapshot "$(drbd_below "$1")"; }
 drbd_snapshot() { drbd_snapshot_by "$1" "$2" lvm_snapshot "$3"; }
 drbd_track() { drbd_snapshot "$@"; }
 drbd_cow() { drbd_snapshot_by "$1" "$2" lvm_cow; }
@@ -294,8 +294,20 @@ drbd_begin() {
 drbd_open() {
 	idle "$1"
 	drbd_current "$1"
+	case $(drbdadm role "${1##*/}") in */Primary) die "$1 is Primary on its peer" ;; esac
 	drbdadm primary "${1##*/}"
-	drbd_device "$1"
+	device=$(drbd_device "$1")
+	: >"/run/xendeck-current.${device##*drbd}" # as connect.sh does
+	echo "$device"
+}
+
+# PATH SNAPSHOT: a resource cannot shrink, so a snapshot from before it grew gets zeros.
+drbd_fit_snapshot() {
+	lv=$(drbd_below "$1")
+	disk_bytes=$(size_of "$lv" raw)
+	snapshot_bytes=$(size_of "$2" raw)
+	[ "$snapshot_bytes" -le "$disk_bytes" ] || die "$2 is larger than its disk; grow $1 first"
+	[ "$snapshot_bytes" = "$disk_bytes" ] || lvm_grow "$2" $((disk_bytes / 1024))
 }
 
 drbd_close() {

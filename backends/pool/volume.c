@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "backends/pool/drbd.h"
+#include "backends/pool/drbd_rollback.h"
 #include "backends/pool/iscsi.h"
 
 enum { LOOK_FIELDS = 6 };
@@ -168,8 +169,10 @@ volume_reattach(struct taskrun *t, const char *host, const char *path,
 		rc = iscsi_export(t, path, err);
 	else if (rc == 0 && drbd_partner(t, host, path) == NULL)
 		rc = adopt(t, host, path, origin_by_name(t, path), err);
+	else if (rc == 0) /* a dead peer must not keep the task open */
+		adopt(t, host, path, NULL, NULL);
 	poollock_release(&lock);
-	return rc;
+	return rc == 0 ? drbd_rollback_undo(t, host, path, err) : -1;
 }
 
 int

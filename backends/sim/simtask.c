@@ -226,8 +226,10 @@ roll_back(const struct simtask *t)
 	if (s == NULL || from == NULL)
 		return missing(t,
 		    s == NULL ? t->args.path : t->args.volume.snapshot);
-	s->kb = from->kb;
-	from->kind = STORED_GONE;
+	if (t->args.volume.back[0] == '\0') { /* a mirror keeps both */
+		s->kb = from->kb;
+		from->kind = STORED_GONE;
+	}
 	buf_printf(t->out, "rolled %s back\n", s->name);
 	return 0;
 }

@@ -9,6 +9,7 @@
 
 #include "backends/backup/backups.h"
 #include "backends/pool/disk.h"
+#include "backends/pool/drbd_rollback.h"
 #include "backends/pool/volume.h"
 #include "backends/task/templates.h"
 #include "core/config/poolkind.h"
@@ -315,6 +316,8 @@ volumes_step_rollback(struct taskrun *t, struct err *err)
 	if (look_at(&v, t, &d, t->args.id, err) != 0 ||
 	    look_at(&s, t, &snapshot, "", err) != 0)
 		return -1;
+	if (pooldriver_of(d.path)->access == POOL_MIRRORED)
+		return drbd_rollback(t, err);
 	if (!pooldriver_of(d.path)->files &&
 	    (s.origin[0] == '\0' ||
 		strcmp(strrchr(s.origin, '/') +

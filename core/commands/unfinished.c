@@ -89,7 +89,10 @@ names_path(const struct notice *n, const char *path)
 		    stepcodec_read(&mem, a.pending.v[i].body).recovery;
 
 		for (size_t k = 0; k < step.renames.n; k++)
-			found |= strcmp(step.renames.v[k].to, path) == 0;
+			found |= strcmp(step.renames.v[k].to[0] != '\0' ?
+					 step.renames.v[k].to :
+					 step.renames.v[k].back,
+				     path) == 0;
 	}
 	arena_free(&mem);
 	return found;

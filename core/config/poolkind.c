@@ -39,7 +39,7 @@ static const struct pooldriver drbd = { .title = "DRBD",
 	.remove = "drbdadm down ...; lvremove ...",
 	.snapshot = "lvcreate -s ...",
 	.remove_snapshot = "lvremove ...",
-	.rollback = "" };
+	.rollback = "drbdadm primary ...; drbdadm secondary ..." };
 
 /* On its server, a LUN is an LV. */
 static const struct pooldriver iscsi = { .title = "iSCSI",

@@ -168,7 +168,7 @@ put_snapshot_notice(const struct job_step *s, const struct model *m,
 
 	if (takes)
 		STEP_NAME(path, r->body, to);
-	else if (id == TASKSTEP_ROLLBACK)
+	else if (id == TASKSTEP_ROLLBACK && !STEP_HAS(r->body, volume.back))
 		STEP_NAME(path, r->body, volume.snapshot);
 	else if (id == TASKSTEP_REMOVE)
 		STEP_NAME(path, r->body, path);

@@ -200,7 +200,7 @@ sampler_turn(struct sampler *s)
 	if (notice_since_ms(m, inv->read_ms) > SAMPLER_LISTING_MS)
 		return;
 	for (size_t i = 0; i < inv->npools; i++)
-		if (hears(s, inv->pools[i].host))
+		if (hears(s, inv->pools[i].host) && inv->pools[i].below == NULL)
 			sample_pool(s, &inv->pools[i]);
 }
 

@@ -29,15 +29,33 @@ dependants_is_snapshot(const struct volume *v)
 	    strstr(v->name, "..") != NULL;
 }
 
+/* An LV that has a mirror's name keeps its own snapshots. */
+static bool
+is_snapshot_on(const struct model *m, const struct volume *s,
+    const struct volume *side)
+{
+	char base[DISK_PATH_MAX];
+	struct volume lv = { .path = base };
+
+	if (side == NULL || s->host != side->host)
+		return false;
+	if (side->backing == NULL)
+		return is_snapshot_of(s->path, side);
+	lv.name = strrchr(pool_snapshot_base(base, side), '/') + 1;
+	return is_snapshot_of(s->path, &lv) &&
+	    pool_volume(m, s->host, base) == NULL;
+}
+
 const struct volume *
 dependants_next_snapshot(const struct model *m, const struct volume *v,
     const struct volume *after)
 {
 	const struct inventory *inv = inventory_of(m);
+	const struct volume *other = pool_other_side(m, v);
 
 	for (const struct volume *s = after != NULL ? after + 1 : inv->volumes;
 	     s < inv->volumes + inv->nvolumes; s++)
-		if (s->host == v->host && is_snapshot_of(s->path, v))
+		if (is_snapshot_on(m, s, v) || is_snapshot_on(m, s, other))
 			return s;
 	return NULL;
 }

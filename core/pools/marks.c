@@ -99,19 +99,30 @@ marks_room_kb(const struct pool *p)
 	return pool_lacks_metadata(p) ? 0 : p->free_kb - p->size_kb / 10;
 }
 
-void
-marks_drop(struct task *t, const struct volume *v, const struct model *m)
+static void
+drop_on_host(struct task *t, const struct volume *v, const struct model *m)
 {
+	const char *base = v->backing != NULL ? v->backing : v->path;
 	const struct inventory *inv = inventory_of(m);
 
 	for (const struct dependency *d = inv->dependencies;
 	     d < inv->dependencies + inv->ndependencies; d++) {
 		const struct volume *mark =
-		    d->host == v->host && strcmp(d->base, v->path) == 0 ?
+		    d->host == v->host && strcmp(d->base, base) == 0 ?
 		    pool_volume(m, d->host, d->path) :
 		    NULL;
 
 		if (mark != NULL && marks_is_kept(mark->name))
 			volplan_change(t, mark, TASKSTEP_REMOVE, "remove");
 	}
+}
+
+void
+marks_drop(struct task *t, const struct volume *v, const struct model *m)
+{
+	const struct volume *other = pool_other_side(m, v);
+
+	drop_on_host(t, v, m);
+	if (other != NULL)
+		drop_on_host(t, other, m);
 }

@@ -128,6 +128,21 @@ pool_snapshot_base(char out[DISK_PATH_MAX], const struct volume *v)
 	return out;
 }
 
+const struct volume *
+pool_disk_at(const struct model *m, uint32_t host, const char *base)
+{
+	const struct inventory *inv = inventory_of(m);
+	const struct volume *found = pool_volume(m, host, base);
+	char path[DISK_PATH_MAX];
+
+	for (const struct volume *v = inv->volumes;
+	     found == NULL && v < inv->volumes + inv->nvolumes; v++)
+		if (v->backing != NULL && v->host == host &&
+		    strcmp(pool_snapshot_base(path, v), base) == 0)
+			found = v;
+	return found;
+}
+
 static bool
 can_be_default(const struct pool *p)
 {

@@ -80,6 +80,9 @@ pool_other_side(const struct model *m, const struct volume *v);
 const struct pool *
 pool_of_snapshots(const struct model *m, const struct volume *v);
 const char *pool_snapshot_base(char out[DISK_PATH_MAX], const struct volume *v);
+/* The reverse: the volume at that path, or else such a side; or NULL. */
+const struct volume *
+pool_disk_at(const struct model *m, uint32_t host, const char *base);
 
 /* Of a shared pool's entries, whether this is the first. */
 bool pool_is_first(const struct model *m, const struct pool *p);

@@ -102,7 +102,7 @@ snapaway_disk(const struct model *m, const struct volume *snapshot)
 	char path[DISK_PATH_MAX];
 	const struct volume *away = NULL;
 	const struct volume *beside =
-	    pool_volume(m, snapshot->host, disk_path(path, snapshot));
+	    pool_disk_at(m, snapshot->host, disk_path(path, snapshot));
 
 	if (!marks_suit(m, pool_of_volume(m, snapshot)))
 		return beside;

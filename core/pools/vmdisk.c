@@ -12,6 +12,7 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
+#include "core/model/replica.h"
 #include "core/pools/lun.h"
 #include "core/xen/xlcfg.h"
 
@@ -61,11 +62,38 @@ host_of_disks(const struct vm *vm, const struct model *m)
 	return vm->host;
 }
 
+int
+vmdisk_check_side(const struct model *m, const struct volume *v,
+    struct err *err)
+{
+	const struct vm *vm =
+	    v->backing != NULL ? vmdisk_user(m, v, NULL) : NULL;
+
+	return vm == NULL ?
+	    0 :
+	    replica_check(m, v->host, def_of_vm(m, vm, v->host), NULL, err);
+}
+
+/* Of the two hosts of a stopped, mirrored VM, one may have stale sides. */
+static uint32_t
+prefer_current_side(const struct vm *vm, uint32_t host, const struct model *m)
+{
+	if (vm->ncopies > 0 ||
+	    replica_check(m, host, def_of_vm(m, vm, host), NULL, NULL) == 0)
+		return host;
+	FOR_EACH_HOST (h, m)
+		if (has_root_volume(vm, h->id, m) &&
+		    replica_check(m, h->id, def_of_vm(m, vm, h->id), NULL,
+			NULL) == 0)
+			return h->id;
+	return host;
+}
+
 const struct def *
 vmdisk_any_definition(uint32_t *host, const struct vm *vm,
     const struct model *m, struct err *err)
 {
-	uint32_t first = host_of_disks(vm, m);
+	uint32_t first = prefer_current_side(vm, host_of_disks(vm, m), m);
 	struct err why = { 0 };
 
 	if (vm->ncopies > 0 && !model_vm_stale(m, vm) &&

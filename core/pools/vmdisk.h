@@ -17,6 +17,9 @@ const struct def *vmdisk_any_definition(uint32_t *host, const struct vm *vm,
     const struct model *m, struct err *err);
 int vmdisk_check_stopped(const struct vm *vm, const struct model *m,
     struct err *err);
+/* Before its data is read: -1 for a mirror's side that may be stale. */
+int vmdisk_check_side(const struct model *m, const struct volume *v,
+    struct err *err);
 
 bool vmdisk_is_seed(const struct obs_disk *d);
 /* Whether it belongs to the VM, as a CD image does not. */

@@ -255,6 +255,8 @@ int
 volplan_fill(char scratch[DISK_PATH_MAX], struct task *t,
     const struct new_volume *v, const struct model *m, struct err *err)
 {
+	if (v->from != NULL && vmdisk_check_side(m, v->from, err) != 0)
+		return -1;
 	volplan_scratch(scratch, t, v->path);
 	if (v->clone && v->pool->kind->sparse)
 		return add_clone(t, v, scratch, m, err);
@@ -286,6 +288,18 @@ volplan_make(struct task *t, const struct new_volume *v, const struct model *m,
 	return 0;
 }
 
+/* The hosts may have other mirrors in common. */
+static int
+check_sides(const struct model *m, const struct volume *v, struct err *err)
+{
+	if (v->backing == NULL || pool_other_side(m, v) != NULL)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "only %s has a side of %s. Complete its VM's mirror with xendeck "
+	    "replicate, or copy it with xendeck volume clone",
+	    model_host(m, v->host)->name, v->name);
+}
+
 static int
 add_rename(struct task *t, struct buf *listed, const struct volume *v,
     const char *to, const struct model *m, struct err *err)
@@ -302,6 +316,7 @@ add_rename(struct task *t, struct buf *listed, const struct volume *v,
 		return err_set(err, ERR_REFUSED,
 		    "%s already exists; purge or rename it first", to);
 	if (unfinished_check_path(m, v->path, err) != 0 ||
+	    check_sides(m, v, err) != 0 ||
 	    dependants_check(m, v, DEPENDANTS_BY_NAME, err) != 0)
 		return -1;
 	s = task_step(t, TASK_ASIDE, TASKSTEP_RENAME, "rename %s to %s",
@@ -391,6 +406,8 @@ volplan_resize(struct task *t, const struct volume *v, int64_t kb,
 	args = volplan_change(t, v, TASKSTEP_RESIZE,
 	    kb < v->kb ? "shrink" : "grow");
 	STEP_PUT(args, .kb = kb, .format = format, .volume.shrink = kb < v->kb);
+	if (check_sides(m, v, err) != 0)
+		return -1;
 	return kb < v->kb ?
 	    0 :
 	    claim(t, p, pool_is_sparse(p) ? 0 : kb - v->kb, m, err);
@@ -401,7 +418,7 @@ int
 volplan_snapshot(struct task *t, const struct volume *v, const char *to,
     const struct model *m, struct err *err)
 {
-	const struct pool *p = pool_of_volume(m, v);
+	const struct pool *p = pool_of_snapshots(m, v);
 	char scratch[DISK_PATH_MAX];
 	struct buf *args;
 
@@ -426,11 +443,11 @@ int
 volplan_snapshot_live(struct task *t, const struct volume *v, const char *to,
     const struct model *m, struct err *err)
 {
-	const struct pool *p = pool_of_volume(m, v);
-	char scratch[DISK_PATH_MAX];
+	const struct pool *p = pool_of_snapshots(m, v);
+	char scratch[DISK_PATH_MAX], base[DISK_PATH_MAX];
 	struct task_step *s;
 
-	volplan_scratch(scratch, t, v->path);
+	volplan_scratch(scratch, t, pool_snapshot_base(base, v));
 	STEP_PUT(&t->args, .snap.disks = ONE_ITEM(path_pair, v->path, scratch));
 	task_recovery(t, TASK_THEN_SETTLE);
 	s = task_step(t, TASK_SWITCH, TASKSTEP_RENAME, "name the snapshot %s",

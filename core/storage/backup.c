@@ -77,30 +77,46 @@ rule_of(const struct conf *conf, uint32_t cluster, const char *vm)
 	return confstore_vm_rule(conf, cluster, vm, CONFSTORE_MAIN);
 }
 
+/* A mirror's marks on the other host would grow for ever. */
+static void
+put_other_side(struct task *t, const struct volume *v, const struct model *m)
+{
+	const struct volume *other = pool_other_side(m, v);
+	char disk[DISK_PATH_MAX];
+
+	if (other != NULL)
+		STEP_PUT(&t->args,
+		    .replica.dropped = ONE_ITEM(dropped_volume,
+			model_host(m, other->host)->name,
+			pool_snapshot_base(disk, other)));
+}
+
 /* The snapshot becomes the base of the next backup, if its pool has room. */
 static void
 put_base(struct task *t, struct buf *args, const struct volume *v,
     const char *vdev, const char *snapshot, const struct model *m)
 {
 	char store[TASK_VALUE], label[32], base[DISK_PATH_MAX];
+	char disk[DISK_PATH_MAX];
 
 	STEP_NAME(store, t->args.p, backup.store);
 	snprintf(label, sizeof label, "%08" PRIx32 "%s%.16s", t->token,
 	    store[0] != '\0' ? "." : "", store);
-	pool_aside_path(base, v->path, MARKS_BACKUP, label);
+	pool_aside_path(base, pool_snapshot_base(disk, v), MARKS_BACKUP, label);
 	STEP_PUT(args, .backup.base = base);
-	if (marks_room_kb(pool_of_volume(m, v)) <= v->snapshot_kb)
+	if (marks_room_kb(pool_of_snapshots(m, v)) <= v->snapshot_kb)
 		base[0] = '\0';
 	STEP_PUT(&t->args,
 	    .backup.tracked =
-		ONE_ITEM(tracked_disk, vdev, v->path, snapshot, base));
+		ONE_ITEM(tracked_disk, vdev, disk, snapshot, base));
+	put_other_side(t, v, m);
 }
 
 static int
 put_disk(struct task *t, const struct obs_disk *d, const struct def *def,
     bool live, const struct model *m, struct err *err)
 {
-	char path[DISK_PATH_MAX], snapshot[DISK_PATH_MAX];
+	char path[DISK_PATH_MAX], snapshot[DISK_PATH_MAX], base[DISK_PATH_MAX];
 	bool snapped = live && !d->readonly, tracked;
 	const struct volume *v;
 	const char *format;
@@ -126,10 +142,13 @@ put_disk(struct task *t, const struct obs_disk *d, const struct def *def,
 	}
 	pool_route(t, m, t->host, path);
 	v = pool_volume(m, t->host, path);
-	tracked = v != NULL && marks_suit(m, pool_of_volume(m, v)) &&
+	if (v != NULL && vmdisk_check_side(m, v, err) != 0)
+		return -1;
+	tracked = v != NULL && marks_suit(m, pool_of_snapshots(m, v)) &&
 	    !d->readonly && rule_of(t->conf, t->cluster, def->name).incremental;
 	if (snapped || tracked)
-		volplan_scratch(snapshot, t, path);
+		volplan_scratch(snapshot, t,
+		    v != NULL ? pool_snapshot_base(base, v) : path);
 	if (snapped)
 		STEP_PUT(&t->args,
 		    .snap.disks = ONE_ITEM(path_pair, path, snapshot));
@@ -171,8 +190,11 @@ put_omitted(struct task *t, const struct obs_disk *d, const struct def *def,
 	    .backup.omitted = ONE_ITEM(omitted_disk, d->vdev, path,
 		format != NULL ? format : "raw"));
 	v = pool_volume(m, t->host, path);
-	if (v != NULL && marks_suit(m, pool_of_volume(m, v)))
-		STEP_PUT(&t->args, .backup.untracked = ONE_TEXT(v->path));
+	if (v == NULL || !marks_suit(m, pool_of_snapshots(m, v)))
+		return;
+	STEP_PUT(&t->args,
+	    .backup.untracked = ONE_TEXT(pool_snapshot_base(path, v)));
+	put_other_side(t, v, m);
 }
 
 static bool

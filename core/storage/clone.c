@@ -61,9 +61,10 @@ survey_disks(struct cloning *k, uint32_t host, struct err *err)
 
 		if (!vmdisk_is_own(d))
 			continue;
-		if ((v = vmdisk_volume(k->m, host, d, err)) == NULL)
+		if ((v = vmdisk_volume(k->m, host, d, err)) == NULL ||
+		    vmdisk_check_side(k->m, v, err) != 0)
 			return -1;
-		k->n->pool = pool_of_volume(k->m, v);
+		k->n->pool = pool_of_snapshots(k->m, v);
 		if (k->live && pool_access(k->n->pool) != POOL_DIRECT)
 			return err_set(err, ERR_REFUSED,
 			    "%s is running, and on DRBD or iSCSI only a "
@@ -273,7 +274,7 @@ static int
 add_snapshots(struct cloning *k, struct err *err)
 {
 	struct task *t = &k->n->task;
-	char snapshot[DISK_PATH_MAX];
+	char snapshot[DISK_PATH_MAX], base[DISK_PATH_MAX];
 
 	STEP_PUT(&t->args, .vm = k->c->origin->name, .snap.cloned = true);
 	for (size_t i = 0; i < k->def->ndisks; i++) {
@@ -285,11 +286,11 @@ add_snapshots(struct cloning *k, struct err *err)
 			continue;
 		if ((v = vmdisk_volume(k->m, t->host, d, err)) == NULL)
 			return -1;
-		pool = pool_of_volume(k->m, v);
+		pool = pool_of_snapshots(k->m, v);
 		if (pool_check_space(pool, pool_snapshot_kb(k->m, pool, v),
 			err) != 0)
 			return -1;
-		volplan_scratch(snapshot, t, v->path);
+		volplan_scratch(snapshot, t, pool_snapshot_base(base, v));
 		STEP_PUT(&t->args,
 		    .snap.disks = ONE_ITEM(path_pair, v->path, snapshot));
 	}
@@ -329,8 +330,8 @@ clone_disk(struct cloning *k, const struct obs_disk *d, struct err *err)
 
 	if (v == NULL)
 		return -1;
-	if (pool_of_volume(k->m, v) != n->pool) {
-		n->pool = pool_of_volume(k->m, v);
+	if (pool_of_snapshots(k->m, v) != n->pool) {
+		n->pool = pool_of_snapshots(k->m, v);
 		if (pool_permit(&n->task, k->m, n->pool, POOL_ADDS, err) != 0)
 			return -1;
 	}
@@ -339,7 +340,7 @@ clone_disk(struct cloning *k, const struct obs_disk *d, struct err *err)
 		    "host %s does not share pool %s; choose another with --on",
 		    model_host(k->m, n->host)->name, n->pool->name);
 	from = *v;
-	volplan_scratch_name(snapshot, &n->task, v->path);
+	volplan_scratch_name(snapshot, &n->task, pool_snapshot_base(path, v));
 	if (k->live)
 		from.path = snapshot;
 	copy.kb = v->kb;
@@ -402,6 +403,7 @@ plan_all(struct plan *p, struct cloning *k, struct buf *patch, struct err *err)
 	    add_disks(k, err) != 0)
 		return -1;
 	tell_shared(k);
+	newvm_tell_unmirrored(n, k->def);
 	newvm_tell_place(n, p, k->m);
 	return newvm_finish(p, n, k->m, err);
 }

@@ -7,6 +7,7 @@
 #include "core/base/units.h"
 #include "core/config/confnet.h"
 #include "core/model/bridge.h"
+#include "core/model/mirror.h"
 #include "core/model/room.h"
 #include "core/planner/plannedvm.h"
 #include "core/storage/newvm.h"
@@ -182,4 +183,18 @@ newvm_tell_place(struct newvm *n, const struct plan *p, const struct model *m)
 		    "Warning: %s will have more vCPUs than cpu_overcommit "
 		    "allows.",
 		    host);
+}
+
+void
+newvm_tell_unmirrored(struct newvm *n, const struct def *original)
+{
+	char path[DISK_PATH_MAX];
+	size_t at = 0;
+
+	if (mirror_next_disk(path, original, &at) && n->pool != NULL &&
+	    n->pool->kind->nested)
+		newvm_tell(n,
+		    "%s will not be mirrored until you run: xendeck protect %s "
+		    "--mirror",
+		    n->name, n->name);
 }

@@ -107,6 +107,7 @@ relocate_plan(struct plan *p, struct newvm *n, const struct model *m,
 		if (vmdisk_is_own(&d->disks[i]) &&
 		    add_disk(n, from, &d->disks[i], m, err) != 0)
 			return -1;
+	newvm_tell_unmirrored(n, d);
 	if (newvm_finish(p, n, m, err) != 0)
 		return -1;
 	last = (uint32_t)p->n;

@@ -167,6 +167,17 @@ home_of(const struct model *m, uint32_t host, const char *path,
 	return home;
 }
 
+/* A new VM begins below the mirror, which needs no second host. */
+static const struct pool *
+new_home_of(const struct model *m, uint32_t host,
+    const struct manifest_disk *saved)
+{
+	const struct volume *v = pool_volume(m, host, saved->path);
+
+	return v != NULL ? pool_of_snapshots(m, v) :
+			   home_of(m, host, saved->path, saved);
+}
+
 /* Unless a pool was named, each disk returns to its own. */
 static int
 add_disk(struct newvm *n, const struct manifest *x, const struct def *def,
@@ -174,8 +185,7 @@ add_disk(struct newvm *n, const struct manifest *x, const struct def *def,
     struct err *err)
 {
 	const struct obs_disk *d = disk_of(def, saved->vdev);
-	const struct pool *was =
-	    home ? home_of(m, n->host, saved->path, saved) : NULL;
+	const struct pool *was = home ? new_home_of(m, n->host, saved) : NULL;
 	bool omitted = has_vdev(x->omitted, x->nomitted, saved->vdev);
 	bool verbatim = d != NULL && !omitted && is_verbatim(saved, d->format);
 	char name[DISK_PATH_MAX], path[DISK_PATH_MAX];
@@ -275,8 +285,7 @@ restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
 	int rc = -1;
 
 	for (uint32_t i = 0; n->pool_name == NULL && i < model_nhosts(m); i++) {
-		const struct pool *was =
-		    home_of(m, i, x->disks[0].path, x->disks);
+		const struct pool *was = new_home_of(m, i, x->disks);
 
 		if (was != NULL && model_host(m, i)->cluster == n->cluster &&
 		    (n->host == MODEL_NONE || n->host == i))
@@ -299,8 +308,10 @@ restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
 		rc = add_disk(n, x, &d, &x->omitted[i], home, m, err);
 	if (rc == 0)
 		rc = restore_boot_add(n, x, &d, m, err);
-	if (rc == 0)
+	if (rc == 0) {
 		put_source(&n->task, x);
+		newvm_tell_unmirrored(n, &d);
+	}
 	arena_free(&a);
 	return rc;
 }

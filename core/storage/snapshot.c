@@ -20,11 +20,15 @@ const struct volume *
 snapshot_find(const struct model *m, const struct volume *v, const char *label)
 {
 	char path[DISK_PATH_MAX];
-	const struct volume *s;
+	const struct volume *found = NULL;
 
 	pool_aside_path(path, v->path, "snap", label);
-	s = pool_volume(m, v->host, path);
-	return s != NULL && !snapaway_is(m, s) ? s : NULL;
+	for (const struct volume *s = NULL;
+	     (s = dependants_next_snapshot(m, v, s)) != NULL;)
+		if (strcmp(s->name, strrchr(path, '/') + 1) == 0 &&
+		    !snapaway_is(m, s) && (found == NULL || s->host == v->host))
+			found = s;
+	return found;
 }
 
 int
@@ -64,13 +68,16 @@ int
 snapshot_take(struct task *t, const struct volume *v, const char *label,
     bool together, const struct model *m, struct err *err)
 {
-	const struct pool *p = pool_of_volume(m, v);
-	const struct volume *away = snapaway_find(m, v, label);
-	char path[DISK_PATH_MAX];
+	const struct pool *p = pool_of_snapshots(m, v);
+	const struct volume *away = v->backing != NULL ?
+	    snapshot_find(m, v, label) :
+	    snapaway_find(m, v, label);
+	char path[DISK_PATH_MAX], base[DISK_PATH_MAX];
 
-	if (pool_check_name(label, err) != 0)
+	if (pool_check_name(label, err) != 0 ||
+	    vmdisk_check_side(m, v, err) != 0)
 		return -1;
-	pool_aside_path(path, v->path, "snap", label);
+	pool_aside_path(path, pool_snapshot_base(base, v), "snap", label);
 	if (pool_volume(m, v->host, path) != NULL)
 		return err_set(err, ERR_FAILED, "%s already exists", path);
 	if (away != NULL)
@@ -148,6 +155,48 @@ replace_by_clone(struct task *t, const struct volume *v,
 	    err);
 }
 
+/* A label can be used again while the host with its snapshot is away. */
+static int
+check_unique(const struct model *m, const struct volume *v,
+    const struct volume *snapshot, struct err *err)
+{
+	for (const struct volume *s = NULL;
+	     (s = dependants_next_snapshot(m, v, s)) != NULL;)
+		if (s != snapshot && strcmp(s->name, snapshot->name) == 0)
+			return err_set(err, ERR_REFUSED,
+			    "%s and %s each have a snapshot of that name; "
+			    "remove one with: xendeck volume delete %s --on "
+			    "HOST",
+			    model_host(m, snapshot->host)->name,
+			    model_host(m, s->host)->name, s->name);
+	return 0;
+}
+
+/* It runs on the snapshot's host, and needs no peer: see
+ * backends/pool/drbd_rollback.c. */
+static int
+write_through_mirror(struct task *t, const struct volume *v,
+    const struct volume *snapshot, const struct model *m, struct err *err)
+{
+	const struct volume *side = pool_volume(m, snapshot->host, v->path);
+	char label[DISKMOVE_LABEL], base[DISK_PATH_MAX], kept[DISK_PATH_MAX];
+
+	if (check_unique(m, v, snapshot, err) != 0 ||
+	    vmdisk_check_side(m, side, err) != 0)
+		return -1;
+	pool_aside_path(kept, pool_snapshot_base(base, side), "deleted",
+	    undone_label(label, m, v));
+	STEP_PUT(volplan_change(t, side, TASKSTEP_SNAPSHOT,
+		     "keep the present content of"),
+	    .to = kept);
+	STEP_PUT(volplan_change(t, side, TASKSTEP_ROLLBACK, "roll back"),
+	    .volume.snapshot = snapshot->path, .volume.back = kept,
+	    .volume.room_kb = { true, pool_room_kb(pool_of_volume(m, v)) });
+	task_recovery(t, TASK_THEN_SETTLE);
+	task_recovery(t, TASK_THEN_CLEAN);
+	return pool_check_space(pool_of_volume(m, v), 0, err);
+}
+
 int
 snapshot_roll_back(struct task *t, const struct volume *v,
     const struct volume *snapshot, const struct model *m, struct err *err)
@@ -156,8 +205,10 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 	    dependants_check(m, v, DEPENDANTS_BY_DATA, err) != 0 ||
 	    dependants_check(m, snapshot, DEPENDANTS_BY_DATA, err) != 0 ||
 	    dependants_check_unused(m, snapshot, err) != 0 ||
-	    pool_permit(t, m, pool_of_volume(m, v), POOL_ALTERS, err) != 0)
+	    pool_permit(t, m, pool_of_snapshots(m, v), POOL_ALTERS, err) != 0)
 		return -1;
+	if (v->backing != NULL)
+		return write_through_mirror(t, v, snapshot, m, err);
 	if (goes_by_clone(m, v, snapshot))
 		return replace_by_clone(t, v, snapshot, m, err);
 	marks_drop(t, v, m); /* ZFS rolls back only to its newest snapshot */
@@ -172,7 +223,7 @@ snapshot_rollback_cost(char out[SNAPSHOT_COST], const struct model *m,
 {
 	char label[DISKMOVE_LABEL];
 
-	if (!goes_by_clone(m, v, snapshot))
+	if (v->backing == NULL && !goes_by_clone(m, v, snapshot))
 		return "all changes since the snapshot are lost, and the "
 		       "snapshot is used up.";
 	snprintf(out, SNAPSHOT_COST,

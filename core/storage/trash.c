@@ -263,7 +263,8 @@ is_set_aside(const struct volume *v, uint32_t cluster, const struct model *m)
 	if (!trash_holds(v) || model_host(m, v->host)->cluster != cluster)
 		return false;
 	pool = pool_of_volume(m, v);
-	return pool == NULL || pool_is_first(m, pool);
+	return pool == NULL || pool_is_first(m, pool) ||
+	    (pool_is_mirror(pool) && pool_other_side(m, v) == NULL);
 }
 
 static int

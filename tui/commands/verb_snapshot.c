@@ -223,7 +223,7 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 			s = snapaway_find(m, d.v[i], call->args.v[1]);
 		if (s != NULL &&
 		    (dependants_check_unused(m, s, err) != 0 ||
-			pool_permit(&t, m, pool_of_volume(m, d.v[i]),
+			pool_permit(&t, m, pool_of_snapshots(m, d.v[i]),
 			    POOL_ALTERS, err) != 0 ||
 			trash_remove(&t, &listed, s, m, err) != 0))
 			rc = -1;
@@ -319,7 +319,8 @@ const struct verb verb_snapshot = {
 		   "its host when the VM moves, and is usable when the VM is "
 		   "back. On thick LVM and for local files, it keeps the VM "
 		   "on its host. The files of a running VM need reflinks. "
-		   "DRBD has no snapshots.",
+		   "A mirror's snapshot is on one host, and usable from both. "
+		   "A thick DRBD pool has no snapshots.",
 	.examples = "snapshot web4 before-upgrade",
 	.plan = plan_snapshot,
 	.several = true,
@@ -338,7 +339,8 @@ const struct verb verb_rollback = {
 	.args = "VM LABEL",
 	.options = OPTIONS(OPTION_STOP),
 	.help = "return a VM's disks to a snapshot",
-	.details = "On thin LVM, all snapshots stay, and the present disks "
+	.details = "On thin LVM and mirrors, all snapshots stay, and the "
+		   "present disks "
 		   "are set aside until you purge them. On thick LVM, iSCSI, "
 		   "files and ZFS, the snapshot is used up. ZFS returns only "
 		   "to its newest one.",

@@ -189,6 +189,7 @@ plan_clone(struct verb_result *out, const struct verb_call *call,
 	if (find_target(&t, 2, call, m, err) != 0 ||
 	    check_stopped(&t, err) != 0)
 		return -1;
+	t.pool = pool_of_snapshots(m, t.volume);
 	return provide(out, &t, call->args.v[1], t.volume->kb, err);
 }
 
