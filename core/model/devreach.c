@@ -16,6 +16,7 @@
 #include "core/model/hostbound.h"
 #include "core/model/hostneeds.h"
 #include "core/model/replication.h"
+#include "core/model/thinhealth.h"
 #include "core/xen/vifspec.h"
 
 /* A device-mapper UUID is "LVM-", the group's 32 characters and the volume's.
@@ -124,33 +125,6 @@ lists_other_disks(const struct def *own, const struct def *there,
 	return true;
 }
 
-/* The thin pools in the disk's volume group whose health matches the pattern.
- * The device mapper calls vg-1/pool "vg--1-pool". */
-static size_t
-count_thin_pools(const struct model *m, const struct diskid *id,
-    const char *patterns)
-{
-	const struct setup_fact *f = NULL;
-	char item[2 * DISK_PATH_MAX] = "thin ";
-	size_t n = strlen(item), count = 0;
-
-	if (strncmp(id->name, "/dev/", strlen("/dev/")) != 0)
-		return 0;
-	for (const char *s = id->name + strlen("/dev/"); *s != '/'; s++) {
-		if (*s == '\0')
-			return 0;
-		item[n++] = *s;
-		if (*s == '-')
-			item[n++] = '-';
-	}
-	item[n++] = '-';
-	while ((f = hostsetup_next(model_setup(m, id->host->id), "health", NULL,
-		    f)) != NULL)
-		if (strncmp(f->key, item, n) == 0 && f->key[n] != '-')
-			count += globs_match(patterns, f->value);
-	return count;
-}
-
 /* By the journal, whose line for a volume has its path, size and thin pool. */
 static bool
 was_thin(const struct model *m, const struct diskid *id)
@@ -196,7 +170,7 @@ is_local(const struct model *m, const struct vm *vm, const struct diskid *id)
 
 	return (record != NULL && copyrecord_has(&record->r.disks, id->name)) ||
 	    pooldriver_of(id->name)->exclusive ||
-	    count_thin_pools(m, id, "*") > 0 ||
+	    thinhealth_count(m, id->host->id, id->name, "*") > 0 ||
 	    declares_thin_pool(model_conf(m), id) || was_thin(m, id);
 }
 
@@ -583,10 +557,10 @@ is_pool_full(const struct model *m, const struct vm *vm, uint32_t host,
 	size_t full;
 
 	diskid_of(&id, m, host, &(struct obs_disk){ .target = path });
-	full = count_thin_pools(m, &id,
-	    "*data?100?%* *out_of_data_space *,?ro *Fail");
+	full = thinhealth_count(m, host, id.name, THINHEALTH_FULL);
 	return full > 0 &&
-	    (doubts_count(m, vm) || full == count_thin_pools(m, &id, "*"));
+	    (doubts_count(m, vm) ||
+		full == thinhealth_count(m, host, id.name, "*"));
 }
 
 /* "full" or "suspended"; or NULL. */
