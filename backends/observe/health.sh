@@ -25,10 +25,10 @@ drbd_rows() {
 		while ((getline line <file) > 0) {
 			ours[r] = 1
 			if (line ~ /allow-two-primaries( yes)?;/) always_dual[r] = 1
-			if (line ~ /^[^#]*fence-peer[ \t]+"\/usr\/local\/sbin\/xendeck-fence-peer"/)
-				fenced[r] = handler && stonith[r] && !async[r]
+			if (line ~ /^[^#]*fence-peer[ \t]+"\/usr\/local\/sbin\/xendeck-fence-peer"/) calls_us[r] = 1
 		}
 		close(file)
+		fenced[r] = stonith[r] && !async[r] && calls_us[r] && handler
 	}
 	# Attaching a disk sets its count of writes to 0.
 	function in_doubt(r) {
@@ -42,6 +42,7 @@ drbd_rows() {
 		if (taken[r]) words = words " peer-primary"
 		if (ours[r]) words = words " ours"
 		if (fenced[r]) words = words " fenced"
+		if (stonith[r] && !async[r] && !calls_us[r]) words = words " other-handler"
 		if (frozen[r] != "no") words = words " frozen:" frozen[r]
 		if (dual[r]) words = words " two-primaries"
 		if (dual[r] && ours[r] && !always_dual[r]) words = words " for-migration"
@@ -63,6 +64,7 @@ drbd_rows() {
 	function put_row(r,    level, text) {
 		level = disk[r] peer[r] link[r] == "UpToDateUpToDateConnected" ? "ok" : "warning"
 		text = role[r] ", " disk[r] "/" peer[r] ", " link[r]
+		if (in_doubt(r)) level = "critical"
 		if (r in left) text = text ", resync " percent(r) " %"
 		else if (disk[r] != "UpToDate") level = "critical"
 		if (frozen[r] != "no") {
@@ -73,7 +75,7 @@ drbd_rows() {
 			level = "critical"
 			text = "split brain. On the host whose changes you discard, stop the VM and run: drbdadm disconnect " r \
 			    "; drbdadm secondary " r "; drbdadm connect --discard-my-data " r ". On the other: drbdadm connect " r
-			if (fenced[r]) text = "split brain; see xendeck alarms"
+			if (ours[r]) text = "split brain. Choose one side with: xendeck replica choose VM --on HOST"
 		}
 		printf "health\tdrbd %s\t%s %s\n", r, level, text
 	}
@@ -115,6 +117,13 @@ drbd_rows() {
 	}'
 }
 
+# What a host that was set up for mirrors has lost since.
+drbd_needs() { # ROOT
+	[ -L "$1/etc/systemd/system/multi-user.target.wants/drbd.service" ] || printf 'drbd-lacks\tservice\tyes\n'
+	[ -e "$1/etc/modprobe.d/xendeck-drbd.conf" ] || printf 'drbd-lacks\toptions\tyes\n'
+	[ ! -e "$1/etc/lvm/lvm.conf" ] || grep -qs '^[^#]*"r.*drbd' "$1"/etc/lvm/lvm*.conf || printf 'drbd-lacks\tfilter\tyes\n'
+}
+
 # events2 has one format in DRBD 8.4.6 and later, and in 9. Only the kernel's log
 # tells a split brain from a disconnect by hand. Nothing here opens a device, as
 # that may be frozen.
@@ -132,6 +141,7 @@ health_drbd() {
 	esac
 	health_query drbdsetup show all || return
 	[ ! -x "${HEALTH_ROOT:-}/usr/local/sbin/xendeck-fence-peer" ] || handler=handler
+	[ -z "$handler" ] || drbd_needs "${HEALTH_ROOT:-}"
 	printf '%s\n' '== files' "$handler" "${HEALTH_ROOT:-}"/run/xendeck-current.* \
 	    '== log' "$log" '== options' "$state" '== events' "$events" | drbd_rows
 }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/mirrorfault.h"
 #include "core/model/pacemaker.h"
 #include "core/model/poolforecast.h"
 #include "core/xen/lastknown.h"
@@ -42,6 +43,7 @@ find_faults(const struct model *m, uint32_t host, const char *kind,
 {
 	struct health_row r = { NULL }, last = { NULL };
 	char item[200], number[16], text[480];
+	struct buf detail = BUF_INIT(BUF_UNLIMITED);
 	unsigned n = 0;
 
 	while (health_next(&r, m, host, kind)) {
@@ -54,10 +56,13 @@ find_faults(const struct model *m, uint32_t host, const char *kind,
 		snprintf(number, sizeof number, " #%u", ++n);
 		snprintf(item, sizeof item, "%s%.160s%s", prefix, r.fact->key,
 		    n > 1 ? number : "");
-		snprintf(text, sizeof text, "%s%s: %s", prefix, r.fact->key,
-		    r.text);
+		buf_clear(&detail);
+		buf_printf(&detail, "%s%s: ", prefix, r.fact->key);
+		mirrorfault_explain(&detail, m, host, r.fact->key, r.text);
+		snprintf(text, sizeof text, "%s", detail.p);
 		found(arg, &(struct health_fault){ r.level, item, text });
 	}
+	buf_free(&detail);
 }
 
 static void

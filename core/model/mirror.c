@@ -7,6 +7,7 @@
 #include "core/base/str.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/thinhealth.h"
 
 /* --- Its disks --- */
 
@@ -133,9 +134,9 @@ judge_side(struct mirror *out, const struct mirror_side *s, const char *host)
 		judge_resync(out, s);
 	else if (!s->fenced)
 		note(out, MIRROR_UNFENCED,
-		    "its disk %s lacks xendeck's DRBD fencing on %s, so a "
-		    "failover can lose the writes since a break of the link",
-		    s->name, host);
+		    "its disk %s lacks xendeck's fencing on %s", s->name, host);
+	out->lacks_fencing |=
+	    mirror_side_in_sync(s) && !s->fenced && !s->other_handler;
 }
 
 /* Returns whether the host has ever reported that side. */
@@ -189,27 +190,6 @@ judge_others(struct mirror *out, const struct obs_disk *disks, size_t n)
 			    d->target);
 }
 
-/* The host that has reported a side, or else the only other one. */
-static uint32_t
-find_peer(const struct model *m, uint32_t host, const struct def *d)
-{
-	uint32_t peer = MODEL_NONE;
-	char path[DISK_PATH_MAX];
-	struct mirror_side s;
-
-	for (size_t at = 0; mirror_next_disk(path, d, &at);)
-		if (mirror_peer_side(&s, m, host, path))
-			return s.host;
-	FOR_EACH_HOST (h, m) {
-		if (h->id == host || h->cluster != model_host(m, host)->cluster)
-			continue;
-		if (peer != MODEL_NONE)
-			return MODEL_NONE;
-		peer = h->id;
-	}
-	return peer;
-}
-
 enum mirror_state
 mirror_of(struct mirror *out, const struct model *m, const struct vm *vm)
 {
@@ -224,7 +204,9 @@ mirror_of(struct mirror *out, const struct model *m, const struct vm *vm)
 		return MIRROR_NONE;
 	out->state = MIRROR_LOSSLESS;
 	out->ours = out->fenced = true;
-	out->peer = find_peer(m, out->host, d);
+	for (size_t at = 0;
+	     out->peer == MODEL_NONE && mirror_next_disk(path, d, &at);)
+		out->peer = mirror_peer(m, out->host, path);
 	if (out->peer == MODEL_NONE)
 		note(out, MIRROR_ALONE, "no other host reports its mirror");
 	for (size_t at = 0; mirror_next_disk(path, d, &at);)
@@ -237,21 +219,30 @@ mirror_of(struct mirror *out, const struct model *m, const struct vm *vm)
 	return out->state;
 }
 
-const char *
-mirror_state_name(enum mirror_state s)
+bool
+mirror_is_unusable(const struct model *m, const struct vm *vm, uint32_t host)
 {
-	static const char *const names[] = {
-		[MIRROR_NONE] = "none",
-		[MIRROR_LOSSLESS] = "lossless",
-		[MIRROR_UNFENCED] = "unfenced",
-		[MIRROR_PARTIAL] = "partial",
-		[MIRROR_UNKNOWN] = "unknown",
-		[MIRROR_RESYNC] = "resync",
-		[MIRROR_ALONE] = "disconnected",
-		[MIRROR_DETACHED] = "detached",
-		[MIRROR_FROZEN] = "frozen",
-		[MIRROR_SPLIT] = "split-brain",
-	};
+	const struct def *d = mirror_def(m, vm);
+	char path[DISK_PATH_MAX];
+	struct mirror_side s;
 
-	return names[s];
+	for (size_t at = 0; mirror_next_disk(path, d, &at);)
+		if (mirror_side(&s, m, host, path) && s.fresh &&
+		    s.link != MIRROR_CONNECTED && s.disk == MIRROR_INCONSISTENT)
+			return true;
+	return false;
+}
+
+bool
+mirror_lacks_space(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct def *d = mirror_def(m, vm);
+	char path[DISK_PATH_MAX];
+	struct mirror_side s;
+
+	for (size_t at = 0; mirror_next_disk(path, d, &at);)
+		if (mirror_side(&s, m, host, path) && s.below != NULL &&
+		    thinhealth_count(m, host, s.below, THINHEALTH_FULL) > 0)
+			return true;
+	return false;
 }

@@ -39,7 +39,8 @@ struct mirror_side {
 	bool peer_primary;
 	bool ours;   /* xendeck has created it */
 	bool fenced; /* protocol C, resource-and-stonith and our handler */
-	bool frozen; /* its I/O is suspended */
+	bool other_handler; /* the same, but with the operator's handler */
+	bool frozen;        /* its I/O is suspended */
 	bool awaits_fence;  /* for that reason alone */
 	bool two_primaries; /* are allowed */
 	bool for_migration; /* that, although its file does not allow them */
@@ -60,6 +61,8 @@ bool mirror_side(struct mirror_side *s, const struct model *m, uint32_t host,
 /* The side on another host of that host's cluster; a fresh one if possible. */
 bool mirror_peer_side(struct mirror_side *s, const struct model *m,
     uint32_t host, const char *path);
+/* That side's host, or else the only other one; or MODEL_NONE. */
+uint32_t mirror_peer(const struct model *m, uint32_t host, const char *path);
 /* Each resource of the host in turn, from a zeroed side. */
 bool
 mirror_next_side(struct mirror_side *s, const struct model *m, uint32_t host);
@@ -108,14 +111,24 @@ struct mirror {
 	uint32_t host;      /* where the VM runs, ran or is defined */
 	uint32_t peer;      /* with the other sides; MODEL_NONE: unknown */
 	bool ours, fenced;  /* true of every reported side, and there is one */
+	bool lacks_fencing; /* a side in sync has none, by whatever handler */
 	int resync_percent; /* of the disk that is furthest behind; or -1 */
 	char why[300];      /* a clause about the VM; "" if it is lossless */
 };
 
+#define MIRROR_LACKS_FENCING                                                   \
+	"its DRBD has no working fencing, so a failover can lose all writes "  \
+	"since "                                                               \
+	"its link broke"
+
 /* Returns out->state. */
 enum mirror_state
 mirror_of(struct mirror *out, const struct model *m, const struct vm *vm);
-/* "lossless", "resync" and so on. */
-const char *mirror_state_name(enum mirror_state s);
+/* Whether a resync has left a side on that host without usable data. */
+bool
+mirror_is_unusable(const struct model *m, const struct vm *vm, uint32_t host);
+/* Whether a side on that host may be in a thin pool that is full. */
+bool
+mirror_lacks_space(const struct model *m, const struct vm *vm, uint32_t host);
 
 #endif

@@ -94,6 +94,7 @@ read_details(struct mirror_side *s, const char *words)
 	s->peer_primary = has_word(words, "peer-primary");
 	s->ours = has_word(words, "ours");
 	s->fenced = has_word(words, "fenced");
+	s->other_handler = has_word(words, "other-handler");
 	s->frozen = *value_of(words, "frozen:") != '\0';
 	s->awaits_fence = has_word(words, "frozen:fencing");
 	s->two_primaries = has_word(words, "two-primaries");
@@ -140,6 +141,24 @@ mirror_peer_side(struct mirror_side *s, const struct model *m, uint32_t host,
 		    !(found && s->fresh))
 			found |= mirror_side(s, m, h->id, path);
 	return found;
+}
+
+uint32_t
+mirror_peer(const struct model *m, uint32_t host, const char *path)
+{
+	uint32_t peer = MODEL_NONE;
+	struct mirror_side s;
+
+	if (mirror_peer_side(&s, m, host, path))
+		return s.host;
+	FOR_EACH_HOST (h, m) {
+		if (h->id == host || h->cluster != model_host(m, host)->cluster)
+			continue;
+		if (peer != MODEL_NONE)
+			return MODEL_NONE;
+		peer = h->id;
+	}
+	return peer;
 }
 
 /* A resource is also reported by its minor. */

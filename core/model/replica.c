@@ -16,6 +16,19 @@ struct question {
 	struct mirror_side own;
 };
 
+/* The reachable host whose side is known to be the current one; or NULL. */
+static const char *
+current_peer(const struct question *q)
+{
+	struct mirror_side other;
+
+	if (!mirror_peer_side(&other, q->m, q->h->id, q->own.path) ||
+	    !other.fresh || other.in_doubt ||
+	    !(other.primary || mirror_side_is_ahead(&other)))
+		return NULL;
+	return model_host(q->m, other.host)->name;
+}
+
 /* xendeck changes only the resources that it has created. */
 static int
 refuse(const struct question *q, const char *why, struct err *err)
@@ -26,6 +39,11 @@ refuse(const struct question *q, const char *why, struct err *err)
 		    "host whose data is current",
 		    q->own.name, why,
 		    q->own.disk != MIRROR_UP_TO_DATE ? " --force" : "");
+	if (current_peer(q) != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "DRBD %s %s. Use %s, or reconnect the mirror with: xendeck "
+		    "replicate %s",
+		    q->own.name, why, current_peer(q), q->vm);
 	return err_set(err, ERR_REFUSED,
 	    "DRBD %s %s. Reconnect its peer, or give up any newer data there "
 	    "with: xendeck replica choose %s --on %s",

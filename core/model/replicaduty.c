@@ -9,6 +9,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/mirror.h"
+#include "core/model/mirrorfault.h"
 
 enum { RETRY_MS = 60000, GRACE_MS = 60000 };
 
@@ -256,6 +257,10 @@ replicaduty_trouble(char out[NOTICE_TEXT], const struct model *m,
 	bool wanted = false;
 	struct err why;
 
+	if (host == MODEL_NONE && mirrorfault_of_vm(m, vm) != NULL) {
+		snprintf(out, NOTICE_TEXT, "%s", mirrorfault_of_vm(m, vm));
+		return out;
+	}
 	if (!replicaduty_any(m) || (vm->ncopies == 0 && !vm->defined))
 		return NULL;
 	if (current_check_split(m, vm, &why) != 0 ||

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "core/base/buf.h"
+#include "core/model/mirror.h"
 #include "core/model/notice.h"
 #include "tui/views/alarms.h"
 #include "tui/views/keymap.h"
@@ -84,7 +85,11 @@ advice_for(const struct alarm *x, const struct model *m)
 {
 	const struct host *h = x->kind == ALARM_HOST_DOWN ?
 	    model_host(m, x->host) : NULL;
+	const struct vm *vm = model_vm(m, x->vm);
 
+	if (x->kind == ALARM_REPLICA && vm != NULL && mirror_has(m, vm))
+		return ":health shows the sides of its mirror. :replicate %N repairs "
+		    "it now, and with --verify compares them.";
 	if (h == NULL)
 		return advice[x->kind];
 	if (notice_is_down_as(m, h, NOTICE_OFF))
