@@ -8,6 +8,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/doctor/doctor.h"
+#include "core/doctor/doctor_mirror.h"
 #include "core/model/backupstate.h"
 #include "core/model/bootentry.h"
 #include "core/model/defdiff.h"
@@ -237,6 +238,7 @@ doctor_vm(struct doctor *d, const struct vm *vm)
 		if (is_candidate(d->m, vm, model_host(d->m, i)))
 			check_devices(d, vm, model_host(d->m, i));
 	check_definitions(d, vm);
+	doctor_mirror(d, vm);
 	check_tags(d, vm);
 	check_autostart(d, vm);
 	check_backup(d, vm);

@@ -102,7 +102,7 @@ mirror_db() {
 	mirror_volume root 100 "$@" && mirror_volume data 101 "$@" || fail 'db cannot be mirrored'
 	for h in alpha beta; do
 		echo 'installed drbd-utils' >>"$tmp/$h/packages"
-		touch "$tmp/$h/drbd/enabled"
+		at $h 'systemctl enable drbd.service && : >/etc/modprobe.d/xendeck-drbd.conf'
 		[ $# = 1 ] || sed '1i #!/bin/sh' backends/ha/fence_peer.sh |
 		    install /dev/fd/0 "$tmp/$h/root/usr/local/sbin/xendeck-fence-peer"
 	done

@@ -1,0 +1,76 @@
+/* Doctor's checks of a VM on DRBD, and of what its hosts need for that. A fault
+ * of the running mirror is an alarm. */
+#include "core/doctor/doctor_mirror.h"
+
+#include "core/model/defdiff.h"
+#include "core/model/mirror.h"
+#include "core/model/pacemaker.h"
+#include "core/xen/hostsetup.h"
+
+static const struct fault not_set_up = { TOPIC_STORAGE, GRADE_PROBLEM,
+	"Run `xendeck protect %s --mirror`." };
+
+static void
+check_host(struct doctor *d, const struct vm *vm, uint32_t host)
+{
+	static const struct {
+		const char *key, *text;
+	} needs[] = {
+		{ "service", "does not start DRBD at boot" },
+		{ "options", "lacks DRBD's module options for Xen" },
+		{ "filter", "lets LVM scan DRBD devices, which can hang it" },
+	};
+
+	if (host == MODEL_NONE || !model_has_fresh_defs(d->m, host))
+		return;
+	for (size_t i = 0; i < sizeof needs / sizeof *needs; i++)
+		findings_check(&d->found,
+		    hostsetup_get(model_setup(d->m, host), "drbd-lacks",
+			needs[i].key) != NULL,
+		    &not_set_up, vm->name, "%s has a mirror of %s, but %s.",
+		    model_host(d->m, host)->name, vm->name, needs[i].text);
+}
+
+static const struct fault *
+cure_of_unfenced(const struct model *m, const struct vm *vm,
+    const struct mirror *mirror)
+{
+	static const struct fault needs_ha = {
+		TOPIC_STORAGE, GRADE_HINT,
+		"Run `xendeck ha enable`, then `xendeck protect %s --mirror`."
+	};
+	static const struct fault by_hand = { TOPIC_STORAGE, GRADE_HINT,
+		"Give its resources `fencing resource-and-stonith` and a "
+		"fence-peer handler; see drbd.conf(5)." };
+
+	if (pacemaker_is_declared(m, vm->cluster))
+		return &by_hand;
+	if (model_conf(m)->clusters[vm->cluster].ha == HA_ON_HOSTS)
+		return &not_set_up;
+	return mirror->ours ? &needs_ha : &by_hand;
+}
+
+void
+doctor_mirror(struct doctor *d, const struct vm *vm)
+{
+	static const struct fault undefined = { TOPIC_DEFINITIONS,
+		GRADE_PROBLEM, "Run `xendeck replicate %s`." };
+	struct mirror mirror;
+
+	if (mirror_of(&mirror, d->m, vm) == MIRROR_NONE)
+		return;
+	findings_check(&d->found, mirror.lacks_fencing,
+	    cure_of_unfenced(d->m, vm, &mirror), vm->name, "%s: %s.", vm->name,
+	    MIRROR_LACKS_FENCING);
+	if (!mirror.fenced)
+		return;
+	check_host(d, vm, mirror.host);
+	check_host(d, vm, mirror.peer);
+	if (mirror.peer != MODEL_NONE &&
+	    model_has_fresh_defs(d->m, mirror.peer))
+		findings_check(&d->found,
+		    def_of_vm(d->m, vm, mirror.peer) == NULL, &undefined,
+		    vm->name,
+		    "%s has the mirror of %s, but not its definition.",
+		    model_host(d->m, mirror.peer)->name, vm->name);
+}
