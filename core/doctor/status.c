@@ -10,6 +10,7 @@
 #include "core/ha/mains.h"
 #include "core/model/health.h"
 #include "core/model/lost.h"
+#include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
 #include "core/model/protection.h"
 #include "core/model/replicaduty.h"
@@ -180,7 +181,8 @@ judge_vms(struct status *s)
 {
 	struct group twice = { .n = 0 }, lost = twice, crashed = twice,
 		     down = twice, paused = twice, stranded = twice,
-		     their_hosts = twice;
+		     their_hosts = twice, frozen = twice;
+	struct mirror mirror;
 	size_t running = 0, stopped = 0;
 
 	FOR_EACH_VM (vm, s->m) {
@@ -195,6 +197,8 @@ judge_vms(struct status *s)
 			join(&crashed, vm->name);
 		} else if (vm->state == VM_PAUSED) {
 			join(&paused, vm->name);
+		} else if (mirror_of(&mirror, s->m, vm) == MIRROR_FROZEN) {
+			join(&frozen, vm->name);
 		} else if (vm_runs(vm)) {
 			running++;
 		} else if (should_run(s->m, vm)) {
@@ -211,6 +215,8 @@ judge_vms(struct status *s)
 	    &stranded, for_first(s, "failover", &their_hosts, ""));
 	add_group(s, STATUS_VMS, GRADE_PROBLEM, "lost with their host", &lost,
 	    "alarms");
+	add_group(s, STATUS_VMS, GRADE_PROBLEM, "stalled on a frozen disk",
+	    &frozen, "alarms");
 	add_group(s, STATUS_VMS, GRADE_PROBLEM, "crashed", &crashed,
 	    for_first(s, "console", &crashed, ""));
 	add_group(s, STATUS_VMS, GRADE_PROBLEM, "down, but should run", &down,
@@ -342,6 +348,8 @@ is_serious(const struct protection *failover, const struct model *m,
 	    confkey_rule(&key, conf, CONF_REPLICA, vm->cluster, vm->name);
 	bool is_exempt = rule != NULL && conf_is_exemption(conf, rule);
 
+	if (failover->works && c->ha != HA_ON_HOSTS)
+		return false;
 	if (c->on_host_down == ON_AUTO || c->ha == HA_BY_PACEMAKER)
 		return !is_exempt || replicaduty_is_needless(vm, m);
 	return rule != NULL && !is_exempt && !failover->has_refuge;
@@ -410,7 +418,7 @@ judge_space(struct status *s, const struct inventory *inv)
 	for (size_t i = 0; i < inv->npools; i++) {
 		const struct pool *p = &inv->pools[i];
 
-		if (!pool_is_first(s->m, p))
+		if (!pool_is_first(s->m, p) || pool_is_mirror(p))
 			continue;
 		n++;
 		if (!p->kind->sparse)

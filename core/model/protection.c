@@ -18,7 +18,9 @@
 #include "core/model/diskid.h"
 #include "core/model/hostneeds.h"
 #include "core/model/libvirt.h"
+#include "core/model/mirrorfault.h"
 #include "core/model/pacemaker.h"
+#include "core/model/replica.h"
 #include "core/model/replicaduty.h"
 #include "core/xen/hostsetup.h"
 
@@ -387,6 +389,9 @@ survey(struct peers *p, const struct model *m, const struct vm *vm)
 		    host_kept_empty(model_host(m, i)))
 			continue;
 		p->live++;
+		if (replica_any(m, vm->host) &&
+		    replica_check(m, i, mirror_def(m, vm), NULL, NULL) != 0)
+			continue;
 		if ((p->reach = devreach_of(m, vm, i, &p->why)) <=
 		    DEVREACH_REPLICA)
 			p->able = i;
@@ -423,6 +428,7 @@ explain_no_host(struct protection *p, const struct peers *peers,
 {
 	const char *snapshot = protection_tying_snapshot(m, vm);
 	char label[LABEL], trouble[NOTICE_TEXT];
+	struct mirror mirror;
 
 	if (peers->live == 0)
 		note_gap(p, NULL, "no other host is available");
@@ -443,6 +449,14 @@ explain_no_host(struct protection *p, const struct peers *peers,
 		note_gap(p, NULL, "%s", peers->why.msg);
 	else if (peers->reach == DEVREACH_NO_BRIDGE)
 		note_gap(p, WORDS("doctor"), "%s", peers->why.msg);
+	else if (mirror_of(&mirror, m, vm) == MIRROR_PARTIAL)
+		note_gap(p, WORDS("protect", vm->name, "--mirror"), "%s",
+		    mirror.why);
+	else if (mirror.state != MIRROR_NONE)
+		note_gap(p, WORDS("doctor"), "%s",
+		    peers->why.msg[0] != '\0' ?
+			peers->why.msg :
+			"the host of its mirror is not available");
 	else if (conf_find_replica(model_conf(m), vm->cluster, vm->name) ==
 	    NULL)
 		note_gap(p, WORDS("protect", vm->name, "--replica", "auto"),
@@ -544,6 +558,66 @@ judge_pacemaker(struct protection *p, const struct model *m,
 		    "Pacemaker does not manage it");
 }
 
+static void
+explain_mirror(struct protection *p, const struct mirror *mirror)
+{
+	char brief[sizeof p->brief];
+
+	if (mirror->state == MIRROR_RESYNC && mirror->resync_percent >= 0) {
+		snprintf(brief, sizeof brief, "resync %d %%",
+		    mirror->resync_percent);
+		describe(p, brief, brief);
+		note_gap(p, NULL, "%s", mirror->why);
+	} else {
+		note_gap(p,
+		    WORDS(mirror->state == MIRROR_UNKNOWN ? "doctor" :
+							    "alarms"),
+		    "%s", mirror->why);
+	}
+}
+
+/* In a table it takes the place of "automatic", for lack of width. */
+static void
+add_loss(struct protection *p, const char *loss)
+{
+	size_t brief = strcspn(p->brief, ","), text = strlen(p->text);
+
+	snprintf(p->brief + brief, sizeof p->brief - brief, ", %s", loss);
+	snprintf(p->text + text, sizeof p->text - text, "; %s", loss);
+}
+
+/* Of a mirror that is in sync, once the failover to that host is judged. */
+static void
+judge_mirror(struct protection *p, const struct mirror *mirror,
+    const struct model *m, const struct vm *vm, uint32_t to)
+{
+	bool has_ha = model_conf(m)->clusters[vm->cluster].ha == HA_ON_HOSTS;
+	const char *peer = model_host(m, to)->name;
+	const char *differs = mirrorfault_of_verify(m, vm);
+
+	if (mirror_lacks_space(m, vm, to)) {
+		note_gap(p, WORDS("alarms"),
+		    "the thin pool of its mirror on %s is full or has failed",
+		    peer);
+	} else if (differs != NULL) {
+		note_gap(p, WORDS("replicate", vm->name, "--verify"), "%s",
+		    differs);
+	} else if (mirror->lacks_fencing) {
+		add_loss(p, "can lose writes");
+		p->works = p->gap[0] == '\0';
+		note_gap(p,
+		    has_ha ? WORDS("protect", vm->name, "--mirror") :
+			     WORDS("doctor"),
+		    MIRROR_LACKS_FENCING);
+	} else if (mirror->fenced && def_of_vm(m, vm, to) == NULL) {
+		note_gap(p, WORDS("replicate", vm->name),
+		    "%s lacks its definition", peer);
+	} else if (mirror->state == MIRROR_LOSSLESS) {
+		add_loss(p, "mirrored, loses nothing");
+		p->lossless = true;
+	}
+}
+
 /* The planner's host counts while it is still able. */
 static uint32_t
 refuge_of(const struct peers *peers, const struct model *m, const struct vm *vm)
@@ -582,6 +656,7 @@ protection_failover(struct protection *p, const struct model *m,
     const struct vm *vm)
 {
 	struct peers peers;
+	struct mirror mirror = { .state = MIRROR_NONE };
 	uint32_t to = MODEL_NONE;
 
 	*p = (struct protection){ .brief = "none", .text = "none" };
@@ -597,6 +672,8 @@ protection_failover(struct protection *p, const struct model *m,
 		    "its host is unreachable");
 	else if (libvirt_manages(m, vm))
 		note_gap(p, NULL, "libvirt manages it");
+	else if (mirror_of(&mirror, m, vm) >= MIRROR_UNKNOWN)
+		explain_mirror(p, &mirror);
 	else if ((to = refuge_of(&peers, m, vm)) == MODEL_NONE)
 		explain_no_host(p, &peers, m, vm);
 	else if (pacemaker_is_declared(m, vm->cluster))
@@ -604,6 +681,8 @@ protection_failover(struct protection *p, const struct model *m,
 	else
 		judge_refuge(p, m, vm, to);
 	p->has_refuge = to != MODEL_NONE;
+	if (p->has_refuge && mirror.state != MIRROR_NONE)
+		judge_mirror(p, &mirror, m, vm, to);
 }
 
 /* --- Both --- */

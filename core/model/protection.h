@@ -12,7 +12,9 @@ struct protection {
 	char gap[NOTICE_TEXT];  /* why that is not enough; or "" */
 	bool evident;           /* the text implies the gap */
 	bool has_refuge;        /* of a failover: another host could run it */
-	char fix[NOTICE_TEXT];  /* the words of the command for that; or "" */
+	bool lossless; /* of a failover: it keeps every acknowledged write */
+	bool works;    /* of a failover: it is automatic in spite of the gap */
+	char fix[NOTICE_TEXT]; /* the words of the command for that; or "" */
 };
 
 void protection_backup(struct protection *p, const struct model *m,

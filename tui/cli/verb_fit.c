@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/model/protection.h"
 #include "core/planner/fit.h"
 #include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
@@ -269,6 +270,20 @@ tell_replicas(const struct fleet *f)
 				    f->hosts[i].name, vm->replicas[i]);
 }
 
+static void
+tell_mirrors(const struct fleet *f, const struct model *m)
+{
+	struct protection p;
+
+	for (const struct fleet_vm *vm = f->vms; vm < f->vms + f->nvms; vm++) {
+		if (!vm->lossless)
+			continue;
+		protection_failover(&p, m, model_vm(m, vm->id));
+		if (p.lossless)
+			printf("%s is mirrored, and would lose nothing.\n", vm->name);
+	}
+}
+
 static int
 outlook(struct fleet *f, const struct args *a, const struct model *m)
 {
@@ -300,6 +315,7 @@ outlook(struct fleet *f, const struct args *a, const struct model *m)
 	if (!a->json) {
 		tell_tied(f);
 		tell_replicas(f);
+		tell_mirrors(f, m);
 	}
 	if (!a->json && failures > 0)
 		tell_verdict(f, &s, failures, unknown);

@@ -55,6 +55,7 @@ add_row(struct listing *out, const struct vm *vm, const struct model *m)
 {
 	const char *cluster = model_conf(m)->clusters[vm->cluster].name;
 	struct protection backup, failover, test;
+	struct mirror mirror;
 	char a[BOTH], b[BOTH];
 	bool gap;
 
@@ -80,6 +81,10 @@ add_row(struct listing *out, const struct vm *vm, const struct model *m)
 	listing_json_bool(out, "is_protected", !gap);
 	listing_json_bool(out, "backup_ok", backup.gap[0] == '\0');
 	listing_json_bool(out, "failover_ok", failover.gap[0] == '\0');
+	listing_json_bool(out, "is_lossless", failover.lossless);
+	listing_json_bool(out, "is_mirrored",
+	    mirror_of(&mirror, m, vm) != MIRROR_NONE);
+	listing_json_number(out, "resync_percent", mirror.resync_percent);
 	add_ages(out, vm, m);
 	listing_alert(out, gap);
 	listing_detail(out, "Backup: %s\nFailover: %s\nTested: %s",

@@ -1,6 +1,7 @@
 /* Columns of what a VM is made from and has: its template, first disk, first
  * network interface. What there is more of is in its details. */
 #include "core/model/backupstate.h"
+#include "core/model/mirror.h"
 #include "tui/table/columns.h"
 
 #include <stdio.h>
@@ -129,8 +130,12 @@ column_replica(const struct item *it, struct cell_text *out)
 	char why[NOTICE_TEXT];
 	bool late = it->vm != NULL &&
 	    replicaduty_trouble(why, it->f->model, it->vm, MODEL_NONE) != NULL;
+	struct mirror mirror;
 
-	if (ms != INT64_MAX) {
+	if (it->vm != NULL && mirror_of(&mirror, it->f->model, it->vm) != MIRROR_NONE) {
+		column_say(out, mirror.state == MIRROR_RESYNC ? "resync" : "mirror",
+		    late || mirror.state > MIRROR_PARTIAL ? STYLE_WARN : STYLE_NORMAL);
+	} else if (ms != INT64_MAX) {
 		text_age(out->buf, ms);
 		column_say(out, out->buf, late ? STYLE_WARN : STYLE_NORMAL);
 	} else if (late) {
