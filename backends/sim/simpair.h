@@ -8,11 +8,13 @@
 /* The world of --demo=pair: two hosts with local thin pools, whose VMs are all
  * protected. */
 
+#define SIMPAIR_MIRRORED "mail" /* the VM that has no replica */
+
 enum { SIMPAIR_BOOT_MS = 15000 }; /* of a host, while a newcomer waits */
 
 /* As sim_demo_conf. */
 int simpair_conf(struct conf *c);
-/* Gives each VM its replica. The VMs' volumes must exist. */
+/* Gives the VMs their replicas. The VMs' volumes must exist. */
 void simpair_stock(struct simworld *w);
 /* If b is the simulator, has it do that before the hosts first report. */
 void simpair_stock_early(struct backend *b);

@@ -5,6 +5,7 @@
 #include "backends/sim/simrecord.h"
 #include "backends/sim/simstore.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/model/replication.h"
 #include "core/pools/marks.h"
 
@@ -61,7 +62,8 @@ void
 simpair_stock(struct simworld *w)
 {
 	for (size_t i = 0; i < w->nvms; i++)
-		replicate(w, &w->vms[i]);
+		if (!str_same(w->vms[i].name, SIMPAIR_MIRRORED))
+			replicate(w, &w->vms[i]);
 }
 
 void
@@ -78,6 +80,8 @@ simpair_notices(struct model *m, int64_t wall_ms)
 		const struct conf_sim_vm *vm = &conf->sim.vms[i];
 		uint32_t peer = peer_of(conf_find_host(conf, vm->host));
 
+		if (str_same(vm->name, SIMPAIR_MIRRORED))
+			continue;
 		replication_name(name, conf->hosts[peer].name, vm->name);
 		notice_apply(m,
 		    &(struct notice){

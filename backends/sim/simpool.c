@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "backends/sim/simpair.h"
 #include "core/base/globs.h"
 #include "core/base/hash.h"
 #include "core/base/prng.h"
@@ -19,7 +20,8 @@ static const struct simpool pools[] = {
 	{ "thin", "ssd/thin", "/dev/ssd", "spatz zeisig", "sandbox2 test-mail",
 	    GIB(200) },
 	[OF_PAIR] = { "thin", "vg0/thin", "/dev/vg0", "*", "*", GIB(200) },
-	[MIRRORS] = { "mirror", "vg0/thin", "/dev/drbd/by-res", "*", "", 0 },
+	[MIRRORS] = { "mirror", "vg0/thin", "/dev/drbd/by-res", "*",
+	    SIMPAIR_MIRRORED, 0 },
 };
 
 const struct poolkind *

@@ -47,6 +47,8 @@ put_drbd(struct buf *out, const struct simworld *w, const struct simhost *h,
 	    strrchr(path, '/') + 1, paired ? "ok" : "warning", role,
 	    paired ? "UpToDate" : "DUnknown", link);
 	buf_printf(out, "drbd\t%s\t%s UpToDate %s\n", path, role, link);
+	buf_printf(out, "drbd-side\t%s\tpeer-disk:%s ours fenced\n", path,
+	    paired ? "UpToDate" : "DUnknown");
 }
 
 /* Returns whether the volume is active there: one with a snapshot is only where

@@ -16,6 +16,13 @@ pair 0 ha status
 lacks out 'nobody|ha enable'
 pair 0 outlook
 says out '^db1 would start on falke from its replica'
+says out '^mail is mirrored, and would lose nothing'
+pair 0 protection
+says out '^mail +yes .*to adler, mirrored, loses nothing'
+lacks out '^(db|web).*mirrored'
+pair 0 migrate mail adler --yes
+says out 'Migrated mail from falke to adler'
+lacks out 'copy|replica'
 expect 0 list hosts --demo=pair
 lacks out bussard
 expect 2 --demo=trio status

@@ -29,3 +29,13 @@ wait_for_jobs
 enter ':fence adler on --yes'
 enter ':status'
 until_true is_all_right || fail 'the pair does not heal'
+
+# falke has the mirrored VM.
+keys Escape
+wait_gone 'RESULT'
+enter ':falke'
+wait_for '^>.*falke'
+keys X Enter
+enter ':status'
+wait_for 'problem +hosts +powered off: falke'
+wait_for 'ok +vms +4 running'
