@@ -48,7 +48,15 @@ hamirror_step_fence(struct taskrun *t, struct err *err)
 			return -1;
 		ours &= str_same(owner, "ours");
 	}
-	return ours ? drbd_upgrade(t, t->args.path, hosts, err) : 0;
+	if (!ours)
+		return 0;
+	if (drbd_upgrade(t, t->args.path, hosts, err) != 0)
+		return -1;
+	for (size_t i = 0; i < 2; i++)
+		if (servercall(t, hosts[i],
+			TOOL_ARGV("mirror_verify", t->args.path), err) == NULL)
+			return -1;
+	return 0;
 }
 
 int

@@ -90,11 +90,16 @@ mirror_owner() {
 	*) name=$(drbdadm sh-resource "minor-${1#/dev/drbd}") ;;
 	esac
 	if is_our_resource "$name"; then
+		# Fencing trusts each side that is UpToDate, as a stale one may be until it connects.
+		runs_fenced "$name" || drbdsetup events2 --now all | grep -F " name:$name " | grep -q connection:Connected ||
+		    die "DRBD $name is not connected to its peer; see xendeck health"
 		echo ours
 	elif ! { runs_fenced "$name" && has_our_handler "$name"; }; then
 		die "xendeck did not create DRBD $name. On both hosts, add disk { fencing resource-and-stonith; } handlers { fence-peer \"$handler\"; } and run: drbdadm adjust $name"
 	fi
 }
+
+mirror_verify() { runs_fenced "${1##*/}" || die "DRBD ${1##*/} still runs without fencing"; } # PATH
 
 runs_fenced() { drbdsetup show "$1" 2>/dev/null | grep -q resource-and-stonith; }
 has_our_handler() { drbdadm dump "$1" | grep -qF "$handler"; }
