@@ -241,7 +241,7 @@ purge(struct taskrun *t, struct err *err)
 }
 
 /* One "part" of ha enable, ha disable or ha sync, or of a change of hosts: see
- * haplan.c, haleave.c and mirrorhost.c in core/hosts. */
+ * haplan.c and haleave.c in core/hosts, and core/pools/mirrorhost.c. */
 int
 hasetup_step(struct taskrun *t, struct err *err)
 {

@@ -6,11 +6,11 @@
 
 #include "core/base/mem.h"
 #include "core/base/str.h"
-#include "core/hosts/mirrorhost.h"
 #include "core/model/defdiff.h"
 #include "core/model/replica.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
+#include "core/pools/mirrorhost.h"
 #include "core/safety/safety.h"
 
 struct healing {

@@ -1,5 +1,5 @@
 /* Plans the steps of backends/ha/hamirror.c. */
-#include "core/hosts/mirrorhost.h"
+#include "core/pools/mirrorhost.h"
 
 #include "core/base/str.h"
 
