@@ -34,6 +34,8 @@ confined=(
 
 say() { echo "== $(date +%T) +${SECONDS}s $*"; }
 
+has_kernel() { [ -e "$R/$1/root.qcow2" ]; } # MACHINE: see drbd/rig.sh
+
 not() { ! "$@"; }
 
 # Polls until the command succeeds; $pause is the interval in seconds.

@@ -7,6 +7,8 @@
 
 net=192.0.2
 net1=198.51.100
+# shellcheck disable=SC2034
+service_net=203.0.113 # from the rig to a host that has its own kernel
 gateway=$net.254
 
 list_links() { seq 0 $((${links:-2} - 1)); }

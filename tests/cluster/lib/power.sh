@@ -68,10 +68,23 @@ start_bmcs() ( # ADDRESS
 	socat "TCP4-LISTEN:623,bind=$1,fork" EXEC:./bmc,nofork &
 )
 
+# SSH runs beside QEMU, so it needs no cable, and ends at a power cut.
+on_kernel() { # HOST COMMAND...
+	local qemu command=("${@:2}")
+	qemu=$(init_of "$1") || return 255
+	nsenter --net --pid --target "$qemu" \
+	    ssh -F "$rig/drbd/ssh_config" -i "$R/key" -S "$R/$1/ssh" \
+	    "$service_net.$(<"$R/$1/number")" "${command[*]@Q}"
+}
+
 # Runs a command there as root. Until init has changed its root, the command
 # would see the real machine's files, so it is refused.
 on() { # MACHINE COMMAND...
 	local init
+	if has_kernel "$1"; then
+		on_kernel "$@"
+		return
+	fi
 	if ! init=$(init_of "$1") || [ ! "/proc/$init/root" -ef "$R/$1/root" ]; then
 		echo "$1 is not running" >&2
 		return 255

@@ -46,7 +46,13 @@ deck() { # ARG...
 	on laptop timeout 600 xendeck "$@" </dev/null
 }
 
-vms_of() { cut -d ' ' -f 1 "$R/xen/$1"/doms/* 2>/dev/null; } # HOST
+vms_of() { # HOST
+	if has_kernel "$1"; then
+		on "$1" sh -c "cat /xen/$1/doms/*" </dev/null
+	else
+		cat "$R/xen/$1"/doms/*
+	fi 2>/dev/null | cut -d ' ' -f 1
+}
 
 # Prints the host of each running copy.
 hosts_of() { # VM
