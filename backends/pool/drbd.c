@@ -252,10 +252,9 @@ drbd_add_side(struct taskrun *t, const char *path, const char *survivor,
 	struct hostcall_how how = HOSTCALL_INSIST;
 	const char *size;
 
-	if (insist(t, survivor, TOOL_ARGV("drbd_current", path), err) != 0 ||
-	    ask_side(old, t, survivor, path, err) != 0 ||
+	if (ask_side(old, t, survivor, path, err) != 0 ||
 	    ask_node(fresh, t, empty, err) != 0 ||
-	    (is(old->mode, "fenced") && choose_secret(&r, t, err) != 0))
+	    choose_secret(&r, t, err) != 0)
 		return -1;
 	if (ask_side(&begun, t, empty.host, path, NULL) == 0 &&
 	    check_same_minor(old, &begun, path, err) != 0)
@@ -266,6 +265,7 @@ drbd_add_side(struct taskrun *t, const char *path, const char *survivor,
 	r.minor = old->minor;
 	how.bytes = strtoll(size, NULL, 10);
 	if (rewrite(t, &r, old, err) != 0 ||
+	    insist(t, survivor, TOOL_ARGV("drbd_current", path), err) != 0 ||
 	    write_side(t, &r, fresh,
 		TOOL_ARGV("drbd_create", path,
 		    taskrun_decimal(t, how.bytes / 1024), fresh->thin),

@@ -33,7 +33,7 @@ int drbd_uncover(struct taskrun *t, const char *path, const char *host,
     const char *lv, struct err *err);
 
 /* Gives a host without the resource an empty side, which DRBD fills from the
- * survivor. */
+ * survivor. The resource is fenced afterwards, so both must be set up. */
 int drbd_add_side(struct taskrun *t, const char *path, const char *survivor,
     struct drbd_side empty, struct err *err);
 /* Rewrites both files with fencing, and applies them to the running resource.
