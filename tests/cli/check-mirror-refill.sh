@@ -1,0 +1,46 @@
+#!/bin/bash
+# A reinstalled host gets its side of a mirror again.
+# shellcheck source=tests/lib/mirror.sh
+. "$(dirname "$0")/../lib/mirror.sh"
+
+# The volume below data survives, as in a group that the installer has kept.
+reinstall_beta() {
+	at beta 'drbdadm down root && drbdadm down data'
+	rm "$tmp"/beta/{etc/db.cfg,root/etc/drbd.d/xendeck-*,root/usr/local/sbin/xendeck-fence-peer}
+	at beta 'lvremove -qq -y /dev/beta/xdrbd.100 && lvremove -qq -y /dev/beta/xdrbd.100.md'
+	scribble /dev/beta/xdrbd.101 0 1
+	cp /dev/beta/xdrbd.101 "$tmp/unknown"
+	guest_writes alpha root 3
+	cp /dev/alpha/xdrbd.100 "$tmp/in-use"
+}
+
+is_filled() {
+	drbd_is beta root 'Secondary/Primary UpToDate/UpToDate Connected'
+	sides_equal data
+	same /dev/beta/xdrbd.100 "$tmp/in-use"
+	same /dev/beta/deleted.*lost..data "$tmp/unknown"
+	same "$tmp"/{alpha,beta}/etc/db.cfg
+	grep -q 'resource-and-stonith; rs-discard' "$tmp/beta/root/etc/drbd.d/xendeck-root.res" || fail 'it is not fenced and thin'
+	[ -x "$tmp/beta/root/usr/local/sbin/xendeck-fence-peer" ] || fail 'beta has no handler'
+}
+
+mirror_db old
+reinstall_beta
+enable_ha 0
+start_guard alpha
+deck 0 c guard hold --force
+if exhaustive; then
+	touch "$tmp/beta/fail.drbd-create-md"
+	deck 1 c replicate db --yes
+	rm "$tmp/beta/fail.drbd-create-md"
+fi
+deck 0 c replicate db --yes
+is_filled
+exhaustive || exit 0
+
+round='by guard'
+at beta lvremove -qq -y /dev/beta/deleted.*lost..data
+reinstall_beta
+deck 0 c guard resume
+pause=1 until_true 400 test -e "$tmp/beta/etc/db.cfg" || fail "guard does nothing: $(cat "$tmp/alpha/guard.log")"
+is_filled
