@@ -62,25 +62,31 @@ note(const struct turn *t, enum notice_kind kind, const char *text)
 	    &(struct notice_sink){ t->io->notice, t->io->arg });
 }
 
-/* Whether an open job has a task about the VM, or that step for any VM. */
+/* Whether it is that step for any VM, or about this VM. A comparison of one
+ * disk must not put off the repair of another. */
 static bool
-has_task(const struct turn *t, enum taskstep_id id)
+is_in_the_way(const struct request *r, const struct vm *vm, enum taskstep_id id)
 {
 	char name[TASK_VALUE];
 
+	if (r->op != REQ_TASK || r->cluster != vm->cluster)
+		return false;
+	if (taskstep_of(r)->id == id)
+		return true;
+	return taskstep_of(r)->id != TASKSTEP_MIRROR_VERIFY &&
+	    strcmp(STEP_NAME(name, r->body, about), vm->name) == 0;
+}
+
+static bool
+has_task(const struct turn *t, enum taskstep_id id)
+{
 	for (size_t k = 0; k < jobs_count(t->io->jobs); k++) {
 		const struct job *job = jobs_at(t->io->jobs, k);
 
-		for (size_t i = 0; !job_over(job) && i < job->nsteps; i++) {
-			const struct request *r = &job->steps[i].plan.req;
-
-			if (r->op == REQ_TASK && r->cluster == t->vm->cluster &&
-			    !step_over(&job->steps[i]) &&
-			    (taskstep_of(r)->id == id ||
-				strcmp(STEP_NAME(name, r->body, about),
-				    t->vm->name) == 0))
+		for (size_t i = 0; !job_over(job) && i < job->nsteps; i++)
+			if (!step_over(&job->steps[i]) &&
+			    is_in_the_way(&job->steps[i].plan.req, t->vm, id))
 				return true;
-		}
 	}
 	return false;
 }

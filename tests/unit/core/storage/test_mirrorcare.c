@@ -157,6 +157,8 @@ one_comparison_begins_after_a_week(void **state)
 	assert_int_equal(begun[TASKSTEP_MIRROR_VERIFY], 0);
 	pass(2 * DAY_S, SYNCED("Primary"), SYNCED("Secondary"));
 	assert_int_equal(begun[TASKSTEP_MIRROR_VERIFY], 1);
+	pass(MINUTE_S, WRITER, PARTED);
+	assert_int_equal(begun[TASKSTEP_MIRROR_RETURN], 1);
 }
 
 #define TEST(f) cmocka_unit_test_setup_teardown(f, begin, end)
