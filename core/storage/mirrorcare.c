@@ -9,7 +9,7 @@
 #include "core/base/mem.h"
 #include "core/commands/unfinished.h"
 #include "core/model/current.h"
-#include "core/pools/mirrorheal.h"
+#include "core/storage/mirrorheal.h"
 
 enum {
 	SETTLE_MS = 20000,

@@ -1,6 +1,6 @@
 /* Only a host without the resource gets an empty side. For all other sides,
  * DRBD decides which is newer, and a split brain is left to the operator. */
-#include "core/pools/mirrorheal.h"
+#include "core/storage/mirrorheal.h"
 
 #include <stdio.h>
 
