@@ -84,7 +84,8 @@ struct activity {
 	bool any, recovery, fence;
 };
 
-/* Replication does not count, as some round may always be running. */
+/* Replication does not count, as some round may always be running. Nor does the
+ * comparison of a mirror, which takes hours. */
 static struct activity
 activity_of(const struct guard *g)
 {
@@ -98,7 +99,8 @@ activity_of(const struct guard *g)
 			const struct request *r = &job->steps[i].plan.req;
 
 			if (r->host < g->first || r->host >= g->end ||
-			    replicate_vm_of(vm, r))
+			    replicate_vm_of(vm, r) ||
+			    taskstep_of(r)->id == TASKSTEP_MIRROR_VERIFY)
 				continue;
 			a.any = true;
 			a.recovery |= job->goal != NULL &&
