@@ -99,7 +99,7 @@ check_base(struct doctor *d, const struct volume *mark)
 {
 	char path[DISK_PATH_MAX];
 	const struct volume *disk = marks_disk_path(path, mark) ?
-	    pool_volume(d->m, mark->host, path) :
+	    pool_disk_at(d->m, mark->host, path) :
 	    NULL;
 	const struct vm *vm =
 	    disk != NULL ? vmdisk_user(d->m, disk, NULL) : NULL;
