@@ -120,8 +120,8 @@ drbd_size() {
 # With fencing, the peer does not write alone while this side is UpToDate.
 drbd_current() {
 	case $(drbdadm role "${1##*/}"):$(drbdadm dstate "${1##*/}") in
-	Primary*:UpToDate* | *:UpToDate/UpToDate | *:UpToDate/Outdated | *:UpToDate/Inconsistent | *:UpToDate/Diskless) return ;;
-	*:UpToDate/*) case $(drbdsetup show "${1##*/}") in *resource-and-stonith*) return ;; esac ;;
+	Primary*:UpToDate* | *:UpToDate/UpToDate | *:UpToDate/Outdated | *:UpToDate/Inconsistent | *:UpToDate/Diskless) return 0 ;;
+	*:UpToDate/*) case $(drbdsetup show "${1##*/}") in *resource-and-stonith*) return 0 ;; esac ;;
 	esac
 	die "$1 is disconnected or not UpToDate on this host"
 }
@@ -142,7 +142,7 @@ drbd_cow() { drbd_snapshot_by "$1" "$2" lvm_cow; }
 # A secondary's device cannot be opened. The count leaves out internal metadata.
 drbd_read() {
 	! drbd_device "$1" >/dev/null || drbd_current "$1"
-	dd if="$(drbd_below "$1")" bs=1M count="$(drbd_size "$1")" iflag=direct,count_bytes status=none || return
+	lv=$(drbd_below "$1") && disk_bytes=$(drbd_size "$1") && data_bytes "$lv" 0 "$disk_bytes" || return
 	! drbd_device "$1" >/dev/null || drbd_current "$1"
 }
 
@@ -176,7 +176,11 @@ drbd_remove_meta() { ! lvm_exists "$lv.md" || lvm_remove "$lv.md"; }
 # PATH, after drbd_load. Metadata that has a superblock stays.
 drbd_start() {
 	modprobe drbd
-	! drbd_is_up "$1" || { drbdadm adjust "${1##*/}"; return; }
+	case $(drbdadm dstate "${1##*/}" 2>/dev/null) in
+	'') ;;
+	Unconfigured | Diskless/*) drbd_stop "$1" ;; # a boot found no metadata
+	*) drbdadm adjust "${1##*/}"; return ;;
+	esac
 	! cmp -s -n 4096 "$lv.md" /dev/zero || drbdadm create-md --force "${1##*/}" >/dev/null
 	drbdadm up "${1##*/}"
 }

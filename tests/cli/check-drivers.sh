@@ -314,6 +314,41 @@ drbd_pair() {
 	rm "$FAKE/alone"
 }
 
+# Each of these operations can be repeated.
+drbd_over_volume() {
+	local path=${prefix}web lv=/dev/vg/web file=/etc/drbd.d/xendeck-web.res
+	local layout=(200 fenced peer 192.0.2.2 other "$(uname -n)" 192.0.2.1 vg)
+	ok create $lv $small pool
+	scribble $lv 3
+	keep $lv
+	refused 'secret .* did not arrive' drbd_draft "$path" $small "${layout[@]}"
+	ok drbd_draft "$path" $small "${layout[@]}" <<<5ec2e7
+	is_absent "$path"
+	refused 'has the minor 200' drbd_draft "$other" $small "${layout[@]}" <<<5ec2e7
+	echo $lv >"$FAKE/attached"
+	refused 'in use' drbd_cover "$path" $lv
+	rm "$FAKE/attached"
+	for _ in 1 2; do ok drbd_cover "$path" $lv && ok drbd_finish "$path" create && ok drbd_discard "$path"; done
+	[ "$(grep -c 'create-md.* web$\|new-current-uuid.* web/0$' "$FAKE/calls")" = 2 ] || fail 'it began again'
+	[ "$(stat -c %a $file)" = 600 ] && grep -q '"5ec2e7"' $file || fail 'the secret is not kept private'
+	is_kept "$path"
+	is_absent $lv
+	listing
+	says out "^mirror$t$path$t$small$t.*${t}vg/pool$t/dev/vg/xdrbd.200\$"
+	lacks out "^volume$t.*(web|xdrbd)"
+	: >"$FAKE/alone"
+	ok read "$path" && says err "xendeck-read: ok" && is_kept "$tmp/out"
+	for _ in 1 2; do ok drbd_uncover "$path" $lv; done
+	rm "$FAKE/alone"
+	is_kept $lv
+
+	ok rename $lv /dev/vg/xdrbd.200 # as on a reinstalled host
+	for _ in 1 2; do ok drbd_create "$path" $small pool "${layout[@]}" <<<5ec2e7; done
+	is_kept /dev/vg/deleted.drbd200-lost..web
+	ok remove /dev/vg/deleted.drbd200-lost..web
+	ok drbd_uncover "$path"
+}
+
 iscsi_target() {
 	local iqn=iqn.2026-12.invalid.xendeck:db file=/etc/tgt/conf.d/xendeck-db.conf text
 	ok iscsi_describe none vg 192.0.2.1 && answers ''
@@ -363,5 +398,5 @@ contract thin  /dev/vg/          raw   pool thin:vg/pool       lvs     marks pau
 contract dir   /run/images/      raw   -    dir:/run/images    stat
 contract qcow2 /run/images/      qcow2 -    qcow2:/run/images  stat
 contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold zfs_unchanged zfs_foreign zfs_beside_lvm
-contract drbd  /dev/drbd/by-res/ raw   -    drbd:vg            drbdadm drbd_pair
+contract drbd  /dev/drbd/by-res/ raw   -    drbd:vg            drbdadm drbd_pair drbd_over_volume
 contract iscsi /dev/vg/xdlun.    raw   -    iscsi:192.0.2.9/vg lvs     iscsi_target
