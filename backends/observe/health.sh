@@ -58,7 +58,7 @@ drbd_rows() {
 	function remedy(r) {
 		if (frozen[r] == "user") return "To go on, run: drbdadm resume-io " r
 		if (frozen[r] != "fencing") return "Reconnect the peer"
-		if (fenced[r]) return "It waits until its peer answers or is proven off; see xendeck alarms"
+		if (fenced[r]) return "It waits until its peer answers or is proven off; run: xendeck failover PEER"
 		return "Reconnect the peer, or make sure that it is off and run: drbdadm resume-io " r
 	}
 	function put_row(r,    level, text) {
