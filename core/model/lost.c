@@ -9,7 +9,6 @@
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
-#include "core/model/mirror.h"
 #include "core/model/replication.h"
 
 bool
@@ -44,8 +43,7 @@ lost_is(const struct model *m, const struct vm *vm)
 	FOR_EACH_HOST (h, m) {
 		if (h->cluster != vm->cluster || lost_host_is_off(m, h))
 			continue;
-		if (devreach_is_shared(m, vm, origin, h->id) &&
-		    !mirror_is_unusable(m, vm, h->id))
+		if (devreach_is_shared(m, vm, origin, h->id))
 			return false;
 		has_survivor |= model_has_fresh_defs(m, h->id);
 	}

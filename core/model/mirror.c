@@ -220,20 +220,6 @@ mirror_of(struct mirror *out, const struct model *m, const struct vm *vm)
 }
 
 bool
-mirror_is_unusable(const struct model *m, const struct vm *vm, uint32_t host)
-{
-	const struct def *d = mirror_def(m, vm);
-	char path[DISK_PATH_MAX];
-	struct mirror_side s;
-
-	for (size_t at = 0; mirror_next_disk(path, d, &at);)
-		if (mirror_side(&s, m, host, path) && s.fresh &&
-		    s.link != MIRROR_CONNECTED && s.disk == MIRROR_INCONSISTENT)
-			return true;
-	return false;
-}
-
-bool
 mirror_lacks_space(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	const struct def *d = mirror_def(m, vm);

@@ -124,9 +124,6 @@ struct mirror {
 /* Returns out->state. */
 enum mirror_state
 mirror_of(struct mirror *out, const struct model *m, const struct vm *vm);
-/* Whether a resync has left a side on that host without usable data. */
-bool
-mirror_is_unusable(const struct model *m, const struct vm *vm, uint32_t host);
 /* Whether a side on that host may be in a thin pool that is full. */
 bool
 mirror_lacks_space(const struct model *m, const struct vm *vm, uint32_t host);

@@ -83,6 +83,13 @@ explain_side(struct buf *out, const struct subject *s, const char *text)
 		    "detached, so %s has no copy of %s. Repair its disk or "
 		    "extend its pool, then run: xendeck replicate %s",
 		    s->host, s->vm, s->vm);
+	else if (s->own.disk == MIRROR_INCONSISTENT &&
+	    s->own.link != MIRROR_CONNECTED && !s->peer_is_live)
+		buf_printf(out,
+		    "its resync broke off, so only %s has the data of %s. If "
+		    "that host is lost, run: xendeck backup restore %s --as "
+		    "NAME",
+		    s->peer, s->vm, s->vm);
 	else if (needs_choice(s))
 		buf_printf(out,
 		    "%s cannot start, as %s may have newer data. Reconnect "

@@ -64,8 +64,8 @@ refuse_stale(const struct question *q, struct err *err)
 		    "DRBD %s %s; wait for the resync", q->own.name, why);
 	return err_set(err, ERR_REFUSED,
 	    "DRBD %s %s; it needs a resync from its peer. If that is lost, "
-	    "restore a backup under a new name",
-	    q->own.name, why);
+	    "run: xendeck backup restore %s --as NAME",
+	    q->own.name, why, q->vm);
 }
 
 static bool

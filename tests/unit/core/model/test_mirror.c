@@ -248,6 +248,8 @@ alarms_name_the_way_on(void **state)
 		    CHOOSE "h0" },
 		{ ROW B("Primary Diskless Connected", "UpToDate"),
 		    "xendeck replicate db" },
+		{ ROW ALONE("Inconsistent", "DUnknown fenced"),
+		    "backup restore db --as" },
 		{ GOOD POOL("96"), "stalls its mirrored VMs" },
 	};
 
@@ -294,9 +296,9 @@ doctor_names_the_cure(void **state)
 	}
 }
 
-/* A restore may replace a lost VM, so one with a usable side is not lost. */
+/* The commands for a lost VM assume that no other host has its disks. */
 static void
-it_is_lost_only_with_the_source_of_a_resync(void **state)
+it_is_not_lost_while_it_has_a_side(void **state)
 {
 	const struct vm *vm = begin(GOOD, ALONE("Outdated", "DUnknown fenced"));
 
@@ -310,7 +312,7 @@ it_is_lost_only_with_the_source_of_a_resync(void **state)
 	assert_true(lost_host_is_off(w.model, model_host(w.model, 0)));
 	assert_false(lost_is(w.model, vm));
 	report(1, ALONE("Inconsistent", "DUnknown fenced"), DISKS);
-	assert_true(lost_is(w.model, vm));
+	assert_false(lost_is(w.model, vm));
 	world_free(&w);
 }
 
@@ -323,7 +325,7 @@ main(void)
 		cmocka_unit_test(sides_in_sync_are_not_enough),
 		cmocka_unit_test(alarms_name_the_way_on),
 		cmocka_unit_test(doctor_names_the_cure),
-		cmocka_unit_test(it_is_lost_only_with_the_source_of_a_resync),
+		cmocka_unit_test(it_is_not_lost_while_it_has_a_side),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
