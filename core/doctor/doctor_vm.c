@@ -43,6 +43,8 @@ static const struct fault no_vlan = { TOPIC_BRIDGES, GRADE_PROBLEM,
 static const struct fault no_storage = { TOPIC_STORAGE, GRADE_PROBLEM,
 	"Make it available on that host, correct it with `xendeck edit %s`, or "
 	"limit the VM's hosts with a rule." };
+static const struct fault unsynced = { TOPIC_STORAGE, GRADE_PROBLEM,
+	"Wait for its resync, or see `xendeck alarms`." };
 
 /* A VM on local disks needs a replica on one host, not on each. */
 static void
@@ -85,6 +87,13 @@ report_device(struct doctor *d, const struct vm *vm, const struct host *h,
 
 	if (strcmp(r->code, "local") == 0) {
 		check_replica(d, vm);
+		return;
+	}
+	if (r->because == BECAUSE_DRBD_UNSYNCED) {
+		findings_check(&d->found, true, &unsynced, vm->name,
+		    "The mirror of %s is not in sync, so it can neither "
+		    "migrate nor fail over.",
+		    vm->name);
 		return;
 	}
 	findings_check(&d->found, r->weight == MIGRATE_BLOCKS, fault, vm->name,

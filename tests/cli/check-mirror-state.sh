@@ -29,6 +29,9 @@ hold_resync
 mend_link
 deck 0 c protection db
 says out 'resync [0-9]+ % .*not in sync'
+deck 6 c doctor
+says out 'The mirror of db is not in sync'
+lacks out 'xendeck edit'
 finish_resync
 deck 0 c info db
 says out "$promise"
