@@ -30,6 +30,10 @@ def replicate(truth, vm, result):
         vm.ran_in_round = truth.domain(vm) is not None
 
 
+def protect(truth, vm, result):
+    (forget_replicas if "--mirror" in result.args else replicate)(truth, vm, result)
+
+
 def start(truth, vm, result):
     if announces_loss(result) and not result.ok and may_have_acted(result):
         vm.warned = True
@@ -40,6 +44,9 @@ def choose(truth, vm, result):
     if result.ok and vm.rivals:
         vm.warned = True
         vm.rivals = []
+    if vm.mirrored and may_have_acted(result):
+        chosen = truth.disks_on(vm, truth.world.host(result.option("--on")))
+        vm.warned = vm.warned or not vm.is_current(chosen or {})
 
 
 def forget_replicas(truth, vm, result):
@@ -192,7 +199,7 @@ def purge(truth, result):
 EFFECTS = {
     "start": start,
     "replicate": replicate,
-    "protect": replicate,
+    "protect": protect,
     "replica delete": forget_replicas,
     "replica choose": choose,
     "move": forget_replicas,

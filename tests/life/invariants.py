@@ -36,6 +36,7 @@ def accept_loss(vm, domain, result):
     content = domain.content()
     found = f"{vm.name} runs on {domain.host.name} with {describe(content)}, but had {describe(vm.content)}"
     require(vm.warned or announces_loss(result), f"{found}, and the plan announced no loss")
+    require(vm.warned or not vm.mirrored, f"{found}, although it is mirrored")
     instant = instant_of(vm, content)
     was_chosen = MAY_BE_OLDER in result.output and content in vm.strayed
     require(instant is not None or was_chosen, f"{found}; its disks never were like that at one instant")

@@ -33,7 +33,7 @@ def local(walk, vm):
 
 
 def unprotected(walk, vm):
-    return local(walk, vm) and vm.home.up and not vm.replicas
+    return local(walk, vm) and vm.home.up and not vm.replicas and not vm.mirrored
 
 
 def protected(walk, vm):
@@ -143,10 +143,10 @@ def with_rules(act):
     return run
 
 
-def breaking(*lines):
+def breaking(*lines, changes=6):
     """One of these commands, with a fault in the middle."""
     def run(walk, vm):
-        count = walk.random.randint(1, 6)
+        count = walk.random.randint(1, changes)
         kind = walk.random.choice(("fail", "cut", "kill", "power"))
         if kind == "fail":
             walk.note(f"change {count} of a volume will fail")
@@ -262,9 +262,9 @@ def fail_over(walk, host):
     named = re.findall(r"\w+", "".join(re.findall(r"defined? (.*), which runs? nowhere now", result.output)))
     named += re.findall(r"(\w+) was stopped when last seen", result.output)
     if "what was started or moved there since is unknown" in result.output:
-        named += [vm.name for vm in walk.truth.living() if vm.shared]
+        named += [vm.name for vm in walk.truth.living() if vm.shared or vm.mirrored]
     if "start its VMs by name" in result.output:
-        named += [vm.name for vm in walk.truth.living() if vm.shared or vm.replicas]
+        named += [vm.name for vm in walk.truth.living() if vm.shared or vm.replicas or vm.mirrored]
     for vm in walk.truth.living():
         if vm.crashed and vm.home is host and not vm.ran_in_round and vm.name in named:
             walk.note("as recommended:")
@@ -319,6 +319,8 @@ def xendomains(walk, host):
         _, path, definition = walk.truth.definitions(vm, [host])[0]
         if any(domain.name == definition["name"] for domain in host.domains()):
             continue
+        if any("script" in disk for disk in definition["disks"]):
+            continue  # DRBD decides: see start_by_hand in mirrors.py
         walk.note(f"xendomains starts {vm.name} on {host.name}, with {describe(content)}")
         host.xl("create", path)
         domain = next(copy for copy in walk.truth.copies(vm) if copy.host is host)

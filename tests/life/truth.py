@@ -39,6 +39,7 @@ class Vm:
     strayed: list = field(default_factory=list)  # contents that xendomains has given its outdated disks
     kib: int = None  # the memory that "set" has promised
     shared: bool = False
+    mirrored: bool = False
     saved: bool = False
     ran_in_round: bool = False  # it has run ever since its last round
     crashed: bool = False  # it ran when its host lost power, and has not run since
@@ -123,6 +124,8 @@ class Truth:
                    for records in content.values() if records)
 
     def write(self, domain):
+        if domain.is_frozen:
+            return
         for volume in domain.disks.values():
             self.records += 1
             world.write_record(volume, self.records)
@@ -162,4 +165,6 @@ class Truth:
             definition = dict(holders).get(vm.home)
             if definition is not None:
                 vm.name = definition["name"]
-                vm.shared = any(not disk["pdev_path"].startswith("/dev/") for disk in definition["disks"])
+                plain = [disk["pdev_path"] for disk in definition["disks"] if "script" not in disk]
+                vm.shared = any(not path.startswith("/dev/") for path in plain)
+                vm.mirrored = len(plain) < len(definition["disks"])

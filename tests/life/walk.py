@@ -19,8 +19,10 @@ import advice
 import disaster
 import effects
 import invariants
+import mirrors
 import operations
 import prelude
+from mirrorworld import MirrorWorld
 from truth import Truth, Violation, require
 from world import World
 
@@ -173,11 +175,14 @@ class Walk:
             self.heal()
             self.clean_up()
 
-    def run(self, steps):
+    def begin(self):
         if self.has_last_act:
             prelude.begin(self)
         else:
             require(operations.create(self, shared=False).ok, "the first VM cannot be created")
+
+    def run(self, steps):
+        self.begin()
         for phase in [self.step] * steps + [self.finish]:
             try:
                 phase()
@@ -185,6 +190,36 @@ class Walk:
                 if not self.tolerated or not re.search(self.tolerated, str(violation)):
                     raise
                 self.note(f"tolerated: {str(violation).splitlines()[0]}")
+
+
+class MirrorWalk(Walk):
+    def __init__(self, world, seed, options):
+        super().__init__(world, seed, options)
+        self.operations = mirrors.OPERATIONS
+
+    def xendeck(self, *args):
+        result = super().xendeck(*args)
+        mirrors.after_command(self.truth)
+        return result
+
+    def begin(self):
+        super().begin()
+        mirrors.begin(self)
+
+    def step(self):
+        super().step()
+        mirrors.thaw(self)
+
+    def finish(self):
+        self.heal()
+        for vm in self.truth.living():
+            mirrors.mend(self, vm)
+        self.clean_up()
+        mirrors.nothing_is_left(self.world)
+
+
+def kind_options(options):
+    return ["--last-act"] * options.last_act + ["--mirror"] * options.mirror
 
 
 def indent(text):
@@ -208,8 +243,9 @@ def walk_here(options):
     for folder in (options.inside, "/run"):
         subprocess.run(["mount", "-t", "tmpfs", "none", folder], check=True)
     os.mkdir("/run/lock")
-    hosts = 2 if options.last_act and seed % 5 != 0 else 3
-    walk = Walk(World(options.inside, options.program, same_group=seed % 2 == 1, hosts=hosts), seed, options)
+    hosts = 2 if options.mirror or (options.last_act and seed % 5 != 0) else 3
+    walk_class, world_class = (MirrorWalk, MirrorWorld) if options.mirror else (Walk, World)
+    walk = walk_class(world_class(options.inside, options.program, same_group=seed % 2 == 1, hosts=hosts), seed, options)
     try:
         walk.run(options.steps)
     except Exception as error:
@@ -217,8 +253,8 @@ def walk_here(options):
         report = [f"FAILED seed {seed}: {reason}", indent("\n".join(walk.story()))]
         if walk.last is not None:
             report += ["  The last output:", indent(walk.last.output)]
-        report.append(f"  Replay: LIFE_SEED={seed} LIFE_STEPS={options.steps} tests/life/walk.py --verbose"
-                      + (" --last-act" if options.last_act else ""))
+        report.append(f"  Replay: LIFE_SEED={seed} LIFE_STEPS={options.steps} tests/life/walk.py "
+                      + " ".join(["--verbose", *kind_options(options)]))
         print("\n".join(report).replace(options.inside + "/", ""))
         return FAILED
     commands = sum(not line.startswith("#") for line in walk.log)
@@ -237,7 +273,7 @@ def walk_apart(options, seed):
         command = ["unshare", *as_root, "--mount", "--pid", "--fork", "--kill-child", "--mount-proc",
                    "sh", "-c", '"$@"; exit', "life", sys.executable, __file__, "--inside", top,
                    "--program", options.program, "--steps", str(options.steps), "--seeds", str(seed),
-                   "--tolerate", options.tolerate, *(["--last-act"] if options.last_act else [])]
+                   "--tolerate", options.tolerate, *kind_options(options)]
         if options.verbose:
             return subprocess.run(command + ["--verbose"])
         done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
@@ -260,7 +296,9 @@ def main():
                         help="such as 7 or 1-30,45; default: $LIFE_SEED")
     parser.add_argument("--steps", type=int, default=os.environ.get("LIFE_STEPS"),
                         help="of each seed; default: $LIFE_STEPS, or 50, or 4 before a last act")
-    parser.add_argument("--last-act", action="store_true", help="a short walk that ends in a disaster")
+    kind = parser.add_mutually_exclusive_group()
+    kind.add_argument("--mirror", action="store_true", help="two hosts with mirrored VMs")
+    kind.add_argument("--last-act", action="store_true", help="a short walk that ends in a disaster")
     parser.add_argument("--jobs", type=int, default=2 * os.cpu_count(), help="seeds side by side")
     parser.add_argument("--program", type=os.path.abspath, default=f"{build}/xendeck")
     parser.add_argument("--tolerate", default="", metavar="REGEX", help="walk on after such a failure")

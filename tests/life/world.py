@@ -82,6 +82,7 @@ class Domain:
     state: str
     uuid: str
     disks: dict  # vdev: its volume, or None if that was removed
+    is_frozen: bool = False
 
     @property
     def key(self):
@@ -144,10 +145,14 @@ class Host:
         self.top.rename(self.world.top / f"wreck-{uuid.uuid4()}")  # its processes may still be ending
         self.install(last_domid)
 
+    def run(self, *args, check=False):
+        """Runs a tool behind xendeck's back, and returns whether it succeeded."""
+        done = subprocess.run([self.world.top / "admin-bin/ssh", self.name, *args], check=check,
+                              env={**os.environ, "MOCK_HOSTS": str(self.world.top)}, capture_output=not check)
+        return done.returncode == 0
+
     def xl(self, *args):
-        """Runs xl behind xendeck's back."""
-        command = [self.world.top / "admin-bin/ssh", self.name, "xl", *args]
-        subprocess.run(command, env={**os.environ, "MOCK_HOSTS": str(self.world.top)}, check=True)
+        self.run("xl", *args, check=True)
 
     def volumes(self):
         return sorted(path for path in self.pool.iterdir() if not path.is_symlink())
@@ -162,6 +167,9 @@ class Host:
     def definitions(self):
         return {path: xl.parse_definition(path.read_text()) for path in sorted(self.top.glob("etc/*.cfg"))}
 
+    def open_resource(self, domain, vdev, name):
+        raise RuntimeError(f"{self.name} has no DRBD for {name}")
+
     def domains(self, of_tests=False):
         by_inode = {path.stat().st_ino: path for path in self.volumes() + self.world.shared_volumes()}
         found = []
@@ -170,10 +178,16 @@ class Host:
             lines = (self.top / f"open.{identity}").read_text().splitlines()
             disks = {vdev: by_inode.get(int(inode)) for vdev, inode, _ in map(str.split, lines)}
             found.append(Domain(self, int(path.name), name, int(kib), state, identity, disks))
+            for vdev, _, target in map(str.split, lines):
+                if not target.startswith("/"):
+                    self.open_resource(found[-1], vdev, target)
         return [domain for domain in found if domain.name.startswith("backup-test-") == of_tests]
 
 
 class World:
+    host_class = Host
+    cluster_settings = ""
+
     def __init__(self, top, program, same_group, hosts=3):
         self.top = Path(top)
         self.program = program
@@ -185,7 +199,8 @@ class World:
         for folder in ("nas", "host-bin", "admin-bin", "run"):
             (self.top / folder).mkdir(parents=True)
         self.install_tools()
-        self.hosts = [Host(self, name, "vg0" if same_group else name) for name in ("alpha", "beta", "gamma")[:hosts]]
+        self.hosts = [self.host_class(self, name, "vg0" if same_group else name)
+                      for name in ("alpha", "beta", "gamma")[:hosts]]
         for host in self.hosts:
             host.boot()
         self.configure()
@@ -219,7 +234,7 @@ class World:
             stores = ( {{ name = "vault"; location = "{self.stores['vault']}"; }} );"""
         (self.top / "xendeck.conf").write_text(f"""
             clusters = ( {{ name = "c"; migration = "console"; hosts = ( {hosts} );
-                            shared_paths = [ "{self.nas}/*" ]; }} );
+                            shared_paths = [ "{self.nas}/*" ]; {self.cluster_settings} }} );
             pools = ( {{ name = "nas"; type = "dir"; location = "{self.nas}"; }} );
             {stores if with_stores else ""}
         """)
@@ -334,7 +349,7 @@ class World:
         path = self.top / "journals" / self.journal / "xendeck/journal.db"
         query = "SELECT host FROM heard WHERE heard_ms > ?"
         with closing(sqlite3.connect(path, timeout=PATIENCE_S)) as journal:
-            while len(journal.execute(query, [began * 1000]).fetchall()) < len(self.live_hosts()):
+            while len(journal.execute(query, [(began + self.clock) * 1000]).fetchall()) < len(self.live_hosts()):
                 if console.poll() is not None or time.time() > began + PATIENCE_S:
                     raise RuntimeError("the console does not store the hosts' reports")
                 if select.select([screen], [], [], 0.2)[0]:
