@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/action.h"
 #include "core/actions/connect.h"
-#include "core/actions/downtime.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
@@ -22,6 +22,7 @@
 #include "core/pools/mirrordrop.h"
 #include "core/pools/mirrorhost.h"
 #include "core/pools/vmdisk.h"
+#include "core/safety/safety.h"
 #include "core/xen/defread.h"
 #include "core/xen/xlcfg.h"
 #include "core/xen/xlpatch.h"
@@ -37,6 +38,7 @@ struct change {
 	const struct def *def;
 	struct buf text; /* the new definition */
 	struct buf args; /* of the task that switches */
+	bool proves_off; /* the plan does, for each absent host */
 	struct arena mem;
 	struct err *err;
 };
@@ -162,6 +164,8 @@ request_for(const struct change *c, enum request_op op)
 	r.uuid = c->vm->uuid;
 	r.name = x_strdup(c->vm->name);
 	r.arg = x_strdup(c->def->path);
+	if (op == REQ_START && c->proves_off)
+		r.flags |= REQUEST_SWORN | REQUEST_DEAD;
 	return r;
 }
 
@@ -169,13 +173,17 @@ static int
 add_shutdown(const struct change *c)
 {
 	struct request check = request_for(c, REQ_DEF_CHECK);
-	struct downtime down;
+	struct action stop;
 
 	check.body = x_strdup(c->text.p);
 	plan_add(c->p, &check, "xl must accept it");
-	return c->vm->ncopies > 0 ?
-	    downtime_begin(&down, c->p, c->vm, c->m, c->err) :
-	    0;
+	if (c->vm->ncopies == 0)
+		return 0;
+	if (!c->proves_off &&
+	    safety_could_restart(c->m, c->vm, c->host, MODEL_NONE, c->err) != 0)
+		return -1;
+	action_init(&stop, ACTION_SHUTDOWN, c->vm->id);
+	return action_plan(c->p, &stop, c->m, c->err);
 }
 
 /* It does not wait for the task's cleaning. */
@@ -526,11 +534,11 @@ put_other_side(struct change *c)
 		    (c->peer == MODEL_NONE || c->peer == h->id))
 			STEP_PUT(&c->args, .peers = ONE_TEXT(h->name),
 			    .copy.overrules = ONE_TEXT(h->name));
-	return pool_check_hosts(c->m, c->vm->cluster, c->err);
+	return 0;
 }
 
 static int
-end(struct change *c)
+end(struct change *c, const struct revive *how)
 {
 	size_t first = c->p->n;
 	struct request start;
@@ -546,7 +554,11 @@ end(struct change *c)
 		    c->vm->name, name_of(c, c->host));
 	if (c->p->title == NULL)
 		c->p->title = x_asprintf("end the mirror of %s", c->vm->name);
-	if (put_other_side(c) != 0 || add_shutdown(c) != 0)
+	if (put_other_side(c) != 0 ||
+	    revive_prove(c->p, how, c->vm->cluster, c->m, c->err) != 0)
+		return -1;
+	c->proves_off = c->p->n > first;
+	if (add_shutdown(c) != 0)
 		return -1;
 	/* The side must be one that the VM could start from. */
 	start = request_for(c, REQ_START);
@@ -565,10 +577,10 @@ end(struct change *c)
 
 int
 mirrorplan_end(struct plan *p, uint32_t *keeper, const struct vm *vm,
-    const struct model *m, struct err *err)
+    const struct revive *how, const struct model *m, struct err *err)
 {
 	struct change c = { p, m, vm, .err = err };
-	int rc = end(&c);
+	int rc = end(&c, how);
 
 	*keeper = c.host;
 	change_free(&c);

@@ -16,7 +16,6 @@ round='refusals'
 deck 4 c protect db --mirror --yes
 says err 'xendeck ha enable'
 enable_ha 0
-start_guard alpha
 deck 2 c protect db --mirror --every 5m --yes
 says err 'leave out --every'
 
@@ -41,8 +40,7 @@ has_no_records
 
 round='the undo on a survivor'
 power_off beta
-deck 0 c failover beta --yes
-run_handler alpha
+handler_answers alpha 7
 guest_writes alpha root 7
 cp "$(side_of alpha root)" "$tmp/newest"
 deck 0 c unprotect db --mirror --yes
@@ -52,20 +50,30 @@ same /dev/alpha/root "$tmp/newest"
 
 round='guard sets the absent side aside'
 power_on beta
-until_true 240 test ! -e "$tmp/beta/etc/db.cfg" || fail "beta still defines db: $(cat "$tmp/alpha/guard.log")"
+handler_answers alpha
+start_guard alpha
+reaches alpha "step WHERE arg2 = 'mirror_drop' AND state = 'done'"
+stop_guard alpha
+[ ! -e "$tmp/beta/etc/db.cfg" ] || fail 'beta still defines db'
 has_volumes beta 'deleted.db-mirror..data deleted.db-mirror..root'
 exhaustive || exit 0
 
 round='a closed port costs no restart'
-reaches alpha "step WHERE arg2 = 'mirror_drop' AND state = 'done'"
-stops=$(count alpha shutdown)
+stops=$(count alpha 'begin shutdown')
 cut_link
 deck 1 c protect db --mirror --yes
 cat "$tmp/err" >>"$tmp/out"
 says out 'cannot connect to'
-[ "$(count alpha shutdown)" = "$stops" ] || fail 'db was shut down'
+[ "$(count alpha 'begin shutdown')" = "$stops" ] || fail 'db was shut down'
 ! compgen -G '/dev/*/xdrbd.*' >/dev/null || fail 'metadata is left'
 mend_link
+
+round='a switch that fails is taken back'
+touch "$tmp/beta/fail.drbd-up"
+deck 1 c protect db --mirror --yes
+rm "$tmp/beta/fail.drbd-up"
+deck 0 c start db --yes
+same /dev/alpha/root "$tmp/newest"
 
 round='the same command again, with that replica'
 deck 0 c protect db --mirror --yes
@@ -73,10 +81,10 @@ same "$(side_of beta root)" "$tmp/newest"
 
 round='on DRBD, it only puts the hosts right'
 rm "$tmp/beta/root/usr/local/sbin/xendeck-fence-peer"
-stops=$(count alpha shutdown)
+stops=$(count alpha 'begin shutdown')
 deck 0 c protect db --mirror --yes
 [ -x "$tmp/beta/root/usr/local/sbin/xendeck-fence-peer" ] || fail 'beta lacks the handler'
-[ "$(count alpha shutdown)" = "$stops" ] || fail 'db was shut down'
+[ "$(count alpha 'begin shutdown')" = "$stops" ] || fail 'db was shut down'
 
 round='the undo with both hosts'
 at beta lvcreate -qq -s -kn -n snap.there..root "$(side_of beta root)"

@@ -170,6 +170,7 @@ try_conversion mirror_prepare none 0
 try_all try_conversion mirror_prepare 0
 
 try_conversion mirror_switch none 0
+switch_calls=$calls
 touch "$tmp/alpha/fail.drbd-primary"
 deck 1 c unprotect db --mirror --yes
 rm "$tmp/alpha/fail.drbd-primary"
@@ -178,4 +179,22 @@ try_all try_conversion mirror_switch 3
 
 try_undo mirror_end none 0
 try_all try_undo mirror_end 0
+
+# alpha dies once only its own definition names the mirror, and db fails over.
+begin_plain
+step mirror_prepare
+strike mirror_switch beta $((switch_calls - 2))
+is_mirrored alpha && ! is_mirrored beta || fail 'it has stopped elsewhere'
+power_off alpha
+power_on beta
+deck 0 direct repair db --yes
+deck 0 direct start db --on beta --confirm-down db --yes
+scribble /dev/beta/root 0 1
+keep_state beta newest
+power_on alpha
+deck 4 direct replicate db --to alpha --yes
+says err 'xendeck repair db'
+deck 0 direct repair db --yes
+deck 0 direct replicate db --to alpha --yes
+has_all_writes /dev/alpha/replica.db..{root,data}
 exit $bad

@@ -82,7 +82,7 @@ verb_mirror_begin(struct verb_result *out, const struct replicate *r,
 
 int
 verb_mirror_end(struct verb_result *out, const struct vm *vm,
-    const struct model *m, struct err *err)
+    const struct revive *how, const struct model *m, struct err *err)
 {
 	size_t first = out->plan.n;
 	uint32_t keeper;
@@ -94,7 +94,7 @@ verb_mirror_end(struct verb_result *out, const struct vm *vm,
 			return 0;
 	if (!mirror_has(m, vm))
 		return 0;
-	if (mirrorplan_end(&out->plan, &keeper, vm, m, err) != 0)
+	if (mirrorplan_end(&out->plan, &keeper, vm, how, m, err) != 0)
 		return -1;
 	follow(&out->plan, first);
 	out->explains = true;

@@ -13,6 +13,6 @@ bool verb_mirror_is_possible(const struct vm *vm, const struct model *m);
 int verb_mirror_begin(struct verb_result *out, const struct replicate *r,
     const struct model *m, struct err *err);
 int verb_mirror_end(struct verb_result *out, const struct vm *vm,
-    const struct model *m, struct err *err);
+    const struct revive *how, const struct model *m, struct err *err);
 
 #endif

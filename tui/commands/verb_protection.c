@@ -13,7 +13,9 @@
 #include "core/safety/safety.h"
 #include "core/storage/protect.h"
 #include "tui/commands/verb_form.h"
+#include "tui/commands/verb_offers.h"
 #include "tui/commands/verb_protect_mirror.h"
+#include "tui/commands/verb_revive.h"
 #include "tui/session/settings.h"
 #include "tui/session/target.h"
 
@@ -224,14 +226,17 @@ plan(struct verb_result *out, const struct verb_call *call,
 	bool schedules = !backup && !replica && !mirror;
 	struct targets t = { .v = NULL };
 	struct buf changes = BUF_INIT(BUF_UNLIMITED);
-	int rc = verb_call_targets(&t, &out->plan, call, m, err);
+	struct revive how;
+	int rc = verb_revive_options(&how, call, m, err);
 
+	if (rc == 0)
+		rc = verb_call_targets(&t, &out->plan, call, m, err);
 	for (size_t i = 0; rc == 0 && i < t.n; i++) {
 		const struct vm *vm = model_vm(m, t.v[i]);
 
 		rc = safety_writable(model_conf(m), vm->cluster, err);
 		if (rc == 0 && mirror)
-			rc = verb_mirror_end(out, vm, m, err);
+			rc = verb_mirror_end(out, vm, &how, m, err);
 		if (schedules && mirror_has(m, vm))
 			verb_warn(out, "%s stays mirrored; --mirror ends that.",
 			    vm->name);
@@ -258,6 +263,17 @@ has_rule(const struct vm *vm, const struct model *m)
 	    conf_find_replica(model_conf(m), vm->cluster, vm->name) != NULL;
 }
 
+static const struct verb_field fields[] = {
+	{ "VM", .offer = offer_vms },
+	{ "Only backups", .option = "--backup" },
+	{ "Only replica", .option = "--replica" },
+	{ "Only mirror", .option = "--mirror" },
+	{ "Confirm down", "--confirm-down", .flags = FIELD_MORE },
+	{ .label = NULL },
+};
+
+static const struct verb_form form = { "Unprotect", fields, true };
+
 const struct verb verb_protection = {
 	.name = "protection",
 	.group = GROUP_BACKUP,
@@ -281,8 +297,8 @@ const struct verb verb_unprotect = {
 	.args = "VM...",
 	.options = OPTIONS({ "--backup", NULL, NULL, "only the backups" },
 	    { "--replica", NULL, NULL, "only the replication" },
-	    { "--mirror", NULL, NULL,
-		"only the mirror; the VM restarts once" }),
+	    { "--mirror", NULL, NULL, "only the mirror; the VM restarts once" },
+	    OPTION_HOST_DOWN),
 	.help = "end the scheduled backups and replication of VMs",
 	.details =
 	    "It deletes no backup and no replica, and leaves the priority.",
@@ -292,4 +308,5 @@ const struct verb verb_unprotect = {
 	.wants_with = (const char *const[]){ "--mirror", NULL },
 	.subjects = FOR_VM,
 	.fits = has_rule,
+	.fields = &form,
 };
