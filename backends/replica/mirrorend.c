@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 
+#include "backends/pool/drbd.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/handover.h"
 #include "backends/replica/mirrorswitch.h"
@@ -85,6 +86,30 @@ int
 mirrorend_step_drop(struct taskrun *t, struct err *err)
 {
 	return replica_with_lock(t, drop, err);
+}
+
+static int
+clean(struct taskrun *t, struct err *err)
+{
+	const char *host = t->args.target;
+
+	for (size_t i = 0; i < t->args.replica.outdated.n; i++) {
+		const struct outdated_disk *d = &t->args.replica.outdated.v[i];
+		const char *facts = hostcall_with(t, host,
+		    TOOL_ARGV("drbd_facts", d->path), HOSTCALL_INSIST, err);
+
+		if (facts == NULL ||
+		    (str_begins(facts, "draft ") &&
+			drbd_uncover(t, d->path, host, d->aside, err) != 0))
+			return -1;
+	}
+	return 0;
+}
+
+int
+mirrorend_clean(struct taskrun *t, struct err *err)
+{
+	return replica_with_lock(t, clean, err);
 }
 
 /* --- The side that stays --- */

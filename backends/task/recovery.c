@@ -201,7 +201,9 @@ recovery_step_clean(struct taskrun *t, struct err *err)
 	int rc = t->args.move.disks.n > 0 ? movecopy_clean(t, err) : 0;
 	const char *path;
 
-	if (t->args.mirror.disks.n > 0)
+	if (t->args.mirror.ends)
+		rc = mirrorend_clean(t, err);
+	else if (t->args.mirror.disks.n > 0)
 		rc = mirrorswitch_clean(t, err);
 	if (restoretest_end(t, err) != 0 || remove_test_disks(t, err) != 0 ||
 	    remove_scratch(t, err) != 0 || rc != 0)

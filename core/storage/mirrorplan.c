@@ -567,8 +567,8 @@ end(struct change *c, const struct revive *how)
 	begin_task(&t, c);
 	STEP_PUT(&t.args, .mirror.ends = true);
 	task_step(&t, TASK_SWITCH, TASKSTEP_MIRROR_END,
-	    "make plain volumes of the side of %s on %s", c->vm->name,
-	    name_of(c, c->host));
+	    "make plain volumes of the disks of %s", c->vm->name);
+	task_recovery(&t, TASK_THEN_CLEAN);
 	task_add(c->p, &t, "end the mirror of %s", c->vm->name);
 	plan_chain(c->p, first);
 	add_start(c);

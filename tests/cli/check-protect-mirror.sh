@@ -92,6 +92,6 @@ deck 0 c unprotect db --mirror --yes
 runs_on alpha
 same /dev/alpha/root "$tmp/newest"
 has_no_records
-for label in db-mirror db-mirror2; do deck 0 c purge $label --yes --confirm $label; done
+for label in db-mirror db-mirror2; do deck 0 c purge $label --yes; done
 has_volumes beta '*'
 exit $bad

@@ -118,13 +118,16 @@ try_conversion() { # STEP FAULT CALL
 
 # --- The undo ---
 
+begin_mirrored() {
+	! is_mirrored alpha || return 0
+	begin_plain
+	step mirror_prepare
+	step mirror_switch
+	step clean mirror_switch
+}
+
 try_undo() { # STEP FAULT CALL
-	if ! is_mirrored alpha; then
-		begin_plain
-		step mirror_prepare
-		step mirror_switch
-		step clean mirror_switch
-	fi
+	begin_mirrored
 	strike "$@"
 	check_one_writer
 	[ $status != 0 ] || ! is_mirrored alpha || fail 'it has succeeded, but the mirror is there'
@@ -179,6 +182,16 @@ try_all try_conversion mirror_switch 3
 
 try_undo mirror_end none 0
 try_all try_undo mirror_end 0
+
+round='the undo stops within a request'
+begin_mirrored
+echo '1 fail' >"$tmp/fault"
+deck 1 direct unprotect db --mirror --yes
+has_volumes beta 'deleted.db-mirror..root xdrbd.101 xdrbd.101.md'
+handler_answers alpha 1 # DRBD must not need it
+deck 0 direct unprotect db --mirror --yes
+handler_answers alpha
+has_all_writes /dev/alpha/{root,data}
 
 # alpha dies once only its own definition names the mirror, and db fails over.
 begin_plain
