@@ -6,12 +6,13 @@ The VM db logs to a console that ends outside its host:
     wrote HOST WRITER BLOCK TIME          after a write with O_DSYNC has returned
     failed HOST WRITER BLOCK TIME
 
-Other VMs write nothing.
+Other VMs write nothing. "guest.py DEVICE" only prints the line "found".
 """
 import fcntl
 import itertools
 import mmap
 import os
+import sys
 import time
 
 BLOCK_SIZE = 4096
@@ -50,6 +51,10 @@ def read_writers(disk):
         yield writer
 
 
+def summary(writers):
+    return " ".join(f"{writer}:{len(list(run))}" for writer, run in itertools.groupby(writers))
+
+
 def write_blocks(disk):
     """Yields after each attempt."""
     me = os.urandom(4).hex()
@@ -60,7 +65,7 @@ def write_blocks(disk):
         os.write(console, f"{event} {os.uname().nodename} {me} {text}\n".encode())
 
     writers = list(read_writers(disk))
-    log("found", " ".join(f"{writer}:{len(list(run))}" for writer, run in itertools.groupby(writers)))
+    log("found", summary(writers))
     number = len(writers)
     block = mmap.mmap(-1, BLOCK_SIZE)
     while True:
@@ -108,3 +113,8 @@ def start(domid, name, paths):
 def stop(domid):
     open(f"/run/guest-{domid}.stop", "w").close()
     lock(f"/run/guest-{domid}.alive").close()
+
+
+if __name__ == "__main__":
+    side = os.open(sys.argv[1], os.O_RDONLY | os.O_DIRECT)
+    print("found", os.uname().nodename, "reader", summary(read_writers(side)))

@@ -65,6 +65,19 @@ save_pair() { # FOLDER
 	continue_pair
 }
 
+# Guard changes to it by itself. The hosts keep the saved units and scripts.
+replace_xendeck() {
+	local host program=/usr/local/bin/xendeck
+	for host in alpha beta; do
+		must on $host sh -c "cat >$program.new && chmod +x $program.new && mv $program.new $program && sync" \
+		    <"$R/laptop/root$program"
+	done
+	must find_guard
+	must wait_slowly 300 on "$guard" sh -c \
+	    "test $program -ef /proc/\$(systemctl show -P MainPID xendeck-ha-guard)/exe"
+	must wait_slowly 300 is_armed
+}
+
 resume_pair() { # FOLDER
 	local host
 	must tar -C "$R" -xf "$1/files.tar"
@@ -78,7 +91,7 @@ resume_pair() { # FOLDER
 		must wait_for 300 qemu_says $host status 'paused[^(]*$'
 	done
 	continue_pair
-	[ "${1##*/}" = booted ] || cmp -s "$RIG_PROGRAM" "$1/xendeck" || pause=10 enable_ha
+	[ "${1##*/}" = booted ] || cmp -s "$RIG_PROGRAM" "$1/xendeck" || replace_xendeck
 }
 
 reach() { # STAGE
