@@ -22,6 +22,7 @@ mirror_hold() {
 }
 
 # RESOURCE, which is a draft. Both hosts listen and connect at once, as DRBD will.
+# An exit without accept would reset the connection before the peer has seen it.
 mirror_port() {
 	draft=$(drbd_file "$1").draft node="on \"$(uname -n)\"" address='s/.* address \([0-9.:]*\);.*/\1/p'
 	own=$(sed -n "/$node/$address" "$draft") peer=$(sed -n "/$node/!$address" "$draft")
@@ -31,7 +32,7 @@ mirror_port() {
 	    vec(my $bits, fileno $port, 1) = 1;
 	    for (1 .. 10) {
 	        exit if IO::Socket::INET->new(LocalAddr => $port->sockhost, PeerAddr => $peer, Timeout => 1);
-	        exit if select(my $ready = $bits, undef, undef, 1) > 0;
+	        exit if select(my $ready = $bits, undef, undef, 1) > 0 && $port->accept;
 	    }
 	    die "cannot connect to $peer; open that TCP port between the hosts\n"' "$own" "$peer"
 	echo open
