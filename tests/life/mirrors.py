@@ -116,11 +116,14 @@ def any_command(walk, vm):
         "replicate $vm --verify", "rename $vm $name --yes")))(walk, vm)
 
 
+def alarms(walk):
+    return " ".join(walk.xendeck("alarms").output.split())
+
+
 def mend(walk, vm):
     """As guard would, and after a split brain the operator."""
     if degraded(walk, vm) and "split brain" in walk.xendeck("replicate", vm.name).output:
-        require(f"replica choose {vm.name}" in walk.xendeck("protection", vm.name).output,
-                "protection does not say how to end the split brain")
+        require(f"replica choose {vm.name}" in alarms(walk), "no alarm says how to end the split brain")
         walk.insist("replica", "choose", vm.name, "--on", vm.home.name, "--yes")
     if degraded(walk, vm):
         walk.insist("replicate", vm.name)
@@ -143,8 +146,7 @@ def thaw(walk):
     """In guard's place, after each step."""
     for host in walk.world.dead_hosts():
         if is_any_frozen(walk):
-            require(f"failover {host.name}" in " ".join(walk.xendeck("alarms").output.split()),
-                    "no alarm says how to thaw the frozen disks")
+            require(f"failover {host.name}" in alarms(walk), "no alarm says how to thaw the frozen disks")
             fail_over(walk, host)
 
 

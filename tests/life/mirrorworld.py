@@ -72,10 +72,10 @@ class MirrorWorld(World):
 
     def xendeck(self, args):
         """Only on a host would xendeck itself tell the handler of a confirmation."""
-        if "--confirm-down" in args:
-            for host in self.dead_hosts():
+        for host in self.dead_hosts():
+            if ("--confirm-down", host.name) in zip(args, args[1:]):
                 (host.top / "proven-off").touch()
-            self.run_handlers()
+                self.run_handlers()
         result = super().xendeck(args)
         self.forget_reports()
         return result
