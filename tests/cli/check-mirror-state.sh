@@ -66,4 +66,4 @@ deck 6 c alarms
 says out 'health-critical +alpha: drbd root: db cannot start.*replica choose db --on alpha'
 touch "$tmp"/alpha/root/run/xendeck-current.{100,101}
 deck 0 c start db --on alpha --confirm-down db --dry-run
-exit $bad
+exit "$bad"
