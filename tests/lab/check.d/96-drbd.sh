@@ -48,7 +48,7 @@ check "and nothing runs" not guest_runs beta new-drbd
 
 on beta "drbdadm primary --force $res; dd if=/dev/zero of=/dev/drbd100 bs=4k count=1 oflag=direct status=none; drbdadm secondary $res"
 on alpha "drbdadm connect $res"
-check "a split brain raises an alarm with the remedy" eventually 120 says 'split brain.*discard-my-data' xd alarms --json
+check "a split brain raises an alarm with the remedy" eventually 120 says 'split brain.*replica choose new-drbd' xd alarms --json
 on beta "drbdadm disconnect $res 2>/dev/null; drbdadm secondary $res; drbdadm connect --discard-my-data $res"
 on alpha "drbdadm connect $res"
 check "which works" in_sync beta
