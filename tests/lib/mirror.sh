@@ -110,3 +110,12 @@ mirror_db() {
 	cp "$tmp/alpha/etc/db.cfg" "$tmp/beta/etc"
 	at alpha xl create etc/db.cfg || fail 'db does not start'
 }
+
+allows_two() { at "$1" drbdsetup show all | grep -q 'allow-two-primaries.*yes'; } # HOST
+is_single() { ! allows_two alpha && ! allows_two beta; }
+is_primary_on() { # HOST: db runs there, and its mirror is whole
+	[ "$(domains "$1")" = 'db -b----,' ] || fail "$1 runs $(domains "$1")"
+	drbd_is "$1" root 'Primary/Secondary UpToDate/UpToDate Connected'
+	drbd_is "$1" data 'Primary/Secondary UpToDate/UpToDate Connected'
+	is_single || fail 'two Primaries are allowed'
+}

@@ -1,0 +1,73 @@
+#!/bin/bash
+# A mirrored VM while its hosts reboot and die.
+# tier: all
+# shellcheck source=tests/lib/mirror.sh
+. "$(dirname "$0")/../lib/mirror.sh"
+
+# shellcheck disable=SC2317 # until_true calls it
+has_db() { [ "$(domains "$1")" = 'db -b----,' ]; } # HOST
+
+mirror_db
+deck 0 c migrate db --to beta --yes
+
+round='the source of a migration dies'
+store_reports
+at beta drbdadm net-options --allow-two-primaries=yes root
+power_off beta
+handler_answers alpha 1
+deck 1 c failover beta --confirm-down beta --yes
+says err 'cannot promote DRBD root'
+[ -z "$(domains alpha)" ] || fail 'db has started'
+handler_answers alpha 7
+deck 0 c failover beta --confirm-down beta --yes
+says out 'mirrored, loses nothing'
+deck 0 c set db --memory 96M --yes
+power_on beta
+is_primary_on alpha
+deck 0 c migrate db --to beta --yes
+says beta/etc/db.cfg 'memory = 96'
+
+round='both lose power'
+power_off beta
+power_off alpha
+power_on alpha
+deck 4 c start db --on alpha --confirm-down db --yes
+says err 'replica choose db'
+power_on beta
+deck 0 c start db --on beta --yes
+is_primary_on beta
+
+round='an update waits for the resync'
+install /dev/fd/0 "$bin/reboot" <<'END'
+#!/bin/sh
+drbdadm down all && touch "$FAKE/rebooting"
+END
+begin -c "$tmp/c.conf" update beta --run "command -v reboot | grep -F $tmp/" --yes
+until_true 400 test -e "$tmp/beta/rebooting" || fail 'beta does not reboot'
+guest_writes alpha root 0
+hold_resync
+is_booting beta
+until_true 400 grep -qrs 'waiting for the resync' "$XDG_STATE_HOME" || fail 'it does not wait'
+has_db alpha || fail 'db has left alpha'
+finish_resync
+ends 0
+is_primary_on beta
+
+round='guard, with the real handler'
+handler_answers alpha
+enable_ha 0
+start_guard alpha
+status_says 'db .mirrored, loses nothing'
+guest_writes beta root 8
+power_off beta
+pause=1 until_true 400 has_db alpha || fail "no failover: $(<"$tmp/alpha/guard.log")"
+drbd_is alpha root 'Primary/Unknown UpToDate/Outdated WFConnection'
+same /dev/{alpha,beta}/xdrbd.100
+
+round='guard, after a power cut of both'
+power_off alpha
+power_on alpha
+power_on beta
+start_guard alpha
+pause=2 until_true 400 prints '^db .*running' list || fail "no start: $(<"$tmp/alpha/guard.log")"
+exit $bad
