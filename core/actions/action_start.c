@@ -17,6 +17,7 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/hostneeds.h"
+#include "core/model/replica.h"
 #include "core/model/room.h"
 #include "core/model/hostbound.h"
 #include "core/pools/copies.h"
@@ -146,6 +147,12 @@ could_take(struct place at, const struct plan *p, const struct model *m)
 	return room < 0 || at.kb < 0 || at.kb <= room;
 }
 
+static bool
+has_drbd_data(uint32_t host, const struct vm *vm, const struct model *m)
+{
+	return replica_check(m, host, def_of_vm(m, vm, host), NULL, NULL) == 0;
+}
+
 /* The VM's own disks and bridges count more than room. */
 static bool
 is_better(uint32_t host, uint32_t best, const struct plan *p,
@@ -155,6 +162,8 @@ is_better(uint32_t host, uint32_t best, const struct plan *p,
 
 	if (best == MODEL_NONE)
 		return true;
+	if (has_drbd_data(host, vm, m) != has_drbd_data(best, vm, m))
+		return has_drbd_data(host, vm, m);
 	here = devreach_of(m, vm, host, NULL);
 	there = devreach_of(m, vm, best, NULL);
 	return here != there ? here < there :
@@ -240,7 +249,8 @@ preferred(const struct plan *p, const struct vm *vm, const struct model *m)
 {
 	uint32_t h = where_it_belongs(vm, m, false);
 
-	if (h == MODEL_NONE || placement_objects(NULL, 0, m, vm, h, p)) {
+	if (h == MODEL_NONE || placement_objects(NULL, 0, m, vm, h, p) ||
+	    !has_drbd_data(h, vm, m)) {
 		uint32_t other = find_other(MODEL_NONE, p, vm, m);
 
 		h = other != MODEL_NONE ? other : h;
