@@ -9,6 +9,7 @@
 #include "core/ha/fencing.h"
 #include "core/ha/witness.h"
 #include "core/model/devreach.h"
+#include "core/model/mirror.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/validate/conf_fence.h"
@@ -36,18 +37,40 @@ device_fault(const struct host *h, const struct model *m)
 	return fencing_obstacle(m, h);
 }
 
+static bool
+is_named(const struct host *h, const struct goal *goal)
+{
+	for (size_t i = 0; goal != NULL && i < goal->n; i++)
+		if (strcmp(goal->names[i], h->name) == 0)
+			return true;
+	return false;
+}
+
+/* Even an empty host keeps its DRBD peers from writing, until it is proven off.
+ */
+static bool
+holds_up_mirror(const struct host *h, const struct model *m)
+{
+	struct mirror_side own = { 0 }, peer;
+
+	while (mirror_next_side(&own, m, h->id))
+		if (mirror_peer_side(&peer, m, h->id, own.path) && peer.fresh &&
+		    peer.fenced && peer.peer_disk == MIRROR_DATA_UNKNOWN)
+			return true;
+	return false;
+}
+
 enum proof
 failover_proof(const struct host *h, const struct goal *goal,
     const struct model *m)
 {
-	if (h->health == HOST_LIVE || host_rests_empty(h))
+	if (h->health == HOST_LIVE ||
+	    (host_rests_empty(h) &&
+		!(is_named(h, goal) && holds_up_mirror(h, m))))
 		return PROOF_NEEDLESS;
 	if (device_fault(h, m) != NULL)
 		return PROOF_MISSING;
-	for (size_t i = 0; goal != NULL && i < goal->n; i++)
-		if (strcmp(goal->names[i], h->name) == 0)
-			return PROOF_FENCE;
-	return PROOF_VERIFY;
+	return is_named(h, goal) ? PROOF_FENCE : PROOF_VERIFY;
 }
 
 enum proof *

@@ -90,4 +90,4 @@ sed -i 's/allow-two-primaries no/allow-two-primaries yes/' "$tmp"/*/root/etc/drb
 for h in alpha beta; do at $h drbdadm adjust all; done
 deck 0 c migrate db --to alpha --yes
 allows_two alpha || fail 'the option is gone'
-exit $bad
+exit "$bad"

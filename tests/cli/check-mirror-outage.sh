@@ -14,6 +14,8 @@ round='the source of a migration dies'
 store_reports
 at beta drbdadm net-options --allow-two-primaries=yes root
 power_off beta
+deck 0 c start db --confirm-down db --dry-run
+says out 'alpha.*start db'
 handler_answers alpha 1
 deck 1 c failover beta --confirm-down beta --yes
 says err 'cannot promote DRBD root'
@@ -70,4 +72,4 @@ power_on alpha
 power_on beta
 start_guard alpha
 pause=2 until_true 400 prints '^db .*running' list || fail "no start: $(<"$tmp/alpha/guard.log")"
-exit $bad
+exit "$bad"

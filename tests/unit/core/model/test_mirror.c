@@ -2,8 +2,10 @@
  * the resources a and b, on the hosts h0 and h1. */
 #include <string.h>
 
+#include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "core/doctor/doctor_mirror.h"
+#include "core/ha/failover.h"
 #include "core/model/health.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
@@ -316,6 +318,53 @@ it_is_not_lost_while_it_has_a_side(void **state)
 	world_free(&w);
 }
 
+static void
+a_start_chooses_the_current_side(void **state)
+{
+	struct err err = { 0 };
+	struct action a;
+	struct plan p;
+
+	(void)state;
+	begin(ALONE("Outdated", "DUnknown fenced"),
+	    ALONE("UpToDate", "Outdated fenced"));
+	world_undom(&w, 0, 1);
+	for (int second = 0; second < 60; second++) {
+		world_pass(&w, 1000);
+		world_send(&w, 0);
+		world_send(&w, 1);
+	}
+	action_init(&a, ACTION_START, model_vm_at(w.model, 0)->id);
+	plan_init(&p);
+	if (action_plan(&p, &a, w.model, &err) != 0)
+		fail_msg("%s", err.msg);
+	assert_int_equal(p.steps[p.n - 1].req.host, 1);
+	plan_free(&p);
+	world_free(&w);
+}
+
+static void
+a_frozen_disk_needs_proof_of_an_empty_host(void **state)
+{
+	struct goal goal;
+	struct host h;
+
+	(void)state;
+	begin(WRITER("Outdated fenced"), GOOD);
+	world_link(&w, 1, LINK_DOWN, "off");
+	h = *model_host(w.model, 1);
+	h.kept_ms = h.last_wall_ms = 1;
+	assert_int_equal(goal_parse(&goal,
+			     (const char *const[]){ "down", "h1" }, 2, NULL),
+	    0);
+	assert_int_equal(failover_proof(&h, &goal, w.model), PROOF_NEEDLESS);
+	report(0, WRITER("DUnknown fenced frozen:fencing"), DISKS);
+	assert_int_equal(failover_proof(&h, &goal, w.model), PROOF_MISSING);
+	assert_int_equal(failover_proof(&h, NULL, w.model), PROOF_NEEDLESS);
+	goal_free(&goal);
+	world_free(&w);
+}
+
 int
 main(void)
 {
@@ -326,6 +375,8 @@ main(void)
 		cmocka_unit_test(alarms_name_the_way_on),
 		cmocka_unit_test(doctor_names_the_cure),
 		cmocka_unit_test(it_is_not_lost_while_it_has_a_side),
+		cmocka_unit_test(a_start_chooses_the_current_side),
+		cmocka_unit_test(a_frozen_disk_needs_proof_of_an_empty_host),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
