@@ -4,11 +4,10 @@
 # block-drbd promotes a side when xl attaches the disk, within libxl's 40 s, and
 # tries once to demote it afterwards. DRBD refuses to demote a device that is open.
 
-resource_file() { echo "/etc/drbd.d/xendeck-$1.res"; }
-
-# NAME: whether it is ours, and has two Primaries only during a migration.
+# NAME: whether it is ours, and has two Primaries only during a migration. Sets $file.
 is_single() {
-	[ -r "$(resource_file "$1")" ] && ! grep -Eq '^[^#]*allow-two-primaries( +yes)? *;' "$(resource_file "$1")"
+	file=/etc/drbd.d/xendeck-$1.res
+	[ -r "$file" ] && ! grep -Eq '^[^#]*allow-two-primaries( +yes)? *;' "$file"
 }
 
 read_side() { # NAME
@@ -16,7 +15,13 @@ read_side() { # NAME
 	side=$(printf '%s\n' "$side" | grep -F " name:$1 ")
 }
 
-side_has() { printf '%s\n' "$side" | grep -Eq "^exists $1 .* $2( |\$)"; } # OBJECT KEY:VALUE
+# OBJECT KEY:VALUE. It starts no process, as a VM may be down meanwhile.
+side_has() {
+	line=${side#*"exists $1 "}
+	[ "$line" != "$side" ] || return 1
+	case ${line%%[[:cntrl:]]*} in *" $2" | *" $2 "*) ;; *) return 1 ;; esac
+}
+
 is_primary() { side_has resource role:Primary; }
 is_in_sync() { side_has device disk:UpToDate && side_has peer-device peer-disk:UpToDate; }
 is_frozen() { is_primary && ! side_has resource suspended:no; }
@@ -35,7 +40,7 @@ change() {
 # udev may have the device open for a moment.
 demote() { # NAME
 	for pause in 0 0.5 1 2 4; do
-		sleep $pause
+		[ $pause = 0 ] || sleep $pause
 		read_side "$1" && is_primary || return 0
 		change secondary "$1"
 		read_side "$1" && is_primary || return 0
@@ -47,7 +52,7 @@ demote() { # NAME
 # Primary. A frozen side may be one of two Primaries, which need it to reconnect.
 allow_one() {
 	for pause in 0 0.5 1 2 4; do
-		sleep $pause
+		[ $pause = 0 ] || sleep $pause
 		read_side "$1" && allows_two "$1" || return 0
 		! is_frozen || refuse "DRBD $1 is frozen; see xendeck alarms"
 		change net-options --allow-two-primaries=no "$1"
@@ -78,9 +83,8 @@ is_in_doubt() {
 	    side_has device written:0 && [ ! -e "$1" ]
 }
 
-# NAME. Without a connection DRBD first runs the fence-peer handler.
+# NAME, after read_side. Without a connection DRBD first runs the fence-peer handler.
 promote() {
-	read_side "$1"
 	minor=${side#* minor:}
 	mark=${UPDATE_ROOT:-}/run/xendeck-current.${minor%% *}
 	if ! is_primary; then
@@ -105,7 +109,7 @@ prepare() {
 	*)
 		await_thaw "$name"
 		allow_one "$name"
-		! grep -q resource-and-stonith "$(resource_file "$name")" || promote "$name"
+		! grep -q resource-and-stonith "$file" || promote "$name"
 		;;
 	esac
 }
