@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # Optional profile: the commands of getting-started.md are typed for two plain
-# Debian servers. Then each host loses power, and one boots alone.
+# Debian servers. Then each host loses power, and one boots alone. Last, the guest
+# is mirrored. CASES=replica or CASES=mirror runs only that part.
 guests=web1 disk=/dev/vg0/web1-xvdb address=10.77.0.141 writer_disks=/dev/xvdb
 cleanup() {
 	kill "${bmcs[@]}"
@@ -45,6 +46,47 @@ typed() {
 	says '^exit code 0' eventually 2400 answer
 }
 
+case_replica() {
+	loses_power alpha beta
+	check "alpha returns" is_back alpha beta
+	check "with its backup store" ends 0 . xd backup verify web1 --store on-alpha
+	moves_to alpha
+	moves_to beta
+	loses_power beta alpha
+	boots_alone beta alpha
+	moves_to beta
+}
+
+loses_nothing() { soon says '^web1 .*mirrored, loses nothing' xd protection; }
+
+mirror_moves_to() { # HOST
+	check "it moves to $1, live" ends_when_free . migrate web1 --to "$1" --yes
+	check "without a gap" records_whole $address "$1" "$disk"
+	for h in alpha beta; do
+		check "$h allows one Primary again" not says 'allow-two-primaries.*yes' on $h drbdsetup show all
+	done
+}
+
+case_mirror() {
+	local host=alpha peer=beta
+	guest_runs alpha web1 || host=beta peer=alpha
+
+	replicated=$(eventually 120 seen)
+	check "the guest gets a mirror" ends_when_free . protect web1 --mirror --yes
+	disk=$(on $host drbdadm sh-dev web1-xvdb)
+	restarts_on $host
+	check "it would lose nothing" loses_nothing
+	mirror_moves_to $peer
+	mirror_moves_to $host
+
+	check "it is protected" is_protected $host
+	replicated=$(eventually 120 seen)
+	lab power $host off
+	restarts_on $peer
+	check "$host returns" lab up $host
+	check "and catches up" loses_nothing
+}
+
 # Logins that time out and are repeated would swamp a host whose guest boots.
 export XENDECK_LAB_MEM=2048 XENDECK_LAB_SSH_WAIT=60
 tmp=$(mktemp -d)
@@ -73,11 +115,4 @@ for line in "${lines[@]}"; do
 done
 check "rounds get rarer" ends 0 . xd protect web1 --replica auto --every 30m --max-loss 2h --yes
 
-loses_power alpha beta
-check "alpha returns" is_back alpha beta
-check "with its backup store" ends 0 . xd backup verify web1 --store on-alpha
-moves_to alpha
-moves_to beta
-loses_power beta alpha
-boots_alone beta alpha
-moves_to beta
+for name in ${CASES:-replica mirror}; do "case_$name"; done

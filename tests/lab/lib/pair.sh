@@ -53,7 +53,7 @@ replicate() {
 
 restarts_on() { # HOST
 	check "it restarts on $1" soon guest_runs "$1" "$guests"
-	check "with every record up to the replica's time" has_records "$1" "$disk" "$replicated"
+	check "with every record up to $replicated" has_records "$1" "$disk" "$replicated"
 	echo "$replicated" >"$tmp/seen-$address"
 	check "and writes on" writer_resume "$1" "$guests" "$address"
 }
