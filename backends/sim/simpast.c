@@ -12,6 +12,7 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/model/backupstate.h"
+#include "core/xen/diskspec.h"
 
 #define NIGHTLY    "db1 db2 mail web1"
 #define VERDICT    "passed: restored and answered on port 25, in 6 min"
@@ -103,12 +104,14 @@ stock_in(struct simworld *w, const struct simvm *v, const struct pastjob *j,
 {
 	const struct simhost *h = &w->hosts[v->home];
 	int64_t when = began_ms(j, w->wall_ms);
+	char path[DISK_PATH_MAX];
 	struct simstored *s;
 
 	simbackup_open(w, "past", defs_at_path(h->defs, v->path));
 	for (size_t i = 0; i < v->ndisks; i++)
-		simbackup_add_disk(w, "past", v->home, "disk", v->disks[i].vdev,
-		    v->disks[i].target);
+		if (diskspec_path(path, &v->disks[i]))
+			simbackup_add_disk(w, "past", v->home, "disk",
+			    v->disks[i].vdev, path);
 	s = simbackup_commit(w, "past",
 	    (struct simbackup_key){ h->cluster, v->conf->name, store, "" },
 	    when);

@@ -29,6 +29,10 @@ deck 0 c volume list
 says out 'mirror +root +12.* db'
 lacks out 'xdrbd|no VM'
 
+round='a restore test needs only one host'
+expect 0 --demo=pair backup test mail --dry-run
+says out 'allocate 8G .* in pool local'
+
 round='a snapshot is usable from the other host'
 deck 0 c snapshot db first --yes
 remember alpha first
