@@ -329,7 +329,7 @@ drbd_resize() {
 		trap 'drbd_close "$resource"' EXIT
 	fi
 	case $(lvm_attr "$(drbd_below "$1")") in
-	??????tz*) drbdadm resize --assume-clean "${1##*/}" ;;
+	??????tz*) drbdadm -- --assume-clean resize "${1##*/}" ;;
 	*) drbdadm resize "${1##*/}" ;;
 	esac
 	drbd_await drbd_has_kib "$@" || die "DRBD has not resized $1"
