@@ -282,7 +282,13 @@ drbd_await_peer() {
 }
 
 # After a change that broke off.
-drbd_adopt() { [ ! -e "$(drbd_file "$1")" ] || drbd_is_up "$1" || drbdadm up "${1##*/}"; }
+drbd_adopt() {
+	[ -e "$(drbd_file "$1")" ] || return 0
+	case $(drbdadm cstate "${1##*/}" 2>/dev/null) in
+	'') drbdadm up "${1##*/}" ;;
+	Unconfigured | StandAlone) drbdadm adjust "${1##*/}" ;;
+	esac
+}
 
 # PATH OPERATION: before either host does it. A fenced side that goes down alone is
 # no longer UpToDate. DRBD does not resize while it compares or resynchronises.

@@ -307,6 +307,8 @@ zfs_beside_lvm() {
 }
 
 drbd_pair() {
+	drbdadm down db-root
+	ok adopt "$disk"
 	[ "$(drbdadm role db-root)" = Secondary/Secondary ] || fail 'grow left it Primary'
 	: >"$FAKE/alone"
 	refused 'does not connect to its peer' drbd_finish "$disk" rename
