@@ -15,6 +15,7 @@
 #include "core/model/diskid.h"
 #include "core/model/hostbound.h"
 #include "core/model/hostneeds.h"
+#include "core/model/mirror.h"
 #include "core/model/replication.h"
 #include "core/model/thinhealth.h"
 #include "core/xen/vifspec.h"
@@ -637,6 +638,17 @@ recorded(const struct model *m, const struct vm *vm, uint32_t host,
 
 /* --- The result --- */
 
+/* After a switch to a mirror that only this host has taken back. */
+static bool
+lacks_side(const struct model *m, const struct def *d, uint32_t host)
+{
+	char path[DISK_PATH_MAX];
+	struct mirror_side s;
+
+	return mirror_next_disk(path, d, &(size_t){ 0 }) &&
+	    !mirror_side(&s, m, host, path);
+}
+
 /* Whether the disks that the host seems to share are only its replica. The VM
  * may have got other disks, which are shared, since the last round. */
 static bool
@@ -650,7 +662,8 @@ is_only_replica(const struct model *m, const struct vm *vm, uint32_t from,
 		return false;
 	own = devices_on(m, vm, from);
 	return def_of_vm(m, vm, MODEL_NONE) == NULL ||
-	    copyindex_has_disk_of(c, &own);
+	    copyindex_has_disk_of(c, &own) ||
+	    (def_of_vm(m, vm, host) == NULL && lacks_side(m, &own, host));
 }
 
 /* A stopped VM has no use for a replica while its own host answers. */

@@ -198,8 +198,10 @@ begin_plain
 step mirror_prepare
 strike mirror_switch beta $((switch_calls - 2))
 is_mirrored alpha && ! is_mirrored beta || fail 'it has stopped elsewhere'
-power_off alpha
 power_on beta
+lose_journal
+deck 4 direct unprotect db --mirror --yes # the journal learns that definition
+power_off alpha
 deck 0 direct repair db --yes
 deck 0 direct start db --on beta --confirm-down db --yes
 scribble /dev/beta/root 0 1
