@@ -61,7 +61,7 @@ drbd_print() {
 	if [ "$3" = fenced ]; then
 		read -r drbd_secret || die "the secret of $1 did not arrive"
 		echo "  disk { fencing resource-and-stonith; rs-discard-granularity 65536; c-min-rate 20M; c-fill-target 1M; }"
-		echo "  net { protocol C; allow-two-primaries no; verify-alg sha256; ping-timeout 30; cram-hmac-alg sha256; shared-secret \"$drbd_secret\"; }"
+		echo "  net { protocol C; allow-two-primaries no; verify-alg sha256; ping-timeout 30; socket-check-timeout 5; cram-hmac-alg sha256; shared-secret \"$drbd_secret\"; }"
 		echo "  handlers { fence-peer \"$drbd_fence_peer\"; }"
 	else
 		echo "  net { protocol C; allow-two-primaries yes; }"
