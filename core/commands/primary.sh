@@ -61,11 +61,15 @@ allow_one() {
 	refuse "DRBD $1 still allows two Primaries ($said)"
 }
 
-allow_two() { # NAME
+# NAME. drbdadm gives up after 5 s, which a busy host can exceed.
+allow_two() {
 	read_side "$1"
 	is_in_sync || refuse "DRBD $1 must be connected, and UpToDate on both hosts"
-	change net-options --allow-two-primaries=yes "$1"
-	allows_two "$1" || refuse "cannot allow two Primaries on DRBD $1 ($said)"
+	for _ in 1 2 3; do
+		change net-options --allow-two-primaries=yes "$1"
+		! allows_two "$1" || return 0
+	done
+	refuse "cannot allow two Primaries on DRBD $1 ($said)"
 }
 
 # The target of a migration whose source has died is frozen until its handler ends.
