@@ -132,8 +132,9 @@ end_migration() {
 	status=$?
 	trap '' TERM
 	for name in $names; do
-		([ $status != 0 ] || demote "$name"; allow_one "$name") 2>/dev/null
-	done
+		[ $status != 0 ] || (demote "$name")
+		(allow_one "$name")
+	done 2>/dev/null
 	exit $status
 }
 

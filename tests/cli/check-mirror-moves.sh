@@ -33,6 +33,11 @@ deck 1 c migrate db --to beta --yes
 [ ! -e "$tmp/alpha/shown" ] || fail 'xl ran with one Primary allowed'
 rm "$tmp/alpha/idle.drbd-net-options"
 
+round='xl exits with 0, and has done nothing'
+echo 'migrate root true' | cat core/commands/{connect,primary}.sh - >"$tmp/idle.sh"
+at alpha sh "$tmp/idle.sh"
+is_primary_on alpha
+
 round='it is cancelled'
 # shellcheck disable=SC2016
 replace_xl alpha migrate 'echo $PPID >shown; exec sleep 600'
