@@ -12,6 +12,7 @@
 #include "core/base/str.h"
 #include "core/commands/unfinished.h"
 #include "core/model/defdiff.h"
+#include "core/model/devreach.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
 #include "core/model/replica.h"
@@ -466,22 +467,25 @@ mirrorplan_upgrade(struct plan *p, const struct vm *vm, const struct model *m,
 
 /* --- The undo --- */
 
-/* A stopped VM may have its current side on either host. */
+/* A stopped VM may have its current side on either host. If it is not known to
+ * have run on one, the first in the configuration keeps its disks. */
 static int
 find_keeper(struct change *c)
 {
 	struct mirror now;
 	const struct def *other;
+	int rc = replica_check(c->m, c->host, c->def, NULL, c->err);
 
 	mirror_of(&now, c->m, c->vm);
 	c->peer = now.host == c->host ? now.peer : now.host;
-	if (replica_check(c->m, c->host, c->def, NULL, c->err) == 0)
+	if (rc == 0 &&
+	    (c->host < c->peer || c->host == devreach_origin(c->m, c->vm)))
 		return 0;
 	if (c->vm->ncopies > 0 || c->peer == MODEL_NONE ||
 	    model_host(c->m, c->peer)->health != HOST_LIVE ||
 	    (other = def_of_vm(c->m, c->vm, c->peer)) == NULL ||
 	    replica_check(c->m, c->peer, other, NULL, NULL) != 0)
-		return -1;
+		return rc;
 	now.host = c->peer;
 	c->peer = c->host;
 	c->host = now.host;

@@ -193,15 +193,19 @@ deck 0 direct unprotect db --mirror --yes
 handler_answers alpha
 has_all_writes /dev/alpha/{root,data}
 
-# alpha dies once only its own definition names the mirror, and db fails over.
+# alpha dies once only its own definition names the mirror, and db fails over. A failed
+# job first shows the journal such a definition.
+begin_mirrored
+lose_journal
+touch "$tmp/alpha/fail.drbd-primary"
+deck 1 direct unprotect db --mirror --yes
+rm "$tmp/alpha/fail.drbd-primary"
 begin_plain
 step mirror_prepare
 strike mirror_switch beta $((switch_calls - 2))
 is_mirrored alpha && ! is_mirrored beta || fail 'it has stopped elsewhere'
-power_on beta
-lose_journal
-deck 4 direct unprotect db --mirror --yes # the journal learns that definition
 power_off alpha
+power_on beta
 deck 0 direct repair db --yes
 deck 0 direct start db --on beta --confirm-down db --yes
 scribble /dev/beta/root 0 1
