@@ -173,6 +173,14 @@ drbd_make_meta() {
 drbd_wipe_meta() { dd if=/dev/zero of="$lv.md" bs=4096 count=1 conv=notrunc,nocreat,fsync status=none; }
 drbd_remove_meta() { ! lvm_exists "$lv.md" || lvm_remove "$lv.md"; }
 
+# In Linux 6.1, a thin LV's limit of 16 GiB overflows to 0 in DRBD's sanitize_disk_conf.
+# A resync then writes zeros where it should discard. The lower limit lasts until a reboot.
+drbd_limit_discards() {
+	device=$(readlink -f "$lv")
+	limit=/sys/block/${device##*/}/queue/discard_max_bytes
+	[ ! -e "$limit" ] || [ "$(cat "$limit")" -lt $((1 << 32)) ] || echo $((1 << 30)) >"$limit" || true
+}
+
 # PATH, after drbd_load. Metadata that has a superblock stays.
 drbd_start() {
 	modprobe drbd
@@ -210,6 +218,7 @@ drbd_create() {
 		lvm_create "$lv" "$drbd_kib" "$drbd_thin"
 		lvm_clear "$lv"
 	fi
+	drbd_limit_discards
 	drbd_start "$slow_path"
 }
 
