@@ -474,12 +474,13 @@ find_keeper(struct change *c)
 {
 	struct mirror now;
 	const struct def *other;
+	uint32_t origin = devreach_origin(c->m, c->vm);
 	int rc = replica_check(c->m, c->host, c->def, NULL, c->err);
 
 	mirror_of(&now, c->m, c->vm);
 	c->peer = now.host == c->host ? now.peer : now.host;
 	if (rc == 0 &&
-	    (c->host < c->peer || c->host == devreach_origin(c->m, c->vm)))
+	    (c->host == origin || (c->peer != origin && c->host < c->peer)))
 		return 0;
 	if (c->vm->ncopies > 0 || c->peer == MODEL_NONE ||
 	    model_host(c->m, c->peer)->health != HOST_LIVE ||
