@@ -168,7 +168,8 @@ discard(struct taskrun *t, const char *path, struct err *err)
 		return -1;
 	if (mirrorside_is_connected(&loser))
 		return 0;
-	if (mirrorside_admin(&loser, "disconnect", err) != 0 ||
+	if ((!mirrorside_is_standalone(&loser) &&
+		mirrorside_admin(&loser, "disconnect", err) != 0) ||
 	    mirrorside_look(&winner, err) != 0 ||
 	    make_current(&winner, err) != 0 ||
 	    give_up(&loser, &winner, err) != 0 ||
