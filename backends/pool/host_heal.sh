@@ -20,6 +20,7 @@ mirror_load() { # PATH up|attach
 	lv=$(drbd_below "$1")
 	lvm_activate "$lv"
 	lvm_activate "$lv.md"
+	drbd_limit_discards
 	modprobe drbd
 	drbdadm "$2" "${1##*/}"
 }

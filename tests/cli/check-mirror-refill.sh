@@ -6,7 +6,7 @@
 # The volume below data survives, as in a group that the installer has kept.
 reinstall_beta() {
 	at beta 'drbdadm down root && drbdadm down data'
-	rm "$tmp"/beta/{etc/db.cfg,root/etc/drbd.d/xendeck-*,root/usr/local/sbin/xendeck-fence-peer}
+	rm -f "$tmp"/beta/{etc/db.cfg,root/etc/drbd.d/xendeck-*,root/usr/local/sbin/xendeck-fence-peer}
 	at beta 'lvremove -qq -y /dev/beta/xdrbd.100 && lvremove -qq -y /dev/beta/xdrbd.100.md'
 	scribble /dev/beta/xdrbd.101 0 1
 	cp /dev/beta/xdrbd.101 "$tmp/unknown"
@@ -26,6 +26,9 @@ is_filled() {
 
 mirror_db old
 reinstall_beta
+limit=$tmp/beta/root/sys/block/xdrbd.100/queue/discard_max_bytes
+mkdir -p "${limit%/*}"
+echo $((16 << 30)) >"$limit"
 enable_ha 0
 start_guard alpha
 deck 0 c guard hold --force
@@ -36,6 +39,7 @@ if exhaustive; then
 fi
 deck 0 c replicate db --yes
 is_filled
+[ "$(<"$limit")" -lt $((1 << 32)) ] || fail 'the limit of discards overflows in DRBD'
 exhaustive || exit 0
 
 round='by guard'
