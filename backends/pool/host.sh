@@ -285,7 +285,7 @@ operate() {
 		;;
 	esac
 	case $op in
-	mirror_* | drbd_open | drbd_close) trap '' HUP PIPE TERM ;;
+	mirror_* | drbd_setup | drbd_open | drbd_close) trap '' HUP PIPE TERM ;;
 	drbd_create | drbd_draft | drbd_discard | drbd_cover | drbd_uncover | drbd_rewrite | drbd_facts)
 		trap '' HUP PIPE TERM
 		lock_pool "$1"

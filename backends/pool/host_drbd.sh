@@ -14,6 +14,10 @@ drbd_meta_size() { echo $(($1 / 32768 + 1024))k; }
 drbd_is_up() { drbdadm role "${1##*/}" >/dev/null 2>&1; }
 drbd_fence_peer=/usr/local/sbin/xendeck-fence-peer
 
+# PATH COMMAND [OPTION]. drbdadm gives up after 5 s, too soon for a command that writes
+# the bitmap of a large disk.
+drbd_setup() { drbdsetup "$2" "$(drbd_device "$1")" ${3:+"$3"}; }
+
 # PATH: reads its file or draft into the variables below, which are about this host.
 # drbd_id and drbd_pair are the same on both. False if there is neither.
 drbd_load() {
@@ -344,8 +348,8 @@ drbd_resize() {
 		trap 'drbd_close "$resource"' EXIT
 	fi
 	case $(lvm_attr "$(drbd_below "$1")") in
-	??????tz*) drbdadm -- --assume-clean resize "${1##*/}" ;;
-	*) drbdadm resize "${1##*/}" ;;
+	??????tz*) drbdsetup resize "$(drbd_device "$1")" --assume-clean ;;
+	*) drbdsetup resize "$(drbd_device "$1")" ;;
 	esac
 	drbd_await drbd_has_kib "$@" || die "DRBD has not resized $1"
 }
@@ -356,7 +360,7 @@ drbd_finish() {
 	drbd_await_peer "$1"
 	case $2 in
 	create) # both sides are equal
-		! drbd_shows "$1" dstate Inconsistent/Inconsistent || drbdadm new-current-uuid --clear-bitmap "${1##*/}/0"
+		! drbd_shows "$1" dstate Inconsistent/Inconsistent || drbd_setup "$1" new-current-uuid --clear-bitmap
 		drbd_shows "$1" dstate UpToDate/UpToDate || die "the sides of $1 have not become UpToDate"
 		;;
 	grow) drbd_resize "$1" "${3:-0}" ;;

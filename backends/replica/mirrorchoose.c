@@ -148,8 +148,8 @@ give_up(struct mirrorside *loser, const struct mirrorside *winner,
 		return 0;
 	earlier = taskrun_text(loser->t, ":%.*s", UUID_DIGITS - 1, other);
 	is_newer = strstr(own, earlier) != NULL;
-	if (mirrorside_admin(loser, is_newer ? "invalidate" : "outdate", err) !=
-	    0)
+	if (mirrorside_run(loser, "drbd_setup",
+		is_newer ? "invalidate" : "outdate", err) != 0)
 		return -1;
 	if (mirrorside_is(loser,
 		is_newer ? "disk:Inconsistent" : "disk:Outdated"))

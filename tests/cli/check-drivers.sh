@@ -331,7 +331,7 @@ drbd_over_volume() {
 	refused 'in use' drbd_cover "$path" $lv
 	rm "$FAKE/attached"
 	for _ in 1 2; do ok drbd_cover "$path" $lv && ok drbd_finish "$path" create && ok drbd_discard "$path"; done
-	[ "$(grep -c 'create-md.* web$\|new-current-uuid.* web/0$' "$FAKE/calls")" = 2 ] || fail 'it began again'
+	[ "$(grep -c 'create-md.* web$\|new-current-uuid /dev/drbd200 ' "$FAKE/calls")" = 2 ] || fail 'it began again'
 	[ "$(stat -c %a $file)" = 600 ] && grep -q '"5ec2e7"' $file || fail 'the secret is not kept private'
 	is_kept "$path"
 	is_absent $lv

@@ -91,6 +91,7 @@ deck 0 c replicate db --verify --yes
 ! prints 'differed again' alarms || fail 'the alarm stays'
 
 round='the older side is chosen, without a split brain'
+touch "$tmp/beta/drbd/large"
 at alpha 'drbdadm disconnect root && drbdadm disconnect data'
 guest_writes beta root 48
 cp /dev/beta/xdrbd.100 "$tmp/newer"

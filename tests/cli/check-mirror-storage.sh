@@ -108,7 +108,7 @@ round='disks'
 start_db beta
 deck 0 c snapshot db small --yes
 deck 0 c volume resize data 8M --yes
-says beta/drbd/calls 'assume-clean resize data'
+says beta/drbd/calls 'resize /dev/drbd10[23] --assume-clean'
 guest_writes beta data 2000
 echo 99 >"$tmp/alpha/used"
 deck 1 c set db --add-disk 4M --yes

@@ -20,6 +20,7 @@ deck 2 c protect db --mirror --every 5m --yes
 says err 'leave out --every'
 
 round='the conversion'
+touch "$tmp"/{alpha,beta}/drbd/large
 scribble /dev/alpha/root 3 20
 scribble /dev/alpha/data 5 2
 keep_state alpha first

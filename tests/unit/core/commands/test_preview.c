@@ -179,7 +179,7 @@ test_tools_are_the_drivers(void **state)
 		{ "create", QCOW, "qemu-img create ...", host_file_sh },
 		{ "resize", LV, "lvresize -L 2048k ...", host_lvm_sh },
 		{ "resize", ZVOL, "zfs set volsize=2048K ...", host_zfs_sh },
-		{ "resize", DRBD, "lvresize ...; drbdadm resize ...",
+		{ "resize", DRBD, "lvresize ...; drbdsetup resize ...",
 		    host_drbd_sh },
 		{ "resize", QCOW, "qemu-img resize ...", host_file_sh },
 		{ "copy", LV, "dd ...; cksum", host_data_sh },
