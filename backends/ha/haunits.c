@@ -96,7 +96,8 @@ put_agent(struct taskrun *t, const char *path, const char *script,
 /* DRBD's script waits for each peer, by default for ever, and fails if there is
  * no resource yet. The unit must be active all the same, and stop after the
  * guests and before the network: only a clean disconnect spares the peer a
- * freeze. udev may still be checking a thin pool when it starts. */
+ * freeze. udev may still be checking a thin pool when it starts. For the limit
+ * on discards, see drbd_limit_discards in host_drbd.sh. */
 int
 haunits_install_drbd(struct taskrun *t, struct err *err)
 {
@@ -109,6 +110,9 @@ haunits_install_drbd(struct taskrun *t, struct err *err)
 	    "ExecStart=\n"
 	    "ExecStart=-/bin/sh -c '[ -e /run/xendeck-drbd-runs ] || { "
 	    "timeout 120 vgchange -aay; "
+	    "for lv in /sys/block/dm-*; do "
+	    "grep -qsx \".*-xdrbd.[0-9]*\" $$lv/dm/name && "
+	    "echo 1073741824 >$$lv/queue/discard_max_bytes; done; "
 	    "timeout 120 /lib/drbd/scripts/drbd start; }'\n",
 	    err);
 }

@@ -178,7 +178,8 @@ drbd_wipe_meta() { dd if=/dev/zero of="$lv.md" bs=4096 count=1 conv=notrunc,nocr
 drbd_remove_meta() { ! lvm_exists "$lv.md" || lvm_remove "$lv.md"; }
 
 # In Linux 6.1, a thin LV's limit of 16 GiB overflows to 0 in DRBD's sanitize_disk_conf.
-# A resync then writes zeros where it should discard. The lower limit lasts until a reboot.
+# A resync then writes zeros where it should discard. The lower limit lasts until the LV
+# is resized or activated again; haunits.c sets it at boot.
 drbd_limit_discards() {
 	device=$(readlink -f "$lv")
 	limit=/sys/block/${device##*/}/queue/discard_max_bytes
@@ -187,6 +188,7 @@ drbd_limit_discards() {
 
 # PATH, after drbd_load. Metadata that has a superblock stays.
 drbd_start() {
+	drbd_limit_discards
 	modprobe drbd
 	case $(drbdadm dstate "${1##*/}" 2>/dev/null) in
 	'') ;;
@@ -222,7 +224,6 @@ drbd_create() {
 		lvm_create "$lv" "$drbd_kib" "$drbd_thin"
 		lvm_clear "$lv"
 	fi
-	drbd_limit_discards
 	drbd_start "$slow_path"
 }
 
@@ -393,6 +394,7 @@ drbd_grow() {
 	lv=$(drbd_below "$1") meta=$(drbd_meta_size "$2") slow_path=$1
 	[ "$(size_of "$lv.md" raw)" -ge $((${meta%k} * 1024)) ] || lvm_grow "$lv.md" "${meta%k}"
 	[ "$(size_of "$lv" raw)" -ge $(($2 * 1024)) ] || lvm_grow "$lv" "$2"
+	drbd_limit_discards
 }
 
 drbd_list() { # VG

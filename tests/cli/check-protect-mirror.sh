@@ -6,6 +6,14 @@
 has_no_records() { ! compgen -G "$tmp/*/copies/*" >/dev/null || fail 'a record is left'; }
 runs_on() { [[ $(domains "$1") == 'db '* ]] || fail "db does not run on $1"; }
 
+add_queue() { # DEVICE NAME: of a thin LV on beta
+	local device=$tmp/beta/root/sys/block/$1
+	mkdir -p "$device"/{dm,queue}
+	echo "$2" >"$device/dm/name"
+	echo $((16 << 30)) >"$device/queue/discard_max_bytes"
+}
+discards_gib() { says "beta/root/sys/block/$1/queue/discard_max_bytes" "^$(($2 << 30))\$"; } # DEVICE GIB
+
 round='the demo'
 expect 0 --demo=pair protect web1 --mirror --yes
 says out 'web1 is mirrored on adler and falke'
@@ -24,6 +32,7 @@ touch "$tmp"/{alpha,beta}/drbd/large
 scribble /dev/alpha/root 3 20
 scribble /dev/alpha/data 5 2
 keep_state alpha first
+add_queue xdrbd.100 beta-xdrbd.100
 at alpha lvcreate -qq -s -kn -n snap.old..root /dev/alpha/root
 deck 0 c protect db --mirror --yes
 cat "$tmp/err" >>"$tmp/out"
@@ -38,6 +47,15 @@ same "$tmp"/{alpha,beta}/etc/db.cfg
 has_volumes alpha 'snap.old..root xdrbd.100 xdrbd.100.md xdrbd.101 xdrbd.101.md'
 has_volumes beta 'xdrbd.100 xdrbd.100.md xdrbd.101 xdrbd.101.md'
 has_no_records
+
+round='a resync can discard, also after a boot'
+discards_gib xdrbd.100 1
+add_queue dm-1 beta-xdrbd.100
+add_queue dm-2 beta-other
+boot=$(sed -n 's/\$\$/$/g; s/timeout 120/:/g; s/^ExecStart=-//p' "$tmp"/beta/root/etc/systemd/system/drbd.service.d/*)
+at beta "$boot" || fail 'drbd.service fails'
+discards_gib dm-1 1
+discards_gib dm-2 16
 
 round='the undo on a survivor'
 power_off beta
