@@ -83,9 +83,9 @@ mirrorside_admin(struct mirrorside *s, const char *command, struct err *err)
 }
 
 int
-mirrorside_poll(struct mirrorside *s, struct err *err)
+mirrorside_poll(struct mirrorside *s, int pause_ms, struct err *err)
 {
-	return tool_sleep(POLL_MS, err) == 0 ? mirrorside_look(s, err) : -1;
+	return tool_sleep(pause_ms, err) == 0 ? mirrorside_look(s, err) : -1;
 }
 
 int
@@ -99,7 +99,7 @@ mirrorside_await_peer(struct mirrorside *s, struct err *err)
 			    "DRBD %s on %s does not connect; check the link, "
 			    "the firewall and the kernel's log",
 			    str_base_name(s->path), s->host);
-		if (mirrorside_poll(s, err) != 0)
+		if (mirrorside_poll(s, POLL_MS, err) != 0)
 			return -1;
 	}
 	return 0;

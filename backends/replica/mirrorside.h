@@ -20,15 +20,15 @@ int64_t mirrorside_number(const struct mirrorside *s, const char *key);
 bool mirrorside_is_connected(const struct mirrorside *s);
 bool mirrorside_is_standalone(const struct mirrorside *s);
 
-/* These run an operation of host_heal.sh, or a command of drbdadm, and look
+/* These run an operation on the host, or a command of drbdadm, and look
  * again. The argument may be NULL. */
 int mirrorside_run(struct mirrorside *s, const char *operation,
     const char *argument, struct err *err);
 int
 mirrorside_admin(struct mirrorside *s, const char *command, struct err *err);
 
-/* Looks again after a moment; -1 also if the step is cancelled. */
-int mirrorside_poll(struct mirrorside *s, struct err *err);
+/* Looks again after a pause; -1 also if the step is cancelled. */
+int mirrorside_poll(struct mirrorside *s, int pause_ms, struct err *err);
 /* Until DRBD has accepted the peer's data; a resync may go on. */
 int mirrorside_await_peer(struct mirrorside *s, struct err *err);
 

@@ -6,7 +6,7 @@
 #include "backends/replica/mirrorside.h"
 #include "core/base/str.h"
 
-enum { STALLED_POLLS = 300 };
+enum { STALLED_MS = 300000, PAUSE_STEP_MS = 1000, PAUSE_MAX_MS = 30000 };
 
 /* DRBD counts the sectors that it has read in 32 bits. */
 #define READ_KB_MASK UINT64_C(0x7fffffff)
@@ -19,14 +19,20 @@ is_at_rest(const struct mirrorside *s)
 	    mirrorside_is(s, "peer-disk:UpToDate");
 }
 
-/* Follows a comparison or a resync to its end, and adds up what it reads. */
+/* Follows a comparison or a resync to its end, and adds up what it reads. That
+ * can take days, and the step keeps each answer, so it asks ever less often. */
 static int
 follow(struct mirrorside *s, int64_t *read_kb, struct err *err)
 {
-	for (int idle = 0; idle < STALLED_POLLS; idle++) {
+	int64_t moved_ms = tool_now_ms();
+	int pause_ms = 0;
+
+	while (tool_now_ms() - moved_ms < STALLED_MS) {
 		uint64_t kb = (uint64_t)mirrorside_number(s, "read:");
 
-		if (mirrorside_poll(s, err) != 0)
+		if (pause_ms < PAUSE_MAX_MS)
+			pause_ms += PAUSE_STEP_MS;
+		if (mirrorside_poll(s, pause_ms, err) != 0)
 			return -1;
 		if (!mirrorside_is_connected(s))
 			break;
@@ -38,7 +44,7 @@ follow(struct mirrorside *s, int64_t *read_kb, struct err *err)
 		if (mirrorside_is(s, "replication:Established"))
 			break;
 		if (kb > 0)
-			idle = 0;
+			moved_ms = tool_now_ms();
 	}
 	return err_set(err, ERR_FAILED,
 	    "the comparison of %s has stalled, or lost a side",
