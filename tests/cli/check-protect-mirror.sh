@@ -19,6 +19,9 @@ expect 0 --demo=pair protect web1 --mirror --yes
 says out 'web1 is mirrored on adler and falke'
 expect 0 --demo=pair unprotect mail --mirror --yes
 says out 'mail has plain volumes on falke'
+expect 0 --demo=pair unprotect mail --dry-run
+cat "$tmp/err" >>"$tmp/out"
+says out 'mail gets no replica when its mirror ends'
 
 round='refusals'
 deck 4 c protect db --mirror --yes

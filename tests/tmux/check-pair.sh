@@ -16,6 +16,15 @@ exhaustive || exit 0
 
 keys Escape
 wait_gone 'RESULT'
+keys p
+wait_for 'mirrored, loses nothing'
+keys Down Down p
+wait_for 'Mirror +keep'
+keys Escape
+wait_for 'PROTECTED'
+keys Escape
+wait_gone 'PROTECTED'
+
 enter ':adler'
 wait_for '^>.*adler'
 keys X Enter

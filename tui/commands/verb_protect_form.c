@@ -7,6 +7,7 @@
 #include "core/config/conf_print.h"
 #include "core/model/backupstate.h"
 #include "core/model/devreach.h"
+#include "core/model/mirror.h"
 #include "core/model/protection.h"
 #include "core/model/replicaduty.h"
 #include "core/storage/protect.h"
@@ -68,6 +69,21 @@ offer_replica(struct field_offer *out, const struct verb_call *call,
 		    !is_shared_with_snapshot(vm, i, m))
 			field_initial(out, "auto");
 	}
+}
+
+/* "yes" would set its hosts up again. */
+static void
+offer_mirror(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct vm *vm = first_vm(call, m);
+
+	if (vm == NULL || !mirror_has(m, vm))
+		return;
+	out->n = 0;
+	field_initial(out, "keep");
+	field_choice(out, "keep", "unprotect ends it");
+	field_choice(out, "yes", "repair its set-up");
 }
 
 /* What the VM's rule has now, if it has one. */
@@ -135,7 +151,7 @@ static const struct verb_field fields[] = {
 	{ "At", "--at", .initial = PROTECT_NIGHT, .offer = offer_present },
 	{ "Replica", "--replica", .flags = FIELD_PROPOSES, .initial = "none",
 	    .words = "auto|none", .offer = offer_replica },
-	{ "Mirror", .option = "--mirror" },
+	{ "Mirror", "--mirror", .offer = offer_mirror },
 	{ "Every", "--every", .initial = "15 min", .offer = offer_present },
 	{ "Max. loss", "--max-loss", .initial = "auto",
 	    .offer = offer_present },

@@ -210,10 +210,14 @@ end_replica(struct verb_result *out, struct buf *changes, const struct vm *vm,
 		confedit_add(changes, key, "to", CONF_NO_REPLICA);
 	else
 		confedit_add(changes, key, NULL, NULL);
-	verb_preview(out,
-	    "End the replication of %s. Its replica takes space on both hosts "
-	    "until: xendeck replica delete %s",
-	    vm->name, vm->name);
+	if (mirror_has(m, vm))
+		verb_preview(out, "%s gets no replica when its mirror ends.",
+		    vm->name);
+	else
+		verb_preview(out,
+		    "End the replication of %s. Its replica takes space on "
+		    "both hosts until: xendeck replica delete %s",
+		    vm->name, vm->name);
 }
 
 static int
