@@ -315,7 +315,7 @@ operate() {
 	domain | domain_alone | hold_paused | resume) "$op" "$@" ;;
 	test_boot | test_address | test_dhcp | test_state | test_run | test_console | test_close | test_remove) "$op" "$@" ;;
 	read | write | copy | nbd | sum) "data_$op" "$@" ;;
-	drbd_* | mirror_* | heal_*) "$op" "$@" ;;
+	drbd_* | mirror_*) "$op" "$@" ;;
 	iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
 	idle | is_raw | remove_alone | track | size_of | snapshot_all | read_into_borg | list) "$op" "$@" ;;
 	changes | sums | names | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;

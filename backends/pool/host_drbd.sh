@@ -310,7 +310,7 @@ drbd_begin() {
 	[ -e "$(drbd_file "$1")" ] || return 0
 	drbd_await_peer "$1"
 	[ "$2" = grow ] || return 0
-	! drbd_shows "$1" cstate VerifyS || drbdsetup verify "$(drbd_device "$1")" --stop=0
+	! drbd_shows "$1" cstate VerifyS || drbd_setup "$1" verify --stop=0
 	drbd_shows "$1" dstate UpToDate/UpToDate || die "$1 cannot grow until both of its sides are UpToDate"
 }
 
@@ -320,9 +320,8 @@ drbd_open() {
 	drbd_current "$1"
 	case $(drbdadm role "${1##*/}") in */Primary) die "$1 is Primary on its peer" ;; esac
 	drbdadm primary "${1##*/}"
-	device=$(drbd_device "$1")
-	: >"/run/xendeck-current.${device##*drbd}" # as connect.sh does
-	echo "$device"
+	mirror_trust "$1"
+	drbd_device "$1"
 }
 
 # PATH SNAPSHOT: a resource cannot shrink, so a snapshot from before it grew gets zeros.

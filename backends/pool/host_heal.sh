@@ -25,7 +25,7 @@ mirror_load() { # PATH up|attach
 	drbdadm "$2" "${1##*/}"
 }
 
-mirror_compare() { drbdsetup verify "$(drbdadm sh-minor "${1##*/}")" "$2"; } # PATH OPTION
+mirror_compare() { drbd_setup "$1" verify "$2"; } # PATH OPTION
 
 # On the Primary, which then sends the blocks that a comparison has marked.
 mirror_resend() {
@@ -38,8 +38,7 @@ mirror_resend() {
 
 mirror_force() {
 	mirror_admin "$1" primary --force
-	udevadm settle 2>/dev/null || true
-	mirror_admin "$1" secondary
+	drbd_close "$1"
 }
 
 # Until the next boot, the side is not in doubt: see health.sh.

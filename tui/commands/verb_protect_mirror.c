@@ -26,10 +26,9 @@ static void
 explain_price(struct verb_result *out, const char *vm, const char *peer)
 {
 	verb_preview(out,
-	    "The price: every write waits for %s. When that dies, %s stalls "
-	    "until it is fenced, "
-	    "for about a minute. If fencing fails, it stalls until you confirm "
-	    "that the host is off.",
+	    "The price: every write waits for %s. If that host dies, %s "
+	    "stalls for about a minute, until the host is fenced. If fencing "
+	    "fails, it stalls until you confirm that the host is off.",
 	    peer, vm);
 	verb_preview(out, "The mirror's traffic is not encrypted.");
 }
