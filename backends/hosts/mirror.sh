@@ -19,6 +19,24 @@ mirror_check() {
 	has drbdadm || echo drbd-utils
 }
 
+with_global() { # FILE OPTION
+	if grep -Eqs '^[[:space:]]*global([[:space:]{]|$)' "$1"; then
+		awk -v option="$2" '/^[ \t]*global/ { due = 1 }
+		    due && /^[^#]*[{]/ { sub(/[{]/, "{\n\t" option ";"); due = 0 }
+		    { print }' "$1"
+	else
+		echo "global { usage-count no; $2; }"
+		cat "$1"
+	fi
+}
+
+# NAME VALUE, unless the operator has set it. DRBD allows only one global section.
+default_global() {
+	global=$(grep -Els '^[[:space:]]*global([[:space:]{]|$)' "$root/etc/drbd.conf" "$common" "$root"/etc/drbd.d/*.res | head -n 1)
+	global=${global:-$common}
+	[ ! -e "$global" ] || grep -q "^[^#]*$1" "$global" || replace "$global" with_global "$global" "$1 $2"
+}
+
 # A guest may take its pages back while the network still sends them.
 mirror_configure() {
 	has drbdadm || die 'apt did not install drbd-utils'
@@ -27,6 +45,9 @@ mirror_configure() {
 	common=$root/etc/drbd.d/global_common.conf
 	counted='^([^#]*usage-count)[[:space:]]+(yes|ask)'
 	! grep -Eqs "$counted" "$common" || replace "$common" sed -E "s/$counted/\1 no/" "$common"
+	# drbdadm would give up on the handler after 10 minutes, and on a busy dom0 after 5 s.
+	default_global cmd-timeout-long 0
+	default_global cmd-timeout-short 30
 }
 
 lvm_filter() { LVM_SYSTEM_DIR=$1 lvmconfig devices/global_filter 2>/dev/null || :; } # FOLDER

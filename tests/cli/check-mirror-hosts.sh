@@ -9,6 +9,7 @@ need lvmconfig
 module=$tmp/alpha/root/sys/module/drbd
 filter_of() { LVM_SYSTEM_DIR=$tmp/$1/root/etc/lvm lvmconfig devices/global_filter >"$tmp/out"; }
 settings_of() { at "$1" 'drbdsetup show all && cat /etc/drbd.d/*.res' >"$tmp/out"; }
+timeouts_of() { sed 's/#.*//' "$tmp/$1/root/etc/drbd.d/global_common.conf" | grep -o 'timeout[^;]*' | sort | xargs >"$tmp/out"; }
 upgrade() { deck "$1" c protect db --mirror --yes && cat "$tmp/out" >>"$tmp/err"; } # CODE
 
 enable_ha 0
@@ -18,6 +19,7 @@ printf 'devices {\n\t# global_filter = [ "a|.*|" ]\n}\n' >"$tmp/alpha/root/etc/l
 printf 'devices {\n\tglobal_filter = [\n"r|/dev/sdz|", "a|.*|" ]\n}\n' >"$tmp/beta/root/etc/lvm/lvmlocal.conf"
 : >"$tmp/beta/root/etc/lvm/lvm.conf"
 echo 'global { usage-count yes; }' >"$tmp/alpha/root/etc/drbd.d/global_common.conf"
+printf 'global\n{\n# cmd-timeout-long 600;\ncmd-timeout-short 9; }\n' >"$tmp/beta/root/etc/drbd.d/global_common.conf"
 
 round='refusals'
 echo 9.2.8 >"$module/version"
@@ -41,6 +43,10 @@ says out '^global_filter=\[?"r[^"]*drbd[^"]*"\]?$'
 filter_of beta
 says out '=\[("r[^"]*",){3}"r./dev/sdz.","a'
 says alpha/root/etc/drbd.d/global_common.conf 'usage-count no;'
+timeouts_of alpha
+says out '^timeout-long 0 timeout-short 30$'
+timeouts_of beta
+says out '^timeout-long 0 timeout-short 9$'
 says alpha/root/sys/module/drbd/parameters/disable_sendpage Y
 cut_link
 run_handler alpha
