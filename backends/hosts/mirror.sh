@@ -71,6 +71,8 @@ is_our_resource() { [ -e "$root/etc/drbd.d/xendeck-$1.res" ]; }
 mirror_filter() {
 	has lvmconfig || return 0
 	rules='"r|^/dev/drbd[0-9][0-9][0-9]|"'
+	# For pygrub, libxl attaches a disk that has a script to dom0.
+	ls "$root"/sys/block/xvd* >/dev/null 2>&1 || rules="$rules, \"r|^/dev/xvd|\""
 	advice="add $rules to global_filter in /etc/lvm/lvm.conf"
 	case $(lvm_filter "$root/etc/lvm") in
 	*drbd*) return ;;

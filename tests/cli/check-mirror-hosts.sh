@@ -20,6 +20,7 @@ printf 'devices {\n\tglobal_filter = [\n"r|/dev/sdz|", "a|.*|" ]\n}\n' >"$tmp/be
 : >"$tmp/beta/root/etc/lvm/lvm.conf"
 echo 'global { usage-count yes; }' >"$tmp/alpha/root/etc/drbd.d/global_common.conf"
 printf 'global\n{\n# cmd-timeout-long 600;\ncmd-timeout-short 9; }\n' >"$tmp/beta/root/etc/drbd.d/global_common.conf"
+mkdir -p "$tmp/beta/root/sys/block/xvda"
 
 round='refusals'
 echo 9.2.8 >"$module/version"
@@ -39,7 +40,7 @@ rm "$tmp/beta/idle.drbd-adjust"
 round='the second set-up adds no rule'
 upgrade 0
 filter_of alpha
-says out '^global_filter=\[?"r[^"]*drbd[^"]*"\]?$'
+says out '^global_filter=\["r[^"]*drbd[^"]*","r[^"]*xvd."\]$'
 filter_of beta
 says out '=\[("r[^"]*",){3}"r./dev/sdz.","a'
 says alpha/root/etc/drbd.d/global_common.conf 'usage-count no;'
