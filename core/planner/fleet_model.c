@@ -10,7 +10,8 @@
 #include "core/model/move_window.h"
 #include "core/config/reach.h"
 #include "core/config/ready.h"
-#include "core/model/mirror.h"
+#include "core/model/mirrorfault.h"
+#include "core/model/protection.h"
 #include "core/model/replica.h"
 #include "core/model/room.h"
 #include "core/planner/fleet_devices.h"
@@ -160,16 +161,23 @@ allow(struct maker *k, const struct reach_rule *r, enum vm_type type)
 	return bits;
 }
 
-/* A side that has outdated its peer may be one that an operator has forced. */
+/* Once its host is gone, the other sides decide. One that has outdated its peer
+ * may have been forced by an operator. */
 static bool
 is_lossless(const struct model *m, const struct vm *vm)
 {
 	char path[DISK_PATH_MAX];
 	struct mirror_side s;
 	struct mirror mirror;
+	struct protection p;
 
-	if (mirror_of(&mirror, m, vm) == MIRROR_NONE || !mirror.fenced)
+	if (mirror_of(&mirror, m, vm) == MIRROR_NONE || !mirror.fenced ||
+	    mirrorfault_of_verify(m, vm) != NULL)
 		return false;
+	if (vm->ncopies > 0 && !model_vm_stale(m, vm)) {
+		protection_failover(&p, m, vm);
+		return p.lossless;
+	}
 	for (size_t at = 0; mirror_next_disk(path, mirror_def(m, vm), &at);)
 		if (!mirror_peer_side(&s, m, mirror.host, path) ||
 		    mirror_side_is_ahead(&s))

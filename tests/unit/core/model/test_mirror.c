@@ -12,6 +12,7 @@
 #include "core/model/protection.h"
 #include "core/model/replica.h"
 #include "core/model/replicaduty.h"
+#include "core/planner/fleet_model.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
 
@@ -137,6 +138,19 @@ only_a_current_side_starts(void **state)
 }
 
 static bool
+plans_promise(void)
+{
+	struct fleet f;
+	bool lossless;
+
+	world_pass(&w, 0);
+	fleet_of_model(&f, w.model, 0);
+	lossless = f.vms[0].lossless;
+	fleet_free(&f);
+	return lossless;
+}
+
+static bool
 is_promised(const struct vm *vm)
 {
 	struct protection p;
@@ -144,6 +158,7 @@ is_promised(const struct vm *vm)
 	protection_failover(&p, w.model, vm);
 	assert_int_equal(p.lossless, strstr(p.brief, "loses nothing") != NULL);
 	assert_int_equal(p.lossless, strstr(p.text, "loses nothing") != NULL);
+	assert_int_equal(p.lossless, plans_promise());
 	return p.lossless;
 }
 
@@ -225,6 +240,8 @@ sides_in_sync_are_not_enough(void **state)
 	assert_false(is_promised(vm));
 	assert_string_equal(replicaduty_trouble(why, w.model, vm, MODEL_NONE),
 	    "they differ");
+	world_link(&w, 0, LINK_DOWN, "off");
+	assert_false(plans_promise());
 	world_free(&w);
 }
 
