@@ -328,6 +328,13 @@ convert_disk(struct change *c, const struct obs_disk *d)
 		    "%s cannot be mirrored: it is not raw, or has a hotplug "
 		    "script",
 		    v->path);
+	/* libxl leaves such a drive to QEMU, and then refuses any script. */
+	if (c->def->type == VM_TYPE_HVM &&
+	    diskspec_is_cd(&c->mem, find_spec(c, d)))
+		return err_set(c->err, ERR_REFUSED,
+		    "the seed CD of %s cannot be mirrored. Once the guest is "
+		    "set up, stop it and run: xendeck set %s --remove-disk %s",
+		    c->vm->name, c->vm->name, d->vdev);
 	return retarget(c, d, "script=block-drbd,", v->name);
 }
 

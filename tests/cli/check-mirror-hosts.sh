@@ -14,6 +14,20 @@ upgrade() { deck "$1" c protect db --mirror --yes && cat "$tmp/out" >>"$tmp/err"
 
 enable_ha 0
 says alpha/root/etc/systemd/system/drbd.service.d/xendeck-ha.conf 'timeout .*drbd start'
+
+round='a seed CD'
+truncate -s 1M /dev/alpha/win-seed /dev/alpha/win-root
+cat >"$tmp/alpha/etc/win.cfg" <<'END'
+name = 'win'
+type = 'hvm'
+memory = 64
+disk = [ '/dev/alpha/win-root,raw,xvda,rw', '/dev/alpha/win-seed,raw,hdc,ro,cdrom' ]
+END
+deck 4 c protect win --mirror --dry-run
+says err 'xendeck set win --remove-disk hdc'
+deck 0 c set win --remove-disk hdc --yes
+deck 0 c protect win --mirror --dry-run
+
 mirror_db old
 printf 'devices {\n\t# global_filter = [ "a|.*|" ]\n}\n' >"$tmp/alpha/root/etc/lvm/lvm.conf"
 printf 'devices {\n\tglobal_filter = [\n"r|/dev/sdz|", "a|.*|" ]\n}\n' >"$tmp/beta/root/etc/lvm/lvmlocal.conf"
