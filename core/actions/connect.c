@@ -90,7 +90,7 @@ connect_for_move(struct plan *p, const struct request *start,
 
 void
 connect_for_arrival(struct plan *p, const struct vm *vm, uint32_t host,
-    const struct obs_dom *devices)
+    const struct obs_dom *devices, const struct model *m)
 {
 	const struct request about = { .host = host,
 		.cluster = vm->cluster,
@@ -99,10 +99,17 @@ connect_for_arrival(struct plan *p, const struct vm *vm, uint32_t host,
 	char path[DISK_PATH_MAX];
 	size_t first = p->n;
 
-	for (size_t i = 0; devices != NULL && i < devices->ndisks; i++)
-		if (diskspec_path(path, &devices->disks[i]) &&
-		    diskspec_is_iscsi(path))
+	for (size_t i = 0; devices != NULL && i < devices->ndisks; i++) {
+		struct mirror_side s;
+
+		if (!diskspec_path(path, &devices->disks[i]))
+			continue;
+		if (diskspec_is_iscsi(path))
 			add(p, &about, path, false);
+		else if (mirror_side(&s, m, host, path) && s.fenced)
+			add_step(p, &about, host, path, "arrival",
+			    "record that its DRBD data is current");
+	}
 	plan_chain(p, first);
 }
 

@@ -13,9 +13,10 @@ void connect_for_start(struct plan *p, const struct request *start,
 void connect_for_move(struct plan *p, const struct request *start,
     const struct def *d, const struct model *m);
 
-/* The same for the iSCSI disks of a running VM that is to come to the host. */
+/* The same for the iSCSI disks and mirrors of a running VM that is to come to
+ * the host. */
 void connect_for_arrival(struct plan *p, const struct vm *vm, uint32_t host,
-    const struct obs_dom *devices);
+    const struct obs_dom *devices, const struct model *m);
 
 /* Adds steps for the reachable sides that a migration has left with two
  * Primaries allowed; false if there are none. Only `user`, which may be

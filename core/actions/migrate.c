@@ -299,7 +299,7 @@ open_plan(struct opening *o, struct plan *p, const struct passage *g,
 	int rc;
 
 	step = (uint32_t)p->n;
-	connect_for_arrival(p, g->vm, g->to->id, passage_devices(g));
+	connect_for_arrival(p, g->vm, g->to->id, passage_devices(g), g->m);
 	if (p->n > step)
 		o->steps[o->n++] = (uint32_t)p->n - 1;
 	wake_volumes(o, p, g);

@@ -81,6 +81,20 @@ await_thaw() { # NAME
 	refuse "DRBD $1 is frozen; see xendeck alarms"
 }
 
+# After read_side. Sets $mark to the file that shows that this side has been current
+# since the boot.
+find_mark() {
+	minor=${side#* minor:}
+	mark=${UPDATE_ROOT:-}/run/xendeck-current.${minor%% *}
+}
+
+# NAME. block-drbd will promote it, and the guest may never write to it.
+expect_guest() {
+	read_side "$1"
+	find_mark
+	! is_in_sync || : >"$mark"
+}
+
 # MARK: as in_doubt of core/model/mirror.h. DRBD would ask no handler.
 is_in_doubt() {
 	! side_has connection connection:Connected && side_has peer-device peer-disk:Outdated &&
@@ -89,8 +103,7 @@ is_in_doubt() {
 
 # NAME, after read_side. Without a connection DRBD first runs the fence-peer handler.
 promote() {
-	minor=${side#* minor:}
-	mark=${UPDATE_ROOT:-}/run/xendeck-current.${minor%% *}
+	find_mark
 	if ! is_primary; then
 		! is_in_doubt "$mark" ||
 		    refuse "DRBD $1 has not met its peer since this host booted; start the peer, or see xendeck replica choose"
@@ -103,11 +116,13 @@ promote() {
 
 # PATH MODE. paired, alone: for a VM that is to start here, as in connect.sh.
 # single: allow one Primary again. yield: also demote this side, which no VM uses.
+# arrival: on the target of a migration.
 prepare() {
 	name=${1#/dev/drbd/by-res/} name=${name%%/*}
 	case $2 in paired | alone) connect "$@" || exit ;; esac
 	is_single "$name" || return 0
 	case $2 in
+	arrival) expect_guest "$name" ;;
 	single) allow_one "$name" ;;
 	yield) demote "$name" && allow_one "$name" ;;
 	*)

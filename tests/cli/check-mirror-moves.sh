@@ -12,6 +12,14 @@ deck 0 c migrate db --to beta --with-disks --yes
 lacks out 'cop(y|ie)'
 is_primary_on beta
 
+round='it restarts there alone, with disks that it has never written'
+handler_answers beta 4
+cut_link
+at alpha 'drbdadm outdate root && drbdadm outdate data'
+deck 0 c reboot db --cold --yes
+mend_link
+handler_answers beta
+
 round='a failed start leaves a Primary'
 deck 0 c stop db --yes
 replace_xl beta create 'exit 3'
