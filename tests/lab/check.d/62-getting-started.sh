@@ -65,14 +65,30 @@ mirror_moves_to() { # HOST
 	for h in alpha beta; do
 		check "$h allows one Primary again" not says 'allow-two-primaries.*yes' on $h drbdsetup show all
 	done
+	check "and it would lose nothing" loses_nothing
+}
+
+# COMMAND...: sets $replicated to the last record that was seen meanwhile. If the writer
+# resumed at an earlier one, the old records would hide a loss of new ones.
+following_writer() {
+	local follower
+	touch "$tmp/follow"
+	while [ -e "$tmp/follow" ]; do
+		has_written $address || :
+		sleep 4
+	done &
+	follower=$!
+	"$@"
+	rm "$tmp/follow"
+	wait $follower
+	replicated=$(<"$tmp/seen-$address")
 }
 
 case_mirror() {
 	local host=alpha peer=beta
 	guest_runs alpha web1 || host=beta peer=alpha
 
-	replicated=$(eventually 120 seen)
-	check "the guest gets a mirror" ends_when_free . protect web1 --mirror --yes
+	following_writer check "the guest gets a mirror" ends_when_free . protect web1 --mirror --yes
 	disk=$(on $host drbdadm sh-dev web1-xvdb)
 	restarts_on $host
 	check "it would lose nothing" loses_nothing
