@@ -24,7 +24,10 @@ members=$(timeout 60 crm_node -p) || die 'Pacemaker does not answer yet; see sys
 case "$op $members " in
 off*" $node "*) exec "$@" ;; # Pacemaker's agent spares members
 *" $node "*) die "Corosync still reaches $node, so it is not down. To cut its power, run xendeck failover $node" ;;
-confirm*) thaw && stonith_admin --confirm="$node" ;;
+confirm*)
+	thaw
+	stonith_admin --confirm="$node"
+	;;
 off*)
 	# The agent cannot tell a hung host from a dead switch, but an operator can.
 	fence || { "$@" >&2 && fence; } || die "Pacemaker could not fence $node; see xendeck fence $node"
