@@ -87,6 +87,8 @@ deck 4 c migrate db --to alpha --yes
 says err 'needs DRBD connected'
 deck 0 c update beta --stuck shutdown --dry-run
 says err 'beta may have the only current data'
+deck 1 c maintenance beta on --dry-run
+says err 'keep beta running'
 hold_resync
 mend_link
 deck 4 c move db --to alpha --yes

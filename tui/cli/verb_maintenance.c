@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/actions/crm.h"
+#include "core/hosts/update.h"
 #include "core/jobs/maintenance.h"
 #include "core/base/mem.h"
 #include "core/safety/safety.h"
@@ -140,6 +141,10 @@ change(struct verb_plan *v, const struct host *h)
 	bool on = v->planning.r.mark.empty;
 	int unmoved, rc;
 
+	if (on && live &&
+	    update_mirrors_of(h, v->s->model, NULL) >= UPDATE_MIRRORS_RESYNC)
+		fprintf(stderr, "xendeck: warning: keep %s running, as a mirror "
+		    "is not in sync; see xendeck protection\n", h->name);
 	if (!on && !v->json)
 		tell_who_stays(v->s, h->id);
 	unmoved = live ? make_plan(v) : 0;

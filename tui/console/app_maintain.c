@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/hosts/update.h"
 #include "core/jobs/maintenance.h"
 #include "core/base/mem.h"
 #include "tui/console/app_action.h"
@@ -20,6 +21,10 @@ say_so(struct app *a, const struct host *h, bool empty)
 		    "unreachable: its VMs stay there." : "The "
 		    "maintenance of %s has ended. It is unreachable: no VMs "
 		    "return yet.", h->name);
+	else if (empty &&
+	    update_mirrors_of(h, a->model, NULL) >= UPDATE_MIRRORS_RESYNC)
+		app_say(a, STYLE_WARN, "%s is in maintenance. Keep it running: "
+		    "a mirror is not in sync.", h->name);
 	else
 		app_say(a, STYLE_STATUS, empty ? "%s is in maintenance." :
 		    "%s accepts VMs again.", h->name);
