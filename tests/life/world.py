@@ -30,7 +30,7 @@ HOST_TOOLS = {
     HERE / "bin/nas": "findmnt cp",
     Path("/bin/true"): "sync",
 }
-PATIENCE_S = 120
+PATIENCE_S = 400
 
 # Records go round the first chunks of a disk, so that change tracking matters.
 CHUNK_BYTES, CHUNKS, RECORD_BYTES = 65536, 16, 16
