@@ -69,7 +69,7 @@ drop(struct taskrun *t, struct err *err)
 
 	if (record_read(&x, t, t->args.source, err) != 0)
 		return -1;
-	if (x.r.role != COPYRECORD_CURRENT)
+	if (x.r.role != COPYRECORD_CURRENT && x.r.role != COPYRECORD_GONE)
 		return err_set(err, ERR_FAILED,
 		    "%s no longer has the current disks of %s", x.host, x.r.vm);
 	if (drop_target(t, err) != 0)

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "core/base/str.h"
+#include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/thinhealth.h"
@@ -39,11 +40,24 @@ host_of(const struct model *m, const struct vm *vm)
 	return host < model_nhosts(m) ? host : vm->host;
 }
 
+/* Whether it was deleted while the host that still defines it was away. */
+static bool
+is_deleted(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *newest = current_newest(m, vm);
+
+	return vm->ncopies == 0 && newest != NULL &&
+	    newest->r.role == COPYRECORD_GONE &&
+	    current_successor(m, vm, vm->def_host) != MODEL_NONE;
+}
+
 const struct def *
 mirror_def(const struct model *m, const struct vm *vm)
 {
 	const struct def *d = def_of_vm(m, vm, host_of(m, vm));
 
+	if (is_deleted(m, vm))
+		return NULL;
 	return d != NULL ? d : def_of_vm(m, vm, MODEL_NONE);
 }
 

@@ -77,15 +77,24 @@ defines_mirror(const struct vm *vm, uint32_t host, const struct model *m)
 }
 
 bool
+mirrordrop_is_due(const struct vm *vm, uint32_t host, const struct model *m)
+{
+	uint32_t keeper = current_successor(m, vm, host);
+
+	return keeper != MODEL_NONE &&
+	    inventory_of(m)->host_error[host] == NULL &&
+	    defines_mirror(vm, host, m) && !defines_mirror(vm, keeper, m) &&
+	    current_arrival(m, vm) == NULL;
+}
+
+bool
 mirrordrop_plan(struct plan *p, const struct vm *vm, uint32_t host,
     const struct model *m)
 {
 	uint32_t keeper = current_successor(m, vm, host);
 	struct task t;
 
-	if (keeper == MODEL_NONE || inventory_of(m)->host_error[host] != NULL ||
-	    !defines_mirror(vm, host, m) || defines_mirror(vm, keeper, m) ||
-	    current_arrival(m, vm) != NULL)
+	if (!mirrordrop_is_due(vm, host, m))
 		return false;
 	task_init(&t, p, model_conf(m), host);
 	replicate_put_subject(&t.args, m, host, vm);

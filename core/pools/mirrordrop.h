@@ -14,8 +14,11 @@ mirrordrop_plain_path(char out[DISK_PATH_MAX], const struct volume *side);
 void mirrordrop_put(struct buf *args, const struct vm *vm, const struct def *d,
     uint32_t host, const struct model *m);
 
-/* Adds the task for a host that was away when the mirror ended, and is back.
- * False: it is no such host. */
+/* Whether the host was away when the mirror ended, and is back. */
+bool
+mirrordrop_is_due(const struct vm *vm, uint32_t host, const struct model *m);
+
+/* Adds the task for such a host. False: it is none. */
 bool mirrordrop_plan(struct plan *p, const struct vm *vm, uint32_t host,
     const struct model *m);
 

@@ -14,6 +14,7 @@
 #include "core/pools/dependants.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
+#include "core/pools/mirrordrop.h"
 #include "core/pools/replicate.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
@@ -124,6 +125,9 @@ delete_definitions(struct task *t, struct buf *listed, const struct vm *vm,
 			buf_printf(listed,
 			    "\n  not a definition on %s, which is unreachable",
 			    h->name);
+		else if (mirrordrop_is_due(vm, i, m))
+			buf_printf(listed,
+			    "\n  the old side of its mirror on %s", h->name);
 		else if (replicate_must_demote(m, vm, i))
 			rc = delete_outdated(t, listed, vm, i, m, err);
 		else if (d != NULL)
@@ -192,6 +196,9 @@ set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
 		!definitions ? "set aside the old disks of" :
 			       "delete",
 	    vm->name);
+	FOR_EACH_HOST (h, m)
+		if (definitions && h->cluster == vm->cluster)
+			mirrordrop_plan(p, vm, h->id, m);
 	return rc;
 }
 
