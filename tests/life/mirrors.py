@@ -218,6 +218,12 @@ def split_brain(walk, vm):
     mend(walk, vm)
 
 
+def undo_on_survivor(walk, vm):
+    secondary_dies(walk, vm)
+    result = command("unprotect $vm --mirror --confirm-down $other --yes")(walk, vm)
+    require(result.ok and running(walk, vm) and not vm.mirrored, f"the mirror of {vm.name} cannot end on its survivor")
+
+
 def disk_fails(walk, vm):
     host = walk.random.choice(walk.world.hosts)
     resource = walk.truth.definitions(vm, [host])[0][2]["disks"][0]["pdev_path"]
@@ -238,6 +244,17 @@ def start_by_hand(walk, vm):
 def begin(walk):
     vm = walk.truth.vms[0]
     require(switch("protect")(walk, vm).ok and is_promised(walk, vm), "the first VM cannot be mirrored")
+
+
+def end(walk):
+    """Whatever has happened, each mirror becomes whole, and keeps its promise."""
+    for vm in walk.truth.living():
+        mend(walk, vm)
+    for vm in walk.truth.living():
+        if serving(walk, vm):
+            host = vm.home
+            primary_dies(walk, vm)
+            boot(walk, host)
 
 
 OPERATIONS = operations.OPERATIONS + [
@@ -265,4 +282,5 @@ OPERATIONS = operations.OPERATIONS + [
     (2, serving, stale_side_boots_alone),
     (3, serving, split_brain),
     (3, serving, disk_fails),
+    (2, serving, undo_on_survivor),
 ]

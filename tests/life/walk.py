@@ -100,6 +100,8 @@ class Walk:
             # Unlike LVs, the mocks' volumes have no identity that tells two of one path apart.
             if args[0] == "start" and re.search(r"/dev/vg0/\S+, which .* is in use by", result.output):
                 result = self.xendeck(*args, "--confirm-down", args[1])
+            if re.search(r"is (still )?locked", result.output):
+                continue  # it has taken over the job of a xendeck that was killed
             if result.ok or not self.follow_advice(result):
                 break
             if self.last.ok and self.last.args[:2] == list(args[:2]):
@@ -212,8 +214,7 @@ class MirrorWalk(Walk):
 
     def finish(self):
         self.heal()
-        for vm in self.truth.living():
-            mirrors.mend(self, vm)
+        mirrors.end(self)
         self.clean_up()
         mirrors.nothing_is_left(self.world)
 
