@@ -1,7 +1,26 @@
 /* A shutdown before a storage task, and the start after it. */
 #include "core/actions/downtime.h"
 
+#include "core/model/mirror.h"
 #include "core/safety/safety.h"
+
+/* A running VM can read through DRBD's peer, but none is started that way. */
+static int
+check_sides(const struct vm *vm, const struct model *m, struct err *err)
+{
+	char path[DISK_PATH_MAX];
+	struct mirror_side s;
+
+	for (size_t at = 0; mirror_next_disk(path, mirror_def(m, vm), &at);)
+		if (vm->ncopies > 0 && mirror_side(&s, m, vm->host, path) &&
+		    s.disk != MIRROR_UP_TO_DATE)
+			return err_set(err, ERR_REFUSED,
+			    "%s would stay off, as DRBD %s is %s on %s; see "
+			    "xendeck alarms",
+			    vm->name, s.name, mirror_data_name(s.disk),
+			    model_host(m, vm->host)->name);
+	return 0;
+}
 
 int
 downtime_begin(struct downtime *d, struct plan *p, const struct vm *vm,
@@ -12,7 +31,7 @@ downtime_begin(struct downtime *d, struct plan *p, const struct vm *vm,
 	*d = (struct downtime){ .vm = vm, .first = (uint32_t)p->n };
 	action_init(&a, ACTION_SHUTDOWN, vm->id);
 	if (safety_could_restart(m, vm, vm->host, MODEL_NONE, err) != 0 ||
-	    action_plan(p, &a, m, err) != 0)
+	    check_sides(vm, m, err) != 0 || action_plan(p, &a, m, err) != 0)
 		return -1;
 	d->shutdown = (uint32_t)p->n - 1;
 	return 0;

@@ -114,6 +114,7 @@ def any_command(walk, vm):
         "migrate $vm --to $other --yes", "move $vm --to $other --yes", "snapshot $vm $label --yes",
         "set $vm --grow-disk xvda=+4M --yes", "reboot $vm --cold --yes", "unprotect $vm --mirror --yes",
         "replicate $vm --verify", "rename $vm $name --yes")))(walk, vm)
+    require(running(walk, vm), f"the command has left {vm.name} down")
 
 
 def alarms(walk):
