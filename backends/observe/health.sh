@@ -32,9 +32,11 @@ drbd_rows() {
 	}
 	# Attaching a disk sets its count of writes to 0.
 	function in_doubt(r) {
-		return fenced[r] && role[r] disk[r] peer[r] == "SecondaryUpToDateOutdated" && link[r] != "Connected" &&
-		    !written[r] && !current[minor[r]]
+		if (role[r] disk[r] != "SecondaryUpToDate" || link[r] == "Connected" || written[r] || current[minor[r]]) return 0
+		return fenced[r] ? peer[r] == "Outdated" : unmet[r] && !stonith[r]
 	}
+	# A new bitmap lacks a few bits.
+	function is_new(r) { return disk[r] == "Inconsistent" && !written[r] && size[r] && unequal[r] >= 0.9 * size[r] }
 	function is_split(r) { return both[r] && link[r] == "StandAlone" }
 	function percent(r) { return size[r] > left[r] ? int(100 - 100 * left[r] / size[r]) : 0 }
 	function put_side(path, r,    words) {
@@ -66,7 +68,7 @@ drbd_rows() {
 		text = role[r] ", " disk[r] "/" peer[r] ", " link[r]
 		if (in_doubt(r)) level = "critical"
 		if (r in left) text = text ", resync " percent(r) " %"
-		else if (disk[r] != "UpToDate") level = "critical"
+		else if (disk[r] != "UpToDate" && !is_new(r)) level = "critical"
 		if (frozen[r] != "no") {
 			level = "critical"
 			text = "its I/O is frozen (" frozen[r] "). " remedy(r)
@@ -81,6 +83,11 @@ drbd_rows() {
 	}
 	$1 == "==" { part = $2; next }
 	part == "files" { if ($0 == "handler") handler = 1; else if (sub(/.*\./, "")) current[$0] = 1 }
+	part == "log" && match($0, /[^ ]+: (Starting worker|Handshake)/) {
+		split(substr($0, RSTART), named, ":")
+		unmet[named[1]] = /Starting worker/
+		next
+	}
 	part == "log" && match($0, / drbd[0-9]+/) { brain[substr($0, RSTART + 5, RLENGTH - 5)] = /Split-Brain/ }
 	part == "options" {
 		gsub(/[";]/, "")
@@ -101,6 +108,7 @@ drbd_rows() {
 	}
 	$2 == "peer-device" && f["peer-client"] != "yes" {
 		peer[r] = worst(peer[r], f["peer-disk"], "UpToDate")
+		unequal[r] += f["out-of-sync"]
 		verifying[r] += f["replication"] ~ /Verify/
 		if (f["replication"] ~ /Sync|BitMap/) left[r] += f["out-of-sync"]
 		else if (disk[r] f["peer-disk"] == "UpToDateUpToDate") differing[r] += f["out-of-sync"]
@@ -125,14 +133,17 @@ drbd_needs() { # ROOT
 }
 
 # events2 has one format in DRBD 8.4.6 and later, and in 9. Only the kernel's log
-# tells a split brain from a disconnect by hand. Nothing here opens a device, as
-# that may be frozen.
+# tells a split brain from a disconnect by hand, and whether a side has met its peer.
+# Nothing here opens a device, as that may be frozen.
 health_drbd() {
 	health_query drbdsetup events2 --now --statistics all || return
 	events=$state log='' handler=''
 	case $events in
 	'exists -') return 0 ;;
-	*StandAlone*) log=$(dmesg | grep -E 'drbd.*(Split-Brain detected but unres|(conn|repl)\( [A-Za-z]* -> (WFBitMap|Established))') ;;
+	*StandAlone* | *connection:Connecting*)
+		log=$(dmesg | grep -E -e 'drbd.*(Split-Brain detected but unres|(conn|repl)\( [A-Za-z]* -> (WFBitMap|Established))' \
+		    -e 'drbd.*: (Starting worker|Handshake.* successful)')
+		;;
 	*'exists -'*) ;;
 	*)
 		row drbd warning 'drbdsetup gives no state; it needs root and the package drbd-utils'

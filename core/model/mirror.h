@@ -45,8 +45,8 @@ struct mirror_side {
 	bool two_primaries; /* are allowed */
 	bool for_migration; /* that, although its file does not allow them */
 	bool split;         /* DRBD has found a split brain */
-	/* It is UpToDate only by a mark from before its host's boot. The peer
-	 * may have been forced since then. */
+	/* It is UpToDate only by its state before its host's boot. The peer may
+	 * have been forced since then, or without fencing have written on. */
 	bool in_doubt;
 	bool verifying;
 	int minor;              /* -1: unknown */

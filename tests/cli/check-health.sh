@@ -82,6 +82,25 @@ says out 'start web on beta'
 echo 'exists -' >"$tmp/alpha/drbdsetup"
 deck 4 c start web --on alpha --yes
 says err 'not up on alpha'
+round='an unfenced side that has booted alone'
+drbd alone alone
+sed -i 's/written:644/written:0/' "$tmp/alpha/drbdsetup"
+echo 'exists -' >"$tmp/beta/drbdsetup"
+echo '[   50.518852] drbd new-drbd-root: Starting worker thread (from drbdsetup-84 [312])' >"$tmp/alpha/dmesg"
+deck 4 c start web --on alpha --dry-run
+says err 'has not been connected since alpha booted'
+echo '[   51.000000] drbd new-drbd-root: Handshake successful: Agreed network protocol version 101' >>"$tmp/alpha/dmesg"
+deck 0 c start web --on alpha --dry-run
+
+round='a new side has lost nothing'
+sed -i 's/ disk:UpToDate/ disk:Inconsistent/' "$tmp/alpha/drbdsetup"
+deck 0 c health
+says out 'alpha +drbd new-drbd-root +critical'
+sed -i 's/out-of-sync:0/out-of-sync:73472/' "$tmp/alpha/drbdsetup"
+deck 0 c health
+says out 'alpha +drbd new-drbd-root +warning'
+
+round='in sync'
 drbd ok ok
 deck 0 c start web --on alpha --yes
 in_order 'prepare the disk' 'web runs on alpha'
