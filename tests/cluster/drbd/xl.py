@@ -27,6 +27,8 @@ def build(domain, state):
         open(f"/var/log/xen/xl-{domain['name']}.log", "w").close()
         domid = build_domain(domain, state)
     guest.start(domid, name, [device_of(disk) for disk in domain["disks"]])
+    with open("acts", "a") as acts:
+        print(f"{time.clock_gettime(time.CLOCK_BOOTTIME):.2f} end create {name}", file=acts)
     while name != domain["name"] and os.path.exists("hang.incoming"):
         time.sleep(1)
     return domid
