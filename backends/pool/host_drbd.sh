@@ -186,6 +186,13 @@ drbd_limit_discards() {
 	[ ! -e "$limit" ] || [ "$(cat "$limit")" -lt $((1 << 32)) ] || echo $((1 << 30)) >"$limit" || true
 }
 
+# VG/POOL BYTES. A fill allocates the whole disk unless the chunk size divides 1 MiB.
+drbd_check_room() {
+	figures=$(lvs --noheadings --units b --nosuffix -o chunk_size,lv_size,data_percent "$1")
+	echo "$figures" | awk -v bytes="$2" '{ exit !($1 && (1048576 % $1 == 0 || bytes <= $2 * (98 - $3) / 100)) }' ||
+	    die "with the chunk size of $1, DRBD would allocate the whole disk, which does not fit; extend that pool"
+}
+
 # PATH, after drbd_load. Metadata that has a superblock stays.
 drbd_start() {
 	drbd_limit_discards

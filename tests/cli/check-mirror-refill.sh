@@ -33,6 +33,10 @@ enable_ha 0
 start_guard alpha
 deck 0 c guard hold --force
 if exhaustive; then
+	echo '  2097152 1073741824 97.99' >"$tmp/beta/pool-figures"
+	deck 1 c replicate db --yes
+	grep -q 'would allocate the whole disk' "$tmp"/{out,err} || fail 'large chunks may fill the pool'
+	rm "$tmp/beta/pool-figures"
 	touch "$tmp/beta/fail.drbd-create-md"
 	deck 1 c replicate db --yes
 	rm "$tmp/beta/fail.drbd-create-md"
