@@ -258,7 +258,7 @@ volplan_fill(char scratch[DISK_PATH_MAX], struct task *t,
 	if (v->from != NULL && vmdisk_check_side(m, v->from, err) != 0)
 		return -1;
 	volplan_scratch(scratch, t, v->path);
-	if (v->clone && v->pool->kind->sparse)
+	if (v->from != NULL && v->clone && v->pool->kind->sparse)
 		return add_clone(t, v, scratch, m, err);
 	if (v->image != NULL)
 		volplan_prepare(t, v, scratch);
