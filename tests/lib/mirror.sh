@@ -28,6 +28,8 @@ for h in $thin_hosts; do
 done
 sed -i "s|exec setsid|exec nsenter --mount=holder/ns/mnt --root=holder/root --wd=. setsid|
     s|env -i|env -C \"\$1\" -i|; s|HEALTH_ROOT=[^ ]*|HEALTH_ROOT=\$1/root|" "$tmp/login"
+# Their "root" is whoever runs the check.
+sed -i 's/user = "root";/& sudo = "no";/g' "$tmp/c.conf"
 
 at() { "$tmp/login" "$tmp/$1" "${*:2}"; } # HOST COMMAND...
 drbd_mock() { FAKE=$tmp/$1 "$bin/drbd-mock" "${@:2}"; } # HOST COMMAND...
