@@ -30,8 +30,8 @@ limit=$tmp/beta/root/sys/block/xdrbd.100/queue/discard_max_bytes
 mkdir -p "${limit%/*}"
 echo $((16 << 30)) >"$limit"
 enable_ha 0
-start_guard alpha
 deck 0 c guard hold --force
+start_guard alpha
 if exhaustive; then
 	echo '  2097152 1073741824 97.99' >"$tmp/beta/pool-figures"
 	deck 1 c replicate db --yes

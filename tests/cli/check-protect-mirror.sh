@@ -74,7 +74,7 @@ round='guard sets the absent side aside'
 power_on beta
 handler_answers alpha
 start_guard alpha
-reaches alpha "step WHERE arg2 = 'mirror_drop' AND state = 'done'"
+reaches alpha "job WHERE state = 'done' AND key IN (SELECT job FROM step WHERE arg2 = 'mirror_drop')"
 stop_guard alpha
 [ ! -e "$tmp/beta/etc/db.cfg" ] || fail 'beta still defines db'
 has_volumes beta 'deleted.db-mirror..data deleted.db-mirror..root'
