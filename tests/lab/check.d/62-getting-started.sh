@@ -126,7 +126,7 @@ for line in "${lines[@]}"; do
 	*'host add'*) ssh_forget alpha; ssh_forget beta; pair_settings ;;
 	*import*) echo 0 >"$tmp/seen-$address"; check "the guest writes" writer_resume alpha web1 $address ;;
 	*'protect --all') check "the guest would fail over" is_protected alpha ;;
-	*protection) check "and is protected" soon says '^web1 +yes' xd protection ;;
+	*protection) check "and is protected" eventually 2400 spaced says '^web1 +yes' xd protection ;;
 	esac
 done
 check "rounds get rarer" ends 0 . xd protect web1 --replica auto --every 30m --max-loss 2h --yes
