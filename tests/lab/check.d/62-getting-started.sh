@@ -49,7 +49,7 @@ typed() {
 case_replica() {
 	loses_power alpha beta
 	check "alpha returns" is_back alpha beta
-	check "with its backup store" ends 0 . xd backup verify web1 --store on-alpha
+	check "with its backup store" ends_when_free . backup verify web1 --store on-alpha
 	moves_to alpha
 	moves_to beta
 	loses_power beta alpha
@@ -126,7 +126,7 @@ for line in "${lines[@]}"; do
 	*'host add'*) ssh_forget alpha; ssh_forget beta; pair_settings ;;
 	*import*) echo 0 >"$tmp/seen-$address"; check "the guest writes" writer_resume alpha web1 $address ;;
 	*'protect --all') check "the guest would fail over" is_protected alpha ;;
-	*protection) check "and is protected" eventually 2400 spaced says '^web1 +yes' xd protection ;;
+	*protection) pause=60 check "and is protected" eventually 2400 spaced says '^web1 +yes' xd protection ;;
 	esac
 done
 check "rounds get rarer" ends 0 . xd protect web1 --replica auto --every 30m --max-loss 2h --yes

@@ -3,7 +3,7 @@
 # records to $disk, at $address. xendeck here only passes commands on.
 
 # Each question takes seconds from the hosts' one CPU.
-spaced() { "$@" || { sleep 10 && false; }; }
+spaced() { "$@" || { sleep "${pause:-10}" && false; }; }
 soon() { eventually 420 spaced "$@"; }
 
 status_says() { soon says "$1" xd ha status; }
