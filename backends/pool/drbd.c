@@ -10,6 +10,7 @@
 #include <sys/random.h>
 
 #include "backends/pool/hostpair.h"
+#include "core/base/str.h"
 #include "core/commands/argv.h"
 #include "core/config/poolkind.h"
 
@@ -32,12 +33,6 @@ struct resource {
 	const char *secret; /* a line; NULL: it has no fencing */
 	struct node nodes[2];
 };
-
-static bool
-is(const char *a, const char *b)
-{
-	return strcmp(a, b) == 0;
-}
 
 const char *
 drbd_partner(struct taskrun *t, const char *host, const char *path)
@@ -116,7 +111,7 @@ choose_secret(struct resource *r, struct taskrun *t, struct err *err)
 	uint64_t bits[2];
 
 	for (size_t i = 0; i < 2; i++)
-		if (!is(r->nodes[i].secret, "-")) {
+		if (!str_same(r->nodes[i].secret, "-")) {
 			r->secret = taskrun_text(t, "%s\n", r->nodes[i].secret);
 			return 0;
 		}
@@ -136,7 +131,7 @@ write_side(struct taskrun *t, const struct resource *r, const struct node *on,
 {
 	const struct node *a = &r->nodes[0], *b = &r->nodes[1];
 
-	if (is(a->name, b->name))
+	if (str_same(a->name, b->name))
 		return err_set(err, ERR_FAILED,
 		    "DRBD needs two host names, but %s and %s both call "
 		    "themselves %s",
@@ -236,7 +231,7 @@ static int
 check_same_minor(const struct node *a, const struct node *b, const char *path,
     struct err *err)
 {
-	if (is(a->minor, b->minor))
+	if (str_same(a->minor, b->minor))
 		return 0;
 	return err_set(err, ERR_FAILED,
 	    "%s is /dev/drbd%s on %s, but /dev/drbd%s on %s", path, a->minor,
@@ -263,7 +258,7 @@ drbd_add_side(struct taskrun *t, const char *path, const char *survivor,
 	if ((size = hostcall(t, survivor, TOOL_ARGV("drbd_size", path), err)) ==
 	    NULL)
 		return -1;
-	if (!has_begun && !is(fresh->thin, "-") &&
+	if (!has_begun && !str_same(fresh->thin, "-") &&
 	    insist(t, empty.host,
 		TOOL_ARGV("drbd_check_room", empty.pool, size), err) != 0)
 		return -1;
@@ -320,7 +315,8 @@ create(struct taskrun *t, const char *const *layer, const char *const *words,
 
 	if (choose_minor(&r, t, sides, err) != 0)
 		return -1;
-	if (is(r.nodes[0].mode, "fenced") && is(r.nodes[1].mode, "fenced") &&
+	if (str_same(r.nodes[0].mode, "fenced") &&
+	    str_same(r.nodes[1].mode, "fenced") &&
 	    choose_secret(&r, t, err) != 0)
 		return -1;
 	for (const struct node *n = r.nodes; n < r.nodes + 2; n++)
@@ -338,14 +334,15 @@ begin(struct taskrun *t, const char *const *layer, const char *const *words,
 {
 	const char *op = words[0], *path = words[1];
 
-	if (!is(op, "grow") &&
+	if (!str_same(op, "grow") &&
 	    on_both(t, layer, TOOL_ARGV("idle", path), HOSTCALL_INSIST, err) !=
 		0)
 		return -1;
-	if (is(op, "remove"))
+	if (str_same(op, "remove"))
 		return 0;
 	if (on_both(t, layer,
-		TOOL_ARGV("adopt", path, is(op, "rename") ? words[2] : NULL),
+		TOOL_ARGV("adopt", path,
+		    str_same(op, "rename") ? words[2] : NULL),
 		HOSTCALL_INSIST, err) != 0)
 		return -1;
 	return on_both(t, layer, TOOL_ARGV("drbd_begin", path, op),
@@ -360,19 +357,21 @@ drbd_change(struct taskrun *t, const char *host, const char *const *words,
 	int rc;
 
 	hostcall_layer(layer, t, words[1]);
-	if (is(op, "snapshot") || is(op, "cow")) /* of this host's side */
+	if (str_same(op, "snapshot") ||
+	    str_same(op, "cow")) /* of this host's side */
 		return hostcall_with(t, host, words, how, err) != NULL ? 0 : -1;
-	if (is(op, "create"))
+	if (str_same(op, "create"))
 		rc = create(t, layer, words, how, err);
-	else if (!is(op, "rename") && !is(op, "remove") && !is(op, "grow"))
+	else if (!str_same(op, "rename") && !str_same(op, "remove") &&
+	    !str_same(op, "grow"))
 		rc = err_set(err, ERR_FAILED, "DRBD volumes do not support %s",
 		    op);
 	else if ((rc = begin(t, layer, words, err)) == 0)
 		rc = on_both(t, layer, words, how, err);
-	if (rc != 0 || is(op, "remove"))
+	if (rc != 0 || str_same(op, "remove"))
 		return rc;
 	return insist(t, host,
-	    TOOL_ARGV("drbd_finish", words[is(op, "rename") ? 2 : 1], op,
+	    TOOL_ARGV("drbd_finish", words[str_same(op, "rename") ? 2 : 1], op,
 		words[2]),
 	    err);
 }
