@@ -14,6 +14,7 @@ for h in $thin_hosts; do
 	ln -s /dev "$tmp/$h/dev"
 	ln -s "$tmp/health/proc/net" "$tmp/$h/root/proc"
 	echo 1048576 >"$tmp/$h/free-kb"
+	echo 0 >"$tmp/$h/uid" # whoever runs the check; any other ID would need sudo
 	[ -e "$tmp/$h/next" ] || echo 0 >"$tmp/$h/next"
 	new_boot_id "$h"
 	for tool in create save restore block-attach block-detach migrate migrate-receive release; do
@@ -28,8 +29,6 @@ for h in $thin_hosts; do
 done
 sed -i "s|exec setsid|exec nsenter --mount=holder/ns/mnt --root=holder/root --wd=. setsid|
     s|env -i|env -C \"\$1\" -i|; s|HEALTH_ROOT=[^ ]*|HEALTH_ROOT=\$1/root|" "$tmp/login"
-# Their "root" is whoever runs the check.
-sed -i 's/user = "root";/& sudo = "no";/g' "$tmp/c.conf"
 
 at() { "$tmp/login" "$tmp/$1" "${*:2}"; } # HOST COMMAND...
 drbd_mock() { FAKE=$tmp/$1 "$bin/drbd-mock" "${@:2}"; } # HOST COMMAND...
