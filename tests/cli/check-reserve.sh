@@ -34,7 +34,9 @@ story() { # FILLER MOUNT-ARGUMENT...
 	PATH=$tmp/bin:$PATH UPDATE_ROOT=$root "$build/xendeck" ha-node reserve &
 	keeper=$!
 	awaits reports 'disk /.ok'
+	kill -STOP "$keeper" # or the filler may take what it frees, and spend the reserve at once
 	"$1"
+	kill -CONT "$keeper"
 	awaits can_write
 	awaits reports 'disk /.critical full, and HA depends'
 	awaits spends "$1"
