@@ -7,7 +7,7 @@ export HOME=$work XENDECK_SIM_QUIET=1
 
 start 80 24
 keys "$xendeck --demo" Enter
-wait_for 'hosts 6/6'
+wait_for_demo
 keys ':set web3 --memory 8G --yes' Enter
 wait_for 'Changed web3 .*needs reboot --cold'
 keys :web3 Enter R

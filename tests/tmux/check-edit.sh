@@ -3,6 +3,7 @@
 # agreed to, and what is not to be written can be thrown away.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
+export XENDECK_SIM_QUIET=1
 
 # The editor does what that file says.
 printf '#!/bin/sh\n. "%s/does"\n' "$work" > "$work/editor"
@@ -13,6 +14,7 @@ kept() { ls "$work"/xendeck-*/dns1.cfg > /dev/null 2>&1; }
 
 start 100 30
 run "clear; $xendeck --demo"
+wait_for_demo
 wait_for 'dns1 +running'
 keys : dns1 Enter
 

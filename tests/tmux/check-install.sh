@@ -16,7 +16,7 @@ press() { # REGEX KEY...: the screen then shows that
 
 start 80 24
 run "$xendeck --demo"
-wait_for 'hosts 6/6'
+wait_for_demo
 press 'debian-13-netinst.iso +754M, ISO' A
 press '^>Source +debian-13' Right
 press '^>Name' Tab

@@ -2,6 +2,7 @@
 # The shell's reports in the console: from its own state, or from a new process.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
+export XENDECK_SIM_QUIET=1
 
 enter() {
 	keys -l "$1"
@@ -10,7 +11,7 @@ enter() {
 
 start 80 24
 run "$xendeck --demo"
-wait_for 'hosts 6/6'
+wait_for_demo
 
 enter :adler
 enter xoutlook

@@ -4,6 +4,7 @@
 # on the terminal.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
+export XENDECK_SIM_QUIET=1
 
 mkdir "$work/bin"
 cat > "$work/bin/vncviewer" <<-SH
@@ -40,7 +41,7 @@ listens_not() {
 
 start 80 24
 run "env -u DISPLAY -u WAYLAND_DISPLAY -u SSH_CONNECTION $xendeck --demo"
-wait_for 'hosts 6/6'
+wait_for_demo
 keys -l ':win-ad1'
 keys Enter
 wait_for '^>.*win-ad1'
@@ -60,7 +61,7 @@ until_true listens_not || fail "port $port is still open"
 quit_demo q
 
 run "clear; DISPLAY=:99 PATH=$work/bin:\$PATH $xendeck --demo"
-wait_for 'hosts 6/6'
+wait_for_demo
 keys -l ':win-ad1'
 keys Enter
 wait_for '^>.*win-ad1'

@@ -103,9 +103,10 @@ class Console:
         return self.until(lambda screen: f'"{word}" is not a command' in screen)
 
     def hold_guard(self):
+        """Its warning comes seconds later, and would replace an answer on the message line."""
         self.reset("lab")
         self.type("ha hold lab --force --yes")
-        self.until(lambda screen: "HA on hold" in screen and "HA is on hold" in screen)
+        self.until(lambda screen: "HA on hold" in screen and "2 WARNINGS" in screen)
 
     def agrees(self, words, result):
         wanted = steps(result.stdout)

@@ -89,6 +89,10 @@ run() {
 	keys Enter
 }
 
+# A new alarm replaces whatever the message line shows. A check that reads that line
+# sets XENDECK_SIM_QUIET, and waits here for the one warning that the demo has then.
+wait_for_demo() { wait_for '1 WARNING +hosts 6/6'; }
+
 quit_demo() { # KEY
 	keys "$1"
 	wait_for 'ended:0'
