@@ -2,6 +2,7 @@
  * check also fails for a minute in every five. */
 #include "backends/sim/simchecks.h"
 
+#include "backends/sim/simworld.h"
 #include "core/base/mem.h"
 #include "core/model/services.h"
 
@@ -83,7 +84,7 @@ simchecks_new(struct model *m)
 	struct simchecks *c = x_malloc(sizeof *c);
 
 	*c = (struct simchecks){ { &ops }, .model = m };
-	if (conf->nchecks > 0 && !conf->rehearsal)
+	if (conf->nchecks > 0 && !conf->rehearsal && !simworld_is_quiet())
 		c->flaky = &conf->checks[conf->nchecks - 1];
 	return &c->base;
 }
