@@ -72,11 +72,7 @@ connect_qemu() { # HOST
 install_pair() {
 	local - host
 	set -e
-	create_layer
-	create_switches
-	start_bmcs "$gateway"
-	install_laptop
-	power_on laptop
+	prepare_site
 	for host in alpha beta; do
 		install_host $host
 		connect_qemu $host

@@ -126,14 +126,19 @@ one_wins() {
 
 # --- Set-up: any failure stops the scenario ---
 
-boot() { # HOST...
-	local - host
-	set -e
+# Everything but the hosts.
+prepare_site() {
 	create_layer
 	create_switches
 	start_bmcs "$gateway"
 	install_laptop
 	power_on laptop
+}
+
+boot() { # HOST...
+	local - host
+	set -e
+	prepare_site
 	for host; do
 		install_host "$host"
 		power_on "$host"
