@@ -17,7 +17,7 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/hostneeds.h"
-#include "core/model/replica.h"
+#include "core/protect/drbdside.h"
 #include "core/model/room.h"
 #include "core/model/hostbound.h"
 #include "core/pools/copies.h"

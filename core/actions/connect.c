@@ -3,7 +3,7 @@
 
 #include "core/base/mem.h"
 #include "core/model/mirror.h"
-#include "core/model/replica.h"
+#include "core/protect/drbdside.h"
 #include "core/xen/diskspec.h"
 
 static void

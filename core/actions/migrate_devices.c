@@ -12,10 +12,10 @@
 #include "core/model/hostbound.h"
 #include "core/model/hostneeds.h"
 #include "core/model/pacemaker.h"
-#include "core/model/protection.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/protection.h"
 #include "core/xen/vifspec.h"
 
 #define SAY(weight, code, ...)                                                 \

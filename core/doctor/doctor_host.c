@@ -8,8 +8,8 @@
 #include "core/doctor/doctor_host_tools.h"
 #include "core/model/bootentry.h"
 #include "core/model/bridge.h"
-#include "core/model/health.h"
 #include "core/model/room.h"
+#include "core/protect/health.h"
 #include "core/validate/conf_fence.h"
 
 enum { SKEW_MAX_MS = 10000, AGENT_PATHS = 2 };

@@ -8,15 +8,15 @@
 #include "core/base/words.h"
 #include "core/config/confkey.h"
 #include "core/ha/mains.h"
-#include "core/model/health.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
-#include "core/model/protection.h"
-#include "core/model/replicaduty.h"
 #include "core/model/wanted.h"
 #include "core/monitor/conf_monitor.h"
 #include "core/pools/marks.h"
+#include "core/protect/health.h"
+#include "core/protect/protection.h"
+#include "core/protect/replicaduty.h"
 
 const char *const status_topics[STATUS_TOPICS] = {
 	[STATUS_HOSTS] = "hosts",

@@ -9,8 +9,8 @@
 #include "core/ha/fencing.h"
 #include "core/ha/guard_priv.h"
 #include "core/model/bootentry.h"
-#include "core/model/health.h"
 #include "core/model/pacemaker.h"
+#include "core/protect/health.h"
 
 enum {
 	FRESH_MS = 30000, /* an older ping proves nothing */

@@ -6,11 +6,11 @@
 
 #include "core/actions/action.h"
 #include "core/base/mem.h"
-#include "core/model/replicaduty.h"
 #include "core/model/wanted.h"
 #include "core/planner/reorg_plan.h"
 #include "core/planner/replan.h"
 #include "core/pools/replicate.h"
+#include "core/protect/replicaduty.h"
 
 enum { DEFAULT_STAGE = 5 };
 

@@ -6,8 +6,8 @@
 #include "core/base/mem.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
-#include "core/model/replica.h"
 #include "core/model/room.h"
+#include "core/protect/drbdside.h"
 
 /* The simulator gives dom0 an eighth of the memory, up to this. */
 enum { DOM0_KB = 4 << 20, SEEN_MS = 3000 };

@@ -6,7 +6,7 @@
 #include "core/commands/task.h"
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"
-#include "core/model/protection.h"
+#include "core/protect/protection.h"
 #include "core/validate/conf_fence.h"
 
 enum { UNCHANGED_VERSIONS = 2, NAMED_VMS = 100 };

@@ -9,7 +9,7 @@
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
-#include "core/model/replicaduty.h"
+#include "core/protect/replicaduty.h"
 
 static bool
 is_peer(const struct host *peer, const struct host *h)

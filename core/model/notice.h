@@ -42,7 +42,7 @@ enum notice_kind {
 	NOTICE_VERDICT,       /* of a VM: that of its last restore test */
 	NOTICE_DELETED,       /* of a VM that had backups */
 	NOTICE_RENAMED,       /* of a VM: its former name */
-	NOTICE_FULL,          /* of "HOST/POOL": core/model/poolforecast.h */
+	NOTICE_FULL,          /* of "HOST/POOL": core/protect/poolforecast.h */
 	NOTICE_WANTED,        /* of a VM: core/model/wanted.h */
 	NOTICE_RESTARTS,      /* of a VM: how often guard has started it */
 	NOTICE_STOP_DUE,      /* of a VM: another journal had it stopped */

@@ -10,7 +10,7 @@
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
-#include "core/model/health.h"
+#include "core/protect/health.h"
 
 enum {
 	RENEW_MS = 60000,

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/model/protection.h"
-#include "core/model/replicaduty.h"
 #include "core/monitor/check.h"
+#include "core/protect/protection.h"
+#include "core/protect/replicaduty.h"
 
 struct family {
 	const char *name, *help;

@@ -9,7 +9,7 @@
 #include "core/base/mem.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
-#include "core/model/poolforecast.h"
+#include "core/protect/poolforecast.h"
 
 struct sampled {
 	int64_t series;

@@ -12,8 +12,8 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
-#include "core/model/replica.h"
 #include "core/pools/lun.h"
+#include "core/protect/drbdside.h"
 #include "core/xen/xlcfg.h"
 
 struct vmdisk_use {

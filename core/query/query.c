@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/model/protection.h"
+#include "core/protect/protection.h"
 #include "core/query/query_priv.h"
 
 /* Ordered: and is the least, or the greatest of two, not turns them round. */

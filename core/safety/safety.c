@@ -8,7 +8,7 @@
 #include "core/commands/taskstep.h"
 #include "core/model/current.h"
 #include "core/model/lost.h"
-#include "core/model/replica.h"
+#include "core/protect/drbdside.h"
 #include "core/xen/defs.h"
 #include "core/model/move_window.h"
 #include "core/safety/safety_priv.h"

@@ -7,8 +7,8 @@
 #include "core/base/str.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
-#include "core/model/replica.h"
 #include "core/pools/diskmove.h"
+#include "core/protect/drbdside.h"
 
 struct choice {
 	const struct model *m;

@@ -7,10 +7,10 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/model/defdiff.h"
-#include "core/model/replica.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 #include "core/pools/mirrorhost.h"
+#include "core/protect/drbdside.h"
 #include "core/safety/safety.h"
 
 struct healing {

@@ -8,11 +8,11 @@
 #include "core/base/mem.h"
 #include "core/config/confstore.h"
 #include "core/model/devreach.h"
-#include "core/model/protection.h"
-#include "core/model/replicaduty.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/protection.h"
+#include "core/protect/replicaduty.h"
 
 bool
 protect_is_name_elsewhere(const char *name, uint32_t cluster,

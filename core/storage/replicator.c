@@ -6,8 +6,8 @@
 
 #include "core/base/hash.h"
 #include "core/model/devreach.h"
-#include "core/model/replicaduty.h"
 #include "core/pools/replicate.h"
+#include "core/protect/replicaduty.h"
 #include "core/storage/leftovers.h"
 
 /* A VM's rounds run one after the other, and not beside a move or a failover.

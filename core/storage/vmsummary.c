@@ -7,9 +7,9 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/nextstart.h"
-#include "core/model/protection.h"
 #include "core/pools/dependants.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/protection.h"
 #include "core/storage/snapshot.h"
 
 const char *const vmsummary_labels[VMSUMMARY_LINES] = {

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "core/base/mem.h"
-#include "core/model/health.h"
 #include "core/model/mirror.h"
+#include "core/protect/health.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

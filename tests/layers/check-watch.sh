@@ -20,7 +20,7 @@ reorg_check_time reorg_cost reorg_hold reorg_left reorg_schedule reorg_whom rout
 seats_rules settle settle_room spread
 alarm_services conf_schema_monitor services span historydb historypipe historyin simchecks
 bytes oath conf_storage notice conf_fence defname diskspec needs hostneeds hostsetup hostsetup_sh
-crmxml defdiff health health_sh library libvirt pacemaker replica replicaduty replication serverobs
+crmxml defdiff health health_sh library libvirt pacemaker drbdside replicaduty replication serverobs
 diskid bridge devreach fleet_devices defpending xlpatch xledit
 poolkind copyindex copyrecord current lineage model_stranded lost model_lost cksum confdoc protection
 backupstate confstore confnet conf_networks hostbound pcispec vifspec restoretest_vm

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/model/protection.h"
+#include "core/protect/protection.h"
 #include "core/planner/fit.h"
 #include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"

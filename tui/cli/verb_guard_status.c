@@ -2,9 +2,9 @@
 #include <stdio.h>
 
 #include "core/ha/mains.h"
-#include "core/model/health.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
+#include "core/protect/health.h"
 #include "tui/cli/verb.h"
 #include "tui/session/hanode.h"
 #include "tui/session/harevision.h"

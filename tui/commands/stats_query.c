@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/model/poolforecast.h"
+#include "core/protect/poolforecast.h"
 #include "tui/commands/history_query.h"
 
 int

@@ -1,9 +1,9 @@
-/* health and pacemaker status: the rows of core/model/health.h. */
+/* health and pacemaker status: the rows of core/protect/health.h. */
 #include <stdio.h>
 
-#include "core/model/health.h"
 #include "core/model/pacemaker.h"
-#include "core/model/poolforecast.h"
+#include "core/protect/health.h"
+#include "core/protect/poolforecast.h"
 #include "tui/commands/verb_call.h"
 
 static void

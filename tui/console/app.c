@@ -8,7 +8,7 @@
 
 #include "core/base/format.h"
 #include "core/base/mem.h"
-#include "core/model/replicaduty.h"
+#include "core/protect/replicaduty.h"
 #include "core/model/vmaddress.h"
 #include "tui/console/app_sheet.h"
 #include "tui/table/table.h"

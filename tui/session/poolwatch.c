@@ -3,9 +3,9 @@
 
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
-#include "core/model/poolforecast.h"
 #include "core/monitor/sampler.h"
 #include "core/pools/pool.h"
+#include "core/protect/poolforecast.h"
 
 enum {
 	FIRST_MS = 20000,

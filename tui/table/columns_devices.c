@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/model/replicaduty.h"
+#include "core/protect/replicaduty.h"
 #include "tui/term/text.h"
 
 /* The first of n, and how many more there are. */

@@ -10,7 +10,7 @@
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
 #include "core/model/libvirt.h"
-#include "core/model/protection.h"
+#include "core/protect/protection.h"
 #include "core/model/room.h"
 #include "core/storage/vmsummary.h"
 #include "tui/term/jsonout.h"

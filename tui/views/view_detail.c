@@ -1,6 +1,6 @@
 /* Everything that is known of one cluster or host, in full sentences where
  * something is wrong; VMs are in view_detail_vm.c. */
-#include "core/model/health.h"
+#include "core/protect/health.h"
 #include "tui/views/view.h"
 
 #include <inttypes.h>

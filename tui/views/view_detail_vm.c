@@ -10,7 +10,7 @@
 #include "core/model/defpending.h"
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
-#include "core/model/protection.h"
+#include "core/protect/protection.h"
 #include "core/model/vmaddress.h"
 #include "core/storage/vmsummary.h"
 #include "tui/table/graph.h"

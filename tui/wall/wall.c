@@ -9,7 +9,7 @@
 
 #include "core/base/utf8.h"
 #include "core/model/pacemaker.h"
-#include "core/model/protection.h"
+#include "core/protect/protection.h"
 #include "tui/widgets/big.h"
 #include "tui/term/text.h"
 #include "tui/wall/wall_int.h"

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/model/replicaduty.h"
+#include "core/protect/replicaduty.h"
 #include "tui/term/text.h"
 
 enum { STATE_W = 9, CPU_W = 6, MEM_W = 6, GAP = 3 };

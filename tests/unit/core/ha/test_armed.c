@@ -3,9 +3,9 @@
 
 #include "core/ha/guard_priv.h"
 #include "core/ha/mains.h"
-#include "core/model/health.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
+#include "core/protect/health.h"
 #include "core/xen/lastknown.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"

@@ -9,7 +9,7 @@
 
 #include "core/base/mem.h"
 #include "core/model/current.h"
-#include "core/model/replicaduty.h"
+#include "core/protect/replicaduty.h"
 #include "core/safety/safety.h"
 #include "tests/lib/world.h"
 

@@ -1,7 +1,7 @@
 /* What xendeck says of a host that has reported nothing, or only a part. */
 #include "core/model/inventory.h"
-#include "core/model/protection.h"
 #include "core/planner/prospect.h"
+#include "core/protect/protection.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/unit.h"
 

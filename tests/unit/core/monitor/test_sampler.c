@@ -2,9 +2,9 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/model/poolforecast.h"
 #include "core/monitor/sampler.h"
 #include "core/monitor/timeline.h"
+#include "core/protect/poolforecast.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/unit.h"
 

@@ -1,5 +1,5 @@
 /* The schedule of replication, and its alarm. */
-#include "core/model/replicaduty.h"
+#include "core/protect/replicaduty.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -9,7 +9,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/mirror.h"
-#include "core/model/mirrorfault.h"
+#include "core/protect/mirrorfault.h"
 
 enum { RETRY_MS = 60000, GRACE_MS = 60000 };
 

@@ -2,7 +2,7 @@
  * once its peer is outdated or off, so a fenced side knows that by itself.
  * Without fencing, both sides call their own disk UpToDate once disconnected,
  * and the peer's last report decides. */
-#include "core/model/replica.h"
+#include "core/protect/drbdside.h"
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 /* A notice's text is the number of days, and "ok" or "warning". A warning ends
  * later than it begins, because a pool's use swings in the course of a day. */
-#include "core/model/poolforecast.h"
+#include "core/protect/poolforecast.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 #ifndef CORE_POOLFORECAST_H
 #define CORE_POOLFORECAST_H
 
-#include "core/model/health.h"
 #include "core/model/notice.h"
+#include "core/protect/health.h"
 
 /* When a pool will be full. Guard works it out, and shares it as a notice. */
 

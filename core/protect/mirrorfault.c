@@ -1,5 +1,5 @@
 /* xendeck's commands are advised only for the resources that it has created. */
-#include "core/model/mirrorfault.h"
+#include "core/protect/mirrorfault.h"
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 /* Judges a VM's backups and its failover. Each names its first gap, in the
  * order in which an operator would close them. */
-#include "core/model/protection.h"
+#include "core/protect/protection.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -18,10 +18,10 @@
 #include "core/model/diskid.h"
 #include "core/model/hostneeds.h"
 #include "core/model/libvirt.h"
-#include "core/model/mirrorfault.h"
 #include "core/model/pacemaker.h"
-#include "core/model/replica.h"
-#include "core/model/replicaduty.h"
+#include "core/protect/drbdside.h"
+#include "core/protect/mirrorfault.h"
+#include "core/protect/replicaduty.h"
 #include "core/xen/hostsetup.h"
 
 #define WORDS(...) ((const char *const[]){ __VA_ARGS__, NULL })

@@ -1,5 +1,5 @@
-#ifndef CORE_REPLICA_H
-#define CORE_REPLICA_H
+#ifndef CORE_DRBDSIDE_H
+#define CORE_DRBDSIDE_H
 
 #include "core/base/err.h"
 #include "core/model/model.h"

@@ -1,12 +1,12 @@
 /* A row's value is its level, a space and a text. */
-#include "core/model/health.h"
+#include "core/protect/health.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "core/model/mirrorfault.h"
 #include "core/model/pacemaker.h"
-#include "core/model/poolforecast.h"
+#include "core/protect/mirrorfault.h"
+#include "core/protect/poolforecast.h"
 #include "core/xen/lastknown.h"
 
 bool
