@@ -7,7 +7,7 @@
 #include "core/doctor/status.h"
 #include "core/planner/prospect.h"
 #include "tui/cli/verb.h"
-#include "tui/session/guardlock.h"
+#include "tui/guard/guardlock.h"
 #include "tui/session/harevision.h"
 #include "tui/session/known.h"
 #include "tui/session/session.h"

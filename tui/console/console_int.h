@@ -7,7 +7,7 @@
 #include "core/alarms/alarm.h"
 #include "tui/session/admitting.h"
 #include "tui/console/app.h"
-#include "tui/session/guarding.h"
+#include "tui/guard/guarding.h"
 #include "tui/session/historyin.h"
 #include "tui/session/timelines.h"
 #include "tui/term/canvas.h"

@@ -2,7 +2,7 @@
 #define TUI_HANODE_H
 
 #include "core/hosts/hastack.h"
-#include "tui/session/guarding.h"
+#include "tui/guard/guarding.h"
 
 /* The wiring of ha = "hosts": see share/doc/internals/ha.md. */
 

@@ -1,6 +1,6 @@
 /* The lock beside the journal that a cluster's guard holds, even one that only
  * monitors and so writes no notices. */
-#include "tui/session/guardlock.h"
+#include "tui/guard/guardlock.h"
 
 #include <fcntl.h>
 #include <string.h>

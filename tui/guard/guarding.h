@@ -3,7 +3,7 @@
 
 #include "core/ha/guard.h"
 #include "core/storage/mirrorcare.h"
-#include "tui/session/backupsched.h"
+#include "tui/guard/backupsched.h"
 #include "tui/session/work.h"
 
 /* Guard's work in a session: failover, scheduled backups and replication. The

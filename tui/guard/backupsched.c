@@ -4,7 +4,7 @@
  *
  * Guard tests one VM at a time, always under the same ID. So whatever has that
  * ID while it runs no test is left over, perhaps by a guard on a dead host. */
-#include "tui/session/backupsched.h"
+#include "tui/guard/backupsched.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Connects core/ha/guard.h and the schedules to a session's jobs. */
-#include "tui/session/guarding.h"
+#include "tui/guard/guarding.h"
 
 #include <string.h>
 

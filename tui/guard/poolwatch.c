@@ -1,5 +1,5 @@
 /* Backups and replicas list the pools too, so it rarely has to. */
-#include "tui/session/poolwatch.h"
+#include "tui/guard/poolwatch.h"
 
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
