@@ -219,7 +219,7 @@ notify_test(const struct conf *conf, const char *host, int64_t wall_ms)
 {
 	return (struct notification){ "test", "warning", "test",
 		conf->clusters[0].name, "xendeck", host, "", "",
-		"[test] a test notification from xendeck", wall_ms };
+		"[test] a test notification from xendeck", .wall_ms = wall_ms };
 }
 
 struct checkrun *

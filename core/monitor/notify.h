@@ -9,6 +9,10 @@ struct notification {
 	const char *level, *kind, *cluster, *subject, *host, *check, *item,
 	    *text;
 	int64_t wall_ms; /* of the event; its delivery may be much later */
+	/* For people. Each may be NULL; text stands in for the first two. */
+	const char *title; /* the event in few words, without the cluster */
+	const char *body;  /* lines of sentences, the most important first */
+	const char *next;  /* what to do */
 };
 
 enum { NOTIFY_MS = 120000 }; /* for one try */
