@@ -4,9 +4,9 @@
 
 #include "core/model/lost.h"
 #include "tui/cli/verb_plan.h"
-#include "tui/guard/rival.h"
 #include "tui/session/known.h"
 #include "tui/session/preflight.h"
+#include "tui/session/rival.h"
 
 /* A failover of guard's host ends on the next one, where guard begins its own.
  */

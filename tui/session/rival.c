@@ -1,6 +1,6 @@
 /* Guard and an operator may both fail a host over. The journal admits one of
  * the two jobs, and the operator's command follows guard's there. */
-#include "tui/guard/rival.h"
+#include "tui/session/rival.h"
 
 #include <stdio.h>
 
