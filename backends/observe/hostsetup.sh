@@ -166,6 +166,7 @@ setup() {
 
 host_facts() {
 	health
+	xl_logs
 	boot_folders
 	[ -z "$auto" ] || boot_entries boot "$auto"
 	[ -z "$auto" ] || boot_entries boot-off "$auto.disabled"

@@ -514,7 +514,8 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 			return -1;
 		return action_plan_cold_reboot(p, vm, c, m, err);
 	}
-	if (a->kind == ACTION_SHUTDOWN && !a->later && wanted_is_missing(m, vm))
+	if (a->kind == ACTION_SHUTDOWN && !a->later &&
+	    (wanted_is_missing(m, vm) || vm->crashed))
 		return plan_stop_note(p, vm);
 	rc = a->kind == ACTION_START || a->kind == ACTION_RESTORE ?
 	    action_plan_start(p, a, vm, m, err) :

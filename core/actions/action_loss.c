@@ -171,6 +171,8 @@ action_loss(char *out, size_t size, const struct action *a,
 	if (a->kind == ACTION_REBOOT && a->cold)
 		s = "Shuts %s on %s down and starts it with its pending changes; "
 		    "its users are cut off meanwhile.";
+	if (a->kind == ACTION_SHUTDOWN && vm->crashed)
+		s = "%s is down. It will be shown as stopped, not as crashed.";
 	if (a->kind == ACTION_SHUTDOWN && wanted_is_missing(m, vm))
 		s = "%s is down. Guard will no longer start it or report that.";
 	for (const struct notice *n = NULL; a->kind == ACTION_REPAIR &&

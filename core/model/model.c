@@ -282,6 +282,7 @@ model_tick(struct model *m, struct mono now, int64_t wall_ms,
 	changed |= model_settle_defs(m);
 	model_settle_stranded(m);
 	changed |= model_expire(m, next);
+	changed |= model_settle_crashes(m);
 	return model_settle_lost(m) || changed;
 }
 
@@ -512,7 +513,7 @@ host_troubled(const struct host *h)
 bool
 vm_troubled(const struct vm *vm)
 {
-	return vm->conflict != CONFLICT_NONE || vm->state == VM_CRASHED;
+	return vm->conflict != CONFLICT_NONE || vm_has_crashed(vm);
 }
 
 const char *

@@ -183,6 +183,7 @@ struct vm {
 	struct vm_end end;
 	struct vm_end ran;      /* the same of the last one that was let run */
 	bool cut_off;           /* it ran there until that host was rebooted */
+	bool crashed;           /* and its domain is gone: see crash.h */
 	bool defined;
 	bool new_uuid;          /* with each start: some definition names none */
 	bool pinned;            /* its definition gives it a PCI or USB device
@@ -358,6 +359,12 @@ const struct vm_copy *vm_main(const struct vm *vm);
 
 /* Whether it has a domain that is not at its end, or is being rebooted. */
 bool vm_runs(const struct vm *vm);
+/* crash_of(), as of the last tick. */
+static inline bool
+vm_has_crashed(const struct vm *vm)
+{
+	return vm->state == VM_CRASHED || vm->crashed;
+}
 /* Whether it can serve requests: not paused, crashed or rebooting. */
 bool vm_is_up(const struct vm *vm);
 

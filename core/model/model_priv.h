@@ -153,6 +153,9 @@ void model_take_copies(struct model *m, struct host_node *h);
 void model_take_cached_copy(struct model *m, const struct notice *n);
 void model_free_copies(struct model *m);
 
+/* crash.c */
+bool model_settle_crashes(struct model *m);
+
 /* model_lost.c */
 bool model_settle_lost(struct model *m);
 const struct vm *model_lost_vm(const struct model *m, uint32_t id);

@@ -159,6 +159,7 @@ add_copy(struct model *m, struct vm *vm, uint32_t host, uint32_t domid)
 		i--;
 	}
 	vm->ncopies++;
+	vm->crashed = false;
 	vm->copies[i] = (struct vm_copy){
 		.host = host, .domid = domid, .first = m->now
 	};

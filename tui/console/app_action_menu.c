@@ -68,7 +68,8 @@ fits_vm(const struct verb *v, const struct vm *vm, const struct model *m)
 {
 	if (v->action != NULL)
 		return action_fits(verb_act_kind(v), vm) ||
-		    (verb_act_kind(v) == ACTION_SHUTDOWN && wanted_is_missing(m, vm));
+		    (verb_act_kind(v) == ACTION_SHUTDOWN &&
+		    (wanted_is_missing(m, vm) || vm->crashed));
 	return v->fits == NULL || v->fits(vm, m);
 }
 
