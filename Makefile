@@ -5,6 +5,7 @@
 # make check-cluster     real Pacemaker in containers, as root: tests/cluster
 # make storm      300 random faults and commands in those containers
 # make demo       the console on a simulated cluster
+# make screenshots       its screens as SVG: SCENES= SIZES= THEMES= OUT=
 # make bench      what it costs and how fast it is, against others
 # make lab-up lab-down lab-ssh lab-check     real Xen in emulation: tests/lab
 # make lint       clang-format, clang-tidy and shellcheck on new files
@@ -301,6 +302,21 @@ $(BENCH_PROGS): $(B)/%: $(B)/%.o $(TEST_LIB) $(ARCHIVES)
 bench: all $(BENCH_PROGS)
 	@tests/bench/run $(B) $(BENCH)
 
+# The two programs with a scripted terminal and a virtual clock.
+CAMERAS     = $(B)/tests/screenshots/xendeck $(B)/tests/screenshots/xendeck-watch
+CAMERA_WRAP = main term_key term_measure term_show term_wants_frame \
+              clock_gettime time poll fork getrandom getpwuid
+
+$(B)/tests/screenshots/xendeck: $(B)/tui/cli/main.o
+$(B)/tests/screenshots/xendeck-watch: $(B)/tui/wall/watch_main.o
+$(CAMERAS): $(call objs,$(wildcard tests/screenshots/*.c)) $(ARCHIVES)
+	@$(info $()  LD    $@)
+	@$(CC) $(ALL_LDFLAGS) $(CAMERA_WRAP:%=-Wl,--wrap=%) -o $@ \
+	    $(filter %.o,$^) $(ARCHIVES) $(LIBS)
+
+screenshots: $(CAMERAS)
+	@tests/screenshots/run $(B) $(SCENES)
+
 .SECONDARY:
 
 SUBMAKE     = $(MAKE) --no-print-directory $(ALL_CORES) WERROR=yes
@@ -357,4 +373,4 @@ clean:
 	rm -rf build
 
 .PHONY: all bench demo install uninstall quick check check-build fuzz lint clean \
-        check-all check-cluster storm deb dist lab-up lab-down lab-ssh lab-check
+        screenshots check-all check-cluster storm deb dist lab-up lab-down lab-ssh lab-check
