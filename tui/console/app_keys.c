@@ -138,6 +138,13 @@ cmd_help_search(struct app *a)
 }
 
 static void
+cmd_more(struct app *a)
+{
+	app_layer(a)->more = !app_layer(a)->more;
+	app_layer(a)->top = 0;
+}
+
+static void
 cmd_create(struct app *a)
 {
 	command_choose(a, verb_match(a->verbs, "create", NULL));
@@ -313,6 +320,7 @@ static void (*const commands[CMD_COUNT])(struct app *a) = {
 	[CMD_JOB_PAUSE] = cmd_job_pause,
 	[CMD_HELP] = cmd_help,
 	[CMD_HELP_SEARCH] = cmd_help_search,
+	[CMD_MORE] = cmd_more,
 	[CMD_LOG] = cmd_log,
 	[CMD_RECONNECT] = cmd_reconnect,
 	[CMD_XENLOG] = cmd_xenlog,

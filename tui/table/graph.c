@@ -1,21 +1,20 @@
-/* Histories as graphs: four lines of bars over an axis that says how long ago
- * that was, the newest value at the right. What the height means stands at the
- * left in figures, for those who see no bars, too. */
+/* Histories as graphs, the newest value at the right. The frame has the figures,
+ * for those who see no plot, too. */
 #include "tui/table/graph.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "tui/table/columns.h"
+#include "core/base/utf8.h"
+#include "tui/widgets/meter.h"
 
 enum {
-	LINES = 4,        /* of bars */
-	LABEL = 12,       /* columns left of them */
-	TWO_COLUMNS = 110, /* from this width on */
-	APART = 3,        /* columns between two graphs */
-	NARROW = 10,      /* fewer columns of bars say nothing */
-	BAR_LINE = 0x2500,
+	SCALE_W = 6,  /* left of the plot */
+	LEAST_W = 24, /* of a graph with its frame */
+	GOOD_H = 7,
 };
+
+/* --- Which there are ------------------------------------------------------------- */
 
 void
 graph_mib(char out[TEXT_MAX], int64_t mib)
@@ -23,14 +22,20 @@ graph_mib(char out[TEXT_MAX], int64_t mib)
 	text_kib(out, mib >= 0 ? mib * 1024 : -1);
 }
 
-/* Of what is shown; -1: nothing is known. */
+static void
+percent(char out[TEXT_MAX], int64_t pm)
+{
+	snprintf(out, TEXT_MAX, pm < 0 ? "-" : "%lld%%", (long long)(pm + 5) / 10);
+}
+
+/* -1: nothing is known. */
 static int64_t
-highest(const struct history *h, int columns)
+highest(const struct history *h)
 {
 	int64_t max = -1;
 
-	for (int i = 0; i < columns; i++) {
-		uint32_t v = history_get(h, (size_t)i);
+	for (size_t i = 0; i < h->n; i++) {
+		uint32_t v = history_get(h, i);
 
 		if (v != HISTORY_GAP && v > max)
 			max = v;
@@ -38,115 +43,185 @@ highest(const struct history *h, int columns)
 	return max;
 }
 
-static void
-put_figure(struct doc *d, int x, int y, unsigned style, const char *what,
-    const struct graph *g, int64_t v)
+static bool
+varies(const struct history *h)
 {
-	char text[TEXT_MAX];
+	int64_t max = highest(h);
 
+	for (size_t i = 0; i < h->n; i++)
+		if (history_get(h, i) < max)
+			return true;
+	return false;
+}
+
+size_t
+graph_of_host(struct graph g[GRAPHS], const struct host *h)
+{
+	const struct obs_host *o = &h->facts;
+	bool known = o->mem_kb >= 0 && o->free_kb >= 0;
+
+	g[0] = (struct graph){ "CPU", &h->cpu, h->cpu_pm >= 0 && o->cpus > 0 ?
+	    h->cpu_pm / o->cpus : -1, 1000, percent, STYLE_CPU };
+	g[1] = (struct graph){ "Network B/s", &h->net,
+	    obs_sum(h->net_rx, h->net_tx), 0, text_rate, STYLE_NET };
+	g[2] = (struct graph){ "Disk B/s", &h->disk,
+	    obs_sum(h->disk_rd, h->disk_wr), 0, text_rate, STYLE_DISK };
+	g[3] = (struct graph){ "Memory", &h->mem, known ?
+	    (o->mem_kb - o->free_kb) / 1024 : -1, o->mem_kb / 1024, graph_mib,
+	    STYLE_MEM };
+	for (size_t i = 0; h->health != HOST_LIVE && i < GRAPHS; i++)
+		g[i].style = STYLE_STALE;
+	return GRAPHS;
+}
+
+size_t
+graph_of_vm(struct graph g[GRAPHS], const struct vm *vm)
+{
+	const struct vm_copy *c = vm_main(vm);
+
+	if (c == NULL)
+		return 0;
+	g[0] = (struct graph){ "CPU", &vm->cpu, c->cpu_pm,
+	    c->vcpus > 0 ? (int64_t)c->vcpus * 1000 : 1000, percent, STYLE_CPU };
+	g[1] = (struct graph){ "Network B/s", &vm->net,
+	    obs_sum(c->net_rx, c->net_tx), 0, text_rate, STYLE_NET };
+	g[2] = (struct graph){ "Disk B/s", &vm->disk,
+	    obs_sum(c->disk_rd, c->disk_wr), 0, text_rate, STYLE_DISK };
+	g[3] = (struct graph){ "Memory", &vm->mem,
+	    c->mem_kb >= 0 ? c->mem_kb / 1024 : -1,
+	    c->maxmem_kb < INT64_MAX ? c->maxmem_kb / 1024 : 0, graph_mib,
+	    STYLE_MEM };
+	return varies(&vm->mem) ? GRAPHS : GRAPHS - 1;
+}
+
+/* --- One of them ----------------------------------------------------------------- */
+
+static const char *
+figure(char text[TEXT_MAX], const struct graph *g, int64_t v)
+{
 	g->words(text, v);
-	canvas_printf(&d->c, x, y, LABEL - 1, style, "%-4s%s", what, text);
+	return text + strspn(text, " ");
+}
+
+/* The value at the upper edge. It moves in large steps, so the plot is calm. */
+static int64_t
+top_of(const struct graph *g, int64_t max)
+{
+	int64_t top = 1024;
+
+	if (g->full > 0)
+		return max < g->full * 2 / 5 ? g->full / 2 : g->full;
+	while (top < max + max / 8)
+		top *= 2;
+	return top;
 }
 
 static void
-put_labels(struct doc *d, int x, int y, const struct graph *g, int64_t max,
-    int64_t full)
+draw_title(struct canvas *c, struct rect r, const struct graph *g, int64_t max)
 {
-	canvas_text(&d->c, x, y, LABEL - 1, STYLE_LABEL, g->label);
-	put_figure(d, x, y + 1, STYLE_NORMAL, "now", g, g->now);
-	put_figure(d, x, y + 2, STYLE_NORMAL, "max", g, max);
-	if (full != max)
-		put_figure(d, x, y + 3, STYLE_FAINT, "of", g, full);
+	char text[TEXT_MAX], value[TEXT_MAX + 8];
+	int x = r.x + 1, end = r.x + r.w - 1;
+
+	snprintf(value, sizeof value, " %s ",
+	    figure(text, g, g->style == STYLE_STALE ? -1 : g->now));
+	x += canvas_printf(c, x, r.y, end - x - utf8_columns(value), g->style,
+	    " %s", g->label);
+	x += canvas_text(c, x, r.y, end - x, STYLE_HOST, value);
+	snprintf(value, sizeof value, " max %s ", figure(text, g, max));
+	if (utf8_columns(g->label) + LEAST_W <= r.w)
+		canvas_right(c, x, r.y, end - x, STYLE_FAINT, value);
 }
 
+/* The ages of the oldest and the newest value, each below its place. */
 static void
-put_bar(struct doc *d, int x, int y, const struct graph *g, uint32_t v,
-    int64_t full)
+draw_ages(struct canvas *c, struct rect r, const struct graph *g,
+    const struct moments *when, struct mono now)
 {
-	int64_t step = (full + LINES - 1) / LINES;
-	unsigned style = g->levels ? column_level(v, full) : STYLE_LOW;
-
-	for (int k = 0; k < LINES && v != HISTORY_GAP; k++)
-		canvas_put(&d->c, x, y + LINES - 1 - k, style,
-		    text_spark((int64_t)v - step * k, step));
-}
-
-/* "2m05s" at the column of that value, if there is room for it. */
-static void
-put_age(struct doc *d, int x, int y, int *free_from, int right, int column,
-    size_t back, const struct moments *when, struct mono now)
-{
-	char text[TEXT_MAX];
+	enum { AGE_W = 10, NOW_W = 5, ROUND_MS = 10000 };
+	int used = r.w * g->h->n / HISTORY_LEN, right = NOW_W;
+	char age[TEXT_MAX], text[TEXT_MAX + 8] = " now ";
 	struct mono at;
-	int n, from;
 
-	if (!moments_get(when, back, &at))
-		return;
-	text_uptime(text, mono_diff_ms(now, at) / 1000);
-	n = (int)strlen(text);
-	from = column - n / 2;
-	if (from < *free_from)
-		from = *free_from;
-	if (from + n > right)
-		return;
-	canvas_text(&d->c, x + from, y, n, STYLE_FAINT, text);
-	*free_from = from + n + 2;
-}
-
-/* Labels at the oldest value, at a third and two thirds of the way, and now. */
-static void
-put_axis(struct doc *d, int x, int y, int w, const struct history *h,
-    const struct moments *when, struct mono now)
-{
-	static const char end[] = "now";
-	int used = h->n < w ? h->n : w, first = w - used, from = 0;
-	int right = w - (int)sizeof end - 1;
-
-	for (int i = 0; i < w; i++)
-		canvas_put(&d->c, x + i, y, STYLE_FAINT, BAR_LINE);
-	canvas_text(&d->c, x + w - (int)sizeof end + 1, y, (int)sizeof end - 1,
-	    STYLE_FAINT, end);
-	for (int third = 0; third < 3; third++) {
-		int column = first + used * third / 3;
-
-		put_age(d, x, y, &from, right, column, (size_t)(w - 1 - column),
-		    when, now);
+	if (g->style == STYLE_STALE && moments_get(when, 0, &at)) {
+		text_age(age, mono_diff_ms(now, at));
+		right = snprintf(text, sizeof text, " %s ago ", age);
 	}
+	canvas_right(c, r.x, r.y, r.w, STYLE_FAINT, text);
+	if (used < AGE_W + right || !moments_get(when, g->h->n - 1u, &at))
+		return;
+	text_age(age, (mono_diff_ms(now, at) + ROUND_MS / 2) / ROUND_MS * ROUND_MS);
+	canvas_printf(c, r.x + r.w - used - 1, r.y, AGE_W, STYLE_FAINT,
+	    " %s ago ", age);
 }
 
-static void
-put_one(struct doc *d, int x, int y, int width, const struct graph *g,
+void
+graph_draw(struct canvas *c, struct rect r, const struct graph *g,
     const struct moments *when, struct mono now)
 {
-	int w = width - LABEL;
-	int64_t max, full;
+	struct rect plot = { r.x + 1 + SCALE_W, r.y + 1, r.w - 2 - SCALE_W, r.h - 2 };
+	int64_t max = highest(g->h), top = top_of(g, max);
+	char text[TEXT_MAX];
 
-	if (w > HISTORY_LEN)
-		w = HISTORY_LEN;
-	if (w < NARROW)
+	if (plot.w < SCALE_W || plot.h < 1)
 		return;
-	max = highest(g->h, w);
-	full = g->full > 0 ? g->full : max > 0 ? max : 1;
-	put_labels(d, x, y, g, max, g->full > 0 ? full : max);
-	for (int i = 0; i < w; i++)
-		put_bar(d, x + LABEL + i, y, g,
-		    history_get(g->h, (size_t)(w - 1 - i)), full);
-	put_axis(d, x + LABEL, y + LINES, w, g->h, when, now);
+	canvas_box(c, r, STYLE_RULE, NULL);
+	draw_title(c, r, g, max);
+	canvas_right(c, r.x + 1, plot.y, SCALE_W - 1, STYLE_FAINT,
+	    figure(text, g, top));
+	if (plot.h >= GOOD_H)
+		canvas_right(c, r.x + 1, plot.y + plot.h / 2, SCALE_W - 1,
+		    STYLE_FAINT, figure(text, g, top / 2));
+	if (plot.h > 2)
+		canvas_right(c, r.x + 1, plot.y + plot.h - 1, SCALE_W - 1,
+		    STYLE_FAINT, "0");
+	meter_plot(c, plot, g->style, g->h, top);
+	draw_ages(c, (struct rect){ plot.x, plot.y + plot.h, plot.w, 1 }, g, when,
+	    now);
+}
+
+/* --- Several --------------------------------------------------------------------- */
+
+static size_t
+across(int width, size_t n)
+{
+	size_t fit = width > LEAST_W ? (size_t)(width / LEAST_W) : 1;
+
+	return fit < n ? fit : n;
+}
+
+void
+graph_grid(struct canvas *c, struct rect r, const struct graph *g, size_t n,
+    const struct moments *when, struct mono now)
+{
+	if (n > 1 && r.h >= 2 * GOOD_H) {
+		graph_draw(c, (struct rect){ r.x, r.y, r.w, r.h / 2 }, g++, when,
+		    now);
+		r.y += r.h / 2;
+		r.h -= r.h / 2;
+		n--;
+	}
+	for (int left = (int)across(r.w, n); left > 0; left--) {
+		int w = r.w / left;
+
+		graph_draw(c, (struct rect){ r.x, r.y, w, r.h }, g++, when, now);
+		r.x += w;
+		r.w -= w;
+	}
 }
 
 void
 graph_put(struct doc *d, const struct graph *g, size_t n,
     const struct moments *when, struct mono now)
 {
-	size_t across = d->c.w >= TWO_COLUMNS ? 2 : 1;
-	int width = (d->c.w - 2 - APART * ((int)across - 1)) / (int)across;
+	size_t step = across(d->c.w, n) == n ? n : across(d->c.w, 2);
+	int h = step == n ? GOOD_H + d->c.w / 50 : GOOD_H - 1;
 
-	for (size_t i = 0; i < n; i += across) {
-		doc_need(d, LINES + 1);
-		for (size_t k = 0; k < across && i + k < n; k++)
-			put_one(d, 1 + (int)k * (width + APART), d->y, width,
-			    &g[i + k], when, now);
-		for (int k = 0; k <= LINES; k++)
+	h = h < 2 * GOOD_H ? h : 2 * GOOD_H - 1;
+	for (size_t i = 0; i < n; i += step) {
+		doc_need(d, h);
+		graph_grid(&d->c, (struct rect){ 0, d->y, d->c.w, h }, g + i,
+		    n - i < step ? n - i : step, when, now);
+		for (int k = 0; k < h; k++)
 			doc_blank(d);
 	}
 }

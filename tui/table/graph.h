@@ -6,27 +6,38 @@
 #include <stdint.h>
 
 #include "core/model/history.h"
+#include "core/model/model.h"
 #include "core/model/moments.h"
 #include "core/base/mono.h"
 #include "tui/widgets/doc.h"
 #include "tui/term/text.h"
 
-/* Graphs of histories, in two columns where there is room. */
+/* Graphs of histories, each in a frame. */
 
 struct graph {
 	const char *label;
 	const struct history *h;
 	int64_t now;    /* the figure of this moment; -1: unknown */
-	int64_t full;   /* upper edge; 0: the highest value there is */
+	int64_t full;   /* the limit; 0: it has none */
 	/* A value in words. */
 	void (*words)(char out[TEXT_MAX], int64_t v);
-	bool levels;    /* a high value is alarming */
+	enum style style; /* STYLE_STALE: it has no value for now */
 };
 
 /* The figures that hosts and VMs have a history of. */
 enum { GRAPHS = 4 };
 
+/* Each returns how many; the first is the CPU. A VM that does not run has none,
+ * and its memory has one only if it varies. */
+size_t graph_of_host(struct graph g[GRAPHS], const struct host *h);
+size_t graph_of_vm(struct graph g[GRAPHS], const struct vm *vm);
+
 /* when: of the values, from the newest back; now: of the right edge. */
+void graph_draw(struct canvas *c, struct rect r, const struct graph *g,
+    const struct moments *when, struct mono now);
+/* Fills r with as many of them as it has room for. */
+void graph_grid(struct canvas *c, struct rect r, const struct graph *g, size_t n,
+    const struct moments *when, struct mono now);
 void graph_put(struct doc *d, const struct graph *g, size_t n,
     const struct moments *when, struct mono now);
 

@@ -146,6 +146,8 @@ static const struct {
 	{ 0x2589, '#' }, { 0x258a, '=' }, { 0x258b, '=' }, { 0x258c, '=' },
 	{ 0x258d, '-' }, { 0x258e, '-' }, { 0x258f, '-' },
 	{ 0x2591, ':' }, { 0x2592, '%' }, { 0xb7, '.' },     /* bars */
+	{ 0x25a0, '#' }, { 0x25cf, '*' }, { 0x2713, '+' },   /* marks */
+	{ 0x203a, '>' }, { 0x2717, 'x' }, { 0x2580, '"' },
 	{ 0x2500, '-' }, { 0x2502, '|' },                    /* boxes */
 	{ 0x250c, '+' }, { 0x2510, '+' }, { 0x2514, '+' }, { 0x2518, '+' },
 };
@@ -153,6 +155,8 @@ static const struct {
 uint32_t
 canvas_plain(uint32_t cp)
 {
+	if (cp > 0x2800 && cp <= 0x28ff) /* Braille, by its highest dot */
+		return (cp & 0x1b) != 0 ? ':' : '.';
 	for (size_t i = 0; cp >= 0x7f && i < sizeof plain / sizeof plain[0];
 	     i++)
 		if (plain[i].cp == cp)

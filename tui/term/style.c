@@ -36,6 +36,14 @@ static const struct {
 	[STYLE_KEY] = { "key", 'k' },
 	[STYLE_KEY_LABEL] = { "key-label", 'y' },
 	[STYLE_BOX] = { "box", 'x' },
+	[STYLE_CPU] = { "cpu", 'p' },
+	[STYLE_MEM] = { "memory", 'e' },
+	[STYLE_NET] = { "network", 'n' },
+	[STYLE_DISK] = { "disk", 'd' },
+	[STYLE_RULE] = { "rule", 'r' },
+	[STYLE_HEADER_GOOD] = { "header-good", 'G' },
+	[STYLE_HEADER_BUSY] = { "header-busy", 'B' },
+	[STYLE_TAB] = { "tab", 't' },
 };
 
 /* --- Choosing -------------------------------------------------------------- */
@@ -70,6 +78,9 @@ change(struct theme *t, const struct conf_style *s)
 	struct look *l = s->style == CONF_STYLE_SELECTED ? &t->selected :
 	    &t->look[(unsigned)s->style % STYLE_COUNT];
 
+	/* Our letters might not be readable on the operator's background. */
+	if (l == &t->selected && s->bg >= -1)
+		l->fg = -1;
 	/* Colours that the terminal does not have are not there. */
 	if (s->fg >= -1 && s->fg < t->colours)
 		l->fg = (int16_t)s->fg;
@@ -136,6 +147,8 @@ style_look(const struct theme *t, unsigned style)
 		    ~(unsigned)(ATTR_DIM);
 		return l;
 	}
+	if (l.fg < 0 && l.bg < 0)
+		l.fg = t->selected.fg;
 	if (l.bg < 0)
 		l.bg = t->selected.bg;
 	l.attr |= t->selected.attr;

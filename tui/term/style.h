@@ -20,7 +20,7 @@ enum style {
 	STYLE_GOOD,
 	STYLE_BUSY,        /* changes: connecting, migrating */
 	STYLE_WARN,
-	STYLE_ALARM,
+	STYLE_ALARM,       /* act now; only this and STYLE_HIGH are red */
 	STYLE_LOW,         /* bars and graphs, by how full */
 	STYLE_MID,
 	STYLE_HIGH,
@@ -32,6 +32,14 @@ enum style {
 	STYLE_KEY,         /* the key bar: the key */
 	STYLE_KEY_LABEL,   /* and what it does */
 	STYLE_BOX,         /* frames of menus */
+	STYLE_CPU,         /* meters and graphs, by resource */
+	STYLE_MEM,
+	STYLE_NET,
+	STYLE_DISK,        /* pools too */
+	STYLE_RULE,        /* frames of panels, axes, the empty part of a meter */
+	STYLE_HEADER_GOOD, /* badges: all is well, */
+	STYLE_HEADER_BUSY, /* work is under way */
+	STYLE_TAB,         /* the one that is open */
 	STYLE_COUNT
 };
 
@@ -61,7 +69,7 @@ struct theme {
 	int colours; /* how many the terminal must have; 0: mono */
 	enum background background; /* that it is made for */
 	struct look look[STYLE_COUNT];
-	struct look selected; /* its fg -1: keep the style's own */
+	struct look selected; /* its fg is for styles that have none */
 };
 
 /* Makes the theme of that name for a terminal of that background with so many

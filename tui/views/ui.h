@@ -52,6 +52,7 @@ struct layer {
 	enum view_id about_view; /* of help: where it was called */
 	int top;             /* first line shown */
 	int left;            /* columns to the left of it, of tables */
+	bool more;           /* what is behind a key is shown too */
 };
 
 enum menu_kind { MENU_NONE, MENU_SORT, MENU_FAULT, MENU_SILENCE, MENU_COLUMNS,
@@ -163,6 +164,8 @@ struct ui {
 	enum style msg_style;
 	struct mono msg_until;
 	bool msg_is_news; /* of a job, and no answer */
+
+	char guide[160]; /* the demo's next step, on a line of its own; or "" */
 
 	bool guest_keys; /* a VM's console is open, and keys are the VM's */
 

@@ -88,6 +88,8 @@ check_look(const struct theme *t, unsigned style)
 	enum style s = style & 0x7f;
 	double wanted = s == STYLE_FAINT || s == STYLE_STALE ? 3.0 : 4.5;
 
+	if (s == STYLE_RULE) /* no text has it */
+		wanted = 1.5;
 	for (int i = 0; i < 2; i++) {
 		struct rgb fg = l.fg >= 0 ? palette(l.fg) : own_letters(t);
 		struct rgb bg = l.bg >= 0 ? palette(l.bg) : ground(t, i);

@@ -1,0 +1,51 @@
+/* A host's meters, for its tiles at home and on the wall. */
+#include "tui/table/tile.h"
+
+#include <stdio.h>
+
+#include "core/model/poolfill.h"
+#include "tui/term/text.h"
+#include "tui/widgets/meter.h"
+
+void
+tile_meter(struct canvas *c, struct rect r, const struct model *m,
+    const struct host *h, enum tile_meter which)
+{
+	static const struct meter unknown[TILE_METERS] = {
+		[TILE_CPU] = { .label = "CPU", .style = STYLE_CPU },
+		[TILE_MEM] = { .label = "Mem", .style = STYLE_MEM },
+		[TILE_POOL] = { .label = "Pool", .style = STYLE_DISK },
+	};
+	const struct obs_host *o = &h->facts;
+	struct meter meter = unknown[which];
+	char figure[TEXT_MAX] = "-";
+	struct poolfill pool;
+
+	if (which == TILE_CPU && h->cpu_pm >= 0 && o->cpus > 0) {
+		meter.part = h->cpu_pm / o->cpus;
+		meter.whole = 1000;
+		snprintf(figure, sizeof figure, "%d%%",
+		    (int)((meter.part + 5) / 10));
+	} else if (which == TILE_MEM && o->mem_kb > 0 && o->free_kb >= 0) {
+		meter.part = o->mem_kb - o->free_kb;
+		meter.whole = o->mem_kb;
+		text_of(figure, meter.part, meter.whole);
+	} else if (which == TILE_POOL && poolfill_of(&pool, m, h->id)) {
+		meter.part = pool.used_kb;
+		meter.whole = pool.size_kb;
+		text_of(figure, meter.part, meter.whole);
+	}
+	if (h->health != HOST_LIVE)
+		meter.style = STYLE_STALE;
+	meter.figure = figure;
+	meter_line(c, r, &meter);
+}
+
+void
+tile_meters(struct canvas *c, struct rect r, const struct model *m,
+    const struct host *h)
+{
+	for (int i = 0; i < r.h && i < TILE_METERS; i++)
+		tile_meter(c, (struct rect){ r.x, r.y + i, r.w, 1 }, m, h,
+		    (enum tile_meter)i);
+}
