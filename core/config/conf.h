@@ -258,6 +258,8 @@ enum reaction_type {
 	REACT_MAIL, REACT_WEBHOOK, REACT_POPUP, REACT_SCRIPT,
 };
 
+enum reaction_messages { MESSAGES_AUTO, MESSAGES_INCIDENT, MESSAGES_ALARM };
+
 /* An entry of "actions". */
 struct conf_reaction {
 	enum reaction_type type;
@@ -266,6 +268,7 @@ struct conf_reaction {
 	char *smtp, *from, *user, *password_file; /* smtp NULL: sendmail */
 	bool warnings, recovery;
 	int after_ms, repeat_ms, limit, per_ms;
+	enum reaction_messages messages;
 	char *file;
 	int line;
 };

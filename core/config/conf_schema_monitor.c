@@ -36,6 +36,13 @@ const struct conf_word conf_reaction_types[] = {
 	{ NULL, 0 },
 };
 
+static const struct conf_word messages[] = {
+	{ "auto", MESSAGES_AUTO },
+	{ "per-incident", MESSAGES_INCIDENT },
+	{ "per-alarm", MESSAGES_ALARM },
+	{ NULL, 0 },
+};
+
 const struct conf_setting conf_check_settings[] = {
 	{ "name", CONF_NAME, true, CHECK(name), TEXT(48),
 	    .doc = "Of checks with one name, the first that matches counts." },
@@ -103,6 +110,11 @@ const struct conf_setting conf_reaction_settings[] = {
 	    .def = HOUR, .doc = "The period of the limit." },
 	{ "recovery", CONF_BOOL, ACTION(recovery), .def = 1,
 	    .doc = "Also notify when the alarm ends." },
+	{ "messages", CONF_WORD, ACTION(messages), .words = messages,
+	    .doc = "per-incident skips alarms that only follow from an "
+		   "incident, an unreachable host or maintenance. auto is "
+		   "per-alarm for a script. An action with alarms, match or "
+		   "checks always gets each alarm." },
 	{ "to", CONF_TEXT, ACTION(to), TEXT(500),
 	    .doc = "For mail: addresses, separated by commas." },
 	{ "smtp", CONF_NAME, ACTION(smtp), TEXT(300),
