@@ -130,7 +130,7 @@ has_quorum(unsigned live, unsigned voters)
 /* Whether the other journals may lack its first report. An older record of a
  * ping shows that an earlier guard has heard the host. */
 static bool
-is_plannedvm(const struct guard *g, const struct host *h)
+is_new_host(const struct guard *g, const struct host *h)
 {
 	const struct notice *n = NULL;
 
@@ -163,7 +163,7 @@ judge_successors(char why[NOTICE_TEXT], const struct guard *g)
 		    pacemaker_check_armed(g->m, i, &err) != 0)
 			guard_say(why, "%s", err.msg);
 		guard_say(why, "%s", g->hosts[i].unsynced);
-		if (is_plannedvm(g, h))
+		if (is_new_host(g, h))
 			guard_say(why,
 			    "copying guard's state to the other hosts; wait "
 			    "about a minute");
