@@ -51,6 +51,19 @@ enum notice_kind {
 	/* Of a VM: the last repair or comparison, with its error or "". */
 	NOTICE_MIRROR_TRIED,
 	NOTICE_MIRROR_VERIFIED,
+	NOTICE_REPLICA_TESTED, /* of "HOST/VM": why its last test failed */
+	NOTICE_BACKUP_LOCKED,  /* the attempt of that time met a lock */
+	/* See core/alarms/incident.h. */
+	NOTICE_INCIDENT,     /* of its ID */
+	NOTICE_INCIDENT_VM,  /* of "ID/VM" */
+	NOTICE_INCIDENT_ACK, /* of its ID: who has acknowledged it */
+	NOTICE_BOOT,     /* of a host: its boot ID, when guard last saw it */
+	NOTICE_STARTING, /* of a VM: where a job is about to start it */
+	NOTICE_PROMOTED, /* of a VM: the time of that replica, in ms */
+	NOTICE_KEPT,     /* of "HOST/VM": the label of its lost writes */
+	NOTICE_ABSENT,   /* of a host: it was away in the last minutes */
+	NOTICE_SENT,     /* of an alarm: core/monitor/episode.h */
+	NOTICE_SENDER,   /* of the cluster: the host that guard runs on */
 	NOTICE_KINDS,
 };
 
@@ -78,6 +91,8 @@ enum notice_kind {
 enum {
 	NOTICE_RENEWED_MS = 30000, /* then others take guard for dead */
 	NOTICE_POWERED_MS = 300000,
+	NOTICE_ABSENT_MS = 300000,
+	NOTICE_STARTING_MS = 900000,
 	NOTICE_RESTARTS_MS = 3600000,
 	NOTICE_LOST_MS = 86400000,
 	NOTICE_BEGUN_MS = 2 * 86400000,
