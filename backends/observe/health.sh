@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # health prints the state of storage, bonds, SBD, Pacemaker and libvirt as facts
-# of core/xen/hostsetup.h. It writes only a cache of SMART's answers, and starts no
-# process for what the host does not have. Both observers run it.
+# of core/xen/hostsetup.h. It writes only a cache of smartctl's and zpool's answers,
+# and starts no process for what the host does not have. Both observers run it.
 # Tests set HEALTH_ROOT and LIBVIRT_ROOT.
 
 row() { printf 'health\t%s\t%s %s\n' "$@"; } # SUBJECT LEVEL TEXT
@@ -174,6 +174,46 @@ health_mapper() {
 	}'
 }
 
+# ROOT: enters the cache of slow queries, and sets now. Call it in a subshell.
+cache_enter() {
+	umask 077
+	cache=$1/run/xendeck-smart
+	[ -d "$cache" ] || mkdir "$cache"
+	IFS=. read -r now _ <"$1/proc/uptime" && cd "$cache" || return
+}
+
+# NAME. A query interrupts a disk's work, so all observers share one in ten minutes.
+cache_is_due() {
+	if read -r next <"$1.due" && [ "$now" -lt "$next" ]; then return 1; fi
+	echo $((now + 600)) >"$1.due"
+}
+
+# POOL: stores its last whole answer, in the way of smart_ask.
+# shellcheck disable=SC2016
+zfs_ask() {
+	setsid flock -n "zfs-$1.lock" sh -c '
+	timeout -s KILL 60 zpool status "$1" >"zfs-$1.new"
+	grep -q "^errors:" "zfs-$1.new" && mv "zfs-$1.new" "zfs-$1.known"' sh "$1" </dev/null 3>&- 4>&- &
+}
+
+# POOL: prints its row, or fails if it has no known errors. A pool stays ONLINE with
+# errors on its disks, and even with lost data.
+zfs_errors() (
+	cache_enter "${HEALTH_ROOT:-}" || exit
+	if cache_is_due "zfs-$1"; then zfs_ask "$1" | timeout 2 cat; fi
+	awk -v pool="$1" '
+	$1 $2 == "NAMESTATE" { in_table = 1 }
+	!NF { in_table = 0 }
+	in_table && $3 ~ /^[0-9]/ && $3 $4 $5 != "000" { errors = $3 " read, " $4 " write and " $5 " checksum errors on " $1 }
+	$1 == "errors:" && $2 ~ /^[1-9]/ { lost = $2 }
+	END {
+		if (lost) text = "critical data is damaged in " lost " places; restore what zpool status -v " pool " lists"
+		else if (errors) text = "warning " errors "; see zpool status " pool ", then replace the disk or run zpool clear " pool
+		else exit 1
+		printf "health\tzfs %s\t%s\n", pool, text
+	}' <"zfs-$1.known"
+)
+
 # The limit is that of zfs_headroom. While a pool is suspended, zfs can hang beyond
 # SIGKILL, so its reader has a time limit too.
 health_zfs() { # KSTAT-FOLDER
@@ -183,9 +223,11 @@ health_zfs() { # KSTAT-FOLDER
 		read -r state <"$item" || state=
 		pools=yes item=${item%/state}
 		case $state in
-		ONLINE) row "zfs ${item##*/}" ok "$state" ;;
+		ONLINE) zfs_errors "${item##*/}" || row "zfs ${item##*/}" ok "$state" ;;
 		# A pool is OFFLINE while it reopens its disks, as at the start of each scrub.
-		'' | TRANSITIONING | OFFLINE | UNKNOWN) row "zfs ${item##*/}" unknown 'its state cannot be read' ;;
+		'' | TRANSITIONING | OFFLINE | UNKNOWN)
+			zfs_errors "${item##*/}" || row "zfs ${item##*/}" unknown 'its state cannot be read'
+			;;
 		*) row "zfs ${item##*/}" critical "$state; see zpool status ${item##*/}" ;;
 		esac
 		[ "$state" = SUSPENDED ] || continue
@@ -236,29 +278,54 @@ smart_disks() {
 	done
 }
 
-# DISK: stores its last answer, and the last one that had a verdict. The query outlives
+# DISK: stores its last answer, and the last one that had a verdict. Growth counts from
+# its base, which is three to six days old, or as old as the boot. The query outlives
 # the poll, and one that hangs beyond SIGKILL keeps the lock.
 # shellcheck disable=SC2016
 smart_ask() {
 	setsid flock -n "$1.lock" sh -c '
-	timeout -s KILL 60 smartctl -i -H -A -n standby "/dev/${1%.*}" >"$1.new" 2>&1
+	timeout -s KILL 60 smartctl -i -H -c -A -n standby "/dev/${1%.*}" >"$1.new" 2>&1
 	[ $? != 137 ] || echo "smartctl got no answer within a minute" >>"$1.new"
-	if grep -qE "^SMART (overall-health.*(PASSED|FAILED)|Health Status)" "$1.new"; then ln -f "$1.new" "$1.known"; fi
+	if grep -qE "^SMART (overall-health.*(PASSED|FAILED)|Health Status)" "$1.new"; then
+		ln -f "$1.new" "$1.known"
+		[ -z "$(find "$1.next" -mtime +2)" ] || { rm -f "$1.base" && mv "$1.next" "$1.base"; }
+		for copy in "$1.base" "$1.next"; do [ -e "$copy" ] || ln "$1.new" "$copy"; done
+	fi
 	mv "$1.new" "$1.last"' sh "$1" </dev/null 3>&- 4>&- &
 }
 
 # DISK... A fault stands until the disk gives another verdict.
 smart_rows() {
-	awk 'function judge(file,    verdict, faults, why, serial) {
+	awk 'function counter(what, value, limit) {
+		if (is_base) base[name, what] = value
+		else if ((name, what) in base && value > base[name, what]) faults = faults ", " what " grew from " base[name, what] " to " value
+		else if (value >= limit) faults = faults ", " what " " value
+		else if (value) steady = steady ", " what " " value
+	}
+	function digits(s) { gsub(/[^0-9]/, "", s); return s + 0 }
+	# Some vendors use these IDs for other things. Current_Pending_ECC_Cnt comes and goes.
+	function read_signs(    result) {
+		if ($9 == "FAILING_NOW" || ($1 == 197 && $2 ~ /Pending_Sector/ && $10 + 0 > 0)) faults = faults ", " $2 " " $10
+		else if ($1 == 5 && $2 ~ /Realloc|Retired/) counter($2, $10 + 0, 100)
+		else if (($1 == 187 || $1 == 198) && $2 ~ /Uncorr/) counter($2, $10 + 0, 5)
+		else if (/^Elements in grown defect list:/) counter("grown defects", digits($0), 100)
+		else if (/^Media and Data Integrity Errors:/) counter("media errors", digits($0), 5)
+		else if (/^Percentage [Uu]sed/ && digits($0) >= 100) faults = faults ", worn to " digits($0) " %"
+		else if (/^Self-test execution status:/) result = int(digits($0) / 16)
+		if (result >= 3 && result <= 8) faults = faults ", its last self-test failed"
+	}
+	function judge(file,    verdict, why, serial) {
 		text = "smartctl has not answered yet"
+		faults = steady = hidden = ""
+		is_base = file ~ /base$/
 		while ((getline <file) > 0) {
 			if (NF) text = $0
 			if (/^Serial [Nn]umber:/) serial = ", serial number " $3
 			if (/^SMART support is: +(Unavailable|Disabled)/ && why == "") why = "SMART is " tolower($4)
-			if (tolower($0) ~ /^product: +(logical|virtual|perc)|-d (megaraid|cciss|3ware)/) why = "a RAID controller hides its disks"
+			if (tolower($0) ~ /^product: +(logical|virtual|perc)|-d (megaraid|cciss|3ware)/) why = hidden = "a RAID controller hides its disks; add a check with check_raid (monitoring.md)"
 			if (sub(/^SMART (overall-health.*result|Health Status): /, "")) verdict = $0
 			if (sub(/^- /, "")) faults = faults ", " $0
-			if ($9 == "FAILING_NOW" || ($2 == "Current_Pending_Sector" && $10 > 0)) faults = faults ", " $2 " " $10
+			read_signs()
 		}
 		close(file)
 		if (verdict !~ /^(PASSED|OK|UNKNOWN!)?$/) {
@@ -267,42 +334,39 @@ smart_rows() {
 			return "critical"
 		}
 		if (faults != "") {
-			text = substr(faults, 3) "; see smartctl -a /dev/" name
+			text = substr(faults, 3) "; see smartctl -a /dev/" name ", and plan to replace the disk" serial
 			return "warning"
 		}
 		if (why != "") text = why
 		if (why != "" || verdict !~ /PASSED|OK/) return "unknown"
-		text = "passed"
+		text = "passed" steady
 		return "ok"
 	}
 	BEGIN {
 		for (i = 1; i < ARGC; i++) {
 			name = ARGV[i]
 			sub(/\..*/, "", name)
+			judge(ARGV[i] ".base")
 			level = judge(ARGV[i] ".known")
 			if (level == "ok" || level == "unknown") level = judge(ARGV[i] ".last")
-			printf "health\tsmart %s\t%s %.200s\n", name, level, text
+			printf "health\tsmart %s\t%s %.300s\n", name, level, text
+			if (hidden != "") printf "hidden-disks\t%s\tyes\n", name
 		}
 	}' "$@"
 }
 
-# A query interrupts a disk's work, so all observers share one in ten minutes.
 health_smart() ( # ROOT
-	umask 077
-	cache=$1/run/xendeck-smart due=
+	due=
 	if ! command -v smartctl >/dev/null; then
 		row smart unknown 'install smartmontools to watch the disks'
 		exit
 	fi
-	[ -d "$cache" ] || mkdir "$cache"
-	if ! IFS=. read -r now _ <"$1/proc/uptime" || ! cd "$cache"; then
+	if ! cache_enter "$1"; then
 		row smart unknown 'smartctl needs root'
 		exit
 	fi
 	for item in $disks; do
-		if read -r next <"$item.due" && [ "$now" -lt "$next" ]; then continue; fi
-		echo $((now + 600)) >"$item.due"
-		due="$due $item"
+		if cache_is_due "$item"; then due="$due $item"; fi
 	done
 	# The pipe gives quick disks 2 s to answer within this poll.
 	[ -z "$due" ] || for item in $due; do smart_ask "$item"; done | timeout 2 cat

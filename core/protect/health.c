@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
 #include "core/model/pacemaker.h"
 #include "core/protect/mirrorfault.h"
 #include "core/protect/poolforecast.h"
@@ -103,6 +104,24 @@ health_faults(const struct model *m, uint32_t host, health_found *found,
 	if (!runs && pacemaker_is_declared(m, cluster) &&
 	    model_defs(m, host) != NULL)
 		found(arg, &stopped);
+}
+
+bool
+health_hides_disks(const struct model *m, uint32_t host)
+{
+	const struct conf *conf = model_conf(m);
+	const struct host *h = model_host(m, host);
+
+	for (size_t i = 0; i < conf->nchecks; i++) {
+		const struct conf_check *c = &conf->checks[i];
+
+		if (strstr(c->name, "raid") != NULL &&
+		    conf_about(conf, c->cluster, h->cluster) &&
+		    globs_match(c->hosts, h->name))
+			return false;
+	}
+	return hostsetup_next(model_setup(m, host), "hidden-disks", NULL,
+		   NULL) != NULL;
 }
 
 int

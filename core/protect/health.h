@@ -35,6 +35,10 @@ typedef void health_found(void *arg, const struct health_fault *f);
 void health_faults(const struct model *m, uint32_t host, health_found *found,
     void *arg);
 
+/* Whether a RAID controller hides its disks from SMART, and the host has no
+ * check with "raid" in its name. */
+bool health_hides_disks(const struct model *m, uint32_t host);
+
 /* -1 if a disk of the host is so full that it could not take VMs over. */
 int health_check_space(const struct model *m, uint32_t host, struct err *err);
 

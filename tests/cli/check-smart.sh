@@ -12,10 +12,10 @@ while [ -e "$tmp/hang" ]; do sleep 0.1; done
 cat "$root\${*: -1}"
 END
 
-disk() { # NAME FIXTURE
+disk() { # NAME FIXTURE [SED-SCRIPT]
 	mkdir -p "$root/sys/block/$1/device"
 	echo 0 >"$root/sys/block/$1/removable"
-	cat "tests/fixtures/health/smart-$2" >"$root/dev/$1"
+	sed "${3:-}" "tests/fixtures/health/smart-$2" >"$root/dev/$1"
 }
 poll() { PATH=$tmp/bin:$PATH HEALTH_ROOT=$root sh -c '. backends/observe/health.sh && health' | cut -f 2- | tr '\t' ' ' >"$tmp/out"; }
 later() { echo "$((now += 600)).00 0" >"$root/proc/uptime"; }
@@ -51,6 +51,7 @@ sdf unreadable unknown .*cannot be read
 nvme0n1 nvme ok
 nvme1n1 nvme-failed critical FAILED, available spare
 END
+says out '^sde yes$' # it hides its disks
 [ "$(grep -c -- '-n standby' "$tmp/calls")" = 8 ] || fail 'not one query for each disk'
 
 round='a disk in a hot-swap bay, and a USB stick'
@@ -70,4 +71,51 @@ row_is sdb critical
 round='a new disk of the same name'
 echo 7 >"$root/sys/block/sdb/diskseq"
 number=7 row_is sdb unknown
+
+round='signs of damage, while the firmware says PASSED'
+rm -r "$root/sys/block/sdb"
+while IFS='|' read -r fixture edit row; do
+	rm "$root"/run/xendeck-smart/sda.*
+	disk sda "$fixture" "$edit"
+	row_is sda "$row"
+done <<'END'
+ata|/Realloc/s/0$/100/|warning Reallocated_Sector_Ct 100; .*QM00011
+ata|$a Self-test execution status:      ( 121)	The previous self-test completed having|warning its last self-test failed
+ata|$a Self-test execution status:      ( 249)	Self-test routine in progress...|ok
+ata|$a Elements in grown defect list: 250|warning grown defects 250
+pending|s/Current_Pending_Sector/Pending_Sector_Count/|warning Pending_Sector_Count 8
+pending|s/Current_Pending_Sector/Current_Pending_ECC_Cnt/|ok
+pending|s/197 Current_Pending_Sector/187 Reported_Uncorrect/|warning Reported_Uncorrect 8
+pending|s/197 Current_Pending_Sector/198 Offline_Uncorrectable/|warning Offline_Uncorrectable 8
+pending|s/197 Current_Pending_Sector/198 Host_Reads_GiB/|ok
+nvme|/^Media/s/0$/1,312/|warning media errors 1312
+nvme|/^Percentage/s/0%/104%/|warning worn to 104 %
+ata|/Realloc/s/0$/9/|ok passed, Reallocated_Sector_Ct 9$
+END
+
+round='growth warns for some days'
+for day in 0 3 6; do
+	disk sda ata "/Realloc/s/0\$/10/; 1i day $day"
+	later
+	if [ $day != 6 ]; then row_is sda 'warning Reallocated_Sector_Ct grew from 9 to 10'; else row_is sda ok; fi
+	touch -d '4 days ago' "$root/run/xendeck-smart/sda.0.next"
+done
+
+round='a ZFS pool that stays ONLINE'
+rm -r "$root/sys/block"
+echo ONLINE | install -D /dev/stdin "$root/proc/spl/kstat/zfs/tank/state"
+printf '#!/bin/sh\ncat "%s"\n' "$tmp/zpool" | install /dev/stdin "$tmp/bin/zpool"
+ln -s /bin/true "$tmp/bin/zfs"
+# shellcheck disable=SC2317
+shows() { later && poll && grep -q "^zfs tank $1" "$tmp/out"; }
+while IFS='|' read -r counts errors row; do
+	printf '%s\n' '  scan: scrub in progress' '	1.2T / 4T scanned' 'config:' '' '	NAME STATE READ WRITE CKSUM' \
+	    '	tank ONLINE 0 0 0' "	  sdz ONLINE $counts" '	spares' '	  sdy INUSE currently in use' '' "$errors" >"$tmp/zpool"
+	until_true 60 shows "$row" || fail "never $row"
+done <<'END'
+0 0 1.2K|errors: No known data errors|warning .*1.2K checksum errors on sdz
+0 0 0|errors: 21 data errors, use '-v' for a list|critical .* 21 places
+0 0 0|an answer that breaks off|critical
+0 0 0|errors: No known data errors|ok
+END
 exit $bad
