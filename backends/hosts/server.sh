@@ -176,7 +176,7 @@ mark_lines() {
 
 case $1 in
 survey | addresses | login | known_name | host_keys) "$@" ;;
-assign | disable_discs | grub_* | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | mirror_* | store_*)
+assign | disable_discs | grub_* | guest_logs_enable | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | mirror_* | store_*)
 	trap '' HUP PIPE
 	"$@"
 	;;

@@ -5,7 +5,7 @@
 #include "core/base/mem.h"
 
 extern const char survey_sh[], grub_sh[], uplink_sh[], ha_sh[], mirror_sh[],
-    store_sh[], server_sh[];
+    store_sh[], guestlogs_sh[], server_sh[];
 
 const char *
 servercall_with(struct arena *mem, struct hostexec to, const char *const *words,
@@ -17,7 +17,7 @@ servercall_with(struct arena *mem, struct hostexec to, const char *const *words,
 
 	if (hostexec_script(&tool, to,
 		TOOL_ARGV(survey_sh, grub_sh, uplink_sh, ha_sh, mirror_sh,
-		    store_sh, server_sh),
+		    store_sh, guestlogs_sh, server_sh),
 		words, SPAWN_PIPES, err) == 0 &&
 	    tool_write(&tool, input, n, err) == 0 &&
 	    tool_finish(&tool, &out, err) == 0)

@@ -17,7 +17,7 @@
 #include "core/hosts/thinpool.h"
 #include "core/hosts/uplink.h"
 
-extern const char bridge_trial_sh[], vif_hook_sh[];
+extern const char bridge_trial_sh[], trim_logs_sh[], vif_hook_sh[];
 
 enum {
 	RETRY_MS = 2000,
@@ -232,6 +232,8 @@ change(struct setup *u, enum provision_part part)
 		return call(u,
 		    TOOL_ARGV("assign", "/etc/default/xendomains",
 			"XENDOMAINS_SAVE", ""));
+	case PROVISION_GUEST_LOGS:
+		return call(u, TOOL_ARGV("guest_logs_enable", trim_logs_sh));
 	case PROVISION_POOL: return create_pool(u);
 	case PROVISION_BRIDGE:
 		if (create_bridge(u) != 0 || survey(u) != 0)

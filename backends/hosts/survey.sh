@@ -127,6 +127,7 @@ survey() { # DEVICE or ""
 	survey_sources
 	survey_grub
 	survey_xen
+	survey_guest_logs
 	survey_storage
 	survey_blank_disks
 	[ -z "$1" ] || survey_disk "$1"

@@ -16,6 +16,7 @@ const char *const provision_names[PROVISION_PARTS] = {
 	[PROVISION_MEMORY] = "memory",
 	[PROVISION_BALLOON] = "balloon",
 	[PROVISION_XENDOMAINS] = "xendomains",
+	[PROVISION_GUEST_LOGS] = "guest-logs",
 	[PROVISION_POOL] = "pool",
 	[PROVISION_BRIDGE] = "bridge",
 	[PROVISION_DEFAULT_BRIDGE] = "default-bridge",
@@ -158,14 +159,25 @@ balloons(const struct server *s)
 
 /* --- The parts --- */
 
+/* Whether the files of Xen's packages are yet to come. */
+static bool
+awaits_xen(const struct server *s)
+{
+	return !server_runs_xen(s) &&
+	    !server_has(s, "package", "xen-system-amd64");
+}
+
 static bool
 saves_guests(const struct server *s)
 {
-	/* The package's file is yet to come. */
-	if (!server_runs_xen(s) &&
-	    !server_has(s, "package", "xen-system-amd64"))
-		return true;
-	return server_has(s, "setting", "XENDOMAINS_SAVE");
+	return awaits_xen(s) || server_has(s, "setting", "XENDOMAINS_SAVE");
+}
+
+static bool
+lacks_guest_logs(const struct server *s)
+{
+	return awaits_xen(s) ||
+	    strcmp(server_fact(s, "setting", "guest-logs"), "off") == 0;
 }
 
 bool
@@ -195,6 +207,7 @@ provision_lacks(const struct server *s, enum provision_part part)
 	case PROVISION_MEMORY: return menu_lacks_limit(s);
 	case PROVISION_BALLOON: return balloons(s);
 	case PROVISION_XENDOMAINS: return saves_guests(s);
+	case PROVISION_GUEST_LOGS: return lacks_guest_logs(s);
 	case PROVISION_POOL: return thinpool_is_missing(s);
 	case PROVISION_BRIDGE: return lacks_bridge(s);
 	case PROVISION_DEFAULT_BRIDGE: return uplink_new_default(s) != NULL;
@@ -209,7 +222,8 @@ provision_disturbs(enum provision_part part)
 {
 	return part != PROVISION_SOURCES && part != PROVISION_KEEP_XEN &&
 	    part != PROVISION_PACKAGES && part != PROVISION_POOL &&
-	    part != PROVISION_DEFAULT_BRIDGE && part != PROVISION_FORWARDING;
+	    part != PROVISION_DEFAULT_BRIDGE && part != PROVISION_FORWARDING &&
+	    part != PROVISION_GUEST_LOGS;
 }
 
 static int

@@ -71,6 +71,15 @@ holds alpha/root/etc/xen/xl.conf '^vif.default.bridge="lan"$'
 holds alpha/root/etc/default/xendomains '^XENDOMAINS_SAVE=""$'
 holds alpha/root/etc/network/interfaces '^iface lan inet static$'
 holds alpha/root/root/.ssh/authorized_keys '^from="192.0.2.2" ssh-ed25519 [^ ]+ xendeck-peer=beta$'
+[ "$(sh -c '. "$0" && echo "$XENCONSOLED_ARGS"' "$tmp/alpha/root/etc/default/xen")" = '-t all --log=guest' ] || fail 'no guest logs'
+holds alpha/root/etc/systemd/system/timers.target.wants/xendeck-guest-logs.timer OnUnitActiveSec
+log=$tmp/alpha/root/var/log/xen/console/guest-a\ b.log
+{
+	seq 200000
+	UPDATE_ROOT=$tmp/alpha/root "$tmp/alpha/root/usr/local/sbin/xendeck-trim-guest-logs"
+	echo panic
+} >>"$log"
+[ "$(wc -c <"$log") $(tail -n 2 "$log" | xargs)" = '262150 200000 panic' ] || fail 'the open log was not trimmed'
 before=$(changes)
 add 0 alpha beta --pool vg0
 says err 'Nothing to do'
