@@ -233,6 +233,10 @@ volumes_step_rename(struct taskrun *t, struct err *err)
 		return -1;
 	if (volumes_rename(t, d.host, d.path, to.path, v.id, err) != 0)
 		return -1;
+	/* Only a VM that has crashed is named. A failure undoes nothing. */
+	if (t->args.deletes && t->args.name[0] != '\0')
+		hostcall(t, d.host, TOOL_ARGV("forget_runs", t->args.name),
+		    &(struct err){ 0 });
 	if (t->args.volume.is_new)
 		printf("created %s\n", to.path);
 	else

@@ -118,6 +118,12 @@ crash_of(struct crash *out, const struct model *m, const struct vm *vm)
 	return true;
 }
 
+bool
+crash_is_logged(const struct model *m, const struct vm *vm)
+{
+	return find_latest(m, vm, "crash").fact != NULL;
+}
+
 uint32_t
 crash_last_host(const struct model *m, const struct vm *vm)
 {

@@ -15,6 +15,8 @@ struct crash {
 
 /* Also true in the state VM_CRASHED, where the domain still exists. */
 bool crash_of(struct crash *out, const struct model *m, const struct vm *vm);
+/* Whether any host has a crash under its name, also one that is over. */
+bool crash_is_logged(const struct model *m, const struct vm *vm);
 
 /* The host where a VM without a domain ran last, as far as is known. */
 uint32_t crash_last_host(const struct model *m, const struct vm *vm);

@@ -8,6 +8,7 @@
 #include "core/actions/autostart.h"
 #include "core/base/mem.h"
 #include "core/commands/unfinished.h"
+#include "core/model/crash.h"
 #include "core/model/defdiff.h"
 #include "core/model/pacemaker.h"
 #include "core/pools/copies.h"
@@ -183,6 +184,8 @@ set_aside(struct plan *p, struct buf *listed, const struct vm *vm,
 	task_init(&t, p, model_conf(m), host);
 	t.vm = definitions ? vm->name : NULL;
 	STEP_PUT(&t.args, .deletes = disks && definitions);
+	if (disks && definitions && crash_is_logged(m, vm))
+		STEP_PUT(&t.args, .name = vm->name);
 	for (size_t i = 0; disks && rc == 0 && i < d->ndisks; i++)
 		if (vmdisk_is_own(&d->disks[i]))
 			rc = delete_disk(&t, listed, vm, &d->disks[i], label, m,
