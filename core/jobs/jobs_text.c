@@ -189,7 +189,7 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 		add(out, "%s", r->op == REQ_HOLD ? "HA is on hold" :
 		    r->op == REQ_UNHOLD ? "HA is resumed" :
 		    r->op == REQ_CONFIGURE ? "the settings are saved" :
-		    r->op == REQ_STOP_NOTE ? "guard leaves it stopped" :
+		    r->op == REQ_STOP_NOTE ? "it stays stopped" :
 		    r->op == REQ_DEF_NOTE ? "the change is in the journal" :
 		    jobs_host_name(a->j, r->host));
 		add_words(out, a);

@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
+#include "core/model/crash.h"
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
 #include "core/model/vmaddress.h"
@@ -105,13 +106,17 @@ vm_state_text(char *out, size_t size, const struct model *m,
 }
 
 static void
-add_vm(struct listing *t, const struct model *m, const struct vm *vm, bool json)
+add_vm(struct listing *t, const struct model *m, const struct vm *vm,
+    enum listing_format format)
 {
 	const struct vm_copy *c = vm_main(vm);
 	char state[96], uuid[UUID_STR] = "", address[64] = "";
 	struct vmaddress ip = vmaddress_of(m, vm);
+	struct crash crash;
 
 	vm_state_text(state, sizeof state, m, vm);
+	if (vm->crashed && format == FORMAT_TEXT)
+		snprintf(state, sizeof state, "crashed");
 	if (!uuid_is_nil(&vm->uuid))
 		uuid_format(uuid, &vm->uuid);
 	listing_row(t);
@@ -132,8 +137,11 @@ add_vm(struct listing *t, const struct model *m, const struct vm *vm, bool json)
 	listing_text(t, address);
 	listing_text(t, model_conf(m)->clusters[vm->cluster].name);
 	listing_text(t, uuid);
-	if (json && libvirt_manages(m, vm))
-		listing_text(t, "libvirt");
+	if (format != FORMAT_JSON)
+		return;
+	listing_text(t, libvirt_manages(m, vm) ? "libvirt" : "");
+	if (crash_of(&crash, m, vm) && crash.at_ms > 0)
+		listing_integer(t, crash.at_ms / 1000);
 }
 
 bool
@@ -150,10 +158,11 @@ report_kind(const char *word, size_t n, bool *hosts)
 
 static void
 list_vms(struct listing *t, const struct model *m, const struct query *q,
-    bool json)
+    enum listing_format format)
 {
 	static const char *const columns[] = { VM_COLUMNS, NULL };
-	static const char *const keys[] = { VM_COLUMNS, "manager", NULL };
+	static const char *const keys[] = { VM_COLUMNS, "manager", "crashed_at",
+		NULL };
 	const struct vm **all = NULL, *lost;
 	size_t n = 0, cap = 0;
 
@@ -165,9 +174,9 @@ list_vms(struct listing *t, const struct model *m, const struct query *q,
 			*X_APPEND(all, n, cap) = lost;
 	if (n > 1)
 		qsort(all, n, sizeof(const struct vm *), by_place);
-	t->columns = json ? keys : columns;
+	t->columns = format == FORMAT_JSON ? keys : columns;
 	for (size_t i = 0; i < n; i++)
-		add_vm(t, m, all[i], json);
+		add_vm(t, m, all[i], format);
 	x_free(all);
 }
 
@@ -251,7 +260,7 @@ report_list(struct buf *out, enum listing_format format, enum report_rows rows,
 	if (hosts)
 		list_hosts(&t, m, q);
 	else
-		list_vms(&t, m, q, format == FORMAT_JSON);
+		list_vms(&t, m, q, format);
 	if (format != FORMAT_TEXT)
 		listing_print(&t, format, true);
 	else
