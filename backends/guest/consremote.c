@@ -28,8 +28,8 @@ enum {
 	LEAVE = 0x1d,
 };
 
-/* Whether to use sudo, domid, UUID, type, reader, name, "log" or "". The table
- * of locks (proc(5)) tells which process has the one of the console, and the
+/* Whether to use sudo, domid, UUID, type, reader, name, "log", "last" or "". The
+ * table of locks (proc(5)) tells which process has the one of the console, and the
  * environment of that process whether it is a reader of ours; its terminal is
  * said in any case. A lock that an earlier connection of this very reader left
  * is broken: the link went, and sshd does not know it yet. cat reads the
@@ -45,14 +45,16 @@ static const char script[] =
 	"say() { printf 'xendeck: %s\\n' \"$*\" >&2; }\n"
 	"end() { say \"$@\"; exit 1; }\n"
 	SUDO_SCRIPT
-	"if [ \"$log\" = log ]; then\n"
-	"	f=/var/log/xen/console/guest-$name.log\n"
+	"if [ -n \"$log\" ]; then\n"
+	"	f=${UPDATE_ROOT:-}/var/log/xen/console/guest-$name.log\n"
 	"	case $name in */*) end nolog ;; esac\n"
 	"	g=${f%.log}--incoming.log\n"
 	"	if $S test -r \"$g\" && { ! $S test -r \"$f\" ||\n"
 	"	    $S test \"$g\" -nt \"$f\"; }; then f=$g; fi\n"
 	"	$S test -r \"$f\" || end nolog\n"
+	"	[ \"$log\" = log ] || $S test -s \"$f\" || end empty\n"
 	"	printf '\\0'\n"
+	"	[ \"$log\" = log ] || exec $S tail -c 65536 \"$f\"\n"
 	"	exec $S tail -c 65536 -f \"$f\"\n"
 	"fi\n"
 	"v=$($S xenstore-read \"/local/domain/$dom/vm\" 2>/dev/null) ||\n"
@@ -101,7 +103,7 @@ struct consremote {
 	struct channel *chan;  /* NULL: none, or gone */
 	struct vmconsole_sink sink;
 	char *name;
-	bool opened, log;
+	bool opened, log, down;
 	enum vmconsole_end end;
 	char why[512];         /* of the end; "" while there is none */
 	char said[LINE_SIZE];  /* the line of its standard error that comes */
@@ -185,9 +187,14 @@ on_word(struct consremote *c, const char *word)
 		    "%s to open a console.", c->host->name,
 		    c->host->user != NULL ? c->host->user : "this user");
 	} else if (strcmp(word, "nolog") == 0) {
-		end_as(c, VMCONSOLE_FAILED, "%s keeps no log of that console: "
-		    "xenconsoled would write one with --log=guest.",
-		    c->host->name);
+		end_as(c, VMCONSOLE_FAILED, "%s keeps no log of that console. To "
+		    "log VMs from its next boot on, run: xendeck host add %s (or "
+		    "create /var/log/xen/console, and start xenconsoled with "
+		    "--log=guest).", c->host->name, c->host->name);
+	} else if (strcmp(word, "empty") == 0) {
+		end_as(c, VMCONSOLE_FAILED, "The console log of %s on %s is "
+		    "empty. A Linux guest needs console=hvc0 on its kernel "
+		    "command line.", c->name, c->host->name);
 	} else if (strcmp(word, "none") == 0) {
 		end_as(c, VMCONSOLE_FAILED, "%s has no xenconsole: check the "
 		    "installation of the Xen tools.", c->host->name);
@@ -269,6 +276,9 @@ on_closed(void *arg, int status, const char *why)
 		end_as(c, VMCONSOLE_FAILED, "Cannot open a console on %s: %s",
 		    c->host->name, c->last[0] != '\0' ? c->last :
 		    "no reason given.");
+	else if (c->down && status != 0)
+		end_as(c, VMCONSOLE_FAILED, "Cannot read the log on %s: %s",
+		    c->host->name, c->last);
 	else
 		end_as(c, VMCONSOLE_ENDED, "The console of %s has ended%s%s",
 		    c->name, status != 0 && c->last[0] != '\0' ? ": " : ".",
@@ -365,11 +375,12 @@ consremote_open(struct backend *b, const struct conf *conf,
 	c->sink = *sink;
 	c->name = x_strdup(want->name);
 	c->log = want->log;
+	c->down = want->down;
 	snprintf(domid, sizeof domid, "%u", (unsigned)want->domid);
 	uuid_format(uuid, &want->uuid);
 	c->chan = t->ops->exec(t, (const char *const[]){ "sh", "-c", script,
 	    "xendeck", host->sudo == TRI_NO ? "no" : "yes", domid, uuid,
 	    type_word(want->type), want->reader, want->name,
-	    want->log ? "log" : "", NULL }, &cb, c);
+	    want->down ? "last" : want->log ? "log" : "", NULL }, &cb, c);
 	return &c->base;
 }

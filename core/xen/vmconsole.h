@@ -26,6 +26,8 @@ struct vmconsole_want {
 	const char *reader;
 	bool log;             /* the host's log of it instead: nothing can be
 	                       * typed, and others may read along */
+	bool down;            /* with log: the VM has no domain, or a crashed
+	                       * one, so it is ENDED at the log's end */
 };
 
 enum vmconsole_what { VMCONSOLE_OPENED, VMCONSOLE_DATA, VMCONSOLE_CLOSED };

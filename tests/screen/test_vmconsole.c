@@ -274,12 +274,30 @@ read_only_refuses(void **state)
 }
 
 static void
-nothing_to_read(void **state)
+shows_the_last_output_as_text(void **state)
 {
 	(void)state;
 	scene_press(&s, ":old-mail<Enter>c"); /* is dormant */
-	assert_int_equal(f.opened, 0);
-	assert_true(scene_shows(&s, "is not running"));
+	guestcons_turn(&s);
+	assert_true(f.want.log && f.want.down);
+	guestcons_open(&f);
+	say("Kernel \033[31mpanic\r\n\033[2");
+	say("J\033c\033[?1049h\033[6n\007");
+	guestcons_end(&f, VMCONSOLE_ENDED, NULL);
+	s.app.vmcon.retry = MONO_ZERO;
+	guestcons_turn(&s);
+	guestcons_turn(&s);
+	assert_true(scene_shows(&s, "Kernel panic"));
+	assert_true(scene_shows(&s, "down: its last output"));
+	assert_false(vmcon_rang(&s.app.vmcon));
+	assert_int_equal(f.opened, 1);
+	assert_int_equal(f.typed.len, 0);
+}
+
+static void
+nothing_to_read(void **state)
+{
+	(void)state;
 	scene_press(&s, ":prod<Enter>c");
 	assert_true(scene_shows(&s, "Select a VM"));
 	s.app.ui.time.mode = TIME_PAST;
@@ -511,6 +529,7 @@ main(void)
 		T(scrolls_back), T(follows_a_reboot), T(follows_a_migration),
 		T(a_link_that_breaks), T(the_second_reader_is_warned),
 		T(read_only_refuses), T(nothing_to_read),
+		T(shows_the_last_output_as_text),
 		T(floods_are_bounded), T(a_deaf_guest),
 		cmocka_unit_test(simulated_guests_answer),
 		cmocka_unit_test(simulated_ones_have_one_reader),

@@ -47,13 +47,14 @@ gather(struct session *s, const char *word, int64_t timeout_ms,
 	struct waiting w;
 
 	waiting_begin(&w, s, timeout_ms);
-	while (mono_before(loop_now(), end) && waiting_for_hosts(&w, NEED_WORD, end)) {
+	while (mono_before(loop_now(), end) && waiting_for_hosts(&w,
+	    runs_here(s->model, vm) ? NEED_WORD : NEED_DEFS, end)) {
 		vm = meant(s, word, err);
 		if (runs_here(s->model, vm))
 			mono_lower(&end, mono_add_ms(loop_now(), GRACE_MS));
 	}
 	waiting_end(&w);
-	return vm;
+	return meant(s, word, err);
 }
 
 /* What is missing matters to who did not find what was wanted, and only then. */
@@ -66,8 +67,8 @@ fail(const struct session *s, const struct err *err)
 	return missing > 0 && rc == ERR_FAILED ? ERR_UNREACHABLE : rc;
 }
 
-int
-onevm_find(struct session *s, const char *word, int64_t timeout_ms,
+static int
+find(struct session *s, const char *word, int64_t timeout_ms, bool any,
     const struct vm **vm)
 {
 	struct err err = { 0 };
@@ -76,7 +77,7 @@ onevm_find(struct session *s, const char *word, int64_t timeout_ms,
 	*vm = gather(s, word, timeout_ms, &err);
 	if (*vm == NULL)
 		return fail(s, &err);
-	if (runs_here(s->model, *vm))
+	if (runs_here(s->model, *vm) || (any && (*vm)->ncopies == 0))
 		return 0;
 	c = vm_main(*vm);
 	if (c != NULL && (*vm)->state != VM_GONE && (*vm)->state != VM_DORMANT)
@@ -84,6 +85,22 @@ onevm_find(struct session *s, const char *word, int64_t timeout_ms,
 		    "which is unreachable", (*vm)->name,
 		    model_host(s->model, c->host)->name);
 	else
-		err_set(&err, ERR_FAILED, "%.200s is not running", (*vm)->name);
+		err_set(&err, ERR_FAILED, "%.200s is not running; for its last "
+		    "output, run: xendeck console %.200s --log", (*vm)->name,
+		    (*vm)->name);
 	return fail(s, &err);
+}
+
+int
+onevm_find(struct session *s, const char *word, int64_t timeout_ms,
+    const struct vm **vm)
+{
+	return find(s, word, timeout_ms, false, vm);
+}
+
+int
+onevm_find_any(struct session *s, const char *word, int64_t timeout_ms,
+    const struct vm **vm)
+{
+	return find(s, word, timeout_ms, true, vm);
 }

@@ -15,5 +15,8 @@
  * having said why not on stderr. */
 int onevm_find(struct session *s, const char *word, int64_t timeout_ms,
     const struct vm **vm);
+/* The same, but the VM may be down. */
+int onevm_find_any(struct session *s, const char *word, int64_t timeout_ms,
+    const struct vm **vm);
 
 #endif

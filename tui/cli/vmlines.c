@@ -13,18 +13,16 @@
 #include "core/base/utf8.h"
 #include "core/xen/vmconsole.h"
 #include "tui/term/loop.h"
+#include "tui/term/plaintext.h"
 #include "tui/cli/verb.h"
+#include "tui/session/vmcon.h"
 #include "tui/session/wiring.h"
 
 enum { LINE_SIZE = 4096, READ_SIZE = 4096, OPEN_MS = 60000 };
 
-/* Within what (ECMA-48, 5): text, after an Esc, a control sequence, a string,
- * after an Esc in a string. */
-enum part { PART_TEXT, PART_ESC, PART_CONTROL, PART_STRING, PART_STRING_ESC };
-
 struct lines {
 	struct vmconsole *c;
-	enum part part;
+	enum plaintext_state part;
 	char line[LINE_SIZE];
 	size_t n;
 	bool open, closed, input_ended;
@@ -68,39 +66,6 @@ put_byte(struct lines *l, char b)
 }
 
 static void
-take_byte(struct lines *l, char b)
-{
-	switch (l->part) {
-	case PART_TEXT:
-		if (b == '\033')
-			l->part = PART_ESC;
-		else
-			put_byte(l, b);
-		break;
-	case PART_ESC:
-		l->part = b == '[' ? PART_CONTROL : b != '\0' &&
-		    strchr("]P^_X", b) != NULL ? PART_STRING : PART_TEXT;
-		if (b != '\0' && strchr(" #%()*+", b) != NULL)
-			l->part = PART_ESC; /* one more belongs to it */
-		break;
-	case PART_CONTROL:
-		if (b >= '@' || b == '\n')
-			l->part = PART_TEXT;
-		break;
-	case PART_STRING:
-		/* A line's end too: what never ends must not hide the rest. */
-		if (b == '\033')
-			l->part = PART_STRING_ESC;
-		else if (b == '\007' || b == '\n')
-			l->part = PART_TEXT;
-		break;
-	case PART_STRING_ESC:
-		l->part = PART_TEXT;
-		break;
-	}
-}
-
-static void
 on_news(void *arg, const struct vmconsole_news *n)
 {
 	struct lines *l = arg;
@@ -112,7 +77,8 @@ on_news(void *arg, const struct vmconsole_news *n)
 		break;
 	case VMCONSOLE_DATA:
 		for (size_t i = 0; i < n->n; i++)
-			take_byte(l, n->data[i]);
+			if (plaintext_keeps(&l->part, n->data[i]))
+				put_byte(l, n->data[i]);
 		break;
 	case VMCONSOLE_CLOSED:
 		l->closed = true;
@@ -211,24 +177,16 @@ int
 vmlines_run(struct session *s, const struct vm *vm,
     const struct vmlines *want)
 {
-	const struct vm_copy *copy = vm_main(vm);
 	struct lines l = { .input_ended = want->log };
 	const struct vmconsole_sink sink = { on_news, &l };
-	const struct vmconsole_want w = {
-		.host = copy->host,
-		.domid = copy->domid,
-		.uuid = vm->uuid,
-		.type = copy->type,
-		.name = copy->name != NULL ? copy->name : vm->name,
-		.reader = want->reader,
-		.log = want->log,
-	};
+	const struct vmconsole_want w = vmcon_want(s->model, vm, want->reader,
+	    want->log);
 	struct mono began = loop_now(), opened = began, end;
 
 	l.c = wiring_vmconsole(&s->wiring, &w, &sink);
 	if (l.c == NULL) {
 		fprintf(stderr, "xendeck: %s is not connected\n",
-		    model_host(s->model, copy->host)->name);
+		    model_host(s->model, w.host)->name);
 		return ERR_UNREACHABLE;
 	}
 	l.heard = began;
@@ -244,5 +202,7 @@ vmlines_run(struct session *s, const struct vm *vm,
 		put(&l, true);
 	fflush(stdout);
 	l.c->ops->close(l.c);
+	if (w.down && l.closed && l.end == VMCONSOLE_ENDED)
+		return 0;
 	return tell_end(&l, vm);
 }

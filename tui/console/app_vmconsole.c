@@ -29,8 +29,8 @@ app_vmconsole_resize(struct app *a)
 	vmcon_resize(&a->vmcon, a->w, a->h - HEAD);
 }
 
-const struct vm *
-app_vm_at_hand(struct app *a, uint32_t id, const char *what, bool are_any)
+static const struct vm *
+any_vm_at_hand(struct app *a, uint32_t id, const char *what, bool are_any)
 {
 	const struct vm *vm = model_vm(a->model, id);
 	struct err err = { 0 };
@@ -49,11 +49,20 @@ app_vm_at_hand(struct app *a, uint32_t id, const char *what, bool are_any)
 	else if (vm == NULL)
 		app_say(a, STYLE_WARN, "Select a VM to open its %s.",
 		    what);
-	else if (vm_main(vm) == NULL)
-		app_say(a, STYLE_WARN, "%.100s is not running: it has no %s.",
-		    vm->name, what);
 	else
 		return vm;
+	return NULL;
+}
+
+const struct vm *
+app_vm_at_hand(struct app *a, uint32_t id, const char *what, bool are_any)
+{
+	const struct vm *vm = any_vm_at_hand(a, id, what, are_any);
+
+	if (vm == NULL || vm_main(vm) != NULL)
+		return vm;
+	app_say(a, STYLE_WARN, "%.100s is not running: it has no %s.", vm->name,
+	    what);
 	return NULL;
 }
 
@@ -70,7 +79,7 @@ app_vm_meant(struct app *a)
 void
 app_vmconsole(struct app *a, uint32_t id)
 {
-	if (app_vm_at_hand(a, id, "console", a->vmcon.source.open != NULL) ==
+	if (any_vm_at_hand(a, id, "console", a->vmcon.source.open != NULL) ==
 	    NULL)
 		return;
 	app_push(a, VIEW_VMCONSOLE, (struct row_id){ .kind = ROW_VM,

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/crash.h"
 
 enum {
 	RETRY_MS = 1000,
@@ -87,6 +88,21 @@ take(struct vmcon *v, const char *p, size_t n)
 	}
 }
 
+/* An old log must not clear the screen, ring, or have its queries answered. */
+static void
+take_text(struct vmcon *v, const char *p, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		if (!plaintext_keeps(&v->part, p[i]))
+			continue;
+		if (p[i] == '\n')
+			take(v, "\r\n", 2);
+		else if ((unsigned char)p[i] >= ' ' || p[i] == '\t' ||
+		    p[i] == '\b')
+			take(v, p + i, 1);
+	}
+}
+
 /* As much as a turn may cost, or all of it. */
 static void
 show(struct vmcon *v, bool all)
@@ -156,7 +172,7 @@ choose_screen(struct vmcon *v)
 	}
 	s = &v->kept[at];
 	v->at = at;
-	if (s->e == NULL || s->cluster != v->cluster ||
+	if (s->e == NULL || v->until_up || s->cluster != v->cluster ||
 	    uuid_cmp(&s->uuid, &v->uuid) != 0) {
 		emulator_free(s->e);
 		*s = (struct vmcon_screen){ .cluster = v->cluster,
@@ -191,7 +207,8 @@ vmcon_open(struct vmcon *v, const struct model *m, uint32_t vm)
 	v->uuid = of->uuid;
 	snprintf(v->name, sizeof v->name, "%s", of->name);
 	v->host = MODEL_NONE;
-	v->log = v->was_open = v->fitted = v->lost_keys = false;
+	v->log = v->until_up = of->ncopies == 0;
+	v->down = v->was_open = v->fitted = v->lost_keys = false;
 	v->back = 0;
 	v->tries = 0;
 	v->retry = (struct mono){ INT64_MIN / 2 };
@@ -225,7 +242,7 @@ vmcon_retry(struct vmcon *v, bool log)
 	if (v->state == VMCON_CLOSED)
 		return;
 	hang_up(v);
-	v->log = log;
+	v->log = log || v->until_up;
 	v->host = MODEL_NONE;
 	v->retry = (struct mono){ INT64_MIN / 2 };
 	stand(v, VMCON_OPENING, "");
@@ -255,6 +272,8 @@ on_closed(struct vmcon *v, const struct vmconsole_news *n)
 
 	v->ended = true;
 	v->end = n->end;
+	if (v->down && n->end == VMCONSOLE_ENDED)
+		return;
 	switch (n->end) {
 	case VMCONSOLE_LOCKED:
 		stand(v, VMCON_LOCKED, why);
@@ -281,7 +300,10 @@ on_news(void *arg, const struct vmconsole_news *n)
 		break;
 	case VMCONSOLE_DATA:
 		v->tries = 0;
-		take(v, n->data, n->n);
+		if (v->down)
+			take_text(v, n->data, n->n);
+		else
+			take(v, n->data, n->n);
 		break;
 	case VMCONSOLE_CLOSED:
 		on_closed(v, n);
@@ -291,47 +313,61 @@ on_news(void *arg, const struct vmconsole_news *n)
 
 /* --- Turns ------------------------------------------------------------------------ */
 
-/* The domain that the console would be of now, or NULL and why there is none. */
-static const struct vm_copy *
-find_copy(struct vmcon *v, const struct model *m, char why[512])
+struct vmconsole_want
+vmcon_want(const struct model *m, const struct vm *vm, const char *reader,
+    bool log)
+{
+	const struct vm_copy *c = vm_main(vm);
+
+	return (struct vmconsole_want){
+		.host = c != NULL ? c->host : crash_last_host(m, vm),
+		.domid = c != NULL ? c->domid : 0,
+		.uuid = vm->uuid,
+		.type = c != NULL ? c->type : vm->def_type,
+		.name = c != NULL && c->name != NULL ? c->name : vm->name,
+		.reader = reader,
+		.log = log,
+		.down = log && (c == NULL || vm->state == VM_CRASHED),
+	};
+}
+
+/* What the console would be of now: out, or NULL and why there is none. */
+static const struct vmconsole_want *
+find_want(struct vmconsole_want *out, struct vmcon *v, const struct model *m,
+    char why[512])
 {
 	const struct vm *vm = model_vm(m, v->vm);
-	const struct vm_copy *c = vm != NULL ? vm_main(vm) : NULL;
 	const struct host *h;
 
-	if (c == NULL || vm->state == VM_GONE || vm->state == VM_DORMANT) {
+	if (vm == NULL || (vm->ncopies == 0 && !v->log)) {
 		snprintf(why, 512, "%s is not running.", v->name);
 		return NULL;
 	}
-	h = model_host(m, c->host);
+	if (vm->ncopies > 0 && v->until_up)
+		v->log = v->until_up = false;
+	*out = vmcon_want(m, vm, v->source.reader, v->log);
+	h = model_host(m, out->host);
 	v->paused = vm->state == VM_PAUSED;
 	if (h->health == HOST_LIVE || h->health == HOST_STALE)
-		return c;
+		return out;
 	snprintf(why, 512, "%s is %s.", h->name, host_health_name(h->health));
 	return NULL;
 }
 
 static void
-try_open(struct vmcon *v, const struct model *m, const struct vm_copy *c,
+try_open(struct vmcon *v, const struct model *m, const struct vmconsole_want *c,
     struct mono now)
 {
 	const struct vmconsole_sink sink = { on_news, v };
-	const struct vmconsole_want want = {
-		.host = c->host,
-		.domid = c->domid,
-		.uuid = v->uuid,
-		.type = c->type,
-		.name = c->name != NULL ? c->name : v->name,
-		.reader = v->source.reader,
-		.log = v->log,
-	};
 	char why[512];
 
 	v->tries += (unsigned)(v->tries < TRIES_MAX);
 	v->retry = mono_add_ms(now, RETRY_MS * (int64_t)v->tries);
 	v->host = c->host;
 	v->domid = c->domid;
-	v->c = v->source.open(v->source.arg, &want, &sink);
+	v->down = c->down;
+	v->part = PLAINTEXT_TEXT;
+	v->c = v->source.open(v->source.arg, c, &sink);
 	if (v->c != NULL) {
 		if (v->state != VMCON_WAITING)
 			stand(v, VMCON_OPENING, "");
@@ -358,7 +394,7 @@ send(struct vmcon *v)
 
 /* The domain went from under an open console: it was rebooted, or has moved. */
 static bool
-is_other(const struct vmcon *v, const struct vm_copy *c)
+is_other(const struct vmcon *v, const struct vmconsole_want *c)
 {
 	return c != NULL && (c->host != v->host || c->domid != v->domid);
 }
@@ -367,8 +403,10 @@ static void
 follow(struct vmcon *v, const struct model *m, struct mono now)
 {
 	char why[512];
-	const struct vm_copy *c = find_copy(v, m, why);
-	bool settled = v->state == VMCON_LOCKED || v->state == VMCON_FAILED;
+	struct vmconsole_want want;
+	const struct vmconsole_want *c = find_want(&want, v, m, why);
+	bool settled = v->state == VMCON_LOCKED || v->state == VMCON_FAILED ||
+	    (v->state == VMCON_LOG && v->down);
 
 	if (v->ended)
 		hang_up(v);

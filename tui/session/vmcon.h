@@ -10,6 +10,7 @@
 #include "core/base/mono.h"
 #include "core/xen/vmconsole.h"
 #include "tui/term/emulator.h"
+#include "tui/term/plaintext.h"
 
 /* The consoles of VMs that the operator looked at: one at a time is open, those
  * before it are kept with what they showed. Follows its VM through reboots and
@@ -51,6 +52,9 @@ struct vmcon {
 	enum vmcon_state state;
 	char why[512];        /* WAITING, LOCKED, FAILED */
 	bool log;             /* the log is wanted */
+	bool until_up;        /* but only until the VM starts */
+	bool down;            /* it shows the last output of a VM that is down */
+	enum plaintext_state part; /* of that output */
 	bool was_open;        /* since the operator came, once */
 	enum vmconsole_end end; /* of the last one that ended */
 	/* The VM. */
@@ -75,6 +79,10 @@ struct vmcon {
 	int held;             /* lines of history when it was */
 	unsigned bells;
 };
+
+/* What to ask a host for. Without a domain, a VM has only its log. */
+struct vmconsole_want vmcon_want(const struct model *m, const struct vm *vm,
+    const char *reader, bool log);
 
 void vmcon_init(struct vmcon *v);
 void vmcon_free(struct vmcon *v);

@@ -23,6 +23,8 @@ state_word(const struct vmcon *v)
 
 	if (v->state == VMCON_LIVE && v->paused)
 		return "VM is paused";
+	if (v->state == VMCON_LOG && v->down)
+		return "down: its last output";
 	if (v->lost_keys)
 		return "input is blocked";
 	return words[v->state];
@@ -57,6 +59,8 @@ draw_head(struct canvas *c, const struct frame *f)
 	if (v->back > 0) {
 		snprintf(right, sizeof right, "%d lines back", v->back);
 		add_key(right, sizeof right, f, "console-on", "on");
+	} else if (v->state == VMCON_LOG && v->down && c->w >= VMCON_MIN_W) {
+		add_key(right, sizeof right, f, "console-back", "back");
 	} else if (v->state == VMCON_LIVE && c->w >= VMCON_MIN_W) {
 		add_key(right, sizeof right, f, "console-back", "back");
 		if (!v->fitted)
@@ -95,8 +99,9 @@ draw_foot(struct canvas *c, const struct frame *f)
 		    "possible.");
 	if (v->state != VMCON_OPENING) {
 		add_key(keys, sizeof keys, f, "console-retry", "retries");
-		add_key(keys, sizeof keys, f, "console-log",
-		    "reads the host's log of it");
+		if (!v->until_up)
+			add_key(keys, sizeof keys, f, "console-log",
+			    "reads the host's log of it");
 		add_key(keys, sizeof keys, f, "console-leave", "leaves");
 		doc_text(&d, 0, STYLE_FAINT, keys);
 	}
