@@ -123,6 +123,7 @@ struct vm_copy {
 	int64_t t_ns;
 	int64_t cpu_ns, c_net_rx, c_net_tx, c_disk_rd, c_disk_wr;
 	struct mono first, last; /* when it was seen */
+	struct mono named;       /* when it was first seen in its role */
 	bool ran;                /* it was seen to be more than paused */
 	bool sworn;              /* since then somebody has: see model_swear */
 	uint64_t round;          /* of the host's observation that had it */

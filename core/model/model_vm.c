@@ -161,7 +161,7 @@ add_copy(struct model *m, struct vm *vm, uint32_t host, uint32_t domid)
 	vm->ncopies++;
 	vm->crashed = false;
 	vm->copies[i] = (struct vm_copy){
-		.host = host, .domid = domid, .first = m->now
+		.host = host, .domid = domid, .first = m->now, .named = m->now
 	};
 	m->shape++;
 	return &vm->copies[i];
@@ -294,8 +294,10 @@ seat(struct model *m, struct host_node *h, const struct obs *o,
 	if (arrived)
 		c = add_copy(m, &v->vm, host->id, d->domid);
 	if (d->name != NULL) {
-		if (role != c->role)
+		if (role != c->role) {
+			c->named = m->now;
 			m->shape++;
+		}
 		x_replace(&c->name, name);
 		c->role = role;
 	}
