@@ -45,6 +45,7 @@ struct simcons {
 	int64_t next;        /* virtual ms: when it goes on being busy */
 	int64_t seen;        /* up to where the boot's messages were told */
 	char why[256];
+	bool down; /* the last output of a VM that is down is wanted */
 };
 
 static struct simcons *
@@ -346,6 +347,16 @@ sim_tick(struct vmconsole *v, struct mono now, struct mono *deadline)
 		finish(c, VMCONSOLE_LOST, c->why);
 		return;
 	}
+	if (c->down) {
+		n.data = d != NULL ? "Kernel panic - not syncing: Fatal exception\r\n" :
+		    "systemd-shutdown[1]: Powering off.\r\nreboot: Power down\r\n";
+		n.n = strlen(n.data);
+		c->sink.news(c->sink.arg,
+		    &(struct vmconsole_news){ .what = VMCONSOLE_OPENED });
+		c->sink.news(c->sink.arg, &n);
+		finish(c, VMCONSOLE_ENDED, NULL);
+		return;
+	}
 	if (!c->opened && !begin(c, w, d))
 		return;
 	if (d != NULL)
@@ -408,6 +419,7 @@ simcons_open(struct backend *b, const struct vmconsole_want *want,
 	c = x_calloc(1, sizeof *c);
 	c->base.ops = &simcons_ops;
 	c->backend = b;
+	c->down = want->down;
 	c->sink = *sink;
 	c->w = w;
 	c->log = want->log;
