@@ -157,6 +157,10 @@ begin(struct sim *s, struct mono now, int64_t wall_ms)
 	for (size_t i = 0; i < s->nearly; i++)
 		simlinks_note(s->l, s->early[i].host, NOTE_WARNING,
 		    s->early[i].text);
+	/* Poll by poll, since the links leave a backlog out. */
+	for (int64_t t = SIM_EPOCH; s->conf->sim.pair && t < virtual_ms(s, now);
+	    t += s->conf->refresh_ms)
+		run(s, t);
 }
 
 static void
@@ -328,6 +332,15 @@ sim_reach(struct backend *b, uint32_t host, uint32_t *simhost, bool *live)
 	return s->w;
 }
 
+/* The pair opens with full graphs, as it has been observed for so long. */
+static int64_t
+past_ms(const struct conf *conf, struct mono now)
+{
+	int64_t ms = (HISTORY_LEN + 1) * (int64_t)conf->refresh_ms;
+
+	return conf->sim.pair && mono_diff_ms(now, MONO_ZERO) > ms ? ms : 0;
+}
+
 struct backend *
 sim_new(const struct conf *conf, const struct event_sink *sink,
     struct mono start)
@@ -337,7 +350,7 @@ sim_new(const struct conf *conf, const struct event_sink *sink,
 	s->base.ops = &sim_ops;
 	s->conf = conf;
 	s->sink = *sink;
-	s->start = start;
+	s->start = start = mono_add_ms(start, -past_ms(conf, start));
 	s->w = simworld_new(conf, take_note, s);
 	s->l = simlinks_new(s->w, conf, &s->sink, start);
 	for (size_t i = 0; i < conf->sim.nfaults && !simworld_is_quiet(); i++)

@@ -1,74 +1,97 @@
-/* The pair's replicas and journal. xendeck-watch must not link this. */
+/* What the pair's guard has done before the demo opens: the hosts' records of
+ * replicas, and the journal's notices. The wall shows them too, so nothing here
+ * may need a task's code. */
 #include "backends/sim/simpair.h"
 
+#include <time.h>
+
 #include "backends/sim/sim.h"
-#include "backends/sim/simrecord.h"
 #include "backends/sim/simstore.h"
+#include "backends/sim/simstory.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/model/copyrecord.h"
 #include "core/model/replication.h"
-#include "core/pools/marks.h"
-
-static uint32_t
-peer_of(uint32_t host)
-{
-	return 1 - host;
-}
 
 static void
-copy_disk(struct buf *round, struct simworld *w, const struct simvm *v,
+save(struct simworld *w, uint32_t host, const struct copyrecord *r)
+{
+	struct buf text = BUF_INIT(COPYRECORD_MAX);
+
+	copyrecord_write(&text, r);
+	*X_APPEND(w->stored, w->nstored, w->stored_cap) =
+	    (struct simstored){ .kind = STORED_RECORD,
+		    .where = host,
+		    .name = simworld_text(w, r->vm),
+		    .text = simworld_text(w, text.p) };
+	buf_free(&text);
+}
+
+/* The wall's world has no volumes. */
+static void
+add_volume(struct copyrecord *r, struct arena *mem, const struct simworld *w,
     const char *path)
 {
-	const struct simstored *s = simstore_volume(w, v->home, path);
-	char *volume = x_asprintf("%s\tsim%td", path, s - w->stored);
-	char replica[DISK_PATH_MAX];
+	for (size_t i = 0; i < w->nstored; i++) {
+		char *volume;
 
-	marks_replica_path(replica, path, v->name);
-	simstore_add_volume(w, peer_of(v->home), replica, s->kb);
-	STEP_PUT(round,
-	    .replica.disks =
-		ONE_ITEM(replicated_disk, path, path, "thin", 0, volume));
-	x_free(volume);
+		if (!str_same(w->stored[i].name, path))
+			continue;
+		volume = x_asprintf("%s\tsim%zu", path, i);
+		copyrecord_add(&r->volumes, mem, arena_strdup(mem, volume));
+		x_free(volume);
+	}
 }
 
-/* Leaves what a first round would. */
+/* Leaves the records that a first round would. */
 static void
-replicate(struct simworld *w, const struct simvm *v)
+record_round(struct simworld *w, const struct simvm *v)
 {
 	const struct simhost *h = &w->hosts[v->home];
-	struct buf round = BUF_INIT(BUF_UNLIMITED),
-		   record = BUF_INIT(BUF_UNLIMITED);
-	char uuid[UUID_STR], boot_id[UUID_STR];
+	const uint32_t peer = simpair_peer(v->home);
+	const time_t now = (time_t)(simworld_wall_ms(w) / 1000);
+	char boot_id[UUID_STR], mark[sizeof "20260101T000000Z"];
+	struct copyrecord current, replica;
 	struct arena mem = { NULL };
-	struct stepargs args;
+	struct tm tm;
 
-	uuid_format(uuid, &v->uuid);
+	copyrecord_init(&current, v->name, &v->uuid);
+	lineage_raise(&current.lineage, (uint32_t)h->seed);
+	replica = current;
+	for (size_t i = 0; i < v->ndisks; i++) {
+		add_volume(&current, &mem, w, v->disks[i].target);
+		copyrecord_add(&current.disks, &mem, v->disks[i].target);
+		copyrecord_add(&replica.disks, &mem, v->disks[i].target);
+	}
+	current.role = COPYRECORD_CURRENT;
 	simworld_boot_id(h, boot_id);
-	STEP_PUT(&record, .move.def_path = v->path,
-	    .move.def_text = defs_at_path(h->defs, v->path)->text);
-	STEP_PUT(&round, .vm = v->name, .about = v->name, .domid = 1,
-	    .target = w->hosts[peer_of(v->home)].conf->name, .copy.uuid = uuid,
-	    .copy.boot_id = boot_id, .replica.record = record.p);
-	for (size_t i = 0; i < v->ndisks; i++)
-		copy_disk(&round, w, v, v->disks[i].target);
-	args = stepcodec_read(&mem, round.p);
-	simrecord_step(w, v->home, TASKSTEP_REPLICATE, &args);
+	copyrecord_set_peer(&current, &mem, w->hosts[peer].conf->name, boot_id);
+	save(w, v->home, &current);
+
+	strftime(mark, sizeof mark, "%Y%m%dT%H%M%SZ", gmtime_r(&now, &tm));
+	replica.mark = mark;
+	replica.ms = simworld_wall_ms(w);
+	replica.running = true;
+	replica.label = v->name;
+	replica.source = h->conf->name;
+	replica.def_path = v->path;
+	copyrecord_define(&replica, &mem, defs_at_path(h->defs, v->path)->text);
+	save(w, peer, &replica);
 	arena_free(&mem);
-	buf_free(&record);
-	buf_free(&round);
 }
 
 void
-simpair_stock(struct simworld *w)
+simpair_record(struct simworld *w)
 {
 	for (size_t i = 0; i < w->nvms; i++)
 		if (!str_same(w->vms[i].name, SIMPAIR_MIRRORED))
-			replicate(w, &w->vms[i]);
+			record_round(w, &w->vms[i]);
 }
 
 void
 simpair_notices(struct model *m, int64_t wall_ms)
 {
+	enum { BACKUP_MINUTE = 2 * 60 + 30 };
 	const struct conf *conf = model_conf(m);
 	const int64_t until_ms = wall_ms + NOTICE_LASTING_MS;
 	char name[NOTICE_KEY];
@@ -78,8 +101,10 @@ simpair_notices(struct model *m, int64_t wall_ms)
 	    &(struct notice){ NOTICE_GUARD_FILE, 0, "", "", until_ms });
 	for (size_t i = 0; i < conf->sim.nvms; i++) {
 		const struct conf_sim_vm *vm = &conf->sim.vms[i];
-		uint32_t peer = peer_of(conf_find_host(conf, vm->host));
+		uint32_t peer = simpair_peer(conf_find_host(conf, vm->host));
 
+		simstory_note_backup(m, 0, vm->name,
+		    simstory_moment(wall_ms / 1000, 0, BACKUP_MINUTE) * 1000);
 		if (str_same(vm->name, SIMPAIR_MIRRORED))
 			continue;
 		replication_name(name, conf->hosts[peer].name, vm->name);
@@ -90,11 +115,11 @@ simpair_notices(struct model *m, int64_t wall_ms)
 }
 
 void
-simpair_stock_early(struct backend *b)
+simpair_record_early(struct backend *b)
 {
 	struct simworld *w =
 	    sim_reach(b, 0, &(uint32_t){ 0 }, &(bool){ false });
 
 	if (w != NULL)
-		w->begin = simstore_stock;
+		w->begin = simpair_record;
 }

@@ -261,17 +261,8 @@ simpast_jobs(const struct conf *conf, const struct ledger_filter *f,
 static void
 note_backup(struct model *m, uint32_t cluster, const char *vm, int64_t ms)
 {
-	const struct conf *conf = model_conf(m);
-	const struct confstore_list l =
-	    confstore_of(conf, conf_find_backup(conf, cluster, vm));
-	char name[NOTICE_KEY];
-
-	for (size_t i = 0; i < l.n; i++)
-		notice_apply(m,
-		    &(struct notice){ NOTICE_BACKUP, cluster,
-			backupstate_name(name, l.v[i], vm), "",
-			ms + NOTICE_LASTING_MS });
-	if (is_tested(conf, cluster, vm))
+	simstory_note_backup(m, cluster, vm, ms);
+	if (is_tested(model_conf(m), cluster, vm))
 		notice_apply(m,
 		    &(struct notice){ NOTICE_VERDICT, cluster, vm, VERDICT,
 			ms + NOTICE_LASTING_MS });

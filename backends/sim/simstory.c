@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/config/confstore.h"
+#include "core/model/backupstate.h"
 #include "core/monitor/stats.h"
 
 #define AT(hour, minute) ((hour)*60 + (minute))
@@ -129,4 +131,20 @@ simstory_spans(const struct simstory *s, const struct span_sink *to)
 		SIMSTORY_RUSHED ": postgresql is critical: timed out",
 		.data = "ended" },
 	    s->rush.from, s->rush.to);
+}
+
+void
+simstory_note_backup(struct model *m, uint32_t cluster, const char *vm,
+    int64_t ms)
+{
+	const struct conf *conf = model_conf(m);
+	const struct confstore_list l =
+	    confstore_of(conf, conf_find_backup(conf, cluster, vm));
+	char name[NOTICE_KEY];
+
+	for (size_t i = 0; i < l.n; i++)
+		notice_apply(m,
+		    &(struct notice){ NOTICE_BACKUP, cluster,
+			backupstate_name(name, l.v[i], vm), "",
+			ms + NOTICE_LASTING_MS });
 }

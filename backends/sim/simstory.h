@@ -29,4 +29,9 @@ simstory_downtime(const struct simstory *s, const struct conf_sim_vm *vm);
 /* Its alarms, marks, uptimes and check results. */
 void simstory_spans(const struct simstory *s, const struct span_sink *to);
 
+/* Tells the model of a good backup of that time, in each of the VM's stores. */
+struct model;
+void simstory_note_backup(struct model *m, uint32_t cluster, const char *vm,
+    int64_t ms);
+
 #endif

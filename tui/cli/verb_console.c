@@ -58,8 +58,7 @@ run_screen(const struct verb_ctx *ctx, struct session *s, const struct vm *vm,
 		.vm_log = log,
 		.title = s->conf.rehearsal ? "REHEARSAL" : ctx->demo ? "demo" : NULL,
 		.greeting = ctx->restarted ? "The changed settings are in effect." :
-		    ctx->pair ? "To pull the plug, select adler and press X, then "
-		    "Enter. Watch, or try :status" : NULL,
+		    NULL,
 		.demo = ctx->demo,
 		.read_only = s->conf.read_only,
 		.state_path = path,
@@ -111,13 +110,14 @@ run_vm(const struct verb_ctx *ctx, struct session *s, const struct args *a,
 	const struct vm *vm = NULL;
 	struct err err = { 0 };
 	char *reader;
-	int rc = onevm_find(s, a->vm, a->timeout_ms, &vm);
+	int rc = (a->log ? onevm_find_any : onevm_find)(s, a->vm,
+	    a->timeout_ms, &vm);
 
 	if (rc != 0)
 		return rc;
 	if (safety_writable(&s->conf, vm->cluster, &err) != 0)
 		return verb_fail(&err);
-	if (screen)
+	if (screen && !(a->log && (vm->ncopies == 0 || vm->state == VM_CRASHED)))
 		return run_screen(ctx, s, vm, a->log);
 	reader = whoami_run();
 	lines.reader = reader;
@@ -177,13 +177,12 @@ const struct verb verb_console = {
 	    { "--for", NULL, "TIME", "print lines for this long" }, OPTION_TIMEOUT),
 	.help = "open a VM's console, or the full screen (the default)",
 	.details = "Without a terminal, it prints the VM's console output as "
-	    "lines.",
+	    "lines. With --log, it prints the last output of a VM that is down.",
 	.examples = "console\n"
 	    "console web1\n"
 	    "console web1 --log --for 30s",
 	.run = run,
 	.subjects = FOR_VM,
-	.fits = verb_fits_domain,
 	.key = "console",
 };
 

@@ -42,6 +42,7 @@ control(struct console *c, struct mono now)
 		    fx->what == CONTROL_SIM_BREAK ? "a link failure" :
 		    fx->what == CONTROL_SIM_SLOW ? "a slow link" : "a recovery",
 		    name);
+	guide_fault(&c->guide, &c->app);
 }
 
 static void

@@ -14,6 +14,7 @@
 #include "tui/console/console.h"
 #include "tui/session/editing.h"
 #include "tui/session/foresight.h"
+#include "tui/console/guide.h"
 #include "tui/console/keep.h"
 #include "tui/term/signals.h"
 #include "tui/term/term.h"
@@ -36,6 +37,7 @@ struct console {
 	struct timelines timelines;
 	struct admitting admitting;
 	struct guarding guarding; /* of the demo */
+	struct guide guide;       /* likewise */
 	struct mono guard_due;
 	int64_t first_rank;       /* of this host's journal, with ha = "hosts" */
 	bool is_left_behind;      /* guard runs on another host */

@@ -108,6 +108,8 @@ console_settings_open(struct console *c)
 	if (s == NULL || !s->conf.sim.demo || s->conf.rehearsal ||
 	    c->o->work == NULL)
 		return;
+	if (s->conf.sim.pair)
+		c->guide.stage = GUIDE_PLUG;
 	c->guarding = (struct guarding){ s, c->o->work, .alarms = c->alarms };
 	c->guarding.quiet = mode != NULL && strcmp(mode, "quiet") == 0;
 	for (uint32_t i = 0; i < s->conf.nclusters; i++)

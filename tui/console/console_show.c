@@ -73,6 +73,7 @@ console_due(struct console *c, struct mono now, int64_t wall_ms,
 void
 console_show(struct console *c, struct mono now, int64_t wall_ms)
 {
+	guide_follow(&c->guide, &c->app);
 	app_tick(&c->app, now, wall_ms);
 	app_draw(&c->app, &c->canvas);
 	reader_shown(&c->app);

@@ -1,0 +1,121 @@
+/* The demo's guide. A stage ends when the model shows its result, whichever
+ * keys or commands have brought that about. */
+#include "tui/console/guide.h"
+
+#include <stdio.h>
+
+#include "core/ha/failover.h"
+#include "core/model/notice.h"
+#include "core/planner/goal.h"
+#include "tui/views/view.h"
+
+enum { ANSWER_MS = 2000, FAREWELL_MS = 30000 };
+
+static void
+enter(struct guide *g, enum guide_stage stage, const struct app *a)
+{
+	if (stage != g->stage)
+		g->since = a->now;
+	g->stage = stage;
+}
+
+void
+guide_fault(struct guide *g, const struct app *a)
+{
+	if (g->stage != GUIDE_PLUG || a->fx.what != CONTROL_SIM_DIE)
+		return;
+	g->host = a->fx.host;
+	enter(g, GUIDE_FAILOVER, a);
+}
+
+static bool
+has_plan_running(const struct jobs *jobs)
+{
+	for (size_t i = 0; jobs != NULL && i < jobs_count(jobs); i++)
+		if (jobs_at(jobs, i)->goal != NULL &&
+		    !job_over(jobs_at(jobs, i)))
+			return true;
+	return false;
+}
+
+static enum guide_stage
+next_stage(const struct guide *g, const struct app *a)
+{
+	const struct host *h = model_host(a->model, g->host);
+	bool is_busy = has_plan_running(a->jobs);
+
+	switch (g->stage) {
+	case GUIDE_PLUG:
+		return h->health == HOST_DOWN ? GUIDE_FAILOVER : g->stage;
+	case GUIDE_FAILOVER:
+		if (mono_diff_ms(h->last, g->since) > ANSWER_MS)
+			return GUIDE_PLUG; /* it came back before guard acted */
+		return h->health == HOST_DOWN && !failover_is_due(h) &&
+			!is_busy ?
+		    GUIDE_REPAIR :
+		    g->stage;
+	case GUIDE_REPAIR:
+		return h->health == HOST_LIVE ? GUIDE_FAILBACK : g->stage;
+	case GUIDE_FAILBACK:
+		if (h->health == HOST_DOWN)
+			return GUIDE_FAILOVER;
+		return h->ncopies > 0 && !is_busy ? GUIDE_FAREWELL : g->stage;
+	case GUIDE_FAREWELL:
+		return mono_diff_ms(a->now, g->since) > FAREWELL_MS ?
+		    GUIDE_NONE :
+		    g->stage;
+	case GUIDE_NONE: break;
+	}
+	return GUIDE_NONE;
+}
+
+/* The demo has the default keys. Each line fits 60 columns. */
+static void
+put_line(char *out, size_t size, const struct guide *g, const struct app *a)
+{
+	const struct host *h = model_host(a->model, g->host);
+
+	switch (g->stage) {
+	case GUIDE_PLUG:
+		snprintf(out, size,
+		    "1/4 Pull the plug: select %s, press X, then Enter.",
+		    h->name);
+		break;
+	case GUIDE_FAILOVER:
+		snprintf(out, size,
+		    "2/4 Watch: guard fences %s, then restarts its VMs.",
+		    h->name);
+		break;
+	case GUIDE_REPAIR:
+		snprintf(out, size,
+		    notice_is_booting(a->model, h) ?
+			"3/4 Repair: %s is booting, for about 15 s." :
+			"3/4 Repair: press O to power %s on again.",
+		    h->name);
+		break;
+	case GUIDE_FAILBACK:
+		snprintf(out, size,
+		    has_plan_running(a->jobs) ?
+			"4/4 Fail back: the VMs migrate to %s while they run." :
+			"4/4 Fail back to %s: press O, then Enter and y.",
+		    h->name);
+		break;
+	case GUIDE_FAREWELL:
+		snprintf(out, size,
+		    "Done. On a VM, try Enter for details or x for actions.");
+		break;
+	case GUIDE_NONE: out[0] = '\0'; break;
+	}
+}
+
+void
+guide_follow(struct guide *g, struct app *a)
+{
+	if (g->stage == GUIDE_NONE || a->ui.time.mode != TIME_NOW)
+		return;
+	FOR_EACH_HOST (h, a->model)
+		if (g->stage == GUIDE_PLUG && h->health == HOST_DOWN)
+			g->host = h->id;
+	enter(g, next_stage(g, a), a);
+	put_line(a->ui.guide, sizeof a->ui.guide, g, a);
+}
