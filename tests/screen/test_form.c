@@ -5,6 +5,7 @@
 #include "core/storage/backup.h"
 #include "tests/lib/scene_look.h"
 #include "tests/lib/unit.h"
+#include "tui/console/app_form.h"
 #include "tui/console/app_report.h"
 #include "tui/console/app_sheet.h"
 
@@ -79,11 +80,14 @@ create_shows_defaults_and_choices(void **state)
 	SHOWS("Pool         san");
 	assert_false(scene_shows(&s, "Ramdisk"));
 	assert_null(given("--memory"));
-	scene_press(&s, "<Right>");
+	SHOWS(">Name");
+	scene_press(&s, "new<Down><Right>");
 	SHOWS("(*) win11");
 	SHOWS("Disk         20G");
-	scene_press(&s,
-	    "<Down>new<Down>2048<Down><Down><Down><Down><Down><Down><Down>");
+	scene_press(&s, "<Down>2048<Down><Down><Down><Down><Down><Down><Down>");
+	SHOWS("Create new on");
+	assert_false(scene_shows(&s, "memory = 2048"));
+	scene_press(&s, "<F2>");
 	SHOWS("memory = 2048");
 	SHOWS("lvm, 75G free, shared");
 	assert_false(scene_shows(&s, "vg0"));
@@ -94,6 +98,25 @@ create_shows_defaults_and_choices(void **state)
 }
 
 static void
+clicks_select_fields_and_choices(void **state)
+{
+	struct sheet_form_layout l;
+
+	(void)state;
+	open_with(":create --cluster prod<Enter>");
+	l = sheet_form_lay_out(&s.app.ui.form, app_layout(&s.app).body, false);
+	app_form_click(&s.app, l.fields.x, l.fields.y + 1);
+	SHOWS(">Source");
+	app_form_click(&s.app, l.fields.x, l.fields.y + 1);
+	SHOWS("(*) win11");
+	l = sheet_form_lay_out(&s.app.ui.form, app_layout(&s.app).body, false);
+	app_form_click(&s.app, l.choices.x, l.choices.y);
+	SHOWS("(*) debian12");
+	app_form_click(&s.app, l.fields.x, l.fields.y + l.fields.h - 1);
+	SHOWS(">Source");
+}
+
+static void
 create_says_that_its_host_has_changed(void **state)
 {
 	char before[100];
@@ -101,7 +124,9 @@ create_says_that_its_host_has_changed(void **state)
 
 	(void)state;
 	open_with(":create --cluster prod --swap 1G<Enter>");
-	scene_press(&s, "<Down>new<Enter>");
+	scene_press(&s, "new<Enter>");
+	SHOWS("d shows the steps");
+	assert_false(scene_shows(&s, "lvcreate"));
 	assert_non_null(strstr(s.app.ui.act.order.built.summary,
 	    "3 disks in san; one is swap; one holds its first-boot"));
 	for (host = 0; host < 2; host++)
@@ -182,7 +207,7 @@ static void
 enter_waits_for_the_listing(void **state)
 {
 	(void)state;
-	scene_press(&s, ":create --cluster prod<Enter><Down>new<Enter>");
+	scene_press(&s, ":create --cluster prod<Enter>new<Enter>");
 	assert_int_equal(s.app.ui.act.stage, ACT_NONE);
 	answer(STORAGE);
 	assert_int_not_equal(s.app.ui.act.stage, ACT_NONE);
@@ -309,6 +334,7 @@ main(void)
 		SCENE_TEST(marked_vms_are_counted, &s),
 		SCENE_TEST(a_flag_is_yes_or_no, &s),
 		SCENE_TEST(create_starts_from_the_selected_row, &s),
+		SCENE_TEST(clicks_select_fields_and_choices, &s),
 		SCENE_TEST(create_says_that_its_host_has_changed, &s),
 		SCENE_TEST(the_alarm_history_shows_the_cause, &s),
 		SCENE_TEST(defaults_follow_the_hosts, &s),

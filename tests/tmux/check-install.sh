@@ -17,10 +17,10 @@ press() { # REGEX KEY...: the screen then shows that
 start 80 24
 run "$xendeck --demo"
 wait_for_demo
-press 'debian-13-netinst.iso +754M, ISO' A
-press '^>Source +debian-13' Right
-press '^>Name' Tab
+press '>Name' A
 keys shop
+press 'debian-13-netinst.iso +754M, ISO' Tab
+press '>Source +debian-13' Right
 press 'y confirms' Enter
 press 'Install shop: V opens its screen, c its console' y
 wait_for '^> +shop +running'
@@ -30,7 +30,7 @@ press 'the settings are saved' ':config network dmz --subnet 192.0.2.0/24 --gate
 press 'dmz +192.0.2.0/24' ':settings' Enter End
 press UPTIME Escape
 press 'SSH key +~/.ssh/id_ed25519.pub' A
-press 'Network +dmz' Tab mart Tab Tab Tab Tab Right
+press 'Network +dmz' mart Tab Tab Tab Tab Tab Right
 wait_for 'Address +192.0.2.[0-9]+/24'
 wait_for 'Gateway +192.0.2.1( |$)'
 shows_not 'without an SSH key' || fail 'the key is not used'

@@ -338,11 +338,11 @@ offer_clone_name(struct field_offer *out, const struct verb_call *call,
 /* clang-format on */
 
 static const struct verb_field create_fields[] = {
+	{ "Name", .help = NAME_HELP },
 	{ "Source", "--template",
 	    "a template, an ISO from iso add, or an image's path",
 	    FIELD_PROPOSES, .offer = offer_sources, .others = "--iso --image",
 	    .option_for = source_option },
-	{ "Name", .help = NAME_HELP },
 	HARDWARE,
 	MORE_SETTINGS,
 	{ .label = NULL },

@@ -82,6 +82,7 @@ preview(struct sheet_form *s, const struct model *m)
 	}
 	snprintf(s->notice, sizeof s->notice, "%s", result.warning);
 	snprintf(s->preview, sizeof s->preview, "%s", result.preview);
+	snprintf(s->summary, sizeof s->summary, "%s", result.summary);
 	/* After a sentence, the file's lines can wait for the confirmation. */
 	if (result.diff_from > 0)
 		snprintf(s->preview + result.diff_from,
@@ -167,7 +168,7 @@ update(struct sheet_form *s, const struct model *m)
 	s->waits |= !is_read(s);
 	s->valid = false;
 	s->wrong = s->form.n;
-	s->notice[0] = '\0';
+	s->notice[0] = s->summary[0] = '\0';
 	if (s->waits)
 		snprintf(s->preview, sizeof s->preview, "%s", awaited(s));
 	else if (missing < s->form.n)
@@ -381,13 +382,43 @@ app_form_key(struct app *a, const struct binding *b, uint32_t key)
 		app_form_close(a);
 	} else if (b == NULL) {
 		return on_more;
-	} else if (b->cmd == CMD_QUIT || b->cmd >= CMD_REDRAW) {
+	} else if (b->cmd == CMD_QUIT || b->cmd == CMD_MORE ||
+	    b->cmd >= CMD_REDRAW) {
 		return false;
 	} else if (b->cmd >= CMD_EDIT_LEFT && b->cmd <= CMD_EDIT_ERASE_AFTER &&
 	    !on_more) {
 		edit(a, b->cmd);
 	}
 	return true;
+}
+
+void
+app_form_click(struct app *a, int x, int y)
+{
+	struct sheet_form *s = &a->ui.form;
+	const struct sheet_form_layout l =
+	    sheet_form_lay_out(s, app_layout(a).body, app_layer(a)->more);
+	size_t n = sheet_form_rows(s);
+	size_t row =
+	    sheet_first_row(s->row, n, l.fields.h) + (size_t)(y - l.fields.y);
+
+	s->accepts = false;
+	if (rect_has(l.choices, x, y)) {
+		size_t i = sheet_form_first_choice(s, l.choices.h) +
+		    (size_t)(y - l.choices.y);
+
+		set_text(a, s->offer.choices[i].value);
+	}
+	if (!rect_has(l.fields, x, y) || row >= n)
+		return;
+	if (sheet_form_field(s, row) == s->form.n) {
+		s->more = !s->more;
+		go_to(a, row + s->more);
+	} else if (row == s->row) {
+		choose(a, true);
+	} else {
+		go_to(a, row);
+	}
 }
 
 bool

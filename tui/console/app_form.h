@@ -12,5 +12,8 @@ void app_form_typed(struct app *a);
 bool app_form_key(struct app *a, const struct binding *b, uint32_t key);
 /* Once no question and no listing is open; whether anything has changed. */
 bool app_form_follow(struct app *a);
+/* Selects the field or the choice there; on the selected field, the next
+ * choice. */
+void app_form_click(struct app *a, int x, int y);
 
 #endif

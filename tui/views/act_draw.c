@@ -272,6 +272,13 @@ build_type(struct doc *d, const struct act *x, const struct frame *f)
 	}
 }
 
+/* One sentence says all that it does, and it destroys nothing. */
+static bool
+is_summed_up(const struct act *x)
+{
+	return x->order.built.summary[0] != '\0' && x->order.built.word[0] == '\0';
+}
+
 /* Returns a line that must be seen. */
 static int
 build(struct doc *d, const struct act *x, const struct frame *f)
@@ -309,7 +316,7 @@ build(struct doc *d, const struct act *x, const struct frame *f)
 	}
 	put_refusals(d, x, f->model);
 	/* A plan's steps are what the box is over. */
-	if (x->order.planning == NULL)
+	if (x->order.planning == NULL && !is_summed_up(x))
 		put_commands(d, x, f->model);
 	return x->top;
 }
@@ -380,6 +387,8 @@ question(char *out, size_t size, const struct frame *f)
 		return;
 	case ACT_ASK:
 		add_key(out, size, f, "do-it", "confirms");
+		if (is_summed_up(x))
+			add_key(out, size, f, "dry-run", "shows the steps");
 		break;
 	case ACT_REFUSED:
 		if (x->order.may_confirm_down)

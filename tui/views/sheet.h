@@ -4,6 +4,7 @@
 #include "core/base/guestpath.h"
 #include "core/base/mono.h"
 #include "tui/commands/form.h"
+#include "tui/term/canvas.h"
 
 /* The two screens that are made from a command's table entry. */
 
@@ -46,7 +47,20 @@ struct sheet_form {
 	size_t wrong; /* the field that `notice` is about; or form.n */
 	char notice[sizeof(((struct verb_result *)NULL)->warning)];
 	char preview[sizeof(((struct verb_result *)NULL)->preview)];
+	/* If it is set, the preview is behind a key. */
+	char summary[sizeof(((struct verb_result *)NULL)->summary)];
 };
+
+/* Where a form's parts are, inside their frames. */
+struct sheet_form_layout {
+	struct rect fields, preview, choices, help;
+	bool is_framed;
+};
+
+struct sheet_form_layout
+sheet_form_lay_out(const struct sheet_form *s, struct rect r, bool details);
+/* The choice on the first of h lines. */
+size_t sheet_form_first_choice(const struct sheet_form *s, int h);
 
 static inline size_t
 sheet_form_rows(const struct sheet_form *s)

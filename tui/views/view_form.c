@@ -1,12 +1,18 @@
-/* Draws a command's form: the fields, and beside them the selected field's
- * choices and a preview of the result. */
+/* Draws a command's form: the fields, and beside them a summary of the result
+ * and the selected field's choices. */
 #include <string.h>
 
 #include "core/base/utf8.h"
 #include "tui/views/view.h"
 #include "tui/widgets/doc.h"
 
-enum { LABEL_W = 14 };
+enum {
+	LABEL_W = 14,
+	FRAMED_W = 76, /* a smaller form has no room for frames */
+	FRAMED_H = 14,
+	USUAL_H = 20,
+	WIDEST = 150,
+};
 
 static void
 draw_value(struct canvas *c, struct rect r, const struct ui *ui, size_t field,
@@ -73,24 +79,29 @@ shown_value(const struct field_choice *choice)
 	return choice->value[0] != '\0' ? choice->value : "(none)";
 }
 
-/* Returns the lines used. What is being typed scrolls to its first match. */
-static int
+/* What is being typed scrolls to its first match. */
+size_t
+sheet_form_first_choice(const struct sheet_form *s, int h)
+{
+	size_t at = form_match(&s->offer,
+	    s->form.values[sheet_form_field(s, s->row)].text, NULL);
+
+	return sheet_first_row(at < s->offer.n ? at : 0, s->offer.n, h);
+}
+
+static void
 draw_choices(struct canvas *c, struct rect r, const struct sheet_form *s)
 {
 	const struct field_offer *o = &s->offer;
-	size_t field = sheet_form_field(s, s->row), at, i;
-	const char *text;
+	size_t field = sheet_form_field(s, s->row), i;
+	const char *text = s->form.values[field].text;
 	int width = 0, y = r.y;
 
-	if (field == s->form.n || o->n == 0)
-		return 0;
-	text = s->form.values[field].text;
-	at = form_match(o, text, NULL);
 	for (i = 0; i < o->n; i++)
 		if (width < utf8_columns(shown_value(&o->choices[i])))
 			width = utf8_columns(shown_value(&o->choices[i]));
-	for (i = sheet_first_row(at < o->n ? at : 0, o->n, r.h);
-	     i < o->n && y < r.y + r.h; i++, y++) {
+	for (i = sheet_form_first_choice(s, r.h); i < o->n && y < r.y + r.h;
+	     i++, y++) {
 		bool chosen = strcmp(o->choices[i].value, text) == 0;
 
 		canvas_printf(c, r.x, y, r.w,
@@ -100,22 +111,84 @@ draw_choices(struct canvas *c, struct rect r, const struct sheet_form *s)
 			canvas_text(c, r.x + width + 6, y, r.w - width - 6,
 			    STYLE_FAINT, o->choices[i].note);
 	}
-	return y - r.y + 1;
+}
+
+/* Without a summary, the preview is short and takes its place. */
+static void
+put_preview(struct doc *d, const struct sheet_form *s, bool details)
+{
+	if (s->summary[0] != '\0' && details) {
+		doc_lines(d, 0, STYLE_NORMAL, s->preview);
+		return;
+	}
+	if (s->summary[0] != '\0') {
+		doc_text(d, 0, STYLE_HOST, s->summary);
+		doc_blank(d);
+	}
+	if (s->notice[0] != '\0') {
+		doc_lines(d, 0, STYLE_WARN, s->notice);
+		doc_blank(d);
+	}
+	if (s->summary[0] == '\0')
+		doc_lines(d, 0, STYLE_NORMAL, s->preview);
+}
+
+static int
+least(int a, int b)
+{
+	return a < b ? a : b;
+}
+
+static int
+most(int a, int b)
+{
+	return a > b ? a : b;
+}
+
+struct sheet_form_layout
+sheet_form_lay_out(const struct sheet_form *s, struct rect r, bool details)
+{
+	int edge = r.w >= FRAMED_W && r.h >= FRAMED_H;
+	int left = r.w < 80 ? r.w / 2 : least(r.w * 9 / 20, 54);
+	int x = left + 2, w = least(r.w, WIDEST) - x - 2 * edge;
+	int choices = 0, h;
+	struct doc d;
+
+	doc_init_part(&d, w, false, 0, 1);
+	put_preview(&d, s, details);
+	if (sheet_form_field(s, s->row) < s->form.n && s->offer.n > 0)
+		choices = least((int)s->offer.n, r.h / 2 - 2 * edge);
+	h = most(d.y + choices + 2, (int)sheet_form_rows(s));
+	h = least(most(h, USUAL_H), r.h - 1 - 2 * edge);
+	doc_free(&d);
+	r.y += edge;
+	return (struct sheet_form_layout){ .is_framed = edge != 0,
+		.fields = { r.x, r.y, left - edge, h },
+		.preview = { r.x + x, r.y, w,
+		    choices > 0 ? h - choices - 1 - edge : h },
+		.choices = { r.x + x, r.y + h - choices, w, choices },
+		.help = { r.x + 1, r.y + h + edge, r.w - 2, 1 } };
 }
 
 static void
-draw_preview(struct canvas *c, struct rect r, const struct sheet_form *s)
+draw_frame(struct canvas *c, struct rect inner, const char *title)
+{
+	const struct rect r = { inner.x - 2, inner.y - 1, inner.w + 4,
+		inner.h + 2 };
+
+	canvas_box(c, r, STYLE_RULE, NULL);
+	canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_TITLE, " %s ", title);
+}
+
+static void
+draw_preview(struct canvas *c, struct rect r, const struct sheet_form *s,
+    bool details)
 {
 	struct doc d;
 
 	doc_init(&d, r.w, c->ascii);
-	if (s->notice[0] != '\0') {
-		doc_lines(&d, 0, STYLE_WARN, s->notice);
-		doc_blank(&d);
-	}
-	doc_lines(&d, 0, STYLE_NORMAL, s->preview);
-	if (d.y < r.h)
-		r.h = d.y;
+	put_preview(&d, s, details);
+	r.h = least(r.h, d.y);
 	if (r.h > 0)
 		canvas_blit(c, r, &d.c, 0);
 	doc_free(&d);
@@ -125,37 +198,35 @@ static void
 draw_title(struct canvas *c, struct rect r, const struct sheet_form *s)
 {
 	const char *cluster = verb_call_option(&s->form.call, "--cluster");
-	const char *keys = s->offer.n > 0 ?
-	    "Up/Down: field  Left/Right: choose" :
-	    "Up/Down: field";
-	int used;
 
 	canvas_fill(c, r, STYLE_COLUMNS, ' ');
-	used = canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_COLUMNS, "%s%s%s",
+	canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_COLUMNS, "%s%s%s",
 	    s->form.call.verb->fields->title, cluster != NULL ? " in " : "",
 	    cluster != NULL ? cluster : "");
-	if (used + (int)strlen(keys) + 4 <= r.w)
-		canvas_right(c, r.x, r.y, r.w - 1, STYLE_COLUMNS, keys);
 }
 
 static void
 draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
 	const struct sheet_form *s = &f->ui->form;
+	bool details = f->ui->layer[f->ui->nlayers - 1].more;
+	const struct sheet_form_layout at =
+	    sheet_form_lay_out(s, l->body, details);
 	size_t field = sheet_form_field(s, s->row);
-	struct rect r = l->body, side;
-	int left = r.w < 80 ? r.w / 2 : r.w < 120 ? r.w * 9 / 20 : 54, used;
 
 	draw_title(c, l->titles, s);
-	draw_fields(c, (struct rect){ r.x, r.y, left, r.h - 1 }, f->ui);
-	canvas_text(c, r.x + 1, r.y + r.h - 1, r.w - 2, STYLE_FAINT,
+	if (at.is_framed)
+		draw_frame(c, at.preview,
+		    details && s->summary[0] != '\0' ? "Details" : "Summary");
+	if (at.is_framed && at.choices.h > 0)
+		draw_frame(c, at.choices, "Choose with Left and Right");
+	if (at.choices.h > 0)
+		draw_choices(c, at.choices, s);
+	draw_fields(c, at.fields, f->ui);
+	draw_preview(c, at.preview, s, details);
+	canvas_text(c, at.help.x, at.help.y, at.help.w, STYLE_FAINT,
 	    field < s->form.n ? form_help(&s->form, field) :
 				"Enter shows or hides the other fields");
-	side = (struct rect){ r.x + left + 2, r.y, r.w - left - 2, r.h / 2 };
-	used = draw_choices(c, side, s);
-	side.y += used;
-	side.h = r.h - 1 - used;
-	draw_preview(c, side, s);
 }
 
 const struct view view_form = {
