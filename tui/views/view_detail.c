@@ -9,6 +9,7 @@
 
 #include "core/alarms/alarm.h"
 #include "core/jobs/maintenance.h"
+#include "core/model/crash.h"
 #include "core/model/room.h"
 #include "core/planner/prospect.h"
 #include "tui/table/graph.h"
@@ -48,6 +49,22 @@ host_trouble(const struct frame *f, const struct host *h, char *out,
 	return false;
 }
 
+/* Of a VM whose domain is gone. */
+static bool
+crash_trouble(const struct frame *f, const struct vm *vm, char *out, size_t size)
+{
+	char when[TEXT_MAX] = "";
+	struct crash c;
+
+	if (!crash_of(&c, f->model, vm))
+		return false;
+	if (c.at_ms != 0)
+		text_when(when, c.at_ms, f->wall_ms);
+	snprintf(out, size, "%s crashed%s%s. :console %s --log shows its last "
+	    "output.", vm->name, c.at_ms != 0 ? " at " : "", when, vm->name);
+	return true;
+}
+
 static bool
 vm_trouble(const struct frame *f, const struct vm *vm, char *out, size_t size)
 {
@@ -75,7 +92,7 @@ vm_trouble(const struct frame *f, const struct vm *vm, char *out, size_t size)
 		break;
 	}
 	if (vm->state != VM_CRASHED)
-		return false;
+		return crash_trouble(f, vm, out, size);
 	snprintf(out, size, "%s crashed; its domain is still on %s.",
 	    vm->name, where);
 	return true;
@@ -257,21 +274,21 @@ host_use(struct doc *d, const struct frame *f, const struct host *h)
 static void
 host_graphs(struct doc *d, const struct frame *f, const struct host *h)
 {
-	const struct obs_host *o = &h->facts;
-	bool known = o->mem_kb >= 0 && o->free_kb >= 0;
-	const struct graph graphs[GRAPHS] = {
-		{ "CPU %", &h->cpu, h->cpu_pm >= 0 && o->cpus > 0 ?
-		    h->cpu_pm / o->cpus : -1, 1000, text_percent, true },
-		{ "Memory", &h->mem, known ? (o->mem_kb - o->free_kb) / 1024 :
-		    -1, o->mem_kb / 1024, graph_mib, true },
-		{ "Network B/s", &h->net, obs_sum(h->net_rx, h->net_tx), 0,
-		    text_rate, false },
-		{ "Disk B/s", &h->disk, obs_sum(h->disk_rd, h->disk_wr), 0,
-		    text_rate, false },
-	};
+	struct graph g[GRAPHS];
 
-	doc_title(d, "History");
-	graph_put(d, graphs, GRAPHS, &h->when, f->now);
+	graph_put(d, g, graph_of_host(g, h), &h->when, f->now);
+}
+
+static void
+host_state(struct doc *d, const struct frame *f, const struct host *h)
+{
+	unsigned n = f->rows->host[h->id].running;
+	char up[TEXT_MAX], text[100];
+
+	text_uptime(up, h->facts.uptime_s);
+	snprintf(text, sizeof text, "live, up %s, runs %u VM%s", up, n,
+	    n == 1 ? "" : "s");
+	doc_fact(d, "State", STYLE_GOOD, text);
 }
 
 static void
@@ -333,14 +350,25 @@ void
 detail_host(struct doc *d, const struct frame *f, uint32_t id)
 {
 	const struct host *h = model_host(f->model, id);
+	bool server = conf_is_server(model_conf(f->model), id);
+	bool link_first = h->health != HOST_LIVE || server;
 	char text[400];
 
+	if (!link_first)
+		host_state(d, f, h);
 	host_maintenance(d, f, h);
-	host_link(d, f, h);
+	if (link_first)
+		host_link(d, f, h);
 	if (!h->seen)
 		return;
 	if (advise_sentence(f, id, text, sizeof text))
 		doc_fact(d, "Next step", STYLE_WARN, text);
+	if (!server)
+		if_host_dies(d, f, h);
+	if (!link_first) {
+		host_graphs(d, f, h);
+		detail_list_vms(d, f, id);
+	}
 	if (h->health != HOST_LIVE) {
 		doc_blank(d);
 		doc_text(d, 1, STYLE_WARN, "The data below is stale: it is "
@@ -349,13 +377,13 @@ detail_host(struct doc *d, const struct frame *f, uint32_t id)
 	}
 	host_health(d, f, id, "Storage and network", HEALTH_OF_HOST);
 	host_health(d, f, id, "Pacemaker", HEALTH_OF_PACEMAKER);
-	if (conf_is_server(model_conf(f->model), id))
+	if (server)
 		return;
 	host_use(d, f, h);
-	if_host_dies(d, f, h);
-	if (h->health == HOST_LIVE)
-		detail_list_vms(d, f, id);
-	host_graphs(d, f, h);
+	if (link_first)
+		host_graphs(d, f, h);
+	else
+		host_link(d, f, h);
 	host_machine(d, h);
 	detail_topology(d, &h->facts);
 }

@@ -74,14 +74,11 @@ who(struct doc *d, const struct frame *f, const struct vm *vm)
 	char uuid[UUID_STR];
 
 	uuid_format(uuid, &vm->uuid);
-	doc_fact(d, "Name", STYLE_HOST, vm->name);
 	doc_fact(d, "UUID", STYLE_NORMAL,
 	    uuid_is_nil(&vm->uuid) ? "none in its definition" : uuid);
 	if (libvirt_manages(f->model, vm))
 		doc_factf(d, "Manager", "libvirt on %s; change it with virsh",
 		    host_name(f, libvirt_host(f->model, vm->cluster, vm->name)));
-	addresses(d, f, vm);
-	doc_fact(d, "Description", STYLE_NORMAL, vm_description(vm));
 	if (vm->conf != NULL)
 		doc_fact(d, "Template", STYLE_NORMAL, vm->conf->template);
 	if (vm_priority(vm) > 0)
@@ -98,6 +95,24 @@ who(struct doc *d, const struct frame *f, const struct vm *vm)
 }
 
 static void
+state(struct doc *d, const struct frame *f, const struct vm *vm)
+{
+	const struct vm_copy *c = vm_main(vm);
+	int vcpus = c != NULL ? c->vcpus : vm->def_vcpus;
+	int64_t kb = c != NULL ? c->mem_kb : vm->def_mem_kb;
+	char text[400], mem[TEXT_MAX], size[80] = "";
+
+	text_kib(mem, kb);
+	if (vcpus > 0 && kb > 0)
+		snprintf(size, sizeof size, ", with %d vCPU%s and %s", vcpus,
+		    vcpus == 1 ? "" : "s", mem + strspn(mem, " "));
+	snprintf(text, sizeof text, "%s on %s%s", vm_has_crashed(vm) ? "crashed" :
+	    vm_state_word(vm->state), host_name(f, vm->host), size);
+	doc_fact(d, "State", vm_troubled(vm) ? STYLE_HIGH : vm_is_up(vm) &&
+	    !model_vm_stale(f->model, vm) ? STYLE_GOOD : STYLE_NORMAL, text);
+}
+
+static void
 where(struct doc *d, const struct frame *f, const struct vm *vm)
 {
 	char age[TEXT_MAX], ways[LOST_TEXT];
@@ -108,14 +123,13 @@ where(struct doc *d, const struct frame *f, const struct vm *vm)
 		doc_fact(d, "Ways back", STYLE_NORMAL, lost_ways(ways, f->model, vm));
 		return;
 	}
-	doc_factf(d, "State", "%s on %s", vm_state_name(vm->state),
-	    host_name(f, vm->host));
+	state(d, f, vm);
 	if (vm->state == VM_MIGRATING) {
 		vm_route(vm, &from, &to);
 		doc_factf(d, "Migrates", "from %s to %s", host_name(f, from),
 		    host_name(f, to));
 	}
-	if (vm->state == VM_GONE) {
+	if (vm->state == VM_GONE && !vm_has_crashed(vm)) {
 		text_age(age, mono_diff_ms(f->now, vm->gone_since));
 		doc_factf(d, "Gone", "%s ago: it reboots, moves, or was "
 		    "stopped", age);
@@ -282,24 +296,13 @@ static void
 graphs(struct doc *d, const struct frame *f, const struct vm *vm)
 {
 	const struct vm_copy *c = vm_main(vm);
-	struct graph g[GRAPHS] = {
-		{ "CPU %", &vm->cpu, -1, 1000, text_percent, true },
-		{ "Memory", &vm->mem, -1, 0, graph_mib, false },
-		{ "Network B/s", &vm->net, -1, 0, text_rate, false },
-		{ "Disk B/s", &vm->disk, -1, 0, text_rate, false },
-	};
+	struct graph g[GRAPHS];
+	size_t n = graph_of_vm(g, vm);
 
-	if (c == NULL)
-		return;
-	g[0].now = c->cpu_pm;
-	g[0].full = c->vcpus > 0 ? (int64_t)c->vcpus * 1000 : 1000;
-	g[1].now = c->mem_kb >= 0 ? c->mem_kb / 1024 : -1;
-	if (c->maxmem_kb > 0 && c->maxmem_kb < INT64_MAX)
-		g[1].full = c->maxmem_kb / 1024;
-	g[2].now = obs_sum(c->net_rx, c->net_tx);
-	g[3].now = obs_sum(c->disk_rd, c->disk_wr);
-	doc_title(d, "History");
-	graph_put(d, g, GRAPHS, &model_host(f->model, c->host)->when, f->now);
+	for (size_t i = 0; i < n && model_vm_stale(f->model, vm); i++)
+		g[i].style = STYLE_STALE;
+	if (c != NULL)
+		graph_put(d, g, n, &model_host(f->model, c->host)->when, f->now);
 }
 
 /* What happened to it, or to its host. */
@@ -357,13 +360,15 @@ detail_vm(struct doc *d, const struct frame *f, struct row_id id)
 		    "has no domain and no definition on any reachable host.");
 		return;
 	}
+	where(d, f, vm);
+	addresses(d, f, vm);
+	doc_fact(d, "Description", STYLE_NORMAL, vm_description(vm));
+	detail_jobs(d, f, vm);
+	graphs(d, f, vm);
 	summary(d, f, vm);
 	doc_title(d, "VM");
 	who(d, f, vm);
-	where(d, f, vm);
-	detail_jobs(d, f, vm);
 	copies(d, f, vm);
-	graphs(d, f, vm);
 	detail_devices(d, &vm->detail);
 	definition(d, f, vm);
 }
