@@ -5,6 +5,9 @@
 
 #include "backends/journal/journal_db.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
+#include "core/base/weburl.h"
+#include "core/commands/stepcodec.h"
 
 enum { READ_MAX = 1000 };
 
@@ -57,6 +60,15 @@ read_after(struct ledger_step *s, const char *text)
 }
 
 static void
+mask_urls(char **text)
+{
+	char *masked = weburl_mask(*text);
+
+	x_free(*text);
+	*text = masked;
+}
+
+static void
 read_step(struct ledger_step *s, sqlite3_stmt *st)
 {
 	const char *uuid = (const char *)sqlite3_column_text(st, 5);
@@ -87,6 +99,12 @@ read_step(struct ledger_step *s, sqlite3_stmt *st)
 		.began_ms = sqlite3_column_int64(st, 23),
 		.ended_ms = sqlite3_column_int64(st, 24),
 	};
+	/* These are only shown, and a webhook's URL is its password. */
+	if (str_same(s->op, request_op_name(REQ_CONFIGURE)) ||
+	    (s->body != NULL && STEP_HAS(s->body, notify.url))) {
+		mask_urls(&s->command);
+		mask_urls(&s->words);
+	}
 	if (uuid != NULL)
 		uuid_parse(&s->uuid, uuid);
 	read_after(s, (const char *)sqlite3_column_text(st, 15));

@@ -9,12 +9,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "backends/config/confread.h"
 #include "backends/config/confwrite.h"
 #include "backends/os/memfile.h"
 #include "core/base/mem.h"
+#include "core/base/weburl.h"
 #include "core/commands/task.h"
 #include "core/config/conf_print.h"
 #include "core/config/confrenew.h"
@@ -177,6 +179,39 @@ warn_of_risks(struct verb_result *out, const char *changes)
 		}
 }
 
+/* The mode is the owner's choice: other operators may need to read the file. */
+static void
+warn_of_open_files(struct verb_result *out, const struct confdoc *d)
+{
+	for (size_t i = 0; i < d->nfiles; i++) {
+		const struct confdoc_file *f = &d->files[i];
+		char real[PATH_MAX], *line;
+		struct stat st;
+
+		if (strcmp(f->before, f->text) == 0 ||
+		    realpath(f->path, real) == NULL || stat(real, &st) != 0 ||
+		    (st.st_mode & S_IROTH) == 0)
+			continue;
+		line = x_asprintf(
+		    "The URL is a password, and all users can read the "
+		    "settings. Afterwards, run: chmod o-r %s %s.old\n",
+		    real, real);
+		append_lines(out->warning, sizeof out->warning, line);
+		x_free(line);
+	}
+}
+
+static void
+preview_lines(struct verb_result *out, const char *lines)
+{
+	char *masked = weburl_mask(lines);
+
+	out->diff_from = strlen(out->preview);
+	append_lines(out->preview, sizeof out->preview, masked);
+	out->diff_to = strlen(out->preview);
+	x_free(masked);
+}
+
 static int
 plan_changes(struct verb_result *out, const char *changes, uint32_t host,
     bool keeps_nodes, const struct model *m, struct err *err)
@@ -197,9 +232,11 @@ plan_changes(struct verb_result *out, const char *changes, uint32_t host,
 		refuse(out, &d.obstacle, lines.p);
 	} else if (lines.len > 0 &&
 	    (rc = fencing_plan_tests(&out->plan, &d.conf, m, err)) == 0) {
-		out->diff_from = strlen(out->preview);
-		append_lines(out->preview, sizeof out->preview, lines.p);
-		out->diff_to = strlen(out->preview);
+		preview_lines(out, lines.p);
+		if (confedit_touches(changes, "url") ||
+		    (confedit_touches(changes, "heartbeat") &&
+			d.conf.heartbeat != NULL))
+			warn_of_open_files(out, &d.doc);
 		if (out->harmless)
 			warn_of_risks(out, changes);
 		add_step(&out->plan, changes, host, conf);
