@@ -11,20 +11,12 @@
 
 extern const char mail_route_sh[];
 
-/* A login may have printed text of its own before curl. */
+/* A login may have printed text of its own before the receipt. */
 static int
 judge(const struct tool *tool, const char *receipt, struct err *err)
 {
 	const char *errors = tool->errors.len > 0 ? tool->errors.p : "";
-	const char *cause = strstr(errors, "curl: (");
-	const char *rejection = strstr(errors, "SMTP status 5");
 
-	/* curl calls a rejected mail only a "weird server reply". */
-	if (cause != NULL)
-		return err_set(err, ERR_FAILED, "%s: %.*s%s%.15s", tool->name,
-		    (int)strcspn(cause, "\n"), cause,
-		    rejection != NULL ? "; " : "",
-		    rejection != NULL ? rejection : "");
 	if (tool->status != 0 || strstr(errors, receipt) == NULL)
 		return tool_report(tool, err);
 	return 0;

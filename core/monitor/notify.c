@@ -9,26 +9,18 @@
 
 #include "core/base/buf.h"
 #include "core/base/hash.h"
+#include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/config/conf_schema.h"
+#include "core/monitor/notify_text.h"
+#include "core/monitor/webhook.h"
 
-enum { FACTS = 10 };
+extern const char http_sh[], smtp_sh[];
 
-extern const char smtp_sh[];
+/* A run's whole input must fit into a pipe. */
+static const struct notify_style plain_text = { .max = 48000 };
 
-struct fact {
-	const char *name, *value;
-};
-
-/* The same escapes serve JSON and curl's configuration. */
-static void
-put_quoted(struct buf *out, const char *s)
-{
-	buf_puts(out, "\"");
-	for (; *s != '\0'; s++)
-		buf_printf(out, "%s%c", *s == '"' || *s == '\\' ? "\\" : "",
-		    (unsigned char)*s < ' ' ? ' ' : *s);
-	buf_puts(out, "\"");
-}
+/* --- Mail --- */
 
 /* RFC 2047, for all that is not plain ASCII. */
 static void
@@ -64,20 +56,23 @@ sender_of(struct arena *mem, const struct conf_reaction *r)
 
 /* RFC 5322, 3.3, whatever the locale. */
 static void
-put_date(struct buf *out, const struct tm *tm)
+put_date(struct buf *out, int64_t wall_ms)
 {
 	static const char *const months[] = { "Jan", "Feb", "Mar", "Apr", "May",
 		"Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
+	const time_t seconds = (time_t)(wall_ms / 1000);
+	struct tm tm = { 0 };
 
-	buf_printf(out, "Date: %d %s %d %02d:%02d:%02d +0000\n", tm->tm_mday,
-	    months[tm->tm_mon], tm->tm_year + 1900, tm->tm_hour, tm->tm_min,
-	    tm->tm_sec);
+	gmtime_r(&seconds, &tm);
+	buf_printf(out, "Date: %d %s %d %02d:%02d:%02d +0000\n", tm.tm_mday,
+	    months[tm.tm_mon], tm.tm_year + 1900, tm.tm_hour, tm.tm_min,
+	    tm.tm_sec);
 }
 
 /* With the headers that sendmail would add. Every try has the same ID. */
 static void
 use_smtp(struct checkrun *e, struct buf *in, const struct conf_reaction *r,
-    const struct fact *facts, const struct tm *tm)
+    const struct notify_fact *facts, const struct notification *n)
 {
 	const char *sender = sender_of(&e->mem, r);
 	uint64_t id = hash_more(HASH_START, r->to, strlen(r->to));
@@ -87,14 +82,14 @@ use_smtp(struct checkrun *e, struct buf *in, const struct conf_reaction *r,
 		r->user != NULL ? r->user : "", sender, r->to, NULL });
 	/* One closed mailbox must not silence the others, but a test reports
 	 * it. */
-	if (strcmp(e->about.text, "test") != 0)
+	if (strcmp(n->event, "test") != 0)
 		checkrun_add(e,
 		    (const char *const[]){ "--mail-rcpt-allowfails", NULL });
 	e->secret_file = arena_strdup(&e->mem, r->password_file);
 	e->receipt = "SMTP status 2";
-	for (size_t i = 0; i < FACTS; i++)
+	for (size_t i = 0; i < NOTIFY_FACTS; i++)
 		id = hash_more(id, facts[i].value, strlen(facts[i].value) + 1);
-	put_date(in, tm);
+	put_date(in, n->wall_ms);
 	buf_printf(in, "From: %s\nMessage-ID: <%016" PRIx64 ".%s>\n", sender,
 	    id, sender);
 }
@@ -109,106 +104,132 @@ use_sendmail(struct checkrun *e, struct buf *in, const struct conf_reaction *r)
 		buf_printf(in, "From: %s\n", r->from);
 }
 
+/* The reader's program wraps lines, but RFC 5322 allows only 998 bytes. */
+static void
+put_lines(struct buf *out, const char *s)
+{
+	enum { AT_BLANK = 800, ANYWHERE = 950 };
+	size_t column = 0;
+
+	for (; *s != '\0'; s++) {
+		if ((column > AT_BLANK && s[-1] == ' ') ||
+		    (column > ANYWHERE && (*s & 0xc0) != 0x80)) {
+			buf_puts(out, "\n");
+			column = 0;
+		}
+		buf_add(out, s, 1);
+		column = *s == '\n' ? 0 : column + 1;
+	}
+	buf_puts(out, "\n");
+}
+
+/* The facts follow as a signature, for filters. */
 static void
 make_mail(struct checkrun *e, struct buf *in, const struct conf_reaction *r,
-    const struct fact *facts, const struct tm *tm)
+    const struct notification *n)
 {
+	struct notify_fact facts[NOTIFY_FACTS];
+
+	notify_text_facts(facts, &e->mem, n);
 	if (r->smtp != NULL)
-		use_smtp(e, in, r, facts, tm);
+		use_smtp(e, in, r, facts, n);
 	else
 		use_sendmail(e, in, r);
 	buf_printf(in, "To: %s\nSubject:", r->to);
-	put_subject(in, facts[0].value);
+	put_subject(in, notify_text_subject(&e->mem, n));
 	buf_puts(in,
 	    "Auto-Submitted: auto-generated\nMIME-Version: 1.0\n"
 	    "Content-Type: text/plain; charset=UTF-8\n"
 	    "Content-Transfer-Encoding: 8bit\n\n");
-	for (size_t i = 0; i < FACTS; i++)
-		if (facts[i].value[0] != '\0')
-			buf_printf(in, "%s: %s\n", facts[i].name,
-			    facts[i].value);
+	put_lines(in, notify_text_message(&e->mem, n, plain_text));
+	buf_puts(in, "\n-- \n");
+	for (size_t i = 0; i < NOTIFY_FACTS; i++) {
+		if (facts[i].value[0] == '\0')
+			continue;
+		buf_printf(in, "%s: ", facts[i].name);
+		put_lines(in, facts[i].value);
+	}
 }
 
-/* The URL often holds a token, so it stays out of the process list. curl -f
- * takes a redirect for success, so the status is checked too. */
+/* --- Webhooks and scripts --- */
+
 static void
-make_request(struct checkrun *e, struct buf *in, const char *url)
+use_http(struct checkrun *e)
 {
-	checkrun_add(e,
-	    (const char *const[]){ "curl", "-q", "-fsSg", "-o", "/dev/null",
-		"--max-time", "20", "-w", "%{stderr}HTTP status %{http_code}",
-		"-K", "-", NULL });
+	checkrun_add(e, (const char *const[]){ "sh", "-c", http_sh, NULL });
 	e->receipt = "HTTP status 2";
-	buf_puts(in, "url = ");
-	put_quoted(in, url);
-	buf_puts(in, "\n");
 }
 
 static void
-make_webhook(struct checkrun *e, struct buf *in, const char *url,
-    const struct fact *facts)
+add_variable(struct checkrun *e, const char *name, const char *value)
 {
-	struct buf json;
+	char *variable = x_asprintf("XENDECK_%s=%s", name, value);
 
-	make_request(e, in, url);
-	checkrun_add(e,
-	    (const char *const[]){
-		"-H", "Content-Type: application/json", NULL });
-	buf_init(&json, BUF_UNLIMITED);
-	for (size_t i = 0; i < FACTS; i++) {
-		buf_printf(&json, "%s\"%s\": ", i > 0 ? ", " : "{",
-		    facts[i].name);
-		put_quoted(&json, facts[i].value);
-	}
-	buf_puts(&json, "}");
-	buf_puts(in, "data-raw = ");
-	put_quoted(in, json.p);
-	buf_puts(in, "\n");
-	buf_free(&json);
+	for (char *p = variable; *p != '='; p++)
+		*p = (char)toupper((unsigned char)*p);
+	checkrun_add(e, (const char *const[]){ variable, NULL });
+	x_free(variable);
 }
 
 static void
-make_script(struct checkrun *e, const char *command, const struct fact *facts)
+make_script(struct checkrun *e, const char *command,
+    const struct notification *n)
 {
-	char variable[1200];
+	struct notify_fact facts[NOTIFY_FACTS];
 
+	notify_text_facts(facts, &e->mem, n);
 	checkrun_add(e, (const char *const[]){ "env", NULL });
-	for (size_t i = 0; i < FACTS; i++) {
-		snprintf(variable, sizeof variable, "XENDECK_%s=%s",
-		    facts[i].name, facts[i].value);
-		for (char *p = variable; *p != '='; p++)
-			*p = (char)toupper((unsigned char)*p);
-		checkrun_add(e, (const char *const[]){ variable, NULL });
-	}
+	for (size_t i = 0; i < NOTIFY_FACTS; i++)
+		add_variable(e, facts[i].name, facts[i].value);
+	add_variable(e, "title", notify_text_subject(&e->mem, n));
+	add_variable(e, "message", notify_text_message(&e->mem, n, plain_text));
 	checkrun_add(e, (const char *const[]){ "sh", "-c", command, NULL });
+}
+
+/* --- Runs --- */
+
+const char *
+notify_target(char site[WEBURL_SITE], const struct conf_reaction *r)
+{
+	if (r->type == REACT_MAIL)
+		return r->to;
+	if (r->type == REACT_WEBHOOK)
+		return weburl_site(site, r->url);
+	return r->type == REACT_POPUP ? "the consoles" : "a command";
+}
+
+/* The record of a test names the receiver, since all get the same test. */
+static struct span
+record_of(struct arena *mem, const struct conf_reaction *r,
+    const struct notification *n)
+{
+	bool names_receiver =
+	    str_same(n->event, "test") && r->type != REACT_SCRIPT;
+	char site[WEBURL_SITE];
+
+	return (struct span){ "action", arena_strdup(mem, n->cluster),
+		arena_strdup(mem,
+		    names_receiver ? notify_target(site, r) : n->subject),
+		conf_word_of(conf_reaction_types, r->type),
+		.text = names_receiver ? "test accepted" :
+					 arena_strdup(mem, n->event) };
 }
 
 struct checkrun *
 notify_new_run(const struct conf_reaction *r, const struct notification *n)
 {
-	char when[32] = "";
-	const struct fact facts[FACTS] = { { "text", n->text },
-		{ "event", n->event }, { "level", n->level },
-		{ "kind", n->kind }, { "cluster", n->cluster },
-		{ "subject", n->subject }, { "host", n->host },
-		{ "check", n->check }, { "item", n->item }, { "time", when } };
-	const time_t seconds = (time_t)(n->wall_ms / 1000);
 	struct checkrun *e = checkrun_new(NOTIFY_MS);
 	struct buf in = BUF_INIT(BUF_UNLIMITED);
-	struct tm tm = { 0 };
 
-	if (gmtime_r(&seconds, &tm) != NULL)
-		strftime(when, sizeof when, "%Y-%m-%dT%H:%M:%SZ", &tm);
-	e->about = (struct span){ "action", arena_strdup(&e->mem, n->cluster),
-		arena_strdup(&e->mem, n->subject),
-		conf_word_of(conf_reaction_types, r->type),
-		.text = arena_strdup(&e->mem, n->event) };
-	if (r->type == REACT_MAIL)
-		make_mail(e, &in, r, facts, &tm);
-	else if (r->type == REACT_WEBHOOK)
-		make_webhook(e, &in, r->url, facts);
-	else
-		make_script(e, r->command, facts);
+	e->about = record_of(&e->mem, r, n);
+	if (r->type == REACT_MAIL) {
+		make_mail(e, &in, r, n);
+	} else if (r->type == REACT_WEBHOOK) {
+		use_http(e);
+		webhook_put_post(&in, r->url, n);
+	} else {
+		make_script(e, r->command, n);
+	}
 	e->input = arena_strdup(&e->mem, in.p);
 	buf_free(&in);
 	return e;
@@ -219,7 +240,10 @@ notify_test(const struct conf *conf, const char *host, int64_t wall_ms)
 {
 	return (struct notification){ "test", "warning", "test",
 		conf->clusters[0].name, "xendeck", host, "", "",
-		"[test] a test notification from xendeck", .wall_ms = wall_ms };
+		"[test] a test notification from xendeck", wall_ms,
+		.title = "a test notification",
+		.body = "This is a test. xendeck can send its alarms to you "
+			"this way. There is nothing to do." };
 }
 
 struct checkrun *
@@ -228,7 +252,8 @@ notify_new_heartbeat(const char *url)
 	struct checkrun *e = checkrun_new(NOTIFY_MS);
 	struct buf in = BUF_INIT(BUF_UNLIMITED);
 
-	make_request(e, &in, url);
+	use_http(e);
+	webhook_put_get(&in, url);
 	e->input = arena_strdup(&e->mem, in.p);
 	buf_free(&in);
 	return e;

@@ -1,6 +1,7 @@
 #ifndef XENDECK_NOTIFY_H
 #define XENDECK_NOTIFY_H
 
+#include "core/base/weburl.h"
 #include "core/monitor/checkrun.h"
 
 /* The facts of a notification, as clean text; "" where there is none. */
@@ -20,6 +21,10 @@ enum { NOTIFY_MS = 120000 }; /* for one try */
 /* host: that sends it, or "". The texts are borrowed. */
 struct notification
 notify_test(const struct conf *conf, const char *host, int64_t wall_ms);
+
+/* Where an action's messages go, without a secret. It may return site. */
+const char *
+notify_target(char site[WEBURL_SITE], const struct conf_reaction *r);
 
 /* One try, for mail, webhook and script. */
 struct checkrun *

@@ -1,10 +1,25 @@
 # shellcheck shell=sh
 # Sends a mail with curl: URL USER SENDER RECIPIENTS [OPTION...]. USER may be empty.
 # If it is not, the password is the first line of the input. The message follows.
+# Prints one line on standard error, with the reason of a server that refuses.
 url=$1 user=$2 sender=$3 recipients=$4
 login=
 shift 4
 set -f
+
+# For EHLO: the full name, or else an address (RFC 5321, 4.1.4). curl would send the
+# short name, which strict servers refuse.
+own_name() {
+	for name in $(timeout 5 hostname -f) $(uname -n); do
+		case $name in localhost*) ;; *.*) echo "$name" && return ;; esac
+	done
+	for name in $(hostname -I); do
+		case $name in *.*) echo "[$name]" && return ;; esac
+	done
+	uname -n
+}
+
+case $url in *://*/?*) ;; *) url=${url%/}/$(own_name 2>/dev/null) ;; esac
 if [ -n "$user" ]; then
 	IFS= read -r password
 	login="user = \"$(printf '%s:%s' "$user" "$password" | LC_ALL=C sed 's/[\\"]/\\&/g')\""
@@ -17,8 +32,26 @@ IFS=', '
 for address in $recipients; do
 	set -- "$@" --mail-rcpt "$address"
 done
+
 # The password stays out of the process list.
-exec curl -q -sSg --max-time 60 -w '%{stderr}SMTP status %{response_code}' --crlf -T - \
-    --url "$url" --mail-from "$sender" "$@" -K /dev/fd/3 3<<END
+send() {
+	curl -q -sSgv --max-time 60 -w '%{stderr}SMTP status %{response_code}\n' --crlf -T - \
+	    --url "$url" --mail-from "$sender" "$@" -K /dev/fd/3 3<<END
 $login
 END
+	echo "exit $?"
+}
+
+# Only the dialogue has the server's reason. What curl sent has the password, and is dropped.
+send "$@" 2>&1 | LC_ALL=C awk '
+{ sub(/\r$/, "") }
+/^< [45][0-9][0-9]/ { reason = goes_on ? reason " " substr($0, 7) : substr($0, 3); goes_on = /^< ...-/ }
+/^SMTP status / { status = $0 }
+/^curl: |curl: .*not found$/ && error == "" { error = $0 }
+$1 == "exit" { code = $2 }
+END {
+	if (code == "0") { print status; exit 0 }
+	if (reason != "") printf "the server answered \"%.250s\"; ", reason
+	print error != "" ? error : "curl exited with " code
+	exit 1
+}' >&2

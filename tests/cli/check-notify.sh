@@ -38,7 +38,7 @@ if exhaustive; then
 	add_mail 0 ops@example.net "$starttls" --dry-run
 	is_refused 'send a test mail'
 	add_mail 1 spam@example.net "$starttls"
-	is_refused '554'
+	is_refused '554-rejected as spam'
 	touch "$tmp/distrust"
 	add_mail 1 ops@example.net "$starttls"
 	is_refused 'certificate'
@@ -58,7 +58,10 @@ if exhaustive; then
 fi
 
 round='a login with STARTTLS'
+tool hostname 'echo h.example.net'
 add_mail 0 ops@example.net "$starttls" --mail boss@example.net
+says ehlo '^h.example.net$'
+tool hostname 'case $1 in -I) echo fd00::1 192.0.2.1 ;; *) echo h ;; esac'
 says inbox '^login xen@example.net from xen@example.net to ops@example.net boss@example.net$'
 for header in 'Date: [0-9]+ [A-Z][a-z]{2} 2' 'From: xen@' 'Message-ID: <.*@example.net>' 'Subject: .test'; do
 	says inbox "^$header"
@@ -66,8 +69,14 @@ done
 [ "$(stat -c %a "$tmp"/mail-*.password)" = 600 ] || fail 'the password is not private'
 round='the same receiver again, with TLS from the start'
 add_mail 0 'ops@example.net boss@example.net' "$smtps"
+says ehlo '\.' # an address, unless the kernel's name is a full one
+chmod 644 "$tmp/c.conf"
 counts 1 c.conf 'type = "mail"' || fail 'it was added twice'
 deck 0 c notify add --webhook "http://127.0.0.1:$port/token" --heartbeat "http://127.0.0.1:$port/beat"
+grep -q 'chmod o-r' "$tmp"/{out,err} || fail 'all can read the URL, without a warning'
+deck 0 c history --json
+says out "url=http://127.0.0.1:$port/\.\.\."
+lacks out '/token|/beat'
 says hooks '^test xendeck'
 says hooks '^beat'
 deck 0 c settings
@@ -76,7 +85,7 @@ says out '^action +2 +webhook at 127.0.0.1:[0-9]+$'
 round='guard, after one mailbox was closed'
 touch "$tmp/closed-ops@example.net"
 deck 1 c notify --test
-says out 'RCPT failed: 550'
+says out 'answered "550 no such user".*RCPT failed: 550'
 : >"$tmp/hooks"
 guard_start --monitor-only
 soon grep -q beat "$tmp/hooks"

@@ -4,6 +4,7 @@
 It reads smtp.pem and smtp-password there, and appends each mail to inbox. smtp-ports
 gets four ports: with STARTTLS, with TLS from the start, without TLS, and of a relay
 that offers STARTTLS. The file closed-ADDRESS makes them reject that recipient.
+ehlo gets the name that the last client gave.
 """
 import asyncio
 import logging
@@ -24,6 +25,7 @@ def authenticate(server, session, envelope, mechanism, given):
 
 class Inbox:
     async def handle_RCPT(self, server, session, envelope, address, options):
+        (folder / "ehlo").write_text(session.host_name + "\n")
         if (folder / f"closed-{address}").exists():
             return "550 no such user"
         envelope.rcpt_tos.append(address)
@@ -31,7 +33,7 @@ class Inbox:
 
     async def handle_DATA(self, server, session, envelope):
         if "spam@example.net" in envelope.rcpt_tos:
-            return "554 rejected"
+            return "554-rejected\r\n554 as spam"
         if envelope.content.count(b"\n") != envelope.content.count(b"\r\n"):
             return "550 bare line feed"
         with open(folder / "inbox", "a", encoding="utf-8") as log:
