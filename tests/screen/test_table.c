@@ -18,10 +18,11 @@ static struct scene s;
 static const char shell_only[] = " init guard record replay rehearse watch "
 				 "metrics convert pacemaker export completion ";
 
-/* They change the view, or need a file or a name that no row has. */
+/* They change the view, or need a file or a name that no row has. The menu has
+ * notify as notify test. */
 static const char without_row[] =
     " set filter find save-filter sort help if theme keep stop-time goto speed "
-    "list top run apply ";
+    "list top run apply notify ";
 
 static bool
 is_in(const char *list, const struct verb *v)

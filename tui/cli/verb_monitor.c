@@ -176,9 +176,10 @@ notify(struct session *s, const struct verb_call *call)
 	struct monitoring o = { .s = s, .log = json ? print_json : print_line };
 	size_t sent, failed;
 
-	if (!verb_call_flag(call, "--test"))
+	if (call->verb == &verb_notify && !verb_call_flag(call, "--test"))
 		return verb_usage(&verb_notify,
-		    "expected --test, or: xendeck notify add --mail ADDRESS");
+		    "expected list, test, remove, or: xendeck notify add "
+		    "--mail ADDRESS");
 	o.alarms = alarms_new(&s->conf);
 	monitoring_open(&o);
 	sent = monitoring_test(&o);
@@ -231,6 +232,20 @@ const struct verb verb_checks_history = {
 	.spawn = SPAWN_OUTPUT,
 };
 
+const struct verb verb_notify_test = {
+	.name = "notify test",
+	.group = GROUP_SETUP,
+	.args = "",
+	.options = OPTIONS(OPTION_JSON),
+	.help = "send a test to every receiver of alarms",
+	.details = "Each host that may run guard sends the mails and webhooks. "
+		   "A failure shows the server's reason.",
+	.examples = "notify test",
+	.run = run_notify,
+	.subjects = FOR_CLUSTER | FOR_SETTING,
+	.spawn = SPAWN_OUTPUT,
+};
+
 const struct verb verb_notify = {
 	.name = "notify",
 	.group = GROUP_SETUP,
@@ -238,12 +253,10 @@ const struct verb verb_notify = {
 	.options =
 	    OPTIONS({ "--test", NULL, NULL, "required: it sends nothing else" },
 		OPTION_JSON),
-	.help = "with --test, try every notification action",
+	.help = "with --test, the same as notify test",
 	.details = "To get alarms by mail, first run: xendeck notify add "
 		   "--mail ADDRESS",
 	.examples = "notify --test",
 	.run = run_notify,
-	.subjects = FOR_CLUSTER,
-	.rare = true,
 	.spawn = SPAWN_OUTPUT,
 };

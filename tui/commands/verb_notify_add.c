@@ -8,6 +8,7 @@
 #include "core/commands/task.h"
 #include "core/config/confedit.h"
 #include "core/monitor/conf_monitor.h"
+#include "core/monitor/webhook.h"
 #include "tui/commands/verb_form.h"
 #include "tui/session/settings.h"
 
@@ -118,7 +119,7 @@ check_hosts(struct adding *a, struct err *err)
 			    h->name);
 		verb_warn(a->out,
 		    "%s sends no test. Once it is back, run: xendeck notify "
-		    "--test",
+		    "test",
 		    h->name);
 	}
 	return 0;
@@ -213,12 +214,21 @@ add_mail(struct adding *a, const char *addresses)
 static void
 add_webhook(struct adding *a, const char *url)
 {
-	char key[CONFKEY_TEXT];
+	const char *service = webhook_service(url);
+	char key[CONFKEY_TEXT], site[WEBURL_SITE];
 
 	choose_entry(key, a, REACT_WEBHOOK, url);
 	add_tests(a, "post a test to the webhook",
 	    &(struct stepargs){ .notify.url = url });
-	verb_preview(a->out, "Post every alarm to the webhook, as JSON.");
+	weburl_site(site, url);
+	if (service != NULL)
+		verb_preview(a->out, "Post every alarm to %s at %s.", service,
+		    site);
+	else
+		verb_preview(a->out,
+		    "Post every alarm to %s, as JSON. If that is a chat "
+		    "service, end the URL with its name, such as #ntfy.",
+		    site);
 }
 
 static void
@@ -278,7 +288,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 }
 
 static const struct verb_option options[] = {
-	{ "--mail", NULL, "ADDRESS,...", "who gets a mail for each alarm" },
+	{ "--mail", NULL, "ADDRESS,...", "who gets the alarms by mail" },
 	{ "--smtp", NULL, "SERVER[:PORT]",
 	    "such as smtp.example.net; default: the local sendmail" },
 	{ "--user", NULL, "NAME", "the login on that server" },
@@ -286,7 +296,8 @@ static const struct verb_option options[] = {
 	    "read its password from the terminal or standard input" },
 	{ "--from", NULL, "ADDRESS",
 	    "the sender; default: the login or the recipient" },
-	{ "--webhook", NULL, "URL", "it gets a POST with JSON for each alarm" },
+	{ "--webhook", NULL, "URL",
+	    "of a chat service, or of a program that takes JSON" },
 	{ "--heartbeat", NULL, "URL",
 	    "it is called every minute while all is well" },
 	{ "--force", NULL, NULL, "skip the test from an unreachable host" },
@@ -315,8 +326,10 @@ const struct verb verb_notify_add = {
 	.details = "It first sends a test from each host that may run guard. A "
 		   "login needs TLS, and its default port is 587. The password "
 		   "goes into a private file beside the configuration. "
-		   "`settings` lists the receivers.",
-	.search = "mail email smtp webhook heartbeat alert alarms",
+		   "A webhook may belong to Slack, Mattermost, Discord, Teams, "
+		   "Gotify or ntfy.",
+	.search = "mail email smtp webhook heartbeat alert alarms chat slack "
+		  "mattermost discord teams gotify ntfy",
 	.examples =
 	    "notify add --mail ops@example.net --smtp smtp.example.net\n"
 	    "notify add --webhook https://chat.example.net/hooks/xen",

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/weburl.h"
 #include "core/config/confedit.h"
 #include "core/config/confnet.h"
 #include "core/config/confstore.h"
@@ -99,18 +100,6 @@ add_network(struct listing *out, const struct conf_network *n)
 	    "config network");
 }
 
-/* Its host alone, since the rest often holds a token. Returns out. */
-static const char *
-site_of(char out[OBS_TEXT_MAX], const char *url)
-{
-	const char *start = url + strcspn(url, ":") + strlen("://"), *login;
-
-	snprintf(out, OBS_TEXT_MAX, "%.*s", (int)strcspn(start, "/?#"), start);
-	if ((login = strrchr(out, '@')) != NULL)
-		memmove(out, login + 1, strlen(login));
-	return out;
-}
-
 static void
 add_numbered(struct listing *out, const char *kind, size_t i, const char *text)
 {
@@ -124,14 +113,14 @@ add_numbered(struct listing *out, const char *kind, size_t i, const char *text)
 static void
 add_action(struct listing *out, const struct conf_reaction *r, size_t i)
 {
-	char text[2 * OBS_TEXT_MAX], site[OBS_TEXT_MAX];
+	char text[2 * OBS_TEXT_MAX], site[WEBURL_SITE];
 
 	if (r->type == REACT_MAIL)
 		snprintf(text, sizeof text, "mail to %s, through %s", r->to,
-		    r->smtp != NULL ? site_of(site, r->smtp) : "sendmail");
+		    r->smtp != NULL ? weburl_site(site, r->smtp) : "sendmail");
 	else if (r->type == REACT_WEBHOOK)
 		snprintf(text, sizeof text, "webhook at %s",
-		    site_of(site, r->url));
+		    weburl_site(site, r->url));
 	else
 		snprintf(text, sizeof text, "%s",
 		    conf_word_of(conf_reaction_types, r->type));
@@ -141,12 +130,12 @@ add_action(struct listing *out, const struct conf_reaction *r, size_t i)
 static void
 add_monitoring(struct listing *out, const struct conf *conf)
 {
-	char text[OBS_TEXT_MAX];
+	char text[OBS_TEXT_MAX], site[WEBURL_SITE];
 
 	for (size_t i = 0; i < conf->nreactions; i++)
 		add_action(out, &conf->reactions[i], i);
 	if (conf->heartbeat != NULL)
-		add_row(out, "", site_of(text, conf->heartbeat),
+		add_row(out, "", weburl_site(site, conf->heartbeat),
 		    &(struct subject){ FOR_SETTING, .setting = "heartbeat" },
 		    NULL);
 	for (size_t i = 0; i < conf->nchecks; i++) {
@@ -167,6 +156,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	static const struct listing_key keys[] = { { 'f', "Add fence",
 						       "fence add" },
 		{ 'h', "Add host", "host add" }, { 'm', "Mail", "notify add" },
+		{ 'r', "Receivers", "notify list" },
 		{ 'b', "Store", "config store" },
 		{ 'n', "Network", "config network" },
 		{ 'a', "List all", "config get" },

@@ -132,8 +132,6 @@ command_choose(struct app *a, const struct verb *v)
 
 	if (v->goal == verb_plan_read_maintenance) {
 		app_maintenance_toggle(a, app_host_meant(a));
-	} else if (strcmp(v->name, "notify") == 0) {
-		app_command_line(a, "notify --test");
 	} else if (v->open == app_history) {
 		cmd_history(a);
 	} else if (v->open == app_stats) {
