@@ -150,7 +150,7 @@ could_take(struct place at, const struct plan *p, const struct model *m)
 static bool
 has_drbd_data(uint32_t host, const struct vm *vm, const struct model *m)
 {
-	return replica_check(m, host, def_of_vm(m, vm, host), NULL, NULL) == 0;
+	return drbdside_check(m, host, def_of_vm(m, vm, host), NULL, NULL) == 0;
 }
 
 /* The VM's own disks and bridges count more than room. */

@@ -64,7 +64,7 @@ connect_for_start(struct plan *p, const struct request *start,
 	/* Pacemaker may bring the disks up itself, before the VM. */
 	if (d == NULL || (start->flags & REQUEST_PACEMAKER) != 0)
 		return;
-	replica_check(m, start->host, d, &alone, NULL);
+	drbdside_check(m, start->host, d, &alone, NULL);
 	release_peers(p, start, d, m);
 	for (size_t i = 0; i < d->ndisks; i++)
 		if (diskspec_path(path, &d->disks[i]) &&

@@ -15,7 +15,7 @@
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
-#include "core/protect/protection.h"
+#include "core/protect/snapshottie.h"
 #include "core/xen/vifspec.h"
 
 #define SAY(weight, code, ...)                                                 \
@@ -125,7 +125,7 @@ advice(const struct passage *p, bool readonly)
 {
 	if (readonly)
 		return "";
-	if (protection_tying_snapshot(p->m, p->vm) != NULL)
+	if (snapshottie_volume(p->m, p->vm) != NULL)
 		return " Delete its snapshot first.";
 	if (p->audit)
 		return "";

@@ -22,6 +22,7 @@ enum err_reason {
 	BECAUSE_EXISTS,            /* the name of a new volume is taken */
 	BECAUSE_HAS_SNAPSHOT,      /* which keeps a shared disk on one host */
 	BECAUSE_DRBD_UNSYNCED,
+	BECAUSE_POOL_UNUSABLE,     /* it is full, or has failed */
 	BECAUSE_SOURCE_UNREADABLE, /* the disk that is being copied */
 };
 

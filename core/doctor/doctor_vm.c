@@ -9,12 +9,12 @@
 #include "core/base/str.h"
 #include "core/doctor/doctor.h"
 #include "core/doctor/doctor_mirror.h"
-#include "core/model/backupstate.h"
 #include "core/model/bootentry.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/replication.h"
 #include "core/network/vlan.h"
+#include "core/protect/verdict.h"
 #include "core/xen/vifspec.h"
 #include "core/xen/xlcfg.h"
 
@@ -230,11 +230,12 @@ check_backup(struct doctor *d, const struct vm *vm)
 		"--backup daily` adds one." };
 	const struct conf *conf = model_conf(d->m);
 	const char *cluster = conf->clusters[vm->cluster].name;
-	const char *why = backupstate_trouble(d->m, vm);
+	char why[NOTICE_TEXT];
+	struct gap g;
 
-	if (why != NULL)
+	if (verdict_alarm(&g, GAP_ALARM_BACKUP, d->m, vm))
 		findings_check(&d->found, true, &failed, vm->name, "%s: %s",
-		    vm->name, why);
+		    vm->name, gap_text(why, &g, d->m));
 	findings_check(&d->found,
 	    conf_find_backup(conf, vm->cluster, vm->name) == NULL, &none,
 	    cluster, "Cluster %s has VMs without a backup rule.", cluster);

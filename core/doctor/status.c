@@ -335,44 +335,15 @@ judge_ha(struct status *s)
 		    "failover needs a second host");
 }
 
-/* With HA, every VM is expected back, unless a rule denies it the replica that
- * it would need. Without HA, a replica must at least be able to start. */
-static bool
-is_serious(const struct protection *failover, const struct model *m,
-    const struct vm *vm)
-{
-	const struct conf *conf = model_conf(m);
-	const struct conf_cluster *c = &conf->clusters[vm->cluster];
-	struct confkey key;
-	const struct conf_replica *rule =
-	    confkey_rule(&key, conf, CONF_REPLICA, vm->cluster, vm->name);
-	bool is_exempt = rule != NULL && conf_is_exemption(conf, rule);
-
-	if (failover->works && c->ha != HA_ON_HOSTS)
-		return false;
-	if (c->on_host_down == ON_AUTO || c->ha == HA_BY_PACEMAKER)
-		return !is_exempt || replicaduty_is_needless(vm, m);
-	return rule != NULL && !is_exempt && !failover->has_refuge;
-}
-
-/* A gap is a problem where the settings promise that there is none. */
 static enum grade
 grade_protection(const struct model *m, const struct vm *vm)
 {
-	const struct conf *conf = model_conf(m);
-	const struct conf_backup *rule =
-	    conf_find_backup(conf, vm->cluster, vm->name);
-	struct protection backup, failover;
+	struct vm_verdict v;
 
-	if (lost_is(m, vm))
+	verdict_of(&v, m, vm);
+	if (verdict_worst(&v)->level == GAP_IS_PROBLEM)
 		return GRADE_PROBLEM;
-	protection_backup(&backup, m, vm);
-	if (backup.gap[0] != '\0' && rule != NULL && rule->every_ms > 0)
-		return GRADE_PROBLEM;
-	protection_failover(&failover, m, vm);
-	if (failover.gap[0] == '\0')
-		return backup.gap[0] != '\0' ? GRADE_HINT : GRADE_OK;
-	return is_serious(&failover, m, vm) ? GRADE_PROBLEM : GRADE_HINT;
+	return verdict_worst(&v)->kind != GAP_NONE ? GRADE_HINT : GRADE_OK;
 }
 
 static void

@@ -28,7 +28,7 @@ make_setup(const struct model *m, const struct host *h)
 			continue;
 		reach = devreach_of(m, vm, h->id, &why);
 		if (reach == DEVREACH_SAME &&
-		    replica_check(m, h->id, def_of_vm(m, vm, MODEL_NONE), NULL,
+		    drbdside_check(m, h->id, def_of_vm(m, vm, MODEL_NONE), NULL,
 			&why) != 0)
 			reach = DEVREACH_OTHER;
 		if (reach != DEVREACH_SAME)

@@ -6,7 +6,7 @@
 #include "core/commands/task.h"
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"
-#include "core/protect/protection.h"
+#include "core/protect/verdict.h"
 #include "core/validate/conf_fence.h"
 
 enum { UNCHANGED_VERSIONS = 2, NAMED_VMS = 100 };
@@ -110,10 +110,11 @@ warn_of_vms(struct buf *out, const struct model *m)
 	    "there.\n");
 	for (size_t i = 0; i < model_nvms(m); i++) {
 		const struct vm *vm = model_vm_at(m, i);
-		struct protection p;
+		struct vm_verdict v;
 
-		protection_failover(&p, m, vm);
-		if (vm->ncopies > 0 && !p.has_refuge && n++ < NAMED_VMS)
+		verdict_of(&v, m, vm);
+		if (vm->ncopies > 0 && v.refuge.host == MODEL_NONE &&
+		    n++ < NAMED_VMS)
 			buf_printf(out, "%s%.40s",
 			    n > 1 ? ", " :
 				    "These VMs could not restart elsewhere: ",
@@ -153,7 +154,7 @@ warn_of_settings(struct buf *out, const struct conf *conf)
 	else
 		buf_puts(out,
 		    "The hosts will send the alarms. Test that with: xendeck "
-		    "notify --test\n");
+		    "notify test\n");
 	if (conf_self(conf) != CONF_NO_HOST)
 		return;
 	buf_puts(out,

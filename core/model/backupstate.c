@@ -1,9 +1,10 @@
-/* Compares the journal's notices about a VM's backups with its rule. */
+/* Reads the journal's notices about a VM's backups. */
 #include "core/model/backupstate.h"
 
 #include <stdio.h>
 
 #include "core/base/str.h"
+#include "core/model/current.h"
 #include "core/xen/hostsetup.h"
 
 const char *
@@ -97,122 +98,32 @@ backupstate_lacking_host(const struct model *m, const char *store)
 	return model_host(m, host);
 }
 
-/* Just after its set-up, a store is newer than its host's last report. */
-static bool
-has_lost_store(const struct model *m, const struct vm *vm, const char *store)
-{
-	enum { REPORT_MS = 2 * 60 * 1000 };
-
-	return backupstate_lacking_host(m, store) != NULL &&
-	    backupstate_notice(m, NOTICE_BACKUP, vm, store) != NULL &&
-	    backupstate_age_ms(m, NOTICE_BACKUP, vm, store) > REPORT_MS;
-}
-
-/* Such a guard takes up what has never been tried, and notes any failure. */
-static bool
-is_guard_at_work(const struct model *m, const struct vm *vm)
-{
-	return !model_conf(m)->clusters[vm->cluster].read_only &&
-	    notice_find(m, NOTICE_GUARD, vm->cluster, "") != NULL &&
-	    notice_find(m, NOTICE_HOLD, vm->cluster, "") == NULL;
-}
-
-static bool
-is_first_under_way(const struct model *m, const struct vm *vm,
+const struct host *
+backupstate_absent_host(const struct model *m, const struct vm *vm,
     const char *store)
 {
-	if (backupstate_notice(m, NOTICE_BACKUP, vm, store) != NULL)
-		return false;
-	return backupstate_notice(m, NOTICE_BACKUP_BEGUN, vm, store) != NULL ||
-	    (backupstate_notice(m, NOTICE_BACKUP_TRIED, vm, store) == NULL &&
-		is_guard_at_work(m, vm));
-}
+	const uint32_t hosts[] = { vm->ncopies > 0 ? vm->host :
+						     current_holder(m, vm),
+		confstore_host(model_conf(m), store) };
 
-static bool
-is_overdue(const struct model *m, int64_t age_ms, int64_t every_ms)
-{
-	return notice_is_followed(m) && every_ms > 0 &&
-	    age_ms > every_ms * 3 / 2;
-}
-
-static const char *
-store_trouble(const struct model *m, const struct vm *vm,
-    const struct conf_backup *rule, const char *store)
-{
-	if (has_lost_store(m, vm, store))
-		return "a host has lost its backup store; run: xendeck protect "
-		       "--all";
-	for (enum notice_kind k = NOTICE_BACKUP_TRIED;
-	     k <= NOTICE_BACKUP_VERIFIED; k++) {
-		const struct notice *n = backupstate_notice(m, k, vm, store);
-
-		if (n != NULL && n->text[0] != '\0')
-			return n->text;
-	}
-	if (rule == NULL ||
-	    !is_overdue(m, backupstate_age_ms(m, NOTICE_BACKUP, vm, store),
-		confstore_rule(model_conf(m), rule, store).every_ms) ||
-	    is_first_under_way(m, vm, store))
-		return NULL;
-	return confstore_is_main(store) ?
-	    "its backup is overdue" :
-	    "its backup in a further store is overdue";
-}
-
-/* Without a schedule no good test will follow, so a newer backup must do. */
-static bool
-is_superseded(const struct notice *test, const struct model *m,
-    const struct vm *vm, const struct conf_backup *rule)
-{
-	return (rule == NULL || rule->test_ms == 0) &&
-	    backupstate_newest_ms(m, vm) <
-	    notice_since_ms(m, notice_at_ms(test));
-}
-
-/* It counts again once a VM whose schedule had ended gets a new one. */
-static bool
-has_failed_verdict(const struct model *m, const struct vm *vm,
-    const struct conf_backup *rule)
-{
-	const struct notice *n =
-	    notice_find(m, NOTICE_VERDICT, vm->cluster, vm->name);
-
-	return n != NULL && str_after(n->text, "failed") != NULL &&
-	    !is_superseded(n, m, vm, rule);
-}
-
-static const char *
-test_trouble(const struct model *m, const struct vm *vm,
-    const struct conf_backup *rule)
-{
-	const struct notice *n =
-	    notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster, vm->name);
-
-	if (n != NULL && n->text[0] != '\0' && !is_superseded(n, m, vm, rule))
-		return n->text;
-	if (n == NULL && rule != NULL && rule->every_ms > 0 &&
-	    has_failed_verdict(m, vm, rule))
-		return "its last restore test failed";
-	if (rule != NULL && (n != NULL || !is_guard_at_work(m, vm)) &&
-	    is_overdue(m, notice_age_ms(m, NOTICE_VERDICT, vm), rule->test_ms))
-		return "its restore test is overdue";
+	for (size_t i = 0; i < sizeof hosts / sizeof *hosts; i++)
+		if (hosts[i] < model_nhosts(m) &&
+		    model_host(m, hosts[i])->health != HOST_LIVE)
+			return model_host(m, hosts[i]);
 	return NULL;
 }
 
-const char *
-backupstate_test_trouble(const struct model *m, const struct vm *vm)
-{
-	return test_trouble(m, vm, rule_of(m, vm));
-}
+const char *const backupstate_results[BACKUPSTATE_RESULTS] = {
+	[BACKUPSTATE_PASSED] = "passed",
+	[BACKUPSTATE_STARTED] = "started",
+	[BACKUPSTATE_FAILED] = "failed",
+};
 
-const char *
-backupstate_trouble(const struct model *m, const struct vm *vm)
+enum backupstate_result
+backupstate_test_result(const char *verdict)
 {
-	const struct conf_backup *rule = rule_of(m, vm);
-	const struct confstore_list stores = confstore_of(model_conf(m), rule);
-	const char *trouble = NULL;
-
-	for (size_t i = 0; trouble == NULL && i < stores.n; i++)
-		trouble = store_trouble(m, vm, rule, stores.v[i]);
-	return trouble != NULL ? trouble : test_trouble(m, vm, rule);
+	for (enum backupstate_result r = 0; r < BACKUPSTATE_FAILED; r++)
+		if (str_begins(str_after(verdict, backupstate_results[r]), ":"))
+			return r;
+	return BACKUPSTATE_FAILED;
 }

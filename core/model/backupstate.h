@@ -53,10 +53,23 @@ void backupstate_review(const struct model *m, const struct notice_sink *to);
 void backupstate_review_rules(const struct model *m, const struct conf *after,
     const struct notice_sink *to);
 
-/* Why its backups or their tests need attention; NULL if they do not. */
+/* A host that a backup to that store needs, and that is not live; or NULL. */
+const struct host *backupstate_absent_host(const struct model *m,
+    const struct vm *vm, const char *store);
+
+/* A test's verdict is stored as "CODE: sentence". An unknown code is a failure.
+ */
+enum backupstate_result {
+	BACKUPSTATE_PASSED,
+	BACKUPSTATE_STARTED, /* there was nothing to ask the copy */
+	BACKUPSTATE_FAILED,
+	BACKUPSTATE_RESULTS,
+};
+
+extern const char *const backupstate_results[BACKUPSTATE_RESULTS];
+enum backupstate_result backupstate_test_result(const char *verdict);
+
+/* For callers that are yet to use verdict_alarm. */
 const char *backupstate_trouble(const struct model *m, const struct vm *vm);
-/* The same for the tests alone. */
-const char *
-backupstate_test_trouble(const struct model *m, const struct vm *vm);
 
 #endif

@@ -601,6 +601,7 @@ is_replica_unusable(const struct model *m, const struct vm *vm, uint32_t host,
 			    "the ZFS pool of its replica on %.64s is %.20s; "
 			    "extend or repair it",
 			    name, zfs_fault(m, host, path));
+			err_because(why, BECAUSE_POOL_UNUSABLE);
 			return true;
 		}
 		if (is_pool_full(m, vm, host, path)) {
@@ -608,6 +609,7 @@ is_replica_unusable(const struct model *m, const struct vm *vm, uint32_t host,
 			    "the thin pool of its replica on %.64s is full or "
 			    "has failed; extend or repair it",
 			    name);
+			err_because(why, BECAUSE_POOL_UNUSABLE);
 			return true;
 		}
 	}

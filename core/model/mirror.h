@@ -6,7 +6,7 @@
 #include "core/xen/diskspec.h"
 
 /* The sides of DRBD resources, and the mirror of a VM, by the hosts' reports.
- * Those are up to 10 s old, so a step that acts asks DRBD again. replica.h
+ * Those are up to 10 s old, so a step that acts asks DRBD again. drbdside.h
  * decides which side may start. */
 
 /* --- One side of a resource --- */

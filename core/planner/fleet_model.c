@@ -116,7 +116,7 @@ add_host(struct maker *k, const struct host *h)
 	x->vcpus_max = vcpus_max(x->cpus,
 	    k->conf->clusters[k->cluster].cpu_overcommit);
 	x->kind = kind_of(k, h->id);
-	k->drbd |= replica_any(k->m, h->id);
+	k->drbd |= drbdside_any(k->m, h->id);
 	k->libvirt |= libvirt_has_vms(k->m, h->id);
 	k->told = k->told || model_defs(k->m, h->id) != NULL;
 	/* What a host has not said yet is no reason against it. */
@@ -196,7 +196,7 @@ require_data(struct maker *k, struct fleet_vm *x, const struct vm *vm)
 
 	for (uint32_t i = 0; i < k->f->nhosts; i++)
 		if (reach_has(x->allowed, i) && (i == x->at ||
-		    replica_check(k->m, k->f->hosts[i].id, d, NULL, &why) == 0)) {
+		    drbdside_check(k->m, k->f->hosts[i].id, d, NULL, &why) == 0)) {
 			bits[i / 64] |= UINT64_C(1) << (i % 64);
 			elsewhere |= i != x->at;
 		}

@@ -92,7 +92,7 @@ look_at(struct prospects *p, const struct model *m, uint32_t cluster,
 			p->hosts[f.hosts[i].id] = (struct prospect){
 				f.hosts[i].use != FLEET_DOWN &&
 				(!early || v[i].lost == 0) &&
-				model_host(m, f.hosts[i].id)->seen, v[i] };
+				model_host(m, f.hosts[i].id)->seen, .out = v[i] };
 	}
 	*c = (struct prospect_cluster){ .known = !early,
 		.failures = f.failures,

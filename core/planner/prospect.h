@@ -16,6 +16,7 @@
 struct prospect {
 	bool known;
 	struct outlook out; /* first: a VM's id in the model, or MODEL_NONE */
+	bool passing;       /* only routine work keeps VMs from a refuge */
 };
 
 struct prospect_cluster {
@@ -23,6 +24,7 @@ struct prospect_cluster {
 	unsigned failures;  /* that the configuration wants to be survivable */
 	struct survival can; /* hosts: as in the configuration */
 	uint32_t worst;     /* the host whose death hurts most, or MODEL_NONE */
+	bool passing;       /* likewise */
 };
 
 struct prospect_vm {

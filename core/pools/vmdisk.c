@@ -71,7 +71,7 @@ vmdisk_check_side(const struct model *m, const struct volume *v,
 
 	return vm == NULL ?
 	    0 :
-	    replica_check(m, v->host, def_of_vm(m, vm, v->host), NULL, err);
+	    drbdside_check(m, v->host, def_of_vm(m, vm, v->host), NULL, err);
 }
 
 /* Of the two hosts of a stopped, mirrored VM, one may have stale sides. */
@@ -79,11 +79,11 @@ static uint32_t
 prefer_current_side(const struct vm *vm, uint32_t host, const struct model *m)
 {
 	if (vm->ncopies > 0 ||
-	    replica_check(m, host, def_of_vm(m, vm, host), NULL, NULL) == 0)
+	    drbdside_check(m, host, def_of_vm(m, vm, host), NULL, NULL) == 0)
 		return host;
 	FOR_EACH_HOST (h, m)
 		if (has_root_volume(vm, h->id, m) &&
-		    replica_check(m, h->id, def_of_vm(m, vm, h->id), NULL,
+		    drbdside_check(m, h->id, def_of_vm(m, vm, h->id), NULL,
 			NULL) == 0)
 			return h->id;
 	return host;

@@ -139,7 +139,7 @@ check_unreported(const struct question *q, const char *path, struct err *err)
 }
 
 int
-replica_check(const struct model *m, uint32_t host, const struct def *d,
+drbdside_check(const struct model *m, uint32_t host, const struct def *d,
     bool *alone, struct err *err)
 {
 	char path[DISK_PATH_MAX];
@@ -167,7 +167,7 @@ replica_check(const struct model *m, uint32_t host, const struct def *d,
 }
 
 bool
-replica_any(const struct model *m, uint32_t host)
+drbdside_any(const struct model *m, uint32_t host)
 {
 	return hostsetup_get(model_setup(m, host), "drbd", NULL) != NULL;
 }

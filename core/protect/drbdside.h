@@ -6,10 +6,10 @@
 
 /* -1 unless the host has current data for each of these disks that is on DRBD.
  * *alone, if asked for: one of them has no connection to its peer. */
-int replica_check(const struct model *m, uint32_t host, const struct def *d,
+int drbdside_check(const struct model *m, uint32_t host, const struct def *d,
     bool *alone, struct err *err);
 
 /* Whether the host reports any DRBD resource. */
-bool replica_any(const struct model *m, uint32_t host);
+bool drbdside_any(const struct model *m, uint32_t host);
 
 #endif

@@ -1,20 +1,18 @@
 #ifndef CORE_PROTECTION_H
 #define CORE_PROTECTION_H
 
-#include "core/model/notice.h"
+#include "core/protect/verdict.h"
 
-/* What would become of a VM if its disks or its host were lost. It is known
- * only where the journal is: see notice_is_followed. */
+/* The verdict in words: what would become of a VM if its disks or its host were
+ * lost. */
 
 struct protection {
 	char brief[100];        /* for a table */
 	char text[NOTICE_TEXT]; /* how things are */
 	char gap[NOTICE_TEXT];  /* why that is not enough; or "" */
-	bool evident;           /* the text implies the gap */
-	bool has_refuge;        /* of a failover: another host could run it */
+	char fix[REMEDY_TEXT];  /* the command for that; or "" */
+	struct gap cause;
 	bool lossless; /* of a failover: it keeps every acknowledged write */
-	bool works;    /* of a failover: it is automatic in spite of the gap */
-	char fix[NOTICE_TEXT]; /* the words of the command for that; or "" */
 };
 
 void protection_backup(struct protection *p, const struct model *m,
@@ -33,12 +31,6 @@ enum { PROTECTION_SCHEDULE = 100 };
 const char *protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
     const char *at);
 
-/* The name of a snapshot's volume that ties the VM to its host; or NULL. */
-const char *
-protection_tying_snapshot(const struct model *m, const struct vm *vm);
-/* INT64_MAX: unknown. */
-int64_t protection_snapshot_age_ms(const struct model *m, const struct vm *vm,
-    const char *volume);
 /* If it is tied by one that is older than a day: out, with a sentence. Else
  * NULL. */
 const char *protection_snapshot_trouble(char out[NOTICE_TEXT],

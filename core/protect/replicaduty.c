@@ -1,7 +1,6 @@
 /* The schedule of replication, and its alarm. */
 #include "core/protect/replicaduty.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "core/base/globs.h"
@@ -11,7 +10,12 @@
 #include "core/model/mirror.h"
 #include "core/protect/mirrorfault.h"
 
-enum { RETRY_MS = 60000, GRACE_MS = 60000 };
+enum {
+	RETRY_MS = 60000,
+	GRACE_MS = 60000,
+	REPORT_MS = 30000,
+	CATCH_UP_MS = 3600000,
+};
 
 bool
 replicaduty_is_needless(const struct vm *vm, const struct model *m)
@@ -49,6 +53,12 @@ static int64_t
 age_of(const struct model *m, const struct notice *n)
 {
 	return n != NULL ? notice_since_ms(m, notice_at_ms(n)) : INT64_MAX;
+}
+
+static bool
+was_missed(const struct notice *tried)
+{
+	return tried != NULL && strcmp(tried->text, REPLICADUTY_MISSED) == 0;
 }
 
 static bool
@@ -181,46 +191,111 @@ has_current_copy(const struct model *m, const struct vm *vm)
 	return false;
 }
 
-static const char *
-trouble_on(char out[NOTICE_TEXT], const struct model *m, const struct vm *vm,
+/* The hosts' records follow a move by some seconds. */
+bool
+replicaduty_is_moving(const struct model *m, const struct vm *vm)
+{
+	if (vm->state == VM_MIGRATING)
+		return true;
+	return vm->ncopies > 0 && vm->end.host != MODEL_NONE &&
+	    vm->end.host != vm->host &&
+	    model_host(m, vm->end.host)->health == HOST_LIVE &&
+	    mono_diff_ms(model_now(m), vm->end.gone) < REPORT_MS;
+}
+
+bool
+replicaduty_is_unreported(const struct model *m, const struct vm *vm)
+{
+	FOR_EACH_HOST (h, m)
+		if (notice_is_recent(m,
+			replication_notice(m, NOTICE_REPLICATED, vm, h->id)))
+			return true;
+	return false;
+}
+
+/* Such a guard begins a round that is due at once, and notes any failure. */
+static bool
+has_guard(const struct model *m, const struct vm *vm)
+{
+	uint32_t origin = devreach_origin(m, vm);
+
+	return !model_conf(m)->clusters[vm->cluster].read_only &&
+	    notice_find(m, NOTICE_GUARD, vm->cluster, "") != NULL &&
+	    (origin >= model_nhosts(m) ||
+		model_host(m, origin)->health == HOST_LIVE);
+}
+
+bool
+replicaduty_is_catching_up(const struct model *m, const struct vm *vm,
     uint32_t host)
 {
-	const struct conf_replica *rule = rule_of(m, vm);
-	const struct host *h = model_host(m, host);
 	const struct notice *tried =
 	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
+
+	return was_missed(tried) && has_guard(m, vm) &&
+	    age_of(m, tried) < CATCH_UP_MS;
+}
+
+bool
+replicaduty_judge_test(struct gap *g, const struct model *m, uint32_t host)
+{
+	const struct notice *n =
+	    replication_notice(m, NOTICE_REPLICA_TESTED, g->vm, host);
+
+	return n != NULL && replicaduty_time_ms(m, g->vm, host) != 0 &&
+	    gap_open(g, GAP_REPLICA_TEST, host, n->text, m);
+}
+
+static void
+judge_age(struct gap *g, const struct model *m, uint32_t host)
+{
+	const struct vm *vm = g->vm;
+	const struct conf_replica *rule = rule_of(m, vm);
 	int64_t ms = age_on(m, vm, host);
 
-	if (!has_current_copy(m, vm) && !is_outdated(m, vm, host))
-		return NULL;
-	if (is_outdated(m, vm, host) && h->health == HOST_LIVE &&
-	    vm_copy_on(vm, host) != NULL)
-		snprintf(out, NOTICE_TEXT,
-		    "%s runs it on its outdated disks; run: xendeck kill %s "
-		    "--on %s",
-		    h->name, vm->name, h->name);
-	else if (is_outdated(m, vm, host) && h->health == HOST_LIVE)
-		snprintf(out, NOTICE_TEXT,
-		    "%s has its outdated disks; run: xendeck %s %s", h->name,
-		    has_current_copy(m, vm) ? "replicate" : "delete", vm->name);
-	else if (tried != NULL && tried->text[0] != '\0' &&
-	    host != devreach_origin(m, vm) && !mirror_has(m, vm))
-		snprintf(out, NOTICE_TEXT, "%s", tried->text);
-	else if (ms == INT64_MAX && replicaduty_time_ms(m, vm, host) > 0)
-		snprintf(out, NOTICE_TEXT,
-		    "the age of its replica on %s is unknown, as its time is "
-		    "in the future; check the clock, then run: xendeck "
-		    "replicate %s",
-		    h->name, vm->name);
+	if (ms == INT64_MAX && replicaduty_time_ms(m, vm, host) > 0)
+		gap_open(g, GAP_CLOCK, host, NULL, m);
 	else if (rule == NULL || !replicaduty_wants(m, vm, host) ||
 	    ms <= late_ms(rule))
-		return NULL;
+		return;
 	else if (ms == INT64_MAX)
-		snprintf(out, NOTICE_TEXT, "it has no replica on %s", h->name);
+		gap_expect(g, GAP_NO_REPLICA, host,
+		    has_guard(m, vm) || replicaduty_is_moving(m, vm), m);
 	else
-		snprintf(out, NOTICE_TEXT, "its replica on %s is late",
-		    h->name);
-	return out;
+		gap_open(g, GAP_REPLICA_LATE, host, NULL, m);
+}
+
+static void
+judge_outdated(struct gap *g, const struct model *m, uint32_t host)
+{
+	if (vm_copy_on(g->vm, host) != NULL)
+		gap_open(g, GAP_OUTDATED_COPY, host, NULL, m);
+	else if (gap_open(g, GAP_OUTDATED, host, NULL, m) &&
+	    !has_current_copy(m, g->vm))
+		g->remedy.id = REMEDY_DELETE;
+}
+
+static void
+judge_copy(struct gap *g, const struct model *m, uint32_t host)
+{
+	const struct vm *vm = g->vm;
+	const struct notice *tried =
+	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
+
+	if (!has_current_copy(m, vm) && !is_outdated(m, vm, host))
+		return;
+	if (is_outdated(m, vm, host) &&
+	    model_host(m, host)->health == HOST_LIVE)
+		judge_outdated(g, m, host);
+	else if (tried == NULL || tried->text[0] == '\0' ||
+	    host == devreach_origin(m, vm) || mirror_has(m, vm))
+		judge_age(g, m, host);
+	else if (was_missed(tried))
+		gap_expect(g, GAP_ROUND_MISSED, host,
+		    replicaduty_is_catching_up(m, vm, host), m);
+	else
+		gap_open(g, GAP_ROUND_FAILED, host, tried->text, m);
+	replicaduty_judge_test(g, m, host);
 }
 
 /* A host that has not been tried yet raises no alarm. */
@@ -235,55 +310,73 @@ is_in_doubt(const struct model *m, const struct vm *vm)
 	    model_host(m, holder)->health == HOST_LIVE;
 }
 
+/* Returns whether it is open which copy is the current one. */
 static bool
-runs_outdated(char out[NOTICE_TEXT], const struct model *m, const struct vm *vm)
+judge_current(struct gap *g, const struct model *m)
 {
+	const struct vm *vm = g->vm;
 	uint32_t newer = current_successor(m, vm, vm->host);
+	struct err why;
 
-	if (newer == MODEL_NONE || vm->ncopies != 1 ||
-	    !model_has_fresh_defs(m, vm->host))
+	if (current_check_split(m, vm, &why) != 0)
+		return gap_open(g, GAP_SPLIT, MODEL_NONE, why.msg, m);
+	if (is_in_doubt(m, vm) && current_check_doubt(m, vm, &why) != 0)
+		return gap_open(g, GAP_IN_DOUBT, current_doubt(m, vm), why.msg,
+		    m);
+	return newer != MODEL_NONE && vm->ncopies == 1 &&
+	    model_has_fresh_defs(m, vm->host) &&
+	    gap_open(g, GAP_RUNS_OUTDATED, newer, NULL, m);
+}
+
+static bool
+judge_mirror_care(struct gap *g, const struct model *m)
+{
+	const char *why = mirrorfault_of_vm(m, g->vm);
+	struct mirror mirror;
+
+	if (why == NULL)
 		return false;
-	snprintf(out, NOTICE_TEXT,
-	    "it runs on %.64s from outdated disks; stop it, and start it on "
-	    "%.64s",
-	    model_host(m, vm->host)->name, model_host(m, newer)->name);
-	return true;
+	mirror_of(&mirror, m, g->vm);
+	return gap_open(g,
+	    why == mirrorfault_of_verify(m, g->vm) ? GAP_MIRROR_DIFFERS :
+						     GAP_ROUND_FAILED,
+	    mirror.peer, why, m);
+}
+
+void
+replicaduty_judge(struct gap *g, const struct model *m, uint32_t host)
+{
+	const struct vm *vm = g->vm;
+	bool wanted = false;
+
+	if (host == MODEL_NONE && judge_mirror_care(g, m))
+		return;
+	if (!replicaduty_any(m) || (vm->ncopies == 0 && !vm->defined) ||
+	    judge_current(g, m))
+		return;
+	if (host != MODEL_NONE) {
+		judge_copy(g, m, host);
+		return;
+	}
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster) {
+			judge_copy(g, m, h->id);
+			wanted |= replicaduty_wants(m, vm, h->id);
+		}
+	if (!wanted && rule_of(m, vm) != NULL)
+		gap_expect(g, GAP_NO_TARGET, MODEL_NONE,
+		    replicaduty_is_moving(m, vm), m);
 }
 
 const char *
 replicaduty_trouble(char out[NOTICE_TEXT], const struct model *m,
     const struct vm *vm, uint32_t host)
 {
-	bool wanted = false;
-	struct err why;
+	struct gap g;
 
-	if (host == MODEL_NONE && mirrorfault_of_vm(m, vm) != NULL) {
-		snprintf(out, NOTICE_TEXT, "%s", mirrorfault_of_vm(m, vm));
-		return out;
-	}
-	if (!replicaduty_any(m) || (vm->ncopies == 0 && !vm->defined))
-		return NULL;
-	if (current_check_split(m, vm, &why) != 0 ||
-	    (is_in_doubt(m, vm) && current_check_doubt(m, vm, &why) != 0)) {
-		snprintf(out, NOTICE_TEXT, "%.*s", NOTICE_TEXT - 1, why.msg);
-		return out;
-	}
-	if (runs_outdated(out, m, vm))
-		return out;
-	if (host != MODEL_NONE)
-		return trouble_on(out, m, vm, host);
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		if (model_host(m, i)->cluster != vm->cluster)
-			continue;
-		if (trouble_on(out, m, vm, i) != NULL)
-			return out;
-		wanted |= replicaduty_wants(m, vm, i);
-	}
-	if (wanted || rule_of(m, vm) == NULL)
-		return NULL;
-	snprintf(out, NOTICE_TEXT,
-	    "its entry in replicas names no host but its own");
-	return out;
+	gap_init(&g, vm);
+	replicaduty_judge(&g, m, host);
+	return g.level == GAP_IS_PROBLEM ? gap_text(out, &g, m) : NULL;
 }
 
 bool

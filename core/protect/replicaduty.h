@@ -2,6 +2,7 @@
 #define CORE_REPLICADUTY_H
 
 #include "core/model/replication.h"
+#include "core/protect/gap.h"
 
 /* Which replicas a VM should have, and whether it has them. It uses the hosts'
  * records, and the notices that other machines get as well. */
@@ -24,8 +25,23 @@ replicaduty_time_ms(const struct model *m, const struct vm *vm, uint32_t host);
 int64_t
 replicaduty_age_ms(const struct model *m, const struct vm *vm, uint32_t host);
 
-/* Why that host's replica, or for MODEL_NONE any, needs attention. Returns out,
- * or NULL if there is no reason. */
+/* The code in a NOTICE_REPLICA_TRIED whose host was away. */
+#define REPLICADUTY_MISSED "unreachable"
+
+/* Routine work that explains a missing or old replica: a move, a round that its
+ * host has yet to report, and guard's first round after a host's return. */
+bool replicaduty_is_moving(const struct model *m, const struct vm *vm);
+bool replicaduty_is_unreported(const struct model *m, const struct vm *vm);
+bool replicaduty_is_catching_up(const struct model *m, const struct vm *vm,
+    uint32_t host);
+
+/* Opens a gap if that host's replica, or for MODEL_NONE any, needs attention.
+ */
+void replicaduty_judge(struct gap *g, const struct model *m, uint32_t host);
+/* Its part for a failed `replica test`; as gap_open. */
+bool
+replicaduty_judge_test(struct gap *g, const struct model *m, uint32_t host);
+/* That gap's sentence in out, if it is a problem; else NULL. */
 const char *replicaduty_trouble(char out[NOTICE_TEXT], const struct model *m,
     const struct vm *vm, uint32_t host);
 

@@ -91,7 +91,7 @@ check_new(const struct model *m, const struct request *r, struct mono since,
 	if (s.copy != NULL)
 		return safety_refuse_seen(&q, s, err);
 	if (check_definition(m, r, err) != 0 || check_disks(m, r, err) != 0 ||
-	    replica_check(m, r->host, defs_find(model_defs(m, r->host), &r->uuid,
+	    drbdside_check(m, r->host, defs_find(model_defs(m, r->host), &r->uuid,
 	    r->name), NULL, err) != 0 ||
 	    safety_refuse_return(&q, err) != 0)
 		return -1;

@@ -30,8 +30,9 @@ mirrorchoice_is_needed(const struct vm *vm, const struct model *m)
 		return true;
 	FOR_EACH_HOST (h, m)
 		if ((h->id == mirror.host || h->id == mirror.peer) &&
-		    h->health == HOST_LIVE && replica_any(m, h->id) &&
-		    replica_check(m, h->id, mirror_def(m, vm), NULL, NULL) == 0)
+		    h->health == HOST_LIVE && drbdside_any(m, h->id) &&
+		    drbdside_check(m, h->id, mirror_def(m, vm), NULL, NULL) ==
+			0)
 			return false;
 	return true;
 }

@@ -194,7 +194,7 @@ add_fill(struct healing *h, const char *path, uint32_t from, uint32_t to,
 	if (h->vm->cluster != conf_ha_cluster(model_conf(h->m)))
 		return err_set(err, ERR_REFUSED,
 		    "a new side needs HA; run: xendeck ha enable");
-	if (replica_check(h->m, from, h->def, NULL, err) != 0 ||
+	if (drbdside_check(h->m, from, h->def, NULL, err) != 0 ||
 	    place(pool, h, v, to, err) != 0)
 		return -1;
 	if (!h->set_up) {

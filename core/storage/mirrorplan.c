@@ -482,7 +482,7 @@ find_keeper(struct change *c)
 	struct mirror now;
 	const struct def *other;
 	uint32_t origin = devreach_origin(c->m, c->vm);
-	int rc = replica_check(c->m, c->host, c->def, NULL, c->err);
+	int rc = drbdside_check(c->m, c->host, c->def, NULL, c->err);
 
 	mirror_of(&now, c->m, c->vm);
 	c->peer = now.host == c->host ? now.peer : now.host;
@@ -492,7 +492,7 @@ find_keeper(struct change *c)
 	if (c->vm->ncopies > 0 || c->peer == MODEL_NONE ||
 	    model_host(c->m, c->peer)->health != HOST_LIVE ||
 	    (other = def_of_vm(c->m, c->vm, c->peer)) == NULL ||
-	    replica_check(c->m, c->peer, other, NULL, NULL) != 0)
+	    drbdside_check(c->m, c->peer, other, NULL, NULL) != 0)
 		return rc;
 	now.host = c->peer;
 	c->peer = c->host;

@@ -97,6 +97,8 @@ note_refusal(const struct guard_io *io, const struct replicate *r,
 	replication_name(name, host, r->vm->name);
 	snprintf(text, sizeof text, "cannot replicate it to %.64s: %.300s",
 	    host, why->msg);
+	if (model_host(io->model, r->to)->health != HOST_LIVE)
+		snprintf(text, sizeof text, REPLICADUTY_MISSED);
 	io->notice(io->arg,
 	    &(struct notice){ NOTICE_REPLICA_TRIED, r->vm->cluster, name, text,
 		model_wall_ms(io->model) + NOTICE_LASTING_MS });

@@ -10,6 +10,7 @@
 #include "core/pools/dependants.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/protection.h"
+#include "core/protect/snapshottie.h"
 #include "core/storage/snapshot.h"
 
 const char *const vmsummary_labels[VMSUMMARY_LINES] = {
@@ -102,8 +103,7 @@ put_snapshots(struct buf *out, const struct disks *d, const struct vm *vm,
 
 		while (v != NULL &&
 		    (s = dependants_next_snapshot(m, v, s)) != NULL) {
-			int64_t age_ms =
-			    protection_snapshot_age_ms(m, vm, s->name);
+			int64_t age_ms = snapshottie_age_ms(m, vm, s->name);
 
 			pool_aside_label(label, s);
 			if (has_earlier(d, i, label, m))
@@ -115,20 +115,26 @@ put_snapshots(struct buf *out, const struct disks *d, const struct vm *vm,
 				    units_text_age(age, age_ms));
 		}
 	}
-	if (out->len == 0 || protection_tying_snapshot(m, vm) == NULL)
+	if (out->len == 0 || snapshottie_volume(m, vm) == NULL)
 		return false;
 	buf_puts(out, ": blocks migration and failover");
 	return true;
 }
 
 static bool
-put_protection(struct buf *out, const struct protection *p, const char *prompt)
+put_protection(struct buf *out, const struct protection *p, const char *prompt,
+    const struct model *m)
 {
+	const struct remedy *r = &p->cause.remedy;
+	char text[REMEDY_TEXT];
+
 	buf_puts(out, p->text);
-	if (p->gap[0] != '\0' && !p->evident)
+	if (p->gap[0] != '\0' && !gap_infos[p->cause.kind].is_evident)
 		buf_printf(out, ": %s", p->gap);
-	if (p->fix[0] != '\0')
-		buf_printf(out, ". Run %s%s", prompt, p->fix);
+	if (r->id != REMEDY_NONE)
+		buf_printf(out, ". %s%s",
+		    remedy_infos[r->id].kind == REMEDY_IS_MANUAL ? "" : "Run ",
+		    remedy_text(text, r, prompt, m));
 	return p->gap[0] != '\0';
 }
 
@@ -144,14 +150,14 @@ vmsummary_put(struct buf *out, enum vmsummary_line line, const char *prompt,
 	switch (line) {
 	case VMSUMMARY_BACKUP:
 		protection_backup(&p, m, vm);
-		return put_protection(out, &p, prompt);
+		return put_protection(out, &p, prompt, m);
 	case VMSUMMARY_TESTED:
 		if (protection_test(&p, m, vm))
 			buf_puts(out, p.text);
 		break;
 	case VMSUMMARY_FAILOVER:
 		protection_failover(&p, m, vm);
-		return put_protection(out, &p, prompt);
+		return put_protection(out, &p, prompt, m);
 	case VMSUMMARY_DISKS: put_disks(out, &d, m); break;
 	case VMSUMMARY_SNAPSHOTS: return put_snapshots(out, &d, vm, m);
 	case VMSUMMARY_PENDING: nextstart_put(out, vm, m); break;

@@ -63,6 +63,13 @@ listing_about(struct listing *l, const struct subject *about)
 }
 
 void
+listing_remedy(struct listing *l, const char *command)
+{
+	if (command[0] != '\0')
+		l->rows[l->n - 1].remedy = arena_strdup(&l->mem, command);
+}
+
+void
 listing_alert(struct listing *l, bool alert)
 {
 	l->rows[l->n - 1].alert = alert;
@@ -131,6 +138,15 @@ void
 listing_json_bool(struct listing *l, const char *name, bool value)
 {
 	add_member(l, name, value ? "true" : "false");
+}
+
+void
+listing_json_word(struct listing *l, const char *name, const char *word)
+{
+	char *value = x_asprintf("\"%s\"", word);
+
+	add_member(l, name, value);
+	x_free(value);
 }
 
 void

@@ -24,6 +24,8 @@ struct listing_row {
 	const char
 	    *detail; /* the console shows it for the selected row; or NULL */
 	const char *opens; /* in place of the table's; or NULL */
+	const char
+	    *remedy; /* the command line that Enter runs instead; or NULL */
 	struct subject about;
 };
 
@@ -60,6 +62,8 @@ void listing_detail(struct listing *l, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
 /* What the row stands for, to the console's commands. Copies the names. */
 void listing_about(struct listing *l, const struct subject *about);
+/* "" is none. */
+void listing_remedy(struct listing *l, const char *command);
 void listing_text(struct listing *l, const char *text);
 void listing_size(struct listing *l, int64_t kb);
 /* Negative: unknown. */
@@ -68,8 +72,10 @@ void listing_duration(struct listing *l, int64_t ms);
 void listing_number(struct listing *l, const char *text, const char *suffix,
     double number);
 /* Only in JSON: the typed value of something that a cell has in words. A number
- * that is negative or INT64_MAX is unknown, and left out. */
+ * that is negative or INT64_MAX is unknown, and left out. A word is one of
+ * ours, and needs no escapes. */
 void listing_json_bool(struct listing *l, const char *name, bool value);
+void listing_json_word(struct listing *l, const char *name, const char *word);
 void listing_json_number(struct listing *l, const char *name, int64_t value);
 /* Whether the row stands out on the screen. */
 void listing_alert(struct listing *l, bool alert);

@@ -129,7 +129,7 @@ only_a_current_side_starts(void **state)
 
 		if (rows[i].dies)
 			world_link(&w, 0, LINK_DOWN, "off");
-		rc = replica_check(w.model, 1, mirror_def(w.model, vm), NULL,
+		rc = drbdside_check(w.model, 1, mirror_def(w.model, vm), NULL,
 		    &err);
 		expect_text(i, err.msg, rows[i].refusal);
 		assert_int_equal(rc, rows[i].refusal[0] != '\0' ? -1 : 0);

@@ -1,0 +1,90 @@
+/* Opens a gap, and puts it into words. */
+#include "core/protect/gap.h"
+
+#include <stdio.h>
+
+#include "core/protect/phrase.h"
+
+void
+gap_init(struct gap *g, const struct vm *vm)
+{
+	*g = (struct gap){ .vm = vm };
+}
+
+/* No command on the VM helps before that host is back. */
+static void
+blame_host(struct gap *g, const struct model *m)
+{
+	const struct host *h = g->host;
+
+	if (h->health == HOST_LIVE && !host_kept_empty(h))
+		return;
+	g->away = h;
+	g->remedy = remedy_for_host(m, h);
+	if (h->health == HOST_LIVE || h->health == HOST_WAITING ||
+	    host_rests(h))
+		g->level = GAP_IS_PASSING;
+}
+
+static struct gap
+gap_of(enum gap_kind kind, const struct vm *vm, uint32_t host,
+    const struct model *m)
+{
+	const struct host *h =
+	    host < model_nhosts(m) ? model_host(m, host) : NULL;
+	struct gap g = { kind, GAP_IS_PROBLEM, vm, h,
+		.remedy = { gap_infos[kind].remedy, vm, .host = h } };
+
+	if (gap_infos[kind].needs_host && h != NULL)
+		blame_host(&g, m);
+	return g;
+}
+
+/* A fault of its own must not hide behind one that passes, or that is listed
+ * under a host's. */
+static int
+weight_of(const struct gap *g)
+{
+	return (int)g->level + (g->level == GAP_IS_PROBLEM && g->away == NULL);
+}
+
+static bool
+keep_worse(struct gap *g, const struct gap *other, const char *why)
+{
+	if (weight_of(other) <= weight_of(g))
+		return false;
+	*g = *other;
+	if (why != NULL)
+		snprintf(g->why, sizeof g->why, "%s", why);
+	return true;
+}
+
+bool
+gap_open(struct gap *g, enum gap_kind kind, uint32_t host, const char *why,
+    const struct model *m)
+{
+	const struct gap other = gap_of(kind, g->vm, host, m);
+
+	return keep_worse(g, &other, why);
+}
+
+bool
+gap_expect(struct gap *g, enum gap_kind kind, uint32_t host, bool is_routine,
+    const struct model *m)
+{
+	struct gap other = gap_of(kind, g->vm, host, m);
+
+	if (is_routine && other.away == NULL)
+		other.level = GAP_IS_PASSING;
+	return keep_worse(g, &other, NULL);
+}
+
+const char *
+gap_text(char out[NOTICE_TEXT], const struct gap *g, const struct model *m)
+{
+	char command[REMEDY_TEXT];
+	const struct phrase p = { m, g->vm, g->host, g->remedy.item, g->why,
+		remedy_command(command, &g->remedy, m) };
+
+	return phrase_text(out, NOTICE_TEXT, gap_infos[g->kind].sentence, &p);
+}

@@ -1,0 +1,82 @@
+/* The placeholders of phrase.h. */
+#include "core/protect/phrase.h"
+
+#include <string.h>
+
+#include "core/base/utf8.h"
+
+static const char *
+cluster_of(const struct phrase *p)
+{
+	uint32_t id = p->host != NULL ? p->host->cluster : p->vm->cluster;
+
+	return model_conf(p->m)->clusters[id].name;
+}
+
+/* A namesake in another cluster would make the command ambiguous. */
+static void
+put_operand(struct buf *out, const struct model *m, const struct vm *vm)
+{
+	const struct conf *conf = model_conf(m);
+	const struct uuid any = { { 0 } };
+
+	for (uint32_t i = 0; i < conf->nclusters; i++)
+		if (i != vm->cluster &&
+		    model_vm_alike(m, i, &any, vm->name) != NULL) {
+			buf_printf(out, "%s/",
+			    conf->clusters[vm->cluster].name);
+			break;
+		}
+	buf_puts(out, vm->name);
+}
+
+/* Of "snap.LABEL..VOLUME". */
+static void
+put_label(struct buf *out, const char *volume)
+{
+	const char *dot = strchr(volume, '.');
+	const char *label = dot != NULL ? dot + 1 : volume;
+	const char *end = strstr(label, "..");
+
+	buf_add(out, label,
+	    end != NULL ? (size_t)(end - label) : strlen(label));
+}
+
+static void
+put_value(struct buf *out, char letter, const struct phrase *p)
+{
+	switch (letter) {
+	case 'V': buf_puts(out, p->vm->name); break;
+	case 'Q': put_operand(out, p->m, p->vm); break;
+	case 'O': buf_puts(out, model_host(p->m, p->vm->host)->name); break;
+	case 'H': buf_puts(out, p->host->name); break;
+	case 'C': buf_puts(out, cluster_of(p)); break;
+	case 'I': buf_puts(out, p->item); break;
+	case 'L': put_label(out, p->item); break;
+	case 'W': buf_puts(out, p->why); break;
+	case 'R': buf_puts(out, p->command); break;
+	default: buf_add(out, &letter, 1); break;
+	}
+}
+
+void
+phrase_put(struct buf *out, const char *pattern, size_t len,
+    const struct phrase *p)
+{
+	for (size_t i = 0; i < len; i++)
+		if (pattern[i] == '%' && i + 1 < len)
+			put_value(out, pattern[++i], p);
+		else
+			buf_add(out, &pattern[i], 1);
+}
+
+const char *
+phrase_text(char *out, size_t size, const char *pattern, const struct phrase *p)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	phrase_put(&text, pattern, strlen(pattern), p);
+	utf8_clean(out, size, text.len > 0 ? text.p : "", text.len);
+	buf_free(&text);
+	return out;
+}

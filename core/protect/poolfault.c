@@ -1,0 +1,83 @@
+/* Finds a VM whose host is up, while the pool of its disks is not. Its remedy
+ * gives up writes, so it needs positive signs. */
+#include "core/protect/poolfault.h"
+
+#include "core/base/str.h"
+#include "core/model/defdiff.h"
+#include "core/model/devreach.h"
+#include "core/model/diskid.h"
+#include "core/model/inventory.h"
+#include "core/model/lost.h"
+#include "core/model/thinhealth.h"
+#include "core/protect/health.h"
+
+/* For a path of NULL: whether it lists any pool. */
+static bool
+lists_pool(const struct inventory *inv, uint32_t host, const char *path)
+{
+	for (size_t i = 0; i < inv->npools; i++)
+		if (inv->pools[i].host == host &&
+		    (path == NULL ||
+			str_begins(str_after(path, inv->pools[i].directory),
+			    "/")))
+			return true;
+	return false;
+}
+
+/* A replica proves that the disk was in a pool, and the pools of its host prove
+ * that the listing was one of pools. */
+static bool
+is_missing(const struct model *m, const struct vm *vm, const struct diskid *id)
+{
+	const struct inventory *inv = inventory_of(m);
+	const struct hostcopy *replica = lost_replica(m, vm);
+	uint32_t host = id->host->id;
+
+	return vm->ncopies == 0 && inv->known && replica != NULL &&
+	    inv->host_error[host] == NULL &&
+	    lists_pool(inv, replica->host, NULL) &&
+	    !lists_pool(inv, host, id->name) &&
+	    !lists_pool(inv, host, id->real);
+}
+
+static bool
+has_failed(const struct model *m, const struct diskid *id)
+{
+	size_t failed = thinhealth_count(m, id->host->id, id->name, "*Fail");
+
+	return failed > 0 &&
+	    failed == thinhealth_count(m, id->host->id, id->name, "*");
+}
+
+static bool
+has_critical_row(const struct model *m, uint32_t host)
+{
+	for (struct health_row r = { NULL };
+	     health_next(&r, m, host, HEALTH_OF_HOST);)
+		if (r.level == NOTE_ALARM)
+			return true;
+	return false;
+}
+
+uint32_t
+poolfault_host(const struct model *m, const struct vm *vm)
+{
+	uint32_t host = devreach_origin(m, vm);
+	const struct def *d;
+	struct diskid id;
+
+	if (host >= model_nhosts(m) ||
+	    model_host(m, host)->health != HOST_LIVE ||
+	    (vm->ncopies > 0 && !has_critical_row(m, host)))
+		return MODEL_NONE;
+	d = def_of_vm(m, vm, host);
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
+		if (d->disks[i].readonly || d->disks[i].target == NULL ||
+		    diskspec_is_drbd(d->disks[i].target))
+			continue;
+		diskid_of(&id, m, host, &d->disks[i]);
+		if (has_failed(m, &id) || is_missing(m, vm, &id))
+			return host;
+	}
+	return MODEL_NONE;
+}

@@ -1,0 +1,147 @@
+#ifndef CORE_REMEDY_H
+#define CORE_REMEDY_H
+
+#include "core/model/model.h"
+
+/* What to do about a problem. remedy_table.c has the words of each. */
+
+enum remedy_kind {
+	REMEDY_IS_NONE,
+	REMEDY_IS_COMMAND, /* it runs as printed, and ends or changes the
+			      problem */
+	REMEDY_IS_REPORT,  /* a command that only shows more */
+	REMEDY_IS_MANUAL,  /* a person must act or decide; a command may follow
+			    */
+	REMEDY_KINDS,
+};
+
+/* For JSON: "", "command", "report" and "person". */
+extern const char *const remedy_kinds[REMEDY_KINDS];
+
+enum remedy_id {
+	REMEDY_NONE,
+
+	/* VMs */
+	REMEDY_START,
+	REMEDY_START_CRASHED,
+	REMEDY_KILL,
+	REMEDY_KILL_COPY,
+	REMEDY_PAUSE_COPY,
+	REMEDY_UNPAUSE,
+	REMEDY_DELETE,
+	REMEDY_EDIT,
+	REMEDY_REPAIR,
+	REMEDY_DISABLE_AUTOSTART,
+	REMEDY_SHOW_CONSOLE,
+	REMEDY_SHOW_VM,
+	REMEDY_LEAVE_OUTDATED,
+
+	/* Copies of disks */
+	REMEDY_CHOOSE,
+	REMEDY_CHOOSE_REPLICA,
+	REMEDY_CHOOSE_BY_HAND,
+	REMEDY_LEAVE_POOL,
+	REMEDY_REPLICATE,
+	REMEDY_REPLICATE_TO,
+	REMEDY_VERIFY,
+	REMEDY_TEST_REPLICA,
+	REMEDY_SET_CLOCK,
+	REMEDY_ADD_REPLICA,
+	REMEDY_SET_MAX_LOSS,
+	REMEDY_MIRROR,
+	REMEDY_DELETE_SNAPSHOT,
+
+	/* Backups */
+	REMEDY_SCHEDULE,
+	REMEDY_BACK_UP,
+	REMEDY_TEST_BACKUP,
+	REMEDY_RESTORE,
+	REMEDY_EXCLUDE,
+	REMEDY_EDIT_EXCLUDE,
+	REMEDY_ADD_STORE,
+	REMEDY_PROTECT_ALL,
+	REMEDY_SHOW_GAPS,
+
+	/* Hosts */
+	REMEDY_SHOW_HOST,
+	REMEDY_CHECK_HOST,
+	REMEDY_CHECK_LOGIN,
+	REMEDY_RENEW_LOGINS,
+	REMEDY_FAILOVER,
+	REMEDY_FAILOVER_BY_HAND,
+	REMEDY_FAILBACK,
+	REMEDY_POWER_ON,
+	REMEDY_REPAIR_HOST,
+	REMEDY_END_MAINTENANCE,
+	REMEDY_FREE_MEMORY,
+	REMEDY_BALANCE,
+	REMEDY_ADD_BRIDGE,
+	REMEDY_REPAIR_POOL,
+	REMEDY_FREE_POOL,
+	REMEDY_REPAIR_VOLUMES,
+	REMEDY_SHOW_VOLUMES,
+	REMEDY_SHOW_HEALTH,
+	REMEDY_DOCTOR,
+
+	/* HA and alarms */
+	REMEDY_ADD_FENCE,
+	REMEDY_ADD_PDU,
+	REMEDY_AUTOMATE,
+	REMEDY_ENABLE_HA,
+	REMEDY_UPGRADE_HA,
+	REMEDY_RESUME_HA,
+	REMEDY_RUN_GUARD,
+	REMEDY_SHOW_HA,
+	REMEDY_SHOW_GUARD,
+	REMEDY_SHOW_PACEMAKER,
+	REMEDY_ACKNOWLEDGE,
+	REMEDY_SHOW_ALARMS,
+	REMEDY_SHOW_CHECKS,
+	REMEDY_SHOW_HISTORY,
+	REMEDY_ADD_RECEIVER,
+	REMEDY_TEST_RECEIVERS,
+	REMEDY_EXEMPT,
+	REMEDY_IDS,
+};
+
+/* The texts are patterns of phrase.h. */
+struct remedy_info {
+	enum remedy_kind kind;
+	const char *words;
+	const char *note; /* the person's task, or a command's price; or NULL */
+	bool confirms_down; /* it repeats what the operator has confirmed */
+	bool names_cluster; /* it needs --cluster if there are several */
+};
+
+extern const struct remedy_info remedy_infos[REMEDY_IDS];
+
+/* It needs the arguments that its patterns name, and borrows them. */
+struct remedy {
+	enum remedy_id id;
+	const struct vm *vm;
+	const struct host *host;
+	const char *item;
+};
+
+enum { REMEDY_TEXT = 1200 };
+
+/* These return out, which is "" if there is nothing to say. */
+
+/* Quoted for a shell and for the console, without "xendeck ". */
+const char *remedy_command(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m);
+/* Without a full stop. */
+const char *remedy_note(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m);
+/* Both, to follow "Next: ". The prompt is "xendeck " or ":". */
+const char *remedy_text(char out[REMEDY_TEXT], const struct remedy *r,
+    const char *prompt, const struct model *m);
+
+/* For a host that is not live, or is in maintenance: how it comes back. */
+struct remedy remedy_for_host(const struct model *m, const struct host *h);
+/* For the VMs of a host that is not live: how they run again. */
+struct remedy remedy_for_stranded(const struct model *m, const struct host *h);
+/* For a VM that is stopped, crashed, stranded or lost: how it runs again. */
+struct remedy remedy_for_down(const struct model *m, const struct vm *vm);
+
+#endif

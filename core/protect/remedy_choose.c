@@ -1,0 +1,188 @@
+/* Chooses the remedy for a host or a VM that is down. It asks the checks that
+ * would refuse the obvious command. */
+#include "core/model/backupstate.h"
+#include "core/model/current.h"
+#include "core/model/devreach.h"
+#include "core/model/lost.h"
+#include "core/model/mirror.h"
+#include "core/model/pacemaker.h"
+#include "core/protect/drbdside.h"
+#include "core/protect/poolfault.h"
+#include "core/protect/remedy.h"
+
+static bool
+has_fence(const struct model *m, const struct host *h)
+{
+	return model_conf(m)->hosts[h->id].nfences > 0;
+}
+
+/* A failover would cut the power of a healthy host. */
+static bool
+is_up(const struct model *m, const struct host *h)
+{
+	return !lost_host_is_off(m, h) &&
+	    (h->health == HOST_REFUSED ||
+		pacemaker_view_of(m, h->id) == PACEMAKER_MEMBER);
+}
+
+static enum remedy_id
+way_back(const struct model *m, const struct host *h)
+{
+	bool has_ha = model_conf(m)->clusters[h->cluster].ha == HA_ON_HOSTS;
+
+	if (h->health == HOST_LIVE)
+		return host_kept_empty(h) ? REMEDY_END_MAINTENANCE :
+					    REMEDY_NONE;
+	if (h->health == HOST_REFUSED)
+		return has_ha ? REMEDY_RENEW_LOGINS : REMEDY_DOCTOR;
+	if (h->health == HOST_WAITING)
+		return REMEDY_DOCTOR;
+	if (notice_is_booting(m, h))
+		return REMEDY_SHOW_HOST;
+	if (notice_is_down_as(m, h, NOTICE_OFF) && has_fence(m, h))
+		return REMEDY_POWER_ON;
+	if (lost_host_is_off(m, h))
+		return REMEDY_REPAIR_HOST;
+	return is_up(m, h) ? REMEDY_CHECK_LOGIN : REMEDY_CHECK_HOST;
+}
+
+struct remedy
+remedy_for_host(const struct model *m, const struct host *h)
+{
+	return (struct remedy){ way_back(m, h), .host = h };
+}
+
+static bool
+has_survivor(const struct model *m, uint32_t cluster)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->health == HOST_LIVE)
+			return true;
+	return false;
+}
+
+struct remedy
+remedy_for_stranded(const struct model *m, const struct host *h)
+{
+	if (is_up(m, h) || !has_survivor(m, h->cluster))
+		return remedy_for_host(m, h);
+	if (pacemaker_is_declared(m, h->cluster))
+		return (struct remedy){ REMEDY_SHOW_PACEMAKER, .host = h };
+	return (struct remedy){ has_fence(m, h) ? REMEDY_FAILOVER :
+						  REMEDY_FAILOVER_BY_HAND,
+		.host = h };
+}
+
+static bool
+can_fail_over(const struct model *m, const struct vm *vm)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && h->health == HOST_LIVE &&
+		    !host_kept_empty(h) &&
+		    devreach_of(m, vm, h->id, NULL) <= DEVREACH_REPLICA &&
+		    drbdside_check(m, h->id, mirror_def(m, vm), NULL, NULL) ==
+			0)
+			return true;
+	return false;
+}
+
+static struct remedy
+for_lost(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *c = lost_replica(m, vm);
+	const struct host *own = model_host(m, vm->host);
+
+	if (c != NULL)
+		return (struct remedy){ REMEDY_CHOOSE_REPLICA, vm,
+			.host = model_host(m, c->host) };
+	if (backupstate_newest_ms(m, vm) != INT64_MAX)
+		return (struct remedy){ REMEDY_RESTORE, .vm = vm };
+	if (own->health != HOST_LIVE)
+		return remedy_for_host(m, own);
+	return (struct remedy){ REMEDY_DOCTOR, .vm = vm };
+}
+
+static struct remedy
+for_failed_pool(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct hostcopy *c = lost_replica(m, vm);
+
+	if (c == NULL || c->host == host)
+		return (struct remedy){ REMEDY_REPAIR_POOL, vm,
+			.host = model_host(m, host) };
+	return (struct remedy){ vm->ncopies > 0 ? REMEDY_LEAVE_POOL :
+						  REMEDY_CHOOSE_REPLICA,
+		vm, .host = model_host(m, c->host) };
+}
+
+/* One that may run the VM, as far as anybody can tell; or NULL. */
+static const struct host *
+unproven_host(const struct model *m, const struct vm *vm)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && h->health != HOST_LIVE &&
+		    !notice_host_is_down(m, h))
+			return h;
+	return NULL;
+}
+
+/* Its side of a mirror has booted alone. */
+static bool
+is_side_in_doubt(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	char path[DISK_PATH_MAX];
+	struct mirror_side s;
+
+	for (size_t at = 0; mirror_next_disk(path, mirror_def(m, vm), &at);)
+		if (mirror_side(&s, m, host, path) && s.fresh && s.ours &&
+		    s.link != MIRROR_CONNECTED &&
+		    (s.in_doubt || s.disk == MIRROR_CONSISTENT)) {
+			uint32_t peer = mirror_peer(m, host, path);
+
+			return peer != MODEL_NONE &&
+			    lost_host_is_off(m, model_host(m, peer));
+		}
+	return false;
+}
+
+static struct remedy
+for_stopped(const struct model *m, const struct vm *vm)
+{
+	const struct host *unproven = unproven_host(m, vm);
+	uint32_t doubt = current_doubt(m, vm), origin = devreach_origin(m, vm);
+
+	if (unproven != NULL)
+		return remedy_for_host(m, unproven);
+	if (current_check_split(m, vm, NULL) != 0)
+		return (struct remedy){ REMEDY_CHOOSE_BY_HAND, .vm = vm };
+	if (current_arrival(m, vm) != NULL)
+		return (struct remedy){ REMEDY_REPAIR, .vm = vm };
+	if (doubt != MODEL_NONE && model_host(m, doubt)->health == HOST_LIVE)
+		return (struct remedy){ REMEDY_DOCTOR, .vm = vm };
+	if (origin < model_nhosts(m) &&
+	    (doubt != MODEL_NONE || is_side_in_doubt(m, vm, origin)))
+		return (struct remedy){ REMEDY_CHOOSE, vm,
+			.host = model_host(m, origin) };
+	return (struct remedy){ vm_has_crashed(vm) ? REMEDY_START_CRASHED :
+						     REMEDY_START,
+		.vm = vm };
+}
+
+struct remedy
+remedy_for_down(const struct model *m, const struct vm *vm)
+{
+	bool is_stranded = vm->ncopies > 0 && model_vm_stale(m, vm);
+	uint32_t failed;
+
+	if (is_stranded && can_fail_over(m, vm))
+		return remedy_for_stranded(m, model_host(m, vm->host));
+	if (lost_is(m, vm))
+		return for_lost(m, vm);
+	if (is_stranded)
+		return remedy_for_host(m, model_host(m, vm->host));
+	if ((failed = poolfault_host(m, vm)) != MODEL_NONE)
+		return for_failed_pool(m, vm, failed);
+	if (vm->ncopies > 0)
+		return (struct remedy){ REMEDY_KILL, .vm = vm };
+	return for_stopped(m, vm);
+}

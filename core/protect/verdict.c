@@ -1,0 +1,133 @@
+/* The verdict on a VM: whether it runs as it should, and which gaps are alarms.
+ */
+#include "core/protect/verdict.h"
+
+#include "core/base/window.h"
+#include "core/model/lost.h"
+#include "core/model/wanted.h"
+#include "core/protect/poolfault.h"
+#include "core/protect/replicaduty.h"
+#include "core/protect/snapshottie.h"
+#include "core/protect/verdict_priv.h"
+
+bool
+verdict_should_run(const struct model *m, const struct vm *vm)
+{
+	if (vm_runs(vm) || wanted_is_missing(m, vm))
+		return true;
+	return notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL &&
+	    (vm->cut_off ||
+		(vm->conf != NULL && vm->conf->autostart == TRI_YES));
+}
+
+void
+verdict_run(struct gap *g, const struct model *m, const struct vm *vm)
+{
+	bool should_run = verdict_should_run(m, vm);
+	uint32_t host;
+
+	gap_init(g, vm);
+	if (vm->ncopies > 0 && model_vm_stale(m, vm))
+		gap_open(g, GAP_STRANDED, vm->host, NULL, m);
+	else if (lost_is(m, vm))
+		gap_open(g, GAP_LOST, vm->host, NULL, m);
+	else if (should_run && (host = poolfault_host(m, vm)) != MODEL_NONE)
+		gap_open(g, GAP_POOL_FAILED, host, NULL, m);
+	else if (vm_has_crashed(vm))
+		gap_open(g, GAP_CRASHED, vm->host, NULL, m);
+	else if (should_run && !vm_runs(vm))
+		gap_open(g, GAP_DOWN, vm->host, NULL, m);
+	if (g->kind != GAP_NONE)
+		g->remedy = remedy_for_down(m, vm);
+}
+
+void
+verdict_of(struct vm_verdict *v, const struct model *m, const struct vm *vm)
+{
+	v->should_run = verdict_should_run(m, vm);
+	verdict_run(&v->run, m, vm);
+	verdict_backup(&v->backup, m, vm);
+	verdict_failover(&v->failover, &v->refuge, m, vm);
+}
+
+const struct gap *
+verdict_worst(const struct vm_verdict *v)
+{
+	if (v->failover.level == GAP_IS_PROBLEM ||
+	    v->failover.level > v->backup.level)
+		return &v->failover;
+	return &v->backup;
+}
+
+/* --- Alarms --- */
+
+static void
+judge_snapshot(struct gap *g, const struct model *m)
+{
+	const char *volume =
+	    notice_is_followed(m) ? snapshottie_volume(m, g->vm) : NULL;
+
+	if (volume != NULL &&
+	    snapshottie_age_ms(m, g->vm, volume) >= WINDOW_DAY_MS &&
+	    gap_open(g, GAP_OLD_SNAPSHOT, MODEL_NONE, NULL, m))
+		g->remedy.item = volume;
+}
+
+/* Guard has its own alarm for a VM that it leaves down. */
+static bool
+is_down_unreported(struct gap *g, const struct model *m, const struct vm *vm)
+{
+	if (!notice_is_followed(m) ||
+	    (vm->conf != NULL && vm->conf->watch == TRI_NO))
+		return false;
+	verdict_run(g, m, vm);
+	return gap_infos[g->kind].alarm == GAP_ALARM_DOWN &&
+	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name) == NULL;
+}
+
+static bool
+has_own_alarm(struct gap *g, enum gap_alarm alarm, const struct model *m,
+    const struct vm *vm)
+{
+	gap_init(g, vm);
+	switch (alarm) {
+	case GAP_ALARM_BACKUP: verdict_backup_jobs(g, m); break;
+	case GAP_ALARM_REPLICA: replicaduty_judge(g, m, MODEL_NONE); break;
+	case GAP_ALARM_SNAPSHOT: judge_snapshot(g, m); break;
+	case GAP_ALARM_DOWN: return is_down_unreported(g, m, vm);
+	case GAP_ALARM_PROTECTION:
+	case GAP_ALARM_OTHER: break;
+	}
+	return g->level == GAP_IS_PROBLEM;
+}
+
+static bool
+is_unreported(const struct gap *g, const struct model *m)
+{
+	enum gap_alarm alarm = gap_infos[g->kind].alarm;
+	struct gap other;
+
+	return g->level == GAP_IS_PROBLEM && alarm != GAP_ALARM_OTHER &&
+	    !has_own_alarm(&other, alarm, m, g->vm);
+}
+
+bool
+verdict_alarm(struct gap *g, enum gap_alarm alarm, const struct model *m,
+    const struct vm *vm)
+{
+	struct verdict_refuge refuge;
+
+	if (alarm != GAP_ALARM_PROTECTION)
+		return has_own_alarm(g, alarm, m, vm);
+	if (!notice_is_followed(m) || (!vm->defined && vm->ncopies == 0))
+		return false;
+	if (verdict_expects_failover(m, vm)) {
+		verdict_failover(g, &refuge, m, vm);
+		if (is_unreported(g, m))
+			return true;
+	}
+	if (!verdict_has_schedule(m, vm))
+		return false;
+	verdict_backup(g, m, vm);
+	return is_unreported(g, m);
+}

@@ -1,0 +1,55 @@
+#ifndef CORE_VERDICT_H
+#define CORE_VERDICT_H
+
+#include "core/protect/gap.h"
+
+/* The one judge of whether a VM is safe. Every view, the metrics and the alarms
+ * only present it. It knows backups and failover only where the journal is
+ * (notice_is_followed), and free memory only after prospects_note. */
+
+enum failover_way {
+	FAILOVER_NONE,
+	FAILOVER_STOPPED,  /* it needs none */
+	FAILOVER_ONE_HOST, /* likewise */
+	FAILOVER_MANUAL,
+	FAILOVER_AUTOMATIC,
+	FAILOVER_BY_PACEMAKER,
+};
+
+/* What would happen if its host failed. */
+struct verdict_refuge {
+	enum failover_way way;
+	uint32_t host; /* that could run it; or MODEL_NONE */
+	bool from_replica;
+	int64_t loss_ms;    /* that replica's age; INT64_MAX: unknown */
+	bool lossless;      /* a mirror keeps every acknowledged write */
+	bool unfenced;      /* a mirror can lose some */
+	int resync_percent; /* or -1 */
+};
+
+struct vm_verdict {
+	bool should_run;
+	struct gap run; /* why it does not */
+	/* The first gap of each, in the order in which to close them. */
+	struct gap backup, failover;
+	struct verdict_refuge refuge;
+};
+
+void
+verdict_of(struct vm_verdict *v, const struct model *m, const struct vm *vm);
+/* The worse of its gaps in backup and failover; GAP_NONE if it is protected. */
+const struct gap *verdict_worst(const struct vm_verdict *v);
+
+/* The parts of verdict_of, for callers that need only one. */
+void verdict_run(struct gap *g, const struct model *m, const struct vm *vm);
+void verdict_backup(struct gap *g, const struct model *m, const struct vm *vm);
+void verdict_failover(struct gap *g, struct verdict_refuge *r,
+    const struct model *m, const struct vm *vm);
+
+/* Whether the VM has that alarm now, and for which gap. A failed job raises one
+ * even while the VM is still protected. Only GAP_ALARM_PROTECTION is costly,
+ * and only for a VM whose settings promise some. */
+bool verdict_alarm(struct gap *g, enum gap_alarm alarm, const struct model *m,
+    const struct vm *vm);
+
+#endif

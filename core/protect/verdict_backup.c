@@ -1,0 +1,290 @@
+/* The verdict on a VM's backups: the journal's notices against its rule. */
+#include "core/base/globs.h"
+#include "core/base/str.h"
+#include "core/model/backupstate.h"
+#include "core/model/defdiff.h"
+#include "core/model/hostneeds.h"
+#include "core/model/lost.h"
+#include "core/protect/verdict_priv.h"
+
+static const struct conf_backup *
+rule_of(const struct model *m, const struct vm *vm)
+{
+	return conf_find_backup(model_conf(m), vm->cluster, vm->name);
+}
+
+bool
+verdict_has_schedule(const struct model *m, const struct vm *vm)
+{
+	const struct conf_backup *rule = rule_of(m, vm);
+
+	return rule != NULL && rule->every_ms > 0;
+}
+
+/* --- Jobs that have failed or are overdue --- */
+
+/* Just after its set-up, a store is newer than its host's last report. */
+static bool
+has_lost_store(const struct model *m, const struct vm *vm, const char *store)
+{
+	enum { REPORT_MS = 2 * 60 * 1000 };
+
+	return backupstate_lacking_host(m, store) != NULL &&
+	    backupstate_notice(m, NOTICE_BACKUP, vm, store) != NULL &&
+	    backupstate_age_ms(m, NOTICE_BACKUP, vm, store) > REPORT_MS;
+}
+
+/* Such a guard takes up what has never been tried, and notes any failure. */
+static bool
+is_guard_at_work(const struct model *m, const struct vm *vm)
+{
+	return !model_conf(m)->clusters[vm->cluster].read_only &&
+	    notice_find(m, NOTICE_GUARD, vm->cluster, "") != NULL &&
+	    notice_find(m, NOTICE_HOLD, vm->cluster, "") == NULL;
+}
+
+static bool
+is_first_under_way(const struct model *m, const struct vm *vm,
+    const char *store)
+{
+	if (backupstate_notice(m, NOTICE_BACKUP, vm, store) != NULL)
+		return false;
+	return backupstate_notice(m, NOTICE_BACKUP_BEGUN, vm, store) != NULL ||
+	    (backupstate_notice(m, NOTICE_BACKUP_TRIED, vm, store) == NULL &&
+		is_guard_at_work(m, vm));
+}
+
+static bool
+is_overdue(const struct model *m, int64_t age_ms, int64_t every_ms)
+{
+	return notice_is_followed(m) && every_ms > 0 &&
+	    age_ms > every_ms * 3 / 2;
+}
+
+static bool
+is_failure(const struct notice *n)
+{
+	return n != NULL && n->text[0] != '\0';
+}
+
+/* The VM's host or the store's, if it is not live; else MODEL_NONE. */
+static uint32_t
+absent_host(const struct model *m, const struct vm *vm, const char *store)
+{
+	const struct host *h = backupstate_absent_host(m, vm, store);
+
+	return h != NULL ? h->id : MODEL_NONE;
+}
+
+static void
+judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
+    const struct model *m)
+{
+	const struct vm *vm = g->vm;
+	const struct notice *tried =
+	    backupstate_notice(m, NOTICE_BACKUP_TRIED, vm, store);
+	const struct notice *verified =
+	    backupstate_notice(m, NOTICE_BACKUP_VERIFIED, vm, store);
+
+	if (has_lost_store(m, vm, store))
+		gap_open(g, GAP_STORE_LOST, MODEL_NONE, NULL, m);
+	else if (is_failure(tried))
+		gap_open(g, GAP_BACKUP_FAILED, absent_host(m, vm, store),
+		    tried->text, m);
+	else if (is_failure(verified))
+		gap_open(g, GAP_BACKUP_DAMAGED, MODEL_NONE, verified->text, m);
+	else if (rule != NULL &&
+	    is_overdue(m, backupstate_age_ms(m, NOTICE_BACKUP, vm, store),
+		confstore_rule(model_conf(m), rule, store).every_ms) &&
+	    !is_first_under_way(m, vm, store))
+		gap_open(g,
+		    confstore_is_main(store) ? GAP_BACKUP_OVERDUE :
+					       GAP_COPY_OVERDUE,
+		    absent_host(m, vm, store), NULL, m);
+}
+
+/* Without a schedule no good test will follow, so a newer backup must do. */
+static bool
+is_superseded(const struct notice *test, const struct model *m,
+    const struct vm *vm, const struct conf_backup *rule)
+{
+	return (rule == NULL || rule->test_ms == 0) &&
+	    backupstate_newest_ms(m, vm) <
+	    notice_since_ms(m, notice_at_ms(test));
+}
+
+/* It counts again once a VM whose schedule had ended gets a new one. */
+static bool
+has_failed_verdict(const struct model *m, const struct vm *vm,
+    const struct conf_backup *rule)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_VERDICT, vm->cluster, vm->name);
+
+	return n != NULL &&
+	    backupstate_test_result(n->text) == BACKUPSTATE_FAILED &&
+	    !is_superseded(n, m, vm, rule);
+}
+
+static void
+judge_test(struct gap *g, const struct conf_backup *rule, const struct model *m)
+{
+	const struct vm *vm = g->vm;
+	const struct notice *n =
+	    notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster, vm->name);
+
+	if (is_failure(n) && !is_superseded(n, m, vm, rule))
+		gap_open(g, GAP_TEST_FAILED, MODEL_NONE, n->text, m);
+	else if (n == NULL && rule != NULL && rule->every_ms > 0 &&
+	    has_failed_verdict(m, vm, rule))
+		gap_open(g, GAP_TEST_FAILED, MODEL_NONE,
+		    "its last restore test failed", m);
+	else if (rule != NULL && (n != NULL || !is_guard_at_work(m, vm)) &&
+	    is_overdue(m, notice_age_ms(m, NOTICE_VERDICT, vm), rule->test_ms))
+		gap_open(g, GAP_TEST_OVERDUE, MODEL_NONE, NULL, m);
+}
+
+void
+verdict_backup_jobs(struct gap *g, const struct model *m)
+{
+	const struct conf_backup *rule = rule_of(m, g->vm);
+	const struct confstore_list stores = confstore_of(model_conf(m), rule);
+
+	for (size_t i = 0; i < stores.n; i++)
+		judge_store(g, rule, stores.v[i], m);
+	judge_test(g, rule, m);
+}
+
+/* --- The stores --- */
+
+static void
+judge_mounts(struct gap *g, const struct confstore_list *stores,
+    const struct model *m)
+{
+	for (size_t i = 0; i < stores->n; i++) {
+		const struct host *h =
+		    backupstate_lacking_host(m, stores->v[i]);
+
+		if (h != NULL)
+			gap_open(g, GAP_STORE_MISSING, h->id, NULL, m);
+	}
+}
+
+static void
+judge_places(struct gap *g, const struct confstore_list *stores,
+    const struct model *m)
+{
+	for (size_t i = 0; i < stores->n; i++) {
+		const struct notice *last =
+		    backupstate_notice(m, NOTICE_BACKUP, g->vm, stores->v[i]);
+
+		if (last != NULL && last->text[0] != '\0' &&
+		    !str_same(last->text,
+			backupstate_place(model_conf(m), stores->v[i])))
+			gap_open(g, GAP_STORE_CHANGED, MODEL_NONE, NULL, m);
+	}
+}
+
+static void
+judge_first(struct gap *g, enum gap_kind kind, const char *store,
+    const struct model *m)
+{
+	if (notice_is_followed(m) &&
+	    backupstate_notice(m, NOTICE_BACKUP, g->vm, store) == NULL)
+		gap_expect(g, kind, absent_host(m, g->vm, store),
+		    is_first_under_way(m, g->vm, store), m);
+}
+
+static void
+judge_schedule(struct gap *g, const struct confstore_list *stores,
+    const struct model *m)
+{
+	if (backupstate_newest_ms(m, g->vm) == INT64_MAX &&
+	    backupstate_notice(m, NOTICE_BACKUP_TRIED, g->vm, stores->v[0]) ==
+		NULL)
+		judge_first(g, GAP_NO_BACKUP, stores->v[0], m);
+	judge_places(g, stores, m);
+	verdict_backup_jobs(g, m);
+	for (size_t i = 0; i < stores->n; i++)
+		judge_first(g, GAP_FIRST_BACKUP, stores->v[i], m);
+}
+
+/* --- What no backup has --- */
+
+/* An operator who has excluded a disk knows that. */
+static bool
+is_excluded(const struct conf_backup *rule, const struct need *n)
+{
+	return rule->exclude != NULL &&
+	    (globs_match(rule->exclude, n->key) ||
+		globs_match(rule->exclude, n->path) ||
+		globs_match(rule->exclude, str_base_name(n->path)));
+}
+
+/* What the VM needs to start, and no backup can take along. */
+static void
+judge_needs(struct gap *g, const struct conf_backup *rule, uint32_t host,
+    const struct model *m)
+{
+	const struct def *d = g->vm->defined ? def_of_vm(m, g->vm, host) : NULL;
+
+	for (size_t i = 0; d != NULL && i < d->nneeds; i++) {
+		const struct need *n = &d->needs[i];
+
+		if (n->kind == NEED_DISK && !is_excluded(rule, n) &&
+		    gap_open(g, GAP_READ_ONLY_DISK, host, n->path, m)) {
+			g->remedy.item = n->key;
+			if (rule->exclude != NULL)
+				g->remedy.id = REMEDY_EDIT_EXCLUDE;
+		}
+		if (!needs_is_disk(n) && hostneeds_lacks(m, host, n->path) &&
+		    gap_open(g, GAP_BOOT_FILE, host, n->path, m))
+			g->remedy.item = needs_noun(n);
+	}
+}
+
+/* An exclusion by device may be meant for a disk that had it before. */
+static void
+judge_attached(struct gap *g, const char *exclude, const struct model *m,
+    const struct vm *vm)
+{
+	const struct def *d = def_of_vm(m, vm, vm->host);
+
+	for (size_t i = 0; d != NULL && i < vm->detail.ndisks; i++) {
+		const struct obs_disk *o = &vm->detail.disks[i];
+		bool doubtful = !o->readonly && o->target != NULL &&
+		    o->vdev != NULL && globs_match(exclude, o->vdev);
+
+		for (size_t k = 0; doubtful && k < d->ndisks; k++)
+			doubtful = !str_same(d->disks[k].vdev, o->vdev);
+		if (doubtful &&
+		    gap_open(g, GAP_ATTACHED_DISK, vm->host, o->target, m))
+			g->remedy.item = o->vdev;
+	}
+}
+
+void
+verdict_backup(struct gap *g, const struct model *m, const struct vm *vm)
+{
+	const struct conf *conf = model_conf(m);
+	const struct conf_backup *rule = rule_of(m, vm);
+	const struct confstore_list stores = confstore_of(conf, rule);
+	uint32_t host = vm->ncopies > 0 ? vm->host : vm->def_host;
+
+	gap_init(g, vm);
+	judge_mounts(g, &stores, m);
+	if (rule == NULL || rule->every_ms == 0) {
+		gap_open(g, GAP_NO_SCHEDULE, MODEL_NONE, NULL, m);
+		g->level = GAP_IS_UNASKED;
+	} else {
+		judge_schedule(g, &stores, m);
+		judge_needs(g, rule, host, m);
+		if (stores.n == 1 && host < conf->nhosts &&
+		    confstore_host(conf, stores.v[0]) == host)
+			gap_open(g, GAP_STORE_AT_HOME, host, NULL, m);
+		if (vm->ncopies > 0)
+			judge_attached(g, rule->exclude, m, vm);
+	}
+	if (g->kind != GAP_NONE && lost_is(m, vm))
+		g->remedy.id = REMEDY_NONE;
+}

@@ -1,0 +1,15 @@
+#ifndef CORE_VERDICT_PRIV_H
+#define CORE_VERDICT_PRIV_H
+
+#include "core/protect/verdict.h"
+
+/* What the parts of the verdict share. */
+
+bool verdict_should_run(const struct model *m, const struct vm *vm);
+bool verdict_has_schedule(const struct model *m, const struct vm *vm);
+/* False if no gap in its failover can be a problem. */
+bool verdict_expects_failover(const struct model *m, const struct vm *vm);
+/* Opens a gap for a backup or a test that has failed or is overdue. */
+void verdict_backup_jobs(struct gap *g, const struct model *m);
+
+#endif
