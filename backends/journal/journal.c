@@ -384,6 +384,12 @@ journal_failure(const struct journal *j)
 	return j->failure;
 }
 
+bool
+journal_is_read(const struct journal *j)
+{
+	return j->settled;
+}
+
 size_t
 journal_pending(const struct journal *j)
 {

@@ -91,6 +91,8 @@ struct backend *journal_backend(struct journal *j);
 /* Why nothing can be written, one sentence; NULL: it can, or that is not known
  * yet. */
 const char *journal_failure(const struct journal *j);
+/* Whether the sink has had all that the database held when it was opened. */
+bool journal_is_read(const struct journal *j);
 /* Records that are neither written nor failed. */
 size_t journal_pending(const struct journal *j);
 /* For tests: handles what comes until the database is open and what there was to

@@ -531,10 +531,12 @@ handle(struct child *c, struct result *v, size_t n)
 	if (writes > 0)
 		refused = write_all(c, v, n);
 	for (size_t i = 0; i < n; i++) {
-		if (v[i].f.type == FRAME_QUERY)
+		if (v[i].f.type == FRAME_QUERY) {
 			answer_query(c, &v[i].f);
-		else if (v[i].f.type == FRAME_ASK_HEARD)
+			c->chores_ms = 0; /* for the notices of those jobs */
+		} else if (v[i].f.type == FRAME_ASK_HEARD) {
 			answer_heard(c, &v[i].f);
+		}
 		frame_free(&v[i].f);
 	}
 	if (refused)

@@ -9,6 +9,7 @@
  * on walls run for months. */
 #include "core/alarms/alarm.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/alarms/alarm_priv.h"
@@ -37,6 +38,7 @@ alarm_free(struct alarm *x)
 	if (x == NULL)
 		return;
 	x_free(x->item);
+	x_free(x->incident);
 	x_free(x->name);
 	x_free(x->place);
 	x_free(x->why);
@@ -52,6 +54,7 @@ alarms_free(struct alarms *a)
 		alarm_free(a->live[i]);
 	for (size_t i = 0; i < ALARMS_ENDED_MAX; i++)
 		alarm_free(a->ended[i]);
+	incidents_free(&a->incidents);
 	x_free(a->live);
 	x_free(a->kept);
 	x_free(a->new);
@@ -197,10 +200,24 @@ alarms_end(struct alarms *a, size_t i, struct mono when)
 
 /* --- What was found --------------------------------------------------------- */
 
+/* The journal has its acknowledgement, which counts when it changes. */
+static void
+describe_incident(struct alarm *x, const struct incident *i)
+{
+	x_replace(&x->name, i->subject);
+	x->since_wall_ms = i->failed_ms;
+	if (x->noted_ack_ms == i->acked_ms)
+		return;
+	x->noted_ack_ms = x->acked_wall_ms = i->acked_ms;
+	x->acked = i->acked_by != NULL;
+	snprintf(x->acked_by, sizeof x->acked_by, "%s", x->acked ? i->acked_by : "");
+}
+
 static void
 describe(struct alarm *x, const struct finding *f)
 {
 	x->level = f->level;
+	x->unrelated = f->unrelated;
 	x->vm = f->vm != NULL ? f->vm->id : MODEL_NONE;
 	if (f->host == NULL) {
 		x->host = MODEL_NONE;
@@ -214,6 +231,8 @@ describe(struct alarm *x, const struct finding *f)
 	x_replace(&x->why, f->vm == NULL && f->why == NULL ? f->host->reason : f->why);
 	if (f->vm != NULL)
 		x->uuid = f->vm->uuid;
+	if (f->incident != NULL)
+		describe_incident(x, f->incident);
 }
 
 static void
@@ -277,6 +296,9 @@ look(struct alarms *a, const struct model *m)
 	a->untold = 0;
 	alarms_judge(a, m);
 	compare(a);
+	for (size_t i = 0; i < a->nlive; i++)
+		if (a->live[i]->on)
+			alarms_find_cause(a, a->live[i], m);
 	a->looked = true;
 	a->look = a->now;
 	a->model_generation = model_generation(m);

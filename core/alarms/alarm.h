@@ -5,6 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "core/alarms/incident.h"
 #include "core/model/model.h"
 #include "core/model/services.h"
 
@@ -15,6 +16,7 @@
 /* In the order in which they matter when there is no room for all. */
 enum alarm_kind {
 	ALARM_VM_TWICE,     /* two live domains claim its UUID */
+	ALARM_INCIDENT,     /* until it is repaired and acknowledged */
 	ALARM_VM_CRASHED,
 	ALARM_VM_MISSING,   /* it ran, was watched, and is nowhere any more */
 	ALARM_VM_LOST,      /* core/model/lost.h */
@@ -37,7 +39,15 @@ enum alarm_kind {
 	ALARM_HEALTH,       /* storage, a bond or Pacemaker has failed */
 	ALARM_DEGRADED,     /* or has lost its redundancy */
 	ALARM_SNAPSHOT,     /* an old one ties its VM to a host */
+	ALARM_PROTECTION,   /* a VM has lost what was set up for it */
+	ALARM_MAINTENANCE,  /* has lasted for a day */
 	ALARM_NKINDS,
+};
+
+enum alarm_cause {
+	CAUSE_OWN,
+	CAUSE_INCIDENT,
+	CAUSE_ABSENCE, /* a host is unreachable, in maintenance, or just back */
 };
 
 enum alarm_state {
@@ -72,6 +82,9 @@ struct alarm {
 	/* ALARM_SERVICE: which. Of another machine, host is MODEL_NONE too. */
 	const struct service *service;
 	char *item;           /* of a health alarm: "drbd r0"; else NULL */
+	enum alarm_cause cause;
+	char *incident;       /* the ID of CAUSE_INCIDENT; else NULL */
+	bool unrelated;       /* to any host that is away, as its judge knows */
 	char *name;           /* of the host or VM, as it was last called */
 	char *place;          /* of the VM's host; NULL: about a host */
 	char *why;            /* the host's reason; of a VM that runs twice where;
@@ -92,6 +105,7 @@ struct alarm {
 	 * told yet, however long it lasts. */
 	bool on, seen, wait;
 	struct mono off;
+	int64_t noted_ack_ms; /* of its incident, at the last look */
 };
 
 enum {
@@ -104,6 +118,7 @@ struct alarm_counts {
 	size_t active;
 	size_t loud[NOTE_ALARM + 1]; /* by level; neither of these two: */
 	size_t acked, silenced;
+	size_t folded[NOTE_ALARM + 1]; /* else they would be loud */
 	size_t untold; /* for which there was no room */
 };
 
@@ -127,14 +142,15 @@ struct alarm_counts alarms_count(const struct alarms *a);
 /* Of one kind: those that go on and are loud, and those that somebody knows
  * of. */
 struct alarm_kind_counts {
-	size_t loud[NOTE_ALARM + 1], known;
+	size_t loud[NOTE_ALARM + 1], known, folded[NOTE_ALARM + 1];
 };
 
 struct alarm_kind_counts alarms_count_kind(const struct alarms *a,
     enum alarm_kind kind);
 
 /* Those that go on by level, those that nobody took care of first, the newest
- * first; then those that ended, the last one first. Pointers hold until the
+ * first, and below an incident its followers;
+ * then those that ended, the last one first. Pointers hold until the
  * next update. Returns how many were put into v. */
 size_t alarms_list(const struct alarms *a, const struct alarm *v[],
     size_t most);
@@ -156,8 +172,22 @@ const struct alarm *alarms_news(const struct alarms *a, uint64_t *seen);
 uint64_t alarms_last(const struct alarms *a);
 size_t alarms_count_since(const struct alarms *a, uint64_t id);
 
-/* Neither acknowledged nor silenced, and going on. */
+/* Neither acknowledged nor silenced nor folded, and going on. */
 bool alarm_is_loud(const struct alarm *x);
+/* It only follows from something else. A host or VM that is down is never
+ * folded. */
+bool alarm_is_folded(const struct alarm *x);
+/* Whether an absent host can cause an alarm like this. */
+bool alarm_may_follow(const struct alarm *x);
+bool alarm_follows(const struct alarm *x, const struct incident *i);
+/* Whether any alarm does, even a pending one. */
+bool alarms_follow_from(const struct alarms *a, const struct incident *i);
+
+/* They hold until the next update. */
+const struct incidents *alarms_incidents(const struct alarms *a);
+/* The one that the alarm is, or follows from; or NULL. */
+const struct incident *alarms_incident_of(const struct alarms *a,
+    const struct alarm *x);
 
 /* Somebody knows. A VM that is missing is taken to be stopped on purpose: its
  * alarm ends. False when there is nothing to acknowledge. */

@@ -6,6 +6,7 @@
 
 #include "core/alarms/alarm_priv.h"
 #include "core/model/backupstate.h"
+#include "core/model/crash.h"
 #include "core/model/devreach.h"
 #include "core/protect/health.h"
 #include "core/model/lost.h"
@@ -94,6 +95,8 @@ cpu_pm(const struct host *h)
 	return h->cpu_pm / h->facts.cpus;
 }
 
+enum { FORGOTTEN_MS = 86400000 };
+
 static void
 judge_host(struct alarms *a, const struct model *m, const struct host *h)
 {
@@ -109,6 +112,8 @@ judge_host(struct alarms *a, const struct model *m, const struct host *h)
 	    .truth = down ? TRUTH_YES : TRUTH_NO });
 	note(a, ALARM_HOST_REFUSED, NOTE_ALARM, h, NULL,
 	    h->health == HOST_REFUSED);
+	note(a, ALARM_MAINTENANCE, NOTE_WARNING, h, NULL, host_kept_empty(h) &&
+	    model_wall_ms(m) - h->kept_ms >= FORGOTTEN_MS);
 	note_figure(a, ALARM_HOST_MEMORY, h, NULL,
 	    choose_limit(own->memory_alarm, c->host_memory,
 	    c->host_memory_clear), memory_pm(m, h));
@@ -180,6 +185,7 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 	const char *backup = backupstate_trouble(m, vm);
 	char replica[NOTICE_TEXT], snapshot[NOTICE_TEXT];
 	const struct host *h;
+	struct crash crash;
 
 	if (vm->host >= model_nhosts(m))
 		return;
@@ -188,8 +194,9 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 		judge_copies(a, m, h, vm);
 	else if (vm->conflict == CONFLICT_NAME)
 		note(a, ALARM_VM_NAME, NOTE_WARNING, h, vm, true);
-	if (vm->state == VM_CRASHED && !is_ignored(vm))
-		note(a, ALARM_VM_CRASHED, NOTE_ALARM, h, vm, true);
+	if (vm_has_crashed(vm) && !is_ignored(vm) && crash_of(&crash, m, vm))
+		note(a, ALARM_VM_CRASHED, NOTE_ALARM, model_host(m, crash.host), vm,
+		    true);
 	if (vm->state == VM_GONE && is_watched(vm) && !vm->end.shut_down)
 		alarms_note(a, &(struct finding){ .kind = ALARM_VM_MISSING,
 		    .level = NOTE_ALARM, .host = h, .vm = vm,
@@ -384,6 +391,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 {
 	const struct vm *lost;
 
+	alarms_judge_incidents(a, m);
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		judge_host(a, m, model_host(m, i));
 		judge_ha(a, m, model_host(m, i));
@@ -410,6 +418,7 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 
 	switch (kind) {
 	case ALARM_VM_TWICE:
+	case ALARM_INCIDENT:
 	case ALARM_VM_CRASHED:
 	case ALARM_VM_MISSING:
 	case ALARM_HOST_REFUSED:
@@ -435,6 +444,11 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 		/* A rename or a deletion looks like that until its last step. */
 		hold = c->min_duration_ms > 0 ? 60000 : 0;
 		break;
+	case ALARM_PROTECTION:
+		/* Free memory comes and goes with each migration. */
+		hold = c->min_duration_ms > 0 ? 180000 : 0;
+		break;
+	case ALARM_MAINTENANCE:
 	case ALARM_MONITORING:
 	case ALARM_HEALTH:
 	case ALARM_DEGRADED:

@@ -112,13 +112,27 @@ alarms_take_record(struct alarms *a, struct alarm_record *r)
 	return true;
 }
 
+/* An incident's is a notice, as it holds for more than a day. */
+static void
+put_incident_ack(struct alarms *a, const struct alarm *x, int64_t until_ms)
+{
+	char key[NOTICE_KEY];
+
+	notice_key(key, a->conf, &(struct notice){ NOTICE_INCIDENT_ACK, x->cluster,
+	    .name = x->item });
+	put(a, key, until_ms);
+}
+
 void
 alarms_keep_ack(struct alarms *a, const struct alarm *x)
 {
 	char what[ALARM_RECORD];
 
 	name_of(a, x, acked, what);
-	put(a, what, x->acked_wall_ms + kept_ms(x->kind));
+	if (x->kind == ALARM_INCIDENT)
+		put_incident_ack(a, x, x->acked_wall_ms + NOTICE_LASTING_MS);
+	else
+		put(a, what, x->acked_wall_ms + kept_ms(x->kind));
 }
 
 void
@@ -131,7 +145,10 @@ alarms_keep_unack(struct alarms *a, const struct alarm *x)
 	at = find(a, what);
 	if (at < a->nkept)
 		forget(a, at);
-	put(a, what, ALARM_TAKEN_BACK);
+	if (x->kind == ALARM_INCIDENT)
+		put_incident_ack(a, x, 0);
+	else
+		put(a, what, ALARM_TAKEN_BACK);
 }
 
 void

@@ -27,6 +27,7 @@ struct alarms {
 	size_t nkept, kept_cap;
 	struct alarm_record *new;  /* what it is to have */
 	size_t nnew, new_cap;
+	struct incidents incidents;
 	/* Of the update under way. */
 	struct mono now;
 	int64_t wall_ms;
@@ -50,6 +51,8 @@ struct finding {
 	const char *item;    /* NULL unless a subject has several of the kind */
 	struct mono since;
 	int64_t value, limit;
+	const struct incident *incident; /* of ALARM_INCIDENT */
+	bool unrelated;
 };
 
 /* Where in live the first of that subject is, or would have to be put. */
@@ -75,6 +78,10 @@ void alarms_drop_unmet(struct alarms *a);
 
 /* alarm_judge.c: finds all that is wrong. */
 void alarms_judge(struct alarms *a, const struct model *m);
+/* alarm_cause.c */
+void alarms_judge_incidents(struct alarms *a, const struct model *m);
+void alarms_find_cause(const struct alarms *a, struct alarm *x,
+    const struct model *m);
 /* alarm_services.c */
 void alarms_judge_services(struct alarms *a, const struct model *m);
 

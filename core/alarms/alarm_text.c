@@ -8,6 +8,9 @@ static const struct {
 	const char *name, *word;
 } kinds[ALARM_NKINDS] = {
 	[ALARM_VM_TWICE] = { "vm-twice", "RUNS TWICE" },
+	[ALARM_INCIDENT] = { "incident", "INCIDENT" },
+	[ALARM_PROTECTION] = { "protection", "UNPROTECTED" },
+	[ALARM_MAINTENANCE] = { "maintenance", "MAINTENANCE" },
 	[ALARM_VM_CRASHED] = { "vm-crashed", "CRASHED" },
 	[ALARM_VM_MISSING] = { "vm-missing", "MISSING" },
 	[ALARM_VM_LOST] = { "vm-lost", "LOST" },
@@ -49,7 +52,8 @@ alarm_state_name(const struct alarm *x)
 {
 	if (x->state == ALARM_ENDED)
 		return "ended";
-	return x->acked ? "acked" : x->silenced ? "silenced" : "active";
+	return x->acked ? "acked" : x->silenced ? "silenced" :
+	    alarm_is_folded(x) ? "follows" : "active";
 }
 
 bool
@@ -100,6 +104,11 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 		snprintf(out, size, "%s runs on %s, and %s starts a second copy "
 		    "at boot", x->name, place, why);
 		return;
+	case ALARM_MAINTENANCE:
+		snprintf(out, size, "%s has been in maintenance for more than a "
+		    "day, and takes no VM", x->name);
+		return;
+	case ALARM_INCIDENT:
 	case ALARM_HA_UNARMED:
 	case ALARM_HA_TROUBLE:
 	case ALARM_HA_HOLD:
@@ -113,6 +122,7 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_BACKUP:
 	case ALARM_REPLICA:
 	case ALARM_SNAPSHOT:
+	case ALARM_PROTECTION:
 		snprintf(out, size, "%s: %s", x->name, why);
 		return;
 	case ALARM_VM_LOST:

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "core/alarms/alarm_priv.h"
 #include "core/base/mem.h"
@@ -12,7 +13,8 @@
 bool
 alarm_is_loud(const struct alarm *x)
 {
-	return x->state == ALARM_ACTIVE && !x->acked && !x->silenced;
+	return x->state == ALARM_ACTIVE && !x->acked && !x->silenced &&
+	    !alarm_is_folded(x);
 }
 
 struct alarm_counts
@@ -30,6 +32,8 @@ alarms_count(const struct alarms *a)
 			n.acked++;
 		else if (x->silenced)
 			n.silenced++;
+		else if (alarm_is_folded(x))
+			n.folded[x->level]++;
 		else
 			n.loud[x->level]++;
 	}
@@ -47,6 +51,8 @@ alarms_count_kind(const struct alarms *a, enum alarm_kind kind)
 
 		if (alarm_is_loud(x))
 			n.loud[x->level]++;
+		else if (x->state == ALARM_ACTIVE && alarm_is_folded(x))
+			n.folded[x->level]++;
 		else if (x->state == ALARM_ACTIVE)
 			n.known++;
 	}
@@ -66,6 +72,28 @@ compare_active(const void *p, const void *q)
 	return (a->id < b->id) - (a->id > b->id);
 }
 
+/* Moves the followers of the incident v[at] right below it. Returns where the
+ * last of them is then. */
+static size_t
+gather(const struct incident *i, const struct alarm **v, size_t n, size_t at)
+{
+	const struct alarm **sorted = x_calloc(n, sizeof(const struct alarm *));
+	size_t count = 0, last = at;
+
+	for (size_t k = 0; k < n; k++) {
+		if (!alarm_follows(v[k], i))
+			sorted[count++] = v[k];
+		for (size_t f = 0; k == at && f < n; f++)
+			if (alarm_follows(v[f], i))
+				sorted[count++] = v[f];
+		if (k == at)
+			last = count - 1;
+	}
+	memcpy(v, sorted, n * sizeof(const struct alarm *));
+	x_free(sorted);
+	return last;
+}
+
 size_t
 alarms_list(const struct alarms *a, const struct alarm *v[], size_t most)
 {
@@ -78,6 +106,10 @@ alarms_list(const struct alarms *a, const struct alarm *v[], size_t most)
 			all[n++] = a->live[i];
 	if (n > 1)
 		qsort(all, n, sizeof(const struct alarm *), compare_active);
+	for (size_t i = 0; i < n; i++)
+		if (all[i]->kind == ALARM_INCIDENT &&
+		    alarms_incident_of(a, all[i]) != NULL)
+			i = gather(alarms_incident_of(a, all[i]), all, n, i);
 	n = n < most ? n : most;
 	for (size_t i = 0; i < n; i++)
 		v[i] = all[i];
@@ -126,7 +158,8 @@ alarms_about(const struct alarms *a, uint32_t host, uint32_t vm)
 	for (unsigned k = 0; a->nlive > 0 && k < ALARM_SERVICE; k++) {
 		const struct alarm *x = alarms_live(a, k, host, vm);
 
-		if (x != NULL && x->state == ALARM_ACTIVE && is_worse(x, worst))
+		if (x != NULL && x->state == ALARM_ACTIVE && k != ALARM_INCIDENT &&
+		    is_worse(x, worst))
 			worst = x;
 	}
 	for (size_t i = alarms_position(a, ALARM_SERVICE, 0); i < a->nlive; i++) {

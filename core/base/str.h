@@ -43,6 +43,18 @@ str_base_name(const char *path)
 	return slash != NULL ? slash + 1 : path;
 }
 
+/* Cuts the text at its first blank, and moves *rest behind that. */
+static inline const char *
+str_cut_word(char **rest)
+{
+	char *word = *rest;
+
+	*rest += strcspn(word, " ");
+	if (**rest != '\0')
+		*(*rest)++ = '\0';
+	return word;
+}
+
 /* For qsort, of an array of strings. */
 static inline int
 str_compare(const void *a, const void *b)

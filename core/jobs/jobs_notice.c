@@ -177,6 +177,7 @@ jobs_notices_of(const struct job_effect *e, const struct model *m,
 	struct notice n = { .until_ms = model_wall_ms(m) + NOTICE_LASTING_MS };
 	const struct request *r;
 
+	jobs_incident_notices(e, m, to);
 	if (e->record == RECORD_END)
 		jobs_wanted_notices(e, m, to);
 	if (e->record != RECORD_INTENT && e->record != RECORD_OUTCOME)

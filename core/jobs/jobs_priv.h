@@ -233,6 +233,8 @@ size_t jobs_task_failure(const struct job *job, size_t step);
 bool jobs_recovery_waits(struct jobs_at *a, const struct jobs_turn *t);
 void jobs_replica_notices(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to);
+void jobs_incident_notices(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to);
 void jobs_wanted_notices(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to);
 void jobs_name_notices(const struct job_effect *e, const struct model *m,

@@ -212,7 +212,7 @@ react(const struct escalation *e, const struct conf_reaction *r,
 		model_conf(e->model)->clusters[p->cluster].name, p->subject,
 		p->host, p->kind == ALARM_SERVICE ? p->detail : "",
 		p->kind == ALARM_SERVICE ? "" : p->detail, text,
-		model_wall_ms(e->model) },
+		.wall_ms = model_wall_ms(e->model) },
 	    x);
 }
 
@@ -320,7 +320,7 @@ follow(struct escalation *e, const struct alarm *x)
 	x_replace(&p->text, text);
 	x_replace(&p->host,
 	    x->host != MODEL_NONE ? model_host(e->model, x->host)->name : "");
-	if (alarm_is_loud(x) && is_current(e->model, x))
+	if (!x->acked && !x->silenced && is_current(e->model, x))
 		escalate(e, p, x);
 	if (now - p->written_ms >= RENEW_MS)
 		record(e, p);

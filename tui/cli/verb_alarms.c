@@ -90,6 +90,7 @@ verb_alarms_now(struct session *s)
 			known_recall_hosts(s); /* for its lost VMs */
 	historyin_read(s->model);
 	hurry(&s->conf.alarms);
+	prospects_note_now(s->model);
 	alarms_update(a, s->model, mono_add_ms(model_now(s->model), 1),
 	    session_wall_ms(s, model_now(s->model)), &next);
 	return a;
@@ -176,7 +177,8 @@ run_plugin(const struct verb_ctx *ctx)
 	}
 	a = verb_alarms_now(&s);
 	n = alarms_list(a, v, ALARMS_LIVE_MAX);
-	severe = alarms_count(a).loud[NOTE_ALARM];
+	severe = alarms_count(a).loud[NOTE_ALARM] +
+	    alarms_count(a).folded[NOTE_ALARM];
 	state = severe > 0 ? SERVICE_CRITICAL : n > 0 ? SERVICE_WARNING :
 	    session_complain(&s) > 0 ? SERVICE_UNKNOWN : SERVICE_OK;
 	printf("XENDECK %s - %s", words[state], n > 0 ? "" :
@@ -201,7 +203,6 @@ print_metrics(struct session *s, const struct verb_call *call)
 
 	(void)call;
 	a = verb_alarms_now(s);
-	prospects_note_now(s->model);
 	metrics_put(&text, s->model, a);
 	verb_print(&text);
 	alarms_free(a);

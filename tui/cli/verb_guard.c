@@ -54,7 +54,7 @@ struct daemon {
 	bool outdated; /* only a reload takes all of the configuration over */
 	bool has_other_hosts;              /* that configuration has */
 	char upgrade_trouble[NOTICE_TEXT]; /* as last logged */
-	struct foresight foresight;        /* for the metrics */
+	struct foresight foresight;        /* for lost protection */
 	uint64_t logged;                   /* of the model's log */
 	uint64_t alarmed;                  /* the last alarm that was logged */
 };
@@ -312,8 +312,7 @@ turn(struct daemon *d)
 		poolwatch_turn(&d->pools);
 		session_set_calm(&d->s, promotes_replica(work_jobs(d->work)));
 	}
-	if (d->s.conf.metrics_file != NULL)
-		foresight_turn(&d->foresight, loop_now(), &next);
+	foresight_turn(&d->foresight, loop_now(), &next);
 	log_news(d);
 	monitoring_turn(&d->monitoring);
 	service_notify("WATCHDOG=1");

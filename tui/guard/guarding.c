@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/actions/restart.h"
+#include "core/alarms/incident_review.h"
 #include "core/base/mem.h"
 #include "core/storage/replicator.h"
 #include "tui/session/preflight.h"
@@ -199,9 +200,14 @@ guarding_turn(struct guarding *d, bool copies)
 		work_cancel(d->work, d->mirrors.comparison);
 		d->mirrors.comparison = 0;
 	}
-	for (size_t i = 0; i < d->s->conf.nclusters; i++)
-		if (d->guards[i] != NULL)
-			guard_turn(d->guards[i], work_probing(d->work) > 0);
+	for (uint32_t i = 0; i < d->s->conf.nclusters; i++) {
+		if (d->guards[i] == NULL)
+			continue;
+		/* First, as guard replaces its records of what ran where. */
+		incident_review(&(struct incident_review){
+		    d->s->model, i, { notice, d }, .alarms = d->alarms });
+		guard_turn(d->guards[i], work_probing(d->work) > 0);
+	}
 	if (!copies || d->quiet) {
 		d->backups.listing_backups = d->backups.listing_test = false;
 		d->listing_replicas = false;

@@ -29,6 +29,7 @@
 #include "tui/session/background.h"
 #include "tui/session/memory.h"
 #include "tui/session/settings.h"
+#include "tui/session/workwatch.h"
 
 struct work {
 	struct session *s;
@@ -44,6 +45,7 @@ struct work {
 	uint64_t listing; /* serial of the inventory that the journal has */
 	bool backed_up;   /* since the last listing of backups began */
 	struct background_watch watch;
+	struct workwatch around;
 	char operator[128];
 	uint64_t retried, retry; /* the last job that was retried, and by which */
 	/* The demo's past jobs that the last query asked for. */
@@ -137,8 +139,15 @@ take_rows(void *arg, uint32_t query, const struct ledger_job *v, size_t n,
 {
 	struct work *w = arg;
 	size_t npast = query == w->query ? w->npast : 0;
-	struct ledger_job *all = x_calloc(n + npast + 1, sizeof *all);
+	struct ledger_job *all;
 
+	if (query == w->around.query) {
+		w->around.query = 0;
+		if (error == NULL)
+			otherjobs_take(&w->around.others, v, n, w->jobs, &w->s->conf);
+		return;
+	}
+	all = x_calloc(n + npast + 1, sizeof *all);
 	for (size_t i = 0; i < n + npast; i++)
 		all[i] = i < n ? v[i] : w->past[i - n];
 	if (w->sink.rows != NULL)
@@ -421,6 +430,15 @@ remember_disks(struct work *w)
 	}
 }
 
+/* Before the journal is read, a known incident would seem new. */
+static void
+review_incidents(struct work *w, bool urgent)
+{
+	if (journal_is_read(w->journal))
+		workwatch_review(&w->around, w->s->model,
+		    &(struct notice_sink){ put_notice, w }, urgent);
+}
+
 static void
 carry_out(struct work *w, const struct job_effect *e)
 {
@@ -442,6 +460,8 @@ carry_out(struct work *w, const struct job_effect *e)
 			settings_end(e->job, &w->s->conf);
 		if (!is_task_outcome(e))
 			jobs_notices_of(e, w->s->model, &notices);
+		if (e->record == RECORD_END)
+			review_incidents(w, true);
 		break;
 	case JOB_START:
 		if (w->keep && e->job->steps[e->step].plan.req.op == REQ_TASK &&
@@ -475,6 +495,7 @@ carry_out(struct work *w, const struct job_effect *e)
 void
 work_turn(struct work *w, struct mono *deadline)
 {
+	struct ledger_filter others;
 	struct job_effect e;
 
 	runners_tick(&w->runners, loop_now(), deadline);
@@ -482,6 +503,9 @@ work_turn(struct work *w, struct mono *deadline)
 	session_settle_oaths(w->s);
 	settle_maintenance(w);
 	notice_review_down(w->s->model, &(struct notice_sink){ put_notice, w });
+	review_incidents(w, false);
+	if (w->keep && workwatch_asks(&w->around, &others, w->s->model, deadline))
+		w->around.query = journal_query(w->journal, &others);
 	memory_turn(&w->memory);
 	remember_disks(w);
 	if (w->keep)
@@ -599,6 +623,7 @@ work_close(struct work *w)
 	asking_free(&w->asking);
 	journal_close(w->journal, LAST_WORDS_MS);
 	jobs_free(w->jobs);
+	otherjobs_free(&w->around.others);
 	memory_end(&w->memory);
 	journal_read_free(w->past, w->npast);
 	x_free(w);
@@ -705,6 +730,19 @@ work_jobs(const struct work *w)
 	return w->jobs;
 }
 
+const struct otherjobs *
+work_others(const struct work *w)
+{
+	return &w->around.others;
+}
+
+void
+work_follow_others(struct work *w, bool shown)
+{
+	w->around.followed = true;
+	w->around.shown = shown;
+}
+
 const char *
 work_failure(const struct work *w)
 {
@@ -720,6 +758,12 @@ work_operator(const struct work *w)
 void
 work_keep_alarm(struct work *w, const struct alarm_record *r)
 {
+	struct notice n;
+
+	if (notice_read(&n, &w->s->conf, r->what, r->until_ms, w->operator)) {
+		work_notice(w, &n);
+		return;
+	}
 	journal_acknowledge(w->journal, r->what, r->until_ms, w->operator);
 	historyout_share(&w->s->history_out, &w->s->wiring, (struct span){ "ack",
 	    .subject = r->what, .text = w->operator }, r->until_ms);

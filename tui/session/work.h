@@ -11,6 +11,7 @@
 #include "core/commands/probe.h"
 #include "core/jobs/jobs.h"
 #include "core/jobs/ledger.h"
+#include "core/jobs/otherjobs.h"
 #include "core/model/notice.h"
 #include "core/pools/pool.h"
 #include "tui/session/asking.h"
@@ -65,6 +66,11 @@ void work_pause(struct work *w, uint64_t job, bool paused);
 size_t work_go_on(struct work *w, uint64_t job);
 
 const struct jobs *work_jobs(const struct work *w);
+
+/* The jobs of other processes. They are kept up to date while they are shown,
+ * and during a failover. */
+const struct otherjobs *work_others(const struct work *w);
+void work_follow_others(struct work *w, bool shown);
 
 /* Why nothing can be written into the journal any more; NULL: it can. */
 const char *work_failure(const struct work *w);

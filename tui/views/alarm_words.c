@@ -62,6 +62,10 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "every item.",
 	[ALARM_BACKUP] = ":backup list %N shows its backups. The alarm ends when the "
 	    "job that failed or is overdue succeeds.",
+	[ALARM_INCIDENT] = "It stays listed until you acknowledge it.",
+	[ALARM_PROTECTION] = ":protection %N shows what it would survive.",
+	[ALARM_MAINTENANCE] = "No VM can fail over to it. If the work is done, run "
+	    ":maintenance %N off.",
 	[ALARM_SNAPSHOT] = "If you no longer need it, :snapshot delete removes it.",
 	[ALARM_REPLICA] = "A failover would lose more than planned. :replica list "
 	    "shows all replicas, and :replicate %N runs a round now.",

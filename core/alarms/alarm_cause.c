@@ -1,0 +1,203 @@
+/* Which alarms only follow from an incident or from an absent host. Each cause
+ * has an alarm of its own or a time limit, so no fault stays silent for ever.
+ */
+#include "core/alarms/alarm_priv.h"
+#include "core/alarms/incident_priv.h"
+#include "core/base/mem.h"
+#include "core/base/str.h"
+
+/* A fence, or a move of guard, takes less. */
+enum { TAKEOVER_MS = 90000 };
+
+void
+alarms_judge_incidents(struct alarms *a, const struct model *m)
+{
+	char title[INCIDENT_TEXT];
+
+	incidents_read(&a->incidents, m);
+	for (size_t k = 0; k < a->incidents.n; k++) {
+		const struct incident *i = &a->incidents.v[k];
+		uint32_t host = conf_find_host(a->conf, i->vms->from);
+		struct finding f = { ALARM_INCIDENT, TRUTH_YES,
+			i->repaired ? NOTE_WARNING : NOTE_ALARM,
+			.why = incident_title(title, i, m), .item = i->id,
+			.since = a->now, .value = -1, .limit = -1,
+			.incident = i };
+
+		FOR_EACH_HOST (h, m)
+			if (h->cluster == i->cluster &&
+			    (f.host == NULL || h->id == host))
+				f.host = h;
+		if (f.host != NULL && (i->acked_by == NULL || !i->repaired))
+			alarms_note(a, &f);
+	}
+}
+
+/* --- Symptoms --- */
+
+/* The names of health items are released, as alarm scripts match them. */
+static bool
+is_about_peer(const struct alarm *x)
+{
+	if (x->kind == ALARM_HEALTH)
+		return str_begins(x->item, "Pacemaker node ");
+	return str_begins(x->item, "Pacemaker") ||
+	    str_begins(x->item, "corosync link ") ||
+	    str_begins(x->item, "drbd ");
+}
+
+bool
+alarm_may_follow(const struct alarm *x)
+{
+	if (x->kind == ALARM_HEALTH || x->kind == ALARM_DEGRADED)
+		return is_about_peer(x);
+	return x->kind == ALARM_HA_UNARMED || x->kind == ALARM_BACKUP ||
+	    x->kind == ALARM_REPLICA || x->kind == ALARM_PROTECTION;
+}
+
+static bool
+is_young(const struct alarms *a, const struct alarm *x)
+{
+	return mono_diff_ms(a->now, x->since) < TAKEOVER_MS;
+}
+
+static bool
+is_away(const struct host *h)
+{
+	return (h->health != HOST_LIVE && h->health != HOST_WAITING) ||
+	    host_kept_empty(h);
+}
+
+/* Whether the other hosts are too few for HA. */
+static bool
+lacks_hosts(const struct model *m, uint32_t cluster)
+{
+	unsigned present = 0;
+
+	FOR_EACH_HOST (h, m)
+		present += h->cluster == cluster && !is_away(h);
+	return present <
+	    (model_conf(m)->clusters[cluster].ha == HA_ON_HOSTS ? 3 : 2);
+}
+
+/* Whether this host, which is away or just back, explains the alarm. */
+static bool
+is_symptom(const struct alarms *a, const struct alarm *x, const struct host *h,
+    const struct model *m)
+{
+	if (x->kind == ALARM_HA_TROUBLE)
+		return x->item == NULL && x->host == h->id && is_young(a, x);
+	if (x->kind != ALARM_HA_UNARMED)
+		return alarm_may_follow(x) && (!x->unrelated || !is_away(h));
+	if (notice_find(m, NOTICE_GUARD, x->cluster, "") == NULL)
+		return is_young(a, x);
+	return is_young(a, x) || !notice_is_down(m, h) ||
+	    lacks_hosts(m, x->cluster);
+}
+
+/* The VM of which the alarm says that it is down; or NULL. */
+static const char *
+vm_that_is_down(const struct alarm *x)
+{
+	if (x->kind == ALARM_VM_CRASHED || x->kind == ALARM_VM_MISSING ||
+	    x->kind == ALARM_VM_LOST)
+		return x->name;
+	return x->kind == ALARM_HA_TROUBLE ? x->item : NULL;
+}
+
+static bool
+follows_incident(const struct alarms *a, const struct alarm *x,
+    const struct incident *i, const struct model *m)
+{
+	const char *name = vm_that_is_down(x);
+	bool awaits = i->back_ms == 0 && !i->repaired;
+
+	if (i->cluster != x->cluster || i->over_ms != 0)
+		return false;
+	if (name != NULL) {
+		const struct incident_vm *v = incident_vm(i, name);
+
+		return v != NULL && v->fate != FATE_RUNNING;
+	}
+	if (!awaits && notice_since_ms(m, i->back_ms) >= INCIDENT_AFTERMATH_MS)
+		return false;
+	if (awaits && x->kind == ALARM_HOST_DOWN)
+		return incident_has_host(i, model_host(m, x->host));
+	if (awaits && x->kind == ALARM_HA_TROUBLE && x->host == i->host)
+		return true;
+	FOR_EACH_HOST (h, m)
+		if (incident_has_host(i, h) && is_symptom(a, x, h, m))
+			return true;
+	return false;
+}
+
+static bool
+follows_absence(const struct alarms *a, const struct alarm *x,
+    const struct model *m)
+{
+	if (!alarm_may_follow(x) && x->kind != ALARM_HA_TROUBLE)
+		return false;
+	FOR_EACH_HOST (h, m) {
+		bool absent = is_away(h) ?
+		    host_kept_empty(h) || a->conf->alarms.host_down_ms > 0 :
+		    notice_find(m, NOTICE_ABSENT, h->cluster, h->name) != NULL;
+
+		if (h->cluster == x->cluster && absent &&
+		    is_symptom(a, x, h, m))
+			return true;
+	}
+	return false;
+}
+
+void
+alarms_find_cause(const struct alarms *a, struct alarm *x,
+    const struct model *m)
+{
+	const char *id = NULL;
+
+	for (size_t k = 0; id == NULL && k < a->incidents.n; k++)
+		if (follows_incident(a, x, &a->incidents.v[k], m))
+			id = a->incidents.v[k].id;
+	x_replace(&x->incident, id);
+	if (id != NULL)
+		x->cause = CAUSE_INCIDENT;
+	else
+		x->cause = follows_absence(a, x, m) ? CAUSE_ABSENCE : CAUSE_OWN;
+}
+
+/* --- For views --- */
+
+bool
+alarm_is_folded(const struct alarm *x)
+{
+	return x->cause != CAUSE_OWN && x->kind != ALARM_HOST_DOWN &&
+	    vm_that_is_down(x) == NULL;
+}
+
+const struct incidents *
+alarms_incidents(const struct alarms *a)
+{
+	return &a->incidents;
+}
+
+const struct incident *
+alarms_incident_of(const struct alarms *a, const struct alarm *x)
+{
+	return incidents_find(&a->incidents, x->cluster,
+	    x->kind == ALARM_INCIDENT ? x->item : x->incident);
+}
+
+bool
+alarm_follows(const struct alarm *x, const struct incident *i)
+{
+	return x->cluster == i->cluster && str_same(x->incident, i->id);
+}
+
+bool
+alarms_follow_from(const struct alarms *a, const struct incident *i)
+{
+	for (size_t k = 0; k < a->nlive; k++)
+		if (alarm_follows(a->live[k], i))
+			return true;
+	return false;
+}

@@ -1,0 +1,32 @@
+#ifndef CORE_INCIDENT_PRIV_H
+#define CORE_INCIDENT_PRIV_H
+
+#include "core/alarms/incident.h"
+
+/* incident.c. Each addition moves the elements of its array. */
+struct incident *incidents_add(struct incidents *all, const struct model *m,
+    enum incident_kind kind, uint32_t cluster, const char *subject);
+/* The newest of that kind and subject; or NULL. */
+struct incident *incidents_last(const struct incidents *all,
+    enum incident_kind kind, uint32_t cluster, const char *subject);
+/* Returns the VM's row, which is new and waiting if there was none. */
+struct incident_vm *incident_add_vm(struct incident *i, struct arena *mem,
+    const char *name, const char *from);
+/* Writes what the journal lacks. */
+void incident_save(const struct incident *i, const struct model *m,
+    const struct notice_sink *to);
+void incident_forget(const struct incident *i, const struct model *m,
+    const struct notice_sink *to);
+
+/* incident_follow.c: brings its VMs, `fates` and `repaired` up to date. */
+void
+incident_follow(struct incident *i, struct arena *mem, const struct model *m);
+bool incident_has_host(const struct incident *i, const struct host *h);
+/* Its first host that is not back; or NULL. */
+const struct host *
+incident_absentee(const struct incident *i, const struct model *m);
+/* The model's VM of that name, even a lost one; or NULL. */
+const struct vm *
+incident_model_vm(const struct model *m, uint32_t cluster, const char *name);
+
+#endif

@@ -1,0 +1,325 @@
+/* Records incidents. Like guard it compares states, so a process that has just
+ * started finds the same incidents as one that saw them happen. */
+#include "core/alarms/incident_review.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/alarms/incident_priv.h"
+#include "core/model/crash.h"
+#include "core/model/lost.h"
+#include "core/model/wanted.h"
+
+enum {
+	RENEW_MS = 30000, /* of NOTICE_BOOT and NOTICE_ABSENT */
+	TOGETHER_MS =
+	    45000,          /* hosts that were last seen so close fell as one */
+	REPORTS_MS = 20000, /* until a host that is back has shown its faults */
+	AGAIN_MS = 3600000, /* an earlier crash is part of the same incident */
+	KEEP_MS = 86400000, /* after its end and its acknowledgement */
+	REPAIRED_MAX = 100,
+};
+
+static const struct notice *
+host_notice(const struct model *m, enum notice_kind kind, const struct host *h)
+{
+	return notice_find(m, kind, h->cluster, h->name);
+}
+
+static void
+renew(const struct incident_review *r, enum notice_kind kind,
+    const struct host *h, const char *text)
+{
+	const struct notice *was = host_notice(r->model, kind, h);
+	const struct notice n =
+	    notice_now(r->model, kind, h->cluster, h->name, text);
+
+	if (was == NULL || strcmp(was->text, text) != 0 ||
+	    llabs(n.until_ms - was->until_ms) >= RENEW_MS)
+		r->to.put(r->to.arg, &n);
+}
+
+/* When a guard last saw the host; 0 if none has. */
+static int64_t
+seen_ms(const struct model *m, const struct host *h)
+{
+	const struct notice *n = host_notice(m, NOTICE_BOOT, h);
+
+	return n != NULL ? notice_at_ms(n) : 0;
+}
+
+/* The incident that waits for this host to come back; or NULL. */
+static struct incident *
+awaiting(const struct incident_review *r, const struct host *h)
+{
+	for (size_t k = 0; k < r->all.n; k++) {
+		struct incident *i = &r->all.v[k];
+
+		if (incident_has_host(i, h) && i->back_ms == 0 &&
+		    i->over_ms == 0)
+			return i;
+	}
+	return NULL;
+}
+
+/* --- The VMs that went with a host --- */
+
+static void
+add_vm(struct incident_review *r, struct incident *i, const char *name,
+    const struct host *h)
+{
+	if (notice_find(r->model, NOTICE_STOPPED, r->cluster, name) == NULL)
+		incident_add_vm(i, &r->all.mem, name, h->name);
+}
+
+/* Not if it was down before, or has started since. */
+static bool
+went_with(const struct model *m, const struct notice *n, const struct host *h)
+{
+	struct wanted w;
+
+	if (!wanted_read(&w, model_conf(m), n) || w.host != h->id ||
+	    (h->health == HOST_LIVE && !wanted_host_is_new(&w, m)))
+		return false;
+	return w.state == WANTED_RUNNING ||
+	    (w.state == WANTED_LOST &&
+		notice_find(m, NOTICE_LEFT_DOWN, n->cluster, n->name) == NULL);
+}
+
+static void
+add_wanted(struct incident_review *r, struct incident *i, const struct host *h)
+{
+	struct notice n = { NOTICE_WANTED, r->cluster, .name = "" };
+
+	while (notice_step(r->model, &n))
+		if (went_with(r->model, &n, h))
+			add_vm(r, i, n.name, h);
+}
+
+static void
+add_last_reported(struct incident_review *r, struct incident *i,
+    const struct host *h)
+{
+	for (size_t k = 0; k < h->nsworn; k++)
+		add_vm(r, i, h->sworn[k].name, h);
+	if (h->ncopies == 0)
+		return;
+	FOR_EACH_VM (vm, r->model) {
+		const struct vm_copy *c = vm_copy_on(vm, h->id);
+
+		if (c != NULL && c->role == COPY_PLAIN && vm_runs(vm))
+			add_vm(r, i, vm->name, h);
+	}
+}
+
+/* --- Hosts --- */
+
+static void
+find_failure(struct incident_review *r, const struct host *h)
+{
+	const struct model *m = r->model;
+	struct incident *i = awaiting(r, h);
+
+	if (!lost_host_is_off(m, h) || host_notice(m, NOTICE_HALT, h) != NULL)
+		return;
+	if (i == NULL) {
+		int64_t ms = h->last_wall_ms;
+
+		if (!h->seen || h->recalled)
+			ms = ms > seen_ms(m, h) ? ms : seen_ms(m, h);
+		i = incidents_add(&r->all, m, INCIDENT_FAILURE, r->cluster,
+		    h->name);
+		i->confirmed = notice_is_down_as(m, h, NOTICE_CONFIRMED);
+		if (ms > 0 && ms < i->found_ms)
+			i->failed_ms = ms;
+	}
+	add_last_reported(r, i, h);
+	if (r->alarms != NULL)
+		add_wanted(r, i, h);
+}
+
+static bool
+has_rebooted(const struct model *m, const struct host *h)
+{
+	const struct notice *n = host_notice(m, NOTICE_BOOT, h);
+
+	return n != NULL && h->health == HOST_LIVE &&
+	    strcmp(n->text, wanted_boot_id(h)) != 0;
+}
+
+static bool
+fell_with_all(const struct model *m, const struct host *first)
+{
+	unsigned fallen = 0;
+
+	FOR_EACH_HOST (h, m) {
+		if (h->cluster != first->cluster || host_rests(h))
+			continue;
+		if ((h->health == HOST_LIVE && !has_rebooted(m, h)) ||
+		    llabs(seen_ms(m, h) - seen_ms(m, first)) > TOGETHER_MS)
+			return false;
+		fallen++;
+	}
+	return fallen > 1;
+}
+
+static void
+find_reboot(struct incident_review *r, const struct host *h)
+{
+	const struct model *m = r->model;
+	struct incident *i;
+
+	if (!has_rebooted(m, h) || awaiting(r, h) != NULL ||
+	    host_notice(m, NOTICE_HALT, h) != NULL)
+		return;
+	if (fell_with_all(m, h))
+		i = incidents_add(&r->all, m, INCIDENT_POWER_CUT, r->cluster,
+		    model_conf(m)->clusters[r->cluster].name);
+	else
+		i = incidents_add(&r->all, m, INCIDENT_REBOOT, r->cluster,
+		    h->name);
+	i->failed_ms = seen_ms(m, h);
+	FOR_EACH_HOST (other, m)
+		if (incident_has_host(i, other))
+			add_wanted(r, i, other);
+}
+
+static void
+watch_hosts(struct incident_review *r)
+{
+	FOR_EACH_HOST (h, r->model)
+		if (h->cluster == r->cluster)
+			find_reboot(r, h);
+	FOR_EACH_HOST (h, r->model) {
+		if (h->cluster != r->cluster)
+			continue;
+		if (h->health == HOST_DOWN || host_kept_empty(h) ||
+		    has_rebooted(r->model, h))
+			renew(r, NOTICE_ABSENT, h, "");
+		if (h->health == HOST_LIVE)
+			renew(r, NOTICE_BOOT, h, wanted_boot_id(h));
+	}
+}
+
+/* --- Crashes --- */
+
+/* Guard may learn of it, and start the VM, before its host reports it. */
+static bool
+has_crashed(struct crash *c, const struct incident_review *r,
+    const struct vm *vm)
+{
+	struct wanted w;
+
+	if (vm_has_crashed(vm))
+		return crash_of(c, r->model, vm);
+	if (r->alarms == NULL || vm->ncopies > 0 ||
+	    !wanted_find(&w, r->model, vm))
+		return false;
+	*c = (struct crash){ .host = w.host };
+	return w.state == WANTED_CRASHED && w.host != MODEL_NONE &&
+	    notice_find(r->model, NOTICE_STOPPED, r->cluster, vm->name) == NULL;
+}
+
+static void
+find_crash(struct incident_review *r, const struct vm *vm)
+{
+	const struct model *m = r->model;
+	struct incident *i;
+	struct crash c;
+
+	if (!has_crashed(&c, r, vm) ||
+	    model_host(m, c.host)->health != HOST_LIVE ||
+	    (vm->conf != NULL && vm->conf->watch == TRI_NO) ||
+	    incident_model_vm(m, r->cluster, vm->name) != vm)
+		return;
+	i = incidents_last(&r->all, INCIDENT_CRASH, r->cluster, vm->name);
+	if (i != NULL && (i->over_ms == 0 || i->failed_ms == c.at_ms))
+		return;
+	if (i == NULL || i->acked_by != NULL ||
+	    notice_since_ms(m, i->found_ms) > AGAIN_MS)
+		i = incidents_add(&r->all, m, INCIDENT_CRASH, r->cluster,
+		    vm->name);
+	i->count++;
+	i->found_ms = model_wall_ms(m);
+	i->failed_ms = c.at_ms != 0 ? c.at_ms : i->found_ms;
+	i->over_ms = 0;
+	i->nvms = 0;
+	incident_add_vm(i, &r->all.mem, vm->name, model_host(m, c.host)->name);
+}
+
+/* --- The end --- */
+
+/* The all-clear waits for the replicas, but not for ever: what is still wrong
+ * then raises its own alarm. */
+static bool
+is_all_clear(const struct incident_review *r, const struct incident *i)
+{
+	int64_t back_ms = notice_since_ms(r->model, i->back_ms);
+
+	if (!i->repaired)
+		return false;
+	if (i->kind == INCIDENT_CRASH || back_ms >= INCIDENT_AFTERMATH_MS)
+		return true;
+	for (size_t k = 0; k < i->nvms; k++)
+		if (i->vms[k].loss == LOSS_WRITES && i->vms[k].kept[0] == '\0')
+			return false;
+	if (r->alarms == NULL)
+		return true;
+	FOR_EACH_HOST (h, r->model)
+		if (incident_has_host(i, h) && h->health == HOST_LIVE &&
+		    mono_diff_ms(model_now(r->model), h->since) < REPORTS_MS)
+			return false;
+	return back_ms >= REPORTS_MS && !alarms_follow_from(r->alarms, i);
+}
+
+static bool
+is_history(const struct incident *i, const struct model *m)
+{
+	return i->acked_by != NULL &&
+	    notice_since_ms(m, i->over_ms) > KEEP_MS &&
+	    notice_since_ms(m, i->acked_ms) > KEEP_MS;
+}
+
+static void
+save_all(struct incident_review *r)
+{
+	const struct model *m = r->model;
+	size_t repaired = 0;
+
+	for (size_t k = 0; k < r->all.n; k++) {
+		struct incident *i = &r->all.v[k];
+
+		if (i->cluster != r->cluster || i->nvms == 0)
+			continue;
+		if (i->over_ms != 0 &&
+		    (++repaired > REPAIRED_MAX || is_history(i, m))) {
+			incident_forget(i, m, &r->to);
+			continue;
+		}
+		incident_follow(i, &r->all.mem, m);
+		if (i->back_ms == 0 && incident_absentee(i, m) == NULL)
+			i->back_ms = model_wall_ms(m);
+		if (i->over_ms == 0 && is_all_clear(r, i))
+			i->over_ms = model_wall_ms(m);
+		incident_save(i, m, &r->to);
+	}
+}
+
+void
+incident_review(struct incident_review *r)
+{
+	FOR_EACH_HOST (h, r->model)
+		if (h->cluster == r->cluster && h->health == HOST_WAITING)
+			return;
+	incidents_read(&r->all, r->model);
+	if (r->alarms != NULL)
+		watch_hosts(r);
+	FOR_EACH_HOST (h, r->model)
+		if (h->cluster == r->cluster)
+			find_failure(r, h);
+	FOR_EACH_VM (vm, r->model)
+		if (vm->cluster == r->cluster)
+			find_crash(r, vm);
+	save_all(r);
+	incidents_free(&r->all);
+}

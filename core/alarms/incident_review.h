@@ -1,0 +1,21 @@
+#ifndef CORE_INCIDENT_REVIEW_H
+#define CORE_INCIDENT_REVIEW_H
+
+#include "core/alarms/alarm.h"
+
+/* Guard keeps a cluster's incidents. While none runs, any session that acts
+ * does. Set the first four members. */
+struct incident_review {
+	const struct model *model;
+	uint32_t cluster;
+	struct notice_sink to;
+	/* Guard's; NULL in other sessions, which cannot tell a reboot. */
+	const struct alarms *alarms;
+
+	struct incidents all;
+};
+
+/* Opens, updates, ends and forgets incidents. */
+void incident_review(struct incident_review *r);
+
+#endif

@@ -1,0 +1,278 @@
+/* Incidents in words, for screens and messages alike. Times are local. */
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+#include "core/alarms/incident_priv.h"
+#include "core/base/utf8.h"
+
+enum { MOMENT = 48, DAY_S = 86400 };
+
+static time_t
+local_s(const struct model *m, int64_t ms)
+{
+	const struct conf *conf = model_conf(m);
+
+	return (time_t)(ms / 1000 +
+	    (conf->ahead_s != NULL ? conf->ahead_s(ms) : 0));
+}
+
+/* "02:44" or "02:44:10". Another day than today adds " on 2026-03-01". */
+static const char *
+moment(char out[MOMENT], const struct model *m, int64_t ms, bool exact)
+{
+	time_t s = local_s(m, ms);
+	struct tm tm = { 0 };
+	size_t n;
+
+	gmtime_r(&s, &tm);
+	n = strftime(out, MOMENT, exact ? "%H:%M:%S" : "%H:%M", &tm);
+	if (s / DAY_S != local_s(m, model_wall_ms(m)) / DAY_S)
+		strftime(out + n, MOMENT - n, " on %Y-%m-%d", &tm);
+	return out;
+}
+
+static const char *
+take(char out[INCIDENT_TEXT], struct buf *text)
+{
+	utf8_clean(out, INCIDENT_TEXT, text->len > 0 ? text->p : "", text->len);
+	buf_free(text);
+	return out;
+}
+
+/* --- In one line --- */
+
+const char *
+incident_event(char out[INCIDENT_TEXT], const struct incident *i,
+    const struct model *m)
+{
+	char at[MOMENT];
+
+	moment(at, m, i->failed_ms, false);
+	if (i->kind == INCIDENT_FAILURE)
+		snprintf(out, INCIDENT_TEXT, "%s failed at %s", i->subject, at);
+	else if (i->kind == INCIDENT_REBOOT)
+		snprintf(out, INCIDENT_TEXT, "%s went down at %s and rebooted",
+		    i->subject, at);
+	else if (i->kind == INCIDENT_POWER_CUT)
+		snprintf(out, INCIDENT_TEXT, "All hosts went down at %s", at);
+	else if (i->count > 1)
+		snprintf(out, INCIDENT_TEXT,
+		    "%s crashed %u times, last on %s at %s", i->subject,
+		    i->count, i->vms->from, at);
+	else
+		snprintf(out, INCIDENT_TEXT, "%s crashed on %s at %s",
+		    i->subject, i->vms->from, at);
+	return out;
+}
+
+/* The VMs that one clause is about. */
+struct group {
+	size_t n;
+	const char *name; /* of one of them */
+	const char *to;   /* the host of all; or "" */
+};
+
+static void
+join(struct group *g, const struct incident_vm *v)
+{
+	g->to = g->n++ == 0 || strcmp(g->to, v->to) == 0 ? v->to : "";
+	g->name = v->name;
+}
+
+static void
+put_clause(struct buf *out, const struct group *g, const char *one,
+    const char *many)
+{
+	if (g->n == 0)
+		return;
+	buf_puts(out, out->len > 0 ? ", " : "");
+	if (g->n == 1)
+		buf_printf(out, "%s %s", g->name, one);
+	else
+		buf_printf(out, "%zu VMs %s", g->n, many);
+}
+
+const char *
+incident_result(char out[INCIDENT_TEXT], const struct incident *i)
+{
+	struct group fates[FATES] = { { 0 } }, losses[LOSSES] = { { 0 } };
+	const struct group *running = &fates[FATE_RUNNING];
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	for (size_t k = 0; k < i->nvms; k++) {
+		join(&fates[i->vms[k].fate], &i->vms[k]);
+		if (i->vms[k].fate == FATE_RUNNING)
+			join(&losses[i->vms[k].loss], &i->vms[k]);
+	}
+	put_clause(&text, &fates[FATE_DOWN], "is down", "are down");
+	put_clause(&text, &fates[FATE_WAITING], "waits to start",
+	    "wait to start");
+	put_clause(&text, &fates[FATE_STARTING], "is starting", "are starting");
+	put_clause(&text, running, "restarted", "restarted");
+	if (running->n > 0 && running->to[0] != '\0' &&
+	    i->kind == INCIDENT_FAILURE)
+		buf_printf(&text, " on %s", running->to);
+	if (running->n > 0 && losses[LOSS_WRITES].n == running->n)
+		buf_puts(&text, " and lost writes");
+	else
+		put_clause(&text, &losses[LOSS_WRITES], "lost writes",
+		    "lost writes");
+	put_clause(&text, &losses[LOSS_UNKNOWN], "may have lost writes",
+	    "may have lost writes");
+	put_clause(&text, &fates[FATE_STOPPED], "was left stopped",
+	    "were left stopped");
+	return take(out, &text);
+}
+
+const char *
+incident_title(char out[INCIDENT_TEXT], const struct incident *i,
+    const struct model *m)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	buf_puts(&text, incident_event(out, i, m));
+	if (i->kind == INCIDENT_FAILURE && i->host == MODEL_NONE)
+		buf_puts(&text, " and was removed");
+	else if (i->kind == INCIDENT_FAILURE &&
+	    (i->repaired || incident_absentee(i, m) == NULL))
+		buf_puts(&text, " and is back");
+	buf_printf(&text, "; %s", incident_result(out, i));
+	return take(out, &text);
+}
+
+/* --- A VM --- */
+
+const char *
+incident_vm_loss(char out[INCIDENT_TEXT], const struct incident_vm *v,
+    const struct model *m)
+{
+	char at[MOMENT];
+
+	if (v->fate != FATE_RUNNING)
+		out[0] = '\0';
+	else if (v->loss == LOSS_WRITES)
+		snprintf(out, INCIDENT_TEXT, "lost its writes after %s",
+		    moment(at, m, v->replica_ms, true));
+	else
+		snprintf(out, INCIDENT_TEXT, "%s",
+		    v->loss == LOSS_NONE ? "lost no writes" :
+					   "may have lost writes");
+	return out;
+}
+
+const char *
+incident_vm_line(char out[INCIDENT_TEXT], const struct incident_vm *v,
+    const struct model *m)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	char at[MOMENT];
+
+	if (v->fate == FATE_DOWN)
+		buf_puts(&text, v->why);
+	else if (v->fate == FATE_WAITING)
+		buf_printf(&text, "%s is down, and waits to start", v->name);
+	else if (v->fate == FATE_STARTING)
+		buf_printf(&text, "%s is starting on %s", v->name, v->to);
+	else if (v->fate == FATE_STOPPED)
+		buf_printf(&text, "%s was stopped or removed on purpose",
+		    v->name);
+	else
+		buf_printf(&text, "%s restarted on %s at %s, and %s", v->name,
+		    v->to, moment(at, m, v->since_ms, false),
+		    incident_vm_loss(out, v, m));
+	if (v->kept[0] != '\0')
+		buf_printf(&text, " (kept on %s as %s)", v->from, v->kept);
+	return take(out, &text);
+}
+
+/* --- The whole story --- */
+
+static void
+put_hosts(struct buf *out, const struct incident *i, const struct model *m)
+{
+	const struct host *absent =
+	    i->repaired ? NULL : incident_absentee(i, m);
+	char at[MOMENT];
+
+	if (i->kind == INCIDENT_POWER_CUT)
+		buf_puts(out, " The likely cause is a power cut.");
+	if (i->kind == INCIDENT_REBOOT)
+		buf_puts(out,
+		    " xendeck did not plan that: it may have crashed or lost "
+		    "power.");
+	if (absent != NULL && i->kind == INCIDENT_FAILURE && i->back_ms == 0)
+		buf_puts(out,
+		    i->confirmed ?
+			" An operator has confirmed that it is off." :
+			" Its fence device has verified that it is off.");
+	else if (absent != NULL)
+		buf_printf(out, " %s is unreachable.", absent->name);
+	else if (i->kind == INCIDENT_POWER_CUT && i->back_ms != 0)
+		buf_printf(out, " They came back at %s.",
+		    moment(at, m, i->back_ms, false));
+	else if (i->host != MODEL_NONE && i->back_ms != 0)
+		buf_printf(out, " It came back at %s.",
+		    moment(at, m, i->back_ms, false));
+}
+
+static void
+put_losses(struct buf *out, const struct incident *i)
+{
+	const struct incident_vm *lost = NULL, *kept = NULL;
+	size_t intact = 0;
+
+	for (size_t k = 0; k < i->nvms; k++) {
+		const struct incident_vm *v = &i->vms[k];
+
+		intact += v->loss == LOSS_NONE;
+		if (v->kept[0] != '\0' && kept == NULL)
+			kept = v;
+		if (v->kept[0] == '\0' && v->loss == LOSS_WRITES)
+			lost = v;
+	}
+	if (intact == i->nvms ||
+	    (i->kind == INCIDENT_CRASH && i->fates[FATE_RUNNING] == 0))
+		buf_puts(out,
+		    "Only what was not yet written to disk is lost.\n");
+	if (lost != NULL)
+		buf_printf(out,
+		    "A VM that restarts from its replica lacks the later "
+		    "writes. They are only on the old disks of %s, which "
+		    "xendeck keeps when that host is back.\n",
+		    lost->from);
+	if (kept != NULL)
+		buf_printf(out,
+		    "The lost writes are kept on %s, as the volumes "
+		    "deleted.%s..DISK%s. They are not merged back. To read "
+		    "one, copy it with xendeck volume clone. To free the "
+		    "space, run xendeck purge %s.\n",
+		    kept->from, kept->kept,
+		    i->nvms > 1 ? " and likewise for each VM" : "", kept->kept);
+}
+
+void
+incident_story(struct buf *out, const struct incident *i, const struct model *m)
+{
+	char text[INCIDENT_TEXT];
+
+	buf_printf(out, "%s.", incident_event(text, i, m));
+	put_hosts(out, i, m);
+	buf_printf(out, "\n%s.\n",
+	    i->nvms > 1 ? incident_result(text, i) :
+			  incident_vm_line(text, i->vms, m));
+	put_losses(out, i);
+}
+
+void
+incident_list_vms(struct buf *out, const struct incident *i,
+    const struct model *m)
+{
+	char text[INCIDENT_TEXT];
+
+	for (enum incident_fate fate = 0; fate < FATES; fate++)
+		for (size_t k = 0; k < i->nvms; k++)
+			if (i->vms[k].fate == fate)
+				buf_printf(out, "%s.\n",
+				    incident_vm_line(text, &i->vms[k], m));
+}

@@ -1,0 +1,24 @@
+#ifndef TUI_WORKWATCH_H
+#define TUI_WORKWATCH_H
+
+#include "core/jobs/otherjobs.h"
+#include "tui/session/work.h"
+
+/* What a session that acts does beside its own jobs: it follows those of other
+ * processes, and keeps the incidents where no guard does. For work.c. */
+struct workwatch {
+	struct otherjobs others;
+	bool shown;     /* they are on a screen */
+	bool followed;  /* this session has a screen for them */
+	uint32_t query; /* that is not answered yet; or 0 */
+	struct mono asked, reviewed;
+};
+
+/* Whether the journal is to be asked for jobs now, and for which. */
+bool workwatch_asks(struct workwatch *x, struct ledger_filter *f,
+    const struct model *m, struct mono *deadline);
+/* Once a second at most, unless it is urgent. */
+void workwatch_review(struct workwatch *x, const struct model *m,
+    const struct notice_sink *to, bool urgent);
+
+#endif
