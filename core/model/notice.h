@@ -53,6 +53,7 @@ enum notice_kind {
 	NOTICE_MIRROR_VERIFIED,
 	NOTICE_REPLICA_TESTED, /* of "HOST/VM": why its last test failed */
 	NOTICE_BACKUP_LOCKED,  /* the attempt of that time met a lock */
+	NOTICE_POOL,           /* of a host: core/model/poolfill.h */
 	/* See core/alarms/incident.h. */
 	NOTICE_INCIDENT,     /* of its ID */
 	NOTICE_INCIDENT_VM,  /* of "ID/VM" */
@@ -93,6 +94,7 @@ enum {
 	NOTICE_POWERED_MS = 300000,
 	NOTICE_ABSENT_MS = 300000,
 	NOTICE_STARTING_MS = 900000,
+	NOTICE_POOL_MS = 3600000,
 	NOTICE_RESTARTS_MS = 3600000,
 	NOTICE_LOST_MS = 86400000,
 	NOTICE_BEGUN_MS = 2 * 86400000,

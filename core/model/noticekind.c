@@ -22,6 +22,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_BOOT] = { "boot", ABOUT_HOST, LASTING },
 	[NOTICE_ABSENT] = { "absent", ABOUT_HOST, NOTICE_ABSENT_MS,
 	    .shared = true },
+	[NOTICE_POOL] = { "pool", ABOUT_HOST, NOTICE_POOL_MS, .shared = true },
 	[NOTICE_HALT] = { "halt", ABOUT_HOST, LASTING, .decision = true },
 
 	[NOTICE_WANTED] = { "wanted", ABOUT_VM, LASTING, ENDS_WITH_VM,
