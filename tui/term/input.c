@@ -66,6 +66,12 @@ input_set_esc(struct input *in, int64_t ms)
 }
 
 void
+input_forget_esc(struct input *in)
+{
+	in->esc_used = true;
+}
+
+void
 input_set_literal(struct input *in, bool on)
 {
 	in->literal = on;
@@ -357,6 +363,7 @@ lone_escape(struct input *in, struct mono now)
 	if (told)
 		return KEYC_NONE;
 	in->esc = now;
+	in->esc_used = false;
 	return KEYC_ESC;
 }
 
@@ -417,7 +424,7 @@ take_text(struct input *in, struct mono now, bool *wait)
 		return KEYC_BACKSPACE;
 	if (cp == 0x0a)
 		return KEYC_ENTER;
-	if (cp >= '0' && cp <= '9' &&
+	if (cp >= '0' && cp <= '9' && !in->esc_used &&
 	    mono_diff_ms(now, in->esc) < INPUT_DIGIT_MS)
 		return cp == '0' ? KEYC_F(10) : KEYC_F(cp - '0');
 	in->esc = (struct mono){ INT64_MIN / 2 };

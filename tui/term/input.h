@@ -91,6 +91,7 @@ struct input {
 	size_t n;
 	struct mono got;      /* when the newest byte came */
 	struct mono esc;      /* when a lone Esc was delivered */
+	bool esc_used;        /* see input_forget_esc */
 	bool cut;             /* nothing has come since */
 	bool joined;          /* the buffer's first Esc was delivered before */
 	struct mouse mouse;   /* of the last KEYC_MOUSE */
@@ -108,6 +109,9 @@ void input_set_esc(struct input *in, int64_t ms);
 /* For another terminal's sake: ^H, ^J and ^Space are themselves, modifiers are
  * told, Esc and a digit are two keys, and a paste comes whole, in pieces. */
 void input_set_literal(struct input *in, bool on);
+
+/* A digit that is typed after the last Esc stays a digit. */
+void input_forget_esc(struct input *in);
 
 /* How many bytes may be added now, and adding them. */
 size_t input_room(const struct input *in);

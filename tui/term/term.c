@@ -236,11 +236,28 @@ learn_keys(struct terminal *t)
 	input_init(&t->input, t->seq, t->nseq);
 }
 
+/* A type that this machine does not know is most likely a newer emulator, and
+ * those all follow xterm. NULL: there is none. */
+static const char *
+known_type(const char *type, int fd)
+{
+	const char *const types[] = { type, "xterm-256color", "xterm", "vt100" };
+	int found;
+
+	if (type == NULL || type[0] == '\0')
+		return NULL;
+	for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
+		if (setupterm(types[i], fd, &found) == OK) {
+			del_curterm(cur_term);
+			return types[i];
+		}
+	return NULL;
+}
+
 static int
 start_curses(struct terminal *t, const struct term_opts *o, struct err *e)
 {
-	const char *type = getenv("TERM"), *cup = NULL;
-	int found;
+	const char *type = getenv("TERM"), *cup = NULL, *known;
 
 	t->mem_fd = memfd_create("screen", MFD_CLOEXEC);
 	t->mem = t->mem_fd >= 0 ? fdopen(t->mem_fd, "w+") : NULL;
@@ -249,9 +266,9 @@ start_curses(struct terminal *t, const struct term_opts *o, struct err *e)
 		return err_set(e, ERR_FAILED, "cannot prepare the screen: %s",
 		    strerror(errno));
 	/* Asked first, since a newterm that fails leaks. */
-	if (type != NULL && setupterm(NULL, t->mem_fd, &found) == OK) {
-		del_curterm(cur_term);
-		t->screen = newterm(NULL, t->mem, t->null);
+	known = known_type(type, t->mem_fd);
+	if (known != NULL) {
+		t->screen = newterm(known, t->mem, t->null);
 		cup = t->screen != NULL ? capability("cup") : NULL;
 	}
 	if (cup == NULL)
@@ -433,6 +450,12 @@ const struct paste *
 term_pasted(const struct terminal *t)
 {
 	return &t->input.paste;
+}
+
+void
+term_forget_esc(struct terminal *t)
+{
+	input_forget_esc(&t->input);
 }
 
 void
