@@ -304,7 +304,7 @@ bench: all $(BENCH_PROGS)
 
 # The two programs with a scripted terminal and a virtual clock.
 CAMERAS     = $(B)/tests/screenshots/xendeck $(B)/tests/screenshots/xendeck-watch
-CAMERA_WRAP = main term_key term_measure term_show term_wants_frame \
+CAMERA_WRAP = main term_key term_measure term_show term_wants_frame app_draw \
               clock_gettime time poll fork getrandom getpwuid
 
 $(B)/tests/screenshots/xendeck: $(B)/tui/cli/main.o

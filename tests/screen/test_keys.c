@@ -908,6 +908,7 @@ key_bar_fits(void **state)
 		go_to(places[i].ctx, "");
 		for (int w = 60; w <= 200; w++) {
 			struct frame f;
+			struct canvas c;
 			struct rect bar = { 0, 0, w, 1 };
 			const struct binding *b, *before = NULL;
 			bool out = false;
@@ -915,19 +916,23 @@ key_bar_fits(void **state)
 
 			app_resize(&s.app, w, 24);
 			f = app_frame(&s.app);
+			canvas_init(&c, w, 1);
+			keybar_draw(&c, bar, &f);
 			for (; x < w; x++) {
-				b = keybar_at(bar, &f, x);
+				b = keymap_find(f.keys, places[i].ctx,
+				    keybar_at(bar, &f, x), true);
 				out |= b != NULL && (b->cmd == CMD_CLOSE ||
 				    b->cmd == CMD_BACK);
 				if (b != NULL && b != before)
-					assert_true(before == NULL ||
-					    keybar_at(bar, &f, x - 1) == NULL);
+					assert_int_equal(canvas_at(&c, x, 0)->cp[0],
+					    ' ');
 				before = b != NULL ? b : before;
 			}
 			if (!out)
 				fail_msg("no way out in the key bar of "
 				    "context %x at %d", places[i].ctx, w);
-			assert_null(keybar_at(bar, &f, w));
+			assert_int_equal(keybar_at(bar, &f, w), KEYC_NONE);
+			canvas_free(&c);
 		}
 	}
 }

@@ -11,17 +11,26 @@
 
 #include "tests/screenshots/svg.h"
 #include "tests/screenshots/virtual.h"
+#include "tui/console/app.h"
 #include "tui/term/loop.h"
 #include "tui/term/term.h"
+#include "tui/wall/wall.h"
 
 enum { PLAY_W = 120, PLAY_H = 40, PATIENCE_MS = 900000 };
 
-enum step { STEP_KEYS, STEP_WAIT, STEP_UNTIL, STEP_GONE, STEP_SHOT, STEPS };
+enum scene_step {
+	STEP_KEYS,
+	STEP_WAIT,
+	STEP_UNTIL,
+	STEP_GONE,
+	STEP_SHOT,
+	STEPS
+};
 
 static struct {
 	FILE *file;
 	char line[400];
-	enum step step;
+	enum scene_step step;
 	const char *operand; /* of keys: those that are still to be pressed */
 	struct mono began;
 	const char *sizes; /* of a shot: those that are still to be taken */
@@ -30,6 +39,8 @@ static struct {
 
 int __real_main(int argc, char **argv);
 int __wrap_main(int argc, char **argv);
+void __real_app_draw(const struct app *a, struct canvas *c);
+void __wrap_app_draw(const struct app *a, struct canvas *c);
 uint32_t __wrap_term_key(struct terminal *t, struct mono now);
 void __wrap_term_measure(struct terminal *t, int *w, int *h);
 bool __wrap_term_wants_frame(const struct terminal *t);
@@ -149,6 +160,25 @@ __wrap_term_show(struct terminal *t, const struct canvas *c, bool key,
 	(void)key;
 	if (play(c, mono_diff_ms(now, scene.began)))
 		next_step();
+}
+
+/* The demo's wall has no guard, so it sees a failover on the console's model.
+ */
+void
+__wrap_app_draw(const struct app *a, struct canvas *c)
+{
+	struct wall w;
+
+	if (scene.step != STEP_SHOT || strncmp(scene.operand, "wall", 4) != 0) {
+		__real_app_draw(a, c);
+		return;
+	}
+	wall_init(&w, a->model, a->alarms, a->now);
+	w.demo = true;
+	w.prospects = a->prospects;
+	wall_resize(&w, c->w, c->h);
+	wall_tick(&w, a->now, a->wall_ms);
+	wall_draw(&w, c);
 }
 
 uint32_t

@@ -40,7 +40,7 @@ app_init(struct app *a, const struct model *m,
 	    sizeof *a->ui.dormant_folded);
 	for (size_t i = 0; i < ndormant; i++)
 		a->ui.dormant_folded[i] = true;
-	a->ui.kept = MODEL_NONE;
+	a->ui.kept = a->ui.pinned = MODEL_NONE;
 	saved_init(&a->ui.saved, model_conf(m));
 	a->ui.clusters = model_conf(m)->nclusters;
 	if (model_conf(m)->columns != NULL)
@@ -111,6 +111,7 @@ app_frame(const struct app *a)
 		.vmcon = &a->vmcon,
 		.vncs = is_now ? &a->vncs : NULL,
 		.jobs = a->jobs,
+		.others = a->others,
 		.probes = a->probes,
 		.now = is_now ? a->now : a->ui.time.at,
 		.wall_ms = is_now ? a->wall_ms : a->ui.time.wall_ms,
@@ -156,6 +157,38 @@ clamp_top(struct app *a)
 		a->ui.top = 0;
 }
 
+/* Rows of an unfolded tree that are no VMs. */
+static size_t
+other_rows(const struct app *a)
+{
+	return a->ui.flat ? 0 : a->ui.clusters + 2 * model_nhosts(a->model) +
+	    services_of(a->model)->n;
+}
+
+static bool
+is_roomy(const struct app *a)
+{
+	return !a->ui.grouped &&
+	    layout_is_roomy(other_rows(a) + model_nvms(a->model), a->h);
+}
+
+static void
+measure_home(struct app *a)
+{
+	struct home_facts *home = &a->ui.home;
+	const struct sum *all = &a->rows.all;
+	struct layout l;
+
+	home->hosts = (int)model_nhosts(a->model);
+	home->rows = (int)a->rows.n;
+	home->open_rows = (int)(other_rows(a) +
+	    (home->roomy ? all->vms : all->running + all->unsure));
+	home->journal |= notice_is_followed(a->model);
+	home->name_w = a->rows.name_w;
+	layout_home(&l, &a->ui, a->w, a->h);
+	home->tiles = l.tiles.h > 0;
+}
+
 void
 app_select(struct app *a, size_t row)
 {
@@ -178,6 +211,7 @@ void
 app_remake(struct app *a)
 {
 	app_filter_facts(a);
+	a->ui.home.roomy = is_roomy(a);
 	rows_make(&a->rows, a->model, &a->ui);
 	app_settle(a);
 }
@@ -205,6 +239,7 @@ app_settle(struct app *a)
 	a->doubled = has_doubles(a->model);
 	ui->addresses = ui->addresses || has_addresses(a->model);
 	ui->replicas = replicaduty_any(a->model);
+	measure_home(a);
 	if (a->rows.n == 0) {
 		ui->top = 0;
 		return;
@@ -227,6 +262,9 @@ app_resize(struct app *a, int w, int h)
 	a->h = h;
 	app_vmconsole_resize(a);
 	reader_touch(a, false);
+	if (a->ui.home.roomy != is_roomy(a))
+		app_remake(a);
+	measure_home(a);
 	clamp_top(a);
 }
 
@@ -245,6 +283,8 @@ refresh(struct app *a)
 	    a->ui.sort != table_find("name")) {
 		a->ui.kept = a->ui.sel.kind == ROW_VM && a->ui.sel_set ?
 		    a->ui.sel.id : MODEL_NONE;
+		a->ui.pinned = a->ui.sel_row < a->rows.n &&
+		    !a->rows.v[a->ui.sel_row].grouped ? a->ui.kept : MODEL_NONE;
 		app_remake(a);
 		return;
 	}
@@ -295,6 +335,8 @@ app_tick(struct app *a, struct mono now, int64_t wall_ms)
 	if (a->ui.msg[0] != '\0' && mono_reached(a->ui.msg_until, now))
 		a->ui.msg[0] = '\0';
 	refresh(a);
+	measure_home(a);
+	clamp_top(a);
 	app_filters_follow(a);
 	app_vmconsole_follow(a);
 	hold_log(a);

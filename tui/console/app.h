@@ -39,6 +39,7 @@ enum time_wish {
 struct effects {
 	bool quit;
 	bool suspend;
+	bool esc_used; /* it closed something, so a digit after it is no F-key */
 	bool repaint;  /* paint the whole terminal anew */
 	bool control;  /* ask a backend: */
 	uint32_t host;
@@ -98,6 +99,7 @@ struct app {
 	uint64_t alarms_told;  /* the newest one that was announced */
 	const struct jobs *jobs; /* or NULL */
 	struct vmpast past;      /* before them */
+	const struct otherjobs *others; /* guard's and other consoles'; or NULL */
 	const struct probes *probes; /* or NULL */
 	const struct prospects *prospects; /* of hosts' deaths; or NULL */
 	size_t probing;        /* so many questions are on their way */

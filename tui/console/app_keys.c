@@ -10,6 +10,7 @@
 #include "tui/console/command_verb.h"
 #include "tui/table/table.h"
 #include "tui/views/menu.h"
+#include "tui/views/tabs.h"
 #include "tui/views/view.h"
 
 struct layer *
@@ -346,10 +347,35 @@ static void (*const commands[CMD_COUNT])(struct app *a) = {
 	[CMD_SUSPEND] = cmd_suspend,
 };
 
+static void
+open_tab(struct app *a, const struct tab *t)
+{
+	app_home(a);
+	if (t->opens != CMD_NONE)
+		commands[t->opens](a);
+}
+
+/* Home's letters for the tabs work wherever they have no other meaning. Esc
+ * leads back from there, except from a list, of which only one can be open. */
+static void
+open_by_letter(struct app *a, uint32_t key)
+{
+	const struct tab *t = tabs_of_letter(&a->keys, key);
+
+	if (t == NULL)
+		return;
+	if (t->view == VIEW_LIST)
+		open_tab(a, t);
+	else
+		commands[t->opens](a);
+}
+
 void
 app_run(struct app *a, enum command cmd)
 {
-	if (commands[cmd] != NULL)
+	if (cmd >= CMD_TAB && cmd <= CMD_TAB_LAST)
+		open_tab(a, &tabs[cmd - CMD_TAB]);
+	else if (commands[cmd] != NULL)
 		commands[cmd](a);
 	else if (ui_context(&a->ui) & CTX_LINE)
 		app_edit(a, cmd);
@@ -384,6 +410,7 @@ app_key(struct app *a, uint32_t key)
 	const struct binding *b = keymap_find(&a->keys, ctx, key, a->demo);
 
 	memset(&a->fx, 0, sizeof a->fx);
+	a->fx.esc_used = key == KEYC_ESC && ctx != CTX_HOME;
 	a->clicked = a->awaiting = false;
 	a->ui.leaving = false;
 	/* The answer to the last key has been read. */
@@ -402,5 +429,7 @@ app_key(struct app *a, uint32_t key)
 		app_type(a, key);
 	else if (ctx == CTX_MENU && key != 0)
 		choose_letter(a, key);
+	else if (ctx & CTX_VIEW)
+		open_by_letter(a, key);
 	reader_touch(a, true);
 }

@@ -5,9 +5,11 @@
 
 #include <string.h>
 
+#include "tui/console/app_sheet.h"
 #include "tui/views/menu.h"
 #include "tui/views/setup.h"
 #include "tui/table/table.h"
+#include "tui/views/tabs.h"
 #include "tui/views/view.h"
 
 enum { WHEEL_ROWS = 3 };
@@ -90,13 +92,25 @@ click_row(struct app *a, const struct layout *l, struct mouse m, bool again)
 }
 
 static void
+click_tile(struct app *a, const struct layout *l, struct mouse m)
+{
+	FOR_EACH_HOST (h, a->model)
+		if (rect_has(layout_tile(l, (int)h->id), m.x, m.y))
+			app_show_row(a, (struct row_id){ ROW_HOST, h->id, h->id });
+}
+
+static void
 click_home(struct app *a, const struct layout *l, struct mouse m, bool again)
 {
 	if (rect_has(l->titles, m.x, m.y))
 		click_title(a, l, m.x);
 	else if (rect_has(l->body, m.x, m.y))
 		click_row(a, l, m, again);
-	else if (rect_has(l->details, m.x, m.y))
+	else if (rect_has(l->tiles, m.x, m.y))
+		click_tile(a, l, m);
+	else if (rect_has(l->story, m.x, m.y))
+		act(a, "alarms");
+	else if (rect_has(l->details, m.x, m.y) || rect_has(l->graphs, m.x, m.y))
 		act(a, "open");
 	else if (rect_has(l->events, m.x, m.y))
 		act(a, "log");
@@ -161,6 +175,31 @@ click_step(struct app *a, const struct layout *l, struct mouse m)
 		app_plan_click(a, m.y - l->body.y);
 }
 
+static void
+click_list(struct app *a, const struct layout *l, struct mouse m, bool again)
+{
+	size_t row = list_row_at(l, &a->ui, m.y);
+
+	if (row == SIZE_MAX)
+		return;
+	if (again && row == a->ui.list.row) {
+		app_key(a, KEYC_ENTER);
+		return;
+	}
+	a->ui.list.row = row;
+	a->clicked = true;
+}
+
+static void
+click_tab(struct app *a, const struct layout *l, int x)
+{
+	struct frame f = app_frame(a);
+	const struct tab *t = tabs_at(l->tabs, &f, x);
+
+	if (t != NULL && !app_plan_holds_key(a, KEYC_MOUSE))
+		act(a, t->binding);
+}
+
 /* What Tab found; false: it is not there. */
 static bool
 click_found(struct app *a, const struct layout *l, struct mouse m)
@@ -180,12 +219,12 @@ press(struct app *a, const struct layout *l, struct mouse m, bool again)
 {
 	struct frame f = app_frame(a);
 	enum context ctx = ui_context(&a->ui);
-	const struct binding *b;
 
 	if (rect_has(l->keys, m.x, m.y)) {
-		b = keybar_at(l->keys, &f, m.x);
-		if (b != NULL)
-			app_run(a, b->cmd);
+		uint32_t key = keybar_at(l->keys, &f, m.x);
+
+		if (key != KEYC_NONE)
+			app_key(a, key);
 		return;
 	}
 	if (click_found(a, l, m) || ctx == CTX_COMMAND)
@@ -197,6 +236,12 @@ press(struct app *a, const struct layout *l, struct mouse m, bool again)
 		cmd_accept(a);
 	if (ctx & CTX_BOX)
 		click_menu(a, l, m);
+	else if (app_layer(a)->view == VIEW_FORM)
+		app_form_click(a, m.x, m.y);
+	else if (rect_has(l->tabs, m.x, m.y))
+		click_tab(a, l, m.x);
+	else if (app_layer(a)->view == VIEW_LIST)
+		click_list(a, l, m, again);
 	else if (ctx == CTX_ALARMS)
 		click_alarm(a, l, m, again);
 	else if (ctx == CTX_JOBS)

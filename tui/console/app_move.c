@@ -341,7 +341,7 @@ void
 cmd_dormant(struct app *a)
 {
 	size_t n = model_nhosts(a->model) + model_conf(a->model)->nclusters + 1;
-	bool fold = false; /* unless some are seen */
+	bool fold = a->ui.home.roomy; /* if some are seen */
 
 	if (a->ui.filter.n > 0) {
 		say_unfolded(a);
@@ -352,6 +352,8 @@ cmd_dormant(struct app *a)
 		    a->rows.v[i].open;
 	for (size_t i = 0; i < n; i++)
 		a->ui.dormant_folded[i] = fold;
+	a->ui.grouped = true;
+	a->ui.pinned = MODEL_NONE;
 	app_remake(a);
 	app_say(a, STYLE_STATUS, fold ? "Stopped VMs are folded away." :
 	    "Stopped VMs are shown.");

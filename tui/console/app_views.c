@@ -20,7 +20,7 @@ app_push(struct app *a, enum view_id view, struct row_id about)
 		return;
 	}
 	if (a->ui.nlayers == UI_LAYERS)
-		return;
+		a->ui.nlayers--;
 	l = &a->ui.layer[a->ui.nlayers];
 	*l = (struct layer){ .view = view, .about = about,
 		.about_view = app_layer(a)->view };
@@ -51,8 +51,6 @@ app_output(struct app *a, const char *title, const struct buf *text,
 	for (size_t i = 1; i < ui->nlayers; i++)
 		if (ui->layer[i].view == VIEW_OUTPUT)
 			ui->nlayers = i;
-	if (ui->nlayers == UI_LAYERS)
-		ui->nlayers--;
 	app_push(a, VIEW_OUTPUT, ui->sel);
 }
 

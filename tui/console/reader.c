@@ -53,7 +53,8 @@ reader_touch(struct app *a, bool key)
 static bool
 is_drawing(uint32_t cp)
 {
-	return (cp >= 0x2500 && cp <= 0x259f) || (cp >= 0x2800 && cp <= 0x28ff);
+	return (cp >= 0x2500 && cp <= 0x25ab) || cp == 0xb7 ||
+	    (cp >= 0x2800 && cp <= 0x28ff);
 }
 
 /* A line of a canvas: runs of blanks become commas. */

@@ -8,6 +8,7 @@
 #include "core/model/libvirt.h"
 #include "tui/table/table.h"
 #include "tui/term/text.h"
+#include "tui/widgets/meter.h"
 
 void
 column_say(struct cell_text *out, const char *s, enum style style)
@@ -193,15 +194,17 @@ text_cpu(const struct item *it, struct cell_text *out)
 		return;
 	text_percent(text, pm);
 	snprintf(out->buf, sizeof out->buf, "%s%s", high ? "!" : "", text);
-	column_say(out, out->buf, high ? STYLE_HIGH : STYLE_NORMAL);
+	column_say(out, out->buf, high ? STYLE_WARN : STYLE_NORMAL);
 }
 
-/* Colours say what the height says, no more. */
 static void
-draw_spark(struct canvas *c, int x, int y, uint32_t glyph, bool stale)
+draw_cpu_bar(struct canvas *c, struct rect r, const struct item *it)
 {
-	canvas_put(c, x, y, stale ? STYLE_STALE : glyph >= 0x2588 ? STYLE_HIGH :
-	    glyph >= 0x2586 ? STYLE_MID : STYLE_LOW, glyph);
+	int64_t pm = cpu_pm(it), full = cpu_full(it);
+
+	if (pm >= 0)
+		meter_bar(c, r, meter_style(it->stale ? STYLE_STALE : STYLE_CPU, pm,
+		    full), pm, full);
 }
 
 static void
@@ -216,13 +219,8 @@ draw_cpu_graph(struct canvas *c, struct rect r, const struct item *it)
 		h = &it->vm->cpu;
 		full = cpu_full(it);
 	}
-	for (int i = 0; h != NULL && i < r.w; i++) {
-		uint32_t v = history_get(h, (size_t)(r.w - 1 - i));
-
-		if (v != HISTORY_GAP)
-			draw_spark(c, r.x + i, r.y, text_spark(v, full),
-			    it->stale);
-	}
+	if (h != NULL)
+		meter_plot(c, r, it->stale ? STYLE_STALE : STYLE_CPU, h, full);
 }
 
 static struct sort_key
@@ -354,76 +352,86 @@ const struct column table_columns[] = {
 	{ .id = "cpu", .title = "CPU%", .name = "CPU use", .width = 5,
 	    .rank = 2, .descending = true, .mode = COLUMN_ALWAYS,
 	    .text = text_cpu, .key = key_cpu },
+	{ .id = "cpubar", .title = "LOAD", .name = "CPU bar", .width = 6,
+	    .most = 16, .rank = 4, .left = true, .mode = COLUMN_ALWAYS,
+	    .draw = draw_cpu_bar },
 	{ .id = "graph", .title = "CPU", .name = "CPU graph", .width = 8,
-	    .most = 12, .rank = 10, .left = true, .descending = true,
+	    .most = 12, .rank = 15, .left = true, .descending = true,
 	    .mode = COLUMN_ALWAYS, .draw = draw_cpu_graph, .key = key_cpu },
 	{ .id = "vcpus", .title = "vCPU", .name = "vCPUs", .width = 4,
-	    .rank = 6, .descending = true, .mode = COLUMN_ALWAYS,
+	    .rank = 12, .descending = true, .mode = COLUMN_ALWAYS,
 	    .text = text_vcpus, .key = key_vcpus },
 	{ .id = "vms", .title = "VMs", .name = "VMs running/known",
-	    .width = 8, .most = 9, .rank = 8, .descending = true,
+	    .width = 8, .most = 9, .rank = 13, .descending = true,
 	    .mode = COLUMN_TREE, .text = column_vms },
 	{ .id = "ifdown", .title = "IF DOWN", .name = "impact of its failure",
-	    .width = 8, .rank = 9, .mode = COLUMN_TREE,
+	    .width = 8, .rank = 14, .mode = COLUMN_TREE,
 	    .text = column_if_down },
 	{ .id = "memory", .title = "MEMORY", .name = "memory", .width = 9,
 	    .rank = 3, .descending = true, .mode = COLUMN_ALWAYS,
 	    .text = text_memory, .key = key_memory },
 	{ .id = "membar", .title = "MEM", .name = "memory bar", .width = 8,
-	    .most = 12, .rank = 10, .left = true, .descending = true,
+	    .most = 12, .rank = 6, .left = true, .descending = true,
 	    .mode = COLUMN_ALWAYS, .draw = column_draw_membar,
 	    .key = column_key_membar },
-	{ .id = "rx", .title = "rx/s", .name = "network received", .width = 4,
-	    .rank = 4, .descending = true, .mode = COLUMN_ALWAYS,
-	    .text = column_rx, .key = column_key_rx },
-	{ .id = "tx", .title = "tx/s", .name = "network sent", .width = 4,
-	    .rank = 4, .descending = true, .mode = COLUMN_ALWAYS,
-	    .text = column_tx, .key = column_key_tx },
-	{ .id = "rd", .title = "rd/s", .name = "disk read", .width = 4,
-	    .rank = 7, .descending = true, .mode = COLUMN_ALWAYS,
-	    .text = column_rd, .key = column_key_rd },
-	{ .id = "wr", .title = "wr/s", .name = "disk written", .width = 4,
-	    .rank = 7, .descending = true, .mode = COLUMN_ALWAYS,
-	    .text = column_wr, .key = column_key_wr },
-	{ .id = "uptime", .title = "UPTIME", .name = "uptime", .width = 6,
-	    .rank = 5, .mode = COLUMN_ALWAYS,
-	    .text = column_uptime, .key = column_key_uptime },
-	{ .id = "type", .title = "TYPE", .name = "type", .width = 4,
-	    .rank = 11, .left = true, .mode = COLUMN_ALWAYS,
-	    .text = column_type, .key = column_key_type },
-	{ .id = "domid", .title = "ID", .name = "domain id", .width = 5,
-	    .rank = 12, .mode = COLUMN_ALWAYS,
-	    .text = column_domid, .key = column_key_domid },
-	{ .id = "priority", .title = "P", .name = "priority", .width = 1,
-	    .rank = 12, .mode = COLUMN_ALWAYS,
-	    .text = column_priority, .key = column_key_priority },
-	{ .id = "home", .title = "HOME", .name = "home host", .width = 8,
-	    .most = 10, .rank = 13, .left = true, .mode = COLUMN_ALWAYS,
-	    .text = column_home, .key = column_key_home },
-	{ .id = "ip", .title = "ADDRESS", .name = "IP address", .width = 15,
-	    .most = 22, .rank = 14, .left = true, .mode = COLUMN_ALWAYS,
-	    .text = column_ip, .key = column_key_ip },
-	{ .id = "mac", .title = "MAC", .name = "MAC address", .width = 17,
-	    .most = 20, .rank = 17, .left = true, .mode = COLUMN_ALWAYS,
-	    .text = column_mac, .key = column_key_mac },
-	{ .id = "disk", .title = "DISK", .name = "first disk", .width = 12,
-	    .most = 24, .rank = 18, .left = true, .mode = COLUMN_ALWAYS,
-	    .text = column_disk, .key = column_key_disk },
-	{ .id = "template", .title = "TEMPLATE", .name = "template",
-	    .width = 10, .most = 20, .rank = 19, .left = true,
-	    .mode = COLUMN_ALWAYS, .text = column_template,
-	    .key = column_key_template },
+	{ .id = "pool", .title = "POOL", .name = "pool bar", .width = 6,
+	    .most = 12, .rank = 6, .left = true, .mode = COLUMN_TREE,
+	    .draw = column_draw_pool },
+	{ .id = "protected", .title = "PROTECTED", .name = "protection",
+	    .width = 11, .rank = 5, .left = true, .descending = true,
+	    .mode = COLUMN_JOURNAL, .text = column_protected,
+	    .key = column_key_protected },
 	{ .id = "backup", .title = "BACKUP", .name = "age of the last backup",
-	    .width = 6, .rank = 20, .mode = COLUMN_ALWAYS, .text = column_backup,
+	    .width = 6, .rank = 16, .mode = COLUMN_ALWAYS, .text = column_backup,
 	    .key = column_key_backup },
 	{ .id = "replica", .title = "REPLICA", .name = "age of the replica",
-	    .width = 7, .rank = 21, .mode = COLUMN_REPLICAS, .text = column_replica,
+	    .width = 7, .rank = 8, .mode = COLUMN_REPLICAS, .text = column_replica,
 	    .key = column_key_replica },
+	{ .id = "rx", .title = "rx/s", .name = "network received", .width = 4,
+	    .rank = 10, .descending = true, .mode = COLUMN_ALWAYS,
+	    .text = column_rx, .key = column_key_rx },
+	{ .id = "tx", .title = "tx/s", .name = "network sent", .width = 4,
+	    .rank = 10, .descending = true, .mode = COLUMN_ALWAYS,
+	    .text = column_tx, .key = column_key_tx },
+	{ .id = "rd", .title = "rd/s", .name = "disk read", .width = 4,
+	    .rank = 11, .descending = true, .mode = COLUMN_ALWAYS,
+	    .text = column_rd, .key = column_key_rd },
+	{ .id = "wr", .title = "wr/s", .name = "disk written", .width = 4,
+	    .rank = 11, .descending = true, .mode = COLUMN_ALWAYS,
+	    .text = column_wr, .key = column_key_wr },
+	{ .id = "uptime", .title = "UPTIME", .name = "uptime", .width = 6,
+	    .rank = 9, .mode = COLUMN_ALWAYS,
+	    .text = column_uptime, .key = column_key_uptime },
+	{ .id = "type", .title = "TYPE", .name = "type", .width = 4,
+	    .rank = 17, .left = true, .mode = COLUMN_ALWAYS,
+	    .text = column_type, .key = column_key_type },
+	{ .id = "domid", .title = "ID", .name = "domain id", .width = 5,
+	    .rank = 18, .mode = COLUMN_ALWAYS,
+	    .text = column_domid, .key = column_key_domid },
+	{ .id = "priority", .title = "P", .name = "priority", .width = 1,
+	    .rank = 18, .mode = COLUMN_ALWAYS,
+	    .text = column_priority, .key = column_key_priority },
+	{ .id = "home", .title = "HOME", .name = "home host", .width = 8,
+	    .most = 10, .rank = 19, .left = true, .mode = COLUMN_ALWAYS,
+	    .text = column_home, .key = column_key_home },
+	{ .id = "ip", .title = "ADDRESS", .name = "IP address", .width = 15,
+	    .most = 22, .rank = 20, .left = true, .mode = COLUMN_ALWAYS,
+	    .text = column_ip, .key = column_key_ip },
+	{ .id = "mac", .title = "MAC", .name = "MAC address", .width = 17,
+	    .most = 20, .rank = 23, .left = true, .mode = COLUMN_ALWAYS,
+	    .text = column_mac, .key = column_key_mac },
+	{ .id = "disk", .title = "DISK", .name = "first disk", .width = 12,
+	    .most = 24, .rank = 24, .left = true, .mode = COLUMN_ALWAYS,
+	    .text = column_disk, .key = column_key_disk },
+	{ .id = "template", .title = "TEMPLATE", .name = "template",
+	    .width = 10, .most = 20, .rank = 25, .left = true,
+	    .mode = COLUMN_ALWAYS, .text = column_template,
+	    .key = column_key_template },
 	{ .id = "uuid", .title = "UUID", .name = "UUID", .width = 8,
-	    .rank = 15, .left = true, .mode = COLUMN_ALWAYS,
+	    .rank = 21, .left = true, .mode = COLUMN_ALWAYS,
 	    .text = column_uuid, .key = column_key_uuid },
 	{ .id = "info", .title = "INFO", .name = "description", .width = 16,
-	    .most = 400, .rank = 16, .left = true, .mode = COLUMN_ALWAYS,
+	    .most = 400, .rank = 22, .left = true, .mode = COLUMN_ALWAYS,
 	    .text = column_info, .key = column_key_info },
 };
 

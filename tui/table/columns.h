@@ -41,12 +41,14 @@ COLUMN(mac);
 COLUMN(template);
 COLUMN(backup);
 COLUMN(replica);
+COLUMN(protected);
 
 #undef COLUMN
 
 void column_vms(const struct item *it, struct cell_text *out);
 void column_if_down(const struct item *it, struct cell_text *out);
 
+void column_draw_pool(struct canvas *c, struct rect r, const struct item *it);
 void column_draw_membar(struct canvas *c, struct rect r,
     const struct item *it);
 struct sort_key column_key_membar(const struct item *it);

@@ -1,13 +1,17 @@
-/* The memory bar. Of a host, all its memory: dom0's, the VMs', what is free
+/* The bars of memory and the pool.
+ * Memory: of a host, all its memory: dom0's, the VMs', what is free
  * and, at its end, what is kept in reserve; of a VM, its share of its host's.
  * Each part has a glyph of its own, so that it can be read without colours. */
 #include "tui/table/columns.h"
 
+#include "core/model/poolfill.h"
+#include "tui/widgets/meter.h"
+
 enum {
-	BAR_DOM0 = 0x2592,
-	BAR_USED = 0x2588,
+	BAR_DOM0 = 0x25aa,
+	BAR_USED = 0x25a0,
 	BAR_FREE = 0xb7,
-	BAR_RESERVE = 0x2591,
+	BAR_RESERVE = 0x25ab,
 };
 
 struct bar {
@@ -89,34 +93,34 @@ cells(int64_t part, int64_t total, int w)
 	return e > 0 && e < 4 ? 1 : (e + 4) / 8;
 }
 
-/* What is in use, the last cell of it in eighths: U+2588 is a full block,
- * those after it are smaller and smaller. */
-static void
-draw_used(struct canvas *c, struct rect r, int from, int e, enum style style)
-{
-	for (int i = from; i < r.w && e > 0; i++, e -= 8)
-		canvas_put(c, r.x + i, r.y, style,
-		    e >= 8 ? BAR_USED : BAR_USED + 8 - (uint32_t)e);
-}
-
 void
 column_draw_membar(struct canvas *c, struct rect r, const struct item *it)
 {
 	struct bar b = bar_of(it);
-	enum style level, faint;
-	int dom0, reserve;
+	enum style style = meter_style(it->stale ? STYLE_STALE : STYLE_MEM,
+	    b.dom0 + b.used, b.total);
+	int dom0, used, reserve;
 
 	if (b.total <= 0)
 		return;
-	dom0 = cells(b.dom0, b.total, r.w);
-	reserve = r.w - cells(b.reserve, b.total, r.w);
-	level = it->stale ? STYLE_STALE :
-	    column_level(b.dom0 + b.used, b.total);
-	faint = it->stale ? STYLE_STALE : STYLE_FAINT;
+	used = cells(b.dom0 + b.used, b.total, r.w);
+	dom0 = used - cells(b.used, b.total, r.w);
+	reserve = r.w - eighths(b.reserve, b.total, r.w) / 8;
 	for (int i = 0; i < r.w; i++)
-		canvas_put(c, r.x + i, r.y, faint, i < dom0 ? BAR_DOM0 :
+		canvas_put(c, r.x + i, r.y, i < used ? style : STYLE_RULE,
+		    i < dom0 ? BAR_DOM0 : i < used ? BAR_USED :
 		    i >= reserve ? BAR_RESERVE : BAR_FREE);
-	draw_used(c, r, dom0, eighths(b.used, b.total, r.w), level);
+}
+
+void
+column_draw_pool(struct canvas *c, struct rect r, const struct item *it)
+{
+	struct poolfill p;
+
+	if (it->row->id.kind == ROW_HOST &&
+	    poolfill_of(&p, it->f->model, it->host->id))
+		meter_bar(c, r, meter_style(it->stale ? STYLE_STALE : STYLE_DISK,
+		    p.used_kb, p.size_kb), p.used_kb, p.size_kb);
 }
 
 struct sort_key

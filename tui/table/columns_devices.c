@@ -2,6 +2,7 @@
  * network interface. What there is more of is in its details. */
 #include "core/model/backupstate.h"
 #include "core/model/mirror.h"
+#include "core/protect/verdict.h"
 #include "tui/table/columns.h"
 
 #include <stdio.h>
@@ -100,14 +101,15 @@ column_backup(const struct item *it, struct cell_text *out)
 {
 	int64_t ms = it->vm != NULL ?
 	    backupstate_newest_ms(it->f->model, it->vm) : INT64_MAX;
+	struct gap gap;
 
 	if (ms == INT64_MAX && it->vm != NULL && notice_is_followed(it->f->model))
 		column_say(out, "never", STYLE_FAINT);
 	if (ms == INT64_MAX)
 		return;
 	text_age(out->buf, ms);
-	column_say(out, out->buf, backupstate_trouble(it->f->model, it->vm) !=
-	    NULL ? STYLE_WARN : STYLE_NORMAL);
+	column_say(out, out->buf, verdict_alarm(&gap, GAP_ALARM_BACKUP,
+	    it->f->model, it->vm) ? STYLE_WARN : STYLE_NORMAL);
 }
 
 struct sort_key

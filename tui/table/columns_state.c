@@ -135,11 +135,11 @@ vm_state(const struct item *it, struct cell_text *out)
 		column_say(out, "! 2 NAMES", STYLE_ALARM);
 	else if (it->vm->state == VM_MIGRATING)
 		migration(it, out);
+	else if (vm_has_crashed(it->vm))
+		column_say(out, "CRASHED", STYLE_ALARM);
 	else if (it->vm->state == VM_DORMANT ||
 	    (it->vm->state == VM_GONE && it->vm->end.shut_down))
 		column_say(out, "stopped", STYLE_FAINT);
-	else if (it->vm->state == VM_CRASHED)
-		column_say(out, "CRASHED", STYLE_ALARM);
 	else
 		column_say(out, vm_state_name(it->vm->state),
 		    styles[it->vm->state]);
@@ -186,5 +186,5 @@ struct sort_key
 column_key_state(const struct item *it)
 {
 	return (struct sort_key){ .num = it->vm->conflict != CONFLICT_NONE ? -1 :
-	    it->vm->state == VM_CRASHED ? 0 : (int64_t)it->vm->state + 1 };
+	    vm_has_crashed(it->vm) ? 0 : (int64_t)it->vm->state + 1 };
 }

@@ -60,13 +60,13 @@ graph_of_host(struct graph g[GRAPHS], const struct host *h)
 	const struct obs_host *o = &h->facts;
 	bool known = o->mem_kb >= 0 && o->free_kb >= 0;
 
-	g[0] = (struct graph){ "CPU", &h->cpu, h->cpu_pm >= 0 && o->cpus > 0 ?
+	g[GRAPH_CPU] = (struct graph){ "CPU", &h->cpu, h->cpu_pm >= 0 && o->cpus > 0 ?
 	    h->cpu_pm / o->cpus : -1, 1000, percent, STYLE_CPU };
-	g[1] = (struct graph){ "Network B/s", &h->net,
+	g[GRAPH_NETWORK] = (struct graph){ "Network B/s", &h->net,
 	    obs_sum(h->net_rx, h->net_tx), 0, text_rate, STYLE_NET };
-	g[2] = (struct graph){ "Disk B/s", &h->disk,
+	g[GRAPH_DISK] = (struct graph){ "Disk B/s", &h->disk,
 	    obs_sum(h->disk_rd, h->disk_wr), 0, text_rate, STYLE_DISK };
-	g[3] = (struct graph){ "Memory", &h->mem, known ?
+	g[GRAPH_MEMORY] = (struct graph){ "Memory", &h->mem, known ?
 	    (o->mem_kb - o->free_kb) / 1024 : -1, o->mem_kb / 1024, graph_mib,
 	    STYLE_MEM };
 	for (size_t i = 0; h->health != HOST_LIVE && i < GRAPHS; i++)
@@ -81,13 +81,13 @@ graph_of_vm(struct graph g[GRAPHS], const struct vm *vm)
 
 	if (c == NULL)
 		return 0;
-	g[0] = (struct graph){ "CPU", &vm->cpu, c->cpu_pm,
+	g[GRAPH_CPU] = (struct graph){ "CPU", &vm->cpu, c->cpu_pm,
 	    c->vcpus > 0 ? (int64_t)c->vcpus * 1000 : 1000, percent, STYLE_CPU };
-	g[1] = (struct graph){ "Network B/s", &vm->net,
+	g[GRAPH_NETWORK] = (struct graph){ "Network B/s", &vm->net,
 	    obs_sum(c->net_rx, c->net_tx), 0, text_rate, STYLE_NET };
-	g[2] = (struct graph){ "Disk B/s", &vm->disk,
+	g[GRAPH_DISK] = (struct graph){ "Disk B/s", &vm->disk,
 	    obs_sum(c->disk_rd, c->disk_wr), 0, text_rate, STYLE_DISK };
-	g[3] = (struct graph){ "Memory", &vm->mem,
+	g[GRAPH_MEMORY] = (struct graph){ "Memory", &vm->mem,
 	    c->mem_kb >= 0 ? c->mem_kb / 1024 : -1,
 	    c->maxmem_kb < INT64_MAX ? c->maxmem_kb / 1024 : 0, graph_mib,
 	    STYLE_MEM };

@@ -25,9 +25,9 @@ struct graph {
 };
 
 /* The figures that hosts and VMs have a history of. */
-enum { GRAPHS = 4 };
+enum { GRAPH_CPU, GRAPH_NETWORK, GRAPH_DISK, GRAPH_MEMORY, GRAPHS };
 
-/* Each returns how many; the first is the CPU. A VM that does not run has none,
+/* Each returns how many. A VM that does not run has none,
  * and its memory has one only if it varies. */
 size_t graph_of_host(struct graph g[GRAPHS], const struct host *h);
 size_t graph_of_vm(struct graph g[GRAPHS], const struct vm *vm);

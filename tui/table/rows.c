@@ -79,7 +79,8 @@ add_place(struct places *p, const struct model *m, const struct ui *ui,
 	pl->host = host < model_nhosts(m) ? host : UINT32_MAX;
 	pl->cluster = pl->host != UINT32_MAX ? model_host(m, host)->cluster :
 	    vm->cluster;
-	pl->late = is_dormant(m, vm, it.copy);
+	pl->late = is_dormant(m, vm, it.copy) && !ui->home.roomy &&
+	    vm->id != ui->pinned;
 	pl->key = col->key(&it);
 	pl->dir = col->descending != ui->invert ? -1 : 1;
 	pl->vm = vm;
@@ -180,7 +181,7 @@ add_vm_row(struct rows *r, const struct place *p, uint8_t depth)
 	uint32_t host = p->host == UINT32_MAX ? MODEL_NONE : p->host;
 
 	add_row(r, (struct row){ .id = { ROW_VM, p->vm->id, host },
-	    .depth = depth });
+	    .depth = depth, .grouped = p->late });
 }
 
 /* VMs that belong together, dormant ones last and behind a row of their own:

@@ -16,6 +16,7 @@ struct row {
 	uint8_t depth;
 	bool folds;  /* can be folded */
 	bool open;   /* and is not */
+	bool grouped; /* a VM among the dormant ones */
 	uint32_t count; /* dormant: so many VMs */
 };
 
@@ -40,6 +41,7 @@ struct rows {
 	struct sum *host, *cluster, all;
 	size_t nhosts, nclusters;
 	uint32_t nowhere; /* VMs without a host */
+	int name_w;     /* bytes of the longest name */
 	void *scratch;  /* of the last making, kept for the next */
 	size_t scratch_cap;
 };

@@ -52,12 +52,10 @@ static void
 count_vm(struct sum *s, const struct vm *vm)
 {
 	s->vms++;
-	if (vm->ncopies == 0)
-		return;
-	if (vm->state == VM_CRASHED)
+	if (vm_has_crashed(vm))
 		s->crashed++;
-	else if (vm->state == VM_RUNNING || vm->state == VM_PAUSED ||
-	    vm->state == VM_MIGRATING)
+	else if (vm->ncopies > 0 && (vm->state == VM_RUNNING ||
+	    vm->state == VM_PAUSED || vm->state == VM_MIGRATING))
 		s->running++;
 }
 
@@ -116,11 +114,25 @@ reset(struct rows *r, const struct model *m)
 	r->nowhere = 0;
 }
 
+static void
+measure_name(struct rows *r, const char *name, size_t more)
+{
+	int w = name != NULL ? (int)(strlen(name) + more) : 0;
+
+	r->name_w = w > r->name_w ? w : r->name_w;
+}
+
 void
 rows_count(struct rows *r, const struct model *m)
 {
 	reset(r, m);
+	r->name_w = 0;
+	FOR_EACH_HOST (h, m)
+		measure_name(r, h->name, strlen("(100)"));
+	for (size_t i = 0; i < model_conf(m)->nchecks; i++)
+		measure_name(r, model_conf(m)->checks[i].name, 0);
 	FOR_EACH_VM (vm, m) {
+		measure_name(r, vm->name, 0);
 		if (vm->host < r->nhosts)
 			count_vm(&r->host[vm->host], vm);
 		else

@@ -31,6 +31,10 @@ table_draw_titles(struct canvas *c, struct rect r,
 		int x = r.x + t->v[i].x, w = t->v[i].w;
 		char mark[40];
 
+		if (col->rank == 0) { /* past the mark of the selected row */
+			x++;
+			w--;
+		}
 		if (!sorted)
 			snprintf(mark, sizeof mark, "%s", col->title);
 		else
@@ -57,8 +61,8 @@ is_figure(const struct column *col)
 }
 
 /* A host without current figures tells why instead of showing old ones. */
-static const char *
-instead_of_figures(const struct item *it, enum style *style)
+const char *
+table_reason(const struct item *it, enum style *style)
 {
 	const struct host *h = it->host;
 
@@ -137,7 +141,7 @@ table_draw_row(struct canvas *c, struct rect r, const struct table_layout *t,
     const struct item *it)
 {
 	enum style style = STYLE_NORMAL;
-	const char *reason = instead_of_figures(it, &style);
+	const char *reason = table_reason(it, &style);
 	struct rect room = figures(t, r);
 
 	for (size_t i = 0; i < t->n; i++) {

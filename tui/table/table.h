@@ -26,7 +26,8 @@ struct cell_text {
 
 enum column_mode { COLUMN_TREE = 1, COLUMN_FLAT = 2, COLUMN_ALWAYS = 3,
 	COLUMN_CLUSTERS = 4, /* in the list, when there are several */
-	COLUMN_REPLICAS = 8 /* when a VM has one */ };
+	COLUMN_REPLICAS = 8, /* when a VM has one */
+	COLUMN_JOURNAL = 16 /* not in a replay */ };
 
 struct column {
 	const char *id;    /* for the configuration */
@@ -65,6 +66,9 @@ struct table_layout {
 };
 
 void table_layout(struct table_layout *t, int width, const struct ui *ui);
+
+/* What a row shows in place of its figures, or NULL. */
+const char *table_reason(const struct item *it, enum style *style);
 
 void table_draw_titles(struct canvas *c, struct rect r,
     const struct table_layout *t, const struct ui *ui);

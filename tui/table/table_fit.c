@@ -29,6 +29,8 @@ in_mode(const struct column *col, const struct ui *ui)
 		modes |= COLUMN_CLUSTERS;
 	if (ui->replicas)
 		modes |= COLUMN_REPLICAS;
+	if (ui->home.journal)
+		modes |= COLUMN_JOURNAL;
 	return ((unsigned)col->mode & modes) != 0;
 }
 
@@ -47,22 +49,41 @@ add(struct wants *ws, size_t column, int width)
 	ws->n++;
 }
 
-/* To the last rank that 80 columns have room for. */
 static void
-promote(struct wants *ws, const char *id)
+set_rank(struct wants *ws, const char *id, int rank)
 {
-	enum { RANK = 6 };
 	size_t column = table_find(id);
 
 	for (size_t i = 0; i < ws->n; i++)
 		if (ws->v[i].column == column)
-			ws->v[i].rank = RANK;
-		else if (ws->v[i].rank >= RANK)
-			ws->v[i].rank++;
+			ws->v[i].rank = rank;
+}
+
+/* The program's own choice depends on what there is to show. */
+static void
+adapt(struct wants *ws, const struct ui *ui, int width)
+{
+	enum { AT_80_COLUMNS = 7, LAST = 30, AROUND_NAME = 6, GROUP_W = 19 };
+	struct want *name = &ws->v[ws->name];
+	size_t bar = table_find("cpubar");
+	int needed = ui->home.name_w + AROUND_NAME;
+
+	if (ui->addresses)
+		set_rank(ws, "ip", AT_80_COLUMNS);
+	if (ui->home.tiles || ui->flat) {
+		set_rank(ws, "membar", LAST);
+		set_rank(ws, "pool", LAST);
+	}
+	/* It grows at other widths than the name, so no column has to go. */
+	for (struct want *w = ws->v; w < ws->v + ws->n; w++)
+		if (w->column == bar && width > 80)
+			w->least += width < 160 ? (width - 81) / 8 : 9;
+	if (needed < name->most)
+		name->most = needed > GROUP_W ? needed : GROUP_W;
 }
 
 static void
-gather(struct wants *ws, const struct ui *ui)
+gather(struct wants *ws, const struct ui *ui, int width)
 {
 	const struct colset *cs = &ui->columns;
 
@@ -73,20 +94,19 @@ gather(struct wants *ws, const struct ui *ui)
 	for (size_t i = 0; cs->n == 0 && i < table_ncolumns; i++)
 		if (in_mode(&table_columns[i], ui))
 			add(ws, i, 0);
-	if (cs->n == 0 && ui->addresses)
-		promote(ws, "ip");
-	if (cs->n == 0 && ui->replicas)
-		promote(ws, "replica");
+	if (cs->n == 0)
+		adapt(ws, ui, width);
 }
 
 /* The least width of the name: more on wide screens, and never so much that
  * nothing else had room. */
 static int
-least_name(const struct want *w, int width)
+least_name(const struct wants *ws, int width)
 {
-	int least = width / 4;
+	const struct want *w = &ws->v[ws->name];
+	int least = width / 4, most = ws->chosen ? 20 : w->most;
 
-	least = least < 12 ? 12 : least > 20 ? 20 : least;
+	least = least < 12 ? 12 : least > most ? most : least;
 	if (w->least == w->most)
 		least = w->least;
 	return least > width - 12 ? width - 12 : least;
@@ -196,8 +216,8 @@ table_layout(struct table_layout *t, int width, const struct ui *ui)
 	struct wants ws;
 	int name_w, x = 0, used;
 
-	gather(&ws, ui);
-	name_w = least_name(&ws.v[ws.name], width);
+	gather(&ws, ui, width);
+	name_w = least_name(&ws, width);
 	first_page(&ws, width - name_w);
 	t->width = width;
 	t->pages = further_pages(&ws, width - name_w);

@@ -10,6 +10,8 @@
 
 #include "core/alarms/alarm.h"
 #include "core/model/lost.h"
+#include "core/model/poolfill.h"
+#include "tui/table/columns.h"
 #include "tui/views/jobsview.h"
 #include "tui/table/marks.h"
 #include "tui/term/text.h"
@@ -144,6 +146,7 @@ static void
 host_words(struct words_out *o, const struct item *it, bool figures)
 {
 	const struct host *h = it->host;
+	struct poolfill pool;
 
 	say(o, "%s, host, ", h->name);
 	health_words(o, it, figures);
@@ -161,6 +164,10 @@ host_words(struct words_out *o, const struct item *it, bool figures)
 	if (h->facts.mem_kb > 0) {
 		say_memory(o, ", memory ", host_used_kb(h));
 		say_memory(o, " of ", h->facts.mem_kb);
+	}
+	if (poolfill_of(&pool, it->f->model, h->id)) {
+		say_memory(o, ", pool ", pool.used_kb);
+		say_memory(o, " of ", pool.size_kb);
 	}
 }
 
@@ -208,7 +215,7 @@ state_words(struct words_out *o, const struct item *it)
 		    host_name(it, to));
 		return;
 	}
-	say(o, "%s", vm->state == VM_CRASHED ? "CRASHED" :
+	say(o, "%s", vm_has_crashed(vm) ? "CRASHED" :
 	    vm_state_word(vm->state));
 	if (it->host != NULL)
 		say(o, " on %s", it->host->name);
@@ -220,6 +227,7 @@ static void
 vm_words(struct words_out *o, const struct item *it, bool figures)
 {
 	const struct vm *vm = it->vm;
+	struct cell_text protection = { .s = NULL };
 
 	if (vm == NULL)
 		return;
@@ -236,6 +244,9 @@ vm_words(struct words_out *o, const struct item *it, bool figures)
 		say_cpu(o, it->copy->cpu_pm);
 	say_memory(o, ", memory ", it->copy != NULL ? it->copy->mem_kb :
 	    vm->def_mem_kb);
+	column_protected(it, &protection);
+	if (protection.s != NULL)
+		say(o, ", protected: %s", protection.s);
 }
 
 void

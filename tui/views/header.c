@@ -28,7 +28,7 @@ part(struct canvas *c, struct rect *r, unsigned style, const char *text)
 		return true;
 	if (w + 1 > r->w)
 		return false;
-	canvas_text(c, r->x, r->y, w, style, text);
+	canvas_printf(c, r->x - 1, r->y, w + 2, style, " %s ", text);
 	r->x += w + 2;
 	r->w -= w + 2;
 	return true;
@@ -149,7 +149,8 @@ count_rooms(char *out, size_t size, const struct prospects *p,
 	for (size_t i = 0; p != NULL && i < p->nclusters; i++) {
 		const struct prospect_cluster *c = &p->clusters[i];
 
-		if (!c->known || c->failures == 0 || c->can.verdict != verdict)
+		if (!c->known || c->failures == 0 || c->passing ||
+		    c->can.verdict != verdict)
 			continue;
 		if (n++ == 0)
 			prospect_cluster_word(word, sizeof word, c);
@@ -167,6 +168,36 @@ room_text(char *out, size_t size, const struct prospects *p)
 		count_rooms(out, size, p, SURVIVE_UNKNOWN);
 }
 
+/* What only follows from an absent host gets no badge of its own. */
+static enum style
+warning_style(const struct frame *f)
+{
+	return f->rows->all.live == f->rows->all.hosts ? STYLE_HEADER_WARN :
+	    STYLE_HEADER;
+}
+
+static enum style
+hosts_style(const struct frame *f)
+{
+	FOR_EACH_HOST (h, f->model)
+		if (host_troubled(h))
+			return STYLE_HEADER_WARN;
+	return STYLE_HEADER;
+}
+
+/* Apart from alarms. */
+static bool
+is_well(const struct frame *f)
+{
+	const struct sum *s = &f->rows->all;
+	char text[NOTICE_TEXT];
+
+	room_text(text, sizeof text, f->prospects);
+	return f->alarms != NULL && s->live > 0 && s->live == s->hosts &&
+	    text[0] == '\0' &&
+	    notice_ha(text, f->model, CONF_NO_CLUSTER) <= HA_ARMED;
+}
+
 /* With its reason where the totals still fit beside that. */
 static void
 ha_part(struct canvas *c, struct rect *r, const struct frame *f)
@@ -177,7 +208,7 @@ ha_part(struct canvas *c, struct rect *r, const struct frame *f)
 
 	if (utf8_columns(text) + TOTALS_W > r->w)
 		text[strcspn(text, ":")] = '\0';
-	part(c, r, state == HA_ARMED ? STYLE_HEADER : STYLE_HEADER_WARN, text);
+	part(c, r, state == HA_ARMED ? STYLE_HEADER : warning_style(f), text);
 }
 
 /* Whether all of them have room. */
@@ -200,7 +231,7 @@ totals(struct canvas *c, struct rect *r, const struct frame *f)
 		all = false;
 	else
 		all &= part(c, r, STYLE_HEADER, text);
-	all &= part(c, r, STYLE_HEADER_WARN, room);
+	all &= part(c, r, warning_style(f), room);
 	if (s->cpus > 0) {
 		text_percent(a, s->cpu_pm / s->cpus);
 		snprintf(text, sizeof text, "CPU %s%%", a);
@@ -347,6 +378,8 @@ header_draw(struct canvas *c, struct rect r, const struct frame *f)
 	char text[32];
 	bool all;
 
+	if (n == 0 && is_well(f))
+		t[n++] = (struct header_trouble){ "OK", STYLE_HEADER_GOOD };
 	for (int step = 0; step < 4; step++) {
 		make_head(&h, f, step);
 		if (head_width(&h, t, n) <= r.w)
@@ -362,11 +395,10 @@ header_draw(struct canvas *c, struct rect r, const struct frame *f)
 	for (size_t i = 0; i < n; i++)
 		part(c, &r, t[i].style, t[i].text);
 	part(c, &r, STYLE_HEADER_WARN, h.ifs);
-	part(c, &r, STYLE_HEADER_WARN, h.jobs);
-	part(c, &r, STYLE_HEADER_WARN, h.vncs);
+	part(c, &r, STYLE_HEADER_BUSY, h.jobs);
+	part(c, &r, STYLE_HEADER_BUSY, h.vncs);
 	part(c, &r, STYLE_HEADER, h.marks);
-	part(c, &r, s->live == s->hosts ? STYLE_HEADER : STYLE_HEADER_WARN,
-	    h.hosts);
+	part(c, &r, hosts_style(f), h.hosts);
 	ha_part(c, &r, f);
 	all = totals(c, &r, f);
 	modes(text, sizeof text, f);

@@ -71,11 +71,30 @@ const struct binding keymap_defaults[] = {
 	{ { KEYC_BACKTAB }, CMD_TROUBLE_PREV, CTX_HOME, "previous-trouble",
 	    "to the previous one", NULL, false },
 
+	{ { '1' }, CMD_TAB, CTX_VIEW, "tab-vms",
+	    "the tab VMs", NULL, false },
+	{ { '2' }, CMD_TAB + 1, CTX_VIEW, "tab-storage",
+	    "the tab Storage", NULL, false },
+	{ { '3' }, CMD_TAB + 2, CTX_VIEW, "tab-backups",
+	    "the tab Backups", NULL, false },
+	{ { '4' }, CMD_TAB + 3, CTX_VIEW, "tab-jobs",
+	    "the tab Jobs", NULL, false },
+	{ { '5' }, CMD_TAB + 4, CTX_VIEW, "tab-alarms",
+	    "the tab Alarms", NULL, false },
+	{ { '6' }, CMD_TAB + 5, CTX_VIEW, "tab-log",
+	    "the tab Log", NULL, false },
+	{ { '7' }, CMD_TAB + 6, CTX_VIEW, "tab-protection",
+	    "the tab Protection", NULL, false },
+	{ { '8' }, CMD_TAB + 7, CTX_VIEW, "tab-settings",
+	    "the tab Settings", NULL, false },
+
 	{ { KEYC_F(1), '?' }, CMD_HELP,
 	    CTX_HOME | CTX_DETAIL | CTX_LOG | CTX_OUTPUT | CTX_LIST |
 	    CTX_XENLOG | CTX_JOB | CTX_ACT |
 	    CTX_MENU, "help",
 	    "this help", "Help", false },
+	{ { '?', KEYC_ENTER, KEYC_F(1) }, CMD_MORE, CTX_HELP, "all-help",
+	    "all keys and commands, or only the main ones", "All help", false },
 	{ { '/' }, CMD_HELP_SEARCH, CTX_HELP, "search-help", "search this help",
 	    "Search", false },
 	{ { KEYC_F(3), KEYC_ENTER }, CMD_OPEN, CTX_HOME, "open",
@@ -88,7 +107,7 @@ const struct binding keymap_defaults[] = {
 	{ { KEYC_ENTER }, CMD_ACCEPT, CTX_INPUT, "accept",
 	    "keep the filter", "Keep", false },
 	{ { ':' }, CMD_COMMAND, CTX_VIEW, "command",
-	    "type a command, or the name of a host or VM to go to", "Command",
+	    "type a command, or the name of a host or VM to go to", NULL,
 	    false },
 	{ { KEYC_ENTER }, CMD_ACCEPT, CTX_COMMAND, "run", "run the command",
 	    "Run", false },
@@ -180,9 +199,9 @@ const struct binding keymap_defaults[] = {
 	    "show or hide the last events below it", NULL, false },
 	{ { KEYC_F(7), 'L' }, CMD_LOG, CTX_HOME | CTX_DETAIL | CTX_HELP |
 	    CTX_OUTPUT | CTX_ALARMS, "log",
-	    "event log, newest first", "Log", false },
+	    "event log, newest first", NULL, false },
 	{ { 'a' }, CMD_ALARMS, CTX_HOME | CTX_DETAIL | CTX_LOG, "alarms",
-	    "alarms; acknowledge, silence, history", "Alarms",
+	    "alarms; acknowledge, silence, history", NULL,
 	    false },
 	{ { KEYC_ENTER }, CMD_ALARM_OPEN, CTX_ALARMS, "alarm-details",
 	    "details and advice", "Details", false },
@@ -224,7 +243,7 @@ const struct binding keymap_defaults[] = {
 	{ { 'm' }, CMD_VM_MIGRATE, CTX_HOME | CTX_DETAIL, "migrate",
 	    "migrate it to another host", NULL, false },
 	{ { 'x' }, CMD_VM_ACTIONS, CTX_HOME | CTX_DETAIL | CTX_OUTPUT, "actions",
-	    "every action for the selected row; typing filters them", "Act",
+	    "every action for the selected row; typing filters them", NULL,
 	    false },
 	{ { 'A' }, CMD_CREATE, CTX_HOME, "new-vm", "create a VM", "Create",
 	    false },
@@ -254,15 +273,15 @@ const struct binding keymap_defaults[] = {
 	    "skip the VM that blocks the plan, and replan", "Skip", false },
 	{ { 'P' }, CMD_PLAN, CTX_HOME | CTX_DETAIL, "plan",
 	    "plan for the host or cluster: evacuate, balance, what if it fails",
-	    "Plan", false },
+	    NULL, false },
 	{ { 'O' }, CMD_FAILOVER, CTX_HOME | CTX_DETAIL | CTX_ALARMS | CTX_JOBS |
 	    CTX_JOB, "fail-over", "fail over the hosts that are down, power on, or fail back",
-	    "Failover", false },
+	    NULL, false },
 	{ { 'S' }, CMD_STORAGE, CTX_HOME, "storage",
-	    "storage pools and volumes", "Storage", false },
+	    "storage pools and volumes", NULL, false },
 	{ { 'B' }, CMD_SERVICES, CTX_HOME, "services", "service checks, by group",
 	    NULL, false },
-	{ { 'H' }, CMD_BACKUPS, CTX_HOME, "backups", "backups", "Backups",
+	{ { 'H' }, CMD_BACKUPS, CTX_HOME, "backups", "backups", NULL,
 	    false },
 	{ { 'p' }, CMD_PROTECTION, CTX_HOME, "protection",
 	    "which VMs are protected", NULL, false },
@@ -286,8 +305,8 @@ const struct binding keymap_defaults[] = {
 	{ { '+', '=' }, CMD_PLAN_LATER, CTX_PLAN, "step-later",
 	    "move this step later", NULL, false },
 	{ { 'J' }, CMD_JOBS, CTX_HOME | CTX_DETAIL | CTX_LOG | CTX_ALARMS,
-	    "jobs", "current and past jobs of this console",
-	    "Jobs", false },
+	    "jobs", "current and past jobs",
+	    NULL, false },
 	{ { 'T' }, CMD_HISTORY, CTX_HOME | CTX_DETAIL | CTX_JOBS | CTX_JOB,
 	    "history", "its history: action, operator and result",
 	    NULL, false },
@@ -295,8 +314,6 @@ const struct binding keymap_defaults[] = {
 	    "all of its steps", "Details", false },
 	{ { KEYC_ENTER }, CMD_MORE, CTX_JOB, "job-steps",
 	    "show or hide its steps", "Steps", false },
-	{ { KEYC_F(2) }, CMD_MORE, CTX_ACT_LINE, "word-details",
-	    "form: show or hide the details", "Details", false },
 	{ { 'x', KEYC_DELETE }, CMD_JOB_CANCEL, CTX_JOBS | CTX_JOB, "cancel-job",
 	    "cancel its remaining steps, after confirmation", "Cancel", false },
 	{ { 'p' }, CMD_JOB_PAUSE, CTX_JOBS | CTX_JOB, "pause-job",
@@ -308,6 +325,8 @@ const struct binding keymap_defaults[] = {
 	    "cancel the action", "Cancel", false },
 	{ { KEYC_ENTER }, CMD_ACCEPT, CTX_ACT_LINE, "word-typed",
 	    "accept the input", "Continue", false },
+	{ { KEYC_F(2) }, CMD_MORE, CTX_ACT_LINE, "word-details",
+	    "form: show or hide the details", "Details", false },
 	{ { KEYC_F(4) }, CMD_ACT_COLD, CTX_ACT_LINE, "word-cold",
 	    "reboot: switch to cold, which applies pending changes", NULL, false },
 	{ { KEYC_F(3) }, CMD_ACT_DRY, CTX_ACT_LINE, "word-dry-run",
@@ -319,7 +338,7 @@ const struct binding keymap_defaults[] = {
 	{ { KEYC_F(8), 'r' }, CMD_XENLOG, CTX_XENLOG, "ask-again",
 	    "reload from the host", "Again", false },
 	{ { KEYC_F(8), 'r' }, CMD_RECONNECT, CTX_HOME | CTX_DETAIL,
-	    "reconnect", "reconnect to the host now", "Retry", false },
+	    "reconnect", "reconnect to the host now", NULL, false },
 	{ { 'Z' }, CMD_PAUSE, CTX_VIEW, "pause",
 	    "freeze or resume the display", NULL, false },
 	{ { '(' }, CMD_STEP_BACK, CTX_VIEW, "step-back",
@@ -339,10 +358,10 @@ const struct binding keymap_defaults[] = {
 	{ { 'z' }, CMD_NOW, CTX_VIEW, "now",
 	    "back to now, or to the end of a recording", NULL, false },
 	{ { KEYC_F(9), 'X' }, CMD_FAULTS, CTX_HOME, "faults",
-	    "demo: simulate a fault on the host", "Faults", true },
+	    "demo: simulate a fault on the host", NULL, true },
 
 	{ { 'c' }, CMD_VMCONSOLE, CTX_HOME | CTX_DETAIL, "console",
-	    "a host's shell, or a VM's console; ^] leaves that", "Console", false },
+	    "a host's shell, or a VM's console; ^] leaves that", NULL, false },
 	{ { 'V' }, CMD_VNC, CTX_HOME | CTX_DETAIL, "vnc",
 	    "the VM's screen, in a VNC viewer; again: close it", NULL, false },
 	{ { CTRL(']') }, CMD_VMCONSOLE_LEAVE,
@@ -451,9 +470,16 @@ keymap_named(const struct keymap *m, const char *name)
 	else if (strcmp(name, "plan-anew") == 0)
 		name = "replan";
 	for (size_t i = 0; i < m->n; i++)
-		if (strcmp(m->v[i].name, name) == 0)
+		if (m->v[i].name[0] == name[0] && strcmp(m->v[i].name, name) == 0)
 			return &m->v[i];
 	return NULL;
+}
+
+uint32_t
+keymap_shown(const struct binding *b)
+{
+	return b->key[b->key[0] >= KEYC_F1 && b->key[0] <= KEYC_F12 &&
+	    b->key[1] != 0];
 }
 
 const char *

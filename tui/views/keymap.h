@@ -52,6 +52,7 @@ enum command {
 	CMD_PLAN_RUN, CMD_FAILOVER, CMD_STORAGE, CMD_BACKUPS, CMD_SERVICES,
 	CMD_PROTECTION, CMD_SETTINGS,
 	CMD_CREATE, CMD_HELP_SEARCH, CMD_MORE,
+	CMD_TAB, CMD_TAB_LAST = CMD_TAB + 7, /* in the order of tabs.c */
 	CMD_STATS, CMD_STATS_LONGER, CMD_STATS_SHORTER, CMD_STATS_LEFT,
 	CMD_STATS_RIGHT, CMD_STATS_PEAK, CMD_STATS_MARK,
 	CMD_HISTORY, CMD_JOBS, CMD_JOB_OPEN, CMD_JOB_CANCEL,
@@ -110,7 +111,7 @@ struct binding {
 	unsigned contexts;
 	const char *name;   /* unique; for the configuration and commands */
 	const char *help;   /* what it does; NULL: not worth a line */
-	const char *label;  /* in the key bar; NULL: not there */
+	const char *label;  /* in the key bar; NULL: only if offers.c adds it */
 	bool demo;          /* only with the simulator */
 };
 
@@ -134,6 +135,9 @@ const struct binding *keymap_find(const struct keymap *m, enum context ctx,
 
 /* The binding of that name, or NULL. */
 const struct binding *keymap_named(const struct keymap *m, const char *name);
+
+/* The key to show: of an F-key its twin, which every terminal has. */
+uint32_t keymap_shown(const struct binding *b);
 
 /* The name of the first key, for sentences: "Z"; ":name" when it has none. */
 const char *keymap_first(char out[KEYMAP_NAME], const struct keymap *m,

@@ -11,18 +11,20 @@ static void
 pane_title(struct canvas *c, struct rect r, const char *title,
     const char *right)
 {
-	int w = right[0] != '\0' ? (int)sizeof "100-100/1000  F3" : 0;
+	int w = right[0] != '\0' ? (int)sizeof " 100-100/1000 " : 0;
 
-	canvas_fill(c, (struct rect){ r.x, r.y, r.w, 1 }, STYLE_COLUMNS, ' ');
-	canvas_text(c, r.x + 1, r.y, r.w - 2 - w, STYLE_COLUMNS, title);
-	canvas_right(c, r.x, r.y, r.w - 1, STYLE_COLUMNS, right);
+	canvas_box(c, r, STYLE_RULE, NULL);
+	canvas_printf(c, r.x + 1, r.y, r.w - 2 - w, STYLE_HOST, " %s ", title);
+	canvas_right(c, r.x, r.y, r.w - 1, STYLE_FAINT, right);
 }
 
 static void
-draw_details(struct canvas *c, const struct rect r, const struct frame *f)
+draw_details(struct canvas *c, const struct rect r, const struct frame *f,
+    bool no_graphs)
 {
-	struct rect body = { r.x + 1, r.y + 1, r.w - 2, r.h - 1 };
-	struct layer l = { .view = VIEW_DETAIL, .about = f->ui->sel };
+	struct rect body = { r.x + 1, r.y + 1, r.w - 2, r.h - 2 };
+	struct layer l = { .view = VIEW_DETAIL, .about = f->ui->sel,
+		.no_graphs = no_graphs };
 	char title[400] = "", right[48] = "";
 	struct doc d;
 
@@ -34,7 +36,7 @@ draw_details(struct canvas *c, const struct rect r, const struct frame *f)
 	views[VIEW_DETAIL]->build(&d, f, &l);
 	views[VIEW_DETAIL]->title(title, sizeof title, f, &l);
 	if (d.y > body.h)
-		snprintf(right, sizeof right, "1-%d/%d  F3", body.h, d.y);
+		snprintf(right, sizeof right, " 1-%d/%d ", body.h, d.y);
 	pane_title(c, r, title, right);
 	if (d.y < d.c.h)
 		d.c.h = d.y;
@@ -47,28 +49,21 @@ draw_events(struct canvas *c, struct rect r, const struct frame *f)
 {
 	const struct log_entry *e;
 
-	pane_title(c, r, "Last events", "L");
-	for (int i = 1; i < r.h; i++) {
+	pane_title(c, r, "Last events", "");
+	for (int i = 1; i < r.h - 1; i++) {
 		e = model_log(f->model, (size_t)i - 1);
 		if (e == NULL)
 			break;
-		log_draw_line(c, (struct rect){ r.x, r.y + i, r.w, 1 }, f, e);
+		log_draw_line(c, (struct rect){ r.x + 1, r.y + i, r.w - 2, 1 },
+		    f, e);
 	}
 }
 
 void
 panes_draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
-	struct rect d = l->divider;
-
-	if (d.h > 0)
-		canvas_fill(c, (struct rect){ d.x, d.y, d.w, 1 },
-		    STYLE_COLUMNS, ' ');
-	for (int y = 0; y < d.h; y++)
-		canvas_put(c, d.x + d.w - 1, d.y + y,
-		    y == 0 ? STYLE_COLUMNS : STYLE_FAINT, 0x2502);
 	if (l->details.h > 0)
-		draw_details(c, l->details, f);
+		draw_details(c, l->details, f, l->graphs.h > 0);
 	if (l->events.h > 0)
 		draw_events(c, l->events, f);
 }

@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "tui/views/act.h"
+#include "tui/views/tabs.h"
 #include "tui/widgets/layout.h"
 #include "tui/views/menu.h"
 #include "tui/table/rows.h"
@@ -48,9 +49,10 @@ ui_context(const struct ui *ui)
 
 static void
 build(struct doc *d, const struct frame *f, const struct layer *l, int width,
-    bool ascii)
+    int page, bool ascii)
 {
 	doc_init(d, width, ascii);
+	d->page = page;
 	views[l->view]->build(d, f, l);
 }
 
@@ -67,7 +69,7 @@ view_height(const struct frame *f, const struct layer *l, int width,
 		doc_init_part(&d, width, ascii, 0, 1);
 		views[l->view]->build(&d, f, l);
 	} else {
-		build(&d, f, l, width, ascii);
+		build(&d, f, l, width, 0, ascii);
 	}
 	h = d.y;
 	doc_free(&d);
@@ -84,7 +86,7 @@ build_from(struct doc *d, const struct frame *f, const struct layer *l,
 	int top = l->top, n;
 
 	if (!part)
-		build(d, f, l, body.w, ascii);
+		build(d, f, l, body.w, body.h, ascii);
 	n = part ? view_height(f, l, body.w, ascii) : d->y;
 	if (top > n - body.h)
 		top = n - body.h;
@@ -110,7 +112,7 @@ draw_text(struct canvas *c, const struct layout *lay, const struct frame *f,
 	top = build_from(&d, f, l, body, c->ascii);
 	canvas_fill(c, r, STYLE_COLUMNS, ' ');
 	views[l->view]->title(title, sizeof title, f, l);
-	canvas_text(c, r.x + 1, r.y, r.w - 14, STYLE_COLUMNS, title);
+	canvas_text(c, r.x + 1, r.y, r.w - 14, STYLE_SORTED, title);
 	if (d.y > body.h) {
 		char where[32];
 
@@ -182,6 +184,11 @@ screen_draw(struct canvas *c, const struct frame *f)
 		return;
 	}
 	header_draw(c, lay.header, f);
+	if (lay.tabs.h > 0)
+		tabs_draw(c, lay.tabs, f);
+	if (lay.guide.h > 0)
+		canvas_printf(c, 0, lay.guide.y, lay.guide.w, STYLE_CLUSTER, " %s",
+		    f->ui->guide);
 	canvas_clip(c, lay.main);
 	view_draw(c, &lay, f);
 	menu_draw(c, lay.main, f);

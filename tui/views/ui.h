@@ -53,6 +53,7 @@ struct layer {
 	int top;             /* first line shown */
 	int left;            /* columns to the left of it, of tables */
 	bool more;           /* what is behind a key is shown too */
+	bool no_graphs;      /* of details: home has them beside it */
 };
 
 enum menu_kind { MENU_NONE, MENU_SORT, MENU_FAULT, MENU_SILENCE, MENU_COLUMNS,
@@ -80,6 +81,18 @@ struct ui_time {
 	unsigned news;         /* PAST: alarms since, of now */
 };
 
+/* What the layout of home depends on. The app keeps it up to date. */
+struct home_facts {
+	int hosts;
+	int rows;      /* of the tree as it is, */
+	int open_rows; /* and at least, without folded hosts or a filter */
+	int story;     /* lines about an incident or a running plan */
+	int name_w;    /* the longest name of a host or VM */
+	bool tiles;    /* the hosts' meters are above the tree */
+	bool journal;  /* the model knows what is protected */
+	bool roomy;    /* stopped VMs need no group to fold into */
+};
+
 enum { UI_LAYERS = 8, UI_FILTER_MAX = QUERY_TEXT_MAX + 1 };
 
 struct ui {
@@ -94,6 +107,9 @@ struct ui {
 	bool *cluster_folded, *host_folded; /* by id */
 	/* Dormant VMs: by host, then of no host by cluster, then of the list. */
 	bool *dormant_folded;
+	bool grouped;    /* the operator wants those groups on any screen */
+	uint32_t pinned; /* stays outside its group when it stops; MODEL_NONE */
+	struct home_facts home;
 	bool flat;       /* VMs alone instead of the tree */
 	size_t sort;     /* column */
 	bool invert;     /* against the column's own direction */
@@ -176,6 +192,7 @@ struct ui {
 
 struct alarms;
 struct jobs;
+struct otherjobs;
 struct probes;
 struct prospects;
 struct rows;
@@ -194,6 +211,7 @@ struct frame {
 	const struct vmcon *vmcon;
 	const struct vncviews *vncs; /* that are open now; or NULL */
 	const struct jobs *jobs;     /* or NULL */
+	const struct otherjobs *others; /* guard's and other consoles'; or NULL */
 	const struct probes *probes; /* what hosts were asked; or NULL */
 	const struct prospects *prospects; /* or NULL */
 	struct mono now;

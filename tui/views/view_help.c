@@ -1,11 +1,12 @@
 /* Help, made from the keymap, the columns and the words of states: the keys of
- * the view it was called from come first. */
+ * the view it was called from come first, and the rest is behind a key. */
 #include <stdio.h>
 #include <string.h>
 
 #include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "tui/table/table.h"
+#include "tui/views/help_card.h"
 #include "tui/views/view.h"
 
 struct help {
@@ -56,12 +57,28 @@ key(struct help *h, const struct binding *b)
 	entry(h, keys, b->help);
 }
 
+static bool
+is_common(const struct binding *b)
+{
+	return (b->contexts & CTX_VIEW) == CTX_VIEW;
+}
+
+static void
+common_keys(struct help *h)
+{
+	section(h, "Keys: Everywhere");
+	for (size_t i = 0; i < h->f->keys->n; i++)
+		if (is_common(&h->f->keys->v[i]))
+			key(h, &h->f->keys->v[i]);
+}
+
 static void
 keys_of(struct help *h, const struct keymap_context *c)
 {
 	snprintf(h->title, sizeof h->title, "Keys: %s", c->title);
 	for (size_t i = 0; i < h->f->keys->n; i++)
-		if ((h->f->keys->v[i].contexts & (unsigned)c->ctx) != 0)
+		if ((h->f->keys->v[i].contexts & (unsigned)c->ctx) != 0 &&
+		    ((c->ctx & CTX_VIEW) == 0 || !is_common(&h->f->keys->v[i])))
 			key(h, &h->f->keys->v[i]);
 }
 
@@ -89,8 +106,7 @@ keys_of_list(struct help *h)
 
 		entry(h, (char[]){ k->key, '\0' }, v != NULL ? v->help : k->label);
 	}
-	keys_named(h, (const char *const[]){ "actions", "up", "down", "page-up",
-	    "page-down", "first", "last", "command", "close", NULL });
+	keys_named(h, (const char *const[]){ "actions", "command", "close", NULL });
 }
 
 static void
@@ -179,43 +195,55 @@ reader_note(struct doc *d)
 	doc_blank(d);
 }
 
+/* All but the keys of the context `first`. */
+static void
+the_rest(struct help *h, size_t first, bool home)
+{
+	common_keys(h);
+	if (home) {
+		states(h);
+		figures(h);
+	}
+	commands(h);
+	for (size_t i = 0; i < keymap_ncontexts; i++)
+		if (i != first)
+			keys_of(h, &keymap_contexts[i]);
+	if (!home) {
+		states(h);
+		figures(h);
+	}
+	section(h, "Terminals");
+	entry(h, "F-keys", "also as Esc and a digit");
+	entry(h, "Shift", "with it, the terminal itself selects and copies by "
+	    "mouse; :set mouse off does that without Shift");
+}
+
 static void
 help_build(struct doc *d, const struct frame *f, const struct layer *l)
 {
 	struct help h = { d, f, "", x_calloc(f->keys->n, sizeof *h.shown) };
 	size_t n = keymap_ncontexts, first = n;
-	bool home = l->about_view == VIEW_HOME;
+	enum context ctx = views[l->about_view]->ctx;
+	bool all = l->more || f->ui->reader || f->ui->help_search[0] != '\0';
 
 	for (size_t i = 0; i < n && l->about_view != VIEW_LIST; i++)
-		if (keymap_contexts[i].ctx == views[l->about_view]->ctx)
+		if (keymap_contexts[i].ctx == ctx)
 			first = i;
 	if (f->ui->reader && f->ui->help_search[0] == '\0')
 		reader_note(d);
-	if (home) {
+	if (all && ctx == CTX_HOME) {
 		section(&h, "Start here");
 		keys_named(&h, (const char *const[]){ "actions", "new-vm",
 		    "storage", "backups", NULL });
 	}
-	if (first < n)
+	if (!all && (ctx == CTX_HOME || ctx == CTX_DETAIL))
+		help_card(d, f->keys, ctx);
+	else if (first < n)
 		keys_of(&h, &keymap_contexts[first]);
 	else if (l->about_view == VIEW_LIST)
 		keys_of_list(&h);
-	if (home) {
-		states(&h);
-		figures(&h);
-	}
-	commands(&h);
-	for (size_t i = 0; i < n; i++)
-		if (i != first)
-			keys_of(&h, &keymap_contexts[i]);
-	if (!home) {
-		states(&h);
-		figures(&h);
-	}
-	section(&h, "Terminals");
-	entry(&h, "F-keys", "also as Esc and a digit");
-	entry(&h, "Shift", "with it, the terminal itself selects and copies by "
-	    "mouse; :set mouse off does that without Shift");
+	if (all)
+		the_rest(&h, first, ctx == CTX_HOME);
 	if (d->y == 0)
 		doc_text(d, 1, STYLE_FAINT, "Nothing matches.");
 	x_free(h.shown);
@@ -227,7 +255,7 @@ help_title(char *out, size_t size, const struct frame *f,
 {
 	(void)l;
 	snprintf(out, size, "xendeck %s%s%s", XENDECK_VERSION,
-	    f->ui->help_search[0] != '\0' ? ", help on: " : "",
+	    f->ui->help_search[0] != '\0' ? ", help on: " : ", help",
 	    f->ui->help_search);
 }
 

@@ -6,6 +6,7 @@
 #include "tui/views/alarms.h"
 #include "tui/table/rows.h"
 #include "tui/table/table.h"
+#include "tui/views/dashboard.h"
 #include "tui/views/view.h"
 
 static void
@@ -62,6 +63,7 @@ home_draw(struct canvas *c, const struct layout *l, const struct frame *f)
 	struct table_layout t;
 
 	panes_draw(c, l, f);
+	dashboard_draw(c, l, f);
 	table_layout(&t, l->body.w, f->ui);
 	table_draw_titles(c, l->titles, &t, f->ui);
 	if (f->rows->n == 0)

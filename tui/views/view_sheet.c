@@ -104,19 +104,6 @@ draw_row(struct canvas *c, struct rect r, const struct listing *t,
 		    row->alert ? STYLE_WARN : STYLE_NORMAL);
 }
 
-/* Returns where the next one begins. */
-static int
-draw_key(struct canvas *c, struct rect r, int x, const char *key,
-    const char *label)
-{
-	int y = r.y + r.h - 1, end = r.x + r.w;
-
-	if (x + 8 >= end)
-		return x;
-	x += canvas_text(c, x, y, end - x, STYLE_KEY, key) + 1;
-	return x + canvas_text(c, x, y, end - x, STYLE_KEY_LABEL, label) + 1;
-}
-
 static const char *
 note_of(const struct sheet_list *s)
 {
@@ -133,24 +120,53 @@ note_of(const struct sheet_list *s)
 	return t->note;
 }
 
-/* Above the line y; returns its height. That is the same for every row. */
-static int
-draw_detail(struct canvas *c, struct rect r, int y, const struct sheet_list *s)
+/* The parts of the body, from the top. */
+struct parts {
+	struct rect rows, detail;
+	int note_y, place_y;
+};
+
+/* A screen reader has no key bar, so the last line has the keys. */
+static struct parts
+divide(struct rect r, const struct ui *ui)
 {
-	enum { MOST = 5 };
+	enum { DETAIL_H = 5 };
+	const struct sheet_list *s = &ui->list;
 	const struct listing *t = &s->table;
-	int h = r.h / 2 - 1 < MOST ? r.h / 2 - 1 : MOST;
-	struct doc d;
+	int h = r.h / 2 - 1 < DETAIL_H ? r.h / 2 - 1 : DETAIL_H;
+	struct parts p;
 
 	if (s->row >= t->n || t->rows[s->row].detail == NULL || h < 2)
-		return 0;
+		h = 0;
+	p.place_y = r.y + r.h - ui->reader - (t->place[0] != '\0');
+	p.note_y = p.place_y - (note_of(s)[0] != '\0');
+	p.detail = (struct rect){ r.x, p.note_y - h, r.w, h };
+	p.rows = (struct rect){ r.x, r.y, r.w, p.detail.y - r.y };
+	return p;
+}
+
+size_t
+list_row_at(const struct layout *l, const struct ui *ui, int y)
+{
+	const struct sheet_list *s = &ui->list;
+	struct rect r = divide(l->body, ui).rows;
+	size_t row =
+	    sheet_first_row(s->row, s->table.n, r.h) + (size_t)(y - r.y);
+
+	return rect_has(r, r.x, y) && row < s->table.n ? row : SIZE_MAX;
+}
+
+static void
+draw_detail(struct canvas *c, struct rect r, const char *text)
+{
+	struct doc d;
+
 	doc_init(&d, r.w - 2, c->ascii);
-	doc_lines(&d, 0, STYLE_NORMAL, t->rows[s->row].detail);
-	canvas_fill(c, (struct rect){ r.x, y - h, r.w, 1 }, STYLE_FAINT, '-');
-	canvas_blit(c, (struct rect){ r.x + 1, y - h + 1, r.w - 2, h - 1 },
+	doc_lines(&d, 0, STYLE_NORMAL, text);
+	canvas_fill(c, (struct rect){ r.x, r.y, r.w, 1 }, STYLE_RULE, 0x2500);
+	canvas_blit(c, (struct rect){ r.x + 1, r.y + 1, r.w - 2, r.h - 1 },
 	    &d.c, 0);
 	doc_free(&d);
-	return h;
 }
 
 static void
@@ -158,35 +174,28 @@ draw_list(struct canvas *c, const struct layout *l, const struct frame *f)
 {
 	const struct sheet_list *s = &f->ui->list;
 	const struct listing *t = &s->table;
-	const char *note = note_of(s);
 	struct rect r = l->body;
-	int h = r.h - 1 - (note[0] != '\0') - (t->place[0] != '\0'), x = r.x;
-	size_t top;
+	struct parts p = divide(r, f->ui);
+	size_t row;
 
 	canvas_fill(c, l->titles, STYLE_COLUMNS, ' ');
-	canvas_text(c, r.x + 1, r.y + (t->n > 0 ? h : 0), r.w - 2, STYLE_WARN,
-	    note);
-	canvas_text(c, r.x + 1, r.y + r.h - 2, r.w - 2, STYLE_HOST, t->place);
-	if (sheet_is_browser(&s->call))
-		x = draw_key(c, r, draw_key(c, r, x, "Enter", "Open"), "Left",
-		    "Up");
+	canvas_text(c, r.x + 1, t->n > 0 ? p.note_y : r.y, r.w - 2,
+	    t->note[0] != '\0' ? STYLE_WARN : STYLE_FAINT, note_of(s));
+	canvas_text(c, r.x + 1, p.place_y, r.w - 2, STYLE_HOST, t->place);
+	if (f->ui->reader)
+		keybar_draw(c, (struct rect){ r.x, r.y + r.h - 1, r.w, 1 }, f);
 	if (t->columns == NULL)
 		return;
-	if (t->opens != NULL)
-		x = draw_key(c, r, x, "Enter", "Open");
-	h -= draw_detail(c, r, r.y + h, s);
-	top = sheet_first_row(s->row, t->n, h);
+	if (p.detail.h > 0)
+		draw_detail(c, p.detail, t->rows[s->row].detail);
 	draw_row(c, l->titles, t, NULL);
-	for (int y = 0; y < h && top < t->n; y++, top++) {
-		struct rect line = { r.x, r.y + y, r.w, 1 };
+	for (int y = r.y; (row = list_row_at(l, f->ui, y)) != SIZE_MAX; y++) {
+		struct rect line = { r.x, y, r.w, 1 };
 
-		draw_row(c, line, t, &t->rows[top]);
-		if (top == s->row)
+		draw_row(c, line, t, &t->rows[row]);
+		if (row == s->row)
 			canvas_select(c, line);
 	}
-	for (const struct listing_key *k = t->keys; k != NULL && k->key != 0;
-	     k++)
-		x = draw_key(c, r, x, (char[]){ k->key, '\0' }, k->label);
 }
 
 const struct view view_list = {

@@ -16,13 +16,14 @@ doc_init(struct doc *d, int width, bool ascii)
 {
 	canvas_init(&d->c, width, 16);
 	d->c.ascii = ascii;
-	d->y = d->first = d->last = 0;
+	d->y = d->first = d->last = d->page = 0;
 }
 
 void
 doc_init_part(struct doc *d, int width, bool ascii, int first, int lines)
 {
 	lines = lines > 0 ? lines : 1;
+	d->page = 0;
 	canvas_init(&d->c, width, lines);
 	d->c.ascii = ascii;
 	d->y = 0;

@@ -11,6 +11,7 @@ struct doc {
 	/* Only lines from `first` to before `last` are drawn, on a canvas of
 	 * their own, and the others counted; last 0: all are drawn. */
 	int first, last;
+	int page; /* lines that the screen shows of it; 0: unknown */
 };
 
 void doc_init(struct doc *d, int width, bool ascii);

@@ -1,14 +1,18 @@
-/* Divides the screen. The list is what the screen is for: panes are cut off
- * from it only where it stays useful. Details go beside it on wide screens and
- * below it on high ones; events go below both. Views other than home have no
- * panes. */
+/* Divides the screen. The tree is what home is for: only an incident and the
+ * panes that the operator asked for take lines that it needs. The spare ones go
+ * to the hosts' tiles, then to graphs, events and details. Views other than
+ * home have none of these. */
 #include "tui/widgets/layout.h"
 
 enum {
-	EVENTS_AUTO_H = 40, /* screens that have the pane unless told not to */
+	FRAME_H = 4,      /* header, tabs, status line and key bar */
+	TABS_FROM_H = 10, /* lower screens have neither tabs nor guide */
+	TILE_W = 26,
+	TILE_H = 5,
+	TILE_PLOT_H = 6,  /* at most, and at least half of that */
+	GRAPHS_H = 3,
+	EVENTS_SPARE_H = 14,
 	BESIDE_AUTO_W = 160,
-	BELOW_AUTO_H = 50,
-	DIVIDER_W = 2, /* a line, and a blank before it */
 	DETAILS_MIN_W = 52,
 	DETAILS_MAX_W = 96,
 	DETAILS_MIN_H = 9,
@@ -39,40 +43,20 @@ layout_events_fit(int h)
 	return h >= LAYOUT_EVENTS_H;
 }
 
-static bool
-wants_details(const struct ui *ui, int w, int h)
-{
-	switch (ui->details_pane) {
-	case PANE_OFF:
-		return false;
-	case PANE_ON:
-		return layout_details_fit(w, h);
-	case PANE_AUTO:
-		break;
-	}
-	return w >= BESIDE_AUTO_W || (w < LAYOUT_BESIDE_W && h >= BELOW_AUTO_H);
-}
-
-static bool
-wants_events(const struct ui *ui, int h)
-{
-	switch (ui->events_pane) {
-	case PANE_OFF:
-		return false;
-	case PANE_ON:
-		return layout_events_fit(h);
-	case PANE_AUTO:
-		break;
-	}
-	return h >= EVENTS_AUTO_H;
-}
-
 /* Cuts h lines off the lower end. */
 static struct rect
 cut_below(struct rect *r, int h)
 {
 	r->h -= h;
 	return (struct rect){ r->x, r->y + r->h, r->w, h };
+}
+
+static struct rect
+cut_above(struct rect *r, int h)
+{
+	r->y += h;
+	r->h -= h;
+	return (struct rect){ r->x, r->y - h, r->w, h };
 }
 
 static void
@@ -86,11 +70,70 @@ cut_details(struct layout *l, struct rect *list, int screen_w)
 		return;
 	}
 	w = between(screen_w * 2 / 5, DETAILS_MIN_W, DETAILS_MAX_W);
-	list->w -= w + DIVIDER_W;
-	l->divider = (struct rect){ list->x + list->w, list->y, DIVIDER_W,
-		list->h };
-	l->details = (struct rect){ l->divider.x + DIVIDER_W, list->y, w,
-		list->h };
+	list->w -= w;
+	l->details = (struct rect){ list->x + list->w, list->y, w, list->h };
+}
+
+/* For all hosts or none. Folding and filtering do not bring them in, as that
+ * would move the tree. */
+static void
+cut_tiles(struct layout *l, struct rect *list, const struct home_facts *home)
+{
+	int rows = home->rows > home->open_rows ? home->rows : home->open_rows;
+	int fit = list->w / TILE_W, down = (home->hosts + fit - 1) / fit;
+	int spare = list->h - 1 - rows - down * TILE_H, plot;
+
+	if (down == 0 || spare < 0)
+		return;
+	plot = between((spare - EVENTS_SPARE_H) / 3 / down, 0, TILE_PLOT_H);
+	l->across = (home->hosts + down - 1) / down;
+	l->tile_h = TILE_H + (home->hosts > 1 && plot >= TILE_PLOT_H / 2 ? plot : 0);
+	l->tiles = cut_above(list, down * l->tile_h);
+}
+
+struct rect
+layout_tile(const struct layout *l, int host)
+{
+	struct rect all = l->tiles;
+	int column = host % l->across, x = all.w * column / l->across;
+
+	return (struct rect){ all.x + x, all.y + host / l->across * l->tile_h,
+		all.w * (column + 1) / l->across - x, l->tile_h };
+}
+
+bool
+layout_is_roomy(size_t rows, int h)
+{
+	return h > 0 && FRAME_H + TILE_H + 1 + rows <= (size_t)h;
+}
+
+int
+layout_story_lines(int h)
+{
+	return between(h / 4, 2, 12);
+}
+
+static void
+divide_home(struct layout *l, struct rect *list, const struct ui *ui, int h)
+{
+	int w = list->w, events_h = 2 + between(h / 10, 2, 8), spare;
+
+	if (ui->home.story > 0)
+		l->story = cut_above(list, ui->home.story);
+	if (ui->events_pane == PANE_ON && layout_events_fit(h))
+		l->events = cut_below(list, events_h);
+	if (ui->details_pane == PANE_ON && layout_details_fit(w, h))
+		cut_details(l, list, w);
+	cut_tiles(l, list, &ui->home);
+	spare = list->h - 1 - ui->home.rows;
+	if (spare < GRAPHS_H || ui->home.rows == 0)
+		return;
+	l->graphs = cut_below(list, spare);
+	if (ui->events_pane == PANE_AUTO && spare >= EVENTS_SPARE_H)
+		l->events = cut_below(&l->graphs, events_h);
+	if (ui->details_pane == PANE_AUTO && w >= BESIDE_AUTO_W &&
+	    l->graphs.h >= DETAILS_MIN_H)
+		cut_details(l, &l->graphs, w);
 }
 
 /* A title, lines, and one that tells; at any size. */
@@ -122,14 +165,13 @@ divide(struct layout *l, const struct ui *ui, bool panes, int w, int h)
 	l->main = (struct rect){ 0, 1, w, h - 3 };
 	l->status = (struct rect){ 0, h - 2, w, 1 };
 	l->keys = (struct rect){ 0, h - 1, w, 1 };
+	if (h >= TABS_FROM_H)
+		l->tabs = cut_above(&l->main, 1);
+	if (h >= TABS_FROM_H && ui->guide[0] != '\0')
+		l->guide = cut_below(&l->main, 1);
 	list = l->main;
-	if (panes && !l->small) {
-		if (wants_events(ui, h)) /* 3 to 8, and a title */
-			l->events = cut_below(&list, 1 +
-			    between(h / 8 + 1, 3, 8));
-		if (wants_details(ui, w, h))
-			cut_details(l, &list, w);
-	}
+	if (panes && !l->small)
+		divide_home(l, &list, ui, h);
 	l->titles = (struct rect){ list.x, list.y, list.w, 1 };
 	l->body = (struct rect){ list.x, list.y + 1, list.w, list.h - 1 };
 }

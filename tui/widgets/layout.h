@@ -15,20 +15,29 @@ enum { SCREEN_MIN_W = 40, SCREEN_MIN_H = 8 };
 /* What is not there has neither width nor height. Nothing overlaps. */
 struct layout {
 	bool small;           /* only that message is shown */
-	struct rect header;
+	struct rect header, tabs;
 	struct rect main;     /* all from there to the status line; menus are
 	                       * in it */
+	struct rect story;    /* home: an incident or a running plan */
+	struct rect tiles;    /* home: the hosts, */
+	int across, tile_h;   /* so many in a line, and so high each */
 	struct rect titles;   /* of the columns, or of a view that is text */
 	struct rect body;     /* its rows; below the titles, as wide */
-	struct rect divider;  /* between body and details beside it */
-	struct rect details;  /* pane, its title in the first line */
+	struct rect graphs;   /* home: of the selected row */
+	struct rect details;  /* pane, with its frame */
 	struct rect events;   /* likewise */
-	struct rect status, keys;
+	struct rect guide, status, keys;
 };
 
 void layout_make(struct layout *l, const struct ui *ui, int w, int h);
 /* Home's, also while another view hides it. */
 void layout_home(struct layout *l, const struct ui *ui, int w, int h);
+
+struct rect layout_tile(const struct layout *l, int host);
+/* Whether so many rows leave room for a line of tiles. */
+bool layout_is_roomy(size_t rows, int h);
+/* The most lines that home gives to its story. */
+int layout_story_lines(int h);
 
 /* The least size of screen for the panes. */
 enum {

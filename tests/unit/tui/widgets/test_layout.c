@@ -28,17 +28,20 @@ check(const struct ui *ui, int w, int h)
 {
 	static unsigned char cells[MAX_W * MAX_H];
 	struct layout l;
-	struct rect parts[8];
+	struct rect parts[12];
 
 	layout_make(&l, ui, w, h);
-	memcpy(parts, (struct rect[]){ l.header, l.titles, l.body, l.divider,
+	memcpy(parts, (struct rect[]){ l.header, l.titles, l.body, l.tabs,
+	    l.story, l.tiles, l.graphs, l.guide,
 	    l.details, l.events, l.status, l.keys }, sizeof parts);
 	memset(cells, 0, sizeof cells);
-	for (size_t i = 0; i < 8; i++)
+	for (size_t i = 0; i < 12; i++)
 		cover(cells, parts[i], w, h);
 	for (int i = 0; i < w * h; i++)
 		assert_int_equal(cells[i], 1);
-	assert_true(l.body.h >= 4 && l.body.w >= SCREEN_MIN_W);
+	if (l.tiles.h + l.graphs.h > 0) /* the tree wins */
+		assert_true(l.body.h >= ui->home.rows);
+	assert_true(l.body.h >= (ui->home.story > 0 ? 1 : 4) && l.body.w >= SCREEN_MIN_W);
 	assert_int_equal(l.body.x, l.titles.x);
 	assert_int_equal(l.body.w, l.titles.w);
 }
@@ -56,6 +59,10 @@ test_no_overlap(void **state)
 			for (int i = 0; i < 9; i++) {
 				ui.details_pane = wishes[i / 3];
 				ui.events_pane = wishes[i % 3];
+				ui.home.hosts = 1 + w % 9;
+				ui.home.rows = 4 + w * h % 50;
+				ui.home.story = w % 2 * layout_story_lines(h);
+				ui.guide[0] = w % 3 == 0 ? 'x' : '\0';
 				check(&ui, w, h);
 			}
 }
@@ -63,21 +70,24 @@ test_no_overlap(void **state)
 static void
 test_wishes(void **state)
 {
-	struct ui ui = { .nlayers = 1 };
+	struct ui ui = { .nlayers = 1, .home = { .hosts = 2, .rows = 9 } };
 	struct layout l, home;
 
 	(void)state;
 	layout_make(&l, &ui, 80, 24);
 	assert_true(l.details.h == 0 && l.events.h == 0);
-	assert_int_equal(l.body.h, 20);
+	assert_true(l.tiles.h == 5 && l.body.h == 9 && l.graphs.h == 5);
 	layout_make(&l, &ui, 200, 60);
-	assert_true(l.details.w > 40 && l.details.x > l.body.w);
-	assert_true(l.events.h == 9 && l.events.w == 200);
+	assert_true(l.details.w > 40 && l.details.x == l.graphs.w);
+	assert_true(l.events.h == 8 && l.events.w == 200 && l.body.w == 200);
+	ui.home.rows = 1000;
+	layout_make(&l, &ui, 200, 60);
+	assert_true(l.body.h == 55 && l.body.w == 200);
+	ui.details_pane = ui.events_pane = PANE_ON;
 	layout_make(&l, &ui, 90, 60);
 	assert_true(l.details.w == 90 && l.details.y > l.body.y);
-	ui.details_pane = ui.events_pane = PANE_ON;
 	layout_make(&l, &ui, 80, 24);
-	assert_true(l.details.h == 0 && l.events.h == 5);
+	assert_true(l.details.h == 0 && l.events.h == 4);
 	layout_make(&l, &ui, 60, 15);
 	assert_true(l.details.h == 0 && l.events.h == 4);
 	layout_make(&l, &ui, 60, 14);

@@ -1,0 +1,35 @@
+/* The column PROTECTED, which presents a VM's verdict. */
+#include "core/protect/verdict.h"
+#include "tui/table/columns.h"
+
+void
+column_protected(const struct item *it, struct cell_text *out)
+{
+	static const enum style styles[] = {
+		[GAP_IS_CLOSED] = STYLE_GOOD,
+		[GAP_IS_UNASKED] = STYLE_FAINT,
+		[GAP_IS_PASSING] = STYLE_BUSY,
+		[GAP_IS_PROBLEM] = STYLE_WARN,
+	};
+	struct vm_verdict v;
+	const struct gap *worst;
+
+	if (it->vm == NULL || !notice_is_followed(it->f->model))
+		return;
+	verdict_of(&v, it->f->model, it->vm);
+	worst = verdict_worst(&v);
+	if (worst->kind == GAP_NONE && it->stale)
+		return;
+	column_say(out,
+	    worst->kind == GAP_NONE ? "yes" : gap_infos[worst->kind].word,
+	    styles[worst->level]);
+}
+
+struct sort_key
+column_key_protected(const struct item *it)
+{
+	struct vm_verdict v;
+
+	verdict_of(&v, it->f->model, it->vm);
+	return column_by(verdict_worst(&v)->level);
+}
