@@ -102,6 +102,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	(void)call;
 	out->columns = columns;
 	out->keys = keys;
+	out->opens = "config get";
 	conf_init(&saved);
 	if (settings_draft(&saved, conf, "", &ignored) == 0)
 		conf = &saved;

@@ -125,6 +125,8 @@ add_action(struct listing *out, const struct conf_reaction *r, size_t i)
 		snprintf(text, sizeof text, "%s",
 		    conf_word_of(conf_reaction_types, r->type));
 	add_numbered(out, "action", i, text);
+	if (r->type > REACT_BALANCE)
+		out->rows[out->n - 1].opens = "notify list";
 }
 
 static void
@@ -137,7 +139,7 @@ add_monitoring(struct listing *out, const struct conf *conf)
 	if (conf->heartbeat != NULL)
 		add_row(out, "", weburl_site(site, conf->heartbeat),
 		    &(struct subject){ FOR_SETTING, .setting = "heartbeat" },
-		    NULL);
+		    "notify list");
 	for (size_t i = 0; i < conf->nchecks; i++) {
 		const struct conf_check *c = &conf->checks[i];
 		const char *other = c->hosts != NULL ? c->hosts : c->machines;
@@ -156,7 +158,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	static const struct listing_key keys[] = { { 'f', "Add fence",
 						       "fence add" },
 		{ 'h', "Add host", "host add" }, { 'm', "Mail", "notify add" },
-		{ 'r', "Receivers", "notify list" },
+
 		{ 'b', "Store", "config store" },
 		{ 'n', "Network", "config network" },
 		{ 'a', "List all", "config get" },
