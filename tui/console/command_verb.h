@@ -13,5 +13,7 @@ bool command_verb(struct app *a, const char *line);
 /* For the selected row, as from the menu. What the row cannot supply is asked
  * for in the command's form, or on the `:` line. */
 void command_choose(struct app *a, const struct verb *v);
+/* Takes over the call of a plan or list. The plan always asks first. */
+void command_confirm(struct app *a, struct verb_call *call);
 
 #endif
