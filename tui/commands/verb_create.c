@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/config/confstore.h"
 #include "core/storage/clone.h"
 #include "core/storage/protect.h"
 #include "core/xen/defread.h"
@@ -58,6 +59,10 @@ describe(struct verb_result *out, const struct newvm *n, const struct model *m)
 	buf_init(&coverage, sizeof out->warning);
 	protect_put_coverage(&coverage, n->name, n->pool, m);
 	verb_warn(out, "%s", coverage.p);
+	if (confstore_vm_rule(model_conf(m), n->cluster, n->name,
+		CONFSTORE_MAIN)
+		.every_ms != 0)
+		snprintf(out->remark, sizeof out->remark, "%s", coverage.p);
 	buf_free(&coverage);
 	sum_up(out, n, m);
 	verb_preview(out, "On %s in cluster %s; pool %s has %s free.\n\n%s",

@@ -83,6 +83,7 @@ preview(struct sheet_form *s, const struct model *m)
 	snprintf(s->notice, sizeof s->notice, "%s", result.warning);
 	snprintf(s->preview, sizeof s->preview, "%s", result.preview);
 	snprintf(s->summary, sizeof s->summary, "%s", result.summary);
+	snprintf(s->remark, sizeof s->remark, "%s", result.remark);
 	/* After a sentence, the file's lines can wait for the confirmation. */
 	if (result.diff_from > 0)
 		snprintf(s->preview + result.diff_from,

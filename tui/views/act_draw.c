@@ -295,7 +295,7 @@ build(struct doc *d, const struct act *x, const struct frame *f)
 		doc_text(d, 0, STYLE_FAINT, "Checking prerequisites on the "
 		    "hosts ...");
 	if (x->call.verb != NULL)
-		doc_lines(d, 0, STYLE_WARN, x->order.built.warning);
+		sheet_put_warning(d, x->order.built.warning, x->order.built.remark);
 	else if (x->order.planning != NULL && order_can(&x->order))
 		put_plan(d, x, f);
 	else if (x->order.nplanned > 0)

@@ -4,7 +4,7 @@
 #include "core/base/guestpath.h"
 #include "core/base/mono.h"
 #include "tui/commands/form.h"
-#include "tui/term/canvas.h"
+#include "tui/widgets/doc.h"
 
 /* The two screens that are made from a command's table entry. */
 
@@ -47,6 +47,7 @@ struct sheet_form {
 	size_t wrong; /* the field that `notice` is about; or form.n */
 	char notice[sizeof(((struct verb_result *)NULL)->warning)];
 	char preview[sizeof(((struct verb_result *)NULL)->preview)];
+	char remark[sizeof(((struct verb_result *)NULL)->remark)];
 	/* If it is set, the preview is behind a key. */
 	char summary[sizeof(((struct verb_result *)NULL)->summary)];
 };
@@ -59,6 +60,8 @@ struct sheet_form_layout {
 
 struct sheet_form_layout
 sheet_form_lay_out(const struct sheet_form *s, struct rect r, bool details);
+/* The lines of a verb_result's warning, with its remark in plain text. */
+void sheet_put_warning(struct doc *d, const char *warning, const char *remark);
 /* The choice on the first of h lines. */
 size_t sheet_form_first_choice(const struct sheet_form *s, int h);
 

@@ -2,6 +2,7 @@
  * and the selected field's choices. */
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "tui/views/view.h"
 #include "tui/widgets/doc.h"
@@ -113,6 +114,21 @@ draw_choices(struct canvas *c, struct rect r, const struct sheet_form *s)
 	}
 }
 
+void
+sheet_put_warning(struct doc *d, const char *warning, const char *remark)
+{
+	while (*warning != '\0') {
+		size_t n = strcspn(warning, "\n");
+		char *line = x_strndup(warning, n);
+
+		doc_text(d, 0,
+		    strcmp(line, remark) == 0 ? STYLE_NORMAL : STYLE_WARN,
+		    line);
+		x_free(line);
+		warning += n + (warning[n] == '\n');
+	}
+}
+
 /* Without a summary, the preview is short and takes its place. */
 static void
 put_preview(struct doc *d, const struct sheet_form *s, bool details)
@@ -126,7 +142,7 @@ put_preview(struct doc *d, const struct sheet_form *s, bool details)
 		doc_blank(d);
 	}
 	if (s->notice[0] != '\0') {
-		doc_lines(d, 0, STYLE_WARN, s->notice);
+		sheet_put_warning(d, s->notice, s->remark);
 		doc_blank(d);
 	}
 	if (s->summary[0] == '\0')
@@ -200,7 +216,7 @@ draw_title(struct canvas *c, struct rect r, const struct sheet_form *s)
 	const char *cluster = verb_call_option(&s->form.call, "--cluster");
 
 	canvas_fill(c, r, STYLE_COLUMNS, ' ');
-	canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_COLUMNS, "%s%s%s",
+	canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_SORTED, "%s%s%s",
 	    s->form.call.verb->fields->title, cluster != NULL ? " in " : "",
 	    cluster != NULL ? cluster : "");
 }
