@@ -16,6 +16,7 @@
 #include "tui/session/foresight.h"
 #include "tui/console/guide.h"
 #include "tui/console/keep.h"
+#include "tui/console/poolread.h"
 #include "tui/term/signals.h"
 #include "tui/term/term.h"
 #include "tui/console/travel.h"
@@ -35,6 +36,7 @@ struct console {
 	struct foresight foresight;
 	struct historyin history_in;
 	struct timelines timelines;
+	struct poolread poolread;
 	struct admitting admitting;
 	struct guarding guarding; /* of the demo */
 	struct guide guide;       /* likewise */

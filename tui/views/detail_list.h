@@ -9,4 +9,7 @@
 void detail_list_hosts(struct doc *d, const struct frame *f, uint32_t cluster);
 void detail_list_vms(struct doc *d, const struct frame *f, uint32_t host);
 
+/* All details of the layer's host, which has such a list (view_detail.c). */
+void detail_host_put(struct doc *d, const struct frame *f, const struct layer *l);
+
 #endif

@@ -347,8 +347,9 @@ host_maintenance(struct doc *d, const struct frame *f, const struct host *h)
 }
 
 void
-detail_host(struct doc *d, const struct frame *f, uint32_t id)
+detail_host_put(struct doc *d, const struct frame *f, const struct layer *l)
 {
+	uint32_t id = l->about.id;
 	const struct host *h = model_host(f->model, id);
 	bool server = conf_is_server(model_conf(f->model), id);
 	bool link_first = h->health != HOST_LIVE || server;
@@ -365,10 +366,10 @@ detail_host(struct doc *d, const struct frame *f, uint32_t id)
 		doc_fact(d, "Next step", STYLE_WARN, text);
 	if (!server)
 		if_host_dies(d, f, h);
-	if (!link_first) {
+	if (!link_first && !l->no_graphs)
 		host_graphs(d, f, h);
+	if (!link_first)
 		detail_list_vms(d, f, id);
-	}
 	if (h->health != HOST_LIVE) {
 		doc_blank(d);
 		doc_text(d, 1, STYLE_WARN, "The data below is stale: it is "
@@ -380,10 +381,10 @@ detail_host(struct doc *d, const struct frame *f, uint32_t id)
 	if (server)
 		return;
 	host_use(d, f, h);
-	if (link_first)
-		host_graphs(d, f, h);
-	else
+	if (!link_first)
 		host_link(d, f, h);
+	else if (!l->no_graphs)
+		host_graphs(d, f, h);
 	host_machine(d, h);
 	detail_topology(d, &h->facts);
 }

@@ -16,6 +16,7 @@
 #include "tui/table/graph.h"
 #include "tui/table/rows.h"
 #include "tui/term/text.h"
+#include "tui/views/detail_list.h"
 #include "tui/views/view.h"
 #include "tui/session/vncview.h"
 
@@ -351,9 +352,9 @@ summary(struct doc *d, const struct frame *f, const struct vm *vm)
 }
 
 static void
-detail_vm(struct doc *d, const struct frame *f, struct row_id id)
+detail_vm(struct doc *d, const struct frame *f, const struct layer *l)
 {
-	const struct vm *vm = model_vm(f->model, id.id);
+	const struct vm *vm = model_vm(f->model, l->about.id);
 
 	if (vm == NULL) {
 		doc_text(d, 1, STYLE_NORMAL, "This VM is no longer known: it "
@@ -364,7 +365,8 @@ detail_vm(struct doc *d, const struct frame *f, struct row_id id)
 	addresses(d, f, vm);
 	doc_fact(d, "Description", STYLE_NORMAL, vm_description(vm));
 	detail_jobs(d, f, vm);
-	graphs(d, f, vm);
+	if (!l->no_graphs)
+		graphs(d, f, vm);
 	summary(d, f, vm);
 	doc_title(d, "VM");
 	who(d, f, vm);
@@ -390,11 +392,11 @@ detail_build(struct doc *d, const struct frame *f, const struct layer *l)
 		break;
 	case ROW_HOST:
 	case ROW_DOM0:
-		detail_host(d, f, l->about.id);
+		detail_host_put(d, f, l);
 		events(d, f, l->about.id, MODEL_NONE);
 		break;
 	case ROW_VM:
-		detail_vm(d, f, l->about);
+		detail_vm(d, f, l);
 		events(d, f, MODEL_NONE, l->about.id);
 		break;
 	case ROW_SERVICE:
