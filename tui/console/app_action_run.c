@@ -47,6 +47,14 @@ app_action_run(struct app *a)
 	close_box(a);
 }
 
+void
+app_job_watch(struct app *a, uint64_t job)
+{
+	app_home(a);
+	app_push(a, VIEW_JOB, (struct row_id){ .kind = ROW_CLUSTER,
+	    .id = (uint32_t)job, .host = MODEL_NONE });
+}
+
 /* Of several VMs also which it cannot be done to. */
 void
 app_action_dry(struct app *a)

@@ -19,4 +19,7 @@ bool app_action_leave(struct app *a);
 /* The steps are wanted now; takes the plan over. */
 void app_carry_out(struct app *a, struct plan *p);
 
+/* Shows the job of a plan that was just applied, in the plan's place. */
+void app_job_watch(struct app *a, uint64_t job);
+
 #endif

@@ -2,6 +2,7 @@
  * under way. */
 #include <stdio.h>
 
+#include "core/jobs/otherjobs.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
 #include "tui/views/menu.h"
@@ -14,8 +15,7 @@ selected(struct app *a)
 	const struct job *job;
 
 	if (app_layer(a)->view == VIEW_JOB)
-		return a->jobs != NULL ?
-		    jobs_find(a->jobs, app_layer(a)->about.id) : NULL;
+		return jobs_shown(&f, app_layer(a)->about.id);
 	a->ui.job_row = jobs_row(&f);
 	job = jobs_line(&f, a->ui.job_row);
 	a->ui.job_sel = job != NULL ? job->id : 0;
@@ -26,7 +26,7 @@ void
 app_jobs_move(struct app *a, long by)
 {
 	struct frame f = app_frame(a);
-	long n = a->jobs != NULL ? (long)jobs_count(a->jobs) : 0;
+	long n = (long)jobs_lines(&f);
 	long at = (long)jobs_row(&f) + by;
 	const struct job *job;
 
@@ -71,6 +71,17 @@ cmd_job_open(struct app *a)
 		    .id = (uint32_t)job->id, .host = MODEL_NONE });
 }
 
+/* Only the process that runs a job can change it. */
+static bool
+refuse_foreign(struct app *a, const struct job *job)
+{
+	if (job == NULL || job_over(job) || job->id < OTHERJOBS_ID)
+		return false;
+	app_say(a, STYLE_WARN, "Guard or another xendeck runs this job, so this "
+	    "console can only watch it.");
+	return true;
+}
+
 void
 cmd_job_cancel(struct app *a)
 {
@@ -78,6 +89,8 @@ cmd_job_cancel(struct app *a)
 	char off[256];
 	size_t n;
 
+	if (refuse_foreign(a, job))
+		return;
 	if (job == NULL || job_over(job) || job->cancelling) {
 		app_say(a, STYLE_STATUS, "There is nothing to cancel.");
 		return;
@@ -113,6 +126,8 @@ cmd_job_go_on(struct app *a)
 {
 	const struct job *job = selected(a);
 
+	if (refuse_foreign(a, job))
+		return;
 	if (job == NULL || job_over(job))
 		app_say(a, STYLE_STATUS, "There is nothing to continue.");
 	else
@@ -124,6 +139,8 @@ cmd_job_pause(struct app *a)
 {
 	const struct job *job = selected(a);
 
+	if (refuse_foreign(a, job))
+		return;
 	if (job == NULL || job->cancelling || (job->state != JOB_RUNNING &&
 	    job->state != JOB_PAUSED)) {
 		app_say(a, STYLE_STATUS, "There is nothing to pause.");

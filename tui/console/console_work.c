@@ -2,11 +2,13 @@
  * while another program has the terminal. */
 #include "core/base/mem.h"
 #include "core/planner/reorg_pack.h"
+#include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_sheet.h"
 #include "tui/console/console_int.h"
 #include "tui/session/preflight.h"
 #include "tui/term/output.h"
+#include "tui/views/jobsview.h"
 #include "tui/views/view.h"
 
 enum { PLAN_BYTES = 256 * 1024 * 1024 };
@@ -67,12 +69,17 @@ begin(struct console *c, const struct plan *p)
 {
 	char key[KEYMAP_NAME];
 	struct err err;
+	uint64_t id;
 
 	if (wiring_check_access(model_conf(c->app.model), p, false, &err) != 0) {
 		app_say(&c->app, STYLE_WARN, "%s", err.msg);
 		return;
 	}
-	work_add(c->o->work, p);
+	id = work_add(c->o->work, p);
+	if (p->goal != NULL && app_layer(&c->app)->view == VIEW_JOBS) {
+		app_job_watch(&c->app, id);
+		return;
+	}
 	if ((ui_context(&c->app.ui) & (CTX_JOBS | CTX_JOB)) != 0)
 		app_say(&c->app, STYLE_STATUS, "%s: started.", p->title);
 	else
@@ -185,6 +192,16 @@ maintained(struct console *c)
 	c->dirty = true;
 }
 
+/* Home shows a plan until it has seen its end. */
+static bool
+shows_jobs(const struct app *a)
+{
+	const struct frame f = app_frame(a);
+
+	return (ui_context(&a->ui) & (CTX_JOBS | CTX_JOB)) != 0 ||
+	    jobs_open_plan(&f) != NULL;
+}
+
 /* Jobs go on whatever is shown. */
 void
 console_work_turn(struct console *c, struct mono *deadline)
@@ -194,9 +211,12 @@ console_work_turn(struct console *c, struct mono *deadline)
 
 	if (c->o->work == NULL)
 		return;
+	work_follow_others(c->o->work, shows_jobs(&c->app));
 	work_turn(c->o->work, deadline);
+	c->app.others = work_others(c->o->work);
 	c->app.no_work = work_failure(c->o->work);
 	c->app.probing = work_probing(c->o->work);
+	poolread_turn(&c->poolread, &c->app, c->o->work);
 	if (c->app.maintaining.waits && (work_noted(c->o->work) ||
 	    c->app.no_work != NULL))
 		maintained(c);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/commands/taskstep.h"
 #include "core/model/model.h"
 #include "tui/views/jobsview.h"
 
@@ -19,7 +20,9 @@ is_going(enum step_state s)
 static int64_t
 weight(const struct job_step *s)
 {
-	enum { MIGRATE_MS = 60000, STOP_MS = 20000, START_MS = 10000 };
+	enum { MIGRATE_MS = 60000, STOP_MS = 20000, START_MS = 10000,
+		FENCE_MS = 10000, COPY_MS = 30000, TASK_MS = 2000 };
+	const struct taskstep *task = taskstep_of(&s->plan.req);
 
 	switch ((unsigned)s->plan.req.op) {
 	case REQ_MIGRATE:
@@ -32,14 +35,21 @@ weight(const struct job_step *s)
 	case REQ_START:
 	case REQ_RESTORE:
 		return START_MS;
+	case REQ_FENCE:
+		return FENCE_MS;
+	case REQ_TASK:
+		if (step_recovers(s))
+			return 0;
+		return s->plan.ms > 0 ? s->plan.ms :
+		    task->slow && !task->urgent ? COPY_MS : TASK_MS;
 	}
 	return 0;
 }
 
 /* How far all of it is, per mille; -1: nobody knows. It never goes back: what was
  * skipped counts for nothing. */
-static int
-progress_pm(const struct job *job)
+int
+job_progress_pm(const struct job *job)
 {
 	int64_t done = 0, all = 0;
 
@@ -51,8 +61,8 @@ progress_pm(const struct job *job)
 		if (step_over(s) || s->state == STEP_SETTLING ||
 		    s->state == STEP_ENDING)
 			done += w;
-		else
-			done += w * s->reached_pm / 1000;
+		else /* its figure leaves out the last round, and the check */
+			done += w * s->reached_pm / 1000 * 9 / 10;
 	}
 	if (done == 0)
 		return -1;
@@ -122,7 +132,7 @@ job_awaits(char *out, size_t size, const struct job *job, int64_t wall_ms)
 void
 job_words(char *out, size_t size, const struct job *job)
 {
-	int pm = progress_pm(job);
+	int pm = job_progress_pm(job);
 
 	if (job->cancelling && !job_over(job))
 		snprintf(out, size, "cancelling");

@@ -13,6 +13,11 @@
 /* Index of the selected one as the view lists them, the newest first; where it
  * would be when it is gone. */
 size_t jobs_row(const struct frame *f);
+size_t jobs_lines(const struct frame *f);
+/* By its id, whoever runs it; or NULL. */
+const struct job *jobs_shown(const struct frame *f, uint64_t id);
+/* The newest one of a plan that is not over; or NULL. */
+const struct job *jobs_open_plan(const struct frame *f);
 /* The job of a line; NULL: there is none. */
 const struct job *jobs_line(const struct frame *f, size_t line);
 /* The first line shown so that the selected one is seen. */
@@ -23,6 +28,8 @@ size_t jobs_top(const struct frame *f, int lines);
  * nobody can tell ..."; "": it does not wait. */
 void job_awaits(char *out, size_t size, const struct job *job,
     int64_t wall_ms);
+/* Per mille, by how long each step usually takes; -1: unknown. */
+int job_progress_pm(const struct job *job);
 /* "under way 35 %", "done", "partly done", "cancelling". */
 void job_words(char *out, size_t size, const struct job *job);
 /* "running 35 %, round 2". */

@@ -1,5 +1,5 @@
 /* One job with all its steps: what ran where, how far it is, what came of it and
- * the host's own words. */
+ * the host's own words. A plan's job begins as its story instead. */
 #include <stdio.h>
 #include <string.h>
 
@@ -7,6 +7,7 @@
 #include "core/commands/preview.h"
 #include "core/jobs/job_tell.h"
 #include "tui/views/jobsview.h"
+#include "tui/views/story.h"
 #include "tui/term/text.h"
 #include "tui/views/view.h"
 
@@ -56,21 +57,19 @@ put_step(struct doc *d, const struct frame *f, const struct job *job, size_t i)
 		doc_lines(d, 4, STYLE_FAINT, s->words);
 }
 
-static const struct job *
-job_of(const struct frame *f, const struct layer *l)
-{
-	return f->jobs != NULL ? jobs_find(f->jobs, l->about.id) : NULL;
-}
-
 static void
 build(struct doc *d, const struct frame *f, const struct layer *l)
 {
-	const struct job *job = job_of(f, l);
+	const struct job *job = jobs_shown(f, l->about.id);
 	char text[TEXT_MAX], words[64], awaits[300];
 
 	if (job == NULL) {
 		doc_text(d, 0, STYLE_FAINT, "This job is now only in the "
 		    "history: press T.");
+		return;
+	}
+	if (job->goal != NULL && !l->more) {
+		story_put_job(d, f, job);
 		return;
 	}
 	job_words(words, sizeof words, job);
@@ -97,7 +96,7 @@ build(struct doc *d, const struct frame *f, const struct layer *l)
 static void
 title(char *out, size_t size, const struct frame *f, const struct layer *l)
 {
-	const struct job *job = job_of(f, l);
+	const struct job *job = jobs_shown(f, l->about.id);
 
 	snprintf(out, size, "Job: %s", job != NULL ? job->title : "gone");
 }

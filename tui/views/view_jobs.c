@@ -1,9 +1,10 @@
-/* All jobs of this console, a line each, the newest first. The selection is a
+/* The jobs of consoles and of guard, a line each, the newest first. The selection is a
  * job, never a line: it stays on it while new ones come in above. */
 #include <stdio.h>
 #include <string.h>
 
 #include "core/jobs/job_tell.h"
+#include "core/jobs/otherjobs.h"
 #include "core/planner/admission.h"
 #include "core/base/utf8.h"
 #include "tui/widgets/doc.h"
@@ -11,29 +12,89 @@
 #include "tui/term/text.h"
 #include "tui/views/view.h"
 
+/* Walks this console's jobs and the others together, the newest first. */
+struct walk {
+	size_t own, others; /* so many are behind it */
+};
+
+static const struct job *
+next_job(struct walk *w, const struct frame *f)
+{
+	size_t n = f->jobs != NULL ? jobs_count(f->jobs) : 0;
+	const struct job *own = w->own < n ? jobs_at(f->jobs, n - 1 - w->own) : NULL;
+
+	if (f->others != NULL && w->others < f->others->n &&
+	    (own == NULL || f->others->v[w->others]->made_ms > own->made_ms))
+		return f->others->v[w->others++];
+	w->own++;
+	return own;
+}
+
+size_t
+jobs_lines(const struct frame *f)
+{
+	return (f->jobs != NULL ? jobs_count(f->jobs) : 0) +
+	    (f->others != NULL ? f->others->n : 0);
+}
+
+const struct job *
+jobs_shown(const struct frame *f, uint64_t id)
+{
+	if (id >= OTHERJOBS_ID)
+		return f->others != NULL ? otherjobs_find(f->others, id) : NULL;
+	return f->jobs != NULL ? jobs_find(f->jobs, id) : NULL;
+}
+
+const struct job *
+jobs_open_plan(const struct frame *f)
+{
+	struct walk w = { 0, 0 };
+	const struct job *job;
+
+	while ((job = next_job(&w, f)) != NULL)
+		if (job->goal != NULL && !job_over(job))
+			break;
+	return job;
+}
+
+static size_t
+count_running(const struct frame *f)
+{
+	size_t n = f->jobs != NULL ? jobs_running(f->jobs) : 0;
+
+	for (size_t i = 0; f->others != NULL && i < f->others->n; i++)
+		n += f->others->v[i]->state == JOB_RUNNING;
+	return n;
+}
+
 size_t
 jobs_row(const struct frame *f)
 {
-	size_t n = f->jobs != NULL ? jobs_count(f->jobs) : 0;
+	struct walk w = { 0, 0 };
+	const struct job *job;
+	size_t n = 0;
 
-	for (size_t i = 0; i < n; i++)
-		if (jobs_at(f->jobs, n - 1 - i)->id == f->ui->job_sel)
-			return i;
+	for (; (job = next_job(&w, f)) != NULL; n++)
+		if (job->id == f->ui->job_sel)
+			return n;
 	return f->ui->job_row < n ? f->ui->job_row : n > 0 ? n - 1 : 0;
 }
 
 const struct job *
 jobs_line(const struct frame *f, size_t line)
 {
-	size_t n = f->jobs != NULL ? jobs_count(f->jobs) : 0;
+	struct walk w = { 0, 0 };
+	const struct job *job = next_job(&w, f);
 
-	return line < n ? jobs_at(f->jobs, n - 1 - line) : NULL;
+	for (; line > 0 && job != NULL; line--)
+		job = next_job(&w, f);
+	return job;
 }
 
 size_t
 jobs_top(const struct frame *f, int lines)
 {
-	long n = f->jobs != NULL ? (long)jobs_count(f->jobs) : 0;
+	long n = (long)jobs_lines(f);
 	long top = f->ui->job_top, at = (long)jobs_row(f);
 	long h = lines > 0 ? lines : 1;
 
@@ -104,8 +165,7 @@ draw_titles(struct canvas *c, struct rect r, const struct frame *f)
 	canvas_right(c, r.x + AT_TOOK, r.y, 7, STYLE_COLUMNS, "TOOK");
 	canvas_text(c, r.x + AT_STATE, r.y, 9, STYLE_COLUMNS, "JOB");
 	canvas_text(c, r.x + AT_TITLE, r.y, 9, STYLE_COLUMNS, "WHAT");
-	snprintf(text, sizeof text, "%zu in progress",
-	    f->jobs != NULL ? jobs_running(f->jobs) : 0);
+	snprintf(text, sizeof text, "%zu in progress", count_running(f));
 	canvas_right(c, r.x + AT_TITLE + 5, r.y, r.w - AT_TITLE - 6,
 	    STYLE_COLUMNS, text);
 }
@@ -118,7 +178,7 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 	draw_titles(c, l->titles, f);
 	if (jobs_line(f, 0) == NULL)
 		canvas_text(c, l->body.x + 2, l->body.y + 1, l->body.w - 4,
-		    STYLE_FAINT, "Nothing was done from this console yet. "
+		    STYLE_FAINT, "There is no recent job. "
 		    "T shows what was done before.");
 	for (size_t i = 0; i < (size_t)l->body.h; i++) {
 		struct rect r = { l->body.x, l->body.y + (int)i, l->body.w, 1 };

@@ -12,18 +12,15 @@
 #include "tui/views/planview.h"
 #include "tui/views/view.h"
 #include "tui/widgets/doc.h"
+#include "tui/widgets/meter.h"
 
 /* --- Hosts ------------------------------------------------------------------- */
 
 static void
 draw_bar(struct canvas *c, int x, int y, int w, int64_t kb, int64_t all_kb)
 {
-	int full = all_kb > 0 ? (int)((kb * w + all_kb / 2) / all_kb) : 0;
-
-	for (int i = 0; i < w; i++)
-		canvas_put(c, x + i, y, i >= full ? STYLE_FAINT :
-		    full * 10 > w * 9 ? STYLE_HIGH : STYLE_LOW, i < full ?
-		    0x2588 : 0xb7);
+	meter_bar(c, (struct rect){ x, y, w, 1 },
+	    meter_style(STYLE_MEM, kb, all_kb), kb, all_kb);
 }
 
 enum { NAME_W = 12 };
@@ -261,7 +258,7 @@ draw_titles(struct canvas *c, struct rect r, const struct planning *p)
 
 	goal_title(goal, sizeof goal, &p->r.goal);
 	canvas_fill(c, r, STYLE_COLUMNS, ' ');
-	used = canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_COLUMNS,
+	used = canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_SORTED,
 	    "Plan: %s%s", goal, !p->r.mark.set ? "" : p->r.mark.empty ?
 	    " for maintenance" : ", maintenance over");
 	if (p->wants_run)

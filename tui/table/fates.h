@@ -1,0 +1,18 @@
+#ifndef TUI_FATES_H
+#define TUI_FATES_H
+
+#include "core/alarms/alarm.h"
+#include "core/alarms/incident.h"
+#include "tui/widgets/checklist.h"
+
+/* An incident as the console and the wall show it. */
+
+/* The most urgent one that nobody has acknowledged, or NULL. */
+const struct incident *fates_first(const struct alarms *a);
+enum style fates_style(const struct incident *i);
+
+/* Adds a row for each of its VMs. */
+void fates_list(struct checklist *l, const struct incident *i,
+    const struct model *m);
+
+#endif

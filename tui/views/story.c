@@ -1,0 +1,283 @@
+/* A plan while it runs, and the incident that it ends in. Home tells a failover
+ * from the incident, which every console has, whoever runs the job. */
+#include "tui/views/story.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/utf8.h"
+#include "core/jobs/job_tell.h"
+#include "core/planner/goal.h"
+#include "tui/table/fates.h"
+#include "tui/table/graph.h"
+#include "tui/table/tile.h"
+#include "tui/views/jobsview.h"
+#include "tui/views/story_rows.h"
+#include "tui/views/view.h"
+#include "tui/widgets/meter.h"
+
+enum { ALL_LINES = 3000, SENTENCE = 2 * INCIDENT_TEXT };
+
+/* On one line, cut if need be. */
+static void
+put_line(struct doc *d, enum style style, const char *text)
+{
+	doc_blank(d);
+	canvas_text(&d->c, 1, d->y - 1, d->c.w - 1, style, text);
+}
+
+/* --- An incident --- */
+
+/* The key that leads on; "" while there is nothing to do but watch. */
+static void
+next_step(char out[SENTENCE], const struct frame *f, const struct incident *i)
+{
+	const struct host *off = advise_power_on(f->model);
+	char plan[KEYMAP_NAME], alarms[KEYMAP_NAME], ack[KEYMAP_NAME];
+	struct advice a;
+
+	keymap_first(plan, f->keys, "fail-over");
+	keymap_first(alarms, f->keys, "alarms");
+	keymap_first(ack, f->keys, "acknowledge");
+	out[0] = '\0';
+	if (incident_is_under_way(i))
+		return;
+	if (i->fates[FATE_DOWN] > 0)
+		snprintf(out, SENTENCE,
+		    "Next: press %s for the remedy of each VM that is down.",
+		    alarms);
+	else if (off != NULL && off->id == i->host)
+		snprintf(out, SENTENCE,
+		    "Next: repair %s, then press %s to power it on.",
+		    i->subject, plan);
+	else if (i->host != MODEL_NONE &&
+	    notice_is_booting(f->model, model_host(f->model, i->host)))
+		snprintf(out, SENTENCE, "Next: wait for %s to boot.",
+		    i->subject);
+	else if (!i->repaired)
+		snprintf(out, SENTENCE, "Next: repair %s, and power it on.",
+		    i->subject);
+	else if (advise_offer(&a, f->model, f->jobs) && a.host == i->host &&
+	    a.goal == REORG_RETURN)
+		snprintf(out, SENTENCE,
+		    "Next: press %s to move the VMs back to %s.", plan,
+		    i->subject);
+	else if (i->acked_by == NULL)
+		snprintf(out, SENTENCE,
+		    "Next: press %s, then %s to acknowledge this.", alarms,
+		    ack);
+}
+
+static void
+put_incident(struct doc *d, const struct frame *f, const struct incident *i,
+    int most)
+{
+	char title[INCIDENT_TEXT], next[SENTENCE];
+	struct checklist l = { .n = 0 };
+	int end;
+
+	incident_title(title, i, f->model);
+	next_step(next, f, i);
+	end = d->y + most - (next[0] != '\0');
+	if (end - d->y >= 2 && utf8_columns(title) < d->c.w * 3 / 2)
+		doc_text(d, 1, fates_style(i), title);
+	else
+		put_line(d, fates_style(i), title);
+	if (i->kind == INCIDENT_FAILURE && i->back_ms == 0 &&
+	    (int)i->nvms < end - d->y)
+		checklist_add(&l, story_rows_fenced(i->subject, i->confirmed));
+	fates_list(&l, i, f->model);
+	if (end - d->y > 1 || l.n == 1)
+		checklist_put(d, &l, end - d->y);
+	checklist_free(&l);
+	if (next[0] != '\0')
+		put_line(d, STYLE_HOST, next);
+}
+
+/* The failure that the job has answered, or NULL. */
+static const struct incident *
+incident_of(const struct frame *f, const struct job *job)
+{
+	const struct incidents *all;
+
+	if (f->alarms == NULL || job->goal->kind != REORG_DOWN)
+		return NULL;
+	all = alarms_incidents(f->alarms);
+	for (size_t i = 0; i < all->n; i++) {
+		const struct incident *x = &all->v[i];
+
+		if (x->kind != INCIDENT_FAILURE ||
+		    x->failed_ms > job->made_ms ||
+		    (x->back_ms != 0 && x->back_ms < job->made_ms))
+			continue;
+		for (size_t k = 0; k < job->goal->n; k++)
+			if (strcmp(job->goal->names[k], x->subject) == 0)
+				return x;
+	}
+	return NULL;
+}
+
+/* --- A job --- */
+
+static void
+put_headline(struct doc *d, const struct frame *f, const struct job *job,
+    const struct job_rows *rows)
+{
+	int64_t end_ms = job->ended_ms > 0 ? job->ended_ms : f->wall_ms;
+	char state[64], time[TEXT_MAX], count[100];
+	int x = 1, y = d->y, end = d->c.w - 1;
+
+	doc_blank(d);
+	job_words(state, sizeof state, job);
+	text_uptime(time, (end_ms - job->made_ms) / 1000);
+	snprintf(count, sizeof count, "%zu of %zu VM%s, %s", rows->vms_done,
+	    rows->vms, rows->vms == 1 ? "" : "s", time);
+	canvas_right(&d->c, 0, y, end, STYLE_NORMAL, count);
+	end -= utf8_columns(count) + 2;
+	x += 2 + canvas_text(&d->c, x, y, end - x, job_style(job), state);
+	canvas_text(&d->c, x, y, end - x, STYLE_HOST, job->title);
+}
+
+/* A job that has ended badly keeps the part that it has not done empty. */
+static void
+put_meter(struct doc *d, const struct job *job, const struct job_rows *rows)
+{
+	const struct rect r = { 1, d->y, d->c.w - 2, 1 };
+
+	doc_blank(d);
+	if (job_over(job))
+		meter_bar(&d->c, r, STYLE_GOOD, (int64_t)rows->vms_done,
+		    (int64_t)rows->vms);
+	else
+		meter_bar(&d->c, r, STYLE_BUSY, job_progress_pm(job), 1000);
+}
+
+/* What it waits for, or how it has ended. */
+static void
+put_summary(struct doc *d, const struct frame *f, const struct job *job)
+{
+	const struct incident *i = incident_of(f, job);
+	char text[SENTENCE], awaits[300];
+
+	job_awaits(awaits, sizeof awaits, job, f->wall_ms);
+	snprintf(text, sizeof text, "It waits %s.", awaits);
+	if (awaits[0] != '\0')
+		doc_text(d, 1, STYLE_BUSY, text);
+	if (!job_over(job))
+		return;
+	if (job->outcome != NULL && (i == NULL || job->state != JOB_DONE))
+		doc_text(d, 1, job_style(job),
+		    job_why(job->title, job->outcome));
+	if (i == NULL)
+		return;
+	doc_text(d, 1, STYLE_NORMAL, incident_title(text, i, f->model));
+	next_step(text, f, i);
+	doc_lines(d, 1, STYLE_HOST, text);
+}
+
+static void
+put_job(struct doc *d, const struct frame *f, const struct job *job, int most)
+{
+	enum { FEW_ROWS = 6 };
+	const bool is_whole = most == ALL_LINES;
+	struct checklist l = { .n = 0 };
+	struct job_rows rows;
+
+	job_rows_make(&rows, job, model_conf(f->model));
+	story_rows_list(&l, &rows, incident_of(f, job), f);
+	put_headline(d, f, job, &rows);
+	if (is_whole)
+		put_meter(d, job, &rows);
+	if (is_whole &&
+	    rows.n > FEW_ROWS) /* below them, it may be out of sight */
+		put_summary(d, f, job);
+	checklist_put(d, &l, most - 1);
+	if (is_whole && rows.n <= FEW_ROWS) {
+		doc_blank(d);
+		put_summary(d, f, job);
+	}
+	checklist_free(&l);
+	job_rows_free(&rows);
+}
+
+static bool
+involves(const struct job *job, const struct host *h)
+{
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct request *r = &job->steps[i].plan.req;
+
+		if (r->host == h->id ||
+		    (r->op == REQ_MIGRATE && r->to == h->id))
+			return true;
+	}
+	return false;
+}
+
+enum { TILE_W = 28, TILE_H = TILE_METERS + 2, TILES = 6 };
+
+static void
+draw_host(struct canvas *c, struct rect r, const struct frame *f,
+    const struct host *h)
+{
+	bool is_live = h->health == HOST_LIVE;
+	struct graph g[GRAPHS];
+	char state[40];
+
+	if (is_live)
+		snprintf(state, sizeof state, " %u VM%s ", h->ncopies,
+		    h->ncopies == 1 ? "" : "s");
+	else
+		snprintf(state, sizeof state, " %s ",
+		    host_health_name(h->health));
+	canvas_box(c, (struct rect){ r.x, r.y, r.w, TILE_H }, STYLE_RULE, NULL);
+	canvas_printf(c, r.x + 1, r.y, r.w / 2, STYLE_HOST, " %s ", h->name);
+	canvas_right(c, r.x, r.y, r.w - 1, is_live ? STYLE_NORMAL : STYLE_HIGH,
+	    state);
+	tile_meters(c, (struct rect){ r.x + 2, r.y + 1, r.w - 4, TILE_METERS },
+	    f->model, h);
+	graph_grid(c, (struct rect){ r.x, r.y + TILE_H, r.w, r.h - TILE_H }, g,
+	    graph_of_host(g, h), &h->when, f->now);
+}
+
+/* In the lines that the screen has left, the load moves between the hosts. */
+static void
+put_hosts(struct doc *d, const struct frame *f, const struct job *job,
+    int lines)
+{
+	const struct host *hosts[TILES];
+	int n = 0, h = lines - d->y;
+
+	FOR_EACH_HOST (host, f->model)
+		if (n < TILES && n < d->c.w / TILE_W && involves(job, host))
+			hosts[n++] = host;
+	if (h < TILE_H)
+		return;
+	doc_need(d, h);
+	for (int i = 0; i < n; i++)
+		draw_host(&d->c,
+		    (struct rect){ i * (d->c.w / n), d->y, d->c.w / n, h }, f,
+		    hosts[i]);
+	d->y += h;
+}
+
+void
+story_put_job(struct doc *d, const struct frame *f, const struct job *job)
+{
+	put_job(d, f, job, ALL_LINES);
+	put_hosts(d, f, job, d->page);
+}
+
+void
+story_put(struct doc *d, const struct frame *f, int most_lines)
+{
+	const struct incident *i =
+	    f->alarms != NULL ? fates_first(f->alarms) : NULL;
+	const struct job *job = jobs_open_plan(f);
+
+	if (f->ui->time.mode != TIME_NOW)
+		return;
+	if (i != NULL && (job == NULL || !i->repaired))
+		put_incident(d, f, i, most_lines);
+	else if (job != NULL)
+		put_job(d, f, job, most_lines);
+}
