@@ -16,7 +16,11 @@ start 80 24
 modes before
 
 # --- Starts; keys do nothing, those of the line neither.
-run "$xendeck --demo watch"
+cat > "$work/sim.conf" <<'CONF'
+clusters = ( { name = "c"; hosts = ( { name = "adler"; transport = "sim"; } ); } );
+simulator = { hosts = ( { name = "adler"; } ); vms = ( { name = "web"; host = "adler"; } ); };
+CONF
+run "$xendeck -c $work/sim.conf watch"
 wait_for 'hosts ([0-9]+)/\1  VMs [1-9]'
 wait_for 'newest metrics [0-9]+s old'
 wait_for 'adler .* live'
@@ -26,13 +30,25 @@ clock=$(screen | grep -oE '[0-9]{2}:[0-9]{2}:[0-9]{2}$' | head -n 1)
 wait_gone "$clock\$" # it goes on
 watch_runs || fail "a key ended it"
 shows 'Stopped' && fail "^Z stopped it"
+kill -TERM "$(watch_pid)"
+wait_for 'ended:143'
+
+# --- The pair's wall agrees with its console, and q leaves a demo.
+run "clear; $xendeck --demo=pair watch"
+wait_for 'ALL OK: 4 VMs on 2 hosts'
+wait_for 'web1 +replica'
+wait_for 'HA armed .* q quits'
+shows_not 'lost|unprotected' || fail 'the wall contradicts the console'
+keys q
+wait_for 'ended:0'
 
 # --- Every size; pages where it does not fit.
+run "clear; $xendeck --demo watch"
 resize 60 15
 wait_for 'page [0-9]/[0-9], the next in'
 resize 200 60
-wait_for 'hosts live +VMs run'
-wait_for '┌─+┐ ┌─+┐ ┌─+┐'
+wait_for ' live .* live .* live '
+wait_gone 'the next in'
 resize 10 3
 wait_for '^[0-9]+!! [0-9]+/[0-9]+'
 resize 1 1

@@ -79,7 +79,7 @@ const struct verb verb_watch = {
 	    { "--quit-key", NULL, "KEY", "the one key that ends it" }),
 	.help = "open the read-only wall screen",
 	.details = "It ignores the keyboard, except for --quit-key, and exits "
-	    "on a signal.",
+	    "on a signal. In the demo, q quits.",
 	.examples = "watch --page 15 --quit-key q",
 	.run = run,
 };

@@ -228,6 +228,8 @@ int wiring_task(const struct conf *conf, char *const *argv, struct err *err);
 void wiring_demo_past(struct model *m);
 /* Before the first turn: the demo's pair begins with its replicas. */
 void wiring_demo_replicas(struct wiring *w);
+/* In place of both, for the wall of --demo=pair. */
+void wiring_onlook_pair(struct wiring *w, struct model *m);
 
 /* The questions of host add. They block. */
 int wiring_survey(struct member *x, struct arena *mem, const struct conf *conf,

@@ -13,6 +13,7 @@
 #include "backends/sim/sim.h"
 #include "backends/sim/simpair.h"
 #include "core/base/mem.h"
+#include "core/model/notice.h"
 #include "tui/session/wiring.h"
 
 void
@@ -89,6 +90,15 @@ void
 wiring_onlook(struct wiring *w, const struct onlooker *o)
 {
 	wiring_add(w, journal_follow_new(w->conf, NULL, ONLOOK_MS, o));
+}
+
+void
+wiring_onlook_pair(struct wiring *w, struct model *m)
+{
+	for (size_t i = 0; i < w->loop.nbackends; i++)
+		simpair_record_early(w->backends[i]);
+	notice_follow(m);
+	simpair_notices(m, loop_wall_ms());
 }
 
 /* --- Beside the loop ------------------------------------------------------ */

@@ -1,5 +1,5 @@
-/* The wall screen as a whole: totals and clock above, what is wrong in words,
- * the hosts as tiles, what happened last. It must never lie by standing still:
+/* The wall screen as a whole: totals and clock above, a headline, the hosts as
+ * tiles, and the alarms and last events. It must never lie by standing still:
  * a glyph and the seconds move, figures say how old they are, and when nobody
  * has said anything for a while the screen says that and nothing else. */
 #include "tui/wall/wall.h"
@@ -10,6 +10,7 @@
 #include "core/base/utf8.h"
 #include "core/model/pacemaker.h"
 #include "core/protect/protection.h"
+#include "tui/table/fates.h"
 #include "tui/widgets/big.h"
 #include "tui/term/text.h"
 #include "tui/wall/wall_int.h"
@@ -85,7 +86,8 @@ draw_prospect(struct canvas *c, struct rect r, const struct wall *w,
 	if (w->prospects == NULL || r.w <= 0)
 		return;
 	p = &w->prospects->clusters[cluster];
-	style = p->can.verdict == SURVIVE_YES ? STYLE_FAINT : STYLE_WARN;
+	style = p->can.verdict == SURVIVE_YES || p->passing ?
+	    STYLE_FAINT : STYLE_WARN;
 	prospect_cluster_text(text, sizeof text, p, w->model);
 	if (utf8_columns(text) > r.w)
 		prospect_cluster_word(text, sizeof text, p);
@@ -179,57 +181,14 @@ draw_alarm(struct canvas *c, struct rect r, const struct wall *w,
 	return draw_wrapped(c, r, plain, text);
 }
 
-/* The worst one in letters that are read from across the room; returns the
- * lines it took. */
+/* Returns the lines it took. */
 static int
-draw_worst(struct canvas *c, struct rect r, const struct alarm *x)
-{
-	int scale = r.h >= 16 ? 2 : 1;
-	char text[400];
-
-	snprintf(text, sizeof text, "%s %s", x->name, alarm_word(x->kind));
-	if (r.h < 9 || !big_can(text))
-		return 0;
-	if (big_width(text, scale) + 4 > r.w)
-		scale = 1;
-	if (big_width(text, scale) + 4 > r.w)
-		return 0;
-	big_text(c, r.x + 1, r.y + 1, scale, x->level == NOTE_ALARM ?
-	    STYLE_HIGH : STYLE_WARN, text);
-	return BIG_ROWS * scale + 2;
-}
-
-/* When nothing is loud; returns the lines it took. */
-static int
-draw_none(struct canvas *c, struct rect r, size_t known)
-{
-	const char *word = known > 0 ? "NO NEW ALARM" : "NO ALARM";
-
-	if (r.h >= 8 && r.w >= 100 && big_width(word, 1) + 4 <= r.w) {
-		big_text(c, r.x + 2, r.y + 1, 1, STYLE_GOOD, word);
-		return BIG_ROWS + 2;
-	}
-	if (known > 0)
-		canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_GOOD,
-		    "No new alarm; %zu %s acknowledged.",
-		    known, known == 1 ? "is" :
-		    "are");
-	else
-		canvas_text(c, r.x + 1, r.y, r.w - 2, STYLE_GOOD,
-		    "No alarm.");
-	return 1;
-}
-
-static void
 draw_alarms(struct canvas *c, struct rect r, const struct wall *w,
     const struct wall_view *v)
 {
 	size_t untold = alarms_count(w->alarms).untold, room, shown;
-	int taken = v->nloud == 0 ? draw_none(c, r, v->nalarms) :
-	    draw_worst(c, r, v->alarms[0]);
+	int taken = 0;
 
-	r.y += taken;
-	r.h -= taken;
 	room = r.h > 0 ? (size_t)r.h : 0;
 	if (room == 1 && v->nloud > 1) {
 		int used = canvas_printf(c, r.x, r.y, r.w, STYLE_HEADER_WARN,
@@ -239,15 +198,12 @@ draw_alarms(struct canvas *c, struct rect r, const struct wall *w,
 		r.w -= used + 1;
 	}
 	shown = v->nalarms <= room ? v->nalarms : room > 1 ? room - 1 : 1;
-	taken = 0;
 	for (size_t i = 0; i < shown && i < room; i++) {
 		int later = (int)(v->nalarms - i - 1);
 
 		taken += draw_alarm(c, (struct rect){ r.x, r.y + taken, r.w,
 		    r.h - taken - later }, w, v->alarms[i]);
 	}
-	if (shown == v->nalarms && taken < r.h)
-		wall_busiest(c, (struct rect){ r.x, r.y + r.h - 1, r.w, 1 }, w);
 	if (shown < v->nloud && room > 1)
 		canvas_printf(c, r.x + 8, r.y + r.h - 1, r.w - 8,
 		    STYLE_HEADER_WARN, " and %zu more alarms ",
@@ -255,6 +211,7 @@ draw_alarms(struct canvas *c, struct rect r, const struct wall *w,
 	else if (shown < v->nalarms && room > 1)
 		canvas_printf(c, r.x + 8, r.y + r.h - 1, r.w - 8, STYLE_FAINT,
 		    "   and %zu more acknowledged", v->nalarms - shown);
+	return shown < v->nalarms ? r.h : taken;
 }
 
 static void
@@ -273,6 +230,28 @@ draw_events(struct canvas *c, struct rect r, const struct wall *w)
 		canvas_printf(c, r.x + 1, r.y + i, r.w - 2, styles[e->level],
 		    "%-11s %s %s", when, marks[e->level], e->text);
 	}
+}
+
+/* The incident and the alarms. Events have the lines that those leave. */
+static void
+draw_news(struct canvas *c, struct rect r, const struct wall *w,
+    const struct wall_view *v)
+{
+	const struct incident *i = fates_first(w->alarms);
+	char text[INCIDENT_TEXT];
+	int y = 0;
+
+	if (i != NULL)
+		y += draw_wrapped(c, (struct rect){ r.x + 1, r.y, r.w - 2,
+		    r.h / 2 }, fates_style(i), incident_title(text, i, w->model));
+	if (v->nloud == 0 && v->nalarms > 0 && y + 1 < r.h)
+		canvas_printf(c, r.x + 1, r.y + y++, r.w - 2, STYLE_NORMAL,
+		    "No new alarm; %zu %s acknowledged.", v->nalarms,
+		    v->nalarms == 1 ? "is" : "are");
+	y += draw_alarms(c, (struct rect){ r.x, r.y + y, r.w, r.h - y }, w, v);
+	if (y == 0 || r.h - y > 2)
+		wall_busiest(c, (struct rect){ r.x, r.y + y++, r.w, 1 }, w);
+	draw_events(c, (struct rect){ r.x, r.y + y, r.w, r.h - y }, w);
 }
 
 /* --- Tiles --------------------------------------------------------------------------- */
@@ -301,10 +280,8 @@ draw_tiles(struct canvas *c, struct rect r, const struct wall *w,
 
 		if (h == NULL)
 			break;
-		if (g->size == WALL_SMALL) /* off the edge */
-			at.x++, at.w--;
 		old = canvas_clip(c, at);
-		wall_tile(c, at, g->size, w, h);
+		wall_tile(c, at, w, h);
 		c->clip = old;
 	}
 }
@@ -368,7 +345,10 @@ draw_footer(struct canvas *c, struct rect r, const struct wall *w,
 		    STYLE_STATUS, "page %zu/%zu, the next in %llds",
 		    w->page + 1, pages, (long long)(mono_diff_ms(w->turn,
 		    w->now) + 999) / 1000);
-	if (r.w >= 76 || (w->w >= 76 && pages <= 1 && r.w >= 48))
+	if (w->quit_hint != '\0' && (pages <= 1 || r.w >= 68))
+		canvas_printf(c, r.x + r.w - 8, r.y, 7, STYLE_STATUS, "%c quits",
+		    w->quit_hint);
+	else if (r.w >= 76 || (w->w >= 76 && pages <= 1 && r.w >= 48))
 		canvas_right(c, r.x, r.y, r.w - 1, STYLE_STATUS,
 		    journal[w->journal]);
 }
@@ -395,8 +375,8 @@ static void
 draw_silence(struct canvas *c, const struct wall *w, const struct wall_view *v)
 {
 	int64_t ms = mono_diff_ms(w->now, v->any ? v->newest : w->started);
-	int scale = c->w >= 300 && c->h >= 60 ? 2 : 1;
 	const char *word = v->any ? "NO DATA" : "WAITING";
+	int scale = big_scale(word, c->w - 4, c->h / 3);
 	char age[TEXT_MAX], clock[WALL_CLOCK];
 	int y = 2;
 
@@ -405,10 +385,10 @@ draw_silence(struct canvas *c, const struct wall *w, const struct wall_view *v)
 	canvas_right(c, 0, 0, c->w - 1, STYLE_HEADER_WARN, clock);
 	canvas_text(c, 1, 0, c->w - 14, STYLE_HEADER_WARN, v->any ?
 	    "NO DATA: this screen is out of date" : "xendeck watch");
-	if (c->h >= 16 && big_width(word, scale) + 4 <= c->w) {
+	if (scale > 0) {
 		big_text(c, 2, y, scale, v->any ? STYLE_HIGH : STYLE_BUSY,
 		    word);
-		y += BIG_ROWS * scale + 1;
+		y += big_height(scale) + 1;
 	}
 	text_uptime(age, ms / 1000);
 	canvas_printf(c, 2, y++, c->w - 4, v->any ? STYLE_ALARM : STYLE_NORMAL,
@@ -455,11 +435,11 @@ wall_draw(const struct wall *w, struct canvas *c)
 	    silence_ms(w->model)) {
 		draw_silence(c, w, &v);
 	} else {
-		wall_header(c, &l, w, &v);
+		wall_header(c, l.header, w, &v);
+		wall_headline(c, l.headline, w, &v);
 		draw_clusters(c, l.clusters, w, &v);
-		draw_alarms(c, l.alarms, w, &v);
 		draw_tiles(c, l.tiles, w, &v, &g);
-		draw_events(c, l.events, w);
+		draw_news(c, l.news, w, &v);
 		draw_footer(c, l.footer, w, &v, g.pages);
 	}
 	wall_view_free(&v);

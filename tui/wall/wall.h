@@ -18,8 +18,9 @@ struct wall {
 	const struct model *model;
 	const struct alarms *alarms;
 	const struct prospects *prospects; /* if hosts die; NULL: not known */
-	struct history *hours; /* each host's CPU by the minute; or NULL */
+	struct history *hours; /* each host's CPU in the last hour; or NULL */
 	bool demo, ascii;
+	char quit_hint;      /* the key that the footer names; or 0 */
 	enum onlook_state journal; /* of what operators do */
 	int64_t page_ms;     /* how long a page is shown */
 	int w, h;

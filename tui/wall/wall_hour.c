@@ -15,8 +15,10 @@ take(void *arg, const struct timeline *t)
 	*hour = (struct history){ .n = 0 };
 	if (timeline_is_empty(t))
 		return;
-	for (size_t i = 0; i < t->n; i++)
-		history_push(hour, stats_average(&t->slots[i][STATS_CPU]));
+	for (size_t i = 0; i < HISTORY_LEN; i++)
+		history_push(hour,
+		    stats_average(&t->slots[i * t->n / HISTORY_LEN]
+					   [STATS_CPU]));
 }
 
 void

@@ -1,6 +1,7 @@
 #ifndef TUI_WALL_INT_H
 #define TUI_WALL_INT_H
 
+#include "core/alarms/incident.h"
 #include "tui/wall/wall.h"
 
 /* What the wall's own files share; nobody else includes this. */
@@ -22,6 +23,8 @@ struct wall_host {
 	const struct alarm *alarm; /* the worst about it or its VMs, or NULL */
 	const struct vm **vms;     /* with domains here, in no order */
 	size_t nvms;
+	const struct incident *incident; /* its failure, or NULL */
+	bool dead;                 /* out of reach, and not meant to be */
 	bool calm;                 /* somebody knows, or wants it so */
 	int rank;                  /* how bad it is; 0: well */
 };
@@ -52,8 +55,7 @@ void wall_view_free(struct wall_view *v);
 
 /* Where everything is. */
 struct wall_layout {
-	int big;            /* scale of big letters in the header; 0: none */
-	struct rect header, clusters, alarms, tiles, events, footer;
+	struct rect header, headline, clusters, tiles, news, footer;
 };
 
 void wall_lay_out(struct wall_layout *l, const struct wall *w);
@@ -72,8 +74,10 @@ bool wall_is_known(const struct wall *w, uint32_t host, uint32_t vm);
 enum { WALL_KNOWN = 100 };
 void wall_known(char out[WALL_KNOWN], const struct alarm *x);
 
-void wall_header(struct canvas *c, const struct wall_layout *l,
-    const struct wall *w, const struct wall_view *v);
+void wall_header(struct canvas *c, struct rect r, const struct wall *w,
+    const struct wall_view *v);
+void wall_headline(struct canvas *c, struct rect r, const struct wall *w,
+    const struct wall_view *v);
 
 /* The glyph that moves with the seconds; and the time of day behind it. */
 enum { WALL_CLOCK = 32 };
@@ -82,16 +86,12 @@ void wall_clock(char out[WALL_CLOCK], const struct wall *w);
 /* "hosts 3/4  VMs 6+3?  CPU 32.8%  Mem 69G/112G" */
 void wall_totals(char *out, size_t size, const struct wall_sum *s);
 
-void wall_tile(struct canvas *c, struct rect r, enum wall_size size,
-    const struct wall *w, const struct wall_host *h);
-/* As many of its VMs as there is room for. */
-void wall_vms(struct canvas *c, struct rect r, const struct wall *w,
+void wall_tile(struct canvas *c, struct rect r, const struct wall *w,
+    const struct wall_host *h);
+/* As many of its VMs as there is room for; returns the lines used. */
+int wall_vms(struct canvas *c, struct rect r, const struct wall *w,
     const struct wall_host *h);
 /* The busiest VMs of all hosts, on the first line of r. */
 void wall_busiest(struct canvas *c, struct rect r, const struct wall *w);
-/* "CPU ███··· 58%": a bar with its label and figure. */
-void wall_bar(struct canvas *c, struct rect r, unsigned style,
-    const char *label, int64_t part, int64_t whole, const char *figure,
-    bool old);
 
 #endif

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "tui/widgets/big.h"
 
 /* --- Sums --------------------------------------------------------------------- */
 
@@ -36,18 +35,17 @@ wall_is_known(const struct wall *w, uint32_t host, uint32_t vm)
 {
 	const struct alarm *x = alarms_about(w->alarms, host, vm);
 
-	return x != NULL && !alarm_is_loud(x);
+	return x != NULL && (x->acked || x->silenced);
 }
 
 static void
 add_vm(struct wall_sum *s, const struct vm *vm, bool live, bool known)
 {
 	s->vms++;
-	if (vm->ncopies == 0)
-		return;
-	if (vm->state == VM_CRASHED)
+	if (vm_has_crashed(vm))
 		s->crashed += !known;
-	else if (vm->state == VM_SHUTDOWN || vm->state == VM_DYING)
+	else if (vm->ncopies == 0 || vm->state == VM_SHUTDOWN ||
+	    vm->state == VM_DYING)
 		return; /* what is left of it does not run */
 	else if (live)
 		s->running++;
@@ -69,7 +67,7 @@ sum_up(struct wall_view *v, const struct wall *w)
 	}
 	FOR_EACH_VM (vm, m) {
 		bool live = !model_vm_stale(m, vm);
-		bool known = vm->state == VM_CRASHED &&
+		bool known = vm_has_crashed(vm) &&
 		    wall_is_known(w, vm->host, vm->id);
 
 		if (vm->host < v->nhosts)
@@ -119,14 +117,23 @@ deal_out(struct wall_view *v, const struct model *m)
 
 /* --- Who is worst --------------------------------------------------------------- */
 
+static bool
+is_dead(const struct wall_host *h)
+{
+	if (h->host->health == HOST_LIVE || host_rests(h->host))
+		return false;
+	return h->host->health == HOST_DOWN || h->incident != NULL;
+}
+
 /* Hosts that are late are not alarmed yet, but they are the next to look at. */
 static int
 rank(const struct wall_host *h)
 {
+	if (h->dead && !h->calm)
+		return 5;
 	if (h->alarm != NULL && alarm_is_loud(h->alarm))
 		return h->alarm->level == NOTE_ALARM ? 4 : 3;
-	if (!h->calm && (h->host->health == HOST_DOWN ||
-	    h->host->health == HOST_REFUSED))
+	if (!h->calm && h->host->health == HOST_REFUSED)
 		return 2;
 	return h->host->health != HOST_LIVE || h->alarm != NULL ? 1 : 0;
 }
@@ -158,7 +165,10 @@ sort_out(struct wall_view *v, size_t all)
 	size_t n = 0;
 
 	for (size_t i = 0; i < all; i++)
-		if (alarm_is_loud(v->alarms[i]))
+		if (v->alarms[i]->kind == ALARM_INCIDENT ||
+		    alarm_is_folded(v->alarms[i]))
+			continue; /* the incident is shown instead */
+		else if (alarm_is_loud(v->alarms[i]))
 			v->alarms[v->nloud++] = v->alarms[i];
 		else if (v->alarms[i]->state == ALARM_ACTIVE)
 			known[n++] = v->alarms[i];
@@ -209,8 +219,12 @@ wall_look(struct wall_view *v, const struct wall *w)
 	for (size_t i = 0; i < v->nhosts; i++) {
 		struct wall_host *h = &v->hosts[i];
 
-		h->calm = host_rests(h->host) ||
-		    wall_is_known(w, h->host->id, MODEL_NONE);
+		h->incident = incidents_of_host(alarms_incidents(w->alarms),
+		    h->host->id);
+		h->dead = is_dead(h);
+		h->calm = host_rests(h->host) || (h->incident != NULL ?
+		    h->incident->acked_by != NULL :
+		    wall_is_known(w, h->host->id, MODEL_NONE));
 		h->rank = rank(h);
 	}
 	if (v->nhosts > 1)
@@ -252,6 +266,22 @@ cut_below(struct rect *r, int h)
 	return (struct rect){ r->x, r->y + r->h, r->w, h };
 }
 
+/* For big letters and a line below them. Many hosts need the room more. */
+static int
+headline_height(const struct wall *w)
+{
+	enum { FEW_HOSTS = 12 };
+	bool few = model_nhosts(w->model) <= FEW_HOSTS;
+
+	if (few && w->w >= 300 && w->h >= 100)
+		return 28;
+	if (few && w->w >= 170 && w->h >= 54)
+		return 18;
+	if (w->w >= 114 && w->h >= 36)
+		return 10;
+	return w->w >= 56 && w->h >= 15 ? 5 : 1;
+}
+
 /* Nothing depends on what happens: a wall that jumps is hard to read. */
 void
 wall_lay_out(struct wall_layout *l, const struct wall *w)
@@ -260,12 +290,11 @@ wall_lay_out(struct wall_layout *l, const struct wall *w)
 	int n = (int)model_conf(w->model)->nclusters;
 
 	*l = (struct wall_layout){ 0 };
-	l->big = w->w >= 300 && w->h >= 90 ? 2 : w->w >= 150 && w->h >= 45 ?
-	    1 : 0;
-	l->header = cut_above(&r, l->big > 0 ? l->big * BIG_ROWS + 3 : 1);
+	l->header = cut_above(&r, 1);
 	l->footer = cut_below(&r, 1);
-	l->events = cut_below(&r, between(w->h / 8, w->h >= 20 ? 3 : 0, 14));
-	l->alarms = cut_above(&r, between(w->h / 6, 1, 18));
+	l->headline = cut_above(&r, headline_height(w));
+	l->news = cut_below(&r, w->h >= 24 ? between(w->h / 9, 4, 14) :
+	    between(w->h / 8, 1, 2));
 	if (n > 1 && w->h >= 20)
 		l->clusters = cut_above(&r, between(n, 1, w->h / 8));
 	l->tiles = r;

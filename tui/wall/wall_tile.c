@@ -8,8 +8,13 @@
 #include <string.h>
 
 #include "core/model/history.h"
+#include "core/model/poolfill.h"
 #include "core/base/utf8.h"
+#include "tui/table/fates.h"
+#include "tui/table/graph.h"
+#include "tui/table/tile.h"
 #include "tui/widgets/big.h"
+#include "tui/widgets/meter.h"
 #include "tui/term/text.h"
 
 /* Where the next line goes. */
@@ -27,65 +32,6 @@ line(struct pen *p, int h)
 	p->r.y += h;
 	p->r.h -= h;
 	return true;
-}
-
-/* --- Bars ---------------------------------------------------------------------- */
-
-enum { LABEL_W = 4, FIGURE_W = 10 };
-
-static enum style
-level_style(int64_t part, int64_t whole)
-{
-	return whole <= 0 || part < 0 ? STYLE_FAINT :
-	    part / 9 >= whole / 10 ? STYLE_HIGH :
-	    part / 7 >= whole / 10 ? STYLE_MID : STYLE_LOW;
-}
-
-static void
-draw_bar(struct canvas *c, struct rect r, unsigned style, const char *label,
-    int64_t part, int64_t whole, const char *figure, bool old)
-{
-	int w = r.w - LABEL_W - FIGURE_W, full = 0;
-	enum style bar = old ? STYLE_STALE : level_style(part, whole);
-
-	canvas_text(c, r.x, r.y, LABEL_W, STYLE_LABEL, label);
-	if (w > 0 && whole > 0 && part > 0) {
-		full = part >= whole ? w : (int)((double)part * w /
-		    (double)whole + 0.5);
-		full = full < 1 ? 1 : full; /* whatever is not nothing shows */
-	}
-	for (int y = r.y; y < r.y + r.h; y++)
-		for (int x = 0; x < w; x++)
-			canvas_put(c, r.x + LABEL_W + x, y,
-			    x < full ? bar : STYLE_FAINT,
-			    x < full ? 0x2588 : 0xb7);
-	canvas_right(c, r.x + r.w - FIGURE_W, r.y, FIGURE_W, style, figure);
-}
-
-static void
-draw_bars(struct pen *p, const struct host *h, int thick)
-{
-	const struct obs_host *o = &h->facts;
-	int64_t cpu = h->cpu_pm >= 0 && o->cpus > 0 ? h->cpu_pm / o->cpus : -1;
-	int64_t used = o->mem_kb > 0 && o->free_kb >= 0 ?
-	    o->mem_kb - o->free_kb : -1;
-	unsigned style = p->old ? STYLE_STALE : STYLE_NORMAL;
-	char figure[TEXT_MAX], pc[TEXT_MAX];
-	struct rect r = { p->r.x, p->r.y, p->r.w, thick };
-
-	if (!line(p, thick))
-		return;
-	text_percent(pc, cpu);
-	snprintf(figure, sizeof figure, cpu >= 0 ? "%.10s%%" : "%.10s", pc);
-	draw_bar(p->c, r, style, "CPU", cpu, 1000, figure, p->old);
-	r.y = p->r.y;
-	if (!line(p, thick))
-		return;
-	if (used >= 0)
-		text_of(figure, used, o->mem_kb);
-	else
-		snprintf(figure, sizeof figure, "-");
-	draw_bar(p->c, r, style, "MEM", used, o->mem_kb, figure, p->old);
 }
 
 /* --- Words ----------------------------------------------------------------------- */
@@ -114,7 +60,7 @@ state_text(char *out, size_t size, const struct wall *w,
 		return;
 	}
 	*style = of->calm ? STYLE_STALE : STYLE_ALARM;
-	switch (h->health) {
+	switch (of->dead ? HOST_DOWN : h->health) {
 	case HOST_LIVE:
 		*style = STYLE_GOOD;
 		snprintf(out, size, "live");
@@ -157,7 +103,7 @@ draw_prospect(struct pen *p, const struct wall *w, const struct host *h,
 	const struct outlook *o;
 	char text[64];
 
-	if (w->prospects == NULL || p->old ||
+	if (w->prospects == NULL || p->old || w->prospects->hosts[h->id].passing ||
 	    w->prospects->clusters[h->cluster].failures == 0)
 		return;
 	o = &w->prospects->hosts[h->id].out;
@@ -218,31 +164,48 @@ worst_text(char *out, size_t size, const struct wall_host *h,
 
 /* --- Lines ------------------------------------------------------------------------ */
 
-/* The name as large as there is room, the state at its right end. */
+/* The frame, with the name and the state. That of a dead host begins with a bar. */
 static void
-draw_head(struct pen *p, const struct wall *w, const struct wall_host *h)
+draw_frame(struct canvas *c, struct rect r, const struct wall *w,
+    const struct wall_host *h)
 {
-	enum style style, name = h->rank >= 3 ? STYLE_ALARM : p->old ?
-	    STYLE_STALE : STYLE_HOST;
+	enum style style, name = STYLE_HOST;
 	char state[64];
 	int sw;
 
 	state_text(state, sizeof state, w, h, &style);
-	sw = utf8_columns(state);
-	if (h->rank == 3)
-		name = STYLE_WARN;
-	if (p->r.h >= 15 && big_can(h->host->name) &&
-	    big_width(h->host->name, 1) + sw + 2 <= p->r.w) {
-		big_text(p->c, p->r.x, p->r.y, 1, name == STYLE_ALARM ?
-		    STYLE_HIGH : name, h->host->name);
-		canvas_right(p->c, p->r.x, p->r.y, p->r.w, style, state);
-		line(p, BIG_ROWS + 1);
-		return;
+	sw = utf8_columns(state) + 2;
+	canvas_box(c, r, h->rank >= 4 ? STYLE_HIGH : h->rank == 3 || h->dead ?
+	    STYLE_WARN : STYLE_RULE, NULL);
+	if (h->dead) {
+		style = name = h->calm ? STYLE_HEADER_WARN : STYLE_ALARM;
+		canvas_fill(c, (struct rect){ r.x, r.y, r.w, 1 }, style, ' ');
 	}
-	canvas_text(p->c, p->r.x, p->r.y, p->r.w - sw - 1, name,
-	    h->host->name);
-	canvas_right(p->c, p->r.x, p->r.y, p->r.w, style, state);
-	line(p, 1);
+	canvas_printf(c, r.x + 1, r.y, r.w - sw - 2, name, " %s ", h->host->name);
+	canvas_printf(c, r.x + r.w - 1 - sw, r.y, sw, style, " %s ", state);
+}
+
+/* Its name and how busy it is, for those far away. */
+static void
+draw_big(struct pen *p, const struct wall_host *of)
+{
+	const struct host *h = of->host;
+	int scale = p->r.h >= 36 && p->r.w >= 130 ? 2 : 1;
+	char word[16] = "";
+
+	if (of->dead)
+		snprintf(word, sizeof word, "DOWN");
+	else if (!p->old && of->sum.cpus > 0)
+		snprintf(word, sizeof word, "%d%%",
+		    (int)(of->sum.cpu_pm / of->sum.cpus + 5) / 10);
+	if (p->r.h < 20 || big_scale(h->name, p->r.w - big_width("DOWN ", scale),
+	    p->r.h) < scale)
+		return;
+	big_text(p->c, p->r.x, p->r.y, scale, p->old ? STYLE_STALE : STYLE_HOST,
+	    h->name);
+	big_text(p->c, p->r.x + p->r.w - big_width(word, scale), p->r.y, scale,
+	    !of->dead ? STYLE_CPU : of->calm ? STYLE_WARN : STYLE_HIGH, word);
+	line(p, big_height(scale) + 1);
 }
 
 /* In as many lines as it takes, up to h. */
@@ -280,104 +243,150 @@ draw_wrapped(struct pen *p, int h, unsigned style, const char *text)
 	}
 }
 
-/* Of the value at `first`, and those up to before `end`. */
-static uint32_t
-highest(const struct history *h, int first, int end)
+/* In all that is left. The CPU's shows guard's last hour, if there is one. */
+static void
+draw_graphs(struct pen *p, const struct wall *w, const struct host *h)
 {
-	uint32_t most = history_get(h, (size_t)first);
+	enum { FRAMED_H = 5, TWO_ROWS_H = 14, LABEL_W = 5, HOUR_MS = 3600000 };
+	bool hour = w->hours != NULL && w->hours[h->id].n > 0 && !p->old;
+	struct mono end = hour ? mono_add_ms(MONO_ZERO, HOUR_MS) : w->now;
+	struct moments when = h->when;
+	struct graph g[GRAPHS];
+	size_t n = graph_of_host(g, h);
+	struct rect r = p->r;
 
-	for (int i = first + 1; i < end; i++) {
-		uint32_t v = history_get(h, (size_t)i);
-
-		if (most == HISTORY_GAP || (v != HISTORY_GAP && v > most))
-			most = v;
+	if (hour)
+		g[0].h = &w->hours[h->id];
+	for (int i = HISTORY_LEN; hour && i > 0; i--)
+		moments_push(&when, mono_add_ms(end, -i * (HOUR_MS / HISTORY_LEN)));
+	if (r.h >= TWO_ROWS_H) {
+		r.h = r.h * 3 / 5;
+		line(p, r.h);
+		graph_grid(p->c, p->r, g + 1, n - 1, &h->when, w->now);
 	}
-	return most;
+	if (r.h >= FRAMED_H) {
+		graph_draw(p->c, r, g, &when, end);
+	} else if (r.h > 0) {
+		canvas_text(p->c, r.x, r.y + r.h - 1, LABEL_W, g->style,
+		    hour ? "1 h" : "CPU");
+		meter_plot(p->c, (struct rect){ r.x + LABEL_W, r.y, r.w - LABEL_W,
+		    r.h }, g->style, g->h, g->full);
+	}
 }
 
-/* Guard's last hour, or else the last polls. */
+/* In the lower edge of the frame. */
 static void
-draw_history(struct pen *p, const struct wall *w, const struct host *h)
-{
-	bool hour = w->hours != NULL && w->hours[h->id].n > 0;
-	const struct history *cpu = hour ? &w->hours[h->id] : &h->cpu;
-	int n = p->r.w - LABEL_W, rows = p->r.h >= 6 ? 2 : 1, step = 1000 / rows;
-
-	if (p->r.h < 2)
-		return;
-	canvas_text(p->c, p->r.x, p->r.y, LABEL_W, STYLE_LABEL,
-	    hour ? "1 h" : "was");
-	for (int i = 0; i < n; i++) {
-		uint32_t v = hour ? highest(cpu, i * cpu->n / n,
-		    (i + 1) * cpu->n / n) : history_get(cpu, (size_t)i);
-
-		for (int k = 0; k < rows && v != HISTORY_GAP; k++)
-			canvas_put(p->c, p->r.x + p->r.w - 1 - i,
-			    p->r.y + rows - 1 - k, p->old ? STYLE_STALE :
-			    level_style(v, 1000),
-			    text_spark((int64_t)(v > 0 ? v : 1) - step * k, step));
-	}
-	line(p, rows);
-}
-
-static void
-draw_facts(struct pen *p, const struct wall *w, const struct host *h)
+draw_facts(struct canvas *c, struct rect r, const struct wall *w,
+    const struct host *h)
 {
 	const struct obs_host *o = &h->facts;
 	char up[TEXT_MAX], load[32] = "-";
 
-	if (p->r.h < 1 || !h->seen)
+	if (r.w < 40 || h->health != HOST_LIVE)
 		return;
 	text_uptime(up, o->uptime_s);
 	if (o->load_pm >= 0)
 		snprintf(load, sizeof load, "%d.%02d", o->load_pm / 1000,
 		    o->load_pm % 1000 / 10);
-	canvas_printf(p->c, p->r.x, p->r.y, p->r.w, STYLE_FAINT,
-	    "up %s  load %s  %s", up, load,
+	canvas_printf(c, r.x + 1, r.y + r.h - 1, r.w - 2, STYLE_FAINT,
+	    " up %s  load %s  %s ", up, load,
 	    model_conf(w->model)->clusters[h->cluster].name);
+}
+
+/* Where its VMs went. */
+static void
+draw_fates(struct pen *p, const struct wall *w, const struct incident *i)
+{
+	enum { LIST_W = 32 };
+	struct checklist l = { .n = 0 };
+	char text[INCIDENT_TEXT];
+	struct doc d;
+
+	if (p->r.w < LIST_W || (int)i->nvms > p->r.h)
+		draw_wrapped(p, 4, STYLE_NORMAL, incident_result(text, i));
+	if (p->r.w < LIST_W || p->r.h < 2)
+		return;
+	fates_list(&l, i, w->model);
+	doc_init(&d, p->r.w + 2, p->c->ascii);
+	checklist_put(&d, &l, p->r.h);
+	canvas_blit(p->c, (struct rect){ p->r.x - 1, p->r.y, d.c.w, d.y }, &d.c, 0);
+	line(p, d.y);
+	doc_free(&d);
+	checklist_free(&l);
+}
+
+/* It has no meters, which would look alive, and its spare room is hatched. */
+static void
+draw_dead(struct pen *p, const struct wall *w, const struct wall_host *h)
+{
+	enum style style;
+	char text[600];
+
+	if (h->incident != NULL) {
+		draw_fates(p, w, h->incident);
+	} else {
+		snprintf(text, sizeof text, "%u VM%s unreachable", h->sum.unsure,
+		    h->sum.unsure == 1 ? "" : "s");
+		if (h->sum.unsure > 0)
+			draw_wrapped(p, 1, STYLE_NORMAL, text);
+		if (worst_text(text, sizeof text, h, &style))
+			draw_wrapped(p, 2, STYLE_FAINT, text);
+		if (p->r.h > 0)
+			line(p, wall_vms(p->c, p->r, w, h));
+	}
+	line(p, 1);
+	for (int y = p->r.y; y < p->r.y + p->r.h; y++)
+		for (int x = p->r.x; x < p->r.x + p->r.w; x++)
+			if ((x + y) % 4 == 0)
+				canvas_put(p->c, x, y, STYLE_RULE,
+				    p->c->ascii ? '/' : 0x2571);
+}
+
+static void
+draw_figures(struct pen *p, const struct wall *w, const struct wall_host *h)
+{
+	struct rect meters = p->r;
+	struct poolfill pool;
+	char text[100];
+
+	meters.h = p->r.h > TILE_METERS &&
+	    poolfill_of(&pool, w->model, h->host->id) ? TILE_METERS : TILE_POOL;
+	if (line(p, meters.h))
+		tile_meters(p->c, meters, w->model, h->host);
+	/* Where one line is left, what is wrong says more. */
+	if (p->r.h <= (h->alarm != NULL))
+		return;
+	vms_text(text, sizeof text, &h->sum);
+	draw_prospect(p, w, h->host, canvas_text(p->c, p->r.x, p->r.y, p->r.w,
+	    p->old ? STYLE_STALE : STYLE_NORMAL, text));
 	line(p, 1);
 }
 
 void
-wall_tile(struct canvas *c, struct rect r, enum wall_size size,
-    const struct wall *w, const struct wall_host *h)
+wall_tile(struct canvas *c, struct rect r, const struct wall *w,
+    const struct wall_host *h)
 {
-	struct pen p = { .c = c, .old = h->host->health != HOST_LIVE };
-	int thick = size == WALL_HUGE && r.h >= 22 ? 2 : 1;
+	struct pen p = { c, { r.x + 2, r.y + 1, r.w - 4, r.h - 2 },
+		h->host->health != HOST_LIVE };
 	enum style style;
 	char text[600];
 
-	r.w--; /* the gap */
-	p.r = r;
-	if (size == WALL_SMALL) {
-		p.r.h--;
-	} else {
-		canvas_box(c, r, h->rank >= 3 ? STYLE_HIGH : STYLE_BOX, NULL);
-		p.r = (struct rect){ r.x + 2, r.y + 1, r.w - 4, r.h - 2 };
+	draw_frame(c, r, w, h);
+	draw_facts(c, r, w, h->host);
+	draw_big(&p, h);
+	if (h->dead) {
+		draw_dead(&p, w, h);
+		return;
 	}
-	draw_head(&p, w, h);
-	if (h->host->seen) {
-		draw_bars(&p, h->host, thick);
-		vms_text(text, sizeof text, &h->sum);
-		/* Where one line is left, what is wrong says more. */
-		if (p.r.h > 1 || h->alarm == NULL) {
-			draw_prospect(&p, w, h->host, canvas_text(c, p.r.x,
-			    p.r.y, p.r.w, p.old ? STYLE_STALE : STYLE_NORMAL,
-			    text));
-			line(&p, 1);
-		}
-	}
+	if (h->host->seen)
+		draw_figures(&p, w, h);
 	if (worst_text(text, sizeof text, h, &style))
-		draw_wrapped(&p, size >= WALL_LARGE ? 3 : 1, style, text);
+		draw_wrapped(&p, p.r.h > 6 ? 3 : 1, style, text);
 	if (!h->host->seen)
 		return;
-	if (p.r.h > 10)
-		line(&p, 1);
-	draw_history(&p, w, h->host);
-	if (size >= WALL_LARGE)
-		draw_facts(&p, w, h->host);
-	if (p.r.h > 6)
-		line(&p, 1);
-	if (p.r.h >= 1)
-		wall_vms(c, p.r, w, h);
+	r = p.r;
+	r.h -= r.h / 3;
+	if (r.h > 1)
+		line(&p, wall_vms(c, r, w, h));
+	draw_graphs(&p, w, h->host);
 }

@@ -11,8 +11,9 @@
 #include "core/base/mem.h"
 #include "core/protect/replicaduty.h"
 #include "tui/term/text.h"
+#include "tui/widgets/meter.h"
 
-enum { STATE_W = 9, CPU_W = 6, MEM_W = 6, GAP = 3 };
+enum { NAME_W = 14, STATE_W = 9, CPU_W = 6, MEM_W = 6, GAP = 3 };
 /* Least columns for each VM with all figures; without its state and memory. */
 enum { FULL_W = 12 + STATE_W + CPU_W + MEM_W + 2, SHORT_W = 26 };
 
@@ -137,10 +138,14 @@ draw_vm(struct canvas *c, int x, int y, int w, const struct wall_vm *v,
 		    state : cpu);
 	}
 	canvas_text(c, x, y, w - 1, style, v->vm->name);
+	if (w >= 3 * NAME_W && utf8_columns(v->vm->name) < NAME_W)
+		meter_bar(c, (struct rect){ x + NAME_W, y, w - 2 * NAME_W, 1 },
+		    old ? STYLE_STALE : STYLE_CPU, v->copy->cpu_pm,
+		    v->copy->vcpus * INT64_C(1000));
 	draw_replica(c, x, y, w - 1, v);
 }
 
-void
+int
 wall_vms(struct canvas *c, struct rect r, const struct wall *w,
     const struct wall_host *h)
 {
@@ -154,8 +159,6 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 	if (columns > 1 && n <= (size_t)rows)
 		columns = 1;
 	width = (r.w + GAP) / columns - GAP;
-	/* Far from its figures a name is hard to follow. */
-	width = columns == 1 && width > 2 * FULL_W ? 2 * FULL_W : width;
 	for (size_t i = 0; i < n; i++) {
 		const struct vm *vm = h->vms[i];
 
@@ -164,6 +167,8 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 		    .replica_ms = replicaduty_age_ms(w->model, vm, MODEL_NONE) };
 		if (!v[i].bad)
 			v[i].alarm = alarms_about(w->alarms, vm->host, vm->id);
+		if (v[i].alarm != NULL && alarm_is_folded(v[i].alarm))
+			v[i].alarm = NULL;
 		v[i].bad |= v[i].alarm != NULL;
 		v[i].known = v[i].bad && wall_is_known(w, vm->host, vm->id);
 	}
@@ -174,10 +179,8 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 	for (size_t i = 0; i < n && i < (size_t)(rows * columns); i++)
 		draw_vm(c, r.x + (int)i / rows * (width + GAP),
 		    r.y + titles + (int)i % rows, width, &v[i], old);
-	if (n == 0)
-		canvas_text(c, r.x, r.y, r.w, STYLE_FAINT, old ?
-		    "No VM ran here." : "No VM runs here.");
 	x_free(v);
+	return n == 0 ? 0 : n < (size_t)rows ? (int)n + titles : r.h;
 }
 
 void

@@ -82,7 +82,7 @@ print_help(void)
 	    "  -c, --config FILE  configuration, as for xendeck\n"
 	    "  --page SECONDS     how long a page is shown (10)\n"
 	    "  --quit-key KEY     a key that quits\n"
-	    "  --demo[=pair]      a simulated cluster\n"
+	    "  --demo[=pair]      a simulated cluster; q quits\n"
 	    "  --ascii            draw with ASCII characters only\n"
 	    "  --theme NAME       as for xendeck\n"
 	    "  --mono             no colours\n"
@@ -117,6 +117,8 @@ parse_demo(struct options *o, const char *text)
 		return usage("expected --demo or --demo=pair:", text);
 	o->demo = true;
 	o->pair = text != NULL;
+	if (o->quit_key == KEYC_NONE)
+		o->quit_key = 'q';
 	loop_set_demo_clock();
 	return 0;
 }
@@ -300,6 +302,8 @@ open_hosts(struct watch *w, bool demo)
 	ears = wall_journal_ears(&w->journal);
 	if (!demo) /* its operators have no journal but in memory */
 		wiring_onlook(&w->wiring, &ears);
+	else if (w->conf.sim.pair)
+		wiring_onlook_pair(&w->wiring, w->model);
 	w->history_in = (struct historyin){ w->model, w->alarms, .wiring = &w->wiring };
 	historyin_open(&w->history_in);
 	w->hour = (struct wall_hour){ &w->wall, &w->wiring,
@@ -355,6 +359,7 @@ run(struct watch *w, const struct options *o, struct err *err)
 	w->wall.ascii = o->ascii || w->conf.ascii ||
 	    strcmp(nl_langinfo(CODESET), "UTF-8") != 0;
 	w->quit_key = o->quit_key;
+	w->wall.quit_hint = o->demo ? (char)o->quit_key : '\0';
 	w->last_frame = (struct mono){ INT64_MIN / 2 };
 	canvas_init(&w->canvas, 0, 0);
 	resize(w);

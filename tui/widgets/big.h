@@ -5,14 +5,12 @@
 
 #include "tui/term/canvas.h"
 
-/* Letters and figures that are read from across a room: five rows of blocks,
- * each two columns wide, since cells are twice as high as wide; twice as large
- * at scale 2. */
+/* Letters and figures that are read from across a room: seven dots high. A dot
+ * is `scale` columns wide and as many half lines high, and so square. */
 
-enum { BIG_ROWS = 5 };
-
-/* False when it has a character that there is no big one of. */
-bool big_can(const char *text);
+/* The largest at which it fits; 0: none, or a character has no big form. */
+int big_scale(const char *text, int w, int h);
+int big_height(int scale);
 int big_width(const char *text, int scale);
 /* Returns the columns used. */
 int big_text(struct canvas *c, int x, int y, int scale, unsigned style,

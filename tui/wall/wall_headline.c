@@ -1,0 +1,215 @@
+/* The one thing that the wall says first, in letters that are read from across
+ * the room. "ALL OK" needs every host to answer, and no alarm of any age. */
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/utf8.h"
+#include "tui/table/fates.h"
+#include "tui/wall/wall_int.h"
+#include "tui/widgets/big.h"
+
+struct headline {
+	enum style style; /* GOOD, BUSY, WARN or ALARM */
+	char text[OBS_NAME_MAX + 40];
+	const char *brief; /* for a name that does not fit; or NULL */
+	char detail[700];
+};
+
+static const char *
+plural(size_t n)
+{
+	return n == 1 ? "" : "s";
+}
+
+static void
+count_fates(struct headline *h, const size_t fates[FATES])
+{
+	size_t down = fates[FATE_DOWN], up = fates[FATE_RUNNING];
+	size_t due = fates[FATE_WAITING] + fates[FATE_STARTING];
+
+	if (down > 0 && up > 0)
+		snprintf(h->detail, sizeof h->detail,
+		    "%zu VM%s down, %zu restarted", down + due,
+		    plural(down + due), up);
+	else if (down > 0)
+		snprintf(h->detail, sizeof h->detail, "%zu VM%s down",
+		    down + due, plural(down + due));
+	else if (due > 0)
+		snprintf(h->detail, sizeof h->detail,
+		    "%zu of %zu VM%s restarted", up, up + due,
+		    plural(up + due));
+	else
+		snprintf(h->detail, sizeof h->detail, "%zu VM%s restarted", up,
+		    plural(up));
+}
+
+static void
+tell_alarm(struct headline *h, const struct alarm *x, size_t nloud)
+{
+	h->style = x->level == NOTE_ALARM ? STYLE_ALARM : STYLE_WARN;
+	h->brief = x->level == NOTE_ALARM ? alarm_word(x->kind) : "WARNING";
+	if (x->level == NOTE_ALARM)
+		snprintf(h->text, sizeof h->text, "%s %s", x->name, h->brief);
+	else
+		snprintf(h->text, sizeof h->text, "%zu warning%s", nloud,
+		    plural(nloud));
+	alarm_sentence(x, h->detail, sizeof h->detail);
+}
+
+/* Of the dead hosts that are calm, or of the others. False if there is none. */
+static bool
+tell_dead(struct headline *h, const struct wall_view *v, bool calm)
+{
+	size_t fates[FATES] = { 0 }, dead = 0, unsure = 0, hit = 0;
+	const char *name = NULL;
+
+	for (const struct wall_host *x = v->hosts; x < v->hosts + v->nhosts;
+	     x++) {
+		if (!x->dead)
+			continue;
+		dead++;
+		if (x->calm == calm)
+			name = x->host->name;
+		if (x->incident == NULL)
+			unsure += x->sum.unsure;
+		for (size_t k = 0; x->incident != NULL && k < FATES; k++) {
+			fates[k] += x->incident->fates[k];
+			hit += x->incident->fates[k];
+		}
+	}
+	if (name == NULL)
+		return false;
+	h->style = calm && fates[FATE_DOWN] == 0 ? STYLE_WARN : STYLE_ALARM;
+	h->brief = dead == 1 ? "HOST DOWN" : "HOSTS DOWN";
+	if (dead == 1)
+		snprintf(h->text, sizeof h->text, "%s down", name);
+	else
+		snprintf(h->text, sizeof h->text, "%zu hosts down", dead);
+	if (unsure > 0)
+		snprintf(h->detail, sizeof h->detail, "%zu VM%s unreachable",
+		    unsure, plural(unsure));
+	else if (hit > 0)
+		count_fates(h, fates);
+	return true;
+}
+
+static void
+tell_incident(struct headline *h, const struct incident *i)
+{
+	static const char *const events[INCIDENT_KINDS] = {
+		[INCIDENT_FAILURE] = "FAILED",
+		[INCIDENT_REBOOT] = "REBOOTED",
+		[INCIDENT_POWER_CUT] = "LOST POWER",
+		[INCIDENT_CRASH] = "CRASHED",
+	};
+
+	h->style = i->repaired ? STYLE_BUSY : STYLE_ALARM;
+	h->brief = i->repaired ? "RECOVERED" : events[i->kind];
+	snprintf(h->text, sizeof h->text, "%s %s", i->subject,
+	    i->repaired ? "is back" : h->brief);
+	count_fates(h, i->fates);
+}
+
+/* When no alarm is loud, and no host is dead. */
+static void
+tell_calm(struct headline *h, const struct wall *w, const struct wall_view *v)
+{
+	unsigned late = v->all.hosts - v->all.live - v->all.resting;
+	const char *text = "ALL OK";
+
+	h->style = STYLE_WARN;
+	if (late > 0) {
+		text = "WAITING";
+		snprintf(h->detail, sizeof h->detail, "no data from %u host%s",
+		    late, plural(late));
+	} else if (w->journal == ONLOOK_BLIND) {
+		text = "NO JOURNAL";
+	} else if (v->nalarms > 0) {
+		text = "NO NEW ALARM";
+		h->style = STYLE_BUSY;
+	} else {
+		h->style = STYLE_GOOD;
+	}
+	snprintf(h->text, sizeof h->text, "%s", text);
+	FOR_EACH_HOST (host, w->model)
+		if (late == 0 && host_kept_empty(host))
+			snprintf(h->detail, sizeof h->detail,
+			    "%s in maintenance", host->name);
+}
+
+static void
+choose(struct headline *h, const struct wall *w, const struct wall_view *v)
+{
+	const struct incident *i = fates_first(w->alarms);
+	const struct alarm *worst = v->nloud > 0 ? v->alarms[0] : NULL;
+
+	snprintf(h->detail, sizeof h->detail, "%u VM%s on %u host%s",
+	    v->all.running, plural(v->all.running), v->all.live,
+	    plural(v->all.live));
+	/* Only two writers on one disk are worse than a dead host. */
+	for (size_t k = 0; k < v->nloud; k++)
+		if (v->alarms[k]->kind == ALARM_VM_TWICE) {
+			tell_alarm(h, v->alarms[k], v->nloud);
+			return;
+		}
+	if (tell_dead(h, v, false))
+		return;
+	if (i != NULL && !i->repaired) {
+		tell_incident(h, i);
+		return;
+	}
+	if ((worst == NULL || worst->level != NOTE_ALARM) &&
+	    tell_dead(h, v, true))
+		return;
+	if (worst != NULL)
+		tell_alarm(h, worst, v->nloud);
+	else if (i != NULL)
+		tell_incident(h, i);
+	else
+		tell_calm(h, w, v);
+}
+
+/* As large as it fits, in the middle of r. False if it does not. */
+static bool
+draw_big(struct canvas *c, struct rect r, enum style style, const char *text)
+{
+	int scale = big_scale(text, r.w - 2, r.h);
+
+	if (scale > 0)
+		big_text(c, r.x + (r.w - big_width(text, scale)) / 2,
+		    r.y + (r.h - big_height(scale) + 1) / 2, scale, style,
+		    text);
+	return scale > 0;
+}
+
+void
+wall_headline(struct canvas *c, struct rect r, const struct wall *w,
+    const struct wall_view *v)
+{
+	enum { MARGIN_FROM = 10, BIG_DETAIL_FROM = 13 }; /* lines */
+	struct headline h = { .brief = NULL };
+	char line[sizeof h.text + sizeof h.detail + 2];
+	int x;
+
+	choose(&h, w, v);
+	for (char *s = h.text; *s != '\0'; s++)
+		*s = (char)toupper((unsigned char)*s);
+	if (h.style == STYLE_ALARM)
+		canvas_fill(c, r, h.style, ' ');
+	snprintf(line, sizeof line, "%s: %s", h.text, h.detail);
+	x = utf8_columns(line) < r.w ? (r.w - utf8_columns(line)) / 2 : 0;
+	canvas_text(c, r.x + x, r.y + r.h - 1, r.w - x, h.style, line);
+	r.h -= r.h >= MARGIN_FROM ? 2 : 1;
+	if (r.h >= BIG_DETAIL_FROM) {
+		int lines = big_height(r.h / BIG_DETAIL_FROM);
+
+		if (draw_big(c,
+			(struct rect){ r.x, r.y + r.h - lines, r.w, lines },
+			h.style == STYLE_ALARM ? h.style : STYLE_NORMAL,
+			h.detail))
+			r.h -= lines + 1;
+	}
+	if (!draw_big(c, r, h.style, h.text) && h.brief != NULL)
+		draw_big(c, r, h.style, h.brief);
+}
