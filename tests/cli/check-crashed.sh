@@ -1,0 +1,71 @@
+#!/bin/bash
+# A VM that crashed before the command began, with no guard: its time, and its last output.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+# shellcheck source=tests/lib/dom0.sh
+. tests/lib/dom0.sh
+# shellcheck disable=SC2317 # the exit trap calls it
+at_end() { unserve; }
+
+ended() { # HOST NAME SECONDS REASON...: xl's log of one domain for each reason
+	local log=$tmp/$1/root/var/log/xen/xl-$2.log reason
+	for reason in "${@:4}"; do
+		echo "Waiting for domain $2 (domid 7) to die [pid 99]"
+		case $reason in
+		killed) echo 'Domain 7 has been destroyed.' ;;
+		*) printf 'Domain 7 has shut down, reason code %s 0x%s\nDone. Exiting now\n' "$reason" "$reason" ;;
+		esac
+	done >"$log"
+	touch -d "@$((1700000000 + $3))" "$log"
+}
+
+for h in alpha beta; do
+	world $h
+	mkdir -p "$tmp/$h/root/var/log/xen/console"
+done
+# shellcheck disable=SC2016
+printf '#!/bin/sh\nHEALTH_ROOT=$FAKE/root exec /bin/sh "$@"\n' | install /dev/fd/0 "$tmp/alpha/bin/sh"
+for vm in web old hung moved revived halted up kept; do guest alpha $vm; done
+sed -i /uuid/d "$tmp/alpha/etc/old.cfg"
+cp "$tmp"/alpha/etc/* "$tmp/beta/etc"
+runs alpha up
+runs alpha kept ---sc-
+ended alpha web 1 killed
+ended beta web--incoming 50 1 3
+ended alpha old 2 3
+ended alpha hung 3 4
+ended alpha moved 4 3
+ended beta moved 60 0
+ended alpha revived 5 3 killed
+ended alpha halted 6 0
+ended alpha up 7 3
+ended alpha kept 8 3
+echo 'an earlier run' >"$tmp/alpha/root/var/log/xen/console/guest-web.log"
+printf '\e[2J\e]0;title\aKernel \e[31mpanic\r\n' >"$tmp/beta/root/var/log/xen/console/guest-web--incoming.log"
+: >"$tmp/alpha/root/var/log/xen/console/guest-hung.log"
+serve alpha beta
+echo "clusters = ( { name = \"c\"; hosts = ( $(hosts alpha beta) ); } );" >"$tmp/c.conf"
+
+deck 0 c list --format json
+says out '"web".*"state": "dormant".*"crashed_at": 1700000050'
+says out '"old".*"crashed_at": 1700000002'
+says out '"hung".*"crashed_at": 1700000003'
+says out '"kept".*"state": "crashed".*"crashed_at": 1700000008'
+lacks out '"(moved|revived|halted|up)".*crashed'
+
+round='the last output'
+deck 0 c console web --log
+[ "$(cat "$tmp/out")" = 'Kernel panic' ] || fail 'other output'
+silent err
+deck 1 c console web
+says err 'xendeck console web --log'
+deck 1 c console old --log
+says err 'keeps no log.*xendeck host add alpha'
+deck 1 c console hung --log
+says err 'is empty.*console=hvc0'
+
+round='a stop ends the crash, and so does a deletion'
+deck 0 c stop old --yes
+deck 0 c list
+says out '^web .* crashed'
+says out '^old .* dormant'
