@@ -42,6 +42,7 @@ struct verb_act_tell {
 	int64_t progress_s;    /* when it was last shown */
 	bool wait_told;        /* of a step that stands still */
 	bool shown;            /* on the terminal's last line */
+	bool verbose;          /* also the steps that never began */
 	const struct conf *conf;
 };
 
@@ -49,8 +50,11 @@ void verb_act_tell_start(struct verb_act_tell *t, const struct conf *conf, size_
 void verb_act_tell_end(struct verb_act_tell *t);
 void verb_act_tell_turn(struct verb_act_tell *t, const struct job *job,
     struct mono now);
-/* The exit code of a job that is over; says what is left to say. */
-int verb_act_outcome(const struct job *job);
+/* The exit code of a job that is over; says what is left to say. told: the
+ * model, if its steps were printed; else NULL. */
+int verb_act_outcome(const struct job *job, const struct model *told);
+/* The way on after a failure. kept: the journal has the job. */
+void verb_act_tell_next(const struct job *job, const struct model *m, bool kept);
 
 /* --- Seeing it through (verb_act_run.c) -------------------------------------------- */
 

@@ -18,7 +18,7 @@ struct running {
 	struct mono until;
 	bool cancelled;
 	bool left;
-	bool json;
+	bool json, keep;
 };
 
 /* The first ^C cancels, the second leaves; ^\ skips waiting until VMs are ready,
@@ -56,7 +56,7 @@ see_through(struct running *r, struct verb_act_tell *tell)
 			verb_act_tell_turn(tell, job, loop_now());
 		if (job_over(job))
 			return r->json && job->state == JOB_DONE ? ERR_NONE :
-			    verb_act_outcome(job);
+			    verb_act_outcome(job, r->json ? NULL : r->s->model);
 		if (is_left(r)) {
 			r->left = true;
 			fprintf(stderr, "xendeck: %s is still in progress\n",
@@ -97,13 +97,17 @@ follow(struct running *r)
 		int rc;
 
 		verb_act_tell_start(&tell, &r->s->conf, job->nsteps);
+		tell.verbose = r->s->verbose;
 		rc = see_through(r, &tell);
 		verb_act_tell_end(&tell);
 		job = jobs_find(work_jobs(r->work), r->job);
 		if (r->json && job != NULL)
 			jobjson_print(job, &r->s->conf, false);
-		if (work_retry_of(r->work, r->job) == 0)
+		if (work_retry_of(r->work, r->job) == 0) {
+			if (!r->json && job != NULL)
+				verb_act_tell_next(job, r->s->model, r->keep);
 			return rc;
+		}
 		r->job = work_retry_of(r->work, r->job);
 		printf(r->json ? ",\n" : "Retrying on other hosts.\n");
 	}
@@ -117,6 +121,7 @@ carry_out(struct running r, const struct plan *plan, bool keep,
 	struct err err = { 0 };
 	int rc;
 
+	r.keep = keep;
 	r.until = timeout_ms > 0 ? mono_add_ms(loop_now(), timeout_ms) : MONO_NEVER;
 	if (wiring_check_access(&s->conf, plan, true, &err) != 0 ||
 	    signals_open(&r.signals, &err) != 0)

@@ -6,8 +6,10 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
+#include "core/base/quote.h"
 #include "core/commands/preview.h"
 #include "core/commands/taskstep.h"
+#include "core/jobs/aftermath.h"
 #include "core/jobs/job_tell.h"
 #include "tui/cli/verb_act.h"
 
@@ -128,8 +130,8 @@ tell_step(const struct verb_act_tell *t, const struct job *job, size_t i)
 	const char *host = host_name(t, r->host);
 	char what[PREVIEW_WORDS];
 
-	if (r->op == REQ_TASK && s->state == STEP_SKIPPED &&
-	    (step_recovers(s) || s->plan.nafter > 0))
+	if (aftermath_is_consequence(job, i) && job->nsteps > 1 &&
+	    (!t->verbose || step_recovers(s)))
 		return;
 	preview_words(what, &s->plan, t->conf);
 	if (s->state == STEP_RUNNING && job_step_is_long(s))
@@ -141,6 +143,8 @@ tell_step(const struct verb_act_tell *t, const struct job *job, size_t i)
 		    "back\n", host, what);
 	else if (s->state == STEP_DONE)
 		tell_done(job, i);
+	else if (s->state == STEP_SKIPPED && s->outcome != NULL && t->verbose)
+		fprintf(stderr, "xendeck: %s: %s\n", what, s->outcome);
 	else if (step_over(s) && s->outcome != NULL)
 		tell_failed(s);
 	else if (step_over(s))
@@ -224,8 +228,43 @@ verb_act_tell_turn(struct verb_act_tell *t, const struct job *job, struct mono n
 	show_progress(t, job, now.ns / 1000000000);
 }
 
+static void
+tell_state(const struct job *job, const struct model *m)
+{
+	struct aftermath a;
+
+	aftermath_of(&a, job, m);
+	fprintf(stderr, "xendeck: %s\n", a.state);
+}
+
+void
+verb_act_tell_next(const struct job *job, const struct model *m, bool kept)
+{
+	struct buf name = BUF_INIT(BUF_UNLIMITED);
+	struct aftermath a;
+
+	if (!job_over(job) || job->nsteps < 2 || job->state == JOB_DONE ||
+	    job->state == JOB_REFUSED)
+		return;
+	aftermath_of(&a, job, m);
+	if (a.next == AFTERMATH_REPAIR) {
+		fputs("Next: fix the cause, then run: xendeck volume repair\n",
+		    stderr);
+	} else if (a.next == AFTERMATH_REPEAT) {
+		fputs("Next: fix the cause, then run the command again\n", stderr);
+	} else if (a.next == AFTERMATH_START) {
+		quote_argv(&name, (const char *const[]){ "xendeck", "start", a.vm,
+		    NULL });
+		fprintf(stderr, "Next: fix the cause, then run: %s\n", name.p);
+	} else if (kept) {
+		fprintf(stderr, "Next: see which steps are done: xendeck history "
+		    "--job %s\n", job->key);
+	}
+	buf_free(&name);
+}
+
 int
-verb_act_outcome(const struct job *job)
+verb_act_outcome(const struct job *job, const struct model *told)
 {
 	static const int codes[JOB_STATES] = {
 		[JOB_NOTING] = ERR_UNKNOWN,
@@ -250,6 +289,8 @@ verb_act_outcome(const struct job *job)
 		    NULL ? job->outcome : job_state_name(job->state));
 	else if (code == ERR_NONE && !is_outcome_told(job))
 		printf("%s\n", job->outcome);
+	else if (code != ERR_NONE && job->nsteps > 1 && told != NULL)
+		tell_state(job, told);
 	else if (code != ERR_NONE && (job->nsteps > 1 ||
 	    job->steps[0].state == STEP_DONE || !step_over(&job->steps[0])))
 		fprintf(stderr, "xendeck: %s\n", job->outcome != NULL ?
