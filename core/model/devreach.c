@@ -668,15 +668,13 @@ is_only_replica(const struct model *m, const struct vm *vm, uint32_t from,
 	    (def_of_vm(m, vm, host) == NULL && lacks_side(m, &own, host));
 }
 
-/* A stopped VM has no use for a replica while its own host answers. */
 static bool
 has_replica(const struct model *m, const struct vm *vm, uint32_t from,
     uint32_t host, struct err *why)
 {
 	struct replica r;
 
-	if (!replication_find(&r, m, vm, host) || r.source != from ||
-	    (vm->ncopies == 0 && model_host(m, from)->health == HOST_LIVE))
+	if (!replication_find(&r, m, vm, host) || r.source != from)
 		return false;
 	err_set(why, ERR_REFUSED, "%.64s has only a replica of its disks",
 	    model_host(m, host)->name);
@@ -701,8 +699,9 @@ runs_outdated(const struct model *m, const struct vm *vm, struct err *why)
 	return false;
 }
 
-enum devreach
-devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
+/* A stopped VM has no use for a replica while its own host answers. */
+static enum devreach
+judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
     struct err *why)
 {
 	uint32_t from;
@@ -723,6 +722,7 @@ devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
 
 		if ((reach != DEVREACH_SAME ||
 			is_only_replica(m, vm, from, host)) &&
+		    (runs || model_host(m, from)->health != HOST_LIVE) &&
 		    has_replica(m, vm, from, host, why))
 			reach = DEVREACH_REPLICA;
 		if (reach == DEVREACH_REPLICA &&
@@ -739,6 +739,20 @@ devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
 	    "the hosts have different volumes by the name of its disk; give it "
 	    "a home, or start it with --on HOST");
 	return DEVREACH_AMBIGUOUS;
+}
+
+enum devreach
+devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why)
+{
+	return judge(m, vm, vm->ncopies > 0, host, why);
+}
+
+enum devreach
+devreach_once_running(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why)
+{
+	return judge(m, vm, true, host, why);
 }
 
 bool

@@ -26,6 +26,9 @@ enum devreach {
  * any result but DEVREACH_SAME. */
 enum devreach devreach_of(const struct model *m, const struct vm *vm,
     uint32_t host, struct err *why);
+/* The same for a forecast, which also counts a stopped VM's replica. */
+enum devreach devreach_once_running(const struct model *m, const struct vm *vm,
+    uint32_t host, struct err *why);
 
 /* Whether the VM would have the same disks on both hosts. */
 bool devreach_is_shared(const struct model *m, const struct vm *vm,

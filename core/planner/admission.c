@@ -129,7 +129,7 @@ carry_out(struct fleet *f, const struct plan *p, const struct model *m)
 	if (plannedvm_any(p, m)) {
 		fleet_free(f);
 		plannedvm_fleet(f, NULL, p, m, cluster_of(p, m));
-		fleet_devices_require(f, m, DEVREACH_REPLICA);
+		fleet_devices_foresee(f, m);
 	}
 	fleet_mark(f, &p->mark, m);
 	for (size_t i = 0; i < p->n; i++)
@@ -145,8 +145,8 @@ admission_look(struct admission *a, const struct plan *p, const struct model *m)
 	struct fleet f;
 
 	*a = (struct admission){ .verdict = ADMISSION_FINE };
-	fleet_of_model(&f, m, cluster_of(p, m));
-	fleet_devices_require(&f, m, DEVREACH_REPLICA);
+	fleet_with_plannedvms(&f, m, cluster_of(p, m), NULL, 0);
+	fleet_devices_foresee(&f, m);
 	survive_any(&now, &f, f.failures);
 	if (now.verdict != SURVIVE_NO) {
 		carry_out(&f, p, m);

@@ -82,9 +82,12 @@ prefer_newest(struct fleet *f, struct fleet_vm *x, const struct model *m)
 	x->rank = NULL;
 }
 
+typedef enum devreach reach_judge(const struct model *m, const struct vm *vm,
+    uint32_t host, struct err *why);
+
 static void
 narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
-    enum devreach tolerated)
+    enum devreach tolerated, reach_judge *judge)
 {
 	const struct vm *vm = model_vm(m, x->id);
 	uint64_t *bits = arena_array(&f->mem, f->nhosts / 64 + 1, sizeof *bits);
@@ -98,7 +101,7 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 		if (!reach_has(x->allowed, i))
 			continue;
 		reach = i == x->at ? DEVREACH_SAME :
-				     devreach_of(m, vm, f->hosts[i].id, &err);
+				     judge(m, vm, f->hosts[i].id, &err);
 		if (reach == DEVREACH_REPLICA && tolerated == reach)
 			note_replica(f, x, m, i);
 		if (reach <= tolerated && tolerated == DEVREACH_REPLICA)
@@ -120,9 +123,9 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 		x->claimed = arena_strdup(&f->mem, why.msg);
 }
 
-void
-fleet_devices_require(struct fleet *f, const struct model *m,
-    enum devreach tolerated)
+static void
+narrow_all(struct fleet *f, const struct model *m, enum devreach tolerated,
+    reach_judge *judge)
 {
 	bool reported = false;
 
@@ -130,5 +133,18 @@ fleet_devices_require(struct fleet *f, const struct model *m,
 		reported |= model_setup(m, f->hosts[i].id)->text != NULL;
 	for (size_t i = 0; reported && i < f->nvms; i++)
 		if (f->vms[i].id != MODEL_NONE)
-			narrow(f, &f->vms[i], m, tolerated);
+			narrow(f, &f->vms[i], m, tolerated, judge);
+}
+
+void
+fleet_devices_require(struct fleet *f, const struct model *m,
+    enum devreach tolerated)
+{
+	narrow_all(f, m, tolerated, devreach_of);
+}
+
+void
+fleet_devices_foresee(struct fleet *f, const struct model *m)
+{
+	narrow_all(f, m, DEVREACH_REPLICA, devreach_once_running);
 }

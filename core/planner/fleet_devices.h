@@ -9,5 +9,8 @@
  * hosts. A failover cannot, nor can anything that predicts one. */
 void fleet_devices_require(struct fleet *f, const struct model *m,
     enum devreach tolerated);
+/* For N+1, where a VM may be starting or rebooting. It takes a fleet that is
+ * not narrowed yet, and no plan may come from it. */
+void fleet_devices_foresee(struct fleet *f, const struct model *m);
 
 #endif

@@ -11,7 +11,7 @@
 #include "core/config/reach.h"
 #include "core/config/ready.h"
 #include "core/protect/mirrorfault.h"
-#include "core/protect/protection.h"
+#include "core/protect/verdict.h"
 #include "core/protect/drbdside.h"
 #include "core/model/room.h"
 #include "core/planner/fleet_devices.h"
@@ -169,14 +169,15 @@ is_lossless(const struct model *m, const struct vm *vm)
 	char path[DISK_PATH_MAX];
 	struct mirror_side s;
 	struct mirror mirror;
-	struct protection p;
+	struct verdict_refuge refuge;
+	struct gap gap;
 
 	if (mirror_of(&mirror, m, vm) == MIRROR_NONE || !mirror.fenced ||
 	    mirrorfault_of_verify(m, vm) != NULL)
 		return false;
 	if (vm->ncopies > 0 && !model_vm_stale(m, vm)) {
-		protection_failover(&p, m, vm);
-		return p.lossless;
+		verdict_failover(&gap, &refuge, m, vm);
+		return refuge.lossless;
 	}
 	for (size_t at = 0; mirror_next_disk(path, mirror_def(m, vm), &at);)
 		if (!mirror_peer_side(&s, m, mirror.host, path) ||

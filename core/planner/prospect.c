@@ -7,6 +7,7 @@
 #include "core/planner/fleet_model.h"
 #include "core/base/mem.h"
 #include "core/base/words.h"
+#include "core/protect/verdict.h"
 
 void
 prospects_init(struct prospects *p, const struct conf *conf)
@@ -28,22 +29,44 @@ prospects_free(struct prospects *p)
 	*p = (struct prospects){ .hosts = NULL };
 }
 
-/* A rough look that finds no room proves nothing. */
+/* A rough look that finds no room proves nothing. Nor does one at a VM whose
+ * disks no other host has yet. Counts the VMs that routine work excuses. */
 static void
-add_refuges(struct prospects *p, const struct fleet *f, const struct outlook *v,
-    const uint32_t *to)
+add_refuges(struct prospects *p, uint32_t *excused, const struct fleet *f,
+    const struct outlook *v, const uint32_t *to, const struct model *m)
 {
 	for (size_t i = 0; i < f->nvms; i++) {
+		const struct vm *vm = model_vm(m, f->vms[i].id);
 		uint32_t at = f->vms[i].at;
-		bool fits = to[i] != FLEET_NONE;
+		bool fits = to[i] != FLEET_NONE, early = false;
 
 		if (at == FLEET_NONE)
 			continue;
+		if (!fits) {
+			enum gap_kind kind = verdict_excuse(m, vm);
+
+			excused[at] += kind != GAP_NONE;
+			early = kind != GAP_NONE && kind != GAP_NO_MEMORY;
+		}
 		p->vms = x_grow(p->vms, p->nvms, &p->vms_cap, sizeof *p->vms);
 		p->vms[p->nvms++] = (struct prospect_vm){ f->vms[i].id,
-			{ fits || (!v[at].rough && f->hosts[at].use != FLEET_DOWN),
+			{ fits || (!early && !v[at].rough &&
+			f->hosts[at].use != FLEET_DOWN),
 			f->hosts[at].id, fits ? f->hosts[to[i]].id : MODEL_NONE } };
 	}
+}
+
+static bool
+is_excused(const struct outlook *v, const uint32_t *excused, size_t nhosts)
+{
+	bool any = false;
+
+	for (size_t i = 0; i < nhosts; i++) {
+		if (excused[i] < v[i].lost + v[i].wait)
+			return false;
+		any |= excused[i] > 0;
+	}
+	return any;
 }
 
 /* A host that is still to give its first answers would count as one without
@@ -73,17 +96,18 @@ look_at(struct prospects *p, const struct model *m, uint32_t cluster,
 	struct prospect_cluster *c = &p->clusters[cluster];
 	struct outlook *v;
 	struct fleet f;
-	uint32_t worst, *to;
+	uint32_t worst, *to, *excused;
 	bool early = is_connecting(m, cluster);
 
-	fleet_of_model(&f, m, cluster);
-	fleet_devices_require(&f, m, DEVREACH_REPLICA);
+	fleet_with_plannedvms(&f, m, cluster, NULL, 0);
+	fleet_devices_foresee(&f, m);
 	supposed_apply(s, &f, cluster, NULL);
 	v = x_calloc(f.nhosts + 1, sizeof *v);
 	to = x_calloc(f.nvms + 1, sizeof *to);
+	excused = x_calloc(f.nhosts + 1, sizeof *excused);
 	worst = outlook_each_to(&f, v, to, quick);
 	if (s->n == 0)
-		add_refuges(p, &f, v, to);
+		add_refuges(p, excused, &f, v, to, m);
 	x_free(to);
 	for (size_t i = 0; i < f.nhosts; i++) {
 		if (v[i].first != FLEET_NONE)
@@ -92,10 +116,11 @@ look_at(struct prospects *p, const struct model *m, uint32_t cluster,
 			p->hosts[f.hosts[i].id] = (struct prospect){
 				f.hosts[i].use != FLEET_DOWN &&
 				(!early || v[i].lost == 0) &&
-				model_host(m, f.hosts[i].id)->seen, .out = v[i] };
+				model_host(m, f.hosts[i].id)->seen, v[i],
+				is_excused(&v[i], &excused[i], 1) };
 	}
 	*c = (struct prospect_cluster){ .known = !early,
-		.failures = f.failures,
+		.failures = f.failures, .passing = is_excused(v, excused, f.nhosts),
 		.worst = worst != FLEET_NONE ? f.hosts[worst].id : MODEL_NONE };
 	survive_any(&c->can, &f, c->failures);
 	/* The VMs of a host that has not answered yet would need room too. */
@@ -106,6 +131,7 @@ look_at(struct prospects *p, const struct model *m, uint32_t cluster,
 	for (unsigned i = 0; c->can.verdict != SURVIVE_YES && i < c->failures;
 	    i++)
 		c->can.hosts[i] = f.hosts[c->can.hosts[i]].id;
+	x_free(excused);
 	x_free(v);
 	fleet_free(&f);
 }

@@ -46,6 +46,10 @@ void verdict_backup(struct gap *g, const struct model *m, const struct vm *vm);
 void verdict_failover(struct gap *g, struct verdict_refuge *r,
     const struct model *m, const struct vm *vm);
 
+/* For a VM that the planner can place on no other host: the passing gap that
+ * explains this, or else GAP_NONE. */
+enum gap_kind verdict_excuse(const struct model *m, const struct vm *vm);
+
 /* Whether the VM has that alarm now, and for which gap. A failed job raises one
  * even while the VM is still protected. Only GAP_ALARM_PROTECTION is costly,
  * and only for a VM whose settings promise some. */

@@ -336,6 +336,23 @@ judge_running(struct gap *g, struct verdict_refuge *r, const struct model *m)
 		judge_mirror(g, r, &mirror, m);
 }
 
+enum gap_kind
+verdict_excuse(const struct model *m, const struct vm *vm)
+{
+	struct verdict_refuge r;
+	struct mirror mirror;
+	struct peers peers;
+	struct gap g;
+
+	gap_init(&g, vm);
+	survey(&peers, m, vm);
+	if (mirror_of(&mirror, m, vm) >= MIRROR_UNKNOWN)
+		explain_mirror(&g, &r, &mirror, m);
+	else
+		explain_no_host(&g, &peers, &mirror, m);
+	return g.level == GAP_IS_PASSING ? g.kind : GAP_NONE;
+}
+
 static bool
 has_ha(const struct conf_cluster *c)
 {
