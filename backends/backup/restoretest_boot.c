@@ -14,6 +14,7 @@
 #include "backends/pool/guests.h"
 #include "backends/pool/volume.h"
 #include "core/base/units.h"
+#include "core/model/backupstate.h"
 #include "core/pools/marks.h"
 #include "core/xen/progress.h"
 
@@ -207,7 +208,8 @@ fail_to_start(struct taskrun *t, struct err *err)
 	if (err->kind != ERR_FAILED || tool_check_cancel(err) != 0)
 		return -1;
 	return record_failure(t,
-	    taskrun_text(t, "failed: the copy did not start: %.*s",
+	    taskrun_text(t, "%s: the copy did not start: %.*s",
+		backupstate_results[BACKUPSTATE_FAILED],
 		(int)strcspn(err->msg, "\t\n"), err->msg),
 	    err);
 }
@@ -217,7 +219,8 @@ fail(struct taskrun *t, const char *why, struct err *err)
 {
 	const char *console =
 	    destroy(t, err) == 0 ? call(t, "test_console", NULL, err) : NULL;
-	const char *verdict = taskrun_text(t, "failed: %.200s", why);
+	const char *verdict = taskrun_text(t, "%s: %.200s",
+	    backupstate_results[BACKUPSTATE_FAILED], why);
 	char tail[RESTORETEST_TAIL];
 
 	if (console == NULL)
@@ -255,18 +258,21 @@ conclude(struct taskrun *t, const struct restoretest_checks *c, struct err *err)
 	if (answered[0] == '\0' && c->missing != NULL)
 		return report_failure(
 		    taskrun_text(t,
-			"failed: %s lacks the plugin of the check %s; "
+			"%s: %s lacks the plugin of the check %s; "
 			"install it there",
-			t->args.host, c->missing),
+			backupstate_results[BACKUPSTATE_FAILED], t->args.host,
+			c->missing),
 		    err);
 	if (answered[0] != '\0')
-		verdict = taskrun_text(t, "passed: %s and answered %.150s%s",
-		    made, answered, duration_of(t));
+		verdict = taskrun_text(t, "%s: %s and answered %.150s%s",
+		    backupstate_results[BACKUPSTATE_PASSED], made, answered,
+		    duration_of(t));
 	else
 		verdict = taskrun_text(t,
-		    "started: %s and used its disk%s; it has no known address "
+		    "%s: %s and used its disk%s; it has no known address "
 		    "to ask",
-		    made, duration_of(t));
+		    backupstate_results[BACKUPSTATE_STARTED], made,
+		    duration_of(t));
 	if (unusable[0] != '\0')
 		verdict = taskrun_text(t, "%s; could not ask %.100s", verdict,
 		    unusable);

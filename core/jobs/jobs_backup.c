@@ -60,6 +60,10 @@ put_tried(struct notice n, const struct job_step *s, const struct model *m,
 
 	if (!str_same(s->verdict, BACKUPSTATE_BUSY)) {
 		put_attempt(n, NOTICE_BACKUP_TRIED, s, to);
+		if (str_same(s->verdict, BACKUPSTATE_LOCKED))
+			to->put(to->arg,
+			    &(struct notice){ NOTICE_BACKUP_LOCKED, n.cluster,
+				n.name, "", n.until_ms });
 		return;
 	}
 	n.kind = NOTICE_BACKUP_TRIED;

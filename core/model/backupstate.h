@@ -9,8 +9,7 @@
 /* Verdicts of steps on a repository. */
 #define BACKUPSTATE_DAMAGED "failed: the backup is damaged"
 #define BACKUPSTATE_BUSY    "busy"
-/* This one also begins the text of NOTICE_BACKUP_TRIED. */
-#define BACKUPSTATE_LOCKED "its backup waits for a lock"
+#define BACKUPSTATE_LOCKED  "its backup waits for a lock"
 
 /* NOTICE_BACKUP, _BEGUN, _TRIED and _VERIFIED are named "STORE/VM", or "VM" for
  * the main store. Returns out. */

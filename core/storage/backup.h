@@ -63,6 +63,9 @@ int backup_refuse_unknown(const struct model *m, const char *vm, const char *id,
 
 /* Those of its stores in which a backup is due. */
 struct confstore_list backup_due(const struct vm *vm, const struct model *m);
+/* Guard also waits for a host that is away, and retries when one is back. */
+struct confstore_list
+backup_due_in_guard(const struct vm *vm, const struct model *m);
 bool backup_test_is_due(const struct vm *vm, const struct model *m);
 /* A backup with its upkeep, as its rule says. */
 int backup_plan_scheduled(struct plan *p, const struct vm *vm,

@@ -5,7 +5,6 @@
  * calendar is cut into fixed periods that begin at that time of day, and a
  * backup is due if none began in the current one. So a late or a manual backup
  * never moves the next, and any number of missed periods costs one backup. */
-#include "core/base/str.h"
 #include "core/base/window.h"
 #include "core/model/notice.h"
 #include "core/storage/backup.h"
@@ -13,6 +12,7 @@
 enum {
 	MINUTE_MS = 60000,
 	LOCK_RETRY_MS = 10 * MINUTE_MS,
+	REPAIR_RETRY_MS = 2 * MINUTE_MS,
 	FIRST_SUNDAY = 3, /* in days since 1970; cron's @weekly is Sunday too */
 };
 
@@ -71,10 +71,12 @@ attempt_age_ms(const struct model *m, const struct vm *vm, const char *store)
 {
 	const struct notice *n =
 	    backupstate_notice(m, NOTICE_BACKUP_TRIED, vm, store);
+	const struct notice *locked =
+	    backupstate_notice(m, NOTICE_BACKUP_LOCKED, vm, store);
 	int64_t ms = backupstate_age_ms(m, NOTICE_BACKUP_TRIED, vm, store);
 
-	if (n != NULL && ms >= LOCK_RETRY_MS &&
-	    str_after(n->text, BACKUPSTATE_LOCKED) != NULL)
+	if (n != NULL && ms >= LOCK_RETRY_MS && locked != NULL &&
+	    locked->until_ms == n->until_ms)
 		return INT64_MAX;
 	return ms;
 }
@@ -98,6 +100,47 @@ backup_due(const struct vm *vm, const struct model *m)
 	return due;
 }
 
+/* Whether a host of its cluster has connected since an attempt that failed. The
+ * pause keeps a flapping link from causing one attempt after another. */
+static bool
+may_be_repaired(const struct conf_backup *c, const struct vm *vm,
+    const char *store, const struct model *m)
+{
+	const struct notice *n =
+	    backupstate_notice(m, NOTICE_BACKUP_TRIED, vm, store);
+	int64_t ms = backupstate_age_ms(m, NOTICE_BACKUP_TRIED, vm, store);
+
+	if (n == NULL || n->text[0] == '\0' || c->stop || ms < REPAIR_RETRY_MS)
+		return false;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && h->health == HOST_LIVE &&
+		    mono_diff_ms(model_now(m), h->since) < ms)
+			return true;
+	return false;
+}
+
+struct confstore_list
+backup_due_in_guard(const struct vm *vm, const struct model *m)
+{
+	const struct conf_backup *rule = rule_of(vm, model_conf(m));
+	const struct confstore_list all = confstore_of(model_conf(m), rule);
+	const struct confstore_list planned = backup_due(vm, m);
+	struct confstore_list due = { .n = 0 };
+
+	for (size_t i = 0; rule != NULL && i < all.n; i++) {
+		const char *store = all.v[i];
+		const struct conf_backup c =
+		    confstore_rule(model_conf(m), rule, store);
+
+		if (c.every_ms > 0 &&
+		    (confstore_has(&planned, store) ||
+			may_be_repaired(&c, vm, store, m)) &&
+		    backupstate_absent_host(m, vm, store) == NULL)
+			due.v[due.n++] = store;
+	}
+	return due;
+}
+
 /* A test follows the backup of its time of day. It is repeated early only if
  * it came to no verdict. */
 bool
@@ -117,6 +160,7 @@ backup_test_is_due(const struct vm *vm, const struct model *m)
 	if (c.every_ms % WINDOW_DAY_MS != 0)
 		c.at = NULL;
 	return !confstore_has(&backups, store) &&
+	    backupstate_absent_host(m, vm, store) == NULL &&
 	    is_due(&c, notice_age_ms(m, NOTICE_VERDICT, vm),
 		notice_age_ms(m, NOTICE_BACKUP_TESTED, vm), m);
 }

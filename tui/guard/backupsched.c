@@ -135,7 +135,8 @@ static bool
 wants_backup(const struct backupsched_io *io, const struct vm *vm,
     const char *store)
 {
-	const struct confstore_list due = backup_due(vm, io->guard.model);
+	const struct confstore_list due =
+	    backup_due_in_guard(vm, io->guard.model);
 	size_t step;
 
 	if (awaits_definition(vm))
@@ -152,7 +153,7 @@ static struct confstore_list
 stores_with(const char *store, const struct vm *vm, const struct model *m)
 {
 	if (confstore_vm_rule(model_conf(m), vm->cluster, vm->name, store).stop)
-		return backup_due(vm, m);
+		return backup_due_in_guard(vm, m);
 	return (struct confstore_list){ { store }, 1 };
 }
 
