@@ -1,7 +1,7 @@
 /* The notices of core/model/backupstate.h that jobs write. A task's `records`
- * says what its result counts as: backup, verify, test, failure for one that
- * matters to the backup only if it fails, or empty for one that creates a
- * store. Damage counts in any task. */
+ * says what its result counts as: backup, verify, test, replica-test, failure
+ * for one that matters to the backup only if it fails, or empty for one that
+ * creates a store. Damage counts in any task. */
 #include <stdio.h>
 #include <string.h>
 
@@ -11,6 +11,7 @@
 #include "core/jobs/jobs_priv.h"
 #include "core/model/backupstate.h"
 #include "core/model/noticekind.h"
+#include "core/model/replication.h"
 
 /* The NOTICE_BACKUP of the step's VM and store, dated at the job's start. */
 static struct notice
@@ -100,6 +101,25 @@ withdraw_backups(const char *args, const struct model *m,
 			withdraw_kind(k, prefix, m, to);
 }
 
+/* A test that came to no verdict says nothing about the replica. */
+static void
+put_replica_test(struct notice n, const struct job_step *s,
+    const struct model *m, const struct notice_sink *to)
+{
+	const struct request *r = &s->plan.req;
+	char vm[TASK_VALUE], name[NOTICE_KEY];
+
+	if (s->verdict == NULL || r->host >= model_nhosts(m))
+		return;
+	replication_name(name, model_host(m, r->host)->name,
+	    STEP_NAME(vm, r->body, vm));
+	if (backupstate_test_result(s->verdict) != BACKUPSTATE_FAILED)
+		n.until_ms = 0;
+	to->put(to->arg,
+	    &(struct notice){ NOTICE_REPLICA_TESTED, n.cluster, name,
+		s->verdict, n.until_ms });
+}
+
 void
 jobs_backup_result(const struct job *job, size_t step, const struct model *m,
     const struct notice_sink *to)
@@ -131,6 +151,8 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 		put_attempt(n, NOTICE_BACKUP_TESTED, s, to);
 		if (n.text != NULL)
 			to->put(to->arg, &n);
+	} else if (strcmp(value, "replica-test") == 0) {
+		put_replica_test(n, s, m, to);
 	} else if (done && strcmp(value, "empty") == 0) {
 		withdraw_backups(args, m, to);
 	} else if (done && STEP_HAS(args, backup.newest_left_ms)) {

@@ -75,6 +75,7 @@ withdraw_replica(const struct news *x)
 	withdraw(x, NOTICE_REPLICA, x->host);
 	withdraw(x, NOTICE_REPLICATED, x->host);
 	withdraw(x, NOTICE_REPLICA_TRIED, x->host);
+	withdraw(x, NOTICE_REPLICA_TESTED, x->host);
 }
 
 static struct uuid
@@ -170,7 +171,8 @@ static void
 put_deletion(struct news *x, const struct model *m)
 {
 	static const enum notice_kind kinds[] = { NOTICE_OUTDATED,
-		NOTICE_REPLICA, NOTICE_REPLICATED, NOTICE_REPLICA_TRIED };
+		NOTICE_REPLICA, NOTICE_REPLICATED, NOTICE_REPLICA_TRIED,
+		NOTICE_REPLICA_TESTED };
 	const struct request *r = &x->step->plan.req;
 
 	snprintf(x->vm, sizeof x->vm, "%s", r->name);

@@ -133,7 +133,7 @@ const struct gap_info gap_infos[GAP_KINDS] = {
 	    "its replica is too old for max_loss", REMEDY_REPLICATE,
 	    .alarm = GAP_ALARM_REPLICA },
 	[GAP_REPLICA_TEST] = { "replica-test", "test failed",
-	    "its replica on %H: %W", REMEDY_TEST_REPLICA,
+	    "the test of its replica on %H %W", REMEDY_TEST_REPLICA,
 	    .alarm = GAP_ALARM_REPLICA, .needs_host = true },
 	[GAP_ROUND_FAILED] = { "round-failed", "bad replica", "%W",
 	    REMEDY_REPLICATE, .alarm = GAP_ALARM_REPLICA, .needs_host = true },

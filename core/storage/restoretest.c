@@ -255,7 +255,8 @@ clone_replica(struct plan *p, const struct restoretest *t, const struct def *d,
 	buf_puts(&n.text, d->text);
 	task_init(&n.task, p, model_conf(m), n.host);
 	STEP_PUT(&n.task.args, .test.vm = n.name,
-	    .cluster = n.task.conf->clusters[n.cluster].name, .vm = vm->name);
+	    .cluster = n.task.conf->clusters[n.cluster].name, .vm = vm->name,
+	    .backup.records = "replica-test");
 	task_step(&n.task, TASK_PREPARE, TASKSTEP_TEST_BEGIN,
 	    "clone the last complete round of %s", vm->name);
 	for (size_t i = 0; rc == 0 && i < d->ndisks; i++)
