@@ -1,6 +1,6 @@
-/* It has its own process and connections, because a year of statistics must not
- * delay the journal. It copies both ways, as each host's guard may have
- * recorded alone. */
+/* Copies the history database between the hosts. It has its own process and
+ * connections, because a year of statistics must not delay the journal. It
+ * copies both ways, as each host's guard may have recorded alone. */
 #include "backends/ha/hahistory.h"
 
 #include <signal.h>

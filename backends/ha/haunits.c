@@ -1,4 +1,5 @@
-/* What ha_retire in ha.sh removes again. */
+/* The files that `ha enable` installs on a host. ha_retire in ha.sh removes
+ * them again. */
 #include "backends/ha/haunits.h"
 
 #include <string.h>

@@ -143,13 +143,15 @@ pass_output(int from)
 	for (tool_expect_mark(&ssh); tool_skip_login(&ssh);)
 		continue;
 	while ((n = read(from, block, sizeof block)) > 0)
-		for (ssize_t at = 0; at<n; at += put> 0 ? put : 0) {
+		for (ssize_t at = 0; at < n;) {
 			poll(&(struct pollfd){ STDOUT_FILENO, POLLOUT, 0 }, 1,
 			    -1);
 			put =
 			    write(STDOUT_FILENO, block + at, (size_t)(n - at));
 			if (put < 0 && errno != EAGAIN)
 				return;
+			if (put > 0)
+				at += put;
 		}
 }
 
