@@ -6,9 +6,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/model/backupstate.h"
 #include "core/monitor/check.h"
+#include "core/pools/pool.h"
 #include "core/protect/protection.h"
 #include "core/protect/replicaduty.h"
+
+enum { LISTING_STALE_MS = 3600000 };
 
 struct family {
 	const char *name, *help;
@@ -45,6 +49,18 @@ static const struct family vm_families[] = {
 static const struct family replica_families[] = {
 	{ "vm_replica_age_seconds", "Age of the VM's newest replica." },
 	{ "vm_replica_late", "Whether a replica is late, missing or failing." },
+};
+
+static const struct family backup_families[] = {
+	{ "vm_backup_age_seconds", "Age of the VM's newest backup." },
+	{ "vm_backup_late",
+	    "Whether a backup or its test is late or failing." },
+};
+
+static const struct family pool_families[] = {
+	{ "pool_size_bytes", "Size of the pool." },
+	{ "pool_free_bytes", "Free space." },
+	{ "pool_metadata_used_ratio", "Used part of a thin pool's metadata." },
 };
 
 static const struct family service_families[] = {
@@ -145,22 +161,63 @@ put_vm(struct buf *out, size_t k, const struct model *m, const struct vm *vm)
 	    value);
 }
 
+/* The families are the age of a copy, and whether it has that alarm. */
 static void
-put_replica(struct buf *out, size_t k, const struct model *m,
-    const struct vm *vm)
+put_copies(struct buf *out, const struct family families[2],
+    enum gap_alarm alarm, const struct model *m)
 {
-	int64_t ms = replicaduty_age_ms(m, vm, MODEL_NONE);
-	char why[NOTICE_TEXT], uuid[UUID_STR];
-	bool late = replicaduty_trouble(why, m, vm, MODEL_NONE) != NULL;
+	char uuid[UUID_STR];
+	struct gap g;
 
-	if (ms == INT64_MAX && (k == 0 || !late))
+	for (size_t k = 0; k < 2; k++) {
+		put_head(out, &families[k]);
+		FOR_EACH_VM (vm, m) {
+			int64_t ms = alarm == GAP_ALARM_BACKUP ?
+			    backupstate_newest_ms(m, vm) :
+			    replicaduty_age_ms(m, vm, MODEL_NONE);
+			bool late = k == 1 && verdict_alarm(&g, alarm, m, vm);
+
+			if (ms == INT64_MAX && !late)
+				continue;
+			uuid_format(uuid, &vm->uuid);
+			put_sample(out, &families[k],
+			    (const char *const[]){ "cluster",
+				model_conf(m)->clusters[vm->cluster].name, "vm",
+				vm->name, "uuid", uuid, NULL },
+			    k == 0 ? (double)ms / 1e3 : late);
+		}
+	}
+}
+
+static void
+put_pool(struct buf *out, size_t k, const struct model *m, const struct pool *p)
+{
+	const struct host *h = model_host(m, p->host);
+	const double values[] = { (double)p->size_kb * 1024,
+		(double)p->free_kb * 1024,
+		p->thin[0] != '\0' ? (double)p->metadata_percent / 100 : -1 };
+
+	if (values[k] >= 0 && h->health == HOST_LIVE && !pool_is_mirror(p))
+		put_sample(out, &pool_families[k],
+		    (const char *const[]){ "cluster",
+			model_conf(m)->clusters[h->cluster].name, "host",
+			h->name, "pool", p->name, NULL },
+		    values[k]);
+}
+
+static void
+put_pools(struct buf *out, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	if (!inv->known || notice_since_ms(m, inv->read_ms) > LISTING_STALE_MS)
 		return;
-	uuid_format(uuid, &vm->uuid);
-	put_sample(out, &replica_families[k],
-	    (const char *const[]){ "cluster",
-		model_conf(m)->clusters[vm->cluster].name, "vm", vm->name,
-		"uuid", uuid, NULL },
-	    k == 0 ? (double)ms / 1e3 : late);
+	for (size_t k = 0; k < sizeof pool_families / sizeof *pool_families;
+	     k++) {
+		put_head(out, &pool_families[k]);
+		for (size_t i = 0; i < inv->npools; i++)
+			put_pool(out, k, m, &inv->pools[i]);
+	}
 }
 
 static void
@@ -242,15 +299,13 @@ metrics_put(struct buf *out, const struct model *m, const struct alarms *a)
 		for (size_t i = 0; i < model_nvms(m); i++)
 			put_vm(out, k, m, model_vm_at(m, i));
 	}
-	for (size_t k = 0;
-	     replicaduty_any(m) && k < sizeof replica_families / sizeof alarms;
-	     k++) {
-		put_head(out, &replica_families[k]);
-		for (size_t i = 0; i < model_nvms(m); i++)
-			put_replica(out, k, m, model_vm_at(m, i));
-	}
-	if (notice_is_followed(m))
+	if (replicaduty_any(m))
+		put_copies(out, replica_families, GAP_ALARM_REPLICA, m);
+	if (notice_is_followed(m)) {
+		put_copies(out, backup_families, GAP_ALARM_BACKUP, m);
 		put_protection(out, m);
+	}
+	put_pools(out, m);
 	for (size_t k = 0; k < sizeof service_families / sizeof alarms; k++) {
 		put_head(out, &service_families[k]);
 		for (size_t i = 0; i < services_of(m)->n; i++)
