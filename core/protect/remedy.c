@@ -37,15 +37,15 @@ put_confirmed(struct buf *out, const struct model *m, uint32_t cluster)
 }
 
 /* Half a command could do something else, so one that is too long is none. */
-const char *
-remedy_command(char out[REMEDY_TEXT], const struct remedy *r,
+static const char *
+line_of(char out[REMEDY_TEXT], const char *words, const struct remedy *r,
     const struct model *m)
 {
 	const struct remedy_info *info = &remedy_infos[r->id];
 	const struct phrase p = { m, r->vm, r->host, .item = r->item };
 	struct buf line = BUF_INIT(REMEDY_TEXT / 2);
 
-	put_words(&line, info->words, &p);
+	put_words(&line, words, &p);
 	if (info->names_cluster && model_conf(m)->nclusters > 1)
 		put_words(&line, "--cluster %C", &p);
 	if (info->confirms_down)
@@ -54,6 +54,23 @@ remedy_command(char out[REMEDY_TEXT], const struct remedy *r,
 	    line.len > 0 && !line.overflowed ? line.p : "");
 	buf_free(&line);
 	return out;
+}
+
+const char *
+remedy_command(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m)
+{
+	return line_of(out, remedy_infos[r->id].words, r, m);
+}
+
+const char *
+remedy_form(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m)
+{
+	const struct remedy_info *info = &remedy_infos[r->id];
+
+	return line_of(out, info->form != NULL ? info->form : info->words, r,
+	    m);
 }
 
 const char *
@@ -85,4 +102,24 @@ remedy_text(char out[REMEDY_TEXT], const struct remedy *r, const char *prompt,
 		snprintf(out, REMEDY_TEXT, "%.20s%.600s (%.500s)", prompt,
 		    command, note);
 	return out;
+}
+
+const char *
+remedy_sentence(char out[REMEDY_TEXT], const struct remedy *r,
+    const char *prompt, const struct model *m)
+{
+	const struct remedy_info *info = &remedy_infos[r->id];
+	bool begins_with_task =
+	    info->kind == REMEDY_IS_MANUAL && info->note != NULL;
+	char lead[32];
+
+	snprintf(lead, sizeof lead, "%s%s", begins_with_task ? "" : "Run ",
+	    prompt);
+	return remedy_text(out, r, lead, m);
+}
+
+const char *
+remedy_kind_name(const struct remedy *r)
+{
+	return remedy_kinds[remedy_infos[r->id].kind];
 }

@@ -109,6 +109,7 @@ struct remedy_info {
 	enum remedy_kind kind;
 	const char *words;
 	const char *note; /* the person's task, or a command's price; or NULL */
+	const char *form; /* the console's words, if they differ; or NULL */
 	bool confirms_down; /* it repeats what the operator has confirmed */
 	bool names_cluster; /* it needs --cluster if there are several */
 };
@@ -127,8 +128,11 @@ enum { REMEDY_TEXT = 1200 };
 
 /* These return out, which is "" if there is nothing to say. */
 
-/* Quoted for a shell and for the console, without "xendeck ". */
+/* Quoted for a shell, without "xendeck ". */
 const char *remedy_command(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m);
+/* The same for the console's Enter: a form asks for what is missing. */
+const char *remedy_form(char out[REMEDY_TEXT], const struct remedy *r,
     const struct model *m);
 /* Without a full stop. */
 const char *remedy_note(char out[REMEDY_TEXT], const struct remedy *r,
@@ -136,6 +140,11 @@ const char *remedy_note(char out[REMEDY_TEXT], const struct remedy *r,
 /* Both, to follow "Next: ". The prompt is "xendeck " or ":". */
 const char *remedy_text(char out[REMEDY_TEXT], const struct remedy *r,
     const char *prompt, const struct model *m);
+/* The same as a sentence of its own, without a full stop. */
+const char *remedy_sentence(char out[REMEDY_TEXT], const struct remedy *r,
+    const char *prompt, const struct model *m);
+
+const char *remedy_kind_name(const struct remedy *r);
 
 /* For a host that is not live, or is in maintenance: how it comes back. */
 struct remedy remedy_for_host(const struct model *m, const struct host *h);

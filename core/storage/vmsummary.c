@@ -132,9 +132,7 @@ put_protection(struct buf *out, const struct protection *p, const char *prompt,
 	if (p->gap[0] != '\0' && !gap_infos[p->cause.kind].is_evident)
 		buf_printf(out, ": %s", p->gap);
 	if (r->id != REMEDY_NONE)
-		buf_printf(out, ". %s%s",
-		    remedy_infos[r->id].kind == REMEDY_IS_MANUAL ? "" : "Run ",
-		    remedy_text(text, r, prompt, m));
+		buf_printf(out, ". %s", remedy_sentence(text, r, prompt, m));
 	return p->gap[0] != '\0';
 }
 

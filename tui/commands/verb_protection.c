@@ -21,7 +21,7 @@
 
 /* --- protection --- */
 
-enum { BOTH = 2 * NOTICE_TEXT + 40 };
+enum { BOTH = 2 * REMEDY_TEXT + 40 };
 
 /* Those that are not empty. Returns out. */
 static const char *
@@ -35,11 +35,37 @@ join(char out[BOTH], const char *lead, const char *a, const char *b)
 }
 
 static const char *
-detail_of(char out[BOTH], const struct protection *p)
+detail_of(char out[BOTH], const struct protection *p, const struct model *m)
 {
+	char advice[REMEDY_TEXT];
+
+	remedy_sentence(advice, &p->cause.remedy, ":", m);
 	snprintf(out, BOTH, "%s%s%s", p->gap[0] != '\0' ? p->gap : p->text,
-	    p->fix[0] != '\0' ? ". Run :" : "", p->fix);
+	    advice[0] != '\0' ? ". " : "", advice);
 	return out;
+}
+
+/* Enter opens the protect form for what is not set up yet. */
+static void
+add_gaps(struct listing *out, const struct gap *backup,
+    const struct gap *failover, const struct model *m)
+{
+	const struct vm_verdict v = { .backup = *backup,
+		.failover = *failover };
+	const struct gap *worst = verdict_worst(&v);
+	char line[REMEDY_TEXT];
+
+	listing_json_word(out, "backup_gap", gap_infos[backup->kind].name);
+	listing_json_word(out, "failover_gap", gap_infos[failover->kind].name);
+	listing_json_word(out, "backup_remedy",
+	    remedy_kind_name(&backup->remedy));
+	listing_json_word(out, "failover_remedy",
+	    remedy_kind_name(&failover->remedy));
+	listing_json_bool(out, "is_problem", worst->level == GAP_IS_PROBLEM);
+	listing_alert(out,
+	    worst->kind != GAP_NONE && worst->level != GAP_IS_PASSING);
+	if (worst->level == GAP_IS_PROBLEM)
+		listing_remedy(out, remedy_form(line, &worst->remedy, m));
 }
 
 static void
@@ -64,12 +90,9 @@ add_row(struct listing *out, const struct vm *vm, const struct model *m)
 	protection_backup(&backup, m, vm);
 	protection_failover(&failover, m, vm);
 	protection_test(&test, m, vm);
-	if (lost_is(m, vm)) {
+	if (strcmp(backup.fix, failover.fix) == 0)
 		backup.fix[0] = '\0';
-		failover =
-		    (struct protection){ .gap = "it is lost", .fix = "alarms" };
-	}
-	gap = backup.gap[0] != '\0' || failover.gap[0] != '\0';
+	gap = backup.cause.kind != GAP_NONE || failover.cause.kind != GAP_NONE;
 	listing_row(out);
 	listing_text(out, vm->name);
 	listing_text(out, gap ? "no" : "yes");
@@ -88,9 +111,9 @@ add_row(struct listing *out, const struct vm *vm, const struct model *m)
 	    mirror_of(&mirror, m, vm) != MIRROR_NONE);
 	listing_json_number(out, "resync_percent", mirror.resync_percent);
 	add_ages(out, vm, m);
-	listing_alert(out, gap);
+	add_gaps(out, &backup.cause, &failover.cause, m);
 	listing_detail(out, "Backup: %s\nFailover: %s\nTested: %s",
-	    detail_of(a, &backup), detail_of(b, &failover), test.text);
+	    detail_of(a, &backup, m), detail_of(b, &failover, m), test.text);
 	snprintf(a, sizeof a, "%s", vm->name);
 	if (protect_has_namesake(vm, m))
 		snprintf(a, sizeof a, "%s/%s", cluster, vm->name);
@@ -145,7 +168,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 			continue;
 		meant++;
 		if (!verb_call_flag(call, "--gaps") ||
-		    protection_has_gap(m, vm) || lost_is(m, vm))
+		    protection_has_gap(m, vm))
 			add_row(out, vm, m);
 	}
 	for (size_t i = 0; lost_stand_in(m, i) != NULL; i++)

@@ -161,7 +161,7 @@ app_action_said(struct app *a, struct order *o, const struct verb_act_args *w)
 	x->yes = w->yes && named;
 	x->dry = w->dry_run;
 	x->verbose = w->verbose;
-	x->insist = !named && w->text[0] != '\0';
+	x->insist = w->insist || (!named && w->text[0] != '\0');
 	begin(a, w->text);
 }
 

@@ -103,3 +103,17 @@ command_act(struct app *a, const struct verb *v, const char *typed,
 		command_say(a, &err);
 	verb_call_free(&call);
 }
+
+void
+command_act_confirm(struct app *a, const struct verb_call *call)
+{
+	struct verb_act_args w;
+	struct err err = { 0 };
+
+	if (verb_act_read(&w, call, &err) != 0) {
+		command_say(a, &err);
+		return;
+	}
+	w.insist = true;
+	act(a, &w);
+}
