@@ -317,7 +317,8 @@ metrics_put(struct buf *out, const struct model *m, const struct alarms *a)
 
 		put_sample(out, &alarms,
 		    (const char *const[]){ "kind", alarm_kind_name(k), NULL },
-		    (double)(n.known + n.loud[NOTE_WARNING] +
+		    (double)(n.known + n.folded[NOTE_WARNING] +
+			n.folded[NOTE_ALARM] + n.loud[NOTE_WARNING] +
 			n.loud[NOTE_ALARM]));
 	}
 }

@@ -164,6 +164,9 @@ ask_words(const struct query_words *w, const struct query_facts *f)
 	if ((w->is & QUERY_UNPROTECTED) != 0 && f->vm != NULL &&
 	    protection_has_gap(f->model, f->vm))
 		return YES;
+	if ((w->states >> VM_CRASHED & 1) != 0 && f->vm != NULL &&
+	    vm_has_crashed(f->vm))
+		return YES;
 	return yes((w->states >> f->vm_state & 1) != 0 ||
 	    (w->is & f->is) != 0);
 }

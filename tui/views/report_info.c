@@ -16,6 +16,8 @@
 #include "tui/term/jsonout.h"
 #include "tui/term/text.h"
 #include "tui/views/report.h"
+#include "core/alarms/incident.h"
+#include "core/model/crash.h"
 
 /* Prints the start of a member: "dom0-cpu" becomes "dom0_cpu". */
 static void
@@ -220,6 +222,54 @@ show_topology(struct buf *out, const struct obs_host *f)
 	}
 }
 
+/* The newest one of a host or VM that nobody has acknowledged. */
+static void
+incident_line(struct buf *out, const struct model *m, uint32_t cluster,
+    const struct host *h, const struct vm *vm)
+{
+	char event[INCIDENT_TEXT], result[INCIDENT_TEXT];
+	struct incidents all = { .n = 0 };
+	const struct incident *last = NULL;
+
+	incidents_read(&all, m);
+	for (size_t k = 0; k < all.n; k++) {
+		const struct incident *i = &all.v[k];
+
+		if (i->cluster == cluster && i->acked_by == NULL &&
+		    (last == NULL || i->failed_ms > last->failed_ms) &&
+		    (vm != NULL ? incident_vm(i, vm->name) != NULL :
+		    i->host == h->id || i->kind == INCIDENT_POWER_CUT))
+			last = i;
+	}
+	if (last != NULL && vm != NULL)
+		line(out, "incident", "%s; %s", incident_event(event, last, m),
+		    incident_vm_line(result, incident_vm(last, vm->name), m));
+	else if (last != NULL)
+		line(out, "incident", "%s", incident_title(event, last, m));
+	incidents_free(&all);
+}
+
+/* JSON keeps the state of its domain. */
+static void
+state_line(struct buf *out, const struct model *m, const struct vm *vm)
+{
+	char date[TEXT_MAX];
+	struct crash c;
+	bool crashed = crash_of(&c, m, vm) && c.at_ms != 0;
+
+	if (crashed && out != NULL) {
+		text_date(date, c.at_ms);
+		line(out, "state", "crashed on %s at %s",
+		    model_host(m, c.host)->name, date);
+		return;
+	}
+	line(out, "state", "%s%s", vm_state_name(vm->state),
+	    out != NULL && model_vm_stale(m, vm) ? " (its host is "
+	    "unreachable)" : "");
+	if (crashed)
+		json_number(out, "crashed_at", "", c.at_ms / 1000);
+}
+
 static void
 show_host(struct buf *out, const struct model *m, const struct host *h)
 {
@@ -230,6 +280,7 @@ show_host(struct buf *out, const struct model *m, const struct host *h)
 	line(out, "state", "%s", host_health_name(h->health));
 	age_line(out, m, h);
 	maintenance_line(out, h);
+	incident_line(out, m, h->cluster, h, NULL);
 	text_line(out, "reason", h->reason);
 	text_line(out, "transport", h->transport);
 	text_line(out, "observer", h->observer);
@@ -380,9 +431,8 @@ show_vm(struct buf *out, const struct model *m, const struct vm *vm)
 	if (!uuid_is_nil(&vm->uuid))
 		line(out, "uuid", "%s", uuid);
 	line(out, "cluster", "%s", model_conf(m)->clusters[vm->cluster].name);
-	line(out, "state", "%s%s", vm_state_name(vm->state),
-	    out != NULL && model_vm_stale(m, vm) ? " (its host is "
-	    "unreachable)" : "");
+	state_line(out, m, vm);
+	incident_line(out, m, vm->cluster, NULL, vm);
 	if (vm->host != MODEL_NONE)
 		age_line(out, m, model_host(m, vm->host));
 	text_line(out, "conflict", conflicts[vm->conflict]);
