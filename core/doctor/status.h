@@ -3,11 +3,14 @@
 
 #include "core/alarms/alarm.h"
 #include "core/base/arena.h"
+#include "core/base/err.h"
 #include "core/doctor/findings.h"
+#include "core/protect/remedy.h"
 
 /* Whether everything is all right, in a line or a few for each topic. */
 
 enum status_topic {
+	STATUS_INCIDENTS, /* it has no line while there is none */
 	STATUS_HOSTS,
 	STATUS_VMS,
 	STATUS_HA,
@@ -23,9 +26,14 @@ extern const char *const status_topics[STATUS_TOPICS];
 struct status_line {
 	enum status_topic topic;
 	enum grade grade;
+	const char *kind; /* for scripts: "unreachable", or the name of a gap or
+			     alarm */
+	const char *subjects; /* all names, with spaces between */
 	size_t count; /* of the hosts, VMs or other things that it is about */
 	const char *text;
-	const char *next; /* a command without "xendeck "; "" if it is ok */
+	/* Its remedy, in the words of remedy.h. Each may be "". */
+	enum remedy_kind remedy;
+	const char *next, *form, *note;
 };
 
 /* Set the first group of members, and zero the rest. */
@@ -35,7 +43,11 @@ struct status {
 	bool has_journal;
 	bool has_old_ha;   /* it needs another ha enable */
 	bool is_monitored; /* a guard runs, if only with --monitor-only */
+	/* -1 and why, if that command would be refused. It may be NULL. */
+	int (*check)(const char *command, const struct model *m,
+	    struct err *err);
 
+	enum status_topic topic; /* under way */
 	struct status_line *v;
 	size_t n, cap;
 	size_t count[GRADE_COUNT];

@@ -7,6 +7,7 @@
 #include "core/doctor/status.h"
 #include "core/planner/prospect.h"
 #include "tui/cli/verb.h"
+#include "tui/commands/remedycall.h"
 #include "tui/guard/guardlock.h"
 #include "tui/session/harevision.h"
 #include "tui/session/known.h"
@@ -24,9 +25,15 @@ add_row(struct listing *out, const struct status_line *l)
 	listing_text(out, l->text);
 	listing_text(out, next);
 	listing_integer(out, (int64_t)l->count);
+	listing_text(out, l->kind);
+	listing_text(out, l->subjects);
+	listing_text(out, remedy_kinds[l->remedy]);
+	listing_text(out, l->note);
 	listing_alert(out, l->grade >= GRADE_UNKNOWN);
-	listing_detail(out, "%s%s%s%s", has_next ? "Next, run :" : "", l->next,
-	    has_next ? "\n" : "", l->text);
+	listing_remedy(out, l->form);
+	listing_detail(out, "%s%s%s%s%s%s", has_next ? "Next, run :" : "",
+	    l->next, has_next ? "\n" : "", l->note,
+	    l->note[0] != '\0' ? ".\n" : "", l->text);
 	x_free(next);
 }
 
@@ -34,11 +41,17 @@ static void
 fill(struct listing *out, const struct status *s)
 {
 	static const char *const columns[] = { "result", "topic", "text",
-		"next", "count", NULL };
+		"next", "count", "kind", "subjects", "remedy", "note", NULL };
 
 	*out = (struct listing){ columns, .shown = 3 };
 	for (size_t i = 0; i < s->n; i++)
 		add_row(out, &s->v[i]);
+}
+
+static int
+check(const char *command, const struct model *m, struct err *err)
+{
+	return remedycall_check(verbs, command, m, err);
 }
 
 static void
@@ -46,6 +59,7 @@ judge(struct status *s)
 {
 	const struct conf *conf = model_conf(s->m);
 
+	s->check = check;
 	s->has_old_ha = harevision_advice(conf) != NULL;
 	s->is_monitored = !conf->simulated && guardlock_all_held(conf);
 	status_judge(s);
@@ -62,12 +76,29 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	status_free(&s);
 }
 
-/* Lines that have the same next command show it once. */
+enum { INDENT = 21 };
+
+/* A command has a line of its own, so that it can be copied. */
+static void
+print_remedy(const struct status_line *l)
+{
+	bool has_task = l->remedy == REMEDY_IS_MANUAL && l->note[0] != '\0';
+
+	if (has_task)
+		verb_print_wrapped(l->note, printf("%*sNext:", INDENT, ""),
+		    INDENT);
+	if (l->next[0] != '\0')
+		printf("%*s%s: xendeck %s\n", INDENT, "",
+		    has_task ? "With" : "Next", l->next);
+	if (!has_task && l->note[0] != '\0')
+		verb_print_wrapped(l->note, printf("%*sNote:", INDENT, ""),
+		    INDENT);
+}
+
+/* Lines that have the same remedy show it once. */
 static void
 print_text(const struct status *s)
 {
-	enum { INDENT = 21 };
-
 	for (size_t i = 0; i < s->n; i++) {
 		const struct status_line *l = &s->v[i];
 
@@ -75,9 +106,9 @@ print_text(const struct status *s)
 		    printf("%-8s %-11s", findings_grades[l->grade],
 			status_topics[l->topic]),
 		    INDENT);
-		if (l->next[0] != '\0' &&
-		    (i + 1 == s->n || strcmp(l->next, l[1].next) != 0))
-			printf("%*sNext: xendeck %s\n", INDENT, "", l->next);
+		if (i + 1 == s->n || strcmp(l->next, l[1].next) != 0 ||
+		    strcmp(l->note, l[1].note) != 0)
+			print_remedy(l);
 	}
 }
 
@@ -134,7 +165,8 @@ const struct verb verb_status = {
 	.name = "status",
 	.args = "",
 	.help = "show whether everything is all right",
-	.details = "Covers hosts, VMs, HA, protection, pools, alarms and who "
+	.details = "Covers incidents, hosts, VMs, HA, protection, pools, "
+		   "alarms and who "
 		   "gets them. "
 		   "Exits with 6 if there is a problem, else with 7 if "
 		   "something is unknown. "

@@ -1,0 +1,143 @@
+/* The status of the VMs and of their protection. It groups their verdicts. */
+#include <stdio.h>
+
+#include "core/base/window.h"
+#include "core/doctor/status_priv.h"
+#include "core/model/crash.h"
+#include "core/model/lost.h"
+#include "core/model/mirror.h"
+#include "core/protect/verdict.h"
+
+static void
+join_gap(struct status *s, struct status_group *group, const struct gap *g)
+{
+	char text[NOTICE_TEXT];
+
+	if (group->n == 0)
+		group->detail = arena_strdup(&s->mem, gap_text(text, g, s->m));
+	status_join(group, g->vm->name,
+	    g->level == GAP_IS_PASSING && g->away == NULL ?
+		STATUS_REMEDY(NONE) :
+		g->remedy);
+}
+
+/* --- Whether they run --- */
+
+struct census {
+	struct status_group gaps[GAP_KINDS], twice, frozen, paused;
+	size_t running, stopped;
+};
+
+/* NULL if its time is unknown. */
+static const char *
+crash_detail(struct status *s, const struct vm *vm)
+{
+	char text[NOTICE_TEXT], when[WINDOW_TEXT];
+	struct crash c;
+
+	if (!crash_of(&c, s->m, vm) || c.at_ms == 0)
+		return NULL;
+	windows_moment(when, c.at_ms, model_wall_ms(s->m),
+	    model_conf(s->m)->ahead_s);
+	snprintf(text, sizeof text, "on %.64s, %s",
+	    model_host(s->m, c.host)->name, when);
+	return arena_strdup(&s->mem, text);
+}
+
+static void
+count_vm(struct status *s, struct census *c, const struct vm *vm)
+{
+	struct mirror mirror;
+	struct gap g;
+
+	verdict_run(&g, s->m, vm);
+	if (g.kind == GAP_CRASHED && c->gaps[g.kind].n == 0)
+		c->gaps[g.kind].detail = crash_detail(s, vm);
+	if (vm->conflict == CONFLICT_UUID)
+		status_join(&c->twice, vm->name, STATUS_REMEDY(SHOW_ALARMS));
+	else if (g.kind != GAP_NONE)
+		status_join(&c->gaps[g.kind], vm->name, g.remedy);
+	else if (vm->state == VM_PAUSED)
+		status_join(&c->paused, vm->name,
+		    (struct remedy){ REMEDY_UNPAUSE, .vm = vm });
+	else if (mirror_of(&mirror, s->m, vm) == MIRROR_FROZEN)
+		status_join(&c->frozen, vm->name, STATUS_REMEDY(SHOW_ALARMS));
+	else if (vm_runs(vm))
+		c->running++;
+	else
+		c->stopped++;
+}
+
+void
+status_judge_vms(struct status *s)
+{
+	static const struct {
+		enum gap_kind kind;
+		const char *state;
+	} states[] = {
+		{ GAP_STRANDED, "on an unreachable host" },
+		{ GAP_LOST, "lost with their host" },
+		{ GAP_POOL_FAILED, "their pool is missing or has failed" },
+		{ GAP_CRASHED, "crashed" },
+		{ GAP_DOWN, "down, but should run" },
+	};
+	struct census c = { .running = 0 };
+
+	FOR_EACH_VM (vm, s->m)
+		count_vm(s, &c, vm);
+	for (size_t i = 0; lost_stand_in(s->m, i) != NULL; i++)
+		count_vm(s, &c, lost_stand_in(s->m, i));
+	status_add_group(s, GRADE_PROBLEM, "twice", "RUNNING TWICE", &c.twice);
+	for (size_t i = 0; i < sizeof states / sizeof *states; i++)
+		status_add_group(s, GRADE_PROBLEM,
+		    gap_infos[states[i].kind].name, states[i].state,
+		    &c.gaps[states[i].kind]);
+	status_add_group(s, GRADE_PROBLEM, "frozen", "stalled on a frozen disk",
+	    &c.frozen);
+	status_add_group(s, GRADE_HINT, "paused", "paused", &c.paused);
+	if (c.gaps[GAP_STRANDED].n == 0)
+		status_add_doubts(s);
+	if (!status_has_line(s) && s->has_journal)
+		status_add_ok(s, c.running, "%zu running, %zu stopped",
+		    c.running, c.stopped);
+}
+
+/* --- Whether they are protected --- */
+
+void
+status_judge_protection(struct status *s)
+{
+	struct status_group problems[GAP_KINDS] = { { .n = 0 } };
+	struct status_group passing = { .n = 0 }, unasked = passing;
+	size_t good = 0;
+
+	FOR_EACH_VM (vm, s->m) {
+		struct vm_verdict v;
+		const struct gap *g;
+
+		if (!vm->defined && vm->ncopies == 0)
+			continue;
+		verdict_of(&v, s->m, vm);
+		g = verdict_worst(&v);
+		switch (g->level) {
+		case GAP_IS_CLOSED: good++; break;
+		case GAP_IS_UNASKED:
+			status_join(&unasked, vm->name,
+			    STATUS_REMEDY(SHOW_GAPS));
+			break;
+		case GAP_IS_PASSING: join_gap(s, &passing, g); break;
+		case GAP_IS_PROBLEM: join_gap(s, &problems[g->kind], g); break;
+		}
+	}
+	for (enum gap_kind k = 0; k < GAP_KINDS; k++)
+		status_add_group(s, GRADE_PROBLEM, gap_infos[k].name,
+		    "not protected now", &problems[k]);
+	status_add_group(s, GRADE_HINT, "passing",
+	    "not protected during routine work", &passing);
+	status_add_group(s, GRADE_HINT, "not-set-up", "not fully set up",
+	    &unasked);
+	if (!status_has_line(s))
+		status_add_doubts(s);
+	if (!status_has_line(s))
+		status_add_ok(s, good, "%zu of %zu VMs protected", good, good);
+}
