@@ -37,6 +37,9 @@ struct appliance_calls {
 	    const char *path);
 	int (*umount_all)(struct guestfs_h *g);
 	char **(*ls)(struct guestfs_h *g, const char *path);
+	struct appliance_stat *(*lstatns)(struct guestfs_h *g,
+	    const char *path);
+	void (*free_statns)(struct appliance_stat *st);
 	struct appliance_stats *(*lstatnslist)(struct guestfs_h *g,
 	    const char *path, const char *const *names);
 	void (*free_statns_list)(struct appliance_stats *list);
@@ -49,11 +52,7 @@ struct appliance_calls {
 	int (*mount_options)(struct guestfs_h *g, const char *options,
 	    const char *device, const char *path);
 	int (*shutdown)(struct guestfs_h *g);
-	int (*exists)(struct guestfs_h *g, const char *path);
-	int (*is_file)(struct guestfs_h *g, const char *path);
 	int (*is_dir)(struct guestfs_h *g, const char *path);
-	int (*is_symlink)(struct guestfs_h *g, const char *path);
-	int64_t (*filesize)(struct guestfs_h *g, const char *path);
 	int (*download)(struct guestfs_h *g, const char *path,
 	    const char *local);
 	int (*upload)(struct guestfs_h *g, const char *local, const char *path);

@@ -15,7 +15,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 
-enum { PATH_BYTES = 1024, RUN_STALL_MS = 60 * 60 * 1000 };
+enum { LINKS_MAX = 8, PATH_BYTES = 1024, RUN_STALL_MS = 60 * 60 * 1000 };
 
 int
 guestfs_use_appliance(struct guestfs *g, struct err *err)
@@ -104,18 +104,80 @@ check_path(const char *path, struct err *err)
 static int
 fail(const char *action, const char *path, struct err *err)
 {
+	if (check_path(path, err) != 0)
+		return -1;
 	return err_prefix(err, "cannot %s %s in the guest", action, path);
+}
+
+static int
+look(struct guestfs *g, const char *path, struct guestfs_node *node,
+    struct err *err)
+{
+	*node = (struct guestfs_node){ .kind = GUESTFS_ABSENT };
+	if (check_path(path, err) != 0)
+		return -1;
+	return g->driver->look(g, path, node, err);
+}
+
+/* As look, for what a link leads to. Changes the path to that. A link to
+ * /dev/null masks a file. */
+static int
+follow(struct guestfs *g, const char **path, struct guestfs_node *node,
+    struct err *err)
+{
+	for (int i = 0; i <= LINKS_MAX && !str_same(*path, "/dev/null"); i++) {
+		if (look(g, *path, node, err) != 0)
+			return -1;
+		if (node->kind != GUESTFS_LINK)
+			return 0;
+		if (*node->target == '/')
+			*path = node->target;
+		else
+			*path = taskrun_text(g->run, "%.*s/%s",
+			    (int)(strrchr(*path, '/') - *path), *path,
+			    node->target);
+	}
+	*node = (struct guestfs_node){ .kind = GUESTFS_ABSENT };
+	return 0;
+}
+
+static int
+check_file(const struct guestfs_node *node, int64_t max, struct err *err)
+{
+	if (node->kind != GUESTFS_FILE)
+		return err_set(err, ERR_FAILED, "it is not a regular file");
+	if (node->bytes < 0 || node->bytes > max)
+		return err_set(err, ERR_FAILED, "it is too large");
+	return 0;
+}
+
+static const char *
+read_text(struct guestfs *g, const char *path, struct err *err)
+{
+	struct guestfs_node node;
+	const char *text;
+
+	if (follow(g, &path, &node, err) != 0)
+		return NULL;
+	if (node.kind == GUESTFS_ABSENT)
+		return "";
+	if (check_file(&node, GUESTFS_FILE_MAX, err) != 0)
+		return NULL;
+	text = g->driver->read(g, path, err);
+	if (text == NULL || (int64_t)strlen(text) == node.bytes)
+		return text;
+	err_set(err, ERR_FAILED, "it is not a text file");
+	return NULL;
 }
 
 int
 guestfs_has(struct guestfs *g, const char *path, struct err *err)
 {
-	int found;
+	struct guestfs_node node;
 
-	if (check_path(path, err) != 0)
-		return -1;
-	found = g->driver->has(g, path, err);
-	return found < 0 ? fail("read", path, err) : found;
+	if (look(g, path, &node, err) != 0)
+		return fail("read", path, err);
+	return node.kind != GUESTFS_ABSENT;
 }
 
 const char *
@@ -134,11 +196,8 @@ guestfs_first(struct guestfs *g, const char *const *paths, struct err *err)
 const char *
 guestfs_read(struct guestfs *g, const char *path, struct err *err)
 {
-	const char *text;
+	const char *text = read_text(g, path, err);
 
-	if (check_path(path, err) != 0)
-		return NULL;
-	text = g->driver->read(g, path, err);
 	if (text == NULL)
 		fail("read", path, err);
 	return text;
@@ -148,32 +207,45 @@ int
 guestfs_fetch(struct guestfs *g, const char *path, const char *local,
     struct err *err)
 {
-	if (check_path(path, err) != 0)
-		return -1;
-	return g->driver->fetch(g, path, local, err) == 0 ?
-	    0 :
-	    fail("read", path, err);
+	const char *file = path;
+	struct guestfs_node node;
+
+	if (follow(g, &file, &node, err) != 0 ||
+	    check_file(&node, GUESTFS_FETCH_MAX, err) != 0 ||
+	    g->driver->fetch(g, file, local, err) != 0)
+		return fail("read", path, err);
+	return 0;
 }
 
 int
 guestfs_mode(struct guestfs *g, const char *path, struct err *err)
 {
-	int mode = guestfs_has(g, path, err);
+	struct guestfs_node node;
 
-	if (mode > 0 && (mode = g->driver->mode(g, path, err)) < 0)
-		fail("read", path, err);
-	return mode == 0 ? 0644 : mode;
+	if (look(g, path, &node, err) != 0)
+		return fail("read", path, err);
+	return node.kind == GUESTFS_FILE && node.mode != 0 ? node.mode : 0644;
+}
+
+static const char **
+list(struct guestfs *g, const char *path, struct err *err)
+{
+	struct guestfs_node node;
+
+	if (follow(g, &path, &node, err) != 0)
+		return NULL;
+	if (node.kind != GUESTFS_DIRECTORY)
+		return (const char **)arena_alloc(&g->run->mem,
+		    sizeof(const char *));
+	return g->driver->names(g, path, err);
 }
 
 const char *const *
 guestfs_names(struct guestfs *g, const char *path, struct err *err)
 {
-	const char **names;
+	const char **names = list(g, path, err);
 	size_t n = 0;
 
-	if (check_path(path, err) != 0)
-		return NULL;
-	names = g->driver->names(g, path, err);
 	if (names == NULL) {
 		fail("list", path, err);
 		return NULL;
@@ -206,26 +278,40 @@ guestfs_note_change(struct guestfs *g, const char *path)
 	g->changed[g->nchanged++] = arena_strdup(&g->run->mem, path);
 }
 
+static int
+need_directory(struct guestfs *g, const char *path, struct err *err)
+{
+	const char *target = path;
+	struct guestfs_node node;
+
+	if (follow(g, &target, &node, err) != 0)
+		return -1;
+	if (node.kind == GUESTFS_DIRECTORY)
+		return 0;
+	if (node.kind != GUESTFS_ABSENT || target != path)
+		return err_set(err, ERR_FAILED, "%s is not a directory", path);
+	guestfs_note_change(g, path);
+	return g->driver->mkdir(g, path, err);
+}
+
 /* Afterwards the path is absent, and its directory is there. */
 static int
 make_way(struct guestfs *g, const char *path, struct err *err)
 {
-	int found = g->driver->has(g, path, err);
+	struct guestfs_node node;
 
 	guestfs_note_change(g, path);
-	if (found != 0)
-		return found > 0 ? g->driver->remove(g, path, err) : -1;
+	if (look(g, path, &node, err) != 0)
+		return -1;
+	if (node.kind != GUESTFS_ABSENT)
+		return g->driver->remove(g, path, err);
 	for (const char *end = strchr(path + 1, '/'); end != NULL;
 	     end = strchr(end + 1, '/')) {
 		const char *parent =
 		    arena_strndup(&g->run->mem, path, (size_t)(end - path));
 
-		found = g->driver->has(g, parent, err);
-		if (found < 0 ||
-		    (found == 0 && g->driver->mkdir(g, parent, err) != 0))
+		if (need_directory(g, parent, err) != 0)
 			return -1;
-		if (found == 0)
-			guestfs_note_change(g, parent);
 	}
 	return 0;
 }
@@ -242,7 +328,7 @@ guestfs_write(struct guestfs *g, const char *path, const char *text,
 		return -1;
 	if (make_way(g, path, err) == 0 &&
 	    g->driver->put(g, path, local, mode, err) == 0)
-		written = g->driver->read(g, path, err);
+		written = read_text(g, path, err);
 	unlink(local);
 	if (written != NULL && strcmp(written, text) == 0)
 		return 0;

@@ -8,7 +8,8 @@
 #include "backends/step/taskrun.h"
 
 /* The files of the Linux system in a raw image. Paths are absolute, as the
- * guest sees them, and texts belong to the step's arena. */
+ * guest sees them, and texts belong to the step's arena. Reading follows links
+ * inside the guest; one that dangles or loops leads to an absent file. */
 
 enum { GUESTFS_FILE_MAX = 4 << 20, GUESTFS_FETCH_MAX = 1 << 30 };
 
@@ -55,14 +56,13 @@ int guestfs_has(struct guestfs *g, const char *path, struct err *err);
  * none. NULL and why. */
 const char *
 guestfs_first(struct guestfs *g, const char *const *paths, struct err *err);
-/* A text file; "" if it is absent, NULL and why if it cannot be read. Follows
- * links inside the guest. */
+/* A text file; "" if it is absent, NULL and why if it cannot be read. */
 const char *guestfs_read(struct guestfs *g, const char *path, struct err *err);
 /* Copies any regular file to this machine. */
 int guestfs_fetch(struct guestfs *g, const char *path, const char *local,
     struct err *err);
-/* The names in a directory, sorted, without "." and "..", and then NULL. An
- * absent directory is empty. NULL and why. */
+/* The names in a directory, sorted, without "." and "..", and then NULL. What
+ * is no directory has none. NULL and why. */
 const char *const *
 guestfs_names(struct guestfs *g, const char *path, struct err *err);
 

@@ -3,18 +3,34 @@
 
 #include "backends/guestedit/guestfs.h"
 
-/* The two ways behind guestfs.h. guestfs.c checks each path, and names it in
- * the error. */
+/* The two ways behind guestfs.h. guestfs.c checks each path, follows a link at
+ * its end, and names it in the error. */
+
+/* As lstat(2) sees a path. */
+struct guestfs_node {
+	enum guestfs_kind {
+		GUESTFS_ABSENT, /* also below a file, or a link that loops */
+		GUESTFS_FILE,
+		GUESTFS_DIRECTORY,
+		GUESTFS_LINK,
+		GUESTFS_SPECIAL,
+	} kind;
+	int mode; /* the permissions */
+	int64_t bytes;
+	const char *target; /* of a link */
+};
 
 struct guestfs_driver {
-	int (*has)(struct guestfs *g, const char *path, struct err *err);
+	/* `out` is all zeros before. */
+	int (*look)(struct guestfs *g, const char *path,
+	    struct guestfs_node *out, struct err *err);
+	/* For these the path is a regular file. A text may end at a zero byte.
+	 */
 	const char *(*read)(struct guestfs *g, const char *path,
 	    struct err *err);
-	/* Of a regular file; else 0. */
-	int (*mode)(struct guestfs *g, const char *path, struct err *err);
 	int (*fetch)(struct guestfs *g, const char *path, const char *local,
 	    struct err *err);
-	/* In any order. */
+	/* Of a directory, in any order. */
 	const char **(*names)(struct guestfs *g, const char *path,
 	    struct err *err);
 	int (*remove)(struct guestfs *g, const char *path, struct err *err);

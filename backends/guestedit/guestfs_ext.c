@@ -11,10 +11,9 @@
 #include "backends/guestedit/guestmount.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
+#include "core/base/str.h"
 
 enum {
-	LINKS_MAX = 8,
-	LINK_BYTES = 1024,
 	CHECK_STALL_MS = 6 * 60 * 60 * 1000,
 	FSCK_REPAIRED = 1,
 };
@@ -89,6 +88,14 @@ complaint(const struct tool *tool)
 	return text + strspn(text, "\n");
 }
 
+static bool
+leads_nowhere(const char *cause)
+{
+	return strstr(cause, ": File not found by ext2_lookup") != NULL ||
+	    strstr(cause, ": Ext2 inode is not a directory") != NULL ||
+	    strstr(cause, ": Too many symbolic links") != NULL;
+}
+
 /* Runs debugfs. Returns 1 and its output, 0 if it found no such file, or -1. */
 static int
 debugfs(struct guestfs *g, const char *const *argv, const char *input,
@@ -107,10 +114,8 @@ debugfs(struct guestfs *g, const char *const *argv, const char *input,
 	if (*cause != '\0') {
 		err_set(err, ERR_FAILED, "debugfs: %.*s",
 		    (int)strcspn(cause, "\n"), cause);
-		if (strstr(cause, ": File not found by ext2_lookup") != NULL)
+		if (leads_nowhere(cause))
 			rc = 0;
-	} else if (out.len > 0 && strlen(out.p) != out.len) {
-		err_set(err, ERR_FAILED, "it is not a text file");
 	} else {
 		*output = arena_strdup(&g->run->mem, out.len > 0 ? out.p : "");
 		rc = 1;
@@ -133,14 +138,6 @@ query(struct guestfs *g, const char *command, const char *path,
 
 	return debugfs(g, TOOL_ARGV("debugfs", "-n", "-R", line, g->device),
 	    NULL, output, err);
-}
-
-static int
-has(struct guestfs *g, const char *path, struct err *err)
-{
-	const char *inode;
-
-	return query(g, "stat", path, &inode, err);
 }
 
 /* ls prints lines of "/INODE/MODE/UID/GID/NAME/SIZE/". Inode 0 is a gap. */
@@ -198,7 +195,7 @@ guestfs_ext_open(struct guestfs *g, struct err *err)
 		select_part(g, p);
 		if (guestmount_is_root(g))
 			return 1;
-		if (fallback == NULL && has(g, "/etc", NULL) == 1)
+		if (fallback == NULL && guestfs_has(g, "/etc", NULL) == 1)
 			fallback = p;
 	}
 	/* A better one may be where debugfs cannot look. */
@@ -215,89 +212,71 @@ guestfs_ext_check(struct guestfs *g, struct err *err)
 	return check(g->device, err);
 }
 
-/* `inode` is the output of stat, where the type comes before any guest text. */
-static bool
-has_type(const char *inode, const char *type)
+/* `inode` is the output of stat, where these fields come before any guest text.
+ */
+static const char *
+field(const char *inode, const char *label)
 {
-	const char *field = strstr(inode, "Type: ");
+	const char *at = strstr(inode, label);
 
-	return field != NULL && strncmp(field + 6, type, strlen(type)) == 0;
+	return at != NULL ? at + strlen(label) : "";
 }
 
-/* The path that a link leads to. A short one is in the inode itself. */
-static const char *
-follow(struct guestfs *g, const char *path, const char *inode, struct err *err)
+static enum guestfs_kind
+kind_of(const char *type)
 {
-	static const char label[] = "Fast link dest: \"";
-	const char *to = strstr(inode, label);
-
-	if (to != NULL) {
-		to += strlen(label);
-		to = arena_strndup(&g->run->mem, to, strlen(to) - 2); /* "\n */
-	} else if (query(g, "cat", path, &to, err) != 1) {
-		return NULL;
-	}
-	if (strlen(to) > LINK_BYTES || strchr(to, '\n') != NULL) {
-		err_set(err, ERR_FAILED, "invalid link");
-		return NULL;
-	}
-	if (*to == '/')
-		return to;
-	return taskrun_text(g->run, "%.*s/%s", (int)(strrchr(path, '/') - path),
-	    path, to);
+	if (str_begins(type, "regular"))
+		return GUESTFS_FILE;
+	if (str_begins(type, "directory"))
+		return GUESTFS_DIRECTORY;
+	return str_begins(type, "symlink") ? GUESTFS_LINK : GUESTFS_SPECIAL;
 }
 
 static const char *
 read_text(struct guestfs *g, const char *path, struct err *err)
 {
-	const char *at = path, *inode, *text;
+	const char *text;
 
-	for (int links = 0; links <= LINKS_MAX; links++) {
-		int found = query(g, "stat", at, &inode, err);
+	return query(g, "cat", path, &text, err) == 1 ? text : NULL;
+}
 
-		if (found < 0)
-			return NULL;
-		if (found == 0 || strcmp(at, "/dev/null") == 0)
-			return "";
-		if (has_type(inode, "regular"))
-			return query(g, "cat", at, &text, err) == 1 ? text :
-								      NULL;
-		if (!has_type(inode, "symlink"))
-			break;
-		at = follow(g, at, inode, err);
-		if (at == NULL)
-			return NULL;
-	}
-	err_set(err, ERR_FAILED, "it is not a regular file");
-	return NULL;
+/* A short link is in the inode itself. */
+static const char *
+read_link(struct guestfs *g, const char *path, const char *inode,
+    struct err *err)
+{
+	const char *to = field(inode, "Fast link dest: \"");
+	const char *end = strrchr(to, '"');
+
+	if (end == NULL)
+		return read_text(g, path, err);
+	return arena_strndup(&g->run->mem, to, (size_t)(end - to));
 }
 
 static int
-mode_of(struct guestfs *g, const char *path, struct err *err)
+look(struct guestfs *g, const char *path, struct guestfs_node *out,
+    struct err *err)
 {
-	const char *inode, *mode;
+	const char *inode;
+	int found = query(g, "stat", path, &inode, err);
 
-	if (query(g, "stat", path, &inode, err) != 1)
-		return -1;
-	mode = strstr(inode, "Mode: ");
-	if (mode == NULL || !has_type(inode, "regular"))
+	if (found <= 0)
+		return found;
+	out->kind = kind_of(field(inode, "Type: "));
+	out->mode = (int)(strtol(field(inode, "Mode: "), NULL, 8) & 0777);
+	out->bytes = strtoll(field(inode, "Size: "), NULL, 10);
+	if (out->kind != GUESTFS_LINK)
 		return 0;
-	return (int)(strtol(mode + 6, NULL, 8) & 0777);
+	out->target = read_link(g, path, inode, err);
+	return out->target != NULL ? 0 : -1;
 }
 
 static int
 fetch(struct guestfs *g, const char *path, const char *local, struct err *err)
 {
-	const char *inode, *size, *echo, *line;
+	const char *line = taskrun_text(g->run, "dump %s", quote(g, path));
+	const char *echo;
 
-	if (query(g, "stat", path, &inode, err) != 1)
-		return -1;
-	size = strstr(inode, "Size: ");
-	if (!has_type(inode, "regular") || size == NULL ||
-	    strtoull(size + 6, NULL, 10) > GUESTFS_FETCH_MAX)
-		return err_set(err, ERR_FAILED,
-		    "it is too large, or not a regular file");
-	line = taskrun_text(g->run, "dump %s", quote(g, path));
 	return query(g, line, local, &echo, err) == 1 ? 0 : -1;
 }
 
@@ -371,9 +350,8 @@ make_link(struct guestfs *g, const char *path, const char *target,
 }
 
 const struct guestfs_driver guestfs_ext = {
-	.has = has,
+	.look = look,
 	.read = read_text,
-	.mode = mode_of,
 	.fetch = fetch,
 	.names = names,
 	.remove = remove_file,

@@ -1,5 +1,6 @@
 /* Reads and writes a guest's files with libguestfs. Its daemon works in a
  * chroot, so links lead where they would in the guest. */
+#include <errno.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -7,7 +8,6 @@
 #include "backends/guestedit/appliance.h"
 #include "backends/guestedit/guestfs_driver.h"
 #include "backends/step/files.h"
-#include "backends/step/tool.h"
 
 static int
 checked(struct guestfs *g, int result, struct err *err)
@@ -15,53 +15,50 @@ checked(struct guestfs *g, int result, struct err *err)
 	return result < 0 ? appliance_fail(g->appliance, err) : result;
 }
 
-static int
-has(struct guestfs *g, const char *path, struct err *err)
+static enum guestfs_kind
+kind_of(mode_t mode)
 {
-	struct appliance *a = g->appliance;
-	int found = a->call->exists(a->g, path);
-
-	return checked(g, found == 0 ? a->call->is_symlink(a->g, path) : found,
-	    err);
+	if (S_ISREG(mode))
+		return GUESTFS_FILE;
+	if (S_ISDIR(mode))
+		return GUESTFS_DIRECTORY;
+	return S_ISLNK(mode) ? GUESTFS_LINK : GUESTFS_SPECIAL;
 }
 
-/* 1, or 0 if the path leads nowhere. */
+static bool
+leads_nowhere(int error)
+{
+	return error == ENOENT || error == ENOTDIR || error == ELOOP;
+}
+
 static int
-download(struct guestfs *g, const char *path, const char *local, int64_t max,
+look(struct guestfs *g, const char *path, struct guestfs_node *out,
     struct err *err)
 {
 	struct appliance *a = g->appliance;
-	int found = checked(g, a->call->exists(a->g, path), err);
-	int64_t bytes;
+	struct appliance_stat *st = a->call->lstatns(a->g, path);
 
-	if (found <= 0)
-		return found;
-	path = appliance_text(&g->run->mem, a->call->realpath(a->g, path));
-	if (path == NULL)
-		return appliance_fail(a, err);
-	if (strcmp(path, "/dev/null") == 0)
+	if (st == NULL && leads_nowhere(a->call->last_errno(a->g)))
 		return 0;
-	found = checked(g, a->call->is_file(a->g, path), err);
-	if (found == 0)
-		err_set(err, ERR_FAILED, "it is not a regular file");
-	if (found <= 0)
-		return -1;
-	bytes = a->call->filesize(a->g, path);
-	if (bytes > max)
-		return err_set(err, ERR_FAILED, "it is too large");
-	if (bytes < 0 || a->call->download(a->g, path, local) != 0)
+	if (st == NULL)
 		return appliance_fail(a, err);
-	return 1;
+	out->kind = kind_of((mode_t)st->mode);
+	out->mode = (int)(st->mode & 0777);
+	out->bytes = st->size;
+	a->call->free_statns(st);
+	if (out->kind != GUESTFS_LINK)
+		return 0;
+	out->target =
+	    appliance_text(&g->run->mem, a->call->readlink(a->g, path));
+	return out->target != NULL ? 0 : appliance_fail(a, err);
 }
 
 static int
 fetch(struct guestfs *g, const char *path, const char *local, struct err *err)
 {
-	int found = download(g, path, local, GUESTFS_FETCH_MAX, err);
+	struct appliance *a = g->appliance;
 
-	if (found == 0)
-		err_set(err, ERR_FAILED, "it is not a regular file");
-	return found > 0 ? 0 : -1;
+	return checked(g, a->call->download(a->g, path, local), err);
 }
 
 static const char *
@@ -70,54 +67,24 @@ read_text(struct guestfs *g, const char *path, struct err *err)
 	const char *local = taskrun_path(g->run, "guest-text", err);
 	const char *result = NULL;
 	struct buf text = BUF_INIT(GUESTFS_FILE_MAX);
-	int found;
 
 	if (local == NULL)
 		return NULL;
-	found = download(g, path, local, GUESTFS_FILE_MAX, err);
-	if (found <= 0)
-		return found == 0 ? "" : NULL;
-	if (files_read(&text, local, err) == 0) {
-		if (text.len > 0 && strlen(text.p) != text.len)
-			err_set(err, ERR_FAILED, "it is not a text file");
-		else
-			result = arena_strdup(&g->run->mem,
-			    text.len > 0 ? text.p : "");
-	}
+	if (fetch(g, path, local, err) == 0 &&
+	    files_read(&text, local, err) == 0)
+		result = arena_strdup(&g->run->mem, text.len > 0 ? text.p : "");
 	buf_free(&text);
 	unlink(local);
 	return result;
-}
-
-static int
-mode_of(struct guestfs *g, const char *path, struct err *err)
-{
-	struct appliance *a = g->appliance;
-	const char *name = strrchr(path, '/') + 1;
-	struct appliance_stats *list = a->call->lstatnslist(a->g,
-	    arena_strndup(&g->run->mem, path, (size_t)(name - path)),
-	    TOOL_ARGV(name));
-	int mode = 0;
-
-	if (list == NULL)
-		return appliance_fail(a, err);
-	if (list->n == 1 && S_ISREG((mode_t)list->v->mode))
-		mode = (int)(list->v->mode & 0777);
-	a->call->free_statns_list(list);
-	return mode;
 }
 
 static const char **
 names(struct guestfs *g, const char *path, struct err *err)
 {
 	struct appliance *a = g->appliance;
-	int found = a->call->exists(a->g, path);
-	const char **list = NULL;
+	const char **list =
+	    appliance_list(&g->run->mem, a->call->ls(a->g, path));
 
-	if (found == 0)
-		return (const char **)arena_alloc(&g->run->mem, sizeof *list);
-	if (found > 0)
-		list = appliance_list(&g->run->mem, a->call->ls(a->g, path));
 	if (list == NULL)
 		appliance_fail(a, err);
 	return list;
@@ -170,9 +137,8 @@ make_link(struct guestfs *g, const char *path, const char *target,
 }
 
 const struct guestfs_driver guestfs_lib = {
-	.has = has,
+	.look = look,
 	.read = read_text,
-	.mode = mode_of,
 	.fetch = fetch,
 	.names = names,
 	.remove = remove_file,
