@@ -61,11 +61,12 @@ canonical(struct backup_tree *b, const char *device)
 	const char *name = appliance_text(&b->t->mem,
 	    b->vm.call->canonical_device_name(b->vm.g, device));
 
-	return name != NULL ? name : device;
+	return appliance_mountable(&b->vm, b->t, name != NULL ? name : device);
 }
 
 /* xen-tools gives a guest each partition as a disk of its own. libguestfs
- * finds no such partition, and passes on fstab's /dev/xvda3, or /dev/sda3. */
+ * finds no such partition, and passes on fstab's /dev/xvda3. It takes a
+ * /dev/sda3 for its kernel's name. */
 static bool
 is_partition_disk(struct backup_tree *b, const char *device, const char *vdev)
 {
@@ -74,7 +75,9 @@ is_partition_disk(struct backup_tree *b, const char *device, const char *vdev)
 	if (d == NULL || letter_of(vdev) >= 0)
 		return false;
 	return strcmp(device, taskrun_text(b->t, "/dev/%s", vdev)) == 0 ||
-	    strcmp(device, taskrun_text(b->t, "/dev/s%s", d)) == 0;
+	    strcmp(device,
+		appliance_from_kernel(&b->vm, b->t,
+		    taskrun_text(b->t, "/dev/s%s", d))) == 0;
 }
 
 static const char *

@@ -26,8 +26,16 @@ struct appliance_stats {
 	struct appliance_stat *v;
 };
 
+struct appliance_version {
+	int64_t major, minor, release;
+	char *extra;
+};
+
 /* Each is guestfs_NAME. After -1 or NULL, call appliance_fail. */
 struct appliance_calls {
+	struct appliance_version *(*version)(struct guestfs_h *g);
+	void (*free_version)(struct appliance_version *v);
+	char **(*list_devices)(struct guestfs_h *g);
 	char **(*inspect_os)(struct guestfs_h *g);
 	char **(*inspect_get_mountpoints)(struct guestfs_h *g,
 	    const char *root);
@@ -115,5 +123,17 @@ int appliance_fail(const struct appliance *a, struct err *err);
 /* These move a call's result into the arena. NULL stays NULL. */
 char *appliance_text(struct arena *mem, char *text);
 const char **appliance_list(struct arena *mem, char **list);
+
+/* --- appliance_names.c: each returns a name that the calls accept. --- */
+
+/* For a file system that a call has returned. */
+const char *
+appliance_mountable(struct appliance *a, struct taskrun *t, const char *result);
+/* The device that holds a file system. After NULL, call appliance_fail. */
+const char *
+appliance_device(struct appliance *a, struct taskrun *t, const char *mountable);
+/* For a device as the VM's kernel calls it. */
+const char *
+appliance_from_kernel(struct appliance *a, struct taskrun *t, const char *name);
 
 #endif

@@ -91,8 +91,7 @@ grow(struct guestfs *g, struct err *err)
 	    taskrun_text(g->run, DISK "%d", last->number) :
 	    DISK;
 	struct appliance *a = g->appliance;
-	const char *root = appliance_text(&g->run->mem,
-	    a->call->mountable_device(a->g, g->device));
+	const char *root = appliance_device(a, g->run, g->device);
 	int is_lv = root != NULL ? a->call->is_lv(a->g, root) : -1;
 	struct err full = { 0 };
 

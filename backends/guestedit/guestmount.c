@@ -128,6 +128,7 @@ mount_root(struct guestfs *g, struct err *err)
 	for (; list[0] != NULL; list += 2) { /* each with its type */
 		if (!is_linux_type(list[1]))
 			continue;
+		list[0] = appliance_mountable(a, g->run, list[0]);
 		if (mount_as_root(g, list, err) != 0) {
 			failed = true;
 			continue;
