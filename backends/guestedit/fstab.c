@@ -235,6 +235,10 @@ tag_of(struct arena *mem, const char *device)
 		{ "/dev/disk/by-uuid/", "UUID=" },
 		{ "LABEL=", "LABEL=" },
 		{ "/dev/disk/by-label/", "LABEL=" },
+		{ "PARTUUID=", "PARTUUID=" },
+		{ "/dev/disk/by-partuuid/", "PARTUUID=" },
+		{ "PARTLABEL=", "PARTLABEL=" },
+		{ "/dev/disk/by-partlabel/", "PARTLABEL=" },
 	};
 
 	for (size_t i = 0; i < sizeof spellings / sizeof spellings[0]; i++) {

@@ -32,7 +32,7 @@ fstab_rename(struct arena *mem, const char *text, const struct fstab_names *n);
 
 /* What is on the first disk. */
 struct fstab_disk {
-	const char *tags; /* "\nUUID=...\n" and "\nLABEL=...\n" of its parts */
+	const char *tags; /* of its parts, such as "\nPARTUUID=...\n" */
 	bool volumes;     /* it may have more, in LVM, encryption or RAID */
 };
 

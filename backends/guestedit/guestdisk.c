@@ -95,7 +95,8 @@ probe(struct guestdisk_part *p, struct taskrun *t, const char *image,
 	status = tool_status(TOOL_ARGV("blkid", "-p", "-o", "export", "-O",
 				 offset, "-S", size, "--", image),
 	    &tags, 0, err);
-	p->tags = taskrun_text(t, "\n%s", tags.len > 0 ? tags.p : "");
+	p->tags =
+	    taskrun_text(t, "%s\n%s", p->tags, tags.len > 0 ? tags.p : "");
 	buf_free(&tags);
 	type = strstr(p->tags, "\nTYPE=");
 	if (type != NULL)
@@ -107,8 +108,19 @@ probe(struct guestdisk_part *p, struct taskrun *t, const char *image,
 	    -1;
 }
 
-/* Lines of number, start, sectors and type. What lies outside the image is
- * skipped. */
+/* Takes the space at *at, and the field after it, which may be empty. */
+static const char *
+next_field(struct taskrun *t, char **at)
+{
+	char *field = *at + (**at == ' ');
+	size_t n = strcspn(field, " ");
+
+	*at = field + n;
+	return arena_strndup(&t->mem, field, n);
+}
+
+/* Lines of number, start, sectors, type, UUID and name. What lies outside the
+ * image is skipped. */
 static void
 add_parts(struct guestdisk *d, struct taskrun *t, char *lines, int64_t sectors)
 {
@@ -117,12 +129,16 @@ add_parts(struct guestdisk *d, struct taskrun *t, char *lines, int64_t sectors)
 	for (char *at = strtok_r(lines, "\n", &rest);
 	     at != NULL && d->nparts < GUESTDISK_PARTS;
 	     at = strtok_r(NULL, "\n", &rest)) {
-		struct guestdisk_part p = { .content = "", .tags = "" };
+		struct guestdisk_part p = { .content = "" };
+		const char *uuid;
 
 		p.number = (int)strtol(at, &at, 10);
 		p.start = strtoll(at, &at, 10);
 		p.sectors = strtoll(at, &at, 10);
-		p.type = arena_strdup(&t->mem, at + (*at == ' '));
+		p.type = next_field(t, &at);
+		uuid = next_field(t, &at);
+		p.tags = taskrun_text(t, "\nPARTUUID=%s\nPARTLABEL=%s\n", uuid,
+		    next_field(t, &at));
 		if (p.start > 0 && p.sectors > 0 &&
 		    p.sectors <= sectors - p.start)
 			d->parts[d->nparts++] = p;
@@ -136,8 +152,8 @@ read_table(struct guestdisk *d, struct taskrun *t, const char *image,
 	struct buf lines = BUF_INIT(1 << 20);
 	int status;
 
-	status = tool_status(TOOL_ARGV("partx", "-rgo", "NR,START,SECTORS,TYPE",
-				 "-", image),
+	status = tool_status(TOOL_ARGV("partx", "-rgo",
+				 "NR,START,SECTORS,TYPE,UUID,NAME", "-", image),
 	    &lines, 0, err);
 	if (lines.len > 0)
 		add_parts(d, t, lines.p, sectors);
@@ -175,7 +191,7 @@ guestdisk_read(struct guestdisk *d, struct taskrun *t, const char *image,
     struct err *err)
 {
 	unsigned char sector[GUESTDISK_SECTOR] = { 0 };
-	struct guestdisk_part whole = { .type = "", .content = "" };
+	struct guestdisk_part whole = { .type = "", .content = "", .tags = "" };
 	int fd = open(image, O_RDONLY | O_CLOEXEC);
 	off_t bytes = -1;
 

@@ -33,12 +33,14 @@ printf '%s\n' 'set_bg 0 block_bitmap_csum 1' 'set_bg 0 checksum calc' | debugfs 
 deck 0 c clone old live -i 192.0.2.11/24 --no-start --yes
 says out '^wrote the network'
 
-echo 'PARTUUID=ab-01 /srv ext4 defaults' >"$tmp/tree/etc/fstab"
+printf '%s\n' 'LABEL=my\040data /srv ext4 defaults' 'PARTUUID=ab-01 /opt ext4 defaults' >"$tmp/tree/etc/fstab"
 truncate -s 6M "$tmp/disk.img"
 echo 2048,8192,L | sfdisk -q --no-tell-kernel --no-reread "$tmp/disk.img"
 printf GRUB | dd of="$tmp/disk.img" conv=notrunc status=none
 pack disk.img -E offset=1048576
 deck 0 c import "$tmp/disk.img" three -i 192.0.2.10/24 --gateway 192.0.2.1 --dns 192.0.2.1 --pool raw --no-start
-says out '^warning: cannot check PARTUUID=ab-01 \(/srv'
+says out '^warning: cannot check LABEL=my.040data \(/srv'
+debugfs -R 'cat /etc/fstab' "$tmp/raw/three-root.img?offset=1048576" 2>/dev/null |
+    grep -qx 'PARTUUID=ab-01 /opt ext4 defaults,nofail' || fail 'the guest waits for a partition that it lacks'
 lacks out '^warning: .*(gateway|name server)'
 exit $bad

@@ -102,7 +102,7 @@ an_entry_on_an_unknown_disk_is_listed(void **state)
 	static const struct {
 		const struct fstab_disk *disk;
 		const char *paths;
-	} cases[] = { { &lvm, "1234" }, { &plain, "24" } };
+	} cases[] = { { &lvm, "1234" }, { &plain, "4" } };
 	struct arena mem = { NULL };
 	struct fstab_names n = fstab_names(&mem, text, "/dev/xvd");
 
