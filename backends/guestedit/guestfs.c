@@ -51,7 +51,7 @@ guestfs_open(struct guestfs *g, struct taskrun *t, const char *image, int flags,
 			guestdisk_other_storage(&g->disk);
 	if (needs == NULL)
 		return -1;
-	if (*needs == '\0' && !found)
+	if (*needs == '\0' ? !found : (flags & GUESTFS_QUICK) != 0)
 		return guestmount_no_root(g, err);
 	if (*needs == '\0')
 		return flags & GUESTFS_READ_ONLY ? 0 :

@@ -17,6 +17,7 @@ enum guestfs_flag {
 	GUESTFS_READ_ONLY = 1,
 	GUESTFS_WHOLE = 2, /* /boot and /var are needed too */
 	GUESTFS_VAR = 4,   /* /var is needed too */
+	GUESTFS_QUICK = 8, /* fail where libguestfs would be needed */
 };
 
 struct guestfs {

@@ -10,6 +10,7 @@
 #include "backends/guestedit/guestmount.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
+#include "core/base/str.h"
 
 #define MACHINE_ID "/etc/machine-id"
 #define DBUS_ID    "/var/lib/dbus/machine-id"
@@ -106,21 +107,53 @@ new_host_key(struct guestfs *g, const char *type, struct err *err)
 	    taskrun_text(t, "%s.pub", path), 0644, err);
 }
 
+/* 1 or 0; -1 and why. */
+static int
+has_match(struct guestfs *g, const char *directory, const char *pattern,
+    struct err *err)
+{
+	const char *const *name = guestfs_names(g, directory, err);
+
+	if (name == NULL)
+		return -1;
+	while (*name != NULL && fnmatch(pattern, *name, 0) != 0)
+		name++;
+	return *name != NULL;
+}
+
+static int
+has_host_keys(struct guestfs *g, struct err *err)
+{
+	return has_match(g, "/etc/ssh", "ssh_host_*_key", err);
+}
+
+/* machine-id(5) has the values of an image that has not booted. */
+int
+guestidentity_exists(struct guestfs *g, struct err *err)
+{
+	const char *id = guestfs_read(g, MACHINE_ID, err);
+	int keys = id != NULL ? has_host_keys(g, err) : -1;
+
+	if (keys != 0)
+		return keys;
+	if (*id != '\0' && *id != '\n' && !str_begins(id, "uninitialized"))
+		return 1;
+	return has_match(g, "/var/lib/cloud/instances", "*", err);
+}
+
 /* 1 if it has made them; 0 if the guest has some, or has no SSH. */
 static int
 add_host_keys(struct guestfs *g, struct err *err)
 {
 	const char *ssh =
 	    guestfs_first(g, TOOL_ARGV("/etc/ssh", "/usr/etc/ssh"), err);
-	const char *const *name;
+	int found;
 
 	if (ssh == NULL || *ssh == '\0')
 		return ssh == NULL ? -1 : 0;
-	if ((name = guestfs_names(g, "/etc/ssh", err)) == NULL)
-		return -1;
-	for (; *name != NULL; name++)
-		if (fnmatch("ssh_host_*_key", *name, 0) == 0)
-			return 0;
+	found = has_host_keys(g, err);
+	if (found != 0)
+		return found > 0 ? 0 : -1;
 	if (new_host_key(g, "rsa", err) != 0 ||
 	    new_host_key(g, "ecdsa", err) != 0 ||
 	    new_host_key(g, "ed25519", err) != 0)

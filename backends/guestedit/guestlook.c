@@ -4,6 +4,7 @@
 #include "backends/guestedit/guestlook.h"
 
 #include "backends/guestedit/guestboot.h"
+#include "backends/guestedit/guestidentity.h"
 #include "backends/guestedit/guestinitrd.h"
 #include "backends/step/tool.h"
 
@@ -96,9 +97,20 @@ has_network_system(struct guestfs *g)
 }
 
 static int
+look_cloud_init(struct guestlook *out, struct guestfs *g, struct err *err)
+{
+	int installed = guestfs_has(g, "/usr/bin/cloud-init", err);
+	int disabled = guestfs_has(g, "/etc/cloud/cloud-init.disabled", err);
+
+	out->cloud_init = installed == 1 && disabled == 0;
+	out->fresh = out->cloud_init && guestidentity_exists(g, NULL) == 0;
+	return installed < 0 || disabled < 0 ? -1 : 0;
+}
+
+static int
 look_linux(struct guestlook *out, struct guestfs *g, struct err *err)
 {
-	int menu = guestboot_menu(g, err), cloud, disabled;
+	int menu = guestboot_menu(g, err);
 	struct guestkernel k;
 
 	if (menu < 0 || guestkernel_read(&k, g, err) != 0)
@@ -109,11 +121,21 @@ look_linux(struct guestlook *out, struct guestfs *g, struct err *err)
 		out->unbootable = guestinitrd_obstacle(g, &k, err);
 	if (out->unbootable == NULL)
 		return -1;
-	cloud = guestfs_has(g, "/usr/bin/cloud-init", err);
-	disabled = guestfs_has(g, "/etc/cloud/cloud-init.disabled", err);
-	out->cloud_init = cloud == 1 && disabled == 0;
 	out->own_network = has_network_system(g);
-	return cloud < 0 || disabled < 0 ? -1 : 0;
+	return look_cloud_init(out, g, err);
+}
+
+/* Without libguestfs, a separate /boot is closed. cloud-init needs no change
+ * there, so the root is still worth a look. */
+static void
+look_root_alone(struct guestlook *out, struct taskrun *t, const char *image)
+{
+	struct guestfs g;
+
+	if (guestfs_open(&g, t, image, GUESTFS_READ_ONLY | GUESTFS_QUICK,
+		NULL) == 0)
+		look_cloud_init(out, &g, NULL);
+	guestfs_free(&g);
 }
 
 int
@@ -140,6 +162,7 @@ guestlook_disk(struct guestlook *out, struct taskrun *t, const char *image,
 	if (rc != 0 && g.disk.nparts > 0) {
 		*out = unknown;
 		look_foreign(out, &g, why.msg);
+		look_root_alone(out, t, image);
 		rc = 0;
 	}
 	guestfs_free(&g);

@@ -27,6 +27,7 @@ struct work {
 	bool complete; /* keep it, and add what it lacks */
 	bool settings; /* network, swap and keys */
 	bool optional; /* a disk that cannot be opened stays as it is */
+	bool for_template;
 	const char *keys;
 };
 
@@ -74,22 +75,30 @@ apply_settings(struct guestfs *g, const char *keys, struct err *err)
 	return append(g, "/root/.ssh/authorized_keys", keys, 0600, err);
 }
 
+/* Whether cloud-init will grow the root at the first boot. */
+static bool
+grows_itself(struct guestfs *g)
+{
+	return is_setup(g->run, "cloud-init") &&
+	    (!g->disk.partitioned ||
+		(guestfs_has(g, "/usr/bin/growpart", NULL) == 1 &&
+		    !guestdisk_has(&g->disk, "LVM2_member")));
+}
+
 /* Leaves the network to cloud-init, and says what that will not be able to do.
  */
 static int
-prepare_cloud_init(struct guestfs *g, struct err *err)
+prepare_cloud_init(struct guestfs *g, const struct work *w, struct err *err)
 {
 	int installed = guestfs_has(g, "/usr/bin/cloud-init", err);
-	int growpart = guestfs_has(g, "/usr/bin/growpart", err);
 
-	if (installed < 0 || growpart < 0)
+	if (installed < 0)
 		return -1;
 	if (!installed)
 		puts(
 		    "warning: the guest has no cloud-init, so it needs --setup "
 		    "debian to get its name, address and keys");
-	else if (g->disk.partitioned &&
-	    (!growpart || guestdisk_has(&g->disk, "LVM2_member")))
+	else if (w->for_template && !grows_itself(g))
 		puts("warning: cloud-init cannot grow this guest's root to a "
 		     "larger disk; --setup debian can");
 	return installed ? guestnet_reset(g, err) : 0;
@@ -98,13 +107,14 @@ prepare_cloud_init(struct guestfs *g, struct err *err)
 static int
 edit(struct guestfs *g, const struct work *w, struct err *err)
 {
-	if ((w->grow && guestgrow_root(g, err) != 0) ||
+	if ((w->grow && !grows_itself(g) && guestgrow_root(g, err) != 0) ||
 	    (w->boot && guestboot_fix(g, err) != 0) ||
 	    (w->clear && guestidentity_clear(g, err) != 0) ||
 	    (w->renew && guestidentity_renew(g, err) != 0) ||
 	    (w->complete && guestidentity_complete(g, err) != 0) ||
 	    (w->settings && apply_settings(g, w->keys, err) != 0) ||
-	    (is_setup(g->run, "cloud-init") && prepare_cloud_init(g, err) != 0))
+	    (is_setup(g->run, "cloud-init") &&
+		prepare_cloud_init(g, w, err) != 0))
 		return -1;
 	return guestlabel_fix(g, err) == 0 ? guestfs_close(g, err) : -1;
 }
@@ -118,6 +128,29 @@ open_flags(struct taskrun *t, const struct work *w)
 	return is_setup(t, "clone") ? GUESTFS_VAR : 0;
 }
 
+/* After the whole guest could not be opened, as with a separate /boot and no
+ * libguestfs. */
+static int
+edit_root_alone(struct taskrun *t, const char *image, struct work w,
+    const char *why, struct err *err)
+{
+	struct guestfs g = { .run = t };
+	int rc;
+
+	if (w.boot && guestfs_open(&g, t, image, GUESTFS_QUICK, NULL) == 0) {
+		printf("The guest's boot files stay as they are: %s\n", why);
+		w.boot = false;
+		rc = edit(&g, &w, err);
+	} else {
+		printf("warning: nothing inside the disk is changed, not even "
+		       "its machine-id: %s\n",
+		    why);
+		rc = tool_check_cancel(err);
+	}
+	guestfs_free(&g);
+	return rc;
+}
+
 static int
 run(struct taskrun *t, const char *image, const struct work *w, struct err *err)
 {
@@ -128,10 +161,8 @@ run(struct taskrun *t, const char *image, const struct work *w, struct err *err)
 	if (rc == 0) {
 		rc = edit(&g, w, err);
 	} else if (g.foreign && w->optional) {
-		printf("warning: nothing inside the disk is changed, not even "
-		       "its machine-id: %s\n",
-		    why.msg);
-		rc = tool_check_cancel(err);
+		guestfs_free(&g);
+		rc = edit_root_alone(t, image, *w, why.msg, err);
 	} else {
 		err_set(err, why.kind, "%s%s", why.msg,
 		    g.foreign && !is_setup(t, "clone") ?
@@ -152,9 +183,10 @@ is_edited(struct taskrun *t)
 int
 guestsetup_template(struct taskrun *t, const char *image, struct err *err)
 {
-	const struct work w = {
-		.boot = true, .clear = true, .optional = !is_edited(t)
-	};
+	const struct work w = { .boot = true,
+		.clear = true,
+		.optional = !is_edited(t),
+		.for_template = true };
 
 	if (!is_edited(t) && !is_setup(t, "cloud-init"))
 		return 0;
@@ -190,8 +222,12 @@ guestsetup_apply(struct taskrun *t, const char *image, const char *keys,
 	};
 	int extended;
 
-	if (!is_edited(t))
-		return w.boot ? guestsetup_template(t, image, err) : 0;
+	if (w.boot && is_setup(t, "cloud-init"))
+		w = (struct work){
+			.boot = true, .clear = true, .optional = true
+		};
+	else if (!is_edited(t))
+		return 0;
 	extended = is_setup(t, "clone") ? 0 : extend(t, image, err);
 	w.grow = extended == 1;
 	return extended < 0 ? -1 : run(t, image, &w, err);

@@ -13,7 +13,8 @@ int guestsetup_template(struct taskrun *t, const char *image, struct err *err);
  * opensuse, clone or import it gets the network and `swap`, and `keys`, which
  * are lines for root's authorized_keys or "". With all but import it gets an
  * identity from `name` and `uuid`. An import gets SSH host keys if it has none.
- * With all but clone, image and root grow to `kb`. `vdevs` names all disks that
+ * With all but clone, image and root grow to `kb`; so does an image whose
+ * cloud-init cannot do that. `vdevs` names all disks that
  * were copied, such as "xvda xvdc". With `optional`, a disk that cannot be
  * opened is only a warning. */
 int guestsetup_apply(struct taskrun *t, const char *image, const char *keys,

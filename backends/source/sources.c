@@ -255,6 +255,7 @@ look_inside(struct sourceinfo *info, struct taskrun *t, const char *disk,
 	info->unbootable = look.unbootable;
 	info->uneditable = look.uneditable;
 	info->cloud_init = look.cloud_init;
+	info->fresh = look.fresh;
 	return 0;
 }
 

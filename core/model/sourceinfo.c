@@ -53,6 +53,8 @@ sourceinfo_put(struct buf *out, const struct sourceinfo *s)
 		    (const char *[]){ s->type, s->types, s->why, s->system,
 			s->unbootable, s->uneditable,
 			s->cloud_init ? "cloud-init" : "" });
+	if (s->fresh)
+		put_line(out, "source_fresh", 0, NULL);
 	for (size_t i = 0; i < s->nnotes; i++)
 		put_line(out, "source_note", 1, &s->notes[i]);
 }
@@ -104,6 +106,8 @@ sourceinfo_take(struct sourceinfo *s, const char *kind, const char *const *f)
 		s->unbootable = unless_empty(f[4]);
 		s->uneditable = unless_empty(f[5]);
 		s->cloud_init = *f[6] != '\0';
+	} else if (strcmp(kind, "source_fresh") == 0) {
+		s->fresh = true;
 	} else if (strcmp(kind, "source_note") == 0) {
 		sourceinfo_add_note(s, f[0]);
 	} else {

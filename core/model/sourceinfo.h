@@ -53,6 +53,7 @@ struct sourceinfo {
 	const char *unbootable; /* why no way works */
 	const char *uneditable; /* why no setting can be written into it */
 	bool cloud_init;
+	bool fresh; /* it has cloud-init, and has never booted */
 
 	/* Sentences that the operator must see before the import. */
 	const char *notes[SOURCE_NOTES];

@@ -134,6 +134,8 @@ take_image(struct create *c, struct newvm *n, const struct model *m,
 	if (check_boots(c, err) != 0)
 		return -1;
 	c->windows = str_same(s->system, "windows");
+	if (c->setup == NULL && s->fresh)
+		c->setup = "cloud-init";
 	if (c->setup == NULL)
 		c->setup =
 		    c->windows || s->uneditable != NULL ? "none" : "import";
@@ -309,6 +311,20 @@ tell_boot(struct newvm *n, const struct create *c)
 }
 
 static void
+tell_identity(struct newvm *n, const struct create *c)
+{
+	if (c->facts->fresh && str_same(c->setup, "cloud-init"))
+		newvm_tell(n,
+		    "This cloud image has never booted, so cloud-init sets it "
+		    "up as %s.",
+		    n->name);
+	else if (c->facts->cloud_init && str_same(c->setup, "import"))
+		newvm_tell(n,
+		    "This image has booted before, so it keeps its host name "
+		    "and identity. With --setup cloud-init, it gets new ones.");
+}
+
+static void
 tell_template(struct newvm *n, const struct create *c)
 {
 	const char *own = c->template_setup;
@@ -381,6 +397,7 @@ create_check(struct newvm *n, const struct create *c, struct err *err)
 {
 	if (check_setup(n, c, err) != 0)
 		return -1;
+	tell_identity(n, c);
 	tell_boot(n, c);
 	tell_access(n, c);
 	tell_template(n, c);
