@@ -187,7 +187,19 @@ inherit(struct netspec *net, const struct guestnet_old *old)
 		printf("warning: the guest has no IPv%d gateway in its new "
 		       "subnet; --gateway sets one\n",
 		    netspec_unrouted(net) == NETSPEC_V4 ? 4 : 6);
-	if (net->ndns == 0 && !uses_dhcp(net))
+}
+
+static void
+supply_dns(struct netspec *net, const char *servers)
+{
+	if (!netspec_lacks_dns(net))
+		return;
+	netspec_inherit(net, NULL, servers);
+	if (net->ndns > 0)
+		printf("the guest had no name server, so it uses those of its "
+		       "host or network: %s\n",
+		    servers);
+	else
 		puts("warning: no name server is known for the guest; --dns "
 		     "sets one");
 }
@@ -208,6 +220,7 @@ replace(struct guestfs *g, struct guestnet_files *f, struct guestnet_new *n,
 	if (read_globals(g, f, err) != 0)
 		return -1;
 	inherit(&n->net, &f->old);
+	supply_dns(&n->net, g->run->args.image.default_dns);
 	n->via_network_manager = f->old.via_network_manager;
 	n->interfaces_d = f->interfaces_d;
 	if (guestnet_files_set_aside(g, f, err) != 0 ||

@@ -253,6 +253,15 @@ resume() {
 	esac
 }
 
+# Behind a local cache, the real name servers are in the cache's own file. Tests set HEALTH_ROOT.
+resolver_list() {
+	for file in etc/resolv.conf run/systemd/resolve/resolv.conf run/NetworkManager/no-stub-resolv.conf \
+	    run/dnsmasq/resolv.conf; do
+		file=${HEALTH_ROOT:-}/$file
+		[ ! -f "$file" ] || sed -n 's/^nameserver[[:space:]]\{1,\}\([^[:space:]#;]*\).*/resolver\t\1/p' "$file" || :
+	done
+}
+
 # Input: lines of TYPE:LOCATION, after those of image:FORMAT:PATH for the files
 # whose names do not tell their format.
 list() {
@@ -268,6 +277,7 @@ list() {
 			;;
 		isos:*) iso_list "${pool#*:}" ;;
 		pci:) pci_list ;;
+		resolvers:) resolver_list ;;
 		image:raw:*) raw_files=$raw_files${pool#*:*:}$newline ;;
 		image:*) pool=${pool#*:} && file_describe "${pool#*:}" "${pool%%:*}" ;;
 		esac </dev/null

@@ -52,6 +52,7 @@ struct image_args {
 	bool optional; /* a set-up that fails is only a warning */
 	struct step_texts macs;
 	const char *address, *gateway, *dns;
+	const char *default_dns; /* for a guest that has none of its own */
 };
 
 struct path_pair {

@@ -86,6 +86,7 @@ const struct stepfield stepfields[] = {
 	FIELD("address", image.address),
 	FIELD("gateway", image.gateway),
 	FIELD("dns", image.dns),
+	FIELD("default_dns", image.default_dns),
 
 	PAIRS("snap_of", "snap", snap.disks),
 	TEXTS("assumed_raw", snap.assumed_raw),

@@ -174,6 +174,9 @@ take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
 	else if (strcmp(kind, "iso") == 0 && strchr(f[1], '/') == NULL)
 		inv->isos[inv->nisos++] =
 		    (struct iso){ host, f[1], number(f[0]) };
+	else if (strcmp(kind, "resolver") == 0)
+		inv->resolvers[inv->nresolvers++] =
+		    (struct resolver){ host, f[0] };
 	else if (strcmp(kind, "pci") == 0)
 		inv->devices[inv->ndevices++] = (struct pci_device){ host, f[0],
 			f[1], f[2], f[3], f[4], f[5], number(f[6]) == 1 };
@@ -501,6 +504,8 @@ inventory_read(struct model *m, const char *text, size_t len)
 	    room_for(&inv->mem, copy, "chosen", sizeof *inv->manifests);
 	inv->newest = room_for(&inv->mem, copy, "newest", sizeof *inv->newest);
 	inv->isos = room_for(&inv->mem, copy, "iso", sizeof *inv->isos);
+	inv->resolvers =
+	    room_for(&inv->mem, copy, "resolver", sizeof *inv->resolvers);
 	inv->devices = room_for(&inv->mem, copy, "pci", sizeof *inv->devices);
 	inv->files = room_for(&inv->mem, copy, "file", sizeof *inv->files);
 	images = room_for(&inv->mem, copy, "image", sizeof *images);

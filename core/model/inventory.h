@@ -76,6 +76,12 @@ struct iso {
 	int64_t bytes;
 };
 
+/* A name server that a host uses. The address is unchecked. */
+struct resolver {
+	uint32_t host;
+	const char *address;
+};
+
 struct pci_device {
 	uint32_t host;
 	const char *address, *id,
@@ -152,6 +158,8 @@ struct inventory {
 	size_t nnewest;
 	struct iso *isos;
 	size_t nisos;
+	struct resolver *resolvers;
+	size_t nresolvers;
 	struct pci_device *devices;
 	size_t ndevices;
 	struct manifest *manifests;

@@ -447,6 +447,40 @@ netspec_inherit(struct netspec *n, const char *gateways, const char *dns)
 }
 
 bool
+netspec_lacks_dns(const struct netspec *n)
+{
+	bool fixed = false;
+
+	for (int i = 0; i < n->nnics; i++) {
+		if (n->nics[i].dhcp)
+			return false;
+		fixed |= n->nics[i].naddresses > 0;
+	}
+	return fixed && n->ndns == 0;
+}
+
+/* Loopback, unspecified, or IPv6's link-local: it means another machine in a
+ * guest. */
+static bool
+is_only_local(const struct ip *ip)
+{
+	return ip->bytes[0] == 0 ||
+	    ip->bytes[0] == (ip->bits == 32 ? 127 : 0xfe);
+}
+
+void
+netspec_borrow_dns(struct netspec *n, const char *address)
+{
+	struct ip ip;
+
+	if (!read_ip(&ip, address, strlen(address)) || is_only_local(&ip))
+		return;
+	for (int i = 0; i < n->nnics; i++)
+		if (netspec_has(&n->nics[i], netspec_family(address)))
+			add_server(n, address, strlen(address), NULL);
+}
+
+bool
 netspec_read_mac(char out[NETSPEC_MAC], const char *text)
 {
 	out[0] = '\0';

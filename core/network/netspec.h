@@ -64,6 +64,11 @@ int netspec_nth(struct netspec *out, const struct netspec *n, int i,
  * gateway that n lacks and can reach. The lists may be NULL, or hold any text.
  */
 void netspec_inherit(struct netspec *n, const char *gateways, const char *dns);
+/* Whether it has a fixed address, and neither a name server nor DHCP. */
+bool netspec_lacks_dns(const struct netspec *n);
+/* Adds another machine's name server, if this guest can use it too. The text
+ * may be anything. */
+void netspec_borrow_dns(struct netspec *n, const char *address);
 
 /* The lists as netspec_read takes them; "" if there is none. They return out.
  */

@@ -169,6 +169,41 @@ newvm_join(struct newvm *n, const struct model *m, struct err *err)
 	return 0;
 }
 
+static bool
+is_inside(const struct netspec *spec, const struct conf_network *net)
+{
+	for (int i = 0; i < spec->nnics; i++)
+		for (int k = 0; k < spec->nics[i].naddresses; k++)
+			if (confnet_has(net, spec->nics[i].addresses[k]))
+				return true;
+	return false;
+}
+
+const char *
+newvm_default_dns(char out[TASK_VALUE], struct netspec *net, uint32_t host,
+    const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	const struct inventory *inv = inventory_of(m);
+	const char *name = model_host(m, host)->name;
+
+	for (size_t i = 0; i < conf->nnetworks; i++) {
+		const struct conf_network *named = &conf->networks[i];
+
+		if (confnet_works_on(named, name) && is_inside(net, named))
+			netspec_inherit(net, NULL, named->dns);
+		if (net->ndns > 0) {
+			snprintf(out, TASK_VALUE, "network %s", named->name);
+			return out;
+		}
+	}
+	for (size_t i = 0; i < inv->nresolvers; i++)
+		if (inv->resolvers[i].host == host)
+			netspec_borrow_dns(net, inv->resolvers[i].address);
+	snprintf(out, TASK_VALUE, "host %s", name);
+	return out;
+}
+
 const char *
 newvm_nic_text(char out[TASK_VALUE], const struct newvm *n, int i)
 {
