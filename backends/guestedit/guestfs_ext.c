@@ -69,6 +69,9 @@ quote(struct guestfs *g, const char *word)
 
 	*to++ = '"';
 	for (; *word != '\0'; word++) {
+		if (word[0] == '/' &&
+		    word[1] == '/') /* it finds no such path */
+			continue;
 		if (*word == '"')
 			*to++ = '"';
 		*to++ = *word;
@@ -148,8 +151,7 @@ names(struct guestfs *g, const char *path, struct err *err)
 	size_t n = 0;
 	char *rest;
 
-	if (query(g, "ls -p", taskrun_text(g->run, "%s/.", path), &lines, err) <
-	    0)
+	if (query(g, "ls -p", path, &lines, err) < 0)
 		return NULL;
 	found = (const char **)arena_array(&g->run->mem, strlen(lines) / 2 + 1,
 	    sizeof *found);

@@ -22,7 +22,7 @@ static const char make_disk[] =
     "printf text >file; chmod 600 file; printf inner >folder/inner\n"
     ": >empty; : >fstab; printf 'a\\0b' >binary; mkfifo pipe\n"
     "truncate -s 5M large\n"
-    "ln -s file relative; ln -s /etc/relative absolute\n"
+    "ln -s file relative; ln -s /etc//relative absolute\n"
     "ln -s $(printf './%.0s' $(seq 40))file long\n"
     "ln -s ../../../etc/file above; ln -s /etc/passwd outside\n"
     "ln -s ../run/systemd/resolve/stub-resolv.conf dangling\n"
