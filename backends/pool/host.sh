@@ -331,7 +331,7 @@ operate() {
 	changes | sums | names | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
 	iso_begin | iso_publish | iso_remove) "$op" "$@" ;;
 	pci_list | pci_reserve | pci_release | pci_attach | pci_detach | pci_keep | pci_forget) "$op" "$@" ;;
-	record_get | record_put | record_remove | unchanged | survey_replica | promote) "$op" "$@" ;;
+	forget_runs | record_get | record_put | record_remove | unchanged | survey_replica | promote) "$op" "$@" ;;
 	boot_id | update | update_mark | update_note | apt_holder | restart) "$op" "$@" ;;
 	*) die "unknown operation $op" ;;
 	esac
