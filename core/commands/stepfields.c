@@ -153,6 +153,7 @@ const struct stepfield stepfields[] = {
 	PAIRS("clone_of", "clone_as", test.clones),
 	PAIRS("test_scratch", "test_disk", test.disks),
 
+	/* A moved disk, by its stored name. A mirror's disks are "side". */
 	LIST("mirror", move.disks, MEMBER("disk_id", moved_disk, id),
 	    MEMBER("disk_kb", moved_disk, kb),
 	    MEMBER("disk_scratch", moved_disk, scratch),
