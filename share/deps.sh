@@ -38,7 +38,8 @@ for extra; do
 	build) ;;
 	lint) tests="$tests git clang-format clang-tidy shellcheck" ;;
 	lab) tests="$tests git qemu-system-x86 mmdebstrap cpio e2fsprogs xz-utils
-	    lz4 zstd util-linux socat openipmi ipmitool libelf-dev guestfish ovmf mtools" ;;
+	    lz4 zstd util-linux socat openipmi ipmitool libelf-dev guestfish ovmf mtools
+	    dnsmasq-base" ;;
 	deb) tests="$tests git build-essential debhelper lintian" ;;
 	bench) tests="$tests mmdebstrap time xen-tools clustershell ganeti-htools
 	    glpk-utils" ;;

@@ -152,6 +152,11 @@ leaves_nothing() { for h in alpha beta; do not says "$1" on $h 'lvs -a; dmsetup 
 
 # --- Guests ---
 
+guest_login() { # ADDRESS COMMAND
+	in_lan ssh -F none -i "$lab_dir/run/id_ed25519" -o BatchMode=yes -o ConnectTimeout=60 \
+	    -o StrictHostKeyChecking=accept-new -o "UserKnownHostsFile=$tmp/guests" "root@$1" "$2"
+}
+
 definition() {
 	lab guest alpha "$@" --no-start
 	on alpha "cat /etc/xen/$1.cfg" | on beta "cat >/etc/xen/$1.cfg"
