@@ -177,6 +177,7 @@ measure_home(struct app *a)
 {
 	struct home_facts *home = &a->ui.home;
 	const struct sum *all = &a->rows.all;
+	struct frame f = app_frame(a);
 	struct layout l;
 
 	home->hosts = (int)model_nhosts(a->model);
@@ -184,6 +185,8 @@ measure_home(struct app *a)
 	home->open_rows = (int)(other_rows(a) +
 	    (home->roomy ? all->vms : all->running + all->unsure));
 	home->journal |= notice_is_followed(a->model);
+	home->story = a->w >= SCREEN_MIN_W && a->h >= SCREEN_MIN_H ?
+	    home_story_height(&f, a->w, a->h) : 0;
 	home->name_w = a->rows.name_w;
 	layout_home(&l, &a->ui, a->w, a->h);
 	home->tiles = l.tiles.h > 0;

@@ -169,6 +169,8 @@ view_words(struct canvas *c, const struct layout *l, const struct frame *f,
 	struct rect all = { 0, l->titles.y, c->w, l->titles.h + l->body.h };
 
 	if (at->view == VIEW_HOME) {
+		home_story_draw(drawn, l->story, f);
+		copy_words(c, l->story.y, drawn, l->story, false);
 		home_words(c, l, f);
 		return;
 	}

@@ -199,7 +199,7 @@ if_host_dies(const struct prospect *p, struct cell_text *out)
 		snprintf(out->buf, sizeof out->buf, "%u wait", o->wait);
 	else
 		snprintf(out->buf, sizeof out->buf, "ok");
-	column_say(out, out->buf, o->lost > 0 ? STYLE_WARN :
+	column_say(out, out->buf, p->passing ? STYLE_BUSY : o->lost > 0 ? STYLE_WARN :
 	    o->wait > 0 ? STYLE_MID : STYLE_NORMAL);
 }
 
@@ -224,7 +224,7 @@ column_if_down(const struct item *it, struct cell_text *out)
 	else
 		prospect_cluster_word(out->buf, sizeof out->buf, c);
 	column_say(out, out->buf, c->can.verdict == SURVIVE_YES ?
-	    STYLE_NORMAL : STYLE_WARN);
+	    STYLE_NORMAL : c->passing ? STYLE_BUSY : STYLE_WARN);
 }
 
 static enum vm_type

@@ -77,6 +77,10 @@ uint32_t keybar_at(struct rect r, const struct frame *f, int x);
 /* The row of a command's table on that line of the screen, or SIZE_MAX. */
 size_t list_row_at(const struct layout *l, const struct ui *ui, int y);
 
+/* The lines that home needs for an incident or a running plan; or 0. */
+int home_story_height(const struct frame *f, int w, int h);
+void home_story_draw(struct canvas *c, struct rect r, const struct frame *f);
+
 /* The panes of the home screen that have room. */
 void panes_draw(struct canvas *c, const struct layout *l,
     const struct frame *f);
@@ -100,7 +104,6 @@ size_t header_troubles(struct header_trouble t[HEADER_TROUBLES],
 int output_columns(const struct ui *ui);
 
 /* Details, split in two files. */
-void detail_host(struct doc *d, const struct frame *f, uint32_t host);
 void detail_cluster(struct doc *d, const struct frame *f, uint32_t cluster);
 void detail_service(struct doc *d, const struct frame *f, uint32_t id);
 void detail_dormant(struct doc *d, const struct frame *f,

@@ -7,6 +7,7 @@
 #include "tui/table/rows.h"
 #include "tui/table/table.h"
 #include "tui/views/dashboard.h"
+#include "tui/views/story.h"
 #include "tui/views/view.h"
 
 static void
@@ -57,11 +58,56 @@ draw_rows(struct canvas *c, struct rect r, const struct frame *f,
 	}
 }
 
+/* A low screen has no lines for a frame. */
+static int
+story_margin(int h)
+{
+	return h >= LAYOUT_BELOW_H ? 1 : 0;
+}
+
+static void
+build_story(struct doc *d, const struct frame *f, int w, int h, bool ascii)
+{
+	doc_init(d, w - 2 * story_margin(h), ascii);
+	story_put(d, f, layout_story_lines(h));
+}
+
+int
+home_story_height(const struct frame *f, int w, int h)
+{
+	struct doc d;
+	int lines;
+
+	build_story(&d, f, w, h, false);
+	lines = d.y < layout_story_lines(h) ? d.y : layout_story_lines(h);
+	doc_free(&d);
+	return lines > 0 ? lines + 2 * story_margin(h) : 0;
+}
+
+void
+home_story_draw(struct canvas *c, struct rect r, const struct frame *f)
+{
+	int margin = story_margin(c->h);
+	struct doc d;
+
+	if (r.h == 0)
+		return;
+	build_story(&d, f, r.w, c->h, c->ascii);
+	if (margin > 0)
+		canvas_box(c, r, STYLE_BOX, NULL);
+	canvas_blit(c, (struct rect){ r.x + margin, r.y + margin, d.c.w,
+	    r.h - 2 * margin }, &d.c, 0);
+	if (margin == 0)
+		canvas_fill(c, (struct rect){ r.x, r.y, 1, r.h }, STYLE_BOX, 0x2502);
+	doc_free(&d);
+}
+
 static void
 home_draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
 	struct table_layout t;
 
+	home_story_draw(c, l->story, f);
 	panes_draw(c, l, f);
 	dashboard_draw(c, l, f);
 	table_layout(&t, l->body.w, f->ui);

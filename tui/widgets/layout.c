@@ -80,10 +80,12 @@ static void
 cut_tiles(struct layout *l, struct rect *list, const struct home_facts *home)
 {
 	int rows = home->rows > home->open_rows ? home->rows : home->open_rows;
-	int fit = list->w / TILE_W, down = (home->hosts + fit - 1) / fit;
+	int fit = list->w > 2 * TILE_W ? list->w / TILE_W : 2;
+	int down = (home->hosts + fit - 1) / fit;
 	int spare = list->h - 1 - rows - down * TILE_H, plot;
 
-	if (down == 0 || spare < 0)
+	/* They never take the graphs that a narrower screen has. */
+	if (down == 0 || spare < (home->hosts > 2 ? GRAPHS_H : 0))
 		return;
 	plot = between((spare - EVENTS_SPARE_H) / 3 / down, 0, TILE_PLOT_H);
 	l->across = (home->hosts + down - 1) / down;
@@ -156,6 +158,8 @@ divide(struct layout *l, const struct ui *ui, bool panes, int w, int h)
 
 	if (ui->reader) {
 		divide_reader(l, w, h);
+		if (panes && ui->home.story > 0)
+			l->story = cut_above(&l->body, ui->home.story);
 		return;
 	}
 	*l = (struct layout){ .small = w < SCREEN_MIN_W || h < SCREEN_MIN_H };
