@@ -156,6 +156,12 @@ command_choose(struct app *a, const struct verb *v)
 	}
 }
 
+void
+command_confirm(struct app *a, struct verb_call *call)
+{
+	begin(a, call, true, false);
+}
+
 static void
 call_typed(struct app *a, const struct verb *v, const char *args)
 {
