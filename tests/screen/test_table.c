@@ -304,18 +304,18 @@ help_is_searched(void **state)
 	scene_press(&s, "zzz<Enter>");
 	assert_true(scene_shows(&s, "Nothing matches"));
 	scene_press(&s, "<Esc>?");
-	assert_true(scene_shows(&s, "one line up"));
+	assert_true(scene_shows(&s, "all actions"));
 }
 
 static void
 key_bar_offers_the_everyday(void **state)
 {
 	(void)state;
-	assert_true(scene_shows(&s, "x Act A Create S Storage H Backups"));
+	assert_true(scene_shows(&s, "A Create  P Plan  x Actions"));
 	scene_link(&s, GAMMA, LINK_DOWN, "no route to it", NULL);
 	scene_pass(&s, 40, 0xb);
 	assert_true(scene_shows(&s, "O Failover"));
-	assert_true(scene_shows(&s, "x Act A Create S Storage H Backups"));
+	assert_true(scene_shows(&s, "A Create  P Plan  x Actions"));
 }
 
 static void
