@@ -7,6 +7,7 @@
 #include "core/model/services.h"
 #include "tui/console/app_browser.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/command_remedy.h"
 #include "tui/console/command_row.h"
 #include "tui/console/command_verb.h"
 #include "tui/term/text.h"
@@ -286,10 +287,15 @@ list_key(struct app *a, uint32_t key)
 {
 	const struct listing *t = &a->ui.list.table;
 	const char *command = key == KEYC_ENTER ? t->opens : NULL;
+	const struct listing_row *row =
+	    a->ui.list.row < t->n ? &t->rows[a->ui.list.row] : NULL;
 
-	if (command != NULL && a->ui.list.row < t->n &&
-	    t->rows[a->ui.list.row].opens != NULL)
-		command = t->rows[a->ui.list.row].opens;
+	if (key == KEYC_ENTER && row != NULL && row->remedy != NULL) {
+		command_remedy(a, row->remedy);
+		return true;
+	}
+	if (command != NULL && row != NULL && row->opens != NULL)
+		command = row->opens;
 	for (const struct listing_key *k = t->keys; k != NULL && k->key != 0;
 	     k++)
 		if ((uint32_t)k->key == key)

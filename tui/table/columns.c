@@ -374,7 +374,7 @@ const struct column table_columns[] = {
 	    .most = 12, .rank = 6, .left = true, .descending = true,
 	    .mode = COLUMN_ALWAYS, .draw = column_draw_membar,
 	    .key = column_key_membar },
-	{ .id = "pool", .title = "POOL", .name = "pool bar", .width = 6,
+	{ .id = "pool", .title = "POOL", .name = "pool bar", .width = 5,
 	    .most = 12, .rank = 6, .left = true, .mode = COLUMN_TREE,
 	    .draw = column_draw_pool },
 	{ .id = "protected", .title = "PROTECTED", .name = "protection",

@@ -208,6 +208,8 @@ sanitise(const struct canvas *c, uint32_t *cp)
 {
 	int w;
 
+	if (*cp >= 0x20 && *cp < 0x7f)
+		return 1;
 	if (*cp < 0x20 || (*cp >= 0x7f && *cp < 0xa0) || *cp == 0xad)
 		*cp = 0xfffd;
 	if (meddles(*cp))
@@ -385,10 +387,12 @@ canvas_right(struct canvas *c, int x, int y, int w, unsigned style,
 void
 canvas_fill(struct canvas *c, struct rect r, unsigned style, uint32_t cp)
 {
+	int w = sanitise(c, &cp);
+
 	r = rect_cut(r, c->clip);
-	for (int y = r.y; y < r.y + r.h; y++)
+	for (int y = r.y; w > 0 && y < r.y + r.h; y++)
 		for (int x = r.x; x < r.x + r.w; x++)
-			canvas_put(c, x, y, style, cp);
+			set_cell(c, x, y, style, cp, w);
 }
 
 void

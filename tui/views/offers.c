@@ -91,6 +91,7 @@ add_vm(struct offers *o, const struct frame *f, const struct vm *vm)
 	if (vm->ncopies == 0) {
 		add_named(o, f, "start", "Start");
 		add_named(o, f, "edit", "Edit");
+		add_named(o, f, "console", "Last output");
 		return;
 	}
 	if (vm->state == VM_PAUSED)
@@ -147,6 +148,8 @@ add_list(struct offers *o, const struct frame *f)
 {
 	const struct sheet_list *s = &f->ui->list;
 
+	if (s->row < s->table.n && s->table.rows[s->row].remedy != NULL)
+		add(o, (struct offer){ .key = KEYC_ENTER, .label = "Fix" });
 	if (sheet_is_browser(&s->call) || s->table.opens != NULL)
 		add(o, (struct offer){ .key = KEYC_ENTER, .label = "Open" });
 	if (sheet_is_browser(&s->call))
