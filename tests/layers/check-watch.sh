@@ -14,6 +14,8 @@ conf_errors conf_groups conf_names conf_print conf_rules conf_schema globs reach
 model_host model_log model_rate model_state model_twin model_vm moments obs pollset prng query
 query_field query_parse query_regex query_term ready suggest textfind themes units utf8 uuid
 vmindex xlcfg crash xllog_sh
+remedy remedy_table remedy_choose verdict verdict_backup verdict_failover gap gap_table phrase poolfault
+snapshottie inventory inventory_mirror sourceinfo backupname
 fleet fleet_model gather model_oath move_window prospect room suppose survive window
 outlook detour packing reorg reorg_check reorg_check_end reorg_check_group reorg_check_room
 reorg_check_time reorg_cost reorg_hold reorg_left reorg_schedule reorg_whom route search seats
