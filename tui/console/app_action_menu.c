@@ -128,9 +128,6 @@ add_line(struct app *a, const struct command_row *row, const char *heading,
 
 	if (is_listed(m, v) || (m->level != LEVEL_UNFIT && !fits(a, v, row)))
 		return;
-	/* The bare word must find `notify add` first. */
-	if (strcmp(v->name, "notify") == 0)
-		line.name = "notify --test";
 	name_key(line.key, a, v);
 	action_menu_add(m, heading, &line);
 }
