@@ -7,6 +7,7 @@
 
 #include "core/base/mem.h"
 #include "core/model/model_priv.h"
+#include "core/model/notice.h"
 
 void
 model_set_state(struct model *m, struct vm *vm, enum vm_state s)
@@ -78,7 +79,7 @@ judge_pair(const struct model *m, const struct vm_copy *a,
 
 	if (ha->health != HOST_LIVE || hb->health != HOST_LIVE)
 		return CONFLICT_MAYBE;
-	if (has_settled(ha, b->first) && has_settled(hb, a->first))
+	if (has_settled(ha, b->named) && has_settled(hb, a->named))
 		return CONFLICT_UUID;
 	return CONFLICT_NONE;
 }
@@ -186,6 +187,21 @@ find_name_conflict(const struct model *m, const struct vm_node *v)
 	return worst;
 }
 
+/* The proof behind another process's failover comes through the journal, and so
+ * may come seconds after the new domain. Only the log waits for it. */
+static void
+log_conflict(struct model *m, struct vm_node *v)
+{
+	enum { JOURNAL_MS = 5000 };
+
+	if (v->logged == v->vm.conflict || (v->vm.conflict == CONFLICT_MAYBE &&
+	    notice_is_followed(m) &&
+	    mono_diff_ms(m->now, v->vm.conflict_since) < JOURNAL_MS))
+		return;
+	v->logged = v->vm.conflict;
+	model_log_conflict(m, &v->vm);
+}
+
 static void
 set_conflict(struct model *m, struct vm_node *v)
 {
@@ -193,14 +209,12 @@ set_conflict(struct model *m, struct vm_node *v)
 	enum vm_conflict c = worse(find_uuid_conflict(m, &v->vm),
 	    find_name_conflict(m, v));
 
-	if (c == was)
-		return;
 	m->conflicts[was]--;
 	m->conflicts[c]++;
 	v->vm.conflict = c;
-	if (was == CONFLICT_NONE)
+	if (was == CONFLICT_NONE && c != was)
 		v->vm.conflict_since = m->now;
-	model_log_conflict(m, &v->vm);
+	log_conflict(m, v);
 }
 
 /* What this one's host has said may settle it for the others. */

@@ -15,6 +15,7 @@ struct vm_node {
 	size_t at;    /* in vmindex.all */
 	struct vm_node *by_id, *by_uuid, *by_name; /* chains */
 	bool counts;  /* model_state.c: its namesakes know that it is live */
+	enum vm_conflict logged; /* model_state.c: what the log has last said */
 	struct host *missed_by; /* whose nastray counts it; or NULL */
 };
 
