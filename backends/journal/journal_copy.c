@@ -306,7 +306,9 @@ int
 journal_copy_abandon(struct journal_copy *c, const char *key, struct err *err)
 {
 	if (journal_db_run(&c->d,
-		journal_db_prepare(&c->d, err, note_abandoned_sql, "s", key),
+		journal_db_prepare(&c->d, err, note_abandoned_sql, "si", key,
+		    (int64_t)(REQUEST_FOR_BACKUPS | REQUEST_FOR_TEST |
+			REQUEST_FOR_TEST_CLEANUP)),
 		err) != 0)
 		return -1;
 	return journal_db_exec(&c->d,
