@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include "core/alarms/incident.h"
+#include "core/base/err.h"
 #include "core/model/model.h"
 #include "core/model/services.h"
 
@@ -20,6 +21,7 @@ enum alarm_kind {
 	ALARM_VM_CRASHED,
 	ALARM_VM_MISSING,   /* it ran, was watched, and is nowhere any more */
 	ALARM_VM_LOST,      /* core/model/lost.h */
+	ALARM_VM_DOWN,      /* it should run, and guard does not say why not */
 	ALARM_HOST_DOWN,    /* no figures, for whatever reason, for too long */
 	ALARM_HOST_REFUSED, /* its link waits for the operator */
 	ALARM_VM_MAYBE,     /* may run twice: one of the hosts is silent */
@@ -179,6 +181,8 @@ bool alarm_is_loud(const struct alarm *x);
 bool alarm_is_folded(const struct alarm *x);
 /* Whether an absent host can cause an alarm like this. */
 bool alarm_may_follow(const struct alarm *x);
+/* The VM of which the alarm says that it is down; or NULL. */
+const char *alarm_down_vm(const struct alarm *x);
 bool alarm_follows(const struct alarm *x, const struct incident *i);
 /* Whether any alarm does, even a pending one. */
 bool alarms_follow_from(const struct alarms *a, const struct incident *i);
@@ -195,6 +199,10 @@ bool alarms_ack(struct alarms *a, uint64_t id, const char *by, struct mono now,
     int64_t wall_ms);
 size_t alarms_ack_all(struct alarms *a, const char *by, struct mono now,
     int64_t wall_ms);
+/* The incidents of that host, VM or cluster, all for "", or else the alarms of
+ * that kind. Writes at least one line to the empty `done`. */
+int alarms_ack_named(struct alarms *a, const char *name, const char *by,
+    struct buf *done, struct err *err);
 /* Nobody does after all; false: nobody did. */
 bool alarms_unack(struct alarms *a, uint64_t id, struct mono now,
     int64_t wall_ms);
@@ -216,6 +224,8 @@ void alarms_heard(struct alarms *a, const struct alarm_record *r,
     struct mono now, int64_t wall_ms);
 
 const char *alarm_kind_name(enum alarm_kind k); /* "host-down" */
+/* By the first n bytes; ALARM_NKINDS if there is none. */
+enum alarm_kind alarm_kind_named(const char *name, size_t n);
 const char *alarm_state_name(const struct alarm *x); /* "acked", "active" */
 bool alarm_has_percent(enum alarm_kind k);
 

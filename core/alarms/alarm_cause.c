@@ -9,6 +9,13 @@
 /* A fence, or a move of guard, takes less. */
 enum { TAKEOVER_MS = 90000 };
 
+static bool
+is_in_aftermath(const struct incident *i, const struct model *m)
+{
+	return i->over_ms == 0 &&
+	    notice_since_ms(m, i->back_ms) < INCIDENT_AFTERMATH_MS;
+}
+
 void
 alarms_judge_incidents(struct alarms *a, const struct model *m)
 {
@@ -28,7 +35,9 @@ alarms_judge_incidents(struct alarms *a, const struct model *m)
 			if (h->cluster == i->cluster &&
 			    (f.host == NULL || h->id == host))
 				f.host = h;
-		if (f.host != NULL && (i->acked_by == NULL || !i->repaired))
+		if (f.host != NULL &&
+		    (i->acked_by == NULL || !i->repaired ||
+			is_in_aftermath(i, m)))
 			alarms_note(a, &f);
 	}
 }
@@ -95,12 +104,11 @@ is_symptom(const struct alarms *a, const struct alarm *x, const struct host *h,
 	    lacks_hosts(m, x->cluster);
 }
 
-/* The VM of which the alarm says that it is down; or NULL. */
-static const char *
-vm_that_is_down(const struct alarm *x)
+const char *
+alarm_down_vm(const struct alarm *x)
 {
 	if (x->kind == ALARM_VM_CRASHED || x->kind == ALARM_VM_MISSING ||
-	    x->kind == ALARM_VM_LOST)
+	    x->kind == ALARM_VM_LOST || x->kind == ALARM_VM_DOWN)
 		return x->name;
 	return x->kind == ALARM_HA_TROUBLE ? x->item : NULL;
 }
@@ -109,7 +117,7 @@ static bool
 follows_incident(const struct alarms *a, const struct alarm *x,
     const struct incident *i, const struct model *m)
 {
-	const char *name = vm_that_is_down(x);
+	const char *name = alarm_down_vm(x);
 	bool awaits = i->back_ms == 0 && !i->repaired;
 
 	if (i->cluster != x->cluster || i->over_ms != 0)
@@ -119,7 +127,7 @@ follows_incident(const struct alarms *a, const struct alarm *x,
 
 		return v != NULL && v->fate != FATE_RUNNING;
 	}
-	if (!awaits && notice_since_ms(m, i->back_ms) >= INCIDENT_AFTERMATH_MS)
+	if (!awaits && !is_in_aftermath(i, m))
 		return false;
 	if (awaits && x->kind == ALARM_HOST_DOWN)
 		return incident_has_host(i, model_host(m, x->host));
@@ -171,7 +179,7 @@ bool
 alarm_is_folded(const struct alarm *x)
 {
 	return x->cause != CAUSE_OWN && x->kind != ALARM_HOST_DOWN &&
-	    vm_that_is_down(x) == NULL;
+	    alarm_down_vm(x) == NULL;
 }
 
 const struct incidents *

@@ -5,14 +5,11 @@
 #include <string.h>
 
 #include "core/alarms/alarm_priv.h"
-#include "core/model/backupstate.h"
 #include "core/model/crash.h"
 #include "core/model/devreach.h"
 #include "core/protect/health.h"
 #include "core/model/lost.h"
 #include "core/model/notice.h"
-#include "core/protect/protection.h"
-#include "core/protect/replicaduty.h"
 #include "core/model/room.h"
 #include "core/base/utf8.h"
 #include "core/model/wanted.h"
@@ -182,8 +179,6 @@ judge_copies(struct alarms *a, const struct model *m, const struct host *h,
 static void
 judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 {
-	const char *backup = backupstate_trouble(m, vm);
-	char replica[NOTICE_TEXT], snapshot[NOTICE_TEXT];
 	const struct host *h;
 	struct crash crash;
 
@@ -202,18 +197,6 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 		    .level = NOTE_ALARM, .host = h, .vm = vm,
 		    .since = vm->gone_since, .value = -1, .limit = -1,
 		    .truth = TRUTH_YES });
-	if (backup != NULL)
-		alarms_note(a, &(struct finding){ .kind = ALARM_BACKUP,
-		    .level = NOTE_WARNING, .host = h, .vm = vm, .why = backup,
-		    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
-	if (replicaduty_trouble(replica, m, vm, MODEL_NONE) != NULL)
-		alarms_note(a, &(struct finding){ .kind = ALARM_REPLICA,
-		    .level = NOTE_WARNING, .host = h, .vm = vm, .why = replica,
-		    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
-	if (protection_snapshot_trouble(snapshot, m, vm) != NULL)
-		alarms_note(a, &(struct finding){ .kind = ALARM_SNAPSHOT,
-		    .level = NOTE_WARNING, .host = h, .vm = vm, .why = snapshot,
-		    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
 	judge_vm_cpu(a, h, vm);
 }
 
@@ -404,6 +387,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 		judge_vm(a, m, model_vm_at(m, i));
 	for (size_t at = 0; (lost = lost_next(m, &at)) != NULL;)
 		judge_lost(a, m, lost);
+	alarms_judge_gaps(a, m);
 	alarms_judge_services(a, m);
 	for (size_t i = 0; i < a->nlive; i++)
 		if (a->live[i]->kind == ALARM_VM_MISSING)
@@ -444,8 +428,9 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 		/* A rename or a deletion looks like that until its last step. */
 		hold = c->min_duration_ms > 0 ? 60000 : 0;
 		break;
+	case ALARM_VM_DOWN:
 	case ALARM_PROTECTION:
-		/* Free memory comes and goes with each migration. */
+		/* Routine work opens such gaps for a while. */
 		hold = c->min_duration_ms > 0 ? 180000 : 0;
 		break;
 	case ALARM_MAINTENANCE:

@@ -4,6 +4,7 @@
 /* What the alarms' own files share; nobody else includes this. */
 
 #include "core/alarms/alarm.h"
+#include "core/protect/gap.h"
 
 struct alarm_kept {
 	struct alarm_record r;
@@ -28,6 +29,7 @@ struct alarms {
 	struct alarm_record *new;  /* what it is to have */
 	size_t nnew, new_cap;
 	struct incidents incidents;
+	struct mono gaps_due;      /* the costly ones */
 	/* Of the update under way. */
 	struct mono now;
 	int64_t wall_ms;
@@ -78,6 +80,9 @@ void alarms_drop_unmet(struct alarms *a);
 
 /* alarm_judge.c: finds all that is wrong. */
 void alarms_judge(struct alarms *a, const struct model *m);
+/* alarm_gaps.c */
+extern const enum alarm_kind alarm_of_gap[GAP_ALARM_OTHER];
+void alarms_judge_gaps(struct alarms *a, const struct model *m);
 /* alarm_cause.c */
 void alarms_judge_incidents(struct alarms *a, const struct model *m);
 void alarms_find_cause(const struct alarms *a, struct alarm *x,

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 static const struct {
 	const char *name, *word;
@@ -14,6 +15,7 @@ static const struct {
 	[ALARM_VM_CRASHED] = { "vm-crashed", "CRASHED" },
 	[ALARM_VM_MISSING] = { "vm-missing", "MISSING" },
 	[ALARM_VM_LOST] = { "vm-lost", "LOST" },
+	[ALARM_VM_DOWN] = { "vm-down", "DOWN" },
 	[ALARM_HOST_DOWN] = { "host-down", "NO ANSWER" },
 	[ALARM_HOST_REFUSED] = { "host-refused", "REFUSED" },
 	[ALARM_VM_MAYBE] = { "vm-maybe-twice", "TWICE?" },
@@ -39,6 +41,17 @@ const char *
 alarm_kind_name(enum alarm_kind k)
 {
 	return kinds[k].name;
+}
+
+enum alarm_kind
+alarm_kind_named(const char *name, size_t n)
+{
+	enum alarm_kind k = 0;
+
+	while (k < ALARM_NKINDS && (strlen(kinds[k].name) != n ||
+	    strncmp(kinds[k].name, name, n) != 0))
+		k++;
+	return k;
 }
 
 const char *
@@ -121,6 +134,7 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_DEGRADED:
 	case ALARM_BACKUP:
 	case ALARM_REPLICA:
+	case ALARM_VM_DOWN:
 	case ALARM_SNAPSHOT:
 	case ALARM_PROTECTION:
 		snprintf(out, size, "%s: %s", x->name, why);

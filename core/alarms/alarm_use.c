@@ -262,6 +262,42 @@ alarms_ack_all(struct alarms *a, const char *by, struct mono now,
 	return n;
 }
 
+static bool
+is_incident_of(const struct incident *i, const char *name)
+{
+	return name[0] == '\0' || strcmp(i->subject, name) == 0;
+}
+
+int
+alarms_ack_named(struct alarms *a, const char *name, const char *by,
+    struct buf *done, struct err *err)
+{
+	enum alarm_kind kind = alarm_kind_named(name, strlen(name));
+	bool known = name[0] == '\0';
+	char text[INCIDENT_TEXT];
+
+	for (size_t i = 0; i < a->incidents.n; i++)
+		known |= is_incident_of(&a->incidents.v[i], name);
+	if (!known && kind == ALARM_NKINDS)
+		return err_set(err, ERR_FAILED, "'%.100s' has no incident, and is "
+		    "no kind of alarm; see xendeck alarms", name);
+	for (size_t i = a->nlive; i-- > 0;) {
+		const struct alarm *x = a->live[i];
+		const struct incident *of = alarms_incident_of(a, x);
+
+		if (x->state != ALARM_ACTIVE || x->acked ||
+		    x->kind != (known ? ALARM_INCIDENT : kind) ||
+		    (known && (of == NULL || !is_incident_of(of, name))))
+			continue;
+		alarm_sentence(x, text, sizeof text);
+		buf_printf(done, "Acknowledged: %s.\n", text);
+		ack(a, i, by, a->now, a->wall_ms);
+	}
+	if (done->len == 0)
+		buf_puts(done, "There is nothing to acknowledge.\n");
+	return 0;
+}
+
 bool
 alarms_unack(struct alarms *a, uint64_t id, struct mono now, int64_t wall_ms)
 {

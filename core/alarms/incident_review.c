@@ -96,12 +96,24 @@ add_wanted(struct incident_review *r, struct incident *i, const struct host *h)
 			add_vm(r, i, n.name, h);
 }
 
+/* A host's last report may be older than a migration. */
+static bool
+had_left(const struct model *m, const struct incident *i, const char *name)
+{
+	const struct vm *vm = incident_model_vm(m, i->cluster, name);
+
+	return vm != NULL && vm->ncopies > 0 && !model_vm_stale(m, vm) &&
+	    model_uptime_s(m, vm_main(vm), model_now(m)) >
+	    notice_since_ms(m, i->failed_ms) / 1000 + 1;
+}
+
 static void
 add_last_reported(struct incident_review *r, struct incident *i,
     const struct host *h)
 {
 	for (size_t k = 0; k < h->nsworn; k++)
-		add_vm(r, i, h->sworn[k].name, h);
+		if (!h->recalled || !had_left(r->model, i, h->sworn[k].name))
+			add_vm(r, i, h->sworn[k].name, h);
 	if (h->ncopies == 0)
 		return;
 	FOR_EACH_VM (vm, r->model) {
@@ -114,13 +126,24 @@ add_last_reported(struct incident_review *r, struct incident *i,
 
 /* --- Hosts --- */
 
+/* A confirmation for single VMs leaves no proof about their host. */
+static bool
+has_failed(const struct model *m, const struct host *h)
+{
+	const struct notice *n = host_notice(m, NOTICE_ABANDONED, h);
+
+	return lost_host_is_off(m, h) ||
+	    (n != NULL && h->health != HOST_LIVE &&
+		h->last_wall_ms < notice_at_ms(n));
+}
+
 static void
 find_failure(struct incident_review *r, const struct host *h)
 {
 	const struct model *m = r->model;
 	struct incident *i = awaiting(r, h);
 
-	if (!lost_host_is_off(m, h) || host_notice(m, NOTICE_HALT, h) != NULL)
+	if (!has_failed(m, h) || host_notice(m, NOTICE_HALT, h) != NULL)
 		return;
 	if (i == NULL) {
 		int64_t ms = h->last_wall_ms;
@@ -129,7 +152,7 @@ find_failure(struct incident_review *r, const struct host *h)
 			ms = ms > seen_ms(m, h) ? ms : seen_ms(m, h);
 		i = incidents_add(&r->all, m, INCIDENT_FAILURE, r->cluster,
 		    h->name);
-		i->confirmed = notice_is_down_as(m, h, NOTICE_CONFIRMED);
+		i->confirmed = !notice_is_down_as(m, h, NOTICE_OFF);
 		if (ms > 0 && ms < i->found_ms)
 			i->failed_ms = ms;
 	}
@@ -247,6 +270,19 @@ find_crash(struct incident_review *r, const struct vm *vm)
 	incident_add_vm(i, &r->all.mem, vm->name, model_host(m, c.host)->name);
 }
 
+static void
+find_all(struct incident_review *r)
+{
+	if (r->alarms != NULL)
+		watch_hosts(r);
+	FOR_EACH_HOST (h, r->model)
+		if (h->cluster == r->cluster)
+			find_failure(r, h);
+	FOR_EACH_VM (vm, r->model)
+		if (vm->cluster == r->cluster)
+			find_crash(r, vm);
+}
+
 /* --- The end --- */
 
 /* The all-clear waits for the replicas, but not for ever: what is still wrong
@@ -312,14 +348,8 @@ incident_review(struct incident_review *r)
 		if (h->cluster == r->cluster && h->health == HOST_WAITING)
 			return;
 	incidents_read(&r->all, r->model);
-	if (r->alarms != NULL)
-		watch_hosts(r);
-	FOR_EACH_HOST (h, r->model)
-		if (h->cluster == r->cluster)
-			find_failure(r, h);
-	FOR_EACH_VM (vm, r->model)
-		if (vm->cluster == r->cluster)
-			find_crash(r, vm);
+	if (!r->opens_none)
+		find_all(r);
 	save_all(r);
 	incidents_free(&r->all);
 }

@@ -4,13 +4,14 @@
 #include "core/alarms/alarm.h"
 
 /* Guard keeps a cluster's incidents. While none runs, any session that acts
- * does. Set the first four members. */
+ * does. Zero the last member. */
 struct incident_review {
 	const struct model *model;
 	uint32_t cluster;
 	struct notice_sink to;
 	/* Guard's; NULL in other sessions, which cannot tell a reboot. */
 	const struct alarms *alarms;
+	bool opens_none; /* as its notices reach no journal */
 
 	struct incidents all;
 };

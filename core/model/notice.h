@@ -58,13 +58,14 @@ enum notice_kind {
 	NOTICE_INCIDENT,     /* of its ID */
 	NOTICE_INCIDENT_VM,  /* of "ID/VM" */
 	NOTICE_INCIDENT_ACK, /* of its ID: who has acknowledged it */
-	NOTICE_BOOT,     /* of a host: its boot ID, when guard last saw it */
-	NOTICE_STARTING, /* of a VM: where a job is about to start it */
-	NOTICE_PROMOTED, /* of a VM: the time of that replica, in ms */
-	NOTICE_KEPT,     /* of "HOST/VM": the label of its lost writes */
-	NOTICE_ABSENT,   /* of a host: it was away in the last minutes */
-	NOTICE_SENT,     /* of an alarm: core/monitor/episode.h */
-	NOTICE_SENDER,   /* of the cluster: the host that guard runs on */
+	NOTICE_BOOT,      /* of a host: its boot ID, when guard last saw it */
+	NOTICE_STARTING,  /* of a VM: where a job is about to start it */
+	NOTICE_PROMOTED,  /* of a VM: the time of that replica, in ms */
+	NOTICE_KEPT,      /* of "HOST/VM": the label of its lost writes */
+	NOTICE_ABANDONED, /* of a host: a job starts its VM elsewhere */
+	NOTICE_ABSENT,    /* of a host: it was away in the last minutes */
+	NOTICE_SENT,      /* of an alarm: core/monitor/episode.h */
+	NOTICE_SENDER,    /* of the cluster: the host that guard runs on */
 	NOTICE_KINDS,
 };
 

@@ -23,6 +23,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_ABSENT] = { "absent", ABOUT_HOST, NOTICE_ABSENT_MS,
 	    .shared = true },
 	[NOTICE_POOL] = { "pool", ABOUT_HOST, NOTICE_POOL_MS, .shared = true },
+	[NOTICE_ABANDONED] = { "abandoned", ABOUT_HOST, NOTICE_ABSENT_MS },
 	[NOTICE_HALT] = { "halt", ABOUT_HOST, LASTING, .decision = true },
 
 	[NOTICE_WANTED] = { "wanted", ABOUT_VM, LASTING, ENDS_WITH_VM,
@@ -92,7 +93,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	    .shared = true },
 	[NOTICE_INCIDENT_ACK] = { "incident-ack", ABOUT_OTHER, LASTING,
 	    .shared = true },
-	[NOTICE_SENT] = { "sent", ABOUT_OTHER, LASTING },
+	[NOTICE_SENT] = { "sent", ABOUT_OTHER, LASTING, .verbatim = true },
 	[NOTICE_FULL] = { "full", ABOUT_OTHER, .shared = true },
 	[NOTICE_DECIDED] = { "decided", ABOUT_OTHER, NOTICE_DECIDED_MS },
 };

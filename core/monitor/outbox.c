@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/config/conf_schema.h"
 #include "core/monitor/reaction.h"
 
@@ -21,6 +22,7 @@ struct message {
 	char reaction[REACTION_ID];
 	const struct conf_reaction *receiver; /* NULL: no longer configured */
 	bool behind;                          /* an older one about its alarm */
+	bool unsure; /* recalled, and not yet known to be true */
 	bool sending;
 	unsigned failures;
 	char *error;
@@ -51,7 +53,7 @@ message_new(const struct notification *n, const char *reaction,
 	struct message *p = x_calloc(1, sizeof *p);
 	const char **const texts[] = { &p->n.event, &p->n.level, &p->n.kind,
 		&p->n.cluster, &p->n.subject, &p->n.host, &p->n.check,
-		&p->n.item, &p->n.text };
+		&p->n.item, &p->n.text, &p->n.title, &p->n.body, &p->n.next };
 
 	p->n = *n;
 	for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
@@ -62,14 +64,27 @@ message_new(const struct notification *n, const char *reaction,
 }
 
 static bool
+has_same_subject(const struct notification *a, const struct notification *b)
+{
+	return strcmp(a->subject, b->subject) == 0 &&
+	    strcmp(a->kind, b->kind) == 0 && strcmp(a->check, b->check) == 0 &&
+	    strcmp(a->item, b->item) == 0 &&
+	    strcmp(a->cluster, b->cluster) == 0;
+}
+
+static bool
 is_same_alarm(const struct message *a, const struct message *b)
 {
-	return a->receiver == b->receiver &&
-	    strcmp(a->n.subject, b->n.subject) == 0 &&
-	    strcmp(a->n.kind, b->n.kind) == 0 &&
-	    strcmp(a->n.check, b->n.check) == 0 &&
-	    strcmp(a->n.item, b->n.item) == 0 &&
-	    strcmp(a->n.cluster, b->n.cluster) == 0;
+	return a->receiver == b->receiver && has_same_subject(&a->n, &b->n);
+}
+
+bool
+outbox_has(const struct outbox *o, const struct notification *n)
+{
+	for (size_t i = 0; i < o->n; i++)
+		if (has_same_subject(&o->v[i]->n, n))
+			return true;
+	return false;
 }
 
 /* The newest of the first n that is about p's alarm, or NULL. */
@@ -139,17 +154,6 @@ insert(struct outbox *o, struct message *p)
 		o->last_ms = p->n.wall_ms;
 }
 
-static const char *
-next_word(char **rest)
-{
-	char *word = *rest;
-
-	*rest += strcspn(word, " ");
-	if (**rest != '\0')
-		*(*rest)++ = '\0';
-	return word;
-}
-
 void
 outbox_recall(struct outbox *o, const struct span *s)
 {
@@ -164,15 +168,16 @@ outbox_recall(struct outbox *o, const struct span *s)
 	    strlen(s->name) < REACTION_ID || s->since_ms == 0)
 		return;
 	snprintf(data, sizeof data, "%s", s->data);
-	n.event = next_word(&rest);
-	n.level = next_word(&rest);
-	n.kind = next_word(&rest);
-	n.host = next_word(&rest);
-	n.check = next_word(&rest);
+	n.event = str_cut_word(&rest);
+	n.level = str_cut_word(&rest);
+	n.kind = str_cut_word(&rest);
+	n.host = str_cut_word(&rest);
+	n.check = str_cut_word(&rest);
 	n.item = rest;
 	p = message_new(&n, s->name,
 	    reaction_receiver(model_conf(o->model), s->name));
 	p->seen_ms = s->seen_ms;
+	p->unsure = o->review != NULL;
 	insert(o, p);
 }
 
@@ -185,7 +190,8 @@ is_redundant(const struct outbox *o, const struct message *p)
 
 	return last != NULL && (last->failures > 0 || last->behind) &&
 	    strcmp(last->n.event, p->n.event) == 0 &&
-	    strcmp(last->n.level, p->n.level) == 0;
+	    strcmp(last->n.level, p->n.level) == 0 &&
+	    str_same(last->n.title, p->n.title);
 }
 
 void
@@ -219,14 +225,28 @@ send_message(const struct outbox *o, struct message *p)
 	o->send(o->history.arg, e);
 }
 
+static void
+review(struct outbox *o, size_t at)
+{
+	struct message *p = o->v[at];
+	enum outbox_truth truth =
+	    o->review(o->history.arg, p->receiver, &p->n, &p->mem);
+
+	p->unsure = truth == OUTBOX_UNSURE;
+	if (truth == OUTBOX_OUTDATED)
+		drop(o, at, "it is out of date");
+}
+
 void
 outbox_turn(struct outbox *o)
 {
 	for (size_t i = o->n; i-- > 0;)
 		if (o->v[i]->receiver == NULL)
 			drop(o, i, "its action is no longer configured");
+		else if (o->v[i]->unsure)
+			review(o, i);
 	for (size_t i = 0; i < o->n; i++)
-		if (!o->v[i]->behind && !o->v[i]->sending &&
+		if (!o->v[i]->behind && !o->v[i]->unsure && !o->v[i]->sending &&
 		    mono_reached(o->v[i]->due, model_now(o->model)))
 			send_message(o, o->v[i]);
 }

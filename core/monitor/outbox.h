@@ -4,16 +4,22 @@
 #include "core/model/model.h"
 #include "core/monitor/notify.h"
 
+enum outbox_truth { OUTBOX_TRUE, OUTBOX_UNSURE, OUTBOX_OUTDATED };
+
 /* Mails, webhooks and scripts that their receiver has not yet accepted. Set the
- * first four members and zero the rest. */
+ * members before v, and zero the rest. */
 struct outbox {
 	const struct model *model;
 	struct span_sink history;
-	/* Both get history.arg. send owns e, and leads to outbox_result later.
+	/* All get history.arg. send owns e, and leads to outbox_result later.
 	 */
 	void (*send)(void *arg, struct checkrun *e);
 	void (*dropped)(void *arg, const struct notification *n,
 	    const char *why);
+	/* Judges a recalled message, and gives it back the words for people,
+	 * which the history lacks. NULL: each is sent as it is. */
+	enum outbox_truth (*review)(void *arg, const struct conf_reaction *r,
+	    struct notification *n, struct arena *mem);
 
 	struct message **v; /* the oldest first */
 	size_t n, cap;
@@ -27,6 +33,8 @@ void outbox_free(struct outbox *o);
 void outbox_recall(struct outbox *o, const struct span *s);
 void outbox_add(struct outbox *o, const struct conf_reaction *r,
     const struct notification *n);
+/* Whether a message about the same alarm is waiting. */
+bool outbox_has(const struct outbox *o, const struct notification *n);
 /* Sends what is due. */
 void outbox_turn(struct outbox *o);
 /* For the run with that message. error NULL: it was accepted. */

@@ -51,6 +51,8 @@ put_json(const struct conf *conf, const struct alarm *x)
 	jsonout_member("text", text);
 	jsonout_member("subject", x->name);
 	jsonout_number("since_ms", x->since_wall_ms);
+	if (x->incident != NULL)
+		jsonout_member("incident", x->incident);
 	printf(" }\n");
 }
 
@@ -96,6 +98,18 @@ verb_alarms_now(struct session *s)
 	return a;
 }
 
+/* A repaired incident is not wrong now, and must not fail a script's check. */
+static size_t
+list_present(const struct alarms *a, const struct alarm *v[ALARMS_LIVE_MAX])
+{
+	size_t all = alarms_list(a, v, ALARMS_LIVE_MAX), n = 0;
+
+	for (size_t i = 0; i < all; i++)
+		if (v[i]->kind != ALARM_INCIDENT || v[i]->level == NOTE_ALARM)
+			v[n++] = v[i];
+	return n;
+}
+
 static void
 put_rows(const struct verb_call *call, const struct conf *conf,
     const struct alarm *const *v, size_t n)
@@ -125,7 +139,7 @@ put_all(struct session *s, const struct verb_call *call)
 	bool json = verb_call_flag(call, "--json") || call->format == FORMAT_JSON;
 	struct alarms *a = verb_alarms_now(s);
 	const struct alarm *v[ALARMS_LIVE_MAX];
-	size_t n = alarms_list(a, v, ALARMS_LIVE_MAX);
+	size_t n = list_present(a, v);
 
 	if (call->format == FORMAT_CSV)
 		put_rows(call, &s->conf, v, n);
@@ -176,7 +190,7 @@ run_plugin(const struct verb_ctx *ctx)
 		return SERVICE_UNKNOWN;
 	}
 	a = verb_alarms_now(&s);
-	n = alarms_list(a, v, ALARMS_LIVE_MAX);
+	n = list_present(a, v);
 	severe = alarms_count(a).loud[NOTE_ALARM] +
 	    alarms_count(a).folded[NOTE_ALARM];
 	state = severe > 0 ? SERVICE_CRITICAL : n > 0 ? SERVICE_WARNING :
@@ -203,6 +217,7 @@ print_metrics(struct session *s, const struct verb_call *call)
 
 	(void)call;
 	a = verb_alarms_now(s);
+	verb_read_inventory(s, (struct inventory_want){ .parts = WANT_POOLS });
 	metrics_put(&text, s->model, a);
 	verb_print(&text);
 	alarms_free(a);

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/alarms/incident_review.h"
 #include "core/base/mem.h"
 #include "core/commands/taskstep.h"
 #include "core/ha/guard.h"
@@ -119,6 +120,17 @@ take_alarm(void *arg, const struct alarm_record *r)
 	    loop_wall_ms());
 }
 
+static void
+put_notice(void *arg, const struct notice *n)
+{
+	const struct daemon *d = arg;
+
+	if (d->work != NULL)
+		work_notice(d->work, n);
+	else
+		notice_apply(d->s.model, n);
+}
+
 static int
 open_guards(struct daemon *d, const struct settings *o, struct err *err)
 {
@@ -179,6 +191,10 @@ open_daemon(struct daemon *d, const struct settings *o, struct err *err)
 		d->mirror = hanode_copy_history(&d->s,
 		    &(struct span_sink){ log_history, NULL });
 	}
+	if (o->role != GUARD_PLAIN)
+		monitoring_take_over(&d->monitoring,
+		    (struct notice_sink){
+			d->work != NULL ? put_notice : NULL, d });
 	return open_guards(d, o, err);
 }
 
@@ -312,6 +328,10 @@ turn(struct daemon *d)
 		poolwatch_turn(&d->pools);
 		session_set_calm(&d->s, promotes_replica(work_jobs(d->work)));
 	}
+	for (size_t i = 0; d->work == NULL && i < d->n; i++)
+		incident_review(&(struct incident_review){ d->s.model,
+		    d->v[i].cluster, { put_notice, d }, d->alarms,
+		    .opens_none = true });
 	foresight_turn(&d->foresight, loop_now(), &next);
 	log_news(d);
 	monitoring_turn(&d->monitoring);

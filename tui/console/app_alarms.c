@@ -1,9 +1,12 @@
 /* What an operator can do about alarms, and how they make themselves heard. */
 #include <stdio.h>
+#include <string.h>
 
-#include "core/alarms/alarm.h"
+#include "core/alarms/alarm_advice.h"
 #include "core/base/buf.h"
+#include "tui/console/app_alarms.h"
 #include "tui/console/app_sheet.h"
+#include "tui/console/command_remedy.h"
 #include "tui/views/alarms.h"
 #include "tui/console/app_cmd.h"
 #include "tui/views/menu.h"
@@ -107,6 +110,16 @@ cmd_alarm_open(struct app *a)
 	buf_free(&text);
 }
 
+static void
+open_remedy(struct app *a, const struct alarm *x)
+{
+	const struct remedy r = alarm_remedy(a->alarms, x, a->model);
+	char line[REMEDY_TEXT];
+
+	if (remedy_form(line, &r, a->model)[0] != '\0' && !in_the_past(a))
+		command_remedy(a, line);
+}
+
 bool
 app_alarm_details_key(struct app *a, uint32_t key)
 {
@@ -116,15 +129,17 @@ app_alarm_details_key(struct app *a, uint32_t key)
 	if (app_layer(a)->view != VIEW_OUTPUT || a->ui.output_alarm == 0 ||
 	    ui_context(&a->ui) != CTX_OUTPUT || b == NULL ||
 	    (b->cmd != CMD_ALARM_ACK && b->cmd != CMD_ALARM_SILENCE &&
-	    b->cmd != CMD_ALARM_GO))
+	    b->cmd != CMD_ALARM_GO && b->cmd != CMD_ALARM_OPEN))
 		return false;
 	cmd_close(a);
 	a->ui.alarm_sel = a->ui.output_alarm;
 	x = selected(a);
-	if (x != NULL && x->id == a->ui.output_alarm)
-		app_run(a, b->cmd);
-	else
+	if (x == NULL || x->id != a->ui.output_alarm)
 		app_say(a, STYLE_STATUS, "It has ended.");
+	else if (b->cmd == CMD_ALARM_OPEN)
+		open_remedy(a, x);
+	else
+		app_run(a, b->cmd);
 	reader_touch(a, true);
 	return true;
 }
@@ -156,6 +171,21 @@ cmd_alarm_ack(struct app *a)
 		alarms_ack(a->alarms, x->id, by(a), a->now, a->wall_ms);
 		stay(a);
 	}
+}
+
+void
+app_acknowledge(struct app *a, const char *args)
+{
+	struct buf done = BUF_INIT(BUF_UNLIMITED);
+	struct err err;
+
+	if (in_the_past(a) || a->alarms == NULL)
+		return;
+	if (alarms_ack_named(a->alarms, args, by(a), &done, &err) != 0)
+		app_say(a, STYLE_WARN, "%s.", err.msg);
+	else
+		app_say(a, STYLE_STATUS, "%.*s", (int)strcspn(done.p, "\n"), done.p);
+	buf_free(&done);
 }
 
 /* Its id; 0 if there is none. */

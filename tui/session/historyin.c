@@ -48,7 +48,8 @@ take_remote(void *arg, const struct span *span)
 		    span->text);
 		alarms_heard(s->alarms, &r, loop_now(), loop_wall_ms());
 	}
-	if (!s->acks_only && notice_from_span(&n, model_conf(s->model), span))
+	if (notice_from_span(&n, model_conf(s->model), span) &&
+	    (!s->acks_only || n.kind == NOTICE_INCIDENT_ACK))
 		notice_apply(s->model, &n);
 	take_local(arg, span);
 }

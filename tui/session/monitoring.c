@@ -69,6 +69,14 @@ report_dropped(void *arg, const struct notification *n, const char *why)
 	    why);
 }
 
+static enum outbox_truth
+review(void *arg, const struct conf_reaction *r, struct notification *n,
+    struct arena *mem)
+{
+	return escalation_review(&((struct monitoring *)arg)->escalation, r, n,
+	    mem);
+}
+
 static bool
 has_succeeded(const struct checkrun *e, int status, const char *output)
 {
@@ -223,8 +231,9 @@ monitoring_open(struct monitoring *o)
 	o->sampler = (struct sampler){ s->model, o->cluster,
 		.history = { put_span, o } };
 	o->quotas = (struct quotas){ .history = { put_span, o } };
-	o->outbox = (struct outbox){ s->model, { put_span, o },
-		.send = run_action, .dropped = report_dropped };
+	o->outbox =
+	    (struct outbox){ s->model, { put_span, o }, .send = run_action,
+		    .dropped = report_dropped, .review = review };
 	o->history_in = (struct historyin){ s->model, o->alarms, true,
 		.wiring = &s->wiring };
 	o->begin = mono_add_ms(loop_now(), session_patience_ms(s));
@@ -245,6 +254,18 @@ monitoring_open(struct monitoring *o)
 		    &err) != 0))
 		o->log("warning", err.msg);
 	x_free(file);
+}
+
+void
+monitoring_take_over(struct monitoring *o, struct notice_sink journal)
+{
+	uint32_t self = conf_self(&o->s->conf);
+
+	if (self == CONF_NO_HOST)
+		return;
+	o->escalation.journal = journal;
+	o->escalation.outbox = &o->outbox;
+	escalation_take_over(&o->escalation, model_host(o->s->model, self));
 }
 
 static void

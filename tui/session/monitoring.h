@@ -38,6 +38,9 @@ struct monitoring {
 };
 
 void monitoring_open(struct monitoring *o);
+/* With ha = "hosts", once the model has the journal's notices. A guard that
+ * only monitors has no journal.put. */
+void monitoring_take_over(struct monitoring *o, struct notice_sink journal);
 /* After alarms_update, about twice a second. */
 void monitoring_turn(struct monitoring *o);
 /* Sends a test through every action that notifies, with one try each. Returns

@@ -25,6 +25,7 @@
 #include "core/model/backupstate.h"
 #include "core/model/copyindex.h"
 #include "core/model/decision.h"
+#include "core/model/poolfill.h"
 #include "tui/session/asking.h"
 #include "tui/session/background.h"
 #include "tui/session/memory.h"
@@ -310,6 +311,9 @@ keep_oath(struct work *w, const struct job *job, const struct request *q)
 			continue;
 		oath_record(&r, &o, &w->s->conf);
 		work_keep_alarm(w, &r);
+		work_notice(w, &(struct notice){ NOTICE_ABANDONED, q->cluster,
+		    w->s->conf.hosts[o.host].name, "",
+		    loop_wall_ms() + NOTICE_ABSENT_MS });
 	}
 }
 
@@ -407,9 +411,12 @@ remember_disks(struct work *w)
 	const struct model *m = w->s->model;
 	const struct inventory *inv = inventory_of(m);
 
-	if (!w->keep || !inv->known || inv->serial == w->listing)
+	if (!inv->known || inv->serial == w->listing)
 		return;
 	w->listing = inv->serial;
+	poolfill_note(m, &(struct notice_sink){ put_notice, w });
+	if (!w->keep)
+		return;
 	backupstate_review_damage(m, &(struct notice_sink){ put_notice, w });
 	if (!w->backed_up && session_knows(w->s, NEED_DEFS))
 		backupstate_review(m, &(struct notice_sink){ put_notice, w });
@@ -504,6 +511,7 @@ work_turn(struct work *w, struct mono *deadline)
 	settle_maintenance(w);
 	notice_review_down(w->s->model, &(struct notice_sink){ put_notice, w });
 	review_incidents(w, false);
+	workwatch_log(&w->around, w->s);
 	if (w->keep && workwatch_asks(&w->around, &others, w->s->model, deadline))
 		w->around.query = journal_query(w->journal, &others);
 	memory_turn(&w->memory);
@@ -623,7 +631,7 @@ work_close(struct work *w)
 	asking_free(&w->asking);
 	journal_close(w->journal, LAST_WORDS_MS);
 	jobs_free(w->jobs);
-	otherjobs_free(&w->around.others);
+	workwatch_free(&w->around);
 	memory_end(&w->memory);
 	journal_read_free(w->past, w->npast);
 	x_free(w);

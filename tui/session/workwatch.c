@@ -1,7 +1,12 @@
-/* The timing of workwatch.h. */
+/* When a session asks for the jobs of others, and reviews and logs incidents.
+ */
 #include "tui/session/workwatch.h"
 
+#include <string.h>
+
 #include "core/alarms/incident_review.h"
+#include "core/base/hash.h"
+#include "core/base/mem.h"
 
 enum { EVERY_MS = 1000, UNANSWERED_MS = 10000, JOBS = 20, DAY_MS = 86400000 };
 
@@ -40,4 +45,61 @@ workwatch_review(struct workwatch *x, const struct model *m,
 		if (notice_find(m, NOTICE_GUARD, i, "") == NULL)
 			incident_review(&(struct incident_review){
 			    m, i, *to, .alarms = NULL });
+}
+
+static uint64_t
+hash_of(const struct incident *i)
+{
+	size_t state[] = { i->cluster, i->count, i->repaired,
+		i->fates[FATE_RUNNING] };
+
+	return hash_more(hash_more(HASH_START, i->id, strlen(i->id)), state,
+	    sizeof state);
+}
+
+static bool
+has_logged(const struct workwatch *x, uint64_t hash)
+{
+	for (size_t k = 0; k < x->nlines; k++)
+		if (x->lines[k] == hash)
+			return true;
+	return false;
+}
+
+void
+workwatch_log(struct workwatch *x, struct session *s)
+{
+	struct incidents all = { .n = 0 };
+	char title[INCIDENT_TEXT];
+	uint64_t *lines;
+	size_t n = 0;
+
+	if (mono_diff_ms(loop_now(), x->logged) < EVERY_MS)
+		return;
+	x->logged = loop_now();
+	incidents_read(&all, s->model);
+	lines = x_calloc(all.n + 1, sizeof *lines);
+	for (size_t k = 0; k < all.n; k++) {
+		const struct incident *i = &all.v[k];
+		bool is_new = !has_logged(x, hash_of(i));
+
+		if (is_new && (incident_is_under_way(i) || i->acked_by != NULL))
+			continue;
+		if (is_new)
+			session_note(s, EVENT_NO_HOST,
+			    i->repaired ? NOTE_INFO : NOTE_ALARM,
+			    incident_title(title, i, s->model));
+		lines[n++] = hash_of(i);
+	}
+	x_free(x->lines);
+	x->lines = lines;
+	x->nlines = n;
+	incidents_free(&all);
+}
+
+void
+workwatch_free(struct workwatch *x)
+{
+	otherjobs_free(&x->others);
+	x_free(x->lines);
 }

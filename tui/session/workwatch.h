@@ -11,7 +11,9 @@ struct workwatch {
 	bool shown;     /* they are on a screen */
 	bool followed;  /* this session has a screen for them */
 	uint32_t query; /* that is not answered yet; or 0 */
-	struct mono asked, reviewed;
+	struct mono asked, reviewed, logged;
+	uint64_t *lines; /* hashes of what the log has about the incidents */
+	size_t nlines;
 };
 
 /* Whether the journal is to be asked for jobs now, and for which. */
@@ -20,5 +22,8 @@ bool workwatch_asks(struct workwatch *x, struct ledger_filter *f,
 /* Once a second at most, unless it is urgent. */
 void workwatch_review(struct workwatch *x, const struct model *m,
     const struct notice_sink *to, bool urgent);
+/* Puts what has changed about incidents into the event log. */
+void workwatch_log(struct workwatch *x, struct session *s);
+void workwatch_free(struct workwatch *x);
 
 #endif

@@ -2,6 +2,7 @@
  * about it, for whoever is woken by it. */
 #include <stdio.h>
 
+#include "core/alarms/alarm_advice.h"
 #include "core/base/buf.h"
 #include "core/model/mirror.h"
 #include "core/model/notice.h"
@@ -20,9 +21,9 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "board, whether the unreachable host is still up. If it is, cut "
 	    "its power, or destroy the reachable domain with :kill %N --on "
 	    "HOST.",
-	[ALARM_VM_CRASHED] = "Its console may show why it crashed. Its domain "
-	    "still holds memory: :kill %N removes it, then :start %N starts "
-	    "it.",
+	[ALARM_VM_CRASHED] = "Its console may show why it crashed. If its domain "
+	    "still holds memory, :kill %N removes it. Then :start %N starts it.",
+	[ALARM_VM_DOWN] = "If it should stay down, run :stop %N.",
 	[ALARM_VM_MISSING] = "If it was shut down on purpose, acknowledge "
 	    "this. Otherwise :start %N starts it; that is refused for as long "
 	    "as it may run on an unreachable host.",
@@ -137,14 +138,42 @@ put_times(struct buf *out, const struct alarm *x, const struct frame *f)
 		buf_printf(out, "The VM is or was on %s.\n", x->place);
 }
 
+static void
+put_remedy(struct buf *out, const struct alarm *x, const struct frame *f)
+{
+	const struct remedy r = alarm_remedy(f->alarms, x, f->model);
+	char text[REMEDY_TEXT], key[KEYMAP_NAME];
+
+	if (r.id == REMEDY_NONE)
+		return;
+	buf_printf(out, "Next: %s\n", remedy_text(text, &r, ":", f->model));
+	if (remedy_form(text, &r, f->model)[0] != '\0')
+		buf_printf(out, "Press %s for that.\n",
+		    keymap_first(key, f->keys, "alarm-details"));
+	buf_puts(out, "\n");
+}
+
 void
 alarm_explain(struct buf *out, const struct alarm *x, const struct frame *f)
 {
-	char text[700], key[KEYMAP_NAME];
+	const struct incident *i = alarms_incident_of(f->alarms, x);
+	char text[INCIDENT_TEXT], key[KEYMAP_NAME];
 
-	alarm_sentence(x, text, sizeof text);
-	buf_printf(out, "%s.\n\n", text);
-	put_times(out, x, f);
+	if (i != NULL && x->kind == ALARM_INCIDENT) {
+		put_remedy(out, x, f);
+		incident_report(out, i, f->alarms, f->model);
+		buf_puts(out, "\n");
+	} else {
+		alarm_sentence(x, text, sizeof text);
+		buf_printf(out, "%s.\n\n", text);
+		put_remedy(out, x, f);
+		put_times(out, x, f);
+	}
+	if (i != NULL && x->kind != ALARM_INCIDENT)
+		buf_printf(out, "It follows from an incident: %s.\n",
+		    incident_event(text, i, f->model));
+	else if (x->cause == CAUSE_ABSENCE)
+		buf_puts(out, "It follows from a host's outage or maintenance.\n");
 	if (x->acked) {
 		text_when(text, x->acked_wall_ms, f->wall_ms);
 		buf_printf(out, "Acknowledged by %s since %s.\n", x->acked_by,

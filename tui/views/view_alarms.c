@@ -53,7 +53,7 @@ make_columns(int width)
 enum style
 alarm_style(const struct alarm *x)
 {
-	if (x->state == ALARM_ENDED)
+	if (x->state == ALARM_ENDED || alarm_is_folded(x))
 		return STYLE_FAINT;
 	if (!alarm_is_loud(x))
 		return STYLE_NORMAL;
@@ -82,7 +82,8 @@ draw_times(struct canvas *c, int y, struct rect r, const struct columns *col,
 	else
 		text_clock(text, x->since_wall_ms);
 	canvas_text(c, r.x + col->since, y, 11, style, text);
-	text_uptime(text, mono_diff_ms(until, x->since) / 1000);
+	text_uptime(text, (x->kind == ALARM_INCIDENT ? f->wall_ms - x->since_wall_ms -
+	    mono_diff_ms(f->now, until) : mono_diff_ms(until, x->since)) / 1000);
 	canvas_right(c, r.x + col->lasted - 1, y, 7, style, text);
 	if (col->worst != 0 && x->worst >= 0) {
 		snprintf(text, sizeof text, "%d%%", (int)(x->worst / 10));
@@ -106,7 +107,9 @@ draw_alarm(struct canvas *c, int y, struct rect r, const struct columns *col,
 		    alarm_kind_name(x->kind));
 	alarm_sentence(x, text, sizeof text);
 	at = r.x + col->what;
-	at += canvas_text(c, at, y, r.w - col->what, style, text);
+	if (x->cause == CAUSE_INCIDENT && x->state != ALARM_ENDED)
+		at += 2; /* below its incident */
+	at += canvas_text(c, at, y, r.x + r.w - at, style, text);
 	if (!x->acked)
 		return;
 	text_when(when, x->acked_wall_ms, f->wall_ms);

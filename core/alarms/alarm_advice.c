@@ -1,0 +1,178 @@
+/* Chooses the remedy of an alarm or an incident, and says what an incident
+ * means for the cluster. */
+#include "core/alarms/alarm_advice.h"
+
+#include "core/alarms/alarm_priv.h"
+#include "core/alarms/incident_priv.h"
+#include "core/protect/verdict.h"
+
+/* Where nothing better is known. */
+static const enum remedy_id defaults[ALARM_NKINDS] = {
+	[ALARM_VM_TWICE] = REMEDY_PAUSE_COPY,
+	[ALARM_VM_MAYBE] = REMEDY_SHOW_VM,
+	[ALARM_HOST_MEMORY] = REMEDY_BALANCE,
+	[ALARM_HOST_CPU] = REMEDY_BALANCE,
+	[ALARM_VM_CPU] = REMEDY_SHOW_VM,
+	[ALARM_VM_NAME] = REMEDY_DOCTOR,
+	[ALARM_VM_AUTOSTART] = REMEDY_DISABLE_AUTOSTART,
+	[ALARM_HA_UNARMED] = REMEDY_SHOW_HA,
+	[ALARM_HA_TROUBLE] = REMEDY_SHOW_HA,
+	[ALARM_HA_HOLD] = REMEDY_RESUME_HA,
+	[ALARM_UNFINISHED] = REMEDY_DOCTOR,
+	[ALARM_MONITORING] = REMEDY_SHOW_GUARD,
+	[ALARM_SERVICE] = REMEDY_SHOW_CHECKS,
+	[ALARM_HEALTH] = REMEDY_SHOW_HEALTH,
+	[ALARM_DEGRADED] = REMEDY_SHOW_HEALTH,
+};
+
+static struct remedy
+for_down(const struct model *m, uint32_t cluster, const char *name)
+{
+	const struct vm *vm = incident_model_vm(m, cluster, name);
+
+	if (vm == NULL)
+		return (struct remedy){ .id = REMEDY_DOCTOR };
+	if (vm->ncopies == 0 || vm->state == VM_CRASHED ||
+	    model_vm_stale(m, vm))
+		return remedy_for_down(m, vm);
+	return (struct remedy){ vm->state == VM_MIGRATING ? REMEDY_REPAIR :
+							    REMEDY_SHOW_VM,
+		.vm = vm };
+}
+
+struct remedy
+incident_remedy(const struct incident *i, const struct model *m)
+{
+	const struct host *absent = incident_absentee(i, m);
+
+	if (i->repaired)
+		return (struct remedy){
+			i->acked_by == NULL ? REMEDY_ACKNOWLEDGE : REMEDY_NONE,
+			.item = i->subject
+		};
+	for (size_t k = 0; k < i->nvms; k++)
+		if (i->vms[k].fate == FATE_DOWN)
+			return for_down(m, i->cluster, i->vms[k].name);
+	if (absent == NULL || incident_is_under_way(i))
+		return (struct remedy){ .id = REMEDY_SHOW_HISTORY };
+	return remedy_for_host(m, absent);
+}
+
+static struct remedy
+for_host(const struct alarm *x, const struct host *h, const struct model *m)
+{
+	if (x->kind == ALARM_HOST_DOWN && h->health != HOST_LIVE &&
+	    h->ncopies > 0 && !notice_host_is_down(m, h))
+		return remedy_for_stranded(m, h);
+	if (x->kind == ALARM_HOST_DOWN || x->kind == ALARM_HOST_REFUSED ||
+	    x->kind == ALARM_MAINTENANCE)
+		return remedy_for_host(m, h);
+	if (x->kind == ALARM_UNFINISHED &&
+	    notice_find(m, NOTICE_UNFINISHED, x->cluster, x->item) != NULL)
+		return (struct remedy){ REMEDY_REPAIR_VOLUMES, .host = h };
+	return (struct remedy){ defaults[x->kind], .host = h };
+}
+
+struct remedy
+alarm_remedy(const struct alarms *a, const struct alarm *x,
+    const struct model *m)
+{
+	const struct incident *i = alarms_incident_of(a, x);
+	const struct vm *vm = model_vm(m, x->vm);
+	struct gap g;
+
+	if (x->state == ALARM_ENDED || !x->on)
+		return (struct remedy){ .id = REMEDY_NONE };
+	for (enum gap_alarm k = 0; vm != NULL && k < GAP_ALARM_OTHER; k++)
+		if (alarm_of_gap[k] == x->kind && verdict_alarm(&g, k, m, vm))
+			return g.remedy;
+	if (alarm_down_vm(x) != NULL)
+		return for_down(m, x->cluster, alarm_down_vm(x));
+	if (i != NULL)
+		return incident_remedy(i, m);
+	if (x->service != NULL)
+		return (struct remedy){ .id = defaults[x->kind] };
+	if (x->vm == MODEL_NONE)
+		return for_host(x, model_host(m, x->host), m);
+	return (struct remedy){ vm != NULL ? defaults[x->kind] : REMEDY_NONE,
+		vm, .host = model_host(m, x->host) };
+}
+
+/* --- What an incident means --- */
+
+static void
+put_followers(struct buf *out, const struct incident *i, const struct alarms *a)
+{
+	size_t n[ALARM_NKINDS] = { 0 };
+
+	for (size_t k = 0; k < a->nlive; k++)
+		n[a->live[k]->kind] +=
+		    a->live[k]->on && alarm_follows(a->live[k], i);
+	if (n[ALARM_HA_UNARMED] > 0)
+		buf_puts(out, "For now, HA cannot handle a further failure.\n");
+	if (n[ALARM_REPLICA] > 0)
+		buf_printf(out, "Replication waits for %zu VM%s.\n",
+		    n[ALARM_REPLICA], n[ALARM_REPLICA] == 1 ? "" : "s");
+	if (n[ALARM_BACKUP] > 0)
+		buf_printf(out, "A backup waits for %zu VM%s.\n",
+		    n[ALARM_BACKUP], n[ALARM_BACKUP] == 1 ? "" : "s");
+}
+
+static bool
+has_vms_elsewhere(const struct incident *i, const struct model *m)
+{
+	for (size_t k = 0; i->host != MODEL_NONE && k < i->nvms; k++) {
+		const struct vm *vm =
+		    incident_model_vm(m, i->cluster, i->vms[k].name);
+
+		if (vm != NULL && vm_is_up(vm) && vm->host != i->host)
+			return true;
+	}
+	return false;
+}
+
+static void
+put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
+    const struct model *m)
+{
+	size_t others = 0;
+
+	for (size_t k = 0; k < a->nlive; k++) {
+		const struct alarm *x = a->live[k];
+
+		others += x->cluster == i->cluster &&
+		    x->state == ALARM_ACTIVE && x->on &&
+		    x->kind != ALARM_INCIDENT;
+	}
+	if (others == 0)
+		buf_puts(out,
+		    "The incident is over, and no other alarm is active.\n");
+	else
+		buf_printf(out,
+		    "The incident is over, but %zu other alarm%s active: see "
+		    "xendeck alarms.\n",
+		    others, others == 1 ? " is" : "s are");
+	if (has_vms_elsewhere(i, m))
+		buf_printf(out,
+		    "To move its VMs back, run xendeck failback %s.\n",
+		    i->subject);
+	if (i->kind == INCIDENT_CRASH)
+		buf_printf(out,
+		    "xendeck console %s --log may show why it crashed.\n",
+		    i->subject);
+}
+
+void
+incident_report(struct buf *out, const struct incident *i,
+    const struct alarms *a, const struct model *m)
+{
+	incident_story(out, i, m);
+	if (i->over_ms != 0)
+		put_all_clear(out, i, a, m);
+	else
+		put_followers(out, i, a);
+	if (i->nvms > 1) {
+		buf_puts(out, "\n");
+		incident_list_vms(out, i, m);
+	}
+}

@@ -1,0 +1,17 @@
+#ifndef CORE_ALARM_ADVICE_H
+#define CORE_ALARM_ADVICE_H
+
+#include "core/alarms/alarm.h"
+#include "core/protect/remedy.h"
+
+/* What to do about an alarm or an incident. A remedy holds until the model or
+ * the alarms change. */
+struct remedy alarm_remedy(const struct alarms *a, const struct alarm *x,
+    const struct model *m);
+struct remedy incident_remedy(const struct incident *i, const struct model *m);
+
+/* Appends the incident's story, what else follows from it, and its VMs. */
+void incident_report(struct buf *out, const struct incident *i,
+    const struct alarms *a, const struct model *m);
+
+#endif

@@ -1,0 +1,233 @@
+/* Keeps episodes beyond one guard. The history carries them over a restart. It
+ * is each host's own, so the journal carries them over a move: a NOTICE_SENT
+ * holds the same span. Its data is "ended", or "DONE [DONE STAGE]". */
+#include "core/monitor/episode.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "core/base/hash.h"
+#include "core/base/mem.h"
+#include "core/base/str.h"
+
+/* On a new host, checks must first fail again, with all their retries. */
+enum { RECALL_MS = 60000, RECHECK_MS = 300000 };
+
+void
+episode_free(struct episode *p)
+{
+	x_free(p->subject);
+	x_free(p->detail);
+	x_free(p->host);
+	x_free(p->text);
+	x_free(p->sent);
+	x_free(p);
+}
+
+void
+escalation_free(struct escalation *e)
+{
+	for (size_t i = 0; i < e->n; i++)
+		episode_free(e->v[i]);
+	x_free(e->v);
+}
+
+struct episode *
+episode_obtain(struct escalation *e, enum alarm_kind kind, uint32_t cluster,
+    const char *subject, const char *detail)
+{
+	const size_t size = sizeof(struct episode *);
+	struct episode *p;
+	size_t low = 0;
+
+	for (size_t high = e->n; low < high;) {
+		size_t middle = low + (high - low) / 2;
+		int order;
+
+		p = e->v[middle];
+		if ((order = (int)p->kind - (int)kind) == 0 &&
+		    (order = (int)p->cluster - (int)cluster) == 0 &&
+		    (order = strcmp(p->subject, subject)) == 0 &&
+		    (order = strcmp(p->detail, detail)) == 0)
+			return p;
+		if (order < 0)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	p = x_calloc(1,
+	    sizeof *p + model_conf(e->model)->nreactions * sizeof(bool));
+	*p = (struct episode){ kind, cluster, x_strdup(subject),
+		.host = x_strdup(""), .detail = x_strdup(detail) };
+	e->v = x_grow(e->v, e->n, &e->cap, size);
+	memmove(&e->v[low + 1], &e->v[low], (e->n++ - low) * size);
+	return e->v[low] = p;
+}
+
+void
+episode_name(char out[SPAN_TEXT_MAX], const struct episode *p)
+{
+	snprintf(out, SPAN_TEXT_MAX, "%s%s%s", alarm_kind_name(p->kind),
+	    p->detail[0] != '\0' ? "/" : "", p->detail);
+}
+
+/* A number that changes, such as a replica's age, is no new reason. */
+bool
+episode_add_reason(struct episode *p)
+{
+	uint64_t hash = HASH_START;
+
+	for (const char *s = p->text; *s != '\0'; s++)
+		if (*s < '0' || *s > '9')
+			hash = hash_more(hash, s, 1);
+	for (size_t i = 0; i < p->nreasons; i++)
+		if (p->reasons[i] == hash)
+			return false;
+	if (p->nreasons == EPISODE_REASONS)
+		return false;
+	p->reasons[p->nreasons++] = hash;
+	return true;
+}
+
+/* --- Writing --- */
+
+static void
+put_span(const struct escalation *e, const struct episode *p,
+    const struct span_sink *to)
+{
+	int64_t all = p->done_ms[AUDIENCE_ALARMS],
+		some = p->done_ms[AUDIENCE_INCIDENTS];
+	char name[SPAN_TEXT_MAX], data[64];
+
+	episode_name(name, p);
+	if (!p->open)
+		snprintf(data, sizeof data, "ended");
+	else if (all == some && p->sent_stage == STAGE_NONE)
+		snprintf(data, sizeof data, "%" PRId64, all);
+	else
+		snprintf(data, sizeof data, "%" PRId64 " %" PRId64 " %d", all,
+		    some, (int)p->sent_stage);
+	to->put(to->arg,
+	    &(struct span){ "alarm",
+		model_conf(e->model)->clusters[p->cluster].name, p->subject,
+		name, p->severe ? "alarm" : "warning", p->text, data,
+		p->since_ms, p->seen_ms });
+}
+
+void
+episode_record(const struct escalation *e, struct episode *p)
+{
+	p->written_ms = model_wall_ms(e->model);
+	put_span(e, p, &e->history);
+}
+
+/* The next guard must send again what no receiver has accepted. */
+void
+episode_share(const struct escalation *e, struct episode *p)
+{
+	const struct notification about = episode_facts(e, p, "");
+	struct buf line = BUF_INIT(BUF_UNLIMITED);
+	char name[SPAN_TEXT_MAX];
+	uint64_t hash =
+	    hash_more(HASH_START, p->subject, strlen(p->subject) + 1);
+
+	if (e->journal.put == NULL ||
+	    (p->open && outbox_has(e->outbox, &about)))
+		return;
+	p->unshared = false;
+	snprintf(name, sizeof name, "%s/%016" PRIx64, about.kind,
+	    hash_more(hash, p->detail, strlen(p->detail)));
+	put_span(e, p, &(struct span_sink){ span_collect, &line });
+	notice_keep(e->model,
+	    (struct notice){
+		NOTICE_SENT, p->cluster, name, p->open ? line.p : NULL, 0 },
+	    &e->journal);
+	buf_free(&line);
+}
+
+/* --- Taking over --- */
+
+static void
+read_data(struct episode *p, const char *data)
+{
+	char *words = x_strdup(data), *rest = words;
+	int64_t all = span_number(str_cut_word(&rest));
+
+	p->done_ms[AUDIENCE_ALARMS] = all;
+	p->done_ms[AUDIENCE_INCIDENTS] =
+	    *rest != '\0' ? span_number(str_cut_word(&rest)) : all;
+	p->sent_stage = (enum stage)(span_number(rest) % STAGES);
+	x_free(words);
+}
+
+static void
+recall(struct escalation *e, const struct span *s, bool inherited)
+{
+	uint32_t cluster = conf_find_cluster(model_conf(e->model), s->cluster);
+	size_t n = strcspn(s->name, "/");
+	enum alarm_kind kind = alarm_kind_named(s->name, n);
+	struct episode *p;
+
+	if (!span_is(s, "alarm") || strcmp(s->data, "ended") == 0 ||
+	    kind == ALARM_NKINDS || cluster == CONF_NO_CLUSTER ||
+	    !conf_about(model_conf(e->model), e->cluster, cluster))
+		return;
+	p = episode_obtain(e, kind, cluster, s->subject,
+	    s->name + n + (s->name[n] == '/'));
+	if (inherited && p->open && p->seen_ms >= s->seen_ms)
+		return;
+	x_replace(&p->text, s->text);
+	episode_add_reason(p);
+	read_data(p, s->data);
+	p->open = true;
+	p->inherited = inherited;
+	p->unshared = !inherited;
+	p->severe = strcmp(s->state, "alarm") == 0;
+	p->since_ms = s->since_ms;
+	p->seen_ms = s->seen_ms;
+	p->grace_ms = model_wall_ms(e->model) +
+	    alarms_hold_ms(e->alarms, kind) +
+	    (inherited && kind == ALARM_SERVICE ? RECHECK_MS : RECALL_MS);
+}
+
+void
+escalation_recall(struct escalation *e, const struct span *s)
+{
+	recall(e, s, false);
+}
+
+static void
+inherit(struct escalation *e, const struct notice *n)
+{
+	char *line = x_strndup(n->text, strcspn(n->text, "\n"));
+	const char *fields[SPAN_FIELDS];
+	struct span s;
+
+	span_split(fields, line);
+	s = span_of(fields);
+	recall(e, &s, true);
+	x_free(line);
+}
+
+void
+escalation_take_over(struct escalation *e, const struct host *self)
+{
+	const struct notice *last =
+	    notice_find(e->model, NOTICE_SENDER, self->cluster, "");
+	struct notice n = { NOTICE_SENT, self->cluster, .name = "" };
+
+	if (last != NULL && strcmp(last->text, self->name) != 0)
+		e->handover_ms = notice_at_ms(last);
+	for (size_t i = 0; i < e->n; i++)
+		if (e->v[i]->open && e->v[i]->seen_ms < e->handover_ms) {
+			e->v[i]->open = false;
+			episode_record(e, e->v[i]);
+		}
+	while (notice_step(e->model, &n))
+		inherit(e, &n);
+	if (e->journal.put != NULL)
+		notice_keep(e->model,
+		    (struct notice){
+			NOTICE_SENDER, self->cluster, "", self->name, 0 },
+		    &e->journal);
+}

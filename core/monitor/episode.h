@@ -1,0 +1,72 @@
+#ifndef XENDECK_EPISODE_H
+#define XENDECK_EPISODE_H
+
+#include "core/monitor/escalation.h"
+
+/* What guard has done about one alarm; private to the escalation. */
+
+/* Which alarms an action gets. */
+enum audience { AUDIENCE_ALARMS, AUDIENCE_INCIDENTS, AUDIENCES };
+
+/* Of an incident. Each later one is worth a message. The numbers are stored. */
+enum stage {
+	STAGE_NONE,
+	STAGE_UNDER_WAY,
+	STAGE_SOME_DOWN,
+	STAGE_ALL_RUN,
+	STAGE_OVER,
+	STAGES
+};
+
+enum { EPISODE_REASONS = 8 };
+
+struct episode {
+	enum alarm_kind kind;
+	uint32_t cluster;
+	char *subject, *host, *text;
+	char *sent;   /* the text of its last message; or NULL */
+	char *detail; /* its check or its item, or "" */
+	const struct service *service;
+	uint64_t alarm; /* its ID; 0: this guard has only recalled it */
+	bool open, met, severe;
+	bool in_incident; /* when it was last seen */
+	bool inherited;   /* from the guard of another host */
+	bool unshared;    /* the journal lacks its last message */
+	int64_t since_ms, seen_ms, written_ms;
+	int64_t done_ms[AUDIENCES]; /* runs at a lower age are done */
+	int64_t grace_ms;           /* a recalled alarm may return until then */
+	enum stage stage, sent_stage;
+	struct mono stage_since;
+	uint64_t
+	    reasons[EPISODE_REASONS]; /* hashes of the texts that were sent */
+	size_t nreasons;
+	struct mono next_reason;
+	bool withheld[]; /* by action: by its limit, so no recovery is due */
+};
+
+/* episode.c */
+/* A new one is not open, and goes with the next turn unless it is by then. */
+struct episode *episode_obtain(struct escalation *e, enum alarm_kind kind,
+    uint32_t cluster, const char *subject, const char *detail);
+void episode_free(struct episode *p);
+void episode_name(char out[SPAN_TEXT_MAX], const struct episode *p);
+/* Writes it to the history. */
+void episode_record(const struct escalation *e, struct episode *p);
+/* Writes it to the journal, or withdraws it there if it is not open. */
+void episode_share(const struct escalation *e, struct episode *p);
+/* False if it has had its present text, or too many. */
+bool episode_add_reason(struct episode *p);
+
+/* episode_message.c */
+enum audience episode_audience(const struct conf_reaction *r);
+/* NULL unless it is the alarm of a known incident. */
+const struct incident *
+episode_incident(const struct escalation *e, const struct episode *p);
+/* Which alarm it is about, without any text. */
+struct notification episode_facts(const struct escalation *e,
+    const struct episode *p, const char *event);
+/* Runs the action. x is NULL for the end. */
+void episode_react(const struct escalation *e, const struct conf_reaction *r,
+    struct episode *p, const char *event, const struct alarm *x);
+
+#endif

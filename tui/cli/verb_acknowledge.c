@@ -1,0 +1,71 @@
+/* acknowledge: records that an operator knows of incidents and alarms. */
+#include <stdio.h>
+
+#include "core/alarms/alarm.h"
+#include "tui/cli/verb.h"
+#include "tui/console/app_alarms.h"
+#include "tui/session/work.h"
+
+static int
+await_journal(struct work *w, struct session *s, struct err *err)
+{
+	enum { WAIT_MS = 15000 };
+	const struct mono end = mono_add_ms(loop_now(), WAIT_MS);
+
+	while (!work_noted(w) && work_failure(w) == NULL &&
+	    mono_before(loop_now(), end))
+		session_turn(s, end);
+	if (work_failure(w) != NULL)
+		return err_set(err, ERR_FAILED, "%s", work_failure(w));
+	if (!work_noted(w))
+		return err_set(err, ERR_FAILED,
+		    "the journal did not record it in time; try again");
+	return 0;
+}
+
+static int
+run_in(struct session *s, const struct verb_call *call)
+{
+	const char *name = call->args.n > 0 ? call->args.v[0] : "";
+	struct buf out = BUF_INIT(BUF_UNLIMITED);
+	struct alarms *a = verb_alarms_now(s);
+	struct err err = { 0 };
+	struct work *w = NULL;
+	struct alarm_record r;
+
+	if (wiring_is_with_guard(&s->conf, &err) != 0 ||
+	    (w = work_open(s, !s->conf.sim.demo, NULL, &err)) == NULL)
+		goto out;
+	if (alarms_ack_named(a, name, work_operator(w), &out, &err) != 0)
+		goto out;
+	while (alarms_take_record(a, &r))
+		work_keep_alarm(w, &r);
+	if (await_journal(w, s, &err) == 0)
+		fputs(out.p, stdout);
+out:
+	work_close(w);
+	alarms_free(a);
+	buf_free(&out);
+	return err.kind != ERR_NONE ? verb_fail(&err) : 0;
+}
+
+static int
+run(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	return session_verb(ctx, call, run_in);
+}
+
+const struct verb verb_acknowledge = {
+	.name = "acknowledge",
+	.args = "[NAME]",
+	.help = "acknowledge incidents, so that they are no longer shown",
+	.details = "NAME limits it to the incidents of one host, VM or "
+		   "cluster. If NAME is a kind of alarm, such as "
+		   "job-unfinished, those alarms stop escalating for a day.",
+	.examples = "acknowledge\n"
+		    "acknowledge job-unfinished",
+	.run = run,
+	.subjects = FOR_CLUSTER,
+	.rare = true,
+	.open = app_acknowledge,
+};
