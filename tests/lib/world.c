@@ -126,6 +126,7 @@ send_defs(struct world *w, uint32_t host)
 		.type = EVENT_DEFS,
 		.host = host,
 		.at = w->now,
+		.wall_ms = w->wall_ms,
 		.u.defs = d,
 	});
 	defs_unref(d);
@@ -139,6 +140,7 @@ world_send(struct world *w, uint32_t host)
 		.type = EVENT_OBS,
 		.host = host,
 		.at = w->now,
+		.wall_ms = w->wall_ms,
 		.looked = mono_before(w->looked, w->now) ? w->looked : w->now,
 		.u.obs = &copy,
 	};
@@ -162,6 +164,7 @@ world_link(struct world *w, uint32_t host, enum link_state state,
 		.type = EVENT_LINK,
 		.host = host,
 		.at = w->now,
+		.wall_ms = w->wall_ms,
 		.u.link = {
 			.state = state,
 			.reason = reason,
@@ -180,7 +183,7 @@ world_pass(struct world *w, int64_t ms)
 	struct mono next = MONO_NEVER;
 
 	w->now = mono_add_ms(w->now, ms);
-	model_tick(w->model, w->now, 0, &next);
+	model_tick(w->model, w->now, w->wall_ms, &next);
 }
 
 char *

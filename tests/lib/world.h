@@ -18,6 +18,7 @@ struct world {
 	struct obs *obs; /* one per host */
 	struct defset *defs; /* one per host; sent with it */
 	struct mono now;
+	int64_t wall_ms;    /* it stands still unless a test moves it */
 	struct mono looked; /* what is sent was looked at then; MONO_NEVER: now */
 	bool hold_defs;     /* world_send sends no definitions */
 };

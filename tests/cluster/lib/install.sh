@@ -124,10 +124,13 @@ print_hosts() {
 	done
 }
 
+# The second action records what people would get. Older releases lack its setting.
 configure_xendeck() {
+	local for_people=', { type = "script"; command = "/usr/local/bin/alarm people"; messages = "per-incident"; }'
+	[ -z "${released:-}" ] || for_people=
 	install -D -m 600 /dev/stdin "$R/laptop/root/root/.config/xendeck/xendeck.conf" <<-END
 		clusters = ( { name = "c"; ${cluster_more:-} hosts = ( $(print_hosts) ); } );
-		actions = ( { type = "script"; command = "/usr/local/bin/alarm"; } );
+		actions = ( { type = "script"; command = "/usr/local/bin/alarm"; }$for_people );
 		${conf_more:-}
 	END
 }
