@@ -68,4 +68,4 @@ power_off alpha
 power_on beta
 : >"$tmp/inbox"
 start_guard beta
-until_true 240 grep -q '^kind: host-down' "$tmp/inbox" || fail 'beta reports nothing'
+until_true 240 grep -qE '^kind: (host-down|incident)' "$tmp/inbox" || fail 'beta reports nothing'

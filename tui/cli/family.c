@@ -20,7 +20,7 @@ const struct family families[] = {
 	{ "history", "show who did what, and the results",
 	    .members = "alarms history" },
 	{ "alarms", "list the current and past alarms",
-	    .members = "notify add" },
+	    .members = "acknowledge,notify add" },
 	{ "checks", "show and add checks of the services in VMs",
 	    .members = "availability" },
 	{ "notify", "send alarms by mail or to a webhook", .members = "" },

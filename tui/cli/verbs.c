@@ -34,7 +34,7 @@ const struct verb *const verbs[] = {
 	&verb_status,
 	&verb_list,
 	&verb_top, &verb_stats, &verb_busiest,
-	&verb_alarms,
+	&verb_alarms, &verb_acknowledge,
 	&verb_alarms_history, &verb_checks, &verb_checks_history,
 	&verb_availability, &verb_metrics, &verb_notify,
 	&verb_notify_add, &verb_notify_list, &verb_notify_test, &verb_notify_remove,
