@@ -1,4 +1,5 @@
 /* The status of incidents and alarms, and who hears of them. */
+#include "core/alarms/alarm_advice.h"
 #include "core/base/words.h"
 #include "core/doctor/status_priv.h"
 #include "core/model/notice.h"
@@ -21,7 +22,7 @@ status_judge_incidents(struct status *s)
 			if (story.p[at] == '\n')
 				story.p[at] = at + 1 < story.len ? ' ' : '\0';
 		status_add(s, i->repaired ? GRADE_HINT : GRADE_PROBLEM,
-		    "incident", i->subject, STATUS_REMEDY(SHOW_ALARMS), "%s",
+		    "incident", i->subject, incident_remedy(i, s->m), "%s",
 		    story.p);
 		buf_free(&story);
 	}
@@ -56,10 +57,13 @@ status_judge_alarms(struct status *s)
 	n = keep_own(v, n, &folded);
 	shown = words_named(n);
 	for (size_t i = 0; i < shown; i++) {
+		const struct remedy r = alarm_remedy(s->alarms, v[i], s->m);
+
 		alarm_sentence(v[i], text, sizeof text);
 		status_add(s, GRADE_PROBLEM, alarm_kind_name(v[i]->kind),
 		    v[i]->name != NULL ? v[i]->name : "",
-		    STATUS_REMEDY(SHOW_ALARMS), "%s", text);
+		    r.id != REMEDY_NONE ? r : STATUS_REMEDY(SHOW_ALARMS), "%s",
+		    text);
 	}
 	if (n > shown)
 		status_add(s, GRADE_PROBLEM, "more", "",

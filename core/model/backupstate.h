@@ -68,7 +68,4 @@ enum backupstate_result {
 extern const char *const backupstate_results[BACKUPSTATE_RESULTS];
 enum backupstate_result backupstate_test_result(const char *verdict);
 
-/* For callers that are yet to use verdict_alarm. */
-const char *backupstate_trouble(const struct model *m, const struct vm *vm);
-
 #endif

@@ -13,20 +13,25 @@ cluster_of(const struct phrase *p)
 	return model_conf(p->m)->clusters[id].name;
 }
 
-/* A namesake in another cluster would make the command ambiguous. */
+static bool
+has_namesake(const struct model *m, const struct vm *vm)
+{
+	const struct uuid any = { { 0 } };
+
+	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++)
+		if (i != vm->cluster &&
+		    model_vm_alike(m, i, &any, vm->name) != NULL)
+			return true;
+	return false;
+}
+
+/* Its cluster keeps a name from being ambiguous, or from being an option. */
 static void
 put_operand(struct buf *out, const struct model *m, const struct vm *vm)
 {
-	const struct conf *conf = model_conf(m);
-	const struct uuid any = { { 0 } };
-
-	for (uint32_t i = 0; i < conf->nclusters; i++)
-		if (i != vm->cluster &&
-		    model_vm_alike(m, i, &any, vm->name) != NULL) {
-			buf_printf(out, "%s/",
-			    conf->clusters[vm->cluster].name);
-			break;
-		}
+	if (vm->name[0] == '-' || has_namesake(m, vm))
+		buf_printf(out, "%s/",
+		    model_conf(m)->clusters[vm->cluster].name);
 	buf_puts(out, vm->name);
 }
 

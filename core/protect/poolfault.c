@@ -1,6 +1,8 @@
-/* Finds a VM whose host is up, while the pool of its disks is not. Its remedy
+/* Pools that are full, missing or failed on a host that is up. A VM's remedy
  * gives up writes, so it needs positive signs. */
 #include "core/protect/poolfault.h"
+
+#include <stdio.h>
 
 #include "core/base/str.h"
 #include "core/model/defdiff.h"
@@ -9,7 +11,6 @@
 #include "core/model/inventory.h"
 #include "core/model/lost.h"
 #include "core/model/thinhealth.h"
-#include "core/protect/health.h"
 
 /* For a path of NULL: whether it lists any pool. */
 static bool
@@ -80,4 +81,28 @@ poolfault_host(const struct model *m, const struct vm *vm)
 			return host;
 	}
 	return MODEL_NONE;
+}
+
+void
+poolfault_find_full(const struct model *m, uint32_t host, health_found *found,
+    void *arg)
+{
+	enum { STALE_MS = 3600000, RESERVE_PARTS = 10 };
+	const struct inventory *inv = inventory_of(m);
+	char item[NOTICE_KEY], text[2 * NOTICE_KEY];
+
+	if (notice_since_ms(m, inv->read_ms) > STALE_MS)
+		return;
+	for (size_t i = 0; i < inv->npools; i++) {
+		const struct pool *p = &inv->pools[i];
+
+		if (p->host != host || !p->kind->sparse || p->thin[0] != '\0' ||
+		    p->size_kb <= 0 || p->free_kb < 0 ||
+		    p->free_kb > p->size_kb / RESERVE_PARTS)
+			continue;
+		snprintf(item, sizeof item, "space %s", p->name);
+		snprintf(text, sizeof text, "pool %s is %.0f %% full", p->name,
+		    100 - 100 * (double)p->free_kb / (double)p->size_kb);
+		found(arg, &(struct health_fault){ NOTE_WARNING, item, text });
+	}
 }

@@ -1,10 +1,14 @@
 #ifndef CORE_POOLFAULT_H
 #define CORE_POOLFAULT_H
 
-#include "core/model/model.h"
+#include "core/protect/health.h"
 
 /* The reachable host on which the pool of a VM's current disks has failed or is
  * missing; else MODEL_NONE. Only the inventory shows that one is missing. */
 uint32_t poolfault_host(const struct model *m, const struct vm *vm);
+/* Passes on the pools that the inventory shows to be 90 % full. A thin pool has
+ * a health row for that. */
+void poolfault_find_full(const struct model *m, uint32_t host,
+    health_found *found, void *arg);
 
 #endif

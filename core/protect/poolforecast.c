@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/protect/poolfault.h"
+
 enum {
 	WARN_DAYS = 14,
 	CLEAR_DAYS = 21,
@@ -80,6 +82,7 @@ poolforecast_faults(const struct model *m, uint32_t host, health_found *found,
 	char item[NOTICE_KEY], text[2 * NOTICE_KEY], when[POOLFORECAST_TEXT];
 	size_t len = strlen(name);
 
+	poolfault_find_full(m, host, found, arg);
 	for (const struct notice *n = NULL;
 	     (n = notice_next(m, NOTICE_FULL, n)) != NULL;) {
 		if (!warns(n) || strncmp(n->name, name, len) != 0 ||

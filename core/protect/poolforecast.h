@@ -19,7 +19,8 @@ int64_t
 poolforecast_days(const struct model *m, uint32_t host, const char *pool);
 /* "full in 9 days". Returns out. */
 const char *poolforecast_text(char out[POOLFORECAST_TEXT], int64_t days);
-/* Passes on each pool of that host that will be full within two weeks. */
+/* Passes on each pool of that host that is full, or will be within two weeks.
+ */
 void poolforecast_faults(const struct model *m, uint32_t host,
     health_found *found, void *arg);
 

@@ -217,25 +217,3 @@ protection_count_gaps(const struct model *m)
 		n += protection_has_gap(m, model_vm_at(m, i));
 	return n;
 }
-
-const char *
-protection_snapshot_trouble(char out[NOTICE_TEXT], const struct model *m,
-    const struct vm *vm)
-{
-	struct gap g;
-
-	return verdict_alarm(&g, GAP_ALARM_SNAPSHOT, m, vm) ?
-	    gap_text(out, &g, m) :
-	    NULL;
-}
-
-const char *
-backupstate_trouble(const struct model *m, const struct vm *vm)
-{
-	static char text[NOTICE_TEXT];
-	struct gap g;
-
-	return verdict_alarm(&g, GAP_ALARM_BACKUP, m, vm) ?
-	    gap_text(text, &g, m) :
-	    NULL;
-}

@@ -31,9 +31,4 @@ enum { PROTECTION_SCHEDULE = 100 };
 const char *protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
     const char *at);
 
-/* If it is tied by one that is older than a day: out, with a sentence. Else
- * NULL. */
-const char *protection_snapshot_trouble(char out[NOTICE_TEXT],
-    const struct model *m, const struct vm *vm);
-
 #endif

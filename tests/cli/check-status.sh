@@ -8,7 +8,7 @@ expect 6 --demo ha status
 says out '^Alarms reach nobody.*notify add'
 expect 6 --demo guard status
 expect 6 --demo status
-in_order '^problem +alarms +habicht: raid' 'Next: xendeck alarms'
+in_order '^problem +alarms +habicht: raid' 'Next: xendeck health'
 
 round='what is not set up is no failure'
 deck 0 c status
@@ -40,6 +40,28 @@ deck 0 c config cluster c --on-host-down suggest --yes
 deck 0 c config set replica.db.to beta
 deck 6 c status
 says out '^problem +protection .*db'
+
+round='its remedy works, and a start keeps N+1'
+says out 'Next: xendeck replicate db$'
+deck 0 c replicate db
+sed -i 's/name = "c";/& tolerate_failures = 1;/' "$tmp/c.conf"
+deck 0 c stop db --yes
+deck 0 c start db
+silent err
+
+round='a command that would be refused is not offered'
+stop_all alpha
+deck 6 c status
+says out 'Next: xendeck start db$'
+sed -i 's/name = "c";/& read_only = true;/' "$tmp/c.conf"
+deck 6 c status
+says out 'Next: Remove what blocks "start db"'
+
+round=metrics
+expect 0 --demo=pair metrics
+says out '^xendeck_pool_free_bytes.*host="adler",pool="local"} [1-9]'
+says out '^xendeck_vm_backup_age_seconds.*vm="db1".*} [1-9]'
+promtool check metrics <"$tmp/out" || fail 'promtool rejects them'
 
 simulate() { # CLUSTER-SETTINGS SETTINGS [FAULTS]
 	echo "clusters = ( { name = \"s\"; $1 hosts = ( { name = \"h1\"; }, { name = \"h2\"; } ); } ); $2

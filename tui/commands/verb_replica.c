@@ -220,6 +220,7 @@ struct row {
 	const struct host *on;
 	int64_t ms;          /* of the replica; 0: it has none */
 	const char *trouble; /* or NULL */
+	bool is_passing;
 };
 
 static void
@@ -237,7 +238,7 @@ put_row(struct listing *out, const struct model *m, const struct row *r)
 		.cluster = cluster,
 		.host = r->on->name,
 		.vm = r->vm });
-	listing_alert(out, r->trouble != NULL);
+	listing_alert(out, r->trouble != NULL && !r->is_passing);
 	listing_text(out, cluster);
 	listing_text(out, r->vm);
 	listing_text(out, r->ms > 0 ? r->from : "");
@@ -258,9 +259,15 @@ put_replica(struct listing *out, const struct model *m, const struct vm *vm,
 	struct row r = { vm->name,
 		origin < model_nhosts(m) ? model_host(m, origin)->name : "",
 		model_host(m, host), replicaduty_time_ms(m, vm, host),
-		replicaduty_trouble(why, m, vm, host) };
+		.trouble = NULL };
+	struct gap g;
 
-	if (r.trouble == NULL && r.ms == 0)
+	gap_init(&g, vm);
+	replicaduty_judge(&g, m, host);
+	r.is_passing = g.level == GAP_IS_PASSING;
+	if (g.kind != GAP_NONE)
+		r.trouble = gap_text(why, &g, m);
+	else if (r.ms == 0)
 		r.trouble = "it needs a round";
 	put_row(out, m, &r);
 }
@@ -285,8 +292,8 @@ put_noted_orphans(struct listing *out, const struct verb_call *call,
 		    vmdisk_existing(m, n->cluster, slash + 1) == NULL &&
 		    !copyindex_is_known(m, host))
 			put_row(out, m,
-			    &(struct row){
-				slash + 1, "", model_host(m, host), 0, gone });
+			    &(struct row){ slash + 1, "", model_host(m, host),
+				0, .trouble = gone });
 		x_free(name);
 	}
 }
@@ -302,7 +309,8 @@ put_orphans(struct listing *out, const struct verb_call *call,
 		    is_meant(call, c->r.vm) && copyindex_owner(m, c) == NULL)
 			put_row(out, m,
 			    &(struct row){ c->r.vm, c->r.source,
-				model_host(m, c->host), c->r.ms, gone });
+				model_host(m, c->host), c->r.ms,
+				.trouble = gone });
 	put_noted_orphans(out, call, m);
 }
 
