@@ -16,6 +16,8 @@ enum {
 	HOUR_MS = 3600 * 1000,
 	DAY_MS = 24 * HOUR_MS,
 	QUICK_MS = 12 * 1000,
+	SWELL_MS = 44 * 1000,
+	TIDE_MS = 1200 * 1000,
 	SLOW_MS = 100 * 1000,
 	BURST_MS = 300 * 1000, /* the slot */
 	BURST_LEN_MS = 20 * 1000,
@@ -106,6 +108,11 @@ deviation_at(const struct simload *l, int64_t t)
 	int64_t shift = 8 * HOUR_MS + (int64_t)(l->seed % (3 * HOUR_MS)) +
 	    ((l->seed >> 32) % 8 == 0 ? DAY_MS / 2 : 0);
 
+	if (l->lively)
+		return waver_at(l, t, QUICK_MS, swing * 15 / 100) +
+		    waver_at(l, t + shift, SWELL_MS, swing * 43 / 100) +
+		    waver_at(l, t + shift, TIDE_MS, swing * 30 / 100) +
+		    burst_at(l, t, less);
 	return swing * day_at(t + shift) / 1000 +
 	    waver_at(l, t, QUICK_MS, swing * 15 / 100) +
 	    waver_at(l, t, SLOW_MS, swing * 15 / 100) +

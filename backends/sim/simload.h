@@ -1,6 +1,7 @@
 #ifndef BACKENDS_SIMLOAD_H
 #define BACKENDS_SIMLOAD_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 /* How busy one simulated domain is, as a function of time: a day's rise and
@@ -11,6 +12,7 @@ struct simload {
 	uint64_t seed;
 	int64_t mean; /* over a long time; at most cap */
 	int64_t cap;  /* never more than this at any moment */
+	bool lively;  /* high waves in place of the day, for graphs of minutes */
 };
 
 /* CPU time used from `from` to `to` (not before from), in ns. Never falls

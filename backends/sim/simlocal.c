@@ -81,7 +81,7 @@ finish(const struct simlocal *r, const struct pending *p, struct mono now)
 	buf_init(&out, (size_t)2 * INVENTORY_MAX);
 	if (strcmp(p->argv[0], "xendeck") == 0)
 		n.status = simtask_run(sim_world(r->sim),
-		    sim_host(r->sim, p->host), p->argv + 4, &out);
+		    sim_host(r->sim, p->host), p->argv + 4, p->begun, &out);
 	else if (strcmp(p->argv[0], "sh") == 0)
 		n.status = fence(r->sim, p, &out, now);
 	n.what = RUN_OUTPUT;

@@ -8,9 +8,11 @@
 #include "backends/sim/simworld.h"
 
 static int64_t
-copy_ms(const struct simdom *d)
+copy_ms(const struct simworld *w, const struct simdom *d)
 {
-	return SIM_MIGRATE_MIN_MS + d->mem_kb / SIM_MIGRATE_KB_PER_MS;
+	int64_t links = w->conf->sim.pair ? 3 : 1; /* a newcomer waits for those */
+
+	return SIM_MIGRATE_MIN_MS + d->mem_kb / SIM_MIGRATE_KB_PER_MS / links;
 }
 
 static struct simdom *
@@ -31,7 +33,7 @@ simmig_begin(struct simworld *w, uint32_t host, uint32_t domid, uint32_t to,
 {
 	const struct simdom *from = simdom_at(&w->hosts[host], domid);
 	struct simop op = *how;
-	int64_t ms = copy_ms(from);
+	int64_t ms = copy_ms(w, from);
 	struct simdom *d;
 
 	d = simdom_add(w, to, from->vm, SIM_INCOMING, from->mem_kb);

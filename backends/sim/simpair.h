@@ -29,5 +29,7 @@ void simpair_record(struct simworld *w);
 void simpair_record_early(struct backend *b);
 /* What its guard would have written to the journal. */
 void simpair_notices(struct model *m, int64_t wall_ms);
+/* How full the pools are at first, for the wall, which cannot list them. */
+void simpair_note_pools(struct model *m, int64_t wall_ms);
 
 #endif

@@ -123,3 +123,14 @@ simpair_record_early(struct backend *b)
 	if (w != NULL)
 		w->begin = simpair_record;
 }
+
+void
+simpair_note_pools(struct model *m, int64_t wall_ms)
+{
+	static const char kib[] = "10066328 209715200"; /* 9.6 of 200 GiB */
+
+	FOR_EACH_HOST (h, m)
+		notice_apply(m,
+		    &(struct notice){ NOTICE_POOL, 0, h->name, kib,
+			wall_ms + NOTICE_LASTING_MS });
+}

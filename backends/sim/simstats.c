@@ -49,7 +49,9 @@ fill_vm(struct stats_sum out[STATS_METRICS], const struct simstory *s,
 		      length = slot.to - slot.from;
 	const struct simload load = { (uint64_t)stats_series(STATS_OF_VM, "",
 					  vm->name),
-		all * vm->load_pc * 10, all * 700 };
+		all * vm->load_pc * 10, all * 700,
+		s->conf->sim.pair &&
+		    slot.from >= s->now - INT64_C(2) * STATS_HOUR };
 	int64_t ran = length - overlap(slot, simstory_downtime(s, vm));
 	int64_t rushed =
 	    strcmp(vm->name, SIMSTORY_RUSHED) == 0 ? overlap(slot, s->rush) : 0;

@@ -261,6 +261,7 @@ simstore_list_host(struct buf *out, struct simworld *w, uint32_t host)
 			    strrchr(w->stored[i].name, '/') + 1);
 	if (w->conf->sim.demo)
 		list_devices(out, h->conf->name);
+	buf_printf(out, "%s\tresolver\t192.0.2.53\n", h->conf->name);
 	buf_printf(out, "%s\tlisted\n", h->conf->name);
 }
 

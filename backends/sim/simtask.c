@@ -706,8 +706,18 @@ run_and_record(const struct simtask *t)
 	return status;
 }
 
+/* The records of a migration change at once, but its step lasts as it does. */
+static int
+await_migration(const struct simtask *t)
+{
+	return simop_of_dom(t->w, t->host, (uint32_t)t->args.domid) !=
+		SIM_NONE ?
+	    SIMTASK_AGAIN :
+	    0;
+}
+
 int
-simtask_run(struct simworld *w, uint32_t host, char *const *argv,
+simtask_run(struct simworld *w, uint32_t host, char *const *argv, bool again,
     struct buf *out)
 {
 	struct simtask t = { w, host, w->hosts[host].cluster,
@@ -725,9 +735,12 @@ simtask_run(struct simworld *w, uint32_t host, char *const *argv,
 		simrecord_complete_promotion(&args, w, host);
 	t.args = stepcodec_read(&mem, args.p);
 	if (taskstep_check(&tasksteps[t.id], &t.args, &err) == 0)
-		status = run_and_record(&t);
+		status =
+		    again && t.id == TASKSTEP_MIGRATE ? 0 : run_and_record(&t);
 	else
 		buf_printf(out, "%s\n", err.msg);
+	if (status == 0 && t.id == TASKSTEP_MIGRATE)
+		status = await_migration(&t);
 	arena_free(&mem);
 	buf_free(&args);
 	return status;

@@ -6,9 +6,9 @@
 
 /* Does what that task would to the simulated storage, where all hosts of a
  * cluster share one volume group. argv is its name and its arguments. Returns
- * its exit status. */
+ * its exit status. again: it has returned SIMTASK_AGAIN. */
 int simtask_run(struct simworld *w, uint32_t host, char *const *argv,
-    struct buf *out);
+    bool again, struct buf *out);
 
 /* In place of a status: the step goes on, and is to be run again. */
 enum { SIMTASK_AGAIN = -1 };

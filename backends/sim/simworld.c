@@ -234,6 +234,7 @@ simdom_add(struct simworld *w, uint32_t host, uint32_t vm, enum simrole role,
 	d->vnc_port = port;
 	d->start = d->since = w->now;
 	d->load.seed = v->seed;
+	d->load.lively = w->conf->sim.pair;
 	reshare(w, h);
 	return d;
 }

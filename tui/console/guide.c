@@ -5,11 +5,12 @@
 #include <stdio.h>
 
 #include "core/ha/failover.h"
+#include "core/jobs/jobs.h"
 #include "core/model/notice.h"
-#include "core/planner/goal.h"
-#include "tui/views/view.h"
+#include "core/protect/verdict.h"
+#include "tui/table/fates.h"
 
-enum { ANSWER_MS = 2000, FAREWELL_MS = 30000 };
+enum { ANSWER_MS = 2000, FAREWELL_MS = 60000 };
 
 static void
 enter(struct guide *g, enum guide_stage stage, const struct app *a)
@@ -35,6 +36,19 @@ has_plan_running(const struct jobs *jobs)
 		if (jobs_at(jobs, i)->goal != NULL &&
 		    !job_over(jobs_at(jobs, i)))
 			return true;
+	return false;
+}
+
+static bool
+has_outdated_disks(const struct model *m)
+{
+	FOR_EACH_VM (vm, m) {
+		struct vm_verdict v;
+
+		verdict_of(&v, m, vm);
+		if (v.failover.kind == GAP_OUTDATED)
+			return true;
+	}
 	return false;
 }
 
@@ -94,15 +108,26 @@ put_line(char *out, size_t size, const struct guide *g, const struct app *a)
 		    h->name);
 		break;
 	case GUIDE_FAILBACK:
-		snprintf(out, size,
-		    has_plan_running(a->jobs) ?
-			"4/4 Fail back: the VMs migrate to %s while they run." :
-			"4/4 Fail back to %s: press O, then Enter and y.",
-		    h->name);
+		if (has_plan_running(a->jobs))
+			snprintf(out, size,
+			    "4/4 Fail back: the VMs migrate to %s while they "
+			    "run.",
+			    h->name);
+		else if (has_outdated_disks(a->model))
+			snprintf(out, size,
+			    "3/4 Repair: guard updates the replicas on %s.",
+			    h->name);
+		else
+			snprintf(out, size,
+			    "4/4 Fail back to %s: press O, then Enter, and "
+			    "confirm.",
+			    h->name);
 		break;
 	case GUIDE_FAREWELL:
-		snprintf(out, size,
-		    "Done. On a VM, try Enter for details or x for actions.");
+		snprintf(out, size, "Done. %s",
+		    fates_first(a->alarms) != NULL ?
+			"Press a for the alarms, and a again to acknowledge." :
+			"Press 1 for the VMs, and x for all actions on one.");
 		break;
 	case GUIDE_NONE: out[0] = '\0'; break;
 	}

@@ -99,6 +99,7 @@ wiring_onlook_pair(struct wiring *w, struct model *m)
 		simpair_record_early(w->backends[i]);
 	notice_follow(m);
 	simpair_notices(m, loop_wall_ms());
+	simpair_note_pools(m, loop_wall_ms());
 }
 
 /* --- Beside the loop ------------------------------------------------------ */

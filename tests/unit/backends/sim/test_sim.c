@@ -809,7 +809,7 @@ loads_keep_their_bounds(void **state)
 	(void)state;
 	prng_init(&r, 5);
 	for (int i = 0; i < 200; i++) {
-		struct simload l = { .seed = prng_next(&r) };
+		struct simload l = { .seed = prng_next(&r), .lively = i % 2 != 0 };
 		int64_t from = prng_between(&r, 0, INT64_C(5184000000)), whole;
 
 		l.cap = prng_between(&r, 1000, 64000000);
@@ -833,7 +833,7 @@ loads_keep_their_bounds(void **state)
 static void
 loads_vary(void **state)
 {
-	struct simload l = { 77, 300000, 2000000 };
+	struct simload l = { 77, 300000, 2000000, false };
 	int64_t least = INT64_MAX, most = 0;
 
 	(void)state;

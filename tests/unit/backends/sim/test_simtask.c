@@ -63,7 +63,8 @@ run(struct fixture *f, const char *host, const char *const *words)
 	argv = argvcopy_add(argv, "token=1");
 	argv = argvcopy_add(argv, "thin=-");
 	buf_clear(&f->out);
-	status = simtask_run(f->w, simworld_host(f->w, host), argv, &f->out);
+	status =
+	    simtask_run(f->w, simworld_host(f->w, host), argv, false, &f->out);
 	argvcopy_free(argv);
 	return status;
 }
