@@ -82,8 +82,6 @@ merge(struct job_row *row, const struct job_row *step)
 	if (is_aim(step->aim) ||
 	    (!is_aim(row->aim) && !step_recovers(step->aim)))
 		row->aim = step->aim;
-	if (row->began_ms == 0)
-		row->began_ms = step->began_ms;
 	if (step->ended_ms > row->ended_ms)
 		row->ended_ms = step->ended_ms;
 }
@@ -105,7 +103,7 @@ job_rows_make(struct job_rows *rows, const struct job *job,
 			v[steps++] =
 			    (struct job_row){ name, s->plan.req.op == REQ_FENCE,
 				    state_of(s), .first = s, .aim = s, .at = s,
-				    .began_ms = s->began_ms,
+
 				    .ended_ms = s->ended_ms };
 	}
 	qsort(v, steps, sizeof *v, by_subject);

@@ -16,7 +16,7 @@ struct job_row {
 	const struct job_step *first;
 	const struct job_step *aim; /* the step that the others serve */
 	const struct job_step *at;  /* the step that explains the state */
-	int64_t began_ms, ended_ms; /* wall clock; 0: not yet */
+	int64_t ended_ms;           /* wall clock; 0: not yet */
 };
 
 struct job_rows {

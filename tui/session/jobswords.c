@@ -41,7 +41,8 @@ weight(const struct job_step *s)
 		if (step_recovers(s))
 			return 0;
 		return s->plan.ms > 0 ? s->plan.ms :
-		    task->slow && !task->urgent ? COPY_MS : TASK_MS;
+		    task->slow && !task->urgent && !task->round ?
+		    COPY_MS : TASK_MS;
 	}
 	return 0;
 }
@@ -58,8 +59,7 @@ job_progress_pm(const struct job *job)
 		int64_t w = s->state == STEP_SKIPPED ? 0 : weight(s);
 
 		all += w;
-		if (step_over(s) || s->state == STEP_SETTLING ||
-		    s->state == STEP_ENDING)
+		if (step_over(s) || s->state == STEP_ENDING)
 			done += w;
 		else /* its figure leaves out the last round, and the check */
 			done += w * s->reached_pm / 1000 * 9 / 10;

@@ -2,6 +2,7 @@
 #include "tui/table/fates.h"
 
 #include <stdio.h>
+#include <string.h>
 
 const struct incident *
 fates_first(const struct alarms *a)
@@ -18,6 +19,33 @@ enum style
 fates_style(const struct incident *i)
 {
 	return i->repaired ? STYLE_NORMAL : STYLE_HIGH;
+}
+
+const char *
+fates_places(char out[INCIDENT_TEXT], const struct incident *i,
+    const struct model *m)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	size_t down = i->nvms - i->fates[FATE_RUNNING];
+	const char *verb = "restarted ";
+
+	if (down > 0)
+		buf_printf(&text, "%zu not running", down);
+	FOR_EACH_HOST (h, m) {
+		size_t n = 0;
+
+		for (size_t k = 0; k < i->nvms; k++)
+			n += i->vms[k].fate == FATE_RUNNING &&
+			    strcmp(i->vms[k].to, h->name) == 0;
+		if (n == 0)
+			continue;
+		buf_printf(&text, "%s%zu %son %s", text.len > 0 ? ", " : "", n,
+		    verb, h->name);
+		verb = "";
+	}
+	snprintf(out, INCIDENT_TEXT, "%s", text.len > 0 ? text.p : "");
+	buf_free(&text);
+	return out;
 }
 
 void
@@ -39,13 +67,17 @@ fates_list(struct checklist *l, const struct incident *i, const struct model *m)
 		const struct incident_vm *v = &i->vms[k];
 		bool has_host = looks[v->fate].has_host && v->to[0] != '\0';
 		bool is_down = v->fate == FATE_DOWN;
-		char text[INCIDENT_TEXT], loss[INCIDENT_TEXT];
+		char text[INCIDENT_TEXT], loss[INCIDENT_TEXT],
+		    note[2 * INCIDENT_TEXT];
 
 		snprintf(text, sizeof text, "%s%s%s", looks[v->fate].words,
 		    has_host ? " on " : "", has_host ? v->to : "");
+		snprintf(note, sizeof note, "%s%s%s",
+		    incident_vm_loss(loss, v, m),
+		    v->kept[0] != '\0' ? ", kept as " : "", v->kept);
 		checklist_add(l,
 		    (struct tick){ looks[v->fate].state, v->name, text,
-			is_down ? v->why : incident_vm_loss(loss, v, m),
+			is_down ? v->why : note,
 			.warns = is_down || v->loss != LOSS_NONE });
 	}
 }

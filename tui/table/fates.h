@@ -11,6 +11,9 @@
 const struct incident *fates_first(const struct alarms *a);
 enum style fates_style(const struct incident *i);
 
+/* "2 not running, 3 restarted on falke, 1 on bussard". Returns out. */
+const char *fates_places(char out[INCIDENT_TEXT], const struct incident *i,
+    const struct model *m);
 /* Adds a row for each of its VMs. */
 void fates_list(struct checklist *l, const struct incident *i,
     const struct model *m);

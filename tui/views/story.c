@@ -5,18 +5,20 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/alarms/alarm_advice.h"
 #include "core/base/utf8.h"
 #include "core/jobs/job_tell.h"
 #include "core/planner/goal.h"
 #include "tui/table/fates.h"
 #include "tui/table/graph.h"
+#include "tui/table/rows.h"
 #include "tui/table/tile.h"
 #include "tui/views/jobsview.h"
 #include "tui/views/story_rows.h"
 #include "tui/views/view.h"
 #include "tui/widgets/meter.h"
 
-enum { ALL_LINES = 3000, SENTENCE = 2 * INCIDENT_TEXT };
+enum { ALL_LINES = 3000, SENTENCE = REMEDY_TEXT + 20 };
 
 /* On one line, cut if need be. */
 static void
@@ -28,50 +30,48 @@ put_line(struct doc *d, enum style style, const char *text)
 
 /* --- An incident --- */
 
-/* The key that leads on; "" while there is nothing to do but watch. */
+/* By its key, if it has one; "" while there is nothing to do but watch. */
 static void
 next_step(char out[SENTENCE], const struct frame *f, const struct incident *i)
 {
 	const struct host *off = advise_power_on(f->model);
-	char plan[KEYMAP_NAME], alarms[KEYMAP_NAME], ack[KEYMAP_NAME];
+	const struct remedy remedy = incident_remedy(i, f->model);
+	char key[KEYMAP_NAME], text[REMEDY_TEXT];
 	struct advice a;
+	bool has_offer = advise_offer(&a, f->model, f->jobs);
+	bool needs_host = i->fates[FATE_DOWN] == 0 && i->host != MODEL_NONE;
 
-	keymap_first(plan, f->keys, "fail-over");
-	keymap_first(alarms, f->keys, "alarms");
-	keymap_first(ack, f->keys, "acknowledge");
+	keymap_first(key, f->keys, "fail-over");
 	out[0] = '\0';
 	if (incident_is_under_way(i))
 		return;
-	if (i->fates[FATE_DOWN] > 0)
-		snprintf(out, SENTENCE,
-		    "Next: press %s for the remedy of each VM that is down.",
-		    alarms);
-	else if (off != NULL && off->id == i->host)
+	if (needs_host && !has_offer && off != NULL && off->id == i->host)
 		snprintf(out, SENTENCE,
 		    "Next: repair %s, then press %s to power it on.",
-		    i->subject, plan);
-	else if (i->host != MODEL_NONE &&
+		    i->subject, key);
+	else if (needs_host &&
 	    notice_is_booting(f->model, model_host(f->model, i->host)))
 		snprintf(out, SENTENCE, "Next: wait for %s to boot.",
 		    i->subject);
 	else if (!i->repaired)
-		snprintf(out, SENTENCE, "Next: repair %s, and power it on.",
-		    i->subject);
-	else if (advise_offer(&a, f->model, f->jobs) && a.host == i->host &&
-	    a.goal == REORG_RETURN)
+		snprintf(out, SENTENCE, "Next: %s",
+		    remedy_text(text, &remedy, ":", f->model));
+	else if (has_offer && a.host == i->host && a.goal == REORG_RETURN)
 		snprintf(out, SENTENCE,
-		    "Next: press %s to move the VMs back to %s.", plan,
+		    "Next: press %s to move the VMs back to %s.", key,
 		    i->subject);
 	else if (i->acked_by == NULL)
 		snprintf(out, SENTENCE,
-		    "Next: press %s, then %s to acknowledge this.", alarms,
-		    ack);
+		    "Next: acknowledge it with %s, in the alarms (%s).",
+		    keymap_first(key, f->keys, "acknowledge"),
+		    keymap_first(text, f->keys, "alarms"));
 }
 
 static void
 put_incident(struct doc *d, const struct frame *f, const struct incident *i,
     int most)
 {
+	enum { SPARE = 3 }; /* lines, for the fence's row to stay afterwards */
 	char title[INCIDENT_TEXT], next[SENTENCE];
 	struct checklist l = { .n = 0 };
 	int end;
@@ -79,12 +79,14 @@ put_incident(struct doc *d, const struct frame *f, const struct incident *i,
 	incident_title(title, i, f->model);
 	next_step(next, f, i);
 	end = d->y + most - (next[0] != '\0');
-	if (end - d->y >= 2 && utf8_columns(title) < d->c.w * 3 / 2)
-		doc_text(d, 1, fates_style(i), title);
-	else
+	if (end - d->y >= 2 && utf8_columns(title) >= d->c.w) {
+		put_line(d, fates_style(i), incident_event(title, i, f->model));
+		put_line(d, STYLE_NORMAL, incident_result(title, i));
+	} else {
 		put_line(d, fates_style(i), title);
+	}
 	if (i->kind == INCIDENT_FAILURE && i->back_ms == 0 &&
-	    (int)i->nvms < end - d->y)
+	    (int)i->nvms + (next[0] != '\0' ? SPARE : 0) < end - d->y)
 		checklist_add(&l, story_rows_fenced(i->subject, i->confirmed));
 	fates_list(&l, i, f->model);
 	if (end - d->y > 1 || l.n == 1)
@@ -124,7 +126,7 @@ put_headline(struct doc *d, const struct frame *f, const struct job *job,
     const struct job_rows *rows)
 {
 	int64_t end_ms = job->ended_ms > 0 ? job->ended_ms : f->wall_ms;
-	char state[64], time[TEXT_MAX], count[100];
+	char state[64], time[TEXT_MAX], count[100], goal[300];
 	int x = 1, y = d->y, end = d->c.w - 1;
 
 	doc_blank(d);
@@ -135,7 +137,11 @@ put_headline(struct doc *d, const struct frame *f, const struct job *job,
 	canvas_right(&d->c, 0, y, end, STYLE_NORMAL, count);
 	end -= utf8_columns(count) + 2;
 	x += 2 + canvas_text(&d->c, x, y, end - x, job_style(job), state);
-	canvas_text(&d->c, x, y, end - x, STYLE_HOST, job->title);
+	/* The journal has an older word for a failback than its plan has. */
+	goal_title(goal, sizeof goal, job->goal);
+	canvas_text(&d->c, x, y, end - x, STYLE_HOST,
+	    job->goal->kind == REORG_RETURN && !job->partly ? goal :
+							      job->title);
 }
 
 /* A job that has ended badly keeps the part that it has not done empty. */
@@ -175,26 +181,41 @@ put_summary(struct doc *d, const struct frame *f, const struct job *job)
 	doc_lines(d, 1, STYLE_HOST, text);
 }
 
+/* At least so many lines, so that nothing jumps when it has something to say.
+ */
+static void
+put_steady_summary(struct doc *d, const struct frame *f, const struct job *job,
+    int lines)
+{
+	int end = d->y + lines;
+
+	put_summary(d, f, job);
+	while (d->y < end)
+		doc_blank(d);
+}
+
+/* Below a long list, the summary would be out of sight. */
 static void
 put_job(struct doc *d, const struct frame *f, const struct job *job, int most)
 {
-	enum { FEW_ROWS = 6 };
-	const bool is_whole = most == ALL_LINES;
+	enum { SUMMARY_H = 2, OTHER_LINES = 3 + SUMMARY_H };
 	struct checklist l = { .n = 0 };
 	struct job_rows rows;
 
 	job_rows_make(&rows, job, model_conf(f->model));
 	story_rows_list(&l, &rows, incident_of(f, job), f);
 	put_headline(d, f, job, &rows);
-	if (is_whole)
+	if (most < ALL_LINES) {
+		checklist_put(d, &l, most - 1);
+	} else if ((int)rows.n + OTHER_LINES > d->page) {
 		put_meter(d, job, &rows);
-	if (is_whole &&
-	    rows.n > FEW_ROWS) /* below them, it may be out of sight */
-		put_summary(d, f, job);
-	checklist_put(d, &l, most - 1);
-	if (is_whole && rows.n <= FEW_ROWS) {
+		put_steady_summary(d, f, job, 1);
+		checklist_put(d, &l, most);
+	} else {
+		put_meter(d, job, &rows);
+		checklist_put(d, &l, d->page - OTHER_LINES);
 		doc_blank(d);
-		put_summary(d, f, job);
+		put_steady_summary(d, f, job, SUMMARY_H);
 	}
 	checklist_free(&l);
 	job_rows_free(&rows);
@@ -213,30 +234,26 @@ involves(const struct job *job, const struct host *h)
 	return false;
 }
 
-enum { TILE_W = 28, TILE_H = TILE_METERS + 2, TILES = 6 };
+enum { TILE_W = 26, TILE_H = TILE_METERS + 2, TILES = 6 };
 
 static void
 draw_host(struct canvas *c, struct rect r, const struct frame *f,
     const struct host *h)
 {
-	bool is_live = h->health == HOST_LIVE;
 	struct graph g[GRAPHS];
-	char state[40];
+	char count[40];
 
-	if (is_live)
-		snprintf(state, sizeof state, " %u VM%s ", h->ncopies,
-		    h->ncopies == 1 ? "" : "s");
-	else
-		snprintf(state, sizeof state, " %s ",
-		    host_health_name(h->health));
+	snprintf(count, sizeof count, " %u VM%s ", f->rows->host[h->id].running,
+	    f->rows->host[h->id].running == 1 ? "" : "s");
 	canvas_box(c, (struct rect){ r.x, r.y, r.w, TILE_H }, STYLE_RULE, NULL);
 	canvas_printf(c, r.x + 1, r.y, r.w / 2, STYLE_HOST, " %s ", h->name);
-	canvas_right(c, r.x, r.y, r.w - 1, is_live ? STYLE_NORMAL : STYLE_HIGH,
-	    state);
+	canvas_right(c, r.x, r.y, r.w - 1, STYLE_NORMAL, count);
 	tile_meters(c, (struct rect){ r.x + 2, r.y + 1, r.w - 4, TILE_METERS },
 	    f->model, h);
-	graph_grid(c, (struct rect){ r.x, r.y + TILE_H, r.w, r.h - TILE_H }, g,
-	    graph_of_host(g, h), &h->when, f->now);
+	if (r.h >= 2 * TILE_H)
+		graph_grid(c,
+		    (struct rect){ r.x, r.y + TILE_H, r.w, r.h - TILE_H }, g,
+		    graph_of_host(g, h), &h->when, f->now);
 }
 
 /* In the lines that the screen has left, the load moves between the hosts. */
@@ -248,7 +265,8 @@ put_hosts(struct doc *d, const struct frame *f, const struct job *job,
 	int n = 0, h = lines - d->y;
 
 	FOR_EACH_HOST (host, f->model)
-		if (n < TILES && n < d->c.w / TILE_W && involves(job, host))
+		if (n < TILES && n < d->c.w / TILE_W &&
+		    host->health == HOST_LIVE && involves(job, host))
 			hosts[n++] = host;
 	if (h < TILE_H)
 		return;

@@ -101,8 +101,8 @@ add_row(struct checklist *l, const struct job_row *row,
 		incident_vm_loss(note, hit, f->model);
 		t.warns = hit->loss != LOSS_NONE;
 	} else if (row->state == STEP_DONE) {
-		text_uptime(time, (row->ended_ms - row->began_ms) / 1000);
-		snprintf(note, sizeof note, "in %s", time);
+		text_when(time, row->ended_ms, f->wall_ms);
+		snprintf(note, sizeof note, "at %s", time);
 	} else if (step_over(row->at)) {
 		t.note = row->at->outcome;
 		t.warns = row->state != STEP_SKIPPED;

@@ -248,7 +248,9 @@ draw_news(struct canvas *c, struct rect r, const struct wall *w,
 		canvas_printf(c, r.x + 1, r.y + y++, r.w - 2, STYLE_NORMAL,
 		    "No new alarm; %zu %s acknowledged.", v->nalarms,
 		    v->nalarms == 1 ? "is" : "are");
-	y += draw_alarms(c, (struct rect){ r.x, r.y + y, r.w, r.h - y }, w, v);
+	/* The last event comes before the end of a long sentence. */
+	y += draw_alarms(c, (struct rect){ r.x, r.y + y, r.w,
+	    r.h - y - (r.h - y > (int)v->nalarms + 1) }, w, v);
 	if (y == 0 || r.h - y > 2)
 		wall_busiest(c, (struct rect){ r.x, r.y + y++, r.w, 1 }, w);
 	draw_events(c, (struct rect){ r.x, r.y + y, r.w, r.h - y }, w);

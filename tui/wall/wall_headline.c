@@ -144,7 +144,7 @@ choose(struct headline *h, const struct wall *w, const struct wall_view *v)
 	const struct incident *i = fates_first(w->alarms);
 	const struct alarm *worst = v->nloud > 0 ? v->alarms[0] : NULL;
 
-	snprintf(h->detail, sizeof h->detail, "%u VM%s on %u host%s",
+	snprintf(h->detail, sizeof h->detail, "%u VM%s up on %u host%s",
 	    v->all.running, plural(v->all.running), v->all.live,
 	    plural(v->all.live));
 	/* Only two writers on one disk are worse than a dead host. */

@@ -277,6 +277,8 @@ headline_height(const struct wall *w)
 		return 28;
 	if (few && w->w >= 170 && w->h >= 54)
 		return 18;
+	if (model_nhosts(w->model) <= 3 && w->w >= 114 && w->h >= 40)
+		return 15;
 	if (w->w >= 114 && w->h >= 36)
 		return 10;
 	return w->w >= 56 && w->h >= 15 ? 5 : 1;
@@ -294,7 +296,7 @@ wall_lay_out(struct wall_layout *l, const struct wall *w)
 	l->footer = cut_below(&r, 1);
 	l->headline = cut_above(&r, headline_height(w));
 	l->news = cut_below(&r, w->h >= 24 ? between(w->h / 9, 4, 14) :
-	    between(w->h / 8, 1, 2));
+	    between(w->h / 7, 1, 2));
 	if (n > 1 && w->h >= 20)
 		l->clusters = cut_above(&r, between(n, 1, w->h / 8));
 	l->tiles = r;

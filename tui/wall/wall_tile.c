@@ -95,8 +95,8 @@ vms_text(char *out, size_t size, const struct wall_sum *s)
 }
 
 /* What its death would do, where that is anything, and hosts are to be able to
- * die. */
-static void
+ * die. Returns whether that is so. */
+static bool
 draw_prospect(struct pen *p, const struct wall *w, const struct host *h,
     int used)
 {
@@ -105,15 +105,16 @@ draw_prospect(struct pen *p, const struct wall *w, const struct host *h,
 
 	if (w->prospects == NULL || p->old || w->prospects->hosts[h->id].passing ||
 	    w->prospects->clusters[h->cluster].failures == 0)
-		return;
+		return false;
 	o = &w->prospects->hosts[h->id].out;
 	if (!w->prospects->hosts[h->id].known || o->lost + o->wait == 0)
-		return;
+		return false;
 	snprintf(text, sizeof text, "if down: %u %s", o->lost > 0 ? o->lost :
 	    o->wait, o->lost > 0 ? "lost" : "wait");
 	if (utf8_columns(text) + used + 2 <= p->r.w)
 		canvas_right(p->c, p->r.x, p->r.y, p->r.w, o->lost > 0 ?
 		    STYLE_WARN : STYLE_FAINT, text);
+	return true;
 }
 
 /* What is worst about it, shortly: the tile tells the host's name already. */
@@ -157,14 +158,15 @@ worst_text(char *out, size_t size, const struct wall_host *h,
 		    alarm_word(x->kind), (int)(x->last / 10),
 		    (int)(x->limit / 10));
 	else
-		snprintf(out, size, "!! %s%s%s", alarm_word(x->kind),
+		snprintf(out, size, "%s %s%s%s",
+		    x->level == NOTE_ALARM ? "!!" : "!", alarm_word(x->kind),
 		    x->why != NULL ? ": " : "", x->why != NULL ? x->why : "");
 	return true;
 }
 
 /* --- Lines ------------------------------------------------------------------------ */
 
-/* The frame, with the name and the state. That of a dead host begins with a bar. */
+/* The frame, with the name and the state. */
 static void
 draw_frame(struct canvas *c, struct rect r, const struct wall *w,
     const struct wall_host *h)
@@ -177,10 +179,8 @@ draw_frame(struct canvas *c, struct rect r, const struct wall *w,
 	sw = utf8_columns(state) + 2;
 	canvas_box(c, r, h->rank >= 4 ? STYLE_HIGH : h->rank == 3 || h->dead ?
 	    STYLE_WARN : STYLE_RULE, NULL);
-	if (h->dead) {
-		style = name = h->calm ? STYLE_HEADER_WARN : STYLE_ALARM;
-		canvas_fill(c, (struct rect){ r.x, r.y, r.w, 1 }, style, ' ');
-	}
+	if (h->dead)
+		style = name = h->calm ? STYLE_WARN : STYLE_HIGH;
 	canvas_printf(c, r.x + 1, r.y, r.w - sw - 2, name, " %s ", h->host->name);
 	canvas_printf(c, r.x + r.w - 1 - sw, r.y, sw, style, " %s ", state);
 }
@@ -198,7 +198,7 @@ draw_big(struct pen *p, const struct wall_host *of)
 	else if (!p->old && of->sum.cpus > 0)
 		snprintf(word, sizeof word, "%d%%",
 		    (int)(of->sum.cpu_pm / of->sum.cpus + 5) / 10);
-	if (p->r.h < 20 || big_scale(h->name, p->r.w - big_width("DOWN ", scale),
+	if (p->r.h < 17 || big_scale(h->name, p->r.w - big_width("DOWN ", scale),
 	    p->r.h) < scale)
 		return;
 	big_text(p->c, p->r.x, p->r.y, scale, p->old ? STYLE_STALE : STYLE_HOST,
@@ -293,7 +293,7 @@ draw_facts(struct canvas *c, struct rect r, const struct wall *w,
 	    model_conf(w->model)->clusters[h->cluster].name);
 }
 
-/* Where its VMs went. */
+/* Where its VMs went: counted, and then each. */
 static void
 draw_fates(struct pen *p, const struct wall *w, const struct incident *i)
 {
@@ -303,7 +303,7 @@ draw_fates(struct pen *p, const struct wall *w, const struct incident *i)
 	struct doc d;
 
 	if (p->r.w < LIST_W || (int)i->nvms > p->r.h)
-		draw_wrapped(p, 4, STYLE_NORMAL, incident_result(text, i));
+		draw_wrapped(p, 4, STYLE_NORMAL, fates_places(text, i, w->model));
 	if (p->r.w < LIST_W || p->r.h < 2)
 		return;
 	fates_list(&l, i, w->model);
@@ -348,6 +348,7 @@ draw_figures(struct pen *p, const struct wall *w, const struct wall_host *h)
 	struct rect meters = p->r;
 	struct poolfill pool;
 	char text[100];
+	bool warns;
 
 	meters.h = p->r.h > TILE_METERS &&
 	    poolfill_of(&pool, w->model, h->host->id) ? TILE_METERS : TILE_POOL;
@@ -357,9 +358,13 @@ draw_figures(struct pen *p, const struct wall *w, const struct wall_host *h)
 	if (p->r.h <= (h->alarm != NULL))
 		return;
 	vms_text(text, sizeof text, &h->sum);
-	draw_prospect(p, w, h->host, canvas_text(p->c, p->r.x, p->r.y, p->r.w,
-	    p->old ? STYLE_STALE : STYLE_NORMAL, text));
-	line(p, 1);
+	warns = draw_prospect(p, w, h->host, utf8_columns(text));
+	/* The title of a list of VMs counts them too. */
+	if (p->r.h < 6 || h->nvms == 0 || h->sum.running != h->nvms ||
+	    h->sum.crashed > 0)
+		draw_wrapped(p, 1, p->old ? STYLE_STALE : STYLE_NORMAL, text);
+	else if (warns || p->r.h > 12)
+		line(p, 1);
 }
 
 void

@@ -15,7 +15,7 @@
 
 enum { NAME_W = 14, STATE_W = 9, CPU_W = 6, MEM_W = 6, GAP = 3 };
 /* Least columns for each VM with all figures; without its state and memory. */
-enum { FULL_W = 12 + STATE_W + CPU_W + MEM_W + 2, SHORT_W = 26 };
+enum { FULL_W = NAME_W + STATE_W + CPU_W + MEM_W + 2, SHORT_W = 26 };
 
 struct wall_vm {
 	const struct vm *vm;
@@ -79,9 +79,11 @@ state_word(char *out, size_t size, const struct vm *vm, bool old)
 }
 
 static void
-draw_titles(struct canvas *c, int x, int y, int w)
+draw_titles(struct canvas *c, int x, int y, int w, size_t n)
 {
-	canvas_text(c, x, y, w, STYLE_LABEL, "VM");
+	if (n > 0)
+		canvas_printf(c, x, y, w, STYLE_LABEL, "%zu VM%s", n,
+		    n == 1 ? "" : "s");
 	if (w < FULL_W) {
 		canvas_right(c, x, y, w, STYLE_LABEL, "CPU%");
 		return;
@@ -142,7 +144,7 @@ draw_vm(struct canvas *c, int x, int y, int w, const struct wall_vm *v,
 		meter_bar(c, (struct rect){ x + NAME_W, y, w - 2 * NAME_W, 1 },
 		    old ? STYLE_STALE : STYLE_CPU, v->copy->cpu_pm,
 		    v->copy->vcpus * INT64_C(1000));
-	draw_replica(c, x, y, w - 1, v);
+	draw_replica(c, x, y, w - 2, v);
 }
 
 int
@@ -175,7 +177,8 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 	if (n > 1)
 		qsort(v, n, sizeof *v, compare);
 	for (int k = 0; titles && k < columns && (size_t)(k * rows) < n; k++)
-		draw_titles(c, r.x + k * (width + GAP), r.y, width);
+		draw_titles(c, r.x + k * (width + GAP), r.y, width,
+		    k == 0 ? n : 0);
 	for (size_t i = 0; i < n && i < (size_t)(rows * columns); i++)
 		draw_vm(c, r.x + (int)i / rows * (width + GAP),
 		    r.y + titles + (int)i % rows, width, &v[i], old);

@@ -64,7 +64,7 @@ measure(const struct checklist *l, int width)
 
 	for (size_t i = 0; i < l->n; i++) {
 		name = widen(name, l->v[i].name, width / 3);
-		if (l->v[i].note[0] != '\0')
+		if (l->v[i].note[0] != '\0' || width >= WORDS_FROM)
 			text = widen(text, l->v[i].text, width / 2);
 	}
 	return (struct columns){ x, x + name + GAP, x + name + text + 2 * GAP };
