@@ -72,7 +72,9 @@ wait_for 'Type h1 to confirm'
 keys -l 'h1'
 keys Enter
 wait_for 'done +fail over h1'
+wait_for 'done +web1 +restarted on h2'
 wait_wall 'hosts 2/3 +VMs 1 '
+wait_wall 'H1 DOWN: 1 VM restarted'
 # Also in the past, once that host has been heard again by both, which another VM there shows:
 # then two copies would have been noticed.
 guest h2 web2

@@ -35,7 +35,7 @@ wait_for 'ended:143'
 
 # --- The pair's wall agrees with its console, and q leaves a demo.
 run "clear; $xendeck --demo=pair watch"
-wait_for 'ALL OK: 4 VMs on 2 hosts'
+wait_for 'ALL OK: 4 VMs up on 2 hosts'
 wait_for 'web1 +replica'
 wait_for 'HA armed .* q quits'
 shows_not 'lost|unprotected' || fail 'the wall contradicts the console'
