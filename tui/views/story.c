@@ -28,6 +28,19 @@ put_line(struct doc *d, enum style style, const char *text)
 	canvas_text(&d->c, 1, d->y - 1, d->c.w - 1, style, text);
 }
 
+static int
+count_lines(const struct doc *d, const char *text)
+{
+	struct doc trial;
+	int lines;
+
+	doc_init_part(&trial, d->c.w, d->c.ascii, 0, 1);
+	doc_lines(&trial, 1, STYLE_NORMAL, text);
+	lines = trial.y;
+	doc_free(&trial);
+	return lines;
+}
+
 /* --- An incident --- */
 
 /* By its key, if it has one; "" while there is nothing to do but watch. */
@@ -74,11 +87,13 @@ put_incident(struct doc *d, const struct frame *f, const struct incident *i,
 	enum { SPARE = 3 }; /* lines, for the fence's row to stay afterwards */
 	char title[INCIDENT_TEXT], next[SENTENCE];
 	struct checklist l = { .n = 0 };
-	int end;
+	int lines, end;
 
 	incident_title(title, i, f->model);
 	next_step(next, f, i);
-	end = d->y + most - (next[0] != '\0');
+	/* A command is of use only when it is whole. */
+	lines = count_lines(d, next);
+	end = d->y + most - (lines < most ? lines : 1);
 	if (end - d->y >= 2 && utf8_columns(title) >= d->c.w) {
 		put_line(d, fates_style(i), incident_event(title, i, f->model));
 		put_line(d, STYLE_NORMAL, incident_result(title, i));
@@ -92,7 +107,9 @@ put_incident(struct doc *d, const struct frame *f, const struct incident *i,
 	if (end - d->y > 1 || l.n == 1)
 		checklist_put(d, &l, end - d->y);
 	checklist_free(&l);
-	if (next[0] != '\0')
+	if (lines < most)
+		doc_lines(d, 1, STYLE_HOST, next);
+	else
 		put_line(d, STYLE_HOST, next);
 }
 

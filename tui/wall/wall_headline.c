@@ -123,6 +123,8 @@ tell_calm(struct headline *h, const struct wall *w, const struct wall_view *v)
 		text = "WAITING";
 		snprintf(h->detail, sizeof h->detail, "no data from %u host%s",
 		    late, plural(late));
+	} else if (v->all.crashed > 0) {
+		text = "VM CRASHED";
 	} else if (w->journal == ONLOOK_BLIND) {
 		text = "NO JOURNAL";
 	} else if (v->nalarms > 0) {

@@ -91,6 +91,9 @@ void wall_tile(struct canvas *c, struct rect r, const struct wall *w,
 /* As many of its VMs as there is room for; returns the lines used. */
 int wall_vms(struct canvas *c, struct rect r, const struct wall *w,
     const struct wall_host *h);
+/* As many as fill r. */
+void wall_graphs(struct canvas *c, struct rect r, const struct wall *w,
+    const struct host *h);
 /* The busiest VMs of all hosts, on the first line of r. */
 void wall_busiest(struct canvas *c, struct rect r, const struct wall *w);
 

@@ -7,14 +7,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/model/history.h"
 #include "core/model/poolfill.h"
 #include "core/base/utf8.h"
 #include "tui/table/fates.h"
-#include "tui/table/graph.h"
 #include "tui/table/tile.h"
 #include "tui/widgets/big.h"
-#include "tui/widgets/meter.h"
 #include "tui/term/text.h"
 
 /* Where the next line goes. */
@@ -243,37 +240,6 @@ draw_wrapped(struct pen *p, int h, unsigned style, const char *text)
 	}
 }
 
-/* In all that is left. The CPU's shows guard's last hour, if there is one. */
-static void
-draw_graphs(struct pen *p, const struct wall *w, const struct host *h)
-{
-	enum { FRAMED_H = 5, TWO_ROWS_H = 14, LABEL_W = 5, HOUR_MS = 3600000 };
-	bool hour = w->hours != NULL && w->hours[h->id].n > 0 && !p->old;
-	struct mono end = hour ? mono_add_ms(MONO_ZERO, HOUR_MS) : w->now;
-	struct moments when = h->when;
-	struct graph g[GRAPHS];
-	size_t n = graph_of_host(g, h);
-	struct rect r = p->r;
-
-	if (hour)
-		g[0].h = &w->hours[h->id];
-	for (int i = HISTORY_LEN; hour && i > 0; i--)
-		moments_push(&when, mono_add_ms(end, -i * (HOUR_MS / HISTORY_LEN)));
-	if (r.h >= TWO_ROWS_H) {
-		r.h = r.h * 3 / 5;
-		line(p, r.h);
-		graph_grid(p->c, p->r, g + 1, n - 1, &h->when, w->now);
-	}
-	if (r.h >= FRAMED_H) {
-		graph_draw(p->c, r, g, &when, end);
-	} else if (r.h > 0) {
-		canvas_text(p->c, r.x, r.y + r.h - 1, LABEL_W, g->style,
-		    hour ? "1 h" : "CPU");
-		meter_plot(p->c, (struct rect){ r.x + LABEL_W, r.y, r.w - LABEL_W,
-		    r.h }, g->style, g->h, g->full);
-	}
-}
-
 /* In the lower edge of the frame. */
 static void
 draw_facts(struct canvas *c, struct rect r, const struct wall *w,
@@ -393,5 +359,5 @@ wall_tile(struct canvas *c, struct rect r, const struct wall *w,
 	r.h -= r.h / 3;
 	if (r.h > 1)
 		line(&p, wall_vms(c, r, w, h));
-	draw_graphs(&p, w, h->host);
+	wall_graphs(c, p.r, w, h->host);
 }
