@@ -161,7 +161,7 @@ put_vm(struct buf *out, size_t k, const struct model *m, const struct vm *vm)
 	    value);
 }
 
-/* The families are the age of a copy, and whether it has that alarm. */
+/* The families are the age of a copy, and whether it is late or missing. */
 static void
 put_copies(struct buf *out, const struct family families[2],
     enum gap_alarm alarm, const struct model *m)
@@ -175,7 +175,9 @@ put_copies(struct buf *out, const struct family families[2],
 			int64_t ms = alarm == GAP_ALARM_BACKUP ?
 			    backupstate_newest_ms(m, vm) :
 			    replicaduty_age_ms(m, vm, MODEL_NONE);
-			bool late = k == 1 && verdict_alarm(&g, alarm, m, vm);
+			bool late = k == 1 &&
+			    (verdict_alarm(&g, alarm, m, vm) ||
+				g.level == GAP_IS_PASSING);
 
 			if (ms == INT64_MAX && !late)
 				continue;

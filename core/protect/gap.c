@@ -16,13 +16,15 @@ static void
 blame_host(struct gap *g, const struct model *m)
 {
 	const struct host *h = g->host;
+	bool is_fault = gap_infos[g->kind].is_fault;
 
-	if (h->health == HOST_LIVE && !host_kept_empty(h))
+	if (h->health == HOST_LIVE && (is_fault || !host_kept_empty(h)))
 		return;
 	g->away = h;
 	g->remedy = remedy_for_host(m, h);
-	if (h->health == HOST_LIVE || h->health == HOST_WAITING ||
-	    host_rests(h))
+	if (!is_fault &&
+	    (h->health == HOST_LIVE || h->health == HOST_WAITING ||
+		host_rests(h)))
 		g->level = GAP_IS_PASSING;
 }
 

@@ -113,6 +113,7 @@ struct gap_info {
 	enum gap_alarm alarm;
 	bool is_evident; /* the description of its protection implies it */
 	bool needs_host; /* the absence of its host explains it */
+	bool is_fault;   /* but maintenance does not excuse it */
 };
 
 extern const struct gap_info gap_infos[GAP_KINDS];

@@ -6,6 +6,7 @@
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
+#include "core/model/room.h"
 #include "core/protect/drbdside.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/remedy.h"
@@ -74,16 +75,38 @@ remedy_for_stranded(const struct model *m, const struct host *h)
 }
 
 static bool
-can_fail_over(const struct model *m, const struct vm *vm)
+can_take(const struct model *m, const struct vm *vm, const struct host *h)
 {
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == vm->cluster && h->health == HOST_LIVE &&
-		    !host_kept_empty(h) &&
-		    devreach_of(m, vm, h->id, NULL) <= DEVREACH_REPLICA &&
-		    drbdside_check(m, h->id, mirror_def(m, vm), NULL, NULL) ==
-			0)
-			return true;
-	return false;
+	return h->cluster == vm->cluster && h->health == HOST_LIVE &&
+	    !host_kept_empty(h) &&
+	    devreach_of(m, vm, h->id, NULL) <= DEVREACH_REPLICA &&
+	    drbdside_check(m, h->id, mirror_def(m, vm), NULL, NULL) == 0;
+}
+
+static bool
+lacks_memory(const struct model *m, const struct vm *vm, const struct host *h)
+{
+	int64_t left_kb;
+
+	return room_left_kb(&left_kb, m, h) && left_kb < vm->def_mem_kb;
+}
+
+/* REMEDY_NONE if no host has its disks. */
+static struct remedy
+for_failover(const struct model *m, const struct vm *vm)
+{
+	const struct remedy failover =
+	    remedy_for_stranded(m, model_host(m, vm->host));
+	struct remedy r = { .id = REMEDY_NONE };
+
+	FOR_EACH_HOST (h, m) {
+		if (!can_take(m, vm, h))
+			continue;
+		if (failover.id != REMEDY_FAILOVER || !lacks_memory(m, vm, h))
+			return failover;
+		r = (struct remedy){ REMEDY_MAKE_ROOM, vm, .host = h };
+	}
+	return r;
 }
 
 static struct remedy
@@ -172,10 +195,11 @@ struct remedy
 remedy_for_down(const struct model *m, const struct vm *vm)
 {
 	bool is_stranded = vm->ncopies > 0 && model_vm_stale(m, vm);
+	struct remedy r;
 	uint32_t failed;
 
-	if (is_stranded && can_fail_over(m, vm))
-		return remedy_for_stranded(m, model_host(m, vm->host));
+	if (is_stranded && (r = for_failover(m, vm)).id != REMEDY_NONE)
+		return r;
 	if (lost_is(m, vm))
 		return for_lost(m, vm);
 	if (is_stranded)

@@ -96,6 +96,9 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_FAILOVER] = { REMEDY_IS_COMMAND, .words = "failover %H" },
 	[REMEDY_FAILOVER_BY_HAND] = { REMEDY_IS_MANUAL, .words = "failover %H",
 	    .note = "Bring %H back, or make sure that it is powered off" },
+	[REMEDY_MAKE_ROOM] = { REMEDY_IS_MANUAL, .words = "failover %O",
+	    .note = "%H lacks the memory for %V: stop other VMs there, or "
+		    "bring %O back" },
 	[REMEDY_FAILBACK] = { REMEDY_IS_COMMAND, .words = "failback %H" },
 	[REMEDY_POWER_ON] = { REMEDY_IS_COMMAND, .words = "fence %H on",
 	    .note = "Repair %H first, if it is broken" },

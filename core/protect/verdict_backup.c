@@ -279,11 +279,13 @@ verdict_backup(struct gap *g, const struct model *m, const struct vm *vm)
 	} else {
 		judge_schedule(g, &stores, m);
 		judge_needs(g, rule, host, m);
-		if (stores.n == 1 && host < conf->nhosts &&
-		    confstore_host(conf, stores.v[0]) == host)
-			gap_open(g, GAP_STORE_AT_HOME, host, NULL, m);
 		if (vm->ncopies > 0)
 			judge_attached(g, rule->exclude, m, vm);
+		if (stores.n == 1 && host < conf->nhosts &&
+		    confstore_host(conf, stores.v[0]) == host &&
+		    gap_open(g, GAP_STORE_AT_HOME, host, NULL, m) &&
+		    conf->nhosts == 1)
+			g->level = GAP_IS_UNASKED;
 	}
 	if (g->kind != GAP_NONE && lost_is(m, vm))
 		g->remedy.id = REMEDY_NONE;
