@@ -20,8 +20,7 @@ for h in alpha beta; do
 	    lvcreate -qq -T -L 2900M vg0/pool; echo nameserver 10.77.0.254 >/etc/resolv.conf; sync'
 done
 xendeck_ready
-ha_ready ''
-echo 'pools = ( { type = "thin"; location = "vg0/pool"; } );' >>"$conf"
+ha_ready 'on_host_down = "auto"; max_downtime = "120 s";'
 nsenter --net="/run/netns/$netns" dnsmasq -k -C /dev/null --pid-file --no-resolv --no-hosts \
     --host-record=mail.example.org,10.77.0.25 >/dev/null 2>&1 &
 resolver=$!
