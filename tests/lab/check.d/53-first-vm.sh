@@ -19,6 +19,7 @@ for h in alpha beta; do
 	on $h 'truncate -s 3G /var/vg0.img; losetup /dev/loop6 /var/vg0.img; vgcreate -qq vg0 /dev/loop6
 	    lvcreate -qq -T -L 2900M vg0/pool; echo nameserver 10.77.0.254 >/etc/resolv.conf; sync'
 done
+on alpha 'vgremove -qq -ff vgs' # two fresh servers share no disk
 xendeck_ready
 ha_ready 'on_host_down = "auto"; max_downtime = "120 s";'
 nsenter --net="/run/netns/$netns" dnsmasq -k -C /dev/null --pid-file --no-resolv --no-hosts \

@@ -25,7 +25,7 @@ console_echoes() {
 	screen_on "$1" c
 	eventually 180 screen_says "$1 on beta +open " && eventually 180 typed || rc=1
 	screen_keys C-]
-	eventually 60 screen_says '^NAME' || rc=1
+	eventually 60 screen_says '^ NAME' || rc=1
 	not says gotcha tmux -L "$screen" display -p '#{pane_title}' && return $rc
 }
 

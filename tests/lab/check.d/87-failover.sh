@@ -23,7 +23,7 @@ check "alpha is powered on" ends 0 'power is on' xd fence alpha on --yes
 lab up alpha # a failover needs its volumes, which it activates last
 check "the console notices it" eventually 200 screen_says 'hosts 2/2'
 kill -STOP "$(host_pid beta)"
-check "beta freezes, and the key is offered" eventually 60 screen_says '^O Failover'
+check "beta freezes, and the key is offered" eventually 60 screen_says '^ O Failover'
 screen_keys O
 check "the plan shows the fence" eventually 30 screen_says 'Fence: cut its power'
 check "guard has left it alone" power_is beta on
