@@ -29,6 +29,7 @@ struct guestfs {
 	 * opened on this machine. That is no fault of the disk. */
 	bool foreign;
 	const char *device; /* the root, as the driver names it */
+	const struct guestdisk_part *part; /* the root, if debugfs found it */
 	const char *root_type, *boot_type; /* file systems, such as "xfs" */
 	unsigned mounted; /* a bit for each directory in guestmount.c */
 	const struct guestfs_driver *driver;

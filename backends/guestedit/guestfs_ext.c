@@ -178,6 +178,7 @@ select_part(struct guestfs *g, const struct guestdisk_part *p)
 {
 	g->device = taskrun_text(g->run, "%s?offset=%lld", g->image,
 	    (long long)p->start * GUESTDISK_SECTOR);
+	g->part = p;
 	g->root_type = g->boot_type = p->content;
 }
 
@@ -200,6 +201,7 @@ guestfs_ext_open(struct guestfs *g, struct err *err)
 		if (fallback == NULL && guestfs_has(g, "/etc", NULL) == 1)
 			fallback = p;
 	}
+	g->part = NULL;
 	/* A better one may be where debugfs cannot look. */
 	if (fallback == NULL || guestdisk_has_volumes(&g->disk) ||
 	    *guestdisk_other_storage(&g->disk) != '\0')

@@ -131,3 +131,15 @@ guestgrow_root(struct guestfs *g, struct err *err)
 		return err_prefix(err, "cannot grow the root file system");
 	return 0;
 }
+
+bool
+guestgrow_works_at_boot(struct guestfs *g)
+{
+	const struct guestdisk_part *last = last_part(&g->disk);
+
+	if (strcmp(last->content, g->root_type) != 0 ||
+	    (g->part != NULL && g->part != last))
+		return false;
+	return !g->disk.partitioned ||
+	    guestfs_has(g, "/usr/bin/growpart", NULL) == 1;
+}

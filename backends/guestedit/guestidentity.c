@@ -127,16 +127,24 @@ has_host_keys(struct guestfs *g, struct err *err)
 	return has_match(g, "/etc/ssh", "ssh_host_*_key", err);
 }
 
-/* machine-id(5) has the values of an image that has not booted. */
+static bool
+is_set(const char *line, const char *placeholder)
+{
+	return *line != '\0' && *line != '\n' && !str_begins(line, placeholder);
+}
+
+/* A machine-id alone proves no boot: virt-customize writes one too. */
 int
 guestidentity_exists(struct guestfs *g, struct err *err)
 {
 	const char *id = guestfs_read(g, MACHINE_ID, err);
-	int keys = id != NULL ? has_host_keys(g, err) : -1;
+	const char *name =
+	    id != NULL ? guestfs_read(g, "/etc/hostname", err) : NULL;
+	int keys = name != NULL ? has_host_keys(g, err) : -1;
 
 	if (keys != 0)
 		return keys;
-	if (*id != '\0' && *id != '\n' && !str_begins(id, "uninitialized"))
+	if (is_set(id, "uninitialized") && is_set(name, "localhost"))
 		return 1;
 	return has_match(g, "/var/lib/cloud/instances", "*", err);
 }

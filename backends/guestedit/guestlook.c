@@ -6,6 +6,7 @@
 #include "backends/guestedit/guestboot.h"
 #include "backends/guestedit/guestidentity.h"
 #include "backends/guestedit/guestinitrd.h"
+#include "backends/guestedit/guestnet.h"
 #include "backends/step/tool.h"
 
 #define ONLY_UEFI                                                              \
@@ -103,7 +104,8 @@ look_cloud_init(struct guestlook *out, struct guestfs *g, struct err *err)
 	int disabled = guestfs_has(g, "/etc/cloud/cloud-init.disabled", err);
 
 	out->cloud_init = installed == 1 && disabled == 0;
-	out->fresh = out->cloud_init && guestidentity_exists(g, NULL) == 0;
+	out->fresh = out->cloud_init && guestidentity_exists(g, NULL) == 0 &&
+	    !guestnet_is_fixed(g);
 	return installed < 0 || disabled < 0 ? -1 : 0;
 }
 

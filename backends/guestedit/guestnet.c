@@ -381,3 +381,11 @@ guestnet_reset(struct guestfs *g, struct err *err)
 		return -1;
 	return start_cloud_init(g, err);
 }
+
+bool
+guestnet_is_fixed(struct guestfs *g)
+{
+	const struct guestnet_files *f = guestnet_files_read(g, NULL);
+
+	return f != NULL && f->old.addresses[0] != '\0';
+}

@@ -16,5 +16,7 @@ int guestnet_apply(struct guestfs *g, enum guestnet_mode mode, struct err *err);
 /* For a guest that cloud-init will set up: sets its own settings aside, and
  * lets cloud-init configure the network. */
 int guestnet_reset(struct guestfs *g, struct err *err);
+/* Whether its own settings give a NIC a fixed address. */
+bool guestnet_is_fixed(struct guestfs *g);
 
 #endif

@@ -79,10 +79,7 @@ apply_settings(struct guestfs *g, const char *keys, struct err *err)
 static bool
 grows_itself(struct guestfs *g)
 {
-	return is_setup(g->run, "cloud-init") &&
-	    (!g->disk.partitioned ||
-		(guestfs_has(g, "/usr/bin/growpart", NULL) == 1 &&
-		    !guestdisk_has(&g->disk, "LVM2_member")));
+	return is_setup(g->run, "cloud-init") && guestgrow_works_at_boot(g);
 }
 
 /* Leaves the network to cloud-init, and says what that will not be able to do.

@@ -235,6 +235,7 @@ inherit_routes(struct cloning *k)
 
 	netspec_inherit(net, xlcfg_string(&k->settings, NEWVM_GATEWAY),
 	    xlcfg_string(&k->settings, NEWVM_DNS));
+	newvm_supply_dns(k->n, k->seed == NULL, k->m);
 	family = netspec_unrouted(net);
 	if (k->seed == NULL)
 		return;
@@ -243,10 +244,6 @@ inherit_routes(struct cloning *k)
 		    "Warning: no IPv%d gateway is known for this address; add "
 		    "--gateway if the clone needs one.",
 		    family == NETSPEC_V4 ? 4 : 6);
-	if (net->ndns == 0 && net->nics[0].naddresses > 0 && !net->nics[0].dhcp)
-		newvm_tell(k->n,
-		    "Warning: no name server is known; add --dns if the clone "
-		    "needs one.");
 }
 
 /* These belong to one VM at a time, and no other value can be chosen for them.

@@ -311,41 +311,14 @@ put_rest(struct newvm *n, const struct create *c)
 		put_setting(text, NEWVM_DNS, list);
 }
 
-/* A guest that is edited may have name servers of its own, so its step decides.
- */
-static void
-supply_dns(struct newvm *n, const struct create *c, const struct model *m)
-{
-	char owner[TASK_VALUE], list[NETSPEC_LIST];
-	struct netspec net = n->net;
-
-	if (c->iso != NULL || is(c->setup, "none") || !netspec_lacks_dns(&net))
-		return;
-	newvm_default_dns(owner, &net, n->host, m);
-	netspec_dns(list, &net);
-	if (edits_root(c)) {
-		STEP_PUT(&n->task.args, .image.default_dns = list);
-	} else if (net.ndns == 0) {
-		newvm_tell(n,
-		    "Warning: %s has no name server that the VM can use; --dns "
-		    "sets one.",
-		    owner);
-	} else {
-		n->net = net;
-		newvm_tell(n,
-		    "It uses the name servers of %s: %.200s. --dns sets "
-		    "others.",
-		    owner, list);
-	}
-}
-
 int
 create_plan(struct plan *p, struct newvm *n, const struct create *c,
     const struct model *m, struct err *err)
 {
 	if (newvm_begin(n, p, m, err) != 0 || create_check(n, c, err) != 0)
 		return -1;
-	supply_dns(n, c, m);
+	if (c->iso == NULL && !is(c->setup, "none"))
+		newvm_supply_dns(n, edits_root(c), m);
 	if (newvm_network(n, m, err) != 0)
 		return -1;
 	newvm_tell_place(n, p, m);

@@ -231,6 +231,12 @@ check_untouched(struct newvm *n, const struct create *c, struct err *err)
 		why = c->facts->uneditable;
 	else if (str_same(c->facts->system, "windows"))
 		why = "an installed Windows cannot be changed";
+	if (c->guest_option != NULL && c->facts->uneditable != NULL &&
+	    !c->windows)
+		return err_set(err, ERR_REFUSED,
+		    "%s: cannot be applied, because %s. For a cloud image, add "
+		    "--setup cloud-init",
+		    c->guest_option, why);
 	if (c->guest_option != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s: cannot be applied, because %s", c->guest_option, why);
@@ -320,8 +326,9 @@ tell_identity(struct newvm *n, const struct create *c)
 		    n->name);
 	else if (c->facts->cloud_init && str_same(c->setup, "import"))
 		newvm_tell(n,
-		    "This image has booted before, so it keeps its host name "
-		    "and identity. With --setup cloud-init, it gets new ones.");
+		    "This image has an identity or address of its own, so it "
+		    "keeps its host name. With --setup cloud-init, it becomes "
+		    "a new machine.");
 }
 
 static void

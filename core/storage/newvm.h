@@ -73,11 +73,10 @@ int newvm_network(struct newvm *n, const struct model *m, struct err *err);
 /* Gives each NIC what its named network has, and the options have not set.
  * newvm_begin calls it. */
 int newvm_join(struct newvm *n, const struct model *m, struct err *err);
-/* Gives `net` the name servers of the named network that has one of its
- * addresses, or else the host's. Returns whose they are: "network office" or
- * "host adler". */
-const char *newvm_default_dns(char out[TASK_VALUE], struct netspec *net,
-    uint32_t host, const struct model *m);
+/* If it lacks name servers, it gets those of the named network that has one of
+ * its addresses, or else its host's. A guest that is `edited` may have its own,
+ * so its step decides. */
+void newvm_supply_dns(struct newvm *n, bool edited, const struct model *m);
 
 /* "192.0.2.30/24 in office, gateway 192.0.2.1" for such a NIC. Returns out. */
 const char *newvm_nic_text(char out[TASK_VALUE], const struct newvm *n, int i);

@@ -179,8 +179,9 @@ is_inside(const struct netspec *spec, const struct conf_network *net)
 	return false;
 }
 
-const char *
-newvm_default_dns(char out[TASK_VALUE], struct netspec *net, uint32_t host,
+/* `owner` becomes "network office" or "host adler". */
+static void
+find_dns(char owner[TASK_VALUE], struct netspec *net, uint32_t host,
     const struct model *m)
 {
 	const struct conf *conf = model_conf(m);
@@ -193,15 +194,40 @@ newvm_default_dns(char out[TASK_VALUE], struct netspec *net, uint32_t host,
 		if (confnet_works_on(named, name) && is_inside(net, named))
 			netspec_inherit(net, NULL, named->dns);
 		if (net->ndns > 0) {
-			snprintf(out, TASK_VALUE, "network %s", named->name);
-			return out;
+			snprintf(owner, TASK_VALUE, "network %s", named->name);
+			return;
 		}
 	}
 	for (size_t i = 0; i < inv->nresolvers; i++)
 		if (inv->resolvers[i].host == host)
 			netspec_borrow_dns(net, inv->resolvers[i].address);
-	snprintf(out, TASK_VALUE, "host %s", name);
-	return out;
+	snprintf(owner, TASK_VALUE, "host %s", name);
+}
+
+void
+newvm_supply_dns(struct newvm *n, bool edited, const struct model *m)
+{
+	char owner[TASK_VALUE], list[NETSPEC_LIST];
+	struct netspec net = n->net;
+
+	if (!netspec_lacks_dns(&net))
+		return;
+	find_dns(owner, &net, n->host, m);
+	netspec_dns(list, &net);
+	if (edited) {
+		STEP_PUT(&n->task.args, .image.default_dns = list);
+	} else if (net.ndns == 0) {
+		newvm_tell(n,
+		    "Warning: %s has no name server that the VM can use; --dns "
+		    "sets one.",
+		    owner);
+	} else {
+		n->net = net;
+		newvm_tell(n,
+		    "It uses the name servers of %s: %.200s. --dns sets "
+		    "others.",
+		    owner, list);
+	}
 }
 
 const char *

@@ -45,10 +45,11 @@ i=40
 for trace in etc/machine-id etc/ssh/ssh_host_rsa_key var/lib/cloud/instances/i-1/boot-finished; do
 	debian_cloud
 	put $trace 0123456789abcdef0123456789abcdef
+	put etc/hostname shop
 	pack_cloud
 	import old$((++i)) -i 192.0.2.$i/24 --gateway 192.0.2.1
 	cat "$tmp/err" >>"$tmp/out"
-	says out 'has booted before'
+	says out 'keeps its host name'
 	says out 'had no name server, so it uses .*192.0.2.53'
 	[ ! -e "$tmp/raw/old$i-seed.img" ] || fail 'it has a seed'
 	file_of old$i /$trace
@@ -56,6 +57,23 @@ for trace in etc/machine-id etc/ssh/ssh_host_rsa_key var/lib/cloud/instances/i-1
 done
 file_of old$i /etc/netplan/50-xendeck.yaml
 says out 192.0.2.53
+
+round='a customised image, whose root is not last'
+debian_cloud
+put etc/machine-id 0123456789abcdef0123456789abcdef
+pack_cloud 'p2 : start=57344, size=2048'
+import custom -f 64M
+says out '^warning: the root file system keeps its size'
+seed_of custom
+says out 'local-hostname: "custom"'
+
+round='an appliance with its own address'
+debian_cloud
+put etc/netplan/own.yaml 'network: { ethernets: { eth0: { addresses: [ 192.0.2.9/24 ] } } }'
+pack_cloud
+import sealed
+file_of sealed /etc/netplan/own.yaml
+says out 192.0.2.9/24
 
 round="Ubuntu's image, in a named network's subnet"
 configure 'networks = ( { name = "dmz"; subnet = "198.51.100.0/24"; dns = [ "198.51.100.2" ]; } );'
@@ -73,6 +91,9 @@ lacks out 192.0.2.53
 import leased
 seed_of leased
 lacks out 192.0.2.53
+deck 0 c clone leased copy -i 192.0.2.52/24 --no-start --yes
+seed_of copy
+says out 192.0.2.53
 rm "$tmp/dom0/run/systemd/resolve/resolv.conf"
 import none -i 192.0.2.51/24 --dry-run
 cat "$tmp/err" >>"$tmp/out"
