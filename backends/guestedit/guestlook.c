@@ -3,6 +3,7 @@
  * BIOS: Debian ships no UEFI firmware that runs under Xen. */
 #include "backends/guestedit/guestlook.h"
 
+#include "backends/guestedit/appliance.h"
 #include "backends/guestedit/guestboot.h"
 #include "backends/guestedit/guestidentity.h"
 #include "backends/guestedit/guestinitrd.h"
@@ -26,6 +27,7 @@ look_foreign(struct guestlook *out, struct guestfs *g, const char *why)
 	bool other_storage = *guestdisk_other_storage(d) != '\0';
 
 	out->uneditable = arena_strdup(&g->run->mem, why);
+	out->needs_guestfs = g->appliance != NULL && g->appliance->g == NULL;
 	if (!other_storage &&
 	    (guestdisk_has(d, "ntfs") || guestdisk_has(d, "BitLocker"))) {
 		out->system = "windows";

@@ -256,6 +256,7 @@ look_inside(struct sourceinfo *info, struct taskrun *t, const char *disk,
 	info->uneditable = look.uneditable;
 	info->cloud_init = look.cloud_init;
 	info->fresh = look.fresh;
+	info->needs_guestfs = look.needs_guestfs;
 	return 0;
 }
 

@@ -53,6 +53,8 @@ sourceinfo_put(struct buf *out, const struct sourceinfo *s)
 		    (const char *[]){ s->type, s->types, s->why, s->system,
 			s->unbootable, s->uneditable,
 			s->cloud_init ? "cloud-init" : "" });
+	if (s->needs_guestfs)
+		put_line(out, "source_needs_guestfs", 0, NULL);
 	if (s->fresh)
 		put_line(out, "source_fresh", 0, NULL);
 	for (size_t i = 0; i < s->nnotes; i++)
@@ -108,6 +110,8 @@ sourceinfo_take(struct sourceinfo *s, const char *kind, const char *const *f)
 		s->cloud_init = *f[6] != '\0';
 	} else if (strcmp(kind, "source_fresh") == 0) {
 		s->fresh = true;
+	} else if (strcmp(kind, "source_needs_guestfs") == 0) {
+		s->needs_guestfs = true;
 	} else if (strcmp(kind, "source_note") == 0) {
 		sourceinfo_add_note(s, f[0]);
 	} else {

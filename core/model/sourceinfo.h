@@ -52,6 +52,7 @@ struct sourceinfo {
 	const char *system;     /* "linux" or "windows" */
 	const char *unbootable; /* why no way works */
 	const char *uneditable; /* why no setting can be written into it */
+	bool needs_guestfs;     /* it is uneditable, as libguestfs is missing */
 	bool cloud_init;
 	bool fresh; /* it has cloud-init, and has never booted */
 
