@@ -53,6 +53,7 @@ struct order {
 	const struct verb_call *call;
 	int (*build)(struct verb_result *out, const struct verb_call *call,
 	    const struct model *m, struct err *err);
+	bool unattended; /* nobody can confirm it, so it offers no extras */
 
 	/* --- The answer of order_plan --- */
 	struct plan plan; /* for all targets that are not refused */
