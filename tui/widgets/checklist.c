@@ -10,6 +10,7 @@ enum {
 	SHORT_LIST = 12,
 	WORDS_FROM = 72, /* columns; on fewer, the mark stands alone */
 	WORD_W = 9,
+	NOTE_LEAST = 12, /* a shorter stump says nothing */
 	GAP = 2,
 };
 
@@ -95,7 +96,8 @@ put_row(struct doc *d, const struct tick *t, struct columns at, int end)
 		x += c->w / 7 + 1;
 	}
 	if (!t->warns || x + utf8_columns(t->note) <= c->w || d->y >= end) {
-		canvas_text(c, x, y, c->w - x, note, t->note);
+		if (c->w - x >= widen(0, t->note, NOTE_LEAST))
+			canvas_text(c, x, y, c->w - x, note, t->note);
 		return;
 	}
 	if (end - d->y > 2 * (utf8_columns(t->note) / (c->w - at.name + 1))) {
