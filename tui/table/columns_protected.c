@@ -14,15 +14,13 @@ column_protected(const struct item *it, struct cell_text *out)
 	struct vm_verdict v;
 	const struct gap *worst;
 
-	if (it->vm == NULL || !notice_is_followed(it->f->model))
+	if (it->vm == NULL || it->stale || !notice_is_followed(it->f->model))
 		return;
 	verdict_of(&v, it->f->model, it->vm);
 	worst = verdict_worst(&v);
-	if (worst->kind == GAP_NONE && it->stale)
-		return;
-	column_say(out,
-	    worst->kind == GAP_NONE ? "yes" : gap_infos[worst->kind].word,
-	    styles[worst->level]);
+	column_say(out, gap_infos[worst->kind].word, styles[worst->level]);
+	if (worst->kind == GAP_NONE)
+		out->s = "yes";
 }
 
 struct sort_key

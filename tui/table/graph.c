@@ -110,7 +110,8 @@ top_of(const struct graph *g, int64_t max)
 	int64_t top = 1024;
 
 	if (g->full > 0)
-		return max < g->full * 2 / 5 ? g->full / 2 : g->full;
+		return g->words == percent && max < g->full * 2 / 5 ?
+		    g->full / 2 : g->full;
 	while (top < max + max / 8)
 		top *= 2;
 	return top;

@@ -132,11 +132,29 @@ sum_cluster(struct graph g[GRAPHS], struct total *t, const struct item *it)
 	return oldest;
 }
 
-/* A row without figures of its own shows those of its host. */
+/* A row without figures of its own shows those of its host, and a host that is
+ * down those of its cluster. */
+static struct row_id
+graphed(const struct frame *f)
+{
+	struct row_id id = f->ui->sel;
+	const struct vm *vm =
+	    id.kind == ROW_VM ? model_vm(f->model, id.id) : NULL;
+	const struct host *h;
+
+	if (id.host >= model_nhosts(f->model) ||
+	    (vm != NULL && vm->ncopies > 0))
+		return id;
+	h = model_host(f->model, id.host);
+	if (h->health == HOST_DOWN && f->rows->cluster[h->cluster].live > 0)
+		return (struct row_id){ ROW_CLUSTER, h->cluster, MODEL_NONE };
+	return (struct row_id){ ROW_HOST, h->id, h->id };
+}
+
 static void
 draw_graphs(struct canvas *c, struct rect r, const struct frame *f)
 {
-	const struct row row = { .id = f->ui->sel };
+	const struct row row = { .id = graphed(f) };
 	struct item it = row_item(f, &row);
 	const struct host *h = it.host;
 	struct total total = { .cpus = 0 };
@@ -145,8 +163,6 @@ draw_graphs(struct canvas *c, struct rect r, const struct frame *f)
 	char label[OBS_NAME_MAX + 8];
 	size_t n = GRAPHS;
 
-	if (h == NULL && row.id.host < model_nhosts(f->model))
-		h = model_host(f->model, row.id.host);
 	if (row.id.kind == ROW_CLUSTER) {
 		h = sum_cluster(g, &total, &it);
 		name = model_conf(f->model)->clusters[row.id.id].name;

@@ -88,17 +88,19 @@ void
 home_story_draw(struct canvas *c, struct rect r, const struct frame *f)
 {
 	int margin = story_margin(c->h);
+	unsigned style;
 	struct doc d;
 
 	if (r.h == 0)
 		return;
 	build_story(&d, f, r.w, c->h, c->ascii);
+	style = canvas_at(&d.c, 1, 0)->style; /* of its headline */
 	if (margin > 0)
-		canvas_box(c, r, STYLE_BOX, NULL);
+		canvas_box(c, r, style, NULL);
 	canvas_blit(c, (struct rect){ r.x + margin, r.y + margin, d.c.w,
 	    r.h - 2 * margin }, &d.c, 0);
 	if (margin == 0)
-		canvas_fill(c, (struct rect){ r.x, r.y, 1, r.h }, STYLE_BOX, 0x2502);
+		canvas_fill(c, (struct rect){ r.x, r.y, 1, r.h }, style, 0x2502);
 	doc_free(&d);
 }
 

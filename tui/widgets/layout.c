@@ -112,7 +112,7 @@ layout_is_roomy(size_t rows, int h)
 int
 layout_story_lines(int h)
 {
-	return between(h / 4, 2, 12);
+	return between((h + 4) / 6, 2, 12);
 }
 
 static void
@@ -131,11 +131,13 @@ divide_home(struct layout *l, struct rect *list, const struct ui *ui, int h)
 	if (spare < GRAPHS_H || ui->home.rows == 0)
 		return;
 	l->graphs = cut_below(list, spare);
-	if (ui->events_pane == PANE_AUTO && spare >= EVENTS_SPARE_H)
-		l->events = cut_below(&l->graphs, events_h);
 	if (ui->details_pane == PANE_AUTO && w >= BESIDE_AUTO_W &&
 	    l->graphs.h >= DETAILS_MIN_H)
 		cut_details(l, &l->graphs, w);
+	if (ui->events_pane != PANE_AUTO || spare < EVENTS_SPARE_H)
+		return;
+	l->events = l->details.y == l->graphs.y ?
+	    cut_below(&l->details, spare * 2 / 5) : cut_below(&l->graphs, events_h);
 }
 
 /* A title, lines, and one that tells; at any size. */
