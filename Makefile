@@ -349,7 +349,7 @@ storm:
 
 CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS)
 # ssh/check-slow-line.sh runs bench_term.
-check-build: all $(B)/tests/bench/bench_term $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
+check-build: all $(B)/tests/bench/bench_term $(firstword $(CAMERAS)) $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
     p,$(CHECK_PROGS),$(if $(findstring $w,$p),$p))),$(CHECK_PROGS) \
     $(if $(SHARED),$(B)/tests/reach/tables,$(BENCH_PROGS)))
 

@@ -13,6 +13,7 @@
 
 #include <cmocka.h>
 
+#include "backends/config/confread.h"
 #include "backends/sim/sim.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
@@ -407,22 +408,30 @@ take_simulated(void *s, const struct event *e)
 }
 
 void
-scene_init_demo(struct scene *s)
+scene_init_simulated(struct scene *s, const char *conf, int seconds)
 {
+	struct conf_errors errs = { 0 };
 	const struct event_sink sink = { take_simulated, s };
 	struct backend *sim;
 
 	memset(s, 0, sizeof *s);
 	conf_init(&s->conf);
-	assert_int_equal(sim_demo_conf(&s->conf), 0);
+	assert_int_equal(conf == NULL ? sim_demo_conf(&s->conf) :
+	    confread_text("scene", conf, strlen(conf), &s->conf, &errs), 0);
 	open_conf(s);
 	s->app.demo = true;
 	sim = sim_new(&s->conf, &sink, s->now);
-	for (int i = 0; i < 10; i++) {
+	for (int i = 0; i < seconds; i++) {
 		sim->ops->postpoll(sim, NULL, s->now, s->wall_ms);
 		scene_pass(s, 1, 0);
 	}
 	sim->ops->free(sim);
+}
+
+void
+scene_init_demo(struct scene *s)
+{
+	scene_init_simulated(s, NULL, 10);
 }
 
 void

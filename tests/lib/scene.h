@@ -39,6 +39,8 @@ void scene_init(struct scene *s);
 void scene_init_empty(struct scene *s);
 /* The simulated hosts of --demo instead, ten seconds after the start. */
 void scene_init_demo(struct scene *s);
+/* The same with the text of another configuration; NULL: the demo's. */
+void scene_init_simulated(struct scene *s, const char *conf, int seconds);
 void scene_free(struct scene *s);
 
 /* A cmocka test of a fresh scene, 80x24, in UTC and UTF-8. */

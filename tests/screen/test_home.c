@@ -22,7 +22,7 @@ setup(void **state)
 	scene_define(&s, GAMMA, 120, "archive");
 	scene_define(&s, ALPHA, 122, "template");
 	scene_pass(&s, 2, 0xf);
-	app_resize(&s.app, 80, 36);
+	app_resize(&s.app, 80, 30);
 	return 0;
 }
 
@@ -68,8 +68,7 @@ dormant_found(void **state)
 	assert_true(scene_shows(&s, "unfolded while"));
 }
 
-/* What is selected stops: its row goes, and the selection with it into the
- * group. */
+/* What is selected stops: it stays under the cursor, outside the group. */
 static void
 dormant_comes(void **state)
 {
@@ -77,9 +76,22 @@ dormant_comes(void **state)
 	scene_go_to(&s, "ns1");
 	scene_drop(&s, GAMMA, "ns1");
 	scene_pass(&s, 120, 0xf);
+	assert_string_equal(scene_selected(&s), "ns1");
+	assert_true(scene_shows(&s, "u Start"));
+	scene_press(&s, "DD");
 	assert_int_equal(s.app.ui.sel.kind, ROW_DORMANT);
 	assert_int_equal(s.app.ui.sel.id, GAMMA);
 	assert_true(scene_shows(&s, "stopped (3)"));
+}
+
+static void
+dormant_fold_only_without_room(void **state)
+{
+	(void)state;
+	app_resize(&s.app, 80, 40);
+	assert_true(scene_shows(&s, "old-mail") && !scene_shows(&s, "stopped ("));
+	scene_press(&s, "D");
+	assert_true(!scene_shows(&s, "old-mail") && scene_shows(&s, "stopped (2)"));
 }
 
 static void
@@ -163,6 +175,7 @@ main(void)
 		TEST(doubt_is_told),
 		TEST(dormant_found),
 		TEST(dormant_comes),
+		TEST(dormant_fold_only_without_room),
 		TEST(panes_turn),
 		TEST(panes_keep_selection),
 	};

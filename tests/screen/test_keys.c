@@ -29,6 +29,7 @@
 #include "tui/views/alarms.h"
 #include "tui/views/menu.h"
 #include "tui/table/table.h"
+#include "tui/views/tabs.h"
 #include "tui/views/view.h"
 
 static struct scene s;
@@ -83,7 +84,7 @@ setup(void **state)
 	(void)state;
 	scene_init(&s);
 	s.app.demo = true;
-	app_resize(&s.app, 80, 12);
+	app_resize(&s.app, 80, 13);
 	scene_define(&s, GAMMA, 120, "archive");
 	scene_define(&s, ALPHA, 121, "spare");
 	scene_find(&s, BETA, "mail")->flags = DOM_SHUTDOWN;
@@ -110,6 +111,18 @@ static enum view_id
 view(void)
 {
 	return app_layer(&s.app)->view;
+}
+
+static bool
+more_shown(void)
+{
+	return app_layer(&s.app)->more;
+}
+
+static bool
+at_home(void)
+{
+	return app_home_top(&s.app);
 }
 
 /* The line that moving moves. */
@@ -479,6 +492,8 @@ static const struct expectation {
 	{ CMD_ACT_SWEAR, CTX_ACT, "<Esc><Esc>:spare<Enter>u", swears },
 	{ CMD_PLAN_WITHOUT, CTX_ACT, "<Esc><Esc>:plan evacuate alpha<Enter>"
 	    "<Enter>", left_out },
+	{ CMD_MORE, CTX_ANY, "", more_shown },
+	{ CMD_TAB, CTX_ANY, "", at_home },
 	{ CMD_JOBS, CTX_ANY, "", jobs_open },
 	{ CMD_DOWN, CTX_PLAN, "g", moved_down },
 	{ CMD_LAST, CTX_PLAN, "g", at_last },
@@ -727,7 +742,8 @@ static int failures;
 static void
 try(const struct binding *b, uint32_t key, enum context ctx)
 {
-	const struct expectation *e = expectation_of(b->cmd, ctx);
+	const struct expectation *e = expectation_of(b->cmd > CMD_TAB &&
+	    b->cmd <= CMD_TAB_LAST ? tabs[b->cmd - CMD_TAB].opens : b->cmd, ctx);
 	char name[16];
 
 	input_key_name(name, key);
@@ -798,6 +814,15 @@ is_plain_home(void)
 	    ui->marks.n == 0 && ui->column_page == 0;
 }
 
+static bool
+has_inner_list(void)
+{
+	for (size_t i = 0; i < s.app.ui.nlayers; i++)
+		if (s.app.ui.layer[i].view == VIEW_LIST)
+			return s.app.ui.list.outer.verb != NULL;
+	return false;
+}
+
 /* How much there is to peel. */
 static int
 layers(void)
@@ -808,7 +833,7 @@ layers(void)
 	    (ui->act.stage != ACT_NONE) +
 	    (ui->filter_typing || ui->command_typing) +
 	    (ui->filter.n > 0 && !ui->filter_typing) + (ui->marks.n > 0) +
-	    (ui->column_page != 0);
+	    (ui->column_page != 0) + has_inner_list();
 }
 
 static void
@@ -958,7 +983,7 @@ others_are_told(void **state)
 	keymap_init(&s.app.keys, &s.conf);
 	app_resize(&s.app, 80, 60);
 	buf_init(&out, 1 << 22);
-	scene_press(&s, "?");
+	scene_press(&s, "??");
 	shot_glyphs(&s, 120, 200, false, &out);
 	assert_non_null(strstr(out.p, " T F11 "));
 	assert_null(strstr(out.p, "F5"));

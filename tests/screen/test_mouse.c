@@ -147,7 +147,7 @@ wheel_moves(void **state)
 	assert_int_equal(s.app.ui.sel_row, 3);
 	mouse(MOUSE_UP, 5, 5);
 	assert_int_equal(s.app.ui.sel_row, 0);
-	scene_press(&s, "?");
+	scene_press(&s, "??");
 	mouse(MOUSE_DOWN, 5, 5);
 	assert_int_equal(app_layer(&s.app)->top, 3);
 	scene_press(&s, "<Esc>s");
@@ -159,7 +159,7 @@ static void
 key_bar_is_pressed(void **state)
 {
 	(void)state;
-	click("Act ");
+	click("Actions");
 	assert_int_equal(s.app.ui.menu, MENU_ACTIONS);
 	click("Cancel");
 	assert_int_equal(s.app.ui.menu, MENU_NONE);
@@ -170,6 +170,30 @@ key_bar_is_pressed(void **state)
 	assert_false(s.app.fx.quit);
 	click("Quit");
 	assert_true(s.app.fx.quit);
+}
+
+static void
+tabs_tiles_and_lists_are_clicked(void **state)
+{
+	(void)state;
+	app_resize(&s.app, 120, 40);
+	click("gamma live");
+	assert_string_equal(scene_selected(&s), "gamma");
+	click("Alarms");
+	assert_int_equal(view(), VIEW_ALARMS);
+	click("Protection");
+	click("ns1");
+	assert_string_equal(s.app.ui.list.table.rows[s.app.ui.list.row].about.vm,
+	    "ns1");
+	click("1 VMs");
+	assert_int_equal(view(), VIEW_HOME);
+	click("Create");
+	mouse(MOUSE_PRESS, 3, app_layout(&s.app).body.y + 2);
+	assert_int_equal(s.app.ui.form.row, 2);
+	click("Alarms"); /* it would lose what was typed */
+	assert_int_equal(view(), VIEW_FORM);
+	click("Cancel");
+	assert_int_equal(view(), VIEW_HOME);
 }
 
 static void
@@ -212,9 +236,9 @@ columns_are_chosen(void **state)
 	(void)state;
 	app_resize(&s.app, 80, 40);
 	scene_press(&s, "C");
-	click("[x] uptime");
+	click("[x] state");
 	assert_int_equal(s.app.ui.menu, MENU_COLUMNS);
-	find("[ ] uptime", &x, &y);
+	find("[ ] state", &x, &y);
 	click("[ ] MAC");
 	find("[x] MAC", &x, &y);
 	/* Its frame is no entry, scrolled or not. */
@@ -241,14 +265,14 @@ alarms_are_selected(void **state)
 	scene_pass(&s, 1, 0xf);
 	scene_press(&s, "a");
 	assert_int_equal(s.app.ui.alarm_row, 0);
-	mouse(MOUSE_PRESS, 20, 3); /* the second line */
+	mouse(MOUSE_PRESS, 20, 4); /* the second line */
 	assert_int_equal(s.app.ui.alarm_row, 1);
 	assert_int_equal(view(), VIEW_ALARMS);
 	mouse(MOUSE_PRESS, 20, 12); /* none */
 	assert_int_equal(s.app.ui.alarm_row, 1);
 	assert_int_equal(view(), VIEW_ALARMS);
-	mouse(MOUSE_PRESS, 20, 2);
-	mouse(MOUSE_PRESS, 20, 2); /* again: to its row */
+	mouse(MOUSE_PRESS, 20, 3);
+	mouse(MOUSE_PRESS, 20, 3); /* again: to its row */
 	assert_int_equal(view(), VIEW_HOME);
 	assert_true(strcmp(scene_selected(&s), "web1") == 0 ||
 	    strcmp(scene_selected(&s), "mail") == 0);
@@ -452,6 +476,7 @@ main(void)
 		TEST(titles_sort),
 		TEST(wheel_moves),
 		TEST(key_bar_is_pressed),
+		TEST(tabs_tiles_and_lists_are_clicked),
 		TEST(menus_are_chosen_from),
 		TEST(columns_are_chosen),
 		TEST(alarms_are_selected),

@@ -16,6 +16,7 @@
 #include <cmocka.h>
 
 #include "core/base/buf.h"
+#include "core/model/notice.h"
 #include "tests/lib/dump.h"
 #include "tests/lib/golden.h"
 #include "tests/lib/guestcons.h"
@@ -486,7 +487,46 @@ action_reader(struct scene *s)
 	reader_set(&s->app, true);
 }
 
+static void
+generated(struct scene *s, int hosts, int vms, int seconds)
+{
+	char conf[100];
+
+	snprintf(conf, sizeof conf,
+	    "simulator = { generate = { hosts = %d; vms = %d; }; };", hosts, vms);
+	scene_init_simulated(s, conf, seconds);
+	notice_follow(s->model);
+}
+
+static void
+one_host(struct scene *s)
+{
+	generated(s, 1, 3, 240);
+}
+
+static void
+pair_of_4(struct scene *s)
+{
+	generated(s, 2, 4, 240);
+}
+
+static void
+pair_of_30(struct scene *s)
+{
+	generated(s, 2, 30, 60);
+}
+
+static void
+hundred_hosts(struct scene *s)
+{
+	generated(s, 100, 200, 4);
+}
+
 static const struct shot shots[] = {
+	{ .name = "one-host", .make = one_host, .sizes = "120x40" },
+	{ .name = "pair-of-4", .make = pair_of_4, .keys = "jjj", .sizes = "120x40" },
+	{ .name = "pair-of-30", .make = pair_of_30, .sizes = "120x40" },
+	{ .name = "hundred-hosts", .make = hundred_hosts, .keys = "[" },
 	{ .name = "home", .sizes = "40x8 120x30" },
 	{ .name = "empty", .make = scene_init_empty },
 	{ .name = "refused", .make = refused },
@@ -521,7 +561,7 @@ static const struct shot shots[] = {
 	    .sizes = "40x8" },
 	{ .name = "host-topology", .keys = "j<Enter><PgDn><PgDn>" },
 	{ .name = "help", .make = demo, .keys = "?" },
-	{ .name = "help-page2", .make = demo, .keys = "?<PgDn>" },
+	{ .name = "help-page2", .make = demo, .keys = "??<PgDn>" },
 	{ .name = "help-of-log", .make = demo, .keys = "L<F1>" },
 	{ .name = "log", .keys = "L" },
 	{ .name = "filter-typing", .keys = "/WEB" },

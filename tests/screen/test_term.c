@@ -362,6 +362,7 @@ notices_that_it_is_gone(void **state)
 static void
 refuses_what_is_no_terminal(void **state)
 {
+	struct terminal *fallback;
 	int null = open("/dev/null", O_RDWR);
 	struct err e = { 0 };
 
@@ -374,12 +375,13 @@ refuses_what_is_no_terminal(void **state)
 	assert_null(term_open(&(struct term_opts){ .in = slave, .out = null },
 	    &e));
 	setenv("TERM", "no-such-terminal", 1);
-	assert_null(term_open(&(struct term_opts){ .in = slave,
-		.out = slave }, &e));
-	assert_non_null(strstr(e.msg, "no-such-terminal"));
+	fallback = term_open(&(struct term_opts){ .in = slave, .out = slave }, &e);
+	assert_non_null(fallback);
+	term_close(fallback);
 	setenv("TERM", "dumb", 1);
 	assert_null(term_open(&(struct term_opts){ .in = slave,
 		.out = slave }, &e));
+	assert_non_null(strstr(e.msg, "dumb"));
 	unsetenv("TERM");
 	assert_null(term_open(&(struct term_opts){ .in = slave,
 		.out = slave }, &e));

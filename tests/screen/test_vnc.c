@@ -74,6 +74,7 @@ a_key_opens_and_closes(void **state)
 	    "127.0.0.1:5901 here."));
 	assert_true(scene_shows(&s, "There is no display here"));
 	assert_true(scene_shows(&s, "V on the VM closes it."));
+	app_resize(&s.app, 80, 50);
 	scene_press(&s, "<Esc><Enter>");
 	assert_true(scene_shows(&s, "open at 127.0.0.1:5901 here, 0 viewers"));
 	scene_press(&s, "V");

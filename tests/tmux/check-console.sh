@@ -10,15 +10,15 @@ modes before
 # --- Starts, and keys do what they say.
 run "$xendeck --demo"
 wait_for 'hosts ([0-9]+)/\1 .*VMs [1-9]'
-wait_for 'NAME.*STATE.*CPU%.*MEMORY.*UPTIME'
+wait_for 'NAME.*STATE.*CPU%.*MEMORY.*PROTECTED'
 wait_for '\? Help'
 shows 'ended:' && fail "the shell shows through"
 keys '?'
-wait_for 'Keys: The home screen'
+wait_for 'all actions'
 keys Escape
 wait_for 'NAME.*STATE'
 keys F1
-wait_for 'Keys: The home screen'
+wait_for 'all actions'
 keys q
 wait_for 'NAME.*STATE'
 keys Down Enter
@@ -29,6 +29,9 @@ keys Escape 6
 wait_for 'Sort by'
 keys Escape
 wait_gone 'Sort by'
+keys 6 # that Esc has closed the menu, so this is a tab
+wait_for 'Events, newest'
+keys 1
 keys / d n s
 wait_for '^/dns'
 wait_for 'dns1 '
@@ -43,10 +46,12 @@ keys q
 
 # --- Every size.
 resize 60 15
-wait_for 'NAME.*STATE.*CPU%.*MEMORY.*UPTIME'
+wait_for 'NAME.*STATE.*CPU%.*MEMORY.*PROTECTED'
 shows 'vCPU' && fail "60 columns show too much"
 resize 200 60
-wait_for 'NAME.*STATE.*vCPU.*IF DOWN.*MEM.* VM dns1'
+wait_for 'NAME.*STATE.*vCPU.*IF DOWN.*MEM.*UPTIME'
+keys e i
+wait_for ' VM dns1'
 wait_for 'Last events'
 resize 10 3
 wait_for '^[0-9]+/[0-9]+ up'
@@ -54,7 +59,7 @@ resize 1 1
 until_true pane_is pane_width 1
 console_runs || fail "1x1 ended it"
 resize 80 24
-wait_for 'NAME.*STATE.*CPU%.*MEMORY.*UPTIME'
+wait_for 'NAME.*STATE.*CPU%.*MEMORY.*PROTECTED'
 
 # --- To the shell and back.
 keys C-z
@@ -63,7 +68,7 @@ sane "^Z"
 run fg
 wait_for 'NAME.*STATE.*CPU%'
 keys '?'
-wait_for 'Keys: The home screen'
+wait_for 'all actions'
 keys q
 wait_for 'NAME.*STATE'
 
@@ -84,9 +89,13 @@ run "$xendeck --demo | cat"
 wait_for 'needs a terminal'
 wait_for 'ended:0'
 run "clear; TERM=no-such-terminal $xendeck --demo"
+wait_for 'NAME.*STATE'
+quit_demo q
+sane "an unknown terminal"
+run "clear; TERM=dumb $xendeck --demo"
 wait_for 'TERM=xterm'
 wait_for 'ended:[1-9]'
-sane "an unknown terminal"
+sane "a dumb terminal"
 
 # --- Plain terminals.
 run "LC_ALL=C TERM=vt100 $xendeck --demo"

@@ -17,14 +17,16 @@ start 80 24
 
 # --- What the configuration wants, and what is changed by hand.
 run "$xendeck -c $work/xendeck.conf"
-wait_for '^NAME[^ ]* +STATE +MAC +vCPU *$'
+wait_for '^ NAME[^ ]* +STATE +MAC +vCPU *$'
+wait_for ' old +'
+keys D
 wait_for 'stopped \(1\)'
 keys F2
 wait_for 'Columns'
 keys Down '>' '>'
-wait_for '^NAME[^ ]* +MAC'
+wait_for '^ NAME[^ ]* +MAC'
 keys Down Space
-wait_for '^NAME[^ ]* +MAC +vCPU +STATE +HOST'
+wait_for '^ NAME[^ ]* +MAC +vCPU +STATE +HOST'
 keys Escape
 wait_gone 'Columns'
 keys D
@@ -50,7 +52,7 @@ wait_gone 'ended:'
 echo 'nonsense' >> "$kept"
 run "$xendeck -c $work/xendeck.conf"
 wait_for 'console.conf: line [0-9]+ is invalid'
-wait_for '^NAME[^ ]* +MAC +vCPU +STATE +HOST'
+wait_for '^ NAME[^ ]* +MAC +vCPU +STATE +HOST'
 wait_for ' old +'
 resize 200 60
 wait_for 'Cluster simulated'
@@ -67,7 +69,7 @@ wait_gone 'ended:'
 # --- The demo is nobody's.
 cp "$kept" "$work/before"
 run "$xendeck --demo"
-wait_for '^NAME.*STATE +CPU%'
+wait_for '^ NAME.*STATE +CPU%'
 keys e
 wait_for 'Last events'
 quit_demo q

@@ -21,8 +21,9 @@ wait_for 'NAME.*STATE'
 until_true mouse_is 1 || fail "the mouse is not asked for"
 pane_is mouse_sgr_flag 1 || fail "not in decimals"
 # A click on the title of a column, as the terminal would report it.
-x=$(screen | sed -n '2s/CPU%.*//p' | wc -m)
-keys -l "$(printf '\033[<0;%d;2M\033[<0;%d;2m' "$x" "$x")"
+y=$(screen | sed -n '/CPU%/=')
+x=$(screen | sed -n 's/CPU%.*//p' | wc -m)
+keys -l "$(printf '\033[<0;%d;%dM\033[<0;%d;%dm' "$x" "$y" "$x" "$y")"
 wait_for 'Sorted by CPU'
 # Nonsense, and every report that means nothing: no key is pressed by it.
 keys -l "$(printf '\033[<0;;M\033[<99999;1;1M\033[<0;1M\033[<2;5;5M\033[<35;9;9M\033[<0;5;24m')"

@@ -25,13 +25,13 @@ wait_for 'future VMs of berlin'
 keys Escape
 wait_gone 'future VMs'
 keys Escape
-wait_gone PROTECTED
+wait_gone 'p Protect '
 keys / 'is:unprotected sand' Enter
 wait_for sandbox2
 keys Escape
 wait_for build2
 keys p
-wait_for PROTECTED
+wait_for 'p Protect '
 keys / sandbox2 Enter
 wait_for 'its disks. Run :protect sandbox2'
 shows 'sandbox2 +no +never +never +none' || fail 'sandbox2 is not unprotected'
@@ -56,7 +56,7 @@ keys auto
 confirm 'on_host_down = "auto"'
 wait_for 'lab +automatic failover, HA armed'
 keys Escape
-wait_for PROTECTED
+wait_for 'p Protect '
 keys / sandbox2 Enter
 wait_for 'sandbox2 +yes .* to spatz, automatic'
 

@@ -65,7 +65,7 @@ run "$xendeck replay --paused --from end $work/rec"
 wait_for 'hosts 2/2'
 wait_for 'rec1 +live'
 shows 'mine1' && fail "hosts are not the recording's"
-wait_for '^NAME. +STATE +MEMORY'
+wait_for '^ NAME. +STATE +MEMORY'
 shows 'CPU%' && fail "not the operator's columns"
 wait_for '^S \) Step'
 keys a

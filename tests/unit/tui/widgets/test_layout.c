@@ -79,7 +79,7 @@ test_wishes(void **state)
 	assert_true(l.tiles.h == 5 && l.body.h == 9 && l.graphs.h == 5);
 	layout_make(&l, &ui, 200, 60);
 	assert_true(l.details.w > 40 && l.details.x == l.graphs.w);
-	assert_true(l.events.h == 8 && l.events.w == 200 && l.body.w == 200);
+	assert_true(l.events.h > 8 && l.events.x == l.details.x && l.body.w == 200);
 	ui.home.rows = 1000;
 	layout_make(&l, &ui, 200, 60);
 	assert_true(l.body.h == 55 && l.body.w == 200);
