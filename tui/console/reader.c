@@ -199,6 +199,7 @@ make_body(struct app *a)
 		copy_words(c, 0, &drawn, l.main, false);
 	} else {
 		view_words(c, &l, &f, &drawn);
+		canvas_text(c, 0, l.guide.y, l.guide.w, STYLE_NORMAL, a->ui.guide);
 	}
 	canvas_free(&drawn);
 	a->reader.old = false;

@@ -109,9 +109,10 @@ top_of(const struct graph *g, int64_t max)
 {
 	int64_t top = 1024;
 
+	if (g->words == percent && g->full > 1000 && max < g->full * 2 / 5)
+		return g->full / 2; /* of several vCPUs */
 	if (g->full > 0)
-		return g->words == percent && max < g->full * 2 / 5 ?
-		    g->full / 2 : g->full;
+		return g->full;
 	while (top < max + max / 8)
 		top *= 2;
 	return top;

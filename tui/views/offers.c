@@ -2,7 +2,9 @@
  * row, then the view's own keys. The past offers none that need a host. */
 #include "tui/views/offers.h"
 
+#include "core/jobs/otherjobs.h"
 #include "tui/term/input.h"
+#include "tui/views/jobsview.h"
 #include "tui/views/view.h"
 
 static const struct layer *
@@ -175,6 +177,16 @@ can_go_there(const struct frame *f)
 	    act_host_can(&f->ui->act, f->model, f->probes, why, sizeof why);
 }
 
+static bool
+can_steer_job(const struct frame *f)
+{
+	const struct job *job = top_layer(f)->view == VIEW_JOB ?
+	    jobs_shown(f, top_layer(f)->about.id) :
+	    jobs_line(f, jobs_row(f));
+
+	return job != NULL && !job_over(job) && job->id < OTHERJOBS_ID;
+}
+
 /* Each stage of the dialog before an action has keys of its own. */
 static bool
 applies(const struct frame *f, enum command cmd)
@@ -193,6 +205,9 @@ applies(const struct frame *f, enum command cmd)
 		return x->stage == ACT_REFUSED && x->order.stuck != MODEL_NONE;
 	if (cmd == CMD_MORE)
 		return x->stage == ACT_NONE;
+	if (cmd == CMD_JOB_CANCEL || cmd == CMD_JOB_PAUSE ||
+	    cmd == CMD_JOB_GO_ON)
+		return can_steer_job(f);
 	if (cmd == CMD_CREATE)
 		return can_act(f);
 	return cmd != CMD_XENLOG || f->ui->time.mode == TIME_NOW;

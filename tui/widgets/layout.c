@@ -160,6 +160,8 @@ divide(struct layout *l, const struct ui *ui, bool panes, int w, int h)
 
 	if (ui->reader) {
 		divide_reader(l, w, h);
+		if (h >= TABS_FROM_H && ui->guide[0] != '\0')
+			l->guide = cut_below(&l->body, 1);
 		if (panes && ui->home.story > 0)
 			l->story = cut_above(&l->body, ui->home.story);
 		return;
