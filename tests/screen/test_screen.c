@@ -561,7 +561,7 @@ static const struct shot shots[] = {
 	    .sizes = "40x8" },
 	{ .name = "host-topology", .keys = "j<Enter><PgDn><PgDn>" },
 	{ .name = "help", .make = demo, .keys = "?" },
-	{ .name = "help-page2", .make = demo, .keys = "??<PgDn>" },
+	{ .name = "help-page2", .make = demo, .keys = "?<Enter><PgDn>" },
 	{ .name = "help-of-log", .make = demo, .keys = "L<F1>" },
 	{ .name = "log", .keys = "L" },
 	{ .name = "filter-typing", .keys = "/WEB" },
