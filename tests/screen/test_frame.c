@@ -130,6 +130,9 @@ graphs_follow_the_row(void **state)
 	scene_pass(&s, 20, 0xf & ~(1u << ALPHA));
 	assert_true(scene_shows(&s, "CPU of web1 - "));
 	assert_false(scene_shows(&s, " now "));
+	app_resize(&s.app, 159, 60);
+	scene_command(&s, "prod", "max 59G"); /* alpha's past still counts */
+	assert_true(scene_shows(&s, "Memory 27G"));
 }
 
 static void

@@ -189,6 +189,7 @@ measure_home(struct app *a)
 	    home_story_height(&f, a->w, a->h) : 0;
 	home->name_w = a->rows.name_w;
 	layout_home(&l, &a->ui, a->w, a->h);
+	home->events = l.events.h > 0;
 	home->tiles = l.tiles.h > 0;
 }
 

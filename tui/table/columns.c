@@ -197,14 +197,22 @@ text_cpu(const struct item *it, struct cell_text *out)
 	column_say(out, out->buf, high ? STYLE_WARN : STYLE_NORMAL);
 }
 
+/* A VM's CPU% has another scale, so a bar with room has its own figure. */
 static void
 draw_cpu_bar(struct canvas *c, struct rect r, const struct item *it)
 {
+	enum { FIGURE_W = 4, WITH_FIGURE_W = 10 };
 	int64_t pm = cpu_pm(it), full = cpu_full(it);
+	enum style style = meter_style(it->stale ? STYLE_STALE : STYLE_CPU, pm, full);
 
-	if (pm >= 0)
-		meter_bar(c, r, meter_style(it->stale ? STYLE_STALE : STYLE_CPU, pm,
-		    full), pm, full);
+	if (pm < 0)
+		return;
+	if (r.w >= WITH_FIGURE_W) {
+		r.w -= FIGURE_W;
+		canvas_printf(c, r.x + r.w, r.y, FIGURE_W, style, "%3d%%",
+		    pm < full ? (int)((pm * 100 + full / 2) / full) : 100);
+	}
+	meter_bar(c, r, style, pm, full);
 }
 
 static void

@@ -21,6 +21,8 @@ column_protected(const struct item *it, struct cell_text *out)
 	column_say(out, gap_infos[worst->kind].word, styles[worst->level]);
 	if (worst->kind == GAP_NONE)
 		out->s = "yes";
+	else if (worst->away != NULL && worst->level == GAP_IS_PROBLEM)
+		out->s = "peer down";
 }
 
 struct sort_key

@@ -28,9 +28,8 @@ percent(char out[TEXT_MAX], int64_t pm)
 	snprintf(out, TEXT_MAX, pm < 0 ? "-" : "%lld%%", (long long)(pm + 5) / 10);
 }
 
-/* -1: nothing is known. */
-static int64_t
-highest(const struct history *h)
+int64_t
+graph_highest(const struct history *h)
 {
 	int64_t max = -1;
 
@@ -46,7 +45,7 @@ highest(const struct history *h)
 static bool
 varies(const struct history *h)
 {
-	int64_t max = highest(h);
+	int64_t max = graph_highest(h);
 
 	for (size_t i = 0; i < h->n; i++)
 		if (history_get(h, i) < max)
@@ -62,9 +61,9 @@ graph_of_host(struct graph g[GRAPHS], const struct host *h)
 
 	g[GRAPH_CPU] = (struct graph){ "CPU", &h->cpu, h->cpu_pm >= 0 && o->cpus > 0 ?
 	    h->cpu_pm / o->cpus : -1, 1000, percent, STYLE_CPU };
-	g[GRAPH_NETWORK] = (struct graph){ "Network B/s", &h->net,
+	g[GRAPH_NETWORK] = (struct graph){ "Network", &h->net,
 	    obs_sum(h->net_rx, h->net_tx), 0, text_rate, STYLE_NET };
-	g[GRAPH_DISK] = (struct graph){ "Disk B/s", &h->disk,
+	g[GRAPH_DISK] = (struct graph){ "Disk", &h->disk,
 	    obs_sum(h->disk_rd, h->disk_wr), 0, text_rate, STYLE_DISK };
 	g[GRAPH_MEMORY] = (struct graph){ "Memory", &h->mem, known ?
 	    (o->mem_kb - o->free_kb) / 1024 : -1, o->mem_kb / 1024, graph_mib,
@@ -83,9 +82,9 @@ graph_of_vm(struct graph g[GRAPHS], const struct vm *vm)
 		return 0;
 	g[GRAPH_CPU] = (struct graph){ "CPU", &vm->cpu, c->cpu_pm,
 	    c->vcpus > 0 ? (int64_t)c->vcpus * 1000 : 1000, percent, STYLE_CPU };
-	g[GRAPH_NETWORK] = (struct graph){ "Network B/s", &vm->net,
+	g[GRAPH_NETWORK] = (struct graph){ "Network", &vm->net,
 	    obs_sum(c->net_rx, c->net_tx), 0, text_rate, STYLE_NET };
-	g[GRAPH_DISK] = (struct graph){ "Disk B/s", &vm->disk,
+	g[GRAPH_DISK] = (struct graph){ "Disk", &vm->disk,
 	    obs_sum(c->disk_rd, c->disk_wr), 0, text_rate, STYLE_DISK };
 	g[GRAPH_MEMORY] = (struct graph){ "Memory", &vm->mem,
 	    c->mem_kb >= 0 ? c->mem_kb / 1024 : -1,
@@ -113,7 +112,7 @@ top_of(const struct graph *g, int64_t max)
 		return g->full / 2; /* of several vCPUs */
 	if (g->full > 0)
 		return g->full;
-	while (top < max + max / 8)
+	while (top < max)
 		top *= 2;
 	return top;
 }
@@ -122,10 +121,11 @@ static void
 draw_title(struct canvas *c, struct rect r, const struct graph *g, int64_t max)
 {
 	char text[TEXT_MAX], value[TEXT_MAX + 8];
+	int64_t now = g->style == STYLE_STALE ? -1 : g->now;
 	int x = r.x + 1, end = r.x + r.w - 1;
 
-	snprintf(value, sizeof value, " %s ",
-	    figure(text, g, g->style == STYLE_STALE ? -1 : g->now));
+	snprintf(value, sizeof value, " %s%s ", figure(text, g, now),
+	    g->words == text_rate && now >= 0 ? "B/s" : "");
 	x += canvas_printf(c, x, r.y, end - x - utf8_columns(value), g->style,
 	    " %s", g->label);
 	x += canvas_text(c, x, r.y, end - x, STYLE_HOST, value);
@@ -161,7 +161,7 @@ graph_draw(struct canvas *c, struct rect r, const struct graph *g,
     const struct moments *when, struct mono now)
 {
 	struct rect plot = { r.x + 1 + SCALE_W, r.y + 1, r.w - 2 - SCALE_W, r.h - 2 };
-	int64_t max = highest(g->h), top = top_of(g, max);
+	int64_t max = graph_highest(g->h), top = top_of(g, max);
 	char text[TEXT_MAX];
 
 	if (plot.w < SCALE_W || plot.h < 1)

@@ -41,6 +41,9 @@ void graph_grid(struct canvas *c, struct rect r, const struct graph *g, size_t n
 void graph_put(struct doc *d, const struct graph *g, size_t n,
     const struct moments *when, struct mono now);
 
+/* -1: nothing is known. */
+int64_t graph_highest(const struct history *h);
+
 /* graph.words for MiB; text_percent and text_rate serve for the others. */
 void graph_mib(char out[TEXT_MAX], int64_t mib);
 

@@ -69,8 +69,8 @@ table_reason(const struct item *it, enum style *style)
 	*style = STYLE_FAINT;
 	if (it->row->id.kind == ROW_SERVICE)
 		return it->service != NULL ? it->service->output : "";
-	if (it->row->id.kind != ROW_HOST)
-		return NULL;
+	if (it->row->id.kind != ROW_HOST) /* nothing runs on a host that is off */
+		return it->stale && notice_host_is_down(it->f->model, h) ? "" : NULL;
 	*style = STYLE_WARN;
 	if (h->health == HOST_DOWN && notice_is_down_as(it->f->model, h, NOTICE_OFF))
 		return h->ncopies > 0 ? "power is off; its VMs are down" :

@@ -63,7 +63,7 @@ set_rank(struct wants *ws, const char *id, int rank)
 static void
 adapt(struct wants *ws, const struct ui *ui, int width)
 {
-	enum { AT_80_COLUMNS = 7, LAST = 30, AROUND_NAME = 6, GROUP_W = 19 };
+	enum { AT_80_COLUMNS = 7, LAST = 30, AROUND_NAME = 6, GROUP_W = 18 };
 	struct want *name = &ws->v[ws->name];
 	size_t bar = table_find("cpubar");
 	int needed = ui->home.name_w + AROUND_NAME;
@@ -210,11 +210,21 @@ stretch(struct table_layout *t, const struct wants *ws, int room)
 		}
 }
 
+/* Whether this column's text would begin right where a figure ends. */
+static bool
+touches(const struct table_layout *t, size_t i)
+{
+	const struct column *col = &table_columns[t->v[i].column];
+
+	return i > 0 && col->left && col->draw == NULL &&
+	    !table_columns[t->v[i - 1].column].left;
+}
+
 void
 table_layout(struct table_layout *t, int width, const struct ui *ui)
 {
 	struct wants ws;
-	int name_w, x = 0, used;
+	int name_w, x = 0, used, gaps = 0;
 
 	gather(&ws, ui, width);
 	name_w = least_name(&ws, width);
@@ -222,12 +232,16 @@ table_layout(struct table_layout *t, int width, const struct ui *ui)
 	t->width = width;
 	t->pages = further_pages(&ws, width - name_w);
 	t->page = ui->column_page % t->pages;
+	used = place(t, &ws, t->page, name_w);
+	for (size_t i = 0; !ws.chosen && i < t->n && used + gaps < width; i++)
+		gaps += touches(t, i);
 	if (name_w > ws.v[ws.name].least &&
 	    ws.v[ws.name].least != ws.v[ws.name].most)
 		name_w = ws.v[ws.name].least; /* it grows first */
 	used = place(t, &ws, t->page, name_w);
-	stretch(t, &ws, width - used);
+	stretch(t, &ws, width - used - gaps);
 	for (size_t i = 0; i < t->n; i++) {
+		x += touches(t, i) && gaps-- > 0;
 		t->v[i].x = x;
 		x += t->v[i].w + 1;
 	}

@@ -6,11 +6,14 @@
 
 #include "core/base/utf8.h"
 #include "tui/table/columns.h"
+#include "tui/table/fates.h"
 #include "tui/table/graph.h"
 #include "tui/table/tile.h"
 #include "tui/widgets/meter.h"
 
 /* --- Tiles --- */
+
+enum { SCALE_W = 5 };
 
 static void
 draw_tile_frame(struct canvas *c, struct rect r, const struct item *it)
@@ -20,7 +23,9 @@ draw_tile_frame(struct canvas *c, struct rect r, const struct item *it)
 	int x = r.x + 1, end = r.x + r.w - 1;
 
 	column_state(it, &state);
-	canvas_box(c, r, state.style == STYLE_ALARM ? STYLE_HIGH : STYLE_RULE,
+	if (state.style == STYLE_ALARM)
+		state.style = STYLE_HIGH;
+	canvas_box(c, r, state.style == STYLE_HIGH ? STYLE_HIGH : STYLE_RULE,
 	    NULL);
 	x += canvas_printf(c, x, r.y, end - x - utf8_columns(state.s) - 1,
 	    STYLE_HOST, " %s ", it->host->name);
@@ -33,87 +38,122 @@ draw_tile_frame(struct canvas *c, struct rect r, const struct item *it)
 		canvas_right(c, x, r.y, end - x, STYLE_FAINT, text);
 }
 
+/* Why it has no figures, and where its VMs went. */
 static void
-draw_words(struct canvas *c, struct rect r, enum style style, const char *text)
+draw_absence(struct canvas *c, struct rect r, const struct item *it)
 {
+	const struct frame *f = it->f;
+	const struct incident *i = f->alarms == NULL ?
+	    NULL :
+	    incidents_of_host(alarms_incidents(f->alarms), it->host->id);
+	char places[INCIDENT_TEXT];
+	enum style style;
+	const char *why = table_reason(it, &style);
 	struct doc d;
 
 	doc_init(&d, r.w, c->ascii);
-	doc_text(&d, 0, style, text);
-	if (d.y == 1)
-		canvas_text(c, r.x + (r.w - utf8_columns(text)) / 2,
-		    r.y + (r.h - 1) / 2, r.w, style, text);
-	else
-		canvas_blit(c, r, &d.c, 0);
+	doc_text(&d, 0, style, why);
+	if (i != NULL)
+		doc_text(&d, 0, STYLE_NORMAL,
+		    fates_places(places, i, f->model));
+	canvas_blit(c, r, &d.c, 0);
 	doc_free(&d);
+}
+
+/* All tiles have one scale, in per mille. */
+static uint32_t
+cpu_top(const struct model *m)
+{
+	uint32_t top = 250;
+
+	FOR_EACH_HOST (h, m)
+		while (top < 1000 && graph_highest(&h->cpu) > top)
+			top *= 2;
+	return top;
 }
 
 static void
 draw_tile(struct canvas *c, struct rect r, const struct frame *f,
-    const struct host *h)
+    const struct host *h, uint32_t top)
 {
 	const struct row row = { .id = { ROW_HOST, h->id, h->id } };
 	struct item it = row_item(f, &row);
 	struct rect in = { r.x + 2, r.y + 1, r.w - 4, r.h - 2 };
 	int plot_h = in.h - TILE_METERS;
 	enum style style;
-	const char *why = table_reason(&it, &style);
 
 	draw_tile_frame(c, r, &it);
-	if (why != NULL) {
-		draw_words(c, in, style, why);
+	if (table_reason(&it, &style) != NULL) {
+		draw_absence(c, in, &it);
 		return;
 	}
-	meter_plot(c, (struct rect){ in.x, in.y, in.w, plot_h },
-	    it.stale ? STYLE_STALE : STYLE_CPU, &h->cpu, 1000);
+	meter_plot(c,
+	    (struct rect){ in.x + SCALE_W, in.y, in.w - SCALE_W, plot_h },
+	    it.stale ? STYLE_STALE : STYLE_CPU, &h->cpu, top);
 	if (plot_h > 0)
-		canvas_text(c, in.x, in.y, in.w, STYLE_FAINT, "100%");
+		canvas_printf(c, in.x, in.y, SCALE_W, STYLE_FAINT, "%u%%",
+		    top / 10);
 	tile_meters(c, (struct rect){ in.x, in.y + plot_h, in.w, TILE_METERS },
 	    f->model, h);
 }
 
 /* --- Graphs --- */
 
-/* A cluster's live hosts, added up poll by poll. */
+/* A cluster's hosts, added up at the moments of one of them. A host that has
+ * died still counts for the time when it lived. */
 struct total {
 	int64_t sum[GRAPHS][HISTORY_LEN]; /* the newest first */
-	int64_t cpus;
+	int64_t cpus[HISTORY_LEN];
+	int64_t mem_kb;
 	struct history history[GRAPHS];
 };
 
 static void
-add_host(struct total *t, const struct host *h)
+add_host(struct total *t, const struct host *h, const struct moments *when,
+    int64_t poll_ms)
 {
 	struct graph g[GRAPHS];
+	struct mono at, own_at;
+	size_t own = 0;
 
 	graph_of_host(g, h);
-	t->cpus += h->facts.cpus;
-	for (size_t i = 0; i < GRAPHS; i++)
-		for (size_t back = 0; back < g[i].h->n; back++) {
-			int64_t v = history_get(g[i].h, back);
+	t->mem_kb += h->facts.mem_kb;
+	for (size_t back = 0; moments_get(when, back, &at); back++) {
+		while (moments_get(&h->when, own, &own_at) &&
+		    mono_diff_ms(own_at, at) > poll_ms / 2)
+			own++;
+		if (history_get(&h->cpu, own) == HISTORY_GAP ||
+		    (own == 0 && h->health != HOST_LIVE &&
+			mono_diff_ms(at, h->last) > poll_ms))
+			continue;
+		t->cpus[back] += h->facts.cpus;
+		for (size_t i = 0; i < GRAPHS; i++) {
+			int64_t v = history_get(g[i].h, own);
 
 			if (v != HISTORY_GAP)
 				t->sum[i][back] +=
 				    i == GRAPH_CPU ? v * h->facts.cpus : v;
 		}
+	}
 }
 
 /* Returns the host whose times the graphs have, or NULL if none is live. */
 static const struct host *
-sum_cluster(struct graph g[GRAPHS], struct total *t, const struct item *it)
+sum_cluster(struct graph g[GRAPHS], struct total *t, const struct model *m,
+    uint32_t cluster)
 {
 	const struct host *oldest = NULL;
 
-	FOR_EACH_HOST (h, it->f->model) {
-		if (h->cluster != it->row->id.id || h->health != HOST_LIVE ||
-		    h->facts.cpus <= 0)
-			continue;
-		add_host(t, h);
-		if (oldest == NULL || h->cpu.n > oldest->cpu.n)
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->health == HOST_LIVE &&
+		    (oldest == NULL || h->cpu.n > oldest->cpu.n))
 			oldest = h;
-	}
 	if (oldest == NULL)
 		return NULL;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->facts.cpus > 0)
+			add_host(t, h, &oldest->when,
+			    model_conf(m)->refresh_ms);
 	graph_of_host(g, oldest);
 	for (size_t i = 0; i < GRAPHS; i++) {
 		const struct history *own = g[i].h;
@@ -121,14 +161,16 @@ sum_cluster(struct graph g[GRAPHS], struct total *t, const struct item *it)
 		/* At the same place in the ring, it scrolls as rarely. */
 		t->history[i].next = own->n == HISTORY_LEN ? own->next : 0;
 		for (size_t back = own->n; back-- > 0;) {
-			g[i].now = history_get(own, back) == HISTORY_GAP ?
+			int64_t cpus = t->cpus[back];
+
+			g[i].now = cpus == 0 ?
 			    -1 :
-			    t->sum[i][back] / (i == GRAPH_CPU ? t->cpus : 1);
+			    t->sum[i][back] / (i == GRAPH_CPU ? cpus : 1);
 			history_push(&t->history[i], g[i].now);
 		}
 		g[i].h = &t->history[i];
 	}
-	g[GRAPH_MEMORY].full = it->sum->mem_kb / 1024;
+	g[GRAPH_MEMORY].full = t->mem_kb / 1024;
 	return oldest;
 }
 
@@ -157,14 +199,14 @@ draw_graphs(struct canvas *c, struct rect r, const struct frame *f)
 	const struct row row = { .id = graphed(f) };
 	struct item it = row_item(f, &row);
 	const struct host *h = it.host;
-	struct total total = { .cpus = 0 };
+	struct total total = { .mem_kb = 0 };
 	struct graph g[GRAPHS];
 	const char *name = NULL;
 	char label[OBS_NAME_MAX + 8];
 	size_t n = GRAPHS;
 
 	if (row.id.kind == ROW_CLUSTER) {
-		h = sum_cluster(g, &total, &it);
+		h = sum_cluster(g, &total, f->model, row.id.id);
 		name = model_conf(f->model)->clusters[row.id.id].name;
 	} else if (it.copy != NULL) {
 		n = graph_of_vm(g, it.vm);
@@ -186,9 +228,12 @@ draw_graphs(struct canvas *c, struct rect r, const struct frame *f)
 void
 dashboard_draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
-	if (l->tiles.h > 0)
+	if (l->tiles.h > 0) {
+		uint32_t top = cpu_top(f->model);
+
 		FOR_EACH_HOST (h, f->model)
-			draw_tile(c, layout_tile(l, (int)h->id), f, h);
+			draw_tile(c, layout_tile(l, (int)h->id), f, h, top);
+	}
 	if (l->graphs.h > 0 && f->rows->n > 0)
 		draw_graphs(c, l->graphs, f);
 }

@@ -168,7 +168,7 @@ room_text(char *out, size_t size, const struct prospects *p)
 		count_rooms(out, size, p, SURVIVE_UNKNOWN);
 }
 
-/* What only follows from an absent host gets no badge of its own. */
+/* What only follows from an absent host is no news. */
 static enum style
 warning_style(const struct frame *f)
 {
@@ -208,7 +208,20 @@ ha_part(struct canvas *c, struct rect *r, const struct frame *f)
 
 	if (utf8_columns(text) + TOTALS_W > r->w)
 		text[strcspn(text, ":")] = '\0';
-	part(c, r, state == HA_ARMED ? STYLE_HEADER : warning_style(f), text);
+	part(c, r, state == HA_ARMED ? STYLE_HEADER :
+	    hosts_style(f) == STYLE_HEADER ? warning_style(f) : STYLE_HEADER_WARN, text);
+}
+
+/* VMs that may still run on a host that does not answer. */
+static uint32_t
+count_unsure(const struct frame *f)
+{
+	uint32_t n = 0;
+
+	FOR_EACH_HOST (h, f->model)
+		if (f->rows->host[h->id].unsure > 0 && !notice_host_is_down(f->model, h))
+			n += f->rows->host[h->id].unsure;
+	return n;
 }
 
 /* Whether all of them have room. */
@@ -220,9 +233,9 @@ totals(struct canvas *c, struct rect *r, const struct frame *f)
 	char text[96], room[96], a[TEXT_MAX];
 	bool all = true;
 
-	if (s->unsure > 0)
+	if (s->unsure > 0 && count_unsure(f) > 0)
 		snprintf(text, sizeof text, "VMs %u+%u?/%u", s->running,
-		    s->unsure, s->vms);
+		    count_unsure(f), s->vms);
 	else
 		snprintf(text, sizeof text, "VMs %u/%u", s->running, s->vms);
 	room_text(room, sizeof room, f->prospects);
@@ -398,7 +411,8 @@ header_draw(struct canvas *c, struct rect r, const struct frame *f)
 	part(c, &r, STYLE_HEADER_BUSY, h.jobs);
 	part(c, &r, STYLE_HEADER_BUSY, h.vncs);
 	part(c, &r, STYLE_HEADER, h.marks);
-	part(c, &r, hosts_style(f), h.hosts);
+	part(c, &r, n > 0 && t[0].style == STYLE_ALARM ? STYLE_HEADER :
+	    hosts_style(f), h.hosts);
 	ha_part(c, &r, f);
 	all = totals(c, &r, f);
 	modes(text, sizeof text, f);
@@ -447,6 +461,14 @@ filter_line(struct canvas *c, struct rect r, const struct frame *f)
  * it looks like one. */
 enum { FRESH_MS = 30000, LOUD_MS = 180000 };
 
+/* Its connection errors are no news then. */
+static bool
+is_off(const struct frame *f, uint32_t host)
+{
+	return host < model_nhosts(f->model) &&
+	    notice_host_is_down(f->model, model_host(f->model, host));
+}
+
 /* What went wrong just now: the newest alarm, else the newest warning. */
 static const struct log_entry *
 fresh_trouble(const struct frame *f)
@@ -460,7 +482,8 @@ fresh_trouble(const struct frame *f)
 		if (e->level == NOTE_INFO || age >= FRESH_MS ||
 		    age <= -FRESH_MS)
 			continue;
-		if (e->of_link && model_host(f->model, e->host)->health == HOST_LIVE)
+		if (e->of_link && (is_off(f, e->host) ||
+		    model_host(f->model, e->host)->health == HOST_LIVE))
 			continue;
 		if (found == NULL || e->level > found->level)
 			found = e;
@@ -521,11 +544,12 @@ status_line(struct canvas *c, struct rect r, const struct frame *f)
 	else if ((home && advise_offer_sentence(f, fresh, text, sizeof text)) ||
 	    (home && is_down(f, f->ui->sel) &&
 	    advise_sentence(f, f->ui->sel.id, text, sizeof text)) ||
-	    (trouble_sentence(f, f->ui->sel, text, sizeof text) &&
+	    (!is_off(f, f->ui->sel.host) &&
+	    trouble_sentence(f, f->ui->sel, text, sizeof text) &&
 	    (fresh == NULL || !mere_note(f, f->ui->sel))) ||
 	    (home && fresh == NULL && advise_any(f, text, sizeof text)))
 		canvas_text(c, r.x + 1, r.y, r.w - 2, STYLE_WARN, text);
-	else
+	else if (!home || !f->ui->home.events)
 		draw_event(c, r, f, fresh != NULL ? fresh :
 		    model_log(f->model, 0));
 }

@@ -168,6 +168,22 @@ draw_too_small(struct canvas *c, const struct frame *f)
 	doc_free(&d);
 }
 
+/* At the end of the status line, if that is free. */
+static void
+draw_rows_below(struct canvas *c, const struct layout *l, const struct frame *f)
+{
+	int below = (int)f->rows->n - f->ui->top - l->body.h, w;
+	char text[32];
+
+	if (ui_context(f->ui) != CTX_HOME || below <= 0)
+		return;
+	w = snprintf(text, sizeof text, "\u25bc %d more ", below);
+	for (int x = c->w - w; x < c->w; x++)
+		if (canvas_at(c, x, l->status.y)->cp[0] != ' ')
+			return;
+	canvas_right(c, 0, l->status.y, c->w, STYLE_FAINT, text);
+}
+
 void
 screen_draw(struct canvas *c, const struct frame *f)
 {
@@ -199,5 +215,6 @@ screen_draw(struct canvas *c, const struct frame *f)
 		cmdline_draw(c, lay.status, f);
 	else
 		status_draw(c, lay.status, f);
+	draw_rows_below(c, &lay, f);
 	keybar_draw(c, lay.keys, f);
 }

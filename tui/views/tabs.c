@@ -83,6 +83,8 @@ measure(struct strip *s, const struct frame *f, int room)
 				room += s->w[i];
 				s->w[i] = 0;
 			}
+	if (s->tail[0] == '\0' && s->w[TABS - 1] == 0)
+		strcpy(s->tail, "\u2026");
 }
 
 void

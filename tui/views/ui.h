@@ -89,6 +89,7 @@ struct home_facts {
 	int story;     /* lines about an incident or a running plan */
 	int name_w;    /* the longest name of a host or VM */
 	bool tiles;    /* the hosts' meters are above the tree */
+	bool events;   /* their pane is shown */
 	bool journal;  /* the model knows what is protected */
 	bool roomy;    /* stopped VMs need no group to fold into */
 };

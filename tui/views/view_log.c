@@ -51,8 +51,8 @@ log_draw_line(struct canvas *c, struct rect r, const struct frame *f,
 	canvas_text(c, r.x, r.y, 3, level_style(e->level),
 	    level_mark(e->level));
 	canvas_text(c, r.x + 3, r.y, 14, STYLE_FAINT, when);
-	canvas_text(c, r.x + 15, r.y, r.w - 15, level_style(e->level),
-	    e->text);
+	canvas_text(c, r.x + 15, r.y, r.w - 15,
+	    e->level == NOTE_ALARM ? STYLE_HIGH : level_style(e->level), e->text);
 }
 
 static void

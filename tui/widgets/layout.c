@@ -87,7 +87,7 @@ cut_tiles(struct layout *l, struct rect *list, const struct home_facts *home)
 	/* They never take the graphs that a narrower screen has. */
 	if (down == 0 || spare < (home->hosts > 2 ? GRAPHS_H : 0))
 		return;
-	plot = between((spare - EVENTS_SPARE_H) / 3 / down, 0, TILE_PLOT_H);
+	plot = between((spare - 2 * GRAPHS_H) / 3 / down, 0, TILE_PLOT_H);
 	l->across = (home->hosts + down - 1) / down;
 	l->tile_h = TILE_H + (home->hosts > 1 && plot >= TILE_PLOT_H / 2 ? plot : 0);
 	l->tiles = cut_above(list, down * l->tile_h);
@@ -153,6 +153,16 @@ divide_reader(struct layout *l, int w, int h)
 	};
 }
 
+/* Below a form or details, it would seem to be about them. */
+static bool
+has_guide(const struct ui *ui, int h)
+{
+	enum view_id view = ui->layer[ui->nlayers - 1].view;
+
+	return h >= TABS_FROM_H && ui->guide[0] != '\0' && view != VIEW_FORM &&
+	    view != VIEW_DETAIL;
+}
+
 static void
 divide(struct layout *l, const struct ui *ui, bool panes, int w, int h)
 {
@@ -160,7 +170,7 @@ divide(struct layout *l, const struct ui *ui, bool panes, int w, int h)
 
 	if (ui->reader) {
 		divide_reader(l, w, h);
-		if (h >= TABS_FROM_H && ui->guide[0] != '\0')
+		if (has_guide(ui, h))
 			l->guide = cut_below(&l->body, 1);
 		if (panes && ui->home.story > 0)
 			l->story = cut_above(&l->body, ui->home.story);
@@ -175,7 +185,7 @@ divide(struct layout *l, const struct ui *ui, bool panes, int w, int h)
 	l->keys = (struct rect){ 0, h - 1, w, 1 };
 	if (h >= TABS_FROM_H)
 		l->tabs = cut_above(&l->main, 1);
-	if (h >= TABS_FROM_H && ui->guide[0] != '\0')
+	if (has_guide(ui, h))
 		l->guide = cut_below(&l->main, 1);
 	list = l->main;
 	if (panes && !l->small)
