@@ -112,7 +112,7 @@ clicks_select_fields_and_choices(void **state)
 	l = sheet_form_lay_out(&s.app.ui.form, app_layout(&s.app).body, false);
 	app_form_click(&s.app, l.choices.x, l.choices.y);
 	SHOWS("(*) debian12");
-	app_form_click(&s.app, l.fields.x, l.fields.y + l.fields.h - 1);
+	app_form_click(&s.app, l.fields.x, l.fields.y + l.fields.h);
 	SHOWS(">Source");
 }
 

@@ -16,6 +16,7 @@
 #include "tui/table/rows.h"
 #include "tui/term/text.h"
 #include "tui/views/detail_list.h"
+#include "tui/widgets/cards.h"
 
 enum { MAINTENANCE_BYTES = 1 << 16 };
 
@@ -353,6 +354,7 @@ detail_host_put(struct doc *d, const struct frame *f, const struct layer *l)
 	const struct host *h = model_host(f->model, id);
 	bool server = conf_is_server(model_conf(f->model), id);
 	bool link_first = h->health != HOST_LIVE || server;
+	struct cards cards;
 	char text[400];
 
 	if (!link_first)
@@ -376,16 +378,18 @@ detail_host_put(struct doc *d, const struct frame *f, const struct layer *l)
 		    "from the host's last report.");
 		detail_list_vms(d, f, id);
 	}
-	host_health(d, f, id, "Storage and network", HEALTH_OF_HOST);
-	host_health(d, f, id, "Pacemaker", HEALTH_OF_PACEMAKER);
+	cards_begin(&cards, d, f->ui->reader || server);
+	host_health(cards_next(&cards), f, id, "Storage and network", HEALTH_OF_HOST);
+	host_health(cards_next(&cards), f, id, "Pacemaker", HEALTH_OF_PACEMAKER);
 	if (server)
 		return;
-	host_use(d, f, h);
+	host_use(cards_next(&cards), f, h);
 	if (!link_first)
-		host_link(d, f, h);
-	else if (!l->no_graphs)
+		host_link(cards_next(&cards), f, h);
+	host_machine(cards_next(&cards), h);
+	cards_end(&cards);
+	if (link_first && !l->no_graphs)
 		host_graphs(d, f, h);
-	host_machine(d, h);
 	detail_topology(d, &h->facts);
 }
 

@@ -18,6 +18,7 @@
 #include "tui/term/text.h"
 #include "tui/views/detail_list.h"
 #include "tui/views/view.h"
+#include "tui/widgets/cards.h"
 #include "tui/session/vncview.h"
 
 static const char *
@@ -90,7 +91,7 @@ who(struct doc *d, const struct frame *f, const struct vm *vm)
 		    " (it is away from home)" : "");
 	placement_rules(d, vm, model_conf(f->model));
 	if (!vm->defined)
-		doc_fact(d, "Definition", STYLE_NORMAL,
+		doc_fact(d, "File", STYLE_NORMAL,
 		    model_defs(f->model, vm->host) == NULL ? "not read yet" :
 		    "none was found on any host");
 }
@@ -279,9 +280,10 @@ definition(struct doc *d, const struct frame *f, const struct vm *vm)
 {
 	char mem[TEXT_MAX];
 
+	doc_title(d, "Definition");
+	who(d, f, vm);
 	if (!vm->defined)
 		return;
-	doc_title(d, "Definition");
 	if (vm->def_path != NULL)
 		doc_factf(d, "File", "%s on %s", vm->def_path,
 		    host_name(f, vm->def_host));
@@ -293,17 +295,27 @@ definition(struct doc *d, const struct frame *f, const struct vm *vm)
 	differences(d, f, vm);
 }
 
+/* They grow into the lines that the screen has to spare. */
 static void
-graphs(struct doc *d, const struct frame *f, const struct vm *vm)
+graphs(struct doc *d, const struct frame *f, const struct vm *vm, int spare)
 {
+	enum { USUAL_H = 10 };
 	const struct vm_copy *c = vm_main(vm);
 	struct graph g[GRAPHS];
 	size_t n = graph_of_vm(g, vm);
 
 	for (size_t i = 0; i < n && model_vm_stale(f->model, vm); i++)
 		g[i].style = STYLE_STALE;
-	if (c != NULL)
+	if (c == NULL)
+		return;
+	if (spare <= USUAL_H) {
 		graph_put(d, g, n, &model_host(f->model, c->host)->when, f->now);
+		return;
+	}
+	doc_need(d, spare);
+	graph_grid(&d->c, (struct rect){ 0, d->y, d->c.w, spare }, g, n,
+	    &model_host(f->model, c->host)->when, f->now);
+	d->y += spare;
 }
 
 /* What happened to it, or to its host. */
@@ -355,24 +367,36 @@ static void
 detail_vm(struct doc *d, const struct frame *f, const struct layer *l)
 {
 	const struct vm *vm = model_vm(f->model, l->about.id);
+	struct cards cards;
+	struct doc rest;
 
 	if (vm == NULL) {
 		doc_text(d, 1, STYLE_NORMAL, "This VM is no longer known: it "
 		    "has no domain and no definition on any reachable host.");
+		events(d, f, MODEL_NONE, l->about.id);
 		return;
 	}
 	where(d, f, vm);
 	addresses(d, f, vm);
 	doc_fact(d, "Description", STYLE_NORMAL, vm_description(vm));
 	detail_jobs(d, f, vm);
-	if (!l->no_graphs)
-		graphs(d, f, vm);
-	summary(d, f, vm);
-	doc_title(d, "VM");
-	who(d, f, vm);
-	copies(d, f, vm);
-	detail_devices(d, &vm->detail);
-	definition(d, f, vm);
+	doc_init(&rest, d->c.w, d->c.ascii);
+	cards_begin(&cards, &rest, f->ui->reader);
+	summary(cards_next(&cards), f, vm);
+	copies(cards_next(&cards), f, vm);
+	definition(cards_next(&cards), f, vm);
+	detail_devices(cards_next(&cards), &vm->detail);
+	events(cards_next(&cards), f, MODEL_NONE, vm->id);
+	cards_end(&cards);
+	if (!l->no_graphs && vm->ncopies > 0)
+		graphs(d, f, vm, d->page - d->y - rest.y);
+	else
+		doc_blank(d);
+	doc_need(d, rest.y);
+	canvas_blit(&d->c, (struct rect){ 0, d->y, d->c.w, rest.y }, &rest.c, 0);
+	for (int i = 0; i < rest.y; i++)
+		doc_blank(d);
+	doc_free(&rest);
 }
 
 /* --- The view --------------------------------------------------------------------- */
@@ -397,7 +421,6 @@ detail_build(struct doc *d, const struct frame *f, const struct layer *l)
 		break;
 	case ROW_VM:
 		detail_vm(d, f, l);
-		events(d, f, MODEL_NONE, l->about.id);
 		break;
 	case ROW_SERVICE:
 		detail_service(d, f, l->about.id);

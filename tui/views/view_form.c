@@ -11,8 +11,8 @@ enum {
 	LABEL_W = 14,
 	FRAMED_W = 76, /* a smaller form has no room for frames */
 	FRAMED_H = 14,
-	USUAL_H = 20,
-	WIDEST = 150,
+	USUAL_H = 12,
+	WIDEST = 130,
 };
 
 static void
@@ -32,11 +32,15 @@ draw_value(struct canvas *c, struct rect r, const struct ui *ui, size_t field,
 	} else if (selected && s->editing) {
 		canvas_fill(c, r, STYLE_INPUT, ' ');
 		lineedit_draw(&ui->line, c, r, STYLE_INPUT);
+		if (s->offer.n > 1 && utf8_columns(v->text) + 4 < r.w)
+			canvas_right(c, r.x, r.y, r.w, STYLE_INPUT, "< >");
 		if (ui->line.len == 0)
 			canvas_text(c, r.x, r.y, r.w, STYLE_INPUT, v->text);
+	} else if (v->text[0] == '\0') {
+		canvas_fill(c, r, STYLE_RULE, 0xb7);
 	} else {
 		canvas_text(c, r.x, r.y, r.w,
-		    v->given ? STYLE_NORMAL : STYLE_FAINT, v->text);
+		    v->given ? STYLE_HOST : STYLE_NORMAL, v->text);
 	}
 	if (field == 0 && s->form.fixed.args.n > 0) {
 		int used = utf8_columns(v->text) + 1;
@@ -72,6 +76,8 @@ draw_fields(struct canvas *c, struct rect r, const struct ui *ui)
 		    (struct rect){ r.x + LABEL_W, y, r.w - LABEL_W, 1 }, ui,
 		    field, selected);
 	}
+	if (row < n)
+		canvas_put(c, r.x + r.w, r.y + r.h - 1, STYLE_LABEL, 0x25be);
 }
 
 static const char *
