@@ -1,10 +1,11 @@
-/* Groups a job's steps by the VM or host that they are about. A step about no
- * single VM, such as a wait for several, is in no row. */
+/* Groups a job's steps by the VM or host that they are about. While a wait
+ * for VMs to be ready lasts, it is in the row of each. */
 #include "core/jobs/job_rows.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/commands/taskstep.h"
 
 /* NULL: the step is in no row. */
@@ -75,7 +76,12 @@ merge(struct job_row *row, const struct job_row *step)
 		[STEP_FAILED] = 4,
 		[STEP_UNKNOWN] = 5 };
 
-	if (concern[step->state] > concern[row->state]) {
+	/* A VM that has started does not go back to waiting. */
+	if (row->state == STEP_DONE && step->state == STEP_WAITING &&
+	    (is_aim(row->aim) && row->aim->plan.req.op != REQ_SHUTDOWN)) {
+		row->state = STEP_RUNNING;
+		row->at = step->at;
+	} else if (concern[step->state] > concern[row->state]) {
 		row->state = step->state;
 		row->at = step->at;
 	}
@@ -86,26 +92,50 @@ merge(struct job_row *row, const struct job_row *step)
 		row->ended_ms = step->ended_ms;
 }
 
+/* Adds a row for the step alone, under the subject of `about`. */
+static void
+add_step(struct job_rows *rows, const struct job_step *s,
+    const struct job_step *about, const struct conf *conf)
+{
+	const char *name = subject_of(&rows->mem, &about->plan.req, conf);
+
+	if (name != NULL && step_counts(s))
+		*X_APPEND(rows->v, rows->n, rows->cap) =
+		    (struct job_row){ name, about->plan.req.op == REQ_FENCE,
+			    state_of(s), .first = s, .aim = about, .at = s,
+			    .ended_ms = s->ended_ms };
+}
+
+static void
+add_steps(struct job_rows *rows, const struct job *job, const struct conf *conf)
+{
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct job_step *s = &job->steps[i];
+
+		add_step(rows, s, s, conf);
+		if (s->plan.req.op != REQ_READY || step_over(s))
+			continue;
+		for (size_t k = 0; k < s->plan.nafter; k++)
+			add_step(rows, s, &job->steps[s->plan.after[k]], conf);
+		for (size_t k = 0; k < s->plan.nbehind; k++)
+			add_step(rows, s, &job->steps[s->plan.behind[k]], conf);
+	}
+}
+
 void
 job_rows_make(struct job_rows *rows, const struct job *job,
     const struct conf *conf)
 {
-	size_t steps = 0;
+	size_t steps;
 	struct job_row *v;
 
 	*rows = (struct job_rows){ .n = 0 };
-	v = rows->v = arena_array(&rows->mem, job->nsteps + 1, sizeof *v);
-	for (size_t i = 0; i < job->nsteps; i++) {
-		const struct job_step *s = &job->steps[i];
-		const char *name = subject_of(&rows->mem, &s->plan.req, conf);
-
-		if (name != NULL && step_counts(s))
-			v[steps++] =
-			    (struct job_row){ name, s->plan.req.op == REQ_FENCE,
-				    state_of(s), .first = s, .aim = s, .at = s,
-
-				    .ended_ms = s->ended_ms };
-	}
+	add_steps(rows, job, conf);
+	if (rows->n == 0)
+		return;
+	v = rows->v;
+	steps = rows->n;
+	rows->n = 0;
 	qsort(v, steps, sizeof *v, by_subject);
 	for (size_t i = 0; i < steps; i++)
 		if (rows->n > 0 &&
@@ -123,5 +153,6 @@ job_rows_make(struct job_rows *rows, const struct job *job,
 void
 job_rows_free(struct job_rows *rows)
 {
+	x_free(rows->v);
 	arena_free(&rows->mem);
 }

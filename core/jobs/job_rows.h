@@ -21,7 +21,7 @@ struct job_row {
 
 struct job_rows {
 	struct job_row *v; /* they point into the job */
-	size_t n;
+	size_t n, cap;
 	size_t vms, vms_done;
 	struct arena mem;
 };

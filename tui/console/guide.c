@@ -92,34 +92,34 @@ put_line(char *out, size_t size, const struct guide *g, const struct app *a)
 	switch (g->stage) {
 	case GUIDE_PLUG:
 		snprintf(out, size,
-		    "1/4 Pull the plug: select %s, press X, then Enter.",
+		    "Tour 1/4 Pull the plug: select %s, press X, then Enter.",
 		    h->name);
 		break;
 	case GUIDE_FAILOVER:
 		snprintf(out, size,
-		    "2/4 Watch: guard fences %s, then restarts its VMs.",
+		    "Tour 2/4 Watch: guard fences %s, and restarts its VMs.",
 		    h->name);
 		break;
 	case GUIDE_REPAIR:
 		snprintf(out, size,
 		    notice_is_booting(a->model, h) ?
-			"3/4 Repair: %s is booting, for about 15 s." :
-			"3/4 Repair: press O to power %s on again.",
+			"Tour 3/4 Repair: %s is booting, for about 15 s." :
+			"Tour 3/4 Repair: press O to power %s on again.",
 		    h->name);
 		break;
 	case GUIDE_FAILBACK:
 		if (has_plan_running(a->jobs))
 			snprintf(out, size,
-			    "4/4 Fail back: the VMs migrate to %s while they "
-			    "run.",
+			    "Tour 4/4 Fail back: the VMs migrate to %s, live.",
 			    h->name);
 		else if (has_outdated_disks(a->model))
 			snprintf(out, size,
-			    "3/4 Repair: guard updates the replicas on %s.",
+			    "Tour 3/4 Repair: guard updates the replicas on "
+			    "%s.",
 			    h->name);
 		else
 			snprintf(out, size,
-			    "4/4 Fail back to %s: press O, then Enter, and "
+			    "Tour 4/4 Fail back to %s: press O, Enter, and "
 			    "confirm.",
 			    h->name);
 		break;

@@ -48,6 +48,33 @@ fates_places(char out[INCIDENT_TEXT], const struct incident *i,
 	return out;
 }
 
+/* A VM may have written until its host was proven off. */
+const char *
+fates_loss(char out[INCIDENT_TEXT], const struct incident *i)
+{
+	enum { MINUTE_MS = 60000 };
+	size_t n[LOSSES] = { 0 };
+	int64_t ms = 0;
+
+	for (size_t k = 0; k < i->nvms; k++) {
+		const struct incident_vm *v = &i->vms[k];
+
+		n[v->loss] += v->fate == FATE_RUNNING;
+		if (v->loss == LOSS_WRITES && i->found_ms - v->replica_ms > ms)
+			ms = i->found_ms - v->replica_ms;
+	}
+	out[0] = '\0';
+	if (n[LOSS_WRITES] > 0)
+		snprintf(out, INCIDENT_TEXT,
+		    "%zu lost up to %lld min of writes%s", n[LOSS_WRITES],
+		    (long long)ms / MINUTE_MS + 1,
+		    n[LOSS_UNKNOWN] > 0 ? ", and others may have" : "");
+	else if (n[LOSS_UNKNOWN] > 0)
+		snprintf(out, INCIDENT_TEXT, "%zu may have lost writes",
+		    n[LOSS_UNKNOWN]);
+	return out;
+}
+
 void
 fates_list(struct checklist *l, const struct incident *i, const struct model *m)
 {

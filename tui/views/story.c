@@ -12,6 +12,7 @@
 #include "tui/table/fates.h"
 #include "tui/table/graph.h"
 #include "tui/table/rows.h"
+#include "tui/table/scales.h"
 #include "tui/table/tile.h"
 #include "tui/views/jobsview.h"
 #include "tui/views/story_rows.h"
@@ -80,26 +81,55 @@ next_step(char out[SENTENCE], const struct frame *f, const struct incident *i)
 		    keymap_first(text, f->keys, "alarms"));
 }
 
+/* The event, whether the outage is over, and its price: each in its own colour,
+ * on the lines before `end`. */
+static void
+put_outcome(struct doc *d, const struct frame *f, const struct incident *i,
+    int end)
+{
+	enum { EVENT, RESULT, LOSS, PARTS };
+	const bool all_run = i->fates[FATE_RUNNING] == i->nvms;
+	enum style styles[PARTS] = { fates_style(i), STYLE_GOOD, STYLE_WARN };
+	char parts[PARTS][INCIDENT_TEXT] = { "" };
+	int x = 1;
+
+	incident_event(parts[EVENT], i, f->model);
+	if (all_run) {
+		snprintf(parts[RESULT], INCIDENT_TEXT, "%zu %s again", i->nvms,
+		    i->nvms == 1 ? "VM runs" : "VMs run");
+		fates_loss(parts[LOSS], i);
+	} else {
+		incident_result(parts[RESULT], i);
+		styles[RESULT] =
+		    i->fates[FATE_DOWN] > 0 ? STYLE_HIGH : STYLE_BUSY;
+	}
+	doc_blank(d);
+	for (int k = 0; k < PARTS && parts[k][0] != '\0'; k++) {
+		if (k > 0 && x + utf8_columns(parts[k]) >= d->c.w &&
+		    d->y < end) {
+			doc_blank(d);
+			x = 1;
+		}
+		x += 1 +
+		    canvas_printf(&d->c, x, d->y - 1, d->c.w - x, styles[k],
+			"%s.", parts[k]);
+	}
+}
+
 static void
 put_incident(struct doc *d, const struct frame *f, const struct incident *i,
     int most)
 {
 	enum { SPARE = 3 }; /* lines, for the fence's row to stay afterwards */
-	char title[INCIDENT_TEXT], next[SENTENCE];
+	char next[SENTENCE];
 	struct checklist l = { .n = 0 };
 	int lines, end;
 
-	incident_title(title, i, f->model);
 	next_step(next, f, i);
 	/* A command is of use only when it is whole. */
 	lines = count_lines(d, next);
 	end = d->y + most - (lines < most ? lines : 1);
-	if (end - d->y >= 2 && utf8_columns(title) >= d->c.w) {
-		put_line(d, fates_style(i), incident_event(title, i, f->model));
-		put_line(d, STYLE_NORMAL, incident_result(title, i));
-	} else {
-		put_line(d, fates_style(i), title);
-	}
+	put_outcome(d, f, i, end);
 	if (i->kind == INCIDENT_FAILURE && i->back_ms == 0 &&
 	    (int)i->nvms + (next[0] != '\0' ? SPARE : 0) < end - d->y)
 		checklist_add(&l, story_rows_fenced(i->subject, i->confirmed));
@@ -193,7 +223,7 @@ put_summary(struct doc *d, const struct frame *f, const struct job *job)
 		    job_why(job->title, job->outcome));
 	if (i == NULL)
 		return;
-	doc_text(d, 1, STYLE_NORMAL, incident_title(text, i, f->model));
+	put_outcome(d, f, i, ALL_LINES);
 	next_step(text, f, i);
 	doc_lines(d, 1, STYLE_HOST, text);
 }
@@ -267,10 +297,12 @@ draw_host(struct canvas *c, struct rect r, const struct frame *f,
 	canvas_right(c, r.x, r.y, r.w - 1, STYLE_NORMAL, count);
 	tile_meters(c, (struct rect){ r.x + 2, r.y + 1, r.w - 4, TILE_METERS },
 	    f->model, h);
+	graph_of_host(g, h);
+	scales_share(g, f->model);
 	if (r.h >= 2 * TILE_H)
 		graph_grid(c,
 		    (struct rect){ r.x, r.y + TILE_H, r.w, r.h - TILE_H }, g,
-		    graph_of_host(g, h), &h->when, f->now);
+		    GRAPH_MEMORY, &h->when, f->now);
 }
 
 /* In the lines that the screen has left, the load moves between the hosts. */

@@ -69,7 +69,9 @@ note_running(char out[NOTE_MAX], const struct job_step *s, bool is_aim,
 	char step[PREVIEW_WORDS] = "", time[TEXT_MAX];
 	int pm = s->state == STEP_RUNNING ? s->progress_pm : 0;
 
-	if (!is_aim)
+	if (s->plan.req.op == REQ_READY)
+		snprintf(step, sizeof step, "waits until it is ready");
+	else if (!is_aim)
 		preview_words(step, &s->plan, model_conf(f->model));
 	else if (pm >= 1000)
 		snprintf(step, sizeof step, "copies the last changes");

@@ -165,12 +165,12 @@ draw_alarm(struct canvas *c, struct rect r, const struct wall *w,
 	int y = r.y, used;
 
 	text_uptime(age, mono_diff_ms(w->now, x->since) / 1000);
-	canvas_right(c, r.x, y, 7, plain, age);
-	used = canvas_printf(c, r.x + 8, y, r.w - 8, style, "%s %s", !loud ?
+	canvas_right(c, r.x, y, 9, plain, age);
+	used = canvas_printf(c, r.x + 10, y, r.w - 10, style, "%s %s", !loud ?
 	    "  " : x->level == NOTE_ALARM ? "!!" : "! ", alarm_word(x->kind));
 	used = used < 14 ? 14 : used;
-	r.x += 9 + used;
-	r.w -= 10 + used;
+	r.x += 11 + used;
+	r.w -= 12 + used;
 	if (!loud) {
 		wall_known(known, x);
 		used = canvas_printf(c, r.x, y, r.w, plain, "%s: ", known);
@@ -228,7 +228,7 @@ draw_events(struct canvas *c, struct rect r, const struct wall *w)
 
 		text_when(when, e->wall_ms, w->wall_ms);
 		canvas_printf(c, r.x + 1, r.y + i, r.w - 2, styles[e->level],
-		    "%-11s %s %s", when, marks[e->level], e->text);
+		    "%-8s %s %s", when, marks[e->level], e->text);
 	}
 }
 
@@ -241,7 +241,8 @@ draw_news(struct canvas *c, struct rect r, const struct wall *w,
 	char text[INCIDENT_TEXT];
 	int y = 0;
 
-	if (i != NULL)
+	/* The headline and the first tile tell of that host's failure. */
+	if (i != NULL && i != v->hosts[0].incident)
 		y += draw_wrapped(c, (struct rect){ r.x + 1, r.y, r.w - 2,
 		    r.h / 2 }, fates_style(i), incident_title(text, i, w->model));
 	if (v->nloud == 0 && v->nalarms > 0 && y + 1 < r.h)
@@ -251,7 +252,7 @@ draw_news(struct canvas *c, struct rect r, const struct wall *w,
 	/* The last event comes before the end of a long sentence. */
 	y += draw_alarms(c, (struct rect){ r.x, r.y + y, r.w,
 	    r.h - y - (r.h - y > (int)v->nalarms + 1) }, w, v);
-	if (y == 0 || r.h - y > 2)
+	if (y == 0)
 		wall_busiest(c, (struct rect){ r.x, r.y + y++, r.w, 1 }, w);
 	draw_events(c, (struct rect){ r.x, r.y + y, r.w, r.h - y }, w);
 }

@@ -1,6 +1,6 @@
 /* The graphs in a tile. That of the CPU shows guard's last hour, if there is
  * one. */
-#include "tui/table/graph.h"
+#include "tui/table/scales.h"
 #include "tui/wall/wall_int.h"
 #include "tui/widgets/meter.h"
 
@@ -8,14 +8,14 @@ void
 wall_graphs(struct canvas *c, struct rect r, const struct wall *w,
     const struct host *h)
 {
-	enum { FRAMED_H = 5, TWO_ROWS_H = 14, LABEL_W = 5, HOUR_MS = 3600000 };
+	enum { FRAMED_H = 7, TWO_ROWS_H = 14, LABEL_W = 5, HOUR_MS = 3600000 };
 	bool hour =
 	    w->hours != NULL && w->hours[h->id].n > 0 && h->health == HOST_LIVE;
 	struct mono end = hour ? mono_add_ms(MONO_ZERO, HOUR_MS) : w->now;
 	struct moments when = h->when;
 	struct graph g[GRAPHS];
-	size_t n = graph_of_host(g, h);
 
+	graph_of_host(g, h);
 	if (hour)
 		g[0].h = &w->hours[h->id];
 	for (int i = HISTORY_LEN; hour && i > 0; i--)
@@ -25,8 +25,10 @@ wall_graphs(struct canvas *c, struct rect r, const struct wall *w,
 		int below = r.h - r.h * 3 / 5;
 
 		r.h -= below;
+		scales_share(g, w->model);
 		graph_grid(c, (struct rect){ r.x, r.y + r.h, r.w, below },
-		    g + 1, n - 1, &h->when, w->now);
+		    g + GRAPH_NETWORK, GRAPH_MEMORY - GRAPH_NETWORK, &h->when,
+		    w->now);
 	}
 	if (r.h >= FRAMED_H) {
 		graph_draw(c, r, g, &when, end);

@@ -14,6 +14,8 @@ struct headline {
 	char text[OBS_NAME_MAX + 40];
 	const char *brief; /* for a name that does not fit; or NULL */
 	char detail[700];
+	char loss[INCIDENT_TEXT]; /* only in the small line; or "" */
+	bool lacks_ha;
 };
 
 static const char *
@@ -62,6 +64,7 @@ static bool
 tell_dead(struct headline *h, const struct wall_view *v, bool calm)
 {
 	size_t fates[FATES] = { 0 }, dead = 0, unsure = 0, hit = 0;
+	const struct incident *incident = NULL;
 	const char *name = NULL;
 
 	for (const struct wall_host *x = v->hosts; x < v->hosts + v->nhosts;
@@ -69,6 +72,7 @@ tell_dead(struct headline *h, const struct wall_view *v, bool calm)
 		if (!x->dead)
 			continue;
 		dead++;
+		incident = x->incident;
 		if (x->calm == calm)
 			name = x->host->name;
 		if (x->incident == NULL)
@@ -91,6 +95,8 @@ tell_dead(struct headline *h, const struct wall_view *v, bool calm)
 		    unsure, plural(unsure));
 	else if (hit > 0)
 		count_fates(h, fates);
+	if (dead == 1 && incident != NULL)
+		fates_loss(h->loss, incident);
 	return true;
 }
 
@@ -109,6 +115,7 @@ tell_incident(struct headline *h, const struct incident *i)
 	snprintf(h->text, sizeof h->text, "%s %s", i->subject,
 	    i->repaired ? "is back" : h->brief);
 	count_fates(h, i->fates);
+	fates_loss(h->loss, i);
 }
 
 /* When no alarm is loud, and no host is dead. */
@@ -145,6 +152,7 @@ choose(struct headline *h, const struct wall *w, const struct wall_view *v)
 {
 	const struct incident *i = fates_first(w->alarms);
 	const struct alarm *worst = v->nloud > 0 ? v->alarms[0] : NULL;
+	char why[NOTICE_TEXT];
 
 	snprintf(h->detail, sizeof h->detail, "%u VM%s up on %u host%s",
 	    v->all.running, plural(v->all.running), v->all.live,
@@ -155,8 +163,11 @@ choose(struct headline *h, const struct wall *w, const struct wall_view *v)
 			tell_alarm(h, v->alarms[k], v->nloud);
 			return;
 		}
-	if (tell_dead(h, v, false))
+	if (tell_dead(h, v, false)) {
+		h->lacks_ha =
+		    notice_ha(why, w->model, CONF_NO_CLUSTER) == HA_UNARMED;
 		return;
+	}
 	if (i != NULL && !i->repaired) {
 		tell_incident(h, i);
 		return;
@@ -191,7 +202,7 @@ wall_headline(struct canvas *c, struct rect r, const struct wall *w,
 {
 	enum { MARGIN_FROM = 10, BIG_DETAIL_FROM = 13 }; /* lines */
 	struct headline h = { .brief = NULL };
-	char line[sizeof h.text + sizeof h.detail + 2];
+	char line[sizeof h.text + sizeof h.detail + sizeof h.loss + 10];
 	int x;
 
 	choose(&h, w, v);
@@ -199,17 +210,20 @@ wall_headline(struct canvas *c, struct rect r, const struct wall *w,
 		*s = (char)toupper((unsigned char)*s);
 	if (h.style == STYLE_ALARM)
 		canvas_fill(c, r, h.style, ' ');
-	snprintf(line, sizeof line, "%s: %s", h.text, h.detail);
+	snprintf(line, sizeof line, "%s: %s%s%s", h.text, h.detail,
+	    h.loss[0] != '\0' ? "; " : "", h.loss);
 	x = utf8_columns(line) < r.w ? (r.w - utf8_columns(line)) / 2 : 0;
 	canvas_text(c, r.x + x, r.y + r.h - 1, r.w - x, h.style, line);
 	r.h -= r.h >= MARGIN_FROM ? 2 : 1;
 	if (r.h >= BIG_DETAIL_FROM) {
 		int lines = big_height(r.h / BIG_DETAIL_FROM);
 
+		snprintf(line, sizeof line, "%s, no HA", h.detail);
+		if (!h.lacks_ha || big_scale(line, r.w - 2, lines) == 0)
+			snprintf(line, sizeof line, "%s", h.detail);
 		if (draw_big(c,
 			(struct rect){ r.x, r.y + r.h - lines, r.w, lines },
-			h.style == STYLE_ALARM ? h.style : STYLE_NORMAL,
-			h.detail))
+			h.style == STYLE_ALARM ? h.style : STYLE_NORMAL, line))
 			r.h -= lines + 1;
 	}
 	if (!draw_big(c, r, h.style, h.text) && h.brief != NULL)

@@ -106,8 +106,8 @@ draw_prospect(struct pen *p, const struct wall *w, const struct host *h,
 	o = &w->prospects->hosts[h->id].out;
 	if (!w->prospects->hosts[h->id].known || o->lost + o->wait == 0)
 		return false;
-	snprintf(text, sizeof text, "if down: %u %s", o->lost > 0 ? o->lost :
-	    o->wait, o->lost > 0 ? "lost" : "wait");
+	snprintf(text, sizeof text, o->lost == 0 ? "%u would wait" : p->r.w < 30 ?
+	    "%u at risk" : "%u cannot fail over", o->lost > 0 ? o->lost : o->wait);
 	if (utf8_columns(text) + used + 2 <= p->r.w)
 		canvas_right(p->c, p->r.x, p->r.y, p->r.w, o->lost > 0 ?
 		    STYLE_WARN : STYLE_FAINT, text);
@@ -190,18 +190,16 @@ draw_big(struct pen *p, const struct wall_host *of)
 	int scale = p->r.h >= 36 && p->r.w >= 130 ? 2 : 1;
 	char word[16] = "";
 
-	if (of->dead)
-		snprintf(word, sizeof word, "DOWN");
-	else if (!p->old && of->sum.cpus > 0)
+	if (!p->old && of->sum.cpus > 0)
 		snprintf(word, sizeof word, "%d%%",
 		    (int)(of->sum.cpu_pm / of->sum.cpus + 5) / 10);
-	if (p->r.h < 17 || big_scale(h->name, p->r.w - big_width("DOWN ", scale),
+	if (p->r.h < 17 || big_scale(h->name, p->r.w - big_width(" 100%", scale),
 	    p->r.h) < scale)
 		return;
 	big_text(p->c, p->r.x, p->r.y, scale, p->old ? STYLE_STALE : STYLE_HOST,
 	    h->name);
-	big_text(p->c, p->r.x + p->r.w - big_width(word, scale), p->r.y, scale,
-	    !of->dead ? STYLE_CPU : of->calm ? STYLE_WARN : STYLE_HIGH, word);
+	big_text(p->c, p->r.x + big_width(h->name, scale) + 4 * scale, p->r.y,
+	    scale, STYLE_CPU, word);
 	line(p, big_height(scale) + 1);
 }
 
@@ -248,14 +246,14 @@ draw_facts(struct canvas *c, struct rect r, const struct wall *w,
 	const struct obs_host *o = &h->facts;
 	char up[TEXT_MAX], load[32] = "-";
 
-	if (r.w < 40 || h->health != HOST_LIVE)
+	if (r.w < 42 || h->health != HOST_LIVE)
 		return;
 	text_uptime(up, o->uptime_s);
 	if (o->load_pm >= 0)
 		snprintf(load, sizeof load, "%d.%02d", o->load_pm / 1000,
 		    o->load_pm % 1000 / 10);
 	canvas_printf(c, r.x + 1, r.y + r.h - 1, r.w - 2, STYLE_FAINT,
-	    " up %s  load %s  %s ", up, load,
+	    " up %s  dom0 load %s  %s ", up, load,
 	    model_conf(w->model)->clusters[h->cluster].name);
 }
 
@@ -281,6 +279,35 @@ draw_fates(struct pen *p, const struct wall *w, const struct incident *i)
 	checklist_free(&l);
 }
 
+static void
+draw_moment(struct pen *p, const struct wall *w, int64_t ms, const char *text)
+{
+	char when[TEXT_MAX];
+
+	text_when(when, ms, w->wall_ms);
+	canvas_printf(p->c, p->r.x, p->r.y, p->r.w, STYLE_NORMAL, "%s  %s", when,
+	    text);
+	line(p, 1);
+}
+
+static void
+draw_timeline(struct pen *p, const struct wall *w, const struct incident *i)
+{
+	int64_t last_ms = i->found_ms;
+
+	if (p->r.h < 4 || p->r.w < 32)
+		return;
+	line(p, 1);
+	draw_moment(p, w, i->failed_ms, "last sign of life");
+	draw_moment(p, w, i->found_ms, i->confirmed ? "confirmed to be off" :
+	    "fenced: verified off");
+	for (size_t k = 0; k < i->nvms; k++)
+		if (i->vms[k].since_ms > last_ms)
+			last_ms = i->vms[k].since_ms;
+	if (i->fates[FATE_RUNNING] == i->nvms)
+		draw_moment(p, w, last_ms, "the last VM started");
+}
+
 /* It has no meters, which would look alive, and its spare room is hatched. */
 static void
 draw_dead(struct pen *p, const struct wall *w, const struct wall_host *h)
@@ -290,6 +317,7 @@ draw_dead(struct pen *p, const struct wall *w, const struct wall_host *h)
 
 	if (h->incident != NULL) {
 		draw_fates(p, w, h->incident);
+		draw_timeline(p, w, h->incident);
 	} else {
 		snprintf(text, sizeof text, "%u VM%s unreachable", h->sum.unsure,
 		    h->sum.unsure == 1 ? "" : "s");
@@ -303,7 +331,7 @@ draw_dead(struct pen *p, const struct wall *w, const struct wall_host *h)
 	line(p, 1);
 	for (int y = p->r.y; y < p->r.y + p->r.h; y++)
 		for (int x = p->r.x; x < p->r.x + p->r.w; x++)
-			if ((x + y) % 4 == 0)
+			if ((x + y) % 8 == 0)
 				canvas_put(p->c, x, y, STYLE_RULE,
 				    p->c->ascii ? '/' : 0x2571);
 }

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/protect/replicaduty.h"
+#include "core/protect/verdict.h"
 #include "tui/term/text.h"
 #include "tui/widgets/meter.h"
 
@@ -23,6 +23,7 @@ struct wall_vm {
 	bool bad;
 	const struct alarm *alarm; /* its worst, if its state is fine; or NULL */
 	bool known; /* somebody takes care of it */
+	bool mirrored;
 	int64_t replica_ms; /* its age; INT64_MAX: it has none */
 };
 
@@ -103,10 +104,10 @@ draw_replica(struct canvas *c, int x, int y, int w, const struct wall_vm *v)
 	char age[TEXT_MAX], text[TEXT_MAX + 16];
 	int n;
 
-	if (v->replica_ms == INT64_MAX)
+	if (v->replica_ms == INT64_MAX && !v->mirrored)
 		return;
-	text_age(age, v->replica_ms);
-	n = snprintf(text, sizeof text, "replica %s", age);
+	text_age(age, v->mirrored ? 0 : v->replica_ms);
+	n = snprintf(text, sizeof text, v->mirrored ? "mirrored" : "replica %s", age);
 	if (n + (int)strlen(v->vm->name) < w)
 		canvas_right(c, x + w - n, y, n, STYLE_FAINT, text);
 }
@@ -147,6 +148,18 @@ draw_vm(struct canvas *c, int x, int y, int w, const struct wall_vm *v,
 	draw_replica(c, x, y, w - 2, v);
 }
 
+/* Only a copy that it could fail over to is worth a word. */
+static void
+note_refuge(struct wall_vm *v, const struct model *m)
+{
+	struct verdict_refuge r;
+	struct gap gap;
+
+	verdict_failover(&gap, &r, m, v->vm);
+	v->mirrored = r.host != MODEL_NONE && r.lossless;
+	v->replica_ms = r.host != MODEL_NONE && r.from_replica ? r.loss_ms : INT64_MAX;
+}
+
 int
 wall_vms(struct canvas *c, struct rect r, const struct wall *w,
     const struct wall_host *h)
@@ -165,8 +178,7 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 		const struct vm *vm = h->vms[i];
 
 		v[i] = (struct wall_vm){ .vm = vm, .copy = copy_on(vm,
-		    h->host->id), .bad = vm_troubled(vm),
-		    .replica_ms = replicaduty_age_ms(w->model, vm, MODEL_NONE) };
+		    h->host->id), .bad = vm_troubled(vm) };
 		if (!v[i].bad)
 			v[i].alarm = alarms_about(w->alarms, vm->host, vm->id);
 		if (v[i].alarm != NULL && alarm_is_folded(v[i].alarm))
@@ -179,9 +191,11 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 	for (int k = 0; titles && k < columns && (size_t)(k * rows) < n; k++)
 		draw_titles(c, r.x + k * (width + GAP), r.y, width,
 		    k == 0 ? n : 0);
-	for (size_t i = 0; i < n && i < (size_t)(rows * columns); i++)
+	for (size_t i = 0; i < n && i < (size_t)(rows * columns); i++) {
+		note_refuge(&v[i], w->model);
 		draw_vm(c, r.x + (int)i / rows * (width + GAP),
 		    r.y + titles + (int)i % rows, width, &v[i], old);
+	}
 	x_free(v);
 	return n == 0 ? 0 : n < (size_t)rows ? (int)n + titles : r.h;
 }
@@ -199,7 +213,7 @@ wall_busiest(struct canvas *c, struct rect r, const struct wall *w)
 			v[n++] = (struct wall_vm){ .vm = vm, .copy = vm_main(vm) };
 	qsort(v, n, sizeof *v, compare);
 	if (n > 0)
-		x += canvas_text(c, r.x + x, r.y, r.w - x, STYLE_LABEL, "Busiest");
+		x += canvas_text(c, r.x + x, r.y, r.w - x, STYLE_LABEL, "Busiest VMs");
 	for (size_t i = 0; i < n; i++) {
 		char cpu[TEXT_MAX], text[OBS_NAME_MAX + 2 * TEXT_MAX];
 

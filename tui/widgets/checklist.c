@@ -21,7 +21,7 @@ static const struct {
 } looks[TICK_STATES] = {
 	[TICK_FAILED] = { 0x2717, STYLE_HIGH, "failed" },
 	[TICK_UNKNOWN] = { '?', STYLE_WARN, "unknown" },
-	[TICK_RUNNING] = { 0x25b8, STYLE_BUSY, "running" },
+	[TICK_RUNNING] = { 0x25b8, STYLE_BUSY, "working" },
 	[TICK_WAITING] = { 0xb7, STYLE_FAINT, "waiting" },
 	[TICK_SKIPPED] = { '-', STYLE_WARN, "skipped" },
 	[TICK_DONE] = { 0x2713, STYLE_GOOD, "done" },

@@ -8,7 +8,7 @@
  * like this:
  *
  *   ✓ done     db1   runs on falke    lost its writes after 02:31
- *   ▸ running  web1  starts on falke */
+ *   ▸ working  web1  starts on falke */
 
 /* In the order in which they matter when not all fit. */
 enum tick_state {
