@@ -36,7 +36,7 @@ tabs_work_from_every_tab(void **state)
 	assert_true(scene_shows(&s, "[3 Backups]"));
 	scene_press(&s, "JLJLJLJLJLa");
 	assert_true(scene_shows(&s, "[5 Alarms]"));
-	scene_command(&s, "iso list", "\u203a iso list");
+	scene_command(&s, "iso list", "› iso list");
 }
 
 static void

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "core/model/lost.h"
+#include "core/model/notice.h"
 #include "tui/table/columns.h"
 #include "tui/views/jobsview.h"
 #include "tui/term/text.h"
@@ -158,7 +159,9 @@ column_state(const struct item *it, struct cell_text *out)
 		host_state(it, out);
 		break;
 	case ROW_DOM0:
-		if (it->stale) {
+		if (it->stale && notice_host_is_down(it->f->model, it->host)) {
+			column_say(out, "down", STYLE_STALE);
+		} else if (it->stale) {
 			text_age(age, it->age_ms);
 			snprintf(out->buf, sizeof out->buf, "? %s", age);
 			column_say(out, out->buf, STYLE_STALE);

@@ -119,7 +119,8 @@ add_host(struct total *t, const struct host *h, const struct moments *when,
 	graph_of_host(g, h);
 	t->mem_kb += h->facts.mem_kb;
 	for (size_t back = 0; moments_get(when, back, &at); back++) {
-		while (moments_get(&h->when, own, &own_at) &&
+		while (own + 1 < HISTORY_LEN &&
+		    moments_get(&h->when, own, &own_at) &&
 		    mono_diff_ms(own_at, at) > poll_ms / 2)
 			own++;
 		if (history_get(&h->cpu, own) == HISTORY_GAP ||
@@ -170,6 +171,7 @@ sum_cluster(struct graph g[GRAPHS], struct total *t, const struct model *m,
 		}
 		g[i].h = &t->history[i];
 	}
+	g[GRAPH_CPU].full = cpu_top(m);
 	g[GRAPH_MEMORY].full = t->mem_kb / 1024;
 	return oldest;
 }

@@ -549,7 +549,7 @@ status_line(struct canvas *c, struct rect r, const struct frame *f)
 	    (fresh == NULL || !mere_note(f, f->ui->sel))) ||
 	    (home && fresh == NULL && advise_any(f, text, sizeof text)))
 		canvas_text(c, r.x + 1, r.y, r.w - 2, STYLE_WARN, text);
-	else if (!home || !f->ui->home.events)
+	else if (!home || (!f->ui->home.events && f->ui->home.story == 0))
 		draw_event(c, r, f, fresh != NULL ? fresh :
 		    model_log(f->model, 0));
 }

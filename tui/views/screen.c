@@ -177,7 +177,7 @@ draw_rows_below(struct canvas *c, const struct layout *l, const struct frame *f)
 
 	if (ui_context(f->ui) != CTX_HOME || below <= 0)
 		return;
-	w = snprintf(text, sizeof text, "\u25bc %d more ", below);
+	w = snprintf(text, sizeof text, "▼ %d more ", below);
 	for (int x = c->w - w; x < c->w; x++)
 		if (canvas_at(c, x, l->status.y)->cp[0] != ' ')
 			return;

@@ -65,7 +65,7 @@ measure(struct strip *s, const struct frame *f, int room)
 	memset(s, 0, sizeof *s);
 	if (ui->layer[ui->nlayers - 1].view == VIEW_LIST &&
 	    !lists(current, &ui->list.call))
-		snprintf(s->tail, sizeof s->tail, " \u203a %s ",
+		snprintf(s->tail, sizeof s->tail, " › %s ",
 		    ui->list.call.verb->name);
 	room -= utf8_columns(s->tail);
 	for (int i = 0; i < TABS; i++) {
@@ -84,7 +84,7 @@ measure(struct strip *s, const struct frame *f, int room)
 				s->w[i] = 0;
 			}
 	if (s->tail[0] == '\0' && s->w[TABS - 1] == 0)
-		strcpy(s->tail, "\u2026");
+		strcpy(s->tail, "…");
 }
 
 void

@@ -31,7 +31,7 @@ draw_alarm_mark(struct canvas *c, struct rect r, const struct table_layout *t,
 	size_t name = 0;
 	int at;
 
-	if (x == NULL)
+	if (x == NULL || alarm_is_folded(x))
 		return;
 	while (name + 1 < t->n && table_columns[t->v[name].column].rank > 0)
 		name++;
