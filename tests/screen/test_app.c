@@ -357,9 +357,9 @@ sums_are_of_live_hosts(void **state)
 	assert_true(scene_shows(&s, "Mem 64G/176G"));
 	scene_pass(&s, 12, 0xf & ~(1u << BETA));
 	assert_true(scene_shows(&s, "Mem 43G/112G"));
-	assert_true(scene_shows(&s, "stale 12s   3.2 ■·····   21G/64G"));
+	assert_true(scene_shows(&s, "stale 12s ■·······  3%   21G/64G"));
 	/* The host's own old figures are dim. */
-	assert_true(styled("wwwwwwwww...sss.srrrrr...sssssss"));
+	assert_true(styled("wwwwwwwww.srrrrrrrssss...sssssss"));
 	KEYS('g', KEYC_ENTER);
 	assert_true(scene_shows(&s, " used, on live hosts"));
 }

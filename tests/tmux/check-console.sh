@@ -10,7 +10,7 @@ modes before
 # --- Starts, and keys do what they say.
 run "$xendeck --demo"
 wait_for 'hosts ([0-9]+)/\1 .*VMs [1-9]'
-wait_for 'NAME.*STATE.*CPU%.*MEMORY.*PROTECTED'
+wait_for 'NAME.*STATE.*CPU.*MEMORY.*PROTECTED'
 wait_for '\? Help'
 shows 'ended:' && fail "the shell shows through"
 keys '?'
@@ -46,7 +46,7 @@ keys q
 
 # --- Every size.
 resize 60 15
-wait_for 'NAME.*STATE.*CPU%.*MEMORY.*PROTECTED'
+wait_for 'NAME.*STATE.*CPU.*MEMORY.*PROTECTED'
 shows 'vCPU' && fail "60 columns show too much"
 resize 200 60
 wait_for 'NAME.*STATE.*vCPU.*IF DOWN.*MEM.*UPTIME'
@@ -59,14 +59,14 @@ resize 1 1
 until_true pane_is pane_width 1
 console_runs || fail "1x1 ended it"
 resize 80 24
-wait_for 'NAME.*STATE.*CPU%.*MEMORY.*PROTECTED'
+wait_for 'NAME.*STATE.*CPU.*MEMORY.*PROTECTED'
 
 # --- To the shell and back.
 keys C-z
 wait_for 'Stopped'
 sane "^Z"
 run fg
-wait_for 'NAME.*STATE.*CPU%'
+wait_for 'NAME.*STATE.*CPU'
 keys '?'
 wait_for 'all actions'
 keys q

@@ -69,7 +69,7 @@ wait_gone 'ended:'
 # --- The demo is nobody's.
 cp "$kept" "$work/before"
 run "$xendeck --demo"
-wait_for '^ NAME.*STATE +CPU%'
+wait_for '^ NAME.*STATE +CPU'
 keys e
 wait_for 'Last events'
 quit_demo q

@@ -21,8 +21,8 @@ wait_for 'NAME.*STATE'
 until_true mouse_is 1 || fail "the mouse is not asked for"
 pane_is mouse_sgr_flag 1 || fail "not in decimals"
 # A click on the title of a column, as the terminal would report it.
-y=$(screen | sed -n '/CPU%/=')
-x=$(screen | sed -n 's/CPU%.*//p' | wc -m)
+y=$(screen | sed -n '/NAME.*CPU/=')
+x=$(screen | sed -n '/NAME/s/CPU.*//p' | wc -m)
 keys -l "$(printf '\033[<0;%d;%dM\033[<0;%d;%dm' "$x" "$y" "$x" "$y")"
 wait_for 'Sorted by CPU'
 # Nonsense, and every report that means nothing: no key is pressed by it.

@@ -87,7 +87,7 @@ class Console:
         self.until(lambda screen: "1 WARNING" in screen)  # by then, it knows the loads
 
     def goes_home(self, screen):
-        if "CPU% LOAD" in screen and "Esc cancels" not in screen:
+        if "STATE     CPU" in screen and "Esc cancels" not in screen:
             return True
         tmux("send-keys", "Escape")
         time.sleep(0.12)

@@ -197,22 +197,28 @@ text_cpu(const struct item *it, struct cell_text *out)
 	column_say(out, out->buf, high ? STYLE_WARN : STYLE_NORMAL);
 }
 
-/* A VM's CPU% has another scale, so a bar with room has its own figure. */
+/* Per mille of the row's own processors, so that all rows have one scale. */
+static struct sort_key
+key_cpu_share(const struct item *it)
+{
+	int64_t pm = cpu_pm(it), full = cpu_full(it);
+
+	return column_by(pm < 0 ? -1 : pm < full ? pm * 1000 / full : 1000);
+}
+
 static void
 draw_cpu_bar(struct canvas *c, struct rect r, const struct item *it)
 {
-	enum { FIGURE_W = 4, WITH_FIGURE_W = 10 };
-	int64_t pm = cpu_pm(it), full = cpu_full(it);
-	enum style style = meter_style(it->stale ? STYLE_STALE : STYLE_CPU, pm, full);
+	enum { FIGURE_W = 4 };
+	int64_t pm = key_cpu_share(it).num;
+	enum style style = meter_style(it->stale ? STYLE_STALE : STYLE_CPU, pm, 1000);
 
-	if (pm < 0)
+	if (pm < 0 || r.w < FIGURE_W)
 		return;
-	if (r.w >= WITH_FIGURE_W) {
-		r.w -= FIGURE_W;
-		canvas_printf(c, r.x + r.w, r.y, FIGURE_W, style, "%3d%%",
-		    pm < full ? (int)((pm * 100 + full / 2) / full) : 100);
-	}
-	meter_bar(c, r, style, pm, full);
+	r.w -= FIGURE_W;
+	meter_bar(c, r, style, pm, 1000);
+	canvas_printf(c, r.x + r.w, r.y, FIGURE_W,
+	    style == STYLE_CPU ? STYLE_NORMAL : style, "%3d%%", (int)(pm + 5) / 10);
 }
 
 static void
@@ -360,9 +366,9 @@ const struct column table_columns[] = {
 	{ .id = "cpu", .title = "CPU%", .name = "CPU use", .width = 5,
 	    .rank = 2, .descending = true, .mode = COLUMN_ALWAYS,
 	    .text = text_cpu, .key = key_cpu },
-	{ .id = "cpubar", .title = "LOAD", .name = "CPU bar", .width = 6,
-	    .most = 16, .rank = 4, .left = true, .mode = COLUMN_ALWAYS,
-	    .draw = draw_cpu_bar },
+	{ .id = "cpubar", .title = "CPU", .name = "CPU share", .width = 12,
+	    .most = 20, .rank = 2, .left = true, .descending = true,
+	    .mode = COLUMN_ALWAYS, .draw = draw_cpu_bar, .key = key_cpu_share },
 	{ .id = "graph", .title = "TREND", .name = "CPU graph", .width = 8,
 	    .most = 12, .rank = 15, .left = true, .descending = true,
 	    .mode = COLUMN_ALWAYS, .draw = draw_cpu_graph, .key = key_cpu },

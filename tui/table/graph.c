@@ -98,6 +98,8 @@ graph_of_vm(struct graph g[GRAPHS], const struct vm *vm)
 static const char *
 figure(char text[TEXT_MAX], const struct graph *g, int64_t v)
 {
+	if (g->words == percent && g->full > 1000 && v > 0)
+		v = v * 1000 / g->full; /* of all its vCPUs */
 	g->words(text, v);
 	return text + strspn(text, " ");
 }

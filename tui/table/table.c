@@ -105,7 +105,7 @@ draw_cell(struct canvas *c, struct rect r, const struct column *col,
 	col->text(it, &cell);
 	if (cell.s == NULL)
 		return;
-	if (old && cell.style != STYLE_ALARM)
+	if (old && cell.style != STYLE_ALARM && cell.style != STYLE_BUSY)
 		cell.style = STYLE_STALE;
 	if (col->left)
 		canvas_text(c, r.x, r.y, r.w, cell.style, cell.s);

@@ -68,6 +68,7 @@ adapt(struct wants *ws, const struct ui *ui, int width)
 	size_t bar = table_find("cpubar");
 	int needed = ui->home.name_w + AROUND_NAME;
 
+	set_rank(ws, ui->sort == table_find("cpu") ? "cpubar" : "cpu", LAST);
 	if (ui->addresses)
 		set_rank(ws, "ip", AT_80_COLUMNS);
 	if (ui->home.tiles || ui->flat) {
@@ -77,7 +78,7 @@ adapt(struct wants *ws, const struct ui *ui, int width)
 	/* It grows at other widths than the name, so no column has to go. */
 	for (struct want *w = ws->v; w < ws->v + ws->n; w++)
 		if (w->column == bar && width > 80)
-			w->least += width < 160 ? (width - 81) / 8 : 9;
+			w->least += width < 160 ? (width - 81) / 16 : 4;
 	if (needed < name->most)
 		name->most = needed > GROUP_W ? needed : GROUP_W;
 }

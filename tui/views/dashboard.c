@@ -90,9 +90,12 @@ draw_tile(struct canvas *c, struct rect r, const struct frame *f,
 	meter_plot(c,
 	    (struct rect){ in.x + SCALE_W, in.y, in.w - SCALE_W, plot_h },
 	    it.stale ? STYLE_STALE : STYLE_CPU, &h->cpu, top);
-	if (plot_h > 0)
-		canvas_printf(c, in.x, in.y, SCALE_W, STYLE_FAINT, "%u%%",
+	if (plot_h > 0) {
+		canvas_text(c, in.x, in.y + plot_h - 1, SCALE_W, STYLE_FAINT,
+		    "   0");
+		canvas_printf(c, in.x, in.y, SCALE_W, STYLE_FAINT, "%3u%%",
 		    top / 10);
+	}
 	tile_meters(c, (struct rect){ in.x, in.y + plot_h, in.w, TILE_METERS },
 	    f->model, h);
 }

@@ -166,7 +166,7 @@ figures(struct help *h)
 	    "more did when their host was last seen, 41 are known");
 	entry(h, "CPU%", "of a host: of all its processors; "
 	    "of a VM: of one processor, so 4 vCPUs can reach 400");
-	entry(h, "LOAD", "CPU use as a share of all its processors or vCPUs");
+	entry(h, "CPU", "its use as a share of all its processors or vCPUs");
 	entry(h, "PROTECTED", "yes, or the worst gap in its backups and failover");
 	entry(h, "vCPU", "of a VM; of a host its real "
 	    "processors");
