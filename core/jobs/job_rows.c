@@ -99,6 +99,9 @@ add_step(struct job_rows *rows, const struct job_step *s,
 {
 	const char *name = subject_of(&rows->mem, &about->plan.req, conf);
 
+	/* A wait also comes after the fence, but is only for VMs. */
+	if (about != s && about->plan.req.op == REQ_FENCE)
+		return;
 	if (name != NULL && step_counts(s))
 		*X_APPEND(rows->v, rows->n, rows->cap) =
 		    (struct job_row){ name, about->plan.req.op == REQ_FENCE,

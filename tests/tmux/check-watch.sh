@@ -38,7 +38,7 @@ run "clear; $xendeck --demo=pair watch"
 wait_for 'ALL OK: 4 VMs up on 2 hosts'
 wait_for 'web1 +replica'
 wait_for 'HA armed .* q quits'
-shows_not 'cannot fail over|unprotected' || fail 'the wall contradicts the console'
+shows_not 'without failover|unprotected' || fail 'the wall contradicts the console'
 keys q
 wait_for 'ended:0'
 

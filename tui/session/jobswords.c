@@ -5,6 +5,7 @@
 
 #include "core/commands/taskstep.h"
 #include "core/model/model.h"
+#include "core/planner/goal.h"
 #include "tui/views/jobsview.h"
 
 static bool
@@ -227,7 +228,9 @@ jobs_vm_words(const struct frame *f, const struct vm *vm, char *out,
 	s = &job->steps[step];
 	op = s->plan.req.op;
 	if (s->state == STEP_WAITING && op != REQ_RELEASE)
-		snprintf(out, size, "queued");
+		snprintf(out, size, job->goal != NULL &&
+		    job->goal->kind == REORG_DOWN && op != REQ_SHUTDOWN &&
+		    op != REQ_MIGRATE ? "starting" : "queued");
 	else if (s->state == STEP_UNHEARD)
 		snprintf(out, size, "%s?", words[op].brief != NULL ?
 		    words[op].brief : "working");

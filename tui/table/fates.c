@@ -64,14 +64,12 @@ fates_loss(char out[INCIDENT_TEXT], const struct incident *i)
 			ms = i->found_ms - v->replica_ms;
 	}
 	out[0] = '\0';
-	if (n[LOSS_WRITES] > 0)
-		snprintf(out, INCIDENT_TEXT,
-		    "%zu lost up to %lld min of writes%s", n[LOSS_WRITES],
-		    (long long)ms / MINUTE_MS + 1,
-		    n[LOSS_UNKNOWN] > 0 ? ", and others may have" : "");
-	else if (n[LOSS_UNKNOWN] > 0)
-		snprintf(out, INCIDENT_TEXT, "%zu may have lost writes",
-		    n[LOSS_UNKNOWN]);
+	if (n[LOSS_UNKNOWN] > 0)
+		snprintf(out, INCIDENT_TEXT, "Writes %s lost",
+		    n[LOSS_WRITES] > 0 ? "were" : "may be");
+	else if (n[LOSS_WRITES] > 0)
+		snprintf(out, INCIDENT_TEXT, "Up to %lld min of writes lost",
+		    (long long)ms / MINUTE_MS + 1);
 	return out;
 }
 

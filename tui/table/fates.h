@@ -14,7 +14,7 @@ enum style fates_style(const struct incident *i);
 /* "2 not running, 3 restarted on falke, 1 on bussard". Returns out. */
 const char *fates_places(char out[INCIDENT_TEXT], const struct incident *i,
     const struct model *m);
-/* "2 lost up to 3 min of writes"; "" if none has. Returns out. */
+/* "Up to 3 min of writes lost"; "" if none is. Returns out. */
 const char *fates_loss(char out[INCIDENT_TEXT], const struct incident *i);
 /* Adds a row for each of its VMs. */
 void fates_list(struct checklist *l, const struct incident *i,

@@ -213,7 +213,7 @@ put_summary(struct doc *d, const struct frame *f, const struct job *job)
 	char text[SENTENCE], awaits[300];
 
 	job_awaits(awaits, sizeof awaits, job, f->wall_ms);
-	snprintf(text, sizeof text, "It waits %s.", awaits);
+	snprintf(text, sizeof text, "Waiting %s.", awaits);
 	if (awaits[0] != '\0')
 		doc_text(d, 1, STYLE_BUSY, text);
 	if (!job_over(job))

@@ -70,7 +70,7 @@ note_running(char out[NOTE_MAX], const struct job_step *s, bool is_aim,
 	int pm = s->state == STEP_RUNNING ? s->progress_pm : 0;
 
 	if (s->plan.req.op == REQ_READY)
-		snprintf(step, sizeof step, "waits until it is ready");
+		snprintf(step, sizeof step, "not ready yet");
 	else if (!is_aim)
 		preview_words(step, &s->plan, model_conf(f->model));
 	else if (pm >= 1000)

@@ -6,7 +6,7 @@
 #include "tui/views/view.h"
 
 enum {
-	TABLE_W = 56,      /* a narrower screen has no tables */
+	TABLE_W = 64,      /* a narrower screen has no tables */
 	MAC_W = 19,
 	BRIDGE_MAX = 20, /* longer ones are no name of Linux's */
 };

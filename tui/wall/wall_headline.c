@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "core/protect/verdict.h"
 #include "tui/table/fates.h"
 #include "tui/wall/wall_int.h"
 #include "tui/widgets/big.h"
@@ -15,7 +16,7 @@ struct headline {
 	const char *brief; /* for a name that does not fit; or NULL */
 	char detail[700];
 	char loss[INCIDENT_TEXT]; /* only in the small line; or "" */
-	bool lacks_ha;
+	char service[64]; /* in large letters, in place of the detail; or "" */
 };
 
 static const char *
@@ -147,12 +148,32 @@ tell_calm(struct headline *h, const struct wall *w, const struct wall_view *v)
 			    "%s in maintenance", host->name);
 }
 
+/* After a failover that has brought all of its VMs back. */
+static void
+tell_service(struct headline *h, const struct model *m,
+    const struct wall_sum *all)
+{
+	unsigned due = all->running;
+	char why[NOTICE_TEXT];
+
+	FOR_EACH_VM (vm, m) {
+		struct gap gap;
+
+		if (vm_runs(vm))
+			continue;
+		verdict_run(&gap, m, vm);
+		due += gap.level == GAP_IS_PROBLEM;
+	}
+	snprintf(h->service, sizeof h->service, "%u/%u VMs up%s", all->running,
+	    due + all->unsure,
+	    notice_ha(why, m, CONF_NO_CLUSTER) == HA_UNARMED ? ", no HA" : "");
+}
+
 static void
 choose(struct headline *h, const struct wall *w, const struct wall_view *v)
 {
 	const struct incident *i = fates_first(w->alarms);
 	const struct alarm *worst = v->nloud > 0 ? v->alarms[0] : NULL;
-	char why[NOTICE_TEXT];
 
 	snprintf(h->detail, sizeof h->detail, "%u VM%s up on %u host%s",
 	    v->all.running, plural(v->all.running), v->all.live,
@@ -164,8 +185,9 @@ choose(struct headline *h, const struct wall *w, const struct wall_view *v)
 			return;
 		}
 	if (tell_dead(h, v, false)) {
-		h->lacks_ha =
-		    notice_ha(why, w->model, CONF_NO_CLUSTER) == HA_UNARMED;
+		if (i != NULL && !i->repaired &&
+		    i->fates[FATE_RUNNING] == i->nvms)
+			tell_service(h, w->model, &v->all);
 		return;
 	}
 	if (i != NULL && !i->repaired) {
@@ -211,19 +233,17 @@ wall_headline(struct canvas *c, struct rect r, const struct wall *w,
 	if (h.style == STYLE_ALARM)
 		canvas_fill(c, r, h.style, ' ');
 	snprintf(line, sizeof line, "%s: %s%s%s", h.text, h.detail,
-	    h.loss[0] != '\0' ? "; " : "", h.loss);
+	    h.loss[0] != '\0' ? ". " : "", h.loss);
 	x = utf8_columns(line) < r.w ? (r.w - utf8_columns(line)) / 2 : 0;
 	canvas_text(c, r.x + x, r.y + r.h - 1, r.w - x, h.style, line);
 	r.h -= r.h >= MARGIN_FROM ? 2 : 1;
 	if (r.h >= BIG_DETAIL_FROM) {
 		int lines = big_height(r.h / BIG_DETAIL_FROM);
 
-		snprintf(line, sizeof line, "%s, no HA", h.detail);
-		if (!h.lacks_ha || big_scale(line, r.w - 2, lines) == 0)
-			snprintf(line, sizeof line, "%s", h.detail);
 		if (draw_big(c,
 			(struct rect){ r.x, r.y + r.h - lines, r.w, lines },
-			h.style == STYLE_ALARM ? h.style : STYLE_NORMAL, line))
+			h.style == STYLE_ALARM ? h.style : STYLE_NORMAL,
+			h.service[0] != '\0' ? h.service : h.detail))
 			r.h -= lines + 1;
 	}
 	if (!draw_big(c, r, h.style, h.text) && h.brief != NULL)

@@ -107,7 +107,7 @@ draw_prospect(struct pen *p, const struct wall *w, const struct host *h,
 	if (!w->prospects->hosts[h->id].known || o->lost + o->wait == 0)
 		return false;
 	snprintf(text, sizeof text, o->lost == 0 ? "%u would wait" : p->r.w < 30 ?
-	    "%u at risk" : "%u cannot fail over", o->lost > 0 ? o->lost : o->wait);
+	    "%u unprotected" : "%u without failover", o->lost > 0 ? o->lost : o->wait);
 	if (utf8_columns(text) + used + 2 <= p->r.w)
 		canvas_right(p->c, p->r.x, p->r.y, p->r.w, o->lost > 0 ?
 		    STYLE_WARN : STYLE_FAINT, text);
@@ -190,7 +190,9 @@ draw_big(struct pen *p, const struct wall_host *of)
 	int scale = p->r.h >= 36 && p->r.w >= 130 ? 2 : 1;
 	char word[16] = "";
 
-	if (!p->old && of->sum.cpus > 0)
+	if (of->dead && of->incident != NULL)
+		snprintf(word, sizeof word, "OFF");
+	else if (!p->old && of->sum.cpus > 0)
 		snprintf(word, sizeof word, "%d%%",
 		    (int)(of->sum.cpu_pm / of->sum.cpus + 5) / 10);
 	if (p->r.h < 17 || big_scale(h->name, p->r.w - big_width(" 100%", scale),
@@ -199,7 +201,7 @@ draw_big(struct pen *p, const struct wall_host *of)
 	big_text(p->c, p->r.x, p->r.y, scale, p->old ? STYLE_STALE : STYLE_HOST,
 	    h->name);
 	big_text(p->c, p->r.x + big_width(h->name, scale) + 4 * scale, p->r.y,
-	    scale, STYLE_CPU, word);
+	    scale, !of->dead ? STYLE_CPU : of->calm ? STYLE_WARN : STYLE_HIGH, word);
 	line(p, big_height(scale) + 1);
 }
 
@@ -305,10 +307,10 @@ draw_timeline(struct pen *p, const struct wall *w, const struct incident *i)
 		if (i->vms[k].since_ms > last_ms)
 			last_ms = i->vms[k].since_ms;
 	if (i->fates[FATE_RUNNING] == i->nvms)
-		draw_moment(p, w, last_ms, "the last VM started");
+		draw_moment(p, w, last_ms, "last VM began to boot");
 }
 
-/* It has no meters, which would look alive, and its spare room is hatched. */
+/* It has no meters, which would look alive, and its last graphs are grey. */
 static void
 draw_dead(struct pen *p, const struct wall *w, const struct wall_host *h)
 {
@@ -328,12 +330,8 @@ draw_dead(struct pen *p, const struct wall *w, const struct wall_host *h)
 		if (p->r.h > 0)
 			line(p, wall_vms(p->c, p->r, w, h));
 	}
-	line(p, 1);
-	for (int y = p->r.y; y < p->r.y + p->r.h; y++)
-		for (int x = p->r.x; x < p->r.x + p->r.w; x++)
-			if ((x + y) % 8 == 0)
-				canvas_put(p->c, x, y, STYLE_RULE,
-				    p->c->ascii ? '/' : 0x2571);
+	if (p->r.h >= 4 && h->host->cpu.n > 0)
+		wall_graphs(p->c, p->r, w, h->host);
 }
 
 static void

@@ -40,6 +40,13 @@ copy_on(const struct vm *vm, uint32_t host)
 	return found;
 }
 
+/* Per mille of its own vCPUs, as a host's is of its CPUs; -1: unknown. */
+static int32_t
+load_pm(const struct vm_copy *c)
+{
+	return c->cpu_pm > 0 && c->vcpus > 0 ? c->cpu_pm / c->vcpus : c->cpu_pm;
+}
+
 static int
 compare(const void *p, const void *q)
 {
@@ -48,8 +55,8 @@ compare(const void *p, const void *q)
 
 	if (a->bad != b->bad)
 		return a->bad ? -1 : 1;
-	if (a->copy->cpu_pm != b->copy->cpu_pm)
-		return a->copy->cpu_pm > b->copy->cpu_pm ? -1 : 1;
+	if (load_pm(a->copy) != load_pm(b->copy))
+		return load_pm(a->copy) > load_pm(b->copy) ? -1 : 1;
 	names = strcmp(a->vm->name, b->vm->name);
 	return names != 0 ? names :
 	    (a->vm->id > b->vm->id) - (a->vm->id < b->vm->id);
@@ -125,7 +132,7 @@ draw_vm(struct canvas *c, int x, int y, int w, const struct wall_vm *v,
 		snprintf(state, sizeof state, "%s", alarm_word(v->alarm->kind));
 	if (v->alarm != NULL && v->alarm->level != NOTE_ALARM && !v->known)
 		style = STYLE_WARN;
-	text_percent(cpu, v->copy->cpu_pm);
+	text_percent(cpu, load_pm(v->copy));
 	text_kib(mem, v->copy->mem_kb);
 	if (w >= FULL_W) {
 		w -= MEM_W;
@@ -143,8 +150,7 @@ draw_vm(struct canvas *c, int x, int y, int w, const struct wall_vm *v,
 	canvas_text(c, x, y, w - 1, style, v->vm->name);
 	if (w >= 3 * NAME_W && utf8_columns(v->vm->name) < NAME_W)
 		meter_bar(c, (struct rect){ x + NAME_W, y, w - 2 * NAME_W, 1 },
-		    old ? STYLE_STALE : STYLE_CPU, v->copy->cpu_pm,
-		    v->copy->vcpus * INT64_C(1000));
+		    old ? STYLE_STALE : STYLE_CPU, load_pm(v->copy), 1000);
 	draw_replica(c, x, y, w - 2, v);
 }
 
@@ -217,7 +223,7 @@ wall_busiest(struct canvas *c, struct rect r, const struct wall *w)
 	for (size_t i = 0; i < n; i++) {
 		char cpu[TEXT_MAX], text[OBS_NAME_MAX + 2 * TEXT_MAX];
 
-		text_percent(cpu, v[i].copy->cpu_pm);
+		text_percent(cpu, load_pm(v[i].copy));
 		snprintf(text, sizeof text, "   %s %s%%", v[i].vm->name, cpu);
 		if (i > 0 && x + utf8_columns(text) >= r.w)
 			break;

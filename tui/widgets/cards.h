@@ -5,7 +5,7 @@
 
 /* Sections of a text in frames, side by side. In one column they stay plain. */
 
-enum { CARDS_ACROSS = 3 };
+enum { CARDS_ACROSS = 2 };
 
 struct cards {
 	struct doc *page;
