@@ -129,10 +129,10 @@ static void
 titles_sort(void **state)
 {
 	(void)state;
-	click("CPU%");
-	assert_string_equal(table_columns[s.app.ui.sort].id, "cpu");
+	click("CPU  ");
+	assert_string_equal(table_columns[s.app.ui.sort].id, "cpubar");
 	assert_false(s.app.ui.invert);
-	click("CPU%");
+	click("CPU▼");
 	assert_true(s.app.ui.invert);
 	click("MEMORY");
 	assert_string_equal(table_columns[s.app.ui.sort].id, "memory");

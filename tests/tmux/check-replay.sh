@@ -21,7 +21,7 @@ CONF
 start 80 24
 run "$xendeck replay --paused --from 80% $work/rec"
 wait_for 'hosts 2/2'
-wait_for 'NAME.*STATE.*CPU%'
+wait_for 'NAME.*STATE.*CPU'
 wait_for '1 CRASHED'
 wait_for '^\( \) Step \{ \} Event b Go to z End Z Run'
 keys -l ':goto 20%'
@@ -66,7 +66,7 @@ wait_for 'hosts 2/2'
 wait_for 'rec1 +live'
 shows 'mine1' && fail "hosts are not the recording's"
 wait_for '^ NAME. +STATE +MEMORY'
-shows 'CPU%' && fail "not the operator's columns"
+shows 'NAME.*CPU' && fail "not the operator's columns"
 wait_for '^S \) Step'
 keys a
 wait_for 'rec2: 1[0-9] % of its memory'

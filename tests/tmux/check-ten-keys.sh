@@ -25,7 +25,7 @@ confirm() { # TEXT of the preview
 leave() { # TEXT of the screen
 	wait_for "$1"
 	keys Escape
-	wait_for 'STATE +CPU%'
+	wait_for 'STATE +CPU'
 }
 
 start 80 24

@@ -63,12 +63,16 @@ set_rank(struct wants *ws, const char *id, int rank)
 static void
 adapt(struct wants *ws, const struct ui *ui, int width)
 {
-	enum { AT_80_COLUMNS = 7, LAST = 30, AROUND_NAME = 6, GROUP_W = 18 };
+	enum { AFTER_MEMORY = 4, AT_80_COLUMNS = 7, LAST = 30 };
+	enum { AROUND_NAME = 6, GROUP_W = 18 };
 	struct want *name = &ws->v[ws->name];
 	size_t bar = table_find("cpubar");
 	int needed = ui->home.name_w + AROUND_NAME;
 
-	set_rank(ws, ui->sort == table_find("cpu") ? "cpubar" : "cpu", LAST);
+	if (ui->sort == table_find("cpu"))
+		set_rank(ws, "cpubar", AFTER_MEMORY);
+	else
+		set_rank(ws, "cpu", LAST);
 	if (ui->addresses)
 		set_rank(ws, "ip", AT_80_COLUMNS);
 	if (ui->home.tiles || ui->flat) {

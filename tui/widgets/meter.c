@@ -10,9 +10,7 @@ enum {
 	BLOCK = 0x2588,
 	DOT = 0xb7,
 	BRAILLE = 0x2800,
-	SHADE = 0x95, /* every other dot */
 	DOTS_HIGH = 4,
-	EDGE = 2,
 };
 
 /* So many of n steps. Whatever is more than nothing shows. */
@@ -96,22 +94,17 @@ dots_in_cell(int dots)
 	return dots < 0 ? 0 : dots > DOTS_HIGH ? DOTS_HIGH : dots;
 }
 
-/* Two columns of dots, from the line y upwards: a solid edge over a light fill.
- */
+/* Two columns of dots, from the line y upwards. */
 static void
 put_dots(struct canvas *c, int x, int y, enum style style, int left, int right)
 {
 	static const uint32_t lefts[] = { 0, 0x40, 0x44, 0x46, 0x47 };
 	static const uint32_t rights[] = { 0, 0x80, 0xa0, 0xb0, 0xb8 };
 
-	for (; left > 0 || right > 0; left -= DOTS_HIGH, right -= DOTS_HIGH) {
-		uint32_t all =
-		    lefts[dots_in_cell(left)] | rights[dots_in_cell(right)];
-		uint32_t fill = lefts[dots_in_cell(left - EDGE)] |
-		    rights[dots_in_cell(right - EDGE)];
-
-		canvas_put(c, x, y--, style, BRAILLE | (all & ~(fill & SHADE)));
-	}
+	for (; left > 0 || right > 0; left -= DOTS_HIGH, right -= DOTS_HIGH)
+		canvas_put(c, x, y--, style,
+		    BRAILLE | lefts[dots_in_cell(left)] |
+			rights[dots_in_cell(right)]);
 }
 
 void
