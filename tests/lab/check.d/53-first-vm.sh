@@ -38,7 +38,7 @@ check "its root has grown" says '^ *1[89][0-9]{2}M$' web1 'df -BM --output=size 
 boot=$(web1 'echo kept >/root/note; sync; cat /proc/sys/kernel/random/boot_id')
 
 check "it gets a replica" ends 0 . xd protect web1 --replica $second --yes
-check "which is filled" says "^web1 +$first +$second" xd replica list
+check "which is filled" says "web1 +$first +$second .* ok$" xd replica list
 check "it migrates" ends 0 . xd migrate web1 $second --yes
 check "to $second" only_on $second $first web1
 check "without a reboot" eventually 120 says "^$boot$" web1 'cat /proc/sys/kernel/random/boot_id'

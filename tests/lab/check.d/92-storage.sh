@@ -27,7 +27,7 @@ by_hand() {
 xendeck_ready
 storage_ready
 screen_ready
-screen_keys ':create --on alpha -i 10.77.0.132/24' Enter new-wiz Tab tiny Tab 160M Tab Tab 64M
+screen_keys ':create --on alpha -i 10.77.0.132/24' Enter new-wiz Tab tiny Tab 160M Tab Tab 64M F2
 check "the wizard previews the definition" eventually 120 screen_says 'memory = 160'
 check "and creates the VM" screen_does 'allocate .*new-wiz-root' Enter
 check "which answers" answers 10.77.0.132 400
