@@ -39,7 +39,7 @@ for extra; do
 	lint) tests="$tests git clang-format clang-tidy shellcheck" ;;
 	lab) tests="$tests git qemu-system-x86 mmdebstrap cpio e2fsprogs xz-utils
 	    lz4 zstd util-linux socat openipmi ipmitool libelf-dev guestfish ovmf mtools
-	    dnsmasq-base" ;;
+	    dnsmasq-base ccache" ;;
 	deb) tests="$tests git build-essential debhelper lintian" ;;
 	bench) tests="$tests mmdebstrap time xen-tools clustershell ganeti-htools
 	    glpk-utils" ;;
