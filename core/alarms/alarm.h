@@ -186,6 +186,8 @@ const char *alarm_down_vm(const struct alarm *x);
 bool alarm_follows(const struct alarm *x, const struct incident *i);
 /* Whether any alarm does, even a pending one. */
 bool alarms_follow_from(const struct alarms *a, const struct incident *i);
+/* Whether the alarm of a backup has done so for an hour. */
+bool alarms_backups_wait(const struct alarms *a, const struct incident *i);
 
 /* They hold until the next update. */
 const struct incidents *alarms_incidents(const struct alarms *a);

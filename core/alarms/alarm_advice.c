@@ -111,10 +111,13 @@ put_followers(struct buf *out, const struct incident *i, const struct alarms *a)
 	if (n[ALARM_HA_UNARMED] > 0)
 		buf_puts(out, "For now, HA cannot handle a further failure.\n");
 	if (n[ALARM_REPLICA] > 0)
-		buf_printf(out, "Replication waits for %zu VM%s.\n",
+		buf_printf(out,
+		    "%zu VM%s cannot be replicated until the repair.\n",
 		    n[ALARM_REPLICA], n[ALARM_REPLICA] == 1 ? "" : "s");
 	if (n[ALARM_BACKUP] > 0)
-		buf_printf(out, "A backup waits for %zu VM%s.\n",
+		buf_printf(out,
+		    "Backups of %zu VM%s fail or are overdue until the "
+		    "repair.\n",
 		    n[ALARM_BACKUP], n[ALARM_BACKUP] == 1 ? "" : "s");
 }
 
@@ -166,7 +169,7 @@ void
 incident_report(struct buf *out, const struct incident *i,
     const struct alarms *a, const struct model *m)
 {
-	incident_story(out, i, m);
+	incident_summary(out, i, m);
 	if (i->over_ms != 0)
 		put_all_clear(out, i, a, m);
 	else

@@ -5,9 +5,11 @@
 #include "core/alarms/incident_priv.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/model/mirror.h"
 
 /* A fence, or a move of guard, takes less. */
 enum { TAKEOVER_MS = 90000 };
+enum { HOUR_MS = 3600000 };
 
 static bool
 is_in_aftermath(const struct incident *i, const struct model *m)
@@ -89,6 +91,34 @@ lacks_hosts(const struct model *m, uint32_t cluster)
 	    (model_conf(m)->clusters[cluster].ha == HA_ON_HOSTS ? 3 : 2);
 }
 
+static bool
+is_mirror_with(const struct alarm *x, const struct host *h,
+    const struct model *m)
+{
+	struct mirror_side s = { 0 };
+	uint32_t peer = MODEL_NONE;
+
+	while (mirror_next_side(&s, m, x->host))
+		if (str_same(s.name, str_after(x->item, "drbd ")))
+			peer = mirror_peer(m, x->host, s.path);
+	return peer == MODEL_NONE || peer == h->id;
+}
+
+/* A Corosync link has one row for all peers. */
+static bool
+needs_host(const struct alarms *a, const struct alarm *x, const struct host *h,
+    const struct model *m)
+{
+	if (x->item == NULL)
+		return !x->unrelated;
+	if (x->host == h->id || is_young(a, x))
+		return true;
+	if (str_begins(x->item, "drbd "))
+		return is_mirror_with(x, h, m);
+	return str_begins(x->item, "corosync") ||
+	    strstr(x->item, h->name) != NULL;
+}
+
 /* Whether this host, which is away or just back, explains the alarm. */
 static bool
 is_symptom(const struct alarms *a, const struct alarm *x, const struct host *h,
@@ -97,10 +127,12 @@ is_symptom(const struct alarms *a, const struct alarm *x, const struct host *h,
 	if (x->kind == ALARM_HA_TROUBLE)
 		return x->item == NULL && x->host == h->id && is_young(a, x);
 	if (x->kind != ALARM_HA_UNARMED)
-		return alarm_may_follow(x) && (!x->unrelated || !is_away(h));
+		return alarm_may_follow(x) &&
+		    (!is_away(h) || needs_host(a, x, h, m));
 	if (notice_find(m, NOTICE_GUARD, x->cluster, "") == NULL)
 		return is_young(a, x);
-	return is_young(a, x) || !notice_is_down(m, h) ||
+	return is_young(a, x) ||
+	    (!notice_is_down(m, h) && !host_kept_empty(h)) ||
 	    lacks_hosts(m, x->cluster);
 }
 
@@ -130,11 +162,13 @@ follows_incident(const struct alarms *a, const struct alarm *x,
 	if (!awaits && !is_in_aftermath(i, m))
 		return false;
 	if (awaits && x->kind == ALARM_HOST_DOWN)
-		return incident_has_host(i, model_host(m, x->host));
+		return incident_awaits(i, model_host(m, x->host), m);
 	if (awaits && x->kind == ALARM_HA_TROUBLE && x->host == i->host)
 		return true;
 	FOR_EACH_HOST (h, m)
-		if (incident_has_host(i, h) && is_symptom(a, x, h, m))
+		if ((awaits ? incident_awaits(i, h, m) :
+			      incident_has_host(i, h)) &&
+		    is_symptom(a, x, h, m))
 			return true;
 	return false;
 }
@@ -144,6 +178,9 @@ follows_absence(const struct alarms *a, const struct alarm *x,
     const struct model *m)
 {
 	if (!alarm_may_follow(x) && x->kind != ALARM_HA_TROUBLE)
+		return false;
+	if (x->kind == ALARM_BACKUP &&
+	    mono_diff_ms(a->now, x->since) / HOUR_MS >= 24)
 		return false;
 	FOR_EACH_HOST (h, m) {
 		bool absent = is_away(h) ?
@@ -206,6 +243,17 @@ alarms_follow_from(const struct alarms *a, const struct incident *i)
 {
 	for (size_t k = 0; k < a->nlive; k++)
 		if (alarm_follows(a->live[k], i))
+			return true;
+	return false;
+}
+
+bool
+alarms_backups_wait(const struct alarms *a, const struct incident *i)
+{
+	for (size_t k = 0; k < a->nlive; k++)
+		if (a->live[k]->kind == ALARM_BACKUP &&
+		    alarm_follows(a->live[k], i) &&
+		    mono_diff_ms(a->now, a->live[k]->since) >= HOUR_MS)
 			return true;
 	return false;
 }

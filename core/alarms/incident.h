@@ -63,7 +63,8 @@ struct incident {
 	bool confirmed;  /* an operator's word proved the host off, no device */
 	int64_t failed_ms; /* the last sign of life, or the last crash */
 	int64_t found_ms;
-	int64_t back_ms; /* its hosts answered again; or 0 */
+	int64_t
+	    back_ms; /* its hosts answered again, or the first crash; or 0 */
 	int64_t over_ms; /* the all-clear; or 0 */
 	bool repaired;   /* its hosts are back, and none of its VMs is down */
 	const char *acked_by; /* or NULL */
@@ -117,6 +118,9 @@ const char *incident_vm_line(char out[INCIDENT_TEXT],
     const struct incident_vm *v, const struct model *m);
 
 /* Appends a few lines: the event, its result and the loss. */
+void incident_summary(struct buf *out, const struct incident *i,
+    const struct model *m);
+/* Shorter: the title, and the few VMs that it hit hardest. */
 void incident_story(struct buf *out, const struct incident *i,
     const struct model *m);
 /* Appends a line for each VM, those that are down first. */

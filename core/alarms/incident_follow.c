@@ -191,6 +191,19 @@ incident_has_host(const struct incident *i, const struct host *h)
 					       h->id == i->host;
 }
 
+bool
+incident_awaits(const struct incident *i, const struct host *h,
+    const struct model *m)
+{
+	const struct notice *seen =
+	    notice_find(m, NOTICE_BOOT, h->cluster, h->name);
+
+	if (!incident_has_host(i, h) || i->back_ms != 0 || i->over_ms != 0)
+		return false;
+	return i->kind != INCIDENT_POWER_CUT || seen == NULL ||
+	    notice_at_ms(seen) < i->found_ms;
+}
+
 const struct host *
 incident_absentee(const struct incident *i, const struct model *m)
 {

@@ -22,6 +22,9 @@ void incident_forget(const struct incident *i, const struct model *m,
 void
 incident_follow(struct incident *i, struct arena *mem, const struct model *m);
 bool incident_has_host(const struct incident *i, const struct host *h);
+/* Whether the host has not been back since. */
+bool incident_awaits(const struct incident *i, const struct host *h,
+    const struct model *m);
 /* Its first host that is not back; or NULL. */
 const struct host *
 incident_absentee(const struct incident *i, const struct model *m);

@@ -15,7 +15,7 @@ enum {
 	TOGETHER_MS =
 	    45000,          /* hosts that were last seen so close fell as one */
 	REPORTS_MS = 20000, /* until a host that is back has shown its faults */
-	AGAIN_MS = 3600000, /* an earlier crash is part of the same incident */
+	AGAIN_MS = 3600000, /* from a first crash, later ones join it */
 	KEEP_MS = 86400000, /* after its end and its acknowledgement */
 	REPAIRED_MAX = 100,
 };
@@ -55,8 +55,7 @@ awaiting(const struct incident_review *r, const struct host *h)
 	for (size_t k = 0; k < r->all.n; k++) {
 		struct incident *i = &r->all.v[k];
 
-		if (incident_has_host(i, h) && i->back_ms == 0 &&
-		    i->over_ms == 0)
+		if (incident_awaits(i, h, r->model))
 			return i;
 	}
 	return NULL;
@@ -259,7 +258,7 @@ find_crash(struct incident_review *r, const struct vm *vm)
 	if (i != NULL && (i->over_ms == 0 || i->failed_ms == c.at_ms))
 		return;
 	if (i == NULL || i->acked_by != NULL ||
-	    notice_since_ms(m, i->found_ms) > AGAIN_MS)
+	    notice_since_ms(m, i->back_ms) > AGAIN_MS)
 		i = incidents_add(&r->all, m, INCIDENT_CRASH, r->cluster,
 		    vm->name);
 	i->count++;

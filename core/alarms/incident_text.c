@@ -252,7 +252,8 @@ put_losses(struct buf *out, const struct incident *i)
 }
 
 void
-incident_story(struct buf *out, const struct incident *i, const struct model *m)
+incident_summary(struct buf *out, const struct incident *i,
+    const struct model *m)
 {
 	char text[INCIDENT_TEXT];
 
@@ -264,15 +265,48 @@ incident_story(struct buf *out, const struct incident *i, const struct model *m)
 	put_losses(out, i);
 }
 
+enum { RANKS = FATES * LOSSES };
+
+static unsigned
+rank_of(const struct incident_vm *v)
+{
+	static const unsigned ranks[LOSSES] = {
+		[LOSS_UNKNOWN] = 1, [LOSS_NONE] = 2
+	};
+
+	return v->fate * LOSSES + ranks[v->loss];
+}
+
+static void
+put_vms(struct buf *out, const struct incident *i, size_t most,
+    const struct model *m)
+{
+	char text[INCIDENT_TEXT];
+	size_t n = 0;
+
+	for (unsigned rank = 0; rank < RANKS; rank++)
+		for (size_t k = 0; k < i->nvms; k++)
+			if (rank_of(&i->vms[k]) == rank && n++ < most)
+				buf_printf(out, "%s.\n",
+				    incident_vm_line(text, &i->vms[k], m));
+}
+
 void
 incident_list_vms(struct buf *out, const struct incident *i,
     const struct model *m)
 {
+	put_vms(out, i, i->nvms, m);
+}
+
+void
+incident_story(struct buf *out, const struct incident *i, const struct model *m)
+{
+	enum { FEW = 3 };
 	char text[INCIDENT_TEXT];
 
-	for (enum incident_fate fate = 0; fate < FATES; fate++)
-		for (size_t k = 0; k < i->nvms; k++)
-			if (i->vms[k].fate == fate)
-				buf_printf(out, "%s.\n",
-				    incident_vm_line(text, &i->vms[k], m));
+	buf_printf(out, "%s.\n", incident_title(text, i, m));
+	if (i->nvms > 1 || i->vms->fate == FATE_RUNNING)
+		put_vms(out, i, FEW, m);
+	if (i->nvms > FEW)
+		buf_puts(out, "xendeck alarms --incidents lists all VMs.\n");
 }

@@ -41,6 +41,15 @@ note_starts(const struct job_effect *e, const struct model *m,
 		note_start(&job->steps[e->step].plan.req, false, m, to);
 }
 
+static bool
+may_lose_writes(const struct request *r)
+{
+	enum taskstep_id id = taskstep_of(r)->id;
+
+	return taskstep_of(r)->replaces_disk || id == TASKSTEP_MIRROR_FORCE ||
+	    id == TASKSTEP_MIRROR_DISCARD;
+}
+
 /* Other disks count from the intent, as this process may die before the end. */
 static void
 note_disks(const struct job_effect *e, const struct model *m,
@@ -57,15 +66,15 @@ note_disks(const struct job_effect *e, const struct model *m,
 	    taskstep_of(r)->id == TASKSTEP_PROMOTE) {
 		snprintf(text, sizeof text, "%" PRId64, a.replica.ms);
 		n = notice_now(m, NOTICE_PROMOTED, r->cluster, a.vm, text);
-	} else if (e->record == RECORD_INTENT &&
-	    taskstep_of(r)->replaces_disk) {
-		n = notice_now(m, NOTICE_PROMOTED, r->cluster, r->name, "0");
+	} else if (e->record == RECORD_INTENT && may_lose_writes(r)) {
+		n = notice_now(m, NOTICE_PROMOTED, r->cluster,
+		    r->name != NULL ? r->name : a.vm, "0");
 	} else if (s->result == STEP_DONE &&
 	    taskstep_of(r)->id == TASKSTEP_DEMOTE) {
 		replication_name(text, a.replica.host, a.vm);
 		n = notice_now(m, NOTICE_KEPT, r->cluster, text, a.move.label);
 	}
-	if (n.name != NULL && !step_recovers(s))
+	if (n.name != NULL && n.name[0] != '\0' && !step_recovers(s))
 		to->put(to->arg, &n);
 	arena_free(&mem);
 }

@@ -1,6 +1,6 @@
 /* Keeps episodes beyond one guard. The history carries them over a restart. It
  * is each host's own, so the journal carries them over a move: a NOTICE_SENT
- * holds the same span. Its data is "ended", or "DONE [DONE STAGE]". */
+ * holds the same span. Its data is "ended", or "DONE [DONE STAGE DOWN]". */
 #include "core/monitor/episode.h"
 
 #include <inttypes.h>
@@ -73,11 +73,11 @@ episode_name(char out[SPAN_TEXT_MAX], const struct episode *p)
 
 /* A number that changes, such as a replica's age, is no new reason. */
 bool
-episode_add_reason(struct episode *p)
+episode_add_reason(struct episode *p, const char *text)
 {
 	uint64_t hash = HASH_START;
 
-	for (const char *s = p->text; *s != '\0'; s++)
+	for (const char *s = text; *s != '\0'; s++)
 		if (*s < '0' || *s > '9')
 			hash = hash_more(hash, s, 1);
 	for (size_t i = 0; i < p->nreasons; i++)
@@ -97,7 +97,7 @@ put_span(const struct escalation *e, const struct episode *p,
 {
 	int64_t all = p->done_ms[AUDIENCE_ALARMS],
 		some = p->done_ms[AUDIENCE_INCIDENTS];
-	char name[SPAN_TEXT_MAX], data[64];
+	char name[SPAN_TEXT_MAX], data[96];
 
 	episode_name(name, p);
 	if (!p->open)
@@ -105,8 +105,8 @@ put_span(const struct escalation *e, const struct episode *p,
 	else if (all == some && p->sent_stage == STAGE_NONE)
 		snprintf(data, sizeof data, "%" PRId64, all);
 	else
-		snprintf(data, sizeof data, "%" PRId64 " %" PRId64 " %d", all,
-		    some, (int)p->sent_stage);
+		snprintf(data, sizeof data, "%" PRId64 " %" PRId64 " %d %zu",
+		    all, some, (int)p->sent_stage, p->sent_down);
 	to->put(to->arg,
 	    &(struct span){ "alarm",
 		model_conf(e->model)->clusters[p->cluster].name, p->subject,
@@ -156,7 +156,8 @@ read_data(struct episode *p, const char *data)
 	p->done_ms[AUDIENCE_ALARMS] = all;
 	p->done_ms[AUDIENCE_INCIDENTS] =
 	    *rest != '\0' ? span_number(str_cut_word(&rest)) : all;
-	p->sent_stage = (enum stage)(span_number(rest) % STAGES);
+	p->sent_stage = (enum stage)(span_number(str_cut_word(&rest)) % STAGES);
+	p->sent_down = (size_t)span_number(rest);
 	x_free(words);
 }
 
@@ -177,7 +178,7 @@ recall(struct escalation *e, const struct span *s, bool inherited)
 	if (inherited && p->open && p->seen_ms >= s->seen_ms)
 		return;
 	x_replace(&p->text, s->text);
-	episode_add_reason(p);
+	episode_add_reason(p, p->text);
 	read_data(p, s->data);
 	p->open = true;
 	p->inherited = inherited;

@@ -36,7 +36,9 @@ struct episode {
 	int64_t done_ms[AUDIENCES]; /* runs at a lower age are done */
 	int64_t grace_ms;           /* a recalled alarm may return until then */
 	enum stage stage, sent_stage;
-	struct mono stage_since;
+	size_t down, sent_down;  /* VMs */
+	struct mono stage_since; /* both have been so */
+	bool has_reasons;        /* those of its incident that were sent */
 	uint64_t
 	    reasons[EPISODE_REASONS]; /* hashes of the texts that were sent */
 	size_t nreasons;
@@ -54,8 +56,13 @@ void episode_name(char out[SPAN_TEXT_MAX], const struct episode *p);
 void episode_record(const struct escalation *e, struct episode *p);
 /* Writes it to the journal, or withdraws it there if it is not open. */
 void episode_share(const struct escalation *e, struct episode *p);
-/* False if it has had its present text, or too many. */
-bool episode_add_reason(struct episode *p);
+/* False if it has had that text, or too many. */
+bool episode_add_reason(struct episode *p, const char *text);
+
+/* episode_news.c: whether the incident is worth a message now. If so, it counts
+ * as sent. */
+bool episode_take_news(const struct escalation *e, struct episode *p,
+    const struct incident *i);
 
 /* episode_message.c */
 enum audience episode_audience(const struct conf_reaction *r);

@@ -13,11 +13,19 @@
 
 enum { RENEW_MS = 60000, UPDATE_MS = 30000 };
 
+/* A pattern such as "vm-*" must not restart a VM for these. */
+static bool
+only_informs(enum alarm_kind kind)
+{
+	return kind == ALARM_INCIDENT || kind == ALARM_VM_DOWN ||
+	    kind == ALARM_PROTECTION || kind == ALARM_MAINTENANCE;
+}
+
 static bool
 applies(const struct conf *conf, const struct conf_reaction *r,
     const struct episode *p)
 {
-	if (p->kind == ALARM_INCIDENT && r->type <= REACT_BALANCE)
+	if (r->type <= REACT_BALANCE && only_informs(p->kind))
 		return false;
 	return (p->severe || r->warnings) &&
 	    conf_about(conf, r->cluster, p->cluster) &&
@@ -112,13 +120,14 @@ send_update(const struct escalation *e, struct episode *p,
 /* Likewise. An incident's all-clear is enough for a reader of mails, but a
  * program may wait for the end of each alarm that it has had. */
 static void
-send_end(const struct escalation *e, struct episode *p, const char *event)
+send_end(const struct escalation *e, struct episode *p, const char *event,
+    bool has_all_clear)
 {
 	const struct conf *conf = model_conf(e->model);
 
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
-		bool is_covered = p->in_incident && r->type == REACT_MAIL &&
+		bool is_covered = has_all_clear && r->type == REACT_MAIL &&
 		    episode_audience(r) == AUDIENCE_INCIDENTS;
 
 		if (r->recovery && has_notified(conf, i, p) && !is_covered)
@@ -135,7 +144,7 @@ send_new_reason(const struct escalation *e, struct episode *p,
 	const struct mono now = model_now(e->model);
 
 	if (p->nreasons == 0 || !mono_reached(p->next_reason, now) ||
-	    !episode_add_reason(p))
+	    !episode_add_reason(p, p->text))
 		return;
 	p->next_reason = mono_add_ms(now, UPDATE_MS);
 	episode_record(e, p);
@@ -178,42 +187,11 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
 			episode_react(e, r, p, "alarm", x);
 	}
 	if (is_first) {
-		episode_add_reason(p);
+		episode_add_reason(p, p->text);
 		p->next_reason = mono_add_ms(model_now(e->model), UPDATE_MS);
 	}
 	if (memcmp(was, p->done_ms, sizeof was) != 0)
 		episode_record(e, p);
-}
-
-/* --- Incidents --- */
-
-static enum stage
-stage_of(const struct incident *i)
-{
-	if (i->over_ms != 0)
-		return STAGE_OVER;
-	if (incident_is_under_way(i))
-		return STAGE_UNDER_WAY;
-	return i->fates[FATE_DOWN] > 0 ? STAGE_SOME_DOWN : STAGE_ALL_RUN;
-}
-
-/* A message waits for the result, and for an all-clear that is near. But the
- * first one waits for three minutes at most. */
-static bool
-is_news(const struct escalation *e, const struct episode *p,
-    const struct incident *i)
-{
-	enum { STEADY_MS = 4000, RESULT_MS = 180000 };
-
-	if (p->sent_stage == STAGE_NONE && age_of(e, p) > RESULT_MS)
-		return true;
-	if (p->stage == STAGE_UNDER_WAY ||
-	    (p->stage == STAGE_ALL_RUN && i->repaired) ||
-	    mono_diff_ms(model_now(e->model), p->stage_since) < STEADY_MS)
-		return false;
-	/* A VM may crash again, and then stay down. */
-	return p->stage > p->sent_stage ||
-	    (p->stage == STAGE_SOME_DOWN && p->sent_stage != p->stage);
 }
 
 /* Its result is sent even if somebody has acknowledged its beginning. */
@@ -221,24 +199,20 @@ static void
 escalate_incident(const struct escalation *e, struct episode *p,
     const struct alarm *x, const struct incident *i)
 {
-	if (p->stage != stage_of(i)) {
-		p->stage = stage_of(i);
-		p->stage_since = model_now(e->model);
-	}
-	if (is_news(e, p, i)) {
-		if (p->stage == STAGE_OVER)
-			send_end(e, p, "recovery");
-		else
+	bool is_first = p->sent_stage == STAGE_NONE;
+
+	if (episode_take_news(e, p, i)) {
+		if (is_first)
+			escalate(e, p, x, 1);
+		if (p->sent_stage == STAGE_OVER)
+			send_end(e, p, "recovery", is_first);
+		else if (!is_first)
 			send_update(e, p, x);
-		p->sent_stage = p->stage;
 		episode_record(e, p);
 	}
-	if (p->sent_stage != STAGE_NONE)
-		escalate(e, p, x,
-		    alarm_is_loud(x) && !i->repaired &&
-			    p->sent_stage != STAGE_OVER ?
-			age_of(e, p) :
-			1);
+	if (p->sent_stage != STAGE_NONE && p->sent_stage != STAGE_OVER &&
+	    alarm_is_loud(x) && !i->repaired)
+		escalate(e, p, x, age_of(e, p));
 }
 
 /* --- Each turn --- */
@@ -347,7 +321,8 @@ finish(const struct escalation *e, struct episode *p)
 	if (p->sent_stage != STAGE_OVER &&
 	    !(p->inherited && e->journal.put == NULL))
 		send_end(e, p,
-		    has_recovered(e->model, p) ? "recovery" : "ended");
+		    has_recovered(e->model, p) ? "recovery" : "ended",
+		    p->in_incident);
 }
 
 void

@@ -42,6 +42,7 @@ result=$(mailed '^30 VMs restarted')
 [ "$(grep -c '^db.. restarted on beta .* lost its writes after' "$result")" = 20 ] || fail 'the mail lacks a loss'
 [ "$(grep -c '^web.. restarted on beta .* lost no writes' "$result")" = 10 ] || fail 'the mail lacks a VM'
 deck status | grep '^problem .*alpha failed' || fail 'status lacks the incident'
+deck alarms --incidents | grep '^db20 .*lost its writes' || fail 'the shell lacks a loss'
 screen kill-server
 
 say 'repair'

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/alarms/alarm.h"
+#include "core/alarms/alarm_advice.h"
 #include "core/base/mem.h"
 #include "core/model/lost.h"
 #include "core/monitor/metrics.h"
@@ -164,6 +164,31 @@ body(struct session *s, const struct verb_call *call)
 	return n > 0 ? ERR_ALARM : missing > 0 ? ERR_UNREACHABLE : ERR_NONE;
 }
 
+static int
+print_incidents(struct session *s, const struct verb_call *call)
+{
+	struct alarms *a = verb_alarms_now(s);
+	const struct incidents *all = alarms_incidents(a);
+	struct buf out = BUF_INIT(BUF_UNLIMITED);
+	int rc = all->n > 0 && !all->v->repaired ? ERR_ALARM : ERR_NONE;
+	char next[REMEDY_TEXT];
+
+	(void)call;
+	buf_puts(&out, all->n == 0 ? "No incident.\n" : "");
+	for (size_t i = 0; i < all->n; i++) {
+		const struct remedy r = incident_remedy(&all->v[i], s->model);
+
+		buf_puts(&out, i > 0 ? "\n" : "");
+		incident_report(&out, &all->v[i], a, s->model);
+		if (r.id != REMEDY_NONE)
+			buf_printf(&out, "Next: %s\n",
+			    remedy_text(next, &r, "xendeck ", s->model));
+	}
+	verb_print(&out);
+	alarms_free(a);
+	return rc;
+}
+
 /* In a plugin's output, '|' would begin performance data. */
 static void
 put_plugin_text(const struct alarm *x)
@@ -258,8 +283,13 @@ verb_alarms_cannot_start(int rc, int argc, char **argv)
 static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
-	if (!verb_call_flag(call, "--nagios"))
-		return session_verb(ctx, call, body);
+	bool incidents = verb_call_flag(call, "--incidents");
+	bool plugin = verb_call_flag(call, "--nagios");
+
+	if (incidents && !plugin && call->options.n > 2)
+		return verb_usage(&verb_alarms, "--incidents takes no other option");
+	if (!plugin)
+		return session_verb(ctx, call, incidents ? print_incidents : body);
 	if (call->options.n == 2)
 		return run_plugin(ctx);
 	verb_usage(&verb_alarms, "--nagios takes no other argument");
@@ -270,6 +300,7 @@ const struct verb verb_alarms = {
 	.name = "alarms",
 	.args = "",
 	.options = OPTIONS(OPTION_JSON, OPTION_FORMAT,
+	    { "--incidents", NULL, NULL, "print the incidents in full, with each VM" },
 	    { "--nagios", NULL, NULL, "print and exit like a monitoring plugin" }),
 	.help = "list the current alarms",
 	.details = "Exits with 6 if there is an alarm.",

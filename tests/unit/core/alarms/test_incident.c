@@ -252,6 +252,45 @@ a_power_cut_is_one_mail(void **state)
 }
 
 static void
+an_absent_host_hides_no_second_power_cut(void **state)
+{
+	static const char *const boots[] = { "second", "third" };
+
+	(void)state;
+	incidentrig_cut(&r, 0);
+	for (size_t i = 0; i < 2; i++) {
+		incidentrig_cut(&r, 1);
+		PASS(100);
+		incidentrig_boot(&r, 1, boots[i]);
+		NOTICE(DOWN, "h0", NOTICE_OFF);
+		incidentrig_restart(&r, 1);
+		PASS(20);
+		incidentrig_start(&r, DB, 1);
+		incidentrig_start(&r, WEB, 1);
+		PASS(600);
+	}
+	mailed(2, "h1 went down");
+}
+
+static void
+new_reasons_and_late_starts_are_sent(void **state)
+{
+	(void)state;
+	incidentrig_cut(&r, 0);
+	NOTICE(DOWN, "h0", NOTICE_OFF);
+	PASS(200);
+	mailed(1, "2 VMs are down");
+	NOTICE(LEFT_DOWN, "web", "cannot start web: no memory");
+	PASS(200);
+	mailed(2, "no memory");
+	incidentrig_start(&r, DB, 1);
+	PASS(200);
+	incidentrig_restart(&r, 1);
+	PASS(200);
+	mailed(3, "db restarted on h1");
+}
+
+static void
 xendomains_does_not_hide_a_reboot(void **state)
 {
 	(void)state;
@@ -263,6 +302,7 @@ xendomains_does_not_hide_a_reboot(void **state)
 	PASS(100);
 	mailed(1, "h0 went down at 08:01 and rebooted");
 	has(&r.mails, "2 VMs restarted");
+	has(&r.scripts, "recovery incident");
 }
 
 static void
@@ -290,6 +330,11 @@ a_crash_loop_is_one_incident(void **state)
 	mailed(2, "db crashed 21 times");
 	has(&r.mails, "Next: xendeck kill db");
 	assert_int_equal(alarms_incidents(r.alarms)->n, 1);
+	r.w.obs[0].doms[DB] = running;
+	PASS(50 * 60);
+	crash_db();
+	PASS(3);
+	assert_int_equal(alarms_incidents(r.alarms)->n, 2);
 }
 
 static void
@@ -434,6 +479,8 @@ main(void)
 		TEST(a_setting_restores_each_alarm),
 		TEST(a_filter_gets_what_it_names),
 		TEST(a_power_cut_is_one_mail),
+		TEST(an_absent_host_hides_no_second_power_cut),
+		TEST(new_reasons_and_late_starts_are_sent),
 		TEST(xendomains_does_not_hide_a_reboot),
 		TEST(a_crash_loop_is_one_incident),
 		TEST(maintenance_is_quiet_for_a_day),
