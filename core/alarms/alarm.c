@@ -260,6 +260,9 @@ alarms_note(struct alarms *a, const struct finding *f)
 	    (f->truth == TRUTH_UNKNOWN && x->state == ALARM_ACTIVE && x->on);
 	if (f->truth != TRUTH_UNKNOWN)
 		take_value(x, f);
+	if (f->kind == ALARM_PROTECTION)
+		x->wait = x->state == ALARM_PENDING &&
+		    mono_diff_ms(a->now, x->since) < f->patience_ms;
 	if (f->truth == TRUTH_YES)
 		describe(x, f);
 }

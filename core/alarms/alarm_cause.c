@@ -242,7 +242,7 @@ bool
 alarms_follow_from(const struct alarms *a, const struct incident *i)
 {
 	for (size_t k = 0; k < a->nlive; k++)
-		if (alarm_follows(a->live[k], i))
+		if (alarm_follows(a->live[k], i) && !a->live[k]->wait)
 			return true;
 	return false;
 }

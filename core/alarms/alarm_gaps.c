@@ -16,14 +16,17 @@ judge(struct alarms *a, enum gap_alarm alarm, const struct vm *vm,
 {
 	char why[NOTICE_TEXT];
 	struct gap g;
+	bool is_problem = verdict_alarm(&g, alarm, m, vm);
 
-	if (!verdict_alarm(&g, alarm, m, vm))
+	if (!is_problem &&
+	    (alarm != GAP_ALARM_PROTECTION || !verdict_is_under_way(&g, m, vm)))
 		return;
 	alarms_note(a,
 	    &(struct finding){ alarm_of_gap[alarm], TRUTH_YES,
 		alarm == GAP_ALARM_DOWN ? NOTE_ALARM : NOTE_WARNING,
 		model_host(m, vm->host), vm, gap_text(why, &g, m),
 		.since = a->now, .value = -1, .limit = -1,
+		.patience_ms = is_problem ? 0 : VERDICT_STUCK_MS,
 		.unrelated = g.away == NULL && !model_vm_stale(m, vm) });
 }
 

@@ -55,6 +55,7 @@ struct finding {
 	int64_t value, limit;
 	const struct incident *incident; /* of ALARM_INCIDENT */
 	bool unrelated;
+	int64_t patience_ms; /* it is routine work for so long */
 };
 
 /* Where in live the first of that subject is, or would have to be put. */

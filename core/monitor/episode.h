@@ -18,7 +18,7 @@ enum stage {
 	STAGES
 };
 
-enum { EPISODE_REASONS = 8 };
+enum { EPISODE_REASONS = 8, EPISODE_TOGETHER_MS = 15000 };
 
 struct episode {
 	enum alarm_kind kind;
@@ -66,6 +66,9 @@ bool episode_take_news(const struct escalation *e, struct episode *p,
 
 /* episode_message.c */
 enum audience episode_audience(const struct conf_reaction *r);
+/* Whether they are VMs that lost their protection together, and so share one
+ * message. */
+bool episode_is_sibling(const struct episode *p, const struct episode *q);
 /* NULL unless it is the alarm of a known incident. */
 const struct incident *
 episode_incident(const struct escalation *e, const struct episode *p);

@@ -1,6 +1,7 @@
 /* The words of a notification, and whether one that an earlier guard left
  * unsent is still true. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
@@ -86,6 +87,37 @@ add_words(struct notification *n, struct arena *mem, const struct escalation *e,
 	buf_free(&body);
 }
 
+bool
+episode_is_sibling(const struct episode *p, const struct episode *q)
+{
+	return p != q && p->kind == ALARM_PROTECTION && q->kind == p->kind &&
+	    q->cluster == p->cluster && q->open &&
+	    llabs(q->since_ms - p->since_ms) < EPISODE_TOGETHER_MS;
+}
+
+static void
+add_siblings(struct notification *n, struct arena *mem,
+    const struct escalation *e, const struct episode *p)
+{
+	struct buf body = BUF_INIT(BUF_UNLIMITED);
+	size_t count = 1;
+	char title[64];
+
+	buf_printf(&body, "%s.", p->text);
+	for (size_t k = 0; k < e->n; k++)
+		if (episode_is_sibling(p, e->v[k])) {
+			buf_printf(&body, "\n%s.", e->v[k]->text);
+			count++;
+		}
+	if (count > 1) {
+		snprintf(title, sizeof title, "%zu VMs have lost protection",
+		    count);
+		n->title = arena_strdup(mem, title);
+		n->body = arena_strdup(mem, body.p);
+	}
+	buf_free(&body);
+}
+
 /* A script that reads only the text still learns which VMs it is about. */
 static void
 put_names(struct buf *out, const struct incident *i)
@@ -111,6 +143,8 @@ episode_react(const struct escalation *e, const struct conf_reaction *r,
 	if (x != NULL || p->sent == NULL)
 		x_replace(&p->sent, p->text);
 	add_words(&n, &mem, e, p, x);
+	if (x != NULL && episode_audience(r) == AUDIENCE_INCIDENTS)
+		add_siblings(&n, &mem, e, p);
 	buf_printf(&text, "[%s] ", x != NULL ? n.level : event);
 	if (i != NULL) {
 		buf_puts(&text, n.title);
@@ -156,6 +190,8 @@ escalation_review(struct escalation *e, const struct conf_reaction *r,
 		return OUTBOX_UNSURE;
 	add_words(n, mem, e, p,
 	    raises && p->alarm != 0 ? alarms_find(e->alarms, p->alarm) : NULL);
+	if (raises && p->open && episode_audience(r) == AUDIENCE_INCIDENTS)
+		add_siblings(n, mem, e, p);
 	if (raises && !p->open && episode_incident(e, p) == NULL)
 		put_in_past(n, mem);
 	return OUTBOX_TRUE;

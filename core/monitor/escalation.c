@@ -82,6 +82,8 @@ patience_ms(const struct conf *conf, const struct alarm *x)
 
 	if (alarm_down_vm(x) != NULL)
 		return TURNS_MS;
+	if (x->kind == ALARM_PROTECTION)
+		return EPISODE_TOGETHER_MS;
 	if (conf->alarms.min_duration_ms == 0)
 		return 0;
 	if (x->kind == ALARM_HOST_DOWN)
@@ -92,11 +94,23 @@ patience_ms(const struct conf *conf, const struct alarm *x)
 }
 
 static bool
+is_sent_with_sibling(const struct escalation *e, const struct episode *p)
+{
+	if (p->kind != ALARM_PROTECTION || p->done_ms[AUDIENCE_INCIDENTS] > 0)
+		return false;
+	for (size_t i = 0; i < e->n; i++)
+		if (e->v[i]->done_ms[AUDIENCE_INCIDENTS] > 0 &&
+		    episode_is_sibling(p, e->v[i]))
+			return true;
+	return false;
+}
+
+static bool
 is_for(const struct escalation *e, const struct conf_reaction *r,
     const struct episode *p, const struct alarm *x)
 {
 	return episode_audience(r) == AUDIENCE_ALARMS ||
-	    (x->cause == CAUSE_OWN &&
+	    (x->cause == CAUSE_OWN && !is_sent_with_sibling(e, p) &&
 		notice_since_ms(e->model, p->since_ms) >=
 		    patience_ms(model_conf(e->model), x));
 }

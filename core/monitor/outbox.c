@@ -22,7 +22,8 @@ struct message {
 	char reaction[REACTION_ID];
 	const struct conf_reaction *receiver; /* NULL: no longer configured */
 	bool behind;                          /* an older one about its alarm */
-	bool unsure; /* recalled, and not yet known to be true */
+	bool unsure;   /* recalled, and not yet known to be true */
+	bool orphaned; /* that receiver only resembles its own */
 	bool sending;
 	unsigned failures;
 	char *error;
@@ -44,6 +45,7 @@ outbox_free(struct outbox *o)
 	for (size_t i = 0; i < o->n; i++)
 		message_free(o->v[i]);
 	x_free(o->v);
+	x_free(o->first_ms);
 }
 
 static struct message *
@@ -154,6 +156,41 @@ insert(struct outbox *o, struct message *p)
 		o->last_ms = p->n.wall_ms;
 }
 
+static void
+note_first(struct outbox *o, const struct span *s)
+{
+	const struct conf *conf = model_conf(o->model);
+
+	if (o->first_ms == NULL)
+		o->first_ms =
+		    x_calloc(conf->nreactions + 1, sizeof *o->first_ms);
+	for (size_t i = 0; i < conf->nreactions; i++)
+		if ((o->first_ms[i] == 0 || s->since_ms < o->first_ms[i]) &&
+		    reaction_is_target(&conf->reactions[i], s->name))
+			o->first_ms[i] = s->since_ms;
+}
+
+/* A corrected address inherits what the wrong one missed. A receiver that was
+ * there all along has had its own messages. */
+static void
+disinherit(struct outbox *o)
+{
+	enum { SAME_EVENT_MS = 1000 };
+
+	for (size_t i = 0; o->first_ms != NULL && i < o->n; i++) {
+		struct message *p = o->v[i];
+		int64_t ms;
+
+		if (p->receiver == NULL ||
+		    reaction_is_target(p->receiver, p->reaction))
+			continue;
+		ms = o->first_ms[p->receiver - model_conf(o->model)->reactions];
+		p->orphaned = ms != 0 && ms <= p->n.wall_ms + SAME_EVENT_MS;
+	}
+	x_free(o->first_ms);
+	o->first_ms = NULL;
+}
+
 void
 outbox_recall(struct outbox *o, const struct span *s)
 {
@@ -164,8 +201,11 @@ outbox_recall(struct outbox *o, const struct span *s)
 	char data[SPAN_TEXT_MAX], *rest = data;
 	struct message *p;
 
-	if (!span_is(s, "notification") || strcmp(s->state, "pending") != 0 ||
-	    strlen(s->name) < REACTION_ID || s->since_ms == 0)
+	if (!span_is(s, "notification") || strlen(s->name) < REACTION_ID ||
+	    s->since_ms == 0)
+		return;
+	note_first(o, s);
+	if (strcmp(s->state, "pending") != 0)
 		return;
 	snprintf(data, sizeof data, "%s", s->data);
 	n.event = str_cut_word(&rest);
@@ -240,8 +280,9 @@ review(struct outbox *o, size_t at)
 void
 outbox_turn(struct outbox *o)
 {
+	disinherit(o);
 	for (size_t i = o->n; i-- > 0;)
-		if (o->v[i]->receiver == NULL)
+		if (o->v[i]->receiver == NULL || o->v[i]->orphaned)
 			drop(o, i, "its action is no longer configured");
 		else if (o->v[i]->unsure)
 			review(o, i);

@@ -24,6 +24,7 @@ struct outbox {
 	struct message **v; /* the oldest first */
 	size_t n, cap;
 	int64_t last_ms;
+	int64_t *first_ms; /* by action: its oldest recalled message; or NULL */
 };
 
 enum { OUTBOX_MAX = 10000 };

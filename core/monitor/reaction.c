@@ -56,3 +56,12 @@ reaction_receiver(const struct conf *conf, const char id[REACTION_ID])
 
 	return r != NULL ? r : find(conf, id, RULE_AT);
 }
+
+bool
+reaction_is_target(const struct conf_reaction *r, const char id[REACTION_ID])
+{
+	char own[REACTION_ID];
+
+	reaction_id(own, r);
+	return memcmp(own, id, SUM_DIGITS) == 0;
+}

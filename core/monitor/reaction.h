@@ -15,5 +15,8 @@ void reaction_id(char out[REACTION_ID], const struct conf_reaction *r);
  * address has been corrected. NULL if there is neither. */
 const struct conf_reaction *
 reaction_receiver(const struct conf *conf, const char id[REACTION_ID]);
+/* Whether the id has this action's own address. */
+bool
+reaction_is_target(const struct conf_reaction *r, const char id[REACTION_ID]);
 
 #endif

@@ -418,6 +418,39 @@ a_recalled_mail_has_the_whole_story(void **state)
 	mailed(1, "lost its writes after 08:00:30");
 }
 
+static void
+a_removed_receiver_leaves_nothing_to_another(void **state)
+{
+	struct conf_reaction *second = &r.w.conf.reactions[1];
+
+	(void)state;
+	second->type = REACT_MAIL;
+	second->to = x_strdup("gone@example.net");
+	r.mail_fails = true;
+	NOTICE(HOLD, "", "ops");
+	PASS(10);
+	second->type = REACT_POPUP;
+	r.mail_fails = false;
+	incidentrig_restart(&r, 1);
+	PASS(100);
+	mailed(1, "on hold");
+}
+
+static void
+lost_protection_of_many_is_one_mail(void **state)
+{
+	(void)state;
+	FOR_EACH_VM (vm, r.w.model)
+		model_set_refuge(r.w.model, vm->id,
+		    (struct vm_refuge){ true, 0, MODEL_NONE });
+	PASS(120);
+	mailed(0, "");
+	PASS(120);
+	incidentrig_restart(&r, 0);
+	PASS(600);
+	mailed(1, "2 VMs have lost protection");
+}
+
 static bool
 has_logged(const char *text)
 {
@@ -488,6 +521,8 @@ main(void)
 		TEST(the_next_guard_sends_what_never_arrived),
 		TEST(an_old_outbox_sends_nothing_untrue),
 		TEST(a_recalled_mail_has_the_whole_story),
+		TEST(a_removed_receiver_leaves_nothing_to_another),
+		TEST(lost_protection_of_many_is_one_mail),
 		TEST(a_long_migration_does_not_run_twice),
 		TEST(the_log_waits_for_the_proof_of_another_process),
 	};
