@@ -72,6 +72,15 @@ note_running(struct incident_vm *v, const struct incident *i,
 	v->loss = has_same_disks(m, vm, v->from) ? LOSS_NONE : LOSS_UNKNOWN;
 }
 
+/* Without a last report, a failure is dated after its failover has begun. */
+static bool
+is_after_failure(const struct notice *n, const struct incident *i)
+{
+	return notice_at_ms(n) >= i->failed_ms ||
+	    (i->kind == INCIDENT_FAILURE &&
+		notice_at_ms(n) >= i->found_ms - START_MS);
+}
+
 /* The notices of another process's job may arrive after the VM. */
 static void
 follow_loss(struct incident_vm *v, const struct incident *i, struct arena *mem,
@@ -81,8 +90,7 @@ follow_loss(struct incident_vm *v, const struct incident *i, struct arena *mem,
 	    notice_find(m, NOTICE_PROMOTED, i->cluster, v->name);
 	char name[NOTICE_KEY];
 
-	if (n != NULL && v->loss != LOSS_WRITES &&
-	    notice_at_ms(n) >= i->failed_ms &&
+	if (n != NULL && v->loss != LOSS_WRITES && is_after_failure(n, i) &&
 	    notice_at_ms(n) <= v->since_ms + SKEW_MS) {
 		v->replica_ms =
 		    strcmp(v->from, v->to) != 0 ? span_number(n->text) : 0;

@@ -42,6 +42,17 @@ take(char out[INCIDENT_TEXT], struct buf *text)
 
 /* --- In one line --- */
 
+/* Perhaps nobody was watching the host. */
+static const char *
+preposition(const struct incident *i)
+{
+	enum { WATCHED_MS = 600000 };
+
+	if (i->failed_ms == i->found_ms)
+		return "by";
+	return i->found_ms - i->failed_ms > WATCHED_MS ? "after" : "at";
+}
+
 const char *
 incident_event(char out[INCIDENT_TEXT], const struct incident *i,
     const struct model *m)
@@ -50,7 +61,8 @@ incident_event(char out[INCIDENT_TEXT], const struct incident *i,
 
 	moment(at, m, i->failed_ms, false);
 	if (i->kind == INCIDENT_FAILURE)
-		snprintf(out, INCIDENT_TEXT, "%s failed at %s", i->subject, at);
+		snprintf(out, INCIDENT_TEXT, "%s failed %s %s", i->subject,
+		    preposition(i), at);
 	else if (i->kind == INCIDENT_REBOOT)
 		snprintf(out, INCIDENT_TEXT, "%s went down at %s and rebooted",
 		    i->subject, at);

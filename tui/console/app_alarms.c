@@ -310,6 +310,11 @@ app_alarm_news(struct app *a)
 	x = a->alarms != NULL ? alarms_news(a->alarms, &a->alarms_told) : NULL;
 	if (x == NULL)
 		return false;
+	/* Home shows an incident itself, and why its host is unreachable. */
+	if ((x->kind == ALARM_INCIDENT || (x->kind == ALARM_HOST_DOWN &&
+	    x->cause == CAUSE_INCIDENT)) && app_home_top(a) &&
+	    a->ui.time.mode == TIME_NOW && !a->ui.reader)
+		return true;
 	alarm_sentence(x, text, sizeof text);
 	app_say(a, x->level == NOTE_ALARM ? STYLE_ALARM : STYLE_WARN,
 	    "%s%s %s", a->ui.time.mode == TIME_PAST ? "Now: " : "",
