@@ -126,6 +126,8 @@ static const struct receiver receivers[] = {
 	{ "Mattermost", "*/hooks/??????????????????????????",
 	    { 8000, MARKUP_ENTITIES | MARKUP_MARKDOWN | MARKUP_MENTIONS, true },
 	    "text", NULL, NULL },
+	{ "Discord as Slack", "*/api*/webhooks/[0-9]*/*/slack */api*/webhooks/[0-9]*/*/slack[?]*",
+	    { 2000, MARKUP_ENTITIES | MARKUP_MENTIONS, true }, "text", NULL, NULL },
 	{ "Discord", "*/api*/webhooks/[0-9]*/*",
 	    { 2000, MARKUP_MARKDOWN, true }, "content", put_discord, "wait=true" },
 	{ "Teams", "*/workflows/*/triggers/manual/paths/invoke*",

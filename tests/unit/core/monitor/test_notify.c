@@ -99,6 +99,9 @@ the_url_decides_the_service(void **state)
 	    "Discord");
 	assert_string_equal(webhook_service("https://me:pw@ntfy.example/xen"),
 	    "ntfy");
+	assert_string_equal(
+	    webhook_service("https://discord.example/api/webhooks/1/x/slack"),
+	    "Discord as Slack");
 	assert_null(
 	    webhook_service("https://ntfy.example/xen?tpl=1&m={{.text}}"));
 	assert_null(webhook_service("https://ntfy.example/xen#json"));
