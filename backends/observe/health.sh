@@ -204,11 +204,13 @@ zfs_errors() (
 	awk -v pool="$1" '
 	$1 $2 == "NAMESTATE" { in_table = 1 }
 	!NF { in_table = 0 }
-	in_table && $3 ~ /^[0-9]/ && $3 $4 $5 != "000" { errors = $3 " read, " $4 " write and " $5 " checksum errors on " $1 }
+	in_table && $3 ~ /^[0-9]/ && $3 $4 $5 != "000" && ++devices <= 4 {
+		errors = errors (devices > 1 ? "; " : "") $3 " read, " $4 " write and " $5 " checksum errors on " $1
+	}
 	$1 == "errors:" && $2 ~ /^[1-9]/ { lost = $2 }
 	END {
 		if (lost) text = "critical data is damaged in " lost " places; restore what zpool status -v " pool " lists"
-		else if (errors) text = "warning " errors "; see zpool status " pool ", then replace the disk or run zpool clear " pool
+		else if (errors) text = "warning " errors (devices > 4 ? "; and more" : "") "; see zpool status " pool ", then replace the disk or run zpool clear " pool
 		else exit 1
 		printf "health\tzfs %s\t%s\n", pool, text
 	}' <"zfs-$1.known"
