@@ -97,7 +97,11 @@ put_line(char *out, size_t size, const struct guide *g, const struct app *a)
 		break;
 	case GUIDE_FAILOVER:
 		snprintf(out, size,
-		    "Tour 2/4 Watch: guard fences %s, and restarts its VMs.",
+		    notice_find(a->model, NOTICE_TROUBLE, h->cluster,
+			h->name) != NULL ?
+			"Tour 2/4 Guard is unsure. Press O to fail %s over." :
+			"Tour 2/4 Watch: guard fences %s, and restarts its "
+			"VMs.",
 		    h->name);
 		break;
 	case GUIDE_REPAIR:
@@ -139,7 +143,8 @@ guide_follow(struct guide *g, struct app *a)
 	if (g->stage == GUIDE_NONE || a->ui.time.mode != TIME_NOW)
 		return;
 	FOR_EACH_HOST (h, a->model)
-		if (g->stage == GUIDE_PLUG && h->health == HOST_DOWN)
+		if ((g->stage == GUIDE_PLUG || g->stage == GUIDE_FAILBACK) &&
+		    h->health == HOST_DOWN)
 			g->host = h->id;
 	enter(g, next_stage(g, a), a);
 	put_line(a->ui.guide, sizeof a->ui.guide, g, a);

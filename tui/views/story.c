@@ -95,8 +95,8 @@ put_outcome(struct doc *d, const struct frame *f, const struct incident *i,
 
 	incident_event(parts[EVENT], i, f->model);
 	if (all_run) {
-		snprintf(parts[RESULT], INCIDENT_TEXT, "%zu %s again", i->nvms,
-		    i->nvms == 1 ? "VM runs" : "VMs run");
+		snprintf(parts[RESULT], INCIDENT_TEXT, "%zu %s restarted",
+		    i->nvms, i->nvms == 1 ? "VM" : "VMs");
 		fates_loss(parts[LOSS], i);
 	} else {
 		incident_result(parts[RESULT], i);
@@ -343,6 +343,9 @@ story_put(struct doc *d, const struct frame *f, int most_lines)
 
 	if (f->ui->time.mode != TIME_NOW)
 		return;
+	/* Old good news must not stand above a new outage. */
+	if (i != NULL && i->repaired && f->rows->all.unsure > 0)
+		i = NULL;
 	if (i != NULL && (job == NULL || !i->repaired))
 		put_incident(d, f, i, most_lines);
 	else if (job != NULL)

@@ -172,7 +172,7 @@ sheet_form_lay_out(const struct sheet_form *s, struct rect r, bool details)
 {
 	int edge = r.w >= FRAMED_W && r.h >= FRAMED_H;
 	int left = r.w < 80 ? r.w / 2 : least(r.w * 9 / 20, 54);
-	int x = left + 2, w = least(r.w, WIDEST) - x - 2 * edge;
+	int x = left + 2 + edge, w = least(r.w, WIDEST) - x - 2 * edge;
 	int choices = 0, h;
 	struct doc d;
 
@@ -185,7 +185,7 @@ sheet_form_lay_out(const struct sheet_form *s, struct rect r, bool details)
 	doc_free(&d);
 	r.y += edge;
 	return (struct sheet_form_layout){ .is_framed = edge != 0,
-		.fields = { r.x, r.y, left - edge, h },
+		.fields = { r.x, r.y, left, h },
 		.preview = { r.x + x, r.y, w,
 		    choices > 0 ? h - choices - 1 - edge : h },
 		.choices = { r.x + x, r.y + h - choices, w, choices },

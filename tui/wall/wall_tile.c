@@ -184,13 +184,13 @@ draw_frame(struct canvas *c, struct rect r, const struct wall *w,
 
 /* Its name and how busy it is, for those far away. */
 static void
-draw_big(struct pen *p, const struct wall_host *of)
+draw_big(struct pen *p, const struct wall *w, const struct wall_host *of)
 {
 	const struct host *h = of->host;
 	int scale = p->r.h >= 36 && p->r.w >= 130 ? 2 : 1;
 	char word[16] = "";
 
-	if (of->dead && of->incident != NULL)
+	if (of->dead && notice_is_down(w->model, h))
 		snprintf(word, sizeof word, "OFF");
 	else if (!p->old && of->sum.cpus > 0)
 		snprintf(word, sizeof word, "%d%%",
@@ -370,7 +370,7 @@ wall_tile(struct canvas *c, struct rect r, const struct wall *w,
 
 	draw_frame(c, r, w, h);
 	draw_facts(c, r, w, h->host);
-	draw_big(&p, h);
+	draw_big(&p, w, h);
 	if (h->dead) {
 		draw_dead(&p, w, h);
 		return;
