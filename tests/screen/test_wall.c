@@ -17,6 +17,7 @@
 #include "core/base/prng.h"
 #include "tests/lib/golden.h"
 #include "tests/lib/scene.h"
+#include "tests/lib/scene_failure.h"
 #include "tests/lib/scene_look.h"
 #include "tests/lib/shot.h"
 #include "tests/lib/world.h"
@@ -25,8 +26,8 @@
 
 #define GOLDEN "tests/screen/wall/"
 
-static const int sizes[][2] = { { 80, 24 }, { 132, 43 }, { 200, 60 },
-	{ 400, 120 } };
+static const int sizes[][2] = { { 60, 15 }, { 80, 24 }, { 132, 43 },
+	{ 200, 60 }, { 400, 120 } };
 
 enum { NSIZES = sizeof sizes / sizeof sizes[0] };
 
@@ -115,12 +116,21 @@ maintenance(struct scene *s)
 	scene_pass(s, 75, 0xf & ~(1u << DELTA));
 }
 
+static void
+failed_over(struct scene *s)
+{
+	scene_init(s);
+	scene_fail(s);
+	scene_restart_all(s);
+}
+
 static const struct {
 	const char *name;
 	void (*make)(struct scene *s);
 } shots[] = {
 	{ "calm", calm },
 	{ "alarms", alarms },
+	{ "failed-over", failed_over },
 	{ "known", known },
 	{ "maintenance", maintenance },
 	{ "late", late },
@@ -382,6 +392,52 @@ wall_shows(struct scene *s, int width, int height, const char *text)
 	return is;
 }
 
+static void
+the_headline_is_the_worst(void **state)
+{
+	static const struct {
+		void (*make)(struct scene *s);
+		const char *headline;
+	} cases[] = {
+		{ calm, "ALL OK" },
+		{ maintenance, "ALL OK: delta in maintenance" },
+		{ late, "WAITING: no data from 1 host" },
+		{ twice, "MAIL RUNS TWICE" },
+		{ alarms, "BETA DOWN: 3 VMs unreachable" },
+		{ known, "BETA DOWN" },
+		{ failed_over, "BETA DOWN: 3 VMs restarted" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		struct scene s;
+
+		cases[i].make(&s);
+		for (size_t k = 0; k < NSIZES; k++)
+			if (!wall_shows(&s, sizes[k][0], sizes[k][1],
+			    cases[i].headline))
+				fail_msg("not shown: %s", cases[i].headline);
+		scene_free(&s);
+	}
+}
+
+static void
+a_vm_that_stays_down_is_never_hidden(void **state)
+{
+	struct scene s;
+
+	(void)state;
+	scene_init(&s);
+	scene_fail(&s);
+	scene_restart(&s, "mail");
+	assert_true(wall_shows(&s, 80, 24, "1 of 3 VMs restarted"));
+	scene_pass(&s, 100, SCENE_SURVIVORS);
+	scene_acknowledge(&s);
+	assert_true(wall_shows(&s, 80, 24, "2 VMs down, 1 restarted"));
+	assert_true(wall_shows(&s, 132, 43, "restarted on gamma"));
+	scene_free(&s);
+}
+
 /* What has no room is counted, and the console counts the same. */
 static void
 nothing_is_passed_over(void **state)
@@ -408,15 +464,14 @@ nothing_is_passed_over(void **state)
 
 /* Whatever the size, nothing is drawn outside and nothing breaks. */
 static void
-every_size(void **state)
+draw_every_size(void (*make)(struct scene *s))
 {
 	struct prng r;
 	struct scene s;
 	struct wall w;
 
-	(void)state;
 	prng_init(&r, 7);
-	alarms(&s);
+	make(&s);
 	open_wall(&w, &s, 80, 24);
 	for (int i = 0; i < 400; i++) {
 		struct canvas c;
@@ -425,12 +480,20 @@ every_size(void **state)
 
 		canvas_init(&c, width, height);
 		wall_resize(&w, width, height);
-		wall_tick(&w, mono_add_ms(s.now, i * 1000),
+		wall_tick(&w, mono_add_ms(s.now, i % 8 * 1000),
 		    s.wall_ms + i * 1000);
 		wall_draw(&w, &c);
 		canvas_free(&c);
 	}
 	scene_free(&s);
+}
+
+static void
+every_size(void **state)
+{
+	(void)state;
+	draw_every_size(alarms);
+	draw_every_size(failed_over);
 }
 
 int
@@ -443,6 +506,8 @@ main(void)
 		cmocka_unit_test(pages_turn),
 		cmocka_unit_test(pages_turn_by_the_clock),
 		cmocka_unit_test(it_is_seen_to_live),
+		cmocka_unit_test(the_headline_is_the_worst),
+		cmocka_unit_test(a_vm_that_stays_down_is_never_hidden),
 		cmocka_unit_test(nothing_is_passed_over),
 		cmocka_unit_test(every_size),
 	};

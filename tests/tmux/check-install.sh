@@ -28,7 +28,7 @@ wait_for '^> +shop +running'
 
 press 'the settings are saved' ':config network dmz --subnet 192.0.2.0/24 --gateway 192.0.2.1 --yes' Enter
 press 'dmz +192.0.2.0/24' ':settings' Enter End
-press 'CPU% LOAD' Escape
+press 'STATE +CPU' Escape
 press 'SSH key +~/.ssh/id_ed25519.pub' A
 press 'Network +dmz' mart Tab Tab Tab Tab Tab Right
 wait_for 'Address +192.0.2.[0-9]+/24'
