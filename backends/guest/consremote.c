@@ -51,7 +51,8 @@ static const char script[] =
 	"	g=${f%.log}--incoming.log\n"
 	"	if $S test -r \"$g\" && { ! $S test -r \"$f\" ||\n"
 	"	    $S test \"$g\" -nt \"$f\"; }; then f=$g; fi\n"
-	"	$S test -r \"$f\" || end nolog\n"
+	"	$S test -d \"${f%/*}\" || end nolog\n"
+	"	$S test -r \"$f\" || end unlogged\n"
 	"	[ \"$log\" = log ] || $S test -s \"$f\" || end empty\n"
 	"	printf '\\0'\n"
 	"	[ \"$log\" = log ] || exec $S tail -c 65536 \"$f\"\n"
@@ -191,6 +192,11 @@ on_word(struct consremote *c, const char *word)
 		    "log VMs from its next boot on, run: xendeck host add %s (or "
 		    "create /var/log/xen/console, and start xenconsoled with "
 		    "--log=guest).", c->host->name, c->host->name);
+	} else if (strcmp(word, "unlogged") == 0) {
+		end_as(c, VMCONSOLE_FAILED, "%s keeps no log of %s: it has not "
+		    "run there while xenconsoled had --log=guest. After xendeck "
+		    "host add, that begins with the host's next boot.",
+		    c->host->name, c->name);
 	} else if (strcmp(word, "empty") == 0) {
 		end_as(c, VMCONSOLE_FAILED, "The console log of %s on %s is "
 		    "empty. A Linux guest needs console=hvc0 on its kernel "

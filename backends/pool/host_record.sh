@@ -122,10 +122,10 @@ take_name() {
 	{ [ -e "$2" ] && [ ! -e "$1" ]; } || exists "$2" || die "$1 was not renamed"
 }
 
-# VM: sets xl's logs of a deleted VM aside, so that a new VM of its name has not crashed.
+# VM: sets the logs of a deleted VM aside, so that a new VM of its name has not crashed.
 forget_runs() {
 	case $1 in */*) return 0 ;; esac
-	for log in "xl-$1.log" "xl-$1--incoming.log"; do
+	for log in "xl-$1.log" "xl-$1--incoming.log" "console/guest-$1.log" "console/guest-$1--incoming.log"; do
 		log=${HEALTH_ROOT:-}/var/log/xen/$log
 		[ ! -e "$log" ] || mv -f -- "$log" "$log.deleted"
 	done

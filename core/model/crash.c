@@ -36,25 +36,84 @@ clock_ahead_ms(const struct host *h)
 	return llabs(ms) > SLACK_MS ? ms : 0;
 }
 
+/* The logs that are a VM's: those of that name, from within that time. */
+struct search {
+	const char *kind, *name;
+	int64_t from_ms, to_ms;
+};
+
+static void
+search_host(struct logged *last, const struct model *m, const struct host *h,
+    const struct search *s)
+{
+	const struct hostsetup *setup = model_setup(m, h->id);
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(setup, s->kind, s->name, f)) != NULL) {
+		int64_t ms = time_of(f) - clock_ahead_ms(h);
+
+		if (time_of(f) > 0 && ms > last->our_ms && ms > s->from_ms &&
+		    ms <= s->to_ms)
+			*last = (struct logged){ f, h->id, ms };
+	}
+}
+
+/* When a VM last gave up that name; 0: never. */
+static int64_t
+name_freed_ms(const struct model *m, uint32_t cluster, const char *name)
+{
+	const struct notice *n = NULL;
+	int64_t ms = 0;
+
+	while ((n = notice_next(m, NOTICE_RENAMED, n)) != NULL)
+		if (n->cluster == cluster && strcmp(n->text, name) == 0 &&
+		    notice_at_ms(n) > ms)
+			ms = notice_at_ms(n);
+	return ms;
+}
+
+/* A renamed VM writes to its former log until it is started again. */
 static struct logged
 find_latest(const struct model *m, const struct vm *vm, const char *kind)
 {
+	const struct notice *renamed =
+	    notice_find(m, NOTICE_RENAMED, vm->cluster, vm->name);
+	const struct search own = { kind, vm->name,
+		name_freed_ms(m, vm->cluster, vm->name), INT64_MAX };
+	struct search former = { kind, NULL, 0, INT64_MAX };
 	struct logged last = { .host = MODEL_NONE };
 
+	if (renamed != NULL) {
+		former.name = renamed->text;
+		if (vmindex_by_name(&m->vms, vm->cluster, former.name) !=
+			NULL ||
+		    name_freed_ms(m, vm->cluster, former.name) >
+			notice_at_ms(renamed))
+			former.to_ms = notice_at_ms(renamed);
+	}
 	FOR_EACH_HOST (h, m) {
-		const struct hostsetup *setup = model_setup(m, h->id);
-		const struct setup_fact *f = NULL;
-
 		if (h->cluster != vm->cluster)
 			continue;
-		while ((f = hostsetup_next(setup, kind, vm->name, f)) != NULL) {
-			int64_t ms = time_of(f) - clock_ahead_ms(h);
-
-			if (time_of(f) > 0 && ms > last.our_ms)
-				last = (struct logged){ f, h->id, ms };
-		}
+		search_host(&last, m, h, &own);
+		if (former.name != NULL)
+			search_host(&last, m, h, &former);
 	}
 	return last;
+}
+
+/* It may have run on a host whose logs are unknown, or run there still. */
+static bool
+may_have_run_since(const struct model *m, const struct vm *vm,
+    const struct logged *l)
+{
+	if (vm->ran.host == l->host)
+		return false;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster &&
+		    !model_has_fresh_defs(m, h->id) &&
+		    model_setup(m, h->id)->text == NULL)
+			return true;
+	return false;
 }
 
 static int64_t
@@ -111,7 +170,7 @@ crash_of(struct crash *out, const struct model *m, const struct vm *vm)
 	}
 	l = find_latest(m, vm, "crash");
 	if (l.fact == NULL || is_outdated(m, vm, &l) ||
-	    was_stopped_since(m, vm, l.our_ms))
+	    may_have_run_since(m, vm, &l) || was_stopped_since(m, vm, l.our_ms))
 		return false;
 	*out = (struct crash){ l.host, time_of(l.fact),
 		strstr(l.fact->value, " watchdog") != NULL };
@@ -124,14 +183,17 @@ crash_is_logged(const struct model *m, const struct vm *vm)
 	return find_latest(m, vm, "crash").fact != NULL;
 }
 
-uint32_t
-crash_last_host(const struct model *m, const struct vm *vm)
+struct crash_run
+crash_last_run(const struct model *m, const struct vm *vm)
 {
-	uint32_t host = vm->ran.host;
+	struct logged l = find_latest(m, vm, "ran");
+	uint32_t seen = vm->ran.host;
 
-	if (host == MODEL_NONE || vm->crashed)
-		host = find_latest(m, vm, "ran").host;
-	return host != MODEL_NONE ? host : vm->host;
+	if (l.fact != NULL &&
+	    (seen == MODEL_NONE || seen == l.host || vm->crashed))
+		return (struct crash_run){ l.host, l.fact->key };
+	return (struct crash_run){ seen != MODEL_NONE ? seen : vm->host,
+		vm->name };
 }
 
 /* --- vm.crashed --- */
@@ -150,20 +212,28 @@ review(struct model *m, struct vm *vm)
 	return true;
 }
 
+static bool
+review_named(struct model *m, uint32_t cluster, const char *name)
+{
+	struct vm_node *v = vmindex_by_name(&m->vms, cluster, name);
+
+	return v != NULL && !v->vm.crashed && review(m, &v->vm);
+}
+
 /* Few VMs have such a fact, so this begins with the facts. */
 static bool
 review_reported(struct model *m, const struct host *h)
 {
 	const struct hostsetup *setup = model_setup(m, h->id);
 	const struct setup_fact *f = NULL;
+	const struct notice *n = NULL;
 	bool changed = false;
 
 	while ((f = hostsetup_next(setup, "crash", NULL, f)) != NULL) {
-		struct vm_node *v =
-		    vmindex_by_name(&m->vms, h->cluster, f->key);
-
-		if (v != NULL && !v->vm.crashed)
-			changed |= review(m, &v->vm);
+		changed |= review_named(m, h->cluster, f->key);
+		while ((n = notice_next(m, NOTICE_RENAMED, n)) != NULL)
+			if (strcmp(n->text, f->key) == 0)
+				changed |= review_named(m, n->cluster, n->name);
 	}
 	return changed;
 }

@@ -18,7 +18,12 @@ bool crash_of(struct crash *out, const struct model *m, const struct vm *vm);
 /* Whether any host has a crash under its name, also one that is over. */
 bool crash_is_logged(const struct model *m, const struct vm *vm);
 
-/* The host where a VM without a domain ran last, as far as is known. */
-uint32_t crash_last_host(const struct model *m, const struct vm *vm);
+/* Where a VM without a domain ran last, as far as is known, and as what. */
+struct crash_run {
+	uint32_t host;
+	const char *name; /* the model's */
+};
+
+struct crash_run crash_last_run(const struct model *m, const struct vm *vm);
 
 #endif

@@ -25,6 +25,7 @@ for h in alpha beta; do
 done
 # shellcheck disable=SC2016
 printf '#!/bin/sh\nHEALTH_ROOT=$FAKE/root exec /bin/sh "$@"\n' | install /dev/fd/0 "$tmp/alpha/bin/sh"
+for tool in vgs lvs; do ln -s /bin/true "$tmp/alpha/bin/$tool"; done
 for vm in web old hung moved revived halted up kept; do guest alpha $vm; done
 sed -i /uuid/d "$tmp/alpha/etc/old.cfg"
 cp "$tmp"/alpha/etc/* "$tmp/beta/etc"
@@ -52,6 +53,10 @@ says out '"old".*"crashed_at": 1700000002'
 says out '"hung".*"crashed_at": 1700000003'
 says out '"kept".*"state": "crashed".*"crashed_at": 1700000008'
 lacks out '"(moved|revived|halted|up)".*crashed'
+deck 0 c info web
+says out '^state +crashed on beta.*22:14'
+"$build/xendeck" -c "$tmp/c.conf" status >"$tmp/out" && fail 'all is ok'
+says out crashed
 
 round='the last output'
 deck 0 c console web --log
@@ -60,12 +65,29 @@ silent err
 deck 1 c console web
 says err 'xendeck console web --log'
 deck 1 c console old --log
-says err 'keeps no log.*xendeck host add alpha'
+says err 'no log of old: it has not run there'
 deck 1 c console hung --log
 says err 'is empty.*console=hvc0'
+rm -r "$tmp/alpha/root/var/log/xen/console"
+deck 1 c console old --log
+says err 'keeps no log.*xendeck host add alpha'
 
 round='a stop ends the crash, and so does a deletion'
 deck 0 c stop old --yes
 deck 0 c list
 says out '^web .* crashed'
 says out '^old .* dormant'
+cp "$tmp/alpha/etc/hung.cfg" "$tmp/namesake"
+deck 0 c delete hung --yes
+cp "$tmp/namesake" "$tmp/alpha/etc/hung.cfg"
+deck 0 c list
+says out '^hung .* dormant'
+
+round='the crash follows a rename'
+deck 0 c rename web broken --yes
+guest alpha web
+deck 0 c list
+says out '^broken .* crashed'
+says out '^web .* dormant'
+deck 0 c console broken --log
+says out 'Kernel panic'

@@ -77,8 +77,14 @@ find(struct session *s, const char *word, int64_t timeout_ms, bool any,
 	*vm = gather(s, word, timeout_ms, &err);
 	if (*vm == NULL)
 		return fail(s, &err);
-	if (runs_here(s->model, *vm) || (any && (*vm)->ncopies == 0))
+	if (runs_here(s->model, *vm))
 		return 0;
+	if (any && (*vm)->ncopies == 0) {
+		if (!s->conf.sim.demo) /* the journal has its former name */
+			wiring_maintenance(&s->conf, s->model, &err);
+		session_complain(s); /* such a host may have a later log */
+		return 0;
+	}
 	c = vm_main(*vm);
 	if (c != NULL && (*vm)->state != VM_GONE && (*vm)->state != VM_DORMANT)
 		err_set(&err, ERR_UNREACHABLE, "%.200s was last seen on %s, "

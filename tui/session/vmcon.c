@@ -318,13 +318,15 @@ vmcon_want(const struct model *m, const struct vm *vm, const char *reader,
     bool log)
 {
 	const struct vm_copy *c = vm_main(vm);
+	const struct crash_run run = c == NULL ? crash_last_run(m, vm) :
+	    (struct crash_run){ c->host, c->name != NULL ? c->name : vm->name };
 
 	return (struct vmconsole_want){
-		.host = c != NULL ? c->host : crash_last_host(m, vm),
+		.host = run.host,
 		.domid = c != NULL ? c->domid : 0,
 		.uuid = vm->uuid,
 		.type = c != NULL ? c->type : vm->def_type,
-		.name = c != NULL && c->name != NULL ? c->name : vm->name,
+		.name = run.name,
 		.reader = reader,
 		.log = log,
 		.down = log && (c == NULL || vm->state == VM_CRASHED),
