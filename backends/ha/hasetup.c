@@ -52,8 +52,9 @@ nodes_of(struct taskrun *t, size_t *n)
 
 /* --- Software --- */
 
-static int
-install_packages(struct taskrun *t, struct err *err)
+/* Installs `packages` on the step's host, and checks that it has them. */
+int
+hasetup_step_install(struct taskrun *t, struct err *err)
 {
 	const char *packages = t->args.server.packages;
 	struct server s = { .interfaces = NULL };
@@ -249,7 +250,7 @@ hasetup_step(struct taskrun *t, struct err *err)
 		const char *name;
 		taskrun_step *run;
 	} parts[] = {
-		{ "packages", install_packages },
+		{ "packages", hasetup_step_install },
 		{ "program", install_program },
 		{ "services", use_package },
 		{ "settings", hasettings_step_send },

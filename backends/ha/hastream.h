@@ -22,6 +22,10 @@ enum hastream_kind {
 	HASTREAM_PUT,
 	HASTREAM_GET,
 	HASTREAM_SAMPLE,
+	/* Those of hashelf_link.c. */
+	HASTREAM_SHELF,
+	HASTREAM_IMAGE,
+	HASTREAM_TOMBSTONE,
 };
 
 struct hastream {

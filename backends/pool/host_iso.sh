@@ -20,7 +20,13 @@ iso_begin() {
 	truncate -s "$3" "$2"
 }
 
-iso_publish() { # PATH PART: prints the size
+# PATH PART: prints the size. Under HA, guard may have brought the ISO meanwhile.
+iso_publish() {
+	if [ -f "$1" ] && cmp -s "$1" "$2"; then
+		rm "$2"
+		stat -Lc %s "$1"
+		return
+	fi
 	chmod 644 "$2"
 	vacant "$1"
 	mv -T "$2" "$1"
@@ -28,8 +34,15 @@ iso_publish() { # PATH PART: prints the size
 	stat -c %s "$1"
 }
 
-iso_remove() { # PATH
+# PATH [everywhere]: that leaves a tombstone for guard; see backends/ha/hashelf.h.
+iso_remove() {
 	idle "$1"
+	if [ "${2:-}" = everywhere ] && [ -f "$1" ]; then
+		label="${1##*/} $(stat -Lc %s "$1") $(date +%s)"
+		mkdir -p "${1%/*}/.deleted"
+		: >"${1%/*}/.deleted/$label"
+		sync "${1%/*}/.deleted"
+	fi
 	rm -f "$1"
 	[ ! -e "$1" ] || die "$1 is still there"
 }

@@ -133,8 +133,10 @@ int
 isos_step_delete(struct taskrun *t, struct err *err)
 {
 	const char *host = t->args.host, *path = t->args.path;
+	const char *how =
+	    conf_self(t->conf) != CONF_NO_HOST ? "everywhere" : "here";
 
-	if (hostcall(t, host, TOOL_ARGV("iso_remove", path), err) == NULL)
+	if (hostcall(t, host, TOOL_ARGV("iso_remove", path, how), err) == NULL)
 		return -1;
 	printf("removed %s from %s\n", path, host);
 	return 0;

@@ -1,6 +1,7 @@
 /* The directory of templates. A template appears and disappears by one rename,
  * and names that begin with a dot are not listed, so half a template is never
- * seen. `info` is one line: the format (1), the setup and the VM type. */
+ * seen. The first line of `info` has the format (1), the setup and the VM type.
+ * The second has a token, which tells it from a namesake. */
 #include "backends/task/templates.h"
 
 #include <dirent.h>
@@ -13,6 +14,7 @@
 #include "backends/backup/fileaccess.h"
 #include "backends/guestedit/guestlook.h"
 #include "backends/guestedit/guestsetup.h"
+#include "backends/ha/hashelf.h"
 #include "backends/os/groupdir.h"
 #include "backends/pool/disk.h"
 #include "backends/source/sources.h"
@@ -179,7 +181,7 @@ templates_step_build(struct taskrun *t, struct err *err)
 		if (files_sync(disk_in(t, draft, i), err) != 0)
 			return -1;
 	groupdir_share(draft, NULL, 0);
-	info = taskrun_text(t, "1\t%s\t%s\n", setup, type);
+	info = taskrun_text(t, "1\t%s\t%s\n%s\n", setup, type, t->args.token);
 	return files_write(taskrun_text(t, "%s/info", draft), info,
 	    strlen(info), err);
 }
@@ -218,6 +220,20 @@ templates_step_publish(struct taskrun *t, struct err *err)
 	return 0;
 }
 
+/* Without a tombstone, guard would fetch it from another host again. */
+static int
+note_deletion(struct taskrun *t, struct err *err)
+{
+	const struct hashelf shelf = { HASHELF_TEMPLATES,
+		taskrun_templates(t) };
+	struct hashelf_item x;
+
+	if (conf_self(t->conf) == CONF_NO_HOST ||
+	    !hashelf_find(&x, &shelf, t->args.name))
+		return 0;
+	return hashelf_note_deletion(&shelf, &x, err);
+}
+
 /* It becomes this task's draft, so templates_discard removes what is left. */
 int
 templates_step_delete(struct taskrun *t, struct err *err)
@@ -226,7 +242,7 @@ templates_step_delete(struct taskrun *t, struct err *err)
 		   *path = entry(t, "", t->args.name, err);
 	const char *name = t->args.name;
 
-	if (draft == NULL || path == NULL)
+	if (draft == NULL || path == NULL || note_deletion(t, err) != 0)
 		return -1;
 	if (rename(path, draft) != 0)
 		return err_set(err, ERR_FAILED, "cannot delete template %s: %s",

@@ -35,6 +35,8 @@ STEP(TEMPLATE_PUBLISH, templates_step_publish, "template_publish", "token name",
     .here = true)
 STEP(TEMPLATE_DELETE, templates_step_delete, "template_delete", "name",
     .here = true, .edits_templates = true)
+STEP(TEMPLATE_SHARE, haimages_step_share, "template_share", "peer",
+    .slow = true, .here = true, .reports = true, .minor = true)
 STEP(ISO_FETCH, isos_step_fetch, "iso_fetch", "token source", .slow = true,
     .here = true)
 STEP(ISO_COPY, isos_step_copy, "iso_copy", "token host path", .slow = true)
@@ -144,6 +146,8 @@ STEP(HOST_TRUST, peering_step_trust, "host_trust", "host peer", .slow = true,
 STEP(HOST_REVOKE, peering_step_revoke, "host_revoke", "host peer")
 STEP(HA_SETUP, hasetup_step, "ha_setup", "host part", .slow = true,
     .attended = true)
+STEP(INSTALL, hasetup_step_install, "install", "host packages", .slow = true,
+    .tool = "apt-get install ...")
 STEP(UPDATE_HAND_OVER, hasetup_step_hand_over, "update_hand_over", "host peer",
     .reboots = true)
 

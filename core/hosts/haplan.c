@@ -160,7 +160,7 @@ warn_of_settings(struct buf *out, const struct conf *conf)
 	buf_puts(out,
 	    "Commands will run on guard's host, with the settings in "
 	    "its " CONF_HA_FOLDER ".\n"
-	    "This machine's templates, scripts and backups are not copied.\n");
+	    "This machine's scripts and backups are not copied.\n");
 	if (conf->nbackups > 0 &&
 	    (conf->backup_store == NULL || conf->backup_store[0] == '/'))
 		buf_puts(out,
@@ -217,6 +217,20 @@ add_logins(struct task *t, const struct haplan *h, size_t node)
 	}
 }
 
+/* Between the hosts, guard copies them. */
+static void
+add_templates(struct task *t, const struct haplan *h)
+{
+	struct task_step *s;
+
+	if (conf_self(h->stack.conf) != CONF_NO_HOST)
+		return;
+	s = task_step(t, TASK_PREPARE, TASKSTEP_TEMPLATE_SHARE,
+	    "copy any templates to the hosts");
+	for (size_t i = 0; i < h->stack.n; i++)
+		STEP_PUT(&s->args, .peers = ONE_TEXT(name_of(h, i)));
+}
+
 static void
 add_stack(struct task *t, const struct haplan *h)
 {
@@ -266,6 +280,7 @@ haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
 	for (size_t i = 0; i < h->stack.n; i++)
 		add_step(&t, h, i, "check",
 		    "test the fence devices of its peers");
+	add_templates(&t, h);
 	add_stack(&t, h);
 	task_add(p, &t, "set up HA on the hosts");
 	plan_require(p, installed);

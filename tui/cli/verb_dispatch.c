@@ -26,6 +26,9 @@ apply(const struct verb_call *call, struct session *s, bool demo)
 	int rc;
 
 	verb_call_order(&o, call);
+	o.unattended = !isatty(STDIN_FILENO) &&
+	    !verb_call_flag(call, "--yes") &&
+	    !verb_call_flag(call, "--dry-run");
 	rc = verb_order_plan(&o, call->verb, s);
 	if (rc == 0)
 		rc = verb_order_apply(&o, s, demo, NULL);

@@ -44,6 +44,12 @@ serve(struct node *n)
 }
 
 static int
+serve_images(struct node *n)
+{
+	return hanode_serve_images(&n->err);
+}
+
+static int
 check(struct node *n)
 {
 	if (hanode_check(&n->conf, &n->err) != 0)
@@ -219,6 +225,7 @@ static const struct operation {
 	{ "revision", 0, NEEDS_NOTHING, print_revision },
 	{ "reserve", 0, NEEDS_NOTHING, keep_reserve },
 	{ "serve", 1, NEEDS_NOTHING, serve },
+	{ "images", 0, NEEDS_NOTHING, serve_images },
 	{ "release", 0, NEEDS_SETTINGS, release },
 	{ "check", 0, NEEDS_HA, check },
 	{ "fence", 1, NEEDS_HA, fence },

@@ -6,6 +6,9 @@
 #include "core/storage/iso.h"
 #include "tui/commands/verb_download.h"
 
+#define GUARD_UPDATES                                                          \
+	"%s is unreachable. Guard updates its ISOs when it is back."
+
 /* On the first reachable host of --cluster, or of any. */
 static int
 begin(struct task *t, uint32_t *cluster, const struct plan *p,
@@ -33,7 +36,9 @@ spread(struct verb_result *out, struct task *t, const char *name,
 {
 	const char *skipped = iso_spread(t, name, cluster, m);
 
-	if (skipped != NULL)
+	if (skipped != NULL && conf_self(model_conf(m)) != CONF_NO_HOST)
+		verb_warn(out, GUARD_UPDATES, skipped);
+	else if (skipped != NULL)
 		verb_warn(out, ISO_SKIPPED, skipped, name);
 	verb_preview(out, "Each host gets %s in %s.", name,
 	    iso_directory(model_conf(m)));
@@ -113,7 +118,10 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		if (!iso_belongs_on(m, i, cluster))
 			continue;
 		if (inventory_of(m)->host_error[i] != NULL)
-			verb_warn(out, "%s is unreachable, and keeps any copy.",
+			verb_warn(out,
+			    conf_self(model_conf(m)) != CONF_NO_HOST ?
+				GUARD_UPDATES :
+				"%s is unreachable, and keeps any copy.",
 			    model_host(m, i)->name);
 		else if (iso_find(m, i, name, NULL) != NULL)
 			task_step(&t, TASK_FINISH, TASKSTEP_ISO_DELETE,

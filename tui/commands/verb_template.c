@@ -1,4 +1,5 @@
-/* template add, list and delete. Templates are files on this machine. */
+/* template add, list and delete. Templates are files on this machine, and under
+ * HA on every host. */
 #include <stdio.h>
 #include <string.h>
 
@@ -113,12 +114,40 @@ begin_from_vm(struct task *t, struct verb_result *out, const char **type,
 static void
 begin_here(struct task *t, const struct plan *p, const struct conf *conf)
 {
-	uint32_t host = 0;
+	uint32_t host = conf_self(conf) != CONF_NO_HOST ? conf_self(conf) : 0;
 
 	while (host + 1 < conf->nhosts &&
 	    conf->clusters[conf->hosts[host].cluster].read_only)
 		host++;
 	task_init(t, p, conf, host);
+}
+
+/* Under HA, any host may be the next to run commands. */
+static void
+add_sharing(struct task *t, struct verb_result *out, const char *text,
+    const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	struct task_step *s = NULL;
+
+	if (conf_self(conf) == CONF_NO_HOST)
+		return;
+	FOR_EACH_HOST (h, m) {
+		if (h->cluster != conf_ha_cluster(conf) ||
+		    h->id == conf_self(conf))
+			continue;
+		if (h->health == HOST_DOWN) {
+			verb_warn(out,
+			    "%s is unreachable. Guard updates its "
+			    "templates when it is back.",
+			    h->name);
+			continue;
+		}
+		if (s == NULL)
+			s = task_step(t, TASK_FINISH, TASKSTEP_TEMPLATE_SHARE,
+			    "%s", text);
+		STEP_PUT(&s->args, .peers = ONE_TEXT(h->name));
+	}
 }
 
 static int
@@ -177,6 +206,7 @@ plan_add_template(struct verb_result *out, const struct verb_call *call,
 	    "build the image of template %s", call->args.v[0]);
 	task_step(&t, TASK_FINISH, TASKSTEP_TEMPLATE_PUBLISH,
 	    "add the template %s", call->args.v[0]);
+	add_sharing(&t, out, "copy the template to the other hosts", m);
 	STEP_PUT(task_recovery(&t, TASK_THEN_CLEAN), .recovery.draft = true);
 	task_add(&out->plan, &t, "add the template %s", call->args.v[0]);
 	out->harmless = true;
@@ -206,7 +236,9 @@ remove_copies(struct verb_result *out, const char *name, const struct model *m)
 	}
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (inv->host_error[i] != NULL)
-			verb_warn(out, "%s is not listed, and keeps any copy.",
+			verb_warn(out,
+			    "%s is not listed, and keeps any copy in its "
+			    "pools.",
 			    model_host(m, i)->name);
 }
 
@@ -223,6 +255,7 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	STEP_PUT(&t.args, .name = call->args.v[0]);
 	task_step(&t, TASK_FINISH, TASKSTEP_TEMPLATE_DELETE,
 	    "delete the template %s", call->args.v[0]);
+	add_sharing(&t, out, "delete the template on the other hosts", m);
 	STEP_PUT(task_recovery(&t, TASK_THEN_CLEAN), .recovery.draft = true);
 	task_add(&out->plan, &t, "delete the template %s", call->args.v[0]);
 	remove_copies(out, call->args.v[0], m);

@@ -1,12 +1,14 @@
 /* Connects commands and guard to backends/ha. */
 #include "tui/session/hanode.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "backends/config/confwrite.h"
 #include "backends/ha/hafence.h"
 #include "backends/ha/hahandler.h"
 #include "backends/ha/hahistory.h"
+#include "backends/ha/haimages.h"
 #include "backends/ha/hamove.h"
 #include "backends/ha/hapeer.h"
 #include "backends/ha/haprobe.h"
@@ -193,6 +195,23 @@ hanode_fetch_guard(const struct conf *conf, struct err *err)
 	return hastate_init(&s, err) == 0 ? hamove_here(&s, conf, err) : -1;
 }
 
+int
+hanode_serve_images(struct err *err)
+{
+	return haimages_serve(err);
+}
+
+bool
+hanode_has_file(const char *pattern)
+{
+	const char *root = getenv("PACKAGES_ROOT");
+	char *path = x_asprintf("%s%s", root != NULL ? root : "", pattern);
+	bool found = tool_exists(path);
+
+	x_free(path);
+	return found;
+}
+
 /* --- In guard --- */
 
 int
@@ -206,10 +225,18 @@ hanode_take_over(const struct conf *conf, struct err *err)
 	return hasync_take_over(&s, conf, err);
 }
 
+static void
+log_trouble(void *session, const struct span *trouble)
+{
+	if (trouble->text[0] != '\0')
+		session_note(session, EVENT_NO_HOST, NOTE_WARNING,
+		    trouble->text);
+}
+
 struct backend **
 hanode_begin_copies(struct session *s)
 {
-	struct backend **copies = x_calloc(s->conf.nhosts, sizeof *copies);
+	struct backend **copies = x_calloc(s->conf.nhosts + 1, sizeof *copies);
 
 	for (uint32_t i = 0; i < s->conf.nhosts; i++) {
 		if (s->conf.hosts[i].is_self || conf_is_server(&s->conf, i))
@@ -217,6 +244,9 @@ hanode_begin_copies(struct session *s)
 		copies[i] = hasync_new(&s->conf, i);
 		wiring_add(&s->wiring, copies[i]);
 	}
+	copies[s->conf.nhosts] =
+	    haimages_new(&s->conf, &(struct span_sink){ log_trouble, s });
+	wiring_add(&s->wiring, copies[s->conf.nhosts]);
 	return copies;
 }
 
@@ -238,7 +268,7 @@ hanode_report_copies(struct backend *const *copies, struct guarding *g)
 void
 hanode_end_copies(struct backend **copies, struct session *s)
 {
-	for (uint32_t i = 0; copies != NULL && i < s->conf.nhosts; i++)
+	for (uint32_t i = 0; copies != NULL && i <= s->conf.nhosts; i++)
 		wiring_end(&s->wiring, copies[i]);
 	x_free(copies);
 }

@@ -46,11 +46,16 @@ int hanode_save(struct conf *conf, const char *changes, struct err *err);
 /* Asks Pacemaker for guard, and waits for it. */
 int hanode_fetch_guard(const struct conf *conf, struct err *err);
 
+int hanode_serve_images(struct err *err);
+/* Whether a file matches the pattern. Tests set PACKAGES_ROOT. */
+bool hanode_has_file(const char *pattern);
+
 /* --- In guard --- */
 
 int hanode_take_over(const struct conf *conf, struct err *err);
 
-/* The children that copy its state, by host. */
+/* The children that copy its state, by host; then the one for templates and
+ * ISOs. */
 struct backend **hanode_begin_copies(struct session *s);
 /* Passes their errors on to guard. Both take NULL. */
 void hanode_report_copies(struct backend *const *copies, struct guarding *g);

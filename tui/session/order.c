@@ -1,6 +1,7 @@
 /* From an order to its plan, or to the reasons against it. */
 #include "tui/session/order.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/actions/crm.h"
@@ -8,7 +9,9 @@
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
 #include "core/ha/survivor.h"
+#include "core/hosts/packages.h"
 #include "core/planner/reorg_plan.h"
+#include "tui/session/hanode.h"
 #include "tui/session/order_rename.h"
 #include "tui/session/preflight.h"
 
@@ -260,16 +263,42 @@ plan_goal(struct order *o, const struct model *m, const struct probes *probes)
 }
 
 static void
+warn_of_packages(struct verb_result *r, const char *names,
+    const struct model *m)
+{
+	size_t n = strlen(r->warning);
+
+	snprintf(r->warning + n, sizeof r->warning - n,
+	    "%s%s lacks packages for this, so apt first installs: %s",
+	    n > 0 ? "\n" : "", model_host(m, conf_self(model_conf(m)))->name,
+	    names);
+	r->harmless = false;
+}
+
+static void
 plan_call(struct order *o, const struct model *m)
 {
+	struct packages k = { hanode_has_file, o->unattended,
+		BUF_INIT(BUF_UNLIMITED) };
 	struct err err = { 0 };
 
-	if (o->build(&o->built, o->call, m, &err) != 0) {
-		refuse(o, &err);
-		return;
+	if (o->build(&o->built, o->call, m, &err) == 0) {
+		o->plan = o->built.plan;
+		packages_offer(&o->plan, &k, m);
+	} else {
+		packages_offer_for_source(&o->plan, &k, m, &err);
+		if (o->plan.n == 0) {
+			refuse(o, &err);
+			return;
+		}
+		o->built = (struct verb_result){ .incomplete = true,
+			.warning = "This only installs what the image needs. "
+				   "Run the command again afterwards." };
 	}
-	o->plan = o->built.plan;
 	plan_init(&o->built.plan);
+	if (k.names.len > 0)
+		warn_of_packages(&o->built, k.names.p, m);
+	buf_free(&k.names);
 	o->nplanned = o->plan.n;
 }
 
