@@ -136,7 +136,7 @@ add_unguarded(struct status *s, const struct conf *conf)
 		if (conf->clusters[i].role == ROLE_XEN &&
 		    notice_find(s->m, NOTICE_GUARD, i, "") == NULL)
 			status_join(&clusters, conf->clusters[i].name,
-			    STATUS_REMEDY(SHOW_HA));
+			    remedy_for_unarmed(s->m, i));
 	status_add_group(s, GRADE_UNKNOWN, "no-guard",
 	    "alarms may reach nobody, as no guard acts for", &clusters);
 }

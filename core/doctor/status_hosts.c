@@ -140,7 +140,8 @@ add_unarmed(struct status *s, uint32_t cluster, const char *name,
 	status_add(s,
 	    h != NULL && host_kept_empty(h) ? GRADE_HINT : GRADE_PROBLEM,
 	    "ha-unarmed", name,
-	    h != NULL ? remedy_for_host(s->m, h) : STATUS_REMEDY(SHOW_HA),
+	    h != NULL ? remedy_for_host(s->m, h) :
+			remedy_for_unarmed(s->m, cluster),
 	    "%s: %s", name, text);
 }
 

@@ -32,7 +32,6 @@ enum remedy_id {
 	REMEDY_EDIT,
 	REMEDY_REPAIR,
 	REMEDY_DISABLE_AUTOSTART,
-	REMEDY_SHOW_CONSOLE,
 	REMEDY_SHOW_VM,
 	REMEDY_LEAVE_OUTDATED,
 
@@ -70,7 +69,6 @@ enum remedy_id {
 	REMEDY_FAILOVER,
 	REMEDY_FAILOVER_BY_HAND,
 	REMEDY_MAKE_ROOM,
-	REMEDY_FAILBACK,
 	REMEDY_POWER_ON,
 	REMEDY_REPAIR_HOST,
 	REMEDY_END_MAINTENANCE,
@@ -153,5 +151,8 @@ struct remedy remedy_for_host(const struct model *m, const struct host *h);
 struct remedy remedy_for_stranded(const struct model *m, const struct host *h);
 /* For a VM that is stopped, crashed, stranded or lost: how it runs again. */
 struct remedy remedy_for_down(const struct model *m, const struct vm *vm);
+
+/* For a cluster whose HA is not armed. */
+struct remedy remedy_for_unarmed(const struct model *m, uint32_t cluster);
 
 #endif

@@ -210,3 +210,16 @@ remedy_for_down(const struct model *m, const struct vm *vm)
 		return (struct remedy){ REMEDY_KILL, .vm = vm };
 	return for_stopped(m, vm);
 }
+
+/* Under `ha enable`, Pacemaker starts guard, and `ha status` shows why it does
+ * not. */
+struct remedy
+remedy_for_unarmed(const struct model *m, uint32_t cluster)
+{
+	bool lacks_service =
+	    model_conf(m)->clusters[cluster].ha != HA_ON_HOSTS &&
+	    notice_find(m, NOTICE_GUARD, cluster, "") == NULL;
+
+	return (struct remedy){ .id = lacks_service ? REMEDY_RUN_GUARD :
+						      REMEDY_SHOW_HA };
+}

@@ -220,9 +220,10 @@ judge_guard(struct gap *g, const struct model *m)
 	else if (state == HA_UNUSED)
 		gap_open(g, GAP_NO_GUARD, MODEL_NONE, NULL, m);
 	else if (state != HA_ARMED &&
-	    gap_open(g, GAP_HA_UNARMED, MODEL_NONE, text, m) &&
-	    state == HA_HOLD)
-		g->remedy.id = REMEDY_RESUME_HA;
+	    gap_open(g, GAP_HA_UNARMED, MODEL_NONE, text, m))
+		g->remedy.id = state == HA_HOLD ?
+		    REMEDY_RESUME_HA :
+		    remedy_for_unarmed(m, vm->cluster).id;
 }
 
 static void

@@ -89,13 +89,22 @@ print_remedy(const struct status_line *l)
 		    INDENT);
 	if (l->next[0] != '\0')
 		printf("%*s%s: xendeck %s\n", INDENT, "",
-		    has_task ? "With" : "Next", l->next);
+		    has_task ? "Run" : "Next", l->next);
 	if (!has_task && l->note[0] != '\0')
 		verb_print_wrapped(l->note, printf("%*sNote:", INDENT, ""),
 		    INDENT);
 }
 
-/* Lines that have the same remedy show it once. */
+static bool
+repeats_remedy(const struct status *s, const struct status_line *l)
+{
+	for (const struct status_line *above = s->v; above < l; above++)
+		if (strcmp(l->next, above->next) == 0 &&
+		    strcmp(l->note, above->note) == 0)
+			return true;
+	return false;
+}
+
 static void
 print_text(const struct status *s)
 {
@@ -106,8 +115,7 @@ print_text(const struct status *s)
 		    printf("%-8s %-11s", findings_grades[l->grade],
 			status_topics[l->topic]),
 		    INDENT);
-		if (i + 1 == s->n || strcmp(l->next, l[1].next) != 0 ||
-		    strcmp(l->note, l[1].note) != 0)
+		if (!repeats_remedy(s, l))
 			print_remedy(l);
 	}
 }
