@@ -101,6 +101,16 @@ leaves_nothing
 
 exhaustive || exit 0
 
+round='a replica that does not start is an alarm, until a test passes'
+echo 'cannot open the kernel' >"$tmp/beta/fail.create"
+deck 1 c replica test db
+deck 6 c alarms
+says out 'db: the test of its replica on beta failed'
+rm "$tmp/beta/fail.create"
+deck 0 c replica test db --wait 20
+deck 0 c replica list
+lacks out failed
+
 round='no room'
 echo 86 | tee "$tmp/alpha/used" >"$tmp/beta/used"
 for kind in backup replica; do

@@ -201,8 +201,9 @@ a_lock_is_retried_soon(void **state)
 	(void)state;
 	rig_open(&r, "at = \"02:30\";", "06-03 02:30");
 	notice_apply(r.model,
-	    &(struct notice){ NOTICE_BACKUP_TRIED, 0, "db",
-		BACKUPSTATE_LOCKED ": why", r.now_ms + NOTICE_LASTING_MS });
+	    &(struct notice){ NOTICE_BACKUP_TRIED, 0, "db", "any words",
+		r.now_ms + NOTICE_LASTING_MS });
+	note(&r, NOTICE_BACKUP_LOCKED);
 	runs(&r, "06-04 00:00", "06-03 02:40");
 	rig_close(&r);
 }

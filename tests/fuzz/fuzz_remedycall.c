@@ -1,0 +1,34 @@
+/* Any line can be read, and any word survives its quotes. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/base/quote.h"
+#include "tui/commands/remedycall.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
+
+int
+LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
+{
+	static const struct verb verb = {
+		.name = "do", .args = "WORD...", .raw = true
+	};
+	static const struct verb *const table[] = { &verb, NULL };
+	char *text = x_strndup((const char *)data, n);
+	struct buf line = BUF_INIT(BUF_UNLIMITED);
+	struct verb_call call;
+
+	remedycall_read(&call, table, text, NULL);
+	verb_call_free(&call);
+	buf_puts(&line, "do ");
+	quote_argv(&line, (const char *const[]){ text, NULL });
+	if (remedycall_read(&call, table, line.p, NULL) == 0 &&
+	    text[0] != '-' &&
+	    (call.args.n != 1 || strcmp(call.args.v[0], text) != 0))
+		abort();
+	verb_call_free(&call);
+	buf_free(&line);
+	x_free(text);
+	return 0;
+}

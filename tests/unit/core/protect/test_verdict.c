@@ -1,0 +1,426 @@
+/* The verdict on db, which runs on h0 with a backup, and a replica on h1. */
+#include <stdio.h>
+#include <string.h>
+
+#include "backends/config/confread.h"
+#include "core/base/mem.h"
+#include "core/model/inventory.h"
+#include "core/planner/prospect.h"
+#include "core/protect/poolfault.h"
+#include "core/protect/protection.h"
+#include "core/protect/replicaduty.h"
+#include "core/storage/backup.h"
+#include "core/xen/hostsetup.h"
+#include "tests/lib/unit.h"
+#include "tests/lib/world.h"
+
+#define RECORD(role, other, more)                                              \
+	"copy\tformat\t1\ncopy\tvm\tdb\ncopy\trole\t" role                     \
+	"\ncopy\tgeneration\t1 00000001\ncopy\tsource\th0\ncopy\tpeer\t" other \
+	"\tboot\ncopy\tdisk\t/dev/v/a\n" more "copy\tend\t1\n"
+#define LISTED  "copies\tlisted\tyes\nlink\tlo\tother\n"
+#define BRIDGE  "link\tbr0\tbridge\n"
+#define CURRENT RECORD("current", "h1", "") LISTED BRIDGE
+#define REPLICA                                                                \
+	RECORD("replica", "h0",                                                \
+	    "copy\tmark\t20240101T000000Z\ncopy\ttime\t1704067200000\n")       \
+	LISTED
+#define POOL(host, free) host "\tpool\tthin\tv/t\t1000\t" free "\n"
+
+static const char settings[] =
+    "clusters = ( { name = \"c\"; on_host_down = \"auto\"; hosts = (\n"
+    "{ name = \"h0\"; fence = ( { agent = \"fence_dummy\"; } ); },\n"
+    "{ name = \"h1\"; fence = ( { agent = \"fence_dummy\"; } ); } ); } );\n"
+    "storage = { backup_store = \"ssh://root@h1" CONFSTORE_FOLDER "\"; };\n"
+    "backups = ( { match = \"db\"; every = \"24 h\"; exclude = \"xvdb\"; } );\n"
+    "replicas = ( { match = \"db\"; to = [ \"h1\" ]; every = \"15 min\";\n"
+    "max_loss = \"46 min\"; } );\n";
+
+static struct world w;
+static int64_t wall_ms;
+static const char *facts[2]; /* NULL: that host is down */
+static bool has_guard;
+
+static void
+note(enum notice_kind kind, const char *name, const char *text)
+{
+	const struct notice n = notice_now(w.model, kind, 0, name, text);
+
+	notice_apply(w.model, &n);
+}
+
+static void
+apply(uint32_t host, struct event e)
+{
+	e.host = host;
+	e.at = e.looked = w.now;
+	e.wall_ms = wall_ms;
+	model_apply(w.model, &e);
+}
+
+static void
+report(uint32_t host)
+{
+	static const char def[] = "name='db'\nmemory=1024\nvif=['bridge=br0']"
+				  "\ndisk=['/dev/v/a,raw,xvda,w']\n";
+	const struct def_file files[] = {
+		{ HOSTSETUP_PATH, facts[host], strlen(facts[host]), -1 },
+		{ "/etc/xen/db.cfg", def, strlen(def), -1 },
+	};
+	const struct defs *d = defs_read(NULL, files, 2 - host, NULL);
+
+	w.obs[host].t_ns++;
+	w.obs[host].seq++;
+	apply(host, (struct event){ .type = EVENT_OBS, .u.obs = &w.obs[host] });
+	apply(host, (struct event){ .type = EVENT_DEFS, .u.defs = d });
+	defs_unref(d);
+}
+
+static void
+pass(int seconds)
+{
+	for (int i = 0; i < seconds; i++) {
+		struct mono next = MONO_NEVER;
+
+		wall_ms += 1000;
+		w.now = mono_add_ms(w.now, 1000);
+		for (uint32_t host = 0; host < 2; host++)
+			if (facts[host] != NULL)
+				report(host);
+		model_tick(w.model, w.now, wall_ms, &next);
+		if (has_guard)
+			note(NOTICE_GUARD, "", "");
+	}
+	prospects_note_now(w.model);
+}
+
+static void
+set_host(uint32_t host, const char *its_facts)
+{
+	facts[host] = its_facts;
+	apply(host,
+	    (struct event){ .type = EVENT_LINK,
+		.u.link = { .state = its_facts != NULL ? LINK_LIVE : LINK_DOWN,
+		    .retry = MONO_NEVER } });
+	pass(20);
+}
+
+static int
+set_up(void **state)
+{
+	static struct obs_disk disks[] = { { .vdev = "xvda",
+					       .target = "/dev/v/a" },
+		{ .vdev = "xvdb", .target = "/dev/v/b" } };
+	static struct obs_nic nic = { .bridge = "br0" };
+	struct conf_errors errs;
+	struct obs_dom *d;
+
+	(void)state;
+	world_init(&w, 1, 2);
+	model_free(w.model);
+	conf_free(&w.conf);
+	conf_init(&w.conf);
+	conf_errors_init(&errs);
+	assert_int_equal(confread_text("test.conf", settings, strlen(settings),
+			     &w.conf, &errs),
+	    0);
+	conf_errors_free(&errs);
+	w.model = model_new(&w.conf);
+	notice_follow(w.model);
+	d = world_dom(&w, 0, 1, 1, "db");
+	d->disks = disks;
+	d->nics = &nic;
+	d->ndisks = d->nnics = 1;
+	w.obs[0].host.boot_id = "boot";
+	wall_ms = INT64_C(1704067200000);
+	has_guard = true;
+	facts[1] = NULL;
+	set_host(0, CURRENT);
+	set_host(1, REPLICA BRIDGE);
+	note(NOTICE_BACKUP, "db", "");
+	return 0;
+}
+
+static int
+tear_down(void **state)
+{
+	(void)state;
+	world_free(&w);
+	return 0;
+}
+
+static const struct vm *
+db(void)
+{
+	return model_find_vm(w.model, 0, &(struct uuid){ { 0 } }, "db");
+}
+
+/* A problem has an alarm, nothing else has one, and the filter agrees. */
+static void
+expect(enum gap_kind kind, enum gap_level level, const char *command)
+{
+	char text[REMEDY_TEXT];
+	struct vm_verdict v;
+	const struct gap *g;
+	struct gap raised;
+	bool alarmed;
+
+	verdict_of(&v, w.model, db());
+	g = v.run.kind != GAP_NONE ? &v.run : verdict_worst(&v);
+	assert_string_equal(gap_infos[g->kind].name, gap_infos[kind].name);
+	assert_int_equal(g->level, level);
+	assert_string_equal(remedy_command(text, &g->remedy, w.model), command);
+	assert_int_equal(protection_has_gap(w.model, db()),
+	    verdict_worst(&v)->kind != GAP_NONE);
+	alarmed = kind != GAP_NONE && gap_infos[kind].alarm == GAP_ALARM_OTHER;
+	for (enum gap_alarm a = 0; a < GAP_ALARM_OTHER; a++)
+		alarmed |= verdict_alarm(&raised, a, w.model, db()) &&
+		    raised.level == GAP_IS_PROBLEM;
+	assert_int_equal(alarmed, level == GAP_IS_PROBLEM);
+}
+
+static void
+expect_forecast(bool survives, bool passing)
+{
+	struct prospects p;
+
+	prospects_init(&p, &w.conf);
+	prospects_look(&p, w.model, &(struct supposed){ .n = 0 }, false);
+	assert_int_equal(p.clusters[0].can.verdict == SURVIVE_YES, survives);
+	assert_int_equal(p.clusters[0].passing, passing);
+	assert_int_equal(p.hosts[0].passing, passing);
+	prospects_free(&p);
+}
+
+static void
+reboot_h0(void)
+{
+	world_undom(&w, 0, 1);
+	w.obs[0].host.boot_id = "another";
+	pass(60);
+}
+
+static void
+list(const char *text)
+{
+	inventory_read(w.model, text, strlen(text));
+}
+
+/* --- Lost protection --- */
+
+static void
+lost_memory_is_an_alarm(void **state)
+{
+	(void)state;
+	expect(GAP_NONE, GAP_IS_CLOSED, "");
+	w.obs[1].host.free_kb = 1024;
+	pass(1);
+	expect(GAP_NO_MEMORY, GAP_IS_PROBLEM, "plan down h0");
+	expect_forecast(false, false);
+}
+
+static void
+a_lost_bridge_is_an_alarm(void **state)
+{
+	(void)state;
+	set_host(1, REPLICA);
+	expect(GAP_NO_BRIDGE, GAP_IS_PROBLEM, "doctor");
+}
+
+static void
+an_attached_disk_does_not_hide_behind_the_first_backup(void **state)
+{
+	(void)state;
+	notice_apply(w.model,
+	    &(struct notice){ NOTICE_BACKUP, 0, "db", "", 0 });
+	expect(GAP_NO_BACKUP, GAP_IS_PASSING, "backup create db");
+	w.obs[0].doms[1].ndisks = 2;
+	pass(1);
+	expect(GAP_ATTACHED_DISK, GAP_IS_PROBLEM, "");
+}
+
+static void
+what_nobody_asked_for_is_no_alarm(void **state)
+{
+	(void)state;
+	w.conf.replicas[0].max_loss_ms = 0;
+	expect(GAP_NO_MAX_LOSS, GAP_IS_UNASKED, "protect db --max-loss auto");
+	w.conf.backups[0].every_ms = 0;
+	expect(GAP_NO_SCHEDULE, GAP_IS_UNASKED, "protect db --backup daily");
+}
+
+/* --- Routine work --- */
+
+static void
+a_first_replica_passes_until_a_round_fails(void **state)
+{
+	(void)state;
+	set_host(1, LISTED BRIDGE);
+	expect(GAP_NO_REPLICA, GAP_IS_PASSING, "replicate db");
+	expect_forecast(false, true);
+	note(NOTICE_REPLICA_TRIED, "h1/db", "no space");
+	expect(GAP_ROUND_FAILED, GAP_IS_PROBLEM, "replicate db");
+	expect_forecast(false, false);
+}
+
+static void
+without_guard_no_replica_will_come(void **state)
+{
+	(void)state;
+	has_guard = false;
+	set_host(1, LISTED BRIDGE);
+	pass(60);
+	expect(GAP_NO_REPLICA, GAP_IS_PROBLEM, "replicate db");
+}
+
+static void
+a_reboot_keeps_the_forecast(void **state)
+{
+	(void)state;
+	world_undom(&w, 0, 1);
+	pass(1);
+	assert_int_equal(db()->state, VM_GONE);
+	expect_forecast(true, false);
+	expect(GAP_NONE, GAP_IS_CLOSED, "");
+}
+
+static void
+maintenance_is_quiet_until_the_replica_stays_old(void **state)
+{
+	struct maintenance_record r = { "c", "h1", .who = "root",
+		.since_ms = wall_ms };
+	struct gap g;
+
+	(void)state;
+	model_maintain(w.model, &r);
+	pass(1);
+	expect(GAP_NO_PEER, GAP_IS_PASSING, "maintenance h1 off");
+	expect_forecast(false, true);
+	note(NOTICE_REPLICA_TRIED, "h1/db", "no space");
+	assert_true(verdict_alarm(&g, GAP_ALARM_REPLICA, w.model, db()));
+	assert_null(g.away);
+	set_host(1, NULL);
+	pass(3600);
+	note(NOTICE_REPLICA_TRIED, "h1/db", REPLICADUTY_MISSED);
+	expect(GAP_NO_PEER, GAP_IS_PASSING, "info h1");
+	r.since_ms = 0;
+	model_maintain(w.model, &r);
+	set_host(1, REPLICA BRIDGE);
+	expect(GAP_REPLICA_TOO_OLD, GAP_IS_PASSING, "replicate db");
+	pass(3600);
+	expect(GAP_REPLICA_TOO_OLD, GAP_IS_PROBLEM, "replicate db");
+}
+
+/* --- Advice --- */
+
+static void
+a_backup_waits_for_its_store_and_follows_its_return(void **state)
+{
+	(void)state;
+	notice_apply(w.model,
+	    &(struct notice){ NOTICE_BACKUP, 0, "db", "", 0 });
+	set_host(1, NULL);
+	assert_int_equal(backup_due_in_guard(db(), w.model).n, 0);
+	note(NOTICE_BACKUP_TRIED, "db", "the connection broke");
+	pass(200);
+	set_host(1, REPLICA BRIDGE);
+	assert_int_equal(backup_due_in_guard(db(), w.model).n, 1);
+	note(NOTICE_BACKUP_TRIED, "db", "no space");
+	pass(200);
+	assert_int_equal(backup_due_in_guard(db(), w.model).n, 0);
+}
+
+static void
+no_failover_is_advised_of_a_host_that_corosync_sees(void **state)
+{
+	(void)state;
+	set_host(0, NULL);
+	expect(GAP_STRANDED, GAP_IS_PROBLEM, "failover h0");
+	w.obs[1].host.free_kb = 1024;
+	pass(1);
+	assert_int_equal(remedy_for_down(w.model, db()).id, REMEDY_MAKE_ROOM);
+	set_host(1,
+	    REPLICA BRIDGE
+	    "crm\tquorum\tyes\ncrm-status\tnode h0\tok online\n");
+	expect(GAP_STRANDED, GAP_IS_PROBLEM, "doctor");
+}
+
+static void
+a_survivor_chooses_its_copy_only_with_proof(void **state)
+{
+	(void)state;
+	set_host(1, NULL);
+	reboot_h0();
+	expect(GAP_DOWN, GAP_IS_PROBLEM, "info h1");
+	note(NOTICE_DOWN, "h1", NOTICE_OFF);
+	expect(GAP_DOWN, GAP_IS_PROBLEM, "replica choose db --on h0 --start");
+}
+
+static void
+a_missing_pool_leads_to_the_replica(void **state)
+{
+	(void)state;
+	reboot_h0();
+	list("h0\tlisted\nh1\tlisted\n" POOL("h0", "500")
+		POOL("h1", "500") "\tlisted\n");
+	expect(GAP_DOWN, GAP_IS_PROBLEM, "start db");
+	list("h0\tlisted\nh1\tlisted\n\tlisted\n");
+	expect(GAP_DOWN, GAP_IS_PROBLEM, "start db");
+	list("h1\tlisted\n" POOL("h1", "500") "\tlisted\n");
+	expect(GAP_DOWN, GAP_IS_PROBLEM, "start db");
+	list("h0\tlisted\nh1\tlisted\n" POOL("h1", "500") "\tlisted\n");
+	expect(GAP_POOL_FAILED, GAP_IS_PROBLEM,
+	    "replica choose db --on h1 --start");
+}
+
+static void
+a_failed_pool_is_a_problem_of_its_running_vm(void **state)
+{
+	(void)state;
+	set_host(0, CURRENT "health\tthin v-t\tcritical Fail\n");
+	expect(GAP_POOL_FAILED, GAP_IS_PROBLEM, "kill db");
+}
+
+static void
+count_fault(void *count, const struct health_fault *f)
+{
+	assert_non_null(strstr(f->text, "95 % full"));
+	++*(int *)count;
+}
+
+static void
+a_full_pool_without_a_health_row_is_a_fault(void **state)
+{
+	int count = 0;
+
+	(void)state;
+	list("h0\tlisted\nh0\tpool\tzfs\ttank\t1000\t50\nh0\tpool\tlvm\tv\t1000"
+	     "\t0\n" POOL("h0", "1") "\tlisted\n");
+	health_faults(w.model, 0, count_fault, &count);
+	assert_int_equal(count, 1);
+}
+
+#define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(lost_memory_is_an_alarm),
+		TEST(a_lost_bridge_is_an_alarm),
+		TEST(an_attached_disk_does_not_hide_behind_the_first_backup),
+		TEST(what_nobody_asked_for_is_no_alarm),
+		TEST(a_first_replica_passes_until_a_round_fails),
+		TEST(without_guard_no_replica_will_come),
+		TEST(a_reboot_keeps_the_forecast),
+		TEST(maintenance_is_quiet_until_the_replica_stays_old),
+		TEST(a_backup_waits_for_its_store_and_follows_its_return),
+		TEST(no_failover_is_advised_of_a_host_that_corosync_sees),
+		TEST(a_survivor_chooses_its_copy_only_with_proof),
+		TEST(a_missing_pool_leads_to_the_replica),
+		TEST(a_failed_pool_is_a_problem_of_its_running_vm),
+		TEST(a_full_pool_without_a_health_row_is_a_fault),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
