@@ -182,8 +182,12 @@ for_stopped(const struct model *m, const struct vm *vm)
 		return (struct remedy){ REMEDY_REPAIR, .vm = vm };
 	if (doubt != MODEL_NONE && model_host(m, doubt)->health == HOST_LIVE)
 		return (struct remedy){ REMEDY_DOCTOR, .vm = vm };
-	if (origin < model_nhosts(m) &&
-	    (doubt != MODEL_NONE || is_side_in_doubt(m, vm, origin)))
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && is_side_in_doubt(m, vm, h->id))
+			return (struct remedy){ REMEDY_CHOOSE_SIDE, vm,
+				.host = h };
+	if (origin < model_nhosts(m) && doubt != MODEL_NONE &&
+	    !mirror_has(m, vm))
 		return (struct remedy){ REMEDY_CHOOSE, vm,
 			.host = model_host(m, origin) };
 	return (struct remedy){ vm_has_crashed(vm) ? REMEDY_START_CRASHED :

@@ -39,6 +39,11 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note =
 		"That gives up the writes since the last round of its replica",
 	    .confirms_down = true },
+	[REMEDY_CHOOSE_SIDE] = { REMEDY_IS_COMMAND,
+	    .words = "replica choose %Q --on %H",
+	    .note = "That gives up any newer writes on the other side; then "
+		    "start %V",
+	    .confirms_down = true },
 	[REMEDY_CHOOSE_BY_HAND] = { REMEDY_IS_MANUAL, .words = "",
 	    .note = "Look at both copies, then run: xendeck replica choose %Q "
 		    "--on HOST" },
