@@ -15,7 +15,6 @@ static const enum remedy_id defaults[ALARM_NKINDS] = {
 	[ALARM_VM_CPU] = REMEDY_SHOW_VM,
 	[ALARM_VM_NAME] = REMEDY_DOCTOR,
 	[ALARM_VM_AUTOSTART] = REMEDY_DISABLE_AUTOSTART,
-	[ALARM_HA_UNARMED] = REMEDY_SHOW_HA,
 	[ALARM_HA_TROUBLE] = REMEDY_SHOW_HA,
 	[ALARM_HA_HOLD] = REMEDY_RESUME_HA,
 	[ALARM_UNFINISHED] = REMEDY_DOCTOR,
@@ -68,6 +67,8 @@ for_host(const struct alarm *x, const struct host *h, const struct model *m)
 	if (x->kind == ALARM_HOST_DOWN || x->kind == ALARM_HOST_REFUSED ||
 	    x->kind == ALARM_MAINTENANCE)
 		return remedy_for_host(m, h);
+	if (x->kind == ALARM_HA_UNARMED)
+		return remedy_for_unarmed(m, x->cluster);
 	if (x->kind == ALARM_UNFINISHED &&
 	    notice_find(m, NOTICE_UNFINISHED, x->cluster, x->item) != NULL)
 		return (struct remedy){ REMEDY_REPAIR_VOLUMES, .host = h };
@@ -160,7 +161,8 @@ put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
 		buf_printf(out,
 		    "To move its VMs back, run xendeck failback %s.\n",
 		    i->subject);
-	if (i->kind == INCIDENT_CRASH)
+	if (i->kind == INCIDENT_CRASH &&
+	    incident_model_vm(m, i->cluster, i->subject) != NULL)
 		buf_printf(out,
 		    "xendeck console %s --log may show why it crashed.\n",
 		    i->subject);

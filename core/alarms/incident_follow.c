@@ -121,8 +121,8 @@ static bool
 is_given_up(const struct incident_vm *v, const struct incident *i,
     const struct vm *vm, const struct model *m)
 {
-	const struct notice *stop =
-	    notice_find(m, NOTICE_STOPPED, i->cluster, v->name);
+	const struct notice *stop = notice_find(m, NOTICE_STOPPED, i->cluster,
+	    vm != NULL ? vm->name : v->name);
 
 	if (stop != NULL && strcmp(stop->text, NOTICE_BY_OPERATOR) == 0)
 		return vm == NULL || !vm_has_crashed(vm);
@@ -175,11 +175,25 @@ follow_wait(struct incident_vm *v, const struct incident *i,
 	v->why = arena_strdup(mem, why);
 }
 
+/* By the name that it had, or has been given since. */
+static const struct vm *
+find_vm(const struct incident_vm *v, const struct incident *i,
+    const struct model *m)
+{
+	struct notice n = { NOTICE_RENAMED, i->cluster, .name = "" };
+
+	while (notice_step(m, &n))
+		if (strcmp(n.text, v->name) == 0 &&
+		    notice_at_ms(&n) >= i->failed_ms)
+			return incident_model_vm(m, i->cluster, n.name);
+	return incident_model_vm(m, i->cluster, v->name);
+}
+
 static void
 follow_vm(struct incident_vm *v, const struct incident *i, struct arena *mem,
     const struct model *m)
 {
-	const struct vm *vm = incident_model_vm(m, i->cluster, v->name);
+	const struct vm *vm = find_vm(v, i, m);
 
 	if (vm != NULL && vm->state == VM_RUNNING &&
 	    is_back(i, model_host(m, vm->host)))

@@ -316,9 +316,10 @@ incident_story(struct buf *out, const struct incident *i, const struct model *m)
 	enum { FEW = 3 };
 	char text[INCIDENT_TEXT];
 
-	buf_printf(out, "%s.\n", incident_title(text, i, m));
-	if (i->nvms > 1 || i->vms->fate == FATE_RUNNING)
-		put_vms(out, i, FEW, m);
+	buf_printf(out, "%s.\n",
+	    i->nvms > 1 ? incident_title(text, i, m) :
+			  incident_event(text, i, m));
+	put_vms(out, i, FEW, m);
 	if (i->nvms > FEW)
 		buf_puts(out, "xendeck alarms --incidents lists all VMs.\n");
 }

@@ -34,7 +34,8 @@ say 'power cut'
 power_off alpha
 await 300 'alpha failed at'
 must wait_for 600 all_run_on_beta
-await 100 '30 VMs restarted on beta'
+await 100 '30 VMs run again'
+shows 'db01 .*restarted on beta .*lost its writes' || fail 'the screen lacks a loss'
 screen send-keys J
 await 60 'fail.*alpha'
 must wait_for 100 mailed '^30 VMs restarted on beta, 20 VMs lost writes'

@@ -338,6 +338,19 @@ a_crash_loop_is_one_incident(void **state)
 }
 
 static void
+a_renamed_vm_is_followed(void **state)
+{
+	(void)state;
+	crash_db();
+	PASS(30);
+	NOTICE(RENAMED, "db2", "db");
+	world_undom(&r.w, 0, DB);
+	world_dom(&r.w, 0, 9, DB, "db2");
+	PASS(30);
+	mailed(2, "db restarted on h0");
+}
+
+static void
 maintenance_is_quiet_for_a_day(void **state)
 {
 	(void)state;
@@ -516,6 +529,7 @@ main(void)
 		TEST(new_reasons_and_late_starts_are_sent),
 		TEST(xendomains_does_not_hide_a_reboot),
 		TEST(a_crash_loop_is_one_incident),
+		TEST(a_renamed_vm_is_followed),
 		TEST(maintenance_is_quiet_for_a_day),
 		TEST(a_move_of_guard_repeats_nothing),
 		TEST(the_next_guard_sends_what_never_arrived),
