@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "core/model/current.h"
 #include "core/protect/phrase.h"
 
 void
@@ -37,6 +38,10 @@ gap_of(enum gap_kind kind, const struct vm *vm, uint32_t host,
 	struct gap g = { kind, GAP_IS_PROBLEM, vm, h,
 		.remedy = { gap_infos[kind].remedy, vm, .host = h } };
 
+	/* Until a broken move is settled, its disks take no other command. */
+	if (remedy_infos[g.remedy.id].kind == REMEDY_IS_COMMAND &&
+	    vm->ncopies == 0 && current_arrival(m, vm) != NULL)
+		g.remedy.id = REMEDY_REPAIR;
 	if (gap_infos[kind].needs_host && h != NULL)
 		blame_host(&g, m);
 	return g;
