@@ -16,6 +16,7 @@ crash() { # VM HOST
 
 conf_more='alarms = { host_cpu = 0; };'
 boot alpha beta
+install_xl
 vm web alpha
 enable_ha
 use_mail
@@ -37,7 +38,6 @@ say 'a crash'
 crash web alpha
 wait_for 120 mailed '^Next: xendeck start web' || fail 'no mail reports the crash'
 must deck start web --yes
-: >$R/alpha/root/var/log/xen/xl-web.log # as xl does
 wait_for 120 mailed '^web restarted' || fail 'no mail reports the restart'
 must wait_slowly 100 is_calm
 expect_mails 2 crash

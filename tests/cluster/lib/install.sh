@@ -134,3 +134,15 @@ configure_xendeck() {
 		${conf_more:-}
 	END
 }
+
+# After boot: an xl that can migrate.
+install_xl() {
+	local host command
+	cp "$project/tests/life/xl.py" $R/xen/life_xl.py
+	cp "$rig/storm/xl.py" $R/xen
+	for host in "${hosts[@]}"; do
+		for command in create migrate migrate-receive; do
+			ln -s ../xl.py "$R/xen/$host/xl.$command"
+		done
+	done
+}

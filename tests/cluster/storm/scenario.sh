@@ -4,17 +4,6 @@
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/../rig.sh"
 
-install_xl() {
-	local host command
-	cp "$project/tests/life/xl.py" $R/xen/life_xl.py
-	cp "$rig/storm/xl.py" $R/xen
-	for host in "${hosts[@]}"; do
-		for command in create migrate migrate-receive; do
-			ln -s ../xl.py "$R/xen/$host/xl.$command"
-		done
-	done
-}
-
 names=(alpha beta gamma)
 export links=$2
 conf_more='
