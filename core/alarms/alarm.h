@@ -176,6 +176,8 @@ size_t alarms_count_since(const struct alarms *a, uint64_t id);
 
 /* Neither acknowledged nor silenced nor folded, and going on. */
 bool alarm_is_loud(const struct alarm *x);
+/* A repaired incident. alarms_count_kind leaves it out. */
+bool alarm_is_past(const struct alarm *x);
 /* It only follows from something else. A host or VM that is down is never
  * folded. */
 bool alarm_is_folded(const struct alarm *x);

@@ -17,6 +17,12 @@ alarm_is_loud(const struct alarm *x)
 	    !alarm_is_folded(x);
 }
 
+bool
+alarm_is_past(const struct alarm *x)
+{
+	return x->kind == ALARM_INCIDENT && x->level != NOTE_ALARM;
+}
+
 struct alarm_counts
 alarms_count(const struct alarms *a)
 {
@@ -49,6 +55,8 @@ alarms_count_kind(const struct alarms *a, enum alarm_kind kind)
 	     a->live[i]->kind == kind; i++) {
 		const struct alarm *x = a->live[i];
 
+		if (alarm_is_past(x))
+			continue;
 		if (alarm_is_loud(x))
 			n.loud[x->level]++;
 		else if (x->state == ALARM_ACTIVE && alarm_is_folded(x))

@@ -105,7 +105,7 @@ list_present(const struct alarms *a, const struct alarm *v[ALARMS_LIVE_MAX])
 	size_t all = alarms_list(a, v, ALARMS_LIVE_MAX), n = 0;
 
 	for (size_t i = 0; i < all; i++)
-		if (v[i]->kind != ALARM_INCIDENT || v[i]->level == NOTE_ALARM)
+		if (!alarm_is_past(v[i]))
 			v[n++] = v[i];
 	return n;
 }

@@ -107,7 +107,8 @@ a_failover_is_two_mails(void **state)
 	repair_h0();
 	mailed(2, "kept on h0 as db-lost");
 	has(&r.scripts, "recovery host-down");
-	assert_int_equal(loud(ALARM_INCIDENT), 1);
+	assert_int_equal(loud(ALARM_INCIDENT), 0);
+	assert_int_equal(alarms_count(r.alarms).active, 1);
 	assert_int_equal(acknowledge("h1"), -1);
 	assert_int_equal(acknowledge("h0"), 0);
 	PASS(30);
