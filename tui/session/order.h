@@ -25,6 +25,7 @@ struct verb_result {
 	char summary[512]; /* one sentence before the question; or "" */
 	bool explains;     /* the preview is always shown, not only in a form */
 	bool harmless;     /* it needs no confirmation */
+	bool reads_source; /* that of the inventory; also set after a refusal */
 	char installs[OBS_NAME_MAX + 1]; /* its screen is offered then; or "" */
 	char remark[400]; /* a line of the warning that is good news; or "" */
 	size_t diff_from, diff_to; /* the preview's lines of configuration */
