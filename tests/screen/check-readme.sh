@@ -26,7 +26,7 @@ awk '
 	inside && (/^    / || /^$/) { next }
 	{ inside = 0; print }
 	/^The home screen .*:$/ {
-		screen("golden/demo-80x24")
+		screen("golden/pair-of-4-80x24")
 		inside = 1
 		shots++
 	}

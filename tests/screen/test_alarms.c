@@ -81,7 +81,7 @@ enter_only_tells(void **state)
 	KEYS('a', KEYC_ENTER);
 	assert_int_equal(alarms_count(s.alarms).acked, 0);
 	assert_true(scene_shows(&s, "web1 crashed on alpha."));
-	assert_true(scene_shows(&s, "Its domain still holds"));
+	assert_true(scene_shows(&s, "Its console may show why"));
 	KEYS(KEYC_ESC, 'a');
 	assert_int_equal(alarms_count(s.alarms).acked, 1);
 	KEYS(KEYC_ENTER);
@@ -310,9 +310,9 @@ folds_hide_no_alarm(void **state)
 	assert_true(scene_shows(&s, "\n! \xe2\x96\xb8" "alpha"));
 	assert_false(scene_shows(&s, "\n! \xe2\x96\xb8" "beta"));
 	KEYS('g', '-');
-	assert_true(scene_shows(&s, "prod (10)                  !"));
+	assert_true(scene_shows(&s, "prod (10)                    !"));
 	KEYS('a', 'a', KEYC_ESC);
-	assert_true(scene_shows(&s, "prod (10)                  \xc2\xb7"));
+	assert_true(scene_shows(&s, "prod (10)                    \xc2\xb7"));
 }
 
 /* Nor does a key say that all is well while an alarm is out of sight. */

@@ -482,7 +482,7 @@ sorting(void **state)
 	(void)state;
 	assert_true(memory < table_ncolumns);
 	KEYS('>', '>');
-	assert_string_equal(table_columns[s.app.ui.sort].id, "cpu");
+	assert_string_equal(table_columns[s.app.ui.sort].id, "cpubar");
 	KEYS('<');
 	assert_string_equal(table_columns[s.app.ui.sort].id, "state");
 	s.app.ui.sort = memory;

@@ -329,6 +329,7 @@ EXPECT(dormant_shown, s.app.rows.n > was.rows)
 EXPECT(details_pane, s.app.ui.details_pane != was.ui.details_pane)
 EXPECT(events_pane, s.app.ui.events_pane != was.ui.events_pane)
 EXPECT(alarms_open, view() == VIEW_ALARMS && was.view != VIEW_ALARMS)
+EXPECT(alarms_reopened, view() == VIEW_ALARMS && pos() == 0)
 EXPECT(alarm_told, view() == VIEW_OUTPUT && unacked() == was.unacked)
 EXPECT(one_acked, unacked() == was.unacked - 1)
 EXPECT(ack_all_asked, s.app.ui.menu == MENU_ACK_ALL && unacked() == was.unacked)
@@ -586,6 +587,7 @@ static const struct expectation {
 	{ CMD_DORMANT, CTX_HOME, "", dormant_shown },
 	{ CMD_DETAILS_PANE, CTX_HOME, "", details_pane },
 	{ CMD_EVENTS_PANE, CTX_HOME, "", events_pane },
+	{ CMD_ALARMS, CTX_ALARMS, "", alarms_reopened },
 	{ CMD_ALARMS, CTX_ANY, "", alarms_open },
 	{ CMD_ALARM_OPEN, CTX_ALARMS, "", alarm_told },
 	{ CMD_ALARM_ACK, CTX_ALARMS, "", one_acked },

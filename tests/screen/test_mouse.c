@@ -11,6 +11,7 @@
 #include "core/base/mem.h"
 #include "core/base/prng.h"
 #include "core/base/utf8.h"
+#include "core/model/notice.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
 #include "tests/lib/shot.h"
@@ -177,6 +178,7 @@ tabs_tiles_and_lists_are_clicked(void **state)
 {
 	(void)state;
 	app_resize(&s.app, 120, 40);
+	notice_follow(s.model);
 	click("gamma live");
 	assert_string_equal(scene_selected(&s), "gamma");
 	click("Alarms");

@@ -121,6 +121,8 @@ column_draw_pool(struct canvas *c, struct rect r, const struct item *it)
 	    poolfill_of(&p, it->f->model, it->host->id))
 		meter_bar(c, r, meter_style(it->stale ? STYLE_STALE : STYLE_DISK,
 		    p.used_kb, p.size_kb), p.used_kb, p.size_kb);
+	else if (it->row->id.kind == ROW_HOST)
+		canvas_put(c, r.x, r.y, STYLE_FAINT, '-');
 }
 
 struct sort_key

@@ -128,6 +128,9 @@ vm_state(const struct item *it, struct cell_text *out)
 		column_say(out, "! TWICE?", STYLE_ALARM);
 	else if (jobs_vm_words(it->f, it->vm, out->buf, sizeof out->buf))
 		column_say(out, out->buf, STYLE_BUSY);
+	else if (lost_is(it->f->model, it->vm) && notice_find(it->f->model,
+	    NOTICE_STARTING, it->vm->cluster, it->vm->name) != NULL)
+		column_say(out, "starting", STYLE_BUSY);
 	else if (lost_is(it->f->model, it->vm))
 		column_say(out, "LOST", STYLE_ALARM);
 	else if (it->stale)

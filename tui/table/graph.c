@@ -213,6 +213,17 @@ graph_grid(struct canvas *c, struct rect r, const struct graph *g, size_t n,
 	}
 }
 
+static void
+put_words(struct doc *d, const struct graph *g)
+{
+	const char *unit = g->words == text_rate ? " bytes a second" : "";
+	char now[TEXT_MAX], max[TEXT_MAX];
+
+	doc_factf(d, g->label, "now %s, at most %s%s",
+	    figure(now, g, g->style == STYLE_STALE ? -1 : g->now),
+	    figure(max, g, graph_highest(g->h)), unit);
+}
+
 void
 graph_put(struct doc *d, const struct graph *g, size_t n,
     const struct moments *when, struct mono now)
@@ -221,7 +232,9 @@ graph_put(struct doc *d, const struct graph *g, size_t n,
 	int h = step == n ? GOOD_H + d->c.w / 50 : GOOD_H - 1;
 
 	h = h < 2 * GOOD_H ? h : 2 * GOOD_H - 1;
-	for (size_t i = 0; i < n; i += step) {
+	for (size_t i = 0; d->spoken && i < n; i++)
+		put_words(d, &g[i]);
+	for (size_t i = 0; !d->spoken && i < n; i += step) {
 		doc_need(d, h);
 		graph_grid(&d->c, (struct rect){ 0, d->y, d->c.w, h }, g + i,
 		    n - i < step ? n - i : step, when, now);

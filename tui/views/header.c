@@ -10,6 +10,7 @@
 #include "core/model/notice.h"
 #include "core/planner/prospect.h"
 #include "tui/session/vncview.h"
+#include "tui/table/fates.h"
 #include "tui/table/rows.h"
 #include "tui/term/input.h"
 #include "tui/term/text.h"
@@ -192,6 +193,9 @@ is_well(const struct frame *f)
 	const struct sum *s = &f->rows->all;
 	char text[NOTICE_TEXT];
 
+	FOR_EACH_HOST (h, f->model)
+		if (host_kept_empty(h))
+			return false;
 	room_text(text, sizeof text, f->prospects);
 	return f->alarms != NULL && s->live > 0 && s->live == s->hosts &&
 	    text[0] == '\0' &&
@@ -527,6 +531,15 @@ is_down(const struct frame *f, struct row_id id)
 	    model_host(f->model, id.id)->health == HOST_DOWN;
 }
 
+/* Home shows that, and the operator has nothing to plan. */
+static bool
+is_failing_over(const struct frame *f)
+{
+	const struct incident *i = f->alarms != NULL ? fates_first(f->alarms) : NULL;
+
+	return i != NULL && i->fates[FATE_STARTING] > 0 && i->fates[FATE_DOWN] == 0;
+}
+
 static void
 status_line(struct canvas *c, struct rect r, const struct frame *f)
 {
@@ -539,7 +552,7 @@ status_line(struct canvas *c, struct rect r, const struct frame *f)
 		canvas_text(c, r.x + 1, r.y, r.w - 2, STYLE_STATUS, text);
 	else if (fresh != NULL && f->ui->filter.n > 0)
 		draw_event(c, r, f, fresh);
-	else if (filter_line(c, r, f))
+	else if (filter_line(c, r, f) || (home && is_failing_over(f)))
 		return;
 	else if ((home && advise_offer_sentence(f, fresh, text, sizeof text)) ||
 	    (home && is_down(f, f->ui->sel) &&

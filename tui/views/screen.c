@@ -53,6 +53,7 @@ build(struct doc *d, const struct frame *f, const struct layer *l, int width,
 {
 	doc_init(d, width, ascii);
 	d->page = page;
+	d->spoken = f->ui->reader;
 	views[l->view]->build(d, f, l);
 }
 
@@ -175,7 +176,7 @@ draw_rows_below(struct canvas *c, const struct layout *l, const struct frame *f)
 	int below = (int)f->rows->n - f->ui->top - l->body.h, w;
 	char text[32];
 
-	if (ui_context(f->ui) != CTX_HOME || below <= 0)
+	if (ui_context(f->ui) != CTX_HOME || below <= 0 || f->ui->msg[0] != '\0')
 		return;
 	w = snprintf(text, sizeof text, "▼ %d more ", below);
 	for (int x = c->w - w; x < c->w; x++)

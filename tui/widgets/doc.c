@@ -17,6 +17,7 @@ doc_init(struct doc *d, int width, bool ascii)
 	canvas_init(&d->c, width, 16);
 	d->c.ascii = ascii;
 	d->y = d->first = d->last = d->page = 0;
+	d->spoken = false;
 }
 
 void
@@ -24,6 +25,7 @@ doc_init_part(struct doc *d, int width, bool ascii, int first, int lines)
 {
 	lines = lines > 0 ? lines : 1;
 	d->page = 0;
+	d->spoken = false;
 	canvas_init(&d->c, width, lines);
 	d->c.ascii = ascii;
 	d->y = 0;

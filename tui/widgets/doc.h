@@ -11,6 +11,7 @@ struct doc {
 	/* Only lines from `first` to before `last` are drawn, on a canvas of
 	 * their own, and the others counted; last 0: all are drawn. */
 	int first, last;
+	bool spoken; /* a screen reader gets it */
 	int page; /* lines that the screen shows of it; 0: unknown */
 };
 

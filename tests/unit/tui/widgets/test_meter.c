@@ -28,7 +28,9 @@ bars_take_any_figure(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		meter_bar(&c, canvas_all(&c), STYLE_MEM, cases[i][0],
 		    cases[i][1]);
-		assert_int_equal(count(&c, 0, STYLE_MEM), cases[i][2]);
+		assert_int_equal(count(&c, 0, STYLE_MEM) +
+			count(&c, 0, STYLE_MID),
+		    cases[i][2]);
 	}
 	canvas_free(&c);
 }
