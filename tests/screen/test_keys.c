@@ -947,7 +947,7 @@ key_bar_fits(void **state)
 			keybar_draw(&c, bar, &f);
 			for (; x < w; x++) {
 				b = keymap_find(f.keys, places[i].ctx,
-				    keybar_at(bar, &f, x), true);
+				    keybar_at(bar, &f, x, 0), true);
 				out |= b != NULL && (b->cmd == CMD_CLOSE ||
 				    b->cmd == CMD_BACK);
 				if (b != NULL && b != before)
@@ -958,7 +958,7 @@ key_bar_fits(void **state)
 			if (!out)
 				fail_msg("no way out in the key bar of "
 				    "context %x at %d", places[i].ctx, w);
-			assert_int_equal(keybar_at(bar, &f, w), KEYC_NONE);
+			assert_int_equal(keybar_at(bar, &f, w, 0), KEYC_NONE);
 			canvas_free(&c);
 		}
 	}

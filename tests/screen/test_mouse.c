@@ -190,7 +190,7 @@ tabs_tiles_and_lists_are_clicked(void **state)
 	click("1 VMs");
 	assert_int_equal(view(), VIEW_HOME);
 	click("Create");
-	mouse(MOUSE_PRESS, 3, app_layout(&s.app).body.y + 2);
+	click("Memory  ");
 	assert_int_equal(s.app.ui.form.row, 2);
 	click("Alarms"); /* it would lose what was typed */
 	assert_int_equal(view(), VIEW_FORM);

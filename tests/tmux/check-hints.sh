@@ -20,4 +20,5 @@ keys Enter
 wait_for 'no VNC server: with .edit web1'
 
 keys x 'checks add' Enter
-wait_for 'one of "TCP port", "HTTP path",'
+wait_for 'one of "TCP port", "HTTP'
+wait_for 'path", "Service" and "Ping"'

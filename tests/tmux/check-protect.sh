@@ -21,7 +21,8 @@ wait_for 'hosts 6/6'
 keys :web1 Enter p
 wait_for '^>web1 +no'
 keys a
-wait_for 'future VMs of berlin'
+wait_for 'all VMs in berlin'
+wait_for 'future VMs'
 keys Escape
 wait_gone 'future VMs'
 keys Escape
@@ -66,7 +67,7 @@ keys Home Enter
 wait_for 'save the settings'
 keys ':open sandbox2' Enter
 wait_for 'Failover +to spatz, automatic, from a replica .* old'
-wait_for 'Disks +xvda .*G in local \(local\)'
+wait_for 'Disks +xvda .*G in local'
 keys ':update --cluster berlin' Enter
 wait_for 'Type berlin'
 keys Escape

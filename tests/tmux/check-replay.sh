@@ -23,7 +23,7 @@ run "$xendeck replay --paused --from 80% $work/rec"
 wait_for 'hosts 2/2'
 wait_for 'NAME.*STATE.*CPU'
 wait_for '1 CRASHED'
-wait_for '^\( \) Step \{ \} Event b Go to z End Z Run'
+wait_for '^ \( \) Step  \{ \} Event  b Go to  z End  Z Run'
 keys -l ':goto 20%'
 keys Enter
 wait_gone 'CRASHED'
@@ -67,7 +67,7 @@ wait_for 'rec1 +live'
 shows 'mine1' && fail "hosts are not the recording's"
 wait_for '^ NAME. +STATE +MEMORY'
 shows 'NAME.*CPU' && fail "not the operator's columns"
-wait_for '^S \) Step'
+wait_for '^ S \) Step'
 keys a
 wait_for 'rec2: 1[0-9] % of its memory'
 keys q

@@ -34,7 +34,8 @@ wait_for 'hosts 6/6'
 keys :web1 Enter
 
 press '$'
-wait_for 'm Mail.*d Remove'
+wait_for 'm Mail'
+wait_for 'd Remove'
 press m
 wait_for 'Send alarms'
 value ops@example.net

@@ -190,7 +190,8 @@ measure_home(struct app *a)
 	home->name_w = a->rows.name_w;
 	layout_home(&l, &a->ui, a->w, a->h);
 	home->events = l.events.h > 0;
-	home->tiles = l.tiles.h > 0;
+	if (a->ui.menu != MENU_COLUMNS)
+		home->tiles = l.tiles.h > 0;
 }
 
 void

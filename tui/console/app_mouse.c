@@ -221,7 +221,7 @@ press(struct app *a, const struct layout *l, struct mouse m, bool again)
 	enum context ctx = ui_context(&a->ui);
 
 	if (rect_has(l->keys, m.x, m.y)) {
-		uint32_t key = keybar_at(l->keys, &f, m.x);
+		uint32_t key = keybar_at(l->keys, &f, m.x, m.y);
 
 		if (key != KEYC_NONE)
 			app_key(a, key);

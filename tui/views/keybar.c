@@ -7,7 +7,7 @@
 
 struct bar {
 	struct offers offers;
-	int x[OFFERS_MAX], w[OFFERS_MAX]; /* w 0: it has no room */
+	struct rect at[OFFERS_MAX]; /* w 0: it has no room */
 };
 
 /* With a blank on either side. */
@@ -21,28 +21,42 @@ width(const struct offer *o)
 	    (o->label[0] != '\0' ? utf8_columns(o->label) + 2 : 0);
 }
 
+/* The offers from `first` on share the last line. */
 static void
-make(struct bar *bar, const struct frame *f, struct rect r)
+fill_last_line(struct bar *bar, size_t first, struct rect r)
 {
 	const struct offer *v = bar->offers.v;
 	int room = r.w, left = r.x, right = r.x + r.w;
 
-	*bar = (struct bar){ .offers.n = 0 };
-	offers_collect(&bar->offers, f);
 	for (int need = OFFER_WAY_OUT; need >= OFFER_OPTIONAL; need--)
-		for (size_t i = 0; i < bar->offers.n; i++) {
+		for (size_t i = first; i < bar->offers.n; i++) {
 			if ((int)v[i].need != need)
 				continue;
 			room -= width(&v[i]);
-			bar->w[i] = room >= 0 ? width(&v[i]) : 0;
+			bar->at[i] = (struct rect){ 0, r.y + r.h - 1,
+				room >= 0 ? width(&v[i]) : 0, 1 };
 			if (need >= OFFER_HELP)
-				bar->x[i] = right -= bar->w[i];
+				bar->at[i].x = right -= bar->at[i].w;
 		}
-	for (size_t i = 0; i < bar->offers.n; i++)
+	for (size_t i = first; i < bar->offers.n; i++)
 		if (v[i].need < OFFER_HELP) {
-			bar->x[i] = left;
-			left += bar->w[i];
+			bar->at[i].x = left;
+			left += bar->at[i].w;
 		}
+}
+
+static void
+make(struct bar *bar, const struct frame *f, struct rect r)
+{
+	const struct offer *v = bar->offers.v;
+	size_t i = 0;
+
+	*bar = (struct bar){ .offers.n = 0 };
+	offers_collect(&bar->offers, f);
+	for (int x = 0; r.h > 1 && i < bar->offers.n && v[i].need < OFFER_HELP &&
+	    x + width(&v[i]) <= r.w; x += bar->at[i++].w)
+		bar->at[i] = (struct rect){ r.x + x, r.y, width(&v[i]), 1 };
+	fill_last_line(bar, i, r);
 }
 
 void
@@ -54,23 +68,25 @@ keybar_draw(struct canvas *c, struct rect r, const struct frame *f)
 	make(&bar, f, r);
 	canvas_fill(c, r, STYLE_KEY_LABEL, ' ');
 	for (size_t i = 0; i < bar.offers.n; i++) {
-		if (bar.w[i] == 0)
+		struct rect at = bar.at[i];
+
+		if (at.w == 0)
 			continue;
 		input_key_name(name, bar.offers.v[i].key);
-		canvas_text(c, bar.x[i] + 1, r.y, bar.w[i], STYLE_KEY, name);
-		canvas_right(c, bar.x[i], r.y, bar.w[i] - 1, STYLE_KEY_LABEL,
+		canvas_text(c, at.x + 1, at.y, at.w, STYLE_KEY, name);
+		canvas_right(c, at.x, at.y, at.w - 1, STYLE_KEY_LABEL,
 		    bar.offers.v[i].label);
 	}
 }
 
 uint32_t
-keybar_at(struct rect r, const struct frame *f, int x)
+keybar_at(struct rect r, const struct frame *f, int x, int y)
 {
 	struct bar bar;
 
 	make(&bar, f, r);
 	for (size_t i = 0; i < bar.offers.n; i++)
-		if (x >= bar.x[i] && x < bar.x[i] + bar.w[i])
+		if (rect_has(bar.at[i], x, y))
 			return bar.offers.v[i].key;
 	return KEYC_NONE;
 }

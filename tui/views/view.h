@@ -71,8 +71,8 @@ void cmdline_draw_found(struct canvas *c, struct rect r,
     const struct frame *f);
 void status_draw(struct canvas *c, struct rect r, const struct frame *f);
 void keybar_draw(struct canvas *c, struct rect r, const struct frame *f);
-/* The key that is shown in column x of it, or KEYC_NONE. */
-uint32_t keybar_at(struct rect r, const struct frame *f, int x);
+/* The key that is shown in that cell, or KEYC_NONE. */
+uint32_t keybar_at(struct rect r, const struct frame *f, int x, int y);
 
 /* The row of a command's table on that line of the screen, or SIZE_MAX. */
 size_t list_row_at(const struct layout *l, const struct ui *ui, int y);

@@ -7,6 +7,7 @@
 enum {
 	FRAME_H = 4,      /* header, tabs, status line and key bar */
 	TABS_FROM_H = 10, /* lower screens have neither tabs nor guide */
+	LIST_KEYS_W = 120, /* on narrower ones, a list's keys take two lines */
 	TILE_W = 26,
 	TILE_H = 5,
 	TILE_PLOT_H = 6,  /* at most, and at least half of that */
@@ -126,7 +127,8 @@ divide_home(struct layout *l, struct rect *list, const struct ui *ui, int h)
 		l->events = cut_below(list, events_h);
 	if (ui->details_pane == PANE_ON && layout_details_fit(w, h))
 		cut_details(l, list, w);
-	cut_tiles(l, list, &ui->home);
+	if (ui->menu != MENU_COLUMNS) /* its box would hide the titles */
+		cut_tiles(l, list, &ui->home);
 	spare = list->h - 1 - ui->home.rows;
 	if (spare < GRAPHS_H || ui->home.rows == 0)
 		return;
@@ -183,6 +185,11 @@ divide(struct layout *l, const struct ui *ui, bool panes, int w, int h)
 	l->main = (struct rect){ 0, 1, w, h - 3 };
 	l->status = (struct rect){ 0, h - 2, w, 1 };
 	l->keys = (struct rect){ 0, h - 1, w, 1 };
+	if (!panes && ui->layer[ui->nlayers - 1].view == VIEW_LIST &&
+	    w < LIST_KEYS_W && h >= TABS_FROM_H) {
+		l->keys = (struct rect){ 0, h - 2, w, 2 };
+		l->status = cut_below(&l->main, 1);
+	}
 	if (h >= TABS_FROM_H)
 		l->tabs = cut_above(&l->main, 1);
 	if (has_guide(ui, h))
