@@ -111,14 +111,13 @@ packages_offer(struct plan *p, struct packages *k, const struct model *m)
 		make_optional(p);
 }
 
-/* A refusal for that reason quotes it. */
 void
 packages_offer_for_source(struct plan *p, struct packages *k,
     const struct model *m, const struct err *refusal)
 {
 	const struct sourceinfo *s = &inventory_of(m)->source;
 
-	if (s->needs_guestfs && s->uneditable != NULL && !k->only_required &&
-	    strstr(refusal->msg, s->uneditable) != NULL)
+	if (s->needs_guestfs && !k->only_required &&
+	    refusal->kind == ERR_REFUSED)
 		add_step(p, k, FOR_OPENING, model_conf(m));
 }

@@ -286,14 +286,17 @@ plan_call(struct order *o, const struct model *m)
 		o->plan = o->built.plan;
 		packages_offer(&o->plan, &k, m);
 	} else {
-		packages_offer_for_source(&o->plan, &k, m, &err);
+		if (o->built.reads_source)
+			packages_offer_for_source(&o->plan, &k, m, &err);
 		if (o->plan.n == 0) {
 			refuse(o, &err);
 			return;
 		}
-		o->built = (struct verb_result){ .incomplete = true,
-			.warning = "This only installs what the image needs. "
-				   "Run the command again afterwards." };
+		o->built = (struct verb_result){ .incomplete = true };
+		snprintf(o->built.warning, sizeof o->built.warning,
+		    "%s\nThis only installs what the image needs. Run the "
+		    "command again afterwards.",
+		    err.msg);
 	}
 	plan_init(&o->built.plan);
 	if (k.names.len > 0)

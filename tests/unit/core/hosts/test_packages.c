@@ -63,14 +63,14 @@ check_example(const struct example *e, struct world *w)
 }
 
 static size_t
-steps_after_refusal(const char *why, const struct model *m)
+steps_after_refusal(enum err_kind kind, const struct model *m)
 {
 	struct packages k = { has_only_fuse, false, BUF_INIT(BUF_UNLIMITED) };
 	struct err refusal;
 	struct plan p;
 	size_t n;
 
-	err_set(&refusal, ERR_REFUSED, "%s", why);
+	err_set(&refusal, kind, "no");
 	plan_init(&p);
 	packages_offer_for_source(&p, &k, m, &refusal);
 	n = p.n;
@@ -95,8 +95,8 @@ offers_only_what_is_needed(void **state)
 	inventory_read(w.model, lines.p, lines.len);
 	for (size_t i = 0; i < sizeof examples / sizeof *examples; i++)
 		check_example(&examples[i], &w);
-	assert_int_equal(steps_after_refusal("--dns: it has LVM", w.model), 1);
-	assert_int_equal(steps_after_refusal("web exists", w.model), 0);
+	assert_int_equal(steps_after_refusal(ERR_REFUSED, w.model), 1);
+	assert_int_equal(steps_after_refusal(ERR_USAGE, w.model), 0);
 	buf_free(&lines);
 	world_free(&w);
 }
