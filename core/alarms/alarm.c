@@ -206,6 +206,7 @@ describe_incident(struct alarm *x, const struct incident *i)
 {
 	x_replace(&x->name, i->subject);
 	x->since_wall_ms = i->failed_ms;
+	x->of_crash = i->kind == INCIDENT_CRASH && !i->repaired;
 	if (x->noted_ack_ms == i->acked_ms)
 		return;
 	x->noted_ack_ms = x->acked_wall_ms = i->acked_ms;

@@ -86,6 +86,7 @@ struct alarm {
 	char *item;           /* of a health alarm: "drbd r0"; else NULL */
 	enum alarm_cause cause;
 	char *incident;       /* the ID of CAUSE_INCIDENT; else NULL */
+	bool of_crash;        /* an incident that vm-crashed speaks for */
 	bool unrelated;       /* to any host that is away, as its judge knows */
 	char *name;           /* of the host or VM, as it was last called */
 	char *place;          /* of the VM's host; NULL: about a host */

@@ -215,6 +215,8 @@ alarms_find_cause(const struct alarms *a, struct alarm *x,
 bool
 alarm_is_folded(const struct alarm *x)
 {
+	if (x->of_crash)
+		return true;
 	return x->cause != CAUSE_OWN && x->kind != ALARM_HOST_DOWN &&
 	    alarm_down_vm(x) == NULL;
 }

@@ -115,7 +115,7 @@ alarms_list(const struct alarms *a, const struct alarm *v[], size_t most)
 	if (n > 1)
 		qsort(all, n, sizeof(const struct alarm *), compare_active);
 	for (size_t i = 0; i < n; i++)
-		if (all[i]->kind == ALARM_INCIDENT &&
+		if (all[i]->kind == ALARM_INCIDENT && !all[i]->of_crash &&
 		    alarms_incident_of(a, all[i]) != NULL)
 			i = gather(alarms_incident_of(a, all[i]), all, n, i);
 	n = n < most ? n : most;
@@ -230,16 +230,35 @@ alarms_count_since(const struct alarms *a, uint64_t id)
 
 /* --- What is done about them -------------------------------------------------- */
 
+/* A crash has two alarms, and what is done to one holds for both. Returns the
+ * index of the other, or nlive. */
+static size_t
+find_twin(const struct alarms *a, const struct alarm *x)
+{
+	for (size_t i = 0; i < a->nlive; i++) {
+		const struct alarm *y = a->live[i];
+
+		if (((x->of_crash && y->kind == ALARM_VM_CRASHED) ||
+		    (y->of_crash && x->kind == ALARM_VM_CRASHED)) &&
+		    x->cluster == y->cluster && strcmp(x->name, y->name) == 0)
+			return i;
+	}
+	return a->nlive;
+}
+
 static void
 ack(struct alarms *a, size_t i, const char *by, struct mono now,
     int64_t wall_ms)
 {
 	struct alarm *x = a->live[i];
+	size_t twin = find_twin(a, x);
 
 	x->acked = true;
 	x->acked_wall_ms = wall_ms;
 	snprintf(x->acked_by, sizeof x->acked_by, "%s", by);
 	alarms_keep_ack(a, x);
+	if (twin < a->nlive && !a->live[twin]->acked)
+		ack(a, twin, by, now, wall_ms);
 	if (x->kind == ALARM_VM_MISSING)
 		alarms_end(a, i, now);
 }
@@ -317,6 +336,8 @@ alarms_unack(struct alarms *a, uint64_t id, struct mono now, int64_t wall_ms)
 	a->wall_ms = wall_ms;
 	a->live[i]->acked = false;
 	alarms_keep_unack(a, a->live[i]);
+	if ((i = find_twin(a, a->live[i])) < a->nlive)
+		alarms_unack(a, a->live[i]->id, now, wall_ms);
 	return true;
 }
 
@@ -330,5 +351,8 @@ alarms_silence(struct alarms *a, uint64_t id, struct mono until)
 	a->live[i]->silenced = true;
 	a->live[i]->silenced_until = until;
 	alarms_keep_silence(a, a->live[i]);
+	if ((i = find_twin(a, a->live[i])) < a->nlive &&
+	    (!a->live[i]->silenced || a->live[i]->silenced_until.ns != until.ns))
+		alarms_silence(a, a->live[i]->id, until);
 	return true;
 }

@@ -225,7 +225,7 @@ escalate_incident(const struct escalation *e, struct episode *p,
 		episode_record(e, p);
 	}
 	if (p->sent_stage != STAGE_NONE && p->sent_stage != STAGE_OVER &&
-	    alarm_is_loud(x) && !i->repaired)
+	    !x->acked && !x->silenced && !i->repaired)
 		escalate(e, p, x, age_of(e, p));
 }
 

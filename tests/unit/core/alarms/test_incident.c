@@ -344,6 +344,9 @@ a_renamed_vm_is_followed(void **state)
 	(void)state;
 	crash_db();
 	PASS(30);
+	assert_int_equal(alarms_count(r.alarms).loud[NOTE_ALARM], 1);
+	acknowledge("db");
+	assert_int_equal(alarms_count(r.alarms).acked, 2);
 	NOTICE(RENAMED, "db2", "db");
 	world_undom(&r.w, 0, DB);
 	world_dom(&r.w, 0, 9, DB, "db2");
