@@ -111,6 +111,10 @@ op_start(struct runner *base, const struct run *run, struct mono now)
 		p.argv = argvcopy_add(p.argv, run->input);
 		p.due = mono_add_ms(now,
 		    strcmp(p.argv[4], "list") == 0 ? 0 : STEP_MS);
+	} else if (p.argv != NULL && strcmp(p.argv[0], "sh") == 0 &&
+	    strcmp(p.argv[4], "tell") == 0 &&
+	    sim_world(r->sim)->conf->sim.pair) {
+		p.due = now; /* the demo opens once guard has these answers */
 	}
 	*X_APPEND(r->v, r->n, r->cap) = p;
 	return 0;

@@ -11,6 +11,7 @@ start 80 24
 run "XENDECK_DEMO_GUARD= $xendeck --demo=pair"
 wait_for 'hosts 2/2'
 wait_for '1/4 Pull the plug'
+wait_for 'HA armed'
 enter ':status'
 until_true is_all_right || fail 'the pair is not all right'
 exhaustive || exit 0

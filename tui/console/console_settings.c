@@ -109,7 +109,7 @@ console_settings_open(struct console *c)
 	    c->o->work == NULL)
 		return;
 	if (s->conf.sim.pair)
-		c->guide.stage = GUIDE_PLUG;
+		c->guide = (struct guide){ GUIDE_PLUG, .since = loop_now() };
 	c->guarding = (struct guarding){ s, c->o->work, .alarms = c->alarms };
 	c->guarding.quiet = mode != NULL && strcmp(mode, "quiet") == 0;
 	for (uint32_t i = 0; i < s->conf.nclusters; i++)

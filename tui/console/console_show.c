@@ -60,6 +60,10 @@ console_due(struct console *c, struct mono now, int64_t wall_ms,
 	bool guest = vmcon_changes(&c->app.vmcon) != c->shown_guest;
 	struct mono from = mono_add_ms(c->last_frame, rest_ms(c, guest));
 
+	if (guide_holds_screen(&c->guide, &c->app, now)) {
+		mono_lower(when, mono_add_ms(now, BUSY_MS));
+		return false;
+	}
 	c->dirty |= has_news(c, now);
 	if (!c->dirty && !guest && !has_figures(c, now, wall_ms))
 		return false;

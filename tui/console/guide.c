@@ -10,7 +10,7 @@
 #include "core/protect/verdict.h"
 #include "tui/table/fates.h"
 
-enum { ANSWER_MS = 2000, FAREWELL_MS = 60000 };
+enum { ARMING_MS = 5000, ANSWER_MS = 2000, FAREWELL_MS = 60000 };
 
 static void
 enter(struct guide *g, enum guide_stage stage, const struct app *a)
@@ -18,6 +18,17 @@ enter(struct guide *g, enum guide_stage stage, const struct app *a)
 	if (stage != g->stage)
 		g->since = a->now;
 	g->stage = stage;
+}
+
+bool
+guide_holds_screen(const struct guide *g, const struct app *a, struct mono now)
+{
+	char why[NOTICE_TEXT];
+
+	return g->stage == GUIDE_PLUG && a->ui.guide[0] == '\0' &&
+	    mono_diff_ms(now, g->since) < ARMING_MS &&
+	    (model_nvms(a->model) == 0 ||
+		notice_ha(why, a->model, CONF_NO_CLUSTER) != HA_ARMED);
 }
 
 void
@@ -140,8 +151,13 @@ put_line(char *out, size_t size, const struct guide *g, const struct app *a)
 void
 guide_follow(struct guide *g, struct app *a)
 {
-	if (g->stage == GUIDE_NONE || a->ui.time.mode != TIME_NOW)
+	if (g->stage == GUIDE_NONE)
 		return;
+	if (a->ui.time.mode != TIME_NOW) {
+		snprintf(a->ui.guide, sizeof a->ui.guide,
+		    "Tour: press z to return to the present.");
+		return;
+	}
 	FOR_EACH_HOST (h, a->model)
 		if ((g->stage == GUIDE_PLUG || g->stage == GUIDE_FAILBACK) &&
 		    h->health == HOST_DOWN)

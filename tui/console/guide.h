@@ -22,6 +22,9 @@ struct guide {
 
 /* After the fault in a->fx, which the model shows only seconds later. */
 void guide_fault(struct guide *g, const struct app *a);
+/* Whether the first frame should wait a moment, for guard to arm HA. */
+bool
+guide_holds_screen(const struct guide *g, const struct app *a, struct mono now);
 /* Goes on to the next stage once this one is done, and sets ui.guide. */
 void guide_follow(struct guide *g, struct app *a);
 
