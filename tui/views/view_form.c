@@ -135,24 +135,18 @@ sheet_put_warning(struct doc *d, const char *warning, const char *remark)
 	}
 }
 
-/* Without a summary, the preview is short and takes its place. */
+/* What it does comes first. The confirmation repeats warnings that do not fit.
+ */
 static void
 put_preview(struct doc *d, const struct sheet_form *s, bool details)
 {
-	if (s->summary[0] != '\0' && details) {
-		doc_lines(d, 0, STYLE_NORMAL, s->preview);
-		return;
-	}
-	if (s->summary[0] != '\0') {
+	if (s->summary[0] != '\0' && !details)
 		doc_text(d, 0, STYLE_HOST, s->summary);
-		doc_blank(d);
-	}
-	if (s->notice[0] != '\0') {
-		sheet_put_warning(d, s->notice, s->remark);
-		doc_blank(d);
-	}
-	if (s->summary[0] == '\0')
+	else
 		doc_lines(d, 0, STYLE_NORMAL, s->preview);
+	if (d->y > 0 && s->notice[0] != '\0')
+		doc_blank(d);
+	sheet_put_warning(d, s->notice, s->remark);
 }
 
 static int
