@@ -124,6 +124,31 @@ failed_over(struct scene *s)
 	scene_restart_all(s);
 }
 
+static void
+repaired(struct scene *s)
+{
+	failed_over(s);
+	s->obs[BETA].ndoms = 1;
+	scene_link(s, BETA, LINK_LIVE, NULL, NULL);
+	s->conf.clusters[0].on_host_down = ON_NOTHING;
+	scene_pass(s, 90, 0xf);
+}
+
+static void
+repaired_but_late(struct scene *s)
+{
+	repaired(s);
+	scene_pass(s, 8, 0xf & ~(1u << GAMMA));
+}
+
+static void
+two_dead(struct scene *s)
+{
+	scene_init(s);
+	scene_fail(s);
+	scene_link(s, DELTA, LINK_DOWN, "timed out", NULL);
+}
+
 static const struct {
 	const char *name;
 	void (*make)(struct scene *s);
@@ -404,6 +429,9 @@ the_headline_is_the_worst(void **state)
 		{ late, "WAITING: no data from 1 host" },
 		{ twice, "MAIL RUNS TWICE" },
 		{ alarms, "BETA DOWN: 3 VMs unreachable" },
+		{ repaired, "BETA IS BACK" },
+		{ repaired_but_late, "WAITING" },
+		{ two_dead, "2 HOSTS DOWN: 4 VMs unreachable" },
 		{ known, "BETA DOWN" },
 		{ failed_over, "BETA DOWN: 3 VMs restarted" },
 	};

@@ -47,6 +47,6 @@ quit_demo Q
 
 run "clear; $xendeck --demo watch --quit-key q"
 resize 132 43
-wait_for '1 h '
-wait_for 'Busiest +db1'
+wait_for 'CPU 1 h |1h ago'
+wait_for 'Busiest VMs +[a-z]'
 press ended:0 q

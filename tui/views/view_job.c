@@ -101,7 +101,7 @@ title(char *out, size_t size, const struct frame *f, const struct layer *l)
 
 	if (job != NULL && job->goal != NULL && !l->more) {
 		text_when(when, job->made_ms, f->wall_ms);
-		snprintf(out, size, "Plan, applied by %s at %s", job->operator, when);
+		snprintf(out, size, "Job, started at %s", when);
 		return;
 	}
 	snprintf(out, size, "Job: %s", job != NULL ? job->title : "gone");

@@ -252,7 +252,7 @@ draw_news(struct canvas *c, struct rect r, const struct wall *w,
 	/* The last event comes before the end of a long sentence. */
 	y += draw_alarms(c, (struct rect){ r.x, r.y + y, r.w,
 	    r.h - y - (r.h - y > (int)v->nalarms + 1) }, w, v);
-	if (y == 0)
+	if (y < r.h - 1 && i == NULL)
 		wall_busiest(c, (struct rect){ r.x, r.y + y++, r.w, 1 }, w);
 	draw_events(c, (struct rect){ r.x, r.y + y, r.w, r.h - y }, w);
 }

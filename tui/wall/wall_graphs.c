@@ -8,7 +8,7 @@ void
 wall_graphs(struct canvas *c, struct rect r, const struct wall *w,
     const struct host *h)
 {
-	enum { FRAMED_H = 4, TWO_ROWS_H = 14, LABEL_W = 5, HOUR_MS = 3600000 };
+	enum { FRAMED_H = 4, TWO_ROWS_H = 14, LABEL_W = 8, HOUR_MS = 3600000 };
 	bool hour =
 	    w->hours != NULL && w->hours[h->id].n > 0 && h->health == HOST_LIVE;
 	struct mono end = hour ? mono_add_ms(MONO_ZERO, HOUR_MS) : w->now;
@@ -33,7 +33,8 @@ wall_graphs(struct canvas *c, struct rect r, const struct wall *w,
 	if (r.h >= FRAMED_H) {
 		graph_draw(c, r, g, &when, end);
 	} else if (r.h > 0) {
-		canvas_text(c, r.x, r.y + r.h - 1, LABEL_W, g->style, "CPU");
+		canvas_text(c, r.x, r.y + r.h - 1, LABEL_W, g->style,
+		    hour ? "CPU 1 h" : "CPU");
 		meter_plot(c,
 		    (struct rect){ r.x + LABEL_W, r.y, r.w - LABEL_W, r.h },
 		    g->style, g->h, g->full);

@@ -65,7 +65,7 @@ static bool
 tell_dead(struct headline *h, const struct wall_view *v, bool calm)
 {
 	size_t fates[FATES] = { 0 }, dead = 0, unsure = 0, hit = 0;
-	const struct incident *incident = NULL;
+	char loss[INCIDENT_TEXT];
 	const char *name = NULL;
 
 	for (const struct wall_host *x = v->hosts; x < v->hosts + v->nhosts;
@@ -73,7 +73,11 @@ tell_dead(struct headline *h, const struct wall_view *v, bool calm)
 		if (!x->dead)
 			continue;
 		dead++;
-		incident = x->incident;
+		if (x->incident != NULL &&
+		    *fates_loss(loss, x->incident) != '\0')
+			snprintf(h->loss, sizeof h->loss, "%s",
+			    h->loss[0] == '\0' ? loss :
+						 "Check for lost writes");
 		if (x->calm == calm)
 			name = x->host->name;
 		if (x->incident == NULL)
@@ -83,21 +87,23 @@ tell_dead(struct headline *h, const struct wall_view *v, bool calm)
 			hit += x->incident->fates[k];
 		}
 	}
-	if (name == NULL)
+	if (name == NULL) {
+		h->loss[0] = '\0';
 		return false;
+	}
 	h->style = calm && fates[FATE_DOWN] == 0 ? STYLE_WARN : STYLE_ALARM;
 	h->brief = dead == 1 ? "HOST DOWN" : "HOSTS DOWN";
 	if (dead == 1)
 		snprintf(h->text, sizeof h->text, "%s down", name);
 	else
 		snprintf(h->text, sizeof h->text, "%zu hosts down", dead);
+	if (unsure > 0) /* those that are known to be down are too */
+		unsure += hit - fates[FATE_RUNNING] - fates[FATE_STOPPED];
 	if (unsure > 0)
 		snprintf(h->detail, sizeof h->detail, "%zu VM%s unreachable",
 		    unsure, plural(unsure));
 	else if (hit > 0)
 		count_fates(h, fates);
-	if (dead == 1 && incident != NULL)
-		fates_loss(h->loss, incident);
 	return true;
 }
 
@@ -110,11 +116,14 @@ tell_incident(struct headline *h, const struct incident *i)
 		[INCIDENT_POWER_CUT] = "LOST POWER",
 		[INCIDENT_CRASH] = "CRASHED",
 	};
+	const char *end = i->kind == INCIDENT_FAILURE && i->host == MODEL_NONE ?
+	    "removed" :
+	    "is back";
 
 	h->style = i->repaired ? STYLE_BUSY : STYLE_ALARM;
 	h->brief = i->repaired ? "RECOVERED" : events[i->kind];
 	snprintf(h->text, sizeof h->text, "%s %s", i->subject,
-	    i->repaired ? "is back" : h->brief);
+	    i->repaired ? end : h->brief);
 	count_fates(h, i->fates);
 	fates_loss(h->loss, i);
 }
@@ -197,12 +206,13 @@ choose(struct headline *h, const struct wall *w, const struct wall_view *v)
 	if ((worst == NULL || worst->level != NOTE_ALARM) &&
 	    tell_dead(h, v, true))
 		return;
-	if (worst != NULL)
+	if (worst != NULL) {
 		tell_alarm(h, worst, v->nloud);
-	else if (i != NULL)
+		return;
+	}
+	tell_calm(h, w, v);
+	if (i != NULL && h->style != STYLE_WARN)
 		tell_incident(h, i);
-	else
-		tell_calm(h, w, v);
 }
 
 /* As large as it fits, in the middle of r. False if it does not. */
