@@ -1,6 +1,7 @@
 """The last act: what protection has promised must hold after a disaster."""
 from dataclasses import dataclass
 
+import audit
 import remedies
 from operations import running
 from truth import Vm, require
@@ -74,6 +75,7 @@ def lose_host(walk, is_reinstalled):
         reinstall(walk, host)
     else:
         walk.xendeck("failover", host.name, "--confirm-down", host.name, "--yes")
+    audit.compare_views(walk)
     for promise in promises:
         vm = promise.vm
         if running(walk, vm):

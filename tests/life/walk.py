@@ -16,6 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 sys.dont_write_bytecode = True
 
 import advice
+import audit
 import disaster
 import effects
 import invariants
@@ -41,6 +42,8 @@ class Walk:
         self.has_last_act = options.last_act
         self.operations = prelude.OPERATIONS if options.last_act else operations.OPERATIONS
         self.brought_back = Counter()  # by what protection had said
+        self.audit_every = options.audit_every
+        self.audited = Counter()
         self.log = []
         self.idle = set()  # the lines of the log whose commands changed nothing
         self.last = None
@@ -138,6 +141,12 @@ class Walk:
             self.follow_advice(self.last)
         self.guests_write()
 
+    def audit(self):
+        """Before a last act, a remedy would close the gaps that it is about."""
+        views = audit.compare_views(self)
+        if not self.has_last_act:
+            audit.try_remedy(self, views)
+
     def heal(self):
         self.note("the end: everything is healed")
         for host in self.world.dead_hosts():
@@ -183,9 +192,16 @@ class Walk:
         else:
             require(operations.create(self, shared=False).ok, "the first VM cannot be created")
 
+    def phases(self, steps):
+        for left in reversed(range(steps)):
+            yield self.step
+            if left % self.audit_every == 0:
+                yield self.audit
+        yield self.finish
+
     def run(self, steps):
         self.begin()
-        for phase in [self.step] * steps + [self.finish]:
+        for phase in self.phases(steps):
             try:
                 phase()
             except Violation as violation:
@@ -220,7 +236,7 @@ class MirrorWalk(Walk):
 
 
 def kind_options(options):
-    return ["--last-act"] * options.last_act + ["--mirror"] * options.mirror
+    return ["--last-act"] * options.last_act + ["--mirror"] * options.mirror + ["--audit-every", str(options.audit_every)]
 
 
 def indent(text):
@@ -259,7 +275,8 @@ def walk_here(options):
         print("\n".join(report).replace(options.inside + "/", ""))
         return FAILED
     commands = sum(not line.startswith("#") for line in walk.log)
-    print(f"ok seed {seed}: {options.steps} steps, {commands} commands"
+    print(f"ok seed {seed}: {options.steps} steps, {commands} commands; audited "
+          + ", ".join(f"{count} {what}" for what, count in walk.audited.items())
           + (f"; {describe_returns(walk.brought_back)}" if options.last_act else ""))
     for line in dict.fromkeys(walk.log):
         if line.startswith("# tolerated"):
@@ -300,6 +317,7 @@ def main():
     kind = parser.add_mutually_exclusive_group()
     kind.add_argument("--mirror", action="store_true", help="two hosts with mirrored VMs")
     kind.add_argument("--last-act", action="store_true", help="a short walk that ends in a disaster")
+    parser.add_argument("--audit-every", type=int, default=10, metavar="STEPS", help="compare the views and try a remedy")
     parser.add_argument("--jobs", type=int, default=2 * os.cpu_count(), help="seeds side by side")
     parser.add_argument("--program", type=os.path.abspath, default=f"{build}/xendeck")
     parser.add_argument("--tolerate", default="", metavar="REGEX", help="walk on after such a failure")

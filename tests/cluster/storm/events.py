@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 
 import advice
+import audit
 from guest import EITHER, RUNNING, STOPPED
 from referee import SETTLE_S
 from rig import LINKS, R, deck, require, say, wait_for
@@ -188,6 +189,7 @@ def host_loss(referee, host, disks):
     with together(other.without_space() for other in referee.hosts if disks == "full"), host.without_power():
         time.sleep(2)
         require(wait_for(SETTLE_S, lambda: not referee.missing()), f"the VMs of {host} do not fail over")
+        audit.compare_views(referee)
 
 
 def mains_loss(referee, host):
@@ -232,6 +234,19 @@ def guest_crash(referee, guest):
     advice.follow(referee)
 
 
+def forgotten_hold(referee):
+    """Only the remedy in status ends it."""
+    require(wait_for(120, lambda: deck("ha", "hold").ok, pause=5), "HA cannot be put on hold")
+    audit.run(referee)
+
+
+def memory_shortage(referee):
+    """No VM could fail over, although every host is healthy."""
+    await_replicas(referee)
+    with together(host.without_memory() for host in referee.hosts):
+        audit.compare_views(referee)
+
+
 def upgrade_by_ha_enable():
     with open(R / "laptop/root/usr/local/bin/xendeck", "ab") as program:
         program.write(b"\n")
@@ -263,4 +278,4 @@ FAULTS = {power_cut: 4, blackout: 3, reboot: 3, switch_outage: 4, isolation: 2, 
           hold: 2}
 OPERATIONS = {start_or_stop: 2, xl_start_or_stop: 1, migration: 3}
 INCIDENTS = {host_loss: 4, mains_loss: 2, blackout_with_loss: 2, guest_crash: 2, upgrade_by_ha_enable: 1,
-             cut_migration: 2, cluster_stop: 2, cluster_stop_by_ups: 2}
+             cut_migration: 2, cluster_stop: 2, cluster_stop_by_ups: 2, forgotten_hold: 1, memory_shortage: 1}

@@ -15,9 +15,10 @@ class Referee:
     def __init__(self):
         self.hosts = [Host(name) for name in (R / "hosts").read_text().split()]
         self.guests = sorted(map(Guest, self.domains()), key=str)
-        self.alarm_log = open(R / "xen/alarms.tsv")
+        self.alarm_log = open(R / "xen/all-alarms.tsv")
         self.fence_log = open(R / "victims")
         self.alarms = {}  # the text of each that stands, by its kind and subject
+        self.delivered = set()  # their keys, which outlast a round
         self.silent_since = {}  # by guest
         self.fenced = {}  # the boot that a BMC has ended, by host
         self.unhealthy = set()  # the hosts that may be fenced in this round
@@ -62,8 +63,10 @@ class Referee:
             event, kind, subject, text = line.rstrip("\n").split("\t", 3)
             if event in ("recovery", "ended"):
                 self.alarms.pop((kind, subject), None)
+                self.delivered.discard((kind, subject))
             else:
                 self.alarms[kind, subject] = text
+                self.delivered.add((kind, subject))
         now = time.monotonic()
         can_alarm = any(host.is_connected() for host in self.hosts)
         self.silent_since = {guest: self.silent_since.get(guest, now) for guest in self.missing()

@@ -121,6 +121,17 @@ class Host:
         mark = self.folder / "bmc-dead"
         return self.fault("bmc", mark.touch, mark.unlink)
 
+    def without_memory(self):
+        hook = self.xen / "xl.info"  # -N gets past it
+
+        def begin():
+            draft = hook.with_suffix(".new")
+            draft.write_text('#!/bin/sh\nxl -N info "$@" | sed "/^free_memory/s/:.*/: 0/"\n')
+            draft.chmod(0o755)
+            draft.rename(hook)
+
+        return self.fault("memory", begin, hook.unlink)
+
     def without_space(self):
         filler = self.folder / "disk/filler"
         return self.fault("space", lambda: call("cp", "--sparse=never", "/dev/zero", filler), filler.unlink)

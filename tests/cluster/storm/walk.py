@@ -11,6 +11,7 @@ import threading
 import time
 import traceback
 
+import audit
 import events
 from guest import EITHER, RUNNING
 from referee import Referee
@@ -77,6 +78,7 @@ class Walk:
             if self.count > before:
                 self.referee.settle()
                 self.end_doubts()
+                audit.run(self.referee)
         time.sleep(20)  # for a late start or fence
         self.referee.settle()
 
