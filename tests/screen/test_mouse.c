@@ -199,6 +199,22 @@ tabs_tiles_and_lists_are_clicked(void **state)
 }
 
 static void
+a_double_click_confirms_nothing(void **state)
+{
+	(void)state;
+	scene_define(&s, DELTA, 130, "spare");
+	scene_pass(&s, 60, 0xf);
+	scene_press(&s, ":spare<Enter>");
+	click("u Start");
+	scene_serve(&s);
+	click("y Confirm");
+	assert_int_equal(s.app.ui.act.stage, ACT_ASK);
+	scene_pass(&s, 1, 0xf);
+	click("y Confirm");
+	assert_non_null(s.app.fx.plan);
+}
+
+static void
 menus_are_chosen_from(void **state)
 {
 	int x, y;
@@ -479,6 +495,7 @@ main(void)
 		TEST(wheel_moves),
 		TEST(key_bar_is_pressed),
 		TEST(tabs_tiles_and_lists_are_clicked),
+		TEST(a_double_click_confirms_nothing),
 		TEST(menus_are_chosen_from),
 		TEST(columns_are_chosen),
 		TEST(alarms_are_selected),

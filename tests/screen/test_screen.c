@@ -660,6 +660,7 @@ static const struct shot shots[] = {
 	{ .name = "reader-detail", .make = reader, .keys = "jjjj<Enter>" },
 	{ .name = "reader-menu", .make = reader, .keys = "sj" },
 	{ .name = "reader-filter", .make = reader, .keys = "/web" },
+	{ .name = "reader-help", .make = reader, .keys = "?" },
 	{ .name = "reader-log", .make = reader, .keys = "L" },
 	{ .name = "act-asked", .keys = ":web1<Enter>d", .sizes = "40x10" },
 	{ .name = "act-word", .keys = ":web1<Enter>Kwe" },

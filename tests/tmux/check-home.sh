@@ -53,6 +53,7 @@ echo 'nonsense' >> "$kept"
 run "$xendeck -c $work/xendeck.conf"
 wait_for 'console.conf: line [0-9]+ is invalid'
 wait_for '^ NAME[^ ]* +MAC +vCPU +STATE +HOST'
+wait_for 'stopped \(1\)'
 wait_for ' old +'
 resize 200 60
 wait_for 'Cluster simulated'

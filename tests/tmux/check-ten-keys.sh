@@ -12,8 +12,9 @@ press() {
 	pressed=$((pressed + $#))
 }
 value() { keys -l "$1"; }
+summary_has() { screen | sed -nE 's/^.*(│|\|)(.*)(│|\|) *$/\2/p' | tr -s ' \n' ' ' | grep -q "$1"; }
 confirm() { # TEXT of the preview
-	wait_for "$1"
+	until_true summary_has "$1" || fail "not in the summary: $1"
 	press Enter
 	wait_for 'y confirms'
 	press y
@@ -63,7 +64,7 @@ press x b o o t Enter
 wait_for 'Start and placement'
 press Right
 confirm 'Guard starts web1 at boot'
-keys ':open web1' Enter
+keys ':open web1' Enter PageDown
 leave 'Autostart +by guard'
 
 press x a p a r t Enter
@@ -71,6 +72,6 @@ wait_for 'Autostart +yes'
 press Tab
 value db1
 confirm 'web1 and db1 both run on adler'
-keys ':open web1' Enter
+keys ':open web1' Enter PageDown
 leave 'Kept apart +web1 db1'
 quit_after_jobs q

@@ -23,7 +23,7 @@ tm() {
 
 cleanup() {
 	tm kill-server 2>/dev/null
-	rm -rf "$work"
+	until_true rm -rf "$work" # a detached storage listing may still write there
 }
 trap cleanup EXIT
 enter_scratch "$work/.top"

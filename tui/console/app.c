@@ -184,7 +184,7 @@ measure_home(struct app *a)
 	home->rows = (int)a->rows.n;
 	home->open_rows = (int)(other_rows(a) +
 	    (home->roomy ? all->vms : all->running + all->unsure));
-	home->journal |= notice_is_followed(a->model);
+	home->journal = notice_is_followed(a->model);
 	home->story = a->w >= SCREEN_MIN_W && a->h >= SCREEN_MIN_H ?
 	    home_story_height(&f, a->w, a->h) : 0;
 	home->name_w = a->rows.name_w;

@@ -126,6 +126,7 @@ struct app {
 	char installing[OBS_NAME_MAX + 1]; /* its job has begun; or "" */
 	bool awaiting;           /* and no key was pressed since */
 	bool clicked;            /* the selection was, and no key since */
+	struct mono double_until; /* a click on the key bar is a second one */
 	uint64_t generation;     /* of the model when rows were last made or */
 	uint64_t shape;          /* summed, and when they were last made */
 	bool doubled;            /* a VM may have had rows at several hosts */

@@ -82,8 +82,10 @@ void
 cmd_back(struct app *a)
 {
 	for (size_t i = 0; i < sizeof layers / sizeof layers[0]; i++)
-		if (layers[i](a))
+		if (layers[i](a)) {
+			a->fx.esc_used = true;
 			return;
+		}
 }
 
 void

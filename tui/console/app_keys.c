@@ -410,7 +410,7 @@ app_key(struct app *a, uint32_t key)
 	const struct binding *b = keymap_find(&a->keys, ctx, key, a->demo);
 
 	memset(&a->fx, 0, sizeof a->fx);
-	a->fx.esc_used = key == KEYC_ESC && ctx != CTX_HOME;
+	a->fx.esc_used = key == KEYC_ESC && ctx != CTX_HOME; /* see cmd_back too */
 	a->clicked = a->awaiting = false;
 	a->ui.leaving = false;
 	/* The answer to the last key has been read. */

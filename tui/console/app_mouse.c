@@ -1,6 +1,7 @@
 /* What the mouse does. All of it can be done with keys, and goes the same way
  * from where the place on the screen is known: a click on a title is the sort
  * command, one on the key bar the key. */
+#include "tui/console/app_action.h"
 #include "tui/console/app_cmd.h"
 
 #include <string.h>
@@ -12,7 +13,7 @@
 #include "tui/views/tabs.h"
 #include "tui/views/view.h"
 
-enum { WHEEL_ROWS = 3 };
+enum { WHEEL_ROWS = 3, DOUBLE_CLICK_MS = 600 };
 
 static void
 act(struct app *a, const char *name)
@@ -196,8 +197,42 @@ click_tab(struct app *a, const struct layout *l, int x)
 	struct frame f = app_frame(a);
 	const struct tab *t = tabs_at(l->tabs, &f, x);
 
-	if (t != NULL && !app_plan_holds_key(a, KEYC_MOUSE))
+	if (app_layer(a)->view == VIEW_FORM)
+		app_say(a, STYLE_STATUS, "Finish the form first, or cancel it with Esc.");
+	else if (t != NULL && !app_plan_holds_key(a, KEYC_MOUSE))
 		act(a, t->binding);
+}
+
+static void
+preview(struct app *a, enum action_kind kind)
+{
+	struct order o = { .v = NULL };
+
+	action_init(&o.action, kind, MODEL_NONE);
+	app_action_said(a, &o, &(struct verb_act_args){ .kind = kind, .insist = true });
+}
+
+/* The bar changes under the pointer. So a click on an action always shows its
+ * preview, and a double click does not answer that. */
+static void
+click_key(struct app *a, uint32_t key)
+{
+	enum context ctx = ui_context(&a->ui);
+	const struct binding *b = keymap_find(&a->keys, ctx, key, a->demo);
+	enum command cmd = b != NULL ? b->cmd : CMD_NONE;
+	bool is_double = !mono_reached(a->double_until, a->now);
+
+	a->double_until = mono_add_ms(a->now, DOUBLE_CLICK_MS);
+	if (is_double && (ctx & (CTX_BOX | CTX_ACT_LINE)) != 0 && cmd != CMD_BACK)
+		return;
+	if (cmd == CMD_VM_START)
+		preview(a, ACTION_START);
+	else if (cmd == CMD_VM_SHUTDOWN)
+		preview(a, ACTION_SHUTDOWN);
+	else if (cmd == CMD_VM_REBOOT)
+		preview(a, ACTION_REBOOT);
+	else if (key != KEYC_NONE)
+		app_key(a, key);
 }
 
 /* What Tab found; false: it is not there. */
@@ -221,10 +256,7 @@ press(struct app *a, const struct layout *l, struct mouse m, bool again)
 	enum context ctx = ui_context(&a->ui);
 
 	if (rect_has(l->keys, m.x, m.y)) {
-		uint32_t key = keybar_at(l->keys, &f, m.x, m.y);
-
-		if (key != KEYC_NONE)
-			app_key(a, key);
+		click_key(a, keybar_at(l->keys, &f, m.x, m.y));
 		return;
 	}
 	if (click_found(a, l, m) || ctx == CTX_COMMAND)
@@ -236,10 +268,10 @@ press(struct app *a, const struct layout *l, struct mouse m, bool again)
 		cmd_accept(a);
 	if (ctx & CTX_BOX)
 		click_menu(a, l, m);
-	else if (app_layer(a)->view == VIEW_FORM)
-		app_form_click(a, m.x, m.y);
 	else if (rect_has(l->tabs, m.x, m.y))
 		click_tab(a, l, m.x);
+	else if (app_layer(a)->view == VIEW_FORM)
+		app_form_click(a, m.x, m.y);
 	else if (app_layer(a)->view == VIEW_LIST)
 		click_list(a, l, m, again);
 	else if (ctx == CTX_ALARMS)

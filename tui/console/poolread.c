@@ -33,8 +33,12 @@ poolread_turn(struct poolread *p, const struct app *a, struct work *w)
 
 	if (model_nhosts(a->model) > MOST_HOSTS ||
 	    a->ui.time.mode != TIME_NOW || ui_context(&a->ui) != CTX_HOME ||
-	    a->probing > 0 || jobs_running(work_jobs(w)) > 0)
+	    a->probing > 0 || jobs_running(work_jobs(w)) > 0) {
+		/* Nor on the operator's way out through home. */
+		if (mono_before(p->due, mono_add_ms(a->now, LOOK_MS)))
+			p->due = mono_add_ms(a->now, LOOK_MS);
 		return;
+	}
 	if (p->listing)
 		p->listing = serial == p->serial && !work_take_aside(w);
 	if (!mono_reached(p->due, a->now))

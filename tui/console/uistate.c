@@ -282,6 +282,22 @@ take_dormant_list(struct ui *ui, const struct model *m, const char *value)
 	return TAKEN;
 }
 
+static void
+put_grouped(const char *key, const struct ui *ui, const struct model *m,
+    struct buf *out)
+{
+	(void)m;
+	if (ui->grouped)
+		buf_printf(out, "%s = yes\n", key);
+}
+
+static enum taken
+take_grouped(struct ui *ui, const struct model *m, const char *value)
+{
+	(void)m;
+	return take_yes(&ui->grouped, value);
+}
+
 /* --- Filters -------------------------------------------------------------------------- */
 
 static void
@@ -331,6 +347,7 @@ static const struct entry entries[] = {
 	    take_dormant_cluster },
 	{ "dormant-shown-host", put_dormant_hosts, take_dormant_host },
 	{ "dormant-shown-list", put_dormant_list, take_dormant_list },
+	{ "dormant-grouped", put_grouped, take_grouped },
 	{ "filter", put_filters, take_filter },
 };
 

@@ -12,6 +12,7 @@ enum {
 	SCALE_W = 6,  /* left of the plot */
 	LEAST_W = 24, /* of a graph with its frame */
 	GOOD_H = 7,
+	MOST_H = 100,
 };
 
 /* --- Which there are ------------------------------------------------------------- */
@@ -197,6 +198,7 @@ void
 graph_grid(struct canvas *c, struct rect r, const struct graph *g, size_t n,
     const struct moments *when, struct mono now)
 {
+	r.h = r.h < MOST_H ? r.h : MOST_H;
 	if (n > 1 && r.h >= 2 * GOOD_H) {
 		graph_draw(c, (struct rect){ r.x, r.y, r.w, r.h / 2 }, g++, when,
 		    now);

@@ -96,7 +96,9 @@ draw_tile(struct canvas *c, struct rect r, const struct frame *f,
 		canvas_printf(c, in.x, in.y, SCALE_W, STYLE_FAINT, "%3u%%",
 		    top / 10);
 	}
-	tile_meters(c, (struct rect){ in.x, in.y + plot_h, in.w, TILE_METERS },
+	tile_meters(c,
+	    (struct rect){ in.x, in.y + plot_h, in.w,
+		f->ui->time.mode == TIME_NOW ? TILE_METERS : TILE_POOL },
 	    f->model, h);
 }
 

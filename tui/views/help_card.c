@@ -42,6 +42,17 @@ static const struct group {
 
 enum { GROUPS = sizeof groups / sizeof groups[0] };
 
+/* False if it has no key there. */
+static bool
+name_key(char name[16], const struct keymap *keys, const char *binding,
+    enum context ctx)
+{
+	const struct binding *b = keymap_named(keys, binding);
+
+	input_key_name(name, keymap_shown(b));
+	return (b->contexts & (unsigned)ctx) != 0 && b->key[0] != 0;
+}
+
 /* Returns its lines. */
 static int
 put_group(struct doc *d, int x, int w, const struct group *g,
@@ -50,13 +61,10 @@ put_group(struct doc *d, int x, int w, const struct group *g,
 	int n = 0;
 
 	for (int i = 0; i < GROUP_KEYS && g->keys[i].binding != NULL; i++) {
-		const struct binding *b =
-		    keymap_named(keys, g->keys[i].binding);
 		char name[16];
 
-		if ((b->contexts & (unsigned)ctx) == 0 || b->key[0] == 0)
+		if (!name_key(name, keys, g->keys[i].binding, ctx))
 			continue;
-		input_key_name(name, keymap_shown(b));
 		n++;
 		canvas_text(&d->c, x + 1, d->y + n, KEY_W, STYLE_LABEL, name);
 		canvas_text(&d->c, x + 1 + KEY_W, d->y + n, w - 1 - KEY_W,
@@ -68,13 +76,35 @@ put_group(struct doc *d, int x, int w, const struct group *g,
 	return n + 1;
 }
 
+/* For a screen reader, a group is a sentence. */
+static void
+speak_group(struct doc *d, const struct group *g, const struct keymap *keys,
+    enum context ctx)
+{
+	struct buf text = BUF_INIT(1000);
+
+	for (int i = 0; i < GROUP_KEYS && g->keys[i].binding != NULL; i++) {
+		char name[16];
+
+		if (!name_key(name, keys, g->keys[i].binding, ctx))
+			continue;
+		if (text.len == 0)
+			buf_printf(&text, "%s:", g->title);
+		buf_printf(&text, " %s %s;", name, g->keys[i].text);
+	}
+	doc_lines(d, 1, STYLE_NORMAL, text.p);
+	buf_free(&text);
+}
+
 void
 help_card(struct doc *d, const struct keymap *keys, enum context ctx)
 {
 	int across = d->c.w >= 3 * LEAST_W ? 3 : 2;
 	int w = d->c.w / across < MOST_W ? d->c.w / across : MOST_W;
 
-	for (int i = 0; i < GROUPS;) {
+	for (int i = 0; d->spoken && i < GROUPS; i++)
+		speak_group(d, &groups[i], keys, ctx);
+	for (int i = 0; !d->spoken && i < GROUPS;) {
 		int most = 0;
 
 		doc_need(d, GROUP_KEYS + 1);

@@ -3,6 +3,7 @@
 #include "tui/views/offers.h"
 
 #include "core/jobs/otherjobs.h"
+#include "tui/table/rows.h"
 #include "tui/term/input.h"
 #include "tui/views/jobsview.h"
 #include "tui/views/view.h"
@@ -237,7 +238,7 @@ offers_collect(struct offers *o, const struct frame *f)
 		add_time(o, f);
 	if (can_act(f))
 		add_named(o, f, "fail-over", failover_label(f));
-	if (ctx == CTX_HOME || ctx == CTX_DETAIL)
+	if ((ctx == CTX_HOME && f->rows->n > 0) || ctx == CTX_DETAIL)
 		add_row(o, f,
 		    ctx == CTX_HOME ? f->ui->sel : top_layer(f)->about);
 	if (ctx == CTX_OUTPUT && top_layer(f)->view == VIEW_LIST)

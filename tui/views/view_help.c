@@ -215,7 +215,8 @@ the_rest(struct help *h, size_t first, bool home)
 		figures(h);
 	}
 	section(h, "Terminals");
-	entry(h, "F-keys", "also as Esc and a digit");
+	entry(h, "F-keys", "also as Esc and a digit, unless that Esc closes "
+	    "something");
 	entry(h, "Shift", "with it, the terminal itself selects and copies by "
 	    "mouse; :set mouse off does that without Shift");
 }
@@ -226,7 +227,7 @@ help_build(struct doc *d, const struct frame *f, const struct layer *l)
 	struct help h = { d, f, "", x_calloc(f->keys->n, sizeof *h.shown) };
 	size_t n = keymap_ncontexts, first = n;
 	enum context ctx = views[l->about_view]->ctx;
-	bool all = l->more || f->ui->reader || f->ui->help_search[0] != '\0';
+	bool all = l->more || f->ui->help_search[0] != '\0';
 
 	for (size_t i = 0; i < n && l->about_view != VIEW_LIST; i++)
 		if (keymap_contexts[i].ctx == ctx)
@@ -246,6 +247,8 @@ help_build(struct doc *d, const struct frame *f, const struct layer *l)
 		keys_of_list(&h);
 	if (all)
 		the_rest(&h, first, ctx == CTX_HOME);
+	else if (f->ui->reader)
+		keys_named(&h, (const char *const[]){ "all-help", NULL });
 	if (d->y == 0)
 		doc_text(d, 1, STYLE_FAINT, "Nothing matches.");
 	x_free(h.shown);
