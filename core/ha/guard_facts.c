@@ -104,7 +104,9 @@ ask_power(struct guard *g, const struct host *h)
 	    live                                  ? g->conf->fence_check_ms :
 		guard_device_says(g, h, PROBE_NO) ? GUARD_OFF_MS :
 						    SUSPECT_MS);
-	g->check_again = mono_add_ms(g->now, SPACING_MS);
+	/* The demo opens only once it is armed. */
+	if (!model_conf(g->m)->sim.pair)
+		g->check_again = mono_add_ms(g->now, SPACING_MS);
 }
 
 static void
