@@ -34,7 +34,7 @@ say 'power cut'
 power_off alpha
 await 300 'alpha failed at'
 must wait_for 600 all_run_on_beta
-await 100 '30 VMs run again'
+await 100 'alpha failed at .* 30 VMs (run|restarted)'
 shows 'db01 .*restarted on beta .*lost its writes' || fail 'the screen lacks a loss'
 screen send-keys J
 await 60 'fail.*alpha'
