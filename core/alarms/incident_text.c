@@ -150,6 +150,10 @@ incident_title(char out[INCIDENT_TEXT], const struct incident *i,
 	    (i->repaired || incident_absentee(i, m) == NULL))
 		buf_puts(&text, " and is back");
 	buf_printf(&text, "; %s", incident_result(out, i));
+	if (i->kind != INCIDENT_FAILURE && i->repaired &&
+	    i->fates[FATE_RUNNING] == i->nvms)
+		buf_puts(&text,
+		    i->nvms == 1 ? ", and runs again" : ", and all run again");
 	return take(out, &text);
 }
 
@@ -245,8 +249,7 @@ put_losses(struct buf *out, const struct incident *i)
 	}
 	if (intact == i->nvms ||
 	    (i->kind == INCIDENT_CRASH && i->fates[FATE_RUNNING] == 0))
-		buf_puts(out,
-		    "Only what was not yet written to disk is lost.\n");
+		buf_puts(out, "No disk went back to an older state.\n");
 	if (lost != NULL)
 		buf_printf(out,
 		    "A VM that restarts from its replica lacks the later "
@@ -255,12 +258,12 @@ put_losses(struct buf *out, const struct incident *i)
 		    lost->from);
 	if (kept != NULL)
 		buf_printf(out,
-		    "The lost writes are kept on %s, as the volumes "
-		    "deleted.%s..DISK%s. They are not merged back. To read "
-		    "one, copy it with xendeck volume clone. To free the "
-		    "space, run xendeck purge %s.\n",
-		    kept->from, kept->kept,
-		    i->nvms > 1 ? " and likewise for each VM" : "", kept->kept);
+		    "The lost writes are kept on %s, and are not merged back. "
+		    "Those of %s are in the volumes whose names begin with "
+		    "deleted.%s: see xendeck volume list. To get a copy that a "
+		    "VM can read, run xendeck volume clone VOLUME rescued --on "
+		    "%s. To free the space, run xendeck purge %s.\n",
+		    kept->from, kept->name, kept->kept, kept->from, kept->kept);
 }
 
 void
