@@ -268,7 +268,7 @@ row_of(const struct model *m, const struct alarm *x)
 	struct row_id id = { ROW_HOST, x->host, x->host };
 	const struct vm *vm;
 
-	if (x->vm == MODEL_NONE)
+	if (x->vm == MODEL_NONE && !x->of_crash)
 		return id;
 	vm = model_vm(m, x->vm);
 	if (vm == NULL)
