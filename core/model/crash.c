@@ -204,6 +204,7 @@ review(struct model *m, struct vm *vm)
 	struct crash crash;
 	bool crashed = vm->ncopies == 0 && crash_of(&crash, m, vm);
 
+	m->has_crashes |= crashed;
 	if (crashed == vm->crashed)
 		return false;
 	vm->crashed = crashed;
@@ -241,9 +242,10 @@ review_reported(struct model *m, const struct host *h)
 bool
 model_settle_crashes(struct model *m)
 {
-	bool changed = false;
+	bool changed = false, had_crashes = m->has_crashes;
 
-	for (size_t i = 0; i < m->vms.n; i++)
+	m->has_crashes = false;
+	for (size_t i = 0; had_crashes && i < m->vms.n; i++)
 		if (m->vms.all[i]->vm.crashed)
 			changed |= review(m, &m->vms.all[i]->vm);
 	FOR_EACH_HOST (h, m)
