@@ -198,7 +198,8 @@ incident_vm_line(char out[INCIDENT_TEXT], const struct incident_vm *v,
 		    v->to, moment(at, m, v->since_ms, false),
 		    incident_vm_loss(out, v, m));
 	if (v->kept[0] != '\0')
-		buf_printf(&text, " (kept on %s as %s)", v->from, v->kept);
+		buf_printf(&text, " (kept on %s as %s until purged)", v->from,
+		    v->kept);
 	return take(out, &text);
 }
 
@@ -258,7 +259,8 @@ put_losses(struct buf *out, const struct incident *i)
 		    lost->from);
 	if (kept != NULL)
 		buf_printf(out,
-		    "The lost writes are kept on %s, and are not merged back. "
+		    "Until purged, the lost writes are kept on %s, and are not "
+		    "merged back. "
 		    "Those of %s are in the volumes whose names begin with "
 		    "deleted.%s: see xendeck volume list. To get a copy that a "
 		    "VM can read, run xendeck volume clone VOLUME rescued --on "
