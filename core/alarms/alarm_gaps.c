@@ -30,22 +30,27 @@ judge(struct alarms *a, enum gap_alarm alarm, const struct vm *vm,
 		.unrelated = g.away == NULL && !model_vm_stale(m, vm) });
 }
 
-/* The costly ones must last for minutes anyway. So they are judged less often
- * as there are more VMs: every 10 s for 10,000. */
+static void
+keep(struct alarms *a, enum alarm_kind kind)
+{
+	for (size_t k = alarms_position(a, kind, 0);
+	     k < a->nlive && a->live[k]->kind == kind; k++)
+		a->live[k]->seen = a->live[k]->on;
+}
+
+/* Gaps are judged less often as there are more VMs: at each look for 250, and
+ * every 10 s for 10,000. */
 void
 alarms_judge_gaps(struct alarms *a, const struct model *m)
 {
-	bool all = mono_reached(a->gaps_due, a->now);
-	enum gap_alarm end = all ? GAP_ALARM_OTHER : GAP_ALARM_DOWN;
-
+	if (!mono_reached(a->gaps_due, a->now)) {
+		for (enum gap_alarm k = 0; k < GAP_ALARM_OTHER; k++)
+			keep(a, alarm_of_gap[k]);
+		return;
+	}
+	a->gaps_due = mono_add_ms(a->now, (int64_t)model_nvms(m));
 	FOR_EACH_VM (vm, m)
 		for (enum gap_alarm k = 0;
-		     k < end && vm->host < model_nhosts(m); k++)
+		     k < GAP_ALARM_OTHER && vm->host < model_nhosts(m); k++)
 			judge(a, k, vm, m);
-	if (all)
-		a->gaps_due = mono_add_ms(a->now, (int64_t)model_nvms(m));
-	for (size_t k = 0; !all && k < a->nlive; k++)
-		if (a->live[k]->kind == ALARM_VM_DOWN ||
-		    a->live[k]->kind == ALARM_PROTECTION)
-			a->live[k]->seen = a->live[k]->on;
 }
