@@ -111,7 +111,7 @@ add(const char *event, const char *item)
 	outbox_add(&box, &w.conf.reactions[0],
 	    &(struct notification){ event, "alarm", "health-critical", "c0",
 		"h0", "h0", "", item, "it's \"broken\"",
-		model_wall_ms(w.model) });
+		.wall_ms = model_wall_ms(w.model) });
 }
 
 static size_t
