@@ -338,7 +338,7 @@ quick:
 
 # Here ONLY names scenarios, such as failover. They mostly wait.
 check-cluster:
-	+@$(SUBMAKE) $(B)/xendeck
+	+@$(SUBMAKE) $(B)/xendeck $(B)/xendeck-watch
 	@tests/cluster/image
 	@JOBS=$(or $(JOBS),8) SKIPS= tests/run $(B) $(or $(addprefix cluster/check-,$(ONLY)),cluster/)
 
