@@ -77,6 +77,8 @@ compare_active(const void *p, const void *q)
 		return a->level > b->level ? -1 : 1;
 	if (alarm_is_loud(a) != alarm_is_loud(b))
 		return alarm_is_loud(a) ? -1 : 1;
+	if (alarm_is_folded(a) != alarm_is_folded(b))
+		return alarm_is_folded(a) ? 1 : -1;
 	return (a->id < b->id) - (a->id > b->id);
 }
 
