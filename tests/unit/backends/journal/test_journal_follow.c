@@ -102,12 +102,13 @@ look_nowhere(void)
 
 	unsetenv("XDG_STATE_HOME");
 	unsetenv("HOME");
+	/* access() goes by the real user, who may write to /var/lib/xendeck. */
 	if (root)
-		assert_int_equal(seteuid(65534), 0);
+		assert_true(setreuid(65534, 0) == 0 && seteuid(65534) == 0);
 	l.b->ops->free(l.b);
 	l.b = journal_follow_new(&conf, NULL, LOOK_MS, &who);
 	if (root)
-		assert_int_equal(seteuid(0), 0);
+		assert_true(seteuid(0) == 0 && setreuid(0, 0) == 0);
 	if (was[0] != NULL)
 		setenv("XDG_STATE_HOME", was[0], 1);
 	if (was[1] != NULL)
