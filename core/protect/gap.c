@@ -42,6 +42,12 @@ gap_of(enum gap_kind kind, const struct vm *vm, uint32_t host,
 	if (remedy_infos[g.remedy.id].kind == REMEDY_IS_COMMAND &&
 	    vm->ncopies == 0 && current_arrival(m, vm) != NULL)
 		g.remedy.id = REMEDY_REPAIR;
+	/* Setting protection up needs the host that has the VM. */
+	if ((g.remedy.id == REMEDY_SCHEDULE ||
+		g.remedy.id == REMEDY_ADD_REPLICA) &&
+	    vm->host < model_nhosts(m) &&
+	    model_host(m, vm->host)->health != HOST_LIVE)
+		g.remedy = remedy_for_host(m, model_host(m, vm->host));
 	if (gap_infos[kind].needs_host && h != NULL)
 		blame_host(&g, m);
 	return g;
