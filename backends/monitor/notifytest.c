@@ -22,6 +22,20 @@ judge(const struct tool *tool, const char *receipt, struct err *err)
 	return 0;
 }
 
+/* The reason is the last line of the errors, so a login's own text must end
+ * before it. */
+static int
+start_there(struct tool *tool, struct hostexec from, const struct checkrun *e,
+    struct err *err)
+{
+	enum { LEAD = 4 };
+	const char *argv[LEAD + sizeof e->argv / sizeof e->argv[0]] = { "sh",
+		"-c", "echo >&2; exec \"$@\"", "sh" };
+
+	memcpy(&argv[LEAD], e->argv, sizeof e->argv);
+	return hostexec_start(tool, from, argv, SPAWN_PIPES, err);
+}
+
 /* Frees the run. */
 static int
 run(struct hostexec from, struct checkrun *e, struct err *err)
@@ -31,7 +45,7 @@ run(struct hostexec from, struct checkrun *e, struct err *err)
 	int rc = checkrunner_put_input(&input, e, err);
 
 	if (rc == 0 && from.host != NULL)
-		rc = hostexec_start(&tool, from, e->argv, SPAWN_PIPES, err);
+		rc = start_there(&tool, from, e, err);
 	else if (rc == 0)
 		rc = tool_start(&tool, "the test", e->argv, SPAWN_PIPES, err);
 	tool.stall_ms = e->timeout_ms;
