@@ -17,7 +17,7 @@ starttls=127.0.0.1:$starttls smtps=smtps://127.0.0.1:$smtps plain=127.0.0.1:$pla
 # It trusts that certificate, logs its arguments, and fails on a host with the file "firewall".
 install /dev/fd/0 "$tmp/bin/curl" <<END
 #!/bin/sh
-echo "\${FAKE:-here} \$*" >>"$tmp/curls"
+printf '%s\n' "\${FAKE:-here} \$*" >>"$tmp/curls"
 [ ! -e "\${FAKE:-$tmp}/firewall" ] || { echo 'curl: (7) Failed to connect' >&2; exit 7; }
 [ -e "$tmp/distrust" ] || export CURL_CA_BUNDLE="$tmp/ca.pem"
 no_proxy=127.0.0.1 exec $(command -v curl) "\$@"
