@@ -205,7 +205,9 @@ applies(const struct frame *f, enum command cmd)
 	if (cmd == CMD_PLAN_WITHOUT)
 		return x->stage == ACT_REFUSED && x->order.stuck != MODEL_NONE;
 	if (cmd == CMD_MORE)
-		return x->stage == ACT_NONE;
+		return x->stage == ACT_NONE &&
+		    (top_layer(f)->view != VIEW_FORM ||
+			f->ui->form.summary[0] != '\0');
 	if (cmd == CMD_JOB_CANCEL || cmd == CMD_JOB_PAUSE ||
 	    cmd == CMD_JOB_GO_ON)
 		return can_steer_job(f);
