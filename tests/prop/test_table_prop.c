@@ -39,7 +39,7 @@ choose(struct prng *r, struct ui *ui)
 }
 
 static void
-check_page(const struct table_layout *t, int width, unsigned *seen)
+check_page(const struct table_layout *t, int width, bool chosen, unsigned *seen)
 {
 	int end = -1;
 	bool name = false;
@@ -47,7 +47,13 @@ check_page(const struct table_layout *t, int width, unsigned *seen)
 	assert_int_equal(t->width, width);
 	assert_true(t->n > 0);
 	for (size_t i = 0; i < t->n; i++) {
-		assert_true(t->v[i].w > 0 && t->v[i].x == end + 1);
+		/* The program's own choice may set text off from a figure. */
+		bool apart = !chosen && i > 0 &&
+		    table_columns[t->v[i].column].left &&
+		    !table_columns[t->v[i - 1].column].left;
+
+		assert_true(t->v[i].w > 0);
+		assert_in_range(t->v[i].x, end + 1, end + 1 + apart);
 		end = t->v[i].x + t->v[i].w;
 		name |= t->v[i].column == 0;
 		seen[t->v[i].column]++;
@@ -67,7 +73,7 @@ check_all(struct ui *ui, int width)
 		table_layout(&t, width, ui);
 		pages = t.pages;
 		assert_int_equal(t.page, page);
-		check_page(&t, width, seen);
+		check_page(&t, width, ui->columns.n > 0, seen);
 	}
 	assert_in_range(pages, 1, TABLE_MAX);
 	assert_int_equal(seen[0], pages);
