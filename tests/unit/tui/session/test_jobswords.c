@@ -72,11 +72,14 @@ what_takes_long_counts_for_more(void **state)
 	steps[SMALL].state = STEP_DONE;
 	says("running 25 %");
 	steps[BIG].state = STEP_RUNNING;
-	steps[BIG].reached_pm = 500;
-	says("running 62 %");
+	steps[BIG].reached_pm = 500; /* of nine tenths: the rest is for its end */
+	says("running 58 %");
 	steps[BIG].progress_pm = 10; /* its second round */
-	says("running 62 %");
+	says("running 58 %");
+	steps[BIG].reached_pm = 1000;
 	steps[BIG].state = STEP_SETTLING;
+	says("running 92 %");
+	steps[BIG].state = STEP_ENDING;
 	says("running 99 %");
 }
 
