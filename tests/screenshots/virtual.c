@@ -21,7 +21,8 @@ enum {
 	CHILDREN = 64,
 };
 
-static int64_t *elapsed_ms; /* shared with the children */
+static int64_t before_start;
+static int64_t *elapsed_ms = &before_start; /* shared with the children */
 static pid_t owner, children[CHILDREN];
 static size_t nchildren;
 

@@ -19,6 +19,7 @@ static void
 draw_tile_frame(struct canvas *c, struct rect r, const struct item *it)
 {
 	struct cell_text state = { .s = "" };
+	int64_t up_s = it->host->facts.uptime_s;
 	char up[TEXT_MAX], text[64];
 	int x = r.x + 1, end = r.x + r.w - 1;
 
@@ -31,7 +32,7 @@ draw_tile_frame(struct canvas *c, struct rect r, const struct item *it)
 	    STYLE_HOST, " %s ", it->host->name);
 	x += canvas_text(c, x, r.y, end - x, state.style, state.s);
 	canvas_put(c, x++, r.y, STYLE_NORMAL, ' ');
-	text_age(up, it->host->facts.uptime_s * 1000);
+	text_age(up, up_s >= 0 && up_s < INT32_MAX ? up_s * 1000 : -1);
 	snprintf(text, sizeof text, " %u VM%s, up %s ", it->sum->running,
 	    it->sum->running == 1 ? "" : "s", up);
 	if (!it->stale && utf8_columns(text) <= end - x)

@@ -64,7 +64,7 @@ measure(struct strip *s, const struct frame *f, int room)
 
 	memset(s, 0, sizeof *s);
 	if (ui->layer[ui->nlayers - 1].view == VIEW_LIST &&
-	    !lists(current, &ui->list.call))
+	    ui->list.call.verb != NULL && !lists(current, &ui->list.call))
 		snprintf(s->tail, sizeof s->tail, " › %s ",
 		    ui->list.call.verb->name);
 	room -= utf8_columns(s->tail);
