@@ -125,7 +125,8 @@ static int
 follow(struct guestfs *g, const char **path, struct guestfs_node *node,
     struct err *err)
 {
-	for (int i = 0; i <= LINKS_MAX && !str_same(*path, "/dev/null"); i++) {
+	for (int i = 0; i <= LINKS_MAX && strcmp(*path, "/dev/null") != 0;
+	     i++) {
 		if (look(g, *path, node, err) != 0)
 			return -1;
 		if (node->kind != GUESTFS_LINK)
