@@ -36,8 +36,10 @@ remedycall_read(struct verb_call *call, const struct verb *const *table,
 	int rc;
 
 	*call = (struct verb_call){ .verb = NULL };
-	if (v == NULL)
-		return err_set(err, ERR_USAGE, "unknown command: %.100s", line);
+	if (v == NULL) {
+		err_set(err, ERR_USAGE, "unknown command: %.100s", line);
+		return -1;
+	}
 	unquote(&words, line + n + strspn(line + n, " "));
 	rc = verb_call_read(call, v, (int)words.n, words.v, err);
 	words_free(&words);
