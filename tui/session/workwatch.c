@@ -2,6 +2,7 @@
  */
 #include "tui/session/workwatch.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/alarms/incident_review.h"
@@ -50,11 +51,11 @@ workwatch_review(struct workwatch *x, const struct model *m,
 static uint64_t
 hash_of(const struct incident *i)
 {
-	size_t state[] = { i->cluster, i->count, i->repaired,
-		i->fates[FATE_RUNNING] };
+	char state[NOTICE_KEY];
 
-	return hash_more(hash_more(HASH_START, i->id, strlen(i->id)), state,
-	    sizeof state);
+	snprintf(state, sizeof state, "%u %u %d %zu %.200s", i->cluster,
+	    i->count, i->repaired, i->fates[FATE_RUNNING], i->id);
+	return hash_more(HASH_START, state, strlen(state));
 }
 
 static bool
