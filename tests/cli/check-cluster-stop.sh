@@ -78,7 +78,7 @@ rm "$tmp/alpha/system-state"
 round='a shutdown ends the wish for a VM that is down'
 deck 1 c shutdown old --yes
 deck 0 c shutdown web --yes
-says out 'leaves it stopped'
+says out 'it stays stopped'
 deck 0 c cluster start --yes
 [ "$(domains alpha)$(domains beta)" = 'db -b----,' ] || fail 'other VMs than db run'
 
