@@ -39,6 +39,8 @@ for key in action.7 ops heartbeat; do
 done
 lacks c.conf 'T0KEN|ops'
 
+deck 0 c notify test
+
 round='an alarm'
 # shellcheck disable=SC2016 # what the services could misread
 text='*a* _b_ `c` [d](e) <!channel> @all &amp; "ä" \n'
