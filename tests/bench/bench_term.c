@@ -36,7 +36,7 @@ enum {
 	BURST_MS = 40000,
 	LINE_MAX_BYTES = 1 << 24,
 	NAME_COLUMNS = 16, /* of a row; figures are to the right of them */
-	LOOK_COLUMN = 3,
+	LOOK_COLUMN = 5,   /* in the name of a host or VM */
 };
 
 struct bench {

@@ -133,15 +133,38 @@ shift(struct vt *v, int n)
 	}
 }
 
-/* Only whether two cells look the same is of interest: a sum that starts anew
- * where the terminal does. */
+/* A look has a bit for each attribute, and two colours: 0 for the default, or
+ * else the number plus one. */
+enum { FOREGROUND = 10, BACKGROUND = 20, COLOUR_MASK = 0x3ff };
+
+static void
+set_colour(struct vt *v, int where, int number)
+{
+	v->look &= ~((uint32_t)COLOUR_MASK << where);
+	v->look |= (uint32_t)((number + 1) & COLOUR_MASK) << where;
+}
+
 static void
 set_look(struct vt *v)
 {
 	for (int i = 0; i < (v->nargs > 0 ? v->nargs : 1); i++) {
-		uint32_t a = (uint32_t)arg(v, i, 0);
+		int a = arg(v, i, 0), digit = a % 10;
+		int where = a / 10 == 3 || a / 10 == 9 ? FOREGROUND : BACKGROUND;
 
-		v->look = a == 0 ? 0 : v->look * 31 + a;
+		if (a == 0)
+			v->look = 0;
+		else if (a < 10)
+			v->look |= 1U << a;
+		else if (a == 22) /* neither bold nor dim */
+			v->look &= ~(1U << 1 | 1U << 2);
+		else if (a < 30)
+			v->look &= ~(1U << digit);
+		else if (digit == 8) /* 38;5;NUMBER */
+			set_colour(v, where, arg(v, i += 2, 0));
+		else if (digit == 9)
+			set_colour(v, where, -1);
+		else
+			set_colour(v, where, a < 90 ? digit : digit + 8);
 	}
 }
 
