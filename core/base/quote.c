@@ -59,11 +59,14 @@ quote_as_line(struct buf *out, const char *text, const char *lead)
 {
 	int rc = 0;
 
-	for (; rc == 0 && *text != '\0'; text++)
-		if (strchr("\n!'\\", *text) != NULL)
-			rc = buf_printf(out, "%s%03o", lead, (unsigned)*text);
-		else
-			rc = buf_add(out, text, 1);
+	while (rc == 0 && *text != '\0') {
+		size_t plain = strcspn(text, "\n!'\\");
+
+		rc = buf_add(out, text, plain);
+		text += plain;
+		if (rc == 0 && *text != '\0')
+			rc = buf_printf(out, "%s%03o", lead, (unsigned)*text++);
+	}
 	return rc;
 }
 
