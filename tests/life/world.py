@@ -212,7 +212,7 @@ class World:
                 (self.top / "host-bin" / name).symlink_to(copy)
         shutil.copy(FIXTURES / "bin/ssh", self.top / "admin-bin")
         shutil.copy(HERE / "bin/login", self.top)
-        if Path("/usr/lib/python3/dist-packages/borg").exists():
+        if "QUICK_BORG" not in os.environ and Path("/usr/lib/python3/dist-packages/borg").exists():
             shutil.copy(FIXTURES / "quick/borg", self.top / "admin-bin")
         (self.top / "masters").mkdir()
         (self.top / "admin-bin/ping").symlink_to("/bin/false")
@@ -314,16 +314,16 @@ class World:
     def await_end(self, process):
         stalled = self.top / "stalled"
         deadline = time.monotonic() + PATIENCE_S
-        while process.poll() is None:
-            if stalled.exists() and stalled.read_text():
-                self.on_stall(self.host(stalled.read_text().strip()))
-                stalled.unlink()
-            if time.monotonic() > deadline:
-                self.kill_admin()
-                process.wait()
-                return None
-            time.sleep(0.01)
-        return process.returncode
+        with open(os.pidfd_open(process.pid), "rb", buffering=0) as ended:
+            while not select.select([ended], [], [], 0.2)[0]:
+                if stalled.exists() and stalled.read_text():
+                    self.on_stall(self.host(stalled.read_text().strip()))
+                    stalled.unlink()
+                if time.monotonic() > deadline:
+                    self.kill_admin()
+                    process.wait()
+                    return None
+        return process.wait()
 
     def xendeck(self, args):
         """Runs the real program. The status is None if it hangs."""
