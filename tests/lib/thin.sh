@@ -75,14 +75,14 @@ without() { # HOST...: writes no-HOST-HOST.conf, in which these are unreachable
 stop_all() { rm -f "$tmp/$1"/doms/*; } # HOST
 lose_journal() { rm -r "$XDG_STATE_HOME"; }
 has_reports() {
-	[ -s "$XDG_STATE_HOME/xendeck/journal.db" ] && python3 -c 'import sqlite3, sys
+	[ -s "$XDG_STATE_HOME/xendeck/journal.db" ] && python3 -IS -c 'import sqlite3, sys
 heard = sqlite3.connect(sys.argv[1]).execute("SELECT host FROM heard").fetchall()
 sys.exit(len(heard) != len(sys.argv[2].split()))' "$XDG_STATE_HOME/xendeck/journal.db" "$thin_hosts"
 }
 # A failover must know what ran on the host. Only a command that lasts 10 s stores that.
 store_reports() {
 	begin -c "$tmp/c.conf" guard
-	pause=0.2 until_true 600 has_reports || fail 'the journal lacks the reports'
+	pause=1 until_true 600 has_reports || fail 'the journal lacks the reports'
 	kill "$pid"
 	ends 0
 }

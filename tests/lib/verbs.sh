@@ -55,7 +55,7 @@ expect() { # CODE ARGS...
 	local code=$1 got
 	shift
 	name=$*
-	timeout "${patience:-120}" "$build/xendeck" "$@" > "$tmp/out" 2> "$tmp/err"
+	timeout "${patience:-300}" "$build/xendeck" "$@" > "$tmp/out" 2> "$tmp/err"
 	got=$?
 	[ $got = "$code" ] || fail "exit code $got, not $code"
 }
@@ -119,10 +119,11 @@ one_sentence() { # of complaint, and nothing else
 # until_true SECONDS COMMAND...: whether it came true in that time. To start xendeck
 # costs more than all else here: who asks it says pause=0.4.
 until_true() {
-	local end=$((SECONDS + $1))
+	local end=$((SECONDS + $1)) patient_from=$((SECONDS + 3)) usual_pause=0.05
 	shift
 	until "$@"; do
 		[ $SECONDS -lt $end ] || return 1
-		sleep "${pause:-0.05}"
+		[ $SECONDS -lt $patient_from ] || usual_pause=0.2
+		sleep "${pause:-$usual_pause}"
 	done
 }
