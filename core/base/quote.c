@@ -60,10 +60,10 @@ quote_as_line(struct buf *out, const char *text, const char *lead)
 	int rc = 0;
 
 	while (rc == 0 && *text != '\0') {
-		size_t plain = strcspn(text, "\n!'\\");
+		size_t n = strcspn(text, "\n!'\\");
 
-		rc = buf_add(out, text, plain);
-		text += plain;
+		rc = buf_add(out, text, n);
+		text += n;
 		if (rc == 0 && *text != '\0')
 			rc = buf_printf(out, "%s%03o", lead, (unsigned)*text++);
 	}
