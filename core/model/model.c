@@ -354,6 +354,17 @@ model_set_refuge(struct model *m, uint32_t vm, struct vm_refuge refuge)
 		v->vm.refuge = refuge;
 }
 
+/* A definition without a UUID stands for every UUID that its domains have had. */
+static const struct vm_node *
+defined_without_uuid(const struct model *m, uint32_t cluster, const char *name)
+{
+	const struct vm_node *v = vmindex_by_name(&m->vms, cluster, name);
+
+	while (v != NULL && !(v->vm.defined && v->vm.new_uuid))
+		v = vmindex_next_by_name(v);
+	return v;
+}
+
 const struct vm *
 model_vm_alike(const struct model *m, uint32_t cluster,
     const struct uuid *uuid, const char *name)
@@ -367,6 +378,8 @@ model_vm_alike(const struct model *m, uint32_t cluster,
 		w = vmindex_next_by_name(w);
 	if (w != NULL)
 		v = w;
+	if (v == NULL && !uuid_is_nil(uuid))
+		v = defined_without_uuid(m, cluster, name);
 	return v != NULL ? &v->vm : NULL;
 }
 

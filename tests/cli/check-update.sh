@@ -76,14 +76,20 @@ update 1 alpha
 says err 'pinned cannot move'
 ran alpha reboot 1
 ran alpha 'begin migrate' 1
+# A guest without a uuid has a new one after each start.
+guest alpha plain
+runs alpha plain
+sed -i /^uuid/d "$tmp/alpha/etc/plain.cfg"
+sed -i 's/match = "pinned"/match = "p*"/' "$tmp/c.conf"
 update 0 alpha --stuck save
+ran alpha 'begin restore plain' 1
 ran alpha 'reboot with 0 domains' 2
 ran alpha 'begin restore pinned' 1
 update 0 alpha --stuck shutdown
 ran alpha 'begin create pinned' 1
-has alpha 'pinned -b----,web -b----,'
+has alpha 'pinned -b----,plain -b----,web -b----,'
 
 # The file gets a typo while the VMs are away.
 command="$command && echo 'mosue = false;' >>$tmp/c.conf" update 0 alpha --stuck shutdown
-has alpha 'pinned -b----,web -b----,'
+has alpha 'pinned -b----,plain -b----,web -b----,'
 exit $bad

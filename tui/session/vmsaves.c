@@ -86,6 +86,17 @@ vmpast_free(struct vmpast *p)
 
 /* --- Both ------------------------------------------------------------------------- */
 
+/* Without a UUID, a VM that was rebuilt under its name looks the same. Only a
+ * maintenance that has saved it knows better. */
+static bool
+is_own_save(const struct request *r, const struct vm *vm, const struct model *m)
+{
+	for (size_t i = 0; i < model_naway(m); i++)
+		if (uuid_cmp(&model_away(m, i)->uuid, &r->uuid) == 0)
+			return true;
+	return vm->ncopies > 0 || uuid_cmp(&vm->uuid, &r->uuid) == 0;
+}
+
 /* A storage step knows only the VM's name. */
 static bool
 is_about(const struct request *r, const struct vm *vm, const struct model *m)
@@ -93,7 +104,8 @@ is_about(const struct request *r, const struct vm *vm, const struct model *m)
 	if (r->op == REQ_TASK)
 		return r->name != NULL && r->cluster == vm->cluster &&
 		    strcmp(r->name, vm->name) == 0;
-	return job_is_about(r, vm, m);
+	return job_is_about(r, vm, m) &&
+	    (r->op != REQ_SAVE || is_own_save(r, vm, m));
 }
 
 static void
