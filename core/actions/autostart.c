@@ -5,6 +5,7 @@
 
 #include "core/actions/migrate_priv.h"
 #include "core/base/mem.h"
+#include "core/model/replication.h"
 
 /* "auto/web.cfg" for "auto.disabled/web.cfg"; to be freed. */
 static char *
@@ -72,4 +73,64 @@ autostart_enable(struct plan *p, const struct model *m, const struct vm *vm,
     uint32_t host)
 {
 	add_steps(p, m, vm, host, "boot-off", REQ_AUTOSTART_ON);
+}
+
+/* After a failover, the link on the dead host would start a second copy. */
+static bool
+may_fail_over(const struct model *m, const struct vm *vm, uint32_t cluster)
+{
+	const struct conf_cluster *c = &model_conf(m)->clusters[cluster];
+	struct replica known;
+
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster &&
+		    replication_find(&known, m, vm, h->id))
+			return true;
+	return c->ha != HA_BY_XENDECK || c->on_host_down == ON_AUTO ||
+	    conf_find_replica(model_conf(m), cluster, vm->name) != NULL;
+}
+
+bool
+autostart_carry(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t from, uint32_t to, const char *definition)
+{
+	const char *entry =
+	    hostsetup_get(model_setup(m, from), "boot", vm->name);
+	uint32_t cluster = model_host(m, to)->cluster, step;
+
+	if (entry == NULL || definition == NULL ||
+	    may_fail_over(m, vm, cluster) ||
+	    (to != from &&
+		hostsetup_get(model_setup(m, to), "boot", vm->name) != NULL))
+		return false;
+	step = migrate_step(p, m, vm, REQ_AUTOSTART_ON, to, NULL, entry,
+	    "so that it still starts at boot");
+	p->steps[step].req.cluster = cluster;
+	p->steps[step].req.arg2 = x_strdup(definition);
+	return true;
+}
+
+void
+autostart_tell_loss(struct plan *p, size_t first, const struct model *m,
+    const struct vm *vm, uint32_t from)
+{
+	const char *entry =
+	    hostsetup_get(model_setup(m, from), "boot", vm->name);
+
+	for (size_t i = p->n; entry != NULL && i-- > first;) {
+		const struct request *r = &p->steps[i].req;
+
+		if (r->op == REQ_AUTOSTART_ON)
+			return;
+		if (r->op != REQ_AUTOSTART_OFF || r->host != from ||
+		    strcmp(r->arg, entry) != 0)
+			continue;
+		x_free(p->steps[i].why);
+		p->steps[i].why = x_asprintf(
+		    "so that a reboot starts no second copy. To have guard "
+		    "start it at boot instead, run: xendeck set %s --autostart "
+		    "yes",
+		    vm->name);
+		return;
+	}
 }

@@ -367,6 +367,26 @@ disable_autostart(struct opening *o, struct plan *p, const struct passage *g)
 	o->steps[o->n++] = (uint32_t)p->n - 1;
 }
 
+/* Its file on the target, once it is there; to be freed. */
+static char *
+path_there(const struct passage *g)
+{
+	const struct def *there = migrate_def_on(g, g->to->id);
+
+	return there != NULL ? x_strdup(there->path) : migrate_def_path(g);
+}
+
+static void
+enable_autostart(struct plan *p, const struct passage *g)
+{
+	char *path = path_there(g);
+
+	if (!g->moves_disks ||
+	    !autostart_carry(p, g->m, g->vm, g->from->id, g->to->id, path))
+		autostart_enable(p, g->m, g->vm, g->to->id);
+	x_free(path);
+}
+
 static void
 close_opening(struct opening *o)
 {
@@ -435,9 +455,7 @@ static void
 start_there(struct plan *p, const struct passage *g, const struct opening *o,
     uint32_t after)
 {
-	const struct def *there = migrate_def_on(g, g->to->id);
-	char *path = there != NULL ? x_strdup(there->path) :
-	    migrate_def_path(g);
+	char *path = path_there(g);
 	struct request r = request_for(g->m, g->vm, REQ_START, g->to->id, NULL,
 	    path);
 	uint32_t first = (uint32_t)p->n, start, step;
@@ -529,7 +547,8 @@ migrate_plan(struct plan *p, const struct action *a, const struct model *m,
 		else
 			plan_cold(p, &g, &o);
 		last = p->n - 1;
-		autostart_enable(p, m, vm, to);
+		enable_autostart(p, &g);
+		autostart_tell_loss(p, n, m, vm, g.from->id);
 		plan_chain(p, last);
 	}
 	for (size_t i = n; rc == 0 && i < p->n; i++)

@@ -130,13 +130,27 @@ command_volume(struct argv *w)
 	return 0;
 }
 
-extern const char autostart_sh[];
+extern const char autostart_sh[], autostart_link_sh[];
+
+static int
+link_autostart(struct argv *w)
+{
+	if (argv_check_path(w, "definition", w->r->arg2) != 0)
+		return -1;
+	argv_add_sudo(w);
+	argv_add_script_as(w, autostart_link_sh, "xendeck-autostart-link");
+	argv_add(w, w->r->arg);
+	argv_add(w, w->r->arg2);
+	return 0;
+}
 
 int
 command_autostart(struct argv *w)
 {
 	if (argv_check_path(w, "autostart entry", w->r->arg) != 0)
 		return -1;
+	if (w->r->op == REQ_AUTOSTART_ON && w->r->arg2 != NULL)
+		return link_autostart(w);
 	argv_add_sudo(w);
 	argv_add_script_as(w, autostart_sh, "xendeck-autostart");
 	argv_add(w, w->r->op == REQ_AUTOSTART_ON ? "enable" : "disable");

@@ -93,7 +93,7 @@ put_scripted(struct buf *out, const struct request *r, char *const *args)
 	} else if (r->op == REQ_DEF_CHECK) {
 		buf_puts(out, "xl -N create ...");
 	} else if (r->op == REQ_AUTOSTART_OFF || r->op == REQ_AUTOSTART_ON) {
-		buf_puts(out, "mv ...");
+		buf_puts(out, r->arg2 != NULL ? "ln -s ..." : "mv ...");
 	} else if (r->op == REQ_HALT_GUESTS) {
 		buf_puts(out, "xl shutdown -F ...");
 	} else if (r->op == REQ_HALT_TIMER || r->op == REQ_HALT_OFF) {

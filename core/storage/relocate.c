@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/actions/autostart.h"
 #include "core/model/pacemaker.h"
 #include "core/pools/dependants.h"
 #include "core/pools/vmdisk.h"
@@ -83,11 +84,29 @@ can_copy_warm(const struct newvm *n, const struct def *d, uint32_t from,
 	return any;
 }
 
+/* The old entries have gone with the old definitions. */
+static void
+carry_autostart(struct plan *p, size_t first, const struct newvm *n,
+    uint32_t from, const struct model *m)
+{
+	bool may_link = pool_count_hosts(m, n->pool) == 1;
+
+	for (size_t i = first, end = p->n; may_link && i < end; i++) {
+		const struct request *r = &p->steps[i].req;
+
+		if (r->op == REQ_DEF_WRITE && r->host == n->host &&
+		    autostart_carry(p, m, n->moved, from, n->host, r->arg))
+			plan_after(p, (uint32_t)p->n - 1, (uint32_t)i);
+	}
+	autostart_tell_loss(p, first, m, n->moved, from);
+}
+
 int
 relocate_plan(struct plan *p, struct newvm *n, const struct model *m,
     struct err *err)
 {
 	const struct vm *vm = n->moved;
+	size_t first = p->n;
 	uint32_t from, last;
 	const struct def *d = vmdisk_definition(&from, vm, m, err);
 
@@ -120,5 +139,6 @@ relocate_plan(struct plan *p, struct newvm *n, const struct model *m,
 	last = (uint32_t)p->n - 1;
 	trash_end_replication(p, &n->told, vm, m);
 	plan_chain(p, last);
+	carry_autostart(p, first, n, from, m);
 	return 0;
 }
