@@ -99,6 +99,7 @@ retire() { [ -e "$2" ] || [ ! -e "$1" ] || file_rename "$1" "$2"; }
 
 # PATH BYTES MODE, with its text on standard input. It prints what the file holds now.
 define() {
+	[ -d "${1%/*}/" ] || (umask 022 && mkdir -p -- "${1%/*}")
 	cat >"$1.new"
 	[ "$(wc -c <"$1.new")" = "$2" ] || { rm -- "$1.new" && die 'the definition arrived incomplete'; }
 	chmod "$3" "$1.new"

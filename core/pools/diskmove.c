@@ -8,6 +8,7 @@
 #include "core/base/globs.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/commands/unfinished.h"
 #include "core/model/defdiff.h"
@@ -229,6 +230,49 @@ choose_pool(const struct diskmove *h, const struct diskmove_disk *d)
 	return best;
 }
 
+static bool
+has_namesake(const struct model *m, const struct volume *v)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (const struct volume *o = inv->volumes;
+	     o < inv->volumes + inv->nvolumes; o++)
+		if (o != v && o->host == v->host &&
+		    strcmp(o->name, v->name) == 0)
+			return true;
+	return false;
+}
+
+/* xen-tools calls every guest's disk disk.img, and only its folder says whose
+ * it is. A volume that can have a replica keeps its name, which links the two.
+ */
+static bool
+needs_vm_name(const struct diskmove *h, const struct diskmove_disk *d)
+{
+	if (marks_suit(h->m, d->from) ||
+	    strcmp(d->from->directory, d->to->directory) == 0 ||
+	    pool_check_name(h->vm->name, NULL) != 0)
+		return false;
+	return globs_match("disk.img swap.img", d->volume->name) ||
+	    (has_namesake(h->m, d->volume) &&
+		!str_begins(str_after(d->volume->name, h->vm->name), "-"));
+}
+
+static void
+name_disk(const struct diskmove *h, struct diskmove_disk *d)
+{
+	char *name = needs_vm_name(h, d) ?
+	    x_asprintf("%s-%s", h->vm->name, d->volume->name) :
+	    x_strdup(d->volume->name);
+
+	if (pool_has_files(d->from) == pool_has_files(d->to))
+		snprintf(d->path, sizeof d->path, "%s/%s", d->to->directory,
+		    name);
+	else
+		pool_new_path(d->path, h->m, d->to, name, "raw", NULL);
+	x_free(name);
+}
+
 static int
 place_disk(const struct diskmove *h, struct diskmove_disk *d, struct err *err)
 {
@@ -257,12 +301,7 @@ place_disk(const struct diskmove *h, struct diskmove_disk *d, struct err *err)
 		    "--to %s --pool %s",
 		    d->volume->name, d->to->name, h->vm->name, host,
 		    d->to->name);
-	if (pool_has_files(d->from) == pool_has_files(d->to))
-		snprintf(d->path, sizeof d->path, "%s/%s", d->to->directory,
-		    d->volume->name);
-	else
-		pool_new_path(d->path, h->m, d->to, d->volume->name, "raw",
-		    NULL);
+	name_disk(h, d);
 	if (pool_volume(h->m, h->to, d->path) != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s exists already on %s; rename or delete it first",
