@@ -165,6 +165,16 @@ health_mapper() {
 		good = gsub(/[0-9]:[0-9]+ A /, ""); bad = gsub(/[0-9]:[0-9]+ F /, "")
 		printf "health\tmultipath %s\t%s %d of %d paths active\n", $1, !good ? "critical" : bad ? "warning" : "ok", good, good + bad
 	}
+	$4 == "snapshot" && $1 ~ /-snap\..*\.\./ {
+		# The device mapper joins group and volume with a dash, and doubles their own.
+		lv = $1; gsub(/--/, " ", lv); sub(/-/, "/", lv); gsub(/ /, "-", lv)
+		if ($5 ~ /^(Invalid|Overflow)/)
+			printf "health\tsnapshot %s\tcritical overflowed, so no rollback to it is possible; run: xendeck volume delete /dev/%s\n", lv, lv
+		if (split($5, fill, "/") != 2) next
+		d = 100 * fill[1] / fill[2]
+		if (d < 80 || fill[2] > $3 * 1.003) printf "health\tsnapshot %s\tok %d %% full\n", lv, d
+		else printf "health\tsnapshot %s\twarning %d %% full, and lost at 100 %%; on that host, run: lvextend -l +20%%ORIGIN %s\n", lv, d, lv
+	}
 	$4 == "thin-pool" {
 		sub(/-tpool$/, "", $1)
 		if (split($6, meta, "/") + split($7, data, "/") != 4) { printf "health\tthin %s\tcritical %s\n", $1, $5; next }
@@ -504,7 +514,7 @@ health() {
 	health_reboot "${HEALTH_ROOT:-}"
 	[ ! -d "${HEALTH_ROOT:-}/srv" ] || [ -d "${HEALTH_ROOT:-}/srv/xendeck-backups/store" ] || printf 'absent\tstore\tyes\n'
 	if [ ! -d "$sys/module/drbd" ] || health_drbd; then printf 'listed\tdrbd\tyes\n'; fi
-	if [ -d "$sys/module/dm_thin_pool" ] || [ -d "$sys/module/dm_multipath" ]; then health_mapper; fi
+	if [ -d "$sys/module/dm_thin_pool" ] || [ -d "$sys/module/dm_multipath" ] || [ -d "$sys/module/dm_snapshot" ]; then health_mapper; fi
 	health_zfs "${HEALTH_ROOT:-}/proc/spl/kstat/zfs"
 	for item in "$sys"/class/iscsi_session/*; do health_session "$item"; done
 	for item in "$sys"/class/net/*/bonding; do health_bond "${item%/*}"; done

@@ -194,6 +194,11 @@ list_lv() {
 		printf 'volume\t%s\t%s\t%s\t\t%s\t%s\n' "$path" "$lv_kib" "$lv_pool" "$lv_id" $used
 		thin_lvs="$thin_lvs$path:$lv_pool "
 		;;
+	[sS]*)
+		# Only a snapshot that has overflowed counts as full. The percentage is rounded.
+		case $lv_attr in ????[IS]*) used=$lv_kib ;; *) [ "$used" -lt "$lv_kib" ] || used=$((lv_kib - 1)) ;; esac
+		printf 'volume\t%s\t%s\t\t%s\t%s\t%s\n' "$path" "$lv_kib" "$lv_origin" "$lv_id" "$used"
+		;;
 	*) printf 'volume\t%s\t%s\t\t%s\t%s\t0\n' "$path" "$lv_kib" "$lv_origin" "$lv_id" ;;
 	esac
 }

@@ -382,6 +382,11 @@ snapshots_check(struct taskrun *t, struct err *err)
 		if (!v.present)
 			return err_set(err, ERR_FAILED,
 			    "%s vanished during the %s", path, job_of(t));
+		if (!v.valid && t->args.volume.snapshot[0] != '\0')
+			return err_set(err, ERR_FAILED,
+			    "%s overflowed during the shutdown, so no disk was "
+			    "rolled back; run: xendeck start %s",
+			    path, t->args.vm);
 		if (!v.valid)
 			return err_set(err, ERR_FAILED,
 			    "the snapshot of this disk overflowed; raise "

@@ -64,6 +64,22 @@ snapshot_refuse_label(const struct model *m, const struct volume *const *v,
 	    label, hint);
 }
 
+bool
+snapshot_can_overflow(const struct model *m, const struct volume *snapshot)
+{
+	const struct pool *p = pool_of_volume(m, snapshot);
+
+	return p != NULL && pool_access(p) == POOL_DIRECT &&
+	    pool_has_fixed_snapshots(p) && snapshot->origin[0] != '\0';
+}
+
+bool
+snapshot_has_overflowed(const struct model *m, const struct volume *snapshot)
+{
+	return snapshot_can_overflow(m, snapshot) && snapshot->kb > 0 &&
+	    snapshot->used_kb >= snapshot->kb;
+}
+
 int
 snapshot_take(struct task *t, const struct volume *v, const char *label,
     bool together, const struct model *m, struct err *err)
@@ -201,6 +217,12 @@ int
 snapshot_roll_back(struct task *t, const struct volume *v,
     const struct volume *snapshot, const struct model *m, struct err *err)
 {
+	if (snapshot_has_overflowed(m, snapshot))
+		return err_set(err, ERR_REFUSED,
+		    "the snapshot %s has overflowed, so LVM cannot roll back "
+		    "to it. "
+		    "To find a backup instead, run: xendeck backup list",
+		    snapshot->name);
 	if (templatecache_check_change(v->path, err) != 0 ||
 	    dependants_check(m, v, DEPENDANTS_BY_DATA, err) != 0 ||
 	    dependants_check(m, snapshot, DEPENDANTS_BY_DATA, err) != 0 ||

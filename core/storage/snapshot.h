@@ -13,6 +13,13 @@ snapshot_find(const struct model *m, const struct volume *v, const char *label);
 int snapshot_refuse_label(const struct model *m, const struct volume *const *v,
     size_t n, const char *owner, const char *label, struct err *err);
 
+/* A snapshot of thick LVM has a fixed size, and is lost once that is used up.
+ */
+bool
+snapshot_can_overflow(const struct model *m, const struct volume *snapshot);
+bool
+snapshot_has_overflowed(const struct model *m, const struct volume *snapshot);
+
 /* These add steps to a task on the volume's host. With `together`, the
  * caller ends with snapshot_add_live. */
 int snapshot_take(struct task *t, const struct volume *v, const char *label,

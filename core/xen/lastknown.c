@@ -13,6 +13,7 @@ static const struct source {
 	{ "drbdsetup", "health", "drbd" },
 	{ "dmsetup", "health", "thin " },
 	{ "dmsetup", "health", "multipath " },
+	{ "dmsetup", "health", "snapshot " },
 	{ "corosync-cfgtool", "health", "corosync " },
 	{ "poll", "health", "" },
 	{ LASTKNOWN_PACEMAKER, "crm-status", "" },

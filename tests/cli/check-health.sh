@@ -27,6 +27,8 @@ for pool in tank:DEGRADED good:ONLINE scrubbed:OFFLINE unread:; do
 done
 install -D /dev/null "$tmp/root/etc/default/grub.d/00-xendeck-trial.cfg"
 cp $captured/dmsetup "$tmp/store"
+printf '%s: 0 8388608 snapshot %s\n' old--vg-snap.a..web--disk '1426064/1679360 5560' vg-snap.b..db Invalid \
+    vg-snap.c..db '8000000/8429568 31128' vg-foreign Invalid >>"$tmp/store/dmsetup"
 guest alpha web
 echo 'disk = [ "drbd:new-drbd-root,xvda,w" ]' >>"$tmp/alpha/etc/web.cfg"
 cp "$tmp/alpha/etc/web.cfg" "$tmp/beta/etc"
@@ -38,6 +40,10 @@ drbd resync ok
 deck 0 c health
 says out 'alpha +drbd new-drbd-root +warning +Primary, UpToDate/Inconsistent, Connected, resync 93 %'
 says out 'beta +drbd new-drbd-root +ok +Secondary, UpToDate/UpToDate'
+says out 'store +snapshot old-vg/snap.a..web-disk +warning +84 % full.*lvextend'
+says out 'store +snapshot vg/snap.b..db +critical +overflowed'
+says out 'store +snapshot vg/snap.c..db +ok' # it has room for the whole disk
+lacks out foreign
 says out 'store +boot +warning .*host add'
 rm "$tmp"/root/etc/default/grub.d/*
 says out 'store +zfs scrubbed +unknown'

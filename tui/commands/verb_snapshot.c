@@ -150,6 +150,26 @@ plan_snapshot(struct verb_result *out, const struct verb_call *call,
 	return rc;
 }
 
+/* The guest writes until it is off. If one snapshot overflows by then, no disk
+ * may go back. */
+static void
+check_after_shutdown(struct task *t, const struct disks *d, const char *label,
+    const struct model *m)
+{
+	for (size_t i = 0; i < d->n; i++) {
+		const struct volume *s = snapshot_find(m, d->v[i], label);
+		struct task_step *check;
+
+		if (s == NULL || !snapshot_can_overflow(m, s))
+			continue;
+		check = task_step(t, TASK_PREPARE, TASKSTEP_SNAPSHOT_CHECK,
+		    "check that %s is still valid", s->name);
+		STEP_PUT(&check->args, .vm = d->vm->name,
+		    .volume.snapshot = s->path,
+		    .snap.disks = ONE_ITEM(path_pair, d->v[i]->path, s->path));
+	}
+}
+
 /* A disk without the snapshot was added later, or was rolled back by a job that
  * failed at the next disk. */
 static int
@@ -195,6 +215,8 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 	snprintf(out->word, sizeof out->word, "%s", d.vm->name);
 	begin(&t, out, &d, m);
 	t.vm = d.vm->name;
+	if (d.vm->ncopies > 0 && d.n > 1)
+		check_after_shutdown(&t, &d, call->args.v[1], m);
 	rc = roll_back(out, &t, &d, call->args.v[1], m, err);
 	if (copies_keep_content(m, d.vm) != NULL)
 		verb_warn(out, "%s", copies_keep_content(m, d.vm));

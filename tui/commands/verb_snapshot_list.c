@@ -8,6 +8,7 @@
 #include "core/pools/dependants.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
+#include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
 #include "tui/commands/verb_offers.h"
 
@@ -53,8 +54,12 @@ share_a_row(const struct entry *a, const struct entry *b)
 }
 
 static const char *
-state_of(const struct entry *e)
+state_of(const struct entry *e, const struct entry *end, const struct model *m)
 {
+	for (const struct entry *o = e; o < end; o++)
+		if ((o == e || share_a_row(e, o)) &&
+		    snapshot_has_overflowed(m, o->snapshot))
+			return "overflowed";
 	if (e->disk == NULL)
 		return "no disk";
 	if (trash_holds(e->disk))
@@ -99,7 +104,7 @@ put_row(struct listing *out, struct entry *e, const struct entry *end,
 	listing_text(out, pool_aside_label(label, e->snapshot));
 	listing_duration(out, age_ms != INT64_MAX ? age_ms : -1);
 	listing_text(out, h->name);
-	listing_text(out, state_of(e));
+	listing_text(out, state_of(e, end, m));
 	put_disks(out, e, end);
 }
 
@@ -147,7 +152,9 @@ const struct verb verb_snapshot_list = {
 	.details = "\"VM is away\": you can roll back once the VM is on that "
 		   "host again. \"set aside\": its disk was deleted, or "
 		   "replaced by a restore, a failover or a move to another "
-		   "pool; `volume clone` can still read it.",
+		   "pool; `volume clone` can still read it. \"overflowed\": "
+		   "more has changed than this snapshot of thick LVM had room "
+		   "for, so it is lost.",
 	.examples = "snapshot list\n"
 		    "snapshot list test-mail",
 	.list = list,
