@@ -532,7 +532,9 @@ static const struct conf_setting backup[] = {
 	    .doc = "Shell command on this machine after the snapshot, even "
 	    "if that failed; it gets $XENDECK_VM and $XENDECK_HOST." },
 	{ "stop", CONF_BOOL, AT(conf_backup, stop),
-	    .doc = "Shut the VM down for the backup, as with --mode stop." },
+	    .doc = "Shut the VM down for the backup, as with --mode stop. "
+	    "With at, guard queues such backups only in the three hours from "
+	    "that time. The VMs then take turns, however long that lasts." },
 	{ "incremental", CONF_BOOL, AT(conf_backup, incremental), .def = 1,
 	    .doc = "On thin LVM and ZFS, keep the last backup's snapshot, and "
 	    "read only what has changed since." },

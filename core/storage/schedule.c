@@ -13,6 +13,7 @@ enum {
 	MINUTE_MS = 60000,
 	LOCK_RETRY_MS = 10 * MINUTE_MS,
 	REPAIR_RETRY_MS = 2 * MINUTE_MS,
+	STOP_WINDOW_MS = 180 * MINUTE_MS, /* enough for one retry */
 	FIRST_SUNDAY = 3, /* in days since 1970; cron's @weekly is Sunday too */
 };
 
@@ -119,6 +120,20 @@ may_be_repaired(const struct conf_backup *c, const struct vm *vm,
 	return false;
 }
 
+/* A first, missed or failed backup must not shut a VM down at noon. */
+static bool
+awaits_its_hour(const struct conf_backup *c, const struct vm *vm,
+    const struct model *m)
+{
+	struct conf_backup daily = *c;
+
+	if (!c->stop || c->at == NULL || vm->ncopies == 0)
+		return false;
+	if (daily.every_ms > WINDOW_DAY_MS)
+		daily.every_ms = WINDOW_DAY_MS;
+	return !is_before_period(STOP_WINDOW_MS, &daily, m);
+}
+
 struct confstore_list
 backup_due_in_guard(const struct vm *vm, const struct model *m)
 {
@@ -132,7 +147,7 @@ backup_due_in_guard(const struct vm *vm, const struct model *m)
 		const struct conf_backup c =
 		    confstore_rule(model_conf(m), rule, store);
 
-		if (c.every_ms > 0 &&
+		if (c.every_ms > 0 && !awaits_its_hour(&c, vm, m) &&
 		    (confstore_has(&planned, store) ||
 			may_be_repaired(&c, vm, store, m)) &&
 		    backupstate_absent_host(m, vm, store) == NULL)

@@ -18,7 +18,7 @@ struct rig {
 	struct conf conf;
 	struct model *model;
 	int64_t now_ms;
-	bool failing;
+	bool failing, guard_with_running_vm;
 };
 
 static int
@@ -89,7 +89,9 @@ static void
 runs(struct rig *r, const char *until, const char *expected)
 {
 	char name[] = "db", log[TEXT_SIZE] = "";
-	const struct vm vm = { .name = name };
+	const struct vm vm = { .name = name,
+		.host = MODEL_NONE,
+		.ncopies = r->guard_with_running_vm };
 	size_t n = 0;
 
 	for (int64_t end = moment(until); r->now_ms < end;
@@ -99,7 +101,9 @@ runs(struct rig *r, const char *until, const char *expected)
 		struct tm tm;
 
 		model_tick(r->model, next, r->now_ms, &next);
-		if (backup_due(&vm, r->model).n == 0)
+		if ((r->guard_with_running_vm ? backup_due_in_guard :
+						backup_due)(&vm, r->model)
+			.n == 0)
 			continue;
 		back_up(r);
 		n += strftime(log + n, sizeof log - n,
@@ -299,6 +303,27 @@ bad_settings_are_explained(void **state)
 	}
 }
 
+static void
+a_shutdown_keeps_to_its_hour(void **state)
+{
+	struct rig r;
+
+	(void)state;
+	rig_open(&r, "every = \"daily\"; at = \"02:00\"; stop = true;",
+	    "06-03 12:00");
+	r.guard_with_running_vm = true;
+	runs(&r, "06-04 12:00", "06-04 02:00");
+	r.failing = true;
+	runs(&r, "06-06 03:00", "06-05 02:00, 06-05 04:24, 06-06 02:00");
+	rig_close(&r);
+
+	rig_open(&r, "every = \"weekly\"; at = \"23:30\"; stop = true;",
+	    "06-04 12:00");
+	r.guard_with_running_vm = true;
+	runs(&r, "06-11 00:00", "06-04 23:30, 06-09 23:30");
+	rig_close(&r);
+}
+
 int
 main(void)
 {
@@ -311,6 +336,7 @@ main(void)
 		cmocka_unit_test(a_lock_is_retried_soon),
 		cmocka_unit_test(intervals_count_from_the_last_backup),
 		cmocka_unit_test(a_clock_set_back_stops_nothing),
+		cmocka_unit_test(a_shutdown_keeps_to_its_hour),
 		cmocka_unit_test(settings_print_back),
 		cmocka_unit_test(bad_settings_are_explained),
 	};
