@@ -66,6 +66,12 @@ delete_archives(struct repository *r, const struct repository_names *names,
 	return rc;
 }
 
+static bool
+is_kept(const struct repository *r, const char *id)
+{
+	return repository_has(r, id, "keep") || repository_has(r, id, "hold");
+}
+
 static int
 delete_and_compact(struct repository *r, const struct repository_names *ids,
     struct err *err)
@@ -73,7 +79,7 @@ delete_and_compact(struct repository *r, const struct repository_names *ids,
 	struct repository_names names = doomed_archives(r, ids);
 
 	for (size_t i = 0; i < ids->n; i++)
-		if (repository_has(r, ids->v[i], "keep"))
+		if (is_kept(r, ids->v[i]))
 			return err_set(err, ERR_REFUSED,
 			    "backup %s is kept; see xendeck backup keep "
 			    "--release",
@@ -286,30 +292,46 @@ backups_step_forget(struct taskrun *t, struct err *err)
 	return rc;
 }
 
-/* The note is encoded, as borg would expand braces in it. It changes in place,
- * so that the backup is never without its mark. */
+/* The note is encoded, as borg would expand braces in it. */
+static int
+set_mark(struct repository *r, const char *id, const char *mark, bool present,
+    struct err *err)
+{
+	const char *archive = repository_archive(r, id, mark);
+	const char *comment = taskrun_text(r->t, "--comment=%s",
+	    repository_encode(r->t, r->t->args.backup.note));
+
+	if (repository_has(r, id, mark) == present)
+		return 0;
+	if (repository_run(r,
+		present ? TOOL_ARGV("create", comment, archive, "-") :
+			  TOOL_ARGV("delete", archive),
+		NULL, NULL, BORG_CREATE_MS, err) != 0 ||
+	    repository_refresh(r, err) != 0)
+		return -1;
+	if (repository_has(r, id, mark) != present)
+		return err_set(err, ERR_FAILED, "borg did not change %s",
+		    r->location);
+	return 0;
+}
+
+/* A new note needs a new mark: up to 1.2.4, borg recreate leaves a signature
+ * that later versions refuse. A second mark holds the backup meanwhile. */
 static int
 change_pin(struct repository *r, const char *id, bool keep, struct err *err)
 {
-	const char *archive = repository_archive(r, id, "keep");
-	const char *comment = taskrun_text(r->t, "--comment=%s",
-	    repository_encode(r->t, r->t->args.backup.note));
-	bool kept = repository_has(r, id, "keep");
+	bool replaces = keep && r->t->args.backup.note[0] != '\0' &&
+	    repository_has(r, id, "keep");
 
 	if (!repository_has(r, id, "manifest"))
 		return err_set(err, ERR_FAILED, "backup %s is gone", id);
-	if (keep && !kept)
-		return repository_run(r,
-		    TOOL_ARGV("create", comment, archive, "-"), NULL, NULL,
-		    BORG_CREATE_MS, err);
-	if (keep && r->t->args.backup.note[0] != '\0')
-		return repository_run(r,
-		    TOOL_ARGV("recreate", comment, archive), NULL, NULL,
-		    BORG_CREATE_MS, err);
-	if (!keep && kept)
-		return repository_run(r, TOOL_ARGV("delete", archive), NULL,
-		    NULL, BORG_CREATE_MS, err);
-	return 0;
+	if (replaces &&
+	    (set_mark(r, id, "hold", true, err) != 0 ||
+		set_mark(r, id, "keep", false, err) != 0))
+		return -1;
+	if (set_mark(r, id, "keep", keep, err) != 0)
+		return -1;
+	return set_mark(r, id, "hold", false, err);
 }
 
 int
@@ -321,12 +343,8 @@ backups_step_pin(struct taskrun *t, struct err *err)
 	int rc = -1;
 
 	if (repository_open(&r, t, true, err) == 0 &&
-	    repository_refresh(&r, err) == 0 &&
-	    change_pin(&r, id, keep, err) == 0)
-		rc = repository_refresh(&r, err);
-	if (rc == 0 && repository_has(&r, id, "keep") != keep)
-		rc = err_set(err, ERR_FAILED, "borg did not change %s",
-		    r.location);
+	    repository_refresh(&r, err) == 0)
+		rc = change_pin(&r, id, keep, err);
 	if (rc == 0)
 		printf("backup %s of %s is %skept\n", id, repository_subject(t),
 		    keep ? "" : "no longer ");

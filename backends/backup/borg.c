@@ -268,6 +268,13 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
 		    "the backup store is full; enlarge its file system, or "
 		    "free space there: %s",
 		    c.error);
+	else if (strstr(c.error, "Archive authentication did not verify") !=
+	    NULL)
+		err_set(err, ERR_FAILED,
+		    "an archive's signature is invalid, as after a note was "
+		    "changed with borg 1.2.4. "
+		    "If nobody else can write to the repository, see \"A newer "
+		    "borg\" in upgrade.md");
 	else if (strstr(c.error, "unexpected RPC data format") != NULL)
 		err_set(err, ERR_FAILED,
 		    "the login to the backup store prints text, which breaks "

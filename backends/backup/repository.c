@@ -243,6 +243,8 @@ note_of(const struct repository *r, const char *id)
 	const struct borg_archive *a = find_archive(r, id, "keep");
 
 	if (a == NULL)
+		a = find_archive(r, id, "hold");
+	if (a == NULL)
 		return NULL;
 	return repository_encode(r->t,
 	    repository_decode(r->t, a->comment != NULL ? a->comment : ""));
