@@ -45,7 +45,7 @@ struct simcons {
 	int64_t next;        /* virtual ms: when it goes on being busy */
 	int64_t seen;        /* up to where the boot's messages were told */
 	char why[256];
-	bool down; /* the last output of a VM that is down is wanted */
+	bool down; /* it shows the last output of a VM that is down */
 };
 
 static struct simcons *
