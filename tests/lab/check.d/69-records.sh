@@ -4,8 +4,9 @@
 # CASES=failover ends before the old host returns.
 guests=check-local
 cleanup() {
-	ha_done
+	kill "${bmcs[@]}"
 	lab down
+	eventually 60 rm -rf "$tmp"
 	lab up --fresh alpha beta
 }
 

@@ -30,7 +30,7 @@ xen_args() {
 	xen="com1=115200,8n1 console=com1"
 	[ "$dom0_memory" = all ] || xen+=" dom0_mem=${dom0_memory}M,max:${dom0_memory}M"
 	xen+=" dom0_max_vcpus=1 spec-ctrl=no,eager-fpu bootscrub=off ${XENDECK_LAB_XEN_ARGS:-}"
-	linux="console=hvc0 quiet loglevel=4 mitigations=off swiotlb=2048"
+	linux="console=hvc0 quiet loglevel=4 mitigations=off swiotlb=2048 xen_timer_slop=10000000"
 	linux+=" rodata=off lsm=capability 8250.nr_uarts=0 cryptomgr.notests norandmaps init_on_alloc=0"
 	printf '%s\0' \
 		-kernel "$dir/image/xen" -append "$xen" \
