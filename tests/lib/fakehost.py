@@ -14,23 +14,24 @@ That is one host, h1, with transport "local". With folders h1/, h2/ ... of that
 layout it is a cluster, reached through a mock `ssh` that opens no connection.
 Of actions, create, unpause and destroy are mocked; all are told on stderr.
 """
-import json, os, re, shlex, shutil, subprocess, sys, tempfile, time, uuid
+import json, os, re, sys, time, zlib
 from pathlib import Path
 
 INFO = dict(release="6.1.0", machine="x86_64", nr_cpus=8, nr_nodes=1, cores_per_socket=8,
             threads_per_core=1, cpu_mhz="2400.000", hw_caps="bfebfbff:77fef3ff",
             virt_caps="pv hvm hap shadow", total_memory=65536, free_memory=49152,
             xen_version="4.17.5", xen_scheduler="credit2", xen_commandline="dom0_mem=2G")
+UUID = "%08x-0000-0000-0000-%012x"
 TOP = ("      NAME  STATE   CPU(sec) CPU(%) MEM(k) MEM(%) MAXMEM(k) MAXMEM(%) VCPUS NETS "
        "NETTX(k) NETRX(k) VBDS VBD_OO VBD_RD VBD_WR VBD_RSECT VBD_WSECT SSID")
 
 def load(home):
     file = home / "host.json"
     host = json.loads(file.read_text()) if file.exists() else {}
-    first = dict(name="Domain-0", mem=2048, state="r-----", uuid=str(uuid.UUID(int=0)))
+    first = dict(name="Domain-0", mem=2048, state="r-----", uuid=UUID % (0, 0))
     doms = [first | host.get("dom0", {})] + host.get("doms", [])
     return host, [dict(id=i, mem=1024, vcpus=1, state="-b----", type="pv", disks=[], nics=[],
-                       uuid=str(uuid.uuid5(uuid.NAMESPACE_URL, f"{home}{i}"))) | d
+                       uuid=UUID % (zlib.crc32(bytes(home)), i)) | d
                   for i, d in enumerate(doms)]
 
 def xl(home, host, doms, args):
@@ -110,6 +111,7 @@ def tool(name, *args):
             print(f"{path}: " * ("-p" in args) + store[path])
 
 def run(xendeck, source, *args):
+    import shlex, shutil, subprocess, tempfile  # slow to load, and no tool needs them
     with tempfile.TemporaryDirectory(prefix="fakehost") as tmp:
         case, mocks, conf = Path(tmp, "h1"), Path(tmp, "mocks"), Path(tmp, "xendeck.conf")
         shutil.copytree(source, case, symlinks=True)

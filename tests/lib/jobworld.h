@@ -53,7 +53,7 @@ struct jobworld {
 	struct jobworld_saved *saved; /* jobworld_hosts.c */
 	size_t nsaved;
 	struct jobworld_seen *seen;   /* jobworld_check.c */
-	size_t nseen;
+	size_t nseen, next_seen;
 };
 
 /* One schedule, from its beginning to its end. */

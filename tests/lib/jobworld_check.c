@@ -191,10 +191,13 @@ check_outcome(struct jobworld *w, const struct job *job, size_t i,
 static struct jobworld_seen *
 find_seen(struct jobworld *w, const struct job *job, size_t step)
 {
-	for (size_t i = 0; i < w->nseen; i++)
-		if (w->seen[i].step == step &&
-		    strcmp(w->seen[i].key, job->key) == 0)
-			return &w->seen[i];
+	/* Each turn asks in the same order, so the next one is likely. */
+	for (size_t left = w->nseen; left > 0; left--) {
+		struct jobworld_seen *at = &w->seen[w->next_seen++ % w->nseen];
+
+		if (at->step == step && strcmp(at->key, job->key) == 0)
+			return at;
+	}
 	return NULL;
 }
 

@@ -72,10 +72,12 @@ class Console:
 
     def until(self, holds):
         deadline = time.monotonic() + PATIENCE_S
+        pause = 0.03
         while not holds(self.screen()):
             if time.monotonic() > deadline:
                 return False
-            time.sleep(0.03)
+            time.sleep(pause)
+            pause = min(pause * 1.5, 0.2)
         return True
 
     def type(self, line):
