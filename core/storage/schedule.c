@@ -141,18 +141,24 @@ backup_due_in_guard(const struct vm *vm, const struct model *m)
 	const struct confstore_list all = confstore_of(model_conf(m), rule);
 	const struct confstore_list planned = backup_due(vm, m);
 	struct confstore_list due = { .n = 0 };
+	bool all_wait = true;
 
 	for (size_t i = 0; rule != NULL && i < all.n; i++) {
 		const char *store = all.v[i];
 		const struct conf_backup c =
 		    confstore_rule(model_conf(m), rule, store);
 
-		if (c.every_ms > 0 && !awaits_its_hour(&c, vm, m) &&
+		if (c.every_ms > 0 &&
 		    (confstore_has(&planned, store) ||
 			may_be_repaired(&c, vm, store, m)) &&
-		    backupstate_absent_host(m, vm, store) == NULL)
+		    backupstate_absent_host(m, vm, store) == NULL) {
 			due.v[due.n++] = store;
+			all_wait &= awaits_its_hour(&c, vm, m);
+		}
 	}
+	/* One shutdown serves every store that is due. */
+	if (all_wait)
+		due.n = 0;
 	return due;
 }
 
