@@ -167,6 +167,7 @@ says err 'cannot read the backup store .*Permission denied'
 round=failover
 use "$shared"
 deck 0 c replicate db --to beta --yes
+journal=$shared/journal.db store_reports
 rm "$tmp"/alpha/doms/*
 ln -sf /bin/false "$tmp/alpha/bin/ping"
 member 4 down failover alpha --yes

@@ -48,6 +48,7 @@ deck 6 c doctor
 says out 'host add beta --forwarding'
 program alpha/bin/ifconfig true
 ln -sf "$PWD/tests/fixtures/bin/dom0" "$tmp/alpha/bin/ssh"
+touch "$tmp"/{alpha,beta}/root/etc/default/xen # as on every Debian that runs Xen
 add 0 alpha beta --forwarding
 holds beta/root/etc/xen/xl.conf '^vif.default.gatewaydev="eth0"'
 holds beta/packages net-tools

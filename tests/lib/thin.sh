@@ -74,10 +74,11 @@ without() { # HOST...: writes no-HOST-HOST.conf, in which these are unreachable
 }
 stop_all() { rm -f "$tmp/$1"/doms/*; } # HOST
 lose_journal() { rm -r "$XDG_STATE_HOME"; }
-has_reports() {
-	[ -s "$XDG_STATE_HOME/xendeck/journal.db" ] && python3 -IS -c 'import sqlite3, sys
+has_reports() { # $journal names another than the usual one
+	local file=${journal:-$XDG_STATE_HOME/xendeck/journal.db}
+	[ -s "$file" ] && python3 -IS -c 'import sqlite3, sys
 heard = sqlite3.connect(sys.argv[1]).execute("SELECT host FROM heard").fetchall()
-sys.exit(len(heard) != len(sys.argv[2].split()))' "$XDG_STATE_HOME/xendeck/journal.db" "$thin_hosts"
+sys.exit(len(heard) != len(sys.argv[2].split()))' "$file" "$thin_hosts"
 }
 # A failover must know what ran on the host. Only a command that lasts 10 s stores that.
 store_reports() {

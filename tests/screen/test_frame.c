@@ -1,6 +1,7 @@
 /* The frame of all screens, and how home uses its room. */
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/model/inventory.h"
 #include "core/model/poolfill.h"
 #include "tests/lib/unit.h"
@@ -45,8 +46,8 @@ configured_keys_win_over_tabs(void **state)
 	struct conf_key *k = conf_add_key(&s.conf);
 
 	(void)state;
-	k->action = strdup("tree");
-	k->keys = strdup("2");
+	x_replace(&k->action, "tree");
+	x_replace(&k->keys, "2");
 	keymap_free(&s.app.keys);
 	keymap_init(&s.app.keys, &s.conf);
 	scene_press(&s, "2");
